@@ -1,16 +1,15 @@
 // boot.js starts the Go program in the page, and says what went wrong if that fails. It decides nothing else.
 //
 // The page's other scripts and the Go program use its globals glassraft, glassraftStarted and glassraftThrowing: globals.d.ts has
-// their types. Go comes from wasm_exec.js, which is part of the Go toolchain that compiled the program. The attributes
-// data-module... of this script's element say where the program is, and how large.
+// their types. The build puts the scripts that the program needs in front of this one (tools/site/join.go), so they all share one
+// element. Its attributes data-module... say where the program is, and how large. Go comes from wasm_exec.js, which is part of the
+// Go toolchain that compiled the program.
 "use strict";
 
 (() => {
   /** @param {string} id of an element in index.html */
   const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
   const attributes = /** @type {HTMLScriptElement} */ (document.currentScript).dataset;
-  /** @param {string} text */
-  const say = (text) => globalThis.glassraftWords?.(text) ?? text; // words.js may be missing, too.
 
   // --- The program and the page --------------------------------------------------------------------------------------
 
@@ -96,7 +95,7 @@
       return;
     }
     byId("loading").hidden = true;
-    byId("failure-sentence").textContent = say(sentence);
+    byId("failure-sentence").textContent = glassraftWords(sentence);
     byId("reload").addEventListener("click", () => location.reload());
     const run = kept();
     if (run !== undefined) {
@@ -126,19 +125,6 @@
     }
   };
 
-  /** Returns the name of a script that did not load, or undefined. */
-  const missing = () => {
-    const needed = [
-      ["wasm_exec.js", "Go"],
-      ["words.js", "glassraftWords"],
-      ["patch.js", "glassraftPatch"],
-      ["picture.js", "glassraftPicture"],
-      ["download.js", "glassraftDownload"],
-      ["workers.js", "glassraftWorker"],
-    ];
-    return needed.find(([, name]) => typeof Reflect.get(globalThis, name) !== "function")?.[0];
-  };
-
   /** @param {number} bytes */
   const megabytes = (bytes) => (bytes / 1e6).toFixed(1);
 
@@ -149,8 +135,8 @@
     bar.value = received;
     const [here, whole] = [megabytes(received), megabytes(total)];
     byId("loading-text").textContent = unpacked
-      ? say(`Loading the Raft library: ${here} of ${whole} MB, unpacked`)
-      : say(`Loading the Raft library: ${here} of ${whole} MB`);
+      ? glassraftWords(`Loading the Raft library: ${here} of ${whole} MB, unpacked`)
+      : glassraftWords(`Loading the Raft library: ${here} of ${whole} MB`);
   };
 
   const boot = async () => {
@@ -168,9 +154,8 @@
         "Please try another browser, or ask whoever runs the site to allow 'wasm-unsafe-eval'.");
       return;
     }
-    const script = missing();
-    if (script !== undefined) {
-      fail(`Glassraft did not load: “${script}” is missing. Please check the connection and reload the page.`);
+    if (typeof globalThis.glassraftDownload !== "function") { // The build puts download.js into opening.js.
+      fail("Glassraft did not load: “opening.js” is missing. Please check the connection and reload the page.");
       return;
     }
     const go = new Go();

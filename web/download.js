@@ -1,7 +1,7 @@
 // download.js downloads a Go program, decompresses it if neither the host nor the browser does, and compiles it while it
-// arrives. boot.js and export.js use its global glassraftDownload, which globals.d.ts describes. It runs before the
-// page's other scripts, and at once requests the program that the attribute data-first of its element names. The deferred
-// scripts are at the end of index.html, so that the browser first requests what the first picture needs.
+// arrives. boot.js and export.js use its global glassraftDownload, which globals.d.ts describes. The build puts it into
+// opening.js, the page's first script. It at once requests the program that the attribute data-first of that script's element
+// names. boot.js is at the end of index.html, so that the browser first requests what the first picture needs.
 "use strict";
 
 (() => {
@@ -166,8 +166,8 @@
 
   // Only the request starts early: compiling now would delay the first picture. A link with rel=preload won't do, because it
   // would load the whole plain file from a host that does not compress it.
-  const first = String(/** @type {HTMLScriptElement} */ (document.currentScript).dataset.first);
-  const requested = location.protocol === "file:" || typeof WebAssembly !== "object" ? undefined : smallest(first);
+  const { first } = /** @type {HTMLScriptElement} */ (document.currentScript).dataset;
+  const requested = first === undefined || location.protocol === "file:" || typeof WebAssembly !== "object" ? undefined : smallest(first);
   requested?.catch(() => {}); // glassraftDownload handles the failure.
 
   // After a failure, this tries once more, with the plain file and without the browser's cache, which may hold a broken one.

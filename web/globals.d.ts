@@ -80,7 +80,7 @@ declare var glassraft: Glassraft;
 /** What a function of Go's returns, which cannot throw; undefined if the program has ended. */
 type Outcome = { result: unknown; error?: undefined } | { error: string } | undefined;
 
-/** Makes a function that throws of one of Go's, which cannot. */
+/** Turns a function of Go's, which cannot throw, into one that throws its errors. */
 declare var glassraftThrowing: (call: (...args: unknown[]) => Outcome) => (...args: unknown[]) => unknown;
 
 /** Go calls it once, when the API is complete and the first picture is drawn. */
@@ -213,11 +213,8 @@ declare var glassraftWords: {
 
 // --- workers.js ---------------------------------------------------------------------------------------------------------
 
-/**
- * Returns the address of a worker for `new Worker`. The name is that of an attribute of workers.js's element: data-NAME="FILE".
- * Any other name throws a TypeError.
- */
-declare var glassraftWorker: (name: string) => string | URL;
+/** Returns the address of a worker for `new Worker`. Any other name throws a TypeError. */
+declare var glassraftWorker: (name: "offline" | "task") => string | URL;
 
 /**
  * Keeps the page in the browser for use without a network, if that applies. If the user asked, it says what applies and offers to

@@ -1,10 +1,11 @@
-// workers.js is the only place that names the files of workers. The attributes data-... of this script's element list them, and
-// the Content-Security-Policy allows no others. It also loads keep.js, which keeps the page for use without a network.
+// workers.js is the only place that names the files of workers. The attributes data-offline and data-task of this script's element
+// hold them, and the Content-Security-Policy allows no others. It also loads keep.js, which keeps the page for use without a network.
 // globals.d.ts describes the globals glassraftWorker and glassraftOffline.
 "use strict";
 
 (() => {
-  const { keep, ...files } = /** @type {HTMLScriptElement} */ (document.currentScript).dataset;
+  const { keep, offline, task } = /** @type {HTMLScriptElement} */ (document.currentScript).dataset;
+  const files = { offline, task };
   const rules = {
     /** @param {string} file */
     createScriptURL(file) {

@@ -115,7 +115,9 @@ func TestExportThatFails(t *testing.T) {
 	t.Parallel()
 	const loading = `The export could not be loaded: `
 	saying := func(sentence string) e2e.Overrides {
-		return e2e.Overrides{"/export.js": javascript("globalThis.glassraftExport = async () => { throw new Error('" + sentence + "'); };")}
+		return e2e.Overrides{"/boot.js": bootWith(t, "export.js", func(string) string {
+			return "globalThis.glassraftExport = async () => { throw new Error('" + sentence + "'); };"
+		})}
 	}
 	sending := func(text string) e2e.Overrides {
 		send := func(w http.ResponseWriter, _ *http.Request) {
@@ -132,7 +134,6 @@ func TestExportThatFails(t *testing.T) {
 		{"no answer", e2e.Overrides{"/export.wasm": func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }}, loading + "the server cannot be reached." + checkConnection},
 		{"something else", sending("<!doctype html>"), loading + `what the server sent for “export\.[0-9a-f]{12}\.wasm” is not the program that writes exports\.` + putAgain},
 		{"a part of it", sending("\x00asm\x01\x00\x00\x00"), loading + `the download ended after 0\.0 of \d+\.\d MB\.` + checkConnection},
-		{"no script", e2e.Overrides{"/export.js": http.NotFound}, loading + `export\.js is missing\.` + checkConnection},
 		{"a run that cannot be written", saying("This run cannot be exported: it is too long."), `This run cannot be exported: it is too long\.`},
 	}
 	for _, test := range tests {

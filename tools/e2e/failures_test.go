@@ -4,7 +4,6 @@ import (
 	"encoding/base64"
 	"fmt"
 	"net/http"
-	"os"
 	"path/filepath"
 	"sync/atomic"
 	"testing"
@@ -40,8 +39,8 @@ func TestPageSaysWhatWentWrong(t *testing.T) {
 	}
 	program := func(class string) e2e.Overrides {
 		return e2e.Overrides{
-			"/wasm_exec.js": javascript("globalThis.Go = " + class),
-			"/download.js":  javascript("globalThis.glassraftDownload = async () => new WebAssembly.Module(new Uint8Array([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0]));"),
+			"/boot.js":    bootWith(t, "wasm_exec.js", func(string) string { return "globalThis.Go = " + class }),
+			"/opening.js": javascript("globalThis.glassraftDownload = async () => new WebAssembly.Module(new Uint8Array([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0]));"),
 		}
 	}
 	tests := []struct {
@@ -50,7 +49,7 @@ func TestPageSaysWhatWentWrong(t *testing.T) {
 		want      string // A regular expression.
 	}{
 		{
-			"no WebAssembly", e2e.Overrides{"/wasm_exec.js": javascript("delete globalThis.WebAssembly;")},
+			"no WebAssembly", e2e.Overrides{"/opening.js": javascript("delete globalThis.WebAssembly;")},
 			"Glassraft needs WebAssembly, which this browser does not offer or has switched off. Please try another browser.",
 		},
 		{
@@ -61,12 +60,7 @@ func TestPageSaysWhatWentWrong(t *testing.T) {
 			"Glassraft needs WebAssembly, which this site's Content-Security-Policy or the browser's settings forbid here. " +
 				"Please try another browser, or ask whoever runs the site to allow 'wasm-unsafe-eval'.",
 		},
-		{"no wasm_exec.js", e2e.Overrides{"/wasm_exec.js": http.NotFound}, "Glassraft did not load: “wasm_exec.js” is missing." + checkConnection},
-		{"no words.js", e2e.Overrides{"/words.js": http.NotFound}, "Glassraft did not load: “words.js” is missing." + checkConnection},
-		{"no patch.js", e2e.Overrides{"/patch.js": http.NotFound}, "Glassraft did not load: “patch.js” is missing." + checkConnection},
-		{"no picture.js", e2e.Overrides{"/picture.js": http.NotFound}, "Glassraft did not load: “picture.js” is missing." + checkConnection},
-		{"no workers.js", e2e.Overrides{"/workers.js": http.NotFound}, "Glassraft did not load: “workers.js” is missing." + checkConnection},
-		{"no download.js", e2e.Overrides{"/download.js": http.NotFound}, "Glassraft did not load: “download.js” is missing." + checkConnection},
+		{"no opening.js", e2e.Overrides{"/opening.js": http.NotFound}, "Glassraft did not load: “opening.js” is missing." + checkConnection},
 		{
 			"no module", e2e.Overrides{"/glassraft.wasm": http.NotFound},
 			`Glassraft did not load: the server answered “404 Not Found” for “glassraft\.[0-9a-f]{12}\.wasm”.` + putAgain,
@@ -176,13 +170,7 @@ const ending = `
 // openMortal opens the page with a program that endProgram(status) can end.
 func openMortal(t *testing.T) *page {
 	t.Helper()
-	stage, err := startOnce()
-	require.NoError(t, err)
-	glue, found := stage.Report.Of("wasm_exec.js")
-	require.True(t, found)
-	text, err := os.ReadFile(filepath.Join(stage.Dir, glue.Name))
-	require.NoError(t, err)
-	tab := open(t, e2e.Overrides{"/wasm_exec.js": javascript(string(text) + ending)})
+	tab := open(t, e2e.Overrides{"/boot.js": bootWith(t, "wasm_exec.js", func(glue string) string { return glue + ending })})
 	tab.WaitReady(t)
 	p := &page{tab, t}
 	p.call("pause()")

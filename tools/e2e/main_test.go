@@ -3,7 +3,10 @@ package e2e_test
 import (
 	"context"
 	"flag"
+	"net/http"
 	"os"
+	"path/filepath"
+	"strings"
 	"sync"
 	"testing"
 
@@ -63,5 +66,25 @@ func clickIn(t testing.TB, tab *e2e.Tab, selector string) {
 // openPatchable opens a page that starts no program, for tests of patch.js alone.
 func openPatchable(t *testing.T) *e2e.Tab {
 	t.Helper()
-	return open(t, e2e.Overrides{"/boot.js": javascript("")})
+	return open(t, unstarted(t))
+}
+
+// unstarted returns overrides that leave out the script that starts the program, but none of the others.
+func unstarted(t *testing.T) e2e.Overrides {
+	t.Helper()
+	return e2e.Overrides{"/boot.js": bootWith(t, "boot.js", func(string) string { return "" })}
+}
+
+// bootWith returns a handler that serves the site's boot.js, after it has changed one of the scripts that the build joins there.
+func bootWith(t *testing.T, script string, change func(text string) string) http.HandlerFunc {
+	t.Helper()
+	stage, err := startOnce()
+	require.NoError(t, err)
+	file, _ := stage.Report.Of("boot.js")
+	all, err := os.ReadFile(filepath.Join(stage.Dir, file.Name))
+	require.NoError(t, err)
+	before, rest, found := strings.Cut(string(all), "//: "+script+"\n")
+	require.True(t, found, script)
+	text, _, _ := strings.Cut(rest, "//: ")
+	return javascript(before + change(text) + "\n" + rest[len(text):])
 }

@@ -99,12 +99,12 @@ func nextBuild(t *testing.T, stage *e2e.Stage) string {
 		require.NoError(t, os.Remove(filepath.Join(dir, name)))
 		require.NoError(t, os.WriteFile(filepath.Join(dir, newName), text, 0o644))
 	}
-	script, found := stage.Report.Of("words.js")
+	script, found := stage.Report.Of("boot.js")
 	require.True(t, found)
 	text := append(read(script.Name), []byte(";globalThis.build = 2;")...)
-	change(script.Name, "words."+sumOf(text)+".js", text)
-	for _, name := range []string{"index.html", "embed.html", "notes.html"} {
-		change(name, name, bytes.ReplaceAll(read(name), []byte(script.Name), []byte("words."+sumOf(text)+".js")))
+	change(script.Name, "boot."+sumOf(text)+".js", text)
+	for _, name := range []string{"index.html", "embed.html"} {
+		change(name, name, bytes.ReplaceAll(read(name), []byte(script.Name), []byte("boot."+sumOf(text)+".js")))
 	}
 	worker := strings.NewReplacer(changes...).Replace(string(read("offline.js")))
 	worker = strings.Replace(worker, `version="`, `version="2`, 1)
@@ -166,7 +166,7 @@ func TestNewBuildIsOffered(t *testing.T) {
 	require.Equal(t, was, p.place(), "the run is kept")
 	require.False(t, p.exists("offline"))
 
-	old := s.file(t, "words.js").Name
+	old := s.file(t, "boot.js").Name
 	require.False(t, evaluate[bool](other, "'build' in globalThis"))
 	require.Equal(t, 200, evaluate[int](other, "fetch('"+old+"').then((response) => response.status)"), "the server no longer has this file")
 	evaluate[any](other, query(testID("offline-Close"))+".click()")

@@ -61,7 +61,7 @@ func TestPolicyRefuses(t *testing.T) {
 			t.Parallel()
 			stage, err := startOnce()
 			require.NoError(t, err)
-			tab := stage.Blank(t, e2e.Overrides{"/boot.js": javascript("")})
+			tab := stage.Blank(t, unstarted(t))
 			tab.Before(t, violations+"globalThis.ran = false;")
 			tab.Navigate(t, tab.URL)
 			e2e.Evaluate[any](t, tab, `new Promise((resolve) => setTimeout(() => {
@@ -83,7 +83,7 @@ func TestPolicyKnowsTheWorkers(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	require.Equal(t, "offline.js", evaluate[string](p, `String(glassraftWorker("offline"))`))
-	for _, name := range []string{"", "other", "offline.js", "https://example.org/x.js", "constructor"} {
+	for _, name := range []string{"", "other", "offline.js", "https://example.org/x.js", "constructor", "module"} {
 		require.Contains(t, evaluate[string](p, `(() => { try { return String(glassraftWorker(`+quoted(t, name)+`)); } catch (error) { return error.message; } })()`),
 			"no worker of this page", name)
 	}

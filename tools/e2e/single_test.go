@@ -89,12 +89,12 @@ func TestSingleFile(t *testing.T) {
 func TestSingleFileStartsWorkers(t *testing.T) {
 	t.Parallel()
 	p := openSingle(t, "", func(text string) string {
-		text = strings.Replace(text, ` data-offline="`, ` data-echo="worker/echo.js" data-offline="`, 1)
+		text = strings.Replace(text, ` data-task="`, ` data-task="worker/echo.js" data-unused="`, 1)
 		return strings.Replace(text, `<script type="text/plain"`, `<script type="text/plain" data-file="worker/echo.js">onmessage = ({ data }) => postMessage(data + data);</script>`+
 			"\n"+`<script type="text/plain"`, 1)
 	})
 	require.Equal(t, "2121", evaluate[string](p, `new Promise((done) => {
-		const worker = new Worker(glassraftWorker("echo"));
+		const worker = new Worker(glassraftWorker("task"));
 		worker.onmessage = ({ data }) => done(data);
 		worker.postMessage("21");
 	})`))

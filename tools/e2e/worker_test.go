@@ -78,10 +78,10 @@ func TestBrokenDownloadIsNoVersion(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := newChangingHost(t)
-			words := s.file(t, "words.js").Name
+			script := s.file(t, "boot.js").Name
 			spoiled := func(files habit) habit {
 				return withBare(func(w http.ResponseWriter, r *http.Request, site http.Handler) {
-					if strings.Contains(r.URL.Path, "words.") {
+					if strings.Contains(r.URL.Path, "boot.") {
 						spoil(w, r, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { files(w, r, site) }))
 						return
 					}
@@ -97,7 +97,7 @@ func TestBrokenDownloadIsNoVersion(t *testing.T) {
 			s.become(spoiled(from(next)))
 			require.Equal(t, "one", e2e.Evaluate[string](t, tab, registered))
 			s.become(down)
-			require.Contains(t, e2e.Evaluate[string](t, tab, `fetch("index.html").then((page) => page.text())`), words)
+			require.Contains(t, e2e.Evaluate[string](t, tab, `fetch("index.html").then((page) => page.text())`), script)
 			s.become(withBare(from(next)))
 			require.Equal(t, "a new one", e2e.Evaluate[string](t, tab, registered), "the new version waits for the user")
 		})

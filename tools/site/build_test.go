@@ -10,6 +10,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -132,21 +133,30 @@ func TestAtStartIsWhatThePageRefersTo(t *testing.T) {
 func TestScriptsHaveNoComments(t *testing.T) {
 	t.Parallel()
 	b := shared(t)
+	built := ""
+	for _, file := range b.report.Files {
+		if path.Ext(file.Name) == ".js" {
+			built += string(read(t, b.dir, file.Name))
+		}
+	}
+	require.NotContains(t, built, "/**")
 	scripts, err := fs.Glob(web.Files, "*.js")
 	require.NoError(t, err)
 	require.NotEmpty(t, scripts)
 	for _, name := range scripts {
-		if name == "single.js" { // which is only in the single-file page
-			continue
-		}
 		source, err := web.Files.ReadFile(name)
 		require.NoError(t, err)
 		require.Contains(t, string(source), "// "+name, "every script begins with a comment about its purpose")
-		script := string(read(t, b.dir, b.name(t, name)))
-		require.NotEmpty(t, script)
-		require.NotContains(t, script, "// "+name)
-		require.NotContains(t, script, "/**", name)
+		require.NotContains(t, built, "// "+name)
 	}
+}
+
+// Each request delays the start.
+func TestPageStartsWithTwoScripts(t *testing.T) {
+	t.Parallel()
+	b := shared(t)
+	require.Equal(t, 2, bytes.Count(read(t, b.dir, "index.html"), []byte("<script")))
+	require.Contains(t, string(read(t, b.dir, b.name(t, "boot.js"))), "The Go Authors", "wasm_exec.js keeps its copyright notice")
 }
 
 // reference matches an attribute that refers to another file.
@@ -161,7 +171,7 @@ func TestPagesReferToWhatIsThereByHash(t *testing.T) {
 	for _, page := range []string{"index.html", "embed.html"} {
 		text := string(read(t, b.dir, page))
 		references := reference.FindAllStringSubmatch(text, -1)
-		require.GreaterOrEqual(t, len(references), 9)
+		require.GreaterOrEqual(t, len(references), 8)
 		for _, found := range references {
 			name := hashedName.FindStringSubmatch(found[1])
 			require.NotNil(t, name, "%s refers to %s", page, found[1])
@@ -204,8 +214,7 @@ func TestBuildReportsWhatItWrote(t *testing.T) {
 		require.Len(t, read(t, b.dir, file.Name+".gz"), file.Gzip)
 	}
 	require.Subset(t, sources, []string{
-		"boot.js", "download.js", "embed.html", "export.js", "export.wasm", "glassraft.wasm", "icon.svg", "index.html", "patch.js", "scripts/index.json",
-		"style.css", "wasm_exec.js",
+		"boot.js", "embed.html", "export.wasm", "glassraft.wasm", "icon.svg", "index.html", "opening.js", "scripts/index.json", "style.css",
 	})
 	require.IsIncreasing(t, names)
 }

@@ -19,8 +19,6 @@ import (
 )
 
 const (
-	glueName   = "wasm_exec.js"
-	taskName   = "worker/task.js"
 	pageSuffix = ".html"
 
 	// The translations into a language, such as de, are in words/de.json.
@@ -65,11 +63,7 @@ func parts(ctx context.Context, root string) ([]content, error) {
 	if err != nil {
 		return nil, fmt.Errorf("site: %w", err)
 	}
-	glue, err = smallGlue(glue)
-	if err != nil {
-		return nil, fmt.Errorf("site: %w", err)
-	}
-	made := append(scripts, hashed(glueName, glue), content{web.LessonsIndex, web.LessonsIndex, lessons})
+	made := append(scripts, content{web.LessonsIndex, web.LessonsIndex, lessons})
 	for _, language := range slices.Sorted(maps.Keys(words)) {
 		text, err := json.Marshal(words[language]) // sorted
 		if err != nil {
@@ -84,10 +78,10 @@ func parts(ctx context.Context, root string) ([]content, error) {
 		if err != nil || entry.IsDir() || path.Ext(name) == pageSuffix || name == manifestName || name == offlineSource || name == singleName {
 			return err // pages.go, offline.go and single.go use these
 		}
-		text, err := pageFile(name)
-		if name == taskName {
-			text = slices.Concat(glue, []byte("\n"), text) // It runs a Go program, and workers of the single-file page can load no other script.
+		if isNeeded(name) {
+			return nil
 		}
+		text, err := joined(name, glue)
 		made = append(made, hashed(name, text))
 		return err
 	})
@@ -116,13 +110,4 @@ func pageFile(name string) ([]byte, error) {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
 	return small.Bytes(), nil
-}
-
-// smallGlue returns wasm_exec.js in its minified form, below its copyright notice. Its variables get short names, since its errors
-// are for those who work on Go.
-func smallGlue(glue []byte) ([]byte, error) {
-	notice, _, _ := bytes.Cut(glue, []byte("\n\n"))
-	small := bytes.NewBuffer(slices.Concat(notice, []byte("\n")))
-	err := new(js.Minifier).Minify(minify.New(), small, bytes.NewReader(glue), nil)
-	return small.Bytes(), err
 }

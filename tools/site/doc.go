@@ -10,9 +10,9 @@
 // first picture into index.html (opening.go), makes embed.html from index.html, and makes teaching.html from
 // docs/teaching.md. A build never replaces or deletes a file that no build wrote.
 //
-// Read build.go (the entry point), contents.go (the list of files), pages.go (how file names get into the pages),
-// program.go and memory.go (how the programs are kept small), handler.go (the server) and archive.go (a whole site in
-// one file).
+// Read build.go (the entry point), contents.go (the list of files), join.go (which scripts share a file), pages.go (how
+// file names get into the pages), program.go and memory.go (how the programs are kept small), handler.go (the server) and
+// archive.go (a whole site in one file).
 //
 // offline.go adds the service worker. single.go puts everything into one HTML file instead.
 //

@@ -176,15 +176,14 @@ func (s *single) link(parts []string) string {
 	return "" // Only a page with an address can be installed.
 }
 
-// script moves deferred scripts to the end of the page, because a script inside the page cannot be deferred. It also moves
-// the script that requests the program, which must come after single.js.
+// script moves deferred scripts to the end of the page, because a script inside the page cannot be deferred. The others lose
+// their attributes, so that download.js does not request the program before single.js can answer.
 func (s *single) script(parts []string) string {
 	deferred, name, attributes := parts[1] != "", parts[2], parts[3]
-	element := s.inline("script", attributes, s.file(name))
-	if !deferred && !strings.Contains(attributes, "data-first=") {
-		return element
+	if !deferred {
+		return s.inline("script", "", s.file(name))
 	}
-	s.scripts.WriteString(element)
+	s.scripts.WriteString(s.inline("script", attributes, s.file(name)))
 	return ""
 }
 

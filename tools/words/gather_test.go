@@ -231,7 +231,7 @@ func (g *gatherer) static() {
 			}
 		}
 	}
-	g.sentences("boot.js", regexp.MustCompile(`(?s)(?:fail|say)\(([^;]*)\);`))
+	g.sentences("boot.js", regexp.MustCompile(`(?s)(?:fail|glassraftWords)\(([^;]*)\);`))
 	g.sentences("download.js", regexp.MustCompile(`(?s)(?:(?:reload|again) = |failure\(|stop\(controller, )([^;]*);`))
 	g.sentences("keep.js", regexp.MustCompile(`(?s)say\((.*?)\);`))
 	g.sentences("export.js", regexp.MustCompile(`(?s)(?:name: |new Error\()([^;]*)[,;]`))

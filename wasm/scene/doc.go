@@ -33,7 +33,7 @@
 //
 //	data-testid    a stable name for tests and for pages that embed this one; a menu item has the same name in every menu
 //
-// The scripts in index.html also have data-module... and data-export... attributes, which tools/site reads.
+// The scripts in index.html have attributes of their own, such as data-module, which tools/site fills in.
 //
 //	screen := scene.NewScreen(apply) // apply hands a patch to glassraftPatch in the page
 //	faults := screen.Show(model)     // whenever the model has changed
