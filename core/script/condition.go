@@ -90,6 +90,27 @@ func (e expression) required(denied bool) []Required {
 	return nil
 }
 
+// LastNode returns the highest node that the condition names, such as S4 in "S4.up and
+// leader = S2". It returns 0 if the condition names none.
+func (c Condition) LastNode() core.NodeID { return c.root.lastNode() }
+
+func (e expression) lastNode() (last core.NodeID) {
+	for _, part := range e.parts {
+		last = max(last, part.lastNode())
+	}
+	left, right := e.comparison.left, e.comparison.right
+	if left.subject != nil && left.subject.kind == nodeKind && right.subject == nil {
+		last = max(last, core.NodeID(right.value.number))
+	}
+	for _, side := range []operand{left, right} {
+		last = max(last, side.who.node)
+		if side.subject != nil && side.subject.argument == nodeArgument {
+			last = max(last, core.NodeID(side.argument.number))
+		}
+	}
+	return last
+}
+
 // Situation is the state that a condition is evaluated in.
 type Situation struct {
 	Frame *view.Frame // nil means a cluster without nodes, unless Look is set

@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core"
 	"glassraft/core/script"
 )
 
@@ -68,5 +69,18 @@ func TestFixedConditionsThatAreDenied(t *testing.T) {
 		"not every.up":              "every.up is false only if no node is up: every means the nodes that are up (up = 3 counts them)",
 	} {
 		require.Equal(t, []string{want}, parseCondition(t, text).Fixed(), text)
+	}
+}
+
+func TestLastNode(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]core.NodeID{
+		"S4.up and leader = S2":        4,
+		"safe or not leader = S9":      9,
+		"leader.match(S7) = 12":        7,
+		"S1.term < S5.term":            5,
+		"every.vote = none and up = 9": 0,
+	} {
+		require.Equal(t, want, parseCondition(t, text).LastNode(), text)
 	}
 }

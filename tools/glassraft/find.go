@@ -72,8 +72,10 @@ func prepareFind(flags *flag.FlagSet) work {
 	return func(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 		f.stdout, f.stderr = stdout, stderr
 		if *merge {
-			if flags.NFlag() > 1 {
-				return usageError("-merge takes files and no other flags")
+			others := false
+			flags.Visit(func(set *flag.Flag) { others = others || set.Name != "merge" && set.Name != "page" })
+			if others {
+				return usageError("-merge takes files, and no other flag than -page")
 			}
 			return f.merge(args)
 		}
@@ -90,6 +92,7 @@ func prepareFind(flags *flag.FlagSet) work {
 		if err := f.prepareWorld(ctx); err != nil {
 			return err
 		}
+		f.noteSlips()
 		do := f.find
 		if f.explorer.depth > 0 {
 			do = f.explore
@@ -99,6 +102,18 @@ func prepareFind(flags *flag.FlagSet) work {
 			err = usageError("%v", err) // status 1 means that a run was found
 		}
 		return err
+	}
+}
+
+// noteSlips points out conditions that are probably not what the user meant, before a search takes its time to say "never".
+func (f *finder) noteSlips() {
+	for _, c := range f.conditions {
+		for _, text := range c.Fixed() {
+			fmt.Fprintf(f.stderr, "note: %s\n", text)
+		}
+		if node := c.LastNode(); int(node) > f.world.Nodes {
+			fmt.Fprintf(f.stderr, "note: %v is about %v, but the runs begin with %s\n", c, node, count(f.world.Nodes, "node"))
+		}
 	}
 }
 

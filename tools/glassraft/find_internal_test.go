@@ -59,7 +59,7 @@ func TestFindRefusesBadInput(t *testing.T) {
 		"a folder that is not there": {[]string{"-runs", "100000000", "-save", "none/a.ndjson", "not safe"}, "none/a.ndjson: no such file"},
 		"no runs":                    {[]string{"-runs", "0", "safe"}, "-runs 0 (legal: 1 or more)"},
 		"fewer than no cores":        {[]string{"-cores", "-1", "safe"}, "-cores -1 (legal: 0 or more)"},
-		"merging and searching":      {[]string{"-merge", "-nodes", "5", "x"}, "-merge takes files and no other flags"},
+		"merging and searching":      {[]string{"-merge", "-nodes", "5", "x"}, "-merge takes files, and no other flag than -page"},
 		"a file that is not there":   {[]string{"-merge", "none.ndjson"}, "none.ndjson: no such file"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -70,6 +70,15 @@ func TestFindRefusesBadInput(t *testing.T) {
 			require.Contains(t, errs, row.want)
 		})
 	}
+}
+
+func TestFindNotesSlips(t *testing.T) {
+	t.Parallel()
+	status, _, errs := found(t, "-runs", "1", "S9.role = leader", "leader.up = false", "S3.term = 1000")
+	require.Zero(t, status)
+	require.Contains(t, errs, "note: S9.role = leader is about S9, but the runs begin with 3 nodes\n")
+	require.Contains(t, errs, "note: leader.up = false can never hold")
+	require.Equal(t, 2, strings.Count(errs, "note:"))
 }
 
 // What a search has found must be printed even if the search is interrupted, or if the results cannot be saved any more.
@@ -213,7 +222,8 @@ func TestShardsMakeUpTheWholeSearch(t *testing.T) {
 	require.Equal(t, whole[0].Coverage, merged.Coverage)
 	require.Equal(t, whole[0].Found, merged.Found)
 
-	status, out, errs := found(t, append([]string{"-merge"}, files...)...)
+	status, out, errs := found(t, append([]string{"-merge", "-page", "https://example.org/raft/"}, files...)...)
+	require.Contains(t, errs, "https://example.org/raft/#run2.")
 	require.Equal(t, statusFailed, status)
 	require.Equal(t, whole[0].Found[0].Script, out)
 	require.Contains(t, errs, "split-votes = 30: never")
