@@ -8,15 +8,15 @@ import (
 )
 
 // With asynchronous storage writes, a node can receive a snapshot of entries that it has yet to apply,
-// and programs around raft often get that wrong. It hardly ever happens by itself. So in some runs of
-// drivers that break their contract, the state machines are slow, and overtaking leads to such moments.
+// and programs around raft often get that wrong. It hardly ever happens by itself. So in some runs
+// with such writes, the state machines are slow, and overtaking leads to such moments.
 
 // lags reports whether the run with a seed is one of these. In rough weather it would be in vain,
-// because the weather itself cuts and repairs links.
+// because the weather itself cuts and repairs links. Runs that continue from Begin keep their disks.
 func (w World) lags(seed uint64) bool {
 	const nodesMin = 3 // the others must be able to go on without a follower
-	return w.options(seed).Breaks != 0 && !w.Steady && w.Nodes >= nodesMin && core.Draw(seed, drawLags, 0, 0)%2 == 0 &&
-		pick(seed, drawWeather, w.Weather) < schedule.Rough && pick(seed, drawSurprises, w.Surprises) > 0
+	return w.options(seed).AsyncStorageWrites && len(w.Begin) == 0 && !w.Steady && w.Nodes >= nodesMin &&
+		core.Draw(seed, drawLags, 0, 0)%2 == 0 && pick(seed, drawWeather, w.Weather) < schedule.Rough && pick(seed, drawSurprises, w.Surprises) > 0
 }
 
 // slowMachines returns a disk on which everything is applied much more slowly.
@@ -30,9 +30,6 @@ func slowMachines(d core.Disk) core.Disk {
 // older entries to apply. It returns nil if no event does so now. The leader also changes the membership,
 // because such entries do the most harm if they are applied late.
 func overtaking(c *core.Cluster, draw func(what, bound uint64) uint64) core.Event {
-	if !c.Nodes()[0].Options().AsyncStorageWrites {
-		return nil
-	}
 	var leader, behind *core.Node
 	for _, n := range c.Nodes() {
 		_, applies := n.Pending()
