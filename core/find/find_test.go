@@ -2,12 +2,14 @@ package find_test
 
 import (
 	"context"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
 	"glassraft/core/find"
+	"glassraft/core/schedule"
 	"glassraft/core/script"
 )
 
@@ -91,6 +93,49 @@ func TestNothingCanGo(t *testing.T) {
 				require.False(t, reaches(t, witness.Config, fewer, row.condition), "%v is not necessary", witness.Events[i])
 			}
 			playsWell(t, witness.Script(mustParse(t, row.condition)))
+		})
+	}
+}
+
+// Those who test their own state machine or fork have no break switched on, and need such runs too.
+func TestSnapshotsOvertakeEntriesWithoutABreak(t *testing.T) {
+	t.Parallel()
+	overtaken := func(r *find.Run) bool {
+		return slices.ContainsFunc(r.Cluster.Nodes(), func(n *core.Node) bool {
+			writes, applies := n.Pending()
+			return len(applies) > 0 && slices.ContainsFunc(writes, func(op *core.Operation) bool { _, is := op.Snapshot(); return is })
+		})
+	}
+	w := find.Usual()
+	w.Config.Options.AsyncStorageWrites = true
+	w.Weather, w.Surprises, w.CompactAfter = []schedule.Hostility{schedule.Calm}, []uint64{100}, nil
+	result, err := find.Search{World: w, Goals: []find.Goal{overtaken}, Runs: 20}.Run(t.Context(), find.Result{})
+	require.NoError(t, err)
+	require.NotZero(t, result.Found[0].Seed)
+}
+
+// A stabilize may do the work of other commands than those that it replaced.
+func TestNoCommandCanGo(t *testing.T) {
+	t.Parallel()
+	for _, condition := range []string{"every.commit >= 3 and S2.role = leader", "S1.snapshot > 2", "applied-in-doubt > 0"} {
+		t.Run(condition, func(t *testing.T) {
+			t.Parallel()
+			w := find.Usual()
+			result, err := find.Search{World: w, Goals: []find.Goal{goal(t, condition)}, Runs: 100}.Run(t.Context(), find.Result{})
+			require.NoError(t, err)
+			witness, err := w.Shrink(goal(t, condition), result.Found[0])
+			require.NoError(t, err)
+			text := witness.Script(mustParse(t, condition))
+			playsWell(t, text)
+			file, err := script.Parse(text)
+			require.NoError(t, err)
+			for i := 1; i < len(file.Commands)-1; i++ { // between the title and the expectation
+				fewer := *file
+				fewer.Commands = slices.Delete(slices.Clone(file.Commands), i, i+1)
+				played, err := script.Run(&fewer)
+				require.NoError(t, err)
+				require.NotEmpty(t, played.Differences, "%v is not necessary in\n%s", file.Commands[i].Action, text)
+			}
 		})
 	}
 }

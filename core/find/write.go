@@ -22,7 +22,7 @@ func (w Witness) Script(c script.Condition) string {
 func (w Witness) ScriptContext(ctx context.Context, c script.Condition) string {
 	lines, end := commands(w)
 	if !w.shortest {
-		lines = w.condense(ctx, lines, c)
+		lines = w.prune(ctx, w.condense(ctx, lines, c), c)
 	}
 	var b strings.Builder
 	b.WriteString(script.Format(w.Config, nil))
@@ -141,6 +141,16 @@ func (w Witness) condense(ctx context.Context, lines []string, c script.Conditio
 				lines = shorter
 				break
 			}
+		}
+	}
+	return lines
+}
+
+// prune removes the commands whose work a later stabilize does anyway.
+func (w Witness) prune(ctx context.Context, lines []string, c script.Condition) []string {
+	for i := 0; i < len(lines) && slices.Contains(lines[i:], "stabilize") && ctx.Err() == nil; i++ {
+		if fewer := slices.Concat(lines[:i], lines[i+1:]); w.holds(fewer, c) {
+			return w.prune(ctx, fewer, c)
 		}
 	}
 	return lines
