@@ -43,12 +43,13 @@ type election struct {
 	term      core.Term
 	first     core.NodeID // that campaigned
 	contested bool        // others did, too
+	counted   bool        // as split; a node that is behind can still campaign in its term later
 }
 
 // countSplit counts the event if it split the votes. Call it before follow gets the event's
 // changes.
 func (e *elections) countSplit(cluster *core.Cluster, effects core.Effects) {
-	if len(e.open) > 0 && votes.Split(cluster, effects, e.contested) != 0 {
+	if len(e.open) > 0 && votes.Split(cluster, effects, e.count) != 0 {
 		e.split++
 	}
 }
@@ -73,10 +74,13 @@ func (e *elections) campaigns(id core.NodeID, term core.Term) {
 	e.open = append(e.open, election{term: term, first: id})
 }
 
-func (e *elections) contested(term core.Term) bool {
-	for _, one := range e.open {
-		if one.term == term {
-			return one.contested
+// count marks an election that is over as counted. It returns false if only one node campaigned in it, or if it was
+// counted before.
+func (e *elections) count(term core.Term) bool {
+	for i := range e.open {
+		if one := &e.open[i]; one.term == term && one.contested && !one.counted {
+			one.counted = true
+			return true
 		}
 	}
 	return false

@@ -59,3 +59,25 @@ expect mistakes > 0
 		})
 	}
 }
+
+// S5 campaigns in term 1 long after its votes were split, and loses, too.
+func TestATermIsSplitOnlyOnce(t *testing.T) {
+	t.Parallel()
+	file, err := script.Parse(`glassraft 1
+add-nodes 5 voters=(1,2,3,4,5)
+partition 1,3 | 2,4 | 5
+campaign 1
+campaign 2
+stabilize
+campaign 1
+campaign 2
+expect split-votes = 1
+campaign 5
+campaign 5
+expect split-votes = 1
+`)
+	require.NoError(t, err)
+	result, err := script.Run(file)
+	require.NoError(t, err)
+	require.Empty(t, result.Differences)
+}

@@ -3,8 +3,10 @@ package votes
 import "glassraft/core"
 
 // Split returns the node at which the votes of a term turned out to be split in an event:
-// the term's last candidate, which gives up. contested reports whether at least two nodes
-// campaigned in a term, and none won. Split returns 0 if there is no such node.
+// the term's last candidate, which gives up. Split returns 0 if there is no such node.
+//
+// Split calls contested for a term that nobody can win any more. It reports whether at least
+// two nodes campaigned in that term, and none won.
 func Split(c *core.Cluster, effects core.Effects, contested func(core.Term) bool) core.NodeID {
 	for _, fx := range effects {
 		changed, is := fx.(core.StateChanged)
