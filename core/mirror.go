@@ -147,6 +147,12 @@ func sameFields(library, mirror reflect.Type, path string) error {
 			return fmt.Errorf("%w: %s.%s is new", ErrLibraryChanged, path, library.Field(i).Name)
 		}
 		is, was := library.Field(i), mirror.Field(i)
+		if _, known := mirror.FieldByName(is.Name); !known && library.NumField() > mirror.NumField() {
+			return fmt.Errorf("%w: %s.%s is new", ErrLibraryChanged, path, is.Name)
+		}
+		if _, kept := library.FieldByName(was.Name); !kept && library.NumField() < mirror.NumField() {
+			return fmt.Errorf("%w: %s.%s is missing", ErrLibraryChanged, path, was.Name)
+		}
 		if is.Name != was.Name || is.Offset != was.Offset {
 			return fmt.Errorf("%w: %s.%s at %d was .%s at %d", ErrLibraryChanged, path, is.Name, is.Offset, was.Name, was.Offset)
 		}
