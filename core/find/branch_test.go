@@ -78,7 +78,8 @@ func TestWayEndsWithTheSameChange(t *testing.T) {
 		last func(*find.Run) bool
 		max  int // events
 	}{
-		{"a node wins an election", leads(3), 7},
+		{"a node wins the first election", leads(0), 7},
+		{"a node wins while another one leads", leads(3), 11},
 		{"a node applies a request", func(r *find.Run) bool {
 			fx, is := r.Effects.First(core.KindApplied).(core.Applied)
 			return is && fx.Node == 2 && len(fx.Entry.GetData()) > 0
@@ -110,4 +111,33 @@ func TestWayEndsWithTheSameChange(t *testing.T) {
 			require.True(t, row.last(&find.Run{Cluster: c, Effects: effects}))
 		})
 	}
+}
+
+// People ask for the way to a moment because of what is rare about it, even if its last event is an ordinary one.
+func TestWayKeepsWhatIsRare(t *testing.T) {
+	t.Parallel()
+	for _, condition := range []string{"leaders = 2", "violated(Election Safety) > 0"} {
+		w := find.Usual()
+		w.Config.Options.Breaks = core.BreaksOf(core.BreakVoteNotPersisted)
+		result, err := find.Search{World: w, Goals: []find.Goal{goal(t, condition)}, Runs: 1000}.Run(t.Context(), find.Result{})
+		require.NoError(t, err)
+		witness, err := w.Shrink(goal(t, condition), result.Found[0])
+		require.NoError(t, err)
+		way, err := find.Way(witness.Config, append(witness.Events, core.Ready{Node: leaderAfter(t, witness)}))
+		require.NoError(t, err)
+		require.True(t, reaches(t, witness.Config, way, condition), condition)
+	}
+}
+
+// leaderAfter returns the node that the last event of a run makes the leader.
+func leaderAfter(t *testing.T, w find.Witness) core.NodeID {
+	t.Helper()
+	c, err := core.NewCluster(w.Config)
+	require.NoError(t, err)
+	var effects core.Effects
+	for _, e := range w.Events {
+		effects, err = c.Do(e)
+		require.NoError(t, err)
+	}
+	return effects.First(core.KindStateChanged).(core.StateChanged).Node
 }

@@ -85,6 +85,9 @@ func (c Coverage) String() string {
 		}
 		b.WriteString("\n")
 	}
+	if runs := c["effect NodePanicked"]; runs > 0 {
+		fmt.Fprintf(&b, "a node panicked in %d of the runs; the condition any.panic != none finds one\n", runs)
+	}
 	return b.String()
 }
 

@@ -7,12 +7,13 @@
 //
 // Read world.go first (what happens in a run), then run.go (when it reaches its goal), search.go,
 // witness.go (Shrink) and shrink.go (how). A run is shrunk by doing it again with fewer events, so
-// plan.go describes messages in a way that survives that, and plain.go prefers events that are easy to read.
-// write.go turns the result into a script. explore.go is the exhaustive search.
+// plan.go describes messages in a way that survives that, plain.go prefers events that are easy to
+// read, and retell.go untangles them. write.go turns the result into a script. explore.go is the
+// exhaustive search.
 //
 //	func TestMachine(t *testing.T) {
 //		world := find.Usual()
 //		world.Machine = func() fsm.StateMachine { return &machine{} }
-//		find.Never(t, world, 200, "not safe")
+//		find.Never(t, world, 200, "not safe or any.panic != none")
 //	}
 package find

@@ -56,25 +56,18 @@ func Example_stateMachine() {
 	// config seed=1
 	// title not safe
 	//
-	// add-nodes 3 voters=(1) learners=(2,3)
+	// add-nodes 2 voters=(1) learners=(2)
 	// campaign 1
 	// process-ready 1
-	// process-ready 1
-	// deliver-msgs 2
-	// propose 2 set x 1
+	// propose 1 set x 1
 	// stabilize
 	// propose 1 set x 1
-	// process-ready 1
-	// deliver-msgs 3
-	// process-ready 3
-	// snapshot 3
-	// process-ready 1
-	// deliver-msgs 3
-	// process-ready 3
-	// crash 3
-	// restart 3
-	// process-ready 3
+	// snapshot 2
+	// stabilize
+	// crash 2
+	// restart 2
+	// process-ready 2
 	//
-	// say S3 answers entry 1/3 with "1"; S1 answered it with "2".
+	// say S2 answers entry 1/3 with "1"; S1 answered it with "2".
 	// expect not safe
 }

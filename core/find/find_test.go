@@ -140,6 +140,32 @@ func TestNoCommandCanGo(t *testing.T) {
 	}
 }
 
+// People propose to the leader, need no more nodes than the condition does, and let time pass in one line.
+func TestScriptsAreAsShortAsAPersons(t *testing.T) {
+	t.Parallel()
+	for condition, linesMax := range map[string]int{"commit >= 5": 8, "time > 2s": 2} {
+		w := find.Usual()
+		result, err := find.Search{World: w, Goals: []find.Goal{goal(t, condition)}, Runs: 100}.Run(t.Context(), find.Result{})
+		require.NoError(t, err)
+		witness, err := w.Shrink(goal(t, condition), result.Found[0])
+		require.NoError(t, err)
+		text := witness.Script(mustParse(t, condition))
+		file, err := script.Parse(text)
+		require.NoError(t, err)
+		require.LessOrEqual(t, len(file.Commands), linesMax+len([]string{"title", "expect"}), text)
+	}
+}
+
+// Without retell.go, this run keeps 44 events.
+func TestTangledRunsShrink(t *testing.T) {
+	t.Parallel()
+	w := find.Usual()
+	w.Config.Options.Breaks = core.BreaksOf(core.BreakSnapshotOfOldMembership)
+	witness, err := w.Shrink(goal(t, "any.panic != none"), find.Found{Seed: 1210, Events: 323})
+	require.NoError(t, err)
+	require.LessOrEqual(t, len(witness.Events), 30)
+}
+
 // playsWell runs a script and requires that it does what it says.
 func playsWell(t *testing.T, text string) {
 	t.Helper()

@@ -15,8 +15,11 @@ type T interface {
 }
 
 // Never reports an error if a condition ever holds in the first runs of a world. The error has the
-// run as a script, as short as possible. Never logs what happened in the runs, because a test
-// proves little if nothing did.
+// run as a script, as short as possible. So has the error for a state machine that fails in Snapshot
+// or Restore. Never logs what happened in the runs, because a test proves little if nothing did.
+//
+// A node that panics goes down, which breaks no guarantee. To catch that too, use the condition
+// "not safe or any.panic != none".
 func Never(t T, w World, runs int, condition string) {
 	t.Helper()
 	c, err := script.ParseCondition(condition)
@@ -26,6 +29,12 @@ func Never(t T, w World, runs int, condition string) {
 	}
 	goal := When(c)
 	result, err := Search{World: w, Goals: []Goal{goal}, Runs: runs}.Run(t.Context(), Result{})
+	if machineFails(err) {
+		if text, gone := w.failingScript(t.Context(), uint64(result.Done)+1); gone == nil {
+			t.Errorf("%v\nThe same, as short as possible. Its last command fails:\n\n%s", err, text)
+			return
+		}
+	}
 	if err != nil {
 		t.Errorf("%v", err)
 		return

@@ -2,6 +2,7 @@ package find
 
 import (
 	"fmt"
+	"iter"
 	"slices"
 
 	"go.etcd.io/raft/v3/raftpb"
@@ -15,6 +16,8 @@ import (
 type plan struct {
 	config core.Config
 	steps  []step
+	// settles: all routine work is done after each step. See retell.go.
+	settles bool
 }
 
 type step struct {
@@ -120,14 +123,10 @@ func (p plan) play(s *shrinker, atEnd bool) (done plan, reached bool) {
 		return done, true
 	}
 	t := newTracer(r.Cluster.Events())
-	for _, each := range p.steps {
-		e, possible := each.in(r.Cluster)
-		if !possible || !legal(r.Cluster, e) {
-			continue
-		}
+	for e := range p.eventsIn(r.Cluster) {
 		next := step{event: e, causes: t.causes(r.Cluster, e)}
 		next.about, next.ahead = addressOf(r.Cluster, core.MessageOf(e), t.before)
-		if r.do(e) != nil {
+		if err := r.do(e); err != nil && !(machineFails(err) && s.goal(r)) { // The failure may be the goal: see failure.go.
 			continue
 		}
 		t.done(e, len(done.steps))
@@ -137,6 +136,22 @@ func (p plan) play(s *shrinker, atEnd bool) (done plan, reached bool) {
 		}
 	}
 	return done, atEnd && s.goal(r)
+}
+
+// eventsIn yields the plan's events for a cluster in which the caller does them, without those that a search may not do.
+func (p plan) eventsIn(c *core.Cluster) iter.Seq[core.Event] {
+	return func(yield func(core.Event) bool) {
+		for _, each := range p.steps {
+			if e, possible := each.in(c); possible && legal(c, e) && !yield(e) {
+				return
+			}
+			for i := 0; p.settles && i < routineMax && routine(c) != nil; i++ {
+				if !yield(routine(c)) {
+					return
+				}
+			}
+		}
+	}
 }
 
 // following returns some steps in a row and all that would not have happened without them.

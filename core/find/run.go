@@ -18,6 +18,7 @@ type Run struct {
 	Effects core.Effects // what it did
 
 	message *core.Message // that the latest event delivered; nil if it delivered none
+	failed  core.Event    // the event that was refused because a state machine failed; nil if none was
 
 	frame  *view.Frame
 	seen   int  // the number of events when frame was captured
@@ -68,6 +69,9 @@ func (r *Run) do(e core.Event) error {
 	}
 	effects, err := r.Cluster.Do(e)
 	if err != nil {
+		if machineFails(err) {
+			r.failed = e
+		}
 		return err
 	}
 	r.Event, r.Effects, r.message = e, effects, message

@@ -25,17 +25,25 @@ type shrinker struct {
 	blamed bool
 }
 
-// shrink makes the run simpler until no event, no pair of events, no node and no option can be
-// left out of it.
+// shrink makes the run as simple as it can.
 func (s *shrinker) shrink() {
 	// A run that continues from a given moment cannot change its nodes or options.
 	s.blamed = s.moment == nil && s.blames(s.best)
 	s.removeMost()
+	s.reduce()
+	s.retell()
+}
+
+// reduce makes the run simpler until no event, no pair of events, no node and no option can be
+// left out of it.
+func (s *shrinker) reduce() {
 	for again := true; again && s.ctx.Err() == nil; {
 		again = s.removeKinds()
+		again = s.try(s.best.direct()) || again
 		again = s.moment == nil && s.simplifyNodes() || again
 		again = s.removeCauses() || again
 		again = s.removeChunks() || again
+		again = s.joinTicks() || again
 		again = s.simplify() || again
 		again = s.removePairs() || again
 	}

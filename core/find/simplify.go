@@ -13,12 +13,26 @@ func (s *shrinker) simplify() bool {
 	changed := s.moment == nil && s.simplifyConfig()
 	for i := 0; i < len(s.best.steps); i++ {
 		for _, e := range simplerEvents(s.best.steps[i].event) {
-			p := plan{s.best.config, slices.Clone(s.best.steps)}
+			p := plan{config: s.best.config, steps: slices.Clone(s.best.steps)}
 			p.steps[i].event = e
 			if s.try(p) {
 				changed = true
 				break
 			}
+		}
+	}
+	return changed
+}
+
+// joinTicks tries to replace the ticks of a node that follow each other by a single event.
+func (s *shrinker) joinTicks() bool {
+	changed := false
+	for i := len(s.best.steps) - 1; i > 0; i = min(i, len(s.best.steps)) - 1 {
+		first, _ := s.best.steps[i-1].event.(core.Tick)
+		if second, is := s.best.steps[i].event.(core.Tick); is && first.Node == second.Node {
+			p := s.best.without(map[int]bool{i: true})
+			p.steps[i-1].event = core.Tick{Node: first.Node, Count: first.Count + second.Count}
+			changed = s.try(p) || changed
 		}
 	}
 	return changed
@@ -35,7 +49,7 @@ func (s *shrinker) simplifyConfig() bool {
 				return false
 			}
 		}
-		if s.try(plan{config, s.best.steps}) {
+		if s.try(plan{config: config, steps: s.best.steps}) {
 			s.simplifyConfig()
 			return true
 		}

@@ -7,10 +7,12 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/check"
 )
 
 // Way returns the shortest run in which the same thing happens as in the last event of another: the
-// same change on the same node. It begins with the same nodes.
+// same change on the same node. It begins with the same nodes. It also keeps what is rare at that
+// moment: the guarantees that are broken, and several leaders at once.
 func Way(config core.Config, events []core.Event) ([]core.Event, error) {
 	first := slices.IndexFunc(events, func(e core.Event) bool {
 		return e.Kind() != core.KindAddNodes && e.Kind() != core.KindMend
@@ -28,9 +30,34 @@ func Way(config core.Config, events []core.Event) ([]core.Event, error) {
 			return nil, err
 		}
 	}
-	s := shrinker{ctx: context.Background(), goal: happens(changesIn(r)[0]), moment: w.moment}
+	same, rare := happens(changesIn(r)[0]), rarityOf(r)
+	s := shrinker{ctx: context.Background(), goal: func(r *Run) bool { return same(r) && rarityOf(r).includes(rare) }, moment: w.moment}
 	err = s.shorten(config, events[first:])
 	return slices.Concat(events[:first], s.best.events()), err
+}
+
+// rarity is what is unusual about a moment.
+type rarity struct {
+	rivals int // the number of leaders beyond the first
+	broken []check.Property
+}
+
+func rarityOf(r *Run) rarity {
+	leaders := 0
+	for _, n := range r.Cluster.Nodes() {
+		if n.IsLeader() {
+			leaders++
+		}
+	}
+	now := rarity{rivals: max(leaders-1, 0)}
+	for _, v := range r.Checker.Violations() {
+		now.broken = append(now.broken, v.Property)
+	}
+	return now
+}
+
+func (r rarity) includes(other rarity) bool {
+	return r.rivals >= other.rivals && !slices.ContainsFunc(other.broken, func(p check.Property) bool { return !slices.Contains(r.broken, p) })
 }
 
 // change is something that an event did.

@@ -146,9 +146,9 @@ func (w Witness) condense(ctx context.Context, lines []string, c script.Conditio
 	return lines
 }
 
-// prune removes the commands whose work a later stabilize does anyway.
+// prune removes the commands whose work a later one does anyway, such as a stabilize or a deliver-msgs.
 func (w Witness) prune(ctx context.Context, lines []string, c script.Condition) []string {
-	for i := 0; i < len(lines) && slices.Contains(lines[i:], "stabilize") && ctx.Err() == nil; i++ {
+	for i := 0; i < len(lines) && len(lines) <= followedMax && ctx.Err() == nil; i++ {
 		if fewer := slices.Concat(lines[:i], lines[i+1:]); w.holds(fewer, c) {
 			return w.prune(ctx, fewer, c)
 		}

@@ -9,6 +9,7 @@ import (
 	"io"
 	"os"
 	"runtime/debug"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -93,6 +94,7 @@ func prepareFind(flags *flag.FlagSet) work {
 			return err
 		}
 		f.noteSlips()
+		flags.Visit(f.noteUnused)
 		do := f.find
 		if f.explorer.depth > 0 {
 			do = f.explore
@@ -114,6 +116,16 @@ func (f *finder) noteSlips() {
 		if node := c.LastNode(); int(node) > f.world.Nodes {
 			fmt.Fprintf(f.stderr, "note: %v is about %v, but the runs begin with %s\n", c, node, count(f.world.Nodes, "node"))
 		}
+	}
+}
+
+// noteUnused points out a flag that is for the other kind of search.
+func (f *finder) noteUnused(set *flag.Flag) {
+	switch exhaustive := f.explorer.depth > 0; {
+	case exhaustive && slices.Contains([]string{"runs", "events", "clients", "weather", "surprises", "shortest", "cores"}, set.Name):
+		fmt.Fprintf(f.stderr, "note: -%s has no effect with -depth\n", set.Name)
+	case !exhaustive && slices.Contains([]string{"campaigns", "proposals", "crashes"}, set.Name):
+		fmt.Fprintf(f.stderr, "note: -%s has no effect without -depth\n", set.Name)
 	}
 }
 

@@ -79,6 +79,10 @@ func TestFindNotesSlips(t *testing.T) {
 	require.Contains(t, errs, "note: S9.role = leader is about S9, but the runs begin with 3 nodes\n")
 	require.Contains(t, errs, "note: leader.up = false can never hold")
 	require.Equal(t, 2, strings.Count(errs, "note:"))
+	_, _, errs = found(t, "-runs", "1", "-crashes", "1", "safe")
+	require.Contains(t, errs, "note: -crashes has no effect without -depth\n")
+	_, _, errs = found(t, "-depth", "1", "-weather", "calm", "safe")
+	require.Contains(t, errs, "note: -weather has no effect with -depth\n")
 }
 
 // What a search has found must be printed even if the search is interrupted, or if the results cannot be saved any more.

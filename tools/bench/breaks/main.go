@@ -36,7 +36,7 @@ func main() {
 
 // run searches for harm from every break and then without any, or only from those in args.
 func run(ctx context.Context, args []string, out io.Writer) error {
-	fmt.Fprintf(out, "%-28s%6s%9s%9s%11s%10s\n", "", "runs", "seconds", "events", "shrunk to", "commands")
+	fmt.Fprintf(out, "%-28s%6s%9s%9s%11s%10s%14s\n", "", "runs", "seconds", "events", "shrunk to", "commands", "their events")
 	for _, b := range core.AllBreaks() {
 		if len(args) > 0 && !slices.Contains(args, b.String()) {
 			continue
@@ -91,9 +91,6 @@ func search(ctx context.Context, out io.Writer, b core.Break) error {
 	if o.Validate() != nil {
 		o.AsyncStorageWrites, o.DurableMachine = false, true
 	}
-	if b == core.BreakSnapshotOfOldMembership {
-		world.Nodes = 1 // the old membership must be very different
-	}
 	start := time.Now()
 	goal := find.When(c)
 	result, err := find.Search{World: world, Goals: []find.Goal{goal}, Runs: runsMax}.Run(ctx, find.Result{})
@@ -107,13 +104,30 @@ func search(ctx context.Context, out io.Writer, b core.Break) error {
 	if err != nil {
 		return err
 	}
-	if len(witness.Events) > eventsMax {
-		return fmt.Errorf("shrunk only to %d events (goal: at most %d)", len(witness.Events), eventsMax)
-	}
 	shrunk, err := script.Parse(witness.Script(c))
 	if err != nil {
 		return err
 	}
-	_, err = fmt.Fprintf(out, "%-28v%6d%9.1f%9d%11d%10d\n", b, result.Runs, time.Since(start).Seconds(), witness.Before, len(witness.Events), len(shrunk.Commands))
-	return err
+	played, err := eventsOf(shrunk)
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(out, "%-28v%6d%9.1f%9d%11d%10d%14d\n", b, result.Runs, time.Since(start).Seconds(), witness.Before, len(witness.Events), len(shrunk.Commands), played)
+	if most := max(len(witness.Events), played); most > eventsMax {
+		return fmt.Errorf("shrunk only to %d events (goal: at most %d)", most, eventsMax)
+	}
+	return nil
+}
+
+// eventsOf plays a script and returns its number of events. A stabilize may do more than the events that it replaces.
+func eventsOf(file *script.File) (int, error) {
+	runner, err := script.NewRunner(file)
+	if err != nil {
+		return 0, err
+	}
+	runner.Mute()
+	if result := runner.Run(); len(result.Differences) > 0 {
+		return 0, fmt.Errorf("the script does not hold: %v", result.Differences[0])
+	}
+	return len(runner.History().Events()), nil
 }

@@ -1,0 +1,58 @@
+package find_test
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core"
+	"glassraft/core/find"
+	"glassraft/fsm"
+)
+
+// listener collects what Never tells a test.
+type listener struct {
+	*testing.T
+	logs, errors string
+}
+
+func (l *listener) Logf(format string, args ...any)   { l.logs += fmt.Sprintf(format, args...) }
+func (l *listener) Errorf(format string, args ...any) { l.errors += fmt.Sprintf(format, args...) }
+
+// unsaved is a state machine that can't take a snapshot once it has applied a request.
+type unsaved struct{ counter }
+
+func (u *unsaved) Snapshot() ([]byte, error) {
+	if u.count > 0 {
+		return nil, errors.New("too large")
+	}
+	return u.counter.Snapshot()
+}
+
+func TestNeverShrinksARunInWhichTheMachineFails(t *testing.T) {
+	t.Parallel()
+	w := find.Usual()
+	w.Machine = func() fsm.StateMachine { return &unsaved{} }
+	test := &listener{T: t}
+	find.Never(test, w, 50, "term > 1000")
+	reason, text, found := strings.Cut(test.errors, "\n\nglassraft 1\n")
+	require.True(t, found, test.errors)
+	require.Contains(t, reason, "state machine failed in Snapshot: too large")
+	require.True(t, strings.HasSuffix(text, "\npropose 1 set x 1\nprocess-ready 1\nprocess-ready 1\nsnapshot 1\n"), text)
+}
+
+// A panic breaks no guarantee, so a search for those would not mention it.
+func TestNeverLogsPanics(t *testing.T) {
+	t.Parallel()
+	w := find.Usual()
+	test := &listener{T: t}
+	find.Never(test, w, 5, "term > 1000")
+	require.NotContains(t, test.logs, "panicked")
+	w.Config.Options.Breaks = core.BreaksOf(core.BreakAppliedTooHigh)
+	find.Never(test, w, 5, "term > 1000")
+	require.Contains(t, test.logs, "a node panicked in ")
+	require.Empty(t, test.errors)
+}
