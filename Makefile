@@ -106,7 +106,7 @@ bench-web: ## measure the page in a browser; AGAINST=COMMIT compares it with the
 find-breaks: ## find a run for each mistake that a driver can make, and shrink it
 	@go run ./tools/bench/breaks
 
-screenshots: ## take pictures of the page at interesting moments, light and dark, wide and narrow
+screenshots: ## take pictures of the page at interesting moments, light and dark, in four widths
 	@go run ./tools/screenshots
 
 figure16: ## repeat the experiment of the Raft paper's Figure 16 with the real library

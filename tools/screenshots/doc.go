@@ -1,5 +1,5 @@
 // Command screenshots takes pictures of the page at interesting moments, in light and
-// dark colours, in a wide window and on a phone, for people to look at:
+// dark colours, at 390, 1280, 1440 and 1920 px, for people to look at:
 //
 //	go run ./tools/screenshots [-o .build/screenshots] [NAME ...]
 //

@@ -35,6 +35,10 @@ type view struct {
 var views = []view{
 	{"light", 1440, 900, "light", false},
 	{"dark", 1440, 900, "dark", false},
+	{"laptop", 1280, 720, "light", false},
+	{"laptop-dark", 1280, 720, "dark", false},
+	{"projector", 1920, 1080, "light", false},
+	{"projector-dark", 1920, 1080, "dark", false},
 	{"phone", 390, 844, "light", true},
 	{"phone-dark", 390, 844, "dark", true},
 }
@@ -42,7 +46,7 @@ var views = []view{
 func run() error {
 	out := flag.String("o", filepath.Join(".build", "screenshots"), "folder for the pictures")
 	flag.Parse()
-	ctx, cancel := context.WithTimeout(context.Background(), 5*time.Minute)
+	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Minute)
 	defer cancel()
 
 	url, stop, err := serve(ctx)

@@ -60,6 +60,10 @@ var moments = []moment{
 	{"form", until + `until(leader); glassraft.step(40); click("menu.Cluster"); await new Promise((done) => setTimeout(done, 200)); click("menu.Network.partition");`},
 	{"palette", until + `until(leader); glassraft.step(40); document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "k", ctrlKey: true, bubbles: true }));`},
 	{"present", until + `until(leader); glassraft.step(30); document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "P", shiftKey: true, bubbles: true }));`},
+	{"present-lesson", clicks + `location.hash = "lesson.figure-8-overwritten.6"; await soon(); await soon(); document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "P", shiftKey: true, bubbles: true }));`},
+	{"lessons", clicks + `glassraft.pause(); click("lessons");`},
+	{"help", clicks + `glassraft.pause(); document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "?", bubbles: true }));`},
+	{"share", until + `until(leader); click("share");`},
 	{"conflict", until + `
 		until(leader);
 		const old = leader(glassraft.frame()).id;
