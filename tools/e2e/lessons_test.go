@@ -37,7 +37,7 @@ func (p *page) answer(choice int) {
 // lessonEnds reports whether the lesson is at its end.
 func (p *page) lessonEnds() bool {
 	p.t.Helper()
-	return !p.exists("lesson-next") || p.attribute("lesson-next", "aria-disabled") == "true"
+	return !p.exists("lesson-next")
 }
 
 // A click on the page's name leads from a lesson to the start page, which offers a way back to the same step.

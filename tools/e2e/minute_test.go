@@ -5,6 +5,7 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 
@@ -55,6 +56,20 @@ func TestTheFirstMinuteOfAVisitor(t *testing.T) {
 	p.Reload(t)
 	p.WaitReady(t)
 	require.False(t, p.exists("tour-leave"), "a second visit does not show the first minute")
+}
+
+// The text above the nodes grows and shrinks, and so could push them around.
+func TestTheFirstMinuteStandsStillOnAPhone(t *testing.T) {
+	t.Parallel()
+	p := startPage(t, viewport(390, 844, chromedp.EmulateMobile))
+	top := p.box(testID("stage")).Y
+	p.hurry("lesson-next")
+	require.Equal(t, top, p.box(testID("stage")).Y)
+	p.clickOnly(testID("lesson-next"))
+	p.WaitUntil(t, query(testID("lesson-choice"))+" !== null")
+	p.clickOnly(testID("lesson-choice"))
+	p.WaitUntil(t, query(testID("lesson-verdict"))+" !== null || "+query(testID("first-lesson"))+" !== null")
+	require.Equal(t, top, p.box(testID("stage")).Y)
 }
 
 // Pause and Skip work with the mouse, and with the keys that they name.

@@ -1,6 +1,7 @@
 package e2e_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -37,8 +38,14 @@ func TestFindOnThePage(t *testing.T) {
 	require.Contains(t, p.found(), "Found: leaders = 2.")
 	p.callText("do", "expect leaders = 2")
 	require.Greater(t, p.frame().Event, event)
+	require.Equal(t, "true", p.attribute("timeline-axis", "aria-pressed"), "the branch takes no time")
+	_, saved := p.Download(t, func() { p.menu("save-script") })
+	require.True(t, strings.HasSuffix(string(saved), "\nexpect leaders = 2\n"), "%s", saved)
 
 	p.menu("way")
 	require.Contains(t, p.found(), "The same happens here after only")
 	require.Less(t, p.frame().Event, event)
+	p.callText("do", "expect leaders = 2")
+	p.press("banner-branch")
+	require.False(t, p.exists("banner"))
 }

@@ -24,6 +24,7 @@ import (
 	"glassraft/wasm/app/course"
 	"glassraft/wasm/app/keep"
 	"glassraft/wasm/app/link"
+	"glassraft/wasm/app/stage"
 	"glassraft/wasm/scene"
 	"glassraft/web"
 )
@@ -482,6 +483,23 @@ func (g *gatherer) rare() {
 		"read 2 x\nprocess-ready 2\ndeliver-msgs 1\n"))
 	g.look(m)
 	require.Error(g.t, m.Whole(func() error { panic("a fault") }))
+	g.look(m)
+
+	m = g.page()
+	require.NoError(g.t, m.Load("glassraft 1\nconfig async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n"))
+	g.act(m, "tab", app.TabClients)
+	for _, line := range []string{"propose 2 set x 1", "run until S2.last = 2", "run until S2.commit = 2", "read 3 x", "partition 3"} { // why requests wait
+		require.NoError(g.t, m.Do(line))
+		g.look(m)
+	}
+	require.Error(g.t, m.Update(app.DrawLine{To: stage.Place{X: 1}, Done: true}))
+	g.look(m)
+	g.act(m, "open-lesson", "lesson.figure-8-overwritten.8") // a step that is gone
+	g.act(m, "script-new", "")
+	const says = "glassraft 1\nsay {leader}\n"
+	require.NoError(g.t, m.Update(app.Typed{Text: says, Caret: len(says)}))
+	g.look(m)
+	g.act(m, "share", "")
 	g.look(m)
 
 	const three = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize log-level=none\npropose 1 set x 1\nstabilize log-level=none\n"

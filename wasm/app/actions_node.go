@@ -95,7 +95,7 @@ var nodeActions = []Action{
 	{
 		ID: "timeout", Label: "Election timeout …", Menu: "Node", Help: "Set how many ticks the node waits without a leader before it starts an election; lasts until it draws a new timeout",
 		Enabled:  hasNode,
-		Fields:   []Field{anyNodeField, {Name: "timeout", Page: "ticks", Label: "Ticks", Kind: FieldNumber, Default: func(m *Model) string { return fmt.Sprint(m.Config().Options.ElectionTick) }, Hint: "One tick is a millisecond, unless the run has another tick length"}},
+		Fields:   []Field{anyNodeField, {Name: "timeout", Page: "ticks", Label: "Ticks", Kind: FieldNumber, Default: timeoutTicks, Hint: "One tick is a millisecond, unless the run has another tick length"}},
 		Commands: commandOf("set-randomized-election-timeout"),
 	},
 	{
@@ -148,6 +148,16 @@ var anyNodeField = Field{
 	Name: "node", Label: "Node", Kind: FieldSelect,
 	Options: func(m *Model) []Option { return nodeOptions(m, func(*Model, core.NodeID) bool { return true }) },
 	Default: func(m *Model) string { return fmt.Sprint(max(uint64(m.Node), 1)) },
+}
+
+// timeoutTicks returns the election timeout of the node that anyNodeField offers first, or else the shortest usual one.
+func timeoutTicks(m *Model) string {
+	if n, err := m.history.Cluster().Node(max(m.Node, 1)); err == nil {
+		if timer, runs := n.Timer(); runs && timer.Election {
+			return fmt.Sprint(timer.Total)
+		}
+	}
+	return fmt.Sprint(m.Config().Options.ElectionTick)
 }
 
 func isDown(m *Model, id core.NodeID) bool { n, ok := m.Frame.Node(id); return ok && !n.Up }

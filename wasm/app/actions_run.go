@@ -104,8 +104,12 @@ func handout(form string) Action {
 	}
 }
 
-// outcome returns the state of the cluster as an expect command, so that a saved script checks something.
+// outcome returns an expect command, so that a saved script checks something: the condition that a search has found
+// here, or else the state of the cluster.
 func (m *Model) outcome() string {
+	if m.found.condition != "" && m.found.at == m.history.At() {
+		return "expect " + m.found.condition + "\n"
+	}
 	if len(m.Frame.Nodes) == 0 {
 		return ""
 	}

@@ -6,8 +6,8 @@ import "strconv"
 var timeActions = []Action{
 	{
 		ID: "start", Label: "First event", Key: "Home", Where: WhereToolbar, Help: "Go to the first event",
-		Enabled: func(m *Model) bool { return m.Frame.Event > m.firstSeen() },
-		do:      func(m *Model, _ string) error { return m.seekIndex(m.firstSeen()) },
+		Enabled: func(m *Model) bool { return m.Frame.Event > m.startIndex() },
+		do:      (*Model).toStart,
 	},
 	{
 		ID: "back", Label: "Back", Key: "ArrowLeft", Where: WhereToolbar, Help: "Go back one step",

@@ -2,6 +2,7 @@ package app
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 
 	"glassraft/core/history"
@@ -72,6 +73,9 @@ var timelineActions = []Action{
 				return fmt.Errorf("branch %q: %w", text, errGone)
 			}
 			m.play(false)
+			if slices.ContainsFunc(m.Banner.Buttons, func(b Button) bool { return b.Act.ID == "branch" }) {
+				m.Banner = Banner{} // It is about the branch that the user leaves.
+			}
 			if err := m.seek(history.EventID(id)); err != nil {
 				return err
 			}

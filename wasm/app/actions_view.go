@@ -25,6 +25,11 @@ var viewActions = []Action{
 		do: func(m *Model, _ string) error { m.Look.High = !m.Look.High; return nil },
 	},
 	{
+		ID: "tall", Label: "Larger panel", Help: "Give the room of the logs to the panel below them, or give it back",
+		On: func(m *Model) bool { return m.Look.Tall },
+		do: func(m *Model, _ string) error { m.Look.Tall = !m.Look.Tall; return nil },
+	},
+	{
 		ID: "still", Label: "No motion", Menu: "View", Help: "Show each step at once, without animation",
 		On: func(m *Model) bool { return m.Look.Still },
 		do: func(m *Model, _ string) error { m.Look.Still = !m.Look.Still; return nil },

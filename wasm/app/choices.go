@@ -65,7 +65,7 @@ func (m *Model) list() []Choice {
 	}
 	for i := range m.Frame.Nodes {
 		n := &m.Frame.Nodes[i]
-		choice := Choice{Event: core.Crash{Node: n.ID}, Group: n.Name, What: "crash", Fault: true}
+		choice := Choice{Event: core.Crash{Node: n.ID}, Group: n.Name, What: "click to crash it", Fault: true}
 		if !n.Up {
 			choice.Event, choice.What = core.Restart{Node: n.ID}, "start again"
 		}

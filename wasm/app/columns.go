@@ -7,8 +7,9 @@ import "glassraft/core"
 type Columns struct {
 	Count core.Index
 	// Tight columns have room for an entry's label, but little for the state machine.
-	// Narrow ones have room only for the entry's term.
+	// Narrow ones have room only for the entry's term and three letters.
 	Tight, Narrow bool
+	Stateless     bool // there is no room for the state machine
 }
 
 // The widths of a column and of everything next to the columns, in CSS pixels, as in
@@ -51,6 +52,10 @@ func (m *Model) LogColumns() Columns {
 	if n := fit(besideTight, columnTight); max(longest, labelledMin) <= n {
 		return Columns{Count: n, Tight: true}
 	}
+	some := (longest + columnsStep - 1) / columnsStep * columnsStep
+	if n := fit(besideTight, columnNarrow); max(longest, columnsMin) <= n && m.Player.HasLesson() { // Its texts speak of values.
+		return Columns{Count: max(min(some, n), columnsMin), Tight: true, Narrow: true}
+	}
 	beside, column := besideNarrow, columnNarrow
 	if size.Width < phoneWidth {
 		beside = besideOnPhone
@@ -58,6 +63,5 @@ func (m *Model) LogColumns() Columns {
 			column = columnOnStrip
 		}
 	}
-	some := (longest + columnsStep - 1) / columnsStep * columnsStep
-	return Columns{Count: max(min(some, fit(beside, column)), columnsMin), Tight: true, Narrow: true}
+	return Columns{Count: max(min(some, fit(beside, column)), columnsMin), Tight: true, Narrow: true, Stateless: true}
 }

@@ -56,14 +56,14 @@ func TestFigureSevenFitsBesideALesson(t *testing.T) {
 	}{
 		{509, 4, app.Columns{Count: 5}},
 		{509, 7, app.Columns{Count: 7, Tight: true}},
-		{509, 12, app.Columns{Count: 12, Tight: true, Narrow: true}},
-		{503, 12, app.Columns{Count: 12, Tight: true, Narrow: true}},
-		{503, 40, app.Columns{Count: 16, Tight: true, Narrow: true}},
+		{509, 12, app.Columns{Count: 12, Tight: true, Narrow: true, Stateless: true}},
+		{503, 12, app.Columns{Count: 12, Tight: true, Narrow: true, Stateless: true}},
+		{503, 40, app.Columns{Count: 16, Tight: true, Narrow: true, Stateless: true}},
 		{674, 8, app.Columns{Count: 8}},
 		{674, 11, app.Columns{Count: 11, Tight: true}},
-		{674, 12, app.Columns{Count: 12, Tight: true, Narrow: true}},
+		{674, 12, app.Columns{Count: 12, Tight: true, Narrow: true, Stateless: true}},
 		{374, 4, app.Columns{Count: 4, Tight: true}},
-		{374, 12, app.Columns{Count: 11, Tight: true, Narrow: true}},
+		{374, 12, app.Columns{Count: 11, Tight: true, Narrow: true, Stateless: true}},
 	} {
 		m := filled(t, row.entries)
 		send(t, m, app.Resize{Root: "logs", Size: stage.Size{Width: row.width, Height: 100}})

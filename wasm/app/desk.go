@@ -46,6 +46,7 @@ type Look struct {
 	Blank   bool   // the screen is black, until the next action
 	Still   bool   // no animation
 	High    bool   // high contrast
+	Tall    bool   // outside lessons, the panel below the logs has their room, too
 
 	systemStill bool // the system asks for less motion
 }

@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -104,6 +105,9 @@ func (f *Field) offers(m *Model, value string) bool {
 // ask opens the dialog of an action. arg, unless it is empty, is the value of its first field.
 func (m *Model) ask(a Action, arg string) {
 	m.Dialog, m.Menu = &Dialog{Action: a, Values: a.values(m, arg)}, ""
+	if first := a.Fields[0]; first.Kind == FieldText { // so that typing replaces the example
+		m.send(Select{TestID: "field." + cmp.Or(first.Page, first.Name)})
+	}
 }
 
 // open opens a dialog that is not a form.

@@ -80,7 +80,7 @@ var asking = []struct {
 	{"compact", after(leading, "snapshot 2"), []string{"compact 2 2"}},
 	{"clock", formed, []string{"clock 1 50%"}},
 	{"disk", writing, []string{"disk 1 10%"}},
-	{"timeout", formed, []string{"set-randomized-election-timeout 1 timeout=150"}},
+	{"timeout", formed, []string{"set-randomized-election-timeout 1 timeout=193"}}, // its present one
 	{"promote", withLearner, []string{"propose-conf-change 1 v3"}},
 	{"demote", leading, []string{"propose-conf-change 1 l1"}},
 	{"remove", leading, []string{"propose-conf-change 1 r1"}},

@@ -50,7 +50,8 @@ func TestTheEditorTakesAllOrNothing(t *testing.T) {
 	act(t, m, "script-take", "")
 	f, err := script.Parse(m.Editor.Text)
 	require.NoError(t, err)
-	require.Len(t, f.Commands, 2)
+	require.Len(t, f.Commands, 3)
+	require.IsType(t, script.Expect{}, f.Commands[2].Action, "it checks something")
 }
 
 func TestCompletionStandsAtTheCaret(t *testing.T) {

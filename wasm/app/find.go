@@ -10,6 +10,12 @@ import (
 	"glassraft/wasm/app/search"
 )
 
+// found is a place to which a search has led, and the condition that holds there.
+type found struct {
+	at        history.EventID
+	condition string // "" if there was no search, or it was for the shortest way
+}
+
 // find starts a search for a run that continues from the current event.
 func (m *Model) find(condition string) error {
 	c, err := script.ParseCondition(condition)
@@ -52,10 +58,10 @@ func (m *Model) work(w *search.Work) {
 // searched takes a worker's answer. After an error, the search stays over.
 func (m *Model) searched(msg search.Answered) error {
 	was := m.Search
-	work, found, err := m.Search.Answered(msg)
+	work, events, err := m.Search.Answered(msg)
 	m.work(work)
-	if found != nil {
-		err = m.history.Try(func() error { return m.showFound(was, *found) })
+	if events != nil {
+		err = m.history.Try(func() error { return m.showFound(was, *events) })
 	}
 	return note(err)
 }
@@ -78,7 +84,11 @@ func (m *Model) showFound(s search.Model, events string) error {
 	if err := m.seek(m.history.At()); err != nil {
 		return err
 	}
-	m.Banner = m.foundBanner(s, at, known)
+	m.found, m.Banner = found{m.history.At(), s.Condition}, m.foundBanner(s, at, known)
+	if m.history.At() != s.From && m.Frame.Now-m.history.Time(s.From) < core.Millisecond && !m.Timeline.ByEvent {
+		m.Timeline.Turn() // By time, the whole branch would hide below the cursor.
+		m.Timeline.KeepInSight(m.CursorAxis(), false)
+	}
 	return nil
 }
 

@@ -3,6 +3,8 @@ package app
 import (
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
 
 	"glassraft/core"
 	"glassraft/core/script"
@@ -108,6 +110,16 @@ func (m *Model) lessonKey(key string) string {
 	return ""
 }
 
+// answerKey returns the answer that a letter stands for. Only a presentation shows these letters.
+func (m *Model) answerKey(key string) (choice int, is bool) {
+	letter := strings.ToLower(strings.TrimPrefix(key, "Shift+"))
+	if !m.Look.Present || !m.Player.HasLesson() || m.Player.Left() || m.Film.On() || len(letter) != 1 {
+		return 0, false
+	}
+	choice = int(letter[0]) - 'a'
+	return choice, choice >= 0 && choice < len(m.Player.Read().Choices)
+}
+
 // continueLesson is lessonNext for a press by the user. It ignores a press just after the end of a
 // film: it was meant to end the film, and would skip a text that the user has not read.
 func (m *Model) continueLesson(string) error {
@@ -164,8 +176,29 @@ func (m *Model) answer(choice int) error {
 	return m.minuteOn()
 }
 
+// toStart goes to the first event. In a lesson, that is the event of its first text: the ones before only set the scene.
+func (m *Model) toStart(string) error {
+	if m.Player.HasLesson() {
+		m.Player.Rewind()
+	}
+	return m.seekIndex(m.startIndex())
+}
+
+func (m *Model) startIndex() int {
+	if m.Player.HasLesson() && !m.Incident.Open {
+		if i := slices.Index(m.line(), m.Player.OpeningPlace()); i >= 0 {
+			return i + 1
+		}
+	}
+	return m.firstSeen()
+}
+
 func (m *Model) returnToScript(string) error {
-	err := m.passTo(m.Player.At())
+	n := m.Player.At()
+	if m.Player.Task() != "" {
+		n = m.Player.Done() // The user went back only for the exercise.
+	}
+	err := m.passTo(n)
 	if m.Tab == TabNext && m.Player.HasLesson() {
 		m.Tab = TabLesson
 	}
@@ -352,7 +385,7 @@ func (m *Model) newScript(string) error {
 }
 
 // takeRun opens the run up to the current event in the editor.
-func (m *Model) takeRun(string) error { return m.edit(m.Script()) }
+func (m *Model) takeRun(string) error { return m.edit(m.Script() + m.outcome()) }
 
 // loadScript opens the editor's text in the player. If it is invalid, it stays in the editor.
 func (m *Model) loadScript(string) error {

@@ -176,6 +176,9 @@ func TestAnyWayThroughALessonThatDoesAllAgain(t *testing.T) {
 			require.LessOrEqual(t, p.Read().Step, p.Read().Steps)
 			if rapid.Bool().Draw(t, "return") && p.Left() {
 				at := p.At()
+				if p.Task() != "" { // The user left the lesson for its exercise.
+					at = p.Done()
+				}
 				act(t, m, "script-return", "")
 				require.False(t, p.Left())
 				require.Equal(t, at, p.At())

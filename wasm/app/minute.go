@@ -45,6 +45,13 @@ func (m *Model) Turn() Turn {
 	return TurnOurs
 }
 
+// TextIsPast reports whether a film shows what happens after the lesson's text. In the first minute, the text describes
+// the film, unless it asked the visitor to crash the leader.
+func (m *Model) TextIsPast() bool {
+	_, crashes := m.doomed()
+	return m.Film.On() && (!m.minute || crashes)
+}
+
 // doomed returns the node that the next command crashes, or false if that command is not a crash.
 func (m *Model) doomed() (node core.NodeID, crashes bool) {
 	do, _ := m.Player.Upcoming().(script.Do)

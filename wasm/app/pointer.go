@@ -1,6 +1,7 @@
 package app
 
 import (
+	"errors"
 	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/app/stage"
@@ -54,9 +55,12 @@ func (m *Model) pointer(msg Msg) error {
 
 // cutAlong cuts the links between the nodes on the two sides of a line.
 func (m *Model) cutAlong(from, to stage.Place) error {
+	if !m.Stage.IsLine(from, to) {
+		return nil
+	}
 	sides := m.Stage.Sides(from, to)
 	if len(sides[0]) == 0 {
-		return nil
+		return note(errors.New("this line cuts nothing: draw a straight one with nodes on both sides"))
 	}
 	commands, err := events(m.divide(sides)...)
 	if err != nil {

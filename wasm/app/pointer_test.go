@@ -3,6 +3,7 @@ package app_test
 import (
 	"fmt"
 	"math"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -38,7 +39,8 @@ func TestLineAcrossTheStageDividesTheCluster(t *testing.T) {
 			send(t, m, app.DrawLine{From: row.from, To: row.to})
 			require.Equal(t, &[2]stage.Place{row.from, row.to}, m.Stage.Line, "the line is visible while the user draws it")
 			require.Equal(t, script, m.Script())
-			send(t, m, app.DrawLine{From: row.from, To: row.to, Done: true})
+			_ = m.Update(app.DrawLine{From: row.from, To: row.to, Done: true})
+			require.Equal(t, row.name == "with everybody on one side", strings.HasPrefix(m.Error, "this line cuts nothing"), m.Error)
 			require.Nil(t, m.Stage.Line)
 			if row.want == "" {
 				require.Equal(t, script, m.Script())

@@ -22,6 +22,7 @@ type Run struct {
 	history *history.History
 	byHand  script.Runner // runs the user's commands
 	atDoors bool          // see Doors
+	found   found         // by the last search
 }
 
 // Total returns the number of events on the branch, or in the open logs.

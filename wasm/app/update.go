@@ -289,6 +289,9 @@ func (m *Model) actionForKey(key string) (Act, bool) {
 	if len(key) == 1 && key[0] >= '1' && key[0] <= '9' {
 		return Act{ID: "select", Arg: key}, true
 	}
+	if choice, is := m.answerKey(key); is {
+		return Act{ID: "lesson-answer", Arg: strconv.Itoa(choice)}, true
+	}
 	id := m.lessonKey(key)
 	switch {
 	case m.minute && key == "Escape":

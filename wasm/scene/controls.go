@@ -21,9 +21,15 @@ func (b *builder) page(m *app.Model) {
 		"data-motion", when(m.Look.Still, "none"), "data-present", when(m.Look.Present, "yes"), "data-tab", m.Tab,
 		"data-act", when(m.Look.Blank, "blank"), // A click anywhere brings the page back.
 		"data-lesson", when(m.Player.HasLesson(), "yes"), "data-minute", minuteState(m), "data-writing", when(m.Editor.Open && m.Tab == app.TabScript, "yes"),
-		"data-differs", when(m.Tab == app.TabScript && !m.Editor.Open && m.Player.IsOpen() && m.Player.LooksAtDifference(), "yes"),
+		"data-tall", when(isTall(m), "yes"),
 		"data-new", when(m.Doors(), "yes"), "data-logs", when(m.Incident.Open, "yes"),
 		"data-rows", strconv.Itoa(min(len(m.Frame.Nodes), rowsMax)))
+}
+
+// isTall reports whether the panel below the logs has their room, too: if the user asks for it, or if a script has gone wrong.
+func isTall(m *app.Model) bool {
+	return m.Look.Tall && !m.Player.HasLesson() && !m.Look.Present ||
+		m.Tab == app.TabScript && !m.Editor.Open && m.Player.IsOpen() && m.Player.LooksAtDifference()
 }
 
 // places draws the buttons next to the page's name: lessons and scripts, for example.
@@ -333,7 +339,7 @@ func (b *builder) request(m *app.Model, to string) {
 			"type", "text", "data-input", app.FieldRequest, "data-enter", "propose", "data-testid", "request", "spellcheck", "false", "autocomplete", "off",
 			"aria-invalid", when(m.Refused != "", "true"), "aria-describedby", when(m.Refused != "", "request-error"))
 		if m.Refused != "" {
-			b.text("request", "request.error", "span", "Write it like this: set x 5. "+m.Refused, "class", "error", "id", "request-error", "data-testid", "request-error")
+			b.text("request", "request.error", "span", "Write it like this: set x 5. "+m.Refused, "class", "error", "role", "alert", "id", "request-error", "data-testid", "request-error")
 		}
 	})
 	a, _ := app.ActionByID("propose")

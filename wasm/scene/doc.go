@@ -26,7 +26,7 @@
 //	data-focus     when this value changes, the element gets the focus and is scrolled into view
 //	data-caret     of a field whose text was set: the caret's position, counted from 0
 //
-//	data-theme, data-contrast, data-motion, data-present, data-lesson, data-minute, data-writing, data-differs, data-new, data-logs, data-tab, data-rows
+//	data-theme, data-contrast, data-motion, data-present, data-lesson, data-minute, data-writing, data-tall, data-new, data-logs, data-tab, data-rows
 //	               of the body: how the page looks, which of its panels are shown, and how many rows the logs have
 //
 //	data-index     of a column's head in the logs: its text, where style.css hides the button

@@ -175,7 +175,7 @@ func TestLongLogsAreNarrow(t *testing.T) {
 	m := lessonAt(t, "figure-7.5", stage.Size{Width: 480, Height: 496})
 	require.NoError(t, m.Update(app.Resize{Root: scene.RootLogs, Size: stage.Size{Width: 421}}))
 	s := elements(scene.Draw(m))
-	require.Equal(t, "log tight narrow many", attr(s[scene.RootLogs], "class"))
+	require.Equal(t, "log tight narrow stateless many", attr(s[scene.RootLogs], "class"))
 	for node := 1; node <= 7; node++ {
 		for index := 1; index <= 12; index++ {
 			require.Contains(t, s, fmt.Sprintf("log.%d.%d", node, index))

@@ -2,6 +2,7 @@ package scene
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -81,23 +82,30 @@ func (b *builder) lessonHead(m *app.Model, l player.Reading) {
 func (b *builder) lessonMoves(m *app.Model) {
 	row := b.add("lesson.text", "lesson.moves", "div", "class", "moves", "role", "group", "aria-label", "Lesson")
 	next, ids := m.LessonForward(), []string{"lesson-back"}
+	if next == "lesson-next" && m.Player.Read().Finished && !m.Film.On() {
+		next = "script-restart" // No lesson follows. The keys stay at the end, as in other slides.
+	}
 	if m.Player.Left() {
 		b.playButton(m, row, "lesson-play")
 		ids = nil
 	}
 	for _, id := range append(ids, next) {
 		a, _ := app.ActionByID(id)
-		b.text(row, "lesson.moves."+id, "button", lessonLabels[id], "type", "button", "class", when(id == next, "primary"), "data-act", id, "data-testid", id,
+		b.text(row, "lesson.moves."+id, "button", lessonLabels[id], "type", "button", "class", when(id == next, "primary"), "data-act", id, "data-testid", strings.Replace(id, "script-restart", "lesson-restart", 1),
 			"title", a.Help+keyHint(a.Key), "aria-disabled", when(!a.Enabled(m), "true"), "aria-keyshortcuts", a.Key)
 	}
 }
 
 var lessonLabels = map[string]string{
 	"lesson-back": "Back", "lesson-next": "Continue", "lesson-onward": "Next lesson", "script-return": "Back to it",
+	"script-restart": "Start over",
 }
 
 // lessonWords draws the text or the question. Longer ones are set in a smaller size, so that they fit: see style.css.
 func (b *builder) lessonWords(m *app.Model, l player.Reading) {
+	if l.Task != "" && !slices.Contains(l.Paragraphs, l.Task) && (l.Left || l.Step <= 1) {
+		l.Paragraphs, l.Question, l.Foretold = []string{l.Task}, "", nil // The user has gone back to do it.
+	}
 	if l.Left && l.Question != "" { // The answers are about the lesson's run, not about the user's own.
 		letters := explainedLetters(m)
 		said := b.add("lesson.text", "lesson.said", "div", "class", "said"+when(letters > usualSizeMax, " long"))
@@ -115,17 +123,17 @@ func (b *builder) lessonWords(m *app.Model, l player.Reading) {
 	}
 	asked := utf8.RuneCountInString(l.Question)
 	size := when(letters > most || asked > 72, " long") + when(letters > more || asked > 72 && l.Foretold != nil, " longer")
-	said := b.add("lesson.text", "lesson.said", "div", "class", "said"+size+when(l.Question != "", " asks")+when(m.Film.On() && !m.Minute(), " past"), "aria-live", "polite", "data-in-view", strconv.Itoa(l.Step+1))
+	said := b.add("lesson.text", "lesson.said", "div", "class", "said"+size+when(l.Question != "", " asks")+when(m.TextIsPast(), " past"), "aria-live", "polite", "data-in-view", strconv.Itoa(l.Step+1))
 	if f := l.Foretold; f != nil {
 		b.foretold(said, l.Step, *f)
 	}
 	for i, text := range l.Paragraphs {
-		b.text(said, fmt.Sprintf("lesson.said.%d.%d", l.Step, i), "p", text, "data-testid", "lesson-say")
+		b.text(said, fmt.Sprintf("lesson.said.%d.%d", l.Step, i), "p", text, "class", when(text == l.Task, "task"), "data-testid", "lesson-say")
 	}
 	if l.Question != "" {
 		b.lessonQuestion(m, said, l)
 	}
-	if len(l.Paragraphs) == 0 && l.Question == "" {
+	if len(l.Paragraphs) == 0 && l.Question == "" && !l.Left {
 		b.text(said, "lesson.silent", "p", "This step has no text. Press Continue.", "class", "hint")
 	}
 	if l.Left {

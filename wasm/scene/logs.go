@@ -5,11 +5,15 @@ import (
 	"math"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 )
+
+// rowsMany is the number of nodes above which the rows of the logs are lower.
+const rowsMany = 5
 
 // logs draws a table with a row for each node and a column for each visible index.
 // Consecutive indexes that exist only in snapshots share a column.
@@ -20,8 +24,7 @@ func (b *builder) logs(m *app.Model) {
 	for number := first; number <= last; number++ {
 		seen = append(seen, table.Column(number))
 	}
-	const many = 5
-	b.root(RootLogs, "class", "log"+when(columns.Tight, " tight")+when(columns.Narrow, " narrow")+when(len(m.Frame.Nodes) > many, " many"))
+	b.root(RootLogs, "class", "log"+when(columns.Tight, " tight")+when(columns.Narrow, " narrow")+when(columns.Stateless, " stateless")+when(len(m.Frame.Nodes) > rowsMany, " many"))
 	step := core.Index(1) // the distance between two numbered columns
 	if columns.Narrow && seen[len(seen)-1].Last >= 1000 {
 		step = 2
@@ -123,6 +126,9 @@ func (b *builder) logRow(m *app.Model, n, leader *view.Node, seen []app.Column, 
 			clash = i
 		}
 		c := seenCell{id: e.ID, label: e.Label, text: e.Text, state: entryState(n, e), onDisk: e.OnDisk, clash: i >= clash, selected: m.Index == i, named: named == i}
+		if narrow && len(m.Frame.Nodes) > rowsMany {
+			c.label = "" // only terms, as in Figure 7 of the Raft paper
+		}
 		cells = append(cells, c)
 		b.note(uint64(c.id.Index), uint64(c.id.Term), uint64(len(c.text)), uint64(len(c.label)))
 		b.stamp = append(append(append(b.stamp, c.text...), c.label...), c.state...)
@@ -188,7 +194,7 @@ func logAt(n *view.Node, i core.Index) (view.Entry, bool) {
 	return n.Log.At(i)
 }
 
-// logCell draws an entry. A narrow one shows only its term; the rest is in its title.
+// logCell draws an entry. A narrow one shows only its term and a short value; the rest is in its title.
 func (b *builder) logCell(row, key string, c seenCell, narrow bool) {
 	class := "entry " + termClass(c.id.Term) + " " + c.state
 	note := c.state
@@ -204,14 +210,21 @@ func (b *builder) logCell(row, key string, c seenCell, narrow bool) {
 	cell := b.add(row, key, "td", "class", class+when(c.named, " named")+when(c.selected, " selected"),
 		"title", about, "aria-label", about, "data-act", "select-entry", "data-arg", fmt.Sprint(uint64(c.id.Index)), "data-testid", key)
 	b.text(cell, key+".term", "span", fmt.Sprint(c.id.Term), "class", "term")
-	if narrow {
-		return
+	name, value := "", c.label
+	if i := strings.IndexAny(c.label, "=+"); i > 0 { // x=5, or cart+tea for an append
+		name, value = c.label[:i+1], c.label[i+1:]
 	}
-	if name, value, sets := strings.Cut(c.label, "="); sets {
-		b.text(cell, key+".key", "span", name, "class", "key")
-		b.text(cell, key+".label", "span", value, "class", "label")
-	} else {
+	const narrowMax = 3 // letters
+	switch {
+	case !narrow:
+		if name != "" {
+			b.text(cell, key+".key", "span", name, "class", "key")
+		}
+		b.text(cell, key+".label", "span", value, "class", "label", "translate", when(name != "", "no"))
+	case name != "" && utf8.RuneCountInString(c.label) <= narrowMax:
 		b.text(cell, key+".label", "span", c.label, "class", "label")
+	case name != "" && utf8.RuneCountInString(value) <= narrowMax:
+		b.text(cell, key+".label", "span", value, "class", "label", "translate", when(name != "", "no"))
 	}
 }
 

@@ -281,9 +281,6 @@ func nodeNote(n *view.Node) string {
 		if len(n.Membership.Outgoing) > 0 { // It needs a majority of each configuration.
 			note = plural(len(n.Campaign.Granted), "vote")
 		}
-		if refused := len(n.Campaign.Refused); refused > 0 {
-			note += fmt.Sprintf(", %d refused", refused)
-		}
 		return note
 	}
 	if n.Unknown != nil {
@@ -301,6 +298,8 @@ func nodeDetail(m *app.Model, n *view.Node) string {
 	switch {
 	case !n.Up:
 		return ""
+	case n.Campaign != nil && len(n.Campaign.Refused) > 0: // On the first line, this would cover the next node.
+		return fmt.Sprintf("%d refused", len(n.Campaign.Refused))
 	case n.Standing != view.StandingVoter && n.Standing != "": // "" is unknown
 		return n.Standing
 	case len(n.Membership.Outgoing) > 0:

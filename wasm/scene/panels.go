@@ -13,7 +13,7 @@ import (
 
 // toast shows why the last action failed. It lies over the page, so that nothing moves.
 func (b *builder) toast(m *app.Model) {
-	if m.Error != "" {
+	if m.Error != "" && (m.Error != m.Refused || m.Look.Present) { // The field for requests shows its own.
 		b.in("error.text", m.Error, func() {
 			b.text(RootError, "error.text", "p", m.Error, "class", "error", "role", "alert", "data-testid", "error")
 		})
@@ -180,6 +180,13 @@ func (b *builder) tabs(m *app.Model) {
 			b.tab(RootLooks, "look.", t.id, t.label, on)
 		}
 	}
+	if !lesson && !m.Incident.Open {
+		b.in("tab.tall", m.Look.Tall, func() {
+			a, _ := app.ActionByID("tall")
+			b.text(RootTabs, "tab.tall", "button", map[bool]string{true: "↓", false: "↑"}[m.Look.Tall], "type", "button", "class", "tab tall",
+				"data-act", a.ID, "data-testid", a.ID, "title", a.Help, "aria-label", a.Label, "aria-pressed", fmt.Sprint(m.Look.Tall))
+		})
+	}
 }
 
 func (b *builder) tab(root, prefix, id, label string, on bool) {
@@ -217,7 +224,7 @@ func (b *builder) next(m *app.Model) {
 			if c.Who != "" {
 				b.text(key, "who."+key, "span", c.Who, "class", "who")
 			}
-			b.text(key, "what."+key, "span", c.What+when(c.Done && c.Group != app.GroupBefore, " · you did this here before"), "class", "what")
+			b.text(key, "what."+key, "span", c.What+when(c.Done && c.Group != app.GroupBefore, " · happened here before"), "class", "what")
 			if !c.Fault {
 				b.text(key, "wait."+key, "span", waitText(c.Wait), "class", "wait")
 			}

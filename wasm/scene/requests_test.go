@@ -38,7 +38,7 @@ tr: .waiting
 td: read x
 td: to S1
 td: ○ waiting
-td: .reason 
+td: S1 can't reach a majority
 tr: .done 
 td: set x 3
 td: to S3
@@ -48,7 +48,7 @@ tr: .waiting
 td: set x 2
 td: to S1
 td: ○ waiting
-td: .reason 
+td: S1 can't reach a majority
 tr: .done 
 td: set x 1
 td: to S1
@@ -67,4 +67,21 @@ td: raft dropped the proposal
 	require.NoError(t, m.Do("add-clients 1"))
 	until(t, m, func(*view.Frame) bool { return m.Requests()[0].Client != 0 })
 	require.Contains(t, outline(m, scene.RootAsked), "td: c1 to S")
+}
+
+// A write waits for something else at each stage of its way.
+func TestWhyARequestWaits(t *testing.T) {
+	t.Parallel()
+	m := page(t, 3)
+	require.NoError(t, m.Load("glassraft 1\nconfig async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n"))
+	require.NoError(t, m.Update(app.Act{ID: "tab", Arg: app.TabClients}))
+	for _, row := range [][2]string{
+		{"propose 2 set x 1", "not in S2's log yet"},
+		{"run until S2.last = 2", "in S2's log, but not committed yet"},
+		{"run until S2.commit = 2", "committed, but not applied yet"},
+		{"read 3 x", "S3 must first make sure that it is up to date"},
+	} {
+		require.NoError(t, m.Do(row[0]))
+		require.Contains(t, outline(m, scene.RootAsked), "td: ○ waiting\ntd: "+row[1]+"\n")
+	}
 }

@@ -113,7 +113,7 @@ func enabled(m *app.Model, id string) bool {
 // shortLabels are for buttons that are next to the thing they are about.
 var shortLabels = map[string]string{
 	"script-back": "Back", "script-run": "To the end", "script-restart": "Start over",
-	"script-edit": "Edit", "script-close": "Close", "script-load": "Load and play", "script-cancel": "Discard",
+	"script-edit": "Edit", "script-close": "Close", "script-load": "Load", "script-cancel": "Discard",
 	"lesson-back": "Back",
 }
 
@@ -188,7 +188,7 @@ func (b *builder) scriptPart(p *player.Model, i int) {
 	if isCommand {
 		s.done, s.current, s.passed = i < p.Done(), i == p.At()-1, i < p.At()
 	}
-	inView := s.current
+	inView := s.current || i == 0 && p.At() == 0
 	if next := i + 1; p.LooksElsewhere() {
 		inView = part.First <= p.Looked() && (next == len(p.Parts()) || p.Looked() < p.Parts()[next].First)
 	}
@@ -326,7 +326,7 @@ func (b *builder) editor(e *editor.Model) {
 		// The row is there without words too, so that the editor keeps its height.
 		row := b.add("script.help", "script.words", "div", "class", "words", "role", "group", "aria-label", "What you can write here")
 		for _, word := range e.Words {
-			b.text(row, "script.word."+word, "button", word, "type", "button", "data-act", "script-complete", "data-arg", word, "data-testid", "script-word")
+			b.text(row, "script.word."+word, "button", word, "type", "button", "data-act", "script-complete", "data-arg", word, "translate", "no", "data-testid", "script-word")
 		}
 	})
 }
@@ -345,6 +345,9 @@ func (b *builder) preview(v editor.Preview, wrong bool) {
 	b.text("script.preview", "script.preview.head", "h3", head)
 	for i, text := range v.Paragraphs {
 		b.text("script.preview", fmt.Sprintf("script.preview.%d", i), "p", text)
+	}
+	if strings.Contains(v.Question+strings.Join(v.Paragraphs, ""), "{") {
+		b.text("script.preview", "script.preview.values", "p", "The reader sees the run's own values in place of the braces.", "class", "hint")
 	}
 	b.figure("script.preview", "script.preview.figure", v.Figure)
 	if v.Question == "" {

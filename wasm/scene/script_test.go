@@ -128,7 +128,7 @@ func TestADifferenceHasRoom(t *testing.T) {
 	require.NoError(t, m.Update(app.Act{ID: "script-run"}))
 	differs := func() string {
 		page, _ := find(scene.Draw(m), scene.RootPage)
-		return attr(page, "data-differs")
+		return attr(page, "data-tall")
 	}
 	require.Empty(t, differs(), "the last command is in view")
 	require.NoError(t, m.Update(app.Act{ID: "script-look", Arg: "4"}))

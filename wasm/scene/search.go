@@ -24,6 +24,10 @@ func (b *builder) searching(m *app.Model) {
 	b.in("searching", [2]string{text, part}, func() {
 		b.add(RootNotice, "searching", "p", "class", "banner", "data-testid", "searching")
 		b.text("searching", "searching.text", "span", text)
+		if s.Step == search.Searching { // Screen readers have the bar, and would read out each new number.
+			done := fmt.Sprintf("%.0f of %d runs", s.Part()*search.RunsMax, search.RunsMax)
+			b.text("searching", "searching.runs", "span", done, "class", "runs", "aria-hidden", "true", "data-testid", "searching-runs")
+		}
 		b.add("searching", "searching.part", "progress", "value", part, "aria-label", "Runs done")
 		b.act("searching", m, "find-end", "")
 	})

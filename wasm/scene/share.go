@@ -35,6 +35,9 @@ func (b *builder) shared(m *app.Model) {
 		case m.OpensOnlyHere():
 			b.shareHint("share.file", "This page runs on your computer, so its links open only here. To share this, put the page on the web or send a file.")
 		}
+		if m.Editor.Open {
+			b.shareHint("share.editor", "The text in your editor is not part of this. To share it, press Load there first.")
+		}
 		for _, which := range m.Links() {
 			b.sharedLink(values, which, aboutLink(m, which), which == first)
 		}

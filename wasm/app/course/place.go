@@ -125,6 +125,8 @@ func (at Place) Among(names []string) (step int, missing string) {
 		missing = fmt.Sprintf("This lesson has no step “%s”.", at.Step)
 	}
 	switch step {
+	case wanted: // The step that had this number is gone, and another one is in its place.
+		return step, "This lesson has changed since the link was made. This is its nearest step."
 	case 1:
 		return step, missing + " This is its first one."
 	case len(names):

@@ -7,6 +7,7 @@ import (
 	"sort"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"glassraft/core"
 	"glassraft/core/script"
@@ -22,6 +23,7 @@ type Reading struct {
 	Step, Steps  int // the current step, from 1; 0 before the first
 
 	Paragraphs []string // the text; empty for a question
+	Task       string   // see Model.Task
 	Question   string
 	Choices    []Choice
 	Answered   bool
@@ -29,8 +31,8 @@ type Reading struct {
 	Seen bool
 	// Foretold is the answer to the previous step's question; nil if that step was not a question.
 	Foretold *Foretold
-	// Named are the nodes that the step is about: those in its first expectation with nodes or messages, or
-	// else in its text. It is empty if there are more than two, because highlighting most nodes helps nobody.
+	// Named are the nodes that the step is about: those in the first expectation after its text that has
+	// nodes or messages, or else in the text. It is empty if there are more than two, because highlighting most nodes helps nobody.
 	Named []core.NodeID
 	// About says what the step is about, in the words of conditions: S1.term, MsgVote.
 	About  []string
@@ -114,7 +116,7 @@ func (p *Model) Read() Reading {
 				l.See = append(l.See, a.Text)
 			}
 		case script.Expect:
-			if i >= begin && i < p.at && len(l.About) == 0 {
+			if l.Step > 0 && i > p.steps[l.Step-1] && i < min(p.at, p.Stop(l.Step)) && len(l.About) == 0 {
 				l.Named, l.About = namedIn(a.String())
 			}
 		case script.Figure:
@@ -146,15 +148,37 @@ func (p *Model) Read() Reading {
 	}
 	if l.Step > 0 {
 		p.speak(&l, p.steps[l.Step-1])
-		if len(l.About) == 0 {
+		if len(l.About) == 0 { // the values in braces, such as {S2.term}
 			l.Named, l.About = namedIn(strings.Join(script.Named(p.file.Commands[p.steps[l.Step-1]].Action.String()), " "))
+		}
+		if len(l.About) == 0 {
+			l.Named, l.About = namedIn(strings.Map(spaceUnlessWord, l.Question+strings.Join(l.Paragraphs, " ")))
 		}
 	}
 	if l.Step > 1 {
 		l.Foretold = p.foretold(p.steps[l.Step-2])
 	}
-	l.Next = p.After
+	l.Next, l.Task = p.After, p.Task()
 	return l
+}
+
+// taskBegins marks the exercise at the end of a lesson.
+const taskBegins = "Try it yourself: "
+
+// Task returns the exercise in the lesson's last text. It stays for as long as the user only moves in time or acts, and
+// so does not go to another step. Otherwise Task returns "".
+func (p *Model) Task() string {
+	if !p.trying {
+		return ""
+	}
+	var last Reading
+	p.speak(&last, p.steps[len(p.steps)-1])
+	for _, text := range last.Paragraphs {
+		if strings.HasPrefix(text, taskBegins) {
+			return text
+		}
+	}
+	return ""
 }
 
 // namedIn returns the nodes and messages in a condition: see Reading.Named and Reading.About. If there are
@@ -173,6 +197,14 @@ func namedIn(condition string) (named []core.NodeID, about []string) {
 		return nil, slices.DeleteFunc(about, func(word string) bool { return !strings.HasPrefix(word, "Msg") })
 	}
 	return named, about
+}
+
+// spaceUnlessWord turns punctuation into spaces, so that “S1's” names S1.
+func spaceUnlessWord(r rune) rune {
+	if unicode.IsLetter(r) || unicode.IsDigit(r) {
+		return r
+	}
+	return ' '
 }
 
 // speak fills in a command's text or question.

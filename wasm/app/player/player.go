@@ -40,6 +40,7 @@ type Model struct {
 	order  map[history.EventID]int
 	at     int  // see At
 	left   bool // see Left
+	trying bool // see Task
 
 	// What Follow found at the last place: the place itself, its depth, and the last place of the
 	// script on the way to it.
@@ -190,6 +191,7 @@ func (p *Model) PassTo(n int, look func()) error {
 		n = len(p.done)
 	}
 	p.at, p.looked, p.focus = n, 0, 0
+	p.trying = p.HasLesson() && p.Step() == p.Steps()
 	p.version++
 	return stopped
 }
@@ -321,6 +323,16 @@ func (p *Model) Opening() int {
 		}
 	}
 	return p.Len()
+}
+
+// OpeningPlace returns the place where the commands of Opening ended, or the last of them that were run.
+func (p *Model) OpeningPlace() history.EventID { return p.end(min(p.Opening(), len(p.done))) }
+
+// Rewind makes the first text the current one for when the history gets to OpeningPlace, where the next texts may be, too.
+// Unlike PassTo, it keeps the Task.
+func (p *Model) Rewind() {
+	p.at = min(p.Opening(), len(p.done))
+	p.version++
 }
 
 // Previous returns the number of commands to pass for one step back: to the end of the current

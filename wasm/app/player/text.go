@@ -92,12 +92,12 @@ func (p *Model) Differing() []int {
 	return lines
 }
 
-// LooksAtDifference reports whether the line to scroll to belongs to a command whose output is not
-// as stated.
+// LooksAtDifference reports whether the line to scroll to belongs to a command that failed, or whose
+// output is not as stated.
 func (p *Model) LooksAtDifference() bool {
 	for i := range p.done {
 		if p.Looked() < p.parts[i+1].First {
-			return p.Looked() >= p.parts[i].First && p.done[i].outcome.Differs && p.parts[i].Expected != nil
+			return p.Looked() >= p.parts[i].First && p.done[i].outcome.Differs
 		}
 	}
 	return false

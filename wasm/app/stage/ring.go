@@ -31,7 +31,7 @@ func newRing(size Size, count int) ring {
 	var best ring
 	for _, wide := range ringsWide {
 		r := ring{size, count, min(radiusMax, around/float64(max(count, 5))/4.1, min(size.Width, size.Height)/8), wide}
-		for r.radius > radiusMin && !r.apart() {
+		for r.radius > radiusMin && !r.apart(gapMin) || r.radius > radiusRoomy && !r.apart(gapRoomy) {
 			r.radius = max(r.radius-0.5, radiusMin)
 		}
 		for r.radius >= RadiusPlain && !r.readable() {
@@ -65,11 +65,15 @@ func (r ring) place(i int) Place {
 	return Place{0.5 + rx*math.Sin(angle)/r.size.Width, (top + ry - ry*math.Cos(angle)) / r.size.Height}
 }
 
-// gapMin is the gap between two nodes, in CSS pixels.
-const gapMin = 2
+// The gap between two nodes, in CSS pixels. Large nodes leave room for votes, and for the mark on a link that is cut.
+const (
+	gapMin      = 2
+	gapRoomy    = 14
+	radiusRoomy = 32
+)
 
-func (r ring) apart() bool {
-	return r.each(func(dx, dy float64) bool { return math.Hypot(dx, dy) >= 2*NodeReach(r.radius)+gapMin })
+func (r ring) apart(gap float64) bool {
+	return r.each(func(dx, dy float64) bool { return math.Hypot(dx, dy) >= 2*NodeReach(r.radius)+gap })
 }
 
 // readable reports whether no node covers the label of another one.

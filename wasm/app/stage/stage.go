@@ -2,6 +2,7 @@ package stage
 
 import (
 	"maps"
+	"math"
 
 	"glassraft/core"
 )
@@ -85,14 +86,20 @@ func (m *Model) Fit() { m.Zoom, m.moved = Zoom{}, nil }
 // lineMin is the shortest line that counts, as a part of the stage.
 const lineMin = 0.15
 
+// IsLine reports whether a drag is long enough to be meant as a line.
+func (m *Model) IsLine(from, to Place) bool {
+	from, to = m.Zoom.Whole(from), m.Zoom.Whole(to)
+	return math.Hypot(to.X-from.X, to.Y-from.Y) >= lineMin
+}
+
 // Sides returns the nodes on each side of a line. Both sides are empty if the line is too
 // short or all nodes are on the same side.
 func (m *Model) Sides(from, to Place) (sides [2][]core.NodeID) {
-	from, to = m.Zoom.Whole(from), m.Zoom.Whole(to)
-	dx, dy := to.X-from.X, to.Y-from.Y
-	if dx*dx+dy*dy < lineMin*lineMin {
+	if !m.IsLine(from, to) {
 		return sides
 	}
+	from, to = m.Zoom.Whole(from), m.Zoom.Whole(to)
+	dx, dy := to.X-from.X, to.Y-from.Y
 	for i := range m.ring.count {
 		id := core.NodeID(i + 1)
 		p := m.PlaceOf(id)
