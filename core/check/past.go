@@ -43,14 +43,18 @@ type election struct {
 	term      core.Term
 	first     core.NodeID // that campaigned
 	contested bool        // others did, too
-	counted   bool        // as split; a node that is behind can still campaign in its term later
+	counted   bool        // as split
 }
 
 // countSplit counts the event if it split the votes. Call it before follow gets the event's
 // changes.
 func (e *elections) countSplit(cluster *core.Cluster, effects core.Effects) {
-	if len(e.open) > 0 && votes.Split(cluster, effects, e.count) != 0 {
+	if len(e.open) == 0 {
+		return
+	}
+	if id, term := votes.Split(cluster, effects, e.contested); id != 0 {
 		e.split++
+		e.of(term).counted = true
 	}
 }
 
@@ -65,23 +69,24 @@ func (e *elections) follow(id core.NodeID, now *core.State) {
 }
 
 func (e *elections) campaigns(id core.NodeID, term core.Term) {
-	for i := range e.open {
-		if one := &e.open[i]; one.term == term {
-			one.contested = one.contested || one.first != id
-			return
-		}
+	if one := e.of(term); one != nil {
+		one.contested = one.contested || one.first != id
+		return
 	}
 	e.open = append(e.open, election{term: term, first: id})
 }
 
-// count marks an election that is over as counted. It returns false if only one node campaigned in it, or if it was
-// counted before.
-func (e *elections) count(term core.Term) bool {
+func (e *elections) contested(term core.Term) bool {
+	one := e.of(term)
+	return one != nil && one.contested && !one.counted
+}
+
+// of returns the election of a term, or nil if nobody has campaigned in it.
+func (e *elections) of(term core.Term) *election {
 	for i := range e.open {
-		if one := &e.open[i]; one.term == term && one.contested && !one.counted {
-			one.counted = true
-			return true
+		if e.open[i].term == term {
+			return &e.open[i]
 		}
 	}
-	return false
+	return nil
 }

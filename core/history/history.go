@@ -36,6 +36,7 @@ type History struct {
 	// elections lists, by term, the events at which a node started to campaign or
 	// to lead, oldest first.
 	elections map[core.Term][]EventID
+	splits    []split // on all branches
 	at        EventID
 	line      []EventID // see Line; nil if it must be computed
 	// checkpoints maps places to the copies made there.
@@ -185,7 +186,7 @@ func (h *History) Do(e core.Event) (core.Effects, error) {
 			silent: core.Silent(e, h.effects),
 		})
 		mark := markOf(h.Mark(h.at).Commit, e, message, h.effects, h.cluster)
-		h.splitVotes(&mark)
+		h.splitVotes(id, &mark)
 		h.marks.set(id, mark)
 		if mark.elects() {
 			h.elections[mark.Term] = append(h.elections[mark.Term], id)
@@ -288,6 +289,7 @@ func (h *History) undo(size, changed int) {
 			h.elections[mark.Term] = list[:len(list)-1]
 		}
 	}
+	h.splits = slices.DeleteFunc(h.splits, func(s split) bool { return int(s.event) >= size })
 	clear(h.places[size:])
 	h.places = h.places[:size]
 	maps.DeleteFunc(h.checkpoints, func(id EventID, _ checkpoint) bool { return int(id) >= size })

@@ -35,6 +35,15 @@ crash 3
 campaign 1
 campaign 2
 run for 2s`, []string{"S1 in 1"}},
+		{"a latecomer loses the same term", `add-nodes 5 voters=(1,2,3,4,5)
+partition 1,3 | 2,4 | 5
+campaign 1
+campaign 2
+stabilize
+campaign 1
+campaign 2
+campaign 5
+campaign 5`, []string{"S2 in 1"}},
 		{"one wins", `add-nodes 3 voters=(1,2,3)
 campaign 1
 campaign 2

@@ -2,12 +2,13 @@ package votes
 
 import "glassraft/core"
 
-// Split returns the node at which the votes of a term turned out to be split in an event:
-// the term's last candidate, which gives up. Split returns 0 if there is no such node.
+// Split returns the node at which the votes of a term turned out to be split in an event,
+// and that term. The node is the term's last candidate, which gives up. Split returns 0 if
+// there is no such node.
 //
-// Split calls contested for a term that nobody can win any more. It reports whether at least
-// two nodes campaigned in that term, and none won.
-func Split(c *core.Cluster, effects core.Effects, contested func(core.Term) bool) core.NodeID {
+// contested reports whether at least two nodes campaigned in a term, none won, and its votes
+// were not split before: a node that is behind can still campaign in such a term.
+func Split(c *core.Cluster, effects core.Effects, contested func(core.Term) bool) (core.NodeID, core.Term) {
 	for _, fx := range effects {
 		changed, is := fx.(core.StateChanged)
 		if !is || changed.Before.Role != core.Candidate {
@@ -18,10 +19,10 @@ func Split(c *core.Cluster, effects core.Effects, contested func(core.Term) bool
 			continue
 		}
 		if over(c, changed.Node, term) && contested(term) {
-			return changed.Node
+			return changed.Node, term
 		}
 	}
-	return 0
+	return 0, 0
 }
 
 // over reports whether a term has no leader and can no longer get one: it has no
