@@ -8,8 +8,9 @@
 // Read world.go first (what happens in a run), then run.go (when it reaches its goal), search.go,
 // witness.go (Shrink) and shrink.go (how). A run is shrunk by doing it again with fewer events, so
 // plan.go describes messages in a way that survives that, plain.go prefers events that are easy to
-// read, and retell.go untangles them. write.go turns the result into a script. explore.go is the
-// exhaustive search.
+// read, and retell.go tries the run again in a cluster that settles after each input. write.go turns
+// the result into a script. never.go does all this for a Go test, with failure.go for state machines
+// that fail. explore.go is the exhaustive search.
 //
 //	func TestMachine(t *testing.T) {
 //		world := find.Usual()

@@ -13,13 +13,13 @@ import (
 // If a state machine can't take a snapshot or restart from one, the engine refuses the event. That ends the search with an
 // error. The run up to that event is shrunk like any other.
 
-// machineFails reports whether an event was refused because a state machine failed.
-func machineFails(err error) bool {
-	_, is := errors.AsType[*core.MachineFailure](err)
-	return is
+// failureIn returns the failure of a state machine for which an event was refused, or nil.
+func failureIn(err error) *core.MachineFailure {
+	failure, _ := errors.AsType[*core.MachineFailure](err)
+	return failure
 }
 
-// failingScript returns the shortest script whose last command fails as the run with a seed does.
+// failingScript returns the shortest script whose last command fails in the same method of the machine as the run with a seed.
 func (w World) failingScript(ctx context.Context, seed uint64) (string, error) {
 	events := slices.Clone(w.Begin)
 	var last *Run
@@ -29,12 +29,13 @@ func (w World) failingScript(ctx context.Context, seed uint64) (string, error) {
 		}
 		return true
 	})
-	if last == nil || last.failed == nil {
+	if last == nil || last.refused == nil {
 		return "", errors.Join(errGone, err)
 	}
 	config, _ := w.opening(seed)
-	s := shrinker{ctx: ctx, goal: func(r *Run) bool { return r.failed != nil }, machine: w.Machine}
-	if err := s.shorten(config, append(events, last.failed)); err != nil {
+	fails := func(r *Run) bool { return r.failure != nil && r.failure.Method == last.failure.Method }
+	s := shrinker{ctx: ctx, goal: fails, machine: w.Machine}
+	if err := s.shorten(config, append(events, last.refused)); err != nil {
 		return "", err
 	}
 	lines, _ := commands(Witness{Config: s.best.config, Events: s.best.events(), machine: w.Machine})

@@ -15,11 +15,12 @@ type T interface {
 }
 
 // Never reports an error if a condition ever holds in the first runs of a world. The error has the
-// run as a script, as short as possible. So has the error for a state machine that fails in Snapshot
-// or Restore. Never logs what happened in the runs, because a test proves little if nothing did.
+// run as a script, as short as possible. If a state machine fails in Snapshot or Restore, the error
+// includes a script, too. Never logs what happened in the runs, because a test proves little if
+// nothing did.
 //
-// A node that panics goes down, which breaks no guarantee. To catch that too, use the condition
-// "not safe or any.panic != none".
+// If the library panics, its node only goes down, which breaks no guarantee. To catch that too, use
+// the condition "not safe or any.panic != none".
 func Never(t T, w World, runs int, condition string) {
 	t.Helper()
 	c, err := script.ParseCondition(condition)
@@ -29,8 +30,9 @@ func Never(t T, w World, runs int, condition string) {
 	}
 	goal := When(c)
 	result, err := Search{World: w, Goals: []Goal{goal}, Runs: runs}.Run(t.Context(), Result{})
-	if machineFails(err) {
-		if text, gone := w.failingScript(t.Context(), uint64(result.Done)+1); gone == nil {
+	if failureIn(err) != nil {
+		seed := uint64(result.Done) + 1 // All runs before the one that failed are done.
+		if text, shrinkErr := w.failingScript(t.Context(), seed); shrinkErr == nil {
 			t.Errorf("%v\nThe same, as short as possible. Its last command fails:\n\n%s", err, text)
 			return
 		}

@@ -19,7 +19,7 @@ func recordOf(r *Run, config core.Config, events []core.Event) (record, error) {
 	for _, e := range events {
 		exact := step{event: e}
 		exact.about, _ = addressOf(r.Cluster, core.MessageOf(e), 0)
-		if err := r.do(e); err != nil && r.failed == nil {
+		if err := r.do(e); err != nil && failureIn(err) == nil {
 			return recorded, err
 		}
 		var plain []step

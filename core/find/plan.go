@@ -126,7 +126,9 @@ func (p plan) play(s *shrinker, atEnd bool) (done plan, reached bool) {
 	for e := range p.eventsIn(r.Cluster) {
 		next := step{event: e, causes: t.causes(r.Cluster, e)}
 		next.about, next.ahead = addressOf(r.Cluster, core.MessageOf(e), t.before)
-		if err := r.do(e); err != nil && !(machineFails(err) && s.goal(r)) { // The failure may be the goal: see failure.go.
+		err := r.do(e)
+		failsAsWanted := failureIn(err) != nil && s.goal(r) // see failure.go
+		if err != nil && !failsAsWanted {
 			continue
 		}
 		t.done(e, len(done.steps))

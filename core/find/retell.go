@@ -73,8 +73,10 @@ func routine(c *core.Cluster) core.Event {
 			return core.ApplyThread{Node: n.ID(), Now: true}
 		}
 	}
-	if flying := c.InFlight(); len(flying) > 0 {
-		return core.Deliver{Msg: flying[0].ID, Now: true}
+	for _, m := range c.InFlight() {
+		if n, err := c.Node(m.To()); err != nil || !n.Frozen() {
+			return core.Deliver{Msg: m.ID, Now: true}
+		}
 	}
 	return nil
 }

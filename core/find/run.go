@@ -18,7 +18,11 @@ type Run struct {
 	Effects core.Effects // what it did
 
 	message *core.Message // that the latest event delivered; nil if it delivered none
-	failed  core.Event    // the event that was refused because a state machine failed; nil if none was
+
+	// refused is the latest event that was refused because a state machine failed, and failure says why. Both are nil if
+	// there is none.
+	refused core.Event
+	failure *core.MachineFailure
 
 	frame  *view.Frame
 	seen   int  // the number of events when frame was captured
@@ -61,7 +65,7 @@ func (r *Run) copy() *Run {
 	return &Run{Cluster: cluster, Checker: r.Checker.Clone().(*check.Checker), lone: r.lone, single: r.single}
 }
 
-// do does an event. If it is not possible, do returns the error and changes nothing.
+// do does an event. If it is not possible, do returns the error and leaves the cluster as it is.
 func (r *Run) do(e core.Event) error {
 	var message *core.Message
 	if deliver, is := e.(core.Deliver); is {
@@ -69,8 +73,8 @@ func (r *Run) do(e core.Event) error {
 	}
 	effects, err := r.Cluster.Do(e)
 	if err != nil {
-		if machineFails(err) {
-			r.failed = e
+		if failure := failureIn(err); failure != nil {
+			r.refused, r.failure = e, failure
 		}
 		return err
 	}

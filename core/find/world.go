@@ -27,7 +27,7 @@ type World struct {
 	Weather []schedule.Hostility
 	// Surprises is how rare surprises are: one event in that many is any event that is possible
 	// at that moment, such as a membership change or a crash in the middle of a write. 0, or an empty list: none.
-	// With asynchronous storage writes, the state machines are also slow in some of these runs; see lag.go.
+	// With asynchronous storage writes and no Begin, the state machines are also slow in some of these runs; see lag.go.
 	Surprises []uint64
 	// Steady leaves out surprises that change the membership.
 	Steady bool

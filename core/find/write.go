@@ -146,7 +146,7 @@ func (w Witness) condense(ctx context.Context, lines []string, c script.Conditio
 	return lines
 }
 
-// prune removes the commands whose work a later one does anyway, such as a stabilize or a deliver-msgs.
+// prune removes commands that a later stabilize or deliver-msgs makes redundant.
 func (w Witness) prune(ctx context.Context, lines []string, c script.Condition) []string {
 	for i := 0; i < len(lines) && len(lines) <= followedMax && ctx.Err() == nil; i++ {
 		if fewer := slices.Concat(lines[:i], lines[i+1:]); w.holds(fewer, c) {

@@ -76,7 +76,7 @@ func prepareFind(flags *flag.FlagSet) work {
 			others := false
 			flags.Visit(func(set *flag.Flag) { others = others || set.Name != "merge" && set.Name != "page" })
 			if others {
-				return usageError("-merge takes files, and no other flag than -page")
+				return usageError("-merge takes files, and no flag other than -page")
 			}
 			return f.merge(args)
 		}

@@ -59,7 +59,7 @@ func TestFindRefusesBadInput(t *testing.T) {
 		"a folder that is not there": {[]string{"-runs", "100000000", "-save", "none/a.ndjson", "not safe"}, "none/a.ndjson: no such file"},
 		"no runs":                    {[]string{"-runs", "0", "safe"}, "-runs 0 (legal: 1 or more)"},
 		"fewer than no cores":        {[]string{"-cores", "-1", "safe"}, "-cores -1 (legal: 0 or more)"},
-		"merging and searching":      {[]string{"-merge", "-nodes", "5", "x"}, "-merge takes files, and no other flag than -page"},
+		"merging and searching":      {[]string{"-merge", "-nodes", "5", "x"}, "-merge takes files, and no flag other than -page"},
 		"a file that is not there":   {[]string{"-merge", "none.ndjson"}, "none.ndjson: no such file"},
 	} {
 		t.Run(name, func(t *testing.T) {
