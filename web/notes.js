@@ -17,8 +17,8 @@
   document.addEventListener("keydown", (event) => {
     if (clicker.has(event.key) && !event.altKey && !event.ctrlKey && !event.metaKey && !event.shiftKey) {
       event.preventDefault(); // These keys would scroll the notes.
-      // Clickers send "." or "b" for a black screen. Outside of presentations, the page repeats the last action after ".".
-      channel.postMessage({ key: event.key === "." ? "b" : event.key });
+      // Clickers send "." or "b" for a black screen. On the page, these keys can also repeat an action or answer a question.
+      channel.postMessage({ key: event.key === "." || event.key === "b" ? "Blank" : event.key });
     }
   });
   channel.postMessage("here");

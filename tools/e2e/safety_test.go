@@ -35,7 +35,7 @@ func TestHostileTextStaysText(t *testing.T) {
 		p.request(hostile)
 		p.press("propose")
 		if !row.readable {
-			require.NotEmpty(t, p.text("error"), "the page says that the key-value machine can't read it")
+			require.NotEmpty(t, p.text("request-error"), "the page says that the key-value machine can't read it")
 			p.callText("do", fmt.Sprintf("propose %d %s", p.leader().ID, hostile)) // the engine replicates any text
 		}
 		p.call("step(20)")

@@ -255,7 +255,7 @@ func TestBackTwentyEventsAndAnotherWay(t *testing.T) {
 	}
 	require.Equal(t, there, p.traceHash())
 	again := `[data-act="choose"][data-arg="crash 2"]`
-	require.Contains(t, evaluate[string](p, query(again)+".textContent"), "you did this here before")
+	require.Contains(t, evaluate[string](p, query(again)+".textContent"), "happened here before")
 	p.press("tab.next")
 	p.click(again)
 	require.Equal(t, "crash 2", p.lastLine())

@@ -48,7 +48,7 @@ func joined(name string, glue []byte) ([]byte, error) {
 	return all, nil
 }
 
-// minified is like pageFile, but also knows wasm_exec.js. That keeps its copyright notice. Its variables get short names, since
+// minified is like pageFile, but also knows wasm_exec.js. It keeps that file's copyright notice. Its variables get short names, since
 // its errors are for those who work on Go.
 func minified(name string, glue []byte) ([]byte, error) {
 	if name != glueName {

@@ -5,8 +5,8 @@ import "strconv"
 // Moving through a run.
 var timeActions = []Action{
 	{
-		ID: "start", Label: "First event", Key: "Home", Where: WhereToolbar, Help: "Go to the first event",
-		Enabled: func(m *Model) bool { return m.Frame.Event > m.startIndex() },
+		ID: "start", Label: "First event", Key: "Home", Where: WhereToolbar, Help: "Go to the first event, or to the first text of a lesson",
+		Enabled: func(m *Model) bool { start, _ := m.startIndex(); return m.Frame.Event > start },
 		do:      (*Model).toStart,
 	},
 	{

@@ -25,7 +25,7 @@ var viewActions = []Action{
 		do: func(m *Model, _ string) error { m.Look.High = !m.Look.High; return nil },
 	},
 	{
-		ID: "tall", Label: "Larger panel", Help: "Give the room of the logs to the panel below them, or give it back",
+		ID: "tall", Label: "Larger panel", Help: "Hide the logs to enlarge the panel, or show them again",
 		On: func(m *Model) bool { return m.Look.Tall },
 		do: func(m *Model, _ string) error { m.Look.Tall = !m.Look.Tall; return nil },
 	},

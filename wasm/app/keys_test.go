@@ -76,7 +76,7 @@ func TestUnknownKeysDoNothing(t *testing.T) {
 // Clickers have a button for a black screen, which sends "." or "b". Elsewhere, "." repeats the last action.
 func TestABlackScreenWhilePresenting(t *testing.T) {
 	t.Parallel()
-	for _, key := range []string{".", "b"} {
+	for _, key := range []string{".", "b", "Blank"} {
 		m := page(t, 3)
 		press(t, m, "next")
 		press(t, m, "present")

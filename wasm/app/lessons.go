@@ -178,19 +178,21 @@ func (m *Model) answer(choice int) error {
 
 // toStart goes to the first event. In a lesson, that is the event of its first text: the ones before only set the scene.
 func (m *Model) toStart(string) error {
-	if m.Player.HasLesson() {
+	index, isText := m.startIndex()
+	if isText {
 		m.Player.Rewind()
 	}
-	return m.seekIndex(m.startIndex())
+	return m.seekIndex(index)
 }
 
-func (m *Model) startIndex() int {
+// startIndex returns where toStart leads, and whether that is the first text of a lesson.
+func (m *Model) startIndex() (index int, isText bool) {
 	if m.Player.HasLesson() && !m.Incident.Open {
 		if i := slices.Index(m.line(), m.Player.OpeningPlace()); i >= 0 {
-			return i + 1
+			return i + 1, true
 		}
 	}
-	return m.firstSeen()
+	return m.firstSeen(), false
 }
 
 func (m *Model) returnToScript(string) error {

@@ -2,6 +2,7 @@ package app
 
 import (
 	"errors"
+
 	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/app/stage"

@@ -298,7 +298,7 @@ func (m *Model) actionForKey(key string) (Act, bool) {
 		id = "tour-leave"
 	case m.MinuteGoesOn() && key == " ":
 		id = "play"
-	case m.Look.Present && key == ".": // Many clickers send it for a black screen.
+	case m.Look.Present && (key == "." || key == "Blank"): // Many clickers send the first for a black screen, and notes.js the second.
 		id = "blank"
 	case m.Look.Present && id == "" && key == "PageDown":
 		id = "next"

@@ -215,15 +215,13 @@ func (b *builder) logCell(row, key string, c seenCell, narrow bool) {
 		name, value = c.label[:i+1], c.label[i+1:]
 	}
 	const narrowMax = 3 // letters
-	switch {
-	case !narrow:
-		if name != "" {
-			b.text(cell, key+".key", "span", name, "class", "key")
-		}
-		b.text(cell, key+".label", "span", value, "class", "label", "translate", when(name != "", "no"))
-	case name != "" && utf8.RuneCountInString(c.label) <= narrowMax:
-		b.text(cell, key+".label", "span", c.label, "class", "label")
-	case name != "" && utf8.RuneCountInString(value) <= narrowMax:
+	if narrow && utf8.RuneCountInString(c.label) <= narrowMax {
+		value = c.label
+	}
+	if name != "" && !narrow {
+		b.text(cell, key+".key", "span", name, "class", "key")
+	}
+	if !narrow || name != "" && utf8.RuneCountInString(value) <= narrowMax {
 		b.text(cell, key+".label", "span", value, "class", "label", "translate", when(name != "", "no"))
 	}
 }

@@ -58,15 +58,18 @@ func reasonOf(f *view.Frame, o check.Operation) string {
 	if o.Outcome != core.Pending || !exists || !n.Up {
 		return o.Reason
 	}
-	i := slices.IndexFunc(n.Log.Entries, func(e view.Entry) bool { return e.ID.Index > n.Applied && e.Text == o.Request })
+	// Equal requests can't be told apart, so a request counts as committed only if all of them are.
+	holds := func(after core.Index) bool {
+		return !o.Read && slices.ContainsFunc(n.Log.Entries, func(e view.Entry) bool { return e.ID.Index > after && e.Text == o.Request })
+	}
 	switch {
-	case !o.Read && i >= 0 && n.Log.Entries[i].ID.Index <= n.Commit:
+	case holds(n.Applied) && !holds(n.Commit):
 		return "committed, but not applied yet"
-	case !reachesMajority(f, n):
+	case n.Role == core.Leader.String() && !reachesMajority(f, n):
 		return n.Name + " can't reach a majority"
 	case o.Read:
 		return n.Name + " must first make sure that it is up to date"
-	case i >= 0:
+	case holds(n.Commit):
 		return "in " + n.Name + "'s log, but not committed yet"
 	}
 	return "not in " + n.Name + "'s log yet"

@@ -328,8 +328,8 @@ func (p *Model) Opening() int {
 // OpeningPlace returns the place where the commands of Opening ended, or the last of them that were run.
 func (p *Model) OpeningPlace() history.EventID { return p.end(min(p.Opening(), len(p.done))) }
 
-// Rewind makes the first text the current one for when the history gets to OpeningPlace, where the next texts may be, too.
-// Unlike PassTo, it keeps the Task.
+// Rewind selects the first text, because later texts may share its place. The caller moves the history to OpeningPlace.
+// Unlike PassTo, Rewind keeps the Task.
 func (p *Model) Rewind() {
 	p.at = min(p.Opening(), len(p.done))
 	p.version++
