@@ -32,7 +32,7 @@ func (p *page) texts(selector string) []string {
 func TestTheRoomSeesTheValuesThatTheTextSpeaksOf(t *testing.T) {
 	t.Parallel()
 	p := presented(t, "exactly-once.1")
-	for _, row := range []struct{ text, state string }{{"The cart says “teatea”", "cart=teatea"}, {"The log does hold the order twice", "cart=tea"}} {
+	for _, row := range []struct{ text, state string }{{"The cart says “teatea”", "cart=\nteatea"}, {"The log does hold the order twice", "cart=tea"}} {
 		for !p.exists("lesson-say") || !strings.Contains(p.text("lesson-say"), row.text) {
 			require.False(t, p.lessonEnds(), "no text says %q", row.text)
 			p.key(kb.PageDown)

@@ -176,7 +176,7 @@ func waits(n *view.Node, id string) bool {
 // the event changed.
 func (b *builder) machine(m *app.Model, n *view.Node) {
 	if !n.Up || len(n.Values) == 0 {
-		b.text("inspect", "machine.none", "p", valuesText(n), "class", "hint")
+		b.text("inspect", "machine.none", "p", valuesText(n, false), "class", "hint")
 		return
 	}
 	was := map[string]string{}

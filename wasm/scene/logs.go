@@ -44,7 +44,7 @@ func (b *builder) logs(m *app.Model) {
 	})
 	leader, _ := m.Frame.Leader()
 	for i := range m.Frame.Nodes {
-		b.logRow(m, &m.Frame.Nodes[i], leader, seen, columns.Narrow)
+		b.logRow(m, &m.Frame.Nodes[i], leader, seen, columns)
 	}
 	b.logPan(table, first, last)
 }
@@ -96,7 +96,8 @@ type seenCell struct {
 	named         bool // see saidOf
 }
 
-func (b *builder) logRow(m *app.Model, n, leader *view.Node, seen []app.Column, narrow bool) {
+func (b *builder) logRow(m *app.Model, n, leader *view.Node, seen []app.Column, columns app.Columns) {
+	narrow := columns.Narrow
 	key := "log." + strconv.FormatUint(uint64(n.ID), 10)
 	cells := make([]seenCell, 0, len(seen))
 	about := when(leader != nil && leader.ID == n.ID, "leads")
@@ -134,7 +135,7 @@ func (b *builder) logRow(m *app.Model, n, leader *view.Node, seen []app.Column, 
 		b.stamp = append(append(append(b.stamp, c.text...), c.label...), c.state...)
 		b.noteBools(c.onDisk, c.clash, c.selected, c.named)
 	}
-	values := valuesText(n)
+	values := valuesText(n, columns.Tight && m.Player.HasLesson()) // A lesson's rows are high enough for a second line.
 	b.stamp = append(b.stamp, values...)
 	b.written(key, func() {
 		b.add(RootLogBody, key, "tr", "class", strings.TrimSpace(when(!n.Up, "down")+when(n.Role == "leader", " leads")), "data-testid", key)
@@ -237,7 +238,8 @@ func entryState(n *view.Node, e view.Entry) string {
 	return "uncommitted"
 }
 
-func valuesText(n *view.Node) string {
+// valuesText returns what the state machine holds. If tight is set, a long value is on the line below its key.
+func valuesText(n *view.Node, tight bool) string {
 	switch {
 	case !n.Up && n.DurableMachine:
 		return "on disk"
@@ -252,7 +254,8 @@ func valuesText(n *view.Node) string {
 		if i > 0 {
 			text.WriteString("\n")
 		}
-		text.WriteString(p.Key + "=" + p.Value)
+		const tightMax = 7 // letters of key and value
+		text.WriteString(p.Key + "=" + when(tight && len(p.Key)+len(p.Value) > tightMax, "\n") + p.Value)
 	}
 	return text.String()
 }
