@@ -61,6 +61,15 @@ func TestTheRoomSeesEveryLogOfEveryLesson(t *testing.T) {
 	}
 }
 
+func TestAPresentedQuestionOnAPhoneCoversNothing(t *testing.T) {
+	t.Parallel()
+	p := lessonAt(t, "figure-8-overwritten.9", 390, 844)
+	p.blur()
+	p.key("P")
+	p.pictures()
+	require.LessOrEqual(t, p.box(".answers").at(0, 1).Y, p.box(".log").Y)
+}
+
 func TestWhatTheTextSpeaksOfIsMarked(t *testing.T) {
 	t.Parallel()
 	p := presented(t, "figure-7.2")

@@ -54,6 +54,19 @@ func TestASnapshotTakesOneColumn(t *testing.T) {
 	require.Equal(t, "1", p.attribute("log.1.snapshot", "colspan"))
 }
 
+func TestManyKeysPushNoLogOutOfSight(t *testing.T) {
+	t.Parallel()
+	p := openPage(t, viewport(1440, 900))
+	text := "glassraft 1\nadd-nodes 5 voters=(1,2,3,4,5)\ncampaign 1\nstabilize\n"
+	for _, key := range "abcdefg" {
+		text += "propose 1 set " + string(key) + " 1\n"
+	}
+	p.callText("load", text+"stabilize\n")
+	p.pictures()
+	require.True(t, p.visible(testID("log.1.values")))
+	require.Equal(t, 5, evaluate[cells](p, wholeCells).Rows)
+}
+
 func TestAWaitingClientIsToldWhy(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)

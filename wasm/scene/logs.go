@@ -151,7 +151,7 @@ func (b *builder) logRow(m *app.Model, n, leader *view.Node, seen []app.Column, 
 		for _, c := range seen[covered+len(cells):] {
 			b.add(key, fmt.Sprintf("%s.%d", key, c.Last), "td", "class", "none")
 		}
-		b.text(key, key+".values", "td", values, "class", "values", "title", values, "data-testid", key+".values")
+		b.text(key, key+".values", "td", firstLines(values), "class", "values", "title", values, "data-testid", key+".values")
 	})
 }
 
@@ -258,4 +258,14 @@ func valuesText(n *view.Node, tight bool) string {
 		text.WriteString(p.Key + "=" + when(tight && len(p.Key)+len(p.Value) > tightMax, "\n") + p.Value)
 	}
 	return text.String()
+}
+
+// firstLines shortens the values of a state machine, so that they don't push the other nodes' rows out of sight.
+func firstLines(values string) string {
+	const linesMax = 3
+	lines := strings.SplitN(values, "\n", linesMax+1)
+	if len(lines) <= linesMax {
+		return values
+	}
+	return strings.Join(lines[:linesMax], "\n") + " …"
 }
