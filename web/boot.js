@@ -128,8 +128,14 @@
   /** @param {number} bytes */
   const megabytes = (bytes) => (bytes / 1e6).toFixed(1);
 
+  let shownMs = 0; // when the progress was last shown
   /** @type {Progress} */
   const show = (received, total, unpacked) => {
+    const pauseMs = 200; // Each change costs a layout and a picture, while the download needs the processor.
+    if (received < total && performance.now() - shownMs < pauseMs) {
+      return;
+    }
+    shownMs = performance.now();
     const bar = /** @type {HTMLProgressElement} */ (byId("progress"));
     bar.max = total;
     bar.value = received;

@@ -1,10 +1,10 @@
 // workers.js is the only place that names the files of workers. The attributes data-offline and data-task of this script's element
-// hold them, and the Content-Security-Policy allows no others. It also loads keep.js, which keeps the page for use without a network.
-// globals.d.ts describes the globals glassraftWorker and glassraftOffline.
+// hold them, and the Content-Security-Policy allows no others. It also loads keep.js, which keeps the page for use without a network,
+// and links the manifest. globals.d.ts describes the globals glassraftWorker and glassraftOffline.
 "use strict";
 
 (() => {
-  const { keep, offline, task } = /** @type {HTMLScriptElement} */ (document.currentScript).dataset;
+  const { keep, manifest, offline, task } = /** @type {HTMLScriptElement} */ (document.currentScript).dataset;
   const files = { offline, task };
   const rules = {
     /** @param {string} file */
@@ -22,9 +22,16 @@
     await import(`./${keep}`); // This replaces the function.
     return glassraftOffline(asked);
   };
-  if (!globalThis.glassraftHeld) { // The single-file page needs no network anyway.
+  // A browser that sees a manifest checks at once whether it can install the page. That would delay the start by about 5 %.
+  const afterStart = async () => {
+    await globalThis.glassraft.ready;
+    await import(`./${keep}`);
+    document.head.append(Object.assign(document.createElement("link"), { rel: "manifest", href: manifest }));
+    await glassraftOffline(false);
+  };
+  if (!globalThis.glassraftHeld) { // The single-file page needs no network anyway, and can't be installed.
     addEventListener("load", () => {
-      globalThis.glassraft?.ready.then(() => glassraftOffline(false)).catch(() => {}); // The next visit tries again.
+      afterStart().catch(() => {}); // The next visit tries again.
     });
   }
 })();

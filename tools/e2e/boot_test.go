@@ -47,6 +47,16 @@ func TestProgramIsRequestedOnceAndBeforeTheOtherScriptsRun(t *testing.T) {
 	require.EqualValues(t, 1, requests.Load())
 }
 
+// Browsers need the manifest to install the page, but it must not delay the start.
+func TestManifestIsLinkedOnceThePageRuns(t *testing.T) {
+	t.Parallel()
+	const link = `document.querySelector("link[rel=manifest]")`
+	require.True(t, e2e.Evaluate[bool](t, openPatchable(t), link+" === null"))
+	tab := open(t, nil)
+	tab.WaitUntil(t, link+" !== null")
+	require.Equal(t, "Glassraft", e2e.Evaluate[string](t, tab, "fetch("+link+".href).then((file) => file.json()).then((manifest) => manifest.name)"))
+}
+
 // functionsInTable is JavaScript that starts the program's instance, but not Go, and counts the functions in the table that
 // Go's linker would have stored (see tools/site/memory.go): 16 entries of 20 bytes for each, with its number and zeros.
 const functionsInTable = `(async () => {

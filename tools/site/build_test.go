@@ -160,7 +160,7 @@ func TestPageStartsWithTwoScripts(t *testing.T) {
 }
 
 // reference matches an attribute that refers to another file.
-var reference = regexp.MustCompile(`\b(?:src|href|data-first|data-module|data-export)="([^"]*)"`)
+var reference = regexp.MustCompile(`\b(?:src|href|data-first|data-manifest|data-module|data-export)="([^"]*)"`)
 
 // hashedName matches a name with a hash.
 var hashedName = regexp.MustCompile(`^[a-z_]+\.([0-9a-f]{12})\.(css|js|json|svg|wasm)$`)

@@ -27,7 +27,7 @@ const (
 
 var (
 	policyText = regexp.MustCompile(`(http-equiv="Content-Security-Policy" content=)"[^"]*"`)
-	linkTag    = regexp.MustCompile(` *<link rel="([a-z-]+)" href="([^"]*)"[^>]*>\n`)
+	linkTag    = regexp.MustCompile(` *<link rel="(stylesheet|icon)" href="([^"]*)"[^>]*>\n`)
 	scriptTag  = regexp.MustCompile(` *<script (defer )?src="([^"]*)"([^>]*)></script>\n`)
 )
 
@@ -167,13 +167,11 @@ func (s *single) inline(tag, attributes string, text []byte) string {
 }
 
 func (s *single) link(parts []string) string {
-	switch rel, name := parts[1], parts[2]; rel {
-	case "stylesheet":
+	rel, name := parts[1], parts[2]
+	if rel == "stylesheet" {
 		return s.inline("style", "", s.file(name))
-	case "icon":
-		return `<link rel="icon" href="data:image/svg+xml;base64,` + base64.StdEncoding.EncodeToString(s.file(name)) + "\">\n"
 	}
-	return "" // Only a page with an address can be installed.
+	return `<link rel="icon" href="data:image/svg+xml;base64,` + base64.StdEncoding.EncodeToString(s.file(name)) + "\">\n"
 }
 
 // script moves deferred scripts to the end of the page, because a script inside the page cannot be deferred. The others lose
