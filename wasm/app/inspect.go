@@ -29,9 +29,6 @@ func (m *Model) CommittedAt(index core.Index) (event int, at core.Time, ok bool)
 // Answer returns the result of the request in a log entry, or false if the entry holds no request.
 func (m *Model) Answer(index core.Index) (check.Answer, bool) { return m.checker().Answer(index) }
 
-// Requests returns the latest requests of all clients and of the user, newest first.
-func (m *Model) Requests() []check.Operation { return m.checker().Requests(operationsMax) }
-
 // Operations returns the latest operations of a simulated client, newest first.
 func (m *Model) Operations(client core.ClientID) []check.Operation {
 	return m.checker().Operations(client, operationsMax)
