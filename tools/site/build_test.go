@@ -38,8 +38,8 @@ const (
 	quality = 1
 
 	// startGrowth is the size with that quality divided by the size with site.BrotliMax, measured when the latter was
-	// 1,900,714.
-	startGrowth = 1.589
+	// 1,900,726.
+	startGrowth = 1.597
 )
 
 // built is a finished build.
