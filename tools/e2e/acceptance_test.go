@@ -68,7 +68,7 @@ func TestWholeStory(t *testing.T) {
 	require.False(t, p.exists(fmt.Sprintf("log.%d.snapshot", lagging)))
 	p.pressUntil(func(f frame) bool { return f.Nodes[lagging-1].Log.Snapshot.ID.Index >= last })
 	require.Contains(t, p.text(fmt.Sprintf("log.%d.snapshot", lagging)), "snapshot")
-	require.Equal(t, "colour=blue\nk0=0\nk1=1\nk2=2", p.text(fmt.Sprintf("log.%d.values", lagging)))
+	require.Equal(t, "colour=blue\nk0=0\nk1=1\nk2=2", p.attribute(fmt.Sprintf("log.%d.values", lagging), "title"))
 	require.Empty(t, p.frame().Violations)
 	require.Contains(t, p.text("safety"), "hold")
 
