@@ -47,14 +47,14 @@ func duringElection(n *core.Node, nodes []*core.Node) core.Event {
 	return nil
 }
 
-// restart returns the restart of a node that is down, or nil.
-func restart(c *core.Cluster) core.Event {
+// firstDown returns the first node that is down; 0 if all are up.
+func firstDown(c *core.Cluster) core.NodeID {
 	for _, n := range c.Nodes() {
 		if !n.Up() {
-			return core.Restart{Node: n.ID()}
+			return n.ID()
 		}
 	}
-	return nil
+	return 0
 }
 
 // delicate returns an event on a node at a moment that matters, or nil.

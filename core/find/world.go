@@ -258,8 +258,8 @@ func (w World) events(seed uint64) func(*core.Cluster) (core.Event, bool) {
 		}
 		// A node that comes back at once, before the others have moved on, does the most harm.
 		const restartOneIn = 8
-		if e := restart(c); e != nil && oneIn > 0 && core.Draw(seed, drawWhether, at, 1)%restartOneIn == 0 {
-			return e, true
+		if id := firstDown(c); id != 0 && oneIn > 0 && core.Draw(seed, drawWhether, at, 1)%restartOneIn == 0 {
+			return core.Restart{Node: id}, true
 		}
 		const overtakeOneIn = 4
 		if lags && core.Draw(seed, drawWhether, at, 2)%overtakeOneIn == 0 {

@@ -24,7 +24,8 @@ func Chaos(c *core.Cluster, drawn, oneIn uint64) (core.Event, bool) {
 			return e, true
 		}
 	}
-	l := &lottery{c: c}
+	const usual = 96 // enough for three nodes
+	l := &lottery{c: c, entrants: make([]entrant, 0, usual)}
 	l.byItself()
 	l.messages()
 	for _, n := range c.Nodes() {
@@ -33,10 +34,7 @@ func Chaos(c *core.Cluster, drawn, oneIn uint64) (core.Event, bool) {
 	l.links(drawn)
 	l.clients()
 	l.power(drawn)
-	if len(l.tickets) == 0 {
-		return nil, false
-	}
-	return l.tickets[core.Draw(drawn, drawTicket, uint64(c.Events()), 0)%uint64(len(l.tickets))], true
+	return l.winner(core.Draw(drawn, drawTicket, uint64(c.Events()), 0))
 }
 
 // These numbers keep the draws of Chaos independent of each other.
@@ -51,17 +49,32 @@ const (
 // followers would rarely wait long enough for a leader.
 const timeoutOneIn = 8
 
-// lottery holds the events to draw from. Events that should be drawn more often are in
-// it several times.
+// lottery holds the events to draw from. Events that should be drawn more often have
+// several tickets.
 type lottery struct {
-	c       *core.Cluster
-	tickets []core.Event
+	c        *core.Cluster
+	entrants []entrant
+	tickets  uint64 // of all entrants
 }
 
-func (l *lottery) add(times int, e core.Event) {
-	for range times {
-		l.tickets = append(l.tickets, e)
+type entrant struct {
+	event core.Event
+	below uint64 // it has the tickets from those of the previous entrant up to this number
+}
+
+func (l *lottery) add(tickets uint64, e core.Event) {
+	l.tickets += tickets
+	l.entrants = append(l.entrants, entrant{e, l.tickets})
+}
+
+// winner returns the event that a random number selects; false if there is no event.
+func (l *lottery) winner(drawn uint64) (core.Event, bool) {
+	for _, e := range l.entrants {
+		if drawn%l.tickets < e.below {
+			return e.event, true
+		}
 	}
+	return nil, false
 }
 
 func (l *lottery) byItself() {
@@ -235,14 +248,19 @@ func (l *lottery) requests(n *core.Node) {
 // change returns a membership change, which may or may not be possible now.
 func (l *lottery) change() core.ConfChange {
 	id := 2 + l.c.Events()%5
-	return [...]core.ConfChange{
-		{Changes: fmt.Sprintf("v%d", id)},
-		{Changes: fmt.Sprintf("l%d", id)},
-		{Changes: fmt.Sprintf("r%d", id)},
-		{Changes: fmt.Sprintf("u%d", id), V1: true, Node: core.BasicNode{Addr: "here"}},
-		{Changes: fmt.Sprintf("v%d l%d", id, 2+(id+1)%5), Transition: core.TransitionExplicit},
-		{},
-	}[l.c.Events()%6]
+	switch l.c.Events() % 6 {
+	case 0:
+		return core.ConfChange{Changes: fmt.Sprintf("v%d", id)}
+	case 1:
+		return core.ConfChange{Changes: fmt.Sprintf("l%d", id)}
+	case 2:
+		return core.ConfChange{Changes: fmt.Sprintf("r%d", id)}
+	case 3:
+		return core.ConfChange{Changes: fmt.Sprintf("u%d", id), V1: true, Node: core.BasicNode{Addr: "here"}}
+	case 4:
+		return core.ConfChange{Changes: fmt.Sprintf("v%d l%d", id, 2+(id+1)%5), Transition: core.TransitionExplicit}
+	}
+	return core.ConfChange{}
 }
 
 // links offers to cut links, to repair all of them, and to make one unreliable.
