@@ -151,6 +151,12 @@ func (d disk) InitialState() (*raftpb.HardState, *raftpb.ConfState, error) {
 	return hard, d.node.membership.Raft(), err
 }
 
+// Entries returns entries without copying the slice. Raft never writes into it, because
+// raft.MemoryStorage shares its slices, too.
+func (d disk) Entries(lo, hi, maxSizeBytes uint64) ([]*raftpb.Entry, error) {
+	return d.SharedEntries(lo, hi, maxSizeBytes)
+}
+
 // Snapshot returns what raft sends to a follower that needs entries that are no longer in
 // the log. That is the snapshot on disk, unless the configuration has changed since it
 // was taken. Then a new node would refuse it, because it does not name the node

@@ -12,7 +12,7 @@
 //     raft.
 //   - The store shares no slices or messages with its callers, except for
 //     entries: an entry is immutable once appended, so pointers to entries are
-//     passed in and out without copying.
+//     passed in and out without copying. Only SharedEntries shares a slice.
 //   - Every method is safe for concurrent use.
 //
 // The other methods come in addition to raft's. They describe the disk, copy it,

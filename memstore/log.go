@@ -3,6 +3,7 @@ package memstore
 import (
 	"fmt"
 	"math"
+	"slices"
 
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
@@ -12,37 +13,27 @@ import (
 // FirstIndex returns the index after the last purged entry. It is the first
 // entry's index, or will be if the log is empty. The error is always nil. It
 // implements raft.Storage.
-func (s *Store) FirstIndex() (uint64, error) {
-	s.mu.RLock()
-	purged := s.purged.Index
-	s.mu.RUnlock() // Raft asks several times for each message, so even a defer counts.
-	return uint64(purged) + 1, nil
-}
+func (s *Store) FirstIndex() (uint64, error) { return s.first.Load(), nil }
 
 // LastIndex returns the index of the last entry, or of the last purged entry if
 // the log is empty. The error is always nil. It implements raft.Storage.
-func (s *Store) LastIndex() (uint64, error) {
-	s.mu.RLock()
-	last := s.lastIndex()
-	s.mu.RUnlock() // not deferred, as in FirstIndex
-	return uint64(last), nil
-}
+func (s *Store) LastIndex() (uint64, error) { return s.last.Load(), nil }
 
 // LogState returns the last purged entry, which is zero if there is none, and
 // the last entry of the log. If the log is empty, they are the same.
 //
 // Invariant: purged.Index <= last.Index
 func (s *Store) LogState() (purged, last LogID) {
-	s.mu.RLock()
-	defer s.mu.RUnlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	index := s.lastIndex()
 	return s.purged, LogID{Term: s.term(index), Index: index}
 }
 
 // Lineage returns the log's lineage.
 func (s *Store) Lineage() *Lineage {
-	s.mu.RLock()
-	defer s.mu.RUnlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	return s.lineage
 }
 
@@ -51,8 +42,8 @@ func (s *Store) Lineage() *Lineage {
 // Raft paper §5.3). It returns raft.ErrCompacted for earlier entries and
 // raft.ErrUnavailable after the last one. It implements raft.Storage.
 func (s *Store) Term(index uint64) (uint64, error) {
-	s.mu.RLock()
-	defer s.mu.RUnlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	switch {
 	case Index(index) < s.purged.Index:
 		return 0, raft.ErrCompacted
@@ -71,8 +62,31 @@ func (s *Store) Term(index uint64) (uint64, error) {
 // is empty, even if lo equals hi. It returns ErrInverted if lo is greater than
 // hi.
 func (s *Store) Entries(lo, hi, maxSizeBytes uint64) ([]*raftpb.Entry, error) {
-	s.mu.RLock()
-	defer s.mu.RUnlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	wanted, err := s.slice(lo, hi, maxSizeBytes)
+	if err != nil {
+		return nil, err
+	}
+	return append(make([]*raftpb.Entry, 0, len(wanted)), wanted...), nil
+}
+
+// SharedEntries is like Entries, but saves the copy: the caller must not write
+// into the slice. It may append to it, and the store never changes it.
+func (s *Store) SharedEntries(lo, hi, maxSizeBytes uint64) ([]*raftpb.Entry, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	wanted, err := s.slice(lo, hi, maxSizeBytes)
+	if err != nil {
+		return nil, err
+	}
+	s.shared = max(s.shared, int(lo-uint64(s.purged.Index)-1)+len(wanted))
+	return slices.Clip(wanted), nil
+}
+
+// slice returns the part of the log that Entries describes. The caller holds
+// the lock.
+func (s *Store) slice(lo, hi, maxSizeBytes uint64) ([]*raftpb.Entry, error) {
 	switch {
 	case Index(lo) <= s.purged.Index:
 		return nil, raft.ErrCompacted
@@ -82,8 +96,7 @@ func (s *Store) Entries(lo, hi, maxSizeBytes uint64) ([]*raftpb.Entry, error) {
 		return nil, fmt.Errorf("memstore: entries [%d,%d): %w: the first index must not exceed the second", lo, hi, ErrInverted)
 	}
 	offset := uint64(s.purged.Index) + 1
-	wanted := prefixWithin(s.entries[lo-offset:hi-offset], maxSizeBytes)
-	return append(make([]*raftpb.Entry, 0, len(wanted)), wanted...), nil
+	return prefixWithin(s.entries[lo-offset:hi-offset], maxSizeBytes), nil
 }
 
 // prefixWithin returns the longest prefix of entries that fits into
@@ -139,6 +152,7 @@ func (s *Store) Append(entries []*raftpb.Entry) error {
 		s.lineage = new(Lineage)
 	}
 	s.entries = append(s.entries, entries...)
+	s.last.Store(uint64(last))
 	return nil
 }
 
@@ -168,6 +182,7 @@ func (s *Store) TruncateFrom(index Index) error {
 		return fmt.Errorf("memstore: truncate from %d: %w: purged up to %d", index, raft.ErrCompacted, s.purged.Index)
 	}
 	s.truncateFrom(index)
+	s.publishEnds()
 	return nil
 }
 
@@ -181,7 +196,7 @@ func (s *Store) truncateFrom(index Index) {
 	}
 	s.lineage = new(Lineage)
 	if keep < uint64(s.shared) {
-		// Another store still reads the entries dropped here. Without spare
+		// Somebody else still reads the entries dropped here. Without spare
 		// capacity, the next append allocates a new array instead of
 		// overwriting them.
 		s.shared = int(keep)
@@ -192,6 +207,13 @@ func (s *Store) truncateFrom(index Index) {
 	// alive.
 	clear(s.entries[keep:])
 	s.entries = s.entries[:keep]
+}
+
+// publishEnds updates first and last after a change of the log. When both grow,
+// a caller must not see a log that ends before it begins, so last comes first.
+func (s *Store) publishEnds() {
+	s.last.Store(uint64(s.lastIndex()))
+	s.first.Store(uint64(s.purged.Index) + 1)
 }
 
 func (s *Store) lastIndex() Index { return s.purged.Index + Index(len(s.entries)) }

@@ -94,6 +94,10 @@ func (w *twins) entries(t *rapid.T) {
 		entries, err := s.Entries(lo, hi, maxSizeBytes)
 		return raft.DescribeEntries(entries, quote), err
 	})
+	copied, errCopied := w.ours.Entries(lo, hi, maxSizeBytes)
+	shared, errShared := w.ours.SharedEntries(lo, hi, maxSizeBytes)
+	require.Equal(t, errCopied, errShared)
+	require.Equal(t, logIDs(copied), logIDs(shared))
 }
 
 func (w *twins) term(t *rapid.T) {

@@ -82,6 +82,27 @@ func TestEntriesGivesASliceOfItsOwn(t *testing.T) {
 	})
 }
 
+func TestAppendingToSharedEntriesLeavesTheStoreAlone(t *testing.T) {
+	t.Parallel()
+	store := storeAfter(t, logID(3, 3), 4, 5, 6)
+	entries, err := store.SharedEntries(4, 6, noLimit)
+	require.NoError(t, err)
+	requireUnchanged(t, store, func() { entries = append(entries, logFrom(6, 9)...) })
+	require.Equal(t, "4/4 5/5 9/6", logIDs(entries))
+}
+
+// Only the last of the shared entries is replaced, and a shorter range was shared since.
+func TestSharedEntriesAreSafeUpToTheLastOne(t *testing.T) {
+	t.Parallel()
+	store := storeAfter(t, logID(3, 3), 4, 5, 6)
+	entries, err := store.SharedEntries(5, 7, noLimit)
+	require.NoError(t, err)
+	_, err = store.SharedEntries(4, 5, noLimit)
+	require.NoError(t, err)
+	require.NoError(t, store.Append(logFrom(6, 9)))
+	require.Equal(t, "5/5 6/6", logIDs(entries))
+}
+
 func TestEntriesAreWhatTheyWereAfterEveryWrite(t *testing.T) {
 	t.Parallel()
 	for _, row := range []struct {
@@ -103,6 +124,14 @@ func TestEntriesAreWhatTheyWereAfterEveryWrite(t *testing.T) {
 			t.Parallel()
 			store := storeAfter(t, logID(3, 3), 4, 5, 6)
 			entries, err := store.Entries(4, 7, noLimit)
+			require.NoError(t, err)
+			require.NoError(t, row.do(store))
+			require.Equal(t, "4/4 5/5 6/6", logIDs(entries))
+		})
+		t.Run(row.name+", shared", func(t *testing.T) {
+			t.Parallel()
+			store := storeAfter(t, logID(3, 3), 4, 5, 6)
+			entries, err := store.SharedEntries(4, 7, noLimit)
 			require.NoError(t, err)
 			require.NoError(t, row.do(store))
 			require.Equal(t, "4/4 5/5 6/6", logIDs(entries))

@@ -14,16 +14,16 @@ import (
 // (raft.IsEmptySnap). The error is always nil, never
 // raft.ErrSnapshotTemporarilyUnavailable. It implements raft.Storage.
 func (s *Store) Snapshot() (*raftpb.Snapshot, error) {
-	s.mu.RLock()
-	defer s.mu.RUnlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	return proto.CloneOf(s.snapshot), nil
 }
 
 // SnapshotIndex returns the last index that the newest snapshot covers, or 0 if
 // there is no snapshot yet.
 func (s *Store) SnapshotIndex() Index {
-	s.mu.RLock()
-	defer s.mu.RUnlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	return Index(s.snapshot.GetMetadata().GetIndex())
 }
 
@@ -31,8 +31,8 @@ func (s *Store) SnapshotIndex() Index {
 // zero if there is none yet, and the size of its data in bytes. It copies
 // nothing.
 func (s *Store) SnapshotSize() (covered LogID, dataBytes int) {
-	s.mu.RLock()
-	defer s.mu.RUnlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	metadata := s.snapshot.GetMetadata()
 	return LogID{Term: Term(metadata.GetTerm()), Index: Index(metadata.GetIndex())}, len(s.snapshot.GetData())
 }
@@ -94,5 +94,6 @@ func (s *Store) ApplySnapshot(snapshot *raftpb.Snapshot) error {
 	s.entries, s.shared = nil, 0
 	s.lineage = new(Lineage)
 	s.purged = LogID{Term: Term(metadata.GetTerm()), Index: Index(metadata.GetIndex())}
+	s.publishEnds()
 	return nil
 }

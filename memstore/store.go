@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 	"sync"
+	"sync/atomic"
 
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
@@ -33,7 +34,7 @@ var (
 // Store is a node's disk in memory. It is safe for concurrent use. Create one
 // with New.
 type Store struct {
-	mu sync.RWMutex
+	mu sync.Mutex
 
 	// hardState is the last saved HardState, if hasHardState. Nodes save one
 	// with almost every entry, and copying plain values takes a fifth of the
@@ -50,13 +51,17 @@ type Store struct {
 	// Invariant: entries[i].Index == purged.Index + 1 + i
 	entries []*raftpb.Entry
 	// shared is the number of entries, from the first, that are in an array
-	// which another store may read, too. This store must not overwrite them.
-	// The rest of the array belongs to this store alone.
+	// which a clone or a caller of SharedEntries may read, too. This store must
+	// not overwrite them. The rest of the array belongs to this store alone.
 	// Invariant: shared <= len(entries)
 	shared int
 	// lineage changes whenever an entry is dropped or replaced; see Lineage. It
 	// is never nil.
 	lineage *Lineage
+
+	// first and last are the results of FirstIndex and LastIndex. Raft asks for
+	// them several times for each message, so they are read without the lock.
+	first, last atomic.Uint64
 }
 
 // Lineage identifies a log that has only grown: as long as a disk returns the
@@ -77,7 +82,9 @@ var _ raft.Storage = (*Store)(nil)
 // the node waits for a snapshot from a cluster.
 func New(confState *raftpb.ConfState) *Store {
 	snapshot := &raftpb.Snapshot{Metadata: &raftpb.SnapshotMetadata{ConfState: proto.CloneOf(confState)}}
-	return &Store{snapshot: raftpb.EnsureSnapshot(snapshot), lineage: new(Lineage)}
+	s := &Store{snapshot: raftpb.EnsureSnapshot(snapshot), lineage: new(Lineage)}
+	s.publishEnds()
+	return s
 }
 
 // Clone returns an independent copy of the disk. It takes the same time for any
@@ -89,7 +96,7 @@ func (s *Store) Clone() *Store {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.shared = len(s.entries)
-	return &Store{
+	clone := &Store{
 		hardState:    s.hardState,
 		hasHardState: s.hasHardState,
 		snapshot:     s.snapshot,
@@ -98,14 +105,16 @@ func (s *Store) Clone() *Store {
 		shared:       s.shared,
 		lineage:      s.lineage,
 	}
+	clone.publishEnds()
+	return clone
 }
 
 // InitialState returns the last saved HardState, or nil if there is none, and
 // the newest snapshot's configuration, which is never nil. The error is always
 // nil. It implements raft.Storage.
 func (s *Store) InitialState() (*raftpb.HardState, *raftpb.ConfState, error) {
-	s.mu.RLock()
-	defer s.mu.RUnlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	confState := raftpb.EnsureConfState(proto.CloneOf(s.snapshot.GetMetadata().GetConfState()))
 	if !s.hasHardState {
 		return nil, confState, nil
@@ -127,7 +136,7 @@ func (s *Store) SetHardState(h *raftpb.HardState) error {
 // Vote returns the saved term and the node's vote in it (Raft paper §5.2). If
 // this part of the HardState is lost, one term can elect two leaders.
 func (s *Store) Vote() Vote {
-	s.mu.RLock()
-	defer s.mu.RUnlock()
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	return Vote{Term: Term(s.hardState.term), Node: NodeID(s.hardState.vote)}
 }
