@@ -24,22 +24,21 @@ func (c *Checker) asked(e core.Event) {
 			c.clients.began(e.Content, c.event)
 		}
 	case core.Propose:
-		c.askedByHand(operation{node: e.Node, request: e.Request})
+		c.askedByHand(e.Node, e.Request, false)
 	case core.Read:
-		c.askedByHand(operation{node: e.Node, request: e.Key, read: true})
+		c.askedByHand(e.Node, e.Key, true)
 	}
 }
 
 // askedByHand records a request that an event sends to a node. It skips requests to a
 // user's own machines, whose answers cannot be judged.
-func (c *Checker) askedByHand(o operation) {
-	n, err := c.cluster.Node(o.node)
+func (c *Checker) askedByHand(id core.NodeID, request string, read bool) {
+	n, err := c.cluster.Node(id)
 	if err != nil || n.Asked() == nil || c.clients.foreign {
 		return
 	}
-	o.id = byHand(n.Asked().ID)
 	c.clients.byHand = true
-	c.clients.called(o)
+	c.clients.called(byHand(n.Asked().ID), id, request, read)
 }
 
 // sender is the session of a request; zero: no session.

@@ -46,9 +46,8 @@ type node struct {
 // It stays for the whole run, because the duplicate of an old message can bring
 // back an entry that every log has compacted.
 type place struct {
-	written written   // the first entry that was written here
-	others  []written // entries from other terms that were written here
-	applied applied   // the first entry that a state machine applied
+	written written // the first entry that was written here
+	applied applied // the first entry that a state machine applied
 }
 
 // New returns a checker for a new run.
@@ -56,7 +55,6 @@ func New() *Checker {
 	return &Checker{
 		leaders:  map[core.Term]core.NodeID{},
 		sessions: map[string]*session{},
-		clients:  calls{open: map[uint64]int{}},
 	}
 }
 
@@ -87,7 +85,7 @@ func (c *Checker) Clone() core.Observer {
 		c2.sessions[client] = &its
 	}
 	c2.clients.operations = c.clients.operations.clone()
-	c2.clients.open = maps.Clone(c.clients.open)
+	c2.clients.open = slices.Clone(c.clients.open)
 	c2.answers = c.answers.clone()
 	c2.elections.open = slices.Clone(c.elections.open)
 	c2.violations = slices.Clip(c.violations)

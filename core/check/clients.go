@@ -1,6 +1,8 @@
 package check
 
 import (
+	"slices"
+
 	"glassraft/core"
 	"glassraft/fsm"
 )
@@ -10,13 +12,13 @@ import (
 // instant concurrent.
 type calls struct {
 	operations table[operation]
-	count      int            // number of operations
-	open       map[uint64]int // indexes in operations of those that have not ended, by operationID.key
-	moment     int64          // of the last call or return, from 1
-	byHand     bool           // some requests were made by hand
-	foreign    bool           // the machines are not fsm.KV
-	answered   int            // number of answered operations
-	refused    int            // number of refused operations
+	count      int        // number of operations
+	open       []openCall // oldest first
+	moment     int64      // of the last call or return, from 1
+	byHand     bool       // some requests were made by hand
+	foreign    bool       // the machines are not fsm.KV
+	answered   int        // number of answered operations
+	refused    int        // number of refused operations
 }
 
 // operationID identifies an operation of a client, or a request that a node got by hand: number
@@ -27,9 +29,10 @@ type operationID struct {
 	number uint32
 }
 
-// key returns the id as one number, which a map finds much faster than a struct.
-func (id operationID) key() uint64 {
-	return uint64(id.client)<<48 | uint64(id.node)<<32 | uint64(id.number)
+// openCall is an operation that has not ended.
+type openCall struct {
+	id operationID
+	at uint64 // its index in calls.operations
 }
 
 // operation is an operation of a client, with all its attempts, or a request by hand.
@@ -59,30 +62,39 @@ func (h *calls) began(request string, event int) {
 	h.moment += 2
 }
 
+// sent records an attempt of a client.
 func (h *calls) sent(fx core.ClientSent) {
-	h.called(operation{id: operationID{client: fx.Client, number: fx.Op}, node: fx.Node, read: fx.Read, request: fx.Request})
-}
-
-func (h *calls) called(o operation) {
-	h.moment++
-	if at, called := h.open[o.id.key()]; called { // a retry of the same request
-		h.operations.at(uint64(at)).node = o.node
+	id := operationID{client: fx.Client, number: fx.Op}
+	if i := h.findOpen(id); i >= 0 { // a retry of the same request
+		h.moment++
+		h.operations.at(h.open[i].at).node = fx.Node
 		return
 	}
-	o.call = h.moment
-	h.open[o.id.key()] = h.count
-	*h.operations.at(uint64(h.count)) = o
+	h.called(id, fx.Node, fx.Request, fx.Read)
+}
+
+// called records a new operation.
+func (h *calls) called(id operationID, node core.NodeID, request string, read bool) {
+	h.moment++
+	o := h.operations.at(uint64(h.count))
+	o.id, o.node, o.request, o.read, o.call = id, node, request, read, h.moment
+	h.open = append(h.open, openCall{id, uint64(h.count)})
 	h.count++
 }
 
+// findOpen returns the index of an operation in open, or -1.
+func (h *calls) findOpen(id operationID) int {
+	return slices.IndexFunc(h.open, func(o openCall) bool { return o.id == id })
+}
+
 func (h *calls) done(id operationID, result core.Result, event int) {
-	at, called := h.open[id.key()]
-	if !called {
+	i := h.findOpen(id)
+	if i < 0 {
 		return
 	}
 	h.moment++
-	delete(h.open, id.key())
-	o := h.operations.at(uint64(at))
+	o := h.operations.at(h.open[i].at)
+	h.open = slices.Delete(h.open, i, i+1)
 	o.ending, o.event, o.outcome, o.response, o.reason = h.moment, event, result.Outcome, result.Response, result.Reason
 	switch result.Outcome {
 	case core.Answered:

@@ -2,7 +2,6 @@ package check
 
 import (
 	"bytes"
-	"slices"
 
 	"go.etcd.io/raft/v3/raftpb"
 
@@ -75,7 +74,8 @@ type written struct {
 	term   core.Term
 	before core.Term // term of the previous entry
 	kind   raftpb.EntryType
-	data   []byte // immutable, and shared with the log
+	data   []byte   // immutable, and shared with the log
+	other  *written // an entry from another term at the same index; immutable, since clones share it
 }
 
 // written records entries that reached a disk, and checks Log Matching and Leader
@@ -122,7 +122,7 @@ func (c *Checker) matches(index core.Index, now *written) {
 	p := c.places.at(uint64(index))
 	first := p.twin(now.term)
 	if first == nil {
-		p.add(*now)
+		p.add(now)
 		return
 	}
 	id := core.LogID{Term: now.term, Index: index}
@@ -139,21 +139,19 @@ func (c *Checker) matches(index core.Index, now *written) {
 // twin returns the first entry from a term that was written here; nil if there is
 // none.
 func (p *place) twin(term core.Term) *written {
-	if p.written.node != 0 && p.written.term == term {
-		return &p.written
-	}
-	for i := range p.others {
-		if p.others[i].term == term {
-			return &p.others[i]
+	for w := &p.written; w != nil && w.node != 0; w = w.other {
+		if w.term == term {
+			return w
 		}
 	}
 	return nil
 }
 
-func (p *place) add(w written) {
+func (p *place) add(w *written) {
 	if p.written.node == 0 {
-		p.written = w
-	} else {
-		p.others = append(slices.Clip(p.others), w) // a clone may share the array
+		p.written = *w
+		return
 	}
+	added := *w
+	added.other, p.written.other = p.written.other, &added
 }
