@@ -149,7 +149,12 @@ func (s *simNetwork) remove(m *Message) {
 	if i < 0 {
 		panic("invariant: message removed that is not in flight")
 	}
-	s.inFlight = slices.Delete(s.inFlight, i, i+1)
+	// Usually few messages are in flight, and then a loop is much faster than slices.Delete.
+	last := len(s.inFlight) - 1
+	for ; i < last; i++ {
+		s.inFlight[i] = s.inFlight[i+1]
+	}
+	s.inFlight[last], s.inFlight = nil, s.inFlight[:last]
 	if !s.duplicated(m) {
 		return
 	}

@@ -69,13 +69,13 @@ func (kv *KV) do(line string) Response {
 	if err != nil {
 		return failed(err)
 	}
-	value, found := kv.values[c.Key]
 	switch c.Verb {
 	case Set:
 		return kv.write(c, c.Value)
 	case Append:
-		return kv.write(c, value+c.Value)
+		return kv.write(c, kv.values[c.Key]+c.Value)
 	}
+	value, found := kv.values[c.Key]
 	if !found {
 		return Response{Status: StatusNotFound}
 	}
