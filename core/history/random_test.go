@@ -242,11 +242,13 @@ func TestAnythingAtAll(t *testing.T) {
 				Surprises: []uint64{rapid.SampledFrom([]uint64{20, 50, 8, 3, 1}).Draw(t, "one in")},
 				Steady:    rapid.SampledFrom([]bool{true, true, false}).Draw(t, "the same voters throughout"),
 			}
-			l := newLiveOf(t, w.Config, w.Nodes)
-			l.met = met
+			var l *live
 			all++
 			require.NoError(t, w.Play(w.Config.Seed, func(r *find.Run) bool {
 				if r.Cluster.Events() == 1 {
+					// Not w.Config, because some runs have slower state machines.
+					l = newLiveOf(t, r.Cluster.Config(), w.Nodes)
+					l.met = met
 					return true // newLiveOf has added the nodes
 				}
 				require.NoError(t, l.do(r.Event))
