@@ -120,12 +120,7 @@ func TestNoCommandCanGo(t *testing.T) {
 	for _, condition := range []string{"every.commit >= 3 and S2.role = leader", "S1.snapshot > 2", "applied-in-doubt > 0"} {
 		t.Run(condition, func(t *testing.T) {
 			t.Parallel()
-			w := find.Usual()
-			result, err := find.Search{World: w, Goals: []find.Goal{goal(t, condition)}, Runs: 100}.Run(t.Context(), find.Result{})
-			require.NoError(t, err)
-			witness, err := w.Shrink(goal(t, condition), result.Found[0])
-			require.NoError(t, err)
-			text := witness.Script(mustParse(t, condition))
+			text := scriptFor(t, condition)
 			playsWell(t, text)
 			file, err := script.Parse(text)
 			require.NoError(t, err)
@@ -144,12 +139,7 @@ func TestNoCommandCanGo(t *testing.T) {
 func TestScriptsAreAsShortAsAPersons(t *testing.T) {
 	t.Parallel()
 	for condition, linesMax := range map[string]int{"commit >= 5": 8, "time > 2s": 2} {
-		w := find.Usual()
-		result, err := find.Search{World: w, Goals: []find.Goal{goal(t, condition)}, Runs: 100}.Run(t.Context(), find.Result{})
-		require.NoError(t, err)
-		witness, err := w.Shrink(goal(t, condition), result.Found[0])
-		require.NoError(t, err)
-		text := witness.Script(mustParse(t, condition))
+		text := scriptFor(t, condition)
 		file, err := script.Parse(text)
 		require.NoError(t, err)
 		require.LessOrEqual(t, len(file.Commands), linesMax+len([]string{"title", "expect"}), text)
@@ -164,6 +154,17 @@ func TestTangledRunsShrink(t *testing.T) {
 	witness, err := w.Shrink(goal(t, "any.panic != none"), find.Found{Seed: 1210, Events: 323})
 	require.NoError(t, err)
 	require.LessOrEqual(t, len(witness.Events), 30)
+}
+
+// scriptFor returns the script of the first run in the usual world that meets a condition.
+func scriptFor(t *testing.T, condition string) string {
+	t.Helper()
+	w := find.Usual()
+	result, err := find.Search{World: w, Goals: []find.Goal{goal(t, condition)}, Runs: 100}.Run(t.Context(), find.Result{})
+	require.NoError(t, err)
+	witness, err := w.Shrink(goal(t, condition), result.Found[0])
+	require.NoError(t, err)
+	return witness.Script(mustParse(t, condition))
 }
 
 // playsWell runs a script and requires that it does what it says.

@@ -19,8 +19,8 @@ type Run struct {
 
 	message *core.Message // that the latest event delivered; nil if it delivered none
 
-	// refused is the latest event that was refused because a state machine failed, and failure says why. Both are nil if
-	// there is none.
+	// refused is the latest event that was refused because a state machine failed, and failure says why.
+	// Both are nil if no event was refused like that.
 	refused core.Event
 	failure *core.MachineFailure
 
