@@ -2,53 +2,114 @@ package bench
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
-	"runtime"
-	"runtime/debug"
+	"os"
+	"os/exec"
+	"slices"
+	"strconv"
+	"sync"
 	"time"
-
-	"glassraft/core/find"
 )
 
-// FindGCPercent is what the command find sets, and what is measured here: see debug.SetGCPercent.
+// FindGCPercent is what the command find sets: see debug.SetGCPercent.
 const FindGCPercent = 800
 
-// Find is the speed of a search for broken guarantees, with all checks after every event.
+// Find measures the command find while it looks for a broken guarantee, so all checks run after
+// every event.
 type Find struct {
-	EventsPerSecond float64 // on one core
-	SpeedUp         float64 // on two cores: the median of all turns
+	Program string // the path of glassraft
+	Runs    int    // in each search
+	Turns   int
 }
 
-// PrintFind measures searches and prints the result.
-func PrintFind(out io.Writer) {
-	search := MeasureFind()
-	fmt.Fprintf(out, "\nfind does %.0f events a second on one core, and is %.2f times as fast on two (goal: at least 1.8).\n",
-		search.EventsPerSecond, search.SpeedUp)
+// UsualFind returns a measurement that takes about two minutes. A search must be long enough
+// that starting the program does not count.
+func UsualFind(program string) Find { return Find{Program: program, Runs: 1500, Turns: 21} }
+
+// FindTurn holds the seconds that the same search took in three ways.
+type FindTurn struct {
+	Events   int
+	OneCore  float64
+	TwoCores float64
+	// TwoShards is for two programs with one core and half of the runs each. They share nothing, so
+	// they show what a second core is worth on this machine at the moment.
+	TwoShards float64
 }
 
-// MeasureFind searches with one and with two cores in turns, so that a busy machine slows both
-// down.
-func MeasureFind() Find {
-	defer debug.SetGCPercent(debug.SetGCPercent(FindGCPercent))
-	world := find.Usual()
-	unsafe := func(r *find.Run) bool { return len(r.Checker.Violations()) > 0 }
-	search := func(cores int) (events int, seconds float64) {
-		// Otherwise the garbage collector would use a second core in a search on one.
-		defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(cores))
-		const runs = 1000
-		start := time.Now()
-		result, err := find.Search{World: world, Goals: []find.Goal{unsafe}, Runs: runs, Workers: cores}.Run(context.Background(), find.Result{})
-		must(err)
-		return result.Events, time.Since(start).Seconds()
+// Measure searches in the three ways in turns, so that a busy machine slows all of them down.
+func (f Find) Measure(ctx context.Context) ([]FindTurn, error) {
+	turns := make([]FindTurn, f.Turns)
+	for i := range turns {
+		t := &turns[i]
+		for _, way := range []struct {
+			seconds       *float64
+			cores, shards int
+		}{{&t.OneCore, 1, 1}, {&t.TwoCores, 2, 1}, {&t.TwoShards, 1, 2}} {
+			start := time.Now()
+			events, err := f.search(ctx, way.cores, way.shards)
+			if err != nil {
+				return nil, err
+			}
+			if t.Events != 0 && events != t.Events {
+				return nil, fmt.Errorf("the same search did %d events, and then %d", t.Events, events)
+			}
+			*way.seconds, t.Events = time.Since(start).Seconds(), events
+		}
 	}
-	search(2) // warms up
-	var rates, ratios []float64
-	const turns = 15
-	for range turns {
-		events, one := search(1)
-		_, two := search(2)
-		rates, ratios = append(rates, float64(events)/one), append(ratios, one/two)
+	return turns, nil
+}
+
+// search runs all shards of a search at once, and returns the number of their events.
+func (f Find) search(ctx context.Context, cores, shards int) (total int, err error) {
+	events, errs := make([]int, shards), make([]error, shards)
+	var running sync.WaitGroup
+	for i := range shards {
+		running.Go(func() { events[i], errs[i] = f.shard(ctx, cores, fmt.Sprintf("%d/%d", i, shards)) })
 	}
-	return Find{median(rates), median(ratios)}
+	running.Wait()
+	for _, count := range events {
+		total += count
+	}
+	return total, errors.Join(errs...)
+}
+
+// shard runs one shard of a search, and returns the number of its events.
+func (f Find) shard(ctx context.Context, cores int, shard string) (events int, err error) {
+	cmd := exec.CommandContext(ctx, f.Program, "find", "-runs", strconv.Itoa(f.Runs), "-shard", shard, "not safe")
+	// With the flag -cores, the garbage collector would still use all cores.
+	cmd.Env = append(os.Environ(), "GOMAXPROCS="+strconv.Itoa(cores))
+	said, err := cmd.CombinedOutput()
+	if err == nil {
+		_, err = fmt.Sscanf(string(said), "%d runs with %d events", new(int), &events)
+	}
+	if err != nil {
+		return 0, fmt.Errorf("%v: %w\n%s", cmd, err, said)
+	}
+	return events, nil
+}
+
+// PrintFind prints the speed of the searches, next to the goal.
+func PrintFind(out io.Writer, turns []FindTurn) {
+	var rates, cores, shards []float64
+	for _, t := range turns {
+		rates = append(rates, float64(t.Events)/t.OneCore)
+		cores = append(cores, t.OneCore/t.TwoCores)
+		shards = append(shards, t.OneCore/t.TwoShards)
+	}
+	fmt.Fprintf(out, "\nfind does %.0f events a second on one core. These are its speed-ups in %d turns:\n", median(rates), len(turns))
+	w := newTable(out)
+	fmt.Fprintln(w, "\tmedian\tmiddle half\tgoal\t")
+	fmt.Fprintf(w, "on two cores\t%s\tat least 1.8\t\n", spread(cores))
+	fmt.Fprintf(w, "as two programs that share nothing\t%s\t\t\n", spread(shards))
+	w.Flush()
+	fmt.Fprintln(out, "If both are well below 2, the machine did not have two whole cores to give.")
+}
+
+// spread returns two cells of a table: the median, and the range of the middle half of the values.
+func spread(values []float64) string {
+	sorted := slices.Sorted(slices.Values(values))
+	quarter := len(sorted) / 4
+	return fmt.Sprintf("%.2f\t%.2f to %.2f", median(sorted), sorted[quarter], sorted[len(sorted)-1-quarter])
 }

@@ -29,7 +29,7 @@ func MeasureAll() Report {
 
 // turns is how often each workload is measured. Row.Ratio is the median of the ratios
 // of all turns.
-const turns = 31
+const turns = 61
 
 // measure runs all workloads in turns, for clusters with the given number of nodes.
 func measure(nodes int) []Row {

@@ -32,7 +32,9 @@ type workload interface {
 	batch() counts
 }
 
-var request = []byte("set x 5")
+const request = "set x 5"
+
+var requestData = []byte(request)
 
 // engine drives a core.Cluster.
 type engine struct {
@@ -93,7 +95,7 @@ func (e *engine) ready(id core.NodeID) {
 func (e *engine) batch() counts {
 	e.done = counts{}
 	for range roundsPerBatch {
-		e.do(core.Propose{Node: 1, Request: string(request)})
+		e.do(core.Propose{Node: 1, Request: request})
 		e.settle(1)
 		e.rounds++
 		if e.rounds%compactEvery == 0 {
@@ -205,7 +207,7 @@ func (b *bare) apply(i int, entries []*raftpb.Entry) {
 func (b *bare) batch() counts {
 	b.done = counts{}
 	for range roundsPerBatch {
-		must(b.nodes[0].Propose(request))
+		must(b.nodes[0].Propose(requestData))
 		b.done.Events++
 		b.settle(0)
 		b.round++

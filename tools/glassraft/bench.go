@@ -5,6 +5,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -25,7 +26,10 @@ func prepareBench(flags *flag.FlagSet) work {
 		case *paper:
 			return repeatFigure16(ctx, stdout)
 		}
-		return measure(ctx, stdout, stderr)
+		if err := measure(ctx, stdout, stderr); err != nil {
+			return err
+		}
+		return measureFind(ctx, stdout)
 	}
 }
 
@@ -33,10 +37,9 @@ func prepareBench(flags *flag.FlagSet) work {
 // would make this one slower to compile. The installed program measures by itself, but not in a browser.
 func measure(ctx context.Context, stdout, stderr io.Writer) error {
 	if contained != nil {
-		fmt.Fprintln(stderr, "This takes about a minute. The figures for a browser need the sources: there, make bench measures both.")
+		fmt.Fprintln(stderr, "This takes a few minutes. The figures for a browser need the sources: there, make bench measures both.")
 		return unlessInterrupted(ctx, "the measurements", func() error {
 			bench.Print(stdout, bench.Platform{Name: "native", Report: bench.MeasureAll()})
-			bench.PrintFind(stdout)
 			return nil
 		})
 	}
@@ -47,6 +50,21 @@ func measure(ctx context.Context, stdout, stderr io.Writer) error {
 	cmd := exec.CommandContext(ctx, "go", "run", "./tools/bench/run")
 	cmd.Dir, cmd.Stdout, cmd.Stderr = root, stdout, stderr
 	return cmd.Run()
+}
+
+// measureFind measures the command find of this very program.
+func measureFind(ctx context.Context, stdout io.Writer) error {
+	program, err := os.Executable()
+	if err != nil {
+		return err
+	}
+	return unlessInterrupted(ctx, "the measurements", func() error {
+		turns, err := bench.UsualFind(program).Measure(ctx)
+		if err == nil {
+			bench.PrintFind(stdout, turns)
+		}
+		return err
+	})
 }
 
 // repeatFigure16 prints the results, which are the same on every machine, and then how

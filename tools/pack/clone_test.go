@@ -97,7 +97,7 @@ func requireSameFiles(t *testing.T, want, got string) {
 	require.Greater(t, count, 100)
 }
 
-// testBench interrupts the measurements as soon as they begin, because they take a minute.
+// testBench interrupts the measurements as soon as they begin, because they take minutes.
 func testBench(t *testing.T, program string) {
 	bench := exec.CommandContext(t.Context(), program, "bench")
 	bench.Dir, bench.Env = t.TempDir(), []string{}
@@ -107,7 +107,7 @@ func testBench(t *testing.T, program string) {
 	said := bufio.NewReader(errs)
 	line, err := said.ReadString('\n')
 	require.NoError(t, err)
-	require.Contains(t, line, "This takes about a minute.")
+	require.Contains(t, line, "This takes a few minutes.")
 	require.NoError(t, bench.Process.Signal(os.Interrupt))
 	rest, err := io.ReadAll(said)
 	require.NoError(t, err)

@@ -30,7 +30,6 @@ func run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	bench.Print(out, bench.Platform{Name: "native", Report: native}, bench.Platform{Name: "wasm", Report: browser})
-	bench.PrintFind(out)
 	return size(ctx, out, root)
 }
 
