@@ -151,8 +151,8 @@ func (d disk) InitialState() (*raftpb.HardState, *raftpb.ConfState, error) {
 	return hard, d.node.membership.Raft(), err
 }
 
-// Entries returns entries without copying the slice. Raft never writes into it, because
-// raft.MemoryStorage shares its slices, too.
+// Entries returns entries without copying the slice. That is safe: raft.MemoryStorage
+// also shares its slices, so raft must not write into them.
 func (d disk) Entries(lo, hi, maxSizeBytes uint64) ([]*raftpb.Entry, error) {
 	return d.SharedEntries(lo, hi, maxSizeBytes)
 }

@@ -10,9 +10,9 @@
 //   - A caller's mistake returns an error, never panics, and changes nothing.
 //     The error contains the numbers and wraps a sentinel of this package or of
 //     raft.
-//   - The store shares no slices or messages with its callers, except for
-//     entries: an entry is immutable once appended, so pointers to entries are
-//     passed in and out without copying. Only SharedEntries shares a slice.
+//   - The store copies the slices and messages that it takes and returns, with
+//     two exceptions. An entry is immutable once appended, so pointers to entries
+//     are passed in and out. And SharedEntries returns a part of the log itself.
 //   - Every method is safe for concurrent use.
 //
 // The other methods come in addition to raft's. They describe the disk, copy it,

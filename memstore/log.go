@@ -13,14 +13,15 @@ import (
 // FirstIndex returns the index after the last purged entry. It is the first
 // entry's index, or will be if the log is empty. The error is always nil. It
 // implements raft.Storage.
-func (s *Store) FirstIndex() (uint64, error) { return s.first.Load(), nil }
+func (s *Store) FirstIndex() (uint64, error) { return s.purgedIndex.Load() + 1, nil }
 
 // LastIndex returns the index of the last entry, or of the last purged entry if
 // the log is empty. The error is always nil. It implements raft.Storage.
-func (s *Store) LastIndex() (uint64, error) { return s.last.Load(), nil }
+func (s *Store) LastIndex() (uint64, error) { return s.endIndex.Load(), nil }
 
 // LogState returns the last purged entry, which is zero if there is none, and
-// the last entry of the log. If the log is empty, they are the same.
+// the last entry of the log. If the log is empty, they are the same. Unlike the
+// results of FirstIndex and LastIndex, both are always from the same moment.
 //
 // Invariant: purged.Index <= last.Index
 func (s *Store) LogState() (purged, last LogID) {
@@ -71,8 +72,8 @@ func (s *Store) Entries(lo, hi, maxSizeBytes uint64) ([]*raftpb.Entry, error) {
 	return append(make([]*raftpb.Entry, 0, len(wanted)), wanted...), nil
 }
 
-// SharedEntries is like Entries, but saves the copy: the caller must not write
-// into the slice. It may append to it, and the store never changes it.
+// SharedEntries is like Entries, but does not copy the slice. The caller may
+// append to it, but must not write into it. The store never changes it either.
 func (s *Store) SharedEntries(lo, hi, maxSizeBytes uint64) ([]*raftpb.Entry, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -152,7 +153,7 @@ func (s *Store) Append(entries []*raftpb.Entry) error {
 		s.lineage = new(Lineage)
 	}
 	s.entries = append(s.entries, entries...)
-	s.last.Store(uint64(last))
+	s.endIndex.Store(uint64(last)) // half of publishEnds, since the other end stays
 	return nil
 }
 
@@ -209,11 +210,11 @@ func (s *Store) truncateFrom(index Index) {
 	s.entries = s.entries[:keep]
 }
 
-// publishEnds updates first and last after a change of the log. When both grow,
-// a caller must not see a log that ends before it begins, so last comes first.
+// publishEnds must be called after a change of the log. FirstIndex and LastIndex
+// each see their end before or after the change; only LogState sees both at once.
 func (s *Store) publishEnds() {
-	s.last.Store(uint64(s.lastIndex()))
-	s.first.Store(uint64(s.purged.Index) + 1)
+	s.endIndex.Store(uint64(s.lastIndex()))
+	s.purgedIndex.Store(uint64(s.purged.Index))
 }
 
 func (s *Store) lastIndex() Index { return s.purged.Index + Index(len(s.entries)) }

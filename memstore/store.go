@@ -59,9 +59,9 @@ type Store struct {
 	// is never nil.
 	lineage *Lineage
 
-	// first and last are the results of FirstIndex and LastIndex. Raft asks for
-	// them several times for each message, so they are read without the lock.
-	first, last atomic.Uint64
+	// These repeat purged.Index and lastIndex() for FirstIndex and LastIndex. Raft
+	// calls those several times for each message, so they don't take the lock.
+	purgedIndex, endIndex atomic.Uint64
 }
 
 // Lineage identifies a log that has only grown: as long as a disk returns the
@@ -82,9 +82,7 @@ var _ raft.Storage = (*Store)(nil)
 // the node waits for a snapshot from a cluster.
 func New(confState *raftpb.ConfState) *Store {
 	snapshot := &raftpb.Snapshot{Metadata: &raftpb.SnapshotMetadata{ConfState: proto.CloneOf(confState)}}
-	s := &Store{snapshot: raftpb.EnsureSnapshot(snapshot), lineage: new(Lineage)}
-	s.publishEnds()
-	return s
+	return &Store{snapshot: raftpb.EnsureSnapshot(snapshot), lineage: new(Lineage)}
 }
 
 // Clone returns an independent copy of the disk. It takes the same time for any
