@@ -24,21 +24,22 @@ func (c *Checker) asked(e core.Event) {
 			c.clients.began(e.Content, c.event)
 		}
 	case core.Propose:
-		c.askedByHand(e.Node, e.Request, false)
+		c.askedByHand(&operation{node: e.Node, request: e.Request})
 	case core.Read:
-		c.askedByHand(e.Node, e.Key, true)
+		c.askedByHand(&operation{node: e.Node, request: e.Key, read: true})
 	}
 }
 
 // askedByHand records a request that an event sends to a node. It skips requests to a
 // user's own machines, whose answers cannot be judged.
-func (c *Checker) askedByHand(id core.NodeID, request string, read bool) {
-	n, err := c.cluster.Node(id)
+func (c *Checker) askedByHand(o *operation) {
+	n, err := c.cluster.Node(o.node)
 	if err != nil || n.Asked() == nil || c.clients.foreign {
 		return
 	}
+	o.id = byHand(n.Asked().ID)
 	c.clients.byHand = true
-	c.clients.called(byHand(n.Asked().ID), id, request, read)
+	c.clients.called(o)
 }
 
 // sender is the session of a request; zero: no session.

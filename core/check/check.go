@@ -46,7 +46,7 @@ type node struct {
 // It stays for the whole run, because the duplicate of an old message can bring
 // back an entry that every log has compacted.
 type place struct {
-	written written // the first entry that was written here
+	written written // a list: the first entry that was written here, then those of other terms
 	applied applied // the first entry that a state machine applied
 }
 

@@ -70,19 +70,21 @@ func (h *calls) sent(fx core.ClientSent) {
 		h.operations.at(h.open[i].at).node = fx.Node
 		return
 	}
-	h.called(id, fx.Node, fx.Request, fx.Read)
+	h.called(&operation{id: id, node: fx.Node, read: fx.Read, request: fx.Request})
 }
 
 // called records a new operation.
-func (h *calls) called(id operationID, node core.NodeID, request string, read bool) {
+func (h *calls) called(o *operation) {
 	h.moment++
-	o := h.operations.at(uint64(h.count))
-	o.id, o.node, o.request, o.read, o.call = id, node, request, read, h.moment
-	h.open = append(h.open, openCall{id, uint64(h.count)})
+	o.call = h.moment
+	*h.operations.at(uint64(h.count)) = *o
+	h.open = append(h.open, openCall{o.id, uint64(h.count)})
 	h.count++
 }
 
-// findOpen returns the index of an operation in open, or -1.
+// findOpen returns the index of an operation in open, or -1. A list is faster than a map here:
+// usually it is short, and the oldest operation ends first. A node searches its waiting requests
+// in the same way, and core.PendingMax limits both.
 func (h *calls) findOpen(id operationID) int {
 	return slices.IndexFunc(h.open, func(o openCall) bool { return o.id == id })
 }

@@ -75,7 +75,7 @@ type written struct {
 	before core.Term // term of the previous entry
 	kind   raftpb.EntryType
 	data   []byte   // immutable, and shared with the log
-	other  *written // an entry from another term at the same index; immutable, since clones share it
+	next   *written // in the list of a place. Clones share all of it but its head.
 }
 
 // written records entries that reached a disk, and checks Log Matching and Leader
@@ -139,7 +139,7 @@ func (c *Checker) matches(index core.Index, now *written) {
 // twin returns the first entry from a term that was written here; nil if there is
 // none.
 func (p *place) twin(term core.Term) *written {
-	for w := &p.written; w != nil && w.node != 0; w = w.other {
+	for w := &p.written; w != nil && w.node != 0; w = w.next {
 		if w.term == term {
 			return w
 		}
@@ -153,5 +153,6 @@ func (p *place) add(w *written) {
 		return
 	}
 	added := *w
-	added.other, p.written.other = p.written.other, &added
+	added.next = p.written.next
+	p.written.next = &added
 }

@@ -24,8 +24,8 @@ func Chaos(c *core.Cluster, drawn, oneIn uint64) (core.Event, bool) {
 			return e, true
 		}
 	}
-	const usual = 96 // enough for three nodes
-	l := &lottery{c: c, entrants: make([]entrant, 0, usual)}
+	const entrantsUsual = 96 // enough for three nodes
+	l := &lottery{c: c, entrants: make([]entrant, 0, entrantsUsual)}
 	l.byItself()
 	l.messages()
 	for _, n := range c.Nodes() {
@@ -58,8 +58,8 @@ type lottery struct {
 }
 
 type entrant struct {
-	event core.Event
-	below uint64 // it has the tickets from those of the previous entrant up to this number
+	event      core.Event
+	ticketsEnd uint64 // the number of its own tickets and those of all earlier entrants
 }
 
 func (l *lottery) add(tickets uint64, e core.Event) {
@@ -69,12 +69,12 @@ func (l *lottery) add(tickets uint64, e core.Event) {
 
 // winner returns the event that a random number selects; false if there is no event.
 func (l *lottery) winner(drawn uint64) (core.Event, bool) {
-	for _, e := range l.entrants {
-		if drawn%l.tickets < e.below {
-			return e.event, true
-		}
+	if l.tickets == 0 {
+		return nil, false
 	}
-	return nil, false
+	ticket := drawn % l.tickets
+	i := slices.IndexFunc(l.entrants, func(e entrant) bool { return ticket < e.ticketsEnd })
+	return l.entrants[i].event, true
 }
 
 func (l *lottery) byItself() {
