@@ -5,12 +5,17 @@
 // every order of the events in a small world. Neither reads files or knows the time: what they
 // find depends only on their fields, on every machine.
 //
-// Read world.go first (what happens in a run), then run.go (when it reaches its goal), search.go,
-// witness.go (Shrink) and shrink.go (how). A run is shrunk by doing it again with fewer events, so
-// plan.go describes messages in a way that survives that, plain.go prefers events that are easy to
-// read, and retell.go tries the run again in a cluster that settles after each input. write.go turns
-// the result into a script. never.go does all this for a Go test, with failure.go for state machines
-// that fail. explore.go is the exhaustive search.
+// Read the files in this order:
+//
+//   - world.go says what happens in a run, run.go when it reaches its goal, and search.go does many runs.
+//   - witness.go and shrink.go shrink a run by doing it again with fewer events. plan.go describes
+//     messages in a way that survives that, plain.go prefers events that are easy to read, and
+//     retell.go tries the run again in a cluster that settles after each input.
+//   - write.go turns the result into a script.
+//   - never.go does all this for a Go test, with failure.go for state machines that fail.
+//   - explore.go is the exhaustive search.
+//
+// This test searches for a fault in your own state machine:
 //
 //	func TestMachine(t *testing.T) {
 //		world := find.Usual()

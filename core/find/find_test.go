@@ -45,9 +45,11 @@ func TestSearchIsTheSameEveryTime(t *testing.T) {
 	half, err := s.Run(ctx, find.Result{})
 	require.NoError(t, err)
 	require.Equal(t, 7, half.Done)
-	got, err = s.Run(t.Context(), half)
-	require.NoError(t, err)
-	require.Equal(t, want, got)
+	for range 2 { // continuing must not change the earlier result
+		got, err = s.Run(t.Context(), half)
+		require.NoError(t, err)
+		require.Equal(t, want, got)
+	}
 }
 
 // reaches reports whether a run reaches a goal. Events that are not possible are left out.

@@ -24,7 +24,8 @@ type Search struct {
 	Shard, Shards int
 
 	Workers int // runs at the same time; 0: as many as there are cores
-	// Progress is called after each run, in the order of the seeds. It may be nil.
+	// Progress is called after each run, in the order of the seeds. It may be nil. Later runs
+	// change the result's Coverage and Found, so copy those if you keep them.
 	Progress func(Result)
 }
 
@@ -35,6 +36,15 @@ type Result struct {
 	Events   int
 	Coverage Coverage
 	Found    []Found // for each goal
+}
+
+// copyFor returns a copy that shares no memory with the result, and has room for all goals.
+func (r Result) copyFor(goals int) Result {
+	coverage, found := Coverage{}, make([]Found, goals)
+	coverage.Add(r.Coverage)
+	copy(found, r.Found)
+	r.Coverage, r.Found = coverage, found
+	return r
 }
 
 // Found is the run that a search has found for a goal.
@@ -68,14 +78,15 @@ func (s Search) Run(ctx context.Context, from Result) (Result, error) {
 	if s.Workers == 0 {
 		s.Workers = runtime.GOMAXPROCS(0)
 	}
-	if from.Coverage == nil {
-		from.Coverage, from.Found = Coverage{}, make([]Found, len(s.Goals))
-	}
+	from = from.copyFor(len(s.Goals))
 	if s.over(from) {
 		return from, nil
 	}
 	ctx, stop := context.WithCancel(ctx)
-	outcomes := make(chan outcome)
+	// With a buffer, workers need not wait until gather gets a core. A single worker must wait: in a
+	// browser, gather would not run otherwise, and there would be no progress to show.
+	const buffered = 16
+	outcomes := make(chan outcome, buffered*max(s.Workers-1, 0))
 	var workers sync.WaitGroup
 	var last atomic.Int64 // the last seed that a worker took
 	last.Store(int64(from.Done))

@@ -10,7 +10,7 @@ import (
 
 // surprise returns an event that would not happen by itself now. Half of the surprises are any
 // event that is possible (schedule.Chaos). The others are those that programs around raft
-// handle wrongly most often, because they are few among all that are possible.
+// handle wrongly most often. Chaos alone would rarely draw them.
 func surprise(c *core.Cluster, drawn uint64) (core.Event, bool) {
 	draw := drawing(drawn)
 	nodes := c.Nodes()
@@ -89,7 +89,7 @@ func delicate(c *core.Cluster, n *core.Node, draw func(what, bound uint64) uint6
 		if index := n.Compactable(); index > purged.Index {
 			return core.Compact{Node: id, Index: index}
 		}
-	case 5: // together with the next one, a follower falls so far behind that it needs a snapshot
+	case 5: // with a slow disk and the partition of case 6, a follower falls so far behind that it needs a snapshot
 		if n.DiskSpeed() == core.SpeedMin {
 			return core.SetDisk{Node: id, Speed: 1000}
 		}

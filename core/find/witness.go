@@ -23,8 +23,8 @@ type Witness struct {
 // errGone is returned if a run does not reach its goal again.
 var errGone = errors.New("the run does not reach the goal again: its state machine or its goal is not deterministic")
 
-// Shrink returns the simplest run that it can make from a run that a search has found. See also
-// ShrinkContext, because that can take minutes if the run is long.
+// Shrink returns the simplest run that it can make from a run that a search has found. A long run can
+// take minutes; ShrinkContext can be cancelled.
 func (w World) Shrink(goal Goal, found Found) (Witness, error) {
 	return w.ShrinkContext(context.Background(), goal, found, nil)
 }

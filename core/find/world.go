@@ -25,8 +25,8 @@ type World struct {
 
 	// Weather brings faults and repairs them; empty: calm.
 	Weather []schedule.Hostility
-	// Surprises is how rare surprises are: one event in that many is any event that is possible
-	// at that moment, such as a membership change or a crash in the middle of a write. 0, or an empty list: none.
+	// A surprise is any event that is possible at that moment, such as a membership change or a crash
+	// in the middle of a write. With 20, one event in twenty is a surprise. 0, or an empty list: none.
 	// With asynchronous storage writes and no Begin, the state machines are also slow in some of these runs; see lag.go.
 	Surprises []uint64
 	// Steady leaves out surprises that change the membership.
