@@ -18,7 +18,6 @@ import (
 	"glassraft/core/find"
 	"glassraft/core/schedule"
 	"glassraft/core/script"
-	"glassraft/tools/bench"
 )
 
 // findDetails is printed below the flags in the help of find.
@@ -177,6 +176,12 @@ func (f *finder) prepareWorld(ctx context.Context) error {
 		return usageError("-cores %d (legal: 0 or more)", f.search.Workers)
 	case f.explorer.depth < 0:
 		return usageError("-depth %d (legal: 0 or more)", f.explorer.depth)
+	case f.explorer.small.Campaigns < 0:
+		return usageError("-campaigns %d (legal: 0 or more)", f.explorer.small.Campaigns)
+	case f.explorer.small.Proposals < 0:
+		return usageError("-proposals %d (legal: 0 or more)", f.explorer.small.Proposals)
+	case f.explorer.small.Crashes < 0:
+		return usageError("-crashes %d (legal: 0 or more)", f.explorer.small.Crashes)
 	case f.explorer.depth > 0 && (f.search.Shards > 1 || f.save != "" || f.resume):
 		return usageError("-depth can't be combined with -shard, -save or -resume, which are for random runs")
 	case f.from == "" || f.config == "":
@@ -244,7 +249,8 @@ func (f *finder) setShard(text string) error {
 // find searches, and prints a script for each condition that a run met.
 func (f *finder) find(ctx context.Context) error {
 	// Runs need hardly any memory, so with Go's usual setting its garbage collector would never rest.
-	defer debug.SetGCPercent(debug.SetGCPercent(bench.FindGCPercent))
+	const gcPercent = 800
+	defer debug.SetGCPercent(debug.SetGCPercent(gcPercent))
 	f.search.World = f.world
 	for _, c := range f.conditions {
 		f.search.Goals = append(f.search.Goals, find.When(c))

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"flag"
 	"fmt"
@@ -46,8 +47,7 @@ func (f *finder) explore(ctx context.Context) error {
 		if address := f.linkTo(text); address != "" {
 			fmt.Fprintln(f.stderr, address)
 		}
-		fmt.Fprint(f.stdout, text)
-		return errSaid
+		return cmp.Or(f.printScript(text), errSaid)
 	case result.All:
 		fmt.Fprintf(f.stderr, "%v: never. These are all states that this world has.\n", f.conditions[0])
 	default:

@@ -59,6 +59,9 @@ func TestFindRefusesBadInput(t *testing.T) {
 		"a folder that is not there": {[]string{"-runs", "100000000", "-save", "none/a.ndjson", "not safe"}, "none/a.ndjson: no such file"},
 		"no runs":                    {[]string{"-runs", "0", "safe"}, "-runs 0 (legal: 1 or more)"},
 		"fewer than no cores":        {[]string{"-cores", "-1", "safe"}, "-cores -1 (legal: 0 or more)"},
+		"fewer than no elections":    {[]string{"-depth", "3", "-campaigns", "-1", "safe"}, "-campaigns -1 (legal: 0 or more)"},
+		"fewer than no requests":     {[]string{"-depth", "3", "-proposals", "-1", "safe"}, "-proposals -1 (legal: 0 or more)"},
+		"fewer than no crashes":      {[]string{"-depth", "3", "-crashes", "-1", "safe"}, "-crashes -1 (legal: 0 or more)"},
 		"merging and searching":      {[]string{"-merge", "-nodes", "5", "x"}, "-merge takes files, and no flag other than -page"},
 		"a file that is not there":   {[]string{"-merge", "none.ndjson"}, "none.ndjson: no such file"},
 	} {
@@ -70,6 +73,33 @@ func TestFindRefusesBadInput(t *testing.T) {
 			require.Contains(t, errs, row.want)
 		})
 	}
+}
+
+func TestFindSaysIfItCannotPrintTheScript(t *testing.T) {
+	t.Parallel()
+	closed, err := os.Create(filepath.Join(t.TempDir(), "script.txt"))
+	require.NoError(t, err)
+	require.NoError(t, closed.Close())
+	for _, args := range [][]string{{"find", "leaders = 1"}, {"find", "-depth", "1", "term = 1"}} {
+		var errs strings.Builder
+		require.Equal(t, statusUsage, run(t.Context(), args, closed, &errs), args)
+		require.Contains(t, errs.String(), "the script could not be printed")
+	}
+}
+
+func TestFindLeavesOtherFilesAloneWhenItSaves(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	name := filepath.Join(dir, "a.ndjson")
+	require.NoError(t, os.WriteFile(name+".new", []byte("mine"), 0o600))
+	status, _, errs := found(t, "-runs", "1", "-save", name, "not safe")
+	require.Zero(t, status, errs)
+	kept, err := os.ReadFile(name + ".new")
+	require.NoError(t, err)
+	require.Equal(t, "mine", string(kept))
+	files, err := os.ReadDir(dir)
+	require.NoError(t, err)
+	require.Len(t, files, 2)
 }
 
 func TestFindNotesSlips(t *testing.T) {

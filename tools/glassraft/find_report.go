@@ -41,13 +41,23 @@ func (f *finder) report(r results) error {
 			fmt.Fprintln(f.stdout)
 		}
 		printed = true
-		fmt.Fprint(f.stdout, each.Script)
+		if err := f.printScript(each.Script); err != nil {
+			return err
+		}
 		if address := f.linkTo(each.Script); address != "" {
 			fmt.Fprintf(f.stderr, "%s\n", address)
 		}
 	}
 	if found {
 		return errSaid
+	}
+	return nil
+}
+
+// printScript prints a script. If that fails, the exit status must not say that a run is there.
+func (f *finder) printScript(text string) error {
+	if _, err := fmt.Fprint(f.stdout, text); err != nil {
+		return usageError("the script could not be printed: %v", err)
 	}
 	return nil
 }

@@ -2,11 +2,13 @@ package main
 
 import (
 	"bytes"
+	"crypto/rand"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"hash/crc32"
 	"os"
+	"path/filepath"
 	"slices"
 	"time"
 
@@ -184,9 +186,15 @@ func (k *keeper) save() error {
 
 // createFile writes a new file, which has its whole content from the first moment on.
 func createFile(name string, content []byte) error {
-	unfinished := name + ".new"
-	if err := os.WriteFile(unfinished, content, 0o666); err != nil {
+	// Not os.CreateTemp, because only the owner could read that file.
+	unfinished := filepath.Join(filepath.Dir(name), "."+filepath.Base(name)+"."+rand.Text())
+	err := os.WriteFile(unfinished, content, 0o666)
+	if err == nil {
+		err = os.Rename(unfinished, name)
+	}
+	if err != nil {
+		_ = os.Remove(unfinished) // It may not exist.
 		return fmt.Errorf("%s: %w", name, errors.Unwrap(err))
 	}
-	return os.Rename(unfinished, name)
+	return nil
 }

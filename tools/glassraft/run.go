@@ -40,7 +40,7 @@ var subcommands = []subcommand{
 	{name: "play", arguments: "FILE...", summary: "run scripts and print what each command did; - reads standard input", details: playDetails, prepare: preparePlay},
 	{name: "find", arguments: "CONDITION...", summary: "look for a run in which a condition holds, and print the run as a script", details: findDetails, prepare: prepareFind},
 	{name: "logs", arguments: "FILE...", summary: "explain what happened in an etcd cluster, from the logs of its members", details: logsDetails, prepare: prepareLogs},
-	{name: "bench", summary: "measure the engine against the bare library", prepare: prepareBench},
+	{name: "bench", summary: "measure the engine against the bare library, and the speed of find", prepare: prepareBench},
 	{name: "version", summary: "print the versions of this program, the library and Go", prepare: prepareVersion},
 }
 
