@@ -4,12 +4,12 @@
 //
 // It also measures virtual time and histories: how much virtual time passes in a second, how long it takes to jump and to
 // branch in a history of ten thousand events, and how much memory a history of a hundred thousand events needs. And it
-// measures how the cost of a script's conditions grows with the logs.
+// measures how the cost of a script's conditions grows with the logs, and how fast "glassraft find" is on one core and on two.
 //
-// It only prints numbers and never fails because of them: nothing here is a test.
+// It only prints numbers, and a missed goal is no error: nothing here is a test.
 //
 // Read workload.go (what is measured), measure.go (how often), travel.go (virtual time and histories), until.go
-// (conditions), find.go (the command find on one core and on two) and print.go (the tables). The folder figure16 repeats an experiment of the Raft
+// (conditions), find.go (searches) and print.go (the tables). The folder figure16 repeats an experiment of the Raft
 // paper. The folder program has the program that is compiled for the browser. The folder run has the command that
 // measures natively and in a browser and prints both results.
 package bench

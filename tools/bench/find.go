@@ -13,11 +13,7 @@ import (
 	"time"
 )
 
-// FindGCPercent is what the command find sets: see debug.SetGCPercent.
-const FindGCPercent = 800
-
-// Find measures the command find while it looks for a broken guarantee, so all checks run after
-// every event.
+// Find measures "glassraft find 'not safe'", which runs all checks after every event.
 type Find struct {
 	Program string // the path of glassraft
 	Runs    int    // in each search
@@ -28,17 +24,17 @@ type Find struct {
 // that starting the program does not count.
 func UsualFind(program string) Find { return Find{Program: program, Runs: 1500, Turns: 21} }
 
-// FindTurn holds the seconds that the same search took in three ways.
+// FindTurn says how long the same search took on one core, on two, and as two programs.
 type FindTurn struct {
-	Events   int
-	OneCore  float64
-	TwoCores float64
-	// TwoShards is for two programs with one core and half of the runs each. They share nothing, so
-	// they show what a second core is worth on this machine at the moment.
-	TwoShards float64
+	Events          int
+	OneCoreSeconds  float64
+	TwoCoresSeconds float64
+	// Each of the two programs has one core and half of the runs. They share nothing, so they show
+	// what a second core is worth on this machine at the moment.
+	TwoProgramsSeconds float64
 }
 
-// Measure searches in the three ways in turns, so that a busy machine slows all of them down.
+// Measure does all three searches in each turn, so that a busy machine slows all of them down.
 func (f Find) Measure(ctx context.Context) ([]FindTurn, error) {
 	turns := make([]FindTurn, f.Turns)
 	for i := range turns {
@@ -46,7 +42,7 @@ func (f Find) Measure(ctx context.Context) ([]FindTurn, error) {
 		for _, way := range []struct {
 			seconds       *float64
 			cores, shards int
-		}{{&t.OneCore, 1, 1}, {&t.TwoCores, 2, 1}, {&t.TwoShards, 1, 2}} {
+		}{{&t.OneCoreSeconds, 1, 1}, {&t.TwoCoresSeconds, 2, 1}, {&t.TwoProgramsSeconds, 1, 2}} {
 			start := time.Now()
 			events, err := f.search(ctx, way.cores, way.shards)
 			if err != nil {
@@ -78,7 +74,7 @@ func (f Find) search(ctx context.Context, cores, shards int) (total int, err err
 // shard runs one shard of a search, and returns the number of its events.
 func (f Find) shard(ctx context.Context, cores int, shard string) (events int, err error) {
 	cmd := exec.CommandContext(ctx, f.Program, "find", "-runs", strconv.Itoa(f.Runs), "-shard", shard, "not safe")
-	// With the flag -cores, the garbage collector would still use all cores.
+	// GOMAXPROCS rather than -cores, which would not limit the garbage collector.
 	cmd.Env = append(os.Environ(), "GOMAXPROCS="+strconv.Itoa(cores))
 	said, err := cmd.CombinedOutput()
 	if err == nil {
@@ -94,11 +90,11 @@ func (f Find) shard(ctx context.Context, cores int, shard string) (events int, e
 func PrintFind(out io.Writer, turns []FindTurn) {
 	var rates, cores, shards []float64
 	for _, t := range turns {
-		rates = append(rates, float64(t.Events)/t.OneCore)
-		cores = append(cores, t.OneCore/t.TwoCores)
-		shards = append(shards, t.OneCore/t.TwoShards)
+		rates = append(rates, float64(t.Events)/t.OneCoreSeconds)
+		cores = append(cores, t.OneCoreSeconds/t.TwoCoresSeconds)
+		shards = append(shards, t.OneCoreSeconds/t.TwoProgramsSeconds)
 	}
-	fmt.Fprintf(out, "\nfind does %.0f events a second on one core. These are its speed-ups in %d turns:\n", median(rates), len(turns))
+	fmt.Fprintf(out, "\nfind 'not safe' does %.0f events a second on one core. These are its speed-ups in %d turns:\n", median(rates), len(turns))
 	w := newTable(out)
 	fmt.Fprintln(w, "\tmedian\tmiddle half\tgoal\t")
 	fmt.Fprintf(w, "on two cores\t%s\tat least 1.8\t\n", spread(cores))

@@ -31,11 +31,11 @@ func TestPrintFindShowsTheMedianAndTheMiddleHalf(t *testing.T) {
 	t.Parallel()
 	var turns []bench.FindTurn
 	for _, speedUp := range []float64{1.9, 1.1, 2.6, 1.8, 2} {
-		turns = append(turns, bench.FindTurn{Events: 1000, OneCore: 2, TwoCores: 2 / speedUp, TwoShards: 1})
+		turns = append(turns, bench.FindTurn{Events: 1000, OneCoreSeconds: 2, TwoCoresSeconds: 2 / speedUp, TwoProgramsSeconds: 1})
 	}
 	var out strings.Builder
 	bench.PrintFind(&out, turns)
-	require.Contains(t, out.String(), "find does 500 events a second")
+	require.Contains(t, out.String(), "find 'not safe' does 500 events a second")
 	require.Contains(t, out.String(), "on two cores    1.90  1.80 to 2.00  at least 1.8")
 	require.Contains(t, out.String(), "share nothing    2.00  2.00 to 2.00")
 }

@@ -13,7 +13,6 @@ import (
 	"glassraft/core/find"
 	"glassraft/core/schedule"
 	"glassraft/core/script"
-	"glassraft/tools/bench"
 )
 
 // harm is the condition for most mistakes.
@@ -27,7 +26,8 @@ var conditions = map[core.Break]string{
 }
 
 func main() {
-	debug.SetGCPercent(bench.FindGCPercent)
+	const gcPercent = 800 // as in glassraft find
+	debug.SetGCPercent(gcPercent)
 	if err := run(context.Background(), os.Args[1:], os.Stdout); err != nil {
 		fmt.Fprintln(os.Stderr, "breaks:", err)
 		os.Exit(1)
