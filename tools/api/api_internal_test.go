@@ -6,6 +6,7 @@ import (
 	"go/parser"
 	"go/token"
 	"go/types"
+	"path/filepath"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -47,4 +48,31 @@ func TestWhatAReleaseExportedStays(t *testing.T) {
 	require.Equal(t, []string{"glassraft/p (first): package removed"}, got)
 	_, err = compare(t.TempDir(), nil)
 	require.Error(t, err)
+}
+
+func TestInternalPackagesMayChange(t *testing.T) {
+	t.Parallel()
+	public, internal := exporting(t, "func Do() {}\n"), exporting(t, "func Help() {}\n")
+	internal.PkgPath = "glassraft/p/internal/q"
+	dir := t.TempDir()
+	require.NoError(t, record(dir, "first", []*packages.Package{public, internal}))
+	got, err := compare(dir, []*packages.Package{public})
+	require.NoError(t, err)
+	require.Empty(t, got)
+}
+
+func TestRecordsNameNoFolderOfAMachine(t *testing.T) {
+	t.Parallel()
+	files, err := filepath.Glob("releases/*/*.gz")
+	require.NoError(t, err)
+	require.NotEmpty(t, files)
+	for _, file := range files {
+		sources := token.NewFileSet()
+		_, err := read(file, sources)
+		require.NoError(t, err)
+		require.Greater(t, sources.Base(), 1, file)
+		for source := range sources.Iterate {
+			require.False(t, filepath.IsAbs(source.Name()), "%s names %s", file, source.Name())
+		}
+	}
 }

@@ -18,8 +18,9 @@ import (
 )
 
 // load returns the packages that match the patterns.
-func load(patterns ...string) ([]*packages.Package, error) {
-	pkgs, err := packages.Load(&packages.Config{Fset: token.NewFileSet(), Mode: packages.NeedName | packages.NeedTypes}, patterns...)
+func load(buildFlags []string, patterns ...string) ([]*packages.Package, error) {
+	config := packages.Config{Fset: token.NewFileSet(), Mode: packages.NeedName | packages.NeedTypes, BuildFlags: buildFlags}
+	pkgs, err := packages.Load(&config, patterns...)
 	if err != nil {
 		return nil, err
 	}
@@ -43,7 +44,7 @@ func compare(dir string, now []*packages.Package) ([]string, error) {
 	}
 	var missing []string
 	for _, file := range files {
-		old, err := read(file)
+		old, err := read(file, token.NewFileSet())
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", file, err)
 		}
@@ -61,8 +62,9 @@ func compare(dir string, now []*packages.Package) ([]string, error) {
 	return missing, nil
 }
 
-// read returns one package of a release. The first line of its file is the package's import path.
-func read(name string) (_ *types.Package, err error) {
+// read returns one package of a release, and adds its source files to sources. The first line of its file is the
+// package's import path.
+func read(name string, sources *token.FileSet) (_ *types.Package, err error) {
 	file, err := os.Open(name)
 	if err != nil {
 		return nil, err
@@ -77,18 +79,19 @@ func read(name string) (_ *types.Package, err error) {
 	if err != nil {
 		return nil, err
 	}
-	return gcexportdata.Read(r, token.NewFileSet(), map[string]*types.Package{}, strings.TrimSuffix(path, "\n"))
+	return gcexportdata.Read(r, sources, map[string]*types.Package{}, strings.TrimSuffix(path, "\n"))
 }
 
-// record stores the packages as a release below dir.
+// record stores the packages as a release below dir. It leaves out internal packages, which no other module can import.
 func record(dir, release string, pkgs []*packages.Package) error {
 	dir = filepath.Join(dir, release)
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return err
 	}
 	for _, p := range pkgs {
-		if len(p.Types.Scope().Names()) == 0 {
-			continue // only tests
+		onlyTests := len(p.Types.Scope().Names()) == 0
+		if onlyTests || strings.Contains(p.PkgPath+"/", "/internal/") {
+			continue
 		}
 		if err := write(filepath.Join(dir, strings.ReplaceAll(p.PkgPath, "/", ".")+".gz"), p); err != nil {
 			return err

@@ -21,7 +21,11 @@ func run(args []string, stdout, stderr io.Writer) (status int) {
 	if err := flags.Parse(args); err != nil || flags.NArg() > 0 {
 		return 2
 	}
-	now, err := load("./memstore", "./fsm", "./core/...")
+	var buildFlags []string
+	if *commit != "" {
+		buildFlags = []string{"-trimpath"} // export data names each source file
+	}
+	now, err := load(buildFlags, "./memstore", "./fsm", "./core/...")
 	if err == nil && *commit != "" {
 		err = record(releases, *commit, now)
 	}
