@@ -3,6 +3,7 @@ package script_test
 import (
 	"encoding/base64"
 	"fmt"
+	"io/fs"
 	"os"
 	"strings"
 	"testing"
@@ -14,8 +15,9 @@ import (
 	"glassraft/core/script"
 )
 
-// testdata/release1 contains runs that release 1 saved, with their results. They must open in every
-// later release.
+// releases lists the folders in testdata with the runs, links and scripts that each release wrote, and their results.
+// They must open in every later release. Release 1 is commit 123a927, and release 2 is commit ee4381f.
+var releases = []string{"release1", "release2"}
 
 // summary describes a run in the format of the tables in testdata.
 func summary(h *history.History) string {
@@ -26,46 +28,48 @@ func summary(h *history.History) string {
 	return fmt.Sprintf("events=%d at=%d fingerprints=%016x", h.Len(), h.At(), uint64(all))
 }
 
-// tableOf reads a table: each line is a name and its description.
-func tableOf(t *testing.T, name string) map[string]string {
-	text, err := os.ReadFile("testdata/release1/" + name)
-	require.NoError(t, err)
+// tableOf reads a table of every release: each line is a name and its description. It returns the descriptions by
+// release and name, such as release1/storm-1.
+func tableOf(t *testing.T, table string) map[string]string {
 	rows := map[string]string{}
-	for line := range strings.Lines(string(text)) {
-		name, row, _ := strings.Cut(strings.TrimSpace(line), " ")
-		rows[name] = row
+	for _, release := range releases {
+		text, err := os.ReadFile("testdata/" + release + "/" + table)
+		require.NoError(t, err)
+		require.NotEmpty(t, text)
+		for line := range strings.Lines(string(text)) {
+			name, row, _ := strings.Cut(strings.TrimSpace(line), " ")
+			rows[release+"/"+name] = row
+		}
 	}
-	require.NotEmpty(t, rows)
 	return rows
 }
 
-func TestRunsOfRelease1OpenWhole(t *testing.T) {
+func TestRunsOfEachReleaseOpenWhole(t *testing.T) {
 	t.Parallel()
 	for name, want := range tableOf(t, "runs.txt") {
-		saved, err := os.ReadFile("testdata/release1/" + name + ".run")
+		saved, err := os.ReadFile("testdata/" + name + ".run")
 		require.NoError(t, err)
 		h, err := script.Load(saved, observer)
 		requireOpened(t, name, want, h, err)
 	}
 }
 
-func TestLinksOfRelease1OpenWhole(t *testing.T) {
+func TestLinksOfEachReleaseOpenWhole(t *testing.T) {
 	t.Parallel()
 	for name, row := range tableOf(t, "links.txt") {
-		want, link, _ := strings.Cut(row, " run1.")
-		_, text, _ := strings.Cut(link, ".")
-		saved, err := base64.RawURLEncoding.DecodeString(text)
+		want, link, _ := strings.Cut(row, " run")
+		saved, err := base64.RawURLEncoding.DecodeString(link[strings.LastIndex(link, ".")+1:])
 		require.NoError(t, err)
 		h, err := script.LoadShort(saved, observer)
 		requireOpened(t, name, want, h, err)
 	}
 }
 
-// corrected lists the events in these runs that were affected by faults of release 1.
+// corrected lists the events in these runs that were affected by faults of their release.
 var corrected = map[string]string{
-	"fault-one-member-answers-early":        "3 process-ready 1",
-	"fault-snapshot-overtakes-changes":      "298 process-apply-thread 5",
-	"fault-snapshot-overtakes-joint-change": "167 process-apply-thread 3",
+	"release1/fault-one-member-answers-early":        "3 process-ready 1",
+	"release1/fault-snapshot-overtakes-changes":      "298 process-apply-thread 5",
+	"release1/fault-snapshot-overtakes-joint-change": "167 process-apply-thread 3",
 }
 
 func requireOpened(t *testing.T, name, want string, h *history.History, err error) {
@@ -180,24 +184,27 @@ func TestRunThatDiffersOpensUpToThere(t *testing.T) {
 	}
 }
 
-// correctedOutputs lists the lines at which release 1's scripts state a wrong output, caused by a
+// correctedOutputs lists the lines at which the scripts of a release state a wrong output, caused by a
 // fault that has been corrected. See core.Corrected and docs/formats.md.
 var correctedOutputs = map[string][]int{
-	"play_break_acknowledged_before_write.txt": {30, 44, 112}, // The driver did answer, but it still had the answers afterwards.
-	"play_lease_read_slow_clock.txt":           {68},          // The driver refused a read before it asked raft.
+	"release1/scripts/play_break_acknowledged_before_write.txt": {30, 44, 112}, // The driver did answer, but it still had the answers afterwards.
+	"release1/scripts/play_lease_read_slow_clock.txt":           {68},          // The driver refused a read before it asked raft.
 }
 
-// Scripts written for release 1 must still produce the outputs that they state.
-func TestScriptsOfRelease1PlayAsTheyDid(t *testing.T) {
+// Scripts written for an earlier release must still produce the outputs that they state.
+func TestScriptsOfEachReleasePlayAsTheyDid(t *testing.T) {
 	t.Parallel()
-	const folder = "testdata/release1/scripts/"
-	entries, err := os.ReadDir(folder)
-	require.NoError(t, err)
-	require.Greater(t, len(entries), 40)
-	for _, entry := range entries {
-		t.Run(entry.Name(), func(t *testing.T) {
+	var names []string
+	for _, release := range releases {
+		found, err := fs.Glob(os.DirFS("testdata"), release+"/scripts/*")
+		require.NoError(t, err)
+		require.Greater(t, len(found), 40)
+		names = append(names, found...)
+	}
+	for _, name := range names {
+		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			text, err := os.ReadFile(folder + entry.Name())
+			text, err := os.ReadFile("testdata/" + name)
 			require.NoError(t, err)
 			file, err := script.Parse(string(text))
 			require.NoError(t, err)
@@ -208,7 +215,7 @@ func TestScriptsOfRelease1PlayAsTheyDid(t *testing.T) {
 				require.NoError(t, d.Err)
 				lines = append(lines, d.Line)
 			}
-			require.Equal(t, correctedOutputs[entry.Name()], lines)
+			require.Equal(t, correctedOutputs[name], lines)
 		})
 	}
 }

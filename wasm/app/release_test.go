@@ -7,29 +7,121 @@ import (
 	"fmt"
 	"hash/crc32"
 	"os"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"glassraft/core/script"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/course"
+	"glassraft/web"
 )
 
-// kept1 reads a value that release 1 saved in the browser's storage.
-func kept1(t *testing.T, name string) string {
-	text, err := os.ReadFile("testdata/release1/" + name)
+// frozen reads something that an earlier release wrote. Release 1 is commit 123a927, and release 2 is commit ee4381f.
+func frozen(t *testing.T, name string) string {
+	text, err := os.ReadFile("testdata/" + name)
 	require.NoError(t, err)
 	return string(text)
 }
 
-func TestWhatRelease1KeptIsHereAgain(t *testing.T) {
-	t.Parallel()
+// reopened opens a tab on a run that an earlier release kept.
+func reopened(t *testing.T, name string) *tab {
 	b := newBrowser()
-	b.runs["old-1"], b.settings = kept1(t, "kept.json"), kept1(t, "settings.json")
-	x := b.open(t, "old-1", "")
-	require.Equal(t, "Your run is back, as you left it.", x.Banner.Text)
-	require.Equal(t, 466, x.Frame.Event)
-	require.Equal(t, 466, x.Total())
-	require.Equal(t, "light", x.Look.Theme)
-	require.Equal(t, "x", x.Frame.Nodes[0].Values[0].Key)
-	require.Equal(t, "5", x.Frame.Nodes[0].Values[0].Value)
+	b.runs["old-1"] = frozen(t, name)
+	return b.open(t, "old-1", "")
+}
+
+func TestWhatEachReleaseKeptIsHereAgain(t *testing.T) {
+	t.Parallel()
+	for name, want := range map[string]struct {
+		event, total int
+		step         int    // 0 if no lesson is open
+		x            string // its value at S1
+	}{
+		"release1/kept.json":             {466, 466, 0, "5"},
+		"release2/kept.json":             {101, 107, 0, "5"},
+		"release2/kept-lesson.json":      {6, 6, 3, ""},
+		"release2/kept-lesson-left.json": {7, 7, 0, ""},
+		"release2/kept-own-lesson.json":  {2, 2, 2, ""},
+	} {
+		x := reopened(t, name)
+		require.Equal(t, "Your run is back, as you left it.", x.Banner.Text, name)
+		require.Equal(t, []int{want.event, want.total, want.step}, []int{x.Frame.Event, x.Total(), x.Player.Step()}, name)
+		if want.x != "" {
+			require.Equal(t, "x", x.Frame.Nodes[0].Values[0].Key, name)
+			require.Equal(t, want.x, x.Frame.Nodes[0].Values[0].Value, name)
+		}
+	}
+	require.Contains(t, buttons(reopened(t, "release2/kept-lesson-left.json").Banner), "open-lesson")
+	require.Equal(t, frozen(t, "release2/lesson.txt"), reopened(t, "release2/kept-own-lesson.json").Player.Text())
+}
+
+func TestSettingsOfEachReleaseApply(t *testing.T) {
+	t.Parallel()
+	with := func(name string) *tab {
+		b := newBrowser()
+		b.settings = frozen(t, name)
+		return b.open(t, "", "")
+	}
+	require.Equal(t, "light", with("release1/settings.json").Look.Theme)
+
+	x := with("release2/settings.json")
+	require.Equal(t, "dark", x.Look.Theme)
+	require.True(t, x.Look.High)
+	require.True(t, x.Look.Still)
+	require.Equal(t, 20, app.Speeds[x.Speed])
+	require.Equal(t, "message", app.StepSizes[x.Step].ID)
+	begun, _ := x.Course.ReachedIn("first-election")
+	require.Equal(t, course.Reached{Step: 3, Steps: 14}, begun)
+	finished, _ := x.Course.ReachedIn("one-copy")
+	require.True(t, finished.Done)
+}
+
+// The tests of core/script compare these runs event by event.
+func TestLinksOfEachReleaseOpenOnThePage(t *testing.T) {
+	t.Parallel()
+	for _, release := range []string{"release1", "release2"} {
+		links, err := os.ReadFile("../../core/script/testdata/" + release + "/links.txt")
+		require.NoError(t, err)
+		require.NotEmpty(t, links)
+		for line := range strings.Lines(string(links)) {
+			row := strings.Fields(line)
+			if name, events, fragment := row[0], row[1], row[len(row)-1]; !strings.HasPrefix(name, "fault-") {
+				m := usual(t)
+				require.NoError(t, m.LoadFragment(fragment), name)
+				h, err := script.Load(m.Saved(), nil)
+				require.NoError(t, err, name)
+				require.Equal(t, events, fmt.Sprint("events=", h.Len()), name)
+			}
+		}
+	}
+}
+
+func TestLinkToAnOwnLessonOfRelease2Opens(t *testing.T) {
+	t.Parallel()
+	x := newBrowser().open(t, "", strings.TrimSpace(frozen(t, "release2/lesson-link.txt")))
+	require.Empty(t, x.Banner.Text)
+	require.Equal(t, frozen(t, "release2/lesson.txt"), x.Player.Text())
+	require.Equal(t, 2, x.Player.Step())
+}
+
+// Each line of the file has a lesson of release 2 and the names of its steps.
+func TestLinksToTheCourseOfRelease2FindTheirSteps(t *testing.T) {
+	t.Parallel()
+	m := course.Model{Lessons: web.Lessons()}
+	for line := range strings.Lines(frozen(t, "release2/steps.txt")) {
+		names := strings.Fields(line)
+		for _, step := range names[1:] {
+			fragment := "lesson." + names[0] + "." + step
+			lesson, at, err := m.Find(course.ParseLink(fragment), nil)
+			require.NoError(t, err, fragment)
+			file, err := script.Parse(lesson.Text)
+			require.NoError(t, err)
+			_, missing := at.Among(file.StepNames())
+			require.Empty(t, missing, fragment)
+		}
+	}
 }
 
 // If a saved run opens only in part, the storage keeps the whole run, and the open part
@@ -37,7 +129,7 @@ func TestWhatRelease1KeptIsHereAgain(t *testing.T) {
 func TestKeptRunThatDiffersIsNotOverwritten(t *testing.T) {
 	t.Parallel()
 	var run map[string]any
-	require.NoError(t, json.Unmarshal([]byte(kept1(t, "kept.json")), &run))
+	require.NoError(t, json.Unmarshal([]byte(frozen(t, "release1/kept.json")), &run))
 	lines := "config seed=1\nadd-nodes 1 voters=(1)\ncampaign 1\ndeliver 9.9\n"
 	var saved bytes.Buffer
 	fmt.Fprintf(&saved, "glassraft history 1 crc32=%08x bytes=%d\n", crc32.ChecksumIEEE([]byte(lines)), len(lines))

@@ -1,0 +1,71 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// release2 holds searches that release 2 (commit ee4381f) saved. Every later release must merge and resume them.
+const release2 = "testdata/release2/"
+
+// shardOfRelease2 returns the arguments of the search that saved shard-0, shard-1 and interrupted.
+func shardOfRelease2(shard string) []string {
+	return []string{"-runs", "60", "-events", "400", "-shard", shard, "leaders = 2", "term > 1000"}
+}
+
+// resumed resumes a copy of a saved search. It returns the copy's name and what find printed about the search.
+func resumed(t *testing.T, name string, args []string) (file, errs string) {
+	t.Helper()
+	saved, err := os.ReadFile(release2 + name)
+	require.NoError(t, err)
+	file = filepath.Join(t.TempDir(), name)
+	require.NoError(t, os.WriteFile(file, saved, 0o644))
+	status, _, errs := found(t, slices.Concat([]string{"-save", file, "-resume"}, args)...)
+	require.Equal(t, statusFailed, status, errs)
+	return file, errs
+}
+
+// requireMerged requires that the files together give the result that release 2 got for the whole search.
+func requireMerged(t *testing.T, files ...string) {
+	t.Helper()
+	want, err := os.ReadFile(release2 + "merged.txt")
+	require.NoError(t, err)
+	status, out, errs := found(t, append([]string{"-merge"}, files...)...)
+	require.Equal(t, statusFailed, status, errs)
+	require.Equal(t, string(want), out)
+	require.Contains(t, errs, "60 runs with 24000 events")
+	require.Contains(t, errs, "leaders = 2: in run 29 after 220 events")
+	require.Contains(t, errs, "term > 1000: never")
+}
+
+func TestSearchesOfRelease2AreMerged(t *testing.T) {
+	t.Parallel()
+	requireMerged(t, release2+"shard-0.ndjson", release2+"shard-1.ndjson")
+}
+
+func TestInterruptedSearchOfRelease2IsResumed(t *testing.T) {
+	t.Parallel()
+	_, _, errs := found(t, "-merge", release2+"interrupted.ndjson", release2+"shard-1.ndjson")
+	require.Contains(t, errs, "term > 1000: not yet")
+	file, errs := resumed(t, "interrupted.ndjson", shardOfRelease2("0/2"))
+	require.Contains(t, errs, "leaders = 2: in run 36 after 362 events")
+	requireMerged(t, file, release2+"shard-1.ndjson")
+}
+
+// A job that is started again resumes a search that has already ended.
+func TestFinishedSearchesOfRelease2AreResumed(t *testing.T) {
+	t.Parallel()
+	file, _ := resumed(t, "shard-1.ndjson", shardOfRelease2("1/2"))
+	requireMerged(t, release2+"shard-0.ndjson", file)
+
+	_, errs := resumed(t, "from.ndjson", []string{
+		"-from", release2 + "from.txt", "-config", "prevote=true", "-shortest", "-runs", "10", "-events", "400", "-clients", "1",
+		"-weather", "rough,cruel", "-surprises", "20", "term = 2",
+	})
+	require.Contains(t, errs, "10 runs with 2359 events")
+	require.Contains(t, errs, "term = 2: in run 7 after 72 events")
+}
