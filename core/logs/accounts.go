@@ -7,6 +7,7 @@ import (
 	"path"
 	"strings"
 
+	"glassraft/core/logs/internal/quote"
 	"glassraft/core/logs/internal/record"
 	"glassraft/core/logs/recording"
 )
@@ -27,17 +28,17 @@ func Accounts(sources []Source) ([]*recording.Account, error) {
 	if len(all) == 0 {
 		return nil, errors.Join(append(r.broken, ErrNoRaft)...)
 	}
-	quote(all, sources)
+	addQuotes(all, sources)
 	return all, nil
 }
 
 // named gives each source a name of its own, without its folder. The logs of all members are often
-// called etcd.log. fileNames must keep these names, because quote finds the lines by them.
+// called etcd.log. fileNames must keep these names, because addQuotes finds the lines by them.
 func named(sources []Source) []Source {
 	all := make([]Source, len(sources))
 	taken := map[string]bool{}
 	for i, s := range sources {
-		base := path.Base(s.Name)
+		base := path.Base(quote.Visible(s.Name))
 		for strings.HasSuffix(base, ".gz") { // A log may be packed twice.
 			base = strings.TrimSuffix(base, ".gz")
 		}
@@ -106,8 +107,8 @@ const (
 	quoteBytesMax = 2_000
 )
 
-// quote adds the text of the lines that accounts name, those of the reports first.
-func quote(accounts []*recording.Account, sources []Source) {
+// addQuotes adds the text of the lines that accounts name, those of the reports first.
+func addQuotes(accounts []*recording.Account, sources []Source) {
 	cited := map[recording.Line][]*recording.Account{}
 	for _, a := range accounts {
 		count := 0
@@ -131,7 +132,7 @@ func quote(accounts []*recording.Account, sources []Source) {
 			record.Lines(from, func(number int, text []byte) bool {
 				line := Line{File: s.Name, Number: number}
 				for _, a := range cited[line] {
-					a.Quotes = append(a.Quotes, recording.Quote{Line: line, Text: strings.ToValidUTF8(string(text[:min(len(text), quoteBytesMax)]), "")})
+					a.Quotes = append(a.Quotes, recording.Quote{Line: line, Text: quote.Visible(quote.Clip(string(text), quoteBytesMax))})
 				}
 				return true
 			})

@@ -114,7 +114,7 @@ func TestAccountsOfBrokenFiles(t *testing.T) {
 	cut := files[1].text
 	files[1].text = cut[:len(cut)/2] // of the packed file
 	a := accounts(t, files)[0]
-	require.Contains(t, a.Report.String(), "reading it failed: etcd-2.log: line ")
+	require.Contains(t, a.Report.String(), "reading it failed: `etcd-2.log: line ")
 	require.Contains(t, a.Anonymous, "A part of one log is missing here")
 	require.NotContains(t, a.Anonymous, "etcd-2")
 

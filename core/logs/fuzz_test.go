@@ -33,7 +33,11 @@ func FuzzRead(f *testing.F) {
 		}
 		for _, report := range reports {
 			require.NotEmpty(t, report.Summary)
-			require.NotContains(t, report.String(), "%!")
+			if !strings.Contains(string(content), "%!") {
+				require.NotContains(t, report.String(), "%!")
+			}
+			requireVisible(t, report.String())
+			requireOnlyOurMarkup(t, report.String())
 		}
 		for _, recording := range r.Recordings(logs.Options{}) {
 			for i := -1; i < len(recording.Moments); i += 1 + len(recording.Moments)/50 {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/quote"
 )
 
 // name gives every member a name: its own in etcd, else that of its host or pod, else S1,
@@ -84,14 +85,7 @@ func (s *story) call(id fact.ID, name string) {
 }
 
 // isName reports whether a text can stand as a name in a sentence and in a script.
-func isName(text string) bool {
-	for _, c := range text {
-		if (c < 'a' || c > 'z') && (c < 'A' || c > 'Z') && (c < '0' || c > '9') && !strings.ContainsRune("-_.", c) {
-			return false
-		}
-	}
-	return text != "" && len(text) <= nameBytes
-}
+func isName(text string) bool { return len(text) <= nameBytes && quote.IsWord(text) }
 
 // compareNames puts members without a name last, and etcd-2 before etcd-10.
 func compareNames(a, b string) int {

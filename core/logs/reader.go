@@ -6,6 +6,7 @@ import (
 	"io"
 
 	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/quote"
 	"glassraft/core/logs/internal/record"
 )
 
@@ -62,7 +63,7 @@ func (s Source) read(do func(from io.Reader) error) error {
 func (r *Reader) ReadAll(sources []Source) {
 	for _, s := range sources {
 		if err := s.read(func(from io.Reader) error { return r.Read(s.Name, from) }); err != nil {
-			r.broken = append(r.broken, err)
+			r.broken = append(r.broken, quote.Error(err))
 		}
 	}
 }
@@ -80,7 +81,7 @@ func (r *Reader) Missing(o Options) []Claim {
 	}
 	var all []Claim
 	for _, err := range r.broken[:min(len(r.broken), missingMax)] {
-		all = append(all, Claim{Text: fmt.Sprintf("A part of the logs is missing here, because reading it failed: %v", err)})
+		all = append(all, Claim{Text: "A part of the logs is missing here, because reading it failed: " + o.quote(err.Error())})
 	}
 	if more := len(r.broken) - len(all); more > 0 {
 		all = append(all, Claim{Text: fmt.Sprintf("The same happened with %s.", count(more, "other log"))})
@@ -91,6 +92,7 @@ func (r *Reader) Missing(o Options) []Claim {
 // Read reads one log. Logs of several members may come in any order, also in one file. It
 // returns an error if reading fails; what was read before that still counts.
 func (r *Reader) Read(name string, from io.Reader) error {
+	name = quote.Visible(name)
 	if r.told != nil {
 		return fmt.Errorf("%s: read all logs before the first report", name)
 	}
@@ -116,7 +118,7 @@ func (r *Reader) Read(name string, from io.Reader) error {
 	}
 	r.files = append(r.files, file{name: name, lines: records.Lines, foreign: records.Foreign, facts: found})
 	if err := records.Err(); err != nil {
-		return fmt.Errorf("%s: line %d: %w", name, records.Lines+1, err)
+		return fmt.Errorf("%s: line %d: %w", name, records.Lines+1, quote.Error(err))
 	}
 	return nil
 }

@@ -82,7 +82,7 @@ func (r *recorder) stop(s *recording.State, a *absence) {
 	case a.died != nil && r.o.Anonymous:
 		why = "an error"
 	case a.died != nil:
-		why = a.died.Text
+		why = r.o.show(a.died.Text)
 	}
 	*s = recording.State{Why: why, Term: s.Term, KnowsVote: s.KnowsVote, Vote: s.Vote, Last: s.Last, Voters: s.Voters, Learners: s.Learners}
 }

@@ -11,7 +11,7 @@ import (
 
 // Options says how a report is written.
 type Options struct {
-	Anonymous bool // replaces the names of members, hosts and files
+	Anonymous bool // replaces the names of members, hosts and files, and quotes only etcd's fixed phrases
 }
 
 // Report explains what happened in one cluster.
@@ -38,7 +38,7 @@ type Incident struct {
 
 // Claim is a sentence with the lines that prove it.
 type Claim struct {
-	Text  string
+	Text  string // text from the logs stands between backticks, and has neither backticks nor control characters
 	Guess bool // likely, but the lines do not prove it
 	Lines []Line
 }

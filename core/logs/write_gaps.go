@@ -112,12 +112,10 @@ func (a *absence) how() string {
 // ending explains how a process ended.
 func (w *writer) ending(a *absence, who string) []Claim {
 	switch {
-	case a.died != nil && w.o.Anonymous:
-		return []Claim{w.claim([]*fact.Fact{a.died}, "%s ended with an error.", who)}
 	case a.died != nil:
-		return []Claim{w.claim([]*fact.Fact{a.died}, "%s ended with an error: %q.", who, a.died.Text)}
+		return []Claim{w.claim([]*fact.Fact{a.died}, "%s ended with an error: %s.", who, w.o.quote(a.died.Text))}
 	case a.signal != nil:
-		return []Claim{w.claim([]*fact.Fact{a.signal}, "%s was told to stop at %s (signal %q).", who, w.clock(a.signal.At, a.signal.Coarse), a.signal.Text)}
+		return []Claim{w.claim([]*fact.Fact{a.signal}, "%s was told to stop at %s by the signal %s.", who, w.clock(a.signal.At, a.signal.Coarse), w.o.quote(a.signal.Text))}
 	case a.silent:
 		return []Claim{w.claim([]*fact.Fact{a.broke}, "Connections to %s got no answer. These logs cannot tell whether it was cut off, frozen or switched off.", who)}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/quote"
 )
 
 // leaders lists who led which term.
@@ -76,7 +77,7 @@ func (w *writer) listMembers() {
 		}
 		lines, foreign, files = lines+f.lines, foreign+f.foreign, files+1
 		if !tells[family(f.name)] {
-			silent = append(silent, w.files[i])
+			silent = append(silent, quote.File(w.files[i]))
 		}
 	}
 	if n := len(silent); n > 0 {

@@ -92,7 +92,8 @@ func (w *writer) alarm(f *fact.Fact) Incident {
 	case "CORRUPT":
 		i.Claims = []Claim{w.claim([]*fact.Fact{f}, "The data of the members differ. One of them has a damaged copy.")}
 	default:
-		i.Claims = []Claim{w.claim([]*fact.Fact{f}, "etcd raised an alarm.")}
+		i.Title = "an unknown alarm"
+		i.Claims = []Claim{w.claim([]*fact.Fact{f}, "etcd raised the alarm %s.", w.o.quote(f.Text))}
 	}
 	return i
 }

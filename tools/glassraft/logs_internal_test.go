@@ -29,7 +29,7 @@ func TestLogsWithADamagedOne(t *testing.T) {
 	var out, errs strings.Builder
 	require.Equal(t, statusOK, run(t.Context(), []string{"logs", folder}, &out, &errs), errs.String())
 	require.Contains(t, out.String(), "its leader, etcd-2, stopped suddenly")
-	require.Contains(t, out.String(), "- A part of the logs is missing here, because reading it failed: "+damaged+": line ")
+	require.Contains(t, out.String(), "- A part of the logs is missing here, because reading it failed: `"+damaged+": line ")
 	require.Empty(t, errs.String())
 
 	out.Reset()

@@ -2,6 +2,7 @@ package scene
 
 import (
 	"fmt"
+	"strings"
 
 	"glassraft/core/logs/recording"
 	"glassraft/wasm/app"
@@ -47,10 +48,10 @@ func (b *builder) passage(m *app.Model, number int, p recording.Passage) {
 		b.text("report.words", key, "h3", p.Text)
 		return
 	case len(p.Lines) > 0 || p.Kind == recording.Incident:
-		b.text("report.words", key, "button", p.Text, "type", "button", "class", class, "aria-expanded", when(len(p.Lines) > 0, fmt.Sprint(open)),
+		b.quoting("report.words", key, "button", p.Text, "type", "button", "class", class, "aria-expanded", when(len(p.Lines) > 0, fmt.Sprint(open)),
 			"data-act", "logs-passage", "data-arg", arg, "data-testid", "passage")
 	default:
-		b.text("report.words", key, "p", p.Text, "class", class)
+		b.quoting("report.words", key, "p", p.Text, "class", class)
 	}
 	if p.Script != "" {
 		b.text("report.words", key+".play", "button", "Try it in a simulation", "type", "button", "class", "more", "title", "Repeat this election with the real library", "data-act", "logs-play", "data-arg", arg, "data-testid", "logs-play")
@@ -64,6 +65,19 @@ func (b *builder) passage(m *app.Model, number int, p recording.Passage) {
 	}
 	if open && len(p.Lines) > 0 {
 		b.quotes(m, key, p.Lines)
+	}
+}
+
+// quoting adds an element with a sentence, and shows as code what that quotes from the logs.
+func (b *builder) quoting(parent, key, tag, text string, pairs ...string) {
+	parts := strings.Split(text, "`")
+	if len(parts) == 1 {
+		b.text(parent, key, tag, text, pairs...)
+		return
+	}
+	b.add(parent, key, tag, pairs...)
+	for i, part := range parts {
+		b.text(key, fmt.Sprintf("%s.part.%d", key, i), [2]string{"span", "code"}[i%2], part)
 	}
 }
 

@@ -122,3 +122,22 @@ func TestLogsComeFirstInThePhonesMenu(t *testing.T) {
 	}
 	require.Fail(t, "the menu is empty")
 }
+
+func TestReportShowsTextFromLogsAsCode(t *testing.T) {
+	t.Parallel()
+	const log = `{"level":"info","ts":"2026-03-02T10:00:02Z","msg":"aaaaaaaaaaaaaaa1 became leader at term 2"}
+{"level":"warn","ts":"2026-03-02T10:00:09Z","msg":"alarm raised","alarm":"<b>\u0060\u202e index.html#a"}`
+	accounts, err := logs.Accounts([]logs.Source{{Name: "a.log", Open: func() (io.Reader, error) { return strings.NewReader(log), nil }}})
+	require.NoError(t, err)
+	m := page(t, 3)
+	require.NoError(t, m.Update(app.LogsRead{Answer: recording.Encode(accounts)}))
+	var code []string
+	for _, e := range scene.Draw(m).All() {
+		require.NotContains(t, e.Text, "`")
+		if e.Tag == "code" && strings.HasPrefix(e.Key, "report.") {
+			code = append(code, e.Text)
+		}
+	}
+	require.Equal(t, []string{`<b>\x60\u202e index.html#a`}, code)
+	require.Contains(t, m.Incident.Text(false, "https://example.org/"), "`"+code[0]+"`", "only the report's own links lead to the page")
+}

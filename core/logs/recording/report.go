@@ -3,6 +3,8 @@ package recording
 import (
 	"fmt"
 	"strings"
+
+	"glassraft/core/logs/internal/quote"
 )
 
 // Report is a logs.Report as a list of passages, in the order of reading.
@@ -11,7 +13,7 @@ type Report []Passage
 // Passage is a sentence of a report, or a title.
 type Passage struct {
 	Kind   Kind
-	Text   string
+	Text   string // text from the logs stands between backticks, and has none itself
 	Guess  bool   // likely, but the lines do not prove it
 	Lines  []Line // that prove it
 	Link   string // a page of etcd's documentation; may be empty
@@ -74,7 +76,7 @@ func (p Passage) String() string {
 				places = append(places, "...")
 				break
 			}
-			places = append(places, l.String())
+			places = append(places, Line{File: quote.File(l.File), Number: l.Number}.String())
 		}
 		text += " [" + strings.Join(places, " ") + "]"
 	}

@@ -93,7 +93,11 @@ func (m *Model) Text(anonymous bool, page string) string {
 	if anonymous {
 		text = m.account().Anonymous
 	}
-	return strings.ReplaceAll(text, recording.Page+"#", page+"#")
+	parts := strings.Split(text, "`")
+	for i := 0; i < len(parts); i += 2 { // The other parts quote the logs.
+		parts[i] = strings.ReplaceAll(parts[i], recording.Page+"#", page+"#")
+	}
+	return strings.Join(parts, "`")
 }
 
 // Quote returns the text of a line, or "" if it is unknown.

@@ -1,0 +1,97 @@
+package quote
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+)
+
+// Visible writes control characters, invisible characters and invalid UTF-8 as escapes such as \x1b. A
+// tab becomes a space.
+func Visible(text string) string {
+	var b strings.Builder
+	for len(text) > 0 {
+		c, n := utf8.DecodeRuneInString(text)
+		switch {
+		case c == '\t':
+			b.WriteByte(' ')
+		case n == 1 && (c < ' ' || c > '~'):
+			fmt.Fprintf(&b, `\x%02x`, text[0])
+		case strconv.IsPrint(c):
+			b.WriteString(text[:n])
+		case c <= 0xffff:
+			fmt.Fprintf(&b, `\u%04x`, c)
+		default:
+			fmt.Fprintf(&b, `\U%08x`, c)
+		}
+		text = text[n:]
+	}
+	return b.String()
+}
+
+// Code returns a text as a code span of Markdown. Backslashes would not do: they don't stop a forge
+// from making links of addresses, @names and #numbers.
+func Code(text string) string {
+	text = strings.TrimSpace(strings.ReplaceAll(Visible(text), "`", `\x60`))
+	if text == "" {
+		text = `""` // Markdown has no empty span.
+	}
+	return "`" + text + "`"
+}
+
+// Clip shortens a text to about limit bytes. It leaves out the middle, because the cause of an error
+// comes last.
+func Clip(text string, limit int) string {
+	if len(text) <= limit {
+		return text
+	}
+	head, tail := limit/2, len(text)-limit/2
+	for i := 1; i < utf8.UTFMax && !utf8.RuneStart(text[head]); i++ {
+		head++
+	}
+	for i := 1; i < utf8.UTFMax && !utf8.RuneStart(text[tail]); i++ {
+		tail++
+	}
+	return text[:head] + " ... " + text[tail:]
+}
+
+// IsWord reports whether a text means nothing to Markdown or to a script, wherever it stands: letters
+// and digits, with hyphens, dots and underscores between them.
+func IsWord(text string) bool {
+	isLetter := func(i int) bool {
+		if i < 0 || i == len(text) {
+			return false
+		}
+		c := text[i]
+		return c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' || c >= '0' && c <= '9'
+	}
+	for i := range len(text) {
+		if !isLetter(i) && text[i] != '-' && text[i] != '.' && (text[i] != '_' || !isLetter(i-1) || !isLetter(i+1)) {
+			return false
+		}
+	}
+	return text != "" && isLetter(0) && isLetter(len(text)-1) && !strings.Contains(strings.ToLower(text), "www.")
+}
+
+// File returns the name of a file for a sentence: as it is if it consists of words, else as Code.
+func File(name string) string {
+	rest := name
+	if stem, number, is := strings.Cut(name, " ("); is && strings.TrimLeft(number, "0123456789") == ")" { // etcd.log (2)
+		rest = stem
+	}
+	for part := range strings.SplitSeq(strings.ReplaceAll(rest, " ", "/"), "/") {
+		if !IsWord(part) {
+			return Code(name)
+		}
+	}
+	return name
+}
+
+// Error returns an error that wraps err and has a Visible message.
+func Error(err error) error { return visibleError{err} }
+
+type visibleError struct{ err error }
+
+func (e visibleError) Error() string { return Visible(e.err.Error()) }
+func (e visibleError) Unwrap() error { return e.err }
