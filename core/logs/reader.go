@@ -26,8 +26,10 @@ type Reader struct {
 	pages   [][]fact.Fact // see keep
 	writes  int           // slow writes that merge left alone
 	full    bool
-	broken  []error  // why ReadAll could not read all
-	told    []*story // what the facts mean, once somebody has asked
+	broken  []error // why ReadAll could not read all
+	remarks remarks
+	orphans []*fact.Fact // of no known cluster
+	told    []*story     // what the facts mean, once somebody has asked
 }
 
 // file is what is known of a file besides its facts.
@@ -36,6 +38,8 @@ type file struct {
 	lines   int
 	foreign int // lines that etcd did not write
 	facts   int
+	worries bool // it has a line that is not known to be harmless
+	etcds   bool // such a line shows that etcd wrote it
 }
 
 // NewReader returns a reader without any logs. Read all of them before you ask for a report.
@@ -96,27 +100,34 @@ func (r *Reader) Read(name string, from io.Reader) error {
 	if r.told != nil {
 		return fmt.Errorf("%s: read all logs before the first report", name)
 	}
+	index := len(r.files)
+	r.files = append(r.files, file{name: name})
+	file := &r.files[index]
+	var f, stray fact.Fact
 	records := record.NewReader(from)
+	records.Stray = func(rec *record.Record) {
+		fact.Match(rec, &stray)
+		r.judge(rec, &stray, origin{index, noStream})
+	}
 	writers := map[string]*stream{}
-	var f fact.Fact
-	found := 0
 	for records.Next() {
 		rec := &records.Record
 		is := fact.Match(rec, &f)
 		s := writers[rec.Writer]
 		if s == nil || s.jumpsBack(rec) {
-			s = &stream{file: len(r.files), index: len(r.streams), writer: rec.Writer}
+			s = &stream{file: index, index: len(r.streams), writer: rec.Writer}
 			r.streams, writers[rec.Writer] = append(r.streams, s), s
 		}
 		s.see(rec, f.Kind)
 		if is {
-			found++
+			file.facts++
 		}
-		if is && !r.merge(s, &f) {
+		r.judge(rec, &f, origin{index, s.index})
+		if (is || f.Remark > 0) && !r.merge(s, &f) {
 			r.keep(s, f)
 		}
 	}
-	r.files = append(r.files, file{name: name, lines: records.Lines, foreign: records.Foreign, facts: found})
+	file.lines, file.foreign = records.Lines, records.Foreign
 	if err := records.Err(); err != nil {
 		return fmt.Errorf("%s: line %d: %w", name, records.Lines+1, quote.Error(err))
 	}
@@ -161,12 +172,12 @@ func (r *Reader) merge(s *stream, f *fact.Fact) bool {
 		return false // If the write failed for its client, its key shows that it was applied after all.
 	}
 	switch f.Kind {
-	case fact.SlowRequest, fact.LateHeartbeat, fact.BrokeOff, fact.Unreachable, fact.Ignored:
+	case fact.SlowRequest, fact.LateHeartbeat, fact.BrokeOff, fact.Unreachable, fact.Ignored, fact.AboutPeer, fact.Leaderless, fact.SlowAnswer:
 	default:
 		return false
 	}
 	last := s.latest[f.Kind]
-	if last == nil || last.Peer != f.Peer || last.Pre != f.Pre || last.Fault != f.Fault || s.now-last.At >= record.Second {
+	if last == nil || last.Peer != f.Peer || last.Pre != f.Pre || last.Fault != f.Fault || last.Remark != f.Remark || s.now-last.At >= record.Second {
 		return false
 	}
 	last.Count++

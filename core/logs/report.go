@@ -20,11 +20,14 @@ type Report struct {
 	Summary   []Claim    // a few sentences for somebody in a hurry
 	Incidents []Incident // by time
 	Omitted   int        // less harmful incidents that are not in Incidents
-	Leaders   []Claim    // who led which term, by term
-	Harmless  []Claim    // lines that look worse than they are
-	Next      []Advice   // what to look at next
-	Unknown   []Claim    // what the logs cannot show
-	Members   []Claim    // who belongs to the cluster, and whose log is missing
+	// Unexplained are the warnings, errors and unreadable lines that the report does not account for: fatal
+	// errors first, then the most frequent.
+	Unexplained []Claim
+	Leaders     []Claim  // who led which term, by term
+	Harmless    []Claim  // lines that look worse than they are
+	Next        []Advice // what to look at next
+	Unknown     []Claim  // what the logs cannot show
+	Members     []Claim  // who belongs to the cluster, and whose log is missing
 }
 
 // Incident is something that happened, with its explanation.
@@ -39,7 +42,7 @@ type Incident struct {
 // Claim is a sentence with the lines that prove it.
 type Claim struct {
 	Text  string // text from the logs stands between backticks, and has neither backticks nor control characters
-	Guess bool // likely, but the lines do not prove it
+	Guess bool   // likely, but the lines do not prove it
 	Lines []Line
 }
 
@@ -54,7 +57,7 @@ type Advice struct {
 }
 
 // Explain returns a report for each cluster in the logs, by time. It returns ErrNoRaft if they say
-// nothing about raft.
+// nothing about raft and have no warning of etcd.
 func (r *Reader) Explain(o Options) ([]*Report, error) {
 	var all []*Report
 	for _, s := range r.stories() {
@@ -70,7 +73,7 @@ func (r *Reader) Explain(o Options) ([]*Report, error) {
 
 // tells reports whether there is anything to report. A name in another program's log is not.
 func (s *story) tells() bool {
-	return len(s.reigns) > 0 || len(s.elections) > 0 || len(s.absences) > 0 || len(s.facts) > 3
+	return len(s.reigns) > 0 || len(s.elections) > 0 || len(s.absences) > 0 || len(s.facts) > 3 || s.worries
 }
 
 // writer writes the report of a story.
@@ -89,6 +92,7 @@ func (s *story) report(o Options) *Report {
 	}
 	w.incidents() // before the summary, which may list them
 	w.summary()
+	w.listUnexplained()
 	w.leaders()
 	w.harmless()
 	w.advice()
@@ -191,6 +195,7 @@ func (r *Report) passages(script func(*gap) string) recording.Report {
 	if r.Omitted > 0 {
 		add(recording.Passage{Kind: recording.Note, Text: fmt.Sprintf("%d less harmful incidents are left out.", r.Omitted)})
 	}
+	list("Lines that this report cannot explain", r.Unexplained)
 	list("Leaders", r.Leaders)
 	list("Lines that look worse than they are", r.Harmless)
 	if len(r.Next) > 0 {

@@ -14,6 +14,7 @@ type story struct {
 	members []*member // by name
 	byID    map[fact.ID]*member
 	facts   []*fact.Fact // by time
+	asides  []*fact.Fact // in the order of reading
 	sources map[int]bool // indexes of the files that they are from
 	start   record.Time  // of the first fact
 	end     record.Time  // of the last line
@@ -29,6 +30,9 @@ type story struct {
 	makeups   []makeup    // by time
 	gaps      []*gap      // by time
 	outages   []*outage   // by time
+
+	unexplained unexplained
+	worries     bool // it is told only because the logs have worrying lines
 }
 
 // member is a member of the cluster, also one whose own log is missing.
@@ -72,7 +76,12 @@ func (r *Reader) stories() []*story {
 		s.findOutages()
 	}
 	slices.SortStableFunc(all, func(a, b *story) int { return cmp.Compare(a.start, b.start) })
-	return all
+	r.findUnexplained()
+	return r.told
+}
+
+func (r *Reader) newStory() *story {
+	return &story{reader: r, byID: map[fact.ID]*member{}, sources: map[int]bool{}, patience: usualPatience}
 }
 
 // clusters puts members that know each other into one story.
@@ -94,6 +103,9 @@ func (r *Reader) clusters() []*story {
 	}
 	ofStream := make([]fact.ID, len(r.streams))
 	for f := range r.facts {
+		if f.Kind.IsAside() {
+			continue
+		}
 		anyone := cmp.Or(f.Member, f.Peer)
 		join(anyone, f.Peer)
 		for _, id := range f.Voters {
@@ -106,18 +118,27 @@ func (r *Reader) clusters() []*story {
 	}
 	var all []*story
 	byRoot := map[fact.ID]*story{}
+	var asides []*fact.Fact
 	for f := range r.facts {
 		id := cmp.Or(f.Member, f.Peer, ofStream[f.Stream])
-		if id == 0 {
-			continue // nothing says which cluster the line belongs to
+		if id == 0 || f.Kind.IsAside() {
+			asides = append(asides, f)
+			continue
 		}
 		s := byRoot[root(id)]
 		if s == nil {
-			s = &story{reader: r, byID: map[fact.ID]*member{}, sources: map[int]bool{}, patience: usualPatience}
+			s = r.newStory()
 			byRoot[root(id)] = s
 			all = append(all, s)
 		}
 		s.add(f)
+	}
+	for _, f := range asides {
+		if s := byRoot[root(cmp.Or(f.Member, f.Peer, ofStream[f.Stream]))]; s != nil {
+			s.asides = append(s.asides, f)
+		} else { // nothing says which cluster the line belongs to
+			r.orphans = append(r.orphans, f)
+		}
 	}
 	for _, stream := range r.streams {
 		if s := byRoot[root(ofStream[stream.index])]; s != nil {

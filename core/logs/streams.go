@@ -87,7 +87,7 @@ func (r *Reader) owners() {
 		}
 	}
 	for f := range r.facts {
-		if f.Member != 0 {
+		if f.Member != 0 && !f.Kind.IsAside() {
 			s := r.streams[f.Stream]
 			writers[first[f.Stream]+s.runOf(f.Line)][f.Member] = true
 			if ofFile[s.file] == nil {

@@ -78,7 +78,7 @@ func (w *writer) advice() {
 		add(Advice{Text: fmt.Sprintf("Find out why %s stopped: journalctl -u etcd, the kernel's log (dmesg, \"Out of memory\") or, under Kubernetes, kubectl describe pod (\"Last State\").", list(sudden))})
 	}
 	for _, g := range w.gaps {
-		if g.cause == causeHandover && len(w.gaps) > 1 {
+		if g.cause == causeHandover && (len(w.gaps) > 1 || !w.understood()) {
 			continue
 		}
 		for _, a := range g.prevention() {
@@ -141,10 +141,15 @@ func (w *writer) repairs() (all []Advice) {
 			text += " Until then, no other member may fail."
 		}
 		all = append(all, Advice{Text: text, Link: etcdDocs + "op-guide/runtime-configuration/", Lesson: "lesson.add-a-node"})
-	case len(back) > 0 && led && len(all) == 0:
+	case len(back) > 0 && led && len(all) == 0 && w.understood() && !w.alarmed():
 		all = append(all, Advice{Text: fmt.Sprintf("These logs show nothing left to repair: when they end, %s leads, and %s %s back.", w.reigns[len(w.reigns)-1].leader.name, list(back), choose(len(back), "is", "are"))})
 	}
 	return all
+}
+
+// alarmed reports whether etcd raised an alarm, which stays until somebody clears it.
+func (s *story) alarmed() bool {
+	return slices.ContainsFunc(s.facts, func(f *fact.Fact) bool { return f.Kind == fact.Alarm })
 }
 
 // ailing says what a running member still suffers from at the end of its log.

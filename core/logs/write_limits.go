@@ -34,17 +34,18 @@ func (w *writer) harmless() {
 			old = append(old, f)
 		}
 	}
-	if requests > 0 && slowest < record.Second {
+	doubted := w.unexplained.kinds
+	if requests > 0 && slowest < record.Second && !doubted[fact.SlowRequest] && !doubted[fact.SlowAnswer] {
 		add(w.claim(nil, "\"Took too long\", %s: no request took longer than %s. etcd reports everything above 100 ms.", times(requests), length(slowest)))
 	}
-	if len(late) > 0 {
+	if len(late) > 0 && !doubted[fact.LateHeartbeat] {
 		which := ""
 		if lateLines < allLate { // The others were written when a leader was lost.
 			which = fmt.Sprintf(", %d of %d lines", lateLines, allLate)
 		}
 		add(w.claim(late, "\"Failed to send out heartbeat on time\"%s: at most %s late, and no member lost its leader over it. The line blames a slow disk, whatever the reason.", which, length(longest)))
 	}
-	if len(old) > 0 {
+	if len(old) > 0 && len(w.reigns) > 0 {
 		add(w.claim(old, "\"Ignored MsgVote\" or \"rejected MsgVote\" after an election, also with MsgPreVote: a member that has a leader does not vote for another. Old requests can arrive late, and all at once."))
 	}
 	for _, f := range w.facts {

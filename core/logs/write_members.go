@@ -46,6 +46,14 @@ func (w *writer) rivals(r *reign) (names []string) {
 // silentMax limits the files without a line about raft that a report names. The folders of a Kubernetes node have dozens.
 const silentMax = 3
 
+// listFiles names the first of some files.
+func listFiles(names []string) string {
+	if n := len(names); n > silentMax {
+		names = append(names[:silentMax], count(n-silentMax, "other file"))
+	}
+	return list(names)
+}
+
 // listMembers lists the members with their ids, and whose log is missing.
 func (w *writer) listMembers() {
 	last := w.makeups[len(w.makeups)-1]
@@ -81,10 +89,7 @@ func (w *writer) listMembers() {
 		}
 	}
 	if n := len(silent); n > 0 {
-		if n > silentMax {
-			silent = append(silent[:silentMax], count(n-silentMax, "other file"))
-		}
-		w.to.Members = append(w.to.Members, w.claim(nil, "%s %s no lines about raft", list(silent), choose(n, "has", "have")))
+		w.to.Members = append(w.to.Members, w.claim(nil, "%s %s no lines about raft", listFiles(silent), choose(n, "has", "have")))
 	}
 	text := fmt.Sprintf("Read %s in %s", count(lines, "line"), count(files, "file"))
 	if foreign > 0 {

@@ -155,9 +155,9 @@ func (w *writer) withoutSpare(a *absence) record.Time {
 }
 
 // alone returns until when a running member had no leader while the others had one.
-func (w *writer) alone(l *lonely) record.Time {
+func (s *story) alone(l *lonely) record.Time {
 	until := l.to
-	for _, g := range w.gapsFrom(l.from) {
+	for _, g := range s.gapsFrom(l.from) {
 		if g.from > l.to {
 			break
 		}
@@ -166,7 +166,7 @@ func (w *writer) alone(l *lonely) record.Time {
 		}
 		until = min(until, max(g.from, l.from))
 	}
-	if r := w.leaderAt(l.from); r == nil || !w.stillLed(r, l) && !l.cut(w.patience) {
+	if r := s.leaderAt(l.from); r == nil || !s.stillLed(r, l) && !l.cut(s.patience) {
 		return l.from
 	}
 	return until
@@ -189,7 +189,11 @@ func (w *writer) cutOff(l *lonely, until record.Time) Incident {
 	i := Incident{When: w.clock(l.from, l.lost.Coarse), Title: fmt.Sprintf("%s heard from no leader for %s", name, length(until-l.from))}
 	add := func(c Claim) { i.Claims = append(i.Claims, c) }
 	if r := w.leaderAt(l.from); w.stillLed(r, l) {
-		add(w.claim([]*fact.Fact{l.lost, l.found}, "Meanwhile %s went on leading the others, and they kept working. Clients of %s could not write.", r.leader.name, name))
+		working := ""
+		if w.understood() {
+			working = ", and they kept working"
+		}
+		add(w.claim([]*fact.Fact{l.lost, l.found}, "Meanwhile %s went on leading the others%s. Clients of %s could not write.", r.leader.name, working, name))
 	} else {
 		add(w.claim([]*fact.Fact{l.lost}, "Clients of %s could not write. Nobody answered it, so its log cannot tell whether the others had a leader.", name))
 	}

@@ -12,6 +12,9 @@ import (
 
 // impact says in the summary which requests failed, and whether they were applied after all.
 func (w *writer) impact() (claims []Claim) {
+	if len(w.outages) == 0 && w.unexplained.any() { // These lines may be about failed requests.
+		return nil
+	}
 	if len(w.outages) == 0 {
 		return []Claim{w.claim(nil, "These logs show no failed request, but etcd logs only some of them.")}
 	}

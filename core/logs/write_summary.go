@@ -35,6 +35,7 @@ func (w *writer) summary() {
 		for _, c := range append(w.impact(), w.aftermath(worst)...) {
 			add(c)
 		}
+		w.mentionUnexplained(add)
 	}
 	if n := len(w.reader.broken); n > 0 {
 		add(w.claim(nil, "%s could not be read to the end, so this report may miss something.", upper(count(n, "log"))))
@@ -217,8 +218,8 @@ func (w *writer) until() string {
 
 // calm sums up logs in which the cluster never lost a leader.
 func (w *writer) calm(add func(Claim)) {
-	begins := slices.ContainsFunc(w.facts, func(f *fact.Fact) bool { return f.Kind == fact.Started && f.Term == 0 })
-	complete := begins && len(w.reader.broken) == 0
+	begins := slices.ContainsFunc(w.facts, isFirstStart)
+	complete := begins && w.understood()
 	if len(w.reigns) == 0 {
 		add(w.claim(nil, "These logs do not show a leader."))
 	} else {
@@ -234,9 +235,10 @@ func (w *writer) calm(add func(Claim)) {
 		}
 		add(w.claim([]*fact.Fact{r.began}, text, r.leader.name, w.clock(r.from, r.began.Coarse), end))
 	}
-	if len(w.to.Incidents) == 0 && complete {
-		add(w.claim(nil, "There was no trouble."))
+	if begins {
+		w.allClear(add)
 	}
+	w.mentionUnexplained(add)
 	w.listIncidents(add)
 	w.withoutSpares(add)
 }

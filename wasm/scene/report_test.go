@@ -141,3 +141,27 @@ func TestReportShowsTextFromLogsAsCode(t *testing.T) {
 	require.Equal(t, []string{`<b>\x60\u202e index.html#a`}, code)
 	require.Contains(t, m.Incident.Text(false, "https://example.org/"), "`"+code[0]+"`", "only the report's own links lead to the page")
 }
+
+// Warnings need not name any member.
+func TestReportWithoutMembers(t *testing.T) {
+	t.Parallel()
+	const log = `{"level":"warn","ts":"2026-03-02T10:00:09Z","caller":"embed/config.go:1","msg":"rejected connection"}`
+	accounts, err := logs.Accounts([]logs.Source{{Name: "a.log", Open: func() (io.Reader, error) { return strings.NewReader(log), nil }}})
+	require.NoError(t, err)
+	m := page(t, 3)
+	require.NoError(t, m.Update(app.LogsRead{Answer: recording.Encode(accounts)}))
+	scene.Draw(m)
+	for i := range m.Incident.Report() {
+		require.NoError(t, m.Update(app.Act{ID: "logs-passage", Arg: strconv.Itoa(i + 1)}))
+		if m.Incident.Report()[i].Lines != nil {
+			require.Len(t, textsOf(scene.Draw(m), "quotes"), 1)
+		}
+	}
+	require.Contains(t, m.Incident.Text(false, ""), "- One warning: `rejected connection` [a.log:1]")
+	for _, a := range app.Actions() {
+		if a.Enabled(m) {
+			require.NotPanics(t, func() { _ = m.Update(app.Act{ID: a.ID}); scene.Draw(m) }, a.ID)
+			require.NoError(t, m.Update(app.LogsRead{Answer: recording.Encode(accounts)}))
+		}
+	}
+}

@@ -21,6 +21,7 @@ type Fact struct {
 	Learner bool   // Peer has no vote
 	Joint   bool   // Voters and Learners come from a joint configuration
 	Fault   Fault  // why a connection failed
+	Remark  uint16 // set by the caller
 	Count   uint32 // number of equal facts within a second, which became this one
 
 	Member ID // the writer; 0: the record does not say
@@ -110,5 +111,15 @@ const (
 	Alarm          // Text is its name
 	Died           // a fatal error; Text is the message
 
+	// Asides, which only Judge finds.
+	Routine    // harmless
+	AboutPeer  // comes with the absence of Peer or of the writer
+	Stopping   // comes with a planned stop
+	Leaderless // comes with the lack of a leader
+	SlowAnswer // a request was answered after Took
+
 	Kinds // the number of kinds
 )
+
+// IsAside reports whether facts of this kind add nothing to what happened.
+func (k Kind) IsAside() bool { return k >= Routine }

@@ -61,7 +61,7 @@ func Match(r *record.Record, f *Fact) bool {
 	case try(serverPatterns, r.Message, f, base):
 		return true
 	}
-	if r.Level == 'P' || r.Level == 'F' || r.Level == 'C' || bytes.HasPrefix(r.Message, []byte("panic: ")) {
+	if r.Fatal() {
 		*f = base
 		f.Kind, f.Text = Died, string(r.Message[:min(len(r.Message), textMax)])
 		return true

@@ -240,14 +240,7 @@ var units = map[string]float64{"h": 3600e6, "m": 60e6, "s": 1e6, "ms": 1e3, "ns"
 
 // faultOf classifies an error of the network.
 func faultOf(text []byte) Fault {
-	has := func(words ...string) bool {
-		for _, word := range words {
-			if bytes.Contains(text, []byte(word)) {
-				return true
-			}
-		}
-		return false
-	}
+	has := func(words ...string) bool { return containsAny(text, words...) }
 	switch {
 	case has("connection refused"):
 		return FaultRefused

@@ -91,6 +91,7 @@ var fields = map[string]slot{
 	"local-member-id":         slotMe,
 	"remote-peer-id":          slotPeer,
 	"remote-member-id":        slotPeer,
+	"remote-peer-id-from":     slotPeer,
 	"peer-id":                 slotPeer,
 	"to":                      slotPeer,
 	"added-peer-id":           slotPeer,

@@ -5,7 +5,8 @@
 // looks at a line only as closely as is needed to find the next record.
 //
 // Read encoding.go first (bytes into lines), then reader.go (lines into records), locate.go
-// (where a record begins in a line) and parse.go (time, source and message).
+// (where a record begins in a line) and parse.go (time, source and message). stray.go handles the
+// lines without a record.
 //
 //	r := record.NewReader(file)
 //	for r.Next() {

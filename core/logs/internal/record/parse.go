@@ -8,18 +8,22 @@ import (
 // parse reads the record that begins at r.start of r.line.
 func (r *Reader) parse(l *line) {
 	rec := &r.Record
-	*rec = Record{Line: l.number}
+	*rec = Record{Line: l.number, text: l.text}
 	var outer stamp
 	var writer []byte
 	if l.start > 0 {
 		outer, writer = prefix(l.text[:l.start])
 	}
 	at := stamp{}
-	body, f := l.text[l.start:], l.form
+	before, body, f := l.text[:l.start], l.text[l.start:], l.form
 	for depth := 0; f == formWrapped && depth < 3; depth++ {
 		var time stamp
 		var host []byte
-		body, time, host = unwrap(body)
+		whole := body
+		if body, time, host = unwrap(body); body == nil { // It is some other JSON.
+			body, f = whole, formNone
+			break
+		}
 		if outer == (stamp{}) {
 			outer = time
 		}
@@ -34,13 +38,14 @@ func (r *Reader) parse(l *line) {
 				outer = t
 			}
 		}
-		body = body[start:]
+		before, body = body[:start], body[start:]
 	}
 	switch f {
 	case formJSON:
 		at = rec.json(body)
 	case formPackage:
 		at, _ = stampOf(body)
+		rec.marked = true
 		rec.Level = body[packageStampBytes-1]
 		rec.Message = body[packageStampBytes+len(" | "):]
 		if name, message, is := bytes.Cut(rec.Message, []byte(": ")); is && bytes.IndexByte(name, ' ') < 0 && string(name) != "raft.node" {
@@ -50,12 +55,17 @@ func (r *Reader) parse(l *line) {
 		var n int
 		var level []byte
 		at, level, n = raftStamp(body)
-		rec.Message = body[n:]
+		rec.Message, rec.marked = body[n:], true
 		if len(level) > 0 {
 			rec.Level = level[0]
 		}
 	default:
-		rec.Message = body
+		if rec.Level, _ = findLevel(before); rec.Level != 0 {
+			rec.Message = body
+		} else {
+			rec.bare(body)
+		}
+		rec.marked = bytes.Contains(before, []byte("etcd"))
 	}
 	rec.Message = bytes.TrimRight(rec.Message, " \t")
 	rec.More = l.more
@@ -65,21 +75,23 @@ func (r *Reader) parse(l *line) {
 
 // json reads a record of formJSON and returns its time.
 func (rec *Record) json(b []byte) (at stamp) {
-	rec.JSON = true
+	rec.JSON, rec.object = true, b
 	for {
 		name, value, rest, ok := field(b)
-		if !ok {
+		if !ok { // It has no message.
+			rec.Message = rec.object
 			return at
 		}
 		switch string(name) {
 		case `"level"`:
-			if len(value) > 1 {
-				rec.Level = value[1] &^ 0x20
-			}
+			rec.Level = levelOf(text(value))
 		case `"ts"`:
 			at = jsonStamp(value)
 		case `"msg"`:
 			rec.Message, rec.Fields = text(value), rest
+			if rec.Level == 0 {
+				rec.Level = levelOf(rec.field(`"level"`))
+			}
 			return at
 		}
 		b = rest
@@ -99,12 +111,12 @@ func jsonStamp(value []byte) stamp {
 	return stamp{at: Time(seconds * float64(Second)), zoned: true}
 }
 
-// unwrap returns what a JSON object of Docker, the journal or a log shipper contains.
+// unwrap returns what a JSON object of Docker, the journal or a log shipper contains; nil if it has no message.
 func unwrap(b []byte) (message []byte, at stamp, host []byte) {
 	for name, value := range Fields(b).All {
 		switch string(name) {
 		case "log", "MESSAGE", "message":
-			message = bytes.TrimRight(value, "\r\n")
+			message = value[:len(bytes.TrimRight(value, "\r\n"))]
 		case "time", "timestamp":
 			at, _ = timeOf(value)
 		case "__REALTIME_TIMESTAMP":

@@ -24,6 +24,12 @@ type Record struct {
 	// More is the text of the next lines, if they are no records. It may be the rest of a
 	// message that a chat or a terminal has broken.
 	More []byte
+	// Stray is true for a line in no known form. It has no time and no writer.
+	Stray bool
+
+	text   []byte // all of it
+	object []byte // with all its fields, if it has any
+	marked bool   // its form or its prefix is etcd's
 }
 
 // Limits for files that are not logs.
@@ -39,13 +45,22 @@ type Reader struct {
 	Record  Record
 	Lines   int // lines read so far
 	Foreign int // lines without a record
+	// Stray, unless it is nil, gets the lines without a record that etcd may have written, such as a panic.
+	// Their order among the records is not exact.
+	Stray func(*Record)
 
 	from    *bufio.Reader
 	err     error
 	current *line // the record that Next returns
 	next    *line // the record after it
 	writers map[string]string
+
+	strayRecord Record
+	joined      []piece // lines that were added to the open record
 }
+
+// piece is a line within the text of a broken record.
+type piece struct{ number, from, to int }
 
 // line is a line with a record.
 type line struct {
@@ -72,7 +87,13 @@ func (r *Reader) Next() bool {
 	if r.current.form == formNone && !r.find(r.current, nil) {
 		return false
 	}
+	r.joined = r.joined[:0]
 	r.find(r.next, r.current)
+	if len(r.joined) > 0 && valueEnd(r.current.text[r.current.start:]) == 0 { // It was cut off, so the next lines were not its rest.
+		for _, p := range r.joined {
+			r.stray(p.number, r.current.text[p.from:p.to], r.current)
+		}
+	}
 	r.parse(r.current)
 	r.current.form = formNone
 	return true
@@ -110,20 +131,46 @@ func (r *Reader) find(l, open *line) bool {
 			l.form = formNone // the rest of a broken record can look like anything
 		}
 		if l.form != formNone {
+			if hidden := l.hidden(); len(hidden) > 0 {
+				r.stray(l.number, hidden, l)
+			}
 			return true
 		}
 		if open == nil || len(l.text) == 0 || count == moreLines {
 			r.Foreign++
+			r.stray(l.number, l.text, open)
 			continue
 		}
 		count++
 		if open.broken() {
+			r.joined = append(r.joined, piece{l.number, len(open.text), len(open.text) + len(l.text)})
 			open.text = append(open.text, l.text...)
 			continue
 		}
 		r.Foreign++
+		r.stray(l.number, l.text, open)
 		open.more = append(open.more, l.text...)
 	}
+}
+
+// hidden returns what follows a record in its line, if that is another line: their end was lost, or is a lone CR.
+func (l *line) hidden() []byte {
+	text := l.text[l.start:]
+	if i := bytes.IndexByte(text, '\r'); i >= 0 {
+		return text[i+1:]
+	}
+	if l.form != formJSON {
+		return nil
+	}
+	if i := bytes.Index(text[1:], []byte(`{"level":`)); i >= 0 {
+		return text[i+1:]
+	}
+	if l.broken() {
+		if n := valueEnd(text); n > 0 {
+			return text[n:]
+		}
+	}
+	return nil
 }
 
 // broken reports whether a JSON record continues on the next line.

@@ -69,7 +69,7 @@ func TestRecords(t *testing.T) {
 			require.Equal(t, leads, string(r.Record.Message))
 			r.Record.Message, r.Record.Fields, r.Record.More = nil, nil, nil
 			row.want.Line = 2
-			require.Equal(t, row.want, r.Record)
+			require.EqualExportedValues(t, row.want, r.Record)
 			require.False(t, r.Next())
 			require.NoError(t, r.Err())
 			require.Equal(t, []int{2, 1}, []int{r.Lines, r.Foreign})

@@ -1,0 +1,101 @@
+package record
+
+import "bytes"
+
+// stray passes on a line without a record, unless the journal says that another program wrote it about
+// something else. open is the record before it, or nil.
+func (r *Reader) stray(number int, text []byte, open *line) {
+	if r.Stray == nil {
+		return
+	}
+	program, message := programOf(text)
+	switch string(program) {
+	case "":
+		message = withoutPrefix(text)
+	case "systemd", "kernel": // They tell why a process ended.
+		if !bytes.Contains(message, []byte("etcd")) {
+			return
+		}
+	default:
+		var last []byte
+		if open != nil {
+			last, _ = programOf(open.text)
+		}
+		if !bytes.Contains(program, []byte("etcd")) && !bytes.Equal(program, last) {
+			return
+		}
+	}
+	rec := &r.strayRecord
+	*rec = Record{Line: number, Stray: true, text: text, marked: bytes.Contains(program, []byte("etcd"))}
+	rec.bare(message)
+	if rec.Message = bytes.TrimSpace(rec.Message); len(rec.Message) > 0 {
+		r.Stray(rec)
+	}
+}
+
+// programOf splits a line of the journal or syslog: "Dec 18 16:06:55 host1 etcd[811]: message". For
+// other lines, program is empty.
+func programOf(text []byte) (program, message []byte) {
+	_, n := timeOf(text)
+	if n == 0 || n == len(text) || text[n] != ' ' {
+		return nil, text
+	}
+	_, rest, _ := bytes.Cut(text[n+1:], []byte(" "))
+	tag, message, _ := bytes.Cut(rest, []byte(" "))
+	tag, is := bytes.CutSuffix(tag, []byte(":"))
+	program, _, numbered := bytes.Cut(tag, []byte("["))
+	if _, syslog := syslogOf(text); !is || !numbered && syslog == 0 && string(program) != "kernel" {
+		return nil, text
+	}
+	return program, message
+}
+
+// withoutPrefix removes what kubectl, containerd and Compose write in front of a line.
+func withoutPrefix(text []byte) []byte {
+	if bytes.HasPrefix(text, []byte("[pod/")) {
+		_, text, _ = bytes.Cut(text, []byte(" "))
+	} else if name, rest, is := bytes.Cut(text, []byte(" | ")); is && !bytes.Contains(bytes.TrimSpace(name), []byte(" ")) {
+		text = rest
+	}
+	if _, n := stampOf(text); n > 0 && (n == len(text) || text[n] == ' ') {
+		text = text[n:]
+	}
+	for _, mark := range []string{" stderr F", " stdout F"} {
+		text = bytes.TrimPrefix(text, []byte(mark))
+	}
+	return text
+}
+
+// packages are found in the callers and fields of etcd's own lines.
+var packages = []string{"etcdserver/", "etcdmain/", "etcdhttp/", "rafthttp/", "v3rpc/", "embed/", "mvcc/", "wal/", "local-member-id"}
+
+// FromEtcd reports whether a record shows that etcd wrote it, and not another program with the same form of logs.
+func (rec *Record) FromEtcd() bool {
+	if rec.marked || rec.InTrace() && bytes.Contains(rec.text, []byte("/etcd/")) {
+		return true
+	}
+	for _, name := range packages {
+		if rec.Level != 0 && bytes.Contains(rec.text, []byte(name)) {
+			return true
+		}
+	}
+	return false
+}
+
+// InTrace reports whether a record looks like a line of a Go program's stack trace.
+func (rec *Record) InTrace() bool {
+	if rec.Level != 0 {
+		return false
+	}
+	text := bytes.TrimSpace(rec.Message)
+	for _, begin := range []string{"goroutine ", "created by ", "[signal ", "panic("} {
+		if bytes.HasPrefix(text, []byte(begin)) {
+			return true
+		}
+	}
+	first, rest, _ := bytes.Cut(text, []byte(" "))
+	if bytes.Contains(first, []byte(".go:")) || bytes.Contains(first, []byte(".s:")) {
+		return len(rest) == 0 || bytes.HasPrefix(rest, []byte("+0x"))
+	}
+	return bytes.Contains(first, []byte(".")) && bytes.Contains(first, []byte("(")) && bytes.HasSuffix(text, []byte(")"))
+}
