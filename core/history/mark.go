@@ -73,25 +73,27 @@ const (
 	// ElectionLost: the node was a candidate in the term in which it was before the event, and did
 	// not win it. Another node may have won it.
 	ElectionLost
+	TransferAborted // the leader gave up a leadership transfer, and is still the leader
 )
 
 // matter are the milestones at which stepping through a run should stop.
 const matter = RoleChanged | BecameLeader | TermChanged | CommitAdvanced | Crashed | Restarted | Panicked |
-	SnapshotTaken | SnapshotInstalled | ConfigurationChanged | DiskWiped | DiskRestored
+	SnapshotTaken | SnapshotInstalled | ConfigurationChanged | DiskWiped | DiskRestored | TransferAborted
 
 // Has reports whether m includes all of those.
 func (m Milestones) Has(those Milestones) bool { return m&those == those }
 
 // Matters reports whether the event changed a node's role, term, commit index, snapshot
-// or configuration, stopped or started a node, or wiped or restored a disk.
+// or configuration, stopped or started a node, wiped or restored a disk, or aborted a
+// leadership transfer.
 func (m Mark) Matters() bool { return m.Milestones&matter != 0 }
 
 // turning are the milestones that change the course of a run.
-const turning = RoleChanged | Crashed | Restarted | Panicked | DiskWiped | DiskRestored | RequestDone
+const turning = RoleChanged | Crashed | Restarted | Panicked | DiskWiped | DiskRestored | RequestDone | TransferAborted
 
 // IsTurningPoint reports whether the event changed a node's role, stopped or started a
-// node, wiped or restored a disk, or answered a request. These events are few enough to
-// summarize a run.
+// node, wiped or restored a disk, ended a request, or aborted a leadership transfer. These
+// events are few enough to summarise a run.
 func (m Mark) IsTurningPoint() bool { return m.Milestones&turning != 0 }
 
 // NodeSet is a set of nodes.
@@ -210,6 +212,8 @@ func (m *Mark) note(fx core.Effect, c *core.Cluster) {
 		m.on(fx.Node, DiskWiped)
 	case core.DiskRestored:
 		m.on(fx.Node, DiskRestored)
+	case core.TransferAborted:
+		m.on(fx.Node, TransferAborted)
 	case core.NodeAdded: // the node may start with a snapshot
 		if n, err := c.Node(fx.Node); err == nil {
 			m.Commit = max(m.Commit, n.State().Commit)

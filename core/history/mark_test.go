@@ -153,6 +153,7 @@ func (m *marked) requireMilestones(mark history.Mark, before *view.Frame) {
 		{history.SnapshotTaken, []core.EffectKind{core.KindSnapshotTaken}},
 		{history.SnapshotInstalled, []core.EffectKind{core.KindSnapshotInstalled}},
 		{history.ConfigurationChanged, []core.EffectKind{core.KindMembershipChanged}},
+		{history.TransferAborted, []core.EffectKind{core.KindTransferAborted}},
 		{history.RequestDone, []core.EffectKind{core.KindRequestDone}},
 	} {
 		happened := slices.ContainsFunc(m.h.Effects(), func(fx core.Effect) bool { return slices.Contains(row.kind, fx.Kind()) })
@@ -164,7 +165,7 @@ func (m *marked) requireMilestones(mark history.Mark, before *view.Frame) {
 	if changes {
 		require.True(m.t, mark.Matters())
 	} else if mark.Matters() {
-		require.NotZero(m.t, bits&(history.RoleChanged|history.ConfigurationChanged), "%b", bits)
+		require.NotZero(m.t, bits&(history.RoleChanged|history.ConfigurationChanged|history.TransferAborted), "%b", bits)
 	}
 }
 
