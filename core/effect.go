@@ -100,6 +100,7 @@ const (
 	KindDiskCopied
 	KindDiskRestored
 	KindClusterForced
+	KindSnapshotProvided
 	effectKinds // number of kinds
 )
 
@@ -252,6 +253,21 @@ type (
 		Node  NodeID
 		ID    LogID
 		Bytes int // size of the state
+	}
+
+	// SnapshotProvided: the node's driver provided a snapshot to send to another node
+	// (raft.Storage.Snapshot).
+	SnapshotProvided struct {
+		Node       NodeID
+		ID         LogID
+		Membership Membership // the configuration in the snapshot
+		// Fresh reports that the driver took the snapshot just now, and did not write it to
+		// disk. Otherwise it is the one on disk.
+		Fresh bool
+		// Reconfigured reports why a snapshot is fresh: the one on disk has another
+		// configuration. The other reasons are Options.FreshSnapshots, and a log that was
+		// compacted beyond the snapshot on disk.
+		Reconfigured bool
 	}
 
 	// Compacted: the node discarded its log up to and including ID.
@@ -487,3 +503,4 @@ func (OptionsChanged) Kind() EffectKind      { return KindOptionsChanged }
 func (DiskCopied) Kind() EffectKind          { return KindDiskCopied }
 func (DiskRestored) Kind() EffectKind        { return KindDiskRestored }
 func (ClusterForced) Kind() EffectKind       { return KindClusterForced }
+func (SnapshotProvided) Kind() EffectKind    { return KindSnapshotProvided }

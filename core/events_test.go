@@ -234,7 +234,7 @@ func eventRows() []eventRow {
 		{"mend", func(t *testing.T) *world { return emptyWorld(t) }, always(core.Mend{}), "mend", nil},
 		{"take a snapshot", applied2, always(core.TakeSnapshot{Node: 3}), "snapshot 3", []core.EffectKind{core.KindSnapshotTaken}},
 		{"send a snapshot", func(t *testing.T) *world { w := applied2(t); w.Do(core.TakeSnapshot{Node: 1}); return w },
-			always(core.SendSnapshot{Node: 1, To: 3}), "send-snapshot 1 3", []core.EffectKind{core.KindMessageSent}},
+			always(core.SendSnapshot{Node: 1, To: 3}), "send-snapshot 1 3", []core.EffectKind{core.KindSnapshotProvided, core.KindMessageSent}},
 		{"deliver what a thread answered", answered,
 			func(w *world) core.Event { return core.Deliver{Msg: first(w)} }, "deliver 1.1",
 			[]core.EffectKind{core.KindStateChanged}},
@@ -385,6 +385,9 @@ func effectLines() map[string]core.Effect {
 
 		"S4 breaks the contract on purpose (vote-not-persisted): it writes the term and the commit index to disk, but not the vote":                                            core.ContractBroken{Node: 4},
 		"S4 breaks the contract on purpose (messages-shared): it hands raft the network’s own message, and the network empties it to use it again, though raft still holds it": core.ContractBroken{Node: 4, Break: core.BreakMessagesShared, Emptied: true},
+
+		"S4 read snapshot 3/7 to send it": core.SnapshotProvided{Node: 4, ID: id},
+		"S4 took snapshot 3/7 to send it": core.SnapshotProvided{Node: 4, ID: id, Fresh: true},
 
 		"S4 no longer hands leadership to S2": core.TransferAborted{Node: 4, To: 2},
 

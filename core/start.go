@@ -165,18 +165,24 @@ func (d disk) Entries(lo, hi, maxSizeBytes uint64) ([]*raftpb.Entry, error) {
 func (d disk) Snapshot() (*raftpb.Snapshot, error) {
 	snap, err := d.Store.Snapshot()
 	membership := d.node.recorded()
-	upToDate := MembershipOf(snap.GetMetadata().GetConfState()).Equal(membership)
+	stored := MembershipOf(snap.GetMetadata().GetConfState())
 	covered := Index(snap.GetMetadata().GetIndex())
+	reconfigured := !stored.Equal(membership)
+	upToDate := !reconfigured
 	if d.node.config.Options.FreshSnapshots {
-		upToDate = covered >= d.node.applied
+		upToDate, reconfigured = covered >= d.node.applied, false
 	}
 	// With fresh snapshots, the log may start after the end of the snapshot on disk. If a
 	// restart turned them off, raft still needs a new snapshot.
 	if purged, _ := d.LogState(); purged.Index > covered && !d.node.breaks(BreakCompactedPastSnapshot) {
 		upToDate = false
 	}
-	if err != nil || upToDate {
-		return snap, err
+	if err != nil {
+		return nil, err
+	}
+	if upToDate {
+		d.node.emit(SnapshotProvided{Node: d.node.id, ID: LogID{Term: Term(snap.GetMetadata().GetTerm()), Index: covered}, Membership: stored})
+		return snap, nil
 	}
 	term, err := d.Term(uint64(d.node.applied))
 	if errors.Is(err, raft.ErrUnavailable) { // a mistaken driver has applied entries that are not on disk yet
@@ -192,6 +198,10 @@ func (d disk) Snapshot() (*raftpb.Snapshot, error) {
 	if err != nil {
 		return nil, err
 	}
+	d.node.emit(SnapshotProvided{
+		Node: d.node.id, ID: LogID{Term: Term(term), Index: d.node.applied}, Membership: membership,
+		Fresh: true, Reconfigured: reconfigured,
+	})
 	return &raftpb.Snapshot{Data: data, Metadata: &raftpb.SnapshotMetadata{
 		Index: new(uint64(d.node.applied)), Term: new(term), ConfState: membership.Raft(),
 	}}, nil

@@ -70,6 +70,16 @@ func (n *Node) ConfirmedReads() int {
 	return int(n.in.raft.readOnly.confirmedReads)
 }
 
+// UnconfirmedReads returns how many reads wait for a majority to confirm that the node is
+// still the leader; 0 if it is not the leader. raft numbers the reads of a term from 1, and
+// these follow the confirmed ones.
+func (n *Node) UnconfirmedReads() int {
+	if !n.IsLeader() {
+		return 0
+	}
+	return len(n.in.raft.readOnly.unconfirmedReads)
+}
+
 // Applied returns the index of the last entry that the node applied.
 func (n *Node) Applied() Index { return n.applied }
 

@@ -117,6 +117,13 @@ func (fx SnapshotTaken) AppendTrace(b []byte) []byte {
 	return fmt.Appendf(b, "%v took snapshot %v of %d bytes", fx.Node, fx.ID, fx.Bytes)
 }
 
+func (fx SnapshotProvided) AppendTrace(b []byte) []byte {
+	if fx.Fresh {
+		return fmt.Appendf(b, "%v took snapshot %v to send it", fx.Node, fx.ID)
+	}
+	return fmt.Appendf(b, "%v read snapshot %v to send it", fx.Node, fx.ID)
+}
+
 func (fx Compacted) AppendTrace(b []byte) []byte {
 	return fmt.Appendf(b, "%v compacted to %v", fx.Node, fx.ID)
 }

@@ -37,6 +37,7 @@ var kinds = [...]kind{
 	core.KindHardStateSaved:      {name: "hard-state-saved", nodes: at(func(fx core.HardStateSaved) core.NodeID { return fx.Node })},
 	core.KindSnapshotInstalled:   {name: "snapshot-installed", nodes: at(func(fx core.SnapshotInstalled) core.NodeID { return fx.Node })},
 	core.KindSnapshotTaken:       {name: "snapshot-taken", nodes: at(func(fx core.SnapshotTaken) core.NodeID { return fx.Node })},
+	core.KindSnapshotProvided:    {name: "snapshot-provided", nodes: at(func(fx core.SnapshotProvided) core.NodeID { return fx.Node })},
 	core.KindCompacted:           {name: "compacted", nodes: at(func(fx core.Compacted) core.NodeID { return fx.Node })},
 	core.KindApplied:             {name: "applied", nodes: at(func(fx core.Applied) core.NodeID { return fx.Node })},
 	core.KindMembershipChanged:   {name: "membership-changed", nodes: at(func(fx core.MembershipChanged) core.NodeID { return fx.Node })},

@@ -45,8 +45,8 @@ func (r *Runner) explanation() func(core.Event, core.Effects) {
 // While a command lets many events happen, those that only keep a leader in place share one sentence:
 // they are most of a run, and all alike.
 
-// isHeartbeat reports whether an event is about a heartbeat or the answer to one, and nothing else. While
-// a request waits, a heartbeat may be what it waits for.
+// isHeartbeat reports whether an event is about a routine heartbeat or its response, and nothing else.
+// While a request waits, a heartbeat may be what it waits for.
 func (r *Runner) isHeartbeat(e core.Event, effects core.Effects, before *view.Frame) bool {
 	for i := range before.Nodes {
 		if len(before.Nodes[i].Waiting) > 0 {
@@ -57,23 +57,25 @@ func (r *Runner) isHeartbeat(e core.Event, effects core.Effects, before *view.Fr
 	if mark.Milestones != 0 {
 		return false
 	}
-	switch e.(type) {
+	for _, fx := range effects {
+		switch fx := fx.(type) {
+		case core.TimerFired, core.ReadyTaken:
+		case core.MessageSent:
+			if !beats(fx.Message.Raft.GetType()) || len(fx.Message.Raft.GetContext()) > 0 { // it confirms reads
+				return false
+			}
+		default:
+			return false
+		}
+	}
+	switch e := e.(type) {
 	case core.Deliver:
-		return beats(mark.MsgType) && !mark.Lost
+		m, _ := before.Message(e.Msg)
+		expected := m.Term == mark.Term && m.Response == (mark.Role == core.Leader)
+		return beats(mark.MsgType) && expected && m.LastRead == 0
 	case core.Tick:
 		return mark.Role == core.Leader
 	case core.Ready:
-		for _, fx := range effects {
-			switch fx := fx.(type) {
-			case core.ReadyTaken:
-			case core.MessageSent:
-				if !beats(fx.Message.Raft.GetType()) {
-					return false
-				}
-			default:
-				return false
-			}
-		}
 		return true
 	}
 	return false

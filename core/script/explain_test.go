@@ -140,5 +140,5 @@ func TestHeartbeatsAreToldTogether(t *testing.T) {
 	require.Equal(t, 1, strings.Count(quiet, "# "), quiet)
 	require.Contains(t, quiet, "# Heartbeats and their answers: ")
 	require.Contains(t, busy, "S2 appends entry 2 (x=5)")
-	require.Contains(t, busy, "answers the request “set x 5”: ok")
+	require.Contains(t, busy, "replies to the request “set x 5”: ok")
 }

@@ -224,7 +224,7 @@ func (v *Node) captureMemory(n *core.Node, was *Node) {
 	case core.Leader:
 		v.Progress = captureProgress(n)
 		v.Transferee, _ = n.Transferee()
-		v.confirmedReads = n.ConfirmedReads()
+		v.confirmedReads, v.unconfirmedReads = n.ConfirmedReads(), n.UnconfirmedReads()
 	}
 	for h := range n.Waiting() {
 		entry, _ := h.Entry()

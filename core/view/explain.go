@@ -36,7 +36,7 @@ func Explain(e core.Event, effects core.Effects, before, after *Frame) Explanati
 	s := &story{event: e, effects: effects, before: before, after: after}
 	x := Explanation{Changes: Diff(before, after), Raft: []string{}}
 	x.Sentence, x.Source = s.tell()
-	x.Sentence += s.aborted() + s.stuck() + s.doubled() + s.clientsHear() + s.broken()
+	x.Sentence += s.oldConfiguration() + s.aborted() + s.unasked() + s.stuck() + s.doubled() + s.clientsHear() + s.broken()
 	x.Sentence = strings.TrimPrefix(x.Sentence, " ")
 	for _, fx := range effects {
 		switch fx := fx.(type) {
@@ -50,41 +50,6 @@ func Explain(e core.Event, effects core.Effects, before, after *Frame) Explanati
 		x.Raw = m.Raw
 	}
 	return x
-}
-
-// broken names the deliberate driver bugs that took effect in this event, each
-// once, so that readers don't blame the library for the consequences.
-func (s *story) broken() string {
-	text, told := "", map[core.ContractBroken]bool{}
-	for _, fx := range s.effects.Of(core.KindContractBroken) {
-		fx := fx.(core.ContractBroken)
-		if !told[fx] {
-			told[fx] = true
-			does := bugs[fx.Break]
-			if fx.Emptied {
-				does = "puts the message back into the network’s pool, which empties it, but raft still needs it"
-			}
-			text += fmt.Sprintf(" %v’s driver has a deliberate bug: it %s.", fx.Node, does)
-		}
-	}
-	return text
-}
-
-// bugs says what a driver does wrong, as words that follow "it". core.Break.Does
-// has the wording of the traces, which users' scripts state.
-var bugs = map[core.Break]string{
-	core.BreakVoteNotPersisted:        "writes the term and the commit index to disk, but not the vote",
-	core.BreakAcknowledgedBeforeWrite: "sends its answers before the writes that they depend on are done",
-	core.BreakHardStateFirst:          "writes the term, the vote and the commit index first, and the entries only after that",
-	core.BreakAppliedUnset:            "doesn’t tell raft what the state machine on disk has already applied, so raft hands out those entries again",
-	core.BreakAppliedTooHigh:          "tells raft that its state machine has applied one more entry than it really has",
-	core.BreakConfChangeNotApplied:    "doesn’t tell raft to apply the committed configuration change (ApplyConfChange)",
-	core.BreakSnapshotOfOldMembership: "puts the configuration from the node’s start into the snapshot, instead of the current one",
-	core.BreakCompactedPastSnapshot:   "discards every applied entry, even those that the snapshot on disk doesn’t cover",
-	core.BreakMessagesShared:          "gives raft the same message that the network still carries, so what raft writes into it changes the copies on their way",
-	core.BreakSnapshotNotReported:     "doesn’t tell raft what happened to the snapshot that it sent",
-	core.BreakResponsesOutOfOrder:     "finishes its oldest write, but sends the answers that belong to the newest",
-	core.BreakChangeAfterSnapshot:     "tells raft about a configuration change, although raft has already accepted a snapshot that covers it",
 }
 
 // tell returns the sentence for the event and the source of its rule.
@@ -112,7 +77,7 @@ func (s *story) tell() (sentence, source string) {
 	case core.Deliver:
 		return s.deliver()
 	case core.Drop:
-		return fmt.Sprintf("The network loses %s.%s%s", s.what(), s.reported(), s.settled()), "Raft dissertation §3.7"
+		return fmt.Sprintf("The network loses %s.%s", s.what(), s.settled()), "Raft dissertation §3.7"
 	case core.Duplicate:
 		return fmt.Sprintf("The network duplicates %s.", s.what()), "Raft paper §5.5"
 	case core.Hold:
@@ -128,11 +93,11 @@ func (s *story) tell() (sentence, source string) {
 	case core.Crash:
 		return s.crash(e), "Raft paper Figure 2, §5.5"
 	case core.Restart:
-		return s.restart(e) + s.forgotten(), "Raft paper §5.5"
+		return s.restart(e) + s.commitRaised() + s.forgotten(), "Raft paper §5.5"
 	case core.PowerCut:
 		return s.powerCut(), "Raft paper Figure 2, §5.5"
 	case core.WipeDisk:
-		return fmt.Sprintf("%v gets a new, empty disk, but keeps its name. It has forgotten any votes it gave and any entries it acknowledged. Raft relies on both.", e.Node), "Raft paper Figure 2"
+		return s.wipeDisk(e), "Raft paper Figure 2"
 	case core.CopyDisk:
 		return s.copyDisk(e), ""
 	case core.ForceNewCluster:
@@ -140,7 +105,7 @@ func (s *story) tell() (sentence, source string) {
 	case core.RestoreDisk:
 		return s.restoreDisk(e), "Raft paper Figure 2"
 	case core.Pause:
-		return s.pause(e), ""
+		return s.caughtUp(e.Node) + s.pause(e), ""
 	case core.Resume:
 		return s.resume(e), ""
 	case core.TakeSnapshot:
@@ -164,7 +129,7 @@ func (s *story) tell() (sentence, source string) {
 	case core.Heal:
 		return s.heal(e), "Raft dissertation §3.7"
 	case core.SetClock:
-		return s.setClock(), "Raft dissertation §6.4.1"
+		return s.caughtUp(e.Node) + s.setClock(), "Raft dissertation §6.4.1"
 	case core.SetDisk:
 		return s.setDisk(), ""
 	case core.Wait:
@@ -195,7 +160,7 @@ func (m *Message) route() string {
 		return fmt.Sprintf("%v’s request to %v to hand leadership to %v", m.From, m.To, m.Transferee)
 	case m.Type == raftpb.MsgTimeoutNow.String():
 		return fmt.Sprintf("%v’s order to %v to campaign at once", m.From, m.To)
-	case m.answer() != "":
+	case m.response() != "":
 		return m.title()
 	}
 	return fmt.Sprintf("%s to %v", m.title(), m.To)
@@ -209,13 +174,13 @@ func (m *Message) title() string {
 	case m.Type == raftpb.MsgAppResp.String() && m.Index > 0 && !m.Reject: // raft acknowledges snapshots in this way as well
 		return fmt.Sprintf("%v’s acknowledgement of index %d", m.From, m.Index)
 	}
-	return fmt.Sprintf("%v’s %s", m.From, cmp.Or(m.answer(), nouns[m.Type], m.Type))
+	return fmt.Sprintf("%v’s %s", m.From, cmp.Or(m.response(), nouns[m.Type], m.Type))
 }
 
-// nouns names the types of messages in a sentence, except for those in answer.
+// nouns names the types of messages in a sentence, except for those in response.
 var nouns = map[string]string{
 	"MsgApp":        "append request",
-	"MsgAppResp":    "answer",
+	"MsgAppResp":    "response",
 	"MsgVote":       "vote request",
 	"MsgPreVote":    "pre-vote request",
 	"MsgHeartbeat":  "heartbeat",
@@ -225,20 +190,20 @@ var nouns = map[string]string{
 	"MsgReadIndex":  "read request",
 }
 
-// answer names an answer in words that include its receiver: "vote for S3". It
+// response names a response in words that include its receiver: "vote for S3". It
 // returns "" for other messages.
-func (m *Message) answer() string {
+func (m *Message) response() string {
 	switch {
 	case m.Type == raftpb.MsgVoteResp.String() && m.Reject:
 		return fmt.Sprintf("refusal to vote for %v", m.To)
 	case m.Type == raftpb.MsgVoteResp.String():
 		return fmt.Sprintf("vote for %v", m.To)
 	case m.Type == raftpb.MsgPreVoteResp.String():
-		return fmt.Sprintf("answer to %v’s pre-vote request", m.To)
+		return fmt.Sprintf("response to %v’s pre-vote request", m.To)
 	case m.Type == raftpb.MsgHeartbeatResp.String():
-		return fmt.Sprintf("answer to %v’s heartbeat", m.To)
+		return fmt.Sprintf("response to %v’s heartbeat", m.To)
 	case m.Type == raftpb.MsgReadIndexResp.String():
-		return fmt.Sprintf("answer to %v’s read request", m.To)
+		return fmt.Sprintf("response to %v’s read request", m.To)
 	case m.Type == raftpb.MsgAppResp.String() && m.Reject:
 		return fmt.Sprintf("refusal of %v’s append request", m.To)
 	}
@@ -312,7 +277,7 @@ func (s *story) campaigns(id core.NodeID, reason string) string {
 	case changed && c.After.Role == core.Candidate:
 		return fmt.Sprintf("%s, so it becomes a candidate in term %d and votes for itself.", reason, c.After.Term)
 	case s.logged(id, "ignoring MsgHup because already leader"):
-		return fmt.Sprintf("%s, but it already leads, so nothing happens.", reason)
+		return fmt.Sprintf("%s, but it’s already the leader, so nothing happens.", reason)
 	case s.obstacle(id) != "":
 		return fmt.Sprintf("%s, but it %s.", reason, s.obstacle(id))
 	case s.logged(id, "is starting a new election at term"):

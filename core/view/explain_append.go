@@ -10,7 +10,7 @@ import (
 )
 
 // Messages between a leader and its followers: append requests, heartbeats,
-// snapshots, and the answers to them.
+// snapshots, and the responses to them.
 
 func (d delivered) app() (string, string) {
 	m, source := d.m, "Raft paper §5.3"
@@ -116,7 +116,7 @@ func (d delivered) appResp() (string, string) {
 	case m.Reject && now.State == tracker.StateSnapshot.String() && was.State == now.State:
 		return fmt.Sprintf("%v refused an earlier append request. %v has sent it a snapshot since then, and waits for it to arrive.", m.From, m.To), "Raft paper §7"
 	case m.Reject && now.State == tracker.StateSnapshot.String():
-		return fmt.Sprintf("%v refused: the logs don’t match at index %d.%s", m.From, m.Index, d.willSendSnapshot()), "Raft paper §7"
+		return fmt.Sprintf("%v refused: the logs don’t match at index %d.", m.From, m.Index), "Raft paper §7"
 	case m.Reject && (now.Next < was.Next || now.State != was.State):
 		return fmt.Sprintf("%v refused: the logs don’t match at index %d. %v will try again from index %d.", m.From, m.Index, m.To, now.Next), source
 	case m.Reject:
@@ -128,9 +128,9 @@ func (d delivered) appResp() (string, string) {
 	case now.Match > was.Match:
 		return fmt.Sprintf("%v’s acknowledgement arrives: %v has everything up to index %d on disk.%s", m.From, m.From, now.Match, d.handsOver()), source
 	case m.Index == 0:
-		return fmt.Sprintf("%v’s answer arrives. It acknowledges no entry.%s", m.From, d.handsOver()), source
+		return fmt.Sprintf("%v’s response arrives. It acknowledges no entry.%s", m.From, d.handsOver()), source
 	case was.State == tracker.StateProbe.String() && now.State != was.State:
-		return fmt.Sprintf("%v’s acknowledgement of index %d arrives. From now on, %v sends append requests without waiting for each answer.%s", m.From, m.Index, m.To, d.handsOver()), source
+		return fmt.Sprintf("%v’s acknowledgement of index %d arrives. From now on, %v sends append requests without waiting for each response.%s", m.From, m.Index, m.To, d.handsOver()), source
 	}
 	return fmt.Sprintf("%v’s acknowledgement of index %d arrives. %v already knew that.%s", m.From, m.Index, m.To, d.handsOver()), source
 }
@@ -146,18 +146,14 @@ func (d delivered) ignoredRefusal(now Progress) string {
 	case m.Index <= now.Match:
 		return fmt.Sprintf("%v refused to continue after index %d, but it has acknowledged index %d. So %v thinks the refusal is an old one, and ignores it.", m.From, m.Index, now.Match, m.To)
 	}
-	return fmt.Sprintf("%v refused, but that answer is out of date, so nothing changes.", m.From)
+	return fmt.Sprintf("%v refused, but that response is out of date, so nothing changes.", m.From)
 }
 
 // committed explains an acknowledgement that moves the leader's commit index.
 func (d delivered) committed(acknowledged core.Index) string {
 	commit := d.now.Commit
 	arrives := fmt.Sprintf("%v’s acknowledgement of index %d arrives.", d.m.From, acknowledged)
-	quorum := "majority"
-	if len(d.now.Membership.Outgoing) > 0 {
-		quorum = "majority of each of the two configurations"
-	}
-	holders := d.now.holders(commit)
+	quorum, holders := d.now.quorum(), d.now.holders(commit)
 	missing := slices.DeleteFunc(slices.Clone(holders), func(id core.NodeID) bool { return d.holds(id, commit) })
 	if len(missing) > 0 {
 		return fmt.Sprintf("%s %v counts a %s (%s) for index %d, so everything up to there is committed. But %s %s have that entry on disk.",
@@ -212,13 +208,13 @@ func (d delivered) handsOver() string {
 	return fmt.Sprintf(" %v now has every entry, so %v will tell it to campaign at once.", d.m.From, d.m.To)
 }
 
-// notCounted explains an answer to a node that does not lead; "" if it leads. raft
-// itself refuses answers from nodes outside the configuration.
+// notCounted explains a response to a node that is not the leader; "" if it is. raft
+// itself refuses responses from nodes outside the configuration.
 func (d delivered) notCounted() string {
 	if d.now.Role == core.Leader.String() {
 		return ""
 	}
-	return fmt.Sprintf("%s arrives, but %v doesn’t lead, so nothing changes.", d.m.title(), d.m.To)
+	return fmt.Sprintf("%s arrives, but %v isn’t the leader, so nothing changes.", d.m.title(), d.m.To)
 }
 
 // holders returns the voters that acknowledged an index to this leader.
@@ -249,7 +245,11 @@ func (d delivered) heartbeat() (string, string) {
 	case d.now.Timer != nil:
 		text = fmt.Sprintf("%s arrives, so %v restarts its election timer", d.m.title(), d.m.To)
 	}
-	return text + "." + also(d.m.To, d.commitLearned()), "Raft paper §5.2"
+	text += "." + also(d.m.To, d.commitLearned())
+	if d.m.LastRead > 0 {
+		return text + fmt.Sprintf(" The heartbeat is for %s, and %v’s response will say so.", readsUpTo(d.m.LastRead), d.m.To), "Raft dissertation §6.4"
+	}
+	return text, "Raft paper §5.2"
 }
 
 func (d delivered) heartbeatResp() (string, string) {
@@ -257,9 +257,9 @@ func (d delivered) heartbeatResp() (string, string) {
 	if outside := d.notCounted(); outside != "" {
 		return outside, source
 	}
-	text := fmt.Sprintf("%s arrives.", d.m.title())
-	if reads := d.now.confirmedReads - d.was.confirmedReads; reads > 0 {
-		text += fmt.Sprintf(" A majority has now confirmed that %v still leads, so it may answer %s.", d.m.To, verbN(reads, "the read", fmt.Sprintf("%d reads", reads)))
+	text := fmt.Sprintf("%s arrives.", d.m.title()) + d.confirms()
+	if d.m.LastRead > 0 || d.now.unconfirmedReads > 0 {
+		source = "Raft dissertation §6.4"
 	}
 	switch match, last := d.now.progressOf(d.m.From).Match, d.now.Log.Last().Index; {
 	case match == last:
@@ -269,14 +269,9 @@ func (d delivered) heartbeatResp() (string, string) {
 		text += fmt.Sprintf(" So far, %v has acknowledged index %d of %d.", d.m.From, match, last)
 	}
 	if state := tracker.StateSnapshot.String(); d.now.progressOf(d.m.From).State == state && d.was.progressOf(d.m.From).State != state {
-		return text + d.willSendSnapshot(), "Raft paper §7"
+		return text, "Raft paper §7"
 	}
 	return text, source
-}
-
-// willSendSnapshot says why the leader, after an answer, turned to sending a snapshot.
-func (d delivered) willSendSnapshot() string {
-	return fmt.Sprintf(" %v no longer has the entries that %v needs, so it will send a snapshot up to index %d.", d.m.To, d.m.From, d.now.progressOf(d.m.From).Pending)
 }
 
 func (d delivered) snapshot() (string, string) {
@@ -295,5 +290,5 @@ func (d delivered) snapshot() (string, string) {
 	default:
 		text += fmt.Sprintf("%v has already committed index %d, so it ignores the snapshot.", m.To, d.was.Commit)
 	}
-	return text + d.reported(), "Raft paper §7"
+	return text, "Raft paper §7"
 }

@@ -73,7 +73,7 @@ func (s *story) clientAsks(sent core.ClientSent) string {
 
 // givesUpWaiting explains an attempt that timed out.
 func givesUpWaiting(was, now *Client) string {
-	text := fmt.Sprintf("Client %s has waited long enough for %v.", was.Name, was.Waiting)
+	text := fmt.Sprintf("Client %s times out waiting for %v.", was.Name, was.Waiting)
 	switch {
 	case was.Handle == "":
 		return text + fmt.Sprintf(" %v never took the request.", was.Waiting)
@@ -130,7 +130,7 @@ func (s *story) clientEnds(was, now *Client) string {
 		case done.Result.Outcome == core.Answered:
 			return fmt.Sprintf(" That completes operation %d of client %s.", done.Op, now.Name)
 		case was.Read || sent.Read:
-			return fmt.Sprintf(" Client %s gives up on operation %d without an answer.", now.Name, done.Op)
+			return fmt.Sprintf(" Client %s gives up on operation %d without a reply.", now.Name, done.Op)
 		case done.Result.Outcome == core.Refused:
 			return fmt.Sprintf(" Client %s gives up on operation %d. It had no effect, and never will.", now.Name, done.Op)
 		}

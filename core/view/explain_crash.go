@@ -25,7 +25,7 @@ func (s *story) stops(e core.Crash, n *Node) string {
 		if done == "" {
 			return fmt.Sprintf("%v shuts down cleanly. It had no work left in its queue.", e.Node)
 		}
-		return fmt.Sprintf("%v shuts down cleanly: first it %s. But it sends no more messages.", e.Node, done)
+		return fmt.Sprintf("%v shuts down cleanly: first it %s. But it sends no more messages.%s", e.Node, done, s.skipped())
 	case core.CrashTorn:
 		written := s.written()
 		switch {
@@ -37,6 +37,20 @@ func (s *story) stops(e core.Crash, n *Node) string {
 		return fmt.Sprintf("%v crashes during a write. Only %s reached the disk.", e.Node, list(written))
 	}
 	return fmt.Sprintf("%v crashes.", e.Node)
+}
+
+// skipped explains queued entries that a clean shutdown did not apply; "" if it applied all.
+func (s *story) skipped() string {
+	installed, ok := s.effects.First(core.KindSnapshotInstalled).(core.SnapshotInstalled)
+	if !ok {
+		return ""
+	}
+	for _, fx := range s.effects.Of(core.KindOperationDone) {
+		if op := fx.(core.OperationDone).Operation; op.Apply && entryID(op.Entries[0]).Index <= installed.ID.Index {
+			return " Its driver skips the queued entries that the snapshot covers."
+		}
+	}
+	return ""
 }
 
 // wroteAll reports whether a torn write reached the disk completely.
@@ -65,12 +79,12 @@ func (s *story) lostMemory(n *Node) string {
 // not in any operation yet.
 func (s *story) undone(n *Node) string {
 	const namedMax = 3
-	var answers []*raftpb.Message
+	var responses []*raftpb.Message
 	lost, named := s.lostEntries(n), 0
 	text := ""
 	for _, fx := range s.effects.Of(core.KindOperationLost) {
 		fx := fx.(core.OperationLost)
-		answers = append(answers, toOthers(fx.Operation)...)
+		responses = append(responses, toOthers(fx.Operation)...)
 		for _, e := range fx.Operation.Entries {
 			delete(lost, entryID(e))
 		}
@@ -83,8 +97,8 @@ func (s *story) undone(n *Node) string {
 	if more := named - namedMax; more > 0 {
 		text += fmt.Sprintf(" %s never done.", upper(fmt.Sprintf("%d more of its operations %s", more, verbN(more, "was", "were"))))
 	}
-	if len(answers) > 0 {
-		text += fmt.Sprintf(" It never sends its %s to %s.", verbN(len(answers), "answer", "answers"), names(receivers(answers)))
+	if len(responses) > 0 {
+		text += fmt.Sprintf(" It never sends its %s to %s.", verbN(len(responses), "response", "responses"), names(receivers(responses)))
 	}
 	if unsaved := len(lost); unsaved > 0 {
 		entry := "entry"
@@ -121,7 +135,7 @@ func (s *story) lostEntries(n *Node) map[core.LogID]bool {
 }
 
 // lostOperation explains an operation that was not done, or only in part; "" if
-// it only had answers to send, or was just completed.
+// it only had responses to send, or was just completed.
 func (s *story) lostOperation(n *Node, fx core.OperationLost) string {
 	op := fx.Operation
 	if op.Apply {
@@ -175,6 +189,20 @@ func (s *story) restart(e core.Restart) string {
 	return text
 }
 
+// commitRaised explains a driver that starts raft with a higher commit index than its disk
+// held, because raft would panic otherwise; "" if it does not.
+func (s *story) commitRaised() string {
+	fx, ok := s.effects.First(core.KindHardStateSaved).(core.HardStateSaved)
+	if !ok {
+		return ""
+	}
+	reason := "an applied entry must have been committed"
+	if n, _ := s.after.Node(fx.Node); n.Log.Snapshot.ID.Index == fx.After.Commit {
+		reason = "a snapshot covers only committed entries"
+	}
+	return fmt.Sprintf(" The commit index on disk was only %d. %v’s driver raises it to %d, because %s.", fx.Before.Commit, fx.Node, fx.After.Commit, reason)
+}
+
 // upgraded names the options that changed with this restart.
 func (s *story) upgraded() string {
 	if fx, ok := s.effects.First(core.KindOptionsChanged).(core.OptionsChanged); ok {
@@ -186,13 +214,10 @@ func (s *story) upgraded() string {
 // durableStart explains how a state machine that survived on disk continues.
 func (s *story) durableStart(n *Node) string {
 	text := " Its state machine is also on disk, but hasn’t applied anything yet."
-	if slices.Contains(s.effects, core.Effect(core.ContractBroken{Node: n.ID, Break: core.BreakAppliedUnset})) {
+	if s.broke(n.ID, core.BreakAppliedUnset) {
 		text = " Its state machine is also on disk."
 	} else if n.Applied > 0 {
 		text = fmt.Sprintf(" Its state machine is also on disk, and continues after index %d.", n.Applied)
-	}
-	if fx, ok := s.effects.First(core.KindHardStateSaved).(core.HardStateSaved); ok {
-		text += fmt.Sprintf(" The commit index on disk was only %d. %v raises it to %d, because an applied entry must have been committed.", fx.Before.Commit, n.ID, fx.After.Commit)
 	}
 	if n.Commit > n.Applied {
 		text += fmt.Sprintf(" It still has to apply the committed entries up to index %d.", n.Commit)
@@ -203,7 +228,7 @@ func (s *story) durableStart(n *Node) string {
 func (s *story) pause(e core.Pause) string {
 	text := fmt.Sprintf("%v freezes: it takes no messages, its clock stops, and its disk does nothing. For the others, time goes on.", e.Node)
 	if n, _ := s.after.Node(e.Node); n.Role == core.Leader.String() {
-		text += fmt.Sprintf(" %v still thinks it leads term %d.", n.ID, n.Term)
+		text += fmt.Sprintf(" %v still thinks it’s the leader for term %d.", n.ID, n.Term)
 	}
 	return text
 }
@@ -215,7 +240,7 @@ func (s *story) resume(e core.Resume) string {
 	text := fmt.Sprintf("%v is no longer frozen, and continues where it left off. Its clock never catches up on the ticks it missed.", e.Node)
 	n, _ := s.after.Node(e.Node)
 	if n.Role == core.Leader.String() {
-		text += fmt.Sprintf(" %v still thinks it leads term %d.", n.ID, n.Term)
+		text += fmt.Sprintf(" %v still thinks it’s the leader for term %d.", n.ID, n.Term)
 	}
 	waiting := 0
 	for _, m := range s.after.Messages {
@@ -226,5 +251,5 @@ func (s *story) resume(e core.Resume) string {
 	if waiting > 0 {
 		text += fmt.Sprintf(" %s %s waiting for it.", upper(count(waiting, "message")), verbN(waiting, "is", "are"))
 	}
-	return text + s.reported()
+	return text
 }

@@ -78,9 +78,9 @@ func (s *story) deliver() (string, string) {
 func (d delivered) rival() string {
 	m := d.m
 	if m.Type == raftpb.MsgSnap.String() {
-		return fmt.Sprintf("%v leads term %d itself, so raft ignores %s.%s", m.To, m.Term, m.title(), d.reported())
+		return fmt.Sprintf("%v is itself the leader for term %d, so raft ignores %s.", m.To, m.Term, m.title())
 	}
-	return fmt.Sprintf("%s arrives, but %v leads term %d itself. Two leaders in one term should be impossible, so raft ignores the message.", m.title(), m.To, m.Term)
+	return fmt.Sprintf("%s arrives, but %v is itself the leader for term %d. Two leaders in one term should be impossible, so raft ignores the message.", m.title(), m.To, m.Term)
 }
 
 // fromLeader reports whether raft believes that only leaders send this type of
@@ -113,7 +113,7 @@ func (d delivered) late() string {
 	if d.logged(d.m.To, "ignored a %s message with lower term", d.m.Type) {
 		return fmt.Sprintf("%s, so %v ignores it.", text, d.m.To)
 	}
-	// With PreVote or CheckQuorum, raft answers an old leader, which could not learn
+	// With PreVote or CheckQuorum, raft responds to an old leader, which could not learn
 	// about the later term otherwise.
 	return fmt.Sprintf("%s. %v will let %v know.", text, d.m.To, d.m.From)
 }
@@ -133,19 +133,19 @@ func (d delivered) newTerm() string {
 		}
 		return text
 	}
-	text += fmt.Sprintf(" stops %s term %d and ", doing(d.stepped.Before.Role), d.stepped.Before.Term)
+	text += fmt.Sprintf(" %s term %d and ", leaves(d.stepped.Before.Role), d.stepped.Before.Term)
 	if follows {
 		return text + fmt.Sprintf("follows %v", d.m.From)
 	}
 	return text + "becomes a follower"
 }
 
-// doing says what leaders and candidates do, as in "stops leading term 2".
-func doing(r core.Role) string {
+// leaves says how a leader or a candidate gives up its role, in words that lead to a term.
+func leaves(r core.Role) string {
 	if r == core.Leader {
-		return "leading"
+		return "steps down as the leader for"
 	}
-	return "campaigning in"
+	return "stops campaigning in"
 }
 
 // follows explains how the receiver finds the leader of the term that it is in. raft
@@ -161,11 +161,11 @@ func (d delivered) follows() string {
 	}
 	switch {
 	case before.Leader != 0:
-		return fmt.Sprintf("%v concludes from %s that %v leads term %d, so it no longer follows %v", d.m.To, d.m.title(), d.m.From, d.m.Term, before.Leader)
+		return fmt.Sprintf("%v concludes from %s that %v is the leader for term %d, so it no longer follows %v", d.m.To, d.m.title(), d.m.From, d.m.Term, before.Leader)
 	case before.Role == core.Follower:
-		return fmt.Sprintf("%v %s from %s that %v leads term %d", d.m.To, learns, d.m.title(), d.m.From, d.m.Term)
+		return fmt.Sprintf("%v %s from %s that %v is the leader for term %d", d.m.To, learns, d.m.title(), d.m.From, d.m.Term)
 	}
-	return fmt.Sprintf("%v %s from %s that %v leads term %d, so it stops campaigning and follows %v", d.m.To, learns, d.m.title(), d.m.From, d.m.Term, d.m.From)
+	return fmt.Sprintf("%v %s from %s that %v is the leader for term %d, so it stops campaigning and follows %v", d.m.To, learns, d.m.title(), d.m.From, d.m.Term, d.m.From)
 }
 
 func (d delivered) vote() (string, string) {
@@ -176,13 +176,13 @@ func (d delivered) vote() (string, string) {
 	}
 	switch {
 	case d.logged(m.To, "lease is not expired") && d.was.Role == core.Leader.String():
-		return fmt.Sprintf("%v leads, so it ignores %s (CheckQuorum).", m.To, m.title()), "Raft dissertation §4.2.3"
+		return fmt.Sprintf("%v is the leader, so it ignores %s (CheckQuorum).", m.To, m.title()), "Raft dissertation §4.2.3"
 	case d.logged(m.To, "lease is not expired"):
 		return fmt.Sprintf("%v ignores %s, because it has heard from %v within an election timeout (CheckQuorum).", m.To, m.title(), d.was.Leader), "Raft dissertation §4.2.3"
 	case d.logged(m.To, "cast %s for", m.Type) && pre:
 		return fmt.Sprintf("%v would vote for %v in term %d, because %v’s log is at least as up to date as its own. %v doesn’t change its term or its vote yet.", m.To, m.From, m.Term, m.From, m.To), source
 	case d.logged(m.To, "cast %s for", m.Type):
-		return fmt.Sprintf("%v votes for %v: it remembers no other vote in term %d, and %v’s log is at least as up to date as its own. The answer has to wait until the vote is on disk.", m.To, m.From, m.Term, m.From), source
+		return fmt.Sprintf("%v votes for %v: it remembers no other vote in term %d, and %v’s log is at least as up to date as its own. The response has to wait until the vote is on disk.", m.To, m.From, m.Term, m.From), source
 	case d.logged(m.To, "rejected %s from", m.Type) && pre:
 		return fmt.Sprintf("%v wouldn’t vote for %v in term %d: %s.", m.To, m.From, m.Term, d.refusal()), source
 	case d.logged(m.To, "rejected %s from", m.Type):
@@ -202,7 +202,7 @@ func (d delivered) refusal() string {
 	case was.Term == d.m.Term && was.Vote != 0 && was.Vote != d.m.From:
 		return fmt.Sprintf("it has already voted for %v", was.Vote)
 	case was.Term == d.m.Term && was.Vote == 0 && was.Leader != 0:
-		return fmt.Sprintf("%v already leads that term", was.Leader)
+		return fmt.Sprintf("%v is already the leader for that term", was.Leader)
 	}
 	if d.was.awaitsSnapshot() {
 		return "its own log is more up to date, with the snapshot that it still has to install"
@@ -212,13 +212,13 @@ func (d delivered) refusal() string {
 
 func (d delivered) voteResp() (string, string) {
 	m, source := d.m, "Raft paper §5.2"
-	answer := fmt.Sprintf("%v’s vote arrives", m.From)
+	arrives := fmt.Sprintf("%v’s vote arrives", m.From)
 	pre := m.Type == raftpb.MsgPreVoteResp.String()
 	switch {
 	case m.Reject:
-		answer = fmt.Sprintf("%v’s refusal arrives", m.From)
+		arrives = fmt.Sprintf("%v’s refusal arrives", m.From)
 	case pre:
-		answer = fmt.Sprintf("%v’s answer arrives: it would vote for %v", m.From, m.To)
+		arrives = fmt.Sprintf("%v’s response arrives: it would vote for %v", m.From, m.To)
 	}
 	if pre {
 		source = "Raft dissertation §9.6"
@@ -226,17 +226,17 @@ func (d delivered) voteResp() (string, string) {
 	asking := d.now.Role == core.Candidate.String() && !pre || d.now.Role == core.PreCandidate.String() && pre
 	switch {
 	case d.moved && d.stepped.After.Role == core.Leader:
-		return fmt.Sprintf("%s. Now %v has a majority, and leads term %d. Like every new leader, it starts with an empty entry.", answer, m.To, d.stepped.After.Term), source
+		return fmt.Sprintf("%s. Now %v has a majority, and is the leader for term %d. Like every new leader, it starts with an empty entry.", arrives, m.To, d.stepped.After.Term), source
 	case d.moved && d.stepped.Before.Role == core.PreCandidate && d.stepped.After.Role == core.Candidate:
-		return fmt.Sprintf("%s. So would a majority, so %v becomes a candidate in term %d and votes for itself.", answer, m.To, d.stepped.After.Term), source
+		return fmt.Sprintf("%s. So would a majority, so %v becomes a candidate in term %d and votes for itself.", arrives, m.To, d.stepped.After.Term), source
 	case d.moved && d.stepped.After.Role == core.Follower && d.stepped.Before.Role != core.Follower:
-		return fmt.Sprintf("%s. %v can no longer win and becomes a follower again.", answer, m.To), source
+		return fmt.Sprintf("%s. %v can no longer win and becomes a follower again.", arrives, m.To), source
 	case asking:
-		return fmt.Sprintf("%s. %s.", answer, d.now.votes()), source
+		return fmt.Sprintf("%s. %s.", arrives, d.now.votes()), source
 	case d.now.Role == core.Leader.String():
-		return fmt.Sprintf("%s. %v already leads, so nothing changes.", answer, m.To), source
+		return fmt.Sprintf("%s. %v is already the leader, so nothing changes.", arrives, m.To), source
 	}
-	return fmt.Sprintf("%s. %v isn’t waiting for it, so nothing changes.", answer, m.To), source
+	return fmt.Sprintf("%s. %v isn’t waiting for it, so nothing changes.", arrives, m.To), source
 }
 
 // votes counts a candidate's votes: "S3 has 2 of the 3 votes it needs". A joint

@@ -11,7 +11,7 @@ import (
 )
 
 // Asynchronous storage writes: what a node queues for its two threads, which
-// answers wait for that work, and what happens once it is done.
+// responses wait for that work, and what happens once it is done.
 
 // queued says what a Ready queued for the threads of a node.
 func (s *story) queued() []string {
@@ -25,13 +25,13 @@ func (s *story) queued() []string {
 		case what != "":
 			parts = append(parts, "queues the write of "+what)
 		case len(toOthers(op)) > 0:
-			parts = append(parts, "queues an answer")
+			parts = append(parts, "queues a response")
 		}
 	}
 	return parts
 }
 
-// awaits names the answers that must wait, and the votes and copies that don't
+// awaits names the responses that must wait, and the votes and copies that don't
 // count yet, until the queued writes are on disk.
 func (s *story) awaits() string {
 	var b strings.Builder
@@ -41,11 +41,11 @@ func (s *story) awaits() string {
 		if op.Records() == 0 {
 			first, also = "Its earlier writes must", "They must also"
 		}
-		waiting := saying(toOthers(op))
+		waiting := saying(toOthers(op), sendText)
 		for i := range waiting {
 			waiting[i] = fmt.Sprintf("%v %s", op.ID.Node, waiting[i])
 		}
-		if own := ownAnswer(op); own != "" {
+		if own := ownResponse(op); own != "" {
 			waiting = append(waiting, fmt.Sprintf("%v’s own %s counts", op.ID.Node, own))
 		}
 		// Each gets its own sentence, so that there are few to translate.
@@ -64,10 +64,10 @@ func toOthers(op *core.Operation) []*raftpb.Message {
 	})
 }
 
-// ownAnswer names what the node itself waits for: a candidate waits for its own
+// ownResponse names what the node itself waits for: a candidate waits for its own
 // vote, a leader for its own copy of an entry. It returns "" if the node waits for
 // neither.
-func ownAnswer(op *core.Operation) string {
+func ownResponse(op *core.Operation) string {
 	for _, m := range op.Responses() {
 		if core.NodeID(m.GetTo()) != op.ID.Node {
 			continue

@@ -12,12 +12,12 @@ import (
 func (d delivered) proposal() (string, string) {
 	source := "Raft dissertation §6.2"
 	if refused := d.changeRefused(d.m.To); refused != "" {
-		return fmt.Sprintf("%s arrives. %v leads, but %s.", d.m.title(), d.m.To, refused), "Raft paper §6"
+		return fmt.Sprintf("%s arrives. %v is the leader, but %s.", d.m.title(), d.m.To, refused), "Raft paper §6"
 	}
 	for _, fx := range d.effects {
 		switch fx := fx.(type) {
 		case core.RequestAppended:
-			return fmt.Sprintf("%s arrives. %v leads, so it appends the request to its log as entry %s, for now only in memory.%s", d.m.title(), fx.Leader, placeText(fx.ID), d.windowsFull(fx)), source
+			return fmt.Sprintf("%s arrives. %v is the leader, so it appends the request to its log as entry %s, for now only in memory.%s", d.m.title(), fx.Leader, placeText(fx.ID), d.windowsFull(fx)), source
 		case core.RequestDropped:
 			why := d.dropReason(d.m.To, "raft does not say why")
 			if fx.Handle.Node == d.m.To {
@@ -35,7 +35,7 @@ func (d delivered) passesOn() string {
 	if d.now.Leader == 0 {
 		return fmt.Sprintf("%v knows no leader, so it drops the request. Nobody is told.", d.m.To)
 	}
-	return fmt.Sprintf("%v doesn’t lead either, so it will pass the request on to %v.", d.m.To, d.now.Leader)
+	return fmt.Sprintf("%v isn’t the leader either, so it will pass the request on to %v.", d.m.To, d.now.Leader)
 }
 
 func (d delivered) readIndex() (string, string) {
@@ -55,11 +55,11 @@ func (d delivered) readIndexResp() (string, string) {
 	}
 	switch {
 	case d.now.Role != core.Follower.String():
-		return fmt.Sprintf("%s%v is no longer a follower, so it ignores the answer.", arrives, d.m.To), source
+		return fmt.Sprintf("%s%v is no longer a follower, so it ignores the response.", arrives, d.m.To), source
 	case !slices.ContainsFunc(d.now.Waiting, func(r Request) bool { return r.ID == d.m.read }):
 		return arrives + "No client is waiting for it any more.", source
 	case d.now.Applied < d.m.Index:
-		return fmt.Sprintf("%s%v can answer its client once it has applied index %d.", arrives, d.m.To, d.m.Index), source
+		return fmt.Sprintf("%s%v can reply to its client once it has applied index %d.", arrives, d.m.To, d.m.Index), source
 	}
-	return fmt.Sprintf("%s%v has already applied index %d, so it can answer its client.", arrives, d.m.To, d.m.Index), source
+	return fmt.Sprintf("%s%v has already applied index %d, so it can reply to its client.", arrives, d.m.To, d.m.Index), source
 }

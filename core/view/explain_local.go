@@ -9,10 +9,10 @@ import (
 	"glassraft/core"
 )
 
-// Answers from the threads of a node to its own raft, which travel as messages
+// Responses from the threads of a node to its own raft, which travel as messages
 // with core.Options.QueueResponses.
 
-// thread names the thread that answers: "S1’s append thread".
+// thread names the thread that responds: "S1’s append thread".
 func (m *Message) thread() string {
 	if m.Type == raftpb.MsgStorageApplyResp.String() {
 		return fmt.Sprintf("%v’s apply thread", m.From)
@@ -20,7 +20,7 @@ func (m *Message) thread() string {
 	return fmt.Sprintf("%v’s append thread", m.From)
 }
 
-// tells says what an answer means: "S1’s append thread tells raft that ...".
+// tells says what a response means: "S1’s append thread tells raft that ...".
 func (m *Message) tells() string {
 	var what string
 	switch m.Type {
@@ -47,13 +47,13 @@ func (m *Message) stored() string {
 	return fmt.Sprintf("the log up to index %d is on disk", m.Index)
 }
 
-// local explains what a thread's answer did.
+// local explains what a thread's response did.
 func (s *story) local(m *Message) (string, string) {
 	source := "raft.Config.AsyncStorageWrites"
 	for _, fx := range s.effects {
 		switch fx := fx.(type) {
 		case core.MessageLost:
-			return fmt.Sprintf("An answer from %s is lost, because %v is down.", m.thread(), m.To), source
+			return fmt.Sprintf("A response from %s is lost, because %v is down.", m.thread(), m.To), source
 		case core.MessageRefused:
 			return fmt.Sprintf("%s. Raft refuses the message: %s.", m.tells(), strings.TrimPrefix(fx.Err.Error(), "raft: ")), source
 		}
@@ -61,12 +61,12 @@ func (s *story) local(m *Message) (string, string) {
 	text := m.tells() + "."
 	if s.logged(m.To, "ignored a %s message with lower term", m.Type) {
 		n, _ := s.after.Node(m.To)
-		return text + fmt.Sprintf(" That answer is from term %d, but %v is now in term %d, so raft ignores it.", m.Term, m.To, n.Term), source
+		return text + fmt.Sprintf(" That response is from term %d, but %v is now in term %d, so raft ignores it.", m.Term, m.To, n.Term), source
 	}
 	return text + s.ignored(m.To) + s.ownCounts(m.To) + s.afterwards(m.To), source
 }
 
-// unheard says that raft still has to receive an answer from a thread; "" if the
+// unheard says that raft still has to receive a response from a thread; "" if the
 // event sent none.
 func (s *story) unheard() string {
 	for _, fx := range s.effects {
@@ -77,17 +77,17 @@ func (s *story) unheard() string {
 	return ""
 }
 
-// forgotten counts the answers from threads that were still on their way when the
+// forgotten counts the responses from threads that were still on their way when the
 // node went down.
 func (s *story) forgotten() string {
-	answers := 0
+	responses := 0
 	for _, fx := range s.effects.Of(core.KindMessageLost) {
 		if fx.(core.MessageLost).Message.Local() {
-			answers++
+			responses++
 		}
 	}
-	if answers == 0 {
+	if responses == 0 {
 		return ""
 	}
-	return fmt.Sprintf(" %s from before the crash %s lost.", upper(count(answers, "answer")), verbN(answers, "is", "are"))
+	return fmt.Sprintf(" %s from before the crash %s lost.", upper(count(responses, "response")), verbN(responses, "is", "are"))
 }

@@ -29,7 +29,7 @@ func (s *story) lost(fx core.MessageLost) string {
 	default:
 		text += fmt.Sprintf(": %v is down.", m.To)
 	}
-	return text + s.reported() + s.settled()
+	return text + s.settled()
 }
 
 // doubled names the messages that a link duplicated when they were sent.
@@ -55,24 +55,10 @@ func (s *story) release(e core.Release) string {
 	return fmt.Sprintf("The network releases %s. It’s due now.", m.route())
 }
 
-// reported says what the transport told the sender of a snapshot.
-func (s *story) reported() string {
-	var b strings.Builder
-	for _, fx := range s.effects.Of(core.KindSnapshotReported) {
-		r := fx.(core.SnapshotReported)
-		outcome := "didn’t arrive"
-		if r.Delivered {
-			outcome = "arrived"
-		}
-		fmt.Fprintf(&b, " The transport tells %v that its snapshot to %v %s.", r.Node, r.Peer, outcome)
-	}
-	return b.String()
-}
-
-// reportSnapshot explains how a node reacts to such a report (raft.stepLeader,
+// reportSnapshot explains how a node reacts to a report on its snapshot (raft.stepLeader,
 // MsgSnapStatus).
 func (s *story) reportSnapshot(e core.ReportSnapshot) string {
-	text := strings.TrimPrefix(s.reported(), " ")
+	text := reportText(core.SnapshotReported(e))
 	was, now := s.peers(e.Node, e.Peer)
 	switch {
 	case was.State == now.State:
@@ -169,9 +155,9 @@ func (s *story) forgetLeader(e core.ForgetLeader) string {
 	n, _ := s.after.Node(e.Node)
 	switch c, changed := s.changed(e.Node); {
 	case changed:
-		return fmt.Sprintf("%v forgets that %v leads term %d. It stays a follower, and its election timer keeps running.", e.Node, c.Before.Leader, c.Before.Term)
+		return fmt.Sprintf("%v forgets that %v is the leader for term %d. It stays a follower, and its election timer keeps running.", e.Node, c.Before.Leader, c.Before.Term)
 	case n.Role == core.Leader.String():
-		return fmt.Sprintf("%v is told to forget its leader, but it leads itself. Nothing changes.", e.Node)
+		return fmt.Sprintf("%v is told to forget its leader, but it’s the leader itself. Nothing changes.", e.Node)
 	case n.Leader == 0:
 		return fmt.Sprintf("%v is told to forget its leader, but it doesn’t know one. Nothing changes.", e.Node)
 	}

@@ -34,6 +34,7 @@ func (s *story) addNodesWithSnapshot(e core.AddNodes, ids []core.NodeID) string 
 	if e.Content != "" {
 		start += fmt.Sprintf(" The snapshot holds the result of “%s”.", clip(e.Content))
 	}
+	start += " A snapshot covers only committed entries, so the driver starts with that commit index."
 	switch {
 	case len(e.Voters) > 0:
 		return start + s.formed(e, ids)
@@ -92,5 +93,5 @@ func (s *story) formed(e core.AddNodes, ids []core.NodeID) string {
 	if len(waiting) < len(e.Voters) || len(e.Learners) > 0 {
 		who = verb(waiting, names(waiting)+" waits", "each of "+names(waiting)+" waits")
 	}
-	return text + fmt.Sprintf(" Nobody leads yet, so %s for a leader until its random election timeout runs out.", who)
+	return text + fmt.Sprintf(" There is no leader yet, so %s for one until its random election timeout expires.", who)
 }

@@ -5,7 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
+	"go.etcd.io/raft/v3/tracker"
 
 	"glassraft/core"
 )
@@ -85,7 +87,7 @@ func newInHardState(id core.NodeID, before, after core.HardState) []string {
 }
 
 // sends says which messages the node sent. It leaves out duplicates made by a
-// link, which doubled explains, and answers of the node to itself, which unheard
+// link, which doubled explains, and responses of the node to itself, which unheard
 // explains.
 func (s *story) sends() []string {
 	var sent []*raftpb.Message
@@ -94,18 +96,53 @@ func (s *story) sends() []string {
 			sent = append(sent, m.Raft)
 		}
 	}
-	return saying(sent)
+	return saying(sent, func(m *raftpb.Message, to string) string {
+		if s.probes(m) {
+			return probeText(m, to)
+		}
+		return sendText(m, to)
+	})
+}
+
+// probes reports whether a message that is being sent is a probe: an append request with which
+// a leader finds out whether a follower's log matches its own. A request that begins the log
+// always matches.
+func (s *story) probes(m *raftpb.Message) bool {
+	if m.GetType() != raftpb.MsgApp || m.GetIndex() == 0 {
+		return false
+	}
+	n, _ := s.before.Node(core.NodeID(m.GetFrom()))
+	p, after, empty := n.progressOf(core.NodeID(m.GetTo())), core.Index(m.GetIndex()), len(m.GetEntries()) == 0
+	switch {
+	case n.Term != core.Term(m.GetTerm()):
+		return false
+	case p.State == tracker.StateProbe.String():
+		return p.Next == after+1 && (empty || p.Paused)
+	}
+	// A leader also sends an empty request after the response to a heartbeat, if entries are still
+	// unacknowledged. Most other empty requests announce a new commit index.
+	taken, _ := s.effects.First(core.KindReadyTaken).(core.ReadyTaken)
+	return p.State == tracker.StateReplicate.String() && empty && after > p.Match && raft.IsEmptyHardState(taken.Ready.HardState)
+}
+
+// probeText describes sending a probe to these receivers.
+func probeText(m *raftpb.Message, to string) string {
+	what := "an empty append request"
+	if len(m.GetEntries()) > 0 {
+		what = entriesText(m.GetEntries())
+	}
+	return fmt.Sprintf("sends %s %s as a probe, to check whether the logs match up to index %d", to, what, m.GetIndex())
 }
 
 // saying describes the messages, and groups receivers that get the same.
-func saying(messages []*raftpb.Message) []string {
+func saying(messages []*raftpb.Message, describe func(m *raftpb.Message, to string) string) []string {
 	type group struct {
 		first *raftpb.Message
 		to    []core.NodeID
 	}
 	var groups []group
 	for _, m := range messages {
-		i := slices.IndexFunc(groups, func(g group) bool { return sendText(g.first, "") == sendText(m, "") })
+		i := slices.IndexFunc(groups, func(g group) bool { return describe(g.first, "") == describe(m, "") })
 		if i < 0 {
 			i = len(groups)
 			groups = append(groups, group{first: m})
@@ -116,7 +153,7 @@ func saying(messages []*raftpb.Message) []string {
 	}
 	texts := make([]string, len(groups))
 	for i, g := range groups {
-		texts[i] = sendText(g.first, names(g.to))
+		texts[i] = describe(g.first, names(g.to))
 	}
 	return texts
 }
@@ -130,7 +167,7 @@ func sendText(m *raftpb.Message, to string) string {
 		return "asks " + to + " whether it could win an election"
 	case raftpb.MsgVoteResp:
 		if m.GetReject() {
-			return "refuses to vote for " + to
+			return "sends " + to + " its refusal"
 		}
 		return "sends " + to + " its vote"
 	case raftpb.MsgPreVoteResp:
@@ -149,17 +186,23 @@ func sendText(m *raftpb.Message, to string) string {
 	case raftpb.MsgAppResp:
 		switch {
 		case m.GetReject():
-			return "refuses " + to + "’s append request"
+			return "sends " + to + " its refusal"
 		case m.Index == nil: // to a leader of an earlier term
 			return fmt.Sprintf("tells %s that it’s in term %d", to, m.GetTerm())
 		case m.GetIndex() == 0:
-			return fmt.Sprintf("answers %s without acknowledging any entry", to)
+			return fmt.Sprintf("responds to %s without acknowledging any entry", to)
 		}
 		return fmt.Sprintf("acknowledges index %d to %s", m.GetIndex(), to)
 	case raftpb.MsgHeartbeat:
+		if last := lastRead(m); last > 0 {
+			return "sends " + to + " a heartbeat for " + readsUpTo(last)
+		}
 		return "sends " + to + " a heartbeat"
 	case raftpb.MsgHeartbeatResp:
-		return "answers " + to + "’s heartbeat"
+		if last := lastRead(m); last > 0 {
+			return "responds to " + to + "’s heartbeat for " + readsUpTo(last)
+		}
+		return "responds to " + to + "’s heartbeat"
 	case raftpb.MsgSnap:
 		return fmt.Sprintf("sends %s a snapshot up to index %d, because it no longer has the entries needed there", to, m.GetSnapshot().GetMetadata().GetIndex())
 	case raftpb.MsgProp:
@@ -209,7 +252,7 @@ func (s *story) settled() string {
 		case done.Result.Response == core.Response{}: // a configuration change
 			fmt.Fprintf(&b, " %s is done.", upperFirst(what))
 		default:
-			fmt.Fprintf(&b, " %v answers %s: %s.", done.Handle.Node, what, clip(done.Result.Response.String()))
+			fmt.Fprintf(&b, " %v replies to %s: %s.", done.Handle.Node, what, clip(done.Result.Response.String()))
 		}
 	}
 	return b.String()
@@ -243,8 +286,6 @@ func (s *story) afterwards(id core.NodeID) string {
 		case core.MembershipChanged:
 			reconfigured = true
 			fmt.Fprintf(&b, " %v switches to a new configuration: %s.", fx.Node, membershipText(fx.Membership))
-		case core.ChangeCovered:
-			fmt.Fprintf(&b, " Raft has accepted a snapshot up to index %d. It covers the configuration change at index %d, so the driver doesn’t tell raft about that change.", fx.Snapshot.Index, fx.ID.Index)
 		}
 	}
 	if s.logged(id, "initiating automatic transition out of joint configuration") {
@@ -256,7 +297,7 @@ func (s *story) afterwards(id core.NodeID) string {
 	}
 	switch {
 	case c.After.Role == core.Leader && c.Before.Role != core.Leader:
-		fmt.Fprintf(&b, " With its own vote, %v has a majority, and leads term %d. Like every new leader, it starts with an empty entry.", id, c.After.Term)
+		fmt.Fprintf(&b, " With its own vote, %v has a majority, and is the leader for term %d. Like every new leader, it starts with an empty entry.", id, c.After.Term)
 	case c.After.Role == core.Candidate && c.Before.Role == core.PreCandidate:
 		fmt.Fprintf(&b, " %v would win with its own vote, so it becomes a candidate in term %d and votes for itself.", id, c.After.Term)
 	case c.Before.Role == core.Leader && c.After.Role == core.Follower && reconfigured:

@@ -22,16 +22,16 @@ func (s *story) taken(id core.NodeID) string {
 		case core.RequestDone:
 			return fmt.Sprintf("%v refuses: %s.", id, s.dropReason(id, fx.Result.Reason))
 		case core.RequestAppended:
-			return fmt.Sprintf("%v leads, so it appends the request to its log as entry %s, for now only in memory.%s", id, placeText(fx.ID), s.windowsFull(fx))
+			return fmt.Sprintf("%v is the leader, so it appends the request to its log as entry %s, for now only in memory.%s", id, placeText(fx.ID), s.windowsFull(fx))
 		}
 	}
 	n, _ := s.after.Node(id)
-	return fmt.Sprintf("%v doesn’t lead, so it will forward the request to %v.", id, n.Leader)
+	return fmt.Sprintf("%v isn’t the leader, so it will forward the request to %v.", id, n.Leader)
 }
 
 // windowsFull names the followers to which the leader may not send the new entry yet;
 // "" if there are none. raft stops sending append requests to a follower while too many
-// of them are unanswered (core.Options.MaxInflightMsgs and MaxInflightBytes).
+// of them are unacknowledged (core.Options.MaxInflightMsgs and MaxInflightBytes).
 func (s *story) windowsFull(fx core.RequestAppended) string {
 	n, _ := s.after.Node(fx.Leader)
 	var full []core.NodeID
@@ -43,7 +43,7 @@ func (s *story) windowsFull(fx core.RequestAppended) string {
 	if len(full) == 0 {
 		return ""
 	}
-	return fmt.Sprintf(" It can’t send the entry to %s yet, because too many append requests there are unanswered.", names(full))
+	return fmt.Sprintf(" It can’t send the entry to %s yet, because too many append requests there are unacknowledged.", names(full))
 }
 
 // dropReason says why raft dropped a proposal. raft logs the reason, except if the
@@ -54,11 +54,11 @@ func (s *story) dropReason(id core.NodeID, otherwise string) string {
 	case s.logged(id, "would exceed uncommitted entry size limit; dropping proposal"):
 		return "too much of its log isn’t committed yet (max-uncommitted-size)"
 	case n.Role == core.Leader.String() && n.Standing == StandingOutside:
-		return "it still leads, but was removed from the configuration"
+		return "it’s still the leader, but was removed from the configuration"
 	case s.logged(id, "is in progress; dropping proposal"):
 		return "it’s handing over leadership"
 	case s.logged(id, "not forwarding to leader"):
-		return "it doesn’t lead, and its options don’t let it forward proposals"
+		return "it isn’t the leader, and its options don’t let it forward proposals"
 	case s.logged(id, "no leader at term"):
 		return "it knows no leader"
 	}
@@ -71,7 +71,7 @@ func (s *story) proposeConfChange(e core.ProposeConfChange) string {
 		asked = "to leave the joint configuration"
 	}
 	if refused := s.changeRefused(e.Node); refused != "" {
-		return fmt.Sprintf("A client asks %v %s. %v leads, but %s.", e.Node, asked, e.Node, refused)
+		return fmt.Sprintf("A client asks %v %s. %v is the leader, but %s.", e.Node, asked, e.Node, refused)
 	}
 	return s.request(e.Node, asked)
 }
@@ -95,48 +95,4 @@ func (s *story) changeRefused(id core.NodeID) string {
 		return fmt.Sprintf("%s. So raft appends an empty entry instead: entry %s", reason, placeText(a.ID))
 	}
 	return reason
-}
-
-func (s *story) read(e core.Read) string {
-	return fmt.Sprintf("A client asks %v for %s. %s", e.Node, clip(e.Key), s.readTaken(e.Node))
-}
-
-// readTaken says what the node does with the read.
-func (s *story) readTaken(id core.NodeID) string {
-	if s.effects.First(core.KindRequestDone) != nil {
-		return fmt.Sprintf("%v knows no leader, so raft silently drops the read. The driver notices, and refuses it.", id)
-	}
-	n, _ := s.after.Node(id)
-	if n.Role == core.Leader.String() {
-		return leaderReads(n)
-	}
-	return fmt.Sprintf("%v will ask %v which index it has to apply before it can answer.", id, n.Leader)
-}
-
-// leaderReads says what must happen before a leader answers a read. It checks the rules
-// of raft.stepLeader, MsgReadIndex, in the same order.
-func leaderReads(n *Node) string {
-	alone := len(n.Membership.Voters) == 1 && len(n.Membership.Outgoing) == 0
-	committed := n.committedTerm() == n.Term
-	switch {
-	case alone && n.Membership.Voters[0] != n.ID:
-		return fmt.Sprintf("%v leads, but was removed. Its configuration has a single voter, so raft lets it answer at once, without asking %v.", n.ID, n.Membership.Voters[0])
-	case alone && !committed:
-		return fmt.Sprintf("%v is the only voter, so raft lets it answer at once, as of index %d, although it has committed nothing in term %d yet.", n.ID, n.Commit, n.Term)
-	case alone:
-		return fmt.Sprintf("%v is the only voter, so nobody else can lead, and it can answer at once.", n.ID)
-	case !committed:
-		return fmt.Sprintf("%v has committed nothing in term %d yet, so the read has to wait until it does.", n.ID, n.Term)
-	case n.LeaseReads:
-		return fmt.Sprintf("%v leads and trusts its lease, so it can answer without asking anybody.", n.ID)
-	}
-	return fmt.Sprintf("%v leads, but before it answers, it checks with the others that it still does.", n.ID)
-}
-
-// committedTerm returns the term of the last committed entry; 0 if there is none.
-func (n *Node) committedTerm() core.Term {
-	if e, ok := n.Log.At(n.Commit); ok {
-		return e.ID.Term
-	}
-	return n.Log.Compacted.Term
 }

@@ -59,7 +59,7 @@ func (s *story) diskWorks(d core.DiskSet) string {
 	case n.Async && len(n.Pending) > 0:
 		text += " It will do the waiting writes in order."
 	}
-	return text + s.reported()
+	return text
 }
 
 // stuck explains a node that has to write, but cannot; "" if there is none.

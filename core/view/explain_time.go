@@ -15,13 +15,13 @@ func (s *story) tick(e core.Tick) (string, string) {
 	c, changed := s.changed(e.Node)
 	switch {
 	case len(fired) > 1:
-		return s.manyTimers(e, fired), "Raft paper §5.2"
+		return fmt.Sprintf("%s pass on %v’s clock: %s", count(e.Count, "tick"), e.Node, s.timers(e.Node, fired)), "Raft paper §5.2"
 	case s.quorumLost(e.Node):
 		return s.stepsDown(e.Node), "Raft dissertation §6.2"
 	case len(fired) == 0 && s.aborted() != "":
 		return "", "Raft dissertation §3.10" // Explain adds what aborted says
 	case len(fired) == 0 && s.quorumChecked(e.Node):
-		return fmt.Sprintf("%v has heard from a majority within an election timeout, so it keeps leading (CheckQuorum).", e.Node), "Raft dissertation §6.2"
+		return fmt.Sprintf("%v has heard from a majority within an election timeout, so it stays the leader (CheckQuorum).", e.Node), "Raft dissertation §6.2"
 	case len(fired) == 0:
 		return fmt.Sprintf("%s %s on %v’s clock. Nothing else happens.", count(e.Count, "tick"), verbN(e.Count, "passes", "pass"), e.Node), ""
 	case !fired[0].(core.TimerFired).Election:
@@ -37,15 +37,28 @@ func (s *story) tick(e core.Tick) (string, string) {
 	case n.Role == core.PreCandidate.String():
 		// The timer may have started before the node began to ask, because being told
 		// to campaign does not restart it. So this gives no duration.
-		reason = fmt.Sprintf("%v’s election timeout runs out before a majority agrees to vote for it", e.Node)
+		reason = fmt.Sprintf("%v times out before a majority agrees to vote for it", e.Node)
 	case changed && c.Before.Role == core.Candidate:
 		reason = fmt.Sprintf("%v has campaigned%s without winning a majority", e.Node, waited)
 	}
 	return s.campaigns(e.Node, reason), "Raft paper §5.2"
 }
 
-// manyTimers summarizes an event in which more than one timer fired.
-func (s *story) manyTimers(e core.Tick, fired core.Effects) string {
+// caughtUp explains the timers that fired because a node's clock had to catch up with the
+// cluster's before the event; "" if none did. It ends with a space.
+func (s *story) caughtUp(id core.NodeID) string {
+	first := fmt.Sprintf("First, %v’s clock catches up with the others", id)
+	if fired := s.effects.Of(core.KindTimerFired); len(fired) > 0 {
+		return first + ": " + s.timers(id, fired) + " "
+	}
+	if s.quorumLost(id) {
+		return first + ". " + s.stepsDown(id) + " "
+	}
+	return ""
+}
+
+// timers summarises the timers that fired on a node, and says what the node is now.
+func (s *story) timers(id core.NodeID, fired core.Effects) string {
 	elections := 0
 	for _, fx := range fired {
 		if fx.(core.TimerFired).Election {
@@ -57,12 +70,12 @@ func (s *story) manyTimers(e core.Tick, fired core.Effects) string {
 		what = append(what, "its heartbeat timer fires "+times(n))
 	}
 	if elections > 0 {
-		what = append(what, "its election timeout runs out "+times(elections))
+		what = append(what, "its election timeout expires "+times(elections))
 	}
-	n, _ := s.after.Node(e.Node)
-	text := fmt.Sprintf("%s pass on %v’s clock: %s. ", count(e.Count, "tick"), e.Node, list(what))
-	if s.quorumLost(e.Node) {
-		text += s.stepsDown(e.Node) + " "
+	n, _ := s.after.Node(id)
+	text := list(what) + ". "
+	if s.quorumLost(id) {
+		text += s.stepsDown(id) + " "
 	}
 	return fmt.Sprintf("%sNow it’s %s term %d.", text, roleIn(n.Role), n.Term)
 }
@@ -86,7 +99,7 @@ func times(n int) string {
 // roleIn returns the role with the words that lead to a term: "a candidate in".
 func roleIn(role string) string {
 	if role == core.Leader.String() {
-		return "the leader of"
+		return "the leader for"
 	}
 	return "a " + role + " in"
 }
@@ -96,7 +109,7 @@ func (s *story) heartbeatDue(id core.NodeID) string {
 	if !slices.ContainsFunc(n.Progress, func(p Progress) bool { return p.Node != id }) {
 		return fmt.Sprintf("%v’s heartbeat timer fires, but there is nobody to send a heartbeat to.", id)
 	}
-	return fmt.Sprintf("%v’s heartbeat timer fires: time to tell the others that it still leads.", id)
+	return fmt.Sprintf("%v’s heartbeat timer fires: time to tell the others that it’s still the leader.", id)
 }
 
 // quorumChecked reports whether a leader found a majority active and began a new
@@ -136,7 +149,7 @@ func (s *story) setTimeout(e core.SetTimeout) string {
 	after := count(t.After, "tick")
 	switch {
 	case n.Role == core.Leader.String():
-		return fmt.Sprintf("%v’s election timeout is set to %s, but %v leads, so nothing changes.", e.Node, after, e.Node)
+		return fmt.Sprintf("%v’s election timeout is set to %s, but %v is the leader, so nothing changes.", e.Node, after, e.Node)
 	case n.Timer == nil:
 		return fmt.Sprintf("%v’s election timeout is set to %s, but %v isn’t a voter, so it may not campaign.", e.Node, after, e.Node)
 	}

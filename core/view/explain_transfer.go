@@ -18,7 +18,7 @@ func (s *story) transferLeader(e core.TransferLeader) string {
 	case n.Leader == 0:
 		return asked + " It knows no leader, so nothing happens."
 	}
-	return fmt.Sprintf("%s It doesn’t lead, so it will pass the request on to %v.", asked, n.Leader)
+	return fmt.Sprintf("%s It isn’t the leader, so it will pass the request on to %v.", asked, n.Leader)
 }
 
 func (d delivered) transfer() (string, string) {
@@ -39,15 +39,15 @@ func (s *story) transferStarts(leader, to core.NodeID) string {
 	case s.logged(leader, "starts to transfer leadership to"):
 		return fmt.Sprintf("%v takes no more proposals until %v has every entry and takes over, or until an election timeout has passed.", leader, to)
 	case s.logged(leader, "is learner. Ignored transferring leadership"):
-		return fmt.Sprintf("%v is a learner and can’t lead, so %v keeps leading.", to, leader)
+		return fmt.Sprintf("%v is a learner and can’t lead, so %v stays the leader.", to, leader)
 	case s.logged(leader, "is in progress, ignores request to same node"):
 		return fmt.Sprintf("%v is already doing that, so nothing changes.", leader)
 	case s.logged(leader, "is already leader. Ignored transferring leadership to self"):
-		return fmt.Sprintf("%v already leads.", leader)
+		return fmt.Sprintf("%v is already the leader.", leader)
 	case s.logged(leader, "no progress available for"):
-		return fmt.Sprintf("%v isn’t in %v’s configuration, so %v keeps leading.", to, leader, leader)
+		return fmt.Sprintf("%v isn’t in %v’s configuration, so %v stays the leader.", to, leader, leader)
 	}
-	return fmt.Sprintf("%v keeps leading.", leader)
+	return fmt.Sprintf("%v stays the leader.", leader)
 }
 
 // aborted explains why a leader gives up handing over; "" if none does. raft gives up
@@ -59,7 +59,8 @@ func (s *story) aborted() string {
 	if !ok {
 		return s.deposed()
 	}
-	if _, ticked := s.event.(core.Tick); ticked {
+	switch s.event.(type) {
+	case core.Tick, core.Pause, core.SetClock: // the last two let the clock catch up
 		return fmt.Sprintf(" %v hasn’t taken over within an election timeout, so %v gives up on the hand-over and takes proposals again.", fx.To, fx.Node)
 	}
 	if n, _ := s.after.Node(fx.Node); !n.mayLead(fx.To) {
@@ -83,7 +84,7 @@ func (s *story) deposed() string {
 		if now.Leader == was.Transferee || exists && to.Up && to.Term >= now.Term && to.Role != core.Follower.String() {
 			continue
 		}
-		return fmt.Sprintf(" %v no longer leads, so it can’t hand over to %v any more.", was.ID, was.Transferee)
+		return fmt.Sprintf(" %v is no longer the leader, so it can’t hand over to %v any more.", was.ID, was.Transferee)
 	}
 	return ""
 }
@@ -101,9 +102,9 @@ func (d delivered) timeoutNow() (string, string) {
 	why := d.obstacle(d.m.To)
 	switch {
 	case d.logged(d.m.To, "ignored MsgTimeoutNow from"):
-		why = "already campaigns"
+		why = "is already campaigning"
 	case d.now.Role == core.Leader.String():
-		why = "already leads"
+		why = "is already the leader"
 	}
 	return fmt.Sprintf("%s arrives, but %v %s.", d.m.title(), d.m.To, why), source
 }

@@ -8,6 +8,15 @@ import (
 
 // Disks that operators copy, restore or rewrite.
 
+// wipeDisk says what a node forgets with its disk, and what its driver puts on the new one.
+func (s *story) wipeDisk(e core.WipeDisk) string {
+	text := fmt.Sprintf("%v gets a new, empty disk, but keeps its name. It has forgotten any votes it gave and any entries it acknowledged. Raft relies on both.", e.Node)
+	if n, _ := s.after.Node(e.Node); len(n.Membership.Voters) > 0 {
+		text += fmt.Sprintf(" Its driver sets it up like a new node, with the configuration that it first started with: %s.", membershipText(core.Membership(n.Membership)))
+	}
+	return text
+}
+
 // copyDisk says what the copy of a disk holds.
 func (s *story) copyDisk(e core.CopyDisk) string {
 	fx, _ := s.effects.First(core.KindDiskCopied).(core.DiskCopied)
@@ -72,6 +81,9 @@ func (l Log) holds(id core.LogID) bool {
 func (s *story) forceNewCluster(e core.ForceNewCluster) string {
 	fx, _ := s.effects.First(core.KindClusterForced).(core.ClusterForced)
 	text := fmt.Sprintf("%v becomes the only member of a new cluster. Its driver goes behind raft’s back: it writes entries that remove all the others, and treats them as committed.", e.Node)
+	if saved, ok := s.effects.First(core.KindHardStateSaved).(core.HardStateSaved); ok {
+		text += fmt.Sprintf(" It gives them a new term, %d, so that they can’t be mistaken for older entries.", saved.After.Vote.Term)
+	}
 	if fx.Discarded > 0 {
 		entries := "its last entry"
 		if fx.Discarded > 1 {

@@ -93,7 +93,8 @@ type Node struct {
 	// applies, each in order.
 	Pending []Operation `json:"pending,omitempty"`
 
-	confirmedReads int // core.Node.ConfirmedReads
+	confirmedReads   int // core.Node.ConfirmedReads
+	unconfirmedReads int // core.Node.UnconfirmedReads
 
 	version *fsm.Version // of Values and Sessions; nil if the machine is not an fsm.KV, or the node is down
 }
@@ -118,7 +119,7 @@ const (
 	StandingOutside = "outside"
 )
 
-// Campaign holds the answers that a candidate or pre-candidate has received.
+// Campaign holds the responses that a candidate or pre-candidate has received.
 type Campaign struct {
 	Granted []core.NodeID `json:"granted"`
 	Refused []core.NodeID `json:"refused"`
@@ -193,7 +194,7 @@ type Progress struct {
 	State    string      `json:"state"` // StateProbe, StateReplicate, StateSnapshot
 	Match    core.Index  `json:"match"`
 	Next     core.Index  `json:"next"`
-	Inflight int         `json:"inflight"` // unanswered MsgApps
+	Inflight int         `json:"inflight"` // unacknowledged MsgApps
 	Paused   bool        `json:"paused"`   // the leader may not send it entries now
 	Active   bool        `json:"active"`   // the leader has heard from it since the last quorum check
 	Learner  bool        `json:"learner"`
@@ -275,17 +276,20 @@ type Message struct {
 	Reject   bool        `json:"reject,omitempty"`
 	// Index depends on the type. For a MsgApp it is the index before its entries, for a
 	// vote request the candidate's last index, for a snapshot the last index that it
-	// covers, and for a thread's answer the last index that is on disk or applied.
+	// covers, and for a thread's response the last index that is on disk or applied.
 	Index    core.Index `json:"index,omitempty"`
 	Entries  int        `json:"entries,omitempty"`
 	Snapshot bool       `json:"snapshot,omitempty"`
 	// Transferee is the node that should lead, in a MsgTransferLeader.
 	Transferee core.NodeID `json:"transferee,omitempty"`
-	Sent       core.Time   `json:"sent"`
-	Due        core.Time   `json:"due"`
-	Held       bool        `json:"held,omitempty"`  // the network holds it back until it is released
-	Local      bool        `json:"local,omitempty"` // a thread's answer to its own node
-	Raw        string      `json:"raw"`             // raft.DescribeMessage
+	// LastRead is the number of the last read that a heartbeat or its response confirms; 0: none.
+	// A leader numbers the reads of its term from 1.
+	LastRead int       `json:"lastRead,omitempty"`
+	Sent     core.Time `json:"sent"`
+	Due      core.Time `json:"due"`
+	Held     bool      `json:"held,omitempty"`  // the network holds it back until it is released
+	Local    bool      `json:"local,omitempty"` // a thread's response to its own node
+	Raw      string    `json:"raw"`             // raft.DescribeMessage
 
 	identity *core.Identity // of the captured message
 	read     string         // the Request.ID that a MsgReadIndexResp answers
@@ -313,7 +317,7 @@ type Client struct {
 	Request   string        `json:"request,omitempty"`
 	Read      bool          `json:"read,omitempty"` // Request is a key
 	Attempt   int           `json:"attempt,omitempty"`
-	Waiting   core.NodeID   `json:"waiting,omitempty"` // the node from which it expects an answer; 0: none
+	Waiting   core.NodeID   `json:"waiting,omitempty"` // the node from which it expects a reply; 0: none
 	Handle    string        `json:"handle,omitempty"`  // the Request.ID there; empty: the node did not take the request
 	Due       core.Time     `json:"due,omitempty"`     // when it acts, or stops waiting
 	Done      bool          `json:"done,omitempty"`    // it will never act again

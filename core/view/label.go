@@ -1,6 +1,7 @@
 package view
 
 import (
+	"encoding/binary"
 	"fmt"
 	"strconv"
 	"strings"
@@ -116,6 +117,7 @@ func captureMessage(m *core.Message) Message {
 		Index:    messageIndex(r),
 		Entries:  len(r.GetEntries()),
 		Snapshot: !raft.IsEmptySnap(r.GetSnapshot()),
+		LastRead: lastRead(r),
 		Sent:     m.Sent,
 		Due:      m.Due,
 		Held:     m.Held,
@@ -140,10 +142,26 @@ func messageIndex(m *raftpb.Message) core.Index {
 	switch entries := m.GetEntries(); {
 	case m.GetType() == raftpb.MsgStorageApplyResp && len(entries) > 0:
 		return core.Index(entries[len(entries)-1].GetIndex())
-	case m.GetIndex() == 0: // a snapshot, or an answer about nothing but a snapshot
+	case m.GetIndex() == 0: // a snapshot, or a response about nothing but a snapshot
 		return core.Index(m.GetSnapshot().GetMetadata().GetIndex())
 	}
 	return core.Index(m.GetIndex())
+}
+
+// lastRead returns the number that Message.LastRead describes (raft.readOnly.heartbeatCtx).
+func lastRead(m *raftpb.Message) int {
+	if t := m.GetType(); t != raftpb.MsgHeartbeat && t != raftpb.MsgHeartbeatResp || len(m.GetContext()) != 8 {
+		return 0
+	}
+	return int(binary.LittleEndian.Uint64(m.GetContext()))
+}
+
+// readLabel ends the label of a heartbeat, or of its response, that confirms reads.
+func readLabel(m *raftpb.Message) string {
+	if last := lastRead(m); last > 0 {
+		return fmt.Sprintf(" for read %d", last)
+	}
+	return ""
 }
 
 // messageLabel names a message in a few words.
@@ -177,9 +195,9 @@ func messageLabel(m *raftpb.Message) string {
 		}
 		return fmt.Sprintf("ack %d", m.GetIndex())
 	case raftpb.MsgHeartbeat:
-		return "heartbeat"
+		return "heartbeat" + readLabel(m)
 	case raftpb.MsgHeartbeatResp:
-		return "heartbeat ack"
+		return "heartbeat ack" + readLabel(m)
 	case raftpb.MsgSnap:
 		return fmt.Sprintf("snapshot up to %d", m.GetSnapshot().GetMetadata().GetIndex())
 	case raftpb.MsgProp:
@@ -225,7 +243,7 @@ func operationLabel(op *core.Operation) string {
 	case hasHard:
 		return fmt.Sprintf("write term %d, commit %d", h.Vote.Term, h.Commit)
 	}
-	return "answer"
+	return "respond"
 }
 
 // linkText describes a link: "takes 10 to 20 ms, and loses 5% of its messages".

@@ -39,7 +39,7 @@ func TestEveryTypeOfMessageHasWords(t *testing.T) {
 	}{
 		raftpb.MsgVote:        {{&raftpb.Message{}, "asks S2 for a vote"}},
 		raftpb.MsgPreVote:     {{&raftpb.Message{}, "asks S2 whether it could win an election"}},
-		raftpb.MsgVoteResp:    {{&raftpb.Message{}, "sends S2 its vote"}, {&raftpb.Message{Reject: new(true)}, "refuses to vote for S2"}},
+		raftpb.MsgVoteResp:    {{&raftpb.Message{}, "sends S2 its vote"}, {&raftpb.Message{Reject: new(true)}, "sends S2 its refusal"}},
 		raftpb.MsgPreVoteResp: {{&raftpb.Message{}, "tells S2 that it would vote for it"}, {&raftpb.Message{Reject: new(true)}, "tells S2 that it wouldn’t vote for it"}},
 		raftpb.MsgApp: {
 			{&raftpb.Message{Entries: []*raftpb.Entry{x}}, "sends S2 entry 8 (x=5)"},
@@ -49,11 +49,11 @@ func TestEveryTypeOfMessageHasWords(t *testing.T) {
 		},
 		raftpb.MsgAppResp: {
 			{&raftpb.Message{Index: new(uint64(8))}, "acknowledges index 8 to S2"},
-			{&raftpb.Message{Index: new(uint64(8)), Reject: new(true)}, "refuses S2’s append request"},
+			{&raftpb.Message{Index: new(uint64(8)), Reject: new(true)}, "sends S2 its refusal"},
 			{&raftpb.Message{Term: new(uint64(3))}, "tells S2 that it’s in term 3"},
 		},
 		raftpb.MsgHeartbeat:      {{&raftpb.Message{}, "sends S2 a heartbeat"}},
-		raftpb.MsgHeartbeatResp:  {{&raftpb.Message{}, "answers S2’s heartbeat"}},
+		raftpb.MsgHeartbeatResp:  {{&raftpb.Message{}, "responds to S2’s heartbeat"}},
 		raftpb.MsgSnap:           {{&raftpb.Message{Snapshot: snapshot}, "sends S2 a snapshot up to index 11, because it no longer has the entries needed there"}},
 		raftpb.MsgProp:           {{&raftpb.Message{Entries: []*raftpb.Entry{x}}, "forwards the proposal to S2"}},
 		raftpb.MsgTransferLeader: {{&raftpb.Message{From: new(uint64(3))}, "passes the request to hand leadership to S3 on to S2"}},
@@ -143,7 +143,7 @@ func TestLabelsOfOperations(t *testing.T) {
 		{"entries", async, []string{"propose 1 set x 5", "propose 1 set x 6", "process-ready 1"}, 1, []string{"write 2 to 3"}},
 		{"a vote", async, []string{"campaign 2", "process-ready 2"}, 2, []string{"write term 2, vote S2, commit 1"}},
 		{"a term", async, []string{"propose 1 set x 5", "process-ready 1", "arrive MsgApp 1 2", "process-ready 2", "process-append-thread 2", "campaign 3", "process-ready 3", "arrive MsgVote 3 2", "process-ready 2"}, 2, []string{"write term 2, commit 1"}},
-		{"an answer", async, []string{"propose 1 set x 5", "process-ready 1", "twice MsgApp 1 2", "arrive MsgApp 1 2", "process-ready 2", "arrive MsgApp 1 2", "process-ready 2"}, 2, []string{"write x=5", "answer"}},
+		{"a response", async, []string{"propose 1 set x 5", "process-ready 1", "twice MsgApp 1 2", "arrive MsgApp 1 2", "process-ready 2", "arrive MsgApp 1 2", "process-ready 2"}, 2, []string{"write x=5", "respond"}},
 		{"a commit index and an apply", async, []string{"propose 1 set x 5", "process-ready 1", "process-append-thread 1", "arrive MsgApp 1 2", "process-ready 2", "process-append-thread 2", "arrive MsgAppResp 2 1", "process-ready 1"}, 1, []string{"write term 1, vote S1, commit 2", "apply x=5"}},
 		{"a snapshot", asyncBehind, []string{"arrive MsgSnap 1 3", "process-ready 3"}, 3, []string{"write snapshot up to 3"}},
 	}

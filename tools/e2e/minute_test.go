@@ -131,7 +131,7 @@ func TestTheAnswerIsHiddenUntilItHappens(t *testing.T) {
 	p.waitText("lesson-question", "Who will win?")
 	p.press("lesson-choice")
 	p.press("look.timeline")
-	const told = `(document.querySelector('[data-testid="mark.lead"]') !== null || /leads term/.test(document.querySelector('[data-testid="why"]').textContent))`
+	const told = `(document.querySelector('[data-testid="mark.lead"]') !== null || /is the leader for term/.test(document.querySelector('[data-testid="why"]').textContent))`
 	require.False(t, evaluate[bool](p, told))
 	evaluate[any](p, `void (globalThis.pictures = [], (() => {
 		const look = () => {

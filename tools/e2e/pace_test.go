@@ -15,9 +15,9 @@ func TestWhyKeepsWhatMattersWhileItPlays(t *testing.T) {
 	p.callText("load", newThree)
 	p.speed("real time")
 	p.call("play()")
-	p.waitText("why", "leads term 1")
+	p.waitText("why", "is the leader for term 1")
 	p.WaitUntil(t, fmt.Sprintf("glassraft.frame().event > %d", p.frame().Event+60))
-	require.Contains(t, p.text("why"), "leads term 1")
+	require.Contains(t, p.text("why"), "is the leader for term 1")
 }
 
 // evenly makes the page's clock advance by 10 ms per frame, however long the browser takes.

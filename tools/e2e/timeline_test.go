@@ -89,7 +89,7 @@ func TestMarksLeadToTheirEvents(t *testing.T) {
 	p.callText("do", "run for 20ms")
 	p.click(testID("mark.lead") + " path")
 	require.LessOrEqual(t, p.frame().Event, end)
-	require.Contains(t, p.text("why"), "has a majority, and leads term 1")
+	require.Contains(t, p.text("why"), "has a majority, and is the leader for term 1")
 }
 
 // The timeline marks when the network was cut and healed. Clicks and keys lead to those events.

@@ -31,7 +31,7 @@ var clientActions = []Action{
 		Commands: proposeBurst,
 	},
 	{
-		ID: "read", Label: "Read a key …", Menu: "Client", Help: "Read a key from the cluster; the answer is never out of date (ReadIndex)",
+		ID: "read", Label: "Read a key …", Menu: "Client", Help: "Read a key from the cluster; the reply is never out of date (ReadIndex)",
 		Enabled:  hasNodeUp,
 		Fields:   []Field{toField, {Name: "key", Label: "Key", Default: fixed("x"), Needed: true}},
 		Commands: commandOf("read"),

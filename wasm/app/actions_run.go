@@ -59,7 +59,7 @@ var runActions = []Action{
 	exported("trace", "Save the trace (lines of JSON)", "Every event up to here, and what it did", "run.ndjson", "application/x-ndjson"),
 	exported("shiviz", "Save for ShiViz", "The run as a log with vector clocks, for ShiViz", "run.shiviz.txt", "text/plain"),
 	exported("tla", "Save the TLA+ trace", "The library's own trace, for the checker of etcd/raft's TLA+ specification", "run.tla.ndjson", "application/x-ndjson"),
-	exported("history", "Save the clients' history", "All requests and their answers, as an HTML page by Porcupine", "history.html", "text/html"),
+	exported("history", "Save the clients' history", "All requests and their replies, as an HTML page by Porcupine", "history.html", "text/html"),
 	{
 		ID: "mend", Label: "Fix the driver", Menu: "Run", Help: "Replay the events up to here with the driver's bug fixed",
 		Enabled:  func(m *Model) bool { return len(m.DriverBreaks()) > 0 },

@@ -197,7 +197,7 @@ func TestTurningPointsAreExplainedWhileItPlays(t *testing.T) {
 	press(t, m, "propose")
 	listen(10)
 	require.Len(t, told, 5)
-	for i, what := range []string{"start with empty logs", "becomes a candidate", "has a majority, and leads", "A client asks", "answers the request “set x 1”: ok"} {
+	for i, what := range []string{"start with empty logs", "becomes a candidate", "has a majority, and is the leader", "A client asks", "replies to the request “set x 1”: ok"} {
 		require.Contains(t, told[i], what)
 	}
 	require.Less(t, m.WhyAt, m.Frame.Event)
@@ -205,6 +205,36 @@ func TestTurningPointsAreExplainedWhileItPlays(t *testing.T) {
 	require.Equal(t, m.Frame.Event, m.WhyAt, "after a pause, the page explains the current event")
 	press(t, m, "next")
 	require.Equal(t, m.Frame.Event, m.WhyAt)
+}
+
+// When a leader gives up a transfer, only heartbeats are in flight, and nothing else shows it.
+func TestAnAbortedTransferIsNotSkipped(t *testing.T) {
+	t.Parallel()
+	const aborted = "S2 hasn’t taken over within an election timeout, so S1 gives up on the hand-over"
+	for name, goOn := range map[string]func(*testing.T, *app.Model){
+		"while it plays": func(t *testing.T, m *app.Model) {
+			press(t, m, "play")
+			for end := m.Frame.Now + 200*core.Millisecond; m.Frame.Now < end; {
+				animate(t, m, pictureMs)
+			}
+		},
+		"by a step to the next milestone": func(t *testing.T, m *app.Model) {
+			for app.StepSizes[m.Step].ID != "happening" {
+				press(t, m, "step-cycle")
+			}
+			press(t, m, "next")
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			m := page(t, 3)
+			for _, line := range []string{"campaign 1", "stabilize", "crash 2", "transfer-leadership from=1 to=2"} {
+				require.NoError(t, m.Do(line))
+			}
+			goOn(t, m)
+			require.Contains(t, m.Why.Sentence, aborted)
+		})
+	}
 }
 
 func TestWhatIsDoneMeanwhileDoesNotEndThePlaying(t *testing.T) {

@@ -18,7 +18,7 @@ func TestRequestsAfterACrash(t *testing.T) {
 	leader, _ := m.Frame.Leader()
 	for _, row := range []struct{ node, label, why string }{
 		{strconv.Itoa(int(leader.ID)%3 + 1), "Request to the leader", ""},
-		{strconv.Itoa(int(leader.ID)), "Request to the leader", leader.Name + " is down, and nobody leads yet."},
+		{strconv.Itoa(int(leader.ID)), "Request to the leader", leader.Name + " is down, and there is no leader yet."},
 	} {
 		require.NoError(t, m.Update(app.Act{ID: "select", Arg: row.node}))
 		require.NoError(t, m.Update(app.Act{ID: "crash"}))

@@ -325,7 +325,7 @@ func (b *builder) context(m *app.Model) {
 	}
 	if where == app.WhereNode && !m.Look.Present && !propose.Enabled(m) {
 		b.in("context.down", about, func() {
-			b.text(RootContext, "context.down", "p", about+" is down, and nobody leads yet.", "class", "hint", "data-testid", "nobody-to-ask")
+			b.text(RootContext, "context.down", "p", about+" is down, and there is no leader yet.", "class", "hint", "data-testid", "nobody-to-ask")
 		})
 	}
 }

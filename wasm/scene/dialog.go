@@ -148,7 +148,7 @@ func (b *builder) help() {
 // pictureWords explain what the stage shows.
 var pictureWords = []string{
 	"Each circle is a node that runs the real library. Its colour and number show its term. A solid disc is the leader, a broken outline a candidate. The ring around it shows what's left of its election timeout or, for a leader, the time to its next heartbeat.",
-	"Boxes carry entries, diamonds are votes, dots are heartbeats, and a box in a box is a snapshot. Solid shapes are requests, hollow ones are answers. A red broken edge is a refusal.",
+	"Boxes carry entries, diamonds are votes, dots are heartbeats, and a box in a box is a snapshot. Solid shapes are requests, hollow ones are responses. A red broken edge is a refusal.",
 	"Dots on a candidate's edge are its votes. Small bars next to a node are writes that its disk hasn't finished: a crash loses them.",
 	"In the logs, an entry has a broken edge until it's committed and a thick base once it's applied. Hatched entries aren't on disk yet. A red frame marks an entry that conflicts with the leader's log.",
 }
@@ -158,7 +158,7 @@ var pictureWords = []string{
 func (b *builder) safety(m *app.Model) {
 	b.in("card", nil, func() {
 		b.card("What is checked", "")
-		b.text("card", "safety.when", "p", "The page checks these after every event. Linearizability is about the answers to requests, so it's checked when the run pauses.", "class", "about")
+		b.text("card", "safety.when", "p", "The page checks these after every event. Linearizability is about the replies to clients, so it's checked when the run pauses.", "class", "about")
 		list := b.add("card", "safety.list", "dl", "class", "safety")
 		for _, p := range m.Properties() {
 			name := p.String()

@@ -134,7 +134,7 @@ func branchName(branch timeline.Branch) string {
 		return "time passes"
 	}
 	if mark.Milestones.Has(history.RoleChanged) && mark.Role == core.Leader {
-		return markText("%v leads term %d", mark.Node.String(), mark.Term)
+		return markText("%v wins term %d", mark.Node.String(), mark.Term)
 	}
 	if request, is := e.(core.Propose); is {
 		return short("propose " + view.RequestLabel(request.Request))
@@ -146,6 +146,8 @@ func branchName(branch timeline.Branch) string {
 		return mark.From().String() + " → " + mark.To.String() + " lost"
 	case kind == core.KindDeliver:
 		return mark.To.String() + " hears " + mark.From().String()
+	case mark.Milestones.Has(history.TransferAborted):
+		return mark.Node.String() + " stays the leader"
 	case kind == core.KindTick && mark.Role == core.Leader:
 		return mark.Node.String() + " sends heartbeats"
 	case does[kind] != "":

@@ -28,14 +28,14 @@ func TestInspectorOfAnEntryAClientAndItsSession(t *testing.T) {
 	until(t, m, hasLeader)
 	require.NoError(t, m.Update(app.Act{ID: "select-entry", Arg: "2"}))
 	require.Contains(t, words(m, "index"), "committed | not yet")
-	require.NotContains(t, words(m, "index"), "answered")
+	require.NotContains(t, words(m, "index"), "reply")
 
 	leader, _ := m.Frame.Leader()
 	require.NoError(t, m.Do("propose "+leader.Name[1:]+" set x 5"))
-	require.Contains(t, words(m, "index"), "answered | not yet: whoever asked "+leader.Name+" waits")
+	require.Contains(t, words(m, "index"), "reply | not yet: whoever asked "+leader.Name+" waits")
 	until(t, m, func(f *view.Frame) bool { n, _ := f.Node(leader.ID); return n.Applied >= 2 })
 	require.Contains(t, words(m, "index"), "committed | at event ")
-	require.Contains(t, words(m, "index"), "answered | ok, to whoever asked "+leader.Name+", at event ")
+	require.Contains(t, words(m, "index"), "reply | ok, to whoever asked "+leader.Name+", at event ")
 
 	require.NoError(t, m.Do("add-clients 1"))
 	require.NoError(t, m.Update(app.Act{ID: "deselect"}))
@@ -48,7 +48,7 @@ func TestInspectorOfAnEntryAClientAndItsSession(t *testing.T) {
 	leader, _ = m.Frame.Leader()
 	require.NoError(t, m.Update(app.Act{ID: "deselect"}))
 	require.NoError(t, m.Update(app.Act{ID: "select", Arg: leader.Name[1:]}))
-	require.Regexp(t, `c1 \| last request [1-9] · answered: `, words(m, "session"))
+	require.Regexp(t, `c1 \| last request [1-9] · reply: `, words(m, "session"))
 }
 
 // A Ready is shown as raft prints it.

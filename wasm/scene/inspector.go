@@ -62,7 +62,7 @@ func (b *builder) inspectMessage(m *app.Model, v *view.Message) {
 		"sent", timeText(v.Sent),
 		"arrives", when(!v.Held, timeText(v.Due))+when(v.Held, "held: not by itself"),
 		"rejects", when(v.Reject, "yes"),
-		"stays on its node", when(v.Local, "yes: a thread's answer"))
+		"stays on its node", when(v.Local, "yes: a thread's response"))
 	if v.Raw != "" {
 		b.heading("raw", "As raft prints it")
 		b.text("inspect", "inspect.raw.text", "pre", v.Raw)
@@ -213,7 +213,7 @@ func (b *builder) sessions(n *view.Node) {
 	for i, s := range n.Sessions[:min(len(n.Sessions), shownMax)] {
 		key := fmt.Sprintf("session.%d", i)
 		b.text(list, key, "dt", s.Client)
-		b.text(list, key+".value", "dd", fmt.Sprintf("last request %d · answered: %s", s.Sequence, s.Answer))
+		b.text(list, key+".value", "dd", fmt.Sprintf("last request %d · reply: %s", s.Sequence, s.Answer))
 	}
 	if more := len(n.Sessions) - shownMax; more > 0 {
 		b.text("inspect", "sessions.more", "p", fmt.Sprintf("and %d more", more), "class", "hint")
@@ -266,9 +266,9 @@ func pausedText(p view.Progress) string {
 	case p.State == "StateSnapshot":
 		return ", nothing more is sent until the snapshot has arrived or failed"
 	case p.State == "StateReplicate":
-		return fmt.Sprintf(", nothing more is sent until one of %d messages is answered", p.Inflight)
+		return fmt.Sprintf(", nothing more is sent until one of %d messages is acknowledged", p.Inflight)
 	}
-	return ", nothing more is sent until it answers the last message, or a heartbeat"
+	return ", nothing more is sent until it responds to the last message, or to a heartbeat"
 }
 
 // inspectEntry shows one log index on every node.
@@ -301,12 +301,12 @@ func (b *builder) inspectEntry(m *app.Model) {
 	if event, at, ok := m.CommittedAt(m.Index); ok {
 		committed = fmt.Sprintf("at event %d, %s", event, timeText(at))
 	}
-	b.facts("index", "committed", committed, "answered", answeredText(m))
+	b.facts("index", "committed", committed, "reply", replyText(m))
 }
 
-// answeredText says how the request at the selected index was answered, and to
+// replyText says how the request at the selected index was answered, and to
 // whom. It returns "" if there is no request at that index.
-func answeredText(m *app.Model) string {
+func replyText(m *app.Model) string {
 	a, ok := m.Answer(m.Index)
 	if !ok {
 		return ""

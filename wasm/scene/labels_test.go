@@ -205,10 +205,10 @@ func TestElectionsOnOneSpotHaveWordsOnce(t *testing.T) {
 		switch {
 		case strings.Contains(e.Key, ".mark.") && strings.HasSuffix(e.Key, ".text"):
 			words = append(words, e.Text)
-		case strings.Contains(e.Key, ".mark.") && strings.HasSuffix(e.Key, ".title") && strings.Contains(e.Text, "leads"):
+		case strings.Contains(e.Key, ".mark.") && strings.HasSuffix(e.Key, ".title") && strings.Contains(e.Text, "becomes the leader"):
 			titles = append(titles, e.Text)
 		}
 	}
-	require.Equal(t, []string{"S1 leads term 1"}, words)
+	require.Equal(t, []string{"S1 wins term 1"}, words)
 	require.Len(t, titles, 2)
 }

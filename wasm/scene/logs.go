@@ -100,7 +100,7 @@ func (b *builder) logRow(m *app.Model, n, leader *view.Node, seen []app.Column, 
 	narrow := columns.Narrow
 	key := "log." + strconv.FormatUint(uint64(n.ID), 10)
 	cells := make([]seenCell, 0, len(seen))
-	about := when(leader != nil && leader.ID == n.ID, "leads")
+	about := when(leader != nil && leader.ID == n.ID, "leader")
 	// The stamp has every word of the row, so that the row is redrawn if any of them differs.
 	b.stamp = append(b.stamp[:0], about...)
 	covered := 0 // columns

@@ -158,13 +158,14 @@ var markWords = []struct {
 }{
 	{history.Panicked, "panic", "%v is down: its raft panicked", "M-5-5L5 5M-5 5L5-5"},
 	{history.Crashed, "crash", "%v crashes", "M-5-5L5 5M-5 5L5-5"},
-	{history.BecameLeader, "lead", "%v leads term %d", "M0-6.5A6.5 6.5 0 1 1-.1-6.5Z"},
+	{history.BecameLeader, "lead", "%v becomes the leader for term %d", "M0-6.5A6.5 6.5 0 1 1-.1-6.5Z"},
 	{history.VotesSplit, "split", "term %[2]d: the votes were split, nobody won", "M-2-6A6 6 0 0 0-2 6ZM2-6A6 6 0 0 1 2 6Z"},
 	{history.ElectionLost, "defeat", "%v does not win term %d", "M0-6A6 6 0 1 1-.1-6Z"},
 	{history.Restarted, "restart", "%v restarts", "M-4-5L5 0L-4 5Z"},
 	{history.SnapshotInstalled, "snap", "%v installs a snapshot", "M-6-5H6V5H-6Z M-3-2H3V2H-3Z"},
 	{history.SnapshotTaken, "snap", "%v takes a snapshot", "M-6-5H6V5H-6Z"},
 	{history.ConfigurationChanged, "conf", "%v switches to a new configuration", "M0-6L6 0L0 6L-6 0Z"},
+	{history.TransferAborted, "abort", "%v gives up on handing over leadership", "M-6-5H6L0 6Z"},
 	{history.LogOverwritten, "clash", "%v overwrites entries of its log", "M-5 0L0-6L5 0L0 6Z"},
 }
 
@@ -249,7 +250,7 @@ func (b *builder) milestone(m *app.Model, key string, a axis, e *timeline.PieceE
 		}
 	}
 	if class == "lead" && !crowded {
-		b.text(mark, mark+".text", "svg:text", fmt.Sprintf("%s leads term %d", nameOf(m, id), e.Term), "x", "10", "y", "-5")
+		b.text(mark, mark+".text", "svg:text", fmt.Sprintf("%s wins term %d", nameOf(m, id), e.Term), "x", "10", "y", "-5")
 	}
 }
 

@@ -1,0 +1,177 @@
+package view
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"go.etcd.io/raft/v3/tracker"
+
+	"glassraft/core"
+)
+
+// What a node's driver does without being asked, and what it does wrong on purpose. That
+// can happen in many kinds of events, so Explain adds these sentences to all of them.
+
+// unasked says what drivers did on their own in this event, and why.
+func (s *story) unasked() string {
+	return s.snapshotsBegun() + s.provided() + s.reported() + s.covered()
+}
+
+// snapshotsBegun names the followers that a leader turned to sending a snapshot.
+func (s *story) snapshotsBegun() string {
+	fx, ok := s.effects.First(core.KindSnapshotProvided).(core.SnapshotProvided)
+	if !ok {
+		return ""
+	}
+	was, _ := s.before.Node(fx.Node)
+	now, _ := s.after.Node(fx.Node)
+	var b strings.Builder
+	for _, p := range now.Progress {
+		if p.State == tracker.StateSnapshot.String() && p.Pending != was.progressOf(p.Node).Pending {
+			fmt.Fprintf(&b, " %v no longer has the entries that %v needs, so it will send a snapshot up to index %d.", fx.Node, p.Node, p.Pending)
+		}
+	}
+	return b.String()
+}
+
+// provided says why a driver took a new snapshot for sending, or that it could not. It
+// returns "" if the driver provided the snapshot on disk.
+func (s *story) provided() string {
+	for _, n := range s.before.Nodes {
+		if s.snapshotUnavailable(n.ID) {
+			return fmt.Sprintf(" Raft needs a snapshot to send, but %v’s driver can’t take one yet, so raft will ask again later.", n.ID)
+		}
+	}
+	text := ""
+	for _, fx := range s.effects.Of(core.KindSnapshotProvided) {
+		if fx := fx.(core.SnapshotProvided); fx.Fresh {
+			// Several followers may need a snapshot at once.
+			if takes := fmt.Sprintf(" %v’s driver takes a fresh snapshot just to send it, because %s.", fx.Node, s.whyFresh(fx)); !strings.Contains(text, takes) {
+				text += takes
+			}
+		}
+	}
+	return text
+}
+
+func (s *story) snapshotUnavailable(id core.NodeID) bool {
+	return s.logged(id, "because snapshot is temporarily unavailable")
+}
+
+// whyFresh says why the snapshot on disk would not do.
+func (s *story) whyFresh(fx core.SnapshotProvided) string {
+	n, _ := s.after.Node(fx.Node)
+	stored := n.Log.Snapshot.ID.Index
+	switch {
+	case stored == 0:
+		return "it has no snapshot on disk"
+	case fx.Reconfigured && s.broke(fx.Node, core.BreakSnapshotOfOldMembership):
+		return "it thinks that the one on disk has the wrong configuration"
+	case fx.Reconfigured:
+		return fmt.Sprintf("the configuration has changed since the one on disk, which ends at index %d. A node refuses a snapshot whose configuration doesn’t include it", stored)
+	case n.Log.Compacted.Index > stored:
+		return fmt.Sprintf("the one on disk ends at index %d, and the log is compacted beyond that", stored)
+	}
+	return fmt.Sprintf("it has applied more entries since the one on disk, which ends at index %d (fresh-snapshots)", stored)
+}
+
+// reported says what the transport told the sender of a snapshot, which sends that node no
+// entries until it hears.
+func (s *story) reported() string {
+	if _, asked := s.event.(core.ReportSnapshot); asked {
+		return ""
+	}
+	var b strings.Builder
+	told := map[core.LinkID]bool{}
+	for _, fx := range s.effects.Of(core.KindSnapshotReported) {
+		r := fx.(core.SnapshotReported)
+		link := core.LinkID{From: r.Node, To: r.Peer}
+		b.WriteString(" " + reportText(r))
+		if was, now := s.peers(r.Node, r.Peer); !told[link] && was.State == tracker.StateSnapshot.String() && now.State != was.State {
+			fmt.Fprintf(&b, " So %v stops waiting for it.", r.Node)
+		}
+		told[link] = true
+	}
+	return b.String()
+}
+
+func reportText(r core.SnapshotReported) string {
+	outcome := "didn’t arrive"
+	if r.Delivered {
+		outcome = "arrived"
+	}
+	return fmt.Sprintf("The transport tells %v that its snapshot to %v %s.", r.Node, r.Peer, outcome)
+}
+
+// covered names the configuration changes that a driver keeps from raft.
+func (s *story) covered() string {
+	var b strings.Builder
+	for _, fx := range s.effects.Of(core.KindChangeCovered) {
+		fx := fx.(core.ChangeCovered)
+		fmt.Fprintf(&b, " Raft has accepted a snapshot up to index %d. It covers the configuration change at index %d, so the driver doesn’t tell raft about that change.", fx.Snapshot.Index, fx.ID.Index)
+	}
+	return b.String()
+}
+
+// broke reports whether a node's driver made this mistake in the event.
+func (s *story) broke(id core.NodeID, b core.Break) bool {
+	return slices.Contains(s.effects, core.Effect(core.ContractBroken{Node: id, Break: b}))
+}
+
+// broken names the deliberate driver bugs that took effect in this event, each
+// once, so that readers don't blame the library for the consequences.
+func (s *story) broken() string {
+	text, told := "", map[core.ContractBroken]bool{}
+	for _, fx := range s.effects.Of(core.KindContractBroken) {
+		fx := fx.(core.ContractBroken)
+		if does := s.mistake(fx); does != "" && !told[fx] {
+			told[fx] = true
+			text += fmt.Sprintf(" %v’s driver has a deliberate bug: it %s.", fx.Node, does)
+		}
+	}
+	return text
+}
+
+// mistake says what a driver did wrong, in words that follow "it"; "" if the bug made no
+// difference.
+func (s *story) mistake(fx core.ContractBroken) string {
+	switch {
+	case fx.Emptied:
+		return "puts the message back into the network’s pool, which empties it, but raft still needs it"
+	case fx.Break != core.BreakSnapshotOfOldMembership:
+		return bugs[fx.Break]
+	case s.snapshotUnavailable(fx.Node):
+		return ""
+	}
+	provided, ok := s.effects.First(core.KindSnapshotProvided).(core.SnapshotProvided)
+	if !ok || provided.Fresh {
+		return bugs[fx.Break]
+	}
+	// The driver puts nothing into a snapshot here. The one on disk may even be correct, and only too old.
+	n, _ := s.after.Node(fx.Node)
+	if provided.Membership.Equal(core.Membership(n.Membership)) {
+		return ""
+	}
+	if change, ok := n.Log.changeAfter(provided.ID.Index); ok && change.ID.Index <= n.Applied {
+		return fmt.Sprintf("doesn’t notice that the snapshot on disk is older than the configuration change in %s, so it doesn’t take a fresh one", spanText(change, change))
+	}
+	return "uses the snapshot on disk, although the configuration in it isn’t the current one"
+}
+
+// bugs says what a driver does wrong, as words that follow "it". core.Break.Does
+// has the wording of the traces, which users' scripts state.
+var bugs = map[core.Break]string{
+	core.BreakVoteNotPersisted:        "writes the term and the commit index to disk, but not the vote",
+	core.BreakAcknowledgedBeforeWrite: "sends its responses before the writes that they depend on are done",
+	core.BreakHardStateFirst:          "writes the term, the vote and the commit index first, and the entries only after that",
+	core.BreakAppliedUnset:            "doesn’t tell raft what the state machine on disk has already applied, so raft hands out those entries again",
+	core.BreakAppliedTooHigh:          "tells raft that its state machine has applied one more entry than it really has",
+	core.BreakConfChangeNotApplied:    "doesn’t tell raft to apply the committed configuration change (ApplyConfChange)",
+	core.BreakSnapshotOfOldMembership: "puts the configuration from the node’s start into the snapshot, instead of the current one",
+	core.BreakCompactedPastSnapshot:   "discards every applied entry, even those that the snapshot on disk doesn’t cover",
+	core.BreakMessagesShared:          "gives raft the same message that the network still carries, so what raft writes into it changes the copies on their way",
+	core.BreakSnapshotNotReported:     "doesn’t tell raft what happened to the snapshot that it sent",
+	core.BreakResponsesOutOfOrder:     "finishes its oldest write, but sends the responses that belong to the newest",
+	core.BreakChangeAfterSnapshot:     "tells raft about a configuration change, although raft has already accepted a snapshot that covers it",
+}

@@ -1,0 +1,114 @@
+package view
+
+import (
+	"fmt"
+
+	"glassraft/core"
+)
+
+// Reads, and the heartbeats that confirm them. A leader numbers the reads of its term from 1.
+// While some are unconfirmed, its heartbeats carry the latest number, and each response
+// repeats it (raft.readOnly).
+
+func (s *story) read(e core.Read) string {
+	return fmt.Sprintf("A client asks %v for %s. %s", e.Node, clip(e.Key), s.readTaken(e.Node))
+}
+
+// readTaken says what the node does with the read.
+func (s *story) readTaken(id core.NodeID) string {
+	if s.effects.First(core.KindRequestDone) != nil {
+		return fmt.Sprintf("%v knows no leader, so raft silently drops the read. The driver notices, and refuses it.", id)
+	}
+	n, _ := s.after.Node(id)
+	if n.Role == core.Leader.String() {
+		return leaderReads(n)
+	}
+	return fmt.Sprintf("%v will ask %v which index it has to apply before it can reply.", id, n.Leader)
+}
+
+// leaderReads says what must happen before a leader serves a read. It checks the rules
+// of raft.stepLeader, MsgReadIndex, in the same order.
+func leaderReads(n *Node) string {
+	alone := len(n.Membership.Voters) == 1 && len(n.Membership.Outgoing) == 0
+	committed := n.committedTerm() == n.Term
+	switch {
+	case alone && n.Membership.Voters[0] != n.ID:
+		return fmt.Sprintf("%v is the leader, but was removed. Its configuration has a single voter, so raft lets it reply at once, without asking %v.", n.ID, n.Membership.Voters[0])
+	case alone && !committed:
+		return fmt.Sprintf("%v is the only voter, so raft lets it reply at once, as of index %d, although it has committed nothing in term %d yet.", n.ID, n.Commit, n.Term)
+	case alone:
+		return fmt.Sprintf("%v is the only voter, so nobody else can lead, and it can reply at once.", n.ID)
+	case !committed:
+		return fmt.Sprintf("%v has committed nothing in term %d yet, so the read has to wait until it does.", n.ID, n.Term)
+	case n.LeaseReads:
+		return fmt.Sprintf("%v is the leader and trusts its lease, so it can reply without asking anybody.", n.ID)
+	}
+	return fmt.Sprintf("%v is the leader, but before it replies, it checks with the others that it still is. This is read %d of its term.", n.ID, n.lastRead())
+}
+
+// committedTerm returns the term of the last committed entry; 0 if there is none.
+func (n *Node) committedTerm() core.Term {
+	if e, ok := n.Log.At(n.Commit); ok {
+		return e.ID.Term
+	}
+	return n.Log.Compacted.Term
+}
+
+// lastRead returns the number of a leader's latest read.
+func (n *Node) lastRead() int { return n.confirmedReads + n.unconfirmedReads }
+
+// readsText names consecutive reads: "read 1", "reads 2 and 3", "reads 2 to 4".
+func readsText(first, last int) string {
+	switch last - first {
+	case 0:
+		return fmt.Sprintf("read %d", first)
+	case 1:
+		return fmt.Sprintf("reads %d and %d", first, last)
+	}
+	return fmt.Sprintf("reads %d to %d", first, last)
+}
+
+// readsUpTo names the reads that a heartbeat with this number covers.
+func readsUpTo(last int) string {
+	if last == 1 {
+		return "read 1"
+	}
+	return fmt.Sprintf("the reads up to number %d", last)
+}
+
+// confirms says which reads the response to a heartbeat confirms, and why it confirms no
+// others (raft.stepLeader, MsgHeartbeatResp).
+func (d delivered) confirms() string {
+	m, text := d.m, ""
+	if m.LastRead > 0 {
+		text = fmt.Sprintf(" That heartbeat was for %s.", readsUpTo(m.LastRead))
+	}
+	was, now := d.was.confirmedReads, d.now.confirmedReads
+	switch {
+	case now > was:
+		text += fmt.Sprintf(" A %s has now confirmed that %v is still the leader, so %s can be served.", d.now.quorum(), m.To, readsText(was+1, now))
+	case m.LastRead == 0:
+	case m.LastRead <= now:
+		text += fmt.Sprintf(" A majority has already confirmed %s.", verbN(m.LastRead, "it", "them"))
+	case !d.now.mayLead(m.From):
+		text += fmt.Sprintf(" But %v isn’t a voter, so its response doesn’t count.", m.From)
+	default:
+		text += fmt.Sprintf(" The response counts, but read %d still needs a %s.", now+1, d.now.quorum())
+	}
+	first, last := max(m.LastRead, now)+1, d.now.lastRead()
+	if first > last {
+		return text
+	}
+	// A new leader numbers the reads that have arrived only once it has committed an entry.
+	them := verbN(last-first+1, "that read", "those reads")
+	return text + fmt.Sprintf(" The response can’t confirm %s, because %v created the heartbeat before it began to check %s. For all raft knows, a new leader was elected in between.",
+		readsText(first, last), m.To, them)
+}
+
+// quorum says whose agreement a node needs, in words that follow "a".
+func (n *Node) quorum() string {
+	if len(n.Membership.Outgoing) > 0 {
+		return "majority of each of the two configurations"
+	}
+	return "majority"
+}
