@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"sort"
+	"strings"
 
 	"github.com/anishathalye/porcupine"
 
@@ -21,6 +22,9 @@ import (
 // without an answer has its own row: it may take effect at any later time, while its
 // client continues. Row 0 holds the mark after the last answer, which such operations
 // need.
+//
+// The model describes operations in plain text and states in HTML, because that is how
+// the visualizer shows them.
 func (c *Checker) History(stepsMax int) (porcupine.Model, []porcupine.Operation, error) {
 	var operations []porcupine.Operation
 	var undecided []error
@@ -51,8 +55,8 @@ func (c *Checker) History(stepsMax int) (porcupine.Model, []porcupine.Operation,
 		Partition:         byRegister,
 		Init:              func() any { return value{} },
 		Step:              func(state, input, output any) (bool, any) { return input.(drawn).step(state.(value), output) },
-		DescribeOperation: func(input, output any) string { return input.(drawn).describe(output) },
-		DescribeState:     func(state any) string { return state.(value).describe() },
+		DescribeOperation: func(input, output any) string { return spaced(input.(drawn).describe(output)) },
+		DescribeState:     func(state any) string { return asHTML(spaced(state.(value).describe())) },
 	}, operations, nil
 }
 
@@ -143,6 +147,14 @@ func (v value) describe() string {
 		return "a value that no answer shows"
 	}
 	return fmt.Sprintf("%q", v.text)
+}
+
+// spaced keeps a browser from collapsing several spaces into one.
+func spaced(text string) string { return strings.ReplaceAll(text, "  ", " \u00a0") }
+
+// asHTML escapes a text for use between tags. Package html would add its table of entities to the page's program.
+func asHTML(text string) string {
+	return strings.ReplaceAll(strings.ReplaceAll(text, "&", "&amp;"), "<", "&lt;")
 }
 
 // byRegister splits the operations by key. Those of a key are consecutive.

@@ -2,7 +2,11 @@ package export_test
 
 import (
 	"bytes"
+	"encoding/json"
+	"html"
 	"io"
+	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -10,6 +14,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/export"
+	"glassraft/core/script"
 )
 
 func TestPorcupineShowsWhatTheClientsSaw(t *testing.T) {
@@ -49,4 +54,47 @@ func TestPorcupineOfARunWithoutClients(t *testing.T) {
 	t.Parallel()
 	r := run{config: core.Defaults(), events: []core.Event{core.AddNodes{Count: 1, Voters: []core.NodeID{1}}}}
 	require.NotEmpty(t, r.bytes(t, export.Porcupine))
+}
+
+// Porcupine shows an operation as plain text, but a state as HTML. tools/e2e checks the same in a browser.
+func TestPorcupineShowsValuesAsText(t *testing.T) {
+	t.Parallel()
+	for _, text := range []string{`<img src=x onerror=alert(1)>`, `</script> <!--`, `&lt; & "a" 'b'`, `%s %!d`, `two  and   three spaces`} {
+		quoted := strconv.Quote(text)
+		page := string(written(t, "set "+quoted+" "+quoted).bytes(t, export.Porcupine))
+		require.Equal(t, 1, strings.Count(page, "</script"), text)
+		require.NotContains(t, page, "<!--")
+		_, rest, _ := strings.Cut(page, "const data = ")
+		var data struct {
+			Partitions []struct {
+				History               []struct{ Description, Metadata string }
+				PartialLinearizations [][]struct{ StateDescription string }
+			}
+			Annotations []any
+		}
+		require.NoError(t, json.NewDecoder(strings.NewReader(rest)).Decode(&data))
+		require.Empty(t, data.Annotations)
+		operation, state := data.Partitions[0].History[0], data.Partitions[0].PartialLinearizations[0][0].StateDescription
+		require.Empty(t, operation.Metadata, "Porcupine shows metadata as HTML")
+		require.Equal(t, "by hand at S1: set "+quoted+" "+quoted+" -> ok", displayed(operation.Description))
+		require.NotContains(t, state, "<")
+		require.Equal(t, quoted, displayed(html.UnescapeString(state)))
+	}
+}
+
+// displayed returns what a browser shows for a text: it collapses spaces, except no-break spaces.
+func displayed(text string) string {
+	words := strings.FieldsFunc(text, func(r rune) bool { return r == ' ' })
+	return strings.ReplaceAll(strings.Join(words, " "), "\u00a0", " ")
+}
+
+// written returns a run in which a single node answers a request.
+func written(t *testing.T, request string) run {
+	t.Helper()
+	file, err := script.Parse("glassraft 1\nadd-nodes 1 voters=(1)\ncampaign 1\nstabilize\npropose 1 " + request + "\nstabilize\n")
+	require.NoError(t, err)
+	runner, err := script.NewRunner(file)
+	require.NoError(t, err)
+	require.Empty(t, runner.Run().Differences)
+	return run{file.Config, runner.History().Events()}
 }
