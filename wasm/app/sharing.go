@@ -97,10 +97,11 @@ func frameOf(address string) string {
 		return ""
 	}
 	if asks {
-		query = "?" + strings.ReplaceAll(query, "&", "&amp;")
+		query = "?" + query
 	}
 	folder := page[:strings.LastIndexByte(page, '/')+1]
-	return `<iframe src="` + folder + "embed.html" + query + "#" + fragment + `" title="Glassraft" width="100%" height="640" style="border: 0" loading="lazy"></iframe>`
+	source := strings.NewReplacer("&", "&amp;", `"`, "&quot;").Replace(folder + "embed.html" + query + "#" + fragment)
+	return `<iframe src="` + source + `" title="Glassraft" width="100%" height="640" style="border: 0" loading="lazy"></iframe>`
 }
 
 // copyLink copies a link of the dialog, or with ValueEmbed the HTML of its frame. "" is the link to the run.
