@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	_ "embed"
+	"errors"
 
 	"glassraft/tools/site"
 )
@@ -45,7 +46,8 @@ func defaultQuality() int {
 }
 
 // writePage writes the page into a folder.
-func writePage(ctx context.Context, dir string, quality int) (site.Report, error) {
+func writePage(ctx context.Context, dir string, quality int) (_ site.Report, err error) {
+	defer func() { err = asInterrupt(err) }()
 	if contained != nil {
 		return contained.Write(ctx, dir, quality)
 	}
@@ -58,6 +60,7 @@ func writePage(ctx context.Context, dir string, quality int) (site.Report, error
 
 // writeSingle writes the page into a single file and returns its size in bytes.
 func writeSingle(ctx context.Context, file string) (size int, err error) {
+	defer func() { err = asInterrupt(err) }()
 	if contained != nil {
 		return contained.Single(file)
 	}
@@ -66,4 +69,12 @@ func writeSingle(ctx context.Context, file string) (size int, err error) {
 		return 0, err
 	}
 	return site.Single(ctx, file, root)
+}
+
+// asInterrupt returns errInterrupted for the error of a cancelled build, and any other error unchanged.
+func asInterrupt(err error) error {
+	if errors.Is(err, context.Canceled) {
+		return errInterrupted
+	}
+	return err
 }

@@ -14,6 +14,7 @@ import (
 	"slices"
 	"strings"
 
+	"glassraft/tools/gocommand"
 	"glassraft/tools/site"
 )
 
@@ -105,18 +106,18 @@ func sameFile(a, b string) bool {
 	return errA == nil && errB == nil && os.SameFile(infoA, infoB)
 }
 
-// run runs the go command for a platform and returns its output. Without cgo, a program needs no C compiler and no libraries
-// of the system, so it also runs in an empty container.
+// run runs the go command for a platform and returns its output.
 func (c *compiler) run(ctx context.Context, p platform, args ...string) (string, error) {
-	cmd := exec.CommandContext(ctx, "go", args...)
-	cmd.Dir = c.root
-	cmd.Env = append(cmd.Environ(), "GOOS="+p.os, "GOARCH="+p.arch, "CGO_ENABLED=0", "GOFLAGS=-mod=readonly", "GOWORK=off",
-		"GOAMD64=v1", "GOARM64=v8.0", "GOEXPERIMENT=,", "GOFIPS140=off") // so that the archives do not depend on this machine's settings
-	var errs strings.Builder
-	cmd.Stderr = &errs
-	out, err := cmd.Output()
+	out, err := gocommand.Output(ctx, c.root, p.env(), args...)
 	if err != nil {
-		return "", fmt.Errorf("go %s for %s: %w\n%s", args[0], p, err, strings.TrimSpace(errs.String()))
+		return "", fmt.Errorf("%s: %w", p, err)
 	}
 	return strings.TrimSpace(string(out)), nil
+}
+
+// env returns the environment of the go command for a platform. Without cgo, a program needs no C compiler and no libraries
+// of the system, so it also runs in an empty container.
+func (p platform) env() []string {
+	return []string{"GOOS=" + p.os, "GOARCH=" + p.arch, "CGO_ENABLED=0", "GOFLAGS=-mod=readonly", "GOWORK=off",
+		"GOAMD64=v1", "GOARM64=v8.0", "GOEXPERIMENT=,", "GOFIPS140=off"} // so that the archives do not depend on this machine's settings
 }

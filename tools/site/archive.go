@@ -88,7 +88,7 @@ func (a *Archive) Write(ctx context.Context, dir string, quality int) (Report, e
 	if err := checkQuality(quality); err != nil {
 		return Report{}, err
 	}
-	target, err := openFolder(dir)
+	target, err := openFolder(ctx, dir)
 	if err != nil {
 		return Report{}, err
 	}
@@ -99,10 +99,7 @@ func (a *Archive) Write(ctx context.Context, dir string, quality int) (Report, e
 	report := Report{Brotli: quality}
 	var parts, pages []packed
 	for _, file := range a.report.Files {
-		if err := ctx.Err(); err != nil {
-			return Report{}, err
-		}
-		made, err := a.pack(file, texts, target, quality)
+		made, err := unlessCancelled(ctx, func() (packed, error) { return a.pack(file, texts, target, quality) })
 		if err != nil {
 			return Report{}, fmt.Errorf("site: %w", err)
 		}
@@ -114,7 +111,7 @@ func (a *Archive) Write(ctx context.Context, dir string, quality int) (Report, e
 		}
 	}
 	// The pages come last, since they refer to the other files.
-	if err := target.update(append(parts, pages...), report); err != nil {
+	if err := target.update(ctx, append(parts, pages...), report); err != nil {
 		return Report{}, err
 	}
 	return report, nil

@@ -50,11 +50,13 @@ func (r Report) Of(source string) (file File, found bool) {
 //
 // It replaces and deletes only files that an earlier build wrote and that have not changed since. If any other file is in
 // the way, it returns an error that names the file, and leaves dir unchanged. It doesn't touch other files.
+//
+// If ctx is cancelled, Build returns promptly, with dir either unchanged or complete.
 func Build(ctx context.Context, dir string, options Options) (Report, error) {
 	if err := checkQuality(options.Brotli); err != nil {
 		return Report{}, err
 	}
-	target, err := openFolder(dir) // Check this first: compiling can take a minute.
+	target, err := openFolder(ctx, dir) // Check this first: compiling can take a minute.
 	if err != nil {
 		return Report{}, err
 	}
@@ -72,7 +74,7 @@ func Build(ctx context.Context, dir string, options Options) (Report, error) {
 		return Report{}, err
 	}
 	slices.SortFunc(report.Files, byName)
-	if err := target.update(append(files, packedWorker...), report); err != nil { // The service worker lists all others.
+	if err := target.update(ctx, append(files, packedWorker...), report); err != nil { // The service worker lists all others.
 		return Report{}, err
 	}
 	return report, nil
@@ -107,10 +109,7 @@ func (r *Report) make(ctx context.Context, root string, target folder) ([]packed
 func (r *Report) pack(ctx context.Context, contents []content, target folder) ([]packed, error) {
 	var files []packed
 	for _, content := range contents {
-		if err := ctx.Err(); err != nil {
-			return nil, err
-		}
-		file, err := pack(content, target, r.Brotli)
+		file, err := unlessCancelled(ctx, func() (packed, error) { return pack(content, target, r.Brotli) })
 		if err != nil {
 			return nil, fmt.Errorf("site: %w", err)
 		}

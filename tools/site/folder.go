@@ -2,6 +2,7 @@ package site
 
 import (
 	"cmp"
+	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -34,7 +35,7 @@ type folder struct {
 
 // openFolder reads the report of the last build in dir, which need not exist. It returns an error if a foreign file is in
 // the place of a file that every build writes.
-func openFolder(dir string) (folder, error) {
+func openFolder(ctx context.Context, dir string) (folder, error) {
 	target := folder{dir: dir}
 	if err := cmp.Or(canBeFolder(dir), target.readReport()); err != nil {
 		return folder{}, fmt.Errorf("site: %w", err)
@@ -43,7 +44,7 @@ func openFolder(dir string) (folder, error) {
 	for _, name := range fixedNames {
 		claims = append(claims, File{Name: name}) // Every build writes this file. No file matches an empty hash.
 	}
-	if err := target.check(claims); err != nil {
+	if err := target.check(ctx, claims); err != nil {
 		return folder{}, fmt.Errorf("site: %w", err)
 	}
 	return target, nil
@@ -52,15 +53,26 @@ func openFolder(dir string) (folder, error) {
 // update writes the files and the report, and deletes the files of the last build that are not part of this one. Otherwise
 // each change would leave a file behind, since names contain hashes. If a foreign file is in the way, update returns an
 // error before it changes anything.
-func (f folder) update(files []packed, now Report) error {
+//
+// It does the slow part first, in a hidden folder, and gives up if ctx is cancelled by then. After that it only renames and
+// deletes files, which takes milliseconds, so an interrupt leaves the old site or the new one.
+func (f folder) update(ctx context.Context, files []packed, now Report) (err error) {
 	// If the build is cut short, the folder holds files of both builds, so the report lists both until the end.
 	both := Report{Brotli: unfinished, Files: slices.Concat(f.last.Files, now.Files)}
 	slices.SortFunc(both.Files, byName)
 	both.Files = slices.Compact(both.Files)
+	if err := f.check(ctx, both.Files); err != nil {
+		return fmt.Errorf("site: %w", err)
+	}
+	waiting, err := f.newStaging()
+	if err != nil {
+		return fmt.Errorf("site: %w", err)
+	}
+	defer func() { err = errors.Join(err, waiting.remove()) }()
 	steps := []func() error{
-		func() error { return f.check(both.Files) },
+		func() error { return waiting.write(ctx, files) },
 		func() error { return f.writeReport(both) },
-		func() error { return f.write(files) },
+		waiting.move,
 		func() error { return f.removeStale(now) },
 		func() error { return f.writeReport(now) },
 	}
@@ -74,7 +86,7 @@ func (f folder) update(files []packed, now Report) error {
 
 // check returns an error that names the first file that is in the place of a claimed one but has other contents. If several
 // claims have the same name, the file must match one of them.
-func (f folder) check(claims []File) error {
+func (f folder) check(ctx context.Context, claims []File) error {
 	sums := make(map[string][]string) // by name
 	for _, claim := range claims {
 		sums[claim.Name] = append(sums[claim.Name], claim.SHA256)
@@ -86,7 +98,7 @@ func (f folder) check(claims []File) error {
 			}
 		}
 		for _, suffix := range forms {
-			if err := checkFile(f.path(name)+suffix, suffix, sums[name]); err != nil {
+			if err := cmp.Or(ctx.Err(), checkFile(f.path(name)+suffix, suffix, sums[name])); err != nil {
 				return err
 			}
 		}

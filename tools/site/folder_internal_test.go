@@ -37,7 +37,7 @@ func TestReportOfAReleaseIsRead(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(dir, reportName), []byte(releasedReport), 0o600))
-	target, err := openFolder(dir)
+	target, err := openFolder(t.Context(), dir)
 	require.NoError(t, err)
 	require.Equal(t, 6, target.last.Brotli)
 	require.Len(t, target.last.Files, 2)
@@ -48,7 +48,7 @@ func TestUpdateAfterAnUnfinishedOne(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	update := func(files ...packed) error {
-		target, err := openFolder(dir)
+		target, err := openFolder(t.Context(), dir)
 		require.NoError(t, err)
 		var now Report
 		for _, file := range files {
@@ -56,7 +56,7 @@ func TestUpdateAfterAnUnfinishedOne(t *testing.T) {
 				now.Files = append(now.Files, file.File)
 			}
 		}
-		return target.update(files, now)
+		return target.update(t.Context(), files, now)
 	}
 	require.NoError(t, update(packedText(t, "index.html", "1"), packedText(t, "style.css", "1")))
 

@@ -1,15 +1,15 @@
 package site
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"glassraft/tools/gocommand"
 )
 
 // A browser must download the whole program before the page works, so its size matters as much as its speed.
@@ -80,10 +80,11 @@ func compile(ctx context.Context, root string) (compiled [][]byte, err error) {
 		if err != nil {
 			return nil, fmt.Errorf("site: %w", err)
 		}
-		if text, err = shrinkMemory(text); err != nil {
+		small, err := unlessCancelled(ctx, func() ([]byte, error) { return shrinkMemory(text) })
+		if err != nil {
 			return nil, fmt.Errorf("site: %s: %w", p.name, err)
 		}
-		compiled = append(compiled, text)
+		compiled = append(compiled, small)
 	}
 	return compiled, nil
 }
@@ -108,16 +109,9 @@ var neutral = []string{"GOOS=js", "GOARCH=wasm", "GOWASM=,", "GOFLAGS=-mod=reado
 
 // goCommand runs the go command for js/wasm in a folder and returns its output.
 func goCommand(ctx context.Context, dir string, args ...string) ([]byte, error) {
-	cmd := exec.CommandContext(ctx, "go", args...)
-	cmd.Dir = dir
-	// Environ sets PWD to dir. So the go command uses the same names as we do even if the path contains a symbolic link, as
-	// the overlay requires.
-	cmd.Env = append(cmd.Environ(), neutral...)
-	var stderr bytes.Buffer
-	cmd.Stderr = &stderr
-	out, err := cmd.Output()
+	out, err := gocommand.Output(ctx, dir, neutral, args...)
 	if err != nil {
-		return nil, fmt.Errorf("site: go %s: %w\n%s", args[0], err, bytes.TrimSpace(stderr.Bytes()))
+		return nil, fmt.Errorf("site: %w", err)
 	}
 	return out, nil
 }

@@ -9,21 +9,6 @@ import (
 	"slices"
 )
 
-// write writes the files in the given order, except those that the folder already holds.
-func (f folder) write(files []packed) error {
-	for _, file := range files {
-		for _, suffix := range forms {
-			if file.texts == nil {
-				continue
-			}
-			if err := writeFile(f.path(file.Name)+suffix, file.texts[suffix]); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
-
 // removeStale deletes the files of the last build that are not part of this one.
 func (f folder) removeStale(now Report) error {
 	for _, old := range f.last.Files {
