@@ -6,6 +6,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"path/filepath"
 	"time"
@@ -17,8 +18,13 @@ const (
 	// serveFolder is where serve builds the site by default, below the module's root. Git ignores it.
 	serveFolder = ".build/site"
 
-	readHeaderTimeout = 10 * time.Second // for clients that connect and send no request
-	shutdownTimeout   = 3 * time.Second  // for downloads in progress
+	// These limit how long a client can hold a connection without using it.
+	readTimeout  = 10 * time.Second // for a whole request, which needs no body
+	writeTimeout = 10 * time.Minute // for a response; enough for the compressed program at 56 kbit/s
+	idleTimeout  = time.Minute      // between two requests
+
+	// shutdownTimeout is how long downloads may continue after an interrupt. serve must end within two seconds.
+	shutdownTimeout = 500 * time.Millisecond
 )
 
 func prepareServe(flags *flag.FlagSet) work {
@@ -50,18 +56,33 @@ type server struct {
 func (s server) serve(ctx context.Context, stdout, stderr io.Writer) error {
 	listener, err := listen(ctx, s.address, s.chosen, stderr)
 	if err != nil {
-		return err
+		return endOfServe(ctx, err)
 	}
 	defer listener.Close()
 
 	handler, err := s.page(ctx, stderr)
 	if err != nil {
-		if ctx.Err() != nil {
-			return nil // An interrupt is the normal way to end serve.
-		}
-		return err
+		return endOfServe(ctx, err)
 	}
-	server := &http.Server{Handler: handler, ReadHeaderTimeout: readHeaderTimeout}
+	url := pageURL(listener.Addr())
+	fmt.Fprintf(stdout, "Glassraft is at %s\n", url)
+	if s.open {
+		go openBrowser(url, stderr)
+	}
+	return serveOn(ctx, listener, handler)
+}
+
+// endOfServe returns nil after an interrupt, which is the normal way to end serve, and otherwise err.
+func endOfServe(ctx context.Context, err error) error {
+	if ctx.Err() != nil {
+		return nil
+	}
+	return err
+}
+
+// serveOn answers requests until ctx is cancelled.
+func serveOn(ctx context.Context, listener net.Listener, handler http.Handler) error {
+	server := &http.Server{Handler: handler, ReadTimeout: readTimeout, WriteTimeout: writeTimeout, IdleTimeout: idleTimeout}
 	stopped := make(chan error, 1)
 	go func() {
 		<-ctx.Done()
@@ -69,11 +90,6 @@ func (s server) serve(ctx context.Context, stdout, stderr io.Writer) error {
 		defer cancel()
 		stopped <- errors.Join(server.Shutdown(timeout), server.Close())
 	}()
-	url := pageURL(listener.Addr())
-	fmt.Fprintf(stdout, "Glassraft is at %s\n", url)
-	if s.open {
-		go openBrowser(url, stderr)
-	}
 	if err := server.Serve(listener); !errors.Is(err, http.ErrServerClosed) {
 		return err
 	}
