@@ -91,8 +91,9 @@ check: ## check formatting, vet, staticcheck, the import rules and compatibility
 	@go test -count=1 ./tools/imports
 	@go run ./tools/api
 
-check-js: $(NPM_INSTALLED) ## check the page's scripts with tsc and ESLint, which npm installs
+check-js: $(NPM_INSTALLED) ## check the page's scripts with tsc and ESLint, which npm installs, and the player's package with Node.js
 	@cd web && node_modules/.bin/tsc && node_modules/.bin/tsc -p worker && node_modules/.bin/eslint --max-warnings 0 .
+	@go test -count=1 -tags npm -run TestNodeResolvesThePlayer ./tools/pack
 
 $(NPM_INSTALLED): web/package-lock.json
 	@cd web && npm ci --loglevel=error
