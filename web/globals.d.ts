@@ -225,6 +225,9 @@ declare var glassraftOffline: (asked: boolean) => Promise<void>;
 /** Exists only in the single-file page (single.js). Returns an address for a worker's file in it. */
 declare var glassraftHeld: ((file: string) => string) | undefined;
 
+/** Exists only in the single-file page (single.js). Offers the file with the licences to the user. */
+declare var glassraftLicences: ((file: string) => void) | undefined;
+
 /** Browsers without trusted types do not have this. */
 declare var trustedTypes: { createPolicy<Rules>(name: string, rules: Rules): Rules } | undefined;
 

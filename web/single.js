@@ -24,4 +24,7 @@
 
   // Workers cannot load a file from here. Their files are held as plain text.
   globalThis.glassraftHeld = (file) => URL.createObjectURL(new Blob([held(file) ?? ""], { type: "text/javascript" }));
+
+  // The licences are held as plain text, too.
+  globalThis.glassraftLicences = (file) => glassraftOffer(file, new Blob([held(file) ?? ""], { type: "text/plain" }));
 })();

@@ -21,6 +21,9 @@ import (
 const (
 	command = "./tools/glassraft"
 
+	// tags makes the library able to write its own trace (play -tla).
+	tags = "with_tla"
+
 	// embedded is the file that the command embeds. It is empty in the sources.
 	embedded = "tools/glassraft/site.zip"
 )
@@ -48,8 +51,7 @@ func newCompiler(ctx context.Context, root, page, work string) (*compiler, error
 		return nil, err
 	}
 	c := &compiler{root: root, page: page, work: work}
-	// With the tag, the library can write its own trace (play -tla).
-	c.flags = []string{"-trimpath", "-tags=with_tla", "-ldflags=-s -w", "-overlay=" + overlay, "-buildvcs=" + c.stamp(ctx)}
+	c.flags = []string{"-trimpath", "-tags=" + tags, "-ldflags=-s -w", "-overlay=" + overlay, "-buildvcs=" + c.stamp(ctx)}
 	return c, nil
 }
 

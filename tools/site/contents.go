@@ -63,7 +63,11 @@ func parts(ctx context.Context, root string) ([]content, error) {
 	if err != nil {
 		return nil, fmt.Errorf("site: %w", err)
 	}
-	made := append(scripts, content{web.LessonsIndex, web.LessonsIndex, lessons})
+	licences, err := licencesFile(ctx, root)
+	if err != nil {
+		return nil, err
+	}
+	made := append(scripts, licences, content{web.LessonsIndex, web.LessonsIndex, lessons})
 	for _, language := range slices.Sorted(maps.Keys(words)) {
 		text, err := json.Marshal(words[language]) // sorted
 		if err != nil {

@@ -1,10 +1,10 @@
 // Package site builds the page into a folder and serves such a folder.
 //
 // A site is static. It holds the files of package web, the programs wasm and wasm/export compiled for the browser, Go's
-// wasm_exec.js, the lessons and etcd/raft's interaction scripts, each with an index, the translations, and a brotli and a
-// gzip form of every file. Any static server can serve it, below any path: all references are relative. Except for the
-// pages and the indexes, file names contain a hash of the file, so browsers may cache them forever. [Handler] is the server
-// that the command and the browser tests use.
+// wasm_exec.js, the lessons and etcd/raft's interaction scripts, each with an index, the translations, the licences, and a
+// brotli and a gzip form of every file. Any static server can serve it, below any path:
+// all references are relative. Except for the pages, the indexes and the licences, file names contain a hash of the file, so
+// browsers may cache them forever. [Handler] is the server that the command and the browser tests use.
 //
 // The package doesn't know what the programs do. In the pages it fills in the names and sizes of other files, draws the
 // first picture into index.html (opening.go), makes embed.html from index.html, and makes teaching.html from

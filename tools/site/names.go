@@ -19,7 +19,7 @@ const hashLetters = 12
 var hashedNames = regexp.MustCompile(`\.[0-9a-f]{12}\.[a-z]+(\.br|\.gz)?$`)
 
 // fixedNames are the files without a hash in their names, because people, other sites and the page refer to them.
-var fixedNames = append([]string{indexName, embedName, notesName, offlineName, web.LessonsIndex, web.ScriptsIndex}, readingNames...)
+var fixedNames = append([]string{indexName, embedName, notesName, offlineName, licencesName, web.LessonsIndex, web.ScriptsIndex}, readingNames...)
 
 // hashedName puts the hash of a file's bytes before its last suffix: style.css becomes style.0123456789ab.css.
 func hashedName(source string, text []byte) string {

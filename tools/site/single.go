@@ -158,12 +158,17 @@ func (s *single) source(source string) []byte {
 
 // inline returns an element that contains a script or a style, and allows it in the policy.
 func (s *single) inline(tag, attributes string, text []byte) string {
-	if lower := bytes.ToLower(text); bytes.Contains(lower, []byte("</"+tag)) || bytes.Contains(lower, []byte("<!--")) {
-		s.err = errors.Join(s.err, fmt.Errorf("a %s contains </%s or <!--, which HTML takes for its end", tag, tag))
-	}
+	s.checkInside(tag, text)
 	sum := sha256.Sum256(text)
 	s.policies[tag] += " 'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'"
 	return "<" + tag + attributes + ">" + string(text) + "</" + tag + ">\n"
+}
+
+// checkInside notes an error if a text would not stay inside its element.
+func (s *single) checkInside(tag string, text []byte) {
+	if lower := bytes.ToLower(text); bytes.Contains(lower, []byte("</"+tag)) || bytes.Contains(lower, []byte("<!--")) {
+		s.err = errors.Join(s.err, fmt.Errorf("a %s contains </%s or <!--, which HTML takes for its end", tag, tag))
+	}
 }
 
 func (s *single) link(parts []string) string {
@@ -193,7 +198,8 @@ func (s *single) held() string {
 		switch {
 		case slices.Contains(s.inside, f.Source), slices.Contains(notSingle, f.Source):
 			continue
-		case strings.HasPrefix(f.Source, "worker/"):
+		case strings.HasPrefix(f.Source, "worker/"), f.Source == licencesName: // People can read the licences in the file itself.
+			s.checkInside("script", f.texts[""])
 			text = string(f.texts[""])
 		}
 		held.WriteString(`<script type="text/plain" data-file="` + f.Name + `">` + text + "</script>\n")

@@ -55,6 +55,10 @@ var viewActions = []Action{
 		do:      func(m *Model, _ string) error { m.send(OpenReading{"teaching"}); return nil },
 	},
 	{
+		ID: "licences", Label: "Licences", Menu: "View", Help: "The licences of Glassraft and of the software that it contains",
+		do: func(m *Model, _ string) error { m.send(OpenLicences{}); return nil },
+	},
+	{
 		ID: "offline", Label: "Without a network …", Menu: "View", Help: "Choose whether this browser keeps the page, so that it also opens without a network",
 		Enabled: hasSite,
 		do:      func(m *Model, _ string) error { m.send(OpenOffline{}); return nil },

@@ -39,6 +39,9 @@ type (
 	// OpenReading opens a page of the site that was made from a file in docs, such as teaching or lessons.
 	OpenReading struct{ Name string }
 
+	// OpenLicences shows the licences of everything in the page.
+	OpenLicences struct{}
+
 	// OpenOffline shows whether the browser keeps the page for use without a network, and lets the user change that.
 	OpenOffline struct{}
 )

@@ -63,7 +63,7 @@ var Menus = []Menu{
 		},
 		{
 			{"Stage", []MenuItem{{ID: "zoom-in"}, {ID: "zoom-out"}, {ID: "fit", Label: "Show everything"}}},
-			{"Everything", []MenuItem{{ID: "palette"}, {ID: "tour", Label: "The first minute again"}}},
+			{"Everything", []MenuItem{{ID: "palette"}, {ID: "tour", Label: "The first minute again"}, {ID: "licences"}}},
 		},
 	}},
 }

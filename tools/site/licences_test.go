@@ -1,0 +1,38 @@
+package site_test
+
+import (
+	"path/filepath"
+	"regexp"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// sourceFile matches the paths of source files of other modules, which a program contains for its stack traces.
+var sourceFile = regexp.MustCompile(`\x00([a-z0-9.-]+\.[a-z]+/[\w./-]+)@(v[\w.+-]+)/[\w./-]+\.go`)
+
+// The build asks the go command for the modules. This test reads them from the finished programs.
+func TestSiteHasTheLicencesOfItsPrograms(t *testing.T) {
+	t.Parallel()
+	b := shared(t)
+	licences := string(read(t, b.dir, "licences.txt"))
+	found := map[string]bool{}
+	for _, source := range []string{"glassraft.wasm", "export.wasm"} {
+		for _, path := range sourceFile.FindAllSubmatch(read(t, b.dir, b.name(t, source)), -1) {
+			found[string(path[1])] = true
+			require.Contains(t, licences, "==== "+string(path[1])+" "+string(path[2])+": LICENSE")
+		}
+	}
+	for _, module := range []string{"go.etcd.io/raft/v3", "google.golang.org/protobuf", "github.com/anishathalye/porcupine", "rsc.io/qr"} {
+		require.Contains(t, found, module)
+	}
+	require.Contains(t, licences, "==== Glassraft: LICENSE ====\n\n"+string(read(t, "../..", "LICENSE")))
+	require.Contains(t, licences, "The Go Authors")
+	require.NotContains(t, licences, "goldmark", "only the build uses it")
+	require.NotContains(t, string(read(t, b.dir, "index.html")), "licences.txt", "the page must not load it at its start")
+
+	file := filepath.Join(t.TempDir(), "page.html")
+	_, err := archived(t).Single(file)
+	require.NoError(t, err)
+	require.Contains(t, string(read(t, filepath.Dir(file), "page.html")), licences)
+}
