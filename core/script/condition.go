@@ -124,6 +124,8 @@ type Situation struct {
 	Linearizable func() check.Verdict
 	// Past has counted what happened in the run. nil means that nothing did.
 	Past *check.Checker
+
+	cluster *core.Cluster // If it is set, keys are looked up there instead of in the frame.
 }
 
 // join is how an expression combines its parts. The values are ordered by precedence:

@@ -2,12 +2,14 @@ package script
 
 import (
 	"fmt"
+	"iter"
 	"slices"
 	"strings"
 
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/view"
+	"glassraft/fsm"
 )
 
 // Holds reports whether the condition is true in a situation.
@@ -251,9 +253,35 @@ func (p place) answer() value {
 }
 
 func (p place) valueOfKey() value {
+	if p.cluster != nil {
+		return valueIn(p.cluster, p.node.ID, p.argument.word)
+	}
 	for _, pair := range p.node.Values {
 		if pair.Key == p.argument.word {
 			return value{word: pair.Value}
+		}
+	}
+	return value{none: true}
+}
+
+// valueIn returns the value of a key in a node's state machine. Like a frame, it knows the keys
+// of any machine that lists them as fsm.KV does.
+func valueIn(c *core.Cluster, id core.NodeID, key string) value {
+	n, err := c.Node(id)
+	if err != nil {
+		return value{none: true}
+	}
+	switch machine := n.Machine().(type) {
+	case *fsm.KV:
+		word, found := machine.Get(key)
+		return value{word: word, none: !found}
+	case interface {
+		All() iter.Seq2[string, string]
+	}:
+		for each, word := range machine.All() {
+			if each == key {
+				return value{word: word}
+			}
 		}
 	}
 	return value{none: true}

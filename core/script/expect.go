@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/view"
 )
@@ -14,6 +15,19 @@ import (
 // ErrExpectation is returned if a condition that a script expects doesn't hold.
 var ErrExpectation = errors.New("expectation does not hold")
 
+// frameCache holds the latest frame of a runner, so that the next one costs only what has
+// changed since. Copies of a runner share the cache: a new frame overwrites the logs of the old
+// one, so no copy may keep that.
+type frameCache struct{ latest *view.Frame }
+
+// recapture returns a frame for a condition. It is valid until the next call.
+func (f *frameCache) recapture(c *core.Cluster) *view.Frame {
+	previous := f.latest
+	f.latest = nil // A panic would leave it half overwritten.
+	f.latest = view.RecaptureWithoutValues(previous, c)
+	return f.latest
+}
+
 // situation returns the state that conditions are evaluated in.
 func (r *Runner) situation() Situation { return r.judgedBy((*check.Checker).Judge) }
 
@@ -21,12 +35,12 @@ func (r *Runner) situation() Situation { return r.judgedBy((*check.Checker).Judg
 // requests.
 func (r *Runner) judgedBy(judge func(*check.Checker) check.Verdict) Situation {
 	r.undecided = nil
-	captured := false
-	s := Situation{Look: func() *view.Frame {
-		if !captured {
-			r.frame, captured = view.Recapture(r.frame, r.cluster()), true // No condition keeps the frame, so it can be reused.
+	var frame *view.Frame
+	s := Situation{cluster: r.cluster(), Look: func() *view.Frame {
+		if frame == nil {
+			frame = r.frames.recapture(r.cluster())
 		}
-		return r.frame
+		return frame
 	}}
 	if c, ok := r.history.Observer().(*check.Checker); ok {
 		s.Violations, s.Past = c.Violations(), c

@@ -21,9 +21,9 @@ func (r *Runner) explanation() func(core.Event, core.Effects) {
 	if !r.explains() || r.told > explainedBytesMax {
 		return func(core.Event, core.Effects) {}
 	}
-	before := view.CaptureAfter(r.frame, r.cluster())
+	before := view.CaptureAfter(r.frames.latest, r.cluster())
 	return func(e core.Event, effects core.Effects) {
-		r.frame = view.CaptureAfter(before, r.cluster())
+		r.frames.latest = view.CaptureAfter(before, r.cluster())
 		if core.Silent(e, effects) && !r.single {
 			return
 		}
@@ -31,9 +31,9 @@ func (r *Runner) explanation() func(core.Event, core.Effects) {
 			r.beats++
 			return
 		}
-		sentence := view.Explain(e, effects, before, r.frame).Sentence
+		sentence := view.Explain(e, effects, before, r.frames.latest).Sentence
 		if r.printer.brief { // much happens, at times that nothing else shows
-			sentence = fmt.Sprintf("%v: %s", r.frame.Now, sentence)
+			sentence = fmt.Sprintf("%v: %s", r.frames.latest.Now, sentence)
 		}
 		if r.told += len(sentence); r.told > explainedBytesMax {
 			sentence = "The events from here on are not explained: there are too many."

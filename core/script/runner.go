@@ -11,7 +11,6 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/history"
 	"glassraft/core/schedule"
-	"glassraft/core/view"
 )
 
 // Runner executes the commands of a script, one at a time. All their changes are
@@ -26,12 +25,12 @@ type Runner struct {
 	said    string // see Outcome.Said
 	events  int    // the number of events done
 	watch   func(events int) error
-	stopped error       // why watch ended the script
-	printed int         // the number of bytes that Step has printed
-	frame   *view.Frame // the last frame that a condition or explanation used, or nil
-	told    int         // the size of the explanations so far; see Explain
-	beats   int         // see tellHeartbeats
-	single  bool        // the current command is a single event
+	stopped error // why watch ended the script
+	printed int   // the number of bytes that Step has printed
+	frames  *frameCache
+	told    int  // the size of the explanations so far; see Explain
+	beats   int  // see tellHeartbeats
+	single  bool // the current command is a single event
 	// undecided is why the last condition could not decide whether the answers
 	// to requests are linearizable. It is nil if it could, or didn't need to.
 	undecided error
@@ -73,7 +72,7 @@ func NewRunner(f *File) (*Runner, error) {
 // NewRunnerIn returns a runner that continues a history from its current place.
 // It ignores the script's own configuration.
 func NewRunnerIn(h *history.History, f *File) *Runner {
-	return &Runner{file: f, history: h, printer: printer{text: &strings.Builder{}, interaction: f.Interaction, room: OutputBytesMax}}
+	return &Runner{file: f, history: h, frames: &frameCache{}, printer: printer{text: &strings.Builder{}, interaction: f.Interaction, room: OutputBytesMax}}
 }
 
 // Mute stops printing events, which is faster. Of the expected outputs, only
@@ -159,7 +158,6 @@ func (r *Runner) Do(action Action) Outcome { return r.within(OutputBytesMax, act
 // within executes a command that may print at most room bytes.
 func (r *Runner) within(room int, action Action) Outcome {
 	r.printer.text.Reset() // A command that panicked left its output here.
-	r.frame = nil          // A copy of this runner may have changed the frame's logs.
 	r.printer.room, r.printer.full = min(room, OutputBytesMax), false
 	before := r.events
 	r.said = ""

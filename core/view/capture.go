@@ -15,16 +15,22 @@ func Capture(c *core.Cluster) *Frame { return CaptureAfter(nil, c) }
 // frame of the same cluster: the frames share unchanged parts, so the time depends on
 // the changes and not on the length of the logs. previous may be nil, and it does not
 // change. Only one goroutine at a time may use it as previous.
-func CaptureAfter(previous *Frame, c *core.Cluster) *Frame { return capture(previous, c, false) }
+func CaptureAfter(previous *Frame, c *core.Cluster) *Frame { return capture(previous, c, false, true) }
 
 // Recapture is CaptureAfter for callers that own previous and no longer need it. The
 // new frame takes over its logs and changes them in place, so nobody may read
 // previous, or any frame that shares a log with it, afterwards. Use it to look at a
 // cluster after every event: it never copies a log just because a disk write has
 // finished.
-func Recapture(previous *Frame, c *core.Cluster) *Frame { return capture(previous, c, true) }
+func Recapture(previous *Frame, c *core.Cluster) *Frame { return capture(previous, c, true, true) }
 
-func capture(previous *Frame, c *core.Cluster, reuse bool) *Frame {
+// RecaptureWithoutValues is Recapture, but leaves every node's Values and Sessions empty.
+// Listing those after each apply takes time that grows with the number of keys.
+func RecaptureWithoutValues(previous *Frame, c *core.Cluster) *Frame {
+	return capture(previous, c, true, false)
+}
+
+func capture(previous *Frame, c *core.Cluster, reuse, values bool) *Frame {
 	if previous == nil {
 		previous = &Frame{}
 	}
@@ -35,6 +41,9 @@ func capture(previous *Frame, c *core.Cluster, reuse bool) *Frame {
 			was = &previous.Nodes[i]
 		}
 		f.Nodes = append(f.Nodes, captureNode(n, was, reuse))
+		if values && n.Up() {
+			f.Nodes[i].captureValues(n, was)
+		}
 	}
 	f.Messages = captureMessages(c.InFlight(), previous.Messages)
 	f.Links = captureLinks(c)
@@ -230,7 +239,6 @@ func (v *Node) captureMemory(n *core.Node, was *Node) {
 		entry, _ := h.Entry()
 		v.Waiting = append(v.Waiting, Request{ID: h.ID.String(), Text: h.Request, Entry: entry, Read: h.Read()})
 	}
-	v.captureValues(n, was)
 	v.capturePending(n, was.Pending)
 }
 

@@ -19,7 +19,7 @@ type Row struct {
 type Report struct {
 	Rows   []Row
 	Travel Travel
-	Until  Until
+	Until  []Until
 	States int // see CountStates
 }
 

@@ -73,26 +73,27 @@ func printTravel(out io.Writer, platforms []Platform) {
 
 // printUntil prints how the cost of a condition grows with the logs.
 func printUntil(out io.Writer, platforms []Platform) {
-	fmt.Fprintf(out, "\nTime in \"%s\" while the logs of three nodes grow, %d entries at a time.\n", UntilCommand, UntilBatch)
-	w := newTable(out)
-	printHead(w, platforms)
-	first := platforms[0].Until
-	for _, row := range []struct {
-		name, format string
-		of           func(Until) float64
-		goal         string
-	}{
-		{fmt.Sprintf("ms to %d entries", first.ShortEntries), "%.0f", func(u Until) float64 { return u.ShortMs }, ""},
-		{fmt.Sprintf("ms to %d entries", first.LongEntries), "%.0f", func(u Until) float64 { return u.LongMs }, ""},
-		{"ratio", "%.1f", func(u Until) float64 { return u.Ratio }, "at most 12"},
-	} {
-		fmt.Fprint(w, row.name)
-		for _, p := range platforms {
-			fmt.Fprintf(w, "\t"+row.format, row.of(p.Until))
+	for i, first := range platforms[0].Until {
+		fmt.Fprintf(out, "\nTime for a script with three nodes: %s.\n", first.Name)
+		w := newTable(out)
+		printHead(w, platforms)
+		for _, row := range []struct {
+			name, format string
+			of           func(Until) float64
+			goal         string
+		}{
+			{fmt.Sprintf("ms to %d entries", first.ShortEntries), "%.0f", func(u Until) float64 { return u.ShortMs }, ""},
+			{fmt.Sprintf("ms to %d entries", first.LongEntries), "%.0f", func(u Until) float64 { return u.LongMs }, ""},
+			{"ratio", "%.1f", func(u Until) float64 { return u.Ratio }, "at most 12"},
+		} {
+			fmt.Fprint(w, row.name)
+			for _, p := range platforms {
+				fmt.Fprintf(w, "\t"+row.format, row.of(p.Until[i]))
+			}
+			fmt.Fprintf(w, "\t%s\t\n", row.goal)
 		}
-		fmt.Fprintf(w, "\t%s\t\n", row.goal)
+		w.Flush()
 	}
-	w.Flush()
 }
 
 func newTable(out io.Writer) *tabwriter.Writer {

@@ -14,7 +14,7 @@ func TestPrintPutsThePlatformsSideBySide(t *testing.T) {
 	native := bench.Platform{Name: "native", Report: bench.Report{
 		Rows:   []bench.Row{{Name: "bare loop", Nodes: 3, EventsPerSecond: 9000, NsPerMessage: 800, Ratio: 1}},
 		Travel: bench.Travel{Idle: 1850, SeekP95Ms: 1.42},
-		Until:  bench.Until{ShortEntries: 1000, LongEntries: 10_000, ShortMs: 12, LongMs: 121, Ratio: 10.1},
+		Until:  []bench.Until{{ShortEntries: 1000, LongEntries: 10_000, ShortMs: 12, LongMs: 121, Ratio: 10.1}},
 		States: 5432,
 	}}
 	wasm := native

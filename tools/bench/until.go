@@ -8,60 +8,73 @@ import (
 	"glassraft/core/script"
 )
 
-// Until is the cost of a condition that a script checks after every event, with short
-// and with long logs. If the cost depends only on what an event changes, ten times as
-// many entries take ten times as long.
+// Until is the cost of a script that waits for conditions, with short and with long logs. If
+// the cost depends only on what an event changes, ten times as many entries take ten times as
+// long.
 type Until struct {
+	Name                      string
 	ShortEntries, LongEntries int
 	ShortMs, LongMs           float64 // medians
 	Ratio                     float64 // median of the ratios of all turns
 }
 
-const (
-	// UntilCommand is the measured command. It compares whole logs.
-	UntilCommand = "run until every.log = every.log and every.commit = every.last"
-	// UntilBatch is how many entries are proposed before each UntilCommand.
-	UntilBatch = 100
-
-	untilShort, untilLong = 1_000, 10_000
-	untilTurns            = 3
-)
-
-// MeasureUntil measures both lengths in turns, so that a busy machine slows both down.
-func MeasureUntil() Until {
-	u := Until{ShortEntries: untilShort, LongEntries: untilLong}
-	var short, long, ratios []float64
-	untilMs(untilShort) // warms up
-	for range untilTurns {
-		s, l := untilMs(untilShort), untilMs(untilLong)
-		short, long, ratios = append(short, s), append(long, l), append(ratios, l/s)
-	}
-	u.ShortMs, u.LongMs, u.Ratio = median(short), median(long), median(ratios)
-	return u
+// untilScript is a script that makes the logs of three nodes grow.
+type untilScript struct {
+	name  string
+	short int // entries
+	// after returns the commands that follow the first n-1 proposals.
+	after func(n int) string
 }
 
-// untilMs runs a script that makes the logs grow to the given number of entries, and
-// returns the time spent in its UntilCommands.
-func untilMs(entries int) float64 {
-	const head = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nrun until leader = S1\n"
-	batch := strings.Repeat("propose 1 set x 5\n", UntilBatch) + UntilCommand + "\n"
-	file, err := script.Parse(head + strings.Repeat(batch, entries/UntilBatch))
+var untilScripts = []untilScript{
+	{`"run until every.commit = N" after each proposal`, 400, func(n int) string {
+		return fmt.Sprintf("propose 1 set x 5\nrun until every.commit = %d\n", n+1)
+	}},
+	{"the same with a new key each time", 400, func(n int) string {
+		return fmt.Sprintf("propose 1 set k%d 5\nrun until every.commit = %d\n", n, n+1)
+	}},
+	{`"run until every.log = every.log" after every 100th`, 1000, func(n int) string {
+		if n%100 != 0 {
+			return "propose 1 set x 5\n"
+		}
+		return "propose 1 set x 5\nrun until every.log = every.log and every.commit = every.last\n"
+	}},
+}
+
+// MeasureUntil measures each script with both lengths in turns, so that a busy machine slows
+// both down.
+func MeasureUntil() []Until {
+	const turns = 9
+	var list []Until
+	for _, s := range untilScripts {
+		u := Until{Name: s.name, ShortEntries: s.short, LongEntries: 10 * s.short}
+		var short, long, ratios []float64
+		s.ms(u.ShortEntries) // warms up
+		for range turns {
+			s, l := s.ms(u.ShortEntries), s.ms(u.LongEntries)
+			short, long, ratios = append(short, s), append(long, l), append(ratios, l/s)
+		}
+		u.ShortMs, u.LongMs, u.Ratio = median(short), median(long), median(ratios)
+		list = append(list, u)
+	}
+	return list
+}
+
+// ms returns how long it takes to play the script up to a number of entries.
+func (s untilScript) ms(entries int) float64 {
+	var text strings.Builder
+	text.WriteString("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nrun until leader = S1\n")
+	for n := 1; n <= entries; n++ {
+		text.WriteString(s.after(n))
+	}
+	file, err := script.Parse(text.String())
 	must(err)
 	runner, err := script.NewRunner(file)
 	must(err)
 	runner.Mute()
-	total := 0.0
-	for {
-		start := time.Now()
-		outcome, more := runner.Step()
-		if !more {
-			return total
-		}
-		if outcome.Err != nil {
-			panic(fmt.Sprintf("invariant: the script of the measurement runs: %v", outcome.Err))
-		}
-		if _, is := outcome.Command.Action.(script.RunUntil); is {
-			total += ms(start)
-		}
+	start := time.Now()
+	for outcome, more := runner.Step(); more; outcome, more = runner.Step() {
+		must(outcome.Err)
 	}
+	return ms(start)
 }
