@@ -143,6 +143,11 @@ func plainSpaces(line string) string {
 // sameOutput compares two outputs without the spaces at the end of their lines.
 func sameOutput(a, b string) bool { return a == b || withoutTrailing(a) == withoutTrailing(b) }
 
+// endsWithOutput is like sameOutput, but b may be only the end of a.
+func endsWithOutput(a, b string) bool {
+	return strings.HasSuffix(withoutTrailing(a), withoutTrailing(b))
+}
+
 func withoutTrailing(output string) string {
 	var b strings.Builder
 	for line := range strings.Lines(output) {

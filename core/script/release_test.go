@@ -188,7 +188,6 @@ func TestRunThatDiffersOpensUpToThere(t *testing.T) {
 // fault that has been corrected. See core.Corrected and docs/formats.md.
 var correctedOutputs = map[string][]int{
 	"release1/scripts/play_break_acknowledged_before_write.txt": {30, 44, 112}, // The driver did answer, but it still had the answers afterwards.
-	"release1/scripts/play_lease_read_slow_clock.txt":           {68},          // The driver refused a read before it asked raft.
 }
 
 // Scripts written for an earlier release must still produce the outputs that they state.

@@ -124,10 +124,9 @@ func (r *Runner) Step() (Outcome, bool) {
 	r.printed += len(o.Output)
 	o.Command = command
 	if command.Expected != nil {
-		// While muted, only the end of the output is printed: the error.
-		o.Differs = !sameOutput(*command.Expected, o.Output)
-		if r.muted {
-			o.Differs = o.Err != nil && !strings.HasSuffix(withoutTrailing(*command.Expected), withoutTrailing(o.Output))
+		o.Differs = !matches(*command.Expected, o.Output, sameOutput)
+		if r.muted { // Only the end of the output is printed: the error.
+			o.Differs = o.Err != nil && !matches(*command.Expected, o.Output, endsWithOutput)
 		}
 	}
 	// A script may state that a command fails, but not that an expectation

@@ -1,0 +1,40 @@
+package script
+
+import "strings"
+
+// Scripts state their outputs, so an output must never be reworded. Those in this file were,
+// between release 1 (123a927) and release 2 (ee4381f). A script may state either wording.
+
+// matches reports whether a script states an output, in today's wording or in that of release 1.
+// same compares the two texts.
+func matches(stated, output string, same func(stated, output string) bool) bool {
+	return same(stated, output) || same(stated, inRelease1(output))
+}
+
+// release1Words turns today's words into those of release 1.
+var release1Words = strings.NewReplacer(
+	" (no effect: synchronous writes take no time here)\n", "\n",
+	" in doubt: the leader dropped the proposal", " in doubt: it was lost on its way to the leader",
+	" in doubt: a node that knew no leader dropped it on the way", " in doubt: it was lost on its way to the leader",
+	readDropped, " refused: no leader is known",
+)
+
+const readDropped = " refused: raft knows no leader and silently dropped the read"
+
+// inRelease1 returns an output as release 1 printed it.
+func inRelease1(output string) string {
+	var lines []string
+	for line := range strings.Lines(output) {
+		// Release 1 refused such a read without asking raft, so raft logged nothing.
+		if last := len(lines) - 1; last >= 0 && strings.Contains(line, readDropped) && strings.HasSuffix(lines[last], "; dropping index reading msg\n") {
+			lines = lines[:last]
+		}
+		if rest, is := strings.CutPrefix(line, "error: too many events: "); is {
+			line = "error: it does not come to an end: " + strings.Replace(rest, " (legal", " events (legal", 1)
+		}
+		if !strings.HasPrefix(line, "undecided: ") {
+			lines = append(lines, line)
+		}
+	}
+	return release1Words.Replace(strings.Join(lines, ""))
+}
