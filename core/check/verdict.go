@@ -38,7 +38,7 @@ type keyJudged struct {
 
 // Judge says whether the answers so far are linearizable. It is Linearizable for callers
 // that ask repeatedly: it looks only at the keys with new answers, and does nothing if
-// there are none. It finds no violations if the machines are not fsm.KV.
+// there are none. It finds no violations if the machines are not fsm.KV: see JudgesAnswers.
 func (c *Checker) Judge() Verdict {
 	now, last := &c.clients, &c.judged
 	if now.foreign || last.answered == now.answered && last.refused == now.refused {
@@ -70,6 +70,11 @@ func (c *Checker) Judge() Verdict {
 	c.judged = next
 	return next.verdict
 }
+
+// JudgesAnswers reports whether the checker knows what the state machines should answer, which
+// is so only for fsm.KV. Otherwise it checks neither Linearizability nor the part of Exactly
+// Once that is about repeated requests.
+func (c *Checker) JudgesAnswers() bool { return !c.clients.foreign }
 
 // Judged returns Judge's last verdict. It does no work, so it may not know the newest
 // answers.

@@ -15,7 +15,7 @@ import (
 
 // Coverage says what happened in the runs of a search: in how many runs each thing happened.
 // The keys are "message MsgApp", "role leader", "transition follower > candidate",
-// "flow StateProbe" and "effect Applied".
+// "flow StateProbe", "effect Applied" and, for Result.Gaps, "checks complete".
 type Coverage map[string]int
 
 // Add adds the coverage of other runs.

@@ -8,6 +8,7 @@
 // Read the files in this order:
 //
 //   - world.go says what happens in a run, run.go when it reaches its goal, and search.go does many runs.
+//     gap.go counts those in which a check was off or undecided.
 //   - witness.go and shrink.go shrink a run by doing it again with fewer events. plan.go describes
 //     messages in a way that survives that, plain.go prefers events that are easy to read, and
 //     retell.go tries the run again in a cluster that settles after each input.

@@ -2,6 +2,7 @@ package find
 
 import (
 	"context"
+	"fmt"
 	"runtime"
 	"slices"
 	"sync"
@@ -32,7 +33,12 @@ type Explored struct {
 	All    bool // there are no longer ones
 	// Witness is the shortest run that reaches the goal, or nil if no run does so within Depth events.
 	Witness *Witness
+	// Gap counts the runs, one to each state, in which a check was off or undecided.
+	Gap Gap
 }
+
+// statesMax keeps the states of Explore within a few gigabytes. It takes hours to reach.
+const statesMax = 20_000_000
 
 // place is a state, and how it was reached first.
 type place struct {
@@ -43,7 +49,7 @@ type place struct {
 // Explore tries every order of the events that are possible in a small world, up to depthMax
 // events after those of Begin, or after the one that adds the nodes. It continues only once from
 // equal states. It ends as soon as a run reaches the goal, or when ctx is cancelled. progress is
-// called after each depth, and may be nil.
+// called after each depth, and may be nil. It returns core.ErrLimit if there are too many states to remember.
 func (s Small) Explore(ctx context.Context, goal Goal, depthMax int, progress func(Explored)) (Explored, error) {
 	x := &explorer{Small: s, goal: goal, known: map[uint64]struct{}{}}
 	first, err := x.follow(nil)
@@ -56,6 +62,8 @@ func (s Small) Explore(ctx context.Context, goal Goal, depthMax int, progress fu
 	if goal(first.Run) {
 		result.Witness = x.witness(0)
 	}
+	x.gap.note(checksIn(first.Run))
+	result.Gap = x.gap
 	from := 0
 	for result.Depth < depthMax && !result.All && result.Witness == nil {
 		to := len(x.places)
@@ -63,8 +71,11 @@ func (s Small) Explore(ctx context.Context, goal Goal, depthMax int, progress fu
 		if ctx.Err() != nil {
 			return result, nil
 		}
+		if reached < 0 && len(x.places) > statesMax {
+			return result, fmt.Errorf("%w: more than %d states within %d events", core.ErrLimit, statesMax, result.Depth+1)
+		}
 		from = to
-		result.States, result.All = len(x.places), len(x.places) == to
+		result.States, result.All, result.Gap = len(x.places), len(x.places) == to, x.gap
 		if !result.All {
 			result.Depth++
 		}
@@ -83,13 +94,15 @@ type explorer struct {
 	goal   Goal
 	places []place
 	known  map[uint64]struct{} // the digests of all places
+	gap    Gap
 }
 
 // next is an event that is possible at a place, and where it leads.
 type next struct {
 	event   core.Event
 	digest  uint64
-	reaches bool // the goal
+	reaches bool   // the goal
+	checks  string // see checksIn
 }
 
 // deeper adds the places after those from one index up to another. It returns the first that
@@ -97,7 +110,7 @@ type next struct {
 func (x *explorer) deeper(ctx context.Context, from, to int) int {
 	const batch = 4096 // places whose results wait at the same time
 	results := make([][]next, batch)
-	for ; from < to; from += batch {
+	for ; from < to && len(x.places) <= statesMax; from += batch {
 		size := min(batch, to-from)
 		var workers sync.WaitGroup
 		count := runtime.GOMAXPROCS(0)
@@ -119,6 +132,7 @@ func (x *explorer) deeper(ctx context.Context, from, to int) int {
 				}
 				x.known[n.digest] = struct{}{}
 				x.places = append(x.places, place{int32(from + i), n.event})
+				x.gap.note(n.checks)
 				if n.reaches {
 					return len(x.places) - 1
 				}
@@ -143,7 +157,8 @@ func (x *explorer) after(at int) []next {
 			r, _ = x.follow(path)
 		}
 		if r.do(e) == nil {
-			list = append(list, next{e, r.digest(), x.goal(r.Run)})
+			reaches := x.goal(r.Run)
+			list = append(list, next{e, r.digest(), reaches, checksIn(r.Run)})
 		}
 	}
 	return list
@@ -183,7 +198,6 @@ func (x *explorer) follow(path []core.Event) (*pastRun, error) {
 	if err != nil {
 		return nil, err
 	}
-	r.single = x.Nodes == 1
 	p := &pastRun{Run: r, past: map[uint64]struct{}{}}
 	for _, e := range slices.Concat(x.begin(), path) {
 		if err := p.do(e); err != nil {

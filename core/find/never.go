@@ -17,7 +17,8 @@ type T interface {
 // Never reports an error if a condition ever holds in the first runs of a world. The error has the
 // run as a script, as short as possible. If a state machine fails in Snapshot or Restore, the error
 // includes a script, too. Never logs what happened in the runs, because a test proves little if
-// nothing did.
+// nothing did, and which checks were off or undecided: with a state machine of your own, nobody
+// checks that its answers are linearizable.
 //
 // If the library panics, its node only goes down, which breaks no guarantee. To catch that too, use
 // the condition "not safe or any.panic != none".
@@ -42,6 +43,9 @@ func Never(t T, w World, runs int, condition string) {
 		return
 	}
 	t.Logf("%d runs with %d events\n%v", result.Runs, result.Events, result.Coverage)
+	for _, gap := range result.Gaps() {
+		t.Logf("note: %v", gap)
+	}
 	if result.Found[0].Seed == 0 {
 		return
 	}

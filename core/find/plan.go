@@ -137,7 +137,7 @@ func (p plan) play(s *shrinker, atEnd bool) (done plan, reached bool) {
 			return done, true
 		}
 	}
-	return done, atEnd && s.goal(r)
+	return done, (r.judgeRest() || atEnd) && s.goal(r)
 }
 
 // eventsIn yields the plan's events for a cluster in which the caller does them, without those that a search may not do.

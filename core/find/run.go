@@ -1,8 +1,6 @@
 package find
 
 import (
-	"slices"
-
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/script"
@@ -26,8 +24,7 @@ type Run struct {
 
 	frame  *view.Frame
 	seen   int  // the number of events when frame was captured
-	lone   bool // some node has known of only one voter
-	single bool // the world has one node: judge the answers of lone voters, too
+	judged bool // a goal has asked whether the answers are linearizable
 }
 
 // Goal reports whether a run has what a search looks for. It is called after each event, and
@@ -62,7 +59,7 @@ func (r *Run) copy() *Run {
 	if err != nil {
 		panic("invariant: a cluster that could be made can be copied: " + err.Error())
 	}
-	return &Run{Cluster: cluster, Checker: r.Checker.Clone().(*check.Checker), lone: r.lone, single: r.single}
+	return &Run{Cluster: cluster, Checker: r.Checker.Clone().(*check.Checker)}
 }
 
 // do does an event. If it is not possible, do returns the error and leaves the cluster as it is.
@@ -80,33 +77,23 @@ func (r *Run) do(e core.Event) error {
 	}
 	r.Event, r.Effects, r.message = e, effects, message
 	r.Checker.Observe(r.Cluster, e, effects)
-	for _, fx := range effects {
-		switch fx.Kind() {
-		case core.KindNodeAdded, core.KindMembershipChanged, core.KindNodeRestarted, core.KindSnapshotInstalled:
-			r.lone = r.lone || slices.ContainsFunc(r.Cluster.Nodes(), lone)
-		}
-	}
 	return nil
-}
-
-// lone reports whether a node knows of only one voter.
-func lone(n *core.Node) bool {
-	m := n.Membership()
-	return len(m.Voters) == 1 || len(m.Outgoing) == 1
 }
 
 // situation returns the state for conditions. judge is the checker's method that checks the
 // answers to requests.
-//
-// Reads with a lone voter are not judged unless the search is about such clusters: after a
-// restart, the library may answer them with the past (core/paper,
-// TestLoneVoterAnswersAReadWithThePastAfterARestart).
 func (r *Run) situation(judge func(*check.Checker) check.Verdict) script.Situation {
-	s := script.Situation{Look: r.look, Violations: r.Checker.Violations(), Past: r.Checker}
-	if !r.lone || r.single {
-		s.Linearizable = func() check.Verdict { return judge(r.Checker) }
-	}
-	return s
+	return script.Situation{Look: r.look, Violations: r.Checker.Violations(), Past: r.Checker, Linearizable: func() check.Verdict {
+		r.judged = true
+		return judge(r.Checker)
+	}}
+}
+
+// judgeRest judges the answers that JudgeOften has skipped, for the end of a run. It reports
+// whether one of them is wrong, so that a goal may be reached now.
+func (r *Run) judgeRest() bool {
+	known := len(r.Checker.Judged().Violations)
+	return r.judged && len(r.Checker.Judge().Violations) > known
 }
 
 // look returns a frame of the cluster. Capturing one costs more than an event.

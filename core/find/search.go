@@ -23,7 +23,7 @@ type Search struct {
 	// has the remainder Shard. Shards 0 means 1.
 	Shard, Shards int
 
-	Workers int // runs at the same time; 0: as many as there are cores
+	Workers int // runs at the same time, but no more than there are cores; 0: that many
 	// Progress is called after each run, in the order of the seeds. It may be nil. Later runs
 	// change the result's Coverage and Found, so copy those if you keep them.
 	Progress func(Result)
@@ -75,8 +75,8 @@ func (s Search) Run(ctx context.Context, from Result) (Result, error) {
 	if s.Shard < 0 || s.Shard >= s.Shards {
 		return from, fmt.Errorf("%w: %d/%d (legal: 0/%[3]d to %d/%[3]d)", ErrShard, s.Shard, s.Shards, s.Shards-1)
 	}
-	if s.Workers == 0 {
-		s.Workers = runtime.GOMAXPROCS(0)
+	if cores := runtime.GOMAXPROCS(0); s.Workers < 1 || s.Workers > cores {
+		s.Workers = cores
 	}
 	from = from.copyFor(len(s.Goals))
 	if s.over(from) {
@@ -190,19 +190,30 @@ func (s Search) one(ctx context.Context, seed int) outcome {
 		return o
 	}
 	var seen seen
+	var last *Run
 	left := len(s.Goals)
-	o.err = s.World.Play(uint64(seed), func(r *Run) bool {
-		o.events = r.Cluster.Events()
-		seen.observe(r)
+	look := func(r *Run) {
 		for i, goal := range s.Goals {
 			if o.reached[i] == 0 && goal(r) {
 				o.reached[i] = o.events
 				left--
 			}
 		}
+	}
+	o.err = s.World.Play(uint64(seed), func(r *Run) bool {
+		last, o.events = r, r.Cluster.Events()
+		seen.observe(r)
+		look(r)
 		o.cancelled = ctx.Err() != nil
 		return !o.cancelled && (left > 0 || len(s.Goals) == 0)
 	})
+	if o.err != nil || o.cancelled {
+		return o
+	}
+	if last.judgeRest() {
+		look(last)
+	}
 	o.coverage = seen.coverage()
+	o.coverage[checksIn(last)] = 1
 	return o
 }

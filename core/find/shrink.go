@@ -15,7 +15,6 @@ type shrinker struct {
 	ctx     context.Context // once it is cancelled, best stays as it is
 	goal    Goal
 	machine func() fsm.StateMachine
-	single  bool // see Run
 	moment  *Run // all plans continue from here; nil: each begins with an empty cluster
 	best    plan
 	hasty   bool // see removeMost
@@ -54,11 +53,7 @@ func (s *shrinker) start(config core.Config) (*Run, error) {
 	if s.moment != nil {
 		return s.moment.copy(), nil
 	}
-	r, err := newRun(config, s.machine)
-	if err == nil {
-		r.single = s.single
-	}
-	return r, err
+	return newRun(config, s.machine)
 }
 
 // takePlainest finds the plainest form of the recorded run that still reaches the goal. It returns

@@ -38,7 +38,7 @@ func (w World) ShrinkContext(ctx context.Context, goal Goal, found Found, progre
 	if err != nil {
 		return Witness{}, err
 	}
-	s := shrinker{ctx: ctx, progress: progress, goal: goal, machine: w.Machine, single: w.Nodes == 1}
+	s := shrinker{ctx: ctx, progress: progress, goal: goal, machine: w.Machine}
 	if err := s.shorten(config, slices.Concat(w.Begin, events)); err != nil {
 		return Witness{}, err
 	}

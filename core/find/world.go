@@ -166,7 +166,6 @@ func (w World) start(seed uint64, after func(*Run) bool) (*Run, bool, error) {
 	if err != nil {
 		return nil, false, err
 	}
-	r.single = w.Nodes == 1
 	for _, e := range events {
 		if err := r.do(e); err != nil {
 			return nil, false, err
@@ -187,7 +186,6 @@ func (w World) begun() (World, error) {
 	if err != nil {
 		return w, err
 	}
-	r.single = w.Nodes == 1
 	for _, e := range w.Begin {
 		if err := r.do(e); err != nil {
 			return w, err

@@ -48,7 +48,7 @@ func whatWentWrong(r *Run) string {
 	if list := r.Checker.Violations(); len(list) > 0 {
 		return list[len(list)-1].Reason
 	}
-	if list := r.Checker.Judged().Violations; len(list) > 0 {
+	if list := r.Checker.Judge().Violations; len(list) > 0 {
 		return list[len(list)-1].Reason
 	}
 	for _, n := range r.Cluster.Nodes() {

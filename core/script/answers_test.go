@@ -63,6 +63,9 @@ func TestSafeUntilTheAnswersAreDecided(t *testing.T) {
 		require.ErrorContains(t, o.Err, "(undecided: linearizability not decided: ")
 	}
 	require.Empty(t, last[4].Output)
+
+	outcomes = outcomesOf(t, restarted(requests...)+"process-ready 1\nprocess-apply-thread 1\nlog-level INFO\nrun until safe\n----\nno events: it holds already\n")
+	require.False(t, outcomes[len(outcomes)-1].Differs, "release 1 printed no note")
 }
 
 // The answers are checked only for conditions that depend on them, and only if
@@ -112,4 +115,11 @@ func TestTheAnswersAreJudgedAtEachPlace(t *testing.T) {
 		require.ErrorIs(t, runner.Do(unsafe).Err, script.ErrExpectation)
 		require.NoError(t, h.Seek(end))
 	}
+}
+
+// In a long run, not every answer is judged at once. The last one must not slip through.
+func TestRunUntilJudgesTheLastAnswerOfALongRun(t *testing.T) {
+	t.Parallel()
+	outcomes := outcomesOf(t, restarted(strings.Repeat("read 1 y\nprocess-ready 1\n", 1000)+"propose 1 set x 1")+"run until not safe within 100ms\n")
+	require.NoError(t, outcomes[len(outcomes)-1].Err)
 }

@@ -397,7 +397,7 @@ var subjects = []subject{
 	},
 	{
 		word: "safe", kind: boolKind,
-		meaning: "No property has been violated so far. Linearizability counts as kept if checking it would take too long.",
+		meaning: "No property has been violated so far. Linearizability counts as kept if checking it would take too long, or if the state machine is not the key-value store.",
 		example: "not safe",
 		of:      func(p place) value { return p.safe() },
 	},

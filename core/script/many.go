@@ -183,7 +183,7 @@ func (r *Runner) runUntil(a RunUntil) error {
 	switch {
 	case err != nil:
 		return err
-	case holds:
+	case holds || a.Condition.Holds(r.situation()): // with the answers that reached has skipped
 		r.noteUndecided()
 		return nil
 	}

@@ -32,6 +32,10 @@ func (f *finder) explore(ctx context.Context) error {
 	result, err := small.Explore(ctx, find.When(f.conditions[0]), f.explorer.depth, func(r find.Explored) {
 		fmt.Fprintf(f.stderr, "%s: %s\n", count(r.Depth, "event"), count(r.States, "state"))
 	})
+	if result.Gap.Runs > 0 {
+		fmt.Fprintf(f.stderr, "note: %v\n", result.Gap)
+	}
+	checked := asFarAsChecked(result.Gap.Runs > 0)
 	switch {
 	case err != nil:
 		return err
@@ -49,9 +53,9 @@ func (f *finder) explore(ctx context.Context) error {
 		}
 		return cmp.Or(f.printScript(text), errSaid)
 	case result.All:
-		fmt.Fprintf(f.stderr, "%v: never. These are all states that this world has.\n", f.conditions[0])
+		fmt.Fprintf(f.stderr, "%v: never%s. These are all states that this world has.\n", f.conditions[0], checked)
 	default:
-		fmt.Fprintf(f.stderr, "%v: not within %s. There are states beyond that.\n", f.conditions[0], count(result.Depth, "event"))
+		fmt.Fprintf(f.stderr, "%v: not within %s%s. There are states beyond that.\n", f.conditions[0], count(result.Depth, "event"), checked)
 	}
 	return nil
 }

@@ -21,11 +21,15 @@ func (f *finder) report(r results) error {
 	}
 	fmt.Fprintf(f.stderr, "%s with %s%s\n", count(r.Runs, "run"), count(r.Events, "event"), rate)
 	fmt.Fprint(f.stderr, find.Coverage(r.Coverage))
+	gaps := r.soFar().Gaps()
+	for _, gap := range gaps {
+		fmt.Fprintf(f.stderr, "note: %v\n", gap)
+	}
 	found, printed := false, false
 	for i, each := range r.Found {
 		switch {
 		case each.Seed == 0 && r.Over:
-			fmt.Fprintf(f.stderr, "%s: never\n", r.Conditions[i])
+			fmt.Fprintf(f.stderr, "%s: never%s\n", r.Conditions[i], asFarAsChecked(len(gaps) > 0))
 			continue
 		case each.Seed == 0:
 			fmt.Fprintf(f.stderr, "%s: not yet\n", r.Conditions[i])
@@ -33,6 +37,9 @@ func (f *finder) report(r results) error {
 		}
 		found = true
 		fmt.Fprintf(f.stderr, "%s: in run %d after %s\n", r.Conditions[i], each.Seed, count(each.Events, "event"))
+		if each.Events == len(f.world.Begin) {
+			fmt.Fprintf(f.stderr, "note: this holds from the start, at the end of %s\n", f.from)
+		}
 		if each.Script == "" {
 			fmt.Fprintln(f.stderr, "note: the file does not hold this run yet; the same search with -resume adds it")
 			continue
@@ -52,6 +59,14 @@ func (f *finder) report(r results) error {
 		return errSaid
 	}
 	return nil
+}
+
+// asFarAsChecked returns the words that qualify a "never" if a check was off or undecided.
+func asFarAsChecked(gaps bool) string {
+	if gaps {
+		return ", as far as it was checked"
+	}
+	return ""
 }
 
 // printScript prints a script. If that fails, the exit status must not say that a run is there.

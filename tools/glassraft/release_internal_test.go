@@ -39,7 +39,8 @@ func requireMerged(t *testing.T, files ...string) {
 	require.Equal(t, string(want), out)
 	require.Contains(t, errs, "60 runs with 24000 events")
 	require.Contains(t, errs, "leaders = 2: in run 29 after 220 events")
-	require.Contains(t, errs, "term > 1000: never")
+	require.Contains(t, errs, "term > 1000: never, as far as it was checked")
+	require.Contains(t, errs, " runs, Linearizability may not have been checked: they were done by an earlier release")
 }
 
 func TestSearchesOfRelease2AreMerged(t *testing.T) {

@@ -50,5 +50,11 @@ func (m *Model) Undecided(p check.Property) bool {
 	return p == check.Linearizability && m.verdict().Undecided != nil
 }
 
+// Unchecked reports whether a property can't be checked at all. That happens only to
+// Linearizability, if the state machine is not the key-value store.
+func (m *Model) Unchecked(p check.Property) bool {
+	return p == check.Linearizability && !m.checker().JudgesAnswers()
+}
+
 // Properties returns the checked properties.
 func (m *Model) Properties() []check.Property { return check.Properties() }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/wasm/app"
 	"glassraft/wasm/scene"
@@ -87,4 +88,13 @@ func TestTheBadgeSaysWhatIsUndecided(t *testing.T) {
 	}
 	require.Contains(t, words.String(), "? Linearizability\n")
 	require.Contains(t, words.String(), "✓ Log Matching\n")
+}
+
+func TestTheBadgeSaysWhatIsNotChecked(t *testing.T) {
+	t.Parallel()
+	config := core.Defaults()
+	config.Machine = core.MachineAppender
+	m, err := app.New(config, 3)
+	require.NoError(t, err)
+	require.Equal(t, "badge: 9 properties hold, 1 not checked", badge(m))
 }

@@ -37,7 +37,8 @@ func findRun(input []byte, tell func(run int)) ([]byte, error) {
 }
 
 // searchRuns does a share of the runs that continue from here, until one of them meets a condition. Its
-// details are "shard shards runs condition", and it returns that run as "run events", or "" if there is none.
+// details are "shard shards runs condition", and it returns that run as "run events". If there is none, it
+// returns "", or "0 runs reason" if a check was off or undecided in some runs.
 func searchRuns(details string, h *history.History, tell func(run int)) (string, error) {
 	s := find.Search{World: find.Usual().After(h), Workers: 1, Progress: func(r find.Result) { tell(r.Done) }}
 	condition, err := scan(details, &s.Shard, &s.Shards, &s.Runs)
@@ -46,10 +47,15 @@ func searchRuns(details string, h *history.History, tell func(run int)) (string,
 	}
 	s.Goals = []find.Goal{find.When(condition)}
 	result, err := s.Run(context.Background(), find.Result{})
-	if err != nil || result.Found[0].Seed == 0 {
+	switch gaps := result.Gaps(); {
+	case err != nil:
 		return "", err
+	case result.Found[0].Seed != 0:
+		return fmt.Sprint(result.Found[0].Seed, " ", result.Found[0].Events), nil
+	case len(gaps) > 0: // One world has only one kind.
+		return fmt.Sprint("0 ", gaps[0].Runs, " ", gaps[0].Reason), nil
 	}
-	return fmt.Sprint(result.Found[0].Seed, " ", result.Found[0].Events), nil
+	return "", nil
 }
 
 // branch returns the simplest events that lead from here to a condition. Its details are "run events

@@ -99,3 +99,14 @@ func TestFindRunSaysWhatIsWrong(t *testing.T) {
 		})
 	}
 }
+
+func TestSearchAnswersWithItsGap(t *testing.T) {
+	t.Parallel()
+	config := core.Defaults()
+	config.Machine = core.MachineAppender
+	m, err := app.New(config, 3)
+	require.NoError(t, err)
+	answer, err := findRun([]byte("search 0 1 2 not safe\n"+string(m.Saved())), func(int) {})
+	require.NoError(t, err)
+	require.Regexp(t, `^0 2 Linearizability .* not checked`, string(answer))
+}

@@ -184,13 +184,16 @@ func (b *builder) clock(m *app.Model) {
 // promises draws the badge that says whether Raft's safety properties hold.
 func (b *builder) promises(m *app.Model) {
 	violations, undecided := len(m.Violations()), slices.ContainsFunc(m.Properties(), m.Undecided)
-	b.in("safety.badge", [2]any{violations, undecided}, func() {
+	unchecked := slices.ContainsFunc(m.Properties(), m.Unchecked)
+	b.in("safety.badge", [3]any{violations, undecided, unchecked}, func() {
 		text := fmt.Sprintf("%d properties hold", len(m.Properties()))
 		switch {
 		case violations > 0:
 			text = fmt.Sprintf("%d violated", violations)
 		case undecided:
 			text = fmt.Sprintf("%d properties hold, 1 undecided", len(m.Properties())-1)
+		case unchecked:
+			text = fmt.Sprintf("%d properties hold, 1 not checked", len(m.Properties())-1)
 		}
 		b.add(RootSafety, "safety.badge", "button", "type", "button", "class", "badge"+when(violations > 0, " bad"),
 			"data-act", "safety", "data-testid", "safety", "title", "What is checked")

@@ -167,7 +167,7 @@ func (b *builder) safety(m *app.Model) {
 			switch {
 			case bad:
 				mark = "✗ "
-			case m.Undecided(p):
+			case m.Undecided(p), m.Unchecked(p):
 				mark = "? "
 			}
 			b.text(list, "safety."+name, "dt", mark+name, "class", when(bad, "error"))
@@ -175,6 +175,9 @@ func (b *builder) safety(m *app.Model) {
 			b.text(dd, dd+".text", "span", p.Meaning())
 			if m.Undecided(p) {
 				b.text(dd, dd+".undecided", "span", " Undecided: the requests could have happened in too many orders to try them all.", "data-testid", "safety-undecided")
+			}
+			if m.Unchecked(p) {
+				b.text(dd, dd+".unchecked", "span", " Not checked: the state machine is not the key-value store, so the right answers are unknown.")
 			}
 			if !bad {
 				continue

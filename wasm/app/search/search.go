@@ -47,6 +47,9 @@ type Model struct {
 
 	saved  []byte // the run on the page
 	shares []share
+
+	unchecked int    // the number of runs in which a check was off or undecided
+	reason    string // which check, and why
 }
 
 // share is what one worker does while Searching.
@@ -104,12 +107,20 @@ func (m *Model) Answered(msg Answered) (work *Work, found *string, err error) {
 		found = &msg.Answer
 	default:
 		s := share{done: math.MaxInt, found: msg.Answer}
+		if gap, is := strings.CutPrefix(msg.Answer, "0 "); is {
+			_, m.reason, _ = strings.Cut(gap, " ")
+			m.unchecked += runOf(gap)
+			s.found = ""
+		}
 		if run := runOf(s.found); run > 0 {
 			s.done = run
 		}
 		m.note(msg.Worker, s)
 		if work = m.decide(); work == nil && m.over() {
 			err = fmt.Errorf("%s: none of %d runs that continue from here gets there", m.Condition, RunsMax)
+			if m.unchecked > 0 {
+				err = fmt.Errorf("%w; but in %d of them, %s", err, m.unchecked, m.reason)
+			}
 		}
 	}
 	if found != nil || err != nil {

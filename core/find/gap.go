@@ -1,0 +1,69 @@
+package find
+
+import "fmt"
+
+// Gap says that a check was off or undecided in some runs. They may have broken a guarantee
+// although the search found nothing.
+type Gap struct {
+	Runs   int
+	Reason string // which check, and why
+}
+
+// String returns "in 3 runs, Linearizability was undecided: ...".
+func (g Gap) String() string {
+	if g.Runs == 1 {
+		return "in 1 run, " + g.Reason
+	}
+	return fmt.Sprintf("in %d runs, %s", g.Runs, g.Reason)
+}
+
+// Each run counts under exactly one of these keys of Coverage. Saved searches contain them.
+const (
+	checksComplete   = "checks complete"
+	checksOwnMachine = "checks own-machine"
+	checksUndecided  = "checks undecided"
+)
+
+var gapReasons = map[string]string{
+	checksOwnMachine: "Linearizability and Exactly Once for retried requests were not checked: the state machine is not the key-value store",
+	checksUndecided:  "Linearizability was undecided: the requests could have happened in too many orders to try them all",
+}
+
+// uncounted is the reason for runs that release 2 (ee4381f) did and saved.
+const uncounted = "Linearizability may not have been checked: they were done by an earlier release, which didn't record that, " +
+	"and stopped checking once a node saw a single voter"
+
+// checksIn returns the key of Coverage for a run that has ended.
+func checksIn(r *Run) string {
+	switch {
+	case !r.Checker.JudgesAnswers():
+		return checksOwnMachine
+	case r.Checker.Judged().Undecided != nil:
+		return checksUndecided
+	}
+	return checksComplete
+}
+
+// Gaps returns the checks that were off or undecided in some runs. Report them wherever you
+// report that nothing was found.
+func (r Result) Gaps() []Gap {
+	var gaps []Gap
+	rest := r.Runs - r.Coverage[checksComplete]
+	for _, key := range []string{checksOwnMachine, checksUndecided} {
+		if runs := r.Coverage[key]; runs > 0 {
+			gaps, rest = append(gaps, Gap{runs, gapReasons[key]}), rest-runs
+		}
+	}
+	if rest > 0 {
+		gaps = append(gaps, Gap{rest, uncounted})
+	}
+	return gaps
+}
+
+// note counts one more run, unless its checks were complete. In one world, all gaps have the same
+// reason.
+func (g *Gap) note(checks string) {
+	if checks != checksComplete {
+		g.Runs, g.Reason = g.Runs+1, gapReasons[checks]
+	}
+}

@@ -1,0 +1,50 @@
+package script_test
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+const faultsFolder = "../testdata/faults/"
+
+// If a later version of the library fixes one of its faults, this fails, and the page about them needs a change.
+func TestFaultsOfTheLibraryAreAsDocumented(t *testing.T) {
+	t.Parallel()
+	page, err := os.ReadFile("../../docs/library-faults.md")
+	require.NoError(t, err)
+	names, err := filepath.Glob(faultsFolder + "*.txt")
+	require.NoError(t, err)
+	require.NotEmpty(t, names)
+	for _, name := range names {
+		require.Contains(t, string(page), "core/testdata/faults/"+filepath.Base(name))
+		text, err := os.ReadFile(name)
+		require.NoError(t, err)
+		for _, o := range outcomesOf(t, string(text)) {
+			require.False(t, o.Differs, "%s:%d: %v", name, o.Command.Line, o.Err)
+		}
+	}
+}
+
+func TestCuresForFaultsOfTheLibrary(t *testing.T) {
+	t.Parallel()
+	for _, row := range []struct{ name, file, old, cure string }{
+		{"all of an atomic write", "torn-write-between-changes.txt", "how=torn keep=2", "how=clean"},
+		{"nothing of an atomic write", "torn-write-between-changes.txt", "how=torn keep=2", "how=lost"},
+		{"stepping down", "removed-leader-reads-alone.txt", "glassraft 1\n", "glassraft 1\nconfig step-down-on-removal=true\n"},
+		{"leaving with the transition auto", "empty-change-in-joint.txt", "propose-conf-change 1 transition=explicit", "propose-conf-change 1"},
+		{"reading later", "single-voter-reads-too-early.txt", "read 1 x", "stabilize\nread 1 x"},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			t.Parallel()
+			text, err := os.ReadFile(faultsFolder + row.file)
+			require.NoError(t, err)
+			require.Contains(t, string(text), row.old)
+			outcomes := outcomesOf(t, strings.Replace(string(text), row.old, row.cure, 1)+"expect safe and every.panic = none\n")
+			require.NoError(t, outcomes[len(outcomes)-1].Err)
+		})
+	}
+}
