@@ -38,7 +38,7 @@ func (r *Runner) explanation() func(core.Event, core.Effects) {
 		if r.told += len(sentence); r.told > explainedBytesMax {
 			sentence = "The events from here on are not explained: there are too many."
 		}
-		r.printer.tell("# " + sentence + "\n")
+		r.tell(sentence)
 	}
 }
 
@@ -87,8 +87,17 @@ func beats(t raftpb.MessageType) bool {
 
 // tellHeartbeats says how many there were in a command.
 func (r *Runner) tellHeartbeats() {
-	if r.beats > 0 {
-		r.printer.tell(fmt.Sprintf("# Heartbeats and their answers: %d events\n", r.beats))
+	switch {
+	case r.beats == 1:
+		r.tell("Heartbeats and their responses: 1 event")
+	case r.beats > 1:
+		r.tell(fmt.Sprintf("Heartbeats and their responses: %d events", r.beats))
 	}
 	r.beats = 0
+}
+
+// tell adds an explanation to the outcome of the current command.
+func (r *Runner) tell(sentence string) {
+	r.printer.tell("# " + sentence + "\n")
+	r.sentences = append(r.sentences, sentence+"\n")
 }

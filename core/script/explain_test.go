@@ -20,8 +20,8 @@ func withoutSentences(text string) (plain string, sentences int) {
 	for line := range strings.Lines(text) {
 		if strings.HasPrefix(strings.TrimLeft(line, " "), "# ") {
 			together := 1
-			if _, about, are := strings.Cut(line, "# Heartbeats and their answers: "); are {
-				together, _ = strconv.Atoi(strings.TrimSuffix(about, " events\n"))
+			if _, about, are := strings.Cut(line, "# Heartbeats and their responses: "); are {
+				together, _ = strconv.Atoi(strings.Fields(about)[0])
 			}
 			sentences += together
 		} else {
@@ -138,7 +138,7 @@ func TestHeartbeatsAreToldTogether(t *testing.T) {
 	quiet, busy, found := strings.Cut(ran, "\npropose 1 ")
 	require.True(t, found)
 	require.Equal(t, 1, strings.Count(quiet, "# "), quiet)
-	require.Contains(t, quiet, "# Heartbeats and their answers: ")
+	require.Contains(t, quiet, "# Heartbeats and their responses: ")
 	require.Contains(t, busy, "S2 appends entry 2 (x=5)")
 	require.Contains(t, busy, "replies to the request “set x 5”: ok")
 }

@@ -16,21 +16,22 @@ import (
 // Runner executes the commands of a script, one at a time. All their changes are
 // events in a history.
 type Runner struct {
-	file    *File
-	next    int // the index of the next command
-	history *history.History
-	printer printer
-	weather schedule.Options
-	muted   bool   // see Mute
-	said    string // see Outcome.Said
-	events  int    // the number of events done
-	watch   func(events int) error
-	stopped error // why watch ended the script
-	printed int   // the number of bytes that Step has printed
-	frames  *frameCache
-	told    int  // the size of the explanations so far; see Explain
-	beats   int  // see tellHeartbeats
-	single  bool // the current command is a single event
+	file      *File
+	next      int // the index of the next command
+	history   *history.History
+	printer   printer
+	weather   schedule.Options
+	muted     bool   // see Mute
+	said      string // see Outcome.Said
+	events    int    // the number of events done
+	watch     func(events int) error
+	stopped   error // why watch ended the script
+	printed   int   // the number of bytes that Step has printed
+	frames    *frameCache
+	told      int      // the size of the explanations so far; see Explain
+	sentences []string // see Outcome.Explanations
+	beats     int      // see tellHeartbeats
+	single    bool     // the current command is a single event
 	// undecided is why the last condition could not decide whether the answers
 	// to requests are linearizable. It is nil if it could, or didn't need to.
 	undecided error
@@ -44,6 +45,8 @@ type Outcome struct {
 	Output string
 	// Explained is Output with the explanations, if Runner.Explain was called.
 	Explained string
+	// Explanations has only the explanations, one in each line.
+	Explanations string
 	// Err is why the command failed, or the expectation that doesn't hold. It
 	// can also be about an earlier question whose step ends with this command.
 	Err error
@@ -159,7 +162,7 @@ func (r *Runner) within(room int, action Action) Outcome {
 	r.printer.text.Reset() // A command that panicked left its output here.
 	r.printer.room, r.printer.full = min(room, OutputBytesMax), false
 	before := r.events
-	r.said = ""
+	r.said, r.sentences = "", nil
 	err := r.do(action)
 	if err == nil && r.printer.full {
 		err = r.errOutput()
@@ -170,6 +173,8 @@ func (r *Runner) within(room int, action Action) Outcome {
 		Err:    err,
 		Events: r.events - before,
 		Said:   r.said,
+
+		Explanations: strings.Join(r.sentences, ""),
 	}
 	switch {
 	case !r.explains():

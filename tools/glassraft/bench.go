@@ -47,9 +47,16 @@ func measure(ctx context.Context, stdout, stderr io.Writer) error {
 	if err != nil {
 		return err
 	}
-	cmd := exec.CommandContext(ctx, "go", "run", "./tools/bench/run")
-	cmd.Dir, cmd.Stdout, cmd.Stderr = root, stdout, stderr
-	return cmd.Run()
+	// Not go run: if that is killed, the program continues.
+	program := filepath.Join(root, ".build", "bench.exe")
+	for _, args := range [][]string{{"go", "build", "-o", program, "./tools/bench/run"}, {program}} {
+		cmd := exec.CommandContext(ctx, args[0], args[1:]...)
+		cmd.Dir, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = root, stdout, stderr, stopTimeout/3
+		if err := cmd.Run(); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // measureFind measures the command find of this very program.

@@ -15,5 +15,7 @@
 // line or an input file could not be understood, and 130 that a signal ended the work early. The statuses of find differ:
 // its help has them.
 //
+// Everything that it prints passes through escape.go, because much of it comes from other people's files.
+//
 // Read run.go, then a subcommand, such as play.go.
 package main

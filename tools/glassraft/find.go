@@ -7,6 +7,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"runtime/debug"
 	"slices"
@@ -16,24 +17,38 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/find"
+	"glassraft/core/history"
 	"glassraft/core/schedule"
 	"glassraft/core/script"
 )
 
+var findExamples = []example{
+	{"find 'leaders = 2'", "find a run with two leaders at once"},
+	{"find -config 'break=vote-not-persisted' 'not safe'", "see what harm a mistake of the driver does"},
+	{"find -from first-election 'term = 3'", "continue from the end of a lesson or a script"},
+	{"find -runs 100 -shard 0/2 -save a.ndjson 'not safe'", "do half of the runs here; -merge combines the saved files"},
+}
+
+// findFlags is the order of the flags in the help.
+var findFlags = []string{
+	"config", "from", "nodes", "clients", "runs", "events", "weather", "surprises", "shortest", "page",
+	"depth", "campaigns", "proposals", "crashes", "cores", "shard", "save", "resume", "merge",
+}
+
 // findDetails is printed below the flags in the help of find.
-const findDetails = `CONDITION is one that expect and run until take; play -language lists what it can be about. The run that find prints is a
-script for play and for the page, with the condition at its end.
+const findDetails = `CONDITION is one that expect and run until take; play -language conditions lists what it can be about. The run that find prints is a script for play and for the page, with the condition at its end. With several conditions, find looks for a run for each.
 
-Run number n is always the same, whatever the number of cores, machines and interruptions. With several conditions, find looks
-for a run for each. Run it with -shard on several machines and merge what they save:
+The runs are numbered, and each is always the same, whatever the number of cores, machines and interruptions. If a check was off or undecided in some runs, a note says so.
 
-  glassraft find -shard 0/2 -save a.ndjson 'leaders = 2'
-  glassraft find -shard 1/2 -save b.ndjson 'leaders = 2'
-  glassraft find -merge a.ndjson b.ndjson
-
-Exit status: 0 if no run was found, 1 if one was found, 2 if the command line or a file cannot be understood or the search
-failed, 130 after an interrupt.
+Exit status: like a test, and unlike grep, find fails if it finds something. 0 if no run was found, 1 if one was found, 2 if the command line or a file cannot be understood or the search failed, 130 after an interrupt.
 `
+
+// These limits are far beyond what a search can use.
+const (
+	runsMax   = 1_000_000_000_000
+	coresMax  = 4096
+	shardsMax = 1_000_000
+)
 
 // finder is the subcommand find.
 type finder struct {
@@ -57,13 +72,13 @@ func prepareFind(flags *flag.FlagSet) work {
 	flags.IntVar(&f.world.Events, "events", usual.Events, "`number` of events in each run")
 	flags.IntVar(&f.world.Nodes, "nodes", usual.Nodes, "`number` of nodes")
 	flags.IntVar(&f.world.Clients, "clients", usual.Clients, "`number` of clients")
-	flags.Func("weather", "`kinds` of faults, of which each run draws one (default calm,lossy,rough,cruel)", f.setWeather)
-	flags.Func("surprises", "how rare surprises are, such as membership changes and torn writes: one event in `100,20`, drawn for each run; 0: none (default 0,100,20,5)", f.setSurprises)
+	flags.Func("weather", "how often nodes crash and the network fails, like hostility in a script; each run draws one of these `levels` (default calm,lossy,rough,cruel)", f.setWeather)
+	flags.Func("surprises", "a surprise is a rare event, such as a membership change or a torn write. Each run draws one of these `numbers`: with 20, one event in 20 is a surprise, and with 0 none is (default 0,100,20,5)", f.setSurprises)
 	flags.StringVar(&f.config, "config", "", "`options` of the cluster, as in the config line of a script: 'prevote=true break=hard-state-first'")
-	flags.StringVar(&f.from, "from", "", "script or saved run in a `file`, from whose end all runs continue; - reads standard input")
+	flags.StringVar(&f.from, "from", "", "continue all runs from the end of this `file`: a script, a saved run or the name of a lesson; - reads standard input")
 	flags.BoolVar(&f.search.Shortest, "shortest", false, "do all runs, and take the shortest for each condition instead of the first")
-	flags.IntVar(&f.search.Workers, "cores", 0, "`number` of runs at the same time; 0: one for each core")
-	flags.Func("shard", "do only a part of the runs: `i/n`, from 0/n to n-1/n", f.setShard)
+	flags.IntVar(&f.search.Workers, "cores", 0, "highest `number` of cores to use (default all)")
+	flags.Func("shard", "split the runs between n machines and do only part `i/n`; for three machines, the parts are 0/3, 1/3 and 2/3", f.setShard)
 	flags.StringVar(&f.save, "save", "", "save the results in a `file`, every few seconds and at the end")
 	flags.BoolVar(&f.resume, "resume", false, "continue from the file that -save names")
 	flags.StringVar(&f.page, "page", "http://127.0.0.1:8080/", "`address` of the page, for the link to the run")
@@ -145,7 +160,7 @@ func (f *finder) setSurprises(text string) error {
 	for each := range strings.SplitSeq(text, ",") {
 		oneIn, err := strconv.ParseUint(each, 10, 32)
 		if err != nil {
-			return fmt.Errorf("%q (legal: whole numbers with commas between them)", each)
+			return fmt.Errorf("%q (legal: whole numbers up to %d, with commas between them)", each, uint32(math.MaxUint32))
 		}
 		f.world.Surprises = append(f.world.Surprises, oneIn)
 	}
@@ -169,19 +184,23 @@ func (f *finder) prepareWorld(ctx context.Context) error {
 	if err := f.world.Validate(); err != nil {
 		return usageError("%v", err)
 	}
+	small := f.explorer.small
+	for _, number := range []struct {
+		flag            string
+		value, min, max int64
+	}{
+		{"runs", int64(f.search.Runs), 1, runsMax},
+		{"cores", int64(f.search.Workers), 0, coresMax},
+		{"depth", int64(f.explorer.depth), 0, history.EventsMax},
+		{"campaigns", int64(small.Campaigns), 0, history.EventsMax},
+		{"proposals", int64(small.Proposals), 0, history.EventsMax},
+		{"crashes", int64(small.Crashes), 0, history.EventsMax},
+	} {
+		if number.value < number.min || number.value > number.max {
+			return usageError("-%s %d (legal: %d to %d)", number.flag, number.value, number.min, number.max)
+		}
+	}
 	switch {
-	case f.search.Runs < 1:
-		return usageError("-runs %d (legal: 1 or more)", f.search.Runs)
-	case f.search.Workers < 0:
-		return usageError("-cores %d (legal: 0 or more)", f.search.Workers)
-	case f.explorer.depth < 0:
-		return usageError("-depth %d (legal: 0 or more)", f.explorer.depth)
-	case f.explorer.small.Campaigns < 0:
-		return usageError("-campaigns %d (legal: 0 or more)", f.explorer.small.Campaigns)
-	case f.explorer.small.Proposals < 0:
-		return usageError("-proposals %d (legal: 0 or more)", f.explorer.small.Proposals)
-	case f.explorer.small.Crashes < 0:
-		return usageError("-crashes %d (legal: 0 or more)", f.explorer.small.Crashes)
 	case f.explorer.depth > 0 && (f.search.Shards > 1 || f.save != "" || f.resume):
 		return usageError("-depth can't be combined with -shard, -save or -resume, which are for random runs")
 	case f.from == "" || f.config == "":
@@ -242,6 +261,9 @@ func (f *finder) setShard(text string) error {
 	if !found || err1 != nil || err2 != nil || shard >= shards {
 		return fmt.Errorf("%q (legal: 0/n to n-1/n for n shards)", text)
 	}
+	if shards > shardsMax {
+		return fmt.Errorf("%d shards (legal: up to %d)", shards, shardsMax)
+	}
 	f.search.Shard, f.search.Shards = int(shard), int(shards)
 	return nil
 }
@@ -300,7 +322,7 @@ func (f *finder) finish(ctx context.Context, k *keeper, bar *progress) error {
 // they could be made by then.
 func (f *finder) shrink(ctx context.Context, list []foundRun, bar *progress) (err error) {
 	if ctx.Err() != nil { // A run that was found just before should not have all its events.
-		const grace = 2 * time.Second
+		const grace = stopTimeout / 3
 		after, stop := context.WithTimeout(context.WithoutCancel(ctx), grace)
 		defer stop()
 		ctx = after

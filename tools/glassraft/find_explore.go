@@ -17,9 +17,9 @@ type explorer struct {
 
 func (x *explorer) declare(flags *flag.FlagSet) {
 	flags.IntVar(&x.depth, "depth", 0, "instead of random runs, try every order of up to this `number` of events, and visit equal states once")
-	flags.IntVar(&x.small.Campaigns, "campaigns", 1, "with -depth: how many `elections` each node may begin")
-	flags.IntVar(&x.small.Proposals, "proposals", 1, "with -depth: how many `requests` clients may send")
-	flags.IntVar(&x.small.Crashes, "crashes", 0, "with -depth: how many `crashes` there may be")
+	flags.IntVar(&x.small.Campaigns, "campaigns", 1, "with -depth: highest `number` of elections that each node starts")
+	flags.IntVar(&x.small.Proposals, "proposals", 1, "with -depth: highest `number` of writes")
+	flags.IntVar(&x.small.Crashes, "crashes", 0, "with -depth: highest `number` of crashes")
 }
 
 // explore does the exhaustive search and prints the shortest run in which the condition holds.

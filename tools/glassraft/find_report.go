@@ -159,6 +159,10 @@ func (f *finder) merged(first results, shards map[int]results) results {
 			}
 		}
 	}
+	const namedMax = 20
+	if more := len(missing) - namedMax; more > 0 {
+		missing = append(missing[:namedMax], fmt.Sprintf("and %d more", more))
+	}
 	if len(missing) > 0 {
 		fmt.Fprintf(f.stderr, "note: no results of shards %s\n", strings.Join(missing, ", "))
 	}

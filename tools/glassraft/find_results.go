@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"hash/crc32"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -38,6 +39,9 @@ type results struct {
 }
 
 const resultsVersion = 1
+
+// resultsBytesMax limits a file of results. A line has a few kilobytes, plus the events of the script after -from.
+const resultsBytesMax = 128 << 20
 
 // foundRun is a run in which a condition held.
 type foundRun struct {
@@ -82,12 +86,21 @@ func (r results) line() ([]byte, error) {
 
 // readResults reads all lines of a file. Its errors name the line.
 func readResults(name string) ([]results, error) {
-	text, err := os.ReadFile(name)
+	file, err := os.Open(name)
 	if err != nil {
 		return nil, err
 	}
+	defer file.Close()
+	text, err := io.ReadAll(io.LimitReader(file, resultsBytesMax+1))
+	if err != nil {
+		return nil, err
+	}
+	if len(text) > resultsBytesMax {
+		return nil, fmt.Errorf("%s: too large for the results of a search (legal: up to %d MiB; give each shard a file of its own)", name, resultsBytesMax>>20)
+	}
 	var list []results
-	for i, line := range bytes.Split(bytes.TrimSuffix(text, []byte("\n")), []byte("\n")) {
+	for line := range bytes.SplitSeq(bytes.TrimSuffix(text, []byte("\n")), []byte("\n")) {
+		i := len(list)
 		var r results
 		if err := json.Unmarshal(line, &r); err != nil {
 			return nil, fmt.Errorf("%s:%d: damaged results: %w", name, i+1, err)
@@ -99,9 +112,18 @@ func readResults(name string) ([]results, error) {
 		if err != nil || !bytes.Equal(bytes.TrimSuffix(again, []byte("\n")), line) {
 			return nil, fmt.Errorf("%s:%d: damaged results: the checksum is not %s", name, i+1, r.Sum)
 		}
+		if !r.possible() {
+			return nil, fmt.Errorf("%s:%d: damaged results: no search has these numbers", name, i+1)
+		}
 		list = append(list, r)
 	}
 	return list, nil
+}
+
+// possible reports whether the numbers fit together. The checksum only guards against accidents.
+func (r results) possible() bool {
+	return 0 <= r.Shard && r.Shard < r.Shards && r.Shards <= shardsMax && len(r.Found) == len(r.Conditions) &&
+		0 <= r.Runs && r.Runs <= r.Done && r.Events >= 0
 }
 
 // keeper saves the results of a search now and then.

@@ -14,10 +14,14 @@ import (
 	"glassraft/core/logs"
 )
 
+var logsExamples = []example{
+	{"logs etcd-1.log etcd-2.log etcd-3.log", "explain what happened in a cluster of three"},
+	{"logs -anonymous /var/log/etcd", "write a report that you can share"},
+	{"logs -play etcd-1.log etcd-2.log etcd-3.log", "turn an election into a script"},
+}
+
 // logsDetails is printed below the flags in the help of logs.
-const logsDetails = `FILE is the log of a member of etcd 2.2 or later, as text or JSON, from the journal, kubectl, Docker or containerd, also packed
-with gzip, or a folder with such files, also in folders below it. Give the logs of as many members as you have, in any order.
-- reads standard input.
+const logsDetails = `FILE is the log of a member of etcd 2.2 or later, as text or JSON, from the journal, kubectl, Docker or containerd, also packed with gzip, or a folder with such files, also in folders below it. Give the logs of as many members as you have, in any order. The name - stands for standard input.
 
 The report names the lines that prove each sentence. Nothing leaves this machine.
 `
@@ -25,7 +29,7 @@ The report names the lines that prove each sentence. Nothing leaves this machine
 func prepareLogs(flags *flag.FlagSet) work {
 	anonymous := flags.Bool("anonymous", false, "replace the names of members, hosts and files, to share the report")
 	play := flags.Bool("play", false, "instead of the report, print a script that repeats the election after the longest time without a leader")
-	term := flags.Uint64("term", 0, "with -play: repeat the election of this term")
+	term := flags.Uint64("term", 0, "with -play: repeat the election of the term with this `number`")
 	return func(ctx context.Context, files []string, stdout, stderr io.Writer) error {
 		switch {
 		case len(files) == 0:

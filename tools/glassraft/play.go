@@ -7,56 +7,55 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
-	"strings"
 
 	"go.etcd.io/raft/v3"
 
+	"glassraft/core/check"
 	"glassraft/core/script"
 	"glassraft/tools/lessons"
 )
 
+var playExamples = []example{
+	{"play -why split-vote", "play a lesson of the course, and explain each event"},
+	{"play my-script.txt", "print a script with its outputs, and check those that it states"},
+	{"play -read my-lesson.txt", "read a lesson with its values filled in"},
+	{"play -language crash", "look up a verb of the script language"},
+}
+
 // playDetails is printed below the flags in the help of play.
-const playDetails = `With -why, a line that starts with # explains each event below its output. These lines are not compared.
-In a file that you play, they would count as outputs; -rewrite removes them.
+var playDetails = `FILE is a script, the name of a lesson of the course, or a run that was saved on the page (.graft), whose open branch is played to the end.
 
-FILE may also be a run that was saved on the page (.graft). Its open branch is played to the end.
+With -why, a line that starts with # explains each event below its output. These lines are not compared. In a file that you play, they would count as outputs; -rewrite removes them.
 
-If a script has no condition about safety, violations at its end are noted on standard error.
+If a script has no condition about safety, violations at its end are noted on standard error. A command may print up to 8 MiB, and a script up to 64 MiB.
 
-Exit status: 0 if the scripts do what they say, 1 if they don't or if something failed, 2 if a script or the command line
-cannot be understood (then nothing was run), 130 after an interrupt. An interrupted run prints and rewrites nothing more; a
-second interrupt kills the process.
+The TLA+ specification can only follow runs in which every node that is named was added, each membership change adds or removes one node, and no node starts as a learner, uses prevote, gets a message twice or a snapshot sent by hand, or restarts.` + tlaDetails() + `
 
-A command may print up to 8 MiB and a script up to 64 MiB; a command that would print more fails.
-
-Under go run, -tla builds this program again with the library's own build tag, which takes longer. The specification can only
-follow runs in which every node that is named was added, each membership change adds or removes one node, and no node starts
-as a learner, uses prevote, gets a message twice or a snapshot sent by hand, or restarts.
+Exit status: 0 if the scripts do what they say, 1 if they don't or if something failed, 2 if a script or the command line cannot be understood (then nothing was run), 130 after an interrupt (then nothing more is printed or rewritten).
 `
 
 // standardInput is the argument that stands for standard input, as in other commands.
 const standardInput = "-"
 
 func preparePlay(flags *flag.FlagSet) work {
-	language := flags.Bool("language", false, "print the reference of the script language; run nothing")
+	language := flags.Bool("language", false, "print the reference of the script language, or only the topics that the arguments name: a verb, a word of a condition, a break, config, or a section such as conditions")
 	words := flags.Bool("words", false, "print a lesson's texts as a form for translators to fill in; run nothing")
 	lesson := flags.Bool("lesson", false, "check lessons against their own runs and list the mistakes instead of printing the lessons")
 	why := flags.Bool("why", false, "explain each event below its output, in the same words as the page")
+	prose := flags.Bool("read", false, "print only the texts and questions, with their values filled in; with -why, also the explanations")
 	rewrite := flags.Bool("rewrite", false, "write the actual outputs into the files instead of printing them")
 	chosen := make([]*bool, len(forms))
 	for i, form := range forms {
 		chosen[i] = flags.Bool(form.name, false, "instead of the script, print the run as "+form.summary)
 	}
 	return func(ctx context.Context, args []string, stdout, stderr io.Writer) error {
-		if *language && (len(args) > 0 || flags.NFlag() > 1) {
-			return usageError("-language takes no files and no other flags")
+		if *language && flags.NFlag() > 1 {
+			return usageError("-language takes no other flags")
 		}
 		if *language {
-			_, err := io.WriteString(stdout, script.Reference())
-			return err
+			return printLanguage(stdout, args)
 		}
-		p := player{stdin: os.Stdin, stdout: stdout, stderr: stderr, why: *why, rewrite: *rewrite, words: *words, lesson: *lesson}
+		p := player{stdin: os.Stdin, stdout: stdout, stderr: stderr, why: *why, prose: *prose, rewrite: *rewrite, words: *words, lesson: *lesson}
 		for i, wanted := range chosen {
 			switch {
 			case *wanted && p.form != nil:
@@ -77,6 +76,7 @@ type player struct {
 	stdin          io.Reader
 	stdout, stderr io.Writer
 	why, rewrite   bool
+	prose          bool // -read
 	words, lesson  bool
 	form           *form             // nil: print scripts with their outputs
 	texts          map[string]string // what the files contained when they were read
@@ -95,6 +95,8 @@ func (p player) play(ctx context.Context, files []string) error {
 		return usageError("-words takes one lesson and no other flags")
 	case p.lesson && (p.rewrite || p.form != nil || p.why || p.words):
 		return usageError("-lesson takes lessons and no other flags")
+	case p.prose && (p.rewrite || p.form != nil || p.words || p.lesson):
+		return usageError("-read can only be combined with -why")
 	case p.why && p.rewrite:
 		return usageError("-why and -rewrite cannot be combined: files hold outputs, not explanations")
 	case p.why && p.form != nil:
@@ -112,6 +114,9 @@ func (p player) play(ctx context.Context, files []string) error {
 	for i, name := range files {
 		if p.rewrite && name == standardInput {
 			return usageError("-rewrite cannot rewrite standard input")
+		}
+		if _, builtIn := builtInLesson(name); p.rewrite && builtIn && !exists(name) {
+			return usageError("-rewrite cannot rewrite the built-in lesson %s", name)
 		}
 		parsed, err := reader.read(ctx, name)
 		if err != nil {
@@ -186,20 +191,16 @@ func (p player) one(ctx context.Context, name string, parsed *script.File) (diff
 		bar.event(events)
 		return ctx.Err()
 	})
-	result := runner.Run()
+	play := (*script.Runner).Run
+	if p.prose {
+		play = readThrough
+	}
+	result := play(runner)
 	bar.end()
 	if runner.Stopped() != nil {
 		return false, fmt.Errorf("%s: %w", name, errInterrupted)
 	}
-	if !p.rewrite && p.form == nil && !parsed.States() && !script.IsSaved([]byte(p.texts[name])) {
-		fmt.Fprintf(p.stderr, "%s: note: nothing to check: the script has no outputs and no expect (-rewrite adds the outputs)\n", name)
-	}
-	for _, note := range parsed.Notes() {
-		fmt.Fprintf(p.stderr, "%s:%d: note: %s\n", name, note.Line, note.Text)
-	}
-	for _, v := range runner.Unasked() {
-		fmt.Fprintf(p.stderr, "%s: note: %v is violated: %s\n", name, v.Property, v.Reason)
-	}
+	p.note(name, parsed, runner)
 	for _, d := range result.Differences {
 		// -rewrite updates the outputs, so it doesn't report those that differ.
 		if d.Err == nil && p.rewrite {
@@ -224,6 +225,27 @@ func (p player) one(ctx context.Context, name string, parsed *script.File) (diff
 	return differs, err
 }
 
+// note prints what a script's author should know after it has run: what it doesn't check, and what is wrong although it
+// doesn't ask.
+func (p player) note(name string, parsed *script.File, runner *script.Runner) {
+	if !p.rewrite && !p.prose && p.form == nil && !parsed.States() && !script.IsSaved([]byte(p.texts[name])) {
+		fmt.Fprintf(p.stderr, "%s: note: nothing to check: the script has no outputs and no expect (-rewrite adds the outputs)\n", name)
+	}
+	for _, note := range parsed.Notes() {
+		fmt.Fprintf(p.stderr, "%s:%d: note: %s\n", name, note.Line, note.Text)
+	}
+	for _, v := range runner.Unasked() {
+		fmt.Fprintf(p.stderr, "%s: note: %v is violated: %s\n", name, v.Property, v.Reason)
+	}
+	checker := runner.History().Observer().(*check.Checker)
+	if err := checker.Judged().Undecided; err != nil {
+		fmt.Fprintf(p.stderr, "%s: note: %v\n", name, err)
+	}
+	if !checker.JudgesAnswers() && !parsed.Interaction { // etcd/raft's scripts have no answers.
+		fmt.Fprintf(p.stderr, "%s: note: %v is not checked: the state machine is not the key-value store\n", name, check.Linearizability)
+	}
+}
+
 // unlessInterrupted runs a function that can't watch ctx itself. If ctx is cancelled, it returns without waiting for the
 // function, since the process is about to end.
 func unlessInterrupted(ctx context.Context, name string, do func() error) error {
@@ -240,10 +262,10 @@ func unlessInterrupted(ctx context.Context, name string, do func() error) error 
 // keep writes a script back to its file if its outputs have changed. It returns an error if somebody has edited the file since
 // it was read, or if the new text would be too long to be read again.
 func (p player) keep(name, content string) error {
-	switch now, err := os.ReadFile(name); {
-	case err != nil || string(now) == content:
+	switch now, err := readText(name, nil); {
+	case err != nil || now == content:
 		return err
-	case string(now) != p.texts[name]:
+	case now != p.texts[name]:
 		return fmt.Errorf("%s was edited while it was played, so it was not rewritten", name)
 	case len(content) > script.BytesMax:
 		return fmt.Errorf("%s would have %d bytes with its outputs (legal: up to %d), so it was not rewritten (log-level WARN or NONE prints less)",
@@ -254,92 +276,4 @@ func (p player) keep(name, content string) error {
 	}
 	fmt.Fprintf(p.stdout, "%s rewritten\n", name)
 	return nil
-}
-
-// read reads and parses one file. All its errors but an interrupt lead to exit status 2, since nothing has run yet.
-func (p player) read(ctx context.Context, name string) (*script.File, error) {
-	if of, is := strings.CutSuffix(name, wordsSuffix); is {
-		return nil, usageError("%s is a list of words, not a script; the build and go test ./tools/words check it against %s", name, original(of))
-	}
-	var text string
-	err := unlessInterrupted(ctx, name, func() (err error) {
-		text, err = readText(name, p.stdin)
-		return err
-	})
-	switch {
-	case errors.Is(err, errInterrupted):
-		return nil, err
-	case err != nil:
-		return nil, usageError("%v", err)
-	}
-	if strings.TrimSpace(text) == "" {
-		return nil, usageError("%s is empty", name)
-	}
-	if p.texts != nil {
-		p.texts[name] = text
-	}
-	if script.IsSaved([]byte(text)) {
-		if p.rewrite || p.lesson || p.words {
-			return nil, usageError("%s is a saved run; -rewrite, -lesson and -words take scripts", name)
-		}
-		var run *script.File
-		err := unlessInterrupted(ctx, name, func() (err error) {
-			run, err = scriptOf(name, text, p.stderr)
-			return err
-		})
-		switch {
-		case errors.Is(err, errInterrupted):
-			return nil, err
-		case err != nil:
-			return nil, usageError("%s: %v", name, err)
-		}
-		return run, nil
-	}
-	parsed, err := script.Parse(text)
-	if err == nil && !p.lesson {
-		err = parsed.CheckVersion()
-	}
-	if err != nil {
-		hint := ""
-		if p.lesson && script.IsInteraction(text) {
-			hint = " (" + script.WithoutVersion + ")"
-		}
-		if at, is := errors.AsType[script.LineError](err); is {
-			return nil, usageError("%s:%d: %v%s", name, at.Line, at.Err, hint)
-		}
-		return nil, usageError("%s: %v%s", name, err, hint)
-	}
-	return parsed, nil
-}
-
-// wordsSuffix ends the names of word lists: page.words, and translations such as first-election.de.words.
-const wordsSuffix = ".words"
-
-// original names what a word list belongs to. name is its file name without wordsSuffix.
-func original(name string) string {
-	folder, of := filepath.Split(name)
-	of, _, _ = strings.Cut(of, ".")
-	if of == "page" {
-		return "the page"
-	}
-	return "the lesson " + folder + of + ".txt"
-}
-
-// readText reads a script or a saved run, which may be longer. Of a file that is too long, it reads one byte too many.
-func readText(name string, stdin io.Reader) (string, error) {
-	from := stdin
-	if name != standardInput {
-		file, err := os.Open(name)
-		if err != nil {
-			return "", err
-		}
-		defer file.Close()
-		from = file
-	}
-	text, err := io.ReadAll(io.LimitReader(from, script.BytesMax+1))
-	if err != nil || !script.IsSaved(text) {
-		return string(text), err
-	}
-	rest, err := io.ReadAll(io.LimitReader(from, script.SaveBytesMax-script.BytesMax))
-	return string(text) + string(rest), err
 }

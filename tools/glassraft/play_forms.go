@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"strings"
 
+	"go.etcd.io/raft/v3"
+
 	"glassraft/core"
 	"glassraft/core/export"
 	"glassraft/tools/site"
@@ -34,6 +36,14 @@ var forms = []form{
 // libraryTag is the build tag that makes the library trace itself.
 const libraryTag = "with_tla"
 
+// tlaDetails returns what the help must add about -tla.
+func tlaDetails() string {
+	if raft.StateTraceDeployed {
+		return ""
+	}
+	return " -tla builds this program again with the library's own build tag, which takes a while."
+}
+
 // withTag builds this program with the tag and runs the script in it. That program reports its own errors.
 func (p player) withTag(ctx context.Context, name string) error {
 	root, err := site.Root(ctx)
@@ -54,7 +64,7 @@ func (p player) withTag(ctx context.Context, name string) error {
 		}
 		return fmt.Errorf("-%s: go build -tags %s: %w", p.form.name, libraryTag, err)
 	}
-	play := exec.CommandContext(ctx, program, "play", "-"+p.form.name, name)
+	play := exec.CommandContext(ctx, program, "play", "-"+p.form.name, "--", name)
 	play.Stdin, play.Stdout, play.Stderr = strings.NewReader(p.texts[name]), p.stdout, p.stderr
 	err = play.Run()
 	if ctx.Err() != nil {

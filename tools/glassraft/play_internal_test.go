@@ -241,14 +241,16 @@ func TestPlayRefusesBadInput(t *testing.T) {
 		{"a file that is missing", []string{missing}, "open " + missing + ": no such file or directory"},
 		{"a folder", []string{filepath.Dir(missing)}, "read " + filepath.Dir(missing) + ": is a directory"},
 		{"a slip", []string{good, slip}, slip + `:2: unknown verb "camapign" (did you mean campaign?)`},
-		{"the language and more", []string{"-language", good}, "-language takes no files and no other flags"},
-		{"the language in another form", []string{"-language", "-trace"}, "-language takes no files and no other flags"},
-		{"the language and words", []string{"-language", "-words"}, "-language takes no files and no other flags"},
-		{"the language of a lesson", []string{"-lesson", "-language"}, "-language takes no files and no other flags"},
+		{"a topic with a slip", []string{"-language", "camapign"}, `-language: unknown topic "camapign" (did you mean campaign?)`},
+		{"the language in another form", []string{"-language", "-trace"}, "-language takes no other flags"},
+		{"the language and words", []string{"-language", "-words"}, "-language takes no other flags"},
+		{"the language of a lesson", []string{"-lesson", "-language"}, "-language takes no other flags"},
 		{"two forms", []string{"-trace", "-shiviz", good}, "-trace and -shiviz cannot be combined"},
 		{"a form of two scripts", []string{"-trace", good, good}, "-trace takes one script"},
 		{"a form to write back", []string{"-rewrite", "-tla", good}, "-rewrite and -tla cannot be combined"},
 		{"standard input to write back", []string{"-rewrite", "-"}, "-rewrite cannot rewrite standard input"},
+		{"a lesson to write back", []string{"-rewrite", "split-vote"}, "-rewrite cannot rewrite the built-in lesson split-vote"},
+		{"texts to write back", []string{"-read", "-rewrite", good}, "-read can only be combined with -why"},
 		{"a book", []string{large}, large + ": script of 4194305 bytes (legal: up to 4194304)"},
 	}
 	for _, test := range tests {
@@ -268,9 +270,10 @@ func TestPlayShowsItsUsage(t *testing.T) {
 	require.Equal(t, statusOK, run(t.Context(), []string{"play", "-h"}, &out, &errs))
 	require.Contains(t, out.String(), "glassraft play: run scripts")
 	require.Contains(t, out.String(), "usage: go run ./tools/glassraft play [flags] FILE...\n")
-	require.Contains(t, out.String(), "2 if a script or the command line\ncannot be understood (then nothing was run), 130 after an interrupt")
-	require.Contains(t, out.String(), "uses prevote, gets a message twice")
-	require.Contains(t, out.String(), fmt.Sprintf("A command may print up to %d MiB", script.OutputBytesMax>>20))
+	text := strings.Join(strings.Fields(out.String()), " ")
+	require.Contains(t, text, "2 if a script or the command line cannot be understood (then nothing was run), 130 after an interrupt")
+	require.Contains(t, text, "uses prevote, gets a message twice")
+	require.Contains(t, text, fmt.Sprintf("A command may print up to %d MiB", script.OutputBytesMax>>20))
 	require.Empty(t, errs.String())
 }
 
@@ -278,7 +281,8 @@ func TestPlayPrintsTheLanguage(t *testing.T) {
 	t.Parallel()
 	var out, errs strings.Builder
 	require.Equal(t, statusOK, run(t.Context(), []string{"play", "-language"}, &out, &errs))
-	require.Equal(t, script.Reference(), out.String())
+	require.Equal(t, strings.Fields(script.Reference()), strings.Fields(out.String()))
+	requireWrapped(t, out.String())
 }
 
 func TestPlayReadsStandardInput(t *testing.T) {

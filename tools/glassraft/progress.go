@@ -17,7 +17,10 @@ type progress struct {
 
 // newProgress returns a progress that prints nothing unless to is a terminal.
 func newProgress(name string, to io.Writer) *progress {
-	p := &progress{name: name}
+	p := &progress{name: escaped(name)}
+	if e, ok := to.(*escaper); ok {
+		to = e.to // The line is overwritten with control characters of our own.
+	}
 	if file, ok := to.(*os.File); ok {
 		if info, err := file.Stat(); err == nil && info.Mode()&os.ModeCharDevice != 0 {
 			p.to = to

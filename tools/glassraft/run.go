@@ -6,6 +6,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"os"
 	"strings"
 
 	"glassraft/core/script"
@@ -24,7 +25,9 @@ type subcommand struct {
 	name      string
 	arguments string // For the usage line. If it is empty, no arguments may follow the flags.
 	summary   string // one line, without a full stop
-	details   string // printed below the flags in the subcommand's help; may be empty
+	examples  []example
+	first     []string // the flags that the help lists first; the others follow in alphabetical order
+	details   string   // printed below the flags in the subcommand's help; may be empty
 	// prepare declares the flags and returns the work to do once they are parsed.
 	prepare func(flags *flag.FlagSet) work
 }
@@ -35,13 +38,34 @@ type work func(ctx context.Context, args []string, stdout, stderr io.Writer) err
 
 // subcommands is in the order of the help.
 var subcommands = []subcommand{
-	{name: "serve", summary: "serve the page on this machine", prepare: prepareServe},
-	{name: "build", summary: "write the page into a folder that any web server can serve", prepare: prepareBuild},
-	{name: "play", arguments: "FILE...", summary: "run scripts and print what each command did; - reads standard input", details: playDetails, prepare: preparePlay},
-	{name: "find", arguments: "CONDITION...", summary: "look for a run in which a condition holds, and print the run as a script", details: findDetails, prepare: prepareFind},
-	{name: "logs", arguments: "FILE...", summary: "explain what happened in an etcd cluster, from the logs of its members", details: logsDetails, prepare: prepareLogs},
-	{name: "bench", summary: "measure the engine against the bare library, and the speed of find", prepare: prepareBench},
-	{name: "version", summary: "print the versions of this program, the library and Go", prepare: prepareVersion},
+	{
+		name: "serve", summary: "serve the page on this machine", prepare: prepareServe, first: []string{"open"},
+		examples: []example{{"serve -open", "open the page in your browser"}},
+	},
+	{
+		name: "build", summary: "write the page into a folder that any web server can serve", prepare: prepareBuild, first: []string{"o", "single"},
+		examples: []example{{"build -o dist", "write the site into the folder dist"}, {"build -single glassraft.html", "write one file that opens without a server"}},
+	},
+	{
+		name: "play", arguments: "FILE...", summary: "run scripts and print what each command did; - reads standard input", prepare: preparePlay,
+		examples: playExamples, first: []string{"why", "read", "rewrite", "language", "lesson", "words"}, details: playDetails,
+	},
+	{
+		name: "find", arguments: "CONDITION...", summary: "look for a run in which a condition holds, and print the run as a script", prepare: prepareFind,
+		examples: findExamples, first: findFlags, details: findDetails,
+	},
+	{
+		name: "logs", arguments: "FILE...", summary: "explain what happened in an etcd cluster, from the logs of its members", prepare: prepareLogs,
+		examples: logsExamples, details: logsDetails,
+	},
+	{
+		name: "bench", summary: "measure the engine against the bare library, and the speed of find", prepare: prepareBench,
+		examples: []example{{"bench", "measure the engine; this takes a few minutes"}, {"bench -figure16", "measure how long elections take"}},
+	},
+	{
+		name: "version", summary: "print the versions of this program, the library and Go", prepare: prepareVersion,
+		examples: []example{{"version", "print what a bug report should include"}},
+	},
 }
 
 // errUsage marks errors in the command line or an input file, as opposed to failed work.
@@ -65,14 +89,18 @@ func (e *wrongUsage) Unwrap() error { return errUsage }
 
 // run executes the command line until the work is done or ctx is cancelled, and returns the exit status.
 func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
+	stdout, stderr = &escaper{to: stdout}, &escaper{to: stderr}
 	if len(args) == 0 {
 		printHelp(stderr)
 		return statusUsage
 	}
 	switch args[0] {
 	case "help", "-h", "-help", "--help":
-		printHelp(stdout)
-		return statusOK
+		if len(args) == 1 || args[1] == "help" || strings.HasPrefix(args[1], "-") {
+			printHelp(stdout)
+			return statusOK
+		}
+		args = []string{args[1], "-h"}
 	case "-version", "--version":
 		args = append([]string{"version"}, args[1:]...)
 	}
@@ -96,17 +124,20 @@ func (s subcommand) run(ctx context.Context, args []string, stdout, stderr io.Wr
 	flags.SetOutput(io.Discard) // Otherwise the flag package would print the usage with each error.
 	do := s.prepare(flags)
 
-	err := flags.Parse(args)
+	args, err := parseFlags(flags, args)
 	switch {
 	case errors.Is(err, flag.ErrHelp):
 		s.printUsage(stdout, flags)
 		return statusOK
 	case err != nil:
 		err = usageError("%v", err)
-	case s.arguments == "" && flags.NArg() > 0:
-		err = usageError("unexpected argument %q", flags.Arg(0))
+	case s.arguments == "" && len(args) > 0:
+		err = usageError("unexpected argument %q", args[0])
 	default:
-		err = do(ctx, flags.Args(), stdout, stderr)
+		err = do(ctx, args, stdout, stderr)
+	}
+	if err != nil && ctx.Err() != nil && !errors.Is(err, errInterrupted) {
+		err = errInterrupted // Whatever failed, such as a child process, did so because of the signal.
 	}
 	switch {
 	case errors.Is(err, errSaid):
@@ -124,20 +155,37 @@ func (s subcommand) run(ctx context.Context, args []string, stdout, stderr io.Wr
 	return statusOK
 }
 
-func (s subcommand) printUsage(w io.Writer, flags *flag.FlagSet) {
-	fmt.Fprintf(w, "glassraft %s: %s\n\nusage: %s %s\n", s.name, s.summary, programName(),
-		strings.TrimSpace(s.name+" [flags] "+s.arguments))
-	flags.SetOutput(w)
-	flags.PrintDefaults()
-	if s.details != "" {
-		fmt.Fprintf(w, "\n%s", s.details)
+// parseFlags parses flags before, between and after the other arguments, and returns those. Everything after -- is such
+// an argument. After the first one, so is the name of an existing file, even if it begins with a dash.
+func parseFlags(flags *flag.FlagSet, args []string) (others []string, err error) {
+	for len(args) > 0 {
+		next := args[0]
+		if next == "--" {
+			return append(others, args[1:]...), nil
+		}
+		if next == standardInput || !strings.HasPrefix(next, "-") || len(others) > 0 && exists(next) {
+			others, args = append(others, next), args[1:]
+			continue
+		}
+		words := 1
+		if f := flags.Lookup(strings.TrimLeft(next, "-")); f != nil && !isSwitch(f) {
+			words = min(2, len(args))
+		}
+		if err := flags.Parse(args[:words]); err != nil {
+			return nil, err
+		}
+		args = args[words:]
 	}
+	return others, nil
 }
 
-func printHelp(w io.Writer) {
-	fmt.Fprintf(w, "Glassraft shows the real etcd/raft library at work.\n\nusage: %s SUBCOMMAND [flags]\n\n", programName())
-	for _, s := range subcommands {
-		fmt.Fprintf(w, "  %-8s %s\n", s.name, s.summary)
-	}
-	fmt.Fprint(w, "\n-h after a subcommand shows its flags.\n")
+// isSwitch reports whether a flag takes no value.
+func isSwitch(f *flag.Flag) bool {
+	value, is := f.Value.(interface{ IsBoolFlag() bool })
+	return is && value.IsBoolFlag()
+}
+
+func exists(name string) bool {
+	_, err := os.Lstat(name)
+	return err == nil
 }

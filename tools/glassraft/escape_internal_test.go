@@ -1,0 +1,76 @@
+package main
+
+import (
+	"encoding/json"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/stretchr/testify/require"
+)
+
+func requireHarmless(t *testing.T, text string) {
+	t.Helper()
+	require.True(t, utf8.ValidString(text))
+	require.False(t, strings.ContainsFunc(text, func(r rune) bool { return unicode.IsControl(r) && r != '\n' && r != '\t' }), "%q", text)
+}
+
+func TestEscapeCodesNeverReachTheTerminal(t *testing.T) {
+	t.Parallel()
+	const code = "\x1b[32m\u009b\a"
+	const start = "glassraft 1\ntitle " + code + "\n# " + code + "\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n" +
+		"propose 1 " + code + "\npropose 1 set x " + code + "\nstabilize\nread 1 x\nstabilize\nsay {S1.value(x)}\n"
+	good, failing := written(t, start), written(t, start+"expect S1.value(x) = 1\nstatus 1\n----\n"+code+"\n")
+	for _, args := range [][]string{
+		{"play", good}, {"play", "-why", good}, {"play", "-read", good}, {"play", "-words", good}, {"play", "-shiviz", good},
+		{"play", "-trace", good}, {"play", failing}, {"find", "-from", good, `S1.value(x) = "` + code + `"`},
+		{"play", code}, {"logs", code}, {"find", "-merge", code}, {"build", "-" + code},
+	} {
+		var out strings.Builder
+		run(t.Context(), args, &out, &out)
+		requireHarmless(t, out.String())
+		require.Contains(t, out.String(), "[32m", "%q", args)
+	}
+}
+
+// Only the terminal sees escapes: a file keeps the real outputs, and they compare as they are.
+func TestOutputsWithEscapeCodesAreCompared(t *testing.T) {
+	t.Parallel()
+	name := written(t, "glassraft 1\nadd-nodes 1 voters=(1)\ncampaign 1\nstabilize\nread 1 \x1b[32m\nrun for 10ms\nadd-nodes 1 content=\x1b[32m\n")
+	run(t.Context(), []string{"play", "-rewrite", name}, io.Discard, io.Discard)
+	text, err := os.ReadFile(name)
+	require.NoError(t, err)
+	require.Contains(t, string(text), "read 1 \x1b[32m\n----\n")
+	require.Equal(t, statusOK, run(t.Context(), []string{"play", name}, io.Discard, io.Discard))
+}
+
+func TestProgressEscapesTheName(t *testing.T) {
+	t.Parallel()
+	require.Equal(t, filepath.Join("a", `\x1b[2J`), newProgress(filepath.Join("a", "\x1b[2J"), io.Discard).name)
+}
+
+func FuzzEscaper(f *testing.F) {
+	f.Add("plain \\ “text”\n\t", uint(9))
+	f.Add("\x1b]0;title\a\r\x7f\u009b\x9b\xe2\x80", uint(13))
+	f.Fuzz(func(t *testing.T, text string, cut uint) {
+		whole := escaped(text)
+		requireHarmless(t, whole)
+		require.Equal(t, whole, escaped(whole), "harmless text stays as it is")
+
+		var b strings.Builder
+		e, at := &escaper{to: &b}, cut%uint(len(text)+1)
+		for _, part := range []string{text[:at], text[at:], "\n"} {
+			_, err := io.WriteString(e, part)
+			require.NoError(t, err)
+		}
+		require.Equal(t, whole+"\n", b.String(), "a write may end inside a character")
+
+		encoded, err := json.Marshal(text)
+		require.NoError(t, err)
+		require.JSONEq(t, string(encoded), escaped(string(encoded)))
+	})
+}

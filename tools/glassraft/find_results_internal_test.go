@@ -1,0 +1,62 @@
+package main
+
+import (
+	"os"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestFindRefusesHugeResults(t *testing.T) {
+	t.Parallel()
+	name := written(t, "")
+	require.NoError(t, os.Truncate(name, resultsBytesMax+1))
+	status, _, errs := found(t, "-merge", name)
+	require.Equal(t, statusUsage, status)
+	require.Contains(t, errs, "too large for the results of a search (legal: up to 128 MiB")
+}
+
+// These have a valid checksum.
+func TestFindRefusesImpossibleResults(t *testing.T) {
+	t.Parallel()
+	for name, r := range map[string]results{
+		"billions of shards":        {Shards: 2_000_000_000},
+		"no shards":                 {},
+		"more runs than conditions": {Shards: 1, Found: make([]foundRun, 1)},
+		"fewer than no runs":        {Shards: 1, Runs: -1},
+	} {
+		r.Version = resultsVersion
+		line, err := r.line()
+		require.NoError(t, err)
+		status, _, errs := found(t, "-merge", written(t, string(line)))
+		require.Equal(t, statusUsage, status, name)
+		require.Contains(t, errs, ":1: damaged results: no search has these numbers", name)
+	}
+}
+
+func TestFindSaysWhatWasNotChecked(t *testing.T) {
+	t.Parallel()
+	saved := t.TempDir() + "/a.ndjson"
+	for _, args := range [][]string{
+		{"-runs", "3", "-config", "machine=appender", "-save", saved, "not safe"},
+		{"-merge", saved},
+	} {
+		status, _, errs := found(t, args...)
+		require.Equal(t, statusOK, status, errs)
+		require.Contains(t, errs, "note: in 3 runs, Linearizability and Exactly Once for retried requests were not checked: ")
+		require.Contains(t, errs, "not safe: never, as far as it was checked\n")
+	}
+	_, _, errs := found(t, "-depth", "2", "-config", "machine=appender", "not safe")
+	require.Contains(t, errs, "were not checked: ")
+	require.Contains(t, errs, "not safe: not within 2 events, as far as it was checked.")
+	_, _, errs = found(t, "-runs", "3", "not safe")
+	require.Contains(t, errs, "not safe: never\n")
+	require.NotContains(t, errs, "note:")
+}
+
+func TestFindSeesAConditionThatHoldsFromTheStart(t *testing.T) {
+	t.Parallel()
+	status, _, errs := found(t, "-from", "../../core/testdata/faults/removed-leader-reads-alone.txt", "not safe")
+	require.Equal(t, statusFailed, status, errs)
+	require.Contains(t, errs, "note: this holds from the start, at the end of ")
+}

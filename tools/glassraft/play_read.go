@@ -1,0 +1,72 @@
+package main
+
+import (
+	"fmt"
+	"strings"
+
+	"glassraft/core/script"
+	"glassraft/web"
+)
+
+// builtInLesson returns the text of a lesson of the course, or false if none has that name.
+func builtInLesson(name string) (text string, found bool) {
+	for _, lesson := range web.Lessons() {
+		if lesson.Name == name {
+			return lesson.Text, true
+		}
+	}
+	return "", false
+}
+
+// readThrough runs a script. The result's Text has only what a reader sees: the texts with their values filled in and, if
+// the runner explains events, the explanations between them, indented.
+func readThrough(runner *script.Runner) script.Result {
+	var result script.Result
+	var b strings.Builder
+	runner.Mute()
+	for o, more := runner.Step(); more; o, more = runner.Step() {
+		if o.Differs {
+			result.Differences = append(result.Differences, script.Difference{Line: o.Command.Line, Err: o.Err})
+		}
+		for line := range strings.Lines(o.Explanations) {
+			b.WriteString("    " + line)
+		}
+		if text := textOf(o); text != "" {
+			if b.Len() > 0 && !strings.HasSuffix(b.String(), "\n\n") {
+				b.WriteString("\n")
+			}
+			b.WriteString(text + "\n\n")
+		}
+	}
+	if b.Len() > 0 {
+		result.Text = wrapped(strings.TrimRight(b.String(), "\n") + "\n")
+	}
+	return result
+}
+
+// textOf returns what a command says to the reader; "" if it says nothing.
+func textOf(o script.Outcome) string {
+	switch a := o.Command.Action.(type) {
+	case script.Title:
+		return "# " + a.Text
+	case script.Section:
+		return "## " + a.Text
+	case script.Goal:
+		return "Goal: " + a.Text
+	case script.See:
+		return "See: " + a.Text
+	case script.Say:
+		return strings.Join(script.Say{Text: o.Said}.Paragraphs(), "\n")
+	case script.Ask:
+		text := strings.ReplaceAll(o.Said, "\n", " ")
+		for _, choice := range a.Choices {
+			mark := "-"
+			if choice.Right {
+				mark = "+"
+			}
+			text += fmt.Sprintf("\n  %s %s", mark, choice.Text)
+		}
+		return text
+	}
+	return ""
+}
