@@ -31,6 +31,7 @@ const (
 var breakTexts = [breaks]struct {
 	name   string
 	does   string // what the driver does wrong; completes "the driver ..."
+	traced string // the same in traces and outputs, whose wording never changes; if empty, does
 	rule   string // what the library requires of a driver instead
 	source string // where the library's source says so
 	needs  string // the option without which it has no effect; may be empty
@@ -43,20 +44,23 @@ var breakTexts = [breaks]struct {
 	},
 	BreakAcknowledgedBeforeWrite: {
 		name:   "acknowledged-before-write",
-		does:   "sends the answers that wait for a write before the write is done",
-		rule:   "the answers that a MsgStorageAppend carries are sent only when its writes are durable",
+		does:   "sends the responses that depend on a write before that write is done",
+		traced: "sends the answers that wait for a write before the write is done",
+		rule:   "the responses that a MsgStorageAppend carries are sent only when its writes are durable",
 		source: "raft/raft.go, Config.AsyncStorageWrites; raft/doc.go, “Usage with Asynchronous Storage Writes”",
 		needs:  "async-storage-writes",
 	},
 	BreakHardStateFirst: {
 		name:   "hard-state-first",
-		does:   "writes term, vote and commit index before the entries that they come with",
-		rule:   "entries are written first, then the HardState, or all of them at once",
+		does:   "writes the term, the vote and the commit index before the entries of the same Ready",
+		traced: "writes term, vote and commit index before the entries that they come with",
+		rule:   "entries are written first, then the HardState, or all of them at once (during membership changes, only the latter is safe)",
 		source: "raft/README.md, “Usage”, step 1",
 	},
 	BreakAppliedUnset: {
 		name:   "applied-unset",
-		does:   "does not tell raft what its state machine on disk has applied, and hands it those entries again, as new ones",
+		does:   "does not tell raft what its durable state machine has already applied, and applies those entries again",
+		traced: "does not tell raft what its state machine on disk has applied, and hands it those entries again, as new ones",
 		rule:   "a driver that restarts raft sets Applied, or raft may hand out applied entries again",
 		source: "raft/raft.go, Config.Applied",
 		needs:  "durable-machine",
@@ -69,38 +73,44 @@ var breakTexts = [breaks]struct {
 	},
 	BreakConfChangeNotApplied: {
 		name:   "confchange-not-applied",
-		does:   "takes a committed configuration change for applied without a call of ApplyConfChange",
+		does:   "treats a committed configuration change as applied without calling ApplyConfChange",
+		traced: "takes a committed configuration change for applied without a call of ApplyConfChange",
 		rule:   "ApplyConfChange is called for every configuration change that is committed",
 		source: "raft/doc.go, “First, you must read from the Node.Ready() channel”, step 3; raft/node.go, Node.ApplyConfChange",
 	},
 	BreakSnapshotOfOldMembership: {
 		name:   "snapshot-of-old-membership",
-		does:   "puts the configuration with which the node began into the snapshot, instead of the one in force",
+		does:   "puts the node's initial configuration into the snapshot instead of the current one",
+		traced: "puts the configuration with which the node began into the snapshot, instead of the one in force",
 		rule:   "a snapshot records the ConfState that the last ApplyConfChange gave",
 		source: "raft/node.go, Node.ApplyConfChange; raft/storage.go, MemoryStorage.CreateSnapshot",
 	},
 	BreakCompactedPastSnapshot: {
 		name:   "compacted-past-snapshot",
-		does:   "discards all entries that were applied, though the snapshot on disk ends before some of them",
+		does:   "discards all applied entries, although the snapshot on disk doesn't cover all of them",
+		traced: "discards all entries that were applied, though the snapshot on disk ends before some of them",
 		rule:   "a snapshot covers whatever the log has discarded: the storage makes all persisted entries available",
 		source: "raft/doc.go, “Second, all persisted log entries must be made available”; raft/storage.go, Storage.FirstIndex",
 	},
 	BreakMessagesShared: {
 		name:   "messages-shared",
-		does:   "hands raft the network’s own message, raft writes into it, and the copies still under way change with it",
+		does:   "shares a message between raft and the network, so that a change by one of them affects the other",
+		traced: "hands raft the network’s own message, raft writes into it, and the copies still under way change with it",
 		rule:   "a message that is passed to Step belongs to raft, which fills in To, replaces entries, and keeps reads until they are confirmed",
 		source: "raft/raft.go, (*raft).Step (“treat m as immutable”); stepFollower and stepLeader, case MsgProp",
 	},
 	BreakSnapshotNotReported: {
 		name:   "snapshot-not-reported",
-		does:   "does not report what became of a snapshot that it sent",
+		does:   "does not report whether a snapshot that it sent has arrived",
+		traced: "does not report what became of a snapshot that it sent",
 		rule:   "the sender of a MsgSnap calls ReportSnapshot once it has arrived or been lost",
 		source: "raft/node.go, Ready.Messages; raft/doc.go, step 2",
 	},
 	BreakResponsesOutOfOrder: {
 		name:   "responses-out-of-order",
-		does:   "does the oldest of its writes, and hands out the answers of the newest",
-		rule:   "the messages to one thread are handled in order, and each is answered when its own write is done",
+		does:   "completes its oldest write, but delivers the responses for its newest",
+		traced: "does the oldest of its writes, and hands out the answers of the newest",
+		rule:   "the messages to one thread are handled in order, and the responses to each are delivered when its own write is done",
 		source: "raft/raft.go, Config.AsyncStorageWrites; raft/doc.go, “Usage with Asynchronous Storage Writes”",
 		needs:  "async-storage-writes",
 	},

@@ -1,6 +1,7 @@
 package core
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 
@@ -245,7 +246,7 @@ func (fx Logged) AppendTrace(b []byte) []byte {
 }
 
 func (fx ContractBroken) AppendTrace(b []byte) []byte {
-	does := fx.Break.Does()
+	does := cmp.Or(breakTexts[fx.Break].traced, fx.Break.Does())
 	if fx.Emptied {
 		does = "hands raft the network’s own message, and the network empties it to use it again, though raft still holds it"
 	}
