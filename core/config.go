@@ -74,7 +74,9 @@ type Options struct {
 	// Their defaults follow the library's documentation.
 
 	// FreshSnapshots: when raft asks for a snapshot, a leader captures its machine's
-	// current state, as CockroachDB does, instead of sending the snapshot on disk.
+	// current state, as CockroachDB does, instead of sending the snapshot on disk. Without
+	// it, a leader does so only if the snapshot on disk has an old configuration, or ends
+	// before the log begins.
 	FreshSnapshots bool
 	// ReportSnapshots: the transport tells a node whether its snapshot arrived
 	// (raft.RawNode.ReportSnapshot), as the library demands.

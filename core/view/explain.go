@@ -15,7 +15,7 @@ import (
 
 // Explanation is an event in words.
 type Explanation struct {
-	Sentence string   `json:"sentence"` // one to three sentences in the present tense
+	Sentence string   `json:"sentence"` // a few sentences in the present tense
 	Source   string   `json:"source"`   // where Raft or the library states the rule; may be empty
 	Changes  []Change `json:"changes"`
 	Raft     []string `json:"raft"`  // the library's own log lines
