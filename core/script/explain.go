@@ -10,7 +10,7 @@ import "strings"
 // no explanations here: see explain_js.go.
 func (r *Runner) Explain() {
 	if !r.explains() {
-		r.printer.told = &strings.Builder{}
+		r.printer.told, r.beatsTold = &strings.Builder{}, map[string]bool{}
 	}
 }
 

@@ -27,11 +27,22 @@ func (r *Runner) explanation() func(core.Event, core.Effects) {
 		if core.Silent(e, effects) && !r.single {
 			return
 		}
-		if r.printer.brief && r.isHeartbeat(e, effects, before) {
+		beat, routine := false, false
+		if r.printer.brief {
+			beat, routine = r.heartbeat(e, effects, before)
+		}
+		if routine {
 			r.beats++
 			return
 		}
 		sentence := view.Explain(e, effects, before, r.frames.latest).Sentence
+		if beat && r.beatsTold[sentence] {
+			r.beats++
+			return
+		}
+		if beat {
+			r.beatsTold[sentence] = true
+		}
 		if r.printer.brief { // much happens, at times that nothing else shows
 			sentence = fmt.Sprintf("%v: %s", r.frames.latest.Now, sentence)
 		}
@@ -43,42 +54,45 @@ func (r *Runner) explanation() func(core.Event, core.Effects) {
 }
 
 // While a command lets many events happen, those that only keep a leader in place share one sentence:
-// they are most of a run, and all alike.
+// they are most of a run, and all alike. A heartbeat that is lost, late or confirms reads is explained,
+// but not again in the same words.
 
-// isHeartbeat reports whether an event is about a routine heartbeat or its response, and nothing else.
-// While a request waits, a heartbeat may be what it waits for.
-func (r *Runner) isHeartbeat(e core.Event, effects core.Effects, before *view.Frame) bool {
-	for i := range before.Nodes {
-		if len(before.Nodes[i].Waiting) > 0 {
-			return false
-		}
-	}
+// heartbeat reports whether an event is about a heartbeat or its response and nothing else, and whether
+// that is a routine one.
+func (r *Runner) heartbeat(e core.Event, effects core.Effects, before *view.Frame) (is, routine bool) {
 	mark := r.history.Mark(r.history.At())
 	if mark.Milestones != 0 {
-		return false
+		return false, false
 	}
+	routine = true
 	for _, fx := range effects {
 		switch fx := fx.(type) {
 		case core.TimerFired, core.ReadyTaken:
 		case core.MessageSent:
-			if !beats(fx.Message.Raft.GetType()) || len(fx.Message.Raft.GetContext()) > 0 { // it confirms reads
-				return false
+			if !beats(fx.Message.Raft.GetType()) {
+				return false, false
 			}
+			routine = routine && len(fx.Message.Raft.GetContext()) == 0 // otherwise it confirms reads
+		case core.MessageLost:
+			if !beats(fx.Message.Raft.GetType()) {
+				return false, false
+			}
+			routine = false
 		default:
-			return false
+			return false, false
 		}
 	}
 	switch e := e.(type) {
 	case core.Deliver:
 		m, _ := before.Message(e.Msg)
-		expected := m.Term == mark.Term && m.Response == (mark.Role == core.Leader)
-		return beats(mark.MsgType) && expected && m.LastRead == 0
+		is = beats(mark.MsgType)
+		routine = routine && m.Term == mark.Term && m.Response == (mark.Role == core.Leader) && m.LastRead == 0
 	case core.Tick:
-		return mark.Role == core.Leader
+		is = mark.Role == core.Leader
 	case core.Ready:
-		return true
+		is = true
 	}
-	return false
+	return is, is && routine
 }
 
 func beats(t raftpb.MessageType) bool {
@@ -94,6 +108,7 @@ func (r *Runner) tellHeartbeats() {
 		r.tell(fmt.Sprintf("Heartbeats and their responses: %d events", r.beats))
 	}
 	r.beats = 0
+	clear(r.beatsTold)
 }
 
 // tell adds an explanation to the outcome of the current command.

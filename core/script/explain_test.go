@@ -142,3 +142,15 @@ func TestHeartbeatsAreToldTogether(t *testing.T) {
 	require.Contains(t, busy, "S2 appends entry 2 (x=5)")
 	require.Contains(t, busy, "replies to the request “set x 5”: ok")
 }
+
+func TestUnusualHeartbeatsAreExplainedOnce(t *testing.T) {
+	t.Parallel()
+	parsed, err := script.Parse("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\ncut 2 1\ncut 3 1\nread 1 x\nrun for 1s\n")
+	require.NoError(t, err)
+	r, err := script.NewRunner(parsed)
+	require.NoError(t, err)
+	r.Explain()
+	_, ran, _ := strings.Cut(r.Run().Text, "\nrun for 1s\n")
+	require.Equal(t, 2, strings.Count(ran, "is lost"), ran)
+	require.Less(t, strings.Count(ran, "# "), 15, ran)
+}

@@ -28,10 +28,11 @@ type Runner struct {
 	stopped   error // why watch ended the script
 	printed   int   // the number of bytes that Step has printed
 	frames    *frameCache
-	told      int      // the size of the explanations so far; see Explain
-	sentences []string // see Outcome.Explanations
-	beats     int      // see tellHeartbeats
-	single    bool     // the current command is a single event
+	told      int             // the size of the explanations so far; see Explain
+	sentences []string        // see Outcome.Explanations
+	beats     int             // see tellHeartbeats
+	beatsTold map[string]bool // the sentences about heartbeats in the current command
+	single    bool            // the current command is a single event
 	// undecided is why the last condition could not decide whether the answers
 	// to requests are linearizable. It is nil if it could, or didn't need to.
 	undecided error
