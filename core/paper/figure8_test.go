@@ -57,6 +57,9 @@ func figure8C(t *testing.T, o core.Options) *world {
 // committed just because a majority has it. Here, an entry from a later term
 // overwrites it, and another majority accepts that.
 //
+// As in the figure, S2 has only the old entry, and S1 doesn't know that it has. The
+// last two tests of this file show that knowing of a majority changes nothing.
+//
 // The logs differ from the figure in one way: S5 has an empty entry from term 5
 // after the one from term 3, and S1 has one from term 4, which is lost.
 func TestFigure8EntryOfAnEarlierTermOnAMajorityIsOverwritten(t *testing.T) {
@@ -146,5 +149,30 @@ func TestFigure8LeaderDoesNotCountReplicasOfAnEarlierTerm(t *testing.T) {
 		w.restart(5)
 		w.campaign(5, 5)
 		require.True(t, w.campaign(5, 2, 3, 4), "four of five hold the entry of term 2, and S5 still wins")
+	})
+}
+
+// Raft paper §5.4.2. S2 acknowledges the entry from term 4, so the leader counts
+// exactly three copies of the entry from term 2, and does not commit it. S5 then
+// overwrites it without S2's vote.
+func TestFigure8LeaderCountsThreeCopiesAndDoesNotCommit(t *testing.T) {
+	inBothModes(t, func(t *testing.T, o core.Options) {
+		w := figure8C(t, o)
+		w.Do(core.Tick{Node: 1, Count: o.HeartbeatTick})
+		w.settleAmong(1, 2)
+		w.requireLogs("1 2 4", "1 2 4", "1 2", "1", "1 3")
+		var matches []uint64
+		for _, id := range coretest.IDs(5) {
+			matches = append(matches, w.Node(1).RaftStatus().Progress[uint64(id)].Match)
+		}
+		require.Equal(t, []uint64{3, 3, 2, 0, 0}, matches)
+		require.EqualValues(t, 1, w.state(1).Commit)
+
+		w.Do(core.Crash{Node: 1})
+		w.restart(5)
+		require.False(t, w.campaign(5), "term 4 was S1's")
+		require.True(t, w.campaign(5, 3, 4))
+		w.Settle()
+		w.requireLogs("1 2 4", "1 3 5", "1 3 5", "1 3 5", "1 3 5")
 	})
 }
