@@ -32,23 +32,24 @@ func TestFiguresAreReadRight(t *testing.T) {
 		return true
 	}
 	b := figure16.Defaults().Broadcast
-	round := 2*b.LatencyMax + b.Write // from a request to its answer, at most
+	round := 2*b.LatencyMax + b.Write // from a request to its response, at most
 	const ms = core.Millisecond
 
 	lesson := strings.Join(strings.Fields(lessonText(t, "random-timeouts")), " ")
 	for quote, holds := range map[string]bool{
-		"- wide: 150-300 finds a leader sooner than 150-155":                               median("150-300") < median("150-155"),
-		"+ a few ms will do: 150-155 is as quick as 150-300":                               neverSlower("150-155", "150-300"),
-		"- 0 ms will do: 150-150 is as quick as 150-155":                                   neverSlower("150-150", "150-155"),
-		"At 150-150 it's 637 ms":                                                           median("150-150") == 637,
-		"150-151, brings it down to 271 ms":                                                median("150-151") == 271,
-		"- yes: each one is quicker than the one before":                                   median("12-24") < median("25-50"),
-		"+ only up to a point: 12-24 is no quicker than 25-50":                             median("12-24") >= median("25-50") && median("25-50") < median("50-100"),
-		"- no: 100-200 is already slower than 150-300":                                     median("100-200") > median("150-300"),
-		"takes about fifteen milliseconds, mostly spent writing to disk":                   round >= 14*ms && round <= 16*ms && 2*b.Write > round,
-		"In the paper's own measurements, 12-24 was still the quickest range of all":       published["12-24"] == "mean 35, max 152",
-		"With 12-24, other nodes run out of time before the first candidate has its votes": round >= 12*ms && round <= 24*ms,
-		"In the paper's own tests, that took more than ten seconds":                        published["150-150"] == "all above 10000",
+		"- wide: 150-155 is slower than 150-300":                                     median("150-300") < median("150-155"),
+		"+ a few ms: 150-155 is as quick as 150-300":                                 neverSlower("150-155", "150-300"),
+		"- no width: 150-150 is as quick as 150-155":                                 neverSlower("150-150", "150-155"),
+		"At 150-150 it's 637 ms":                                                     median("150-150") == 637,
+		"150-151, brings it down to 271 ms":                                          median("150-151") == 271,
+		"a wider range helps more: 150-175 is quicker than 150-155":                  median("150-175") < median("150-155"),
+		"- yes: each one is quicker than the one before":                             median("12-24") < median("25-50"),
+		"+ up to a point: 12-24 is no quicker than 25-50":                            median("12-24") >= median("25-50") && median("25-50") < median("50-100"),
+		"- no: 100-200 is already slower than 150-300":                               median("100-200") > median("150-300"),
+		"take about fifteen milliseconds, mostly spent writing to disk":              round >= 14*ms && round <= 16*ms && 2*b.Write > round,
+		"In the paper's own measurements, 12-24 was still the quickest range of all": published["12-24"] == "mean 35, max 152",
+		"With 12-24, other nodes time out before the first candidate has its votes":  round >= 12*ms && round <= 24*ms,
+		"In the paper's own tests, that took more than ten seconds":                  published["150-150"] == "all above 10000",
 	} {
 		require.Contains(t, lesson, quote)
 		require.Equal(t, !strings.HasPrefix(quote, "- "), holds, quote)

@@ -1,0 +1,155 @@
+package lessons_test
+
+import (
+	"os/exec"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core/script"
+	"glassraft/web"
+)
+
+// asides lists what lessons say about runs that they don't show, each with such a run.
+var asides = []struct {
+	lesson, quote string
+	from          string // the run begins like the lesson, up to this line; "" if it has its own beginning
+	run           string
+}{
+	{"a-write", "If a client asks it for x, S2 checks with S1 and catches up before it replies", "run until every.value(x) = 5", `
+read 2 x
+process-ready 2
+expect S2.outcome = pending and S2.value(x) = none and in-flight(MsgReadIndex) = 1
+stabilize
+expect S2.answer = 5`},
+
+	{"lease", "won't vote for anyone else, unless they restart", "section A clock that is right", `
+partition 1 | 2,3
+campaign 3
+stabilize
+expect S2.vote = S1
+crash 2
+restart 2
+campaign 3
+stabilize
+propose 3 set x 2
+stabilize
+read 1 x
+stabilize
+expect S3.answer = ok and S1.answer = 1 and violated(Linearizability) = 1`},
+
+	{"broken-triangle", "there, S2 would have ignored S1", "", `
+add-nodes 3 voters=(1,2,3) checkquorum=true
+campaign 3
+stabilize
+cut 1 3
+cut 3 1
+run for 5s
+expect S1.role = candidate and S2.leader = S3 and S2.term = 1 and leaders = 1`},
+
+	{"remove-the-leader", "With only one voter left, it would even serve reads without asking anyone, so they could be stale", "", `
+add-nodes 2 voters=(1,2)
+campaign 1
+stabilize
+propose 1 set x 1
+propose-conf-change 1 r1
+stabilize
+partition 1 | 2
+campaign 2
+stabilize
+propose 2 set x 2
+stabilize
+read 1 x
+stabilize
+expect S2.answer = ok and S1.answer = 1 and violated(Linearizability) = 1 and mistakes = 0`},
+
+	{"joint-consensus", "Leave its transition at “auto”: with any other, this library panics on every node", "propose-conf-change 3", `
+propose-conf-change 3 transition=explicit
+run for 1s
+expect every.panic != none and mistakes = 0`},
+
+	{"lost-and-torn", "a torn write during two membership changes can lose a confirmed write", "", twoChanges + `
+crash 2 how=torn keep=2` + electionAfterTwoChanges + `
+expect violated(Leader Completeness) > 0 and mistakes = 0`},
+
+	// Term and vote are on S2's disk all along, so it doesn't help to write them before the entries.
+	{"hard-state-first", "If the entries hold two membership changes and the commit index is lost", "", twoChanges + `
+expect S2.saved-term = S2.term and S2.saved-vote = S2.vote
+crash 2 how=torn keep=2
+expect S2.last = 3 and S2.saved-commit = 1` + electionAfterTwoChanges + `
+expect leader = S2 and S2.value(x) = none and violated(Leader Completeness) > 0`},
+
+	// An atomic write leaves nothing, or everything.
+	{"hard-state-first", "save each Ready in one atomic write", "", twoChanges + `
+crash 2 how=lost` + electionAfterTwoChanges + `
+expect S2.role != leader and safe`},
+	{"hard-state-first", "save each Ready in one atomic write", "", twoChanges + `
+crash 2 how=clean` + electionAfterTwoChanges + `
+expect S2.role != leader and safe`},
+}
+
+// twoChanges ends when S2 is about to write two membership changes, and the commit index that covers them.
+const twoChanges = `
+add-nodes 3 voters=(1,2,3)
+campaign 1
+stabilize
+add-nodes 2
+propose-conf-change 1 v4
+stabilize 1 3 4
+tick-heartbeat 1
+stabilize 1 3 4
+propose-conf-change 1 v5
+stabilize 1 3 4 5
+tick-heartbeat 1
+stabilize 1 3 4 5
+deliver-msgs 2 type=MsgApp`
+
+// electionAfterTwoChanges commits a write without S2 and S3, and then lets S2 ask S3 for its vote.
+const electionAfterTwoChanges = `
+deliver-msgs drop=(2)
+propose 1 set x 1
+stabilize 1 4 5
+deliver-msgs drop=(2,3)
+expect S1.answer = ok
+restart 2
+stabilize 2
+campaign 2
+stabilize 2 3`
+
+func TestAsidesAreTrue(t *testing.T) {
+	t.Parallel()
+	for _, a := range asides {
+		t.Run(a.lesson, func(t *testing.T) {
+			t.Parallel()
+			lesson := lessonText(t, a.lesson)
+			require.True(t, strings.Contains(strings.Join(strings.Fields(lesson), " "), a.quote), "the lesson doesn't say %q", a.quote)
+			beginning := "glassraft 1"
+			if a.from != "" {
+				var found bool
+				beginning, _, found = strings.Cut(lesson, "\n"+a.from+"\n")
+				require.True(t, found, a.from)
+			}
+			file, err := script.Parse(beginning + a.run + "\n")
+			require.NoError(t, err)
+			result, err := script.Run(file)
+			require.NoError(t, err)
+			require.Empty(t, result.Differences)
+		})
+	}
+}
+
+// A lesson that reports a fault of the library names the version that runs it.
+func TestLessonsNameTheVersionOfTheLibrary(t *testing.T) {
+	t.Parallel()
+	version, err := exec.Command("go", "list", "-m", "-f", "{{.Version}}", "go.etcd.io/raft/v3").Output()
+	require.NoError(t, err)
+	named := regexp.MustCompile(`etcd/raft\s+(v[\d.]*\d)`)
+	require.Regexp(t, named, lessonText(t, "vote-for-a-lost-log"))
+	for _, l := range web.Lessons() {
+		for _, match := range named.FindAllStringSubmatch(l.Text, -1) {
+			require.Equal(t, strings.TrimSpace(string(version)), match[1], "%s: check whether the library still has this fault", l.Name)
+		}
+	}
+}
