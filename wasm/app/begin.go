@@ -1,6 +1,7 @@
 package app
 
 import (
+	"errors"
 	"strings"
 
 	"glassraft/core/script"
@@ -187,7 +188,8 @@ func (m *Model) canReopen(lesson string) bool {
 }
 
 // reopenLesson opens the lesson of a run that has no events of its own, at the same step and
-// event. If the lesson has changed since and this fails, the caller opens the run instead.
+// event. It returns an error if the lesson's events have changed since; the caller then opens
+// the run instead.
 func (m *Model) reopenLesson(run keep.Saved) error {
 	if err := m.openLesson(run.Lesson); err != nil {
 		return err
@@ -197,8 +199,14 @@ func (m *Model) reopenLesson(run keep.Saved) error {
 			return err
 		}
 	}
-	if run.Event == m.Frame.Event {
-		return nil
+	if run.Event != m.Frame.Event {
+		if err := m.seekIndex(min(run.Event, m.Total())); err != nil {
+			return err
+		}
 	}
-	return m.seekIndex(min(run.Event, m.Total()))
+	saved, err := script.Load(run.Run, nil)
+	if err == nil && saved.Fingerprint(saved.At()) != m.history.Fingerprint(m.history.At()) {
+		return errors.New("the lesson has other events now")
+	}
+	return nil
 }

@@ -102,6 +102,22 @@ func TestReloadOfALessonThatIsGone(t *testing.T) {
 	require.False(t, y.Player.IsOpen())
 }
 
+// If the lesson has other events now, its saved run still opens as it was, with a button that
+// leads to the lesson's step.
+func TestReloadOfALessonWhoseRunHasChanged(t *testing.T) {
+	t.Parallel()
+	x := newBrowser().open(t, "", "lesson.two-leaders.4")
+	hash, event, total := x.TraceHash(), x.Frame.Event, x.Total()
+	x.close()
+	x.browser.runs[x.run] = replaceOnce(t, x.browser.runs[x.run], "two-leaders", "three-leaders")
+	y := x.browser.open(t, x.run, "")
+	y.same(hash, event, total)
+	back := y.Banner.Buttons[0].Act
+	y.act(back.ID, back.Arg)
+	require.Equal(t, "Three leaders at once", y.Player.Title())
+	require.Equal(t, 4, y.Player.Read().Step)
+}
+
 func replaceOnce(t *testing.T, text, old, with string) string {
 	t.Helper()
 	before, after, found := strings.Cut(text, old)
