@@ -26,7 +26,7 @@ func Accounts(sources []Source) ([]*recording.Account, error) {
 		}
 	}
 	if len(all) == 0 {
-		return nil, errors.Join(append(r.broken, ErrNoRaft)...)
+		return nil, errors.Join(append(r.broken[:min(len(r.broken), missingMax)], ErrNoRaft)...)
 	}
 	addQuotes(all, sources)
 	return all, nil
@@ -36,15 +36,16 @@ func Accounts(sources []Source) ([]*recording.Account, error) {
 // called etcd.log. fileNames must keep these names, because addQuotes finds the lines by them.
 func named(sources []Source) []Source {
 	all := make([]Source, len(sources))
-	taken := map[string]bool{}
+	taken, twins := map[string]bool{}, map[string]int{}
 	for i, s := range sources {
 		base := path.Base(quote.Visible(s.Name))
 		for strings.HasSuffix(base, ".gz") { // A log may be packed twice.
 			base = strings.TrimSuffix(base, ".gz")
 		}
 		s.Name = base
-		for n := 2; taken[s.Name]; n++ {
-			s.Name = fmt.Sprintf("%s (%d)", base, n)
+		for taken[s.Name] {
+			twins[base]++
+			s.Name = fmt.Sprintf("%s (%d)", base, twins[base]+1)
 		}
 		taken[s.Name] = true
 		all[i] = s
@@ -127,7 +128,7 @@ func addQuotes(accounts []*recording.Account, sources []Source) {
 			cite(a.Recording.Moments[i].Lines)
 		}
 	}
-	for _, s := range sources {
+	for _, s := range sources[:min(len(sources), filesMax)] {
 		_ = s.read(func(from io.Reader) error { // If this fails, the report says so.
 			record.Lines(from, func(number int, text []byte) bool {
 				line := Line{File: s.Name, Number: number}

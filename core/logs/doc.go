@@ -5,7 +5,7 @@
 // whom, which processes and disks failed. It draws nothing, and it never guesses silently:
 // each Claim names the lines that prove it, or says that it is a guess.
 //
-// Read story.go first (the steps), then reader.go (files), streams.go (who wrote what), runs.go
+// Read story.go first (the steps), then reader.go (files), limits.go, streams.go (who wrote what), runs.go
 // (processes), clocks.go, elections.go, absences.go, gaps.go and outages.go (what happened), report.go (the
 // parts of a report) and write_summary.go (its first sentences; the other write_*.go have the rest).
 // remarks.go (worrying lines), accounted.go (which of them the report explains) and unexplained.go (the

@@ -164,13 +164,37 @@ func (s *story) findReigns() {
 		}
 	}
 	slices.SortStableFunc(s.reigns, func(a, b *reign) int { return cmp.Compare(a.term, b.term) })
+	s.findEnds()
+}
+
+// findEnds finds the lines in which leaders saw the end of their reigns.
+func (s *story) findEnds() {
+	began := map[*fact.Fact]*reign{} // by the leader's own line
+	others := map[*member][]*reign{}
 	for _, r := range s.reigns {
-		later := between(r.leader.own, r.from, s.end)
-		later = later[slices.Index(later, r.began)+1:] // times can be equal, so the place in the log counts
-		for _, f := range later {
-			if (f.Kind == fact.BecameFollower || f.Kind == fact.BecameCandidate) && f.Term >= r.term {
-				r.ended = f
-				break
+		if r.began.Member == r.leader.id && began[r.began] == nil && r.began.At == r.from {
+			began[r.began] = r // times can be equal, so the place in the log counts
+		} else {
+			others[r.leader] = append(others[r.leader], r)
+		}
+	}
+	for _, m := range s.members {
+		coming := others[m]
+		slices.SortStableFunc(coming, func(a, b *reign) int { return cmp.Compare(a.from, b.from) })
+		var open []*reign // by term
+		begin := func(r *reign) {
+			i, _ := slices.BinarySearchFunc(open, r, func(a, b *reign) int { return cmp.Compare(a.term, b.term) })
+			open = slices.Insert(open, i, r)
+		}
+		for _, f := range m.own {
+			for ; len(coming) > 0 && coming[0].from <= f.At; coming = coming[1:] {
+				begin(coming[0])
+			}
+			for ; len(open) > 0 && open[0].term <= f.Term && (f.Kind == fact.BecameFollower || f.Kind == fact.BecameCandidate); open = open[1:] {
+				open[0].ended = f
+			}
+			if r := began[f]; r != nil {
+				begin(r)
 			}
 		}
 	}

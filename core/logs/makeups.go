@@ -1,6 +1,7 @@
 package logs
 
 import (
+	"cmp"
 	"slices"
 
 	"glassraft/core/logs/internal/fact"
@@ -154,13 +155,8 @@ func (s *story) electorate() makeup {
 
 // makeupAt returns who belongs to the cluster at a moment.
 func (s *story) makeupAt(at record.Time) makeup {
-	now := s.makeups[0]
-	for _, m := range s.makeups {
-		if m.at <= at {
-			now = m
-		}
-	}
-	return now
+	next, _ := slices.BinarySearchFunc(s.makeups, at+1, func(m makeup, at record.Time) int { return cmp.Compare(m.at, at) })
+	return s.makeups[max(next-1, 0)]
 }
 
 // removed reports whether a member no longer belongs to the cluster when the logs end.
@@ -178,11 +174,4 @@ func (s *story) down(at record.Time) (absent []*absence) {
 		}
 	}
 	return absent
-}
-
-// spare returns how many more voters the cluster could have lost at a moment; below 0 it had
-// no majority.
-func (s *story) spare(at record.Time) int {
-	now := s.makeupAt(at)
-	return len(now.voters) - len(s.down(at)) - now.quorum()
 }

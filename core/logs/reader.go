@@ -13,11 +13,8 @@ import (
 // ErrNoRaft is returned if no file has a line about raft.
 var ErrNoRaft = errors.New("no line of etcd about raft (expected lines such as \"8e9e05c52164694d became leader at term 2\", in a log of etcd 2.2 or later)")
 
-// Limits for the facts that a reader keeps, so that no log can exhaust the memory.
-const (
-	factsMax  = 2_000_000
-	writesMax = 200_000 // slow writes that merge leaves alone
-)
+// writesMax limits the slow writes that merge leaves alone.
+const writesMax = 200_000
 
 // Reader reads logs and keeps what they say about raft, disks and members.
 type Reader struct {
@@ -25,8 +22,10 @@ type Reader struct {
 	streams []*stream
 	pages   [][]fact.Fact // see keep
 	writes  int           // slow writes that merge left alone
-	full    bool
-	broken  []error // why ReadAll could not read all
+	budget  budget
+	fact    fact.Fact // of the record at hand
+	partial bool      // Read has left out a part of a log
+	broken  []error   // why ReadAll could not read all
 	remarks remarks
 	orphans []*fact.Fact // of no known cluster
 	told    []*story     // what the facts mean, once somebody has asked
@@ -94,43 +93,64 @@ func (r *Reader) Missing(o Options) []Claim {
 }
 
 // Read reads one log. Logs of several members may come in any order, also in one file. It
-// returns an error if reading fails; what was read before that still counts.
-func (r *Reader) Read(name string, from io.Reader) error {
+// returns an error if reading fails or the logs exceed a limit; what was read before that still counts.
+func (r *Reader) Read(name string, from io.Reader) (err error) {
 	name = quote.Visible(name)
 	if r.told != nil {
 		return fmt.Errorf("%s: read all logs before the first report", name)
 	}
+	defer func() { r.partial = r.partial || err != nil }()
 	index := len(r.files)
+	if index == filesMax {
+		return fmt.Errorf("%s: %w", name, tooMany(filesMax, "files"))
+	}
 	r.files = append(r.files, file{name: name})
 	file := &r.files[index]
-	var f, stray fact.Fact
 	records := record.NewReader(from)
 	records.Stray = func(rec *record.Record) {
-		fact.Match(rec, &stray)
-		r.judge(rec, &stray, origin{index, noStream})
+		fact.Match(rec, &r.fact)
+		r.judge(rec, &r.fact, origin{index, noStream})
 	}
 	writers := map[string]*stream{}
+	defer func() { file.lines, file.foreign = records.Lines, records.Foreign }()
 	for records.Next() {
-		rec := &records.Record
-		is := fact.Match(rec, &f)
-		s := writers[rec.Writer]
-		if s == nil || s.jumpsBack(rec) {
-			s = &stream{file: index, index: len(r.streams), writer: rec.Writer}
-			r.streams, writers[rec.Writer] = append(r.streams, s), s
-		}
-		s.see(rec, f.Kind)
-		if is {
-			file.facts++
-		}
-		r.judge(rec, &f, origin{index, s.index})
-		if (is || f.Remark > 0) && !r.merge(s, &f) {
-			r.keep(s, f)
+		if err := r.take(&records.Record, writers); err != nil {
+			return fmt.Errorf("%s: line %d: %w", name, records.Record.Line, err)
 		}
 	}
-	file.lines, file.foreign = records.Lines, records.Foreign
 	if err := records.Err(); err != nil {
 		return fmt.Errorf("%s: line %d: %w", name, records.Lines+1, quote.Error(err))
 	}
+	return nil
+}
+
+// take keeps what a record of the last file says. writers are the latest streams of that file. It returns an
+// error if the record exceeds a limit.
+func (r *Reader) take(rec *record.Record, writers map[string]*stream) error {
+	index, f := len(r.files)-1, &r.fact
+	is := fact.Match(rec, f)
+	if r.budget.runs >= runsMax {
+		return tooMany(runsMax, "starts of etcd and jumps back in time")
+	}
+	s := writers[rec.Writer]
+	if s == nil || s.jumpsBack(rec) {
+		s = &stream{file: index, index: len(r.streams), writer: rec.Writer}
+		r.streams, writers[rec.Writer] = append(r.streams, s), s
+	}
+	runs := len(s.runs)
+	s.see(rec, f.Kind)
+	r.budget.runs += len(s.runs) - runs
+	if is {
+		r.files[index].facts++
+	}
+	r.judge(rec, f, origin{index, s.index})
+	if !is && f.Remark == 0 || r.merge(s, f) {
+		return nil
+	}
+	if err := r.budget.spend(f); err != nil {
+		return err
+	}
+	r.keep(s, *f)
 	return nil
 }
 
@@ -141,10 +161,6 @@ const pageFacts = 4096
 func (r *Reader) keep(s *stream, f fact.Fact) {
 	last := len(r.pages) - 1
 	if last < 0 || len(r.pages[last]) == pageFacts {
-		if len(r.pages)*pageFacts >= factsMax {
-			r.full = true
-			return
-		}
 		r.pages = append(r.pages, make([]fact.Fact, 0, pageFacts))
 		last++
 	}

@@ -43,7 +43,7 @@ func (r *Reader) Script(term uint64, o Options) (string, error) {
 	if len(known) == 0 {
 		return "", ErrNoElection
 	}
-	return "", fmt.Errorf("%w in term %d (the logs have terms %s)", ErrNoElection, term, strings.Join(known, ", "))
+	return "", fmt.Errorf("%w in term %d (the logs have terms %s)", ErrNoElection, term, strings.Join(firstAndLast(known), ", "))
 }
 
 // gapBefore returns the gap that the winner of a term ended. Before the first leader there is

@@ -28,6 +28,7 @@ type story struct {
 	absences  []*absence  // by time
 	lonely    []*lonely   // by time
 	makeups   []makeup    // by time
+	margins   []margin    // by time
 	gaps      []*gap      // by time
 	outages   []*outage   // by time
 
@@ -71,6 +72,7 @@ func (r *Reader) stories() []*story {
 		s.findReigns()
 		s.findMakeups()
 		s.findAbsences()
+		s.findMargins()
 		s.findLonely()
 		s.findGaps()
 		s.findOutages()

@@ -113,6 +113,7 @@ func (r *Reader) tellWorries(ofEtcd []bool) {
 			s.start, s.end = cmp.Or(s.start, stream.now), max(s.end, stream.now)
 		}
 		s.findMakeups()
+		s.findMargins()
 		r.told = []*story{s}
 	}
 	r.told[0].worries = true

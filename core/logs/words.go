@@ -88,6 +88,17 @@ func list(words []string) string {
 	return strings.Join(words[:len(words)-1], ", ") + " and " + words[len(words)-1]
 }
 
+// termsMax limits the terms that a text names.
+const termsMax = 10
+
+// firstAndLast leaves out the middle of a long list of terms.
+func firstAndLast(terms []string) []string {
+	if len(terms) <= termsMax+1 {
+		return terms
+	}
+	return slices.Concat(terms[:termsMax/2], []string{"..."}, terms[len(terms)-termsMax/2:])
+}
+
 // count writes a number with its noun: one member, 3 members.
 func count(n int, noun string) string {
 	if n == 1 {

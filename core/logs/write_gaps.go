@@ -284,19 +284,26 @@ func (w *writer) lostElections(g *gap) (claims []Claim) {
 			claims = append(claims, w.lost(m, tries)...)
 		}
 	}
+	splits := 0
 	for _, e := range w.electionsFrom(g.before.term + 1) {
 		if g.after != nil && e.term >= g.after.term {
 			break
 		}
 		var names []string
-		for _, t := range g.tries {
-			if t.term == e.term && t.at >= g.from && len(e.tries) > 1 {
+		for _, t := range e.tries {
+			if !t.won && t.at >= g.from {
 				names = append(names, t.by.name)
 			}
 		}
-		if len(names) > 1 {
+		if len(names) < 2 {
+			continue
+		}
+		if splits++; splits <= termsMax {
 			claims = append(claims, w.claim(nil, "In term %d, %s stood at the same time and split the votes.", e.term, list(names)))
 		}
+	}
+	if splits > termsMax {
+		claims = append(claims, w.claim(nil, "The votes were split in %s.", count(splits-termsMax, "more term")))
 	}
 	return claims
 }
@@ -320,9 +327,9 @@ func (w *writer) lost(m *member, tries []*try) []Claim {
 	noun := choose(len(terms), "term", "terms")
 	slices.Sort(refusers)
 	if len(refusers) == 0 {
-		return []Claim{w.claim(proofs, "%s stood for election in %s %s and got no majority.", m.name, noun, list(terms))}
+		return []Claim{w.claim(proofs, "%s stood for election in %s %s and got no majority.", m.name, noun, list(firstAndLast(terms)))}
 	}
-	claims := []Claim{w.claim(proofs, "%s stood for election in %s %s and lost: %s refused%s.", m.name, noun, list(terms), list(refusers), reason)}
+	claims := []Claim{w.claim(proofs, "%s stood for election in %s %s and lost: %s refused%s.", m.name, noun, list(firstAndLast(terms)), list(refusers), reason)}
 	if len(tries) > 1 {
 		claims = append(claims, w.claim(proofs, "Each attempt made the others wait again before they stood themselves."))
 	}

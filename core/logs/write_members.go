@@ -2,6 +2,7 @@ package logs
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 
 	"glassraft/core/logs/internal/fact"
@@ -79,8 +80,12 @@ func (w *writer) listMembers() {
 		tells[family(f.name)] = tells[family(f.name)] || f.facts > 0
 	}
 	var silent []string
+	ofAny := map[int]bool{}
+	for _, s := range w.reader.told {
+		maps.Copy(ofAny, s.sources)
+	}
 	for i, f := range w.reader.files {
-		if !w.sources[i] && slices.ContainsFunc(w.reader.told, func(s *story) bool { return s.sources[i] }) {
+		if !w.sources[i] && ofAny[i] {
 			continue // it is about another cluster
 		}
 		lines, foreign, files = lines+f.lines, foreign+f.foreign, files+1
@@ -95,8 +100,8 @@ func (w *writer) listMembers() {
 	if foreign > 0 {
 		text += fmt.Sprintf("; %d of them are not etcd's", foreign)
 	}
-	if w.reader.full {
-		text += "; the logs are so long that the last part was left out"
+	if w.reader.partial && len(w.reader.broken) == 0 { // else Missing says so
+		text += "; a part of the logs could not be read"
 	}
 	w.to.Members = append(w.to.Members, w.claim(nil, "%s", text))
 }

@@ -133,27 +133,6 @@ func (w *writer) restarted(m *member) Incident {
 		w.claim([]*fact.Fact{start}, "It had run before, in term %d. The log of that time is missing; under Kubernetes, kubectl logs --previous shows it.", start.Term)}}
 }
 
-// withoutSpare returns until when no further voter could be lost after an absence began.
-func (w *writer) withoutSpare(a *absence) record.Time {
-	if w.spare(a.from) != 0 {
-		return 0
-	}
-	moments := []record.Time{w.end}
-	for _, b := range w.absences {
-		moments = append(moments, b.from, b.to)
-	}
-	for _, m := range w.makeups {
-		moments = append(moments, m.at)
-	}
-	slices.Sort(moments)
-	for _, at := range moments {
-		if at > a.from && w.spare(at) != 0 {
-			return at
-		}
-	}
-	return w.end
-}
-
 // alone returns until when a running member had no leader while the others had one.
 func (s *story) alone(l *lonely) record.Time {
 	until := l.to

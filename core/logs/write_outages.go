@@ -12,7 +12,7 @@ import (
 
 // impact says in the summary which requests failed, and whether they were applied after all.
 func (w *writer) impact() (claims []Claim) {
-	if len(w.outages) == 0 && w.unexplained.any() { // These lines may be about failed requests.
+	if len(w.outages) == 0 && !w.understood() { // The other lines may be about failed requests.
 		return nil
 	}
 	if len(w.outages) == 0 {

@@ -101,7 +101,7 @@ func (w *writer) mentionUnexplained(add func(Claim)) {
 // understood reports whether the report may reassure: it has read everything, there was a leader, and it
 // accounts for every worrying line.
 func (s *story) understood() bool {
-	return len(s.reader.broken) == 0 && !s.reader.full && len(s.reigns) > 0 && !s.unexplained.any()
+	return len(s.reader.broken) == 0 && !s.reader.partial && len(s.reigns) > 0 && !s.unexplained.any()
 }
 
 // allClear says that there was no trouble, unless something leaves room for doubt.

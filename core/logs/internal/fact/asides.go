@@ -67,10 +67,15 @@ var routine = []string{
 	"recovered store from snapshot at index <index>", "restore compact to <index>", "start to snapshot (<*>)", "saved snapshot at index <index>",
 	"compacted raft log at <index>", "store.index: compact <index>", "finished scheduled compaction at <*>", "purged file <*> successfully",
 	"segmented wal file <*> is created", "starting to defragment the storage backend...", "finished defragmenting the storage backend",
-	"skipped leadership transfer for <*>", "<me> starts leadership transfer from <*>", "<me> finished leadership transfer from <*>",
-	"<me> sends MsgTimeoutNow to <*>", "<me> has received <*> vote rejections", "<me> [q<*>] has received <*> vote rejections",
-	"<me> initial<*> peer connection; fast-forwarding <*>", "<me> as single-node; fast-forwarding <*>", "/health OK (status code 200)",
+	"skipped leadership transfer for <*>", "/health OK (status code 200)",
 
 	// The words of the journal, systemd, grep and Markdown.
 	"-- Logs begin at <*>", "-- Journal begins at <*>", "-- No entries --", "Starting etcd<*>", "Started etcd<*>", "Starting Etcd<*>", "Started Etcd<*>", "--", "```",
+}
+
+// routineRaft are those that begin with an id.
+var routineRaft = []string{
+	"<me> starts leadership transfer from <*>", "<me> finished leadership transfer from <*>", "<me> sends MsgTimeoutNow to <*>",
+	"<me> has received <*> vote rejections", "<me> [q<*>] has received <*> vote rejections",
+	"<me> initial<*> peer connection; fast-forwarding <*>", "<me> as single-node; fast-forwarding <*>",
 }

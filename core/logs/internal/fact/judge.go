@@ -16,9 +16,12 @@ const (
 )
 
 var (
-	asidePatterns   = compileEach(asides, func(a aside) row { return row{kind: a.kind, text: a.message} })
-	routinePatterns = compileEach(routine, func(text string) row { return row{kind: Routine, text: text} })
+	asidePatterns       = compileEach(asides, func(a aside) row { return row{kind: a.kind, text: a.message} })
+	routinePatterns     = compileEach(routine, routineRow)
+	routineRaftPatterns = compileEach(routineRaft, routineRow)
 )
+
+func routineRow(text string) row { return row{kind: Routine, text: text} }
 
 func compileEach[E any](all []E, rowOf func(E) row) (patterns []pattern) {
 	for _, e := range all {
@@ -84,10 +87,14 @@ func saysGone(cause []byte) bool {
 // matchAside fills in f if a record is an aside.
 func (f *Fact) matchAside(r *record.Record, cause []byte) {
 	base := *f
-	if r.Level == 0 && len(cause) == 0 && try(routinePatterns, r.Message, f, base) {
+	if r.Level == 0 && len(cause) == 0 && (try(routinePatterns, r.Message, f, base) || isRaft(r.Message) && try(routineRaftPatterns, r.Message, f, base)) {
 		return
 	}
-	for i, a := range asides {
+	for i := range asides {
+		if !asidePatterns[i].begins(r.Message) {
+			continue
+		}
+		a := &asides[i]
 		fits := a.kind != Routine || (a.cause == "") == (len(cause) == 0) && containsAny(cause, a.cause)
 		if fits && try(asidePatterns[i:i+1], r.Message, f, base) {
 			for name, value := range r.Fields.All {

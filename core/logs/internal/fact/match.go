@@ -71,7 +71,7 @@ func Match(r *record.Record, f *Fact) bool {
 
 func try(patterns []pattern, message []byte, f *Fact, base Fact) bool {
 	for i := range patterns {
-		if p := &patterns[i]; len(message) >= len(p.pieces[0].before) && string(message[:len(p.pieces[0].before)]) == p.pieces[0].before {
+		if p := &patterns[i]; p.begins(message) {
 			if p.match(message, f) {
 				return true
 			}

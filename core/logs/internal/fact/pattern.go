@@ -76,6 +76,12 @@ func compile(r row) pattern {
 	}
 }
 
+// begins reports whether a message begins like the pattern. Most messages fit no pattern, so this has to be fast.
+func (p *pattern) begins(message []byte) bool {
+	first := p.pieces[0].before
+	return first == "" || len(message) >= len(first) && message[0] == first[0] && string(message[:len(first)]) == first
+}
+
 // match compares a whole message with the pattern and fills in f. If it returns false, f may
 // have changed.
 func (p *pattern) match(message []byte, f *Fact) bool {

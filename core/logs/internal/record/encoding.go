@@ -18,7 +18,7 @@ var gzipMagic = []byte{0x1f, 0x8b}
 // plain returns the text of a log as UTF-8 without a byte order mark. It unpacks gzip, also
 // twice, and converts the UTF-16 that Windows PowerShell writes.
 func plain(from io.Reader) io.Reader {
-	b := bufio.NewReaderSize(from, bufferBytes)
+	b := bufio.NewReaderSize(&limited{from: from}, bufferBytes)
 	for range 2 {
 		if head, _ := b.Peek(len(gzipMagic)); !bytes.Equal(head, gzipMagic) {
 			break
@@ -27,7 +27,7 @@ func plain(from io.Reader) io.Reader {
 		if err != nil {
 			return failing{err}
 		}
-		b = bufio.NewReaderSize(unpacked, bufferBytes)
+		b = bufio.NewReaderSize(&limited{from: unpacked}, bufferBytes)
 	}
 	head, _ := b.Peek(3)
 	switch {

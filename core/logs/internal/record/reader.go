@@ -185,8 +185,16 @@ func (l *line) broken() bool {
 // read reads one line without its end. It skips the rest of a line that is too long.
 func (r *Reader) read(l *line) bool {
 	l.text, l.more = l.text[:0], l.more[:0]
-	for {
+	for length := 0; r.err == nil; {
 		part, err := r.from.ReadSlice('\n')
+		switch length += len(part); {
+		case length > skippedBytesMax:
+			r.err = errLineBytes
+			return false
+		case length > 0 && r.Lines == linesMax:
+			r.err = errLines
+			return false
+		}
 		if len(l.text) < lineBytes {
 			l.text = append(l.text, part...)
 		}
@@ -204,6 +212,7 @@ func (r *Reader) read(l *line) bool {
 		l.text = bytes.TrimRight(l.text, "\r\n")
 		return true
 	}
+	return false
 }
 
 // intern returns one string for all equal writers, so that a long log needs only a few.

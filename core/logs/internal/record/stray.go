@@ -5,7 +5,7 @@ import "bytes"
 // stray passes on a line without a record, unless the journal says that another program wrote it about
 // something else. open is the record before it, or nil.
 func (r *Reader) stray(number int, text []byte, open *line) {
-	if r.Stray == nil {
+	if r.Stray == nil || len(text) == 0 {
 		return
 	}
 	program, message := programOf(text)

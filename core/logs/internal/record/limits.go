@@ -1,0 +1,35 @@
+package record
+
+import (
+	"errors"
+	"io"
+)
+
+// Limits for one file, so that reading a device, an endless pipe or a gzip bomb comes to an end.
+const (
+	fileBytesMax = 4 << 30 // packed or not
+	linesMax     = 20_000_000
+	// Where logrotate has emptied a file that was in use, its first line begins with as many zeros as the file had bytes.
+	skippedBytesMax = 1 << 30
+)
+
+var (
+	errFileBytes = errors.New("more than 4 GiB in one file (cut out the hours around the trouble)")
+	errLines     = errors.New("more than 20 million lines in one file (cut out the hours around the trouble)")
+	errLineBytes = errors.New("a line of more than 1 GiB (is this a log?)")
+)
+
+// limited is a reader that fails after fileBytesMax.
+type limited struct {
+	from io.Reader
+	read int64
+}
+
+func (l *limited) Read(p []byte) (int, error) {
+	if l.read > fileBytesMax {
+		return 0, errFileBytes
+	}
+	n, err := l.from.Read(p)
+	l.read += int64(n)
+	return n, err
+}
