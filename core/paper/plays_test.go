@@ -57,7 +57,7 @@ func TestPlayOfFigure7IsTheFigure(t *testing.T) {
 func TestPlaysOfFigure8AreTheFigure(t *testing.T) {
 	t.Parallel()
 	first := map[string][]string{
-		"(a) S1 leads":   {"1", "1", "1", "1", "1"},
+		"(a) S1 wins":    {"1", "1", "1", "1", "1"},
 		"(b) S1 crashes": {"1 2", "1 2", "1", "1", "1"},
 		"(c) S5 crashes": {"1 2", "1 2", "1", "1", "1 3"},
 	}
