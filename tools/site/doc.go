@@ -2,17 +2,17 @@
 //
 // A site is static. It holds the files of package web, the programs wasm and wasm/export compiled for the browser, Go's
 // wasm_exec.js, the lessons and etcd/raft's interaction scripts, each with an index, the translations, the licences, and a
-// brotli and a gzip form of every file. Any static server can serve it, below any path:
-// all references are relative. Except for the pages, the indexes and the licences, file names contain a hash of the file, so
-// browsers may cache them forever. [Handler] is the server that the command and the browser tests use.
+// brotli and a gzip form of every file. Any static server can serve it, below any path: all references are relative. Except
+// for the pages, the indexes and the licences, file names contain a hash of the file, so browsers may cache them forever.
+// [Handler] is the server that the command and the browser tests use.
 //
 // The package doesn't know what the programs do. In the pages it fills in the names and sizes of other files, draws the
 // first picture into index.html (opening.go), makes embed.html from index.html, and makes teaching.html from
 // docs/teaching.md. A build never replaces or deletes a file that no build wrote.
 //
 // Read build.go (the entry point), contents.go (the list of files), join.go (which scripts share a file), pages.go (how
-// file names get into the pages), program.go and memory.go (how the programs are kept small), handler.go (the server) and
-// archive.go (a whole site in one file).
+// file names get into the pages), program.go and memory.go (how the programs are kept small), staging.go (how files
+// replace those of the last build), handler.go (the server) and archive.go (a whole site in one file).
 //
 // offline.go adds the service worker. single.go puts everything into one HTML file instead.
 //
