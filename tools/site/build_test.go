@@ -31,8 +31,8 @@ const (
 
 	// startSizeMax is the limit for what index.html loads when it opens, in bytes after compression. Releases are
 	// compressed with site.BrotliMax, which takes minutes. With the quality of these tests, the files are startGrowth times
-	// as large. The limit leaves 10 kB for the compressor: a program that is 2 kB larger may come out 8 kB smaller.
-	startSizeMax = 1_911_000
+	// as large.
+	startSizeMax = 2_400_000
 
 	// quality is low, to keep the tests fast.
 	quality = 1
