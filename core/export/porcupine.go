@@ -47,5 +47,13 @@ func drawHistory(w io.Writer, config core.Config, events []core.Event, stepsMax 
 		return err
 	}
 	_, info := porcupine.CheckOperationsVerbose(model, operations, 0)
-	return porcupine.Visualize(model, info, w)
+	if err := porcupine.Visualize(model, info, w); err != nil {
+		return err
+	}
+	_, err = io.WriteString(w, porcupineCredit)
+	return err
 }
+
+// porcupineCredit ends the page, because the page contains Porcupine's script and style.
+const porcupineCredit = "<!-- This page is drawn by Porcupine. Copyright (c) Anish Athalye, MIT licence: " +
+	"https://github.com/anishathalye/porcupine/blob/master/LICENSE.md -->\n"
