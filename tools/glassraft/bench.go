@@ -13,6 +13,7 @@ import (
 
 	"glassraft/tools/bench"
 	"glassraft/tools/bench/figure16"
+	"glassraft/tools/gocommand"
 	"glassraft/tools/site"
 )
 
@@ -49,14 +50,12 @@ func measure(ctx context.Context, stdout, stderr io.Writer) error {
 	}
 	// Not go run: if that is killed, the program continues.
 	program := filepath.Join(root, ".build", "bench.exe")
-	for _, args := range [][]string{{"go", "build", "-o", program, "./tools/bench/run"}, {program}} {
-		cmd := exec.CommandContext(ctx, args[0], args[1:]...)
-		cmd.Dir, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = root, stdout, stderr, stopTimeout/3
-		if err := cmd.Run(); err != nil {
-			return err
-		}
+	if _, err := gocommand.Output(ctx, root, nil, "build", "-o", program, "./tools/bench/run"); err != nil {
+		return err
 	}
-	return nil
+	cmd := exec.CommandContext(ctx, program)
+	cmd.Dir, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = root, stdout, stderr, stopTimeout/3
+	return cmd.Run()
 }
 
 // measureFind measures the command find of this very program.

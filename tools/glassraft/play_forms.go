@@ -14,6 +14,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/export"
+	"glassraft/tools/gocommand"
 	"glassraft/tools/site"
 )
 
@@ -56,13 +57,11 @@ func (p player) withTag(ctx context.Context, name string) error {
 	}
 	defer os.RemoveAll(work)
 	program := filepath.Join(work, "glassraft")
-	build := exec.CommandContext(ctx, "go", "build", "-tags", libraryTag, "-o", program, "./tools/glassraft")
-	build.Dir, build.Stderr = root, p.stderr
-	if err := build.Run(); err != nil {
+	if _, err := gocommand.Output(ctx, root, nil, "build", "-tags", libraryTag, "-o", program, "./tools/glassraft"); err != nil {
 		if ctx.Err() != nil {
 			return fmt.Errorf("%s: %w", name, errInterrupted)
 		}
-		return fmt.Errorf("-%s: go build -tags %s: %w", p.form.name, libraryTag, err)
+		return fmt.Errorf("-%s: %w", p.form.name, err)
 	}
 	play := exec.CommandContext(ctx, program, "play", "-"+p.form.name, "--", name)
 	play.Stdin, play.Stdout, play.Stderr = strings.NewReader(p.texts[name]), p.stdout, p.stderr
