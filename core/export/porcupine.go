@@ -55,5 +55,5 @@ func drawHistory(w io.Writer, config core.Config, events []core.Event, stepsMax 
 }
 
 // porcupineCredit ends the page, because the page contains Porcupine's script and style.
-const porcupineCredit = "<!-- This page is drawn by Porcupine. Copyright (c) Anish Athalye, MIT licence: " +
-	"https://github.com/anishathalye/porcupine/blob/master/LICENSE.md -->\n"
+const porcupineCredit = `<footer><small>Drawn by Porcupine. Copyright (c) Anish Athalye, ` +
+	`<a href="https://github.com/anishathalye/porcupine/blob/master/LICENSE.md">MIT licence</a>.</small></footer>` + "\n"
