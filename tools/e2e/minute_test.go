@@ -37,7 +37,7 @@ func TestTheFirstMinuteOfAVisitor(t *testing.T) {
 	for _, part := range hidden {
 		require.False(t, evaluate[bool](p, query(part)+"?.checkVisibility() ?? false"), part)
 	}
-	p.WaitUntil(t, query(testID("lesson-say"))+`?.textContent.startsWith("S1's ring ran out first")`) // by itself
+	p.WaitUntil(t, query(testID("lesson-say"))+`?.textContent.startsWith("S1 timed out first")`) // by itself
 	p.hurry("lesson-next")
 	p.clickOnly(testID("node.1") + " .body")
 	p.WaitUntil(t, query(testID("lesson-choice"))+" !== null")
