@@ -41,7 +41,7 @@ func TestPlayExplainsNothingThatIsNotPrinted(t *testing.T) {
 		"-why and -trace cannot be combined":                                         {"-trace", "-why", file},
 		"-words takes one lesson and no other flags":                                 {"-words", "-why", file},
 		"-lesson takes lessons and no other flags":                                   {"-lesson", "-why", file},
-		"-language takes no other flags":                                {"-language", "-why"},
+		"-language takes no other flags":                                             {"-language", "-why"},
 	} {
 		var out, errs strings.Builder
 		require.Equal(t, statusUsage, run(t.Context(), append([]string{"play"}, args...), &out, &errs))
