@@ -140,13 +140,13 @@ func (s *story) mistake(fx core.ContractBroken) string {
 	case fx.Emptied:
 		return "puts the message back into the network’s pool, which empties it, but raft still needs it"
 	case fx.Break != core.BreakSnapshotOfOldMembership:
-		return bugs[fx.Break]
+		return fx.Break.Does()
 	case s.snapshotUnavailable(fx.Node):
 		return ""
 	}
 	provided, ok := s.effects.First(core.KindSnapshotProvided).(core.SnapshotProvided)
 	if !ok || provided.Fresh {
-		return bugs[fx.Break]
+		return fx.Break.Does()
 	}
 	// The driver puts nothing into a snapshot here. The one on disk may even be correct, and only too old.
 	n, _ := s.after.Node(fx.Node)
@@ -157,21 +157,4 @@ func (s *story) mistake(fx core.ContractBroken) string {
 		return fmt.Sprintf("doesn’t notice that the snapshot on disk is older than the configuration change in %s, so it doesn’t take a fresh one", spanText(change, change))
 	}
 	return "uses the snapshot on disk, although the configuration in it isn’t the current one"
-}
-
-// bugs says what a driver does wrong, as words that follow "it". core.Break.Does
-// has the wording of the traces, which users' scripts state.
-var bugs = map[core.Break]string{
-	core.BreakVoteNotPersisted:        "writes the term and the commit index to disk, but not the vote",
-	core.BreakAcknowledgedBeforeWrite: "sends its responses before the writes that they depend on are done",
-	core.BreakHardStateFirst:          "writes the term, the vote and the commit index first, and the entries only after that",
-	core.BreakAppliedUnset:            "doesn’t tell raft what the state machine on disk has already applied, so raft hands out those entries again",
-	core.BreakAppliedTooHigh:          "tells raft that its state machine has applied one more entry than it really has",
-	core.BreakConfChangeNotApplied:    "doesn’t tell raft to apply the committed configuration change (ApplyConfChange)",
-	core.BreakSnapshotOfOldMembership: "puts the configuration from the node’s start into the snapshot, instead of the current one",
-	core.BreakCompactedPastSnapshot:   "discards every applied entry, even those that the snapshot on disk doesn’t cover",
-	core.BreakMessagesShared:          "gives raft the same message that the network still carries, so what raft writes into it changes the copies on their way",
-	core.BreakSnapshotNotReported:     "doesn’t tell raft what happened to the snapshot that it sent",
-	core.BreakResponsesOutOfOrder:     "finishes its oldest write, but sends the responses that belong to the newest",
-	core.BreakChangeAfterSnapshot:     "tells raft about a configuration change, although raft has already accepted a snapshot that covers it",
 }
