@@ -74,6 +74,8 @@ func TestPlayPrintsTopicsOfTheLanguage(t *testing.T) {
 	require.Contains(t, conditions, "\n  NODE.term: ")
 	require.NotContains(t, conditions, "crash NODE")
 	require.Contains(t, printed(t, "play", "-language", "config"), "prevote")
+	require.Contains(t, printed(t, "play", "-language", "NODE.term"), "  NODE.term: ")
+	require.Contains(t, printed(t, "play", "-language", "until"), "  run for TIME")
 }
 
 func TestPlayReadsALessonWithItsValues(t *testing.T) {
@@ -90,6 +92,10 @@ ask Is term {S1.term} its first?
 `)
 	require.Equal(t, "# One node\n\nS1 is in term 0.\n\nIs term 1 its first?\n  + yes\n  - no\n", printed(t, "play", "-read", name))
 	require.Regexp(t, `term 0\.\n\n    S1 .*candidate`, printed(t, "play", "-read", "-why", name))
+	var errs strings.Builder
+	wrong := written(t, "glassraft 1\nadd-nodes 1 voters=(1)\n----\nwrong\n")
+	require.Equal(t, statusFailed, run(t.Context(), []string{"play", "-read", wrong}, &errs, &errs))
+	require.Contains(t, errs.String(), ":2: the output differs")
 	explained := printed(t, "play", "-read", "-why", "first-election")
 	requireWrapped(t, explained)
 	require.NotContains(t, explained, "INFO")

@@ -4,6 +4,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"unicode"
 
 	"glassraft/core/script"
 )
@@ -15,8 +16,11 @@ func printLanguage(w io.Writer, topics []string) error {
 		parts, names := referenceByTopic(text)
 		var chosen []string
 		for _, topic := range topics {
-			part, found := parts[strings.ToLower(topic)]
-			if !found {
+			part := parts[strings.TrimPrefix(strings.ToLower(topic), "node.")]
+			if part == nil {
+				part = mentioning(text, topic)
+			}
+			if part == nil {
 				hint := "legal: a verb, a word of a condition, a break, config, or a section such as conditions"
 				if nearest, found := script.Nearest(strings.ToLower(topic), names); found {
 					hint = "did you mean " + nearest + "?"
@@ -51,4 +55,15 @@ func referenceByTopic(reference string) (parts map[string][]string, topics []str
 		}
 	}
 	return parts, topics
+}
+
+// mentioning returns the paragraphs that contain a word, such as the name of an option.
+func mentioning(reference, word string) (paragraphs []string) {
+	separates := func(r rune) bool { return r != '-' && !unicode.IsLetter(r) }
+	for p := range strings.SplitSeq(strings.TrimSuffix(reference, "\n"), "\n\n") {
+		if slices.Contains(strings.FieldsFunc(p, separates), word) {
+			paragraphs = append(paragraphs, p)
+		}
+	}
+	return paragraphs
 }

@@ -23,7 +23,6 @@ func builtInLesson(name string) (text string, found bool) {
 func readThrough(runner *script.Runner) script.Result {
 	var result script.Result
 	var b strings.Builder
-	runner.Mute()
 	for o, more := runner.Step(); more; o, more = runner.Step() {
 		if o.Differs {
 			result.Differences = append(result.Differences, script.Difference{Line: o.Command.Line, Err: o.Err})
