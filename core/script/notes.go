@@ -93,7 +93,7 @@ func (c *Command) conditions() []Condition {
 func (r *Runner) Unasked() []check.Violation {
 	for i := range r.file.Commands {
 		for _, c := range r.file.Commands[i].conditions() {
-			if c.root.asksAboutViolations() {
+			if c.AboutSafety() {
 				return nil
 			}
 		}
@@ -104,6 +104,9 @@ func (r *Runner) Unasked() []check.Violation {
 	}
 	return slices.Concat(s.Violations, s.Linearizable().Violations)
 }
+
+// AboutSafety reports whether the condition depends on the checks of Raft's guarantees.
+func (c Condition) AboutSafety() bool { return c.root.asksAboutViolations() }
 
 func (e expression) asksAboutViolations() bool {
 	for _, o := range []operand{e.comparison.left, e.comparison.right} {

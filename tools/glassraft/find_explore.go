@@ -32,10 +32,11 @@ func (f *finder) explore(ctx context.Context) error {
 	result, err := small.Explore(ctx, find.When(f.conditions[0]), f.explorer.depth, func(r find.Explored) {
 		fmt.Fprintf(f.stderr, "%s: %s\n", count(r.Depth, "event"), count(r.States, "state"))
 	})
-	if result.Gap.Runs > 0 {
+	gaps := result.Gap.Runs > 0 && f.conditions[0].AboutSafety()
+	if gaps {
 		fmt.Fprintf(f.stderr, "note: %v\n", result.Gap)
 	}
-	checked := asFarAsChecked(result.Gap.Runs > 0)
+	checked := asFarAsChecked(gaps)
 	switch {
 	case err != nil:
 		return err

@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"glassraft/core"
@@ -21,7 +22,10 @@ func (f *finder) report(r results) error {
 	}
 	fmt.Fprintf(f.stderr, "%s with %s%s\n", count(r.Runs, "run"), count(r.Events, "event"), rate)
 	fmt.Fprint(f.stderr, find.Coverage(r.Coverage))
-	gaps := r.soFar().Gaps()
+	var gaps []find.Gap
+	if slices.ContainsFunc(r.Conditions, aboutSafety) {
+		gaps = r.soFar().Gaps()
+	}
 	for _, gap := range gaps {
 		fmt.Fprintf(f.stderr, "note: %v\n", gap)
 	}
@@ -29,7 +33,7 @@ func (f *finder) report(r results) error {
 	for i, each := range r.Found {
 		switch {
 		case each.Seed == 0 && r.Over:
-			fmt.Fprintf(f.stderr, "%s: never%s\n", r.Conditions[i], asFarAsChecked(len(gaps) > 0))
+			fmt.Fprintf(f.stderr, "%s: never%s\n", r.Conditions[i], asFarAsChecked(len(gaps) > 0 && aboutSafety(r.Conditions[i])))
 			continue
 		case each.Seed == 0:
 			fmt.Fprintf(f.stderr, "%s: not yet\n", r.Conditions[i])
@@ -59,6 +63,12 @@ func (f *finder) report(r results) error {
 		return errSaid
 	}
 	return nil
+}
+
+// aboutSafety reports whether the result for a condition may depend on the checks.
+func aboutSafety(condition string) bool {
+	c, err := script.ParseCondition(condition)
+	return err != nil || c.AboutSafety()
 }
 
 // asFarAsChecked returns the words that qualify a "never" if a check was off or undecided.

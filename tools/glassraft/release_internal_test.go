@@ -39,8 +39,7 @@ func requireMerged(t *testing.T, files ...string) {
 	require.Equal(t, string(want), out)
 	require.Contains(t, errs, "60 runs with 24000 events")
 	require.Contains(t, errs, "leaders = 2: in run 29 after 220 events")
-	require.Contains(t, errs, "term > 1000: never, as far as it was checked")
-	require.Contains(t, errs, " runs, Linearizability may not have been checked: they were done by an earlier release")
+	require.Contains(t, errs, "term > 1000: never\n")
 }
 
 func TestSearchesOfRelease2AreMerged(t *testing.T) {
@@ -69,4 +68,13 @@ func TestFinishedSearchesOfRelease2AreResumed(t *testing.T) {
 	})
 	require.Contains(t, errs, "10 runs with 2359 events")
 	require.Contains(t, errs, "term = 2: in run 7 after 72 events")
+}
+
+// Release 2 stopped judging reads in some runs, and did not count those.
+func TestSearchOfRelease2IsNoAllClear(t *testing.T) {
+	t.Parallel()
+	status, _, errs := found(t, "-merge", release2+"not-safe.ndjson")
+	require.Equal(t, statusOK, status, errs)
+	require.Contains(t, errs, "note: in 20 runs, Linearizability may not have been checked: they were done by an earlier release")
+	require.Contains(t, errs, "not safe: never, as far as it was checked\n")
 }

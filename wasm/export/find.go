@@ -38,7 +38,7 @@ func findRun(input []byte, tell func(run int)) ([]byte, error) {
 
 // searchRuns does a share of the runs that continue from here, until one of them meets a condition. Its
 // details are "shard shards runs condition", and it returns that run as "run events". If there is none, it
-// returns "", or "0 runs reason" if a check was off or undecided in some runs.
+// returns "", or "gap runs reason" if a check was off or undecided in some runs.
 func searchRuns(details string, h *history.History, tell func(run int)) (string, error) {
 	s := find.Search{World: find.Usual().After(h), Workers: 1, Progress: func(r find.Result) { tell(r.Done) }}
 	condition, err := scan(details, &s.Shard, &s.Shards, &s.Runs)
@@ -52,8 +52,8 @@ func searchRuns(details string, h *history.History, tell func(run int)) (string,
 		return "", err
 	case result.Found[0].Seed != 0:
 		return fmt.Sprint(result.Found[0].Seed, " ", result.Found[0].Events), nil
-	case len(gaps) > 0: // One world has only one kind.
-		return fmt.Sprint("0 ", gaps[0].Runs, " ", gaps[0].Reason), nil
+	case len(gaps) > 0 && condition.AboutSafety(): // One world has only one kind.
+		return fmt.Sprint("gap ", gaps[0].Runs, " ", gaps[0].Reason), nil
 	}
 	return "", nil
 }

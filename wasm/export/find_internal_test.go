@@ -108,5 +108,5 @@ func TestSearchAnswersWithItsGap(t *testing.T) {
 	require.NoError(t, err)
 	answer, err := findRun([]byte("search 0 1 2 not safe\n"+string(m.Saved())), func(int) {})
 	require.NoError(t, err)
-	require.Regexp(t, `^0 2 Linearizability .* not checked`, string(answer))
+	require.Regexp(t, `^gap 2 Linearizability .* not checked`, string(answer))
 }

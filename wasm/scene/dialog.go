@@ -177,7 +177,7 @@ func (b *builder) safety(m *app.Model) {
 				b.text(dd, dd+".undecided", "span", " Undecided: the requests could have happened in too many orders to try them all.", "data-testid", "safety-undecided")
 			}
 			if m.Unchecked(p) {
-				b.text(dd, dd+".unchecked", "span", " Not checked: the state machine is not the key-value store, so the right answers are unknown.")
+				b.text(dd, dd+".unchecked", "span", " Not checked: the state machine is not the key-value store, so the correct replies are unknown.")
 			}
 			if !bad {
 				continue

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strconv"
 	"strings"
 
 	"glassraft/core/history"
@@ -107,9 +108,8 @@ func (m *Model) Answered(msg Answered) (work *Work, found *string, err error) {
 		found = &msg.Answer
 	default:
 		s := share{done: math.MaxInt, found: msg.Answer}
-		if gap, is := strings.CutPrefix(msg.Answer, "0 "); is {
-			_, m.reason, _ = strings.Cut(gap, " ")
-			m.unchecked += runOf(gap)
+		if gap, is := strings.CutPrefix(msg.Answer, "gap "); is {
+			m.noteGap(gap)
 			s.found = ""
 		}
 		if run := runOf(s.found); run > 0 {
@@ -128,6 +128,13 @@ func (m *Model) Answered(msg Answered) (work *Work, found *string, err error) {
 		work = &Work{}
 	}
 	return work, found, err
+}
+
+// noteGap adds the runs of a worker in which a check was off or undecided: "runs reason".
+func (m *Model) noteGap(gap string) {
+	number, reason, _ := strings.Cut(gap, " ")
+	runs, _ := strconv.Atoi(number)
+	m.unchecked, m.reason = m.unchecked+runs, reason
 }
 
 // note replaces the list of shares, because the page may restore an earlier model.

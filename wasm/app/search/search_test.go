@@ -81,8 +81,8 @@ func TestSearchSaysWhatWasNotChecked(t *testing.T) {
 	t.Parallel()
 	var m search.Model
 	m.Find("not safe", 7, []byte("the run"), 3)
-	require.Nil(t, answered(t, &m, 0, "0 12 a check was undecided"))
-	require.Nil(t, answered(t, &m, 1, "0 3 a check was undecided"))
+	require.Nil(t, answered(t, &m, 0, "gap 12 a check was undecided"))
+	require.Nil(t, answered(t, &m, 1, "gap 3 a check was undecided"))
 	_, _, err := m.Answered(search.Answered{Worker: 2})
 	require.EqualError(t, err, "not safe: none of 5000 runs that continue from here gets there; but in 15 of them, a check was undecided")
 }
