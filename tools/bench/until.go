@@ -51,8 +51,8 @@ func MeasureUntil() []Until {
 		var short, long, ratios []float64
 		s.ms(u.ShortEntries) // warms up
 		for range turns {
-			s, l := s.ms(u.ShortEntries), s.ms(u.LongEntries)
-			short, long, ratios = append(short, s), append(long, l), append(ratios, l/s)
+			shortMs, longMs := s.ms(u.ShortEntries), s.ms(u.LongEntries)
+			short, long, ratios = append(short, shortMs), append(long, longMs), append(ratios, longMs/shortMs)
 		}
 		u.ShortMs, u.LongMs, u.Ratio = median(short), median(long), median(ratios)
 		list = append(list, u)

@@ -54,7 +54,8 @@ func measure(ctx context.Context, stdout, stderr io.Writer) error {
 		return err
 	}
 	cmd := exec.CommandContext(ctx, program)
-	cmd.Dir, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = root, stdout, stderr, stopTimeout/3
+	cmd.Dir, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = root, stdout, stderr, windUpTimeout
+	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) } // so that it can end its compilers
 	return cmd.Run()
 }
 

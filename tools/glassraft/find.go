@@ -322,8 +322,7 @@ func (f *finder) finish(ctx context.Context, k *keeper, bar *progress) error {
 // they could be made by then.
 func (f *finder) shrink(ctx context.Context, list []foundRun, bar *progress) (err error) {
 	if ctx.Err() != nil { // A run that was found just before should not have all its events.
-		const grace = stopTimeout / 3
-		after, stop := context.WithTimeout(context.WithoutCancel(ctx), grace)
+		after, stop := context.WithTimeout(context.WithoutCancel(ctx), windUpTimeout)
 		defer stop()
 		ctx = after
 	}

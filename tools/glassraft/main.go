@@ -12,6 +12,9 @@ import (
 // signal, for example while it waits for a pipe.
 const stopTimeout = 1800 * time.Millisecond
 
+// windUpTimeout is the part of stopTimeout that a subcommand may spend on work that is still worth finishing.
+const windUpTimeout = stopTimeout / 3
+
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	done := make(chan int, 1)

@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	_ "embed"
-	"errors"
 
 	"glassraft/tools/site"
 )
@@ -46,8 +45,7 @@ func defaultQuality() int {
 }
 
 // writePage writes the page into a folder.
-func writePage(ctx context.Context, dir string, quality int) (_ site.Report, err error) {
-	defer func() { err = asInterrupt(err) }()
+func writePage(ctx context.Context, dir string, quality int) (site.Report, error) {
 	if contained != nil {
 		return contained.Write(ctx, dir, quality)
 	}
@@ -60,7 +58,6 @@ func writePage(ctx context.Context, dir string, quality int) (_ site.Report, err
 
 // writeSingle writes the page into a single file and returns its size in bytes.
 func writeSingle(ctx context.Context, file string) (size int, err error) {
-	defer func() { err = asInterrupt(err) }()
 	if contained != nil {
 		return contained.Single(file)
 	}
@@ -69,12 +66,4 @@ func writeSingle(ctx context.Context, file string) (size int, err error) {
 		return 0, err
 	}
 	return site.Single(ctx, file, root)
-}
-
-// asInterrupt returns errInterrupted for the error of a cancelled build, and any other error unchanged.
-func asInterrupt(err error) error {
-	if errors.Is(err, context.Canceled) {
-		return errInterrupted
-	}
-	return err
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"os/signal"
 
 	"glassraft/tools/bench"
 	"glassraft/tools/site"
@@ -36,6 +37,8 @@ func run(ctx context.Context, out io.Writer) error {
 // size builds the page as for a release, into a temporary folder, and prints the sizes
 // of its files.
 func size(ctx context.Context, out io.Writer, root string) (err error) {
+	ctx, stop := signal.NotifyContext(ctx, os.Interrupt)
+	defer stop()
 	dir, err := os.MkdirTemp("", "glassraft-bench-")
 	if err != nil {
 		return err
