@@ -264,7 +264,7 @@ type (
 		// Fresh reports that the driver took the snapshot just now, and did not write it to
 		// disk. Otherwise it is the one on disk.
 		Fresh bool
-		// Reconfigured reports why a snapshot is fresh: the one on disk has another
+		// Reconfigured is true if the snapshot is fresh because the one on disk has an old
 		// configuration. The other reasons are Options.FreshSnapshots, and a log that was
 		// compacted beyond the snapshot on disk.
 		Reconfigured bool

@@ -141,30 +141,36 @@ func (r reasons) explain(f *fact.Fact, at record.Time) bool {
 	return f.Kind == fact.Alarm
 }
 
-// Every cluster has a slow request or a late heartbeat now and then: at most so many, and one more for each minute.
+// hiccupsMax is how many slightly slow requests, and how many slightly late heartbeats, are harmless: every cluster has some.
+// Each minute of logs allows one more.
 const hiccupsMax = 10
 
 // unaccounted returns the worrying lines that the story does not explain and that are not harmless.
 func (s *story) unaccounted() (rest []*fact.Fact) {
 	reasons := s.reasons()
-	hiccups, lines := map[bool][]*fact.Fact{}, map[bool]int{} // by whether they are heartbeats
+	var slowRequests, lateHeartbeats []*fact.Fact
 	for _, f := range slices.Concat(s.facts, s.asides) {
 		at := f.At
 		if m := s.byID[f.Member]; m != nil && f.Kind.IsAside() {
 			at -= m.ahead // alignClocks corrects only the others
 		}
-		late := f.Kind == fact.LateHeartbeat
 		switch {
 		case f.Remark == 0 || reasons.explain(f, at):
-		case late && f.Took < s.patience/2, (f.Kind == fact.SlowRequest || f.Kind == fact.SlowAnswer) && f.Took < record.Second:
-			hiccups[late], lines[late] = append(hiccups[late], f), lines[late]+int(f.Count)
+		case f.Kind == fact.LateHeartbeat && f.Took < s.patience/2:
+			lateHeartbeats = append(lateHeartbeats, f)
+		case (f.Kind == fact.SlowRequest || f.Kind == fact.SlowAnswer) && f.Took < record.Second:
+			slowRequests = append(slowRequests, f)
 		default:
 			rest = append(rest, f)
 		}
 	}
-	for _, late := range []bool{false, true} {
-		if len(s.reigns) == 0 || lines[late] > hiccupsMax+int((s.end-s.start)/record.Minute) {
-			rest = append(rest, hiccups[late]...)
+	for _, hiccups := range [][]*fact.Fact{slowRequests, lateHeartbeats} {
+		lines := 0
+		for _, f := range hiccups {
+			lines += int(f.Count)
+		}
+		if len(s.reigns) == 0 || lines > hiccupsMax+int((s.end-s.start)/record.Minute) {
+			rest = append(rest, hiccups...)
 		}
 	}
 	return rest

@@ -9,7 +9,7 @@
 // (processes), clocks.go, elections.go, absences.go, gaps.go and outages.go (what happened), report.go (the
 // parts of a report) and write_summary.go (its first sentences; the other write_*.go have the rest).
 // remarks.go (worrying lines), accounted.go (which of them the report explains) and unexplained.go (the
-// rest) decide whether it may reassure. outside.go quotes the logs.
+// rest) decide whether it may reassure. quoting.go quotes the logs.
 // record.go makes the moments of the timeline. accounts.go puts everything together for the page.
 // The folder internal has the formats and the messages of etcd.
 //

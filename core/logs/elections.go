@@ -167,7 +167,8 @@ func (s *story) findReigns() {
 	s.findEnds()
 }
 
-// findEnds finds the lines in which leaders saw the end of their reigns.
+// findEnds finds the lines in which leaders saw the end of their reigns. It reads each member's facts once and keeps a list of
+// its open reigns, because a search for each reign would take quadratic time in logs with thousands of terms.
 func (s *story) findEnds() {
 	began := map[*fact.Fact]*reign{} // by the leader's own line
 	others := map[*member][]*reign{}

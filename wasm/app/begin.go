@@ -204,7 +204,7 @@ func (m *Model) reopenLesson(run keep.Saved) error {
 			return err
 		}
 	}
-	saved, err := script.Load(run.Run, nil)
+	saved, err := script.Load(run.Run, nil) // If it can't be opened whole, the lesson is the better place to continue.
 	if err == nil && saved.Fingerprint(saved.At()) != m.history.Fingerprint(m.history.At()) {
 		return errors.New("the lesson has other events now")
 	}

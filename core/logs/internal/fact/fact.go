@@ -21,7 +21,7 @@ type Fact struct {
 	Learner bool   // Peer has no vote
 	Joint   bool   // Voters and Learners come from a joint configuration
 	Fault   Fault  // why a connection failed
-	Remark  uint16 // set by the caller
+	Remark  uint16 // which kind of worrying line it is, as the reader numbers them from 1; 0 for other lines
 	Count   uint32 // number of equal facts within a second, which became this one
 
 	Member ID // the writer; 0: the record does not say

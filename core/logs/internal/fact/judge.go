@@ -11,7 +11,7 @@ type Verdict uint8
 
 const (
 	Harmless    Verdict = iota
-	Depends             // on whether the report tells of what its kind of fact comes with
+	Depends             // harmless only if the report describes its cause
 	Unexplained         // whatever else happened
 )
 
