@@ -141,9 +141,22 @@ func (r reasons) explain(f *fact.Fact, at record.Time) bool {
 	return f.Kind == fact.Alarm
 }
 
-// hiccupsMax is how many slightly slow requests, and how many slightly late heartbeats, are harmless: every cluster has some.
-// Each minute of logs allows one more.
+// hiccupsMax is how many slightly slow requests, and how many slightly late heartbeats, are harmless at once: every cluster has
+// some. Each minute allows one more.
 const hiccupsMax = 10
+
+// fewEnough reports whether hiccups are harmless in every stretch of time. A quiet day must not excuse a burst.
+func fewEnough(hiccups []*fact.Fact) bool {
+	slices.SortStableFunc(hiccups, func(a, b *fact.Fact) int { return cmp.Compare(a.At, b.At) })
+	var backlog, last record.Time // Each hiccup adds a minute to the backlog, which drains as time passes.
+	for _, f := range hiccups {
+		backlog = max(backlog-(f.At-last), 0) + record.Time(f.Count)*record.Minute
+		if last = f.At; backlog > hiccupsMax*record.Minute {
+			return false
+		}
+	}
+	return true
+}
 
 // unaccounted returns the worrying lines that the story does not explain and that are not harmless.
 func (s *story) unaccounted() (rest []*fact.Fact) {
@@ -165,11 +178,7 @@ func (s *story) unaccounted() (rest []*fact.Fact) {
 		}
 	}
 	for _, hiccups := range [][]*fact.Fact{slowRequests, lateHeartbeats} {
-		lines := 0
-		for _, f := range hiccups {
-			lines += int(f.Count)
-		}
-		if len(s.reigns) == 0 || lines > hiccupsMax+int((s.end-s.start)/record.Minute) {
+		if len(s.reigns) == 0 || !fewEnough(hiccups) {
 			rest = append(rest, hiccups...)
 		}
 	}

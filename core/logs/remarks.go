@@ -27,6 +27,7 @@ const (
 	weightFatal weight = iota
 	weightError
 	weightWarning
+	weightInfo    // see fact.Judge
 	weightUnknown // the line has no level
 	weightTrace   // a line of a stack trace
 )
@@ -124,6 +125,8 @@ func weightOf(rec *record.Record) weight {
 		return weightError
 	case rec.Level == 'W':
 		return weightWarning
+	case rec.Quiet():
+		return weightInfo
 	case rec.InTrace():
 		return weightTrace
 	}

@@ -67,6 +67,9 @@ func TestNoAllClearWithALineThatIsNotUnderstood(t *testing.T) {
 		"a very slow request":              {warning("warn", `"apply request took too long","took":"4s"`), "One warning: `apply request took too long`"},
 		"a slow request with an error":     {warning("warn", `"apply request took too long","took":"200ms","error":"etcdserver: no space"`), "`etcdserver: no space`"},
 		"many slow requests":               {strings.Repeat(warning("warn", `"apply request took too long","took":"200ms"`), 40), "40 warnings: `apply request took too long`"},
+		"a burst after a quiet day":        {strings.Repeat(strings.Replace(warning("warn", `"apply request took too long","took":"200ms"`), "-18T", "-19T", 1), 40), "40 warnings: `apply request took too long`"},
+		"a bad certificate as info":        {"2026-12-18 16:05:30.000000 I | embed: rejected connection from \"10.0.0.9:4\" (error \"remote error: tls: bad certificate\", ServerName \"\")\n", "One info line: `rejected connection from"},
+		"a dropped request as info":        {warning("info", `"`+peer+` [term 2] transfer leadership to 7 is in progress; dropping proposal"`), "dropping proposal`"},
 		"a request that failed at once":    {warning("warn", `"request stats","time spent":"1ms","response size":0`), "`request stats`"},
 		"a stop without a signal":          {warning("error", `"setting up serving from embedded etcd failed.","error":"http: Server closed"`), "`http: Server closed`"},
 	} {

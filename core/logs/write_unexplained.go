@@ -28,8 +28,8 @@ func (w *writer) listUnexplained() {
 		}
 		amount := count(t.count, "line") + " of a stack trace"
 		switch t.weight {
-		case weightFatal, weightError, weightWarning:
-			amount = count(t.count, [...]string{"fatal error", "error", "warning"}[t.weight]) + ": " + w.wording(t)
+		case weightFatal, weightError, weightWarning, weightInfo:
+			amount = count(t.count, [...]string{"fatal error", "error", "warning", "info line"}[t.weight]) + ": " + w.wording(t)
 		case weightUnknown:
 			amount = count(t.count, "line") + " without a level: " + w.wording(t)
 		}

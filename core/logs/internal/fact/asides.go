@@ -49,6 +49,8 @@ var asides = []aside{
 
 	{Leaderless, "waiting for ReadIndex response took too long, retrying", ""},
 	{Leaderless, "timed out waiting for read index response<*>", ""},
+	{Leaderless, "<me> no leader at term <*>; dropping <*>", ""},
+	{Leaderless, "<me> [term <*>] transfer leadership to <*> is in progress; dropping proposal", ""},
 
 	{SlowAnswer, "request stats", ""}, // with a response
 }

@@ -36,7 +36,7 @@ func Judge(r *record.Record, f *Fact) Verdict {
 	if f.Kind == Died {
 		return Unexplained
 	}
-	if r.Quiet() || r.Level == 0 && !r.JSON && len(r.Message) == 0 {
+	if r.Quiet() && !troubleAsInfo(r) || r.Level == 0 && !r.JSON && len(r.Message) == 0 {
 		return Harmless
 	}
 	cause := r.Cause()
@@ -51,6 +51,12 @@ func Judge(r *record.Record, f *Fact) Verdict {
 		return Unexplained // No report hears of it.
 	}
 	return verdict
+}
+
+// troubleAsInfo reports whether a line of the level info is about trouble. raft logs the requests that it drops at that level,
+// and so does etcd with rejected connections in its text formats.
+func troubleAsInfo(r *record.Record) bool {
+	return containsAny(r.Message, "; dropping ") || !r.JSON && containsAny(r.Message, `(error "`, "x509: ", "tls: ")
 }
 
 func (f *Fact) verdict(level byte, cause []byte) Verdict {
