@@ -33,7 +33,7 @@ func leaderReads(n *Node) string {
 	committed := n.committedTerm() == n.Term
 	switch {
 	case alone && n.Membership.Voters[0] != n.ID:
-		return fmt.Sprintf("%v is the leader, but was removed. Its configuration has a single voter, so raft lets it reply at once, without asking %v.", n.ID, n.Membership.Voters[0])
+		return fmt.Sprintf("%v is still the leader, but no longer a voter. Its configuration has a single voter, so raft lets it reply at once, without asking %v.", n.ID, n.Membership.Voters[0])
 	case alone && !committed:
 		return fmt.Sprintf("%v is the only voter, so raft lets it reply at once, as of index %d, although it has committed nothing in term %d yet.", n.ID, n.Commit, n.Term)
 	case alone:
