@@ -49,7 +49,7 @@ cut 3 1
 run for 5s
 expect S1.role = candidate and S2.leader = S3 and S2.term = 1 and leaders = 1`},
 
-	{"remove-the-leader", "With only one voter left, it would even serve reads without asking anyone, so they could be stale", "", `
+	{"remove-the-leader", "With only one voter left, S1 would even serve reads without asking anyone, so they could be stale", "", `
 add-nodes 2 voters=(1,2)
 campaign 1
 stabilize
@@ -70,12 +70,12 @@ propose-conf-change 3 transition=explicit
 run for 1s
 expect every.panic != none and mistakes = 0`},
 
-	{"lost-and-torn", "a torn write during two membership changes can lose a confirmed write", "", twoChanges + `
+	{"lost-and-torn", "a torn write between two membership changes can lose a confirmed write", "", twoChanges + `
 crash 2 how=torn keep=2` + electionAfterTwoChanges + `
 expect violated(Leader Completeness) > 0 and mistakes = 0`},
 
 	// Term and vote are on S2's disk all along, so it doesn't help to write them before the entries.
-	{"hard-state-first", "If the entries hold two membership changes and the commit index is lost", "", twoChanges + `
+	{"hard-state-first", "If a crash keeps a second membership change but loses the commit index", "", twoChanges + `
 expect S2.saved-term = S2.term and S2.saved-vote = S2.vote
 crash 2 how=torn keep=2
 expect S2.last = 3 and S2.saved-commit = 1` + electionAfterTwoChanges + `
