@@ -5,10 +5,10 @@ import "strings"
 // Scripts state their outputs, so an output must never be reworded. Those in this file were,
 // between release 1 (123a927) and release 2 (ee4381f). A script may state either wording.
 
-// matches reports whether a script states an output, in today's wording or in that of release 1.
+// matches reports whether a script states an output, as it is, as the command prints it, or in the wording of release 1.
 // same compares the two texts.
 func matches(stated, output string, same func(stated, output string) bool) bool {
-	return same(stated, output) || same(stated, inRelease1(output))
+	return same(stated, output) || same(stated, Escaped(output)) || same(stated, inRelease1(output))
 }
 
 // release1Words turns today's words into those of release 1.

@@ -3,9 +3,11 @@ package script
 // Result is the result of running a script.
 type Result struct {
 	// Text is the script with the actual outputs of its commands, and with the
-	// explanations if Runner.Explain was called. It has Unix newlines.
+	// explanations if Runner.Explain was called. It has Unix newlines, and arguments
+	// with control characters are quoted.
 	Text string
-	// Content is the same text in the encoding and with the line ends of the file.
+	// Content is the same with the commands as they were written, in the encoding and with
+	// the line ends of the file.
 	Content string
 	// Differences lists the commands that didn't do what the script says.
 	Differences []Difference
@@ -52,7 +54,7 @@ func (r *Runner) Run() Result {
 	for len(outputs) < len(r.file.Commands) {
 		outputs = append(outputs, "") // Watch ended the script
 	}
-	text := r.file.WithOutputs(outputs)
-	result.Text, result.Content = withUnixNewlines(splitLines(text)), r.file.encoding.encode(text)
+	result.Text = withUnixNewlines(splitLines(r.file.quoted().WithOutputs(outputs)))
+	result.Content = r.file.encoding.encode(r.file.WithOutputs(outputs))
 	return result
 }

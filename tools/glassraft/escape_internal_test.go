@@ -11,6 +11,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/stretchr/testify/require"
+
+	"glassraft/core/script"
 )
 
 func requireHarmless(t *testing.T, text string) {
@@ -23,11 +25,11 @@ func TestEscapeCodesNeverReachTheTerminal(t *testing.T) {
 	t.Parallel()
 	const code = "\x1b[32m\u009b\a"
 	const start = "glassraft 1\ntitle " + code + "\n# " + code + "\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n" +
-		"propose 1 " + code + "\npropose 1 set x " + code + "\nstabilize\nread 1 x\nstabilize\nsay {S1.value(x)}\n"
+		"propose 1 " + code + "\npropose 1 set x \"\\x1b[32m\\u009b\"\nstabilize\nread 1 x\nstabilize\nsay {S1.value(x)}\n"
 	good, failing := written(t, start), written(t, start+"expect S1.value(x) = 1\nstatus 1\n----\n"+code+"\n")
 	for _, args := range [][]string{
 		{"play", good}, {"play", "-why", good}, {"play", "-read", good}, {"play", "-words", good}, {"play", "-shiviz", good},
-		{"play", "-trace", good}, {"play", failing}, {"find", "-from", good, `S1.value(x) = "` + code + `"`},
+		{"play", "-trace", good}, {"play", failing}, {"find", "-from", good, `S1.value(x) = "\x1b[32m\u009b"`},
 		{"play", code}, {"logs", code}, {"find", "-merge", code}, {"build", "-" + code},
 	} {
 		var out strings.Builder
@@ -48,6 +50,15 @@ func TestOutputsWithEscapeCodesAreCompared(t *testing.T) {
 	require.Equal(t, statusOK, run(t.Context(), []string{"play", name}, io.Discard, io.Discard))
 }
 
+func TestWhatPlayPrintsPlaysAgain(t *testing.T) {
+	t.Parallel()
+	const text = "glassraft 1\r\nadd-nodes 1 voters=(1)\r\ncampaign 1\r\nstabilize\r\npropose 1 \x1b[32mgreen\r\nsay \x1b\r\n  \x1b\r\n" +
+		"propose 1 set x \\\r\n  \"\\x1b\\u009b\"\r\nstabilize\r\nread 1 x\r\nstabilize\r\nexpect S1.value(x) = \"\x1b\u009b\""
+	first := printed(t, "play", written(t, text))
+	require.Contains(t, first, `propose 1 "\x1b[32mgreen"`)
+	require.Equal(t, first, printed(t, "play", written(t, first)))
+}
+
 func TestProgressEscapesTheName(t *testing.T) {
 	t.Parallel()
 	require.Equal(t, filepath.Join("a", `\x1b[2J`), newProgress(filepath.Join("a", "\x1b[2J"), io.Discard).name)
@@ -57,9 +68,9 @@ func FuzzEscaper(f *testing.F) {
 	f.Add("plain \\ “text”\n\t", uint(9))
 	f.Add("\x1b]0;title\a\r\x7f\u009b\x9b\xe2\x80", uint(13))
 	f.Fuzz(func(t *testing.T, text string, cut uint) {
-		whole := escaped(text)
+		whole := script.Escaped(text)
 		requireHarmless(t, whole)
-		require.Equal(t, whole, escaped(whole), "harmless text stays as it is")
+		require.Equal(t, whole, script.Escaped(whole), "harmless text stays as it is")
 
 		var b strings.Builder
 		e, at := &escaper{to: &b}, cut%uint(len(text)+1)
@@ -71,6 +82,6 @@ func FuzzEscaper(f *testing.F) {
 
 		encoded, err := json.Marshal(text)
 		require.NoError(t, err)
-		require.JSONEq(t, string(encoded), escaped(string(encoded)))
+		require.JSONEq(t, string(encoded), script.Escaped(string(encoded)))
 	})
 }

@@ -32,6 +32,9 @@ func (f *finder) report(r results) error {
 	found, printed := false, false
 	for i, each := range r.Found {
 		switch {
+		case r.Runs == 0 && r.Over:
+			fmt.Fprintf(f.stderr, "%s: not searched, because this shard has no runs\n", r.Conditions[i])
+			continue
 		case each.Seed == 0 && r.Over:
 			fmt.Fprintf(f.stderr, "%s: never%s\n", r.Conditions[i], asFarAsChecked(len(gaps) > 0 && aboutSafety(r.Conditions[i])))
 			continue

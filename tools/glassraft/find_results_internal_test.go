@@ -52,6 +52,8 @@ func TestFindSaysWhatWasNotChecked(t *testing.T) {
 	_, _, errs = found(t, "-runs", "3", "not safe")
 	require.Contains(t, errs, "not safe: never\n")
 	require.NotContains(t, errs, "note:")
+	_, _, errs = found(t, "-runs", "3", "-shard", "5/10", "not safe")
+	require.Contains(t, errs, "not safe: not searched, because this shard has no runs\n")
 }
 
 func TestFindSeesAConditionThatHoldsFromTheStart(t *testing.T) {

@@ -25,6 +25,7 @@ func TestRunWithoutWork(t *testing.T) {
 	}{
 		{"nothing", nil, statusUsage, "", "usage: go run ./tools/glassraft SUBCOMMAND"},
 		{"help", []string{"help"}, statusOK, "build    write the page into a folder", ""},
+		{"help of no subcommand", []string{"help", "me"}, statusOK, "build    write the page into a folder", ""},
 		{"help as a flag", []string{"-h"}, statusOK, "serve    serve the page on this machine", ""},
 		{"the version", []string{"version"}, statusOK, "\ngo.etcd.io/raft/v3 v3.", ""},
 		{"the version as a flag", []string{"--version"}, statusOK, "page: built from the sources\n", ""},

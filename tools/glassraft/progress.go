@@ -5,6 +5,8 @@ import (
 	"io"
 	"os"
 	"time"
+
+	"glassraft/core/script"
 )
 
 // progress shows on a terminal how far a long run has come. It overwrites its one line.
@@ -17,7 +19,7 @@ type progress struct {
 
 // newProgress returns a progress that prints nothing unless to is a terminal.
 func newProgress(name string, to io.Writer) *progress {
-	p := &progress{name: escaped(name)}
+	p := &progress{name: script.Escaped(name)}
 	if e, ok := to.(*escaper); ok {
 		to = e.to // The line is overwritten with control characters of our own.
 	}

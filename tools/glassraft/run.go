@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 
 	"glassraft/core/script"
@@ -96,7 +97,7 @@ func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
 	}
 	switch args[0] {
 	case "help", "-h", "-help", "--help":
-		if len(args) == 1 || args[1] == "help" || strings.HasPrefix(args[1], "-") {
+		if len(args) == 1 || !slices.ContainsFunc(subcommands, func(s subcommand) bool { return s.name == args[1] }) {
 			printHelp(stdout)
 			return statusOK
 		}
