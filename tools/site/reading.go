@@ -35,7 +35,7 @@ var readingNames = func() (names []string) {
 
 var (
 	lessonFile = regexp.MustCompile(`"\.\./web/lessons/([a-z0-9-]+)\.txt"`)
-	docsFile   = regexp.MustCompile(`<a href="[a-z]+\.md(?:#[^"]*)?">([^<]*)</a>`)
+	docsFile   = regexp.MustCompile(`<a href="[a-z-]+\.md(?:#[^"]*)?">([^<]*)</a>`)
 	comment    = regexp.MustCompile(`<!--[^>]*-->\n?`)
 )
 
