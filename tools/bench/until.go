@@ -20,20 +20,19 @@ type Until struct {
 
 // untilScript is a script that makes the logs of three nodes grow.
 type untilScript struct {
-	name  string
-	short int // entries
+	name string
 	// after returns the commands that follow the first n-1 proposals.
 	after func(n int) string
 }
 
 var untilScripts = []untilScript{
-	{`"run until every.commit = N" after each proposal`, 400, func(n int) string {
+	{`"run until every.commit = N" after each proposal`, func(n int) string {
 		return fmt.Sprintf("propose 1 set x 5\nrun until every.commit = %d\n", n+1)
 	}},
-	{"the same with a new key each time", 400, func(n int) string {
+	{"the same with a new key each time", func(n int) string {
 		return fmt.Sprintf("propose 1 set k%d 5\nrun until every.commit = %d\n", n, n+1)
 	}},
-	{`"run until every.log = every.log" after every 100th`, 1000, func(n int) string {
+	{`"run until every.log = every.log" after every 100th`, func(n int) string {
 		if n%100 != 0 {
 			return "propose 1 set x 5\n"
 		}
@@ -44,10 +43,10 @@ var untilScripts = []untilScript{
 // MeasureUntil measures each script with both lengths in turns, so that a busy machine slows
 // both down.
 func MeasureUntil() []Until {
-	const turns = 9
+	const turns, entries = 5, 400
 	var list []Until
 	for _, s := range untilScripts {
-		u := Until{Name: s.name, ShortEntries: s.short, LongEntries: 10 * s.short}
+		u := Until{Name: s.name, ShortEntries: entries, LongEntries: 10 * entries}
 		var short, long, ratios []float64
 		s.ms(u.ShortEntries) // warms up
 		for range turns {
