@@ -32,7 +32,7 @@ func (f *finder) report(r results) error {
 	found, printed := false, false
 	for i, each := range r.Found {
 		switch {
-		case r.Runs == 0 && r.Over:
+		case each.Seed == 0 && r.Over && r.Runs == 0:
 			fmt.Fprintf(f.stderr, "%s: not searched, because this shard has no runs\n", r.Conditions[i])
 			continue
 		case each.Seed == 0 && r.Over:
