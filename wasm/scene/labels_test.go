@@ -205,7 +205,7 @@ func TestElectionsOnOneSpotHaveWordsOnce(t *testing.T) {
 		switch {
 		case strings.Contains(e.Key, ".mark.") && strings.HasSuffix(e.Key, ".text"):
 			words = append(words, e.Text)
-		case strings.Contains(e.Key, ".mark.") && strings.HasSuffix(e.Key, ".title") && strings.Contains(e.Text, "becomes the leader"):
+		case strings.Contains(e.Key, ".mark.") && strings.HasSuffix(e.Key, ".title") && strings.Contains(e.Text, "wins term"):
 			titles = append(titles, e.Text)
 		}
 	}

@@ -158,7 +158,7 @@ var markWords = []struct {
 }{
 	{history.Panicked, "panic", "%v is down: its raft panicked", "M-5-5L5 5M-5 5L5-5"},
 	{history.Crashed, "crash", "%v crashes", "M-5-5L5 5M-5 5L5-5"},
-	{history.BecameLeader, "lead", "%v becomes the leader for term %d", "M0-6.5A6.5 6.5 0 1 1-.1-6.5Z"},
+	{history.BecameLeader, "lead", "%v wins term %d", "M0-6.5A6.5 6.5 0 1 1-.1-6.5Z"},
 	{history.VotesSplit, "split", "term %[2]d: the votes were split, nobody won", "M-2-6A6 6 0 0 0-2 6ZM2-6A6 6 0 0 1 2 6Z"},
 	{history.ElectionLost, "defeat", "%v does not win term %d", "M0-6A6 6 0 1 1-.1-6Z"},
 	{history.Restarted, "restart", "%v restarts", "M-4-5L5 0L-4 5Z"},
