@@ -44,7 +44,7 @@ package: ## write archives for Linux, macOS and Windows and a container image de
 
 # The last lines are the tests' measurements (testing.T.Attr), the coverage of the engine, and the number of tests.
 test: check ## run make check and then every test, including those in a browser
-	@go run ./tools/browser/ensure
+	@go run ./tools/internal/browser/ensure
 	@go build -o .build/gotestsum gotest.tools/gotestsum
 	@RAPID_SEED=$(SEED) .build/gotestsum --format-hide-empty-pkg --jsonfile $(EVENTS) -- \
 		-count=1 -timeout 40m -coverpkg=$(ENGINE_PACKAGES) -coverprofile=$(COVERAGE) ./... | tee $(PRINTED)
@@ -53,29 +53,29 @@ test: check ## run make check and then every test, including those in a browser
 	@tail -n 1 $(PRINTED)
 
 test-a11y: $(NPM_INSTALLED) ## check the page against WCAG 2.2 AA with axe-core, which npm installs
-	@go run ./tools/browser/ensure
+	@go run ./tools/internal/browser/ensure
 	@go build -o .build/gotestsum gotest.tools/gotestsum
-	@.build/gotestsum -- -count=1 -timeout 30m -tags a11y ./tools/a11y
+	@.build/gotestsum -- -count=1 -timeout 30m -tags a11y ./tools/e2e/a11y
 
 test-slides: $(NPM_INSTALLED) ## test the player in reveal.js, which npm installs, in Chromium, Firefox and WebKit
-	@go run ./tools/browser/ensure chromium firefox webkit
+	@go run ./tools/internal/browser/ensure chromium firefox webkit
 	@for browser in chromium firefox webkit; do \
 		go test -count=1 -tags slides -run TestPlayerInSlides ./tools/e2e -args -browser=$$browser; \
 	done
 
 # Firefox gives keys only to the window in front, so its tests run one after the other.
 test-browsers: ## test the page, the installed program and the packages in Chromium, Firefox and WebKit
-	@go run ./tools/browser/ensure chromium firefox webkit
+	@go run ./tools/internal/browser/ensure chromium firefox webkit
 	@go build -o .build/gotestsum gotest.tools/gotestsum
 	@failed=; for browser in chromium firefox webkit; do \
 		echo "In $$browser:"; \
 		if test $$browser = firefox; then parallel=-parallel=1; else parallel=; fi; \
-		.build/gotestsum -- -count=1 -timeout 3h $$parallel ./tools/browser/driver ./tools/e2e ./tools/pack -args -browser=$$browser || failed+=" $$browser"; \
+		.build/gotestsum -- -count=1 -timeout 3h $$parallel ./tools/internal/browser/driver ./tools/e2e ./tools/pack -args -browser=$$browser || failed+=" $$browser"; \
 	done; test -z "$$failed" || { echo "failed in$$failed" >&2; exit 1; }
 
 test-lighthouse: ## require 100 points from Lighthouse, which npm installs, for accessibility and best practices
-	@go run ./tools/browser/ensure
-	@go test -count=1 -timeout 30m -tags lighthouse ./tools/a11y
+	@go run ./tools/internal/browser/ensure
+	@go test -count=1 -timeout 30m -tags lighthouse ./tools/e2e/a11y
 
 build: ## build the page into dist, for any web server
 	@go run ./tools/glassraft build -o dist
@@ -88,8 +88,8 @@ check: ## check formatting, vet, staticcheck, the import rules and compatibility
 	@go build -o .build/staticcheck honnef.co/go/tools/cmd/staticcheck
 	@.build/staticcheck ./...
 	@$(BROWSER) .build/staticcheck $(BROWSER_PACKAGES)
-	@go test -count=1 ./tools/imports
-	@go run ./tools/api
+	@go test -count=1 ./tools/internal/imports
+	@go run ./tools/internal/api
 
 check-js: $(NPM_INSTALLED) ## check the page's scripts with tsc and ESLint, which npm installs, and the player's package with Node.js
 	@cd web && node_modules/.bin/tsc && node_modules/.bin/tsc -p worker && node_modules/.bin/eslint --max-warnings 0 .

@@ -9,7 +9,7 @@ import "embed"
 //go:embed index.html notes.html reading.html style.css reading.css words.js opening.js patch.js notes.js picture.js shapes.js draw.js download.js export.js embed.js workers.js keep.js worker/offline.js worker/task.js boot.js single.js manifest.json icon.svg icon-512.png
 var Files embed.FS
 
-// Words are the files that tools/words reads: the page's own text, its lessons, and the translations of both.
+// Words are the files that tools/internal/words reads: the page's own text, its lessons, and the translations of both.
 //
 //go:embed *.words lessons
 var Words embed.FS

@@ -1,4 +1,4 @@
-// export.js gives tasks to the program wasm/export: exports in the forms that other tools read, QR codes, and the logs of real
+// export.js gives tasks to the program wasm/worker: exports in the forms that other tools read, QR codes, and the logs of real
 // clusters. The program is downloaded when the user first needs it. Each task runs in a worker of its own (worker/task.js), so that
 // the page stays usable. The page's Go program calls glassraftExport: globals.d.ts has its type. The attributes data-export... of
 // this script's element say where the program is, and how large.

@@ -109,7 +109,7 @@ declare var glassraftDownload: (program: Program, show: Progress) => Promise<Web
 
 // --- export.js ----------------------------------------------------------------------------------------------------------
 
-/** What worker/task.js gets: the program wasm/export, and the task for it. The input is a list of files for logs. */
+/** What worker/task.js gets: the program wasm/worker, and the task for it. The input is a list of files for logs. */
 interface TaskMessage {
   program: WebAssembly.Module;
   kind: string;
@@ -124,7 +124,7 @@ interface TaskAnswer {
 }
 
 /**
- * Lets the program wasm/export do a task, and returns its answer. tell hears which part of it is done, from 0 to 1,
+ * Lets the program wasm/worker do a task, and returns its answer. tell hears which part of it is done, from 0 to 1,
  * or how many runs a search has done. signal ends the task at once. Errors are for a person, and the page goes on after them.
  */
 declare var glassraftExport: (kind: string, input: Uint8Array | File[], tell?: (part: number) => void, signal?: AbortSignal) => Promise<Uint8Array<ArrayBuffer>>;

@@ -1,7 +1,7 @@
 // words.js translates the page into the reader's language, as far as there is a translation. The language is the one in
 // the address (?lang=de), or else the browser's. The page's other scripts use the global glassraftWords, which
 // globals.d.ts describes. The attribute data-languages of this script's element lists the site's translations: language
-// and file in turn. tools/words/pieces_test.go says how a text is cut into pieces, and has the same regular expressions.
+// and file in turn. tools/internal/words/pieces_test.go says how a text is cut into pieces, and has the same regular expressions.
 "use strict";
 
 (() => {

@@ -5,7 +5,7 @@
 // for them, never for a fixed time. One site and one browser serve all tests; each test opens its own tab, with storage of
 // its own.
 //
-// Tests use the methods of Tab for whatever the browsers do differently. The package tools/browser/driver has the
+// Tests use the methods of Tab for whatever the browsers do differently. The package tools/internal/browser/driver has the
 // differences, and unable_test.go lists what a browser can't do.
 //
 // Read stage.go (the site and the browser), tab.go (what a test does with them) and drive_test.go (how the running page is

@@ -15,8 +15,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"glassraft/tools/browser"
 	"glassraft/tools/e2e"
+	"glassraft/tools/internal/browser"
 	"glassraft/tools/site"
 	"glassraft/web"
 )

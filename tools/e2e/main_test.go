@@ -12,8 +12,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"glassraft/tools/browser"
 	"glassraft/tools/e2e"
+	"glassraft/tools/internal/browser"
 )
 
 // started is the stage, once a test has needed it.

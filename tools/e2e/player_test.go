@@ -13,7 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/tools/e2e"
-	"glassraft/tools/player"
+	"glassraft/tools/internal/player"
 	"glassraft/wasm/app/link"
 	"glassraft/web"
 )

@@ -7,8 +7,8 @@ import (
 	"net/http"
 	"os"
 
-	"glassraft/tools/browser"
-	"glassraft/tools/browser/driver"
+	"glassraft/tools/internal/browser"
+	"glassraft/tools/internal/browser/driver"
 	"glassraft/tools/site"
 )
 

@@ -17,7 +17,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 
-	"glassraft/tools/browser/driver"
+	"glassraft/tools/internal/browser/driver"
 )
 
 // tabTimeout is how long one test may use its tab. It only stops tests that hang.

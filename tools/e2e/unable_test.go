@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"glassraft/tools/browser"
+	"glassraft/tools/internal/browser"
 )
 
 const noQuota = "its protocol can't limit the room for the files of one site"

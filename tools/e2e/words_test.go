@@ -17,7 +17,7 @@ import (
 
 	"glassraft/core/script"
 	"glassraft/tools/e2e"
-	"glassraft/tools/words"
+	"glassraft/tools/internal/words"
 	"glassraft/web"
 )
 

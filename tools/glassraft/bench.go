@@ -13,7 +13,7 @@ import (
 
 	"glassraft/tools/bench"
 	"glassraft/tools/bench/figure16"
-	"glassraft/tools/gocommand"
+	"glassraft/tools/internal/gocommand"
 	"glassraft/tools/site"
 )
 

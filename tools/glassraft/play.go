@@ -12,7 +12,7 @@ import (
 
 	"glassraft/core/check"
 	"glassraft/core/script"
-	"glassraft/tools/lessons"
+	"glassraft/tools/internal/lessons"
 )
 
 var playExamples = []example{

@@ -14,7 +14,7 @@ import (
 // read reads and parses one file. All its errors but an interrupt lead to exit status 2, since nothing has run yet.
 func (p player) read(ctx context.Context, name string) (*script.File, error) {
 	if of, is := strings.CutSuffix(name, wordsSuffix); is {
-		return nil, usageError("%s is a list of words, not a script; the build and go test ./tools/words check it against %s", name, original(of))
+		return nil, usageError("%s is a list of words, not a script; the build and go test ./tools/internal/words check it against %s", name, original(of))
 	}
 	var text string
 	err := unlessInterrupted(ctx, name, func() (err error) {

@@ -14,7 +14,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/export"
-	"glassraft/tools/gocommand"
+	"glassraft/tools/internal/gocommand"
 	"glassraft/tools/site"
 )
 

@@ -464,7 +464,7 @@ func TestPlayOfWordsNamesTheLesson(t *testing.T) {
 		for _, flag := range []string{"-lesson", "-words", "-trace"} {
 			var out, errs strings.Builder
 			require.Equal(t, statusUsage, run(t.Context(), []string{"play", flag, file}, &out, &errs))
-			require.Equal(t, "glassraft play: "+file+" is a list of words, not a script; the build and go test ./tools/words check it against "+want+"; -h shows the usage\n", errs.String())
+			require.Equal(t, "glassraft play: "+file+" is a list of words, not a script; the build and go test ./tools/internal/words check it against "+want+"; -h shows the usage\n", errs.String())
 			require.Empty(t, out.String())
 		}
 	}

@@ -13,8 +13,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/view"
-	"glassraft/tools/browser"
 	"glassraft/tools/e2e"
+	"glassraft/tools/internal/browser"
 )
 
 // browserName is the browser that opens what was installed or packed.

@@ -14,7 +14,7 @@ import (
 	"slices"
 	"strings"
 
-	"glassraft/tools/gocommand"
+	"glassraft/tools/internal/gocommand"
 	"glassraft/tools/site"
 )
 

@@ -3,7 +3,7 @@ package main
 import (
 	"context"
 
-	"glassraft/tools/licences"
+	"glassraft/tools/internal/licences"
 	"glassraft/tools/site"
 )
 

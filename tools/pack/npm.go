@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"glassraft/tools/player"
+	"glassraft/tools/internal/player"
 )
 
 // playerTime is the time of all files in the package for npm. npm uses the same, since some programs reject earlier times.

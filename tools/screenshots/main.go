@@ -14,7 +14,7 @@ import (
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
 
-	"glassraft/tools/browser"
+	"glassraft/tools/internal/browser"
 	"glassraft/tools/site"
 )
 

@@ -14,7 +14,7 @@ import (
 	"github.com/tdewolff/minify/v2/css"
 	"github.com/tdewolff/minify/v2/js"
 
-	"glassraft/tools/words"
+	"glassraft/tools/internal/words"
 	"glassraft/web"
 )
 

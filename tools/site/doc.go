@@ -1,6 +1,6 @@
 // Package site builds the page into a folder and serves such a folder.
 //
-// A site is static. It holds the files of package web, the programs wasm and wasm/export compiled for the browser, Go's
+// A site is static. It holds the files of package web, the programs wasm and wasm/worker compiled for the browser, Go's
 // wasm_exec.js, the lessons and etcd/raft's interaction scripts, each with an index, the translations, the licences, and a
 // brotli and a gzip form of every file. Any static server can serve it, below any path: all references are relative. Except
 // for the pages, the indexes and the licences, file names contain a hash of the file, so browsers may cache them forever.

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"glassraft/tools/licences"
+	"glassraft/tools/internal/licences"
 )
 
 const (

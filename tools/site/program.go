@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"glassraft/tools/gocommand"
+	"glassraft/tools/internal/gocommand"
 )
 
 // A browser must download the whole program before the page works, so its size matters as much as its speed.
@@ -43,7 +43,7 @@ const exportName = "export.wasm"
 // checked against its TLA+ specification.
 var programs = []program{
 	{name: "glassraft.wasm", folder: "./wasm", attribute: "data-module"},
-	{name: exportName, folder: "./wasm/export", tags: "with_tla", attribute: "data-export"},
+	{name: exportName, folder: "./wasm/worker", tags: "with_tla", attribute: "data-export"},
 }
 
 // Root returns the folder of the go.mod that applies to the working directory.

@@ -15,13 +15,13 @@ type (
 		Name, Type string // Type is the media type
 		Bytes      []byte
 	}
-	// Export converts a saved run to the format that wasm/export calls Kind, and saves it as a
+	// Export converts a saved run to the format that wasm/worker calls Kind, and saves it as a
 	// file. If that fails, the answer is Failed.
 	Export struct {
 		Kind, Name, Type string // Type is the media type
 		Saved            []byte // as script.Save returns it
 	}
-	// DrawCode draws a text as a QR code, with the program wasm/export. The answer is CodeDrawn.
+	// DrawCode draws a text as a QR code, with the program wasm/worker. The answer is CodeDrawn.
 	DrawCode struct{ Text string }
 	// OpenFile lets the user choose a file, or several logs. The answer is Opened or LogsRead.
 	OpenFile struct{}

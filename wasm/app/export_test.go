@@ -10,7 +10,7 @@ import (
 	"glassraft/wasm/app"
 )
 
-// Each export goes to the program wasm/export, with the run up to the current event.
+// Each export goes to the program wasm/worker, with the run up to the current event.
 func TestExportsAreLeftToTheirProgram(t *testing.T) {
 	t.Parallel()
 	m, _ := led(t, 3)

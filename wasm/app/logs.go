@@ -16,7 +16,7 @@ import (
 // The logs of a real cluster lie over the run. It stays as it is, and comes back when the user closes the
 // logs. Whatever opens another run closes them, too.
 //
-// wasm/files.go receives the files, has wasm/export read them, and sends the messages below.
+// wasm/files.go receives the files, has wasm/worker read them, and sends the messages below.
 
 type (
 	// ReadingLogs reports that the browser reads logs. Part is from 0 to 1.
@@ -24,7 +24,7 @@ type (
 		Files int
 		Part  float64
 	}
-	// LogsRead is what the program wasm/export has found in logs, or the error that prevented it.
+	// LogsRead is what the program wasm/worker has found in logs, or the error that prevented it.
 	LogsRead struct {
 		Answer []byte
 		Error  string

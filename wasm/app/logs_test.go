@@ -18,7 +18,7 @@ import (
 	"glassraft/wasm/app/stage"
 )
 
-// answer returns what wasm/export sends for the logs in some folders.
+// answer returns what wasm/worker sends for the logs in some folders.
 func answer(t testing.TB, patterns ...string) []byte {
 	t.Helper()
 	var names []string

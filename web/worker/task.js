@@ -1,4 +1,4 @@
-// task.js starts the worker in which the program wasm/export does one task. ../export.js sends it the program and the task, and ends
+// task.js starts the worker in which the program wasm/worker does one task. ../export.js sends it the program and the task, and ends
 // the worker after its answer: ../globals.d.ts describes these messages. The build puts wasm_exec.js in front of this script, because
 // the workers of the single-file page can load no other.
 "use strict";

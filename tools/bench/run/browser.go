@@ -13,7 +13,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"glassraft/tools/bench"
-	"glassraft/tools/browser"
+	"glassraft/tools/internal/browser"
 	"glassraft/tools/site"
 )
 

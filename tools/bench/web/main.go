@@ -15,7 +15,7 @@ import (
 	"github.com/chromedp/cdproto/performance"
 	"github.com/chromedp/chromedp"
 
-	"glassraft/tools/browser"
+	"glassraft/tools/internal/browser"
 	"glassraft/tools/site"
 )
 

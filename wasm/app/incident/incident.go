@@ -21,7 +21,7 @@ type Model struct {
 	chosen   int      // index of the cluster that is shown
 }
 
-// New returns a model that shows the logs in an answer of wasm/export.
+// New returns a model that shows the logs in an answer of wasm/worker.
 func New(answer []byte) (Model, error) {
 	accounts, err := recording.Decode(answer)
 	if err == nil && len(accounts) == 0 {

@@ -13,7 +13,7 @@ import (
 
 type (
 	// Work ends all workers at once, and then starts one for each task: an input for the program
-	// wasm/export.
+	// wasm/worker.
 	Work struct{ Tasks [][]byte }
 	// Told reports up to which run a worker is done.
 	Told struct{ Worker, Run int }

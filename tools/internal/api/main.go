@@ -1,0 +1,48 @@
+package main
+
+import (
+	"flag"
+	"fmt"
+	"io"
+	"os"
+)
+
+// releases is the folder with the export data.
+const releases = "tools/internal/api/releases"
+
+func main() {
+	os.Exit(run(os.Args[1:], os.Stdout, os.Stderr))
+}
+
+func run(args []string, stdout, stderr io.Writer) (status int) {
+	flags := flag.NewFlagSet("api", flag.ContinueOnError)
+	flags.SetOutput(stderr)
+	commit := flags.String("record", "", "record the packages' current exports as the release of this `commit`")
+	if err := flags.Parse(args); err != nil || flags.NArg() > 0 {
+		return 2
+	}
+	var buildFlags []string
+	if *commit != "" {
+		buildFlags = []string{"-trimpath"} // export data names each source file
+	}
+	now, err := load(buildFlags, "./memstore", "./fsm", "./core/...")
+	if err == nil && *commit != "" {
+		err = record(releases, *commit, now)
+	}
+	var missing []string
+	if err == nil {
+		missing, err = compare(releases, now)
+	}
+	if err != nil {
+		fmt.Fprintln(stderr, "api:", err)
+		return 1
+	}
+	for _, line := range missing {
+		fmt.Fprintln(stdout, line)
+	}
+	if len(missing) > 0 {
+		fmt.Fprintln(stderr, "api: programs written for an earlier release no longer compile: add, but do not rename or remove")
+		return 1
+	}
+	return 0
+}

@@ -1,0 +1,166 @@
+package browser_test
+
+import (
+	"errors"
+	"io"
+	"io/fs"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/tools/internal/browser"
+)
+
+// fake describes a made-up machine.
+type fake struct {
+	chromePath string
+	programs   []string // on PATH, all in /bin
+	root       bool
+	failing    string // command lines that contain this fail
+	installs   bool   // apt-get install succeeds and brings the packages
+
+	ran []string
+}
+
+// brought lists the programs that apt-get installs, by the first package in the command.
+var brought = map[string][]string{
+	"chromium":          {"chromium"},
+	"firefox-esr":       {"firefox-esr"},
+	"webkit2gtk-driver": {"WebKitWebDriver", "Xvfb", "xsettingsd"},
+}
+
+func (f *fake) machine() browser.Machine {
+	return browser.Machine{
+		Getenv: func(name string) string {
+			if name == "CHROME_PATH" {
+				return f.chromePath
+			}
+			return ""
+		},
+		LookPath: func(name string) (string, error) {
+			base := strings.TrimPrefix(name, "/bin/")
+			if slices.Contains(f.programs, base) {
+				return "/bin/" + base, nil
+			}
+			return "", fs.ErrNotExist
+		},
+		IsRoot: func() bool { return f.root },
+		Run: func(_ io.Writer, name string, args ...string) error {
+			line := strings.Join(append([]string{name}, args...), " ")
+			f.ran = append(f.ran, line)
+			if f.failing != "" && strings.Contains(line, f.failing) {
+				return errors.New("exit status 100")
+			}
+			if f.installs && strings.Contains(line, "install") {
+				first := slices.Index(args, "--no-install-recommends") + 1
+				f.programs = append(f.programs, brought[args[first]]...)
+			}
+			return nil
+		},
+	}
+}
+
+func TestPath(t *testing.T) {
+	t.Parallel()
+	tests := []struct {
+		name    string
+		fake    fake
+		browser browser.Name
+		want    string
+		wantErr error
+	}{
+		{"named", fake{chromePath: "/bin/my-chrome", programs: []string{"my-chrome", "chromium"}}, browser.Chromium, "/bin/my-chrome", nil},
+		{"named but missing", fake{chromePath: "/bin/my-chrome", programs: []string{"chromium"}}, browser.Chromium, "", fs.ErrNotExist},
+		{"chromium", fake{programs: []string{"google-chrome", "chromium"}}, browser.Chromium, "/bin/chromium", nil},
+		{"chrome", fake{programs: []string{"headless-shell", "google-chrome-stable"}}, browser.Chromium, "/bin/google-chrome-stable", nil},
+		{"shell", fake{programs: []string{"headless-shell"}}, browser.Chromium, "/bin/headless-shell", nil},
+		{"none", fake{programs: []string{"firefox"}}, browser.Chromium, "", browser.ErrNone},
+		{"firefox", fake{programs: []string{"chromium", "firefox"}}, browser.Firefox, "/bin/firefox", nil},
+		{"webkit", fake{programs: []string{"WebKitWebDriver", "Xvfb", "xsettingsd"}}, browser.WebKit, "/bin/WebKitWebDriver", nil},
+		{"webkit without a screen", fake{programs: []string{"WebKitWebDriver", "xsettingsd"}}, browser.WebKit, "", browser.ErrNone},
+	}
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) {
+			t.Parallel()
+			got, err := test.fake.machine().Path(test.browser)
+			require.ErrorIs(t, err, test.wantErr)
+			require.Equal(t, test.want, got)
+			require.Empty(t, test.fake.ran)
+		})
+	}
+}
+
+func TestEnsure(t *testing.T) {
+	t.Parallel()
+	const (
+		update  = "env DEBIAN_FRONTEND=noninteractive apt-get update"
+		install = "env DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "
+	)
+	const advice = "install the Debian packages chromium, fonts-dejavu-core, or set CHROME_PATH to a Chromium or Chrome"
+	tests := []struct {
+		name    string
+		fake    fake
+		browser browser.Name
+		want    string
+		wantErr string
+		wantRan []string
+	}{
+		{"already there", fake{programs: []string{"chromium", "apt-get"}, root: true}, browser.Chromium, "/bin/chromium", "", nil},
+		{
+			"a wrong CHROME_PATH is not mended", fake{chromePath: "/bin/gone", programs: []string{"apt-get"}, root: true},
+			browser.Chromium, "", `CHROME_PATH="/bin/gone" is not a program`, nil,
+		},
+		{
+			"root installs", fake{programs: []string{"apt-get"}, root: true, installs: true},
+			browser.Chromium, "/bin/chromium", "", []string{update, install + "chromium fonts-dejavu-core"},
+		},
+		{
+			"sudo installs", fake{programs: []string{"apt-get", "sudo"}, installs: true}, browser.Chromium, "/bin/chromium", "",
+			[]string{"sudo -n true", "sudo -n " + update, "sudo -n " + install + "chromium fonts-dejavu-core"},
+		},
+		{
+			"firefox", fake{programs: []string{"apt-get", "chromium"}, root: true, installs: true},
+			browser.Firefox, "/bin/firefox-esr", "", []string{update, install + "firefox-esr fonts-dejavu-core"},
+		},
+		{
+			"webkit without a screen", fake{programs: []string{"apt-get", "WebKitWebDriver"}, root: true, installs: true}, browser.WebKit,
+			"/bin/WebKitWebDriver", "", []string{update, install + "webkit2gtk-driver xvfb xsettingsd fonts-dejavu-core"},
+		},
+		{
+			"sudo wants a password", fake{programs: []string{"apt-get", "sudo"}, failing: "sudo -n true"},
+			browser.Chromium, "", advice, []string{"sudo -n true"},
+		},
+		{"no sudo", fake{programs: []string{"apt-get"}}, browser.Chromium, "", advice, nil},
+		{"no apt-get", fake{root: true}, browser.Chromium, "", advice, nil},
+		{
+			"update fails", fake{programs: []string{"apt-get"}, root: true, failing: "update"},
+			browser.Chromium, "", "apt-get update failed: exit status 100", []string{update},
+		},
+		{
+			"install brings nothing", fake{programs: []string{"apt-get"}, root: true},
+			browser.Chromium, "", "no Chromium or Chrome found", []string{update, install + "chromium fonts-dejavu-core"},
+		},
+		{"an unknown browser", fake{programs: []string{"apt-get"}, root: true}, "opera", "", `unknown browser "opera"`, nil},
+	}
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) {
+			t.Parallel()
+			var said strings.Builder
+			got, err := test.fake.machine().Ensure(&said, test.browser)
+			if test.wantErr == "" {
+				require.NoError(t, err)
+			} else {
+				require.ErrorContains(t, err, test.wantErr)
+			}
+			require.Equal(t, test.want, got)
+			require.Equal(t, test.wantRan, test.fake.ran)
+			for _, line := range test.wantRan {
+				if strings.Contains(line, "apt-get") {
+					require.Contains(t, said.String(), line)
+				}
+			}
+		})
+	}
+}

@@ -1,0 +1,237 @@
+package driver
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
+
+	cdpbrowser "github.com/chromedp/cdproto/browser"
+	"github.com/chromedp/cdproto/dom"
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/cdproto/network"
+	"github.com/chromedp/cdproto/page"
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+
+	"glassraft/tools/internal/browser"
+)
+
+type chromium struct {
+	ctx  context.Context
+	stop func()
+}
+
+func startChromium(ctx context.Context) (Browser, error) {
+	allocator, stopAllocator, err := browser.Allocator(ctx)
+	if err != nil {
+		return nil, err
+	}
+	browserContext, stopBrowser := chromedp.NewContext(allocator)
+	b := &chromium{browserContext, func() { stopBrowser(); stopAllocator() }}
+	if err := chromedp.Do(browserContext); err != nil {
+		b.stop()
+		return nil, fmt.Errorf("start Chromium: %w", err)
+	}
+	return b, nil
+}
+
+func (b *chromium) Open(ctx context.Context) (Tab, error) {
+	// A tab's context must come from the browser's, so the end of ctx is passed on.
+	limited, cancel := context.WithCancel(b.ctx)
+	unlink := context.AfterFunc(ctx, cancel)
+	tab, err := openChromiumTab(limited, chromedp.WithNewBrowserContext())
+	if err != nil {
+		cancel()
+		return nil, err
+	}
+	closeTab := tab.close
+	tab.close = func() { closeTab(); unlink(); cancel() }
+	return tab, nil
+}
+
+func (b *chromium) Close() error {
+	err := chromedp.Cancel(b.ctx)
+	b.stop()
+	return err
+}
+
+// ChromiumTab is a tab of Chromium.
+type ChromiumTab struct {
+	// Context is chromedp's, for what only Chromium can do.
+	Context context.Context
+	close   func()
+
+	mu       sync.Mutex
+	messages []Message
+}
+
+func openChromiumTab(parent context.Context, options ...chromedp.ContextOption) (*ChromiumTab, error) {
+	ctx, closeTab := chromedp.NewContext(parent, options...)
+	tab := &ChromiumTab{Context: ctx}
+	console := chromedp.Console(ctx) // Subscribes now, so that nothing is missed.
+	listening := make(chan struct{})
+	go func() {
+		defer close(listening)
+		for message, err := range console {
+			if err != nil {
+				return // The tab is closed.
+			}
+			tab.mu.Lock()
+			isError := message.Type == chromedp.ConsoleError || message.Type == chromedp.ConsoleException
+			tab.messages = append(tab.messages, Message{isError, message.String()})
+			tab.mu.Unlock()
+		}
+	}()
+	tab.close = func() { closeTab(); <-listening }
+	return tab, nil
+}
+
+func (tab *ChromiumTab) Beside() (Tab, error) { return openChromiumTab(tab.Context) }
+
+func (tab *ChromiumTab) Close() error { tab.close(); return nil }
+
+func (tab *ChromiumTab) Navigate(url string) error {
+	return chromedp.Do(tab.Context, chromedp.Navigate(url))
+}
+
+func (tab *ChromiumTab) Reload() error { return chromedp.Do(tab.Context, chromedp.Reload()) }
+
+func (tab *ChromiumTab) Leave(do func()) error {
+	_, err := chromedp.RunResponse(tab.Context, func(context.Context, *chromedp.Target) (chromedp.Void, error) {
+		do()
+		return chromedp.Void{}, nil
+	})
+	return err
+}
+
+func (tab *ChromiumTab) Evaluate(expression string) ([]byte, error) {
+	return chromedp.Run(tab.Context, chromedp.Evaluate[[]byte](expression, chromedp.EvalAwaitPromise))
+}
+
+func (tab *ChromiumTab) Preload(script string) error {
+	_, err := chromedp.Call(tab.Context, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: script})
+	return err
+}
+
+func (tab *ChromiumTab) Mouse(event input.DispatchMouseEventParams) error {
+	_, err := chromedp.Call(tab.Context, input.DispatchMouseEvent, event)
+	return err
+}
+
+func (tab *ChromiumTab) Tap(x, y float64) error {
+	return chromedp.Do(tab.Context, chromedp.TapXY(x, y))
+}
+
+func (tab *ChromiumTab) Keys(keys string, modifiers kb.Modifier) error {
+	return chromedp.Do(tab.Context, chromedp.KeyEvent(keys, chromedp.KeyModifiers(modifiers)))
+}
+
+func (tab *ChromiumTab) Resize(width, height int64, phone bool) error {
+	var options []chromedp.EmulateViewportOption
+	if phone {
+		options = append(options, chromedp.EmulateMobile, chromedp.EmulateTouch)
+	}
+	return chromedp.Do(tab.Context, chromedp.EmulateViewport(width, height, options...))
+}
+
+func (tab *ChromiumTab) Media(feature, value string) error {
+	_, err := chromedp.Call(tab.Context, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{
+		Features: []*emulation.MediaFeature{{Name: feature, Value: value}},
+	})
+	return err
+}
+
+func (tab *ChromiumTab) UserAgent(name string) error {
+	_, err := chromedp.Call(tab.Context, emulation.SetUserAgentOverride, emulation.SetUserAgentOverrideParams{UserAgent: name})
+	return err
+}
+
+func (tab *ChromiumTab) Download(do func()) (file File, err error) {
+	dir, err := os.MkdirTemp("", "glassraft-download-")
+	if err != nil {
+		return file, err
+	}
+	defer os.RemoveAll(dir)
+	eventsEnabled := true
+	begun, ended := chromedp.Events(tab.Context, cdpbrowser.DownloadWillBegin), chromedp.Events(tab.Context, cdpbrowser.DownloadProgress)
+	if _, err := chromedp.Call(tab.Context, cdpbrowser.SetDownloadBehavior, cdpbrowser.SetDownloadBehaviorParams{
+		Behavior:         cdpbrowser.SetDownloadBehaviorBehaviorAllowAndName,
+		BrowserContextID: chromedp.FromContext(tab.Context).BrowserContextID,
+		DownloadPath:     dir,
+		EventsEnabled:    &eventsEnabled,
+	}); err != nil {
+		return file, err
+	}
+	do()
+	for event, err := range begun {
+		if err != nil {
+			return file, err
+		}
+		file.Name = event.SuggestedFilename
+		break
+	}
+	for event, err := range ended {
+		if err != nil {
+			return file, err
+		}
+		if event.State == cdpbrowser.DownloadProgressStateCompleted {
+			file.Content, err = os.ReadFile(filepath.Join(dir, event.GUID))
+			return file, err
+		}
+	}
+	return file, tab.Context.Err()
+}
+
+func (tab *ChromiumTab) ChooseFile(path string, do func()) error {
+	_, err := chromedp.Call(tab.Context, page.SetInterceptFileChooserDialog, page.SetInterceptFileChooserDialogParams{Enabled: true})
+	if err != nil {
+		return err
+	}
+	opened := chromedp.Events(tab.Context, page.FileChooserOpened)
+	do()
+	for event, err := range opened {
+		if err != nil {
+			return err
+		}
+		_, err = chromedp.Call(tab.Context, dom.SetFileInputFiles, dom.SetFileInputFilesParams{Files: []string{path}, BackendNodeID: event.BackendNodeID})
+		return err
+	}
+	return tab.Context.Err()
+}
+
+func (tab *ChromiumTab) Console() []Message {
+	tab.mu.Lock()
+	defer tab.mu.Unlock()
+	return slices.Clone(tab.messages)
+}
+
+func (tab *ChromiumTab) Watch() (func() []Request, error) {
+	if _, err := chromedp.Call(tab.Context, network.Enable, network.EnableParams{}); err != nil {
+		return nil, err
+	}
+	var requests requests[network.RequestID]
+	err := chromedp.Listen(tab.Context, func(event any) {
+		switch event := event.(type) {
+		case *network.EventRequestWillBeSent:
+			requests.sent(event.RequestID, event.Request.URL)
+		case *network.EventLoadingFailed:
+			if !event.Canceled {
+				requests.failed(event.RequestID, event.ErrorText)
+			}
+		case *network.EventResponseReceived:
+			if event.Response.Status >= http.StatusBadRequest {
+				requests.failed(event.RequestID, http.StatusText(int(event.Response.Status)))
+			}
+		}
+	})
+	return requests.list, err
+}
+
+func (tab *ChromiumTab) Screenshot() ([]byte, error) {
+	return chromedp.Run(tab.Context, chromedp.CaptureScreenshot())
+}

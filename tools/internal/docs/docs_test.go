@@ -1,0 +1,122 @@
+package docs_test
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// pages returns README.md and the pages below docs by their names.
+func pages(t *testing.T) map[string]string {
+	t.Helper()
+	files, err := filepath.Glob("../../../docs/*.md")
+	require.NoError(t, err)
+	require.NotEmpty(t, files)
+	all := map[string]string{}
+	for _, file := range append(files, "../../../README.md") {
+		text, err := os.ReadFile(file)
+		require.NoError(t, err)
+		all[file] = string(text)
+	}
+	return all
+}
+
+// install builds the command glassraft and returns its folder.
+func install(t *testing.T) string {
+	t.Helper()
+	dir := t.TempDir()
+	out, err := exec.Command("go", "build", "-o", dir+"/", "../../glassraft").CombinedOutput()
+	require.NoError(t, err, string(out))
+	return dir
+}
+
+func TestEveryCommandRuns(t *testing.T) {
+	t.Parallel()
+	programs := install(t)
+	var skipped sync.Map
+	t.Run("pages", func(t *testing.T) {
+		for file, text := range pages(t) {
+			t.Run(filepath.Base(file), func(t *testing.T) {
+				t.Parallel()
+				r := newRunner(t, programs)
+				require.Empty(t, strings.Join(r.faults(text), "\n"))
+				for what := range r.skipped {
+					skipped.Store(what, true)
+				}
+			})
+		}
+	})
+	for what := range notRun {
+		_, is := skipped.Load(what)
+		require.True(t, is, "no page has %q: remove it from notRun", what)
+	}
+}
+
+// The test can fail.
+func TestABadPageIsRefused(t *testing.T) {
+	t.Parallel()
+	programs := install(t)
+	for name, row := range map[string]struct{ page, fault string }{
+		"a target that is missing":       {"Type `make nothing`.", "line 1: make -n nothing: "},
+		"a subcommand that is missing":   {"\n```sh\ntrue\ngo run ./tools/glassraft ply x.txt # plays x\n```\n", `line 4: glassraft ply x.txt: exit status 2`},
+		"a flag that is missing":         {"Use `play -wy`.", "flag provided but not defined: -wy"},
+		"a file that is missing":         {"```sh\ngo run ./tools/glassraft play none.txt\n```", "no such file"},
+		"a test that is missing":         {"`go test ./tools/internal/docs -run TestNothing`", "line 1: go test ./tools/internal/docs -list TestNothing"},
+		"a script that ends differently": {"```glassraft\nglassraft 1\nexpect leader = S1\n```", "expectation does not hold"},
+		"a command of a script":          {"Try `crash one`.", "crash: "},
+		"a language without a reason":    {"```python\n1/0\n```", `"python": don't know how to run this`},
+		"an example that fails": {
+			"```sh\ncd ../cases\ngo mod init cases\n```\n```go\npackage cases\n\nimport \"testing\"\n\nfunc TestBad(t *testing.T) { t.Error(\"bad\") }\n```",
+			"line6_test.go:5: bad",
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			require.Contains(t, strings.Join(newRunner(t, programs).faults(row.page), "\n"), row.fault)
+		})
+	}
+}
+
+var (
+	link    = regexp.MustCompile(`\]\(([^)#:]*)(?:#([^)]*))?\)`)
+	heading = regexp.MustCompile(`(?m)^#+ (.*)$`)
+	source  = regexp.MustCompile("`([a-z0-9_*]+/[a-z0-9_*./-]+)`")
+)
+
+// All linked pages and headings exist, and so do all files and folders that the text names.
+func TestLinksAndFilesExist(t *testing.T) {
+	t.Parallel()
+	all := pages(t)
+	for file, text := range all {
+		for _, match := range link.FindAllStringSubmatch(text, -1) {
+			target := file
+			if match[1] != "" {
+				target = filepath.Join(filepath.Dir(file), match[1])
+			}
+			require.FileExists(t, target, file)
+			require.True(t, match[2] == "" || hasHeading(all[target], match[2]), "%s: %s has no heading %s", file, target, match[2])
+		}
+		for _, match := range source.FindAllStringSubmatch(text, -1) {
+			found, err := filepath.Glob(filepath.Join("../../..", match[1]))
+			require.NoError(t, err)
+			require.NotEmpty(t, found, "%s: there is no %s", file, match[1])
+		}
+	}
+}
+
+// hasHeading reports whether a page has a heading with this name in links.
+func hasHeading(page, name string) bool {
+	for _, match := range heading.FindAllStringSubmatch(page, -1) {
+		plain := regexp.MustCompile(`[^a-z0-9 -]`).ReplaceAllString(strings.ToLower(match[1]), "")
+		if strings.ReplaceAll(plain, " ", "-") == name {
+			return true
+		}
+	}
+	return false
+}

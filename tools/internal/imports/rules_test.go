@@ -1,0 +1,103 @@
+package imports
+
+const (
+	module  = "glassraft"
+	everyOf = "..." // At the end of a path: that package and all below it. Alone: every package.
+
+	raft       = "go.etcd.io/raft/v3"
+	raftpb     = "go.etcd.io/raft/v3/raftpb"
+	proto      = "google.golang.org/protobuf/proto" // Clone and Size work on raft's messages.
+	porcupine  = "github.com/anishathalye/porcupine"
+	testify    = "github.com/stretchr/testify/require"
+	browserAPI = "syscall/js"
+	domBinding = "honnef.co/go/js/dom/v2"
+)
+
+// rule says what the packages that match it may import besides the standard library. Test files are ignored.
+type rule struct {
+	packages string   // Path inside the module. The first rule that matches a package counts.
+	inside   []string // What it may import from this module.
+	outside  []string // What it may import from other modules.
+
+	// pure packages may not import the standard packages in forbidden, nor use goroutines or channels, so that their
+	// results depend on nothing but their input.
+	pure       bool
+	locks      bool // Pure, except that it may import sync.
+	goroutines bool // Pure, except that it may start goroutines and use channels, to run pure code in parallel.
+	stacks     bool // Pure, except that it may import runtime, to print the stack when a user's state machine panics.
+
+	browser bool // May import syscall/js.
+}
+
+// ofRaft are the library's packages that the whole engine may import: core hands out the library's values unchanged.
+var ofRaft = []string{raft + "/...", proto}
+
+// rules has one row for each package or group of packages.
+var rules = []rule{
+	{packages: "memstore", outside: []string{raft, raftpb, proto}, pure: true, locks: true},
+	{packages: "fsm", pure: true},
+	// Only core can print the stack of a panic: it is gone once core has recovered.
+	{packages: "core", inside: []string{"memstore", "fsm"}, outside: ofRaft, pure: true, stacks: true},
+	{packages: "core/internal/votes", inside: []string{"core"}, pure: true},
+	{packages: "core/check", inside: []string{"fsm", "core", "core/internal/votes"}, outside: append([]string{porcupine}, ofRaft...), pure: true},
+	{packages: "core/schedule", inside: []string{"core"}, outside: ofRaft, pure: true},
+	{packages: "core/history", inside: []string{"fsm", "core", "core/internal/votes"}, outside: ofRaft, pure: true},
+	{packages: "core/internal/coretest", inside: []string{"core", "core/schedule"}, outside: []string{testify}, pure: true},
+	{packages: "core/paper", pure: true}, // only tests
+	{
+		packages: "core/view",
+		inside:   []string{"memstore", "fsm", "core", "core/check", "core/schedule", "core/history"},
+		outside:  ofRaft,
+		pure:     true,
+	},
+	{
+		packages: "core/script",
+		inside:   []string{"memstore", "fsm", "core", "core/check", "core/schedule", "core/history", "core/view"},
+		outside:  ofRaft,
+		pure:     true,
+	},
+	{packages: "core/logs/...", inside: []string{"core", "core/history", "core/view", "core/logs/..."}, pure: true},
+	{
+		packages:   "core/find",
+		inside:     []string{"fsm", "core/..."},
+		outside:    ofRaft,
+		pure:       true,
+		locks:      true,
+		goroutines: true,
+		stacks:     true, // It also imports runtime to know the number of cores.
+	},
+	{
+		// porcupine draws the clients' history here and not in core/check, because core/check is compiled into the page and
+		// the drawing embeds an HTML page with its own script.
+		packages: "core/export",
+		inside:   []string{"core/..."},
+		outside:  append([]string{porcupine}, ofRaft...),
+		pure:     true,
+	},
+	{packages: "web"},
+	{packages: "wasm/app", inside: []string{"core/...", "web", "wasm/plainjson", "wasm/app/..."}},
+	{packages: "wasm/app/...", inside: []string{"core/...", "web", "wasm/plainjson", "wasm/app/link"}},                     // These packages must not import each other.
+	{packages: "wasm/scene", inside: []string{"core", "core/view", "core/history", "core/logs/recording", "wasm/app/..."}}, // From the packages of core it needs only types.
+	{packages: "wasm/plainjson"},
+	{packages: "wasm/worker", inside: []string{"core/..."}, outside: []string{"rsc.io/qr"}, browser: true},
+	{
+		packages: "wasm",
+		inside:   []string{"memstore", "fsm", "core/...", "web", "wasm/..."},
+		outside:  []string{raft + "/...", domBinding},
+		browser:  true,
+	},
+	{packages: "tools/...", inside: []string{everyOf}, outside: []string{everyOf}},
+}
+
+// forbidden lists the standard packages that pure packages may not import, and why.
+var forbidden = []struct{ packages, because string }{
+	{"time", "virtual time is the only time"},
+	{"os/...", "the engine knows no machine"},
+	{"net/...", "the engine knows no network but its own"},
+	{"math/rand/...", "randomness follows from the seed"},
+	{"crypto/rand", "randomness follows from the seed"},
+	{"sync", "nothing runs at the same time"},
+	{"hash/maphash", "its seed is the process's own"},
+	{"runtime/...", "the engine knows no machine"},
+	{"syscall/...", "the engine knows no machine"},
+}

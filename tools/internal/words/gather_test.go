@@ -1,0 +1,555 @@
+package words_test
+
+import (
+	"encoding/json"
+	"encoding/xml"
+	"flag"
+	"io"
+	"maps"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core"
+	"glassraft/core/script"
+	"glassraft/tools/internal/words"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/course"
+	"glassraft/wasm/app/keep"
+	"glassraft/wasm/app/link"
+	"glassraft/wasm/app/stage"
+	"glassraft/wasm/scene"
+	"glassraft/web"
+)
+
+var rewrite = flag.Bool("rewrite", false, "rewrite web/page.words")
+
+const pageWords = "../../../web/page.words"
+
+const header = `# What the page can say, one piece per line. tools/internal/words writes this file: go test ./tools/internal/words -rewrite. Values are in braces.
+# Translations are in files next to this one: page.de.words has each of these lines and, below it, "= " and its translation.
+
+`
+
+// TestTheOriginalIsComplete walks through the page and checks that page.words holds exactly the pieces that the page shows.
+func TestTheOriginalIsComplete(t *testing.T) {
+	t.Parallel()
+	g := &gatherer{t: t, found: map[string]string{}, seen: map[string]bool{}, lessons: lessonTexts(t), unsaid: map[string]bool{}}
+	g.static()
+	g.beginning()
+	g.browser()
+	g.scripts()
+	g.lessonsStepByStep()
+	g.plays()
+	g.dialogs()
+	g.anythingAtAll()
+	g.rare()
+	g.logs()
+	g.searches()
+	pieces := slices.Sorted(maps.Keys(g.found))
+	if *rewrite {
+		require.NoError(t, os.WriteFile(pageWords, []byte(header+strings.Join(pieces, "\n")+"\n"), 0o644))
+		return
+	}
+	text, err := os.ReadFile(pageWords)
+	require.NoError(t, err)
+	known := words.Original(string(text))
+	for _, piece := range pieces {
+		require.Contains(t, known, piece, "page.words lacks a text seen at %s: run go test ./tools/internal/words -rewrite", g.found[piece])
+	}
+	for _, piece := range known {
+		require.Contains(t, g.found, piece, "the page no longer shows this text: run go test ./tools/internal/words -rewrite")
+	}
+	for _, u := range unsaid {
+		require.True(t, g.unsaid[u.what], "no piece matches this row of unsaid: %s", u.what)
+	}
+	require.Greater(t, len(pieces), 1000)
+	t.Logf("%d pieces", len(pieces))
+}
+
+// gatherer walks through the page and collects the pieces of its texts.
+type gatherer struct {
+	t       *testing.T
+	found   map[string]string // the pieces, and where each was first seen
+	seen    map[string]bool   // whole texts that need no second look
+	lessons map[string]bool   // the lessons' texts, which are translated in files of their own
+	unsaid  map[string]bool   // which rows of unsaid have matched a piece
+
+	model   *app.Model // the page that was looked at last
+	painter *scene.Painter
+	looked  map[*scene.Group]bool
+}
+
+func (g *gatherer) text(text, where string) {
+	// A lesson's own texts are translated in its own file, so they are skipped wherever the page shows a lesson.
+	lesson := ofLesson.MatchString(where)
+	if g.seen[text] || lesson && g.lessons[strings.TrimLeft(text, "✓✗ ")] || isCommand(text) {
+		return
+	}
+	g.seen[text] = !lesson
+	for _, piece := range piecesOf(text) {
+		if _, known := g.found[piece]; !known && !(lesson && g.lessons[piece]) && !g.isUnsaid(piece) {
+			g.found[piece] = where
+		}
+	}
+}
+
+var ofLesson = regexp.MustCompile(`^(run|lesson|library|script)\b`)
+
+// unsaid lists pieces that stay in English, and what they are: mostly values and a program's output. Every row must match a
+// piece.
+var unsaid = []struct {
+	what   string
+	pieces *regexp.Regexp
+}{
+	{"a request in the form of a script, in a log, a list or a message", regexp.MustCompile(`^(\{\d+\} )*(set|append|get|cas) [a-z]\b[^:]*$`)},
+	{"a change of members in the log, with its option", regexp.MustCompile(`transition=`)},
+	{"a value that was appended to, or a key with its value", regexp.MustCompile(`^[a-z]+[=+][a-z]`)},
+	{"a letter: a key, a value or a key of the keyboard", regexp.MustCompile(`^[a-z]$`)},
+	{"a value that a script appends to", regexp.MustCompile(`^(ba|anna)$`)},
+	{"the name of one of etcd/raft's scripts", regexp.MustCompile(`^(campaign|prevote|checkquorum|[a-z]+(_[a-z]+)+)(\.txt)?$`)},
+	{"a message as raft prints it", regexp.MustCompile(`\{\d+\}->\{\d+\}`)},
+	{"an entry as raft prints it", regexp.MustCompile(`Entry`)},
+	{"a snapshot as raft prints it", regexp.MustCompile(`ConfState`)},
+	{"the message of a panic in raft", regexp.MustCompile(`out of range`)},
+	{"Go's error for an invalid number", regexp.MustCompile(`strconv|parsing ""|invalid syntax`)},
+	{"the script language's error for an unknown verb", regexp.MustCompile(`unknown verb`)},
+	{"the error for an empty branch name, which only a program can ask for", regexp.MustCompile(`branch ""`)},
+	{"a condition that a search looks for", regexp.MustCompile(`^leaders = `)},
+	{"a sentence whose end is cut off", regexp.MustCompile(`alr…`)},
+}
+
+// isUnsaid reports whether a piece stays in English.
+func (g *gatherer) isUnsaid(piece string) bool {
+	found := false
+	for _, u := range unsaid {
+		if u.pieces.MatchString(piece) {
+			g.unsaid[u.what], found = true, true
+		}
+	}
+	return found
+}
+
+// isCommand reports whether a text is a command of the script language.
+func isCommand(text string) bool {
+	_, err := script.Parse("glassraft 1\n" + text)
+	return err == nil
+}
+
+// unspoken are the elements that web/patch.js doesn't translate, besides those with translate=no.
+var unspoken = []string{"code", "pre", "kbd", "textarea"}
+
+// spoken are the attributes whose text people see or hear; web/words.js has the same list.
+var spoken = []string{"aria-label", "aria-valuetext", "placeholder", "title"}
+
+// look collects the texts in those parts of the page that have changed since the last look.
+func (g *gatherer) look(m *app.Model) {
+	if g.model != m {
+		g.model, g.painter, g.looked = m, &scene.Painter{}, map[*scene.Group]bool{}
+	}
+	for _, group := range g.painter.Draw(m) {
+		if !g.looked[group] {
+			g.looked[group] = true
+			g.group(group)
+		}
+	}
+}
+
+func (g *gatherer) group(group *scene.Group) {
+	silent := map[string]bool{}
+	for _, e := range (scene.Scene{group}).All() {
+		silent[e.Key] = silent[e.Parent] || slices.Contains(unspoken, e.Tag) || slices.Contains(e.Attrs, scene.Attr{Name: "translate", Value: "no"})
+		if !silent[e.Key] {
+			g.text(e.Text, e.Key)
+		}
+		for _, a := range e.Attrs {
+			if slices.Contains(spoken, a.Name) {
+				g.text(a.Value, e.Key+"@"+a.Name)
+			}
+		}
+	}
+}
+
+func (g *gatherer) page() *app.Model {
+	m, err := app.New(core.Defaults(), 3)
+	require.NoError(g.t, err)
+	m.Course.Lessons = web.Lessons()
+	m.Look.Still = true
+	return m
+}
+
+func (g *gatherer) act(m *app.Model, id, arg string) {
+	_ = m.Update(app.Act{ID: id, Arg: arg}) // The page shows the error.
+}
+
+// through steps from the current event to a later one and looks at the page after each.
+func (g *gatherer) through(m *app.Model, to int) {
+	for m.Frame.Event < to {
+		require.NoError(g.t, m.Forward(1))
+		if m.Frame.Event%3 == 0 && len(m.Frame.Nodes) > 0 {
+			g.act(m, "select", strconv.FormatUint(uint64(m.Frame.Nodes[m.Frame.Event/3%len(m.Frame.Nodes)].ID), 10))
+		}
+		g.look(m)
+	}
+}
+
+// static collects the texts of index.html and notes.html, and the sentences in the page's scripts.
+func (g *gatherer) static() {
+	for _, piece := range []string{"and", "or", "then"} { // words.js uses these to translate lists.
+		g.found[piece] = "words.js"
+	}
+	for _, name := range []string{"index.html", "notes.html"} {
+		text, err := web.Files.ReadFile(name)
+		require.NoError(g.t, err)
+		d := xml.NewDecoder(strings.NewReader(string(text)))
+		d.Strict, d.AutoClose, d.Entity = false, xml.HTMLAutoClose, xml.HTMLEntity
+		inBody := false
+		for {
+			token, err := d.Token()
+			if err == io.EOF {
+				break
+			}
+			require.NoError(g.t, err, name)
+			switch token := token.(type) {
+			case xml.StartElement:
+				inBody = inBody || token.Name.Local == "body"
+				for _, a := range token.Attr {
+					if slices.Contains(spoken, a.Name.Local) {
+						g.text(a.Value, name)
+					}
+				}
+			case xml.CharData:
+				if inBody {
+					g.text(strings.TrimSpace(string(token)), name)
+				}
+			}
+		}
+	}
+	g.sentences("boot.js", regexp.MustCompile(`(?s)(?:fail|glassraftWords)\(([^;]*)\);`))
+	g.sentences("download.js", regexp.MustCompile(`(?s)(?:(?:reload|again) = |failure\(|stop\(controller, )([^;]*);`))
+	g.sentences("keep.js", regexp.MustCompile(`(?s)say\((.*?)\);`))
+	g.sentences("export.js", regexp.MustCompile(`(?s)(?:name: |new Error\()([^;]*)[,;]`))
+}
+
+var (
+	literal  = regexp.MustCompile("`[^`]*`|\"[^\"]*\"")
+	inserted = regexp.MustCompile(`\$\{[^{}]*\}`)
+)
+
+// sentences collects the string literals in the parts of a script that match. Inserted expressions count as values.
+func (g *gatherer) sentences(name string, where *regexp.Regexp) {
+	text, err := web.Files.ReadFile(name)
+	require.NoError(g.t, err)
+	found := 0
+	for _, match := range where.FindAllStringSubmatch(string(text), -1) {
+		for _, l := range literal.FindAllString(match[1], -1) {
+			l = strings.Trim(l, "`\"")
+			for inserted.MatchString(l) {
+				l = inserted.ReplaceAllString(l, "1")
+			}
+			g.text(l, name)
+			found++
+		}
+	}
+	require.Greater(g.t, found, 2, name)
+}
+
+// beginning collects what the page shows to a new visitor.
+func (g *gatherer) beginning() {
+	m, err := app.New(core.Defaults(), 5)
+	require.NoError(g.t, err)
+	m.Course.Lessons = web.Lessons()
+	g.look(m)
+	m.Playing = true
+	m.Revision++
+	g.look(m)
+}
+
+// browser collects the messages about the clipboard, the storage, links and files.
+func (g *gatherer) browser() {
+	const three = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\n"
+	m := g.page()
+	now := int64(0)
+	update := func(msgs ...app.Msg) {
+		for _, msg := range msgs {
+			_ = m.Update(msg) // The page shows the error.
+			g.look(m)
+		}
+	}
+	update(app.Begin{Page: "https://example.org/", Tab: "a", Own: true, Now: func() int64 { return now }})
+	require.NoError(g.t, m.Load(three))
+	update(app.KeepNow{})
+	var kept keep.Store
+	for _, errand := range m.Errands() {
+		if keep, is := errand.(keep.Store); is {
+			kept = keep
+		}
+	}
+	require.NotEmpty(g.t, kept.Value)
+	for _, problem := range []keep.Problem{keep.ProblemNone, keep.ProblemFull, keep.ProblemDenied} {
+		update(keep.Stored{ID: kept.ID, Problem: problem})
+	}
+	for _, age := range []int64{0, 90_000, 2 * 3_600_000, 50 * 3_600_000} {
+		now = age
+		update(app.Act{ID: "kept"}, keep.Listed{Entries: []keep.Entry{{ID: kept.ID, Value: kept.Value}, {ID: "b", Value: kept.Value, Open: true}}}, app.Act{ID: "close"})
+	}
+	update(app.Act{ID: "kept"}, keep.Listed{}, app.Act{ID: "close"})
+	update(app.Act{ID: "share"})
+	update(app.Copied{Text: m.Dialog.Values[app.ValueLink], Done: true}, app.Copied{Text: m.Dialog.Values[app.ValueLink]}, app.Act{ID: "close"})
+	update(app.Act{ID: "open-lesson", Arg: web.Lessons()[0].Name}, app.Act{ID: "lesson-next"}, app.Act{ID: "share"}, app.Act{ID: "close"})
+	update(app.Act{ID: "home"}, app.Act{ID: "next"}, app.Act{ID: "next"}, app.Act{ID: "home"}) // banners lead back to the lesson and to the run
+	update(app.Act{ID: "script-new"}, app.Typed{Text: "glassraft 1\n"}, app.Act{ID: "open-lesson", Arg: web.Lessons()[0].Name})
+	update(app.OpenLink{Fragment: lessonOf(g.t, web.Lessons()[0].Text)}, app.Act{ID: "share"})
+	for _, way := range []string{app.WayEmbed, app.WayCode, app.WayHandout} {
+		update(app.Act{ID: "share-way", Arg: way})
+	}
+	m.Dialog.Values[app.ValueLesson] += strings.Repeat("x", app.CodeLettersMax)
+	update(app.Act{ID: "share-way", Arg: app.WayCode})
+	m.Dialog.Values[app.ValueLesson] = ""
+	update(app.Resize{}, app.Act{ID: "close"})
+	for _, fragment := range []string{"run1.broken", "run9.new", "lesson1.1.broken", lessonOf(g.t, "nonsense"), lessonOf(g.t, "glassraft 1\n"), "lesson.none.1", "anything", "lesson.", "lesson.a%20b", "lesson.01a", "lesson.01a.x", "lesson.01a.999", "lesson.01a.a%20b", "lesson.one-cpoy"} {
+		update(app.OpenLink{Fragment: fragment}, app.Act{ID: "dismiss"})
+	}
+	for _, content := range []string{"", "\x00\x01", "no script", "glassraft 1\nnonsense", "glassraft 2\n"} {
+		update(app.Opened{Name: "file.txt", Content: []byte(content)}, app.Act{ID: "dismiss"})
+	}
+	// These runs open only in part, or not at all.
+	faulty, err := filepath.Glob("../../../core/script/testdata/release1/fault-*.run")
+	require.NoError(g.t, err)
+	others, err := filepath.Glob("../../../core/script/testdata/*.run")
+	require.NoError(g.t, err)
+	for _, file := range append(faulty, others...) {
+		content, err := os.ReadFile(file)
+		require.NoError(g.t, err)
+		update(app.Opened{Name: file, Content: content}, app.Act{ID: "dismiss"})
+	}
+	update(app.Act{ID: "lessons"}, course.Fetched{Path: web.ScriptsIndex, Error: "the server answered 404"}, app.Act{ID: "close"})
+	for _, page := range []string{"file:///glassraft.html", "http://127.0.0.1:8080/"} {
+		m.Keep.Page = page
+		update(app.Act{ID: "share"}, app.Act{ID: "close"})
+	}
+}
+
+// lessonOf returns the link to a user's own lesson.
+func lessonOf(t *testing.T, text string) string {
+	t.Helper()
+	lesson, err := link.WrapLesson(text)
+	require.NoError(t, err)
+	return lesson.At(1)
+}
+
+// scripts collects the names of the groups of etcd/raft's scripts, and the description of each script.
+func (g *gatherer) scripts() {
+	text, err := os.ReadFile("../../site/scripts.txt")
+	require.NoError(g.t, err)
+	var list []web.Script
+	for paragraph := range strings.SplitSeq(strings.TrimSpace(string(text)), "\n\n") {
+		first, about, _ := strings.Cut(paragraph, "\n")
+		switch group, is := strings.CutPrefix(first, "group "); {
+		case is:
+			list = append(list, web.Script{Group: group})
+		case !strings.HasPrefix(first, "#"):
+			list = append(list, web.Script{Name: first, Group: list[len(list)-1].Group, About: about})
+		}
+	}
+	content, err := json.Marshal(list)
+	require.NoError(g.t, err)
+	m := g.page()
+	g.act(m, "scripts", "")
+	require.NoError(g.t, m.Update(course.Fetched{Path: web.ScriptsIndex, Content: content}))
+	g.look(m)
+}
+
+func (g *gatherer) lessonsStepByStep() {
+	for _, l := range web.Lessons() {
+		m := g.page()
+		g.act(m, "still", "") // each step is done at once
+		g.act(m, "open-lesson", l.Name)
+		g.look(m)
+		next, _ := app.ActionByID("lesson-next")
+		for next.Enabled(m) {
+			if len(m.Player.Read().Choices) > 0 {
+				g.act(m, "lesson-answer", "0")
+				g.look(m)
+			}
+			from := m.Frame.Event
+			g.act(m, "lesson-next", "")
+			if to := m.Frame.Event; to > from {
+				require.NoError(g.t, m.Seek(from))
+				g.through(m, to)
+			}
+			g.look(m)
+		}
+	}
+}
+
+func (g *gatherer) plays() {
+	files, err := filepath.Glob("../../../core/testdata/play/*.txt")
+	require.NoError(g.t, err)
+	require.NotEmpty(g.t, files)
+	for _, file := range files {
+		text, err := os.ReadFile(file)
+		require.NoError(g.t, err)
+		if play, err := script.Parse(string(text)); err == nil {
+			maps.Copy(g.lessons, textsOf(g.t, play))
+		}
+		m := g.page()
+		_ = m.Open(filepath.Base(file), text) // Some scripts are meant to fail.
+		g.look(m)
+		end := m.Frame.Event
+		if m.Seek(0) == nil && end < 1000 {
+			g.through(m, end)
+		}
+		if mend, _ := app.ActionByID("mend"); mend.Enabled(m) {
+			g.act(m, "script-run", "")
+			g.act(m, mend.ID, "")
+			g.look(m)
+			require.NoError(g.t, m.Seek(1))
+			g.look(m)
+		}
+	}
+}
+
+// dialogs collects the dialog of each action, with and without a leader, and the menus.
+func (g *gatherer) dialogs() {
+	const three = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\n"
+	for _, text := range []string{three, three + "campaign 1\nstabilize log-level=none\npropose 1 set x 1\nstabilize log-level=none\n"} {
+		for _, a := range app.Actions() {
+			m := g.page()
+			require.NoError(g.t, m.Load(text))
+			g.text(a.Label, a.ID)
+			g.text(a.Help, a.ID)
+			g.act(m, a.ID, "")
+			g.look(m)
+			_ = m.Update(app.Submit{})
+			g.look(m)
+		}
+	}
+	for _, menu := range app.Menus {
+		m := g.page()
+		g.act(m, "menu", menu.Name)
+		g.look(m)
+	}
+}
+
+// anythingAtAll makes random choices among everything that can happen, with faults and clients, in both disk modes.
+func (g *gatherer) anythingAtAll() {
+	for seed := range uint64(6) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		m := g.page()
+		config := ""
+		if seed%2 == 1 {
+			config = "config async-storage-writes=true prevote=true checkquorum=true\n"
+		}
+		require.NoError(g.t, m.Load("glassraft 1\n"+config+"add-nodes 4 voters=(1,2,3) learners=(4)\nadd-clients 2 operations=20 reads=25%\n"))
+		for range 600 {
+			list := m.Choices()
+			var chosen []app.Choice
+			for _, c := range list {
+				if !c.Fault || random.IntN(40) == 0 {
+					chosen = append(chosen, c)
+				}
+			}
+			if len(chosen) == 0 {
+				chosen = list
+			}
+			g.act(m, "choose", chosen[random.IntN(len(chosen))].Event.String())
+			g.look(m)
+		}
+	}
+}
+
+// rare collects texts that random runs hardly ever show.
+func (g *gatherer) rare() {
+	m := g.page()
+	require.NoError(g.t, m.Load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nprocess-ready 1\nwait until-us=45000\n"))
+	g.look(m) // The clock jumps past the time at which messages were due.
+	for _, options := range []string{"", "config async-storage-writes=true\n"} {
+		require.NoError(g.t, m.Load("glassraft 1\n"+options+"add-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize log-level=none\n"))
+		g.act(m, "select", "1")
+		for _, line := range []string{"disk 1 hang", "propose 1 set x 1", "stabilize log-level=none", "disk 1 100%"} {
+			require.NoError(g.t, m.Do(line))
+			g.look(m)
+		}
+	}
+	require.NoError(g.t, m.Load("glassraft 1\nconfig break=messages-shared\nadd-nodes 2 voters=(1,2)\ncampaign 1\nstabilize log-level=none\n"+
+		"read 2 x\nprocess-ready 2\ndeliver-msgs 1\n"))
+	g.look(m)
+	require.Error(g.t, m.Whole(func() error { panic("a fault") }))
+	g.look(m)
+
+	m = g.page()
+	require.NoError(g.t, m.Load("glassraft 1\nconfig async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n"))
+	g.act(m, "tab", app.TabClients)
+	for _, line := range []string{"propose 2 set x 1", "run until S2.last = 2", "run until S2.commit = 2", "read 3 x", "partition 3"} { // why requests wait
+		require.NoError(g.t, m.Do(line))
+		g.look(m)
+	}
+	require.Error(g.t, m.Update(app.DrawLine{To: stage.Place{X: 1}, Done: true}))
+	g.look(m)
+	g.act(m, "open-lesson", "lesson.figure-8-overwritten.8") // a step that is gone
+	g.act(m, "script-new", "")
+	const says = "glassraft 1\nsay {leader}\n"
+	require.NoError(g.t, m.Update(app.Typed{Text: says, Caret: len(says)}))
+	g.look(m)
+	g.act(m, "share", "")
+	g.look(m)
+
+	const three = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize log-level=none\npropose 1 set x 1\nstabilize log-level=none\n"
+	for _, line := range []string{ // an operator's actions
+		"crash 3\nrestart 3 prevote=true checkquorum=true\n",
+		"copy-disk 3\ncrash 3\nrestore-disk 3\ncrash 2\nrestore-disk 2 copy=1\n",
+		"copy-disk 3\ncopy-disk 2\npropose 1 set x 2\nprocess-ready 1\nstabilize log-level=none\ncrash 3\nrestore-disk 3\n",
+		"crash 3\nforce-new-cluster 3\n",
+		"propose 1 set x 2\nprocess-ready 1\ncrash 1\nforce-new-cluster 1\n",
+		"propose 1 set x 2\npropose 1 set x 3\nprocess-ready 1\ncrash 1\nforce-new-cluster 1\n",
+		"copy-disk 3\ncampaign 3\nprocess-ready 3\ncrash 3\nrestore-disk 3\n",
+		"copy-disk 3\ncampaign 3\nstabilize log-level=none\ncrash 3\nrestore-disk 3\n",
+	} {
+		m := g.page()
+		require.NoError(g.t, m.Load(three+line))
+		end := m.Frame.Event
+		require.NoError(g.t, m.Seek(max(end-strings.Count(line, "\n"), 1)))
+		g.through(m, end)
+	}
+}
+
+// lessonTexts returns all texts of the lessons.
+func lessonTexts(t *testing.T) map[string]bool {
+	all := map[string]bool{}
+	for _, l := range web.Lessons() {
+		lesson, err := script.Parse(l.Text)
+		require.NoError(t, err)
+		maps.Copy(all, textsOf(t, lesson))
+	}
+	return all
+}
+
+// emptyForm matches a text in the form for translators, with no translation yet.
+var emptyForm = regexp.MustCompile(`(?m)^(\S+ )(.*)\n= \n`)
+
+// textsOf returns all texts of a lesson. It also checks that a translation into English leaves them unchanged.
+func textsOf(t *testing.T, lesson *script.File) map[string]bool {
+	said, err := script.Translate(lesson, emptyForm.ReplaceAllString(script.Words(lesson), "$1$2\n= $2\n"))
+	require.NoError(t, err)
+	all := map[string]bool{}
+	for text, same := range said {
+		require.Equal(t, text, same)
+		all[text] = true
+	}
+	runner, err := script.NewRunner(lesson)
+	require.NoError(t, err)
+	for o, more := runner.Step(); more; o, more = runner.Step() { // the same texts with their values
+		for _, text := range (script.Say{Text: o.Said}).Paragraphs() {
+			all[text] = true
+		}
+	}
+	return all
+}
