@@ -27,7 +27,7 @@ import (
 
 const (
 	// programSizeMax is the limit for the page's program before compression, about 3 % above its size.
-	programSizeMax = 11_400_000
+	programSizeMax = 15_600_000
 
 	// startSizeMax is the limit for what index.html loads when it opens, in bytes after compression. Releases are
 	// compressed with site.BrotliMax, which takes minutes. With the quality of these tests, the files are startGrowth times

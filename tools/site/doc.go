@@ -11,7 +11,7 @@
 // docs/teaching.md. A build never replaces or deletes a file that no build wrote.
 //
 // Read build.go (the entry point), contents.go (the list of files), join.go (which scripts share a file), pages.go (how
-// file names get into the pages), program.go and memory.go (how the programs are kept small), staging.go (how files
+// file names get into the pages), program.go (the compiler flags), staging.go (how files
 // replace those of the last build), handler.go (the server) and archive.go (a whole site in one file).
 //
 // offline.go adds the service worker. single.go puts everything into one HTML file instead.

@@ -67,10 +67,7 @@ func compile(ctx context.Context, root string) (compiled [][]byte, err error) {
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(work)) }()
 
-	if err := writeOverlay(ctx, root, work); err != nil {
-		return nil, err
-	}
-	args := slices.Concat([]string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w -buildid="}, overlayFlags(work), compilerFlags)
+	args := slices.Concat([]string{"build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w -buildid="}, compilerFlags)
 	for _, p := range programs {
 		out := filepath.Join(work, p.name)
 		if _, err := goCommand(ctx, root, slices.Concat(args, []string{"-tags=" + p.tags, "-o", out, p.folder})...); err != nil {
@@ -80,11 +77,7 @@ func compile(ctx context.Context, root string) (compiled [][]byte, err error) {
 		if err != nil {
 			return nil, fmt.Errorf("site: %w", err)
 		}
-		small, err := unlessCancelled(ctx, func() ([]byte, error) { return shrinkMemory(text) })
-		if err != nil {
-			return nil, fmt.Errorf("site: %s: %w", p.name, err)
-		}
-		compiled = append(compiled, small)
+		compiled = append(compiled, text)
 	}
 	return compiled, nil
 }

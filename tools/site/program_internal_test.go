@@ -3,7 +3,6 @@ package site
 import (
 	"os"
 	"path/filepath"
-	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -25,18 +24,4 @@ func TestWhatGoEnvHasWrittenDownChangesNoProgram(t *testing.T) {
 	} {
 		require.Equal(t, want, buildID(setting+"\n"), setting)
 	}
-}
-
-func TestTheOverlayFitsBehindASymbolicLink(t *testing.T) {
-	real, err := Root(t.Context())
-	require.NoError(t, err)
-	link := filepath.Join(t.TempDir(), "link")
-	require.NoError(t, os.Symlink(real, link))
-	t.Chdir(filepath.Join(link, "tools", "site"))
-	root, err := Root(t.Context())
-	require.NoError(t, err)
-	work := t.TempDir()
-	require.NoError(t, writeOverlay(t.Context(), root, work))
-	_, err = goCommand(t.Context(), root, slices.Concat([]string{"list", "-deps"}, overlayFlags(work), []string{"./wasm"})...)
-	require.NoError(t, err)
 }
