@@ -8,6 +8,8 @@ import (
 )
 
 const (
+	// BrotliQuick is the quality for tests. Up to this quality, gzip also uses its fastest level.
+	BrotliQuick = 1
 	// BrotliDefault is the quality for everyday builds, which compresses the whole site in a few seconds.
 	BrotliDefault = 6
 	// BrotliMax is the highest quality. It takes minutes, and the files are a tenth smaller.
@@ -43,6 +45,18 @@ func (r Report) Of(source string) (file File, found bool) {
 		return File{}, false
 	}
 	return r.Files[i], true
+}
+
+// ReadReport returns the report of the build that wrote the site in dir.
+func ReadReport(dir string) (Report, error) {
+	built := folder{dir: dir}
+	if err := built.readReport(); err != nil {
+		return Report{}, fmt.Errorf("site: %w", err)
+	}
+	if len(built.last.Files) == 0 || built.last.Brotli == unfinished {
+		return Report{}, fmt.Errorf("site: %s holds no complete site: build the site into it first", dir)
+	}
+	return built.last, nil
 }
 
 // Build compiles the programs and writes the whole site into dir, which it creates if necessary. The same sources and

@@ -302,7 +302,7 @@ func TestBuildRefuses(t *testing.T) {
 	}{
 		{"a quality below the least", -1, ".", "site: brotli quality -1: want 0 to 11"},
 		{"a quality above the most", 12, ".", "site: brotli quality 12: want 0 to 11"},
-		{"a folder without a module", 1, t.TempDir(), "site: go list"},
+		{"a folder without a module", 1, t.TempDir(), "site: go build"},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {

@@ -41,7 +41,7 @@ func pack(content content, target folder, quality int) (packed, error) {
 	if err != nil {
 		return packed{}, err
 	}
-	gz, err := gzipOf(content.bytes)
+	gz, err := gzipOf(content.bytes, quality)
 	if err != nil {
 		return packed{}, err
 	}
@@ -85,9 +85,13 @@ func brotliOf(text []byte, quality int) ([]byte, error) {
 }
 
 // gzipOf leaves the time and name in the header empty, so that the same input gives the same output.
-func gzipOf(text []byte) ([]byte, error) {
+func gzipOf(text []byte, brotliQuality int) ([]byte, error) {
+	level := gzip.BestCompression
+	if brotliQuality <= BrotliQuick {
+		level = gzip.BestSpeed
+	}
 	var out bytes.Buffer
-	w, err := gzip.NewWriterLevel(&out, gzip.BestCompression)
+	w, err := gzip.NewWriterLevel(&out, level)
 	if err != nil {
 		return nil, err
 	}

@@ -37,7 +37,7 @@ func Single(ctx context.Context, file, root string) (size int, err error) {
 	if err := canBeSingle(file); err != nil { // Check this first: compiling can take a minute.
 		return 0, err
 	}
-	var report Report // The single file needs no brotli, so the lowest quality will do.
+	report := Report{Brotli: BrotliQuick + 1} // The single file uses only gzip: this is the fastest quality with the best gzip.
 	files, err := report.make(ctx, root, folder{})
 	if err != nil {
 		return 0, err
