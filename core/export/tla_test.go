@@ -7,9 +7,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"os"
-	"os/exec"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -19,6 +16,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/export"
+	"glassraft/core/internal/upstream"
 	"glassraft/core/schedule"
 )
 
@@ -108,11 +106,7 @@ func everyTrace(t *testing.T, test func(t *testing.T, trace []byte)) {
 // sample returns the trace that comes with the library.
 func sample(t *testing.T) []byte {
 	t.Helper()
-	dir, err := exec.CommandContext(t.Context(), "go", "list", "-m", "-f", "{{.Dir}}", "go.etcd.io/raft/v3").Output()
-	require.NoError(t, err)
-	text, err := os.ReadFile(filepath.Join(strings.TrimSpace(string(dir)), "tla", "example.ndjson"))
-	require.NoError(t, err)
-	return text
+	return upstream.ReadFile(t, "tla/example.ndjson")
 }
 
 // shapes returns, for each event name, the paths of its fields with their types,

@@ -5,9 +5,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"io/fs"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strconv"
 	"strings"
@@ -16,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
+	"glassraft/core/internal/upstream"
 	"glassraft/core/view"
 )
 
@@ -199,10 +198,7 @@ func sourceText(t *testing.T) string {
 // for must occur in the source of the pinned version.
 func TestEveryLogLineThatIsLookedForIsTheLibrarys(t *testing.T) {
 	t.Parallel()
-	out, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}}", "go.etcd.io/raft/v3").Output()
-	require.NoError(t, err)
-	library, err := fs.ReadFile(os.DirFS(strings.TrimSpace(string(out))), "raft.go")
-	require.NoError(t, err)
+	library := upstream.ReadFile(t, "raft.go")
 	looked := 0
 	for _, file := range sources(t) {
 		parsed, err := parser.ParseFile(token.NewFileSet(), file, nil, 0)
