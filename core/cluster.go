@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"glassraft/core/internal/english"
 	"glassraft/fsm"
 )
 
@@ -99,11 +100,7 @@ func (c *Cluster) Do(e Event) (Effects, error) {
 // clip shortens the text to one line, for errors about long requests.
 func clip(text string) string {
 	const bytesMax = 200
-	text = strings.ReplaceAll(text, "\n", " ")
-	if len(text) <= bytesMax {
-		return text
-	}
-	return strings.ToValidUTF8(text[:bytesMax], "") + "..."
+	return english.ClipBytes(strings.ReplaceAll(text, "\n", " "), bytesMax)
 }
 
 func (c *Cluster) do(e Event) error {

@@ -3,9 +3,9 @@ package check
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"glassraft/core"
+	"glassraft/core/internal/english"
 )
 
 // commitment is the last entry that is known to be committed in a term. That is
@@ -101,22 +101,9 @@ func (h holders) String() string {
 		if len(h.voters) == 0 {
 			return "there are no voters to have it"
 		}
-		return fmt.Sprintf("none of the %s %s has it", h.set, nodesText(h.voters))
+		return fmt.Sprintf("none of the %s %s has it", h.set, english.ListValues(h.voters))
 	case 1:
-		return fmt.Sprintf("only %v of the %s %s has it", h.have[0], h.set, nodesText(h.voters))
+		return fmt.Sprintf("only %v of the %s %s has it", h.have[0], h.set, english.ListValues(h.voters))
 	}
-	return fmt.Sprintf("only %s of the %s %s have it", nodesText(h.have), h.set, nodesText(h.voters))
-}
-
-// nodesText returns "S1, S2 and S3".
-func nodesText(ids []core.NodeID) string {
-	words := make([]string, len(ids))
-	for i, id := range ids {
-		words[i] = id.String()
-	}
-	last := len(words) - 1
-	if last < 1 {
-		return strings.Join(words, "")
-	}
-	return strings.Join(words[:last], ", ") + " and " + words[last]
+	return fmt.Sprintf("only %s of the %s %s have it", english.ListValues(h.have), h.set, english.ListValues(h.voters))
 }

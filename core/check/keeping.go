@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/internal/english"
 )
 
 // The other half of Durable Commit: a committed entry has to stay on disk. When an
@@ -107,7 +108,7 @@ func (c *Checker) losing(n *node, do func()) {
 	if without := c.majorityWithout(id); without != nil {
 		others := filtered(without, func(v core.NodeID) bool { return v != n.id })
 		c.broken(DurableCommit, append([]core.NodeID{n.id}, others...),
-			"%v loses entry %v, which is committed, and now a majority of the voters (%s) does not have it on disk.", n.id, id, nodesText(without))
+			"%v loses entry %v, which is committed, and now a majority of the voters (%s) does not have it on disk.", n.id, id, english.ListValues(without))
 	}
 }
 

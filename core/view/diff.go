@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"glassraft/core"
+	"glassraft/core/internal/english"
 )
 
 // Change is a value that an event changed.
@@ -199,7 +200,7 @@ func (c *Client) state() string {
 	case c.Done:
 		return "done"
 	case c.Request == "":
-		return fmt.Sprintf("%s done", count(int(c.Operation), "operation"))
+		return fmt.Sprintf("%s done", english.Count(int(c.Operation), "operation"))
 	case c.Waiting == 0:
 		return fmt.Sprintf("operation %d, before attempt %d", c.Operation, c.Attempt+1)
 	}

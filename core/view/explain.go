@@ -11,6 +11,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/internal/english"
 )
 
 // Explanation is an event in words.
@@ -264,7 +265,9 @@ func (s *story) panic(p core.NodePanicked) string {
 }
 
 // verb returns the form of a verb or noun that agrees with the nodes.
-func verb(ids []core.NodeID, one, several string) string { return verbN(len(ids), one, several) }
+func verb(ids []core.NodeID, one, several string) string {
+	return english.Choose(len(ids), one, several)
+}
 
 // campaigns says how a campaign began, or why it did not.
 func (s *story) campaigns(id core.NodeID, reason string) string {
@@ -338,5 +341,5 @@ func (s *story) takeSnapshot(e core.TakeSnapshot) string {
 	if !ok {
 		return ""
 	}
-	return fmt.Sprintf("%v writes a snapshot of its state machine to disk, up to index %d (%s). To restart, it no longer needs the log up to there.", e.Node, taken.ID.Index, count(taken.Bytes, "byte"))
+	return fmt.Sprintf("%v writes a snapshot of its state machine to disk, up to index %d (%s). To restart, it no longer needs the log up to there.", e.Node, taken.ID.Index, english.Count(taken.Bytes, "byte"))
 }

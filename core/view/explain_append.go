@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 
 	"glassraft/core"
+	"glassraft/core/internal/english"
 )
 
 // Messages between a leader and its followers: append requests, heartbeats,
@@ -29,7 +30,7 @@ func (d delivered) app() (string, string) {
 		return fmt.Sprintf("%s continues after the snapshot that %v still has to install.", request, m.To), source
 	case gone > 0:
 		return fmt.Sprintf("%s conflicts with %v’s log. So %v deletes %s that %v doesn’t have, and appends %s, for now only in memory.%s",
-			request, m.To, m.To, count(gone, "entry"), m.From, spanText(added[0], added[len(added)-1]), also(m.To, commit)), source
+			request, m.To, m.To, english.Count(gone, "entry"), m.From, spanText(added[0], added[len(added)-1]), also(m.To, commit)), source
 	case len(added) > 0:
 		return fmt.Sprintf("%s%v appends %s, for now only in memory.%s", arrives, m.To, spanText(added[0], added[len(added)-1]), also(m.To, commit)), source
 	case m.Entries > 0:

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"glassraft/core"
+	"glassraft/core/internal/english"
 )
 
 // Simulated clients: what they ask for, why they try again, and how it ends.
@@ -16,10 +17,10 @@ func (s *story) addClients(e core.AddClients) string {
 	}
 	o := e.Options
 	text := fmt.Sprintf("%s %s %s using the cluster, one operation at a time. %v of the operations are reads, and %s up on one after %s of %s%s.",
-		verbN(len(ids), "Client", "Clients"), list(ids), verbN(len(ids), "starts", "start"), o.Reads, verbN(len(ids), "it gives", "they give"),
-		count(o.Attempts, "attempt"), millis(o.Timeout), verbN(o.Attempts, "", " each"))
+		english.Choose(len(ids), "Client", "Clients"), list(ids), english.Choose(len(ids), "starts", "start"), o.Reads, english.Choose(len(ids), "it gives", "they give"),
+		english.Count(o.Attempts, "attempt"), millis(o.Timeout), english.Choose(o.Attempts, "", " each"))
 	if o.Operations > 0 {
-		text += fmt.Sprintf(" %s after %s.", upperFirst(verbN(len(ids), "it stops", "each stops")), count(o.Operations, "operation"))
+		text += fmt.Sprintf(" %s after %s.", english.Capitalise(english.Choose(len(ids), "it stops", "each stops")), english.Count(o.Operations, "operation"))
 	}
 	return text
 }

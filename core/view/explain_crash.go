@@ -8,6 +8,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/internal/english"
 )
 
 // Crashes, power cuts and freezes: what a node loses, and how it continues.
@@ -95,17 +96,17 @@ func (s *story) undone(n *Node) string {
 		}
 	}
 	if more := named - namedMax; more > 0 {
-		text += fmt.Sprintf(" %s never done.", upper(fmt.Sprintf("%d more of its operations %s", more, verbN(more, "was", "were"))))
+		text += fmt.Sprintf(" %s never done.", upper(fmt.Sprintf("%d more of its operations %s", more, english.Choose(more, "was", "were"))))
 	}
 	if len(responses) > 0 {
-		text += fmt.Sprintf(" It never sends its %s to %s.", verbN(len(responses), "response", "responses"), names(receivers(responses)))
+		text += fmt.Sprintf(" It never sends its %s to %s.", english.Choose(len(responses), "response", "responses"), names(receivers(responses)))
 	}
 	if unsaved := len(lost); unsaved > 0 {
 		entry := "entry"
 		if named > 0 {
 			entry = "more entry"
 		}
-		text += fmt.Sprintf(" %s %s lost, because %s on disk yet.", upper(count(unsaved, entry)), verbN(unsaved, "is", "are"), verbN(unsaved, "it wasn’t", "they weren’t"))
+		text += fmt.Sprintf(" %s %s lost, because %s on disk yet.", upper(english.Count(unsaved, entry)), english.Choose(unsaved, "is", "are"), english.Choose(unsaved, "it wasn’t", "they weren’t"))
 	}
 	return text
 }
@@ -139,7 +140,7 @@ func (s *story) lostEntries(n *Node) map[core.LogID]bool {
 func (s *story) lostOperation(n *Node, fx core.OperationLost) string {
 	op := fx.Operation
 	if op.Apply {
-		return fmt.Sprintf(" %v hadn’t applied %s yet, but %s committed and on disk.", n.ID, entriesText(op.Entries), verbN(len(op.Entries), "that’s", "they’re"))
+		return fmt.Sprintf(" %v hadn’t applied %s yet, but %s committed and on disk.", n.ID, entriesText(op.Entries), english.Choose(len(op.Entries), "that’s", "they’re"))
 	}
 	if what := s.writeText(n, op, fx.Kept); what != "" {
 		return fmt.Sprintf(" %v hadn’t written %s yet, so that’s lost.", n.ID, what)
@@ -162,7 +163,7 @@ func (s *story) powerCut() string {
 	}
 	text := fmt.Sprintf("The power fails, and %s %s at once. Everything in memory is gone, but everything on disk survives.", names(ids), verb(ids, "stops", "stop"))
 	if writes > 0 {
-		text += fmt.Sprintf(" %s %s never done.", upper(count(writes, "queued write")), verbN(writes, "was", "were"))
+		text += fmt.Sprintf(" %s %s never done.", upper(english.Count(writes, "queued write")), english.Choose(writes, "was", "were"))
 	}
 	return text + s.settled()
 }
@@ -249,7 +250,7 @@ func (s *story) resume(e core.Resume) string {
 		}
 	}
 	if waiting > 0 {
-		text += fmt.Sprintf(" %s %s waiting for it.", upper(count(waiting, "message")), verbN(waiting, "is", "are"))
+		text += fmt.Sprintf(" %s %s waiting for it.", upper(english.Count(waiting, "message")), english.Choose(waiting, "is", "are"))
 	}
 	return text
 }

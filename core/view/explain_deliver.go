@@ -9,6 +9,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/internal/english"
 )
 
 // delivered is the story of a message that reached its receiver.
@@ -248,7 +249,7 @@ func (n *Node) votes() string {
 		what = "pre-vote"
 	}
 	if len(n.Membership.Outgoing) > 0 {
-		return fmt.Sprintf("%v has %s so far, of %s; it needs a majority of each of the two configurations", n.ID, count(len(c.Granted), what), names(c.Granted))
+		return fmt.Sprintf("%v has %s so far, of %s; it needs a majority of each of the two configurations", n.ID, english.Count(len(c.Granted), what), names(c.Granted))
 	}
-	return fmt.Sprintf("%v has %d of the %s it needs", n.ID, len(c.Granted), count(c.Needed, what))
+	return fmt.Sprintf("%v has %d of the %s it needs", n.ID, len(c.Granted), english.Count(c.Needed, what))
 }

@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/internal/english"
 )
 
 // Responses from the threads of a node to its own raft, which travel as messages
@@ -89,5 +90,5 @@ func (s *story) forgotten() string {
 	if responses == 0 {
 		return ""
 	}
-	return fmt.Sprintf(" %s from before the crash %s lost.", upper(count(responses, "response")), verbN(responses, "is", "are"))
+	return fmt.Sprintf(" %s from before the crash %s lost.", upper(english.Count(responses, "response")), english.Choose(responses, "is", "are"))
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"glassraft/core"
+	"glassraft/core/internal/english"
 )
 
 // The network: lost and duplicated messages, changed links, and what the
@@ -132,7 +133,7 @@ func (s *story) partition(e core.Partition) string {
 	}
 	text := fmt.Sprintf("The network splits into %d parts: %s. No message gets from one part to another.", len(parts), strings.Join(parts, "; "))
 	if m, ok := s.effects.First(core.KindLinksMended).(core.LinksMended); ok {
-		text += fmt.Sprintf(" %s within the parts %s again.", upper(count(len(m.Links), "link")), verbN(len(m.Links), "works", "work"))
+		text += fmt.Sprintf(" %s within the parts %s again.", upper(english.Count(len(m.Links), "link")), english.Choose(len(m.Links), "works", "work"))
 	}
 	return text
 }

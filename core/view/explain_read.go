@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"glassraft/core"
+	"glassraft/core/internal/english"
 )
 
 // Reads, and the heartbeats that confirm them. A leader numbers the reads of its term from 1.
@@ -89,7 +90,7 @@ func (d delivered) confirms() string {
 		text += fmt.Sprintf(" A %s has now confirmed that %v is still the leader, so %s can be served.", d.now.quorum(), m.To, readsText(was+1, now))
 	case m.LastRead == 0:
 	case m.LastRead <= now:
-		text += fmt.Sprintf(" A majority has already confirmed %s.", verbN(m.LastRead, "it", "them"))
+		text += fmt.Sprintf(" A majority has already confirmed %s.", english.Choose(m.LastRead, "it", "them"))
 	case !d.now.mayLead(m.From):
 		text += fmt.Sprintf(" But %v isn’t a voter, so its response doesn’t count.", m.From)
 	default:
@@ -100,7 +101,7 @@ func (d delivered) confirms() string {
 		return text
 	}
 	// A new leader numbers the reads that have arrived only once it has committed an entry.
-	them := verbN(last-first+1, "that read", "those reads")
+	them := english.Choose(last-first+1, "that read", "those reads")
 	return text + fmt.Sprintf(" The response can’t confirm %s, because %v created the heartbeat before it began to check %s. For all raft knows, a new leader was elected in between.",
 		readsText(first, last), m.To, them)
 }

@@ -10,6 +10,7 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 
 	"glassraft/core"
+	"glassraft/core/internal/english"
 )
 
 // ready says what a node wrote, sent, queued and applied, in that order, and
@@ -50,7 +51,7 @@ func (s *story) written() []string {
 		case core.EntriesAppended:
 			text := entriesText(fx.Entries)
 			if fx.Overwritten > 0 {
-				text += ", in place of " + verbN(fx.Overwritten, "an old one", fmt.Sprintf("%d old ones", fx.Overwritten)) + ","
+				text += ", in place of " + english.Choose(fx.Overwritten, "an old one", fmt.Sprintf("%d old ones", fx.Overwritten)) + ","
 			}
 			what = append(what, text)
 		case core.HardStateSaved:
@@ -248,9 +249,9 @@ func (s *story) settled() string {
 		what := s.asked(done.Handle)
 		switch {
 		case done.Result.Outcome != core.Answered:
-			fmt.Fprintf(&b, " %s is %v: %s.", upperFirst(what), done.Result.Outcome, done.Result.Reason)
+			fmt.Fprintf(&b, " %s is %v: %s.", english.Capitalise(what), done.Result.Outcome, done.Result.Reason)
 		case done.Result.Response == core.Response{}: // a configuration change
-			fmt.Fprintf(&b, " %s is done.", upperFirst(what))
+			fmt.Fprintf(&b, " %s is done.", english.Capitalise(what))
 		default:
 			fmt.Fprintf(&b, " %v replies to %s: %s.", done.Handle.Node, what, clip(done.Result.Response.String()))
 		}

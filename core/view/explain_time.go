@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/internal/english"
 )
 
 // Time: clocks that tick, timers that fire, and how fast clocks run.
@@ -15,7 +16,7 @@ func (s *story) tick(e core.Tick) (string, string) {
 	c, changed := s.changed(e.Node)
 	switch {
 	case len(fired) > 1:
-		return fmt.Sprintf("%s pass on %v’s clock: %s", count(e.Count, "tick"), e.Node, s.timers(e.Node, fired)), "Raft paper §5.2"
+		return fmt.Sprintf("%s pass on %v’s clock: %s", english.Count(e.Count, "tick"), e.Node, s.timers(e.Node, fired)), "Raft paper §5.2"
 	case s.quorumLost(e.Node):
 		return s.stepsDown(e.Node), "Raft dissertation §6.2"
 	case len(fired) == 0 && s.aborted() != "":
@@ -23,7 +24,7 @@ func (s *story) tick(e core.Tick) (string, string) {
 	case len(fired) == 0 && s.quorumChecked(e.Node):
 		return fmt.Sprintf("%v has heard from a majority within an election timeout, so it stays the leader (CheckQuorum).", e.Node), "Raft dissertation §6.2"
 	case len(fired) == 0:
-		return fmt.Sprintf("%s %s on %v’s clock. Nothing else happens.", count(e.Count, "tick"), verbN(e.Count, "passes", "pass"), e.Node), ""
+		return fmt.Sprintf("%s %s on %v’s clock. Nothing else happens.", english.Count(e.Count, "tick"), english.Choose(e.Count, "passes", "pass"), e.Node), ""
 	case !fired[0].(core.TimerFired).Election:
 		return s.heartbeatDue(e.Node), "Raft paper §5.2"
 	}
@@ -93,7 +94,7 @@ func times(n int) string {
 	if n == 1 {
 		return "once"
 	}
-	return count(n, "time")
+	return english.Count(n, "time")
 }
 
 // roleIn returns the role with the words that lead to a term: "a candidate in".
@@ -146,7 +147,7 @@ func (s *story) late() bool {
 func (s *story) setTimeout(e core.SetTimeout) string {
 	t, _ := s.effects.First(core.KindTimeoutSet).(core.TimeoutSet)
 	n, _ := s.after.Node(e.Node)
-	after := count(t.After, "tick")
+	after := english.Count(t.After, "tick")
 	switch {
 	case n.Role == core.Leader.String():
 		return fmt.Sprintf("%v’s election timeout is set to %s, but %v is the leader, so nothing changes.", e.Node, after, e.Node)

@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"encoding/binary"
 	"fmt"
 	"strconv"
@@ -10,6 +11,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/internal/english"
 	"glassraft/fsm"
 )
 
@@ -289,31 +291,17 @@ func linkFaults(l core.Link) string {
 
 // names lists nodes for a sentence: "S1", "S1 and S2", "S1, S2 and S3".
 func names(ids []core.NodeID) string {
-	texts := make([]string, len(ids))
-	for i, id := range ids {
-		texts[i] = id.String()
-	}
-	return list(texts)
+	return cmp.Or(english.ListValues(ids), "nobody")
 }
 
 func list(texts []string) string {
-	switch len(texts) {
-	case 0:
-		return "nobody"
-	case 1:
-		return texts[0]
-	}
-	return strings.Join(texts[:len(texts)-1], ", ") + " and " + texts[len(texts)-1]
+	return cmp.Or(english.List(texts), "nobody")
 }
 
 // clip shortens text from users, so that a sentence stays readable.
 func clip(s string) string {
-	const lettersMax = 60
-	runes := []rune(s)
-	if len(runes) <= lettersMax {
-		return s
-	}
-	return string(runes[:lettersMax-1]) + "…"
+	const runesMax = 60
+	return english.Clip(s, runesMax)
 }
 
 // millis formats a duration in milliseconds. From 10 ms on it rounds to whole ones.
@@ -324,34 +312,10 @@ func millis(t core.Time) string {
 	return strconv.FormatInt(int64((t+core.Millisecond/2)/core.Millisecond), 10) + " ms"
 }
 
-// count returns a number with its noun: "1 entry", "2 entries".
-func count(n int, one string) string {
-	if n == 1 {
-		return "1 " + one
-	}
-	if stem, ok := strings.CutSuffix(one, "y"); ok {
-		return strconv.Itoa(n) + " " + stem + "ies"
-	}
-	return strconv.Itoa(n) + " " + one + "s"
-}
-
-// verbN returns the form of a verb or noun that agrees with a number.
-func verbN(n int, one, several string) string {
-	if n == 1 {
-		return one
-	}
-	return several
-}
-
 // upper prepares text that begins with a number for the start of a sentence: "One entry".
 func upper(s string) string {
 	if one, ok := strings.CutPrefix(s, "1 "); ok {
 		return "One " + one
 	}
 	return s
-}
-
-// upperFirst returns the text with its first letter, an ASCII one, in upper case.
-func upperFirst(s string) string {
-	return strings.ToUpper(s[:1]) + s[1:]
 }

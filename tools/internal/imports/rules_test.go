@@ -36,27 +36,29 @@ var ofRaft = []string{raft + "/...", proto}
 var rules = []rule{
 	{packages: "memstore", outside: []string{raft, raftpb, proto}, pure: true, locks: true},
 	{packages: "fsm", pure: true},
+	{packages: "core/internal/english", pure: true},
+	{packages: "core/internal/upstream", outside: []string{testify}}, // only for tests
 	// Only core can print the stack of a panic: it is gone once core has recovered.
-	{packages: "core", inside: []string{"memstore", "fsm"}, outside: ofRaft, pure: true, stacks: true},
+	{packages: "core", inside: []string{"memstore", "fsm", "core/internal/english"}, outside: ofRaft, pure: true, stacks: true},
 	{packages: "core/internal/votes", inside: []string{"core"}, pure: true},
-	{packages: "core/check", inside: []string{"fsm", "core", "core/internal/votes"}, outside: append([]string{porcupine}, ofRaft...), pure: true},
+	{packages: "core/check", inside: []string{"fsm", "core", "core/internal/english", "core/internal/votes"}, outside: append([]string{porcupine}, ofRaft...), pure: true},
 	{packages: "core/schedule", inside: []string{"core"}, outside: ofRaft, pure: true},
 	{packages: "core/history", inside: []string{"fsm", "core", "core/internal/votes"}, outside: ofRaft, pure: true},
 	{packages: "core/internal/coretest", inside: []string{"core", "core/schedule"}, outside: []string{testify}, pure: true},
 	{packages: "core/paper", pure: true}, // only tests
 	{
 		packages: "core/view",
-		inside:   []string{"memstore", "fsm", "core", "core/check", "core/schedule", "core/history"},
+		inside:   []string{"memstore", "fsm", "core", "core/check", "core/schedule", "core/history", "core/internal/english"},
 		outside:  ofRaft,
 		pure:     true,
 	},
 	{
 		packages: "core/script",
-		inside:   []string{"memstore", "fsm", "core", "core/check", "core/schedule", "core/history", "core/view"},
+		inside:   []string{"memstore", "fsm", "core", "core/check", "core/schedule", "core/history", "core/view", "core/internal/english"},
 		outside:  ofRaft,
 		pure:     true,
 	},
-	{packages: "core/logs/...", inside: []string{"core", "core/history", "core/view", "core/logs/..."}, pure: true},
+	{packages: "core/logs/...", inside: []string{"core", "core/history", "core/view", "core/internal/english", "core/logs/..."}, pure: true},
 	{
 		packages:   "core/find",
 		inside:     []string{"fsm", "core/..."},

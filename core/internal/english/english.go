@@ -1,0 +1,59 @@
+package english
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+)
+
+// Choose returns singular if n is 1, and plural otherwise: Choose(n, "is", "are").
+func Choose(n int, singular, plural string) string {
+	if n == 1 {
+		return singular
+	}
+	return plural
+}
+
+// Count returns a number with its noun: "1 entry", "2 entries". The noun must have a regular plural.
+func Count(n int, noun string) string {
+	return strconv.Itoa(n) + " " + Choose(n, noun, plural(noun))
+}
+
+// CountInProse is like [Count], but spells out the number 1: "one entry", "2 entries".
+func CountInProse(n int, noun string) string {
+	return Choose(n, "one "+noun, Count(n, noun))
+}
+
+// plural returns the regular plural of a noun: "terms", "entries", "keys".
+func plural(noun string) string {
+	if stem, ok := strings.CutSuffix(noun, "y"); ok && strings.TrimRight(stem, "aeiou") == stem {
+		return stem + "ies"
+	}
+	return noun + "s"
+}
+
+// List joins the items for a sentence: "a", "a and b", "a, b and c". It returns "" for an empty list.
+func List(items []string) string {
+	last := len(items) - 1
+	if last < 1 {
+		return strings.Join(items, "")
+	}
+	return strings.Join(items[:last], ", ") + " and " + items[last]
+}
+
+// ListValues is like [List], for values with a String method.
+func ListValues[T fmt.Stringer](values []T) string {
+	items := make([]string, len(values))
+	for i, value := range values {
+		items[i] = value.String()
+	}
+	return List(items)
+}
+
+// Capitalise converts the first letter to upper case. The text must be empty or start with an ASCII character.
+func Capitalise(text string) string {
+	if text == "" {
+		return ""
+	}
+	return strings.ToUpper(text[:1]) + text[1:]
+}
