@@ -17,6 +17,8 @@ const (
 	async   = "config async-storage-writes=true\n" + elected + "propose 1 set x 5\nprocess-ready 1\n"
 )
 
+const tickCountDefault = 1
+
 var eventVerbs = []Verb{
 	{
 		kind: core.KindAddNodes, named: append([]string{"voters", "learners", "index", "content"}, core.OptionNames()...),
@@ -32,7 +34,7 @@ var eventVerbs = []Verb{
 		Before:  three,
 		Example: "tick 1 count=150",
 		event: func(a *args) core.Event {
-			return core.Tick{Node: a.node("node"), Count: a.optionalInt("count", 1)}
+			return core.Tick{Node: a.node("node"), Count: a.optionalInt("count", tickCountDefault)}
 		},
 	},
 	{

@@ -9,25 +9,18 @@ import (
 	"glassraft/core/script"
 )
 
-// printLanguage prints the reference of the script language, or only the parts about some topics.
+// printLanguage prints the reference of the script language, or only the paragraphs about some topics.
 func printLanguage(w io.Writer, topics []string) error {
 	text := script.Reference()
 	if len(topics) > 0 {
-		parts, names := referenceByTopic(text)
+		reference := splitReference(text)
 		var chosen []string
 		for _, topic := range topics {
-			part := parts[strings.TrimPrefix(strings.ToLower(topic), "node.")]
-			if part == nil {
-				part = mentioning(text, topic)
+			found, err := lookUpTopic(reference, topic)
+			if err != nil {
+				return err
 			}
-			if part == nil {
-				hint := "legal: a verb, a word of a condition, a break, config, or a section such as conditions"
-				if nearest, found := script.Nearest(strings.ToLower(topic), names); found {
-					hint = "did you mean " + nearest + "?"
-				}
-				return usageError("-language: unknown topic %q (%s)", topic, hint)
-			}
-			chosen = append(chosen, part...)
+			chosen = append(chosen, found...)
 		}
 		text = strings.Join(chosen, "\n\n") + "\n"
 	}
@@ -35,35 +28,54 @@ func printLanguage(w io.Writer, topics []string) error {
 	return err
 }
 
-// referenceByTopic returns the paragraphs of the reference for each topic, and the topics in their order. A paragraph belongs
-// to its first word and to the first word of its section's heading. Only headings are not indented.
-func referenceByTopic(reference string) (parts map[string][]string, topics []string) {
-	paragraphs := strings.Split(strings.TrimSuffix(reference, "\n"), "\n\n")
-	parts, topics = map[string][]string{"config": {paragraphs[0]}}, []string{"config"}
-	section := ""
-	for _, p := range paragraphs[1:] {
-		word := strings.ToLower(strings.TrimPrefix(strings.TrimSpace(p), "NODE."))
-		word = word[:strings.IndexAny(word+" ", " :(\n")]
-		if !strings.HasPrefix(p, " ") {
-			section = word
+// referenceParagraph is a paragraph of script.Reference. Its topics are its own first word and that of its section's heading.
+type referenceParagraph struct{ text, name, section string }
+
+func splitReference(reference string) []referenceParagraph {
+	var list []referenceParagraph
+	var section string
+	for text := range strings.SplitSeq(strings.TrimSuffix(reference, "\n"), "\n\n") {
+		name := topicName(strings.TrimSpace(text))
+		if list == nil {
+			name = "config" // The introduction lists its options.
 		}
-		for _, topic := range slices.Compact([]string{section, word}) {
-			if parts[topic] == nil {
-				topics = append(topics, topic)
-			}
-			parts[topic] = append(parts[topic], p)
+		if !strings.HasPrefix(text, " ") {
+			section = name
 		}
+		list = append(list, referenceParagraph{text, name, section})
 	}
-	return parts, topics
+	return list
 }
 
-// mentioning returns the paragraphs that contain a word, such as the name of an option.
-func mentioning(reference, word string) (paragraphs []string) {
+// topicName returns the first word of a text, in lower case and without the prefix NODE.
+func topicName(text string) string {
+	text = strings.TrimPrefix(strings.ToLower(text), "node.")
+	return text[:strings.IndexAny(text+" ", " :(\n")]
+}
+
+// lookUpTopic returns the paragraphs about a topic or, if there are none, those that mention it.
+func lookUpTopic(reference []referenceParagraph, topic string) ([]string, error) {
 	separates := func(r rune) bool { return r != '-' && !unicode.IsLetter(r) }
-	for p := range strings.SplitSeq(strings.TrimSuffix(reference, "\n"), "\n\n") {
-		if slices.Contains(strings.FieldsFunc(p, separates), word) {
-			paragraphs = append(paragraphs, p)
+	name := strings.TrimPrefix(strings.ToLower(topic), "node.")
+	var about, mentions, names []string
+	for _, p := range reference {
+		if p.name == name || p.section == name {
+			about = append(about, p.text)
 		}
+		if slices.Contains(strings.FieldsFunc(p.text, separates), topic) {
+			mentions = append(mentions, p.text)
+		}
+		names = append(names, p.name)
 	}
-	return paragraphs
+	switch {
+	case about != nil:
+		return about, nil
+	case mentions != nil:
+		return mentions, nil
+	}
+	hint := "legal: a verb, an option, a word of a condition, a break, config, or a section such as conditions"
+	if nearest, found := script.Nearest(name, names); found {
+		hint = "did you mean " + nearest + "?"
+	}
+	return nil, usageError("-language: unknown topic %q (%s)", topic, hint)
 }

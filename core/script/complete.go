@@ -1,0 +1,73 @@
+package script
+
+import (
+	"slices"
+	"strings"
+
+	"glassraft/core"
+)
+
+// Complete returns the possible completions of the last word of a line, in the
+// order of the tables. from is the offset at which that word starts. If the list
+// is empty, there is nothing to complete, or any text is possible.
+func Complete(line string) (from int, words []string) {
+	from = strings.LastIndexAny(line, " \t|(") + 1
+	before, typed := strings.TrimSpace(line[:from]), line[from:]
+	if before == "" {
+		return from, startingWith(typed, append([]string{versionVerb, configVerb}, verbNames()...))
+	}
+	if slices.ContainsFunc(verbs, func(v Verb) bool { return v.condition != nil && v.condition(line[:from]) }) {
+		return from, startingWith(typed, conditionWords(typed))
+	}
+	name, _, _ := strings.Cut(before, " ")
+	i := slices.IndexFunc(verbs, func(v Verb) bool { return v.Name == name })
+	switch {
+	case name == configVerb:
+		return from, startingWith(typed, assigned(core.ConfigNames()))
+	case i < 0:
+		return from, nil
+	}
+	return from, startingWith(typed, append(assigned(verbs[i].named), verbs[i].words...))
+}
+
+// assigned adds an equals sign to each name.
+func assigned(names []string) []string {
+	out := make([]string, len(names))
+	for i, name := range names {
+		out[i] = name + "="
+	}
+	return out
+}
+
+// conditionWords returns the possible subjects of a condition. If a node was
+// typed, it replaces NODE.
+func conditionWords(typed string) []string {
+	node, _, dotted := strings.Cut(typed, ".")
+	var words []string
+	for _, s := range Subjects() {
+		word, _, _ := strings.Cut(s.Name, "(")
+		switch rest, ofNode := strings.CutPrefix(word, "NODE."); {
+		case !ofNode:
+			words = append(words, word)
+		case dotted:
+			words = append(words, node+"."+rest)
+		}
+	}
+	if !dotted {
+		words = append(words, "every.", "any.", "leader.")
+	}
+	return words
+}
+
+// startingWith returns the words that start with the typed text, without
+// duplicates: the tables list some words twice, such as in-flight with and without
+// a type.
+func startingWith(typed string, words []string) []string {
+	var out []string
+	for _, word := range words {
+		if strings.HasPrefix(word, typed) && word != typed && !slices.Contains(out, word) {
+			out = append(out, word)
+		}
+	}
+	return out
+}
