@@ -3,12 +3,12 @@ package app
 import (
 	"crypto/sha256"
 	"encoding/hex"
+	"encoding/json"
 	"errors"
 	"fmt"
 
 	"glassraft/core/script"
 	"glassraft/core/view"
-	"glassraft/wasm/plainjson"
 )
 
 // The page's API (globalThis.glassraft). A call that fails returns an error and changes nothing.
@@ -71,7 +71,7 @@ func (m *Model) Check(text string) ([]byte, error) {
 		}
 		c.Differences = append(c.Differences, difference)
 	}
-	return plainjson.Marshal(c)
+	return json.Marshal(c)
 }
 
 // Play starts playing the run.
@@ -185,7 +185,7 @@ func (m *Model) FrameJSON() ([]byte, error) {
 	for _, v := range m.Violations() {
 		violations = append(violations, v.Property.String()+": "+v.Reason)
 	}
-	return plainjson.Marshal(struct {
+	return json.Marshal(struct {
 		*view.Frame
 		Total      int      `json:"total"`
 		Sentence   string   `json:"sentence"`

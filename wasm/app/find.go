@@ -8,6 +8,7 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/script"
 	"glassraft/wasm/app/search"
+	"glassraft/wasm/english"
 )
 
 // found is a place to which a search has led, and the condition that holds there.
@@ -109,7 +110,7 @@ func (m *Model) foundBanner(s search.Model, at history.EventID, known int) Banne
 		return Banner{Text: fmt.Sprintf("This holds here already: %s.", s.Condition)}
 	}
 	return Banner{
-		Text:    fmt.Sprintf("Found: %s. It takes %s on a new branch.", s.Condition, plural(count, "event")),
+		Text:    fmt.Sprintf("Found: %s. It takes %s on a new branch.", s.Condition, english.Count(count, "event")),
 		Buttons: []Button{{"Go to its beginning", Act{"go-to", fmt.Sprint(m.history.Depth(s.From) + 1)}}},
 	}
 }

@@ -5,6 +5,7 @@ import (
 
 	"glassraft/wasm/app/course"
 	"glassraft/wasm/app/keep"
+	"glassraft/wasm/english"
 )
 
 // The start page leads back to what the user did last.
@@ -25,7 +26,7 @@ func (m *Model) wayBack(r keep.Kept) Banner {
 	open, forget := Act{"open-kept", r.ID}, Button{"Delete it", Act{"forget-kept", r.ID}}
 	if r.Lesson == "" {
 		return Banner{
-			Text:    "A run of " + plural(r.Total, "event") + " from " + m.Ago(r.Written) + " is kept.",
+			Text:    "A run of " + english.Count(r.Total, "event") + " from " + m.Ago(r.Written) + " is kept.",
 			Buttons: []Button{{"Open it", open}, forget},
 		}
 	}

@@ -2,11 +2,11 @@ package app
 
 import (
 	"errors"
-	"fmt"
 	"slices"
 	"time"
 
 	"glassraft/wasm/app/keep"
+	"glassraft/wasm/english"
 )
 
 // The list of saved runs. Package keep decides what is saved and what is deleted.
@@ -87,18 +87,11 @@ func (m *Model) Ago(ms int64) string {
 	case age < time.Minute:
 		return "just now"
 	case age < time.Hour:
-		return plural(int(age/time.Minute), "minute") + " ago"
+		return english.Count(int(age/time.Minute), "minute") + " ago"
 	case age < day:
-		return plural(int(age/time.Hour), "hour") + " ago"
+		return english.Count(int(age/time.Hour), "hour") + " ago"
 	}
-	return plural(int(age/day), "day") + " ago"
-}
-
-func plural(n int, unit string) string {
-	if n == 1 {
-		return "1 " + unit
-	}
-	return fmt.Sprintf("%d %ss", n, unit)
+	return english.Count(int(age/day), "day") + " ago"
 }
 
 // keptActions are the actions on saved runs.

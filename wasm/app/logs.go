@@ -11,6 +11,7 @@ import (
 	"glassraft/wasm/app/keep"
 	"glassraft/wasm/app/player"
 	"glassraft/wasm/app/timeline"
+	"glassraft/wasm/english"
 )
 
 // The logs of a real cluster lie over the run. It stays as it is, and comes back when the user closes the
@@ -54,7 +55,7 @@ func (m *Model) readingLogs(msg ReadingLogs) {
 	if msg.Part == 0 {
 		m.Dialog = nil // it may be the one that explains how to open logs
 	}
-	m.Notice = fmt.Sprintf("Reading %s: %.0f %%. Nothing leaves this browser.", plural(msg.Files, "file"), msg.Part*100)
+	m.Notice = fmt.Sprintf("Reading %s: %.0f %%. Nothing leaves this browser.", english.Count(msg.Files, "file"), msg.Part*100)
 }
 
 // logsRead shows logs that the browser has read.

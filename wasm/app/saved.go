@@ -9,6 +9,7 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/script"
 	"glassraft/wasm/app/link"
+	"glassraft/wasm/english"
 )
 
 // Saved returns the run as bytes, with all its branches and the current place.
@@ -65,19 +66,15 @@ func (m *Model) loaded(h *history.History, err error) (*script.Divergence, error
 
 // endsEarly explains why only a part of a run was opened.
 func endsEarly(d *script.Divergence) string {
-	const lettersMax = 60 // a request in the event may have any length
-	event := []rune(d.Event.String())
-	if len(event) > lettersMax {
-		event = append(event[:lettersMax], '…')
-	}
+	event := english.Clip(d.Event.String(), 61) // a request in the event may have any length
 	text := fmt.Sprintf("This run opens only up to event %d. ", d.Number-1)
 	switch {
 	case d.Why != "":
-		text += fmt.Sprintf("At the next one, “%v”, %s. That was a fault of an earlier release, and it is fixed now.", string(event), d.Why)
+		text += fmt.Sprintf("At the next one, “%v”, %s. That was a fault of an earlier release, and it is fixed now.", event, d.Why)
 	case d.Last > d.Number:
 		text += fmt.Sprintf("Between there and event %d, this release of Glassraft behaves differently.", d.Last)
 	default:
-		text += fmt.Sprintf("From the next one on, “%v”, this release of Glassraft behaves differently.", string(event))
+		text += fmt.Sprintf("From the next one on, “%v”, this release of Glassraft behaves differently.", event)
 	}
 	return text + " The saved run itself hasn't changed."
 }

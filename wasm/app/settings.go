@@ -1,9 +1,8 @@
 package app
 
 import (
+	"encoding/json"
 	"slices"
-
-	"glassraft/wasm/plainjson"
 )
 
 // SettingsKey is the key of the settings in the browser's storage.
@@ -41,7 +40,7 @@ func (m *Model) chosen() settings {
 func (m *Model) applySettings(text string) {
 	m.Look.Still = m.Look.systemStill
 	var s settings
-	if err := plainjson.Unmarshal([]byte(text), &s); err == nil && s.Version == settingsVersion {
+	if err := json.Unmarshal([]byte(text), &s); err == nil && s.Version == settingsVersion {
 		if slices.Contains(themes, s.Theme) {
 			m.Look.Theme = s.Theme
 		}
@@ -66,7 +65,7 @@ func (m *Model) keepSettings() {
 		return
 	}
 	m.settings = now
-	value, err := plainjson.Marshal(now)
+	value, err := json.Marshal(now)
 	if err != nil {
 		panic("invariant: settings are JSON: " + err.Error())
 	}

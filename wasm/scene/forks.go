@@ -10,6 +10,7 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/view"
 	"glassraft/wasm/app/timeline"
+	"glassraft/wasm/english"
 )
 
 // reach is a range of the timeline's width, in CSS pixels.
@@ -137,7 +138,7 @@ func branchName(branch timeline.Branch) string {
 		return markText("%v wins term %d", mark.Node.String(), mark.Term)
 	}
 	if request, is := e.(core.Propose); is {
-		return short("propose " + view.RequestLabel(request.Request))
+		return english.Clip("propose "+view.RequestLabel(request.Request), labelLettersMax)
 	}
 	switch kind := e.Kind(); {
 	case kind == core.KindAddNodes:
@@ -153,7 +154,7 @@ func branchName(branch timeline.Branch) string {
 	case does[kind] != "":
 		return core.NodeOf(e).String() + does[kind]
 	}
-	return short(e.String())
+	return english.Clip(e.String(), labelLettersMax)
 }
 
 // does has the words for what a node does in an event, by the event's kind.
@@ -163,11 +164,5 @@ var does = [...]string{
 	core.KindCrash: " crashes", core.KindRestart: " restarts", core.KindForceNewCluster: "",
 }
 
-// short truncates a text to the length of a name.
-func short(text string) string {
-	const lettersMax = 24
-	if letters := []rune(text); len(letters) > lettersMax {
-		return string(letters[:lettersMax-1]) + "…"
-	}
-	return text
-}
+// labelLettersMax limits a request or a command in the label of a branch.
+const labelLettersMax = 24

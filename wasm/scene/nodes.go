@@ -11,6 +11,7 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/stage"
+	"glassraft/wasm/english"
 )
 
 // nodes draws the nodes and their timers.
@@ -50,7 +51,7 @@ type seenNode struct {
 func (b *builder) node(m *app.Model, l layout, n *view.Node) {
 	key := nodeKey(n.ID)
 	s := seenNode{
-		at: l.node(n.ID), radius: l.radius, name: shortName(n.Name, nameLettersMax),
+		at: l.node(n.ID), radius: l.radius, name: english.ClipStart(n.Name, nameLettersMax),
 		role: n.Role, term: "term " + strconv.FormatUint(uint64(n.Term), 10), note: nodeNote(n), detail: nodeDetail(m, n),
 		writes: writesWaiting(n), selected: m.Node == n.ID, above: l.above(n.ID), named: slices.Contains(l.named, n.ID),
 	}
@@ -279,7 +280,7 @@ func nodeNote(n *view.Node) string {
 	case n.Campaign != nil:
 		note := fmt.Sprintf("%d of %d votes", len(n.Campaign.Granted), n.Campaign.Needed)
 		if len(n.Membership.Outgoing) > 0 { // It needs a majority of each configuration.
-			note = plural(len(n.Campaign.Granted), "vote")
+			note = english.Count(len(n.Campaign.Granted), "vote")
 		}
 		return note
 	}

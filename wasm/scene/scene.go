@@ -158,14 +158,6 @@ func translate(p point) string {
 	return string(append(out, ')'))
 }
 
-// plural returns a count with its noun: "1 vote", "2 votes".
-func plural(n int, thing string) string {
-	if n == 1 {
-		return "1 " + thing
-	}
-	return strconv.Itoa(n) + " " + thing + "s"
-}
-
 // when returns the value if the condition holds, and "" otherwise.
 func when(condition bool, value string) string {
 	if condition {

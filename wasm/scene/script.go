@@ -9,6 +9,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/editor"
 	"glassraft/wasm/app/player"
+	"glassraft/wasm/english"
 )
 
 // A script of thousands of lines is shown through a window of at most windowLines
@@ -240,7 +241,7 @@ func (b *builder) scriptOutput(part string, out player.Output) {
 		case out.Done:
 			words = "output"
 		}
-		b.text(key, key+".summary", "summary", words+", "+plural(len(out.Lines), "line"))
+		b.text(key, key+".summary", "summary", words+", "+english.Count(len(out.Lines), "line"))
 		b.text(key, key+".lines", "pre", clipped(out.Lines))
 		return
 	}
@@ -283,7 +284,7 @@ func nearChanges(diff []player.DiffLine) []player.DiffLine {
 			i++
 		}
 		if i > from {
-			list = append(list, player.DiffLine{Mark: ' ', Text: "… " + plural(i-from, "line") + " as expected"})
+			list = append(list, player.DiffLine{Mark: ' ', Text: "… " + english.Count(i-from, "line") + " as expected"})
 		}
 		if i < len(diff) {
 			list = append(list, diff[i])

@@ -10,6 +10,7 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/stage"
+	"glassraft/wasm/english"
 )
 
 // tightRadius is the radius below which a node's words are smaller.
@@ -83,10 +84,10 @@ func clusterSummary(f *view.Frame) string {
 	}
 	text := core.Membership(leader.Membership).String()
 	if n := len(leader.Membership.Voters); len(leader.Membership.Outgoing) == 0 && len(leader.Membership.Learners) == 0 {
-		text = plural(n, "voter")
+		text = english.Count(n, "voter")
 	}
 	if cut := cutLinks(f); cut > 0 {
-		text += " · " + plural(cut, "link") + " cut"
+		text += " · " + english.Count(cut, "link") + " cut"
 	}
 	return text
 }

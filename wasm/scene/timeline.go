@@ -13,6 +13,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/stage"
 	"glassraft/wasm/app/timeline"
+	"glassraft/wasm/english"
 )
 
 // usualTimeline is the size of the timeline until the page reports the real one.
@@ -221,14 +222,6 @@ func nameOf(m *app.Model, id core.NodeID) string {
 	return id.String()
 }
 
-// shortName returns the end of a name that is too long for its place: members mostly differ there.
-func shortName(name string, lettersMax int) string {
-	if letters := []rune(name); len(letters) > lettersMax {
-		return "…" + string(letters[len(letters)-lettersMax+1:])
-	}
-	return name
-}
-
 // These are the approximate room that the words of a mark take, in CSS pixels.
 const (
 	markWordsWide  = 112
@@ -341,7 +334,7 @@ func (b *builder) laneNames(m *app.Model, a axis) {
 			if long {
 				x = "1"
 			}
-			b.text("lanes", fmt.Sprintf("lane.%d.name", id), "svg:text", shortName(name, 7), "x", x, "y", num(a.y(id)+4),
+			b.text("lanes", fmt.Sprintf("lane.%d.name", id), "svg:text", english.ClipStart(name, 7), "x", x, "y", num(a.y(id)+4),
 				"class", "name"+when(long, " long")+when(only, " only"), "role", "button", "tabindex", "0", "aria-pressed", strconv.FormatBool(only),
 				"aria-label", "Show only "+name+"’s events", "data-act", "timeline-node", "data-arg", strconv.FormatUint(uint64(id), 10),
 				"data-testid", fmt.Sprintf("lane.%d", id))

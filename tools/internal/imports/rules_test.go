@@ -77,10 +77,10 @@ var rules = []rule{
 		pure:     true,
 	},
 	{packages: "web"},
-	{packages: "wasm/app", inside: []string{"core/...", "web", "wasm/plainjson", "wasm/app/..."}},
-	{packages: "wasm/app/...", inside: []string{"core/...", "web", "wasm/plainjson", "wasm/app/link"}},                     // These packages must not import each other.
-	{packages: "wasm/scene", inside: []string{"core", "core/view", "core/history", "core/logs/recording", "wasm/app/..."}}, // From the packages of core it needs only types.
-	{packages: "wasm/plainjson"},
+	{packages: "wasm/app", inside: []string{"core/...", "web", "wasm/english", "wasm/app/..."}},
+	{packages: "wasm/app/...", inside: []string{"core/...", "web", "wasm/english", "wasm/app/link"}},                     // These packages must not import each other.
+	{packages: "wasm/scene", inside: []string{"core", "core/view", "core/history", "core/logs/recording", "wasm/english", "wasm/app/..."}}, // From the packages of core it needs only types.
+	{packages: "wasm/english", pure: true},
 	{packages: "wasm/worker", inside: []string{"core/..."}, outside: []string{"rsc.io/qr"}, browser: true},
 	{
 		packages: "wasm",

@@ -1,12 +1,12 @@
 package course
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
-	"glassraft/wasm/plainjson"
 	"glassraft/web"
 )
 
@@ -85,7 +85,7 @@ func list[T any](f Fetched) (items []T, err error) {
 	if f.Error != "" {
 		return nil, errors.New(f.Error)
 	}
-	if err := plainjson.Unmarshal(f.Content, &items); err != nil {
+	if err := json.Unmarshal(f.Content, &items); err != nil {
 		return nil, err
 	}
 	if len(items) == 0 {

@@ -1,11 +1,11 @@
 package keep
 
 import (
+	"encoding/json"
 	"fmt"
 
 	"glassraft/core/history"
 	"glassraft/core/script"
-	"glassraft/wasm/plainjson"
 )
 
 // Model saves the current run while it grows. The zero value saves nothing.
@@ -192,7 +192,7 @@ func (k *Model) Write(run Run) {
 	if run.Lesson != "" {
 		saved.Own, saved.Title = run.Own, run.Title
 	}
-	value, err := plainjson.Marshal(saved)
+	value, err := json.Marshal(saved)
 	if err != nil {
 		panic("invariant: a kept run is JSON: " + err.Error())
 	}

@@ -1,10 +1,9 @@
 package keep
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
-
-	"glassraft/wasm/plainjson"
 )
 
 // KeyPrefix is the beginning of each saved run's key. A run's lock has the same name as its key.
@@ -79,7 +78,7 @@ const savedVersion = 1
 // Read parses the value. It returns an error if the value is damaged or from another version.
 func (e Entry) Read() (Saved, error) {
 	var saved Saved
-	if err := plainjson.Unmarshal([]byte(e.Value), &saved); err != nil {
+	if err := json.Unmarshal([]byte(e.Value), &saved); err != nil {
 		return saved, fmt.Errorf("it is damaged (%w)", err)
 	}
 	if saved.Version != savedVersion {

@@ -1,0 +1,27 @@
+package english
+
+import "strconv"
+
+// Count returns a number with its noun, whose plural must be regular: "1 vote", "2 votes".
+func Count(n int, noun string) string {
+	if n == 1 {
+		return "1 " + noun
+	}
+	return strconv.Itoa(n) + " " + noun + "s"
+}
+
+// Clip shortens a text to at most limit characters. If it cuts off the end, the last character is "…".
+func Clip(text string, limit int) string {
+	if runes := []rune(text); len(runes) > limit {
+		return string(runes[:limit-1]) + "…"
+	}
+	return text
+}
+
+// ClipStart is like Clip, but keeps the end of the text.
+func ClipStart(text string, limit int) string {
+	if runes := []rune(text); len(runes) > limit {
+		return "…" + string(runes[len(runes)-limit+1:])
+	}
+	return text
+}
