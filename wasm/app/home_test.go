@@ -7,7 +7,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/wasm/app"
-	"glassraft/wasm/english"
 )
 
 // After closing the tab in the middle of a lesson, the start page leads back to the same step.
@@ -50,7 +49,7 @@ func TestHomeLosesNothing(t *testing.T) {
 			require.True(t, x.Doors())
 			require.False(t, x.Player.IsOpen())
 			require.Equal(t, 1, x.Frame.Event)
-			require.Equal(t, cmp.Or(row.want, "A run of "+english.Count(total)+" from just now is kept."), x.Banner.Text)
+			require.Equal(t, cmp.Or(row.want, "A run of "+plural(total)+" from just now is kept."), x.Banner.Text)
 			back := x.Banner.Buttons[0].Act
 			x.act(back.ID, back.Arg)
 			x.same(hash, event, total)
