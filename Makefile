@@ -8,7 +8,7 @@ export GOFLAGS = -mod=readonly -buildvcs=false
 
 # These packages are also compiled for the browser, so make check checks them for both platforms.
 BROWSER_PACKAGES = ./wasm/... ./core/... ./memstore ./fsm ./web
-# make test reports how much of these packages the tests cover.
+# make cover reports how much of these packages the tests cover.
 ENGINE_PACKAGES = ./memstore,./fsm,./core/...
 # The seed of the random tests, so that make test does the same each time. With SEED=0 every run differs, as in make fuzz.
 SEED = 1
@@ -25,9 +25,29 @@ COVERAGE = .build/coverage.out
 # The output of the tests, as text and as JSON events.
 PRINTED = .build/tests.txt
 EVENTS = .build/tests.json
+# The site that all tests share: see tools/site/sitetest.
+SITE = .build/site
 
-.PHONY: help run install package test test-browsers test-a11y test-lighthouse test-slides build check check-js bench bench-web \
-	find-breaks screenshots figure16 golden fuzz
+GO_TEST = RAPID_SEED=$(SEED) GLASSRAFT_SITE="$(CURDIR)/$(SITE)" \
+	.build/gotestsum --format-hide-empty-pkg --jsonfile $(EVENTS) -- -count=1 -timeout 40m
+# The browser tests take longest, so they start first.
+ALL_PACKAGES = ./tools/e2e ./...
+# Prints the tests' measurements (testing.T.Attr), and then the number of tests.
+PRINT_SUMMARY = sed -n 's/.*"=== ATTR  \(.*\)\\n".*/\1/p' $(EVENTS); tail -n 1 $(PRINTED)
+
+GREP_GO = grep -rE --include='*.go' --exclude-dir=node_modules --exclude-dir=testdata --exclude-dir='.?*'
+# $(call packages_with,PATTERN) is a command that lists the packages with a line that matches the pattern.
+packages_with = $(GREP_GO) -l $(1) . | sed 's|/[^/]*$$||' | sort -u
+# A line that imports locks, starts a goroutine or makes a channel.
+CONCURRENT = '^(import|[[:space:]]) *"(sync|sync/atomic|golang.org/x/sync/.*)"$$|^[[:space:]]+go [[:alnum:]_.]+\(|make\(chan '
+# A command that lists the build tags in the sources, except those that name a platform.
+LIST_TAGS = $(GREP_GO) -h '^//go:build ' . | cut -d ' ' -f 2- | grep -oE '[[:alnum:]_.]+' | sort -u \
+	| grep -vxF "$$(echo unix; go tool dist list | tr / '\n')"
+
+.PHONY: help run install package test test-slow test-race test-a11y test-slides test-browsers test-lighthouse test-all cover \
+	gotestsum test-setup build check check-js bench bench-web find-breaks screenshots figure16 golden fuzz
+# The test targets share files in .build, and each of them already uses all cores.
+.NOTPARALLEL:
 
 help: ## show this list
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / { printf "make %-15s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
@@ -42,58 +62,83 @@ install: ## install the program glassraft, which contains the page, where go ins
 package: ## write archives for Linux, macOS and Windows and a container image definition into .build/package
 	@go run ./tools/pack -platforms "$(PLATFORMS)"
 
-# The last lines are the tests' measurements (testing.T.Attr), the coverage of the engine, and the number of tests.
-test: check ## run make check and then every test, including those in a browser
-	@go run ./tools/internal/browser/ensure
+gotestsum:
 	@go build -o .build/gotestsum gotest.tools/gotestsum
-	@RAPID_SEED=$(SEED) .build/gotestsum --format-hide-empty-pkg --jsonfile $(EVENTS) -- \
-		-count=1 -timeout 40m -coverpkg=$(ENGINE_PACKAGES) -coverprofile=$(COVERAGE) ./... | tee $(PRINTED)
-	@sed -n 's/.*"=== ATTR  \(.*\)\\n".*/\1/p' $(EVENTS)
-	@go tool cover -func $(COVERAGE) | tail -n 1
-	@tail -n 1 $(PRINTED)
 
-test-a11y: $(NPM_INSTALLED) ## check the page against WCAG 2.2 AA with axe-core, which npm installs
+# Installs Chromium if there is none, and builds the site with the quickest compression.
+test-setup: gotestsum
 	@go run ./tools/internal/browser/ensure
-	@go build -o .build/gotestsum gotest.tools/gotestsum
-	@.build/gotestsum -- -count=1 -timeout 30m -tags a11y ./tools/e2e/a11y
+	@go run ./tools/glassraft build -brotli 1 -o $(SITE) >/dev/null
 
-test-slides: $(NPM_INSTALLED) ## test the player in reveal.js, which npm installs, in Chromium, Firefox and WebKit
+test: check test-setup ## run make check and then the main tests, including those in Chromium
+	@$(GO_TEST) -skip '^TestSlow' $(ALL_PACKAGES) | tee $(PRINTED)
+	@$(PRINT_SUMMARY)
+
+test-slow: test-setup ## run the tests that make test leaves out: those whose names start with TestSlow
+	@$(GO_TEST) -run '^TestSlow' ./tools/e2e $$($(call packages_with,'^func TestSlow')) | tee $(PRINTED)
+	@$(PRINT_SUMMARY)
+
+# The browser drivers' tests need a browser, so -short would skip them.
+test-race: test-setup ## run the race detector on every package that has goroutines or locks
+	@packages=$$(go list -e -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' $$($(call packages_with,$(CONCURRENT)))); \
+	$(GO_TEST) -race -short $$packages
+	@$(GO_TEST) -race ./tools/internal/browser/...
+
+test-a11y: $(NPM_INSTALLED) test-setup ## check the page against WCAG 2.2 AA with axe-core, which npm installs
+	@$(GO_TEST) -tags a11y ./tools/e2e/a11y
+
+test-slides: $(NPM_INSTALLED) test-setup ## test the player in reveal.js, which npm installs, in Chromium, Firefox and WebKit
 	@go run ./tools/internal/browser/ensure chromium firefox webkit
 	@for browser in chromium firefox webkit; do \
-		go test -count=1 -tags slides -run TestPlayerInSlides ./tools/e2e -args -browser=$$browser; \
+		$(GO_TEST) -tags slides -run TestPlayerInSlides ./tools/e2e -args -browser=$$browser; \
 	done
 
 # Firefox gives keys only to the window in front, so its tests run one after the other.
-test-browsers: ## test the page, the installed program and the packages in Chromium, Firefox and WebKit
-	@go run ./tools/internal/browser/ensure chromium firefox webkit
-	@go build -o .build/gotestsum gotest.tools/gotestsum
-	@failed=; for browser in chromium firefox webkit; do \
+BROWSERS = chromium firefox webkit
+test-browsers: test-setup ## test the page, the installed program and the packages in Chromium, Firefox and WebKit
+	@go run ./tools/internal/browser/ensure $(BROWSERS)
+	@failed=; for browser in $(BROWSERS); do \
 		echo "In $$browser:"; \
 		if test $$browser = firefox; then parallel=-parallel=1; else parallel=; fi; \
-		.build/gotestsum -- -count=1 -timeout 3h $$parallel ./tools/internal/browser/driver ./tools/e2e ./tools/pack -args -browser=$$browser || failed+=" $$browser"; \
+		$(GO_TEST) -timeout 3h $$parallel ./tools/internal/browser/driver ./tools/e2e ./tools/pack -args -browser=$$browser || failed+=" $$browser"; \
 	done; test -z "$$failed" || { echo "failed in$$failed" >&2; exit 1; }
 
-test-lighthouse: ## require 100 points from Lighthouse, which npm installs, for accessibility and best practices
-	@go run ./tools/internal/browser/ensure
-	@go test -count=1 -timeout 30m -tags lighthouse ./tools/e2e/a11y
+test-lighthouse: test-setup ## require 100 points from Lighthouse, which npm installs, for accessibility and best practices
+	@$(GO_TEST) -tags lighthouse ./tools/e2e/a11y
+
+# make test and make test-slow have already run the browser tests in Chromium.
+test-all: BROWSERS = firefox webkit
+test-all: test test-slow test-race check-js test-a11y test-lighthouse test-slides test-browsers ## run every check and every test
+
+cover: gotestsum ## print how much of the engine its own tests cover, and write .build/coverage.out
+	@$(GO_TEST) -coverpkg=$(ENGINE_PACKAGES) -coverprofile=$(COVERAGE) ./memstore ./fsm ./core/...
+	@go tool cover -func $(COVERAGE) | tail -n 1
 
 build: ## build the page into dist, for any web server
 	@go run ./tools/glassraft build -o dist
 
 # Build Staticcheck instead of running it with go tool: under GOOS=js, that would build Staticcheck itself for the browser.
-check: ## check formatting, vet, staticcheck, the import rules and compatibility with earlier releases
+# The files for other platforms than Linux and the browser only get go vet, as for Windows.
+check: ## check formatting, go.mod, vet and staticcheck with every build tag, the import rules and compatibility with earlier releases
 	@unformatted=$$(find . -name node_modules -prune -o -name '*.go' -exec gofmt -l {} +); test -z "$$unformatted" || { echo "not formatted:"; echo "$$unformatted"; exit 1; } >&2
+	@go mod tidy -diff
 	@go vet ./...
 	@$(BROWSER) go vet $(BROWSER_PACKAGES)
+	@GOOS=windows go vet $$($(call packages_with,'^//go:build .*(windows|!unix|!linux)'))
 	@go build -o .build/staticcheck honnef.co/go/tools/cmd/staticcheck
 	@.build/staticcheck ./...
 	@$(BROWSER) .build/staticcheck $(BROWSER_PACKAGES)
+	@tags=$$($(LIST_TAGS)); for tag in $$tags; do \
+		packages=$$($(call packages_with,"^//go:build .*\b$$tag\b")); \
+		go vet -tags $$tag $$packages; \
+		.build/staticcheck -tags $$tag $$packages; \
+	done
 	@go test -count=1 ./tools/internal/imports
 	@go run ./tools/internal/api
 
 check-js: $(NPM_INSTALLED) ## check the page's scripts with tsc and ESLint, which npm installs, and the player's package with Node.js
 	@cd web && node_modules/.bin/tsc && node_modules/.bin/tsc -p worker && node_modules/.bin/eslint --max-warnings 0 .
-	@go test -count=1 -tags npm -run TestNodeResolvesThePlayer ./tools/pack
+	@go test -count=1 -tags npm -run 'NodeResolvesThePlayer' ./tools/pack
 
 $(NPM_INSTALLED): web/package-lock.json
 	@cd web && npm ci --loglevel=error
@@ -120,7 +165,7 @@ golden: ## rewrite all golden files with the actual outputs; read the diff befor
 	go test -count=1 $$packages -rewrite
 
 fuzz: ## run each fuzz test for FUZZTIME (default 30s), and RUNS (default 10) times as many random runs as make test
-	@go test -count=1 -timeout 0 -run 'TestAnythingAtAll|TestEveryWeather' -v ./core/history -rapid.checks $$((100 * $(RUNS))) | grep -v "OK, passed"
+	@go test -count=1 -timeout 0 -run 'Test(Slow)?(AnythingAtAll|EveryWeather)' -v ./core/history -rapid.checks $$((100 * $(RUNS))) | grep -v "OK, passed"
 	@tests=$$(grep -ro --include='*_test.go' --exclude-dir=node_modules '^func Fuzz[A-Za-z0-9_]*' . | sed 's|/[^/]*:func |:|' | sort -u); \
 	test -n "$$tests" || { echo "no package has fuzz tests" >&2; exit 1; }; \
 	for test in $$tests; do \
