@@ -2,7 +2,9 @@ package e2e_test
 
 import (
 	"context"
+	"errors"
 	"flag"
+	"fmt"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -14,6 +16,7 @@ import (
 
 	"glassraft/tools/e2e"
 	"glassraft/tools/internal/browser"
+	"glassraft/tools/site/sitetest"
 )
 
 // started is the stage, once a test has needed it.
@@ -33,6 +36,10 @@ var startOnce = sync.OnceValues(func() (*e2e.Stage, error) {
 
 func TestMain(m *testing.M) {
 	flag.Parse()
+	if testing.Short() {
+		fmt.Println("skipped: every test needs a browser")
+		return
+	}
 	if err := skipUnable(browser.Name(*browserName)); err != nil {
 		panic(err)
 	}
@@ -41,6 +48,9 @@ func TestMain(m *testing.M) {
 		if err := started.Close(); err != nil {
 			panic(err)
 		}
+	}
+	if err := errors.Join(sitetest.Cleanup(), os.RemoveAll(singleFileDir)); err != nil {
+		panic(err)
 	}
 	os.Exit(status)
 }

@@ -13,17 +13,22 @@ import (
 	"glassraft/tools/site"
 )
 
+// singleFileDir is the temporary folder of singlePage, which TestMain removes.
+var singleFileDir string
+
 // singlePage builds the page as a single file and returns its path.
 var singlePage = sync.OnceValues(func() (string, error) {
-	stage, err := startOnce()
-	if err != nil {
+	if _, err := startOnce(); err != nil {
 		return "", err
 	}
 	root, err := site.Root(context.Background())
 	if err != nil {
 		return "", err
 	}
-	file := filepath.Join(stage.Dir, "single.html")
+	if singleFileDir, err = os.MkdirTemp("", "glassraft-single-"); err != nil {
+		return "", err
+	}
+	file := filepath.Join(singleFileDir, "single.html")
 	_, err = site.Single(context.Background(), file, root)
 	return file, err
 })

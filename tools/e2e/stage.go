@@ -5,29 +5,27 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"os"
 
 	"glassraft/tools/internal/browser"
 	"glassraft/tools/internal/browser/driver"
 	"glassraft/tools/site"
+	"glassraft/tools/site/sitetest"
 )
 
-// buildQuality is the brotli quality of the site under test. It is low, to save time: on loopback, size hardly matters.
-const buildQuality = 4
-
-// Stage is the site as it ships, and one browser for all tabs.
+// Stage holds the built site and the browser that all tabs share.
 type Stage struct {
-	Report site.Report // What was built.
-	Dir    string      // Where the site is, for tests with their own server.
+	Report site.Report // The files of the site.
+	Dir    string      // The site's folder, for tests with their own server. They must not change it.
 
-	// Handler serves the site as the command does.
+	// Handler serves the site as glassraft serve does.
 	Handler http.Handler
 
 	sources map[string]string // The source path for each request path: see Overrides.
 	browser driver.Browser
 }
 
-// Start builds the site and starts Chromium. It returns browser.ErrNone if Chromium is not installed.
+// Start starts Chromium and loads the shared site of [sitetest], which TestMain must clean up. It returns
+// [browser.ErrNone] if Chromium is not installed.
 func Start(ctx context.Context) (*Stage, error) { return StartIn(ctx, browser.Chromium) }
 
 // StartIn is like Start, but with the given browser.
@@ -36,7 +34,7 @@ func StartIn(ctx context.Context, name browser.Name) (*Stage, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := stage.build(ctx); err != nil {
+	if err := stage.loadSite(); err != nil {
 		return nil, errors.Join(err, stage.Close())
 	}
 	return stage, nil
@@ -51,19 +49,12 @@ func StartBrowser(ctx context.Context, name browser.Name) (*Stage, error) {
 	return &Stage{browser: started}, nil
 }
 
-func (s *Stage) build(ctx context.Context) error {
-	root, err := site.Root(ctx)
+func (s *Stage) loadSite() error {
+	built, err := sitetest.Load()
 	if err != nil {
 		return err
 	}
-	s.Dir, err = os.MkdirTemp("", "glassraft-e2e-")
-	if err != nil {
-		return fmt.Errorf("e2e: %w", err)
-	}
-	s.Report, err = site.Build(ctx, s.Dir, site.Options{Root: root, Brotli: buildQuality})
-	if err != nil {
-		return err
-	}
+	s.Dir, s.Report = built.Dir, built.Report
 	s.sources = make(map[string]string)
 	for _, file := range s.Report.Files {
 		for _, suffix := range []string{"", ".gz"} {
@@ -74,11 +65,5 @@ func (s *Stage) build(ctx context.Context) error {
 	return err
 }
 
-// Close stops the browser and removes the site.
-func (s *Stage) Close() error {
-	err := s.browser.Close()
-	if s.Dir != "" {
-		err = errors.Join(err, os.RemoveAll(s.Dir))
-	}
-	return err
-}
+// Close stops the browser.
+func (s *Stage) Close() error { return s.browser.Close() }

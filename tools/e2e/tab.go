@@ -73,7 +73,7 @@ func (s *Stage) BlankAt(t testing.TB, url string) *Tab {
 // Beside opens an empty tab that shares the storage of another.
 func (tab *Tab) Beside(t testing.TB) *Tab {
 	t.Helper()
-	beside, err := tab.tab.Beside()
+	beside, err := tab.tab.NewSibling()
 	return opened(t, tab.URL, beside, err)
 }
 
@@ -108,7 +108,7 @@ func (tab *Tab) Reload(t testing.TB) {
 // Leave does something that makes the tab open another page, and waits until that has loaded.
 func (tab *Tab) Leave(t testing.TB, do func()) {
 	t.Helper()
-	require.NoError(t, tab.tab.Leave(do))
+	require.NoError(t, tab.tab.WaitNavigation(do))
 }
 
 // Mouse sends a mouse event.

@@ -13,8 +13,8 @@ import (
 	"golang.org/x/tools/go/packages"
 )
 
-// exporting returns a type-checked package p with the given source.
-func exporting(t *testing.T, source string) *packages.Package {
+// typeCheck returns a type-checked package p with the given source.
+func typeCheck(t *testing.T, source string) *packages.Package {
 	t.Helper()
 	files := token.NewFileSet()
 	file, err := parser.ParseFile(files, "p.go", "package p\n"+source, 0)
@@ -29,7 +29,7 @@ func TestWhatAReleaseExportedStays(t *testing.T) {
 	t.Parallel()
 	const released = "type Node struct{ ID int }\nfunc Do(n Node) error { return nil }\n"
 	dir := t.TempDir()
-	require.NoError(t, record(dir, "first", []*packages.Package{exporting(t, released)}))
+	require.NoError(t, recordRelease(dir, "first", []*packages.Package{typeCheck(t, released)}))
 	for name, row := range map[string]struct {
 		source string
 		want   []string
@@ -39,24 +39,24 @@ func TestWhatAReleaseExportedStays(t *testing.T) {
 		"a function is gone":   {"type Node struct{ ID int }\n", []string{"glassraft/p (first): Do: removed"}},
 		"a field changed type": {"type Node struct{ ID string }\nfunc Do(n Node) error { return nil }\n", []string{"glassraft/p (first): Node.ID: changed from int to string"}},
 	} {
-		got, err := compare(dir, []*packages.Package{exporting(t, row.source)})
+		got, err := incompatibleChanges(dir, []*packages.Package{typeCheck(t, row.source)})
 		require.NoError(t, err)
 		require.Equal(t, row.want, got, name)
 	}
-	got, err := compare(dir, nil)
+	got, err := incompatibleChanges(dir, nil)
 	require.NoError(t, err)
 	require.Equal(t, []string{"glassraft/p (first): package removed"}, got)
-	_, err = compare(t.TempDir(), nil)
+	_, err = incompatibleChanges(t.TempDir(), nil)
 	require.Error(t, err)
 }
 
 func TestInternalPackagesMayChange(t *testing.T) {
 	t.Parallel()
-	public, internal := exporting(t, "func Do() {}\n"), exporting(t, "func Help() {}\n")
+	public, internal := typeCheck(t, "func Do() {}\n"), typeCheck(t, "func Help() {}\n")
 	internal.PkgPath = "glassraft/p/internal/q"
 	dir := t.TempDir()
-	require.NoError(t, record(dir, "first", []*packages.Package{public, internal}))
-	got, err := compare(dir, []*packages.Package{public})
+	require.NoError(t, recordRelease(dir, "first", []*packages.Package{public, internal}))
+	got, err := incompatibleChanges(dir, []*packages.Package{public})
 	require.NoError(t, err)
 	require.Empty(t, got)
 }
@@ -68,7 +68,7 @@ func TestRecordsNameNoFolderOfAMachine(t *testing.T) {
 	require.NotEmpty(t, files)
 	for _, file := range files {
 		sources := token.NewFileSet()
-		_, err := read(file, sources)
+		_, err := readExportData(file, sources)
 		require.NoError(t, err)
 		require.Greater(t, sources.Base(), 1, file)
 		for source := range sources.Iterate {

@@ -17,23 +17,23 @@ import (
 	"golang.org/x/tools/go/packages"
 )
 
-// load returns the packages that match the patterns.
-func load(buildFlags []string, patterns ...string) ([]*packages.Package, error) {
+// loadPackages returns the packages that match the patterns.
+func loadPackages(buildFlags []string, patterns ...string) ([]*packages.Package, error) {
 	config := packages.Config{Fset: token.NewFileSet(), Mode: packages.NeedName | packages.NeedTypes, BuildFlags: buildFlags}
 	pkgs, err := packages.Load(&config, patterns...)
 	if err != nil {
 		return nil, err
 	}
 	for _, p := range pkgs {
-		for _, fault := range p.Errors {
-			err = errors.Join(err, fault)
+		for _, loadErr := range p.Errors {
+			err = errors.Join(err, loadErr)
 		}
 	}
 	return pkgs, err
 }
 
-// compare lists the incompatible changes since each release recorded in dir.
-func compare(dir string, now []*packages.Package) ([]string, error) {
+// incompatibleChanges lists the incompatible changes since each release recorded in dir.
+func incompatibleChanges(dir string, now []*packages.Package) ([]string, error) {
 	files, err := filepath.Glob(filepath.Join(dir, "*", "*.gz"))
 	if err != nil || len(files) == 0 {
 		return nil, errors.Join(err, fmt.Errorf("no release in %s (run this from the folder that holds go.mod)", dir))
@@ -44,7 +44,7 @@ func compare(dir string, now []*packages.Package) ([]string, error) {
 	}
 	var missing []string
 	for _, file := range files {
-		old, err := read(file, token.NewFileSet())
+		old, err := readExportData(file, token.NewFileSet())
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", file, err)
 		}
@@ -62,9 +62,9 @@ func compare(dir string, now []*packages.Package) ([]string, error) {
 	return missing, nil
 }
 
-// read returns one package of a release, and adds its source files to sources. The first line of its file is the
+// readExportData returns one package of a release, and adds its source files to sources. The first line of its file is the
 // package's import path.
-func read(name string, sources *token.FileSet) (_ *types.Package, err error) {
+func readExportData(name string, sources *token.FileSet) (_ *types.Package, err error) {
 	file, err := os.Open(name)
 	if err != nil {
 		return nil, err
@@ -82,8 +82,8 @@ func read(name string, sources *token.FileSet) (_ *types.Package, err error) {
 	return gcexportdata.Read(r, sources, map[string]*types.Package{}, strings.TrimSuffix(path, "\n"))
 }
 
-// record stores the packages as a release below dir. It leaves out internal packages, which no other module can import.
-func record(dir, release string, pkgs []*packages.Package) error {
+// recordRelease stores the packages as a release below dir. It leaves out internal packages, which no other module can import.
+func recordRelease(dir, release string, pkgs []*packages.Package) error {
 	dir = filepath.Join(dir, release)
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return err
@@ -93,14 +93,14 @@ func record(dir, release string, pkgs []*packages.Package) error {
 		if onlyTests || strings.Contains(p.PkgPath+"/", "/internal/") {
 			continue
 		}
-		if err := write(filepath.Join(dir, strings.ReplaceAll(p.PkgPath, "/", ".")+".gz"), p); err != nil {
+		if err := writeExportData(filepath.Join(dir, strings.ReplaceAll(p.PkgPath, "/", ".")+".gz"), p); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func write(name string, p *packages.Package) (err error) {
+func writeExportData(name string, p *packages.Package) (err error) {
 	file, err := os.Create(name)
 	if err != nil {
 		return err

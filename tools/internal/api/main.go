@@ -7,8 +7,8 @@ import (
 	"os"
 )
 
-// releases is the folder with the export data.
-const releases = "tools/internal/api/releases"
+// releasesDir is the folder with the export data.
+const releasesDir = "tools/internal/api/releases"
 
 func main() {
 	os.Exit(run(os.Args[1:], os.Stdout, os.Stderr))
@@ -25,13 +25,13 @@ func run(args []string, stdout, stderr io.Writer) (status int) {
 	if *commit != "" {
 		buildFlags = []string{"-trimpath"} // export data names each source file
 	}
-	now, err := load(buildFlags, "./memstore", "./fsm", "./core/...")
+	now, err := loadPackages(buildFlags, "./memstore", "./fsm", "./core/...")
 	if err == nil && *commit != "" {
-		err = record(releases, *commit, now)
+		err = recordRelease(releasesDir, *commit, now)
 	}
 	var missing []string
 	if err == nil {
-		missing, err = compare(releases, now)
+		missing, err = incompatibleChanges(releasesDir, now)
 	}
 	if err != nil {
 		fmt.Fprintln(stderr, "api:", err)

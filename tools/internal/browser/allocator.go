@@ -19,7 +19,7 @@ var flags = []chromedp.ExecAllocatorOption{
 }
 
 // Allocator returns the context from which chromedp starts browsers: every chromedp.NewContext made from it starts a new one,
-// using the program that Path finds. more holds additional flags. It returns ErrNone if there is no browser.
+// using the program that Path finds. more holds additional flags. It returns ErrNotInstalled if there is no browser.
 func Allocator(ctx context.Context, more ...chromedp.ExecAllocatorOption) (context.Context, context.CancelFunc, error) {
 	path, err := Path(Chromium)
 	if err != nil {

@@ -76,10 +76,10 @@ func TestPath(t *testing.T) {
 		{"chromium", fake{programs: []string{"google-chrome", "chromium"}}, browser.Chromium, "/bin/chromium", nil},
 		{"chrome", fake{programs: []string{"headless-shell", "google-chrome-stable"}}, browser.Chromium, "/bin/google-chrome-stable", nil},
 		{"shell", fake{programs: []string{"headless-shell"}}, browser.Chromium, "/bin/headless-shell", nil},
-		{"none", fake{programs: []string{"firefox"}}, browser.Chromium, "", browser.ErrNone},
+		{"none", fake{programs: []string{"firefox"}}, browser.Chromium, "", browser.ErrNotInstalled},
 		{"firefox", fake{programs: []string{"chromium", "firefox"}}, browser.Firefox, "/bin/firefox", nil},
 		{"webkit", fake{programs: []string{"WebKitWebDriver", "Xvfb", "xsettingsd"}}, browser.WebKit, "/bin/WebKitWebDriver", nil},
-		{"webkit without a screen", fake{programs: []string{"WebKitWebDriver", "xsettingsd"}}, browser.WebKit, "", browser.ErrNone},
+		{"webkit without a screen", fake{programs: []string{"WebKitWebDriver", "xsettingsd"}}, browser.WebKit, "", browser.ErrNotInstalled},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {

@@ -10,16 +10,16 @@ import (
 
 // Ensure returns the path of a browser, as Path does. If the browser is not installed, it installs it with apt-get, provided that
 // the machine has apt-get and we may run it as root. It prints each command to w before running it.
-func Ensure(w io.Writer, name Name) (string, error) { return This().Ensure(w, name) }
+func Ensure(w io.Writer, name Name) (string, error) { return LocalMachine().Ensure(w, name) }
 
 // Ensure is like the function Ensure, for the given machine.
 func (m Machine) Ensure(w io.Writer, name Name) (string, error) {
 	path, err := m.Path(name)
-	if !errors.Is(err, ErrNone) {
+	if !errors.Is(err, ErrNotInstalled) {
 		return path, err
 	}
 	needs := requirements[name]
-	asRoot, ok := m.asRoot()
+	asRoot, ok := m.rootCommandPrefix()
 	if !ok {
 		advice := "install the Debian packages " + strings.Join(needs.packages, ", ")
 		if needs.variable != "" {
@@ -41,9 +41,9 @@ func (m Machine) Ensure(w io.Writer, name Name) (string, error) {
 	return m.Path(name)
 }
 
-// asRoot returns the prefix that runs a command as root: none if we are root, otherwise sudo if it needs no password. It
+// rootCommandPrefix returns the prefix that runs a command as root: none if we are root, otherwise sudo if it needs no password. It
 // returns false if we can't install anything.
-func (m Machine) asRoot() ([]string, bool) {
+func (m Machine) rootCommandPrefix() ([]string, bool) {
 	if _, err := m.LookPath("apt-get"); err != nil {
 		return nil, false
 	}

@@ -8,8 +8,8 @@ import (
 	"os/exec"
 )
 
-// ErrNone means that the browser is not installed.
-var ErrNone = errors.New("the browser is not installed")
+// ErrNotInstalled means that the browser is not installed.
+var ErrNotInstalled = errors.New("the browser is not installed")
 
 // Machine holds the functions through which the package uses the machine, so that tests can replace them.
 type Machine struct {
@@ -19,8 +19,8 @@ type Machine struct {
 	Run      func(w io.Writer, name string, args ...string) error // Runs a program and writes its output to w.
 }
 
-// This returns the machine that we run on.
-func This() Machine {
+// LocalMachine returns the Machine that uses the real environment and runs real programs.
+func LocalMachine() Machine {
 	return Machine{
 		Getenv:   os.Getenv,
 		LookPath: exec.LookPath,
@@ -34,8 +34,8 @@ func This() Machine {
 }
 
 // Path returns the path of a browser or, for WebKit, of its driver: the first on PATH, unless CHROME_PATH names the Chromium to
-// use. It returns ErrNone if the browser is not installed.
-func Path(name Name) (string, error) { return This().Path(name) }
+// use. It returns ErrNotInstalled if the browser is not installed.
+func Path(name Name) (string, error) { return LocalMachine().Path(name) }
 
 // Path is like the function Path, for the given machine.
 func (m Machine) Path(name Name) (string, error) {
@@ -54,7 +54,7 @@ func (m Machine) Path(name Name) (string, error) {
 	}
 	for _, helper := range needs.helpers {
 		if _, err := m.LookPath(helper); err != nil {
-			return "", fmt.Errorf("%w: no %s found", ErrNone, helper)
+			return "", fmt.Errorf("%w: no %s found", ErrNotInstalled, helper)
 		}
 	}
 	for _, program := range needs.programs {
@@ -62,5 +62,5 @@ func (m Machine) Path(name Name) (string, error) {
 			return path, nil
 		}
 	}
-	return "", fmt.Errorf("%w: no %s found", ErrNone, needs.title)
+	return "", fmt.Errorf("%w: no %s found", ErrNotInstalled, needs.title)
 }

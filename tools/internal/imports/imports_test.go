@@ -25,16 +25,16 @@ func TestViolationsOfMadeUpPackages(t *testing.T) {
 	t.Parallel()
 	tests := []struct {
 		name string
-		pkg  room
+		pkg  packageInfo
 		want []string // a part of each violation
 	}{
 		{"a good memstore", pkg("memstore", "sync", "go.etcd.io/raft/v3", "go.etcd.io/raft/v3/raftpb", "fmt"), nil},
 		{"a good core", pkg("core", "sync/atomic", "go.etcd.io/raft/v3/tracker", "glassraft/fsm", "math/bits"), nil},
 		{"a stack in core", pkg("core", "runtime", "runtime/debug"), []string{"imports runtime/debug: the engine knows no machine"}},
 		{"a stack elsewhere", pkg("core/view", "runtime"), []string{"imports runtime: the engine knows no machine"}},
-		{"a good search", with(pkg("core/find", "sync", "glassraft/core/script"), "go statement"), nil},
+		{"a good search", withConstruct(pkg("core/find", "sync", "glassraft/core/script"), "go statement"), nil},
 		{"a good main", pkg("wasm", "syscall/js", "honnef.co/go/js/dom/v2", "glassraft/wasm/app", "time"), nil},
-		{"good tools", with(pkg("tools/site", "os", "net/http", "glassraft/web", "example.com/any"), "go statement"), nil},
+		{"good tools", withConstruct(pkg("tools/site", "os", "net/http", "glassraft/web", "example.com/any"), "go statement"), nil},
 		{"an arrow upwards", pkg("fsm", "glassraft/core"), []string{"fsm: imports glassraft/core: not among"}},
 		{"an arrow sideways", pkg("core/schedule", "glassraft/core/history"), []string{"core/schedule: imports glassraft/core/history"}},
 		{"a skipped room", pkg("wasm/scene", "glassraft/core/schedule"), []string{"wasm/scene: imports glassraft/core/schedule:"}},
@@ -45,8 +45,8 @@ func TestViolationsOfMadeUpPackages(t *testing.T) {
 		{"the network", pkg("core", "net", "net/netip"), []string{"imports net/netip:", "imports net:"}},
 		{"randomness", pkg("core", "math/rand", "math/rand/v2", "crypto/rand"), []string{"imports crypto/rand:", "imports math/rand/v2:", "imports math/rand:"}},
 		{"a lock in core", pkg("core", "sync"), []string{"imports sync: nothing runs at the same time"}},
-		{"a goroutine", with(pkg("fsm"), "go statement"), []string{"fsm: file.go:1: go statement"}},
-		{"a channel under core", with(pkg("core/script"), "channel type"), []string{"core/script: file.go:1: channel type"}},
+		{"a goroutine", withConstruct(pkg("fsm"), "go statement"), []string{"fsm: file.go:1: go statement"}},
+		{"a channel under core", withConstruct(pkg("core/script"), "channel type"), []string{"core/script: file.go:1: channel type"}},
 		{"the browser in app", pkg("wasm/app", "syscall/js"), []string{"only wasm talks to the browser"}},
 		{"the browser in tools", pkg("tools/e2e", "syscall/js"), []string{"imports syscall/js"}},
 		{"the binding in a scene", pkg("wasm/scene", "honnef.co/go/js/dom/v2"), []string{"not among what it may import of other modules"}},
@@ -55,7 +55,7 @@ func TestViolationsOfMadeUpPackages(t *testing.T) {
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
-			got := violationsOf([]room{test.pkg})
+			got := violationsOf([]packageInfo{test.pkg})
 			require.Len(t, got, len(test.want), "%q", got)
 			for i, part := range test.want {
 				require.Contains(t, got[i], part)
@@ -94,14 +94,14 @@ func TestModuleFollowsRules(t *testing.T) {
 			pkgs := load(t, env...)
 			require.Empty(t, violationsOf(pkgs))
 			for _, p := range pkgs {
-				require.FileExists(t, filepath.Join(root, insideName(p.Path), "doc.go"), "every package needs a doc.go")
+				require.FileExists(t, filepath.Join(root, relativePath(p.Path), "doc.go"), "every package needs a doc.go")
 			}
 		})
 	}
 }
 
 // load returns the module's packages as the go command sees them with additional environment variables such as GOOS=js.
-func load(t *testing.T, env ...string) []room {
+func load(t *testing.T, env ...string) []packageInfo {
 	t.Helper()
 	listed, err := packages.Load(&packages.Config{
 		Mode: packages.NeedName | packages.NeedCompiledGoFiles | packages.NeedImports | packages.NeedSyntax,
@@ -110,11 +110,11 @@ func load(t *testing.T, env ...string) []room {
 	}, "./...")
 	require.NoError(t, err)
 	require.NotEmpty(t, listed)
-	var pkgs []room
+	var pkgs []packageInfo
 	for _, p := range listed {
-		pkg := room{Path: p.PkgPath, Imports: slices.Collect(maps.Keys(p.Imports))}
+		pkg := packageInfo{Path: p.PkgPath, Imports: slices.Collect(maps.Keys(p.Imports))}
 		for _, file := range p.Syntax {
-			place := path.Join(insideName(p.PkgPath), filepath.Base(p.Fset.File(file.Pos()).Name()))
+			place := path.Join(relativePath(p.PkgPath), filepath.Base(p.Fset.File(file.Pos()).Name()))
 			pkg.Constructs = append(pkg.Constructs, constructsOf(p.Fset, file, place)...)
 		}
 		pkgs = append(pkgs, pkg)
@@ -126,7 +126,7 @@ func load(t *testing.T, env ...string) []room {
 func TestLoadSeesImportsAndConstructs(t *testing.T) {
 	t.Parallel()
 	pkgs := load(t)
-	command := pkgs[slices.IndexFunc(pkgs, func(p room) bool { return p.Path == "glassraft/tools/glassraft" })]
+	command := pkgs[slices.IndexFunc(pkgs, func(p packageInfo) bool { return p.Path == "glassraft/tools/glassraft" })]
 	require.Contains(t, command.Imports, "net/http")
 	require.NotEmpty(t, command.Constructs)
 }
@@ -163,12 +163,12 @@ func TestModuleHasNoStrangeFolders(t *testing.T) {
 }
 
 // pkg returns a package of this module that has only these imports.
-func pkg(name string, paths ...string) room {
-	return room{Path: "glassraft/" + name, Imports: paths}
+func pkg(name string, paths ...string) packageInfo {
+	return packageInfo{Path: "glassraft/" + name, Imports: paths}
 }
 
-// with returns the package with one more construct.
-func with(p room, what string) room {
+// withConstruct returns the package with one more construct.
+func withConstruct(p packageInfo, what string) packageInfo {
 	p.Constructs = append(p.Constructs, construct{Place: "file.go:1", What: what})
 	return p
 }

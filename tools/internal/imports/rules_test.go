@@ -1,8 +1,8 @@
 package imports
 
 const (
-	module  = "glassraft"
-	everyOf = "..." // At the end of a path: that package and all below it. Alone: every package.
+	module   = "glassraft"
+	wildcard = "..." // At the end of a path: that package and all below it. Alone: every package.
 
 	raft       = "go.etcd.io/raft/v3"
 	raftpb     = "go.etcd.io/raft/v3/raftpb"
@@ -29,8 +29,8 @@ type rule struct {
 	browser bool // May import syscall/js.
 }
 
-// ofRaft are the library's packages that the whole engine may import: core hands out the library's values unchanged.
-var ofRaft = []string{raft + "/...", proto}
+// raftPackages are the library's packages that the whole engine may import: core hands out the library's values unchanged.
+var raftPackages = []string{raft + "/...", proto}
 
 // rules has one row for each package or group of packages.
 var rules = []rule{
@@ -39,30 +39,30 @@ var rules = []rule{
 	{packages: "core/internal/english", pure: true},
 	{packages: "core/internal/upstream", outside: []string{testify}}, // only for tests
 	// Only core can print the stack of a panic: it is gone once core has recovered.
-	{packages: "core", inside: []string{"memstore", "fsm", "core/internal/english"}, outside: ofRaft, pure: true, stacks: true},
+	{packages: "core", inside: []string{"memstore", "fsm", "core/internal/english"}, outside: raftPackages, pure: true, stacks: true},
 	{packages: "core/internal/votes", inside: []string{"core"}, pure: true},
-	{packages: "core/check", inside: []string{"fsm", "core", "core/internal/english", "core/internal/votes"}, outside: append([]string{porcupine}, ofRaft...), pure: true},
-	{packages: "core/schedule", inside: []string{"core"}, outside: ofRaft, pure: true},
-	{packages: "core/history", inside: []string{"fsm", "core", "core/internal/votes"}, outside: ofRaft, pure: true},
+	{packages: "core/check", inside: []string{"fsm", "core", "core/internal/english", "core/internal/votes"}, outside: append([]string{porcupine}, raftPackages...), pure: true},
+	{packages: "core/schedule", inside: []string{"core"}, outside: raftPackages, pure: true},
+	{packages: "core/history", inside: []string{"fsm", "core", "core/internal/votes"}, outside: raftPackages, pure: true},
 	{packages: "core/internal/coretest", inside: []string{"core", "core/schedule"}, outside: []string{testify}, pure: true},
 	{packages: "core/paper", pure: true}, // only tests
 	{
 		packages: "core/view",
 		inside:   []string{"memstore", "fsm", "core", "core/check", "core/schedule", "core/history", "core/internal/english"},
-		outside:  ofRaft,
+		outside:  raftPackages,
 		pure:     true,
 	},
 	{
 		packages: "core/script",
 		inside:   []string{"memstore", "fsm", "core", "core/check", "core/schedule", "core/history", "core/view", "core/internal/english"},
-		outside:  ofRaft,
+		outside:  raftPackages,
 		pure:     true,
 	},
 	{packages: "core/logs/...", inside: []string{"core", "core/history", "core/view", "core/internal/english", "core/logs/..."}, pure: true},
 	{
 		packages:   "core/find",
 		inside:     []string{"fsm", "core/..."},
-		outside:    ofRaft,
+		outside:    raftPackages,
 		pure:       true,
 		locks:      true,
 		goroutines: true,
@@ -73,12 +73,12 @@ var rules = []rule{
 		// the drawing embeds an HTML page with its own script.
 		packages: "core/export",
 		inside:   []string{"core/..."},
-		outside:  append([]string{porcupine}, ofRaft...),
+		outside:  append([]string{porcupine}, raftPackages...),
 		pure:     true,
 	},
 	{packages: "web"},
 	{packages: "wasm/app", inside: []string{"core/...", "web", "wasm/english", "wasm/app/..."}},
-	{packages: "wasm/app/...", inside: []string{"core/...", "web", "wasm/english", "wasm/app/link"}},                     // These packages must not import each other.
+	{packages: "wasm/app/...", inside: []string{"core/...", "web", "wasm/english", "wasm/app/link"}},                                       // These packages must not import each other.
 	{packages: "wasm/scene", inside: []string{"core", "core/view", "core/history", "core/logs/recording", "wasm/english", "wasm/app/..."}}, // From the packages of core it needs only types.
 	{packages: "wasm/english", pure: true},
 	{packages: "wasm/worker", inside: []string{"core/..."}, outside: []string{"rsc.io/qr"}, browser: true},
@@ -88,7 +88,7 @@ var rules = []rule{
 		outside:  []string{raft + "/...", domBinding},
 		browser:  true,
 	},
-	{packages: "tools/...", inside: []string{everyOf}, outside: []string{everyOf}},
+	{packages: "tools/...", inside: []string{wildcard}, outside: []string{wildcard}},
 }
 
 // forbidden lists the standard packages that pure packages may not import, and why.

@@ -9,8 +9,8 @@ import (
 	"strings"
 )
 
-// room is what the rules need to know about a package.
-type room struct {
+// packageInfo is what the rules need to know about a package.
+type packageInfo struct {
 	Path       string   // import path
 	Imports    []string // of its non-test files
 	Constructs []construct
@@ -23,10 +23,10 @@ type construct struct {
 }
 
 // violationsOf returns the packages' violations of the rules, one line each, sorted.
-func violationsOf(pkgs []room) []string {
+func violationsOf(pkgs []packageInfo) []string {
 	var found []string
 	for _, pkg := range pkgs {
-		name := insideName(pkg.Path)
+		name := relativePath(pkg.Path)
 		row := slices.IndexFunc(rules, func(r rule) bool { return matches(r.packages, name) })
 		if row < 0 {
 			found = append(found, fmt.Sprintf("%s: no rule for this package: add a row to the table in tools/internal/imports/rules_test.go", name))
@@ -38,10 +38,10 @@ func violationsOf(pkgs []room) []string {
 	return slices.Compact(found)
 }
 
-func (r rule) violations(name string, pkg room) []string {
+func (r rule) violations(name string, pkg packageInfo) []string {
 	var found []string
 	for _, path := range pkg.Imports {
-		if problem := r.judge(path); problem != "" {
+		if problem := r.checkImport(path); problem != "" {
 			found = append(found, fmt.Sprintf("%s: imports %s: %s", name, path, problem))
 		}
 	}
@@ -53,26 +53,26 @@ func (r rule) violations(name string, pkg room) []string {
 	return found
 }
 
-// judge returns why the package may not import path, or "" if it may.
-func (r rule) judge(path string) string {
+// checkImport returns why the package may not import path, or "" if it may.
+func (r rule) checkImport(path string) string {
 	switch {
 	case path == browserAPI && !r.browser:
 		return "only wasm talks to the browser"
-	case isInside(path):
-		if !matchesAny(r.inside, insideName(path)) {
-			return "not among what it may import of this module: " + list(r.inside)
+	case isInModule(path):
+		if !matchesAny(r.inside, relativePath(path)) {
+			return "not among what it may import of this module: " + joinPatterns(r.inside)
 		}
 	case isStandard(path):
 		if r.pure {
-			return r.judgePure(path)
+			return r.checkPureImport(path)
 		}
 	case !matchesAny(r.outside, path):
-		return "not among what it may import of other modules: " + list(r.outside)
+		return "not among what it may import of other modules: " + joinPatterns(r.outside)
 	}
 	return ""
 }
 
-func (r rule) judgePure(path string) string {
+func (r rule) checkPureImport(path string) string {
 	if path == "sync" && r.locks || path == "runtime" && r.stacks {
 		return ""
 	}
@@ -86,10 +86,10 @@ func (r rule) judgePure(path string) string {
 
 // matches reports whether the path equals the pattern or, if the pattern ends in "...", lies below it.
 func matches(pattern, path string) bool {
-	if pattern == everyOf {
+	if pattern == wildcard {
 		return true
 	}
-	if folder, ok := strings.CutSuffix(pattern, "/"+everyOf); ok {
+	if folder, ok := strings.CutSuffix(pattern, "/"+wildcard); ok {
 		return path == folder || strings.HasPrefix(path, folder+"/")
 	}
 	return path == pattern
@@ -99,10 +99,10 @@ func matchesAny(patterns []string, path string) bool {
 	return slices.ContainsFunc(patterns, func(pattern string) bool { return matches(pattern, path) })
 }
 
-func isInside(path string) bool { return matches(module+"/...", path) }
+func isInModule(path string) bool { return matches(module+"/...", path) }
 
-// insideName returns a package's path relative to the module.
-func insideName(path string) string { return strings.TrimPrefix(path, module+"/") }
+// relativePath returns a package's path relative to the module.
+func relativePath(path string) string { return strings.TrimPrefix(path, module+"/") }
 
 // isStandard reports whether a path belongs to the standard library: its first element is not a host name.
 func isStandard(path string) bool {
@@ -110,7 +110,7 @@ func isStandard(path string) bool {
 	return !strings.Contains(first, ".")
 }
 
-func list(patterns []string) string {
+func joinPatterns(patterns []string) string {
 	if len(patterns) == 0 {
 		return "nothing"
 	}
@@ -122,7 +122,7 @@ func list(patterns []string) string {
 func constructsOf(files *token.FileSet, file *ast.File, name string) []construct {
 	var found []construct
 	ast.Inspect(file, func(node ast.Node) bool {
-		if what := concurrent(node); what != "" {
+		if what := concurrencyKind(node); what != "" {
 			place := name + ":" + strconv.Itoa(files.Position(node.Pos()).Line)
 			found = append(found, construct{Place: place, What: what})
 		}
@@ -131,8 +131,8 @@ func constructsOf(files *token.FileSet, file *ast.File, name string) []construct
 	return slices.Compact(found)
 }
 
-// concurrent returns the name of a construct that starts a goroutine or uses a channel, or "" for other nodes.
-func concurrent(node ast.Node) string {
+// concurrencyKind returns the name of a construct that starts a goroutine or uses a channel, or "" for other nodes.
+func concurrencyKind(node ast.Node) string {
 	switch node := node.(type) {
 	case *ast.GoStmt:
 		return "go statement"

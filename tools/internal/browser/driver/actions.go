@@ -12,7 +12,7 @@ import (
 // source with a list of actions, and the browser performs the first action of every source, then the second, and so on.
 
 type (
-	source struct {
+	inputSource struct {
 		Type       string            `json:"type"`
 		ID         string            `json:"id"`
 		Parameters map[string]string `json:"parameters,omitempty"`
@@ -21,43 +21,43 @@ type (
 	action map[string]any
 )
 
-var pause = action{"type": "pause"}
+var pauseAction = action{"type": "pause"}
 
 // mouseActions returns the actions for an event of the mouse while modifiers are held.
-func mouseActions(event input.DispatchMouseEventParams) ([]source, error) {
-	x, y := pixel(event.X), pixel(event.Y)
+func mouseActions(event input.DispatchMouseEventParams) ([]inputSource, error) {
+	x, y := roundToPixel(event.X), roundToPixel(event.Y)
 	move := action{"type": "pointerMove", "x": x, "y": y, "duration": 0}
-	var device source
+	var device inputSource
 	switch event.Type {
 	case input.DispatchMouseEventTypeMouseMoved:
-		device = pointer("mouse", move)
+		device = pointerSource("mouse", move)
 	case input.DispatchMouseEventTypeMousePressed:
-		device = pointer("mouse", move, action{"type": "pointerDown", "button": button(event.Button)})
+		device = pointerSource("mouse", move, action{"type": "pointerDown", "button": buttonNumber(event.Button)})
 	case input.DispatchMouseEventTypeMouseReleased:
-		device = pointer("mouse", move, action{"type": "pointerUp", "button": button(event.Button)})
+		device = pointerSource("mouse", move, action{"type": "pointerUp", "button": buttonNumber(event.Button)})
 	case input.DispatchMouseEventTypeMouseWheel:
-		device = source{Type: "wheel", ID: "wheel", Actions: []action{{
-			"type": "scroll", "x": x, "y": y, "deltaX": pixel(event.DeltaX), "deltaY": pixel(event.DeltaY), "duration": 0,
+		device = inputSource{Type: "wheel", ID: "wheel", Actions: []action{{
+			"type": "scroll", "x": x, "y": y, "deltaX": roundToPixel(event.DeltaX), "deltaY": roundToPixel(event.DeltaY), "duration": 0,
 		}}}
 	default:
 		return nil, fmt.Errorf("the mouse can't do %q", event.Type)
 	}
-	return held(kb.Modifier(event.Modifiers), device), nil
+	return withModifiers(kb.Modifier(event.Modifiers), device), nil
 }
 
-func tapActions(x, y float64) []source {
-	return []source{pointer("touch", action{"type": "pointerMove", "x": pixel(x), "y": pixel(y), "duration": 0},
+func tapActions(x, y float64) []inputSource {
+	return []inputSource{pointerSource("touch", action{"type": "pointerMove", "x": roundToPixel(x), "y": roundToPixel(y), "duration": 0},
 		action{"type": "pointerDown", "button": 0}, action{"type": "pointerUp", "button": 0})}
 }
 
-func pointer(kind string, actions ...action) source {
-	return source{Type: "pointer", ID: kind, Parameters: map[string]string{"pointerType": kind}, Actions: actions}
+func pointerSource(kind string, actions ...action) inputSource {
+	return inputSource{Type: "pointer", ID: kind, Parameters: map[string]string{"pointerType": kind}, Actions: actions}
 }
 
-// pixel rounds, because the protocols know only whole pixels.
-func pixel(length float64) int { return int(math.Round(length)) }
+// roundToPixel rounds, because the protocols know only whole pixels.
+func roundToPixel(length float64) int { return int(math.Round(length)) }
 
-func button(b input.MouseButton) int {
+func buttonNumber(b input.MouseButton) int {
 	switch b {
 	case input.MouseButtonMiddle:
 		return 1
@@ -68,29 +68,29 @@ func button(b input.MouseButton) int {
 	}
 }
 
-// held adds the keyboard, which holds the modifiers while the device acts.
-func held(modifiers kb.Modifier, device source) []source {
+// withModifiers adds the keyboard, which holds the modifiers while the device acts.
+func withModifiers(modifiers kb.Modifier, device inputSource) []inputSource {
 	down, up := modifierActions(modifiers)
 	if len(down) == 0 {
-		return []source{device}
+		return []inputSource{device}
 	}
-	keys := source{Type: "key", ID: "keyboard", Actions: down}
+	keys := inputSource{Type: "key", ID: "keyboard", Actions: down}
 	for range device.Actions {
-		keys.Actions = append(keys.Actions, pause)
+		keys.Actions = append(keys.Actions, pauseAction)
 	}
 	keys.Actions = append(keys.Actions, up...)
 	waiting := make([]action, len(down), len(down)+len(device.Actions))
 	for i := range waiting {
-		waiting[i] = pause
+		waiting[i] = pauseAction
 	}
 	device.Actions = append(waiting, device.Actions...)
-	return []source{keys, device}
+	return []inputSource{keys, device}
 }
 
 // keyActions returns the actions that press one key after the other, each together with the modifiers. Characters such as ?
 // also need Shift, as on a keyboard.
-func keyActions(keys string, modifiers kb.Modifier) []source {
-	keyboard := source{Type: "key", ID: "keyboard", Actions: []action{}}
+func keyActions(keys string, modifiers kb.Modifier) []inputSource {
+	keyboard := inputSource{Type: "key", ID: "keyboard", Actions: []action{}}
 	for _, r := range keys {
 		needed := modifiers
 		if kb.Keys[r] != nil && kb.Keys[r].Shift {
@@ -101,7 +101,7 @@ func keyActions(keys string, modifiers kb.Modifier) []source {
 		keyboard.Actions = append(keyboard.Actions, action{"type": "keyDown", "value": keyValue(r)}, action{"type": "keyUp", "value": keyValue(r)})
 		keyboard.Actions = append(keyboard.Actions, up...)
 	}
-	return []source{keyboard}
+	return []inputSource{keyboard}
 }
 
 func modifierActions(modifiers kb.Modifier) (down, up []action) {

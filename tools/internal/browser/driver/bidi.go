@@ -15,13 +15,13 @@ type bidi struct {
 	socket *websocket.Conn
 
 	mu        sync.Mutex
-	commands  int
-	waiting   map[int]chan bidiMessage
+	lastID    int
+	pending   map[int]chan bidiMessage
 	listeners map[string]func(event bidiMessage) // By browsing context.
-	broken    chan struct{}                      // Closed when the connection is.
+	closed    chan struct{}                      // Closed when the connection closes.
 }
 
-// bidiMessage is the answer to a command, or an event if it has a method.
+// bidiMessage is the response to a command, or an event if it has a method.
 type bidiMessage struct {
 	ID      int             `json:"id"`
 	Result  json.RawMessage `json:"result"`
@@ -37,23 +37,23 @@ func dialBiDi(ctx context.Context, url string) (*bidi, error) {
 		return nil, err
 	}
 	socket.SetReadLimit(-1) // Traces and pictures are large.
-	b := &bidi{socket: socket, waiting: make(map[int]chan bidiMessage), listeners: make(map[string]func(bidiMessage)), broken: make(chan struct{})}
-	go b.read()
+	b := &bidi{socket: socket, pending: make(map[int]chan bidiMessage), listeners: make(map[string]func(bidiMessage)), closed: make(chan struct{})}
+	go b.readLoop()
 	return b, nil
 }
 
 func (b *bidi) close() { _ = b.socket.CloseNow() } // The browser has already ended, or ends now.
 
-// read hands out the messages until the connection breaks.
-func (b *bidi) read() {
-	defer close(b.broken)
+// readLoop dispatches incoming messages until the connection closes.
+func (b *bidi) readLoop() {
+	defer close(b.closed)
 	for {
 		var message bidiMessage
 		if err := wsjson.Read(context.Background(), b.socket, &message); err != nil {
 			return
 		}
 		b.mu.Lock()
-		answer, listener := b.waiting[message.ID], b.listeners[message.context()]
+		answer, listener := b.pending[message.ID], b.listeners[message.context()]
 		b.mu.Unlock()
 		switch {
 		case message.Method != "" && listener != nil:
@@ -76,7 +76,7 @@ func (m bidiMessage) context() string {
 	return params.Context + params.Source.Context // An event has one of them.
 }
 
-// listen calls a function for each event of a browsing context, or for none if the function is nil.
+// listen sets the listener for the events of a browsing context. A nil listener removes it.
 func (b *bidi) listen(browsingContext string, listener func(bidiMessage)) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -91,14 +91,14 @@ func (b *bidi) listen(browsingContext string, listener func(bidiMessage)) {
 func bidiCall[R any](ctx context.Context, b *bidi, method string, params any) (result R, err error) {
 	answer := make(chan bidiMessage, 1)
 	b.mu.Lock()
-	b.commands++
-	id := b.commands
-	b.waiting[id] = answer
+	b.lastID++
+	id := b.lastID
+	b.pending[id] = answer
 	b.mu.Unlock()
 	defer func() {
 		b.mu.Lock()
 		defer b.mu.Unlock()
-		delete(b.waiting, id)
+		delete(b.pending, id)
 	}()
 	// A write that is cut off would end the connection, which all tabs share.
 	if err := wsjson.Write(context.WithoutCancel(ctx), b.socket, map[string]any{"id": id, "method": method, "params": params}); err != nil {
@@ -110,7 +110,7 @@ func bidiCall[R any](ctx context.Context, b *bidi, method string, params any) (r
 			return result, fmt.Errorf("%s: %s: %s", method, message.Error, message.Message)
 		}
 		return result, json.Unmarshal(message.Result, &result)
-	case <-b.broken:
+	case <-b.closed:
 		return result, fmt.Errorf("%s: the browser has gone", method)
 	case <-ctx.Done():
 		return result, fmt.Errorf("%s: %w", method, ctx.Err())

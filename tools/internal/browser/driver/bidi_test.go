@@ -50,12 +50,12 @@ func TestBiDi(t *testing.T) {
 	var heard []string
 	b.listen("mine", func(event bidiMessage) { heard = append(heard, event.Method) })
 
-	answer, err := bidiCall[struct{ Value string }](t.Context(), b, "say", none{})
+	answer, err := bidiCall[struct{ Value string }](t.Context(), b, "say", emptyObject{})
 	require.NoError(t, err)
 	require.Equal(t, "say", answer.Value)
 	require.Equal(t, []string{"log"}, heard, "each tab hears its own events")
-	_, err = bidiCall[none](t.Context(), b, "fail", none{})
+	_, err = bidiCall[emptyObject](t.Context(), b, "fail", emptyObject{})
 	require.EqualError(t, err, "fail: unknown command: no such thing")
-	_, err = bidiCall[none](t.Context(), b, "leave", none{})
+	_, err = bidiCall[emptyObject](t.Context(), b, "leave", emptyObject{})
 	require.EqualError(t, err, "leave: the browser has gone")
 }

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"sync"
 
 	cdpbrowser "github.com/chromedp/cdproto/browser"
@@ -21,13 +22,22 @@ import (
 	"glassraft/tools/internal/browser"
 )
 
+// disabledFeatures are parts of Chromium that no page can see. Each tab with its own storage gets a window of its own, and
+// they would take two thirds of the processor time from its opening to its closing.
+var disabledFeatures = []string{
+	"Translate", "BlinkGenPropertyTrees", // chromedp's defaults, which this list replaces
+	// Every window would render the suggestion lists of its address bar and its toolbar as web pages, in another process.
+	"WebUIOmniboxPopup", "WebUIOmniboxAimPopup", "WebUIOmniboxFullPopup", "PreloadTopChromeWebUI", "InitialWebUI", "WebUIReloadButton",
+	"SpareRendererForSitePerProcess", // A spare process only serves tabs with the same storage.
+}
+
 type chromium struct {
 	ctx  context.Context
 	stop func()
 }
 
 func startChromium(ctx context.Context) (Browser, error) {
-	allocator, stopAllocator, err := browser.Allocator(ctx)
+	allocator, stopAllocator, err := browser.Allocator(ctx, chromedp.Flag("disable-features", strings.Join(disabledFeatures, ",")))
 	if err != nil {
 		return nil, err
 	}
@@ -62,7 +72,7 @@ func (b *chromium) Close() error {
 
 // ChromiumTab is a tab of Chromium.
 type ChromiumTab struct {
-	// Context is chromedp's, for what only Chromium can do.
+	// Context is the tab's chromedp context, for commands that only Chromium has.
 	Context context.Context
 	close   func()
 
@@ -91,7 +101,7 @@ func openChromiumTab(parent context.Context, options ...chromedp.ContextOption) 
 	return tab, nil
 }
 
-func (tab *ChromiumTab) Beside() (Tab, error) { return openChromiumTab(tab.Context) }
+func (tab *ChromiumTab) NewSibling() (Tab, error) { return openChromiumTab(tab.Context) }
 
 func (tab *ChromiumTab) Close() error { tab.close(); return nil }
 
@@ -101,7 +111,7 @@ func (tab *ChromiumTab) Navigate(url string) error {
 
 func (tab *ChromiumTab) Reload() error { return chromedp.Do(tab.Context, chromedp.Reload()) }
 
-func (tab *ChromiumTab) Leave(do func()) error {
+func (tab *ChromiumTab) WaitNavigation(do func()) error {
 	_, err := chromedp.RunResponse(tab.Context, func(context.Context, *chromedp.Target) (chromedp.Void, error) {
 		do()
 		return chromedp.Void{}, nil
@@ -214,18 +224,18 @@ func (tab *ChromiumTab) Watch() (func() []Request, error) {
 	if _, err := chromedp.Call(tab.Context, network.Enable, network.EnableParams{}); err != nil {
 		return nil, err
 	}
-	var requests requests[network.RequestID]
+	var requests requestLog[network.RequestID]
 	err := chromedp.Listen(tab.Context, func(event any) {
 		switch event := event.(type) {
 		case *network.EventRequestWillBeSent:
-			requests.sent(event.RequestID, event.Request.URL)
+			requests.recordRequest(event.RequestID, event.Request.URL)
 		case *network.EventLoadingFailed:
 			if !event.Canceled {
-				requests.failed(event.RequestID, event.ErrorText)
+				requests.recordFailure(event.RequestID, event.ErrorText)
 			}
 		case *network.EventResponseReceived:
 			if event.Response.Status >= http.StatusBadRequest {
-				requests.failed(event.RequestID, http.StatusText(int(event.Response.Status)))
+				requests.recordFailure(event.RequestID, http.StatusText(int(event.Response.Status)))
 			}
 		}
 	})

@@ -18,15 +18,15 @@ type Browser interface {
 
 // Tab is one tab. Sizes and positions are in CSS pixels.
 type Tab interface {
-	// Beside opens an empty tab that shares the storage of this one.
-	Beside() (Tab, error)
+	// NewSibling opens an empty tab that shares this tab's storage.
+	NewSibling() (Tab, error)
 	Close() error
 
-	// Navigate opens an address, Reload opens the page again, and Leave does something that makes the page open another. They
+	// Navigate opens a URL, Reload reloads the page, and WaitNavigation calls do, which must make the page navigate. They
 	// return when the new page has loaded.
 	Navigate(url string) error
 	Reload() error
-	Leave(do func()) error
+	WaitNavigation(do func()) error
 
 	// Evaluate returns the value of a JavaScript expression as JSON. It waits for promises.
 	Evaluate(expression string) ([]byte, error)
@@ -44,16 +44,16 @@ type Tab interface {
 	Media(feature, value string) error
 	UserAgent(name string) error
 
-	// Download does something that makes the browser save a file, and returns that file.
+	// Download calls do, which must start a download, and returns the file.
 	Download(do func()) (File, error)
-	// ChooseFile does something that makes the browser ask for a file, and chooses the one at path.
+	// ChooseFile calls do, which must open a file chooser, and selects the file at path.
 	ChooseFile(path string, do func()) error
 
-	// Console returns what was written to the console so far, including uncaught exceptions.
+	// Console returns the console messages so far, including uncaught exceptions.
 	Console() []Message
 	// Watch records requests from now on. The returned function lists them.
 	Watch() (func() []Request, error)
-	// Screenshot returns a picture of the page as PNG.
+	// Screenshot returns a screenshot of the page as PNG.
 	Screenshot() ([]byte, error)
 }
 

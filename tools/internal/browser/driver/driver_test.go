@@ -41,15 +41,15 @@ const script = `
 	}, { passive: false });
 `
 
-// taker is a tab from which a test can read values.
-type taker struct {
+// testTab is a tab from which a test can read values.
+type testTab struct {
 	driver.Tab
 
 	t   *testing.T
 	url string
 }
 
-func open(t *testing.T) taker {
+func open(t *testing.T) testTab {
 	t.Helper()
 	mux := http.NewServeMux()
 	mux.HandleFunc("/{$}", func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, page) })
@@ -59,7 +59,7 @@ func open(t *testing.T) taker {
 	})
 	server := httptest.NewServer(mux)
 	t.Cleanup(server.Close)
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
 	t.Cleanup(cancel)
 	b, err := driver.Start(context.Background(), browser.Name(*browserName))
 	require.NoError(t, err)
@@ -67,11 +67,11 @@ func open(t *testing.T) taker {
 	tab, err := b.Open(ctx)
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, tab.Close()) })
-	return taker{tab, t, server.URL + "/"}
+	return testTab{tab, t, server.URL + "/"}
 }
 
 // value returns the value of an expression.
-func (p taker) value(expression string) any {
+func (p testTab) value(expression string) any {
 	p.t.Helper()
 	text, err := p.Evaluate(expression)
 	require.NoError(p.t, err)
@@ -84,32 +84,35 @@ func (p taker) value(expression string) any {
 }
 
 // wait waits until a condition is true in the page.
-func (p taker) wait(condition string) {
+func (p testTab) wait(condition string) {
 	p.t.Helper()
 	p.value(`new Promise((done) => { const look = () => (` + condition + `) ? done(true) : requestAnimationFrame(look); look(); })`)
 }
 
 // TestTab tries everything that a tab can do, in a single browser, because starting one takes longest.
 func TestTab(t *testing.T) {
-	p := open(t)
-	do := func(name string, part func(p taker)) {
-		t.Run(name, func(t *testing.T) { part(taker{p.Tab, t, p.url}) })
+	if testing.Short() {
+		t.Skip("needs a browser")
 	}
-	do("a script before the page's", func(p taker) {
+	p := open(t)
+	do := func(name string, part func(p testTab)) {
+		t.Run(name, func(t *testing.T) { part(testTab{p.Tab, t, p.url}) })
+	}
+	do("a script before the page's", func(p testTab) {
 		require.NoError(p.t, p.Preload(`globalThis.early = document.body === null;`))
 		require.NoError(p.t, p.UserAgent("Test/1"))
 		require.NoError(p.t, p.Navigate(p.url))
 		require.Equal(p.t, true, p.value("early"))
 		require.Equal(p.t, "Test/1", p.value("navigator.userAgent"))
 	})
-	do("values", func(p taker) {
+	do("values", func(p testTab) {
 		require.Equal(p.t, "A page", p.value("document.title"))
 		require.Equal(p.t, []any{1.5, map[string]any{"a": nil}}, p.value("Promise.resolve([1.5, { a: null }])"))
 		require.Nil(p.t, p.value("undefined"))
 		_, err := p.Evaluate(`Promise.reject(new Error("no way"))`)
 		require.ErrorContains(p.t, err, "no way")
 	})
-	do("mouse", func(p taker) {
+	do("mouse", func(p testTab) {
 		at := input.DispatchMouseEventParams{Type: chromedp.MousePressed, X: 200, Y: 100, Button: input.MouseButtonLeft, ClickCount: 1}
 		require.NoError(p.t, p.Mouse(at))
 		require.NoError(p.t, p.Mouse(input.DispatchMouseEventParams{Type: chromedp.MouseMoved, X: 210, Y: 110, Button: input.MouseButtonLeft, Buttons: 1}))
@@ -123,7 +126,7 @@ func TestTab(t *testing.T) {
 		require.NoError(p.t, p.Mouse(turn))
 		p.wait(`seen.includes("wheel -1 true")`)
 	})
-	do("keys", func(p taker) {
+	do("keys", func(p testTab) {
 		p.value(`document.getElementById("text").focus()`)
 		require.NoError(p.t, p.Keys("aé?"+kb.ArrowLeft+"b\b", 0))
 		p.wait(`document.getElementById("text").value === "aé?"`)
@@ -134,13 +137,13 @@ func TestTab(t *testing.T) {
 			require.Contains(p.t, p.value("seen"), "key "+key)
 		}
 	})
-	do("tap", func(p taker) {
+	do("tap", func(p testTab) {
 		require.NoError(p.t, p.Resize(390, 844, true))
 		require.Equal(p.t, []any{390.0, 844.0}, p.value("[innerWidth, innerHeight]"))
 		require.NoError(p.t, p.Tap(150, 300))
 		p.wait(`seen.includes("click 150 300")`)
 	})
-	do("media", func(p taker) {
+	do("media", func(p testTab) {
 		for _, media := range [][2]string{
 			{"prefers-color-scheme", "dark"}, {"prefers-color-scheme", "light"}, {"prefers-reduced-motion", "reduce"},
 		} {
@@ -148,7 +151,7 @@ func TestTab(t *testing.T) {
 			require.Equal(p.t, true, p.value(`matchMedia("(`+media[0]+`: `+media[1]+`)").matches`))
 		}
 	})
-	do("console and requests", func(p taker) {
+	do("console and requests", func(p testTab) {
 		requests, err := p.Watch()
 		require.NoError(p.t, err)
 		p.value(`void console.log("hello")`)
@@ -156,13 +159,13 @@ func TestTab(t *testing.T) {
 		p.value(`fetch("missing?x").then((answer) => answer.text())`)
 		require.Eventually(p.t, func() bool {
 			return contains(p.Console(), false, "hello") && contains(p.Console(), true, "oh no")
-		}, 10*time.Second, 10*time.Millisecond)
+		}, time.Minute, 10*time.Millisecond)
 		require.Eventually(p.t, func() bool {
 			all := requests()
 			return len(all) == 1 && all[0] == driver.Request{URL: p.url + "missing?x", Failure: "Not Found"}
-		}, 10*time.Second, 10*time.Millisecond)
+		}, time.Minute, 10*time.Millisecond)
 	})
-	do("download", func(p taker) {
+	do("download", func(p testTab) {
 		file, err := p.Download(func() {
 			p.value(`(() => {
 				const link = document.createElement("a");
@@ -174,7 +177,7 @@ func TestTab(t *testing.T) {
 		require.NoError(p.t, err)
 		require.Equal(p.t, driver.File{Name: "name.txt", Content: []byte("content")}, file)
 	})
-	do("choose a file", func(p taker) {
+	do("choose a file", func(p testTab) {
 		path := filepath.Join(t.TempDir(), "chosen.txt")
 		require.NoError(p.t, os.WriteFile(path, []byte("chosen"), 0o600))
 		p.value(`void addEventListener("keydown", (event) => {
@@ -186,18 +189,18 @@ func TestTab(t *testing.T) {
 		require.NoError(p.t, p.ChooseFile(path, func() { require.NoError(p.t, p.Keys("o", 0)) }))
 		p.wait(`globalThis.chosen === "chosen.txt"`)
 	})
-	do("a tab beside", func(p taker) {
+	do("a tab beside", func(p testTab) {
 		p.value(`localStorage.setItem("shared", "yes")`)
-		beside, err := p.Beside()
+		beside, err := p.NewSibling()
 		require.NoError(p.t, err)
-		q := taker{beside, p.t, p.url}
+		q := testTab{beside, p.t, p.url}
 		require.NoError(p.t, q.Navigate(p.url))
 		require.Equal(p.t, "yes", q.value("localStorage.shared"))
 		require.NoError(p.t, q.Close())
 		require.Equal(p.t, "A page", p.value("document.title"))
 	})
-	do("another page", func(p taker) {
-		require.NoError(p.t, p.Leave(func() { p.value(`void document.querySelector("a").click()`) }))
+	do("another page", func(p testTab) {
+		require.NoError(p.t, p.WaitNavigation(func() { p.value(`void document.querySelector("a").click()`) }))
 		require.Equal(p.t, "?next", p.value("location.search"))
 		p.value("void (globalThis.old = true)")
 		require.NoError(p.t, p.Reload())

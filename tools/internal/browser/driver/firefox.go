@@ -14,9 +14,9 @@ import (
 	"glassraft/tools/internal/browser"
 )
 
-// preferences make Firefox behave the same in each test and leave the network alone. The remaining ones that tests need are
-// set by Firefox itself while it is driven.
-const preferences = `
+// firefoxPreferences make Firefox behave the same in each test and leave the network alone. Firefox sets the other preferences
+// that tests need by itself under automation.
+const firefoxPreferences = `
 user_pref("app.normandy.enabled", false);
 user_pref("browser.shell.checkDefaultBrowser", false);
 user_pref("datareporting.policy.dataSubmissionEnabled", false);
@@ -25,10 +25,10 @@ user_pref("network.captive-portal-service.enabled", false);
 user_pref("network.connectivity-service.enabled", false);
 user_pref("remote.bidi.dismiss_file_pickers.enabled", true); // An open dialog would keep its element from opening another.
 user_pref("services.settings.server", "data:,");
-user_pref("ui.useOverlayScrollbars", 1); // As on a phone, and as Chromium without a screen has them.
+user_pref("ui.useOverlayScrollbars", 1); // As on a phone, and as in headless Chromium.
 `
 
-// firefox is driven by WebDriver BiDi. It runs without a screen, and each tab is a window, because a tab in the background
+// firefox is driven by WebDriver BiDi. It runs headless, and each tab is a window, because a tab in the background
 // draws nothing.
 type firefox struct {
 	process *process
@@ -37,7 +37,7 @@ type firefox struct {
 	chrome  string // The browsing context of Firefox's own window.
 }
 
-type none = struct{}
+type emptyObject = struct{}
 
 func startFirefox(ctx context.Context) (started Browser, err error) {
 	path, err := browser.Path(browser.Firefox)
@@ -53,7 +53,7 @@ func startFirefox(ctx context.Context) (started Browser, err error) {
 	if b.profile, err = os.MkdirTemp("", "glassraft-firefox-"); err != nil {
 		return nil, err
 	}
-	if err := os.WriteFile(filepath.Join(b.profile, "user.js"), []byte(preferences), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(b.profile, "user.js"), []byte(firefoxPreferences), 0o600); err != nil {
 		return nil, err
 	}
 	// With system access, tests can set media features, for which BiDi has no command yet.
@@ -73,26 +73,26 @@ func startFirefox(ctx context.Context) (started Browser, err error) {
 	if b.bidi, err = dialBiDi(ctx, address+"/session"); err != nil {
 		return nil, err
 	}
-	return b, b.begin(ctx)
+	return b, b.createSession(ctx)
 }
 
-// bidiAddress reads Firefox's output up to the address at which it can be driven. The rest of the output is discarded.
+// bidiAddress reads Firefox's output up to the address of its BiDi server. The rest of the output is discarded.
 func bidiAddress(output io.Reader) (string, error) {
-	var said strings.Builder
+	var printed strings.Builder
 	lines := bufio.NewScanner(output)
 	for lines.Scan() {
 		if _, address, found := strings.Cut(lines.Text(), "WebDriver BiDi listening on "); found {
 			go func() { _, _ = io.Copy(io.Discard, output) }()
 			return address, nil
 		}
-		said.WriteString(lines.Text() + "\n")
+		printed.WriteString(lines.Text() + "\n")
 	}
-	return "", fmt.Errorf("it ended: %s", said.String())
+	return "", fmt.Errorf("it ended: %s", printed.String())
 }
 
-// begin starts the session and subscribes to the events that each tab needs.
-func (b *firefox) begin(ctx context.Context) error {
-	if _, err := bidiCall[none](ctx, b.bidi, "session.new", map[string]any{"capabilities": none{}}); err != nil {
+// createSession starts the session and subscribes to the events that each tab needs.
+func (b *firefox) createSession(ctx context.Context) error {
+	if _, err := bidiCall[emptyObject](ctx, b.bidi, "session.new", map[string]any{"capabilities": emptyObject{}}); err != nil {
 		return err
 	}
 	windows, err := bidiCall[struct{ Contexts []struct{ Context string } }](ctx, b.bidi, "browsingContext.getTree", map[string]any{"moz:scope": "chrome"})
@@ -103,14 +103,14 @@ func (b *firefox) begin(ctx context.Context) error {
 		return errors.New("it has no window")
 	}
 	b.chrome = windows.Contexts[0].Context
-	_, err = bidiCall[none](ctx, b.bidi, "session.subscribe", map[string]any{"events": []string{
+	_, err = bidiCall[emptyObject](ctx, b.bidi, "session.subscribe", map[string]any{"events": []string{
 		"log.entryAdded", "browsingContext.load", "browsingContext.downloadWillBegin", "browsingContext.downloadEnd", "input.fileDialogOpened",
 	}})
 	return err
 }
 
 func (b *firefox) Open(ctx context.Context) (Tab, error) {
-	user, err := bidiCall[struct{ UserContext string }](ctx, b.bidi, "browser.createUserContext", none{})
+	user, err := bidiCall[struct{ UserContext string }](ctx, b.bidi, "browser.createUserContext", emptyObject{})
 	if err != nil {
 		return nil, err
 	}

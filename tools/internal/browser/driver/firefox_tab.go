@@ -24,8 +24,8 @@ type firefoxTab struct {
 
 	mu       sync.Mutex
 	messages []Message
-	awaited  map[string]chan bidiMessage // By the event's method: see await.
-	requests requests[string]
+	awaited  map[string]chan bidiMessage // By the event's method: see awaitEvent.
+	requests requestLog[string]
 }
 
 func (b *firefox) open(ctx context.Context, user string) (*firefoxTab, error) {
@@ -34,20 +34,20 @@ func (b *firefox) open(ctx context.Context, user string) (*firefoxTab, error) {
 		return nil, err
 	}
 	tab := &firefoxTab{browser: b, ctx: ctx, context: created.Context, user: user, awaited: make(map[string]chan bidiMessage)}
-	b.bidi.listen(tab.context, tab.heard)
+	b.bidi.listen(tab.context, tab.handleEvent)
 	return tab, nil
 }
 
-func (tab *firefoxTab) Beside() (Tab, error) { return tab.browser.open(tab.ctx, tab.user) }
+func (tab *firefoxTab) NewSibling() (Tab, error) { return tab.browser.open(tab.ctx, tab.user) }
 
 func (tab *firefoxTab) Close() error {
 	tab.browser.bidi.listen(tab.context, nil)
-	_, err := bidiCall[none](context.WithoutCancel(tab.ctx), tab.browser.bidi, "browsingContext.close", tab.with(nil))
+	_, err := bidiCall[emptyObject](context.WithoutCancel(tab.ctx), tab.browser.bidi, "browsingContext.close", tab.withContext(nil))
 	return err
 }
 
-// with adds the tab to a command's parameters.
-func (tab *firefoxTab) with(parameters map[string]any) map[string]any {
+// withContext adds the tab to a command's parameters.
+func (tab *firefoxTab) withContext(parameters map[string]any) map[string]any {
 	if parameters == nil {
 		parameters = make(map[string]any)
 	}
@@ -56,11 +56,11 @@ func (tab *firefoxTab) with(parameters map[string]any) map[string]any {
 }
 
 func (tab *firefoxTab) call(method string, parameters map[string]any) error {
-	_, err := bidiCall[none](tab.ctx, tab.browser.bidi, method, parameters)
+	_, err := bidiCall[emptyObject](tab.ctx, tab.browser.bidi, method, parameters)
 	return err
 }
 
-// stackTrace says where a script was when it wrote to the console, or failed.
+// stackTrace is the call stack of a console message or an exception.
 type stackTrace struct {
 	CallFrames []struct {
 		URL        string
@@ -68,15 +68,15 @@ type stackTrace struct {
 	}
 }
 
-func (s stackTrace) place() string {
+func (s stackTrace) location() string {
 	if len(s.CallFrames) == 0 {
 		return ""
 	}
 	return fmt.Sprintf(" (%s:%d)", s.CallFrames[0].URL, s.CallFrames[0].LineNumber+1)
 }
 
-// heard handles an event of the tab.
-func (tab *firefoxTab) heard(event bidiMessage) {
+// handleEvent handles an event of the tab.
+func (tab *firefoxTab) handleEvent(event bidiMessage) {
 	var params struct {
 		Level, Text, Type string
 		ErrorText         string
@@ -91,18 +91,18 @@ func (tab *firefoxTab) heard(event bidiMessage) {
 	defer tab.mu.Unlock()
 	switch event.Method {
 	case "log.entryAdded":
-		tab.messages = append(tab.messages, Message{params.Level == "error", params.Level + ": " + params.Text + params.StackTrace.place()})
+		tab.messages = append(tab.messages, Message{params.Level == "error", params.Level + ": " + params.Text + params.StackTrace.location()})
 	case "network.beforeRequestSent":
-		tab.requests.sent(params.Request.Request, params.Request.URL)
+		tab.requests.recordRequest(params.Request.Request, params.Request.URL)
 	case "network.responseCompleted":
 		if params.Response.Status >= http.StatusBadRequest {
-			tab.requests.failed(params.Request.Request, http.StatusText(params.Response.Status))
+			tab.requests.recordFailure(params.Request.Request, http.StatusText(params.Response.Status))
 		}
 	case "network.fetchError":
 		switch params.ErrorText {
 		case "NS_BINDING_ABORTED", "NS_BASE_STREAM_CLOSED": // The page cancelled it.
 		default:
-			tab.requests.failed(params.Request.Request, params.ErrorText)
+			tab.requests.recordFailure(params.Request.Request, params.ErrorText)
 		}
 	}
 	if waiting := tab.awaited[event.Method]; waiting != nil {
@@ -111,8 +111,8 @@ func (tab *firefoxTab) heard(event bidiMessage) {
 	}
 }
 
-// await does something and returns the parameters of the next event of a kind.
-func await[P any](tab *firefoxTab, method string, do func()) (params P, err error) {
+// awaitEvent calls do and returns the parameters of the next event with the given method.
+func awaitEvent[P any](tab *firefoxTab, method string, do func()) (params P, err error) {
 	next := make(chan bidiMessage, 1)
 	tab.mu.Lock()
 	tab.awaited[method] = next
@@ -127,29 +127,29 @@ func await[P any](tab *firefoxTab, method string, do func()) (params P, err erro
 }
 
 func (tab *firefoxTab) Navigate(url string) error {
-	return tab.call("browsingContext.navigate", tab.with(map[string]any{"url": url, "wait": "complete"}))
+	return tab.call("browsingContext.navigate", tab.withContext(map[string]any{"url": url, "wait": "complete"}))
 }
 
 func (tab *firefoxTab) Reload() error {
-	return tab.call("browsingContext.reload", tab.with(map[string]any{"wait": "complete"}))
+	return tab.call("browsingContext.reload", tab.withContext(map[string]any{"wait": "complete"}))
 }
 
-func (tab *firefoxTab) Leave(do func()) error {
-	_, err := await[none](tab, "browsingContext.load", do)
+func (tab *firefoxTab) WaitNavigation(do func()) error {
+	_, err := awaitEvent[emptyObject](tab, "browsingContext.load", do)
 	return err
 }
 
-// remote is a value in the page: a primitive one, or a handle.
-type remote struct {
+// remoteValue is a JavaScript value in the page: a primitive, or a handle to an object.
+type remoteValue struct {
 	Type, Handle string
 	Value        json.RawMessage
 }
 
 func (tab *firefoxTab) Evaluate(expression string) ([]byte, error) {
-	value, err := tab.evaluate("script.evaluate", map[string]any{"expression": expression, "target": tab.with(nil)})
+	value, err := tab.evaluate("script.evaluate", map[string]any{"expression": expression, "target": tab.withContext(nil)})
 	if err == nil && value.Handle != "" {
 		value, err = tab.evaluate("script.callFunction", map[string]any{
-			"functionDeclaration": "(value) => JSON.stringify(value)", "target": tab.with(nil), "arguments": []any{map[string]string{"handle": value.Handle}},
+			"functionDeclaration": "(value) => JSON.stringify(value)", "target": tab.withContext(nil), "arguments": []any{map[string]string{"handle": value.Handle}},
 		})
 		if err == nil && value.Type == "string" {
 			var text string
@@ -161,12 +161,12 @@ func (tab *firefoxTab) Evaluate(expression string) ([]byte, error) {
 }
 
 // evaluate runs one of the commands that evaluate something in the page.
-func (tab *firefoxTab) evaluate(method string, parameters map[string]any) (value remote, err error) {
+func (tab *firefoxTab) evaluate(method string, parameters map[string]any) (value remoteValue, err error) {
 	parameters["awaitPromise"] = true
 	parameters["resultOwnership"] = "root" // Returns a handle, with which JSON.stringify can find the object.
 	parameters["serializationOptions"] = map[string]any{"maxObjectDepth": 0}
 	answer, err := bidiCall[struct {
-		Result           remote
+		Result           remoteValue
 		ExceptionDetails struct{ Text string }
 	}](tab.ctx, tab.browser.bidi, method, parameters)
 	if err == nil && answer.ExceptionDetails.Text != "" {
@@ -179,8 +179,8 @@ func (tab *firefoxTab) Preload(script string) error {
 	return tab.call("script.addPreloadScript", map[string]any{"functionDeclaration": "() => {" + script + "\n}", "contexts": []string{tab.context}})
 }
 
-func (tab *firefoxTab) perform(actions []source) error {
-	return tab.call("input.performActions", tab.with(map[string]any{"actions": actions}))
+func (tab *firefoxTab) perform(actions []inputSource) error {
+	return tab.call("input.performActions", tab.withContext(map[string]any{"actions": actions}))
 }
 
 func (tab *firefoxTab) Mouse(event input.DispatchMouseEventParams) error {
@@ -198,17 +198,17 @@ func (tab *firefoxTab) Keys(keys string, modifiers kb.Modifier) error {
 }
 
 func (tab *firefoxTab) Resize(width, height int64, _ bool) error {
-	return tab.call("browsingContext.setViewport", tab.with(map[string]any{"viewport": map[string]int64{"width": width, "height": height}}))
+	return tab.call("browsingContext.setViewport", tab.withContext(map[string]any{"viewport": map[string]int64{"width": width, "height": height}}))
 }
 
-// overrides are the properties with which Firefox's own tools set a media feature.
-var overrides = map[string]string{
+// mediaOverrides maps media features to the properties with which Firefox's developer tools override them.
+var mediaOverrides = map[string]string{
 	"prefers-color-scheme":   "prefersColorSchemeOverride",
 	"prefers-reduced-motion": "prefersReducedMotionOverride",
 }
 
 func (tab *firefoxTab) Media(feature, value string) error {
-	override, ok := overrides[feature]
+	override, ok := mediaOverrides[feature]
 	if !ok {
 		return fmt.Errorf("can't set %s in Firefox", feature)
 	}
@@ -235,7 +235,7 @@ func (tab *firefoxTab) Download(do func()) (file File, err error) {
 	}); err != nil {
 		return file, err
 	}
-	ended, err := await[struct{ Status, Filepath string }](tab, "browsingContext.downloadEnd", do)
+	ended, err := awaitEvent[struct{ Status, Filepath string }](tab, "browsingContext.downloadEnd", do)
 	if err != nil {
 		return file, err
 	}
@@ -248,11 +248,11 @@ func (tab *firefoxTab) Download(do func()) (file File, err error) {
 }
 
 func (tab *firefoxTab) ChooseFile(path string, do func()) error {
-	asked, err := await[struct{ Element json.RawMessage }](tab, "input.fileDialogOpened", do)
+	asked, err := awaitEvent[struct{ Element json.RawMessage }](tab, "input.fileDialogOpened", do)
 	if err != nil {
 		return err
 	}
-	return tab.call("input.setFiles", tab.with(map[string]any{"element": asked.Element, "files": []string{path}}))
+	return tab.call("input.setFiles", tab.withContext(map[string]any{"element": asked.Element, "files": []string{path}}))
 }
 
 func (tab *firefoxTab) Console() []Message {
@@ -270,7 +270,7 @@ func (tab *firefoxTab) Watch() (func() []Request, error) {
 }
 
 func (tab *firefoxTab) Screenshot() ([]byte, error) {
-	picture, err := bidiCall[struct{ Data string }](tab.ctx, tab.browser.bidi, "browsingContext.captureScreenshot", tab.with(nil))
+	picture, err := bidiCall[struct{ Data string }](tab.ctx, tab.browser.bidi, "browsingContext.captureScreenshot", tab.withContext(nil))
 	if err != nil {
 		return nil, err
 	}

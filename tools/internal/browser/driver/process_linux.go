@@ -6,9 +6,9 @@ import (
 	"syscall"
 )
 
-// group lets endGroup find everything that the program starts, and ends the program when the test is killed.
-func group(command *exec.Cmd) {
+// setProcessGroup starts the command in its own process group, and makes it die when the test is killed.
+func setProcessGroup(command *exec.Cmd) {
 	command.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL}
 }
 
-func endGroup(p *os.Process) { _ = syscall.Kill(-p.Pid, syscall.SIGKILL) } // It may have ended by itself.
+func killProcessGroup(p *os.Process) { _ = syscall.Kill(-p.Pid, syscall.SIGKILL) } // It may have ended by itself.

@@ -11,12 +11,12 @@ import (
 	"sync"
 )
 
-// proxy is between WebKit and the web servers. It adds scripts to pages and records requests, because WebKit's driver has no
+// proxy is an HTTP proxy between WebKit and the web servers. It adds scripts to pages and records requests, because WebKit's driver has no
 // commands for that.
 type proxy struct {
 	*httptest.Server
 
-	requests requests[int]
+	requests requestLog[int]
 
 	mu      sync.Mutex
 	preload string // A script for the beginning of every page.
@@ -41,8 +41,8 @@ func (p *proxy) watch() func() []Request {
 	return func() []Request { return p.requests.list()[before:] }
 }
 
-// begin returns the ID of a new request, and the script for pages.
-func (p *proxy) begin() (id int, preload string) {
+// nextRequest returns the ID of a new request, and the script for pages.
+func (p *proxy) nextRequest() (id int, preload string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.count++
@@ -50,8 +50,8 @@ func (p *proxy) begin() (id int, preload string) {
 }
 
 func (p *proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	id, preload := p.begin()
-	p.requests.sent(id, r.URL.String())
+	id, preload := p.nextRequest()
+	p.requests.recordRequest(id, r.URL.String())
 	isPage := strings.Contains(r.Header.Get("Accept"), "text/html")
 	if isPage {
 		r.Header.Del("Accept-Encoding") // A script can only be added to text.
@@ -61,12 +61,12 @@ func (p *proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	r.RequestURI = ""
 	response, err := transport.RoundTrip(r)
 	if err != nil {
-		p.requests.failed(id, err.Error())
+		p.requests.recordFailure(id, err.Error())
 		panic(http.ErrAbortHandler) // The browser sees a broken connection, too.
 	}
 	defer response.Body.Close()
 	if response.StatusCode >= http.StatusBadRequest {
-		p.requests.failed(id, http.StatusText(response.StatusCode))
+		p.requests.recordFailure(id, http.StatusText(response.StatusCode))
 	}
 	if isPage && strings.HasPrefix(response.Header.Get("Content-Type"), "text/html") {
 		if err := addScript(response, preload); err != nil {
@@ -76,12 +76,12 @@ func (p *proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	maps.Copy(w.Header(), response.Header)
 	w.WriteHeader(response.StatusCode)
 	if _, err := io.Copy(w, response.Body); err != nil {
-		p.requests.failed(id, err.Error())
+		p.requests.recordFailure(id, err.Error())
 		panic(http.ErrAbortHandler)
 	}
 }
 
-// transport leaves compressed answers as they are.
+// transport passes compressed responses through unchanged.
 var transport = &http.Transport{DisableCompression: true}
 
 const doctype = "<!doctype html>"

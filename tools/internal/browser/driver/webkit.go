@@ -9,16 +9,16 @@ import (
 	"glassraft/tools/internal/browser"
 )
 
-// webkit is WebKitGTK's MiniBrowser. Its driver knows one session at a time, so each tab has a seat of its own: a screen, a
-// driver and a browser. Starting them takes seconds, so the next tab takes a seat that is free again.
+// webkit is WebKitGTK's MiniBrowser. Its driver knows one session at a time, so each tab has an instance of its own: an X server, a
+// driver and a browser. Starting them takes seconds, so instances are pooled.
 //
-// Tabs on the same seat, one after the other, share what a site has stored. Give each tab an address of its own.
+// Tabs that reuse an instance share its storage, so give each tab its own origin.
 type webkit struct {
 	path string
 
 	mu   sync.Mutex
-	all  []*seat
-	free []*seat
+	all  []*webkitInstance
+	free []*webkitInstance
 }
 
 func startWebKit(ctx context.Context) (Browser, error) {
@@ -27,16 +27,16 @@ func startWebKit(ctx context.Context) (Browser, error) {
 		return nil, err
 	}
 	b := &webkit{path: path}
-	first, err := b.seat(ctx)
+	first, err := b.acquire(ctx)
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("start WebKit: %w", err), b.Close())
 	}
-	b.leave(first)
+	b.release(first)
 	return b, nil
 }
 
-// seat returns a free seat, or a new one.
-func (b *webkit) seat(ctx context.Context) (*seat, error) {
+// acquire takes a free instance from the pool, or starts a new one.
+func (b *webkit) acquire(ctx context.Context) (*webkitInstance, error) {
 	b.mu.Lock()
 	if last := len(b.free) - 1; last >= 0 {
 		s := b.free[last]
@@ -45,7 +45,7 @@ func (b *webkit) seat(ctx context.Context) (*seat, error) {
 		return s, nil
 	}
 	b.mu.Unlock()
-	s, err := newSeat(ctx, b.path)
+	s, err := startWebKitInstance(ctx, b.path)
 	if err != nil {
 		return nil, err
 	}
@@ -55,14 +55,14 @@ func (b *webkit) seat(ctx context.Context) (*seat, error) {
 	return s, nil
 }
 
-func (b *webkit) leave(s *seat) {
+func (b *webkit) release(s *webkitInstance) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.free = append(b.free, s)
 }
 
 func (b *webkit) Open(ctx context.Context) (Tab, error) {
-	s, err := b.seat(ctx)
+	s, err := b.acquire(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -73,7 +73,7 @@ func (b *webkit) Open(ctx context.Context) (Tab, error) {
 	if err != nil {
 		return nil, err
 	}
-	tab.leave = func() { b.leave(s) }
+	tab.release = func() { b.release(s) }
 	return tab, nil
 }
 

@@ -18,67 +18,67 @@ import (
 // recordConsole is run at the start of each page, because WebKit's driver can't read the console. An error that the page
 // handles does not count.
 const recordConsole = `{
-	const said = [];
-	Object.defineProperty(globalThis, "recordedConsole", { value: () => said.splice(0).filter(({ event }) => !event?.defaultPrevented) });
+	const messages = [];
+	Object.defineProperty(globalThis, "recordedConsole", { value: () => messages.splice(0).filter(({ event }) => !event?.defaultPrevented) });
 	addEventListener("error", (event) => {
 		const { message } = event;
 		if (message && !message.startsWith("ResizeObserver loop")) { // This is not an error: the rest follows in the next frame.
-			said.push({ event, IsError: true, Text: "exception: " + message });
+			messages.push({ event, IsError: true, Text: "exception: " + message });
 		}
 	});
-	addEventListener("unhandledrejection", (event) => said.push({ event, IsError: true, Text: "exception: " + event.reason }));
+	addEventListener("unhandledrejection", (event) => messages.push({ event, IsError: true, Text: "exception: " + event.reason }));
 	for (const level of ["log", "info", "warn", "error"]) {
 		const write = console[level];
 		console[level] = (...values) => {
-			said.push({ IsError: level === "error", Text: level + ": " + values.join(" ") });
+			messages.push({ IsError: level === "error", Text: level + ": " + values.join(" ") });
 			write.apply(console, values);
 		};
 	}
 }`
 
 type webkitTab struct {
-	seat     *seat
+	instance *webkitInstance
 	ctx      context.Context
 	window   string
-	leave    func() // Gives the seat to the next tab. It is nil if another tab does so.
+	release  func() // Returns the instance to the pool. It is nil in sibling tabs.
 	preload  string
 	media    map[string]string
 	messages []Message
 }
 
-func openWebKitTab(ctx context.Context, s *seat) (*webkitTab, error) {
-	window, err := webdriver[struct{ Handle string }](ctx, http.MethodPost, s.session+"/window/new", map[string]string{"type": "window"})
-	return &webkitTab{seat: s, ctx: ctx, window: window.Handle, preload: recordConsole, media: make(map[string]string)}, err
+func openWebKitTab(ctx context.Context, s *webkitInstance) (*webkitTab, error) {
+	window, err := webdriverCall[struct{ Handle string }](ctx, http.MethodPost, s.session+"/window/new", map[string]string{"type": "window"})
+	return &webkitTab{instance: s, ctx: ctx, window: window.Handle, preload: recordConsole, media: make(map[string]string)}, err
 }
 
-func (tab *webkitTab) Beside() (Tab, error) { return openWebKitTab(tab.ctx, tab.seat) }
+func (tab *webkitTab) NewSibling() (Tab, error) { return openWebKitTab(tab.ctx, tab.instance) }
 
 func (tab *webkitTab) Close() error {
 	tab.ctx = context.WithoutCancel(tab.ctx)
 	if _, err := webkitCall[any](tab, http.MethodDelete, "/window", nil); err != nil {
 		return err
 	}
-	tab.seat.current = nil
+	tab.instance.current = nil
 	// The driver refuses all commands while a closed window is the one that gets them, even to open another.
-	if err := tab.seat.enter(tab.ctx, tab.seat.window); err != nil {
+	if err := tab.instance.switchWindow(tab.ctx, tab.instance.window); err != nil {
 		return err
 	}
-	if tab.leave != nil {
-		tab.leave()
+	if tab.release != nil {
+		tab.release()
 	}
 	return nil
 }
 
 // webkitCall sends a command for the tab.
 func webkitCall[V any](tab *webkitTab, method, path string, parameters any) (value V, err error) {
-	if tab.seat.current != tab {
-		if err := tab.seat.enter(tab.ctx, tab.window); err != nil {
+	if tab.instance.current != tab {
+		if err := tab.instance.switchWindow(tab.ctx, tab.window); err != nil {
 			return value, err
 		}
-		tab.seat.current = tab
-		tab.seat.proxy.setPreload(tab.preload)
+		tab.instance.current = tab
+		tab.instance.proxy.setPreload(tab.preload)
 	}
-	value, err = webdriver[V](tab.ctx, method, tab.seat.session+path, parameters)
+	value, err = webdriverCall[V](tab.ctx, method, tab.instance.session+path, parameters)
 	if err != nil {
 		err = fmt.Errorf("%s %s: %w", method, path, err)
 	}
@@ -97,16 +97,16 @@ func (tab *webkitTab) Navigate(url string) error {
 
 func (tab *webkitTab) Reload() error {
 	tab.readConsole()
-	return tab.post("/refresh", none{})
+	return tab.post("/refresh", emptyObject{})
 }
 
-func (tab *webkitTab) Leave(do func()) error {
+func (tab *webkitTab) WaitNavigation(do func()) error {
 	tab.readConsole()
 	if _, err := tab.Evaluate("void (globalThis.isLeft = true)"); err != nil {
 		return err
 	}
 	do()
-	return until(tab.ctx, func() (bool, error) {
+	return poll(tab.ctx, func() (bool, error) {
 		loaded, err := tab.Evaluate(`document.readyState === "complete" && globalThis.isLeft === undefined`)
 		return err == nil && string(loaded) == "true", nil // Between the two pages, the driver returns an error.
 	})
@@ -130,13 +130,13 @@ func (tab *webkitTab) Evaluate(expression string) ([]byte, error) {
 
 func (tab *webkitTab) Preload(script string) error {
 	tab.preload += "\n{" + script + "\n}"
-	if tab.seat.current == tab {
-		tab.seat.proxy.setPreload(tab.preload)
+	if tab.instance.current == tab {
+		tab.instance.proxy.setPreload(tab.preload)
 	}
 	return nil
 }
 
-func (tab *webkitTab) perform(actions []source) error {
+func (tab *webkitTab) perform(actions []inputSource) error {
 	return tab.post("/actions", map[string]any{"actions": actions})
 }
 
@@ -168,20 +168,20 @@ func (tab *webkitTab) Keys(keys string, modifiers kb.Modifier) error {
 
 // Resize makes the window larger than the page by the space that the browser needs around it.
 func (tab *webkitTab) Resize(width, height int64, _ bool) error {
-	frame, err := tab.size("outerWidth - innerWidth", "outerHeight - innerHeight")
+	frame, err := tab.evaluateSize("outerWidth - innerWidth", "outerHeight - innerHeight")
 	if err != nil {
 		return err
 	}
 	if err := tab.post("/window/rect", map[string]int64{"width": width + frame.Width, "height": height + frame.Height}); err != nil {
 		return err
 	}
-	return tab.wait(fmt.Sprintf("innerWidth === %d && innerHeight === %d", width, height))
+	return tab.waitUntil(fmt.Sprintf("innerWidth === %d && innerHeight === %d", width, height))
 }
 
 type size struct{ Width, Height int64 }
 
-// size evaluates two expressions in the page.
-func (tab *webkitTab) size(width, height string) (s size, err error) {
+// evaluateSize evaluates two expressions in the page.
+func (tab *webkitTab) evaluateSize(width, height string) (s size, err error) {
 	text, err := tab.Evaluate("({ Width: " + width + ", Height: " + height + " })")
 	if err == nil {
 		err = json.Unmarshal(text, &s)
@@ -189,9 +189,9 @@ func (tab *webkitTab) size(width, height string) (s size, err error) {
 	return s, err
 }
 
-// wait waits until a condition is true in the page.
-func (tab *webkitTab) wait(condition string) error {
-	return until(tab.ctx, func() (bool, error) {
+// waitUntil waits until a condition is true in the page.
+func (tab *webkitTab) waitUntil(condition string) error {
+	return poll(tab.ctx, func() (bool, error) {
 		is, err := tab.Evaluate(condition)
 		return string(is) == "true", err
 	})
@@ -199,10 +199,10 @@ func (tab *webkitTab) wait(condition string) error {
 
 func (tab *webkitTab) Media(feature, value string) error {
 	tab.media[feature] = value
-	if err := tab.seat.setMedia(maps.Clone(tab.media)); err != nil {
+	if err := tab.instance.setMedia(maps.Clone(tab.media)); err != nil {
 		return err
 	}
-	return tab.wait(fmt.Sprintf("matchMedia(%q).matches", "("+feature+": "+value+")"))
+	return tab.waitUntil(fmt.Sprintf("matchMedia(%q).matches", "("+feature+": "+value+")"))
 }
 
 // UserAgent changes what scripts see. WebKit's driver can't change what servers see.
@@ -212,16 +212,16 @@ func (tab *webkitTab) UserAgent(name string) error {
 
 // Download also restores the page's size, because the browser lists downloads in a bar below the page.
 func (tab *webkitTab) Download(do func()) (file File, err error) {
-	before, err := tab.size("innerWidth", "innerHeight")
+	before, err := tab.evaluateSize("innerWidth", "innerHeight")
 	if err != nil {
 		return file, err
 	}
-	dir := filepath.Join(tab.seat.home, "downloads")
+	dir := filepath.Join(tab.instance.home, "downloads")
 	if err := errors.Join(os.RemoveAll(dir), os.Mkdir(dir, 0o700)); err != nil {
 		return file, err
 	}
 	do()
-	err = until(tab.ctx, func() (bool, error) {
+	err = poll(tab.ctx, func() (bool, error) {
 		entries, err := os.ReadDir(dir)
 		if err != nil || len(entries) == 0 {
 			return false, err
@@ -244,7 +244,7 @@ func (tab *webkitTab) ChooseFile(path string, do func()) error {
 		return err
 	}
 	do()
-	if err := tab.wait("globalThis.fileInput !== undefined"); err != nil {
+	if err := tab.waitUntil("globalThis.fileInput !== undefined"); err != nil {
 		return err
 	}
 	element, err := webkitCall[map[string]string](tab, http.MethodPost, "/execute/sync", map[string]any{"script": "return fileInput", "args": []any{}})
@@ -265,16 +265,16 @@ func (tab *webkitTab) Console() []Message {
 	return tab.messages
 }
 
-// readConsole saves what the current page has recorded, before another page replaces it.
+// readConsole collects the current page's console messages, which a navigation would discard.
 func (tab *webkitTab) readConsole() {
 	text, err := tab.Evaluate("globalThis.recordedConsole?.() ?? []")
-	var said []Message
-	if err == nil && json.Unmarshal(text, &said) == nil { // Ignore a page that can't answer.
-		tab.messages = append(tab.messages, said...)
+	var messages []Message
+	if err == nil && json.Unmarshal(text, &messages) == nil { // Ignore a page that can't answer.
+		tab.messages = append(tab.messages, messages...)
 	}
 }
 
-func (tab *webkitTab) Watch() (func() []Request, error) { return tab.seat.proxy.watch(), nil }
+func (tab *webkitTab) Watch() (func() []Request, error) { return tab.instance.proxy.watch(), nil }
 
 func (tab *webkitTab) Screenshot() ([]byte, error) {
 	picture, err := webkitCall[string](tab, http.MethodGet, "/screenshot", nil)

@@ -1,6 +1,6 @@
 package browser
 
-// Name is the name of a browser, as the tests' flag -browser takes it.
+// Name is the name of a browser, as given to the tests' -browser flag.
 type Name string
 
 const (
@@ -12,13 +12,13 @@ const (
 // Names returns the names of all browsers.
 func Names() []Name { return []Name{Chromium, Firefox, WebKit} }
 
-// requirement is what a browser needs on a machine.
+// requirement lists the programs and packages that a browser needs.
 type requirement struct {
 	title    string
 	variable string   // The environment variable that names the program to use, or "".
 	programs []string // The programs to look for on PATH, in this order.
 	helpers  []string // Programs that must be on PATH, too.
-	packages []string // The Debian packages that bring all this.
+	packages []string // The Debian packages that contain these programs.
 }
 
 var requirements = map[Name]requirement{

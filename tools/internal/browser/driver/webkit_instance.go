@@ -18,34 +18,34 @@ import (
 )
 
 const (
-	// screen has room for the largest window of a test.
-	screen = "2000x1400x24"
+	// xvfbScreen is the size and depth of the virtual screen, which must fit the largest window of a test.
+	xvfbScreen = "2000x1400x24"
 	// readyTimeout is how long WebKit's driver may take to start.
 	readyTimeout = time.Minute
 	// scriptTimeout is how long an expression may take. The tab's context ends earlier.
 	scriptTimeout = time.Hour
-	// interval is the time between checks of something that sends no events.
-	interval = 20 * time.Millisecond
+	// pollInterval is the time between two checks of a polled condition.
+	pollInterval = 20 * time.Millisecond
 )
 
-// narrow removes the space around the buttons of the browser, which would otherwise be wider than a phone.
-const narrow = "* { min-width: 0; padding: 0; margin: 0; }"
+// compactToolbarCSS removes the padding of the browser's toolbar, which would otherwise be wider than a phone.
+const compactToolbarCSS = "* { min-width: 0; padding: 0; margin: 0; }"
 
-// seat is a screen with one WebKit browser, driven by WebDriver, https://www.w3.org/TR/webdriver2/. Its home folder holds the
+// webkitInstance is an X server with one WebKit browser, driven by WebDriver, https://www.w3.org/TR/webdriver2/. Its home folder holds the
 // settings and downloads.
-type seat struct {
-	home    string
-	stops   []func() // Run in reverse order.
-	desktop *process // It tells the browser how the desktop looks.
-	session string   // The address of the session.
-	window  string   // The browser's first window, which stays open.
-	proxy   *proxy
+type webkitInstance struct {
+	home           string
+	stops          []func() // Run in reverse order.
+	settingsDaemon *process // xsettingsd, which tells the browser the desktop's theme.
+	session        string   // The address of the session.
+	window         string   // The browser's first window, which stays open.
+	proxy          *proxy
 
 	current *webkitTab // The tab that gets the commands.
 }
 
-func newSeat(ctx context.Context, driverPath string) (s *seat, err error) {
-	s = &seat{proxy: newProxy()}
+func startWebKitInstance(ctx context.Context, driverPath string) (s *webkitInstance, err error) {
+	s = &webkitInstance{proxy: newProxy()}
 	s.stops = append(s.stops, s.proxy.Close)
 	defer func() {
 		if err != nil {
@@ -57,7 +57,7 @@ func newSeat(ctx context.Context, driverPath string) (s *seat, err error) {
 	}
 	for name, text := range map[string]string{
 		".config/user-dirs.dirs":  `XDG_DOWNLOAD_DIR="$HOME/downloads"`,
-		".config/gtk-3.0/gtk.css": narrow,
+		".config/gtk-3.0/gtk.css": compactToolbarCSS,
 		"downloads/":              "",
 		"desktop":                 desktopSettings(nil),
 	} {
@@ -65,7 +65,7 @@ func newSeat(ctx context.Context, driverPath string) (s *seat, err error) {
 			return nil, err
 		}
 	}
-	display, err := s.startScreen()
+	display, err := s.startXvfb()
 	if err != nil {
 		return nil, fmt.Errorf("start Xvfb: %w", err)
 	}
@@ -73,17 +73,17 @@ func newSeat(ctx context.Context, driverPath string) (s *seat, err error) {
 		"PATH=" + os.Getenv("PATH"), "HOME=" + s.home, "DISPLAY=:" + display, "LANG=C.UTF-8",
 		"NO_AT_BRIDGE=1", "GSETTINGS_BACKEND=memory", "GIO_USE_VFS=local", // There is no desktop whose services could answer.
 	}
-	if s.desktop, err = s.start(environment, "xsettingsd", "-c", filepath.Join(s.home, "desktop")); err != nil {
+	if s.settingsDaemon, err = s.startProgram(environment, "xsettingsd", "-c", filepath.Join(s.home, "desktop")); err != nil {
 		return nil, err
 	}
 	port, err := freePort()
 	if err != nil {
 		return nil, err
 	}
-	if _, err := s.start(environment, driverPath, "--host=127.0.0.1", fmt.Sprintf("--port=%d", port)); err != nil {
+	if _, err := s.startProgram(environment, driverPath, "--host=127.0.0.1", fmt.Sprintf("--port=%d", port)); err != nil {
 		return nil, err
 	}
-	return s, s.begin(ctx, fmt.Sprintf("http://127.0.0.1:%d", port))
+	return s, s.createSession(ctx, fmt.Sprintf("http://127.0.0.1:%d", port))
 }
 
 func writeFile(path, text string, isFolder bool) error {
@@ -96,14 +96,14 @@ func writeFile(path, text string, isFolder bool) error {
 	return os.WriteFile(path, []byte(text), 0o600)
 }
 
-// start starts a program that ends with the seat.
-func (s *seat) start(environment []string, name string, args ...string) (*process, error) {
+// startProgram starts a program that ends with the instance.
+func (s *webkitInstance) startProgram(environment []string, name string, args ...string) (*process, error) {
 	command := exec.Command(name, args...)
 	command.Env = environment
-	return s.run(command)
+	return s.startCommand(command)
 }
 
-func (s *seat) run(command *exec.Cmd) (*process, error) {
+func (s *webkitInstance) startCommand(command *exec.Cmd) (*process, error) {
 	p, err := startProcess(command)
 	if err == nil {
 		s.stops = append(s.stops, p.stop)
@@ -111,16 +111,16 @@ func (s *seat) run(command *exec.Cmd) (*process, error) {
 	return p, err
 }
 
-// startScreen starts an X server that shows nothing, and returns the number that it has chosen for itself.
-func (s *seat) startScreen() (string, error) {
+// startXvfb starts a virtual X server and returns its display number.
+func (s *webkitInstance) startXvfb() (string, error) {
 	number, chosen, err := os.Pipe()
 	if err != nil {
 		return "", err
 	}
 	defer number.Close()
-	command := exec.Command("Xvfb", "-displayfd", "3", "-screen", "0", screen, "-nolisten", "tcp")
-	command.ExtraFiles = []*os.File{chosen} // It has the number 3 there.
-	_, err = s.run(command)
+	command := exec.Command("Xvfb", "-displayfd", "3", "-screen", "0", xvfbScreen, "-nolisten", "tcp")
+	command.ExtraFiles = []*os.File{chosen} // It becomes file descriptor 3.
+	_, err = s.startCommand(command)
 	chosen.Close()
 	if err != nil {
 		return "", err
@@ -141,17 +141,17 @@ func freePort() (int, error) {
 	return listener.Addr().(*net.TCPAddr).Port, nil
 }
 
-// begin waits for the driver and starts the browser.
-func (s *seat) begin(ctx context.Context, driver string) error {
+// createSession waits for the driver and starts the browser.
+func (s *webkitInstance) createSession(ctx context.Context, driver string) error {
 	ready, cancel := context.WithTimeout(ctx, readyTimeout)
 	defer cancel()
-	if err := until(ready, func() (bool, error) {
-		_, err := webdriver[any](ready, http.MethodGet, driver+"/status", nil)
+	if err := poll(ready, func() (bool, error) {
+		_, err := webdriverCall[any](ready, http.MethodGet, driver+"/status", nil)
 		return err == nil, nil
 	}); err != nil {
 		return fmt.Errorf("start WebKit's driver: %w", err)
 	}
-	session, err := webdriver[struct{ SessionID string }](ctx, http.MethodPost, driver+"/session", map[string]any{
+	session, err := webdriverCall[struct{ SessionID string }](ctx, http.MethodPost, driver+"/session", map[string]any{
 		"capabilities": map[string]any{"alwaysMatch": map[string]any{
 			"proxy":                    map[string]any{"proxyType": "manual", "httpProxy": s.proxy.Listener.Addr().String()},
 			"timeouts":                 map[string]any{"script": scriptTimeout.Milliseconds()},
@@ -162,32 +162,32 @@ func (s *seat) begin(ctx context.Context, driver string) error {
 		return err
 	}
 	s.session = driver + "/session/" + session.SessionID
-	s.window, err = webdriver[string](ctx, http.MethodGet, s.session+"/window", nil)
+	s.window, err = webdriverCall[string](ctx, http.MethodGet, s.session+"/window", nil)
 	return err
 }
 
-// enter chooses the window that gets the commands.
-func (s *seat) enter(ctx context.Context, window string) error {
-	_, err := webdriver[any](ctx, http.MethodPost, s.session+"/window", map[string]string{"handle": window})
+// switchWindow selects the window that receives the commands.
+func (s *webkitInstance) switchWindow(ctx context.Context, window string) error {
+	_, err := webdriverCall[any](ctx, http.MethodPost, s.session+"/window", map[string]string{"handle": window})
 	return err
 }
 
-// until checks a condition repeatedly until it is true.
-func until(ctx context.Context, isSo func() (bool, error)) error {
+// poll checks a condition repeatedly until it is true.
+func poll(ctx context.Context, condition func() (bool, error)) error {
 	for {
-		if done, err := isSo(); done || err != nil {
+		if done, err := condition(); done || err != nil {
 			return err
 		}
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
-		case <-time.After(interval):
+		case <-time.After(pollInterval):
 		}
 	}
 }
 
-// webdriver sends a command and returns its value.
-func webdriver[V any](ctx context.Context, method, url string, parameters any) (value V, err error) {
+// webdriverCall sends a command and returns its value.
+func webdriverCall[V any](ctx context.Context, method, url string, parameters any) (value V, err error) {
 	var body io.Reader
 	if method == http.MethodPost {
 		text, err := json.Marshal(parameters)
@@ -216,12 +216,12 @@ func webdriver[V any](ctx context.Context, method, url string, parameters any) (
 	return value, json.NewDecoder(response.Body).Decode(&answer)
 }
 
-// setMedia changes the desktop's look so that the media features have the given values.
-func (s *seat) setMedia(features map[string]string) error {
+// setMedia changes the desktop's settings so that the media features have the given values.
+func (s *webkitInstance) setMedia(features map[string]string) error {
 	if err := os.WriteFile(filepath.Join(s.home, "desktop"), []byte(desktopSettings(features)), 0o600); err != nil {
 		return err
 	}
-	return s.desktop.command.Process.Signal(syscall.SIGHUP)
+	return s.settingsDaemon.command.Process.Signal(syscall.SIGHUP)
 }
 
 func desktopSettings(features map[string]string) string {
@@ -235,7 +235,7 @@ func desktopSettings(features map[string]string) string {
 	return fmt.Sprintf("Net/ThemeName %q\nGtk/EnableAnimations %d\n", theme, animations)
 }
 
-func (s *seat) close() error {
+func (s *webkitInstance) close() error {
 	for i := len(s.stops) - 1; i >= 0; i-- {
 		s.stops[i]()
 	}
