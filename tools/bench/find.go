@@ -13,30 +13,32 @@ import (
 	"time"
 )
 
-// Find measures "glassraft find 'not safe'", which runs all checks after every event.
-type Find struct {
-	Program string // the path of glassraft
-	Runs    int    // in each search
-	Turns   int
+// FindBenchmark measures "glassraft find 'not safe'", which runs all checks after every event.
+type FindBenchmark struct {
+	Program     string // the path of glassraft
+	Runs        int    // in each search
+	Repetitions int
 }
 
-// UsualFind returns a measurement that takes about two minutes. A search must be long enough
+// DefaultFindBenchmark returns a measurement that takes about two minutes. A search must be long enough
 // that starting the program does not count.
-func UsualFind(program string) Find { return Find{Program: program, Runs: 1500, Turns: 21} }
+func DefaultFindBenchmark(program string) FindBenchmark {
+	return FindBenchmark{Program: program, Runs: 1500, Repetitions: 21}
+}
 
-// FindTurn says how long the same search took on one core, on two, and as two programs.
-type FindTurn struct {
+// FindSample holds the times of the same search on one core, on two cores, and split between two processes.
+type FindSample struct {
 	Events          int
 	OneCoreSeconds  float64
 	TwoCoresSeconds float64
 	// Each of the two programs has one core and half of the runs. They share nothing, so they show
-	// what a second core is worth on this machine at the moment.
+	// the best speed-up that the machine allows under its current load.
 	TwoProgramsSeconds float64
 }
 
-// Measure does all three searches in each turn, so that a busy machine slows all of them down.
-func (f Find) Measure(ctx context.Context) ([]FindTurn, error) {
-	turns := make([]FindTurn, f.Turns)
+// Measure returns one sample for each repetition. It interleaves the three searches, so that other load affects them equally.
+func (f FindBenchmark) Measure(ctx context.Context) ([]FindSample, error) {
+	turns := make([]FindSample, f.Repetitions)
 	for i := range turns {
 		t := &turns[i]
 		for _, way := range []struct {
@@ -44,7 +46,7 @@ func (f Find) Measure(ctx context.Context) ([]FindTurn, error) {
 			cores, shards int
 		}{{&t.OneCoreSeconds, 1, 1}, {&t.TwoCoresSeconds, 2, 1}, {&t.TwoProgramsSeconds, 1, 2}} {
 			start := time.Now()
-			events, err := f.search(ctx, way.cores, way.shards)
+			events, err := f.runSearch(ctx, way.cores, way.shards)
 			if err != nil {
 				return nil, err
 			}
@@ -57,12 +59,12 @@ func (f Find) Measure(ctx context.Context) ([]FindTurn, error) {
 	return turns, nil
 }
 
-// search runs all shards of a search at once, and returns the number of their events.
-func (f Find) search(ctx context.Context, cores, shards int) (total int, err error) {
+// runSearch runs all shards of a search at once, and returns the number of their events.
+func (f FindBenchmark) runSearch(ctx context.Context, cores, shards int) (total int, err error) {
 	events, errs := make([]int, shards), make([]error, shards)
 	var running sync.WaitGroup
 	for i := range shards {
-		running.Go(func() { events[i], errs[i] = f.shard(ctx, cores, fmt.Sprintf("%d/%d", i, shards)) })
+		running.Go(func() { events[i], errs[i] = f.runShard(ctx, cores, fmt.Sprintf("%d/%d", i, shards)) })
 	}
 	running.Wait()
 	for _, count := range events {
@@ -71,8 +73,8 @@ func (f Find) search(ctx context.Context, cores, shards int) (total int, err err
 	return total, errors.Join(errs...)
 }
 
-// shard runs one shard of a search, and returns the number of its events.
-func (f Find) shard(ctx context.Context, cores int, shard string) (events int, err error) {
+// runShard runs one shard of a search, and returns the number of its events.
+func (f FindBenchmark) runShard(ctx context.Context, cores int, shard string) (events int, err error) {
 	cmd := exec.CommandContext(ctx, f.Program, "find", "-runs", strconv.Itoa(f.Runs), "-shard", shard, "not safe")
 	// GOMAXPROCS rather than -cores, which would not limit the garbage collector.
 	cmd.Env = append(os.Environ(), "GOMAXPROCS="+strconv.Itoa(cores))
@@ -87,7 +89,7 @@ func (f Find) shard(ctx context.Context, cores int, shard string) (events int, e
 }
 
 // PrintFind prints the speed of the searches, next to the goal.
-func PrintFind(out io.Writer, turns []FindTurn) {
+func PrintFind(out io.Writer, turns []FindSample) {
 	var rates, cores, shards []float64
 	for _, t := range turns {
 		rates = append(rates, float64(t.Events)/t.OneCoreSeconds)
@@ -97,14 +99,14 @@ func PrintFind(out io.Writer, turns []FindTurn) {
 	fmt.Fprintf(out, "\nfind 'not safe' does %.0f events a second on one core. These are its speed-ups in %d turns:\n", median(rates), len(turns))
 	w := newTable(out)
 	fmt.Fprintln(w, "\tmedian\tmiddle half\tgoal\t")
-	fmt.Fprintf(w, "on two cores\t%s\tat least 1.8\t\n", spread(cores))
-	fmt.Fprintf(w, "as two programs that share nothing\t%s\t\t\n", spread(shards))
+	fmt.Fprintf(w, "on two cores\t%s\tat least 1.8\t\n", formatQuartiles(cores))
+	fmt.Fprintf(w, "as two programs that share nothing\t%s\t\t\n", formatQuartiles(shards))
 	w.Flush()
 	fmt.Fprintln(out, "If both are well below 2, the machine did not have two whole cores to give.")
 }
 
-// spread returns two cells of a table: the median, and the range of the middle half of the values.
-func spread(values []float64) string {
+// formatQuartiles returns two cells of a table: the median and the interquartile range.
+func formatQuartiles(values []float64) string {
 	sorted := slices.Sorted(slices.Values(values))
 	quarter := len(sorted) / 4
 	return fmt.Sprintf("%.2f\t%.2f to %.2f", median(sorted), sorted[quarter], sorted[len(sorted)-1-quarter])

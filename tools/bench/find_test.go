@@ -18,20 +18,20 @@ func TestFindCountsTheEventsOfTheRealCommand(t *testing.T) {
 	said, err := exec.CommandContext(t.Context(), "go", "build", "-o", program, "glassraft/tools/glassraft").CombinedOutput()
 	require.NoError(t, err, string(said))
 
-	turns, err := bench.Find{Program: program, Runs: 5, Turns: 1}.Measure(t.Context())
+	turns, err := bench.FindBenchmark{Program: program, Runs: 5, Repetitions: 1}.Measure(t.Context())
 	require.NoError(t, err)
 	require.Len(t, turns, 1)
 	require.Equal(t, 5*500, turns[0].Events)
 
-	_, err = bench.Find{Program: program, Runs: -1, Turns: 1}.Measure(t.Context())
+	_, err = bench.FindBenchmark{Program: program, Runs: -1, Repetitions: 1}.Measure(t.Context())
 	require.ErrorContains(t, err, "glassraft find: ", "the error must repeat what the command said")
 }
 
 func TestPrintFindShowsTheMedianAndTheMiddleHalf(t *testing.T) {
 	t.Parallel()
-	var turns []bench.FindTurn
+	var turns []bench.FindSample
 	for _, speedUp := range []float64{1.9, 1.1, 2.6, 1.8, 2} {
-		turns = append(turns, bench.FindTurn{Events: 1000, OneCoreSeconds: 2, TwoCoresSeconds: 2 / speedUp, TwoProgramsSeconds: 1})
+		turns = append(turns, bench.FindSample{Events: 1000, OneCoreSeconds: 2, TwoCoresSeconds: 2 / speedUp, TwoProgramsSeconds: 1})
 	}
 	var out strings.Builder
 	bench.PrintFind(&out, turns)

@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// Row holds the results of one workload.
-type Row struct {
+// WorkloadResult holds the results of one workload.
+type WorkloadResult struct {
 	Name            string
 	Nodes           int
 	EventsPerSecond float64
@@ -17,33 +17,32 @@ type Row struct {
 
 // Report holds all results on one platform.
 type Report struct {
-	Rows   []Row
-	Travel Travel
-	Until  []Until
-	States int // see CountStates
+	Workloads  []WorkloadResult
+	History    HistoryResult
+	Conditions []ConditionResult
+	States     int // see CountStates
 }
 
 func MeasureAll() Report {
-	return Report{Rows: slices.Concat(measure(3), measure(5)), Travel: MeasureTravel(), Until: MeasureUntil(), States: CountStates()}
+	return Report{Workloads: slices.Concat(measureWorkloads(3), measureWorkloads(5)), History: MeasureHistory(), Conditions: MeasureConditions(), States: CountStates()}
 }
 
-// turns is how often each workload is measured. Row.Ratio is the median of the ratios
-// of all turns.
-const turns = 61
+// repetitions is how often each workload is measured. The results are medians.
+const repetitions = 61
 
-// measure runs all workloads in turns, for clusters with the given number of nodes.
-func measure(nodes int) []Row {
+// measureWorkloads interleaves all workloads on clusters with the given number of nodes.
+func measureWorkloads(nodes int) []WorkloadResult {
 	names := []string{"bare loop", "and proto.Clone", "and fsm.KV", "Cluster.Do", "and checks"}
 	workloads := []workload{
-		newBare(nodes, false, false), newBare(nodes, true, false), newBare(nodes, true, true),
-		newEngine(nodes, false), newEngine(nodes, true),
+		newBareWorkload(nodes, false, false), newBareWorkload(nodes, true, false), newBareWorkload(nodes, true, true),
+		newEngineWorkload(nodes, false), newEngineWorkload(nodes, true),
 	}
 	seconds := make([][]float64, len(workloads))
-	totals := make([]counts, len(workloads))
-	for turn := range turns + 1 {
+	totals := make([]batchCounts, len(workloads))
+	for turn := range repetitions + 1 {
 		for i, w := range workloads {
 			start := time.Now()
-			done := w.batch()
+			done := w.runBatch()
 			if turn == 0 {
 				continue // warms up
 			}
@@ -52,18 +51,18 @@ func measure(nodes int) []Row {
 			totals[i].Messages += done.Messages
 		}
 	}
-	rows := make([]Row, len(workloads))
+	rows := make([]WorkloadResult, len(workloads))
 	for i := range workloads {
-		ratios := make([]float64, turns)
+		ratios := make([]float64, repetitions)
 		for turn := range ratios {
 			ratios[turn] = seconds[i][turn] / seconds[0][turn]
 		}
 		perBatch := median(seconds[i])
-		rows[i] = Row{
+		rows[i] = WorkloadResult{
 			Name:            names[i],
 			Nodes:           nodes,
-			EventsPerSecond: float64(totals[i].Events) / turns / perBatch,
-			NsPerMessage:    perBatch * 1e9 / (float64(totals[i].Messages) / turns),
+			EventsPerSecond: float64(totals[i].Events) / repetitions / perBatch,
+			NsPerMessage:    perBatch * 1e9 / (float64(totals[i].Messages) / repetitions),
 			Ratio:           median(ratios),
 		}
 	}

@@ -12,15 +12,15 @@ import (
 func TestPrintPutsThePlatformsSideBySide(t *testing.T) {
 	t.Parallel()
 	native := bench.Platform{Name: "native", Report: bench.Report{
-		Rows:   []bench.Row{{Name: "bare loop", Nodes: 3, EventsPerSecond: 9000, NsPerMessage: 800, Ratio: 1}},
-		Travel: bench.Travel{Idle: 1850, SeekP95Ms: 1.42},
-		Until:  []bench.Until{{ShortEntries: 1000, LongEntries: 10_000, ShortMs: 12, LongMs: 121, Ratio: 10.1}},
-		States: 5432,
+		Workloads:  []bench.WorkloadResult{{Name: "bare loop", Nodes: 3, EventsPerSecond: 9000, NsPerMessage: 800, Ratio: 1}},
+		History:    bench.HistoryResult{IdleSpeed: 1850, SeekP95Ms: 1.42},
+		Conditions: []bench.ConditionResult{{ShortEntries: 1000, LongEntries: 10_000, ShortMs: 12, LongMs: 121, Ratio: 10.1}},
+		States:     5432,
 	}}
 	wasm := native
 	wasm.Name = "wasm"
-	wasm.Rows = []bench.Row{{Name: "bare loop", Nodes: 3, EventsPerSecond: 4000, NsPerMessage: 1700, Ratio: 1}}
-	wasm.Travel.Idle = 440
+	wasm.Workloads = []bench.WorkloadResult{{Name: "bare loop", Nodes: 3, EventsPerSecond: 4000, NsPerMessage: 1700, Ratio: 1}}
+	wasm.History.IdleSpeed = 440
 
 	for _, row := range []struct {
 		name      string

@@ -28,7 +28,7 @@ func CountStates() int {
 func printStates(out io.Writer, platforms []Platform) {
 	fmt.Fprintf(out, "\nEvery order of up to %d events of three nodes, with one election each and one request:\n", statesDepth)
 	w := newTable(out)
-	printHead(w, platforms)
+	printHeader(w, platforms)
 	fmt.Fprint(w, "different states")
 	for _, p := range platforms {
 		fmt.Fprintf(w, "\t%d", p.States)

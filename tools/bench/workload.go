@@ -13,41 +13,40 @@ import (
 	"glassraft/fsm"
 )
 
-// roundsPerBatch is how many proposals a batch makes. Each is committed and applied on
+// proposalsPerBatch is how many proposals a batch makes. Each is committed and applied on
 // every node before the next.
-const roundsPerBatch = 1000
+const proposalsPerBatch = 1000
 
-// compactEvery is how many rounds pass before the logs are compacted, as any real
-// driver does.
+// compactEvery is the number of proposals between two log compactions. Any real driver compacts, too.
 const compactEvery = 200
 
-// counts counts the work of one batch.
-type counts struct {
+// batchCounts counts the work of one batch.
+type batchCounts struct {
 	Events   int // proposals, deliveries and readies
 	Messages int
 }
 
 // workload is a way to drive a cluster whose first node leads.
 type workload interface {
-	batch() counts
+	runBatch() batchCounts
 }
 
 const request = "set x 5"
 
 var requestData = []byte(request)
 
-// engine drives a core.Cluster.
-type engine struct {
-	cluster *core.Cluster
-	checker *check.Checker // sees every event; may be nil
-	rounds  int
-	done    counts
+// engineWorkload drives a core.Cluster.
+type engineWorkload struct {
+	cluster   *core.Cluster
+	checker   *check.Checker // sees every event; may be nil
+	proposals int
+	counts    batchCounts
 }
 
-func newEngine(nodes int, checked bool) *engine {
+func newEngineWorkload(nodes int, checked bool) *engineWorkload {
 	c, err := core.NewCluster(core.Defaults())
 	must(err)
-	e := &engine{cluster: c}
+	e := &engineWorkload{cluster: c}
 	if checked {
 		e.checker = check.New()
 	}
@@ -55,18 +54,18 @@ func newEngine(nodes int, checked bool) *engine {
 	for i := range voters {
 		voters[i] = core.NodeID(i + 1)
 	}
-	e.do(core.AddNodes{Count: nodes, Voters: voters})
-	e.do(core.Campaign{Node: 1})
+	e.doCounted(core.AddNodes{Count: nodes, Voters: voters})
+	e.doCounted(core.Campaign{Node: 1})
 	e.settle(1)
 	return e
 }
 
-func (e *engine) do(event core.Event) {
-	e.event(event)
-	e.done.Events++
+func (e *engineWorkload) doCounted(event core.Event) {
+	e.doUncounted(event)
+	e.counts.Events++
 }
 
-func (e *engine) event(event core.Event) {
+func (e *engineWorkload) doUncounted(event core.Event) {
 	effects, err := e.cluster.Do(event)
 	must(err)
 	if e.checker != nil {
@@ -76,59 +75,59 @@ func (e *engine) event(event core.Event) {
 
 // settle processes everything that is ready on a node, then delivers all messages in
 // the order in which they were sent.
-func (e *engine) settle(id core.NodeID) {
-	e.ready(id)
+func (e *engineWorkload) settle(id core.NodeID) {
+	e.processReady(id)
 	for len(e.cluster.InFlight()) > 0 {
 		m := e.cluster.InFlight()[0]
-		e.do(core.Deliver{Msg: m.ID})
-		e.done.Messages++
-		e.ready(m.To())
+		e.doCounted(core.Deliver{Msg: m.ID})
+		e.counts.Messages++
+		e.processReady(m.To())
 	}
 }
 
-func (e *engine) ready(id core.NodeID) {
+func (e *engineWorkload) processReady(id core.NodeID) {
 	for n := e.cluster.Nodes()[id-1]; n.HasReady(); {
-		e.do(core.Ready{Node: id})
+		e.doCounted(core.Ready{Node: id})
 	}
 }
 
-func (e *engine) batch() counts {
-	e.done = counts{}
-	for range roundsPerBatch {
-		e.do(core.Propose{Node: 1, Request: request})
+func (e *engineWorkload) runBatch() batchCounts {
+	e.counts = batchCounts{}
+	for range proposalsPerBatch {
+		e.doCounted(core.Propose{Node: 1, Request: request})
 		e.settle(1)
-		e.rounds++
-		if e.rounds%compactEvery == 0 {
+		e.proposals++
+		if e.proposals%compactEvery == 0 {
 			e.compact()
 		}
 	}
-	return e.done
+	return e.counts
 }
 
 // compact doesn't count its events, because the bare loop has no events for compaction.
-func (e *engine) compact() {
+func (e *engineWorkload) compact() {
 	for _, n := range e.cluster.Nodes() {
 		for _, event := range []core.Event{core.TakeSnapshot{Node: n.ID()}, core.Compact{Node: n.ID(), Index: n.Applied()}} {
-			e.event(event)
+			e.doUncounted(event)
 		}
 	}
 }
 
-// bare drives raft.RawNode with raft.MemoryStorage: write, send, advance.
-type bare struct {
+// bareWorkload drives raft.RawNode with raft.MemoryStorage: write, send, advance.
+type bareWorkload struct {
 	nodes []*raft.RawNode
 	disks []*raft.MemoryStorage
 	queue []*raftpb.Message
 	clone bool // Clone each message, as is necessary if nodes must not share memory.
 	// machines apply the committed entries, as every program that uses the library
 	// does. nil: entries are not applied.
-	machines []*fsm.KV
-	round    int
-	done     counts
+	machines  []*fsm.KV
+	proposals int
+	counts    batchCounts
 }
 
-func newBare(nodes int, clone, apply bool) *bare {
-	b := &bare{clone: clone}
+func newBareWorkload(nodes int, clone, apply bool) *bareWorkload {
+	b := &bareWorkload{clone: clone}
 	if apply {
 		for range nodes {
 			b.machines = append(b.machines, fsm.NewKV())
@@ -143,7 +142,7 @@ func newBare(nodes int, clone, apply bool) *bare {
 		disk := raft.NewMemoryStorage()
 		must(disk.ApplySnapshot(&raftpb.Snapshot{Metadata: &raftpb.SnapshotMetadata{ConfState: &raftpb.ConfState{Voters: voters}}}))
 		n, err := raft.NewRawNode(&raft.Config{
-			ID: id, Storage: disk, Logger: silent{&raft.DefaultLogger{Logger: log.Default()}},
+			ID: id, Storage: disk, Logger: quietLogger{&raft.DefaultLogger{Logger: log.Default()}},
 			ElectionTick: options.ElectionTick, HeartbeatTick: options.HeartbeatTick,
 			MaxSizePerMsg: options.MaxSizePerMsg, MaxInflightMsgs: options.MaxInflightMsgs,
 		})
@@ -161,20 +160,20 @@ func must(err error) {
 	}
 }
 
-func (b *bare) settle(first int) {
-	b.ready(first)
+func (b *bareWorkload) settle(first int) {
+	b.processReady(first)
 	for len(b.queue) > 0 {
 		m := b.queue[0]
 		b.queue = b.queue[1:]
 		to := int(m.GetTo()) - 1
 		must(b.nodes[to].Step(m))
-		b.done.Messages++
-		b.done.Events++
-		b.ready(to)
+		b.counts.Messages++
+		b.counts.Events++
+		b.processReady(to)
 	}
 }
 
-func (b *bare) ready(i int) {
+func (b *bareWorkload) processReady(i int) {
 	for n := b.nodes[i]; n.HasReady(); {
 		rd := n.Ready()
 		must(b.disks[i].Append(rd.Entries))
@@ -191,11 +190,11 @@ func (b *bare) ready(i int) {
 			b.apply(i, rd.CommittedEntries)
 		}
 		n.Advance(rd)
-		b.done.Events++
+		b.counts.Events++
 	}
 }
 
-func (b *bare) apply(i int, entries []*raftpb.Entry) {
+func (b *bareWorkload) apply(i int, entries []*raftpb.Entry) {
 	for _, e := range entries {
 		if len(e.GetData()) > 0 {
 			_, err := b.machines[i].Apply(e.GetIndex(), e.GetData())
@@ -204,21 +203,21 @@ func (b *bare) apply(i int, entries []*raftpb.Entry) {
 	}
 }
 
-func (b *bare) batch() counts {
-	b.done = counts{}
-	for range roundsPerBatch {
+func (b *bareWorkload) runBatch() batchCounts {
+	b.counts = batchCounts{}
+	for range proposalsPerBatch {
 		must(b.nodes[0].Propose(requestData))
-		b.done.Events++
+		b.counts.Events++
 		b.settle(0)
-		b.round++
-		if b.round%compactEvery == 0 {
+		b.proposals++
+		if b.proposals%compactEvery == 0 {
 			b.compact()
 		}
 	}
-	return b.done
+	return b.counts
 }
 
-func (b *bare) compact() {
+func (b *bareWorkload) compact() {
 	for _, disk := range b.disks {
 		last, err := disk.LastIndex()
 		must(err)
@@ -228,9 +227,9 @@ func (b *bare) compact() {
 	}
 }
 
-// silent is a raft.Logger that ignores debug and info messages, so that they cost
+// quietLogger is a raft.Logger that ignores debug and info messages, so that they cost
 // nothing.
-type silent struct{ *raft.DefaultLogger }
+type quietLogger struct{ *raft.DefaultLogger }
 
-func (silent) Debugf(string, ...any) {}
-func (silent) Infof(string, ...any)  {}
+func (quietLogger) Debugf(string, ...any) {}
+func (quietLogger) Infof(string, ...any)  {}

@@ -17,7 +17,7 @@ import (
 	"glassraft/tools/site"
 )
 
-func prepareBench(flags *flag.FlagSet) work {
+func prepareBench(flags *flag.FlagSet) runFunc {
 	paper := flags.Bool("figure16", false, "repeat the experiment of the Raft paper's Figure 16 instead: how long a cluster has no leader after a crash")
 	pictures := flags.Bool("pictures", false, "repeat that experiment for the page's figures instead, and write them to web/figures")
 	return func(ctx context.Context, _ []string, stdout, stderr io.Writer) error {
@@ -27,19 +27,19 @@ func prepareBench(flags *flag.FlagSet) work {
 		case *paper:
 			return repeatFigure16(ctx, stdout)
 		}
-		if err := measure(ctx, stdout, stderr); err != nil {
+		if err := benchEngine(ctx, stdout, stderr); err != nil {
 			return err
 		}
-		return measureFind(ctx, stdout)
+		return benchFind(ctx, stdout)
 	}
 }
 
-// measure measures the engine. With the sources at hand, another program does that: it needs the browser packages, which
-// would make this one slower to compile. The installed program measures by itself, but not in a browser.
-func measure(ctx context.Context, stdout, stderr io.Writer) error {
-	if contained != nil {
+// benchEngine runs the engine's benchmarks. In a checkout it delegates to tools/bench/run, because importing the browser packages
+// would make this program slower to compile. The installed program runs only the native benchmarks.
+func benchEngine(ctx context.Context, stdout, stderr io.Writer) error {
+	if embeddedSite != nil {
 		fmt.Fprintln(stderr, "This takes a few minutes. The figures for a browser need the sources: there, make bench measures both.")
-		return unlessInterrupted(ctx, "the measurements", func() error {
+		return runInterruptibly(ctx, "the measurements", func() error {
 			bench.Print(stdout, bench.Platform{Name: "native", Report: bench.MeasureAll()})
 			return nil
 		})
@@ -54,19 +54,19 @@ func measure(ctx context.Context, stdout, stderr io.Writer) error {
 		return err
 	}
 	cmd := exec.CommandContext(ctx, program)
-	cmd.Dir, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = root, stdout, stderr, windUpTimeout
-	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) } // so that it can end its compilers
+	cmd.Dir, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = root, stdout, stderr, cleanupTimeout
+	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) } // lets it stop its own child processes
 	return cmd.Run()
 }
 
-// measureFind measures the command find of this very program.
-func measureFind(ctx context.Context, stdout io.Writer) error {
+// benchFind benchmarks the find subcommand by running this executable.
+func benchFind(ctx context.Context, stdout io.Writer) error {
 	program, err := os.Executable()
 	if err != nil {
 		return err
 	}
-	return unlessInterrupted(ctx, "the measurements", func() error {
-		turns, err := bench.UsualFind(program).Measure(ctx)
+	return runInterruptibly(ctx, "the measurements", func() error {
+		turns, err := bench.DefaultFindBenchmark(program).Measure(ctx)
 		if err == nil {
 			bench.PrintFind(stdout, turns)
 		}
@@ -74,8 +74,7 @@ func measureFind(ctx context.Context, stdout io.Writer) error {
 	})
 }
 
-// repeatFigure16 prints the results, which are the same on every machine, and then how
-// long they took on this one.
+// repeatFigure16 runs the experiment of the Raft paper's Figure 16, and prints its tables and the elapsed time.
 func repeatFigure16(ctx context.Context, stdout io.Writer) error {
 	start := time.Now()
 	if err := figure16.Print(ctx, stdout, figure16.Defaults()); err != nil {
@@ -85,7 +84,7 @@ func repeatFigure16(ctx context.Context, stdout io.Writer) error {
 	return err
 }
 
-// drawFigure16 measures what the page's figures show, and draws them.
+// drawFigure16 regenerates measured.txt and the graphs in web/figures.
 func drawFigure16(ctx context.Context) error {
 	root, err := site.Root(ctx)
 	if err != nil {
@@ -98,7 +97,7 @@ func drawFigure16(ctx context.Context) error {
 	if err := replaceFile(filepath.Join(root, "tools", "bench", "figure16", "measured.txt"), text.String()); err != nil {
 		return err
 	}
-	for name, picture := range figure16.Pictures(figure16.Curves(text.String())) {
+	for name, picture := range figure16.Pictures(figure16.ParseCurves(text.String())) {
 		if err := replaceFile(filepath.Join(root, "web", "figures", name+".txt"), picture); err != nil {
 			return err
 		}

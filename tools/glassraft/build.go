@@ -9,7 +9,7 @@ import (
 	"glassraft/tools/site"
 )
 
-func prepareBuild(flags *flag.FlagSet) work {
+func prepareBuild(flags *flag.FlagSet) runFunc {
 	dir := flags.String("o", "dist", "`folder` to write the site into")
 	quality := flags.Int("brotli", defaultQuality(),
 		fmt.Sprintf("brotli `quality`, 0 to %d; %d takes minutes and makes the files a tenth smaller", site.BrotliMax, site.BrotliMax))
@@ -22,13 +22,13 @@ func prepareBuild(flags *flag.FlagSet) work {
 			return usageError("-o is empty: want a folder")
 		}
 		if *single != "" {
-			size, err := writeSingle(ctx, *single)
+			size, err := writeSingleFile(ctx, *single)
 			if err == nil {
 				fmt.Fprintf(stdout, "%s: %d bytes\n", *single, size)
 			}
 			return err
 		}
-		report, err := writePage(ctx, *dir, *quality)
+		report, err := writeSite(ctx, *dir, *quality)
 		if err != nil {
 			return err
 		}

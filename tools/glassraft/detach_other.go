@@ -4,5 +4,5 @@ package main
 
 import "os/exec"
 
-// detach does nothing: Windows starts the browser apart from its opener.
+// detach does nothing, because Windows already starts the browser as an independent process.
 func detach(*exec.Cmd) {}

@@ -7,5 +7,5 @@ import (
 	"syscall"
 )
 
-// detach keeps Ctrl-C from reaching the command. Otherwise, ending serve would close a browser that it has started.
+// detach puts cmd into its own process group. Otherwise, Ctrl-C would also close the browser that serve has started.
 func detach(cmd *exec.Cmd) { cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true} }

@@ -8,12 +8,12 @@
 //	go run ./tools/glassraft help
 //
 // Started by go run, it builds the page from the sources. The installed program (make install) contains the page, so it needs
-// neither the sources nor Go: page.go has the difference, and tools/pack makes that program.
+// neither the sources nor Go. site.go handles both cases, and tools/pack builds the installed program.
 //
 // It makes no decisions that belong to the engine or the page: each subcommand only calls other packages. A new subcommand
 // needs a row in the table of run.go and a file of its own. Exit status 1 means that the work failed, 2 that the command
-// line or an input file could not be understood, and 130 that a signal ended the work early. The statuses of find differ:
-// its help has them.
+// line or an input file could not be understood, and 130 that a signal ended the work early. find has its own statuses,
+// which its help lists.
 //
 // Everything that it prints passes through escape.go, because much of it comes from other people's files.
 //

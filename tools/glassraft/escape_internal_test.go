@@ -61,7 +61,7 @@ func TestWhatPlayPrintsPlaysAgain(t *testing.T) {
 
 func TestProgressEscapesTheName(t *testing.T) {
 	t.Parallel()
-	require.Equal(t, filepath.Join("a", `\x1b[2J`), newProgress(filepath.Join("a", "\x1b[2J"), io.Discard).name)
+	require.Equal(t, filepath.Join("a", `\x1b[2J`), newProgressLine(filepath.Join("a", "\x1b[2J"), io.Discard).name)
 }
 
 func FuzzEscaper(f *testing.F) {
@@ -73,7 +73,7 @@ func FuzzEscaper(f *testing.F) {
 		require.Equal(t, whole, script.Escaped(whole), "harmless text stays as it is")
 
 		var b strings.Builder
-		e, at := &escaper{to: &b}, cut%uint(len(text)+1)
+		e, at := &escapingWriter{dst: &b}, cut%uint(len(text)+1)
 		for _, part := range []string{text[:at], text[at:], "\n"} {
 			_, err := io.WriteString(e, part)
 			require.NoError(t, err)

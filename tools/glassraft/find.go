@@ -29,8 +29,8 @@ var findExamples = []example{
 	{"find -runs 100 -shard 0/2 -save a.ndjson 'not safe'", "do half of the runs here; -merge combines the saved files"},
 }
 
-// findFlags is the order of the flags in the help.
-var findFlags = []string{
+// findFlagOrder is the order of the flags in the help.
+var findFlagOrder = []string{
 	"config", "from", "nodes", "clients", "runs", "events", "weather", "surprises", "shortest", "page",
 	"depth", "campaigns", "proposals", "crashes", "cores", "shard", "save", "resume", "merge",
 }
@@ -43,31 +43,31 @@ The runs are numbered, and each is always the same, whatever the number of cores
 Exit status: like a test, and unlike grep, find fails if it finds something. 0 if no run was found, 1 if one was found, 2 if the command line or a file cannot be understood or the search failed, 130 after an interrupt.
 `
 
-// These limits are far beyond what a search can use.
+// Upper limits of the flags -runs, -cores and -shard. They are far above any practical value.
 const (
 	runsMax   = 1_000_000_000_000
 	coresMax  = 4096
 	shardsMax = 1_000_000
 )
 
-// finder is the subcommand find.
-type finder struct {
+// findCommand holds the flags and streams of the find subcommand.
+type findCommand struct {
 	stdin          io.Reader
 	stdout, stderr io.Writer
 	from           string // file with the run that all runs continue; "" for none
-	config         string // settings that replace those of the script or the usual ones
+	config         string // options that override the script's or the defaults
 	world          find.World
 	conditions     []script.Condition
 	search         find.Search
-	explorer       explorer
-	save           string // file for the results; "" for none
+	exhaustive     exhaustiveFlags
+	saveFile       string // file for the results; "" for none
 	resume         bool
-	page           string // address of the page, for links
+	pageAddress    string // address of the page, for links
 }
 
-func prepareFind(flags *flag.FlagSet) work {
+func prepareFind(flags *flag.FlagSet) runFunc {
 	usual := find.Usual()
-	f := &finder{stdin: os.Stdin, world: usual}
+	f := &findCommand{stdin: os.Stdin, world: usual}
 	flags.IntVar(&f.search.Runs, "runs", 5000, "`number` of runs")
 	flags.IntVar(&f.world.Events, "events", usual.Events, "`number` of events in each run")
 	flags.IntVar(&f.world.Nodes, "nodes", usual.Nodes, "`number` of nodes")
@@ -79,10 +79,10 @@ func prepareFind(flags *flag.FlagSet) work {
 	flags.BoolVar(&f.search.Shortest, "shortest", false, "do all runs, and take the shortest for each condition instead of the first")
 	flags.IntVar(&f.search.Workers, "cores", 0, "highest `number` of cores to use (default all)")
 	flags.Func("shard", "split the runs between n machines and do only part `i/n`; for three machines, the parts are 0/3, 1/3 and 2/3", f.setShard)
-	flags.StringVar(&f.save, "save", "", "save the results in a `file`, every few seconds and at the end")
+	flags.StringVar(&f.saveFile, "save", "", "save the results in a `file`, every few seconds and at the end")
 	flags.BoolVar(&f.resume, "resume", false, "continue from the file that -save names")
-	flags.StringVar(&f.page, "page", "http://127.0.0.1:8080/", "`address` of the page, for the link to the run")
-	f.explorer.declare(flags)
+	flags.StringVar(&f.pageAddress, "page", "http://127.0.0.1:8080/", "`address` of the page, for the link to the run")
+	f.exhaustive.register(flags)
 	merge := flags.Bool("merge", false, "merge saved results, which are the arguments; run nothing")
 	return func(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 		f.stdout, f.stderr = stdout, stderr
@@ -107,22 +107,22 @@ func prepareFind(flags *flag.FlagSet) work {
 		if err := f.prepareWorld(ctx); err != nil {
 			return err
 		}
-		f.noteSlips()
-		flags.Visit(f.noteUnused)
+		f.warnAboutConditions()
+		flags.Visit(f.warnIfUnused)
 		do := f.find
-		if f.explorer.depth > 0 {
+		if f.exhaustive.depth > 0 {
 			do = f.explore
 		}
 		err := do(ctx)
-		if err != nil && !errors.Is(err, errSaid) && !errors.Is(err, errInterrupted) {
+		if err != nil && !errors.Is(err, errReported) && !errors.Is(err, errInterrupted) {
 			err = usageError("%v", err) // status 1 means that a run was found
 		}
 		return err
 	}
 }
 
-// noteSlips points out conditions that are probably not what the user meant, before a search takes its time to say "never".
-func (f *finder) noteSlips() {
+// warnAboutConditions warns about conditions that are probably mistakes, so that the user doesn't wait for a pointless search.
+func (f *findCommand) warnAboutConditions() {
 	for _, c := range f.conditions {
 		for _, text := range c.Fixed() {
 			fmt.Fprintf(f.stderr, "note: %s\n", text)
@@ -133,9 +133,9 @@ func (f *finder) noteSlips() {
 	}
 }
 
-// noteUnused points out a flag that is for the other kind of search.
-func (f *finder) noteUnused(set *flag.Flag) {
-	switch exhaustive := f.explorer.depth > 0; {
+// warnIfUnused warns if a flag has no effect on the chosen kind of search, random or exhaustive.
+func (f *findCommand) warnIfUnused(set *flag.Flag) {
+	switch exhaustive := f.exhaustive.depth > 0; {
 	case exhaustive && slices.Contains([]string{"runs", "events", "clients", "weather", "surprises", "shortest", "cores"}, set.Name):
 		fmt.Fprintf(f.stderr, "note: -%s has no effect with -depth\n", set.Name)
 	case !exhaustive && slices.Contains([]string{"campaigns", "proposals", "crashes"}, set.Name):
@@ -143,7 +143,7 @@ func (f *finder) noteUnused(set *flag.Flag) {
 	}
 }
 
-func (f *finder) setWeather(text string) error {
+func (f *findCommand) setWeather(text string) error {
 	f.world.Weather = nil
 	for name := range strings.SplitSeq(text, ",") {
 		h, err := schedule.ParseHostility(name)
@@ -155,7 +155,7 @@ func (f *finder) setWeather(text string) error {
 	return nil
 }
 
-func (f *finder) setSurprises(text string) error {
+func (f *findCommand) setSurprises(text string) error {
 	f.world.Surprises = nil
 	for each := range strings.SplitSeq(text, ",") {
 		oneIn, err := strconv.ParseUint(each, 10, 32)
@@ -168,7 +168,7 @@ func (f *finder) setSurprises(text string) error {
 }
 
 // prepareWorld applies -from and -config, in whatever order they were given, and checks the numbers.
-func (f *finder) prepareWorld(ctx context.Context) error {
+func (f *findCommand) prepareWorld(ctx context.Context) error {
 	if f.from != "" {
 		if err := f.continueFrom(ctx, f.from); err != nil {
 			return err
@@ -184,14 +184,14 @@ func (f *finder) prepareWorld(ctx context.Context) error {
 	if err := f.world.Validate(); err != nil {
 		return usageError("%v", err)
 	}
-	small := f.explorer.small
+	small := f.exhaustive.world
 	for _, number := range []struct {
 		flag            string
 		value, min, max int64
 	}{
 		{"runs", int64(f.search.Runs), 1, runsMax},
 		{"cores", int64(f.search.Workers), 0, coresMax},
-		{"depth", int64(f.explorer.depth), 0, history.EventsMax},
+		{"depth", int64(f.exhaustive.depth), 0, history.EventsMax},
 		{"campaigns", int64(small.Campaigns), 0, history.EventsMax},
 		{"proposals", int64(small.Proposals), 0, history.EventsMax},
 		{"crashes", int64(small.Crashes), 0, history.EventsMax},
@@ -201,7 +201,7 @@ func (f *finder) prepareWorld(ctx context.Context) error {
 		}
 	}
 	switch {
-	case f.explorer.depth > 0 && (f.search.Shards > 1 || f.save != "" || f.resume):
+	case f.exhaustive.depth > 0 && (f.search.Shards > 1 || f.saveFile != "" || f.resume):
 		return usageError("-depth can't be combined with -shard, -save or -resume, which are for random runs")
 	case f.from == "" || f.config == "":
 		return nil
@@ -213,8 +213,8 @@ func (f *finder) prepareWorld(ctx context.Context) error {
 }
 
 // continueFrom lets all runs continue from the end of a script or a saved run.
-func (f *finder) continueFrom(ctx context.Context, name string) error {
-	file, err := player{stdin: f.stdin, stderr: f.stderr}.read(ctx, name)
+func (f *findCommand) continueFrom(ctx context.Context, name string) error {
+	file, err := playCommand{stdin: f.stdin, stderr: f.stderr}.readScript(ctx, name)
 	if err != nil {
 		return err
 	}
@@ -235,7 +235,7 @@ func (f *finder) continueFrom(ctx context.Context, name string) error {
 	return nil
 }
 
-// withSettings returns a configuration with some settings replaced.
+// withSettings returns config with the name=value pairs in settings applied.
 func withSettings(config core.Config, settings string) (core.Config, error) {
 	replaced := map[string]bool{}
 	for _, each := range strings.Fields(settings) {
@@ -254,7 +254,7 @@ func withSettings(config core.Config, settings string) (core.Config, error) {
 	return file.Config, nil
 }
 
-func (f *finder) setShard(text string) error {
+func (f *findCommand) setShard(text string) error {
 	i, n, found := strings.Cut(text, "/")
 	shard, err1 := strconv.ParseUint(i, 10, 31)
 	shards, err2 := strconv.ParseUint(n, 10, 31)
@@ -269,60 +269,59 @@ func (f *finder) setShard(text string) error {
 }
 
 // find searches, and prints a script for each condition that a run met.
-func (f *finder) find(ctx context.Context) error {
-	// Runs need hardly any memory, so with Go's usual setting its garbage collector would never rest.
+func (f *findCommand) find(ctx context.Context) error {
+	// The live heap is tiny, so with the default GOGC the garbage collector would run almost constantly.
 	const gcPercent = 800
 	defer debug.SetGCPercent(debug.SetGCPercent(gcPercent))
 	f.search.World = f.world
 	for _, c := range f.conditions {
 		f.search.Goals = append(f.search.Goals, find.When(c))
 	}
-	bar := newProgress("find", f.stderr)
-	keeper, err := f.keeper()
+	bar := newProgressLine("find", f.stderr)
+	checkpoints, err := f.newCheckpointer()
 	if err != nil {
 		return err
 	}
-	keeper.note = func(err error) {
-		bar.end()
+	checkpoints.warn = func(err error) {
+		bar.clear()
 		fmt.Fprintf(f.stderr, "note: the results are not saved: %v\n", err)
 	}
-	if err := keeper.save(); err != nil {
-		return err // rather than after hours
+	if err := checkpoints.save(); err != nil {
+		return err // Fail early if the file is not writable.
 	}
 	start := time.Now()
-	before := keeper.results.Seconds
+	before := checkpoints.results.Seconds
 	seconds := func() float64 { return before + time.Since(start).Seconds() }
 	f.search.Progress = func(r find.Result) {
-		bar.tell("run %d of %d", r.Done, f.search.Runs)
-		keeper.update(r, seconds())
+		bar.update("run %d of %d", r.Done, f.search.Runs)
+		checkpoints.update(r, seconds())
 	}
-	result, err := f.search.Run(ctx, keeper.results.soFar())
+	result, err := f.search.Run(ctx, checkpoints.results.progress())
 	if err != nil {
-		bar.end()
+		bar.clear()
 		return err
 	}
-	keeper.results.set(result, seconds())
-	return f.finish(ctx, keeper, bar)
+	checkpoints.results.setProgress(result, seconds())
+	return f.finish(ctx, checkpoints, bar)
 }
 
 // finish shrinks, prints and saves the runs that were found, also after an interrupt.
-func (f *finder) finish(ctx context.Context, k *keeper, bar *progress) error {
-	k.results.Over = ctx.Err() == nil
-	k.saveOrNote() // because shrinking can take long
+func (f *findCommand) finish(ctx context.Context, k *checkpointer, bar *progressLine) error {
+	k.results.Finished = ctx.Err() == nil
+	k.saveOrWarn() // because shrinking can take long
 	err := f.shrink(ctx, k.results.Found, bar)
-	bar.end()
-	said := f.report(k.results)
+	bar.clear()
+	reportErr := f.report(k.results)
 	if err = errors.Join(err, k.save()); ctx.Err() != nil {
 		return errors.Join(errInterrupted, err)
 	}
-	return cmp.Or(err, said)
+	return cmp.Or(err, reportErr)
 }
 
-// shrink adds the scripts of the runs that were found. If ctx is cancelled, they are as short as
-// they could be made by then.
-func (f *finder) shrink(ctx context.Context, list []foundRun, bar *progress) (err error) {
-	if ctx.Err() != nil { // A run that was found just before should not have all its events.
-		after, stop := context.WithTimeout(context.WithoutCancel(ctx), windUpTimeout)
+// shrink minimises each run in list and sets its Script. If ctx is cancelled, it keeps the shortest version so far.
+func (f *findCommand) shrink(ctx context.Context, list []foundRun, bar *progressLine) (err error) {
+	if ctx.Err() != nil { // After an interrupt, still shrink for a short time.
+		after, stop := context.WithTimeout(context.WithoutCancel(ctx), cleanupTimeout)
 		defer stop()
 		ctx = after
 	}
@@ -330,8 +329,8 @@ func (f *finder) shrink(ctx context.Context, list []foundRun, bar *progress) (er
 		if each.Seed == 0 {
 			continue
 		}
-		w, failed := f.world.ShrinkContext(ctx, find.When(f.conditions[i]), each.found(), func(events int) {
-			bar.tell("run %d, shrunk from %d events to %d", each.Seed, each.Events, min(events, each.Events))
+		w, failed := f.world.ShrinkContext(ctx, find.When(f.conditions[i]), each.toFound(), func(events int) {
+			bar.update("run %d, shrunk from %d events to %d", each.Seed, each.Events, min(events, each.Events))
 		})
 		if failed != nil {
 			err = errors.Join(err, fmt.Errorf("run %d: %w", each.Seed, failed))

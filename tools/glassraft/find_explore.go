@@ -9,34 +9,34 @@ import (
 	"glassraft/core/find"
 )
 
-// explorer holds the flags of the exhaustive search.
-type explorer struct {
+// exhaustiveFlags holds the flags of the exhaustive search.
+type exhaustiveFlags struct {
 	depth int // 0: no exhaustive search
-	small find.Small
+	world find.Small
 }
 
-func (x *explorer) declare(flags *flag.FlagSet) {
+func (x *exhaustiveFlags) register(flags *flag.FlagSet) {
 	flags.IntVar(&x.depth, "depth", 0, "instead of random runs, try every order of up to this `number` of events, and visit equal states once")
-	flags.IntVar(&x.small.Campaigns, "campaigns", 1, "with -depth: highest `number` of elections that each node starts")
-	flags.IntVar(&x.small.Proposals, "proposals", 1, "with -depth: highest `number` of writes")
-	flags.IntVar(&x.small.Crashes, "crashes", 0, "with -depth: highest `number` of crashes")
+	flags.IntVar(&x.world.Campaigns, "campaigns", 1, "with -depth: highest `number` of elections that each node starts")
+	flags.IntVar(&x.world.Proposals, "proposals", 1, "with -depth: highest `number` of writes")
+	flags.IntVar(&x.world.Crashes, "crashes", 0, "with -depth: highest `number` of crashes")
 }
 
 // explore does the exhaustive search and prints the shortest run in which the condition holds.
-func (f *finder) explore(ctx context.Context) error {
+func (f *findCommand) explore(ctx context.Context) error {
 	if len(f.conditions) != 1 {
 		return usageError("-depth takes one condition")
 	}
-	small := f.explorer.small
+	small := f.exhaustive.world
 	small.Config, small.Begin, small.Nodes = f.world.Config, f.world.Begin, f.world.Nodes
-	result, err := small.Explore(ctx, find.When(f.conditions[0]), f.explorer.depth, func(r find.Explored) {
+	result, err := small.Explore(ctx, find.When(f.conditions[0]), f.exhaustive.depth, func(r find.Explored) {
 		fmt.Fprintf(f.stderr, "%s: %s\n", count(r.Depth, "event"), count(r.States, "state"))
 	})
 	gaps := result.Gap.Runs > 0 && f.conditions[0].AboutSafety()
 	if gaps {
 		fmt.Fprintf(f.stderr, "note: %v\n", result.Gap)
 	}
-	checked := asFarAsChecked(gaps)
+	checked := gapCaveat(gaps)
 	switch {
 	case err != nil:
 		return err
@@ -49,10 +49,10 @@ func (f *finder) explore(ctx context.Context) error {
 		} else {
 			fmt.Fprintf(f.stderr, "%v: after %s, and never after fewer\n", f.conditions[0], count(result.Depth, "event"))
 		}
-		if address := f.linkTo(text); address != "" {
+		if address := f.pageLink(text); address != "" {
 			fmt.Fprintln(f.stderr, address)
 		}
-		return cmp.Or(f.printScript(text), errSaid)
+		return cmp.Or(f.printScript(text), errReported)
 	case result.All:
 		fmt.Fprintf(f.stderr, "%v: never%s. These are all states that this world has.\n", f.conditions[0], checked)
 	default:

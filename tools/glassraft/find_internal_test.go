@@ -134,17 +134,17 @@ func TestFindNeverLosesARun(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			var out, errs strings.Builder
-			f := finder{stdout: &out, stderr: &errs, world: find.Usual()}
+			f := findCommand{stdout: &out, stderr: &errs, world: find.Usual()}
 			for _, text := range []string{"split-votes = 30", "leaders = 2"} {
 				c, err := script.ParseCondition(text)
 				require.NoError(t, err)
 				f.conditions = append(f.conditions, c)
 			}
-			k, err := f.keeper()
+			k, err := f.newCheckpointer()
 			require.NoError(t, err)
-			k.name, k.note = row.file, func(error) {}
-			k.results.set(find.Result{Done: 29, Found: []find.Found{{}, {Seed: 29, Events: 220}}}, 1)
-			require.ErrorIs(t, f.finish(row.ctx, k, newProgress("find", &errs)), row.want)
+			k.file, k.warn = row.file, func(error) {}
+			k.results.setProgress(find.Result{Done: 29, Found: []find.Found{{}, {Seed: 29, Events: 220}}}, 1)
+			require.ErrorIs(t, f.finish(row.ctx, k, newProgressLine("find", &errs)), row.want)
 			file, err := script.Parse(out.String())
 			require.NoError(t, err)
 			result, err := script.Run(file)
@@ -163,8 +163,8 @@ func TestFindNeverLosesARun(t *testing.T) {
 // The file of a search that was killed may name a run that it does not hold yet.
 func TestMergeSaysThatARunIsMissing(t *testing.T) {
 	t.Parallel()
-	r := results{Version: resultsVersion, Conditions: []string{"leaders = 2"}, Shards: 1, Found: []foundRun{{Seed: 29, Events: 220}}}
-	line, err := r.line()
+	r := shardResults{Version: resultsVersion, Conditions: []string{"leaders = 2"}, Shards: 1, Found: []foundRun{{Seed: 29, Events: 220}}}
+	line, err := r.marshalLine()
 	require.NoError(t, err)
 	file := filepath.Join(t.TempDir(), "a.ndjson")
 	require.NoError(t, os.WriteFile(file, line, 0o644))
@@ -177,21 +177,21 @@ func TestMergeSaysThatARunIsMissing(t *testing.T) {
 // Of runs with the same length, one search takes the first, so merged shards must, too.
 func TestMergeTakesTheLowestSeed(t *testing.T) {
 	t.Parallel()
-	shards := map[int]results{}
+	shards := map[int]shardResults{}
 	for shard, seed := range []uint64{3, 1, 2} {
-		shards[shard] = results{Conditions: []string{"up = 3"}, Shortest: true, Shards: 3, Shard: shard, Over: true, Found: []foundRun{{Seed: seed, Events: 1}}}
+		shards[shard] = shardResults{Conditions: []string{"up = 3"}, Shortest: true, Shards: 3, Shard: shard, Finished: true, Found: []foundRun{{Seed: seed, Events: 1}}}
 	}
-	f := finder{}
-	require.Equal(t, uint64(1), f.merged(shards[0], shards).Found[0].Seed)
+	f := findCommand{}
+	require.Equal(t, uint64(1), f.combineShards(shards[0], shards).Found[0].Seed)
 }
 
 // During a search, the user must hear once that the results cannot be saved.
 func TestKeeperNotesAFailedSave(t *testing.T) {
 	t.Parallel()
 	notes := 0
-	k := keeper{name: filepath.Join(t.TempDir(), "none", "a.ndjson"), note: func(error) { notes++ }}
+	k := checkpointer{file: filepath.Join(t.TempDir(), "none", "a.ndjson"), warn: func(error) { notes++ }}
 	k.update(find.Result{}, 1)
-	k.saveOrNote()
+	k.saveOrWarn()
 	require.Equal(t, 1, notes)
 	require.Error(t, k.save())
 }
@@ -220,7 +220,7 @@ func TestFindFrom(t *testing.T) {
 			require.Contains(t, errs, row.want)
 		})
 	}
-	f := finder{stdin: strings.NewReader(led), world: find.Usual(), from: "-", config: "seed=5"}
+	f := findCommand{stdin: strings.NewReader(led), world: find.Usual(), from: "-", config: "seed=5"}
 	f.search.Runs = 1
 	require.NoError(t, f.prepareWorld(t.Context()))
 	require.NotEmpty(t, f.world.Begin)
@@ -242,7 +242,7 @@ func TestShardsMakeUpTheWholeSearch(t *testing.T) {
 	whole, err := readResults(search("whole"))
 	require.NoError(t, err)
 	files := []string{search("a", "-shard", "0/3"), search("b", "-shard", "1/3"), search("c", "-shard", "2/3")}
-	shards := map[int]results{}
+	shards := map[int]shardResults{}
 	for _, file := range files {
 		list, err := readResults(file)
 		require.NoError(t, err)
@@ -251,8 +251,8 @@ func TestShardsMakeUpTheWholeSearch(t *testing.T) {
 		require.Equal(t, 4, list[0].Runs)
 	}
 	var notes strings.Builder
-	f := finder{stderr: &notes}
-	merged := f.merged(shards[0], shards)
+	f := findCommand{stderr: &notes}
+	merged := f.combineShards(shards[0], shards)
 	require.Empty(t, notes.String())
 	require.Equal(t, 12, merged.Runs)
 	require.Equal(t, whole[0].Events, merged.Events)
@@ -280,8 +280,8 @@ func TestResumeContinues(t *testing.T) {
 	require.NoError(t, err)
 
 	half := whole[0]
-	half.Done, half.Runs, half.Over = 5, 5, false
-	line, err := half.line()
+	half.Done, half.Runs, half.Finished = 5, 5, false
+	line, err := half.marshalLine()
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(file, line, 0o644))
 	status, _, errs = found(t, append([]string{"-runs", "8"}, args...)...)

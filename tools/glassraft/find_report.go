@@ -14,8 +14,8 @@ import (
 )
 
 // report prints the scripts of the runs that were found, and a summary to stderr. It returns
-// errSaid if there are any, which leads to exit status 1.
-func (f *finder) report(r results) error {
+// errReported if there are any, which leads to exit status 1.
+func (f *findCommand) report(r shardResults) error {
 	rate := ""
 	if r.Seconds > 0 {
 		rate = fmt.Sprintf(" in %.1f s, %.0f a second", r.Seconds, float64(r.Events)/r.Seconds)
@@ -23,8 +23,8 @@ func (f *finder) report(r results) error {
 	fmt.Fprintf(f.stderr, "%s with %s%s\n", count(r.Runs, "run"), count(r.Events, "event"), rate)
 	fmt.Fprint(f.stderr, find.Coverage(r.Coverage))
 	var gaps []find.Gap
-	if slices.ContainsFunc(r.Conditions, aboutSafety) {
-		gaps = r.soFar().Gaps()
+	if slices.ContainsFunc(r.Conditions, isAboutSafety) {
+		gaps = r.progress().Gaps()
 	}
 	for _, gap := range gaps {
 		fmt.Fprintf(f.stderr, "note: %v\n", gap)
@@ -32,11 +32,11 @@ func (f *finder) report(r results) error {
 	found, printed := false, false
 	for i, each := range r.Found {
 		switch {
-		case each.Seed == 0 && r.Over && r.Runs == 0:
+		case each.Seed == 0 && r.Finished && r.Runs == 0:
 			fmt.Fprintf(f.stderr, "%s: not searched, because this shard has no runs\n", r.Conditions[i])
 			continue
-		case each.Seed == 0 && r.Over:
-			fmt.Fprintf(f.stderr, "%s: never%s\n", r.Conditions[i], asFarAsChecked(len(gaps) > 0 && aboutSafety(r.Conditions[i])))
+		case each.Seed == 0 && r.Finished:
+			fmt.Fprintf(f.stderr, "%s: never%s\n", r.Conditions[i], gapCaveat(len(gaps) > 0 && isAboutSafety(r.Conditions[i])))
 			continue
 		case each.Seed == 0:
 			fmt.Fprintf(f.stderr, "%s: not yet\n", r.Conditions[i])
@@ -58,32 +58,32 @@ func (f *finder) report(r results) error {
 		if err := f.printScript(each.Script); err != nil {
 			return err
 		}
-		if address := f.linkTo(each.Script); address != "" {
+		if address := f.pageLink(each.Script); address != "" {
 			fmt.Fprintf(f.stderr, "%s\n", address)
 		}
 	}
 	if found {
-		return errSaid
+		return errReported
 	}
 	return nil
 }
 
-// aboutSafety reports whether the result for a condition may depend on the checks.
-func aboutSafety(condition string) bool {
+// isAboutSafety reports whether a condition's result may depend on the safety checks.
+func isAboutSafety(condition string) bool {
 	c, err := script.ParseCondition(condition)
 	return err != nil || c.AboutSafety()
 }
 
-// asFarAsChecked returns the words that qualify a "never" if a check was off or undecided.
-func asFarAsChecked(gaps bool) string {
+// gapCaveat returns the caveat to print after "never" if a safety check was off or undecided.
+func gapCaveat(gaps bool) string {
 	if gaps {
 		return ", as far as it was checked"
 	}
 	return ""
 }
 
-// printScript prints a script. If that fails, the exit status must not say that a run is there.
-func (f *finder) printScript(text string) error {
+// printScript prints a script. A write error leads to exit status 2, because status 1 would mean that a run was delivered.
+func (f *findCommand) printScript(text string) error {
 	if _, err := fmt.Fprint(f.stdout, text); err != nil {
 		return usageError("the script could not be printed: %v", err)
 	}
@@ -98,8 +98,8 @@ func count(n int, one string) string {
 	return fmt.Sprintf("%d %ss", n, one)
 }
 
-// linkTo returns a link that opens the run on the page; "" if the run is too long for one.
-func (f *finder) linkTo(text string) string {
+// pageLink returns a link that opens the run on the page; "" if the run is too long for one.
+func (f *findCommand) pageLink(text string) string {
 	file, err := script.Parse(text)
 	if err != nil {
 		return ""
@@ -115,16 +115,16 @@ func (f *finder) linkTo(text string) string {
 	if err != nil {
 		return ""
 	}
-	return f.page + "#" + fragment
+	return f.pageAddress + "#" + fragment
 }
 
 // merge reports the results of several shards as those of one search.
-func (f *finder) merge(files []string) error {
+func (f *findCommand) merge(files []string) error {
 	if len(files) == 0 {
 		return usageError("-merge: no file: want those that -save has written")
 	}
-	shards := map[int]results{}
-	var first results
+	shards := map[int]shardResults{}
+	var first shardResults
 	for _, name := range files {
 		list, err := readResults(name)
 		if err != nil {
@@ -134,7 +134,7 @@ func (f *finder) merge(files []string) error {
 			if len(shards) == 0 {
 				first = r
 			}
-			if !r.sameSearch(first) {
+			if !r.isSameSearch(first) {
 				return usageError("%s holds the results of another search than %s", name, files[0])
 			}
 			if r.Done >= shards[r.Shard].Done {
@@ -142,24 +142,24 @@ func (f *finder) merge(files []string) error {
 			}
 		}
 	}
-	return f.report(f.merged(first, shards))
+	return f.report(f.combineShards(first, shards))
 }
 
-// merged adds the results of the shards. It notes shards that are missing or not at their end.
-func (f *finder) merged(first results, shards map[int]results) results {
+// combineShards returns the combined results of all shards. It warns about shards that are missing or unfinished.
+func (f *findCommand) combineShards(first shardResults, shards map[int]shardResults) shardResults {
 	total := first
-	total.Runs, total.Events, total.Seconds, total.Over = 0, 0, 0, true
+	total.Runs, total.Events, total.Seconds, total.Finished = 0, 0, 0, true
 	total.Coverage, total.Found = map[string]int{}, make([]foundRun, len(first.Conditions))
 	var missing []string
 	for shard := range first.Shards {
 		r, is := shards[shard]
 		if !is {
 			missing = append(missing, fmt.Sprintf("%d/%d", shard, first.Shards))
-			total.Over = false
+			total.Finished = false
 			continue
 		}
-		if !r.Over {
-			total.Over = false
+		if !r.Finished {
+			total.Finished = false
 			fmt.Fprintf(f.stderr, "note: shard %d/%d has done its runs only up to %d of %d\n", shard, r.Shards, r.Done, r.Total)
 		}
 		total.Runs += r.Runs
@@ -167,7 +167,7 @@ func (f *finder) merged(first results, shards map[int]results) results {
 		total.Seconds = max(total.Seconds, r.Seconds) // the shards ran at the same time
 		find.Coverage(total.Coverage).Add(r.Coverage)
 		for i, each := range r.Found {
-			if each.found().Better(total.Found[i].found(), r.Shortest) {
+			if each.toFound().Better(total.Found[i].toFound(), r.Shortest) {
 				total.Found[i] = each
 			}
 		}

@@ -16,10 +16,10 @@ import (
 	"glassraft/core/find"
 )
 
-// results is what find saves: one line of JSON for each shard.
-type results struct {
+// shardResults is the saved state of one shard of a search. A file holds one line of JSON for each shard.
+type shardResults struct {
 	Version int `json:"glassraftFind"` // resultsVersion
-	// These say what was searched. Only results in which they are equal can be merged.
+	// These fields identify the search. Results can only be merged if all of them are equal.
 	World      string   `json:"world"`
 	Conditions []string `json:"conditions"`
 	Total      int      `json:"total"` // runs of all shards together
@@ -27,15 +27,15 @@ type results struct {
 	Shards     int      `json:"shards"`
 
 	Shard    int            `json:"shard"`
-	Done     int            `json:"done"` // all runs of this shard up to this one were done
-	Over     bool           `json:"over"` // the search of this shard has ended
+	Done     int            `json:"done"` // the shard has completed all its runs up to this number
+	Finished bool           `json:"over"` // the search of this shard has ended
 	Runs     int            `json:"runs"`
 	Events   int            `json:"events"`
 	Seconds  float64        `json:"seconds"`
-	Coverage map[string]int `json:"coverage"` // in how many runs each thing happened
+	Coverage map[string]int `json:"coverage"` // number of runs in which each situation occurred
 	Found    []foundRun     `json:"found"`    // for each condition
 
-	Sum string `json:"crc32"` // of the line with an empty Sum
+	Checksum string `json:"crc32"` // of the line with an empty Checksum
 }
 
 const resultsVersion = 1
@@ -50,20 +50,20 @@ type foundRun struct {
 	Script string `json:"script,omitempty"` // the shrunk run
 }
 
-func (r foundRun) found() find.Found { return find.Found{Seed: r.Seed, Events: r.Events} }
+func (r foundRun) toFound() find.Found { return find.Found{Seed: r.Seed, Events: r.Events} }
 
-// soFar returns the part that a search continues from.
-func (r results) soFar() find.Result {
+// progress returns the progress from which find.Search.Run resumes.
+func (r shardResults) progress() find.Result {
 	from := find.Result{Done: r.Done, Runs: r.Runs, Events: r.Events, Coverage: r.Coverage}
 	if from.Coverage != nil {
 		for _, each := range r.Found {
-			from.Found = append(from.Found, each.found())
+			from.Found = append(from.Found, each.toFound())
 		}
 	}
 	return from
 }
 
-func (r *results) set(from find.Result, seconds float64) {
+func (r *shardResults) setProgress(from find.Result, seconds float64) {
 	r.Done, r.Runs, r.Events, r.Coverage, r.Seconds = from.Done, from.Runs, from.Events, from.Coverage, seconds
 	for i, each := range from.Found {
 		if r.Found[i].Seed != each.Seed {
@@ -72,20 +72,20 @@ func (r *results) set(from find.Result, seconds float64) {
 	}
 }
 
-// line returns the results as a line of JSON.
-func (r results) line() ([]byte, error) {
-	r.Sum = ""
+// marshalLine returns the results as a line of JSON.
+func (r shardResults) marshalLine() ([]byte, error) {
+	r.Checksum = ""
 	text, err := json.Marshal(r)
 	if err != nil {
 		return nil, err
 	}
-	r.Sum = fmt.Sprintf("%08x", crc32.ChecksumIEEE(text))
+	r.Checksum = fmt.Sprintf("%08x", crc32.ChecksumIEEE(text))
 	text, err = json.Marshal(r)
 	return append(text, '\n'), err
 }
 
-// readResults reads all lines of a file. Its errors name the line.
-func readResults(name string) ([]results, error) {
+// readResults reads and validates a file of results. Its errors include the line number.
+func readResults(name string) ([]shardResults, error) {
 	file, err := os.Open(name)
 	if err != nil {
 		return nil, err
@@ -98,21 +98,21 @@ func readResults(name string) ([]results, error) {
 	if len(text) > resultsBytesMax {
 		return nil, fmt.Errorf("%s: too large for the results of a search (legal: up to %d MiB; give each shard a file of its own)", name, resultsBytesMax>>20)
 	}
-	var list []results
+	var list []shardResults
 	for line := range bytes.SplitSeq(bytes.TrimSuffix(text, []byte("\n")), []byte("\n")) {
 		i := len(list)
-		var r results
+		var r shardResults
 		if err := json.Unmarshal(line, &r); err != nil {
 			return nil, fmt.Errorf("%s:%d: damaged results: %w", name, i+1, err)
 		}
 		if r.Version != resultsVersion {
 			return nil, fmt.Errorf("%s:%d: results of version %d (this program reads version %d)", name, i+1, r.Version, resultsVersion)
 		}
-		again, err := r.line()
+		again, err := r.marshalLine()
 		if err != nil || !bytes.Equal(bytes.TrimSuffix(again, []byte("\n")), line) {
-			return nil, fmt.Errorf("%s:%d: damaged results: the checksum is not %s", name, i+1, r.Sum)
+			return nil, fmt.Errorf("%s:%d: damaged results: the checksum is not %s", name, i+1, r.Checksum)
 		}
-		if !r.possible() {
+		if !r.isConsistent() {
 			return nil, fmt.Errorf("%s:%d: damaged results: no search has these numbers", name, i+1)
 		}
 		list = append(list, r)
@@ -120,93 +120,93 @@ func readResults(name string) ([]results, error) {
 	return list, nil
 }
 
-// possible reports whether the numbers fit together. The checksum only guards against accidents.
-func (r results) possible() bool {
+// isConsistent reports whether the counters are consistent with each other. The checksum alone only detects accidental damage.
+func (r shardResults) isConsistent() bool {
 	return 0 <= r.Shard && r.Shard < r.Shards && r.Shards <= shardsMax && len(r.Found) == len(r.Conditions) &&
 		0 <= r.Runs && r.Runs <= r.Done && r.Events >= 0
 }
 
-// keeper saves the results of a search now and then.
-type keeper struct {
-	name    string // "" if nothing is saved
-	results results
-	saved   time.Time
-	note    func(error) // tells the user that a save during the search has failed
-	failed  bool        // the last one did, and the user knows
+// checkpointer saves the results of a running search periodically, so that it can be resumed.
+type checkpointer struct {
+	file    string // "" if nothing is saved
+	results shardResults
+	savedAt time.Time
+	warn    func(error) // tells the user that a save during the search has failed
+	failed  bool        // the last save failed, and the user has been warned
 }
 
-// keeper returns the keeper for a new search, or for one that continues.
-func (f *finder) keeper() (*keeper, error) {
-	k := &keeper{name: f.save, saved: time.Now(), results: results{
+// newCheckpointer returns the checkpointer for this search. With -resume, it loads the saved results.
+func (f *findCommand) newCheckpointer() (*checkpointer, error) {
+	k := &checkpointer{file: f.saveFile, savedAt: time.Now(), results: shardResults{
 		Version: resultsVersion, World: f.world.String(), Total: f.search.Runs, Shortest: f.search.Shortest,
 		Shards: max(f.search.Shards, 1), Shard: f.search.Shard, Found: make([]foundRun, len(f.conditions)),
 	}}
 	for _, c := range f.conditions {
 		k.results.Conditions = append(k.results.Conditions, c.String())
 	}
-	_, err := os.Stat(f.save)
+	_, err := os.Stat(f.saveFile)
 	switch {
-	case f.resume && f.save == "":
+	case f.resume && f.saveFile == "":
 		return nil, usageError("-resume needs -save with the file to continue from")
-	case f.save == "" || errors.Is(err, os.ErrNotExist):
-		return k, nil // -resume in a script works from the first start on
+	case f.saveFile == "" || errors.Is(err, os.ErrNotExist):
+		return k, nil // A batch job can pass -resume on its first start, too.
 	case !f.resume:
-		return nil, usageError("-save %s: the file exists (-resume continues from it)", f.save)
+		return nil, usageError("-save %s: the file exists (-resume continues from it)", f.saveFile)
 	}
-	list, err := readResults(f.save)
+	list, err := readResults(f.saveFile)
 	if err != nil {
 		return nil, usageError("%v; nothing was changed", err)
 	}
-	if len(list) != 1 || !list[0].sameSearch(k.results) || list[0].Shard != k.results.Shard {
+	if len(list) != 1 || !list[0].isSameSearch(k.results) || list[0].Shard != k.results.Shard {
 		return nil, usageError("%s holds the results of another search: %v, shard %d/%d of %d runs in %s; nothing was changed",
-			f.save, list[0].Conditions, list[0].Shard, list[0].Shards, list[0].Total, list[0].World)
+			f.saveFile, list[0].Conditions, list[0].Shard, list[0].Shards, list[0].Total, list[0].World)
 	}
 	k.results = list[0]
 	return k, nil
 }
 
-// sameSearch reports whether both are results of the same search, though perhaps of other shards.
-func (r results) sameSearch(other results) bool {
+// isSameSearch reports whether both are results of the same search, though perhaps of other shards.
+func (r shardResults) isSameSearch(other shardResults) bool {
 	return r.World == other.World && r.Total == other.Total && r.Shortest == other.Shortest && r.Shards == other.Shards &&
 		slices.Equal(r.Conditions, other.Conditions)
 }
 
 // update records a new state of the search. It saves it every few seconds.
-func (k *keeper) update(r find.Result, seconds float64) {
+func (k *checkpointer) update(r find.Result, seconds float64) {
 	const every = 5 * time.Second
-	if time.Since(k.saved) < every {
+	if time.Since(k.savedAt) < every {
 		return
 	}
-	k.results.set(r, seconds)
-	k.saveOrNote()
+	k.results.setProgress(r, seconds)
+	k.saveOrWarn()
 }
 
-// saveOrNote saves while the search goes on, because the next save may work again.
-func (k *keeper) saveOrNote() {
+// saveOrWarn saves the results. A failure only causes a warning, because the next attempt may succeed.
+func (k *checkpointer) saveOrWarn() {
 	err := k.save()
 	if err != nil && !k.failed {
-		k.note(err)
+		k.warn(err)
 	}
 	k.failed = err != nil
 }
 
-// save replaces the file by the newest results. The file is whole at every moment.
-func (k *keeper) save() error {
-	k.saved = time.Now()
-	if k.name == "" {
+// save writes the current results to the file atomically.
+func (k *checkpointer) save() error {
+	k.savedAt = time.Now()
+	if k.file == "" {
 		return nil
 	}
-	line, err := k.results.line()
+	line, err := k.results.marshalLine()
 	if err != nil {
 		return err
 	}
-	if _, err := os.Stat(k.name); errors.Is(err, os.ErrNotExist) {
-		return createFile(k.name, line)
+	if _, err := os.Stat(k.file); errors.Is(err, os.ErrNotExist) {
+		return createFile(k.file, line)
 	}
-	return replaceFile(k.name, string(line))
+	return replaceFile(k.file, string(line))
 }
 
-// createFile writes a new file, which has its whole content from the first moment on.
+// createFile creates a file atomically: it writes a temporary file and renames it.
 func createFile(name string, content []byte) error {
 	// Not os.CreateTemp, because only the owner could read that file.
 	unfinished := filepath.Join(filepath.Dir(name), "."+filepath.Base(name)+"."+rand.Text())

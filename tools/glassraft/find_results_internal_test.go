@@ -19,14 +19,14 @@ func TestFindRefusesHugeResults(t *testing.T) {
 // These have a valid checksum.
 func TestFindRefusesImpossibleResults(t *testing.T) {
 	t.Parallel()
-	for name, r := range map[string]results{
+	for name, r := range map[string]shardResults{
 		"billions of shards":        {Shards: 2_000_000_000},
 		"no shards":                 {},
 		"more runs than conditions": {Shards: 1, Found: make([]foundRun, 1)},
 		"fewer than no runs":        {Shards: 1, Runs: -1},
 	} {
 		r.Version = resultsVersion
-		line, err := r.line()
+		line, err := r.marshalLine()
 		require.NoError(t, err)
 		status, _, errs := found(t, "-merge", written(t, string(line)))
 		require.Equal(t, statusUsage, status, name)

@@ -9,8 +9,8 @@ import (
 	"unicode/utf8"
 )
 
-// example is a command line, without the program's name, and what it does.
-type example struct{ command, does string }
+// example is a sample command line for the help, without the program's name.
+type example struct{ command, description string }
 
 func printHelp(w io.Writer) {
 	fmt.Fprintf(w, "Glassraft shows the real etcd/raft library at work.\n\nusage: %s SUBCOMMAND [flags]\n\n", programName())
@@ -25,9 +25,9 @@ func (s subcommand) printUsage(w io.Writer, flags *flag.FlagSet) {
 	fmt.Fprintf(&b, "glassraft %s: %s\n\nusage: %s %s\n\nExamples:\n", s.name, s.summary, programName(),
 		strings.TrimSpace(s.name+" [flags] "+s.arguments))
 	for _, e := range s.examples {
-		fmt.Fprintf(&b, "  glassraft %s\n      %s\n", e.command, e.does)
+		fmt.Fprintf(&b, "  glassraft %s\n      %s\n", e.command, e.description)
 	}
-	for i, f := range s.ordered(flags) {
+	for i, f := range s.orderedFlags(flags) {
 		if i == 0 {
 			b.WriteString("\nFlags:\n")
 		}
@@ -40,17 +40,17 @@ func (s subcommand) printUsage(w io.Writer, flags *flag.FlagSet) {
 	if s.details != "" {
 		b.WriteString("\n" + s.details)
 	}
-	fmt.Fprint(w, wrapped(b.String()))
+	fmt.Fprint(w, wrapText(b.String()))
 }
 
-// ordered returns the flags in the order of the help.
-func (s subcommand) ordered(flags *flag.FlagSet) []*flag.Flag {
+// orderedFlags returns the flags in the order of the help.
+func (s subcommand) orderedFlags(flags *flag.FlagSet) []*flag.Flag {
 	var list []*flag.Flag
-	for _, name := range s.first {
+	for _, name := range s.flagOrder {
 		list = append(list, flags.Lookup(name))
 	}
 	flags.VisitAll(func(f *flag.Flag) {
-		if !slices.Contains(s.first, f.Name) {
+		if !slices.Contains(s.flagOrder, f.Name) {
 			list = append(list, f)
 		}
 	})
@@ -60,8 +60,8 @@ func (s subcommand) ordered(flags *flag.FlagSet) []*flag.Flag {
 // columnsMax is the width of wrapped text.
 const columnsMax = 100
 
-// wrapped breaks long lines between words. The new lines are indented like the one that they continue.
-func wrapped(text string) string {
+// wrapText breaks long lines between words. The new lines are indented like the one that they continue.
+func wrapText(text string) string {
 	var b strings.Builder
 	for line := range strings.Lines(text) {
 		words := strings.TrimLeft(line, " ")

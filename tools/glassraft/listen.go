@@ -13,15 +13,15 @@ import (
 const (
 	defaultAddress = "127.0.0.1:8080"
 
-	// nearPorts is how many ports after the default one serve tries. They are always the same, because a browser keeps runs
-	// and settings for each port separately.
-	nearPorts = 9
+	// fallbackPorts is the number of ports after the default that serve tries. A random port would be worse, because a
+	// browser stores runs and settings separately for each port.
+	fallbackPorts = 9
 
-	// busyOnWindows is what Windows reports instead of syscall.EADDRINUSE (WSAEADDRINUSE).
-	busyOnWindows = syscall.Errno(10048)
+	// errAddrInUseWindows is WSAEADDRINUSE, which Windows returns instead of syscall.EADDRINUSE.
+	errAddrInUseWindows = syscall.Errno(10048)
 )
 
-// listen opens the port. If it is in use and the user didn't choose it, listen takes the next free one.
+// listen opens a TCP listener on address. If the port is in use and the user didn't choose it, listen tries the next ports.
 func listen(ctx context.Context, address string, chosen bool, stderr io.Writer) (net.Listener, error) {
 	host, port, err := net.SplitHostPort(address)
 	if err != nil {
@@ -29,8 +29,8 @@ func listen(ctx context.Context, address string, chosen bool, stderr io.Writer) 
 	}
 	var config net.ListenConfig
 	listener, err := config.Listen(ctx, "tcp", address)
-	if first, notNumber := strconv.Atoi(port); isBusy(err) && !chosen && notNumber == nil {
-		for near := first + 1; isBusy(err) && near <= first+nearPorts; near++ {
+	if first, notNumber := strconv.Atoi(port); isAddrInUse(err) && !chosen && notNumber == nil {
+		for near := first + 1; isAddrInUse(err) && near <= first+fallbackPorts; near++ {
 			listener, err = config.Listen(ctx, "tcp", net.JoinHostPort(host, strconv.Itoa(near)))
 		}
 		if err == nil {
@@ -38,7 +38,7 @@ func listen(ctx context.Context, address string, chosen bool, stderr io.Writer) 
 		}
 	}
 	switch {
-	case isBusy(err):
+	case isAddrInUse(err):
 		// The error of the net package only names a system call.
 		return nil, fmt.Errorf("%s is in use by another program; choose another port with -addr, such as -addr 127.0.0.1:0", address)
 	case err != nil:
@@ -47,8 +47,8 @@ func listen(ctx context.Context, address string, chosen bool, stderr io.Writer) 
 	return listener, nil
 }
 
-func isBusy(err error) bool {
-	return errors.Is(err, syscall.EADDRINUSE) || errors.Is(err, busyOnWindows)
+func isAddrInUse(err error) bool {
+	return errors.Is(err, syscall.EADDRINUSE) || errors.Is(err, errAddrInUseWindows)
 }
 
 // pageURL returns a URL that a browser on this machine can open, even if the server listens on all addresses.

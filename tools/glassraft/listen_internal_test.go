@@ -35,13 +35,13 @@ func TestListenTakesThePortAfterABusyOne(t *testing.T) {
 	require.Equal(t, address+" is in use by another program, so the page gets another port.\n", errs.String())
 	first, next := busy.Addr().(*net.TCPAddr).Port, listener.Addr().(*net.TCPAddr).Port
 	require.Greater(t, next, first)
-	require.LessOrEqual(t, next, first+nearPorts)
+	require.LessOrEqual(t, next, first+fallbackPorts)
 }
 
 func TestListenGivesUpAfterTheNearPorts(t *testing.T) {
 	t.Parallel()
 	const first = 20_000
-	for port := first; port <= first+nearPorts; port++ {
+	for port := first; port <= first+fallbackPorts; port++ {
 		if listener, err := net.Listen("tcp", fmt.Sprintf("127.0.0.1:%d", port)); err == nil {
 			defer listener.Close()
 		} // Otherwise, another program uses the port.

@@ -26,7 +26,7 @@ const logsDetails = `FILE is the log of a member of etcd 2.2 or later, as text o
 The report names the lines that prove each sentence. Nothing leaves this machine.
 `
 
-func prepareLogs(flags *flag.FlagSet) work {
+func prepareLogs(flags *flag.FlagSet) runFunc {
 	anonymous := flags.Bool("anonymous", false, "replace the names of members, hosts and files, to share the report")
 	play := flags.Bool("play", false, "instead of the report, print a script that repeats the election after the longest time without a leader")
 	term := flags.Uint64("term", 0, "with -play: repeat the election of the term with this `number`")
@@ -37,21 +37,21 @@ func prepareLogs(flags *flag.FlagSet) work {
 		case *term > 0 && !*play:
 			return usageError("-term %d without -play", *term)
 		}
-		var found collector
+		var found logCollector
 		for _, name := range files {
-			if err := unlessInterrupted(ctx, name, func() error { return found.add(name) }); err != nil {
+			if err := runInterruptibly(ctx, name, func() error { return found.add(name) }); err != nil {
 				return err
 			}
 		}
 		reader := logs.NewReader()
 		for _, s := range found.logs {
-			if err := unlessInterrupted(ctx, s.Name, func() error { reader.ReadAll([]logs.Source{s}); return nil }); err != nil {
+			if err := runInterruptibly(ctx, s.Name, func() error { reader.ReadAll([]logs.Source{s}); return nil }); err != nil {
 				return err
 			}
 		}
 		options := logs.Options{Anonymous: *anonymous}
 		if *play {
-			warn(stderr, reader.Missing(options))
+			printMissing(stderr, reader.Missing(options))
 			text, err := reader.Script(*term, options)
 			if err != nil {
 				return err
@@ -61,7 +61,7 @@ func prepareLogs(flags *flag.FlagSet) work {
 		}
 		reports, err := reader.Explain(options)
 		if errors.Is(err, logs.ErrNoRaft) {
-			warn(stderr, reader.Missing(options))
+			printMissing(stderr, reader.Missing(options))
 			return usageError("%v", err)
 		}
 		if err != nil {
@@ -71,22 +71,22 @@ func prepareLogs(flags *flag.FlagSet) work {
 	}
 }
 
-// warn prints what is missing where there is no report to say it.
-func warn(w io.Writer, missing []logs.Claim) {
+// printMissing prints the warnings about missing or unreadable logs. It is used when no report includes them.
+func printMissing(w io.Writer, missing []logs.Claim) {
 	for _, c := range missing {
 		fmt.Fprintln(w, c)
 	}
 }
 
-// collector finds the logs that the command line names.
-type collector struct {
+// logCollector finds the logs that the command line names.
+type logCollector struct {
 	logs []logs.Source
 	seen map[string]bool // files and folders, by their paths without symbolic links
 }
 
 // add adds a file, or all logs in a folder.
-func (f *collector) add(name string) error {
-	if name == standardInput {
+func (f *logCollector) add(name string) error {
+	if name == stdinArgument {
 		f.logs = append(f.logs, logs.Source{Name: "standard input", Open: func() (io.Reader, error) { return io.NopCloser(os.Stdin), nil }})
 		return nil
 	}
@@ -104,20 +104,20 @@ func (f *collector) add(name string) error {
 
 // addFolder adds the logs in a folder and in those below it. It follows symbolic links, because Kubernetes
 // fills /var/log/containers with them.
-func (f *collector) addFolder(folder string) {
-	if !f.isNew(folder) {
+func (f *logCollector) addFolder(folder string) {
+	if !f.markSeen(folder) {
 		return
 	}
 	entries, err := os.ReadDir(folder)
 	if err != nil {
-		f.addBroken(folder, err)
+		f.addUnreadable(folder, err)
 	}
 	for _, entry := range entries {
 		name := filepath.Join(folder, entry.Name())
 		info, err := os.Stat(name)
 		switch {
 		case err != nil:
-			f.addBroken(name, err)
+			f.addUnreadable(name, err)
 		case info.IsDir():
 			f.addFolder(name)
 		case info.Mode().IsRegular() && mayBeLog(name):
@@ -127,12 +127,12 @@ func (f *collector) addFolder(folder string) {
 }
 
 // addFile adds a file. A link in /var/log/containers leads to the newest part of a log, and the older parts are next to that.
-func (f *collector) addFile(name string) {
+func (f *logCollector) addFile(name string) {
 	target, err := os.Readlink(name)
 	if err == nil {
 		target, err = filepath.EvalSymlinks(name)
 	}
-	if err != nil { // It is no link.
+	if err != nil { // Not a symbolic link.
 		f.addLog(name)
 		return
 	}
@@ -146,26 +146,26 @@ func (f *collector) addFile(name string) {
 	}
 }
 
-func (f *collector) addLog(name string) {
-	if !f.isNew(name) {
+func (f *logCollector) addLog(name string) {
+	if !f.markSeen(name) {
 		return
 	}
 	f.logs = append(f.logs, logs.Source{Name: name, Open: func() (io.Reader, error) { return os.Open(name) }})
 }
 
-// addBroken lets the report say that something could not be read.
-func (f *collector) addBroken(name string, err error) {
+// addUnreadable adds a source that fails with err, so that the report mentions the file.
+func (f *logCollector) addUnreadable(name string, err error) {
 	f.logs = append(f.logs, logs.Source{Name: name, Open: func() (io.Reader, error) { return nil, err }})
 }
 
-// isNew reports whether a file or folder has not been seen yet. Links can lead to the same one twice, and in circles.
-func (f *collector) isNew(name string) bool {
+// markSeen marks a file or folder as seen, and reports whether it was new. Symbolic links can cause duplicates and cycles.
+func (f *logCollector) markSeen(name string) bool {
 	path, err := filepath.EvalSymlinks(name)
 	if err == nil {
 		path, err = filepath.Abs(path)
 	}
 	if err != nil {
-		return true // Reading it will tell why.
+		return true // The attempt to read it will report the error.
 	}
 	if f.seen[path] {
 		return false
@@ -177,8 +177,8 @@ func (f *collector) isNew(name string) bool {
 	return true
 }
 
-// headBytes is how much of a file mayBeLog reads.
-const headBytes = 4 << 10
+// sniffBytes is how much of a file mayBeLog reads.
+const sniffBytes = 4 << 10
 
 // mayBeLog reports whether a file in a folder is text, also packed with gzip or in UTF-16. Databases, journals and
 // programs have control characters near their beginning. A log may have zeros there: logrotate leaves them if it empties a
@@ -186,10 +186,10 @@ const headBytes = 4 << 10
 func mayBeLog(name string) bool {
 	file, err := os.Open(name)
 	if err != nil {
-		return true // Reading it will tell why.
+		return true // The attempt to read it will report the error.
 	}
 	defer file.Close()
-	head := make([]byte, headBytes)
+	head := make([]byte, sniffBytes)
 	n, _ := io.ReadFull(file, head)
 	head = head[:n]
 	for _, begin := range []string{"\x1f\x8b", "\xff\xfe", "\xfe\xff"} {

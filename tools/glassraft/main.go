@@ -12,8 +12,8 @@ import (
 // signal, for example while it waits for a pipe.
 const stopTimeout = 1800 * time.Millisecond
 
-// windUpTimeout is the part of stopTimeout that a subcommand may spend on work that is still worth finishing.
-const windUpTimeout = stopTimeout / 3
+// cleanupTimeout is the part of stopTimeout that a subcommand may spend on finishing its current work.
+const cleanupTimeout = stopTimeout / 3
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
@@ -30,8 +30,10 @@ func main() {
 		os.Exit(status)
 	case <-time.After(stopTimeout):
 	}
-	if len(os.Args) > 1 && os.Args[1] == "serve" {
-		os.Exit(statusOK) // A signal is the normal way to end serve.
+	// Exit without a message, because standard error may be the pipe that blocks.
+	var running subcommand
+	if len(os.Args) > 1 {
+		running, _ = lookupSubcommand(os.Args[1])
 	}
-	os.Exit(statusInterrupted) // Without a message, because standard error may be the pipe that blocks.
+	os.Exit(running.statusAfterSignal())
 }

@@ -34,18 +34,18 @@ The TLA+ specification can only follow runs in which every node that is named wa
 Exit status: 0 if the scripts do what they say, 1 if they don't or if something failed, 2 if a script or the command line cannot be understood (then nothing was run), 130 after an interrupt (then nothing more is printed or rewritten).
 `
 
-// standardInput is the argument that stands for standard input, as in other commands.
-const standardInput = "-"
+// stdinArgument is the argument that stands for standard input, as in other commands.
+const stdinArgument = "-"
 
-func preparePlay(flags *flag.FlagSet) work {
+func preparePlay(flags *flag.FlagSet) runFunc {
 	language := flags.Bool("language", false, "print the reference of the script language, or only the topics that the arguments name: a verb, a word of a condition, a break, config, or a section such as conditions")
 	words := flags.Bool("words", false, "print a lesson's texts as a form for translators to fill in; run nothing")
 	lesson := flags.Bool("lesson", false, "check lessons against their own runs and list the mistakes instead of printing the lessons")
 	why := flags.Bool("why", false, "explain each event below its output, in the same words as the page")
 	prose := flags.Bool("read", false, "print only the texts and questions, with their values filled in; with -why, also the explanations")
 	rewrite := flags.Bool("rewrite", false, "write the actual outputs into the files instead of printing them")
-	chosen := make([]*bool, len(forms))
-	for i, form := range forms {
+	chosen := make([]*bool, len(exportFormats))
+	for i, form := range exportFormats {
 		chosen[i] = flags.Bool(form.name, false, "instead of the script, print the run as "+form.summary)
 	}
 	return func(ctx context.Context, args []string, stdout, stderr io.Writer) error {
@@ -55,89 +55,89 @@ func preparePlay(flags *flag.FlagSet) work {
 		if *language {
 			return printLanguage(stdout, args)
 		}
-		p := player{stdin: os.Stdin, stdout: stdout, stderr: stderr, why: *why, prose: *prose, rewrite: *rewrite, words: *words, lesson: *lesson}
+		p := playCommand{stdin: os.Stdin, stdout: stdout, stderr: stderr, why: *why, textsOnly: *prose, rewrite: *rewrite, words: *words, lesson: *lesson}
 		for i, wanted := range chosen {
 			switch {
-			case *wanted && p.form != nil:
-				return usageError("-%s and -%s cannot be combined", p.form.name, forms[i].name)
+			case *wanted && p.format != nil:
+				return usageError("-%s and -%s cannot be combined", p.format.name, exportFormats[i].name)
 			case *wanted:
-				p.form = &forms[i]
+				p.format = &exportFormats[i]
 			}
 		}
 		return p.play(ctx, args)
 	}
 }
 
-// errDiffers means that a command did not do what its script states.
+// errDiffers means that a command's output differs from the one in the script, or that an expect failed.
 var errDiffers = errors.New("what the scripts do differs from what they say")
 
-// player is the subcommand play.
-type player struct {
+// playCommand holds the flags and streams of the play subcommand.
+type playCommand struct {
 	stdin          io.Reader
 	stdout, stderr io.Writer
 	why, rewrite   bool
-	prose          bool // -read
+	textsOnly      bool // -read
 	words, lesson  bool
-	form           *form             // nil: print scripts with their outputs
-	texts          map[string]string // what the files contained when they were read
+	format         *exportFormat     // nil: print scripts with their outputs
+	originals      map[string]string // content of each file when it was read, by name
 }
 
 // play runs scripts and prints each with the actual outputs of its commands. It reads all scripts before it runs the first,
 // so that a typo in the last one is found at once. For each command that did not do what its script states, it prints file
 // and line to stderr.
-func (p player) play(ctx context.Context, files []string) error {
+func (p playCommand) play(ctx context.Context, files []string) error {
 	switch {
 	case len(files) == 0:
 		return usageError("no file: want one or more scripts, or - for standard input")
-	case p.form != nil && p.rewrite:
-		return usageError("-rewrite and -%s cannot be combined", p.form.name)
-	case p.words && (p.rewrite || p.form != nil || p.why || len(files) > 1):
+	case p.format != nil && p.rewrite:
+		return usageError("-rewrite and -%s cannot be combined", p.format.name)
+	case p.words && (p.rewrite || p.format != nil || p.why || len(files) > 1):
 		return usageError("-words takes one lesson and no other flags")
-	case p.lesson && (p.rewrite || p.form != nil || p.why || p.words):
+	case p.lesson && (p.rewrite || p.format != nil || p.why || p.words):
 		return usageError("-lesson takes lessons and no other flags")
-	case p.prose && (p.rewrite || p.form != nil || p.words || p.lesson):
+	case p.textsOnly && (p.rewrite || p.format != nil || p.words || p.lesson):
 		return usageError("-read can only be combined with -why")
 	case p.why && p.rewrite:
 		return usageError("-why and -rewrite cannot be combined: files hold outputs, not explanations")
-	case p.why && p.form != nil:
-		return usageError("-why and -%s cannot be combined", p.form.name)
-	case p.form != nil && len(files) > 1:
-		return usageError("-%s takes one script", p.form.name)
+	case p.why && p.format != nil:
+		return usageError("-why and -%s cannot be combined", p.format.name)
+	case p.format != nil && len(files) > 1:
+		return usageError("-%s takes one script", p.format.name)
 	}
-	p.texts = make(map[string]string)
-	elsewhere := p.form != nil && p.form.libraryTag && !raft.StateTraceDeployed // another program runs the script
+	p.originals = make(map[string]string)
+	elsewhere := p.format != nil && p.format.needsBuildTag && !raft.StateTraceDeployed // another program runs the script
 	reader := p
 	if elsewhere {
 		reader.stderr = io.Discard // the other program prints the same notes
 	}
 	scripts := make([]*script.File, len(files))
 	for i, name := range files {
-		if p.rewrite && name == standardInput {
+		if p.rewrite && name == stdinArgument {
 			return usageError("-rewrite cannot rewrite standard input")
 		}
-		if _, builtIn := builtInLesson(name); p.rewrite && builtIn && !exists(name) {
+		if _, builtIn := builtInLesson(name); p.rewrite && builtIn && !fileExists(name) {
 			return usageError("-rewrite cannot rewrite the built-in lesson %s", name)
 		}
-		parsed, err := reader.read(ctx, name)
+		parsed, err := reader.readScript(ctx, name)
 		if err != nil {
 			return err
 		}
 		scripts[i] = parsed
 	}
 	if p.lesson {
-		return p.faults(ctx, files, scripts)
+		return p.lintLessons(ctx, files, scripts)
 	}
 	if p.words {
 		_, err := io.WriteString(p.stdout, script.Words(scripts[0]))
 		return err
 	}
 	if elsewhere {
-		return p.withTag(ctx, files[0])
+		return p.playWithBuildTag(ctx, files[0])
 	}
 	differs := false
 	var failed error
 	for i, parsed := range scripts {
-		one, err := p.one(ctx, files[i], parsed)
+		one, err := p.playScript(ctx, files[i], parsed)
 		switch {
 		case p.rewrite && err != nil && !errors.Is(err, errInterrupted):
 			failed = errors.Join(failed, err) // the other files can still be rewritten
@@ -155,13 +155,13 @@ func (p player) play(ctx context.Context, files []string) error {
 	return failed
 }
 
-// faults lists the mistakes in lessons.
-func (p player) faults(ctx context.Context, files []string, parsed []*script.File) error {
+// lintLessons prints the mistakes in lessons, for -lesson. It returns errDiffers if there are any.
+func (p playCommand) lintLessons(ctx context.Context, files []string, parsed []*script.File) error {
 	found := 0
 	for i, name := range files {
 		list := []string{"line 1: " + script.WithoutVersion}
 		if !parsed[i].Interaction {
-			if err := unlessInterrupted(ctx, name, func() error { list = lessons.Faults(parsed[i].Text()); return nil }); err != nil {
+			if err := runInterruptibly(ctx, name, func() error { list = lessons.Lint(parsed[i].Text()); return nil }); err != nil {
 				return err
 			}
 		}
@@ -177,8 +177,8 @@ func (p player) faults(ctx context.Context, files []string, parsed []*script.Fil
 	return err
 }
 
-// one runs one script and reports whether its results differ from what it states.
-func (p player) one(ctx context.Context, name string, parsed *script.File) (differs bool, err error) {
+// playScript runs one script and reports whether its results differ from what it states.
+func (p playCommand) playScript(ctx context.Context, name string, parsed *script.File) (differs bool, err error) {
 	runner, err := script.NewRunner(parsed)
 	if err != nil {
 		return false, usageError("%s: %v", name, err)
@@ -186,21 +186,21 @@ func (p player) one(ctx context.Context, name string, parsed *script.File) (diff
 	if p.why {
 		runner.Explain()
 	}
-	bar := newProgress(name, p.stderr)
+	bar := newProgressLine(name, p.stderr)
 	runner.Watch(func(events int) error {
-		bar.event(events)
+		bar.showEventCount(events)
 		return ctx.Err()
 	})
 	play := (*script.Runner).Run
-	if p.prose {
-		play = readThrough
+	if p.textsOnly {
+		play = runTextsOnly
 	}
 	result := play(runner)
-	bar.end()
+	bar.clear()
 	if runner.Stopped() != nil {
 		return false, fmt.Errorf("%s: %w", name, errInterrupted)
 	}
-	p.note(name, parsed, runner)
+	p.printWarnings(name, parsed, runner)
 	for _, d := range result.Differences {
 		// -rewrite updates the outputs, so it doesn't report those that differ.
 		if d.Err == nil && p.rewrite {
@@ -214,21 +214,21 @@ func (p player) one(ctx context.Context, name string, parsed *script.File) (diff
 		fmt.Fprintf(p.stderr, "%s:%d: %s\n%s", name, d.Line, text, d.Diff())
 	}
 	switch {
-	case p.form != nil:
+	case p.format != nil:
 		h := runner.History()
-		err = unlessInterrupted(ctx, name, func() error { return p.form.write(p.stdout, h.Config(), h.Events()) })
+		err = runInterruptibly(ctx, name, func() error { return p.format.write(p.stdout, h.Config(), h.Events()) })
 	case p.rewrite:
-		err = p.keep(name, result.Content)
+		err = p.rewriteFile(name, result.Content)
 	default:
 		_, err = io.WriteString(p.stdout, result.Text)
 	}
 	return differs, err
 }
 
-// note prints what a script's author should know after it has run: what it doesn't check, and what is wrong although it
-// doesn't ask.
-func (p player) note(name string, parsed *script.File, runner *script.Runner) {
-	if !p.rewrite && !p.prose && p.form == nil && !parsed.States() && !script.IsSaved([]byte(p.texts[name])) {
+// printWarnings prints warnings for a script's author after a run: checks that are missing or undecided, and safety violations
+// that the script doesn't test for.
+func (p playCommand) printWarnings(name string, parsed *script.File, runner *script.Runner) {
+	if !p.rewrite && !p.textsOnly && p.format == nil && !parsed.States() && !script.IsSaved([]byte(p.originals[name])) {
 		fmt.Fprintf(p.stderr, "%s: note: nothing to check: the script has no outputs and no expect (-rewrite adds the outputs)\n", name)
 	}
 	for _, note := range parsed.Notes() {
@@ -246,9 +246,9 @@ func (p player) note(name string, parsed *script.File, runner *script.Runner) {
 	}
 }
 
-// unlessInterrupted runs a function that can't watch ctx itself. If ctx is cancelled, it returns without waiting for the
+// runInterruptibly runs a function that can't watch ctx itself. If ctx is cancelled, it returns without waiting for the
 // function, since the process is about to end.
-func unlessInterrupted(ctx context.Context, name string, do func() error) error {
+func runInterruptibly(ctx context.Context, name string, do func() error) error {
 	done := make(chan error, 1)
 	go func() { done <- do() }()
 	select {
@@ -259,13 +259,13 @@ func unlessInterrupted(ctx context.Context, name string, do func() error) error 
 	}
 }
 
-// keep writes a script back to its file if its outputs have changed. It returns an error if somebody has edited the file since
+// rewriteFile writes a script back to its file if its outputs have changed. It returns an error if the file has been edited since
 // it was read, or if the new text would be too long to be read again.
-func (p player) keep(name, content string) error {
+func (p playCommand) rewriteFile(name, content string) error {
 	switch now, err := readText(name, nil); {
 	case err != nil || now == content:
 		return err
-	case now != p.texts[name]:
+	case now != p.originals[name]:
 		return fmt.Errorf("%s was edited while it was played, so it was not rewritten", name)
 	case len(content) > script.BytesMax:
 		return fmt.Errorf("%s would have %d bytes with its outputs (legal: up to %d), so it was not rewritten (log-level WARN or NONE prints less)",

@@ -11,13 +11,13 @@ import (
 	"glassraft/core/script"
 )
 
-// read reads and parses one file. All its errors but an interrupt lead to exit status 2, since nothing has run yet.
-func (p player) read(ctx context.Context, name string) (*script.File, error) {
+// readScript reads and parses a script or a saved run. Any error except an interrupt is a usage error, since nothing has run yet.
+func (p playCommand) readScript(ctx context.Context, name string) (*script.File, error) {
 	if of, is := strings.CutSuffix(name, wordsSuffix); is {
-		return nil, usageError("%s is a list of words, not a script; the build and go test ./tools/internal/words check it against %s", name, original(of))
+		return nil, usageError("%s is a list of words, not a script; the build and go test ./tools/internal/words check it against %s", name, describeOriginal(of))
 	}
 	var text string
-	err := unlessInterrupted(ctx, name, func() (err error) {
+	err := runInterruptibly(ctx, name, func() (err error) {
 		text, err = readText(name, p.stdin)
 		return err
 	})
@@ -30,16 +30,16 @@ func (p player) read(ctx context.Context, name string) (*script.File, error) {
 	if strings.TrimSpace(text) == "" {
 		return nil, usageError("%s is empty", name)
 	}
-	if p.texts != nil {
-		p.texts[name] = text
+	if p.originals != nil {
+		p.originals[name] = text
 	}
 	if script.IsSaved([]byte(text)) {
 		if p.rewrite || p.lesson || p.words {
 			return nil, usageError("%s is a saved run; -rewrite, -lesson and -words take scripts", name)
 		}
 		var run *script.File
-		err := unlessInterrupted(ctx, name, func() (err error) {
-			run, err = scriptOf(name, text, p.stderr)
+		err := runInterruptibly(ctx, name, func() (err error) {
+			run, err = savedRunToScript(name, text, p.stderr)
 			return err
 		})
 		switch {
@@ -67,11 +67,11 @@ func (p player) read(ctx context.Context, name string) (*script.File, error) {
 	return parsed, nil
 }
 
-// wordsSuffix ends the names of word lists: page.words, and translations such as first-election.de.words.
+// wordsSuffix is the file extension of word lists: page.words, and translations such as first-election.de.words.
 const wordsSuffix = ".words"
 
-// original names what a word list belongs to. name is its file name without wordsSuffix.
-func original(name string) string {
+// describeOriginal describes the page or lesson that a word list translates. name is the list's file name without wordsSuffix.
+func describeOriginal(name string) string {
 	folder, of := filepath.Split(name)
 	of, _, _ = strings.Cut(of, ".")
 	if of == "page" {
@@ -80,11 +80,11 @@ func original(name string) string {
 	return "the lesson " + folder + of + ".txt"
 }
 
-// readText reads a script or a saved run, which may be longer. Of a file that is too long, it reads one byte too many. If
-// there is no such file, name may be that of a built-in lesson.
+// readText returns the content of a file, of standard input or, if no such file exists, of the built-in lesson with that name.
+// It reads at most one byte past the size limit, so that the parser can reject the text. Saved runs have a higher limit.
 func readText(name string, stdin io.Reader) (string, error) {
 	from := stdin
-	if name != standardInput {
+	if name != stdinArgument {
 		file, err := os.Open(name)
 		if errors.Is(err, os.ErrNotExist) {
 			if text, found := builtInLesson(name); found {

@@ -131,12 +131,12 @@ func TestRewritingKeepsWhatWasWrittenMeanwhile(t *testing.T) {
 	t.Parallel()
 	file := written(t, "glassraft 1\nadd-nodes 1 voters=(1)\n")
 	var out, errs strings.Builder
-	p := player{stdout: &out, stderr: &errs, rewrite: true, texts: map[string]string{}}
-	parsed, err := p.read(t.Context(), file)
+	p := playCommand{stdout: &out, stderr: &errs, rewrite: true, originals: map[string]string{}}
+	parsed, err := p.readScript(t.Context(), file)
 	require.NoError(t, err)
 	const edited = "glassraft 1\nadd-nodes 1 voters=(1)\ncrash 1\n"
 	require.NoError(t, os.WriteFile(file, []byte(edited), 0o600))
-	_, err = p.one(t.Context(), file, parsed)
+	_, err = p.playScript(t.Context(), file, parsed)
 	require.EqualError(t, err, file+" was edited while it was played, so it was not rewritten")
 	got, err := os.ReadFile(file)
 	require.NoError(t, err)
@@ -213,16 +213,16 @@ func TestPlayOfATraceByTheLibraryEndsAsTheOthers(t *testing.T) {
 func TestProgressIsSaidOnATerminalOnly(t *testing.T) {
 	t.Parallel()
 	var b strings.Builder
-	p := newProgress("a.txt", &b)
-	p.event(5000)
-	p.end()
+	p := newProgressLine("a.txt", &b)
+	p.showEventCount(5000)
+	p.clear()
 	require.Empty(t, b.String())
-	p.to = &b
-	p.event(0)
-	p.event(4999)
-	p.event(5000)
-	p.event(5000)
-	p.end()
+	p.terminal = &b
+	p.showEventCount(0)
+	p.showEventCount(4999)
+	p.showEventCount(5000)
+	p.showEventCount(5000)
+	p.clear()
 	require.Equal(t, "\ra.txt: 5000 events\r\x1b[K", b.String())
 }
 
@@ -288,7 +288,7 @@ func TestPlayPrintsTheLanguage(t *testing.T) {
 func TestPlayReadsStandardInput(t *testing.T) {
 	t.Parallel()
 	var out, errs strings.Builder
-	p := player{stdin: strings.NewReader("glassraft 1\ncrash 1\n"), stdout: &out, stderr: &errs}
+	p := playCommand{stdin: strings.NewReader("glassraft 1\ncrash 1\n"), stdout: &out, stderr: &errs}
 	require.ErrorIs(t, p.play(t.Context(), []string{"-"}), errDiffers)
 	require.Equal(t, "glassraft 1\ncrash 1\n----\nerror: crash 1: no such node: S1 (legal: none yet)\n", out.String())
 	p.stdin = strings.NewReader("crsh 1\n")
@@ -369,7 +369,7 @@ func TestWaitingIsInterrupted(t *testing.T) {
 	stdin, typed := io.Pipe()
 	defer typed.Close()
 	var out, errs strings.Builder
-	p := player{stdin: stdin, stdout: &out, stderr: &errs}
+	p := playCommand{stdin: stdin, stdout: &out, stderr: &errs}
 	ended := make(chan error, 1)
 	go func() { ended <- p.play(ctx, []string{"-"}) }()
 	_, err := io.WriteString(typed, "glassraft 1\n")
@@ -378,8 +378,8 @@ func TestWaitingIsInterrupted(t *testing.T) {
 	require.ErrorIs(t, <-ended, errInterrupted)
 	never := make(chan struct{})
 	defer close(never)
-	require.ErrorIs(t, unlessInterrupted(ctx, "x", func() error { <-never; return nil }), errInterrupted)
-	require.NoError(t, unlessInterrupted(t.Context(), "x", func() error { return nil }))
+	require.ErrorIs(t, runInterruptibly(ctx, "x", func() error { <-never; return nil }), errInterrupted)
+	require.NoError(t, runInterruptibly(t.Context(), "x", func() error { return nil }))
 }
 
 // A rewritten file keeps its permissions, a link to it stays a link, and no temporary

@@ -24,7 +24,7 @@ func printLanguage(w io.Writer, topics []string) error {
 		}
 		text = strings.Join(chosen, "\n\n") + "\n"
 	}
-	_, err := io.WriteString(w, wrapped(text))
+	_, err := io.WriteString(w, wrapText(text))
 	return err
 }
 

@@ -18,9 +18,9 @@ func builtInLesson(name string) (text string, found bool) {
 	return "", false
 }
 
-// readThrough runs a script. The result's Text has only what a reader sees: the texts with their values filled in and, if
+// runTextsOnly runs a script. The result's Text has only what a reader sees: the texts with their values filled in and, if
 // the runner explains events, the explanations between them, indented.
-func readThrough(runner *script.Runner) script.Result {
+func runTextsOnly(runner *script.Runner) script.Result {
 	var result script.Result
 	var b strings.Builder
 	for o, more := runner.Step(); more; o, more = runner.Step() {
@@ -30,7 +30,7 @@ func readThrough(runner *script.Runner) script.Result {
 		for line := range strings.Lines(o.Explanations) {
 			b.WriteString("    " + line)
 		}
-		if text := textOf(o); text != "" {
+		if text := readerText(o); text != "" {
 			if b.Len() > 0 && !strings.HasSuffix(b.String(), "\n\n") {
 				b.WriteString("\n")
 			}
@@ -38,13 +38,13 @@ func readThrough(runner *script.Runner) script.Result {
 		}
 	}
 	if b.Len() > 0 {
-		result.Text = wrapped(strings.TrimRight(b.String(), "\n") + "\n")
+		result.Text = wrapText(strings.TrimRight(b.String(), "\n") + "\n")
 	}
 	return result
 }
 
-// textOf returns what a command says to the reader; "" if it says nothing.
-func textOf(o script.Outcome) string {
+// readerText returns the text that a command shows to the reader of a lesson, or "" if there is none.
+func readerText(o script.Outcome) string {
 	switch a := o.Command.Action.(type) {
 	case script.Title:
 		return "# " + a.Text

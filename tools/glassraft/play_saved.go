@@ -10,9 +10,9 @@ import (
 	"glassraft/core/script"
 )
 
-// scriptOf returns a saved run as a script: the branch that was open, up to its end. If this release does something else
-// from some event on, it returns the part before and prints a note.
-func scriptOf(name, saved string, stderr io.Writer) (*script.File, error) {
+// savedRunToScript converts the current branch of a saved run to a script. If the replay diverges from the saved run, it converts
+// only the events before the divergence and prints a note.
+func savedRunToScript(name, saved string, stderr io.Writer) (*script.File, error) {
 	h, err := script.Load([]byte(saved), func() core.Observer { return check.New() })
 	if differs, is := errors.AsType[*script.Divergence](err); is && h.Len() > 0 {
 		fmt.Fprintf(stderr, "%s: note: only the first %d events, because this release behaves differently after them: %v\n", name, differs.Number-1, err)

@@ -9,52 +9,51 @@ import (
 	"glassraft/core/script"
 )
 
-// progress shows on a terminal how far a long run has come. It overwrites its one line.
-type progress struct {
-	name  string
-	to    io.Writer // nil if it is not a terminal
-	shown time.Time // when the line was last written; zero if there is none
-	width int       // of the line
+// progressLine is a status line on a terminal, which each update overwrites.
+type progressLine struct {
+	name     string
+	terminal io.Writer // nil if it is not a terminal
+	shownAt  time.Time // when the line was last written; zero if there is none
+	width    int       // of the line
 }
 
-// newProgress returns a progress that prints nothing unless to is a terminal.
-func newProgress(name string, to io.Writer) *progress {
-	p := &progress{name: script.Escaped(name)}
-	if e, ok := to.(*escaper); ok {
-		to = e.to // The line is overwritten with control characters of our own.
+// newProgressLine returns a status line that prints nothing unless to is a terminal.
+func newProgressLine(name string, to io.Writer) *progressLine {
+	p := &progressLine{name: script.Escaped(name)}
+	if e, ok := to.(*escapingWriter); ok {
+		to = e.dst // Bypass the escaping, because overwriting the line needs control characters.
 	}
 	if file, ok := to.(*os.File); ok {
 		if info, err := file.Stat(); err == nil && info.Mode()&os.ModeCharDevice != 0 {
-			p.to = to
+			p.terminal = to
 		}
 	}
 	return p
 }
 
-// event is called before each command and after each event.
-func (p *progress) event(events int) {
+// showEventCount shows the number of events so far. It is called before each command and after each event.
+func (p *progressLine) showEventCount(events int) {
 	const each = 5000 // looking at the clock after every event would slow the run down
 	if events > 0 && events%each == 0 {
-		p.tell("%d events", events)
+		p.update("%d events", events)
 	}
 }
 
-// tell writes the line again, unless it has just done so.
-func (p *progress) tell(format string, args ...any) {
+// update overwrites the line, at most ten times a second.
+func (p *progressLine) update(format string, args ...any) {
 	const every = 100 * time.Millisecond
-	if p.to == nil || time.Since(p.shown) < every {
+	if p.terminal == nil || time.Since(p.shownAt) < every {
 		return
 	}
-	p.shown = time.Now()
+	p.shownAt = time.Now()
 	line := p.name + ": " + fmt.Sprintf(format, args...)
-	fmt.Fprintf(p.to, "\r%-*s", p.width, line)
+	fmt.Fprintf(p.terminal, "\r%-*s", p.width, line)
 	p.width = len(line)
 }
 
-// end clears the line.
-func (p *progress) end() {
-	if !p.shown.IsZero() {
-		fmt.Fprint(p.to, "\r\x1b[K")
-		p.shown = time.Time{}
+func (p *progressLine) clear() {
+	if !p.shownAt.IsZero() {
+		fmt.Fprint(p.terminal, "\r\x1b[K")
+		p.shownAt = time.Time{}
 	}
 }

@@ -10,9 +10,9 @@ import (
 func TestProgressShowsTheFirstStepAtOnce(t *testing.T) {
 	t.Parallel()
 	var terminal strings.Builder
-	bar := progress{name: "find", to: &terminal}
-	bar.tell("run %d of %d", 1, 5000)
-	bar.tell("run %d of %d", 2, 5000) // too soon
-	bar.end()
+	bar := progressLine{name: "find", terminal: &terminal}
+	bar.update("run %d of %d", 1, 5000)
+	bar.update("run %d of %d", 2, 5000) // too soon
+	bar.clear()
 	require.Equal(t, "\rfind: run 1 of 5000\r\x1b[K", terminal.String())
 }

@@ -21,39 +21,49 @@ const (
 	statusInterrupted = 130 // A signal ended the work early; shells report SIGINT in the same way.
 )
 
-// subcommand is one row of the table of subcommands.
+// subcommand describes a subcommand: its help and how to run it.
 type subcommand struct {
 	name      string
 	arguments string // For the usage line. If it is empty, no arguments may follow the flags.
 	summary   string // one line, without a full stop
 	examples  []example
-	first     []string // the flags that the help lists first; the others follow in alphabetical order
+	flagOrder []string // the flags that the help lists first; the others follow in alphabetical order
 	details   string   // printed below the flags in the subcommand's help; may be empty
-	// prepare declares the flags and returns the work to do once they are parsed.
-	prepare func(flags *flag.FlagSet) work
+	// runsUntilSignal is true if a signal is the normal way to end the subcommand.
+	runsUntilSignal bool
+	// prepare declares the flags and returns the function to call once they are parsed.
+	prepare func(flags *flag.FlagSet) runFunc
 }
 
-// work does what the subcommand is for. Results go to stdout, progress and remarks to stderr. run prints the error
-// unchanged after the subcommand's name.
-type work func(ctx context.Context, args []string, stdout, stderr io.Writer) error
+// statusAfterSignal returns the exit status for a subcommand that a signal has ended.
+func (s subcommand) statusAfterSignal() int {
+	if s.runsUntilSignal {
+		return statusOK
+	}
+	return statusInterrupted
+}
+
+// runFunc is the body of a subcommand. It writes results to stdout, and progress and warnings to stderr. The caller prints
+// the returned error after the subcommand's name.
+type runFunc func(ctx context.Context, args []string, stdout, stderr io.Writer) error
 
 // subcommands is in the order of the help.
 var subcommands = []subcommand{
 	{
-		name: "serve", summary: "serve the page on this machine", prepare: prepareServe, first: []string{"open"},
-		examples: []example{{"serve -open", "open the page in your browser"}},
+		name: "serve", summary: "serve the page on this machine", prepare: prepareServe, flagOrder: []string{"open"},
+		examples: []example{{"serve -open", "open the page in your browser"}}, runsUntilSignal: true,
 	},
 	{
-		name: "build", summary: "write the page into a folder that any web server can serve", prepare: prepareBuild, first: []string{"o", "single"},
+		name: "build", summary: "write the page into a folder that any web server can serve", prepare: prepareBuild, flagOrder: []string{"o", "single"},
 		examples: []example{{"build -o dist", "write the site into the folder dist"}, {"build -single glassraft.html", "write one file that opens without a server"}},
 	},
 	{
 		name: "play", arguments: "FILE...", summary: "run scripts and print what each command did; - reads standard input", prepare: preparePlay,
-		examples: playExamples, first: []string{"why", "read", "rewrite", "language", "lesson", "words"}, details: playDetails,
+		examples: playExamples, flagOrder: []string{"why", "read", "rewrite", "language", "lesson", "words"}, details: playDetails,
 	},
 	{
 		name: "find", arguments: "CONDITION...", summary: "look for a run in which a condition holds, and print the run as a script", prepare: prepareFind,
-		examples: findExamples, first: findFlags, details: findDetails,
+		examples: findExamples, flagOrder: findFlagOrder, details: findDetails,
 	},
 	{
 		name: "logs", arguments: "FILE...", summary: "explain what happened in an etcd cluster, from the logs of its members", prepare: prepareLogs,
@@ -69,28 +79,36 @@ var subcommands = []subcommand{
 	},
 }
 
+func lookupSubcommand(name string) (s subcommand, found bool) {
+	i := slices.IndexFunc(subcommands, func(s subcommand) bool { return s.name == name })
+	if i < 0 {
+		return subcommand{}, false
+	}
+	return subcommands[i], true
+}
+
 // errUsage marks errors in the command line or an input file, as opposed to failed work.
 var errUsage = errors.New("bad usage")
 
 // errInterrupted means that a signal ended the work.
 var errInterrupted = errors.New("interrupted")
 
-// errSaid leads to exit status 1 without a message, because everything has been printed.
-var errSaid = errors.New("already reported")
+// errReported leads to exit status 1 without a message, because everything has been printed.
+var errReported = errors.New("already reported")
 
 // usageError returns an error that leads to exit status 2.
 func usageError(format string, args ...any) error {
-	return &wrongUsage{fmt.Sprintf(format, args...)}
+	return &badUsageError{fmt.Sprintf(format, args...)}
 }
 
-type wrongUsage struct{ text string }
+type badUsageError struct{ text string }
 
-func (e *wrongUsage) Error() string { return e.text }
-func (e *wrongUsage) Unwrap() error { return errUsage }
+func (e *badUsageError) Error() string { return e.text }
+func (e *badUsageError) Unwrap() error { return errUsage }
 
 // run executes the command line until the work is done or ctx is cancelled, and returns the exit status.
 func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
-	stdout, stderr = &escaper{to: stdout}, &escaper{to: stderr}
+	stdout, stderr = &escapingWriter{dst: stdout}, &escapingWriter{dst: stderr}
 	if len(args) == 0 {
 		printHelp(stderr)
 		return statusUsage
@@ -141,11 +159,14 @@ func (s subcommand) run(ctx context.Context, args []string, stdout, stderr io.Wr
 		err = errInterrupted // Whatever failed, such as a child process, did so because of the signal.
 	}
 	switch {
-	case errors.Is(err, errSaid):
+	case errors.Is(err, errReported):
 		return statusFailed
 	case errors.Is(err, errInterrupted):
-		fmt.Fprintf(stderr, "glassraft %s: %v\n", s.name, err)
-		return statusInterrupted
+		status := s.statusAfterSignal()
+		if status != statusOK {
+			fmt.Fprintf(stderr, "glassraft %s: %v\n", s.name, err)
+		}
+		return status
 	case errors.Is(err, errUsage):
 		fmt.Fprintf(stderr, "glassraft %s: %v; -h shows the usage\n", s.name, err)
 		return statusUsage
@@ -156,20 +177,20 @@ func (s subcommand) run(ctx context.Context, args []string, stdout, stderr io.Wr
 	return statusOK
 }
 
-// parseFlags parses flags before, between and after the other arguments, and returns those. Everything after -- is such
-// an argument. After the first one, so is the name of an existing file, even if it begins with a dash.
+// parseFlags parses flags anywhere in args and returns the positional arguments. Everything after -- is positional. After
+// the first positional argument, the name of an existing file is positional even if it begins with a dash.
 func parseFlags(flags *flag.FlagSet, args []string) (others []string, err error) {
 	for len(args) > 0 {
 		next := args[0]
 		if next == "--" {
 			return append(others, args[1:]...), nil
 		}
-		if next == standardInput || !strings.HasPrefix(next, "-") || len(others) > 0 && exists(next) {
+		if next == stdinArgument || !strings.HasPrefix(next, "-") || len(others) > 0 && fileExists(next) {
 			others, args = append(others, next), args[1:]
 			continue
 		}
 		words := 1
-		if f := flags.Lookup(strings.TrimLeft(next, "-")); f != nil && !isSwitch(f) {
+		if f := flags.Lookup(strings.TrimLeft(next, "-")); f != nil && !isBoolFlag(f) {
 			words = min(2, len(args))
 		}
 		if err := flags.Parse(args[:words]); err != nil {
@@ -180,13 +201,13 @@ func parseFlags(flags *flag.FlagSet, args []string) (others []string, err error)
 	return others, nil
 }
 
-// isSwitch reports whether a flag takes no value.
-func isSwitch(f *flag.Flag) bool {
+// isBoolFlag reports whether a flag takes no value.
+func isBoolFlag(f *flag.Flag) bool {
 	value, is := f.Value.(interface{ IsBoolFlag() bool })
 	return is && value.IsBoolFlag()
 }
 
-func exists(name string) bool {
+func fileExists(name string) bool {
 	_, err := os.Lstat(name)
 	return err == nil
 }

@@ -27,61 +27,53 @@ const (
 	shutdownTimeout = 500 * time.Millisecond
 )
 
-func prepareServe(flags *flag.FlagSet) work {
-	s := server{}
+func prepareServe(flags *flag.FlagSet) runFunc {
+	s := serveCommand{}
 	flags.StringVar(&s.address, "addr", defaultAddress,
 		"`host:port` to serve on; port 0 picks a free port. Without -addr, serve takes the next free port if this one is in use")
 	flags.BoolVar(&s.open, "open", false, "open the page in your browser")
 	folder := "`folder` to build into (default " + serveFolder + ")"
-	if contained != nil {
+	if embeddedSite != nil {
 		folder = "`folder` to write the page into and to serve; without it, serve writes nothing"
 	}
 	flags.StringVar(&s.dir, "dir", "", folder)
 	return func(ctx context.Context, _ []string, stdout, stderr io.Writer) error {
-		flags.Visit(func(f *flag.Flag) { s.chosen = s.chosen || f.Name == "addr" })
+		flags.Visit(func(f *flag.Flag) { s.explicitAddress = s.explicitAddress || f.Name == "addr" })
 		return s.serve(ctx, stdout, stderr)
 	}
 }
 
-// server is the subcommand serve.
-type server struct {
-	address string
-	chosen  bool // the user chose the address
-	open    bool // in a browser
-	dir     string
+// serveCommand holds the flags of the serve subcommand.
+type serveCommand struct {
+	address         string
+	explicitAddress bool // the user chose the address
+	open            bool // in a browser
+	dir             string
 }
 
 // serve serves the site until ctx is cancelled. It opens the port first, so that a busy port is reported before the long
 // build.
-func (s server) serve(ctx context.Context, stdout, stderr io.Writer) error {
-	listener, err := listen(ctx, s.address, s.chosen, stderr)
+func (s serveCommand) serve(ctx context.Context, stdout, stderr io.Writer) error {
+	listener, err := listen(ctx, s.address, s.explicitAddress, stderr)
 	if err != nil {
-		return endOfServe(ctx, err)
+		return err
 	}
 	defer listener.Close()
 
-	handler, err := s.page(ctx, stderr)
+	handler, err := s.handler(ctx, stderr)
 	if err != nil {
-		return endOfServe(ctx, err)
+		return err
 	}
 	url := pageURL(listener.Addr())
 	fmt.Fprintf(stdout, "Glassraft is at %s\n", url)
 	if s.open {
 		go openBrowser(url, stderr)
 	}
-	return serveOn(ctx, listener, handler)
+	return serveUntilCancelled(ctx, listener, handler)
 }
 
-// endOfServe returns nil after an interrupt, which is the normal way to end serve, and otherwise err.
-func endOfServe(ctx context.Context, err error) error {
-	if ctx.Err() != nil {
-		return nil
-	}
-	return err
-}
-
-// serveOn answers requests until ctx is cancelled.
-func serveOn(ctx context.Context, listener net.Listener, handler http.Handler) error {
+// serveUntilCancelled answers requests until ctx is cancelled.
+func serveUntilCancelled(ctx context.Context, listener net.Listener, handler http.Handler) error {
 	server := &http.Server{Handler: handler, ReadTimeout: readTimeout, WriteTimeout: writeTimeout, IdleTimeout: idleTimeout}
 	stopped := make(chan error, 1)
 	go func() {
@@ -99,12 +91,12 @@ func serveOn(ctx context.Context, listener net.Listener, handler http.Handler) e
 	return nil // A download was still in progress; server.Close has cut it off.
 }
 
-// page returns the site, ready to be served.
-func (s server) page(ctx context.Context, stderr io.Writer) (http.Handler, error) {
-	if contained != nil && s.dir == "" {
-		return contained.Handler()
+// handler returns the HTTP handler for the site. It builds the site first if necessary.
+func (s serveCommand) handler(ctx context.Context, stderr io.Writer) (http.Handler, error) {
+	if embeddedSite != nil && s.dir == "" {
+		return embeddedSite.Handler()
 	}
-	if contained == nil {
+	if embeddedSite == nil {
 		fmt.Fprintln(stderr, "Building the page; the first time can take a minute.")
 	}
 	if s.dir == "" {
@@ -114,7 +106,7 @@ func (s server) page(ctx context.Context, stderr io.Writer) (http.Handler, error
 		}
 		s.dir = filepath.Join(root, filepath.FromSlash(serveFolder))
 	}
-	if _, err := writePage(ctx, s.dir, defaultQuality()); err != nil {
+	if _, err := writeSite(ctx, s.dir, defaultQuality()); err != nil {
 		return nil, err
 	}
 	return site.Handler(s.dir)

@@ -55,7 +55,7 @@ func withEachSlowClient(t *testing.T, test func(t *testing.T, limit time.Duratio
 				listener := &pipes{waiting: make(chan net.Conn, 1)}
 				listener.waiting <- theirs
 				ended := make(chan error, 1)
-				go func() { ended <- serveOn(ctx, listener, http.NotFoundHandler()) }()
+				go func() { ended <- serveUntilCancelled(ctx, listener, http.NotFoundHandler()) }()
 				_, err := io.WriteString(ours, client.sends)
 				require.NoError(t, err)
 				if client.reads {

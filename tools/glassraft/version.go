@@ -10,10 +10,10 @@ import (
 	"runtime/debug"
 )
 
-// raftModule is the library, whose version matters as much as ours in a report of a bug.
+// raftModule is the module path of etcd/raft. A bug report needs its version as well as ours.
 const raftModule = "go.etcd.io/raft/v3"
 
-func prepareVersion(*flag.FlagSet) work {
+func prepareVersion(*flag.FlagSet) runFunc {
 	return func(_ context.Context, _ []string, stdout, _ io.Writer) error {
 		info, ok := debug.ReadBuildInfo()
 		if !ok {
@@ -26,7 +26,7 @@ func prepareVersion(*flag.FlagSet) work {
 			}
 		}
 		page := "built from the sources"
-		if contained != nil {
+		if embeddedSite != nil {
 			page = "contained in this program"
 		}
 		_, err := fmt.Fprintf(stdout, "%s %s/%s\npage: %s\n", info.GoVersion, runtime.GOOS, runtime.GOARCH, page)

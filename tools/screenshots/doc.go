@@ -3,7 +3,9 @@
 //
 //	go run ./tools/screenshots [-o .build/screenshots] [NAME ...]
 //
+// With -docs, it replaces the pictures that the README and the guide to the page show instead.
+//
 // It builds the site, serves it on a free port and drives a headless Chromium. It
-// doesn't compare pictures. Read moments.go for the list of moments, main.go for how
+// doesn't compare pictures. Read scenarios.go for the list of names, main.go for how
 // the pictures are taken.
 package main

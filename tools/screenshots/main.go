@@ -25,15 +25,15 @@ func main() {
 	}
 }
 
-// view is a window size and colour scheme.
-type view struct {
+// viewport is a window size and colour scheme.
+type viewport struct {
 	name          string
 	width, height int64
 	scheme        string // prefers-color-scheme
 	mobile        bool
 }
 
-var views = []view{
+var viewports = []viewport{
 	{"light", 1440, 900, "light", false},
 	{"dark", 1440, 900, "dark", false},
 	{"laptop", 1280, 720, "light", false},
@@ -44,15 +44,60 @@ var views = []view{
 	{"phone-dark", 390, 844, "dark", true},
 }
 
+// docsPictures maps the scenarios that the documentation shows to their files, relative to the module's root.
+var docsPictures = map[string]string{
+	"question":    "tools/screenshots/lesson.png",
+	"replication": "tools/screenshots/page.png",
+}
+
+// screenshot is a picture to take.
+type screenshot struct {
+	scenario scenario
+	viewport viewport
+	file     string
+}
+
+// plan returns the pictures of the named scenarios, or of all if there are no names, in every viewport.
+func plan(dir string, names []string) []screenshot {
+	var list []screenshot
+	for _, s := range scenarios {
+		if len(names) > 0 && !slices.Contains(names, s.name) {
+			continue
+		}
+		for _, v := range viewports {
+			list = append(list, screenshot{s, v, filepath.Join(dir, s.name+"-"+v.name+".png")})
+		}
+	}
+	return list
+}
+
+// planDocs returns the pictures that the documentation shows.
+func planDocs() []screenshot {
+	var list []screenshot
+	for _, s := range scenarios {
+		if file, shown := docsPictures[s.name]; shown {
+			list = append(list, screenshot{s, viewports[0], filepath.FromSlash(file)})
+		}
+	}
+	return list
+}
+
 func run() error {
 	out := flag.String("o", filepath.Join(".build", "screenshots"), "folder for the pictures")
+	docs := flag.Bool("docs", false, "replace the pictures of the documentation instead; run this in the module's root")
 	flag.Parse()
+	screenshots := plan(*out, flag.Args())
+	if *docs {
+		screenshots = planDocs()
+	} else if err := os.MkdirAll(*out, 0o755); err != nil {
+		return err
+	}
 	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Minute)
 	defer cancel()
 	ctx, stopSignals := signal.NotifyContext(ctx, os.Interrupt)
 	defer stopSignals()
 
-	url, stop, err := serve(ctx)
+	url, stop, err := serveSite(ctx)
 	if err != nil {
 		return err
 	}
@@ -62,29 +107,20 @@ func run() error {
 		return err
 	}
 	defer stopBrowser()
-	if err := os.MkdirAll(*out, 0o755); err != nil {
-		return err
-	}
-	for _, m := range moments {
-		if flag.NArg() > 0 && !slices.Contains(flag.Args(), m.name) {
-			continue
+	for _, s := range screenshots {
+		picture, err := takeScreenshot(tab, url, s.scenario, s.viewport)
+		if err != nil {
+			return fmt.Errorf("%s, %s: %w", s.scenario.name, s.viewport.name, err)
 		}
-		for _, v := range views {
-			picture, err := take(tab, url, m, v)
-			if err != nil {
-				return fmt.Errorf("%s, %s: %w", m.name, v.name, err)
-			}
-			file := filepath.Join(*out, m.name+"-"+v.name+".png")
-			if err := os.WriteFile(file, picture, 0o644); err != nil {
-				return err
-			}
-			fmt.Println(file)
+		if err := os.WriteFile(s.file, picture, 0o644); err != nil {
+			return err
 		}
+		fmt.Println(s.file)
 	}
 	return nil
 }
 
-func serve(ctx context.Context) (url string, stop func(), err error) {
+func serveSite(ctx context.Context) (url string, stop func(), err error) {
 	root, err := site.Root(ctx)
 	if err != nil {
 		return "", nil, err
@@ -110,8 +146,8 @@ func startBrowser(ctx context.Context) (context.Context, func(), error) {
 	return tab, func() { stopTab(); stopAllocator() }, chromedp.Do(tab)
 }
 
-// take opens the page in a new browser context, runs the moment's script and returns a picture of the window.
-func take(browser context.Context, url string, m moment, v view) ([]byte, error) {
+// takeScreenshot opens the page in a new browser context, runs the scenario's script and returns a picture of the window.
+func takeScreenshot(browser context.Context, url string, m scenario, v viewport) ([]byte, error) {
 	tab, stop := chromedp.NewContext(browser, chromedp.WithNewBrowserContext()) // Nothing stored for an earlier picture is left.
 	defer stop()
 	media := emulation.SetEmulatedMedia

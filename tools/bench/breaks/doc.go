@@ -1,3 +1,3 @@
-// Command breaks takes each mistake that a driver can make on purpose, and searches for a run in which it does harm. It
-// prints how many runs that took, and how short the run became.
+// Command breaks searches, for each deliberate driver bug (core.Break), for a run in which the bug does harm. It prints how
+// many runs that took, and the length of the run before and after shrinking.
 package main

@@ -15,11 +15,11 @@ import (
 	"glassraft/core/script"
 )
 
-// harm is the condition for most mistakes.
-const harm = "violated > 0 or any.panic != none"
+// defaultCondition is the condition that detects the damage from most breaks.
+const defaultCondition = "violated > 0 or any.panic != none"
 
-// conditions are those for the mistakes that break no guarantee of Raft.
-var conditions = map[core.Break]string{
+// conditionByBreak overrides defaultCondition for breaks that violate no safety property.
+var conditionByBreak = map[core.Break]string{
 	// The leader waits for a snapshot that is no longer in flight.
 	core.BreakSnapshotNotReported: "in-flight(MsgSnap) = 0 and not leader.ready and not leader.paused and " +
 		"(leader.progress(S1) = snapshot or leader.progress(S2) = snapshot or leader.progress(S3) = snapshot)",
@@ -34,25 +34,25 @@ func main() {
 	}
 }
 
-// run searches for harm from every break and then without any, or only from those in args.
+// run searches with each break in args. Without args, it searches with every break, and then with a correct driver.
 func run(ctx context.Context, args []string, out io.Writer) error {
 	fmt.Fprintf(out, "%-28s%6s%9s%9s%11s%10s%14s\n", "", "runs", "seconds", "events", "shrunk to", "commands", "their events")
 	for _, b := range core.AllBreaks() {
 		if len(args) > 0 && !slices.Contains(args, b.String()) {
 			continue
 		}
-		if err := search(ctx, out, b); err != nil {
+		if err := searchWithBreak(ctx, out, b); err != nil {
 			return fmt.Errorf("%v: %w", b, err)
 		}
 	}
 	if len(args) > 0 {
 		return nil
 	}
-	return searchWithout(ctx, out)
+	return searchWithoutBreak(ctx, out)
 }
 
-// searchWithout searches for a broken guarantee in cruel weather while no driver makes a mistake. There must be none.
-func searchWithout(ctx context.Context, out io.Writer) error {
+// searchWithoutBreak searches for a broken guarantee in cruel weather while no driver makes a mistake. There must be none.
+func searchWithoutBreak(ctx context.Context, out io.Writer) error {
 	const runs = 20_000
 	c, err := script.ParseCondition("not safe")
 	if err != nil {
@@ -72,11 +72,11 @@ func searchWithout(ctx context.Context, out io.Writer) error {
 	return err
 }
 
-func search(ctx context.Context, out io.Writer, b core.Break) error {
+func searchWithBreak(ctx context.Context, out io.Writer, b core.Break) error {
 	const runsMax, eventsMax = 5000, 40
-	text := conditions[b]
+	text := conditionByBreak[b]
 	if text == "" {
-		text = harm
+		text = defaultCondition
 	}
 	c, err := script.ParseCondition(text)
 	if err != nil {
@@ -108,7 +108,7 @@ func search(ctx context.Context, out io.Writer, b core.Break) error {
 	if err != nil {
 		return err
 	}
-	played, err := eventsOf(shrunk)
+	played, err := countEvents(shrunk)
 	if err != nil {
 		return err
 	}
@@ -119,8 +119,8 @@ func search(ctx context.Context, out io.Writer, b core.Break) error {
 	return nil
 }
 
-// eventsOf plays a script and returns its number of events. A stabilize may do more than the events that it replaces.
-func eventsOf(file *script.File) (int, error) {
+// countEvents plays a script and returns its number of events. A stabilize may do more than the events that it replaces.
+func countEvents(file *script.File) (int, error) {
 	runner, err := script.NewRunner(file)
 	if err != nil {
 		return 0, err

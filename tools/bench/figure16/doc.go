@@ -64,9 +64,9 @@
 //     the round in that run was shorter than the rough 15 ms of the caption. With a round of 9
 //     ms, the mean and the longest trial are close to the published ones.
 //
-// Read options.go (the settings), trial.go (one crash), laboratory.go (how time passes) and
+// Read options.go (the settings), trial.go (one crash), experiment.go (how time passes) and
 // report.go (the tables).
 //
-//	trials, err := figure16.Measure(ctx, figure16.Settings()[2], figure16.Defaults())
+//	trials, err := figure16.Measure(ctx, figure16.TimeoutRanges()[2], figure16.Defaults())
 //	fmt.Println(figure16.Summarize(figure16.Downtimes(trials)).Median)
 package figure16

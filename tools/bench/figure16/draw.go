@@ -10,18 +10,18 @@ import (
 // The size of the pictures, in units of about a pixel in the panel of a lesson.
 const (
 	pictureWidth = 360
-	pictureLeft  = 58 // where the curves begin, after the names of the rows
-	pictureRight = 350
-	pictureRow   = 35 // height of a row
-	pictureRise  = 26 // height of a curve, from 0 to 100 %
-	pictureFoot  = 20 // space for the axis
+	plotLeft     = 58 // where the curves begin, after the names of the rows
+	plotRight    = 350
+	rowHeight    = 35 // height of a row
+	curveHeight  = 26 // height of a curve, from 0 to 100 %
+	axisHeight   = 20 // space for the axis
 )
 
 // The texts in the pictures.
 const (
-	pictureTitle = "Milliseconds without a leader after a crash"
-	pictureHow   = "Each row is a range of election timeouts. It shows the crashes from the quickest, at the bottom, to the slowest, and their median."
-	pictureMade  = "Raft paper, Figure 16, measured with etcd/raft v3.7.0 in virtual time: five nodes, %d crashes per row%s. " +
+	pictureTitle   = "Milliseconds without a leader after a crash"
+	pictureCaption = "Each row is a range of election timeouts. It shows the crashes from the quickest, at the bottom, to the slowest, and their median."
+	pictureCredit  = "Raft paper, Figure 16, measured with etcd/raft v3.7.0 in virtual time: five nodes, %d crashes per row%s. " +
 		"Unlike in the paper, a node that refuses a vote restarts its election timer: hence the steps."
 )
 
@@ -29,19 +29,20 @@ const (
 // needed, the other how short the timeouts may be. Each curve has a row of its own. In a single
 // frame, as in the paper, those of the upper graph would overlap.
 func Pictures(curves []Curve) map[string]string {
-	without := Settings()[0]
+	without := TimeoutRanges()[0]
 	top, bottom := curves[:6], append(slices.Clone(curves[5:6]), curves[6:]...)
 	slices.Reverse(bottom[1:]) // from longer to shorter timeouts
 	return map[string]string{
-		"16-top":    picture(top, 1, fmt.Sprintf(", %d for %v", without.TrialsMax, without)),
-		"16-bottom": picture(bottom, 6, ""),
+		"16-top":    drawPicture(top, 1, fmt.Sprintf(", %d for %v", without.TrialsMax, without)),
+		"16-bottom": drawPicture(bottom, 6, ""),
 	}
 }
 
-// picture draws curves. colour is the term whose colour the first curve has.
-func picture(curves []Curve, colour int, but string) string {
-	x := axisOf(curves)
-	foot := pictureRow * len(curves)
+// drawPicture draws one graph. The first curve gets the colour of the term with the number colour. exception is added to the
+// number of trials in the credit line.
+func drawPicture(curves []Curve, colour int, exception string) string {
+	x := newAxis(curves)
+	foot := rowHeight * len(curves)
 	medians := ""
 	for _, c := range curves {
 		medians += fmt.Sprintf(" %s: %d.", c.Range, c.Median())
@@ -49,38 +50,38 @@ func picture(curves []Curve, colour int, but string) string {
 	var b strings.Builder
 	line := func(format string, a ...any) { fmt.Fprintf(&b, format+"\n", a...) }
 	line("p|%s|class|title", pictureTitle)
-	line("svg:svg||viewBox|0 0 %d %d|role|img|aria-label|Medians by range of election timeouts, in ms:%s", pictureWidth, foot+pictureFoot, medians)
+	line("svg:svg||viewBox|0 0 %d %d|role|img|aria-label|Medians by range of election timeouts, in ms:%s", pictureWidth, foot+axisHeight, medians)
 	grid := ""
 	for _, t := range x.ticks {
-		grid += fmt.Sprintf("M%d 0V%d", x.at(t), foot)
+		grid += fmt.Sprintf("M%d 0V%d", x.position(t), foot)
 	}
 	line(" svg:path||d|%s", grid)
 	for _, t := range x.ticks {
-		line(" svg:text|%d|x|%d|y|%d|class|tick", t, x.at(t), foot+14)
+		line(" svg:text|%d|x|%d|y|%d|class|tick", t, x.position(t), foot+14)
 	}
 	for i, c := range curves {
-		base := pictureRow*i + pictureRise + 2
-		middle := base - pictureRise/2
+		base := rowHeight*i + curveHeight + 2
+		middle := base - curveHeight/2
 		// The path consists of the left edge, the curve and a mark for the median. The area between
 		// edge and curve is filled.
-		line(" svg:path||class|curve t%d|d|M%d %dv%d%sM%d %dv8", (colour+i-1)%8+1, pictureLeft, base-pictureRise, pictureRise, steps(c, x), x.at(c.Median()), middle-4)
+		line(" svg:path||class|curve t%d|d|M%d %dv%d%sM%d %dv8", (colour+i-1)%8+1, plotLeft, base-curveHeight, curveHeight, curvePath(c, x), x.position(c.Median()), middle-4)
 		line(" svg:text|%s|y|%d|class|name", c.Range, middle+4)
-		line(" svg:text|%d|x|%d|y|%d", c.Median(), x.at(c.Median())+4, base-1)
+		line(" svg:text|%d|x|%d|y|%d", c.Median(), x.position(c.Median())+4, base-1)
 	}
-	line("p|%s|class|source", pictureHow)
-	line("p|"+pictureMade+"|class|source", PictureTrials, but)
+	line("p|%s|class|source", pictureCaption)
+	line("p|"+pictureCredit+"|class|source", PictureTrials, exception)
 	return b.String()
 }
 
-// steps returns the path of a curve: from the left end of the axis along the bottom to the quickest
+// curvePath returns the path of a curve: from the left end of the axis along the bottom to the quickest
 // crash, then up to the slowest. Whole units keep the path short and are as precise as a screen.
-func steps(c Curve, x axis) string {
-	from := x.at(c.Downtimes[0])
-	d := fmt.Sprintf("h%d", from-pictureLeft)
-	rise := float64(pictureRise) / float64(len(c.Downtimes)-1)
+func curvePath(c Curve, x axis) string {
+	from := x.position(c.Downtimes[0])
+	d := fmt.Sprintf("h%d", from-plotLeft)
+	rise := float64(curveHeight) / float64(len(c.Downtimes)-1)
 	for _, t := range c.Downtimes[1:] {
-		d += fmt.Sprintf("l%d-%g", x.at(t)-from, rise)
-		from = x.at(t)
+		d += fmt.Sprintf("l%d-%g", x.position(t)-from, rise)
+		from = x.position(t)
 	}
 	return d
 }
@@ -91,16 +92,16 @@ type axis struct {
 	from, to float64
 }
 
-// axisOf returns an axis with room for the given curves.
-func axisOf(curves []Curve) axis {
+// newAxis returns an axis with room for the given curves.
+func newAxis(curves []Curve) axis {
 	least, most := math.MaxInt, 0
 	for _, c := range curves {
 		least, most = min(least, c.Downtimes[0]), max(most, c.Downtimes[len(c.Downtimes)-1])
 	}
 	var a axis
-	for nought := 1; nought <= most; nought *= 10 {
+	for power := 1; power <= most; power *= 10 {
 		for _, digit := range []int{1, 2, 5} {
-			switch t := digit * nought; {
+			switch t := digit * power; {
 			case t <= least:
 				a.ticks = []int{t}
 			case t <= most:
@@ -112,6 +113,6 @@ func axisOf(curves []Curve) axis {
 	return a
 }
 
-func (a axis) at(ms int) int {
-	return int(math.Round(pictureLeft + (pictureRight-pictureLeft)*(math.Log(float64(ms))-a.from)/(a.to-a.from)))
+func (a axis) position(ms int) int {
+	return int(math.Round(plotLeft + (plotRight-plotLeft)*(math.Log(float64(ms))-a.from)/(a.to-a.from)))
 }

@@ -89,7 +89,7 @@ func (w *watcher) timedOut(c *core.Cluster) {
 // TestEachSetting checks the setup of Figure 16 (Raft paper §9.3) and Election Safety (§5.2).
 func TestEachSetting(t *testing.T) {
 	t.Parallel()
-	for _, s := range figure16.Settings() {
+	for _, s := range figure16.TimeoutRanges() {
 		t.Run(s.String(), func(t *testing.T) {
 			t.Parallel()
 			w := &watcher{t: t, checkers: map[*core.Cluster]*check.Checker{}, beats: map[core.NodeID]core.Time{}}
@@ -123,12 +123,12 @@ func TestEachSetting(t *testing.T) {
 
 func TestSameOptionsSameResult(t *testing.T) {
 	t.Parallel()
-	for _, s := range figure16.Settings() {
+	for _, s := range figure16.TimeoutRanges() {
 		t.Run(s.String(), func(t *testing.T) {
 			t.Parallel()
 			first, err := figure16.Measure(t.Context(), s, few(8))
 			require.NoError(t, err)
-			_, err = figure16.Measure(t.Context(), figure16.Settings()[6], few(3)) // another setting in between
+			_, err = figure16.Measure(t.Context(), figure16.TimeoutRanges()[6], few(3)) // another setting in between
 			require.NoError(t, err)
 			more, err := figure16.Measure(t.Context(), s, few(16))
 			require.NoError(t, err)
@@ -148,7 +148,7 @@ func TestSameOptionsSameResult(t *testing.T) {
 // another whole timeout.
 func TestHopelessCandidateCostsATimeout(t *testing.T) {
 	t.Parallel()
-	wide := figure16.Settings()[5]
+	wide := figure16.TimeoutRanges()[5]
 	trials, err := figure16.Measure(t.Context(), wide, few(60))
 	require.NoError(t, err)
 	hopeless := 0
@@ -165,27 +165,27 @@ func TestHopelessCandidateCostsATimeout(t *testing.T) {
 	equal.EqualLogs = true
 	trials, err = figure16.Measure(t.Context(), wide, equal)
 	require.NoError(t, err)
-	require.Zero(t, figure16.Share(trials, func(trial figure16.Trial) bool { return trial.Hopeless }))
+	require.Zero(t, figure16.Fraction(trials, func(trial figure16.Trial) bool { return trial.Hopeless }))
 }
 
 func TestTrialsThatDoNotEnd(t *testing.T) {
 	t.Parallel()
 	o := few(3)
-	o.Cap = 2000 * ms
-	o.Broadcast = figure16.Broadcast{LatencyMin: 7500, LatencyMax: 7500}
-	trials, err := figure16.Measure(t.Context(), figure16.Settings()[0], o)
+	o.DowntimeMax = 2000 * ms
+	o.Broadcast = figure16.BroadcastTime{LatencyMin: 7500, LatencyMax: 7500}
+	trials, err := figure16.Measure(t.Context(), figure16.TimeoutRanges()[0], o)
 	require.NoError(t, err)
 	require.Len(t, trials, 3)
 	for _, trial := range trials {
 		require.Zero(t, trial.Elected)
-		require.Equal(t, o.Cap, trial.Downtime)
+		require.Equal(t, o.DowntimeMax, trial.Downtime)
 	}
 }
 
 func TestNothingToMeasure(t *testing.T) {
 	t.Parallel()
 	short := few(3)
-	short.Cap, short.Broadcast.WriteFirst = 1000*ms, true
+	short.DowntimeMax, short.Broadcast.WriteFirst = 1000*ms, true
 	cancelled, cancel := context.WithCancel(t.Context())
 	cancel()
 	coarse := few(3)
@@ -196,13 +196,13 @@ func TestNothingToMeasure(t *testing.T) {
 		options figure16.Options
 		want    error
 	}{
-		{"the round is longer than the timeouts", t.Context(), short, figure16.ErrNoLeaderLasts},
+		{"the round is longer than the timeouts", t.Context(), short, figure16.ErrNoStableLeader},
 		{"the context has ended", cancelled, few(3), context.Canceled},
 		{"the tick is longer than the timeouts", t.Context(), coarse, core.ErrConfig},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
-			_, err := figure16.Measure(c.context, figure16.Settings()[6], c.options)
+			_, err := figure16.Measure(c.context, figure16.TimeoutRanges()[6], c.options)
 			require.ErrorIs(t, err, c.want)
 		})
 	}
@@ -245,19 +245,19 @@ func TestPercentiles(t *testing.T) {
 func TestShare(t *testing.T) {
 	t.Parallel()
 	later := func(trial figure16.Trial) bool { return trial.Terms > 1 }
-	require.Zero(t, figure16.Share(nil, later))
-	require.InDelta(t, 0.25, figure16.Share([]figure16.Trial{{Terms: 1}, {Terms: 3}, {Terms: 1}, {Terms: 1}}, later), 0)
+	require.Zero(t, figure16.Fraction(nil, later))
+	require.InDelta(t, 0.25, figure16.Fraction([]figure16.Trial{{Terms: 1}, {Terms: 3}, {Terms: 1}, {Terms: 1}}, later), 0)
 }
 
 func TestPrint(t *testing.T) {
 	t.Parallel()
 	o := few(2)
-	o.Cap = 1000 * ms
+	o.DowntimeMax = 1000 * ms
 	var first, second bytes.Buffer
 	require.NoError(t, figure16.Print(t.Context(), &first, o))
 	require.NoError(t, figure16.Print(t.Context(), &second, o))
 	require.Equal(t, first.String(), second.String())
-	for _, s := range figure16.Settings() {
+	for _, s := range figure16.TimeoutRanges() {
 		require.Contains(t, first.String(), s.String())
 		require.Contains(t, first.String(), s.Published)
 	}
@@ -275,9 +275,9 @@ func TestPicturesAreMeasured(t *testing.T) {
 	var text strings.Builder
 	require.NoError(t, figure16.Remeasure(t.Context(), &text, figure16.Defaults()))
 	require.Equal(t, string(want), text.String())
-	curves := figure16.Measured()
-	require.Len(t, curves, len(figure16.Settings()))
-	for i, s := range figure16.Settings() {
+	curves := figure16.MeasuredCurves()
+	require.Len(t, curves, len(figure16.TimeoutRanges()))
+	for i, s := range figure16.TimeoutRanges() {
 		require.Equal(t, s.String(), curves[i].Range)
 		require.Len(t, curves[i].Downtimes, 21)
 		require.True(t, slices.IsSorted(curves[i].Downtimes))
@@ -295,7 +295,7 @@ func TestPicturesFit(t *testing.T) {
 	mod, err := os.ReadFile("../../../go.mod")
 	require.NoError(t, err)
 	version := regexp.MustCompile(`go\.etcd\.io/raft/v3 (v\S+)`).FindSubmatch(mod)[1]
-	for name, picture := range figure16.Pictures(figure16.Measured()) {
+	for name, picture := range figure16.Pictures(figure16.MeasuredCurves()) {
 		require.Contains(t, picture, "etcd/raft "+string(version)+" ")
 		height := number(t, picture, `viewBox\|0 0 360 (\d+)\|`)
 		texts := 0

@@ -6,26 +6,26 @@ import (
 	"glassraft/core"
 )
 
-// Setting is one range of election timeouts, which is one curve of the published figure.
-type Setting struct {
+// TimeoutRange is one range of election timeouts, which is one curve of the published figure.
+type TimeoutRange struct {
 	Low, High core.Time // Timeouts are drawn from Low to High, both included. Invariant: Low <= High.
 	TrialsMax int       // the maximum number of trials
 	Published string    // the paper's result; "" if it only draws a curve
 }
 
 // String returns the range as the paper writes it: "150-155".
-func (s Setting) String() string {
+func (s TimeoutRange) String() string {
 	return fmt.Sprintf("%d-%d", s.Low/core.Millisecond, s.High/core.Millisecond)
 }
 
-// heartbeat returns the leader's heartbeat interval.
-func (s Setting) heartbeat() core.Time { return s.Low / 2 }
+// heartbeatInterval returns the leader's heartbeat interval.
+func (s TimeoutRange) heartbeatInterval() core.Time { return s.Low / 2 }
 
-// Settings returns the ranges of the upper graph, then those of the lower graph. The last range of
+// TimeoutRanges returns the ranges of the upper graph, then those of the lower graph. The last range of
 // both graphs is the same, so it is listed once.
-func Settings() []Setting {
+func TimeoutRanges() []TimeoutRange {
 	const ms = core.Millisecond
-	return []Setting{
+	return []TimeoutRange{
 		{Low: 150 * ms, High: 150 * ms, TrialsMax: 100, Published: "all above 10000"},
 		{Low: 150 * ms, High: 151 * ms, TrialsMax: 1000},
 		{Low: 150 * ms, High: 155 * ms, TrialsMax: 1000, Published: "median 287"},
@@ -39,23 +39,23 @@ func Settings() []Setting {
 	}
 }
 
-// Broadcast says how the time of one round, from a request to its answer, is divided.
-type Broadcast struct {
+// BroadcastTime is the paper's broadcastTime, the round trip of a request, divided into network and disk time.
+type BroadcastTime struct {
 	LatencyMin, LatencyMax core.Time // latency of every message
-	Write                  core.Time // added to the latency of answers that promise something
+	Write                  core.Time // disk write before a MsgVoteResp or MsgAppResp is sent
 	// WriteFirst makes a candidate write to disk before it sends its requests, as happens if a
 	// Ready is processed in one go (see raft.Ready.Messages).
 	WriteFirst bool
 }
 
-// Options are the options of the trials that are independent of the setting.
+// Options are the options of the trials that are the same for every range of timeouts.
 type Options struct {
-	Seed      uint64
-	Trials    int
-	Tick      core.Time
-	Cap       core.Time // a trial without a new leader ends after this time
-	Broadcast Broadcast
-	EqualLogs bool // every follower has every entry
+	Seed        uint64
+	Trials      int
+	Tick        core.Time
+	DowntimeMax core.Time // a trial without a new leader ends after this time
+	Broadcast   BroadcastTime
+	EqualLogs   bool // every follower has every entry
 	// Observe is called with every event; may be nil.
 	Observe func(*core.Cluster, core.Event, core.Effects)
 }
@@ -64,10 +64,10 @@ type Options struct {
 // reasons.
 func Defaults() Options {
 	return Options{
-		Seed:      1,
-		Trials:    1000,
-		Tick:      core.Millisecond / 10,
-		Cap:       10_000 * core.Millisecond,
-		Broadcast: Broadcast{LatencyMin: 100, LatencyMax: 300, Write: 14_600},
+		Seed:        1,
+		Trials:      1000,
+		Tick:        core.Millisecond / 10,
+		DowntimeMax: 10_000 * core.Millisecond,
+		Broadcast:   BroadcastTime{LatencyMin: 100, LatencyMax: 300, Write: 14_600},
 	}
 }

@@ -11,31 +11,30 @@ import (
 	"glassraft/core"
 )
 
-// variant is another choice for something that the texts leave open.
+// variant is an alternative value for a parameter that the paper doesn't specify.
 type variant struct {
 	name   string
 	change func(*Options) // nil: the defaults
 }
 
-// variants are the rows of the second table, for each setting for which the paper gives a number.
+// variants are the rows of the second table, for each range for which the paper gives a number.
 var variants = []variant{
 	{"as above", nil},
 	{"equal logs", func(o *Options) { o.EqualLogs = true }},
 	{"a round of 9 ms", func(o *Options) { o.Broadcast.Write = 8_600 }},
-	{"0.2 ms each way, never varying", func(o *Options) { o.Broadcast = Broadcast{LatencyMin: 200, LatencyMax: 200, Write: 14_600} }},
-	{"2 ms each way, write 11 ms", func(o *Options) { o.Broadcast = Broadcast{LatencyMin: 2_000, LatencyMax: 2_000, Write: 11_000} }},
-	{"7.5 ms each way, no write", func(o *Options) { o.Broadcast = Broadcast{LatencyMin: 7_500, LatencyMax: 7_500} }},
-	{"5 to 10 ms each way, no write", func(o *Options) { o.Broadcast = Broadcast{LatencyMin: 5_000, LatencyMax: 10_000} }},
+	{"0.2 ms each way, never varying", func(o *Options) { o.Broadcast = BroadcastTime{LatencyMin: 200, LatencyMax: 200, Write: 14_600} }},
+	{"2 ms each way, write 11 ms", func(o *Options) { o.Broadcast = BroadcastTime{LatencyMin: 2_000, LatencyMax: 2_000, Write: 11_000} }},
+	{"7.5 ms each way, no write", func(o *Options) { o.Broadcast = BroadcastTime{LatencyMin: 7_500, LatencyMax: 7_500} }},
+	{"5 to 10 ms each way, no write", func(o *Options) { o.Broadcast = BroadcastTime{LatencyMin: 5_000, LatencyMax: 10_000} }},
 	{"candidates write before they ask", func(o *Options) { o.Broadcast.WriteFirst = true }},
 }
 
-// Print runs all measurements and writes both tables. It returns the context's error, or one of
-// core.
+// Print runs all measurements and writes both tables. It returns the errors of Measure.
 func Print(ctx context.Context, w io.Writer, o Options) error {
 	b := o.Broadcast
 	fmt.Fprintf(w, "Time without a leader after a crash, in ms of virtual time: five nodes, seed %d; messages take %v to %v, answers\n", o.Seed, b.LatencyMin, b.LatencyMax)
 	fmt.Fprintf(w, "another %v for the disk write. The last column is the Raft paper's result (extended version, §9.3, Figure 16).\n\n", b.Write)
-	results, err := printSettings(ctx, w, o)
+	results, err := printTimeoutRanges(ctx, w, o)
 	if err != nil {
 		return err
 	}
@@ -53,22 +52,22 @@ The same measurements with other choices, where the paper leaves something open:
 
 `
 
-// printSettings writes the first table and returns the trials of each of the Settings.
-func printSettings(ctx context.Context, w io.Writer, o Options) ([][]Trial, error) {
+// printTimeoutRanges writes the first table and returns the trials for each of the TimeoutRanges.
+func printTimeoutRanges(ctx context.Context, w io.Writer, o Options) ([][]Trial, error) {
 	var results [][]Trial
 	tw := tabwriter.NewWriter(w, 0, 0, 2, ' ', tabwriter.AlignRight)
 	fmt.Fprintln(tw, "timeouts\ttrials\tmin\tmedian\tmean\tp95\tmax\tlater\thopeless\tmedian of the others\tpaper\t")
-	for _, s := range Settings() {
+	for _, s := range TimeoutRanges() {
 		trials, err := Measure(ctx, s, o)
 		if err != nil {
 			return nil, fmt.Errorf("%v: %w", s, err)
 		}
 		results = append(results, trials)
 		sum := Summarize(Downtimes(trials))
-		fair := slices.DeleteFunc(slices.Clone(trials), hopeless)
+		fair := slices.DeleteFunc(slices.Clone(trials), isHopeless)
 		fmt.Fprintf(tw, "%v\t%d\t%s\t%s\t%s\t%s\t%s\t%.0f%%\t%.0f%%\t%s\t%s\t\n", s, len(trials),
-			text(sum.Min, o), text(sum.Median, o), text(sum.Mean, o), text(sum.P95, o), text(sum.Max, o),
-			100*Share(trials, later), 100*Share(trials, hopeless), text(Summarize(Downtimes(fair)).Median, o), s.Published)
+			formatMillis(sum.Min, o), formatMillis(sum.Median, o), formatMillis(sum.Mean, o), formatMillis(sum.P95, o), formatMillis(sum.Max, o),
+			100*Fraction(trials, tookSeveralTerms), 100*Fraction(trials, isHopeless), formatMillis(Summarize(Downtimes(fair)).Median, o), s.Published)
 	}
 	return results, tw.Flush()
 }
@@ -77,7 +76,7 @@ func printSettings(ctx context.Context, w io.Writer, o Options) ([][]Trial, erro
 func printVariants(ctx context.Context, w io.Writer, o Options, results [][]Trial) error {
 	tw := tabwriter.NewWriter(w, 0, 0, 2, ' ', tabwriter.AlignRight)
 	fmt.Fprintln(tw, "\ttimeouts\tmin\tmedian\tmean\tmax\tlater\tpaper\t")
-	for i, s := range Settings() {
+	for i, s := range TimeoutRanges() {
 		if s.Published == "" {
 			continue
 		}
@@ -87,7 +86,7 @@ func printVariants(ctx context.Context, w io.Writer, o Options, results [][]Tria
 				v.change(&changed)
 				var err error
 				trials, err = Measure(ctx, s, changed)
-				if errors.Is(err, ErrNoLeaderLasts) {
+				if errors.Is(err, ErrNoStableLeader) {
 					fmt.Fprintf(tw, "%s\t%v\tno leader lasts\t\t\t\t\t%s\t\n", v.name, s, s.Published)
 					continue
 				}
@@ -97,20 +96,20 @@ func printVariants(ctx context.Context, w io.Writer, o Options, results [][]Tria
 			}
 			sum := Summarize(Downtimes(trials))
 			fmt.Fprintf(tw, "%s\t%v\t%s\t%s\t%s\t%s\t%.0f%%\t%s\t\n", v.name, s,
-				text(sum.Min, o), text(sum.Median, o), text(sum.Mean, o), text(sum.Max, o), 100*Share(trials, later), s.Published)
+				formatMillis(sum.Min, o), formatMillis(sum.Median, o), formatMillis(sum.Mean, o), formatMillis(sum.Max, o), 100*Fraction(trials, tookSeveralTerms), s.Published)
 		}
 	}
 	return tw.Flush()
 }
 
-func later(t Trial) bool    { return t.Terms != 1 }
-func hopeless(t Trial) bool { return t.Hopeless }
+func tookSeveralTerms(t Trial) bool { return t.Terms != 1 }
+func isHopeless(t Trial) bool       { return t.Hopeless }
 
-// text formats a time in milliseconds. A trial without a new leader took longer than the limit, so
+// formatMillis formats a time in milliseconds. A trial without a new leader took longer than the limit, so
 // its time gets a ">".
-func text(t core.Time, o Options) string {
-	if t >= o.Cap {
-		return fmt.Sprintf(">%d", o.Cap/core.Millisecond)
+func formatMillis(t core.Time, o Options) string {
+	if t >= o.DowntimeMax {
+		return fmt.Sprintf(">%d", o.DowntimeMax/core.Millisecond)
 	}
 	return fmt.Sprintf("%.0f", float64(t)/float64(core.Millisecond))
 }

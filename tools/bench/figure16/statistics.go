@@ -33,9 +33,9 @@ func Summarize(sample []core.Time) Summary {
 	}
 }
 
-// Share returns the fraction of the trials for which the predicate is true, or 0 if there are no
+// Fraction returns the fraction of the trials for which the predicate is true, or 0 if there are no
 // trials.
-func Share(trials []Trial, holds func(Trial) bool) float64 {
+func Fraction(trials []Trial, holds func(Trial) bool) float64 {
 	if len(trials) == 0 {
 		return 0
 	}

@@ -11,11 +11,11 @@ import (
 // Trial is the result of one leader's crash.
 type Trial struct {
 	Crashed core.NodeID
-	Elected core.NodeID // 0 if Options.Cap passed without a new leader
+	Elected core.NodeID // 0 if Options.DowntimeMax passed without a new leader
 	Terms   int         // how many terms the election took; more than 1 if a vote was split or the candidate could not win
 	// Hopeless means that the log of the first node to time out was too short to win.
 	Hopeless bool
-	Downtime core.Time // time from the crash to the new leader, at most Options.Cap
+	Downtime core.Time // time from the crash to the new leader, at most Options.DowntimeMax
 }
 
 // Downtimes returns the times without a leader, in the order of the trials.
@@ -27,41 +27,41 @@ func Downtimes(trials []Trial) []core.Time {
 	return times
 }
 
-// ErrNoLeaderLasts means that the timeouts are too short for the broadcast time (Raft paper §5.6):
+// ErrNoStableLeader means that the timeouts are too short for the broadcast time (Raft paper §5.6):
 // either the nodes never agree on a leader, or the leader is deposed before it can be crashed.
-var ErrNoLeaderLasts = errors.New("no leader lasts")
+var ErrNoStableLeader = errors.New("no leader lasts")
 
 // Measure crashes one leader after the other in the same cluster. The results depend only on the
-// setting and the options. It returns ErrNoLeaderLasts if there is no leader to crash, the
+// setting and the options. It returns ErrNoStableLeader if there is no leader to crash, the
 // context's error if it is cancelled, or an error of core; in each case together with the trials so
 // far.
-func Measure(ctx context.Context, s Setting, o Options) ([]Trial, error) {
+func Measure(ctx context.Context, s TimeoutRange, o Options) ([]Trial, error) {
 	var trials []Trial
-	var l *laboratory
+	var x *experiment
 	for clusters := uint64(0); len(trials) < min(o.Trials, s.TrialsMax); {
 		if err := ctx.Err(); err != nil {
 			return trials, err
 		}
-		if l == nil {
+		if x == nil {
 			clusters++
 			var err error
-			if l, err = newLaboratory(s, o, clusters); err != nil {
+			if x, err = newExperiment(s, o, clusters); err != nil {
 				return trials, err
 			}
 		}
-		t, err := l.trial()
+		t, err := x.runTrial()
 		if err != nil {
 			return trials, err
 		}
 		trials = append(trials, t)
 		if t.Elected == 0 {
-			l = nil // This cluster would never elect a leader, so the next trial gets a new one.
+			x = nil // This cluster would never elect a leader, so the next trial gets a new one.
 			continue
 		}
-		if err := l.do(core.Restart{Node: t.Crashed}); err != nil {
+		if err := x.do(core.Restart{Node: t.Crashed}); err != nil {
 			return trials, err
 		}
-		if err := l.settle(); err != nil {
+		if err := x.settle(); err != nil {
 			return trials, err
 		}
 	}
@@ -69,70 +69,70 @@ func Measure(ctx context.Context, s Setting, o Options) ([]Trial, error) {
 }
 
 // settle waits until all nodes follow one leader and have the same log.
-func (l *laboratory) settle() error {
-	ok, err := l.run(l.now+l.options.Cap, l.settled)
+func (x *experiment) settle() error {
+	ok, err := x.runUntil(x.now+x.options.DowntimeMax, x.isSettled)
 	if err == nil && !ok {
-		err = fmt.Errorf("%w: %v", ErrNoLeaderLasts, l.setting)
+		err = fmt.Errorf("%w: %v", ErrNoStableLeader, x.timeouts)
 	}
 	return err
 }
 
-// trial crashes the leader of a settled cluster and waits for a new one.
-func (l *laboratory) trial() (Trial, error) {
-	leader := l.leader()
+// runTrial crashes the leader of a settled cluster and waits for a new one.
+func (x *experiment) runTrial() (Trial, error) {
+	leader := x.leader()
 	term := leader.State().Term
-	if !l.options.EqualLogs {
-		if err := l.divide(leader); err != nil {
+	if !x.options.EqualLogs {
+		if err := x.makeLogsUnequal(leader); err != nil {
 			return Trial{}, err
 		}
 	}
 	// The leader sends heartbeats to all followers at once.
 	heartbeat, _ := leader.Timer()
-	after := core.Time(l.draws.Int64N(int64(l.setting.heartbeat()/l.options.Tick))) * l.options.Tick
+	after := core.Time(x.random.Int64N(int64(x.timeouts.heartbeatInterval()/x.options.Tick))) * x.options.Tick
 	crashAt := heartbeat.Due + after
-	deposed, err := l.run(crashAt, func() bool { return !leader.IsLeader() })
+	deposed, err := x.runUntil(crashAt, func() bool { return !leader.IsLeader() })
 	if err != nil {
 		return Trial{}, err
 	}
 	if deposed {
-		return Trial{}, fmt.Errorf("%w: %v", ErrNoLeaderLasts, l.setting)
+		return Trial{}, fmt.Errorf("%w: %v", ErrNoStableLeader, x.timeouts)
 	}
 	if behind := leader.Behind(crashAt); behind > 0 {
-		if err := l.do(core.Tick{Node: leader.ID(), Count: behind}); err != nil {
+		if err := x.do(core.Tick{Node: leader.ID(), Count: behind}); err != nil {
 			return Trial{}, err
 		}
 	}
-	if err := l.do(core.Crash{Node: leader.ID()}); err != nil {
+	if err := x.do(core.Crash{Node: leader.ID()}); err != nil {
 		return Trial{}, err
 	}
-	l.lastMax, l.first, l.hopeless = nil, 0, false
-	elected, err := l.run(crashAt+l.options.Cap, func() bool {
-		n := l.leader()
+	x.lastIndexMax, x.firstCandidate, x.hopeless = nil, 0, false
+	elected, err := x.runUntil(crashAt+x.options.DowntimeMax, func() bool {
+		n := x.leader()
 		return n != nil && n.State().Term > term
 	})
-	t := Trial{Crashed: leader.ID(), Hopeless: l.hopeless, Downtime: l.options.Cap}
+	t := Trial{Crashed: leader.ID(), Hopeless: x.hopeless, Downtime: x.options.DowntimeMax}
 	if elected {
-		n := l.leader()
-		t.Elected, t.Terms, t.Downtime = n.ID(), int(n.State().Term-term), l.now-crashAt
+		n := x.leader()
+		t.Elected, t.Terms, t.Downtime = n.ID(), int(n.State().Term-term), x.now-crashAt
 	}
 	return t, err
 }
 
-// divide makes the followers' logs different in length: the leader appends entries, and each
+// makeLogsUnequal makes the followers' logs different in length: the leader appends entries, and each
 // follower may receive one more than the follower before.
-func (l *laboratory) divide(leader *core.Node) error {
-	l.lastMax = map[core.NodeID]core.Index{}
-	common := last(leader)
+func (x *experiment) makeLogsUnequal(leader *core.Node) error {
+	x.lastIndexMax = map[core.NodeID]core.Index{}
+	common := lastIndex(leader)
 	var entries core.Index
-	for _, i := range l.draws.Perm(nodes) {
+	for _, i := range x.random.Perm(nodes) {
 		if id := core.NodeID(i + 1); id != leader.ID() {
-			l.lastMax[id] = common + entries
+			x.lastIndexMax[id] = common + entries
 			entries++
 		}
 	}
 	for range entries - 1 {
 		// A Ready after each proposal makes the leader send each entry in a MsgApp of its own.
-		if err := l.do(core.Propose{Node: leader.ID(), Request: "set x 1"}, core.Ready{Node: leader.ID()}); err != nil {
+		if err := x.do(core.Propose{Node: leader.ID(), Request: "set x 1"}, core.Ready{Node: leader.ID()}); err != nil {
 			return err
 		}
 	}

@@ -17,8 +17,8 @@ import (
 	"glassraft/tools/site"
 )
 
-// page runs the program. The promise finished resolves to everything that the program prints.
-const page = `<!doctype html><title>bench</title><script src="wasm_exec.js"></script><script>
+// benchHTML runs the program. The promise finished resolves to everything that the program prints.
+const benchHTML = `<!doctype html><title>bench</title><script src="wasm_exec.js"></script><script>
 globalThis.printed = [];
 console.log = (line) => printed.push(line);
 globalThis.finished = (async () => {
@@ -29,8 +29,8 @@ globalThis.finished = (async () => {
 })();
 </script>`
 
-// inBrowser runs bench.MeasureAll in a headless Chromium.
-func inBrowser(ctx context.Context, root string) (report bench.Report, err error) {
+// measureInBrowser runs bench.MeasureAll in a headless Chromium.
+func measureInBrowser(ctx context.Context, root string) (report bench.Report, err error) {
 	allocator, stopAllocator, err := browser.Allocator(ctx)
 	if err != nil {
 		return report, err
@@ -71,7 +71,7 @@ func buildProgram(ctx context.Context, root, dir string) error {
 	if err := os.WriteFile(filepath.Join(dir, "wasm_exec.js"), loader, 0o644); err != nil {
 		return err
 	}
-	if err := os.WriteFile(filepath.Join(dir, "index.html"), []byte(page), 0o644); err != nil {
+	if err := os.WriteFile(filepath.Join(dir, "index.html"), []byte(benchHTML), 0o644); err != nil {
 		return err
 	}
 	build := exec.CommandContext(ctx, "go", "build", "-o", filepath.Join(dir, "program.wasm"), "./tools/bench/program")

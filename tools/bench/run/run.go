@@ -26,17 +26,17 @@ func run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	native := bench.MeasureAll()
-	browser, err := inBrowser(ctx, root)
+	browser, err := measureInBrowser(ctx, root)
 	if err != nil {
 		return err
 	}
 	bench.Print(out, bench.Platform{Name: "native", Report: native}, bench.Platform{Name: "wasm", Report: browser})
-	return size(ctx, out, root)
+	return printSiteSize(ctx, out, root)
 }
 
-// size builds the page as for a release, into a temporary folder, and prints the sizes
+// printSiteSize builds the site as for a release, into a temporary folder, and prints the sizes
 // of its files.
-func size(ctx context.Context, out io.Writer, root string) (err error) {
+func printSiteSize(ctx context.Context, out io.Writer, root string) (err error) {
 	ctx, stop := signal.NotifyContext(ctx, os.Interrupt)
 	defer stop()
 	dir, err := os.MkdirTemp("", "glassraft-bench-")

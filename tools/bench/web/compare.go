@@ -8,34 +8,33 @@ import (
 	"slices"
 )
 
-// turn holds the figures of the earlier page and those of today's, in the same order.
-type turn [2][]figure
+// timingPair holds the timings of the baseline page and of the current page, in the same order.
+type timingPair [2][]timing
 
-// compare measures two pages in turns, so that a busy machine slows both down, and prints
-// their times side by side.
+// compare measures two pages alternately, so that other load affects both equally, and prints their times side by side.
 func compare(allocator context.Context, before, now string, chosen []measurement, turns int) error {
 	fmt.Printf("Medians of %d turns, in ms. A ratio below 1 means that the page is faster now.\n", turns)
 	fmt.Printf("%-52s %8s %8s  ratio (lowest to highest)\n", "", "before", "now")
 	urls := [...]string{before, now}
 	for _, m := range chosen {
-		done := make([]turn, turns)
+		done := make([]timingPair, turns)
 		for i := range done {
 			for _, page := range []int{i % 2, 1 - i%2} { // Neither page always goes first.
 				r, err := measure(allocator, urls[page], m)
 				if err != nil {
 					return fmt.Errorf("%s: %w", m.name, err)
 				}
-				done[i][page] = r.Figures
+				done[i][page] = r.Timings
 			}
 		}
 		fmt.Println(m.name)
-		printTurns(os.Stdout, done)
+		printComparison(os.Stdout, done)
 	}
 	return nil
 }
 
-// printTurns prints a line for each figure. Its ratio is the median of the turns' own ratios.
-func printTurns(out io.Writer, turns []turn) {
+// printComparison prints a line for each timing: both medians, and the median and range of the pairwise ratios.
+func printComparison(out io.Writer, turns []timingPair) {
 	for i, f := range turns[0][0] {
 		var before, now, ratios []float64
 		for _, t := range turns {

@@ -13,6 +13,6 @@
 // processor times, which count only the work of the page's main thread.
 //
 // Read measure.go for what is measured (JavaScript that runs in the page), main.go for
-// how, compare.go for comparisons with another commit, and spent.go for the processor
+// how, compare.go for comparisons with another commit, and cputime.go for the processor
 // times. For a profile, use the browser's developer tools.
 package main

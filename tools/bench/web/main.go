@@ -47,7 +47,7 @@ func run(ctx context.Context, o options) error {
 		return fmt.Errorf("-turns %d (legal: at least 1)", o.turns)
 	}
 	chosen := slices.DeleteFunc(slices.Clone(measurements), func(m measurement) bool {
-		return !strings.Contains(m.name, o.only) || m.alone && o.against != ""
+		return !strings.Contains(m.name, o.only) || m.skipInComparison && o.against != ""
 	})
 	if len(chosen) == 0 {
 		return fmt.Errorf("-only %q leaves nothing to measure", o.only)
@@ -56,7 +56,7 @@ func run(ctx context.Context, o options) error {
 	if err != nil {
 		return err
 	}
-	now, err := serve(ctx, root)
+	now, err := serveCheckout(ctx, root)
 	if err != nil {
 		return err
 	}
@@ -67,7 +67,7 @@ func run(ctx context.Context, o options) error {
 	}
 	defer stopAllocator()
 	if o.against == "" {
-		return report(allocator, now.URL, chosen)
+		return measureAndPrint(allocator, now.URL, chosen)
 	}
 	before, err := serveCommit(ctx, root, o.against)
 	if err != nil {
@@ -77,8 +77,8 @@ func run(ctx context.Context, o options) error {
 	return compare(allocator, before.URL, now.URL, chosen, o.turns)
 }
 
-// report does each measurement once and prints its result.
-func report(allocator context.Context, url string, chosen []measurement) (failed error) {
+// measureAndPrint does each measurement once and prints its result.
+func measureAndPrint(allocator context.Context, url string, chosen []measurement) (failed error) {
 	for _, m := range chosen {
 		r, err := measure(allocator, url, m)
 		if err != nil {
@@ -91,13 +91,13 @@ func report(allocator context.Context, url string, chosen []measurement) (failed
 	return failed
 }
 
-// result is the result of a measurement: lines to read, and their times for comparisons.
+// result is the outcome of a measurement: text to print, and the timings for comparisons.
 type result struct {
 	Text    string   `json:"text"`
-	Figures []figure `json:"figures"`
+	Timings []timing `json:"figures"`
 }
 
-type figure struct {
+type timing struct {
 	Name string  `json:"name"`
 	Ms   float64 `json:"ms"`
 }
@@ -108,19 +108,19 @@ func measure(allocator context.Context, url string, m measurement) (result, erro
 	defer cancel()
 	tab, stop := chromedp.NewContext(timed)
 	defer stop()
-	if err := prepare(tab); err != nil {
+	if err := prepareTab(tab); err != nil {
 		return result{}, err
 	}
 	if err := chromedp.Do(tab, chromedp.Navigate(url)); err != nil {
 		return result{}, err
 	}
-	if m.opening {
+	if m.duringLoad {
 		return evaluate(tab, m.script)
 	}
 	if _, err := evaluate(tab, "await glassraft.ready; glassraft.pause(); "+m.setup); err != nil {
 		return result{}, err
 	}
-	before, err := counters(tab)
+	before, err := readCounters(tab)
 	if err != nil {
 		return result{}, err
 	}
@@ -128,20 +128,20 @@ func measure(allocator context.Context, url string, m measurement) (result, erro
 	if err != nil {
 		return result{}, err
 	}
-	after, err := counters(tab)
-	r.addSpent(before, after)
+	after, err := readCounters(tab)
+	r.addCPUTime(before, after)
 	return r, err
 }
 
 // evaluate runs a script in the tab and returns its result.
 func evaluate(tab context.Context, script string) (result, error) {
-	whole := "(async () => { " + common + "return { text: await (async () => { " + script + " })(), figures }; })()"
+	whole := "(async () => { " + helpersJS + "return { text: await (async () => { " + script + " })(), figures }; })()"
 	return chromedp.Run(tab, chromedp.Evaluate[result](whole, chromedp.EvalAwaitPromise))
 }
 
-// prepare starts the tab's browser, disables its cache, enables its counters and
-// installs watching.
-func prepare(tab context.Context) error {
+// prepareTab starts the tab's browser, disables its cache, enables its counters and
+// installs instrumentationJS.
+func prepareTab(tab context.Context) error {
 	if err := chromedp.Do(tab); err != nil { // starts the browser
 		return err
 	}
@@ -151,6 +151,6 @@ func prepare(tab context.Context) error {
 	if _, err := chromedp.Call(tab, performance.Enable, performance.EnableParams{TimeDomain: performance.EnableTimeDomainThreadTicks}); err != nil {
 		return err
 	}
-	_, err := chromedp.Call(tab, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: watching})
+	_, err := chromedp.Call(tab, page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: instrumentationJS})
 	return err
 }

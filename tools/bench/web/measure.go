@@ -6,16 +6,16 @@ type measurement struct {
 	name   string
 	setup  string // JavaScript that runs before the measurement
 	script string
-	// If opening is true, the script starts while the page is still loading; otherwise
+	// If duringLoad is true, the script starts while the page is still loading; otherwise
 	// once its API is ready, with the first cluster paused.
-	opening bool
-	alone   bool // It is left out of comparisons: it repeats another one, or the first release can't do it.
+	duringLoad       bool
+	skipInComparison bool // It duplicates another measurement, or uses a feature that release 1 lacks.
 }
 
-// watching runs in the page before its own scripts. It gets access to the program's
+// instrumentationJS runs in the page before its own scripts. It gets access to the program's
 // memory and to the JavaScript values that the program holds, without changing them,
 // and records long tasks.
-const watching = `
+const instrumentationJS = `
 globalThis.watched = { tasks: [] };
 let toolchains;
 Object.defineProperty(globalThis, "Go", {
@@ -34,9 +34,9 @@ Object.defineProperty(globalThis, "Go", {
 new PerformanceObserver((list) => { for (const task of list.getEntries()) watched.tasks.push(task.duration); }).observe({ type: "longtask", buffered: true });
 `
 
-// common holds functions for all measurements. A picture counts as shown when the frame
+// helpersJS holds functions for all measurements. A picture counts as shown when the frame
 // that contains the change has been laid out.
-const common = `
+const helpersJS = `
 const frame = () => new Promise((done) => requestAnimationFrame(done));
 const sleep = (ms) => new Promise((done) => setTimeout(done, ms));
 const shown = async () => { await frame(); await new Promise((done) => { const c = new MessageChannel(); c.port1.onmessage = done; c.port2.postMessage(0); }); };
@@ -45,7 +45,7 @@ const at = (list, part) => [...list].sort((a, b) => a - b)[Math.min(list.length 
 const figures = [];
 const figure = (name, ms, digits = 0) => { figures.push({ name, ms }); return ms.toFixed(digits); };
 const spread = (name, list) => "median " + figure(name + ", median", at(list, 0.5), 1) + ", 95th percentile " + figure(name + ", 95th percentile", at(list, 0.95), 1) + ", most " + Math.max(...list).toFixed(1) + " ms";
-const said = (name, list) => name + ": " + spread(name, list);
+const describeTimes = (name, list) => name + ": " + spread(name, list);
 // painted calls act and returns how many ms pass until the next picture is drawn.
 const painted = async (act) => {
   await frame();
@@ -65,9 +65,9 @@ const frames = async (ms) => {
   while (last < end) { const now = await frame(); gaps.push(now - last); last = now; }
   return gaps;
 };
-const even = (name, gaps) => name + ": " + spread("between pictures", gaps) + " between pictures, " + (1000 * gaps.length / gaps.reduce((a, b) => a + b, 0)).toFixed(0) + " pictures a second, " + gaps.filter((g) => g > 17).length + " of " + gaps.length + " over 17 ms, " + gaps.filter((g) => g > 50).length + " over 50 ms";
-const long = () => { const tasks = watched.tasks.splice(0); return tasks.length + " long tasks" + (tasks.length ? ", the longest " + Math.max(...tasks).toFixed(0) + " ms" : ""); };
-const faster = async (to) => {
+const describeFrames = (name, gaps) => name + ": " + spread("between pictures", gaps) + " between pictures, " + (1000 * gaps.length / gaps.reduce((a, b) => a + b, 0)).toFixed(0) + " pictures a second, " + gaps.filter((g) => g > 17).length + " of " + gaps.length + " over 17 ms, " + gaps.filter((g) => g > 50).length + " over 50 ms";
+const longTasks = () => { const tasks = watched.tasks.splice(0); return tasks.length + " long tasks" + (tasks.length ? ", the longest " + Math.max(...tasks).toFixed(0) + " ms" : ""); };
+const setSpeed = async (to) => {
   const control = document.querySelector('[data-testid="speed"]');
   control.value = String(to);
   control.dispatchEvent(new Event("change", { bubbles: true }));
@@ -87,26 +87,26 @@ const until = async (events, ms) => {
 };
 `
 
-// opened reports when the first picture appears, which is part of index.html, and when
+// startupJS reports when the first picture appears, which is part of index.html, and when
 // the program has drawn its own.
-const opened = `
+const startupJS = `
 await glassraft.ready; await shown();
 const after = performance.now();
 const wire = performance.getEntriesByType("resource").reduce((sum, r) => sum + r.transferSize, performance.getEntriesByType("navigation")[0].transferSize);
 const [first] = performance.getEntriesByName("first-contentful-paint");
-return "after " + figure("anything is painted, even a progress bar", first.startTime) + " ms, that of the program after " + figure("the program has drawn its picture", after) + " ms, " + wire + " bytes over the wire, " + megabytes().toFixed(1) + " MB of memory, " + long();`
+return "after " + figure("anything is painted, even a progress bar", first.startTime) + " ms, that of the program after " + figure("the program has drawn its picture", after) + " ms, " + wire + " bytes over the wire, " + megabytes().toFixed(1) + " MB of memory, " + longTasks();`
 
 var measurements = []measurement{
-	{name: "the first picture", script: opened, opening: true},
-	{name: "the first picture, again", script: opened, opening: true, alone: true},
-	{name: "the first picture, once more", script: opened, opening: true, alone: true},
+	{name: "the first picture", script: startupJS, duringLoad: true},
+	{name: "the first picture, again", script: startupJS, duringLoad: true, skipInComparison: true},
+	{name: "the first picture, once more", script: startupJS, duringLoad: true, skipInComparison: true},
 	{name: "an input at a step", setup: `
 		glassraft.load(busy(5)); glassraft.do("run for 200ms log-level=none");`, script: `
 		const steps = [];
 		for (let i = 0; i < 150; i++) steps.push(await painted(() => key(i % 3 === 2 ? "ArrowLeft" : "ArrowRight")));
-		return said("input to picture", steps) + "; " + long();`},
+		return describeTimes("input to picture", steps) + "; " + longTasks();`},
 	{name: "a jump in 10,000 events", script: `
-		glassraft.load(busy(5) + "add-clients 3 operations=0\n"); await until(10000, 60000); long();
+		glassraft.load(busy(5) + "add-clients 3 operations=0\n"); await until(10000, 60000); longTasks();
 		const total = glassraft.frame().total;
 		const scrub = document.querySelector('[data-testid="scrub"]');
 		const jumps = [];
@@ -114,9 +114,9 @@ var measurements = []measurement{
 		const steps = [];
 		glassraft.seek(total); await sleep(300);
 		for (let i = 0; i < 60; i++) steps.push(await painted(() => key("ArrowRight")));
-		return said("input to picture", jumps) + ", in " + total + " events" + "\n" + said("a step at their end", steps) + "; " + long();`},
+		return describeTimes("input to picture", jumps) + ", in " + total + " events" + "\n" + describeTimes("a step at their end", steps) + "; " + longTasks();`},
 	{name: "scrubbing", script: `
-		glassraft.load(busy(5) + "add-clients 3 operations=0\n"); await until(3000, 30000); await sleep(500); long();
+		glassraft.load(busy(5) + "add-clients 3 operations=0\n"); await until(3000, 30000); await sleep(500); longTasks();
 		const line = document.querySelector('[data-root="timeline"]'), box = line.getBoundingClientRect();
 		const point = (type, part) => line.dispatchEvent(new PointerEvent(type, { bubbles: true, cancelable: true, button: 0, pointerId: 1, clientX: box.left + 45 + (box.width - 60) * part, clientY: box.top + 40 }));
 		const late = [], gaps = []; let pictures = 0, moves = 0, pending = [], last = 0;
@@ -133,33 +133,33 @@ var measurements = []measurement{
 			for (; next <= performance.now(); next += 1000 / 120) { const part = 0.45 + 0.4 * Math.cos((next - began) / 400); pending.push(next); moves++; point("pointermove", part); }
 		}
 		point("pointerup", 0.5);
-		return said("from a move to its picture", late) + "\n" + moves + " moves, " + pictures + " pictures, " + even("they came", gaps) + "; " + long();`},
+		return describeTimes("from a move to its picture", late) + "\n" + moves + " moves, " + pictures + " pictures, " + describeFrames("they came", gaps) + "; " + longTasks();`},
 	{name: "5 nodes at normal activity", setup: `
 		glassraft.load(busy(5) + "add-clients 2 operations=0\n");
-		await faster(3); glassraft.play(); await sleep(500); long();`, script: `
+		await setSpeed(3); glassraft.play(); await sleep(500); longTasks();`, script: `
 		const gaps = await frames(8000); glassraft.pause();
-		return even("with 2 clients at 1/50 speed", gaps) + "; " + long();`},
+		return describeFrames("with 2 clients at 1/50 speed", gaps) + "; " + longTasks();`},
 	{name: "9 nodes and 200 messages", setup: `
 		glassraft.load(busy(9));
 		const leader = () => glassraft.frame().nodes.find((n) => n.role === "leader");
 		for (let i = 0; i < 400 && glassraft.frame().messages.length < 210; i++) { glassraft.do("propose " + leader().id + " set k" + i % 7 + " " + i); glassraft.do("process-ready " + leader().id); }
-		await faster(1); await sleep(500); glassraft.play(); await frame(); long();`, script: `
+		await setSpeed(1); await sleep(500); glassraft.play(); await frame(); longTasks();`, script: `
 		const most = glassraft.frame().messages.length, gaps = [], left = [];
 		for (let i = 0; i < 4; i++) { gaps.push(...await frames(500)); left.push(glassraft.frame().messages.length); }
 		glassraft.pause();
-		return even(most + ", then " + left.join(", ") + " messages in flight, at 1/200 speed", gaps) + "; " + long();`},
+		return describeFrames(most + ", then " + left.join(", ") + " messages in flight, at 1/200 speed", gaps) + "; " + longTasks();`},
 	{name: "25 nodes", setup: `
 		glassraft.load(busy(25) + "add-clients 2 operations=0\n");
-		await faster(2); glassraft.play(); await sleep(500); long();`, script: `
+		await setSpeed(2); glassraft.play(); await sleep(500); longTasks();`, script: `
 		const gaps = await frames(5000);
 		const presses = [];
 		for (let i = 0; i < 40; i++) presses.push(await painted(() => key("1")));
 		glassraft.pause();
 		const steps = [];
 		for (let i = 0; i < 30; i++) steps.push(await painted(() => key("ArrowRight")));
-		return even("with 2 clients at 1/100 speed", gaps) + "\n" + said("a step", steps) + "\n" + said("a node chosen while it plays", presses) + "; " + long();`},
+		return describeFrames("with 2 clients at 1/100 speed", gaps) + "\n" + describeTimes("a step", steps) + "\n" + describeTimes("a node chosen while it plays", presses) + "; " + longTasks();`},
 	{name: "10 times real time", setup: `
-		glassraft.load(busy(3)); await faster(8); glassraft.play(); await sleep(500); long();`, script: `
+		glassraft.load(busy(3)); await setSpeed(8); glassraft.play(); await sleep(500); longTasks();`, script: `
 		const lines = [];
 		const began = glassraft.frame(), before = megabytes();
 		const taken = [], gaps = [];
@@ -171,7 +171,7 @@ var measurements = []measurement{
 		const end = glassraft.frame();
 		glassraft.pause();
 		return ((end.now - began.now) / 1e6).toFixed(0) + " virtual seconds, " + (end.total - began.total) + " events in 17 s: memory " + before.toFixed(1) + " MB, then " + lines.join(", ") +
-			"\n" + even("meanwhile", gaps) + "\n" + said("input to picture meanwhile", taken) + "; " + long();`},
+			"\n" + describeFrames("meanwhile", gaps) + "\n" + describeTimes("input to picture meanwhile", taken) + "; " + longTasks();`},
 	{name: "what Go holds", script: `
 		glassraft.load(busy(5) + "add-clients 2 operations=0\n"); glassraft.step(50);
 		await sleep(500); const before = held();
@@ -184,13 +184,13 @@ var measurements = []measurement{
 	{name: "100,000 events", script: `
 		glassraft.load(busy(3));
 		const took = await until(100000, 110000); const total = glassraft.frame().total;
-		await sleep(500); long();
+		await sleep(500); longTasks();
 		const steps = [], jumps = [];
 		for (let i = 0; i < 40; i++) steps.push(await painted(() => key(i % 2 ? "ArrowLeft" : "ArrowRight")));
 		const scrub = document.querySelector('[data-testid="scrub"]');
 		for (let i = 0; i < 20; i++) jumps.push(await painted(() => { scrub.value = String(1 + (i * 79190) % total); scrub.dispatchEvent(new Event("input", { bubbles: true })); }));
-		return total + " events in " + figure("all events", took) + " ms, " + megabytes().toFixed(0) + " MB\n" + said("a step at their end", steps) + "\n" + said("a jump", jumps) + "; " + long();`},
-	{name: "half a million lines of logs", alone: true, script: `
+		return total + " events in " + figure("all events", took) + " ms, " + megabytes().toFixed(0) + " MB\n" + describeTimes("a step at their end", steps) + "\n" + describeTimes("a jump", jumps) + "; " + longTasks();`},
+	{name: "half a million lines of logs", skipInComparison: true, script: `
 		const ids = ["918d434a0ff36a1c", "1d86119c9abf5353", "1cdec7cb16fb42af"], texts = [[], [], []];
 		let clock = Date.UTC(2026, 0, 1);
 		const write = (member, message) => texts[member].push('{"level":"info","ts":"' + new Date(clock).toISOString() + '","logger":"raft","caller":"etcdserver/zap_raft.go:77",' + message + "}\n");
@@ -205,19 +205,19 @@ var measurements = []measurement{
 		}
 		const dataTransfer = new DataTransfer();
 		texts.forEach((lines, i) => dataTransfer.items.add(new File([lines.join("")], "etcd-" + (i + 1) + ".log")));
-		await sleep(1000); long();
+		await sleep(1000); longTasks();
 		const began = performance.now(), gaps = [];
 		document.querySelector('[data-testid="stage"]').dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
 		let last = began;
 		while (document.querySelector('[data-testid="report"]') === null && last - began < 60000) { const now = await frame(); gaps.push(now - last); last = now; }
-		return "report after " + ((last - began) / 1000).toFixed(1) + " s\n" + even("meanwhile", gaps) + "; " + long();`},
-	{name: "a search", alone: true, script: `
+		return "report after " + ((last - began) / 1000).toFixed(1) + " s\n" + describeFrames("meanwhile", gaps) + "; " + longTasks();`},
+	{name: "a search", skipInComparison: true, script: `
 		const click = async (id) => { document.querySelector('[data-testid="' + id + '"]').click(); await frame(); await frame(); };
 		await click("menu.Run"); await click("menu.Run.find");
 		const field = document.querySelector('[data-testid="field.condition"]');
 		field.value = "leaders = 3"; field.dispatchEvent(new Event("input", { bubbles: true })); await frame();
-		await click("dialog-submit"); await sleep(2000); long();
+		await click("dialog-submit"); await sleep(2000); longTasks();
 		const gaps = await frames(5000), progress = document.querySelector('[data-testid="searching"]')?.textContent;
 		await click("find-end");
-		return even("meanwhile", gaps) + "; " + long() + "; " + progress;`},
+		return describeFrames("meanwhile", gaps) + "; " + longTasks() + "; " + progress;`},
 }

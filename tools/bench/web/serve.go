@@ -11,14 +11,14 @@ import (
 	"glassraft/tools/site"
 )
 
-// serve builds the page of a checkout with that checkout's own command, and serves it.
-func serve(ctx context.Context, checkout string) (*httptest.Server, error) {
+// serveCheckout builds the page of a checkout with that checkout's own command, and serves it.
+func serveCheckout(ctx context.Context, checkout string) (*httptest.Server, error) {
 	dir, err := os.MkdirTemp("", "glassraft-bench-")
 	if err != nil {
 		return nil, err
 	}
 	defer os.RemoveAll(dir) // The handler keeps the files in memory.
-	if err := command(ctx, checkout, "go", "run", "./tools/glassraft", "build", "-o", dir); err != nil {
+	if err := runCommand(ctx, checkout, "go", "run", "./tools/glassraft", "build", "-o", dir); err != nil {
 		return nil, err
 	}
 	handler, err := site.Handler(dir)
@@ -35,17 +35,17 @@ func serveCommit(ctx context.Context, root, commit string) (*httptest.Server, er
 		return nil, err
 	}
 	defer os.RemoveAll(checkout)
-	if err := command(ctx, root, "git", "archive", "-o", checkout+"/sources.tar", "--end-of-options", commit); err != nil {
+	if err := runCommand(ctx, root, "git", "archive", "-o", checkout+"/sources.tar", "--end-of-options", commit); err != nil {
 		return nil, err
 	}
-	if err := command(ctx, checkout, "tar", "-xf", "sources.tar"); err != nil {
+	if err := runCommand(ctx, checkout, "tar", "-xf", "sources.tar"); err != nil {
 		return nil, err
 	}
-	return serve(ctx, checkout)
+	return serveCheckout(ctx, checkout)
 }
 
-// command runs a program in a folder. If it fails, the error contains its output.
-func command(ctx context.Context, dir, name string, args ...string) error {
+// runCommand runs a program in a folder. If it fails, the error contains its output.
+func runCommand(ctx context.Context, dir, name string, args ...string) error {
 	cmd := exec.CommandContext(ctx, name, args...)
 	cmd.Dir = dir
 	if out, err := cmd.CombinedOutput(); err != nil {

@@ -7,5 +7,5 @@
 //
 // Commands run in a copy of the source tree, so that they can't change it.
 //
-// Read docs_test.go (the tests), then page_test.go (what is in a page) and run_test.go (how it runs).
+// Read docs_test.go (the tests), then snippets_test.go (what is in a page) and run_test.go (how it runs).
 package docs

@@ -12,40 +12,40 @@ import (
 )
 
 var (
-	// references only say where to look, which no run can check.
-	references = regexp.MustCompile(`(?i)(?:figures?|chapter|lesson) \d+|§[\d.]*\d`)
-	names      = regexp.MustCompile(`\bS\d+\b`)
-	numbers    = regexp.MustCompile(`\b\d+\b`)
+	// citationPattern matches citations such as "Figure 8" and "§5.2", whose numbers need no check.
+	citationPattern = regexp.MustCompile(`(?i)(?:figures?|chapter|lesson) \d+|§[\d.]*\d`)
+	nodePattern     = regexp.MustCompile(`\bS\d+\b`)
+	numberPattern   = regexp.MustCompile(`\b\d+\b`)
 )
 
-// missing lists the properties, nodes and numbers of a text that appear in none of the commands around it.
-func missing(text string, commands []script.Action) []string {
-	text = references.ReplaceAllString(text, "…")
+// uncheckedClaims lists the properties, nodes and numbers of a text that appear in none of the commands around it.
+func uncheckedClaims(text string, commands []script.Action) []string {
+	text = citationPattern.ReplaceAllString(text, "…")
 	var list []string
 	for _, p := range check.Properties() {
-		if name := p.String(); strings.Contains(text, name) && !appears("violated("+name+")", commands) {
+		if name := p.String(); strings.Contains(text, name) && !anyCommandMentions("violated("+name+")", commands) {
 			list = append(list, fmt.Sprintf("%q is not checked", name))
 		}
 	}
-	for _, word := range slices.Concat(names.FindAllString(text, -1), numbers.FindAllString(text, -1)) {
+	for _, word := range slices.Concat(nodePattern.FindAllString(text, -1), numberPattern.FindAllString(text, -1)) {
 		complaint := fmt.Sprintf("%q is not checked", word)
-		if !appears(word, commands) && !slices.Contains(list, complaint) {
+		if !anyCommandMentions(word, commands) && !slices.Contains(list, complaint) {
 			list = append(list, complaint)
 		}
 	}
 	return list
 }
 
-// appears reports whether one of the commands contains a word. In a condition, only the comparisons that
+// anyCommandMentions reports whether one of the commands contains a word. In a condition, only the comparisons that
 // must hold count. Conditions call a node S1 or every; other commands call it 1. A log has as many
 // indexes as terms: [1 1 2] shows index 3.
-func appears(word string, commands []script.Action) bool {
+func anyCommandMentions(word string, commands []script.Action) bool {
 	number := strings.TrimPrefix(word, "S")
 	has := func(text, word string) bool {
 		return regexp.MustCompile(`(?:^|\W)` + regexp.QuoteMeta(word) + `(?:ms)?(?:\W|$)`).MatchString(text)
 	}
 	return slices.ContainsFunc(commands, func(a script.Action) bool {
-		condition := conditionOf(a)
+		condition := requiredCondition(a)
 		if !condition.Stated() {
 			return !strings.HasPrefix(a.String(), "add-nodes") && has(a.String(), number) // add-nodes 3 says nothing about S3.
 		}
@@ -58,8 +58,8 @@ func appears(word string, commands []script.Action) bool {
 	})
 }
 
-// conditionOf returns the condition that a command requires, or the zero Condition if it requires none.
-func conditionOf(a script.Action) script.Condition {
+// requiredCondition returns the condition that a command requires, or the zero Condition if it requires none.
+func requiredCondition(a script.Action) script.Condition {
 	switch a := a.(type) {
 	case script.Expect:
 		return a.Condition

@@ -50,5 +50,5 @@ func unchecked(t *testing.T, say, check string) string {
 	t.Helper()
 	file, err := script.Parse("glassraft 1\nsay " + say + "\n" + check + "\n")
 	require.NoError(t, err)
-	return strings.Join(lessons.Unchecked(file), "\n")
+	return strings.Join(lessons.LintWithoutRunning(file), "\n")
 }

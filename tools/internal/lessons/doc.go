@@ -4,10 +4,10 @@
 // It doesn't understand English: it looks for names and numbers, and checks that the commands around a text show them. Whether
 // a sentence means what its conditions say is up to its author.
 //
-// Read faults.go first (all rules), then claims.go (what counts as a check) and measured.go (what pictures of measured runs
-// show).
+// Read lint.go first (all rules), then claims.go (what counts as a check) and figures.go (values from graphs of measured
+// runs).
 //
-//	for _, fault := range lessons.Faults(text) {
-//		fmt.Println(fault)
+//	for _, problem := range lessons.Lint(text) {
+//		fmt.Println(problem)
 //	}
 package lessons

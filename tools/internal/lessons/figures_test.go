@@ -16,10 +16,10 @@ func TestFiguresAreReadRight(t *testing.T) {
 	t.Parallel()
 	curves := map[string]figure16.Curve{}
 	published := map[string]string{}
-	for _, c := range figure16.Measured() {
+	for _, c := range figure16.MeasuredCurves() {
 		curves[c.Range] = c
 	}
-	for _, s := range figure16.Settings() {
+	for _, s := range figure16.TimeoutRanges() {
 		published[s.String()] = s.Published
 	}
 	median := func(name string) int { return curves[name].Median() }

@@ -151,7 +151,7 @@ func courseQuestions(t *testing.T) []question {
 	return list
 }
 
-// The form of the answers doesn't give the right one away. This is a rule of our course only, so it isn't part of Faults.
+// The form of the answers doesn't give the right one away. This is a rule of our course only, so it isn't part of Lint.
 func TestGuessingDoesNotPay(t *testing.T) {
 	t.Parallel()
 	for name, questions := range map[string][]question{

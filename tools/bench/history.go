@@ -12,12 +12,12 @@ import (
 	"glassraft/core/script"
 )
 
-// Travel is the cost of virtual time and of histories.
-type Travel struct {
-	// Idle is how many virtual seconds pass in a real second, in a cluster of five
-	// nodes with a leader and no requests. It includes the checks. IdleAsync is the
+// HistoryResult holds the speed of virtual time, and the time and memory that a history needs.
+type HistoryResult struct {
+	// IdleSpeed is how many virtual seconds pass in a real second, in a cluster of five
+	// nodes with a leader and no requests. It includes the checks. IdleSpeedAsync is the
 	// same with asynchronous storage writes.
-	Idle, IdleAsync float64
+	IdleSpeed, IdleSpeedAsync float64
 	// The Seek times are for jumps between random events of a history of Events events:
 	// the median, the 95th percentile and the maximum.
 	Events                             int
@@ -33,40 +33,40 @@ type Travel struct {
 }
 
 const (
-	travelEvents = 10_000
-	longEvents   = 100_000
-	seeks        = 400
+	seekHistoryEvents = 10_000
+	longHistoryEvents = 100_000
+	seekCount         = 400
 )
 
-// MeasureTravel measures on five nodes; the histories also have three active clients.
-func MeasureTravel() Travel {
-	t := Travel{Events: travelEvents, LongEvents: longEvents, Idle: idle(false), IdleAsync: idle(true)}
-	h := grow(travelEvents)
-	times := make([]float64, seeks)
+// MeasureHistory measures on five nodes; the histories also have three active clients.
+func MeasureHistory() HistoryResult {
+	t := HistoryResult{Events: seekHistoryEvents, LongEvents: longHistoryEvents, IdleSpeed: measureIdleSpeed(false), IdleSpeedAsync: measureIdleSpeed(true)}
+	h := buildHistory(seekHistoryEvents)
+	times := make([]float64, seekCount)
 	for i := range times {
-		id := history.EventID(core.Draw(1, 2, uint64(i), 0)%travelEvents + 1)
+		id := history.EventID(core.Draw(1, 2, uint64(i), 0)%seekHistoryEvents + 1)
 		start := time.Now()
 		must(h.Seek(id))
-		times[i] = ms(start)
+		times[i] = millisSince(start)
 	}
 	slices.Sort(times)
-	t.SeekMedianMs, t.SeekP95Ms, t.SeekMaxMs = times[seeks/2], times[seeks*95/100], times[seeks-1]
+	t.SeekMedianMs, t.SeekP95Ms, t.SeekMaxMs = times[seekCount/2], times[seekCount*95/100], times[seekCount-1]
 
 	must(h.Seek(history.Start))
 	start := time.Now()
-	must(h.Seek(travelEvents))
+	must(h.Seek(seekHistoryEvents))
 	_, err := h.Do(core.AddNodes{Count: 1})
 	must(err)
-	t.BranchMs = ms(start)
+	t.BranchMs = millisSince(start)
 
 	before := heapMB()
-	h = grow(longEvents)
+	h = buildHistory(longHistoryEvents)
 	t.MemoryMB = heapMB() - before
 	t.SavedKB = float64(len(script.Save(h))) / 1e3
 	return t
 }
 
-func ms(since time.Time) float64 { return time.Since(since).Seconds() * 1000 }
+func millisSince(since time.Time) float64 { return time.Since(since).Seconds() * 1000 }
 
 // heapMB returns the size of all reachable objects, in millions of bytes.
 func heapMB() float64 {
@@ -76,9 +76,9 @@ func heapMB() float64 {
 	return float64(stats.HeapAlloc) / 1e6
 }
 
-// grow returns a history with the given number of events: clients send requests to five
+// buildHistory returns a history with the given number of events: clients send requests to five
 // nodes, which compact their logs regularly.
-func grow(events int) *history.History {
+func buildHistory(events int) *history.History {
 	config := core.Defaults()
 	config.Options.AsyncStorageWrites = true
 	h, err := history.New(config, func() core.Observer { return check.New() })
@@ -92,8 +92,8 @@ func grow(events int) *history.History {
 	return h
 }
 
-// idle returns how many virtual seconds of a quiet cluster pass in a real second.
-func idle(async bool) float64 {
+// measureIdleSpeed returns how many virtual seconds of a quiet cluster pass in a real second.
+func measureIdleSpeed(async bool) float64 {
 	config := core.Defaults()
 	config.Options.AsyncStorageWrites = async
 	c, err := core.NewCluster(config)

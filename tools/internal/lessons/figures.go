@@ -10,31 +10,31 @@ import (
 	"glassraft/tools/bench/figure16"
 )
 
-// measured removes from a text the values that the figures among the commands show. A range
+// removeMeasuredValues removes from a text the values that the figures among the commands show. A range
 // (150-155) must be one of their curves. A time (637 ms) must be the minimum, the median or
 // the maximum for a range that the same sentence names, or the lower end or the width of that
 // range.
-func measured(text string, commands []script.Action) string {
+func removeMeasuredValues(text string, commands []script.Action) string {
 	if !showsFigure(commands) {
 		return text
 	}
 	var out []string
 	for sentence := range strings.SplitSeq(strings.Join(strings.Fields(text), " "), ". ") {
 		var times []int
-		sentence = ranges.ReplaceAllStringFunc(sentence, func(name string) string {
-			for _, c := range figure16.Measured() {
+		sentence = rangePattern.ReplaceAllStringFunc(sentence, func(name string) string {
+			for _, c := range figure16.MeasuredCurves() {
 				if c.Range == name {
 					from, to, _ := strings.Cut(name, "-")
-					low, _ := number(from) // The numbers of a measured range are small.
-					high, _ := number(to)
+					low, _ := parseNumber(from) // The numbers of a measured range are small.
+					high, _ := parseNumber(to)
 					times = append(times, low, high-low, c.Downtimes[0], c.Median(), c.Downtimes[len(c.Downtimes)-1])
 					return "…"
 				}
 			}
 			return name
 		})
-		out = append(out, milliseconds.ReplaceAllStringFunc(sentence, func(ms string) string {
-			if n, ok := number(strings.TrimSuffix(ms, " ms")); ok && slices.Contains(times, n) {
+		out = append(out, millisPattern.ReplaceAllStringFunc(sentence, func(ms string) string {
+			if n, ok := parseNumber(strings.TrimSuffix(ms, " ms")); ok && slices.Contains(times, n) {
 				return "…"
 			}
 			return ms
@@ -44,8 +44,8 @@ func measured(text string, commands []script.Action) string {
 }
 
 var (
-	ranges       = regexp.MustCompile(`\b\d+-\d+\b`)
-	milliseconds = regexp.MustCompile(`\b\d+ ms\b`)
+	rangePattern  = regexp.MustCompile(`\b\d+-\d+\b`)
+	millisPattern = regexp.MustCompile(`\b\d+ ms\b`)
 )
 
 // showsFigure reports whether there is a figure among the commands.
@@ -53,8 +53,8 @@ func showsFigure(commands []script.Action) bool {
 	return slices.ContainsFunc(commands, func(a script.Action) bool { _, is := a.(script.Figure); return is })
 }
 
-// number parses digits. It returns false if the number is too large.
-func number(digits string) (int, bool) {
+// parseNumber parses digits. It returns false if the number is too large.
+func parseNumber(digits string) (int, bool) {
 	n, err := strconv.Atoi(digits)
 	return n, err == nil
 }

@@ -8,24 +8,24 @@ import (
 	"glassraft/core/script"
 )
 
-// Until is the cost of a script that waits for conditions, with short and with long logs. If
+// ConditionResult is the cost of a script that waits for conditions, with short and with long logs. If
 // the cost depends only on what an event changes, ten times as many entries take ten times as
 // long.
-type Until struct {
+type ConditionResult struct {
 	Name                      string
 	ShortEntries, LongEntries int
 	ShortMs, LongMs           float64 // medians
-	Ratio                     float64 // median of the ratios of all turns
+	Ratio                     float64 // median of the ratios of all repetitions
 }
 
-// untilScript is a script that makes the logs of three nodes grow.
-type untilScript struct {
+// conditionScript is a script that makes the logs of three nodes grow.
+type conditionScript struct {
 	name string
-	// after returns the commands that follow the first n-1 proposals.
-	after func(n int) string
+	// commands returns the commands that follow the first n-1 proposals.
+	commands func(n int) string
 }
 
-var untilScripts = []untilScript{
+var conditionScripts = []conditionScript{
 	{`"run until every.commit = N" after each proposal`, func(n int) string {
 		return fmt.Sprintf("propose 1 set x 5\nrun until every.commit = %d\n", n+1)
 	}},
@@ -40,17 +40,16 @@ var untilScripts = []untilScript{
 	}},
 }
 
-// MeasureUntil measures each script with both lengths in turns, so that a busy machine slows
-// both down.
-func MeasureUntil() []Until {
+// MeasureConditions measures each script with short and long logs alternately, so that other load affects both equally.
+func MeasureConditions() []ConditionResult {
 	const turns, entries = 5, 400
-	var list []Until
-	for _, s := range untilScripts {
-		u := Until{Name: s.name, ShortEntries: entries, LongEntries: 10 * entries}
+	var list []ConditionResult
+	for _, s := range conditionScripts {
+		u := ConditionResult{Name: s.name, ShortEntries: entries, LongEntries: 10 * entries}
 		var short, long, ratios []float64
-		s.ms(u.ShortEntries) // warms up
+		s.measureMillis(u.ShortEntries) // warms up
 		for range turns {
-			shortMs, longMs := s.ms(u.ShortEntries), s.ms(u.LongEntries)
+			shortMs, longMs := s.measureMillis(u.ShortEntries), s.measureMillis(u.LongEntries)
 			short, long, ratios = append(short, shortMs), append(long, longMs), append(ratios, longMs/shortMs)
 		}
 		u.ShortMs, u.LongMs, u.Ratio = median(short), median(long), median(ratios)
@@ -59,12 +58,12 @@ func MeasureUntil() []Until {
 	return list
 }
 
-// ms returns how long it takes to play the script up to a number of entries.
-func (s untilScript) ms(entries int) float64 {
+// measureMillis returns how long it takes to play the script up to a number of entries.
+func (s conditionScript) measureMillis(entries int) float64 {
 	var text strings.Builder
 	text.WriteString("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nrun until leader = S1\n")
 	for n := 1; n <= entries; n++ {
-		text.WriteString(s.after(n))
+		text.WriteString(s.commands(n))
 	}
 	file, err := script.Parse(text.String())
 	must(err)
@@ -75,5 +74,5 @@ func (s untilScript) ms(entries int) float64 {
 	for outcome, more := runner.Step(); more; outcome, more = runner.Step() {
 		must(outcome.Err)
 	}
-	return ms(start)
+	return millisSince(start)
 }

@@ -12,13 +12,13 @@ import (
 	"glassraft/core"
 )
 
-// PictureTrials is how many crashes the page's figures show for each setting: enough for smooth
+// PictureTrials is how many crashes the page's figures show for each range of timeouts: enough for smooth
 // curves, but few enough for a test to repeat all of them.
 const PictureTrials = 400
 
-// Curve holds the results of one setting.
+// Curve is the distribution of downtimes for one range of timeouts.
 type Curve struct {
-	Range string // see Setting.String
+	Range string // such as "150-155"
 	// Downtimes[i] is the time without a leader, in ms, that 5*i % of the crashes do not exceed.
 	Downtimes []int
 }
@@ -27,13 +27,13 @@ type Curve struct {
 func (c Curve) Median() int { return c.Downtimes[len(c.Downtimes)/2] }
 
 //go:embed measured.txt
-var measured string
+var measuredText string
 
-// Measured returns the curves in the page's figures, in the order of Settings.
-func Measured() []Curve { return Curves(measured) }
+// MeasuredCurves returns the curves in the page's figures, in the order of TimeoutRanges.
+func MeasuredCurves() []Curve { return ParseCurves(measuredText) }
 
-// Curves parses the output of Remeasure.
-func Curves(text string) []Curve {
+// ParseCurves parses the output of Remeasure.
+func ParseCurves(text string) []Curve {
 	var curves []Curve
 	for line := range strings.Lines(text) {
 		words := strings.Fields(line)
@@ -53,24 +53,24 @@ func Curves(text string) []Curve {
 	return curves
 }
 
-// measuredHead is the comment at the start of measured.txt.
-const measuredHead = `# By go run ./tools/glassraft bench -pictures; a test measures it again.
+// measuredHeader is the comment at the start of measured.txt.
+const measuredHeader = `# By go run ./tools/glassraft bench -pictures; a test measures it again.
 # For each range of election timeouts the ms without a leader that 0, 5, 10, ... 100 % of the crashes do not exceed.
 `
 
 // Remeasure runs the measurements for the page's figures and writes them in the format of
-// measured.txt. It returns the context's error, or one of core.
+// measured.txt. It returns the errors of Measure.
 func Remeasure(ctx context.Context, w io.Writer, o Options) error {
 	o.Trials = PictureTrials
-	lines := measuredHead
-	for _, s := range Settings() {
+	lines := measuredHeader
+	for _, s := range TimeoutRanges() {
 		trials, err := Measure(ctx, s, o)
 		if err != nil {
 			return fmt.Errorf("%v: %w", s, err)
 		}
 		lines += s.String()
 		for _, t := range Percentiles(Downtimes(trials), 5) {
-			lines += " " + text(t, o)
+			lines += " " + formatMillis(t, o)
 		}
 		lines += "\n"
 	}

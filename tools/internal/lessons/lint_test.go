@@ -23,7 +23,7 @@ func TestLessonsSayWhatIsSo(t *testing.T) {
 	for _, l := range web.Lessons() {
 		t.Run(l.Name, func(t *testing.T) {
 			t.Parallel()
-			require.Empty(t, lessons.Faults(l.Text))
+			require.Empty(t, lessons.Lint(l.Text))
 		})
 	}
 }
@@ -102,7 +102,7 @@ func TestNoOtherAnswerIsRight(t *testing.T) {
 				}
 				require.Equal(t, 1, strings.Count(l.Text, answers(l.Text, c.Line)), l.Name)
 				changed := strings.Replace(l.Text, answers(l.Text, c.Line), other.String()+"\n", 1)
-				require.Contains(t, strings.Join(lessons.Faults(changed), "\n"), fmt.Sprintf("the right answer %q", choice.Text), "%s, line %d", l.Name, c.Line)
+				require.Contains(t, strings.Join(lessons.Lint(changed), "\n"), fmt.Sprintf("the right answer %q", choice.Text), "%s, line %d", l.Name, c.Line)
 			}
 		}
 	}
@@ -122,7 +122,7 @@ func answers(text string, line int) string {
 // The template for new lessons has only one fault: it is too short.
 func TestTheTemplateIsShortAndRight(t *testing.T) {
 	t.Parallel()
-	require.Equal(t, []string{"line 1: 4 steps (legal: 8 to 30)"}, lessons.Faults(web.Template))
+	require.Equal(t, []string{"line 1: 4 steps (legal: 8 to 30)"}, lessons.Lint(web.Template))
 	require.Regexp(t, `(?s)^glassraft 1\n.*# .*4 steps.*8 to 30\.\ntitle `, web.Template, "and says so before anybody checks it")
 }
 
@@ -161,7 +161,7 @@ expect S3.role = follower
 // Each part of the check can fail.
 func TestBadLessonsAreRefused(t *testing.T) {
 	t.Parallel()
-	require.Empty(t, lessons.Faults(good))
+	require.Empty(t, lessons.Lint(good))
 	for name, row := range map[string]struct{ from, to, fault string }{
 		"it goes another way":          {"well.\nexpect S3.role = follower", "well.\nexpect S3.role = leader", "S3.role is follower, not leader"},
 		"another output is stated":     {"run for 20ms\n", "run for 20ms\n----\nnothing\n", "the output differs"},
@@ -202,7 +202,7 @@ func TestBadLessonsAreRefused(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			require.Equal(t, 1, strings.Count(good, row.from), "the row is about one place")
-			require.Contains(t, strings.Join(lessons.Faults(strings.Replace(good, row.from, row.to, 1)), "\n"), row.fault)
+			require.Contains(t, strings.Join(lessons.Lint(strings.Replace(good, row.from, row.to, 1)), "\n"), row.fault)
 		})
 	}
 }
@@ -215,6 +215,6 @@ func TestChecksWithinLongerConditions(t *testing.T) {
 		"every.value(x) = 5 and (safe or up = 3)",
 		"not (up = 2 or cut = 1) and every.value(x) = 5",
 	} {
-		require.Empty(t, lessons.Faults(strings.Replace(good, "expect every.value(x) = 5", "expect "+check, 1)), check)
+		require.Empty(t, lessons.Lint(strings.Replace(good, "expect every.value(x) = 5", "expect "+check, 1)), check)
 	}
 }

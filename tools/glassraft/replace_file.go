@@ -6,8 +6,8 @@ import (
 	"path/filepath"
 )
 
-// replaceFile replaces a file's text and keeps its permissions. At every moment the file holds either all of the old text
-// or all of the new text; after an error it holds the old one. If name is a symbolic link, its target is replaced.
+// replaceFile replaces a file's content atomically and keeps its permissions. After an error the file is
+// unchanged. If name is a symbolic link, its target is replaced.
 func replaceFile(name, text string) (err error) {
 	name, err = filepath.EvalSymlinks(name)
 	if err != nil {

@@ -9,9 +9,9 @@ import (
 	"glassraft/core/script"
 )
 
-// Faults lists what is wrong with a lesson. A good lesson follows these rules:
+// Lint returns a message for each violation of these rules in a lesson:
 //
-//   - The run goes as the file says, and no line is longer than lineMax.
+//   - The stated outputs and conditions hold, and no line is longer than lineMax.
 //   - It has 8 to 30 steps. A step is a text (say) or a question (ask), with the commands up to
 //     the next one. A title, a level, a reference for further reading (see) and a section come
 //     before the first step.
@@ -24,10 +24,10 @@ import (
 //     (crash 1). Values in braces come from the run and need no check. A condition that checks a
 //     text must hold while the text is read, so no event may come between them.
 //
-// Measured values count as checked if a figure shows them: see measured. Numbers written as words
+// Measured values count as checked if a figure shows them: see removeMeasuredValues. Numbers written as words
 // need no check, and neither do the numbers of figures, chapters and sections. Whether a sentence
 // means what its conditions say is up to its author.
-func Faults(text string) []string {
+func Lint(text string) []string {
 	file, err := script.Parse(text)
 	if err != nil {
 		return []string{err.Error()}
@@ -46,7 +46,7 @@ func Faults(text string) []string {
 	for _, note := range file.Notes() {
 		fault(note.Line, "%s", note.Text)
 	}
-	for _, line := range noPredictions(file) {
+	for _, line := range findPrematureAnswers(file) {
 		fault(line, "the right answer holds already when the question is asked")
 	}
 	n := 0
@@ -56,7 +56,7 @@ func Faults(text string) []string {
 			fault(n, "longer than %d characters", lineMax)
 		}
 	}
-	steps, head := stepsOf(file)
+	steps, head := splitSteps(file)
 	for _, what := range []string{"title", "level", "see", "section"} {
 		if !slices.ContainsFunc(head, func(a script.Action) bool { return strings.HasPrefix(a.String(), what+" ") }) {
 			fault(1, "no %s before the first step", what)
@@ -65,30 +65,30 @@ func Faults(text string) []string {
 	if len(steps) < stepsMin || len(steps) > stepsMax {
 		fault(1, "%d steps (legal: %d to %d)", len(steps), stepsMin, stepsMax)
 	}
-	return append(list, Unchecked(file)...)
+	return append(list, LintWithoutRunning(file)...)
 }
 
-// Unchecked lists the faults that Faults finds without running the lesson: claims that nothing
+// LintWithoutRunning returns the problems that Lint finds without running the lesson: claims that nothing
 // checks, and incomplete questions.
-func Unchecked(file *script.File) []string {
+func LintWithoutRunning(file *script.File) []string {
 	var list []string
-	steps, _ := stepsOf(file)
+	steps, _ := splitSteps(file)
 	for _, s := range steps {
-		for _, missing := range s.unchecked() {
+		for _, missing := range s.lint() {
 			list = append(list, fmt.Sprintf("line %d: %s", s.line, missing))
 		}
 	}
 	return list
 }
 
-// noPredictions returns the lines of the questions whose right answer already holds when they are
+// findPrematureAnswers returns the lines of the questions whose right answer already holds when they are
 // asked.
-func noPredictions(file *script.File) []int {
+func findPrematureAnswers(file *script.File) []int {
 	asked := *file
 	asked.Commands = nil
 	for _, c := range file.Commands {
 		asked.Commands = append(asked.Commands, c)
-		for _, a := range stated(c.Action) {
+		for _, a := range rightAnswerChecks(c.Action) {
 			if not, err := script.ParseCondition("not (" + a.(script.Expect).Condition.String() + ")"); err == nil {
 				asked.Commands = append(asked.Commands, script.Command{Line: c.Line, Action: script.Expect{Condition: not}})
 			}
@@ -96,7 +96,7 @@ func noPredictions(file *script.File) []int {
 	}
 	runner, err := script.NewRunner(&asked)
 	if err != nil {
-		return nil // Faults reports this error.
+		return nil // Lint reports this error.
 	}
 	var lines []int
 	for i := 0; ; i++ {
@@ -104,14 +104,14 @@ func noPredictions(file *script.File) []int {
 		if !more {
 			return lines
 		}
-		if i > 0 && o.Err != nil && len(stated(asked.Commands[i-1].Action)) > 0 {
+		if i > 0 && o.Err != nil && len(rightAnswerChecks(asked.Commands[i-1].Action)) > 0 {
 			lines = append(lines, o.Command.Line)
 		}
 	}
 }
 
-// invitation introduces a suggestion for the reader, which no run checks.
-const invitation = "Try it yourself:"
+// exercisePrefix introduces an exercise for the reader. The text after it is not checked.
+const exercisePrefix = "Try it yourself:"
 
 const (
 	lineMax            = 90
@@ -122,16 +122,16 @@ const (
 // to both.
 type step struct {
 	line          int
-	words         script.Action
+	text          script.Action
 	before, after []script.Action // back to the previous step, and up to the next one
 }
 
-// stepsOf cuts a lesson into its steps. It also returns the commands before the first one.
-func stepsOf(file *script.File) (steps []step, head []script.Action) {
+// splitSteps cuts a lesson into its steps. It also returns the commands before the first one.
+func splitSteps(file *script.File) (steps []step, head []script.Action) {
 	var between []script.Action
 	end := func() {
 		if len(steps) > 0 {
-			between = append(between, stated(steps[len(steps)-1].words)...)
+			between = append(between, rightAnswerChecks(steps[len(steps)-1].text)...)
 			steps[len(steps)-1].after = between
 		} else {
 			head = between
@@ -143,15 +143,15 @@ func stepsOf(file *script.File) (steps []step, head []script.Action) {
 			continue
 		}
 		end()
-		steps = append(steps, step{line: c.Line, words: c.Action, before: between})
+		steps = append(steps, step{line: c.Line, text: c.Action, before: between})
 		between = nil
 	}
 	end()
 	return steps, head
 }
 
-// stated returns the conditions of the right answers, which hold when the step ends.
-func stated(words script.Action) []script.Action {
+// rightAnswerChecks returns the conditions of the right answers, which hold when the step ends.
+func rightAnswerChecks(words script.Action) []script.Action {
 	var list []script.Action
 	if ask, is := words.(script.Ask); is {
 		for _, c := range ask.Choices {
@@ -163,13 +163,13 @@ func stated(words script.Action) []script.Action {
 	return list
 }
 
-// whileRead returns the commands around the text, except conditions that an event separates from
+// supportingCommands returns the commands around the text, except conditions that an event separates from
 // it: those may not hold while the text is read.
-func (s step) whileRead() []script.Action {
+func (s step) supportingCommands() []script.Action {
 	var list []script.Action
 	now := true
 	for _, a := range slices.Backward(s.before) {
-		if !conditionOf(a).Stated() || now {
+		if !requiredCondition(a).Stated() || now {
 			list = append(list, a)
 		}
 		now = now && script.Eventless(a)
@@ -177,32 +177,32 @@ func (s step) whileRead() []script.Action {
 	now = true
 	for _, a := range s.after {
 		now = now && script.Eventless(a) // The condition of a run until holds only after its events.
-		if !conditionOf(a).Stated() || now {
+		if !requiredCondition(a).Stated() || now {
 			list = append(list, a)
 		}
 	}
 	return list
 }
 
-// values matches values in braces. They come from the run, so they need no check.
-var values = regexp.MustCompile(`\{[^{}]*\}`)
+// placeholderPattern matches values in braces. They come from the run, so they need no check.
+var placeholderPattern = regexp.MustCompile(`\{[^{}]*\}`)
 
-// unchecked lists the claims of a step that nothing checks, and what is wrong with a question.
-func (s step) unchecked() []string {
-	say, is := s.words.(script.Say)
+// lint returns the step's unchecked claims and, for a question, any problems with its answers.
+func (s step) lint() []string {
+	say, is := s.text.(script.Say)
 	if is {
-		told, _, _ := strings.Cut(say.Text, invitation)
-		text := values.ReplaceAllString(told, "…")
-		return missing(measured(text, s.before), s.whileRead())
+		told, _, _ := strings.Cut(say.Text, exercisePrefix)
+		text := placeholderPattern.ReplaceAllString(told, "…")
+		return uncheckedClaims(removeMeasuredValues(text, s.before), s.supportingCommands())
 	}
-	ask := s.words.(script.Ask)
-	list := missing(measured(values.ReplaceAllString(ask.Question, "…"), s.after), slices.Concat(s.before, s.after))
+	ask := s.text.(script.Ask)
+	list := uncheckedClaims(removeMeasuredValues(placeholderPattern.ReplaceAllString(ask.Question, "…"), s.after), slices.Concat(s.before, s.after))
 	right := 0
 	shown := showsFigure(s.after)
 	for _, c := range ask.Choices {
 		if c.Right {
 			right++
-			list = append(list, missing(measured(c.Text, s.after), s.after)...)
+			list = append(list, uncheckedClaims(removeMeasuredValues(c.Text, s.after), s.after)...)
 		}
 		if !c.So.Stated() && !shown {
 			list = append(list, fmt.Sprintf("answer %q has no condition: - TEXT | CONDITION", c.Text))

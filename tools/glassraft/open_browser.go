@@ -7,16 +7,16 @@ import (
 	"runtime"
 )
 
-// openers are the commands that open a URL in the user's browser, by operating system. All others have xdg-open.
-var openers = map[string][]string{
+// openCommands are the commands that open a URL in the user's browser, by operating system. Other systems use xdg-open.
+var openCommands = map[string][]string{
 	"darwin":  {"open"},
 	"windows": {"rundll32", "url.dll,FileProtocolHandler"},
 }
 
-// openBrowser opens a URL in the user's browser and returns when the opener has ended, which can be as late as the browser.
-// If there is no browser, it says so; the page is still served.
+// openBrowser opens a URL in the user's browser and waits for the command, which may run until the browser exits.
+// If that fails, it prints the URL for the user to open.
 func openBrowser(url string, stderr io.Writer) {
-	command, known := openers[runtime.GOOS]
+	command, known := openCommands[runtime.GOOS]
 	if !known {
 		command = []string{"xdg-open"}
 	}
