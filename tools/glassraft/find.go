@@ -20,6 +20,7 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/schedule"
 	"glassraft/core/script"
+	"glassraft/wasm/english"
 )
 
 var findExamples = []example{
@@ -128,7 +129,7 @@ func (f *findCommand) warnAboutConditions() {
 			fmt.Fprintf(f.stderr, "note: %s\n", text)
 		}
 		if node := c.LastNode(); int(node) > f.world.Nodes {
-			fmt.Fprintf(f.stderr, "note: %v is about %v, but the runs begin with %s\n", c, node, count(f.world.Nodes, "node"))
+			fmt.Fprintf(f.stderr, "note: %v is about %v, but the runs begin with %s\n", c, node, english.Count(f.world.Nodes, "node"))
 		}
 	}
 }

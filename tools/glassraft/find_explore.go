@@ -7,6 +7,7 @@ import (
 	"fmt"
 
 	"glassraft/core/find"
+	"glassraft/wasm/english"
 )
 
 // exhaustiveFlags holds the flags of the exhaustive search.
@@ -30,7 +31,7 @@ func (f *findCommand) explore(ctx context.Context) error {
 	small := f.exhaustive.world
 	small.Config, small.Begin, small.Nodes = f.world.Config, f.world.Begin, f.world.Nodes
 	result, err := small.Explore(ctx, find.When(f.conditions[0]), f.exhaustive.depth, func(r find.Explored) {
-		fmt.Fprintf(f.stderr, "%s: %s\n", count(r.Depth, "event"), count(r.States, "state"))
+		fmt.Fprintf(f.stderr, "%s: %s\n", english.Count(r.Depth, "event"), english.Count(r.States, "state"))
 	})
 	gaps := result.Gap.Runs > 0 && f.conditions[0].AboutSafety()
 	if gaps {
@@ -47,7 +48,7 @@ func (f *findCommand) explore(ctx context.Context) error {
 		if result.Depth == 0 {
 			fmt.Fprintf(f.stderr, "%v: from the start\n", f.conditions[0])
 		} else {
-			fmt.Fprintf(f.stderr, "%v: after %s, and never after fewer\n", f.conditions[0], count(result.Depth, "event"))
+			fmt.Fprintf(f.stderr, "%v: after %s, and never after fewer\n", f.conditions[0], english.Count(result.Depth, "event"))
 		}
 		if address := f.pageLink(text); address != "" {
 			fmt.Fprintln(f.stderr, address)
@@ -56,7 +57,7 @@ func (f *findCommand) explore(ctx context.Context) error {
 	case result.All:
 		fmt.Fprintf(f.stderr, "%v: never%s. These are all states that this world has.\n", f.conditions[0], checked)
 	default:
-		fmt.Fprintf(f.stderr, "%v: not within %s%s. There are states beyond that.\n", f.conditions[0], count(result.Depth, "event"), checked)
+		fmt.Fprintf(f.stderr, "%v: not within %s%s. There are states beyond that.\n", f.conditions[0], english.Count(result.Depth, "event"), checked)
 	}
 	return nil
 }

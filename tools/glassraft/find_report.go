@@ -11,6 +11,7 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/script"
 	"glassraft/wasm/app/link"
+	"glassraft/wasm/english"
 )
 
 // report prints the scripts of the runs that were found, and a summary to stderr. It returns
@@ -20,7 +21,7 @@ func (f *findCommand) report(r shardResults) error {
 	if r.Seconds > 0 {
 		rate = fmt.Sprintf(" in %.1f s, %.0f a second", r.Seconds, float64(r.Events)/r.Seconds)
 	}
-	fmt.Fprintf(f.stderr, "%s with %s%s\n", count(r.Runs, "run"), count(r.Events, "event"), rate)
+	fmt.Fprintf(f.stderr, "%s with %s%s\n", english.Count(r.Runs, "run"), english.Count(r.Events, "event"), rate)
 	fmt.Fprint(f.stderr, find.Coverage(r.Coverage))
 	var gaps []find.Gap
 	if slices.ContainsFunc(r.Conditions, isAboutSafety) {
@@ -43,7 +44,7 @@ func (f *findCommand) report(r shardResults) error {
 			continue
 		}
 		found = true
-		fmt.Fprintf(f.stderr, "%s: in run %d after %s\n", r.Conditions[i], each.Seed, count(each.Events, "event"))
+		fmt.Fprintf(f.stderr, "%s: in run %d after %s\n", r.Conditions[i], each.Seed, english.Count(each.Events, "event"))
 		if each.Events == len(f.world.Begin) {
 			fmt.Fprintf(f.stderr, "note: this holds from the start, at the end of %s\n", f.from)
 		}
@@ -88,14 +89,6 @@ func (f *findCommand) printScript(text string) error {
 		return usageError("the script could not be printed: %v", err)
 	}
 	return nil
-}
-
-// count returns a number and a noun in the right form: "1 event", "2 events".
-func count(n int, one string) string {
-	if n == 1 {
-		return "1 " + one
-	}
-	return fmt.Sprintf("%d %ss", n, one)
 }
 
 // pageLink returns a link that opens the run on the page; "" if the run is too long for one.

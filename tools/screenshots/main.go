@@ -147,13 +147,16 @@ func startBrowser(ctx context.Context) (context.Context, func(), error) {
 }
 
 // takeScreenshot opens the page in a new browser context, runs the scenario's script and returns a picture of the window.
-func takeScreenshot(browser context.Context, url string, m scenario, v viewport) ([]byte, error) {
+func takeScreenshot(browser context.Context, url string, s scenario, v viewport) ([]byte, error) {
 	tab, stop := chromedp.NewContext(browser, chromedp.WithNewBrowserContext()) // Nothing stored for an earlier picture is left.
 	defer stop()
 	media := emulation.SetEmulatedMedia
 	params := emulation.SetEmulatedMediaParams{Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: v.scheme}}}
 	if _, err := chromedp.Call(tab, media, params); err != nil {
 		return nil, err
+	}
+	if s.link != "" {
+		url += "#" + s.link
 	}
 	options := []chromedp.EmulateViewportOption{}
 	if v.mobile {
@@ -162,7 +165,7 @@ func takeScreenshot(browser context.Context, url string, m scenario, v viewport)
 	if err := chromedp.Do(tab, chromedp.EmulateViewport(v.width, v.height, options...), chromedp.Navigate(url)); err != nil {
 		return nil, err
 	}
-	script := "(async () => { await glassraft.ready; " + m.script +
+	script := "(async () => { await glassraft.ready; " + s.script +
 		"; await new Promise((done) => setTimeout(done, 1500)); return true; })()"
 	if _, err := chromedp.Run(tab, chromedp.Evaluate[bool](script, chromedp.EvalAwaitPromise)); err != nil {
 		return nil, err

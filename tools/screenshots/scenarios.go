@@ -1,7 +1,11 @@
 package main
 
-// scenario is a state of the page to capture. script is the JavaScript that sets it up.
-type scenario struct{ name, script string }
+// scenario is a state of the page to capture.
+type scenario struct {
+	name   string
+	link   string // the part of the page's address after the #; may be empty
+	script string // JavaScript that runs once the page is ready; may be empty
+}
 
 // clickJS defines click, which clicks an element, and soon, which waits until the click
 // has taken effect.
@@ -18,16 +22,16 @@ glassraft.load("glassraft 1\nconfig seed=1\nadd-nodes 5 voters=(1,2,3,4,5)\n");
 `
 
 var scenarios = []scenario{
-	{"start", `glassraft.play();`}, // play ends the introduction.
-	{"election", clusterJS + `until((f) => f.nodes.some((n) => n.role === "candidate" && n.campaign.granted.length === 2));`},
-	{"replication", clusterJS + `
+	{name: "start", script: `glassraft.play();`}, // play ends the introduction.
+	{name: "election", script: clusterJS + `until((f) => f.nodes.some((n) => n.role === "candidate" && n.campaign.granted.length === 2));`},
+	{name: "replication", script: clusterJS + `
 		until(leader);
 		for (const [k, v] of [["x", 3], ["y", 1], ["x", 4], ["name", "ann"]]) {
 			glassraft.do("propose " + leader(glassraft.frame()).id + " set " + k + " " + v);
 			glassraft.step(9);
 		}
 		click("node." + leader(glassraft.frame()).id);`},
-	{"partition", clusterJS + `
+	{name: "partition", script: clusterJS + `
 		until(leader);
 		glassraft.do("propose " + leader(glassraft.frame()).id + " set x 1"); glassraft.step(60);
 		const cut = leader(glassraft.frame()).id, mate = cut % 5 + 1;
@@ -35,7 +39,7 @@ var scenarios = []scenario{
 		glassraft.do("propose " + cut + " set x 2");
 		until((f) => f.nodes.filter((n) => n.role === "leader").length === 2);
 		glassraft.do("propose " + leader(glassraft.frame()).id + " set y 7"); glassraft.step(24);`},
-	{"joint", clusterJS + `
+	{name: "joint", script: clusterJS + `
 		until(leader);
 		glassraft.do("propose " + leader(glassraft.frame()).id + " set x 1"); glassraft.step(60);
 		glassraft.do("add-nodes 2");
@@ -43,7 +47,7 @@ var scenarios = []scenario{
 		glassraft.do("propose-conf-change " + head + " v6 v7 r" + (head % 5 + 1) + " transition=explicit");
 		until((f) => f.nodes[head - 1].membership.outgoing && f.messages.length > 4);
 		click("node." + head);`},
-	{"violation", `
+	{name: "violation", script: `
 		glassraft.load([
 			"glassraft 1", "config seed=1", "add-nodes 3 voters=(1,2,3)",
 			"run until leader != none log-level=none", "run for 100ms log-level=none",
@@ -51,21 +55,21 @@ var scenarios = []scenario{
 			"crash 2", "crash 1", "wipe-disk 1", "run for 60ms log-level=none", "restart 1", // S1 has lost the entry.
 			"run until not safe within 3s log-level=none", "",
 		].join("\n"));`},
-	{"intro", clickJS + `glassraft.pause(); click("tour"); await new Promise((done) => setTimeout(done, 16_000));`},
-	{"lesson", `location.hash = "lesson.one-copy.6"`},
-	{"question", `location.hash = "lesson.two-leaders.4"`},
-	{"figure", `location.hash = "lesson.random-timeouts.10"`},
-	{"figure-bottom", `location.hash = "lesson.random-timeouts.14"`},
-	{"script", clickJS + `location.hash = "lesson.one-copy.1"; await soon(); click("look.script"); await soon(); click("script-next"); await soon(); click("script-next");`},
-	{"menu", clusterJS + `until(leader); glassraft.step(40); click("node.2"); click("menu.Cluster");`},
-	{"form", clusterJS + `until(leader); glassraft.step(40); click("menu.Cluster"); await new Promise((done) => setTimeout(done, 200)); click("menu.Network.partition");`},
-	{"palette", clusterJS + `until(leader); glassraft.step(40); document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "k", ctrlKey: true, bubbles: true }));`},
-	{"present", clusterJS + `until(leader); glassraft.step(30); document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "P", shiftKey: true, bubbles: true }));`},
-	{"present-lesson", clickJS + `location.hash = "lesson.figure-8-overwritten.6"; await soon(); await soon(); document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "P", shiftKey: true, bubbles: true }));`},
-	{"lessons", clickJS + `glassraft.pause(); click("lessons");`},
-	{"help", clickJS + `glassraft.pause(); document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "?", bubbles: true }));`},
-	{"share", clusterJS + `until(leader); click("share");`},
-	{"conflict", clusterJS + `
+	{name: "intro", script: clickJS + `glassraft.pause(); click("tour"); await new Promise((done) => setTimeout(done, 16_000));`},
+	{name: "lesson", link: "lesson.one-copy.6"},
+	{name: "question", link: "lesson.two-leaders.4"},
+	{name: "figure", link: "lesson.random-timeouts.10"},
+	{name: "figure-bottom", link: "lesson.random-timeouts.14"},
+	{name: "script", link: "lesson.one-copy.1", script: clickJS + `await soon(); click("look.script"); await soon(); click("script-next"); await soon(); click("script-next");`},
+	{name: "menu", script: clusterJS + `until(leader); glassraft.step(40); click("node.2"); click("menu.Cluster");`},
+	{name: "form", script: clusterJS + `until(leader); glassraft.step(40); click("menu.Cluster"); await soon(); click("menu.Network.partition");`},
+	{name: "palette", script: clusterJS + `until(leader); glassraft.step(40); document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "k", ctrlKey: true, bubbles: true }));`},
+	{name: "present", script: clusterJS + `until(leader); glassraft.step(30); document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "P", shiftKey: true, bubbles: true }));`},
+	{name: "present-lesson", link: "lesson.figure-8-overwritten.6", script: clickJS + `await soon(); await soon(); document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "P", shiftKey: true, bubbles: true }));`},
+	{name: "lessons", script: clickJS + `glassraft.pause(); click("lessons");`},
+	{name: "help", script: clickJS + `glassraft.pause(); document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "?", bubbles: true }));`},
+	{name: "share", script: clusterJS + `until(leader); click("share");`},
+	{name: "conflict", script: clusterJS + `
 		until(leader);
 		const old = leader(glassraft.frame()).id;
 		glassraft.do("propose " + old + " set x 1"); glassraft.step(60);
@@ -78,7 +82,7 @@ var scenarios = []scenario{
 		glassraft.do("restart " + old);
 		until((f) => f.messages.some((m) => m.to === old));
 		click("node." + old);`},
-	{"snapshot", clusterJS + `
+	{name: "snapshot", script: clusterJS + `
 		until(leader);
 		const lead = leader(glassraft.frame()).id, lag = lead % 5 + 1;
 		glassraft.do("crash " + lag);
