@@ -8,6 +8,7 @@ import (
 
 	"go.etcd.io/raft/v3/raftpb"
 
+	"glassraft/core/internal/raftstate"
 	"glassraft/fsm"
 )
 
@@ -20,8 +21,8 @@ import (
 //
 // It returns ErrLibraryChanged if raft's fields are not those of the pinned version.
 func (c *Cluster) Clone() (*Cluster, error) {
-	if errLayout != nil {
-		return nil, errLayout
+	if err := raftstate.CheckLayout(); err != nil {
+		return nil, err
 	}
 	// Copy all fields first, so that plain values need no code of their own. Then replace
 	// what must not be shared.
@@ -83,10 +84,10 @@ func (n *Node) clone(c2 *Cluster) (*Node, error) {
 		return n2, nil // a node that is down has nothing in memory
 	}
 	messages := messageCopies{}
-	if n2.rn, err = copyRawNode(n.rn, n2.storage(), raftLogger{n2.id, out}, messages); err != nil {
+	if n2.rn, err = raftstate.Clone(n.rn, n2.storage(), raftLogger{n2.id, out}, messages.of); err != nil {
 		return nil, err
 	}
-	if n2.in, err = newInternals(n2.rn); err != nil {
+	if n2.in, err = raftstate.NewAccessor(n2.rn); err != nil {
 		return nil, err
 	}
 	// forwarded is searched by message address, so it must refer to the copy's messages.
@@ -143,13 +144,4 @@ func (known messageCopies) of(m *raftpb.Message) *raftpb.Message {
 		known[m] = c
 	}
 	return c
-}
-
-// all copies a list. nil stays nil, because raft distinguishes it from an empty list.
-func (known messageCopies) all(list []*raftpb.Message) []*raftpb.Message {
-	copies := slices.Clone(list)
-	for i, m := range list {
-		copies[i] = known.of(m)
-	}
-	return copies
 }

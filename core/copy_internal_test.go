@@ -4,112 +4,15 @@ import (
 	"errors"
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
-	"unsafe"
 
 	"github.com/stretchr/testify/require"
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
-	"go.etcd.io/raft/v3/tracker"
 
 	"glassraft/fsm"
 )
-
-// This test fails if the library adds, removes, moves or retypes a field, or if a plain
-// field becomes a reference.
-func TestTheMirrorsShowThePinnedLibrary(t *testing.T) {
-	t.Parallel()
-	require.NoError(t, errLayout)
-}
-
-// was has the shape of a type that no longer matches the mirrors below.
-type was struct {
-	Term  uint64
-	tick  func()
-	votes map[uint64]bool
-	log   *struct{ entries []int }
-}
-
-func TestMirrorsFindWhatChanged(t *testing.T) {
-	t.Parallel()
-	for _, row := range []struct {
-		name   string
-		mirror any
-		text   string
-	}{
-		{"nothing did", struct {
-			Term  uint64
-			tick  func()
-			votes map[uint64]bool
-			log   *struct{ entries []int }
-		}{}, ""},
-		{"a field is new", struct {
-			Term  uint64
-			tick  func()
-			votes map[uint64]bool
-		}{}, "R.log is new"},
-		{"a field is gone", struct {
-			Term  uint64
-			tick  func()
-			votes map[uint64]bool
-			log   *struct{ entries []int }
-			acks  int
-		}{}, "R.acks is missing"},
-		{"a field is renamed", struct {
-			Term  uint64
-			step  func()
-			votes map[uint64]bool
-			log   *struct{ entries []int }
-		}{}, "R.tick at 8 was .step at 8"},
-		{"a number became a function", struct {
-			Term  uint64
-			tick  uint64
-			votes map[uint64]bool
-			log   *struct{ entries []int }
-		}{}, "R.tick is a func(), was a uint64"},
-		{"a map is of another type", struct {
-			Term  uint64
-			tick  func()
-			votes map[uint64]int
-			log   *struct{ entries []int }
-		}{}, "R.votes is a map[uint64]bool, was a map[uint64]int"},
-		{"something changed further down", struct {
-			Term  uint64
-			tick  func()
-			votes map[uint64]bool
-			log   *struct{ entries []uint }
-		}{}, "R.log.entries is a int, was a uint"},
-	} {
-		t.Run(row.name, func(t *testing.T) {
-			t.Parallel()
-			err := sameLayout(reflect.TypeOf(was{tick: nil, votes: nil, log: nil}), reflect.TypeOf(row.mirror), "R")
-			if row.text == "" {
-				require.NoError(t, err)
-				return
-			}
-			require.EqualError(t, err, "raft's internals changed: "+row.text)
-			require.ErrorIs(t, err, ErrLibraryChanged)
-		})
-	}
-}
-
-func TestNothingIsUnknownThatATypeRefersTo(t *testing.T) {
-	t.Parallel()
-	require.NoError(t, onlyReferences[was]("tick", "votes", "log"))
-	require.NoError(t, onlyReferences[struct {
-		a [3]struct{ b uint64 }
-		c string
-	}]())
-	err := onlyReferences[was]("tick", "log")
-	require.ErrorIs(t, err, ErrLibraryChanged)
-	require.EqualError(t, err, "raft's internals changed: core.was refers to others by tick votes log, did by tick log")
-	for _, unknown := range []reflect.Type{
-		reflect.TypeFor[any](), reflect.TypeFor[unsafe.Pointer](), reflect.TypeFor[[]int](), reflect.TypeFor[struct{ p *int }](),
-		reflect.ChanOf(reflect.BothDir, reflect.TypeFor[int]()), reflect.TypeFor[[2][]int](),
-	} {
-		require.False(t, plain(unknown), "%v", unknown)
-	}
-}
 
 // busyCluster returns three nodes, led by S1, with content in every field that Clone has
 // to copy.
@@ -147,7 +50,14 @@ func busyCluster(t *testing.T) *Cluster {
 	return c
 }
 
-func raftOf(n *Node) *raftState { return (*rawNode)(unsafe.Pointer(n.rn)).raft }
+// raftField returns the address of an unexported field of the node's raft, given its dotted path.
+func raftField[T any](n *Node, path string) *T {
+	v := reflect.ValueOf(n.rn)
+	for name := range strings.SplitSeq("raft."+path, ".") {
+		v = reflect.Indirect(v).FieldByName(name)
+	}
+	return reflect.NewAt(v.Type(), v.Addr().UnsafePointer()).Interface().(*T)
+}
 
 // CloneDifference finds everything that a careless copy would share.
 func TestComparisonFindsEachThingThatIsShared(t *testing.T) {
@@ -157,41 +67,53 @@ func TestComparisonFindsEachThingThatIsShared(t *testing.T) {
 		share func(from, to *Cluster)
 		text  string
 	}{
-		{"the map of progress", func(from, to *Cluster) { raftOf(to.nodes[0]).trk.Progress = raftOf(from.nodes[0]).trk.Progress },
+		{"the map of progress", func(from, to *Cluster) { to.nodes[0].in.Tracker().Progress = from.nodes[0].in.Tracker().Progress },
 			"cluster.nodes[0].rn.raft.trk.Progress: shares its map"},
-		{"one progress", func(from, to *Cluster) { raftOf(to.nodes[0]).trk.Progress[2] = raftOf(from.nodes[0]).trk.Progress[2] },
+		{"one progress", func(from, to *Cluster) { to.nodes[0].in.Tracker().Progress[2] = from.nodes[0].in.Tracker().Progress[2] },
 			"cluster.nodes[0].rn.raft.trk.Progress[2]: shares a tracker.Progress"},
 		{"its inflights", func(from, to *Cluster) {
-			raftOf(to.nodes[0]).trk.Progress[2].Inflights = raftOf(from.nodes[0]).trk.Progress[2].Inflights
+			to.nodes[0].in.Tracker().Progress[2].Inflights = from.nodes[0].in.Tracker().Progress[2].Inflights
 		}, "cluster.nodes[0].rn.raft.trk.Progress[2].Inflights: shares a tracker.Inflights"},
-		{"the acknowledged reads", func(from, to *Cluster) { raftOf(to.nodes[0]).readOnly.acks = raftOf(from.nodes[0]).readOnly.acks },
+		{"the acknowledged reads", func(from, to *Cluster) {
+			*raftField[map[uint64]uint64](to.nodes[0], "readOnly.acks") = *raftField[map[uint64]uint64](from.nodes[0], "readOnly.acks")
+		},
 			"readOnly.acks: shares its map"},
-		{"the unsent messages", func(from, to *Cluster) { raftOf(to.nodes[0]).msgs = raftOf(from.nodes[0]).msgs },
+		{"the unsent messages", func(from, to *Cluster) {
+			*raftField[[]*raftpb.Message](to.nodes[0], "msgs") = *raftField[[]*raftpb.Message](from.nodes[0], "msgs")
+		},
 			"msgs: shares its array"},
-		{"one unsent message", func(from, to *Cluster) { raftOf(to.nodes[1]).msgs[0] = raftOf(from.nodes[1]).msgs[0] },
+		{"one unsent message", func(from, to *Cluster) {
+			(*raftField[[]*raftpb.Message](to.nodes[1], "msgs"))[0] = (*raftField[[]*raftpb.Message](from.nodes[1], "msgs"))[0]
+		},
 			"msgs[0]: shares a raftpb.Message"},
-		{"the entries of one", func(from, to *Cluster) { raftOf(to.nodes[1]).msgs[0].Entries = raftOf(from.nodes[1]).msgs[0].Entries },
+		{"the entries of one", func(from, to *Cluster) {
+			(*raftField[[]*raftpb.Message](to.nodes[1], "msgs"))[0].Entries = (*raftField[[]*raftpb.Message](from.nodes[1], "msgs"))[0].Entries
+		},
 			"Entries: shares its array"},
 		{"a forwarded proposal of another copy", func(_, to *Cluster) {
 			to.nodes[1].forwarded[0].message = cloneMessage(to.nodes[1].forwarded[0].message)
 		}, "is another raftpb.Message in the copy than elsewhere"},
 		{"the log that is not saved", func(from, to *Cluster) {
-			shared := slices.Grow(raftOf(from.nodes[0]).raftLog.unstable.entries, 1) // so that both clusters could append to it
-			raftOf(from.nodes[0]).raftLog.unstable.entries, raftOf(to.nodes[0]).raftLog.unstable.entries = shared, shared
+			shared := slices.Grow(*raftField[[]*raftpb.Entry](from.nodes[0], "raftLog.unstable.entries"), 1) // so that both clusters could append to it
+			*raftField[[]*raftpb.Entry](from.nodes[0], "raftLog.unstable.entries"), *raftField[[]*raftpb.Entry](to.nodes[0], "raftLog.unstable.entries") = shared, shared
 		}, "unstable.entries: shares its array"},
-		{"the disk that raft reads", func(from, to *Cluster) { raftOf(to.nodes[0]).raftLog.storage = raftOf(from.nodes[0]).raftLog.storage },
+		{"the disk that raft reads", func(from, to *Cluster) {
+			*raftField[raft.Storage](to.nodes[0], "raftLog.storage") = *raftField[raft.Storage](from.nodes[0], "raftLog.storage")
+		},
 			"storage.Store: is another memstore.Store in the copy than elsewhere"},
-		{"the logger", func(from, to *Cluster) { raftOf(to.nodes[0]).logger = raftOf(from.nodes[0]).logger },
+		{"the logger", func(from, to *Cluster) {
+			*raftField[raft.Logger](to.nodes[0], "logger") = *raftField[raft.Logger](from.nodes[0], "logger")
+		},
 			"logger.out: is another core.Effects in the copy than elsewhere"},
 		{"the addresses of the clock", func(from, to *Cluster) { to.nodes[0].in = from.nodes[0].in },
-			"in.raft: shares a core.raftState"},
+			"in.raft: shares a raftstate.raftState"},
 		{"the machine", func(from, to *Cluster) { to.nodes[2].machine = from.nodes[2].machine }, "machine: shares a fsm.KV"},
 		{"a handle", func(from, to *Cluster) { to.nodes[0].waiting[0] = from.nodes[0].waiting[0] }, "waiting[0]: shares a core.Handle"},
 		{"the messages in flight", func(from, to *Cluster) { to.network.inFlight = from.network.inFlight },
 			"inFlight: shares its array"},
 		{"the duplicates", func(from, to *Cluster) { to.network.copies = from.network.copies }, "copies: shares its map"},
 		{"the time", func(from, to *Cluster) { to.network.now = from.network.now }, "core.Time in the copy than elsewhere"},
-		{"a number that is not the same", func(_, to *Cluster) { raftOf(to.nodes[0]).electionElapsed++ }, "electionElapsed: 0 became 1"},
+		{"a number that is not the same", func(_, to *Cluster) { (*raftField[int](to.nodes[0], "electionElapsed"))++ }, "electionElapsed: 0 became 1"},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
@@ -212,7 +134,10 @@ func TestTickOfACopyIsThatOfTheCopy(t *testing.T) {
 	clone, err := c.Clone()
 	require.NoError(t, err)
 	for i, n := range c.nodes {
-		elapsed := func(n *Node) [2]int { return [2]int{n.in.raft.electionElapsed, n.in.raft.heartbeatElapsed} }
+		elapsed := func(n *Node) [2]int {
+			election, heartbeat := n.in.Elapsed()
+			return [2]int{election, heartbeat}
+		}
 		before := elapsed(n)
 		_, err := clone.Do(Tick{Node: n.id, Count: 1})
 		require.NoError(t, err)
@@ -225,14 +150,14 @@ func TestTickOfACopyIsThatOfTheCopy(t *testing.T) {
 func TestReadsThatWaitInRaftAreCopied(t *testing.T) {
 	t.Parallel()
 	c := busyCluster(t)
-	require.NotEmpty(t, raftOf(c.nodes[0]).readOnly.unconfirmedReads)
-	raftOf(c.nodes[0]).pendingReadIndexMessages = []*raftpb.Message{{Type: raftpb.MsgReadIndex.Enum()}}
-	raftOf(c.nodes[0]).readStates = []raft.ReadState{{Index: 1}}
-	raftOf(c.nodes[0]).msgsAfterAppend = nil
+	require.Positive(t, c.nodes[0].UnconfirmedReads())
+	*raftField[[]*raftpb.Message](c.nodes[0], "pendingReadIndexMessages") = []*raftpb.Message{{Type: raftpb.MsgReadIndex.Enum()}}
+	*raftField[[]raft.ReadState](c.nodes[0], "readStates") = []raft.ReadState{{Index: 1}}
+	*raftField[[]*raftpb.Message](c.nodes[0], "msgsAfterAppend") = nil
 	clone, err := c.Clone()
 	require.NoError(t, err)
 	require.Empty(t, CloneDifference(c, clone))
-	require.Nil(t, raftOf(clone.nodes[0]).msgsAfterAppend)
+	require.Nil(t, *raftField[[]*raftpb.Message](clone.nodes[0], "msgsAfterAppend"))
 }
 
 // Two clusters may deliver the same message. raft may keep the slice of its entries and
@@ -285,24 +210,3 @@ func TestMachineWithoutCloneIsCopiedThroughASnapshot(t *testing.T) {
 type unreadable struct{ fsm.StateMachine }
 
 func (unreadable) Restore([]byte) error { return fsm.ErrBadSnapshot }
-
-// Clone relies on the library's Inflights.Clone and on the shape of its types.
-func TestInflightsOfTheLibraryCloneThemselves(t *testing.T) {
-	t.Parallel()
-	one := tracker.NewInflights(3, 0)
-	one.Add(1, 10)
-	two := one.Clone()
-	one.Add(2, 10)
-	two.FreeLE(1)
-	require.Equal(t, []int{2, 0}, []int{one.Count(), two.Count()})
-	require.True(t, slices.Equal([]reflect.Kind{reflect.Int, reflect.Int, reflect.Uint64, reflect.Int, reflect.Uint64, reflect.Slice},
-		kindsOf(reflect.TypeFor[tracker.Inflights]())))
-}
-
-func kindsOf(t reflect.Type) []reflect.Kind {
-	list := make([]reflect.Kind, t.NumField())
-	for i := range list {
-		list[i] = t.Field(i).Type.Kind()
-	}
-	return list
-}

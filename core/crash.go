@@ -90,7 +90,7 @@ func (n *Node) nextWrite() write {
 		}
 		return write{}
 	}
-	w := write{snapshot: n.in.unstable().snapshot, entries: n.in.unstable().entries}
+	w := write{snapshot: n.in.UnstableSnapshot(), entries: n.in.UnstableEntries()}
 	if hard := n.rn.BasicStatus().HardState; HardStateOf(hard) != n.saved {
 		w.hard = hard
 	}

@@ -1,6 +1,10 @@
 package core
 
-import "math/bits"
+import (
+	"math/bits"
+
+	"glassraft/core/internal/splitmix"
+)
 
 // Randomness is a pure function of the seed and of what is drawn, never of earlier draws.
 // So an event on one node cannot change what another node draws.
@@ -21,18 +25,9 @@ const (
 	drawOutside
 )
 
-// draw hashes the seed and what is drawn to 64 uniformly distributed bits, with the
-// finisher of the splitmix64 generator for each word.
+// draw returns 64 pseudo-random bits that depend only on the seed, the purpose and three keys, such as a message's id.
 func draw(seed uint64, p purpose, a, b, c uint64) uint64 {
-	return mix(mix(mix(mix(mix(0, seed), uint64(p)), a), b), c)
-}
-
-// mix adds a word to a hash.
-func mix(h, word uint64) uint64 {
-	h += word + 0x9e3779b97f4a7c15
-	h = (h ^ h>>30) * 0xbf58476d1ce4e5b9
-	h = (h ^ h>>27) * 0x94d049bb133111eb
-	return h ^ h>>31
+	return splitmix.Sum(seed, uint64(p), a, b, c)
 }
 
 // Draw returns 64 uniformly distributed bits for code outside the cluster, from a seed

@@ -3,6 +3,8 @@ package core
 import (
 	"errors"
 	"fmt"
+
+	"glassraft/core/internal/raftstate"
 )
 
 // Errors to test for with errors.Is. Every error of Cluster.Do wraps one of them or an
@@ -42,9 +44,8 @@ var (
 	ErrConfig = errors.New("bad configuration")
 	// ErrLimit: a limit in limits.go is reached.
 	ErrLimit = errors.New("limit reached")
-	// ErrLibraryChanged: the fields of raft differ from those in mirror.go, which mirrors
-	// the pinned version.
-	ErrLibraryChanged = errors.New("raft's internals changed")
+	// ErrLibraryChanged: the unexported fields of raft differ from those of the pinned version.
+	ErrLibraryChanged = raftstate.ErrLibraryChanged
 	// ErrNoLibraryTrace: the program was built without the tag with_tla, so the library
 	// writes no trace.
 	ErrNoLibraryTrace = errors.New("the library's trace needs a program built with -tags with_tla")

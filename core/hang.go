@@ -53,9 +53,7 @@ func (n *Node) stick() {
 // mustSync reports whether the next Ready needs the disk: it holds something that must be
 // durable before anything is sent, or committed entries for a state machine on disk.
 func (n *Node) mustSync() bool {
-	u, r, saved := n.in.unstable(), n.in.raft, n.in.saved(n.rn)
-	return len(u.entries) > 0 || u.snapshot != nil || r.Term != saved.GetTerm() || r.Vote != saved.GetVote() ||
-		n.config.Options.DurableMachine && r.raftLog.committed > r.raftLog.applying
+	return n.in.MustSync() || n.config.Options.DurableMachine && n.in.HasEntriesToApply()
 }
 
 // freeze records when the node stopped taking input.

@@ -64,10 +64,10 @@ func (n *Node) tickOnce() {
 	leads := n.state.Role == Leader
 	n.rn.Tick()
 	// A timer that fires starts again at 0.
-	switch {
-	case leads && n.in.raft.heartbeatElapsed == 0:
+	switch election, heartbeat := n.in.Elapsed(); {
+	case leads && heartbeat == 0:
 		n.emit(TimerFired{Node: n.id})
-	case !leads && n.in.raft.electionElapsed == 0:
+	case !leads && election == 0:
 		n.emit(TimerFired{Node: n.id, Election: true})
 	}
 }
@@ -120,7 +120,7 @@ func (n *Node) step(m *raftpb.Message, handles []HandleID) error {
 // HasReady reports whether raft has anything to write, send or apply.
 func (n *Node) HasReady() bool {
 	// Nearly every Ready has messages, and counting them is much cheaper than asking raft.
-	return n.rn != nil && !n.Frozen() && (n.in.unsent() > 0 || n.rn.HasReady())
+	return n.rn != nil && !n.Frozen() && (n.in.UnsentMessages() > 0 || n.rn.HasReady())
 }
 
 // TransferLeader asks raft to transfer leadership to another node

@@ -179,7 +179,7 @@ func (c *Cluster) writtenInto(to *Node, m *Message, now *raftpb.Message) {
 // (raft.appendEntry). Duplicated messages are left alone, because such a network must not
 // put one message into its pool twice.
 func (c *Cluster) takenBack(to *Node, m *Message, now *raftpb.Message, duplicated bool) {
-	if duplicated || !to.in.holds(now) {
+	if duplicated || !to.Up() || !to.in.Retains(now) {
 		return
 	}
 	to.emit(ContractBroken{Node: to.id, Break: BreakMessagesShared, Emptied: true})

@@ -8,6 +8,7 @@ import (
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
 
+	"glassraft/core/internal/raftstate"
 	"glassraft/fsm"
 	"glassraft/memstore"
 )
@@ -61,10 +62,10 @@ type Node struct {
 	redone    Index          // its machine gets the entries up to here again; 0 unless BreakAppliedUnset
 
 	// The rest is in memory, and a crash loses it.
-	rn         *raft.RawNode // nil while the node is down
-	in         internals
-	state      State // after the last input
-	timeout    int   // election timeout in ticks
+	rn         *raft.RawNode      // nil while the node is down
+	in         raftstate.Accessor // rn's unexported fields
+	state      State              // after the last input
+	timeout    int                // election timeout in ticks
 	drawn      drawnFor
 	machine    fsm.StateMachine
 	applied    Index // invariant: machine.LastApplied() <= applied <= state.Commit
@@ -115,7 +116,7 @@ func (n *Node) checkUp() error {
 // unsent returns how many messages the node can send at most with its next Ready or
 // operation.
 func (n *Node) unsent() int {
-	unsent := n.in.unsent()
+	unsent := n.in.UnsentMessages()
 	for _, op := range n.appends {
 		unsent += len(op.Responses())
 	}
@@ -150,22 +151,28 @@ func (n *Node) observe() {
 	if n.rn == nil {
 		return
 	}
-	term := n.state.Term
-	if !n.in.isIn(&n.state) {
+	// Compare field by field: this runs after every input, and building a State is slower.
+	role, term, vote, leader, commit := n.in.Status()
+	s, termBefore := &n.state, n.state.Term
+	if s.Role != Role(role) || s.Term != Term(term) || s.Vote != NodeID(vote) || s.Leader != NodeID(leader) || s.Commit != Index(commit) {
 		before := n.state
-		n.state = n.in.state()
+		n.state = stateOf(role, term, vote, leader, commit)
 		n.emit(StateChanged{Node: n.id, Before: before, After: n.state})
 	}
-	n.followTransfer(term)
+	n.followTransfer(termBefore)
 	n.plant()
 	n.stick()
+}
+
+func stateOf(role raft.StateType, term, vote, leader, commit uint64) State {
+	return State{Role: Role(role), Term: Term(term), Vote: NodeID(vote), Leader: NodeID(leader), Commit: Index(commit)}
 }
 
 // followTransfer emits TransferAborted when a leadership transfer was given up, which
 // raft does not log (raft.abortLeaderTransfer). before is the term before the input.
 func (n *Node) followTransfer(before Term) {
 	was := n.transferee
-	n.transferee, _ = n.Transferee()
+	n.transferee = NodeID(n.in.Transferee())
 	if was != 0 && was != n.transferee && n.state.Role == Leader && n.state.Term == before {
 		n.emit(TransferAborted{Node: n.id, To: was})
 	}
@@ -196,7 +203,7 @@ func (n *Node) stop(reason string) {
 	for _, op := range slices.Concat(n.appends, n.applies) {
 		n.emit(OperationLost{Operation: op})
 	}
-	n.rn, n.in, n.machine, n.forwarded = nil, internals{}, nil, nil
+	n.rn, n.in, n.machine, n.forwarded = nil, raftstate.Accessor{}, nil, nil
 	n.state, n.applied, n.membership = State{}, 0, Membership{}
 	n.appends, n.applies, n.reports = nil, nil, nil
 	n.paused, n.stuck, n.transferee = false, false, 0
@@ -214,7 +221,7 @@ func (n *Node) plant() {
 		}
 		n.drawn = drawn
 	}
-	n.in.plant(n.timeout)
+	n.in.SetElectionTimeout(n.timeout)
 }
 
 // drawnFor holds what an election timeout depends on, apart from what never changes.

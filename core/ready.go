@@ -192,7 +192,7 @@ func (n *Node) reconfigure(id LogID, change raftpb.ConfChangeI) Effect {
 // accepted returns the last entry of the snapshot that raft has accepted but, as far as
 // raft knows, is not on disk yet; zero if there is none.
 func (n *Node) accepted() LogID {
-	meta := n.in.unstable().snapshot.GetMetadata()
+	meta := n.in.UnstableSnapshot().GetMetadata()
 	return LogID{Term: Term(meta.GetTerm()), Index: Index(meta.GetIndex())}
 }
 
@@ -276,7 +276,7 @@ func (n *Node) covered() Index {
 }
 
 // told returns the applied index as raft knows it.
-func (n *Node) told() Index { return Index(n.in.raft.raftLog.applied) }
+func (n *Node) told() Index { return Index(n.in.Applied()) }
 
 // Compact discards the log up to and including index. It returns ErrOutOfRange if index is
 // above Compactable, ErrNothingNew if these entries are gone already, and ErrDiskHangs if

@@ -96,7 +96,7 @@ func (n *Node) propose(m *raftpb.Message, handles []HandleID) error {
 		}
 		return nil
 	}
-	first := n.in.lastUnstable() - Index(len(m.Entries)) + 1
+	first := Index(n.in.LastUnstableIndex()) - Index(len(m.Entries)) + 1
 	for i, id := range handles {
 		at := LogID{Term: n.state.Term, Index: first + Index(i)}
 		n.emit(RequestAppended{Handle: id, Leader: n.id, ID: at})

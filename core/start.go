@@ -8,6 +8,7 @@ import (
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
 
+	"glassraft/core/internal/raftstate"
 	"glassraft/fsm"
 	"glassraft/memstore"
 )
@@ -92,12 +93,12 @@ func (n *Node) start(again bool) (err error) {
 	if err != nil {
 		return fmt.Errorf("%w: %w", ErrConfig, err)
 	}
-	in, err := newInternals(rn)
+	in, err := raftstate.NewAccessor(rn)
 	if err != nil {
 		return err
 	}
 	n.rn, n.in, n.machine, n.downFrom, n.failure = rn, in, m.machine, "", nil
-	n.state = n.in.state()
+	n.state = stateOf(n.in.Status())
 	n.timeout = 0 // plant draws a new one
 	n.plant()
 	return nil

@@ -57,7 +57,7 @@ func (n *Node) Transferee() (NodeID, bool) {
 	if n.rn == nil {
 		return 0, false
 	}
-	to := NodeID(n.in.raft.leadTransferee)
+	to := NodeID(n.in.Transferee())
 	return to, to != 0
 }
 
@@ -67,7 +67,8 @@ func (n *Node) ConfirmedReads() int {
 	if !n.IsLeader() {
 		return 0
 	}
-	return int(n.in.raft.readOnly.confirmedReads)
+	confirmed, _ := n.in.Reads()
+	return confirmed
 }
 
 // UnconfirmedReads returns how many reads wait for a majority to confirm that the node is
@@ -77,7 +78,8 @@ func (n *Node) UnconfirmedReads() int {
 	if !n.IsLeader() {
 		return 0
 	}
-	return len(n.in.raft.readOnly.unconfirmedReads)
+	_, unconfirmed := n.in.Reads()
+	return unconfirmed
 }
 
 // Applied returns the index of the last entry that the node applied.
@@ -91,7 +93,7 @@ func (n *Node) Formed() Membership { return n.config.Membership }
 // have told raft about a change.
 func (n *Node) Membership() Membership {
 	if n.rn != nil && (n.accepted() != (LogID{}) || n.config.Options.Breaks != 0) {
-		return MembershipOf(n.in.raft.trk.ConfState())
+		return MembershipOf(n.in.Tracker().ConfState())
 	}
 	return n.membership
 }
@@ -126,7 +128,7 @@ func (n *Node) Unsaved() []*raftpb.Entry {
 	if n.rn == nil {
 		return nil
 	}
-	entries := n.in.unstable().entries
+	entries := n.in.UnstableEntries()
 	if n.breaks(BreakAcknowledgedBeforeWrite) { // raft thinks that more entries are written
 		return overwritten(n.unwritten(), entries)
 	}
@@ -149,7 +151,7 @@ func (n *Node) Progress() iter.Seq2[NodeID, *tracker.Progress] {
 	if !n.IsLeader() {
 		return byID[*tracker.Progress](nil)
 	}
-	return byID(n.in.raft.trk.Progress)
+	return byID(n.in.Tracker().Progress)
 }
 
 // Votes returns the votes in the node's current campaign, by voter: true if granted. A
@@ -158,7 +160,7 @@ func (n *Node) Votes() iter.Seq2[NodeID, bool] {
 	if n.rn == nil {
 		return byID[bool](nil)
 	}
-	return byID(n.in.raft.trk.Votes)
+	return byID(n.in.Tracker().Votes)
 }
 
 // byID iterates over a map of raft's by node id.
@@ -191,12 +193,13 @@ func (n *Node) Timer() (Timer, bool) {
 	if n.rn == nil || n.Frozen() {
 		return Timer{}, false
 	}
-	t := Timer{Total: n.timeout, Ticks: n.timeout - n.in.raft.electionElapsed, Election: true}
+	election, heartbeat := n.in.Elapsed()
+	t := Timer{Total: n.timeout, Ticks: n.timeout - election, Election: true}
 	switch {
 	case n.state.Role == Leader:
 		o := n.config.Options
-		t = Timer{Total: o.HeartbeatTick, Ticks: o.HeartbeatTick - n.in.raft.heartbeatElapsed}
-		if check := o.ElectionTick - n.in.raft.electionElapsed; (o.CheckQuorum || n.in.raft.leadTransferee != 0) && check < t.Ticks {
+		t = Timer{Total: o.HeartbeatTick, Ticks: o.HeartbeatTick - heartbeat}
+		if check := o.ElectionTick - election; (o.CheckQuorum || n.in.Transferee() != 0) && check < t.Ticks {
 			t.Ticks = check
 		}
 	case !slices.Contains(n.membership.Voters, n.id) && !slices.Contains(n.membership.Outgoing, n.id), n.accepted() != (LogID{}):

@@ -50,6 +50,9 @@ func TestViolationsOfMadeUpPackages(t *testing.T) {
 		{"the browser in app", pkg("wasm/app", "syscall/js"), []string{"only wasm talks to the browser"}},
 		{"the browser in tools", pkg("tools/e2e", "syscall/js"), []string{"imports syscall/js"}},
 		{"the binding in a scene", pkg("wasm/scene", "honnef.co/go/js/dom/v2"), []string{"not among what it may import of other modules"}},
+		{"unsafe in its place", pkg("core/internal/raftstate", "unsafe"), nil},
+		{"unsafe in core", pkg("core", "unsafe"), []string{"core: imports unsafe: only core/internal/raftstate"}},
+		{"unsafe in the page", pkg("wasm", "unsafe"), []string{"wasm: imports unsafe:"}},
 		{"a package without a rule", pkg("util"), []string{"util: no rule for this package"}},
 	}
 	for _, test := range tests {

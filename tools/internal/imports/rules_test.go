@@ -27,6 +27,7 @@ type rule struct {
 	stacks     bool // Pure, except that it may import runtime, to print the stack when a user's state machine panics.
 
 	browser bool // May import syscall/js.
+	unsafe  bool // May import unsafe.
 }
 
 // raftPackages are the library's packages that the whole engine may import: core hands out the library's values unchanged.
@@ -38,8 +39,10 @@ var rules = []rule{
 	{packages: "fsm", pure: true},
 	{packages: "core/internal/english", pure: true},
 	{packages: "core/internal/upstream", outside: []string{testify}}, // only for tests
+	{packages: "core/internal/splitmix", pure: true},
+	{packages: "core/internal/raftstate", inside: []string{"memstore", "core/internal/splitmix"}, outside: raftPackages, pure: true, unsafe: true},
 	// Only core can print the stack of a panic: it is gone once core has recovered.
-	{packages: "core", inside: []string{"memstore", "fsm", "core/internal/english"}, outside: raftPackages, pure: true, stacks: true},
+	{packages: "core", inside: []string{"memstore", "fsm", "core/internal/english", "core/internal/splitmix", "core/internal/raftstate"}, outside: raftPackages, pure: true, stacks: true},
 	{packages: "core/internal/votes", inside: []string{"core"}, pure: true},
 	{packages: "core/check", inside: []string{"fsm", "core", "core/internal/english", "core/internal/votes"}, outside: append([]string{porcupine}, raftPackages...), pure: true},
 	{packages: "core/schedule", inside: []string{"core"}, outside: raftPackages, pure: true},

@@ -58,6 +58,8 @@ func (r rule) checkImport(path string) string {
 	switch {
 	case path == browserAPI && !r.browser:
 		return "only wasm talks to the browser"
+	case path == "unsafe" && !r.unsafe:
+		return "only core/internal/raftstate may bypass the type system"
 	case isInModule(path):
 		if !matchesAny(r.inside, relativePath(path)) {
 			return "not among what it may import of this module: " + joinPatterns(r.inside)

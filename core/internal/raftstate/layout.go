@@ -1,6 +1,6 @@
-//lint:file-ignore U1000 The mirrors name every field of the library's, those too that only an assignment of the whole copies.
+//lint:file-ignore U1000 The mirrors must declare every field of the library's structs, even those that no code names.
 
-package core
+package raftstate
 
 import (
 	"errors"
@@ -14,13 +14,12 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 )
 
-// Clone copies a raft.RawNode field by field, because its public methods cannot: a node
-// that starts from a disk loses its role, its votes, its progress and its unsent
-// messages. These types mirror the library's fields with the same names, types and
-// offsets, so that the copy can write to them. errLayout checks this before anything is
-// written. It finds every field that the library adds, removes, moves or retypes, so that
-// copies cannot forget it. A walk by reflection would need no mirrors, but would have to
-// guess how to copy a field.
+// ErrLibraryChanged means that raft's fields differ from those of the pinned version.
+var ErrLibraryChanged = errors.New("raft's internals changed")
+
+// These types mirror the library's structs, with the same field names, types and offsets, so that a pointer to the one can
+// be cast to a pointer to the other. Reflection alone would need no mirrors, but it would be slow, and Clone would have to
+// guess how to copy each field.
 type (
 	// rawNode mirrors raft.RawNode.
 	rawNode struct {
@@ -60,7 +59,7 @@ type (
 		randomizedElectionTimeout   int
 		disableProposalForwarding   bool
 		stepDownOnRemoval           bool
-		tick                        func() // a method value of this very raft
+		tick                        func() // a method value, bound to this raft
 		step                        func() // a plain function; its real signature has unexported types
 		logger                      raft.Logger
 		pendingReadIndexMessages    []*raftpb.Message
@@ -105,8 +104,10 @@ type (
 	}
 )
 
-// errLayout says where the library differs from the mirrors; nil if they match. The types
-// cannot change at run time, so one check is enough.
+// CheckLayout returns ErrLibraryChanged, with the field's name, if the library has added, removed, moved or retyped a field.
+func CheckLayout() error { return errLayout }
+
+// errLayout is computed once, because types cannot change at run time.
 var errLayout = errors.Join(
 	sameLayout(reflect.TypeFor[raft.RawNode](), reflect.TypeFor[rawNode](), "RawNode"),
 	// The exported types need no mirror, but must not have more references than the copy
@@ -118,8 +119,8 @@ var errLayout = errors.Join(
 	onlyReferences[tracker.Progress]("Inflights"), // it has a Clone method
 )
 
-// sameLayout returns ErrLibraryChanged, and where, if a type of the library differs from
-// its mirror. A basic type may mirror a named one; interfaces must be identical.
+// sameLayout returns ErrLibraryChanged, with the field's path, if a type of the library differs from its mirror. A basic
+// type may mirror a named one; interfaces must be identical.
 func sameLayout(library, mirror reflect.Type, path string) error {
 	if library == mirror {
 		return nil
@@ -135,7 +136,7 @@ func sameLayout(library, mirror reflect.Type, path string) error {
 	case reflect.Array, reflect.Map, reflect.Interface, reflect.Chan, reflect.UnsafePointer:
 		return fmt.Errorf("%w: %s is a %v, was a %v", ErrLibraryChanged, path, library, mirror)
 	}
-	return nil // numbers and functions; two functions are mirrored
+	return nil // numbers and functions, whose signatures do not affect the layout
 }
 
 func sameFields(library, mirror reflect.Type, path string) error {
@@ -163,8 +164,7 @@ func sameFields(library, mirror reflect.Type, path string) error {
 	return nil
 }
 
-// onlyReferences returns ErrLibraryChanged if the fields of T that an assignment would
-// share are not exactly the known ones.
+// onlyReferences returns ErrLibraryChanged if T has other reference fields (pointers, slices, maps) than the known ones.
 func onlyReferences[T any](known ...string) error {
 	t := reflect.TypeFor[T]()
 	var found []string
@@ -179,7 +179,7 @@ func onlyReferences[T any](known ...string) error {
 	return fmt.Errorf("%w: %v refers to others by %s, did by %s", ErrLibraryChanged, t, strings.Join(found, " "), strings.Join(known, " "))
 }
 
-// plain reports whether assigning a value of the type copies all of it.
+// plain reports whether the type holds no references, so that an assignment is a deep copy.
 func plain(t reflect.Type) bool {
 	switch t.Kind() {
 	case reflect.Struct:

@@ -1,11 +1,10 @@
-package core
+package raftstate
 
 import (
 	"fmt"
 	"maps"
 	"reflect"
 	"slices"
-	"unsafe"
 
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
@@ -14,17 +13,21 @@ import (
 	"glassraft/memstore"
 )
 
-// copyRawNode copies a RawNode and gives it another storage and logger. The copy shares
-// entries, snapshots, hard states and contexts, because raft replaces them and never
-// writes to them. It copies messages through the table. The copy writes and logs nothing
-// before its first event.
-func copyRawNode(rn *raft.RawNode, storage raft.Storage, logger raft.Logger, messages messageCopies) (*raft.RawNode, error) {
-	from := (*rawNode)(unsafe.Pointer(rn))
-	blank, err := blankRawNode(from.raft.state == raft.StateLeader)
+// Clone copies a RawNode and gives the copy another storage and logger. The library's API cannot do that: a node that
+// restarts from its storage loses its role, its votes, its followers' progress and its unsent messages.
+//
+// The copy shares entries, snapshots, hard states and contexts, because raft never writes to them. Messages are copied with
+// cloneMessage. Cloning writes nothing to the storage or the logger. It returns the error of [CheckLayout], if there is one.
+func Clone(rn *raft.RawNode, storage raft.Storage, logger raft.Logger, cloneMessage func(*raftpb.Message) *raftpb.Message) (*raft.RawNode, error) {
+	if errLayout != nil {
+		return nil, errLayout
+	}
+	from := mirrorOf(rn)
+	blank, err := blankRawNode(from.raft.state == raft.StateLeader, logger)
 	if err != nil {
 		return nil, err
 	}
-	to := (*rawNode)(unsafe.Pointer(blank))
+	to := mirrorOf(blank)
 	if reflect.ValueOf(to.raft.tick).Pointer() != reflect.ValueOf(from.raft.tick).Pointer() {
 		return nil, fmt.Errorf("%w: raft.tick of a %v is not what it was", ErrLibraryChanged, from.raft.state)
 	}
@@ -39,12 +42,12 @@ func copyRawNode(rn *raft.RawNode, storage raft.Storage, logger raft.Logger, mes
 
 	softState := *from.prevSoftSt
 	to.prevSoftSt = &softState
-	to.stepsOnAdvance = messages.all(from.stepsOnAdvance)
+	to.stepsOnAdvance = cloneMessages(from.stepsOnAdvance, cloneMessage)
 
 	r.readStates = slices.Clone(r.readStates)
-	r.msgs = messages.all(r.msgs)
-	r.msgsAfterAppend = messages.all(r.msgsAfterAppend)
-	r.pendingReadIndexMessages = messages.all(r.pendingReadIndexMessages)
+	r.msgs = cloneMessages(r.msgs, cloneMessage)
+	r.msgsAfterAppend = cloneMessages(r.msgsAfterAppend, cloneMessage)
+	r.pendingReadIndexMessages = cloneMessages(r.pendingReadIndexMessages, cloneMessage)
 	copyTracker(&r.trk)
 	r.logger, log.logger, log.unstable.logger = logger, logger, logger
 	r.traceLogger = nil // copies are not traced
@@ -55,9 +58,18 @@ func copyRawNode(rn *raft.RawNode, storage raft.Storage, logger raft.Logger, mes
 	reads.acks = maps.Clone(reads.acks)
 	reads.unconfirmedReads = slices.Clone(reads.unconfirmedReads)
 	for i, read := range reads.unconfirmedReads {
-		reads.unconfirmedReads[i] = &readIndexRequest{req: messages.of(read.req), index: read.index}
+		reads.unconfirmedReads[i] = &readIndexRequest{req: cloneMessage(read.req), index: read.index}
 	}
 	return blank, nil
+}
+
+// cloneMessages keeps a nil list nil, because raft distinguishes it from an empty one.
+func cloneMessages(list []*raftpb.Message, clone func(*raftpb.Message) *raftpb.Message) []*raftpb.Message {
+	copies := slices.Clone(list)
+	for i, m := range list {
+		copies[i] = clone(m)
+	}
+	return copies
 }
 
 // copyTracker replaces the tracker's maps and progress with copies. The library's
@@ -83,7 +95,7 @@ func copyTracker(trk *tracker.ProgressTracker) {
 // to another raft from outside. So this node reaches its role in the ordinary way, as the
 // only voter of its own cluster. The alternatives would be to build the closure by hand
 // or to link to an unexported method.
-func blankRawNode(leads bool) (*raft.RawNode, error) {
+func blankRawNode(leads bool, logger raft.Logger) (*raft.RawNode, error) {
 	const id = 1
 	var confState *raftpb.ConfState
 	if leads {
@@ -95,7 +107,7 @@ func blankRawNode(leads bool) (*raft.RawNode, error) {
 		HeartbeatTick:   1,
 		MaxInflightMsgs: 1,
 		Storage:         memstore.New(confState),
-		Logger:          silent{},
+		Logger:          quietLogger{logger},
 	})
 	if err != nil || !leads {
 		return rn, err
@@ -107,9 +119,8 @@ func blankRawNode(leads bool) (*raft.RawNode, error) {
 	return rn, nil
 }
 
-// silent discards a blank node's log lines: formatting them would cost more than the copy
-// itself.
-type silent struct{ raftLogger }
+// quietLogger discards a blank node's log lines: formatting them would cost more than the copy itself.
+type quietLogger struct{ raft.Logger }
 
-func (silent) Infof(string, ...any)  {}
-func (silent) Debugf(string, ...any) {}
+func (quietLogger) Infof(string, ...any)  {}
+func (quietLogger) Debugf(string, ...any) {}

@@ -8,47 +8,7 @@ import (
 	"go.etcd.io/raft/v3"
 
 	"go.etcd.io/raft/v3/raftpb"
-
-	"glassraft/memstore"
 )
-
-func libraryNode(t *testing.T) *raft.RawNode {
-	config := Defaults().Options.raft()
-	config.ID = 1
-	config.Storage = memstore.New(Membership{Voters: []NodeID{1, 2, 3}}.Raft())
-	config.Logger = raftLogger{1, &Effects{}}
-	rn, err := raft.NewRawNode(&config)
-	require.NoError(t, err)
-	return rn
-}
-
-// errLayout checks where the fields are; this test checks what they mean.
-func TestInternalsAreWhatTheirNamesSay(t *testing.T) {
-	t.Parallel()
-	rn := libraryNode(t)
-	in, err := newInternals(rn)
-	require.NoError(t, err)
-	for range 7 {
-		rn.Tick()
-	}
-	require.Equal(t, 7, in.raft.electionElapsed)
-	in.plant(8)
-	rn.Tick()
-	require.Equal(t, raft.StateCandidate, rn.BasicStatus().RaftState)
-	require.Zero(t, in.raft.electionElapsed)
-	rd := rn.Ready()
-	rn.Advance(rd)
-	require.Equal(t, map[uint64]bool{1: true}, in.raft.trk.Votes)
-	require.NoError(t, rn.Step(&raftpb.Message{Type: raftpb.MsgVoteResp.Enum(), From: new(uint64(2)), To: new(uint64(1)), Term: new(uint64(1))}))
-	require.Equal(t, raft.StateLeader, rn.BasicStatus().RaftState)
-	require.EqualValues(t, 1, in.unstable().offset)
-	require.EqualValues(t, 1, in.lastUnstable())
-	require.Len(t, in.unstable().entries, 1)
-	rn.Tick()
-	require.Equal(t, 1, in.raft.heartbeatElapsed)
-	rn.TransferLeader(3)
-	require.EqualValues(t, 3, in.raft.leadTransferee)
-}
 
 // The library rarely calls some of these methods, but each must log its text.
 func TestLoggerNotesEachLevelAndThrowsWhatMustNotComeBack(t *testing.T) {
@@ -133,22 +93,4 @@ func TestForwardedProposalsAreForgottenOnceTheyAreSent(t *testing.T) {
 	require.NoError(t, n.Ready())
 	require.Empty(t, n.forwarded)
 	require.EqualValues(t, 3, n.config.Network.(*StubNetwork).Count(raftpb.MsgProp))
-}
-
-// internals.state returns the same as the library's public method.
-func TestStateIsThatOfBasicStatus(t *testing.T) {
-	t.Parallel()
-	rn := libraryNode(t)
-	in, err := newInternals(rn)
-	require.NoError(t, err)
-	n := &Node{rn: rn, in: in}
-	for range 3 {
-		s := rn.BasicStatus()
-		require.Equal(t, State{
-			Role: Role(s.RaftState), Term: Term(s.HardState.GetTerm()), Vote: NodeID(s.HardState.GetVote()),
-			Leader: NodeID(s.Lead), Commit: Index(s.HardState.GetCommit()),
-		}, n.in.state())
-		require.NoError(t, rn.Campaign())
-		rn.Advance(rn.Ready())
-	}
 }

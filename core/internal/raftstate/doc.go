@@ -1,0 +1,19 @@
+// Package raftstate accesses the unexported fields of etcd/raft. It is the only package of the product that imports
+// unsafe.
+//
+// The library is unmodified, but its API lacks four things that a deterministic simulator needs:
+//
+//   - setting the randomized election timeout, and reading timers, votes and the unstable log ([Accessor]);
+//   - copying a running node, for the checkpoints of a history ([Clone]);
+//   - hashing a node's state, for exhaustive search ([Hash]);
+//   - noticing when an upgrade of the library invalidates any of this ([CheckLayout]).
+//
+// The election timeout is the only field of a running node that the package writes to. It knows nothing about clusters.
+//
+// Read layout.go first: it declares structs that mirror the library's, and checks them by reflection. After an upgrade of
+// the library, that check names each field that has changed. Update the mirror, and then clone.go if the field is a
+// pointer, slice or map.
+//
+//	fields, err := raftstate.NewAccessor(rn)
+//	fields.SetElectionTimeout(150)
+package raftstate
