@@ -137,7 +137,7 @@ check: ## check formatting, go.mod, vet and staticcheck with every build tag, th
 	@go run ./tools/internal/api
 
 check-js: $(NPM_INSTALLED) ## check the page's scripts with tsc and ESLint, which npm installs, and the player's package with Node.js
-	@cd web && node_modules/.bin/tsc && node_modules/.bin/tsc -p worker && node_modules/.bin/eslint --max-warnings 0 .
+	@cd web && node_modules/.bin/tsc && node_modules/.bin/tsc -p src/worker && node_modules/.bin/eslint --max-warnings 0 .
 	@go test -count=1 -tags npm -run 'NodeResolvesThePlayer' ./tools/pack
 
 $(NPM_INSTALLED): web/package-lock.json

@@ -56,7 +56,7 @@ func (p *page) offer() {
 }
 
 // method adds a call to the API. Go cannot throw exceptions, so
-// glassraftThrowing in boot.js wraps each method and throws the error that it
+// throwing in host.js wraps each method and throws the error that it
 // returns.
 func (p *page) method(api js.Value, name string, call func(args) (any, error)) {
 	f := js.FuncOf(func(_ js.Value, a []js.Value) any {
@@ -82,7 +82,7 @@ func (p *page) method(api js.Value, name string, call func(args) (any, error)) {
 		}
 		return map[string]any{"result": result}
 	})
-	api.Set(name, js.Global().Call("glassraftThrowing", f))
+	api.Set(name, host.Call("throwing", f))
 }
 
 // args are the arguments of a call.

@@ -57,7 +57,7 @@ func report(fault error) {
 
 // applyPatch lets patch.js change the page.
 func applyPatch(patch []byte) error {
-	thrown := attempt(func() { js.Global().Call("glassraftPatch", string(patch)) })
+	thrown := attempt(func() { host.Call("applyPatch", string(patch)) })
 	if thrown.IsUndefined() {
 		return nil
 	}

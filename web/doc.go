@@ -1,31 +1,27 @@
-// Package web holds the page itself: its HTML, style sheets, icon and JavaScript, which it embeds for Go. It also holds the
-// lessons (lessons/*.txt), which the page loads when the user opens one, and the figures in some of them (figures/*.txt), which
-// are part of the Go program.
+// Package web holds the page's sources and the lessons, and embeds them for Go.
 //
-// It knows nothing about Raft and decides nothing. Go decides what the page shows (packages core and wasm). The scripts only
-// load the Go program, report the progress of the download and any failure, and apply the patches that Go sends. The page loads
-// nothing from other sites, and its Content-Security-Policy enforces that.
+// It knows nothing about Raft and decides nothing. Go decides what the page shows (packages core and wasm). The JavaScript only
+// loads the Go program, reports the progress of the download and any failure, and applies the patches that Go sends. The page
+// loads nothing from other sites, and its Content-Security-Policy enforces that.
 //
-// Read these files first:
+//	src/              HTML, style sheets and ES modules, which tools/site bundles with esbuild
+//	lessons/          the lessons, which the page loads on demand; course.txt puts them in order
+//	lessons/builtin/  the introduction and the template for new lessons, which are part of the Go program
+//	lessons/figures/  the charts in some lessons, which are part of it, too
+//	player/           the element <glassraft-player> for other people's pages, an npm package
+//	page.words        every text that the page can show, for translators
 //
-//	index.html            the page before the program runs
-//	boot.js               how the program starts, and what happens if it fails
-//	download.js           how the program is downloaded from any host
-//	patch.js              the changes that Go can make to the page
-//	words.js              translations
-//	picture.js            pictures of the page, with draw.js and shapes.js
-//	export.js             long tasks, such as exports and the logs of real clusters, with the worker in worker/task.js
-//	notes.html, notes.js  the speaker's window
-//	workers.js            the files of workers
-//	keep.js               keeps the page in the browser for use without a network, with the service worker in worker/offline.js
-//	single.js             replaces the server in the single-file page
+// Read these files in src first:
 //
-// page.words lists everything that the page can say, for translators. globals.d.ts has the types of everything that the scripts
-// share with each other and with Go; "make check-js" checks that they match.
+//	index.html         the page before the program runs
+//	boot.js            the entry point, which downloads and starts the program
+//	host.js            everything that the program can call in JavaScript
+//	patch.js           the changes that the program can make to the page
+//	worker-client.js   long tasks, such as exports and searches, with the Web Worker in worker/task.js
+//	offline-client.js  use without a network, with the service worker in worker/offline.js
+//	api.d.ts           the page's public API
 //
-// In Go, embed.go has these files, lessons.go the lessons and the template for new ones, figures.go the figures, and scripts.go
-// the paths of etcd/raft's scripts. Package tools/site builds the site from these files, and adds embed.html, the page in a
-// frame.
+// The modules have JSDoc types, which "make check-js" checks. Building the page needs neither Node.js nor npm.
 //
-//	page, err := web.Files.ReadFile("index.html")
+//	page, err := web.Files.ReadFile("src/index.html")
 package web

@@ -4,7 +4,6 @@ import ts from "typescript-eslint";
 
 export default defineConfig(
   { files: ["**/*.js", "*.mjs"], extends: [js.configs.recommended, ts.configs.recommendedTypeChecked] },
-  { files: ["*.js"], languageOptions: { sourceType: "script" } },
   {
     languageOptions: { parserOptions: { projectService: true } },
     linterOptions: { reportUnusedDisableDirectives: "error" },

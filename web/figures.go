@@ -5,14 +5,14 @@ import "embed"
 // figureFiles are pictures of measured runs. They are drawn in advance, because they are the same
 // each time: "glassraft bench -pictures" writes them.
 //
-//go:embed figures/*.txt
+//go:embed lessons/figures/*.txt
 var figureFiles embed.FS
 
 // Figure returns a picture that a lesson shows (script.Figures). Each line is an element:
 // its tag, its text, and the names and values of its attributes, separated by |. It is
 // below its parent, and indented by one space more.
 func Figure(name string) string {
-	text, err := figureFiles.ReadFile("figures/" + name + ".txt")
+	text, err := figureFiles.ReadFile("lessons/figures/" + name + ".txt")
 	if err != nil {
 		panic("invariant: the figures are embedded: " + err.Error())
 	}

@@ -20,13 +20,13 @@ var courseText string
 
 // Template is the script that a new lesson starts from.
 //
-//go:embed template.txt
+//go:embed lessons/builtin/template.txt
 var Template string
 
-// Minute is the script of the first minute.
+// Intro is the script of the introduction that new visitors see.
 //
-//go:embed minute.txt
-var Minute string
+//go:embed lessons/builtin/intro.txt
+var Intro string
 
 // LessonsIndex is the path of the list of lessons, relative to the page.
 const LessonsIndex = "lessons/index.json"

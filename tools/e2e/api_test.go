@@ -104,7 +104,7 @@ func TestAPIMovesThroughTheRun(t *testing.T) {
 // People who embed the page look its API up in the types of the page's scripts, so the types must list all of it.
 func TestAPIIsAsItsTypesSay(t *testing.T) {
 	t.Parallel()
-	types, err := os.ReadFile("../../web/globals.d.ts")
+	types, err := os.ReadFile("../../web/src/api.d.ts")
 	require.NoError(t, err)
 	_, rest, found := strings.Cut(string(types), "\ninterface Glassraft {\n")
 	require.True(t, found)

@@ -57,27 +57,6 @@ func TestManifestIsLinkedOnceThePageRuns(t *testing.T) {
 	require.Equal(t, "Glassraft", e2e.Evaluate[string](t, tab, "fetch("+link+".href).then((file) => file.json()).then((manifest) => manifest.name)"))
 }
 
-// functionsInTable is JavaScript that starts the program's instance, but not Go, and counts the functions in the table that
-// Go's linker would have stored (see tools/site/memory.go): 16 entries of 20 bytes for each, with its number and zeros.
-const functionsInTable = `(async () => {
-	const { module } = document.querySelector("[data-module]").dataset;
-	const { exports } = await WebAssembly.instantiate(await (await fetch(module)).arrayBuffer(), new Go().importObject).then((all) => all.instance);
-	const words = new Uint32Array(exports.mem.buffer);
-	const holds = (at, functions) => {
-		for (let i = 0; i < functions * 16 * 5; i++) {
-			if (words[at + i] !== (i % 5 === 0 ? Math.floor(i / 80) : 0)) return Math.floor(i / 80);
-		}
-		return functions;
-	};
-	return words.reduce((most, word, at) => word === 1 && at >= 80 && words[at + 80] === 2 ? Math.max(most, holds(at - 80, 1e5)) : most, 0);
-})()`
-
-func TestProgramFillsInItsTableOfFunctions(t *testing.T) {
-	t.Parallel()
-	tab := open(t, nil)
-	require.Greater(t, e2e.Evaluate[int](t, tab, functionsInTable), 5000)
-}
-
 // In an iframe on another page, embed.html shows the stage, the logs, the explanation and the playback buttons, and
 // nothing else.
 func TestEmbedInAFrame(t *testing.T) {

@@ -182,7 +182,7 @@ func (p *page) waitText(id, text string) {
 // drawn does something and waits until the page has drawn the result.
 func (p *page) drawn(do func()) {
 	p.t.Helper()
-	frames := evaluate[int](p, "glassraftFrames")
+	frames := evaluate[int](p, "glassraftHost.frames")
 	do()
 	p.settled(frames + 1)
 }
@@ -234,7 +234,7 @@ func (p *page) clickOnly(selector string) (frames int) {
 		const x = box.x + box.width / 2, y = box.y + box.height / 2;
 		const top = document.elementFromPoint(x, y);
 		const hit = top !== null && (element.contains(top) || top.closest("[data-act]")?.contains(element));
-		return { x, y, frames: glassraftFrames, problem: hit ? "" : "is covered by " + top?.outerHTML };
+		return { x, y, frames: glassraftHost.frames, problem: hit ? "" : "is covered by " + top?.outerHTML };
 	})()`)
 	require.Empty(p.t, target.Problem, "%s cannot be clicked", selector)
 	p.Click(p.t, target.X, target.Y)

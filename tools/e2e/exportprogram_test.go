@@ -85,7 +85,7 @@ func TestExportsAreWhatTheEngineWrites(t *testing.T) {
 	addresses := p.WatchRequests(t)
 	p.callText("load", exportable)
 	p.call("back(3)")
-	asked := slices.ContainsFunc(addresses(), func(address string) bool { return strings.Contains(address, "export") })
+	asked := slices.ContainsFunc(addresses(), func(address string) bool { return strings.Contains(address, "/worker.") })
 	require.False(t, asked, "the export program is loaded only when it is needed")
 	p.requireExports()
 	require.Empty(t, evaluate[[]string](p, "violations"))
@@ -102,7 +102,7 @@ func TestExportsOnAPlainHost(t *testing.T) {
 	p.Navigate(t, p.URL)
 	p.WaitReady(t)
 	p.callText("load", exportable)
-	program := h.file(t, "export.wasm")
+	program := h.file(t, "worker.wasm")
 	require.False(t, slices.ContainsFunc(h.requests(), func(asked string) bool { return strings.HasPrefix(asked, program.Name) }))
 	p.requireExports()
 	require.Contains(t, h.requests(), program.Name+".gz")
@@ -115,24 +115,22 @@ func TestExportThatFails(t *testing.T) {
 	t.Parallel()
 	const loading = `The export could not be loaded: `
 	saying := func(sentence string) e2e.Overrides {
-		return e2e.Overrides{"/boot.js": bootWith(t, "export.js", func(string) string {
-			return "globalThis.glassraftExport = async () => { throw new Error('" + sentence + "'); };"
-		})}
+		return e2e.Overrides{"/boot.js": bootWith(t, "glassraftHost.runTask = async () => { throw new Error('"+sentence+"'); };")}
 	}
 	sending := func(text string) e2e.Overrides {
 		send := func(w http.ResponseWriter, _ *http.Request) {
 			_, _ = w.Write([]byte(text)) // Ignore the error: the browser has disconnected.
 		}
-		return e2e.Overrides{"/export.wasm": send, "/export.wasm.gz": send}
+		return e2e.Overrides{"/worker.wasm": send, "/worker.wasm.gz": send}
 	}
 	tests := []struct {
 		name      string
 		overrides e2e.Overrides
 		want      string // A regular expression.
 	}{
-		{"no program", e2e.Overrides{"/export.wasm": http.NotFound}, loading + `the server answered “404 Not Found” for “export\.[0-9a-f]{12}\.wasm”\.` + putAgain},
-		{"no answer", e2e.Overrides{"/export.wasm": func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }}, loading + "the server cannot be reached." + checkConnection},
-		{"something else", sending("<!doctype html>"), loading + `what the server sent for “export\.[0-9a-f]{12}\.wasm” is not the program that writes exports\.` + putAgain},
+		{"no program", e2e.Overrides{"/worker.wasm": http.NotFound}, loading + `the server answered “404 Not Found” for “worker\.[0-9a-f]{12}\.wasm”\.` + putAgain},
+		{"no answer", e2e.Overrides{"/worker.wasm": func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }}, loading + "the server cannot be reached." + checkConnection},
+		{"something else", sending("<!doctype html>"), loading + `what the server sent for “worker\.[0-9a-f]{12}\.wasm” is not the program that writes exports\.` + putAgain},
 		{"a part of it", sending("\x00asm\x01\x00\x00\x00"), loading + `the download ended after 0\.0 of \d+\.\d MB\.` + checkConnection},
 		{"a run that cannot be written", saying("This run cannot be exported: it is too long."), `This run cannot be exported: it is too long\.`},
 	}
@@ -162,7 +160,7 @@ func TestExportAfterAFailure(t *testing.T) {
 	require.NoError(t, err)
 	broken := make(chan bool, 1)
 	broken <- true
-	p := &page{open(t, e2e.Overrides{"/export.wasm": func(w http.ResponseWriter, r *http.Request) {
+	p := &page{open(t, e2e.Overrides{"/worker.wasm": func(w http.ResponseWriter, r *http.Request) {
 		down := <-broken
 		broken <- down
 		if down {

@@ -39,8 +39,8 @@ func TestPageSaysWhatWentWrong(t *testing.T) {
 	}
 	program := func(class string) e2e.Overrides {
 		return e2e.Overrides{
-			"/boot.js":    bootWith(t, "wasm_exec.js", func(string) string { return "globalThis.Go = " + class }),
-			"/opening.js": javascript("globalThis.glassraftDownload = async () => new WebAssembly.Module(new Uint8Array([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0]));"),
+			"/boot.js":    bootWith(t, "globalThis.Go = "+class),
+			"/preload.js": javascript("WebAssembly.compileStreaming = async () => new WebAssembly.Module(new Uint8Array([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0]));"),
 		}
 	}
 	tests := []struct {
@@ -49,7 +49,7 @@ func TestPageSaysWhatWentWrong(t *testing.T) {
 		want      string // A regular expression.
 	}{
 		{
-			"no WebAssembly", e2e.Overrides{"/opening.js": javascript("delete globalThis.WebAssembly;")},
+			"no WebAssembly", e2e.Overrides{"/preload.js": javascript("delete globalThis.WebAssembly;")},
 			"Glassraft needs WebAssembly, which this browser does not offer or has switched off. Please try another browser.",
 		},
 		{
@@ -60,7 +60,6 @@ func TestPageSaysWhatWentWrong(t *testing.T) {
 			"Glassraft needs WebAssembly, which this site's Content-Security-Policy or the browser's settings forbid here. " +
 				"Please try another browser, or ask whoever runs the site to allow 'wasm-unsafe-eval'.",
 		},
-		{"no opening.js", e2e.Overrides{"/opening.js": http.NotFound}, "Glassraft did not load: “opening.js” is missing." + checkConnection},
 		{
 			"no module", e2e.Overrides{"/glassraft.wasm": http.NotFound},
 			`Glassraft did not load: the server answered “404 Not Found” for “glassraft\.[0-9a-f]{12}\.wasm”.` + putAgain,
@@ -143,6 +142,12 @@ func TestPageSaysWhatWentWrong(t *testing.T) {
 	}
 }
 
+// preload.js only makes the start faster.
+func TestPageStartsWithoutItsPreloader(t *testing.T) {
+	t.Parallel()
+	open(t, e2e.Overrides{"/preload.js": http.NotFound}).WaitReady(t)
+}
+
 // Without boot.js, no script can notice the failure, so after a while the style sheet shows what to do.
 func TestPageWithoutItsLoader(t *testing.T) {
 	t.Parallel()
@@ -170,7 +175,7 @@ const ending = `
 // openMortal opens the page with a program that endProgram(status) can end.
 func openMortal(t *testing.T) *page {
 	t.Helper()
-	tab := open(t, e2e.Overrides{"/boot.js": bootWith(t, "wasm_exec.js", func(glue string) string { return glue + ending })})
+	tab := open(t, e2e.Overrides{"/boot.js": bootWith(t, ending)})
 	tab.WaitReady(t)
 	p := &page{tab, t}
 	p.call("pause()")

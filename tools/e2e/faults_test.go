@@ -21,9 +21,9 @@ func openFaulty(t *testing.T) *page {
 
 // tearNext makes the next patch fail after a few operations.
 const tearNext = `(() => {
-	const apply = glassraftPatch;
-	globalThis.glassraftPatch = (text) => {
-		globalThis.glassraftPatch = apply;
+	const apply = glassraftHost.applyPatch;
+	glassraftHost.applyPatch = (text) => {
+		glassraftHost.applyPatch = apply;
 		apply(JSON.stringify(JSON.parse(text).slice(0, 3)));
 		throw new Error("torn");
 	};

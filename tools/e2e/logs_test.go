@@ -56,7 +56,7 @@ func TestLogsAreDropped(t *testing.T) {
 		asked, err := url.Parse(address)
 		require.NoError(t, err)
 		require.Equal(t, own.Host, asked.Host, "%s", address)
-		require.Regexp(t, `/(export\.[0-9a-f]+\.wasm(\.gz)?|worker/task\.[0-9a-f]+\.js)$`, asked.Path, "only the program that reads logs is loaded")
+		require.Regexp(t, `/(worker\.[0-9a-f]+\.wasm(\.gz)?|worker/task\.[0-9a-f]+\.js)$`, asked.Path, "only the program that reads logs is loaded")
 		require.Empty(t, asked.RawQuery)
 	}
 	require.True(t, slices.ContainsFunc(addresses(), func(address string) bool { return strings.Contains(address, "export") }))

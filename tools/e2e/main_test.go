@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
-	"strings"
 	"sync"
 	"testing"
 
@@ -79,22 +78,19 @@ func openPatchable(t *testing.T) *e2e.Tab {
 	return open(t, unstarted(t))
 }
 
-// unstarted returns overrides that leave out the script that starts the program, but none of the others.
+// unstarted returns overrides with which the page's scripts run, but wait for the program forever.
 func unstarted(t *testing.T) e2e.Overrides {
 	t.Helper()
-	return e2e.Overrides{"/boot.js": bootWith(t, "boot.js", func(string) string { return "" })}
+	return e2e.Overrides{"/preload.js": javascript("globalThis.glassraftPreload = new Promise(() => {});")}
 }
 
-// bootWith returns a handler that serves the site's boot.js, after it has changed one of the scripts that the build joins there.
-func bootWith(t *testing.T, script string, change func(text string) string) http.HandlerFunc {
+// bootWith returns a handler that serves the site's boot.js followed by a script, which runs before the program starts.
+func bootWith(t *testing.T, script string) http.HandlerFunc {
 	t.Helper()
 	stage, err := startOnce()
 	require.NoError(t, err)
 	file, _ := stage.Report.Of("boot.js")
-	all, err := os.ReadFile(filepath.Join(stage.Dir, file.Name))
+	boot, err := os.ReadFile(filepath.Join(stage.Dir, file.Name))
 	require.NoError(t, err)
-	before, rest, found := strings.Cut(string(all), "//: "+script+"\n")
-	require.True(t, found, script)
-	text, _, _ := strings.Cut(rest, "//: ")
-	return javascript(before + change(text) + "\n" + rest[len(text):])
+	return javascript(string(boot) + script)
 }

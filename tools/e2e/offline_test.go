@@ -131,7 +131,7 @@ func TestPageWorksWithoutANetwork(t *testing.T) {
 	p.WaitReady(t)
 	p.call("pause()")
 	p.callText("load", newThree)
-	saved := evaluate[string](p, `glassraftPicture("stage", "stage.svg", false).then(() => "saved", (error) => error.message)`)
+	saved := evaluate[string](p, `glassraftHost.savePicture("stage", "stage.svg", false).then(() => "saved", (error) => error.message)`)
 	require.Equal(t, "saved", saved)
 	p.press("scripts")
 	p.waitText("dialog", "campaign")
@@ -194,7 +194,7 @@ func TestStaleWorkerMixesNoBuilds(t *testing.T) {
 	p.press("next")
 
 	other := s.open(t, "")
-	const installed = `navigator.serviceWorker.register(glassraftWorker("offline")).then((found) => new Promise((resolve) => {
+	const installed = `navigator.serviceWorker.register(glassraftHost.workerURL("offline")).then((found) => new Promise((resolve) => {
 		const worker = found.installing;
 		worker.addEventListener("statechange", () => resolve(worker.state));
 	}))`

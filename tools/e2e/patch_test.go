@@ -12,7 +12,7 @@ import (
 // patched is JavaScript that applies operations to the page and returns the HTML of its region, or the error.
 const patched = `((operations) => {
 	try {
-		glassraftPatch(JSON.stringify(operations));
+		glassraftHost.applyPatch(JSON.stringify(operations));
 	} catch (error) {
 		return error.message;
 	}
@@ -160,10 +160,10 @@ func TestPatchSetsAValueOnlyIfItDiffers(t *testing.T) {
 func TestPatchCountsFrames(t *testing.T) {
 	t.Parallel()
 	tab := openPatchable(t)
-	require.Zero(t, e2e.Evaluate[int](t, tab, "glassraftFrames"))
+	require.Zero(t, e2e.Evaluate[int](t, tab, "glassraftHost.frames"))
 	apply(t, tab)
 	apply(t, tab, operation{"t", "why", "x"})
 	apply(t, tab, operation{"t", "missing", "x"})
 	tab.WaitFrame(t, 2)
-	require.Equal(t, 2, e2e.Evaluate[int](t, tab, "glassraftFrames"), "a patch that throws does not count as a frame")
+	require.Equal(t, 2, e2e.Evaluate[int](t, tab, "glassraftHost.frames"), "a patch that throws does not count as a frame")
 }

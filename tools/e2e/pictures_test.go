@@ -151,7 +151,7 @@ func TestHandout(t *testing.T) {
 
 func TestPictureThatCannotBeLoaded(t *testing.T) {
 	t.Parallel()
-	p := startPageAt(t, e2e.Overrides{"/draw.js": javascript(`throw new Error("no such file")`)}, "")
+	p := startPageAt(t, e2e.Overrides{"/boot.js": bootWith(t, `glassraftHost.savePicture = () => Promise.reject(new Error("no such file"));`)}, "")
 	p.callText("load", newThree)
 	p.menu("picture-svg")
 	p.waitText("error", "The picture could not be made: no such file. Please check the connection and reload the page.")

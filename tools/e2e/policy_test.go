@@ -82,9 +82,9 @@ func TestPolicyRefuses(t *testing.T) {
 func TestPolicyKnowsTheWorkers(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	require.Equal(t, "offline.js", evaluate[string](p, `String(glassraftWorker("offline"))`))
+	require.Equal(t, "offline.js", evaluate[string](p, `String(glassraftHost.workerURL("offline"))`))
 	for _, name := range []string{"", "other", "offline.js", "https://example.org/x.js", "constructor", "module"} {
-		require.Contains(t, evaluate[string](p, `(() => { try { return String(glassraftWorker(`+quoted(t, name)+`)); } catch (error) { return error.message; } })()`),
+		require.Contains(t, evaluate[string](p, `(() => { try { return String(glassraftHost.workerURL(`+quoted(t, name)+`)); } catch (error) { return error.message; } })()`),
 			"no worker of this page", name)
 	}
 }

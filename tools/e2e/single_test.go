@@ -99,7 +99,7 @@ func TestSingleFileStartsWorkers(t *testing.T) {
 			"\n"+`<script type="text/plain"`, 1)
 	})
 	require.Equal(t, "2121", evaluate[string](p, `new Promise((done) => {
-		const worker = new Worker(glassraftWorker("task"));
+		const worker = new Worker(glassraftHost.workerURL("task"));
 		worker.onmessage = ({ data }) => done(data);
 		worker.postMessage("21");
 	})`))

@@ -12,7 +12,7 @@ import (
 // where the source has 0%, which means the same.
 func TestStyleSheetDoesWhatItsSourceDoes(t *testing.T) {
 	t.Parallel()
-	source, err := web.Files.ReadFile("style.css")
+	source, err := web.Files.ReadFile("src/style.css")
 	require.NoError(t, err)
 	p := openPage(t, func(p *page) { p.media("prefers-reduced-motion", "reduce") })
 	p.callText("load", newLed)

@@ -204,7 +204,7 @@ func (tab *Tab) WaitReady(t testing.TB) {
 // WaitFrame waits until the page has applied that many patches.
 func (tab *Tab) WaitFrame(t testing.TB, frames int) {
 	t.Helper()
-	tab.WaitUntil(t, fmt.Sprintf("glassraftFrames >= %d", frames))
+	tab.WaitUntil(t, fmt.Sprintf("glassraftHost.frames >= %d", frames))
 }
 
 // WaitFailure waits until the page shows a failure, and returns its sentence.

@@ -81,7 +81,7 @@ const untranslated = `((unspoken) => {
 			found.push(data);
 		}
 	}
-	for (const name of glassraftWords.attributes) {
+	for (const name of glassraftHost.translatedAttributes) {
 		for (const element of document.querySelectorAll("[" + name + "]")) {
 			if (bare(element.getAttribute(name))) {
 				found.push(name + ": " + element.getAttribute(name));
@@ -92,13 +92,13 @@ const untranslated = `((unspoken) => {
 })`
 
 // unspokenIn finds the selector in patch.js for elements that are not translated.
-var unspokenIn = regexp.MustCompile(`const unspoken = ("[^"]+")`)
+var unspokenIn = regexp.MustCompile(`const untranslated = ("[^"]+")`)
 
 // requireTranslated checks that nothing on the page is in English, except requests and values, which are never
 // translated.
 func (p *page) requireTranslated(where string) {
 	p.t.Helper()
-	patch, err := web.Files.ReadFile("patch.js")
+	patch, err := web.Files.ReadFile("src/patch.js")
 	require.NoError(p.t, err)
 	unspoken := unspokenIn.FindSubmatch(patch)
 	require.NotNil(p.t, unspoken)
@@ -118,7 +118,7 @@ func TestThePageSpeaksAnotherLanguage(t *testing.T) {
 	p.requireTranslated("the first minute")
 	p.call("pause()")
 	p.requireTranslated("at the start")
-	require.Equal(t, "one\rtwo", evaluate[string](p, `glassraftWords("one\rtwo")`), "a text may contain any character")
+	require.Equal(t, "one\rtwo", evaluate[string](p, `glassraftHost.translate("one\rtwo")`), "a text may contain any character")
 	p.press("play")
 	for range 40 {
 		p.press("next")

@@ -19,7 +19,7 @@ import (
 
 func prepareBench(flags *flag.FlagSet) runFunc {
 	paper := flags.Bool("figure16", false, "repeat the experiment of the Raft paper's Figure 16 instead: how long a cluster has no leader after a crash")
-	pictures := flags.Bool("pictures", false, "repeat that experiment for the page's figures instead, and write them to web/figures")
+	pictures := flags.Bool("pictures", false, "repeat that experiment for the page's figures instead, and write them to web/lessons/figures")
 	return func(ctx context.Context, _ []string, stdout, stderr io.Writer) error {
 		switch {
 		case *pictures:
@@ -84,7 +84,7 @@ func repeatFigure16(ctx context.Context, stdout io.Writer) error {
 	return err
 }
 
-// drawFigure16 regenerates measured.txt and the graphs in web/figures.
+// drawFigure16 regenerates measured.txt and the graphs in web/lessons/figures.
 func drawFigure16(ctx context.Context) error {
 	root, err := site.Root(ctx)
 	if err != nil {
@@ -98,7 +98,7 @@ func drawFigure16(ctx context.Context) error {
 		return err
 	}
 	for name, picture := range figure16.Pictures(figure16.ParseCurves(text.String())) {
-		if err := replaceFile(filepath.Join(root, "web", "figures", name+".txt"), picture); err != nil {
+		if err := replaceFile(filepath.Join(root, "web", "lessons", "figures", name+".txt"), picture); err != nil {
 			return err
 		}
 	}

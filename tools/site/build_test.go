@@ -119,7 +119,7 @@ func TestAtStartIsWhatThePageRefersTo(t *testing.T) {
 	index := string(read(t, b.dir, "index.html"))
 	want, _ := b.report.Of("index.html")
 	for _, file := range b.report.Files {
-		if strings.Contains(index, `"`+file.Name+`"`) && !slices.Contains([]string{"export.wasm", "shapes.js", "draw.js", "keep.js", "worker/task.js", "offline.js"}, file.Source) {
+		if strings.Contains(index, `"`+file.Name+`"`) && !slices.Contains([]string{"worker.wasm", "worker/task.js", "offline.js"}, file.Source) {
 			want.Raw += file.Raw
 			want.Brotli += file.Brotli
 			want.Gzip += file.Gzip
@@ -140,14 +140,14 @@ func TestScriptsHaveNoComments(t *testing.T) {
 		}
 	}
 	require.NotContains(t, built, "/**")
-	scripts, err := fs.Glob(web.Files, "*.js")
+	scripts, err := fs.Glob(web.Files, "src/*.js")
 	require.NoError(t, err)
 	require.NotEmpty(t, scripts)
 	for _, name := range scripts {
 		source, err := web.Files.ReadFile(name)
 		require.NoError(t, err)
-		require.Contains(t, string(source), "// "+name, "every script begins with a comment about its purpose")
-		require.NotContains(t, built, "// "+name)
+		require.Contains(t, string(source), "// "+path.Base(name), "every script begins with a comment about its purpose")
+		require.NotContains(t, built, "// "+path.Base(name))
 	}
 }
 
@@ -160,7 +160,7 @@ func TestPageStartsWithTwoScripts(t *testing.T) {
 }
 
 // reference matches an attribute that refers to another file.
-var reference = regexp.MustCompile(`\b(?:src|href|data-first|data-manifest|data-module|data-export)="([^"]*)"`)
+var reference = regexp.MustCompile(`\b(?:src|href|data-preload|data-manifest|data-module|data-worker)="([^"]*)"`)
 
 // hashedName matches a name with a hash.
 var hashedName = regexp.MustCompile(`^[a-z_]+\.([0-9a-f]{12})\.(css|js|json|svg|wasm)$`)
@@ -177,7 +177,7 @@ func TestPagesReferToWhatIsThereByHash(t *testing.T) {
 			require.NotNil(t, name, "%s refers to %s", page, found[1])
 			require.Equal(t, sum(read(t, b.dir, found[1]))[:12], name[1])
 		}
-		for source, attribute := range map[string]string{"glassraft.wasm": "data-module", "export.wasm": "data-export"} {
+		for source, attribute := range map[string]string{"glassraft.wasm": "data-module", "worker.wasm": "data-worker"} {
 			program, found := b.report.Of(source)
 			require.True(t, found)
 			require.Contains(t, text, fmt.Sprintf(`%[1]s="%[2]s" %[1]s-bytes="%[3]d" %[1]s-gzip-bytes="%[4]d"`, attribute, program.Name, program.Raw, program.Gzip))
@@ -214,7 +214,7 @@ func TestBuildReportsWhatItWrote(t *testing.T) {
 		require.Len(t, read(t, b.dir, file.Name+".gz"), file.Gzip)
 	}
 	require.Subset(t, sources, []string{
-		"boot.js", "embed.html", "export.wasm", "glassraft.wasm", "icon.svg", "index.html", "opening.js", "scripts/index.json", "style.css",
+		"boot.js", "embed.html", "worker.wasm", "glassraft.wasm", "icon.svg", "index.html", "preload.js", "scripts/index.json", "style.css",
 	})
 	require.IsIncreasing(t, names)
 }
@@ -286,7 +286,7 @@ func TestBuildLeavesNoAbsolutePaths(t *testing.T) {
 	root, err := site.Root(t.Context())
 	require.NoError(t, err)
 	b := shared(t)
-	for _, source := range []string{"glassraft.wasm", "export.wasm"} {
+	for _, source := range []string{"glassraft.wasm", "worker.wasm"} {
 		program := read(t, b.dir, b.name(t, source))
 		require.False(t, bytes.Contains(program, []byte(root)), "%s names the folder that it was built in", source)
 	}

@@ -1,18 +1,11 @@
 package site
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"fmt"
-	"io/fs"
 	"maps"
-	"path"
 	"slices"
-
-	"github.com/tdewolff/minify/v2"
-	"github.com/tdewolff/minify/v2/css"
-	"github.com/tdewolff/minify/v2/js"
 
 	"glassraft/tools/internal/words"
 	"glassraft/web"
@@ -78,40 +71,22 @@ func parts(ctx context.Context, root string) ([]content, error) {
 	for i, text := range compiled {
 		made = append(made, hashed(programs[i].name, text))
 	}
-	err = fs.WalkDir(web.Files, ".", func(name string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() || path.Ext(name) == pageSuffix || name == manifestName || name == offlineSource || name == singleName {
-			return err // pages.go, offline.go and single.go use these
+	for _, name := range entryPoints {
+		text, err := bundle(name, glue, nil)
+		if err != nil {
+			return nil, err
 		}
-		if isNeeded(name) {
-			return nil
-		}
-		text, err := joined(name, glue)
 		made = append(made, hashed(name, text))
-		return err
-	})
-	if err != nil {
-		return nil, fmt.Errorf("site: %w", err)
+	}
+	for _, name := range icons {
+		text, err := readSource(name)
+		if err != nil {
+			return nil, fmt.Errorf("site: %w", err)
+		}
+		made = append(made, hashed(name, text))
 	}
 	return made, nil
 }
 
-// minifiers remove comments and white space. The comments of scripts include their types. Scripts keep their variable
-// names, so that people can make sense of an error.
-var minifiers = map[string]minify.Minifier{
-	".css": &css.Minifier{},
-	".js":  &js.Minifier{KeepVarNames: true},
-}
-
-// pageFile returns a file of package web in its minified form.
-func pageFile(name string) ([]byte, error) {
-	text, err := web.Files.ReadFile(name)
-	minifier, known := minifiers[path.Ext(name)]
-	if err != nil || !known {
-		return text, err
-	}
-	var small bytes.Buffer
-	if err := minifier.Minify(minify.New(), &small, bytes.NewReader(text), nil); err != nil {
-		return nil, fmt.Errorf("%s: %w", name, err)
-	}
-	return small.Bytes(), nil
-}
+// icons are the sources that the build copies unchanged.
+var icons = []string{"icon.svg", "icon-512.png"}

@@ -7,10 +7,10 @@
 // [Handler] is the server that the command and the browser tests use.
 //
 // The package doesn't know what the programs do. In the pages it fills in the names and sizes of other files, draws the
-// first picture into index.html (opening.go), makes embed.html from index.html, and makes teaching.html from
+// first picture into index.html (prerender.go), makes embed.html from index.html, and makes teaching.html from
 // docs/teaching.md. A build never replaces or deletes a file that no build wrote.
 //
-// Read build.go (the entry point), contents.go (the list of files), join.go (which scripts share a file), pages.go (how
+// Read build.go (the entry point), contents.go (the list of files), bundle.go (the scripts), pages.go (how
 // file names get into the pages), program.go (the compiler flags), staging.go (how files
 // replace those of the last build), handler.go (the server) and archive.go (a whole site in one file).
 //

@@ -17,7 +17,7 @@ func TestSiteHasTheLicencesOfItsPrograms(t *testing.T) {
 	b := shared(t)
 	licences := string(read(t, b.dir, "licences.txt"))
 	found := map[string]bool{}
-	for _, source := range []string{"glassraft.wasm", "export.wasm"} {
+	for _, source := range []string{"glassraft.wasm", "worker.wasm"} {
 		for _, path := range sourceFile.FindAllSubmatch(read(t, b.dir, b.name(t, source)), -1) {
 			found[string(path[1])] = true
 			require.Contains(t, licences, "==== "+string(path[1])+" "+string(path[2])+": LICENSE")

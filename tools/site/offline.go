@@ -25,18 +25,10 @@ func offlineWorker(all Report) (content, error) {
 	if err != nil {
 		return content{}, fmt.Errorf("site: %w", err)
 	}
-	text, err := pageFile(offlineSource)
-	if err != nil {
-		return content{}, fmt.Errorf("site: %w", err)
-	}
 	version := sha256.Sum256(list)
-	for empty, full := range map[string]string{
-		`files={}`:   `files=` + string(list),
-		`version=""`: `version="` + hex.EncodeToString(version[:])[:hashLetters] + `"`,
-	} {
-		if text, err = replaceOnce(text, empty, full); err != nil {
-			return content{}, fmt.Errorf("site: %s: %w", offlineSource, err)
-		}
-	}
-	return content{offlineName, offlineName, text}, nil
+	text, err := bundle(offlineSource, nil, map[string]string{
+		"BUILD_FILES":   string(list),
+		"BUILD_VERSION": `"` + hex.EncodeToString(version[:])[:hashLetters] + `"`,
+	})
+	return content{offlineName, offlineName, text}, err
 }

@@ -7,8 +7,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-
-	"glassraft/web"
 )
 
 const (
@@ -31,13 +29,13 @@ var (
 
 // pages returns the pages and the manifest. The pages have no hash in their names, because people and other sites link to them.
 func pages(root string, parts Report) ([]content, error) {
-	manifest, err := web.Files.ReadFile(manifestName)
+	manifest, err := readSource(manifestName)
 	if err != nil {
 		return nil, fmt.Errorf("site: %w", err)
 	}
 	installs := hashed(manifestName, named(manifest, parts))
 	parts.Files = append(slices.Clone(parts.Files), File{Name: installs.name, Source: installs.source})
-	text, err := web.Files.ReadFile(indexName)
+	text, err := readSource(indexName)
 	if err != nil {
 		return nil, fmt.Errorf("site: %w", err)
 	}
@@ -56,7 +54,7 @@ func pages(root string, parts Report) ([]content, error) {
 		return nil, fmt.Errorf("site: %s: %w", embedName, err)
 	}
 	embed = named(embed, parts)
-	notes, err := web.Files.ReadFile(notesName)
+	notes, err := readSource(notesName)
 	if err != nil {
 		return nil, fmt.Errorf("site: %w", err)
 	}

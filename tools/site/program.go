@@ -36,14 +36,14 @@ type program struct {
 	attribute string
 }
 
-// exportName is the program that the page loads only when the user exports a run.
-const exportName = "export.wasm"
+// workerName is the program for long tasks, such as exports and searches. The page loads it on demand.
+const workerName = "worker.wasm"
 
-// programs are the page's program and the one for exports. The tag with_tla makes the raft library write the trace that is
+// programs are the page's program and the worker's. The tag with_tla makes the raft library write the trace that is
 // checked against its TLA+ specification.
 var programs = []program{
 	{name: "glassraft.wasm", folder: "./wasm", attribute: "data-module"},
-	{name: exportName, folder: "./wasm/worker", tags: "with_tla", attribute: "data-export"},
+	{name: workerName, folder: "./wasm/worker", tags: "with_tla", attribute: "data-worker"},
 }
 
 // Root returns the folder of the go.mod that applies to the working directory.

@@ -9,8 +9,6 @@ import (
 
 	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/extension"
-
-	"glassraft/web"
 )
 
 // readingTemplate is the page around the text of each reading page.
@@ -41,7 +39,7 @@ var (
 
 // reading returns the reading pages.
 func reading(root string, parts Report) (pages []content, err error) {
-	template, err := web.Files.ReadFile(readingTemplate)
+	template, err := readSource(readingTemplate)
 	if err != nil {
 		return nil, fmt.Errorf("site: %w", err)
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 // notAtStart are the files outside folders that index.html loads only on demand, or not at all.
-var notAtStart = append([]string{exportName, embedName, "embed.js", notesName, "notes.js", "reading.css", "shapes.js", "draw.js", "icon-512.png", "keep.js", offlineName, licencesName}, readingNames...)
+var notAtStart = append([]string{workerName, embedName, "embed.js", notesName, "notes.js", "reading.css", "icon-512.png", offlineName, licencesName}, readingNames...)
 
 // AtStart returns the total size of the files that index.html loads when it opens.
 func (r Report) AtStart() File {

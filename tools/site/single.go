@@ -14,8 +14,6 @@ import (
 )
 
 const (
-	singleName = "single.js" // see web/single.js
-
 	// singleMark shows that a build wrote the file, so that the next one may replace it.
 	singleMark = `<meta name="generator" content="glassraft build -single">`
 
@@ -101,18 +99,10 @@ type single struct {
 
 func singlePage(files []packed) ([]byte, error) {
 	s := &single{files: files, policies: map[string]string{}}
-	first, err := pageFile(singleName)
-	if err != nil {
-		return nil, err
-	}
-	s.scripts.WriteString(s.inline("script", "", first))
 	page := s.file(indexName)
 	page = replaceTags(page, linkTag, s.link)
 	page = replaceTags(page, scriptTag, s.script)
-	for _, name := range []string{"shapes.js", "draw.js"} { // which index.html loads only when somebody asks for a picture
-		s.scripts.WriteString(s.inline("script", "", s.source(name)))
-	}
-	page, err = replaceOnce(page, "</body>", s.held()+s.scripts.String()+"</body>")
+	page, err := replaceOnce(page, "</body>", s.held()+s.scripts.String()+"</body>")
 	if err = errors.Join(s.err, err); err != nil {
 		return nil, err
 	}
@@ -147,15 +137,6 @@ func (s *single) file(name string) []byte {
 	return s.files[i].texts[""]
 }
 
-// source returns a file by its name without the hash.
-func (s *single) source(source string) []byte {
-	i := slices.IndexFunc(s.files, func(f packed) bool { return f.Source == source })
-	if i < 0 {
-		return s.file(source) // an error
-	}
-	return s.file(s.files[i].Name)
-}
-
 // inline returns an element that contains a script or a style, and allows it in the policy.
 func (s *single) inline(tag, attributes string, text []byte) string {
 	s.checkInside(tag, text)
@@ -180,7 +161,7 @@ func (s *single) link(parts []string) string {
 }
 
 // script moves deferred scripts to the end of the page, because a script inside the page cannot be deferred. The others lose
-// their attributes, so that download.js does not request the program before single.js can answer.
+// their attributes, so that preload.js does not request the program before single-file.js can answer.
 func (s *single) script(parts []string) string {
 	deferred, name, attributes := parts[1] != "", parts[2], parts[3]
 	if !deferred {
@@ -190,7 +171,7 @@ func (s *single) script(parts []string) string {
 	return ""
 }
 
-// held returns the elements in which single.js finds all other files that the page can ask for.
+// held returns the elements in which single-file.js finds all other files that the page can ask for.
 func (s *single) held() string {
 	var held strings.Builder
 	for _, f := range s.files {
@@ -208,4 +189,4 @@ func (s *single) held() string {
 }
 
 // notSingle are the other pages with their files, and what an installed page needs.
-var notSingle = append([]string{embedName, "embed.js", notesName, "notes.js", "reading.css", manifestName, "icon-512.png", "keep.js"}, readingNames...)
+var notSingle = append([]string{embedName, "embed.js", notesName, "notes.js", "reading.css", manifestName, "icon-512.png"}, readingNames...)

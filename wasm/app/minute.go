@@ -66,7 +66,7 @@ var minuteWide, minuteNarrow = stage.Size{Width: 960, Height: 480}, stage.Size{W
 
 // openMinute starts the first minute.
 func (m *Model) openMinute(string) error {
-	p, err := player.New("", web.Minute)
+	p, err := player.New("", web.Intro)
 	if err != nil {
 		return err
 	}

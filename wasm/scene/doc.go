@@ -2,7 +2,7 @@
 // patch between two such lists. It is pure geometry and text: the browser only ever sees the patches.
 //
 // It decides nothing: wasm/app decides what is selected and which actions are possible. It also sets no
-// styles: an element only has a class, and web/style.css sets colours, type sizes and spacing.
+// styles: an element only has a class, and web/src/style.css sets colours, type sizes and spacing.
 //
 // Read scene.go (elements, groups and how they are listed), painter.go (which groups are redrawn, and which
 // are reused), stage.go (the cluster) and diff.go (patches). Every other part of the page has a file that is
@@ -35,6 +35,6 @@
 //
 // The scripts in index.html have attributes of their own, such as data-module, which tools/site fills in.
 //
-//	screen := scene.NewScreen(apply) // apply hands a patch to glassraftPatch in the page
+//	screen := scene.NewScreen(apply) // apply hands a patch to glassraftHost.applyPatch in the page
 //	faults := screen.Show(model)     // whenever the model has changed
 package scene

@@ -18,7 +18,7 @@ import (
 
 func TestRootsStandInTheDocument(t *testing.T) {
 	t.Parallel()
-	index, err := web.Files.ReadFile("index.html")
+	index, err := web.Files.ReadFile("src/index.html")
 	require.NoError(t, err)
 	var roots []string
 	for _, m := range regexp.MustCompile(`data-root="([^"]*)"`).FindAllStringSubmatch(string(index), -1) {

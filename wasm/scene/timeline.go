@@ -300,7 +300,7 @@ func brokenWords(m *app.Model, a axis) []string {
 		case strings.Contains(words[first], name):
 			continue
 		default:
-			name = " · " + name // words.js splits the text here
+			name = " · " + name // translate.js splits the text here
 			words[first] += name
 		}
 		end += markLetterWide * float64(len(name))

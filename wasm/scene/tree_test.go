@@ -63,7 +63,7 @@ func listsOfPatch(t require.TestingT) lists {
 // scriptOfPatches returns the source of the script that applies patches.
 func scriptOfPatches(t require.TestingT) string {
 	for _, name := range []string{"patch.js", "boot.js"} {
-		if text, err := web.Files.ReadFile(name); err == nil && strings.Contains(string(text), "const tags = new Set(") {
+		if text, err := web.Files.ReadFile("src/" + name); err == nil && strings.Contains(string(text), "const tags = new Set(") {
 			return string(text)
 		}
 	}

@@ -5,7 +5,7 @@
 // writes them and the part of the raft library that writes its own trace (build tag with_tla) would make up a tenth of the page.
 //
 // It does one task and ends. It runs in a worker, so that the page stays usable meanwhile, and it knows nothing about the page:
-// web/export.js starts it, and web/worker/task.js sets the task and returns the answer.
+// web/src/worker-client.js starts it, and web/src/worker/task.js sets the task and returns the answer.
 //
 // Read main.go (the tasks), then forms.go (the formats), code.go (QR codes), logs.go and find.go. main_other.go is for all other platforms.
 package main

@@ -26,18 +26,18 @@ func inPage(deeds string) string {
 		const seen = (name, text = "") => until(() => id(name)?.checkVisibility() && id(name).textContent.includes(text), name + " with " + text);
 		const rest = async () => {
 			let still = 0;
-			let frames = glassraftFrames;
+			let frames = glassraftHost.frames;
 			await until(() => {
-				const moves = glassraftFrames > frames || document.getAnimations().some((a) => a.playState === "running");
-				frames = glassraftFrames;
+				const moves = glassraftHost.frames > frames || document.getAnimations().some((a) => a.playState === "running");
+				frames = glassraftHost.frames;
 				still = moves ? 0 : still + 1;
 				return still > 3; // frames: a part that changes its size may make another one change, too
 			}, "that nothing moves");
 		};
 		const drawn = async (what, act) => {
-			const frames = glassraftFrames;
+			const frames = glassraftHost.frames;
 			act();
-			await until(() => glassraftFrames > frames, "a picture after " + what);
+			await until(() => glassraftHost.frames > frames, "a picture after " + what);
 			await picture(); // While something moves, the first frame may not show the change yet.
 		};
 		const click = async (name) => {

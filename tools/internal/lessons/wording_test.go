@@ -67,7 +67,7 @@ func textOf(a script.Action) string {
 
 func TestTheCourseUsesTheUsualWords(t *testing.T) {
 	t.Parallel()
-	texts := map[string]string{"minute": web.Minute, "template": web.Template}
+	texts := map[string]string{"minute": web.Intro, "template": web.Template}
 	for _, l := range web.Lessons() {
 		texts[l.Name] = l.Text
 	}

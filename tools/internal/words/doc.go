@@ -4,7 +4,7 @@
 // translation into German (de) is in web/page.de.words: each piece, with its translation on the line below. The texts of a
 // lesson are translated in the same way in web/lessons/NAME.de.words, which core/script reads. Because a translation
 // repeats the original, editing the original makes the check fail until the translation is updated. tools/site joins the
-// files of each language into one, which web/words.js loads when the page starts: it cuts the page's texts into the same
+// files of each language into one, which web/src/translate.js loads when the page starts: it cuts the page's texts into the same
 // pieces and translates each.
 //
 // The package knows no language and never guesses: a piece without a translation stays in English.

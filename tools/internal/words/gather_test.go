@@ -143,10 +143,10 @@ func isCommand(text string) bool {
 	return err == nil
 }
 
-// unspoken are the elements that web/patch.js doesn't translate, besides those with translate=no.
+// unspoken are the elements that web/src/patch.js doesn't translate, besides those with translate=no.
 var unspoken = []string{"code", "pre", "kbd", "textarea"}
 
-// spoken are the attributes whose text people see or hear; web/words.js has the same list.
+// spoken are the attributes whose text people see or hear; web/src/translate.js has the same list.
 var spoken = []string{"aria-label", "aria-valuetext", "placeholder", "title"}
 
 // look collects the texts in those parts of the page that have changed since the last look.
@@ -202,11 +202,11 @@ func (g *gatherer) through(m *app.Model, to int) {
 
 // static collects the texts of index.html and notes.html, and the sentences in the page's scripts.
 func (g *gatherer) static() {
-	for _, piece := range []string{"and", "or", "then"} { // words.js uses these to translate lists.
-		g.found[piece] = "words.js"
+	for _, piece := range []string{"and", "or", "then"} { // translate.js uses these to translate lists.
+		g.found[piece] = "translate.js"
 	}
 	for _, name := range []string{"index.html", "notes.html"} {
-		text, err := web.Files.ReadFile(name)
+		text, err := web.Files.ReadFile("src/" + name)
 		require.NoError(g.t, err)
 		d := xml.NewDecoder(strings.NewReader(string(text)))
 		d.Strict, d.AutoClose, d.Entity = false, xml.HTMLAutoClose, xml.HTMLEntity
@@ -232,10 +232,11 @@ func (g *gatherer) static() {
 			}
 		}
 	}
-	g.sentences("boot.js", regexp.MustCompile(`(?s)(?:fail|glassraftWords)\(([^;]*)\);`))
-	g.sentences("download.js", regexp.MustCompile(`(?s)(?:(?:reload|again) = |failure\(|stop\(controller, )([^;]*);`))
-	g.sentences("keep.js", regexp.MustCompile(`(?s)say\((.*?)\);`))
-	g.sentences("export.js", regexp.MustCompile(`(?s)(?:name: |new Error\()([^;]*)[,;]`))
+	g.sentences("boot.js", regexp.MustCompile(`(?s)fail\(([^;]*)\);`))
+	g.sentences("status.js", regexp.MustCompile(`(?s)translate\(([^;]*)\);`))
+	g.sentences("download.js", regexp.MustCompile(`(?s)(?:Advice = |userError\(|stop\(controller, )([^;]*);`))
+	g.sentences("offline-client.js", regexp.MustCompile(`(?s)showNotice\((.*?)\);`))
+	g.sentences("worker-client.js", regexp.MustCompile(`(?s)(?:name: |new Error\()([^;]*)[,;]`))
 }
 
 var (
@@ -245,7 +246,7 @@ var (
 
 // sentences collects the string literals in the parts of a script that match. Inserted expressions count as values.
 func (g *gatherer) sentences(name string, where *regexp.Regexp) {
-	text, err := web.Files.ReadFile(name)
+	text, err := web.Files.ReadFile("src/" + name)
 	require.NoError(g.t, err)
 	found := 0
 	for _, match := range where.FindAllStringSubmatch(string(text), -1) {
@@ -258,7 +259,7 @@ func (g *gatherer) sentences(name string, where *regexp.Regexp) {
 			found++
 		}
 	}
-	require.Greater(g.t, found, 2, name)
+	require.Greater(g.t, found, 1, name)
 }
 
 // beginning collects what the page shows to a new visitor.

@@ -12,7 +12,7 @@ import (
 	"glassraft/web"
 )
 
-// web/words.js has the same expressions, character for character; see TestTheBrowserCutsInTheSameWay.
+// web/src/translate.js has the same expressions, character for character; see TestTheBrowserCutsInTheSameWay.
 var (
 	// value matches a part of a text that varies: something in brackets or quotation marks, something with a digit (S1,
 	// 150ms, §5.2), or a key and what was appended to it (x+a). values matches a whole list of them as one value.
@@ -73,22 +73,22 @@ func TestPieces(t *testing.T) {
 	}
 }
 
-// web/words.js cuts texts with the same expressions and translates the same attributes; web/patch.js leaves out the same
+// web/src/translate.js cuts texts with the same expressions and translates the same attributes; web/src/patch.js leaves out the same
 // elements.
 func TestTheBrowserCutsInTheSameWay(t *testing.T) {
 	t.Parallel()
-	page, err := web.Files.ReadFile("words.js")
+	page, err := web.Files.ReadFile("src/translate.js")
 	require.NoError(t, err)
 	here, err := os.ReadFile("pieces_test.go")
 	require.NoError(t, err)
 	for _, name := range []string{"value", "values", "cuts", "parts"} {
 		require.Equal(t, literals(t, string(here), name+" "), literals(t, string(page), "const "+name+" "), name)
 	}
-	attributes := `say.attributes = new Set(["` + strings.Join(spoken, `", "`) + `"]);`
-	require.True(t, strings.Contains(string(page), attributes), "words.js must translate the attributes %v", spoken)
-	patch, err := web.Files.ReadFile("patch.js")
+	attributes := `translatedAttributes = new Set(["` + strings.Join(spoken, `", "`) + `"]);`
+	require.True(t, strings.Contains(string(page), attributes), "translate.js must translate the attributes %v", spoken)
+	patch, err := web.Files.ReadFile("src/patch.js")
 	require.NoError(t, err)
-	elements := `const unspoken = "[translate=no], ` + strings.Join(unspoken, ", ") + `";`
+	elements := `const untranslated = "[translate=no], ` + strings.Join(unspoken, ", ") + `";`
 	require.True(t, strings.Contains(string(patch), elements), "patch.js must leave out the elements %v", unspoken)
 }
 

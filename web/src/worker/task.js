@@ -1,9 +1,11 @@
-// task.js starts the worker in which the program wasm/worker does one task. ../export.js sends it the program and the task, and ends
-// the worker after its answer: ../globals.d.ts describes these messages. The build puts wasm_exec.js in front of this script, because
-// the workers of the single-file page can load no other.
-"use strict";
+// task.js is the entry point of the Web Worker in which the Go program wasm/worker runs one task. ../worker-client.js sends it the
+// program and the task, and terminates it after its answer.
 
-/** @param {{program: WebAssembly.Module, kind: string, input: unknown}} message */
+import "go:wasm_exec";
+
+/** @import { TaskRequest } from "./messages.js" */
+
+/** @param {TaskRequest} request */
 const run = async ({ program, kind, input }) => {
   /** @type {{kind: string, input: unknown, content?: Uint8Array, error?: string}} */
   const task = { kind, input };
@@ -21,4 +23,4 @@ const run = async ({ program, kind, input }) => {
   postMessage({ content: task.content, error: task.error, fault });
 };
 
-addEventListener("message", (/** @type {MessageEvent<Parameters<typeof run>[0]>} */ { data }) => void run(data));
+addEventListener("message", (/** @type {MessageEvent<TaskRequest>} */ { data }) => void run(data));

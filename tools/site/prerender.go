@@ -11,7 +11,7 @@ import (
 )
 
 // New visitors see the first minute (wasm/app/minute.go). The build draws its first picture into index.html, using the
-// program's own code, so that the picture appears before any script has run. opening.js hides it from everybody else. When
+// program's own code, so that the picture appears before any script has run. preload.js hides it from everybody else. When
 // the program draws its first picture, which looks the same, patch.js removes the one in index.html.
 
 // openingAttribute marks elements that are removed once the program runs.

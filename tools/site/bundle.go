@@ -1,0 +1,86 @@
+package site
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"path"
+	"slices"
+
+	"github.com/evanw/esbuild/pkg/api"
+
+	"glassraft/web"
+)
+
+const (
+	// sourceDir is the folder of the page's sources in [web.Files].
+	sourceDir = "src"
+
+	// wasmExecImport is the path under which the page's modules import Go's wasm_exec.js.
+	wasmExecImport = "go:wasm_exec"
+)
+
+// entryPoints are the sources that each become one file of the site, together with the modules that they import. The service
+// worker is bundled separately, because it lists all other files.
+var entryPoints = []string{"preload.js", "boot.js", "embed.js", "notes.js", "worker/task.js", "style.css", "reading.css"}
+
+// readSource returns a file of web/src.
+func readSource(name string) ([]byte, error) { return web.Files.ReadFile(path.Join(sourceDir, name)) }
+
+// bundle returns an entry point with all its imports, minified. wasmExec is the text of Go's wasm_exec.js, and constants maps
+// global names to the JSON values that replace them.
+//
+// The result is a classic script, because browsers don't run modules from file: URLs, where the page must at least explain that it
+// needs a server. Variables keep their names, so that stack traces stay readable.
+func bundle(entryPoint string, wasmExec []byte, constants map[string]string) ([]byte, error) {
+	sources := &sourceLoader{wasmExec: wasmExec}
+	result := api.Build(api.BuildOptions{
+		EntryPoints:      []string{entryPoint},
+		Bundle:           true,
+		Format:           api.FormatIIFE,
+		Target:           api.ES2022,
+		Charset:          api.CharsetUTF8,
+		MinifyWhitespace: true,
+		MinifySyntax:     true,
+		Banner:           map[string]string{"js": `"use strict";`}, // as modules are
+		Define:           constants,
+		Plugins:          []api.Plugin{{Name: "web", Setup: sources.register}},
+	})
+	var errs []error
+	for _, text := range api.FormatMessages(slices.Concat(result.Errors, result.Warnings), api.FormatMessagesOptions{}) {
+		errs = append(errs, errors.New(text))
+	}
+	if err := errors.Join(errs...); err != nil {
+		return nil, fmt.Errorf("site: %s: %w", entryPoint, err)
+	}
+	return slices.Concat(sources.copyright, result.OutputFiles[0].Contents), nil
+}
+
+// sourceLoader is an esbuild plugin that reads modules from [web.Files] instead of the disk.
+type sourceLoader struct {
+	wasmExec  []byte
+	copyright []byte // the notice at the top of wasm_exec.js, once a module has imported it
+}
+
+func (l *sourceLoader) register(build api.PluginBuild) {
+	build.OnResolve(api.OnResolveOptions{Filter: "."}, l.resolve)
+	build.OnLoad(api.OnLoadOptions{Filter: "."}, l.load)
+}
+
+func (l *sourceLoader) resolve(args api.OnResolveArgs) (api.OnResolveResult, error) {
+	name := args.Path
+	if name != wasmExecImport {
+		name = path.Join(path.Dir(args.Importer), name)
+	}
+	return api.OnResolveResult{Path: name, Namespace: "web"}, nil
+}
+
+func (l *sourceLoader) load(args api.OnLoadArgs) (api.OnLoadResult, error) {
+	if args.Path == wasmExecImport {
+		notice, _, _ := bytes.Cut(l.wasmExec, []byte("\n\n"))
+		l.copyright = slices.Concat(notice, []byte("\n"))
+		return api.OnLoadResult{Contents: new(string(l.wasmExec)), Loader: api.LoaderJS}, nil
+	}
+	text, err := readSource(args.Path)
+	return api.OnLoadResult{Contents: new(string(text)), Loader: api.LoaderDefault}, err
+}

@@ -1,0 +1,73 @@
+// api.d.ts declares the page's public API. wasm/api.go implements it.
+
+/**
+ * The page's API: globalThis.glassraft. A call that fails throws an Error with the engine's message and changes nothing,
+ * except that step keeps the steps before the error. Only `ready` exists before the program has started.
+ */
+interface Glassraft {
+  /** Resolves when the API is complete and the first picture is drawn, and rejects if the page cannot start. */
+  ready: Promise<void>;
+  version: string;
+  /** Replaces the run with that of a script, and goes to its end. */
+  load(script: string): void;
+  /** Runs one command of the script language, and returns its output. */
+  do(command: string): string;
+  /** Goes some events forwards; without a count, one. */
+  step(count?: number): void;
+  /** Goes some events backwards; without a count, one. */
+  back(count?: number): void;
+  /** Goes to an event of the run, counted from 1; 0 is before the first. */
+  seek(event: number): void;
+  /** Returns where the page is in a lesson, or null if none is open. */
+  lesson(): LessonPlace | null;
+  /** Advances the lesson, as Page Down does: to the next step or, from the last one, to the next lesson. */
+  lessonNext(): void;
+  /** Goes back one step in the lesson, as Page Up does. */
+  lessonBack(): void;
+  play(): void;
+  pause(): void;
+  /** Returns the current state of the cluster and the page. */
+  frame(): Frame;
+  /** Runs a script separately from the page's run, and compares its outputs with those in its text. */
+  check(script: string): Checked;
+  /** Returns the run up to here as a trace. */
+  trace(): string;
+  /** Returns the SHA-256 of the trace in hexadecimal. */
+  traceHash(): string;
+  /** Returns the run up to here as a script. */
+  script(): string;
+  /** Calls back with the number of the current event, or with what lesson() returns, whenever that changes. */
+  on(...watch: ["change", (event: number) => void] | ["lesson", (place: LessonPlace | null) => void]): void;
+}
+
+/** A position in a lesson. While events are played back, it is the step before them. */
+interface LessonPlace {
+  /** The lesson's name in the course; "" if it is not part of it. */
+  name: string;
+  title: string;
+  step: number;
+  /** 0 while the lesson is loading. */
+  steps: number;
+  /** The last step is reached. */
+  ended: boolean;
+}
+
+/** A frame of core/view, typed by its golden JSON files, with the fields that the page adds. */
+type Frame = (typeof import("../../core/view/testdata/frame.json") | typeof import("../../core/view/testdata/frame_faults.json")) & {
+  /** How many events the run has. */
+  total: number;
+  /** What the current event did, in words. */
+  sentence: string;
+  playing: boolean;
+  /** The safety properties that are violated, in words. */
+  violations: string[];
+};
+
+interface Checked {
+  /** The script with the outputs that it really has. */
+  text: string;
+  /** The commands that failed or, if there is no error, whose output differs from the script. */
+  differences: { line: number; error?: string }[];
+}
+
+declare var glassraft: Glassraft;

@@ -1,0 +1,115 @@
+// boot.js is the page's main entry point. It starts the Go program, and reports why if that fails. It sets two globals: glassraft,
+// the page's API (api.d.ts), and glassraftHost, through which the Go program calls JavaScript (host.js).
+
+import "go:wasm_exec";
+import { config } from "./config.js";
+import { downloadProgram } from "./download.js";
+import { createHost } from "./host.js";
+import { startOfflineClient } from "./offline-client.js";
+import { fetchInline, isSingleFile } from "./single-file.js";
+import { hideProgress, showFailure, showProgress } from "./status.js";
+import { loadTranslation } from "./translate.js";
+
+/** @type {() => void} */
+let resolveReady;
+/** @type {(error: Error) => void} */
+let rejectReady;
+/** @type {Promise<void>} */
+const ready = new Promise((resolve, reject) => {
+  resolveReady = resolve;
+  rejectReady = reject;
+});
+ready.catch(() => {}); // The page shows the failure already. Without this, the browser would report it a second time.
+
+/** @param {string} sentence */
+const fail = (sentence) => {
+  showFailure(sentence);
+  rejectReady(new Error(sentence));
+};
+
+/** @param {string} cause */
+const reportCrash = (cause) => fail(`Glassraft has stopped because of a fault of its own (${cause}). Please reload the page.`);
+
+/**
+ * Reports whether WebAssembly exists but is forbidden. That shows only when it is used, so this instantiates the smallest module.
+ * Safari forbids only the instantiation, and other browsers also the compilation.
+ */
+const isWebAssemblyBlocked = () => {
+  try {
+    new WebAssembly.Instance(new WebAssembly.Module(new Uint8Array([0x00, 0x61, 0x73, 0x6d, 0x01, 0x00, 0x00, 0x00])));
+    return false;
+  } catch {
+    return true;
+  }
+};
+
+const runProgram = async () => {
+  const translationLoaded = loadTranslation();
+  if (location.protocol === "file:" && !isSingleFile) {
+    fail("Glassraft needs a web server, because browsers won't load a program from a local file. " +
+      "In the folder of this page, run “python3 -m http.server”, and open the address that it prints.");
+    return;
+  }
+  if (typeof WebAssembly !== "object") {
+    fail("Glassraft needs WebAssembly, which this browser does not offer or has switched off. Please try another browser.");
+    return;
+  }
+  if (isWebAssemblyBlocked()) {
+    fail("Glassraft needs WebAssembly, which this site's Content-Security-Policy or the browser's settings forbid here. " +
+      "Please try another browser, or ask whoever runs the site to allow 'wasm-unsafe-eval'.");
+    return;
+  }
+  const program = {
+    name: "the Raft library",
+    url: String(config.module),
+    bytes: Number(config.moduleBytes),
+    gzipBytes: Number(config.moduleGzipBytes),
+  };
+  let go, instance;
+  try {
+    const module = await downloadProgram(program, showProgress, globalThis.glassraftPreload);
+    go = new Go();
+    instance = await WebAssembly.instantiate(module, go.importObject);
+  } catch (error) {
+    const { message } = /** @type {Error} */ (error);
+    fail(`Glassraft did not load: ${message}`);
+    return;
+  }
+  let status = 0;
+  go.exit = (code) => {
+    status = code;
+  };
+  await translationLoaded; // The first frame must be in the reader's language.
+  await go.run(instance); // Resolves when the program ends, even if it panics.
+  reportCrash(`exit status ${status}`);
+};
+
+// A browser that sees a manifest checks at once whether it can install the page. That would delay the start by about 5 %.
+const enableInstallation = async () => {
+  await ready;
+  document.head.append(Object.assign(document.createElement("link"), { rel: "manifest", href: config.manifest }));
+  await startOfflineClient();
+};
+
+globalThis.glassraft = /** @type {Glassraft} */ ({ ready }); // Go adds the rest before it calls started.
+globalThis.glassraftHost = createHost(() => {
+  hideProgress();
+  resolveReady();
+});
+
+if (isSingleFile) { // It needs no network anyway, and can't be installed.
+  globalThis.fetch = fetchInline;
+} else {
+  addEventListener("load", () => {
+    enableInstallation().catch(() => {}); // The next visit tries again.
+  });
+}
+
+// A WebAssembly trap in a callback ends the program, and shows only as an error event on the window.
+addEventListener("error", (event) => {
+  if (typeof WebAssembly === "object" && event.error instanceof WebAssembly.RuntimeError) {
+    reportCrash(event.error.message);
+  }
+});
+
+runProgram().catch((/** @type {Error} */ error) => reportCrash(error.message));

@@ -1,0 +1,105 @@
+// embed.js is the entry point of the script that embed.html adds to the page. It lets the parent page control the frame with
+// messages, and reports the lesson's progress to it. docs/hosting.md describes the messages. It uses only the page's public API.
+
+const version = 1;
+
+// The frame cannot know its parent's origin, so it sends to any. A message must therefore contain none of the reader's data:
+// no run, and a title only if the lesson is part of the course.
+/** @param {object} message */
+const send = (message) => parent.postMessage({ glassraft: version, ...message }, "*");
+
+/** Returns the state of the lesson, as far as the parent may know it. */
+const lessonState = () => {
+  const { name = "", title = "", step = 0, steps = 0, ended = true } = glassraft.lesson() ?? {};
+  return { lesson: name, title: name && title, step, steps, ended };
+};
+
+/** @type {Record<string, () => void>} */
+const calls = {
+  next: () => {
+    const lesson = glassraft.lesson();
+    if (lesson === null) {
+      glassraft.step();
+    } else if (!lesson.ended) { // After the last step, the parent continues, not the course.
+      glassraft.lessonNext();
+    }
+  },
+  back: () => (glassraft.lesson() === null ? glassraft.back() : glassraft.lessonBack()),
+  play: () => glassraft.play(),
+  pause: () => glassraft.pause(),
+};
+
+// Resolves when the lesson has loaded or has failed to load. On a slow connection, the page is ready before that.
+const lessonLoaded = glassraft.ready.then(() => /** @type {Promise<void>} */ (new Promise((resolve) => {
+  const resolveIfLoaded = () => {
+    if (glassraft.lesson()?.steps !== 0) {
+      resolve();
+    }
+  };
+  glassraft.on("lesson", resolveIfLoaded);
+  resolveIfLoaded();
+})));
+lessonLoaded.catch(() => {}); // Outside a frame, nothing else waits for it.
+
+/**
+ * @param {number} id
+ * @param {string} call
+ */
+const handleCall = async (id, call) => {
+  try {
+    await lessonLoaded;
+    if (!Object.hasOwn(calls, call)) {
+      throw new Error(`unknown call ${JSON.stringify(call.slice(0, 20))} (legal: ${Object.keys(calls).join(", ")})`);
+    }
+    calls[call]();
+    send({ id, ...lessonState() });
+  } catch (error) {
+    send({ id, error: /** @type {Error} */ (error).message });
+  }
+};
+
+const connectToParent = () => {
+  addEventListener("message", (/** @type {MessageEvent<Record<string, unknown> | null>} */ { source, data }) => {
+    if (source !== parent || data?.glassraft !== version) {
+      return;
+    }
+    if (typeof data.theme === "string") {
+      document.documentElement.style.colorScheme = data.theme; // "" follows the system again.
+    } else if (typeof data.id === "number" && typeof data.call === "string") {
+      void handleCall(data.id, data.call);
+    }
+  });
+
+  // While the frame has the keyboard, the parent gets no keys. Escape gives it back.
+  addEventListener("keydown", ({ key }) => {
+    if (key === "Escape" && document.querySelector("dialog[open]") === null) {
+      send({ event: "leave" });
+    }
+  });
+
+  // On a slow connection, the parent would give up on a frame that is silent for long.
+  const sendLoading = () => send({ event: "loading" });
+  sendLoading();
+  const keepAlive = setInterval(sendLoading, 3_000);
+  lessonLoaded.then(
+    () => {
+      clearInterval(keepAlive);
+      send({ event: "ready", ...lessonState() });
+      glassraft.on("lesson", () => {
+        const now = lessonState();
+        send({ event: "step", ...now });
+        if (now.ended && now.steps > 0) {
+          send({ event: "end", ...now });
+        }
+      });
+    },
+    (/** @type {Error} */ error) => {
+      clearInterval(keepAlive);
+      send({ event: "error", error: error.message });
+    },
+  );
+};
+
+if (parent !== window) {
+  connectToParent();
+}

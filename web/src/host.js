@@ -1,0 +1,69 @@
+// host.js defines the object through which the Go program calls JavaScript (wasm/host.go).
+
+import { showOfflineStatus } from "./offline-client.js";
+import { applyPatch, patchCount } from "./patch.js";
+import { drawPicture } from "./picture.js";
+import { saveFile } from "./save-file.js";
+import { inlineBlob, isSingleFile } from "./single-file.js";
+import { translate, translatedAttributes } from "./translate.js";
+import { runTask } from "./worker-client.js";
+import { workerURL } from "./worker-url.js";
+
+/**
+ * The return value of a Go function, which cannot throw. It is undefined if the program has ended.
+ * @typedef {{result: unknown, error?: undefined} | {error: string} | undefined} GoResult
+ */
+
+/**
+ * Wraps a Go function in one that returns its result and throws its error.
+ * @param {(...args: unknown[]) => GoResult} call
+ * @returns {(...args: unknown[]) => unknown}
+ */
+const throwing = (call) => (...args) => {
+  const outcome = call(...args);
+  if (outcome === undefined) {
+    throw new Error("Glassraft has stopped");
+  }
+  if (outcome.error !== undefined) {
+    throw new Error(outcome.error);
+  }
+  return outcome.result;
+};
+
+/**
+ * Saves a picture of a region of the page: see drawPicture.
+ * @param {string} root
+ * @param {string} name of the file
+ * @param {boolean} png
+ */
+const savePicture = async (root, name, png) => saveFile(name, await drawPicture(root, png));
+
+/** Opens the site's licences in a new tab. The single-file page has no site, so it saves its own copy. */
+const openLicences = () => {
+  const file = "licences.txt";
+  if (isSingleFile) {
+    saveFile(file, inlineBlob(file, "text/plain"));
+  } else {
+    open(file, "_blank", "noopener");
+  }
+};
+
+/** @param {() => void} started is called once, when the page's API is complete and the first frame is drawn */
+export const createHost = (started) => ({
+  applyPatch,
+  openLicences,
+  runTask,
+  saveFile,
+  savePicture,
+  showOfflineStatus,
+  started,
+  throwing,
+
+  // Only the browser tests use the rest.
+  get frames() {
+    return patchCount;
+  },
+  translate,
+  translatedAttributes,
+  workerURL,
+});

@@ -1,0 +1,40 @@
+// notes.js is the entry point of notes.html, the window with the speaker's notes. It talks to the page on the projector
+// (wasm/notes.go) over a BroadcastChannel. A clicker sends its keys to the window that has the focus, so this one passes them on.
+
+import { loadTranslation, translate } from "./translate.js";
+
+/**
+ * The texts that the page sends.
+ * @typedef {object} Notes
+ * @property {string} where the position in the lesson or the run
+ * @property {string} now the current step, or the last event
+ * @property {string} notes the speaker's notes on the next step
+ * @property {string} next the text of the next step
+ */
+
+/**
+ * A message on the channel: the page's notes, "here", with which a window that has just opened asks for them, or a key that was
+ * pressed in that window.
+ * @typedef {Notes | "here" | {key: string}} NotesMessage
+ */
+
+void loadTranslation();
+
+const channel = new BroadcastChannel("glassraft.notes");
+const clickerKeys = new Set(["PageDown", "PageUp", " ", "ArrowRight", "ArrowLeft", "b", "."]);
+channel.addEventListener("message", (/** @type {MessageEvent<NotesMessage>} */ { data }) => {
+  if (typeof data !== "object" || !("where" in data)) {
+    return;
+  }
+  for (const name of /** @type {const} */ (["where", "now", "notes", "next"])) {
+    /** @type {HTMLElement} */ (document.getElementById(name)).textContent = translate(data[name]);
+  }
+});
+document.addEventListener("keydown", (event) => {
+  if (clickerKeys.has(event.key) && !event.altKey && !event.ctrlKey && !event.metaKey && !event.shiftKey) {
+    event.preventDefault(); // These keys would scroll the notes.
+    // Clickers send "." or "b" for a black screen. On the page, these keys can also repeat an action or answer a question.
+    channel.postMessage({ key: event.key === "." || event.key === "b" ? "Blank" : event.key });
+  }
+});
+channel.postMessage("here");

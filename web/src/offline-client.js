@@ -1,0 +1,183 @@
+// offline-client.js is the page's side of offline use: it installs or removes the service worker (worker/offline.js), as the
+// user has chosen, and offers a new version when one is ready.
+
+import { translate } from "./translate.js";
+import { workerURL } from "./worker-url.js";
+
+/** Returns the browser's service workers, or undefined where it allows none. Sandboxed frames throw when asked. */
+const serviceWorkers = () => {
+  try {
+    return /** @type {ServiceWorkerContainer | undefined} */ (navigator.serviceWorker);
+  } catch {
+    return undefined;
+  }
+};
+
+// --- The setting ---------------------------------------------------------------------------------------------------
+
+// An embedded page leaves this to the site's own pages. A site on this machine needs no network, and its developers want to see
+// each new build at once.
+const defaultSetting = top !== self || /^(localhost|127\.[\d.]+|\[::1\])$/.test(location.hostname) ? "" : "on";
+const settingKey = "glassraft-offline"; // in localStorage
+
+/** Returns "on", "off", or "" if the user has not chosen and the page is not cached by default. */
+const readSetting = () => {
+  try {
+    return new URLSearchParams(location.search).get("offline") ?? localStorage.getItem(settingKey) ?? defaultSetting;
+  } catch {
+    return defaultSetting; // The page may not use storage.
+  }
+};
+
+/** @param {string} value */
+const saveSetting = (value) => {
+  try {
+    localStorage.setItem(settingKey, value);
+  } catch {
+    // Then it applies until the page is closed.
+  }
+};
+
+// --- Notices -------------------------------------------------------------------------------------------------------
+
+const region = document.createElement("div");
+region.className = "notices";
+region.setAttribute("role", "status");
+
+// Screen readers announce a notice only if its region was on the page before it.
+const attachRegion = () => {
+  if (!region.isConnected) {
+    document.querySelector(".notices")?.before(region);
+  }
+};
+
+/**
+ * Shows a notice with buttons. Each of them closes it.
+ * @param {string} text
+ * @param {Record<string, () => unknown>} buttons
+ */
+const showNotice = (text, buttons = {}) => {
+  const notice = document.createElement("p");
+  notice.className = "banner";
+  notice.dataset.testid = "offline";
+  const words = document.createElement("span");
+  words.textContent = translate(text);
+  notice.append(words);
+  for (const [label, act] of Object.entries({ ...buttons, Close: () => {} })) {
+    const button = document.createElement("button");
+    button.type = "button";
+    button.textContent = translate(label);
+    button.dataset.testid = `offline-${label}`;
+    button.addEventListener("click", () => {
+      region.replaceChildren();
+      act();
+    });
+    notice.append(button);
+  }
+  region.replaceChildren(notice);
+};
+
+// --- The service worker --------------------------------------------------------------------------------------------
+
+const findRegistration = async () => {
+  const found = await serviceWorkers()?.getRegistration();
+  return found?.scope === new URL(".", location.href).href ? found : undefined; // not that of another site above this one
+};
+
+/** @param {string} task in worker/offline.js */
+const send = async (task) => {
+  const found = await findRegistration();
+  (found?.active ?? found?.waiting ?? found?.installing)?.postMessage(task);
+};
+
+const activateUpdate = async () => {
+  const waiting = (await findRegistration())?.waiting;
+  if (!waiting) {
+    location.reload(); // Another tab has taken the new version already.
+    return;
+  }
+  waiting.addEventListener("statechange", () => location.reload(), { once: true });
+  waiting.postMessage("takeOver");
+};
+
+/** Reports whether a reload would lose the run, because the browser's storage is full or forbidden. */
+const reloadLosesRun = () => {
+  dispatchEvent(new Event("pagehide")); // The program saves the run now.
+  try {
+    const run = sessionStorage.getItem("glassraft.tab"); // null if nothing could ever be saved
+    const saved = /** @type {{total?: number}} */ (JSON.parse(localStorage.getItem(`glassraft.run.${run}`) ?? "{}"));
+    const { total } = glassraft.frame();
+    return total > 0 && saved.total !== total;
+  } catch {
+    return true;
+  }
+};
+
+const offerUpdate = () => showNotice("A new version of Glassraft is ready. Your run stays.", {
+  Reload: () => reloadLosesRun()
+    ? showNotice("This run can't be saved here, and a reload would lose it. Save it as a file first.", { Reload: activateUpdate })
+    : activateUpdate(),
+});
+
+/** Installs the service worker, and resolves when it has cached the whole site. */
+const install = async () => {
+  const found = await navigator.serviceWorker.register(workerURL("offline"));
+  const offerIfWaiting = () => {
+    if (found.waiting && found.active) {
+      offerUpdate();
+    }
+  };
+  const watch = () => found.installing?.addEventListener("statechange", offerIfWaiting);
+  offerIfWaiting();
+  watch(); // Another tab may have found the new version already.
+  found.addEventListener("updatefound", watch);
+  const { installing } = found;
+  if (!found.active && installing) {
+    await new Promise((resolve, reject) => installing.addEventListener("statechange", () => {
+      if (installing.state === "activated") {
+        resolve(installing);
+      } else if (installing.state === "redundant") {
+        reject(new Error("the files did not arrive, or there is no room for them"));
+      }
+    }));
+  }
+  await send("tidy");
+};
+
+// --- What the user sees --------------------------------------------------------------------------------------------
+
+const enable = () => {
+  saveSetting("on");
+  install().then(
+    () => showNotice("This browser now keeps the page. It also opens without a network."),
+    () => showNotice("The page could not be kept. Please check the connection and how much room the browser has."),
+  );
+};
+
+const disable = () => {
+  saveSetting("off");
+  void send("leave");
+  showNotice("This browser no longer keeps the page. It needs a network to open.");
+};
+
+/** Tells the user whether the page works offline, and offers to change that. */
+export const showOfflineStatus = () => {
+  attachRegion();
+  if (!serviceWorkers()) {
+    showNotice("This browser can't keep the page here. Most browsers allow it only over HTTPS.");
+  } else if (readSetting() === "on") {
+    showNotice("This browser keeps the page, so it also opens without a network.", { "Stop keeping it": disable });
+  } else {
+    showNotice("This browser doesn't keep the page, so it needs a network to open.", { "Keep it": enable });
+  }
+};
+
+/** Installs or removes the service worker, according to the setting. */
+export const startOfflineClient = async () => {
+  attachRegion();
+  if (readSetting() === "on" && serviceWorkers()) {
+    await install();
+  } else if (readSetting() === "off") {
+    await send("leave");
+  }
+};

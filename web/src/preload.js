@@ -1,0 +1,25 @@
+// preload.js is the entry point of the small script at the top of index.html, which runs before the first paint. It requests
+// the Go program, and hides the prerendered picture from returning visitors and from those who follow a link.
+
+import { config } from "./config.js";
+import { requestProgram } from "./download.js";
+import { hidePrerendered } from "./prerender.js";
+
+const isReturningVisitor = () => {
+  try {
+    return "glassraft.draft" in sessionStorage || Object.keys(localStorage).some((key) => key.startsWith("glassraft."));
+  } catch {
+    return false; // The page may not use storage, so it cannot know.
+  }
+};
+
+// Only the request starts early: compiling now would delay the first paint. A link with rel=preload won't do, because it
+// would load the whole plain file from a host that does not compress it.
+if (config.preload !== undefined && location.protocol !== "file:" && typeof WebAssembly === "object") {
+  globalThis.glassraftPreload = requestProgram(config.preload);
+  globalThis.glassraftPreload.catch(() => {}); // boot.js handles the failure.
+}
+
+if (top !== self || location.hash.length > 1 || isReturningVisitor()) {
+  hidePrerendered();
+}

@@ -1,0 +1,17 @@
+// messages.d.ts declares the messages between ../worker-client.js and task.js.
+
+/** The page sends the compiled program wasm/worker and the task for it. */
+export interface TaskRequest {
+  program: WebAssembly.Module;
+  kind: string;
+  /** For logs, the files to read. */
+  input: Uint8Array | File[];
+}
+
+/** The worker's last message. Earlier messages are numbers, which report the progress. */
+export interface TaskResult {
+  content?: Uint8Array<ArrayBuffer>;
+  error?: string;
+  /** How the program ended. It matters only if there is neither content nor an error. */
+  fault: string;
+}

@@ -1,0 +1,179 @@
+// offline.js is the entry point of the service worker. It caches all files of one build in the browser, so that the page also opens without a
+// network. ../offline-client.js registers it and sends it its tasks.
+//
+// The script contains the list of files, so browsers notice each new build. They download it in the background, and it
+// waits until the user presses Reload or has closed the page. An open page gets all its files from the build that it came from.
+
+const worker = /** @type {ServiceWorkerGlobalScope} */ (/** @type {unknown} */ (self));
+const { clients, registration } = worker;
+
+const version = BUILD_VERSION;
+const files = BUILD_FILES;
+
+const cachePrefix = `glassraft ${registration.scope} `; // The same host may have other sites, with caches of their own.
+const buildCache = cachePrefix + version;
+const pagesCache = `${cachePrefix}pages`; // It maps the client ID of each open page to the cache of its build.
+
+// --- Caching a build -----------------------------------------------------------------------------------------------
+
+/** @param {ArrayBuffer} bytes */
+const shortHash = async (bytes) => {
+  const hash = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
+  return [...hash.subarray(0, 6)].map((byte) => byte.toString(16).padStart(2, "0")).join("");
+};
+
+/**
+ * Requests a file, preferably from the browser's own cache. If the host does not compress programs, this requests the
+ * compressed file next to it, as the page does.
+ * @param {string} name
+ */
+const fetchCompressed = async (name) => {
+  const response = await fetch(name);
+  if (!name.endsWith(".wasm") || response.headers.has("Content-Encoding")) {
+    return response;
+  }
+  response.body?.cancel().catch(() => {}); // The connection may have broken already.
+  const packed = await fetch(`${name}.gz`);
+  const stream = packed.headers.has("Content-Encoding") ? packed.body : packed.body?.pipeThrough(new DecompressionStream("gzip"));
+  return new Response(stream);
+};
+
+/** @param {string} name */
+const fetchUncached = (name) => fetch(name, { cache: "reload" });
+
+/**
+ * Downloads a file. Half a file, or that of another build, is an error.
+ * @param {string} name
+ */
+const download = async (name) => {
+  for (const get of [fetchCompressed, fetchUncached]) {
+    try {
+      const response = await get(name);
+      const bytes = await response.arrayBuffer();
+      if (await shortHash(bytes) === files[name]) {
+        const type = name.endsWith(".wasm") ? "application/wasm" : response.headers.get("Content-Type") ?? "";
+        // The page takes Content-Encoding to mean that the bytes are already decompressed.
+        return new Response(bytes, { headers: { "Content-Type": type, "Content-Encoding": "gzip" } });
+      }
+    } catch {
+      // The connection broke. The second attempt may succeed.
+    }
+  }
+  throw new Error(`${name} did not arrive, or belongs to another build`);
+};
+
+/** Returns the names of this build's files that are not cached yet. */
+const missingFiles = async () => {
+  const cached = new Set((await (await caches.open(buildCache)).keys()).map(({ url }) => url));
+  return Object.keys(files).filter((name) => !cached.has(registration.scope + name));
+};
+
+/** Caches the missing files of this build. It downloads only those that no other cached build has. */
+const precache = async () => {
+  for (let attempt = 1; attempt <= 2; attempt++) {
+    for (const name of await missingFiles()) {
+      const url = registration.scope + name;
+      const same = name.includes(files[name]) ? await caches.match(url) : undefined;
+      await (await caches.open(buildCache)).put(url, same ?? await download(name));
+    }
+    if ((await missingFiles()).length === 0) {
+      return;
+    }
+    await caches.delete(buildCache); // After a broken download, WebKit keeps nothing more in the same cache.
+  }
+  throw new Error("the browser did not keep all files");
+};
+
+/** Deletes the builds that no open page needs. */
+const deleteUnusedBuilds = async () => {
+  const needed = new Set([buildCache, pagesCache]);
+  const openPages = await caches.open(pagesCache);
+  for (const page of await openPages.keys()) {
+    if (await clients.get(new URL(page.url).search.slice(1)) === undefined) {
+      await openPages.delete(page);
+    } else {
+      needed.add(await (await openPages.match(page))?.text() ?? "");
+    }
+  }
+  if (registration.installing === null && registration.waiting === null) { // otherwise the next build is here already
+    await deleteCaches((name) => !needed.has(name));
+  }
+};
+
+/** @param {(name: string) => boolean} matches selects among this site's caches */
+const deleteCaches = async (matches) => {
+  for (const name of await caches.keys()) {
+    if (name.startsWith(cachePrefix) && matches(name)) {
+      await caches.delete(name);
+    }
+  }
+};
+
+// --- Requests ------------------------------------------------------------------------------------------------------
+
+/**
+ * Answers a request from the cache of the build that its page came from. Other requests go to the network, and fall back on
+ * this build if it is down.
+ * @param {FetchEvent} event
+ */
+const respond = async ({ request, clientId, resultingClientId }) => {
+  const opens = request.mode === "navigate";
+  const [address] = request.url.split(/[?#]/);
+  const url = address === registration.scope ? `${address}index.html` : address;
+  const from = opens ? buildCache : await (await caches.match(`?${clientId}`, { cacheName: pagesCache }))?.text();
+  if (from !== undefined && request.cache === "reload") {
+    await (await caches.open(from)).delete(url); // The page asks like this if a file is damaged.
+  } else if (from !== undefined) {
+    const cached = await caches.match(url, { cacheName: from });
+    if (cached !== undefined && opens) {
+      await (await caches.open(pagesCache)).put(`?${resultingClientId}`, new Response(from));
+    }
+    if (cached !== undefined) {
+      return cached;
+    }
+  }
+  try {
+    return await fetch(request);
+  } catch (error) {
+    const cached = await caches.match(url, { cacheName: buildCache });
+    if (cached === undefined) {
+      throw error;
+    }
+    return cached;
+  }
+};
+
+// --- Events --------------------------------------------------------------------------------------------------------
+
+const uninstall = async () => {
+  await registration.unregister();
+  await deleteCaches(() => true);
+};
+
+// Pages of earlier builds send these names, too, so keep them.
+/** @type {Record<string, () => Promise<void>>} */
+const tasks = {
+  leave: uninstall,
+  takeOver: () => worker.skipWaiting(),
+  // A page that is ready sends this. If the site has no service worker any more, its visitors must not get this build forever.
+  tidy: async () => {
+    const { status } = await fetch(worker.location.href, { method: "HEAD", cache: "no-store" });
+    if (status === 404 || status === 410) {
+      await uninstall();
+      return;
+    }
+    await precache();
+    await deleteUnusedBuilds();
+  },
+};
+
+worker.addEventListener("install", (event) => event.waitUntil(precache()));
+worker.addEventListener("activate", (event) => event.waitUntil(deleteUnusedBuilds().then(() => clients.claim())));
+worker.addEventListener("message", (event) => event.waitUntil(tasks[String(event.data)]?.().catch(() => {}))); // The next page tries again.
+worker.addEventListener("fetch", (event) => {
+  const { request } = event;
+  // With ?offline=off, the page comes from the network, whatever is cached.
+  if (request.method === "GET" && request.url.startsWith(registration.scope) && !/[?&]offline=off\b/.test(request.url)) {
+    event.respondWith(respond(event));
+  }
+});
