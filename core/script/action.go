@@ -16,14 +16,14 @@ import (
 type Action interface{ String() string }
 
 type (
-	// Do does one event.
+	// Do is a command that is exactly one event.
 	Do struct{ Event core.Event }
 
 	// OfLeader is a command that names the leader instead of a node's id. The leader is
 	// looked up when the command runs, and the recorded events contain its id.
-	OfLeader struct{ Command string } // as written, with its further lines
+	OfLeader struct{ Command string } // as written, with its continuation lines
 
-	// ProcessReady does the Ready of several nodes, one after the other.
+	// ProcessReady processes the Ready of several nodes, in order.
 	ProcessReady struct{ Nodes []core.NodeID }
 
 	// ProcessThread does the next operation of the append threads of several nodes, or
@@ -33,15 +33,15 @@ type (
 		Apply bool
 	}
 
-	// DeliverMsgs delivers or drops all messages to some nodes, including held ones. The
-	// messages are those that are in flight when it is the node's turn.
+	// DeliverMsgs delivers or drops all messages to some nodes, including held ones. The nodes take
+	// turns, and each gets the messages that are in flight at its turn.
 	DeliverMsgs struct {
-		To   []Recipient         // in the order in which it is done
+		To   []Recipient         // in the order of delivery
 		Type *raftpb.MessageType // only messages of this type; nil means every type
 	}
 
-	// Stabilize does everything that is ready, in flight or pending on some nodes until
-	// nothing is left. Held messages stay held.
+	// Stabilize processes every Ready, in-flight message and pending operation of some nodes until none
+	// is left. Held messages stay held.
 	Stabilize struct {
 		Nodes []core.NodeID // empty means every node
 		Level *Level        // the log level during the command; nil leaves it unchanged
@@ -69,38 +69,37 @@ type (
 	// Breakpoint does nothing; a debugger can stop there.
 	Breakpoint struct{}
 
-	// Answer is a command of etcd/raft's scripts that only prints something, because its
-	// driver rejects the command or has nothing to do.
+	// Answer is a command of etcd/raft's scripts that has no effect and prints a fixed text, because
+	// etcd/raft's test driver rejects it or has nothing to do.
 	Answer struct {
-		Command string // as it is written, with the lines below it
+		Command string // as written, with its continuation lines
 		Text    string
-		Refused bool // it is printed at every log level
+		Refused bool // the driver rejects the command, so Text is printed at every log level
 	}
 
-	// RunFor lets a span of virtual time pass, with everything that happens by itself.
+	// RunFor runs the scheduler for a span of virtual time.
 	RunFor struct {
 		Time  core.Time
 		Level *Level // the log level during the command; nil leaves it unchanged
 	}
 
-	// RunUntil does everything that happens by itself until a condition holds.
+	// RunUntil runs the scheduler until a condition holds.
 	RunUntil struct {
 		Condition Condition
-		Within    core.Time // the virtual time after which it gives up; 0 means WithinUsual
+		Within    core.Time // the timeout in virtual time; 0 means WithinUsual
 		Level     *Level    // the log level during the command; nil leaves it unchanged
 	}
 
-	// SetWeather sets the faults that happen by themselves from now on, during run
-	// commands.
+	// SetWeather configures the fault injection of later run commands.
 	SetWeather struct {
 		Hostility    schedule.Hostility
 		Seed         uint64
-		For          core.Time  // from now; calm weather follows
+		For          core.Time  // how long faults are injected, from now; 0 means WithinUsual
 		CompactAfter core.Index // see schedule.Options
 	}
 
-	// Again repeats the events of a run with a broken driver, but with a driver that
-	// keeps its contract, on a new branch.
+	// Again replays the events of a run whose driver breaks its contract on a new branch, with a
+	// correct driver.
 	Again struct{}
 
 	// Title, Section and Say are texts for the reader. Goal says what the reader can do
@@ -109,7 +108,7 @@ type (
 	Title   struct{ Text string }
 	Goal    struct{ Text string }
 	Section struct{ Text string }
-	Say     struct{ Text string } // lines, which Paragraphs joins
+	Say     struct{ Text string } // may have several lines; see Paragraphs
 	See     struct{ Text string }
 	Grade   struct{ Name string }
 
@@ -129,8 +128,8 @@ type (
 	Expect struct{ Condition Condition }
 )
 
-// Speaks reports whether a command is a text or a question. Each of them is one step of
-// a lesson, together with the commands before the next one.
+// Speaks reports whether a command is a text or a question. Such a command starts a step of a lesson,
+// which lasts until the next text or question.
 func Speaks(a Action) bool {
 	switch a.(type) {
 	case Say, Ask:
@@ -139,10 +138,9 @@ func Speaks(a Action) bool {
 	return false
 }
 
-// Eventless reports whether a command never does an event. That depends only on its
-// verb's group.
+// Eventless reports whether a command never causes an event. That depends only on its verb's group.
 func Eventless(a Action) bool {
-	return slices.Contains([]Group{GroupSetting, GroupLook, GroupTeaching}, groupOf(a))
+	return slices.Contains([]Group{GroupSetting, GroupLook, GroupTeaching}, verbGroup(a))
 }
 
 // Paragraphs splits the text into paragraphs. A paragraph ends with a line that ends a
@@ -177,7 +175,8 @@ type Choice struct {
 	So Condition
 }
 
-// WithinUsual is how long a run waits for its condition by default.
+// WithinUsual is the default timeout of RunUntil and the default duration of SetWeather, in virtual
+// time.
 const WithinUsual = 60_000 * core.Millisecond
 
 // Level is the lowest level of the library's log lines that a script shows.
@@ -206,13 +205,13 @@ var Figures = []string{"16-top", "16-bottom"}
 
 func (a Do) String() string           { return a.Event.String() }
 func (a OfLeader) String() string     { return a.Command }
-func (a ProcessReady) String() string { return core.KindReady.String() + numbers(a.Nodes) }
+func (a ProcessReady) String() string { return core.KindReady.String() + formatNodes(a.Nodes) }
 func (a ProcessThread) String() string {
 	kind := core.KindAppendThread
 	if a.Apply {
 		kind = core.KindApplyThread
 	}
-	return kind.String() + numbers(a.Nodes)
+	return kind.String() + formatNodes(a.Nodes)
 }
 
 func (a DeliverMsgs) String() string {
@@ -234,11 +233,11 @@ func (a DeliverMsgs) String() string {
 }
 
 func (a Stabilize) String() string {
-	return "stabilize" + numbers(a.Nodes) + atLevel(a.Level)
+	return "stabilize" + formatNodes(a.Nodes) + levelArgument(a.Level)
 }
 
-// atLevel returns the argument for the log level during a command.
-func atLevel(l *Level) string {
+// levelArgument returns the argument that sets the log level during a command, or "" for nil.
+func levelArgument(l *Level) string {
 	if l == nil {
 		return ""
 	}
@@ -258,14 +257,14 @@ func (a ShowStatus) String() string { return fmt.Sprintf("status %d", uint64(a.N
 func (ShowStates) String() string   { return "raft-state" }
 func (Breakpoint) String() string   { return "_breakpoint" }
 func (a Answer) String() string     { return a.Command }
-func (a RunFor) String() string     { return "run for " + a.Time.String() + atLevel(a.Level) }
+func (a RunFor) String() string     { return "run for " + a.Time.String() + levelArgument(a.Level) }
 
 func (a RunUntil) String() string {
 	s := "run until " + a.Condition.String()
 	if a.Within != 0 {
 		s += " within " + a.Within.String()
 	}
-	return s + atLevel(a.Level)
+	return s + levelArgument(a.Level)
 }
 
 func (a SetWeather) String() string {
@@ -301,18 +300,18 @@ func (a Ask) String() string {
 		}
 		s += "\n  " + mark + " " + c.Text
 		if c.So.Stated() {
-			s += answerSo + c.So.String()
+			s += answerSeparator + c.So.String()
 		}
 	}
 	return s
 }
 
-// answerSo separates an answer from its condition.
-const answerSo = " | "
+// answerSeparator separates an answer from its condition.
+const answerSeparator = " | "
 
 func (a Expect) String() string { return "expect " + a.Condition.String() }
 
-func numbers(ids []core.NodeID) string {
+func formatNodes(ids []core.NodeID) string {
 	s := ""
 	for _, id := range ids {
 		s += fmt.Sprintf(" %d", uint64(id))

@@ -14,24 +14,24 @@ func Complete(line string) (from int, words []string) {
 	from = strings.LastIndexAny(line, " \t|(") + 1
 	before, typed := strings.TrimSpace(line[:from]), line[from:]
 	if before == "" {
-		return from, startingWith(typed, append([]string{versionVerb, configVerb}, verbNames()...))
+		return from, filterByPrefix(typed, append([]string{versionVerb, configVerb}, verbNames()...))
 	}
 	if slices.ContainsFunc(verbs, func(v Verb) bool { return v.condition != nil && v.condition(line[:from]) }) {
-		return from, startingWith(typed, conditionWords(typed))
+		return from, filterByPrefix(typed, conditionWords(typed))
 	}
 	name, _, _ := strings.Cut(before, " ")
 	i := slices.IndexFunc(verbs, func(v Verb) bool { return v.Name == name })
 	switch {
 	case name == configVerb:
-		return from, startingWith(typed, assigned(core.ConfigNames()))
+		return from, filterByPrefix(typed, withEqualsSign(core.ConfigNames()))
 	case i < 0:
 		return from, nil
 	}
-	return from, startingWith(typed, append(assigned(verbs[i].named), verbs[i].words...))
+	return from, filterByPrefix(typed, append(withEqualsSign(verbs[i].named), verbs[i].words...))
 }
 
-// assigned adds an equals sign to each name.
-func assigned(names []string) []string {
+// withEqualsSign appends an equals sign to each name.
+func withEqualsSign(names []string) []string {
 	out := make([]string, len(names))
 	for i, name := range names {
 		out[i] = name + "="
@@ -59,10 +59,10 @@ func conditionWords(typed string) []string {
 	return words
 }
 
-// startingWith returns the words that start with the typed text, without
+// filterByPrefix returns the words that start with the typed text, without
 // duplicates: the tables list some words twice, such as in-flight with and without
 // a type.
-func startingWith(typed string, words []string) []string {
+func filterByPrefix(typed string, words []string) []string {
 	var out []string
 	for _, word := range words {
 		if strings.HasPrefix(word, typed) && word != typed && !slices.Contains(out, word) {

@@ -58,7 +58,7 @@ type Condition struct{ root expression }
 // Stated reports whether this is not the zero Condition.
 func (c Condition) Stated() bool { return c.root.parts != nil || c.root.comparison.left.subject != nil }
 
-// Required is a comparison that is necessary for a condition to hold.
+// Required is a comparison that must hold, or must not hold, for a condition to hold.
 type Required struct {
 	Comparison string // as Condition.String writes it: S1.term = 2
 	Denied     bool   // it is negated: it must not hold
@@ -74,13 +74,13 @@ func (c Condition) Required() []Required {
 	return c.root.required(false)
 }
 
-func (e expression) required(denied bool) []Required {
+func (e expression) required(negated bool) []Required {
 	switch {
-	case e.join == alone:
-		return []Required{{e.comparison.String(), denied}}
-	case e.join == noneOf:
-		return e.parts[0].required(!denied)
-	case e.join == allOf && !denied:
+	case e.connective == connectiveNone:
+		return []Required{{e.comparison.String(), negated}}
+	case e.connective == connectiveNot:
+		return e.parts[0].required(!negated)
+	case e.connective == connectiveAnd && !negated:
 		var list []Required
 		for _, part := range e.parts {
 			list = append(list, part.required(false)...)
@@ -103,7 +103,7 @@ func (e expression) lastNode() (last core.NodeID) {
 		last = max(last, core.NodeID(right.value.number))
 	}
 	for _, side := range []operand{left, right} {
-		last = max(last, side.who.node)
+		last = max(last, side.selector.node)
 		if side.subject != nil && side.subject.argument == nodeArgument {
 			last = max(last, core.NodeID(side.argument.number))
 		}
@@ -111,7 +111,7 @@ func (e expression) lastNode() (last core.NodeID) {
 	return last
 }
 
-// Situation is the state that a condition is evaluated in.
+// Situation is the cluster state against which a condition is evaluated.
 type Situation struct {
 	Frame *view.Frame // nil means a cluster without nodes, unless Look is set
 	// Look returns the frame if Frame is nil. Capturing one is expensive, so it is called
@@ -122,27 +122,26 @@ type Situation struct {
 	// expensive, so it is called only if the condition depends on it. nil means that
 	// they are.
 	Linearizable func() check.Verdict
-	// Past has counted what happened in the run. nil means that nothing did.
+	// Past has the counters of the run so far, such as split votes. nil means that all are zero.
 	Past *check.Checker
 
 	cluster *core.Cluster // If it is set, keys are looked up there instead of in the frame.
 }
 
-// join is how an expression combines its parts. The values are ordered by precedence:
-// oneOf, allOf and noneOf bind more and more tightly. alone also stands for the context
-// of the whole condition.
-type join uint8
+// connective is the logical operator of an expression. The values are in ascending order of precedence.
+// connectiveNone also stands for the context of the whole condition.
+type connective uint8
 
 const (
-	alone  join = iota // a comparison, without parts
-	oneOf              // or
-	allOf              // and
-	noneOf             // not, with one part
+	connectiveNone connective = iota // a comparison, without parts
+	connectiveOr
+	connectiveAnd
+	connectiveNot // has exactly one part
 )
 
 // expression is a condition or a part of one.
 type expression struct {
-	join       join
+	connective connective
 	parts      []expression
 	comparison comparison
 }
@@ -157,42 +156,42 @@ type comparison struct {
 // operand is one side of a comparison: a subject, or a value if subject is nil.
 type operand struct {
 	subject  *subject
-	who      who
+	selector nodeSelector
 	argument argument
 	value    value
 }
 
-// who selects the nodes that a subject belongs to.
-type who struct {
-	choice choice
-	node   core.NodeID // for oneNode
+// nodeSelector selects the nodes that a subject belongs to.
+type nodeSelector struct {
+	kind selectorKind
+	node core.NodeID // for oneNode
 }
 
-type choice uint8
+type selectorKind uint8
 
 const (
-	noNode choice = iota // the subject belongs to the whole cluster
+	noNode selectorKind = iota // the subject belongs to the whole cluster
 	oneNode
 	everyNode
 	anyNode
 	leaderNode
 )
 
-var choices = [...]string{everyNode: "every", anyNode: "any", leaderNode: "leader"}
+var selectorWords = [...]string{everyNode: "every", anyNode: "any", leaderNode: "leader"}
 
-func (w who) String() string {
-	if w.choice == oneNode {
-		return w.node.String()
+func (s nodeSelector) String() string {
+	if s.kind == oneNode {
+		return s.node.String()
 	}
-	return choices[w.choice]
+	return selectorWords[s.kind]
 }
 
-func parseWho(word string) (who, bool) {
-	if i := slices.Index(choices[:], word); i >= int(everyNode) {
-		return who{choice: choice(i)}, true
+func parseSelector(word string) (nodeSelector, bool) {
+	if i := slices.Index(selectorWords[:], word); i >= int(everyNode) {
+		return nodeSelector{kind: selectorKind(i)}, true
 	}
 	id, known := parseNode(word)
-	return who{choice: oneNode, node: id}, known
+	return nodeSelector{kind: oneNode, node: id}, known
 }
 
 // parseNode parses a node name like S1. It accepts only nodes that can exist.
@@ -205,37 +204,37 @@ func parseNode(word string) (core.NodeID, bool) {
 	return 0, false
 }
 
-// nodeWords describes the legal node names for errors.
-func nodeWords() []string { return []string{fmt.Sprintf("S1 to S%d", core.NodesMax)} }
+// legalNodeNames describes the valid node names, for errors.
+func legalNodeNames() []string { return []string{fmt.Sprintf("S1 to S%d", core.NodesMax)} }
 
 // String returns the condition as one line with single spaces and no unnecessary
 // parentheses. ParseCondition parses it back.
-func (c Condition) String() string { return c.root.within(alone) }
+func (c Condition) String() string { return c.root.format(connectiveNone) }
 
-// within returns the text of an expression inside another one, in parentheses if
+// format returns the text of an expression inside another one, in parentheses if
 // necessary.
-func (e expression) within(outer join) string {
+func (e expression) format(outer connective) string {
 	var text string
-	switch e.join {
-	case alone:
+	switch e.connective {
+	case connectiveNone:
 		return e.comparison.String()
-	case noneOf:
-		return "not " + e.parts[0].within(noneOf)
-	case oneOf:
-		text = e.joined(" or ")
-	case allOf:
-		text = e.joined(" and ")
+	case connectiveNot:
+		return "not " + e.parts[0].format(connectiveNot)
+	case connectiveOr:
+		text = e.joinParts(" or ")
+	case connectiveAnd:
+		text = e.joinParts(" and ")
 	}
-	if outer > e.join {
+	if outer > e.connective {
 		return "(" + text + ")"
 	}
 	return text
 }
 
-func (e expression) joined(word string) string {
+func (e expression) joinParts(word string) string {
 	texts := make([]string, len(e.parts))
 	for i, part := range e.parts {
-		texts[i] = part.within(e.join)
+		texts[i] = part.format(e.connective)
 	}
 	return strings.Join(texts, word)
 }
@@ -244,18 +243,18 @@ func (c comparison) String() string {
 	if c.left.subject == nil {
 		return ""
 	}
-	if c.bare() {
+	if c.isBareBool() {
 		return c.left.String()
 	}
 	right := c.right.String()
 	if c.right.subject == nil {
-		right = c.left.subject.kind.text(c.right.value)
+		right = c.left.subject.kind.format(c.right.value)
 	}
 	return c.left.String() + " " + c.operator + " " + right
 }
 
-// bare reports whether the comparison can be written without an operator.
-func (c comparison) bare() bool {
+// isBareBool reports whether the comparison is "subject = true", which is written without the operator.
+func (c comparison) isBareBool() bool {
 	return c.left.subject.kind == boolKind && c.operator == "=" && c.right.subject == nil && c.right.value.number == 1
 }
 
@@ -264,14 +263,14 @@ func (o operand) String() string {
 	if o.subject == nil {
 		return ""
 	}
-	if o.who.choice == noNode {
-		return o.named("")
+	if o.selector.kind == noNode {
+		return o.qualifiedName("")
 	}
-	return o.named(o.who.String())
+	return o.qualifiedName(o.selector.String())
 }
 
-// named returns the subject for a given node, or for the cluster if node is empty.
-func (o operand) named(node string) string {
+// qualifiedName returns the subject with a node as its prefix, or without a prefix if node is empty.
+func (o operand) qualifiedName(node string) string {
 	text := o.subject.word
 	if node != "" {
 		text = node + "." + text

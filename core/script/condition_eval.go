@@ -13,13 +13,13 @@ import (
 )
 
 // Holds reports whether the condition is true in a situation.
-func (c Condition) Holds(s Situation) bool { return c.root.verdict(s, false).holds }
+func (c Condition) Holds(s Situation) bool { return c.root.eval(s, false).holds }
 
 // Explain returns one line that says why the condition holds or doesn't: the
 // comparisons that decide it, with the actual values. "S1.term is 3, not 2" explains
 // both why S1.term != 2 holds and why S1.term = 2 doesn't.
 func (c Condition) Explain(s Situation) string {
-	return strings.Join(c.root.verdict(s, true).reasons, "; ")
+	return strings.Join(c.root.eval(s, true).reasons, "; ")
 }
 
 // frame returns the frame, which may have to be captured first.
@@ -33,23 +33,23 @@ func (s Situation) frame() *view.Frame {
 	return &view.Frame{}
 }
 
-// verdict is the result of a condition or a part of one. It has reasons only if the
-// caller asks for words.
-type verdict struct {
+// result is the value of a condition or a part of one. It has reasons only if the caller asks for an
+// explanation.
+type result struct {
 	holds   bool
 	reasons []string
 }
 
-// gathered combines n verdicts: either all must hold, or at least one. Its reasons
-// are those of the verdicts that decide the result.
-func gathered(all bool, n int, words bool, one func(int) verdict) verdict {
-	total := verdict{holds: all}
-	var reasons [2][]string // of the verdicts that don't hold, and of those that do
+// combineResults combines n results: either all must hold, or at least one. It keeps the reasons of
+// those that decide the outcome.
+func combineResults(all bool, n int, explain bool, evalPart func(int) result) result {
+	total := result{holds: all}
+	var reasons [2][]string // of the results that are false, and of those that are true
 	for i := range n {
-		o := one(i)
+		o := evalPart(i)
 		if o.holds != all {
 			total.holds = o.holds
-			if !words {
+			if !explain {
 				return total
 			}
 		}
@@ -70,26 +70,26 @@ func gathered(all bool, n int, words bool, one func(int) verdict) verdict {
 	return total
 }
 
-func (e expression) verdict(s Situation, words bool) verdict {
-	switch e.join {
-	case oneOf, allOf:
-		return gathered(e.join == allOf, len(e.parts), words, func(i int) verdict { return e.parts[i].verdict(s, words) })
-	case noneOf:
-		o := e.parts[0].verdict(s, words)
-		return verdict{!o.holds, o.reasons}
+func (e expression) eval(s Situation, explain bool) result {
+	switch e.connective {
+	case connectiveOr, connectiveAnd:
+		return combineResults(e.connective == connectiveAnd, len(e.parts), explain, func(i int) result { return e.parts[i].eval(s, explain) })
+	case connectiveNot:
+		o := e.parts[0].eval(s, explain)
+		return result{!o.holds, o.reasons}
 	}
-	return e.comparison.verdict(s, words)
+	return e.comparison.eval(s, explain)
 }
 
 // reasonsMax is enough to list a comparison for every node of a typical cluster.
 const reasonsMax = 5
 
-func (c comparison) verdict(s Situation, words bool) verdict {
+func (c comparison) eval(s Situation, explain bool) result {
 	if c.left.subject == nil {
-		return verdict{false, []string{"there is no condition"}}
+		return result{false, []string{"there is no condition"}}
 	}
-	o := c.left.over(s, words, func(left place) verdict {
-		return c.right.over(s, words, func(right place) verdict { return c.between(left, right, words) })
+	o := c.left.evalPerNode(s, explain, func(left scope) result {
+		return c.right.evalPerNode(s, explain, func(right scope) result { return c.evalAt(left, right, explain) })
 	})
 	if more := len(o.reasons) - reasonsMax; more > 0 {
 		o.reasons = append(o.reasons[:reasonsMax:reasonsMax], fmt.Sprintf("and %d more", more))
@@ -97,77 +97,77 @@ func (c comparison) verdict(s Situation, words bool) verdict {
 	return o
 }
 
-// over calls at for each node that an operand refers to, and combines the verdicts.
-func (o operand) over(s Situation, words bool, at func(place) verdict) verdict {
-	p := place{Situation: s, argument: o.argument}
-	switch o.who.choice {
+// evalPerNode calls eval for each node that the operand selects, and combines the results.
+func (o operand) evalPerNode(s Situation, explain bool, eval func(scope) result) result {
+	p := scope{Situation: s, argument: o.argument}
+	switch o.selector.kind {
 	case oneNode:
-		n, found := s.frame().Node(o.who.node)
+		n, found := s.frame().Node(o.selector.node)
 		if !found {
-			return verdict{false, []string{fmt.Sprintf("there is no %v", o.who)}}
+			return result{false, []string{fmt.Sprintf("there is no %v", o.selector)}}
 		}
 		p.node = n
 	case leaderNode:
 		n, found := s.frame().Leader()
 		if !found {
-			return verdict{false, []string{"no node leads"}}
+			return result{false, []string{"no node leads"}}
 		}
 		p.node = n
 	case everyNode, anyNode:
-		nodes := o.spokenOf(s.frame())
+		nodes := o.quantifiedNodes(s.frame())
 		if len(nodes) == 0 {
-			return verdict{false, []string{noneOfThem[o.subject.ofDown]}}
+			return result{false, []string{noNodeReasons[o.subject.includesDown]}}
 		}
-		return gathered(o.who.choice == everyNode, len(nodes), words, func(i int) verdict {
+		return combineResults(o.selector.kind == everyNode, len(nodes), explain, func(i int) result {
 			p.node = nodes[i]
-			return at(p)
+			return eval(p)
 		})
 	}
-	return at(p)
+	return eval(p)
 }
 
-// noneOfThem says why every and any refer to no node. The key says whether they
-// include nodes that are down.
-var noneOfThem = map[bool]string{false: "no node is up", true: "there are no nodes"}
+// noNodeReasons explain why every and any select no node. The key is whether they include nodes that
+// are down.
+var noNodeReasons = map[bool]string{false: "no node is up", true: "there are no nodes"}
 
-// spokenOf returns the nodes that every and any refer to. Only the subject panic
-// includes nodes that are down.
-func (o operand) spokenOf(f *view.Frame) []*view.Node {
+// quantifiedNodes returns the nodes that every and any range over. Only the subject panic includes
+// nodes that are down.
+func (o operand) quantifiedNodes(f *view.Frame) []*view.Node {
 	var nodes []*view.Node
 	for i := range f.Nodes {
-		if n := &f.Nodes[i]; n.Up || o.subject.ofDown {
+		if n := &f.Nodes[i]; n.Up || o.subject.includesDown {
 			nodes = append(nodes, n)
 		}
 	}
 	return nodes
 }
 
-// between compares the values of both sides at two places.
-func (c comparison) between(left, right place, words bool) verdict {
-	a := c.left.subject.of(left)
-	if a.why != "" {
-		return verdict{false, []string{a.why + ", so there is no " + c.left.at(left)}}
+// evalAt compares the values of both sides, each in its own scope.
+func (c comparison) evalAt(left, right scope, explain bool) result {
+	a := c.left.subject.read(left)
+	if a.missing != "" {
+		return result{false, []string{a.missing + ", so there is no " + c.left.nameAt(left)}}
 	}
 	b := c.right.value
 	if c.right.subject != nil {
-		b = c.right.subject.of(right)
+		b = c.right.subject.read(right)
 	}
-	if b.why != "" {
-		return verdict{false, []string{b.why + ", so there is no " + c.right.at(right)}}
+	if b.missing != "" {
+		return result{false, []string{b.missing + ", so there is no " + c.right.nameAt(right)}}
 	}
-	o := verdict{holds: c.accepts(a, b)}
-	if words {
+	o := result{holds: c.applyOperator(a, b)}
+	if explain {
 		o.reasons = []string{c.reason(a, b, left, right, o.holds)}
 	}
 	return o
 }
 
-func (c comparison) accepts(a, b value) bool {
+func (c comparison) applyOperator(a, b value) bool {
 	switch c.operator {
 	case "=":
-		return c.same(a, b)
+		return c.valuesMatch(a, b)
 	case "!=":
-		return !c.same(a, b)
+		return !c.valuesMatch(a, b)
 	case "<":
 		return a.number < b.number
 	case "<=":
@@ -178,10 +178,10 @@ func (c comparison) accepts(a, b value) bool {
 	return a.number >= b.number
 }
 
-// same reports whether a subject's value equals another value or, for subjects with
-// partial set, contains it.
-func (c comparison) same(a, b value) bool {
-	if c.left.subject.partial && c.right.subject == nil && !a.none && !b.none {
+// valuesMatch reports whether a subject's value equals another value. If the subject matches
+// substrings, it is enough that it contains the other.
+func (c comparison) valuesMatch(a, b value) bool {
+	if c.left.subject.matchesSubstring && c.right.subject == nil && !a.none && !b.none {
 		return strings.Contains(a.word, b.word)
 	}
 	return a.equal(b)
@@ -191,15 +191,15 @@ func (c comparison) same(a, b value) bool {
 var orderWords = map[string]string{"<": "less than", "<=": "at most", ">": "more than", ">=": "at least"}
 
 // reason describes both sides: "S1.commit is 3, not at least 5 (S2.commit)".
-func (c comparison) reason(a, b value, left, right place, holds bool) string {
+func (c comparison) reason(a, b value, left, right scope, holds bool) string {
 	k := c.left.subject.kind
-	text := c.left.at(left) + " is " + k.shown(a)
+	text := c.left.nameAt(left) + " is " + k.abbreviate(a)
 	isSubject := c.right.subject != nil
 	word, isOrder := orderWords[c.operator]
 	switch {
-	case !isOrder && c.same(a, b) && isSubject:
-		return text + ", as " + c.right.at(right)
-	case !isOrder && c.same(a, b), k == boolKind && !isSubject:
+	case !isOrder && c.valuesMatch(a, b) && isSubject:
+		return text + ", as " + c.right.nameAt(right)
+	case !isOrder && c.valuesMatch(a, b), k == boolKind && !isSubject:
 		return text
 	case !isOrder:
 		text += ", not "
@@ -208,65 +208,66 @@ func (c comparison) reason(a, b value, left, right place, holds bool) string {
 	default:
 		text += ", not " + word + " "
 	}
-	text += k.shown(b)
+	text += k.abbreviate(b)
 	if isSubject {
-		text += " (" + c.right.at(right) + ")"
+		text += " (" + c.right.nameAt(right) + ")"
 	}
 	return text
 }
 
-// at names the subject at a place: for every.term at S2 it returns "S2.term".
-func (o operand) at(p place) string {
+// nameAt names the subject in a scope: for every.term at S2 it returns "S2.term".
+func (o operand) nameAt(p scope) string {
 	if p.node == nil {
-		return o.named("")
+		return o.qualifiedName("")
 	}
-	return o.named(p.node.ID.String())
+	return o.qualifiedName(p.node.ID.String())
 }
 
-// inMemory returns v if the node is up. A node that is down has no such value.
-func (p place) inMemory(v value) value {
-	if !p.node.Up {
-		return value{why: p.node.ID.String() + " is down"}
+// ifUp returns v if the node is up, and a missing value otherwise: a node that is down has lost its
+// volatile state.
+func (s scope) ifUp(v value) value {
+	if !s.node.Up {
+		return value{missing: s.node.ID.String() + " is down"}
 	}
 	return v
 }
 
-func (p place) votes() value {
-	if p.node.Campaign == nil {
-		return value{why: p.node.ID.String() + " does not campaign"}
+func (s scope) votes() value {
+	if s.node.Campaign == nil {
+		return value{missing: s.node.ID.String() + " does not campaign"}
 	}
-	return number(len(p.node.Campaign.Granted))
+	return numberValue(len(s.node.Campaign.Granted))
 }
 
-func (p place) outcome() value {
-	if p.node.Asked == nil {
+func (s scope) outcome() value {
+	if s.node.Asked == nil {
 		return value{word: wordNone}
 	}
-	return value{word: strings.ReplaceAll(p.node.Asked.Outcome, " ", "-")} // in doubt becomes in-doubt
+	return value{word: strings.ReplaceAll(s.node.Asked.Outcome, " ", "-")} // in doubt becomes in-doubt
 }
 
-func (p place) answer() value {
-	if p.node.Asked == nil || p.node.Asked.Outcome != core.Answered.String() {
+func (s scope) answer() value {
+	if s.node.Asked == nil || s.node.Asked.Outcome != core.Answered.String() {
 		return value{none: true}
 	}
-	return value{word: p.node.Asked.Answer}
+	return value{word: s.node.Asked.Answer}
 }
 
-func (p place) valueOfKey() value {
-	if p.cluster != nil {
-		return valueIn(p.cluster, p.node.ID, p.argument.word)
+func (s scope) valueOfKey() value {
+	if s.cluster != nil {
+		return machineValue(s.cluster, s.node.ID, s.argument.word)
 	}
-	for _, pair := range p.node.Values {
-		if pair.Key == p.argument.word {
+	for _, pair := range s.node.Values {
+		if pair.Key == s.argument.word {
 			return value{word: pair.Value}
 		}
 	}
 	return value{none: true}
 }
 
-// valueIn returns the value of a key in a node's state machine. Like a frame, it knows the keys
-// of any machine that lists them as fsm.KV does.
-func valueIn(c *core.Cluster, id core.NodeID, key string) value {
+// machineValue returns the value of a key in a node's state machine. Like a frame, it supports any machine
+// that has the method All of fsm.KV.
+func machineValue(c *core.Cluster, id core.NodeID, key string) value {
 	n, err := c.Node(id)
 	if err != nil {
 		return value{none: true}
@@ -287,81 +288,81 @@ func valueIn(c *core.Cluster, id core.NodeID, key string) value {
 	return value{none: true}
 }
 
-// progress reads what a leader knows about another node.
-func progress(of func(view.Progress) value) func(place) value {
-	return func(p place) value {
+// progressField returns a reader for one field of a leader's progress of the node in the argument.
+func progressField(of func(view.Progress) value) func(scope) value {
+	return func(p scope) value {
 		for _, known := range p.node.Progress {
 			if known.Node == core.NodeID(p.argument.number) {
 				return of(known)
 			}
 		}
 		if p.node.Role != core.Leader.String() {
-			return value{why: p.node.ID.String() + " does not lead"}
+			return value{missing: p.node.ID.String() + " does not lead"}
 		}
-		return value{why: fmt.Sprintf("%v sends nothing to %s", p.node.ID, p.argument.text)}
+		return value{missing: fmt.Sprintf("%v sends nothing to %s", p.node.ID, p.argument.text)}
 	}
 }
 
-func (p place) leader() value {
-	n, found := p.frame().Leader()
+func (s scope) leader() value {
+	n, found := s.frame().Leader()
 	if !found {
 		return value{}
 	}
-	return number(n.ID)
+	return numberValue(n.ID)
 }
 
-func (p place) highest(of func(*view.Node) uint64) value {
+func (s scope) highest(of func(*view.Node) uint64) value {
 	var highest uint64
-	for i := range p.frame().Nodes {
-		highest = max(highest, of(&p.frame().Nodes[i]))
+	for i := range s.frame().Nodes {
+		highest = max(highest, of(&s.frame().Nodes[i]))
 	}
-	return number(highest)
+	return numberValue(highest)
 }
 
-// countOf counts the items that match a predicate.
-func countOf[T any](list []T, so func(*T) bool) value {
+// countMatching counts the items that match a predicate.
+func countMatching[T any](list []T, matches func(*T) bool) value {
 	count := 0
 	for i := range list {
-		if so(&list[i]) {
+		if matches(&list[i]) {
 			count++
 		}
 	}
-	return number(count)
+	return numberValue(count)
 }
 
-func (p place) waiting() value {
+func (s scope) waiting() value {
 	count := 0
-	for _, n := range p.frame().Nodes {
+	for _, n := range s.frame().Nodes {
 		count += len(n.Waiting)
 	}
-	return number(count)
+	return numberValue(count)
 }
 
-// past returns a count of what happened so far.
-func (p place) past(of func(*check.Checker) int) value {
-	if p.Past == nil {
-		return number(0)
+// counter returns one of the checker's counters.
+func (s scope) counter(of func(*check.Checker) int) value {
+	if s.Past == nil {
+		return numberValue(0)
 	}
-	return number(of(p.Past))
+	return numberValue(of(s.Past))
 }
 
 // safe checks linearizability only if no property of Raft is violated, because that
 // is expensive.
-func (p place) safe() value {
-	return truth(len(p.Violations) == 0 && len(p.verdict().Violations) == 0)
+func (s scope) safe() value {
+	return boolValue(len(s.Violations) == 0 && len(s.linearizability().Violations) == 0)
 }
 
-func (p place) verdict() check.Verdict {
-	if p.Linearizable == nil {
+func (s scope) linearizability() check.Verdict {
+	if s.Linearizable == nil {
 		return check.Verdict{}
 	}
-	return p.Linearizable()
+	return s.Linearizable()
 }
 
-func (p place) violations() value {
-	list := p.Violations
-	if check.Property(p.argument.number) == check.Linearizability {
-		list = append(slices.Clip(list), p.verdict().Violations...)
+func (s scope) violations() value {
+	list := s.Violations
+	if check.Property(s.argument.number) == check.Linearizability {
+		list = append(slices.Clip(list), s.linearizability().Violations...)
 	}
-	return countOf(list, func(v *check.Violation) bool { return v.Property == check.Property(p.argument.number) })
+	return countMatching(list, func(v *check.Violation) bool { return v.Property == check.Property(s.argument.number) })
 }

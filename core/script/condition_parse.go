@@ -17,7 +17,7 @@ func ParseCondition(text string) (Condition, error) {
 	if len(text) > ConditionBytesMax {
 		return Condition{}, fmt.Errorf("condition of %d bytes (legal: up to %d)", len(text), ConditionBytesMax)
 	}
-	tokens, err := tokensOf(text)
+	tokens, err := tokenise(text)
 	if err != nil {
 		return Condition{}, err
 	}
@@ -25,12 +25,12 @@ func ParseCondition(text string) (Condition, error) {
 	if p.peek().kind == endToken {
 		return Condition{}, fmt.Errorf("condition is missing (legal: one like %s)", subjects[0].example)
 	}
-	root, err := p.either()
+	root, err := p.parseOr()
 	if err != nil {
 		return Condition{}, err
 	}
 	if t := p.peek(); t.kind != endToken {
-		return Condition{}, p.fail(t, "unexpected %q (legal: and, or)", clipped(t.text))
+		return Condition{}, p.errorAt(t, "unexpected %q (legal: and, or)", clipForError(t.text))
 	}
 	c := Condition{root}
 	// String may add spaces and quotes, so check its length, too.
@@ -40,12 +40,11 @@ func ParseCondition(text string) (Condition, error) {
 	return c, nil
 }
 
-// token is one token of a condition.
 type token struct {
-	kind tokenKind
-	text string // without the quotes
-	at   int    // the offset of its first byte
-	end  int    // the offset after its last byte
+	kind  tokenKind
+	text  string // without the quotes
+	start int    // the offset of its first byte
+	end   int    // the offset after its last byte
 }
 
 type tokenKind uint8
@@ -55,16 +54,16 @@ const (
 	wordToken
 	quotedToken
 	operatorToken
-	markToken // one of ( ) [ ]
+	bracketToken // one of ( ) [ ]
 )
 
 const (
-	marks             = "()[]"
-	operatorCharacter = "=!<>"
+	brackets           = "()[]"
+	operatorCharacters = "=!<>"
 )
 
-// tokensOf splits a text into tokens. The last one is an endToken.
-func tokensOf(text string) ([]token, error) {
+// tokenise splits a text into tokens. The last one is an endToken.
+func tokenise(text string) ([]token, error) {
 	var tokens []token
 	for at := 0; at < len(text); {
 		rest := text[at:]
@@ -73,15 +72,15 @@ func tokensOf(text string) ([]token, error) {
 		case unicode.IsSpace(r):
 			at += size
 			continue
-		case strings.ContainsRune(marks, r):
-			tokens = append(tokens, token{markToken, rest[:size], at, at + size})
+		case strings.ContainsRune(brackets, r):
+			tokens = append(tokens, token{bracketToken, rest[:size], at, at + size})
 			at += size
-		case strings.ContainsRune(typographic['"'], r):
-			return nil, fmt.Errorf("column %d: %c (U+%04X) must be a plain \"", columnOf(text, at), r, r)
+		case strings.ContainsRune(lookalikes['"'], r):
+			return nil, fmt.Errorf("column %d: %c (U+%04X) must be a plain \"", columnAt(text, at), r, r)
 		case r == '"':
 			quoted, err := strconv.QuotedPrefix(rest)
 			if err != nil {
-				return nil, fmt.Errorf("column %d: %q is not quoted text (legal: text like \"5 apples\")", columnOf(text, at), clipped(rest))
+				return nil, fmt.Errorf("column %d: %q is not quoted text (legal: text like \"5 apples\")", columnAt(text, at), clipForError(rest))
 			}
 			inner, err := strconv.Unquote(quoted)
 			if err != nil {
@@ -91,10 +90,10 @@ func tokensOf(text string) ([]token, error) {
 			at += len(quoted)
 		default:
 			kind, ends := wordToken, func(r rune) bool {
-				return unicode.IsSpace(r) || strings.ContainsRune(marks+operatorCharacter+`"`, r)
+				return unicode.IsSpace(r) || strings.ContainsRune(brackets+operatorCharacters+`"`, r)
 			}
-			if strings.ContainsRune(operatorCharacter, r) {
-				kind, ends = operatorToken, func(r rune) bool { return !strings.ContainsRune(operatorCharacter, r) }
+			if strings.ContainsRune(operatorCharacters, r) {
+				kind, ends = operatorToken, func(r rune) bool { return !strings.ContainsRune(operatorCharacters, r) }
 			}
 			word := rest
 			if end := strings.IndexFunc(rest, ends); end >= 0 {
@@ -107,8 +106,8 @@ func tokensOf(text string) ([]token, error) {
 	return append(tokens, token{endToken, "", len(text), len(text)}), nil
 }
 
-// columnOf converts an offset into a column, in characters from 1.
-func columnOf(text string, at int) int { return utf8.RuneCountInString(text[:at]) + 1 }
+// columnAt converts an offset into a column, in characters from 1.
+func columnAt(text string, at int) int { return utf8.RuneCountInString(text[:at]) + 1 }
 
 // conditionParser is a recursive-descent parser: it has a method for each rule
 // of the grammar.
@@ -139,24 +138,28 @@ func (p *conditionParser) takeIf(kind tokenKind, text string) bool {
 	return true
 }
 
-func (p *conditionParser) fail(t token, format string, a ...any) error {
-	return fmt.Errorf("column %d: %s", columnOf(p.text, t.at), fmt.Sprintf(format, a...))
+func (p *conditionParser) errorAt(t token, format string, a ...any) error {
+	return fmt.Errorf("column %d: %s", columnAt(p.text, t.start), fmt.Sprintf(format, a...))
 }
 
-func (p *conditionParser) either() (expression, error) { return p.joined("or", oneOf, p.both) }
+func (p *conditionParser) parseOr() (expression, error) {
+	return p.parseChain("or", connectiveOr, p.parseAnd)
+}
 
-func (p *conditionParser) both() (expression, error) { return p.joined("and", allOf, p.single) }
+func (p *conditionParser) parseAnd() (expression, error) {
+	return p.parseChain("and", connectiveAnd, p.parseUnary)
+}
 
-// joined parses parts separated by a word. It merges nested expressions with
-// the same word into the outer one.
-func (p *conditionParser) joined(word string, by join, part func() (expression, error)) (expression, error) {
+// parseChain parses parts separated by "and" or "or". It flattens nested expressions with the same
+// operator.
+func (p *conditionParser) parseChain(word string, by connective, part func() (expression, error)) (expression, error) {
 	var parts []expression
 	for {
 		e, err := part()
 		if err != nil {
 			return expression{}, err
 		}
-		if e.join == by {
+		if e.connective == by {
 			parts = append(parts, e.parts...)
 		} else {
 			parts = append(parts, e)
@@ -168,40 +171,40 @@ func (p *conditionParser) joined(word string, by join, part func() (expression, 
 	if len(parts) == 1 {
 		return parts[0], nil
 	}
-	return expression{join: by, parts: parts}, nil
+	return expression{connective: by, parts: parts}, nil
 }
 
-func (p *conditionParser) single() (expression, error) {
+func (p *conditionParser) parseUnary() (expression, error) {
 	open := p.peek()
 	negated := p.takeIf(wordToken, "not")
-	if !negated && !p.takeIf(markToken, "(") {
-		c, err := p.comparison()
+	if !negated && !p.takeIf(bracketToken, "(") {
+		c, err := p.parseComparison()
 		return expression{comparison: c}, err
 	}
 	p.depth++
 	defer func() { p.depth-- }()
 	if p.depth > ConditionNestingMax {
-		return expression{}, p.fail(open, "%q is too deep within others (legal: up to %d)", open.text, ConditionNestingMax)
+		return expression{}, p.errorAt(open, "%q is too deep within others (legal: up to %d)", open.text, ConditionNestingMax)
 	}
 	if negated {
-		e, err := p.single()
-		return expression{join: noneOf, parts: []expression{e}}, err
+		e, err := p.parseUnary()
+		return expression{connective: connectiveNot, parts: []expression{e}}, err
 	}
-	e, err := p.either()
+	e, err := p.parseOr()
 	if err != nil {
 		return expression{}, err
 	}
 	switch t := p.take(); {
 	case t.kind == endToken:
-		return expression{}, p.fail(t, `")" is missing, for the "(" in column %d`, columnOf(p.text, open.at))
-	case t.kind != markToken || t.text != ")":
-		return expression{}, p.fail(t, "unexpected %q (legal: and, or, a closing parenthesis)", clipped(t.text))
+		return expression{}, p.errorAt(t, `")" is missing, for the "(" in column %d`, columnAt(p.text, open.start))
+	case t.kind != bracketToken || t.text != ")":
+		return expression{}, p.errorAt(t, "unexpected %q (legal: and, or, a closing parenthesis)", clipForError(t.text))
 	}
 	return e, nil
 }
 
-func (p *conditionParser) comparison() (comparison, error) {
-	left, err := p.subject()
+func (p *conditionParser) parseComparison() (comparison, error) {
+	left, err := p.parseSubject()
 	if err != nil {
 		return comparison{}, err
 	}
@@ -212,76 +215,76 @@ func (p *conditionParser) comparison() (comparison, error) {
 	case isOperator:
 		p.take()
 	case left.subject.kind == boolKind:
-		return comparison{left, operand{value: truth(true)}, "="}, nil
+		return comparison{left, operand{value: boolValue(true)}, "="}, nil
 	case t.kind == wordToken && !slices.Contains(keywords, t.text):
-		return comparison{}, p.fail(t, "unknown operator %s", unknown(t.text, operators))
+		return comparison{}, p.errorAt(t, "unknown operator %s", describeUnknown(t.text, operators))
 	default:
-		return comparison{}, p.fail(t, "operator after %v is missing (legal: %s)", left, strings.Join(operators, ", "))
+		return comparison{}, p.errorAt(t, "operator after %v is missing (legal: %s)", left, strings.Join(operators, ", "))
 	}
 	operator := t.text
 	if operator == "is" {
 		operator = "="
 	}
 	if !slices.Contains(operators, operator) {
-		if slices.Contains(orders, operator) {
-			return comparison{}, p.fail(t, "%v has no order, so no %q (legal: %s)", left, operator, strings.Join(operators, ", "))
+		if slices.Contains(orderOperators, operator) {
+			return comparison{}, p.errorAt(t, "%v has no order, so no %q (legal: %s)", left, operator, strings.Join(operators, ", "))
 		}
-		return comparison{}, p.fail(t, "unknown operator %s", unknown(operator, operators))
+		return comparison{}, p.errorAt(t, "unknown operator %s", describeUnknown(operator, operators))
 	}
-	right, err := p.right(left)
+	right, err := p.parseRightSide(left)
 	return comparison{left, right, operator}, err
 }
 
-// subject parses a subject and its argument.
-func (p *conditionParser) subject() (operand, error) {
+// parseSubject parses a subject and its argument.
+func (p *conditionParser) parseSubject() (operand, error) {
 	t := p.take()
 	if t.kind != wordToken || slices.Contains(keywords, t.text) {
-		return operand{}, p.fail(t, "subject is missing (legal: one like S1.term, leader or safe)")
+		return operand{}, p.errorAt(t, "subject is missing (legal: one like S1.term, leader or safe)")
 	}
 	o, word := operand{}, t.text
 	if node, field, dotted := strings.Cut(t.text, "."); dotted {
 		var known bool
-		if o.who, known = parseWho(node); !known {
-			return operand{}, p.fail(t, "unknown node %s", unknown(node, append(nodeWords(), choices[everyNode:]...)))
+		if o.selector, known = parseSelector(node); !known {
+			return operand{}, p.errorAt(t, "unknown node %s", describeUnknown(node, append(legalNodeNames(), selectorWords[everyNode:]...)))
 		}
 		word = field
 	}
-	ofNode := o.who.choice != noNode
-	plain, with := subjectOf(word, ofNode, false), subjectOf(word, ofNode, true)
-	called := p.peek().kind == markToken && p.peek().text == "("
+	ofNode := o.selector.kind != noNode
+	plain, with := lookUpSubject(word, ofNode, false), lookUpSubject(word, ofNode, true)
+	called := p.peek().kind == bracketToken && p.peek().text == "("
 	switch {
 	case plain == nil && with == nil:
 		return operand{}, p.unknownSubject(t, word, ofNode)
 	case called && with == nil:
-		return operand{}, p.fail(p.peek(), "%s has nothing in parentheses behind it", clipped(t.text))
+		return operand{}, p.errorAt(p.peek(), "%s has nothing in parentheses behind it", clipForError(t.text))
 	case called:
 		p.take()
 		o.subject = with
 		var err error
-		o.argument, err = p.argument(with)
+		o.argument, err = p.parseArgument(with)
 		return o, err
 	case plain == nil:
-		return operand{}, p.fail(t, "%s needs more in parentheses (legal: %s)", clipped(t.text), with.name())
+		return operand{}, p.errorAt(t, "%s needs more in parentheses (legal: %s)", clipForError(t.text), with.name())
 	}
 	o.subject = plain
 	return o, nil
 }
 
 func (p *conditionParser) unknownSubject(t token, word string, ofNode bool) error {
-	_, node := parseWho(word)
+	_, node := parseSelector(word)
 	switch {
 	case ofNode:
-		return p.fail(t, "unknown field %s", unknown(word, subjectWords(true)))
+		return p.errorAt(t, "unknown field %s", describeUnknown(word, subjectNames(true)))
 	case node:
-		return p.fail(t, "%s says nothing alone (legal: a field of it, like %s.term)", word, word)
-	case slices.Contains(subjectWords(true), word):
-		return p.fail(t, "%q is a field of a node (legal: S1.%s, every.%s, any.%s, leader.%s)", word, word, word, word, word)
+		return p.errorAt(t, "%s says nothing alone (legal: a field of it, like %s.term)", word, word)
+	case slices.Contains(subjectNames(true), word):
+		return p.errorAt(t, "%q is a field of a node (legal: S1.%s, every.%s, any.%s, leader.%s)", word, word, word, word, word)
 	}
-	return p.fail(t, "unknown subject %s", unknown(word, subjectWords(false)))
+	return p.errorAt(t, "unknown subject %s", describeUnknown(word, subjectNames(false)))
 }
 
-// argument parses the rest of "(argument)": words, or one quoted text.
-func (p *conditionParser) argument(s *subject) (argument, error) {
+// parseArgument parses the rest of "(argument)": words, or one quoted text.
+func (p *conditionParser) parseArgument(s *subject) (argument, error) {
 	first := p.peek()
 	var words []string
 	for p.peek().kind == wordToken {
@@ -291,67 +294,67 @@ func (p *conditionParser) argument(s *subject) (argument, error) {
 		words = []string{p.take().text}
 	}
 	if words == nil {
-		return argument{}, p.fail(first, "%s of %s is missing", arguments[s.argument], s.name())
+		return argument{}, p.errorAt(first, "%s of %s is missing", placeholders[s.argument], s.name())
 	}
-	if end := p.take(); end.kind != markToken || end.text != ")" {
+	if end := p.take(); end.kind != bracketToken || end.text != ")" {
 		if end.kind == endToken {
-			return argument{}, p.fail(end, `")" is missing behind %s`, s.word)
+			return argument{}, p.errorAt(end, `")" is missing behind %s`, s.word)
 		}
-		return argument{}, p.fail(end, "unexpected %q (legal: a closing parenthesis)", clipped(end.text))
+		return argument{}, p.errorAt(end, "unexpected %q (legal: a closing parenthesis)", clipForError(end.text))
 	}
 	word := strings.Join(words, " ")
 	switch s.argument {
 	case nodeArgument:
 		id, known := parseNode(word)
 		if !known {
-			return argument{}, p.fail(first, "unknown node %s", unknown(word, nodeWords()))
+			return argument{}, p.errorAt(first, "unknown node %s", describeUnknown(word, legalNodeNames()))
 		}
 		return argument{text: id.String(), number: uint64(id)}, nil
 	case typeArgument:
-		name, known := inAnyCase(word, messageTypes)
+		name, known := lookUpFold(word, messageTypes)
 		if !known {
-			return argument{}, p.fail(first, "unknown type of messages %s", unknown(word, messageTypes))
+			return argument{}, p.errorAt(first, "unknown type of messages %s", describeUnknown(word, messageTypes))
 		}
 		return argument{text: name, word: name}, nil
 	case propertyArgument:
-		properties := names(check.Properties()...)
-		name, known := inAnyCase(word, properties)
+		properties := stringsOf(check.Properties()...)
+		name, known := lookUpFold(word, properties)
 		if !known {
-			return argument{}, p.fail(first, "unknown property %s", unknown(word, properties))
+			return argument{}, p.errorAt(first, "unknown property %s", describeUnknown(word, properties))
 		}
 		return argument{text: name, number: uint64(check.Properties()[slices.Index(properties, name)])}, nil
 	}
-	return argument{text: quotedIfOdd(word), word: word}, nil
+	return argument{text: quoteIfNeeded(word), word: word}, nil
 }
 
-// right parses the right side of a comparison.
-func (p *conditionParser) right(left operand) (operand, error) {
+// parseRightSide parses the right side of a comparison.
+func (p *conditionParser) parseRightSide(left operand) (operand, error) {
 	t, s := p.peek(), left.subject
 	if t.kind == wordToken && startsSubject(t.text, s.kind) {
-		right, err := p.subject()
+		right, err := p.parseSubject()
 		if err != nil {
 			return operand{}, err
 		}
 		if right.subject.kind != s.kind || !slices.Equal(right.subject.names, s.names) {
-			return operand{}, p.fail(t, "%v cannot be compared with %v (legal: %s; or a subject that is such)", left, right, s.values())
+			return operand{}, p.errorAt(t, "%v cannot be compared with %v (legal: %s; or a subject that is such)", left, right, s.legalValues())
 		}
 		return right, nil
 	}
 	missing := t.kind == endToken || t.kind == operatorToken || t.kind == wordToken && slices.Contains(keywords, t.text)
-	if missing || t.kind == markToken && t.text != "[" {
-		return operand{}, p.fail(t, "value of %v is missing (legal: %s)", left, s.values())
+	if missing || t.kind == bracketToken && t.text != "[" {
+		return operand{}, p.errorAt(t, "value of %v is missing (legal: %s)", left, s.legalValues())
 	}
-	if t.text == "[" && t.kind == markToken {
-		v, err := p.list(left)
+	if t.text == "[" && t.kind == bracketToken {
+		v, err := p.parseList(left)
 		return operand{value: v}, err
 	}
 	p.take()
-	v, known := s.parse(t)
+	v, known := s.parseValue(t)
 	if !known && s.kind == nameKind {
-		return operand{}, p.fail(t, "%v cannot be %s", left, unknown(t.text, s.names))
+		return operand{}, p.errorAt(t, "%v cannot be %s", left, describeUnknown(t.text, s.names))
 	}
 	if !known {
-		return operand{}, p.fail(t, "%v cannot be %q (legal: %s)", left, clipped(t.text), s.values())
+		return operand{}, p.errorAt(t, "%v cannot be %q (legal: %s)", left, clipForError(t.text), s.legalValues())
 	}
 	return operand{value: v}, nil
 }
@@ -359,40 +362,40 @@ func (p *conditionParser) right(left operand) (operand, error) {
 // startsSubject reports whether a word on the right side starts a subject
 // rather than a value. If the left side is compared with words, only subjects
 // of nodes count, such as S1.role.
-func startsSubject(word string, k kind) bool {
+func startsSubject(word string, k valueKind) bool {
 	node, _, dotted := strings.Cut(word, ".")
 	if dotted {
-		_, known := parseWho(node)
+		_, known := parseSelector(node)
 		return known
 	}
-	return k != nameKind && k != textKind && slices.Contains(subjectWords(false), word)
+	return k != nameKind && k != textKind && slices.Contains(subjectNames(false), word)
 }
 
-// list parses numbers in brackets.
-func (p *conditionParser) list(left operand) (value, error) {
+// parseList parses numbers in brackets.
+func (p *conditionParser) parseList(left operand) (value, error) {
 	open := p.take()
 	if left.subject.kind != listKind {
-		return value{}, p.fail(open, "%v cannot be a list (legal: %s)", left, left.subject.values())
+		return value{}, p.errorAt(open, "%v cannot be a list (legal: %s)", left, left.subject.legalValues())
 	}
 	var v value
 	for {
 		t := p.take()
-		if t.kind == markToken && t.text == "]" {
+		if t.kind == bracketToken && t.text == "]" {
 			return v, nil
 		}
 		n, err := strconv.ParseUint(t.text, 10, 64)
 		if t.kind == endToken {
-			return value{}, p.fail(t, `"]" is missing, for the "[" in column %d`, columnOf(p.text, open.at))
+			return value{}, p.errorAt(t, `"]" is missing, for the "[" in column %d`, columnAt(p.text, open.start))
 		}
 		if t.kind != wordToken || err != nil {
-			return value{}, p.fail(t, "unexpected %q (legal: whole numbers with spaces between, like [1 1 2])", clipped(t.text))
+			return value{}, p.errorAt(t, "unexpected %q (legal: whole numbers with spaces between, like [1 1 2])", clipForError(t.text))
 		}
 		v.list = append(v.list, n)
 	}
 }
 
-// inAnyCase looks up a name, ignoring case.
-func inAnyCase(word string, names []string) (string, bool) {
+// lookUpFold looks up a name, ignoring case.
+func lookUpFold(word string, names []string) (string, bool) {
 	i := slices.IndexFunc(names, func(n string) bool { return strings.EqualFold(n, word) })
 	if i < 0 {
 		return "", false

@@ -12,7 +12,7 @@ import (
 	"glassraft/core/view"
 )
 
-// Subject is something that a condition can refer to.
+// Subject describes a variable of conditions, such as S1.term or leader.
 type Subject struct {
 	Name    string // as it is written, with placeholders in capitals: NODE.match(NODE)
 	Meaning string // one sentence
@@ -26,27 +26,27 @@ func Subjects() []Subject {
 	list := make([]Subject, len(subjects))
 	for i := range subjects {
 		s := &subjects[i]
-		list[i] = Subject{Name: s.name(), Meaning: s.meaning, Values: s.values(), Example: s.example}
+		list[i] = Subject{Name: s.name(), Meaning: s.meaning, Values: s.legalValues(), Example: s.example}
 	}
 	return list
 }
 
-// subject is a row of the table that the parser, the evaluation and the help use.
+// subject is a row of the table that the parser, the evaluator and the reference use.
 type subject struct {
-	word     string
-	ofNode   bool // it is written after a node: S1.term
-	argument argumentKind
-	kind     kind
-	names    []string // the possible values, for nameKind
-	ofDown   bool     // every and any include nodes that are down
-	partial  bool     // = also matches a part of the text
-	meaning  string
-	example  string
-	of       func(place) value
+	word             string
+	perNode          bool // it is written after a node: S1.term
+	argument         argumentKind
+	kind             valueKind
+	names            []string // the possible values, for nameKind
+	includesDown     bool     // every and any include nodes that are down
+	matchesSubstring bool     // = also matches a substring
+	meaning          string
+	example          string
+	read             func(scope) value
 }
 
-// place is the situation, node and argument for which a subject is evaluated.
-type place struct {
+// scope is the situation, node and argument for which a subject is evaluated.
+type scope struct {
 	Situation
 	node     *view.Node // nil for subjects of the cluster
 	argument argument
@@ -69,25 +69,25 @@ const (
 	propertyArgument
 )
 
-// arguments are the placeholders in the help.
-var arguments = [...]string{nodeArgument: "NODE", keyArgument: "KEY", typeArgument: "TYPE", propertyArgument: "PROPERTY"}
+// placeholders stand for the arguments in the reference and in errors.
+var placeholders = [...]string{nodeArgument: "NODE", keyArgument: "KEY", typeArgument: "TYPE", propertyArgument: "PROPERTY"}
 
 func (s *subject) name() string {
 	text := s.word
-	if s.ofNode {
+	if s.perNode {
 		text = "NODE." + text
 	}
 	if s.argument != noArgument {
-		text += "(" + arguments[s.argument] + ")"
+		text += "(" + placeholders[s.argument] + ")"
 	}
 	return text
 }
 
-func (s *subject) values() string {
+func (s *subject) legalValues() string {
 	if s.kind == nameKind {
 		return strings.Join(s.names, ", ")
 	}
-	return legal[s.kind]
+	return legalValuesByKind[s.kind]
 }
 
 // These are the words that subjects of nameKind are compared with.
@@ -96,7 +96,7 @@ var (
 	outcomes  = []string{core.Pending.String(), core.Answered.String(), core.Refused.String(), inDoubt, wordNone}
 	standings = []string{view.StandingVoter, view.StandingLearner, view.StandingOutside}
 	// The states of a follower's progress, without the library's prefix "State".
-	states = []string{"probe", "replicate", "snapshot"}
+	progressStates = []string{"probe", "replicate", "snapshot"}
 )
 
 // inDoubt is core.InDoubt as one word.
@@ -115,310 +115,310 @@ var messageTypes = func() []string {
 
 var subjects = []subject{
 	{
-		word: "role", ofNode: true, kind: nameKind, names: roles,
+		word: "role", perNode: true, kind: nameKind, names: roles,
 		meaning: "The node's role in its term, or that it is down.",
 		example: "S1.role = leader",
-		of:      func(p place) value { return value{word: p.node.Role} },
+		read:    func(p scope) value { return value{word: p.node.Role} },
 	},
 	{
-		word: "term", ofNode: true, kind: numberKind,
+		word: "term", perNode: true, kind: numberKind,
 		meaning: "The node's term. If the node is down, the term on its disk.",
 		example: "every.term >= 2",
-		of:      func(p place) value { return number(p.node.Term) },
+		read:    func(p scope) value { return numberValue(p.node.Term) },
 	},
 	{
-		word: "vote", ofNode: true, kind: nodeKind,
+		word: "vote", perNode: true, kind: nodeKind,
 		meaning: "The node's vote in its term. If the node is down, the vote on its disk.",
 		example: "S2.vote = S1",
-		of:      func(p place) value { return number(p.node.Vote) },
+		read:    func(p scope) value { return numberValue(p.node.Vote) },
 	},
 	{
-		word: "leader", ofNode: true, kind: nodeKind,
+		word: "leader", perNode: true, kind: nodeKind,
 		meaning: "The node that this node considers the leader of its term. It has no value while the node is down.",
 		example: "leader != none and every.leader = leader",
-		of:      func(p place) value { return p.inMemory(number(p.node.Leader)) },
+		read:    func(p scope) value { return p.ifUp(numberValue(p.node.Leader)) },
 	},
 	{
-		word: "commit", ofNode: true, kind: numberKind,
+		word: "commit", perNode: true, kind: numberKind,
 		meaning: "The highest index that the node knows to be committed. If the node is down, the commit index on its disk.",
 		example: "every.commit >= leader.commit",
-		of:      func(p place) value { return number(p.node.Commit) },
+		read:    func(p scope) value { return numberValue(p.node.Commit) },
 	},
 	{
-		word: "applied", ofNode: true, kind: numberKind,
+		word: "applied", perNode: true, kind: numberKind,
 		meaning: "The highest index that the node has applied to its state machine. It has no value while the node is down.",
 		example: "S3.applied = S3.commit",
-		of:      func(p place) value { return p.inMemory(number(p.node.Applied)) },
+		read:    func(p scope) value { return p.ifUp(numberValue(p.node.Applied)) },
 	},
 	{
-		word: "first", ofNode: true, kind: numberKind,
+		word: "first", perNode: true, kind: numberKind,
 		meaning: "The index of the first entry in the node's log. If the log is empty, the index of its next entry.",
 		example: "S1.first > 1",
-		of:      func(p place) value { return number(p.node.Log.Compacted.Index + 1) },
+		read:    func(p scope) value { return numberValue(p.node.Log.Compacted.Index + 1) },
 	},
 	{
-		word: "last", ofNode: true, kind: numberKind,
+		word: "last", perNode: true, kind: numberKind,
 		meaning: "The index of the last entry in the node's log.",
 		example: "S1.last > S2.last",
-		of:      func(p place) value { return number(p.node.Log.Last().Index) },
+		read:    func(p scope) value { return numberValue(p.node.Log.Last().Index) },
 	},
 	{
-		word: "last-term", ofNode: true, kind: numberKind,
+		word: "last-term", perNode: true, kind: numberKind,
 		meaning: "The term of the last entry in the node's log.",
 		example: "S1.last-term = 2",
-		of:      func(p place) value { return number(p.node.Log.Last().Term) },
+		read:    func(p scope) value { return numberValue(p.node.Log.Last().Term) },
 	},
 	{
-		word: "log", ofNode: true, kind: listKind,
+		word: "log", perNode: true, kind: listKind,
 		meaning: "The terms of all entries in the node's log, including those that are not on disk yet.",
 		example: "S1.log = [1 1 2]",
-		of:      func(p place) value { return value{runs: p.node.Log.TermRuns()} },
+		read:    func(p scope) value { return value{runs: p.node.Log.TermRuns()} },
 	},
 	{
-		word: "snapshot", ofNode: true, kind: numberKind,
+		word: "snapshot", perNode: true, kind: numberKind,
 		meaning: "The index of the last entry that the snapshot on the node's disk covers; 0 without a snapshot.",
 		example: "leader.snapshot >= 10",
-		of:      func(p place) value { return number(p.node.Log.Snapshot.ID.Index) },
+		read:    func(p scope) value { return numberValue(p.node.Log.Snapshot.ID.Index) },
 	},
 	{
-		word: "saved-term", ofNode: true, kind: numberKind,
+		word: "saved-term", perNode: true, kind: numberKind,
 		meaning: "The term on the node's disk.",
 		example: "S1.saved-term < S1.term",
-		of:      func(p place) value { return number(p.node.Saved.Term) },
+		read:    func(p scope) value { return numberValue(p.node.Saved.Term) },
 	},
 	{
-		word: "saved-vote", ofNode: true, kind: nodeKind,
+		word: "saved-vote", perNode: true, kind: nodeKind,
 		meaning: "The vote on the node's disk.",
 		example: "S1.saved-vote != none",
-		of:      func(p place) value { return number(p.node.Saved.Vote) },
+		read:    func(p scope) value { return numberValue(p.node.Saved.Vote) },
 	},
 	{
-		word: "saved-commit", ofNode: true, kind: numberKind,
+		word: "saved-commit", perNode: true, kind: numberKind,
 		meaning: "The commit index on the node's disk.",
 		example: "S1.saved-commit <= S1.commit",
-		of:      func(p place) value { return number(p.node.Saved.Commit) },
+		read:    func(p scope) value { return numberValue(p.node.Saved.Commit) },
 	},
 	{
-		word: "up", ofNode: true, kind: boolKind,
+		word: "up", perNode: true, kind: boolKind,
 		meaning: "The node is up. With `every` and `any` this says little, because they only include nodes that are up.",
 		example: "not S1.up",
-		of:      func(p place) value { return truth(p.node.Up) },
+		read:    func(p scope) value { return boolValue(p.node.Up) },
 	},
 	{
-		word: "panic", ofNode: true, kind: textKind, ofDown: true, partial: true,
+		word: "panic", perNode: true, kind: textKind, includesDown: true, matchesSubstring: true,
 		meaning: "The panic message that took the node down, or any part of it; none if it did not panic or is up again. `every` and `any` include nodes that are down.",
 		example: `S1.panic = "removed all voters"`,
-		of:      func(p place) value { return value{word: p.node.DownReason, none: p.node.DownReason == ""} },
+		read:    func(p scope) value { return value{word: p.node.DownReason, none: p.node.DownReason == ""} },
 	},
 	{
-		word: "paused", ofNode: true, kind: boolKind,
+		word: "paused", perNode: true, kind: boolKind,
 		meaning: "The node is paused: it does nothing while time passes for the others.",
 		example: "S1.paused",
-		of:      func(p place) value { return truth(p.node.Paused) },
+		read:    func(p scope) value { return boolValue(p.node.Paused) },
 	},
 	{
-		word: "stuck", ofNode: true, kind: boolKind,
+		word: "stuck", perNode: true, kind: boolKind,
 		meaning: "The node does nothing, because it writes synchronously and its disk hangs.",
 		example: "S1.stuck",
-		of:      func(p place) value { return truth(p.node.Stuck) },
+		read:    func(p scope) value { return boolValue(p.node.Stuck) },
 	},
 	{
-		word: "ready", ofNode: true, kind: boolKind,
+		word: "ready", perNode: true, kind: boolKind,
 		meaning: "The node's raft has something to write, send or apply.",
 		example: "not any.ready",
-		of:      func(p place) value { return truth(p.node.Ready) },
+		read:    func(p scope) value { return boolValue(p.node.Ready) },
 	},
 	{
-		word: "pending", ofNode: true, kind: numberKind,
+		word: "pending", perNode: true, kind: numberKind,
 		meaning: "The number of writes and applies that are queued for the node's threads.",
 		example: "every.pending = 0",
-		of:      func(p place) value { return number(len(p.node.Pending)) },
+		read:    func(p scope) value { return numberValue(len(p.node.Pending)) },
 	},
 	{
-		word: "votes", ofNode: true, kind: numberKind,
+		word: "votes", perNode: true, kind: numberKind,
 		meaning: "The number of votes that the node was granted so far. It has a value only while the node campaigns.",
 		example: "S1.votes >= 2",
-		of:      func(p place) value { return p.votes() },
+		read:    func(p scope) value { return p.votes() },
 	},
 	{
-		word: "standing", ofNode: true, kind: nameKind, names: standings,
+		word: "standing", perNode: true, kind: nameKind, names: standings,
 		meaning: "Whether the configuration that the node knows includes it as a voter, as a learner or not at all.",
 		example: "S4.standing = learner",
-		of:      func(p place) value { return value{word: p.node.Standing} },
+		read:    func(p scope) value { return value{word: p.node.Standing} },
 	},
 	{
-		word: "joint", ofNode: true, kind: boolKind,
+		word: "joint", perNode: true, kind: boolKind,
 		meaning: "The configuration that the node knows is joint, so decisions need two majorities.",
 		example: "leader.joint",
-		of:      func(p place) value { return truth(len(p.node.Membership.Outgoing) > 0) },
+		read:    func(p scope) value { return boolValue(len(p.node.Membership.Outgoing) > 0) },
 	},
 	{
-		word: "voters", ofNode: true, kind: listKind,
+		word: "voters", perNode: true, kind: listKind,
 		meaning: "The voters in the configuration that the node knows, by number. If it is joint, these are the new voters.",
 		example: "every.voters = [1 2 3]",
-		of:      func(p place) value { return list(p.node.Membership.Voters) },
+		read:    func(p scope) value { return nodeListValue(p.node.Membership.Voters) },
 	},
 	{
-		word: "value", ofNode: true, argument: keyArgument, kind: textKind,
+		word: "value", perNode: true, argument: keyArgument, kind: textKind,
 		meaning: "The value of a key in the node's key-value machine, or none if there is no such key. It has no value while the node is down.",
 		example: "every.value(x) = 5",
-		of:      func(p place) value { return p.inMemory(p.valueOfKey()) },
+		read:    func(p scope) value { return p.ifUp(p.valueOfKey()) },
 	},
 	{
-		word: "match", ofNode: true, argument: nodeArgument, kind: numberKind,
+		word: "match", perNode: true, argument: nodeArgument, kind: numberKind,
 		meaning: "The highest index up to which this node, as leader, knows the other node's log to equal its own.",
 		example: "leader.match(S2) = leader.last",
-		of:      progress(func(p view.Progress) value { return number(p.Match) }),
+		read:    progressField(func(p view.Progress) value { return numberValue(p.Match) }),
 	},
 	{
-		word: "next", ofNode: true, argument: nodeArgument, kind: numberKind,
+		word: "next", perNode: true, argument: nodeArgument, kind: numberKind,
 		meaning: "The index of the next entry that this node, as leader, sends to the other node.",
 		example: "S1.next(S3) > 4",
-		of:      progress(func(p view.Progress) value { return number(p.Next) }),
+		read:    progressField(func(p view.Progress) value { return numberValue(p.Next) }),
 	},
 	{
-		word: "progress", ofNode: true, argument: nodeArgument, kind: nameKind, names: states,
+		word: "progress", perNode: true, argument: nodeArgument, kind: nameKind, names: progressStates,
 		meaning: "How this node, as leader, sends its log to the other node.",
 		example: "S1.progress(S3) = snapshot",
-		of:      progress(func(p view.Progress) value { return value{word: strings.ToLower(strings.TrimPrefix(p.State, "State"))} }),
+		read:    progressField(func(p view.Progress) value { return value{word: strings.ToLower(strings.TrimPrefix(p.State, "State"))} }),
 	},
 	{
-		word: "inflight", ofNode: true, argument: nodeArgument, kind: numberKind,
+		word: "inflight", perNode: true, argument: nodeArgument, kind: numberKind,
 		meaning: "The number of messages with entries that this node, as leader, has sent to the other node and that are not answered yet.",
 		example: "S1.inflight(S2) < 3",
-		of:      progress(func(p view.Progress) value { return number(p.Inflight) }),
+		read:    progressField(func(p view.Progress) value { return numberValue(p.Inflight) }),
 	},
 	{
-		word: "transferee", ofNode: true, kind: nodeKind,
+		word: "transferee", perNode: true, kind: nodeKind,
 		meaning: "The node to which this node, as leader, is transferring its leadership.",
 		example: "S1.transferee = S2",
-		of:      func(p place) value { return p.inMemory(number(p.node.Transferee)) },
+		read:    func(p scope) value { return p.ifUp(numberValue(p.node.Transferee)) },
 	},
 	{
-		word: "outcome", ofNode: true, kind: nameKind, names: outcomes,
+		word: "outcome", perNode: true, kind: nameKind, names: outcomes,
 		meaning: "How the last request to the node ended, as far as the node can know; none if there was no request.",
 		example: "S1.outcome != refused",
-		of:      func(p place) value { return p.outcome() },
+		read:    func(p scope) value { return p.outcome() },
 	},
 	{
-		word: "answer", ofNode: true, kind: textKind,
+		word: "answer", perNode: true, kind: textKind,
 		meaning: "The answer to the last request to the node: ok, or the value read; none if it was not answered.",
 		example: "S1.answer = ok",
-		of:      func(p place) value { return p.answer() },
+		read:    func(p scope) value { return p.answer() },
 	},
 
 	{
 		word: "leader", kind: nodeKind,
 		meaning: "The node that leads the highest term.",
 		example: "leader = none",
-		of:      func(p place) value { return p.leader() },
+		read:    func(p scope) value { return p.leader() },
 	},
 	{
 		word: "leaders", kind: numberKind,
 		meaning: "The number of nodes that consider themselves leaders, each in its own term.",
 		example: "leaders = 2",
-		of: func(p place) value {
-			return countOf(p.frame().Nodes, func(n *view.Node) bool { return n.Role == core.Leader.String() })
+		read: func(p scope) value {
+			return countMatching(p.frame().Nodes, func(n *view.Node) bool { return n.Role == core.Leader.String() })
 		},
 	},
 	{
 		word: "term", kind: numberKind,
 		meaning: "The highest term of any node, whether it is up or down.",
 		example: "term > 3",
-		of:      func(p place) value { return p.highest(func(n *view.Node) uint64 { return uint64(n.Term) }) },
+		read:    func(p scope) value { return p.highest(func(n *view.Node) uint64 { return uint64(n.Term) }) },
 	},
 	{
 		word: "commit", kind: numberKind,
 		meaning: "The highest index that any node knows to be committed, whether it is up or down.",
 		example: "commit >= 5",
-		of:      func(p place) value { return p.highest(func(n *view.Node) uint64 { return uint64(n.Commit) }) },
+		read:    func(p scope) value { return p.highest(func(n *view.Node) uint64 { return uint64(n.Commit) }) },
 	},
 	{
 		word: "time", kind: timeKind,
 		meaning: "The virtual time since the run began.",
 		example: "time >= 1500ms",
-		of:      func(p place) value { return number(p.frame().Now) },
+		read:    func(p scope) value { return numberValue(p.frame().Now) },
 	},
 	{
 		word: "events", kind: numberKind,
 		meaning: "The number of events in the run so far.",
 		example: "events = 100",
-		of:      func(p place) value { return number(p.frame().Event) },
+		read:    func(p scope) value { return numberValue(p.frame().Event) },
 	},
 	{
 		word: "in-flight", kind: numberKind,
 		meaning: "The number of messages in flight.",
 		example: "in-flight = 0",
-		of:      func(p place) value { return number(len(p.frame().Messages)) },
+		read:    func(p scope) value { return numberValue(len(p.frame().Messages)) },
 	},
 	{
 		word: "in-flight", argument: typeArgument, kind: numberKind,
 		meaning: "The number of messages of one type in flight.",
 		example: "in-flight(MsgApp) > 1",
-		of: func(p place) value {
-			return countOf(p.frame().Messages, func(m *view.Message) bool { return m.Type == p.argument.word })
+		read: func(p scope) value {
+			return countMatching(p.frame().Messages, func(m *view.Message) bool { return m.Type == p.argument.word })
 		},
 	},
 	{
 		word: "cut", kind: numberKind,
 		meaning: "The number of cut links. The two directions between two nodes count separately.",
 		example: "cut = 0",
-		of:      func(p place) value { return countOf(p.frame().Links, func(l *view.Link) bool { return l.Cut }) },
+		read:    func(p scope) value { return countMatching(p.frame().Links, func(l *view.Link) bool { return l.Cut }) },
 	},
 	{
 		word: "up", kind: numberKind,
 		meaning: "The number of nodes that are up.",
 		example: "up < 3",
-		of:      func(p place) value { return countOf(p.frame().Nodes, func(n *view.Node) bool { return n.Up }) },
+		read:    func(p scope) value { return countMatching(p.frame().Nodes, func(n *view.Node) bool { return n.Up }) },
 	},
 	{
 		word: "waiting", kind: numberKind,
 		meaning: "The number of requests that have no result yet, at all nodes together.",
 		example: "waiting = 0",
-		of:      func(p place) value { return p.waiting() },
+		read:    func(p scope) value { return p.waiting() },
 	},
 	{
 		word: "applied-in-doubt", kind: numberKind,
 		meaning: "The number of requests that took effect although they ended in doubt, so that nobody who sent them can know it.",
 		example: "applied-in-doubt > 0",
-		of:      func(p place) value { return p.past((*check.Checker).AppliedInDoubt) },
+		read:    func(p scope) value { return p.counter((*check.Checker).AppliedInDoubt) },
 	},
 	{
 		word: "split-votes", kind: numberKind,
 		meaning: "The number of split votes since the last leader was elected: terms in which several nodes campaigned and none could win.",
 		example: "split-votes = 3",
-		of:      func(p place) value { return p.past((*check.Checker).SplitVotes) },
+		read:    func(p scope) value { return p.counter((*check.Checker).SplitVotes) },
 	},
 	{
 		word: "mistakes", kind: numberKind,
 		meaning: "The number of times that a driver has broken its contract on purpose (break=).",
 		example: "mistakes > 0",
-		of:      func(p place) value { return p.past((*check.Checker).Mistakes) },
+		read:    func(p scope) value { return p.counter((*check.Checker).Mistakes) },
 	},
 	{
 		word: "safe", kind: boolKind,
 		meaning: "No property has been violated so far. Linearizability counts as kept if checking it would take too long, or if the state machine is not the key-value store.",
 		example: "not safe",
-		of:      func(p place) value { return p.safe() },
+		read:    func(p scope) value { return p.safe() },
 	},
 	{
 		word: "violated", kind: numberKind,
 		meaning: "The number of violations found so far, of all properties except Linearizability.",
 		example: "violated > 1",
-		of:      func(p place) value { return number(len(p.Violations)) },
+		read:    func(p scope) value { return numberValue(len(p.Violations)) },
 	},
 	{
 		word: "violated", argument: propertyArgument, kind: numberKind,
 		meaning: "The number of violations of one property. For Linearizability, the number of keys with an impossible answer.",
 		example: "violated(Election Safety) = 0",
-		of:      func(p place) value { return p.violations() },
+		read:    func(p scope) value { return p.violations() },
 	},
 }
 
-// subjectOf returns a row of the table, or nil.
-func subjectOf(word string, ofNode, withArgument bool) *subject {
+// lookUpSubject returns a row of the table, or nil.
+func lookUpSubject(word string, ofNode, withArgument bool) *subject {
 	i := slices.IndexFunc(subjects, func(s subject) bool {
-		return s.word == word && s.ofNode == ofNode && (s.argument != noArgument) == withArgument
+		return s.word == word && s.perNode == ofNode && (s.argument != noArgument) == withArgument
 	})
 	if i < 0 {
 		return nil
@@ -426,11 +426,11 @@ func subjectOf(word string, ofNode, withArgument bool) *subject {
 	return &subjects[i]
 }
 
-// subjectWords returns the subjects' words without duplicates, for errors.
-func subjectWords(ofNode bool) []string {
+// subjectNames returns the names of the subjects of a node or of the cluster, without duplicates.
+func subjectNames(ofNode bool) []string {
 	var words []string
 	for _, s := range subjects {
-		if s.ofNode == ofNode {
+		if s.perNode == ofNode {
 			words = append(words, s.word)
 		}
 	}

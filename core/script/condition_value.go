@@ -12,14 +12,14 @@ import (
 // value is the value of a subject at one moment, or the value it is compared
 // with. Its kind determines which fields are used.
 type value struct {
-	number uint64   // a number, a time in µs, a node (0 means none), or 1 for true
-	word   string   // a name or a text
-	none   bool     // there is no text
-	list   []uint64 // terms, or ids of nodes
-	why    string   // why there is no value; empty if there is one
+	number  uint64   // a number, a time in µs, a node (0 means none), or 1 for true
+	word    string   // a name or a text
+	none    bool     // the text is none
+	list    []uint64 // terms, or ids of nodes
+	missing string   // why the value is missing; empty if it is not
 
-	// runs is a compact form of a list of terms, which is as long as a log. It
-	// is only expanded for texts.
+	// runs is the run-length encoding of a log's terms. It is only expanded to compare it with a list
+	// or to print it.
 	runs []view.TermRun
 }
 
@@ -56,17 +56,17 @@ func (v value) items() []uint64 {
 	return items
 }
 
-// number returns a value of any kind that is stored as one number.
-func number[T ~uint64 | ~int64 | ~int](n T) value { return value{number: uint64(n)} }
+// numberValue returns a value of any kind that is stored as one number.
+func numberValue[T ~uint64 | ~int64 | ~int](n T) value { return value{number: uint64(n)} }
 
-func truth(so bool) value {
-	if so {
+func boolValue(b bool) value {
+	if b {
 		return value{number: 1}
 	}
 	return value{}
 }
 
-func list(ids []core.NodeID) value {
+func nodeListValue(ids []core.NodeID) value {
 	var v value
 	for _, id := range ids {
 		v.list = append(v.list, uint64(id))
@@ -74,12 +74,12 @@ func list(ids []core.NodeID) value {
 	return v
 }
 
-// kind is the type of a subject's values. Only values of the same kind can be
+// valueKind is the type of a subject's values. Only values of the same kind can be
 // compared.
-type kind uint8
+type valueKind uint8
 
 const (
-	numberKind kind = iota
+	numberKind valueKind = iota
 	nodeKind
 	boolKind
 	nameKind // one of a few words
@@ -88,8 +88,8 @@ const (
 	timeKind
 )
 
-// legal describes the values of each kind, for errors and help.
-var legal = [...]string{
+// legalValuesByKind describes the values of each kind, for errors and help.
+var legalValuesByKind = [...]string{
 	numberKind: "a whole number",
 	nodeKind:   fmt.Sprintf("S1 to S%d, none", core.NodesMax),
 	boolKind:   "true, false",
@@ -99,22 +99,21 @@ var legal = [...]string{
 	timeKind:   legalTime,
 }
 
-// These are the operators for the different kinds.
 var (
-	equalities = []string{"=", "!="}
-	orders     = []string{"=", "!=", "<", "<=", ">", ">="}
+	equalityOperators = []string{"=", "!="}
+	orderOperators    = []string{"=", "!=", "<", "<=", ">", ">="}
 )
 
 // operators returns the operators that can compare values of this kind.
-func (k kind) operators() []string {
+func (k valueKind) operators() []string {
 	if k == numberKind || k == timeKind {
-		return orders
+		return orderOperators
 	}
-	return equalities
+	return equalityOperators
 }
 
-// text returns a value as it is written in a condition.
-func (k kind) text(v value) string {
+// format returns a value as it is written in a condition.
+func (k valueKind) format(v value) string {
 	switch k {
 	case nodeKind:
 		return core.NodeID(v.number).String()
@@ -128,7 +127,7 @@ func (k kind) text(v value) string {
 		if v.none {
 			return wordNone
 		}
-		return quotedIfOdd(v.word)
+		return quoteIfNeeded(v.word)
 	case timeKind:
 		return core.Time(v.number).String()
 	}
@@ -141,8 +140,8 @@ const wordNone = "none"
 // as such.
 var keywords = []string{"and", "or", "not", "is"}
 
-// quotedIfOdd quotes a text unless it can only be read as a text.
-func quotedIfOdd(text string) string {
+// quoteIfNeeded quotes a text unless it is a plain word that is not a keyword.
+func quoteIfNeeded(text string) string {
 	plain := text != "" && text != wordNone && !slices.Contains(keywords, text)
 	for _, r := range text {
 		letter := 'a' <= r && r <= 'z' || 'A' <= r && r <= 'Z'
@@ -154,38 +153,38 @@ func quotedIfOdd(text string) string {
 	return strconv.Quote(text)
 }
 
-// shownMax is the maximum number of list items shown: one for each node of the
+// listItemsShownMax is the maximum number of list items shown: one for each node of the
 // largest cluster.
-const shownMax = core.NodesMax
+const listItemsShownMax = core.NodesMax
 
-// shown returns a value for an explanation. It shortens long lists to their
-// end, because that is where logs differ.
-func (k kind) shown(v value) string {
-	switch more := v.length() - shownMax; {
+// abbreviate formats a value for an explanation. It shows only the end of a long list, because that is
+// where logs differ.
+func (k valueKind) abbreviate(v value) string {
+	switch more := v.length() - listItemsShownMax; {
 	case more > 0:
 		end := fmt.Sprint(v.items()[more:])
 		return fmt.Sprintf("[… %s (%d in all)", end[1:], v.length())
 	case k == textKind && !v.none:
-		return quotedIfOdd(clipped(v.word))
+		return quoteIfNeeded(clipForError(v.word))
 	}
-	return k.text(v)
+	return k.format(v)
 }
 
-// parse parses a value that is one token. It returns false if the subject
+// parseValue parses a value that is one token. It returns false if the subject
 // cannot have this value.
-func (s *subject) parse(t token) (value, bool) {
+func (s *subject) parseValue(t token) (value, bool) {
 	if t.kind == quotedToken {
 		return value{word: t.text}, s.kind == textKind
 	}
 	switch s.kind {
 	case numberKind:
 		n, err := strconv.ParseUint(t.text, 10, 64)
-		return number(n), err == nil
+		return numberValue(n), err == nil
 	case nodeKind:
 		id, known := parseNode(t.text)
-		return number(id), known || t.text == wordNone
+		return numberValue(id), known || t.text == wordNone
 	case boolKind:
-		return truth(t.text == "true"), t.text == "true" || t.text == "false"
+		return boolValue(t.text == "true"), t.text == "true" || t.text == "false"
 	case nameKind:
 		return value{word: t.text}, slices.Contains(s.names, t.text)
 	case textKind:
@@ -195,7 +194,7 @@ func (s *subject) parse(t token) (value, bool) {
 		return value{word: t.text}, true
 	case timeKind:
 		at, ok := parseTime(t.text)
-		return number(at), ok
+		return numberValue(at), ok
 	}
 	return value{}, false
 }

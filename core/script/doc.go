@@ -27,14 +27,16 @@
 // the engine determines what they do. Commands that consist of many events do them one
 // by one. So a history contains only events, and doesn't depend on what a command means.
 //
-// Read file.go, whose first comment describes the format; action.go (the commands);
-// verbs.go (the table of verbs); condition.go, whose first comment is the grammar of
-// conditions; and runner.go, which executes the commands one at a time. Histories are
-// saved in a separate format, described in docs/formats.md.
+// Start with file.go, whose first comment describes the format, action.go (the commands), verbs.go
+// (the table of verbs) and runner.go, which executes the commands one at a time. The other files
+// have a prefix for their part:
 //
-//	file, err := script.Parse("glassraft 1\nadd-nodes 3 voters=(1,2,3)\nrun until leader != none\n")
-//	runner, err := script.NewRunner(file)
-//	for outcome, more := runner.Step(); more; outcome, more = runner.Step() {
-//		...
-//	}
+//   - parse_: from text to commands, with suggestions in errors.
+//   - run_: compound commands, outputs and explanations.
+//   - condition_: the language of conditions. Its grammar is in condition.go.
+//   - lesson_: steps, questions, placeholders and translations.
+//   - saved_: the separate format of saved histories, which docs/formats.md describes.
+//   - reference: the reference of the language, which is also docs/language.md.
+//
+// The example shows how to parse and run a script.
 package script

@@ -32,9 +32,9 @@ func Escaped(text string) string {
 	return b.String()
 }
 
-// quoted returns the script with quotes around arguments that contain control characters. It means the same as the original,
-// and still does after Escaped.
-func (f *File) quoted() *File {
+// withQuotedControls returns a copy of the script in which arguments with control characters are quoted, so that Escaped
+// doesn't change its meaning.
+func (f *File) withQuotedControls() *File {
 	quoted := *f
 	quoted.lines = slices.Clone(f.lines)
 	for _, c := range f.Commands {

@@ -16,40 +16,40 @@ import (
 // Runner executes the commands of a script, one at a time. All their changes are
 // events in a history.
 type Runner struct {
-	file      *File
-	next      int // the index of the next command
-	history   *history.History
-	printer   printer
-	weather   schedule.Options
-	muted     bool   // see Mute
-	said      string // see Outcome.Said
-	events    int    // the number of events done
-	watch     func(events int) error
-	stopped   error // why watch ended the script
-	printed   int   // the number of bytes that Step has printed
-	frames    *frameCache
-	told      int             // the size of the explanations so far; see Explain
-	sentences []string        // see Outcome.Explanations
-	beats     int             // see tellHeartbeats
-	beatsTold map[string]bool // the sentences about heartbeats in the current command
-	single    bool            // the current command is a single event
-	// undecided is why the last condition could not decide whether the answers
-	// to requests are linearizable. It is nil if it could, or didn't need to.
+	file               *File
+	next               int // the index of the next command
+	history            *history.History
+	printer            printer
+	weather            schedule.Options
+	muted              bool   // see Mute
+	said               string // see Outcome.Said
+	events             int    // the number of events done
+	watch              func(events int) error
+	stopped            error // the error with which watch ended the script
+	printed            int   // the number of bytes that Step has printed
+	frames             *frameCache
+	explainedBytes     int             // the size of the explanations so far; see Explain
+	explanations       []string        // see Outcome.Explanations
+	heartbeats         int             // the heartbeat events of the current command that were not explained
+	heartbeatSentences map[string]bool // the sentences about heartbeats in the current command
+	singleEvent        bool            // the current command is a single event
+	// undecided is why the linearizability check of the last condition was abandoned. It is nil if the
+	// check was complete or unnecessary.
 	undecided error
 }
 
 // Outcome is the result of one command.
 type Outcome struct {
 	Command *Command // nil if it isn't part of the script
-	// Output is the printed text, with a newline after each line. Commands that only
-	// speak to the reader print nothing.
+	// Output is the printed text, with a newline after each line. The texts and questions of a lesson
+	// print nothing.
 	Output string
 	// Explained is Output with the explanations, if Runner.Explain was called.
 	Explained string
 	// Explanations has only the explanations, one in each line.
 	Explanations string
-	// Err is why the command failed, or the expectation that doesn't hold. It
-	// can also be about an earlier question whose step ends with this command.
+	// Err is the command's error, or a failed expectation. It can also be about an earlier question
+	// whose step ends with this command.
 	Err error
 	// Differs reports whether the output differs from the expected one. If the
 	// script states none, it reports whether there was an error.
@@ -73,10 +73,10 @@ func NewRunner(f *File) (*Runner, error) {
 	return NewRunnerIn(h, f), nil
 }
 
-// NewRunnerIn returns a runner that continues a history from its current place.
-// It ignores the script's own configuration.
+// NewRunnerIn returns a runner that continues a history from its current position. It ignores the
+// script's own configuration.
 func NewRunnerIn(h *history.History, f *File) *Runner {
-	return &Runner{file: f, history: h, frames: &frameCache{}, printer: printer{text: &strings.Builder{}, interaction: f.Interaction, room: OutputBytesMax}}
+	return &Runner{file: f, history: h, frames: &frameCache{}, printer: printer{text: &strings.Builder{}, interaction: f.Interaction, bytesLeft: OutputBytesMax}}
 }
 
 // Mute stops printing events, which is faster. Of the expected outputs, only
@@ -95,8 +95,8 @@ func (r *Runner) Watch(watch func(events int) error) { r.watch = watch }
 // Stopped returns the error with which Watch ended the script, or nil.
 func (r *Runner) Stopped() error { return r.stopped }
 
-// look calls the function set by Watch.
-func (r *Runner) look() error {
+// callWatch calls the function set by Watch, and returns the error that ends the script.
+func (r *Runner) callWatch() error {
 	if r.watch != nil && r.stopped == nil {
 		r.stopped = r.watch(r.cluster().Events())
 	}
@@ -120,17 +120,17 @@ func (r *Runner) Next() *Command {
 // Step executes the next command. It returns false if there is none.
 func (r *Runner) Step() (Outcome, bool) {
 	command := r.Next()
-	if command == nil || r.look() != nil {
+	if command == nil || r.callWatch() != nil {
 		return Outcome{}, false
 	}
 	r.next++
-	o := r.within(runOutputBytesMax-r.printed, command.Action)
+	o := r.execute(runOutputBytesMax-r.printed, command.Action)
 	r.printed += len(o.Output)
 	o.Command = command
 	if command.Expected != nil {
-		o.Differs = !matches(*command.Expected, o.Output, sameOutput)
+		o.Differs = !outputMatches(*command.Expected, o.Output, sameOutput)
 		if r.muted { // Only the end of the output is printed: the error.
-			o.Differs = o.Err != nil && !matches(*command.Expected, o.Output, endsWithOutput)
+			o.Differs = o.Err != nil && !outputMatches(*command.Expected, o.Output, endsWithOutput)
 		}
 	}
 	// A script may state that a command fails, but not that an expectation
@@ -138,14 +138,13 @@ func (r *Runner) Step() (Outcome, bool) {
 	if _, is := command.Action.(Expect); errors.Is(o.Err, ErrExpectation) && (is || !r.file.Interaction) {
 		o.Differs = true
 	}
-	if err := r.judge(); err != nil && o.Err == nil {
+	if err := r.checkQuestion(); err != nil && o.Err == nil {
 		o.Err, o.Differs = err, true
 	}
 	return o, true
 }
 
-// These limits are more than anyone reads, but less than a browser's memory.
-// Errors are printed in addition.
+// These limits keep outputs well within a browser's memory. Errors don't count towards them.
 const (
 	OutputBytesMax    = 8 << 20  // for one command
 	runOutputBytesMax = 64 << 20 // for all commands of a script
@@ -156,17 +155,17 @@ const (
 var ErrOutput = errors.New("too much output")
 
 // Do executes a command that isn't part of the script.
-func (r *Runner) Do(action Action) Outcome { return r.within(OutputBytesMax, action) }
+func (r *Runner) Do(action Action) Outcome { return r.execute(OutputBytesMax, action) }
 
-// within executes a command that may print at most room bytes.
-func (r *Runner) within(room int, action Action) Outcome {
+// execute executes a command that may print at most limit bytes.
+func (r *Runner) execute(limit int, action Action) Outcome {
 	r.printer.text.Reset() // A command that panicked left its output here.
-	r.printer.room, r.printer.full = min(room, OutputBytesMax), false
+	r.printer.bytesLeft, r.printer.full = min(limit, OutputBytesMax), false
 	before := r.events
-	r.said, r.sentences = "", nil
-	err := r.do(action)
+	r.said, r.explanations = "", nil
+	err := r.dispatch(action)
 	if err == nil && r.printer.full {
-		err = r.errOutput()
+		err = r.outputLimitError()
 	}
 	text, told := r.printer.take()
 	o := Outcome{
@@ -175,7 +174,7 @@ func (r *Runner) within(room int, action Action) Outcome {
 		Events: r.events - before,
 		Said:   r.said,
 
-		Explanations: strings.Join(r.sentences, ""),
+		Explanations: strings.Join(r.explanations, ""),
 	}
 	switch {
 	case !r.explains():
@@ -191,8 +190,7 @@ func (r *Runner) within(room int, action Action) Outcome {
 	return o
 }
 
-// upstreamOutput is an error that etcd/raft's scripts state like any other
-// output.
+// upstreamOutput is an error that etcd/raft's scripts treat as ordinary output.
 type upstreamOutput struct{ error }
 
 // output returns the full output of a command: the printed text and the error.
@@ -206,7 +204,7 @@ func (r *Runner) output(action Action, text string, err error) string {
 		}
 		text += "error: " + err.Error()
 	case text != "":
-	case r.silent(action):
+	case r.isSilent(action):
 		return ""
 	default:
 		text = "ok"
@@ -214,9 +212,9 @@ func (r *Runner) output(action Action, text string, err error) string {
 	return strings.TrimSuffix(text, "\n") + "\n"
 }
 
-// silent reports whether a command prints nothing when it succeeds.
-func (r *Runner) silent(action Action) bool {
-	switch groupOf(action) {
+// isSilent reports whether a command prints nothing when it succeeds.
+func (r *Runner) isSilent(action Action) bool {
+	switch verbGroup(action) {
 	case GroupTeaching:
 		return true
 	case GroupSetting:
@@ -225,33 +223,32 @@ func (r *Runner) silent(action Action) bool {
 	return r.printer.quiet() && !r.printer.interaction
 }
 
-func (r *Runner) do(action Action) error {
-	// Print what these commands show at any log level, except in etcd/raft's
-	// scripts.
-	if r.printer.quiet() && !r.printer.interaction && groupOf(action) == GroupLook {
-		defer r.meanwhile(new(LevelError))()
+func (r *Runner) dispatch(action Action) error {
+	// Commands that only print do so at any log level, except in etcd/raft's scripts.
+	if r.printer.quiet() && !r.printer.interaction && verbGroup(action) == GroupLook {
+		defer r.overrideLevel(new(LevelError))()
 	}
-	r.single = isEvent(action)
+	r.singleEvent = isEvent(action)
 	switch a := action.(type) {
 	case Do:
-		return r.one(a.Event)
+		return r.doEventCommand(a.Event)
 	case OfLeader:
 		n, leads := r.situation().frame().Leader()
 		if !leads {
 			return errors.New("no node leads")
 		}
-		command, err := parser{leader: n.ID}.lines(a.Command)
+		command, err := parser{leader: n.ID}.parseText(a.Command)
 		if err != nil {
 			return err
 		}
-		return r.do(command)
+		return r.dispatch(command)
 	case ProcessReady:
-		return r.each(a.Nodes, "handling Ready", r.ready)
+		return r.forEachNode(a.Nodes, "handling Ready", r.processReady)
 	case ProcessThread:
 		if a.Apply {
-			return r.each(a.Nodes, "processing apply thread", r.applyThread)
+			return r.forEachNode(a.Nodes, "processing apply thread", r.applyThread)
 		}
-		return r.each(a.Nodes, "processing append thread", r.appendThread)
+		return r.forEachNode(a.Nodes, "processing append thread", r.appendThread)
 	case DeliverMsgs:
 		return r.deliverMsgs(a)
 	case Stabilize:
@@ -275,7 +272,7 @@ func (r *Runner) do(action Action) error {
 	case SetWeather:
 		return r.setWeather(a)
 	case Again:
-		return r.again()
+		return r.replayWithoutBreaks()
 	case Expect:
 		return r.expect(a.Condition)
 	case Say:
@@ -301,49 +298,49 @@ func isEvent(action Action) bool {
 	return false
 }
 
-// event does one event and prints it.
-func (r *Runner) event(e core.Event) error {
-	var around about
+// doEvent does one event and prints it.
+func (r *Runner) doEvent(e core.Event) error {
+	var around eventText
 	if !r.muted {
-		around = describe(r.cluster(), e)
+		around = describeEvent(r.cluster(), e)
 	}
-	explain := r.explanation()
+	explain := r.prepareExplanation()
 	effects, err := r.history.Do(e)
 	if err != nil {
 		return err
 	}
 	r.events++
 	if !r.muted {
-		r.printer.event(e, effects, around)
+		r.printer.printEvent(e, effects, around)
 	}
 	explain(e, effects)
-	if err := r.look(); err != nil {
+	if err := r.callWatch(); err != nil {
 		return err
 	}
 	if r.printer.full {
-		return r.errOutput()
+		return r.outputLimitError()
 	}
 	return nil
 }
 
-func (r *Runner) errOutput() error {
+func (r *Runner) outputLimitError() error {
 	return fmt.Errorf("%w: more than %d bytes in one command or %d in one script (log-level WARN or NONE prints less)", ErrOutput, OutputBytesMax, runOutputBytesMax)
 }
 
 func (r *Runner) cluster() *core.Cluster { return r.history.Cluster() }
 
-// one executes a command that is one event. For some events it also prints what
+// doEventCommand executes a command that is one event. For some events it also prints what
 // etcd/raft's scripts print if there is nothing to do, or afterwards.
-func (r *Runner) one(e core.Event) error {
+func (r *Runner) doEventCommand(e core.Event) error {
 	switch e := e.(type) {
 	case core.Ready:
-		return r.ready(e.Node)
+		return r.processReady(e.Node)
 	case core.AppendThread:
-		return r.orNothing(e, core.ErrNothingPending, "no append work to perform")
+		return r.doOrPrint(e, core.ErrNothingPending, "no append work to perform")
 	case core.ApplyThread:
-		return r.orNothing(e, core.ErrNothingPending, "no apply work to perform")
+		return r.doOrPrint(e, core.ErrNothingPending, "no apply work to perform")
 	case core.Compact:
-		err := r.event(e)
+		err := r.doEvent(e)
 		switch {
 		case r.printer.interaction && errors.Is(err, core.ErrNothingNew):
 			return upstreamOutput{raft.ErrCompacted}
@@ -352,7 +349,7 @@ func (r *Runner) one(e core.Event) error {
 		}
 		return r.showLog(e.Node)
 	case core.Propose, core.ProposeConfChange:
-		if err := r.event(e); err != nil {
+		if err := r.doEvent(e); err != nil {
 			return err
 		}
 		if r.history.Effects().First(core.KindRequestDropped) != nil && r.printer.interaction {
@@ -360,12 +357,11 @@ func (r *Runner) one(e core.Event) error {
 		}
 		return nil
 	}
-	return r.event(e)
+	return r.doEvent(e)
 }
 
-// each calls do for each node, and prints the output indented below a line that
-// names the node.
-func (r *Runner) each(nodes []core.NodeID, what string, do func(core.NodeID) error) error {
+// forEachNode calls do for each node, and prints the output indented below a line that names the node.
+func (r *Runner) forEachNode(nodes []core.NodeID, what string, do func(core.NodeID) error) error {
 	for _, id := range nodes {
 		r.printer.printf("> %d %s\n", uint64(id), what)
 		if err := r.printer.indented(func() error { return do(id) }); err != nil {
@@ -375,21 +371,21 @@ func (r *Runner) each(nodes []core.NodeID, what string, do func(core.NodeID) err
 	return nil
 }
 
-func (r *Runner) ready(id core.NodeID) error {
-	return r.orNothing(core.Ready{Node: id}, core.ErrNothingReady, "<empty Ready>")
+func (r *Runner) processReady(id core.NodeID) error {
+	return r.doOrPrint(core.Ready{Node: id}, core.ErrNothingReady, "<empty Ready>")
 }
 
 func (r *Runner) appendThread(id core.NodeID) error {
-	return r.one(core.AppendThread{Node: id, Now: true})
+	return r.doEventCommand(core.AppendThread{Node: id, Now: true})
 }
 
 func (r *Runner) applyThread(id core.NodeID) error {
-	return r.one(core.ApplyThread{Node: id, Now: true})
+	return r.doEventCommand(core.ApplyThread{Node: id, Now: true})
 }
 
-// orNothing does an event, or prints text if there is nothing to do.
-func (r *Runner) orNothing(e core.Event, nothing error, text string) error {
-	err := r.event(e)
+// doOrPrint does an event. If it fails with the error nothing, doOrPrint prints text instead.
+func (r *Runner) doOrPrint(e core.Event, nothing error, text string) error {
+	err := r.doEvent(e)
 	if errors.Is(err, nothing) {
 		r.printer.printf("%s", text)
 		return nil
@@ -406,5 +402,5 @@ func (r *Runner) tickTimeout(a TickTimeout) error {
 	if a.Election {
 		ticks = n.Options().ElectionTick
 	}
-	return r.event(core.Tick{Node: a.Node, Count: ticks})
+	return r.doEvent(core.Tick{Node: a.Node, Count: ticks})
 }

@@ -17,12 +17,12 @@ type Verb struct {
 	Before  string // complete lines, or empty
 	Group   Group
 
-	named    []string     // the arguments that are written name=value
-	repeated string       // the named argument that may be given several times
-	words    []string     // other possible arguments, for completion
-	text     freeText     // where free text starts
-	more     continuation // which further lines belong to the command
-	kind     core.EventKind
+	named        []string     // the arguments that are written name=value
+	repeated     string       // the named argument that may be given several times
+	words        []string     // other possible arguments, for completion
+	text         freeText     // where free text starts
+	continuation continuation // which of the following lines belong to the command
+	kind         core.EventKind
 	// condition reports whether a line continues with a condition; nil if the verb has
 	// none.
 	condition func(before string) bool
@@ -32,8 +32,8 @@ type Verb struct {
 	parse func(*args) Action
 }
 
-// after returns the verb with other commands before its example.
-func (v Verb) after(before string) Verb {
+// withSetup returns the verb with the commands that its example needs before it.
+func (v Verb) withSetup(before string) Verb {
 	v.Before = before
 	return v
 }
@@ -46,7 +46,7 @@ const (
 	GroupMany                  // many events
 	GroupSetting               // applies to later commands
 	GroupLook                  // prints something and changes nothing
-	GroupTeaching              // for the reader
+	GroupTeaching              // the texts, questions and expectations of a lesson
 )
 
 // freeText says where the free text of a command starts, which is not split into words.
@@ -62,16 +62,16 @@ const (
 type continuation uint8
 
 const (
-	moreNone     continuation = iota
-	moreIndented              // lines that start with a space
-	moreChanges               // configuration changes, as in etcd/raft's scripts
+	continuationNone     continuation = iota
+	continuationIndented              // lines that start with a space
+	continuationChanges               // configuration changes, as in etcd/raft's scripts
 )
 
-// behind returns a predicate for lines that start with these words.
-func behind(words ...string) func(before string) bool {
+// startsWith returns a predicate for lines that start with these words.
+func startsWith(words ...string) func(before string) bool {
 	return func(before string) bool {
-		stands := strings.Fields(before)
-		return len(stands) >= len(words) && slices.Equal(stands[:len(words)], words)
+		fields := strings.Fields(before)
+		return len(fields) >= len(words) && slices.Equal(fields[:len(words)], words)
 	}
 }
 
@@ -80,15 +80,15 @@ func isChange(word string) bool {
 	return word != "" && strings.Contains("vlru", word[:1]) && len(word) > 1 && strings.Trim(word[1:], "0123456789") == ""
 }
 
-// takes reports whether a line belongs to the command above it.
-func (m continuation) takes(line string) bool {
+// accepts reports whether a line belongs to the command above it.
+func (m continuation) accepts(line string) bool {
 	words := strings.Fields(line)
 	switch {
 	case len(words) == 0:
 		return false
-	case m == moreIndented:
+	case m == continuationIndented:
 		return line[0] == ' ' || line[0] == '\t'
-	case m == moreChanges:
+	case m == continuationChanges:
 		return !slices.ContainsFunc(words, func(w string) bool { return !isChange(w) })
 	}
 	return false
@@ -100,8 +100,8 @@ func Verbs() []Verb { return slices.Clone(verbs) }
 
 var verbs = slices.Concat(withNames(eventVerbs), commandVerbs)
 
-// groupOf returns the group of a command's verb.
-func groupOf(a Action) Group {
+// verbGroup returns the group of a command's verb.
+func verbGroup(a Action) Group {
 	name, _ := firstWord(a.String())
 	i, known := verbIndex[name]
 	if !known {

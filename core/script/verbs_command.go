@@ -17,7 +17,7 @@ var commandVerbs = []Verb{
 		Name: "deliver-msgs", Group: GroupMany, named: []string{"drop", "type"}, repeated: "drop",
 		Usage:   "NODE ... [drop=(2,3)] [type=MsgApp]",
 		Meaning: "Takes the given nodes in order, and delivers all messages in flight to a node, or drops them if the node is in drop=. This includes held messages.",
-		Before:  voting,
+		Before:  setupVoting,
 		Example: "deliver-msgs 2 drop=(3) type=MsgVote",
 		parse:   parseDeliverMsgs,
 	},
@@ -25,7 +25,7 @@ var commandVerbs = []Verb{
 		Name: "stabilize", Group: GroupMany, named: []string{"log-level"},
 		Usage:   "[NODE ...] [log-level=LEVEL]",
 		Meaning: "Does everything that is ready, in flight or pending on the given nodes, or on all nodes, until only held messages are left. No time passes.",
-		Before:  three + "campaign 1\n",
+		Before:  setupThreeNodes + "campaign 1\n",
 		Example: "stabilize 1 2 log-level=NONE",
 		parse: func(a *args) Action {
 			s := Stabilize{Nodes: a.restNodes(0)}
@@ -36,14 +36,14 @@ var commandVerbs = []Verb{
 		},
 	},
 	nodeCommand("tick-election", GroupMany, "1", "Lets a node's clock tick for the shortest election timeout.",
-		func(id core.NodeID) Action { return TickTimeout{Node: id, Election: true} }).after(three),
+		func(id core.NodeID) Action { return TickTimeout{Node: id, Election: true} }).withSetup(setupThreeNodes),
 	nodeCommand("tick-heartbeat", GroupMany, "1", "Lets a node's clock tick for one heartbeat interval.",
 		func(id core.NodeID) Action { return TickTimeout{Node: id} }),
 	{
-		Name: "run", Group: GroupMany, text: textAll, words: []string{"for", "until"}, condition: behind("run", "until"),
+		Name: "run", Group: GroupMany, text: textAll, words: []string{"for", "until"}, condition: startsWith("run", "until"),
 		Usage:   "for TIME [log-level=LEVEL] | until CONDITION [within TIME] [log-level=LEVEL]",
 		Meaning: "Runs the cluster for some virtual time, or until a condition holds. The condition must become true within a minute of virtual time, or within the given time.",
-		Before:  three,
+		Before:  setupThreeNodes,
 		Example: "run until leader != none within 2s",
 		parse:   parseRun,
 	},
@@ -51,7 +51,7 @@ var commandVerbs = []Verb{
 		Name: "hostility", Group: GroupSetting, named: []string{"for", "seed", "compact-after"}, words: hostilities,
 		Usage:   strings.Join(hostilities, "|") + " [for=5s] [seed=SEED] [compact-after=ENTRIES]",
 		Meaning: "Sets the faults that happen during run commands from now on, for a minute or the given time. Rough and cruel weather also repairs what you break yourself, even after that time; hostility calm ends it. With compact-after, each node takes a snapshot after that many entries.",
-		Before:  three,
+		Before:  setupThreeNodes,
 		Example: "hostility rough for=2s seed=7",
 		parse:   parseHostility,
 	},
@@ -74,7 +74,7 @@ var commandVerbs = []Verb{
 	{
 		Name: "raft-state", Group: GroupLook,
 		Meaning: "Prints every node's role, term and leader.",
-		Before:  elected,
+		Before:  setupElected,
 		Example: "raft-state",
 		parse:   func(*args) Action { return ShowStates{} },
 	},
@@ -122,12 +122,12 @@ var commandVerbs = []Verb{
 		parse:   func(a *args) Action { return Step{a.stepName("name")} },
 	},
 	{
-		Name: "say", Group: GroupTeaching, text: textAll, more: moreIndented,
+		Name: "say", Group: GroupTeaching, text: textAll, continuation: continuationIndented,
 		Usage:   "TEXT",
 		Meaning: "Shows the reader a text. Lines that start with a space continue it. {S1.term} is replaced with S1's term at that moment. Other subjects of conditions can be used in braces, too.",
 		Example: "say S1 asks every node for its vote.\n  Two of them are enough.",
 		parse: func(a *args) Action {
-			return Say{strings.Join(append([]string{a.oneLine("text")}, a.trimmed()...), "\n")}
+			return Say{strings.Join(append([]string{a.oneLine("text")}, a.continuationLines()...), "\n")}
 		},
 	},
 	{
@@ -138,17 +138,17 @@ var commandVerbs = []Verb{
 		parse:   func(a *args) Action { return Figure{a.oneOf("figure", Figures)} },
 	},
 	{
-		Name: "ask", Group: GroupTeaching, text: textAll, more: moreIndented, condition: behindAnswer,
+		Name: "ask", Group: GroupTeaching, text: textAll, continuation: continuationIndented, condition: inAnswerCondition,
 		Usage:   "QUESTION, then one line for each answer: - WRONG or + RIGHT, and optionally | CONDITION",
 		Meaning: "Asks the reader a question with a choice of answers. An answer's condition is checked before the next text or question: it must hold for a right answer, and must not hold for a wrong one.",
 		Example: "ask Does S1 lead?\n  - yes | leader = S1\n  + no, nobody asked for votes | leader != S1",
 		parse:   parseAsk,
 	},
 	{
-		Name: "expect", Group: GroupTeaching, text: textAll, condition: behind("expect"),
+		Name: "expect", Group: GroupTeaching, text: textAll, condition: startsWith("expect"),
 		Usage:   "CONDITION",
 		Meaning: "Checks that a condition holds at this point.",
-		Before:  elected,
+		Before:  setupElected,
 		Example: "expect leader = S1 and every.commit = 1",
 		parse:   func(a *args) Action { return Expect{a.condition(a.rest("condition"))} },
 	},
@@ -165,7 +165,7 @@ var commandVerbs = []Verb{
 // its example.
 func nodeCommand(name string, group Group, example, meaning string, action func(core.NodeID) Action) Verb {
 	return Verb{
-		Name: name, Group: group, Usage: "NODE", Meaning: meaning, Before: elected, Example: name + " " + example,
+		Name: name, Group: group, Usage: "NODE", Meaning: meaning, Before: setupElected, Example: name + " " + example,
 		parse: func(a *args) Action { return action(a.node("node")) },
 	}
 }
@@ -174,12 +174,12 @@ func nodeCommand(name string, group Group, example, meaning string, action func(
 // delivered and dropped in that order.
 func parseDeliverMsgs(a *args) Action {
 	var d DeliverMsgs
-	for _, word := range a.given {
+	for _, word := range a.allWords {
 		switch word.name {
 		case "", "node":
 			d.To = append(d.To, Recipient{Node: a.parseNode("node", word.value)})
 		case "drop":
-			for _, id := range a.list("drop", word.value) {
+			for _, id := range a.nodeList("drop", word.value) {
 				known := !a.ofLeader || a.leader != 0 // otherwise this is checked when the command runs
 				if known && slices.ContainsFunc(d.To, func(r Recipient) bool { return r.Node == id }) {
 					a.fail("drop", fmt.Errorf("messages to %d cannot be dropped after others to it (legal: drop=%[1]d before)", uint64(id)))
@@ -187,7 +187,7 @@ func parseDeliverMsgs(a *args) Action {
 				d.To = append(d.To, Recipient{Node: id, Drop: true})
 			}
 		}
-		if len(d.To) > nodesNamedMax {
+		if len(d.To) > nodesPerCommandMax {
 			a.fail("node", errTooManyNodes(len(d.To)))
 			break
 		}
@@ -198,7 +198,7 @@ func parseDeliverMsgs(a *args) Action {
 	if text, ok := a.take("type"); ok {
 		t, known := raftpb.MessageType_value[text]
 		if !known {
-			a.fail("type", fmt.Errorf("message type %s", unknown(text, messageTypes)))
+			a.fail("type", fmt.Errorf("message type %s", describeUnknown(text, messageTypes)))
 		}
 		d.Type = raftpb.MessageType(t).Enum()
 	}
@@ -211,17 +211,17 @@ func parseDeliverMsgs(a *args) Action {
 	return d
 }
 
-// nodesNamedMax limits the number of nodes in one command, including repeated ones,
+// nodesPerCommandMax limits the number of nodes in one command, including repeated ones,
 // because for each of them all messages in flight are searched.
-const nodesNamedMax = 4 * core.NodesMax
+const nodesPerCommandMax = 4 * core.NodesMax
 
 func errTooManyNodes(n int) error {
-	return fmt.Errorf("%d nodes (legal: up to %d in one command)", n, nodesNamedMax)
+	return fmt.Errorf("%d nodes (legal: up to %d in one command)", n, nodesPerCommandMax)
 }
 
 func parseRun(a *args) Action {
 	if !a.literal {
-		a.nameRun()
+		a.splitRunArguments()
 	}
 	var level *Level
 	if text, ok := a.take(wordLevel); ok {
@@ -243,18 +243,18 @@ const (
 	wordLevel  = "log-level"
 )
 
-// nameRun splits the arguments of run into named ones. They are "for TIME" or "until
-// CONDITION", followed by "within TIME" and "log-level=LEVEL" in any order. It
-// ignores these words inside quotes.
-func (a *args) nameRun() {
+// splitRunArguments splits the arguments of run into named ones. They are "for TIME" or "until
+// CONDITION", followed by "within TIME" and "log-level=LEVEL" in any order. It ignores these words
+// inside quotes.
+func (a *args) splitRunArguments() {
 	how, text := firstWord(a.rest("for or until"))
 	name, known := map[string]string{"for": "time", "until": "condition"}[how]
 	if !known {
-		a.fail("", fmt.Errorf("%s", unknown(how, []string{"for", "until"})))
+		a.fail("", fmt.Errorf("%s", describeUnknown(how, []string{"for", "until"})))
 		return
 	}
 	a.named, a.literal = map[string][]string{}, true
-	tokens, err := tokensOf(text)
+	tokens, err := tokenise(text)
 	if err != nil {
 		a.named[name] = []string{text} // parsing the condition will report the error
 		return
@@ -292,7 +292,7 @@ func parseHostility(a *args) Action {
 	name := a.word("hostility")
 	h, err := schedule.ParseHostility(name)
 	if err != nil {
-		a.fail("hostility", near(err, "hostility", name, hostilities))
+		a.fail("hostility", withSuggestion(err, "hostility", name, hostilities))
 	}
 	w := SetWeather{Hostility: h}
 	if text, ok := a.take("for"); ok {
@@ -307,24 +307,24 @@ func parseHostility(a *args) Action {
 	return w
 }
 
-// behindAnswer reports whether a line is an answer up to the start of its condition.
-func behindAnswer(before string) bool {
-	words, _, is := strings.Cut(before, answerSo)
+// inAnswerCondition reports whether a line is an answer that has reached its condition.
+func inAnswerCondition(before string) bool {
+	words, _, is := strings.Cut(before, answerSeparator)
 	mark, text, _ := strings.Cut(strings.TrimSpace(words), " ")
 	return is && strings.TrimSpace(before[:1]) == "" && (mark == "-" || mark == "+") && text != ""
 }
 
 func parseAsk(a *args) Action {
 	ask := Ask{Question: a.oneLine("question")}
-	if strings.Contains(ask.Question, answerSo) {
-		a.fail("question", fmt.Errorf("question with a condition, which stands behind an answer: %q", clipped(ask.Question)))
+	if strings.Contains(ask.Question, answerSeparator) {
+		a.fail("question", fmt.Errorf("question with a condition, which stands behind an answer: %q", clipForError(ask.Question)))
 	}
 	right := 0
-	for _, line := range a.trimmed() {
+	for _, line := range a.continuationLines() {
 		mark, text, _ := strings.Cut(line, " ")
 		switch {
 		case mark != "-" && mark != "+":
-			a.fail("answer", fmt.Errorf("answer %q (legal: - and a wrong one, or + and a right one)", clipped(line)))
+			a.fail("answer", fmt.Errorf("answer %q (legal: - and a wrong one, or + and a right one)", clipForError(line)))
 		case text == "":
 			a.fail("answer", fmt.Errorf("answer without words"))
 		}
@@ -332,7 +332,7 @@ func parseAsk(a *args) Action {
 			right++
 		}
 		choice := Choice{Text: text, Right: mark == "+"}
-		if words, condition, is := strings.Cut(text, answerSo); is {
+		if words, condition, is := strings.Cut(text, answerSeparator); is {
 			var err error
 			if choice.So, err = ParseCondition(condition); err != nil {
 				a.fail("answer", err)
@@ -340,7 +340,7 @@ func parseAsk(a *args) Action {
 			choice.Text = strings.TrimSpace(words)
 		}
 		if slices.ContainsFunc(ask.Choices, func(other Choice) bool { return other.Text == choice.Text }) {
-			a.fail("answer", fmt.Errorf("answer %q twice", clipped(choice.Text)))
+			a.fail("answer", fmt.Errorf("answer %q twice", clipForError(choice.Text)))
 		}
 		ask.Choices = append(ask.Choices, choice)
 	}

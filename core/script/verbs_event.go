@@ -8,13 +8,12 @@ import (
 	"glassraft/core"
 )
 
-// These commands come before the examples: there are three nodes, and S1 asks for votes,
-// or leads.
+// These commands set up the cluster for the verbs' examples.
 const (
-	three   = "add-nodes 3 voters=(1,2,3)\n"
-	voting  = three + "campaign 1\nprocess-ready 1\n"
-	elected = three + "campaign 1\nstabilize\n"
-	async   = "config async-storage-writes=true\n" + elected + "propose 1 set x 5\nprocess-ready 1\n"
+	setupThreeNodes = "add-nodes 3 voters=(1,2,3)\n"
+	setupVoting     = setupThreeNodes + "campaign 1\nprocess-ready 1\n"
+	setupElected    = setupThreeNodes + "campaign 1\nstabilize\n"
+	setupAsyncWrite = "config async-storage-writes=true\n" + setupElected + "propose 1 set x 5\nprocess-ready 1\n"
 )
 
 const tickCountDefault = 1
@@ -31,7 +30,7 @@ var eventVerbs = []Verb{
 		kind: core.KindTick, named: []string{"count"},
 		Usage:   "NODE [count=1]",
 		Meaning: "Lets a node's clock tick.",
-		Before:  three,
+		Before:  setupThreeNodes,
 		Example: "tick 1 count=150",
 		event: func(a *args) core.Event {
 			return core.Tick{Node: a.node("node"), Count: a.optionalInt("count", tickCountDefault)}
@@ -41,7 +40,7 @@ var eventVerbs = []Verb{
 		kind: core.KindSetTimeout, named: []string{"timeout"},
 		Usage:   "NODE timeout=TICKS",
 		Meaning: "Sets how many ticks a node waits without a leader before it starts an election. This lasts until the node draws another timeout.",
-		Before:  three,
+		Before:  setupThreeNodes,
 		Example: "set-randomized-election-timeout 1 timeout=5",
 		event: func(a *args) core.Event {
 			return core.SetTimeout{Node: a.node("node"), Ticks: a.namedInt("timeout")}
@@ -53,7 +52,7 @@ var eventVerbs = []Verb{
 		kind: core.KindPropose, text: textNode,
 		Usage:   "NODE REQUEST",
 		Meaning: "Sends a client's request to a node: set x 5, get x, delete x, cas x 5 6 or append x abc. With @CLIENT/SEQUENCE before it, the request takes effect only once, however often it is sent.",
-		Before:  elected,
+		Before:  setupElected,
 		Example: "propose 1 set x 5",
 		event:   func(a *args) core.Event { return core.Propose{Node: a.node("node"), Request: a.rest("request")} },
 	},
@@ -61,19 +60,19 @@ var eventVerbs = []Verb{
 		kind: core.KindRead, text: textNode,
 		Usage:   "NODE KEY",
 		Meaning: "Reads a key from a node, with a linearizable read.",
-		Before:  elected,
+		Before:  setupElected,
 		Example: "read 2 x",
 		event:   func(a *args) core.Event { return core.Read{Node: a.node("node"), Key: a.rest("key")} },
 	},
 	{
-		kind: core.KindProposeConfChange, more: moreChanges, named: []string{"v1", "transition", "addr"},
+		kind: core.KindProposeConfChange, continuation: continuationChanges, named: []string{"v1", "transition", "addr"},
 		Usage:   "NODE [v4 l5 r1 ...] [v1=true] [transition=auto|implicit|explicit] [addr=TEXT]",
 		Meaning: "Proposes a change of the cluster's members: v adds a voter, l adds a learner, and r removes a node. Without any of these, it leaves a joint configuration.",
-		Before:  elected + "add-nodes 1\n",
+		Before:  setupElected + "add-nodes 1\n",
 		Example: "propose-conf-change 1 v4 r2 transition=explicit",
 		event: func(a *args) core.Event {
 			if a.interaction {
-				return a.upstreamChange()
+				return a.parseUpstreamChange()
 			}
 			return parseConfChange(a)
 		},
@@ -82,7 +81,7 @@ var eventVerbs = []Verb{
 		kind: core.KindTransferLeader, named: []string{"from", "to"},
 		Usage:   "from=NODE to=NODE",
 		Meaning: "Asks a leader to transfer its leadership to another node.",
-		Before:  elected,
+		Before:  setupElected,
 		Example: "transfer-leadership from=1 to=2",
 		event: func(a *args) core.Event {
 			return core.TransferLeader{Node: a.namedNode("from"), To: a.namedNode("to")}
@@ -92,9 +91,9 @@ var eventVerbs = []Verb{
 		kind:    core.KindDeliver,
 		Usage:   "MESSAGE [now]",
 		Meaning: "Delivers a message in flight at the time when it is due. With now, it arrives at once and no time passes.",
-		Before:  voting,
+		Before:  setupVoting,
 		Example: "deliver 1.1",
-		event:   func(a *args) core.Event { now := a.now(); return core.Deliver{Msg: a.message(), Now: now} },
+		event:   func(a *args) core.Event { now := a.takeNow(); return core.Deliver{Msg: a.message(), Now: now} },
 	},
 	messageVerb(core.KindDrop, "1.2", "Drops a message in flight.",
 		func(id core.MsgID) core.Event { return core.Drop{Msg: id} }),
@@ -103,21 +102,21 @@ var eventVerbs = []Verb{
 	messageVerb(core.KindHold, "1.2", "Holds a message in flight, so that it doesn't arrive by itself.",
 		func(id core.MsgID) core.Event { return core.Hold{Msg: id} }),
 	messageVerb(core.KindRelease, "1.1", "Releases a held message, so that it can arrive.",
-		func(id core.MsgID) core.Event { return core.Release{Msg: id} }).after(voting + "hold 1.1\n"),
+		func(id core.MsgID) core.Event { return core.Release{Msg: id} }).withSetup(setupVoting + "hold 1.1\n"),
 	nodesVerb(core.KindReady, "Processes what a node's raft has ready: the node writes, sends and applies it. With asynchronous storage writes, the writes and applies are queued for the node's threads.",
 		func(id core.NodeID) core.Event { return core.Ready{Node: id} },
-		func(ids []core.NodeID) Action { return ProcessReady{ids} }).after(three + "campaign 1\n"),
+		func(ids []core.NodeID) Action { return ProcessReady{ids} }).withSetup(setupThreeNodes + "campaign 1\n"),
 	threadVerb(core.KindAppendThread, "Does the next write of a node with asynchronous storage writes, at the time when it is due. With now, it is done at once.",
 		func(id core.NodeID, now bool) core.Event { return core.AppendThread{Node: id, Now: now} },
-		false).after(async),
+		false).withSetup(setupAsyncWrite),
 	threadVerb(core.KindApplyThread, "Does the next apply of a node with asynchronous storage writes, at the time when it is due. With now, it is done at once.",
 		func(id core.NodeID, now bool) core.Event { return core.ApplyThread{Node: id, Now: now} },
-		true).after(async + "process-append-thread 1\nstabilize 2 3\ndeliver-msgs 1\nprocess-ready 1\n"),
+		true).withSetup(setupAsyncWrite + "process-append-thread 1\nstabilize 2 3\ndeliver-msgs 1\nprocess-ready 1\n"),
 	{
 		kind: core.KindCrash, named: []string{"how", "keep"},
 		Usage:   "NODE [how=lost|clean|torn] [keep=RECORDS]",
 		Meaning: "Crashes a node. Its pending writes are lost. With how=clean, it completes them first. With how=torn, the disk keeps only the given number of records of the next write.",
-		Before:  elected + "propose 1 set x 5\npropose 1 set y 6\n",
+		Before:  setupElected + "propose 1 set x 5\npropose 1 set y 6\n",
 		Example: "crash 1 how=torn keep=1",
 		event:   parseCrash,
 	},
@@ -125,27 +124,27 @@ var eventVerbs = []Verb{
 		kind: core.KindRestart, named: core.OptionNames(),
 		Usage:   "NODE [option=value ...]",
 		Meaning: "Starts a node that is down again, with what is on its disk. The given options change; all others stay as they were on this node.",
-		Before:  elected + "crash 1\n",
+		Before:  setupElected + "crash 1\n",
 		Example: "restart 1 prevote=true",
 		event: func(a *args) core.Event {
 			e := core.Restart{Node: a.node("node")}
-			a.options(core.OptionNames(), e.Options.SetOption)
+			a.setOptions(core.OptionNames(), e.Options.SetOption)
 			return e
 		},
 	},
 	{
 		kind:    core.KindPowerCut,
 		Meaning: "Crashes every node that is up.",
-		Before:  three,
+		Before:  setupThreeNodes,
 		Example: "power-cut",
 		event:   func(*args) core.Event { return core.PowerCut{} },
 	},
 	nodeVerb(core.KindWipeDisk, "Replaces the disk of a node that is down with an empty one. The node keeps its id, but forgets its vote and the entries it acknowledged, which breaks Raft.",
-		func(id core.NodeID) core.Event { return core.WipeDisk{Node: id} }).after(elected + "crash 1\n"),
+		func(id core.NodeID) core.Event { return core.WipeDisk{Node: id} }).withSetup(setupElected + "crash 1\n"),
 	nodeVerb(core.KindPause, "Pauses a node: it does nothing while time passes for the others.",
 		func(id core.NodeID) core.Event { return core.Pause{Node: id} }),
 	nodeVerb(core.KindResume, "Resumes a paused node.",
-		func(id core.NodeID) core.Event { return core.Resume{Node: id} }).after(elected + "pause 1\n"),
+		func(id core.NodeID) core.Event { return core.Resume{Node: id} }).withSetup(setupElected + "pause 1\n"),
 	nodeVerb(core.KindTakeSnapshot, "Saves a snapshot of a node's state machine to its disk.",
 		func(id core.NodeID) core.Event { return core.TakeSnapshot{Node: id} }),
 	{
@@ -162,7 +161,7 @@ var eventVerbs = []Verb{
 		kind:    core.KindCompact,
 		Usage:   "NODE INDEX",
 		Meaning: "Discards a node's log up to and including an index that its snapshot covers.",
-		Before:  elected + "propose 1 set x 5\nstabilize\nsnapshot 1\n",
+		Before:  setupElected + "propose 1 set x 5\nstabilize\nsnapshot 1\n",
 		Example: "compact 1 2",
 		event:   parseCompact,
 	},
@@ -172,7 +171,7 @@ var eventVerbs = []Verb{
 		kind:    core.KindReportUnreachable,
 		Usage:   "NODE PEER",
 		Meaning: "Tells a node that a message didn't reach a peer.",
-		Before:  elected,
+		Before:  setupElected,
 		Example: "report-unreachable 1 2",
 		event: func(a *args) core.Event {
 			if a.interaction && len(a.words) != 2 {
@@ -185,7 +184,7 @@ var eventVerbs = []Verb{
 		kind: core.KindReportSnapshot, named: []string{"delivered"},
 		Usage:   "NODE PEER [delivered=true|false]",
 		Meaning: "Tells a node whether a snapshot reached a peer.",
-		Before:  elected,
+		Before:  setupElected,
 		Example: "report-snapshot 1 2 delivered=true",
 		event: func(a *args) core.Event {
 			return core.ReportSnapshot{Node: a.node("node"), Peer: a.node("peer"), Delivered: a.flag("delivered")}
@@ -195,7 +194,7 @@ var eventVerbs = []Verb{
 		kind: core.KindSetLink, named: core.LinkOptionNames(),
 		Usage:   "[FROM TO] [option=value ...]",
 		Meaning: "Sets the properties of one link, or of every link if no nodes are given, for messages sent from now on. Options that you don't set have the same values as without a config line.",
-		Before:  three,
+		Before:  setupThreeNodes,
 		Example: "link 1 2 loss=5% reorder=12.5%",
 		event:   parseLink,
 	},
@@ -203,7 +202,7 @@ var eventVerbs = []Verb{
 		kind:    core.KindCut,
 		Usage:   "FROM TO",
 		Meaning: "Cuts the link from one node to another, in this direction only.",
-		Before:  three,
+		Before:  setupThreeNodes,
 		Example: "cut 1 2",
 		event:   func(a *args) core.Event { return core.Cut{From: a.node("from"), To: a.node("to")} },
 	},
@@ -217,7 +216,7 @@ var eventVerbs = []Verb{
 		event: func(a *args) core.Event {
 			var e core.Partition
 			for group := range strings.SplitSeq(a.rest("group"), "|") {
-				e.Groups = append(e.Groups, a.ids("group", group))
+				e.Groups = append(e.Groups, a.commaSeparatedNodes("group", group))
 			}
 			return e
 		},
@@ -226,7 +225,7 @@ var eventVerbs = []Verb{
 		kind:    core.KindHeal,
 		Usage:   "[FROM TO]",
 		Meaning: "Repairs the link from one node to another, or every link if no nodes are given.",
-		Before:  three + "cut 1 2\n",
+		Before:  setupThreeNodes + "cut 1 2\n",
 		Example: "heal",
 		event: func(a *args) core.Event {
 			var e core.Heal
@@ -240,17 +239,17 @@ var eventVerbs = []Verb{
 		kind:    core.KindSetClock,
 		Usage:   "NODE SPEED",
 		Meaning: "Sets the speed of a node's clock.",
-		Before:  three,
+		Before:  setupThreeNodes,
 		Example: "clock 1 50%",
 		event: func(a *args) core.Event {
-			return core.SetClock{Node: a.node("node"), Speed: a.share("speed")}
+			return core.SetClock{Node: a.node("node"), Speed: a.percentage("speed")}
 		},
 	},
 	{
 		kind:    core.KindSetDisk,
 		Usage:   "NODE SPEED|hang",
 		Meaning: "Sets the speed of the operations that a node queues from now on. With hang, the disk hangs until the next disk command (or until the weather set by hostility repairs it). Synchronous writes take no time here, so their speed has no effect, but a disk that hangs stops the whole node at its next write.",
-		Before:  three,
+		Before:  setupThreeNodes,
 		Example: "disk 1 hang",
 		event: func(a *args) core.Event {
 			return core.SetDisk{Node: a.node("node"), Speed: a.diskSpeed("speed")}
@@ -269,11 +268,11 @@ var eventVerbs = []Verb{
 		kind: core.KindAddClients, named: core.ClientOptionNames(),
 		Usage:   "COUNT [option=value ...]",
 		Meaning: "Adds simulated clients, which write, read, time out and retry.",
-		Before:  three,
+		Before:  setupThreeNodes,
 		Example: "add-clients 2 operations=10 reads=25%",
 		event: func(a *args) core.Event {
 			e := core.AddClients{Count: a.count("count"), Options: core.BaseClient()}
-			a.options(core.ClientOptionNames(), e.Options.SetOption)
+			a.setOptions(core.ClientOptionNames(), e.Options.SetOption)
 			return e
 		},
 	},
@@ -281,7 +280,7 @@ var eventVerbs = []Verb{
 		kind:    core.KindClientAct,
 		Usage:   "CLIENT",
 		Meaning: "Lets a client take its next step: send a request, give up waiting, or retry.",
-		Before:  elected + "add-clients 1\n",
+		Before:  setupElected + "add-clients 1\n",
 		Example: "client 1",
 		event:   func(a *args) core.Event { return core.ClientAct{Client: a.client()} },
 	},
@@ -297,20 +296,20 @@ var eventVerbs = []Verb{
 		kind: core.KindRestoreDisk, named: []string{"copy"},
 		Usage:   "NODE [copy=NUMBER]",
 		Meaning: "Replaces the disk of a node that is down with a copy: the one with the given number, or the latest of this node. This breaks Raft if the node has voted or acknowledged entries since.",
-		Before:  elected + "copy-disk 2\npropose 1 set x 5\nstabilize\ncrash 2\n",
+		Before:  setupElected + "copy-disk 2\npropose 1 set x 5\nstabilize\ncrash 2\n",
 		Example: "restore-disk 2",
 		event: func(a *args) core.Event {
 			return core.RestoreDisk{Node: a.node("node"), Copy: a.optionalInt("copy", 0)}
 		},
 	},
 	nodeVerb(core.KindForceNewCluster, "Makes a node that is down the only voter of a new cluster, as etcd --force-new-cluster does when a majority is lost for good. Committed entries may be lost.",
-		func(id core.NodeID) core.Event { return core.ForceNewCluster{Node: id} }).after(elected + "crash 1\n"),
+		func(id core.NodeID) core.Event { return core.ForceNewCluster{Node: id} }).withSetup(setupElected + "crash 1\n"),
 }
 
 // nodeVerb returns a verb whose only argument is a node.
 func nodeVerb(kind core.EventKind, meaning string, event func(core.NodeID) core.Event) Verb {
 	return Verb{
-		kind: kind, Usage: "NODE", Meaning: meaning, Before: elected, Example: kind.String() + " 1",
+		kind: kind, Usage: "NODE", Meaning: meaning, Before: setupElected, Example: kind.String() + " 1",
 		event: func(a *args) core.Event { return event(a.node("node")) },
 	}
 }
@@ -319,7 +318,7 @@ func nodeVerb(kind core.EventKind, meaning string, event func(core.NodeID) core.
 // flight.
 func messageVerb(kind core.EventKind, example, meaning string, event func(core.MsgID) core.Event) Verb {
 	return Verb{
-		kind: kind, Usage: "MESSAGE", Meaning: meaning, Before: voting, Example: kind.String() + " " + example,
+		kind: kind, Usage: "MESSAGE", Meaning: meaning, Before: setupVoting, Example: kind.String() + " " + example,
 		event: func(a *args) core.Event { return event(a.message()) },
 	}
 }
@@ -348,7 +347,7 @@ func threadVerb(kind core.EventKind, meaning string, event func(id core.NodeID, 
 	v := nodeVerb(kind, meaning, func(id core.NodeID) core.Event { return event(id, false) })
 	v.Usage = "NODE [now] | NODE NODE ..."
 	v.parse = func(a *args) Action {
-		now := a.now()
+		now := a.takeNow()
 		ids := a.restNodes(1)
 		switch {
 		case len(ids) != 1 && now:
@@ -366,7 +365,7 @@ func threadVerb(kind core.EventKind, meaning string, event func(id core.NodeID, 
 func parseCrash(a *args) core.Event {
 	e := core.Crash{Node: a.node("node"), Keep: a.optionalInt("keep", 0)}
 	if text, ok := a.take("how"); ok {
-		e.How = parsed(a, "how", text, core.ParseCrashKind)
+		e.How = parseWith(a, "how", text, core.ParseCrashKind)
 	}
 	return e
 }
@@ -386,7 +385,7 @@ func parseLink(a *args) core.Event {
 	if a.has("from") {
 		e.From, e.To = a.node("from"), a.node("to")
 	}
-	a.options(core.LinkOptionNames(), e.Link.SetOption)
+	a.setOptions(core.LinkOptionNames(), e.Link.SetOption)
 	return e
 }
 
@@ -412,12 +411,12 @@ func parseAddNodes(a *args) core.Event {
 		e.Index = core.Index(a.parseNumber("index", text))
 	}
 	e.Content, _ = a.take("content")
-	options := a.usual()
-	if a.options(core.OptionNames(), options.SetOption) > 0 {
+	options := a.defaultOptions()
+	if a.setOptions(core.OptionNames(), options.SetOption) > 0 {
 		e.Options = &options
 	}
 	if a.interaction {
-		a.upstreamNodes(e)
+		a.refuseUpstreamNodes(e)
 	}
 	return e
 }
@@ -426,10 +425,10 @@ func parseConfChange(a *args) core.Event {
 	e := core.ProposeConfChange{Node: a.node("node")}
 	e.Change.V1 = a.flag("v1")
 	if text, ok := a.take("transition"); ok {
-		e.Change.Transition = parsed(a, "transition", text, core.ParseTransition)
+		e.Change.Transition = parseWith(a, "transition", text, core.ParseTransition)
 	}
 	e.Change.Node.Addr, _ = a.take("addr")
-	e.Change.Changes = strings.Join(strings.Fields(a.optionalRest("changes")+" "+strings.Join(a.more, " ")), " ")
+	e.Change.Changes = strings.Join(strings.Fields(a.optionalRest("changes")+" "+strings.Join(a.continuation, " ")), " ")
 	if _, err := e.Change.Raft(); err != nil {
 		a.fail("changes", err)
 	}

@@ -6,10 +6,10 @@ import (
 	"strings"
 )
 
-// A link to a step of a lesson contains the step's name, so it must keep working when the
-// lesson changes. A step without a name has a number as its name. Named steps are not
-// counted, so a step that is inserted later needs a name. If a step is removed, its
-// successor gets the number that it had as its name, and the count continues from there.
+// A link to a step of a lesson contains the step's name, so it must keep working when the lesson
+// changes. A step without a name has a number as its name. Named steps are not counted, so a step that
+// is inserted later needs a name. If a step is removed, its successor is given its own old number as a
+// name, and the count continues from there.
 
 const stepNameMax = 40
 

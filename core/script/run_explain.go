@@ -7,18 +7,18 @@ import "strings"
 // events, those that only let time pass are not explained, and heartbeats get one line
 // for all of them. Outcome.Explained and the text of Run include these lines, but they
 // are ignored when outputs are compared with those in the script. The page's program has
-// no explanations here: see explain_js.go.
+// no explanations here: see run_explain_js.go.
 func (r *Runner) Explain() {
 	if !r.explains() {
-		r.printer.told, r.beatsTold = &strings.Builder{}, map[string]bool{}
+		r.printer.explained, r.heartbeatSentences = &strings.Builder{}, map[string]bool{}
 	}
 }
 
-func (r *Runner) explains() bool { return r.printer.told != nil }
+func (r *Runner) explains() bool { return r.printer.explained != nil }
 
-// tell adds to the text with sentences only.
-func (p *printer) tell(text string) {
-	if p.told != nil {
-		p.told.WriteString(text)
+// writeExplained adds text only to the output that includes explanations.
+func (p *printer) writeExplained(text string) {
+	if p.explained != nil {
+		p.explained.WriteString(text)
 	}
 }

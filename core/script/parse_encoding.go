@@ -9,8 +9,8 @@ import (
 	"unicode/utf8"
 )
 
-// Editors and spreadsheets save text in different encodings. This file reads them, and
-// writes a text back in the encoding of its file.
+// Editors and spreadsheets save text in different encodings. This file decodes them, and encodes a
+// rewritten script as its file was.
 
 // ErrBinary is returned for data that is not text.
 var ErrBinary = errors.New("binary data, not text")
@@ -22,12 +22,12 @@ const byteOrderMark = "\ufeff"
 type encoding struct {
 	utf16     bool // otherwise it is UTF-8
 	bigEndian bool // the order of the two bytes in UTF-16
-	marked    bool // the file begins with a byte order mark
+	hasBOM    bool // the file begins with a byte order mark
 }
 
-// encodingOf recognizes UTF-16 by its byte order mark or, without one, by the zero byte
-// next to a first character in ASCII.
-func encodingOf(content string) encoding {
+// detectEncoding recognises UTF-16 by its byte order mark or, without one, by the zero byte next to a first
+// character in ASCII.
+func detectEncoding(content string) encoding {
 	if len(content) < 2 {
 		return encoding{}
 	}
@@ -44,7 +44,7 @@ func encodingOf(content string) encoding {
 
 // decode returns the text of a file without its byte order mark.
 func decode(content string) (string, encoding, error) {
-	as, text := encodingOf(content), content
+	as, text := detectEncoding(content), content
 	if as.utf16 {
 		units := make([]uint16, len(content)/2)
 		for i := range units {
@@ -56,7 +56,7 @@ func decode(content string) (string, encoding, error) {
 		}
 		text = string(utf16.Decode(units))
 	}
-	text, as.marked = strings.CutPrefix(text, byteOrderMark)
+	text, as.hasBOM = strings.CutPrefix(text, byteOrderMark)
 	if strings.Contains(text, "\x00") || as.utf16 && as.encode(text) != content {
 		return "", as, ErrBinary
 	}
@@ -72,16 +72,16 @@ func checkUTF8(text string) error {
 	for i, line := range splitLines(text) {
 		for at, r := range line {
 			if r == utf8.RuneError && !strings.HasPrefix(line[at:], string(r)) {
-				return LineError{i + 1, fmt.Errorf("column %d: byte 0x%x is not UTF-8 (save the file as UTF-8)", columnOf(line, at), line[at])}
+				return LineError{i + 1, fmt.Errorf("column %d: byte 0x%x is not UTF-8 (save the file as UTF-8)", columnAt(line, at), line[at])}
 			}
 		}
 	}
 	panic("invariant: invalid UTF-8 has an invalid byte")
 }
 
-// encode is the reverse of decode.
+// encode is the inverse of decode.
 func (as encoding) encode(text string) string {
-	if as.marked {
+	if as.hasBOM {
 		text = byteOrderMark + text
 	}
 	if !as.utf16 {
@@ -126,9 +126,9 @@ func withUnixNewlines(lines []string) string {
 	return b.String()
 }
 
-// plainSpaces replaces the special spaces of web pages and word processors with usual ones,
-// and removes those without a width.
-func plainSpaces(line string) string {
+// normaliseSpaces replaces the special spaces of web pages and word processors with ASCII spaces, and
+// removes zero-width ones.
+func normaliseSpaces(line string) string {
 	return strings.Map(func(r rune) rune {
 		switch {
 		case r == '\u200b' || r == '\u2060' || r == '\ufeff':
@@ -141,17 +141,17 @@ func plainSpaces(line string) string {
 }
 
 // sameOutput compares two outputs without the spaces at the end of their lines.
-func sameOutput(a, b string) bool { return a == b || withoutTrailing(a) == withoutTrailing(b) }
+func sameOutput(a, b string) bool { return a == b || trimLineEnds(a) == trimLineEnds(b) }
 
 // endsWithOutput is like sameOutput, but b may be only the end of a.
 func endsWithOutput(a, b string) bool {
-	return strings.HasSuffix(withoutTrailing(a), withoutTrailing(b))
+	return strings.HasSuffix(trimLineEnds(a), trimLineEnds(b))
 }
 
-func withoutTrailing(output string) string {
+func trimLineEnds(output string) string {
 	var b strings.Builder
 	for line := range strings.Lines(output) {
-		b.WriteString(strings.TrimRight(plainSpaces(line), " \t\n") + "\n")
+		b.WriteString(strings.TrimRight(normaliseSpaces(line), " \t\n") + "\n")
 	}
 	return b.String()
 }

@@ -7,8 +7,8 @@ import "strings"
 // conditions that refers to one node, to the cluster, or to every node if all have the same value.
 // If the text in braces is something else, or the value is missing, it stays as it is.
 
-// fill replaces the subjects in braces with their values.
-func fill(text string, s Situation) string {
+// fillPlaceholders replaces the subjects in braces with their values.
+func fillPlaceholders(text string, s Situation) string {
 	var filled strings.Builder
 	for {
 		before, rest, open := strings.Cut(text, "{")
@@ -17,58 +17,59 @@ func fill(text string, s Situation) string {
 		if !open {
 			return filled.String()
 		}
-		o, is := parseValue(inside)
+		o, is := parsePlaceholder(inside)
 		if !closed || !is {
 			filled.WriteString("{")
 			text = rest
 			continue
 		}
-		said, found := o.said(s)
+		value, found := o.formatValue(s)
 		if !found {
-			said = "{" + inside + "}"
+			value = "{" + inside + "}"
 		}
-		filled.WriteString(said)
+		filled.WriteString(value)
 		text = after
 	}
 }
 
-// parseValue parses a subject that has a single value.
-func parseValue(text string) (operand, bool) {
-	tokens, err := tokensOf(text)
+// parsePlaceholder parses the text between braces: a subject that has a single value.
+func parsePlaceholder(text string) (operand, bool) {
+	tokens, err := tokenise(text)
 	if err != nil {
 		return operand{}, false
 	}
 	p := conditionParser{text: text, tokens: tokens}
-	o, err := p.subject()
-	return o, err == nil && o.who.choice != anyNode && p.peek().kind == endToken
+	o, err := p.parseSubject()
+	return o, err == nil && o.selector.kind != anyNode && p.peek().kind == endToken
 }
 
-// said returns a subject's value as text, or false if it has none, or differs between the nodes.
-func (o operand) said(s Situation) (text string, found bool) {
+// formatValue returns a subject's value as text. It returns false if the value is missing or differs
+// between the nodes.
+func (o operand) formatValue(s Situation) (text string, found bool) {
 	first := true
-	result := o.over(s, false, func(p place) verdict {
-		v := o.subject.of(p)
-		if v.why != "" {
-			return verdict{}
+	result := o.evalPerNode(s, false, func(p scope) result {
+		v := o.subject.read(p)
+		if v.missing != "" {
+			return result{}
 		}
 		was := text
-		text = o.subject.kind.text(v)
+		text = o.subject.kind.format(v)
 		if o.subject.kind == textKind && !v.none {
 			text = v.word // without quotes
 		}
 		same := first || text == was
 		first = false
-		return verdict{holds: same}
+		return result{holds: same}
 	})
 	return text, result.holds
 }
 
-// Named returns the subjects in the braces of a text, as conditions write them.
+// Named returns the subjects of a text's placeholders, such as {S1.term}, as conditions write them.
 func Named(text string) []string {
 	var named []string
 	for part := range strings.SplitSeq(text, "{") {
 		if inside, _, closed := strings.Cut(part, "}"); closed {
-			if o, is := parseValue(inside); is {
+			if o, is := parsePlaceholder(inside); is {
 				named = append(named, o.String())
 			}
 		}

@@ -2,17 +2,17 @@ package script
 
 import "strings"
 
-// Scripts state their outputs, so an output must never be reworded. Those in this file were,
-// between release 1 (123a927) and release 2 (ee4381f). A script may state either wording.
+// Scripts contain expected outputs, so an output must never be reworded. Those in this file differ
+// between release 1 (123a927) and release 2 (ee4381f), and a script may expect either wording.
 
-// matches reports whether a script states an output, as it is, as the command prints it, or in the wording of release 1.
-// same compares the two texts.
-func matches(stated, output string, same func(stated, output string) bool) bool {
-	return same(stated, output) || same(stated, Escaped(output)) || same(stated, inRelease1(output))
+// outputMatches reports whether an expected output equals the actual one, its escaped form, or its wording in release 1.
+// same compares two texts.
+func outputMatches(stated, output string, same func(stated, output string) bool) bool {
+	return same(stated, output) || same(stated, Escaped(output)) || same(stated, toRelease1Wording(output))
 }
 
-// release1Words turns today's words into those of release 1.
-var release1Words = strings.NewReplacer(
+// release1Replacer converts the current wording into that of release 1.
+var release1Replacer = strings.NewReplacer(
 	" (no effect: synchronous writes take no time here)\n", "\n",
 	" in doubt: the leader dropped the proposal", " in doubt: it was lost on its way to the leader",
 	" in doubt: a node that knew no leader dropped it on the way", " in doubt: it was lost on its way to the leader",
@@ -21,8 +21,8 @@ var release1Words = strings.NewReplacer(
 
 const readDropped = " refused: raft knows no leader and silently dropped the read"
 
-// inRelease1 returns an output as release 1 printed it.
-func inRelease1(output string) string {
+// toRelease1Wording returns an output as release 1 printed it.
+func toRelease1Wording(output string) string {
 	var lines []string
 	for line := range strings.Lines(output) {
 		// Release 1 refused such a read without asking raft, so raft logged nothing.
@@ -36,5 +36,5 @@ func inRelease1(output string) string {
 			lines = append(lines, line)
 		}
 	}
-	return release1Words.Replace(strings.Join(lines, ""))
+	return release1Replacer.Replace(strings.Join(lines, ""))
 }

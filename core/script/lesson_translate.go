@@ -14,17 +14,17 @@ import (
 //	say One node waits.
 //	= Ein Knoten wartet.
 
-// means starts a line with a translation.
-const means = "= "
+// translationPrefix starts a line with a translation.
+const translationPrefix = "= "
 
-// original is a text of a lesson, as one line.
-type original struct {
+// sourceText is a text of a lesson that needs a translation, as one line.
+type sourceText struct {
 	kind string // title, section, see, say or ask; - or + for an answer
 	text string
 	line int // the line of its command in the lesson
 }
 
-func (o original) String() string { return o.kind + " " + o.text }
+func (o sourceText) String() string { return o.kind + " " + o.text }
 
 // Translate returns the translation of each text of a lesson: titles, sections, sources,
 // paragraphs, questions and answers. Its errors name the first line that doesn't match
@@ -32,18 +32,18 @@ func (o original) String() string { return o.kind + " " + o.text }
 // translation with different numbers or node names, or a second translation of the same
 // text that differs from the first.
 func Translate(lesson *File, words string) (map[string]string, error) {
-	texts := originals(lesson)
+	texts := sourceTexts(lesson)
 	said, saidAt := map[string]string{}, map[string]int{}
-	var open *original // the text whose translation comes next
+	var open *sourceText // the text whose translation comes next
 	for i, line := range strings.Split(strings.TrimPrefix(words, byteOrderMark), "\n") {
 		n := i + 1
 		line = strings.TrimSpace(line)
-		translated, is := strings.CutPrefix(line, strings.TrimSpace(means))
+		translated, is := strings.CutPrefix(line, strings.TrimSpace(translationPrefix))
 		translated = strings.TrimSpace(translated)
 		switch {
 		case line == "" || strings.HasPrefix(line, "#"):
 		case !is && open != nil:
-			return nil, fmt.Errorf("line %d: want %q and what stands for %q, got %q", n, means, open, line)
+			return nil, fmt.Errorf("line %d: want %q and what stands for %q, got %q", n, translationPrefix, open, line)
 		case !is && len(texts) == 0:
 			return nil, fmt.Errorf("line %d: %q stands in no line of the lesson", n, line)
 		case !is && line != texts[0].String():
@@ -54,8 +54,8 @@ func Translate(lesson *File, words string) (map[string]string, error) {
 			return nil, fmt.Errorf("line %d: %q stands for nothing", n, line)
 		case translated == "":
 			return nil, fmt.Errorf("line %d: nothing stands for %q", n, open)
-		case !slices.Equal(values(open.text), values(translated)):
-			return nil, fmt.Errorf("line %d: the nodes and numbers %v of %q became %v in %q", n, values(open.text), open.text, values(translated), translated)
+		case !slices.Equal(nodesAndNumbers(open.text), nodesAndNumbers(translated)):
+			return nil, fmt.Errorf("line %d: the nodes and numbers %v of %q became %v in %q", n, nodesAndNumbers(open.text), open.text, nodesAndNumbers(translated), translated)
 		case saidAt[open.text] > 0 && said[open.text] != translated:
 			return nil, fmt.Errorf("line %d: %q is %q here, and %q on line %d", n, open.text, translated, said[open.text], saidAt[open.text])
 		default:
@@ -71,22 +71,22 @@ func Translate(lesson *File, words string) (map[string]string, error) {
 	return said, nil
 }
 
-// Words returns a form for translators: all texts of a lesson in the format that
-// Translate reads, with empty translations.
+// Words returns a template for translators: all texts of a lesson in the format that Translate reads,
+// with empty translations.
 func Words(lesson *File) string {
 	var form strings.Builder
 	form.WriteString("# What the lesson says, text by text. Write behind each = what stands for the line above it.\n")
-	for _, o := range originals(lesson) {
-		fmt.Fprintf(&form, "\n%v\n%s\n", o, means)
+	for _, o := range sourceTexts(lesson) {
+		fmt.Fprintf(&form, "\n%v\n%s\n", o, translationPrefix)
 	}
 	return form.String()
 }
 
-// originals returns the texts of a lesson, in order.
-func originals(lesson *File) []original {
-	var list []original
+// sourceTexts returns the texts of a lesson, in order.
+func sourceTexts(lesson *File) []sourceText {
+	var list []sourceText
 	for _, c := range lesson.Commands {
-		add := func(kind, text string) { list = append(list, original{kind, text, c.Line}) }
+		add := func(kind, text string) { list = append(list, sourceText{kind, text, c.Line}) }
 		switch a := c.Action.(type) {
 		case Title:
 			add("title", a.Text)
@@ -114,9 +114,9 @@ func originals(lesson *File) []original {
 	return list
 }
 
-// values returns the node names (S1) and other numbers in a text, with the letters before
+// nodesAndNumbers returns the node names (S1) and other numbers in a text, with the letters before
 // them, sorted and without duplicates.
-func values(text string) []string {
+func nodesAndNumbers(text string) []string {
 	const letters, digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz", "0123456789"
 	words := strings.FieldsFunc(text, func(r rune) bool { return !strings.ContainsRune(letters+digits, r) })
 	for i, word := range words {

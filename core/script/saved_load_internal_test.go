@@ -25,7 +25,7 @@ func TestLoaderStopsAtItsLimits(t *testing.T) {
 			_, err := row.loader.load("config seed=1\nadd-nodes 1 voters=(1)\n" + row.lines)
 			require.ErrorIs(t, err, core.ErrLimit)
 			require.ErrorContains(t, err, row.want)
-			require.True(t, row.loader.costly)
+			require.True(t, row.loader.overLimit)
 		})
 	}
 }

@@ -1,6 +1,6 @@
 package script
 
-// Result is the result of running a script.
+// Result holds the outputs of a whole script, and how they differ from the expected ones.
 type Result struct {
 	// Text is the script with the actual outputs of its commands, and with the
 	// explanations if Runner.Explain was called. It has Unix newlines, and arguments
@@ -9,7 +9,7 @@ type Result struct {
 	// Content is the same with the commands as they were written, in the encoding and with
 	// the line ends of the file.
 	Content string
-	// Differences lists the commands that didn't do what the script says.
+	// Differences lists the commands whose output or error is not what the script expects.
 	Differences []Difference
 }
 
@@ -54,7 +54,7 @@ func (r *Runner) Run() Result {
 	for len(outputs) < len(r.file.Commands) {
 		outputs = append(outputs, "") // Watch ended the script
 	}
-	result.Text = withUnixNewlines(splitLines(r.file.quoted().WithOutputs(outputs)))
+	result.Text = withUnixNewlines(splitLines(r.file.withQuotedControls().WithOutputs(outputs)))
 	result.Content = r.file.encoding.encode(r.file.WithOutputs(outputs))
 	return result
 }

@@ -10,14 +10,11 @@ import (
 	"glassraft/core"
 )
 
-// These methods read the different kinds of arguments: nodes, options, messages
-// and so on.
-
 // node reads a node: 1, S1, s1 or leader.
 func (a *args) node(what string) core.NodeID { return a.parseNode(what, a.word(what)) }
 
 func (a *args) parseNode(what, text string) core.NodeID {
-	if text == choices[leaderNode] && !a.interaction && !a.literal {
+	if text == selectorWords[leaderNode] && !a.interaction && !a.literal {
 		a.ofLeader = true
 		return cmp.Or(a.leader, core.NodesMax)
 	}
@@ -31,28 +28,30 @@ func (a *args) parseNode(what, text string) core.NodeID {
 	return core.NodeID(a.parseNumber(what, text))
 }
 
-func (a *args) namedNode(name string) core.NodeID { return a.parseNode(name, a.first(name)) }
+func (a *args) namedNode(name string) core.NodeID { return a.parseNode(name, a.firstValue(name)) }
 
-func (a *args) namedInt(name string) int { return a.int(name, a.parseNumber(name, a.first(name))) }
+func (a *args) namedInt(name string) int {
+	return a.toInt(name, a.parseNumber(name, a.firstValue(name)))
+}
 
-// first reads a required argument. If it was given several times, the first value
+// firstValue reads a required argument. If it was given several times, the first value
 // counts, as in etcd/raft's driver.
-func (a *args) first(name string) string {
+func (a *args) firstValue(name string) string {
 	values := a.named[name]
 	delete(a.named, name)
 	if len(values) == 0 {
 		a.fail(name, fmt.Errorf("%s is missing", name))
 		return ""
 	}
-	return a.plain(name, values[0])
+	return a.unquote(name, values[0])
 }
 
-func (a *args) optionalInt(name string, otherwise int) int {
+func (a *args) optionalInt(name string, byDefault int) int {
 	text, ok := a.take(name)
 	if !ok {
-		return otherwise
+		return byDefault
 	}
-	return a.int(name, a.parseNumber(name, text))
+	return a.toInt(name, a.parseNumber(name, text))
 }
 
 func (a *args) flag(name string) bool {
@@ -63,40 +62,40 @@ func (a *args) flag(name string) bool {
 	return text == "true"
 }
 
-// usual returns the options that nodes have unless the command sets them.
-func (a *args) usual() core.Options {
+// defaultOptions returns the options that nodes have unless the command sets them.
+func (a *args) defaultOptions() core.Options {
 	if a.interaction {
 		return InteractionConfig().Options
 	}
 	return core.BaseConfig().Options
 }
 
-// options sets the options that are given, and returns their number.
-func (a *args) options(names []string, set func(name, value string) error) int {
+// setOptions sets the options that are given, and returns their number.
+func (a *args) setOptions(names []string, set func(name, value string) error) int {
 	given := 0
 	for _, name := range names {
 		if value, ok := a.take(name); ok {
 			given++
-			a.option(name, value, set)
+			a.setOption(name, value, set)
 		}
 	}
 	return given
 }
 
-func (a *args) option(name, value string, set func(name, value string) error) {
+func (a *args) setOption(name, value string, set func(name, value string) error) {
 	err := set(name, value)
 	if err == nil {
 		return
 	}
 	if a.interaction {
-		if so, isBool := strconv.ParseBool(value); isBool == nil && set(name, strconv.FormatBool(so)) == nil {
+		if flag, notBool := strconv.ParseBool(value); notBool == nil && set(name, strconv.FormatBool(flag)) == nil {
 			return
 		}
 		if name == readOnly {
 			a.refuse(fmt.Sprintf("invalid read-only option %q", value))
 		}
 	}
-	a.fail(name, near(err, name, value, enumerations[name]))
+	a.fail(name, withSuggestion(err, name, value, enumerations[name]))
 }
 
 func (a *args) namedTime(name string) core.Time {
@@ -112,8 +111,8 @@ func (a *args) namedTime(name string) core.Time {
 	return core.Time(n)
 }
 
-func (a *args) share(what string) core.Permille {
-	return parsed(a, what, a.word(what), core.ParsePermille)
+func (a *args) percentage(what string) core.Permille {
+	return parseWith(a, what, a.word(what), core.ParsePermille)
 }
 
 const wordHang = "hang"
@@ -124,13 +123,13 @@ func (a *args) diskSpeed(what string) core.Permille {
 	if text == wordHang {
 		return core.Hangs
 	}
-	return parsed(a, what, text, core.ParsePermille)
+	return parseWith(a, what, text, core.ParsePermille)
 }
 
 const wordNow = "now"
 
-// now reads the optional last word "now", which means that no time passes.
-func (a *args) now() bool {
+// takeNow reads the optional last word "now", which means that no time passes.
+func (a *args) takeNow() bool {
 	last := len(a.words) - 1
 	if last < 0 || a.words[last] != wordNow {
 		return false
@@ -152,25 +151,25 @@ func (a *args) client() core.ClientID {
 func (a *args) nodes(name string) []core.NodeID {
 	var ids []core.NodeID
 	for _, text := range a.named[name] {
-		ids = append(ids, a.list(name, text)...)
+		ids = append(ids, a.nodeList(name, text)...)
 	}
 	delete(a.named, name)
 	return ids
 }
 
-// list reads (1,2,3).
-func (a *args) list(name, text string) []core.NodeID {
+// nodeList reads (1,2,3).
+func (a *args) nodeList(name, text string) []core.NodeID {
 	inner, open := strings.CutPrefix(text, "(")
 	inner, closed := strings.CutSuffix(inner, ")")
 	if open != closed {
 		a.fail(name, fmt.Errorf("%s %q (legal: a list like (1,2,3))", name, text))
 		return nil
 	}
-	return a.ids(name, inner)
+	return a.commaSeparatedNodes(name, inner)
 }
 
-// ids reads 1,2,3.
-func (a *args) ids(name, text string) []core.NodeID {
+// commaSeparatedNodes reads 1,2,3.
+func (a *args) commaSeparatedNodes(name, text string) []core.NodeID {
 	var ids []core.NodeID
 	for part := range strings.SplitSeq(text, ",") {
 		part = strings.TrimSpace(part)
@@ -182,22 +181,22 @@ func (a *args) ids(name, text string) []core.NodeID {
 	return ids
 }
 
-// restNodes reads all remaining words as nodes. There must be at least that many,
-// except in etcd/raft's scripts, which may always omit them.
-func (a *args) restNodes(least int) []core.NodeID {
-	if len(a.words) > nodesNamedMax {
+// restNodes reads all remaining words as nodes. It requires atLeast nodes, except in etcd/raft's
+// scripts, which may always omit them.
+func (a *args) restNodes(atLeast int) []core.NodeID {
+	if len(a.words) > nodesPerCommandMax {
 		a.fail("node", errTooManyNodes(len(a.words)))
 	}
 	if a.interaction {
-		least = 0
+		atLeast = 0
 	}
 	var ids []core.NodeID
-	for a.ok() && (a.has("node") || len(ids) < least) {
+	for a.ok() && (a.has("node") || len(ids) < atLeast) {
 		ids = append(ids, a.node("node"))
 	}
 	return ids
 }
 
 func (a *args) message() core.MsgID {
-	return parsed(a, "message", a.word("message"), core.ParseMsgID)
+	return parseWith(a, "message", a.word("message"), core.ParseMsgID)
 }

@@ -11,28 +11,27 @@ import (
 	"glassraft/core"
 )
 
-// LineBytesMax is the longest line: a request of the maximum size in which every byte
-// is escaped (\x00), and the words before it.
+// LineBytesMax is the maximum length of a line: a request of the maximum size in which every byte is
+// escaped (\x00), and the words before it.
 const LineBytesMax = 4*core.RequestBytesMax + 64
 
-// ParseCommand parses one command: a line, and the further lines that belong to it. Its
-// errors name the offending word and what is legal there. If an error is about one
-// argument, it wraps a core.ArgumentError.
-func ParseCommand(text string) (Action, error) { return parser{}.lines(text) }
+// ParseCommand parses one command: a line and its continuation lines. Its errors name the offending
+// word and what is legal there. If an error is about one argument, it wraps a core.ArgumentError.
+func ParseCommand(text string) (Action, error) { return parser{}.parseText(text) }
 
-// lines parses one command, as ParseCommand does.
-func (p parser) lines(text string) (Action, error) {
+// parseText parses one command, as ParseCommand does.
+func (p parser) parseText(text string) (Action, error) {
 	lines := strings.Split(text, "\n")
-	verb, err := verbOf(lines[0])
+	verb, err := lookUpVerb(lines[0])
 	if err != nil {
 		return nil, err
 	}
 	for _, line := range lines[1:] {
-		if !verb.more.takes(line) {
-			return nil, fmt.Errorf("%s: unexpected line %q", verb.Name, clipped(line))
+		if !verb.continuation.accepts(line) {
+			return nil, fmt.Errorf("%s: unexpected line %q", verb.Name, clipForError(line))
 		}
 	}
-	return p.command(verb, lines[0], lines[1:])
+	return p.parseCommand(verb, lines[0], lines[1:])
 }
 
 // NewAction returns the command for a verb with separate arguments. The arguments have
@@ -40,14 +39,14 @@ func (p parser) lines(text string) (Action, error) {
 // values are written as in a script, but without quotes. A blank value counts as
 // omitted. An error about one argument is a core.ArgumentError.
 func NewAction(verb string, arguments map[string]string) (Action, error) {
-	v, err := verbOf(verb)
+	v, err := lookUpVerb(verb)
 	if err != nil {
 		return nil, err
 	}
 	a := &args{verb: v, named: map[string][]string{}, literal: true}
 	for _, name := range slices.Sorted(maps.Keys(arguments)) {
 		if text := strings.TrimSpace(arguments[name]); text != "" {
-			a.given = append(a.given, given{name, text})
+			a.allWords = append(a.allWords, argWord{name, text})
 			a.named[name] = []string{text}
 		}
 	}
@@ -60,18 +59,18 @@ func NewAction(verb string, arguments map[string]string) (Action, error) {
 
 // ParseLine parses a line that is a single event. Its errors are those of ParseCommand.
 func ParseLine(line string) (core.Event, error) {
-	verb, err := verbOf(line)
+	verb, err := lookUpVerb(line)
 	if err != nil {
 		return nil, err
 	}
-	action, err := parser{}.command(verb, line, nil)
+	action, err := parser{}.parseCommand(verb, line, nil)
 	if err != nil {
 		return nil, err
 	}
 	if do, ok := action.(Do); ok {
 		return do.Event, nil
 	}
-	return nil, fmt.Errorf("%q is not one event", clipped(line))
+	return nil, fmt.Errorf("%q is not one event", clipForError(line))
 }
 
 // parser parses commands.
@@ -79,12 +78,12 @@ type parser struct {
 	// interaction selects the rules of etcd/raft's scripts: proposals are single words
 	// and never quoted, and options have the defaults of etcd/raft's tests.
 	interaction bool
-	leader      core.NodeID // whom the word leader means; 0: nobody knows yet, see OfLeader
+	leader      core.NodeID // the node that the word leader stands for; 0 until the command runs, see OfLeader
 }
 
-// verbOf returns the verb at the beginning of a line.
-func verbOf(line string) (Verb, error) {
-	if err := tooLongIf(len(line)); err != nil {
+// lookUpVerb returns the verb at the beginning of a line.
+func lookUpVerb(line string) (Verb, error) {
+	if err := checkLineLength(len(line)); err != nil {
 		return Verb{}, err
 	}
 	name, _ := firstWord(line)
@@ -96,17 +95,16 @@ func verbOf(line string) (Verb, error) {
 	case name == configVerb || name == versionVerb:
 		return Verb{}, fmt.Errorf("%q stands in a file only, before the first command", name)
 	case name == "-" || name == "+" || name == "*" || unicode.IsUpper(first):
-		return Verb{}, fmt.Errorf("unknown verb %q (a line that goes on with a say, or answers an ask, begins with a space, and follows without an empty line)", clipped(name))
+		return Verb{}, fmt.Errorf("unknown verb %q (a line that goes on with a say, or answers an ask, begins with a space, and follows without an empty line)", clipForError(name))
 	}
-	return Verb{}, fmt.Errorf("unknown verb %s", unknown(name, append(verbNames(), configVerb, versionVerb)))
+	return Verb{}, fmt.Errorf("unknown verb %s", describeUnknown(name, append(verbNames(), configVerb, versionVerb)))
 }
 
-// command parses a line that starts with a verb, and the further lines that belong to
-// it.
-func (p parser) command(verb Verb, line string, more []string) (Action, error) {
+// parseCommand parses a line that starts with a verb, and its continuation lines.
+func (p parser) parseCommand(verb Verb, line string, more []string) (Action, error) {
 	_, rest := firstWord(line)
 	a := p.newArgs(verb, rest)
-	a.more = more
+	a.continuation = more
 	action := verb.parse(a)
 	if a.refused != nil {
 		return Answer{Command: strings.Join(append([]string{line}, more...), "\n"), Text: *a.refused, Refused: true}, nil

@@ -22,8 +22,8 @@ func TestDistance(t *testing.T) {
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
-			require.Equal(t, row.want, distance(row.a, row.b))
-			require.Equal(t, row.want, distance(row.b, row.a))
+			require.Equal(t, row.want, editDistance(row.a, row.b))
+			require.Equal(t, row.want, editDistance(row.b, row.a))
 		})
 	}
 }

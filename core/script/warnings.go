@@ -16,10 +16,8 @@ type Note struct {
 	Text string
 }
 
-// Notes returns warnings about conditions that check nothing, or less than they seem to (see
-// Condition.Fixed), about a break that can never have an effect, about step names that no link
-// can lead to, about typographic quotes in a request, and about a first line that seems to be
-// missing.
+// Notes returns warnings about constant conditions (see Condition.Fixed), a break that can have no
+// effect, duplicate step names, typographic quotes in a request, and a missing version line.
 func (f *File) Notes() []Note {
 	var notes []Note
 	if text := f.Config.Options.IdleBreak(); text != "" {
@@ -30,7 +28,7 @@ func (f *File) Notes() []Note {
 		notes = append(notes, Note{line + 1, text})
 	}
 	stated := func(c Command) bool { return c.Expected != nil } // as always in etcd/raft's scripts
-	if f.Interaction && f.hasOurVerbs() && !slices.ContainsFunc(f.Commands, stated) {
+	if f.Interaction && f.hasGlassraftVerbs() && !slices.ContainsFunc(f.Commands, stated) {
 		notes = append(notes, Note{1, WithoutVersion})
 	}
 	names, step := f.StepNames(), 0
@@ -38,11 +36,11 @@ func (f *File) Notes() []Note {
 	for i := range f.Commands {
 		action := f.Commands[i].Action
 		if a, is := action.(OfLeader); is {
-			action, _ = parser{leader: 1}.lines(a.Command) // any node does here
+			action, _ = parser{leader: 1}.parseText(a.Command) // any node will do here
 		}
 		if do, is := action.(Do); is && !f.Interaction {
 			p, _ := do.Event.(core.Propose)
-			if at := strings.IndexAny(p.Request, typographic['"']); at >= 0 && !strings.Contains(p.Request, `"`) {
+			if at := strings.IndexAny(p.Request, lookalikes['"']); at >= 0 && !strings.Contains(p.Request, `"`) {
 				quote, _ := utf8.DecodeRuneInString(p.Request[at:])
 				notes = append(notes, Note{f.Commands[i].Line, fmt.Sprintf("%c (U+%04X) is a part of the request (a quote is a plain \")", quote, quote)})
 			}
@@ -63,8 +61,7 @@ func (f *File) Notes() []Note {
 	return notes
 }
 
-// States reports whether the script states anything that a run can contradict: an output or a
-// condition.
+// States reports whether the script has an assertion: an expected output or a condition.
 func (f *File) States() bool {
 	return slices.ContainsFunc(f.Commands, func(c Command) bool {
 		return c.Expected != nil || slices.ContainsFunc(c.conditions(), Condition.Stated)
@@ -88,8 +85,8 @@ func (c *Command) conditions() []Condition {
 	return nil
 }
 
-// Unasked returns the current violations, unless a condition in the script asks about
-// violations.
+// Unasked returns the current safety violations, which the script would miss. It returns nil if one of
+// the script's conditions checks for violations.
 func (r *Runner) Unasked() []check.Violation {
 	for i := range r.file.Commands {
 		for _, c := range r.file.Commands[i].conditions() {

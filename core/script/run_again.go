@@ -8,10 +8,10 @@ import (
 	"glassraft/core/history"
 )
 
-// again repeats the events of the current run from the beginning, on a branch
-// where every driver keeps its contract. It skips events that are impossible
-// there; most of them deliver messages that only the broken driver sent.
-func (r *Runner) again() error {
+// replayWithoutBreaks replays the events of the current run from the beginning, on a branch where every
+// driver keeps its contract. It skips events that are impossible there; most of them deliver messages
+// that only the broken driver sent.
+func (r *Runner) replayWithoutBreaks() error {
 	if !slices.ContainsFunc(r.cluster().Nodes(), func(n *core.Node) bool { return n.Options().Breaks != 0 }) {
 		return fmt.Errorf("%w: no driver here breaks its contract", core.ErrNothingNew)
 	}
@@ -20,23 +20,23 @@ func (r *Runner) again() error {
 		return err
 	}
 	defer func(muted bool) { r.muted = muted }(r.muted)
-	r.muted = true // they have already been printed once
-	if err := r.event(core.Mend{}); err != nil {
+	r.muted = true // the events have already been printed
+	if err := r.doEvent(core.Mend{}); err != nil {
 		return err
 	}
-	passed := 0
+	skipped := 0
 	for _, e := range events {
-		err := r.event(e)
+		err := r.doEvent(e)
 		if err != nil && (r.stopped != nil || r.history.Len() >= history.EventsMax) {
 			return err
 		}
 		if err != nil {
-			passed++
+			skipped++
 		}
 	}
 	text := fmt.Sprintf("The same %d events, with a driver that keeps its contract.", len(events))
-	if passed > 0 {
-		text += fmt.Sprintf(" %d of them could not happen in this run, and were passed over.", passed)
+	if skipped > 0 {
+		text += fmt.Sprintf(" %d of them could not happen in this run, and were passed over.", skipped)
 	}
 	r.printer.write(text + "\n")
 	return nil

@@ -47,24 +47,24 @@ const (
 	lineDeliver // varint: the difference to the last delivered number of this sender
 	lineAppend
 	lineApply
-	linePrint    // the four bytes of a fingerprint
-	lineKindBits = 3
-	lineNodeMax  = 1<<(8-lineKindBits) - 1
-	lineKindMask = 1<<lineKindBits - 1
+	lineFingerprint // the four bytes of a fingerprint
+	lineKindBits    = 3
+	lineNodeMax     = 1<<(8-lineKindBits) - 1
+	lineKindMask    = 1<<lineKindBits - 1
 )
 
 // SaveShort saves a history in fewer bytes than Save. LoadShort reads them.
 func SaveShort(h *history.History) []byte {
-	text := appendBegin(nil, h.Config())
+	text := appendHeader(nil, h.Config())
 	for id := history.Start + 1; int(id) <= h.Len(); id++ {
 		text = appendEvent(text, h, id)
 	}
-	text = appendPlace(text, h, history.EventID(h.Len()), h.At())
+	text = appendSeek(text, h, history.EventID(h.Len()), h.At())
 
 	out := bytes.NewBuffer(binary.BigEndian.AppendUint32(nil, crc32.ChecksumIEEE(text)))
 	w, err := flate.NewWriter(out, flate.BestCompression)
 	mustWrite(err)
-	_, err = w.Write(shortened(string(text)))
+	_, err = w.Write(encodeShort(string(text)))
 	mustWrite(err)
 	mustWrite(w.Close())
 	return out.Bytes()
@@ -86,7 +86,7 @@ func LoadShort(saved []byte, newObserver func() core.Observer) (*history.History
 	case len(short) > shortBytesMax:
 		return nil, fmt.Errorf("%w: more than %d bytes", ErrCostly, shortBytesMax)
 	}
-	text, err := lengthened(short)
+	text, err := decodeShort(short)
 	if err != nil {
 		return nil, err
 	}
@@ -95,14 +95,14 @@ func LoadShort(saved []byte, newObserver func() core.Observer) (*history.History
 	}
 	l := loader{newObserver: newObserver, workMax: shortWorkMax, replayMax: shortReplayMax, eventsMax: shortBytesMax}
 	h, err := l.load(text)
-	if l.costly {
+	if l.overLimit {
 		return nil, fmt.Errorf("%w: %w", ErrCostly, err)
 	}
 	return h, err
 }
 
-// shortened converts the lines of a script into their short form.
-func shortened(text string) []byte {
+// encodeShort converts the lines of a saved history into their short form.
+func encodeShort(text string) []byte {
 	var out []byte
 	last := map[core.NodeID]uint32{}
 	for line := range strings.Lines(text) {
@@ -114,35 +114,35 @@ func shortened(text string) []byte {
 // appendShort appends a line. last holds the number of the last delivered message
 // of each sender.
 func appendShort(out []byte, line string, last map[core.NodeID]uint32) []byte {
-	if text, is := strings.CutPrefix(line, printWord+" "); is {
+	if text, is := strings.CutPrefix(line, fingerprintKeyword+" "); is {
 		print, err := strconv.ParseUint(text, 16, 32)
 		mustWrite(err)
-		return binary.BigEndian.AppendUint32(append(out, linePrint), uint32(print))
+		return binary.BigEndian.AppendUint32(append(out, lineFingerprint), uint32(print))
 	}
 	e, err := ParseLine(line)
 	// Lines that the short form cannot reproduce exactly stay as text.
 	if err == nil && e.String() == line {
 		switch e := e.(type) {
 		case core.Tick:
-			if fits(e.Node) && e.Count > 0 {
+			if fitsInLineByte(e.Node) && e.Count > 0 {
 				return binary.AppendUvarint(append(out, lineByte(lineTick, e.Node)), uint64(e.Count))
 			}
 		case core.Deliver:
-			if id := e.Msg; fits(id.From) && id.Copy == 0 && !e.Now {
+			if id := e.Msg; fitsInLineByte(id.From) && id.Copy == 0 && !e.Now {
 				step := int64(id.Seq) - int64(last[id.From])
 				last[id.From] = id.Seq
 				return binary.AppendVarint(append(out, lineByte(lineDeliver, id.From)), step)
 			}
 		case core.Ready:
-			if fits(e.Node) {
+			if fitsInLineByte(e.Node) {
 				return append(out, lineByte(lineReady, e.Node))
 			}
 		case core.AppendThread:
-			if fits(e.Node) && !e.Now {
+			if fitsInLineByte(e.Node) && !e.Now {
 				return append(out, lineByte(lineAppend, e.Node))
 			}
 		case core.ApplyThread:
-			if fits(e.Node) && !e.Now {
+			if fitsInLineByte(e.Node) && !e.Now {
 				return append(out, lineByte(lineApply, e.Node))
 			}
 		}
@@ -150,12 +150,12 @@ func appendShort(out []byte, line string, last map[core.NodeID]uint32) []byte {
 	return append(append(append(out, lineText), line...), '\n')
 }
 
-func fits(id core.NodeID) bool { return id <= lineNodeMax }
+func fitsInLineByte(id core.NodeID) bool { return id <= lineNodeMax }
 
 func lineByte(kind byte, id core.NodeID) byte { return kind | byte(id)<<lineKindBits }
 
-// lengthened is the inverse of shortened.
-func lengthened(short []byte) (string, error) {
+// decodeShort is the inverse of encodeShort.
+func decodeShort(short []byte) (string, error) {
 	var text strings.Builder
 	last := map[core.NodeID]uint32{}
 	for len(short) > 0 {
@@ -172,11 +172,11 @@ func lengthened(short []byte) (string, error) {
 			text.Write(short[:end])
 			short = short[end:]
 			continue
-		case linePrint:
+		case lineFingerprint:
 			if len(short) < 4 {
 				return "", fmt.Errorf("%w: a fingerprint without its end", ErrDamaged)
 			}
-			fmt.Fprintf(&text, "%s %08x\n", printWord, binary.BigEndian.Uint32(short))
+			fmt.Fprintf(&text, "%s %08x\n", fingerprintKeyword, binary.BigEndian.Uint32(short))
 			short = short[4:]
 			continue
 		case lineTick:

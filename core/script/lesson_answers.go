@@ -2,16 +2,16 @@ package script
 
 import "fmt"
 
-// judge checks the answers to a question at the end of its step: before the next text
+// checkQuestion checks the answers to a question at the end of its step: before the next text
 // or question, or at the end of the script.
-func (r *Runner) judge() error {
+func (r *Runner) checkQuestion() error {
 	if next := r.Next(); next != nil && !Speaks(next.Action) {
 		return nil
 	}
 	for i := r.next - 1; i >= 0; i-- {
 		command := r.file.Commands[i]
 		if ask, is := command.Action.(Ask); is {
-			return r.judgeAnswers(command.Line, ask)
+			return r.checkAnswers(command.Line, ask)
 		}
 		if Speaks(command.Action) {
 			return nil
@@ -20,11 +20,11 @@ func (r *Runner) judge() error {
 	return nil
 }
 
-func (r *Runner) judgeAnswers(line int, ask Ask) error {
+func (r *Runner) checkAnswers(line int, ask Ask) error {
 	// The error is reported for the last command of the step, so it names the
 	// question's line.
 	wrong := func(format string, a ...any) error {
-		return fmt.Errorf("%w: the question in line %d, %q: %s", ErrExpectation, line, clipped(ask.Question), fmt.Sprintf(format, a...))
+		return fmt.Errorf("%w: the question in line %d, %q: %s", ErrExpectation, line, clipForError(ask.Question), fmt.Sprintf(format, a...))
 	}
 	for _, c := range ask.Choices {
 		if !c.So.Stated() {

@@ -15,20 +15,20 @@ import (
 // are zero.
 type args struct {
 	parser
-	verb     Verb
-	given    []given             // all words, in order
-	words    []string            // unread words without a name
-	named    map[string][]string // named arguments: written name=value, or passed to NewAction
-	literal  bool                // the named values are plain text, without quotes
-	text     string              // free text, which is not split into words
-	more     []string            // the lines after the first
-	ofLeader bool                // one of the nodes is "leader"
-	failure  error
-	refused  *string // what etcd/raft's driver prints instead of executing the command
+	verb         Verb
+	allWords     []argWord           // all words, in order
+	words        []string            // unread words without a name
+	named        map[string][]string // named arguments: written name=value, or passed to NewAction
+	literal      bool                // the named values are plain text, without quotes
+	text         string              // free text, which is not split into words
+	continuation []string            // the continuation lines
+	ofLeader     bool                // one of the nodes is "leader"
+	err          error
+	refused      *string // what etcd/raft's driver prints instead of executing the command
 }
 
-// given is one word of a command.
-type given struct {
+// argWord is one word of a command: a value, or name=value.
+type argWord struct {
 	name  string // empty if it has no name
 	value string
 }
@@ -43,22 +43,22 @@ func (p parser) newArgs(verb Verb, rest string) *args {
 		a.words, a.text = []string{node}, text
 		return a
 	}
-	read, lenient := driverReads[verb.Name]
+	read, lenient := upstreamArity[verb.Name]
 	lenient = lenient && p.interaction
 	for _, word := range splitWords(a.text) {
 		name, value, isNamed := strings.Cut(word, "=")
 		if !isNamed {
 			a.words = append(a.words, word)
-			a.given = append(a.given, given{value: word})
+			a.allWords = append(a.allWords, argWord{value: word})
 			continue
 		}
-		a.given = append(a.given, given{name, value})
+		a.allWords = append(a.allWords, argWord{name, value})
 		known := slices.Contains(verb.named, name)
 		switch {
 		case !known && lenient:
 			continue
 		case !known:
-			a.fail(name, notTaken(verb, name, word))
+			a.fail(name, unknownArgumentError(verb, name, word))
 		case len(a.named[name]) > 0 && !lenient && name != verb.repeated:
 			a.fail(name, fmt.Errorf("argument %q given twice", name))
 		}
@@ -74,13 +74,13 @@ func (p parser) newArgs(verb Verb, rest string) *args {
 	return a
 }
 
-// notTaken returns the error for an argument that the verb doesn't have. word is
-// the whole word in which name was found.
-func notTaken(verb Verb, name, word string) error {
+// unknownArgumentError returns the error for an argument that the verb doesn't take. word is the whole
+// word in which name was found.
+func unknownArgumentError(verb Verb, name, word string) error {
 	if len(verb.named) == 0 {
 		return fmt.Errorf("unexpected %q", word)
 	}
-	return fmt.Errorf("unknown argument %s", unknown(name, verb.named))
+	return fmt.Errorf("unknown argument %s", describeUnknown(name, verb.named))
 }
 
 // firstWord splits a line after its first word.
@@ -121,10 +121,10 @@ func splitWords(text string) []string {
 	return words
 }
 
-// fail records the first error, which is about an argument.
+// fail records an error about an argument, unless there is an earlier one.
 func (a *args) fail(argument string, err error) {
 	if a.ok() {
-		a.failure = core.ArgumentError{Argument: argument, Err: err}
+		a.err = core.ArgumentError{Argument: argument, Err: err}
 	}
 }
 
@@ -136,22 +136,22 @@ func (a *args) refuse(text string) {
 }
 
 // ok reports whether there was no error so far.
-func (a *args) ok() bool { return a.failure == nil && a.refused == nil }
+func (a *args) ok() bool { return a.err == nil && a.refused == nil }
 
 // finish returns the first error, or an error about an argument that was not
 // read.
 func (a *args) finish() error {
 	switch {
-	case a.failure != nil:
-		return a.failure
+	case a.err != nil:
+		return a.err
 	case len(a.words) > 0:
 		return fmt.Errorf("unexpected %q", a.words[0])
 	case a.text != "":
 		return fmt.Errorf("unexpected %q", a.text)
 	case a.literal && len(a.named) > 0:
 		name := slices.Min(slices.Collect(maps.Keys(a.named)))
-		a.fail(name, notTaken(a.verb, name, name))
-		return a.failure
+		a.fail(name, unknownArgumentError(a.verb, name, name))
+		return a.err
 	}
 	return nil
 }
@@ -172,11 +172,11 @@ func (a *args) word(what string) string {
 	return w
 }
 
-// oneOf reads a word that must be in a list.
+// connectiveOr reads a word that must be in a list.
 func (a *args) oneOf(what string, legal []string) string {
 	name := a.word(what)
-	if a.failure == nil && !slices.Contains(legal, name) {
-		a.fail(what, fmt.Errorf("%s %s", what, unknown(name, legal)))
+	if a.err == nil && !slices.Contains(legal, name) {
+		a.fail(what, fmt.Errorf("%s %s", what, describeUnknown(name, legal)))
 	}
 	return name
 }
@@ -195,11 +195,11 @@ func (a *args) parseNumber(what, text string) uint64 {
 }
 
 func (a *args) count(what string) int {
-	return a.int(what, a.number(what))
+	return a.toInt(what, a.number(what))
 }
 
-// int converts a number that core stores as an int. core checks its range.
-func (a *args) int(what string, n uint64) int {
+// toInt converts a number that core stores as an int. core checks its range.
+func (a *args) toInt(what string, n uint64) int {
 	if n > math.MaxInt32 {
 		a.fail(what, fmt.Errorf("%s %d (legal: up to %d)", what, n, math.MaxInt32))
 		return 0
@@ -215,12 +215,12 @@ func (a *args) take(name string) (string, bool) {
 		return "", false
 	}
 	delete(a.named, name)
-	return a.plain(name, values[len(values)-1]), true
+	return a.unquote(name, values[len(values)-1]), true
 }
 
-// plain removes the quotes around a value or, in etcd/raft's scripts, the
+// unquote removes the quotes around a value or, in etcd/raft's scripts, the
 // parentheses.
-func (a *args) plain(name, value string) string {
+func (a *args) unquote(name, value string) string {
 	switch {
 	case a.literal:
 	case strings.HasPrefix(value, `"`):
@@ -230,7 +230,7 @@ func (a *args) plain(name, value string) string {
 		}
 		return unquoted
 	case a.interaction:
-		values := valuesOf(value)
+		values := splitUpstreamValue(value)
 		return values[len(values)-1]
 	}
 	return value
@@ -278,10 +278,10 @@ func (a *args) oneLine(what string) string {
 	return text
 }
 
-// trimmed returns the lines after the first, each with single spaces.
-func (a *args) trimmed() []string {
-	lines := make([]string, len(a.more))
-	for i, line := range a.more {
+// continuationLines returns the lines after the first, with each run of spaces replaced by one.
+func (a *args) continuationLines() []string {
+	lines := make([]string, len(a.continuation))
+	for i, line := range a.continuation {
 		lines[i] = strings.Join(strings.Fields(line), " ")
 	}
 	return lines
@@ -293,20 +293,20 @@ func (a *args) level(text string) Level {
 	case i < 0 && a.interaction:
 		a.refuse(fmt.Sprintf("log levels must be either of %v", levelNames))
 	case i < 0:
-		a.fail(wordLevel, fmt.Errorf("log level %s", unknown(strings.ToUpper(text), levelNames[:])))
+		a.fail(wordLevel, fmt.Errorf("log level %s", describeUnknown(strings.ToUpper(text), levelNames[:])))
 	}
 	return Level(max(i, 0))
 }
 
 func (a *args) condition(text string) Condition {
-	return parsed(a, "condition", text, ParseCondition)
+	return parseWith(a, "condition", text, ParseCondition)
 }
 
-// parsed reads an argument with the parser for its type.
-func parsed[T any](a *args, what, text string, parse func(string) (T, error)) T {
+// parseWith parses an argument with the parser for its type, and records any error in a.
+func parseWith[T any](a *args, what, text string, parse func(string) (T, error)) T {
 	value, err := parse(text)
 	if err != nil {
-		a.fail(what, near(err, what, text, enumerations[what]))
+		a.fail(what, withSuggestion(err, what, text, enumerations[what]))
 	}
 	return value
 }
@@ -317,7 +317,7 @@ func (a *args) time(what, text string) core.Time {
 	}
 	t, ok := parseTime(text)
 	if !ok || t == 0 {
-		a.fail(what, fmt.Errorf("%s %q (legal: %s, more than nothing)", what, clipped(text), legalTime))
+		a.fail(what, fmt.Errorf("%s %q (legal: %s, more than nothing)", what, clipForError(text), legalTime))
 	}
 	return t
 }

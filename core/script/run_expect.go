@@ -29,11 +29,10 @@ func (f *frameCache) recapture(c *core.Cluster) *view.Frame {
 }
 
 // situation returns the state that conditions are evaluated in.
-func (r *Runner) situation() Situation { return r.judgedBy((*check.Checker).Judge) }
+func (r *Runner) situation() Situation { return r.situationWith((*check.Checker).Judge) }
 
-// judgedBy returns the situation. judge is the checker's method that checks the answers to
-// requests.
-func (r *Runner) judgedBy(judge func(*check.Checker) check.Verdict) Situation {
+// situationWith returns the situation. judge is the checker's method that checks linearizability.
+func (r *Runner) situationWith(judge func(*check.Checker) check.Verdict) Situation {
 	r.undecided = nil
 	var frame *view.Frame
 	s := Situation{cluster: r.cluster(), Look: func() *view.Frame {
@@ -55,15 +54,15 @@ func (r *Runner) judgedBy(judge func(*check.Checker) check.Verdict) Situation {
 
 func (r *Runner) expect(c Condition) error {
 	if !c.Holds(r.situation()) {
-		return fmt.Errorf("%w: %s", ErrExpectation, r.why(c))
+		return fmt.Errorf("%w: %s", ErrExpectation, r.explainFailure(c))
 	}
-	r.noteUndecided()
+	r.printUndecided()
 	return nil
 }
 
-// why explains why a condition doesn't hold. If the answers to requests could not be decided,
-// it says so, because with more steps the condition might hold.
-func (r *Runner) why(c Condition) string {
+// explainFailure says why a condition doesn't hold. It mentions an undecided linearizability check,
+// because a complete one might make the condition true.
+func (r *Runner) explainFailure(c Condition) string {
 	text := c.Explain(r.situation())
 	if r.undecided != nil {
 		text += fmt.Sprintf(" (undecided: %v)", r.undecided)
@@ -74,21 +73,20 @@ func (r *Runner) why(c Condition) string {
 // say stores a text for Outcome.Said, with its values filled in.
 func (r *Runner) say(text string) {
 	if r.said = text; strings.Contains(text, "{") {
-		r.said = fill(text, r.situation())
+		r.said = fillPlaceholders(text, r.situation())
 	}
 }
 
-// noteUndecided prints a note if a condition holds only because checking the answers would
-// take too long.
-func (r *Runner) noteUndecided() {
+// printUndecided prints a note if a condition holds only because the linearizability check was
+// abandoned.
+func (r *Runner) printUndecided() {
 	if r.undecided != nil {
 		r.printer.write(fmt.Sprintf("undecided: %v\n", r.undecided))
 	}
 }
 
-// reached reports whether a condition holds after one of many events. JudgeOften skips
-// some of the newest answers, so they are checked only if the condition holds without
-// them.
-func (r *Runner) reached(c Condition) bool {
-	return c.Holds(r.judgedBy((*check.Checker).JudgeOften)) && c.Holds(r.situation())
+// conditionReached reports whether a condition holds during a run. It first uses the cheap JudgeOften,
+// which skips the newest answers, and checks those only if the condition seems to hold.
+func (r *Runner) conditionReached(c Condition) bool {
+	return c.Holds(r.situationWith((*check.Checker).JudgeOften)) && c.Holds(r.situation())
 }

@@ -11,14 +11,14 @@ import (
 	"glassraft/core/schedule"
 )
 
-// These commands do many events.
+// This file has the compound commands, which cause many events.
 
 // These are the maximum numbers of events in one command. They are necessary
 // because a cluster whose driver broke its contract may exchange messages
 // forever without a tick.
 const (
-	runMax       = 200_000
-	stabilizeMax = 20_000
+	runEventsMax       = 200_000
+	stabilizeEventsMax = 20_000
 )
 
 // ErrCap is returned if a command exceeds the maximum number of events.
@@ -29,10 +29,10 @@ func (r *Runner) deliverMsgs(a DeliverMsgs) error {
 	delivered := 0
 	for _, to := range a.To {
 		ids := r.messagesTo(to.Node, func(m *core.Message) bool {
-			return (a.Type == nil || m.Raft.GetType() == *a.Type) && !(to.Drop && own(m))
+			return (a.Type == nil || m.Raft.GetType() == *a.Type) && !(to.Drop && isLocal(m))
 		})
 		delivered += len(ids)
-		if err := r.bring(ids, to.Drop); err != nil {
+		if err := r.deliverOrDrop(ids, to.Drop); err != nil {
 			return err
 		}
 	}
@@ -44,14 +44,13 @@ func (r *Runner) deliverMsgs(a DeliverMsgs) error {
 
 const noMessages = "no messages\n"
 
-// bring delivers or drops messages.
-func (r *Runner) bring(ids []core.MsgID, drop bool) error {
+func (r *Runner) deliverOrDrop(ids []core.MsgID, drop bool) error {
 	for _, id := range ids {
 		var e core.Event = core.Deliver{Msg: id, Now: true}
 		if drop {
 			e = core.Drop{Msg: id}
 		}
-		if err := r.event(e); err != nil {
+		if err := r.doEvent(e); err != nil {
 			return err
 		}
 	}
@@ -60,20 +59,20 @@ func (r *Runner) bring(ids []core.MsgID, drop bool) error {
 
 // messagesTo returns the in-flight messages to a node that match the predicate,
 // in send order.
-func (r *Runner) messagesTo(id core.NodeID, so func(*core.Message) bool) []core.MsgID {
+func (r *Runner) messagesTo(id core.NodeID, matches func(*core.Message) bool) []core.MsgID {
 	var ids []core.MsgID
 	for _, m := range r.cluster().InFlight() {
-		if m.To() == id && so(m) {
+		if m.To() == id && matches(m) {
 			ids = append(ids, m.ID)
 		}
 	}
 	return ids
 }
 
-// own reports whether raft considers a message the node's own, which is never
-// dropped. These are the responses of a thread to its node, but also a forwarded
-// MsgTransferLeader, whose sender is the transferee.
-func own(m *core.Message) bool {
+// isLocal reports whether raft considers a message local to a node, so that it is never dropped. That
+// is true of a thread's responses, but also of a forwarded MsgTransferLeader, whose sender is the
+// transferee.
+func isLocal(m *core.Message) bool {
 	from := m.Raft.GetFrom()
 	return from == m.Raft.GetTo() || raft.IsLocalMsgTarget(from)
 }
@@ -84,17 +83,17 @@ func notHeld(m *core.Message) bool { return !m.Held }
 // stabilize: first every Ready, then all messages in flight, then all writes,
 // and then all applies.
 func (r *Runner) stabilize(a Stabilize) error {
-	defer r.meanwhile(a.Level)()
-	nodes, err := r.named(a.Nodes)
+	defer r.overrideLevel(a.Level)()
+	nodes, err := r.nodesOrAll(a.Nodes)
 	if err != nil {
 		return err
 	}
 	for start := r.history.Depth(r.history.At()); ; {
 		before := r.history.Depth(r.history.At())
-		if before-start > stabilizeMax {
-			return fmt.Errorf("%w: %d (legal: up to %d in one command)", ErrCap, before-start, stabilizeMax)
+		if before-start > stabilizeEventsMax {
+			return fmt.Errorf("%w: %d (legal: up to %d in one command)", ErrCap, before-start, stabilizeEventsMax)
 		}
-		if err := r.round(nodes); err != nil {
+		if err := r.stabilizeRound(nodes); err != nil {
 			return err
 		}
 		if r.history.Depth(r.history.At()) == before {
@@ -103,9 +102,8 @@ func (r *Runner) stabilize(a Stabilize) error {
 	}
 }
 
-// meanwhile changes the log level, unless l is nil, and returns a function that
-// restores it.
-func (r *Runner) meanwhile(l *Level) (back func()) {
+// overrideLevel changes the log level, unless l is nil, and returns a function that restores it.
+func (r *Runner) overrideLevel(l *Level) (restore func()) {
 	before := r.printer.level
 	if l != nil {
 		r.printer.level = *l
@@ -113,8 +111,8 @@ func (r *Runner) meanwhile(l *Level) (back func()) {
 	return func() { r.printer.level = before }
 }
 
-// named returns the given nodes, or all nodes if there are none.
-func (r *Runner) named(ids []core.NodeID) ([]core.NodeID, error) {
+// nodesOrAll returns the given nodes, or all nodes if the list is empty.
+func (r *Runner) nodesOrAll(ids []core.NodeID) ([]core.NodeID, error) {
 	for _, id := range ids {
 		if _, err := r.cluster().Node(id); err != nil {
 			return nil, err
@@ -129,8 +127,7 @@ func (r *Runner) named(ids []core.NodeID) ([]core.NodeID, error) {
 	return ids, nil
 }
 
-// round does one round of stabilize.
-func (r *Runner) round(nodes []core.NodeID) error {
+func (r *Runner) stabilizeRound(nodes []core.NodeID) error {
 	node := func(id core.NodeID) *core.Node { return r.cluster().Nodes()[id-1] }
 	phases := []struct {
 		what string
@@ -138,9 +135,9 @@ func (r *Runner) round(nodes []core.NodeID) error {
 		do   func(core.NodeID) error
 		all  bool // repeat until nothing is left, instead of doing it once
 	}{
-		{"handling Ready", func(id core.NodeID) bool { return node(id).HasReady() }, r.ready, false},
+		{"handling Ready", func(id core.NodeID) bool { return node(id).HasReady() }, r.processReady, false},
 		{"receiving messages", func(id core.NodeID) bool { return !node(id).Frozen() && len(r.messagesTo(id, notHeld)) > 0 },
-			func(id core.NodeID) error { return r.bring(r.messagesTo(id, notHeld), false) }, false},
+			func(id core.NodeID) error { return r.deliverOrDrop(r.messagesTo(id, notHeld), false) }, false},
 		{"processing append thread", func(id core.NodeID) bool { write, _ := node(id).NextOperations(); return write != nil }, r.appendThread, true},
 		{"processing apply thread", func(id core.NodeID) bool { _, apply := node(id).NextOperations(); return apply != nil }, r.applyThread, true},
 	}
@@ -161,34 +158,34 @@ func (r *Runner) round(nodes []core.NodeID) error {
 }
 
 func (r *Runner) runFor(a RunFor) error {
-	defer r.meanwhile(a.Level)()
-	return r.brief(new(false), func(do func(core.Event) error) error {
-		done, err := r.weather.RunFor(r.cluster(), do, a.Time, runMax)
-		return capped(done, err)
+	defer r.overrideLevel(a.Level)()
+	return r.runBriefly(new(false), func(do func(core.Event) error) error {
+		done, err := r.weather.RunFor(r.cluster(), do, a.Time, runEventsMax)
+		return convertCapError(done, err)
 	})
 }
 
 func (r *Runner) runUntil(a RunUntil) error {
-	defer r.meanwhile(a.Level)()
+	defer r.overrideLevel(a.Level)()
 	within := cmp.Or(a.Within, WithinUsual)
 	end := r.cluster().Now() + within
 	holds := false
-	err := r.brief(&holds, func(do func(core.Event) error) error {
+	err := r.runBriefly(&holds, func(do func(core.Event) error) error {
 		done, err := r.weather.Run(r.cluster(), do, func(*core.Cluster) bool {
-			holds = r.reached(a.Condition)
-			return holds || !r.goesOn(end)
-		}, runMax)
-		return capped(done, err)
+			holds = r.conditionReached(a.Condition)
+			return holds || !r.hasEventBy(end)
+		}, runEventsMax)
+		return convertCapError(done, err)
 	})
 	switch {
 	case err != nil:
 		return err
-	case holds || a.Condition.Holds(r.situation()): // with the answers that reached has skipped
-		r.noteUndecided()
+	case holds || a.Condition.Holds(r.situation()): // including the answers that conditionReached skipped
+		r.printUndecided()
 		return nil
 	}
-	why := r.why(a.Condition) + schedule.DownReasons(r.cluster())
-	if _, goesOn := r.weather.Next(r.cluster()); !goesOn {
+	why := r.explainFailure(a.Condition) + schedule.DownReasons(r.cluster())
+	if _, more := r.weather.Next(r.cluster()); !more {
 		err = fmt.Errorf("%w, and nothing happens any more: %s", ErrExpectation, why)
 	} else {
 		err = fmt.Errorf("%w within %v: %s", ErrExpectation, within, why)
@@ -196,29 +193,29 @@ func (r *Runner) runUntil(a RunUntil) error {
 	return core.ArgumentError{Argument: "condition", Err: err}
 }
 
-// capped converts schedule's ErrCap into this package's.
-func capped(done int, err error) error {
+// convertCapError converts schedule's ErrCap into this package's.
+func convertCapError(done int, err error) error {
 	if errors.Is(err, schedule.ErrCap) {
-		return fmt.Errorf("%w: %d (legal: up to %d in one command)", ErrCap, done, runMax)
+		return fmt.Errorf("%w: %d (legal: up to %d in one command)", ErrCap, done, runEventsMax)
 	}
 	return err
 }
 
-// goesOn reports whether something happens by itself up to a time.
-func (r *Runner) goesOn(end core.Time) bool {
+// hasEventBy reports whether the scheduler has an event that is due by the given time.
+func (r *Runner) hasEventBy(end core.Time) bool {
 	e, ok := r.weather.Next(r.cluster())
 	return ok && schedule.Due(r.cluster(), e) <= end
 }
 
-// brief calls run, and prints only its log lines and the effects that
-// etcd/raft's scripts don't have, followed by the number of events. If there
-// were no events, already says whether that is because none were needed.
-func (r *Runner) brief(already *bool, run func(do func(core.Event) error) error) error {
+// runBriefly calls run with brief output: only log lines and the effects that etcd/raft's scripts don't
+// have, followed by the number of events. If there were none, *already says whether the condition held
+// from the start.
+func (r *Runner) runBriefly(already *bool, run func(do func(core.Event) error) error) error {
 	r.printer.brief = true
 	defer func() { r.printer.brief = false }()
 	start, from := r.history.Depth(r.history.At()), r.cluster().Now()
-	err := run(r.event)
-	r.tellHeartbeats()
+	err := run(r.doEvent)
+	r.summariseHeartbeats()
 	if done := r.history.Depth(r.history.At()) - start; done > 0 || !*already {
 		r.printer.printf("%d events, %v to %v\n", done, from, r.cluster().Now())
 	} else {

@@ -9,7 +9,7 @@ import (
 // Difference.Output has all of them.
 const differenceLinesMax = 5
 
-// Difference is a command that didn't do what the script says.
+// Difference describes a command whose output or error is not what the script expects.
 type Difference struct {
 	Line int
 	Err  error // nil if only its output differs

@@ -17,9 +17,9 @@ import (
 // rafttest) handles invalid commands. If the driver prints the error as an output, so
 // do its scripts here. If the driver ends the test, the script is not run here.
 
-// driverReads is the number of words that the driver reads for each command that
-// isn't strict. It ignores further words and unknown named arguments.
-var driverReads = map[string]int{
+// upstreamArity is the number of words that the driver reads for each command that isn't strict. It
+// ignores further words and unknown named arguments.
+var upstreamArity = map[string]int{
 	"add-nodes":                       1,
 	"campaign":                        1,
 	"compact":                         2,
@@ -49,43 +49,44 @@ type subtest struct {
 	line int
 }
 
-// subtest reads the line that begins or ends a subtest. Like the driver, it checks the names:
+// parseSubtest reads the line that begins or ends a subtest. Like the driver, it checks the names:
 // a subtest in the subtest a is called a/b. The commands run as if the line were not there.
-func (r *reader) subtest(words []string) error {
+func (p *fileParser) parseSubtest(words []string) error {
 	outer := ""
-	if len(r.within) > 0 {
-		outer = r.within[len(r.within)-1].name
+	if len(p.subtests) > 0 {
+		outer = p.subtests[len(p.subtests)-1].name
 	}
 	switch {
 	case len(words) == 0 || len(words) > 2 || len(words) == 2 && words[0] != "end":
 		return fmt.Errorf("%s: legal are %[1]s NAME and %[1]s end [NAME]", subtestVerb)
 	case words[0] != "end" && outer != "" && !strings.HasPrefix(words[0], outer+"/"):
-		return fmt.Errorf("%s %q in the subtest %s (legal: %[3]s/NAME)", subtestVerb, clipped(words[0]), outer)
+		return fmt.Errorf("%s %q in the subtest %s (legal: %[3]s/NAME)", subtestVerb, clipForError(words[0]), outer)
 	case words[0] != "end":
-		r.within = append(r.within, subtest{words[0], r.at})
+		p.subtests = append(p.subtests, subtest{words[0], p.at})
 	case outer == "":
 		return fmt.Errorf("%s end: no subtest has begun", subtestVerb)
 	case len(words) == 2 && words[1] != outer:
-		return fmt.Errorf("%s end %q (legal: %s)", subtestVerb, clipped(words[1]), outer)
+		return fmt.Errorf("%s end %q (legal: %s)", subtestVerb, clipForError(words[1]), outer)
 	default:
-		r.within = r.within[:len(r.within)-1]
+		p.subtests = p.subtests[:len(p.subtests)-1]
 	}
 	return nil
 }
 
-// ErrNoVersion is returned for a script of ours that lacks the line "glassraft 1".
+// ErrNoVersion is returned for a Glassraft script that lacks the line "glassraft 1".
 var ErrNoVersion = errors.New("the first line, " + versionVerb + " " + version + ", is missing")
 
 // CheckVersion returns ErrNoVersion if the file is read as one of etcd/raft's scripts, but
 // cannot be one: its driver refuses a command, and the file doesn't state that output.
 func (f *File) CheckVersion() error {
-	ours := f.hasOurVerbs()
+	ours := f.hasGlassraftVerbs()
 	for _, c := range f.Commands {
 		a, is := c.Action.(Answer)
 		if !is || !a.Refused || a.Text == "ok" {
 			continue
 		}
-		// Both languages can be mixed, so a wrong output proves nothing without a verb of ours.
+		// Both languages can be mixed, so a wrong output proves nothing unless the script has one of
+		// Glassraft's own verbs.
 		if c.Expected == nil || ours && !sameOutput(*c.Expected, a.Text+"\n") {
 			verb, _ := firstWord(a.Command)
 			return LineError{c.Line, fmt.Errorf("%w: without it, this is one of etcd/raft's own scripts, in which %s does nothing (%s)", ErrNoVersion, verb, a.Text)}
@@ -94,17 +95,17 @@ func (f *File) CheckVersion() error {
 	return nil
 }
 
-// hasOurVerbs reports whether the script has a command that etcd/raft's driver doesn't know.
-func (f *File) hasOurVerbs() bool {
+// hasGlassraftVerbs reports whether the script has a command that etcd/raft's driver doesn't know.
+func (f *File) hasGlassraftVerbs() bool {
 	return slices.ContainsFunc(f.Commands, func(c Command) bool {
 		verb, _ := firstWord(c.Action.String())
-		_, theirs := driverReads[verb]
+		_, theirs := upstreamArity[verb]
 		return !theirs && verb != core.KindPropose.String()
 	})
 }
 
-// valuesOf splits a value as the driver does: (a, b) is two values.
-func valuesOf(value string) []string {
+// splitUpstreamValue splits a value as the driver does: (a, b) is two values.
+func splitUpstreamValue(value string) []string {
 	inner, open := strings.CutPrefix(value, "(")
 	inner, closed := strings.CutSuffix(inner, ")")
 	if !open || !closed {
@@ -117,19 +118,19 @@ func valuesOf(value string) []string {
 	return values
 }
 
-// upstreamChange parses a configuration change as the driver does: the first line
+// parseUpstreamChange parses a configuration change as the driver does: the first line
 // contains named arguments, and the changes are on the following lines.
-func (a *args) upstreamChange() core.Event {
+func (a *args) parseUpstreamChange() core.Event {
 	e := core.ProposeConfChange{Node: a.node("node")}
-	for _, word := range a.given {
+	for _, word := range a.allWords {
 		if word.name == "" {
 			continue
 		}
-		for _, value := range valuesOf(word.value) {
-			a.upstreamChangeOption(&e.Change, word.name, value)
+		for _, value := range splitUpstreamValue(word.value) {
+			a.setUpstreamChangeOption(&e.Change, word.name, value)
 		}
 	}
-	changes, err := raftpb.ConfChangesFromString(strings.TrimSpace(strings.Join(a.more, "\n")))
+	changes, err := raftpb.ConfChangesFromString(strings.TrimSpace(strings.Join(a.continuation, "\n")))
 	switch {
 	case err != nil:
 		a.refuse(err.Error())
@@ -143,7 +144,7 @@ func (a *args) upstreamChange() core.Event {
 	return e
 }
 
-func (a *args) upstreamChangeOption(change *core.ConfChange, name, value string) {
+func (a *args) setUpstreamChangeOption(change *core.ConfChange, name, value string) {
 	var err error
 	switch name {
 	case "v1":
@@ -159,9 +160,9 @@ func (a *args) upstreamChangeOption(change *core.ConfChange, name, value string)
 	}
 }
 
-// upstreamNodes prints the same as the driver if it adds no nodes: their number is 0, or
-// they would have voters or content but an empty log.
-func (a *args) upstreamNodes(e core.AddNodes) {
+// refuseUpstreamNodes records the driver's output for the cases in which it adds no nodes: their number
+// is 0, or they would have voters or content but an empty log.
+func (a *args) refuseUpstreamNodes(e core.AddNodes) {
 	bootstrap := len(e.Voters)+len(e.Learners) > 0 || e.Content != "" || e.Index > 0
 	switch {
 	case e.Count == 0:

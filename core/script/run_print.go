@@ -9,7 +9,7 @@ import (
 	"glassraft/core"
 )
 
-// These commands only print something.
+// This file has the commands that only print something.
 
 // showLog prints the entries on a node's disk.
 func (r *Runner) showLog(id core.NodeID) error {
@@ -37,8 +37,7 @@ func (r *Runner) showLog(id core.NodeID) error {
 	return nil
 }
 
-// showStatus prints what a node knows about the other nodes. Only a leader
-// knows anything.
+// showStatus prints a leader's progress of each node. It prints nothing for other roles.
 func (r *Runner) showStatus(id core.NodeID) error {
 	n, err := r.cluster().Node(id)
 	if err != nil {

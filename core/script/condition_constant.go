@@ -1,0 +1,97 @@
+package script
+
+import (
+	"fmt"
+
+	"glassraft/core"
+)
+
+// Fixed returns a warning for each comparison whose result is constant, or nearly so, with the reason:
+// "safe = safe can never fail: both sides are the same". S1.term >= 0 is not one of them: a comparison
+// with a missing value is false, so it fails if there is no S1.
+func (c Condition) Fixed() []string { return c.root.constantWarnings(false) }
+
+func (e expression) constantWarnings(negated bool) []string {
+	if e.connective == connectiveNone && e.comparison.left.subject != nil {
+		if truth, why := e.comparison.constancy(); truth != varies {
+			return []string{fmt.Sprintf("%v %s: %s", e.comparison, truth.describe(negated), why)}
+		}
+	}
+	var list []string
+	for _, part := range e.parts {
+		list = append(list, part.constantWarnings(negated || e.connective == connectiveNot)...)
+	}
+	return list
+}
+
+// constancy says how constant the result of a comparison is.
+type constancy uint8
+
+const (
+	varies constancy = iota
+	neverTrue
+	alwaysTrue
+	trueIfAnyUp // false only in a cluster in which no node is up
+)
+
+// describe returns the constancy in words. A negated comparison, as in "not any.up = false", doesn't
+// fail or hold by itself, so it has other words.
+func (c constancy) describe(negated bool) string {
+	switch {
+	case c == trueIfAnyUp:
+		return "is false only if no node is up"
+	case c == alwaysTrue && negated:
+		return "is always true"
+	case c == alwaysTrue:
+		return "can never fail"
+	case negated:
+		return "is always false"
+	}
+	return "can never hold"
+}
+
+// constancy returns how constant the comparison is, and why.
+func (c comparison) constancy() (constancy, string) {
+	holds, why := c.constantIfDefined()
+	switch {
+	case why == "":
+		return varies, ""
+	case !holds:
+		return neverTrue, why // a missing value makes it false, too
+	case c.left.selector.kind == noNode:
+		return alwaysTrue, why // the cluster has a value for each of its subjects
+	case c.left.isQuantified() && (c.left.subject.word == "up" || c.left.subject.word == "role"):
+		return trueIfAnyUp, why
+	}
+	return varies, ""
+}
+
+// isQuantified reports whether the operand starts with every or any.
+func (o operand) isQuantified() bool {
+	return o.selector.kind == everyNode || o.selector.kind == anyNode
+}
+
+// constantIfDefined returns the result of a comparison that is the same in every cluster in which its
+// subjects have values. If the result depends on the cluster, why is empty.
+func (c comparison) constantIfDefined() (holds bool, why string) {
+	left, quantified := c.left, c.left.isQuantified()
+	equal := c.operator == "=" || c.operator == "<=" || c.operator == ">="
+	switch {
+	case c.right.subject == left.subject && c.right.selector == left.selector && c.right.argument == left.argument && !quantified:
+		return equal, "both sides are the same"
+	case c.right.subject != nil:
+		return false, ""
+	case quantified && left.subject.word == "up":
+		up := c.right.value.number == 1
+		return up == equal, fmt.Sprintf("%v means the nodes that are up (up = 3 counts them)", left.selector)
+	case quantified && left.subject.word == "role" && c.right.value.word == "down":
+		return !equal, fmt.Sprintf("%v means the nodes that are up (up = 3 counts them)", left.selector)
+	case left.selector.kind == leaderNode && left.subject.word == "up":
+		return (c.right.value.number == 1) == equal, "a node that leads is up"
+	case left.selector.kind == leaderNode && left.subject.word == "role":
+		return (c.right.value.word == core.Leader.String()) == equal, "it is about the node that leads"
+	case (left.subject.kind == numberKind || left.subject.kind == timeKind) && c.right.value.number == 0 && (c.operator == ">=" || c.operator == "<"):
+		return equal, "nothing is less than 0"
+	}
+	return false, ""
+}

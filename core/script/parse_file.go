@@ -1,0 +1,279 @@
+package script
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"glassraft/core"
+)
+
+// Parse parses a script: the content of a file in UTF-8 or UTF-16. An error about a
+// line is a LineError. If it is about an argument of a command, it also wraps a
+// core.ArgumentError. Parse returns ErrBinary if the content is not text.
+func Parse(content string) (*File, error) {
+	if len(content) > BytesMax {
+		return nil, fmt.Errorf("script of %d bytes (legal: up to %d)", len(content), BytesMax)
+	}
+	return parse(content)
+}
+
+// FileOf returns a run as a parsed script. Unlike Parse, it has no size limit.
+func FileOf(config core.Config, events []core.Event) (*File, error) {
+	return parse(Format(config, events))
+}
+
+func parse(content string) (*File, error) {
+	text, encoding, err := decode(content)
+	if err != nil {
+		return nil, err
+	}
+	r := &fileParser{file: &File{Config: InteractionConfig(), Interaction: true, lines: splitLines(text), encoding: encoding}}
+	for _, line := range r.file.lines {
+		line, _ = cutLineEnd(line)
+		r.lines = append(r.lines, normaliseSpaces(line))
+	}
+	if err := r.parseLines(); err != nil {
+		return nil, err
+	}
+	return r.file, nil
+}
+
+const (
+	version     = "1"
+	versionVerb = "glassraft"
+	configVerb  = "config"
+	subtestVerb = "subtest" // groups commands in etcd/raft's scripts
+	separator   = "----"
+)
+
+// WithoutVersion is the warning for a script that seems to lack the line "glassraft 1".
+const WithoutVersion = "without a first line " + versionVerb + " " + version + " it is read, and runs, as one of etcd/raft's own interaction scripts"
+
+// IsInteraction reports whether Parse treats a file as one of etcd/raft's
+// interaction scripts: it is text whose first line with content is not "glassraft 1".
+func IsInteraction(content string) bool {
+	text, _, err := decode(content)
+	if err != nil {
+		return false
+	}
+	for _, line := range splitLines(text) {
+		verb, _ := firstWord(normaliseSpaces(line))
+		if verb != "" && !strings.HasPrefix(verb, "#") {
+			return verb != versionVerb
+		}
+	}
+	return true
+}
+
+// fileParser parses the lines of a file.
+type fileParser struct {
+	file       *File
+	lines      []string // the file's lines, with normalised spaces and without line ends
+	at         int      // the next line
+	comment    strings.Builder
+	started    bool            // a statement was read
+	optionsSet map[string]bool // the options that config lines have set
+	subtests   []subtest       // the subtests that have not ended
+}
+
+// line returns the i-th line without surrounding spaces, or "" after the last one.
+func (p *fileParser) line(i int) string {
+	if i >= len(p.lines) {
+		return ""
+	}
+	return strings.TrimSpace(p.lines[i])
+}
+
+func (p *fileParser) parseLines() error {
+	for p.at < len(p.lines) {
+		line := p.line(p.at)
+		switch {
+		case strings.HasPrefix(line, "#"):
+			p.comment.WriteString(line + "\n")
+			p.at++
+		case line == "":
+			p.at++
+		default:
+			start := p.at
+			if err := p.parseStatement(); err != nil {
+				err = p.diagnoseTypography(start, err)
+				if _, placed := errors.AsType[LineError](err); placed {
+					return err
+				}
+				return LineError{start + 1, err}
+			}
+			p.started = true
+		}
+	}
+	if len(p.subtests) > 0 {
+		open := p.subtests[len(p.subtests)-1]
+		return LineError{open.line, fmt.Errorf("%s %s does not end (legal: %[1]s end below it)", subtestVerb, open.name)}
+	}
+	p.file.Closing = p.comment.String()
+	return nil
+}
+
+// parseStatement reads a command, the version line or a config line.
+func (p *fileParser) parseStatement() error {
+	start := p.at
+	line, err := p.readJoinedLine()
+	if err != nil {
+		return err
+	}
+	verb, rest := firstWord(line)
+	switch {
+	case verb == versionVerb && p.started:
+		return fmt.Errorf("%s: must be the first line", versionVerb)
+	case verb == versionVerb && rest != version:
+		return fmt.Errorf("version %q (this program reads version %s)", rest, version)
+	case verb == versionVerb:
+		p.file.Config, p.file.Interaction = core.BaseConfig(), false
+		return nil
+	case verb == configVerb:
+		if err := p.parseConfig(rest); err != nil {
+			return fmt.Errorf("%s: %w", configVerb, err)
+		}
+		return nil
+	case verb == subtestVerb && p.file.Interaction:
+		return p.parseSubtest(strings.Fields(rest))
+	}
+	v, err := lookUpVerb(line)
+	if err != nil {
+		return err
+	}
+	action, err := parser{interaction: p.file.Interaction}.parseCommand(v, line, p.readBody(v))
+	if err != nil {
+		return err
+	}
+	c := Command{Line: start + 1, Comment: p.comment.String(), Action: action, end: p.at, outputEnd: p.at}
+	p.comment.Reset()
+	if err := p.readExpectedOutput(&c); err != nil {
+		return err
+	}
+	p.file.Commands = append(p.file.Commands, c)
+	return nil
+}
+
+// readJoinedLine reads a line and its continuation lines.
+func (p *fileParser) readJoinedLine() (string, error) {
+	line := p.line(p.at)
+	p.at++
+	begin, continues := strings.CutSuffix(line, `\`)
+	if !continues {
+		return line, checkLineLength(len(line))
+	}
+	var b strings.Builder
+	b.WriteString(begin)
+	for continues && p.at < len(p.lines) {
+		line, continues = strings.CutSuffix(p.line(p.at), `\`)
+		p.at++
+		b.WriteString(" " + line)
+		if err := checkLineLength(b.Len()); err != nil {
+			return "", err
+		}
+	}
+	return strings.TrimSpace(b.String()), nil
+}
+
+func checkLineLength(bytes int) error {
+	if bytes > LineBytesMax {
+		return fmt.Errorf("line of %d bytes (legal: up to %d)", bytes, LineBytesMax)
+	}
+	return nil
+}
+
+// readBody reads the following lines that belong to a command, such as the answers of a question.
+func (p *fileParser) readBody(v Verb) []string {
+	end := 0
+	if p.file.Interaction && v.continuation == continuationChanges {
+		end = p.inputEnd()
+	}
+	var more []string
+	for ; p.at < end || p.at < len(p.lines) && end == 0 && v.continuation.accepts(p.lines[p.at]); p.at++ {
+		more = append(more, p.line(p.at))
+	}
+	return more
+}
+
+// inputEnd returns where the input of a command ends in one of etcd/raft's
+// scripts: at the line ----. That line is optional here, so the input also ends at
+// a line that starts with a verb; inputEnd then returns 0.
+func (p *fileParser) inputEnd() int {
+	for end := p.at; end < len(p.lines); end++ {
+		line := p.line(end)
+		if line == separator {
+			return end
+		}
+		name, _ := firstWord(line)
+		if _, is := verbIndex[name]; is {
+			break
+		}
+	}
+	return 0
+}
+
+// readExpectedOutput reads the expected output of a command.
+func (p *fileParser) readExpectedOutput(c *Command) error {
+	i := p.at
+	for i < len(p.lines) && p.line(i) == "" {
+		i++
+	}
+	if p.line(i) != separator {
+		return nil
+	}
+	// Empty lines before the output belong to the command.
+	c.end = i
+	i++
+	var text strings.Builder
+	if p.line(i) == separator {
+		for i++; !(p.line(i) == separator && p.line(i+1) == separator); i++ {
+			if i >= len(p.lines) {
+				return fmt.Errorf("the output between two lines %[1]s and two lines %[1]s does not end", separator)
+			}
+			text.WriteString(p.lines[i] + "\n")
+		}
+		i += 2
+	} else {
+		for ; i < len(p.lines) && p.line(i) != ""; i++ {
+			text.WriteString(p.lines[i] + "\n")
+		}
+	}
+	p.at = min(i, len(p.lines))
+	c.outputEnd = p.at
+	c.Expected = new(text.String())
+	return nil
+}
+
+// parseConfig sets the options in a config line.
+func (p *fileParser) parseConfig(rest string) error {
+	if len(p.file.Commands) > 0 {
+		return fmt.Errorf("must stand before the first command")
+	}
+	if p.optionsSet == nil {
+		p.optionsSet = map[string]bool{}
+	}
+	for _, word := range splitWords(rest) {
+		name, value, _ := strings.Cut(word, "=")
+		if p.optionsSet[name] {
+			return fmt.Errorf("option %q given twice", name)
+		}
+		p.optionsSet[name] = true
+		if err := setConfig(&p.file.Config, name, value); err != nil {
+			return err
+		}
+	}
+	return p.file.Config.Validate()
+}
+
+// setConfig sets one option of a configuration by its name in scripts.
+func setConfig(c *core.Config, name, value string) error {
+	if legal := core.ConfigNames(); !slices.Contains(legal, name) {
+		return fmt.Errorf("unknown option %s", describeUnknown(name, legal))
+	}
+	if err := c.SetOption(name, value); err != nil {
+		return withSuggestion(err, name, value, enumerations[name])
+	}
+	return nil
+}

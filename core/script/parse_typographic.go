@@ -1,0 +1,71 @@
+package script
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"strings"
+)
+
+// Word processors, web pages and phones replace quotes, dashes and lower-case letters while people type
+// or copy. Texts for the reader may contain such characters, but commands may not.
+
+// lookalikes lists the typographic variants of some ASCII characters.
+var lookalikes = map[rune]string{'"': "“”„‟«»", '\'': "‘’‚‛", '-': "‐‑‒–—―−"}
+
+// toASCII returns the ASCII character for a typographic or full-width one, and any other character
+// unchanged.
+func toASCII(r rune) rune {
+	if r >= '！' && r <= '～' {
+		return r - '！' + '!'
+	}
+	for plain, like := range lookalikes {
+		if strings.ContainsRune(like, r) {
+			return plain
+		}
+	}
+	return r
+}
+
+// diagnoseTypography improves the error err of the statement at line start, if the statement would be
+// valid with ASCII characters or a lower-case verb. Otherwise it returns err.
+func (p *fileParser) diagnoseTypography(start int, err error) error {
+	var plain []string
+	for i := start; p.line(i) != ""; i++ {
+		plain = append(plain, strings.Map(toASCII, p.lines[i]))
+	}
+	if end, valid := p.tryStatement(plain); valid || strings.Trim(plain[0], "- ") == "" {
+		for i, line := range p.lines[start : start+end] {
+			column := 0
+			for _, c := range line {
+				column++
+				if ascii := toASCII(c); ascii != c {
+					return LineError{start + i + 1, fmt.Errorf("column %d: %c (U+%04X) must be a plain %c", column, c, c, ascii)}
+				}
+			}
+		}
+	}
+	if strings.HasPrefix(plain[0], `"`) {
+		return errors.New("the line is in quotes, as spreadsheets save text with commas (save the script as plain text)")
+	}
+	verb, _ := firstWord(plain[0])
+	lower := strings.ToLower(verb)
+	if _, known := verbIndex[lower]; lower == verb || !known && lower != configVerb && lower != versionVerb {
+		return err
+	}
+	plain[0] = strings.Replace(plain[0], verb, lower, 1)
+	if _, valid := p.tryStatement(plain); valid || verb == strings.ToUpper(verb) {
+		return LineError{start + 1, fmt.Errorf("%q must be in small letters: %s", verb, lower)}
+	}
+	return err
+}
+
+// tryStatement reports whether lines begin with a statement that is valid here, and where it ends.
+func (p *fileParser) tryStatement(lines []string) (end int, valid bool) {
+	again := fileParser{
+		file:  &File{Config: p.file.Config, Interaction: p.file.Interaction, Commands: p.file.Commands},
+		lines: lines, started: p.started, optionsSet: maps.Clone(p.optionsSet),
+	}
+	err := again.parseStatement()
+	return again.at, err == nil
+}

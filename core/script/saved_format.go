@@ -1,0 +1,117 @@
+package script
+
+import (
+	"bytes"
+	"compress/flate"
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"io"
+	"strconv"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/history"
+)
+
+// docs/formats.md describes the format and its versions.
+
+const (
+	saveMagic          = "glassraft history"
+	saveVersion        = "2"
+	engineKeyword      = "engine"
+	seekKeyword        = "at"
+	fingerprintKeyword = "fingerprint"
+
+	// fingerprintInterval is the maximum number of events between two fingerprints. They are denser at
+	// the start, so that a short run that diverges isn't lost completely.
+	fingerprintInterval = 32
+
+	// SaveBytesMax is the maximum size of a saved history, both compressed and
+	// uncompressed. It has room for history.EventsMax events of usual length.
+	SaveBytesMax = 64 << 20
+)
+
+// ErrDamaged is returned for data that Save didn't write, or that was changed since.
+var ErrDamaged = errors.New("damaged history")
+
+// Save returns the whole tree of a history and its current position in the format that Load reads.
+func Save(h *history.History) []byte { return NewSaver(h).Bytes() }
+
+// IsSaved reports whether the data starts like the result of Save.
+func IsSaved(b []byte) bool { return bytes.HasPrefix(b, []byte(saveMagic+" ")) }
+
+// appendHeader appends the first lines of a saved run.
+func appendHeader(text []byte, config core.Config) []byte {
+	return fmt.Appendf(text, "%s %d\n%s%v\n", engineKeyword, core.Engine, configVerb, config)
+}
+
+// appendEvent appends an event's line, preceded by a seek if its parent is not the previous event. A
+// fingerprint follows if hasFingerprint says so, and at the end of every branch.
+func appendEvent(text []byte, h *history.History, id history.EventID) []byte {
+	if parent := h.Parent(id); parent != id-1 {
+		text = appendSeek(text, h, id-1, parent)
+	}
+	text = append(text, h.Event(id).String()...)
+	text = append(text, '\n')
+	if hasFingerprint(id) {
+		text = appendFingerprint(text, h, id)
+	}
+	return text
+}
+
+// hasFingerprint reports whether an event always has a fingerprint, wherever it is in the
+// tree: events 1, 2, 4, 8 and 16, and every fingerprintInterval-th.
+func hasFingerprint(id history.EventID) bool {
+	return id%fingerprintInterval == 0 || id < fingerprintInterval && id&(id-1) == 0
+}
+
+// appendSeek appends a seek to the event place. last is the last event that was written.
+func appendSeek(text []byte, h *history.History, last, place history.EventID) []byte {
+	if !hasFingerprint(last) {
+		text = appendFingerprint(text, h, last)
+	}
+	return fmt.Appendf(text, "%s %d\n", seekKeyword, place)
+}
+
+func appendFingerprint(text []byte, h *history.History, id history.EventID) []byte {
+	return fmt.Appendf(text, "%s %s\n", fingerprintKeyword, fingerprintAt(h, id))
+}
+
+// fingerprintAt returns the fingerprint after an event as saved runs write it. Half of its bits are
+// enough to distinguish two runs.
+func fingerprintAt(h *history.History, id history.EventID) string {
+	return fmt.Sprintf("%08x", uint32(h.Fingerprint(id)))
+}
+
+// unpack checks the first line and returns the uncompressed text after it.
+func unpack(saved []byte) (string, error) {
+	header, packed, found := bytes.Cut(saved, []byte("\n"))
+	rest, ours := strings.CutPrefix(string(header[:min(len(header), 100)]), saveMagic+" ")
+	if !found || !ours {
+		return "", fmt.Errorf("%w: it does not begin with %q", ErrDamaged, saveMagic)
+	}
+	version, rest, _ := strings.Cut(rest, " ")
+	if version != "1" && version != saveVersion {
+		return "", fmt.Errorf("history of version %q (this program reads versions 1 and %s)", version, saveVersion)
+	}
+	sum, size, _ := strings.Cut(rest, " ")
+	sum, hasSum := strings.CutPrefix(sum, "crc32=")
+	size, hasSize := strings.CutPrefix(size, "bytes=")
+	length, err := strconv.ParseUint(size, 10, 32)
+	if !hasSum || !hasSize || err != nil {
+		return "", fmt.Errorf("%w: first line %q (legal: %s %s crc32=SUM bytes=LENGTH)", ErrDamaged, header, saveMagic, version)
+	}
+	if length > SaveBytesMax {
+		return "", fmt.Errorf("history of %d bytes (legal: up to %d)", length, SaveBytesMax)
+	}
+	// Reading one extra byte is enough to detect a text that is too long.
+	body, err := io.ReadAll(io.LimitReader(flate.NewReader(bytes.NewReader(packed)), int64(length)+1))
+	if err != nil {
+		return "", fmt.Errorf("%w: %w", ErrDamaged, err)
+	}
+	if got := fmt.Sprintf("%08x", crc32.ChecksumIEEE(body)); uint64(len(body)) != length || got != sum {
+		return "", fmt.Errorf("%w: %d bytes with crc32=%s (the first line says %d bytes with crc32=%s)", ErrDamaged, len(body), got, length, sum)
+	}
+	return string(body), nil
+}

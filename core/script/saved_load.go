@@ -1,0 +1,279 @@
+package script
+
+import (
+	"errors"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/history"
+)
+
+// These limit the work of loading a file, so that a small malicious one can't keep a computer busy for
+// minutes. Every run has an incompressible fingerprint every 32 events. So one byte of a real file
+// stands for at most 7 events, or a few hundred ticks in an idle cluster.
+const (
+	loadWorkBase      = 10_000_000 // ticks and events that any file may take
+	loadWorkPerByte   = 1_000      // more of them for each byte of the file
+	loadEventsBase    = 200_000
+	loadEventsPerByte = 10
+	loadReplayPerByte = 100 // events for moving between branches, besides loadEventsBase
+	// loadWorkMax is a hundred times the work of a typical history of 100,000 events.
+	loadWorkMax = 200_000_000
+)
+
+// Divergence is the error that Load returns if an event has other effects than in the release that
+// saved the run. The history that Load returns with it lacks this event and its descendants.
+type Divergence struct {
+	Number int        // the event's position in its branch, from 1
+	Event  core.Event // the first event that may differ
+	Last   int        // the first difference is at one of the positions Number to Last
+	Why    string     // the engine's bug that has been fixed since; "" if unknown
+	Err    error
+}
+
+func (d *Divergence) Error() string { return d.Err.Error() }
+func (d *Divergence) Unwrap() error { return d.Err }
+
+// Load reads what Save wrote, and replays all events. newObserver is passed to
+// history.New. It returns ErrDamaged if the data was changed or is invalid. It
+// returns a *Divergence, together with the rest of the history, if events
+// have other effects in this release. It also returns an error if the version is unknown or
+// the data is longer than SaveBytesMax.
+func Load(saved []byte, newObserver func() core.Observer) (*history.History, error) {
+	if len(saved) > SaveBytesMax {
+		return nil, fmt.Errorf("history of %d bytes (legal: up to %d)", len(saved), SaveBytesMax)
+	}
+	text, err := unpack(saved)
+	if err != nil {
+		return nil, err
+	}
+	l := loader{
+		newObserver: newObserver,
+		workMax:     min(loadWorkMax, loadWorkBase+loadWorkPerByte*len(saved)),
+		replayMax:   min(loadWorkMax, loadEventsBase+loadReplayPerByte*len(saved)),
+		eventsMax:   loadEventsBase + loadEventsPerByte*len(saved),
+	}
+	return l.load(text)
+}
+
+// loader replays the lines of a saved history.
+type loader struct {
+	newObserver   func() core.Observer
+	workMax       int  // the maximum work (history.Work)
+	replayMax     int  // the maximum work for seeking between branches
+	eventsMax     int  // the maximum number of events
+	firstPassWork int  // the work of doing each event once
+	overLimit     bool // a limit was exceeded
+
+	rest       string // the remaining lines
+	lineNumber int    // the number of the last line read, from 1
+
+	engine          int              // the engine that saved the history
+	hasFingerprints bool             // the history has fingerprints
+	h               *history.History // nil before the config line
+	afterSeek       bool             // the previous line was a seek
+
+	events   []savedEvent // by the id that each event had when it was saved
+	diverged bool         // the following events descend from one that diverged
+	first    *Divergence  // the first divergence, if any
+}
+
+// savedEvent is the position of a saved event in the loaded history.
+type savedEvent struct {
+	id       history.EventID // if it has diverged, the end of its branch
+	diverged bool            // the event or one of its ancestors has diverged
+}
+
+func (l *loader) load(text string) (*history.History, error) {
+	l.rest, l.engine, l.events = text, 1, []savedEvent{{}}
+	for l.h == nil || l.rest != "" {
+		if err := l.loadLine(l.nextLine()); err != nil {
+			return nil, l.damagedError(err)
+		}
+	}
+	if l.first != nil {
+		return l.h, l.first
+	}
+	return l.h, nil
+}
+
+func (l *loader) damagedError(err error) error {
+	return fmt.Errorf("%w: line %d: %w", ErrDamaged, l.lineNumber, err)
+}
+
+// nextLine returns the next line.
+func (l *loader) nextLine() string {
+	line, rest, _ := strings.Cut(l.rest, "\n")
+	l.rest = rest
+	l.lineNumber++
+	return line
+}
+
+func (l *loader) loadLine(line string) error {
+	if l.h == nil {
+		return l.loadHeader(line)
+	}
+	if place, isPlace := strings.CutPrefix(line, seekKeyword+" "); isPlace {
+		return l.seek(place)
+	}
+	if !l.hasFingerprints {
+		return l.loadEvent(line)
+	}
+	// Only the next fingerprint shows whether these events still have the same effects.
+	began, at, depth := len(l.events), l.h.At(), l.h.Depth(l.h.At())
+	var first core.Event
+	err := l.h.Try(func() error {
+		for {
+			if print, isPrint := strings.CutPrefix(line, fingerprintKeyword+" "); isPrint {
+				return l.checkFingerprint(print)
+			}
+			if err := l.loadEvent(line); err != nil {
+				return err
+			}
+			if first == nil {
+				first, _ = ParseLine(line)
+			}
+			if l.rest == "" {
+				return nil
+			}
+			line = l.nextLine()
+		}
+	})
+	var d *Divergence
+	if !errors.As(err, &d) {
+		return err
+	}
+	for i := began; i < len(l.events); i++ {
+		l.events[i] = savedEvent{at, true}
+	}
+	if first != nil {
+		d.Number, d.Event, d.Last = depth+1, first, depth+len(l.events)-began
+	}
+	l.diverge(d)
+	return nil
+}
+
+// loadHeader reads the engine line and the config line, which starts the history.
+func (l *loader) loadHeader(line string) error {
+	if engine, is := strings.CutPrefix(line, engineKeyword+" "); is && l.lineNumber == 1 {
+		n, err := strconv.Atoi(engine)
+		if err != nil || n < 1 {
+			return fmt.Errorf("engine %q (legal: a whole number from 1)", clipForError(engine))
+		}
+		l.engine, l.hasFingerprints = n, true
+		return nil
+	}
+	options, isConfig := strings.CutPrefix(line, configVerb+" ")
+	if !isConfig {
+		return fmt.Errorf("%q (legal: %s ...)", clipForError(line), configVerb)
+	}
+	r := fileParser{file: &File{Config: core.BaseConfig()}}
+	err := r.parseConfig(options)
+	if err == nil {
+		l.h, err = history.New(r.file.Config, l.newObserver)
+	}
+	return err
+}
+
+// loadEvent replays an event at the current position.
+func (l *loader) loadEvent(line string) error {
+	l.afterSeek = false
+	if l.h.Work() > l.workMax || l.h.Work()-l.firstPassWork > l.replayMax {
+		l.overLimit = true
+		return fmt.Errorf("%w: it takes more than %d events and ticks to do it again", core.ErrLimit, l.workMax)
+	}
+	if len(l.events) > l.eventsMax {
+		l.overLimit = true
+		return fmt.Errorf("%w: more than %d events in so short a file", core.ErrLimit, l.eventsMax)
+	}
+	e, err := ParseLine(line)
+	if err != nil {
+		return err
+	}
+	if l.diverged {
+		l.events = append(l.events, savedEvent{l.h.At(), true})
+		return nil
+	}
+	size, work := l.h.Len(), l.h.Work()
+	err = l.replay(e)
+	l.firstPassWork += l.h.Work() - work
+	var d *Divergence
+	if errors.As(err, &d) {
+		l.events = append(l.events, savedEvent{l.h.At(), true})
+		if d.Why != "" || !l.hasFingerprints { // otherwise an earlier event may be the cause
+			l.diverge(d)
+			return nil
+		}
+	}
+	if err != nil {
+		return err
+	}
+	if l.h.Len() == size {
+		return fmt.Errorf("%q was done here before", clipForError(line))
+	}
+	l.events = append(l.events, savedEvent{id: l.h.At()})
+	return nil
+}
+
+// replay does an event. It returns a Divergence if the event is impossible, or if a bug that has been
+// fixed since affected it.
+func (l *loader) replay(e core.Event) error {
+	differs := func(why string, err error) error {
+		number := l.h.Depth(l.h.At()) + 1
+		return &Divergence{Number: number, Event: e, Last: number, Why: why, Err: err}
+	}
+	if l.engine >= core.Engine {
+		if _, err := l.h.Do(e); err != nil {
+			return differs("", l.damagedError(err))
+		}
+		return nil
+	}
+	why := ""
+	err := l.h.Try(func() error {
+		effects, err := l.h.Do(e)
+		if err != nil {
+			return err
+		}
+		if why = core.Corrected(l.engine, effects); why != "" {
+			return fmt.Errorf("%v: %s", e, why)
+		}
+		return nil
+	})
+	if err != nil {
+		return differs(why, l.damagedError(err))
+	}
+	return nil
+}
+
+// checkFingerprint compares the fingerprint of the run with the saved one.
+func (l *loader) checkFingerprint(print string) error {
+	if got := fingerprintAt(l.h, l.h.At()); !l.diverged && got != print {
+		return &Divergence{Err: fmt.Errorf("line %d: the events above give fingerprint %s (%s when they were saved)", l.lineNumber, got, print)}
+	}
+	return nil
+}
+
+// diverge records a divergence. The following events of the branch are skipped.
+func (l *loader) diverge(d *Divergence) {
+	l.diverged = true
+	if l.first == nil {
+		l.first = d
+	}
+}
+
+// seek moves to an earlier event. Two seeks in a row are an error, because they would only waste time.
+func (l *loader) seek(place string) error {
+	id, err := strconv.Atoi(place)
+	switch {
+	case err != nil:
+		return fmt.Errorf("place %q (legal: a whole number)", clipForError(place))
+	case l.afterSeek:
+		return fmt.Errorf("place %d after another place (legal: an event)", id)
+	case id < 0 || id >= len(l.events):
+		return fmt.Errorf("%w: %d (legal: 0 to %d)", history.ErrNoSuchEvent, id, len(l.events)-1)
+	}
+	l.afterSeek, l.diverged = true, l.events[id].diverged
+	return l.h.Seek(l.events[id].id)
+}
