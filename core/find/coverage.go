@@ -13,9 +13,9 @@ import (
 	"glassraft/core"
 )
 
-// Coverage says what happened in the runs of a search: in how many runs each thing happened.
-// The keys are "message MsgApp", "role leader", "transition follower > candidate",
-// "flow StateProbe", "effect Applied" and, for Result.Gaps, "checks complete".
+// Coverage counts the runs of a search that exercised each feature. The keys are "message MsgApp",
+// "role leader", "transition follower > candidate", "flow StateProbe", "effect Applied" and, for
+// Result.Gaps, "checks complete".
 type Coverage map[string]int
 
 // Add adds the coverage of other runs.
@@ -25,15 +25,16 @@ func (c Coverage) Add(other Coverage) {
 	}
 }
 
-// kinds are the first words of the keys, with everything that there is; nil if that is not known.
-var kinds = []struct {
+// categories are the first words of Coverage's keys. all lists the possible second words; nil if they
+// are not known.
+var categories = []struct {
 	word, plural string
 	all          []string
 }{
-	{"message", "message types", messages()},
+	{"message", "message types", messageTypeNames()},
 	{"role", "roles", roleNames(roles[:])},
 	{"transition", "transitions between roles", nil},
-	{"flow", "states of a leader's flow to a follower", flowNames()},
+	{"flow", "states of a leader's flow to a follower", progressStateNames()},
 	{"effect", "kinds of effects", nil},
 }
 
@@ -47,8 +48,8 @@ func roleNames(list []core.Role) []string {
 	return names
 }
 
-// messages returns the types of messages between nodes.
-func messages() []string {
+// messageTypeNames returns the types of messages between nodes.
+func messageTypeNames() []string {
 	var names []string
 	for i := range len(raftpb.MessageType_name) {
 		if t := raftpb.MessageType(i); !raft.IsLocalMsg(t) {
@@ -58,20 +59,20 @@ func messages() []string {
 	return names
 }
 
-var flows = [...]tracker.StateType{tracker.StateProbe, tracker.StateReplicate, tracker.StateSnapshot}
+var progressStates = [...]tracker.StateType{tracker.StateProbe, tracker.StateReplicate, tracker.StateSnapshot}
 
-func flowNames() []string {
+func progressStateNames() []string {
 	var names []string
-	for _, state := range flows {
+	for _, state := range progressStates {
 		names = append(names, state.String())
 	}
 	return names
 }
 
-// String returns a line for each kind of thing: how many of them happened, and which did not.
+// String returns a line for each category: how many of its features were exercised, and which were not.
 func (c Coverage) String() string {
 	var b strings.Builder
-	for _, kind := range kinds {
+	for _, kind := range categories {
 		var seen []string
 		for _, key := range slices.Sorted(maps.Keys(c)) {
 			if name, is := strings.CutPrefix(key, kind.word+" "); is {
@@ -91,22 +92,21 @@ func (c Coverage) String() string {
 	return b.String()
 }
 
-// seen is what happened in one run. It is an array for each kind, because it is updated after
-// every event.
-type seen struct {
-	messages    [64]bool
-	transitions [len(roles)][len(roles)]bool // by core.Role
-	flows       [len(flows)]bool             // by tracker.StateType
-	effects     [64]string                   // by core.EffectKind: the name of its type
+// runCoverage is the coverage of one run. It uses arrays, because it is updated after every event.
+type runCoverage struct {
+	messages       [64]bool
+	transitions    [len(roles)][len(roles)]bool // by core.Role
+	progressStates [len(progressStates)]bool    // by tracker.StateType
+	effects        [64]string                   // by core.EffectKind: the name of its type
 }
 
 // These fail to compile if there are more roles or states than the arrays have room for.
 const (
 	_ = uint(len(roles) - 1 - int(core.PreCandidate))
-	_ = uint(len(flows) - 1 - int(tracker.StateSnapshot))
+	_ = uint(len(progressStates) - 1 - int(tracker.StateSnapshot))
 )
 
-func (s *seen) observe(r *Run) {
+func (s *runCoverage) observe(r *Run) {
 	for _, fx := range r.Effects {
 		if kind := fx.Kind(); s.effects[kind] == "" {
 			s.effects[kind] = strings.TrimPrefix(fmt.Sprintf("%T", fx), "core.")
@@ -119,24 +119,24 @@ func (s *seen) observe(r *Run) {
 				s.messages[t] = true
 			}
 		case core.ReadyTaken:
-			s.flow(r, fx.Node)
+			s.observeProgress(r, fx.Node)
 		}
 	}
 }
 
-// flow notes how a leader sends its log to its followers.
-func (s *seen) flow(r *Run, id core.NodeID) {
+// observeProgress records the states of a leader's progress of its followers.
+func (s *runCoverage) observeProgress(r *Run, id core.NodeID) {
 	n, err := r.Cluster.Node(id)
-	if err != nil || !n.IsLeader() || s.flows == [len(flows)]bool{true, true, true} {
+	if err != nil || !n.IsLeader() || s.progressStates == [len(progressStates)]bool{true, true, true} {
 		return
 	}
 	for _, p := range n.Progress() {
-		s.flows[p.State] = true
+		s.progressStates[p.State] = true
 	}
 }
 
-// coverage returns the same as a Coverage of one run.
-func (s *seen) coverage() Coverage {
+// coverage converts the arrays into a Coverage of one run.
+func (s *runCoverage) coverage() Coverage {
 	c := Coverage{}
 	for t, is := range s.messages {
 		if is {
@@ -153,7 +153,7 @@ func (s *seen) coverage() Coverage {
 			}
 		}
 	}
-	for state, is := range s.flows {
+	for state, is := range s.progressStates {
 		if is {
 			c["flow "+tracker.StateType(state).String()] = 1
 		}

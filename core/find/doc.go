@@ -7,14 +7,15 @@
 //
 // Read the files in this order:
 //
-//   - world.go says what happens in a run, run.go when it reaches its goal, and search.go does many runs.
-//     gap.go counts those in which a check was off or undecided.
-//   - witness.go and shrink.go shrink a run by doing it again with fewer events. plan.go describes
-//     messages in a way that survives that, plain.go prefers events that are easy to read, and
-//     retell.go tries the run again in a cluster that settles after each input.
-//   - write.go turns the result into a script.
-//   - never.go does all this for a Go test, with failure.go for state machines that fail.
-//   - explore.go is the exhaustive search.
+//   - world.go configures random runs, run.go checks their goal, and search.go does many of them in
+//     parallel. faults.go and faults_slow_apply.go inject faults. coverage.go and gap.go count what
+//     the runs exercised, and which checks were off or undecided.
+//   - witness.go and shrink.go minimise a run by replaying it with fewer events. shrink_plan.go
+//     identifies messages in a way that survives that, and the other shrink_ files have one
+//     strategy each.
+//   - script.go turns the result into a script.
+//   - never.go does all this for a Go test, with machine_failure.go for state machines that fail.
+//   - explore.go is the exhaustive search, and explore_state.go decides which states are equal.
 //
 // This test searches for a fault in your own state machine:
 //

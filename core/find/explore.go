@@ -11,13 +11,13 @@ import (
 	"glassraft/fsm"
 )
 
-// Small is a world that is small enough to try every order of its events. No time passes in it:
-// elections begin only as Campaigns allows, and a message that is late is the same as a message
-// that is lost.
+// Small configures an exhaustive search (bounded model checking): a cluster that is small enough to try
+// every order of its events. No time passes in it: elections begin only as Campaigns allows, and a late
+// message is the same as a lost one.
 type Small struct {
 	Config core.Config
-	// Begin holds the first events of every run, to continue from a certain moment. Empty: add the
-	// nodes below.
+	// Begin holds the first events of every run, to start from a given state. If it is empty, runs
+	// start with Nodes new nodes.
 	Begin     []core.Event
 	Nodes     int // all of them voters
 	Campaigns int // how many elections each node may begin
@@ -28,9 +28,9 @@ type Small struct {
 
 // Explored is the result of Explore.
 type Explored struct {
-	States int  // different ones, including the first
+	States int  // the number of distinct states, including the first
 	Depth  int  // every order of up to this many events was tried
-	All    bool // there are no longer ones
+	All    bool // the search is complete: no longer run reaches a new state
 	// Witness is the shortest run that reaches the goal, or nil if no run does so within Depth events.
 	Witness *Witness
 	// Gap counts the runs, one to each state, in which a check was off or undecided.
@@ -40,42 +40,42 @@ type Explored struct {
 // statesMax keeps the states of Explore within a few gigabytes. It takes hours to reach.
 const statesMax = 20_000_000
 
-// place is a state, and how it was reached first.
-type place struct {
-	before int32 // the index of the place before it; -1 for the first
+// searchNode is a state of the search tree, with the event that first reached it.
+type searchNode struct {
+	parent int32 // the index of its parent; -1 for the root
 	event  core.Event
 }
 
-// Explore tries every order of the events that are possible in a small world, up to depthMax
-// events after those of Begin, or after the one that adds the nodes. It continues only once from
-// equal states. It ends as soon as a run reaches the goal, or when ctx is cancelled. progress is
-// called after each depth, and may be nil. It returns core.ErrLimit if there are too many states to remember.
+// Explore tries every order of the events that are possible in a small world, up to depthMax events after
+// those of Begin, or after the one that adds the nodes. It is a breadth-first search that expands equal
+// states only once. It ends as soon as a run reaches the goal, or when ctx is cancelled. progress is called
+// after each depth, and may be nil. It returns core.ErrLimit if there are too many states to remember.
 func (s Small) Explore(ctx context.Context, goal Goal, depthMax int, progress func(Explored)) (Explored, error) {
-	x := &explorer{Small: s, goal: goal, known: map[uint64]struct{}{}}
-	first, err := x.follow(nil)
+	x := &explorer{Small: s, goal: goal, visited: map[uint64]struct{}{}}
+	first, err := x.replay(nil)
 	if err != nil {
 		return Explored{}, err
 	}
-	x.places = []place{{before: -1}}
-	x.known[first.digest()] = struct{}{}
+	x.tree = []searchNode{{parent: -1}}
+	x.visited[first.digest()] = struct{}{}
 	result := Explored{States: 1}
 	if goal(first.Run) {
 		result.Witness = x.witness(0)
 	}
-	x.gap.note(checksIn(first.Run))
+	x.gap.add(checksKey(first.Run))
 	result.Gap = x.gap
 	from := 0
 	for result.Depth < depthMax && !result.All && result.Witness == nil {
-		to := len(x.places)
-		reached := x.deeper(ctx, from, to)
+		to := len(x.tree)
+		reached := x.expand(ctx, from, to)
 		if ctx.Err() != nil {
 			return result, nil
 		}
-		if reached < 0 && len(x.places) > statesMax {
+		if reached < 0 && len(x.tree) > statesMax {
 			return result, fmt.Errorf("%w: more than %d states within %d events", core.ErrLimit, statesMax, result.Depth+1)
 		}
 		from = to
-		result.States, result.All, result.Gap = len(x.places), len(x.places) == to, x.gap
+		result.States, result.All, result.Gap = len(x.tree), len(x.tree) == to, x.gap
 		if !result.All {
 			result.Depth++
 		}
@@ -91,33 +91,33 @@ func (s Small) Explore(ctx context.Context, goal Goal, depthMax int, progress fu
 
 type explorer struct {
 	Small
-	goal   Goal
-	places []place
-	known  map[uint64]struct{} // the digests of all places
-	gap    Gap
+	goal    Goal
+	tree    []searchNode
+	visited map[uint64]struct{} // the digests of all states in tree
+	gap     Gap
 }
 
-// next is an event that is possible at a place, and where it leads.
-type next struct {
-	event   core.Event
-	digest  uint64
-	reaches bool   // the goal
-	checks  string // see checksIn
+// transition is an event that is possible in a state, and the state that it leads to.
+type transition struct {
+	event       core.Event
+	digest      uint64
+	reachesGoal bool
+	checks      string // see checksKey
 }
 
-// deeper adds the places after those from one index up to another. It returns the first that
-// reaches the goal, or -1.
-func (x *explorer) deeper(ctx context.Context, from, to int) int {
-	const batch = 4096 // places whose results wait at the same time
-	results := make([][]next, batch)
-	for ; from < to && len(x.places) <= statesMax; from += batch {
+// expand adds the successors of the states with the indexes from to to-1. It returns the index of the
+// first that reaches the goal, or -1.
+func (x *explorer) expand(ctx context.Context, from, to int) int {
+	const batch = 4096 // states that are expanded in parallel before their results are merged
+	results := make([][]transition, batch)
+	for ; from < to && len(x.tree) <= statesMax; from += batch {
 		size := min(batch, to-from)
 		var workers sync.WaitGroup
 		count := runtime.GOMAXPROCS(0)
 		for worker := range count {
 			workers.Go(func() {
 				for i := worker; i < size && ctx.Err() == nil; i += count {
-					results[i] = x.after(from + i)
+					results[i] = x.successors(from + i)
 				}
 			})
 		}
@@ -127,14 +127,14 @@ func (x *explorer) deeper(ctx context.Context, from, to int) int {
 		}
 		for i := range size {
 			for _, n := range results[i] {
-				if _, is := x.known[n.digest]; is {
+				if _, is := x.visited[n.digest]; is {
 					continue
 				}
-				x.known[n.digest] = struct{}{}
-				x.places = append(x.places, place{int32(from + i), n.event})
-				x.gap.note(n.checks)
-				if n.reaches {
-					return len(x.places) - 1
+				x.visited[n.digest] = struct{}{}
+				x.tree = append(x.tree, searchNode{int32(from + i), n.event})
+				x.gap.add(n.checks)
+				if n.reachesGoal {
+					return len(x.tree) - 1
 				}
 			}
 		}
@@ -142,46 +142,46 @@ func (x *explorer) deeper(ctx context.Context, from, to int) int {
 	return -1
 }
 
-// after returns what can happen at a place. It does the run again for each event: that takes less
+// successors returns the transitions from a state. It replays the run for each event, which takes less
 // time than copying a cluster.
-func (x *explorer) after(at int) []next {
+func (x *explorer) successors(at int) []transition {
 	path := x.path(at)
-	r, err := x.follow(path)
+	r, err := x.replay(path)
 	if err != nil {
 		panic("invariant: a run can be done again: " + err.Error())
 	}
-	events := x.possible(r, path)
-	list := make([]next, 0, len(events))
+	events := x.enabledEvents(r, path)
+	list := make([]transition, 0, len(events))
 	for i, e := range events {
 		if i > 0 {
-			r, _ = x.follow(path)
+			r, _ = x.replay(path)
 		}
 		if r.do(e) == nil {
 			reaches := x.goal(r.Run)
-			list = append(list, next{e, r.digest(), reaches, checksIn(r.Run)})
+			list = append(list, transition{e, r.digest(), reaches, checksKey(r.Run)})
 		}
 	}
 	return list
 }
 
-// path returns the events from the first place to another.
+// path returns the events from the root to a state.
 func (x *explorer) path(at int) []core.Event {
 	var path []core.Event
-	for ; x.places[at].before >= 0; at = int(x.places[at].before) {
-		path = append(path, x.places[at].event)
+	for ; x.tree[at].parent >= 0; at = int(x.tree[at].parent) {
+		path = append(path, x.tree[at].event)
 	}
 	slices.Reverse(path)
 	return path
 }
 
-// witness returns the run to a place.
+// witness returns the run that leads to a state.
 func (x *explorer) witness(at int) *Witness {
-	events := slices.Concat(x.begin(), x.path(at))
+	events := slices.Concat(x.initialEvents(), x.path(at))
 	return &Witness{Config: x.Config, Events: events, Before: len(events), machine: x.Machine, shortest: true}
 }
 
-// begin returns the events before the first place.
-func (s Small) begin() []core.Event {
+// initialEvents returns the events that lead to the root state.
+func (s Small) initialEvents() []core.Event {
 	if len(s.Begin) > 0 {
 		return s.Begin
 	}
@@ -192,14 +192,14 @@ func (s Small) begin() []core.Event {
 	return []core.Event{core.AddNodes{Count: s.Nodes, Voters: voters}}
 }
 
-// follow returns a run after the events.
-func (x *explorer) follow(path []core.Event) (*pastRun, error) {
+// replay returns a new run after the initial events and the path.
+func (x *explorer) replay(path []core.Event) (*hashedRun, error) {
 	r, err := newRun(x.Config, x.Machine)
 	if err != nil {
 		return nil, err
 	}
-	p := &pastRun{Run: r, past: map[uint64]struct{}{}}
-	for _, e := range slices.Concat(x.begin(), path) {
+	p := &hashedRun{Run: r, facts: map[uint64]struct{}{}}
+	for _, e := range slices.Concat(x.initialEvents(), path) {
 		if err := p.do(e); err != nil {
 			return nil, err
 		}
@@ -207,8 +207,8 @@ func (x *explorer) follow(path []core.Event) (*pastRun, error) {
 	return p, nil
 }
 
-// possible returns the events that can happen after a path.
-func (x *explorer) possible(r *pastRun, path []core.Event) []core.Event {
+// enabledEvents returns the events that can happen after a path.
+func (x *explorer) enabledEvents(r *hashedRun, path []core.Event) []core.Event {
 	done := map[core.EventKind]int{}
 	campaigns := map[core.NodeID]int{}
 	for _, e := range path {

@@ -1,6 +1,6 @@
 package find
 
-import "fmt"
+import "glassraft/core/internal/english"
 
 // Gap says that a check was off or undecided in some runs. They may have broken a guarantee
 // although the search found nothing.
@@ -11,10 +11,7 @@ type Gap struct {
 
 // String returns "in 3 runs, Linearizability was undecided: ...".
 func (g Gap) String() string {
-	if g.Runs == 1 {
-		return "in 1 run, " + g.Reason
-	}
-	return fmt.Sprintf("in %d runs, %s", g.Runs, g.Reason)
+	return "in " + english.Count(g.Runs, "run") + ", " + g.Reason
 }
 
 // Each run counts under exactly one of these keys of Coverage. Saved searches contain them.
@@ -29,12 +26,12 @@ var gapReasons = map[string]string{
 	checksUndecided:  "Linearizability was undecided: the requests could have happened in too many orders to try them all",
 }
 
-// uncounted is the reason for runs that release 2 (ee4381f) did and saved.
-const uncounted = "Linearizability may not have been checked: they were done by an earlier release, which didn't record that, " +
+// reasonNotRecorded is the reason for runs in searches that release 2 (ee4381f) saved.
+const reasonNotRecorded = "Linearizability may not have been checked: they were done by an earlier release, which didn't record that, " +
 	"and stopped checking once a node saw a single voter"
 
-// checksIn returns the key of Coverage for a run that has ended.
-func checksIn(r *Run) string {
+// checksKey returns the key of Coverage that says which checks a finished run had.
+func checksKey(r *Run) string {
 	switch {
 	case !r.Checker.JudgesAnswers():
 		return checksOwnMachine
@@ -55,14 +52,14 @@ func (r Result) Gaps() []Gap {
 		}
 	}
 	if rest > 0 {
-		gaps = append(gaps, Gap{rest, uncounted})
+		gaps = append(gaps, Gap{rest, reasonNotRecorded})
 	}
 	return gaps
 }
 
-// note counts one more run, unless its checks were complete. In one world, all gaps have the same
+// add counts one more run, unless its checks were complete. In one world, all gaps have the same
 // reason.
-func (g *Gap) note(checks string) {
+func (g *Gap) add(checks string) {
 	if checks != checksComplete {
 		g.Runs, g.Reason = g.Runs+1, gapReasons[checks]
 	}

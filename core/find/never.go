@@ -6,7 +6,7 @@ import (
 	"glassraft/core/script"
 )
 
-// T is what Never needs of a *testing.T.
+// T is the part of *testing.T that Never uses.
 type T interface {
 	Helper()
 	Context() context.Context
@@ -14,11 +14,11 @@ type T interface {
 	Errorf(format string, args ...any)
 }
 
-// Never reports an error if a condition ever holds in the first runs of a world. The error has the
-// run as a script, as short as possible. If a state machine fails in Snapshot or Restore, the error
-// includes a script, too. Never logs what happened in the runs, because a test proves little if
-// nothing did, and which checks were off or undecided: with a state machine of your own, nobody
-// checks that its answers are linearizable.
+// Never reports an error if a condition ever holds in the first runs of a world. The error has the run
+// as a script, as short as possible. If a state machine fails in Snapshot or Restore, the error
+// includes a script, too. Never logs the coverage, because a test proves little if its runs do little.
+// It also logs which checks were off or undecided: linearizability is not checked for a state machine
+// of your own.
 //
 // If the library panics, its node only goes down, which breaks no guarantee. To catch that too, use
 // the condition "not safe or any.panic != none".
@@ -31,7 +31,7 @@ func Never(t T, w World, runs int, condition string) {
 	}
 	goal := When(c)
 	result, err := Search{World: w, Goals: []Goal{goal}, Runs: runs}.Run(t.Context(), Result{})
-	if failureIn(err) != nil {
+	if machineFailure(err) != nil {
 		seed := uint64(result.Done) + 1 // All runs before the one that failed are done.
 		if text, shrinkErr := w.failingScript(t.Context(), seed); shrinkErr == nil {
 			t.Errorf("%v\nThe same, as short as possible. Its last command fails:\n\n%s", err, text)

@@ -13,29 +13,29 @@ type Run struct {
 	Cluster *core.Cluster
 	Checker *check.Checker
 	Event   core.Event   // the latest event
-	Effects core.Effects // what it did
+	Effects core.Effects // its effects
 
-	message *core.Message // that the latest event delivered; nil if it delivered none
+	message *core.Message // the message that the latest event delivered, or nil
 
 	// refused is the latest event that was refused because a state machine failed, and failure says why.
 	// Both are nil if no event was refused like that.
 	refused core.Event
 	failure *core.MachineFailure
 
-	frame  *view.Frame
-	seen   int  // the number of events when frame was captured
-	judged bool // a goal has asked whether the answers are linearizable
+	frame       *view.Frame
+	frameEvents int  // the number of events when frame was captured
+	judged      bool // a goal has asked whether the answers are linearizable
 }
 
-// Goal reports whether a run has what a search looks for. It is called after each event, and
-// must not change anything.
+// Goal is the predicate that a search tries to satisfy. It is called after each event, and must not
+// change anything.
 type Goal func(*Run) bool
 
 // When returns the goal that a condition holds.
 func When(c script.Condition) Goal {
 	return func(r *Run) bool {
-		// JudgeOften is cheap, but may miss the newest answers. Judge looks at all of them, but only
-		// if the condition seems to hold.
+		// JudgeOften is cheap, but may miss the newest answers. Judge checks all of them, but only if
+		// the condition seems to hold.
 		return c.Holds(r.situation((*check.Checker).JudgeOften)) && c.Holds(r.situation((*check.Checker).Judge))
 	}
 }
@@ -52,9 +52,9 @@ func newRun(config core.Config, machine func() fsm.StateMachine) (*Run, error) {
 	return r, err
 }
 
-// copy returns a run that continues from the same moment, but has no latest event yet. Copying a
-// cluster changes it, so only one copy may be made at a time.
-func (r *Run) copy() *Run {
+// clone returns a run that continues from the same state, but has no latest event yet. Cloning a
+// cluster changes it, so clone must not be called concurrently.
+func (r *Run) clone() *Run {
 	cluster, err := r.Cluster.Clone()
 	if err != nil {
 		panic("invariant: a cluster that could be made can be copied: " + err.Error())
@@ -70,7 +70,7 @@ func (r *Run) do(e core.Event) error {
 	}
 	effects, err := r.Cluster.Do(e)
 	if err != nil {
-		if failure := failureIn(err); failure != nil {
+		if failure := machineFailure(err); failure != nil {
 			r.refused, r.failure = e, failure
 		}
 		return err
@@ -83,23 +83,24 @@ func (r *Run) do(e core.Event) error {
 // situation returns the state for conditions. judge is the checker's method that checks the
 // answers to requests.
 func (r *Run) situation(judge func(*check.Checker) check.Verdict) script.Situation {
-	return script.Situation{Look: r.look, Violations: r.Checker.Violations(), Past: r.Checker, Linearizable: func() check.Verdict {
+	return script.Situation{Look: r.currentFrame, Violations: r.Checker.Violations(), Past: r.Checker, Linearizable: func() check.Verdict {
 		r.judged = true
 		return judge(r.Checker)
 	}}
 }
 
-// judgeRest judges the answers that JudgeOften has skipped, for the end of a run. It reports
-// whether one of them is wrong, so that a goal may be reached now.
-func (r *Run) judgeRest() bool {
+// checkSkippedAnswers checks the answers that JudgeOften has skipped, at the end of a run. It reports
+// whether it found a new violation, in which case a goal may hold now.
+func (r *Run) checkSkippedAnswers() bool {
 	known := len(r.Checker.Judged().Violations)
 	return r.judged && len(r.Checker.Judge().Violations) > known
 }
 
-// look returns a frame of the cluster. Capturing one costs more than an event.
-func (r *Run) look() *view.Frame {
-	if r.frame == nil || r.seen != r.Cluster.Events() {
-		r.frame, r.seen = view.Recapture(r.frame, r.Cluster), r.Cluster.Events()
+// currentFrame returns a frame of the cluster. It is cached, because capturing one costs more than an
+// event.
+func (r *Run) currentFrame() *view.Frame {
+	if r.frame == nil || r.frameEvents != r.Cluster.Events() {
+		r.frame, r.frameEvents = view.Recapture(r.frame, r.Cluster), r.Cluster.Events()
 	}
 	return r.frame
 }

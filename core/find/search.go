@@ -23,13 +23,13 @@ type Search struct {
 	// has the remainder Shard. Shards 0 means 1.
 	Shard, Shards int
 
-	Workers int // runs at the same time, but no more than there are cores; 0: that many
+	Workers int // the number of parallel runs, at most GOMAXPROCS; 0 means GOMAXPROCS
 	// Progress is called after each run, in the order of the seeds. It may be nil. Later runs
 	// change the result's Coverage and Found, so copy those if you keep them.
 	Progress func(Result)
 }
 
-// Result is what a search has found so far.
+// Result is the progress of a search, from which it can be resumed.
 type Result struct {
 	Done     int // all runs up to this seed have been done
 	Runs     int // their number, without those of other shards
@@ -79,7 +79,7 @@ func (s Search) Run(ctx context.Context, from Result) (Result, error) {
 		s.Workers = cores
 	}
 	from = from.copyFor(len(s.Goals))
-	if s.over(from) {
+	if s.isDone(from) {
 		return from, nil
 	}
 	ctx, stop := context.WithCancel(ctx)
@@ -104,13 +104,13 @@ func (s Search) Run(ctx context.Context, from Result) (Result, error) {
 
 // work does runs until all are taken. last is the last seed that a worker took.
 func (s Search) work(ctx context.Context, last *atomic.Int64, outcomes chan<- outcome) {
-	// Workers cannot share the moment after Begin, because copying a cluster changes it.
-	if begun, err := s.World.begun(); err == nil { // otherwise Play returns the error
+	// Workers cannot share the state after Begin, because copying a cluster changes it.
+	if begun, err := s.World.withInitialRun(); err == nil { // otherwise Play returns the error
 		s.World = begun
 	}
 	for seed := int(last.Add(1)); seed <= s.Runs && ctx.Err() == nil; seed = int(last.Add(1)) {
 		select {
-		case outcomes <- s.one(ctx, seed):
+		case outcomes <- s.runSeed(ctx, seed):
 		case <-ctx.Done():
 		}
 	}
@@ -134,7 +134,7 @@ func (s Search) gather(ctx context.Context, result Result, outcomes <-chan outco
 			if s.Progress != nil {
 				s.Progress(result)
 			}
-			if s.over(result) || ctx.Err() != nil {
+			if s.isDone(result) || ctx.Err() != nil {
 				return result, nil
 			}
 		}
@@ -142,8 +142,8 @@ func (s Search) gather(ctx context.Context, result Result, outcomes <-chan outco
 	return result, nil
 }
 
-// over reports whether the search has nothing left to do.
-func (s Search) over(r Result) bool {
+// isDone reports whether the search has nothing left to do.
+func (s Search) isDone(r Result) bool {
 	if r.Done >= s.Runs {
 		return true
 	}
@@ -157,7 +157,7 @@ func (s Search) over(r Result) bool {
 
 func (s Search) add(r *Result, o outcome) {
 	r.Done = o.seed
-	if !s.mine(o.seed) {
+	if !s.inShard(o.seed) {
 		return
 	}
 	r.Runs++
@@ -170,10 +170,10 @@ func (s Search) add(r *Result, o outcome) {
 	}
 }
 
-// mine reports whether a run belongs to this shard.
-func (s Search) mine(seed int) bool { return seed%s.Shards == s.Shard }
+// inShard reports whether a run belongs to this shard.
+func (s Search) inShard(seed int) bool { return seed%s.Shards == s.Shard }
 
-// outcome is what one run has shown.
+// outcome is the result of one run.
 type outcome struct {
 	seed      int
 	events    int
@@ -183,16 +183,16 @@ type outcome struct {
 	err       error
 }
 
-// one does the run with a seed.
-func (s Search) one(ctx context.Context, seed int) outcome {
+// runSeed does the run with a seed.
+func (s Search) runSeed(ctx context.Context, seed int) outcome {
 	o := outcome{seed: seed, reached: make([]int, len(s.Goals))}
-	if !s.mine(seed) {
+	if !s.inShard(seed) {
 		return o
 	}
-	var seen seen
+	var covered runCoverage
 	var last *Run
 	left := len(s.Goals)
-	look := func(r *Run) {
+	checkGoals := func(r *Run) {
 		for i, goal := range s.Goals {
 			if o.reached[i] == 0 && goal(r) {
 				o.reached[i] = o.events
@@ -202,18 +202,18 @@ func (s Search) one(ctx context.Context, seed int) outcome {
 	}
 	o.err = s.World.Play(uint64(seed), func(r *Run) bool {
 		last, o.events = r, r.Cluster.Events()
-		seen.observe(r)
-		look(r)
+		covered.observe(r)
+		checkGoals(r)
 		o.cancelled = ctx.Err() != nil
 		return !o.cancelled && (left > 0 || len(s.Goals) == 0)
 	})
 	if o.err != nil || o.cancelled {
 		return o
 	}
-	if last.judgeRest() {
-		look(last)
+	if last.checkSkippedAnswers() {
+		checkGoals(last)
 	}
-	o.coverage = seen.coverage()
-	o.coverage[checksIn(last)] = 1
+	o.coverage = covered.coverage()
+	o.coverage[checksKey(last)] = 1
 	return o
 }

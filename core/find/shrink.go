@@ -12,25 +12,26 @@ import (
 
 // shrinker looks for the simplest run that reaches a goal.
 type shrinker struct {
-	ctx     context.Context // once it is cancelled, best stays as it is
-	goal    Goal
-	machine func() fsm.StateMachine
-	moment  *Run // all plans continue from here; nil: each begins with an empty cluster
-	best    plan
-	hasty   bool // see removeMost
+	ctx           context.Context // once it is cancelled, best stays as it is
+	goal          Goal
+	machine       func() fsm.StateMachine
+	initial       *Run // the state from which all plans continue; nil means an empty cluster
+	best          plan
+	goalAtEndOnly bool // check the goal only after the last event; see removeMost
 	// progress is called with the number of events whenever best has changed. It may be nil.
 	progress func(events int)
-	// blamed reports that a driver's mistake is necessary to reach the goal. It must stay so.
-	blamed bool
+	// needsBreak is set if the goal is only reached because a driver breaks its contract. Shrinking
+	// must preserve that.
+	needsBreak bool
 }
 
 // shrink makes the run as simple as it can.
 func (s *shrinker) shrink() {
-	// A run that continues from a given moment cannot change its nodes or options.
-	s.blamed = s.moment == nil && s.blames(s.best)
+	// A run that continues from a given state cannot change its nodes or options.
+	s.needsBreak = s.initial == nil && s.dependsOnBreak(s.best)
 	s.removeMost()
 	s.reduce()
-	s.retell()
+	s.shrinkSettled()
 }
 
 // reduce makes the run simpler until no event, no pair of events, no node and no option can be
@@ -38,49 +39,50 @@ func (s *shrinker) shrink() {
 func (s *shrinker) reduce() {
 	for again := true; again && s.ctx.Err() == nil; {
 		again = s.removeKinds()
-		again = s.try(s.best.direct()) || again
-		again = s.moment == nil && s.simplifyNodes() || again
-		again = s.removeCauses() || again
+		again = s.try(s.best.withoutForwarding()) || again
+		again = s.initial == nil && s.simplifyNodes() || again
+		again = s.removeWithDependants() || again
 		again = s.removeChunks() || again
-		again = s.joinTicks() || again
+		again = s.mergeTicks() || again
 		again = s.simplify() || again
 		again = s.removePairs() || again
 	}
 }
 
-// start returns the run in which a plan is done.
+// start returns a new run in the state from which plans begin.
 func (s *shrinker) start(config core.Config) (*Run, error) {
-	if s.moment != nil {
-		return s.moment.copy(), nil
+	if s.initial != nil {
+		return s.initial.clone(), nil
 	}
 	return newRun(config, s.machine)
 }
 
-// takePlainest finds the plainest form of the recorded run that still reaches the goal. It returns
-// false if not even the run itself does, which only happens if the state machine is random.
-func (s *shrinker) takePlainest(recorded record) bool {
-	plain := map[core.EventKind]bool{}
+// chooseDirectForm sets best to the most direct form of the recorded run that still reaches the goal.
+// It returns false if not even the run itself does, which only happens if the state machine is not
+// deterministic.
+func (s *shrinker) chooseDirectForm(recorded recording) bool {
+	direct := map[core.EventKind]bool{}
 	for _, kind := range core.EventKinds() {
-		plain[kind] = true
+		direct[kind] = true
 	}
 	var reached bool
-	if s.best, reached = recorded.plan(plain).run(s); reached {
+	if s.best, reached = recorded.plan(direct).run(s); reached {
 		return true
 	}
 	// The goal depends on clocks, links or clients. Find out on which of them.
-	clear(plain)
-	if s.best, reached = recorded.plan(plain).run(s); !reached {
+	clear(direct)
+	if s.best, reached = recorded.plan(direct).run(s); !reached {
 		return false
 	}
 	for _, kind := range core.EventKinds() {
 		if s.ctx.Err() != nil {
 			break
 		}
-		plain[kind] = true
-		if done, reached := recorded.plan(plain).run(s); reached {
+		direct[kind] = true
+		if done, reached := recorded.plan(direct).run(s); reached {
 			s.best = done
 		} else {
-			delete(plain, kind)
+			delete(direct, kind)
 		}
 	}
 	return true
@@ -91,8 +93,8 @@ func (s *shrinker) try(p plan) bool {
 	if s.ctx.Err() != nil {
 		return false
 	}
-	done, reached := p.play(s, s.hasty)
-	if !reached || !done.simpler(s.best) || s.blamed && !s.blames(done) {
+	done, reached := p.play(s, s.goalAtEndOnly)
+	if !reached || !done.isSimpler(s.best) || s.needsBreak && !s.dependsOnBreak(done) {
 		return false
 	}
 	s.best = done
@@ -102,8 +104,8 @@ func (s *shrinker) try(p plan) bool {
 	return true
 }
 
-// blames reports whether a run does not reach the goal if all drivers keep their contract.
-func (s *shrinker) blames(p plan) bool {
+// dependsOnBreak reports whether a plan misses the goal if all drivers keep their contract.
+func (s *shrinker) dependsOnBreak(p plan) bool {
 	correct, broken := p.withoutBreaks()
 	if !broken {
 		return false
@@ -112,10 +114,10 @@ func (s *shrinker) blames(p plan) bool {
 	return !reached
 }
 
-// simpler reports whether a plan is simpler than another: it has fewer events or, if they have
-// as many, a shorter text. The last resort is the alphabet, which puts S1 before S2. Since every
-// change makes the plan simpler, shrinking ends.
-func (p plan) simpler(than plan) bool {
+// isSimpler reports whether a plan is simpler than another: it has fewer events or, if they have as many,
+// a shorter text. Ties are broken alphabetically, which puts S1 before S2. Since every change makes the
+// plan simpler, shrinking ends.
+func (p plan) isSimpler(than plan) bool {
 	if len(p.steps) != len(than.steps) {
 		return len(p.steps) < len(than.steps)
 	}
@@ -123,26 +125,27 @@ func (p plan) simpler(than plan) bool {
 	return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) < 0
 }
 
-// longMin is how many events a run must have for removeMost. The others take seconds without it.
-const longMin = 600
+// removeMostMin is the minimum number of events for removeMost. Shorter runs shrink in seconds without
+// it.
+const removeMostMin = 600
 
-// removeMost makes a long run much shorter in little time. It looks at the goal only at the end of
-// each run that it tries, because that costs more than the events themselves.
+// removeMost makes a long run much shorter in little time. It checks the goal only at the end of each
+// attempt, because a check costs more than an event.
 func (s *shrinker) removeMost() {
-	if len(s.best.steps) < longMin {
+	if len(s.best.steps) < removeMostMin {
 		return
 	}
-	s.hasty = true
-	defer func() { s.hasty = false }()
+	s.goalAtEndOnly = true
+	defer func() { s.goalAtEndOnly = false }()
 	s.removeKinds()
-	s.try(s.best.direct())
-	if s.moment == nil {
+	s.try(s.best.withoutForwarding())
+	if s.initial == nil {
 		s.simplifyNodes()
 	}
 	for size := len(s.best.steps) / 2; size > 0; size /= 2 {
 		for at := 0; at < len(s.best.steps) && s.ctx.Err() == nil; {
 			count := min(size, len(s.best.steps)-at)
-			if !s.try(s.best.without(s.best.following(at, count))) {
+			if !s.try(s.best.without(s.best.withDependants(at, count))) {
 				at += count
 			}
 		}
@@ -184,12 +187,12 @@ func (s *shrinker) removeChunks() bool {
 	return changed
 }
 
-// removeCauses tries to remove each event together with everything that followed from it, such as
-// a request with all messages that replicate it.
-func (s *shrinker) removeCauses() bool {
+// removeWithDependants tries to remove each event together with all that depend on it, such as a
+// request with the messages that replicate it.
+func (s *shrinker) removeWithDependants() bool {
 	changed := false
 	for i := 0; i < len(s.best.steps) && s.ctx.Err() == nil; {
-		if s.try(s.best.without(s.best.following(i, 1))) {
+		if s.try(s.best.without(s.best.withDependants(i, 1))) {
 			changed = true
 		} else {
 			i++
@@ -198,13 +201,12 @@ func (s *shrinker) removeCauses() bool {
 	return changed
 }
 
-// pairsMax is how many events a run may have for removePairs: the number of pairs grows with
-// the square.
-const pairsMax = 60
+// removePairsMax is the maximum number of events for removePairs, which takes quadratic time.
+const removePairsMax = 60
 
 // removePairs tries to remove any two events at once, together with their consequences.
 func (s *shrinker) removePairs() bool {
-	if len(s.best.steps) > pairsMax {
+	if len(s.best.steps) > removePairsMax {
 		return false
 	}
 	for i := range s.best.steps {
@@ -212,8 +214,8 @@ func (s *shrinker) removePairs() bool {
 			if s.try(s.best.without(map[int]bool{i: true, j: true})) {
 				return true
 			}
-			both := s.best.following(i, 1)
-			maps.Copy(both, s.best.following(j, 1))
+			both := s.best.withDependants(i, 1)
+			maps.Copy(both, s.best.withDependants(j, 1))
 			if len(both) > 2 && s.try(s.best.without(both)) {
 				return true
 			}

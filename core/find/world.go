@@ -10,24 +10,25 @@ import (
 	"glassraft/fsm"
 )
 
-// World says how runs begin and what happens in them. Each run has a seed, and draws the rest
-// from it: everything in its cluster, and one value of each list below. Runs that differ in
-// many ways find more than runs that all have the same kinds of faults.
+// World configures random runs: their cluster, their workload and their faults. Each run draws from its
+// seed everything in its cluster, and one value of each list below. Runs with different mixes of faults
+// find more than runs that all have the same mix (swarm testing).
 type World struct {
 	Config core.Config // Seed has no effect without Begin
-	// Begin holds the first events of every run, to search from a certain moment on. Clients and
-	// Options then have no effect. Empty: add the nodes and clients below.
+	// Begin holds the first events of every run, to search from a given state. Clients and Options then
+	// have no effect. If it is empty, runs start with Nodes new nodes and Clients clients.
 	Begin []core.Event
 
 	Nodes   int // all of them voters
 	Clients int
 	Client  core.ClientOptions
 
-	// Weather brings faults and repairs them; empty: calm.
+	// Weather lists the levels of fault injection; empty means calm.
 	Weather []schedule.Hostility
-	// A surprise is any event that is possible at that moment, such as a membership change or a crash
-	// in the middle of a write. With 20, one event in twenty is a surprise. 0, or an empty list: none.
-	// With asynchronous storage writes and no Begin, the state machines are also slow in some of these runs; see lag.go.
+	// Surprises lists rates of random faults. A surprise is any event that is possible at that moment, such as a
+	// membership change or a crash in the middle of a write. With 20, one event in twenty is a surprise; 0 or an empty
+	// list means none. With asynchronous storage writes and no Begin, some runs with surprises also have slow state
+	// machines; see faults_slow_apply.go.
 	Surprises []uint64
 	// Steady leaves out surprises that change the membership.
 	Steady bool
@@ -45,11 +46,11 @@ type World struct {
 	// Machine returns a new, empty state machine; nil: the one that Config names.
 	Machine func() fsm.StateMachine
 
-	moment *Run // after the events of Begin, to be copied; nil: see begun
+	initial *Run // the run after the events of Begin, which each run clones; nil until withInitialRun
 }
 
-// Usual returns a world in which a lot happens: three nodes, two clients and all kinds of
-// faults. A later release may change it.
+// Usual returns the default world: three nodes, two clients and all kinds of faults. A later release
+// may change it.
 func Usual() World {
 	return World{
 		Config:       core.Defaults(),
@@ -63,11 +64,11 @@ func Usual() World {
 	}
 }
 
-// After returns the world with runs that continue from the current place of a history. If there are
-// no clients in it, requests come by hand.
+// After returns the world with runs that continue from the current position of a history. If the
+// history has no clients and the world no Requests, it adds some.
 func (w World) After(h *history.History) World {
 	c := h.Cluster()
-	w.Config, w.Begin, w.Nodes, w.moment = h.Config(), h.Events(), len(c.Nodes()), nil
+	w.Config, w.Begin, w.Nodes, w.initial = h.Config(), h.Events(), len(c.Nodes()), nil
 	if len(c.Clients()) == 0 && len(w.Requests) == 0 {
 		w.Requests = []string{"set x 1", "set x 2", "append x a"}
 	}
@@ -106,13 +107,13 @@ const (
 	drawWeather uint64 = iota + 1000
 	drawSurprises
 	drawCompactAfter
-	drawStorm
-	drawOneBreaks
+	drawFaultDuration
+	drawSingleBrokenNode
 	drawOptions
 	drawRequest
-	drawWhether
-	drawWhat
-	drawLags
+	drawInjectNow
+	drawFault
+	drawSlowApply
 )
 
 // pick draws an item of a list; the zero value if it is empty.
@@ -131,7 +132,7 @@ func (w World) Play(seed uint64, after func(*Run) bool) error {
 	if err != nil || !goesOn {
 		return err
 	}
-	next := w.events(seed)
+	next := w.eventGenerator(seed)
 	for r.Cluster.Events() < len(w.Begin)+w.Events {
 		e, ok := next(r.Cluster)
 		if !ok {
@@ -151,17 +152,17 @@ func (w World) Play(seed uint64, after func(*Run) bool) error {
 	return nil
 }
 
-// start returns the run with a seed after its first events; false if after has ended it.
+// start returns the run with a seed after its first events. It returns false if after has ended it.
 func (w World) start(seed uint64, after func(*Run) bool) (*Run, bool, error) {
 	if len(w.Begin) > 0 {
-		w, err := w.begun()
+		w, err := w.withInitialRun()
 		if err != nil {
 			return nil, false, err
 		}
-		r := w.moment.copy()
+		r := w.initial.clone()
 		return r, after(r), nil
 	}
-	config, events := w.opening(seed)
+	config, events := w.setup(seed)
 	r, err := newRun(config, w.Machine)
 	if err != nil {
 		return nil, false, err
@@ -177,9 +178,9 @@ func (w World) start(seed uint64, after func(*Run) bool) (*Run, bool, error) {
 	return r, true, nil
 }
 
-// begun returns the world with a run after the events of Begin, for each run to copy.
-func (w World) begun() (World, error) {
-	if w.moment != nil || len(w.Begin) == 0 {
+// withInitialRun returns the world with initial set: the run after the events of Begin.
+func (w World) withInitialRun() (World, error) {
+	if w.initial != nil || len(w.Begin) == 0 {
 		return w, nil
 	}
 	r, err := newRun(w.Config, w.Machine)
@@ -191,30 +192,30 @@ func (w World) begun() (World, error) {
 			return w, err
 		}
 	}
-	w.moment = r
+	w.initial = r
 	return w, nil
 }
 
-// opening returns the configuration and the first events of the run with a seed.
+// setup returns the configuration and the first events of the run with a seed.
 //
 // In half of the runs, only the last node's driver breaks the contract: some mistakes do no
 // harm if all nodes make them.
-func (w World) opening(seed uint64) (core.Config, []core.Event) {
+func (w World) setup(seed uint64) (core.Config, []core.Event) {
 	if len(w.Begin) > 0 {
 		return w.Config, w.Begin
 	}
 	config := w.Config
 	config.Seed = seed
 	config.Options = w.options(seed)
-	if w.lags(seed) {
-		config.Disk = slowMachines(config.Disk)
+	if w.hasSlowApply(seed) {
+		config.Disk = withSlowApply(config.Disk)
 	}
 	voters := make([]core.NodeID, w.Nodes)
 	for i := range voters {
 		voters[i] = core.NodeID(i + 1)
 	}
 	events := []core.Event{core.AddNodes{Count: w.Nodes, Voters: voters}}
-	if config.Options.Breaks != 0 && w.Nodes > 1 && core.Draw(seed, drawOneBreaks, 0, 0)%2 == 0 {
+	if config.Options.Breaks != 0 && w.Nodes > 1 && core.Draw(seed, drawSingleBrokenNode, 0, 0)%2 == 0 {
 		options := config.Options
 		config.Options.Breaks = 0
 		events = []core.Event{core.AddNodes{Count: w.Nodes - 1, Voters: voters}, core.AddNodes{Count: 1, Options: &options}}
@@ -233,35 +234,35 @@ func (w World) options(seed uint64) core.Options {
 	return w.Config.Options
 }
 
-// events returns a function that chooses the next event of the run with a seed.
-func (w World) events(seed uint64) func(*core.Cluster) (core.Event, bool) {
+// eventGenerator returns a function that chooses the next event of the run with a seed.
+func (w World) eventGenerator(seed uint64) func(*core.Cluster) (core.Event, bool) {
 	const second = 1000 * core.Millisecond
-	usual := schedule.Options{
+	scheduler := schedule.Options{
 		Weather: schedule.Weather{
 			Hostility: pick(seed, drawWeather, w.Weather),
 			Seed:      seed,
-			// Some mistakes show only when all is well again.
-			Until: pick(seed, drawStorm, []core.Time{2 * second, 5 * second, 20 * second}),
+			// Some bugs show only after the faults have ended.
+			Until: pick(seed, drawFaultDuration, []core.Time{2 * second, 5 * second, 20 * second}),
 		},
 		CompactAfter: pick(seed, drawCompactAfter, w.CompactAfter),
 	}
-	oneIn, lags := pick(seed, drawSurprises, w.Surprises), w.lags(seed)
+	oneIn, slowApply := pick(seed, drawSurprises, w.Surprises), w.hasSlowApply(seed)
 	return func(c *core.Cluster) (core.Event, bool) {
 		at := uint64(c.Events())
-		if oneIn > 0 && core.Draw(seed, drawWhether, at, 0)%oneIn == 0 {
-			e, ok := surprise(c, core.Draw(seed, drawWhat, at, 0))
+		if oneIn > 0 && core.Draw(seed, drawInjectNow, at, 0)%oneIn == 0 {
+			e, ok := randomFault(c, core.Draw(seed, drawFault, at, 0))
 			if _, changes := e.(core.ProposeConfChange); !changes || !w.Steady {
 				return e, ok
 			}
 		}
 		// A node that comes back at once, before the others have moved on, does the most harm.
 		const restartOneIn = 8
-		if id := firstDown(c); id != 0 && oneIn > 0 && core.Draw(seed, drawWhether, at, 1)%restartOneIn == 0 {
+		if id := firstDown(c); id != 0 && oneIn > 0 && core.Draw(seed, drawInjectNow, at, 1)%restartOneIn == 0 {
 			return core.Restart{Node: id}, true
 		}
 		const overtakeOneIn = 4
-		if lags && core.Draw(seed, drawWhether, at, 2)%overtakeOneIn == 0 {
-			if e := overtaking(c, drawing(core.Draw(seed, drawWhat, at, 1))); e != nil {
+		if slowApply && core.Draw(seed, drawInjectNow, at, 2)%overtakeOneIn == 0 {
+			if e := steerToSnapshotRace(c, newDraw(core.Draw(seed, drawFault, at, 1))); e != nil {
 				return e, true
 			}
 		}
@@ -273,6 +274,6 @@ func (w World) events(seed uint64) func(*core.Cluster) (core.Event, bool) {
 				return core.Propose{Node: id, Request: pick(seed, drawRequest+at, w.Requests)}, true
 			}
 		}
-		return usual.Next(c)
+		return scheduler.Next(c)
 	}
 }

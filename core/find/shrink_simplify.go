@@ -10,7 +10,7 @@ import (
 
 // simplify tries to make the configuration, the nodes and each event simpler.
 func (s *shrinker) simplify() bool {
-	changed := s.moment == nil && s.simplifyConfig()
+	changed := s.initial == nil && s.simplifyConfig()
 	for i := 0; i < len(s.best.steps); i++ {
 		for _, e := range simplerEvents(s.best.steps[i].event) {
 			p := plan{config: s.best.config, steps: slices.Clone(s.best.steps)}
@@ -24,8 +24,8 @@ func (s *shrinker) simplify() bool {
 	return changed
 }
 
-// joinTicks tries to replace the ticks of a node that follow each other by a single event.
-func (s *shrinker) joinTicks() bool {
+// mergeTicks tries to replace consecutive ticks of a node by a single event.
+func (s *shrinker) mergeTicks() bool {
 	changed := false
 	for i := len(s.best.steps) - 1; i > 0; i = min(i, len(s.best.steps)) - 1 {
 		first, _ := s.best.steps[i-1].event.(core.Tick)
@@ -38,7 +38,7 @@ func (s *shrinker) joinTicks() bool {
 	return changed
 }
 
-// simplifyConfig tries to give each setting its usual value.
+// simplifyConfig tries to give each setting its default value.
 func (s *shrinker) simplifyConfig() bool {
 	settings := strings.Fields(s.best.config.String())
 	for i := range settings {
@@ -98,7 +98,7 @@ func (s *shrinker) simplifyNodes() bool {
 	return changed
 }
 
-// simplerEvents returns simpler events that may do as well.
+// simplerEvents returns simpler events that may have the same effect.
 func simplerEvents(e core.Event) []core.Event {
 	switch e := e.(type) {
 	case core.Tick:

@@ -20,7 +20,7 @@ func (w Witness) Script(c script.Condition) string {
 
 // ScriptContext is like Script, but stops looking for shorter commands when ctx is cancelled.
 func (w Witness) ScriptContext(ctx context.Context, c script.Condition) string {
-	lines, end := commands(w)
+	lines, end := commandLines(w)
 	if !w.shortest {
 		lines = w.prune(ctx, w.condense(ctx, lines, c), c)
 	}
@@ -35,7 +35,7 @@ func (w Witness) ScriptContext(ctx context.Context, c script.Condition) string {
 		b.WriteString(line + "\n")
 	}
 	if end != nil {
-		if text := whatWentWrong(end); text != "" {
+		if text := describeFailure(end); text != "" {
 			fmt.Fprintf(&b, "\nsay %s\n", text)
 		}
 	}
@@ -43,8 +43,9 @@ func (w Witness) ScriptContext(ctx context.Context, c script.Condition) string {
 	return b.String()
 }
 
-// whatWentWrong returns a sentence about what went wrong in a run; "" if nothing did.
-func whatWentWrong(r *Run) string {
+// describeFailure returns a sentence about the last violation or a panic in a run, or "" if there was
+// neither.
+func describeFailure(r *Run) string {
 	if list := r.Checker.Violations(); len(list) > 0 {
 		return list[len(list)-1].Reason
 	}
@@ -59,9 +60,9 @@ func whatWentWrong(r *Run) string {
 	return ""
 }
 
-// commands returns the commands of a run, and its end. Messages are named by their receivers if
-// that is clear enough.
-func commands(w Witness) ([]string, *Run) {
+// commandLines returns the commands of a run, and the run after them. It names messages by their
+// receivers where that is unambiguous.
+func commandLines(w Witness) ([]string, *Run) {
 	r, err := newRun(w.Config, w.machine)
 	if err != nil {
 		return nil, nil
@@ -69,7 +70,7 @@ func commands(w Witness) ([]string, *Run) {
 	var lines []string
 	for i := 0; i < len(w.Events); {
 		line, count := w.Events[i].String(), 1
-		if short, n := together(r.Cluster, w.Events[i:]); n > 0 {
+		if short, n := batchDeliveries(r.Cluster, w.Events[i:]); n > 0 {
 			line, count = short, n
 		}
 		lines = append(lines, line)
@@ -83,9 +84,9 @@ func commands(w Witness) ([]string, *Run) {
 	return lines, r
 }
 
-// together returns one command for the next events, and their number. The number is 0 if there is
-// no such command.
-func together(c *core.Cluster, events []core.Event) (string, int) {
+// batchDeliveries returns one deliver-msgs command for the next events, and their number. The number is
+// 0 if there is no such command.
+func batchDeliveries(c *core.Cluster, events []core.Event) (string, int) {
 	first, err := c.Message(core.MessageOf(events[0]))
 	if err != nil {
 		return "", 0
@@ -125,8 +126,8 @@ func together(c *core.Cluster, events []core.Event) (string, int) {
 	return "", 0
 }
 
-// followedMax is how many events of a run a reader can follow one by one.
-const followedMax = 40
+// readableEventsMax is how many events a reader can follow one by one.
+const readableEventsMax = 40
 
 // condense replaces several commands by one stabilize where the condition still holds at the end.
 // That can add events, but not more than a reader can follow.
@@ -135,9 +136,9 @@ func (w Witness) condense(ctx context.Context, lines []string, c script.Conditio
 	for from := 0; from < len(lines); from++ {
 		// Each line that stays is at least one event.
 		last := len(lines)
-		for to := last; to >= from+linesMin && from+last-to <= followedMax && ctx.Err() == nil; to-- {
+		for to := last; to >= from+linesMin && from+last-to <= readableEventsMax && ctx.Err() == nil; to-- {
 			shorter := slices.Concat(lines[:from], []string{"stabilize"}, lines[to:])
-			if w.holds(shorter, c) {
+			if w.scriptPasses(shorter, c) {
 				lines = shorter
 				break
 			}
@@ -148,16 +149,17 @@ func (w Witness) condense(ctx context.Context, lines []string, c script.Conditio
 
 // prune removes commands that a later stabilize or deliver-msgs makes redundant.
 func (w Witness) prune(ctx context.Context, lines []string, c script.Condition) []string {
-	for i := 0; i < len(lines) && len(lines) <= followedMax && ctx.Err() == nil; i++ {
-		if fewer := slices.Concat(lines[:i], lines[i+1:]); w.holds(fewer, c) {
+	for i := 0; i < len(lines) && len(lines) <= readableEventsMax && ctx.Err() == nil; i++ {
+		if fewer := slices.Concat(lines[:i], lines[i+1:]); w.scriptPasses(fewer, c) {
 			return w.prune(ctx, fewer, c)
 		}
 	}
 	return lines
 }
 
-// holds reports whether a script can be followed, and its condition holds at the end.
-func (w Witness) holds(lines []string, c script.Condition) bool {
+// scriptPasses reports whether the commands run within readableEventsMax events, and the condition
+// holds at their end.
+func (w Witness) scriptPasses(lines []string, c script.Condition) bool {
 	file, err := script.Parse(script.Format(w.Config, nil) + strings.Join(lines, "\n") + "\nexpect " + c.String() + "\n")
 	if err != nil {
 		return false
@@ -169,7 +171,7 @@ func (w Witness) holds(lines []string, c script.Condition) bool {
 	runner := script.NewRunnerIn(h, file)
 	runner.Mute()
 	runner.Watch(func(events int) error {
-		if events > followedMax {
+		if events > readableEventsMax {
 			return script.ErrCap
 		}
 		return nil

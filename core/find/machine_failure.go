@@ -13,13 +13,14 @@ import (
 // If a state machine can't take a snapshot or restart from one, the engine refuses the event. That ends the search with an
 // error. The run up to that event is shrunk like any other.
 
-// failureIn returns the failure of a state machine for which an event was refused, or nil.
-func failureIn(err error) *core.MachineFailure {
+// machineFailure returns the state machine's failure that err wraps, or nil.
+func machineFailure(err error) *core.MachineFailure {
 	failure, _ := errors.AsType[*core.MachineFailure](err)
 	return failure
 }
 
-// failingScript returns the shortest script whose last command fails in the same method of the machine as the run with a seed.
+// failingScript returns the shortest script whose last command fails in the same method of the machine as the run with the
+// given seed.
 func (w World) failingScript(ctx context.Context, seed uint64) (string, error) {
 	events := slices.Clone(w.Begin)
 	var last *Run
@@ -30,14 +31,14 @@ func (w World) failingScript(ctx context.Context, seed uint64) (string, error) {
 		return true
 	})
 	if last == nil || last.refused == nil {
-		return "", errors.Join(errGone, err)
+		return "", errors.Join(errNotReproducible, err)
 	}
-	config, _ := w.opening(seed)
+	config, _ := w.setup(seed)
 	fails := func(r *Run) bool { return r.failure != nil && r.failure.Method == last.failure.Method }
 	s := shrinker{ctx: ctx, goal: fails, machine: w.Machine}
-	if err := s.shorten(config, append(events, last.refused)); err != nil {
+	if err := s.minimise(config, append(events, last.refused)); err != nil {
 		return "", err
 	}
-	lines, _ := commands(Witness{Config: s.best.config, Events: s.best.events(), machine: w.Machine})
+	lines, _ := commandLines(Witness{Config: s.best.config, Events: s.best.events(), machine: w.Machine})
 	return script.Format(s.best.config, nil) + "\n" + strings.Join(lines, "\n") + "\n", nil
 }

@@ -5,17 +5,19 @@ import "glassraft/core"
 // Removing events can't untangle a run in which each one depends on the order of the others. So the shrinker also keeps
 // only what a person would do, such as campaigns, requests and crashes, and lets the cluster settle after each of these.
 
-// tangledMin is how many events a run must have for retell. Shorter ones are easy to follow as they are.
-const tangledMin = 20
+// settledShrinkMin is the minimum number of events for shrinkSettled. Shorter runs are easy to follow as
+// they are.
+const settledShrinkMin = 20
 
-// retell shrinks each such version of the run that still reaches the goal, and keeps the simplest result.
-func (s *shrinker) retell() {
-	if len(s.best.steps) < tangledMin {
+// shrinkSettled shrinks each settled variant of the run that still reaches the goal, and keeps the
+// simplest result.
+func (s *shrinker) shrinkSettled() {
+	if len(s.best.steps) < settledShrinkMin {
 		return
 	}
-	for _, version := range s.best.versions() {
+	for _, version := range s.best.settledVariants() {
 		done, reached := version.run(s)
-		if !reached || s.blamed && !s.blames(done) || s.ctx.Err() != nil {
+		if !reached || s.needsBreak && !s.dependsOnBreak(done) || s.ctx.Err() != nil {
 			continue
 		}
 		other := *s
@@ -25,8 +27,9 @@ func (s *shrinker) retell() {
 	}
 }
 
-// versions returns the settled plan with its own voters, and with each of them as the only one.
-func (p plan) versions() []plan {
+// settledVariants returns the settled plan with its own voters, and with each of them as the only
+// voter.
+func (p plan) settledVariants() []plan {
 	list := []plan{p.settled()}
 	add, _ := p.steps[0].event.(core.AddNodes)
 	for _, e := range withOneVoter(add) {
@@ -49,7 +52,7 @@ func (p plan) settled() plan {
 		switch s.event.(type) {
 		case core.Ready, core.AppendThread, core.ApplyThread:
 		default:
-			if s.about == (address{}) {
+			if s.message == (messageRef{}) {
 				out.steps = append(out.steps, s)
 			}
 		}
@@ -57,11 +60,12 @@ func (p plan) settled() plan {
 	return out
 }
 
-// routineMax limits the events in which a cluster settles. A cluster with a broken driver may never do so.
-const routineMax = 200
+// settleEventsMax limits the events in which a cluster settles. A cluster with a broken driver may never do so.
+const settleEventsMax = 200
 
-// routine returns the next piece of routine work in a cluster, or nil if it has settled.
-func routine(c *core.Cluster) core.Event {
+// nextRoutineEvent returns the next Ready, operation or delivery in a cluster, or nil if it has
+// settled.
+func nextRoutineEvent(c *core.Cluster) core.Event {
 	for _, n := range c.Nodes() {
 		switch writes, applies := n.Pending(); {
 		case !n.Up() || n.Frozen() || n.DiskHangs():

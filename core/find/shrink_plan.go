@@ -10,46 +10,45 @@ import (
 	"glassraft/core"
 )
 
-// plan is a run whose events can be removed or changed. The ids of messages count what their
-// senders have sent, so they change with every removed event. A plan therefore describes each
-// message instead.
+// plan is a run whose events can be removed or changed. Message ids are sequence numbers, which change
+// when an event is removed, so a plan identifies each message by a messageRef instead.
 type plan struct {
 	config core.Config
 	steps  []step
-	// settles: all routine work is done after each step. See retell.go.
+	// settles makes the cluster settle after each step; see shrink_settled.go.
 	settles bool
 }
 
 type step struct {
-	event core.Event
-	about address // of the message that the event is about; zero for other events
+	event   core.Event
+	message messageRef // the message that the event is about; zero for other events
 
 	// These are the indexes of steps, as they were when the plan was last run.
-	ahead  []int // the steps that sent the messages which about.nth counts
+	ahead  []int // the steps that sent the messages that message.nth counts
 	causes []int // the event is impossible once all of these are gone
 }
 
-// address describes a message in flight.
-type address struct {
+// messageRef identifies a message in flight without its id.
+type messageRef struct {
 	from, to core.NodeID
 	kind     raftpb.MessageType
 	nth      int // among the messages in flight with the same sender, receiver and type, from 0
 }
 
-// addressOf returns the address of a message in flight, and the steps that sent the messages which
-// its nth counts. before is the number of events before the first step. The address is zero if
-// there is no message with this id.
-func addressOf(c *core.Cluster, id core.MsgID, before int) (a address, ahead []int) {
+// refOf returns the reference to a message in flight, and the steps that sent the messages that its nth
+// counts. before is the number of events before the first step. The reference is zero if there is no
+// message with this id.
+func refOf(c *core.Cluster, id core.MsgID, before int) (a messageRef, ahead []int) {
 	m, err := c.Message(id)
 	if err != nil {
-		return address{}, nil
+		return messageRef{}, nil
 	}
-	a = address{from: m.From(), to: m.To(), kind: m.Raft.GetType()}
+	a = messageRef{from: m.From(), to: m.To(), kind: m.Raft.GetType()}
 	for _, other := range c.InFlight() {
 		if other == m {
 			break
 		}
-		if a.describes(other) {
+		if a.matches(other) {
 			ahead = append(ahead, other.Origin.Event-1-before)
 		}
 	}
@@ -57,15 +56,15 @@ func addressOf(c *core.Cluster, id core.MsgID, before int) (a address, ahead []i
 	return a, ahead
 }
 
-func (a address) describes(m *core.Message) bool {
+func (a messageRef) matches(m *core.Message) bool {
 	return m.From() == a.from && m.To() == a.to && m.Raft.GetType() == a.kind
 }
 
-// find returns the id of the message with this address.
-func (a address) find(c *core.Cluster) (core.MsgID, bool) {
+// resolve returns the id of the message in a cluster.
+func (a messageRef) resolve(c *core.Cluster) (core.MsgID, bool) {
 	nth := a.nth
 	for _, m := range c.InFlight() {
-		if !a.describes(m) {
+		if !a.matches(m) {
 			continue
 		}
 		if nth == 0 {
@@ -76,13 +75,13 @@ func (a address) find(c *core.Cluster) (core.MsgID, bool) {
 	return core.MsgID{}, false
 }
 
-// in returns the event for a cluster, with the message's id there. It returns false if there is
-// no such message.
-func (s step) in(c *core.Cluster) (core.Event, bool) {
-	if s.about == (address{}) {
+// eventFor returns the step's event with the id that its message has in the cluster. It returns false
+// if there is no such message.
+func (s step) eventFor(c *core.Cluster) (core.Event, bool) {
+	if s.message == (messageRef{}) {
 		return s.event, core.MessageOf(s.event) == core.MsgID{}
 	}
-	id, found := s.about.find(c)
+	id, found := s.message.resolve(c)
 	switch e := s.event.(type) {
 	case core.Deliver:
 		return core.Deliver{Msg: id, Now: e.Now}, found
@@ -98,9 +97,9 @@ func (s step) in(c *core.Cluster) (core.Event, bool) {
 	panic(fmt.Sprintf("invariant: %v is about a message", s.event))
 }
 
-// legal reports whether an event that is possible is also one that a search may do: only
-// leaders send snapshots, see schedule.Chaos.
-func legal(c *core.Cluster, e core.Event) bool {
+// isAllowed reports whether a search may do an event that is possible: only leaders send snapshots, see
+// schedule.Chaos.
+func isAllowed(c *core.Cluster, e core.Event) bool {
 	if send, is := e.(core.SendSnapshot); is {
 		n, err := c.Node(send.Node)
 		return err == nil && n.IsLeader()
@@ -108,8 +107,8 @@ func legal(c *core.Cluster, e core.Event) bool {
 	return true
 }
 
-// run does the plan's events, without those that are not possible, until the goal is reached.
-// It returns the events that were done.
+// run does the plan's events until the goal is reached, and skips impossible ones. It returns the
+// events that were done.
 func (p plan) run(s *shrinker) (done plan, reached bool) { return p.play(s, false) }
 
 // play is like run. With atEnd, it does all events, and the goal counts only after the last.
@@ -119,36 +118,36 @@ func (p plan) play(s *shrinker, atEnd bool) (done plan, reached bool) {
 		return plan{}, false
 	}
 	done.config = p.config
-	if s.moment != nil && s.goal(r) {
+	if s.initial != nil && s.goal(r) {
 		return done, true
 	}
-	t := newTracer(r.Cluster.Events())
+	t := newCauseTracker(r.Cluster.Events())
 	for e := range p.eventsIn(r.Cluster) {
 		next := step{event: e, causes: t.causes(r.Cluster, e)}
-		next.about, next.ahead = addressOf(r.Cluster, core.MessageOf(e), t.before)
+		next.message, next.ahead = refOf(r.Cluster, core.MessageOf(e), t.before)
 		err := r.do(e)
-		failsAsWanted := failureIn(err) != nil && s.goal(r) // see failure.go
+		failsAsWanted := machineFailure(err) != nil && s.goal(r) // see machine_failure.go
 		if err != nil && !failsAsWanted {
 			continue
 		}
-		t.done(e, len(done.steps))
+		t.record(e, len(done.steps))
 		done.steps = append(done.steps, next)
 		if !atEnd && s.goal(r) {
 			return done, true
 		}
 	}
-	return done, (r.judgeRest() || atEnd) && s.goal(r)
+	return done, (r.checkSkippedAnswers() || atEnd) && s.goal(r)
 }
 
-// eventsIn yields the plan's events for a cluster in which the caller does them, without those that a search may not do.
+// eventsIn yields the plan's allowed events. The caller must do each in the cluster before it takes the next.
 func (p plan) eventsIn(c *core.Cluster) iter.Seq[core.Event] {
 	return func(yield func(core.Event) bool) {
 		for _, each := range p.steps {
-			if e, possible := each.in(c); possible && legal(c, e) && !yield(e) {
+			if e, possible := each.eventFor(c); possible && isAllowed(c, e) && !yield(e) {
 				return
 			}
-			for i := 0; p.settles && i < routineMax && routine(c) != nil; i++ {
-				if !yield(routine(c)) {
+			for i := 0; p.settles && i < settleEventsMax && nextRoutineEvent(c) != nil; i++ {
+				if !yield(nextRoutineEvent(c)) {
 					return
 				}
 			}
@@ -156,8 +155,8 @@ func (p plan) eventsIn(c *core.Cluster) iter.Seq[core.Event] {
 	}
 }
 
-// following returns some steps in a row and all that would not have happened without them.
-func (p plan) following(first, count int) map[int]bool {
+// withDependants returns count steps from first on, and all later steps that depend on them.
+func (p plan) withDependants(first, count int) map[int]bool {
 	gone := map[int]bool{}
 	for i := range count {
 		gone[first+i] = true
@@ -176,8 +175,8 @@ func (p plan) following(first, count int) map[int]bool {
 	return gone
 }
 
-// without returns the plan without some steps. Messages that they sent no longer count in the
-// addresses of others.
+// without returns the plan without some steps. Messages that they sent are not counted in the
+// references to others.
 func (p plan) without(gone map[int]bool) plan {
 	out := plan{config: p.config, steps: make([]step, 0, len(p.steps))}
 	for i, s := range p.steps {
@@ -186,7 +185,7 @@ func (p plan) without(gone map[int]bool) plan {
 		}
 		for _, sender := range s.ahead {
 			if gone[sender] {
-				s.about.nth--
+				s.message.nth--
 			}
 		}
 		out.steps = append(out.steps, s)
@@ -194,17 +193,17 @@ func (p plan) without(gone map[int]bool) plan {
 	return out
 }
 
-// direct returns the plan with requests to the leaders themselves instead of those that followers
+// withoutForwarding returns the plan with proposals to the leaders instead of those that followers
 // forwarded to them.
-func (p plan) direct() plan {
+func (p plan) withoutForwarding() plan {
 	forwarded := func(s step) bool {
 		_, arrives := s.event.(core.Deliver)
-		return arrives && s.about.kind == raftpb.MsgProp
+		return arrives && s.message.kind == raftpb.MsgProp
 	}
 	leaders := map[core.NodeID]bool{}
 	for _, s := range p.steps {
 		if forwarded(s) {
-			leaders[s.about.to] = true
+			leaders[s.message.to] = true
 		}
 	}
 	out := plan{config: p.config}
@@ -212,7 +211,7 @@ func (p plan) direct() plan {
 		request, is := s.event.(core.Propose)
 		switch {
 		case forwarded(s):
-			s = step{event: core.Propose{Node: s.about.to, Request: "set x 1"}}
+			s = step{event: core.Propose{Node: s.message.to, Request: "set x 1"}}
 		case is && !leaders[request.Node]:
 			continue
 		}
@@ -221,7 +220,8 @@ func (p plan) direct() plan {
 	return out
 }
 
-// withoutBreaks returns the plan with drivers that break no rule. It returns false if they break none now.
+// withoutBreaks returns the plan with drivers that break no rule. It returns false if the plan has no
+// breaks.
 func (p plan) withoutBreaks() (plan, bool) {
 	out := plan{config: p.config, steps: slices.Clone(p.steps)}
 	broken := p.config.Options.Breaks != 0
@@ -238,7 +238,6 @@ func (p plan) withoutBreaks() (plan, bool) {
 	return out, broken
 }
 
-// events returns the plan's events.
 func (p plan) events() []core.Event {
 	events := make([]core.Event, len(p.steps))
 	for i, s := range p.steps {

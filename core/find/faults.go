@@ -8,32 +8,33 @@ import (
 	"glassraft/core/schedule"
 )
 
-// surprise returns an event that would not happen by itself now. Half of the surprises are any
-// event that is possible (schedule.Chaos). The others are those that programs around raft
-// handle wrongly most often. Chaos alone would rarely draw them.
-func surprise(c *core.Cluster, drawn uint64) (core.Event, bool) {
-	draw := drawing(drawn)
+// randomFault returns an event that the scheduler would not choose: what World calls a surprise. Half
+// of them are any possible event (schedule.Chaos). The others are those that programs around raft most
+// often handle wrongly, and that Chaos would rarely draw.
+func randomFault(c *core.Cluster, drawn uint64) (core.Event, bool) {
+	draw := newDraw(drawn)
 	nodes := c.Nodes()
 	n := nodes[draw(1, uint64(len(nodes)))]
 	if draw(2, 2) == 0 {
-		if e := duringElection(n, nodes); e != nil && draw(7, 2) == 0 {
+		if e := electionFault(n, nodes); e != nil && draw(7, 2) == 0 {
 			return e, true
 		}
-		if e := delicate(c, n, draw); e != nil {
+		if e := targetedFault(c, n, draw); e != nil {
 			return e, true
 		}
 	}
 	return schedule.Chaos(c, drawn, 1)
 }
 
-// drawing returns a function that draws numbers below a bound, each for another purpose.
-func drawing(drawn uint64) func(what, bound uint64) uint64 {
+// newDraw returns a function that draws a number below bound. Draws with different values of what are
+// independent.
+func newDraw(drawn uint64) func(what, bound uint64) uint64 {
 	return func(what, bound uint64) uint64 { return core.Draw(drawn, what, 0, 0) % bound }
 }
 
-// duringElection returns an event on a node that can change the result of an election: a voter
-// crashes, or another node campaigns in the same term. It returns nil if the node can do neither.
-func duringElection(n *core.Node, nodes []*core.Node) core.Event {
+// electionFault returns an event on a node that can change the result of an election: a voter crashes,
+// or another node campaigns in the same term. It returns nil if the node can do neither.
+func electionFault(n *core.Node, nodes []*core.Node) core.Event {
 	for _, other := range nodes {
 		term := other.State().Term
 		switch mine := n.State(); {
@@ -57,8 +58,8 @@ func firstDown(c *core.Cluster) core.NodeID {
 	return 0
 }
 
-// delicate returns an event on a node at a moment that matters, or nil.
-func delicate(c *core.Cluster, n *core.Node, draw func(what, bound uint64) uint64) core.Event {
+// targetedFault returns a fault or an administrative event that suits the node's state, or nil.
+func targetedFault(c *core.Cluster, n *core.Node, draw func(what, bound uint64) uint64) core.Event {
 	id := n.ID()
 	if !n.Up() {
 		return core.Restart{Node: id}
@@ -76,11 +77,11 @@ func delicate(c *core.Cluster, n *core.Node, draw func(what, bound uint64) uint6
 	case 1:
 		return core.Campaign{Node: id}
 	case 2:
-		const usual = 4
-		if len(c.Nodes()) < usual && draw(8, 2) == 0 {
+		const nodesMax = 4
+		if len(c.Nodes()) < nodesMax && draw(8, 2) == 0 {
 			return core.AddNodes{Count: 1}
 		}
-		return core.ProposeConfChange{Node: id, Change: memberChange(c, draw)}
+		return core.ProposeConfChange{Node: id, Change: randomMemberChange(c, draw)}
 	case 3:
 		if n.CheckSnapshot() == nil {
 			return core.TakeSnapshot{Node: id}
@@ -106,8 +107,8 @@ func delicate(c *core.Cluster, n *core.Node, draw func(what, bound uint64) uint6
 	return nil
 }
 
-// memberChange returns a change of one node's membership.
-func memberChange(c *core.Cluster, draw func(what, bound uint64) uint64) core.ConfChange {
+// randomMemberChange returns a change of one node's membership.
+func randomMemberChange(c *core.Cluster, draw func(what, bound uint64) uint64) core.ConfChange {
 	// S1 stays a voter: raft panics when the last one leaves.
 	other := 2 + draw(5, uint64(len(c.Nodes())))
 	return core.ConfChange{Changes: fmt.Sprintf([...]string{"v%d", "r%d", "l%d"}[draw(6, 3)], other)}

@@ -148,7 +148,7 @@ func TestScriptsAreAsShortAsAPersons(t *testing.T) {
 	}
 }
 
-// Without retell.go, this run keeps 44 events.
+// Without shrinkSettled, this run keeps 44 events.
 func TestTangledRunsShrink(t *testing.T) {
 	t.Parallel()
 	w := find.Usual()

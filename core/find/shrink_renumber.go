@@ -13,9 +13,9 @@ func (p plan) renumbered(to func(core.NodeID) core.NodeID) plan {
 	next := core.NodeID(1) // the old id of the next node that is added
 	for _, s := range p.steps {
 		e := s.event
-		if s.about != (address{}) {
-			s.about.from, s.about.to = to(s.about.from), to(s.about.to)
-			if s.about.from != 0 && s.about.to != 0 {
+		if s.message != (messageRef{}) {
+			s.message.from, s.message.to = to(s.message.from), to(s.message.to)
+			if s.message.from != 0 && s.message.to != 0 {
 				out.steps = append(out.steps, s)
 			}
 			continue
@@ -28,21 +28,21 @@ func (p plan) renumbered(to func(core.NodeID) core.NodeID) plan {
 				}
 				next++
 			}
-			add.Count, add.Voters, add.Learners = kept, ids(add.Voters, to), ids(add.Learners, to)
+			add.Count, add.Voters, add.Learners = kept, renumberIDs(add.Voters, to), renumberIDs(add.Learners, to)
 			if kept > 0 {
 				out.steps = append(out.steps, step{event: add})
 			}
 			continue
 		}
-		if e, is := onOther(e, to); is {
+		if e, is := renumberEvent(e, to); is {
 			out.steps = append(out.steps, step{event: e})
 		}
 	}
 	return out
 }
 
-// ids renumbers a list of nodes and sorts it.
-func ids(list []core.NodeID, to func(core.NodeID) core.NodeID) []core.NodeID {
+// renumberIDs renumbers a list of nodes and sorts it.
+func renumberIDs(list []core.NodeID, to func(core.NodeID) core.NodeID) []core.NodeID {
 	in := map[core.NodeID]bool{}
 	for _, id := range list {
 		in[to(id)] = true
@@ -56,8 +56,9 @@ func ids(list []core.NodeID, to func(core.NodeID) core.NodeID) []core.NodeID {
 	return out
 }
 
-// onOther returns an event with other numbers for its nodes; false if one of them is 0.
-func onOther(e core.Event, to func(core.NodeID) core.NodeID) (core.Event, bool) {
+// renumberEvent returns an event with other numbers for its nodes. It returns false if one of them is
+// 0.
+func renumberEvent(e core.Event, to func(core.NodeID) core.NodeID) (core.Event, bool) {
 	id := to(core.NodeOf(e))
 	peer := core.NodeID(1)
 	switch event := e.(type) {
@@ -77,7 +78,7 @@ func onOther(e core.Event, to func(core.NodeID) core.NodeID) (core.Event, bool) 
 		e = event
 	case core.ProposeConfChange:
 		event.Node = id
-		event.Change.Changes = changes(event.Change.Changes, to)
+		event.Change.Changes = renumberChanges(event.Change.Changes, to)
 		e = event
 	case core.TransferLeader:
 		peer = to(event.To)
@@ -114,13 +115,13 @@ func onOther(e core.Event, to func(core.NodeID) core.NodeID) (core.Event, bool) 
 		event.Node, event.Peer = id, peer
 		e = event
 	default:
-		return e, true // leave the rare kinds alone: the plan is only tried
+		return e, true // rare kinds stay unchanged, which is safe: the shrinker checks every plan
 	}
 	return e, id != 0 && peer != 0
 }
 
-// changes renumbers the nodes in the operations of a configuration change: "v4 r1".
-func changes(operations string, to func(core.NodeID) core.NodeID) string {
+// renumberChanges renumbers the nodes in the operations of a configuration change: "v4 r1".
+func renumberChanges(operations string, to func(core.NodeID) core.NodeID) string {
 	var out []string
 	for _, operation := range strings.Fields(operations) {
 		for id := core.NodeID(1); id <= core.NodesMax; id++ {

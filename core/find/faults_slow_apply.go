@@ -8,28 +8,29 @@ import (
 )
 
 // With asynchronous storage writes, a node can receive a snapshot of entries that it has yet to apply,
-// and programs around raft often get that wrong. It hardly ever happens by itself. So in some runs
-// with such writes, the state machines are slow, and overtaking leads to such moments.
+// and programs around raft often get that wrong. It hardly ever happens by itself. So in some runs with
+// such writes, the state machines are slow, and steerToSnapshotRace steers the run towards that race.
 
-// lags reports whether the run with a seed is one of these. In rough weather it would be in vain,
-// because the weather itself cuts and repairs links. Runs that continue from Begin keep their disks.
-func (w World) lags(seed uint64) bool {
+// hasSlowApply reports whether the run with this seed has slow state machines. Steering would be futile
+// in rough weather, which cuts and repairs links itself. Runs that continue from Begin keep their
+// disks.
+func (w World) hasSlowApply(seed uint64) bool {
 	const nodesMin = 3 // the others must be able to go on without a follower
 	return w.options(seed).AsyncStorageWrites && len(w.Begin) == 0 && !w.Steady && w.Nodes >= nodesMin &&
-		core.Draw(seed, drawLags, 0, 0)%2 == 0 && pick(seed, drawWeather, w.Weather) < schedule.Rough && pick(seed, drawSurprises, w.Surprises) > 0
+		core.Draw(seed, drawSlowApply, 0, 0)%2 == 0 && pick(seed, drawWeather, w.Weather) < schedule.Rough && pick(seed, drawSurprises, w.Surprises) > 0
 }
 
-// slowMachines returns a disk on which everything is applied much more slowly.
-func slowMachines(d core.Disk) core.Disk {
+// withSlowApply returns the disk settings with much longer times for applies.
+func withSlowApply(d core.Disk) core.Disk {
 	const times = 100
 	d.ApplyMin, d.ApplyMax = min(times*d.ApplyMin, core.DelayMax), min(times*d.ApplyMax, core.DelayMax)
 	return d
 }
 
-// overtaking returns an event that brings this moment closer: a follower accepts a snapshot, and still has
-// older entries to apply. It returns nil if no event does so now. The leader also changes the membership,
-// because such entries do the most harm if they are applied late.
-func overtaking(c *core.Cluster, draw func(what, bound uint64) uint64) core.Event {
+// steerToSnapshotRace returns the next event towards a state in which a follower accepts a snapshot while
+// it still has older entries to apply, or nil if no event helps now. The leader also changes the
+// membership, because such entries do the most harm if they are applied late.
+func steerToSnapshotRace(c *core.Cluster, draw func(what, bound uint64) uint64) core.Event {
 	var leader, behind *core.Node
 	for _, n := range c.Nodes() {
 		_, applies := n.Pending()
@@ -47,7 +48,7 @@ func overtaking(c *core.Cluster, draw func(what, bound uint64) uint64) core.Even
 	idle := leader.State().Commit == lastIndex(leader)
 	if behind == nil {
 		if idle && draw(1, 16) == 0 {
-			return reconfigure(c, leader, draw)
+			return proposeMemberChange(c, leader, draw)
 		}
 		return nil
 	}
@@ -72,7 +73,7 @@ func overtaking(c *core.Cluster, draw func(what, bound uint64) uint64) core.Even
 	case !cut:
 		return core.Partition{Groups: [][]core.NodeID{{behind.ID()}}}
 	case idle:
-		return reconfigure(c, leader, draw)
+		return proposeMemberChange(c, leader, draw)
 	}
 	return nil
 }
@@ -86,10 +87,10 @@ func lastIndex(n *core.Node) core.Index {
 	return last.Index
 }
 
-// reconfigure proposes a membership change. Half of them leave the cluster in a joint configuration
+// proposeMemberChange proposes a membership change. Half of them leave the cluster in a joint configuration
 // until the next one.
-func reconfigure(c *core.Cluster, leader *core.Node, draw func(what, bound uint64) uint64) core.Event {
-	change := memberChange(c, draw)
+func proposeMemberChange(c *core.Cluster, leader *core.Node, draw func(what, bound uint64) uint64) core.Event {
+	change := randomMemberChange(c, draw)
 	if len(leader.Membership().Outgoing) > 0 {
 		change = core.ConfChange{}
 	} else if draw(2, 2) == 0 {

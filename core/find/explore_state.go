@@ -1,0 +1,74 @@
+package find
+
+import "glassraft/core"
+
+// hashedRun is a run with a hash of the history that its checker remembers: who led which term, which
+// entries were committed and applied, how requests ended, and how often each limited event has
+// happened. Two runs are in the same state only if their histories are equal, too: otherwise one could
+// still break a guarantee that the other keeps. The same goes for the counters that conditions can
+// read, such as the number of mistakes.
+type hashedRun struct {
+	*Run
+	facts map[uint64]struct{}
+	sum   uint64 // the sum of the hashes
+}
+
+// These tags keep the hashes of different kinds of facts apart.
+const (
+	tagLeader uint64 = iota + 1
+	tagCommit
+	tagApply
+	tagRequest
+	tagLimitedEvent
+	tagViolation
+	tagCounters
+)
+
+func (p *hashedRun) do(e core.Event) error {
+	if err := p.Run.do(e); err != nil {
+		return err
+	}
+	switch e := e.(type) {
+	case core.Campaign:
+		p.countEvent(uint64(e.Kind()), uint64(e.Node))
+	case core.Propose, core.Crash:
+		p.countEvent(uint64(e.Kind()), 0)
+	}
+	for _, fx := range p.Effects {
+		switch fx := fx.(type) {
+		case core.StateChanged:
+			if fx.After.Role == core.Leader {
+				p.addFact(tagLeader, uint64(fx.After.Term), uint64(fx.Node))
+			}
+			if fx.After.Commit > fx.Before.Commit {
+				p.addFact(tagCommit, uint64(fx.After.Commit), uint64(fx.After.Term))
+			}
+		case core.Applied:
+			p.addFact(tagApply, fx.Entry.GetIndex(), fx.Entry.GetTerm())
+		case core.RequestDone:
+			p.addFact(tagRequest, uint64(fx.Handle.Seq)<<8|uint64(fx.Result.Outcome), uint64(fx.Handle.Node))
+		}
+	}
+	return nil
+}
+
+func (p *hashedRun) addFact(about, a, b uint64) {
+	key := core.Draw(about, a, b, 0)
+	if _, known := p.facts[key]; !known {
+		p.facts[key] = struct{}{}
+		p.sum += key
+	}
+}
+
+// countEvent records one more event of a limited kind.
+func (p *hashedRun) countEvent(kind, node uint64) { p.sum += core.Draw(tagLimitedEvent, kind, node, 0) }
+
+// digest identifies the state.
+func (p *hashedRun) digest() uint64 {
+	c := p.Checker
+	sum := p.sum + core.Draw(tagCounters, uint64(c.Mistakes()), uint64(c.SplitVotes()), uint64(c.AppliedInDoubt()))
+	for _, v := range c.Violations() {
+		sum += core.Draw(tagViolation, uint64(v.Property), 0, 0)
+	}
+	return core.Draw(p.Cluster.Digest(), sum, 0, 0)
+}

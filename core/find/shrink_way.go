@@ -1,0 +1,160 @@
+package find
+
+import (
+	"context"
+	"slices"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+	"glassraft/core/check"
+)
+
+// Way shrinks a run to the shortest one that ends with the same change on the same node as its last
+// event. The result begins with the same nodes. It also preserves what is unusual about the final
+// state: the violated guarantees, and several leaders at once.
+func Way(config core.Config, events []core.Event) ([]core.Event, error) {
+	first := slices.IndexFunc(events, func(e core.Event) bool {
+		return e.Kind() != core.KindAddNodes && e.Kind() != core.KindMend
+	})
+	if first <= 0 {
+		return events, nil
+	}
+	w, err := World{Config: config, Begin: events[:first]}.withInitialRun()
+	if err != nil {
+		return nil, err
+	}
+	r := w.initial.clone()
+	for _, e := range events[first:] {
+		if err := r.do(e); err != nil {
+			return nil, err
+		}
+	}
+	same, unusual := goalOfChange(latestChanges(r)[0]), findAnomalies(r)
+	s := shrinker{ctx: context.Background(), goal: func(r *Run) bool { return same(r) && findAnomalies(r).includes(unusual) }, initial: w.initial}
+	err = s.minimise(config, events[first:])
+	return slices.Concat(events[:first], s.best.events()), err
+}
+
+// anomalies are the unusual properties of a state.
+type anomalies struct {
+	extraLeaders int // the number of leaders beyond the first
+	violated     []check.Property
+}
+
+func findAnomalies(r *Run) anomalies {
+	leaders := 0
+	for _, n := range r.Cluster.Nodes() {
+		if n.IsLeader() {
+			leaders++
+		}
+	}
+	now := anomalies{extraLeaders: max(leaders-1, 0)}
+	for _, v := range r.Checker.Violations() {
+		now.violated = append(now.violated, v.Property)
+	}
+	return now
+}
+
+func (r anomalies) includes(other anomalies) bool {
+	return r.extraLeaders >= other.extraLeaders && !slices.ContainsFunc(other.violated, func(p check.Property) bool { return !slices.Contains(r.violated, p) })
+}
+
+// change is one thing that an event did to a node.
+type change struct {
+	priority int // lower is more important
+	node     core.NodeID
+	to       any
+}
+
+// goalOfChange returns the goal that the latest event made this change.
+func goalOfChange(c change) Goal {
+	return func(r *Run) bool { return r.Event != nil && slices.Contains(latestChanges(r), c) }
+}
+
+// These are the priorities of changes, the most important first.
+const (
+	priorityViolation = iota
+	priorityPanic
+	priorityRole
+	prioritySnapshot
+	priorityMembership
+	priorityCrashOrRestart
+	priorityApply
+	priorityRequestDone
+	priorityCommit
+	priorityTerm
+	priorityLeader
+	priorityWrite
+	priorityMessageLost
+	priorityMessageSent
+	priorityEvent
+)
+
+// latestChanges returns the changes of a run's latest event, the most important first.
+func latestChanges(r *Run) []change {
+	list := []change{{priorityEvent, core.NodeOf(r.Event), r.Event.Kind()}}
+	if r.message != nil {
+		list[0] = change{priorityEvent, r.message.To(), classifyMessage(r.message)}
+	}
+	for _, v := range slices.Backward(r.Checker.Violations()) {
+		if v.Event != r.Cluster.Events() {
+			break
+		}
+		list = append(list, change{priorityViolation, 0, v.Property})
+	}
+	for _, fx := range r.Effects {
+		switch fx := fx.(type) {
+		case core.NodePanicked:
+			list = append(list, change{priorityPanic, fx.Node, fx.Reason})
+		case core.StateChanged:
+			list = append(list, stateChanges(fx)...)
+		case core.SnapshotInstalled:
+			list = append(list, change{prioritySnapshot, fx.Node, nil})
+		case core.MembershipChanged:
+			list = append(list, change{priorityMembership, fx.Node, fx.Membership.String()})
+		case core.NodeCrashed, core.NodeRestarted:
+			list = append(list, change{priorityCrashOrRestart, core.NodeOf(r.Event), fx.Kind()})
+		case core.Applied:
+			list = append(list, change{priorityApply, fx.Node, string(fx.Entry.GetData())})
+		case core.RequestDone:
+			list = append(list, change{priorityRequestDone, fx.Handle.Node, fx.Result.Outcome})
+		case core.EntriesAppended:
+			list = append(list, change{priorityWrite, fx.Node, fx.Entries[len(fx.Entries)-1].GetIndex()})
+		case core.MessageSent:
+			list = append(list, change{priorityMessageSent, fx.Message.From(), classifyMessage(fx.Message)})
+		case core.MessageLost:
+			list = append(list, change{priorityMessageLost, fx.Message.To(), classifyMessage(fx.Message)})
+		}
+	}
+	slices.SortStableFunc(list, func(a, b change) int { return a.priority - b.priority })
+	return list
+}
+
+func stateChanges(fx core.StateChanged) []change {
+	var list []change
+	if fx.After.Role != fx.Before.Role {
+		list = append(list, change{priorityRole, fx.Node, fx.After.Role})
+	}
+	if fx.After.Commit != fx.Before.Commit {
+		list = append(list, change{priorityCommit, fx.Node, fx.After.Commit})
+	}
+	if fx.After.Term != fx.Before.Term {
+		list = append(list, change{priorityTerm, fx.Node, fx.After.Term})
+	}
+	if fx.After.Leader != fx.Before.Leader {
+		list = append(list, change{priorityLeader, fx.Node, fx.After.Leader})
+	}
+	return list
+}
+
+// messageKind identifies a message without its content.
+type messageKind struct {
+	from, to core.NodeID
+	kind     raftpb.MessageType
+	reject   bool
+}
+
+func classifyMessage(m *core.Message) messageKind {
+	return messageKind{m.From(), m.To(), m.Raft.GetType(), m.Raft.GetReject()}
+}
