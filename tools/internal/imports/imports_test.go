@@ -119,6 +119,7 @@ func load(t *testing.T, env ...string) []packageInfo {
 		for _, file := range p.Syntax {
 			place := path.Join(relativePath(p.PkgPath), filepath.Base(p.Fset.File(file.Pos()).Name()))
 			pkg.Constructs = append(pkg.Constructs, constructsOf(p.Fset, file, place)...)
+			pkg.ClockUses = append(pkg.ClockUses, clockUses(p.Fset, file, place)...)
 		}
 		pkgs = append(pkgs, pkg)
 	}

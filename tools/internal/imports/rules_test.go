@@ -24,6 +24,7 @@ type rule struct {
 	pure       bool
 	locks      bool // Pure, except that it may import sync.
 	goroutines bool // Pure, except that it may start goroutines and use channels, to run pure code in parallel.
+	calendar   bool // Pure, except that it may use the calendar of package time: see calendar_test.go.
 	stacks     bool // Pure, except that it may import runtime, to print the stack when a user's state machine panics.
 
 	browser bool // May import syscall/js.
@@ -61,6 +62,7 @@ var rules = []rule{
 		outside:  raftPackages,
 		pure:     true,
 	},
+	{packages: "core/logs/internal/record", outside: []string{"golang.org/x/text/..."}, pure: true, calendar: true},
 	{packages: "core/logs/...", inside: []string{"core", "core/history", "core/view", "core/internal/english", "core/logs/..."}, pure: true},
 	{
 		packages:   "core/find",

@@ -14,9 +14,10 @@ type packageInfo struct {
 	Path       string   // import path
 	Imports    []string // of its non-test files
 	Constructs []construct
+	ClockUses  []construct // see clockUses
 }
 
-// construct is a place where a package uses goroutines or channels.
+// construct is a place where a package uses goroutines, channels or the clock.
 type construct struct {
 	Place string // file:line, relative to the module
 	What  string // such as "go statement"
@@ -43,6 +44,11 @@ func (r rule) violations(name string, pkg packageInfo) []string {
 	for _, path := range pkg.Imports {
 		if problem := r.checkImport(path); problem != "" {
 			found = append(found, fmt.Sprintf("%s: imports %s: %s", name, path, problem))
+		}
+	}
+	if r.calendar {
+		for _, c := range pkg.ClockUses {
+			found = append(found, fmt.Sprintf("%s: %s: %s: of package time it may use only the calendar, in UTC", name, c.Place, c.What))
 		}
 	}
 	if r.pure && !r.goroutines {
@@ -75,7 +81,7 @@ func (r rule) checkImport(path string) string {
 }
 
 func (r rule) checkPureImport(path string) string {
-	if path == "sync" && r.locks || path == "runtime" && r.stacks {
+	if path == "sync" && r.locks || path == "runtime" && r.stacks || path == "time" && r.calendar {
 		return ""
 	}
 	for _, f := range forbidden {

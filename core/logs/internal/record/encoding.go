@@ -5,8 +5,10 @@ import (
 	"bytes"
 	"compress/gzip"
 	"io"
-	"unicode/utf16"
-	"unicode/utf8"
+
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/runes"
+	"golang.org/x/text/transform"
 )
 
 // bufferBytes is the size of the buffers for reading.
@@ -15,8 +17,8 @@ const bufferBytes = 64 << 10
 // gzipMagic begins every gzip file.
 var gzipMagic = []byte{0x1f, 0x8b}
 
-// plain returns the text of a log as UTF-8 without a byte order mark. It unpacks gzip, also
-// twice, and converts the UTF-16 that Windows PowerShell writes.
+// decode returns the text of a log as UTF-8 without a byte order mark. It decompresses up to two layers
+// of gzip, and converts the UTF-16 that Windows PowerShell writes.
 func plain(from io.Reader) io.Reader {
 	b := bufio.NewReaderSize(&limited{from: from}, bufferBytes)
 	for range 2 {
@@ -34,61 +36,34 @@ func plain(from io.Reader) io.Reader {
 	case bytes.HasPrefix(head, []byte{0xef, 0xbb, 0xbf}):
 		_, _ = b.Discard(3)
 	case bytes.HasPrefix(head, []byte{0xff, 0xfe}), len(head) > 1 && head[0] != 0 && head[1] == 0:
-		return &wide{from: b}
+		return fromUTF16(b, unicode.LittleEndian)
 	case bytes.HasPrefix(head, []byte{0xfe, 0xff}), len(head) > 1 && head[0] == 0 && head[1] != 0:
-		return &wide{from: b, bigEndian: true}
+		return fromUTF16(b, unicode.BigEndian)
 	}
 	return b
 }
 
-// failing is a reader that always fails.
 type failing struct{ err error }
 
 func (f failing) Read([]byte) (int, error) { return 0, f.err }
 
-// wide converts UTF-16 to UTF-8.
-type wide struct {
-	from      *bufio.Reader
-	bigEndian bool
-	high      rune   // the first half of a surrogate pair that is still incomplete, or 0
-	buffer    []byte // the converted text
-	read      int    // how much of buffer was read
+// fromUTF16 converts UTF-16 to UTF-8. It removes all byte order marks, because concatenated logs have several.
+func fromUTF16(from io.Reader, order unicode.Endianness) io.Reader {
+	decoder := wholeUnits{unicode.UTF16(order, unicode.IgnoreBOM).NewDecoder()}
+	withoutMarks := runes.Remove(runes.Predicate(func(r rune) bool { return r == '\ufeff' }))
+	return transform.NewReader(from, transform.Chain(decoder, withoutMarks))
 }
 
-func (w *wide) Read(p []byte) (int, error) {
-	for w.read == len(w.buffer) {
-		w.buffer, w.read = w.buffer[:0], 0
-		for len(w.buffer) < bufferBytes {
-			var unit [2]byte
-			if _, err := io.ReadFull(w.from, unit[:]); err != nil {
-				if len(w.buffer) > 0 {
-					break
-				}
-				if err == io.ErrUnexpectedEOF { // half a character at the end
-					err = io.EOF
-				}
-				return 0, err
-			}
-			w.add(unit)
-		}
-	}
-	n := copy(p, w.buffer[w.read:])
-	w.read += n
-	return n, nil
-}
+// wholeUnits drops an odd byte at the end of truncated UTF-16. The decoder would turn it into a
+// replacement character, which a report would then list as an unexplained line.
+type wholeUnits struct{ transform.Transformer }
 
-func (w *wide) add(unit [2]byte) {
-	r := rune(unit[1])<<8 | rune(unit[0])
-	if w.bigEndian {
-		r = rune(unit[0])<<8 | rune(unit[1])
+func (w wholeUnits) Transform(dst, src []byte, atEOF bool) (written, read int, err error) {
+	if !atEOF {
+		return w.Transformer.Transform(dst, src, false)
 	}
-	switch {
-	case w.high != 0:
-		w.buffer = utf8.AppendRune(w.buffer, utf16.DecodeRune(w.high, r))
-		w.high = 0
-	case utf16.IsSurrogate(r):
-		w.high = r
-	case r != '\ufeff':
-		w.buffer = utf8.AppendRune(w.buffer, r)
+	if written, read, err = w.Transformer.Transform(dst, src[:len(src)&^1], true); err == nil {
+		read = len(src)
 	}
+	return written, read, err
 }

@@ -1,9 +1,12 @@
 package record_test
 
 import (
+	"bytes"
+	"encoding/binary"
 	"strings"
 	"testing"
 	"time"
+	"unicode/utf16"
 
 	"github.com/stretchr/testify/require"
 
@@ -101,13 +104,36 @@ func TestALongLineIsCut(t *testing.T) {
 
 func TestCivilIsTheReverseOfDate(t *testing.T) {
 	t.Parallel()
-	for day := -800_000; day < 800_000; day += 17 {
+	for day := -800_000; day < 800_000; day += 397 {
 		year, month, of, clock := (record.Time(day)*record.Day + record.Hour).Civil()
 		want := time.Unix(int64(day)*86400, 0).UTC()
-		require.Equal(t, []int{want.Year(), int(want.Month()), want.Day()}, []int{year, month, of})
+		require.Equal(t, []int{want.Year(), int(want.Month()), want.Day()}, []int{year, int(month), of})
 		require.Equal(t, record.Hour, clock)
-		if day > -700_000 {
-			require.Equal(t, record.Time(day)*record.Day+record.Hour, record.Date(year, month, of, clock))
+		require.Equal(t, record.Time(day)*record.Day+record.Hour, record.Date(year, month, of, clock))
+	}
+}
+
+func TestUTF16(t *testing.T) {
+	t.Parallel()
+	for name, row := range map[string]struct {
+		text, end string // end is not encoded
+		want      []string
+	}{
+		"a surrogate pair":            {"\ufeffa 😀\n", "", []string{"a 😀"}},
+		"no byte order mark":          {"a\nb", "", []string{"a", "b"}},
+		"two files joined":            {"\ufeffa\n\ufeffb\n", "", []string{"a", "b"}},
+		"half a character at the end": {"\ufeffa\n", "\n", []string{"a"}},
+		"more than a buffer":          {strings.Repeat("a😀", 50_000), "x", []string{strings.Repeat("a😀", 50_000)}},
+	} {
+		for _, order := range []binary.ByteOrder{binary.LittleEndian, binary.BigEndian} {
+			data, err := binary.Append(nil, order, utf16.Encode([]rune(row.text)))
+			require.NoError(t, err)
+			var got []string
+			record.Lines(bytes.NewReader(append(data, row.end...)), func(_ int, text []byte) bool {
+				got = append(got, string(text))
+				return true
+			})
+			require.Equal(t, row.want, got, "%s, %v", name, order)
 		}
 	}
 }

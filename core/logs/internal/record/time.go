@@ -1,5 +1,7 @@
 package record
 
+import "time"
+
 // Time is a moment in microseconds since 1970, as the clock of the log's writer showed it.
 type Time int64
 
@@ -16,48 +18,18 @@ const (
 // year, so that 29 February exists.
 const NoYear = 2000
 
-// Abs returns the length of a difference.
+// Abs returns the absolute value of a duration.
 func (t Time) Abs() Time { return max(t, -t) }
 
-// The calendar repeats after 400 years.
-const (
-	yearsOfEra = 400
-	daysOfEra  = 146_097
-	daysTo1970 = 719_468 // from 1 March of year 0
-)
-
-// Date returns the time of a moment.
-func Date(year, month, day int, clock Time) Time {
-	// The year begins in March, so that the leap day is its last one. 400 years more keep the
-	// numbers above 0.
-	year += yearsOfEra
-	if month <= 2 {
-		year, month = year-1, month+12
-	}
-	days := 365*year + year/4 - year/100 + year/400 + (153*(month-3)+2)/5 + day - 1
-	return Time(days-daysTo1970-daysOfEra)*Day + clock
+// Date returns the time for a date and a time of day.
+func Date(year int, month time.Month, day int, clock Time) Time {
+	return Time(time.Date(year, month, day, 0, 0, 0, 0, time.UTC).UnixMicro()) + clock
 }
 
-// Civil returns the date and the time of day.
-func (t Time) Civil() (year, month, day int, clock Time) {
-	days := int(t / Day)
-	if clock = t % Day; clock < 0 {
-		clock += Day
-		days--
-	}
-	days += daysTo1970
-	era := days / daysOfEra
-	if days%daysOfEra < 0 {
-		era--
-	}
-	of := days - era*daysOfEra
-	in := (of - of/1460 + of/36524 - of/146096) / 365
-	rest := of - (365*in + in/4 - in/100)
-	m := (5*rest + 2) / 153
-	year, month, day = in+era*yearsOfEra, m+3, rest-(153*m+2)/5+1
-	if month > 12 {
-		year, month = year+1, month-12
-	}
+// Civil returns the date and the time of day. It is the inverse of Date.
+func (t Time) Civil() (year int, month time.Month, day int, clock Time) {
+	clock = (t%Day + Day) % Day
+	year, month, day = time.Date(1970, time.January, 1+int((t-clock)/Day), 0, 0, 0, 0, time.UTC).Date()
 	return year, month, day, clock
 }
 
@@ -111,7 +83,7 @@ func dateOf(b []byte) (day Time, ok bool) {
 	if !okY || !okM || !okD || m < 1 || m > 12 || d < 1 || d > 31 {
 		return 0, false
 	}
-	return Date(y, m, d, 0), true
+	return Date(y, time.Month(m), d, 0), true
 }
 
 // stampOf parses a date and a time of day with T or a space between them, and an optional
@@ -162,24 +134,22 @@ func zoneOf(b []byte) (zone Time, n int) {
 	return zone, n + 2
 }
 
-// stamp is a time as a line shows it.
+// timestamp is a time as it is written in a line.
 type stamp struct {
 	at     Time
-	zone   Time // what the clock is ahead of UTC
+	zone   Time // the offset from UTC
 	zoned  bool // the zone is known
 	coarse bool // whole seconds
 	noYear bool
 }
-
-var months = [...]string{"Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"}
 
 // syslogOf parses Jan _2 15:04:05, the journal's short form.
 func syslogOf(b []byte) (at stamp, n int) {
 	if len(b) < 15 || b[3] != ' ' || b[6] != ' ' {
 		return stamp{}, 0
 	}
-	for i, name := range months {
-		if string(b[:3]) != name {
+	for month := time.January; month <= time.December; month++ {
+		if string(b[:3]) != month.String()[:3] {
 			continue
 		}
 		d, ok := digits(b[4:], 2)
@@ -190,7 +160,7 @@ func syslogOf(b []byte) (at stamp, n int) {
 		if !ok || d < 1 || d > 31 || n == 0 {
 			return stamp{}, 0
 		}
-		return stamp{at: Date(NoYear, i+1, d, clock), coarse: coarse, noYear: true}, n + 7
+		return stamp{at: Date(NoYear, month, d, clock), coarse: coarse, noYear: true}, n + 7
 	}
 	return stamp{}, 0
 }
