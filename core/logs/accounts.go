@@ -7,39 +7,40 @@ import (
 	"path"
 	"strings"
 
+	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/quote"
 	"glassraft/core/logs/internal/record"
 	"glassraft/core/logs/recording"
 )
 
-// Accounts reads logs and returns everything that they say about each cluster: the report, the
-// moments, and the text of the lines that they name. It opens each log twice. It returns ErrNoRaft
-// if the logs say nothing about raft.
+// Accounts reads logs and returns the complete result for each cluster: its report, its timeline, and
+// the text of the lines that they cite. It opens each log twice. It returns ErrNoRaft if the logs say
+// nothing about raft.
 func Accounts(sources []Source) ([]*recording.Account, error) {
-	sources = named(sources)
+	sources = withUniqueNames(sources)
 	r := NewReader()
 	r.ReadAll(sources)
 	var all []*recording.Account
-	for _, s := range r.stories() {
-		if s.tells() {
+	for _, s := range r.analyse() {
+		if s.isReportable() {
 			all = append(all, s.account())
 		}
 	}
 	if len(all) == 0 {
-		return nil, errors.Join(append(r.broken[:min(len(r.broken), missingMax)], ErrNoRaft)...)
+		return nil, errors.Join(append(r.readErrors[:min(len(r.readErrors), missingMax)], ErrNoRaft)...)
 	}
 	addQuotes(all, sources)
 	return all, nil
 }
 
-// named gives each source a name of its own, without its folder. The logs of all members are often
+// withUniqueNames gives each source a unique name without its folder: the logs of all members are often
 // called etcd.log. fileNames must keep these names, because addQuotes finds the lines by them.
-func named(sources []Source) []Source {
+func withUniqueNames(sources []Source) []Source {
 	all := make([]Source, len(sources))
 	taken, twins := map[string]bool{}, map[string]int{}
 	for i, s := range sources {
-		base := path.Base(quote.Visible(s.Name))
-		for strings.HasSuffix(base, ".gz") { // A log may be packed twice.
+		base := path.Base(quote.Escape(s.Name))
+		for strings.HasSuffix(base, ".gz") { // A log may be compressed twice.
 			base = strings.TrimSuffix(base, ".gz")
 		}
 		s.Name = base
@@ -53,15 +54,15 @@ func named(sources []Source) []Source {
 	return all
 }
 
-// account returns everything that is known of a cluster, except the text of the lines.
-func (s *story) account() *recording.Account {
-	play := func(g *gap) string { return s.script(g, Options{}) }
+// account returns the complete result for a cluster, except the text of the cited lines.
+func (an *analysis) account() *recording.Account {
+	play := func(g *leaderGap) string { return an.script(g, Options{}) }
 	a := &recording.Account{
-		Recording: latest(s.record(Options{}), momentsMax),
-		Report:    s.report(Options{}).passages(play),
-		Anonymous: s.report(Options{Anonymous: true}).String(),
+		Recording: truncateRecording(an.newRecording(Options{}), momentsMax),
+		Report:    an.report(Options{}).passages(play),
+		Anonymous: an.report(Options{Anonymous: true}).String(),
 	}
-	if first := s.gapBefore(0); len(s.gaps) == 0 && first != nil { // There was no trouble, but an election can be shown.
+	if first := an.gapBefore(0); len(an.gaps) == 0 && first != nil { // There was no trouble, but an election can be shown.
 		a.Report[0].Script = play(first)
 	}
 	a.Text = a.Report.String()
@@ -71,9 +72,9 @@ func (s *story) account() *recording.Account {
 // momentsMax limits the moments of an account: a page cannot show more of them in any useful way.
 const momentsMax = 50_000
 
-// latest keeps the last moments of a recording and, before them, the last moment of each other
-// node, which says in what state it was.
-func latest(r *recording.Recording, count int) *recording.Recording {
+// truncateRecording keeps the last count moments of a recording. Before them it keeps each node's last
+// earlier moment, which has the node's state.
+func truncateRecording(r *recording.Recording, count int) *recording.Recording {
 	skip := len(r.Moments) - count
 	if skip <= 0 {
 		return r
@@ -108,7 +109,7 @@ const (
 	quoteBytesMax = 2_000
 )
 
-// addQuotes adds the text of the lines that accounts name, those of the reports first.
+// addQuotes adds the text of the lines that accounts cite, those of the reports first.
 func addQuotes(accounts []*recording.Account, sources []Source) {
 	cited := map[recording.Line][]*recording.Account{}
 	for _, a := range accounts {
@@ -133,7 +134,7 @@ func addQuotes(accounts []*recording.Account, sources []Source) {
 			record.Lines(from, func(number int, text []byte) bool {
 				line := Line{File: s.Name, Number: number}
 				for _, a := range cited[line] {
-					a.Quotes = append(a.Quotes, recording.Quote{Line: line, Text: quote.Visible(quote.Clip(string(text), quoteBytesMax))})
+					a.Quotes = append(a.Quotes, recording.Quote{Line: line, Text: quote.Escape(english.ClipMiddle(string(text), quoteBytesMax))})
 				}
 				return true
 			})

@@ -5,13 +5,17 @@
 // whom, which processes and disks failed. It draws nothing, and it never guesses silently:
 // each Claim names the lines that prove it, or says that it is a guess.
 //
-// Read story.go first (the steps), then reader.go (files), limits.go, streams.go (who wrote what), runs.go
-// (processes), clocks.go, elections.go, absences.go, gaps.go and outages.go (what happened), report.go (the
-// parts of a report) and write_summary.go (its first sentences; the other write_*.go have the rest).
-// remarks.go (worrying lines), accounted.go (which of them the report explains) and unexplained.go (the
-// rest) decide whether it may reassure. quoting.go quotes the logs.
-// record.go makes the moments of the timeline. accounts.go puts everything together for the page.
-// The folder internal has the formats and the messages of etcd.
+// The work has three stages, and each has a prefix for its files:
+//
+//   - read: read.go turns files into facts. The others find out which member and process wrote each
+//     line, put rotated logs in order, and group warnings by template.
+//   - infer: infer.go lists the steps, from aligning clocks to finding elections, absences, periods
+//     without a leader and failed requests. The last step finds the warnings that none of these explain.
+//   - write: report.go has the parts of a report, and write_summary.go its first sentences.
+//     write_recording.go makes the timeline, and write_script.go a script that reproduces an election.
+//
+// accounts.go puts everything together for the page. Package internal/record parses the log formats,
+// and internal/fact knows etcd's messages.
 //
 //	r := logs.NewReader()
 //	err := r.Read("etcd-1.log", file)

@@ -17,39 +17,39 @@ type Options struct {
 // Report explains what happened in one cluster.
 type Report struct {
 	Date      string     // of the first line, with the zone: "18 December 2026, UTC"; empty: unknown
-	Summary   []Claim    // a few sentences for somebody in a hurry
+	Summary   []Claim    // the main points in a few sentences
 	Incidents []Incident // by time
 	Omitted   int        // less harmful incidents that are not in Incidents
 	// Unexplained are the warnings, errors and unreadable lines that the report does not account for: fatal
 	// errors first, then the most frequent.
 	Unexplained []Claim
-	Leaders     []Claim  // who led which term, by term
+	Leaders     []Claim  // the leader of each term, by term
 	Harmless    []Claim  // lines that look worse than they are
 	Next        []Advice // what to look at next
 	Unknown     []Claim  // what the logs cannot show
-	Members     []Claim  // who belongs to the cluster, and whose log is missing
+	Members     []Claim  // the members, and whose log is missing
 }
 
-// Incident is something that happened, with its explanation.
+// Incident is one occurrence in the report, such as a lost leader, with its explanation.
 type Incident struct {
 	When   string // "16:06:15.340", in the time of the logs
 	Title  string
 	Claims []Claim
 
-	gap *gap // the time without a leader that this is about; nil if it is about something else
+	gap *leaderGap // the time without a leader that this is about; nil if it is about something else
 }
 
 // Claim is a sentence with the lines that prove it.
 type Claim struct {
-	Text  string // text from the logs stands between backticks, and has neither backticks nor control characters
+	Text  string // text from the logs is between backticks, and has neither backticks nor control characters
 	Guess bool   // likely, but the lines do not prove it
 	Lines []Line
 }
 
-// Line is the place of a line in a log.
+// Line is the position of a line in a log file.
 type Line = recording.Line
 
-// Advice is something to look at or to change.
+// Advice is a recommended next step.
 type Advice struct {
 	Text   string
 	Link   string // a page of etcd's documentation; may be empty
@@ -60,8 +60,8 @@ type Advice struct {
 // nothing about raft and have no warning of etcd.
 func (r *Reader) Explain(o Options) ([]*Report, error) {
 	var all []*Report
-	for _, s := range r.stories() {
-		if s.tells() {
+	for _, s := range r.analyse() {
+		if s.isReportable() {
 			all = append(all, s.report(o))
 		}
 	}
@@ -71,79 +71,79 @@ func (r *Reader) Explain(o Options) ([]*Report, error) {
 	return all, nil
 }
 
-// tells reports whether there is anything to report. A name in another program's log is not.
-func (s *story) tells() bool {
-	return len(s.reigns) > 0 || len(s.elections) > 0 || len(s.absences) > 0 || len(s.facts) > 3 || s.worries
+// isReportable reports whether there is anything to report. A member's name in another program's log is
+// not enough.
+func (an *analysis) isReportable() bool {
+	return len(an.leaderships) > 0 || len(an.elections) > 0 || len(an.absences) > 0 || len(an.facts) > 3 || an.onlyWarnings
 }
 
-// writer writes the report of a story.
-type writer struct {
-	*story
-	o     Options
-	files []string // how the report names the files
-	to    *Report
+// reportWriter writes the report of an analysis.
+type reportWriter struct {
+	*analysis
+	options Options
+	files   []string // how the report names the files
+	out     *Report
 }
 
-func (s *story) report(o Options) *Report {
-	w := writer{story: s, o: o, files: s.fileNames(o), to: &Report{}}
-	defer s.rename(o)()
-	if s.start > 0 {
-		w.to.Date = fmt.Sprintf("%s, %s", date(s.start+s.zone), s.zoneName())
+func (an *analysis) report(o Options) *Report {
+	w := reportWriter{analysis: an, options: o, files: an.fileNames(o), out: &Report{}}
+	defer an.anonymise(o)()
+	if an.start > 0 {
+		w.out.Date = fmt.Sprintf("%s, %s", formatDate(an.start+an.zone), an.zoneName())
 	}
-	w.incidents() // before the summary, which may list them
-	w.summary()
-	w.listUnexplained()
-	w.leaders()
-	w.harmless()
-	w.advice()
-	w.unknown()
-	w.to.Unknown = append(w.to.Unknown, s.reader.Missing(o)...)
-	w.listMembers()
-	return w.to
+	w.writeIncidents() // before the summary, which may list them
+	w.writeSummary()
+	w.writeUnexplained()
+	w.writeLeaders()
+	w.writeHarmless()
+	w.writeAdvice()
+	w.writeUnknowns()
+	w.out.Unknown = append(w.out.Unknown, an.reader.Missing(o)...)
+	w.writeMembers()
+	return w.out
 }
 
-// rename gives the members other names for an anonymous text, and returns a function that
-// undoes it.
-func (s *story) rename(o Options) (undo func()) {
-	names := make([]string, len(s.members))
-	for i, m := range s.members {
+// anonymise renames the members if the options ask for that, and returns a function that undoes it.
+func (an *analysis) anonymise(o Options) (undo func()) {
+	names := make([]string, len(an.members))
+	for i, m := range an.members {
 		if names[i] = m.name; o.Anonymous {
 			m.name = fmt.Sprintf("S%d", i+1)
 		}
 	}
 	return func() {
-		for i, m := range s.members {
+		for i, m := range an.members {
 			m.name = names[i]
 		}
 	}
 }
 
-// linesMax limits the lines that a claim names.
-const linesMax = 100
+// citedLinesMax limits the lines that a claim cites.
+const citedLinesMax = 100
 
-// place returns the line of a fact.
-func (s *story) place(files []string, f *fact.Fact) Line {
-	return Line{File: files[s.reader.streams[f.Stream].file], Number: f.Line}
+// lineOf returns the position of a fact's line.
+func (an *analysis) lineOf(files []string, f *fact.Fact) Line {
+	return Line{File: files[an.reader.streams[f.Stream].file], Number: f.Line}
 }
 
-// claim makes a sentence. Facts that are nil are left out.
-func (w *writer) claim(proofs []*fact.Fact, format string, args ...any) Claim {
+// claim returns a sentence that cites the lines of some facts. It skips facts that are nil.
+func (w *reportWriter) claim(proofs []*fact.Fact, format string, args ...any) Claim {
 	c := Claim{Text: fmt.Sprintf(format, args...)}
 	for _, f := range proofs {
-		if len(c.Lines) == linesMax {
+		if len(c.Lines) == citedLinesMax {
 			break
 		}
 		if f == nil {
 			continue
 		}
-		if line := w.place(w.files, f); !slices.Contains(c.Lines, line) {
+		if line := w.lineOf(w.files, f); !slices.Contains(c.Lines, line) {
 			c.Lines = append(c.Lines, line)
 		}
 	}
 	return c
 }
 
-func (w *writer) guess(proofs []*fact.Fact, format string, args ...any) Claim {
+func (w *reportWriter) guess(proofs []*fact.Fact, format string, args ...any) Claim {
 	c := w.claim(proofs, format, args...)
 	c.Guess = true
 	return c
@@ -153,14 +153,14 @@ func (w *writer) guess(proofs []*fact.Fact, format string, args ...any) Claim {
 func (r *Report) String() string { return r.passages(nil).String() }
 
 // String returns the sentence and the first lines that prove it.
-func (c Claim) String() string { return c.as(recording.Sentence).String() }
+func (c Claim) String() string { return c.passage(recording.Sentence).String() }
 
 // String returns the advice with its links.
 func (a Advice) String() string { return a.passage().String() }
 
-// passages returns the report in the order of reading. script, unless it is nil, returns a script
-// for the election that ended an incident.
-func (r *Report) passages(script func(*gap) string) recording.Report {
+// passages returns the report in display order. script, unless it is nil, returns a script for the
+// election that ended an incident.
+func (r *Report) passages(script func(*leaderGap) string) recording.Report {
 	var all recording.Report
 	add := func(p recording.Passage) { all = append(all, p) }
 	section := func(title string) { add(recording.Passage{Kind: recording.Section, Text: title}) }
@@ -169,11 +169,11 @@ func (r *Report) passages(script func(*gap) string) recording.Report {
 			section(title)
 		}
 		for _, c := range claims {
-			add(c.as(recording.Point))
+			add(c.passage(recording.Point))
 		}
 	}
 	for _, c := range r.Summary {
-		add(c.as(recording.Summary))
+		add(c.passage(recording.Summary))
 	}
 	if len(r.Incidents) > 0 {
 		title := "What happened"
@@ -189,7 +189,7 @@ func (r *Report) passages(script func(*gap) string) recording.Report {
 		}
 		add(title)
 		for _, c := range incident.Claims {
-			add(c.as(recording.Sentence))
+			add(c.passage(recording.Sentence))
 		}
 	}
 	if r.Omitted > 0 {
@@ -209,7 +209,7 @@ func (r *Report) passages(script func(*gap) string) recording.Report {
 	return all
 }
 
-func (c Claim) as(kind recording.Kind) recording.Passage {
+func (c Claim) passage(kind recording.Kind) recording.Passage {
 	return recording.Passage{Kind: kind, Text: c.Text, Guess: c.Guess, Lines: c.Lines}
 }
 

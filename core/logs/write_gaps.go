@@ -6,47 +6,48 @@ import (
 	"slices"
 	"strings"
 
+	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
 )
 
-// gap explains a time without a leader.
-func (w *writer) gap(g *gap) Incident {
-	title := fmt.Sprintf("no %s for %s", g.lack(), w.gapLength(g))
+// gapIncident explains a period without a leader.
+func (w *reportWriter) gapIncident(g *leaderGap) Incident {
+	title := fmt.Sprintf("no %s for %s", g.missingNoun(), w.gapLength(g))
 	switch {
 	case g.after == nil:
-		title = fmt.Sprintf("no %s until the end of the logs", g.lack())
-	case g.away != nil:
+		title = fmt.Sprintf("no %s until the end of the logs", g.missingNoun())
+	case g.missedBy != nil:
 		title = fmt.Sprintf("%s leads a new term", g.after.leader.name)
-	case g.cause == causeHandover:
+	case g.cause == causeTransfer:
 		title = fmt.Sprintf("%s handed over to %s", g.before.leader.name, g.after.leader.name)
 	}
-	incident := Incident{When: w.clock(g.from, g.coarse), Title: title, Claims: w.why(g), gap: g}
+	incident := Incident{When: w.formatTime(g.from, g.coarse), Title: title, Claims: w.explainCause(g), gap: g}
 	add := func(claims ...Claim) { incident.Claims = append(incident.Claims, claims...) }
-	add(w.lostElections(g)...)
+	add(w.explainLostElections(g)...)
 	if g.after != nil {
-		add(w.victory(g.after))
-		add(w.unaware(g)...)
+		add(w.explainElection(g.after))
+		add(w.explainStaleLeader(g)...)
 	}
-	for _, a := range g.absent {
-		add(w.comeback(a)...)
+	for _, a := range g.absences {
+		add(w.explainReturn(a)...)
 	}
 	return incident
 }
 
-// gapLength writes how long a gap was, as exactly as the logs know.
-func (w *writer) gapLength(g *gap) string {
+// gapLength formats the length of a gap, as precisely as the logs allow.
+func (w *reportWriter) gapLength(g *leaderGap) string {
 	if w.end == 0 {
 		return unknownTime
 	}
-	if g.least {
-		return "at least " + length(g.length())
+	if g.beganEarlier {
+		return "at least " + formatDuration(g.length())
 	}
-	if g.vague() {
-		return "up to " + length(g.length())
+	if g.hasUnknownStart() {
+		return "up to " + formatDuration(g.length())
 	}
 	if !g.coarse {
-		return length(g.length())
+		return formatDuration(g.length())
 	}
 	low := g.length() / record.Second
 	if low == 0 {
@@ -55,53 +56,53 @@ func (w *writer) gapLength(g *gap) string {
 	return fmt.Sprintf("%d to %d s", low, low+1)
 }
 
-// why explains why the leader was lost.
-func (w *writer) why(g *gap) []Claim {
+// explainCause explains why the leader was lost.
+func (w *reportWriter) explainCause(g *leaderGap) []Claim {
 	leader := fmt.Sprintf("%s, the leader of term %d,", g.before.leader.name, g.before.term)
 	if g.before.term == 0 {
 		leader = g.before.leader.name + ", the leader,"
 	}
 	switch g.cause {
-	case causeHandover:
-		return []Claim{w.claim(g.proofs, "%s gave up leadership on purpose, as before a planned stop or after the command move-leader.", leader)}
+	case causeTransfer:
+		return []Claim{w.claim(g.evidence, "%s gave up leadership on purpose, as before a planned stop or after the command move-leader.", leader)}
 	case causeStopped:
-		return w.ending(g.absent[0], leader)
+		return w.explainStop(g.absences[0], leader)
 	case causeNoQuorum:
-		return w.noMajority(g, leader)
-	case causeUnseated:
-		return w.unseating(g, leader)
+		return w.explainQuorumLoss(g, leader)
+	case causeHigherTerm:
+		return w.explainStepDown(g, leader)
 	case causeDisk:
-		return append([]Claim{w.claim(g.proofs, "%s waited %s for one write to its disk. etcd reports such a write when it ends, so the line comes late.", leader, length(g.stall)),
-			w.claim(w.missed(g), "Until then it sent no heartbeats, and the others stopped waiting for it.")}, w.overtaken(g)...)
+		return append([]Claim{w.claim(g.evidence, "%s waited %s for one write to its disk. etcd reports such a write when it ends, so the line comes late.", leader, formatDuration(g.stall)),
+			w.claim(w.lostLeaderFacts(g), "Until then it sent no heartbeats, and the others stopped waiting for it.")}, w.explainHigherTerm(g)...)
 	case causePause:
-		return append([]Claim{w.claim(g.proofs, "%s sent no heartbeats for %s.", leader, length(g.stall)),
-			w.guess(nil, "The line blames a slow disk, but there is no report of a slow write. Probably the whole process froze and answered nobody.")}, w.overtaken(g)...)
-	case causeSilence:
-		return []Claim{w.claim(g.proofs, "%s could no longer be reached: connections to it got no answer.", leader)}
+		return append([]Claim{w.claim(g.evidence, "%s sent no heartbeats for %s.", leader, formatDuration(g.stall)),
+			w.guess(nil, "The line blames a slow disk, but there is no report of a slow write. Probably the whole process froze and answered nobody.")}, w.explainHigherTerm(g)...)
+	case causeUnreachable:
+		return []Claim{w.claim(g.evidence, "%s could no longer be reached: connections to it got no answer.", leader)}
 	}
 	switch {
-	case g.away == g.before.leader:
-		return []Claim{w.claim(g.proofs, "%s heard only now that %s had replaced it. Its log cannot show why, or how long there was no leader.", leader, g.after.leader.name)}
-	case g.away != nil:
-		return []Claim{w.claim(g.proofs, "The cluster lost %s while %s was away. Its log cannot show why, or how long there was no leader.", leader, g.away.name)}
-	case g.by != nil && g.proofs[0].Kind == fact.Ignored:
-		return []Claim{w.claim(g.proofs[:1], "%d old vote requests from %s arrived at once, so it had been cut off and had stood for election again and again.", g.proofs[0].Count, g.by.name),
-			w.guess(g.proofs[1:], "Probably its higher term unseated %s.", strings.TrimSuffix(leader, ","))}
-	case g.by != nil:
-		return []Claim{w.claim(g.proofs, "%s had lost %s. When it reached the others again, they had no leader either.", g.by.name, strings.TrimSuffix(leader, ",")),
-			w.guess(nil, "Probably they had one until then, and the higher term of %s unseated it.", g.by.name)}
+	case g.missedBy == g.before.leader:
+		return []Claim{w.claim(g.evidence, "%s heard only now that %s had replaced it. Its log cannot show why, or how long there was no leader.", leader, g.after.leader.name)}
+	case g.missedBy != nil:
+		return []Claim{w.claim(g.evidence, "The cluster lost %s while %s was away. Its log cannot show why, or how long there was no leader.", leader, g.missedBy.name)}
+	case g.disruptor != nil && g.evidence[0].Kind == fact.IgnoredVoteRequest:
+		return []Claim{w.claim(g.evidence[:1], "%d old vote requests from %s arrived at once, so it had been cut off and had stood for election again and again.", g.evidence[0].Count, g.disruptor.name),
+			w.guess(g.evidence[1:], "Probably its higher term unseated %s.", strings.TrimSuffix(leader, ","))}
+	case g.disruptor != nil:
+		return []Claim{w.claim(g.evidence, "%s had lost %s. When it reached the others again, they had no leader either.", g.disruptor.name, strings.TrimSuffix(leader, ",")),
+			w.guess(nil, "Probably they had one until then, and the higher term of %s unseated it.", g.disruptor.name)}
 	}
-	return []Claim{w.claim(g.proofs, "The others heard nothing more from %s. These logs do not say why.", strings.TrimSuffix(leader, ","))}
+	return []Claim{w.claim(g.evidence, "The others heard nothing more from %s. These logs do not say why.", strings.TrimSuffix(leader, ","))}
 }
 
-// how says in short how a process ended.
-func (a *absence) how() string {
+// stopPhrase returns a few words on how a process ended.
+func (a *absence) stopPhrase() string {
 	switch {
 	case a.signal != nil:
 		return "was told to stop"
-	case a.died != nil:
+	case a.fatal != nil:
 		return "ended with an error"
-	case a.silent:
+	case a.timedOut:
 		return "could no longer be reached"
 	case a.last == nil:
 		return "stopped"
@@ -109,161 +110,167 @@ func (a *absence) how() string {
 	return "stopped suddenly"
 }
 
-// ending explains how a process ended.
-func (w *writer) ending(a *absence, who string) []Claim {
+// explainStop explains how a process ended.
+func (w *reportWriter) explainStop(a *absence, who string) []Claim {
 	switch {
-	case a.died != nil:
-		return []Claim{w.claim([]*fact.Fact{a.died}, "%s ended with an error: %s.", who, w.o.quote(a.died.Text))}
+	case a.fatal != nil:
+		return []Claim{w.claim([]*fact.Fact{a.fatal}, "%s ended with an error: %s.", who, w.options.quote(a.fatal.Text))}
 	case a.signal != nil:
-		return []Claim{w.claim([]*fact.Fact{a.signal}, "%s was told to stop at %s by the signal %s.", who, w.clock(a.signal.At, a.signal.Coarse), w.o.quote(a.signal.Text))}
-	case a.silent:
-		return []Claim{w.claim([]*fact.Fact{a.broke}, "Connections to %s got no answer. These logs cannot tell whether it was cut off, frozen or switched off.", who)}
+		return []Claim{w.claim([]*fact.Fact{a.signal}, "%s was told to stop at %s by the signal %s.", who, w.formatTime(a.signal.At, a.signal.Coarse), w.options.quote(a.signal.Text))}
+	case a.timedOut:
+		return []Claim{w.claim([]*fact.Fact{a.disconnect}, "Connections to %s got no answer. These logs cannot tell whether it was cut off, frozen or switched off.", who)}
 	}
-	if a.vague() {
-		return []Claim{w.claim([]*fact.Fact{a.last}, "%s stopped suddenly between %s and %s: its log ends without a word.", who, w.clock(a.from, false), w.clock(a.to, false))}
+	if a.hasUnknownStart() {
+		return []Claim{w.claim([]*fact.Fact{a.last}, "%s stopped suddenly between %s and %s: its log ends without a word.", who, w.formatTime(a.from, false), w.formatTime(a.to, false))}
 	}
 	sign := "its connections broke"
 	if a.last != nil {
 		sign = "its log ends without a word"
 	}
-	claims := []Claim{w.claim([]*fact.Fact{a.last, a.broke}, "%s %s at %s: %s.", who, a.how(), w.clock(a.from, a.broke != nil && a.broke.Coarse), sign)}
-	if a.answered() {
+	claims := []Claim{w.claim([]*fact.Fact{a.last, a.disconnect}, "%s %s at %s: %s.", who, a.stopPhrase(), w.formatTime(a.from, a.disconnect != nil && a.disconnect.Coarse), sign)}
+	if a.hostWasUp() {
 		claims = append(claims, w.claim([]*fact.Fact{a.fault}, "Its host still answered, but refused connections: the process was gone, not the network."))
 	}
 	return claims
 }
 
-// comeback says what happened to a member that was away.
-func (w *writer) comeback(a *absence) []Claim {
-	if !a.back {
-		return []Claim{w.claim(nil, "%s does not come back in these logs.", a.who.name)}
+// explainReturn says whether and when an absent member came back.
+func (w *reportWriter) explainReturn(a *absence) []Claim {
+	if !a.returned {
+		return []Claim{w.claim(nil, "%s does not come back in these logs.", a.member.name)}
 	}
-	if a.silent {
-		return []Claim{w.claim([]*fact.Fact{a.contact}, "%s could be reached again at %s.", a.who.name, w.clock(a.to, false))}
+	if a.timedOut {
+		return []Claim{w.claim([]*fact.Fact{a.contact}, "%s could be reached again at %s.", a.member.name, w.formatTime(a.to, false))}
 	}
-	away := length(a.to - a.from)
-	if a.vague() {
+	away := formatDuration(a.to - a.from)
+	if a.hasUnknownStart() {
 		away = "up to " + away
 	}
-	f := w.joined(a)
+	f := w.rejoinFact(a)
 	if f == nil || f == a.contact {
-		return []Claim{w.claim([]*fact.Fact{f}, "%s was away for %s, until %s.", a.who.name, away, w.clock(a.to, false))}
+		return []Claim{w.claim([]*fact.Fact{f}, "%s was away for %s, until %s.", a.member.name, away, w.formatTime(a.to, false))}
 	}
-	return []Claim{w.claim([]*fact.Fact{f}, "%s was away for %s. It started again at %s and %s from %s.", a.who.name, away, w.clock(a.to, f.Coarse), w.ledOrFollowed(f), w.clock(f.At, f.Coarse))}
+	return []Claim{w.claim([]*fact.Fact{f}, "%s was away for %s. It started again at %s and %s from %s.", a.member.name, away, w.formatTime(a.to, f.Coarse), w.rolePhrase(f), w.formatTime(f.At, f.Coarse))}
 }
 
-// joined returns the line that shows a member among the others again after an absence, nil if there is none.
-func (s *story) joined(a *absence) *fact.Fact {
-	return cmp.Or(s.foundLeader(a.who, a.to), a.contact)
+// rejoinFact returns the line that shows a member back in the cluster after an absence, or nil.
+func (an *analysis) rejoinFact(a *absence) *fact.Fact {
+	return cmp.Or(an.firstLeaderFact(a.member, a.to), a.contact)
 }
 
-// foundLeader returns the first line after a moment in which a member knows a leader, nil if there is none.
-func (s *story) foundLeader(m *member, after record.Time) *fact.Fact {
-	for _, f := range between(m.own, after, s.end) {
-		if f.Kind == fact.Follows || f.Kind == fact.BecameLeader || f.Kind == fact.ChangedLeader {
+// firstLeaderFact returns the first line after a time in which a member knows a leader, or nil.
+func (an *analysis) firstLeaderFact(m *member, after record.Time) *fact.Fact {
+	for _, f := range factsBetween(m.facts, after, an.end) {
+		if f.Kind == fact.LearnedLeader || f.Kind == fact.BecameLeader || f.Kind == fact.ChangedLeader {
 			return f
 		}
 	}
 	return nil
 }
 
-// ledOrFollowed writes what a member did from such a line on.
-func (s *story) ledOrFollowed(f *fact.Fact) string {
+// rolePhrase returns "led" or "followed NAME" for a line of firstLeaderFact.
+func (an *analysis) rolePhrase(f *fact.Fact) string {
 	if f.Kind == fact.BecameLeader || f.Peer == f.Member {
 		return "led"
 	}
-	return "followed " + s.byID[f.Peer].name
+	return "followed " + an.byID[f.Peer].name
 }
 
-// unaware says how long the old leader did not notice that another one led.
-func (w *writer) unaware(g *gap) []Claim {
+// explainStaleLeader says for how long the old leader did not notice that it had been replaced.
+func (w *reportWriter) explainStaleLeader(g *leaderGap) []Claim {
 	old, end := g.before.leader, g.before.ended
-	if end == nil || end.At <= g.to+w.patience || g.cause == causeStopped {
+	if end == nil || end.At <= g.to+w.electionTimeout || g.cause == causeStopped {
 		return nil
 	}
-	next, then := w.foundLeader(old, end.At), ""
+	next, then := w.firstLeaderFact(old, end.At), ""
 	if next != nil {
-		then = fmt.Sprintf(" Then it %s.", w.ledOrFollowed(next))
+		then = fmt.Sprintf(" Then it %s.", w.rolePhrase(next))
 	}
-	return []Claim{w.claim([]*fact.Fact{end, next}, "Until %s, %s still thought it was the leader, so its clients could not write.%s", w.clock(end.At, end.Coarse), old.name, then)}
+	return []Claim{w.claim([]*fact.Fact{end, next}, "Until %s, %s still thought it was the leader, so its clients could not write.%s", w.formatTime(end.At, end.Coarse), old.name, then)}
 }
 
-func (w *writer) noMajority(g *gap, leader string) []Claim {
-	voters := len(w.makeupAt(g.proofs[0].At).voters)
+func (w *reportWriter) explainQuorumLoss(g *leaderGap, leader string) []Claim {
+	voters := len(w.membershipAt(g.evidence[0].At).voters)
 	var claims []Claim
 	var names []string
 	var ends []*fact.Fact
-	for _, a := range g.absent {
-		claims = append(claims, w.ending(a, a.who.name)...)
-		names, ends = append(names, a.who.name), append(ends, a.end())
+	for _, a := range g.absences {
+		claims = append(claims, w.explainStop(a, a.member.name)...)
+		names, ends = append(names, a.member.name), append(ends, a.stopEvidence())
 	}
 	if last := len(names) - 1; last >= 0 {
 		coped := ""
 		if last > 0 {
-			coped = fmt.Sprintf("The cluster coped without %s. ", list(names[:last]))
+			coped = fmt.Sprintf("The cluster coped without %s. ", english.List(names[:last]))
 		}
-		claims = append(claims, w.claim(ends, "%sThe loss of %s was one too many: %s of %s voters can neither elect a leader nor accept a write.", coped, names[last], spell(voters-len(names)), spell(voters)))
+		claims = append(claims, w.claim(ends, "%sThe loss of %s was one too many: %s of %s voters can neither elect a leader nor accept a write.", coped, names[last], spellNumber(voters-len(names)), spellNumber(voters)))
 	}
-	return append(claims, w.claim(g.proofs, "%s stepped down at %s, because it could not reach a majority of the %s voters.", leader, w.clock(g.proofs[0].At, g.proofs[0].Coarse), spell(voters)))
+	return append(claims, w.claim(g.evidence, "%s stepped down at %s, because it could not reach a majority of the %s voters.", leader, w.formatTime(g.evidence[0].At, g.evidence[0].Coarse), spellNumber(voters)))
 }
 
-func (w *writer) unseating(g *gap, leader string) []Claim {
-	f := g.proofs[0]
-	claims := []Claim{w.claim(g.proofs, "%s had to step down, because %s answered it with the higher term %d.", leader, g.by.name, f.Theirs)}
-	for _, l := range w.lonely {
-		if l.who == g.by && l.from < g.from && l.to >= g.from {
-			claims = append(claims, w.claim([]*fact.Fact{l.lost}, "%s had heard from no leader since %s and had raised its term with every attempt to be elected.", g.by.name, w.clock(l.from, l.lost.Coarse)))
+func (w *reportWriter) explainStepDown(g *leaderGap, leader string) []Claim {
+	f := g.evidence[0]
+	claims := []Claim{w.claim(g.evidence, "%s had to step down, because %s answered it with the higher term %d.", leader, g.disruptor.name, f.PeerTerm)}
+	for _, l := range w.leaderless {
+		if l.member == g.disruptor && l.from < g.from && l.to >= g.from {
+			claims = append(claims, w.claim([]*fact.Fact{l.lost}, "%s had heard from no leader since %s and had raised its term with every attempt to be elected.", g.disruptor.name, w.formatTime(l.from, l.lost.Coarse)))
 		}
 	}
 	return claims
 }
 
-// overtaken says who raised its term while the leader froze, if nobody won that term.
-func (w *writer) overtaken(g *gap) []Claim {
-	for _, f := range between(g.before.leader.own, g.from, g.from+stallMax) {
-		if f.Kind == fact.HeardHigherTerm && f.Term == g.before.term && (g.after == nil || g.after.term != f.Theirs) {
+// explainHigherTerm names the member that raised its term while the leader was frozen, if that term had
+// no winner.
+func (w *reportWriter) explainHigherTerm(g *leaderGap) []Claim {
+	for _, f := range factsBetween(g.before.leader.facts, g.from, g.from+stallMax) {
+		if f.Kind == fact.HeardHigherTerm && f.Term == g.before.term && (g.after == nil || g.after.term != f.PeerTerm) {
 			return []Claim{w.claim([]*fact.Fact{f}, "Meanwhile %s began term %d. %s stepped down when it heard of that, at %s.",
-				w.byID[f.Peer].name, f.Theirs, g.before.leader.name, w.clock(f.At, f.Coarse))}
+				w.byID[f.Peer].name, f.PeerTerm, g.before.leader.name, w.formatTime(f.At, f.Coarse))}
 		}
 	}
 	return nil
 }
 
-// victory says who won a term, and with whose votes.
-func (w *writer) victory(r *reign) Claim {
-	t := w.tryOf(r)
+// explainElection names the winner of a term and its voters.
+func (w *reportWriter) explainElection(r *leadership) Claim {
+	t := w.winningCandidacy(r)
 	if t == nil || len(t.supporters()) == 0 {
-		return w.claim([]*fact.Fact{r.began}, "%s led term %d from %s.", r.leader.name, r.term, w.since(r))
+		return w.claim([]*fact.Fact{r.began}, "%s led term %d from %s.", r.leader.name, r.term, w.formatStart(r))
 	}
 	proofs := []*fact.Fact{r.began}
 	var names []string
 	for _, v := range t.supporters() {
-		names, proofs = append(names, v.by.name), append(proofs, v.proof)
+		names, proofs = append(names, v.voter.name), append(proofs, v.proof)
 	}
 	slices.Sort(names)
-	return w.claim(proofs, "%s won term %d at %s. It had its own vote and %s of %s.", r.leader.name, r.term, w.clock(r.from, r.began.Coarse), choose(len(names), "that", "those"), list(names))
+	return w.claim(proofs, "%s won term %d at %s. It had its own vote and %s of %s.", r.leader.name, r.term, w.formatTime(r.from, r.began.Coarse), english.Choose(len(names), "that", "those"), english.List(names))
 }
 
-// since writes when a reign began. A member that comes back only knows that somebody leads now.
-func (w *writer) since(r *reign) string {
-	text := w.clock(r.from, r.began.Coarse)
-	if t := w.tryOf(r); r.sure || t != nil && len(t.votes) > 0 || len(w.reigns) > 0 && r == w.reigns[0] {
+// formatStart formats the start of a leadership. A member that comes back only shows that it began by
+// then.
+func (w *reportWriter) formatStart(r *leadership) string {
+	text := w.formatTime(r.from, r.began.Coarse)
+	if t := w.winningCandidacy(r); r.confirmed || t != nil && len(t.votes) > 0 || len(w.leaderships) > 0 && r == w.leaderships[0] {
 		return text
 	}
 	m := w.byID[r.began.Member]
-	back := slices.ContainsFunc(w.absences, func(a *absence) bool { return a.who == m && a.back && a.to <= r.from && a.to > r.from-w.soon() }) ||
-		slices.ContainsFunc(w.lonely, func(l *lonely) bool { return l.who == m && l.found == r.began && l.cut(w.patience) })
+	back := slices.ContainsFunc(w.absences, func(a *absence) bool {
+		return a.member == m && a.returned && a.to <= r.from && a.to > r.from-w.gracePeriod()
+	}) ||
+		slices.ContainsFunc(w.leaderless, func(l *leaderlessPeriod) bool {
+			return l.member == m && l.found == r.began && l.wasIsolated(w.electionTimeout)
+		})
 	if back {
 		text += " at the latest"
 	}
 	return text
 }
 
-// tryOf returns the attempt that began a reign.
-func (s *story) tryOf(r *reign) *try {
-	if from := s.electionsFrom(r.term); len(from) > 0 && from[0].term == r.term {
-		for _, t := range from[0].tries {
-			if t.by == r.leader {
+// winningCandidacy returns the candidacy that began a leadership, or nil.
+func (an *analysis) winningCandidacy(r *leadership) *candidacy {
+	if from := an.electionsFrom(r.term); len(from) > 0 && from[0].term == r.term {
+		for _, t := range from[0].candidacies {
+			if t.candidate == r.leader {
 				return t
 			}
 		}
@@ -271,17 +278,17 @@ func (s *story) tryOf(r *reign) *try {
 	return nil
 }
 
-// lostElections explains the attempts that failed after the leader was lost.
-func (w *writer) lostElections(g *gap) (claims []Claim) {
-	byMember := map[*member][]*try{}
-	for _, t := range g.tries {
+// explainLostElections explains the candidacies that failed after the leader was lost.
+func (w *reportWriter) explainLostElections(g *leaderGap) (claims []Claim) {
+	byMember := map[*member][]*candidacy{}
+	for _, t := range g.failed {
 		if t.at >= g.from {
-			byMember[t.by] = append(byMember[t.by], t)
+			byMember[t.candidate] = append(byMember[t.candidate], t)
 		}
 	}
 	for _, m := range w.members {
-		if tries := byMember[m]; len(tries) > 0 {
-			claims = append(claims, w.lost(m, tries)...)
+		if candidacies := byMember[m]; len(candidacies) > 0 {
+			claims = append(claims, w.explainCandidacies(m, candidacies)...)
 		}
 	}
 	splits := 0
@@ -290,59 +297,59 @@ func (w *writer) lostElections(g *gap) (claims []Claim) {
 			break
 		}
 		var names []string
-		for _, t := range e.tries {
+		for _, t := range e.candidacies {
 			if !t.won && t.at >= g.from {
-				names = append(names, t.by.name)
+				names = append(names, t.candidate.name)
 			}
 		}
 		if len(names) < 2 {
 			continue
 		}
-		if splits++; splits <= termsMax {
-			claims = append(claims, w.claim(nil, "In term %d, %s stood at the same time and split the votes.", e.term, list(names)))
+		if splits++; splits <= listedTermsMax {
+			claims = append(claims, w.claim(nil, "In term %d, %s stood at the same time and split the votes.", e.term, english.List(names)))
 		}
 	}
-	if splits > termsMax {
-		claims = append(claims, w.claim(nil, "The votes were split in %s.", count(splits-termsMax, "more term")))
+	if splits > listedTermsMax {
+		claims = append(claims, w.claim(nil, "The votes were split in %s.", english.CountInProse(splits-listedTermsMax, "more term")))
 	}
 	return claims
 }
 
-// lost explains the lost elections of one member.
-func (w *writer) lost(m *member, tries []*try) []Claim {
+// explainCandidacies explains the failed candidacies of one member.
+func (w *reportWriter) explainCandidacies(m *member, candidacies []*candidacy) []Claim {
 	var terms, refusers []string
 	var proofs []*fact.Fact
 	reason := ""
-	for _, t := range tries {
+	for _, t := range candidacies {
 		terms = append(terms, fmt.Sprint(t.term))
 		proofs = append(proofs, t.began)
-		for _, v := range t.refusal {
-			if !slices.Contains(refusers, v.by.name) {
-				refusers = append(refusers, v.by.name)
+		for _, v := range t.refusals {
+			if !slices.Contains(refusers, v.voter.name) {
+				refusers = append(refusers, v.voter.name)
 				proofs = append(proofs, v.proof)
 			}
-			reason = cmp.Or(reason, w.reason(t, v))
+			reason = cmp.Or(reason, w.refusalReason(t, v))
 		}
 	}
-	noun := choose(len(terms), "term", "terms")
+	noun := english.Choose(len(terms), "term", "terms")
 	slices.Sort(refusers)
 	if len(refusers) == 0 {
-		return []Claim{w.claim(proofs, "%s stood for election in %s %s and got no majority.", m.name, noun, list(firstAndLast(terms)))}
+		return []Claim{w.claim(proofs, "%s stood for election in %s %s and got no majority.", m.name, noun, english.List(elideTerms(terms)))}
 	}
-	claims := []Claim{w.claim(proofs, "%s stood for election in %s %s and lost: %s refused%s.", m.name, noun, list(firstAndLast(terms)), list(refusers), reason)}
-	if len(tries) > 1 {
+	claims := []Claim{w.claim(proofs, "%s stood for election in %s %s and lost: %s refused%s.", m.name, noun, english.List(elideTerms(terms)), english.List(refusers), reason)}
+	if len(candidacies) > 1 {
 		claims = append(claims, w.claim(proofs, "Each attempt made the others wait again before they stood themselves."))
 	}
 	return claims
 }
 
-// reason says why a member refused its vote. The numbers in its line tell: it only votes for
-// a log that is at least as new as its own, and once in a term.
-func (s *story) reason(t *try, v vote) string {
+// refusalReason says why a member refused its vote, from the numbers in its line: a member only votes
+// for a log that is at least as up to date as its own, and only once in a term.
+func (an *analysis) refusalReason(t *candidacy, v vote) string {
 	f := v.proof
-	if f.Kind != fact.Refused {
-		for _, later := range between(t.by.own, f.At, f.At+10*s.patience) { // a later line may show the end of both logs
-			if later.Peer == v.by.id && later.PeerLast.Newer(later.Last) && (later.Kind == fact.Voted || later.Kind == fact.Refused) {
+	if f.Kind != fact.RefusedVote {
+		for _, later := range factsBetween(t.candidate.facts, f.At, f.At+10*an.electionTimeout) { // a later line may show the end of both logs
+			if later.Peer == v.voter.id && later.PeerLast.Newer(later.Last) && (later.Kind == fact.Voted || later.Kind == fact.RefusedVote) {
 				f = &fact.Fact{Last: later.PeerLast, PeerLast: later.Last}
 				break
 			}
@@ -350,11 +357,11 @@ func (s *story) reason(t *try, v vote) string {
 	}
 	switch {
 	case f.Last.Term == f.PeerLast.Term && f.Last.Index > f.PeerLast.Index:
-		return fmt.Sprintf(", because the log of %s ended at entry %d and that of %s at entry %d", t.by.name, f.PeerLast.Index, v.by.name, f.Last.Index)
+		return fmt.Sprintf(", because the log of %s ended at entry %d and that of %s at entry %d", t.candidate.name, f.PeerLast.Index, v.voter.name, f.Last.Index)
 	case f.Last.Newer(f.PeerLast):
-		return fmt.Sprintf(", because the last entry of %s was from term %d and that of %s from term %d", t.by.name, f.PeerLast.Term, v.by.name, f.Last.Term)
-	case f.Other != 0 && f.Other != t.by.id && s.byID[f.Other] != nil:
-		return fmt.Sprintf(", because the vote of term %d had gone to %s", t.term, s.byID[f.Other].name)
+		return fmt.Sprintf(", because the last entry of %s was from term %d and that of %s from term %d", t.candidate.name, f.PeerLast.Term, v.voter.name, f.Last.Term)
+	case f.Other != 0 && f.Other != t.candidate.id && an.byID[f.Other] != nil:
+		return fmt.Sprintf(", because the vote of term %d had gone to %s", t.term, an.byID[f.Other].name)
 	}
 	return ""
 }

@@ -4,15 +4,16 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
+	"strconv"
 
+	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
 )
 
-// impact says in the summary which requests failed, and whether they were applied after all.
-func (w *writer) impact() (claims []Claim) {
-	if len(w.outages) == 0 && !w.understood() { // The other lines may be about failed requests.
+// summariseOutages says which requests failed, and whether they were applied after all.
+func (w *reportWriter) summariseOutages() (claims []Claim) {
+	if len(w.outages) == 0 && !w.isComplete() { // The other lines may be about failed requests.
 		return nil
 	}
 	if len(w.outages) == 0 {
@@ -24,34 +25,34 @@ func (w *writer) impact() (claims []Claim) {
 		begin = fmt.Sprintf("Requests failed in %d periods. In the worst, at least", n)
 	}
 	if w.end > 0 {
-		when = fmt.Sprintf(" between %s and %s", w.clock(worst.from, true), w.clock(worst.to, true))
+		when = fmt.Sprintf(" between %s and %s", w.formatTime(worst.from, true), w.formatTime(worst.to, true))
 	}
-	what, through := w.whatFailed(worst)
+	what, through := w.describeFailures(worst)
 	claims = append(claims, w.claim(worst.failed, "%s %s failed%s%s.", begin, what, when, through))
 	if n := len(worst.written); n > 0 {
-		claims = append(claims, w.claim(worst.written, "%s.", writtenAfterAll(n)))
+		claims = append(claims, w.claim(worst.written, "%s.", appliedWritesPhrase(n)))
 	}
 	return claims
 }
 
-// outage explains which requests failed, and what happened to them.
-func (w *writer) outage(o *outage) Incident {
-	what, _ := w.whatFailed(o)
-	i := Incident{When: w.clock(o.from, o.failed[0].Coarse), Title: fmt.Sprintf("at least %s failed", what)}
+// outageIncident explains which requests failed, and what happened to them.
+func (w *reportWriter) outageIncident(o *outage) Incident {
+	what, _ := w.describeFailures(o)
+	i := Incident{When: w.formatTime(o.from, o.failed[0].Coarse), Title: fmt.Sprintf("at least %s failed", what)}
 	add := func(c ...Claim) { i.Claims = append(i.Claims, c...) }
 	them := "any of them took effect after all. Check before you repeat one."
 	if len(o.failed) == 1 {
 		them = "it took effect after all. Check before you repeat it."
 	} else if w.end > 0 {
-		i.Title += " until " + w.clock(o.to, true)
+		i.Title += " until " + w.formatTime(o.to, true)
 	}
-	all := w.byMember(o)
+	all := w.failuresByMember(o)
 	for _, by := range all {
-		add(w.failures(by, len(all) == 1))
+		add(w.explainFailures(by, len(all) == 1))
 	}
 	switch {
 	case len(o.written) > 0:
-		add(w.claim(o.written, "%s, so a write that fails may still take effect.", writtenAfterAll(len(o.written))))
+		add(w.claim(o.written, "%s, so a write that fails may still take effect.", appliedWritesPhrase(len(o.written))))
 	case requestNoun(o.failed) != "read":
 		add(w.claim(nil, "These logs do not show whether %s", them))
 	}
@@ -63,20 +64,20 @@ func (w *writer) outage(o *outage) Incident {
 	if len(all) > 1 {
 		log = nil
 	}
-	add(w.over(log, o.to, longest, "failed "+requestNoun(o.failed), "there may be more")...)
+	add(w.explainRecurrence(log, o.to, longest, "failed "+requestNoun(o.failed), "there may be more")...)
 	return i
 }
 
-func writtenAfterAll(n int) string {
+func appliedWritesPhrase(n int) string {
 	if n == 1 {
 		return "The key of at least one of them was written after all"
 	}
 	return fmt.Sprintf("The keys of at least %d of them were written after all", n)
 }
 
-// byMember returns the failed requests of an outage for each member that they went through. Those
-// through an unknown member come last.
-func (w *writer) byMember(o *outage) (all [][]*fact.Fact) {
+// failuresByMember groups the failed requests of an outage by the member that received them. Those of
+// an unknown member come last.
+func (w *reportWriter) failuresByMember(o *outage) (all [][]*fact.Fact) {
 	for _, m := range append(w.members[:len(w.members):len(w.members)], &member{}) {
 		var through []*fact.Fact
 		for _, f := range o.failed {
@@ -91,38 +92,38 @@ func (w *writer) byMember(o *outage) (all [][]*fact.Fact) {
 	return all
 }
 
-// whatFailed writes "4 writes through etcd-1" or, if they went through several members, "5 writes"
-// and ": 4 through etcd-1 and one through etcd-2".
-func (w *writer) whatFailed(o *outage) (what, through string) {
-	all := w.byMember(o)
-	what = count(len(o.failed), requestNoun(o.failed))
+// describeFailures returns "4 writes through etcd-1" or, if they went through several members, "5
+// writes" and ": 4 through etcd-1 and one through etcd-2".
+func (w *reportWriter) describeFailures(o *outage) (what, through string) {
+	all := w.failuresByMember(o)
+	what = english.CountInProse(len(o.failed), requestNoun(o.failed))
 	if len(all) == 1 {
-		return what + w.through(all[0][0]), ""
+		return what + w.throughPhrase(all[0][0]), ""
 	}
 	var parts []string
 	for _, by := range all {
-		number, _, _ := strings.Cut(count(len(by), ""), " ")
-		parts = append(parts, number+w.through(by[0]))
+		number := english.Choose(len(by), "one", strconv.Itoa(len(by)))
+		parts = append(parts, number+w.throughPhrase(by[0]))
 	}
-	return what, ": " + list(parts)
+	return what, ": " + english.List(parts)
 }
 
-func (w *writer) through(f *fact.Fact) string {
+func (w *reportWriter) throughPhrase(f *fact.Fact) string {
 	if m := w.byID[f.Member]; m != nil {
 		return " through " + m.name
 	}
 	return ""
 }
 
-// failures says how long the clients of one member waited without an answer. If there is no other member, the
-// title has already said which requests failed.
-func (w *writer) failures(failed []*fact.Fact, titled bool) Claim {
+// explainFailures says how long the clients of one member waited without an answer. With titled, the
+// incident's title has already named the requests.
+func (w *reportWriter) explainFailures(failed []*fact.Fact, titled bool) Claim {
 	first, last := failed[0], failed[len(failed)-1]
 	shortest, longest := first.Took, first.Took
 	for _, f := range failed {
 		shortest, longest = min(shortest, f.Took), max(longest, f.Took)
 	}
-	text := upper(count(len(failed), requestNoun(failed))) + w.through(first)
+	text := english.Capitalise(english.CountInProse(len(failed), requestNoun(failed))) + w.throughPhrase(first)
 	switch {
 	case titled && len(failed) == 1:
 		text = "It"
@@ -132,15 +133,15 @@ func (w *writer) failures(failed []*fact.Fact, titled bool) Claim {
 	text += " failed"
 	switch {
 	case longest == 0:
-	case length(shortest) == length(longest):
-		text += " after " + length(longest)
+	case formatDuration(shortest) == formatDuration(longest):
+		text += " after " + formatDuration(longest)
 	default:
-		text += " after up to " + length(longest)
+		text += " after up to " + formatDuration(longest)
 	}
 	if len(failed) > 1 {
 		text += ", the last one"
 	}
-	return w.claim(failed, "%s at %s.", text, w.clock(last.At, last.Coarse))
+	return w.claim(failed, "%s at %s.", text, w.formatTime(last.At, last.Coarse))
 }
 
 // requestNoun returns "write" or "read" if all requests are of that kind.
@@ -149,7 +150,7 @@ func requestNoun(requests []*fact.Fact) string {
 		return !slices.ContainsFunc(requests, func(f *fact.Fact) bool { return !slices.Contains(kinds, f.Kind) })
 	}
 	switch {
-	case all(fact.FailedRead, fact.BrokenRead):
+	case all(fact.FailedRead, fact.SlowFailedRead):
 		return "read"
 	case all(fact.FailedWrite):
 		return "write"
@@ -157,23 +158,24 @@ func requestNoun(requests []*fact.Fact) string {
 	return "request"
 }
 
-// over says whether something may go on that the log of a member (nil: any log) last showed at a
-// moment. what is the noun for it. Another one needs some time to show, so an earlier end of the log proves nothing.
-func (w *writer) over(m *member, last, needs record.Time, what, doubt string) []Claim {
+// explainRecurrence says whether a problem may continue that the log of a member (nil: any log) last showed at the
+// time last. noun names one occurrence. Another one needs some time to show, so a log that ends before then proves
+// nothing.
+func (w *reportWriter) explainRecurrence(m *member, last, needs record.Time, noun, doubt string) []Claim {
 	if w.end == 0 {
 		return nil
 	}
 	end, log, shows, its := w.end, "these logs end", "These logs show", "their"
-	if m != nil && len(m.runs) > 0 {
-		end, log = m.runs[len(m.runs)-1].to, fmt.Sprintf("the log of %s ends", m.name)
+	if m != nil && len(m.processes) > 0 {
+		end, log = m.processes[len(m.processes)-1].to, fmt.Sprintf("the log of %s ends", m.name)
 		shows, its = fmt.Sprintf("The log of %s shows", m.name), "its"
 	}
 	switch rest := end - last; {
 	case rest >= needs:
-		return []Claim{w.claim(nil, "%s no other %s in %s last %s.", shows, what, its, length(rest))}
+		return []Claim{w.claim(nil, "%s no other %s in %s last %s.", shows, noun, its, formatDuration(rest))}
 	case rest < record.Millisecond:
-		return []Claim{w.claim(nil, "%s there, so %s.", upper(log), doubt)}
+		return []Claim{w.claim(nil, "%s there, so %s.", english.Capitalise(log), doubt)}
 	default:
-		return []Claim{w.claim(nil, "%s %s later, so %s.", upper(log), length(rest), doubt)}
+		return []Claim{w.claim(nil, "%s %s later, so %s.", english.Capitalise(log), formatDuration(rest), doubt)}
 	}
 }

@@ -6,42 +6,43 @@ import (
 	"slices"
 	"strings"
 
+	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
 )
 
-// summary says the most important things in a few sentences.
-func (w *writer) summary() {
-	add := func(c Claim) { w.to.Summary = append(w.to.Summary, c) }
-	var failures []*gap
+// writeSummary writes the main points in a few sentences.
+func (w *reportWriter) writeSummary() {
+	add := func(c Claim) { w.out.Summary = append(w.out.Summary, c) }
+	var failures []*leaderGap
 	total := record.Time(0)
 	for _, g := range w.gaps {
-		if g.cause != causeHandover {
+		if g.cause != causeTransfer {
 			failures = append(failures, g)
 			total += g.length()
 		}
 	}
 	if len(failures) == 0 {
-		w.calm(add)
+		w.summariseStable(add)
 	} else {
-		worst := slices.MaxFunc(failures, func(a, b *gap) int { return cmp.Compare(a.length(), b.length()) })
+		worst := slices.MaxFunc(failures, func(a, b *leaderGap) int { return cmp.Compare(a.length(), b.length()) })
 		if len(failures) > 1 {
-			add(w.claim(nil, "The cluster lost its leader %s and was without a working one for %s altogether.", times(len(failures)), length(total)))
+			add(w.claim(nil, "The cluster lost its leader %s and was without a working one for %s altogether.", formatTimes(len(failures)), formatDuration(total)))
 			if reason, n := commonReason(failures); n > 2 {
-				add(w.claim(nil, "The most common reason, %s: %s.", times(n), reason))
+				add(w.claim(nil, "The most common reason, %s: %s.", formatTimes(n), reason))
 			}
 		}
-		add(w.worst(worst, len(failures) > 1))
-		for _, c := range append(w.impact(), w.aftermath(worst)...) {
+		add(w.summariseGap(worst, len(failures) > 1))
+		for _, c := range append(w.summariseOutages(), w.summariseRecovery(worst)...) {
 			add(c)
 		}
 		w.mentionUnexplained(add)
 	}
-	if n := len(w.reader.broken); n > 0 {
-		add(w.claim(nil, "%s could not be read to the end, so this report may miss something.", upper(count(n, "log"))))
+	if n := len(w.reader.readErrors); n > 0 {
+		add(w.claim(nil, "%s could not be read to the end, so this report may miss something.", english.Capitalise(english.CountInProse(n, "log"))))
 	}
 	for _, m := range w.members {
-		if slow := w.slowLately(m); slow != nil {
+		if slow := w.recentSlowWrite(m); slow != nil {
 			add(w.claim([]*fact.Fact{slow}, "The disk of %s may still be slow.", m.name))
 		}
 	}
@@ -49,24 +50,24 @@ func (w *writer) summary() {
 		add(w.claim(nil, "The lines have no times, so this report cannot say when or for how long."))
 	}
 	for _, m := range w.members {
-		if m.ahead != 0 {
-			add(w.clockDiffers(m))
+		if m.clockOffset != 0 {
+			add(w.explainClockOffset(m))
 		}
 	}
-	if i := slices.IndexFunc(w.files, func(name string) bool { return strings.HasPrefix(name, "S") }); w.o.Anonymous && i >= 0 {
+	if i := slices.IndexFunc(w.files, func(name string) bool { return strings.HasPrefix(name, "S") }); w.options.Anonymous && i >= 0 {
 		add(w.claim(nil, "The names are replaced: [%s:108] is line 108 of the log of %[1]s.", w.files[i]))
 	}
-	told := map[*member]bool{}
+	mentioned := map[*member]bool{}
 	for _, f := range w.facts {
-		if f.Kind == fact.ClockDiffers && f.Member != 0 && f.Peer != 0 && !told[w.byID[f.Peer]] && w.byID[f.Peer].ahead == 0 && w.byID[f.Member].ahead == 0 {
-			told[w.byID[f.Peer]] = true
-			add(w.claim([]*fact.Fact{f}, "The clocks of %s and %s differ by %s; the line does not say which is right.", w.byID[f.Member].name, w.byID[f.Peer].name, length(f.Took)))
+		if f.Kind == fact.ClockDiffers && f.Member != 0 && f.Peer != 0 && !mentioned[w.byID[f.Peer]] && w.byID[f.Peer].clockOffset == 0 && w.byID[f.Member].clockOffset == 0 {
+			mentioned[w.byID[f.Peer]] = true
+			add(w.claim([]*fact.Fact{f}, "The clocks of %s and %s differ by %s; the line does not say which is right.", w.byID[f.Member].name, w.byID[f.Peer].name, formatDuration(f.Took)))
 		}
 	}
 }
 
 // commonReason returns the cause that most gaps share.
-func commonReason(gaps []*gap) (reason string, n int) {
+func commonReason(gaps []*leaderGap) (reason string, n int) {
 	counts := map[string]int{}
 	for _, g := range gaps {
 		text := ""
@@ -75,13 +76,13 @@ func commonReason(gaps []*gap) (reason string, n int) {
 			text = "the process of " + leader + " ended"
 		case causeNoQuorum:
 			text = leader + " could not reach a majority"
-		case causeUnseated:
-			text = g.by.name + " came back with a higher term"
+		case causeHigherTerm:
+			text = g.disruptor.name + " came back with a higher term"
 		case causeDisk:
 			text = "the disk of " + leader + " was slow"
 		case causePause:
 			text = leader + " probably froze"
-		case causeSilence:
+		case causeUnreachable:
 			text = leader + " could not be reached"
 		default:
 			continue
@@ -94,94 +95,94 @@ func commonReason(gaps []*gap) (reason string, n int) {
 	return reason, n
 }
 
-// worst says what happened in the longest gap, and why.
-func (w *writer) worst(g *gap, several bool) Claim {
-	if g.away == g.before.leader {
-		return w.claim(g.proofs, "%s replaced %s as the leader, but these logs do not say why, or how long there was none.", g.after.leader.name, g.away.name)
+// summariseGap says what happened in the longest gap, and why.
+func (w *reportWriter) summariseGap(g *leaderGap, several bool) Claim {
+	if g.missedBy == g.before.leader {
+		return w.claim(g.evidence, "%s replaced %s as the leader, but these logs do not say why, or how long there was none.", g.after.leader.name, g.missedBy.name)
 	}
-	if g.away != nil {
-		return w.claim(g.proofs, "The cluster lost its leader while %s was away, so these logs do not say why, or for how long.", g.away.name)
+	if g.missedBy != nil {
+		return w.claim(g.evidence, "The cluster lost its leader while %s was away, so these logs do not say why, or for how long.", g.missedBy.name)
 	}
-	begin := fmt.Sprintf("The cluster had no %s for %s", g.lack(), w.gapTime(g))
+	begin := fmt.Sprintf("The cluster had no %s for %s", g.missingNoun(), w.gapTime(g))
 	switch {
 	case w.end == 0:
 		begin = "The cluster lost its leader,"
 	case g.after == nil && g.cause == causeNoQuorum:
-		begin = fmt.Sprintf("No write could succeed from %s on,", w.clock(g.from, true))
+		begin = fmt.Sprintf("No write could succeed from %s on,", w.formatTime(g.from, true))
 	case g.after == nil:
-		begin = fmt.Sprintf("The cluster lost its leader at %s,", w.clock(g.from, true))
+		begin = fmt.Sprintf("The cluster lost its leader at %s,", w.formatTime(g.from, true))
 	case several:
 		begin = "The longest time was " + w.gapTime(g)
 	case g.cause == causeNoQuorum:
 		begin = "No write could succeed for " + w.gapTime(g)
 	}
-	proofs := g.proofs
-	for _, a := range g.absent {
-		proofs = append([]*fact.Fact{a.end()}, proofs...)
+	proofs := g.evidence
+	for _, a := range g.absences {
+		proofs = append([]*fact.Fact{a.stopEvidence()}, proofs...)
 	}
-	because := g.because()
+	because := g.causeClause()
 	if strings.HasPrefix(because, ";") {
 		begin = strings.TrimSuffix(begin, ",")
 	}
 	return w.claim(proofs, "%s%s", begin, because)
 }
 
-// because writes the end of the sentence: why the leader was lost.
-func (g *gap) because() string {
+// causeClause returns the end of a sentence that says why the leader was lost.
+func (g *leaderGap) causeClause() string {
 	leader := g.before.leader.name
 	switch g.cause {
 	case causeStopped:
-		return fmt.Sprintf(" because its leader, %s, %s.", leader, g.absent[0].how())
+		return fmt.Sprintf(" because its leader, %s, %s.", leader, g.absences[0].stopPhrase())
 	case causeNoQuorum:
-		last := len(g.absent) - 1
+		last := len(g.absences) - 1
 		if last < 0 {
 			return fmt.Sprintf(" because %s could not reach a majority.", leader)
 		}
-		text := fmt.Sprintf(" because %s %s", g.absent[last].who.name, g.absent[last].how())
+		text := fmt.Sprintf(" because %s %s", g.absences[last].member.name, g.absences[last].stopPhrase())
 		if last == 0 {
 			return text + "."
 		}
 		var down []string
 		state := "down"
-		for _, a := range g.absent[:last] {
-			down = append(down, a.who.name)
-			if a.silent {
+		for _, a := range g.absences[:last] {
+			down = append(down, a.member.name)
+			if a.timedOut {
 				state = "out of reach"
 			}
 		}
-		return fmt.Sprintf("%s while %s %s %s.", text, list(down), choose(last, "was", "were"), state)
-	case causeUnseated:
-		return fmt.Sprintf(" because %s came back with a higher term and unseated %s.", g.by.name, leader)
+		return fmt.Sprintf("%s while %s %s %s.", text, english.List(down), english.Choose(last, "was", "were"), state)
+	case causeHigherTerm:
+		return fmt.Sprintf(" because %s came back with a higher term and unseated %s.", g.disruptor.name, leader)
 	case causeDisk:
-		return fmt.Sprintf(" because a write to the disk of its leader, %s, took %s.", leader, length(g.stall))
+		return fmt.Sprintf(" because a write to the disk of its leader, %s, took %s.", leader, formatDuration(g.stall))
 	case causePause:
-		return fmt.Sprintf(" because its leader, %s, probably froze for %s.", leader, length(g.stall))
-	case causeSilence:
+		return fmt.Sprintf(" because its leader, %s, probably froze for %s.", leader, formatDuration(g.stall))
+	case causeUnreachable:
 		return fmt.Sprintf(" because its leader, %s, could no longer be reached.", leader)
 	}
-	if g.cause == causeUnknown && g.by != nil {
-		return fmt.Sprintf("; probably the higher term of %s, which had been cut off, unseated %s.", g.by.name, leader)
+	if g.cause == causeUnknown && g.disruptor != nil {
+		return fmt.Sprintf("; probably the higher term of %s, which had been cut off, unseated %s.", g.disruptor.name, leader)
 	}
 	return fmt.Sprintf("; these logs do not say why %s was lost.", leader)
 }
 
-// gapTime writes how long a gap was and when it began, with commas around the time.
-func (w *writer) gapTime(g *gap) string {
+// gapTime formats the length and the start of a gap, with commas around the start.
+func (w *reportWriter) gapTime(g *leaderGap) string {
 	from := "from"
-	if g.vague() {
+	if g.hasUnknownStart() {
 		from = "some time after"
 	}
-	return fmt.Sprintf("%s, %s %s,", w.gapLength(g), from, w.clock(g.from, true))
+	return fmt.Sprintf("%s, %s %s,", w.gapLength(g), from, w.formatTime(g.from, true))
 }
 
-// aftermath says who led after the longest gap, and what would have helped.
-func (w *writer) aftermath(g *gap) (claims []Claim) {
-	last := w.reigns[len(w.reigns)-1]
+// summariseRecovery says who led after the longest gap, and what would have helped.
+func (w *reportWriter) summariseRecovery(g *leaderGap) (claims []Claim) {
+	last := w.leaderships[len(w.leaderships)-1]
 	back := ""
 	var proofs []*fact.Fact
-	for _, a := range g.absent {
-		if g.cause == causeNoQuorum && a.back && a.to <= g.to {
-			back, proofs = fmt.Sprintf("%s came back at %s, and ", a.who.name, w.clock(a.to, false)), []*fact.Fact{w.joined(a)}
+	for _, a := range g.absences {
+		if g.cause == causeNoQuorum && a.returned && a.to <= g.to {
+			back, proofs = fmt.Sprintf("%s came back at %s, and ", a.member.name, w.formatTime(a.to, false)), []*fact.Fact{w.rejoinFact(a)}
 			break
 		}
 	}
@@ -189,128 +190,128 @@ func (w *writer) aftermath(g *gap) (claims []Claim) {
 	case g.after == nil:
 		claims = append(claims, w.claim(nil, "Nobody leads at the end of these logs."))
 	case last == g.after && last.ended == nil:
-		claims = append(claims, w.claim(append(proofs, last.began), "%s%s has led since %s%s.", back, last.leader.name, w.since(last), w.until()))
+		claims = append(claims, w.claim(append(proofs, last.began), "%s%s has led since %s%s.", back, last.leader.name, w.formatStart(last), w.logEndClause()))
 	case last.ended == nil:
 		claims = append(claims, w.claim([]*fact.Fact{last.began}, "At the end, %s leads.", last.leader.name))
 	}
 	var attempts []*fact.Fact
-	for _, t := range g.tries {
-		if t.by == g.by && t.at > g.from {
+	for _, t := range g.failed {
+		if t.candidate == g.disruptor && t.at > g.from {
 			attempts = append(attempts, t.began)
 		}
 	}
-	if g.likely() == causeUnseated && len(attempts) > 1 {
-		claims = append(claims, w.claim(attempts, "%s could not win, and its attempts kept the others from electing a leader.", g.by.name))
+	if g.likelyCause() == causeHigherTerm && len(attempts) > 1 {
+		claims = append(claims, w.claim(attempts, "%s could not win, and its attempts kept the others from electing a leader.", g.disruptor.name))
 	}
-	if g.likely() == causeUnseated && !w.asksFirst() {
+	if g.likelyCause() == causeHigherTerm && !w.usesPreVote() {
 		claims = append(claims, w.claim(nil, "Pre-vote prevents this, and it is off here."))
 	}
 	return claims
 }
 
-// until ends a sentence about the last leader: nobody knows what happened after the logs.
-func (w *writer) until() string {
+// logEndClause ends a sentence about the last leader with the time at which the logs end.
+func (w *reportWriter) logEndClause() string {
 	if w.end == 0 {
 		return ""
 	}
-	return "; the logs end at " + w.clock(w.end, true)
+	return "; the logs end at " + w.formatTime(w.end, true)
 }
 
-// calm sums up logs in which the cluster never lost a leader.
-func (w *writer) calm(add func(Claim)) {
+// summariseStable summarises logs in which the cluster never lost a leader.
+func (w *reportWriter) summariseStable(add func(Claim)) {
 	begins := slices.ContainsFunc(w.facts, isFirstStart)
-	complete := begins && w.understood()
-	if len(w.reigns) == 0 {
+	complete := begins && w.isComplete()
+	if len(w.leaderships) == 0 {
 		add(w.claim(nil, "These logs do not show a leader."))
 	} else {
-		r := w.reigns[len(w.reigns)-1]
-		text, end := "These logs show one leader: %s, since %s%s.", w.until()
+		r := w.leaderships[len(w.leaderships)-1]
+		text, end := "These logs show one leader: %s, since %s%s.", w.logEndClause()
 		switch {
 		case len(w.gaps) > 0:
 			text = "Leadership only changed on purpose: %s has led since %s%s."
 		case complete:
 			text = "The cluster was never without a leader after its first election: %s has led since %s%s."
-		case r.sure && !begins:
+		case r.confirmed && !begins:
 			text, end = "%s won an election at %s%s. These logs do not show why one was necessary.", ""
 		}
-		add(w.claim([]*fact.Fact{r.began}, text, r.leader.name, w.clock(r.from, r.began.Coarse), end))
+		add(w.claim([]*fact.Fact{r.began}, text, r.leader.name, w.formatTime(r.from, r.began.Coarse), end))
 	}
 	if begins {
-		w.allClear(add)
+		w.writeAllClear(add)
 	}
 	w.mentionUnexplained(add)
 	w.listIncidents(add)
-	w.withoutSpares(add)
+	w.summariseZeroMargins(add)
 }
 
 // Limits for the summary of a cluster that never lost a leader.
 const (
-	repeatsMin = 3  // so often must a member go away that one sentence names all times
-	listedMax  = 10 // incidents with a sentence of their own
+	repeatsMin         = 3  // the number of a member's absences from which one sentence covers them all
+	listedIncidentsMax = 10 // incidents with a sentence of their own
 )
 
 // listIncidents names each incident. A member that goes away again and again gets one sentence.
-func (w *writer) listIncidents(add func(Claim)) {
+func (w *reportWriter) listIncidents(add func(Claim)) {
 	byTitle := map[string][]*absence{}
 	for _, a := range w.absences {
 		byTitle[a.title()] = append(byTitle[a.title()], a)
 	}
-	rest := len(w.to.Incidents) + w.to.Omitted
+	rest := len(w.out.Incidents) + w.out.Omitted
 	for _, a := range w.absences {
 		if same := byTitle[a.title()]; len(same) >= repeatsMin && same[0] == a {
 			last := same[len(same)-1]
-			add(w.claim([]*fact.Fact{a.end(), last.end()}, "%s %s between %s and %s.", a.title(), times(len(same)), w.clock(a.from, true), w.clock(last.from, true)))
+			add(w.claim([]*fact.Fact{a.stopEvidence(), last.stopEvidence()}, "%s %s between %s and %s.", a.title(), formatTimes(len(same)), w.formatTime(a.from, true), w.formatTime(last.from, true)))
 			rest -= len(same)
 		}
 	}
 	listed := 0
-	for _, i := range w.to.Incidents {
-		if len(byTitle[i.Title]) < repeatsMin && listed < listedMax {
+	for _, i := range w.out.Incidents {
+		if len(byTitle[i.Title]) < repeatsMin && listed < listedIncidentsMax {
 			add(Claim{Text: fmt.Sprintf("%s: %s.", i.When, i.Title), Lines: i.Claims[0].Lines})
 			listed++
 		}
 	}
 	if rest > listed {
-		add(w.claim(nil, "There %s %s.", choose(rest-listed, "was", "were"), count(rest-listed, "more incident")))
+		add(w.claim(nil, "There %s %s.", english.Choose(rest-listed, "was", "were"), english.CountInProse(rest-listed, "more incident")))
 	}
 }
 
-// withoutSpares says when the loss of one more voter would have stopped the cluster.
-func (w *writer) withoutSpares(add func(Claim)) {
+// summariseZeroMargins says when the loss of one more voter would have stopped the cluster.
+func (w *reportWriter) summariseZeroMargins(add func(Claim)) {
 	var periods []string
 	total, end := record.Time(0), record.Time(0)
 	for _, a := range w.absences {
-		if until := w.withoutSpare(a); until > max(a.from, end) {
-			periods = append(periods, fmt.Sprintf("From %s to %s", w.clock(a.from, true), w.clock(until, true)))
+		if until := w.zeroMarginEnd(a); until > max(a.from, end) {
+			periods = append(periods, fmt.Sprintf("From %s to %s", w.formatTime(a.from, true), w.formatTime(until, true)))
 			total, end = total+until-max(a.from, end), until
 		}
 	}
 	if len(periods) >= repeatsMin {
-		periods = []string{fmt.Sprintf("For %s altogether", length(total))}
+		periods = []string{fmt.Sprintf("For %s altogether", formatDuration(total))}
 	}
 	for _, period := range periods {
 		add(w.claim(nil, "%s, no other voter could have failed without stopping the cluster.", period))
 	}
 }
 
-// clockDiffers says how much a member's clock differs.
-func (w *writer) clockDiffers(m *member) Claim {
+// explainClockOffset says how far a member's clock differs from the others.
+func (w *reportWriter) explainClockOffset(m *member) Claim {
 	direction := "ahead of"
-	if m.ahead < 0 {
+	if m.clockOffset < 0 {
 		direction = "behind"
 	}
 	const quarter = 15 * record.Minute // every zone is a multiple of it
-	if off := (m.ahead+quarter/2+100*record.Day)%quarter - quarter/2; m.ahead.Abs() > quarter && off.Abs() < record.Minute {
-		return w.claim(nil, "The log of %s is in another time zone, %s %s the others; this report corrects its times.", m.name, length(m.ahead.Abs()), direction)
+	if off := (m.clockOffset+quarter/2+100*record.Day)%quarter - quarter/2; m.clockOffset.Abs() > quarter && off.Abs() < record.Minute {
+		return w.claim(nil, "The log of %s is in another time zone, %s %s the others; this report corrects its times.", m.name, formatDuration(m.clockOffset.Abs()), direction)
 	}
-	text := fmt.Sprintf("The clock of %s is %s %s the others", m.name, length(m.ahead.Abs()), direction)
-	if m.within > 0 {
-		text += fmt.Sprintf(" (give or take %s)", length(m.within))
+	text := fmt.Sprintf("The clock of %s is %s %s the others", m.name, formatDuration(m.clockOffset.Abs()), direction)
+	if m.clockError > 0 {
+		text += fmt.Sprintf(" (give or take %s)", formatDuration(m.clockError))
 	}
 	return w.claim(nil, "%s; this report corrects its times.", text)
 }
 
-// asksFirst reports whether members ask before they stand for election (pre-vote).
-func (s *story) asksFirst() bool {
-	return slices.ContainsFunc(s.facts, func(f *fact.Fact) bool { return f.Pre || f.Kind == fact.BecamePre })
+// usesPreVote reports whether the logs show a pre-vote.
+func (an *analysis) usesPreVote() bool {
+	return slices.ContainsFunc(an.facts, func(f *fact.Fact) bool { return f.PreVote || f.Kind == fact.BecamePreCandidate })
 }

@@ -1,12 +1,13 @@
 package recording
 
-// Account is everything that logs say about one cluster, for a page that does not have the logs.
+// Account is the complete result of analysing one cluster's logs. The page can show it without the
+// logs.
 type Account struct {
 	Recording *Recording
 	Report    Report
 	Text      string  // the report as text
 	Anonymous string  // the same without the names of members, hosts and files
-	Quotes    []Quote // lines that the report and the moments name
+	Quotes    []Quote // the lines that the report and the moments cite
 }
 
 // Quote is the text of a line.
@@ -26,7 +27,7 @@ func (a *Account) Quote(line Line) string {
 	return ""
 }
 
-// MomentOf returns the moment that a sentence with these lines is about. That is the moment that names
+// MomentOf returns the moment that a sentence with these lines is about. That is the moment that cites
 // one of the lines, or else the last one before the first line in the same file. It returns -1 if
 // neither exists.
 func (r *Recording) MomentOf(lines []Line) int {

@@ -1,11 +1,11 @@
-// Package recording holds what the logs of a real cluster show, moment by moment, in the form
-// in which the page shows a simulated run: view.Frame and history.Mark.
+// Package recording holds the timeline that the logs of a real cluster show, in the form in which the
+// page shows a simulated run: view.Frame and history.Mark.
 //
-// It doesn't read logs; package logs does, and makes a Recording of them. This package is
-// separate and small, because the page needs it in the program that it starts with.
+// It doesn't read logs; package logs does, and makes a Recording of them. This package is separate and
+// small, because the page needs it in its main program.
 //
-// Read recording.go (Moment, State and Frame), report.go (the words), account.go (both together) and
-// encode.go (accounts as bytes).
+// Read recording.go (Moment, State and Frame), report.go (the report's text), account.go (both
+// together) and encode.go (accounts as bytes).
 //
 //	for i := range r.Moments {
 //		fmt.Println(r.Moments[i].Clock, r.Moments[i].Sentence)

@@ -8,26 +8,26 @@ import (
 	"glassraft/core/history"
 )
 
-// ErrDamaged means that bytes do not hold accounts.
+// ErrDamaged is returned for data that Encode didn't write.
 var ErrDamaged = errors.New("these accounts are damaged")
 
 // Encode returns accounts as bytes, for another program of the same release.
 func Encode(accounts []*Account) []byte {
 	c := codec{numbers: map[string]uint64{}}
-	list(&c, &accounts, c.account)
+	codeList(&c, &accounts, c.account)
 	return c.bytes
 }
 
 // Decode returns the accounts that Encode has written. It returns ErrDamaged for any other bytes.
 func Decode(bytes []byte) ([]*Account, error) {
-	c := codec{bytes: bytes, reads: true}
+	c := codec{bytes: bytes, decoding: true}
 	var accounts []*Account
-	list(&c, &accounts, c.account)
+	codeList(&c, &accounts, c.account)
 	if c.damaged || len(c.bytes) > 0 {
 		return nil, ErrDamaged
 	}
 	for _, a := range accounts {
-		if !a.Recording.isWhole() {
+		if !a.Recording.isValid() {
 			return nil, ErrDamaged
 		}
 	}
@@ -37,71 +37,71 @@ func Decode(bytes []byte) ([]*Account, error) {
 // codec writes values or, if reads is set, reads them. Each method does both, so that the
 // order of the values is written down only once.
 type codec struct {
-	bytes   []byte // written so far, or still to be read
-	reads   bool
-	damaged bool
-	numbers map[string]uint64 // of the texts that were written; a repeated text is only a number
-	texts   []string          // that were read, by number
+	bytes    []byte // written so far, or still to be read
+	decoding bool
+	damaged  bool
+	numbers  map[string]uint64 // the numbers of the texts written so far; a repeated text is only a number
+	texts    []string          // the texts read so far, by number
 }
 
 func (c *codec) account(a **Account) {
-	if c.reads {
+	if c.decoding {
 		*a = &Account{Recording: &Recording{}}
 	}
 	r := (*a).Recording
-	list(c, &r.Names, c.text)
-	list(c, &r.Moments, c.moment)
-	list(c, &r.Requests, c.request)
-	list(c, (*[]Passage)(&(*a).Report), c.passage)
+	codeList(c, &r.Names, c.text)
+	codeList(c, &r.Moments, c.moment)
+	codeList(c, &r.Requests, c.request)
+	codeList(c, (*[]Passage)(&(*a).Report), c.passage)
 	c.text(&(*a).Text)
 	c.text(&(*a).Anonymous)
-	list(c, &(*a).Quotes, func(q *Quote) { c.line(&q.Line); c.text(&q.Text) })
+	codeList(c, &(*a).Quotes, func(q *Quote) { c.line(&q.Line); c.text(&q.Text) })
 }
 
 func (c *codec) moment(m *Moment) {
-	number(c, &m.At)
+	codeNumber(c, &m.At)
 	c.text(&m.Clock)
 	c.text(&m.Sentence)
-	list(c, &m.Lines, c.line)
-	number(c, &m.Mark.Node)
-	number(c, &m.Mark.Milestones)
+	codeList(c, &m.Lines, c.line)
+	codeNumber(c, &m.Mark.Node)
+	codeNumber(c, &m.Mark.Milestones)
 	c.state(&m.State)
-	if c.reads && m.Mark.Node <= core.NodesMax {
-		m.Mark = markOf(m.Mark.Node, m.State, m.Mark.Milestones)
+	if c.decoding && m.Mark.Node <= core.NodesMax {
+		m.Mark = newMark(m.Mark.Node, m.State, m.Mark.Milestones)
 	}
 }
 
 func (c *codec) state(s *State) {
 	c.flags(&s.Up, &s.Paused, &s.DiskHangs, &s.KnowsRole, &s.KnowsVote, &s.KnowsLeader)
 	c.text(&s.Why)
-	number(c, &s.Role)
-	number(c, &s.Term)
-	number(c, &s.Vote)
-	number(c, &s.Leader)
-	number(c, &s.Last.Term)
-	number(c, &s.Last.Index)
-	number(c, &s.Granted)
-	number(c, &s.Refused)
-	number(c, &s.Needed)
-	number(c, &s.Voters)
-	number(c, &s.Learners)
+	codeNumber(c, &s.Role)
+	codeNumber(c, &s.Term)
+	codeNumber(c, &s.Vote)
+	codeNumber(c, &s.Leader)
+	codeNumber(c, &s.Last.Term)
+	codeNumber(c, &s.Last.Index)
+	codeNumber(c, &s.Granted)
+	codeNumber(c, &s.Refused)
+	codeNumber(c, &s.Needed)
+	codeNumber(c, &s.Voters)
+	codeNumber(c, &s.Learners)
 }
 
 func (c *codec) request(r *Request) {
-	number(c, &r.From)
-	number(c, &r.To)
+	codeNumber(c, &r.From)
+	codeNumber(c, &r.To)
 	c.flags(&r.Pre)
-	number(c, &r.Term)
-	number(c, &r.Last)
-	number(c, &r.Sent)
-	number(c, &r.Arrived)
+	codeNumber(c, &r.Term)
+	codeNumber(c, &r.Last)
+	codeNumber(c, &r.Sent)
+	codeNumber(c, &r.Arrived)
 }
 
 func (c *codec) passage(p *Passage) {
-	number(c, &p.Kind)
+	codeNumber(c, &p.Kind)
 	c.text(&p.Text)
 	c.flags(&p.Guess)
-	list(c, &p.Lines, c.line)
+	codeList(c, &p.Lines, c.line)
 	c.text(&p.Link)
 	c.text(&p.Lesson)
 	c.text(&p.Script)
@@ -109,17 +109,16 @@ func (c *codec) passage(p *Passage) {
 
 func (c *codec) line(l *Line) {
 	c.text(&l.File)
-	number(c, &l.Number)
+	codeNumber(c, &l.Number)
 }
 
-// markOf returns the mark of a moment, which follows from its node, the node's state after it, and
-// what has changed.
-func markOf(node core.NodeID, s State, changed history.Milestones) history.Mark {
+// newMark returns the mark of a moment, from its node, the node's state after it, and its milestones.
+func newMark(node core.NodeID, s State, changed history.Milestones) history.Mark {
 	return history.Mark{Node: node, Term: s.Term, Role: s.Role, Up: s.Up, Nodes: 1 << node, Milestones: changed}
 }
 
-// isWhole reports whether all nodes and moments that a recording names exist.
-func (r *Recording) isWhole() bool {
+// isValid reports whether all nodes and moments that a recording refers to exist.
+func (r *Recording) isValid() bool {
 	nodes := core.NodeID(len(r.Names))
 	if nodes > core.NodesMax {
 		return false
@@ -140,13 +139,13 @@ func (r *Recording) isWhole() bool {
 	return true
 }
 
-// number writes or reads an integer.
-func number[T ~int | ~int64 | ~uint8 | ~uint32 | ~uint64](c *codec, n *T) {
+// codeNumber writes or reads an integer.
+func codeNumber[T ~int | ~int64 | ~uint8 | ~uint32 | ~uint64](c *codec, n *T) {
 	*n = T(c.uvarint(uint64(*n)))
 }
 
 func (c *codec) uvarint(n uint64) uint64 {
-	if !c.reads {
+	if !c.decoding {
 		c.bytes = binary.AppendUvarint(c.bytes, n)
 		return n
 	}
@@ -177,7 +176,7 @@ func (c *codec) flags(all ...*bool) {
 
 // text writes or reads a text: its number if it came before, or else 0, its length and its bytes.
 func (c *codec) text(text *string) {
-	if !c.reads {
+	if !c.decoding {
 		n := c.numbers[*text]
 		c.uvarint(n)
 		if n == 0 {
@@ -204,9 +203,9 @@ func (c *codec) text(text *string) {
 	c.texts = append(c.texts, *text)
 }
 
-// list writes or reads the length of a list and each of its items.
-func list[T any](c *codec, all *[]T, item func(*T)) {
-	if length := c.length(len(*all)); length > 0 && c.reads {
+// codeList writes or reads the length of a list and each of its items.
+func codeList[T any](c *codec, all *[]T, item func(*T)) {
+	if length := c.length(len(*all)); length > 0 && c.decoding {
 		*all = make([]T, length)
 	}
 	for i := range *all {
@@ -216,7 +215,7 @@ func list[T any](c *codec, all *[]T, item func(*T)) {
 
 func (c *codec) length(n int) int {
 	length := c.uvarint(uint64(n))
-	if length > uint64(len(c.bytes)) && c.reads { // every item has at least one byte
+	if length > uint64(len(c.bytes)) && c.decoding { // every item has at least one byte
 		c.fail()
 		return 0
 	}

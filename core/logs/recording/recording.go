@@ -9,16 +9,16 @@ import (
 	"glassraft/core/view"
 )
 
-// Recording is what logs show of one cluster.
+// Recording is the timeline of one cluster, as far as its logs show it.
 type Recording struct {
 	Names    []string  // of the nodes; S1 is the first
 	Moments  []Moment  // by time
 	Requests []Request // by Sent
 
-	ofNode [][]int // the moments of each node, made when needed
+	momentsByNode [][]int // the indexes of each node's moments, computed on first use
 }
 
-// Moment is something that one node did, or that happened to it.
+// Moment is one event on one node.
 type Moment struct {
 	At       core.Time // since the first moment
 	Clock    string    // the time in the logs: "16:06:15.340"
@@ -28,14 +28,14 @@ type Moment struct {
 	State    State        // of that node, after the moment
 }
 
-// Line is the place of a line in a log.
+// Line is the position of a line in a log file.
 type Line struct {
 	File   string
 	Number int // from 1
 }
 
-// State is what is known of a node. Zero values are unknown, except where a field with
-// "Knows" says otherwise.
+// State is a node's state, as far as the logs show it. A zero value means unknown, unless a Knows field
+// says otherwise.
 type State struct {
 	Up, Paused, DiskHangs bool
 	Why                   string // why it is down, if the logs say so
@@ -45,9 +45,9 @@ type State struct {
 	Term      core.Term
 
 	KnowsVote   bool
-	Vote        core.NodeID // 0: nobody
+	Vote        core.NodeID // 0: none
 	KnowsLeader bool
-	Leader      core.NodeID // 0: nobody
+	Leader      core.NodeID // 0: none
 
 	Last             core.LogID      // the end of its log
 	Granted, Refused history.NodeSet // the answers that a candidate got
@@ -56,7 +56,7 @@ type State struct {
 	Voters, Learners history.NodeSet
 }
 
-// Request is a request for a vote on its way.
+// Request is a vote request between two nodes.
 type Request struct {
 	From, To core.NodeID
 	Pre      bool
@@ -66,13 +66,14 @@ type Request struct {
 	Arrived  int        // index of the moment; len(Moments) if it never arrived
 }
 
-// Frame returns everything that is known after a moment; -1 is before the first.
+// Frame returns the state of the cluster after a moment. With -1, it returns the state before the
+// first.
 func (r *Recording) Frame(moment int) *view.Frame {
-	if r.ofNode == nil {
-		r.ofNode = make([][]int, len(r.Names))
+	if r.momentsByNode == nil {
+		r.momentsByNode = make([][]int, len(r.Names))
 		for i := range r.Moments {
 			n := r.Moments[i].Mark.Node - 1
-			r.ofNode[n] = append(r.ofNode[n], i)
+			r.momentsByNode[n] = append(r.momentsByNode[n], i)
 		}
 	}
 	f := &view.Frame{Event: moment + 1, Nodes: make([]view.Node, len(r.Names)), Messages: []view.Message{}}
@@ -81,7 +82,7 @@ func (r *Recording) Frame(moment int) *view.Frame {
 	}
 	for n, name := range r.Names {
 		id := core.NodeID(n + 1)
-		of := r.ofNode[n]
+		of := r.momentsByNode[n]
 		last := sort.SearchInts(of, moment+1) - 1
 		state := State{Up: true}
 		if last >= 0 {
@@ -103,7 +104,7 @@ func (s State) node(id core.NodeID, name string) view.Node {
 	n := view.Node{
 		ID: id, Name: name, Up: s.Up, DownReason: s.Why, Paused: s.Paused, DiskHangs: s.DiskHangs,
 		Role: s.Role.String(), Term: s.Term, Vote: s.Vote, Leader: s.Leader,
-		Membership: view.Membership{Voters: ids(s.Voters), Learners: ids(s.Learners)},
+		Membership: view.Membership{Voters: nodeIDs(s.Voters), Learners: nodeIDs(s.Learners)},
 		Standing:   view.StandingOutside,
 		Log:        view.Log{Compacted: s.Last, Entries: []view.Entry{}},
 		Values:     []view.Pair{},
@@ -118,7 +119,7 @@ func (s State) node(id core.NodeID, name string) view.Node {
 	case !s.KnowsRole:
 		n.Role = ""
 	case s.Role == core.Candidate || s.Role == core.PreCandidate:
-		n.Campaign = &view.Campaign{Granted: ids(s.Granted), Refused: ids(s.Refused), Needed: s.Needed}
+		n.Campaign = &view.Campaign{Granted: nodeIDs(s.Granted), Refused: nodeIDs(s.Refused), Needed: s.Needed}
 	}
 	switch {
 	case s.Voters.Has(id):
@@ -131,7 +132,7 @@ func (s State) node(id core.NodeID, name string) view.Node {
 	return n
 }
 
-func ids(set history.NodeSet) []core.NodeID {
+func nodeIDs(set history.NodeSet) []core.NodeID {
 	list := []core.NodeID{}
 	for id := range set.All() {
 		list = append(list, id)

@@ -7,26 +7,26 @@ import (
 	"glassraft/core/logs/internal/quote"
 )
 
-// Report is a logs.Report as a list of passages, in the order of reading.
+// Report is a logs.Report as a list of passages, in display order.
 type Report []Passage
 
 // Passage is a sentence of a report, or a title.
 type Passage struct {
 	Kind   Kind
-	Text   string // text from the logs stands between backticks, and has none itself
+	Text   string // text from the logs is between backticks, and contains none
 	Guess  bool   // likely, but the lines do not prove it
-	Lines  []Line // that prove it
+	Lines  []Line // the lines that prove it
 	Link   string // a page of etcd's documentation; may be empty
 	Lesson string // the lesson that shows the same thing, as in a link to the page; may be empty
-	Script string // brings about the election again that the passage is about; may be empty
+	Script string // a script that reproduces the election that the passage is about; may be empty
 }
 
-// Kind says what a passage is in its report.
+// Kind is the role of a passage in its report.
 type Kind uint8
 
 // The kinds of passages.
 const (
-	Summary  Kind = iota // a sentence for somebody in a hurry
+	Summary  Kind = iota // a sentence of the summary
 	Section              // the title of a section
 	Incident             // the title of an incident
 	Sentence             // a sentence about the incident
@@ -34,10 +34,10 @@ const (
 	Note                 // a paragraph of its own
 )
 
-// Page stands in texts for the address of Glassraft's page.
+// Page is the placeholder for the address of Glassraft's page in texts.
 const Page = "index.html"
 
-// linesShown is how many lines the text names for each passage.
+// linesShown is how many lines the text cites for each passage.
 const linesShown = 4
 
 // String returns the report as text, which Markdown also displays well.
@@ -89,5 +89,5 @@ func (p Passage) String() string {
 	return text
 }
 
-// String returns the place as in etcd-1.log:82.
+// String returns the position, as in etcd-1.log:82.
 func (l Line) String() string { return fmt.Sprintf("%s:%d", l.File, l.Number) }

@@ -9,7 +9,7 @@ import (
 var (
 	raftPatterns   = compileAll(raftRows)
 	serverPatterns = compileAll(serverRows)
-	jsonKinds      = kindsOf(serverRows)
+	jsonKinds      = kindsByJSONMessage(serverRows)
 )
 
 func compileAll(rows []row) (all []pattern) {
@@ -21,7 +21,7 @@ func compileAll(rows []row) (all []pattern) {
 	return all
 }
 
-func kindsOf(rows []row) map[string]Kind {
+func kindsByJSONMessage(rows []row) map[string]Kind {
 	kinds := map[string]Kind{}
 	for _, r := range rows {
 		if r.json != "" {
@@ -34,17 +34,17 @@ func kindsOf(rows []row) map[string]Kind {
 // textMax limits the text that a fact keeps of a fatal error.
 const textMax = 300
 
-// Match reads the fact in a record. It returns false if the record says nothing about raft,
-// disks or members.
+// Match extracts the fact from a record. It returns false if the record says nothing about raft, disks
+// or members.
 func Match(r *record.Record, f *Fact) bool {
 	*f = Fact{Count: 1, At: r.At, Coarse: r.Coarse, Line: r.Line}
 	base := *f
 	if isRaft(r.Message) {
-		if try(raftPatterns, r.Message, f, base) {
+		if matchAny(raftPatterns, r.Message, f, base) {
 			return true
 		}
-		// A terminal or a chat may have broken the line.
-		if len(r.More) > 0 && try(raftPatterns, append(r.Message[:len(r.Message):len(r.Message)], r.More...), f, base) {
+		// A terminal or a chat may have wrapped the line.
+		if len(r.More) > 0 && matchAny(raftPatterns, append(r.Message[:len(r.Message):len(r.Message)], r.More...), f, base) {
 			return true
 		}
 	}
@@ -52,26 +52,26 @@ func Match(r *record.Record, f *Fact) bool {
 	case r.JSON:
 		f.Kind = jsonKinds[string(r.Message)]
 		if f.Kind != None {
-			if f.details(r.Fields) {
+			if f.readFields(r.Fields) {
 				return true
 			}
 			*f = base
 			return false
 		}
-	case try(serverPatterns, r.Message, f, base):
+	case matchAny(serverPatterns, r.Message, f, base):
 		return true
 	}
 	if r.Fatal() {
 		*f = base
-		f.Kind, f.Text = Died, string(r.Message[:min(len(r.Message), textMax)])
+		f.Kind, f.Text = FatalError, string(r.Message[:min(len(r.Message), textMax)])
 		return true
 	}
 	return false
 }
 
-func try(patterns []pattern, message []byte, f *Fact, base Fact) bool {
+func matchAny(patterns []pattern, message []byte, f *Fact, base Fact) bool {
 	for i := range patterns {
-		if p := &patterns[i]; p.begins(message) {
+		if p := &patterns[i]; p.matchesPrefix(message) {
 			if p.match(message, f) {
 				return true
 			}
@@ -81,24 +81,24 @@ func try(patterns []pattern, message []byte, f *Fact, base Fact) bool {
 	return false
 }
 
-// details reads the fields of a JSON record of the server. It returns false if they say that
-// nothing happened.
-func (f *Fact) details(details record.Fields) bool {
+// readFields reads the fields of a JSON record of the server. It returns false if they show that the
+// record is not a fact.
+func (f *Fact) readFields(details record.Fields) bool {
 	reads := false
 	for name, value := range details.All {
 		reads = reads || string(name) == "prefix" && bytes.HasPrefix(value, []byte("read-only"))
-		switch s, known := fields[string(name)]; {
+		switch s, known := fieldSlots[string(name)]; {
 		case !known:
 		case s == slotCluster: // in the same record as the name
 			f.Text += "\n" + string(value)
 		default:
-			if !f.set(s, value) && s == slotResponse {
+			if !f.setSlot(s, value) && s == slotResponse {
 				return false
 			}
 		}
 	}
 	if f.Kind == SlowRequest && reads && f.Fault != FaultNone {
-		f.Kind = BrokenRead
+		f.Kind = SlowFailedRead
 	}
 	if f.Kind == Published && f.Text == "" {
 		f.Text = "?"
@@ -106,7 +106,8 @@ func (f *Fact) details(details record.Fields) bool {
 	return true
 }
 
-// isRaft reports whether a message can be one of raft's. Some words look like ids, too.
+// isRaft reports whether a message can be one of raft's. It also accepts ordinary words that look like
+// hexadecimal ids.
 func isRaft(message []byte) bool {
 	if len(message) < 8 {
 		return false

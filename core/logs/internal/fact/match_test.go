@@ -45,15 +45,15 @@ func TestMatch(t *testing.T) {
 	for message, want := range map[string]Fact{
 		"74371838e9adf62 became leader at term 2": {Kind: BecameLeader, Member: 0x74371838e9adf62, Term: 2},
 		"918d434a0ff36a1c [logterm: 1, index: 3, vote: 0] cast MsgPreVote for 1d86119c9abf5353 [logterm: 1, index: 4] at term 1": {
-			Kind: Voted, Pre: true, Member: 0x918d434a0ff36a1c, Peer: 0x1d86119c9abf5353, Term: 1, Last: Entry{1, 3}, PeerLast: Entry{1, 4}},
-		"b4d72e95c8f0f712 switched to configuration voters=(1 2) learners=(3)": {Kind: Configured, Member: 0xb4d72e95c8f0f712, Voters: []ID{1, 2}, Learners: []ID{3}},
-		"b4d72e95c8f0f712 switched to configuration voters=(1 2)&&(1 3)":       {Kind: Configured, Joint: true, Member: 0xb4d72e95c8f0f712, Voters: []ID{1, 2}},
+			Kind: Voted, PreVote: true, Member: 0x918d434a0ff36a1c, Peer: 0x1d86119c9abf5353, Term: 1, Last: Entry{1, 3}, PeerLast: Entry{1, 4}},
+		"b4d72e95c8f0f712 switched to configuration voters=(1 2) learners=(3)": {Kind: SwitchedConfig, Member: 0xb4d72e95c8f0f712, Voters: []ID{1, 2}, Learners: []ID{3}},
+		"b4d72e95c8f0f712 switched to configuration voters=(1 2)&&(1 3)":       {Kind: SwitchedConfig, Joint: true, Member: 0xb4d72e95c8f0f712, Voters: []ID{1, 2}},
 		"sync duration of 1m2.5s, expected less than 1s":                       {Kind: SlowDisk, Took: 62_500_000},
 		"failed to send out heartbeat on time (exceeded the 100ms timeout for 131\u00b5s, to 74371838e9adf62)": {
 			Kind: LateHeartbeat, Took: 131, Peer: 0x74371838e9adf62},
 		`read-only range request "key:\"/a\" " with result "error:context canceled" took too long (2.000148515s) to execute`: {Kind: FailedRead, Took: 2_000_148},
 		"got unexpected response error (etcdserver: request timed out) [merged 4 repeated lines in 1s]":                      {Kind: FailedRequest},
-		"failed to read 74371838e9adf62 on stream Message (unexpected EOF)":                                                  {Kind: BrokeOff, Fault: FaultClosed, Peer: 0x74371838e9adf62},
+		"failed to read 74371838e9adf62 on stream Message (unexpected EOF)":                                                  {Kind: Disconnected, Fault: FaultClosed, Peer: 0x74371838e9adf62},
 	} {
 		t.Run(message, func(t *testing.T) {
 			t.Parallel()
@@ -91,7 +91,7 @@ func TestDetailsOfJSON(t *testing.T) {
 		Fields: record.Fields(`,"local-member-id":"1d","remote-peer-id":"2e","error":"unexpected EOF"}`)}
 	var f Fact
 	require.True(t, Match(&r, &f))
-	require.Equal(t, Fact{Kind: BrokeOff, Member: 0x1d, Peer: 0x2e, Fault: FaultClosed, Count: 1}, f)
+	require.Equal(t, Fact{Kind: Disconnected, Member: 0x1d, Peer: 0x2e, Fault: FaultClosed, Count: 1}, f)
 }
 
 // etcd reports every slow request. Only one without a response has failed.
@@ -107,7 +107,7 @@ func TestRequests(t *testing.T) {
 		"a failed read":    {"request stats", `,"response type":"/etcdserverpb.KV/Range","response size":0}`, Fact{Kind: FailedRead}},
 		"a failed Txn":     {"request stats", `,"response type":"/etcdserverpb.KV/Txn","response size":0,"request content":""}`, Fact{Kind: FailedRequest}},
 		"another call":     {"request stats", `,"response type":"/etcdserverpb.Maintenance/Status","response size":-1}`, Fact{}},
-		"a broken read":    {"apply request took too long", `,"took":"2s","prefix":"read-only range ","request":"key:\"/a\" ","response":"","error":"context canceled"}`, Fact{Kind: BrokenRead, Took: 2_000_000, Fault: FaultOther}},
+		"a broken read":    {"apply request took too long", `,"took":"2s","prefix":"read-only range ","request":"key:\"/a\" ","response":"","error":"context canceled"}`, Fact{Kind: SlowFailedRead, Took: 2_000_000, Fault: FaultOther}},
 		"a slow read":      {"apply request took too long", `,"took":"2s","prefix":"read-only range ","request":"key:\"/a\" ","response":"size:4"}`, Fact{Kind: SlowRequest, Took: 2_000_000}},
 		"an applied write": {"apply request took too long", `,"took":"1.4s","request":"header:<ID:79 > put:<key:\"/a>\" value_size:64 >"}`, Fact{Kind: SlowRequest, Took: 1_400_000, Text: `key:"/a>" value_size:64`}},
 	} {

@@ -8,7 +8,7 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// slot is a part of a message that differs.
+// slot is a variable part of a message: a placeholder in a pattern.
 type slot uint8
 
 const (
@@ -18,7 +18,7 @@ const (
 	slotPeer
 	slotOther
 	slotTerm
-	slotTheirs
+	slotPeerTerm
 	slotLogTerm
 	slotIndex
 	slotPeerLogTerm
@@ -34,28 +34,28 @@ const (
 	slotLearner    // only in JSON
 
 	slotMethod   // of a request: /etcdserverpb.KV/Put
-	slotResponse // its size; every answer has one, so the request failed if it is 0
+	slotResponse // the size of the response; 0 means that the request failed
 	slotWritten  // key:"x" value_size:64
 	slotApplied  // header:<ID:1 > put:<key:"x" value_size:64 >
 )
 
 var slots = map[string]slot{
-	"*": slotAny, "me": slotMe, "peer": slotPeer, "other": slotOther, "term": slotTerm, "theirs": slotTheirs,
+	"*": slotAny, "me": slotMe, "peer": slotPeer, "other": slotOther, "term": slotTerm, "theirs": slotPeerTerm,
 	"logterm": slotLogTerm, "index": slotIndex, "peerlogterm": slotPeerLogTerm, "peerindex": slotPeerIndex,
 	"took": slotTook, "vote": slotVote, "voters": slotVoters,
 	"fault": slotFault, "text": slotText,
 }
 
-// piece is some fixed text and the slot after it.
-type piece struct {
-	before string
-	slot   slot
+// segment is a literal text and the slot after it.
+type segment struct {
+	literal string
+	slot    slot
 }
 
 // pattern is a compiled row.
 type pattern struct {
-	kind   Kind
-	pieces []piece
+	kind     Kind
+	segments []segment
 }
 
 func compile(r row) pattern {
@@ -63,7 +63,7 @@ func compile(r row) pattern {
 	for rest := r.text; ; {
 		before, after, more := strings.Cut(rest, "<")
 		if !more {
-			p.pieces = append(p.pieces, piece{before, slotEnd})
+			p.segments = append(p.segments, segment{before, slotEnd})
 			return p
 		}
 		name, after, _ := strings.Cut(after, ">")
@@ -71,35 +71,36 @@ func compile(r row) pattern {
 		if !known {
 			panic("invariant: unknown slot <" + name + "> in the message " + r.text)
 		}
-		p.pieces = append(p.pieces, piece{before, s})
+		p.segments = append(p.segments, segment{before, s})
 		rest = after
 	}
 }
 
-// begins reports whether a message begins like the pattern. Most messages fit no pattern, so this has to be fast.
-func (p *pattern) begins(message []byte) bool {
-	first := p.pieces[0].before
+// matchesPrefix reports whether a message begins like the pattern. Most messages fit no pattern, so this has to
+// be fast.
+func (p *pattern) matchesPrefix(message []byte) bool {
+	first := p.segments[0].literal
 	return first == "" || len(message) >= len(first) && message[0] == first[0] && string(message[:len(first)]) == first
 }
 
 // match compares a whole message with the pattern and fills in f. If it returns false, f may
 // have changed.
 func (p *pattern) match(message []byte, f *Fact) bool {
-	for i, piece := range p.pieces {
-		if len(message) < len(piece.before) || string(message[:len(piece.before)]) != piece.before {
+	for i, piece := range p.segments {
+		if len(message) < len(piece.literal) || string(message[:len(piece.literal)]) != piece.literal {
 			return false
 		}
-		message = message[len(piece.before):]
+		message = message[len(piece.literal):]
 		if piece.slot == slotEnd {
 			break
 		}
 		n := len(message)
-		if next := p.pieces[i+1].before; next != "" {
+		if next := p.segments[i+1].literal; next != "" {
 			if n = bytes.Index(message, []byte(next)); n < 0 {
 				return false
 			}
 		}
-		if !f.set(piece.slot, message[:n]) {
+		if !f.setSlot(piece.slot, message[:n]) {
 			return false
 		}
 		message = message[n:]
@@ -108,40 +109,40 @@ func (p *pattern) match(message []byte, f *Fact) bool {
 	return len(message) == 0
 }
 
-// set puts the text of a slot into its field. It returns false if the text is not valid.
-func (f *Fact) set(s slot, text []byte) (ok bool) {
+// setSlot puts the text of a slot into its field. It returns false if the text is not valid.
+func (f *Fact) setSlot(s slot, text []byte) (ok bool) {
 	switch s {
 	case slotAny:
 		return true
 	case slotMe:
-		f.Member, ok = idOf(text)
+		f.Member, ok = parseID(text)
 		return ok && f.Member != 0
 	case slotPeer:
-		f.Peer, ok = idOf(text)
+		f.Peer, ok = parseID(text)
 		return ok && f.Peer != 0
 	case slotOther:
-		f.Other, ok = idOf(text) // 0: it has not voted
+		f.Other, ok = parseID(text) // 0: it has not voted
 	case slotTerm:
-		f.Term, ok = numberOf(text)
-	case slotTheirs:
-		f.Theirs, ok = numberOf(text)
+		f.Term, ok = parseNumber(text)
+	case slotPeerTerm:
+		f.PeerTerm, ok = parseNumber(text)
 	case slotLogTerm:
-		f.Last.Term, ok = numberOf(text)
+		f.Last.Term, ok = parseNumber(text)
 	case slotIndex:
-		f.Last.Index, ok = numberOf(text)
+		f.Last.Index, ok = parseNumber(text)
 	case slotPeerLogTerm:
-		f.PeerLast.Term, ok = numberOf(text)
+		f.PeerLast.Term, ok = parseNumber(text)
 	case slotPeerIndex:
-		f.PeerLast.Index, ok = numberOf(text)
+		f.PeerLast.Index, ok = parseNumber(text)
 	case slotTook:
-		f.Took, ok = durationOf(text)
+		f.Took, ok = parseDuration(text)
 	case slotVote:
-		f.Pre = string(text) == "MsgPreVote"
-		ok = f.Pre || string(text) == "MsgVote"
+		f.PreVote = string(text) == "MsgPreVote"
+		ok = f.PreVote || string(text) == "MsgVote"
 	case slotVoters:
-		ok = f.configure(text)
+		ok = f.parseVoters(text)
 	case slotFault:
-		f.Fault, ok = faultOf(text), true
+		f.Fault, ok = classifyFault(text), true
 	case slotText, slotCluster:
 		f.Text, ok = string(text), true
 	case slotAttributes:
@@ -152,21 +153,21 @@ func (f *Fact) set(s slot, text []byte) (ok bool) {
 	case slotLearner:
 		f.Learner, ok = string(text) == "true", true
 	case slotMethod:
-		f.Kind, ok = kindOfRequest(text), true
+		f.Kind, ok = failedRequestKind(text), true
 	case slotResponse:
 		ok = string(text) == "0"
 	case slotWritten:
-		f.written(text)
+		f.setWrittenKey(text)
 	case slotApplied:
 		if _, put, is := bytes.Cut(text, []byte(" put:<")); is {
-			f.written(put)
+			f.setWrittenKey(put)
 		}
 	}
 	return ok
 }
 
-// kindOfRequest says what a failed request wanted.
-func kindOfRequest(method []byte) Kind {
+// failedRequestKind returns the kind of a failed request, from its gRPC method.
+func failedRequestKind(method []byte) Kind {
 	switch string(method[bytes.LastIndexByte(method, '/')+1:]) {
 	case "Range":
 		return FailedRead
@@ -176,13 +177,14 @@ func kindOfRequest(method []byte) Kind {
 	return FailedRequest
 }
 
-// written keeps what a request writes in the same form for a failed request and for an applied one.
-func (f *Fact) written(text []byte) {
+// setWrittenKey stores the key and size of a write, in the same form for a failed request and for an
+// applied one.
+func (f *Fact) setWrittenKey(text []byte) {
 	f.Text = string(bytes.TrimRight(text[:min(len(text), textMax)], "> "))
 }
 
-// idOf parses an id, which etcd writes without leading zeros.
-func idOf(text []byte) (ID, bool) {
+// parseID parses an id, which etcd writes without leading zeros.
+func parseID(text []byte) (ID, bool) {
 	if len(text) == 0 || len(text) > 16 {
 		return 0, false
 	}
@@ -200,7 +202,7 @@ func idOf(text []byte) (ID, bool) {
 	return value, true
 }
 
-func numberOf(text []byte) (uint64, bool) {
+func parseNumber(text []byte) (uint64, bool) {
 	if len(text) == 0 || len(text) > 20 {
 		return 0, false
 	}
@@ -208,9 +210,9 @@ func numberOf(text []byte) (uint64, bool) {
 	return value, err == nil
 }
 
-// durationOf parses a duration as Go writes it, such as 1m2.5s or 131µs, or a number of
+// parseDuration parses a duration as Go writes it, such as 1m2.5s or 131µs, or a number of
 // seconds, as etcd 3.3 writes it in JSON.
-func durationOf(text []byte) (record.Time, bool) {
+func parseDuration(text []byte) (record.Time, bool) {
 	if seconds, err := strconv.ParseFloat(string(text), 64); err == nil {
 		return record.Time(seconds * float64(record.Second)), seconds >= 0 && seconds < 1e9
 	}
@@ -230,7 +232,7 @@ func durationOf(text []byte) (record.Time, bool) {
 		for n < len(text) && text[n] != '.' && (text[n] < '0' || text[n] > '9') {
 			n++
 		}
-		micros, known := units[string(text[:n])]
+		micros, known := durationUnits[string(text[:n])]
 		if !known {
 			return 0, false
 		}
@@ -240,18 +242,18 @@ func durationOf(text []byte) (record.Time, bool) {
 	return record.Time(total), total < 1e15
 }
 
-// units are the units of a duration in microseconds. The last two are the micro sign and
+// durationUnits are the units of a duration in microseconds. The last two are the micro sign and
 // the Greek letter.
-var units = map[string]float64{"h": 3600e6, "m": 60e6, "s": 1e6, "ms": 1e3, "ns": 1e-3, "us": 1, "\u00b5s": 1, "\u03bcs": 1}
+var durationUnits = map[string]float64{"h": 3600e6, "m": 60e6, "s": 1e6, "ms": 1e3, "ns": 1e-3, "us": 1, "\u00b5s": 1, "\u03bcs": 1}
 
-// faultOf classifies an error of the network.
-func faultOf(text []byte) Fault {
+// classifyFault classifies a network error.
+func classifyFault(text []byte) Fault {
 	has := func(words ...string) bool { return containsAny(text, words...) }
 	switch {
 	case has("connection refused"):
 		return FaultRefused
 	case has("i/o timeout", "deadline exceeded", "no route to host", "unreachable", "Client.Timeout"):
-		return FaultSilence
+		return FaultTimeout
 	case has("EOF", "connection reset", "broken pipe"):
 		return FaultClosed
 	}
@@ -261,30 +263,30 @@ func faultOf(text []byte) Fault {
 // membersMax limits the members of a configuration.
 const membersMax = 100
 
-// configure parses what raft prints after "voters=": (1 2 3)&&(1 2 4) learners=(5)
+// parseVoters parses what raft prints after "voters=": (1 2 3)&&(1 2 4) learners=(5)
 // learners_next=(4) autoleave. Ids are decimal here.
-func (f *Fact) configure(text []byte) bool {
+func (f *Fact) parseVoters(text []byte) bool {
 	voters, learners, _ := bytes.Cut(text, []byte(" learners="))
 	incoming, outgoing, joint := bytes.Cut(voters, []byte("&&"))
 	f.Joint = joint && len(outgoing) > 0
 	var ok bool
-	if f.Voters, ok = idsOf(incoming); !ok {
+	if f.Voters, ok = parseIDs(incoming); !ok {
 		return false
 	}
 	if len(learners) > 0 {
 		learners, _, _ = bytes.Cut(learners, []byte(")"))
-		f.Learners, ok = idsOf(append(learners[:len(learners):len(learners)], ')'))
+		f.Learners, ok = parseIDs(append(learners[:len(learners):len(learners)], ')'))
 	}
 	return ok
 }
 
-// idsOf parses (1 2 3).
-func idsOf(text []byte) (ids []ID, ok bool) {
+// parseIDs parses (1 2 3).
+func parseIDs(text []byte) (ids []ID, ok bool) {
 	if len(text) < 2 || text[0] != '(' || text[len(text)-1] != ')' {
 		return nil, false
 	}
 	for _, word := range bytes.Fields(text[1 : len(text)-1]) {
-		id, ok := numberOf(word)
+		id, ok := parseNumber(word)
 		if !ok || id == 0 || len(ids) == membersMax {
 			return nil, false
 		}

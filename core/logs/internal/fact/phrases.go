@@ -2,7 +2,8 @@ package fact
 
 import "strings"
 
-// phrases are fixed words of etcd, raft and Go that say what went wrong, and nothing about where.
+// phrases are fixed texts of etcd, raft and Go that describe an error but contain no host names, keys
+// or other private data.
 var phrases = []string{
 	// signals
 	"terminated", "interrupt",

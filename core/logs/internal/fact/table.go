@@ -1,7 +1,7 @@
 package fact
 
-// row is a message of etcd. A pattern has names in <> for the parts that differ; see slots
-// in pattern.go. <*> is any text.
+// row describes a message of etcd. Its pattern has placeholders in <> for the variable parts; see slots
+// in pattern.go. <*> matches any text.
 type row struct {
 	since string // the first release that has it
 	kind  Kind
@@ -13,8 +13,8 @@ type row struct {
 var raftRows = []row{
 	{"2.2", Started, "newRaft <me> [peers: [<*>], term: <term>, commit: <*>, applied: <*>, lastindex: <index>, lastterm: <logterm>]", ""},
 	{"2.2", BecameFollower, "<me> became follower at term <term>", ""},
-	{"2.2", HeardNobody, "<me> is starting a new election at term <term>", ""},
-	{"3.1", BecamePre, "<me> became pre-candidate at term <term>", ""},
+	{"2.2", StartedElection, "<me> is starting a new election at term <term>", ""},
+	{"3.1", BecamePreCandidate, "<me> became pre-candidate at term <term>", ""},
 	{"2.2", BecameCandidate, "<me> became candidate at term <term>", ""},
 	{"2.2", BecameLeader, "<me> became leader at term <term>", ""},
 
@@ -27,20 +27,20 @@ var raftRows = []row{
 
 	{"2.2", Voted, "<me> [logterm: <logterm>, index: <index>, vote: <other>] voted for <peer> [logterm: <peerlogterm>, index: <peerindex>] at term <term>", ""},
 	{"3.1", Voted, "<me> [logterm: <logterm>, index: <index>, vote: <other>] cast <vote> for <peer> [logterm: <peerlogterm>, index: <peerindex>] at term <term>", ""},
-	{"2.2", Refused, "<me> [logterm: <logterm>, index: <index>, vote: <other>] rejected vote from <peer> [logterm: <peerlogterm>, index: <peerindex>] at term <term>", ""},
-	{"3.1", Refused, "<me> [logterm: <logterm>, index: <index>, vote: <other>] rejected <vote> from <peer> [logterm: <peerlogterm>, index: <peerindex>] at term <term>", ""},
-	{"3.0", Ignored, "<me> [logterm: <logterm>, index: <index>, vote: <other>] ignored vote from <peer> [logterm: <peerlogterm>, index: <peerindex>] at term <term>: <*>", ""},
-	{"3.1", Ignored, "<me> [logterm: <logterm>, index: <index>, vote: <other>] ignored <vote> from <peer> [logterm: <peerlogterm>, index: <peerindex>] at term <term>: <*>", ""},
+	{"2.2", RefusedVote, "<me> [logterm: <logterm>, index: <index>, vote: <other>] rejected vote from <peer> [logterm: <peerlogterm>, index: <peerindex>] at term <term>", ""},
+	{"3.1", RefusedVote, "<me> [logterm: <logterm>, index: <index>, vote: <other>] rejected <vote> from <peer> [logterm: <peerlogterm>, index: <peerindex>] at term <term>", ""},
+	{"3.0", IgnoredVoteRequest, "<me> [logterm: <logterm>, index: <index>, vote: <other>] ignored vote from <peer> [logterm: <peerlogterm>, index: <peerindex>] at term <term>: <*>", ""},
+	{"3.1", IgnoredVoteRequest, "<me> [logterm: <logterm>, index: <index>, vote: <other>] ignored <vote> from <peer> [logterm: <peerlogterm>, index: <peerindex>] at term <term>: <*>", ""},
 
 	{"2.2", HeardHigherTerm, "<me> [term: <term>] received a <*> message with higher term from <peer> [term: <theirs>]", ""},
 	{"2.2", IgnoredLowerTerm, "<me> [term: <term>] ignored a <*> message with lower term from <peer> [term: <theirs>]", ""},
 	{"2.3", LostQuorum, "<me> stepped down to follower since quorum is not active", ""},
-	{"2.2", Follows, "raft.node: <me> elected leader <peer> at term <term>", ""},
+	{"2.2", LearnedLeader, "raft.node: <me> elected leader <peer> at term <term>", ""},
 	{"2.2", ChangedLeader, "raft.node: <me> changed leader from <other> to <peer> at term <term>", ""},
 	{"2.2", LostLeader, "raft.node: <me> lost leader <peer> at term <term>", ""},
-	{"3.0", Transfers, "<me> [term <term>] starts to transfer leadership to <peer>", ""},
-	{"3.0", ToldToLead, "<me> [term <term>] received MsgTimeoutNow from <peer> and starts an election to get leadership.", ""},
-	{"3.4", Configured, "<me> switched to configuration voters=<voters>", ""},
+	{"3.0", TransferStarted, "<me> [term <term>] starts to transfer leadership to <peer>", ""},
+	{"3.0", GotTimeoutNow, "<me> [term <term>] received MsgTimeoutNow from <peer> and starts an election to get leadership.", ""},
+	{"3.4", SwitchedConfig, "<me> switched to configuration voters=<voters>", ""},
 	{"2.2", RestoredSnapshot, "<me> [commit: <*>] restored snapshot [index: <index>, term: <logterm>]", ""},
 }
 
@@ -57,10 +57,10 @@ var serverRows = []row{
 	{"2.3", FailedRequest, "etcdserver: request timed out, possibly due to <*>", ""},
 	{"3.5", FailedRequest, "", "request stats"}, // only without a response, see slotResponse
 
-	{"2.2", BrokeOff, "lost the TCP streaming connection with peer <peer> (<*>)", "lost TCP streaming connection with remote peer"},
-	{"2.2", BrokeOff, "failed to read <peer> on stream <*> (<fault>)", ""},
-	{"2.2", BrokeOff, "failed to dial <peer> on stream <*> (<fault>)", ""},
-	{"2.2", BrokeOff, "failed to write <peer> on stream <*> (<fault>)", ""},
+	{"2.2", Disconnected, "lost the TCP streaming connection with peer <peer> (<*>)", "lost TCP streaming connection with remote peer"},
+	{"2.2", Disconnected, "failed to read <peer> on stream <*> (<fault>)", ""},
+	{"2.2", Disconnected, "failed to dial <peer> on stream <*> (<fault>)", ""},
+	{"2.2", Disconnected, "failed to write <peer> on stream <*> (<fault>)", ""},
 	{"2.2", Connected, "established a TCP streaming connection with peer <peer> (<*>)", "established TCP streaming connection with remote peer"},
 	{"2.3", PeerActive, "peer <peer> became active", "peer became active"},
 	{"2.3", PeerInactive, "peer <peer> became inactive<*>", "peer became inactive (message send to peer failed)"},
@@ -77,8 +77,8 @@ var serverRows = []row{
 	{"2.2", Launched, "starting member <me> in cluster <*>", "starting local member"},
 	{"2.2", Launched, "restarting member <me> in cluster <*>", "restarting local member"},
 	{"2.2", Named, "name = <text>", "starting an etcd server"},
-	{"2.2", Patience, "election = <took>", ""},
-	{"2.2", Cluster, "initial cluster = <text>", ""},
+	{"2.2", ElectionTimeout, "election = <took>", ""},
+	{"2.2", InitialCluster, "initial cluster = <text>", ""},
 	{"2.2", AddedMember, "added member <peer> [<text>] to cluster <*>", "added member"},
 	{"2.2", AddedMember, "added local member <peer> [<text>] to cluster <*>", ""},
 	{"2.2", RemovedMember, "removed member <peer> from cluster <*>", "removed member"},
@@ -86,8 +86,8 @@ var serverRows = []row{
 	{"3.0", Alarm, "alarm <text> raised by peer <peer>", "alarm raised"},
 }
 
-// fields are the details of a JSON record, with the slot that each belongs to.
-var fields = map[string]slot{
+// fieldSlots maps the field names of JSON records to slots.
+var fieldSlots = map[string]slot{
 	"local-member-id":         slotMe,
 	"remote-peer-id":          slotPeer,
 	"remote-member-id":        slotPeer,

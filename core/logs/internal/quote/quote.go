@@ -7,9 +7,9 @@ import (
 	"unicode/utf8"
 )
 
-// Visible writes control characters, invisible characters and invalid UTF-8 as escapes such as \x1b. A
-// tab becomes a space.
-func Visible(text string) string {
+// Escape replaces control characters, invisible characters and invalid UTF-8 with escapes such as \x1b.
+// A tab becomes a space.
+func Escape(text string) string {
 	var b strings.Builder
 	for len(text) > 0 {
 		c, n := utf8.DecodeRuneInString(text)
@@ -30,33 +30,17 @@ func Visible(text string) string {
 	return b.String()
 }
 
-// Code returns a text as a code span of Markdown. Backslashes would not do: they don't stop a forge
-// from making links of addresses, @names and #numbers.
+// Code returns a text as a code span of Markdown. Backslashes would not do: they don't stop sites such
+// as GitHub from making links of addresses, @names and #numbers.
 func Code(text string) string {
-	text = strings.TrimSpace(strings.ReplaceAll(Visible(text), "`", `\x60`))
+	text = strings.TrimSpace(strings.ReplaceAll(Escape(text), "`", `\x60`))
 	if text == "" {
 		text = `""` // Markdown has no empty span.
 	}
 	return "`" + text + "`"
 }
 
-// Clip shortens a text to about limit bytes. It leaves out the middle, because the cause of an error
-// comes last.
-func Clip(text string, limit int) string {
-	if len(text) <= limit {
-		return text
-	}
-	head, tail := limit/2, len(text)-limit/2
-	for i := 1; i < utf8.UTFMax && !utf8.RuneStart(text[head]); i++ {
-		head++
-	}
-	for i := 1; i < utf8.UTFMax && !utf8.RuneStart(text[tail]); i++ {
-		tail++
-	}
-	return text[:head] + " ... " + text[tail:]
-}
-
-// IsWord reports whether a text means nothing to Markdown or to a script, wherever it stands: letters
+// IsWord reports whether a text needs no escaping in Markdown or in a script: it consists of letters
 // and digits, with hyphens, dots and underscores between them.
 func IsWord(text string) bool {
 	isLetter := func(i int) bool {
@@ -88,10 +72,10 @@ func File(name string) string {
 	return name
 }
 
-// Error returns an error that wraps err and has a Visible message.
-func Error(err error) error { return visibleError{err} }
+// Error wraps err in an error whose message is escaped.
+func Error(err error) error { return escapedError{err} }
 
-type visibleError struct{ err error }
+type escapedError struct{ err error }
 
-func (e visibleError) Error() string { return Visible(e.err.Error()) }
-func (e visibleError) Unwrap() error { return e.err }
+func (e escapedError) Error() string { return Escape(e.err.Error()) }
+func (e escapedError) Unwrap() error { return e.err }

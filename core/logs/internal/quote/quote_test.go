@@ -1,9 +1,7 @@
 package quote_test
 
 import (
-	"strings"
 	"testing"
-	"unicode/utf8"
 
 	"github.com/stretchr/testify/require"
 
@@ -24,15 +22,5 @@ func TestCode(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{"": "`\"\"`", " größe\t1 ": "`größe 1`", "a`\n\x9b\u009b\U000e0001": "`a\\x60\\x0a\\x9b\\u009b\\U000e0001`"} {
 		require.Equal(t, want, quote.Code(text))
-	}
-}
-
-func TestClipKeepsBothEndsAndWholeCharacters(t *testing.T) {
-	t.Parallel()
-	for limit := 10; limit < 20; limit++ {
-		short := quote.Clip("a"+strings.Repeat("€", 30)+"z", limit)
-		require.Regexp(t, `^a€+ \.\.\. €+z$`, short)
-		require.True(t, utf8.ValidString(short))
-		require.Less(t, len(short), limit+10)
 	}
 }

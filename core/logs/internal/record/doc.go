@@ -1,8 +1,8 @@
 // Package record finds etcd's own records in a log file, whatever other tools have written
 // around them: the journal, kubectl, containerd, Docker, Compose, grep, a chat, a web page.
 //
-// It doesn't know what a record means; package fact does. It reads a file as a stream, and
-// looks at a line only as closely as is needed to find the next record.
+// It doesn't know what a record means; package fact does. It reads a file as a stream, and parses no
+// more of a line than it needs to.
 //
 // Read encoding.go first (bytes into lines), then reader.go (lines into records), locate.go
 // (where a record begins in a line) and parse.go (time, source and message). stray.go handles the

@@ -19,17 +19,17 @@ var gzipMagic = []byte{0x1f, 0x8b}
 
 // decode returns the text of a log as UTF-8 without a byte order mark. It decompresses up to two layers
 // of gzip, and converts the UTF-16 that Windows PowerShell writes.
-func plain(from io.Reader) io.Reader {
-	b := bufio.NewReaderSize(&limited{from: from}, bufferBytes)
+func decode(from io.Reader) io.Reader {
+	b := bufio.NewReaderSize(&limitedReader{from: from}, bufferBytes)
 	for range 2 {
 		if head, _ := b.Peek(len(gzipMagic)); !bytes.Equal(head, gzipMagic) {
 			break
 		}
 		unpacked, err := gzip.NewReader(b)
 		if err != nil {
-			return failing{err}
+			return errorReader{err}
 		}
-		b = bufio.NewReaderSize(&limited{from: unpacked}, bufferBytes)
+		b = bufio.NewReaderSize(&limitedReader{from: unpacked}, bufferBytes)
 	}
 	head, _ := b.Peek(3)
 	switch {
@@ -43,9 +43,9 @@ func plain(from io.Reader) io.Reader {
 	return b
 }
 
-type failing struct{ err error }
+type errorReader struct{ err error }
 
-func (f failing) Read([]byte) (int, error) { return 0, f.err }
+func (f errorReader) Read([]byte) (int, error) { return 0, f.err }
 
 // fromUTF16 converts UTF-16 to UTF-8. It removes all byte order marks, because concatenated logs have several.
 func fromUTF16(from io.Reader, order unicode.Endianness) io.Reader {

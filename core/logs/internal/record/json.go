@@ -14,17 +14,17 @@ type Fields []byte
 // escapes; other values come as they are written.
 func (f Fields) All(yield func(name, value []byte) bool) {
 	for rest := []byte(f); ; {
-		name, value, after, ok := field(rest)
-		if !ok || !yield(text(name), text(value)) {
+		name, value, after, ok := cutField(rest)
+		if !ok || !yield(unquote(name), unquote(value)) {
 			return
 		}
 		rest = after
 	}
 }
 
-// field splits the first member from the rest of an object. The name and a value that is a
-// string keep their quotes. It also accepts an object that ends in the middle, as copies do.
-func field(b []byte) (name, value, rest []byte, ok bool) {
+// cutField splits the first member from the rest of an object. The name and a string value keep their
+// quotes. It also accepts a truncated object, which pasted logs often have.
+func cutField(b []byte) (name, value, rest []byte, ok bool) {
 	b = bytes.TrimLeft(b, " \t{,")
 	if len(b) == 0 || b[0] != '"' {
 		return nil, nil, nil, false
@@ -92,8 +92,8 @@ func valueEnd(b []byte) int {
 	return 0
 }
 
-// text returns a string without its quotes and escapes, and any other value unchanged.
-func text(raw []byte) []byte {
+// unquote returns a string without its quotes and escapes, and any other value unchanged.
+func unquote(raw []byte) []byte {
 	if len(raw) < 2 || raw[0] != '"' {
 		return raw
 	}
@@ -116,7 +116,7 @@ func text(raw []byte) []byte {
 		case 'r', 'b', 'f':
 			plain = append(plain, ' ')
 		case 'u':
-			r, n := unicodeOf(raw[i+1:])
+			r, n := parseUnicodeEscape(raw[i+1:])
 			plain = utf8.AppendRune(plain, r)
 			i += n
 		default:
@@ -126,8 +126,9 @@ func text(raw []byte) []byte {
 	return plain
 }
 
-// unicodeOf parses what follows \u: one unit, or a pair with another \u between them.
-func unicodeOf(b []byte) (r rune, n int) {
+// parseUnicodeEscape parses the digits after \u: one UTF-16 code unit, or a surrogate pair with another
+// \u in between.
+func parseUnicodeEscape(b []byte) (r rune, n int) {
 	unit := func(b []byte) (rune, bool) {
 		if len(b) < 4 {
 			return utf8.RuneError, false

@@ -2,8 +2,8 @@ package record
 
 import "bytes"
 
-// levelOf returns the level that a word names, or 0.
-func levelOf(word []byte) byte {
+// parseLevel returns the level that a word names, or 0.
+func parseLevel(word []byte) byte {
 	switch string(word) {
 	case "debug", "DEBUG":
 		return 'D'
@@ -21,8 +21,8 @@ func levelOf(word []byte) byte {
 	return 0
 }
 
-// Quiet reports whether the level of a record is known, and below that of a warning.
-func (rec *Record) Quiet() bool {
+// BelowWarning reports whether a record has a known level that is lower than warning.
+func (rec *Record) BelowWarning() bool {
 	return rec.Level == 'I' || rec.Level == 'N' || rec.Level == 'D' || rec.Level == 'T'
 }
 
@@ -38,23 +38,24 @@ func (rec *Record) Cause() []byte { return rec.field(`"error"`) }
 // field returns a field of a JSON record, before or after its message. The name has its quotes.
 func (rec *Record) field(quoted string) []byte {
 	for rest := rec.object; ; {
-		name, value, after, ok := field(rest)
+		name, value, after, ok := cutField(rest)
 		if !ok {
 			return nil
 		}
 		if string(name) == quoted {
-			return text(value)
+			return unquote(value)
 		}
 		rest = after
 	}
 }
 
-// findLevel looks for a level among the first words of a text in an unknown form, and returns what follows it.
-// In lower case, a level needs a mark, because "info" and "error" are ordinary words.
+// findLevel looks for a level among the first words of a text in an unknown format, and returns what follows
+// it. A lower-case level counts only after "level=" or between tabs, because "info" and "error" are ordinary
+// words.
 func findLevel(text []byte) (level byte, rest []byte) {
 	rest, before := text, byte(' ')
 	for labels := 0; labels <= labelsMax && len(rest) > 0; {
-		if _, n := timeOf(rest); n > 0 {
+		if _, n := parseTimestamp(rest); n > 0 {
 			rest = rest[n:]
 			continue
 		}
@@ -65,11 +66,11 @@ func findLevel(text []byte) (level byte, rest []byte) {
 		if end > 0 {
 			word, named := bytes.CutPrefix(rest[:end], []byte("level="))
 			word = bytes.Trim(word, "[]:")
-			if level = levelOf(word); level != 0 && (named || word[0] < 'a' || before == '\t' && rest[end] == '\t') {
+			if level = parseLevel(word); level != 0 && (named || word[0] < 'a' || before == '\t' && rest[end] == '\t') {
 				return level, rest[end+1:]
 			}
 			if len(word) == len("I1218") && bytes.IndexByte([]byte("IWEF"), word[0]) >= 0 { // klog: the level, the month and the day
-				if _, _, n := clockOf(rest[end+1:]); n > 0 {
+				if _, _, n := parseClock(rest[end+1:]); n > 0 {
 					return word[0], rest[end+1+n:]
 				}
 			}
@@ -80,8 +81,8 @@ func findLevel(text []byte) (level byte, rest []byte) {
 	return 0, text
 }
 
-// bare reads a text that has no form of etcd's.
-func (rec *Record) bare(text []byte) {
+// parseUnformatted reads the level and the message of a text that is in none of etcd's formats.
+func (rec *Record) parseUnformatted(text []byte) {
 	rec.Level, rec.Message = findLevel(text)
 	if _, rest, is := bytes.Cut(rec.Message, []byte("\t")); is && rec.Level != 0 { // the caller, the message and the fields
 		rec.Message, rec.object, _ = bytes.Cut(rest, []byte("\t{"))

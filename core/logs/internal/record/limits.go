@@ -7,9 +7,9 @@ import (
 
 // Limits for one file, so that reading a device, an endless pipe or a gzip bomb comes to an end.
 const (
-	fileBytesMax = 4 << 30 // packed or not
+	fileBytesMax = 4 << 30 // both compressed and uncompressed
 	linesMax     = 20_000_000
-	// Where logrotate has emptied a file that was in use, its first line begins with as many zeros as the file had bytes.
+	// If logrotate has truncated a file that was in use, its first line begins with as many zero bytes as the file had.
 	skippedBytesMax = 1 << 30
 )
 
@@ -19,13 +19,13 @@ var (
 	errLineBytes = errors.New("a line of more than 1 GiB (is this a log?)")
 )
 
-// limited is a reader that fails after fileBytesMax.
-type limited struct {
+// limitedReader fails after fileBytesMax bytes.
+type limitedReader struct {
 	from io.Reader
 	read int64
 }
 
-func (l *limited) Read(p []byte) (int, error) {
+func (l *limitedReader) Read(p []byte) (int, error) {
 	if l.read > fileBytesMax {
 		return 0, errFileBytes
 	}

@@ -2,89 +2,89 @@ package record
 
 import "bytes"
 
-// form is how a record is written.
-type form uint8
+// format is the syntax of a record.
+type format uint8
 
 const (
-	formNone    form = iota
-	formJSON         // {"level":"info","ts":"...","msg":"..."}: etcd 3.4 to today
-	formWrapped      // a JSON object of Docker or the journal, with the record inside
-	formPackage      // 2018-03-14 09:26:51.402118 I | raft: ...: etcd 2 to 3.4
-	formRaft         // raft2026/12/18 16:06:53 INFO: ...: only raft in etcd 3.4
-	formBare         // nothing but the message, after the journal's or another tool's prefix
+	formatNone     format = iota
+	formatJSON            // {"level":"info","ts":"...","msg":"..."}: etcd 3.4 to today
+	formatWrapped         // a JSON object of Docker or the journal, with the record inside
+	formatCapnslog        // 2018-03-14 09:26:51.402118 I | raft: ...: etcd 2 to 3.4
+	formatRaft            // raft2026/12/18 16:06:53 INFO: ...: only raft in etcd 3.4
+	formatBare            // nothing but the message, after the journal's or another tool's prefix
 )
 
-// prefixBytes limits how far into a line a record may begin.
-const prefixBytes = 400
+// prefixBytesMax limits how far into a line a record may begin.
+const prefixBytesMax = 400
 
-// locate returns where the record in a line begins, and its form. Most lines of a long log
-// are not about raft, so this has to be fast.
-func locate(line []byte) (form, int) {
+// locate returns the format of the record in a line, and where it begins. Most lines of a long log are
+// not about raft, so this has to be fast.
+func locate(line []byte) (format, int) {
 	if len(line) == 0 {
-		return formNone, 0
+		return formatNone, 0
 	}
-	if f := jsonForm(line); f != formNone {
+	if f := detectJSON(line); f != formatNone {
 		return f, 0
 	}
-	head := line[:min(len(line), prefixBytes)]
+	head := line[:min(len(line), prefixBytesMax)]
 	for i := 1; i < len(head); i++ {
 		next := bytes.IndexByte(head[i:], '{')
 		if next < 0 {
 			break
 		}
-		if i += next; jsonForm(line[i:]) == formJSON {
-			return formJSON, i
+		if i += next; detectJSON(line[i:]) == formatJSON {
+			return formatJSON, i
 		}
 	}
-	if i := packageForm(head); i >= 0 {
-		return formPackage, i
+	if i := findCapnslog(head); i >= 0 {
+		return formatCapnslog, i
 	}
 	if i := bytes.Index(head, []byte("raft20")); i >= 0 {
-		if _, _, n := raftStamp(head[i:]); n > 0 {
-			return formRaft, i
+		if _, _, n := parseRaftHeader(head[i:]); n > 0 {
+			return formatRaft, i
 		}
 	}
-	if i, isEtcd := journalEnd(head); i > 0 {
+	if i, isEtcd := journalTagEnd(head); i > 0 {
 		// The journal of a whole host also has the lines of other programs.
 		if isEtcd || looksLikeRaft(line[i:]) {
-			return formBare, i
+			return formatBare, i
 		}
-		return formNone, 0
+		return formatNone, 0
 	}
 	if i := prefixEnd(head); looksLikeRaft(line[i:]) {
-		return formBare, i
+		return formatBare, i
 	}
-	return formNone, 0
+	return formatNone, 0
 }
 
-// jsonForm reports whether b begins with a record of etcd as JSON, or with an object that
-// may contain one.
-func jsonForm(b []byte) form {
+// detectJSON returns formatJSON if b begins with a JSON record of etcd, formatWrapped if it begins with
+// an object that may contain one, and formatNone otherwise.
+func detectJSON(b []byte) format {
 	if len(b) < 4 || b[0] != '{' || b[1] != '"' {
-		return formNone
+		return formatNone
 	}
 	end := bytes.IndexByte(b[2:], '"')
 	if end < 0 {
-		return formNone
+		return formatNone
 	}
 	switch name := b[2 : end+2]; string(name) {
 	case "level", "ts", "logger", "caller", "msg":
-		return formJSON
+		return formatJSON
 	case "log", "stream", "time", "timestamp", "message", "kubernetes":
-		return formWrapped
+		return formatWrapped
 	default:
 		if len(name) > 0 && (name[0] == '_' || name[0] >= 'A' && name[0] <= 'Z') { // the journal's fields
-			return formWrapped
+			return formatWrapped
 		}
 	}
-	return formNone
+	return formatNone
 }
 
-// packageStampBytes is the length of "2018-03-14 09:26:51.402118 I" in front of " | ".
-const packageStampBytes = 28
+// capnslogHeaderBytes is the length of "2018-03-14 09:26:51.402118 I" in front of " | ".
+const capnslogHeaderBytes = 28
 
-// packageForm returns where a record of formPackage begins, or -1.
-func packageForm(head []byte) int {
+// findCapnslog returns where a record of formatCapnslog begins, or -1.
+func findCapnslog(head []byte) int {
 	for from := 0; ; {
 		i := bytes.Index(head[from:], []byte(" | "))
 		if i < 0 {
@@ -92,32 +92,32 @@ func packageForm(head []byte) int {
 		}
 		i += from
 		from = i + 1
-		start := i - packageStampBytes
+		start := i - capnslogHeaderBytes
 		if start < 0 || head[i-2] != ' ' {
 			continue
 		}
-		if _, n := stampOf(head[start:]); n == packageStampBytes-2 {
+		if _, n := parseDateTime(head[start:]); n == capnslogHeaderBytes-2 {
 			return start
 		}
 	}
 }
 
-// raftStamp parses "raft2026/12/18 16:06:53 INFO: ".
-func raftStamp(b []byte) (at stamp, level []byte, n int) {
-	at, length := stampOf(b[len("raft"):])
+// parseRaftHeader parses "raft2026/12/18 16:06:53 INFO: ".
+func parseRaftHeader(b []byte) (at timestamp, level []byte, n int) {
+	at, length := parseDateTime(b[len("raft"):])
 	if length == 0 {
-		return stamp{}, nil, 0
+		return timestamp{}, nil, 0
 	}
 	n = len("raft") + length
 	end := bytes.Index(b[n:], []byte(": "))
 	if end < 0 || end > 8 {
-		return stamp{}, nil, 0
+		return timestamp{}, nil, 0
 	}
 	return at, bytes.TrimSpace(b[n : n+end]), n + end + 2
 }
 
-// journalEnd returns the end of "etcd[811]: ", or 0, and whether that is the name of etcd.
-func journalEnd(head []byte) (n int, isEtcd bool) {
+// journalTagEnd returns the end of a tag such as "etcd[811]: ", or 0, and whether the program is etcd.
+func journalTagEnd(head []byte) (n int, isEtcd bool) {
 	end := bytes.Index(head, []byte("]: "))
 	if end < 0 {
 		return 0, false

@@ -5,26 +5,26 @@ import (
 	"strconv"
 )
 
-// parse reads the record that begins at r.start of r.line.
+// parse parses the record in a line into r.Record.
 func (r *Reader) parse(l *line) {
 	rec := &r.Record
 	*rec = Record{Line: l.number, text: l.text}
-	var outer stamp
+	var outer timestamp
 	var writer []byte
 	if l.start > 0 {
-		outer, writer = prefix(l.text[:l.start])
+		outer, writer = parsePrefix(l.text[:l.start])
 	}
-	at := stamp{}
-	before, body, f := l.text[:l.start], l.text[l.start:], l.form
-	for depth := 0; f == formWrapped && depth < 3; depth++ {
-		var time stamp
+	at := timestamp{}
+	before, body, f := l.text[:l.start], l.text[l.start:], l.format
+	for depth := 0; f == formatWrapped && depth < 3; depth++ {
+		var time timestamp
 		var host []byte
 		whole := body
 		if body, time, host = unwrap(body); body == nil { // It is some other JSON.
-			body, f = whole, formNone
+			body, f = whole, formatNone
 			break
 		}
-		if outer == (stamp{}) {
+		if outer == (timestamp{}) {
 			outer = time
 		}
 		if len(host) > 0 {
@@ -32,30 +32,30 @@ func (r *Reader) parse(l *line) {
 		}
 		var start int
 		if f, start = locate(body); start > 0 {
-			if t, w := prefix(body[:start]); len(w) > 0 {
+			if t, w := parsePrefix(body[:start]); len(w) > 0 {
 				writer = w
-			} else if outer == (stamp{}) {
+			} else if outer == (timestamp{}) {
 				outer = t
 			}
 		}
 		before, body = body[:start], body[start:]
 	}
 	switch f {
-	case formJSON:
-		at = rec.json(body)
-	case formPackage:
-		at, _ = stampOf(body)
-		rec.marked = true
-		rec.Level = body[packageStampBytes-1]
-		rec.Message = body[packageStampBytes+len(" | "):]
+	case formatJSON:
+		at = rec.parseJSON(body)
+	case formatCapnslog:
+		at, _ = parseDateTime(body)
+		rec.etcdFormat = true
+		rec.Level = body[capnslogHeaderBytes-1]
+		rec.Message = body[capnslogHeaderBytes+len(" | "):]
 		if name, message, is := bytes.Cut(rec.Message, []byte(": ")); is && bytes.IndexByte(name, ' ') < 0 && string(name) != "raft.node" {
 			rec.Message = message
 		}
-	case formRaft:
+	case formatRaft:
 		var n int
 		var level []byte
-		at, level, n = raftStamp(body)
-		rec.Message, rec.marked = body[n:], true
+		at, level, n = parseRaftHeader(body)
+		rec.Message, rec.etcdFormat = body[n:], true
 		if len(level) > 0 {
 			rec.Level = level[0]
 		}
@@ -63,34 +63,34 @@ func (r *Reader) parse(l *line) {
 		if rec.Level, _ = findLevel(before); rec.Level != 0 {
 			rec.Message = body
 		} else {
-			rec.bare(body)
+			rec.parseUnformatted(body)
 		}
-		rec.marked = bytes.Contains(before, []byte("etcd"))
+		rec.etcdFormat = bytes.Contains(before, []byte("etcd"))
 	}
 	rec.Message = bytes.TrimRight(rec.Message, " \t")
 	rec.More = l.more
-	rec.set(at, outer)
+	rec.setTime(at, outer)
 	rec.Writer = r.intern(writer)
 }
 
-// json reads a record of formJSON and returns its time.
-func (rec *Record) json(b []byte) (at stamp) {
+// parseJSON parses a record of formatJSON and returns its time.
+func (rec *Record) parseJSON(b []byte) (at timestamp) {
 	rec.JSON, rec.object = true, b
 	for {
-		name, value, rest, ok := field(b)
+		name, value, rest, ok := cutField(b)
 		if !ok { // It has no message.
 			rec.Message = rec.object
 			return at
 		}
 		switch string(name) {
 		case `"level"`:
-			rec.Level = levelOf(text(value))
+			rec.Level = parseLevel(unquote(value))
 		case `"ts"`:
-			at = jsonStamp(value)
+			at = parseJSONTime(value)
 		case `"msg"`:
-			rec.Message, rec.Fields = text(value), rest
+			rec.Message, rec.Fields = unquote(value), rest
 			if rec.Level == 0 {
-				rec.Level = levelOf(rec.field(`"level"`))
+				rec.Level = parseLevel(rec.field(`"level"`))
 			}
 			return at
 		}
@@ -98,30 +98,31 @@ func (rec *Record) json(b []byte) (at stamp) {
 	}
 }
 
-// jsonStamp parses the time of a record: text or, from etcd 3.3, seconds since 1970.
-func jsonStamp(value []byte) stamp {
+// parseJSONTime parses the time of a record: text or, from etcd 3.3, seconds since 1970.
+func parseJSONTime(value []byte) timestamp {
 	if len(value) > 2 && value[0] == '"' {
-		at, _ := stampOf(value[1:])
+		at, _ := parseDateTime(value[1:])
 		return at
 	}
 	seconds, err := strconv.ParseFloat(string(value), 64)
 	if err != nil || seconds < 0 || seconds > 1e11 {
-		return stamp{}
+		return timestamp{}
 	}
-	return stamp{at: Time(seconds * float64(Second)), zoned: true}
+	return timestamp{at: Time(seconds * float64(Second)), zoned: true}
 }
 
-// unwrap returns what a JSON object of Docker, the journal or a log shipper contains; nil if it has no message.
-func unwrap(b []byte) (message []byte, at stamp, host []byte) {
+// unwrap returns the message, time and host in a JSON object of Docker, the journal or a log shipper. The
+// message is nil if there is none.
+func unwrap(b []byte) (message []byte, at timestamp, host []byte) {
 	for name, value := range Fields(b).All {
 		switch string(name) {
 		case "log", "MESSAGE", "message":
 			message = value[:len(bytes.TrimRight(value, "\r\n"))]
 		case "time", "timestamp":
-			at, _ = timeOf(value)
+			at, _ = parseTimestamp(value)
 		case "__REALTIME_TIMESTAMP":
 			if micros, err := strconv.ParseInt(string(value), 10, 64); err == nil && micros > 0 && micros < 1e17 {
-				at = stamp{at: Time(micros), zoned: true}
+				at = timestamp{at: Time(micros), zoned: true}
 			}
 		case "_HOSTNAME":
 			host = value
@@ -130,10 +131,10 @@ func unwrap(b []byte) (message []byte, at stamp, host []byte) {
 	return message, at, host
 }
 
-// set chooses between the record's own time and that of the prefix. Their difference tells
-// the zone of an own time without one.
-func (rec *Record) set(own, outer stamp) {
-	if own == (stamp{}) {
+// setTime chooses between the record's own time and that of the prefix. If only the prefix has a zone,
+// their difference gives the record's.
+func (rec *Record) setTime(own, outer timestamp) {
+	if own == (timestamp{}) {
 		own = outer
 	}
 	if !own.zoned && outer.zoned {

@@ -2,12 +2,11 @@ package record
 
 import "bytes"
 
-// labelsMax limits the words in front of a record without any mark of etcd. In a longer
-// text, what looks like a record is a part of a sentence.
+// labelsMax limits the words before a record that has none of etcd's formats. After more words,
+// something that looks like a record is probably part of a sentence.
 const labelsMax = 3
 
-// prefixEnd returns the length of the times and labels at the beginning of such a line. The
-// exports of log viewers look like that.
+// prefixEnd returns the length of the timestamps and labels that log viewers put before a bare message.
 func prefixEnd(line []byte) int {
 	end := 0
 	for labels := 0; labels <= labelsMax; {
@@ -15,7 +14,7 @@ func prefixEnd(line []byte) int {
 		if looksLikeRaft(rest) {
 			return end
 		}
-		if _, n := timeOf(rest); n > 0 {
+		if _, n := parseTimestamp(rest); n > 0 {
 			end += n
 			continue
 		}
@@ -31,25 +30,25 @@ func prefixEnd(line []byte) int {
 	return end
 }
 
-// timeOf parses a time in any form at the beginning of b.
-func timeOf(b []byte) (at stamp, n int) {
-	if at, n = stampOf(b); n > 0 {
+// parseTimestamp parses a timestamp in any supported format at the beginning of b.
+func parseTimestamp(b []byte) (at timestamp, n int) {
+	if at, n = parseDateTime(b); n > 0 {
 		return at, n
 	}
-	return syslogOf(b)
+	return parseSyslogTime(b)
 }
 
-// prefix reads what other tools have written in front of a record. It returns the time and
-// what names the writer: a host, a pod or a container.
-func prefix(b []byte) (at stamp, writer []byte) {
+// parsePrefix parses the text that other tools have put before a record. It returns the time and the
+// name of the writer: a host, a pod or a container.
+func parsePrefix(b []byte) (at timestamp, writer []byte) {
 	var from, to int // of the writer in b
 	for i := 0; i < len(b); {
 		if b[i] == ' ' || b[i] == '\t' {
 			i++
 			continue
 		}
-		if t, n := timeOf(b[i:]); n > 0 {
-			if at == (stamp{}) || at.coarse && !t.coarse {
+		if t, n := parseTimestamp(b[i:]); n > 0 {
+			if at == (timestamp{}) || at.coarse && !t.coarse {
 				at = t
 			}
 			i += n
@@ -59,16 +58,16 @@ func prefix(b []byte) (at stamp, writer []byte) {
 		for end < len(b) && b[end] != ' ' && b[end] != '\t' {
 			end++
 		}
-		if word := b[i:end]; to == 0 && isName(word) {
+		if word := b[i:end]; to == 0 && isWriterName(word) {
 			from, to = i, end
 		}
 		i = end
 	}
-	return at, name(b[from:to])
+	return at, shortWriterName(b[from:to])
 }
 
-// isName reports whether a word of a prefix can name the writer.
-func isName(word []byte) bool {
+// isWriterName reports whether a word of a prefix can name the writer.
+func isWriterName(word []byte) bool {
 	switch string(word) {
 	case "stdout", "stderr", "F", "P", "|", ">", "-", "INFO", "WARN", "ERROR", "UTC", "CET", "CEST":
 		return false
@@ -86,9 +85,9 @@ func isName(word []byte) bool {
 	return false
 }
 
-// name shortens what names the writer: "[pod/etcd-host1/etcd]" to "etcd-host1", and
-// "etcd-1.log:12:", which grep writes, to "etcd-1.log".
-func name(word []byte) []byte {
+// shortWriterName shortens the name of a writer: "[pod/etcd-host1/etcd]" to "etcd-host1", and grep's
+// "etcd-1.log:12:" to "etcd-1.log".
+func shortWriterName(word []byte) []byte {
 	if rest, is := bytes.CutPrefix(word, []byte("[pod/")); is {
 		word, _, _ = bytes.Cut(rest, []byte("/"))
 		return word

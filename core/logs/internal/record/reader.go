@@ -7,37 +7,37 @@ import (
 	"io"
 )
 
-// Record is one record of etcd. Its slices are valid until the next call of Next.
+// Record is one log record of etcd. Its slices are valid until the next call of Next.
 type Record struct {
 	Line   int    // number of its first line, from 1
 	At     Time   // 0: unknown
-	Zone   Time   // what the clock is ahead of UTC
+	Zone   Time   // the offset from UTC
 	Zoned  bool   // the zone is known
 	Coarse bool   // At has only whole seconds
-	NoYear bool   // At lies in the year NoYear
+	NoYear bool   // the timestamp has no year, so At is in the year NoYear
 	Writer string // host, pod or container from the prefix; empty: unknown
 
 	Level   byte   // D, I, N, W, E, C, P or F; 0: unknown
 	Message []byte // without the package's name
 	Fields  Fields // of a JSON record
 	JSON    bool
-	// More is the text of the next lines, if they are no records. It may be the rest of a
-	// message that a chat or a terminal has broken.
+	// More is the text of the following lines that are not records. It may be the rest of a message
+	// that a chat or a terminal has wrapped.
 	More []byte
-	// Stray is true for a line in no known form. It has no time and no writer.
+	// Stray is true for a line in no known format. It has no time and no writer.
 	Stray bool
 
-	text   []byte // all of it
-	object []byte // with all its fields, if it has any
-	marked bool   // its form or its prefix is etcd's
+	text       []byte // the whole line
+	object     []byte // the whole JSON object, if there is one
+	etcdFormat bool   // its format or its prefix shows that etcd wrote it
 }
 
 // Limits for files that are not logs.
 const (
-	lineBytes    = 1 << 20 // The rest of a longer line is skipped.
-	moreLines    = 40      // lines that a broken record may have
-	writersMax   = 1000    // different writers in a file
-	writerLength = 100
+	lineBytesMax    = 1 << 20 // The rest of a longer line is skipped.
+	wrappedLinesMax = 40      // the maximum number of lines of a wrapped record
+	writersMax      = 1000    // different writers in a file
+	writerBytesMax  = 100
 )
 
 // Reader reads the records of one file.
@@ -56,25 +56,25 @@ type Reader struct {
 	writers map[string]string
 
 	strayRecord Record
-	joined      []piece // lines that were added to the open record
+	joined      []joinedLine // lines that were added to the open record
 }
 
-// piece is a line within the text of a broken record.
-type piece struct{ number, from, to int }
+// joinedLine is the position of a line within the text of a wrapped record.
+type joinedLine struct{ number, from, to int }
 
 // line is a line with a record.
 type line struct {
 	number int
 	text   []byte
-	form   form
+	format format
 	start  int
 	more   []byte
 }
 
-// NewReader returns a reader of a log, which may be packed with gzip or written in UTF-16.
+// NewReader returns a reader of a log, which may be compressed with gzip or written in UTF-16.
 func NewReader(from io.Reader) *Reader {
 	return &Reader{
-		from:    bufio.NewReaderSize(plain(from), bufferBytes),
+		from:    bufio.NewReaderSize(decode(from), bufferBytes),
 		current: &line{},
 		next:    &line{},
 		writers: map[string]string{},
@@ -84,18 +84,18 @@ func NewReader(from io.Reader) *Reader {
 // Next reads the next record into r.Record. It returns false at the end or after an error.
 func (r *Reader) Next() bool {
 	r.current, r.next = r.next, r.current
-	if r.current.form == formNone && !r.find(r.current, nil) {
+	if r.current.format == formatNone && !r.findRecord(r.current, nil) {
 		return false
 	}
 	r.joined = r.joined[:0]
-	r.find(r.next, r.current)
-	if len(r.joined) > 0 && valueEnd(r.current.text[r.current.start:]) == 0 { // It was cut off, so the next lines were not its rest.
+	r.findRecord(r.next, r.current)
+	if len(r.joined) > 0 && valueEnd(r.current.text[r.current.start:]) == 0 { // The record was truncated, so the following lines were not part of it.
 		for _, p := range r.joined {
-			r.stray(p.number, r.current.text[p.from:p.to], r.current)
+			r.reportStray(p.number, r.current.text[p.from:p.to], r.current)
 		}
 	}
 	r.parse(r.current)
-	r.current.form = formNone
+	r.current.format = formatNone
 	return true
 }
 
@@ -103,7 +103,7 @@ func (r *Reader) Next() bool {
 // is valid until yield returns.
 func Lines(from io.Reader, yield func(number int, text []byte) bool) {
 	r := NewReader(from)
-	for r.read(r.next) && yield(r.next.number, r.next.text) {
+	for r.readLine(r.next) && yield(r.next.number, r.next.text) {
 	}
 }
 
@@ -115,57 +115,58 @@ func (r *Reader) Err() error {
 	return r.err
 }
 
-// find reads lines until one contains a record. It gives the lines before that one to the
-// record that is still open.
-func (r *Reader) find(l, open *line) bool {
-	l.form = formNone
+// findRecord reads lines until one contains a record. It attaches the lines before that one to open, the
+// previous record.
+func (r *Reader) findRecord(l, open *line) bool {
+	l.format = formatNone
 	for count := 0; ; {
-		if !r.read(l) {
+		if !r.readLine(l) {
 			return false
 		}
-		if l.form, l.start = locate(l.text); l.form != formJSON && bytes.Contains(l.text, []byte("{&quot;")) {
-			l.text = append(l.text[:0], withoutEntities(l.text)...)
-			l.form, l.start = locate(l.text)
+		if l.format, l.start = locate(l.text); l.format != formatJSON && bytes.Contains(l.text, []byte("{&quot;")) {
+			l.text = append(l.text[:0], unescapeHTML(l.text)...)
+			l.format, l.start = locate(l.text)
 		}
-		if l.form == formBare && open != nil && open.broken() {
-			l.form = formNone // the rest of a broken record can look like anything
+		if l.format == formatBare && open != nil && open.isIncomplete() {
+			l.format = formatNone // the rest of a wrapped record can look like anything
 		}
-		if l.form != formNone {
-			if hidden := l.hidden(); len(hidden) > 0 {
-				r.stray(l.number, hidden, l)
+		if l.format != formatNone {
+			if hidden := l.trailingLine(); len(hidden) > 0 {
+				r.reportStray(l.number, hidden, l)
 			}
 			return true
 		}
-		if open == nil || len(l.text) == 0 || count == moreLines {
+		if open == nil || len(l.text) == 0 || count == wrappedLinesMax {
 			r.Foreign++
-			r.stray(l.number, l.text, open)
+			r.reportStray(l.number, l.text, open)
 			continue
 		}
 		count++
-		if open.broken() {
-			r.joined = append(r.joined, piece{l.number, len(open.text), len(open.text) + len(l.text)})
+		if open.isIncomplete() {
+			r.joined = append(r.joined, joinedLine{l.number, len(open.text), len(open.text) + len(l.text)})
 			open.text = append(open.text, l.text...)
 			continue
 		}
 		r.Foreign++
-		r.stray(l.number, l.text, open)
+		r.reportStray(l.number, l.text, open)
 		open.more = append(open.more, l.text...)
 	}
 }
 
-// hidden returns what follows a record in its line, if that is another line: their end was lost, or is a lone CR.
-func (l *line) hidden() []byte {
+// trailingLine returns a second line that follows the record in its line, because the newline was lost or is a
+// lone CR.
+func (l *line) trailingLine() []byte {
 	text := l.text[l.start:]
 	if i := bytes.IndexByte(text, '\r'); i >= 0 {
 		return text[i+1:]
 	}
-	if l.form != formJSON {
+	if l.format != formatJSON {
 		return nil
 	}
 	if i := bytes.Index(text[1:], []byte(`{"level":`)); i >= 0 {
 		return text[i+1:]
 	}
-	if l.broken() {
+	if l.isIncomplete() {
 		if n := valueEnd(text); n > 0 {
 			return text[n:]
 		}
@@ -173,17 +174,17 @@ func (l *line) hidden() []byte {
 	return nil
 }
 
-// broken reports whether a JSON record continues on the next line.
-func (l *line) broken() bool {
-	if l.form != formJSON && l.form != formWrapped {
+// isIncomplete reports whether a JSON record continues on the next line.
+func (l *line) isIncomplete() bool {
+	if l.format != formatJSON && l.format != formatWrapped {
 		return false
 	}
 	text := bytes.TrimRight(l.text, " \t")
 	return !bytes.HasSuffix(text, []byte("}"))
 }
 
-// read reads one line without its end. It skips the rest of a line that is too long.
-func (r *Reader) read(l *line) bool {
+// readLine reads one line without its end. It skips the rest of a line that is too long.
+func (r *Reader) readLine(l *line) bool {
 	l.text, l.more = l.text[:0], l.more[:0]
 	for length := 0; r.err == nil; {
 		part, err := r.from.ReadSlice('\n')
@@ -195,7 +196,7 @@ func (r *Reader) read(l *line) bool {
 			r.err = errLines
 			return false
 		}
-		if len(l.text) < lineBytes {
+		if len(l.text) < lineBytesMax {
 			l.text = append(l.text, part...)
 		}
 		if errors.Is(err, bufio.ErrBufferFull) {
@@ -217,7 +218,7 @@ func (r *Reader) read(l *line) bool {
 
 // intern returns one string for all equal writers, so that a long log needs only a few.
 func (r *Reader) intern(writer []byte) string {
-	if len(writer) == 0 || len(writer) > writerLength {
+	if len(writer) == 0 || len(writer) > writerBytesMax {
 		return ""
 	}
 	known, is := r.writers[string(writer)]
@@ -228,8 +229,8 @@ func (r *Reader) intern(writer []byte) string {
 	return known
 }
 
-// withoutEntities replaces the entities that a web page's source has for special characters.
-func withoutEntities(b []byte) []byte {
+// unescapeHTML replaces the HTML entities in a log that was copied from a web page's source.
+func unescapeHTML(b []byte) []byte {
 	for _, entity := range [][2]string{{"&quot;", `"`}, {"&gt;", ">"}, {"&lt;", "<"}, {"&#39;", "'"}, {"&amp;", "&"}} {
 		b = bytes.ReplaceAll(b, []byte(entity[0]), []byte(entity[1]))
 	}

@@ -2,41 +2,41 @@ package record
 
 import "bytes"
 
-// stray passes on a line without a record, unless the journal says that another program wrote it about
-// something else. open is the record before it, or nil.
-func (r *Reader) stray(number int, text []byte, open *line) {
+// reportStray passes a line without a record to r.Stray, unless the journal shows that it is from
+// another program and not about etcd. open is the previous record, or nil.
+func (r *Reader) reportStray(number int, text []byte, open *line) {
 	if r.Stray == nil || len(text) == 0 {
 		return
 	}
-	program, message := programOf(text)
+	program, message := splitJournalLine(text)
 	switch string(program) {
 	case "":
 		message = withoutPrefix(text)
-	case "systemd", "kernel": // They tell why a process ended.
+	case "systemd", "kernel": // Their lines say why a process ended.
 		if !bytes.Contains(message, []byte("etcd")) {
 			return
 		}
 	default:
 		var last []byte
 		if open != nil {
-			last, _ = programOf(open.text)
+			last, _ = splitJournalLine(open.text)
 		}
 		if !bytes.Contains(program, []byte("etcd")) && !bytes.Equal(program, last) {
 			return
 		}
 	}
 	rec := &r.strayRecord
-	*rec = Record{Line: number, Stray: true, text: text, marked: bytes.Contains(program, []byte("etcd"))}
-	rec.bare(message)
+	*rec = Record{Line: number, Stray: true, text: text, etcdFormat: bytes.Contains(program, []byte("etcd"))}
+	rec.parseUnformatted(message)
 	if rec.Message = bytes.TrimSpace(rec.Message); len(rec.Message) > 0 {
 		r.Stray(rec)
 	}
 }
 
-// programOf splits a line of the journal or syslog: "Dec 18 16:06:55 host1 etcd[811]: message". For
-// other lines, program is empty.
-func programOf(text []byte) (program, message []byte) {
-	_, n := timeOf(text)
+// splitJournalLine splits a line of the journal or syslog: "Dec 18 16:06:55 host1 etcd[811]: message".
+// For other lines, program is empty.
+func splitJournalLine(text []byte) (program, message []byte) {
+	_, n := parseTimestamp(text)
 	if n == 0 || n == len(text) || text[n] != ' ' {
 		return nil, text
 	}
@@ -44,7 +44,7 @@ func programOf(text []byte) (program, message []byte) {
 	tag, message, _ := bytes.Cut(rest, []byte(" "))
 	tag, is := bytes.CutSuffix(tag, []byte(":"))
 	program, _, numbered := bytes.Cut(tag, []byte("["))
-	if _, syslog := syslogOf(text); !is || !numbered && syslog == 0 && string(program) != "kernel" {
+	if _, syslog := parseSyslogTime(text); !is || !numbered && syslog == 0 && string(program) != "kernel" {
 		return nil, text
 	}
 	return program, message
@@ -57,7 +57,7 @@ func withoutPrefix(text []byte) []byte {
 	} else if name, rest, is := bytes.Cut(text, []byte(" | ")); is && !bytes.Contains(bytes.TrimSpace(name), []byte(" ")) {
 		text = rest
 	}
-	if _, n := stampOf(text); n > 0 && (n == len(text) || text[n] == ' ') {
+	if _, n := parseDateTime(text); n > 0 && (n == len(text) || text[n] == ' ') {
 		text = text[n:]
 	}
 	for _, mark := range []string{" stderr F", " stdout F"} {
@@ -66,15 +66,15 @@ func withoutPrefix(text []byte) []byte {
 	return text
 }
 
-// packages are found in the callers and fields of etcd's own lines.
-var packages = []string{"etcdserver/", "etcdmain/", "etcdhttp/", "rafthttp/", "v3rpc/", "embed/", "mvcc/", "wal/", "local-member-id"}
+// etcdMarkers occur in the callers and fields of etcd's own lines.
+var etcdMarkers = []string{"etcdserver/", "etcdmain/", "etcdhttp/", "rafthttp/", "v3rpc/", "embed/", "mvcc/", "wal/", "local-member-id"}
 
-// FromEtcd reports whether a record shows that etcd wrote it, and not another program with the same form of logs.
+// FromEtcd reports whether a record shows that etcd wrote it, and not another program with the same log format.
 func (rec *Record) FromEtcd() bool {
-	if rec.marked || rec.InTrace() && bytes.Contains(rec.text, []byte("/etcd/")) {
+	if rec.etcdFormat || rec.InStackTrace() && bytes.Contains(rec.text, []byte("/etcd/")) {
 		return true
 	}
-	for _, name := range packages {
+	for _, name := range etcdMarkers {
 		if rec.Level != 0 && bytes.Contains(rec.text, []byte(name)) {
 			return true
 		}
@@ -82,8 +82,8 @@ func (rec *Record) FromEtcd() bool {
 	return false
 }
 
-// InTrace reports whether a record looks like a line of a Go program's stack trace.
-func (rec *Record) InTrace() bool {
+// InStackTrace reports whether a record looks like a line of a Go program's stack trace.
+func (rec *Record) InStackTrace() bool {
 	if rec.Level != 0 {
 		return false
 	}

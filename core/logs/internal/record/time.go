@@ -33,8 +33,8 @@ func (t Time) Civil() (year int, month time.Month, day int, clock Time) {
 	return year, month, day, clock
 }
 
-// digits parses a number of exactly n digits at the beginning of b.
-func digits(b []byte, n int) (int, bool) {
+// parseDigits parses a number of exactly n digits at the beginning of b.
+func parseDigits(b []byte, n int) (int, bool) {
 	if len(b) < n {
 		return 0, false
 	}
@@ -48,15 +48,15 @@ func digits(b []byte, n int) (int, bool) {
 	return value, true
 }
 
-// clockOf parses 15:04:05 with an optional fraction. It returns the number of bytes read, 0
+// parseClock parses 15:04:05 with an optional fraction. It returns the number of bytes read, 0
 // if there is no time.
-func clockOf(b []byte) (clock Time, coarse bool, n int) {
+func parseClock(b []byte) (clock Time, coarse bool, n int) {
 	if len(b) < 8 || b[2] != ':' || b[5] != ':' {
 		return 0, false, 0
 	}
-	h, okH := digits(b, 2)
-	m, okM := digits(b[3:], 2)
-	s, okS := digits(b[6:], 2)
+	h, okH := parseDigits(b, 2)
+	m, okM := parseDigits(b[3:], 2)
+	s, okS := parseDigits(b[6:], 2)
 	if !okH || !okM || !okS || h > 23 || m > 59 || s > 60 {
 		return 0, false, 0
 	}
@@ -72,40 +72,40 @@ func clockOf(b []byte) (clock Time, coarse bool, n int) {
 	return clock, false, n
 }
 
-// dateOf parses 2006-01-02 or 2006/01/02.
-func dateOf(b []byte) (day Time, ok bool) {
+// parseDate parses 2006-01-02 or 2006/01/02.
+func parseDate(b []byte) (day Time, ok bool) {
 	if len(b) < 10 || b[4] != '-' && b[4] != '/' || b[7] != b[4] {
 		return 0, false
 	}
-	y, okY := digits(b, 4)
-	m, okM := digits(b[5:], 2)
-	d, okD := digits(b[8:], 2)
+	y, okY := parseDigits(b, 4)
+	m, okM := parseDigits(b[5:], 2)
+	d, okD := parseDigits(b[8:], 2)
 	if !okY || !okM || !okD || m < 1 || m > 12 || d < 1 || d > 31 {
 		return 0, false
 	}
 	return Date(y, time.Month(m), d, 0), true
 }
 
-// stampOf parses a date and a time of day with T or a space between them, and an optional
+// parseDateTime parses a date and a time of day with T or a space between them, and an optional
 // zone. It returns the number of bytes read, 0 if there is no time.
-func stampOf(b []byte) (at stamp, n int) {
-	day, ok := dateOf(b)
+func parseDateTime(b []byte) (at timestamp, n int) {
+	day, ok := parseDate(b)
 	if !ok || len(b) < 19 || b[10] != 'T' && b[10] != ' ' {
-		return stamp{}, 0
+		return timestamp{}, 0
 	}
-	clock, coarse, n := clockOf(b[11:])
+	clock, coarse, n := parseClock(b[11:])
 	if n == 0 {
-		return stamp{}, 0
+		return timestamp{}, 0
 	}
-	at = stamp{at: day + clock, coarse: coarse}
+	at = timestamp{at: day + clock, coarse: coarse}
 	n += 11
-	zone, length := zoneOf(b[n:])
+	zone, length := parseZone(b[n:])
 	at.zone, at.zoned = zone, length > 0
 	return at, n + length
 }
 
-// zoneOf parses Z, +0100 or +01:00.
-func zoneOf(b []byte) (zone Time, n int) {
+// parseZone parses Z, +0100 or +01:00.
+func parseZone(b []byte) (zone Time, n int) {
 	if len(b) == 0 {
 		return 0, 0
 	}
@@ -115,7 +115,7 @@ func zoneOf(b []byte) (zone Time, n int) {
 	if b[0] != '+' && b[0] != '-' {
 		return 0, 0
 	}
-	h, ok := digits(b[1:], 2)
+	h, ok := parseDigits(b[1:], 2)
 	if !ok {
 		return 0, 0
 	}
@@ -123,7 +123,7 @@ func zoneOf(b []byte) (zone Time, n int) {
 	if len(b) > n && b[n] == ':' {
 		n++
 	}
-	m, ok := digits(b[n:], 2)
+	m, ok := parseDigits(b[n:], 2)
 	if !ok {
 		return 0, 0
 	}
@@ -135,7 +135,7 @@ func zoneOf(b []byte) (zone Time, n int) {
 }
 
 // timestamp is a time as it is written in a line.
-type stamp struct {
+type timestamp struct {
 	at     Time
 	zone   Time // the offset from UTC
 	zoned  bool // the zone is known
@@ -143,24 +143,24 @@ type stamp struct {
 	noYear bool
 }
 
-// syslogOf parses Jan _2 15:04:05, the journal's short form.
-func syslogOf(b []byte) (at stamp, n int) {
+// parseSyslogTime parses Jan _2 15:04:05, the journal's short form.
+func parseSyslogTime(b []byte) (at timestamp, n int) {
 	if len(b) < 15 || b[3] != ' ' || b[6] != ' ' {
-		return stamp{}, 0
+		return timestamp{}, 0
 	}
 	for month := time.January; month <= time.December; month++ {
 		if string(b[:3]) != month.String()[:3] {
 			continue
 		}
-		d, ok := digits(b[4:], 2)
+		d, ok := parseDigits(b[4:], 2)
 		if b[4] == ' ' {
-			d, ok = digits(b[5:], 1)
+			d, ok = parseDigits(b[5:], 1)
 		}
-		clock, coarse, n := clockOf(b[7:])
+		clock, coarse, n := parseClock(b[7:])
 		if !ok || d < 1 || d > 31 || n == 0 {
-			return stamp{}, 0
+			return timestamp{}, 0
 		}
-		return stamp{at: Date(NoYear, month, d, clock), coarse: coarse, noYear: true}, n + 7
+		return timestamp{at: Date(NoYear, month, d, clock), coarse: coarse, noYear: true}, n + 7
 	}
-	return stamp{}, 0
+	return timestamp{}, 0
 }

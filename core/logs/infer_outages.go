@@ -5,22 +5,22 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// outage is a time in which requests of clients failed. Requests may have succeeded meanwhile.
+// outage is a period in which clients' requests failed. Other requests may have succeeded in it.
 type outage struct {
 	from, to record.Time
 	failed   []*fact.Fact // by time
 	written  []*fact.Fact // lines that show that a failed write was applied after all
 }
 
-// waitedMin is how long a failed request must have waited. Others fail for reasons of their own, such
-// as a missing permission; etcd reports them, too, if it writes everything (--log-level=debug).
-const waitedMin = 300 * record.Millisecond
+// failedWaitMin is how long a failed request must have waited. Others fail for reasons of their own, such
+// as a missing permission; etcd reports them, too, with --log-level=debug.
+const failedWaitMin = 300 * record.Millisecond
 
 // findOutages finds the times in which requests failed.
-func (s *story) findOutages() {
+func (an *analysis) findOutages() {
 	applied := map[string][]*fact.Fact{}
 	reported := map[fact.ID]bool{} // members that report each failed request
-	for _, f := range s.facts {
+	for _, f := range an.facts {
 		switch {
 		case f.Kind == fact.SlowRequest && f.Text != "":
 			applied[f.Text] = append(applied[f.Text], f)
@@ -29,20 +29,20 @@ func (s *story) findOutages() {
 		}
 	}
 	var o *outage
-	for _, f := range s.facts {
-		again := f.Kind == fact.BrokenRead && reported[f.Member]
-		if !isFailure(f) && f.Kind != fact.BrokenRead || again || f.Took > 0 && f.Took < waitedMin {
+	for _, f := range an.facts {
+		again := f.Kind == fact.SlowFailedRead && reported[f.Member]
+		if !isFailure(f) && f.Kind != fact.SlowFailedRead || again || f.Took > 0 && f.Took < failedWaitMin {
 			continue
 		}
 		sent := f.At - f.Took
-		if o == nil || sent > o.to+s.soon() {
+		if o == nil || sent > o.to+an.gracePeriod() {
 			o = &outage{from: sent}
-			s.outages = append(s.outages, o)
+			an.outages = append(an.outages, o)
 		}
 		o.from, o.to = min(o.from, sent), f.At
 		o.failed = append(o.failed, f)
 		for i, a := range applied[f.Text] {
-			if a.At >= sent && a.At-a.Took <= f.At+s.soon() {
+			if a.At >= sent && a.At-a.Took <= f.At+an.gracePeriod() {
 				o.written = append(o.written, a)
 				applied[f.Text] = applied[f.Text][i+1:]
 				break
@@ -55,5 +55,5 @@ func isFailure(f *fact.Fact) bool {
 	return f.Kind == fact.FailedRequest || f.Kind == fact.FailedRead || f.Kind == fact.FailedWrite
 }
 
-// soon returns a time after which something that was still going on would have shown itself again.
-func (s *story) soon() record.Time { return 10 * s.patience }
+// gracePeriod returns the time within which a lasting problem would show in the logs again.
+func (an *analysis) gracePeriod() record.Time { return 10 * an.electionTimeout }

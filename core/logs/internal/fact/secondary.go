@@ -1,15 +1,16 @@
 package fact
 
-// aside is a message that tells a report nothing new: it is harmless, or it comes with something that other lines show.
-type aside struct {
+// secondaryMessage is a warning that adds nothing to a report: it is harmless, or it is a symptom of something that
+// other lines show.
+type secondaryMessage struct {
 	kind    Kind
-	message string // a pattern as in table.go, for every form of logs
-	cause   string // what the field "error" of a Routine message contains; empty: it has no such field
+	message string // a pattern as in table.go, for every log format
+	cause   string // a substring of the field "error" of a Routine message; empty if it has no such field
 }
 
-// asides are the warnings and errors that need no sentence of their own.
-var asides = []aside{
-	// About the configuration, at each start.
+// secondaryMessages are the warnings and errors that need no sentence of their own.
+var secondaryMessages = []secondaryMessage{
+	// Warnings about the configuration, at each start.
 	{Routine, "simple token is not cryptographically signed", ""},
 	{Routine, "Running http and grpc server on single port. This is not recommended for production.", ""},
 	{Routine, "Deprecated '--logger=capnslog' flag is set; <*>", ""},
@@ -24,9 +25,9 @@ var asides = []aside{
 	// A client asks for a compaction that is done already, or a member repeats one after its start.
 	{Routine, "failed to apply request", "mvcc: required revision has been compacted"},
 	{Routine, "failed to apply request <*> to execute, err is mvcc: required revision has been compacted", ""},
-	// A client has gone without a word, as etcdctl does.
+	// A client disconnected abruptly, as etcdctl does.
 	{Routine, "transport: http2Server.HandleStreams failed to read frame: read tcp <*>: read: connection reset by peer", ""},
-	// The line before it is about a late heartbeat.
+	// This follows the line about a late heartbeat.
 	{Routine, "server is likely overloaded", ""},
 	// The member itself ends a stream. If one breaks, other lines say so.
 	{Routine, "closed TCP streaming connection with remote peer", ""},
@@ -34,29 +35,29 @@ var asides = []aside{
 	{Routine, "closed an existing TCP streaming connection with peer <*>", ""},
 	{Routine, "closed the TCP streaming connection with peer <*>", ""},
 
-	{AboutPeer, "prober detected unhealthy status", ""},
-	{AboutPeer, "health check for peer <peer> could not connect: <fault>", ""},
-	{AboutPeer, "failed to get version", ""},
-	{AboutPeer, "cannot get the version of member <peer> (<fault>", ""},
-	{AboutPeer, "failed to reach the peerURL(<*>) of member <peer> (<fault>", ""},
-	{AboutPeer, "failed to find remote peer in cluster", ""},
-	{AboutPeer, "failed to find member <peer> in cluster <*>", ""},
+	{PeerSymptom, "prober detected unhealthy status", ""},
+	{PeerSymptom, "health check for peer <peer> could not connect: <fault>", ""},
+	{PeerSymptom, "failed to get version", ""},
+	{PeerSymptom, "cannot get the version of member <peer> (<fault>", ""},
+	{PeerSymptom, "failed to reach the peerURL(<*>) of member <peer> (<fault>", ""},
+	{PeerSymptom, "failed to find remote peer in cluster", ""},
+	{PeerSymptom, "failed to find member <peer> in cluster <*>", ""},
 
-	{Stopping, "setting up serving from embedded etcd failed.", ""},
-	{Stopping, "stopping <*> grpc server due to error", ""},
-	{Stopping, "stopped <*> grpc server due to error", ""},
-	{Stopping, "transport: http2Server.HandleStreams failed to read frame: read tcp <*>: use of closed network connection", ""},
+	{StopSymptom, "setting up serving from embedded etcd failed.", ""},
+	{StopSymptom, "stopping <*> grpc server due to error", ""},
+	{StopSymptom, "stopped <*> grpc server due to error", ""},
+	{StopSymptom, "transport: http2Server.HandleStreams failed to read frame: read tcp <*>: use of closed network connection", ""},
 
-	{Leaderless, "waiting for ReadIndex response took too long, retrying", ""},
-	{Leaderless, "timed out waiting for read index response<*>", ""},
-	{Leaderless, "<me> no leader at term <*>; dropping <*>", ""},
-	{Leaderless, "<me> [term <*>] transfer leadership to <*> is in progress; dropping proposal", ""},
+	{LeaderlessSymptom, "waiting for ReadIndex response took too long, retrying", ""},
+	{LeaderlessSymptom, "timed out waiting for read index response<*>", ""},
+	{LeaderlessSymptom, "<me> no leader at term <*>; dropping <*>", ""},
+	{LeaderlessSymptom, "<me> [term <*>] transfer leadership to <*> is in progress; dropping proposal", ""},
 
-	{SlowAnswer, "request stats", ""}, // with a response
+	{SlowResponse, "request stats", ""}, // if it has a response
 }
 
-// routine are messages of the level info. They matter where lines have no level, as in the journal up to 3.4.
-var routine = []string{
+// routineMessages have the level info. They matter where lines have no level, as in the journal up to 3.4.
+var routineMessages = []string{
 	"Git SHA: <*>", "Go Version: <*>", "Go OS/Arch: <*>", "setting maximum number of CPUs to <*>", "recognized and used environment variable <*>",
 	"data dir = <*>", "member dir = <*>", "dedicated WAL dir = <*>", "heartbeat = <*>", "snapshot count = <*>", "advertise client URLs = <*>",
 	"initial advertise peer URLs = <*>", "peerTLS: cert = <*>", "ClientTLS: cert = <*>", "resolving <*> to <*>",
@@ -71,12 +72,12 @@ var routine = []string{
 	"segmented wal file <*> is created", "starting to defragment the storage backend...", "finished defragmenting the storage backend",
 	"skipped leadership transfer for <*>", "/health OK (status code 200)",
 
-	// The words of the journal, systemd, grep and Markdown.
+	// Lines that the journal, systemd, grep and Markdown add.
 	"-- Logs begin at <*>", "-- Journal begins at <*>", "-- No entries --", "Starting etcd<*>", "Started etcd<*>", "Starting Etcd<*>", "Started Etcd<*>", "--", "```",
 }
 
-// routineRaft are those that begin with an id.
-var routineRaft = []string{
+// routineRaftMessages are the routine messages that begin with a member's id.
+var routineRaftMessages = []string{
 	"<me> starts leadership transfer from <*>", "<me> finished leadership transfer from <*>", "<me> sends MsgTimeoutNow to <*>",
 	"<me> has received <*> vote rejections", "<me> [q<*>] has received <*> vote rejections",
 	"<me> initial<*> peer connection; fast-forwarding <*>", "<me> as single-node; fast-forwarding <*>",

@@ -5,47 +5,48 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/history"
+	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/recording"
 )
 
-// apply changes what is known of a node, and returns the sentence for it. It returns "" if
-// there is nothing to show.
-func (r *recorder) apply(s *recording.State, n core.NodeID, h happening) string {
-	name := h.who.name
+// apply updates a node's state, and returns the sentence about the change. It returns "" if there is
+// nothing to show.
+func (r *recorder) apply(s *recording.State, n core.NodeID, h timelineEvent) string {
+	name := h.member.name
 	switch {
-	case h.heard != nil:
-		return r.hearsay(s, n, name, h.heard)
-	case h.begins != nil && h.begins.silent:
+	case h.peerReport != nil:
+		return r.applyPeerReport(s, n, name, h.peerReport)
+	case h.begins != nil && h.begins.timedOut:
 		return fmt.Sprintf("%s can no longer be reached.", name)
 	case h.begins != nil:
-		r.stop(s, h.begins)
+		r.applyStop(s, h.begins)
 		return fmt.Sprintf("%s stops.", name)
-	case h.ends != nil && h.ends.silent:
+	case h.ends != nil && h.ends.timedOut:
 		return fmt.Sprintf("%s can be reached again.", name)
 	case h.ends != nil:
 		s.Up, s.Why = true, ""
-		r.reading[h.who] = true
+		r.replaying[h.member] = true
 		return fmt.Sprintf("%s starts again.", name)
 	case h.stalls != nil && h.stalls.Kind == fact.SlowDisk:
 		s.DiskHangs = true
-		return fmt.Sprintf("A write to the disk of %s begins that takes %s.", name, length(h.stalls.Took))
+		return fmt.Sprintf("A write to the disk of %s begins that takes %s.", name, formatDuration(h.stalls.Took))
 	case h.stalls != nil:
 		s.Paused = true
-		return fmt.Sprintf("%s is frozen for %s.", name, length(h.stalls.Took))
+		return fmt.Sprintf("%s is frozen for %s.", name, formatDuration(h.stalls.Took))
 	}
 	f := h.fact
-	if text := r.role(s, name, f); text != "" {
+	if text := r.applyRoleFact(s, name, f); text != "" {
 		return text
 	}
-	if text := r.vote(s, n, name, f); text != "" {
+	if text := r.applyVoteFact(s, n, name, f); text != "" {
 		return text
 	}
-	return r.other(s, name, f)
+	return r.applyOtherFact(s, name, f)
 }
 
-// hearsay updates a node whose log is missing with what another member says about it.
-func (r *recorder) hearsay(s *recording.State, n core.NodeID, name string, f *fact.Fact) string {
+// applyPeerReport updates a node whose log is missing, from another member's fact about it.
+func (r *recorder) applyPeerReport(s *recording.State, n core.NodeID, name string, f *fact.Fact) string {
 	before := *s
 	enter := func(term uint64, role core.Role) {
 		if core.Term(term) > s.Term {
@@ -55,16 +56,16 @@ func (r *recorder) hearsay(s *recording.State, n core.NodeID, name string, f *fa
 	}
 	text := ""
 	switch {
-	case f.Kind == fact.Follows || f.Kind == fact.ChangedLeader:
+	case f.Kind == fact.LearnedLeader || f.Kind == fact.ChangedLeader:
 		enter(f.Term, core.Leader)
 		s.KnowsLeader, s.Leader = true, n
 		text = fmt.Sprintf("%s leads term %d.", name, f.Term)
-	case f.Pre:
+	case f.PreVote:
 	case f.Kind == fact.GotVote:
 		enter(f.Term, core.Follower)
 		s.KnowsVote, s.Vote = true, r.numbers[f.Member]
 		text = fmt.Sprintf("%s has voted for %s.", name, r.byID[f.Member].name)
-	case f.Kind == fact.Voted || f.Kind == fact.Refused && core.Term(f.Term) > s.Term:
+	case f.Kind == fact.Voted || f.Kind == fact.RefusedVote && core.Term(f.Term) > s.Term:
 		enter(f.Term, core.Candidate)
 		s.KnowsVote, s.Vote = true, n
 		text = fmt.Sprintf("%s stands for election in term %d.", name, f.Term)
@@ -75,33 +76,33 @@ func (r *recorder) hearsay(s *recording.State, n core.NodeID, name string, f *fa
 	return text
 }
 
-// stop forgets what a process had only in memory.
-func (r *recorder) stop(s *recording.State, a *absence) {
+// applyStop clears the volatile state of a node whose process has ended.
+func (r *recorder) applyStop(s *recording.State, a *absence) {
 	why := ""
 	switch {
-	case a.died != nil && r.o.Anonymous:
+	case a.fatal != nil && r.options.Anonymous:
 		why = "an error"
-	case a.died != nil:
-		why = r.o.show(a.died.Text)
+	case a.fatal != nil:
+		why = r.options.sanitise(a.fatal.Text)
 	}
 	*s = recording.State{Why: why, Term: s.Term, KnowsVote: s.KnowsVote, Vote: s.Vote, Last: s.Last, Voters: s.Voters, Learners: s.Learners}
 }
 
-// role handles the facts about a node's own role and term.
-func (r *recorder) role(s *recording.State, name string, f *fact.Fact) string {
+// applyRoleFact handles the facts about a node's own role and term.
+func (r *recorder) applyRoleFact(s *recording.State, name string, f *fact.Fact) string {
 	become := func(role core.Role) {
 		if term := core.Term(f.Term); s.Term != term {
 			s.Term, s.KnowsVote, s.Vote, s.KnowsLeader, s.Leader = term, role != core.Follower, 0, true, 0
 		}
 		s.KnowsRole, s.Role, s.Granted, s.Refused = true, role, 0, 0
-		s.Needed = r.makeupAt(f.At).quorum()
+		s.Needed = r.membershipAt(f.At).quorum()
 	}
 	switch f.Kind {
 	case fact.Started:
 		s.Up, s.Why, s.Term, s.KnowsRole, s.Role = true, "", core.Term(f.Term), true, core.Follower
-		r.reading[r.byID[f.Member]] = true
+		r.replaying[r.byID[f.Member]] = true
 		if f.Last != (fact.Entry{}) {
-			s.Last = entry(f.Last)
+			s.Last = toLogID(f.Last)
 		}
 		if f.Term == 0 {
 			return fmt.Sprintf("%s starts for the first time.", name)
@@ -110,7 +111,7 @@ func (r *recorder) role(s *recording.State, name string, f *fact.Fact) string {
 	case fact.BecameFollower:
 		become(core.Follower)
 		return fmt.Sprintf("%s is a follower in term %d.", name, f.Term)
-	case fact.BecamePre:
+	case fact.BecamePreCandidate:
 		become(core.PreCandidate)
 		return fmt.Sprintf("%s asks whether it could win an election.", name)
 	case fact.BecameCandidate:
@@ -120,7 +121,7 @@ func (r *recorder) role(s *recording.State, name string, f *fact.Fact) string {
 		become(core.Leader)
 		s.KnowsLeader, s.Leader = true, r.numbers[f.Member]
 		return fmt.Sprintf("%s wins term %d.", name, f.Term)
-	case fact.HeardNobody:
+	case fact.StartedElection:
 		return fmt.Sprintf("%s has heard from no leader for an election timeout.", name)
 	case fact.LostQuorum:
 		return fmt.Sprintf("%s hears no majority and gives up leadership.", name)
@@ -128,60 +129,60 @@ func (r *recorder) role(s *recording.State, name string, f *fact.Fact) string {
 	return ""
 }
 
-// vote handles questions and answers about votes.
-func (r *recorder) vote(s *recording.State, n core.NodeID, name string, f *fact.Fact) string {
+// applyVoteFact handles vote requests and their responses.
+func (r *recorder) applyVoteFact(s *recording.State, n core.NodeID, name string, f *fact.Fact) string {
 	peer := r.byID[f.Peer]
 	if peer == nil {
 		return ""
 	}
 	if f.Last != (fact.Entry{}) {
-		s.Last = entry(f.Last)
+		s.Last = toLogID(f.Last)
 	}
 	own := f.Peer == f.Member
 	switch f.Kind {
 	case fact.AskedForVote:
-		return fmt.Sprintf("%s asks %s for its vote%s.", name, peer.name, inPreVote(f))
+		return fmt.Sprintf("%s asks %s for its vote%s.", name, peer.name, preVoteSuffix(f))
 	case fact.GotVote:
 		s.Granted |= history.NodeSet(1) << r.numbers[f.Peer]
-		if own && !f.Pre {
+		if own && !f.PreVote {
 			s.KnowsVote, s.Vote = true, n
 		}
 		if own {
-			return fmt.Sprintf("%s votes for itself%s.", name, inPreVote(f))
+			return fmt.Sprintf("%s votes for itself%s.", name, preVoteSuffix(f))
 		}
-		return fmt.Sprintf("%s gets the vote of %s%s.", name, peer.name, inPreVote(f))
+		return fmt.Sprintf("%s gets the vote of %s%s.", name, peer.name, preVoteSuffix(f))
 	case fact.GotRefusal:
 		s.Refused |= history.NodeSet(1) << r.numbers[f.Peer]
-		return fmt.Sprintf("%s hears that %s refuses its vote%s.", name, peer.name, inPreVote(f))
+		return fmt.Sprintf("%s hears that %s refuses its vote%s.", name, peer.name, preVoteSuffix(f))
 	case fact.Voted:
-		if !f.Pre {
+		if !f.PreVote {
 			s.KnowsVote, s.Vote = true, r.numbers[f.Peer]
 		}
-		return fmt.Sprintf("%s votes for %s%s.", name, peer.name, inPreVote(f))
-	case fact.Refused:
-		t := &try{by: peer, term: f.Term}
-		return fmt.Sprintf("%s refuses its vote to %s%s%s.", name, peer.name, inPreVote(f), r.reason(t, vote{r.byID[f.Member], f}))
-	case fact.Ignored:
+		return fmt.Sprintf("%s votes for %s%s.", name, peer.name, preVoteSuffix(f))
+	case fact.RefusedVote:
+		t := &candidacy{candidate: peer, term: f.Term}
+		return fmt.Sprintf("%s refuses its vote to %s%s%s.", name, peer.name, preVoteSuffix(f), r.refusalReason(t, vote{r.byID[f.Member], f}))
+	case fact.IgnoredVoteRequest:
 		return fmt.Sprintf("%s does not answer %s, because it hears a leader.", name, peer.name)
 	}
 	return ""
 }
 
-func inPreVote(f *fact.Fact) string {
-	if f.Pre {
+func preVoteSuffix(f *fact.Fact) string {
+	if f.PreVote {
 		return " in a pre-vote"
 	}
 	return ""
 }
 
-// other handles leaders, members, disks and connections.
-func (r *recorder) other(s *recording.State, name string, f *fact.Fact) string {
+// applyOtherFact handles the facts about leaders, members, disks and connections.
+func (r *recorder) applyOtherFact(s *recording.State, name string, f *fact.Fact) string {
 	peer := "another member"
 	if m := r.byID[f.Peer]; m != nil {
 		peer = m.name
 	}
 	switch f.Kind {
-	case fact.Follows, fact.ChangedLeader:
+	case fact.LearnedLeader, fact.ChangedLeader:
 		s.KnowsLeader, s.Leader = true, r.numbers[f.Peer]
 		if f.Peer == f.Member {
 			return ""
@@ -191,29 +192,29 @@ func (r *recorder) other(s *recording.State, name string, f *fact.Fact) string {
 		s.KnowsLeader, s.Leader = true, 0
 		return fmt.Sprintf("%s has no leader any more.", name)
 	case fact.HeardHigherTerm:
-		return fmt.Sprintf("%s hears of term %d from %s.", name, f.Theirs, peer)
-	case fact.Transfers:
+		return fmt.Sprintf("%s hears of term %d from %s.", name, f.PeerTerm, peer)
+	case fact.TransferStarted:
 		return fmt.Sprintf("%s hands over leadership to %s.", name, peer)
-	case fact.ToldToLead:
+	case fact.GotTimeoutNow:
 		return fmt.Sprintf("%s is told by %s to stand for election.", name, peer)
 	case fact.Published:
-		r.reading[r.byID[f.Member]] = false
-	case fact.Configured:
-		voters, learners := r.set(f.Voters), r.set(f.Learners)
+		r.replaying[r.byID[f.Member]] = false
+	case fact.SwitchedConfig:
+		voters, learners := r.nodeSet(f.Voters), r.nodeSet(f.Learners)
 		if voters == s.Voters && learners == s.Learners {
 			return ""
 		}
 		s.Voters, s.Learners = voters, learners
-		if r.reading[r.byID[f.Member]] {
+		if r.replaying[r.byID[f.Member]] {
 			return ""
 		}
-		return fmt.Sprintf("%s knows of %s.", name, count(len(f.Voters), "voter"))
+		return fmt.Sprintf("%s knows of %s.", name, english.CountInProse(len(f.Voters), "voter"))
 	case fact.RestoredSnapshot:
-		s.Last = entry(f.Last)
+		s.Last = toLogID(f.Last)
 		return fmt.Sprintf("%s installs a full copy of the data.", name)
 	case fact.SlowDisk:
 		s.DiskHangs = false
-		return fmt.Sprintf("The write to the disk of %s is done, after %s.", name, length(f.Took))
+		return fmt.Sprintf("The write to the disk of %s is done, after %s.", name, formatDuration(f.Took))
 	case fact.LateHeartbeat:
 		if s.Paused {
 			s.Paused = false
@@ -222,7 +223,7 @@ func (r *recorder) other(s *recording.State, name string, f *fact.Fact) string {
 	case fact.FailedRequest, fact.FailedRead, fact.FailedWrite:
 		text := fmt.Sprintf("A %s through %s fails", requestNoun([]*fact.Fact{f}), name)
 		if f.Took > 0 {
-			text += " after " + length(f.Took)
+			text += " after " + formatDuration(f.Took)
 		}
 		return text + "."
 	case fact.PeerInactive:
@@ -233,7 +234,7 @@ func (r *recorder) other(s *recording.State, name string, f *fact.Fact) string {
 	return ""
 }
 
-func (r *recorder) set(members []fact.ID) (set history.NodeSet) {
+func (r *recorder) nodeSet(members []fact.ID) (set history.NodeSet) {
 	for _, id := range members {
 		if n := r.numbers[id]; n > 0 {
 			set |= 1 << n
@@ -242,6 +243,6 @@ func (r *recorder) set(members []fact.ID) (set history.NodeSet) {
 	return set
 }
 
-func entry(e fact.Entry) core.LogID {
+func toLogID(e fact.Entry) core.LogID {
 	return core.LogID{Term: core.Term(e.Term), Index: core.Index(e.Index)}
 }

@@ -6,20 +6,20 @@ import (
 	"strings"
 )
 
-// fileNames returns short, different names of the files. In an anonymous report, a file is called
-// like the member that wrote it.
-func (s *story) fileNames(o Options) []string {
-	files := s.reader.files
+// fileNames returns short, unique names for the files. In an anonymous report, a file is named after
+// the member that wrote it.
+func (an *analysis) fileNames(o Options) []string {
+	files := an.reader.files
 	names := make([]string, len(files))
 	if o.Anonymous {
 		count := map[*member]int{}
-		for i, id := range s.reader.writers() {
-			m := s.byID[id]
+		for i, id := range an.reader.fileWriters() {
+			m := an.byID[id]
 			if count[m]++; m == nil {
 				names[i] = fmt.Sprintf("log%d", i+1)
 				continue
 			}
-			if names[i] = fmt.Sprintf("S%d", slices.Index(s.members, m)+1); count[m] > 1 {
+			if names[i] = fmt.Sprintf("S%d", slices.Index(an.members, m)+1); count[m] > 1 {
 				names[i] += fmt.Sprintf(" (%d)", count[m])
 			}
 		}
@@ -28,30 +28,30 @@ func (s *story) fileNames(o Options) []string {
 	for i, f := range files {
 		names[i] = f.name
 	}
-	return shortened(names)
+	return uniqueSuffixes(names)
 }
 
-// shortened returns the shortest ending of each path that no other path has, in whole parts and without ".gz".
-// Files in one folder get endings of the same depth: etcd/0.log and etcd/1.log.
-func shortened(paths []string) []string {
+// uniqueSuffixes returns the shortest suffix of each path that no other path has, in whole elements and
+// without ".gz". Files in one folder get suffixes of the same depth: etcd/0.log and etcd/1.log.
+func uniqueSuffixes(paths []string) []string {
 	same := map[string]int{}
 	for _, p := range paths {
 		same[strings.TrimSuffix(p, ".gz")]++
 	}
-	count := map[string]int{} // of the paths with an ending
+	count := map[string]int{} // the number of paths with each suffix
 	unpacked := make([]string, len(paths))
 	for i, p := range paths {
 		if unpacked[i] = strings.TrimSuffix(p, ".gz"); same[unpacked[i]] > 1 {
 			unpacked[i] = p
 		}
-		for _, end := range endings(unpacked[i]) {
+		for _, end := range pathSuffixes(unpacked[i]) {
 			count[end]++
 		}
 	}
 	folder := func(p string) string { return p[:strings.LastIndexByte(p, '/')+1] }
 	depth := map[string]int{} // by folder
 	for _, p := range unpacked {
-		all := endings(p)
+		all := pathSuffixes(p)
 		unique := slices.IndexFunc(all, func(end string) bool { return count[end] == 1 })
 		if unique < 0 {
 			unique = len(all) - 1
@@ -60,13 +60,13 @@ func shortened(paths []string) []string {
 	}
 	names := make([]string, len(paths))
 	for i, p := range unpacked {
-		names[i] = endings(p)[depth[folder(p)]]
+		names[i] = pathSuffixes(p)[depth[folder(p)]]
 	}
 	return names
 }
 
-// endings returns the endings of a path that begin with a whole part, the shortest first.
-func endings(path string) (all []string) {
+// pathSuffixes returns the suffixes of a path that begin with a whole element, the shortest first.
+func pathSuffixes(path string) (all []string) {
 	for i := len(path) - 1; i >= 0; i-- {
 		if path[i] == '/' {
 			all = append(all, path[i+1:])

@@ -32,20 +32,20 @@ func (r *Reader) alignYears() {
 	}
 	for i, s := range r.streams {
 		s.now = addYears(s.now, years[i])
-		for j := range s.runs {
-			s.runs[j].from, s.runs[j].to = addYears(s.runs[j].from, years[i]), addYears(s.runs[j].to, years[i])
+		for j := range s.processes {
+			s.processes[j].from, s.processes[j].to = addYears(s.processes[j].from, years[i]), addYears(s.processes[j].to, years[i])
 		}
 	}
 }
 
-// yearsTo returns how many years later a stream must be to come closest to another.
+// yearsTo returns the number of years by which a stream must be shifted to come closest to another.
 func (s *stream) yearsTo(near *stream) (years int) {
-	from, to := cmp.Or(near.runs[0].from, near.now), near.now
+	from, to := cmp.Or(near.processes[0].from, near.now), near.now
 	own, _, _, _ := s.now.Civil()
 	other, _, _, _ := to.Civil()
 	least := record.Time(unbounded)
 	for _, year := range []int{other, other - 1, other + 1} {
-		begin, end := addYears(cmp.Or(s.runs[0].from, s.now), year-own), addYears(s.now, year-own)
+		begin, end := addYears(cmp.Or(s.processes[0].from, s.now), year-own), addYears(s.now, year-own)
 		if apart := max(begin-to, from-end, 0); apart < least {
 			years, least = year-own, apart
 		}

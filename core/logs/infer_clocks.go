@@ -1,0 +1,172 @@
+package logs
+
+import (
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
+)
+
+// unbounded is larger than any offset between two clocks.
+const unbounded = 1000 * 365 * record.Day
+
+// clockNoise is the largest clock offset that needs no correction.
+const clockNoise = 5 * record.Millisecond
+
+// offsetBounds is the range of possible offsets between two clocks.
+type offsetBounds struct{ low, high record.Time }
+
+var unknownOffset = offsetBounds{-unbounded, unbounded}
+
+func (b offsetBounds) includesZero() bool { return b.low <= clockNoise && b.high >= -clockNoise }
+
+// estimate returns the likely offset and its uncertainty.
+func (b offsetBounds) estimate() (by, within record.Time) {
+	switch {
+	case b.includesZero():
+		return 0, 0
+	case b.low <= -unbounded/2:
+		return b.high, 0
+	case b.high >= unbounded/2:
+		return b.low, 0
+	}
+	return (b.low + b.high) / 2, (b.high - b.low).Abs() / 2
+}
+
+// messageKey identifies a message, to match the sender's line with the receiver's.
+type messageKey struct {
+	from, to fact.ID
+	term     uint64
+	kind     fact.Kind
+}
+
+// alignClocks estimates each member's clock offset and corrects the times of its facts. It relies on
+// causality: a message cannot arrive before it was sent.
+func (an *analysis) alignClocks() {
+	ahead := an.clockBounds()
+	root, agreeing := 0, -1
+	for i, m := range an.members {
+		zeros := 0
+		for j := range an.members {
+			if ahead[i][j].includesZero() && ahead[i][j] != unknownOffset {
+				zeros++
+			}
+		}
+		if m.hasLog && zeros > agreeing { // the clock that most others agree with is the right one
+			root, agreeing = i, zeros
+		}
+	}
+	for i, m := range an.members {
+		m.clockOffset, m.clockError = ahead[root][i].estimate()
+		for _, f := range m.facts {
+			f.At -= m.clockOffset
+		}
+		for i := range m.processes {
+			m.processes[i].from -= m.clockOffset
+			m.processes[i].to -= m.clockOffset
+		}
+	}
+	an.sort()
+}
+
+// clockBounds returns the bounds of each member's clock offset (second index) from each other's (first
+// index). Each message gives a bound for two members, and Floyd-Warshall combines them.
+func (an *analysis) clockBounds() [][]offsetBounds {
+	most := an.transitTimes()
+	n := len(an.members)
+	if n <= transitiveMembersMax {
+		for via := range n {
+			for i := range n {
+				for j := range n {
+					most[i][j] = min(most[i][j], most[i][via]+most[via][j])
+				}
+			}
+		}
+	}
+	all := make([][]offsetBounds, n)
+	for i := range n {
+		all[i] = make([]offsetBounds, n)
+		for j := range n {
+			all[i][j] = offsetBounds{-most[j][i], most[i][j]}
+		}
+	}
+	return all
+}
+
+// transitiveMembersMax limits the size of a cluster for which bounds are combined, which takes cubic
+// time.
+const transitiveMembersMax = 50
+
+// transitTimes returns the shortest apparent latency from each member to each other: the real latency
+// plus the offset of the receiver's clock.
+func (an *analysis) transitTimes() [][]record.Time {
+	sent := map[messageKey]*fact.Fact{}
+	for _, f := range an.facts {
+		if m, is := sentMessage(f); is && sent[m] == nil {
+			sent[m] = f
+		}
+	}
+	index := map[fact.ID]int{}
+	most := make([][]record.Time, len(an.members))
+	for i, m := range an.members {
+		index[m.id] = i
+		most[i] = make([]record.Time, len(an.members))
+		for j := range most[i] {
+			most[i][j] = unbounded
+		}
+		most[i][i] = 0
+	}
+	type arrival struct {
+		messageKey
+		at fact.ID
+	}
+	heard := map[arrival]bool{}
+	for _, f := range an.facts {
+		m, is := receivedMessage(f)
+		before := sent[m]
+		if !is || before == nil || heard[arrival{m, f.Member}] {
+			continue
+		}
+		heard[arrival{m, f.Member}] = true
+		took := f.At - before.At
+		if f.Coarse {
+			took += record.Second
+		}
+		from, to := index[f.Peer], index[f.Member]
+		most[from][to] = min(most[from][to], took)
+	}
+	return most
+}
+
+// sentMessage returns the message that a fact shows being sent. It ignores pre-votes, because several
+// can carry the same term.
+func sentMessage(f *fact.Fact) (messageKey, bool) {
+	m := messageKey{f.Member, f.Peer, f.Term, f.Kind}
+	switch f.Kind {
+	case fact.AskedForVote, fact.Voted, fact.RefusedVote:
+		return m, !f.PreVote && f.Peer != f.Member && f.Member != 0
+	case fact.BecameLeader:
+		m.to = 0 // a broadcast
+		return m, f.Member != 0
+	}
+	return messageKey{}, false
+}
+
+// receivedMessage returns the message that a fact proves to have arrived.
+func receivedMessage(f *fact.Fact) (messageKey, bool) {
+	if f.PreVote || f.Peer == f.Member || f.Member == 0 {
+		return messageKey{}, false
+	}
+	m := messageKey{f.Peer, f.Member, f.Term, fact.AskedForVote}
+	switch f.Kind {
+	case fact.Voted, fact.RefusedVote:
+		return m, true
+	case fact.GotVote:
+		m.kind = fact.Voted
+		return m, true
+	case fact.GotRefusal:
+		m.kind = fact.RefusedVote
+		return m, true
+	case fact.LearnedLeader, fact.ChangedLeader:
+		return messageKey{f.Peer, 0, f.Term, fact.BecameLeader}, true
+	}
+	return messageKey{}, false
+}

@@ -1,0 +1,211 @@
+package logs
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
+)
+
+// election holds the known candidacies of one term.
+type election struct {
+	term        uint64
+	candidacies []*candidacy // by time
+}
+
+// candidacy is one member's attempt to be elected.
+type candidacy struct {
+	candidate *member
+	term      uint64
+	at        record.Time
+	began     *fact.Fact // of the candidate, or of the first member that heard of it
+	confirmed bool       // the candidate's own log shows it
+	transfer  *fact.Fact // the MsgTimeoutNow of a leadership transfer, or nil
+	votes     []vote     // including its own
+	refusals  []vote
+	won       bool
+}
+
+// vote is an answer to a candidate.
+type vote struct {
+	voter *member
+	proof *fact.Fact
+}
+
+// findElections collects the candidates of each term and the answers that they got.
+func (an *analysis) findElections() {
+	byTerm := map[uint64]*election{}
+	transfers := map[*member]*fact.Fact{}
+	candidacyOf := func(id fact.ID, f *fact.Fact) *candidacy {
+		e := byTerm[f.Term]
+		if e == nil {
+			e = &election{term: f.Term}
+			byTerm[f.Term] = e
+			an.elections = append(an.elections, e)
+		}
+		m := an.byID[id]
+		for _, t := range e.candidacies {
+			if t.candidate == m {
+				return t
+			}
+		}
+		t := &candidacy{candidate: m, term: f.Term, at: f.At, began: f}
+		e.candidacies = append(e.candidacies, t)
+		return t
+	}
+	for _, f := range an.facts {
+		if f.PreVote || f.Member == 0 {
+			continue
+		}
+		switch f.Kind {
+		case fact.GotTimeoutNow:
+			transfers[an.byID[f.Member]] = f
+		case fact.BecameCandidate:
+			t := candidacyOf(f.Member, f)
+			t.at, t.began, t.confirmed = f.At, f, true
+			t.transfer = transfers[t.candidate]
+			delete(transfers, t.candidate)
+		case fact.AskedForVote:
+			candidacyOf(f.Member, f)
+		case fact.BecameLeader:
+			candidacyOf(f.Member, f).won = true
+		case fact.GotVote:
+			candidacyOf(f.Member, f).addVote(an.byID[f.Peer], f)
+		case fact.GotRefusal:
+			candidacyOf(f.Member, f).addRefusal(an.byID[f.Peer], f)
+		case fact.Voted:
+			candidacyOf(f.Peer, f).addVote(an.byID[f.Member], f)
+		case fact.RefusedVote:
+			candidacyOf(f.Peer, f).addRefusal(an.byID[f.Member], f)
+		}
+	}
+	slices.SortStableFunc(an.elections, func(a, b *election) int { return cmp.Compare(a.term, b.term) })
+}
+
+func (c *candidacy) addVote(by *member, proof *fact.Fact) {
+	if !slices.ContainsFunc(c.votes, func(v vote) bool { return v.voter == by }) {
+		c.votes = append(c.votes, vote{by, proof})
+	}
+}
+
+// addRefusal adds a refusal. The refusing member's own line is the better proof, because it has
+// the reason.
+func (c *candidacy) addRefusal(by *member, proof *fact.Fact) {
+	i := slices.IndexFunc(c.refusals, func(v vote) bool { return v.voter == by })
+	switch {
+	case i < 0:
+		c.refusals = append(c.refusals, vote{by, proof})
+	case proof.Kind == fact.RefusedVote:
+		c.refusals[i].proof = proof
+	}
+}
+
+// supporters returns the votes for the candidate besides its own.
+func (c *candidacy) supporters() (others []vote) {
+	for _, v := range c.votes {
+		if v.voter != c.candidate {
+			others = append(others, v)
+		}
+	}
+	return others
+}
+
+// leadership is the period in which a member led a term.
+type leadership struct {
+	term         uint64 // 0: unknown, an earlier term than the next
+	leader       *member
+	from         record.Time
+	confirmed    bool // the leader's own log says when it began
+	began        *fact.Fact
+	ended        *fact.Fact // the leader's own line; nil: its log does not show the end
+	predatesLogs bool       // it began before the logs
+}
+
+// findLeaderships finds the leader of each term, and when each leader stepped down.
+func (an *analysis) findLeaderships() {
+	type key struct {
+		term uint64
+		id   fact.ID
+	}
+	known := map[key]*leadership{} // with term 0: the first of a leader
+	add := func(r *leadership) *leadership {
+		an.leaderships = append(an.leaderships, r)
+		known[key{r.term, r.leader.id}] = r
+		if first := (key{0, r.leader.id}); known[first] == nil {
+			known[first] = r
+		}
+		return r
+	}
+	old := map[fact.ID]uint64{} // the term of each member before its current one
+	for _, f := range an.facts {
+		switch f.Kind {
+		case fact.StartedElection, fact.HeardHigherTerm:
+			old[f.Member] = f.Term
+		case fact.BecameLeader, fact.LearnedLeader, fact.ChangedLeader:
+			id := f.Peer
+			if f.Kind == fact.BecameLeader {
+				id = f.Member
+			}
+			r := known[key{f.Term, id}]
+			if r == nil {
+				r = add(&leadership{term: f.Term, leader: an.member(id), from: f.At, began: f})
+			}
+			if f.Kind == fact.BecameLeader && !r.confirmed {
+				r.from, r.began, r.confirmed = f.At, f, true
+			}
+		}
+		lost := f.Peer
+		if f.Kind == fact.ChangedLeader {
+			lost = f.Other
+		}
+		if (f.Kind == fact.LostLeader || f.Kind == fact.ChangedLeader) && lost != 0 && known[key{0, lost}] == nil {
+			add(&leadership{term: old[f.Member], leader: an.member(lost), from: an.start, began: f, predatesLogs: true})
+		}
+	}
+	slices.SortStableFunc(an.leaderships, func(a, b *leadership) int { return cmp.Compare(a.term, b.term) })
+	an.findStepDowns()
+}
+
+// findStepDowns finds the lines in which leaders stepped down. It reads each member's facts once and keeps a list of its open
+// leaderships, because a search for each would take quadratic time in logs with thousands of terms.
+func (an *analysis) findStepDowns() {
+	began := map[*fact.Fact]*leadership{} // by the leader's own line
+	others := map[*member][]*leadership{}
+	for _, r := range an.leaderships {
+		if r.began.Member == r.leader.id && began[r.began] == nil && r.began.At == r.from {
+			began[r.began] = r // times can be equal, so the place in the log counts
+		} else {
+			others[r.leader] = append(others[r.leader], r)
+		}
+	}
+	for _, m := range an.members {
+		coming := others[m]
+		slices.SortStableFunc(coming, func(a, b *leadership) int { return cmp.Compare(a.from, b.from) })
+		var open []*leadership // by term
+		begin := func(r *leadership) {
+			i, _ := slices.BinarySearchFunc(open, r, func(a, b *leadership) int { return cmp.Compare(a.term, b.term) })
+			open = slices.Insert(open, i, r)
+		}
+		for _, f := range m.facts {
+			for ; len(coming) > 0 && coming[0].from <= f.At; coming = coming[1:] {
+				begin(coming[0])
+			}
+			for ; len(open) > 0 && open[0].term <= f.Term && (f.Kind == fact.BecameFollower || f.Kind == fact.BecameCandidate); open = open[1:] {
+				open[0].ended = f
+			}
+			if r := began[f]; r != nil {
+				begin(r)
+			}
+		}
+	}
+}
+
+// leaderAt returns the last leadership that began at or before a time, or nil.
+func (an *analysis) leaderAt(at record.Time) *leadership {
+	next, _ := slices.BinarySearchFunc(an.leaderships, at+1, func(r *leadership, at record.Time) int { return cmp.Compare(r.from, at) })
+	if next == 0 {
+		return nil
+	}
+	return an.leaderships[next-1]
+}

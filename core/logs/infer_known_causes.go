@@ -1,0 +1,189 @@
+package logs
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
+)
+
+// period is a time in which some kinds of warnings are to be expected.
+type period struct{ from, to record.Time }
+
+// periods may overlap until they are merged.
+type periods []period
+
+func (p periods) merged() (all periods) {
+	slices.SortFunc(p, func(a, b period) int { return cmp.Compare(a.from, b.from) })
+	for _, next := range p {
+		if last := len(all) - 1; last >= 0 && next.from <= all[last].to {
+			all[last].to = max(all[last].to, next.to)
+		} else {
+			all = append(all, next)
+		}
+	}
+	return all
+}
+
+// contain reports whether a time is in one of the periods, which must be merged.
+func (p periods) contain(at record.Time) bool {
+	i, _ := slices.BinarySearchFunc(p, at, func(e period, at record.Time) int { return cmp.Compare(e.to, at) })
+	return i < len(p) && p[i].from <= at
+}
+
+// knownCauses are the periods in which the analysis found something that causes warnings. Member 0 stands
+// for the whole cluster.
+type knownCauses map[knownCause]periods
+
+type knownCause struct {
+	kind   knownCauseKind
+	member fact.ID
+}
+
+type knownCauseKind uint8
+
+const (
+	knownAbsence      knownCauseKind = iota // down, frozen or cut off
+	knownMemberChange                       // about to start for the first time, or just removed
+	knownShutdown                           // shutting down on purpose
+	knownSlowDisk                           // in the middle of a slow write
+	knownLeaderless                         // the whole cluster has no leader
+	knownQuorumLoss                         // the moment in which a leader steps down
+	knownOutage                             // clients' requests fail
+)
+
+// startDelayMax is how much later than the others a new member may start without that being trouble.
+const startDelayMax = record.Minute
+
+// knownCauses collects the known causes of warnings. Probes and timeouts report late, so most periods are
+// extended a little.
+func (an *analysis) knownCauses() knownCauses {
+	all := knownCauses{}
+	add := func(what knownCauseKind, who fact.ID, from, to record.Time) {
+		all[knownCause{what, who}] = append(all[knownCause{what, who}], period{from, to})
+	}
+	soon := an.gracePeriod()
+	for _, a := range an.absences {
+		add(knownAbsence, a.member.id, a.from-soon, a.to+soon)
+		if a.signal != nil {
+			add(knownShutdown, a.member.id, a.signal.At, a.from)
+		}
+	}
+	for _, l := range an.leaderless {
+		if an.isolationEnd(l)-l.from > an.electionTimeout {
+			add(knownAbsence, l.member.id, l.from-soon, l.to+soon)
+		}
+	}
+	for _, g := range an.gaps {
+		add(knownLeaderless, 0, g.from-an.electionTimeout, g.to+soon)
+		switch g.cause {
+		case causeNoQuorum:
+			add(knownQuorumLoss, g.before.leader.id, g.evidence[0].At, g.evidence[0].At)
+		case causePause, causeUnreachable:
+			add(knownAbsence, g.before.leader.id, g.from-soon, max(g.to, g.from+g.stall)+soon)
+		}
+	}
+	for _, o := range an.outages {
+		add(knownOutage, 0, o.from, o.to)
+	}
+	for _, m := range an.members {
+		if at, is := an.firstStart(m); is {
+			add(knownMemberChange, m.id, at-startDelayMax, at+soon)
+		}
+	}
+	for _, f := range an.facts {
+		switch {
+		case f.Kind == fact.SlowDisk && f.Member != 0 && f.At > f.Took:
+			add(knownSlowDisk, f.Member, f.At-f.Took, f.At+soon)
+		case f.Kind == fact.RemovedMember && f.Peer != 0 && an.wasRemoved(an.byID[f.Peer]):
+			add(knownMemberChange, f.Peer, f.At-soon, f.At+soon)
+		}
+	}
+	for key, p := range all {
+		all[key] = p.merged()
+	}
+	return all
+}
+
+// firstStart returns when a new member started, if it then found the others.
+func (an *analysis) firstStart(m *member) (at record.Time, is bool) {
+	if i := slices.IndexFunc(m.facts, isFirstStart); i >= 0 {
+		return m.facts[i].At, an.firstLeaderFact(m, m.facts[i].At) != nil
+	}
+	i := slices.IndexFunc(m.peerReports, isContact)
+	if m.hasLog || i < 0 {
+		return 0, false
+	}
+	at = m.peerReports[i].At
+	return at, slices.ContainsFunc(factsBetween(an.facts, at-startDelayMax, at), isFirstStart)
+}
+
+func isFirstStart(f *fact.Fact) bool { return f.Kind == fact.Started && f.Term == 0 }
+
+// explain reports whether a known cause accounts for a line that was written at the given time.
+func (r knownCauses) explain(f *fact.Fact, at record.Time) bool {
+	is := func(what knownCauseKind, who fact.ID) bool { return r[knownCause{what, who}].contain(at) }
+	switch f.Kind {
+	case fact.Disconnected, fact.PeerInactive, fact.Unreachable, fact.PeerSymptom:
+		return is(knownAbsence, f.Peer) || is(knownAbsence, f.Member) || is(knownMemberChange, f.Peer)
+	case fact.StopSymptom:
+		return is(knownShutdown, f.Member)
+	case fact.LeaderlessSymptom, fact.SlowRequest, fact.SlowResponse, fact.LateHeartbeat:
+		return is(knownLeaderless, 0) || is(knownAbsence, f.Member) || is(knownSlowDisk, f.Member)
+	case fact.SlowDisk:
+		return is(knownSlowDisk, f.Member)
+	case fact.FailedRequest, fact.FailedRead, fact.FailedWrite, fact.SlowFailedRead:
+		return is(knownOutage, 0)
+	case fact.LostQuorum:
+		return is(knownQuorumLoss, f.Member)
+	case fact.ClockDiffers:
+		return f.Member != 0 && f.Peer != 0 // The summary mentions it.
+	}
+	return f.Kind == fact.Alarm
+}
+
+// minorWarningBurstMax is how many slightly slow requests, and how many slightly late heartbeats, are harmless in one burst:
+// every cluster has some. Each minute allows one more.
+const minorWarningBurstMax = 10
+
+// isBelowRateLimit reports whether minor warnings stay below a harmless rate throughout. It is a leaky bucket,
+// because an average would let a quiet day hide a burst.
+func isBelowRateLimit(warnings []*fact.Fact) bool {
+	slices.SortStableFunc(warnings, func(a, b *fact.Fact) int { return cmp.Compare(a.At, b.At) })
+	var backlog, last record.Time // Each warning adds a minute to the backlog, which drains as time passes.
+	for _, f := range warnings {
+		backlog = max(backlog-(f.At-last), 0) + record.Time(f.Count)*record.Minute
+		if last = f.At; backlog > minorWarningBurstMax*record.Minute {
+			return false
+		}
+	}
+	return true
+}
+
+// unexplainedFacts returns the warnings that are neither harmless nor explained by a known cause.
+func (an *analysis) unexplainedFacts() (rest []*fact.Fact) {
+	causes := an.knownCauses()
+	var slowRequests, lateHeartbeats []*fact.Fact
+	for _, f := range slices.Concat(an.facts, an.secondary) {
+		at := f.At
+		if m := an.byID[f.Member]; m != nil && f.Kind.IsSecondary() {
+			at -= m.clockOffset // alignClocks doesn't correct secondary facts
+		}
+		switch {
+		case f.Template == 0 || causes.explain(f, at):
+		case f.Kind == fact.LateHeartbeat && f.Took < an.electionTimeout/2:
+			lateHeartbeats = append(lateHeartbeats, f)
+		case (f.Kind == fact.SlowRequest || f.Kind == fact.SlowResponse) && f.Took < record.Second:
+			slowRequests = append(slowRequests, f)
+		default:
+			rest = append(rest, f)
+		}
+	}
+	for _, warnings := range [][]*fact.Fact{slowRequests, lateHeartbeats} {
+		if len(an.leaderships) == 0 || !isBelowRateLimit(warnings) {
+			rest = append(rest, warnings...)
+		}
+	}
+	return rest
+}

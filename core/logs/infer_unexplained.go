@@ -1,0 +1,160 @@
+package logs
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"glassraft/core/logs/internal/fact"
+)
+
+// unexplainedLines are the warnings that an analysis does not account for.
+type unexplainedLines struct {
+	byTemplate map[string]*templateCount
+	dropped    int                  // lines whose text was not kept
+	kinds      [fact.KindCount]bool // the kinds of their facts
+}
+
+// any reports whether the logs may show trouble that the analysis has missed.
+func (u *unexplainedLines) any() bool { return len(u.byTemplate) > 0 || u.dropped > 0 }
+
+func (u *unexplainedLines) add(r *template, count int, places ...position) {
+	t := u.byTemplate[r.key]
+	if t == nil {
+		if u.byTemplate == nil {
+			u.byTemplate = map[string]*templateCount{}
+		}
+		t = &templateCount{template: template{r.key, r.severity, slices.Clone(r.message), slices.Clone(r.cause)}}
+		u.byTemplate[r.key] = t
+	}
+	generalise(t.message, r.message)
+	generalise(t.cause, r.cause)
+	t.count += count
+	t.positions = append(t.positions, places[:min(len(places), positionsMax-len(t.positions))]...)
+}
+
+// sorted returns the counts, the most important first.
+func (u *unexplainedLines) sorted() []*templateCount {
+	return slices.SortedFunc(maps.Values(u.byTemplate), (*templateCount).compare)
+}
+
+// findUnexplained adds each warning to the analyses that it may belong to, unless they account for it.
+func (r *Reader) findUnexplained() {
+	ofEtcd := r.filesFromEtcd()
+	r.ensureWarningsReported(ofEtcd)
+	candidates := r.analysesByOrigin()
+	for _, s := range r.analyses {
+		s.unexplained.kinds = r.warnings.kinds
+	}
+	for _, key := range r.warnings.sorted() {
+		t := r.warnings.counts[key]
+		if !ofEtcd[key.file] && t.severity >= severityUnknown {
+			continue // The file is not a log of etcd, and the report says so.
+		}
+		for _, s := range candidates(key.origin) {
+			s.unexplained.add(&t.template, t.count, t.positions...)
+		}
+	}
+	for from, count := range r.warnings.dropped {
+		for _, s := range candidates(from) {
+			if ofEtcd[from.file] {
+				s.unexplained.dropped += count
+			}
+		}
+	}
+	add := func(s *analysis, f *fact.Fact) {
+		s.unexplained.add(r.warnings.templates[f.Template-1], int(f.Count), position{r.streams[f.Stream].file, f.Line})
+		s.unexplained.kinds[f.Kind] = true
+	}
+	orphans := r.orphans
+	for _, s := range r.analyses {
+		if !s.isReportable() {
+			orphans = append(append(orphans, s.facts...), s.secondary...)
+			continue
+		}
+		for _, f := range s.unexplainedFacts() {
+			add(s, f)
+		}
+	}
+	for _, f := range orphans {
+		if f.Template > 0 {
+			for _, s := range candidates(origin{r.streams[f.Stream].file, f.Stream}) {
+				add(s, f)
+			}
+		}
+	}
+}
+
+// filesFromEtcd returns for each file whether etcd wrote it or another part of the same rotated log.
+func (r *Reader) filesFromEtcd() []bool {
+	groups := map[string]bool{}
+	for _, f := range r.files {
+		groups[rotationGroup(f.name)] = groups[rotationGroup(f.name)] || f.fromEtcd || f.facts > 0
+	}
+	all := make([]bool, len(r.files))
+	for i, f := range r.files {
+		all[i] = groups[rotationGroup(f.name)]
+	}
+	return all
+}
+
+// ensureWarningsReported makes sure that there is a report if etcd wrote warnings, even if it wrote nothing
+// else.
+func (r *Reader) ensureWarningsReported(ofEtcd []bool) {
+	warned := false
+	for i, f := range r.files {
+		warned = warned || f.hasWarnings && ofEtcd[i]
+	}
+	if !warned || slices.ContainsFunc(r.analyses, (*analysis).isReportable) {
+		return
+	}
+	if len(r.analyses) == 0 {
+		s := r.newAnalysis()
+		for _, stream := range r.streams {
+			s.start, s.end = cmp.Or(s.start, stream.now), max(s.end, stream.now)
+		}
+		s.findMemberships()
+		s.findQuorumMargins()
+		r.analyses = []*analysis{s}
+	}
+	r.analyses[0].onlyWarnings = true
+}
+
+// analysesByOrigin returns a function that finds the analyses to which a line may belong: those of its
+// stream, else those of its log, else all.
+func (r *Reader) analysesByOrigin() func(origin) []*analysis {
+	var all []*analysis
+	ofStream, ofGroup := map[int][]*analysis{}, map[string][]*analysis{}
+	groups := make([]string, len(r.files))
+	for i, f := range r.files {
+		groups[i] = rotationGroup(f.name)
+	}
+	with := func(analyses []*analysis, s *analysis) []*analysis {
+		if len(analyses) > 0 && analyses[len(analyses)-1] == s {
+			return analyses
+		}
+		return append(analyses, s)
+	}
+	for _, s := range r.analyses {
+		if !s.isReportable() {
+			continue
+		}
+		all = append(all, s)
+		last := noStream
+		for _, f := range s.facts {
+			if f.Stream != last {
+				name := groups[r.streams[f.Stream].file]
+				last, ofStream[f.Stream], ofGroup[name] = f.Stream, with(ofStream[f.Stream], s), with(ofGroup[name], s)
+			}
+		}
+	}
+	return func(from origin) []*analysis {
+		if analyses := ofStream[from.stream]; analyses != nil {
+			return analyses
+		}
+		if analyses := ofGroup[groups[from.file]]; analyses != nil {
+			return analyses
+		}
+		return all
+	}
+}

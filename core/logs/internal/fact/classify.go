@@ -1,0 +1,123 @@
+package fact
+
+import (
+	"bytes"
+
+	"glassraft/core/logs/internal/record"
+)
+
+// Verdict says whether a record is a sign of trouble.
+type Verdict uint8
+
+const (
+	Harmless    Verdict = iota
+	NeedsCause          // harmless only if the report describes its cause
+	Unexplained         // trouble that the report never explains
+)
+
+var (
+	secondaryPatterns   = compileEach(secondaryMessages, func(a secondaryMessage) row { return row{kind: a.kind, text: a.message} })
+	routinePatterns     = compileEach(routineMessages, routineRow)
+	routineRaftPatterns = compileEach(routineRaftMessages, routineRow)
+)
+
+func routineRow(text string) row { return row{kind: Routine, text: text} }
+
+func compileEach[E any](all []E, rowOf func(E) row) (patterns []pattern) {
+	for _, e := range all {
+		patterns = append(patterns, compile(rowOf(e)))
+	}
+	return patterns
+}
+
+// Classify returns the verdict on a record, whose fact Match has put into f. If Match found none and
+// the record is a secondary message, Classify fills in f.
+func Classify(r *record.Record, f *Fact) Verdict {
+	if f.Kind == FatalError {
+		return Unexplained
+	}
+	if r.BelowWarning() && !isTroubleAtInfoLevel(r) || r.Level == 0 && !r.JSON && len(r.Message) == 0 {
+		return Harmless
+	}
+	cause := r.Cause()
+	if f.Kind == None {
+		f.matchSecondary(r, cause)
+	}
+	if !r.JSON && (f.Fault != FaultNone || bytes.Contains(r.Message, []byte(`with result "error:`))) {
+		cause = r.Message
+	}
+	verdict := f.verdict(r.Level, cause)
+	if r.Stray && verdict == NeedsCause {
+		return Unexplained // Stray lines are not analysed, so nothing can explain them.
+	}
+	return verdict
+}
+
+// isTroubleAtInfoLevel reports whether a line of the level info is about trouble. raft logs the requests that it drops at that level,
+// and so does etcd with rejected connections in its text formats.
+func isTroubleAtInfoLevel(r *record.Record) bool {
+	return containsAny(r.Message, "; dropping ") || !r.JSON && containsAny(r.Message, `(error "`, "x509: ", "tls: ")
+}
+
+func (f *Fact) verdict(level byte, cause []byte) Verdict {
+	onlyIf := func(holds bool, v Verdict) Verdict {
+		if holds {
+			return v
+		}
+		return Unexplained
+	}
+	switch f.Kind {
+	case None:
+		return Unexplained
+	case Routine:
+		return Harmless
+	case Connected, Launched: // Some releases write these as warnings.
+		return onlyIf(len(cause) == 0 && (level == 0 || level == 'W'), Harmless)
+	case Disconnected, PeerInactive, Unreachable, PeerSymptom, StopSymptom:
+		return onlyIf(len(cause) == 0 || isDisconnect(cause), NeedsCause)
+	case FailedRequest, FailedRead, FailedWrite, SlowFailedRead:
+		return onlyIf(len(cause) == 0 || containsAny(cause, "context canceled", "deadline exceeded", "request timed out", "leader changed"), NeedsCause)
+	case SlowRequest, SlowResponse, SlowDisk, LateHeartbeat, LeaderlessSymptom, LostQuorum, ClockDiffers, Alarm:
+		return onlyIf(len(cause) == 0, NeedsCause)
+	}
+	return onlyIf(len(cause) == 0 && level == 0, Harmless)
+}
+
+// isDisconnect reports whether an error only says that one end of a connection has gone. A failed DNS
+// lookup or a bad certificate is a cause of its own.
+func isDisconnect(cause []byte) bool {
+	return !containsAny(cause, "lookup ", "x509", "tls:", "TLS") && (classifyFault(cause) != FaultOther ||
+		containsAny(cause, "context canceled", "use of closed network connection", "failed to find local node", "Server closed", "server closed"))
+}
+
+// matchSecondary fills in f if the record is a secondary message.
+func (f *Fact) matchSecondary(r *record.Record, cause []byte) {
+	base := *f
+	if r.Level == 0 && len(cause) == 0 && (matchAny(routinePatterns, r.Message, f, base) || isRaft(r.Message) && matchAny(routineRaftPatterns, r.Message, f, base)) {
+		return
+	}
+	for i := range secondaryMessages {
+		if !secondaryPatterns[i].matchesPrefix(r.Message) {
+			continue
+		}
+		a := &secondaryMessages[i]
+		fits := a.kind != Routine || (a.cause == "") == (len(cause) == 0) && containsAny(cause, a.cause)
+		if fits && matchAny(secondaryPatterns[i:i+1], r.Message, f, base) {
+			for name, value := range r.Fields.All {
+				if s := fieldSlots[string(name)]; s == slotMe || s == slotPeer || s == slotTook {
+					f.setSlot(s, value)
+				}
+			}
+			return
+		}
+	}
+}
+
+func containsAny(text []byte, words ...string) bool {
+	for _, word := range words {
+		if bytes.Contains(text, []byte(word)) {
+			return true
+		}
+	}
+	return false
+}

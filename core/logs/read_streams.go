@@ -1,0 +1,166 @@
+package logs
+
+import (
+	"maps"
+	"sort"
+
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
+)
+
+// stream is a part of a file whose lines have the same writer in their prefix and whose time
+// does not jump back. Usually that is the log of one member.
+type stream struct {
+	file      int
+	index     int
+	writer    string // host, pod or container; empty: unknown
+	processes []process
+	mixed     bool // several members wrote it, so lines without an id have no known writer
+
+	now          record.Time                // the time of the last record
+	zone         record.Time                // its offset from UTC
+	zoned        bool                       // its lines state their zone
+	noYear       bool                       // its times have no year
+	pendingStart startLine                  // the first line of a process that may be starting
+	latest       [fact.KindCount]*fact.Fact // the last fact of each kind
+}
+
+// backwardJumpMax is how far time may jump back within a stream: clocks are corrected, and lines with
+// whole seconds are mixed with exact ones.
+const backwardJumpMax = 2 * record.Second
+
+// jumpsBack reports whether a record must belong to another log that was appended.
+func (s *stream) jumpsBack(r *record.Record) bool {
+	return r.At != 0 && !r.NoYear && s.recordTime(r) < s.now-backwardJumpMax
+}
+
+// recordTime returns the time of a record in UTC if its zone is known.
+func (s *stream) recordTime(r *record.Record) record.Time {
+	at := r.At - r.Zone
+	if r.NoYear && s.now > 0 {
+		return withNearestYear(at, s.now)
+	}
+	return at
+}
+
+// withNearestYear puts a time without a year into the year that brings it closest to another.
+func withNearestYear(at, near record.Time) record.Time {
+	_, month, day, clock := at.Civil()
+	year, _, _, _ := near.Civil()
+	best := record.Date(year, month, day, clock)
+	for _, y := range []int{year - 1, year + 1} {
+		if other := record.Date(y, month, day, clock); (other - near).Abs() < (best - near).Abs() {
+			best = other
+		}
+	}
+	return best
+}
+
+// advance updates the stream's time and processes with a record.
+func (s *stream) advance(r *record.Record, kind fact.Kind) {
+	before := s.now
+	at := s.recordTime(r)
+	switch {
+	case r.At == 0:
+		at = s.now
+	case at < s.now && r.Coarse:
+		at = s.now // its fraction is unknown, but its place in the file is not
+	}
+	s.noYear = s.noYear || r.NoYear && before == 0
+	s.now = at
+	if r.Zoned {
+		s.zone, s.zoned = r.Zone, true
+	}
+	s.trackProcess(startLine{kind: kind, at: at, before: before, line: r.Line})
+}
+
+// assignWriters infers the member that wrote each line that does not name its writer.
+func (r *Reader) assignWriters() {
+	writers := make([]map[fact.ID]bool, 0, len(r.streams)) // of each process, in the order of the streams
+	first := make([]int, len(r.streams))                   // the first process of a stream in writers
+	ofFile := make([]map[fact.ID]bool, len(r.files))
+	ofGroup := make([]map[fact.ID]bool, len(r.files)) // of a file and its older parts
+	for i, s := range r.streams {
+		first[i] = len(writers)
+		for range s.processes {
+			writers = append(writers, map[fact.ID]bool{})
+		}
+	}
+	for f := range r.facts {
+		if f.Member != 0 && !f.Kind.IsSecondary() {
+			s := r.streams[f.Stream]
+			writers[first[f.Stream]+s.processAt(f.Line)][f.Member] = true
+			if ofFile[s.file] == nil {
+				ofFile[s.file] = map[fact.ID]bool{}
+			}
+			ofFile[s.file][f.Member] = true
+		}
+	}
+	groups := map[string]map[fact.ID]bool{}
+	for i, f := range r.files {
+		name := rotationGroup(f.name)
+		if groups[name] == nil {
+			groups[name] = map[fact.ID]bool{}
+		}
+		ofGroup[i] = groups[name]
+		maps.Copy(ofGroup[i], ofFile[i])
+	}
+	for i, s := range r.streams {
+		of := writers[first[i] : first[i]+len(s.processes)]
+		all := map[fact.ID]bool{}
+		for _, ids := range of {
+			s.mixed = s.mixed || len(ids) > 1
+			maps.Copy(all, ids)
+		}
+		for j := range s.processes {
+			s.processes[j].member = soleMember(of[j], all, ofFile[s.file], ofGroup[s.file])
+		}
+	}
+	for f := range r.facts {
+		if f.Member == 0 {
+			if s := r.streams[f.Stream]; !s.mixed {
+				f.Member = s.processes[s.processAt(f.Line)].member
+			}
+		}
+	}
+}
+
+// fileWriters returns the member that wrote each file, or 0 if there are several.
+func (r *Reader) fileWriters() []fact.ID {
+	all := make([]map[fact.ID]bool, len(r.files))
+	for i := range all {
+		all[i] = map[fact.ID]bool{}
+	}
+	for _, s := range r.streams {
+		for _, proc := range s.processes {
+			all[s.file][proc.member] = true
+		}
+	}
+	writers := make([]fact.ID, len(all))
+	for i, ids := range all {
+		writers[i] = soleMember(ids)
+	}
+	return writers
+}
+
+// soleMember returns the only member of the first set that is not empty. It returns 0 if that set has
+// several.
+func soleMember(sets ...map[fact.ID]bool) fact.ID {
+	for _, ids := range sets {
+		if len(ids) == 1 {
+			for id := range ids {
+				return id
+			}
+		}
+		if len(ids) > 1 {
+			return 0
+		}
+	}
+	return 0
+}
+
+// processAt returns the index of the process that a line belongs to.
+func (s *stream) processAt(line int) int {
+	i := sort.Search(len(s.processes), func(i int) bool { return s.processes[i].firstLine > line })
+	return max(i-1, 0)
+}

@@ -1,0 +1,241 @@
+package logs
+
+import (
+	"bytes"
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
+)
+
+// template is the pattern of warnings that differ only in numbers, ids, addresses, paths and quoted text.
+type template struct {
+	key      string // identifies the template: its severity and its constant words
+	severity severity
+	message  []string // the words of the message, with wildcard for those that differ
+	cause    []string // the same for the field "error"
+}
+
+// severity ranks lines, the worst first.
+type severity uint8
+
+const (
+	severityFatal severity = iota
+	severityError
+	severityWarning
+	severityInfo    // see fact.Classify
+	severityUnknown // the line has no level
+	severityTrace   // a line of a stack trace
+)
+
+// wildcard stands for a word that differs from line to line.
+const wildcard = "..."
+
+// templateCount counts the lines that match a template.
+type templateCount struct {
+	template
+
+	count     int
+	positions []position // the positions of the first lines
+}
+
+type position struct{ file, line int }
+
+// origin is the file and the stream of a line. A line without a record belongs to no stream.
+type origin struct{ file, stream int }
+
+const noStream = -1
+
+type countKey struct {
+	origin
+
+	template string
+}
+
+// warningStore groups the warnings of all logs by template, in bounded memory.
+type warningStore struct {
+	templates []*template // the templates of facts; fact.Fact.Template numbers them from 1
+	numbers   map[string]uint16
+	counts    map[countKey]*templateCount // the lines that no known cause can explain
+	dropped   map[origin]int              // the number of such lines whose rare templates were evicted
+	kinds     [fact.KindCount]bool        // the kinds of those lines' facts
+
+	key            []byte // the key of the current line
+	message, cause [][]byte
+}
+
+// Limits for templates. Real logs have a few dozen kinds of warnings.
+const (
+	templatesMax = 2000
+	countsMax    = 4000
+	wordsMax     = 40
+	wordBytesMax = 80
+	positionsMax = 12 // as many as the page shows
+)
+
+// noteWarning classifies a record, and stores it if it may be a sign of trouble. It may turn f into a
+// secondary fact.
+func (r *Reader) noteWarning(rec *record.Record, f *fact.Fact, from origin) {
+	verdict := fact.Classify(rec, f)
+	if verdict == fact.Harmless {
+		return
+	}
+	file := &r.files[from.file]
+	file.hasWarnings = true
+	file.fromEtcd = file.fromEtcd || verdict == fact.NeedsCause || rec.FromEtcd()
+	m := &r.warnings
+	w := m.setCurrent(rec)
+	if verdict == fact.NeedsCause {
+		if f.Template = m.templateNumber(w); f.Template > 0 {
+			return
+		}
+	}
+	m.countUnexplained(w, from, rec.Line)
+	m.kinds[f.Kind] = true
+}
+
+// setCurrent splits a record into words, makes it the current line, and returns its severity.
+func (ws *warningStore) setCurrent(rec *record.Record) severity {
+	w := recordSeverity(rec)
+	ws.message, ws.cause = ws.message[:0], ws.cause[:0]
+	if w != severityTrace {
+		ws.message, ws.cause = splitWords(ws.message, rec.Message), splitWords(ws.cause, rec.Cause())
+	}
+	ws.key = append(ws.key[:0], byte(w))
+	for _, words := range [][][]byte{ws.message, ws.cause} {
+		for _, word := range words {
+			if len(word) <= wordBytesMax && !bytes.ContainsAny(word, `0123456789/"`) {
+				ws.key = append(ws.key, word...)
+			}
+			ws.key = append(ws.key, ' ')
+		}
+		ws.key = append(ws.key, '\n')
+	}
+	return w
+}
+
+func recordSeverity(rec *record.Record) severity {
+	switch {
+	case rec.Fatal():
+		return severityFatal
+	case rec.Level == 'E':
+		return severityError
+	case rec.Level == 'W':
+		return severityWarning
+	case rec.BelowWarning():
+		return severityInfo
+	case rec.InStackTrace():
+		return severityTrace
+	}
+	return severityUnknown
+}
+
+// splitWords appends the words of a text. Quoted text is one word, and so is all that follows the first wordsMax.
+func splitWords(words [][]byte, text []byte) [][]byte {
+	for text = bytes.TrimSpace(text); len(text) > 0; text = bytes.TrimSpace(text) {
+		end, quoted := 0, false
+		for ; end < len(text) && (quoted || len(words) == wordsMax || text[end] != ' ' && text[end] != '\t' && text[end] != '\n'); end++ {
+			if text[end] == '\\' && quoted && end+1 < len(text) {
+				end++
+			} else if text[end] == '"' {
+				quoted = !quoted
+			}
+		}
+		words, text = append(words, text[:end]), text[end:]
+	}
+	return words
+}
+
+// currentTemplate returns the template of the current line.
+func (ws *warningStore) currentTemplate(w severity) template {
+	keep := func(words [][]byte) (kept []string) {
+		for _, word := range words {
+			kept = append(kept, english.ClipMiddle(string(word), wordBytesMax))
+		}
+		return kept
+	}
+	return template{string(ws.key), w, keep(ws.message), keep(ws.cause)}
+}
+
+// generalise puts a wildcard in place of the words in which another line of the same template differs.
+func generalise[Word string | []byte](words []string, other []Word) {
+	for i, word := range words {
+		if word != wildcard && word != string(other[i]) && word != english.ClipMiddle(string(other[i]), wordBytesMax) {
+			words[i] = wildcard
+		}
+	}
+}
+
+// templateNumber returns the number of the current line's template, or 0 if there is no room for another
+// template.
+func (ws *warningStore) templateNumber(w severity) uint16 {
+	if n := ws.numbers[string(ws.key)]; n > 0 {
+		generalise(ws.templates[n-1].message, ws.message)
+		generalise(ws.templates[n-1].cause, ws.cause)
+		return n
+	}
+	if len(ws.templates) == templatesMax {
+		return 0
+	}
+	if ws.numbers == nil {
+		ws.numbers = map[string]uint16{}
+	}
+	first := ws.currentTemplate(w)
+	ws.templates = append(ws.templates, &first)
+	ws.numbers[first.key] = uint16(len(ws.templates))
+	return uint16(len(ws.templates))
+}
+
+// countUnexplained counts the current line as unexplained.
+func (ws *warningStore) countUnexplained(w severity, from origin, line int) {
+	t := ws.counts[countKey{from, string(ws.key)}]
+	if t == nil {
+		ws.evict()
+		t = &templateCount{template: ws.currentTemplate(w)}
+		ws.counts[countKey{from, t.key}] = t
+	}
+	generalise(t.message, ws.message)
+	generalise(t.cause, ws.cause)
+	if t.count++; len(t.positions) < positionsMax {
+		t.positions = append(t.positions, position{from.file, line})
+	}
+}
+
+// evict drops the less important half of the counts if there are too many, so that a flood of different
+// lines cannot hide a frequent or fatal one that comes later.
+func (ws *warningStore) evict() {
+	if ws.counts == nil {
+		ws.counts, ws.dropped = map[countKey]*templateCount{}, map[origin]int{}
+	}
+	if len(ws.counts) < countsMax {
+		return
+	}
+	for _, key := range ws.sorted()[countsMax/2:] {
+		ws.dropped[key.origin] += ws.counts[key].count
+		delete(ws.counts, key)
+	}
+}
+
+// sorted returns the keys of the counts, the most important first.
+func (ws *warningStore) sorted() []countKey {
+	return slices.SortedFunc(maps.Keys(ws.counts), func(a, b countKey) int { return ws.counts[a].compare(ws.counts[b]) })
+}
+
+// compare puts fatal errors first, then warnings and errors, then the rest; among these, the most frequent.
+func (t *templateCount) compare(o *templateCount) int {
+	rank := func(w severity) severity {
+		if w == severityError {
+			return severityWarning
+		}
+		return w
+	}
+	a, b := t.positions[0], o.positions[0]
+	if order := cmp.Or(cmp.Compare(rank(t.severity), rank(o.severity)), cmp.Compare(o.count, t.count), cmp.Compare(t.severity, o.severity)); order != 0 {
+		return order
+	}
+	return cmp.Or(cmp.Compare(a.file, b.file), cmp.Compare(a.line, b.line), strings.Compare(t.key, o.key))
+}

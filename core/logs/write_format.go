@@ -1,0 +1,112 @@
+package logs
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/record"
+)
+
+// unknownTime stands for the times of logs that have none.
+const unknownTime = "an unknown time"
+
+// formatTime formats a time of day as the logs do: 16:06:15.340, or 16:06:15 if it is coarse. If the
+// logs of the cluster cover several days, the date comes first.
+func (an *analysis) formatTime(at record.Time, coarse bool) string {
+	return an.formatTimeAmong([]*analysis{an}, at, coarse)
+}
+
+// formatTimeAmong is like formatTime, but adds the date if the logs of all the clusters together cover
+// several days.
+func (an *analysis) formatTimeAmong(all []*analysis, at record.Time, coarse bool) string {
+	if an.end == 0 {
+		return unknownTime
+	}
+	today := func(t record.Time) bool { return (t+an.zone)/record.Day == (at+an.zone)/record.Day }
+	_, month, day, of := (at + an.zone).Civil()
+	text := ""
+	if slices.ContainsFunc(all, func(o *analysis) bool { return o.end > 0 && !(today(o.start) && today(o.end)) }) {
+		text = fmt.Sprintf("%d %s ", day, month.String()[:3])
+	}
+	text += fmt.Sprintf("%02d:%02d:%02d", of/record.Hour, of/record.Minute%60, of/record.Second%60)
+	if !coarse {
+		text += fmt.Sprintf(".%03d", of/record.Millisecond%1000)
+	}
+	return text
+}
+
+// formatDate returns a date such as 18 December 2026, without the year if the logs have none.
+func formatDate(at record.Time) string {
+	year, month, day, _ := at.Civil()
+	text := fmt.Sprintf("%d %s", day, month)
+	if year > record.NoYear+1 {
+		text += " " + strconv.Itoa(year)
+	}
+	return text
+}
+
+// zoneName returns the name of the logs' time zone.
+func (an *analysis) zoneName() string {
+	minutes := an.zone.Abs() / record.Minute
+	switch {
+	case !an.zoned:
+		return "local time"
+	case an.zone == 0:
+		return "UTC"
+	case an.zone < 0:
+		return fmt.Sprintf("UTC-%02d:%02d", minutes/60, minutes%60)
+	}
+	return fmt.Sprintf("UTC+%02d:%02d", minutes/60, minutes%60)
+}
+
+// formatDuration rounds a duration for a sentence: 132 ms, 1.4 s, 2 min 5 s, 3 h 10 min, 1 day 10 h.
+func formatDuration(t record.Time) string {
+	switch {
+	case t < record.Second:
+		return fmt.Sprintf("%d ms", (t+record.Millisecond/2)/record.Millisecond)
+	case t < 20*record.Second:
+		return fmt.Sprintf("%.1f s", float64(t)/float64(record.Second))
+	case t < record.Minute:
+		return fmt.Sprintf("%d s", (t+record.Second/2)/record.Second)
+	case t < record.Hour:
+		t += record.Second / 2
+		return fmt.Sprintf("%d min %d s", t/record.Minute, t/record.Second%60)
+	case t < record.Day:
+		return fmt.Sprintf("%d h %d min", t/record.Hour, t/record.Minute%60)
+	}
+	return fmt.Sprintf("%s %d h", english.Count(int(t/record.Day), "day"), t%record.Day/record.Hour)
+}
+
+// listedTermsMax limits the terms that a text names.
+const listedTermsMax = 10
+
+// elideTerms leaves out the middle of a long list of terms.
+func elideTerms(terms []string) []string {
+	if len(terms) <= listedTermsMax+1 {
+		return terms
+	}
+	return slices.Concat(terms[:listedTermsMax/2], []string{"..."}, terms[len(terms)-listedTermsMax/2:])
+}
+
+// formatTimes returns "once", "twice", "3 times" and so on.
+func formatTimes(n int) string {
+	switch n {
+	case 1:
+		return "once"
+	case 2:
+		return "twice"
+	}
+	return strconv.Itoa(n) + " times"
+}
+
+// numberWords are the numbers that a sentence spells out.
+var numberWords = [...]string{"no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"}
+
+func spellNumber(n int) string {
+	if n >= 0 && n < len(numberWords) {
+		return numberWords[n]
+	}
+	return strconv.Itoa(n)
+}

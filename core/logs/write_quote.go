@@ -1,0 +1,36 @@
+package logs
+
+import (
+	"strings"
+
+	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/quote"
+)
+
+// redacted replaces a text that an anonymous report may not show.
+const redacted = "(text left out)"
+
+// quotedBytesMax limits a quotation, so that a damaged line cannot fill the report.
+const quotedBytesMax = 300
+
+// quote returns text from a log for use in a sentence. All such text must pass through it, apart from
+// the names of members (see isName) and files (see quote.File).
+func (o Options) quote(text string) string {
+	if text = o.sanitise(text); text == redacted {
+		return text
+	}
+	return quote.Code(text)
+}
+
+// sanitise escapes and shortens text from a log. Host names and keys can't be told from other words, so
+// an anonymous report keeps only the phrases that etcd is known to write.
+func (o Options) sanitise(text string) string {
+	if !o.Anonymous {
+		return quote.Escape(english.ClipMiddle(text, quotedBytesMax))
+	}
+	if phrases := fact.Phrases(text); len(phrases) > 0 {
+		return strings.Join(phrases, " ... ")
+	}
+	return redacted
+}

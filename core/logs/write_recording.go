@@ -1,0 +1,203 @@
+package logs
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
+	"glassraft/core/logs/recording"
+)
+
+// Recordings returns the timeline of each cluster in the logs.
+func (r *Reader) Recordings(o Options) []*recording.Recording {
+	var all []*recording.Recording
+	for _, s := range r.analyse() {
+		if s.isReportable() {
+			all = append(all, s.newRecording(o))
+		}
+	}
+	return all
+}
+
+// timelineEvent is a fact, or the beginning or the end of an absence or a stall.
+type timelineEvent struct {
+	at         record.Time
+	member     *member
+	fact       *fact.Fact
+	begins     *absence   // a process stops
+	ends       *absence   // it is back
+	stalls     *fact.Fact // a write or a pause begins; the fact is its end
+	peerReport *fact.Fact // another member's fact about this one, whose own log is missing
+}
+
+// recorder turns timeline events into the moments of a recording.
+type recorder struct {
+	*analysis
+	options   Options
+	files     []string
+	out       *recording.Recording
+	first     record.Time // of the first moment
+	states    []recording.State
+	replaying map[*member]bool          // the members that are replaying old changes after a start
+	asked     map[[2]core.NodeID]int    // the index in Requests of the latest request from one node to another
+	numbers   map[fact.ID]core.NodeID   // the node number of each member
+	led       map[core.NodeID]core.Term // the term that each node led last
+}
+
+func (an *analysis) newRecording(o Options) *recording.Recording {
+	defer an.anonymise(o)()
+	r := &recorder{
+		analysis: an, options: o, files: an.fileNames(o), out: &recording.Recording{}, replaying: map[*member]bool{},
+		asked: map[[2]core.NodeID]int{}, numbers: map[fact.ID]core.NodeID{}, led: map[core.NodeID]core.Term{},
+	}
+	for _, m := range an.members {
+		if len(r.states) < core.NodesMax {
+			r.out.Names = append(r.out.Names, m.name)
+			r.states = append(r.states, recording.State{Up: true})
+			r.numbers[m.id] = core.NodeID(len(r.states))
+		}
+	}
+	for _, h := range an.timelineEvents() {
+		if n := r.numbers[h.member.id]; n > 0 {
+			r.add(n, h)
+		}
+	}
+	for i := range r.out.Requests {
+		if q := &r.out.Requests[i]; q.Arrived < 0 {
+			q.Arrived = len(r.out.Moments)
+		}
+	}
+	return r.out
+}
+
+// timelineEvents returns all events of the timeline, by time.
+func (an *analysis) timelineEvents() (all []timelineEvent) {
+	for _, f := range an.facts {
+		m := an.byID[f.Member]
+		if m == nil || f.Kind == fact.BecameFollower && an.isStartupFollowerLine(m, f) {
+			continue
+		}
+		if peer := an.byID[f.Peer]; peer != nil && !peer.hasLog {
+			all = append(all, timelineEvent{at: f.At, member: peer, peerReport: f})
+		}
+		all = append(all, timelineEvent{at: f.At, member: m, fact: f})
+		if f.Took >= an.electionTimeout/2 && (f.Kind == fact.SlowDisk || f.Kind == fact.LateHeartbeat) {
+			all = append(all, timelineEvent{at: f.At - f.Took, member: m, stalls: f})
+		}
+	}
+	for _, a := range an.absences {
+		all = append(all, timelineEvent{at: a.from, member: a.member, begins: a})
+		if a.returned {
+			all = append(all, timelineEvent{at: a.to, member: a.member, ends: a})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b timelineEvent) int { return cmp.Compare(a.at, b.at) })
+	return all
+}
+
+// isStartupFollowerLine reports whether a member becomes a follower only because its process starts, as
+// the next line shows.
+func (an *analysis) isStartupFollowerLine(m *member, f *fact.Fact) bool {
+	i, _ := slices.BinarySearchFunc(m.facts, f.At, func(a *fact.Fact, at record.Time) int { return cmp.Compare(a.At, at) })
+	for ; i < len(m.facts) && m.facts[i].At <= f.At+10*record.Millisecond; i++ {
+		if m.facts[i].Kind == fact.Started && m.facts[i].Line == f.Line+1 {
+			return true
+		}
+	}
+	return false
+}
+
+// add appends the moment for a timeline event, unless there is nothing to show.
+func (r *recorder) add(n core.NodeID, h timelineEvent) {
+	before := r.states[n-1]
+	now := before
+	sentence := r.apply(&now, n, h)
+	r.states[n-1] = now
+	if sentence == "" {
+		return
+	}
+	if len(r.out.Moments) == 0 {
+		r.first = h.at
+	}
+	f := cmp.Or(h.fact, h.stalls, h.peerReport)
+	m := recording.Moment{At: core.Time(h.at - r.first), Clock: r.formatTimeAmong(r.reader.analyses, h.at, f != nil && f.Coarse), Sentence: sentence, Mark: r.mark(n, before, now), State: now}
+	if h.begins != nil {
+		f = h.begins.disconnect
+	}
+	if f != nil {
+		m.Lines = []Line{r.lineOf(r.files, f)}
+	}
+	if h.fact != nil {
+		r.trackVoteRequests(n, h.fact)
+	}
+	r.out.Moments = append(r.out.Moments, m)
+}
+
+// mark summarises a moment for the timeline.
+func (r *recorder) mark(n core.NodeID, before, now recording.State) history.Mark {
+	m := history.Mark{Node: n, Term: now.Term, Role: now.Role, Up: now.Up, Nodes: 1 << n}
+	if before.Role != now.Role {
+		m.Milestones |= history.RoleChanged
+	}
+	if before.Term != now.Term {
+		m.Milestones |= history.TermChanged
+	}
+	if now.Role == core.Leader && now.Up && r.led[n] != now.Term {
+		m.Milestones |= history.BecameLeader
+		r.led[n] = now.Term
+	}
+	if before.KnowsRole && before.Role == core.Candidate && now.Role != core.Leader && (now.Role != before.Role || now.Term != before.Term) {
+		m.Milestones |= history.ElectionLost
+	}
+	switch {
+	case before.Up && !now.Up:
+		m.Milestones |= history.Crashed
+	case !before.Up && now.Up:
+		m.Milestones |= history.Restarted
+	}
+	if before.Voters != now.Voters || before.Learners != now.Learners {
+		m.Milestones |= history.ConfigurationChanged
+	}
+	return m
+}
+
+// trackVoteRequests records when vote requests are sent and arrive. The fact's moment has not been
+// appended yet.
+func (r *recorder) trackVoteRequests(n core.NodeID, f *fact.Fact) {
+	moment := len(r.out.Moments)
+	if f.Kind == fact.BecameFollower || f.Kind == fact.BecameCandidate || f.Kind == fact.BecameLeader {
+		for link := range r.asked { // its earlier requests are obsolete
+			if link[0] == n {
+				r.markArrived(link[0], link[1], moment)
+			}
+		}
+	}
+	peer := r.numbers[f.Peer]
+	if peer == 0 || peer == n {
+		return
+	}
+	from, to := n, peer
+	switch f.Kind {
+	case fact.AskedForVote:
+		if i, open := r.asked[[2]core.NodeID{from, to}]; open && r.out.Requests[i].Arrived < 0 {
+			r.out.Requests[i].Arrived = moment // replaced by the new one
+		}
+		r.asked[[2]core.NodeID{from, to}] = len(r.out.Requests)
+		r.out.Requests = append(r.out.Requests, recording.Request{
+			From: from, To: to, Pre: f.PreVote, Term: core.Term(f.Term), Last: core.Index(f.Last.Index), Sent: moment, Arrived: -1,
+		})
+	case fact.Voted, fact.RefusedVote, fact.IgnoredVoteRequest:
+		r.markArrived(to, from, moment)
+	case fact.GotVote, fact.GotRefusal:
+		r.markArrived(from, to, moment)
+	}
+}
+
+func (r *recorder) markArrived(from, to core.NodeID, moment int) {
+	if i, open := r.asked[[2]core.NodeID{from, to}]; open && r.out.Requests[i].Arrived < 0 {
+		r.out.Requests[i].Arrived = moment
+	}
+}
