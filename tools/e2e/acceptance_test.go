@@ -9,12 +9,12 @@ import (
 	"glassraft/core"
 )
 
-// TestWholeStory does with the mouse what people do in their first lesson: an election, a request, a crash, another
+// TestElectionCrashAndSnapshotByMouse does with the mouse what people do in their first lesson: an election, a request, a crash, another
 // election, and a node that lags behind and gets a snapshot. Then it goes back through all of it, and forward again.
-func TestWholeStory(t *testing.T) {
+func TestElectionCrashAndSnapshotByMouse(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newThree)
+	p.callText("load", threeNodes)
 
 	p.pressUntil(hasLeader)
 	first := p.leader()
@@ -72,7 +72,7 @@ func TestWholeStory(t *testing.T) {
 	require.Empty(t, p.frame().Violations)
 	require.Contains(t, p.text("safety"), "hold")
 
-	p.goesBackAndForth()
+	p.requireTimeTravel()
 }
 
 // requireEntry checks the state of an entry in the table of logs, both in its class and in its name for screen readers.
@@ -83,9 +83,9 @@ func (p *page) requireEntry(id core.NodeID, index core.Index, state string) {
 	require.Contains(p.t, p.attribute(cell, "aria-label"), state)
 }
 
-// goesBackAndForth checks that the run is the same after a jump to its first event and back, and after single steps
+// requireTimeTravel checks that the run is the same after a jump to its first event and back, and after single steps
 // back and forth.
-func (p *page) goesBackAndForth() {
+func (p *page) requireTimeTravel() {
 	p.t.Helper()
 	hash, end := p.traceHash(), p.frameText()
 	p.press("start")

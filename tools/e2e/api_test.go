@@ -15,7 +15,7 @@ import (
 func TestAPIThrowsAndChangesNothing(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newThree)
+	p.callText("load", threeNodes)
 	p.stepUntil(hasLeader)
 	frame, hash, script := p.frameText(), p.traceHash(), evaluate[string](p, "glassraft.script()")
 	total := p.frame().Total
@@ -67,7 +67,7 @@ func TestAPIMovesThroughTheRun(t *testing.T) {
 	p := openPage(t)
 	require.NotEmpty(t, evaluate[string](p, "glassraft.version"))
 	require.True(t, evaluate[bool](p, "glassraft.ready instanceof Promise"))
-	p.callText("load", newThree)
+	p.callText("load", threeNodes)
 	require.Equal(t, 1, p.frame().Event)
 	p.call("step()")
 	one := p.frame().Event
@@ -102,7 +102,7 @@ func TestAPIMovesThroughTheRun(t *testing.T) {
 }
 
 // People who embed the page look its API up in the types of the page's scripts, so the types must list all of it.
-func TestAPIIsAsItsTypesSay(t *testing.T) {
+func TestAPIMatchesItsTypeDeclarations(t *testing.T) {
 	t.Parallel()
 	types, err := os.ReadFile("../../web/src/api.d.ts")
 	require.NoError(t, err)
@@ -116,10 +116,10 @@ func TestAPIIsAsItsTypesSay(t *testing.T) {
 	require.ElementsMatch(t, evaluate[[]string](openPage(t), "Object.keys(glassraft)"), names)
 }
 
-func TestAPITellsOfChanges(t *testing.T) {
+func TestAPIReportsChanges(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newThree)
+	p.callText("load", threeNodes)
 	evaluate[any](p, `(globalThis.heard = [], glassraft.on("change", (event) => heard.push(event)))`)
 	p.call("step()")
 	event := p.frame().Event

@@ -24,21 +24,21 @@ func TestPageBecomesReady(t *testing.T) {
 // The server holds boot.js back until the program has been requested.
 func TestProgramIsRequestedOnceAndBeforeTheOtherScriptsRun(t *testing.T) {
 	t.Parallel()
-	stage, err := startOnce()
+	harness, err := startOnce()
 	require.NoError(t, err)
 	var requests atomic.Int32
 	requested := make(chan struct{})
-	tab := stage.Open(t, e2e.Overrides{
+	tab := harness.Open(t, e2e.Overrides{
 		"/glassraft.wasm": func(w http.ResponseWriter, r *http.Request) {
 			if requests.Add(1) == 1 {
 				close(requested)
 			}
-			stage.Handler.ServeHTTP(w, r)
+			harness.Handler.ServeHTTP(w, r)
 		},
 		"/boot.js": func(w http.ResponseWriter, r *http.Request) {
 			select {
 			case <-requested:
-				stage.Handler.ServeHTTP(w, r)
+				harness.Handler.ServeHTTP(w, r)
 			case <-r.Context().Done():
 			}
 		},
@@ -62,7 +62,7 @@ func TestManifestIsLinkedOnceThePageRuns(t *testing.T) {
 func TestEmbedInAFrame(t *testing.T) {
 	t.Parallel()
 	h := newHost(t, nil)
-	tab := h.stage.BlankAt(t, h.url+blogPost)
+	tab := h.harness.NewTabAt(t, h.url+blogPost)
 	failures := tab.WatchFailures(t)
 	tab.Navigate(t, tab.URL)
 	tab.WaitUntil(t, "frames[0]?.glassraft !== undefined")

@@ -21,7 +21,7 @@ func TestEveryLessonForwardsAndBackwards(t *testing.T) {
 	for part := range parts {
 		t.Run(fmt.Sprintf("part %d", part+1), func(t *testing.T) {
 			t.Parallel()
-			p := openPage(t, viewport(1440, 900), calm)
+			p := openPage(t, viewport(1440, 900), reducedMotion)
 			for i, lesson := range web.Lessons() {
 				if i%parts == part {
 					p.walkLesson(lesson)
@@ -31,14 +31,14 @@ func TestEveryLessonForwardsAndBackwards(t *testing.T) {
 	}
 }
 
-// hiddenWords is JavaScript for how many pixels of the lesson's text are cut off at the bottom and at the side. Up to 2
+// clippedText is JavaScript for how many pixels of the lesson's text are cut off at the bottom and at the side. Up to 2
 // are white space.
-const hiddenWords = `((said) => [said.scrollHeight - said.clientHeight, said.scrollWidth - said.clientWidth].map((n) => n > 2 ? n : 0).join(" "))(document.querySelector(".said"))`
+const clippedText = `((said) => [said.scrollHeight - said.clientHeight, said.scrollWidth - said.clientWidth].map((n) => n > 2 ? n : 0).join(" "))(document.querySelector(".said"))`
 
 // Presenting enlarges the text, but every step still fits.
 func TestEveryLessonIsSeenWholeInARoom(t *testing.T) {
 	t.Parallel()
-	p := openPage(t, viewport(1280, 720), calm)
+	p := openPage(t, viewport(1280, 720), reducedMotion)
 	p.blur()
 	p.key("P")
 	for _, lesson := range web.Lessons() {
@@ -46,7 +46,7 @@ func TestEveryLessonIsSeenWholeInARoom(t *testing.T) {
 		p.waitText("lesson-title", lesson.Title)
 		p.waitText("lesson-step", "step 1 of ")
 		for step := range lessonStepsMax {
-			require.Equal(t, "0 0", evaluate[string](p, hiddenWords), "%s, step %d: some of the text cannot be seen", lesson.Name, step+1)
+			require.Equal(t, "0 0", evaluate[string](p, clippedText), "%s, step %d: some of the text cannot be seen", lesson.Name, step+1)
 			if choices := p.count("lesson-choice"); choices > 0 {
 				p.click(fmt.Sprintf(`[data-act="lesson-answer"][data-arg="%d"]`, step%choices))
 			}
@@ -68,7 +68,7 @@ func (p *page) walkLesson(lesson web.Lesson) {
 	steps, foretold := 0, ""
 	for range lessonStepsMax {
 		require.False(p.t, p.exists("lesson-error"), lesson.Name)
-		require.Equal(p.t, "0 0", evaluate[string](p, hiddenWords), "%s, step %d: some of the text cannot be seen", lesson.Name, steps+1)
+		require.Equal(p.t, "0 0", evaluate[string](p, clippedText), "%s, step %d: some of the text cannot be seen", lesson.Name, steps+1)
 		if foretold != "" {
 			require.Contains(p.t, p.text("lesson-foretold"), foretold, lesson.Name)
 		}
@@ -101,43 +101,11 @@ func (p *page) walkLesson(lesson web.Lesson) {
 	require.Equal(p.t, first, p.frame().Event, lesson.Name)
 }
 
-// linkedPage opens the link to a step of a lesson in a fresh page.
-func linkedPage(t *testing.T, lesson web.Lesson, step int) *page {
-	t.Helper()
-	return startPageAt(t, nil, fmt.Sprintf("#lesson.%s.%d", lesson.Name, step), calm)
-}
-
-// A link opens a step of a lesson in a fresh page, and Share creates such a link. After a reload, the list of lessons
-// still shows how far the learner got.
-func TestLessonsAreKeptAndLinked(t *testing.T) {
-	t.Parallel()
-	lesson := web.Lessons()[1]
-	p := linkedPage(t, lesson, 4)
-	p.waitText("lesson-title", lesson.Title)
-	p.waitText("lesson-step", "step 4 of ")
-	p.press("lesson-next")
-	p.waitText("lesson-step", "step 5 of ")
-	p.press("share")
-	p.WaitUntil(t, query(testID("share-lesson"))+`?.value.endsWith("#lesson.`+lesson.Name+`.5")`)
-	p.press("dialog-close")
-
-	p.Navigate(t, "about:blank")
-	p.Navigate(t, p.URL)
-	p.WaitReady(t)
-	p.callText("load", newThree) // The reload has reopened the lesson, but this is about the way back from the list.
-	require.False(t, p.exists("lesson"))
-	p.blur()
-	p.key("g")
-	p.waitText("reached."+lesson.Name, "step 5 of ")
-	p.press("lesson." + lesson.Name)
-	p.waitText("lesson-step", "step 5 of ")
-}
-
 // A new learner on a phone gets through the first three chapters with nothing but a keyboard. The text and the focused
 // element are always in view.
 func TestFirstChaptersByKeyboardOnAPhone(t *testing.T) {
 	t.Parallel()
-	p := openPage(t, viewport(390, 844), calm)
+	p := openPage(t, viewport(390, 844), reducedMotion)
 	evaluate[any](p, `location.hash = "lesson.`+web.Lessons()[0].Name+`.1"`)
 	p.waitText("lesson-step", "step 1 of ")
 	lessons, questions := 0, 0
@@ -154,9 +122,9 @@ func TestFirstChaptersByKeyboardOnAPhone(t *testing.T) {
 				p.answerByKeyboard(questions)
 			} else {
 				if p.exists("lesson-foretold") {
-					p.inSight(`document.querySelector('[data-testid="lesson-foretold"]')`)
+					p.requireInView(`document.querySelector('[data-testid="lesson-foretold"]')`)
 				}
-				p.inSight(`document.querySelector('[data-testid="lesson-say"]')`)
+				p.requireInView(`document.querySelector('[data-testid="lesson-say"]')`)
 			}
 			if p.lessonEnds() {
 				break
@@ -179,10 +147,10 @@ func (p *page) answerByKeyboard(answer int) {
 	const choices = `[...document.querySelectorAll('[data-testid="lesson-choice"]')]`
 	require.True(p.t, evaluate[bool](p, "document.activeElement === "+choices+"[0]"), "the first answer has the focus")
 	require.Equal(p.t, p.text("lesson-question"), evaluate[string](p, "document.getElementById(document.activeElement.parentElement.getAttribute('aria-labelledby')).textContent"))
-	p.inSight("document.activeElement")
+	p.requireInView("document.activeElement")
 	for range answer % evaluate[int](p, choices+".length") {
 		p.keys(kb.Tab)
-		p.inSight("document.activeElement")
+		p.requireInView("document.activeElement")
 	}
 	require.Equal(p.t, "lesson-choice", evaluate[string](p, "document.activeElement.dataset.testid"))
 	p.keys(kb.Enter)
@@ -190,10 +158,10 @@ func (p *page) answerByKeyboard(answer int) {
 	require.False(p.t, evaluate[bool](p, choices+`.some((answer) => answer.className !== "")`), "the right answer is not revealed yet")
 }
 
-// inSight checks that an element ends up in the free part of a phone's window: below everything that sticks to the top,
+// requireInView checks that an element ends up in the free part of a phone's window: below everything that sticks to the top,
 // and above everything that sticks to the bottom. If the element is taller than that, its beginning must be there. This
 // may take a few frames, because the new size of one part changes the size of the next.
-func (p *page) inSight(element string) {
+func (p *page) requireInView(element string) {
 	p.t.Helper()
 	problem := evaluate[string](p, `(async () => {
 		const look = () => {
@@ -215,45 +183,18 @@ func (p *page) inSight(element string) {
 	require.Empty(p.t, problem)
 }
 
-// After a reload in the middle of a lesson, the lesson continues at the same step, although the address does not name
-// it.
-func TestReloadInTheMidstOfALesson(t *testing.T) {
+// The logs are longest at the end of a lesson.
+func TestTheRoomSeesEveryLogOfEveryLesson(t *testing.T) {
 	t.Parallel()
-	lesson := web.Lessons()[1]
-	p := linkedPage(t, lesson, 3)
-	p.waitText("lesson-step", "step 3 of ")
-	for range 3 {
-		p.press("lesson-next")
-	}
-	p.press("lesson-back")
-	p.waitText("lesson-step", "step 5 of ")
-	was, said := p.traceHash(), p.text("lesson")
-	p.reload()
-	require.Equal(t, p.URL, evaluate[string](p, "location.href"))
-	require.Equal(t, "Your run is back, as you left it.", p.text("banner-text"))
-	require.Equal(t, was, p.traceHash())
-	require.Equal(t, said, p.text("lesson"))
-	require.True(t, p.visible(testID("lesson")))
-
-	// A learner who has left the lesson for a branch can return to it.
-	p.callText("do", "crash 3")
-	was = p.traceHash()
-	p.reload()
-	require.Equal(t, was, p.traceHash())
-	require.False(t, p.exists("lesson"))
-	p.press("banner-open-lesson")
-	p.waitText("lesson-step", "step 5 of ")
-	require.Equal(t, said, p.text("lesson"))
-}
-
-// tabTo presses Tab until an element has the focus.
-func (p *page) tabTo(id string) {
-	p.t.Helper()
-	for range 120 {
-		p.keys(kb.Tab)
-		if evaluate[string](p, `document.activeElement.dataset.testid ?? ""`) == id {
-			return
+	p := presentLesson(t, "first-election.1")
+	for _, lesson := range web.Lessons() {
+		evaluate[any](p, fmt.Sprintf("location.hash = 'lesson.%s.999'", lesson.Name))
+		p.waitText("lesson-title", lesson.Title)
+		p.waitForLayout()
+		if p.exists("figure") {
+			continue // It has the room of the logs.
 		}
+		require.Equal(t, len(p.frame().Nodes), evaluate[cells](p, visibleCells).Rows, lesson.Name)
+		require.LessOrEqual(t, p.box(".log").at(0, 1).Y, 720.0, lesson.Name)
 	}
-	require.Fail(p.t, "Tab does not reach the element", id)
 }

@@ -16,9 +16,9 @@ import (
 	"glassraft/core/script"
 )
 
-// stormy is JavaScript that puts a cluster through everything that the page can do to it: requests, crashes, restarts,
+// faultyRunScript is JavaScript that puts a cluster through everything that the page can do to it: requests, crashes, restarts,
 // lost and duplicated messages, snapshots. Its choices depend on the frames, so runs with different seeds differ.
-const stormy = `((text) => {
+const faultyRunScript = `((text) => {
 	glassraft.load(text);
 	const attempt = (line) => { try { glassraft.do(line); } catch { return false; } return true; };
 	for (let i = 0; i < 40; i++) {
@@ -53,7 +53,7 @@ func TestBrowserAndNativeRunsAreTheSame(t *testing.T) {
 			Script string `json:"script"`
 			Trace  string `json:"trace"`
 			Hash   string `json:"hash"`
-		}](p, stormy+"("+quoted(t, text)+")")
+		}](p, faultyRunScript+"("+quoted(t, text)+")")
 
 		file, err := script.Parse(run.Script)
 		require.NoError(t, err)

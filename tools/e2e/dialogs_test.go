@@ -11,43 +11,6 @@ import (
 	"glassraft/core"
 )
 
-// Each menu opens and closes with the keyboard. A click elsewhere closes it, too.
-func TestMenusOpenAndClose(t *testing.T) {
-	t.Parallel()
-	p := openPage(t)
-	p.callText("load", newLed)
-	for _, menu := range []string{"Cluster", "Run", "View"} {
-		t.Run(menu, func(t *testing.T) {
-			p := p.in(t)
-			id := "menu." + menu
-			before := p.frameText()
-			p.focus(testID(id))
-			p.key(kb.Enter)
-			require.True(t, p.exists("menu-list"))
-			require.Equal(t, "true", p.attribute(id, "aria-expanded"))
-			require.Equal(t, id, evaluate[string](p, "document.activeElement.dataset.testid"), "the focus stays")
-			p.keys(kb.Tab)
-			first := evaluate[string](p, `document.querySelector('[data-testid="menu-list"] button').dataset.testid`)
-			require.Equal(t, first, evaluate[string](p, "document.activeElement.dataset.testid"), "Tab leads to its first action")
-			p.key(kb.Escape)
-			require.False(t, p.exists("menu-list"))
-			require.Equal(t, "false", p.attribute(id, "aria-expanded"))
-
-			p.press(id)
-			require.True(t, p.exists("menu-list"))
-			require.Equal(t, 1, p.count("menu-list"))
-			p.click("header")
-			require.False(t, p.exists("menu-list"), "a click elsewhere closes it")
-			require.Equal(t, before, p.frameText())
-		})
-	}
-	p.press("menu.Cluster")
-	p.press("menu.View")
-	require.Equal(t, 1, p.count("menu-list"), "only one is open")
-	p.press("menu.View")
-	require.Zero(t, p.count("menu-list"))
-}
-
 func TestNewClusterWithOptions(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
@@ -71,9 +34,9 @@ func TestNewClusterWithOptions(t *testing.T) {
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			p := p.in(t)
-			p.callText("load", newThree)
+			p.callText("load", threeNodes)
 			p.menu("new")
-			p.ask(row.fields...)
+			p.submit(row.fields...)
 			require.False(t, p.exists("dialog"))
 			f := p.frame()
 			require.Equal(t, 1, f.Event)
@@ -88,7 +51,7 @@ func TestNewClusterWithOptions(t *testing.T) {
 func TestWrongInputIsAnsweredBesideItsField(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newLed)
+	p.callText("load", ledCluster)
 	before := p.traceHash()
 	for _, row := range []struct {
 		id, field, text, error string
@@ -120,7 +83,7 @@ func TestWrongInputIsAnsweredBesideItsField(t *testing.T) {
 			if row.id == "hostility" {
 				p.enter(field{"level", "rough"})
 			}
-			p.ask(field{row.field, row.text})
+			p.submit(field{row.field, row.text})
 			p.requireWrong(row.field, row.error)
 			require.NotEmpty(t, p.text("dialog-error"))
 			require.Equal(t, before, p.traceHash())
@@ -133,16 +96,16 @@ func TestWrongInputIsAnsweredBesideItsField(t *testing.T) {
 func TestPalette(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newLed)
+	p.callText("load", ledCluster)
 	p.blur()
 	open := func() {
-		p.drawn(func() { p.keys("k", chromedp.KeyModifiers(kb.ModifierCtrl)) })
+		p.waitForDraw(func() { p.keys("k", chromedp.KeyModifiers(kb.ModifierCtrl)) })
 		p.WaitUntil(t, `document.activeElement?.dataset.testid === "palette-query"`)
 	}
 	typed := func(text string) {
-		p.drawn(func() { p.keys(text) })
+		p.waitForDraw(func() { p.keys(text) })
 		p.WaitUntil(t, query(testID("palette-query"))+".value === "+quoted(t, text))
-		p.pictures()
+		p.waitForLayout()
 	}
 	matches := func() []string {
 		return evaluate[[]string](p, `[...document.querySelectorAll('[data-testid="match"]')].map((m) => m.textContent)`)
@@ -212,7 +175,7 @@ func TestHelpListsEveryKey(t *testing.T) {
 func TestSafetyListsEveryProperty(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newThree)
+	p.callText("load", threeNodes)
 	require.Contains(t, p.text("safety"), "hold")
 	p.press("safety")
 	names := evaluate[[]string](p, `[...document.querySelectorAll(".safety dt")].map((k) => k.textContent)`)
@@ -230,14 +193,14 @@ func TestSafetyListsEveryProperty(t *testing.T) {
 func TestLookAtANodesOwnValue(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newLed)
+	p.callText("load", ledCluster)
 	before := p.traceHash()
 	for _, row := range []struct{ node, key, want string }{
 		{"2", "x", "S2 has 1 for x"},
 		{"3", "y", "S3 has nothing for y"},
 	} {
 		p.menu("read-local")
-		p.ask(field{"node", row.node}, field{"key", row.key})
+		p.submit(field{"node", row.node}, field{"key", row.key})
 		require.Contains(t, p.text("notice"), row.want)
 		require.Contains(t, p.text("notice"), "may be old")
 		require.Equal(t, before, p.traceHash(), "a local read adds no event")
@@ -267,64 +230,42 @@ func TestWeather(t *testing.T) {
 	require.Greater(t, p.frame().Now, 20*core.Millisecond)
 }
 
-// A click on anything shows all its details in the inspector.
-func TestInspector(t *testing.T) {
+func TestLongDialogsOpenAtTheTop(t *testing.T) {
 	t.Parallel()
-	p := openPage(t)
-	p.callText("load", newLed+"add-clients 1 operations=3\npropose 1 set y 2\nprocess-ready 1\n")
-	for _, row := range []struct {
-		name, select_ string
-		wants         []string
-	}{
-		{"a leader", testID("node.1") + " .body", []string{"S1: leader in term 1", "vote", "on disk", "configuration", "What it knows about the others", "Replicate", "match", "waiting"}},
-		{"a follower", testID("node.2") + " .body", []string{"S2: follower in term 1", "leaderS1", "snapshotnone", "x"}},
-		{"an entry", testID("log.index.2"), []string{"Index 2 on every node", "set x 1", "applied"}},
-		{"a cell of the logs", testID("log.1.3"), []string{"Index 3 on every node", "set y 2", "not there"}},
-		{"a message", testID("message") + " .hit", []string{"MsgApp from S1", "Entries:[1/3", "term", "sent"}},
-	} {
-		t.Run(row.name, func(t *testing.T) {
-			p := p.in(t)
-			p.click(row.select_)
-			for _, want := range row.wants {
-				require.Contains(t, p.text("inspector"), want)
-			}
-			p.key(kb.Escape)
-		})
+	p := openPage(t, viewport(1280, 480))
+	for _, id := range []string{"safety", "help"} {
+		p.press(id)
+		require.Greater(t, evaluate[int](p, query("dialog")+".scrollHeight"), 480, id)
+		require.Zero(t, evaluate[float64](p, query("dialog")+".scrollTop"), id)
+		if id == "help" {
+			require.Contains(t, p.texts("dialog :is(h2, h3)")[0], "picture", "the legend comes first")
+		}
+		p.key(kb.Escape)
 	}
-	p.press("tab.inspector")
-	p.press("client.c1")
-	require.Contains(t, p.text("inspector"), "Client c1")
-	require.Contains(t, p.text("inspector"), "operation")
 }
 
-// If a leader sends nothing more to a peer, the inspector says why, and what the leader is waiting for. Once that has
-// arrived, the note disappears.
-func TestInspectorSaysWhatAPausedPeerWaitsFor(t *testing.T) {
+func TestHelpOpensAtItsTop(t *testing.T) {
 	t.Parallel()
-	p := openPage(t, viewport(1440, 900))
-	for name, row := range map[string]struct{ script, want, release string }{
-		"nobody answers": {
-			newThree + "crash 3\ncampaign 1\nstabilize log-level=none\n",
-			"S3Probe, nothing more is sent until it responds to the last message, or to a heartbeat", "restart 3",
-		},
-		"too much is under way": {
-			"glassraft 1\nconfig seed=1 inflight=1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize log-level=none\npropose 1 set x 1\nprocess-ready 1\n",
-			"S3Replicate, nothing more is sent until one of 1 messages is acknowledged", "run for 1ms",
-		},
-		"a snapshot": {
-			newLed + "crash 3\npropose 1 set x 2\nstabilize log-level=none\nsnapshot 1\ncompact 1 3\nrestart 3\nrun until in-flight(MsgSnap) = 1 log-level=none\n",
-			"S3Snapshot, nothing more is sent until the snapshot has arrived or failed", "run for 1ms",
-		},
-	} {
-		t.Run(name, func(t *testing.T) {
-			p := p.in(t)
-			p.callText("load", row.script)
-			p.clickNode(1)
-			require.Contains(t, p.text("inspector"), row.want)
-			p.callText("do", row.release)
-			p.drawn(func() { p.callText("do", "run for 300ms") })
-			require.Contains(t, p.text("inspector"), "S3Replicate")
-			require.NotContains(t, p.text("inspector"), "nothing more is sent")
-		})
-	}
+	p := openPage(t, viewport(1280, 600))
+	p.press("help")
+	require.Equal(t, 0, evaluate[int](p, `document.querySelector("dialog").scrollTop`))
+	require.Greater(t, evaluate[int](p, `document.querySelector("dialog").scrollHeight`), 600)
+}
+
+func TestTypingReplacesTheExampleOfADialog(t *testing.T) {
+	t.Parallel()
+	p := openPage(t)
+	p.menu("run-until")
+	p.keys("leaders = 2")
+	require.Equal(t, "leaders = 2", evaluate[string](p, query(testID("field.condition"))+".value"))
+}
+
+// requireWrong checks that the open dialog shows an error next to a field, and that screen readers get it, too.
+func (p *page) requireWrong(name, text string) {
+	p.t.Helper()
+	require.True(p.t, p.exists("dialog"), "the dialog stays open")
+	require.Contains(p.t, p.text("dialog-error"), text)
+	require.Equal(p.t, "alert", p.attribute("dialog-error", "role"))
+	require.Equal(p.t, "true", p.attribute("field."+name, "aria-invalid"))
+	require.Equal(p.t, evaluate[string](p, query(testID("dialog-error"))+".id"), p.attribute("field."+name, "aria-describedby"))
 }

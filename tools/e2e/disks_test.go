@@ -9,9 +9,9 @@ import (
 	"glassraft/core"
 )
 
-// newWriting is a script for three nodes with asynchronous storage writes. S1 leads, and two entries are in its log but
+// pendingWrites is a script for three nodes with asynchronous storage writes. S1 leads, and two entries are in its log but
 // not on its disk yet.
-const newWriting = "glassraft 1\nconfig seed=1 async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize log-level=none\n" +
+const pendingWrites = "glassraft 1\nconfig seed=1 async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize log-level=none\n" +
 	"propose 1 set x 5\npropose 1 set y 6\nprocess-ready 1\n"
 
 // After a restart, the log depends on how the node crashed.
@@ -31,7 +31,7 @@ func TestCrashWithWritesUnderWay(t *testing.T) {
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			p := p.in(t)
-			p.callText("load", newWriting)
+			p.callText("load", pendingWrites)
 			require.Contains(t, p.attribute("log.1.3", "class"), "unsaved")
 			require.Equal(t, core.Index(3), p.leader().Log.Last().Index)
 			p.clickNode(1)
@@ -52,7 +52,7 @@ func TestCrashWithWritesUnderWay(t *testing.T) {
 func TestSnapshotIsSeenInTheLogs(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newLed)
+	p.callText("load", ledCluster)
 	p.clickNode(3)
 	p.press("crash")
 	p.clickNode(3) // deselects it, so that requests go to the leader
@@ -82,15 +82,15 @@ func TestSnapshotIsSeenInTheLogs(t *testing.T) {
 	require.Positive(t, p.count("mark.snap"))
 }
 
-// newForgotten is a script in which S1 and S2 have committed an entry that S3 has never received. The test then wipes
+// minorityBehind is a script in which S1 and S2 have committed an entry that S3 has never received. The test then wipes
 // S2's disk.
-const newForgotten = newThree + "campaign 1\nstabilize log-level=none\npartition 1,2 | 3\npropose 1 set x 1\nstabilize log-level=none\n"
+const minorityBehind = threeNodes + "campaign 1\nstabilize log-level=none\npartition 1,2 | 3\npropose 1 set x 1\nstabilize log-level=none\n"
 
 // Wiping a disk can make the cluster break a promise, and the page says so.
 func TestViolationIsShownWithItsReason(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newForgotten)
+	p.callText("load", minorityBehind)
 	require.Equal(t, core.Index(2), p.frame().Nodes[1].Commit)
 	require.Equal(t, "badge", p.attribute("safety", "class"))
 	good := p.style(testID("safety"), "color")

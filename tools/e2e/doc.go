@@ -6,9 +6,9 @@
 // its own.
 //
 // Tests use the methods of Tab for whatever the browsers do differently. The package tools/internal/browser/driver has the
-// differences, and unable_test.go lists what a browser can't do.
+// differences, and unsupported_test.go lists what a browser can't do.
 //
-// Read stage.go (the site and the browser), tab.go (what a test does with them) and drive_test.go (how the running page is
+// Read harness.go (the site and the browser), tab.go (what a test does with them) and page_test.go (how the running page is
 // driven), then any test, such as stepping_test.go.
 //
 //	p := openPage(t)

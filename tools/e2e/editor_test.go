@@ -15,8 +15,8 @@ func newScriptInput(p *page) (input string) {
 	return input
 }
 
-// offered is JavaScript for the words that the editor suggests.
-const offered = `[...document.querySelectorAll('[data-testid="script-word"]')].map((word) => word.textContent)`
+// completions is JavaScript for the words that the editor suggests.
+const completions = `[...document.querySelectorAll('[data-testid="script-word"]')].map((word) => word.textContent)`
 
 func TestConditionsCompleteInTheEditor(t *testing.T) {
 	t.Parallel()
@@ -26,11 +26,11 @@ func TestConditionsCompleteInTheEditor(t *testing.T) {
 			p := openPage(t, viewport(width, 844))
 			input := newScriptInput(p)
 			p.keys(typed)
-			p.WaitUntil(t, offered+`.includes("in-flight")`)
-			words := evaluate[[]string](p, offered)
+			p.WaitUntil(t, completions+`.includes("in-flight")`)
+			words := evaluate[[]string](p, completions)
 			require.Subset(t, words, []string{"leader", "term", "in-flight"})
 			p.keys("lea")
-			p.WaitUntil(t, offered+`.join() === "leader,leaders,leader."`)
+			p.WaitUntil(t, completions+`.join() === "leader,leaders,leader."`)
 			require.Contains(t, evaluate[string](p, query(input)+".value"), typed+"lea")
 		})
 	}
@@ -40,7 +40,7 @@ func TestReloadBringsTheEditorBack(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	input := newScriptInput(p)
-	p.drawn(func() { p.keys("add-nodes 3 voters=(1,2,3)\ncamp") })
+	p.waitForDraw(func() { p.keys("add-nodes 3 voters=(1,2,3)\ncamp") })
 	was := evaluate[string](p, query(input)+".value")
 	require.Contains(t, was, "\ncamp")
 	p.reload()
@@ -67,7 +67,7 @@ func TestEditorWithoutStorage(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			p := openPage(t, func(p *page) { p.beforehand(before) })
+			p := openPage(t, func(p *page) { p.Preload(p.t, before) })
 			if name == "damaged" {
 				p.waitText("script-error", "binary data")
 				p.press("script-cancel")

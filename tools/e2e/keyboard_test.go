@@ -11,16 +11,10 @@ import (
 	"glassraft/core"
 )
 
-// blur removes the focus from the focused element.
-func (p *page) blur() {
-	p.t.Helper()
-	evaluate[any](p, "document.activeElement.blur()")
-}
-
 func TestTabReachesEverything(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
-	p.callText("load", newThree+"campaign 1\nprocess-ready 1\n")
+	p.callText("load", threeNodes+"campaign 1\nprocess-ready 1\n")
 	evaluate[any](p, query(testID("home"))+".focus()") // Tab continues from here.
 	var reached []string
 	seen := map[string]bool{}
@@ -52,7 +46,7 @@ func TestTabReachesEverything(t *testing.T) {
 func TestKeysDoEverything(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newThree)
+	p.callText("load", threeNodes)
 	p.stepUntil(hasLeader)
 	p.stepUntil(applied(1, 1, 2, 3))
 	p.blur()
@@ -121,7 +115,7 @@ func TestKeysDoEverything(t *testing.T) {
 func TestTypingIsNoShortcut(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newThree)
+	p.callText("load", threeNodes)
 	p.stepUntil(hasLeader)
 	p.stepUntil(applied(1, 1, 2, 3))
 	leader := p.leader().ID
@@ -145,7 +139,7 @@ func TestTypingIsNoShortcut(t *testing.T) {
 func TestFocusedThingsTakeEnterAndSpace(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newThree)
+	p.callText("load", threeNodes)
 	for _, key := range []string{kb.Enter, " "} {
 		p.focus(testID("node.2"))
 		p.key(key)
@@ -173,7 +167,7 @@ func TestFocusedThingsTakeEnterAndSpace(t *testing.T) {
 func TestSliderMovesByKeysOfItsOwn(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newThree)
+	p.callText("load", threeNodes)
 	p.call("step(10)")
 	end := p.frame().Event
 	p.focus(testID("scrub"))
@@ -192,7 +186,7 @@ func TestInputMethodsKeepTheirKeys(t *testing.T) {
 	p := openPage(t)
 	p.stepUntil(hasLeader)
 	was := p.frame().Event
-	p.drawn(func() {
+	p.waitForDraw(func() {
 		evaluate[any](p, `{
 			const field = document.querySelector('[data-input="request"]');
 			for (const isComposing of [true, false]) {
@@ -207,7 +201,7 @@ func TestInputMethodsKeepTheirKeys(t *testing.T) {
 func TestKeysWorkAfterADrag(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.drawn(func() {
+	p.waitForDraw(func() {
 		evaluate[any](p, `{
 			const node = document.querySelector('[data-drag="node"]');
 			const {x, y} = node.getBoundingClientRect();
@@ -220,4 +214,117 @@ func TestKeysWorkAfterADrag(t *testing.T) {
 	p.focus(testID("next"))
 	p.key(kb.Enter)
 	require.Greater(t, p.frame().Event, was)
+}
+
+// TestKeyboardAlone does everything that people do in their first lesson with the keyboard, from a new cluster to a
+// branch.
+func TestKeyboardAlone(t *testing.T) {
+	t.Parallel()
+	p := openPage(t)
+	evaluate[any](p, `(() => { globalThis.pointed = 0; for (const kind of ["pointerdown", "mousedown", "touchstart"]) addEventListener(kind, () => pointed++, true); })()`)
+	p.blur()
+
+	// Create a cluster in the dialog.
+	p.key("n")
+	p.WaitUntil(t, `document.activeElement?.dataset.testid === "field.nodes"`)
+	p.keys("a", chromedp.KeyModifiers(kb.ModifierCtrl))
+	p.keys("3")
+	p.key(kb.Enter)
+	require.Len(t, p.frame().Nodes, 3)
+
+	// Elect a leader.
+	p.key("1")
+	require.Equal(t, "true", p.attribute("node.1", "aria-pressed"))
+	p.key("c")
+	p.until(hasLeader, func() { p.key(kb.ArrowRight) })
+	require.Equal(t, core.NodeID(1), p.leader().ID)
+	p.until(applied(1, 1, 2, 3), func() { p.key(kb.ArrowRight) })
+
+	// Propose a value, using Tab to reach its field.
+	p.key("p")
+	p.WaitUntil(t, `document.activeElement?.closest("dialog") !== null`)
+	for range 3 {
+		if evaluate[string](p, "document.activeElement.dataset.testid ?? ''") == "field.value" {
+			break
+		}
+		p.keys(kb.Tab)
+	}
+	require.Equal(t, "field.value", evaluate[string](p, "document.activeElement.dataset.testid"))
+	p.keys("a", chromedp.KeyModifiers(kb.ModifierCtrl))
+	p.keys("blue")
+	p.key(kb.Enter)
+	require.Equal(t, "propose 1 set x blue", p.lastLine())
+	p.until(applied(2, 1, 2, 3), func() { p.key(kb.ArrowRight) })
+
+	// Crash and restart a node.
+	p.key("3")
+	p.key("x")
+	require.Equal(t, "crash 3", p.lastLine())
+	p.key("r")
+	require.Equal(t, "restart 3", p.lastLine())
+	p.key(kb.Escape)
+
+	// Read a value through the palette.
+	p.waitForDraw(func() { p.keys("k", chromedp.KeyModifiers(kb.ModifierCtrl)) })
+	p.WaitUntil(t, `document.activeElement?.dataset.testid === "palette-query"`)
+	p.keys("read a key")
+	p.WaitUntil(t, query(testID("palette-query"))+`.value === "read a key"`)
+	p.key(kb.Enter)
+	p.WaitUntil(t, query(testID("field.key"))+`?.closest("dialog").contains(document.activeElement)`) // The focus has left the palette.
+	p.key(kb.Enter)
+	require.Equal(t, "read 1 x", p.lastLine())
+	p.until(func(f frame) bool { return f.Nodes[0].Asked != nil && f.Nodes[0].Asked.Answer == "blue" }, func() { p.key(kb.ArrowRight) })
+
+	// Choose from the list of next events with Down and Enter.
+	if choices := p.count("choice"); choices > 1 {
+		p.key(kb.ArrowDown)
+		chosen := evaluate[string](p, `document.querySelector('.choice.chosen').dataset.arg`)
+		p.key(kb.Enter)
+		require.Equal(t, chosen, p.lastLine())
+	}
+
+	// Use a menu with Tab and Enter.
+	p.focus(testID("menu.Cluster"))
+	p.key(kb.Enter)
+	p.keys(kb.Tab)
+	require.Equal(t, "menu.Client.propose-key", evaluate[string](p, "document.activeElement.dataset.testid"))
+	p.focus(testID("menu.Network.partition"))
+	p.key(kb.Enter)
+	p.WaitUntil(t, `document.activeElement?.dataset.testid === "field.groups"`)
+	p.key(kb.Enter)
+	require.Contains(t, p.lastLine(), "partition ")
+	p.blur()
+	p.key("h")
+	require.Equal(t, "heal", p.lastLine())
+
+	// Go back, start a branch, and go to its end.
+	hash := p.traceHash()
+	for range 5 {
+		p.key(kb.ArrowLeft)
+	}
+	p.key("2")
+	p.key("x")
+	require.Equal(t, "crash 2", p.lastLine())
+	p.key(kb.Home)
+	require.Equal(t, 1, p.frame().Event)
+	p.key(kb.End)
+	require.Equal(t, "crash 2", p.lastLine())
+	require.NotEqual(t, hash, p.traceHash())
+	require.Zero(t, evaluate[int](p, "pointed"), "no mouse was used")
+}
+
+// Tab does not leave an open dialog. When the dialog closes, the focus returns to where it was.
+func TestFocusComesBackFromADialog(t *testing.T) {
+	t.Parallel()
+	p := openPage(t)
+	p.callText("load", ledCluster)
+	p.focus(testID("safety"))
+	p.key(kb.Enter)
+	for range 6 {
+		p.keys(kb.Tab)
+		require.NotContains(t, []string{"next", "play", "back", "request"}, evaluate[string](p, "document.activeElement?.dataset.testid ?? ''"))
+	}
+	p.key(kb.Escape)
+	require.False(t, p.exists("dialog"))
+	require.Equal(t, "safety", evaluate[string](p, "document.activeElement?.dataset.testid ?? ''"))
 }

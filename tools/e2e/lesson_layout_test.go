@@ -1,53 +1,26 @@
 package e2e_test
 
 import (
-	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 )
 
-// lessonAt opens a step of a lesson in a window of the given size.
-func lessonAt(t *testing.T, link string, width, height int64, options ...chromedp.EmulateViewportOption) *page {
-	t.Helper()
-	p := openPage(t, viewport(width, height, options...), calm)
-	evaluate[any](p, fmt.Sprintf("location.hash = %q", "lesson."+link))
-	p.waitText("lesson-step", "step ")
-	p.pictures() // until the new sizes have settled
-	return p
-}
-
-// wholeCells counts the columns and rows of the logs that are completely visible, and lists texts that are cut off. The
-// browser rounds the sizes, so a difference of one pixel means nothing.
-const wholeCells = `(() => {
-	const frame = document.querySelector('[data-testid="logs-region"]').getBoundingClientRect();
-	const whole = (e) => { const b = e.getBoundingClientRect(); return b.top >= frame.top && b.bottom <= frame.bottom + 0.5 && b.left >= frame.left && b.right <= frame.right; };
-	return {
-		Columns: [...document.querySelectorAll(".log .index")].filter(whole).length,
-		Rows: [...document.querySelectorAll(".log tbody tr")].filter(whole).length,
-		Cut: [...document.querySelectorAll(".log :is(.label, .term, .known, .index button)")].filter((e) => e.checkVisibility() && getComputedStyle(e).position !== "absolute" && e.scrollWidth > e.clientWidth + 1 && e.clientWidth > 0).map((e) => e.textContent),
-	};
-})()`
-
-type cells struct {
-	Columns, Rows int
-	Cut           []string
-}
-
 // Figure 7 fits on the screen, next to the lesson that builds it.
 func TestFigureSevenIsOnTheScreen(t *testing.T) {
 	t.Parallel()
 	for _, size := range [][2]int64{{1280, 720}, {1440, 900}, {1920, 1080}} {
 		p := lessonAt(t, "figure-7.5", size[0], size[1])
-		require.Equal(t, cells{12, 7, []string{}}, evaluate[cells](p, wholeCells), "%v", size)
+		require.Equal(t, cells{12, 7, []string{}}, evaluate[cells](p, visibleCells), "%v", size)
 		require.LessOrEqual(t, evaluate[int](p, "document.documentElement.scrollHeight"), int(size[1]), "%v", size)
 	}
 	p := lessonAt(t, "figure-7.5", 390, 844, chromedp.EmulateMobile, chromedp.EmulateTouch)
-	require.Equal(t, cells{12, 7, []string{}}, evaluate[cells](p, wholeCells))
+	require.Equal(t, cells{12, 7, []string{}}, evaluate[cells](p, visibleCells))
 
 	p = lessonAt(t, "log-repair.3", 1280, 720)
-	require.Equal(t, cells{5, 3, []string{}}, evaluate[cells](p, wholeCells), "with words in every entry")
+	require.Equal(t, cells{5, 3, []string{}}, evaluate[cells](p, visibleCells), "with words in every entry")
 }
 
 // shapeOf is JavaScript for a function that returns an element's position and size in the window. For shapes on the
@@ -59,7 +32,7 @@ const shapeOf = `((element) => {
 })`
 
 // No two texts on the timeline or on the stage overlap.
-func TestWordsOfThePictureKeepApart(t *testing.T) {
+func TestLabelsDoNotOverlap(t *testing.T) {
 	t.Parallel()
 	const clashes = `(() => {
 		const words = [...document.querySelectorAll(".mark text, .broken-text, .message .label:not(.quiet), .node :is(.note, .detail)")]
@@ -76,7 +49,7 @@ func TestWordsOfThePictureKeepApart(t *testing.T) {
 }
 
 // A lesson's whole text is visible at once, even next to the answer to the previous question and while presenting.
-func TestWordsOfALessonAreSeenWhole(t *testing.T) {
+func TestLessonTextIsNotClipped(t *testing.T) {
 	t.Parallel()
 	const hidden = `((said) => said.scrollHeight - said.clientHeight)(document.querySelector(".said"))`
 	for _, size := range [][2]int64{{1280, 720}, {1440, 900}, {1920, 1080}} {
@@ -86,14 +59,14 @@ func TestWordsOfALessonAreSeenWhole(t *testing.T) {
 			require.Equal(t, "auto", evaluate[string](p, `getComputedStyle(document.querySelector(".said")).columnCount`), "columns would break lines in mid-sentence")
 			p.blur()
 			p.key("P")
-			p.pictures()
+			p.waitForLayout()
 			require.LessOrEqual(t, evaluate[int](p, hidden), 2, "%s, %v, presented", link, size)
 		}
 	}
 }
 
-// tight is JavaScript for the buttons of a lesson that are too small for their text.
-const tight = `[...document.querySelectorAll(".lesson button")].filter((b) => {
+// crampedButtons is JavaScript for the buttons of a lesson that are too small for their text.
+const crampedButtons = `[...document.querySelectorAll(".lesson button")].filter((b) => {
 	const words = document.createRange(); words.selectNodeContents(b);
 	const [inner, outer] = [words.getBoundingClientRect(), b.getBoundingClientRect()];
 	return outer.width > 0 && (inner.left < outer.left + 6 || inner.right > outer.right - 6 || inner.top < outer.top + 2 || inner.bottom > outer.bottom - 2);
@@ -105,7 +78,7 @@ func TestButtonsOfALessonHaveRoom(t *testing.T) {
 	for _, size := range [][2]int64{{1280, 720}, {390, 844}} {
 		p := lessonAt(t, "applied-too-high.99", size[0], size[1])
 		require.True(t, p.exists("lesson-onward"))
-		require.Empty(t, evaluate[[]string](p, tight), "%v", size)
+		require.Empty(t, evaluate[[]string](p, crampedButtons), "%v", size)
 		if size[0] < 640 {
 			require.Empty(t, evaluate[[]string](p, tooSmall))
 			evaluate[any](p, `location.hash = "lesson.figure-7.7"`)
@@ -158,4 +131,21 @@ func TestNothingMovesBetweenSteps(t *testing.T) {
 			require.Equal(t, first, evaluate[[]string](p, places), "%s, after %d presses", link, step-1)
 		}
 	}
+}
+
+// In a low window, such as that of a phone held sideways, the page is taller than the window. That must not make the
+// stage grow with every frame.
+func TestStageOfALessonKeepsItsHeight(t *testing.T) {
+	t.Parallel()
+	p := startPageAt(t, nil, "#lesson.first-election.3", reducedMotion, viewport(780, 437))
+	p.waitText("lesson-step", "step 3 of ")
+	heights := evaluate[[]float64](p, `(async () => {
+		const heights = [];
+		for (let picture = 0; picture < 20; picture++) {
+			await new Promise(requestAnimationFrame);
+			heights.push(`+query(testID("stage"))+`.getBoundingClientRect().height);
+		}
+		return heights.slice(10); // The first ones may still be settling.
+	})()`)
+	require.Len(t, slices.Compact(heights), 1)
 }

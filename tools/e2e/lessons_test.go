@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/script"
@@ -43,7 +44,7 @@ func (p *page) lessonEnds() bool {
 // A click on the page's name leads from a lesson to the start page, which offers a way back to the same step.
 func TestHomeLeadsBackToTheLesson(t *testing.T) {
 	t.Parallel()
-	p := startPageAt(t, nil, "#lesson.first-election.3", calm)
+	p := startPageAt(t, nil, "#lesson.first-election.3", reducedMotion)
 	p.press("home")
 	p.waitText("banner-text", "You were in “The first election”, step 3 of 14.")
 	require.False(t, p.exists("lesson"))
@@ -52,9 +53,9 @@ func TestHomeLeadsBackToTheLesson(t *testing.T) {
 }
 
 // A learner goes through a lesson with the keyboard, leaves it to try something else, and returns.
-func TestTheTour(t *testing.T) {
+func TestLessonByKeyboardWithABranch(t *testing.T) {
 	t.Parallel()
-	p := openPage(t, viewport(1440, 900), calm)
+	p := openPage(t, viewport(1440, 900), reducedMotion)
 	lesson := web.Lessons()[1] // This one soon asks a question.
 	right := rightAnswers(t, lesson)
 	evaluate[any](p, `location.hash = "lesson.`+lesson.Name+`"`)
@@ -96,4 +97,139 @@ func TestTheTour(t *testing.T) {
 	require.True(t, p.exists("lesson-end"))
 	p.press("lesson-onward")
 	p.waitText("lesson-step", "step 1 of ")
+}
+
+// lessonAt opens a step of a lesson in a window of the given size.
+func lessonAt(t *testing.T, link string, width, height int64, options ...chromedp.EmulateViewportOption) *page {
+	t.Helper()
+	p := openPage(t, viewport(width, height, options...), reducedMotion)
+	evaluate[any](p, fmt.Sprintf("location.hash = %q", "lesson."+link))
+	p.waitText("lesson-step", "step ")
+	p.waitForLayout() // until the new sizes have settled
+	return p
+}
+
+// linkedPage opens the link to a step of a lesson in a fresh page.
+func linkedPage(t *testing.T, lesson web.Lesson, step int) *page {
+	t.Helper()
+	return startPageAt(t, nil, fmt.Sprintf("#lesson.%s.%d", lesson.Name, step), reducedMotion)
+}
+
+// Continue plays the events of a step. The old text stays until the playback ends, and a second press ends it at once.
+func TestContinuePlaysTheStep(t *testing.T) {
+	t.Parallel()
+	p := openPage(t, viewport(1280, 720))
+	evaluate[any](p, `location.hash = "lesson.first-election.2"`)
+	p.waitText("lesson-step", "step 2 of")
+	p.clickOnly(testID("lesson-next"))
+	p.WaitUntil(t, "glassraft.frame().playing")
+	require.Contains(t, p.text("lesson-step"), "step 2 of")
+	p.waitText("lesson-step", "step 3 of") // by itself
+	p.WaitUntil(t, "!glassraft.frame().playing")
+	end := p.frame().Event
+
+	p.press("lesson-back")
+	p.waitText("lesson-step", "step 2 of")
+	p.clickOnly(testID("lesson-next"))
+	p.WaitUntil(t, "glassraft.frame().playing")
+	p.key(" ")
+	require.Contains(t, p.text("lesson-step"), "step 3 of")
+	require.Equal(t, end, p.frame().Event)
+}
+
+// The answer to a question appears nowhere before it has happened, neither in Why nor on the timeline.
+func TestTheAnswerIsHiddenUntilItHappens(t *testing.T) {
+	t.Parallel()
+	p := startPageAt(t, nil, "#lesson.first-election.8", viewport(1440, 900))
+	p.waitText("lesson-question", "Who will win?")
+	p.press("lesson-choice")
+	p.press("look.timeline")
+	const told = `(document.querySelector('[data-testid="mark.lead"]') !== null || /is the leader for term/.test(document.querySelector('[data-testid="why"]').textContent))`
+	require.False(t, evaluate[bool](p, told))
+	evaluate[any](p, `void (globalThis.pictures = [], (() => {
+		const look = () => {
+			const { playing, nodes } = glassraft.frame();
+			if (playing) pictures.push([nodes[0].role === "leader", `+told+`].join());
+			requestAnimationFrame(look);
+		};
+		look();
+	})())`)
+	p.clickOnly(testID("lesson-next"))
+	p.waitText("lesson-step", "step 9 of")
+	require.True(t, evaluate[bool](p, told))
+	pictures := evaluate[[]string](p, "pictures")
+	require.Contains(t, pictures, "false,false", "the playback takes a while")
+	require.NotContains(t, pictures, "false,true")
+}
+
+// A link opens a step of a lesson in a fresh page, and Share creates such a link. After a reload, the list of lessons
+// still shows how far the learner got.
+func TestLessonProgressIsSavedAndLinked(t *testing.T) {
+	t.Parallel()
+	lesson := web.Lessons()[1]
+	p := linkedPage(t, lesson, 4)
+	p.waitText("lesson-title", lesson.Title)
+	p.waitText("lesson-step", "step 4 of ")
+	p.press("lesson-next")
+	p.waitText("lesson-step", "step 5 of ")
+	p.press("share")
+	p.WaitUntil(t, query(testID("share-lesson"))+`?.value.endsWith("#lesson.`+lesson.Name+`.5")`)
+	p.press("dialog-close")
+
+	p.Navigate(t, "about:blank")
+	p.Navigate(t, p.URL)
+	p.WaitReady(t)
+	p.callText("load", threeNodes) // The reload has reopened the lesson, but this is about the way back from the list.
+	require.False(t, p.exists("lesson"))
+	p.blur()
+	p.key("g")
+	p.waitText("reached."+lesson.Name, "step 5 of ")
+	p.press("lesson." + lesson.Name)
+	p.waitText("lesson-step", "step 5 of ")
+}
+
+// After a reload in the middle of a lesson, the lesson continues at the same step, although the address does not name
+// it.
+func TestReloadInTheMiddleOfALesson(t *testing.T) {
+	t.Parallel()
+	lesson := web.Lessons()[1]
+	p := linkedPage(t, lesson, 3)
+	p.waitText("lesson-step", "step 3 of ")
+	for range 3 {
+		p.press("lesson-next")
+	}
+	p.press("lesson-back")
+	p.waitText("lesson-step", "step 5 of ")
+	was, said := p.traceHash(), p.text("lesson")
+	p.reload()
+	require.Equal(t, p.URL, evaluate[string](p, "location.href"))
+	require.Equal(t, "Your run is back, as you left it.", p.text("banner-text"))
+	require.Equal(t, was, p.traceHash())
+	require.Equal(t, said, p.text("lesson"))
+	require.True(t, p.visible(testID("lesson")))
+
+	// A learner who has left the lesson for a branch can return to it.
+	p.callText("do", "crash 3")
+	was = p.traceHash()
+	p.reload()
+	require.Equal(t, was, p.traceHash())
+	require.False(t, p.exists("lesson"))
+	p.press("banner-open-lesson")
+	p.waitText("lesson-step", "step 5 of ")
+	require.Equal(t, said, p.text("lesson"))
+}
+
+func TestALessonWithoutANextOneEndsWithStartOver(t *testing.T) {
+	t.Parallel()
+	p := openPage(t, reducedMotion)
+	p.menu("lesson-new")
+	p.press("share")
+	require.Contains(t, p.text("share.editor"), "not part of this")
+	p.press("dialog-close")
+	p.press("script-load")
+	for !p.lessonEnds() {
+		p.press("lesson-next")
+	}
+	p.press("lesson-restart")
+	p.waitText("lesson-step", "step 1 of")
 }

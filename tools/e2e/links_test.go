@@ -14,13 +14,13 @@ import (
 
 // clipboard gives the page a fake clipboard. A copy waits until the test calls settle, and then succeeds or fails.
 func clipboard(p *page) {
-	p.beforehand(`Object.defineProperty(navigator, "clipboard", { value: {
+	p.Preload(p.t, `Object.defineProperty(navigator, "clipboard", { value: {
 		writeText(text) { globalThis.clip = text; return new Promise((resolve, reject) => { globalThis.settle = (ok) => ok ? resolve() : reject(new Error("no")); }); },
 	} });`)
 }
 
-// shared opens the Share dialog and returns the link to the run.
-func (p *page) shared() string {
+// shareLink opens the Share dialog and returns the link to the run.
+func (p *page) shareLink() string {
 	p.t.Helper()
 	p.press("share")
 	p.WaitUntil(p.t, query(testID("share-link"))+" !== null")
@@ -30,59 +30,59 @@ func (p *page) shared() string {
 func TestLinkOpensInAFreshBrowser(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newThree)
+	p.callText("load", threeNodes)
 	p.call("step(80)")
 	p.call("back(9)")
 	p.callText("do", "campaign 2")
 	p.call("back(2)")
-	was, script := p.place(), evaluate[string](p, "glassraft.script()")
-	link := p.shared()
+	was, script := p.position(), evaluate[string](p, "glassraft.script()")
+	link := p.shareLink()
 	require.True(t, strings.HasPrefix(link, p.URL+"#run2."), link)
 
 	_, fragment, _ := strings.Cut(link, "#")
 	q := startPageAt(t, nil, "#"+fragment[:60]+"%0D%0A"+fragment[60:]+").")
-	require.Equal(t, was, q.place())
+	require.Equal(t, was, q.position())
 	require.Equal(t, script, evaluate[string](q, "glassraft.script()"))
 	require.Empty(t, evaluate[string](q, "location.hash"), "a reload must restore later changes, not the link")
 	q.call("step(3)")
-	since := q.place()
+	since := q.position()
 	require.NotEqual(t, was, since)
 	q.reload()
-	require.Equal(t, since, q.place())
+	require.Equal(t, since, q.position())
 	require.Contains(t, q.text("banner-text"), "Your run is back")
 }
 
 func TestLinkDoesNotDestroyTheRun(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newThree)
+	p.callText("load", threeNodes)
 	p.call("step(20)")
-	link := p.shared()
+	link := p.shareLink()
 	p.press("dialog-close")
-	linked := p.place()
+	linked := p.position()
 	p.call("step(20)")
-	was := p.place()
+	was := p.position()
 	evaluate[any](p, "location.href = "+quoted(t, link))
 	p.WaitUntil(t, query(testID("banner"))+" !== null")
-	require.Equal(t, linked.hash, p.place().hash)
+	require.Equal(t, linked.hash, p.position().hash)
 	p.press("banner-open-kept")
 	p.WaitUntil(t, `document.querySelector('[data-testid="banner-start-anew"]') !== null`)
-	require.Equal(t, was, p.place())
+	require.Equal(t, was, p.position())
 }
 
 func TestLinkIsCopiedOnlyWhereItSaysSo(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, clipboard)
 	p.call("step(20)")
-	link := p.shared()
+	link := p.shareLink()
 	require.Equal(t, link, evaluate[string](p, "clip"))
 	require.Empty(t, p.text("share-state"), "the result is not known yet")
 	require.True(t, evaluate[bool](p, `((field) => field.selectionStart === 0 && field.selectionEnd === field.value.length)(`+query(testID("share-link"))+`)`))
-	p.drawn(func() { evaluate[any](p, "settle(false)") })
+	p.waitForDraw(func() { evaluate[any](p, "settle(false)") })
 	require.Contains(t, p.text("share-state"), "blocked copying")
 	p.press("share-copy")
 	require.Empty(t, p.text("share-state"))
-	p.drawn(func() { evaluate[any](p, "settle(true)") })
+	p.waitForDraw(func() { evaluate[any](p, "settle(true)") })
 	require.Equal(t, "Copied: Link to the run", p.text("share-state"))
 }
 
@@ -133,7 +133,7 @@ func TestLinkToAStepOutlivesIt(t *testing.T) {
 	} {
 		t.Run(link, func(t *testing.T) {
 			t.Parallel()
-			p := startPageAt(t, overrides, "#lesson."+lesson.Name+"."+link, calm)
+			p := startPageAt(t, overrides, "#lesson."+lesson.Name+"."+link, reducedMotion)
 			p.waitText("lesson-step", want.step)
 			require.Equal(t, want.note != "", p.exists("banner"))
 			if want.note != "" {
@@ -141,4 +141,10 @@ func TestLinkToAStepOutlivesIt(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestALinkToAStepThatIsGoneSaysSo(t *testing.T) {
+	t.Parallel()
+	p := lessonAt(t, "figure-8-overwritten.8", 1280, 720)
+	p.waitText("banner-text", "This lesson has changed since the link was made. This is its nearest step.")
 }

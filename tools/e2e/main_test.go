@@ -18,19 +18,19 @@ import (
 	"glassraft/tools/site/sitetest"
 )
 
-// started is the stage, once a test has needed it.
-var started *e2e.Stage
+// started is the harness, once a test has needed it.
+var started *e2e.Harness
 
 // browserName is the browser that runs the tests.
 var browserName = flag.String("browser", string(browser.Chromium), "the browser to test in: chromium, firefox or webkit")
 
 // startOnce starts the site and the browser that all tests share.
-var startOnce = sync.OnceValues(func() (*e2e.Stage, error) {
-	stage, err := e2e.StartIn(context.Background(), browser.Name(*browserName))
+var startOnce = sync.OnceValues(func() (*e2e.Harness, error) {
+	harness, err := e2e.StartIn(context.Background(), browser.Name(*browserName))
 	if err == nil {
-		started = stage
+		started = harness
 	}
-	return stage, err
+	return harness, err
 })
 
 func TestMain(m *testing.M) {
@@ -39,7 +39,7 @@ func TestMain(m *testing.M) {
 		fmt.Println("skipped: every test needs a browser")
 		return
 	}
-	if err := skipUnable(browser.Name(*browserName)); err != nil {
+	if err := skipUnsupported(browser.Name(*browserName)); err != nil {
 		panic(err)
 	}
 	status := m.Run()
@@ -57,19 +57,9 @@ func TestMain(m *testing.M) {
 // open opens the page in its own tab. If the browser is missing, the test fails; it is never skipped.
 func open(t *testing.T, overrides e2e.Overrides) *e2e.Tab {
 	t.Helper()
-	stage, err := startOnce()
+	harness, err := startOnce()
 	require.NoError(t, err)
-	return stage.Open(t, overrides)
-}
-
-// clickIn clicks the middle of an element, for tests that drive a tab without a running program.
-func clickIn(t testing.TB, tab *e2e.Tab, selector string) {
-	t.Helper()
-	at := e2e.Evaluate[spot](t, tab, `(() => {
-		const b = `+query(selector)+`.getBoundingClientRect();
-		return { X: b.x + b.width / 2, Y: b.y + b.height / 2 };
-	})()`)
-	tab.Click(t, at.X, at.Y)
+	return harness.Open(t, overrides)
 }
 
 // openPatchable opens a page that starts no program, for tests of patch.js alone.
@@ -87,10 +77,18 @@ func unstarted(t *testing.T) e2e.Overrides {
 // bootWith returns a handler that serves the site's boot.js followed by a script, which runs before the program starts.
 func bootWith(t *testing.T, script string) http.HandlerFunc {
 	t.Helper()
-	stage, err := startOnce()
+	harness, err := startOnce()
 	require.NoError(t, err)
-	file, _ := stage.Report.Of("boot.js")
-	boot, err := os.ReadFile(filepath.Join(stage.Dir, file.Name))
+	file, _ := harness.Report.Of("boot.js")
+	boot, err := os.ReadFile(filepath.Join(harness.Dir, file.Name))
 	require.NoError(t, err)
 	return javascript(string(boot) + script)
+}
+
+// javascript returns a handler that serves a script.
+func javascript(text string) http.HandlerFunc {
+	return func(w http.ResponseWriter, _ *http.Request) {
+		w.Header().Set("Content-Type", "text/javascript")
+		_, _ = w.Write([]byte(text)) // Ignore the error: the browser has disconnected.
+	}
 }

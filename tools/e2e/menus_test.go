@@ -3,16 +3,17 @@ package e2e_test
 import (
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
 	"glassraft/core/view"
 )
 
-// deed is something to do in the menus, with the expected result.
-type deed struct {
+// menuCase is something to do in the menus, with the expected result.
+type menuCase struct {
 	name   string
-	script string // the run before that; newLed if empty
+	script string // the run before that; ledCluster if empty
 	node   core.NodeID
 	id     string
 	fields []field
@@ -20,45 +21,7 @@ type deed struct {
 	until  func(frame) bool
 }
 
-func node(id core.NodeID, so func(view.Node) bool) func(frame) bool {
-	return func(f frame) bool { return int(id) <= len(f.Nodes) && so(f.Nodes[id-1]) }
-}
-
-func membership(want view.Membership) func(frame) bool {
-	return func(f frame) bool {
-		n, ok := f.Leader()
-		m := core.Membership{}
-		if ok {
-			m = core.Membership(n.Membership)
-		}
-		return ok && m.String() == core.Membership(want).String()
-	}
-}
-
-func cuts(count int) func(frame) bool {
-	return func(f frame) bool {
-		cut := 0
-		for _, l := range f.Links {
-			if l.Cut {
-				cut++
-			}
-		}
-		return cut == count
-	}
-}
-
-func allUp(up bool) func(frame) bool {
-	return func(f frame) bool {
-		for i := range f.Nodes {
-			if f.Nodes[i].Up != up {
-				return false
-			}
-		}
-		return true
-	}
-}
-
-var deeds = []deed{
+var menuCases = []menuCase{
 	// Client
 	{name: "propose a value", id: "propose-key", fields: []field{{"key", "colour"}, {"value", "blue"}}, line: "propose 1 set colour blue",
 		until: node(3, func(n view.Node) bool { return len(n.Values) == 2 && n.Values[0].Value == "blue" })},
@@ -81,22 +44,22 @@ var deeds = []deed{
 		until: node(3, func(n view.Node) bool { return n.Role == "leader" })},
 	{name: "forget the leader", node: 2, id: "forget-leader", line: "forget-leader 2", until: node(2, func(n view.Node) bool { return n.Leader == 0 })},
 	{name: "pause", node: 2, id: "pause", line: "pause 2", until: node(2, func(n view.Node) bool { return n.Paused })},
-	{name: "resume", script: newLed + "pause 2\n", node: 2, id: "resume", line: "resume 2", until: node(2, func(n view.Node) bool { return !n.Paused })},
+	{name: "resume", script: ledCluster + "pause 2\n", node: 2, id: "resume", line: "resume 2", until: node(2, func(n view.Node) bool { return !n.Paused })},
 	{name: "hang a disk", node: 2, id: "disk-hang", line: "disk 2 hang", until: node(2, func(n view.Node) bool { return n.DiskHangs })},
-	{name: "let a disk work again", script: newLed + "disk 2 hang\n", node: 2, id: "disk-work", line: "disk 2 100%", until: node(2, func(n view.Node) bool { return !n.DiskHangs })},
+	{name: "let a disk work again", script: ledCluster + "disk 2 hang\n", node: 2, id: "disk-work", line: "disk 2 100%", until: node(2, func(n view.Node) bool { return !n.DiskHangs })},
 	{name: "cut the power", id: "power-cut", line: "power-cut", until: allUp(false)},
-	{name: "restart all", script: newLed + "power-cut\n", id: "restart-all", line: "restart 3", until: allUp(true)},
+	{name: "restart all", script: ledCluster + "power-cut\n", id: "restart-all", line: "restart 3", until: allUp(true)},
 	{name: "crash, the writes done", node: 2, id: "crash-clean", line: "crash 2 how=clean", until: node(2, func(n view.Node) bool { return !n.Up })},
 	{name: "crash, asked which", id: "crash", fields: []field{{"node", "3"}}, line: "crash 3", until: node(3, func(n view.Node) bool { return !n.Up })},
-	{name: "wipe a disk", script: newLed + "crash 3\n", node: 3, id: "wipe", line: "wipe-disk 3",
+	{name: "wipe a disk", script: ledCluster + "crash 3\n", node: 3, id: "wipe", line: "wipe-disk 3",
 		until: node(3, func(n view.Node) bool { return len(n.Log.Entries) == 0 && n.Saved.Term == 0 })},
-	{name: "an upgrade", script: newLed + "crash 3\n", node: 3, id: "upgrade", fields: []field{{"options", "read-only=lease-based checkquorum=true"}},
+	{name: "an upgrade", script: ledCluster + "crash 3\n", node: 3, id: "upgrade", fields: []field{{"options", "read-only=lease-based checkquorum=true"}},
 		line: "restart 3 checkquorum=true read-only=lease-based", until: node(3, func(n view.Node) bool { return n.Up && n.LeaseReads })},
-	{name: "a new cluster from one survivor", script: newLed + "power-cut\n", node: 3, id: "force-new-cluster", line: "force-new-cluster 3",
+	{name: "a new cluster from one survivor", script: ledCluster + "power-cut\n", node: 3, id: "force-new-cluster", line: "force-new-cluster 3",
 		until: node(3, func(n view.Node) bool { return n.Log.Last().Index == 4 })},
 	{name: "a copy of a disk", node: 2, id: "copy-disk", line: "copy-disk 2",
 		until: func(f frame) bool { return len(f.DiskCopies) == 1 && f.DiskCopies[0].Node == 2 }},
-	{name: "a disk put back", script: newLed + "copy-disk 2\ncopy-disk 3\npropose 1 set x 2\nstabilize log-level=none\ncrash 3\n", node: 3, id: "restore-disk",
+	{name: "a disk put back", script: ledCluster + "copy-disk 2\ncopy-disk 3\npropose 1 set x 2\nstabilize log-level=none\ncrash 3\n", node: 3, id: "restore-disk",
 		fields: []field{{"copy", "1"}}, line: "restore-disk 3 copy=1", until: node(3, func(n view.Node) bool { return n.Log.Last().Index == 2 })},
 	{name: "clock speed", id: "clock", fields: []field{{"node", "2"}, {"speed", "200%"}}, line: "clock 2 200%",
 		until: node(2, func(n view.Node) bool { return n.ClockSpeed == 2_000 })},
@@ -105,7 +68,7 @@ var deeds = []deed{
 	{name: "election timeout", node: 2, id: "timeout", fields: []field{{"ticks", "444"}}, line: "set-randomized-election-timeout 2 timeout=444",
 		until: node(2, func(n view.Node) bool { return n.Timer.Total == 444*core.Millisecond })},
 	{name: "snapshot", node: 1, id: "snapshot", line: "snapshot 1", until: node(1, func(n view.Node) bool { return n.Log.Snapshot.ID.Index == 2 })},
-	{name: "compact", script: newLed + "snapshot 1\n", node: 1, id: "compact", line: "compact 1 2",
+	{name: "compact", script: ledCluster + "snapshot 1\n", node: 1, id: "compact", line: "compact 1 2",
 		until: node(1, func(n view.Node) bool { return n.Log.Compacted.Index == 2 && len(n.Log.Entries) == 0 })},
 
 	// Members
@@ -118,16 +81,16 @@ var deeds = []deed{
 	{name: "make a voter a learner", node: 2, id: "demote", line: "propose-conf-change 1 l2",
 		until: membership(view.Membership{Voters: []core.NodeID{1, 3}, Learners: []core.NodeID{2}})},
 	{name: "remove", node: 3, id: "remove", line: "propose-conf-change 1 r3", until: membership(view.Membership{Voters: []core.NodeID{1, 2}})},
-	{name: "several, joint and explicit", script: newLed + "add-nodes 1\n", id: "change-members",
+	{name: "several, joint and explicit", script: ledCluster + "add-nodes 1\n", id: "change-members",
 		fields: []field{{"changes", "r3 v4"}, {"transition", "explicit"}}, line: "propose-conf-change 1 r3 v4 transition=explicit",
 		until: membership(view.Membership{Voters: []core.NodeID{1, 2, 4}, Outgoing: []core.NodeID{1, 2, 3}})},
-	{name: "leave the joint configuration", script: newLed + "add-nodes 1\npropose-conf-change 1 r3 v4 transition=explicit\nstabilize log-level=none\n",
+	{name: "leave the joint configuration", script: ledCluster + "add-nodes 1\npropose-conf-change 1 r3 v4 transition=explicit\nstabilize log-level=none\n",
 		id: "leave-joint", line: "propose-conf-change 1", until: membership(view.Membership{Voters: []core.NodeID{1, 2, 4}})},
 
 	// Network
 	{name: "partition by groups", id: "partition", fields: []field{{"groups", "2 | 1,3"}}, line: "partition 2 | 1,3", until: cuts(4)},
 	{name: "cut one off", node: 3, id: "isolate", line: "partition 3 | 1,2", until: cuts(4)},
-	{name: "heal", script: newLed + "partition 1 | 2,3\n", id: "heal", line: "heal", until: func(f frame) bool { return len(f.Links) == 0 }},
+	{name: "heal", script: ledCluster + "partition 1 | 2,3\n", id: "heal", line: "heal", until: func(f frame) bool { return len(f.Links) == 0 }},
 	{name: "cut one direction", id: "cut", fields: []field{{"from", "2"}, {"to", "3"}}, line: "cut 2 3",
 		until: func(f frame) bool {
 			return len(f.Links) == 1 && f.Links[0].Cut && f.Links[0].From == 2 && f.Links[0].To == 3
@@ -142,8 +105,8 @@ var deeds = []deed{
 // Each row chooses an action from the menus with the mouse, and waits until it has had its effect.
 func TestMenusDoWhatTheySay(t *testing.T) {
 	t.Parallel()
-	half := len(deeds) / 2
-	for name, part := range map[string][]deed{"first half": deeds[:half], "second half": deeds[half:]} {
+	half := len(menuCases) / 2
+	for name, part := range map[string][]menuCase{"first half": menuCases[:half], "second half": menuCases[half:]} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			p := openPage(t)
@@ -154,9 +117,9 @@ func TestMenusDoWhatTheySay(t *testing.T) {
 	}
 }
 
-func (row deed) test(p *page) {
+func (row menuCase) test(p *page) {
 	if row.script == "" {
-		row.script = newLed
+		row.script = ledCluster
 	}
 	p.callText("load", row.script)
 	require.False(p.t, row.until(p.frame()), "the condition holds already")
@@ -165,11 +128,56 @@ func (row deed) test(p *page) {
 	}
 	p.menu(row.id)
 	if len(row.fields) > 0 {
-		p.ask(row.fields...)
+		p.submit(row.fields...)
 	}
 	require.False(p.t, p.exists("dialog"))
 	require.False(p.t, p.exists("menu-list"), "the menu is closed again")
 	require.Equal(p.t, row.line, p.lastLine())
 	f := p.stepUntil(row.until)
 	require.Empty(p.t, f.Violations)
+}
+
+// Each menu opens and closes with the keyboard. A click elsewhere closes it, too.
+func TestMenusOpenAndClose(t *testing.T) {
+	t.Parallel()
+	p := openPage(t)
+	p.callText("load", ledCluster)
+	for _, menu := range []string{"Cluster", "Run", "View"} {
+		t.Run(menu, func(t *testing.T) {
+			p := p.in(t)
+			id := "menu." + menu
+			before := p.frameText()
+			p.focus(testID(id))
+			p.key(kb.Enter)
+			require.True(t, p.exists("menu-list"))
+			require.Equal(t, "true", p.attribute(id, "aria-expanded"))
+			require.Equal(t, id, evaluate[string](p, "document.activeElement.dataset.testid"), "the focus stays")
+			p.keys(kb.Tab)
+			first := evaluate[string](p, `document.querySelector('[data-testid="menu-list"] button').dataset.testid`)
+			require.Equal(t, first, evaluate[string](p, "document.activeElement.dataset.testid"), "Tab leads to its first action")
+			p.key(kb.Escape)
+			require.False(t, p.exists("menu-list"))
+			require.Equal(t, "false", p.attribute(id, "aria-expanded"))
+
+			p.press(id)
+			require.True(t, p.exists("menu-list"))
+			require.Equal(t, 1, p.count("menu-list"))
+			p.click("header")
+			require.False(t, p.exists("menu-list"), "a click elsewhere closes it")
+			require.Equal(t, before, p.frameText())
+		})
+	}
+	p.press("menu.Cluster")
+	p.press("menu.View")
+	require.Equal(t, 1, p.count("menu-list"), "only one is open")
+	p.press("menu.View")
+	require.Zero(t, p.count("menu-list"))
+}
+
+func TestMenusAreGrouped(t *testing.T) {
+	t.Parallel()
+	p := openPage(t, viewport(1280, 720))
+	p.press("menu.Run")
+	require.Equal(t, []string{"New cluster", "Go on", "Find", "Open and keep", "Write", "Save for other tools", "Picture"}, p.texts(".columns h3"))
+	require.Less(t, p.box(".columns").at(0, 1).Y, 720.0)
 }

@@ -73,8 +73,8 @@ func TestStageWithNothingThere(t *testing.T) {
 func TestFocusShowsWhatAMessageSays(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
-	p.callText("load", newThree+"campaign 1\nstabilize log-level=none\ntick-heartbeat 1\nprocess-ready 1\n")
-	p.pictures()
+	p.callText("load", threeNodes+"campaign 1\nstabilize log-level=none\ntick-heartbeat 1\nprocess-ready 1\n")
+	p.waitForLayout()
 	const shown = `[...document.querySelectorAll(".message .label")].filter((l) => getComputedStyle(l).display !== "none").map((l) => l.textContent)`
 	require.Empty(t, evaluate[[]string](p, shown), "heartbeats have no label")
 	p.blur()

@@ -24,18 +24,18 @@ import (
 type changingHost struct {
 	*host
 
-	answers atomic.Value // the current habit
+	answers atomic.Value // the current responder
 }
 
-// habit is how a host answers requests for the site's files.
-type habit func(w http.ResponseWriter, r *http.Request, files http.Handler)
+// responder is how a host answers requests for the site's files.
+type responder func(w http.ResponseWriter, r *http.Request, files http.Handler)
 
 func asBuilt(w http.ResponseWriter, r *http.Request, files http.Handler) { files.ServeHTTP(w, r) }
 
 func down(http.ResponseWriter, *http.Request, http.Handler) { panic(http.ErrAbortHandler) }
 
-// from returns a habit that serves the files of another build.
-func from(dir string) habit {
+// from returns a responder that serves the files of another build.
+func from(dir string) responder {
 	files := http.FileServer(http.Dir(dir))
 	return func(w http.ResponseWriter, r *http.Request, _ http.Handler) { files.ServeHTTP(w, r) }
 }
@@ -43,46 +43,46 @@ func from(dir string) habit {
 func newChangingHost(t *testing.T) *changingHost {
 	t.Helper()
 	s := &changingHost{}
-	s.become(asBuilt)
+	s.setResponder(asBuilt)
 	s.host = newHost(t, func(files http.Handler) http.Handler {
-		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { s.answers.Load().(habit)(w, r, files) })
+		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { s.answers.Load().(responder)(w, r, files) })
 	})
 	return s
 }
 
-func (s *changingHost) become(h habit) { s.answers.Store(h) }
+func (s *changingHost) setResponder(h responder) { s.answers.Store(h) }
 
 // open opens the page in a new browser that does not keep it for offline use.
 func (s *changingHost) open(t *testing.T, behind string) *page {
 	t.Helper()
-	p := &page{s.stage.BlankAt(t, s.url), t}
+	p := &page{s.harness.NewTabAt(t, s.url), t}
 	p.Navigate(t, p.URL+behind)
 	p.WaitReady(t)
 	p.call("pause()")
 	return p
 }
 
-// openKept opens the page, and waits until the browser keeps it for offline use.
-func (s *changingHost) openKept(t *testing.T) *page {
+// openCached opens the page, and waits until the browser keeps it for offline use.
+func (s *changingHost) openCached(t *testing.T) *page {
 	t.Helper()
 	p := s.open(t, "?offline=on")
 	evaluate[any](p, `localStorage["glassraft-offline"] = "on"`) // as if the user had chosen it, for the next tabs
-	p.waitKept()
+	p.waitCached()
 	return p
 }
 
-func (p *page) waitKept() {
+func (p *page) waitCached() {
 	p.t.Helper()
 	evaluate[bool](p, `navigator.serviceWorker.ready.then(() => true)`)
 	p.WaitUntil(p.t, "navigator.serviceWorker.controller?.state === 'activated'")
 }
 
 // nextBuild returns the folder of a build that differs in one script, which sets the global variable build to 2.
-func nextBuild(t *testing.T, stage *e2e.Stage) string {
+func nextBuild(t *testing.T, harness *e2e.Harness) string {
 	t.Helper()
 	dir := t.TempDir()
-	for _, file := range stage.Report.Files {
-		text, err := os.ReadFile(filepath.Join(stage.Dir, file.Name))
+	for _, file := range harness.Report.Files {
+		text, err := os.ReadFile(filepath.Join(harness.Dir, file.Name))
 		require.NoError(t, err)
 		require.NoError(t, os.MkdirAll(filepath.Join(dir, filepath.Dir(file.Name)), 0o755))
 		require.NoError(t, os.WriteFile(filepath.Join(dir, file.Name), text, 0o644))
@@ -99,7 +99,7 @@ func nextBuild(t *testing.T, stage *e2e.Stage) string {
 		require.NoError(t, os.Remove(filepath.Join(dir, name)))
 		require.NoError(t, os.WriteFile(filepath.Join(dir, newName), text, 0o644))
 	}
-	script, found := stage.Report.Of("boot.js")
+	script, found := harness.Report.Of("boot.js")
 	require.True(t, found)
 	text := append(read(script.Name), []byte(";globalThis.build = 2;")...)
 	change(script.Name, "boot."+sumOf(text)+".js", text)
@@ -116,8 +116,8 @@ func nextBuild(t *testing.T, stage *e2e.Stage) string {
 func TestPageWorksWithoutANetwork(t *testing.T) {
 	t.Parallel()
 	s := newChangingHost(t)
-	p := s.openKept(t)
-	s.become(down)
+	p := s.openCached(t)
+	s.setResponder(down)
 	for _, address := range []string{p.URL, p.URL + "index.html#lesson.first-election.3", p.URL + "embed.html"} {
 		p.Navigate(t, "about:blank")
 		p.Navigate(t, address)
@@ -130,7 +130,7 @@ func TestPageWorksWithoutANetwork(t *testing.T) {
 	p.Navigate(t, p.URL)
 	p.WaitReady(t)
 	p.call("pause()")
-	p.callText("load", newThree)
+	p.callText("load", threeNodes)
 	saved := evaluate[string](p, `glassraftHost.savePicture("stage", "stage.svg", false).then(() => "saved", (error) => error.message)`)
 	require.Equal(t, "saved", saved)
 	p.press("scripts")
@@ -146,24 +146,24 @@ func TestPageWorksWithoutANetwork(t *testing.T) {
 func TestNewBuildIsOffered(t *testing.T) {
 	t.Parallel()
 	s := newChangingHost(t)
-	p := s.openKept(t)
-	s.become(from(nextBuild(t, s.stage)))
+	p := s.openCached(t)
+	s.setResponder(from(nextBuild(t, s.harness)))
 	p.reload()
 	require.False(t, evaluate[bool](p, "'build' in globalThis"), "the page still comes from the old build")
 	p.call("pause()")
-	p.callText("load", newThree)
+	p.callText("load", threeNodes)
 	p.call("step(20)")
-	was := p.place()
-	other := p.beside()
+	was := p.position()
+	other := p.openSibling()
 	p.waitText("offline", "A new version of Glassraft is ready")
 	other.waitText("offline", "A new version of Glassraft is ready")
 	require.False(t, evaluate[bool](p, "'build' in globalThis"), "nothing reloads by itself")
 
-	s.become(down) // All of the new build has been downloaded.
-	p.Leave(t, func() { clickIn(t, p.Tab, testID("offline-Reload")) })
+	s.setResponder(down) // All of the new build has been downloaded.
+	p.WaitNavigation(t, func() { clickIn(t, p.Tab, testID("offline-Reload")) })
 	p.WaitReady(t)
 	require.Equal(t, 2, evaluate[int](p, "build"))
-	require.Equal(t, was, p.place(), "the run is kept")
+	require.Equal(t, was, p.position(), "the run is kept")
 	require.False(t, p.exists("offline"))
 
 	old := s.file(t, "boot.js").Name
@@ -180,9 +180,9 @@ func TestNewBuildIsOffered(t *testing.T) {
 func TestStaleWorkerMixesNoBuilds(t *testing.T) {
 	t.Parallel()
 	s := newChangingHost(t)
-	p := s.openKept(t)
-	next := from(nextBuild(t, s.stage))
-	s.become(func(w http.ResponseWriter, r *http.Request, files http.Handler) {
+	p := s.openCached(t)
+	next := from(nextBuild(t, s.harness))
+	s.setResponder(func(w http.ResponseWriter, r *http.Request, files http.Handler) {
 		if strings.HasSuffix(r.URL.Path, "/offline.js") {
 			files.ServeHTTP(w, r)
 			return
@@ -215,7 +215,7 @@ func TestOfflineIsSwitchedOnThePage(t *testing.T) {
 	require.NotContains(t, s.requests(), "offline.js", "a site on this machine is not kept unless the user asks for it")
 	quota := 1e6
 	override := func(size *float64) {
-		p.Do(t, chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
+		p.DoChromedp(t, chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
 			_, err := cdp.Call(ctx, target, storage.OverrideQuotaForOrigin,
 				storage.OverrideQuotaForOriginParams{Origin: strings.TrimSuffix(s.url, subPath), QuotaSize: size})
 			return err
@@ -240,15 +240,15 @@ func TestOfflineIsSwitchedOnThePage(t *testing.T) {
 }
 
 // If a reload would lose the run, the page says so first.
-func TestNewBuildCostsNoRun(t *testing.T) {
+func TestNewBuildWarnsBeforeLosingTheRun(t *testing.T) {
 	t.Parallel()
 	s := newChangingHost(t)
-	p := s.openKept(t)
+	p := s.openCached(t)
 	evaluate[any](p, `Storage.prototype.setItem = () => { throw new DOMException("full", "QuotaExceededError"); }`)
 	evaluate[any](p, `sessionStorage.clear()`) // as if the storage had been full from the start
-	p.callText("load", newThree)
+	p.callText("load", threeNodes)
 	p.call("step(20)")
-	s.become(from(nextBuild(t, s.stage)))
+	s.setResponder(from(nextBuild(t, s.harness)))
 	evaluate[any](p, "navigator.serviceWorker.getRegistration().then((found) => found.update())")
 	p.waitText("offline", "A new version of Glassraft is ready")
 	evaluate[any](p, query(testID("offline-Reload"))+".click()")

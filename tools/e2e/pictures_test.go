@@ -89,11 +89,11 @@ func textShape(t *testing.T, shapes []shape, text string) shape {
 
 func TestPicturesArePlain(t *testing.T) {
 	t.Parallel()
-	p := openPage(t, func(p *page) { p.media("prefers-color-scheme", "dark") })
-	p.callText("load", newThree)
+	p := openPage(t, func(p *page) { p.EmulateMedia(p.t, "prefers-color-scheme", "dark") })
+	p.callText("load", threeNodes)
 	p.stepUntil(hasLeader)
 	for _, id := range []string{"picture-svg", "picture-timeline"} {
-		_, content := p.saved(id)
+		_, content := p.saveFromMenu(id)
 		shapes := shapesOf(t, content)
 		requirePlain(t, shapes)
 		textShape(t, shapes, "S1")
@@ -108,9 +108,9 @@ func TestHandout(t *testing.T) {
 	for name, size := range map[string][2]int64{"desk": {1440, 900}, "phone": {390, 844}} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			p := openPage(t, calm, viewport(size[0], size[1]), func(p *page) { p.media("prefers-color-scheme", "dark") })
+			p := openPage(t, reducedMotion, viewport(size[0], size[1]), func(p *page) { p.EmulateMedia(p.t, "prefers-color-scheme", "dark") })
 			p.callText("load", "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\npropose 1 set x 7\nprocess-ready 1\n")
-			p.pictures()
+			p.waitForLayout()
 			before := evaluate[string](p, "document.body.outerHTML")
 			sentence := p.frame().Sentence
 			p.key("s")
@@ -152,7 +152,7 @@ func TestHandout(t *testing.T) {
 func TestPictureThatCannotBeLoaded(t *testing.T) {
 	t.Parallel()
 	p := startPageAt(t, e2e.Overrides{"/boot.js": bootWith(t, `glassraftHost.savePicture = () => Promise.reject(new Error("no such file"));`)}, "")
-	p.callText("load", newThree)
+	p.callText("load", threeNodes)
 	p.menu("picture-svg")
 	p.waitText("error", "The picture could not be made: no such file. Please check the connection and reload the page.")
 }
@@ -164,9 +164,9 @@ func TestPictureKeepsTheSizeOfMessages(t *testing.T) {
 	var widths []float64
 	for _, nodes := range []int{3, 16} {
 		p.callText("load", fmt.Sprintf("glassraft 1\nconfig seed=1\nadd-nodes %d voters=(1,2,3)\ncampaign 1\nstabilize log-level=none\npropose 1 set x 1\nprocess-ready 1\n", nodes))
-		p.pictures()
+		p.waitForLayout()
 		width := evaluate[float64](p, `((box) => box.getBBox().width * box.getScreenCTM().a / box.ownerSVGElement.getScreenCTM().a)(document.querySelector(".message rect.outer"))`)
-		_, content := p.saved("picture-svg")
+		_, content := p.saveFromMenu("picture-svg")
 		require.InDelta(t, width, drawnWidth(t, shapesOf(t, content)), 0.1)
 		widths = append(widths, width)
 	}

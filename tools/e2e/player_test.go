@@ -19,9 +19,9 @@ import (
 )
 
 // unpackPlayer writes the files of the npm package to a folder.
-func unpackPlayer(t *testing.T, stage *e2e.Stage, dir string) {
+func unpackPlayer(t *testing.T, harness *e2e.Harness, dir string) {
 	t.Helper()
-	files, err := player.Files(os.DirFS(stage.Dir), "1.2.3")
+	files, err := player.Files(os.DirFS(harness.Dir), "1.2.3")
 	require.NoError(t, err)
 	for _, file := range files {
 		path := filepath.Join(dir, filepath.FromSlash(file.Name))
@@ -30,26 +30,26 @@ func unpackPlayer(t *testing.T, stage *e2e.Stage, dir string) {
 	}
 }
 
-// hearing records the events of the first player on a page.
-const hearing = `<script>
+// eventRecorder records the events of the first player on a page.
+const eventRecorder = `<script>
 	const player = document.querySelector("glassraft-player"), heard = [];
 	for (const name of ["ready", "step", "end", "error"]) player.addEventListener(name, (event) => heard.push(name + " " + (event.message ?? event.detail.step)));
 	const shown = () => player.shadowRoot.querySelector("iframe").contentWindow;
 </script>`
 
-// hosted opens a page of another site, with the npm package unpacked in the same folder.
-func hosted(t *testing.T, body string, others ...string) *page {
+// openHostPage opens a page of another site, with the npm package unpacked in the same folder.
+func openHostPage(t *testing.T, body string, others ...string) *page {
 	t.Helper()
-	return hostedBy(t, func(files http.Handler) http.Handler { return files }, body, others...)
+	return openHostPageVia(t, func(files http.Handler) http.Handler { return files }, body, others...)
 }
 
-// hostedBy works like hosted, on a server that may answer in another way.
-func hostedBy(t *testing.T, serve func(files http.Handler) http.Handler, body string, others ...string) *page {
+// openHostPageVia works like hosted, on a server that may answer in another way.
+func openHostPageVia(t *testing.T, serve func(files http.Handler) http.Handler, body string, others ...string) *page {
 	t.Helper()
-	stage, err := startOnce()
+	harness, err := startOnce()
 	require.NoError(t, err)
 	dir := t.TempDir()
-	unpackPlayer(t, stage, filepath.Join(dir, "glassraft-player"))
+	unpackPlayer(t, harness, filepath.Join(dir, "glassraft-player"))
 	for _, folder := range others {
 		require.NoError(t, os.CopyFS(filepath.Join(dir, filepath.Base(folder)), os.DirFS(folder)))
 	}
@@ -57,8 +57,8 @@ func hostedBy(t *testing.T, serve func(files http.Handler) http.Handler, body st
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "page.html"), []byte(text), 0o644))
 	server := httptest.NewServer(serve(http.FileServer(http.Dir(dir))))
 	t.Cleanup(server.Close)
-	p := &page{stage.BlankAt(t, server.URL+"/page.html"), t}
-	calm(p)
+	p := &page{harness.NewTabAt(t, server.URL+"/page.html"), t}
+	reducedMotion(p)
 	p.Navigate(t, p.URL)
 	return p
 }
@@ -90,7 +90,7 @@ func TestPlayerWaitsForASlowConnection(t *testing.T) {
 		})
 	}
 	example, _ := examplesOfPlayer(t)
-	p := hostedBy(t, slow, `<div style="width: 700px; height: 500px">`+example+`</div>`+hearing)
+	p := openHostPageVia(t, slow, `<div style="width: 700px; height: 500px">`+example+`</div>`+eventRecorder)
 	p.WaitUntil(t, `heard.length > 0`)
 	require.Equal(t, []string{"ready 1"}, evaluate[[]string](p, "heard"))
 }
@@ -98,7 +98,7 @@ func TestPlayerWaitsForASlowConnection(t *testing.T) {
 func TestPlayerInAPageOfItsOwn(t *testing.T) {
 	t.Parallel()
 	example, _ := examplesOfPlayer(t)
-	p := hosted(t, `<div style="width: 700px; height: 500px">`+example+`</div>`+hearing)
+	p := openHostPage(t, `<div style="width: 700px; height: 500px">`+example+`</div>`+eventRecorder)
 	p.WaitUntil(t, `heard.at(-1) === "ready 1"`)
 	require.Equal(t, []float64{700, 500}, evaluate[[]float64](p, `[shown().innerWidth, shown().innerHeight]`))
 	require.Equal(t, "Glassraft: "+evaluate[string](p, `player.place.title`), evaluate[string](p, `player.shadowRoot.querySelector("iframe").title`))
@@ -129,8 +129,8 @@ func TestPlayerInAPageOfItsOwn(t *testing.T) {
 // A click into the player gives it the keyboard. Escape gives the keyboard back to the surrounding page.
 func TestPlayerGivesTheKeysBack(t *testing.T) {
 	t.Parallel()
-	p := hosted(t, `<script type="module" src="glassraft-player/player.js"></script>
-		<glassraft-player lesson="first-election"></glassraft-player>`+hearing+`<script>const keys = []; addEventListener("keydown", ({ key }) => keys.push(key));</script>`)
+	p := openHostPage(t, `<script type="module" src="glassraft-player/player.js"></script>
+		<glassraft-player lesson="first-election"></glassraft-player>`+eventRecorder+`<script>const keys = []; addEventListener("keydown", ({ key }) => keys.push(key));</script>`)
 	p.WaitUntil(t, `heard.at(-1) === "ready 1"`)
 	p.keys("a")
 	require.Equal(t, []string{"a"}, evaluate[[]string](p, "keys"), "a player takes the keyboard only after a click")
@@ -145,9 +145,9 @@ func TestPlayerGivesTheKeysBack(t *testing.T) {
 	require.Equal(t, []string{"a", "b"}, evaluate[[]string](p, "keys"))
 }
 
-func TestFrameObeysOnlyThePageAround(t *testing.T) {
+func TestEmbeddedPageObeysOnlyItsParent(t *testing.T) {
 	t.Parallel()
-	p := hosted(t, `<iframe id="player" src="glassraft-player/site/embed.html#lesson.first-election.1" width="800" height="600"></iframe>
+	p := openHostPage(t, `<iframe id="player" src="glassraft-player/site/embed.html#lesson.first-election.1" width="800" height="600"></iframe>
 		<iframe id="other" srcdoc="<script>send = (to, message) => to.postMessage(message, '*')</script>"></iframe>
 		<script>
 			const heard = [], frame = document.querySelector("#player");

@@ -1,11 +1,9 @@
 package e2e_test
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 
-	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 )
@@ -13,7 +11,7 @@ import (
 func TestPresentingHidesAndEnlarges(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
-	p.callText("load", newLed)
+	p.callText("load", ledCluster)
 	p.blur()
 	size := func(selector string) float64 {
 		return evaluate[float64](p, "parseFloat(getComputedStyle("+query(selector)+").fontSize)")
@@ -52,214 +50,127 @@ func TestPresentingHidesAndEnlarges(t *testing.T) {
 	}
 }
 
-// The menu's settings for light, dark and high contrast change only how the page looks.
-func TestLooks(t *testing.T) {
-	t.Parallel()
-	p := openPage(t)
-	p.callText("load", newLed)
-	p.media("prefers-color-scheme", "light")
-	before := p.frameText()
-	const brightness = `getComputedStyle(document.body).backgroundColor.match(/[\d.]+/g).slice(0, 3).map(Number).reduce((a, b) => a + b)`
-	bright := func() float64 { return evaluate[float64](p, brightness) }
-	require.Greater(t, bright(), 600.0)
-	p.menu("theme") // light
-	p.media("prefers-color-scheme", "dark")
-	require.Greater(t, bright(), 600.0, "light, whatever the system says")
-	p.menu("theme")
-	require.Less(t, bright(), 150.0, "dark")
-	p.media("prefers-color-scheme", "light")
-	require.Less(t, bright(), 150.0)
-	p.menu("theme")
-	require.Greater(t, bright(), 600.0, "as the system says")
-
-	ink, ground := p.style("body", "color"), p.style("body", "background-color")
-	p.menu("contrast")
-	require.NotEqual(t, ink, p.style("body", "color"))
-	require.NotEqual(t, ground, p.style("body", "background-color"))
-	require.Equal(t, "rgb(0, 0, 0)", p.style("body", "color"))
-	require.Equal(t, "rgb(255, 255, 255)", p.style("body", "background-color"))
-	p.press("menu.View")
-	require.Equal(t, "true", p.attribute("menu.View.contrast", "aria-pressed"))
-	p.press("menu.View.contrast")
-	require.Equal(t, ink, p.style("body", "color"))
-	require.Equal(t, before, p.frameText())
-}
-
-// moments is JavaScript for how many different times the page shows in the frames after a click on Next.
-const moments = `new Promise((resolve) => {
-	const time = document.querySelector('[data-testid="time"]'), next = document.querySelector('[data-testid="next"]'), seen = new Set();
-	next.click();
-	let left = 40;
-	const look = () => {
-		seen.add(document.querySelector('[data-testid="time"]').textContent);
-		left-- === 0 ? resolve(seen.size) : requestAnimationFrame(look);
-	};
-	requestAnimationFrame(() => requestAnimationFrame(look));
-})`
-
-func TestNothingGlidesForWhoWantsLessMotion(t *testing.T) {
-	t.Parallel()
-	p := openPage(t, func(p *page) { p.media("prefers-reduced-motion", "reduce") })
-	p.callText("load", newLed)
-	for range 5 {
-		require.Equal(t, 1, evaluate[int](p, moments))
-	}
-	animations := evaluate[int](p, `document.getAnimations().filter((a) => a.playState === "running" && a.effect.getComputedTiming().duration > 1).length`)
-	require.Zero(t, animations)
-}
-
-func TestStepsGlideUnlessSwitchedOff(t *testing.T) {
-	t.Parallel()
-	p := openPage(t)
-	p.callText("load", newLed)
-	most := 0
-	for range 5 {
-		most = max(most, evaluate[int](p, moments))
-	}
-	require.Greater(t, most, 2, "the page shows time passing")
-	p.menu("still")
-	for range 5 {
-		require.Equal(t, 1, evaluate[int](p, moments))
-	}
-}
-
-const tabsOfPhone = "why logs next inspector timeline"
-
-// panelOf has the panel that each tab shows on a phone.
-var panelOf = map[string]string{
-	"why": ".panel.say", "logs": ".panel.logs", "next": `[data-root="next"]`, "inspector": `[data-root="inspector"]`, "timeline": ".panel.timeline",
-}
-
-func openPhone(t *testing.T) *page {
+// presentLesson opens a step of a lesson on a small projector.
+func presentLesson(t *testing.T, link string) *page {
 	t.Helper()
-	p := openPage(t, viewport(390, 844, chromedp.EmulateMobile, chromedp.EmulateTouch))
-	p.callText("load", newLed)
+	p := lessonAt(t, link, 1280, 720)
+	p.blur()
+	p.key("P")
+	p.waitForLayout()
 	return p
 }
 
-// A tap on a tab shows one panel. The stage and the toolbar stay where they are.
-func TestPhoneTabs(t *testing.T) {
+func TestPresentedLessonShowsTheValuesThatItMentions(t *testing.T) {
 	t.Parallel()
-	p := openPhone(t)
-	stage, toolbar := p.box(testID("stage")), p.box(".toolbar")
-	require.True(t, p.visible(testID("stage")))
-	for tab := range strings.FieldsSeq(tabsOfPhone) {
-		t.Run(tab, func(t *testing.T) {
-			p := p.in(t)
-			if p.attribute("tab."+tab, "aria-current") != "true" {
-				p.tap(testID("tab." + tab))
-			}
-			require.Equal(t, "true", p.attribute("tab."+tab, "aria-current"))
-			for other, panel := range panelOf {
-				require.Equal(t, other == tab, p.visible(panel), other)
-			}
-			require.Equal(t, stage, p.box(testID("stage")))
-			require.Equal(t, toolbar, p.box(".toolbar"))
-			require.LessOrEqual(t, evaluate[int](p, "document.documentElement.scrollWidth"), 390)
-			require.Empty(t, evaluate[[]string](p, untouchable))
-		})
-	}
-}
-
-// If something else opens a tab, the tab scrolls into view.
-func TestPhoneShowsWhichTabIsOpen(t *testing.T) {
-	t.Parallel()
-	p := openPhone(t)
-	const tab = `((tab, row) => tab.left >= row.left && tab.right <= row.right)(
-		...['[data-testid="tab.inspector"]', ".tabs"].map((part) => document.querySelector(part).getBoundingClientRect()))`
-	require.False(t, evaluate[bool](p, tab))
-	p.tap(testID("node.1") + " .body")
-	require.True(t, evaluate[bool](p, tab))
-}
-
-// Phones have no Escape key, so a button ends presenting.
-func TestPhoneEndsPresenting(t *testing.T) {
-	t.Parallel()
-	p := openPhone(t)
-	p.tap(testID("tab.logs"))
-	p.menu("present")
-	require.False(t, p.visible(`[data-root="menus"]`))
-	p.tap(testID("present"))
-	require.True(t, p.visible(`[data-root="menus"]`))
-}
-
-// Errors are visible on every tab.
-func TestPhoneSaysWhatFailed(t *testing.T) {
-	t.Parallel()
-	p := openPhone(t)
-	for _, tab := range []string{"next", "inspector", "script", "logs", "why"} {
-		if p.attribute("tab."+tab, "aria-current") != "true" {
-			p.tap(testID("tab." + tab))
+	p := presentLesson(t, "exactly-once.1")
+	for _, row := range []struct{ text, state string }{{"The cart says “teatea”", "cart=\nteatea"}, {"The log does hold the order twice", "cart=tea"}} {
+		for !p.exists("lesson-say") || !strings.Contains(p.text("lesson-say"), row.text) {
+			require.False(t, p.lessonEnds(), "no text says %q", row.text)
+			p.key(kb.PageDown)
 		}
-		require.False(t, p.exists("error"), tab)
-		p.paste("glassraft 1\nnonsense\n")
-		p.waitText("error", "nonsense")
-		require.True(t, p.visible(testID("error")), tab)
-		require.Equal(t, tab == "why", p.visible(testID("why")), tab)
+		p.waitForLayout()
+		require.Contains(t, p.texts(".log .values"), row.state)
+		require.Contains(t, p.texts(".log .label"), "tea")
+		require.Empty(t, evaluate[cells](p, visibleCells).Cut)
+		require.True(t, evaluate[bool](p, `[...document.querySelectorAll(".log .values")].every((e) => e.scrollWidth <= e.clientWidth + 1)`))
 	}
 }
 
-// untouchable is JavaScript for the visible buttons and fields that are less than 44 px high or wide. It leaves out the
-// column headers of the logs, which are as wide as their columns.
-const untouchable = `[...document.querySelectorAll("button, input, select")].map((b) => [b, b.getBoundingClientRect()])
-	.filter(([b, box]) => box.width > 0 && !b.matches(".log .index button") && (box.height < 44 || box.width < 44))
-	.map(([b, box]) => b.dataset.testid + " " + box.width + " x " + box.height)`
-
-// Everything that opens on a phone is large enough for a finger.
-func TestPhoneIsTouched(t *testing.T) {
+func TestAPresentedQuestionOnAPhoneCoversNothing(t *testing.T) {
 	t.Parallel()
-	p := openPhone(t)
-	for _, row := range []struct{ name, open, close string }{
-		{"the menu", testID("menu.Menu"), testID("menu.Menu")},
-		{"what is checked", testID("safety"), testID("dialog-close")},
+	p := lessonAt(t, "figure-8-overwritten.9", 390, 844)
+	p.blur()
+	p.key("P")
+	p.waitForLayout()
+	require.LessOrEqual(t, p.box(".answers").at(0, 1).Y, p.box(".log").Y)
+}
+
+func TestPresentedLessonHighlightsTheNodeThatItMentions(t *testing.T) {
+	t.Parallel()
+	p := presentLesson(t, "figure-7.2")
+	require.Contains(t, p.text("lesson-say"), "This is follower")
+	require.Equal(t, []string{"S7"}, p.texts(".node:has(.halo) .name"))
+}
+
+func TestLettersChooseTheAnswersOfAPresentation(t *testing.T) {
+	t.Parallel()
+	p := presentLesson(t, "figure-8-overwritten.9")
+	events := p.frame().Total
+	for _, letter := range []string{"a", "b"} {
+		p.key(letter)
+		require.Len(t, p.texts(`.answers [aria-pressed="true"]`), 1)
+	}
+	require.Contains(t, p.texts(`.answers [aria-pressed="true"]`)[0], "yes")
+	require.Equal(t, events, p.frame().Total)
+	require.NotContains(t, p.text("stage"), "refused", "the picture shows the election that the question is about")
+}
+
+// The back row can read everything on the stage: on a projector with 1920x1080 pixels, no text is smaller than 16 px.
+func TestPresentedStageHasNoSmallText(t *testing.T) {
+	t.Parallel()
+	p := openPage(t, viewport(1920, 1080), reducedMotion)
+	p.callText("load", "glassraft 1\nconfig break=vote-not-persisted\nadd-nodes 9 voters=(1,2,3,4,5,6,7,8,9)\ncampaign 1\nprocess-ready 1\n")
+	p.blur()
+	p.key("P")
+	small := evaluate[[]string](p, `(() => {
+		const ground = document.querySelector(".node .ground"); // It has no outline, which Firefox would add to its width.
+		const { width } = `+boxOf+`(ground), enlarged = width / ground.getBoundingClientRect().width; // Safari states letters in enlarged pixels, too.
+		const scale = enlarged * width / ground.r.baseVal.value / 2;
+		return [...document.querySelectorAll(".stage text, .summary *")].filter((e) => e.checkVisibility() && e.textContent !== "" &&
+			parseFloat(getComputedStyle(e).fontSize) * (e instanceof SVGElement ? scale : 1) < 16).map((e) => e.textContent);
+	})()`)
+	require.Empty(t, small)
+	require.True(t, p.visible(testID("cluster-breaks")), "one of the texts is on the stage, next to the nodes")
+}
+
+// A presenter's clicker and the keys for slides go through a lesson.
+func TestTheKeysOfSlidesGoThroughALesson(t *testing.T) {
+	t.Parallel()
+	p := lessonAt(t, "first-election.1", 1280, 720)
+	p.blur()
+	for _, press := range []struct{ key, step string }{
+		{kb.PageDown, "step 2 of"}, {kb.PageUp, "step 1 of"}, {kb.ArrowRight, "step 2 of"}, {kb.ArrowLeft, "step 1 of"}, {" ", "step 2 of"},
 	} {
-		t.Run(row.name, func(t *testing.T) {
-			p := p.in(t)
-			p.tap(row.open)
-			require.Empty(t, evaluate[[]string](p, untouchable))
-			require.LessOrEqual(t, evaluate[int](p, "document.documentElement.scrollWidth"), 390)
-			p.tap(row.close)
-			require.False(t, p.exists("dialog"))
-			require.False(t, p.exists("menu-list"))
-		})
-	}
-	p.tap(testID("scripts"))
-	p.waitText("dialog", "campaign")
-	require.Empty(t, evaluate[[]string](p, untouchable), "the list of scripts")
-	p.tap(testID("dialog-close"))
-	p.tap(testID("node.2") + " .body")
-	require.Equal(t, "true", p.attribute("node.2", "aria-pressed"))
-	p.tap(testID("crash"))
-	require.Equal(t, "crash 2", p.lastLine())
-	event := p.frame().Event
-	p.tap(testID("next"))
-	require.Greater(t, p.frame().Event, event)
-	p.tap(testID("tab.next"))
-	choice := p.deliverable()
-	if len(choice) > 0 {
-		p.tap(fmt.Sprintf(`[data-act="choose"][data-arg="%s"]`, choice[0]))
-		require.Equal(t, choice[0], p.lastLine())
+		p.keys(press.key)
+		p.waitText("lesson-step", press.step)
 	}
 }
 
-// At 400 % zoom, a window of 1280 px is 320 px wide. Nothing disappears, and the page scrolls in one direction only.
-func TestZoomedBrowser(t *testing.T) {
+// Every node's log is completely visible, both while presenting and in a frame.
+func TestEveryLogIsVisibleWhenPresentedOrEmbedded(t *testing.T) {
 	t.Parallel()
-	p := openPage(t, viewport(320, 256))
-	p.callText("load", newLed)
-	for tab := range strings.FieldsSeq(tabsOfPhone) {
-		if p.attribute("tab."+tab, "aria-current") != "true" {
-			p.press("tab." + tab)
-		}
-		require.LessOrEqual(t, evaluate[int](p, "document.documentElement.scrollWidth"), 320, tab)
-		require.True(t, p.visible(panelOf[tab]), tab)
+	const lesson = "figure-8-overwritten.3"
+	room := lessonAt(t, lesson, 1280, 720)
+	room.key("P")
+	room.waitForLayout()
+	frame := startPageAt(t, nil, "embed.html#lesson."+lesson, viewport(1000, 520), reducedMotion)
+	frame.waitText("lesson-say", "S")
+	frame.waitForLayout()
+	for name, p := range map[string]*page{"room": room, "frame": frame} {
+		seen := evaluate[cells](p, visibleCells)
+		require.Equal(t, 5, seen.Rows, name)
+		require.Empty(t, seen.Cut, name)
 	}
-	for _, button := range []string{"play", "next", "back", "menu.Menu"} {
-		require.True(t, p.visible(testID(button)), button)
+	back := lessonAt(t, lesson, 1920, 1080)
+	back.key("P")
+	back.waitForLayout()
+	require.GreaterOrEqual(t, evaluate[float64](back, "parseFloat(getComputedStyle("+query(testID("lesson-say"))+").fontSize)"), 27.0, "for the back row")
+}
+
+// A clicker works in whichever of the two windows the teacher clicked last.
+func TestTheSpeakersWindowPassesTheKeysOfSlidesOn(t *testing.T) {
+	t.Parallel()
+	p := lessonAt(t, "first-election.1", 1280, 720)
+	notes := p.NewSibling(t)
+	notes.Navigate(t, notes.URL+"notes.html")
+	at := func(step string) {
+		notes.WaitUntil(t, `document.querySelector('[data-testid="notes-where"]').textContent.includes("`+step+`")`)
 	}
-	p.press("next")
-	p.menu("new")
-	require.LessOrEqual(t, evaluate[int](p, "document.documentElement.scrollWidth"), 320)
-	p.ask(field{"nodes", "3"})
-	require.Len(t, p.frame().Nodes, 3)
+	at("step 1 of")
+	for _, press := range []struct{ key, step string }{
+		{kb.PageDown, "step 2 of"}, {kb.PageUp, "step 1 of"}, {kb.ArrowRight, "step 2 of"}, {kb.ArrowLeft, "step 1 of"}, {" ", "step 2 of"},
+	} {
+		notes.SendKeys(t, press.key, 0)
+		at(press.step)
+	}
 }

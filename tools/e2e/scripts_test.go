@@ -127,7 +127,7 @@ func TestAScriptIsWritten(t *testing.T) {
 	p.press("script-new")
 	const input = `[data-testid="script-input"]`
 	p.WaitUntil(t, "document.activeElement === "+query(input))
-	p.drawn(func() { p.keys("add-nodes 3 voters=(1,2,3)\ncamx\nhea") }) // Wait for the whole text: parts of it have other errors and completions.
+	p.waitForDraw(func() { p.keys("add-nodes 3 voters=(1,2,3)\ncamx\nhea") }) // Wait for the whole text: parts of it have other errors and completions.
 	p.waitText("script-error", `line 5: unknown verb "camx"`)
 	p.press("script-word")
 	p.WaitUntil(t, query(input)+`.value.endsWith("camx\nheal ")`)
@@ -138,7 +138,7 @@ func TestAScriptIsWritten(t *testing.T) {
 	for range len("camx\nheal ") {
 		p.keys(kb.Backspace)
 	}
-	p.drawn(func() { p.keys("campaign 1") })
+	p.waitForDraw(func() { p.keys("campaign 1") })
 	p.waitText("script-error", "Readable.")
 	p.press("script-load")
 	p.waitText("script-place", "command 0 of 2")
@@ -156,7 +156,7 @@ func TestTheCurrentLineIsInSight(t *testing.T) {
 	for range 1000 {
 		script.WriteString("tick 1\n")
 	}
-	p.drawn(func() { p.paste(script.String()) })
+	p.waitForDraw(func() { p.paste(script.String()) })
 	p.waitText("script-place", "command 0 of 1001")
 	for _, line := range []int{50, 90, 102} {
 		p.press(fmt.Sprintf("line-%d", line))
@@ -172,4 +172,17 @@ func TestTheCurrentLineIsInSight(t *testing.T) {
 	p.press("script-above")
 	p.press("script-restart")
 	p.waitText("script-place", "command 0 of 1001")
+}
+
+// After a script has been loaded, the big Play button plays it.
+func TestPlayDoesTheScript(t *testing.T) {
+	t.Parallel()
+	p := openPage(t, viewport(1440, 900))
+	newScriptInput(p)
+	p.keys("add-nodes 3 voters=(1,2,3)\ncampaign 1\nprocess-ready 1\n")
+	p.press("script-load")
+	p.waitText("script-place", "of 3")
+	p.press("play")
+	p.waitText("script-place", "command 3 of 3")
+	require.Equal(t, "candidate", p.frame().Nodes[0].Role)
 }

@@ -7,8 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// found waits for the end of a search, and returns what the page says about it.
-func (p *page) found() string {
+// waitForSearch waits for the end of a search, and returns what the page says about it.
+func (p *page) waitForSearch() string {
 	p.t.Helper()
 	p.WaitUntil(p.t, query(testID("searching"))+" === null && ("+query(testID("banner-text"))+" !== null || "+query(testID("error"))+" !== null)")
 	require.False(p.t, p.exists("error"), "the page shows an error")
@@ -19,7 +19,7 @@ func (p *page) found() string {
 func TestFindOnThePage(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newLed)
+	p.callText("load", ledCluster)
 	event := p.frame().Event
 
 	p.menu("run-until")
@@ -34,8 +34,8 @@ func TestFindOnThePage(t *testing.T) {
 	p.press("next")
 
 	p.menu("find")
-	p.ask(field{"condition", "leaders = 2"})
-	require.Contains(t, p.found(), "Found: leaders = 2.")
+	p.submit(field{"condition", "leaders = 2"})
+	require.Contains(t, p.waitForSearch(), "Found: leaders = 2.")
 	p.callText("do", "expect leaders = 2")
 	require.Greater(t, p.frame().Event, event)
 	require.Equal(t, "true", p.attribute("timeline-axis", "aria-pressed"), "the branch takes no time")
@@ -43,7 +43,7 @@ func TestFindOnThePage(t *testing.T) {
 	require.True(t, strings.HasSuffix(string(saved), "\nexpect leaders = 2\n"), "%s", saved)
 
 	p.menu("way")
-	require.Contains(t, p.found(), "The same happens here after only")
+	require.Contains(t, p.waitForSearch(), "The same happens here after only")
 	require.Less(t, p.frame().Event, event)
 	p.callText("do", "expect leaders = 2")
 	p.press("banner-branch")

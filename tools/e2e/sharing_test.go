@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 	"rsc.io/qr"
 
@@ -13,21 +14,21 @@ import (
 	"glassraft/web"
 )
 
-// writtenLesson writes a lesson in the editor and loads it.
-func (p *page) writtenLesson(title string) {
+// writeLesson writes a lesson in the editor and loads it.
+func (p *page) writeLesson(title string) {
 	p.t.Helper()
 	p.menu("lesson-new")
 	p.WaitUntil(p.t, "document.activeElement === "+query(testID("script-input")))
 	text := quoted(p.t, strings.Replace(web.Template, "My lesson", title, 1))
-	p.drawn(func() {
+	p.waitForDraw(func() {
 		evaluate[any](p, `((field) => { field.value = `+text+`; field.dispatchEvent(new Event("input", { bubbles: true })); })(`+query(testID("script-input"))+`)`)
 	})
 	p.press("script-load")
 	p.waitText("lesson-title", title)
 }
 
-// sharedLesson opens the Share dialog and returns the link to the lesson, without the page's address.
-func (p *page) sharedLesson() string {
+// shareLesson opens the Share dialog and returns the link to the lesson, without the page's address.
+func (p *page) shareLesson() string {
 	p.t.Helper()
 	p.press("share")
 	p.WaitUntil(p.t, query(testID("share-lesson"))+" !== null")
@@ -39,11 +40,11 @@ func (p *page) sharedLesson() string {
 func TestTeacherSharesALesson(t *testing.T) {
 	t.Parallel()
 	const title = "Who leads <b>here</b>?"
-	p := openPage(t, calm, clipboard)
-	p.writtenLesson(title)
+	p := openPage(t, reducedMotion, clipboard)
+	p.writeLesson(title)
 	p.press("lesson-next")
 	p.waitText("lesson-step", "step 2 of 4")
-	fragment := p.sharedLesson()
+	fragment := p.shareLesson()
 	require.Equal(t, evaluate[string](p, query(testID("share-start"))+".value"), evaluate[string](p, "clip"), "Share copies the link to the start")
 	evaluate[any](p, query(testID("save-lesson"))+".scrollIntoView()")
 	at := p.box(testID("save-lesson")).at(0.5, 0.5)
@@ -51,7 +52,7 @@ func TestTeacherSharesALesson(t *testing.T) {
 	require.Equal(t, "Who leads _b_here__b__.txt", name)
 	require.Contains(t, string(file), "title "+title)
 
-	student := startPageAt(t, nil, fragment, calm, viewport(390, 844))
+	student := startPageAt(t, nil, fragment, reducedMotion, viewport(390, 844))
 	student.waitText("lesson-title", title)
 	student.waitText("lesson-step", "step 2 of 4")
 	student.waitText("lesson-question", "S1 has the shortest timeout. What will it do?")
@@ -73,7 +74,7 @@ func TestTeacherEmbedsALesson(t *testing.T) {
 		w.Header().Set("Content-Type", "text/html; charset=utf-8")
 		_, _ = w.Write([]byte(`<!doctype html><title>A post</title><link rel="icon" href="data:,"><p>A post.</p>` + code))
 	}
-	p := startPageAt(t, e2e.Overrides{"/post.html": post}, "#lesson.first-election.3", calm, clipboard)
+	p := startPageAt(t, e2e.Overrides{"/post.html": post}, "#lesson.first-election.3", reducedMotion, clipboard)
 	p.waitText("lesson-step", "step 3 of ")
 	p.press("share")
 	p.press("share-way-embed")
@@ -82,7 +83,7 @@ func TestTeacherEmbedsALesson(t *testing.T) {
 	code = evaluate[string](p, "clip")
 	require.Equal(t, code, evaluate[string](p, query(testID("share-embed"))+".value"))
 
-	reader := p.Beside(t)
+	reader := p.NewSibling(t)
 	reader.Resize(t, 800, 900, false)
 	reader.Navigate(t, p.URL+"post.html")
 	reader.WaitUntil(t, `frames[0]?.document.querySelector('[data-testid="lesson-step"]')?.textContent.startsWith("step 3 of ")`)
@@ -91,9 +92,9 @@ func TestTeacherEmbedsALesson(t *testing.T) {
 
 // The QR code contains the link. It is dark on white even if the page is dark, has the quiet zone that scanners need,
 // and is as large as the page.
-func TestCodeOfALink(t *testing.T) {
+func TestQRCodeOfALink(t *testing.T) {
 	t.Parallel()
-	p := startPageAt(t, nil, "#lesson.first-election.3", calm, func(p *page) { p.media("prefers-color-scheme", "dark") })
+	p := startPageAt(t, nil, "#lesson.first-election.3", reducedMotion, func(p *page) { p.EmulateMedia(p.t, "prefers-color-scheme", "dark") })
 	p.press("share")
 	p.press("share-way-code")
 	path := query(testID("share-code") + " path")
@@ -122,21 +123,53 @@ func TestCodeOfALink(t *testing.T) {
 // Some chat programs drop long links, so the page says what to do about that.
 func TestLongLinkComesWithAdvice(t *testing.T) {
 	t.Parallel()
-	p := openPage(t, calm)
-	p.callText("load", newThree)
-	require.Less(t, len(p.shared()), 2_000)
+	p := openPage(t, reducedMotion)
+	p.callText("load", threeNodes)
+	require.Less(t, len(p.shareLink()), 2_000)
 	require.False(t, p.exists("share-long"))
 	p.press("dialog-close")
 
 	var script strings.Builder
-	script.WriteString(newLed)
+	script.WriteString(ledCluster)
 	for i := range 300 {
 		fmt.Fprintf(&script, "propose 1 set x %d\nstabilize log-level=none\n", i*i)
 	}
 	p.callText("load", script.String())
-	require.Greater(t, len(p.shared()), 2_000)
+	require.Greater(t, len(p.shareLink()), 2_000)
 	require.Contains(t, p.text("share-long"), "Ask people to paste the link into the address bar, or send a file.")
 	at := p.box(testID("share-save")).at(0.5, 0.5)
 	name, _ := p.Download(t, func() { p.Click(t, at.X, at.Y) })
 	require.Equal(t, "run.graft", name)
+}
+
+// A QR code covers the page, but not the button that closes it. Escape closes it, too.
+func TestQRCodeCanBeClosed(t *testing.T) {
+	t.Parallel()
+	p := startPageAt(t, nil, "#lesson.02a-first-election.3", reducedMotion, viewport(1280, 720))
+	for name, closes := range map[string]func(){
+		"button": func() { p.press("dialog-close") },
+		"Escape": func() { p.key(kb.Escape) },
+	} {
+		p.press("share")
+		p.press("share-way-code")
+		p.WaitUntil(t, query(testID("share-code")+" path")+" !== null")
+		code, button := p.box(testID("share-code")), p.box(testID("dialog-close"))
+		require.GreaterOrEqual(t, button.X, code.X+code.Width, "the button covers the code")
+		require.LessOrEqual(t, button.X+button.Width, 1280.0, "the button is not on the page")
+		closes()
+		p.WaitUntil(t, `!document.querySelector("dialog").open`)
+		require.False(t, p.exists("dialog-close"), name)
+	}
+}
+
+// If a code would be too dense for phones, the page says so and shows only the link.
+func TestLongLinkHasNoQRCode(t *testing.T) {
+	t.Parallel()
+	p := openPage(t, reducedMotion, clipboard)
+	p.callText("load", "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n"+strings.Repeat("propose 1 set x "+strings.Repeat("abcdefghijkl-0123456789", 1)+"\nrun for 37ms\ncrash 2\nrestart 2\n", 60))
+	p.press("share")
+	p.press("share-way-code")
+	require.Contains(t, p.text("share.code.long"), "too dense")
+	require.True(t, p.visible(testID("share-link")))
+	require.False(t, p.exists("share-code"))
 }

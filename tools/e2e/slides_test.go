@@ -17,9 +17,9 @@ const revealPath = "../../web/node_modules/reveal.js"
 func TestPlayerInSlides(t *testing.T) {
 	t.Parallel()
 	_, example := examplesOfPlayer(t)
-	p := hosted(t, `<link rel="stylesheet" href="reveal.js/dist/reveal.css">
+	p := openHostPage(t, `<link rel="stylesheet" href="reveal.js/dist/reveal.css">
 		<div class="reveal"><div class="slides"><section>Before</section>`+example+`<section>After</section></div></div>
-		<script src="reveal.js/dist/reveal.js"></script><script>Reveal.initialize({ transition: "none" });</script>`+hearing, revealPath)
+		<script src="reveal.js/dist/reveal.js"></script><script>Reveal.initialize({ transition: "none" });</script>`+eventRecorder, revealPath)
 	slide := func() int { return evaluate[int](p, "Reveal.getIndices().h") }
 	p.WaitUntil(t, `Reveal.isReady() && heard.at(-1) === "ready 1"`)
 	require.Zero(t, slide())

@@ -1,8 +1,6 @@
 package e2e_test
 
 import (
-	"strconv"
-	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -12,9 +10,6 @@ import (
 	"glassraft/core"
 	"glassraft/core/view"
 )
-
-// newVotes is a script for four nodes, with three vote requests in flight.
-const newVotes = "glassraft 1\nconfig seed=1\nadd-nodes 4 voters=(1,2,3,4)\ncampaign 1\nprocess-ready 1\n"
 
 // deliverable returns the deliveries in the list of next events.
 func (p *page) deliverable() []string {
@@ -35,7 +30,7 @@ func (p *page) message(id string) (view.Message, bool) {
 func TestSecondOfThreeMessages(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newVotes)
+	p.callText("load", votesInFlight)
 	offered := p.deliverable()
 	require.Len(t, offered, 3)
 	p.click(`[data-act="choose"][data-arg="` + offered[1] + `"]`)
@@ -47,7 +42,7 @@ func TestSecondOfThreeMessages(t *testing.T) {
 }
 
 // A click on a message offers everything that can happen to it.
-func TestFateOfOneMessage(t *testing.T) {
+func TestActionsOnOneMessage(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	for _, row := range []struct {
@@ -74,7 +69,7 @@ func TestFateOfOneMessage(t *testing.T) {
 	} {
 		t.Run(row.button, func(t *testing.T) {
 			p := p.in(t)
-			p.callText("load", newVotes)
+			p.callText("load", votesInFlight)
 			id := p.frame().Messages[1].Name
 			p.click(`[data-act="select-message"][data-arg="` + id + `"] .hit`)
 			require.Contains(t, p.text("inspector"), id)
@@ -92,16 +87,16 @@ func TestLineAcrossTheStageDivides(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
 	p.callText("load", "glassraft 1\nconfig seed=1\nadd-nodes 5 voters=(1,2,3,4,5)\n")
-	p.pictures() // until the start buttons are gone and the stage has its final size
+	p.waitForLayout() // until the start buttons are gone and the stage has its final size
 	stage := p.box(testID("stage"))
 	top := p.box(testID("node.1") + " .body")
 	y := top.Y + top.Height*2 // below S2 and S5, above S3 and S4
-	from, to := spot{stage.X + 8, y}, spot{stage.X + stage.Width - 8, y}
+	from, to := point{stage.X + 8, y}, point{stage.X + stage.Width - 8, y}
 	before := p.frameText()
-	p.hold(from, spot{stage.X + stage.Width/2, y}, to)
+	p.hold(from, point{stage.X + stage.Width/2, y}, to)
 	p.WaitUntil(t, `document.querySelector(".cutting") !== null`)
 	require.Equal(t, before, p.frameText(), "nothing is cut before the line is finished")
-	p.drawn(func() { p.letGo(to) })
+	p.waitForDraw(func() { p.release(to) })
 	require.False(t, evaluate[bool](p, `document.querySelector(".cutting") !== null`))
 	line := p.lastLine()
 	require.True(t, line == "partition 1,2,5 | 3,4" || line == "partition 3,4 | 1,2,5", line)
@@ -117,7 +112,7 @@ func TestLineAcrossTheStageDivides(t *testing.T) {
 func TestLineThatDividesNothing(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newLed)
+	p.callText("load", ledCluster)
 	stage := p.box(testID("stage"))
 	before := p.frameText()
 	p.drag(stage.at(0.02, 0.03), stage.at(0.3, 0.03))
@@ -128,12 +123,12 @@ func TestLineThatDividesNothing(t *testing.T) {
 func TestNodeIsDragged(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
-	p.callText("load", newLed)
-	p.pictures() // until the start buttons are gone and the stage has its final size
+	p.callText("load", ledCluster)
+	p.waitForLayout() // until the start buttons are gone and the stage has its final size
 	body := testID("node.2") + " .body"
 	was, before := p.box(body), p.frameText()
 	from := was.at(0.5, 0.5)
-	to := spot{from.X - 60, from.Y - 50}
+	to := point{from.X - 60, from.Y - 50}
 	p.drag(from, to)
 	is := p.box(body).at(0.5, 0.5)
 	require.InDelta(t, to.X, is.X, 2)
@@ -149,8 +144,8 @@ func TestNodeIsDragged(t *testing.T) {
 func TestStageIsZoomedAndFitted(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newLed)
-	p.pictures() // until the start buttons are gone and the stage has its final size
+	p.callText("load", ledCluster)
+	p.waitForLayout() // until the start buttons are gone and the stage has its final size
 	whole := p.attribute("stage", "viewBox")
 	body := testID("node.1") + " .body"
 	was := p.box(body)
@@ -176,7 +171,7 @@ func TestTwentyFiveNodes(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
 	p.menu("new")
-	p.ask(field{"nodes", "25"})
+	p.submit(field{"nodes", "25"})
 	require.Len(t, p.frame().Nodes, 25)
 	stage := p.box(testID("stage"))
 	for id := core.NodeID(1); id <= 25; id++ {
@@ -193,19 +188,19 @@ func TestTwentyFiveNodes(t *testing.T) {
 }
 
 // The text, the label and the class of a node on the stage match its state.
-func TestStageTellsOfEachNode(t *testing.T) {
+func TestStageShowsTheStateOfEachNode(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	for _, row := range []struct{ name, script, id, want string }{
-		{"role and term", newLed, "node.1", "leader"},
-		{"commit", newLed, "node.2", "commit 2"},
-		{"votes of a candidate", newVotes, "node.1", "1 of 3 votes"},
-		{"a crash", newLed + "crash 3\n", "node.3", "down"},
-		{"a pause", newLed + "pause 3\n", "node.3", "frozen"},
+		{"role and term", ledCluster, "node.1", "leader"},
+		{"commit", ledCluster, "node.2", "commit 2"},
+		{"votes of a candidate", votesInFlight, "node.1", "1 of 3 votes"},
+		{"a crash", ledCluster + "crash 3\n", "node.3", "down"},
+		{"a pause", ledCluster + "pause 3\n", "node.3", "frozen"},
 		{"a learner", "glassraft 1\nadd-nodes 3 voters=(1,2) learners=(3)\n", "node.3", "learner"},
-		{"a joint configuration", newLed + "add-nodes 1\npropose-conf-change 1 r3 v4 transition=explicit\nstabilize log-level=none\n", "node.1", "joint configuration"},
-		{"a wrong clock", newLed + "clock 2 50%\n", "node.2", "clock at 50%"},
-		{"a slow disk", newLed + "disk 2 10%\n", "node.2", "disk at 10%"},
+		{"a joint configuration", ledCluster + "add-nodes 1\npropose-conf-change 1 r3 v4 transition=explicit\nstabilize log-level=none\n", "node.1", "joint configuration"},
+		{"a wrong clock", ledCluster + "clock 2 50%\n", "node.2", "clock at 50%"},
+		{"a slow disk", ledCluster + "disk 2 10%\n", "node.2", "disk at 10%"},
 		{"a write that waits", "glassraft 1\nconfig seed=1 async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nprocess-ready 1\n", "node.1", "writing"},
 	} {
 		t.Run(row.name, func(t *testing.T) {
@@ -218,26 +213,9 @@ func TestStageTellsOfEachNode(t *testing.T) {
 	}
 }
 
-func TestLogsPan(t *testing.T) {
+func TestAClickedNodeHasNoFrame(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newLed)
-	p.menu("propose-key")
-	p.ask(field{"value", "0"}, field{"times", "200"})
-	last := p.leader().Log.Last().Index
-	require.Equal(t, core.Index(202), last)
-	newest := "log.1." + strconv.Itoa(int(last))
-	require.True(t, p.exists(newest), "the logs follow the newest entries")
-	require.False(t, p.exists("log.1.5"))
-	require.Less(t, evaluate[int](p, `document.querySelectorAll('[data-root="logs.body"] td').length`), 150, "only visible entries are drawn")
-	p.focus(testID("log-pan"))
-	p.key(kb.Home)
-	require.True(t, p.exists("log.1.1"))
-	require.False(t, p.exists(newest))
-	region := p.box(testID("logs-region")).at(0.5, 0.3)
-	head := func() string { return p.text("logs") }
-	was := head()
-	p.wheel(region, 100, 0)
-	require.NotEqual(t, was, head(), "the wheel scrolls the columns")
-	require.True(t, strings.Contains(p.attribute("log-pan", "aria-valuetext"), "of 202"))
+	p.clickNode(2)
+	require.Equal(t, "none", p.style(testID("node.2"), "outline-style"))
 }

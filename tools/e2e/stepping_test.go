@@ -26,7 +26,7 @@ func TestStepSizes(t *testing.T) {
 	} {
 		t.Run(row.size, func(t *testing.T) {
 			p := p.in(t)
-			p.callText("load", newThree+"run until leader != none log-level=none\n")
+			p.callText("load", threeNodes+"run until leader != none log-level=none\n")
 			if evaluate[string](p, query(testID("step-size"))+".value") != row.size {
 				p.choose("step-size", row.size)
 			}
@@ -65,14 +65,14 @@ func TestKeyChangesTheStep(t *testing.T) {
 	require.Equal(t, []string{"event", "message", "ready", "happening", "10ms", "event"}, sizes)
 }
 
-func TestShiftArrowsGoToHappenings(t *testing.T) {
+func TestShiftArrowsGoToMilestones(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newThree)
+	p.callText("load", threeNodes)
 	p.blur()
 	shift := chromedp.KeyModifiers(kb.ModifierShift)
 	var places []string
-	happening := func(key string) { p.drawn(func() { p.keys(key, shift) }) }
+	happening := func(key string) { p.waitForDraw(func() { p.keys(key, shift) }) }
 	for range 4 {
 		was := p.frame()
 		happening(kb.ArrowRight)
@@ -91,10 +91,10 @@ func TestShiftArrowsGoToHappenings(t *testing.T) {
 	}
 }
 
-func TestDotDoesItAgain(t *testing.T) {
+func TestDotRepeatsTheLastAction(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newLed)
+	p.callText("load", ledCluster)
 	p.blur()
 	p.key(kb.ArrowRight)
 	at := p.frame().Event
@@ -110,30 +110,6 @@ func TestDotDoesItAgain(t *testing.T) {
 	p.blur()
 	p.key(".")
 	require.Equal(t, "campaign 3", p.lastLine(), "it repeats the last action, on the node that is selected now")
-}
-
-func TestSpeedsGoFromAnEventASecondToAsFastAsItGoes(t *testing.T) {
-	t.Parallel()
-	p := openPage(t)
-	names := evaluate[[]string](p, "[..."+query(testID("speed"))+".options].map((o) => o.text)")
-	require.Equal(t, "1 event a second", names[0])
-	require.Len(t, names, 10)
-	require.Equal(t, "as fast as possible", names[9])
-	p.callText("load", newThree)
-	p.speed(names[9])
-	p.press("play")
-	p.WaitUntil(t, "glassraft.frame().now > 2000000")
-	p.clickOnly(testID("play"))
-	p.WaitUntil(t, "!glassraft.frame().playing")
-	p.callText("load", newThree)
-	p.speed(names[0])
-	p.press("play")
-	p.pictures()
-	require.Less(t, p.frame().Now, 2_000*core.Millisecond)
-	require.LessOrEqual(t, p.frame().Event, 20)
-	p.blur()
-	p.keys(" ")
-	p.WaitUntil(t, "!glassraft.frame().playing")
 }
 
 func TestRunUntilAndRunFor(t *testing.T) {
@@ -157,10 +133,10 @@ func TestRunUntilAndRunFor(t *testing.T) {
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			p := p.in(t)
-			p.callText("load", newThree)
+			p.callText("load", threeNodes)
 			before := p.traceHash()
 			p.menu(row.id)
-			p.ask(row.fields...)
+			p.submit(row.fields...)
 			if row.wrong == "" {
 				require.False(t, p.exists("dialog"))
 				require.True(t, row.so(p.frame()))
@@ -174,21 +150,11 @@ func TestRunUntilAndRunFor(t *testing.T) {
 	}
 }
 
-// requireWrong checks that the open dialog shows an error next to a field, and that screen readers get it, too.
-func (p *page) requireWrong(name, text string) {
-	p.t.Helper()
-	require.True(p.t, p.exists("dialog"), "the dialog stays open")
-	require.Contains(p.t, p.text("dialog-error"), text)
-	require.Equal(p.t, "alert", p.attribute("dialog-error", "role"))
-	require.Equal(p.t, "true", p.attribute("field."+name, "aria-invalid"))
-	require.Equal(p.t, evaluate[string](p, query(testID("dialog-error"))+".id"), p.attribute("field."+name, "aria-describedby"))
-}
-
 // Screen readers speak the sentence for an event while the user steps, but not while the run plays.
 func TestWhyIsSpokenStepByStep(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newThree)
+	p.callText("load", threeNodes)
 	said := p.text("why")
 	p.press("next")
 	require.Equal(t, "polite", p.attribute("why", "aria-live"))
@@ -205,7 +171,7 @@ func TestWhyIsSpokenStepByStep(t *testing.T) {
 func TestWhyTellsWhatChanged(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newThree)
+	p.callText("load", threeNodes)
 	p.callText("do", "campaign 1")
 	require.Contains(t, p.text("why"), "S1")
 	const changes = `[...document.querySelectorAll(".changes dt")].map((dt) => dt.textContent + ": " + dt.nextElementSibling.textContent)`

@@ -14,8 +14,8 @@ func TestStyleSheetDoesWhatItsSourceDoes(t *testing.T) {
 	t.Parallel()
 	source, err := web.Files.ReadFile("src/style.css")
 	require.NoError(t, err)
-	p := openPage(t, func(p *page) { p.media("prefers-reduced-motion", "reduce") })
-	p.callText("load", newLed)
+	p := openPage(t, func(p *page) { p.EmulateMedia(p.t, "prefers-reduced-motion", "reduce") })
+	p.callText("load", ledCluster)
 	p.clickNode(1)
 	type compared struct {
 		Properties int
@@ -37,4 +37,49 @@ func TestStyleSheetDoesWhatItsSourceDoes(t *testing.T) {
 	})()`)
 	require.Greater(t, got.Properties, 50_000)
 	require.Empty(t, got.Differing)
+}
+
+// The menu's settings for light, dark and high contrast change only how the page looks.
+func TestThemeAndContrast(t *testing.T) {
+	t.Parallel()
+	p := openPage(t)
+	p.callText("load", ledCluster)
+	p.EmulateMedia(p.t, "prefers-color-scheme", "light")
+	before := p.frameText()
+	const brightness = `getComputedStyle(document.body).backgroundColor.match(/[\d.]+/g).slice(0, 3).map(Number).reduce((a, b) => a + b)`
+	bright := func() float64 { return evaluate[float64](p, brightness) }
+	require.Greater(t, bright(), 600.0)
+	p.menu("theme") // light
+	p.EmulateMedia(p.t, "prefers-color-scheme", "dark")
+	require.Greater(t, bright(), 600.0, "light, whatever the system says")
+	p.menu("theme")
+	require.Less(t, bright(), 150.0, "dark")
+	p.EmulateMedia(p.t, "prefers-color-scheme", "light")
+	require.Less(t, bright(), 150.0)
+	p.menu("theme")
+	require.Greater(t, bright(), 600.0, "as the system says")
+
+	ink, ground := p.style("body", "color"), p.style("body", "background-color")
+	p.menu("contrast")
+	require.NotEqual(t, ink, p.style("body", "color"))
+	require.NotEqual(t, ground, p.style("body", "background-color"))
+	require.Equal(t, "rgb(0, 0, 0)", p.style("body", "color"))
+	require.Equal(t, "rgb(255, 255, 255)", p.style("body", "background-color"))
+	p.press("menu.View")
+	require.Equal(t, "true", p.attribute("menu.View.contrast", "aria-pressed"))
+	p.press("menu.View.contrast")
+	require.Equal(t, ink, p.style("body", "color"))
+	require.Equal(t, before, p.frameText())
+}
+
+func TestDarkSchemeIsDark(t *testing.T) {
+	t.Parallel()
+	p := openPage(t)
+	const brightness = `getComputedStyle(document.body).backgroundColor.match(/[\d.]+/g).slice(0, 3).map(Number).reduce((a, b) => a + b)`
+	p.EmulateMedia(p.t, "prefers-color-scheme", "light")
+	light := evaluate[float64](p, brightness)
+	p.EmulateMedia(p.t, "prefers-color-scheme", "dark")
+	dark := evaluate[float64](p, brightness)
+	require.Greater(t, light, 600.0)
+	require.Less(t, dark, 150.0)
 }

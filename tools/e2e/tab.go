@@ -35,58 +35,58 @@ type Tab struct {
 }
 
 // Open opens the page in a new tab, which closes when the test ends. It does not wait for the program.
-func (s *Stage) Open(t testing.TB, overrides Overrides) *Tab {
+func (h *Harness) Open(t testing.TB, overrides Overrides) *Tab {
 	t.Helper()
-	tab := s.Blank(t, overrides)
+	tab := h.NewTab(t, overrides)
 	tab.Navigate(t, tab.URL)
 	return tab
 }
 
-// Blank opens an empty tab, so that a test can prepare it before the page loads. The page gets its own address in each
-// tab, because otherwise WebKit's tabs would share their storage.
-func (s *Stage) Blank(t testing.TB, overrides Overrides) *Tab {
+// NewTab opens an empty tab, so that a test can prepare it before the page loads. Each tab gets its own
+// server and origin, because otherwise WebKit's tabs would share their storage.
+func (h *Harness) NewTab(t testing.TB, overrides Overrides) *Tab {
 	t.Helper()
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		path := r.URL.Path
-		if source, hashed := s.sources[path]; hashed {
+		if source, hashed := h.sources[path]; hashed {
 			path = source
 		}
 		if override := overrides[path]; override != nil {
 			override(w, r)
 			return
 		}
-		s.Handler.ServeHTTP(w, r)
+		h.Handler.ServeHTTP(w, r)
 	}))
 	t.Cleanup(server.Close)
-	return s.BlankAt(t, server.URL+"/")
+	return h.NewTabAt(t, server.URL+"/")
 }
 
-// BlankAt opens an empty tab for a page at another address, on the test's own server.
-func (s *Stage) BlankAt(t testing.TB, url string) *Tab {
+// NewTabAt opens an empty tab for a page at another address, on the test's own server.
+func (h *Harness) NewTabAt(t testing.TB, url string) *Tab {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(context.Background(), tabTimeout)
 	t.Cleanup(cancel)
-	tab, err := s.browser.Open(ctx)
-	return opened(t, url, tab, err)
+	tab, err := h.browser.Open(ctx)
+	return wrapTab(t, url, tab, err)
 }
 
-// Beside opens an empty tab that shares the storage of another.
-func (tab *Tab) Beside(t testing.TB) *Tab {
+// NewSibling opens an empty tab that shares the storage of another.
+func (tab *Tab) NewSibling(t testing.TB) *Tab {
 	t.Helper()
-	beside, err := tab.tab.NewSibling()
-	return opened(t, tab.URL, beside, err)
+	sibling, err := tab.tab.NewSibling()
+	return wrapTab(t, tab.URL, sibling, err)
 }
 
-// opened returns a tab that closes when the test ends.
-func opened(t testing.TB, url string, tab driver.Tab, err error) *Tab {
+// wrapTab returns a tab that closes when the test ends.
+func wrapTab(t testing.TB, url string, tab driver.Tab, err error) *Tab {
 	t.Helper()
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, tab.Close()) })
 	return &Tab{url, tab}
 }
 
-// Do runs chromedp actions, for what only Chromium can do.
-func (tab *Tab) Do(t testing.TB, actions ...chromedp.Action[chromedp.Void]) {
+// DoChromedp runs chromedp actions, which only work in Chromium.
+func (tab *Tab) DoChromedp(t testing.TB, actions ...chromedp.Action[chromedp.Void]) {
 	t.Helper()
 	chromium, ok := tab.tab.(*driver.ChromiumTab)
 	require.True(t, ok, "only Chromium understands chromedp; use the other methods of the tab")
@@ -105,14 +105,14 @@ func (tab *Tab) Reload(t testing.TB) {
 	require.NoError(t, tab.tab.Reload())
 }
 
-// Leave does something that makes the tab open another page, and waits until that has loaded.
-func (tab *Tab) Leave(t testing.TB, do func()) {
+// WaitNavigation calls do, which must make the page navigate, and waits until the new page has loaded.
+func (tab *Tab) WaitNavigation(t testing.TB, do func()) {
 	t.Helper()
 	require.NoError(t, tab.tab.WaitNavigation(do))
 }
 
-// Mouse sends a mouse event.
-func (tab *Tab) Mouse(t testing.TB, event input.DispatchMouseEventParams) {
+// SendMouseEvent sends a mouse event.
+func (tab *Tab) SendMouseEvent(t testing.TB, event input.DispatchMouseEventParams) {
 	t.Helper()
 	require.NoError(t, tab.tab.Mouse(event))
 }
@@ -121,9 +121,9 @@ func (tab *Tab) Mouse(t testing.TB, event input.DispatchMouseEventParams) {
 func (tab *Tab) Click(t testing.TB, x, y float64) {
 	t.Helper()
 	event := input.DispatchMouseEventParams{Type: chromedp.MousePressed, X: x, Y: y, Button: input.MouseButtonLeft, ClickCount: 1}
-	tab.Mouse(t, event)
+	tab.SendMouseEvent(t, event)
 	event.Type = chromedp.MouseReleased
-	tab.Mouse(t, event)
+	tab.SendMouseEvent(t, event)
 }
 
 // Tap taps the screen at a point.
@@ -132,8 +132,8 @@ func (tab *Tab) Tap(t testing.TB, x, y float64) {
 	require.NoError(t, tab.tab.Tap(x, y))
 }
 
-// Keys sends one key after the other to the focused element, each together with the modifiers.
-func (tab *Tab) Keys(t testing.TB, keys string, modifiers kb.Modifier) {
+// SendKeys sends one key after the other to the focused element, each together with the modifiers.
+func (tab *Tab) SendKeys(t testing.TB, keys string, modifiers kb.Modifier) {
 	t.Helper()
 	require.NoError(t, tab.tab.Keys(keys, modifiers))
 }
@@ -144,19 +144,19 @@ func (tab *Tab) Resize(t testing.TB, width, height int64, phone bool) {
 	require.NoError(t, tab.tab.Resize(width, height, phone))
 }
 
-// Media sets a media feature, such as prefers-color-scheme.
-func (tab *Tab) Media(t testing.TB, feature, value string) {
+// EmulateMedia overrides a media feature, such as prefers-color-scheme.
+func (tab *Tab) EmulateMedia(t testing.TB, feature, value string) {
 	t.Helper()
 	require.NoError(t, tab.tab.Media(feature, value))
 }
 
-// UserAgent makes the browser claim to be another one.
-func (tab *Tab) UserAgent(t testing.TB, name string) {
+// SetUserAgent overrides the browser's user agent string.
+func (tab *Tab) SetUserAgent(t testing.TB, name string) {
 	t.Helper()
 	require.NoError(t, tab.tab.UserAgent(name))
 }
 
-// Download does something that makes the browser save a file, and returns the file's name and content.
+// Download calls do, which must start a download, and returns the file's name and content.
 func (tab *Tab) Download(t testing.TB, do func()) (name string, text []byte) {
 	t.Helper()
 	file, err := tab.tab.Download(do)
@@ -164,7 +164,7 @@ func (tab *Tab) Download(t testing.TB, do func()) (name string, text []byte) {
 	return file.Name, file.Content
 }
 
-// ChooseFile does something that makes the browser ask for a file, and chooses the one at path.
+// ChooseFile calls do, which must open a file chooser, and selects the file at path.
 func (tab *Tab) ChooseFile(t testing.TB, path string, do func()) {
 	t.Helper()
 	require.NoError(t, tab.tab.ChooseFile(path, do))
@@ -227,14 +227,14 @@ func (tab *Tab) WaitUntil(t testing.TB, condition string) {
 // WatchRequests records the address of every request from now on. The returned function lists them.
 func (tab *Tab) WatchRequests(t testing.TB) func() []string {
 	t.Helper()
-	return tab.watch(t, func(r driver.Request) string { return r.URL })
+	return tab.watchRequests(t, func(r driver.Request) string { return r.URL })
 }
 
 // WatchFailures records failed requests from now on. These include requests that the server answers with an error, but
 // not those that the page itself cancelled. The returned function lists them.
 func (tab *Tab) WatchFailures(t testing.TB) func() []string {
 	t.Helper()
-	return tab.watch(t, func(r driver.Request) string {
+	return tab.watchRequests(t, func(r driver.Request) string {
 		if r.Failure == "" {
 			return ""
 		}
@@ -242,15 +242,15 @@ func (tab *Tab) WatchFailures(t testing.TB) func() []string {
 	})
 }
 
-// watch records requests from now on. The returned function lists what note returns for them, without empty texts.
-func (tab *Tab) watch(t testing.TB, note func(driver.Request) string) func() []string {
+// watchRequests records requests from now on. The returned function lists the non-empty results of format for them.
+func (tab *Tab) watchRequests(t testing.TB, format func(driver.Request) string) func() []string {
 	t.Helper()
 	requests, err := tab.tab.Watch()
 	require.NoError(t, err)
 	return func() []string {
 		var notes []string
 		for _, r := range requests() {
-			if text := note(r); text != "" {
+			if text := format(r); text != "" {
 				notes = append(notes, text)
 			}
 		}
@@ -258,8 +258,8 @@ func (tab *Tab) watch(t testing.TB, note func(driver.Request) string) func() []s
 	}
 }
 
-// Before runs a script in every page that the tab opens from now on, before the page's own scripts.
-func (tab *Tab) Before(t testing.TB, script string) {
+// Preload runs a script in every page that the tab opens from now on, before the page's own scripts.
+func (tab *Tab) Preload(t testing.TB, script string) {
 	t.Helper()
 	require.NoError(t, tab.tab.Preload(script))
 }

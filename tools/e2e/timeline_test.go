@@ -17,7 +17,7 @@ import (
 func openRun(t *testing.T) *page {
 	t.Helper()
 	p := openPage(t)
-	p.callText("load", newThree+"run for 800ms log-level=none\n")
+	p.callText("load", threeNodes+"run for 800ms log-level=none\n")
 	p.press("timeline-all")
 	require.Greater(t, p.frame().Total, 100)
 	return p
@@ -56,9 +56,9 @@ func TestDragGoesThroughTime(t *testing.T) {
 	p.mouse(input.DispatchMouseEventTypeMouseMoved, lanes.at(0.5, 0.5), chromedp.ButtonLeft, pressed)
 	third := p.eventAfter(second)
 	require.True(t, second < third && third < first)
-	p.letGo(lanes.at(0.5, 0.5))
+	p.release(lanes.at(0.5, 0.5))
 	p.mouse(input.DispatchMouseEventTypeMouseMoved, lanes.at(0.2, 0.5))
-	p.pictures()
+	p.waitForLayout()
 	require.Equal(t, third, p.frame().Event, "without the button nothing moves")
 	require.Equal(t, end, p.frame().Total, "nothing is lost")
 	p.press("end")
@@ -83,7 +83,7 @@ func TestClickOnTheTimeline(t *testing.T) {
 func TestMarksLeadToTheirEvents(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
-	p.callText("load", newThree)
+	p.callText("load", threeNodes)
 	p.stepUntil(hasLeader)
 	end := p.frame().Event
 	p.callText("do", "run for 20ms")
@@ -96,7 +96,7 @@ func TestMarksLeadToTheirEvents(t *testing.T) {
 func TestCutsAreMarked(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
-	p.callText("load", newLed+"partition 1 | 2,3\nrun for 60ms log-level=none\nheal\nrun for 60ms log-level=none\n")
+	p.callText("load", ledCluster+"partition 1 | 2,3\nrun for 60ms log-level=none\nheal\nrun for 60ms log-level=none\n")
 	require.Contains(t, evaluate[string](p, query(testID("mark.cut"))+".textContent"), "the network is cut: S1 | S2, S3")
 	p.click(testID("mark.cut") + " path")
 	require.Equal(t, "partition 1 | 2,3", p.lastLine())
@@ -137,7 +137,7 @@ func TestSafetyLeadsToTheEvent(t *testing.T) {
 func (p *page) frameAfter(before int) frame {
 	p.t.Helper()
 	p.eventAfter(before)
-	p.pictures()
+	p.waitForLayout()
 	return p.frame()
 }
 
@@ -198,19 +198,19 @@ func TestTimelineMarks(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	for _, row := range []struct{ mark, script string }{
-		{"mark.lead", newLed},
-		{"mark.crash", newLed + "crash 2\n"},
-		{"mark.restart", newLed + "crash 2\nrestart 2\n"},
-		{"mark.snap", newLed + "snapshot 1\n"},
-		{"mark.conf", newLed + "propose-conf-change 1 r3\nstabilize log-level=none\n"},
-		{"mark.cut", newLed + "cut 1 2\n"},
-		{"mark.heal", newLed + "partition 3\nheal\n"},
-		{"mark.split", newThree + "crash 3\ncampaign 1\ncampaign 2\nrun for 600ms log-level=none\n"},
-		{"mark.clash", newLed + "partition 1 | 2,3\npropose 1 set y 1\nprocess-ready 1\ncampaign 2\nstabilize log-level=none\nheal\nrun for 1s log-level=none\n"},
+		{"mark.lead", ledCluster},
+		{"mark.crash", ledCluster + "crash 2\n"},
+		{"mark.restart", ledCluster + "crash 2\nrestart 2\n"},
+		{"mark.snap", ledCluster + "snapshot 1\n"},
+		{"mark.conf", ledCluster + "propose-conf-change 1 r3\nstabilize log-level=none\n"},
+		{"mark.cut", ledCluster + "cut 1 2\n"},
+		{"mark.heal", ledCluster + "partition 3\nheal\n"},
+		{"mark.split", threeNodes + "crash 3\ncampaign 1\ncampaign 2\nrun for 600ms log-level=none\n"},
+		{"mark.clash", ledCluster + "partition 1 | 2,3\npropose 1 set y 1\nprocess-ready 1\ncampaign 2\nstabilize log-level=none\nheal\nrun for 1s log-level=none\n"},
 	} {
 		t.Run(row.mark, func(t *testing.T) {
 			p := p.in(t)
-			p.callText("load", newThree)
+			p.callText("load", threeNodes)
 			require.Zero(t, p.count(row.mark))
 			p.callText("load", row.script)
 			p.clickOnly(testID("timeline-all")) // not press, because the page draws nothing new if the whole run is visible already
@@ -220,10 +220,10 @@ func TestTimelineMarks(t *testing.T) {
 }
 
 // Going back and doing something else starts a branch. The old branch is kept, and the user can switch between the two.
-func TestBackTwentyEventsAndAnotherWay(t *testing.T) {
+func TestBranchingAndSwitchingBranches(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newLed)
+	p.callText("load", ledCluster)
 	for range 30 {
 		p.press("next")
 	}
@@ -264,10 +264,10 @@ func TestBackTwentyEventsAndAnotherWay(t *testing.T) {
 }
 
 // After a cut, the page offers a repair next to it.
-func TestACutNetworkHasItsHealing(t *testing.T) {
+func TestPartitionOffersAHealButton(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
-	p.callText("load", newLed)
+	p.callText("load", ledCluster)
 	require.False(t, p.exists("cluster-heal"))
 	p.callText("do", "partition 1 | 2,3")
 	p.press("cluster-heal")

@@ -21,7 +21,7 @@ import (
 var browserName = flag.String("browser", string(browser.Chromium), "the browser to test in: chromium, firefox or webkit")
 
 // startBrowser starts the browser until the test ends. If it is missing, the test fails; it is never skipped.
-func startBrowser(t *testing.T) *e2e.Stage {
+func startBrowser(t *testing.T) *e2e.Harness {
 	t.Helper()
 	stage, err := e2e.StartBrowser(context.Background(), browser.Name(*browserName))
 	require.NoError(t, err)
@@ -30,9 +30,9 @@ func startBrowser(t *testing.T) *e2e.Stage {
 }
 
 // requirePageWorks opens the page at an address and expects its cluster to elect a leader, without any errors.
-func requirePageWorks(t *testing.T, stage *e2e.Stage, url string) {
+func requirePageWorks(t *testing.T, stage *e2e.Harness, url string) {
 	t.Helper()
-	tab := stage.BlankAt(t, url)
+	tab := stage.NewTabAt(t, url)
 	failures := tab.WatchFailures(t)
 	tab.Navigate(t, tab.URL)
 	tab.WaitReady(t)
@@ -46,7 +46,7 @@ func requirePageWorks(t *testing.T, stage *e2e.Stage, url string) {
 
 // requirePlayerWorks unpacks the package for npm next to a page with the element, as docs/hosting.md says, and expects the lesson
 // in it to elect a leader, without any errors.
-func requirePlayerWorks(t *testing.T, stage *e2e.Stage, archive string) {
+func requirePlayerWorks(t *testing.T, stage *e2e.Harness, archive string) {
 	t.Helper()
 	dir := t.TempDir()
 	unpack(t, archive, dir)
@@ -62,9 +62,9 @@ func requirePlayerWorks(t *testing.T, stage *e2e.Stage, archive string) {
 		</script>`), 0o600))
 	server := httptest.NewServer(http.FileServer(http.Dir(dir)))
 	t.Cleanup(server.Close)
-	tab := stage.BlankAt(t, server.URL)
+	tab := stage.NewTabAt(t, server.URL)
 	failures := tab.WatchFailures(t)
-	tab.Media(t, "prefers-reduced-motion", "reduce") // so that the lesson plays no films
+	tab.EmulateMedia(t, "prefers-reduced-motion", "reduce") // so that the lesson plays no films
 	tab.Navigate(t, tab.URL)
 	const inPlayer = `player.shadowRoot.querySelector("iframe").contentWindow.glassraft`
 	e2e.Evaluate[any](t, tab, "ready.then(() => null)")

@@ -118,7 +118,7 @@ func testBench(t *testing.T, program string) {
 
 // testServe starts the server and expects it to serve the built page and to open the user's browser. That is a script here, which
 // writes the address to a file.
-func testServe(t *testing.T, stage *e2e.Stage, program, built string) {
+func testServe(t *testing.T, stage *e2e.Harness, program, built string) {
 	dir, path := t.TempDir(), t.TempDir()
 	opened := filepath.Join(dir, "opened")
 	require.NoError(t, exec.Command("mkfifo", opened).Run()) // so that reading waits for the script
@@ -170,7 +170,7 @@ func serve(t *testing.T, dir string, env []string, program string, flags ...stri
 }
 
 // testPackage packs for this machine only, since every other platform would have to be compiled completely.
-func testPackage(t *testing.T, stage *e2e.Stage, clone string) {
+func testPackage(t *testing.T, stage *e2e.Harness, clone string) {
 	dir := t.TempDir()
 	in(t, clone, os.Environ(), "go", "run", "./tools/pack", "-o", dir, "-platforms", runtime.GOOS+"/"+runtime.GOARCH)
 	packages, err := filepath.Glob(filepath.Join(dir, "glassraft-v0.0.0-*-"+runtime.GOOS+"-"+runtime.GOARCH+".tar.gz"))

@@ -33,22 +33,22 @@ var screens = []screen{
 	{"phone", 390, 844, true},
 }
 
-// TestNothingStandsInTheWay checks every view.
-func TestNothingStandsInTheWay(t *testing.T) {
-	axe, stage := begin(t)
+// TestViewsMeetWCAG checks every view.
+func TestViewsMeetWCAG(t *testing.T) {
+	axe, harness := begin(t)
 	for _, screen := range screens {
 		for _, scheme := range []string{"light", "dark"} {
 			t.Run(screen.name+"/"+scheme, func(t *testing.T) {
 				t.Parallel()
-				tab := open(t, stage, screen, scheme)
+				tab := open(t, harness, screen, scheme)
 				for i, v := range views {
 					t.Run(v.name, func(t *testing.T) {
 						if i > 0 && (v.path != "" || views[i-1].path != "") {
 							// The page saves its state when it is left, so clear the
 							// storage at an address where the page doesn't run.
-							tab.Do(t, chromedp.Navigate(tab.URL+"scripts/index.json"))
+							tab.DoChromedp(t, chromedp.Navigate(tab.URL+"scripts/index.json"))
 							e2e.Evaluate[any](t, tab, "localStorage.clear(), sessionStorage.clear()")
-							tab.Do(t, chromedp.Navigate(tab.URL+strings.TrimPrefix(v.path, fresh)))
+							tab.DoChromedp(t, chromedp.Navigate(tab.URL+strings.TrimPrefix(v.path, fresh)))
 						}
 						e2e.Evaluate[bool](t, tab, inPage(v.seen()))
 						judge(t, tab, axe)
@@ -59,14 +59,14 @@ func TestNothingStandsInTheWay(t *testing.T) {
 	}
 }
 
-// TestLessonsStandInNobodysWay checks a step near the beginning of every lesson, in a wide light
+// TestLessonsMeetWCAG checks a step near the beginning of every lesson, in a wide light
 // window and on a dark phone.
-func TestLessonsStandInNobodysWay(t *testing.T) {
-	axe, stage := begin(t)
+func TestLessonsMeetWCAG(t *testing.T) {
+	axe, harness := begin(t)
 	for i, scheme := range []string{"light", "dark"} {
 		t.Run(screens[i].name+"/"+scheme, func(t *testing.T) {
 			t.Parallel()
-			tab := open(t, stage, screens[i], scheme)
+			tab := open(t, harness, screens[i], scheme)
 			for _, lesson := range web.Lessons() {
 				t.Run(lesson.Name, func(t *testing.T) {
 					e2e.Evaluate[bool](t, tab, inPage(fmt.Sprintf(
@@ -78,19 +78,19 @@ func TestLessonsStandInNobodysWay(t *testing.T) {
 	}
 }
 
-// TestSpeakersNotesStandInNobodysWay checks the window with the speaker's notes while
+// TestSpeakerNotesMeetWCAG checks the window with the speaker's notes while
 // another window shows the lesson.
-func TestSpeakersNotesStandInNobodysWay(t *testing.T) {
-	axe, stage := begin(t)
+func TestSpeakerNotesMeetWCAG(t *testing.T) {
+	axe, harness := begin(t)
 	for _, screen := range screens {
 		for _, scheme := range []string{"light", "dark"} {
 			t.Run(screen.name+"/"+scheme, func(t *testing.T) {
 				t.Parallel()
-				projector := open(t, stage, screen, scheme)
+				projector := open(t, harness, screen, scheme)
 				e2e.Evaluate[bool](t, projector, inPage(`location.hash = "lesson.one-copy.3"; await seen("lesson-step", "step 3 of ");`))
-				notes := projector.Beside(t)
+				notes := projector.NewSibling(t)
 				appear(t, notes, screen, scheme)
-				notes.Do(t, chromedp.Navigate(notes.URL+"notes.html"))
+				notes.DoChromedp(t, chromedp.Navigate(notes.URL+"notes.html"))
 				notes.WaitUntil(t, `document.querySelector('[data-testid="notes-where"]').textContent.includes("step 3 of ")`)
 				judge(t, notes, axe)
 			})
@@ -98,30 +98,30 @@ func TestSpeakersNotesStandInNobodysWay(t *testing.T) {
 	}
 }
 
-// begin returns the source of axe-core and a running stage.
-func begin(t *testing.T) (axe string, stage *e2e.Stage) {
+// begin returns the source of axe-core and a running harness.
+func begin(t *testing.T) (axe string, harness *e2e.Harness) {
 	t.Helper()
 	text, err := os.ReadFile(axePath)
 	require.NoError(t, err, "run make test-a11y, which installs it")
-	stage, err = e2e.Start(context.Background())
+	harness, err = e2e.Start(context.Background())
 	require.NoError(t, err)
-	t.Cleanup(func() { require.NoError(t, stage.Close()) })
-	return string(text), stage
+	t.Cleanup(func() { require.NoError(t, harness.Close()) })
+	return string(text), harness
 }
 
 // open opens the page in a new tab.
-func open(t *testing.T, stage *e2e.Stage, on screen, scheme string) *e2e.Tab {
+func open(t *testing.T, harness *e2e.Harness, on screen, scheme string) *e2e.Tab {
 	t.Helper()
-	tab := stage.Blank(t, nil)
+	tab := harness.NewTab(t, nil)
 	appear(t, tab, on, scheme)
-	tab.Do(t, chromedp.Navigate(tab.URL))
+	tab.DoChromedp(t, chromedp.Navigate(tab.URL))
 	return tab
 }
 
 // appear sets a tab's size and colour scheme.
 func appear(t *testing.T, tab *e2e.Tab, on screen, scheme string) {
 	t.Helper()
-	tab.Do(t, chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
+	tab.DoChromedp(t, chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
 		_, err := cdp.Call(ctx, target, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{
 			Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: scheme}, {Name: "prefers-reduced-motion", Value: "reduce"}},
 		})
@@ -131,7 +131,7 @@ func appear(t *testing.T, tab *e2e.Tab, on screen, scheme string) {
 	if on.mobile {
 		options = append(options, chromedp.EmulateMobile, chromedp.EmulateTouch)
 	}
-	tab.Do(t, chromedp.EmulateViewport(on.width, on.height, options...))
+	tab.DoChromedp(t, chromedp.EmulateViewport(on.width, on.height, options...))
 }
 
 // judge requires that axe-core checked something and found no violations.

@@ -20,12 +20,12 @@ const lighthouse = "lighthouse@13.5.0"
 
 // TestLighthouse requires the full score for accessibility and best practices.
 func TestLighthouse(t *testing.T) {
-	stage, err := e2e.Start(context.Background())
+	harness, err := e2e.Start(context.Background())
 	require.NoError(t, err)
-	t.Cleanup(func() { require.NoError(t, stage.Close()) })
+	t.Cleanup(func() { require.NoError(t, harness.Close()) })
 	chromium, err := browser.Path(browser.Chromium)
 	require.NoError(t, err)
-	page := stage.Blank(t, nil).URL
+	page := harness.NewTab(t, nil).URL
 
 	run := exec.CommandContext(t.Context(), "npm", "exec", "--yes", "--package="+lighthouse, "--", "lighthouse", page,
 		"--quiet", "--output=json", "--only-categories=accessibility,best-practices", "--no-enable-error-reporting",

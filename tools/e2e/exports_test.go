@@ -2,23 +2,32 @@ package e2e_test
 
 import (
 	"bytes"
+	"crypto/sha256"
+	"encoding/hex"
 	"encoding/json"
+	"encoding/xml"
+	"fmt"
 	"io"
 	"net/http"
+	"os"
+	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
+	"github.com/chromedp/cdproto/input"
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
 	"glassraft/core/export"
+	"glassraft/core/history"
 	"glassraft/core/script"
 	"glassraft/tools/e2e"
 )
 
 // exportable is a run with clients that contains only events known to the library's TLA+ specification.
-const exportable = newThree + `run until leader != none within 2s
+const exportable = threeNodes + `run until leader != none within 2s
 add-clients 2 operations=5 reads=25%
 run for 2s
 `
@@ -46,7 +55,7 @@ func (p *page) requireExports() {
 	require.Empty(p.t, runner.Run().Differences)
 	h := runner.History()
 	for _, e := range exports {
-		name, text := p.saved("save-" + e.kind)
+		name, text := p.saveFromMenu("save-" + e.kind)
 		require.Equal(p.t, e.file, name)
 		if e.write == nil {
 			requireLibraryTrace(p.t, text)
@@ -79,9 +88,9 @@ func requireLibraryTrace(t testing.TB, text []byte) {
 	}
 }
 
-func TestExportsAreWhatTheEngineWrites(t *testing.T) {
+func TestExportsMatchTheEngine(t *testing.T) {
 	t.Parallel()
-	p := openPage(t, func(p *page) { p.Before(t, violations) })
+	p := openPage(t, func(p *page) { p.Preload(t, violations) })
 	addresses := p.WatchRequests(t)
 	p.callText("load", exportable)
 	p.call("back(3)")
@@ -97,7 +106,7 @@ func TestExportsAreWhatTheEngineWrites(t *testing.T) {
 func TestExportsOnAPlainHost(t *testing.T) {
 	t.Parallel()
 	h := newHost(t, nil)
-	p := &page{h.stage.BlankAt(t, h.url), t}
+	p := &page{h.harness.NewTabAt(t, h.url), t}
 	failures := p.WatchFailures(t)
 	p.Navigate(t, p.URL)
 	p.WaitReady(t)
@@ -156,7 +165,7 @@ func TestExportThatFails(t *testing.T) {
 
 func TestExportAfterAFailure(t *testing.T) {
 	t.Parallel()
-	stage, err := startOnce()
+	harness, err := startOnce()
 	require.NoError(t, err)
 	broken := make(chan bool, 1)
 	broken <- true
@@ -167,7 +176,7 @@ func TestExportAfterAFailure(t *testing.T) {
 			http.Error(w, "sorry", http.StatusServiceUnavailable)
 			return
 		}
-		stage.Handler.ServeHTTP(w, r)
+		harness.Handler.ServeHTTP(w, r)
 	}}), t}
 	p.WaitReady(t)
 	p.callText("load", exportable)
@@ -178,4 +187,133 @@ func TestExportAfterAFailure(t *testing.T) {
 	<-broken
 	broken <- false
 	p.requireExports()
+}
+
+// Each format that a run can be saved in gives a valid file.
+func TestExports(t *testing.T) {
+	t.Parallel()
+	p := openPage(t)
+	p.callText("load", ledCluster+"add-clients 2 operations=3\nrun for 1s log-level=none\n")
+	before := p.frameText()
+	for _, row := range []struct {
+		id, name string
+		check    func(t *testing.T, content []byte)
+	}{
+		{"save-script", "run.txt", func(t *testing.T, content []byte) {
+			require.Equal(t, p.traceHash(), replayed(t, string(content)))
+		}},
+		{"save-trace", "run.ndjson", func(t *testing.T, content []byte) { require.Greater(t, objects(t, content), 100) }},
+		{"save-tla", "run.tla.ndjson", func(t *testing.T, content []byte) { require.Positive(t, objects(t, content)) }},
+		{"save-shiviz", "run.shiviz.txt", func(t *testing.T, content []byte) {
+			require.Regexp(t, `(?m)^\S+ \{"\S+":\d+`, string(content), "a host and its clock")
+			require.Contains(t, string(content), "S1")
+		}},
+		{"save-history", "history.html", func(t *testing.T, content []byte) {
+			require.Contains(t, string(content), "<html")
+			require.Contains(t, string(content), "c1")
+		}},
+		{"picture-svg", "stage.svg", requireSVG("S1")},
+		{"picture-timeline", "timeline.svg", requireSVG("S3")},
+		{"picture-png", "stage.png", func(t *testing.T, content []byte) {
+			require.True(t, bytes.HasPrefix(content, []byte("\x89PNG\r\n\x1a\n")))
+			require.Greater(t, len(content), 5_000)
+		}},
+		{"save", "run.graft", func(t *testing.T, content []byte) { require.NotEmpty(t, content) }},
+	} {
+		t.Run(row.id, func(t *testing.T) {
+			q := p.in(t)
+			name, content := q.saveFromMenu(row.id)
+			require.Equal(t, row.name, name)
+			row.check(t, content)
+			require.Equal(t, before, q.frameText(), "saving changes nothing")
+		})
+	}
+}
+
+// replayed runs a script natively and returns the hash of its trace.
+func replayed(t *testing.T, text string) string {
+	t.Helper()
+	file, err := script.Parse(text)
+	require.NoError(t, err)
+	sum := sha256.Sum256(history.TraceOf(file.Config, file.Events()))
+	return hex.EncodeToString(sum[:])
+}
+
+// objects returns the number of lines, and checks that each is a JSON object.
+func objects(t *testing.T, content []byte) int {
+	t.Helper()
+	lines := strings.Split(strings.TrimSpace(string(content)), "\n")
+	for _, line := range lines {
+		var object map[string]any
+		require.NoError(t, json.Unmarshal([]byte(line), &object), line)
+	}
+	return len(lines)
+}
+
+// requireSVG returns a check for a picture that needs no other file: well-formed, without scripts or style variables,
+// and with a text in it.
+func requireSVG(text string) func(t *testing.T, content []byte) {
+	return func(t *testing.T, content []byte) {
+		decoder := xml.NewDecoder(bytes.NewReader(content))
+		elements := 0
+		for {
+			token, err := decoder.Token()
+			if err == io.EOF {
+				break
+			}
+			require.NoError(t, err)
+			if start, is := token.(xml.StartElement); is {
+				if elements++; elements == 1 {
+					require.Equal(t, xml.Name{Space: "http://www.w3.org/2000/svg", Local: "svg"}, start.Name)
+				}
+				require.NotEqual(t, "script", start.Name.Local)
+			}
+		}
+		require.Greater(t, elements, 20)
+		require.Contains(t, string(content), text)
+		require.NotContains(t, string(content), "var(", "the picture needs no style sheet")
+	}
+}
+
+// Porcupine's page shows the keys and values of a script, which may come from anyone.
+func TestHistoryShowsValuesAsText(t *testing.T) {
+	t.Parallel()
+	first, second := strconv.Quote(`<img src=x onerror=document.title='changed'>`), strconv.Quote(`</script><b>&lt;   &`)
+	const key = "<i>"
+	p := openPage(t)
+	p.callText("load", fmt.Sprintf("glassraft 1\nadd-nodes 1 voters=(1)\ncampaign 1\nstabilize\n"+
+		"propose 1 set %[1]s %[2]s\nstabilize\npropose 1 set %[1]s %[3]s\nstabilize\n", key, first, second))
+	_, text := p.saveFromMenu("save-history")
+	file := filepath.Join(t.TempDir(), "history.html")
+	require.NoError(t, os.WriteFile(file, text, 0o644))
+
+	tab := started.NewTabAt(t, "file://"+filepath.ToSlash(file))
+	tab.Resize(t, 1600, 800, false)
+	tab.Navigate(t, tab.URL)
+	tab.WaitUntil(t, `document.querySelector(".target-rect") !== null`)
+	shown := func(expression string) string {
+		return strings.ReplaceAll(e2e.Evaluate[string](t, tab, expression), "\u00a0", " ")
+	}
+	for i, want := range []struct{ value, states string }{
+		{first, "New state:\n" + first + "\n"},
+		{second, "Previous state:\n" + first + "\n\nNew state:\n" + second + "\n"},
+	} {
+		require.Equal(t, "by hand at S1: set "+key+" "+want.value+" -> ok", shown(fmt.Sprintf(`document.querySelectorAll(".history-text")[%d].textContent`, i)))
+		at := e2e.Evaluate[point](t, tab, fmt.Sprintf(`(() => {
+			const b = document.querySelector('.target-rect[data-index="%d"]').getBoundingClientRect();
+			return { X: b.x + b.width / 2, Y: b.y + b.height / 2 };
+		})()`, i))
+		hover := func() {
+			tab.SendMouseEvent(t, input.DispatchMouseEventParams{Type: input.DispatchMouseEventTypeMouseMoved, X: at.X, Y: at.Y})
+		}
+		click := func() { tab.Click(t, at.X, at.Y) }
+		for _, do := range []func(){hover, click} {
+			do()
+			tab.WaitUntil(t, `document.querySelector(".tooltip").style.display === "block"`)
+			require.Zero(t, e2e.Evaluate[int](t, tab, `document.querySelectorAll("img, b, i").length`))
+			require.Contains(t, shown(`document.querySelector(".tooltip").innerText`), want.states)
+		}
+		click() // A second click clears the selection.
+	}
+	require.Equal(t, "Porcupine", shown("document.title"))
 }

@@ -12,8 +12,8 @@ import (
 	"glassraft/tools/site/sitetest"
 )
 
-// Stage holds the built site and the browser that all tabs share.
-type Stage struct {
+// Harness holds the built site and the browser that all tabs share.
+type Harness struct {
 	Report site.Report // The files of the site.
 	Dir    string      // The site's folder, for tests with their own server. They must not change it.
 
@@ -26,44 +26,44 @@ type Stage struct {
 
 // Start starts Chromium and loads the shared site of [sitetest], which TestMain must clean up. It returns
 // [browser.ErrNone] if Chromium is not installed.
-func Start(ctx context.Context) (*Stage, error) { return StartIn(ctx, browser.Chromium) }
+func Start(ctx context.Context) (*Harness, error) { return StartIn(ctx, browser.Chromium) }
 
 // StartIn is like Start, but with the given browser.
-func StartIn(ctx context.Context, name browser.Name) (*Stage, error) {
-	stage, err := StartBrowser(ctx, name)
+func StartIn(ctx context.Context, name browser.Name) (*Harness, error) {
+	harness, err := StartBrowser(ctx, name)
 	if err != nil {
 		return nil, err
 	}
-	if err := stage.loadSite(); err != nil {
-		return nil, errors.Join(err, stage.Close())
+	if err := harness.loadSite(); err != nil {
+		return nil, errors.Join(err, harness.Close())
 	}
-	return stage, nil
+	return harness, nil
 }
 
-// StartBrowser starts the browser without a site, for tests that serve their own. They open their tabs with BlankAt.
-func StartBrowser(ctx context.Context, name browser.Name) (*Stage, error) {
+// StartBrowser starts the browser without a site, for tests that serve their own. They open their tabs with NewTabAt.
+func StartBrowser(ctx context.Context, name browser.Name) (*Harness, error) {
 	started, err := driver.Start(ctx, name)
 	if err != nil {
 		return nil, fmt.Errorf("e2e: %w", err)
 	}
-	return &Stage{browser: started}, nil
+	return &Harness{browser: started}, nil
 }
 
-func (s *Stage) loadSite() error {
+func (h *Harness) loadSite() error {
 	built, err := sitetest.Load()
 	if err != nil {
 		return err
 	}
-	s.Dir, s.Report = built.Dir, built.Report
-	s.sources = make(map[string]string)
-	for _, file := range s.Report.Files {
+	h.Dir, h.Report = built.Dir, built.Report
+	h.sources = make(map[string]string)
+	for _, file := range h.Report.Files {
 		for _, suffix := range []string{"", ".gz"} {
-			s.sources["/"+file.Name+suffix] = "/" + file.Source + suffix
+			h.sources["/"+file.Name+suffix] = "/" + file.Source + suffix
 		}
 	}
-	s.Handler, err = site.Handler(s.Dir)
+	h.Handler, err = site.Handler(h.Dir)
 	return err
 }
 
 // Close stops the browser.
-func (s *Stage) Close() error { return s.browser.Close() }
+func (h *Harness) Close() error { return h.browser.Close() }

@@ -12,8 +12,8 @@ import (
 
 const noQuota = "its protocol can't limit the room for the files of one site"
 
-// unable lists the tests that a browser can't run, with what its protocol lacks.
-var unable = map[browser.Name]map[string]string{
+// unsupportedTests lists the tests that a browser can't run, with what its protocol lacks.
+var unsupportedTests = map[browser.Name]map[string]string{
 	browser.Firefox: {"TestOfflineIsSwitchedOnThePage": noQuota},
 	browser.WebKit: {
 		"TestOfflineIsSwitchedOnThePage": noQuota,
@@ -21,14 +21,14 @@ var unable = map[browser.Name]map[string]string{
 	},
 }
 
-// skipUnable skips the tests that the browser can't run, and prints why.
-func skipUnable(name browser.Name) error {
+// skipUnsupported skips the tests that the browser can't run, and prints why.
+func skipUnsupported(name browser.Name) error {
 	patterns := []string{}
 	if given := flag.Lookup("test.skip").Value.String(); given != "" {
 		patterns = append(patterns, given)
 	}
-	for _, test := range slices.Sorted(maps.Keys(unable[name])) {
-		fmt.Printf("%s can't run %s: %s\n", name, test, unable[name][test])
+	for _, test := range slices.Sorted(maps.Keys(unsupportedTests[name])) {
+		fmt.Printf("%s can't run %s: %s\n", name, test, unsupportedTests[name][test])
 		patterns = append(patterns, "^"+test+"$")
 	}
 	return flag.Set("test.skip", strings.Join(patterns, "|"))

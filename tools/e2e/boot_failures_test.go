@@ -21,19 +21,19 @@ const (
 
 // Whatever fails, the page stays readable and says in one sentence what happened and what to do. Once the cause is
 // gone, the Reload button brings the page back.
-func TestPageSaysWhatWentWrong(t *testing.T) {
+func TestBootFailuresAreExplained(t *testing.T) {
 	t.Parallel()
-	stage, err := startOnce()
+	harness, err := startOnce()
 	require.NoError(t, err)
 	of := func(fail func(http.ResponseWriter, *http.Request, http.Handler)) http.HandlerFunc {
-		return func(w http.ResponseWriter, r *http.Request) { fail(w, r, stage.Handler) }
+		return func(w http.ResponseWriter, r *http.Request) { fail(w, r, harness.Handler) }
 	}
 	// plain makes the module fail in both forms, uncompressed and .gz, as on a host that does not compress responses
 	// itself.
 	plain := func(fail func(http.ResponseWriter, *http.Request, http.Handler)) e2e.Overrides {
 		uncompressed := func(w http.ResponseWriter, r *http.Request) {
 			r.Header.Del("Accept-Encoding")
-			fail(w, r, stage.Handler)
+			fail(w, r, harness.Handler)
 		}
 		return e2e.Overrides{"/glassraft.wasm": uncompressed, "/glassraft.wasm.gz": uncompressed}
 	}
@@ -55,7 +55,7 @@ func TestPageSaysWhatWentWrong(t *testing.T) {
 		{
 			"WebAssembly forbidden", e2e.Overrides{"/": func(w http.ResponseWriter, r *http.Request) {
 				w.Header().Set("Content-Security-Policy", "script-src 'self'")
-				http.ServeFile(w, r, filepath.Join(stage.Dir, "index.html"))
+				http.ServeFile(w, r, filepath.Join(harness.Dir, "index.html"))
 			}},
 			"Glassraft needs WebAssembly, which this site's Content-Security-Policy or the browser's settings forbid here. " +
 				"Please try another browser, or ask whoever runs the site to allow 'wasm-unsafe-eval'.",
@@ -119,7 +119,7 @@ func TestPageSaysWhatWentWrong(t *testing.T) {
 			for path, fail := range test.overrides {
 				overrides[path] = func(w http.ResponseWriter, r *http.Request) {
 					if healed.Load() {
-						stage.Handler.ServeHTTP(w, r)
+						harness.Handler.ServeHTTP(w, r)
 						return
 					}
 					fail(w, r)
@@ -136,7 +136,7 @@ func TestPageSaysWhatWentWrong(t *testing.T) {
 			require.False(t, e2e.Evaluate[bool](t, tab, query(testID("rescue"))+".checkVisibility()"), "there is no run to save")
 
 			healed.Store(true)
-			tab.Leave(t, func() { clickIn(t, tab, testID("reload")) })
+			tab.WaitNavigation(t, func() { clickIn(t, tab, testID("reload")) })
 			tab.WaitReady(t)
 		})
 	}
@@ -159,9 +159,9 @@ func TestPageWithoutItsLoader(t *testing.T) {
 	require.Contains(t, e2e.Evaluate[string](t, tab, query(testID("late"))+".textContent"), "reload the page")
 }
 
-// ending lets a test end the real program as a panic would: it repeats what wasm_exec.js does in runtime.wasmExit and
+// endProgramScript lets a test end the real program as a panic would: it repeats what wasm_exec.js does in runtime.wasmExit and
 // afterwards.
-const ending = `
+const endProgramScript = `
 	const run = Go.prototype.run;
 	Go.prototype.run = function (instance) {
 		globalThis.endProgram = (status) => {
@@ -172,10 +172,10 @@ const ending = `
 		return run.call(this, instance);
 	};`
 
-// openMortal opens the page with a program that endProgram(status) can end.
-func openMortal(t *testing.T) *page {
+// openEndablePage opens the page with a program that endProgram(status) can end.
+func openEndablePage(t *testing.T) *page {
 	t.Helper()
-	tab := open(t, e2e.Overrides{"/boot.js": bootWith(t, ending)})
+	tab := open(t, e2e.Overrides{"/boot.js": bootWith(t, endProgramScript)})
 	tab.WaitReady(t)
 	p := &page{tab, t}
 	p.call("pause()")
@@ -199,7 +199,7 @@ func TestPageKeepsTheRunWhenTheProgramEnds(t *testing.T) {
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
-			p := openMortal(t)
+			p := openEndablePage(t)
 			nodes := evaluate[int](p, `document.querySelectorAll(".node").length`)
 			// Do this in one go: two seconds after the start, the program also saves the run that plays by itself.
 			evaluate[any](p, "(() => { localStorage.clear(); "+test.before+" endProgram(2); })()")
@@ -213,7 +213,7 @@ func TestPageKeepsTheRunWhenTheProgramEnds(t *testing.T) {
 				require.Equal(t, "glassraft-run.graft", name)
 				require.Equal(t, test.want, string(text))
 			}
-			p.Leave(t, func() { clickIn(t, p.Tab, testID("reload")) })
+			p.WaitNavigation(t, func() { clickIn(t, p.Tab, testID("reload")) })
 			p.WaitReady(t)
 		})
 	}
@@ -222,31 +222,23 @@ func TestPageKeepsTheRunWhenTheProgramEnds(t *testing.T) {
 // The page offers a run from an earlier visit even if the program does not load.
 func TestPageOffersTheRunWhenItDoesNotLoad(t *testing.T) {
 	t.Parallel()
-	stage, err := startOnce()
+	harness, err := startOnce()
 	require.NoError(t, err)
-	tab := stage.Blank(t, e2e.Overrides{"/glassraft.wasm": http.NotFound})
+	tab := harness.NewTab(t, e2e.Overrides{"/glassraft.wasm": http.NotFound})
 	saved := base64.StdEncoding.EncodeToString([]byte("kept"))
-	tab.Before(t, fmt.Sprintf(`localStorage.setItem("glassraft.run.1", '{"saved":"%s"}')`, saved))
+	tab.Preload(t, fmt.Sprintf(`localStorage.setItem("glassraft.run.1", '{"saved":"%s"}')`, saved))
 	tab.Navigate(t, tab.URL)
 	tab.WaitFailure(t)
 	_, text := tab.Download(t, func() { clickIn(t, tab, testID("rescue")) })
 	require.Equal(t, "kept", string(text))
 }
 
-// javascript returns a handler that serves a script.
-func javascript(text string) http.HandlerFunc {
-	return func(w http.ResponseWriter, _ *http.Request) {
-		w.Header().Set("Content-Type", "text/javascript")
-		_, _ = w.Write([]byte(text)) // Ignore the error: the browser has disconnected.
-	}
-}
-
 // Opened with a double click, index.html says that it needs a web server.
 func TestAPageWithoutAServer(t *testing.T) {
 	t.Parallel()
-	stage, err := startOnce()
+	harness, err := startOnce()
 	require.NoError(t, err)
-	tab := stage.BlankAt(t, "file://"+filepath.ToSlash(filepath.Join(stage.Dir, "index.html")))
+	tab := harness.NewTabAt(t, "file://"+filepath.ToSlash(filepath.Join(harness.Dir, "index.html")))
 	tab.Navigate(t, tab.URL)
 	tab.WaitUntil(t, `document.querySelector("#failure-sentence")?.textContent.startsWith("Glassraft needs a web server")`)
 }

@@ -20,7 +20,7 @@ const violations = `
 
 func TestPolicyIsNeverViolated(t *testing.T) {
 	t.Parallel()
-	p := openPage(t, func(p *page) { p.Before(t, violations) })
+	p := openPage(t, func(p *page) { p.Preload(t, violations) })
 	p.call("step(60)")
 	p.stepUntil(hasLeader)
 	p.clickNode(p.leader().ID)
@@ -59,10 +59,10 @@ func TestPolicyRefuses(t *testing.T) {
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
-			stage, err := startOnce()
+			harness, err := startOnce()
 			require.NoError(t, err)
-			tab := stage.Blank(t, unstarted(t))
-			tab.Before(t, violations+"globalThis.ran = false;")
+			tab := harness.NewTab(t, unstarted(t))
+			tab.Preload(t, violations+"globalThis.ran = false;")
 			tab.Navigate(t, tab.URL)
 			e2e.Evaluate[any](t, tab, `new Promise((resolve) => setTimeout(() => {
 				try { `+test.attempt+` } catch { } finally { resolve(); }
@@ -92,16 +92,16 @@ func TestPolicyKnowsTheWorkers(t *testing.T) {
 // The policy also blocks inline code in the HTML that the server sends.
 func TestPolicyRefusesWhatIsWrittenInline(t *testing.T) {
 	t.Parallel()
-	stage, err := startOnce()
+	harness, err := startOnce()
 	require.NoError(t, err)
-	index, err := os.ReadFile(filepath.Join(stage.Dir, "index.html"))
+	index, err := os.ReadFile(filepath.Join(harness.Dir, "index.html"))
 	require.NoError(t, err)
-	tab := stage.Blank(t, e2e.Overrides{"/": func(w http.ResponseWriter, _ *http.Request) {
+	tab := harness.NewTab(t, e2e.Overrides{"/": func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "text/html")
 		_, _ = w.Write(append(bytes.Clone(index), []byte(`<script>ran = true;</script><style>body { outline: 1px solid red }</style>
 			<p style="color: red" id="p"><img src="icon.svg" onload="ran = true" onerror="ran = true">`)...))
 	}})
-	tab.Before(t, violations+"globalThis.ran = false;")
+	tab.Preload(t, violations+"globalThis.ran = false;")
 	tab.Navigate(t, tab.URL)
 	tab.WaitReady(t)
 	tab.WaitUntil(t, `["script-src-elem", "style-src-elem", "style-src-attr", "script-src-attr"].every((directive) => violations.includes(directive))`)

@@ -6,62 +6,23 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// beforehand runs a script before any other on the page, at each load.
-func (p *page) beforehand(script string) {
-	p.t.Helper()
-	p.Before(p.t, script)
-}
-
-// reload reloads the page and waits until it is ready.
-func (p *page) reload() {
-	p.t.Helper()
-	p.Reload(p.t)
-	p.WaitReady(p.t)
-}
-
-// beside opens the page in another tab of the same browser.
-func (p *page) beside(before ...func(*page)) *page {
-	p.t.Helper()
-	q := &page{p.Tab.Beside(p.t), p.t}
-	for _, set := range before {
-		set(q)
-	}
-	q.Navigate(q.t, q.URL)
-	q.t.Cleanup(q.requireHealthy)
-	q.WaitReady(q.t)
-	q.call("pause()")
-	return q
-}
-
-// place identifies a run and the page's position in it.
-type place struct {
-	hash         string
-	event, total int
-}
-
-func (p *page) place() place {
-	p.t.Helper()
-	f := p.frame()
-	return place{p.traceHash(), f.Event, f.Total}
-}
-
-// keptEvents is JavaScript for the number of events in the longest saved run; 0 if there is none.
-const keptEvents = `Math.max(0, ...Object.keys(localStorage).filter((key) => key.startsWith("glassraft.run."))
+// autosavedEvents is JavaScript for the number of events in the longest saved run; 0 if there is none.
+const autosavedEvents = `Math.max(0, ...Object.keys(localStorage).filter((key) => key.startsWith("glassraft.run."))
 	.map((key) => JSON.parse(localStorage[key])).map((run) => run.total))`
 
-// keptRuns is JavaScript for the number of saved runs.
-const keptRuns = `Object.keys(localStorage).filter((key) => key.startsWith("glassraft.run.")).length`
+// autosavedRuns is JavaScript for the number of saved runs.
+const autosavedRuns = `Object.keys(localStorage).filter((key) => key.startsWith("glassraft.run.")).length`
 
 func TestReloadBringsTheRunBack(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newThree)
+	p.callText("load", threeNodes)
 	p.call("step(60)")
 	p.call("back(7)")
-	was := p.place()
+	was := p.position()
 	require.Less(t, was.event, was.total)
 	p.reload()
-	require.Equal(t, was, p.place())
+	require.Equal(t, was, p.position())
 	require.False(t, p.frame().Playing)
 	require.Equal(t, "Your run is back, as you left it.", p.text("banner-text"))
 
@@ -73,74 +34,74 @@ func TestReloadBringsTheRunBack(t *testing.T) {
 	p.WaitUntil(t, query(testID("open-kept"))+" !== null")
 	p.press("open-kept")
 	p.WaitUntil(t, query(testID("banner"))+" !== null")
-	require.Equal(t, was, p.place())
+	require.Equal(t, was, p.position())
 }
 
 // A crashing tab gets no chance to save, so the run must already be saved.
 func TestCrashedTabHasTheRunAgain(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, func(p *page) {
-		p.beforehand(`for (const name of ["pagehide", "visibilitychange"]) addEventListener(name, (e) => e.stopImmediatePropagation(), true);`)
+		p.Preload(p.t, `for (const name of ["pagehide", "visibilitychange"]) addEventListener(name, (e) => e.stopImmediatePropagation(), true);`)
 	})
-	p.callText("load", newThree)
+	p.callText("load", threeNodes)
 	p.call("step(60)")
-	was := p.place()
-	p.WaitUntil(t, keptEvents+" === glassraft.frame().total")
+	was := p.position()
+	p.WaitUntil(t, autosavedEvents+" === glassraft.frame().total")
 	evaluate[any](p, "void (Storage.prototype.setItem = () => {})") // From here on, nothing is saved, however long this takes.
 	p.call("step(1)")
 	p.reload()
-	require.Equal(t, was, p.place(), "as it was last saved")
+	require.Equal(t, was, p.position(), "as it was last saved")
 }
 
 func TestTwoTabsKeepTwoRuns(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newThree)
+	p.callText("load", threeNodes)
 	p.call("step(30)")
-	q := p.beside()
-	q.callText("load", newThree)
+	q := p.openSibling()
+	q.callText("load", threeNodes)
 	q.call("step(40)")
-	first, second := p.place(), q.place()
+	first, second := p.position(), q.position()
 	require.NotEqual(t, first, second)
 	p.reload()
 	q.reload()
-	require.Equal(t, first, p.place())
-	require.Equal(t, second, q.place())
+	require.Equal(t, first, p.position())
+	require.Equal(t, second, q.position())
 }
 
-func TestDuplicatedTabGoesItsOwnWay(t *testing.T) {
+func TestDuplicatedTabSavesSeparately(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newThree)
+	p.callText("load", threeNodes)
 	p.call("step(30)")
-	was := p.place()
+	was := p.position()
 	p.WaitUntil(t, `sessionStorage["glassraft.tab"] !== undefined`)
-	p.WaitUntil(t, keptRuns+" === 1 && "+keptEvents+" > 5")
+	p.WaitUntil(t, autosavedRuns+" === 1 && "+autosavedEvents+" > 5")
 	id := evaluate[string](p, `sessionStorage["glassraft.tab"]`)
-	q := p.beside(func(q *page) { // like a browser that duplicates a tab
-		q.beforehand(`if (location.host !== "") sessionStorage["glassraft.tab"] ??= ` + quoted(t, id))
+	q := p.openSibling(func(q *page) { // like a browser that duplicates a tab
+		q.Preload(q.t, `if (location.host !== "") sessionStorage["glassraft.tab"] ??= `+quoted(t, id))
 	})
-	require.Equal(t, was, q.place())
+	require.Equal(t, was, q.position())
 	require.Contains(t, q.text("banner-text"), "another tab")
 	require.NotEqual(t, id, evaluate[string](q, `sessionStorage["glassraft.tab"]`))
 	q.call("step(9)")
 	p.call("step(4)")
-	first, second := p.place(), q.place()
+	first, second := p.position(), q.position()
 	require.NotEqual(t, first, second)
 	p.reload()
 	q.reload()
-	require.Equal(t, first, p.place())
-	require.Equal(t, second, q.place())
+	require.Equal(t, first, p.position())
+	require.Equal(t, second, q.position())
 }
 
 func TestNewWindowIsOfferedTheRun(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newThree)
+	p.callText("load", threeNodes)
 	p.call("step(30)")
-	was := p.place()
-	p.WaitUntil(t, keptEvents+" > 5")
-	other := p.beside()
+	was := p.position()
+	p.WaitUntil(t, autosavedEvents+" > 5")
+	other := p.openSibling()
 	require.False(t, other.exists("banner"), "the run is still open in the first tab")
 
 	id := evaluate[string](p, `sessionStorage["glassraft.tab"]`)
@@ -149,19 +110,19 @@ func TestNewWindowIsOfferedTheRun(t *testing.T) {
 		while ((await navigator.locks.query()).held.some((lock) => lock.name === name)) await new Promise(requestAnimationFrame);
 		return true;
 	})(`+quoted(t, "glassraft.run."+id)+`)`)
-	q := p.beside()
+	q := p.openSibling()
 	require.Regexp(t, `^A run of \d+ events from (just now|\d+ minutes? ago) is kept\.$`, q.text("banner-text"), "on a slow machine, minutes may have passed")
 	require.Len(t, q.frame().Nodes, 5, "it does not open by itself")
 	q.press("banner-open-kept")
 	q.WaitUntil(t, "glassraft.frame().nodes.length === 3")
-	require.Equal(t, was, q.place())
+	require.Equal(t, was, q.position())
 	q.reload()
-	require.Equal(t, was, q.place(), "the run now belongs to this tab")
+	require.Equal(t, was, q.position(), "the run now belongs to this tab")
 	p.Navigate(t, p.URL)
 	p.WaitReady(t)
 }
 
-func TestFullStorageIsSaidOnce(t *testing.T) {
+func TestFullStorageIsReportedOnce(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	evaluate[any](p, `(() => {
@@ -171,7 +132,7 @@ func TestFullStorageIsSaidOnce(t *testing.T) {
 				try { localStorage.setItem("other." + size + "." + i, "x".repeat(size)); } catch { break; }
 			}
 		}
-		glassraft.load(`+quoted(t, newThree)+`);
+		glassraft.load(`+quoted(t, threeNodes)+`);
 		glassraft.step(30); // In one go: if the run were written in between, the step would close the notice.
 	})()`)
 	p.WaitUntil(t, query(testID("banner"))+" !== null")
@@ -185,13 +146,13 @@ func TestFullStorageIsSaidOnce(t *testing.T) {
 }
 
 // To make room, the page deletes the oldest saved run that is not open in any tab, and says so.
-func TestFullStorageCostsTheOldestRun(t *testing.T) {
+func TestFullStorageEvictsTheOldestRun(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	// Loading discards the run that was playing by itself, which may already have been saved. The space that it frees
 	// must be filled, too.
 	evaluate[any](p, `(() => {
-		glassraft.load(`+quoted(t, newThree)+`);
+		glassraft.load(`+quoted(t, threeNodes)+`);
 		for (const [i, id] of ["older", "newer"].entries()) {
 			localStorage["glassraft.run." + id] = JSON.stringify({ version: 1, written: 1000 + i, event: 1, total: 1, title: "", saved: "A".repeat(100_000) });
 		}
@@ -202,12 +163,12 @@ func TestFullStorageCostsTheOldestRun(t *testing.T) {
 		}
 		glassraft.step(30);
 	})()`)
-	p.WaitUntil(t, keptEvents+" > 5")
+	p.WaitUntil(t, autosavedEvents+" > 5")
 	require.Equal(t, []bool{false, true}, evaluate[[]bool](p, `["older", "newer"].map((id) => "glassraft.run." + id in localStorage)`))
 	require.Contains(t, p.text("banner-text"), "the page deleted your oldest one")
 }
 
-func TestForbiddenStorageIsSaidOnce(t *testing.T) {
+func TestForbiddenStorageIsReportedOnce(t *testing.T) {
 	t.Parallel()
 	for name, forbid := range map[string]string{
 		"throws when named":   `for (const name of ["localStorage", "sessionStorage"]) Object.defineProperty(window, name, { get() { throw new DOMException("no", "SecurityError"); } });`,
@@ -216,8 +177,8 @@ func TestForbiddenStorageIsSaidOnce(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			p := openPage(t, func(p *page) { p.beforehand(forbid) })
-			p.callText("load", newThree)
+			p := openPage(t, func(p *page) { p.Preload(p.t, forbid) })
+			p.callText("load", threeNodes)
 			p.call("step(30)")
 			p.WaitUntil(t, query(testID("banner"))+" !== null")
 			require.Contains(t, p.text("banner-text"), "This browser doesn't let the page save anything")
@@ -236,14 +197,14 @@ func TestSettingsOutliveTheRun(t *testing.T) {
 	speed := evaluate[string](p, query(testID("speed"))+".value")
 	p.reload()
 	require.Equal(t, speed, evaluate[string](p, query(testID("speed"))+".value"))
-	q := p.beside()
+	q := p.openSibling()
 	require.Equal(t, speed, evaluate[string](q, query(testID("speed"))+".value"))
 	q.press("menu.View")
 	require.Equal(t, "true", q.attribute("menu.View.contrast", "aria-pressed"))
 }
 
 // Safari deletes saved data after a week without a visit. The page warns about that, but only in Safari.
-func TestSafariIsSaidToDeleteKeptRuns(t *testing.T) {
+func TestSafariUsersAreWarnedAboutDeletion(t *testing.T) {
 	t.Parallel()
 	const warning = "Safari deletes them after a week without a visit"
 	safari := startPage(t, userAgent("Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7) AppleWebKit/605.1.15 (KHTML, like Gecko) Version/26.0 Safari/605.1.15"))
@@ -259,5 +220,5 @@ func TestSafariIsSaidToDeleteKeptRuns(t *testing.T) {
 
 // userAgent makes the browser claim to be another one.
 func userAgent(name string) func(*page) {
-	return func(p *page) { p.UserAgent(p.t, name) }
+	return func(p *page) { p.SetUserAgent(p.t, name) }
 }

@@ -44,8 +44,8 @@ func openSingle(t *testing.T, behind string, change func(text string) string) *p
 		file = filepath.Join(t.TempDir(), "changed.html")
 		require.NoError(t, os.WriteFile(file, []byte(change(string(text))), 0o644))
 	}
-	p := &page{started.BlankAt(t, "file://"+filepath.ToSlash(file)), t}
-	p.Before(t, violations)
+	p := &page{started.NewTabAt(t, "file://"+filepath.ToSlash(file)), t}
+	p.Preload(t, violations)
 	p.Navigate(t, p.URL+behind)
 	p.WaitReady(t)
 	if !evaluate[bool](p, `"violations" in globalThis`) { // WebKit's driver runs nothing before the scripts of a file.
@@ -61,9 +61,9 @@ func TestSingleFile(t *testing.T) {
 	asked := p.WatchRequests(t)
 	p.waitText("lesson-step", "step 3 of ")
 	p.call("pause()")
-	p.callText("load", newThree)
+	p.callText("load", threeNodes)
 	p.call("step(20)")
-	was := p.place()
+	was := p.position()
 
 	p.press("scripts")
 	p.waitText("dialog", "campaign")
@@ -86,7 +86,7 @@ func TestSingleFile(t *testing.T) {
 	}
 	require.Empty(t, evaluate[[]string](p, "violations"))
 	p.reload()
-	require.Equal(t, was, p.place())
+	require.Equal(t, was, p.position())
 	p.requireHealthy()
 }
 

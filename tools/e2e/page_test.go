@@ -7,9 +7,7 @@ import (
 	"testing"
 
 	"github.com/chromedp/cdproto/emulation"
-	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
-	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
@@ -19,9 +17,6 @@ import (
 
 // stepsMax caps every loop that steps until a condition holds.
 const stepsMax = 1_000
-
-// newThree is a script for a new cluster of three nodes.
-const newThree = "glassraft 1\nconfig seed=1\nadd-nodes 3 voters=(1,2,3)\n"
 
 // frame is the result of glassraft.frame().
 type frame struct {
@@ -45,9 +40,9 @@ type page struct {
 // without any errors.
 func startPageAt(t testing.TB, overrides e2e.Overrides, behind string, before ...func(*page)) *page {
 	t.Helper()
-	stage, err := startOnce()
+	harness, err := startOnce()
 	require.NoError(t, err)
-	p := &page{stage.Blank(t, overrides), t}
+	p := &page{harness.NewTab(t, overrides), t}
 	for _, set := range before {
 		set(p)
 	}
@@ -63,8 +58,8 @@ func startPage(t testing.TB, before ...func(*page)) *page {
 	return startPageAt(t, nil, "", before...)
 }
 
-// calm asks for reduced motion. A lesson then shows the result of a step at once, without playing it.
-func calm(p *page) { p.media("prefers-reduced-motion", "reduce") }
+// reducedMotion asks for reduced motion. A lesson then shows the result of a step at once, without playing it.
+func reducedMotion(p *page) { p.EmulateMedia(p.t, "prefers-reduced-motion", "reduce") }
 
 // openPage starts the page and pauses it.
 func openPage(t testing.TB, before ...func(*page)) *page {
@@ -179,111 +174,20 @@ func (p *page) waitText(id, text string) {
 	p.WaitUntil(p.t, query(testID(id))+"?.textContent.includes("+quoted(p.t, text)+")")
 }
 
-// drawn does something and waits until the page has drawn the result.
-func (p *page) drawn(do func()) {
+// waitForDraw does something and waits until the page has drawn the result.
+func (p *page) waitForDraw(do func()) {
 	p.t.Helper()
 	frames := evaluate[int](p, "glassraftHost.frames")
 	do()
-	p.settled(frames + 1)
+	p.waitForFrames(frames + 1)
 }
 
-// settled waits until the page has drawn that many frames, and then for one more. During an animation, the next frame
+// waitForFrames waits until the page has drawn that many frames, and then for one more. During an animation, the next frame
 // may not show the latest change yet.
-func (p *page) settled(frames int) {
+func (p *page) waitForFrames(frames int) {
 	p.t.Helper()
 	p.WaitFrame(p.t, frames)
 	evaluate[bool](p, "new Promise((done) => requestAnimationFrame(() => done(true)))")
-}
-
-// click clicks the middle of an element with the mouse and waits until the page has drawn the result. The element must
-// be neither disabled nor covered.
-func (p *page) click(selector string) {
-	p.t.Helper()
-	frames := p.clickOnly(selector)
-	p.settled(frames + 1)
-}
-
-// press clicks a button.
-func (p *page) press(id string) {
-	p.t.Helper()
-	p.click(testID(id))
-}
-
-// clickNode clicks a node on the stage.
-func (p *page) clickNode(id core.NodeID) {
-	p.t.Helper()
-	p.click(testID(nodeID(id)) + " .body")
-}
-
-// clickOnly clicks without waiting for the result. It returns the number of frames drawn before the click. First it
-// lets the page draw earlier changes, because they may move the element away from under the mouse.
-func (p *page) clickOnly(selector string) (frames int) {
-	p.t.Helper()
-	p.settled(0)
-	target := evaluate[struct {
-		X       float64 `json:"x"`
-		Y       float64 `json:"y"`
-		Frames  int     `json:"frames"`
-		Problem string  `json:"problem"`
-	}](p, `(() => {
-		const element = `+query(selector)+`;
-		if (element === null) return { problem: "is not there" };
-		if (element.disabled || element.ariaDisabled === "true") return { problem: "is disabled" };
-		element.scrollIntoView({ block: "nearest", inline: "nearest" });
-		const box = `+boxOf+`(element);
-		const x = box.x + box.width / 2, y = box.y + box.height / 2;
-		const top = document.elementFromPoint(x, y);
-		const hit = top !== null && (element.contains(top) || top.closest("[data-act]")?.contains(element));
-		return { x, y, frames: glassraftHost.frames, problem: hit ? "" : "is covered by " + top?.outerHTML };
-	})()`)
-	require.Empty(p.t, target.Problem, "%s cannot be clicked", selector)
-	p.Click(p.t, target.X, target.Y)
-	return target.Frames
-}
-
-// keys sends keys to the focused element.
-func (p *page) keys(keys string, options ...chromedp.KeyOption) {
-	p.t.Helper()
-	var pressed input.DispatchKeyEventParams
-	for _, set := range options {
-		set(&pressed)
-	}
-	p.Keys(p.t, keys, kb.Modifier(pressed.Modifiers))
-}
-
-// key presses a key and waits until the page has drawn the result.
-func (p *page) key(key string) {
-	p.t.Helper()
-	p.drawn(func() { p.keys(key) })
-}
-
-func (p *page) focus(selector string) {
-	p.t.Helper()
-	evaluate[any](p, query(selector)+".focus()")
-}
-
-// request types a request into its field, replacing the text there.
-func (p *page) request(text string) {
-	p.t.Helper()
-	p.focus(testID("request"))
-	p.keys("a", chromedp.KeyModifiers(kb.ModifierCtrl))
-	p.keys(text)
-	p.WaitUntil(p.t, query(testID("request"))+".value === "+quoted(p.t, text))
-}
-
-// choose selects an option from a list, as a user would.
-func (p *page) choose(id, value string) {
-	p.t.Helper()
-	p.drawn(func() {
-		evaluate[any](p, "(() => { const control = "+query(testID(id))+"; control.value = "+quoted(p.t, value)+
-			"; control.dispatchEvent(new Event('change', { bubbles: true })); })()")
-	})
-}
-
-// speed selects a playback speed by its name.
-func (p *page) speed(name string) {
-	p.t.Helper()
-	p.choose("speed", evaluate[string](p, "[..."+query(testID("speed"))+".options].find((o) => o.text === "+quoted(p.t, name)+").value"))
 }
 
 // until repeats an action until a condition holds.
@@ -312,23 +216,6 @@ func (p *page) stepUntil(holds func(frame) bool) frame {
 	return p.until(holds, func() { p.call("step(4)") })
 }
 
-func hasLeader(f frame) bool { _, ok := f.Leader(); return ok }
-
-func leads(over core.Term) func(frame) bool {
-	return func(f frame) bool { n, ok := f.Leader(); return ok && n.Term > over }
-}
-
-func applied(index core.Index, nodes ...core.NodeID) func(frame) bool {
-	return func(f frame) bool {
-		for _, id := range nodes {
-			if f.Nodes[id-1].Applied < index {
-				return false
-			}
-		}
-		return true
-	}
-}
-
 // viewport sets the size of the window.
 func viewport(width, height int64, options ...chromedp.EmulateViewportOption) func(*page) {
 	var size emulation.SetDeviceMetricsOverrideParams
@@ -338,8 +225,87 @@ func viewport(width, height int64, options ...chromedp.EmulateViewportOption) fu
 	return func(p *page) { p.Resize(p.t, width, height, size.Mobile) }
 }
 
-// media sets a media feature of the browser, such as prefers-reduced-motion.
-func (p *page) media(name, value string) {
+// in returns the same page for a subtest.
+func (p *page) in(t testing.TB) *page { return &page{p.Tab, t} }
+
+// count returns the number of elements with a data-testid.
+func (p *page) count(id string) int {
 	p.t.Helper()
-	p.Media(p.t, name, value)
+	return evaluate[int](p, fmt.Sprintf("document.querySelectorAll('%s').length", testID(id)))
+}
+
+// visible reports whether an element takes up space on the page.
+func (p *page) visible(selector string) bool {
+	p.t.Helper()
+	b := p.box(selector)
+	return b.Width > 0 && b.Height > 0
+}
+
+// style returns a computed style property of an element.
+func (p *page) style(selector, property string) string {
+	p.t.Helper()
+	return evaluate[string](p, "getComputedStyle("+query(selector)+").getPropertyValue("+quoted(p.t, property)+")")
+}
+
+// texts returns the texts of all visible elements that match a selector.
+func (p *page) texts(selector string) []string {
+	p.t.Helper()
+	return evaluate[[]string](p, "[...document.querySelectorAll('"+selector+"')].filter((e) => e.checkVisibility()).map((e) => e.textContent.trim())")
+}
+
+// waitForLayout waits until the browser has drawn 20 more frames.
+func (p *page) waitForLayout() {
+	p.t.Helper()
+	evaluate[bool](p, `new Promise((resolve) => {
+		let left = 20;
+		const look = () => left-- === 0 ? resolve(true) : requestAnimationFrame(look);
+		look();
+	})`)
+}
+
+// reload reloads the page and waits until it is ready.
+func (p *page) reload() {
+	p.t.Helper()
+	p.Reload(p.t)
+	p.WaitReady(p.t)
+}
+
+// openSibling opens the page in another tab of the same browser.
+func (p *page) openSibling(before ...func(*page)) *page {
+	p.t.Helper()
+	q := &page{p.Tab.NewSibling(p.t), p.t}
+	for _, set := range before {
+		set(q)
+	}
+	q.Navigate(q.t, q.URL)
+	q.t.Cleanup(q.requireHealthy)
+	q.WaitReady(q.t)
+	q.call("pause()")
+	return q
+}
+
+// position identifies a run and the page's position in it.
+type position struct {
+	hash         string
+	event, total int
+}
+
+func (p *page) position() position {
+	p.t.Helper()
+	f := p.frame()
+	return position{p.traceHash(), f.Event, f.Total}
+}
+
+// box is an element's position and size in the window, in CSS pixels.
+type box struct{ X, Y, Width, Height float64 }
+
+// at returns a point in the box, given as fractions of its width and height.
+func (b box) at(x, y float64) point { return point{b.X + x*b.Width, b.Y + y*b.Height} }
+
+// point is a point in the window, in CSS pixels.
+type point struct{ X, Y float64 }
+
+func (p *page) box(selector string) box {
+	p.t.Helper()
+	return evaluate[box](p, "(() => { const b = "+boxOf+"("+query(selector)+"); return { X: b.x, Y: b.y, Width: b.width, Height: b.height }; })()")
 }

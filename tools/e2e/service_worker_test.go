@@ -18,7 +18,7 @@ import (
 const bare = "bare.html"
 
 // withBare adds the bare page to a host.
-func withBare(h habit) habit {
+func withBare(h responder) responder {
 	return func(w http.ResponseWriter, r *http.Request, files http.Handler) {
 		if strings.HasSuffix(r.URL.Path, bare) {
 			w.Header().Set("Content-Type", "text/html")
@@ -38,8 +38,8 @@ const registered = `(async () => {
 	return found.waiting ? "a new one" : found.active ? "one" : "none";
 })()`
 
-// keptFiles is JavaScript for the names of the files that the browser keeps, without the notes on open pages.
-const keptFiles = `(async () => {
+// cachedFiles is JavaScript for the names of the files that the browser keeps, without the notes on open pages.
+const cachedFiles = `(async () => {
 	const names = [];
 	for (const build of await caches.keys()) {
 		if (!build.endsWith(" pages")) for (const { url } of await (await caches.open(build)).keys()) names.push(url.slice(location.href.lastIndexOf("/") + 1));
@@ -48,16 +48,16 @@ const keptFiles = `(async () => {
 })()`
 
 // openBare opens the bare page in a browser that does not keep any files yet.
-func (s *changingHost) openBare(t *testing.T, h habit) *e2e.Tab {
+func (s *changingHost) openBare(t *testing.T, h responder) *e2e.Tab {
 	t.Helper()
-	s.become(withBare(h))
-	tab := s.stage.BlankAt(t, s.url)
+	s.setResponder(withBare(h))
+	tab := s.harness.NewTabAt(t, s.url)
 	tab.Navigate(t, s.url+bare)
 	return tab
 }
 
-// become waits until a promise in the page has the given value, as JSON.
-func become(t *testing.T, tab *e2e.Tab, promise, want string) {
+// waitForValue waits until a promise in the page has the given value, as JSON.
+func waitForValue(t *testing.T, tab *e2e.Tab, promise, want string) {
 	t.Helper()
 	e2e.Evaluate[bool](t, tab, `(async () => {
 		while (JSON.stringify(await `+promise+`) !== `+quoted(t, want)+`) await new Promise(requestAnimationFrame);
@@ -74,12 +74,12 @@ func TestBrokenDownloadIsNoVersion(t *testing.T) {
 		text[len(text)/2] ^= 1
 		send(w, text, len(text))
 	}
-	for name, spoil := range map[string]habit{"half a file": half, "a broken connection": breakOff, "a damaged file": another, "a missing file": missing} {
+	for name, spoil := range map[string]responder{"half a file": half, "a broken connection": breakOff, "a damaged file": another, "a missing file": missing} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := newChangingHost(t)
 			script := s.file(t, "boot.js").Name
-			spoiled := func(files habit) habit {
+			spoiled := func(files responder) responder {
 				return withBare(func(w http.ResponseWriter, r *http.Request, site http.Handler) {
 					if strings.Contains(r.URL.Path, "boot.") {
 						spoil(w, r, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { files(w, r, site) }))
@@ -90,28 +90,28 @@ func TestBrokenDownloadIsNoVersion(t *testing.T) {
 			}
 			tab := s.openBare(t, spoiled(asBuilt))
 			require.Equal(t, "none", e2e.Evaluate[string](t, tab, registered))
-			s.become(withBare(asBuilt))
+			s.setResponder(withBare(asBuilt))
 			require.Equal(t, "one", e2e.Evaluate[string](t, tab, registered))
 
-			next := nextBuild(t, s.stage)
-			s.become(spoiled(from(next)))
+			next := nextBuild(t, s.harness)
+			s.setResponder(spoiled(from(next)))
 			require.Equal(t, "one", e2e.Evaluate[string](t, tab, registered))
-			s.become(down)
+			s.setResponder(down)
 			require.Contains(t, e2e.Evaluate[string](t, tab, `fetch("index.html").then((page) => page.text())`), script)
-			s.become(withBare(from(next)))
+			s.setResponder(withBare(from(next)))
 			require.Equal(t, "a new one", e2e.Evaluate[string](t, tab, registered), "the new version waits for the user")
 		})
 	}
 }
 
 // If files are missing or damaged in the browser, they are loaded from the network again.
-func TestDamagedBuildMends(t *testing.T) {
+func TestDamagedCacheIsRepaired(t *testing.T) {
 	t.Parallel()
 	s := newChangingHost(t)
 	tab := s.openBare(t, asBuilt)
 	require.Equal(t, "one", e2e.Evaluate[string](t, tab, registered))
-	whole := e2e.Evaluate[[]string](t, tab, keptFiles)
-	require.Len(t, whole, len(s.stage.Report.Files)-1, "all but the service worker itself")
+	whole := e2e.Evaluate[[]string](t, tab, cachedFiles)
+	require.Len(t, whole, len(s.harness.Report.Files)-1, "all but the service worker itself")
 
 	tab.Navigate(t, s.url+"notes.html") // a page of the build that starts no program
 	style := s.file(t, "style.css").Name
@@ -125,21 +125,21 @@ func TestDamagedBuildMends(t *testing.T) {
 	require.Greater(t, e2e.Evaluate[int](t, tab, strings.ReplaceAll(length, `"%"`, `"`+style+`", { cache: "reload" }`)), 4)
 	require.Greater(t, e2e.Evaluate[int](t, tab, strings.ReplaceAll(length, "%", "lessons/index.json")), 4)
 	e2e.Evaluate[any](t, tab, `navigator.serviceWorker.controller.postMessage("tidy")`)
-	become(t, tab, keptFiles+".then((names) => names.length)", strconv.Itoa(len(whole)))
-	s.become(down)
+	waitForValue(t, tab, cachedFiles+".then((names) => names.length)", strconv.Itoa(len(whole)))
+	s.setResponder(down)
 	require.Greater(t, e2e.Evaluate[int](t, tab, strings.ReplaceAll(length, "%", style)), 4)
 }
 
 // Users can turn the service worker off in the address, and if a site no longer has one, it ends for everyone.
 // Otherwise visitors would get the old page forever.
-func TestServiceWorkerLeaves(t *testing.T) {
+func TestServiceWorkerUnregisters(t *testing.T) {
 	t.Parallel()
 	for name, leave := range map[string]func(s *changingHost, tab *e2e.Tab){
 		"when the page says so": func(_ *changingHost, tab *e2e.Tab) {
 			e2e.Evaluate[any](t, tab, `navigator.serviceWorker.controller.postMessage("leave")`)
 		},
 		"when the site has none": func(s *changingHost, tab *e2e.Tab) {
-			s.become(func(w http.ResponseWriter, r *http.Request, files http.Handler) {
+			s.setResponder(func(w http.ResponseWriter, r *http.Request, files http.Handler) {
 				if strings.HasSuffix(r.URL.Path, "offline.js") {
 					http.NotFound(w, r)
 					return
@@ -160,7 +160,7 @@ func TestServiceWorkerLeaves(t *testing.T) {
 			tab.Navigate(t, s.url+"notes.html?offline=off")
 			require.Contains(t, s.requests()[asked:], "notes.html", "the page comes from the network")
 			leave(s, tab)
-			become(t, tab, `Promise.all([caches.keys(), navigator.serviceWorker.getRegistrations()]).then((found) => found.flat().length)`, "0")
+			waitForValue(t, tab, `Promise.all([caches.keys(), navigator.serviceWorker.getRegistrations()]).then((found) => found.flat().length)`, "0")
 		})
 	}
 }

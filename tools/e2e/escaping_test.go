@@ -28,7 +28,7 @@ func TestHostileTextStaysText(t *testing.T) {
 		{`<iframe srcdoc="<script>alert(1)</script>">`, false},
 	} {
 		hostile := row.hostile
-		p.callText("load", newThree)
+		p.callText("load", threeNodes)
 		p.call("step(12)")
 		p.stepUntil(hasLeader)
 		count := evaluate[int](p, `document.querySelectorAll("img, script, iframe, svg").length`)
@@ -50,25 +50,25 @@ func TestHostileTextStaysText(t *testing.T) {
 	}
 	message := evaluate[string](p, `(() => { try { glassraft.do("<img src=x onerror=alert(1)>"); } catch (error) { return error.message; } })()`)
 	require.Contains(t, message, "<img")
-	p.pictures()
+	p.waitForLayout()
 	require.Empty(t, evaluate[[]string](p, "alarms"))
 }
 
 func TestHostileTextIsSeenAsItIs(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", newThree+"propose 1 set x <b>bold</b>\n")
+	p.callText("load", threeNodes+"propose 1 set x <b>bold</b>\n")
 	require.Contains(t, p.text("why"), "<b>bold</b>")
 	require.Zero(t, evaluate[int](p, `document.querySelectorAll("[data-testid=why] b").length`))
 }
 
-func TestPageAsksNobodyElse(t *testing.T) {
+func TestPageContactsNoOtherHost(t *testing.T) {
 	t.Parallel()
 	var requests func() []string
 	p := openPage(t, func(p *page) { requests = p.WatchRequests(t) })
 	p.call("step(50)")
 	p.key("?")
-	p.pictures()
+	p.waitForLayout()
 	addresses := requests()
 	require.NotEmpty(t, addresses)
 	for _, address := range addresses {

@@ -31,11 +31,11 @@ const tearNext = `(() => {
 
 // After a failed patch, the picture is complete, the focus is where it was, and the page says what happened in one
 // sentence.
-func TestPageSurvivesATornPatch(t *testing.T) {
+func TestPageRecoversFromAFailedPatch(t *testing.T) {
 	t.Parallel()
 	p := openFaulty(t)
 	input := newScriptInput(p)
-	p.drawn(func() { p.keys("add-nodes 3") })
+	p.waitForDraw(func() { p.keys("add-nodes 3") })
 	picture := `document.querySelector("main").innerText`
 	was := evaluate[string](p, picture)
 	value := evaluate[string](p, query(input)+".value")
@@ -57,18 +57,18 @@ func TestPageSurvivesATornPatch(t *testing.T) {
 }
 
 // If the browser's clock throws, the program and the run continue.
-func TestPageSurvivesFaultsOfTheProgram(t *testing.T) {
+func TestPageRecoversFromAPanic(t *testing.T) {
 	t.Parallel()
 	p := openFaulty(t)
-	p.callText("load", newThree)
-	was := p.place()
+	p.callText("load", threeNodes)
+	was := p.position()
 	evaluate[any](p, `void (globalThis.now = Date.now, Date.now = () => { throw new Error("no clock"); })`)
 	p.menu("new3") // This reads the clock, to record when the run began.
 	p.waitText("banner-text", sentenceFault)
-	require.Equal(t, was, p.place(), "the run is unchanged")
-	require.Contains(t, evaluate[string](p, `(() => { try { glassraft.load(`+quoted(t, newThree)+`); } catch (error) { return error.message; } })()`),
+	require.Equal(t, was, p.position(), "the run is unchanged")
+	require.Contains(t, evaluate[string](p, `(() => { try { glassraft.load(`+quoted(t, threeNodes)+`); } catch (error) { return error.message; } })()`),
 		"load: a fault of Glassraft itself")
-	require.Equal(t, was, p.place())
+	require.Equal(t, was, p.position())
 	evaluate[any](p, `void (Date.now = now)`)
 	p.press("next")
 	require.Greater(t, p.frame().Event, was.event)

@@ -23,23 +23,23 @@ import (
 
 // The made-up translation puts each text between these marks.
 const (
-	saidBegins = "‹"
-	saidEnds   = "›"
+	translatedStart = "‹"
+	translatedEnd   = "›"
 )
 
-// madeUp returns a made-up translation of everything that the page and one lesson say.
-func madeUp(t *testing.T, lesson web.Lesson) []byte {
+// fakeTranslation returns a made-up translation of everything that the page and one lesson say.
+func fakeTranslation(t *testing.T, lesson web.Lesson) []byte {
 	t.Helper()
 	text, err := web.Words.ReadFile("page.words")
 	require.NoError(t, err)
 	said := map[string]string{}
 	for _, piece := range words.Original(string(text)) {
-		said[piece] = saidBegins + piece + saidEnds
+		said[piece] = translatedStart + piece + translatedEnd
 	}
 	file, err := script.Parse(lesson.Text)
 	require.NoError(t, err)
 	form := regexp.MustCompile(`(?m)^(\S+ )(.*)\n= \n`)
-	texts, err := words.Lesson(file, form.ReplaceAllString(script.Words(file), "$1$2\n= "+saidBegins+"$2"+saidEnds+"\n"))
+	texts, err := words.Lesson(file, form.ReplaceAllString(script.Words(file), "$1$2\n= "+translatedStart+"$2"+translatedEnd+"\n"))
 	require.NoError(t, err)
 	maps.Copy(said, texts)
 	content, err := json.Marshal(said)
@@ -50,17 +50,17 @@ func madeUp(t *testing.T, lesson web.Lesson) []byte {
 // translatedPage opens the page on a site that offers the made-up translation as the given language.
 func translatedPage(t *testing.T, lesson web.Lesson, language, query string) *page {
 	t.Helper()
-	stage, err := startOnce()
+	harness, err := startOnce()
 	require.NoError(t, err)
-	index, err := os.ReadFile(filepath.Join(stage.Dir, "index.html"))
+	index, err := os.ReadFile(filepath.Join(harness.Dir, "index.html"))
 	require.NoError(t, err)
 	translated := bytes.Replace(index, []byte(`data-languages=""`), []byte(`data-languages="`+language+` words.xx.json"`), 1)
 	require.False(t, bytes.Equal(index, translated))
-	content := madeUp(t, lesson)
+	content := fakeTranslation(t, lesson)
 	return startPageAt(t, e2e.Overrides{
 		"/":              func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(translated) },
 		"/words.xx.json": func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(content) },
-	}, query, viewport(1440, 900), calm)
+	}, query, viewport(1440, 900), reducedMotion)
 }
 
 // untranslated is JavaScript that lists the English texts on the page that are outside the marks. It ignores elements
@@ -91,8 +91,8 @@ const untranslated = `((unspoken) => {
 	return found;
 })`
 
-// unspokenIn finds the selector in patch.js for elements that are not translated.
-var unspokenIn = regexp.MustCompile(`const untranslated = ("[^"]+")`)
+// untranslatedSelector finds the selector in patch.js for elements that are not translated.
+var untranslatedSelector = regexp.MustCompile(`const untranslated = ("[^"]+")`)
 
 // requireTranslated checks that nothing on the page is in English, except requests and values, which are never
 // translated.
@@ -100,7 +100,7 @@ func (p *page) requireTranslated(where string) {
 	p.t.Helper()
 	patch, err := web.Files.ReadFile("src/patch.js")
 	require.NoError(p.t, err)
-	unspoken := unspokenIn.FindSubmatch(patch)
+	unspoken := untranslatedSelector.FindSubmatch(patch)
 	require.NotNil(p.t, unspoken)
 	english := evaluate[[]string](p, untranslated+"("+string(unspoken[1])+` + ", script, noscript")`)
 	english = slices.DeleteFunc(english, func(text string) bool { return strings.TrimSpace(text) == "Glassraft" })
@@ -109,13 +109,13 @@ func (p *page) requireTranslated(where string) {
 
 // If every text has a translation, everything on the page is translated. The engine itself knows nothing about
 // languages.
-func TestThePageSpeaksAnotherLanguage(t *testing.T) {
+func TestEverythingIsTranslated(t *testing.T) {
 	t.Parallel()
 	i := slices.IndexFunc(web.Lessons(), func(l web.Lesson) bool { return l.Name == "slow-follower" }) // its messages contain all sorts of entries
 	lesson := web.Lessons()[i]
 	p := translatedPage(t, lesson, "xx", "?lang=xx")
 	require.Equal(t, "xx", evaluate[string](p, "document.documentElement.lang"))
-	p.requireTranslated("the first minute")
+	p.requireTranslated("the intro")
 	p.call("pause()")
 	p.requireTranslated("at the start")
 	require.Equal(t, "one\rtwo", evaluate[string](p, `glassraftHost.translate("one\rtwo")`), "a text may contain any character")
@@ -137,7 +137,7 @@ func TestThePageSpeaksAnotherLanguage(t *testing.T) {
 	p.clickNode(1)
 	p.requireTranslated("inspector")
 	evaluate[any](p, `location.hash = "lesson.`+lesson.Name+`.1"`)
-	p.waitText("lesson-title", saidBegins+lesson.Title+saidEnds)
+	p.waitText("lesson-title", translatedStart+lesson.Title+translatedEnd)
 	for !p.lessonEnds() {
 		p.requireTranslated("lesson, " + p.text("lesson-step"))
 		p.press("lesson-next")
@@ -145,14 +145,14 @@ func TestThePageSpeaksAnotherLanguage(t *testing.T) {
 	require.True(t, p.exists("lesson-end"))
 }
 
-func TestAnotherLanguageThanTheOneThatIsThere(t *testing.T) {
+func TestMissingTranslationFallsBackToEnglish(t *testing.T) {
 	t.Parallel()
 	for name, query := range map[string]string{"the browser’s": "", "another": "?lang=yy", "none": "?lang="} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			p := translatedPage(t, web.Lessons()[0], "xx", query)
 			require.Equal(t, "en", evaluate[string](p, "document.documentElement.lang"))
-			require.NotContains(t, evaluate[string](p, "document.body.textContent"), saidBegins)
+			require.NotContains(t, evaluate[string](p, "document.body.textContent"), translatedStart)
 		})
 	}
 }

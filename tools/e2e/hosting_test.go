@@ -30,23 +30,23 @@ const (
 
 // host is a static web server that serves the site as built, without any configuration.
 type host struct {
-	stage *e2e.Stage
-	url   string
+	harness *e2e.Harness
+	url     string
 
 	mu    sync.Mutex
 	asked []string // Paths below subPath, in the order of the requests.
 }
 
 // newHost serves the site below a path with a plain file server, which compresses nothing and sets no header except the
-// type. If habit is not nil, it wraps the file server to add what this host does differently.
-func newHost(t *testing.T, habit func(http.Handler) http.Handler) *host {
+// type. If middleware is not nil, it wraps the file server to add what this host does differently.
+func newHost(t *testing.T, middleware func(http.Handler) http.Handler) *host {
 	t.Helper()
-	stage, err := startOnce()
+	harness, err := startOnce()
 	require.NoError(t, err)
-	h := &host{stage: stage}
-	files := http.FileServer(http.Dir(stage.Dir))
-	if habit != nil {
-		files = habit(files)
+	h := &host{harness: harness}
+	files := http.FileServer(http.Dir(harness.Dir))
+	if middleware != nil {
+		files = middleware(files)
 	}
 	mux := http.NewServeMux()
 	mux.Handle(subPath, http.StripPrefix(strings.TrimSuffix(subPath, "/"), http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -75,7 +75,7 @@ func (h *host) requests() []string {
 // file returns the file that was built from a source.
 func (h *host) file(t *testing.T, source string) site.File {
 	t.Helper()
-	file, found := h.stage.Report.Of(source)
+	file, found := h.harness.Report.Of(source)
 	require.True(t, found, source)
 	return file
 }
@@ -85,7 +85,7 @@ func (h *host) file(t *testing.T, source string) site.File {
 func TestPageOnAPlainHost(t *testing.T) {
 	t.Parallel()
 	h := newHost(t, nil)
-	p := &page{h.stage.BlankAt(t, h.url), t}
+	p := &page{h.harness.NewTabAt(t, h.url), t}
 	failures, addresses := p.WatchFailures(t), p.WatchRequests(t)
 	p.Navigate(t, p.URL)
 	p.WaitReady(t)
@@ -113,7 +113,7 @@ func TestPageOnAPlainHost(t *testing.T) {
 func TestUpstreamScriptsOnAPlainHost(t *testing.T) {
 	t.Parallel()
 	h := newHost(t, nil)
-	p := &page{h.stage.BlankAt(t, h.url), t}
+	p := &page{h.harness.NewTabAt(t, h.url), t}
 	failures := p.WatchFailures(t)
 	p.Navigate(t, p.URL)
 	p.WaitReady(t)
@@ -128,7 +128,7 @@ func TestUpstreamScriptsOnAPlainHost(t *testing.T) {
 	})()`)
 	require.Len(t, scripts, 28)
 	for _, s := range scripts {
-		want, err := os.ReadFile(filepath.Join(h.stage.Dir, filepath.FromSlash(s.File)))
+		want, err := os.ReadFile(filepath.Join(h.harness.Dir, filepath.FromSlash(s.File)))
 		require.NoError(t, err)
 		require.Equal(t, string(want), s.Text)
 	}
@@ -163,11 +163,11 @@ func TestPageTakesTheModuleFromAnyHost(t *testing.T) {
 		coded = gzipped // It leaves .gz files as they are, so the page unpacks them.
 	}
 	tests := []struct {
-		name      string
-		habit     func(http.Handler) http.Handler
-		before    string // A script that runs before the page's own.
-		want      string
-		wantsGzip bool // Whether the page requests NAME.gz.
+		name       string
+		middleware func(http.Handler) http.Handler
+		before     string // A script that runs before the page's own.
+		want       string
+		wantsGzip  bool // Whether the page requests NAME.gz.
 	}{
 		{"a plain one", nil, "", gzipped, true},
 		{"one that declares .gz as a coding", answering(".wasm.gz", func(w http.ResponseWriter, r *http.Request, files http.Handler) {
@@ -183,9 +183,9 @@ func TestPageTakesTheModuleFromAnyHost(t *testing.T) {
 			files.ServeHTTP(w, r)
 		}), "", gzipped, true},
 		{"one that compresses", func(http.Handler) http.Handler {
-			stage, err := startOnce()
+			harness, err := startOnce()
 			require.NoError(t, err)
-			return stage.Handler
+			return harness.Handler
 		}, "", unpacked, false},
 		{"one without .gz", answering(".gz", func(w http.ResponseWriter, r *http.Request, _ http.Handler) {
 			http.NotFound(w, r)
@@ -200,9 +200,9 @@ func TestPageTakesTheModuleFromAnyHost(t *testing.T) {
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
-			h := newHost(t, test.habit)
-			p := &page{h.stage.BlankAt(t, h.url), t}
-			p.Before(t, test.before)
+			h := newHost(t, test.middleware)
+			p := &page{h.harness.NewTabAt(t, h.url), t}
+			p.Preload(t, test.before)
 			p.Navigate(t, p.URL)
 			p.WaitReady(t)
 

@@ -1,0 +1,86 @@
+package e2e_test
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+// upstreamScript returns the path of one of etcd/raft's own scripts.
+func upstreamScript(t *testing.T, name string) string {
+	t.Helper()
+	dir, err := exec.CommandContext(t.Context(), "go", "list", "-m", "-f", "{{.Dir}}", "go.etcd.io/raft/v3").Output()
+	require.NoError(t, err)
+	return filepath.Join(strings.TrimSpace(string(dir)), "testdata", name)
+}
+
+// requirePlays checks that the script panel plays a script to its end with the output that the script expects.
+func (p *page) requirePlays(text string) {
+	p.t.Helper()
+	p.waitText("script-place", "command ")
+	require.True(p.t, p.visible(`[data-root="script"]`))
+	p.press("script-next")
+	require.True(p.t, p.exists("script-current"), "the current line is marked")
+	require.Contains(p.t, text, strings.TrimSpace(evaluate[string](p, query(testID("script-current")+" code")+".textContent")))
+	p.press("script-run")
+	require.False(p.t, p.exists("script-differing"), "all output is as expected")
+	place := strings.Fields(p.text("script-place"))
+	require.Equal(p.t, place[3], place[1], "the script is at its end")
+}
+
+// A file can be chosen again once the page shows something else.
+func TestUpstreamScriptIsChosen(t *testing.T) {
+	t.Parallel()
+	path := upstreamScript(t, "campaign.txt")
+	text, err := os.ReadFile(path)
+	require.NoError(t, err)
+	p := openPage(t)
+	for range 2 {
+		p.callText("load", ledCluster)
+		p.ChooseFile(t, path, func() { p.keys("o") })
+		p.requirePlays(string(text))
+	}
+}
+
+func TestUpstreamScriptIsDropped(t *testing.T) {
+	t.Parallel()
+	path := upstreamScript(t, "campaign.txt")
+	text, err := os.ReadFile(path)
+	require.NoError(t, err)
+	p := openPage(t)
+	evaluate[any](p, `(() => {
+		const dataTransfer = new DataTransfer();
+		dataTransfer.items.add(new File([`+quoted(t, string(text))+`], "campaign.txt", { type: "text/plain" }));
+		const stage = `+query(testID("stage"))+`;
+		for (const kind of ["dragenter", "dragover", "drop"]) {
+			stage.dispatchEvent(new DragEvent(kind, { dataTransfer, bubbles: true, cancelable: true }));
+		}
+	})()`)
+	p.requirePlays(string(text))
+	require.Len(t, p.frame().Nodes, 3)
+}
+
+func TestUpstreamScriptIsPasted(t *testing.T) {
+	t.Parallel()
+	text, err := os.ReadFile(upstreamScript(t, "prevote.txt"))
+	require.NoError(t, err)
+	p := openPage(t)
+	p.blur()
+	p.paste(string(text))
+	p.requirePlays(string(text))
+}
+
+// Pasted text that is not a run gets an error in one sentence, and the current run stays.
+func TestNonsenseIsPasted(t *testing.T) {
+	t.Parallel()
+	p := openPage(t)
+	p.callText("load", ledCluster)
+	before := p.traceHash()
+	p.waitForDraw(func() { p.paste("<img src=x onerror=alert(1)> is no script") })
+	require.NotEmpty(t, p.text("error"))
+	require.Equal(t, before, p.traceHash())
+}

@@ -1,0 +1,156 @@
+package e2e_test
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/stretchr/testify/require"
+)
+
+// tooSmall lists the visible buttons that are less than 44 px high or wide, with their sizes.
+const tooSmall = `[...document.querySelectorAll("button, input")].map((b) => [b, b.getBoundingClientRect()])
+	.filter(([, box]) => box.width > 0 && (box.height < 44 || box.width < 44))
+	.map(([b, box]) => b.dataset.testid + " " + box.width + " x " + box.height)`
+
+// smallControls is JavaScript for the visible buttons and fields that are less than 44 px high or wide. It leaves out the
+// column headers of the logs, which are as wide as their columns.
+const smallControls = `[...document.querySelectorAll("button, input, select")].map((b) => [b, b.getBoundingClientRect()])
+	.filter(([b, box]) => box.width > 0 && !b.matches(".log .index button") && (box.height < 44 || box.width < 44))
+	.map(([b, box]) => b.dataset.testid + " " + box.width + " x " + box.height)`
+
+// longWord has no point where a line can break.
+const longWord = "abcdefghijklmnopqrstuvwxyzabcdefghijklmnopqrstuvwxyzabcdefghijklmnopqrstuvwxyz"
+
+const tabsOfPhone = "why logs next inspector timeline"
+
+// panelOf has the panel that each tab shows on a phone.
+var panelOf = map[string]string{
+	"why": ".panel.say", "logs": ".panel.logs", "next": `[data-root="next"]`, "inspector": `[data-root="inspector"]`, "timeline": ".panel.timeline",
+}
+
+func openPhone(t *testing.T) *page {
+	t.Helper()
+	p := openPage(t, viewport(390, 844, chromedp.EmulateMobile, chromedp.EmulateTouch))
+	p.callText("load", ledCluster)
+	return p
+}
+
+func TestPhoneShowsEverything(t *testing.T) {
+	t.Parallel()
+	p := openPage(t, viewport(390, 844, chromedp.EmulateMobile, chromedp.EmulateTouch))
+	moments := []func(){
+		func() {},
+		func() { p.stepUntil(func(f frame) bool { return len(f.Messages) > 3 }) },
+		func() { p.stepUntil(hasLeader) },
+		func() { p.clickNode(p.leader().ID) },
+		func() { p.callText("do", "propose "+strconv.Itoa(int(p.leader().ID))+" set "+longWord+" "+longWord) },
+		func() { p.key("?") },
+	}
+	for i, bring := range moments {
+		bring()
+		require.LessOrEqual(t, evaluate[int](p, "document.documentElement.scrollWidth"), 390, "moment %d", i)
+		require.Empty(t, evaluate[[]string](p, tooSmall), "moment %d", i)
+	}
+}
+
+// A tap on a tab shows one panel. The stage and the toolbar stay where they are.
+func TestPhoneTabs(t *testing.T) {
+	t.Parallel()
+	p := openPhone(t)
+	stage, toolbar := p.box(testID("stage")), p.box(".toolbar")
+	require.True(t, p.visible(testID("stage")))
+	for tab := range strings.FieldsSeq(tabsOfPhone) {
+		t.Run(tab, func(t *testing.T) {
+			p := p.in(t)
+			if p.attribute("tab."+tab, "aria-current") != "true" {
+				p.tap(testID("tab." + tab))
+			}
+			require.Equal(t, "true", p.attribute("tab."+tab, "aria-current"))
+			for other, panel := range panelOf {
+				require.Equal(t, other == tab, p.visible(panel), other)
+			}
+			require.Equal(t, stage, p.box(testID("stage")))
+			require.Equal(t, toolbar, p.box(".toolbar"))
+			require.LessOrEqual(t, evaluate[int](p, "document.documentElement.scrollWidth"), 390)
+			require.Empty(t, evaluate[[]string](p, smallControls))
+		})
+	}
+}
+
+// If something else opens a tab, the tab scrolls into view.
+func TestPhoneShowsWhichTabIsOpen(t *testing.T) {
+	t.Parallel()
+	p := openPhone(t)
+	const tab = `((tab, row) => tab.left >= row.left && tab.right <= row.right)(
+		...['[data-testid="tab.inspector"]', ".tabs"].map((part) => document.querySelector(part).getBoundingClientRect()))`
+	require.False(t, evaluate[bool](p, tab))
+	p.tap(testID("node.1") + " .body")
+	require.True(t, evaluate[bool](p, tab))
+}
+
+// Phones have no Escape key, so a button ends presenting.
+func TestPhoneEndsPresenting(t *testing.T) {
+	t.Parallel()
+	p := openPhone(t)
+	p.tap(testID("tab.logs"))
+	p.menu("present")
+	require.False(t, p.visible(`[data-root="menus"]`))
+	p.tap(testID("present"))
+	require.True(t, p.visible(`[data-root="menus"]`))
+}
+
+// Errors are visible on every tab.
+func TestPhoneSaysWhatFailed(t *testing.T) {
+	t.Parallel()
+	p := openPhone(t)
+	for _, tab := range []string{"next", "inspector", "script", "logs", "why"} {
+		if p.attribute("tab."+tab, "aria-current") != "true" {
+			p.tap(testID("tab." + tab))
+		}
+		require.False(t, p.exists("error"), tab)
+		p.paste("glassraft 1\nnonsense\n")
+		p.waitText("error", "nonsense")
+		require.True(t, p.visible(testID("error")), tab)
+		require.Equal(t, tab == "why", p.visible(testID("why")), tab)
+	}
+}
+
+// Everything that opens on a phone is large enough for a finger.
+func TestPhoneControlsAreLargeEnoughToTap(t *testing.T) {
+	t.Parallel()
+	p := openPhone(t)
+	for _, row := range []struct{ name, open, close string }{
+		{"the menu", testID("menu.Menu"), testID("menu.Menu")},
+		{"what is checked", testID("safety"), testID("dialog-close")},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			p := p.in(t)
+			p.tap(row.open)
+			require.Empty(t, evaluate[[]string](p, smallControls))
+			require.LessOrEqual(t, evaluate[int](p, "document.documentElement.scrollWidth"), 390)
+			p.tap(row.close)
+			require.False(t, p.exists("dialog"))
+			require.False(t, p.exists("menu-list"))
+		})
+	}
+	p.tap(testID("scripts"))
+	p.waitText("dialog", "campaign")
+	require.Empty(t, evaluate[[]string](p, smallControls), "the list of scripts")
+	p.tap(testID("dialog-close"))
+	p.tap(testID("node.2") + " .body")
+	require.Equal(t, "true", p.attribute("node.2", "aria-pressed"))
+	p.tap(testID("crash"))
+	require.Equal(t, "crash 2", p.lastLine())
+	event := p.frame().Event
+	p.tap(testID("next"))
+	require.Greater(t, p.frame().Event, event)
+	p.tap(testID("tab.next"))
+	choice := p.deliverable()
+	if len(choice) > 0 {
+		p.tap(fmt.Sprintf(`[data-act="choose"][data-arg="%s"]`, choice[0]))
+		require.Equal(t, choice[0], p.lastLine())
+	}
+}

@@ -1,0 +1,57 @@
+package e2e_test
+
+import (
+	"net/http"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/tools/e2e"
+)
+
+// stagePositions is JavaScript that lists what is on the stage and in the lesson's text, with positions in the window.
+const stagePositions = `[...document.querySelectorAll(".stage .body, .stage .name, .link line, .lesson h2, .lesson p")]
+	.filter((element) => element.checkVisibility())
+	.map((element) => { const { x, y, width } = element.getBoundingClientRect(); return [element.textContent, x, y, width].map((v) => Math.round(v) || v).join(" "); })`
+
+// The page shows its first picture before the program has loaded. When the program takes over, nothing moves.
+func TestPrerenderedPageMatchesTheFirstFrame(t *testing.T) {
+	t.Parallel()
+	for name, set := range map[string]func(*page){"wide": viewport(1440, 900), "narrow": viewport(390, 844)} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			p, release := openWithDelayedProgram(t, set)
+			before := evaluate[[]string](p, stagePositions)
+			require.Greater(t, len(before), 20)
+			release()
+			p.WaitReady(t)
+			require.Equal(t, before, evaluate[[]string](p, stagePositions))
+			require.False(t, evaluate[bool](p, `document.querySelector("[data-early]") !== null`))
+		})
+	}
+	for name, before := range map[string]string{"a run": `localStorage["glassraft.settings"] = "{}"`, "a text": `sessionStorage["glassraft.draft"] = "x"`} {
+		t.Run("not for who has "+name, func(t *testing.T) {
+			t.Parallel()
+			p, _ := openWithDelayedProgram(t, func(p *page) { p.Preload(p.t, before) })
+			require.Empty(t, evaluate[[]string](p, stagePositions))
+		})
+	}
+}
+
+// openWithDelayedProgram opens the page, but holds back its program until release is called.
+func openWithDelayedProgram(t *testing.T, set func(*page)) (p *page, release func()) {
+	t.Helper()
+	harness, err := startOnce()
+	require.NoError(t, err)
+	held := make(chan struct{})
+	release = sync.OnceFunc(func() { close(held) })
+	p = &page{harness.NewTab(t, e2e.Overrides{"/glassraft.wasm": func(w http.ResponseWriter, r *http.Request) {
+		<-held
+		harness.Handler.ServeHTTP(w, r)
+	}}), t}
+	t.Cleanup(release)
+	set(p)
+	p.Navigate(t, p.URL)
+	return p, release
+}
