@@ -17,11 +17,10 @@ func Capture(c *core.Cluster) *Frame { return CaptureAfter(nil, c) }
 // change. Only one goroutine at a time may use it as previous.
 func CaptureAfter(previous *Frame, c *core.Cluster) *Frame { return capture(previous, c, false, true) }
 
-// Recapture is CaptureAfter for callers that own previous and no longer need it. The
-// new frame takes over its logs and changes them in place, so nobody may read
-// previous, or any frame that shares a log with it, afterwards. Use it to look at a
-// cluster after every event: it never copies a log just because a disk write has
-// finished.
+// Recapture is CaptureAfter for callers that own previous and no longer need it. The new
+// frame takes over its logs and changes them in place, so the caller must not read previous
+// afterwards, or any frame that shares a log with it. Use it to look at a cluster after
+// every event: it never copies a log just because a disk write has finished.
 func Recapture(previous *Frame, c *core.Cluster) *Frame { return capture(previous, c, true, true) }
 
 // RecaptureWithoutValues is Recapture, but leaves every node's Values and Sessions empty.
@@ -57,9 +56,9 @@ func capture(previous *Frame, c *core.Cluster, reuse, values bool) *Frame {
 	return f
 }
 
-// goneMax limits how many messages or operations of the previous frame are searched
-// for one that may still exist. An event removes only a few.
-const goneMax = 16
+// searchWindow limits the search for a message or an operation in the previous frame. An event
+// removes only a few, so a match is near the front.
+const searchWindow = 16
 
 // captureMessages captures the messages in flight, and reuses those of the previous
 // frame. Both lists are in the order of sending.
@@ -73,7 +72,7 @@ func captureMessages(inFlight []*core.Message, was []Message) []Message {
 	}
 	messages := make([]Message, 0, len(inFlight))
 	for _, m := range inFlight {
-		known := slices.IndexFunc(was[:min(len(was), goneMax)], func(v Message) bool { return v.identity == m.Identity() })
+		known := slices.IndexFunc(was[:min(len(was), searchWindow)], func(v Message) bool { return v.identity == m.Identity() })
 		if known < 0 {
 			messages = append(messages, captureMessage(m))
 			continue
@@ -144,16 +143,16 @@ func captureClient(cl *core.Client) Client {
 	return v
 }
 
-// rightSpeed is the speed of an accurate clock, and of a disk that works as
+// normalSpeed is 100%: the speed of an accurate clock, and of a disk that works as
 // configured.
-const rightSpeed core.Permille = 1000
+const normalSpeed core.Permille = 1000
 
 // When turns a predicate on frames into one on clusters, for schedule.Run.
-func When(so func(*Frame) bool) func(*core.Cluster) bool {
+func When(predicate func(*Frame) bool) func(*core.Cluster) bool {
 	var last *Frame
 	return func(c *core.Cluster) bool {
 		last = CaptureAfter(last, c)
-		return so(last)
+		return predicate(last)
 	}
 }
 
@@ -180,10 +179,10 @@ func captureNode(n *core.Node, was *Node, reuse bool) Node {
 	for _, b := range options.Breaks.List() {
 		v.Breaks = append(v.Breaks, b.String())
 	}
-	if speed := n.ClockSpeed(); speed != rightSpeed {
+	if speed := n.ClockSpeed(); speed != normalSpeed {
 		v.ClockSpeed = speed
 	}
-	if speed := n.DiskSpeed(); speed != rightSpeed {
+	if speed := n.DiskSpeed(); speed != normalSpeed {
 		v.DiskSpeed = speed
 	}
 	if f := n.MachineFailure(); f != nil {
@@ -247,7 +246,7 @@ func (v *Node) captureMemory(n *core.Node, was *Node) {
 func (v *Node) capturePending(n *core.Node, was []Operation) {
 	appends, applies := n.Pending()
 	for _, op := range slices.Concat(appends, applies) {
-		known := slices.IndexFunc(was[:min(len(was), goneMax)], func(o Operation) bool { return o.identity == op.Identity() })
+		known := slices.IndexFunc(was[:min(len(was), searchWindow)], func(o Operation) bool { return o.identity == op.Identity() })
 		if known < 0 {
 			v.Pending = append(v.Pending, captureOperation(op))
 			continue

@@ -34,26 +34,26 @@ func captureLog(n *core.Node, was *Log, reuse bool) Log {
 	end = max(end, purged.Index+1)
 	log.fromDisk = end - 1
 
-	same := 0 // how many of the first entries of was are unchanged
+	same := 0 // number of leading entries of was that are unchanged
 	if was.lineage == log.lineage && was.Compacted == purged {
 		same = int(min(was.fromDisk, log.fromDisk) - purged.Index)
 	}
 	runs := was.runs
-	list := listAfter(was, purged.Index, same, int(log.fromDisk-purged.Index)+len(unsaved))
-	list.own = list.own || reuse
-	for _, e := range saved(disk, purged.Index+core.Index(same)+1, end) {
+	list := newEntryBuilder(was, purged.Index, same, int(log.fromDisk-purged.Index)+len(unsaved))
+	list.exclusive = list.exclusive || reuse
+	for _, e := range readEntries(disk, purged.Index+core.Index(same)+1, end) {
 		list.add(e, true)
 	}
 	for _, e := range unsaved {
-		list.add(e, holds(disk, entryID(e)))
+		list.add(e, isOnDisk(disk, entryID(e)))
 	}
-	log.Entries = list.done()
-	log.runs = runsAfter(runs, same, log.Entries)
+	log.Entries = list.result()
+	log.runs = extendTermRuns(runs, same, log.Entries)
 	return log
 }
 
-// saved returns the entries on a disk from first up to, but not including, end.
-func saved(disk *memstore.Store, first, end core.Index) []*raftpb.Entry {
+// readEntries returns the entries on a disk from first up to, but not including, end.
+func readEntries(disk *memstore.Store, first, end core.Index) []*raftpb.Entry {
 	if first >= end {
 		return nil
 	}
@@ -64,76 +64,75 @@ func saved(disk *memstore.Store, first, end core.Index) []*raftpb.Entry {
 	return entries
 }
 
-// entryList builds the entries of a log from those of another frame. While the entries
-// are the same, both frames share one array. New entries go into the free space at the
-// end of that array, which no frame shows. If an entry differs, the list moves to a new
-// array.
-type entryList struct {
-	known   []Entry // of the other frame
-	entries []Entry
-	own     bool // no frame uses the array of entries
-	total   int  // the final number of entries
+// entryBuilder builds the entries of a log from those of another frame. While the entries are
+// the same, both frames share one array. New entries go into the free space at the end of
+// that array, which no frame uses. If an entry differs, the list moves to a new array.
+type entryBuilder struct {
+	previous  []Entry // the other frame's entries
+	entries   []Entry
+	exclusive bool // no frame shares the array of entries, so it may be overwritten
+	total     int  // the final number of entries
 }
 
-// listAfter starts a list of the entries that follow an index. It takes over the first
-// same entries after that index in the other frame's log.
-func listAfter(was *Log, index core.Index, same, total int) *entryList {
-	l := &entryList{total: total}
+// newEntryBuilder returns a builder for the entries after an index. It reuses the first same of
+// those entries from the other frame's log.
+func newEntryBuilder(was *Log, index core.Index, same, total int) *entryBuilder {
+	l := &entryBuilder{total: total}
 	if gone := index - was.Compacted.Index; index >= was.Compacted.Index && gone <= core.Index(len(was.Entries)) {
-		l.known = was.Entries[gone:]
-		l.entries = l.known[:same]
+		l.previous = was.Entries[gone:]
+		l.entries = l.previous[:same]
 	}
 	if index != was.Compacted.Index {
-		l.move() // otherwise the shared array would keep compacted entries in memory
+		l.reallocate() // otherwise the shared array would keep compacted entries in memory
 	}
 	return l
 }
 
-// move copies the entries to a new array with room to grow.
-func (l *entryList) move() {
-	const growth = 4 // by a quarter
+// reallocate copies the entries to a new array with room to grow.
+func (l *entryBuilder) reallocate() {
+	const growth = 4 // grow by a quarter
 	entries := make([]Entry, len(l.entries), l.total+l.total/growth+1)
 	copy(entries, l.entries)
-	l.entries, l.own = entries, true
+	l.entries, l.exclusive = entries, true
 }
 
 // add appends an entry.
-func (l *entryList) add(raw *raftpb.Entry, onDisk bool) {
+func (l *entryBuilder) add(raw *raftpb.Entry, onDisk bool) {
 	at := len(l.entries)
 	var v Entry
-	if at < len(l.known) && l.known[at].shows(raw) {
-		if v = l.known[at]; v.OnDisk == onDisk && !l.own {
-			l.entries = l.known[:at+1]
+	if at < len(l.previous) && l.previous[at].matches(raw) {
+		if v = l.previous[at]; v.OnDisk == onDisk && !l.exclusive {
+			l.entries = l.previous[:at+1]
 			return
 		}
 	} else {
 		v = captureEntry(raw)
 	}
 	v.OnDisk = onDisk
-	if !l.own && !l.free() {
-		l.move()
+	if !l.exclusive && !l.nextIsUnused() {
+		l.reallocate()
 	}
 	l.entries = append(l.entries, v)
 }
 
-// free reports whether no frame uses the array's next element. A used one has an index
+// nextIsUnused reports whether no frame uses the array's next element. A used element has an index
 // above 0.
-func (l *entryList) free() bool {
+func (l *entryBuilder) nextIsUnused() bool {
 	at := len(l.entries)
 	return cap(l.entries) > at && l.entries[:at+1][at].ID.Index == 0
 }
 
-// done returns the entries. It never returns nil.
-func (l *entryList) done() []Entry {
+// result returns the entries. It never returns nil.
+func (l *entryBuilder) result() []Entry {
 	if len(l.entries) == 0 {
 		return []Entry{}
 	}
 	return l.entries
 }
 
-// shows reports whether capturing raw would result in the same entry. It may return
+// matches reports whether capturing raw would result in the same entry. It may return
 // false even if it would: only ordinary requests and no-ops are compared.
-func (v *Entry) shows(raw *raftpb.Entry) bool {
+func (v *Entry) matches(raw *raftpb.Entry) bool {
 	if v.ID != entryID(raw) || raw.GetType() != raftpb.EntryNormal {
 		return false
 	}
@@ -142,15 +141,15 @@ func (v *Entry) shows(raw *raftpb.Entry) bool {
 	case KindNoOp:
 		return len(data) == 0
 	case KindRequest:
-		return len(data) > 0 && v.Text == string(data) && v.Label != unreadable
+		return len(data) > 0 && v.Text == string(data) && v.Label != unreadableLabel
 	}
 	return false
 }
 
-// holds reports whether an entry is on disk. raft may not know that yet: with
+// isOnDisk reports whether an entry is on disk. raft may not know that yet: with
 // asynchronous writes, it ignores acknowledgements from an earlier term (see
 // newStorageAppendRespMsg in raft).
-func holds(disk *memstore.Store, id core.LogID) bool {
+func isOnDisk(disk *memstore.Store, id core.LogID) bool {
 	purged, last := disk.LogState()
 	if id.Index <= purged.Index || id.Index > last.Index {
 		return false
@@ -162,9 +161,9 @@ func holds(disk *memstore.Store, id core.LogID) bool {
 	return core.Term(term) == id.Term
 }
 
-// sameEntries returns how many of their first entries two logs share, without comparing
-// entries. It returns 0 if the logs have different arrays.
-func sameEntries(a, b *Log) int {
+// sharedPrefixLength returns the length of the prefix that two logs share in memory, without
+// comparing entries. It returns 0 if the logs have different arrays.
+func sharedPrefixLength(a, b *Log) int {
 	if a.Compacted != b.Compacted || len(a.Entries) == 0 || len(b.Entries) == 0 || &a.Entries[0] != &b.Entries[0] {
 		return 0
 	}

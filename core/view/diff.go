@@ -12,10 +12,10 @@ import (
 	"glassraft/core/internal/english"
 )
 
-// Change is a value that an event changed.
+// Change is one value that an event changed, as text.
 type Change struct {
 	Node   core.NodeID `json:"node"` // 0: not on a node; What then names the link or the client
-	What   string      `json:"what"` // "commit"
+	What   string      `json:"what"` // the name of the value, such as "commit"
 	Before string      `json:"before"`
 	After  string      `json:"after"`
 }
@@ -58,19 +58,19 @@ func Diff(before, after *Frame) []Change {
 			add("votes", votesText(was.Campaign), votesText(now.Campaign))
 		}
 		differ("last entry", was.Log.Last(), now.Log.Last())
-		differ("on disk up to", was.Log.saved(), now.Log.saved())
+		differ("on disk up to", was.Log.lastOnDisk(), now.Log.lastOnDisk())
 		if now.Async {
 			if was.Saved != now.Saved {
 				add("vote on disk", voteText(was.Saved), voteText(now.Saved))
 			}
-			differ("queued writes", was.queued(ThreadAppend), now.queued(ThreadAppend))
-			differ("queued applies", was.queued(ThreadApply), now.queued(ThreadApply))
+			differ("queued writes", was.countQueued(ThreadAppend), now.countQueued(ThreadAppend))
+			differ("queued applies", was.countQueued(ThreadApply), now.countQueued(ThreadApply))
 		}
 		differ("commit", was.Commit, now.Commit)
 		differ("applied", was.Applied, now.Applied)
 		differ("snapshot", was.Log.Snapshot.ID, now.Log.Snapshot.ID)
 		differ("log starts after", was.Log.Compacted, now.Log.Compacted)
-		if !was.Membership.same(now.Membership) {
+		if !was.Membership.equal(now.Membership) {
 			add("configuration", core.Membership(was.Membership).String(), core.Membership(now.Membership).String())
 		}
 		changes = append(changes, progressChanges(was, now)...)
@@ -87,9 +87,9 @@ func yesOrNo(yes bool) string {
 	return "no"
 }
 
-// speedText returns a speed of the frame in percent; 0 stands for the normal speed.
+// speedText returns a speed as a percentage. In a frame, 0 means the normal speed.
 func speedText(speed core.Permille) string {
-	return cmp.Or(speed, rightSpeed).String()
+	return cmp.Or(speed, normalSpeed).String()
 }
 
 // DiskText returns the speed of the node's disk, as in "10%", or "hangs".
@@ -107,8 +107,8 @@ func voteText(h HardState) string {
 	return fmt.Sprintf("%v in term %d", h.Vote, h.Term)
 }
 
-// queued counts the operations that one thread has yet to do.
-func (n *Node) queued(thread string) uint64 {
+// countQueued counts the operations that one thread has yet to do.
+func (n *Node) countQueued(thread string) uint64 {
 	count := uint64(0)
 	for _, op := range n.Pending {
 		if op.Thread == thread {
@@ -118,8 +118,8 @@ func (n *Node) queued(thread string) uint64 {
 	return count
 }
 
-// same reports whether two memberships are equal.
-func (m Membership) same(o Membership) bool {
+// equal reports whether two memberships are equal.
+func (m Membership) equal(o Membership) bool {
 	return slices.Equal(m.Voters, o.Voters) && slices.Equal(m.Outgoing, o.Outgoing) &&
 		slices.Equal(m.Learners, o.Learners) && slices.Equal(m.LearnersNext, o.LearnersNext) && m.AutoLeave == o.AutoLeave
 }
@@ -143,7 +143,7 @@ func networkChanges(before, after *Frame) []Change {
 			changes = append(changes, Change{m.From, "message " + m.Name + " held", yesOrNo(was.Held), yesOrNo(m.Held)})
 		}
 	}
-	if a, b := linkState(Link{Text: before.UsualLink}), linkState(Link{Text: after.UsualLink}); a != b {
+	if a, b := linkStatusText(Link{Text: before.UsualLink}), linkStatusText(Link{Text: after.UsualLink}); a != b {
 		changes = append(changes, Change{0, "every link", a, b})
 	}
 	if slices.Equal(before.Links, after.Links) {
@@ -158,14 +158,14 @@ func networkChanges(before, after *Frame) []Change {
 	for _, l := range links {
 		was, _ := before.Link(core.LinkID{From: l.From, To: l.To})
 		now, _ := after.Link(core.LinkID{From: l.From, To: l.To})
-		if a, b := linkState(was), linkState(now); a != b {
+		if a, b := linkStatusText(was), linkStatusText(now); a != b {
 			changes = append(changes, Change{l.From, fmt.Sprintf("link to %v", l.To), a, b})
 		}
 	}
 	return changes
 }
 
-func linkState(l Link) string {
+func linkStatusText(l Link) string {
 	switch {
 	case l.Cut && l.Text != "":
 		return "cut; " + l.Text
@@ -187,15 +187,15 @@ func clientChanges(before, after *Frame) []Change {
 		if !ok {
 			continue
 		}
-		if a, b := was.state(), now.state(); a != b {
+		if a, b := was.statusText(), now.statusText(); a != b {
 			changes = append(changes, Change{0, now.Name, a, b})
 		}
 	}
 	return changes
 }
 
-// state says what a client is doing.
-func (c *Client) state() string {
+// statusText says what a client is doing.
+func (c *Client) statusText() string {
 	switch {
 	case c.Done:
 		return "done"
@@ -214,8 +214,8 @@ func votesText(c *Campaign) string {
 	return fmt.Sprintf("%d of %d needed", len(c.Granted), c.Needed)
 }
 
-// saved returns the index of the last entry that is on disk.
-func (l Log) saved() core.Index {
+// lastOnDisk returns the index of the last entry that is on disk.
+func (l Log) lastOnDisk() core.Index {
 	for _, e := range slices.Backward(l.Entries) {
 		if e.OnDisk {
 			return e.ID.Index

@@ -14,7 +14,7 @@ import (
 	"glassraft/core/internal/english"
 )
 
-// Explanation is an event in words.
+// Explanation describes what an event did, in English.
 type Explanation struct {
 	Sentence string   `json:"sentence"` // a few sentences in the present tense
 	Source   string   `json:"source"`   // where Raft or the library states the rule; may be empty
@@ -24,8 +24,10 @@ type Explanation struct {
 	Ready    string   `json:"ready"` // the raft.Ready, as raft.DescribeReady prints it, with long requests cut; may be empty
 }
 
-// story holds everything that an explanation is made from.
-type story struct {
+// explainer holds an event, its effects and the frames around it. Its explain methods return
+// the whole explanation of one kind of event. Its describe methods return a part: a phrase,
+// or sentences that start with a space.
+type explainer struct {
 	event         core.Event
 	effects       core.Effects
 	before, after *Frame
@@ -34,10 +36,10 @@ type story struct {
 // Explain says what an event did. before and after are the frames around it,
 // effects is what Cluster.Do returned.
 func Explain(e core.Event, effects core.Effects, before, after *Frame) Explanation {
-	s := &story{event: e, effects: effects, before: before, after: after}
+	s := &explainer{event: e, effects: effects, before: before, after: after}
 	x := Explanation{Changes: Diff(before, after), Raft: []string{}}
-	x.Sentence, x.Source = s.tell()
-	x.Sentence += s.oldConfiguration() + s.aborted() + s.unasked() + s.stuck() + s.doubled() + s.clientsHear() + s.broken()
+	x.Sentence, x.Source = s.explainEvent()
+	x.Sentence += s.describeOldConfiguration() + s.describeAbortedTransfer() + s.describeDriverActions() + s.describeStuckNode() + s.describeDuplicates() + s.describeClientResults() + s.describeDriverBugs()
 	x.Sentence = strings.TrimPrefix(x.Sentence, " ")
 	for _, fx := range effects {
 		switch fx := fx.(type) {
@@ -53,92 +55,92 @@ func Explain(e core.Event, effects core.Effects, before, after *Frame) Explanati
 	return x
 }
 
-// tell returns the sentence for the event and the source of its rule.
-func (s *story) tell() (sentence, source string) {
+// explainEvent returns the sentences for the event, and where Raft or the library states the rule behind it.
+func (s *explainer) explainEvent() (sentence, source string) {
 	if p, ok := s.effects.First(core.KindNodePanicked).(core.NodePanicked); ok {
-		return s.panic(p), ""
+		return s.explainPanic(p), ""
 	}
 	switch e := s.event.(type) {
 	case core.AddNodes:
-		return s.addNodes(e), ""
+		return s.explainAddNodes(e), ""
 	case core.Tick:
-		return s.tick(e)
+		return s.explainTick(e)
 	case core.SetTimeout:
-		return s.setTimeout(e), "Raft paper §5.2"
+		return s.explainSetTimeout(e), "Raft paper §5.2"
 	case core.Campaign:
-		return s.campaigns(e.Node, fmt.Sprintf("%v is told to campaign", e.Node)), "Raft paper §5.2"
+		return s.explainCampaign(e.Node, fmt.Sprintf("%v is told to campaign", e.Node)), "Raft paper §5.2"
 	case core.Propose:
-		return s.request(e.Node, fmt.Sprintf("to “%s”", clip(e.Request))), "Raft paper §5.3"
+		return s.explainRequest(e.Node, fmt.Sprintf("to “%s”", clip(e.Request))), "Raft paper §5.3"
 	case core.Read:
-		return s.read(e), "Raft dissertation §6.4"
+		return s.explainRead(e), "Raft dissertation §6.4"
 	case core.ProposeConfChange:
-		return s.proposeConfChange(e), "Raft paper §6"
+		return s.explainProposeConfChange(e), "Raft paper §6"
 	case core.TransferLeader:
-		return s.transferLeader(e), "Raft dissertation §3.10"
+		return s.explainTransferLeader(e), "Raft dissertation §3.10"
 	case core.Deliver:
-		return s.deliver()
+		return s.explainDeliver()
 	case core.Drop:
-		return fmt.Sprintf("The network loses %s.%s", s.what(), s.settled()), "Raft dissertation §3.7"
+		return fmt.Sprintf("The network loses %s.%s", s.messageName(), s.describeRequestResults()), "Raft dissertation §3.7"
 	case core.Duplicate:
-		return fmt.Sprintf("The network duplicates %s.", s.what()), "Raft paper §5.5"
+		return fmt.Sprintf("The network duplicates %s.", s.messageName()), "Raft paper §5.5"
 	case core.Hold:
-		return fmt.Sprintf("The network holds back %s until it’s released.", s.what()), "Raft dissertation §3.7"
+		return fmt.Sprintf("The network holds back %s until it’s released.", s.messageName()), "Raft dissertation §3.7"
 	case core.Release:
-		return s.release(e), "Raft dissertation §3.7"
+		return s.explainRelease(e), "Raft dissertation §3.7"
 	case core.Ready:
-		return s.ready(e), ""
+		return s.explainReady(e), ""
 	case core.AppendThread:
-		return s.appendThread(e), "Raft dissertation §3.8"
+		return s.explainAppendThread(e), "Raft dissertation §3.8"
 	case core.ApplyThread:
-		return s.applyThread(e), "Raft paper §5.3"
+		return s.explainApplyThread(e), "Raft paper §5.3"
 	case core.Crash:
-		return s.crash(e), "Raft paper Figure 2, §5.5"
+		return s.explainCrash(e), "Raft paper Figure 2, §5.5"
 	case core.Restart:
-		return s.restart(e) + s.commitRaised() + s.forgotten(), "Raft paper §5.5"
+		return s.explainRestart(e) + s.describeRaisedCommit() + s.describeLostResponses(), "Raft paper §5.5"
 	case core.PowerCut:
-		return s.powerCut(), "Raft paper Figure 2, §5.5"
+		return s.explainPowerCut(), "Raft paper Figure 2, §5.5"
 	case core.WipeDisk:
-		return s.wipeDisk(e), "Raft paper Figure 2"
+		return s.explainWipeDisk(e), "Raft paper Figure 2"
 	case core.CopyDisk:
-		return s.copyDisk(e), ""
+		return s.explainCopyDisk(e), ""
 	case core.ForceNewCluster:
-		return s.forceNewCluster(e), "etcd, server/etcdserver/bootstrap.go"
+		return s.explainForceNewCluster(e), "etcd, server/etcdserver/bootstrap.go"
 	case core.RestoreDisk:
-		return s.restoreDisk(e), "Raft paper Figure 2"
+		return s.explainRestoreDisk(e), "Raft paper Figure 2"
 	case core.Pause:
-		return s.caughtUp(e.Node) + s.pause(e), ""
+		return s.describeClockCatchUp(e.Node) + s.explainPause(e), ""
 	case core.Resume:
-		return s.resume(e), ""
+		return s.explainResume(e), ""
 	case core.TakeSnapshot:
-		return s.takeSnapshot(e), "Raft paper §7"
+		return s.explainTakeSnapshot(e), "Raft paper §7"
 	case core.SendSnapshot:
-		return s.sendSnapshot(), "Raft paper §7"
+		return s.explainSendSnapshot(), "Raft paper §7"
 	case core.Compact:
-		return s.compact(e), "Raft paper §7"
+		return s.explainCompact(e), "Raft paper §7"
 	case core.ForgetLeader:
-		return s.forgetLeader(e), "raft.RawNode.ForgetLeader"
+		return s.explainForgetLeader(e), "raft.RawNode.ForgetLeader"
 	case core.ReportUnreachable:
-		return s.reportUnreachable(e), "raft.RawNode.ReportUnreachable"
+		return s.explainReportUnreachable(e), "raft.RawNode.ReportUnreachable"
 	case core.ReportSnapshot:
-		return s.reportSnapshot(e), "raft.RawNode.ReportSnapshot"
+		return s.explainReportSnapshot(e), "raft.RawNode.ReportSnapshot"
 	case core.SetLink:
-		return s.setLink(), "Raft dissertation §3.7"
+		return s.explainSetLink(), "Raft dissertation §3.7"
 	case core.Cut:
-		return s.cut(e), "Raft dissertation §3.7"
+		return s.explainCut(e), "Raft dissertation §3.7"
 	case core.Partition:
-		return s.partition(e), "Raft dissertation §3.7"
+		return s.explainPartition(e), "Raft dissertation §3.7"
 	case core.Heal:
-		return s.heal(e), "Raft dissertation §3.7"
+		return s.explainHeal(e), "Raft dissertation §3.7"
 	case core.SetClock:
-		return s.caughtUp(e.Node) + s.setClock(), "Raft dissertation §6.4.1"
+		return s.describeClockCatchUp(e.Node) + s.explainSetClock(), "Raft dissertation §6.4.1"
 	case core.SetDisk:
-		return s.setDisk(), ""
+		return s.explainSetDisk(), ""
 	case core.Wait:
-		return s.wait(), ""
+		return s.explainWait(), ""
 	case core.AddClients:
-		return s.addClients(e), "Raft dissertation §6.3"
+		return s.explainAddClients(e), "Raft dissertation §6.3"
 	case core.ClientAct:
-		return s.client(e)
+		return s.explainClientAct(e)
 	case core.Mend:
 		return "From here on, no driver has a bug, even if the run’s options say so.", ""
 	}
@@ -146,40 +148,40 @@ func (s *story) tell() (sentence, source string) {
 }
 
 // message returns the message that the event is about; nil if there is none.
-func (s *story) message() *Message {
+func (s *explainer) message() *Message {
 	m, _ := s.before.Message(core.MessageOf(s.event))
 	return m
 }
 
-// what names the event's message and its receiver.
-func (s *story) what() string { return s.message().route() }
+// messageName names the event's message with its sender and receiver.
+func (s *explainer) messageName() string { return s.message().fullName() }
 
-// route names a message and its receiver: "S3’s vote request to S1".
-func (m *Message) route() string {
+// fullName names a message and its receiver: "S3’s vote request to S1".
+func (m *Message) fullName() string {
 	switch {
 	case m.Type == raftpb.MsgTransferLeader.String():
 		return fmt.Sprintf("%v’s request to %v to hand leadership to %v", m.From, m.To, m.Transferee)
 	case m.Type == raftpb.MsgTimeoutNow.String():
 		return fmt.Sprintf("%v’s order to %v to campaign at once", m.From, m.To)
-	case m.response() != "":
-		return m.title()
+	case m.responseName() != "":
+		return m.shortName()
 	}
-	return fmt.Sprintf("%s to %v", m.title(), m.To)
+	return fmt.Sprintf("%s to %v", m.shortName(), m.To)
 }
 
-// title names a message where the reader knows its receiver: "S3’s vote request".
-func (m *Message) title() string {
+// shortName names a message without its receiver: "S3’s vote request".
+func (m *Message) shortName() string {
 	switch {
 	case m.Type == raftpb.MsgTransferLeader.String():
 		return fmt.Sprintf("%v’s request to hand leadership to %v", m.From, m.Transferee)
 	case m.Type == raftpb.MsgAppResp.String() && m.Index > 0 && !m.Reject: // raft acknowledges snapshots in this way as well
 		return fmt.Sprintf("%v’s acknowledgement of index %d", m.From, m.Index)
 	}
-	return fmt.Sprintf("%v’s %s", m.From, cmp.Or(m.response(), nouns[m.Type], m.Type))
+	return fmt.Sprintf("%v’s %s", m.From, cmp.Or(m.responseName(), messageNouns[m.Type], m.Type))
 }
 
-// nouns names the types of messages in a sentence, except for those in response.
-var nouns = map[string]string{
+// messageNouns holds the English names of the message types, except for those that responseName handles.
+var messageNouns = map[string]string{
 	"MsgApp":        "append request",
 	"MsgAppResp":    "response",
 	"MsgVote":       "vote request",
@@ -191,9 +193,9 @@ var nouns = map[string]string{
 	"MsgReadIndex":  "read request",
 }
 
-// response names a response in words that include its receiver: "vote for S3". It
+// responseName names a response in words that include its receiver: "vote for S3". It
 // returns "" for other messages.
-func (m *Message) response() string {
+func (m *Message) responseName() string {
 	switch {
 	case m.Type == raftpb.MsgVoteResp.String() && m.Reject:
 		return fmt.Sprintf("refusal to vote for %v", m.To)
@@ -211,9 +213,9 @@ func (m *Message) response() string {
 	return ""
 }
 
-// changed returns a node's last StateChanged in this event; false if its state
+// lastStateChange returns a node's last StateChanged in this event; false if its state
 // did not change.
-func (s *story) changed(id core.NodeID) (core.StateChanged, bool) {
+func (s *explainer) lastStateChange(id core.NodeID) (core.StateChanged, bool) {
 	for _, fx := range slices.Backward(s.effects) {
 		if c, ok := fx.(core.StateChanged); ok && c.Node == id {
 			return c, true
@@ -224,7 +226,7 @@ func (s *story) changed(id core.NodeID) (core.StateChanged, bool) {
 
 // logged reports whether the library logged a line with this text on a node. A
 // test checks that each format occurs in the pinned version's source.
-func (s *story) logged(id core.NodeID, format string, args ...any) bool {
+func (s *explainer) logged(id core.NodeID, format string, args ...any) bool {
 	text := fmt.Sprintf(format, args...)
 	return slices.ContainsFunc(s.effects, func(fx core.Effect) bool {
 		l, ok := fx.(core.Logged)
@@ -232,46 +234,46 @@ func (s *story) logged(id core.NodeID, format string, args ...any) bool {
 	})
 }
 
-// panic explains an event that took its node down before the event was complete.
-func (s *story) panic(p core.NodePanicked) string {
+// explainPanic explains an event that took its node down before the event was complete.
+func (s *explainer) explainPanic(p core.NodePanicked) string {
 	var lead string
 	switch s.event.(type) {
 	case core.Deliver:
-		lead = fmt.Sprintf("%v receives %s. ", s.message().To, s.message().title())
+		lead = fmt.Sprintf("%v receives %s. ", s.message().To, s.message().shortName())
 		if m := s.message(); m.Local {
-			lead = m.tells() + ". "
+			lead = m.threadResponseText() + ". "
 		}
 	case core.Restart:
 		lead = fmt.Sprintf("%v starts from its disk. ", p.Node)
 	case core.Ready, core.AppendThread, core.ApplyThread:
-		if done := s.readied(); done != "" {
+		if done := s.describeWork(); done != "" {
 			lead = fmt.Sprintf("%v %s. ", p.Node, done)
 		}
 	}
 	if f := p.Machine; f != nil {
-		at := "at " + spanText(Entry{ID: f.Entry, Label: f.Request}, Entry{ID: f.Entry})
+		at := "at " + entryRangeText(Entry{ID: f.Entry, Label: f.Request}, Entry{ID: f.Entry})
 		switch f.Method {
 		case core.MachineRestore:
 			at = fmt.Sprintf("to restore the snapshot up to index %d", f.Entry.Index)
 		case core.MachineSnapshot:
 			at = fmt.Sprintf("to make a snapshot up to index %d", f.Entry.Index)
 		}
-		return fmt.Sprintf("%s%v’s state machine fails %s: “%s”. So %v is down.%s", lead, p.Node, at, f.Reason, p.Node, s.settled())
+		return fmt.Sprintf("%s%v’s state machine fails %s: “%s”. So %v is down.%s", lead, p.Node, at, f.Reason, p.Node, s.describeRequestResults())
 	}
 	if p.Driver {
-		return fmt.Sprintf("%s%v’s own disk refuses a request from raft: “%s”. So %v is down.%s", lead, p.Node, p.Reason, p.Node, s.settled())
+		return fmt.Sprintf("%s%v’s own disk refuses a request from raft: “%s”. So %v is down.%s", lead, p.Node, p.Reason, p.Node, s.describeRequestResults())
 	}
-	return fmt.Sprintf("%s%v’s raft panics: “%s”. So %v is down.%s", lead, p.Node, p.Reason, p.Node, s.settled())
+	return fmt.Sprintf("%s%v’s raft panics: “%s”. So %v is down.%s", lead, p.Node, p.Reason, p.Node, s.describeRequestResults())
 }
 
-// verb returns the form of a verb or noun that agrees with the nodes.
-func verb(ids []core.NodeID, one, several string) string {
+// chooseForNodes returns the form of a verb or noun that agrees with the nodes.
+func chooseForNodes(ids []core.NodeID, one, several string) string {
 	return english.Choose(len(ids), one, several)
 }
 
-// campaigns says how a campaign began, or why it did not.
-func (s *story) campaigns(id core.NodeID, reason string) string {
-	c, changed := s.changed(id)
+// explainCampaign says how a campaign began, or why it did not.
+func (s *explainer) explainCampaign(id core.NodeID, reason string) string {
+	c, changed := s.lastStateChange(id)
 	switch {
 	case changed && c.After.Role == core.PreCandidate:
 		return fmt.Sprintf("%s. It becomes a pre-candidate: it asks whether it could win, before it starts a new term (PreVote).", reason)
@@ -281,17 +283,17 @@ func (s *story) campaigns(id core.NodeID, reason string) string {
 		return fmt.Sprintf("%s, so it becomes a candidate in term %d and votes for itself.", reason, c.After.Term)
 	case s.logged(id, "ignoring MsgHup because already leader"):
 		return fmt.Sprintf("%s, but it’s already the leader, so nothing happens.", reason)
-	case s.obstacle(id) != "":
-		return fmt.Sprintf("%s, but it %s.", reason, s.obstacle(id))
+	case s.campaignObstacle(id) != "":
+		return fmt.Sprintf("%s, but it %s.", reason, s.campaignObstacle(id))
 	case s.logged(id, "is starting a new election at term"):
 		return fmt.Sprintf("%s, so it asks again whether it could win (PreVote).", reason)
 	}
 	return fmt.Sprintf("%s. Nothing changes.", reason)
 }
 
-// obstacle says why raft did not let a node campaign (raft.hup). Its words follow
-// "it". It returns "" if nothing kept the node from campaigning.
-func (s *story) obstacle(id core.NodeID) string {
+// campaignObstacle returns why raft did not let a node campaign (raft.hup), as a phrase that
+// follows "it". It returns "" if nothing kept the node from campaigning.
+func (s *explainer) campaignObstacle(id core.NodeID) string {
 	n, _ := s.after.Node(id)
 	switch {
 	case s.logged(id, "there are still pending configuration changes to apply"):
@@ -310,8 +312,8 @@ func (s *story) obstacle(id core.NodeID) string {
 // on disk yet. Until then, Log shows what the disk holds.
 func (n *Node) awaitsSnapshot() bool { return n.Up && n.Commit > n.Log.Last().Index }
 
-// sendSnapshot explains a snapshot that a node was told to send.
-func (s *story) sendSnapshot() string {
+// explainSendSnapshot explains a snapshot that a node was told to send.
+func (s *explainer) explainSendSnapshot() string {
 	sent, ok := s.effects.First(core.KindMessageSent).(core.MessageSent)
 	if !ok {
 		return ""
@@ -320,9 +322,9 @@ func (s *story) sendSnapshot() string {
 	return fmt.Sprintf("%v is told to send %v a snapshot up to index %d. It does, although its raft didn’t ask for one.", m.From, m.To, m.Index)
 }
 
-// compact says what now holds the effects of the discarded entries. With
+// explainCompact says what now holds the effects of the discarded entries. With
 // core.Options.FreshSnapshots that may be the state machine alone.
-func (s *story) compact(e core.Compact) string {
+func (s *explainer) explainCompact(e core.Compact) string {
 	n, _ := s.after.Node(e.Node)
 	index := n.Log.Compacted.Index
 	text := fmt.Sprintf("%v discards its log up to index %d.", e.Node, index)
@@ -336,7 +338,7 @@ func (s *story) compact(e core.Compact) string {
 	}
 }
 
-func (s *story) takeSnapshot(e core.TakeSnapshot) string {
+func (s *explainer) explainTakeSnapshot(e core.TakeSnapshot) string {
 	taken, ok := s.effects.First(core.KindSnapshotTaken).(core.SnapshotTaken)
 	if !ok {
 		return ""

@@ -10,39 +10,39 @@ import (
 	"glassraft/core/internal/english"
 )
 
-// Messages between a leader and its followers: append requests, heartbeats,
-// snapshots, and the responses to them.
+// This file explains messages between a leader and its followers: append requests,
+// heartbeats, snapshots, and the responses to them.
 
-func (d delivered) app() (string, string) {
+func (d deliveryExplainer) explainAppend() (string, string) {
 	m, source := d.m, "Raft paper §5.3"
-	request, arrives := m.title(), m.title()+" arrives. "
+	request, arrives := m.shortName(), m.shortName()+" arrives. "
 	if d.preface != "" {
 		request, arrives = "The request", ""
 	}
-	commit := d.commitLearned()
-	added, gone := d.appended(), d.overwritten()
+	commit := d.describeNewCommit()
+	added, gone := d.appendedEntries(), d.countOverwritten()
 	switch {
 	case d.logged(m.To, "rejected MsgApp"):
-		return fmt.Sprintf("%s continues after index %d, but %s. So %v refuses it, and hints at where the logs may match.", request, m.Index, d.misfit(), m.To), source
+		return fmt.Sprintf("%s continues after index %d, but %s. So %v refuses it, and hints at where the logs may match.", request, m.Index, d.describeMismatch(), m.To), source
 	case m.Index < d.was.Commit:
 		return fmt.Sprintf("%s continues after index %d, but %v has already committed index %d. It ignores the request, and only reports its own commit index.", request, m.Index, m.To, d.was.Commit), source
 	case d.now.Commit > d.now.Log.Last().Index:
 		return fmt.Sprintf("%s continues after the snapshot that %v still has to install.", request, m.To), source
 	case gone > 0:
 		return fmt.Sprintf("%s conflicts with %v’s log. So %v deletes %s that %v doesn’t have, and appends %s, for now only in memory.%s",
-			request, m.To, m.To, english.Count(gone, "entry"), m.From, spanText(added[0], added[len(added)-1]), also(m.To, commit)), source
+			request, m.To, m.To, english.Count(gone, "entry"), m.From, entryRangeText(added[0], added[len(added)-1]), alsoLearnsText(m.To, commit)), source
 	case len(added) > 0:
-		return fmt.Sprintf("%s%v appends %s, for now only in memory.%s", arrives, m.To, spanText(added[0], added[len(added)-1]), also(m.To, commit)), source
+		return fmt.Sprintf("%s%v appends %s, for now only in memory.%s", arrives, m.To, entryRangeText(added[0], added[len(added)-1]), alsoLearnsText(m.To, commit)), source
 	case m.Entries > 0:
-		return fmt.Sprintf("%s brings nothing new: %v already has these entries.%s", request, m.To, also(m.To, commit)), source
+		return fmt.Sprintf("%s brings nothing new: %v already has these entries.%s", request, m.To, alsoLearnsText(m.To, commit)), source
 	case commit != "":
 		return fmt.Sprintf("%v hears from %v %s", m.To, m.From, commit), source
 	}
 	return fmt.Sprintf("%s brings no entries. The two logs match up to index %d.", request, m.Index), source
 }
 
-// misfit says what the log holds at the index after which a refused MsgApp continues.
-func (d delivered) misfit() string {
+// describeMismatch says why the receiver's log does not match the previous entry of a rejected MsgApp.
+func (d deliveryExplainer) describeMismatch() string {
 	if d.was.awaitsSnapshot() {
 		return fmt.Sprintf("%v’s log doesn’t reach that far, even with the snapshot that it still has to install", d.m.To)
 	}
@@ -52,10 +52,10 @@ func (d delivered) misfit() string {
 	return fmt.Sprintf("%v’s log ends at index %d", d.m.To, d.was.Log.Last().Index)
 }
 
-// appended returns the receiver's new entries.
-func (d delivered) appended() []Entry {
+// appendedEntries returns the receiver's new entries.
+func (d deliveryExplainer) appendedEntries() []Entry {
 	var added []Entry
-	for _, e := range d.now.Log.Entries[sameEntries(&d.was.Log, &d.now.Log):] {
+	for _, e := range d.now.Log.Entries[sharedPrefixLength(&d.was.Log, &d.now.Log):] {
 		if old, ok := d.was.Log.At(e.ID.Index); !ok || old.ID != e.ID {
 			added = append(added, e)
 		}
@@ -63,10 +63,10 @@ func (d delivered) appended() []Entry {
 	return added
 }
 
-// overwritten counts the entries that the receiver deleted.
-func (d delivered) overwritten() int {
+// countOverwritten counts the entries that the receiver deleted.
+func (d deliveryExplainer) countOverwritten() int {
 	n := 0
-	for _, e := range d.was.Log.Entries[sameEntries(&d.was.Log, &d.now.Log):] {
+	for _, e := range d.was.Log.Entries[sharedPrefixLength(&d.was.Log, &d.now.Log):] {
 		kept, ok := d.now.Log.At(e.ID.Index)
 		if e.ID.Index > d.now.Log.Compacted.Index && (!ok || kept.ID != e.ID) {
 			n++
@@ -75,20 +75,20 @@ func (d delivered) overwritten() int {
 	return n
 }
 
-// spanText names consecutive entries, given the first and the last: "entry 2 (x=5)", "entries 2 to 4".
-func spanText(first, last Entry) string {
+// entryRangeText names a range of entries, given the first and the last: "entry 2 (x=5)", "entries 2 to 4".
+func entryRangeText(first, last Entry) string {
 	if first.ID == last.ID {
 		return fmt.Sprintf("entry %d (%s)", first.ID.Index, clip(first.Label))
 	}
 	return fmt.Sprintf("entries %d to %d", first.ID.Index, last.ID.Index)
 }
 
-// placeText says where an entry is in the log, and its term: "2 (term 1)".
-func placeText(id core.LogID) string { return fmt.Sprintf("%d (term %d)", id.Index, id.Term) }
+// logIDText formats an entry's index and term: "2 (term 1)".
+func logIDText(id core.LogID) string { return fmt.Sprintf("%d (term %d)", id.Index, id.Term) }
 
-// commitLearned ends a sentence that begins with "S2 hears"; "" if the receiver's
+// describeNewCommit ends a sentence that begins with "S2 hears"; "" if the receiver's
 // commit index did not move.
-func (d delivered) commitLearned() string {
+func (d deliveryExplainer) describeNewCommit() string {
 	if d.now.Commit <= d.was.Commit {
 		return ""
 	}
@@ -99,17 +99,17 @@ func (d delivered) commitLearned() string {
 	return commit + " and can be applied."
 }
 
-// also turns what commitLearned returns into a sentence.
-func also(id core.NodeID, commit string) string {
+// alsoLearnsText turns the result of describeNewCommit into a sentence.
+func alsoLearnsText(id core.NodeID, commit string) string {
 	if commit == "" {
 		return ""
 	}
 	return fmt.Sprintf(" %v also learns %s", id, commit)
 }
 
-func (d delivered) appResp() (string, string) {
+func (d deliveryExplainer) explainAppendResponse() (string, string) {
 	m, source := d.m, "Raft paper §5.3"
-	if outside := d.notCounted(); outside != "" {
+	if outside := d.explainResponseToNonLeader(); outside != "" {
 		return outside, source
 	}
 	was, now := d.was.progressOf(m.From), d.now.progressOf(m.From)
@@ -121,25 +121,25 @@ func (d delivered) appResp() (string, string) {
 	case m.Reject && (now.Next < was.Next || now.State != was.State):
 		return fmt.Sprintf("%v refused: the logs don’t match at index %d. %v will try again from index %d.", m.From, m.Index, m.To, now.Next), source
 	case m.Reject:
-		return d.ignoredRefusal(now), source
+		return d.explainIgnoredRejection(now), source
 	case d.now.Commit > d.was.Commit:
-		return d.committed(now.Match) + d.handsOver(), "Raft paper §5.3, §5.4.2"
-	case now.Match > was.Match && !d.holds(m.From, now.Match):
-		return fmt.Sprintf("%v’s acknowledgement of index %d arrives, but %v doesn’t have that entry on disk.%s", m.From, now.Match, m.From, d.handsOver()), source
+		return d.explainCommit(now.Match) + d.describeTransferProgress(), "Raft paper §5.3, §5.4.2"
+	case now.Match > was.Match && !d.hasEntryOnDisk(m.From, now.Match):
+		return fmt.Sprintf("%v’s acknowledgement of index %d arrives, but %v doesn’t have that entry on disk.%s", m.From, now.Match, m.From, d.describeTransferProgress()), source
 	case now.Match > was.Match:
-		return fmt.Sprintf("%v’s acknowledgement arrives: %v has everything up to index %d on disk.%s", m.From, m.From, now.Match, d.handsOver()), source
+		return fmt.Sprintf("%v’s acknowledgement arrives: %v has everything up to index %d on disk.%s", m.From, m.From, now.Match, d.describeTransferProgress()), source
 	case m.Index == 0:
-		return fmt.Sprintf("%v’s response arrives. It acknowledges no entry.%s", m.From, d.handsOver()), source
+		return fmt.Sprintf("%v’s response arrives. It acknowledges no entry.%s", m.From, d.describeTransferProgress()), source
 	case was.State == tracker.StateProbe.String() && now.State != was.State:
-		return fmt.Sprintf("%v’s acknowledgement of index %d arrives. From now on, %v sends append requests without waiting for each response.%s", m.From, m.Index, m.To, d.handsOver()), source
+		return fmt.Sprintf("%v’s acknowledgement of index %d arrives. From now on, %v sends append requests without waiting for each response.%s", m.From, m.Index, m.To, d.describeTransferProgress()), source
 	}
-	return fmt.Sprintf("%v’s acknowledgement of index %d arrives. %v already knew that.%s", m.From, m.Index, m.To, d.handsOver()), source
+	return fmt.Sprintf("%v’s acknowledgement of index %d arrives. %v already knew that.%s", m.From, m.Index, m.To, d.describeTransferProgress()), source
 }
 
-// ignoredRefusal explains a refusal after which the leader does not go back
+// explainIgnoredRejection explains a refusal after which the leader does not go back
 // (tracker.Progress.MaybeDecrTo). A node that lost entries is right to refuse, but
 // raft cannot distinguish its refusal from one that arrives late.
-func (d delivered) ignoredRefusal(now Progress) string {
+func (d deliveryExplainer) explainIgnoredRejection(now Progress) string {
 	m := d.m
 	switch {
 	case d.logged(m.To, "decreased progress of"):
@@ -150,43 +150,45 @@ func (d delivered) ignoredRefusal(now Progress) string {
 	return fmt.Sprintf("%v refused, but that response is out of date, so nothing changes.", m.From)
 }
 
-// committed explains an acknowledgement that moves the leader's commit index.
-func (d delivered) committed(acknowledged core.Index) string {
+// explainCommit explains an acknowledgement that moves the leader's commit index.
+func (d deliveryExplainer) explainCommit(acknowledged core.Index) string {
 	commit := d.now.Commit
 	arrives := fmt.Sprintf("%v’s acknowledgement of index %d arrives.", d.m.From, acknowledged)
-	quorum, holders := d.now.quorum(), d.now.holders(commit)
-	missing := slices.DeleteFunc(slices.Clone(holders), func(id core.NodeID) bool { return d.holds(id, commit) })
+	quorum, holders := d.now.quorumText(), d.now.votersWithIndex(commit)
+	missing := slices.DeleteFunc(slices.Clone(holders), func(id core.NodeID) bool { return d.hasEntryOnDisk(id, commit) })
 	if len(missing) > 0 {
 		return fmt.Sprintf("%s %v counts a %s (%s) for index %d, so everything up to there is committed. But %s %s have that entry on disk.",
-			arrives, d.m.To, quorum, names(holders), commit, names(missing), verb(missing, "doesn’t", "don’t"))
+			arrives, d.m.To, quorum, listNodes(holders), commit, listNodes(missing), chooseForNodes(missing, "doesn’t", "don’t"))
 	}
-	if d.commitsOlder() {
+	if d.commitsEarlierTerms() {
 		return fmt.Sprintf("%s A %s (%s) now has index %d on disk. That entry is from %v’s own term, so it’s committed, and so is everything before it.",
-			arrives, quorum, names(holders), commit, d.m.To)
+			arrives, quorum, listNodes(holders), commit, d.m.To)
 	}
 	what := "it’s"
 	if commit > d.was.Commit+1 {
 		what = "everything up to there is"
 	}
-	return fmt.Sprintf("%s A %s (%s) now has index %d on disk, so %s committed.", arrives, quorum, names(holders), commit, what)
+	return fmt.Sprintf("%s A %s (%s) now has index %d on disk, so %s committed.", arrives, quorum, listNodes(holders), commit, what)
 }
 
-// commitsOlder reports whether entries from earlier terms are committed along with
+// commitsEarlierTerms reports whether entries from earlier terms are committed along with
 // one from the leader's own: acknowledgements alone never commit them (Raft paper
 // §5.4.2).
-func (d delivered) commitsOlder() bool {
+func (d deliveryExplainer) commitsEarlierTerms() bool {
 	first, known := d.now.Log.At(d.was.Commit + 1)
 	return known && first.ID.Term < d.now.Term
 }
 
-// holds reports whether a node has the receiver's entry at an index on disk, or a
+// hasEntryOnDisk reports whether a node has the receiver's entry at an index on disk, or a
 // snapshot that covers it. A node that acknowledged the entry may have lost it since,
 // or never had it, because disks can be wiped and drivers can have bugs.
-func (d delivered) holds(id core.NodeID, i core.Index) bool { return d.after.stores(id, d.m.To, i) }
+func (d deliveryExplainer) hasEntryOnDisk(id core.NodeID, i core.Index) bool {
+	return d.after.hasEntryOnDisk(id, d.m.To, i)
+}
 
-// stores reports whether a node has on disk what another node's log holds at an
-// index.
-func (f *Frame) stores(id, as core.NodeID, i core.Index) bool {
+// hasEntryOnDisk reports whether node id has on disk the entry that node reference has at index
+// i.
+func (f *Frame) hasEntryOnDisk(id, reference core.NodeID, i core.Index) bool {
 	n, there := f.Node(id)
 	if !there {
 		return false
@@ -195,31 +197,31 @@ func (f *Frame) stores(id, as core.NodeID, i core.Index) bool {
 		return true
 	}
 	e, held := n.Log.At(i)
-	other, _ := f.Node(as)
+	other, _ := f.Node(reference)
 	want, known := other.Log.At(i)
 	return held && e.OnDisk && (!known || e.ID == want.ID)
 }
 
-// handsOver says that the leader was waiting for this acknowledgement to hand over;
-// "" if it was not.
-func (d delivered) handsOver() string {
+// describeTransferProgress says that this acknowledgement lets the leader continue a leadership transfer;
+// "" if it does not.
+func (d deliveryExplainer) describeTransferProgress() string {
 	if !d.logged(d.m.To, "sent MsgTimeoutNow to %x after received MsgAppResp", uint64(d.m.From)) {
 		return ""
 	}
 	return fmt.Sprintf(" %v now has every entry, so %v will tell it to campaign at once.", d.m.From, d.m.To)
 }
 
-// notCounted explains a response to a node that is not the leader; "" if it is. raft
-// itself refuses responses from nodes outside the configuration.
-func (d delivered) notCounted() string {
+// explainResponseToNonLeader explains a response that reaches a node that is not the leader; "" if it is
+// the leader. raft itself refuses responses from nodes outside the configuration.
+func (d deliveryExplainer) explainResponseToNonLeader() string {
 	if d.now.Role == core.Leader.String() {
 		return ""
 	}
-	return fmt.Sprintf("%s arrives, but %v isn’t the leader, so nothing changes.", d.m.title(), d.m.To)
+	return fmt.Sprintf("%s arrives, but %v isn’t the leader, so nothing changes.", d.m.shortName(), d.m.To)
 }
 
-// holders returns the voters that acknowledged an index to this leader.
-func (n *Node) holders(i core.Index) []core.NodeID {
+// votersWithIndex returns the voters that acknowledged an index to this leader.
+func (n *Node) votersWithIndex(i core.Index) []core.NodeID {
 	var ids []core.NodeID
 	for _, p := range n.Progress {
 		if p.Match >= i && !p.Learner {
@@ -238,27 +240,27 @@ func (n *Node) progressOf(id core.NodeID) Progress {
 	return Progress{}
 }
 
-func (d delivered) heartbeat() (string, string) {
-	text := fmt.Sprintf("%s arrives", d.m.route())
+func (d deliveryExplainer) explainHeartbeat() (string, string) {
+	text := fmt.Sprintf("%s arrives", d.m.fullName())
 	switch {
 	case d.now.Timer != nil && d.preface != "":
 		text = fmt.Sprintf("%v restarts its election timer", d.m.To)
 	case d.now.Timer != nil:
-		text = fmt.Sprintf("%s arrives, so %v restarts its election timer", d.m.title(), d.m.To)
+		text = fmt.Sprintf("%s arrives, so %v restarts its election timer", d.m.shortName(), d.m.To)
 	}
-	text += "." + also(d.m.To, d.commitLearned())
+	text += "." + alsoLearnsText(d.m.To, d.describeNewCommit())
 	if d.m.LastRead > 0 {
-		return text + fmt.Sprintf(" The heartbeat is for %s, and %v’s response will say so.", readsUpTo(d.m.LastRead), d.m.To), "Raft dissertation §6.4"
+		return text + fmt.Sprintf(" The heartbeat is for %s, and %v’s response will say so.", readsUpToText(d.m.LastRead), d.m.To), "Raft dissertation §6.4"
 	}
 	return text, "Raft paper §5.2"
 }
 
-func (d delivered) heartbeatResp() (string, string) {
+func (d deliveryExplainer) explainHeartbeatResponse() (string, string) {
 	source := "Raft paper §5.2"
-	if outside := d.notCounted(); outside != "" {
+	if outside := d.explainResponseToNonLeader(); outside != "" {
 		return outside, source
 	}
-	text := fmt.Sprintf("%s arrives.", d.m.title()) + d.confirms()
+	text := fmt.Sprintf("%s arrives.", d.m.shortName()) + d.describeConfirmedReads()
 	if d.m.LastRead > 0 || d.now.unconfirmedReads > 0 {
 		source = "Raft dissertation §6.4"
 	}
@@ -275,7 +277,7 @@ func (d delivered) heartbeatResp() (string, string) {
 	return text, source
 }
 
-func (d delivered) snapshot() (string, string) {
+func (d deliveryExplainer) explainSnapshot() (string, string) {
 	m := d.m
 	text := fmt.Sprintf("%v’s snapshot up to index %d arrives. ", m.From, m.Index)
 	if d.preface != "" {
@@ -285,7 +287,7 @@ func (d delivered) snapshot() (string, string) {
 	case d.logged(m.To, "] restored snapshot ["):
 		text += fmt.Sprintf("Once it’s on disk, it will replace %v’s log and state machine.", m.To)
 	case d.logged(m.To, "fast-forwarded commit to snapshot"):
-		text += fmt.Sprintf("%v’s log already has everything in it, so %v only learns %s", m.To, m.To, d.commitLearned())
+		text += fmt.Sprintf("%v’s log already has everything in it, so %v only learns %s", m.To, m.To, d.describeNewCommit())
 	case d.logged(m.To, "attempted to restore snapshot but it is not in the ConfState"):
 		text += fmt.Sprintf("%v ignores it, because %v isn’t in the snapshot’s configuration.", m.To, m.To)
 	default:

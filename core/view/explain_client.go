@@ -8,50 +8,50 @@ import (
 	"glassraft/core/internal/english"
 )
 
-// Simulated clients: what they ask for, why they try again, and how it ends.
+// This file explains simulated clients: their requests, retries and results.
 
-func (s *story) addClients(e core.AddClients) string {
+func (s *explainer) explainAddClients(e core.AddClients) string {
 	var ids []string
 	for _, fx := range s.effects.Of(core.KindClientAdded) {
 		ids = append(ids, fx.(core.ClientAdded).Client.String())
 	}
 	o := e.Options
 	text := fmt.Sprintf("%s %s %s using the cluster, one operation at a time. %v of the operations are reads, and %s up on one after %s of %s%s.",
-		english.Choose(len(ids), "Client", "Clients"), list(ids), english.Choose(len(ids), "starts", "start"), o.Reads, english.Choose(len(ids), "it gives", "they give"),
-		english.Count(o.Attempts, "attempt"), millis(o.Timeout), english.Choose(o.Attempts, "", " each"))
+		english.Choose(len(ids), "Client", "Clients"), listOrNobody(ids), english.Choose(len(ids), "starts", "start"), o.Reads, english.Choose(len(ids), "it gives", "they give"),
+		english.Count(o.Attempts, "attempt"), formatMillis(o.Timeout), english.Choose(o.Attempts, "", " each"))
 	if o.Operations > 0 {
 		text += fmt.Sprintf(" %s after %s.", english.Capitalise(english.Choose(len(ids), "it stops", "each stops")), english.Count(o.Operations, "operation"))
 	}
 	return text
 }
 
-// client says what a client does next.
-func (s *story) client(e core.ClientAct) (sentence, source string) {
-	if sent, ok := s.asks(e.Client); ok {
-		return s.clientAsks(sent), clientSource(sent.Read)
+// explainClientAct says what a client does next.
+func (s *explainer) explainClientAct(e core.ClientAct) (sentence, source string) {
+	if sent, ok := s.clientRequest(e.Client); ok {
+		return s.explainClientAttempt(sent), clientCitation(sent.Read)
 	}
 	was, _ := s.before.Client(e.Client)
 	now, _ := s.after.Client(e.Client)
-	return givesUpWaiting(was, now), clientSource(was.Read)
+	return explainClientTimeout(was, now), clientCitation(was.Read)
 }
 
-func clientSource(read bool) string {
+func clientCitation(read bool) string {
 	if read {
 		return "Raft dissertation §6.4"
 	}
 	return "Raft dissertation §6.3"
 }
 
-// clientAsks explains one attempt at an operation.
-func (s *story) clientAsks(sent core.ClientSent) string {
+// explainClientAttempt explains one attempt at an operation.
+func (s *explainer) explainClientAttempt(sent core.ClientSent) string {
 	text := fmt.Sprintf("Client %v starts operation %d", sent.Client, sent.Op)
 	if sent.Attempt > 1 {
 		text = fmt.Sprintf("Client %v tries operation %d again (attempt %d)", sent.Client, sent.Op, sent.Attempt)
 	}
 	n, _ := s.after.Node(sent.Node)
-	asked, became := "to “"+clip(sent.Request)+"”", s.taken
+	asked, became := "to “"+clip(sent.Request)+"”", s.describeProposalHandling
 	if sent.Read {
-		asked, became = "for "+clip(sent.Request), s.readTaken
+		asked, became = "for "+clip(sent.Request), s.describeReadHandling
 	}
 	text += fmt.Sprintf(": it asks %v %s.", sent.Node, asked)
 	switch {
@@ -72,8 +72,8 @@ func (s *story) clientAsks(sent core.ClientSent) string {
 	return text
 }
 
-// givesUpWaiting explains an attempt that timed out.
-func givesUpWaiting(was, now *Client) string {
+// explainClientTimeout explains an attempt that timed out.
+func explainClientTimeout(was, now *Client) string {
 	text := fmt.Sprintf("Client %s times out waiting for %v.", was.Name, was.Waiting)
 	switch {
 	case was.Handle == "":
@@ -84,8 +84,8 @@ func givesUpWaiting(was, now *Client) string {
 	return text + " The request may have taken effect, or it still might."
 }
 
-// clientsHear says how simulated clients react when their attempts end.
-func (s *story) clientsHear() string {
+// describeClientResults says how simulated clients react when their attempts end.
+func (s *explainer) describeClientResults() string {
 	var b strings.Builder
 	for i := range s.after.Clients {
 		now := &s.after.Clients[i]
@@ -93,10 +93,10 @@ func (s *story) clientsHear() string {
 		if !known {
 			continue
 		}
-		if text := s.clientEnds(was, now); text != "" {
+		if text := s.describeOperationEnd(was, now); text != "" {
 			b.WriteString(text)
 		} else if s.attemptEnded(was, now) {
-			fmt.Fprintf(&b, " Client %s will try again in %s.", now.Name, millis(now.Due-s.after.Now))
+			fmt.Fprintf(&b, " Client %s will try again in %s.", now.Name, formatMillis(now.Due-s.after.Now))
 		}
 	}
 	return b.String()
@@ -104,24 +104,23 @@ func (s *story) clientsHear() string {
 
 // attemptEnded reports whether an attempt of the client ended with the event,
 // but not its operation.
-func (s *story) attemptEnded(was, now *Client) bool {
+func (s *explainer) attemptEnded(was, now *Client) bool {
 	if now.Request == "" || now.Waiting != 0 {
 		return false
 	}
-	_, asked := s.asks(now.ID)
+	_, asked := s.clientRequest(now.ID)
 	return asked || was.Waiting != 0
 }
 
-// asks returns what a client asks for in this event; false if it asks for
-// nothing.
-func (s *story) asks(id core.ClientID) (core.ClientSent, bool) {
-	sent, ok := s.effects.First(core.KindClientSent).(core.ClientSent) // an event makes one client act
+// clientRequest returns the request that a client sent in this event; false if it sent none.
+func (s *explainer) clientRequest(id core.ClientID) (core.ClientSent, bool) {
+	sent, ok := s.effects.First(core.KindClientSent).(core.ClientSent) // at most one client acts in an event
 	return sent, ok && sent.Client == id
 }
 
-// clientEnds explains how the client's operation ended; "" if it did not end.
-func (s *story) clientEnds(was, now *Client) string {
-	sent, _ := s.asks(now.ID)
+// describeOperationEnd explains how the client's operation ended; "" if it did not end.
+func (s *explainer) describeOperationEnd(was, now *Client) string {
+	sent, _ := s.clientRequest(now.ID)
 	for _, fx := range s.effects.Of(core.KindClientDone) {
 		done := fx.(core.ClientDone)
 		if done.Client != now.ID {

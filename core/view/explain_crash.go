@@ -11,37 +11,37 @@ import (
 	"glassraft/core/internal/english"
 )
 
-// Crashes, power cuts and freezes: what a node loses, and how it continues.
+// This file explains crashes, power cuts, restarts and pauses: what a node loses, and how it continues.
 
-func (s *story) crash(e core.Crash) string {
+func (s *explainer) explainCrash(e core.Crash) string {
 	n, _ := s.before.Node(e.Node)
-	return s.stops(e, n) + s.lostMemory(n) + s.undone(n) + s.settled()
+	return s.describeShutdown(e, n) + s.describeLostMemory(n) + s.describeLostWork(n) + s.describeRequestResults()
 }
 
-// stops says how a node stops, and what still reached its disk.
-func (s *story) stops(e core.Crash, n *Node) string {
+// describeShutdown says how a node stops, and what still reached its disk.
+func (s *explainer) describeShutdown(e core.Crash, n *Node) string {
 	switch e.How {
 	case core.CrashClean:
-		done := s.readied()
+		done := s.describeWork()
 		if done == "" {
 			return fmt.Sprintf("%v shuts down cleanly. It had no work left in its queue.", e.Node)
 		}
-		return fmt.Sprintf("%v shuts down cleanly: first it %s. But it sends no more messages.%s", e.Node, done, s.skipped())
+		return fmt.Sprintf("%v shuts down cleanly: first it %s. But it sends no more messages.%s", e.Node, done, s.describeSkippedEntries())
 	case core.CrashTorn:
-		written := s.written()
+		written := s.describeWrites()
 		switch {
 		case len(written) == 0:
 			return fmt.Sprintf("%v crashes during a write, before anything reaches the disk.", e.Node)
-		case s.wroteAll(n):
-			return fmt.Sprintf("%v crashes just after writing %s to disk, so nobody hears about it.", e.Node, list(written))
+		case s.tornWriteCompleted(n):
+			return fmt.Sprintf("%v crashes just after writing %s to disk, so nobody hears about it.", e.Node, listOrNobody(written))
 		}
-		return fmt.Sprintf("%v crashes during a write. Only %s reached the disk.", e.Node, list(written))
+		return fmt.Sprintf("%v crashes during a write. Only %s reached the disk.", e.Node, listOrNobody(written))
 	}
 	return fmt.Sprintf("%v crashes.", e.Node)
 }
 
-// skipped explains queued entries that a clean shutdown did not apply; "" if it applied all.
-func (s *story) skipped() string {
+// describeSkippedEntries explains queued entries that a clean shutdown did not apply; "" if it applied all.
+func (s *explainer) describeSkippedEntries() string {
 	installed, ok := s.effects.First(core.KindSnapshotInstalled).(core.SnapshotInstalled)
 	if !ok {
 		return ""
@@ -54,8 +54,8 @@ func (s *story) skipped() string {
 	return ""
 }
 
-// wroteAll reports whether a torn write reached the disk completely.
-func (s *story) wroteAll(n *Node) bool {
+// tornWriteCompleted reports whether a torn write reached the disk completely.
+func (s *explainer) tornWriteCompleted(n *Node) bool {
 	for _, fx := range s.effects.Of(core.KindOperationLost) {
 		if lost := fx.(core.OperationLost); lost.Kept > 0 {
 			return lost.Kept == lost.Operation.Records()
@@ -66,8 +66,8 @@ func (s *story) wroteAll(n *Node) bool {
 	return now.Saved == HardState{n.Term, n.Vote, n.Commit} && len(s.lostEntries(n)) == 0
 }
 
-// lostMemory says what a node loses when it stops, and what its disk keeps.
-func (s *story) lostMemory(n *Node) string {
+// describeLostMemory says what a node loses when it stops, and what its disk keeps.
+func (s *explainer) describeLostMemory(n *Node) string {
 	text := " Its role, its timers and its state machine were only in memory, so they’re gone. Its disk keeps "
 	if n.DurableMachine {
 		text = " Its role and its timers were only in memory, so they’re gone. Its disk keeps the state machine, "
@@ -76,42 +76,42 @@ func (s *story) lostMemory(n *Node) string {
 	return text + diskText(now.Term, now.Vote, now.Log.Last()) + "."
 }
 
-// undone names the operations that a crash prevented, and the entries that were
+// describeLostWork names the operations that a crash prevented, and the entries that were
 // not in any operation yet.
-func (s *story) undone(n *Node) string {
+func (s *explainer) describeLostWork(n *Node) string {
 	const namedMax = 3
 	var responses []*raftpb.Message
 	lost, named := s.lostEntries(n), 0
 	text := ""
 	for _, fx := range s.effects.Of(core.KindOperationLost) {
 		fx := fx.(core.OperationLost)
-		responses = append(responses, toOthers(fx.Operation)...)
+		responses = append(responses, remoteResponses(fx.Operation)...)
 		for _, e := range fx.Operation.Entries {
 			delete(lost, entryID(e))
 		}
-		if what := s.lostOperation(n, fx); what != "" {
+		if what := s.describeLostOperation(n, fx); what != "" {
 			if named++; named <= namedMax {
 				text += what
 			}
 		}
 	}
 	if more := named - namedMax; more > 0 {
-		text += fmt.Sprintf(" %s never done.", upper(fmt.Sprintf("%d more of its operations %s", more, english.Choose(more, "was", "were"))))
+		text += fmt.Sprintf(" %s never done.", spellLeadingOne(fmt.Sprintf("%d more of its operations %s", more, english.Choose(more, "was", "were"))))
 	}
 	if len(responses) > 0 {
-		text += fmt.Sprintf(" It never sends its %s to %s.", english.Choose(len(responses), "response", "responses"), names(receivers(responses)))
+		text += fmt.Sprintf(" It never sends its %s to %s.", english.Choose(len(responses), "response", "responses"), listNodes(receivers(responses)))
 	}
 	if unsaved := len(lost); unsaved > 0 {
 		entry := "entry"
 		if named > 0 {
 			entry = "more entry"
 		}
-		text += fmt.Sprintf(" %s %s lost, because %s on disk yet.", upper(english.Count(unsaved, entry)), english.Choose(unsaved, "is", "are"), english.Choose(unsaved, "it wasn’t", "they weren’t"))
+		text += fmt.Sprintf(" %s %s lost, because %s on disk yet.", spellLeadingOne(english.Count(unsaved, entry)), english.Choose(unsaved, "is", "are"), english.Choose(unsaved, "it wasn’t", "they weren’t"))
 	}
 	return text
 }
 
-// receivers returns the receivers of messages, each once and in order.
+// receivers returns the receivers of messages, sorted and without duplicates.
 func receivers(messages []*raftpb.Message) []core.NodeID {
 	var to []core.NodeID
 	for _, m := range messages {
@@ -123,7 +123,7 @@ func receivers(messages []*raftpb.Message) []core.NodeID {
 
 // lostEntries returns the entries that the node had only in memory, and that
 // are gone.
-func (s *story) lostEntries(n *Node) map[core.LogID]bool {
+func (s *explainer) lostEntries(n *Node) map[core.LogID]bool {
 	lost := map[core.LogID]bool{}
 	now, _ := s.after.Node(n.ID)
 	for _, e := range n.Log.Entries {
@@ -135,9 +135,9 @@ func (s *story) lostEntries(n *Node) map[core.LogID]bool {
 	return lost
 }
 
-// lostOperation explains an operation that was not done, or only in part; "" if
+// describeLostOperation explains an operation that was not done, or only in part; "" if
 // it only had responses to send, or was just completed.
-func (s *story) lostOperation(n *Node, fx core.OperationLost) string {
+func (s *explainer) describeLostOperation(n *Node, fx core.OperationLost) string {
 	op := fx.Operation
 	if op.Apply {
 		return fmt.Sprintf(" %v hadn’t applied %s yet, but %s committed and on disk.", n.ID, entriesText(op.Entries), english.Choose(len(op.Entries), "that’s", "they’re"))
@@ -148,7 +148,7 @@ func (s *story) lostOperation(n *Node, fx core.OperationLost) string {
 	return ""
 }
 
-func (s *story) powerCut() string {
+func (s *explainer) explainPowerCut() string {
 	var ids []core.NodeID
 	writes := 0
 	for _, fx := range s.effects {
@@ -161,22 +161,22 @@ func (s *story) powerCut() string {
 			}
 		}
 	}
-	text := fmt.Sprintf("The power fails, and %s %s at once. Everything in memory is gone, but everything on disk survives.", names(ids), verb(ids, "stops", "stop"))
+	text := fmt.Sprintf("The power fails, and %s %s at once. Everything in memory is gone, but everything on disk survives.", listNodes(ids), chooseForNodes(ids, "stops", "stop"))
 	if writes > 0 {
-		text += fmt.Sprintf(" %s %s never done.", upper(english.Count(writes, "queued write")), english.Choose(writes, "was", "were"))
+		text += fmt.Sprintf(" %s %s never done.", spellLeadingOne(english.Count(writes, "queued write")), english.Choose(writes, "was", "were"))
 	}
-	return text + s.settled()
+	return text + s.describeRequestResults()
 }
 
-func (s *story) restart(e core.Restart) string {
+func (s *explainer) explainRestart(e core.Restart) string {
 	n, _ := s.after.Node(e.Node)
 	disk := "with an empty log"
 	if last := n.Log.Last().Index; last > 0 {
 		disk = fmt.Sprintf("with the log on its disk, up to index %d", last)
 	}
-	text := fmt.Sprintf("%v restarts as a follower in term %d, %s.%s", e.Node, n.Term, disk, s.upgraded())
+	text := fmt.Sprintf("%v restarts as a follower in term %d, %s.%s", e.Node, n.Term, disk, s.describeOptionChanges())
 	if restarted, _ := s.effects.First(core.KindNodeRestarted).(core.NodeRestarted); restarted.Durable {
-		return text + s.durableStart(n)
+		return text + s.describeDurableMachine(n)
 	}
 	snapshot := n.Log.Snapshot.ID.Index
 	switch {
@@ -190,9 +190,9 @@ func (s *story) restart(e core.Restart) string {
 	return text
 }
 
-// commitRaised explains a driver that starts raft with a higher commit index than its disk
+// describeRaisedCommit explains a driver that starts raft with a higher commit index than its disk
 // held, because raft would panic otherwise; "" if it does not.
-func (s *story) commitRaised() string {
+func (s *explainer) describeRaisedCommit() string {
 	fx, ok := s.effects.First(core.KindHardStateSaved).(core.HardStateSaved)
 	if !ok {
 		return ""
@@ -204,18 +204,18 @@ func (s *story) commitRaised() string {
 	return fmt.Sprintf(" The commit index on disk was only %d. %v’s driver raises it to %d, because %s.", fx.Before.Commit, fx.Node, fx.After.Commit, reason)
 }
 
-// upgraded names the options that changed with this restart.
-func (s *story) upgraded() string {
+// describeOptionChanges names the options that changed with this restart.
+func (s *explainer) describeOptionChanges() string {
 	if fx, ok := s.effects.First(core.KindOptionsChanged).(core.OptionsChanged); ok {
 		return fmt.Sprintf(" From now on it runs with “%s”.", strings.TrimSpace(fx.Changes()))
 	}
 	return ""
 }
 
-// durableStart explains how a state machine that survived on disk continues.
-func (s *story) durableStart(n *Node) string {
+// describeDurableMachine explains how a state machine that survived on disk continues.
+func (s *explainer) describeDurableMachine(n *Node) string {
 	text := " Its state machine is also on disk, but hasn’t applied anything yet."
-	if s.broke(n.ID, core.BreakAppliedUnset) {
+	if s.breakTookEffect(n.ID, core.BreakAppliedUnset) {
 		text = " Its state machine is also on disk."
 	} else if n.Applied > 0 {
 		text = fmt.Sprintf(" Its state machine is also on disk, and continues after index %d.", n.Applied)
@@ -226,7 +226,7 @@ func (s *story) durableStart(n *Node) string {
 	return text
 }
 
-func (s *story) pause(e core.Pause) string {
+func (s *explainer) explainPause(e core.Pause) string {
 	text := fmt.Sprintf("%v freezes: it takes no messages, its clock stops, and its disk does nothing. For the others, time goes on.", e.Node)
 	if n, _ := s.after.Node(e.Node); n.Role == core.Leader.String() {
 		text += fmt.Sprintf(" %v still thinks it’s the leader for term %d.", n.ID, n.Term)
@@ -234,7 +234,7 @@ func (s *story) pause(e core.Pause) string {
 	return text
 }
 
-func (s *story) resume(e core.Resume) string {
+func (s *explainer) explainResume(e core.Resume) string {
 	if n, _ := s.after.Node(e.Node); n.Stuck {
 		return fmt.Sprintf("%v is no longer frozen, but it’s still stuck in a write, because its disk hangs.", e.Node)
 	}
@@ -250,7 +250,7 @@ func (s *story) resume(e core.Resume) string {
 		}
 	}
 	if waiting > 0 {
-		text += fmt.Sprintf(" %s %s waiting for it.", upper(english.Count(waiting, "message")), english.Choose(waiting, "is", "are"))
+		text += fmt.Sprintf(" %s %s waiting for it.", spellLeadingOne(english.Count(waiting, "message")), english.Choose(waiting, "is", "are"))
 	}
 	return text
 }

@@ -10,16 +10,16 @@ import (
 	"glassraft/core"
 )
 
-// What a node's driver does without being asked, and what it does wrong on purpose. That
-// can happen in many kinds of events, so Explain adds these sentences to all of them.
+// This file explains what a node's driver does on its own, and its deliberate bugs. Both
+// can occur in many kinds of events, so Explain adds these sentences to all of them.
 
-// unasked says what drivers did on their own in this event, and why.
-func (s *story) unasked() string {
-	return s.snapshotsBegun() + s.provided() + s.reported() + s.covered()
+// describeDriverActions says what drivers did on their own in this event, and why.
+func (s *explainer) describeDriverActions() string {
+	return s.describeSnapshotTransfers() + s.describeFreshSnapshots() + s.describeSnapshotReports() + s.describeCoveredChanges()
 }
 
-// snapshotsBegun names the followers that a leader turned to sending a snapshot.
-func (s *story) snapshotsBegun() string {
+// describeSnapshotTransfers names the followers for which a leader has just switched to sending a snapshot.
+func (s *explainer) describeSnapshotTransfers() string {
 	fx, ok := s.effects.First(core.KindSnapshotProvided).(core.SnapshotProvided)
 	if !ok {
 		return ""
@@ -35,9 +35,9 @@ func (s *story) snapshotsBegun() string {
 	return b.String()
 }
 
-// provided says why a driver took a new snapshot for sending, or that it could not. It
+// describeFreshSnapshots says why a driver took a new snapshot for sending, or that it could not. It
 // returns "" if the driver provided the snapshot on disk.
-func (s *story) provided() string {
+func (s *explainer) describeFreshSnapshots() string {
 	for _, n := range s.before.Nodes {
 		if s.snapshotUnavailable(n.ID) {
 			return fmt.Sprintf(" Raft needs a snapshot to send, but %v’s driver can’t take one yet, so raft will ask again later.", n.ID)
@@ -47,7 +47,7 @@ func (s *story) provided() string {
 	for _, fx := range s.effects.Of(core.KindSnapshotProvided) {
 		if fx := fx.(core.SnapshotProvided); fx.Fresh {
 			// Several followers may need a snapshot at once.
-			if takes := fmt.Sprintf(" %v’s driver takes a fresh snapshot just to send it, because %s.", fx.Node, s.whyFresh(fx)); !strings.Contains(text, takes) {
+			if takes := fmt.Sprintf(" %v’s driver takes a fresh snapshot just to send it, because %s.", fx.Node, s.freshSnapshotReason(fx)); !strings.Contains(text, takes) {
 				text += takes
 			}
 		}
@@ -55,18 +55,18 @@ func (s *story) provided() string {
 	return text
 }
 
-func (s *story) snapshotUnavailable(id core.NodeID) bool {
+func (s *explainer) snapshotUnavailable(id core.NodeID) bool {
 	return s.logged(id, "because snapshot is temporarily unavailable")
 }
 
-// whyFresh says why the snapshot on disk would not do.
-func (s *story) whyFresh(fx core.SnapshotProvided) string {
+// freshSnapshotReason says why the driver could not send the snapshot on disk.
+func (s *explainer) freshSnapshotReason(fx core.SnapshotProvided) string {
 	n, _ := s.after.Node(fx.Node)
 	stored := n.Log.Snapshot.ID.Index
 	switch {
 	case stored == 0:
 		return "it has no snapshot on disk"
-	case fx.Reconfigured && s.broke(fx.Node, core.BreakSnapshotOfOldMembership):
+	case fx.Reconfigured && s.breakTookEffect(fx.Node, core.BreakSnapshotOfOldMembership):
 		return "it thinks that the one on disk has the wrong configuration"
 	case fx.Reconfigured:
 		return fmt.Sprintf("the configuration has changed since the one on disk, which ends at index %d. A node refuses a snapshot whose configuration doesn’t include it", stored)
@@ -76,9 +76,9 @@ func (s *story) whyFresh(fx core.SnapshotProvided) string {
 	return fmt.Sprintf("it has applied more entries since the one on disk, which ends at index %d (fresh-snapshots)", stored)
 }
 
-// reported says what the transport told the sender of a snapshot, which sends that node no
-// entries until it hears.
-func (s *story) reported() string {
+// describeSnapshotReports says what the transport reported to the sender of a snapshot. Until that report,
+// the sender sends no entries to the receiver.
+func (s *explainer) describeSnapshotReports() string {
 	if _, asked := s.event.(core.ReportSnapshot); asked {
 		return ""
 	}
@@ -87,8 +87,8 @@ func (s *story) reported() string {
 	for _, fx := range s.effects.Of(core.KindSnapshotReported) {
 		r := fx.(core.SnapshotReported)
 		link := core.LinkID{From: r.Node, To: r.Peer}
-		b.WriteString(" " + reportText(r))
-		if was, now := s.peers(r.Node, r.Peer); !told[link] && was.State == tracker.StateSnapshot.String() && now.State != was.State {
+		b.WriteString(" " + snapshotReportText(r))
+		if was, now := s.peerProgress(r.Node, r.Peer); !told[link] && was.State == tracker.StateSnapshot.String() && now.State != was.State {
 			fmt.Fprintf(&b, " So %v stops waiting for it.", r.Node)
 		}
 		told[link] = true
@@ -96,7 +96,7 @@ func (s *story) reported() string {
 	return b.String()
 }
 
-func reportText(r core.SnapshotReported) string {
+func snapshotReportText(r core.SnapshotReported) string {
 	outcome := "didn’t arrive"
 	if r.Delivered {
 		outcome = "arrived"
@@ -104,8 +104,9 @@ func reportText(r core.SnapshotReported) string {
 	return fmt.Sprintf("The transport tells %v that its snapshot to %v %s.", r.Node, r.Peer, outcome)
 }
 
-// covered names the configuration changes that a driver keeps from raft.
-func (s *story) covered() string {
+// describeCoveredChanges names the configuration changes that a driver does not pass to raft, because a
+// snapshot covers them.
+func (s *explainer) describeCoveredChanges() string {
 	var b strings.Builder
 	for _, fx := range s.effects.Of(core.KindChangeCovered) {
 		fx := fx.(core.ChangeCovered)
@@ -114,18 +115,18 @@ func (s *story) covered() string {
 	return b.String()
 }
 
-// broke reports whether a node's driver made this mistake in the event.
-func (s *story) broke(id core.NodeID, b core.Break) bool {
+// breakTookEffect reports whether this deliberate bug of a node's driver took effect in the event.
+func (s *explainer) breakTookEffect(id core.NodeID, b core.Break) bool {
 	return slices.Contains(s.effects, core.Effect(core.ContractBroken{Node: id, Break: b}))
 }
 
-// broken names the deliberate driver bugs that took effect in this event, each
+// describeDriverBugs names the deliberate driver bugs that took effect in this event, each
 // once, so that readers don't blame the library for the consequences.
-func (s *story) broken() string {
+func (s *explainer) describeDriverBugs() string {
 	text, told := "", map[core.ContractBroken]bool{}
 	for _, fx := range s.effects.Of(core.KindContractBroken) {
 		fx := fx.(core.ContractBroken)
-		if does := s.mistake(fx); does != "" && !told[fx] {
+		if does := s.driverBugText(fx); does != "" && !told[fx] {
 			told[fx] = true
 			text += fmt.Sprintf(" %v’s driver has a deliberate bug: it %s.", fx.Node, does)
 		}
@@ -133,9 +134,9 @@ func (s *story) broken() string {
 	return text
 }
 
-// mistake says what a driver did wrong, in words that follow "it"; "" if the bug made no
-// difference.
-func (s *story) mistake(fx core.ContractBroken) string {
+// driverBugText returns what a driver did wrong, as a phrase that follows "it"; "" if the bug
+// made no difference.
+func (s *explainer) driverBugText(fx core.ContractBroken) string {
 	switch {
 	case fx.Emptied:
 		return "puts the message back into the network’s pool, which empties it, but raft still needs it"
@@ -153,8 +154,8 @@ func (s *story) mistake(fx core.ContractBroken) string {
 	if provided.Membership.Equal(core.Membership(n.Membership)) {
 		return ""
 	}
-	if change, ok := n.Log.changeAfter(provided.ID.Index); ok && change.ID.Index <= n.Applied {
-		return fmt.Sprintf("doesn’t notice that the snapshot on disk is older than the configuration change in %s, so it doesn’t take a fresh one", spanText(change, change))
+	if change, ok := n.Log.firstConfChangeAfter(provided.ID.Index); ok && change.ID.Index <= n.Applied {
+		return fmt.Sprintf("doesn’t notice that the snapshot on disk is older than the configuration change in %s, so it doesn’t take a fresh one", entryRangeText(change, change))
 	}
 	return "uses the snapshot on disk, although the configuration in it isn’t the current one"
 }

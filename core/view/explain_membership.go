@@ -7,23 +7,24 @@ import (
 	"glassraft/core"
 )
 
-// Elections in which a node uses an old configuration. In this library, a change takes effect
-// on a node when the node applies it, and for that the node must know that it is committed.
+// This file explains elections in which a node uses an old configuration. In this library, a
+// change takes effect on a node when the node applies it, and for that the node must know
+// that it is committed.
 
-// oldConfiguration explains a node that campaigns, or may not, although a configuration change
-// has not taken effect on it; "" if there is none.
-func (s *story) oldConfiguration() string {
+// describeOldConfiguration explains that a node campaigns, or refuses to, with an outdated
+// configuration; "" if no node does.
+func (s *explainer) describeOldConfiguration() string {
 	for i := range s.after.Nodes {
 		n := &s.after.Nodes[i]
 		if s.logged(n.ID, "is starting a new election at term") || s.logged(n.ID, "is unpromotable and can not campaign") {
-			return s.after.missedChange(n)
+			return s.after.describeMissedChange(n)
 		}
 	}
 	return ""
 }
 
-// missedChange names the first configuration change that a node does not know to be committed.
-func (f *Frame) missedChange(n *Node) string {
+// describeMissedChange names the first configuration change that a node does not know to be committed.
+func (f *Frame) describeMissedChange(n *Node) string {
 	switch {
 	case !n.Up || n.awaitsSnapshot() || len(n.Membership.Voters) == 0:
 		return ""
@@ -31,27 +32,27 @@ func (f *Frame) missedChange(n *Node) string {
 		return "" // its configuration may be ahead of its commit index
 	}
 	uses := membershipText(core.Membership(n.Membership))
-	own, has := n.Log.changeAfter(n.Commit)
+	own, has := n.Log.firstConfChangeAfter(n.Commit)
 	for i := range f.Nodes {
 		other := &f.Nodes[i]
-		change, ok := other.Log.changeAfter(n.Commit)
+		change, ok := other.Log.firstConfChangeAfter(n.Commit)
 		switch {
 		case !ok || change.ID.Index > other.Commit:
 		case has && own.ID == change.ID:
-			return fmt.Sprintf(" The configuration change in %s is committed, but %v doesn’t know that. So it still uses the old configuration: %s.", spanText(own, own), n.ID, uses)
-		case !n.Log.holds(change.ID):
-			return fmt.Sprintf(" %v has committed a configuration change in %s, but %v doesn’t have that entry. So it still uses the old configuration: %s.", other.ID, spanText(change, change), n.ID, uses)
+			return fmt.Sprintf(" The configuration change in %s is committed, but %v doesn’t know that. So it still uses the old configuration: %s.", entryRangeText(own, own), n.ID, uses)
+		case !n.Log.hasEntry(change.ID):
+			return fmt.Sprintf(" %v has committed a configuration change in %s, but %v doesn’t have that entry. So it still uses the old configuration: %s.", other.ID, entryRangeText(change, change), n.ID, uses)
 		}
 	}
 	if !has {
 		return ""
 	}
-	return fmt.Sprintf(" %v has a configuration change in %s, but doesn’t know whether it’s committed. So it still uses the old configuration: %s.", n.ID, spanText(own, own), uses)
+	return fmt.Sprintf(" %v has a configuration change in %s, but doesn’t know whether it’s committed. So it still uses the old configuration: %s.", n.ID, entryRangeText(own, own), uses)
 }
 
-// changeAfter returns the log's first configuration change after an index; false if there is
+// firstConfChangeAfter returns the log's first configuration change after an index; false if there is
 // none.
-func (l Log) changeAfter(i core.Index) (Entry, bool) {
+func (l Log) firstConfChangeAfter(i core.Index) (Entry, bool) {
 	for i = max(i, l.Compacted.Index) + 1; i <= l.Last().Index; i++ {
 		if e, _ := l.At(i); e.Kind == KindConfiguration {
 			return e, true

@@ -9,13 +9,13 @@ import (
 	"glassraft/core/internal/english"
 )
 
-// The network: lost and duplicated messages, changed links, and what the
+// This file explains the network: lost and duplicated messages, changed links, and what the
 // transport reports to the nodes.
 
-// lost says why a message is lost instead of arriving.
-func (s *story) lost(fx core.MessageLost) string {
+// explainLostMessage says why a message is lost instead of arriving.
+func (s *explainer) explainLostMessage(fx core.MessageLost) string {
 	m := s.message()
-	text := m.route() + " is lost"
+	text := m.fullName() + " is lost"
 	switch fx.Reason {
 	case core.LostLinkCut:
 		if l, _ := s.after.Link(core.LinkID{From: m.From, To: m.To}); l.Cut {
@@ -30,11 +30,11 @@ func (s *story) lost(fx core.MessageLost) string {
 	default:
 		text += fmt.Sprintf(": %v is down.", m.To)
 	}
-	return text + s.settled()
+	return text + s.describeRequestResults()
 }
 
-// doubled names the messages that a link duplicated when they were sent.
-func (s *story) doubled() string {
+// describeDuplicates names the messages that a link duplicated when they were sent.
+func (s *explainer) describeDuplicates() string {
 	if _, asked := s.event.(core.Duplicate); asked {
 		return ""
 	}
@@ -42,25 +42,25 @@ func (s *story) doubled() string {
 	for _, fx := range s.effects.Of(core.KindMessageSent) {
 		if sent := fx.(core.MessageSent).Message; sent.ID.Copy > 0 {
 			m := captureMessage(sent)
-			fmt.Fprintf(&b, " The network duplicates %s.", m.route())
+			fmt.Fprintf(&b, " The network duplicates %s.", m.fullName())
 		}
 	}
 	return b.String()
 }
 
-func (s *story) release(e core.Release) string {
+func (s *explainer) explainRelease(e core.Release) string {
 	m, _ := s.after.Message(e.Msg)
 	if wait := m.Due - s.after.Now; wait > 0 {
-		return fmt.Sprintf("The network releases %s. It’s due in %s.", m.route(), millis(wait))
+		return fmt.Sprintf("The network releases %s. It’s due in %s.", m.fullName(), formatMillis(wait))
 	}
-	return fmt.Sprintf("The network releases %s. It’s due now.", m.route())
+	return fmt.Sprintf("The network releases %s. It’s due now.", m.fullName())
 }
 
-// reportSnapshot explains how a node reacts to a report on its snapshot (raft.stepLeader,
+// explainReportSnapshot explains how a node reacts to a report on its snapshot (raft.stepLeader,
 // MsgSnapStatus).
-func (s *story) reportSnapshot(e core.ReportSnapshot) string {
-	text := reportText(core.SnapshotReported(e))
-	was, now := s.peers(e.Node, e.Peer)
+func (s *explainer) explainReportSnapshot(e core.ReportSnapshot) string {
+	text := snapshotReportText(core.SnapshotReported(e))
+	was, now := s.peerProgress(e.Node, e.Peer)
 	switch {
 	case was.State == now.State:
 		return text + fmt.Sprintf(" %v isn’t waiting for that, so nothing changes.", e.Node)
@@ -70,29 +70,29 @@ func (s *story) reportSnapshot(e core.ReportSnapshot) string {
 	return text + fmt.Sprintf(" %v will try again once it hears from %v.", e.Node, e.Peer)
 }
 
-// reportUnreachable explains how a node reacts when the transport cannot reach
+// explainReportUnreachable explains how a node reacts when the transport cannot reach
 // another (raft.stepLeader, MsgUnreachable).
-func (s *story) reportUnreachable(e core.ReportUnreachable) string {
+func (s *explainer) explainReportUnreachable(e core.ReportUnreachable) string {
 	r, ok := s.effects.First(core.KindUnreachableReported).(core.UnreachableReported)
 	if !ok {
 		return ""
 	}
 	text := fmt.Sprintf("The transport tells %v that it can’t reach %v.", r.Node, r.Peer)
-	if was, now := s.peers(e.Node, e.Peer); was.State == now.State {
+	if was, now := s.peerProgress(e.Node, e.Peer); was.State == now.State {
 		return text + " Nothing changes."
 	}
 	return text + fmt.Sprintf(" So %v will send one append request at a time, until %v acknowledges one.", e.Node, e.Peer)
 }
 
-// peers returns what a node knew about another before and after the event; zero
+// peerProgress returns what a node knew about another before and after the event; zero
 // unless it leads.
-func (s *story) peers(id, peer core.NodeID) (was, now Progress) {
+func (s *explainer) peerProgress(id, peer core.NodeID) (was, now Progress) {
 	before, _ := s.before.Node(id)
 	after, _ := s.after.Node(id)
 	return before.progressOf(peer), after.progressOf(peer)
 }
 
-func (s *story) setLink() string {
+func (s *explainer) explainSetLink() string {
 	const fromNow = " That applies to messages sent from now on."
 	l, ok := s.effects.First(core.KindLinkSet).(core.LinkSet)
 	switch {
@@ -106,7 +106,7 @@ func (s *story) setLink() string {
 	return fmt.Sprintf("Every link %s.", linkText(l.Link)) + fromNow
 }
 
-func (s *story) cut(e core.Cut) string {
+func (s *explainer) explainCut(e core.Cut) string {
 	text := fmt.Sprintf("The link from %v to %v is cut, so no message gets through.", e.From, e.To)
 	if back, _ := s.after.Link(core.LinkID{From: e.To, To: e.From}); back.Cut {
 		return text + " The other direction is cut as well."
@@ -114,8 +114,8 @@ func (s *story) cut(e core.Cut) string {
 	return text + " The other direction still works."
 }
 
-// partition names the parts into which the network splits.
-func (s *story) partition(e core.Partition) string {
+// explainPartition names the parts into which the network splits.
+func (s *explainer) explainPartition(e core.Partition) string {
 	var parts []string
 	var rest []core.NodeID
 	for _, n := range s.after.Nodes {
@@ -125,7 +125,7 @@ func (s *story) partition(e core.Partition) string {
 	}
 	for _, group := range append(slices.Clone(e.Groups), rest) {
 		if len(group) > 0 {
-			parts = append(parts, names(group))
+			parts = append(parts, listNodes(group))
 		}
 	}
 	if len(parts) == 1 {
@@ -133,12 +133,12 @@ func (s *story) partition(e core.Partition) string {
 	}
 	text := fmt.Sprintf("The network splits into %d parts: %s. No message gets from one part to another.", len(parts), strings.Join(parts, "; "))
 	if m, ok := s.effects.First(core.KindLinksMended).(core.LinksMended); ok {
-		text += fmt.Sprintf(" %s within the parts %s again.", upper(english.Count(len(m.Links), "link")), english.Choose(len(m.Links), "works", "work"))
+		text += fmt.Sprintf(" %s within the parts %s again.", spellLeadingOne(english.Count(len(m.Links), "link")), english.Choose(len(m.Links), "works", "work"))
 	}
 	return text
 }
 
-func (s *story) heal(e core.Heal) string {
+func (s *explainer) explainHeal(e core.Heal) string {
 	const stays = " Messages sent while it was cut stay lost."
 	if e.From != 0 {
 		return fmt.Sprintf("The link from %v to %v works again.", e.From, e.To) + stays
@@ -150,11 +150,11 @@ func (s *story) heal(e core.Heal) string {
 	return fmt.Sprintf("The %d links that were cut work again. Messages sent while they were cut stay lost.", len(mended.Links))
 }
 
-// forgetLeader explains how a follower forgets its leader, or why it does not
+// explainForgetLeader explains how a follower forgets its leader, or why it does not
 // (raft.Step, MsgForgetLeader).
-func (s *story) forgetLeader(e core.ForgetLeader) string {
+func (s *explainer) explainForgetLeader(e core.ForgetLeader) string {
 	n, _ := s.after.Node(e.Node)
-	switch c, changed := s.changed(e.Node); {
+	switch c, changed := s.lastStateChange(e.Node); {
 	case changed:
 		return fmt.Sprintf("%v forgets that %v is the leader for term %d. It stays a follower, and its election timer keeps running.", e.Node, c.Before.Leader, c.Before.Term)
 	case n.Role == core.Leader.String():

@@ -7,46 +7,46 @@ import (
 	"glassraft/core"
 )
 
-// New nodes, and whether they are members of the cluster.
+// This file explains new nodes, and whether they are members of the cluster.
 
-func (s *story) addNodes(e core.AddNodes) string {
+func (s *explainer) explainAddNodes(e core.AddNodes) string {
 	var ids []core.NodeID
 	for _, fx := range s.effects.Of(core.KindNodeAdded) {
 		ids = append(ids, fx.(core.NodeAdded).Node)
 	}
 	if e.Index > 0 {
-		return s.addNodesWithSnapshot(e, ids)
+		return s.explainAddNodesWithSnapshot(e, ids)
 	}
-	start := fmt.Sprintf("%s %s with %s.", names(ids), verb(ids, "starts", "start"), verb(ids, "an empty log", "empty logs"))
+	start := fmt.Sprintf("%s %s with %s.", listNodes(ids), chooseForNodes(ids, "starts", "start"), chooseForNodes(ids, "an empty log", "empty logs"))
 	switch {
 	case len(s.before.Nodes) > 0:
-		return start + s.counted(ids)
+		return start + s.describeMembershipOfNewNodes(ids)
 	case len(e.Voters) == 0:
 		return start + " There are no voters, so nobody can lead."
 	}
-	return start + s.formed(e, ids)
+	return start + s.describeInitialMembership(e, ids)
 }
 
-// addNodesWithSnapshot explains nodes that start from a snapshot instead of an
+// explainAddNodesWithSnapshot explains nodes that start from a snapshot instead of an
 // empty log.
-func (s *story) addNodesWithSnapshot(e core.AddNodes, ids []core.NodeID) string {
-	start := fmt.Sprintf("%s %s with a snapshot up to index %d, and no entries.", names(ids), verb(ids, "starts", "start"), e.Index)
+func (s *explainer) explainAddNodesWithSnapshot(e core.AddNodes, ids []core.NodeID) string {
+	start := fmt.Sprintf("%s %s with a snapshot up to index %d, and no entries.", listNodes(ids), chooseForNodes(ids, "starts", "start"), e.Index)
 	if e.Content != "" {
 		start += fmt.Sprintf(" The snapshot holds the result of “%s”.", clip(e.Content))
 	}
 	start += " A snapshot covers only committed entries, so the driver starts with that commit index."
 	switch {
 	case len(e.Voters) > 0:
-		return start + s.formed(e, ids)
+		return start + s.describeInitialMembership(e, ids)
 	case len(s.before.Nodes) > 0:
 		return start + " The snapshot names no voters."
 	}
 	return start + " The snapshot names no voters, so nobody can lead."
 }
 
-// counted says which of the new nodes are already members, as the existing nodes
+// describeMembershipOfNewNodes says which of the new nodes are already members, as the existing nodes
 // see it.
-func (s *story) counted(ids []core.NodeID) string {
+func (s *explainer) describeMembershipOfNewNodes(ids []core.NodeID) string {
 	var members, strangers []core.NodeID
 	for _, id := range ids {
 		if slices.ContainsFunc(s.before.Nodes, func(n Node) bool { return n.Membership.has(id) }) {
@@ -57,12 +57,12 @@ func (s *story) counted(ids []core.NodeID) string {
 	}
 	switch {
 	case len(strangers) == 0:
-		return verb(members, " It’s already a member of the cluster.", " They’re already members of the cluster.")
+		return chooseForNodes(members, " It’s already a member of the cluster.", " They’re already members of the cluster.")
 	case len(members) == 0:
-		return verb(strangers, " It isn’t a member until a configuration change adds it.", " They aren’t members until a configuration change adds them.")
+		return chooseForNodes(strangers, " It isn’t a member until a configuration change adds it.", " They aren’t members until a configuration change adds them.")
 	}
 	return fmt.Sprintf(" %s %s already in the cluster’s configuration, but %s %s until a configuration change adds %s.",
-		names(members), verb(members, "is", "are"), names(strangers), verb(strangers, "isn’t", "aren’t"), verb(strangers, "it", "them"))
+		listNodes(members), chooseForNodes(members, "is", "are"), listNodes(strangers), chooseForNodes(strangers, "isn’t", "aren’t"), chooseForNodes(strangers, "it", "them"))
 }
 
 // has reports whether a node belongs to the configuration.
@@ -70,28 +70,28 @@ func (m Membership) has(id core.NodeID) bool {
 	return slices.Contains(m.Voters, id) || slices.Contains(m.Outgoing, id) || slices.Contains(m.Learners, id)
 }
 
-// formed says which configuration new nodes start with, and which of them wait for
+// describeInitialMembership says which configuration new nodes start with, and which of them wait for
 // a leader.
-func (s *story) formed(e core.AddNodes, ids []core.NodeID) string {
-	text := fmt.Sprintf(" %s %s", verb(e.Voters, "The only voter is", "The voters are"), names(e.Voters))
+func (s *explainer) describeInitialMembership(e core.AddNodes, ids []core.NodeID) string {
+	text := fmt.Sprintf(" %s %s", chooseForNodes(e.Voters, "The only voter is", "The voters are"), listNodes(e.Voters))
 	if len(ids) > 1 && slices.Equal(e.Voters, ids) {
 		text = " All of them are voters"
 	}
 	if len(e.Learners) > 0 {
-		text += fmt.Sprintf("; %s %s", names(e.Learners), verb(e.Learners, "is a learner", "are learners"))
+		text += fmt.Sprintf("; %s %s", listNodes(e.Learners), chooseForNodes(e.Learners, "is a learner", "are learners"))
 	}
 	text += "."
 	exists := func(id core.NodeID) bool { _, there := s.after.Node(id); return there }
 	if absent := slices.DeleteFunc(slices.Concat(e.Voters, e.Learners), exists); len(absent) > 0 {
-		text += fmt.Sprintf(" %s %s exist yet.", names(absent), verb(absent, "doesn’t", "don’t"))
+		text += fmt.Sprintf(" %s %s exist yet.", listNodes(absent), chooseForNodes(absent, "doesn’t", "don’t"))
 	}
 	waiting := slices.DeleteFunc(slices.Clone(e.Voters), func(id core.NodeID) bool { return !exists(id) })
 	if _, led := s.after.Leader(); led || len(waiting) == 0 {
 		return text
 	}
-	who := verb(waiting, "it waits", "each waits")
+	who := chooseForNodes(waiting, "it waits", "each waits")
 	if len(waiting) < len(e.Voters) || len(e.Learners) > 0 {
-		who = verb(waiting, names(waiting)+" waits", "each of "+names(waiting)+" waits")
+		who = chooseForNodes(waiting, listNodes(waiting)+" waits", "each of "+listNodes(waiting)+" waits")
 	}
 	return text + fmt.Sprintf(" There is no leader yet, so %s for one until its random election timeout expires.", who)
 }

@@ -7,29 +7,29 @@ import (
 	"glassraft/core/internal/english"
 )
 
-// Reads, and the heartbeats that confirm them. A leader numbers the reads of its term from 1.
-// While some are unconfirmed, its heartbeats carry the latest number, and each response
-// repeats it (raft.readOnly).
+// This file explains reads, and the heartbeats that confirm them. A leader numbers the reads
+// of its term from 1. While some are unconfirmed, its heartbeats carry the latest number, and
+// each response repeats it (raft.readOnly).
 
-func (s *story) read(e core.Read) string {
-	return fmt.Sprintf("A client asks %v for %s. %s", e.Node, clip(e.Key), s.readTaken(e.Node))
+func (s *explainer) explainRead(e core.Read) string {
+	return fmt.Sprintf("A client asks %v for %s. %s", e.Node, clip(e.Key), s.describeReadHandling(e.Node))
 }
 
-// readTaken says what the node does with the read.
-func (s *story) readTaken(id core.NodeID) string {
+// describeReadHandling says what the node does with the read.
+func (s *explainer) describeReadHandling(id core.NodeID) string {
 	if s.effects.First(core.KindRequestDone) != nil {
 		return fmt.Sprintf("%v knows no leader, so raft silently drops the read. The driver notices, and refuses it.", id)
 	}
 	n, _ := s.after.Node(id)
 	if n.Role == core.Leader.String() {
-		return leaderReads(n)
+		return describeLeaderRead(n)
 	}
 	return fmt.Sprintf("%v will ask %v which index it has to apply before it can reply.", id, n.Leader)
 }
 
-// leaderReads says what must happen before a leader serves a read. It checks the rules
+// describeLeaderRead says what must happen before a leader serves a read. It checks the rules
 // of raft.stepLeader, MsgReadIndex, in the same order.
-func leaderReads(n *Node) string {
+func describeLeaderRead(n *Node) string {
 	alone := len(n.Membership.Voters) == 1 && len(n.Membership.Outgoing) == 0
 	committed := n.committedTerm() == n.Term
 	switch {
@@ -69,32 +69,32 @@ func readsText(first, last int) string {
 	return fmt.Sprintf("reads %d to %d", first, last)
 }
 
-// readsUpTo names the reads that a heartbeat with this number covers.
-func readsUpTo(last int) string {
+// readsUpToText names the reads that a heartbeat with this number covers.
+func readsUpToText(last int) string {
 	if last == 1 {
 		return "read 1"
 	}
 	return fmt.Sprintf("the reads up to number %d", last)
 }
 
-// confirms says which reads the response to a heartbeat confirms, and why it confirms no
+// describeConfirmedReads says which reads the response to a heartbeat confirms, and why it confirms no
 // others (raft.stepLeader, MsgHeartbeatResp).
-func (d delivered) confirms() string {
+func (d deliveryExplainer) describeConfirmedReads() string {
 	m, text := d.m, ""
 	if m.LastRead > 0 {
-		text = fmt.Sprintf(" That heartbeat was for %s.", readsUpTo(m.LastRead))
+		text = fmt.Sprintf(" That heartbeat was for %s.", readsUpToText(m.LastRead))
 	}
 	was, now := d.was.confirmedReads, d.now.confirmedReads
 	switch {
 	case now > was:
-		text += fmt.Sprintf(" A %s has now confirmed that %v is still the leader, so %s can be served.", d.now.quorum(), m.To, readsText(was+1, now))
+		text += fmt.Sprintf(" A %s has now confirmed that %v is still the leader, so %s can be served.", d.now.quorumText(), m.To, readsText(was+1, now))
 	case m.LastRead == 0:
 	case m.LastRead <= now:
 		text += fmt.Sprintf(" A majority has already confirmed %s.", english.Choose(m.LastRead, "it", "them"))
-	case !d.now.mayLead(m.From):
+	case !d.now.isVoter(m.From):
 		text += fmt.Sprintf(" But %v isn’t a voter, so its response doesn’t count.", m.From)
 	default:
-		text += fmt.Sprintf(" The response counts, but read %d still needs a %s.", now+1, d.now.quorum())
+		text += fmt.Sprintf(" The response counts, but read %d still needs a %s.", now+1, d.now.quorumText())
 	}
 	first, last := max(m.LastRead, now)+1, d.now.lastRead()
 	if first > last {
@@ -106,8 +106,8 @@ func (d delivered) confirms() string {
 		readsText(first, last), m.To, them)
 }
 
-// quorum says whose agreement a node needs, in words that follow "a".
-func (n *Node) quorum() string {
+// quorumText returns the kind of majority that a node needs, as a phrase that follows "a".
+func (n *Node) quorumText() string {
 	if len(n.Membership.Outgoing) > 0 {
 		return "majority of each of the two configurations"
 	}

@@ -13,10 +13,10 @@ import (
 	"glassraft/core/internal/english"
 )
 
-// ready says what a node wrote, sent, queued and applied, in that order, and
+// explainReady says what a node wrote, sent, queued and applied, in that order, and
 // what happened as a result.
-func (s *story) ready(e core.Ready) string {
-	done, rest := s.readied(), s.awaits()+s.settled()+s.afterwards(e.Node)
+func (s *explainer) explainReady(e core.Ready) string {
+	done, rest := s.describeWork(), s.describeWaitingResponses()+s.describeRequestResults()+s.describeConsequences(e.Node)
 	switch {
 	case done != "":
 		return fmt.Sprintf("%v %s.%s", e.Node, done, rest)
@@ -26,23 +26,23 @@ func (s *story) ready(e core.Ready) string {
 	return fmt.Sprintf("%v has nothing to write, send or apply.", e.Node)
 }
 
-// readied says what the node wrote, sent, queued and applied; "" if it did
+// describeWork says what the node wrote, sent, queued and applied; "" if it did
 // nothing.
-func (s *story) readied() string {
+func (s *explainer) describeWork() string {
 	var parts []string
-	if written := s.written(); len(written) > 0 {
-		parts = append(parts, "writes "+list(written)+" to disk")
+	if written := s.describeWrites(); len(written) > 0 {
+		parts = append(parts, "writes "+listOrNobody(written)+" to disk")
 	}
-	parts = append(parts, s.sends()...)
-	parts = append(parts, s.queued()...)
-	if applied := s.applied(); applied != "" {
+	parts = append(parts, s.describeSends()...)
+	parts = append(parts, s.describeQueuedOperations()...)
+	if applied := s.describeApplied(); applied != "" {
 		parts = append(parts, applied)
 	}
 	return strings.Join(parts, ", then ")
 }
 
-// written names everything that reached the disk.
-func (s *story) written() []string {
+// describeWrites names everything that reached the disk.
+func (s *explainer) describeWrites() []string {
 	var what []string
 	for _, fx := range s.effects {
 		switch fx := fx.(type) {
@@ -55,18 +55,18 @@ func (s *story) written() []string {
 			}
 			what = append(what, text)
 		case core.HardStateSaved:
-			what = append(what, newInHardState(fx.Node, fx.Before, fx.After)...)
+			what = append(what, hardStateChanges(fx.Node, fx.Before, fx.After)...)
 		}
 	}
 	return what
 }
 
 func entriesText(entries []*raftpb.Entry) string {
-	return spanText(captureEntry(entries[0]), captureEntry(entries[len(entries)-1]))
+	return entryRangeText(captureEntry(entries[0]), captureEntry(entries[len(entries)-1]))
 }
 
-// newInHardState names the parts of the hard state that changed.
-func newInHardState(id core.NodeID, before, after core.HardState) []string {
+// hardStateChanges names the parts of the hard state that changed.
+func hardStateChanges(id core.NodeID, before, after core.HardState) []string {
 	var what []string
 	if after.Vote.Term != before.Vote.Term {
 		what = append(what, fmt.Sprintf("term %d", after.Vote.Term))
@@ -87,28 +87,28 @@ func newInHardState(id core.NodeID, before, after core.HardState) []string {
 	return what
 }
 
-// sends says which messages the node sent. It leaves out duplicates made by a
-// link, which doubled explains, and responses of the node to itself, which unheard
-// explains.
-func (s *story) sends() []string {
+// describeSends says which messages the node sent. It leaves out duplicates made by a link, which
+// describeDuplicates explains, and responses of the node to itself, which
+// describeUndeliveredResponse explains.
+func (s *explainer) describeSends() []string {
 	var sent []*raftpb.Message
 	for _, fx := range s.effects.Of(core.KindMessageSent) {
 		if m := fx.(core.MessageSent).Message; m.ID.Copy == 0 && !m.Local() {
 			sent = append(sent, m.Raft)
 		}
 	}
-	return saying(sent, func(m *raftpb.Message, to string) string {
-		if s.probes(m) {
+	return describeMessageGroups(sent, func(m *raftpb.Message, to string) string {
+		if s.isProbe(m) {
 			return probeText(m, to)
 		}
 		return sendText(m, to)
 	})
 }
 
-// probes reports whether a message that is being sent is a probe: an append request with which
+// isProbe reports whether a message that is being sent is a probe: an append request with which
 // a leader finds out whether a follower's log matches its own. A request that begins the log
 // always matches.
-func (s *story) probes(m *raftpb.Message) bool {
+func (s *explainer) isProbe(m *raftpb.Message) bool {
 	if m.GetType() != raftpb.MsgApp || m.GetIndex() == 0 {
 		return false
 	}
@@ -135,8 +135,8 @@ func probeText(m *raftpb.Message, to string) string {
 	return fmt.Sprintf("sends %s %s as a probe, to check whether the logs match up to index %d", to, what, m.GetIndex())
 }
 
-// saying describes the messages, and groups receivers that get the same.
-func saying(messages []*raftpb.Message, describe func(m *raftpb.Message, to string) string) []string {
+// describeMessageGroups returns one phrase for each group of messages that differ only in their receiver.
+func describeMessageGroups(messages []*raftpb.Message, describe func(m *raftpb.Message, to string) string) []string {
 	type group struct {
 		first *raftpb.Message
 		to    []core.NodeID
@@ -154,7 +154,7 @@ func saying(messages []*raftpb.Message, describe func(m *raftpb.Message, to stri
 	}
 	texts := make([]string, len(groups))
 	for i, g := range groups {
-		texts[i] = describe(g.first, names(g.to))
+		texts[i] = describe(g.first, listNodes(g.to))
 	}
 	return texts
 }
@@ -196,12 +196,12 @@ func sendText(m *raftpb.Message, to string) string {
 		return fmt.Sprintf("acknowledges index %d to %s", m.GetIndex(), to)
 	case raftpb.MsgHeartbeat:
 		if last := lastRead(m); last > 0 {
-			return "sends " + to + " a heartbeat for " + readsUpTo(last)
+			return "sends " + to + " a heartbeat for " + readsUpToText(last)
 		}
 		return "sends " + to + " a heartbeat"
 	case raftpb.MsgHeartbeatResp:
 		if last := lastRead(m); last > 0 {
-			return "responds to " + to + "’s heartbeat for " + readsUpTo(last)
+			return "responds to " + to + "’s heartbeat for " + readsUpToText(last)
 		}
 		return "responds to " + to + "’s heartbeat"
 	case raftpb.MsgSnap:
@@ -220,8 +220,8 @@ func sendText(m *raftpb.Message, to string) string {
 	return "sends " + to + " " + m.GetType().String()
 }
 
-// applied says which entries the state machine applied.
-func (s *story) applied() string {
+// describeApplied says which entries the state machine applied.
+func (s *explainer) describeApplied() string {
 	var labels []string
 	for _, fx := range s.effects.Of(core.KindApplied) {
 		a := fx.(core.Applied)
@@ -238,15 +238,15 @@ func (s *story) applied() string {
 	case len(labels) > namedMax:
 		return fmt.Sprintf("applies %d entries", len(labels))
 	}
-	return "applies " + list(labels)
+	return "applies " + listOrNobody(labels)
 }
 
-// settled says how the clients' requests ended.
-func (s *story) settled() string {
+// describeRequestResults says how the clients' requests ended.
+func (s *explainer) describeRequestResults() string {
 	var b strings.Builder
 	for _, fx := range s.effects.Of(core.KindRequestDone) {
 		done := fx.(core.RequestDone)
-		what := s.asked(done.Handle)
+		what := s.requestName(done.Handle)
 		switch {
 		case done.Result.Outcome != core.Answered:
 			fmt.Fprintf(&b, " %s is %v: %s.", english.Capitalise(what), done.Result.Outcome, done.Result.Reason)
@@ -259,8 +259,8 @@ func (s *story) settled() string {
 	return b.String()
 }
 
-// asked names a request that was waiting before the event.
-func (s *story) asked(id core.HandleID) string {
+// requestName names a request that was waiting before the event.
+func (s *explainer) requestName(id core.HandleID) string {
 	if n, ok := s.before.Node(id.Node); ok {
 		for _, r := range n.Waiting {
 			switch {
@@ -275,9 +275,9 @@ func (s *story) asked(id core.HandleID) string {
 	return "a request"
 }
 
-// afterwards says what raft concluded once its own writes were done, and once it
+// describeConsequences says what raft concluded once its own writes were done, and once it
 // applied a configuration change.
-func (s *story) afterwards(id core.NodeID) string {
+func (s *explainer) describeConsequences(id core.NodeID) string {
 	var b strings.Builder
 	wrote, reconfigured := false, false
 	for _, fx := range s.effects {
@@ -292,7 +292,7 @@ func (s *story) afterwards(id core.NodeID) string {
 	if s.logged(id, "initiating automatic transition out of joint configuration") {
 		fmt.Fprintf(&b, " %v proposes to leave the joint configuration.", id)
 	}
-	c, changed := s.changed(id)
+	c, changed := s.lastStateChange(id)
 	if !changed {
 		return b.String()
 	}
@@ -306,7 +306,7 @@ func (s *story) afterwards(id core.NodeID) string {
 	case c.After.Role != c.Before.Role:
 		fmt.Fprintf(&b, " %v becomes a %v.", id, c.After.Role)
 	}
-	switch majority := s.majority(id, c.After.Commit); {
+	switch majority := s.describeCommitMajority(id, c.After.Commit); {
 	case c.After.Commit <= c.Before.Commit:
 	case wrote && !reconfigured:
 		fmt.Fprintf(&b, " With its own copy on disk, %s.", majority)
@@ -318,12 +318,12 @@ func (s *story) afterwards(id core.NodeID) string {
 	return b.String()
 }
 
-// majority says why a leader commits an index. The leader counts
-// acknowledgements, which may be false: see delivered.holds.
-func (s *story) majority(leader core.NodeID, i core.Index) string {
+// describeCommitMajority says why a leader commits an index. The leader counts acknowledgements, which
+// may be false: see hasEntryOnDisk.
+func (s *explainer) describeCommitMajority(leader core.NodeID, i core.Index) string {
 	n, _ := s.after.Node(leader)
-	for _, id := range n.holders(i) {
-		if !s.after.stores(id, leader, i) {
+	for _, id := range n.votersWithIndex(i) {
+		if !s.after.hasEntryOnDisk(id, leader, i) {
 			return fmt.Sprintf("%v counts a majority for index %d and commits it, although %v doesn’t have it on disk", leader, i, id)
 		}
 	}
@@ -342,12 +342,12 @@ func membershipText(m core.Membership) string {
 		{"learner", "learners", m.Learners},
 	} {
 		if len(set.ids) > 0 {
-			parts = append(parts, verb(set.ids, set.one, set.several)+" "+names(set.ids))
+			parts = append(parts, chooseForNodes(set.ids, set.one, set.several)+" "+listNodes(set.ids))
 		}
 	}
 	if len(m.LearnersNext) > 0 {
 		parts = append(parts, fmt.Sprintf("%s %s when the outgoing voters leave",
-			names(m.LearnersNext), verb(m.LearnersNext, "becomes a learner", "become learners")))
+			listNodes(m.LearnersNext), chooseForNodes(m.LearnersNext, "becomes a learner", "become learners")))
 	}
 	return strings.Join(parts, "; ")
 }

@@ -8,31 +8,31 @@ import (
 	"glassraft/core"
 )
 
-// What a node does with a client's request.
+// This file explains what a node does with a client's request.
 
-// request explains a client's request to a node.
-func (s *story) request(id core.NodeID, asked string) string {
-	return fmt.Sprintf("A client asks %v %s. %s", id, asked, s.taken(id))
+// explainRequest explains a client's request to a node.
+func (s *explainer) explainRequest(id core.NodeID, asked string) string {
+	return fmt.Sprintf("A client asks %v %s. %s", id, asked, s.describeProposalHandling(id))
 }
 
-// taken says what the node did with the request.
-func (s *story) taken(id core.NodeID) string {
+// describeProposalHandling says what the node did with the request.
+func (s *explainer) describeProposalHandling(id core.NodeID) string {
 	for _, fx := range s.effects {
 		switch fx := fx.(type) {
 		case core.RequestDone:
 			return fmt.Sprintf("%v refuses: %s.", id, s.dropReason(id, fx.Result.Reason))
 		case core.RequestAppended:
-			return fmt.Sprintf("%v is the leader, so it appends the request to its log as entry %s, for now only in memory.%s", id, placeText(fx.ID), s.windowsFull(fx))
+			return fmt.Sprintf("%v is the leader, so it appends the request to its log as entry %s, for now only in memory.%s", id, logIDText(fx.ID), s.describeFullInflights(fx))
 		}
 	}
 	n, _ := s.after.Node(id)
 	return fmt.Sprintf("%v isn’t the leader, so it will forward the request to %v.", id, n.Leader)
 }
 
-// windowsFull names the followers to which the leader may not send the new entry yet;
+// describeFullInflights names the followers to which the leader may not send the new entry yet;
 // "" if there are none. raft stops sending append requests to a follower while too many
 // of them are unacknowledged (core.Options.MaxInflightMsgs and MaxInflightBytes).
-func (s *story) windowsFull(fx core.RequestAppended) string {
+func (s *explainer) describeFullInflights(fx core.RequestAppended) string {
 	n, _ := s.after.Node(fx.Leader)
 	var full []core.NodeID
 	for _, p := range n.Progress {
@@ -43,12 +43,12 @@ func (s *story) windowsFull(fx core.RequestAppended) string {
 	if len(full) == 0 {
 		return ""
 	}
-	return fmt.Sprintf(" It can’t send the entry to %s yet, because too many append requests there are unacknowledged.", names(full))
+	return fmt.Sprintf(" It can’t send the entry to %s yet, because too many append requests there are unacknowledged.", listNodes(full))
 }
 
 // dropReason says why raft dropped a proposal. raft logs the reason, except if the
 // leader was removed (raft.stepLeader, MsgProp).
-func (s *story) dropReason(id core.NodeID, otherwise string) string {
+func (s *explainer) dropReason(id core.NodeID, otherwise string) string {
 	n, _ := s.after.Node(id)
 	switch {
 	case s.logged(id, "would exceed uncommitted entry size limit; dropping proposal"):
@@ -65,20 +65,20 @@ func (s *story) dropReason(id core.NodeID, otherwise string) string {
 	return otherwise
 }
 
-func (s *story) proposeConfChange(e core.ProposeConfChange) string {
+func (s *explainer) explainProposeConfChange(e core.ProposeConfChange) string {
 	asked := fmt.Sprintf("for a new configuration (%s)", e.Change)
 	if e.Change.Changes == "" {
 		asked = "to leave the joint configuration"
 	}
-	if refused := s.changeRefused(e.Node); refused != "" {
+	if refused := s.describeRefusedChange(e.Node); refused != "" {
 		return fmt.Sprintf("A client asks %v %s. %v is the leader, but %s.", e.Node, asked, e.Node, refused)
 	}
-	return s.request(e.Node, asked)
+	return s.explainRequest(e.Node, asked)
 }
 
-// changeRefused says why a leader may not start a configuration change, and what it
+// describeRefusedChange says why a leader may not start a configuration change, and what it
 // does instead (raft.stepLeader, MsgProp); "" if it may start it.
-func (s *story) changeRefused(id core.NodeID) string {
+func (s *explainer) describeRefusedChange(id core.NodeID) string {
 	if !s.logged(id, "ignoring conf change") {
 		return ""
 	}
@@ -92,7 +92,7 @@ func (s *story) changeRefused(id core.NodeID) string {
 		reason = "there is no joint configuration to leave"
 	}
 	if a, ok := s.effects.First(core.KindRequestAppended).(core.RequestAppended); ok {
-		return fmt.Sprintf("%s. So raft appends an empty entry instead: entry %s", reason, placeText(a.ID))
+		return fmt.Sprintf("%s. So raft appends an empty entry instead: entry %s", reason, logIDText(a.ID))
 	}
 	return reason
 }

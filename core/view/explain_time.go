@@ -8,30 +8,30 @@ import (
 	"glassraft/core/internal/english"
 )
 
-// Time: clocks that tick, timers that fire, and how fast clocks run.
+// This file explains ticks, timers and the speeds of clocks.
 
-// tick explains which timers fired, if any.
-func (s *story) tick(e core.Tick) (string, string) {
+// explainTick explains which timers fired, if any.
+func (s *explainer) explainTick(e core.Tick) (string, string) {
 	fired := s.effects.Of(core.KindTimerFired)
-	c, changed := s.changed(e.Node)
+	c, changed := s.lastStateChange(e.Node)
 	switch {
 	case len(fired) > 1:
-		return fmt.Sprintf("%s pass on %v’s clock: %s", english.Count(e.Count, "tick"), e.Node, s.timers(e.Node, fired)), "Raft paper §5.2"
+		return fmt.Sprintf("%s pass on %v’s clock: %s", english.Count(e.Count, "tick"), e.Node, s.describeTimers(e.Node, fired)), "Raft paper §5.2"
 	case s.quorumLost(e.Node):
-		return s.stepsDown(e.Node), "Raft dissertation §6.2"
-	case len(fired) == 0 && s.aborted() != "":
-		return "", "Raft dissertation §3.10" // Explain adds what aborted says
+		return s.describeQuorumLoss(e.Node), "Raft dissertation §6.2"
+	case len(fired) == 0 && s.describeAbortedTransfer() != "":
+		return "", "Raft dissertation §3.10" // Explain adds the sentence from describeAbortedTransfer
 	case len(fired) == 0 && s.quorumChecked(e.Node):
 		return fmt.Sprintf("%v has heard from a majority within an election timeout, so it stays the leader (CheckQuorum).", e.Node), "Raft dissertation §6.2"
 	case len(fired) == 0:
 		return fmt.Sprintf("%s %s on %v’s clock. Nothing else happens.", english.Count(e.Count, "tick"), english.Choose(e.Count, "passes", "pass"), e.Node), ""
 	case !fired[0].(core.TimerFired).Election:
-		return s.heartbeatDue(e.Node), "Raft paper §5.2"
+		return s.explainHeartbeatTimer(e.Node), "Raft paper §5.2"
 	}
 	n, _ := s.before.Node(e.Node)
 	waited := ""
 	if n.Timer != nil {
-		waited = " for " + millis(n.Timer.Total)
+		waited = " for " + formatMillis(n.Timer.Total)
 	}
 	reason := fmt.Sprintf("%v hasn’t heard from a leader%s", e.Node, waited)
 	switch {
@@ -42,24 +42,24 @@ func (s *story) tick(e core.Tick) (string, string) {
 	case changed && c.Before.Role == core.Candidate:
 		reason = fmt.Sprintf("%v has campaigned%s without winning a majority", e.Node, waited)
 	}
-	return s.campaigns(e.Node, reason), "Raft paper §5.2"
+	return s.explainCampaign(e.Node, reason), "Raft paper §5.2"
 }
 
-// caughtUp explains the timers that fired because a node's clock had to catch up with the
+// describeClockCatchUp explains the timers that fired because a node's clock had to catch up with the
 // cluster's before the event; "" if none did. It ends with a space.
-func (s *story) caughtUp(id core.NodeID) string {
+func (s *explainer) describeClockCatchUp(id core.NodeID) string {
 	first := fmt.Sprintf("First, %v’s clock catches up with the others", id)
 	if fired := s.effects.Of(core.KindTimerFired); len(fired) > 0 {
-		return first + ": " + s.timers(id, fired) + " "
+		return first + ": " + s.describeTimers(id, fired) + " "
 	}
 	if s.quorumLost(id) {
-		return first + ". " + s.stepsDown(id) + " "
+		return first + ". " + s.describeQuorumLoss(id) + " "
 	}
 	return ""
 }
 
-// timers summarises the timers that fired on a node, and says what the node is now.
-func (s *story) timers(id core.NodeID, fired core.Effects) string {
+// describeTimers summarises the timers that fired on a node, and says what the node is now.
+func (s *explainer) describeTimers(id core.NodeID, fired core.Effects) string {
 	elections := 0
 	for _, fx := range fired {
 		if fx.(core.TimerFired).Election {
@@ -68,44 +68,44 @@ func (s *story) timers(id core.NodeID, fired core.Effects) string {
 	}
 	var what []string
 	if n := len(fired) - elections; n > 0 {
-		what = append(what, "its heartbeat timer fires "+times(n))
+		what = append(what, "its heartbeat timer fires "+timesText(n))
 	}
 	if elections > 0 {
-		what = append(what, "its election timeout expires "+times(elections))
+		what = append(what, "its election timeout expires "+timesText(elections))
 	}
 	n, _ := s.after.Node(id)
-	text := list(what) + ". "
+	text := listOrNobody(what) + ". "
 	if s.quorumLost(id) {
-		text += s.stepsDown(id) + " "
+		text += s.describeQuorumLoss(id) + " "
 	}
-	return fmt.Sprintf("%sNow it’s %s term %d.", text, roleIn(n.Role), n.Term)
+	return fmt.Sprintf("%sNow it’s %s term %d.", text, rolePhrase(n.Role), n.Term)
 }
 
 // quorumLost reports whether a leader stepped down because it had lost its majority.
-func (s *story) quorumLost(id core.NodeID) bool {
+func (s *explainer) quorumLost(id core.NodeID) bool {
 	return s.logged(id, "stepped down to follower since quorum is not active")
 }
 
-func (s *story) stepsDown(id core.NodeID) string {
+func (s *explainer) describeQuorumLoss(id core.NodeID) string {
 	return fmt.Sprintf("%v hasn’t heard from a majority for an election timeout, so it steps down (CheckQuorum).", id)
 }
 
-func times(n int) string {
+func timesText(n int) string {
 	if n == 1 {
 		return "once"
 	}
 	return english.Count(n, "time")
 }
 
-// roleIn returns the role with the words that lead to a term: "a candidate in".
-func roleIn(role string) string {
+// rolePhrase returns a role as a phrase that is followed by "term N": "a candidate in".
+func rolePhrase(role string) string {
 	if role == core.Leader.String() {
 		return "the leader for"
 	}
 	return "a " + role + " in"
 }
 
-func (s *story) heartbeatDue(id core.NodeID) string {
+func (s *explainer) explainHeartbeatTimer(id core.NodeID) string {
 	n, _ := s.after.Node(id)
 	if !slices.ContainsFunc(n.Progress, func(p Progress) bool { return p.Node != id }) {
 		return fmt.Sprintf("%v’s heartbeat timer fires, but there is nobody to send a heartbeat to.", id)
@@ -113,26 +113,26 @@ func (s *story) heartbeatDue(id core.NodeID) string {
 	return fmt.Sprintf("%v’s heartbeat timer fires: time to tell the others that it’s still the leader.", id)
 }
 
-// quorumChecked reports whether a leader found a majority active and began a new
-// count (raft.stepLeader, MsgCheckQuorum).
-func (s *story) quorumChecked(id core.NodeID) bool {
+// quorumChecked reports whether a leader found a majority active and reset its followers'
+// activity flags (raft.stepLeader, MsgCheckQuorum).
+func (s *explainer) quorumChecked(id core.NodeID) bool {
 	was, _ := s.before.Node(id)
 	now, _ := s.after.Node(id)
 	active := func(p Progress) bool { return p.Node != id && p.Active }
 	return slices.ContainsFunc(was.Progress, active) && !slices.ContainsFunc(now.Progress, active)
 }
 
-// wait says how much time passed.
-func (s *story) wait() string {
-	text := millis(s.after.Now-s.before.Now) + " pass. Nothing else happens"
-	if s.late() {
+// explainWait says how much time passed.
+func (s *explainer) explainWait() string {
+	text := formatMillis(s.after.Now-s.before.Now) + " pass. Nothing else happens"
+	if s.hasDueWork() {
 		return text + ", although some messages or writes are due."
 	}
 	return text + "."
 }
 
-// late reports whether a message or an operation is due.
-func (s *story) late() bool {
+// hasDueWork reports whether a message or an operation is due.
+func (s *explainer) hasDueWork() bool {
 	due := func(at core.Time) bool { return at <= s.after.Now }
 	if slices.ContainsFunc(s.after.Messages, func(m Message) bool { return due(m.Due) && !m.Held }) {
 		return true
@@ -142,9 +142,9 @@ func (s *story) late() bool {
 	})
 }
 
-// setTimeout explains an election timeout that was set by hand. It has no effect on a
+// explainSetTimeout explains an election timeout that an event has set. It has no effect on a
 // leader, which draws a new one when it stops leading.
-func (s *story) setTimeout(e core.SetTimeout) string {
+func (s *explainer) explainSetTimeout(e core.SetTimeout) string {
 	t, _ := s.effects.First(core.KindTimeoutSet).(core.TimeoutSet)
 	n, _ := s.after.Node(e.Node)
 	after := english.Count(t.After, "tick")
@@ -157,12 +157,12 @@ func (s *story) setTimeout(e core.SetTimeout) string {
 	return fmt.Sprintf("%v’s election timeout is now %s instead of %d, until it draws a new one.", e.Node, after, t.Before)
 }
 
-// setClock explains a clock that changes its speed.
-func (s *story) setClock() string {
+// explainSetClock explains a clock that changes its speed.
+func (s *explainer) explainSetClock() string {
 	switch c, ok := s.effects.First(core.KindClockSet).(core.ClockSet); {
 	case !ok:
 		return ""
-	case c.After == rightSpeed:
+	case c.After == normalSpeed:
 		return fmt.Sprintf("From its next tick on, %v’s clock runs at the right speed.", c.Node)
 	default:
 		return fmt.Sprintf("From its next tick on, %v’s clock runs at %v of the right speed.", c.Node, c.After)

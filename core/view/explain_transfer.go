@@ -7,32 +7,32 @@ import (
 	"glassraft/core"
 )
 
-// Handing over leadership: how a transfer begins, and how it ends.
+// This file explains leadership transfers: how they begin, and how they end.
 
-func (s *story) transferLeader(e core.TransferLeader) string {
+func (s *explainer) explainTransferLeader(e core.TransferLeader) string {
 	n, _ := s.after.Node(e.Node)
 	asked := fmt.Sprintf("%v is asked to hand leadership to %v.", e.Node, e.To)
 	switch {
 	case n.Role == core.Leader.String():
-		return asked + " " + s.transferStarts(e.Node, e.To)
+		return asked + " " + s.describeTransferStart(e.Node, e.To)
 	case n.Leader == 0:
 		return asked + " It knows no leader, so nothing happens."
 	}
 	return fmt.Sprintf("%s It isn’t the leader, so it will pass the request on to %v.", asked, n.Leader)
 }
 
-func (d delivered) transfer() (string, string) {
+func (d deliveryExplainer) explainTransferRequest() (string, string) {
 	source := "Raft dissertation §3.10"
-	arrives := fmt.Sprintf("%s arrives at %v.", d.m.title(), d.m.To)
+	arrives := fmt.Sprintf("%s arrives at %v.", d.m.shortName(), d.m.To)
 	if d.now.Role == core.Leader.String() {
-		return arrives + " " + d.transferStarts(d.m.To, d.m.Transferee), source
+		return arrives + " " + d.describeTransferStart(d.m.To, d.m.Transferee), source
 	}
-	return arrives + " " + d.passesOn(), source
+	return arrives + " " + d.describeForwarding(), source
 }
 
-// transferStarts says how a leader begins to hand over, or why it does not
+// describeTransferStart says how a leader begins to hand over, or why it does not
 // (raft.stepLeader, MsgTransferLeader).
-func (s *story) transferStarts(leader, to core.NodeID) string {
+func (s *explainer) describeTransferStart(leader, to core.NodeID) string {
 	switch {
 	case s.logged(leader, "sends MsgTimeoutNow to %x immediately as %x already has up-to-date log", uint64(to), uint64(to)):
 		return fmt.Sprintf("%v takes no more proposals. %v already has every entry, so %v will tell it to campaign at once.", leader, to, leader)
@@ -50,28 +50,28 @@ func (s *story) transferStarts(leader, to core.NodeID) string {
 	return fmt.Sprintf("%v stays the leader.", leader)
 }
 
-// aborted explains why a leader gives up handing over; "" if none does. raft gives up
-// silently (raft.abortLeaderTransfer): when an election timeout has passed, when the
-// transferee may no longer lead, or when the leader is asked to hand over to another
-// node.
-func (s *story) aborted() string {
+// describeAbortedTransfer explains why a leader aborts a leadership transfer; "" if none
+// does. raft gives up silently (raft.abortLeaderTransfer): when an election timeout has
+// passed, when the transferee may no longer lead, or when the leader is asked to hand over
+// to another node.
+func (s *explainer) describeAbortedTransfer() string {
 	fx, ok := s.effects.First(core.KindTransferAborted).(core.TransferAborted)
 	if !ok {
-		return s.deposed()
+		return s.describeInterruptedTransfer()
 	}
 	switch s.event.(type) {
 	case core.Tick, core.Pause, core.SetClock: // the last two let the clock catch up
 		return fmt.Sprintf(" %v hasn’t taken over within an election timeout, so %v gives up on the hand-over and takes proposals again.", fx.To, fx.Node)
 	}
-	if n, _ := s.after.Node(fx.Node); !n.mayLead(fx.To) {
+	if n, _ := s.after.Node(fx.Node); !n.isVoter(fx.To) {
 		return fmt.Sprintf(" %v is no longer a voter, so %v gives up on handing over to it.", fx.To, fx.Node)
 	}
 	return fmt.Sprintf(" %v gives up on handing over to %v.", fx.Node, fx.To)
 }
 
-// deposed explains a leader that stops leading before it has handed over; "" if there is
-// none. The transfer continues if the transferee is about to lead.
-func (s *story) deposed() string {
+// describeInterruptedTransfer explains a leader that steps down during a leadership transfer; "" if none does.
+// The transfer continues if the transferee is about to lead.
+func (s *explainer) describeInterruptedTransfer() string {
 	for _, was := range s.before.Nodes {
 		if was.Transferee == 0 {
 			continue
@@ -89,22 +89,22 @@ func (s *story) deposed() string {
 	return ""
 }
 
-// mayLead reports whether another node is a voter in this node's configuration.
-func (n *Node) mayLead(id core.NodeID) bool {
+// isVoter reports whether another node is a voter in this node's configuration.
+func (n *Node) isVoter(id core.NodeID) bool {
 	return slices.Contains(n.Membership.Voters, id) || slices.Contains(n.Membership.Outgoing, id)
 }
 
-func (d delivered) timeoutNow() (string, string) {
+func (d deliveryExplainer) explainTimeoutNow() (string, string) {
 	source := "Raft dissertation §3.10"
-	if d.moved && d.stepped.After.Role == core.Candidate {
-		return fmt.Sprintf("%s arrives. %v becomes a candidate in term %d and votes for itself.", d.m.title(), d.m.To, d.stepped.After.Term), source
+	if d.stateChanged && d.change.After.Role == core.Candidate {
+		return fmt.Sprintf("%s arrives. %v becomes a candidate in term %d and votes for itself.", d.m.shortName(), d.m.To, d.change.After.Term), source
 	}
-	why := d.obstacle(d.m.To)
+	why := d.campaignObstacle(d.m.To)
 	switch {
 	case d.logged(d.m.To, "ignored MsgTimeoutNow from"):
 		why = "is already campaigning"
 	case d.now.Role == core.Leader.String():
 		why = "is already the leader"
 	}
-	return fmt.Sprintf("%s arrives, but %v %s.", d.m.title(), d.m.To, why), source
+	return fmt.Sprintf("%s arrives, but %v %s.", d.m.shortName(), d.m.To, why), source
 }

@@ -6,8 +6,8 @@ import (
 	"glassraft/memstore"
 )
 
-// Frame is everything that can be seen of a cluster at one moment. It is immutable. The
-// page's API returns its JSON form.
+// Frame is the visible state of a cluster at one moment. It is immutable. The page's API
+// returns its JSON form.
 type Frame struct {
 	Event    int       `json:"event"` // number of events so far
 	Now      core.Time `json:"now"`   // virtual time, µs
@@ -21,7 +21,7 @@ type Frame struct {
 	DiskCopies []DiskCopy `json:"diskCopies,omitempty"` // by number
 }
 
-// DiskCopy is a copy of a node's disk (core.DiskCopy).
+// DiskCopy is a backup of a node's disk (core.DiskCopy).
 type DiskCopy struct {
 	Number   int         `json:"number"` // from 1
 	Node     core.NodeID `json:"node"`
@@ -31,9 +31,9 @@ type DiskCopy struct {
 	Snapshot core.Index  `json:"snapshot"` // the last index that the snapshot covers; 0: no snapshot
 }
 
-// Node is one node. While it is down, everything that it has only in memory is missing
-// (role, votes, timer, state machine), and Term, Vote, Commit and Log come from its
-// disk.
+// Node is the visible state of one node. While it is down, everything that it has only in
+// memory is missing (role, votes, timer, state machine), and Term, Vote, Commit and Log
+// come from its disk.
 type Node struct {
 	ID         core.NodeID `json:"id"`
 	Name       string      `json:"name"` // "S1"
@@ -53,7 +53,7 @@ type Node struct {
 	Ready   bool        `json:"ready"`   // raft has something to write, send or apply
 
 	Paused     bool          `json:"paused,omitempty"`     // the node is frozen
-	ClockSpeed core.Permille `json:"clockSpeed,omitempty"` // 0: the right speed
+	ClockSpeed core.Permille `json:"clockSpeed,omitempty"` // 0: normal speed
 	DiskSpeed  core.Permille `json:"diskSpeed,omitempty"`  // 0: the normal speed, or DiskHangs
 	DiskHangs  bool          `json:"diskHangs,omitempty"`  // the disk writes nothing
 	Stuck      bool          `json:"stuck,omitempty"`      // the node does nothing, because it waits in a synchronous write for a disk that hangs
@@ -62,8 +62,8 @@ type Node struct {
 	Async          bool `json:"async,omitempty"`          // core.Options.AsyncStorageWrites
 	DurableMachine bool `json:"durableMachine,omitempty"` // core.Options.DurableMachine
 
-	// Unknown says what is not known of the node. It is nil unless the frame comes from the
-	// logs of a real cluster.
+	// Unknown marks the fields whose values are not known. It is nil unless the frame comes
+	// from the logs of a real cluster.
 	Unknown *Unknown `json:"unknown,omitempty"`
 
 	// Breaks names the driver's deliberate bugs (core.Options.Breaks).
@@ -77,7 +77,7 @@ type Node struct {
 
 	Log      Log        `json:"log"`
 	Saved    HardState  `json:"saved"`              // term, vote and commit on its disk
-	Progress []Progress `json:"progress,omitempty"` // of each peer, on a leader
+	Progress []Progress `json:"progress,omitempty"` // on a leader: one for each node
 	// Transferee is the node to which a leader is handing leadership; 0: none.
 	Transferee core.NodeID `json:"transferee,omitempty"`
 
@@ -99,20 +99,20 @@ type Node struct {
 	version *fsm.Version // of Values and Sessions; nil if the machine is not an fsm.KV, or the node is down
 }
 
-// Unknown names the fields of a Node that logs do not show. Their values have no meaning: an
-// unknown vote is not a vote for nobody.
+// Unknown marks the fields of a Node that cannot be inferred from a real cluster's logs.
+// Ignore their values: for example, an unknown vote is 0 although the node may have voted.
 type Unknown struct {
 	Role     bool `json:"role,omitempty"`
 	Term     bool `json:"term,omitempty"`
 	Vote     bool `json:"vote,omitempty"`
 	Leader   bool `json:"leader,omitempty"`
-	Commit   bool `json:"commit,omitempty"`   // and Applied
-	Log      bool `json:"log,omitempty"`      // everything in it
-	Entries  bool `json:"entries,omitempty"`  // only where the log ends is known: Log.Compacted
-	Standing bool `json:"standing,omitempty"` // and Membership
+	Commit   bool `json:"commit,omitempty"`   // also covers Applied
+	Log      bool `json:"log,omitempty"`      // all fields of the log
+	Entries  bool `json:"entries,omitempty"`  // only the end of the log is known; it is in Log.Compacted
+	Standing bool `json:"standing,omitempty"` // also covers Membership
 }
 
-// A node's standing in the configuration that it knows.
+// The values of Node.Standing: a node's kind of membership in its own configuration.
 const (
 	StandingVoter   = "voter"
 	StandingLearner = "learner"
@@ -129,7 +129,7 @@ type Campaign struct {
 // Timer is the timer of a node that fires next.
 type Timer struct {
 	Due      core.Time `json:"due"`      // when it fires, unless it is reset
-	Total    core.Time `json:"total"`    // from its start until it fires
+	Total    core.Time `json:"total"`    // its full duration
 	Election bool      `json:"election"` // the election timer, not the heartbeat timer
 }
 
@@ -150,7 +150,7 @@ type Log struct {
 	Compacted core.LogID `json:"compacted"`
 	Entries   []Entry    `json:"entries"` // by index, from Compacted.Index+1; frames share the array, so never append to it
 
-	lineage  *memstore.Lineage // of the log on disk
+	lineage  *memstore.Lineage // identifies the log on disk that the entries were read from
 	fromDisk core.Index        // the last entry that was read from disk
 
 	runs []TermRun // see TermRuns
@@ -223,10 +223,10 @@ type Operation struct {
 	Snapshot  *core.LogID  `json:"snapshot,omitempty"`  // the last entry that it covers
 	Responses int          `json:"responses,omitempty"` // messages that wait until it is done, including those to the node itself
 
-	identity *core.Identity // of the captured operation
+	identity *core.Identity // identifies the core.Operation, so that the next frame can reuse this value
 }
 
-// The threads of a node.
+// The values of Operation.Thread.
 const (
 	ThreadAppend = "append"
 	ThreadApply  = "apply"
@@ -243,7 +243,7 @@ type Pair struct {
 type Session struct {
 	Client   string `json:"client"`
 	Sequence uint64 `json:"sequence"` // of the last request that was applied
-	Answer   string `json:"answer"`   // to that request
+	Answer   string `json:"answer"`   // the response to that request
 }
 
 // Request is a client's request that has no result yet.
@@ -254,7 +254,7 @@ type Request struct {
 	Read  bool       `json:"read,omitempty"` // Text is a key; reads are never in a log
 }
 
-// Asked is a request with its outcome, which may be pending.
+// Asked is the latest request to a node, with its outcome, which may be pending.
 type Asked struct {
 	ID      string `json:"id"`
 	Text    string `json:"text"`
@@ -291,8 +291,8 @@ type Message struct {
 	Local    bool      `json:"local,omitempty"` // a thread's response to its own node
 	Raw      string    `json:"raw"`             // raft.DescribeMessage
 
-	identity *core.Identity // of the captured message
-	read     string         // the Request.ID that a MsgReadIndexResp answers
+	identity  *core.Identity // identifies the core.Message, so that the next frame can reuse this value
+	requestID string         // the Request.ID that a MsgReadIndexResp answers
 }
 
 // Link is one direction between two nodes.
@@ -306,7 +306,7 @@ type Link struct {
 	Latency string `json:"-"`
 }
 
-// Pace returns Latency.
+// Pace is a synonym for the field Latency.
 func (l Link) Pace() string { return l.Latency }
 
 // Client is a simulated client. Request, Read and Attempt are zero between operations.

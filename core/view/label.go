@@ -15,15 +15,15 @@ import (
 	"glassraft/fsm"
 )
 
-// The kinds of entries.
+// The values of Entry.Kind.
 const (
 	KindRequest       = "request"
 	KindNoOp          = "no-op"
 	KindConfiguration = "configuration"
 )
 
-// unreadable is the label of an entry that cannot be decoded.
-const unreadable = "?"
+// unreadableLabel is the label of an entry that cannot be decoded.
+const unreadableLabel = "?"
 
 func entryID(e *raftpb.Entry) core.LogID {
 	return core.LogID{Term: core.Term(e.GetTerm()), Index: core.Index(e.GetIndex())}
@@ -34,12 +34,12 @@ func captureEntry(raw *raftpb.Entry) Entry {
 	e, err := core.LogEntryOf(raw)
 	switch {
 	case err != nil:
-		v.Kind, v.Label, v.Text = KindRequest, unreadable, err.Error()
+		v.Kind, v.Label, v.Text = KindRequest, unreadableLabel, err.Error()
 	case e.Kind != core.EntryNormal:
 		v.Kind = KindConfiguration
 		change, err := core.ConfChangeOf(e)
 		if err != nil {
-			v.Label, v.Text = unreadable, err.Error()
+			v.Label, v.Text = unreadableLabel, err.Error()
 			break
 		}
 		v.Text = change.String()
@@ -67,7 +67,7 @@ func CheckRequest(text string) error {
 	return err
 }
 
-// SetRequest returns the request that sets a key to a value. Both may have any characters.
+// SetRequest returns the text of a "set" command. The key and the value may contain any characters.
 func SetRequest(key, value string) string {
 	return fsm.Command{Verb: fsm.Set, Key: key, Value: value}.String()
 }
@@ -133,7 +133,7 @@ func captureMessage(m *core.Message) Message {
 		v.Transferee = core.NodeID(r.GetFrom())
 	case raftpb.MsgReadIndexResp:
 		if id, ok := m.ReadOf(); ok {
-			v.read = id.String()
+			v.requestID = id.String()
 		}
 	}
 	return v
@@ -158,8 +158,8 @@ func lastRead(m *raftpb.Message) int {
 	return int(binary.LittleEndian.Uint64(m.GetContext()))
 }
 
-// readLabel ends the label of a heartbeat, or of its response, that confirms reads.
-func readLabel(m *raftpb.Message) string {
+// readLabelSuffix returns the suffix for the label of a heartbeat, or of its response, that confirms reads.
+func readLabelSuffix(m *raftpb.Message) string {
 	if last := lastRead(m); last > 0 {
 		return fmt.Sprintf(" for read %d", last)
 	}
@@ -197,9 +197,9 @@ func messageLabel(m *raftpb.Message) string {
 		}
 		return fmt.Sprintf("ack %d", m.GetIndex())
 	case raftpb.MsgHeartbeat:
-		return "heartbeat" + readLabel(m)
+		return "heartbeat" + readLabelSuffix(m)
 	case raftpb.MsgHeartbeatResp:
-		return "heartbeat ack" + readLabel(m)
+		return "heartbeat ack" + readLabelSuffix(m)
 	case raftpb.MsgSnap:
 		return fmt.Sprintf("snapshot up to %d", m.GetSnapshot().GetMetadata().GetIndex())
 	case raftpb.MsgProp:
@@ -262,9 +262,9 @@ func linkLatency(l core.Link) string {
 	text := "no time"
 	switch {
 	case l.LatencyMin < l.LatencyMax:
-		text = fmt.Sprintf("%s to %s", strings.TrimSuffix(millis(l.LatencyMin), " ms"), millis(l.LatencyMax))
+		text = fmt.Sprintf("%s to %s", strings.TrimSuffix(formatMillis(l.LatencyMin), " ms"), formatMillis(l.LatencyMax))
 	case l.LatencyMax > 0:
-		text = millis(l.LatencyMax)
+		text = formatMillis(l.LatencyMax)
 	}
 	if l.LongTail {
 		text += " (now and then much longer)"
@@ -286,15 +286,15 @@ func linkFaults(l core.Link) string {
 	if len(shares) == 0 {
 		return ""
 	}
-	return list(shares)
+	return listOrNobody(shares)
 }
 
-// names lists nodes for a sentence: "S1", "S1 and S2", "S1, S2 and S3".
-func names(ids []core.NodeID) string {
+// listNodes lists nodes for a sentence: "S1", "S1 and S2", "S1, S2 and S3".
+func listNodes(ids []core.NodeID) string {
 	return cmp.Or(english.ListValues(ids), "nobody")
 }
 
-func list(texts []string) string {
+func listOrNobody(texts []string) string {
 	return cmp.Or(english.List(texts), "nobody")
 }
 
@@ -304,16 +304,16 @@ func clip(s string) string {
 	return english.Clip(s, runesMax)
 }
 
-// millis formats a duration in milliseconds. From 10 ms on it rounds to whole ones.
-func millis(t core.Time) string {
+// formatMillis formats a duration in milliseconds. From 10 ms on it rounds to whole ones.
+func formatMillis(t core.Time) string {
 	if t < 10*core.Millisecond {
 		return strconv.FormatFloat(float64(t)/float64(core.Millisecond), 'f', -1, 64) + " ms"
 	}
 	return strconv.FormatInt(int64((t+core.Millisecond/2)/core.Millisecond), 10) + " ms"
 }
 
-// upper prepares text that begins with a number for the start of a sentence: "One entry".
-func upper(s string) string {
+// spellLeadingOne spells out a leading 1, for the start of a sentence: "One entry".
+func spellLeadingOne(s string) string {
 	if one, ok := strings.CutPrefix(s, "1 "); ok {
 		return "One " + one
 	}

@@ -12,20 +12,20 @@ type TermRun struct {
 	Count int
 }
 
-// TermRuns returns the terms of the log's entries in order. There are far fewer runs
-// than entries, which makes it cheap to compare logs after every event. Callers must
+// TermRuns returns the terms of the log's entries, run-length encoded. There are far fewer
+// runs than entries, which makes it cheap to compare logs after every event. Callers must
 // not change the slice: the frame owns it.
 func (l Log) TermRuns() []TermRun {
-	if entriesOf(l.runs) != len(l.Entries) {
-		return runsAfter(nil, 0, l.Entries) // the log was not made by Capture
+	if countEntries(l.runs) != len(l.Entries) {
+		return extendTermRuns(nil, 0, l.Entries) // the log was not made by Capture
 	}
 	return l.runs
 }
 
-// runsAfter returns the runs of entries. The first same entries have the terms with
-// which known begins, so only the others are read.
-func runsAfter(known []TermRun, same int, entries []Entry) []TermRun {
-	if same > 0 && same == len(entries) && same == entriesOf(known) {
+// extendTermRuns returns the term runs of entries. The terms of the first same entries are taken
+// from known, so only the other entries are read.
+func extendTermRuns(known []TermRun, same int, entries []Entry) []TermRun {
+	if same > 0 && same == len(entries) && same == countEntries(known) {
 		return known
 	}
 	var runs []TermRun
@@ -45,7 +45,7 @@ func runsAfter(known []TermRun, same int, entries []Entry) []TermRun {
 	return slices.Clip(runs)
 }
 
-func entriesOf(runs []TermRun) int {
+func countEntries(runs []TermRun) int {
 	count := 0
 	for _, run := range runs {
 		count += run.Count

@@ -6,34 +6,34 @@ import (
 	"glassraft/core"
 )
 
-// Disks that are slow or hang.
+// This file explains disks that are slow or hang.
 
-// setDisk explains a disk that changes its speed, hangs, or works again.
-func (s *story) setDisk() string {
+// explainSetDisk explains a disk that changes its speed, hangs, or works again.
+func (s *explainer) explainSetDisk() string {
 	d, ok := s.effects.First(core.KindDiskSet).(core.DiskSet)
 	switch {
 	case !ok:
 		return ""
 	case d.After == core.Hangs:
-		return s.diskHangs(d)
+		return s.explainDiskHang(d)
 	case d.Before == core.Hangs:
-		return s.diskWorks(d)
+		return s.explainDiskRecovery(d)
 	}
-	text := fmt.Sprintf("%v’s disk and state machine work at %s.", d.Node, ofUsual(d.After))
+	text := fmt.Sprintf("%v’s disk and state machine work at %s.", d.Node, relativeSpeedText(d.After))
 	if d.NoEffect {
 		return text + fmt.Sprintf(" That changes nothing, because %v writes synchronously, which takes no time here.", d.Node)
 	}
 	return text + " That applies to work queued from now on."
 }
 
-func ofUsual(speed core.Permille) string {
-	if speed == rightSpeed {
+func relativeSpeedText(speed core.Permille) string {
+	if speed == normalSpeed {
 		return "their usual speed"
 	}
 	return fmt.Sprintf("%v of their usual speed", speed)
 }
 
-func (s *story) diskHangs(d core.DiskSet) string {
+func (s *explainer) explainDiskHang(d core.DiskSet) string {
 	if d.Before == core.Hangs {
 		return fmt.Sprintf("%v’s disk already hangs.", d.Node)
 	}
@@ -48,7 +48,7 @@ func (s *story) diskHangs(d core.DiskSet) string {
 	return text + fmt.Sprintf(" %v keeps running until it has to write something.", d.Node)
 }
 
-func (s *story) diskWorks(d core.DiskSet) string {
+func (s *explainer) explainDiskRecovery(d core.DiskSet) string {
 	text := fmt.Sprintf("%v’s disk works again.", d.Node)
 	was, _ := s.before.Node(d.Node)
 	switch n, _ := s.after.Node(d.Node); {
@@ -62,8 +62,8 @@ func (s *story) diskWorks(d core.DiskSet) string {
 	return text
 }
 
-// stuck explains a node that has to write, but cannot; "" if there is none.
-func (s *story) stuck() string {
+// describeStuckNode explains a node that has to write, but cannot; "" if there is none.
+func (s *explainer) describeStuckNode() string {
 	if fx, ok := s.effects.First(core.KindNodeStuck).(core.NodeStuck); ok {
 		return fmt.Sprintf(" %v has to write before it can do anything else, but its disk hangs. So %v is stuck: it takes no messages, sends nothing, and its clock stops.", fx.Node, fx.Node)
 	}

@@ -10,23 +10,23 @@ import (
 	"glassraft/core/internal/english"
 )
 
-// Responses from the threads of a node to its own raft, which travel as messages
-// with core.Options.QueueResponses.
+// This file explains the responses from a node's threads to its own raft, which travel as
+// messages with core.Options.QueueResponses.
 
-// thread names the thread that responds: "S1’s append thread".
-func (m *Message) thread() string {
+// threadName names the thread that responds: "S1’s append thread".
+func (m *Message) threadName() string {
 	if m.Type == raftpb.MsgStorageApplyResp.String() {
 		return fmt.Sprintf("%v’s apply thread", m.From)
 	}
 	return fmt.Sprintf("%v’s append thread", m.From)
 }
 
-// tells says what a response means: "S1’s append thread tells raft that ...".
-func (m *Message) tells() string {
+// threadResponseText describes a thread's response: "S1’s append thread tells raft that ...".
+func (m *Message) threadResponseText() string {
 	var what string
 	switch m.Type {
 	case raftpb.MsgStorageAppendResp.String():
-		what = "that " + m.stored()
+		what = "that " + m.confirmedWriteText()
 	case raftpb.MsgStorageApplyResp.String():
 		what = fmt.Sprintf("that everything up to index %d is applied", m.Index)
 	case raftpb.MsgAppResp.String():
@@ -36,40 +36,40 @@ func (m *Message) tells() string {
 	case raftpb.MsgPreVoteResp.String():
 		what = fmt.Sprintf("that %v would vote for itself", m.To)
 	}
-	return fmt.Sprintf("%s tells raft %s", m.thread(), what)
+	return fmt.Sprintf("%s tells raft %s", m.threadName(), what)
 }
 
-// stored says what a MsgStorageAppendResp confirms. The library never sends one
+// confirmedWriteText says what a MsgStorageAppendResp confirms. The library never sends one
 // that confirms nothing.
-func (m *Message) stored() string {
+func (m *Message) confirmedWriteText() string {
 	if m.Snapshot {
 		return fmt.Sprintf("a snapshot is on disk, along with the log up to index %d", m.Index)
 	}
 	return fmt.Sprintf("the log up to index %d is on disk", m.Index)
 }
 
-// local explains what a thread's response did.
-func (s *story) local(m *Message) (string, string) {
+// explainThreadResponse explains what a thread's response did.
+func (s *explainer) explainThreadResponse(m *Message) (string, string) {
 	source := "raft.Config.AsyncStorageWrites"
 	for _, fx := range s.effects {
 		switch fx := fx.(type) {
 		case core.MessageLost:
-			return fmt.Sprintf("A response from %s is lost, because %v is down.", m.thread(), m.To), source
+			return fmt.Sprintf("A response from %s is lost, because %v is down.", m.threadName(), m.To), source
 		case core.MessageRefused:
-			return fmt.Sprintf("%s. Raft refuses the message: %s.", m.tells(), strings.TrimPrefix(fx.Err.Error(), "raft: ")), source
+			return fmt.Sprintf("%s. Raft refuses the message: %s.", m.threadResponseText(), strings.TrimPrefix(fx.Err.Error(), "raft: ")), source
 		}
 	}
-	text := m.tells() + "."
+	text := m.threadResponseText() + "."
 	if s.logged(m.To, "ignored a %s message with lower term", m.Type) {
 		n, _ := s.after.Node(m.To)
 		return text + fmt.Sprintf(" That response is from term %d, but %v is now in term %d, so raft ignores it.", m.Term, m.To, n.Term), source
 	}
-	return text + s.ignored(m.To) + s.ownCounts(m.To) + s.afterwards(m.To), source
+	return text + s.describeIgnoredWrite(m.To) + s.describeSelfAcknowledgement(m.To) + s.describeConsequences(m.To), source
 }
 
-// unheard says that raft still has to receive a response from a thread; "" if the
+// describeUndeliveredResponse says that raft still has to receive a response from a thread; "" if the
 // event sent none.
-func (s *story) unheard() string {
+func (s *explainer) describeUndeliveredResponse() string {
 	for _, fx := range s.effects {
 		if fx, ok := fx.(core.MessageSent); ok && fx.Message.Local() {
 			return " Its raft hasn’t heard about that yet."
@@ -78,9 +78,9 @@ func (s *story) unheard() string {
 	return ""
 }
 
-// forgotten counts the responses from threads that were still on their way when the
+// describeLostResponses counts the responses from threads that were still on their way when the
 // node went down.
-func (s *story) forgotten() string {
+func (s *explainer) describeLostResponses() string {
 	responses := 0
 	for _, fx := range s.effects.Of(core.KindMessageLost) {
 		if fx.(core.MessageLost).Message.Local() {
@@ -90,5 +90,5 @@ func (s *story) forgotten() string {
 	if responses == 0 {
 		return ""
 	}
-	return fmt.Sprintf(" %s from before the crash %s lost.", upper(english.Count(responses, "response")), english.Choose(responses, "is", "are"))
+	return fmt.Sprintf(" %s from before the crash %s lost.", spellLeadingOne(english.Count(responses, "response")), english.Choose(responses, "is", "are"))
 }

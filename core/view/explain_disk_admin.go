@@ -6,10 +6,10 @@ import (
 	"glassraft/core"
 )
 
-// Disks that operators copy, restore or rewrite.
+// This file explains what operators do to disks: wiping, copying, restoring, and forcing a new cluster.
 
-// wipeDisk says what a node forgets with its disk, and what its driver puts on the new one.
-func (s *story) wipeDisk(e core.WipeDisk) string {
+// explainWipeDisk says what a node forgets with its disk, and what its driver puts on the new one.
+func (s *explainer) explainWipeDisk(e core.WipeDisk) string {
 	text := fmt.Sprintf("%v gets a new, empty disk, but keeps its name. It has forgotten any votes it gave and any entries it acknowledged. Raft relies on both.", e.Node)
 	if n, _ := s.after.Node(e.Node); len(n.Membership.Voters) > 0 {
 		text += fmt.Sprintf(" Its driver sets it up like a new node, with the configuration that it first started with: %s.", membershipText(core.Membership(n.Membership)))
@@ -17,18 +17,20 @@ func (s *story) wipeDisk(e core.WipeDisk) string {
 	return text
 }
 
-// copyDisk says what the copy of a disk holds.
-func (s *story) copyDisk(e core.CopyDisk) string {
+// explainCopyDisk says what the copy of a disk holds.
+func (s *explainer) explainCopyDisk(e core.CopyDisk) string {
 	fx, _ := s.effects.First(core.KindDiskCopied).(core.DiskCopied)
-	text := fmt.Sprintf("Copy %d holds %v’s disk as it is now: %s.", fx.Copy.Number, e.Node, heldText(fx.Copy))
-	if n, _ := s.after.Node(e.Node); n.Up && n.Log.Last().Index > n.Log.saved() {
+	text := fmt.Sprintf("Copy %d holds %v’s disk as it is now: %s.", fx.Copy.Number, e.Node, diskCopyText(fx.Copy))
+	if n, _ := s.after.Node(e.Node); n.Up && n.Log.Last().Index > n.Log.lastOnDisk() {
 		text += " It doesn’t include entries that are still in memory."
 	}
 	return text
 }
 
-// heldText names what a copy of a disk holds.
-func heldText(d core.DiskCopy) string { return diskText(d.Saved.Vote.Term, d.Saved.Vote.Node, d.Last) }
+// diskCopyText names what a copy of a disk holds.
+func diskCopyText(d core.DiskCopy) string {
+	return diskText(d.Saved.Vote.Term, d.Saved.Vote.Node, d.Last)
+}
 
 // diskText names what a disk holds: "term 2, a vote for S1 and the log up to
 // index 3".
@@ -44,20 +46,20 @@ func diskText(term core.Term, vote core.NodeID, last core.LogID) string {
 	return fmt.Sprintf("term %d, %s and %s", term, given, log)
 }
 
-// restoreDisk says what the node forgets when it gets another disk.
-func (s *story) restoreDisk(e core.RestoreDisk) string {
+// explainRestoreDisk says what the node forgets when it gets another disk.
+func (s *explainer) explainRestoreDisk(e core.RestoreDisk) string {
 	fx, _ := s.effects.First(core.KindDiskRestored).(core.DiskRestored)
-	text := fmt.Sprintf("%v’s disk goes back to copy %d: %s.", e.Node, fx.Copy.Number, heldText(fx.Copy))
+	text := fmt.Sprintf("%v’s disk goes back to copy %d: %s.", e.Node, fx.Copy.Number, diskCopyText(fx.Copy))
 	if fx.Copy.Node != e.Node {
-		text = fmt.Sprintf("%v gets copy %d of %v’s disk: %s. It keeps its own name.", e.Node, fx.Copy.Number, fx.Copy.Node, heldText(fx.Copy))
+		text = fmt.Sprintf("%v gets copy %d of %v’s disk: %s. It keeps its own name.", e.Node, fx.Copy.Number, fx.Copy.Node, diskCopyText(fx.Copy))
 	}
 	was, _ := s.before.Node(e.Node)
-	return text + forgets(was, fx.Copy)
+	return text + describeLostState(was, fx.Copy)
 }
 
-// forgets says which of the node's promises are missing from its new disk.
-func forgets(was *Node, d core.DiskCopy) string {
-	entries := was.Log.Last().Index > d.Last.Index || !was.Log.holds(d.Last)
+// describeLostState says which votes and acknowledged entries are missing from the node's restored disk.
+func describeLostState(was *Node, d core.DiskCopy) string {
+	entries := was.Log.Last().Index > d.Last.Index || !was.Log.hasEntry(d.Last)
 	vote := was.Saved.Term > d.Saved.Vote.Term || was.Saved.Term == d.Saved.Vote.Term && was.Saved.Vote != d.Saved.Vote.Node
 	switch {
 	case entries && vote:
@@ -70,15 +72,15 @@ func forgets(was *Node, d core.DiskCopy) string {
 	return " It hasn’t forgotten any promise."
 }
 
-// holds reports whether the log has an entry, or has compacted it.
-func (l Log) holds(id core.LogID) bool {
+// hasEntry reports whether the log has an entry, or has compacted it.
+func (l Log) hasEntry(id core.LogID) bool {
 	entry, found := l.At(id.Index)
 	return found && entry.ID == id || id.Index <= l.Compacted.Index
 }
 
-// forceNewCluster says what the driver writes to the node's disk, and what may
+// explainForceNewCluster says what the driver writes to the node's disk, and what may
 // be lost.
-func (s *story) forceNewCluster(e core.ForceNewCluster) string {
+func (s *explainer) explainForceNewCluster(e core.ForceNewCluster) string {
 	fx, _ := s.effects.First(core.KindClusterForced).(core.ClusterForced)
 	text := fmt.Sprintf("%v becomes the only member of a new cluster. Its driver goes behind raft’s back: it writes entries that remove all the others, and treats them as committed.", e.Node)
 	if saved, ok := s.effects.First(core.KindHardStateSaved).(core.HardStateSaved); ok {

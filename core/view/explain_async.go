@@ -10,11 +10,11 @@ import (
 	"glassraft/core"
 )
 
-// Asynchronous storage writes: what a node queues for its two threads, which
-// responses wait for that work, and what happens once it is done.
+// This file explains asynchronous storage writes: what a node queues for its two threads,
+// which responses wait for that work, and what happens once it is done.
 
-// queued says what a Ready queued for the threads of a node.
-func (s *story) queued() []string {
+// describeQueuedOperations says what a Ready queued for the threads of a node.
+func (s *explainer) describeQueuedOperations() []string {
 	var parts []string
 	for _, fx := range s.effects.Of(core.KindOperationQueued) {
 		op := fx.(core.OperationQueued).Operation
@@ -24,16 +24,16 @@ func (s *story) queued() []string {
 			parts = append(parts, "queues "+entriesText(op.Entries)+" for its state machine")
 		case what != "":
 			parts = append(parts, "queues the write of "+what)
-		case len(toOthers(op)) > 0:
+		case len(remoteResponses(op)) > 0:
 			parts = append(parts, "queues a response")
 		}
 	}
 	return parts
 }
 
-// awaits names the responses that must wait, and the votes and copies that don't
+// describeWaitingResponses names the responses that must wait, and the votes and copies that don't
 // count yet, until the queued writes are on disk.
-func (s *story) awaits() string {
+func (s *explainer) describeWaitingResponses() string {
 	var b strings.Builder
 	for _, fx := range s.effects.Of(core.KindOperationQueued) {
 		op := fx.(core.OperationQueued).Operation
@@ -41,7 +41,7 @@ func (s *story) awaits() string {
 		if op.Records() == 0 {
 			first, also = "Its earlier writes must", "They must also"
 		}
-		waiting := saying(toOthers(op), sendText)
+		waiting := describeMessageGroups(remoteResponses(op), sendText)
 		for i := range waiting {
 			waiting[i] = fmt.Sprintf("%v %s", op.ID.Node, waiting[i])
 		}
@@ -57,8 +57,8 @@ func (s *story) awaits() string {
 	return b.String()
 }
 
-// toOthers returns the responses of an operation that go to other nodes.
-func toOthers(op *core.Operation) []*raftpb.Message {
+// remoteResponses returns the responses of an operation that go to other nodes.
+func remoteResponses(op *core.Operation) []*raftpb.Message {
 	return slices.DeleteFunc(slices.Clone(op.Responses()), func(m *raftpb.Message) bool {
 		return core.NodeID(m.GetTo()) == op.ID.Node
 	})
@@ -84,7 +84,7 @@ func ownResponse(op *core.Operation) string {
 
 // writeText names what a write still has to put on disk after its first kept
 // records; "" if nothing is left. n is the node before the event.
-func (s *story) writeText(n *Node, op *core.Operation, kept int) string {
+func (s *explainer) writeText(n *Node, op *core.Operation, kept int) string {
 	if op.Apply {
 		return ""
 	}
@@ -99,12 +99,12 @@ func (s *story) writeText(n *Node, op *core.Operation, kept int) string {
 		what = append(what, entriesText(op.Entries[kept:]))
 	}
 	if h, ok := op.HardState(); ok && kept <= len(op.Entries) {
-		what = append(what, newInHardState(n.ID, n.hardStateBefore(op.ID), h)...)
+		what = append(what, hardStateChanges(n.ID, n.hardStateBefore(op.ID), h)...)
 	}
 	if len(what) == 0 {
 		return ""
 	}
-	return list(what)
+	return listOrNobody(what)
 }
 
 // hardStateBefore returns the hard state that the disk will hold when the
@@ -119,20 +119,20 @@ func (n *Node) hardStateBefore(id core.OpID) core.HardState {
 	return core.HardState{Vote: core.Vote{Term: h.Term, Node: h.Vote}, Commit: h.Commit}
 }
 
-// appendThread says what reached the disk, and what was waiting for that.
-func (s *story) appendThread(e core.AppendThread) string {
-	written, sent := s.written(), s.sends()
+// explainAppendThread says what reached the disk, and what was waiting for that.
+func (s *explainer) explainAppendThread(e core.AppendThread) string {
+	written, sent := s.describeWrites(), s.describeSends()
 	text := ""
 	switch {
 	case len(written) > 0 && len(sent) > 0:
-		text = fmt.Sprintf("%v has written %s to disk. Now it %s.", e.Node, list(written), strings.Join(sent, ", then "))
+		text = fmt.Sprintf("%v has written %s to disk. Now it %s.", e.Node, listOrNobody(written), strings.Join(sent, ", then "))
 	case len(written) > 0:
-		text = fmt.Sprintf("%v has written %s to disk.", e.Node, list(written))
+		text = fmt.Sprintf("%v has written %s to disk.", e.Node, listOrNobody(written))
 	case len(sent) > 0:
 		text = fmt.Sprintf("%v’s earlier writes are done. Now it %s.", e.Node, strings.Join(sent, ", then "))
 	}
-	text += s.ignored(e.Node) + s.ownCounts(e.Node) + s.settled() + s.afterwards(e.Node)
-	unheard := s.unheard()
+	text += s.describeIgnoredWrite(e.Node) + s.describeSelfAcknowledgement(e.Node) + s.describeRequestResults() + s.describeConsequences(e.Node)
+	unheard := s.describeUndeliveredResponse()
 	switch {
 	case text == "" && unheard == "":
 		return fmt.Sprintf("%v’s earlier writes are done. Nothing else happens.", e.Node)
@@ -142,24 +142,24 @@ func (s *story) appendThread(e core.AppendThread) string {
 	return strings.TrimPrefix(text, " ") + unheard
 }
 
-// ignored explains an acknowledgement that raft ignores, because the node's term
+// describeIgnoredWrite explains an acknowledgement that raft ignores, because the node's term
 // has changed since raft asked for the write.
-func (s *story) ignored(id core.NodeID) string {
+func (s *explainer) describeIgnoredWrite(id core.NodeID) string {
 	if !s.logged(id, "ignored entry appends from a %s message with lower term", raftpb.MsgStorageAppendResp) {
 		return ""
 	}
 	return fmt.Sprintf(" %v’s term has changed in the meantime, so raft waits for a later write to confirm that its entries are on disk.", id)
 }
 
-// ownCounts says that a candidate's own vote or a leader's own copy begins to
-// count; "" if none does, or if it decides the election or the commit: afterwards
-// explains that.
-func (s *story) ownCounts(id core.NodeID) string {
+// describeSelfAcknowledgement says that a candidate's own vote or a leader's own copy begins to count; "" if
+// none does, or if it decides the election or the commit: describeConsequences explains
+// that.
+func (s *explainer) describeSelfAcknowledgement(id core.NodeID) string {
 	was, _ := s.before.Node(id)
 	now, _ := s.after.Node(id)
 	if was.Campaign != nil && now.Campaign != nil && was.Role == now.Role && was.Term == now.Term &&
 		!slices.Contains(was.Campaign.Granted, id) && slices.Contains(now.Campaign.Granted, id) {
-		return fmt.Sprintf(" Now %v’s own vote counts: %s.", id, now.votes())
+		return fmt.Sprintf(" Now %v’s own vote counts: %s.", id, now.voteCountText())
 	}
 	before, after := was.progressOf(id).Match, now.progressOf(id).Match
 	if was.Role == core.Leader.String() && now.Role == was.Role && after > before && now.Commit == was.Commit {
@@ -168,12 +168,12 @@ func (s *story) ownCounts(id core.NodeID) string {
 	return ""
 }
 
-// applyThread says what the state machine applied, and what happened next.
-func (s *story) applyThread(e core.ApplyThread) string {
-	applied := s.applied()
+// explainApplyThread says what the state machine applied, and what happened next.
+func (s *explainer) explainApplyThread(e core.ApplyThread) string {
+	applied := s.describeApplied()
 	if applied == "" {
 		n, _ := s.after.Node(e.Node)
-		return fmt.Sprintf("%v has nothing left to apply: a snapshot has already brought its state machine to index %d.", e.Node, n.Applied) + s.settled() + s.unheard()
+		return fmt.Sprintf("%v has nothing left to apply: a snapshot has already brought its state machine to index %d.", e.Node, n.Applied) + s.describeRequestResults() + s.describeUndeliveredResponse()
 	}
-	return fmt.Sprintf("%v %s.", e.Node, applied) + s.settled() + s.afterwards(e.Node) + s.unheard()
+	return fmt.Sprintf("%v %s.", e.Node, applied) + s.describeRequestResults() + s.describeConsequences(e.Node) + s.describeUndeliveredResponse()
 }
