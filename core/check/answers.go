@@ -2,81 +2,81 @@ package check
 
 import "glassraft/core"
 
-// Answer is the result of a request in an entry of the log, as the node that got
-// the request learned it.
+// Answer is the result of the request in a log entry, as known to the node that received
+// the request.
 type Answer struct {
 	Handle   core.HandleID
-	Client   core.ClientID // zero for requests by hand
+	Client   core.ClientID // zero for manual requests (the events Propose and Read)
 	Outcome  core.Outcome  // Pending: no result yet
 	Response core.Response // if Outcome is Answered
 	Event    int           // the event that ended it, from 1; 0 while Pending
 
-	first core.Index // where a leader first appended it; only there can it be answered
-	entry core.LogID // where a leader last appended it; zero: nowhere yet
+	firstIndex core.Index // index at which a leader first appended it; only that entry can answer it
+	entry      core.LogID // entry in which a leader last appended it; zero: none yet
 }
 
-// answers connects the entries of the log with the results of their requests. A
-// request may end before a leader appends it, and still take effect.
-type answers struct {
-	places table[core.HandleID] // by index: the request that was appended there last, or answered
-	ends   []table[Answer]      // by core.HandleID.Node and Seq
+// answerIndex maps log entries to the results of their requests. A request may end before a
+// leader appends it, and still take effect.
+type answerIndex struct {
+	byIndex  pagedArray[core.HandleID] // the request that was answered at each log index, or else appended there last
+	byHandle []pagedArray[Answer]      // indexed by core.HandleID.Node, then by Seq
 }
 
 // Answer returns the result of the request at an index of the log; false if there
 // never was one. If the network duplicated a request, its second entry has no result,
 // because only the first is answered.
 func (c *Checker) Answer(index core.Index) (Answer, bool) {
-	handle := c.answers.places.get(uint64(index))
+	handle := c.answers.byIndex.get(uint64(index))
 	if handle == (core.HandleID{}) {
 		return Answer{}, false
 	}
-	answer := *c.answers.of(handle)
-	if answer.Outcome == core.Answered && answer.first != index {
+	answer := *c.answers.lookup(handle)
+	if answer.Outcome == core.Answered && answer.firstIndex != index {
 		return Answer{}, false
 	}
 	return answer, true
 }
 
-func (a *answers) of(handle core.HandleID) *Answer {
-	for int(handle.Node) >= len(a.ends) {
-		a.ends = append(a.ends, table[Answer]{})
+func (a *answerIndex) lookup(handle core.HandleID) *Answer {
+	for int(handle.Node) >= len(a.byHandle) {
+		a.byHandle = append(a.byHandle, pagedArray[Answer]{})
 	}
-	answer := a.ends[handle.Node].at(uint64(handle.Seq))
+	answer := a.byHandle[handle.Node].at(uint64(handle.Seq))
 	answer.Handle = handle
 	return answer
 }
 
-// appended records which request is at an index. A later leader may replace it,
+// recordAppend records which request is at an index. A later leader may replace it,
 // unless it was answered.
-func (a *answers) appended(fx core.RequestAppended) {
-	answer := a.of(fx.Handle)
-	if answer.entry = fx.ID; answer.first == 0 {
-		answer.first = fx.ID.Index
+func (a *answerIndex) recordAppend(fx core.RequestAppended) {
+	answer := a.lookup(fx.Handle)
+	if answer.entry = fx.ID; answer.firstIndex == 0 {
+		answer.firstIndex = fx.ID.Index
 	}
-	at := a.places.at(uint64(fx.ID.Index))
-	if *at == (core.HandleID{}) || a.of(*at).Outcome != core.Answered {
+	at := a.byIndex.at(uint64(fx.ID.Index))
+	if *at == (core.HandleID{}) || a.lookup(*at).Outcome != core.Answered {
 		*at = fx.Handle
 	}
 }
 
-func (a *answers) sent(fx core.ClientSent) {
+func (a *answerIndex) recordSend(fx core.ClientSent) {
 	if fx.Handle != (core.HandleID{}) {
-		a.of(fx.Handle).Client = fx.Client
+		a.lookup(fx.Handle).Client = fx.Client
 	}
 }
 
-func (a *answers) done(fx core.RequestDone, event int) {
-	answer := a.of(fx.Handle)
+func (a *answerIndex) recordResult(fx core.RequestDone, event int) {
+	answer := a.lookup(fx.Handle)
 	answer.Outcome, answer.Response, answer.Event = fx.Result.Outcome, fx.Result.Response, event
-	if fx.Result.Outcome == core.Answered && answer.first > 0 {
-		*a.places.at(uint64(answer.first)) = fx.Handle
+	if fx.Result.Outcome == core.Answered && answer.firstIndex > 0 {
+		*a.byIndex.at(uint64(answer.firstIndex)) = fx.Handle
 	}
 }
 
-func (a *answers) clone() answers {
-	ends := make([]table[Answer], len(a.ends))
-	for i := range a.ends {
-		ends[i] = a.ends[i].clone()
+func (a *answerIndex) clone() answerIndex {
+	ends := make([]pagedArray[Answer], len(a.byHandle))
+	for i := range a.byHandle {
+		ends[i] = a.byHandle[i].clone()
 	}
-	return answers{a.places.clone(), ends}
+	return answerIndex{a.byIndex.clone(), ends}
 }

@@ -7,47 +7,47 @@ import (
 	"glassraft/core"
 )
 
-// Checker checks a run, event by event. Its zero value is not usable: see New.
+// Checker checks Raft's safety properties after each event of a run. Create it with New.
 type Checker struct {
-	cluster *core.Cluster // in Observe
-	event   int           // number of the event in Observe, from 1
+	cluster *core.Cluster // the cluster passed to the current call of Observe
+	event   int           // number of the event being checked, from 1
 
-	nodes     []*node // by NodeID; nil if the node is unknown
-	places    table[place]
-	leaders   map[core.Term]core.NodeID
-	committed []commitment // one for each term in which a commit index moved, oldest first
-	newest    configuration
-	sessions  map[string]*session
-	clients   calls
-	judged    judged
-	answers   answers
-	elections elections
-	mistakes  int      // see Mistakes
-	copies    []copied // copies of disks; copy number n is at n-1
+	nodes        []*nodeModel // by NodeID; nil if the node is unknown
+	slots        pagedArray[logSlot]
+	leaders      map[core.Term]core.NodeID
+	committed    []commitRecord // one for each term in which a commit index moved, oldest first
+	newestConfig configuration
+	sessions     map[string]*session
+	history      callHistory
+	verdictCache verdictCache
+	answers      answerIndex
+	elections    electionTracker
+	breakCount   int          // see Mistakes
+	backups      []diskBackup // disk backups; number n is at index n-1
 
 	violations []Violation
 }
 
-// node is what the checker knows about one node.
-type node struct {
+// nodeModel is what the checker knows about one node.
+type nodeModel struct {
 	id         core.NodeID
-	disk       disk
+	disk       diskModel
 	saved      core.HardState // on disk
-	leads      leadership     // zero if it does not lead
-	machine    machine
+	leadership leadership     // zero if it does not lead
+	machine    machineProgress
 	membership core.Membership // the configuration that it uses
-	// passed lists the configurations that it used earlier in event passedAt.
-	// They mean nothing in any other event.
-	passed   []core.Membership
-	passedAt int
+	// earlierConfigs lists the configurations that the node used earlier during the event earlierConfigsEvent.
+	// It is stale in any other event.
+	earlierConfigs      []core.Membership
+	earlierConfigsEvent int
 }
 
-// place is what the checker knows about one index of the log, across all nodes.
+// logSlot is what the checker knows about one index of the log, across all nodes.
 // It stays for the whole run, because the duplicate of an old message can bring
 // back an entry that every log has compacted.
-type place struct {
-	written written // a list: the first entry that was written here, then those of other terms
-	applied applied // the first entry that a state machine applied
+type logSlot struct {
+	written writtenEntry // head of a list: the first entry that was written at this index, then those of other terms
+	applied appliedEntry // the first entry that a state machine applied
 }
 
 // New returns a checker for a new run.
@@ -58,8 +58,8 @@ func New() *Checker {
 	}
 }
 
-// Violations returns the first thousand violations in order. It does not include
-// violations of Linearizability: see Judge and Linearizable.
+// Violations returns the first thousand violations, in the order in which they happened.
+// Violations of Linearizability are not included: see Judge and Linearizable.
 func (c *Checker) Violations() []Violation { return c.violations }
 
 // Clone returns an independent copy of the checker; see core.Observer.
@@ -69,23 +69,23 @@ func (c *Checker) Clone() core.Observer {
 	c2.nodes = slices.Clone(c.nodes)
 	for i, n := range c.nodes {
 		if n != nil {
-			its := *n
-			its.disk = n.disk.clone()
-			its.passed = slices.Clone(n.passed)
-			c2.nodes[i] = &its
+			copied := *n
+			copied.disk = n.disk.clone()
+			copied.earlierConfigs = slices.Clone(n.earlierConfigs)
+			c2.nodes[i] = &copied
 		}
 	}
-	c2.places = c.places.clone()
+	c2.slots = c.slots.clone()
 	c2.leaders = maps.Clone(c.leaders)
 	c2.committed = slices.Clone(c.committed)
-	c2.copies = slices.Clone(c.copies)
+	c2.backups = slices.Clone(c.backups)
 	c2.sessions = maps.Clone(c.sessions)
 	for client, s := range c.sessions {
-		its := *s
-		c2.sessions[client] = &its
+		copied := *s
+		c2.sessions[client] = &copied
 	}
-	c2.clients.operations = c.clients.operations.clone()
-	c2.clients.open = slices.Clone(c.clients.open)
+	c2.history.operations = c.history.operations.clone()
+	c2.history.open = slices.Clone(c.history.open)
 	c2.answers = c.answers.clone()
 	c2.elections.open = slices.Clone(c.elections.open)
 	c2.violations = slices.Clip(c.violations)
@@ -99,148 +99,148 @@ var _ core.Observer = (*Checker)(nil)
 // run, from the first one on, before the next event happens.
 func (c *Checker) Observe(cluster *core.Cluster, e core.Event, effects core.Effects) {
 	c.cluster, c.event = cluster, cluster.Events()
-	c.asked(e)
+	c.recordRequest(e)
 	c.elections.countSplit(cluster, effects)
 	for _, fx := range effects {
 		switch fx := fx.(type) {
 		case core.StateChanged:
-			c.state(&fx)
+			c.onStateChanged(&fx)
 		case core.EntriesAppended:
-			c.written(fx)
+			c.onEntriesAppended(fx)
 		case core.HardStateSaved:
-			c.saved(&fx)
+			c.onHardStateSaved(&fx)
 		case core.Applied:
-			c.applied(&fx)
+			c.onApplied(&fx)
 		case core.RequestAppended:
-			c.placed(fx)
-			c.answers.appended(fx)
+			c.onRequestAppended(fx)
+			c.answers.recordAppend(fx)
 		case core.RequestDone:
-			c.answers.done(fx, c.event)
-			c.clients.done(byHand(fx.Handle), fx.Result, c.event)
+			c.answers.recordResult(fx, c.event)
+			c.history.recordReturn(manualID(fx.Handle), fx.Result, c.event)
 		case core.SnapshotInstalled:
-			c.installed(fx)
+			c.onSnapshotInstalled(fx)
 		case core.MembershipChanged:
-			c.reconfigured(fx)
+			c.onMembershipChanged(fx)
 		case core.NodeAdded:
-			c.added(fx)
+			c.onNodeAdded(fx)
 		case core.NodeRestarted:
-			c.restarted(fx)
+			c.onNodeRestarted(fx)
 		case core.NodeCrashed:
-			c.node(fx.Node).leads = leadership{}
+			c.node(fx.Node).leadership = leadership{}
 		case core.NodePanicked:
-			c.node(fx.Node).leads = leadership{}
-			c.failed(fx)
+			c.node(fx.Node).leadership = leadership{}
+			c.onNodePanicked(fx)
 		case core.DiskWiped:
 			n := c.node(fx.Node)
-			c.losing(n, func() { n.disk = disk{} })
+			c.checkEntryLoss(n, func() { n.disk = diskModel{} })
 			n.saved = core.HardState{}
 		case core.DiskCopied:
-			c.copied(fx)
+			c.onDiskCopied(fx)
 		case core.DiskRestored:
-			c.restored(fx)
+			c.onDiskRestored(fx)
 		case core.ClusterForced:
-			c.forced(fx)
+			c.onClusterForced(fx)
 		case core.Compacted:
-			c.compacted(fx)
+			c.onCompacted(fx)
 		case core.SnapshotTaken:
-			c.node(fx.Node).disk.snapshot(fx.ID.Index)
+			c.node(fx.Node).disk.recordSnapshot(fx.ID.Index)
 		case core.ContractBroken:
-			c.mistakes++
+			c.breakCount++
 		case core.ClientSent:
-			c.clients.sent(fx)
-			c.answers.sent(fx)
+			c.history.recordAttempt(fx)
+			c.answers.recordSend(fx)
 		case core.ClientDone:
-			c.clients.done(operationID{client: fx.Client, number: fx.Op}, fx.Result, c.event)
+			c.history.recordReturn(operationID{client: fx.Client, number: fx.Op}, fx.Result, c.event)
 		}
 	}
 }
 
-func (c *Checker) node(id core.NodeID) *node {
+func (c *Checker) node(id core.NodeID) *nodeModel {
 	for core.NodeID(len(c.nodes)) <= id {
 		c.nodes = append(c.nodes, nil)
 	}
 	if c.nodes[id] == nil {
-		c.nodes[id] = &node{id: id}
+		c.nodes[id] = &nodeModel{id: id}
 	}
 	return c.nodes[id]
 }
 
-// state checks a change of the state in a node's memory.
-func (c *Checker) state(fx *core.StateChanged) {
+// onStateChanged checks a change of the state in a node's memory.
+func (c *Checker) onStateChanged(fx *core.StateChanged) {
 	n, before, after := c.node(fx.Node), &fx.Before, &fx.After
-	c.monotonic(n, before, after)
+	c.checkMonotonic(n, before, after)
 	if before.Role != after.Role || before.Term != after.Term {
-		c.elections.follow(n.id, after)
+		c.elections.recordStateChange(n.id, after)
 	}
 	switch {
 	case after.Role != core.Leader:
-		n.leads = leadership{}
+		n.leadership = leadership{}
 	case before.Role != core.Leader || before.Term != after.Term:
-		c.elected(n, after.Term)
+		c.checkNewLeader(n, after.Term)
 	}
 	if after.Commit > before.Commit && after.Commit > c.highestCommit() {
-		c.commits(n, after)
+		c.checkNewCommit(n, after)
 	}
 }
 
-// added records a new node, whose disk is empty or holds a snapshot.
-func (c *Checker) added(fx core.NodeAdded) {
+// onNodeAdded records a new node, whose disk is empty or holds a snapshot.
+func (c *Checker) onNodeAdded(fx core.NodeAdded) {
 	n := c.node(fx.Node)
 	n.membership = fx.Membership
-	c.newest.learn(fx.Membership, 0)
-	real, err := c.cluster.Node(fx.Node)
+	c.newestConfig.update(fx.Membership, 0)
+	actual, err := c.cluster.Node(fx.Node)
 	if err != nil {
 		return
 	}
-	c.clients.foreign = c.clients.foreign || c.foreign(fx.Node)
-	if covered, _ := real.Disk().LogState(); covered.Index > 0 {
+	c.history.customMachine = c.history.customMachine || c.hasCustomMachine(fx.Node)
+	if covered, _ := actual.Disk().LogState(); covered.Index > 0 {
 		n.disk.install(covered)
-		n.machine = machine{handed: covered.Index, carried: covered.Index}
+		n.machine = machineProgress{applied: covered.Index, inState: covered.Index}
 		n.saved.Commit = covered.Index
 		if len(c.committed) == 0 {
-			c.committed = append(c.committed, commitment{in: covered.Term, id: covered, node: n.id})
+			c.committed = append(c.committed, commitRecord{term: covered.Term, id: covered, node: n.id})
 		}
 	}
 }
 
-// restarted checks what a node knows after it started from its disk.
-func (c *Checker) restarted(fx core.NodeRestarted) {
+// onNodeRestarted checks what a node knows after it started from its disk.
+func (c *Checker) onNodeRestarted(fx core.NodeRestarted) {
 	n := c.node(fx.Node)
-	n.leads = leadership{}
-	n.machine = machine{handed: fx.Applied, carried: fx.Applied}
-	real, err := c.cluster.Node(fx.Node)
+	n.leadership = leadership{}
+	n.machine = machineProgress{applied: fx.Applied, inState: fx.Applied}
+	actual, err := c.cluster.Node(fx.Node)
 	if err != nil {
 		return
 	}
-	if m := real.Machine(); m != nil {
-		n.machine.carried = max(fx.Applied, core.Index(m.LastApplied()))
+	if m := actual.Machine(); m != nil {
+		n.machine.inState = max(fx.Applied, core.Index(m.LastApplied()))
 	}
-	n.membership = real.Membership()
-	c.remembers(n, real.State())
+	n.membership = actual.Membership()
+	c.checkRestartState(n, actual.State())
 }
 
-// installed records a leader's snapshot, which replaces a node's log and state
+// onSnapshotInstalled records a leader's snapshot, which replaces a node's log and state
 // machine.
-func (c *Checker) installed(fx core.SnapshotInstalled) {
+func (c *Checker) onSnapshotInstalled(fx core.SnapshotInstalled) {
 	n := c.node(fx.Node)
 	n.disk.install(fx.ID)
-	n.machine = machine{handed: fx.ID.Index, carried: fx.ID.Index}
+	n.machine = machineProgress{applied: fx.ID.Index, inState: fx.ID.Index}
 	n.membership = fx.Membership
-	if first := &c.places.at(uint64(fx.ID.Index)).applied; first.node != 0 && first.id.Term != fx.ID.Term {
-		c.broken(StateMachineSafety, distinct(first.node, n.id),
+	if first := &c.slots.at(uint64(fx.ID.Index)).applied; first.node != 0 && first.id.Term != fx.ID.Term {
+		c.reportViolation(StateMachineSafety, distinctNodes(first.node, n.id),
 			"%v installs a snapshot up to entry %v; at index %d %v applied entry %v.", n.id, fx.ID, fx.ID.Index, first.node, first.id)
 	}
 }
 
-// reconfigured records the configuration that a node uses. It also keeps the
+// onMembershipChanged records the configuration that a node uses. It also keeps the
 // earlier ones of the same event: the commit index may have moved while one of
 // those was in use, and the effect that reports the commit comes last.
-func (c *Checker) reconfigured(fx core.MembershipChanged) {
+func (c *Checker) onMembershipChanged(fx core.MembershipChanged) {
 	n := c.node(fx.Node)
-	if n.passedAt != c.event {
-		n.passed, n.passedAt = n.passed[:0], c.event
+	if n.earlierConfigsEvent != c.event {
+		n.earlierConfigs, n.earlierConfigsEvent = n.earlierConfigs[:0], c.event
 	}
-	n.passed = append(n.passed, n.membership)
+	n.earlierConfigs = append(n.earlierConfigs, n.membership)
 	n.membership = fx.Membership
-	c.newest.learn(fx.Membership, fx.ID.Index)
+	c.newestConfig.update(fx.Membership, fx.ID.Index)
 }

@@ -8,10 +8,10 @@ import (
 	"glassraft/core/internal/english"
 )
 
-// commitment is the last entry that is known to be committed in a term. That is
-// the term of the leader that committed it, not always the term of the entry.
-type commitment struct {
-	in   core.Term
+// commitRecord is the last entry that is known to be committed in a term. That is the term of
+// the leader that committed it, which may be later than the entry's own.
+type commitRecord struct {
+	term core.Term
 	id   core.LogID
 	node core.NodeID // the first node whose commit index reached it
 }
@@ -24,78 +24,78 @@ func (c *Checker) highestCommit() core.Index {
 	return c.committed[len(c.committed)-1].id.Index
 }
 
-// commits checks Durable Commit when a node raises the highest commit index of
-// the cluster. That node is the leader, because followers learn about commits
-// from it. By Log Matching, a disk with the last committed entry has all of them.
-// The voters are those of the node's own configuration: etcd/raft switches to a
-// configuration when it applies the entry, while the Raft paper does so when it
-// appends it (§6). keeping.go checks entries that disks lose later.
-func (c *Checker) commits(n *node, after *core.State) {
+// checkNewCommit checks Durable Commit when a node raises the highest commit index of the cluster.
+// That node is the leader, because followers learn about commits from it. By Log Matching,
+// a disk with the last committed entry has all of them. The voters are those of the node's
+// own configuration: etcd/raft switches to a configuration when it applies the entry, while
+// the Raft paper does so when it appends it (§6). durability.go checks entries that disks
+// lose later.
+func (c *Checker) checkNewCommit(n *nodeModel, after *core.State) {
 	id := core.LogID{Index: after.Commit}
 	var found bool
-	if id.Term, found = n.term(after.Commit, c.unsaved(n)); !found {
-		c.broken(DurableCommit, []core.NodeID{n.id},
+	if id.Term, found = n.term(after.Commit, c.unsavedEntries(n)); !found {
+		c.reportViolation(DurableCommit, []core.NodeID{n.id},
 			"%v treats index %d as committed, but its log has no entry there.", n.id, after.Commit)
 		return
 	}
-	now := commitment{in: after.Term, id: id, node: n.id}
-	if last := len(c.committed) - 1; last >= 0 && c.committed[last].in == now.in {
+	now := commitRecord{term: after.Term, id: id, node: n.id}
+	if last := len(c.committed) - 1; last >= 0 && c.committed[last].term == now.term {
 		c.committed[last] = now
 	} else {
 		c.committed = append(c.committed, now)
 	}
-	have, durable := c.durable(&n.membership, id)
-	for i := 0; !durable && n.passedAt == c.event && i < len(n.passed); i++ {
-		_, durable = c.durable(&n.passed[i], id)
+	have, durable := c.isDurable(&n.membership, id)
+	for i := 0; !durable && n.earlierConfigsEvent == c.event && i < len(n.earlierConfigs); i++ {
+		_, durable = c.isDurable(&n.earlierConfigs[i], id)
 	}
 	if !durable {
 		lack := func(v core.NodeID) bool { return v != n.id && !slices.Contains(have.have, v) }
-		c.broken(DurableCommit, append([]core.NodeID{n.id}, filtered(have.voters, lack)...),
+		c.reportViolation(DurableCommit, append([]core.NodeID{n.id}, filterNodes(have.voters, lack)...),
 			"%v treats entry %v as committed, but %v on disk.", n.id, id, have)
 	}
 }
 
-// durable reports whether a majority of each set of voters has an entry on disk.
-// If not, it also returns which nodes of the set without a majority have it.
-func (c *Checker) durable(m *core.Membership, id core.LogID) (holders, bool) {
-	if !c.majority(m.Voters, id) {
-		return c.holders("voters", m.Voters, id), false
+// isDurable reports whether a majority of each set of voters has an entry on disk. If not, it
+// also returns the set that lacks a majority, and which of its voters have the entry.
+func (c *Checker) isDurable(m *core.Membership, id core.LogID) (replicaSet, bool) {
+	if !c.majorityHas(m.Voters, id) {
+		return c.findReplicas("voters", m.Voters, id), false
 	}
-	if m.Joint() && !c.majority(m.Outgoing, id) {
-		return c.holders("outgoing voters", m.Outgoing, id), false
+	if m.Joint() && !c.majorityHas(m.Outgoing, id) {
+		return c.findReplicas("outgoing voters", m.Outgoing, id), false
 	}
-	return holders{}, true
+	return replicaSet{}, true
 }
 
-func (c *Checker) majority(voters []core.NodeID, id core.LogID) bool {
+func (c *Checker) majorityHas(voters []core.NodeID, id core.LogID) bool {
 	count := 0
 	for _, v := range voters {
-		if c.node(v).disk.holds(id) {
+		if c.node(v).disk.hasEntry(id) {
 			count++
 		}
 	}
 	return count > len(voters)/2
 }
 
-// holders says which voters of a set have an entry on disk.
-type holders struct {
+// replicaSet says which voters of a set have an entry on disk.
+type replicaSet struct {
 	set    string
 	voters []core.NodeID
 	have   []core.NodeID
 }
 
-func (c *Checker) holders(set string, voters []core.NodeID, id core.LogID) holders {
-	have := filtered(voters, func(v core.NodeID) bool { return c.node(v).disk.holds(id) })
-	return holders{set: set, voters: voters, have: have}
+func (c *Checker) findReplicas(set string, voters []core.NodeID, id core.LogID) replicaSet {
+	have := filterNodes(voters, func(v core.NodeID) bool { return c.node(v).disk.hasEntry(id) })
+	return replicaSet{set: set, voters: voters, have: have}
 }
 
-// filtered returns the nodes that match the predicate.
-func filtered(ids []core.NodeID, so func(core.NodeID) bool) []core.NodeID {
-	return slices.DeleteFunc(slices.Clone(ids), func(id core.NodeID) bool { return !so(id) })
+// filterNodes returns the nodes that match the predicate.
+func filterNodes(ids []core.NodeID, keep func(core.NodeID) bool) []core.NodeID {
+	return slices.DeleteFunc(slices.Clone(ids), func(id core.NodeID) bool { return !keep(id) })
 }
 
 // String returns "only S1 of the voters S1, S2 and S3 has it".
-func (h holders) String() string {
+func (h replicaSet) String() string {
 	switch len(h.have) {
 	case 0:
 		if len(h.voters) == 0 {

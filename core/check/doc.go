@@ -4,14 +4,14 @@
 // a cluster. The work for an event depends on what the event changed, not on the
 // length of the logs.
 //
-// It does not trust what a node believes. It judges by the entries on disks, the
-// entries that state machines applied, and the nodes that acted as leaders. The one
-// thing that it reads from a node's memory is the part of raft's log that is not on
-// disk yet, because a leader cannot be judged without it.
+// It does not trust what a node believes. It looks only at the entries on disks, the
+// entries that state machines applied, and the nodes that acted as leaders. The one thing
+// that it reads from a node's memory is the part of raft's log that is not on disk yet,
+// because a leader cannot be judged without it.
 //
 // Read property.go first (the guarantees), then check.go (the Checker). leader.go
 // is a good example of how guarantees are checked: it has Election Safety, Leader
-// Append-Only and Leader Completeness. linear.go looks for an order of the requests
+// Append-Only and Leader Completeness. linearizability.go looks for an order of the requests
 // that explains their answers.
 //
 //	checker := check.New()

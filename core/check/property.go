@@ -7,7 +7,7 @@ import (
 	"glassraft/core"
 )
 
-// Property is a guarantee of Raft, or of this engine, which is built on Raft.
+// Property is a safety property of Raft, or of the replicated state machine that is built on it.
 type Property uint8
 
 const (
@@ -21,10 +21,10 @@ const (
 	MonotonicCommit
 	MonotonicTerm
 	Linearizability // must be the last: see Watched
-	properties      // number of properties
+	propertyCount   // number of properties
 )
 
-var texts = [properties]struct{ name, meaning string }{
+var propertyTexts = [propertyCount]struct{ name, meaning string }{
 	ElectionSafety:     {"Election Safety", "at most one leader is elected in a term (Raft paper §5.2)"},
 	LeaderAppendOnly:   {"Leader Append-Only", "a leader never overwrites or deletes entries in its log, it only appends (Raft paper §5.3)"},
 	LogMatching:        {"Log Matching", "two logs with an entry of the same index and term hold the same entry, and the same entries before it (Raft paper §5.3)"},
@@ -37,13 +37,13 @@ var texts = [properties]struct{ name, meaning string }{
 	Linearizability:    {"Linearizability", "each operation of a client takes effect at one moment between its call and its return (Raft paper §8, dissertation §6.3)"},
 }
 
-// Watched returns the properties that Observe checks after every event.
-// Linearizability is not among them: only Linearizable and Judge check it.
+// Watched returns the properties that Observe checks after every event: all except
+// Linearizability, which only Linearizable and Judge check.
 func Watched() []Property { return Properties()[:Linearizability] }
 
 // Properties returns all properties.
 func Properties() []Property {
-	list := make([]Property, properties)
+	list := make([]Property, propertyCount)
 	for i := range list {
 		list[i] = Property(i)
 	}
@@ -51,17 +51,17 @@ func Properties() []Property {
 }
 
 // String returns the property's name: "Election Safety".
-func (p Property) String() string { return texts[p].name }
+func (p Property) String() string { return propertyTexts[p].name }
 
 // Meaning says what the property guarantees, and where that is written.
-func (p Property) Meaning() string { return texts[p].meaning }
+func (p Property) Meaning() string { return propertyTexts[p].meaning }
 
-// Violation is a broken guarantee.
+// Violation records that an event broke a safety property.
 type Violation struct {
 	Property Property
 	Event    int // number of the event that broke it, from 1
 	Nodes    []core.NodeID
-	Reason   string // a sentence
+	Reason   string // what happened, as a sentence
 	Stack    string // the stack trace if a state machine panicked; otherwise ""
 }
 
@@ -69,8 +69,8 @@ type Violation struct {
 // can go on breaking guarantees forever.
 const violationsMax = 1000
 
-// broken records a violation.
-func (c *Checker) broken(p Property, nodes []core.NodeID, format string, args ...any) {
+// reportViolation records a violation, unless there are violationsMax already.
+func (c *Checker) reportViolation(p Property, nodes []core.NodeID, format string, args ...any) {
 	if len(c.violations) >= violationsMax {
 		return
 	}
@@ -79,10 +79,10 @@ func (c *Checker) broken(p Property, nodes []core.NodeID, format string, args ..
 	})
 }
 
-// found reports whether the property was already violated.
-func (c *Checker) found(p Property) bool {
+// hasViolation reports whether the property was already violated.
+func (c *Checker) hasViolation(p Property) bool {
 	return slices.ContainsFunc(c.violations, func(v Violation) bool { return v.Property == p })
 }
 
-// distinct returns both nodes, or only one if they are the same.
-func distinct(a, b core.NodeID) []core.NodeID { return slices.Compact([]core.NodeID{a, b}) }
+// distinctNodes returns both nodes, or only one if they are the same.
+func distinctNodes(a, b core.NodeID) []core.NodeID { return slices.Compact([]core.NodeID{a, b}) }

@@ -16,11 +16,11 @@ import (
 // key, and also keeps the search short if operations are in doubt.
 //
 // An operation in doubt took effect at some time after its call, or never. For porcupine, such an
-// operation returns after all others, and it has no effect after the end, which is a mark after
-// the last answer. But porcupine would try every subset of these operations, in every order and at
-// every position. So the register rejects an order if one of them takes effect without helping to
-// explain an answer. That loses nothing: any order that explains the answers still does so if the
-// useless operations move behind the end. An operation is useless if
+// operation returns after all others, and it has no effect after endMarker, which follows the last
+// answer. But porcupine would try every subset of these operations, in every order and at every
+// position. So the register rejects an order if one of them takes effect without helping to explain
+// an answer. That loses nothing: any order that explains the answers still does so if the useless
+// operations move behind the marker. An operation is useless if
 //
 //   - it changes nothing, or if no answer shows its value and no cas asks for it, not
 //     even as the beginning of a value that appends made from it;
@@ -31,49 +31,50 @@ import (
 // as the same value (value.unseen). Otherwise, porcupine would try ten overlapping requests in each
 // of their 3,628,800 orders, although the order makes no difference.
 type register struct {
-	shown    []string // values that an answer shows or a cas asks for, ascending
-	absent   bool     // an answer shows that the key is absent
-	deleted  bool     // an answer shows only that the key existed: that of a delete
-	appended bool     // there are appends, so a value can start again after a delete
-	tooLong  bool     // an append was refused, which shows the length of a value
-	bytes    int      // length of the longest value that all writes together could make
-	exact    bool     // keep the text of values that no answer shows
+	shown     []string // values that an answer shows or a cas expects, sorted
+	absent    bool     // an answer shows that the key is absent
+	deleted   bool     // a successful delete shows that the key existed
+	appended  bool     // there are appends, so a value can start again after a delete
+	tooLong   bool     // an append was refused, which shows the length of a value
+	lengthMax int      // length of the longest value that all writes together could make
+	exact     bool     // keep the text of values that no answer shows
 
 	stepsLeft int
-	// open is an operation that may have any answer except those in answers. If the search
-	// finds an order, answer is the one in that order. nil: no such operation.
-	open    *access
-	answers []core.Response
-	answer  core.Response
+	// wildcard is a wildcard: an operation that may have any answer except those in excluded.
+	// If the search finds an order, wildcardAnswer is the operation's answer in that order.
+	// nil: there is no wildcard.
+	wildcard       *keyOperation
+	excluded       []core.Response
+	wildcardAnswer core.Response
 }
 
-// value is the state of a register.
-type value struct {
-	text  string
-	found bool
-	fresh bool // an operation in doubt wrote it, and nothing has read it since
-	over  bool // the end has passed
+// registerValue is the state of a register.
+type registerValue struct {
+	text    string
+	found   bool
+	unread  bool // an operation in doubt wrote it, and nothing has read it since
+	pastEnd bool // endMarker has been applied
 	// unseen: no answer shows the value, or a value that appends could make from it. text is empty.
-	unseen bool
-	called int64 // call of the last operation that only replaced one unseen value by another; see try
+	unseen   bool
+	lastCall int64 // call time of the last operation that only replaced one unseen value by another; see try
 }
 
-func (v value) hash() uint64 {
+func (v registerValue) hash() uint64 {
 	h := fnv.New64a()
 	_, _ = h.Write([]byte(v.text))
-	return h.Sum64() ^ uint64(v.called)
+	return h.Sum64() ^ uint64(v.lastCall)
 }
 
-// end is the mark after the last answer.
-type end struct{}
+// endMarker is a pseudo-operation after the last answer. Operations in doubt that come after it have no effect.
+type endMarker struct{}
 
-// newRegister returns the register for operations with the answers up to a moment.
-func newRegister(accesses []access, moment int64, stepsMax int) *register {
+// newRegister returns the register for checking the operations against their answers up to a logical time.
+func newRegister(accesses []keyOperation, moment int64, stepsMax int) *register {
 	r := &register{stepsLeft: stepsMax}
 	for i := range accesses {
 		a := &accesses[i]
 		r.appended = r.appended || a.command.Verb == fsm.Append
-		r.bytes += len(a.command.Value)
+		r.lengthMax += len(a.command.Value)
 		if a.command.Verb == fsm.CAS { // its effect shows whether the old value was there
 			r.shown = append(r.shown, a.command.Old)
 		}
@@ -91,30 +92,31 @@ func newRegister(accesses []access, moment int64, stepsMax int) *register {
 			r.deleted = r.deleted || a.command.Verb == fsm.Delete
 		}
 	}
-	r.tooLong = r.tooLong && r.bytes > fsm.ValueBytesMax // otherwise the session refused the append
+	r.tooLong = r.tooLong && r.lengthMax > fsm.ValueBytesMax // otherwise the session refused the append
 	slices.Sort(r.shown)
 	return r
 }
 
-// answeredBy reports whether the operation was answered by a moment.
-func (a *access) answeredBy(moment int64) bool {
-	return a.outcome == core.Answered && a.ending <= moment
+// answeredBy reports whether the operation had been answered at a logical time.
+func (a *keyOperation) answeredBy(moment int64) bool {
+	return a.outcome == core.Answered && a.returned <= moment
 }
 
-// explains reports whether some order of the operations called by a moment explains the answers up
-// to then. decided is false if the search ran out of steps.
-func (r *register) explains(accesses []access, moment int64) (ok, decided bool) {
+// isLinearizable reports whether the history up to a logical time is linearizable. decided is false if
+// the search ran out of steps.
+func (r *register) isLinearizable(accesses []keyOperation, moment int64) (ok, decided bool) {
 	ok = porcupine.CheckOperations(porcupine.Model{
-		Init: func() any { return value{} },
+		Init: func() any { return registerValue{} },
 		Step: r.step,
 		// Without a hash, porcupine searches all orders of the same operations one by one.
-		Hash: func(state any) uint64 { return state.(value).hash() },
+		Hash: func(state any) uint64 { return state.(registerValue).hash() },
 	}, r.operations(accesses, moment))
 	return ok, ok || r.stepsLeft > 0
 }
 
-// operations returns the operations called by a moment that may matter, in porcupine's form.
-func (r *register) operations(accesses []access, moment int64) []porcupine.Operation {
+// operations returns the history up to a logical time in porcupine's form, without the
+// operations that cannot matter.
+func (r *register) operations(accesses []keyOperation, moment int64) []porcupine.Operation {
 	var operations []porcupine.Operation
 	doubts := false
 	for i := range accesses {
@@ -123,7 +125,7 @@ func (r *register) operations(accesses []access, moment int64) []porcupine.Opera
 		case a.call > moment:
 		case a.answeredBy(moment):
 			operations = append(operations, porcupine.Operation{
-				ClientId: int(a.id.client), Input: a, Call: a.call, Output: a.response, Return: a.ending,
+				ClientId: int(a.id.client), Input: a, Call: a.call, Output: a.response, Return: a.returned,
 			})
 		case a.command.Verb != fsm.Get && r.mayMatter(a.command):
 			doubts = true
@@ -133,7 +135,7 @@ func (r *register) operations(accesses []access, moment int64) []porcupine.Opera
 		}
 	}
 	if doubts {
-		operations = append(operations, porcupine.Operation{Input: end{}, Call: moment + 1, Return: moment + 2})
+		operations = append(operations, porcupine.Operation{Input: endMarker{}, Call: moment + 1, Return: moment + 2})
 	}
 	return operations
 }
@@ -142,9 +144,9 @@ func (r *register) operations(accesses []access, moment int64) []porcupine.Opera
 func (r *register) mayMatter(c fsm.Command) bool {
 	switch c.Verb {
 	case fsm.Set:
-		return r.useful(value{}, value{found: true, text: c.Value})
+		return r.isUseful(registerValue{}, registerValue{found: true, text: c.Value})
 	case fsm.CAS:
-		return r.useful(value{found: true}, value{found: true, text: c.Value})
+		return r.isUseful(registerValue{found: true}, registerValue{found: true, text: c.Value})
 	}
 	return true
 }
@@ -155,7 +157,7 @@ func (r *register) step(state, input, output any) (bool, any) {
 	if r.stepsLeft == 0 {
 		return false, state
 	}
-	ok, next := r.try(state.(value), input, output)
+	ok, next := r.try(state.(registerValue), input, output)
 	if !ok {
 		return false, state
 	}
@@ -163,102 +165,102 @@ func (r *register) step(state, input, output any) (bool, any) {
 	return true, next
 }
 
-// try applies an operation to a value, and reports whether it may come there. The order of
-// consecutive operations that only replace one unseen value by another does not matter, so try
-// accepts them only in the order of their calls.
-func (r *register) try(v value, input, output any) (bool, value) {
-	ok, next := r.place(v, input, output)
-	next = r.forgotten(next)
-	next.called = 0
-	if a, isAccess := input.(*access); isAccess && v.unseen && next.unseen && !v.over {
-		ok = ok && a.call > v.called
-		next.called = a.call
+// try applies an operation to a value, and reports whether it may come next in the order. The
+// order of consecutive operations that only replace one unseen value by another does not
+// matter, so try accepts them only in the order of their calls.
+func (r *register) try(v registerValue, input, output any) (bool, registerValue) {
+	ok, next := r.apply(v, input, output)
+	next = r.normalise(next)
+	next.lastCall = 0
+	if a, isAccess := input.(*keyOperation); isAccess && v.unseen && next.unseen && !v.pastEnd {
+		ok = ok && a.call > v.lastCall
+		next.lastCall = a.call
 	}
 	return ok, next
 }
 
-// forgotten returns the value without its text if the text no longer matters.
-func (r *register) forgotten(v value) value {
-	if !v.found || r.exact || r.open != nil || r.tooLong || r.bytes > fsm.ValueBytesMax || r.shows(v.text) {
+// normalise drops the value's text if no answer depends on it, so that equivalent states compare as equal.
+func (r *register) normalise(v registerValue) registerValue {
+	if !v.found || r.exact || r.wildcard != nil || r.tooLong || r.lengthMax > fsm.ValueBytesMax || r.isShown(v.text) {
 		return v
 	}
-	return value{found: true, fresh: v.fresh, over: v.over, unseen: true}
+	return registerValue{found: true, unread: v.unread, pastEnd: v.pastEnd, unseen: true}
 }
 
-// shows reports whether an answer shows the text, or a value that begins with it.
-func (r *register) shows(text string) bool {
+// isShown reports whether an answer shows the text, or a value that begins with it.
+func (r *register) isShown(text string) bool {
 	at := sort.SearchStrings(r.shown, text)
 	return at < len(r.shown) && strings.HasPrefix(r.shown[at], text)
 }
 
-// place applies an operation to a value, and reports whether its answer fits. See try for the
+// apply applies an operation to a value, and reports whether its answer fits. See try for the
 // rules on the order of operations.
-func (r *register) place(v value, input, output any) (bool, value) {
-	a, isAccess := input.(*access)
+func (r *register) apply(v registerValue, input, output any) (bool, registerValue) {
+	a, isAccess := input.(*keyOperation)
 	switch {
 	case !isAccess:
-		v.fresh, v.over = false, true
+		v.unread, v.pastEnd = false, true
 		return true, v
 	case output == nil:
-		return r.placeDoubt(v, a.command)
+		return r.applyInDoubt(v, a.command)
 	}
-	answer, next := v.do(a.command)
-	next.fresh = v.fresh && a.command.Verb == fsm.Append && answer.Status == fsm.StatusOK
+	answer, next := v.execute(a.command)
+	next.unread = v.unread && a.command.Verb == fsm.Append && answer.Status == fsm.StatusOK
 	given := output.(core.Response)
 	switch {
-	case a == r.open:
-		if slices.Contains(r.answers, answer) {
+	case a == r.wildcard:
+		if slices.Contains(r.excluded, answer) {
 			return false, v
 		}
-		r.answer = answer
+		r.wildcardAnswer = answer
 		return true, next
-	case given.Status == fsm.StatusError: // of the command, or of the session
-		v.fresh = false
-		return answer.Status == fsm.StatusError || a.sender != sender{}, v
+	case given.Status == fsm.StatusError: // the command or its session failed
+		v.unread = false
+		return answer.Status == fsm.StatusError || a.session != sessionKey{}, v
 	case v.unseen && (a.command.Verb == fsm.Get || a.command.Verb == fsm.CAS):
 		return false, v // the answer would show the value
-	case v.fresh && a.command.Verb == fsm.Set:
+	case v.unread && a.command.Verb == fsm.Set:
 		return false, v
 	}
 	return answer == given, next
 }
 
-// placeDoubt applies an operation without an answer to a value.
-func (r *register) placeDoubt(v value, c fsm.Command) (bool, value) {
-	if v.over {
+// applyInDoubt applies an operation without an answer to a value.
+func (r *register) applyInDoubt(v registerValue, c fsm.Command) (bool, registerValue) {
+	if v.pastEnd {
 		return true, v
 	}
-	if v.fresh && (c.Verb == fsm.Set || c.Verb == fsm.Delete) || v.unseen && c.Verb == fsm.CAS {
+	if v.unread && (c.Verb == fsm.Set || c.Verb == fsm.Delete) || v.unseen && c.Verb == fsm.CAS {
 		return false, v
 	}
-	_, next := v.do(c)
-	if next == v || !r.useful(v, next) {
+	_, next := v.execute(c)
+	if next == v || !r.isUseful(v, next) {
 		return false, v
 	}
-	next.fresh = true
+	next.unread = true
 	return true, next
 }
 
-// useful reports whether an answer may depend on an operation in doubt that changes before to
+// isUseful reports whether an answer may depend on an operation in doubt that changes before to
 // after.
-func (r *register) useful(before, after value) bool {
+func (r *register) isUseful(before, after registerValue) bool {
 	switch {
-	case r.open != nil || r.tooLong:
+	case r.wildcard != nil || r.tooLong:
 		return true
 	case !after.found:
 		return r.absent || r.appended
 	case !before.found && r.deleted:
 		return true
 	}
-	return r.shows(after.text)
+	return r.isShown(after.text)
 }
 
-// do does what fsm.KV does to one key. Errors have no text here, because only their status is
+// execute does what fsm.KV does to one key. Errors have no text here, because only their status is
 // compared.
-func (v value) do(c fsm.Command) (core.Response, value) {
+func (v registerValue) execute(c fsm.Command) (core.Response, registerValue) {
 	switch c.Verb {
 	case fsm.Set:
-		return core.Response{Status: fsm.StatusOK}, value{text: c.Value, found: true, fresh: v.fresh}
+		return core.Response{Status: fsm.StatusOK}, registerValue{text: c.Value, found: true, unread: v.unread}
 	case fsm.Append:
 		if v.unseen {
 			return core.Response{Status: fsm.StatusOK}, v
@@ -266,19 +268,19 @@ func (v value) do(c fsm.Command) (core.Response, value) {
 		if len(v.text)+len(c.Value) > fsm.ValueBytesMax {
 			return core.Response{Status: fsm.StatusError}, v
 		}
-		return core.Response{Status: fsm.StatusOK}, value{text: v.text + c.Value, found: true, fresh: v.fresh}
+		return core.Response{Status: fsm.StatusOK}, registerValue{text: v.text + c.Value, found: true, unread: v.unread}
 	}
 	if !v.found {
 		return core.Response{Status: fsm.StatusNotFound}, v
 	}
 	switch c.Verb {
 	case fsm.Delete:
-		return core.Response{Status: fsm.StatusOK}, value{fresh: v.fresh}
+		return core.Response{Status: fsm.StatusOK}, registerValue{unread: v.unread}
 	case fsm.CAS:
 		if v.text != c.Old {
 			return core.Response{Status: fsm.StatusDiffers, Value: v.text}, v
 		}
-		return core.Response{Status: fsm.StatusOK}, value{text: c.Value, found: true, fresh: v.fresh}
+		return core.Response{Status: fsm.StatusOK}, registerValue{text: c.Value, found: true, unread: v.unread}
 	}
 	return core.Response{Status: fsm.StatusValue, Value: v.text}, v
 }

@@ -13,17 +13,17 @@ import (
 
 // anyAccesses draws overlapping operations on one key. Their answers match some
 // order, except for a few changed ones.
-func anyAccesses(t *rapid.T) []access {
+func anyAccesses(t *rapid.T) []keyOperation {
 	texts := rapid.SampledFrom([]string{"", "a", "b", "ab"})
 	verbs := rapid.SampledFrom([]fsm.Verb{fsm.Set, fsm.Append, fsm.Append, fsm.Get, fsm.Delete, fsm.CAS})
-	list := make([]access, rapid.IntRange(1, 7).Draw(t, "operations"))
-	v := value{}
+	list := make([]keyOperation, rapid.IntRange(1, 7).Draw(t, "operations"))
+	v := registerValue{}
 	for i := range list {
 		a := &list[i]
 		a.command = fsm.Command{Verb: verbs.Draw(t, "verb"), Key: "x", Value: texts.Draw(t, "value"), Old: texts.Draw(t, "old")}
 		a.operation = &operation{outcome: core.Answered, call: int64(10*i+50) - rapid.Int64Range(0, 35).Draw(t, "early")}
-		a.ending = int64(10*i+50) + rapid.Int64Range(1, 35).Draw(t, "late")
-		a.response, v = v.do(a.command)
+		a.returned = int64(10*i+50) + rapid.Int64Range(1, 35).Draw(t, "late")
+		a.response, v = v.execute(a.command)
 		switch rapid.IntRange(0, 9).Draw(t, "fate") {
 		case 0:
 			a.response = core.Response{Status: fsm.StatusValue, Value: texts.Draw(t, "answer")}
@@ -31,9 +31,9 @@ func anyAccesses(t *rapid.T) []access {
 			a.outcome = core.InDoubt
 		}
 	}
-	slices.SortFunc(list, func(a, b access) int { return int(a.call - b.call) })
+	slices.SortFunc(list, func(a, b keyOperation) int { return int(a.call - b.call) })
 	for i := range list { // make all moments different
-		list[i].call, list[i].ending = list[i].call*100+int64(i), list[i].ending*100+50+int64(i)
+		list[i].call, list[i].returned = list[i].call*100+int64(i), list[i].returned*100+50+int64(i)
 	}
 	return list
 }
@@ -48,9 +48,9 @@ func TestUnseenValuesNeedNoText(t *testing.T) {
 			const moment, stepsMax = 1_000_000, 1_000_000
 			exact := newRegister(list, moment, stepsMax)
 			exact.exact = true
-			want, decided := exact.explains(list, moment)
+			want, decided := exact.isLinearizable(list, moment)
 			require.True(t, decided)
-			got, decided := newRegister(list, moment, stepsMax).explains(list, moment)
+			got, decided := newRegister(list, moment, stepsMax).isLinearizable(list, moment)
 			require.True(t, decided)
 			require.Equal(t, want, got)
 			all++

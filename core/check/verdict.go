@@ -7,54 +7,55 @@ import (
 	"glassraft/core"
 )
 
-// StepsAsked limits the work of Judge for each key. It is enough for some thousand
-// operations. If it is not, a browser still needs less than a second to use it up.
+// StepsAsked is the step limit for each key with which Judge checks linearizability. It is
+// enough for a few thousand operations, and a browser uses it up in less than a second.
 const StepsAsked = 20_000
 
-// Verdict says whether the answers so far are linearizable.
+// Verdict is the result of a linearizability check.
 type Verdict struct {
-	// Violations has one for each key whose answers no order of the operations
-	// explains, in the order of the events that broke them.
+	// Violations has one element for each key whose history is not linearizable, in the
+	// order of the events that broke them.
 	Violations []Violation
 	// Undecided is an ErrUndecided for each key that needs more than StepsAsked; nil
 	// if there is none. Such a key counts as linearizable.
 	Undecided error
 }
 
-// judged is the last result of Judge. It is immutable, and clones of the checker share
+// verdictCache caches the last result of Judge. It is immutable, and clones of the checker share
 // it.
-type judged struct {
+type verdictCache struct {
 	verdict           Verdict
-	answered, refused int // number of such operations at that time
-	keys              map[string]keyJudged
+	answered, refused int // number of answered and of refused operations at that time
+	keys              map[string]keyVerdict
 }
 
-// keyJudged is the last result for one key.
-type keyJudged struct {
-	ending    int64 // of the last answer
-	violation *Violation
-	undecided error
+// keyVerdict is the last result for one key.
+type keyVerdict struct {
+	lastAnswer int64 // logical time of the last answer
+	violation  *Violation
+	undecided  error
 }
 
-// Judge says whether the answers so far are linearizable. It is Linearizable for callers
-// that ask repeatedly: it looks only at the keys with new answers, and does nothing if
-// there are none. It finds no violations if the machines are not fsm.KV: see JudgesAnswers.
+// Judge checks whether the answers so far are linearizable. It is an incremental
+// Linearizable, for callers that ask repeatedly: it checks only the keys with new answers,
+// and does nothing if there are none. It finds no violations if the machines are not
+// fsm.KV: see JudgesAnswers.
 func (c *Checker) Judge() Verdict {
-	now, last := &c.clients, &c.judged
-	if now.foreign || last.answered == now.answered && last.refused == now.refused {
+	now, last := &c.history, &c.verdictCache
+	if now.customMachine || last.answered == now.answered && last.refused == now.refused {
 		return last.verdict
 	}
-	next := judged{answered: now.answered, refused: now.refused, keys: map[string]keyJudged{}}
+	next := verdictCache{answered: now.answered, refused: now.refused, keys: map[string]keyVerdict{}}
 	var undecided []error
-	for _, accesses := range now.keys() {
+	for _, accesses := range now.groupByKey() {
 		key := accesses[0].command.Key
-		found := keyJudged{ending: lastAnswer(accesses)}
+		found := keyVerdict{lastAnswer: lastAnswerTime(accesses)}
 		// A refusal says that an operation never had an effect, which may contradict
 		// an older answer.
-		if before, known := last.keys[key]; known && last.refused == now.refused && (before.ending == found.ending || before.violation != nil) {
+		if before, known := last.keys[key]; known && last.refused == now.refused && (before.lastAnswer == found.lastAnswer || before.violation != nil) {
 			found = before
 		} else {
-			found.violation, found.undecided = now.judge(accesses, StepsAsked)
+			found.violation, found.undecided = now.checkKey(accesses, StepsAsked)
 		}
 		next.keys[key] = found
 		if found.violation != nil {
@@ -67,38 +68,38 @@ func (c *Checker) Judge() Verdict {
 	violations := next.verdict.Violations // sort.SliceStable is in the page's program already
 	sort.SliceStable(violations, func(i, j int) bool { return violations[i].Event < violations[j].Event })
 	next.verdict.Undecided = errors.Join(undecided...)
-	c.judged = next
+	c.verdictCache = next
 	return next.verdict
 }
 
 // JudgesAnswers reports whether the checker knows what the state machines should answer, which
-// is so only for fsm.KV. Otherwise it checks neither Linearizability nor the part of Exactly
+// it does only for fsm.KV. Otherwise it checks neither Linearizability nor the part of Exactly
 // Once that is about repeated requests.
-func (c *Checker) JudgesAnswers() bool { return !c.clients.foreign }
+func (c *Checker) JudgesAnswers() bool { return !c.history.customMachine }
 
-// Judged returns Judge's last verdict. It does no work, so it may not know the newest
-// answers.
-func (c *Checker) Judged() Verdict { return c.judged.verdict }
+// Judged returns the cached result of the last Judge. It does no work, so it may not cover
+// the newest answers.
+func (c *Checker) Judged() Verdict { return c.verdictCache.verdict }
 
-// everyAnswerMax is about how many answers a run has before JudgeOften skips any.
-const everyAnswerMax = 1000
+// throttleThreshold is roughly the number of answers from which JudgeOften starts to skip checks.
+const throttleThreshold = 1000
 
-// JudgeOften is Judge for callers that ask after every event. Judge looks at all answers
-// to a key each time, so JudgeOften skips more and more of the new answers as the run
+// JudgeOften is a throttled Judge, for callers that ask after every event. Judge looks at
+// all answers for a key each time, so JudgeOften skips more and more checks as the run
 // grows. That way all calls together cost little more than the run itself.
 func (c *Checker) JudgeOften() Verdict {
-	thousands := c.judged.answered / everyAnswerMax
-	if news := c.clients.answered - c.judged.answered; news > 0 && news <= thousands*thousands {
+	thousands := c.verdictCache.answered / throttleThreshold
+	if unchecked := c.history.answered - c.verdictCache.answered; unchecked > 0 && unchecked <= thousands*thousands {
 		return c.Judged()
 	}
 	return c.Judge()
 }
 
-func lastAnswer(accesses []access) int64 {
+func lastAnswerTime(accesses []keyOperation) int64 {
 	last := int64(0)
 	for i := range accesses {
 		if accesses[i].outcome == core.Answered {
-			last = max(last, accesses[i].ending)
+			last = max(last, accesses[i].returned)
 		}
 	}
 	return last

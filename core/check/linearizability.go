@@ -13,14 +13,15 @@ import (
 // linearizable. The problem is NP-complete (Gibbons and Korach 1997).
 var ErrUndecided = errors.New("linearizability not decided")
 
-// StepsUsual is enough steps to judge a run of ordinary length, in about a second.
+// StepsUsual is a default for the stepsMax of Linearizable: enough for a run of ordinary
+// length, and about a second of work.
 const StepsUsual = 250_000
 
-// answersMax is how many answers an explanation lists.
-const answersMax = 3
+// alternativesMax is the maximum number of alternative answers that a violation lists.
+const alternativesMax = 3
 
-// Linearizable looks for an order of the operations on each key, by simulated clients and by
-// hand, that explains the answers so far. It returns a violation for each key without such an
+// Linearizable looks for an order of the operations on each key, both of simulated clients and
+// manual, that explains the answers so far. It returns a violation for each key without such an
 // order, sorted by the events that broke them, and does not add them to Violations. Refused
 // operations must have no effect. Operations that are pending or in doubt may take effect at any
 // time after their call, or never.
@@ -34,8 +35,8 @@ const answersMax = 3
 func (c *Checker) Linearizable(stepsMax int) ([]Violation, error) {
 	var found []Violation
 	var undecided []error
-	for _, accesses := range c.clients.keys() {
-		violation, err := c.clients.judge(accesses, stepsMax)
+	for _, accesses := range c.history.groupByKey() {
+		violation, err := c.history.checkKey(accesses, stepsMax)
 		if violation != nil {
 			found = append(found, *violation)
 		}
@@ -45,26 +46,26 @@ func (c *Checker) Linearizable(stepsMax int) ([]Violation, error) {
 	return found, errors.Join(undecided...)
 }
 
-// judge looks for an order of the operations on one key. It returns a violation if there is none,
-// and an ErrUndecided if the search needs more than stepsMax.
-func (h *calls) judge(accesses []access, stepsMax int) (*Violation, error) {
-	ok, decided := newRegister(accesses, h.moment, stepsMax).explains(accesses, h.moment)
+// checkKey checks the operations on one key for linearizability. It returns a violation if no order
+// explains them, and an ErrUndecided if the search needs more than stepsMax.
+func (h *callHistory) checkKey(accesses []keyOperation, stepsMax int) (*Violation, error) {
+	ok, decided := newRegister(accesses, h.clock, stepsMax).isLinearizable(accesses, h.clock)
 	switch {
 	case !decided:
-		return nil, tooManySteps(accesses, stepsMax)
+		return nil, undecidedError(accesses, stepsMax)
 	case !ok:
-		return new(unexplained(accesses, stepsMax)), nil
+		return new(firstViolation(accesses, stepsMax)), nil
 	}
 	return nil, nil
 }
 
-// tooManySteps returns the ErrUndecided for one key.
-func tooManySteps(accesses []access, stepsMax int) error {
+// undecidedError returns the ErrUndecided for one key.
+func undecidedError(accesses []keyOperation, stepsMax int) error {
 	return fmt.Errorf("%w: key %q: %d operations, %d of them in doubt, need more than %d steps",
-		ErrUndecided, accesses[0].command.Key, len(accesses), countDoubts(accesses), stepsMax)
+		ErrUndecided, accesses[0].command.Key, len(accesses), countInDoubt(accesses), stepsMax)
 }
 
-func countDoubts(accesses []access) int {
+func countInDoubt(accesses []keyOperation) int {
 	doubts := 0
 	for i := range accesses {
 		if accesses[i].outcome != core.Answered {
@@ -74,21 +75,21 @@ func countDoubts(accesses []access) int {
 	return doubts
 }
 
-// unexplained returns the violation for the first answer that no order explains. It can use a
-// binary search: if no order explains the answers up to a moment, none explains them later.
-func unexplained(accesses []access, stepsMax int) Violation {
-	var answered []*access
+// firstViolation returns the violation for the first answer that no order explains. It can use a
+// binary search: if no order explains the answers up to some time, none explains them later.
+func firstViolation(accesses []keyOperation, stepsMax int) Violation {
+	var answered []*keyOperation
 	for i := range accesses {
 		if a := &accesses[i]; a.outcome == core.Answered {
 			answered = append(answered, a)
 		}
 	}
-	sort.Slice(answered, func(i, j int) bool { return answered[i].ending < answered[j].ending })
-	low, high := 0, len(answered)-1 // Invariant: the answers up to high have no order
+	sort.Slice(answered, func(i, j int) bool { return answered[i].returned < answered[j].returned })
+	low, high := 0, len(answered)-1 // Invariant: no order explains the answers up to high
 	for low < high {
 		middle := (low + high) / 2
-		moment := answered[middle].ending
-		if ok, decided := newRegister(accesses, moment, stepsMax).explains(accesses, moment); ok || !decided {
+		moment := answered[middle].returned
+		if ok, decided := newRegister(accesses, moment, stepsMax).isLinearizable(accesses, moment); ok || !decided {
 			low = middle + 1
 		} else {
 			high = middle
@@ -102,13 +103,13 @@ func unexplained(accesses []access, stepsMax int) Violation {
 	return Violation{Property: Linearizability, Event: first.event, Nodes: []core.NodeID{first.node}, Reason: reason + "."}
 }
 
-// String returns "c2's read of x" or `c2's "append x 5"`; for a request by hand, "The read of x at
+// String returns "c2's read of x" or `c2's "append x 5"`; for a manual request, "The read of x at
 // S2".
-func (a *access) String() string {
-	switch hand := a.id.client == 0; {
-	case hand && a.read:
+func (a *keyOperation) String() string {
+	switch manual := a.id.client == 0; {
+	case manual && a.read:
 		return fmt.Sprintf("The read of %s at %v", a.request, a.node)
-	case hand:
+	case manual:
 		return fmt.Sprintf("The request %q at %v", a.command, a.node)
 	case a.read:
 		return fmt.Sprintf("%v's read of %s", a.id.client, a.request)
@@ -118,19 +119,19 @@ func (a *access) String() string {
 
 // possibleAnswers returns the answers that an operation could have had instead; nil if there are
 // too many to list, or if the search takes too long.
-func possibleAnswers(accesses []access, a *access, stepsMax int) []string {
+func possibleAnswers(accesses []keyOperation, a *keyOperation, stepsMax int) []string {
 	var words []string
-	r := newRegister(accesses, a.ending, stepsMax)
-	r.open = a
+	r := newRegister(accesses, a.returned, stepsMax)
+	r.wildcard = a
 	for {
-		ok, decided := r.explains(accesses, a.ending)
+		ok, decided := r.isLinearizable(accesses, a.returned)
 		switch {
-		case !decided || ok && len(words) == answersMax:
+		case !decided || ok && len(words) == alternativesMax:
 			return nil
 		case !ok:
 			return words
 		}
-		r.answers = append(r.answers, r.answer)
-		words = append(words, r.answer.String())
+		r.excluded = append(r.excluded, r.wildcardAnswer)
+		words = append(words, r.wildcardAnswer.String())
 	}
 }

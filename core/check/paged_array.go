@@ -6,17 +6,17 @@ import "slices"
 // and each run needs the first page of every table.
 const pageSize = 64
 
-// table is a sequence that grows on demand, with zero elements. It grows by
-// pages, so appending never copies existing elements. A clone shares its pages
-// with the original until one of the two calls at for an element there.
-type table[T any] struct{ pages []page[T] }
+// pagedArray is a copy-on-write array that grows on demand; new elements are zero. It grows by
+// pages, so appending never copies existing elements. A clone shares each page with the
+// original until one of the two calls at for an element on that page.
+type pagedArray[T any] struct{ pages []page[T] }
 
 type page[T any] struct {
 	elements *[pageSize]T // nil: all are zero
 	shared   bool
 }
 
-func (t *table[T]) at(i uint64) *T {
+func (t *pagedArray[T]) at(i uint64) *T {
 	for i/pageSize >= uint64(len(t.pages)) {
 		t.pages = append(t.pages, page[T]{})
 	}
@@ -25,15 +25,15 @@ func (t *table[T]) at(i uint64) *T {
 	case p.elements == nil:
 		p.elements = new([pageSize]T)
 	case p.shared:
-		its := *p.elements
-		*p = page[T]{elements: &its}
+		copied := *p.elements
+		*p = page[T]{elements: &copied}
 	}
 	return &p.elements[i%pageSize]
 }
 
 // get returns an element, zero if it does not exist yet. It never grows the
 // table.
-func (t *table[T]) get(i uint64) (element T) {
+func (t *pagedArray[T]) get(i uint64) (element T) {
 	if i/pageSize < uint64(len(t.pages)) && t.pages[i/pageSize].elements != nil {
 		element = t.pages[i/pageSize].elements[i%pageSize]
 	}
@@ -42,9 +42,9 @@ func (t *table[T]) get(i uint64) (element T) {
 
 // clone returns an independent table with the same elements. It copies them by
 // assignment.
-func (t *table[T]) clone() table[T] {
+func (t *pagedArray[T]) clone() pagedArray[T] {
 	for i := range t.pages {
 		t.pages[i].shared = true
 	}
-	return table[T]{slices.Clone(t.pages)}
+	return pagedArray[T]{slices.Clone(t.pages)}
 }

@@ -1,0 +1,205 @@
+package check
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/fsm"
+)
+
+// callHistory is the history of all requests and their answers, for the linearizability check. It
+// uses a logical clock that follows the order of the effects: in virtual time, operations
+// of the same instant would count as concurrent.
+type callHistory struct {
+	operations    pagedArray[operation]
+	count         int        // number of operations
+	open          []openCall // oldest first
+	clock         int64      // logical time of the last call or return, from 1
+	hasManual     bool       // there are manual requests
+	customMachine bool       // the state machines are not fsm.KV
+	answered      int        // number of answered operations
+	refused       int        // number of refused operations
+}
+
+// operationID identifies an operation of a simulated client, or a manual request. For a manual
+// request, number is core.HandleID.Seq.
+type operationID struct {
+	client core.ClientID // 0 for a manual request
+	node   core.NodeID   // 0 for a simulated client's operation
+	number uint32
+}
+
+// openCall is an operation that has not ended.
+type openCall struct {
+	id operationID
+	at uint64 // its index in calls.operations
+}
+
+// operation is an operation of a simulated client, with all its attempts, or a manual request.
+type operation struct {
+	id             operationID
+	node           core.NodeID // receiver of the last attempt
+	read           bool        // request is a key
+	request        string
+	call, returned int64 // logical times; invariant: call < returned, or returned is 0 while it is pending
+	event          int   // the event that ended it
+	outcome        core.Outcome
+	response       core.Response
+	reason         string // why it was refused or is in doubt
+}
+
+// recordInitialContent records the initial content of the state machines (core.AddNodes.Content) as a request
+// that was answered before all others.
+func (h *callHistory) recordInitialContent(request string, event int) {
+	response, err := fsm.NewKV().Apply(1, []byte(request))
+	if err != nil {
+		return
+	}
+	*h.operations.at(uint64(h.count)) = operation{
+		request: request, call: h.clock + 1, returned: h.clock + 2, event: event, outcome: core.Answered, response: response,
+	}
+	h.count++
+	h.clock += 2
+}
+
+// recordAttempt records an attempt of a client.
+func (h *callHistory) recordAttempt(fx core.ClientSent) {
+	id := operationID{client: fx.Client, number: fx.Op}
+	if i := h.findOpen(id); i >= 0 { // a retry of the same request
+		h.clock++
+		h.operations.at(h.open[i].at).node = fx.Node
+		return
+	}
+	h.recordCall(&operation{id: id, node: fx.Node, read: fx.Read, request: fx.Request})
+}
+
+// recordCall records a new operation.
+func (h *callHistory) recordCall(o *operation) {
+	h.clock++
+	o.call = h.clock
+	*h.operations.at(uint64(h.count)) = *o
+	h.open = append(h.open, openCall{o.id, uint64(h.count)})
+	h.count++
+}
+
+// findOpen returns the index of an operation in open, or -1. A list is faster than a map here:
+// usually it is short, and the oldest operation ends first. A node searches its waiting requests
+// in the same way, and core.PendingMax limits both.
+func (h *callHistory) findOpen(id operationID) int {
+	return slices.IndexFunc(h.open, func(o openCall) bool { return o.id == id })
+}
+
+func (h *callHistory) recordReturn(id operationID, result core.Result, event int) {
+	i := h.findOpen(id)
+	if i < 0 {
+		return
+	}
+	h.clock++
+	o := h.operations.at(h.open[i].at)
+	h.open = slices.Delete(h.open, i, i+1)
+	o.returned, o.event, o.outcome, o.response, o.reason = h.clock, event, result.Outcome, result.Response, result.Reason
+	switch result.Outcome {
+	case core.Answered:
+		h.answered++
+	case core.Refused:
+		h.refused++
+	}
+}
+
+// Operation is an operation of a simulated client, with all its attempts, or a manual request
+// (the events Propose and Read).
+type Operation struct {
+	Client core.ClientID // 0 for a manual request
+	Number uint32        // from 1
+	Node   core.NodeID   // receiver of the last attempt
+	Read   bool          // Request is a key
+	// Request is the text of the request, including its session.
+	Request string
+	Outcome core.Outcome  // core.Pending: it has not ended
+	Answer  core.Response // if Outcome is core.Answered
+	Reason  string        // why it was refused or is in doubt, in a few words
+	Event   int           // the event that ended it, from 1; 0: it has not ended
+}
+
+// Operations returns the latest operations of a client, the newest first, at most limit of them.
+func (c *Checker) Operations(client core.ClientID, limit int) []Operation {
+	return c.latestOperations(limit, func(id operationID) bool { return id.client == client })
+}
+
+// Requests returns the latest operations of all clients and the latest manual requests, the
+// newest first, at most limit of them.
+func (c *Checker) Requests(limit int) []Operation {
+	return c.latestOperations(limit, func(id operationID) bool { return id != operationID{} })
+}
+
+func (c *Checker) latestOperations(limit int, wanted func(operationID) bool) []Operation {
+	var list []Operation
+	for i := c.history.count - 1; i >= 0 && len(list) < limit; i-- {
+		o := c.history.operations.get(uint64(i))
+		if !wanted(o.id) {
+			continue
+		}
+		list = append(list, Operation{
+			Client: o.id.client, Number: o.id.number, Node: o.node, Read: o.read, Request: o.request, Outcome: o.outcome, Answer: o.response, Reason: o.reason, Event: o.event,
+		})
+	}
+	return list
+}
+
+// keyOperation is an operation with its parsed command, as the sequential specification of a key needs it.
+type keyOperation struct {
+	*operation
+	command fsm.Command // a read is a get
+	session sessionKey  // zero: no session, so no answer can be an error of the session
+}
+
+// groupByKey groups the operations by key. Each key can be checked on its own: a history is
+// linearizable if the history of every key is (Herlihy and Wing 1990, theorem 1). It omits
+// operations that had no effect and saw nothing: refused ones, ones that the machine cannot
+// parse, and reads without an answer.
+func (h *callHistory) groupByKey() [][]keyOperation {
+	var keys [][]keyOperation
+	place := map[string]int{}
+	for _, a := range h.keyOperations() {
+		if a.command.Verb == fsm.Get && a.outcome != core.Answered {
+			continue
+		}
+		at, known := place[a.command.Key]
+		if !known {
+			at = len(keys)
+			place[a.command.Key] = at
+			keys = append(keys, nil)
+		}
+		keys[at] = append(keys[at], a)
+	}
+	return keys
+}
+
+// keyOperations returns the operations that the machine can parse and that were not refused.
+func (h *callHistory) keyOperations() []keyOperation {
+	list := make([]keyOperation, 0, h.count)
+	for i := range h.count {
+		if a, ok := h.operations.at(uint64(i)).parse(); ok && a.outcome != core.Refused {
+			list = append(list, a)
+		}
+	}
+	if h.hasManual {
+		return mergeRetries(list)
+	}
+	return list
+}
+
+func (o *operation) parse() (keyOperation, bool) {
+	if o.read {
+		return keyOperation{operation: o, command: fsm.Command{Verb: fsm.Get, Key: o.request}}, true
+	}
+	request, err := fsm.ParseRequest([]byte(o.request))
+	if err != nil {
+		return keyOperation{}, false
+	}
+	command, err := fsm.ParseCommand(request.Command)
+	if err != nil {
+		return keyOperation{}, false
+	}
+	return keyOperation{operation: o, command: command, session: sessionKey{request.Client, request.Sequence}}, true
+}

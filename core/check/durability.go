@@ -1,0 +1,137 @@
+package check
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/internal/english"
+)
+
+// This file checks the second half of Durable Commit: a committed entry has to stay on
+// disk. When an entry is committed a majority has it, so every majority of the voters
+// includes a disk with it, and no node can be elected without it. A change of membership
+// keeps that true, since the old majority commits it. A crash leaves the disk as it is, and
+// a snapshot that covers the entry replaces it.
+//
+// So the disks are checked only when one of them loses entries. By Log Matching it is
+// enough to look for the last committed entry.
+
+// configuration is the newest configuration that any node has applied, or that
+// force-new-cluster created since then.
+type configuration struct {
+	membership core.Membership
+	index      core.Index // index of the entry with the change; 0 for the initial configuration
+}
+
+// update records a configuration if it is newer than the current one.
+func (c *configuration) update(m core.Membership, at core.Index) {
+	if at > c.index || len(c.membership.Voters) == 0 {
+		*c = configuration{membership: m, index: at}
+	}
+}
+
+// onClusterForced records that force-new-cluster left a single member. Configurations that the old
+// members applied are obsolete, even those at a higher index.
+func (c *Checker) onClusterForced(fx core.ClusterForced) {
+	if actual, err := c.cluster.Node(fx.Node); err == nil {
+		c.newestConfig = configuration{membership: core.Membership{Voters: []core.NodeID{fx.Node}}, index: actual.Saved().Commit}
+	}
+}
+
+// logGap is a range of entries that a disk discarded although no snapshot covers them.
+type logGap struct{ first, last core.Index } // zero: no gap
+
+// hasPrefixUpTo reports whether the entry and all earlier ones survive a crash of the node.
+func (d *diskModel) hasPrefixUpTo(id core.LogID) bool {
+	return d.hasEntry(id) && (d.gap == logGap{} || id.Index < d.gap.first)
+}
+
+// onCompacted looks for a gap between the snapshot and the rest of the log. There is none
+// if the state machine is also on disk, because it has the result of the discarded
+// entries.
+func (c *Checker) onCompacted(fx core.Compacted) {
+	actual, err := c.cluster.Node(fx.Node)
+	if err != nil || actual.Options().DurableMachine {
+		return
+	}
+	if covered := core.Index(actual.Disk().SnapshotIndex()); covered < fx.ID.Index {
+		n := c.node(fx.Node)
+		c.checkEntryLoss(n, func() { n.disk.gap = logGap{first: covered + 1, last: fx.ID.Index} })
+	}
+}
+
+// recordSnapshot records a node's own snapshot, which may close a gap.
+func (d *diskModel) recordSnapshot(upTo core.Index) {
+	if upTo >= d.gap.last {
+		d.gap = logGap{}
+	}
+}
+
+// diskBackup is the checker's record of a disk backup. It is immutable.
+type diskBackup struct {
+	disk  diskModel
+	saved core.HardState
+}
+
+func (d diskModel) clone() diskModel {
+	d.runs = slices.Clone(d.runs)
+	return d
+}
+
+func (c *Checker) onDiskCopied(fx core.DiskCopied) {
+	n := c.node(fx.Node)
+	c.backups = append(c.backups, diskBackup{disk: n.disk.clone(), saved: n.saved})
+}
+
+// onDiskRestored replaces a node's disk with a backup. The node forgets everything that it saved
+// since, which may break a guarantee.
+func (c *Checker) onDiskRestored(fx core.DiskRestored) {
+	n, held := c.node(fx.Node), c.backups[fx.Copy.Number-1]
+	c.checkEntryLoss(n, func() { n.disk = held.disk.clone() })
+	n.saved = held.saved
+}
+
+// checkEntryLoss calls do, which may remove entries from a node's disk. It reports a violation
+// if a majority then lacks a committed entry.
+func (c *Checker) checkEntryLoss(n *nodeModel, do func()) {
+	if len(c.committed) == 0 {
+		do()
+		return
+	}
+	id := c.committed[len(c.committed)-1].id
+	had, lackedBefore := n.disk.hasPrefixUpTo(id), c.majorityWithout(id)
+	do()
+	if !had || n.disk.hasPrefixUpTo(id) || lackedBefore != nil {
+		return
+	}
+	if without := c.majorityWithout(id); without != nil {
+		others := filterNodes(without, func(v core.NodeID) bool { return v != n.id })
+		c.reportViolation(DurableCommit, append([]core.NodeID{n.id}, others...),
+			"%v loses entry %v, which is committed, and now a majority of the voters (%s) does not have it on disk.", n.id, id, english.ListValues(without))
+	}
+}
+
+// majorityWithout returns the voters that do not have a committed entry on disk if
+// they can elect a leader on their own, and nil otherwise. In a joint configuration
+// that takes a majority of both sets.
+func (c *Checker) majorityWithout(id core.LogID) []core.NodeID {
+	m := c.newestConfig.membership
+	without := c.votersWithout(m.Voters, id)
+	if len(without) <= len(m.Voters)/2 {
+		return nil
+	}
+	if m.Joint() {
+		outgoing := c.votersWithout(m.Outgoing, id)
+		if len(outgoing) <= len(m.Outgoing)/2 {
+			return nil
+		}
+		without = append(without, outgoing...)
+		slices.Sort(without)
+		without = slices.Compact(without)
+	}
+	return without
+}
+
+func (c *Checker) votersWithout(voters []core.NodeID, id core.LogID) []core.NodeID {
+	return filterNodes(voters, func(v core.NodeID) bool { return !c.node(v).disk.hasPrefixUpTo(id) })
+}

@@ -1,0 +1,93 @@
+package check
+
+import (
+	"glassraft/core"
+	"glassraft/fsm"
+)
+
+// Manual requests come from the events Propose and Read, rather than from simulated
+// clients. Each is a separate operation, and any number of them may overlap. The exception
+// is a request with the same client and sequence number as an earlier one: it counts as
+// another attempt, like the retries of a simulated client.
+
+// manualID returns the id of a manual request's operation.
+func manualID(handle core.HandleID) operationID {
+	return operationID{node: handle.Node, number: handle.Seq}
+}
+
+// recordRequest records the request in an event: a proposal, a read, or the initial content of the
+// state machines.
+func (c *Checker) recordRequest(e core.Event) {
+	switch e := e.(type) {
+	case core.AddNodes:
+		if e.Content != "" && c.history.count == 0 {
+			c.history.recordInitialContent(e.Content, c.event)
+		}
+	case core.Propose:
+		c.recordManualRequest(&operation{node: e.Node, request: e.Request})
+	case core.Read:
+		c.recordManualRequest(&operation{node: e.Node, request: e.Key, read: true})
+	}
+}
+
+// recordManualRequest records a request that an event sends to a node. It skips requests to custom
+// state machines, whose answers cannot be checked.
+func (c *Checker) recordManualRequest(o *operation) {
+	n, err := c.cluster.Node(o.node)
+	if err != nil || n.Asked() == nil || c.history.customMachine {
+		return
+	}
+	o.id = manualID(n.Asked().ID)
+	c.history.hasManual = true
+	c.history.recordCall(o)
+}
+
+// sessionKey identifies a request by its client and sequence number. It is zero for a request without a session.
+type sessionKey struct {
+	client   string
+	sequence uint64
+}
+
+// mergeRetries merges operations that have the same client and sequence number: the
+// machine applies the first one that it gets, and gives the others the same answer
+// (fsm.Sessions).
+func mergeRetries(list []keyOperation) []keyOperation {
+	first := map[sessionKey]int{} // index in kept
+	kept := list[:0]
+	for _, a := range list {
+		at, repeats := first[a.session]
+		switch {
+		case a.session == sessionKey{}:
+		case !repeats:
+			first[a.session] = len(kept)
+		case a.command == kept[at].command:
+			kept[at].mergeRetry(a)
+			continue
+		case kept[at].answeredBy(a.call):
+			continue // the machine never applies it
+		default:
+			// The machine applies one of the two, but the answers do not show which.
+			kept[at].operation, a.operation = kept[at].copyInDoubt(), a.copyInDoubt()
+		}
+		kept = append(kept, a)
+	}
+	return kept
+}
+
+// mergeRetry merges a retry's answer into the operation. It ignores errors: they only mean
+// that the session has moved on to a later request.
+func (a *keyOperation) mergeRetry(again keyOperation) {
+	if again.outcome != core.Answered || again.response.Status == fsm.StatusError || a.answeredBy(again.returned) {
+		return
+	}
+	o := *a.operation
+	o.node, o.returned, o.event, o.outcome, o.response = again.node, again.returned, again.event, core.Answered, again.response
+	a.operation = &o
+}
+
+// copyInDoubt returns a copy of the operation that may or may not have taken effect.
+func (o *operation) copyInDoubt() *operation {
+	doubtful := *o
+	doubtful.outcome, doubtful.response = core.InDoubt, core.Response{}
+	return &doubtful
+}
