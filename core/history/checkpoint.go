@@ -6,8 +6,8 @@ import (
 	"glassraft/core"
 )
 
-// Going back means replaying. To keep every replay short, copies of the cluster
-// and its observer are kept along the way. They are only a cache: without them,
+// Going back in time replays events. To keep every replay short, the history stores
+// checkpoints: copies of the cluster and its observer. They are only a cache: without them,
 // a replay gives the same result, but takes longer.
 
 const (
@@ -26,8 +26,7 @@ type checkpoint struct {
 	observer core.Observer
 }
 
-// restore moves to a place that has a checkpoint, to Start, or to the current
-// place.
+// restore moves to a position that has a checkpoint, to Start, or to the current position.
 func (h *History) restore(id EventID) error {
 	kept, found := h.checkpoints[id]
 	switch {
@@ -52,9 +51,9 @@ func (c checkpoint) copy() (*core.Cluster, core.Observer) {
 	return cluster, c.observer.Clone()
 }
 
-// keep stores a checkpoint at the current place if one is due.
-func (h *History) keep() {
-	if h.places[h.at].depth%h.stride != 0 {
+// checkpointIfDue stores a checkpoint at the current position if one is due.
+func (h *History) checkpointIfDue() {
+	if h.tree[h.at].depth%h.stride != 0 {
 		return
 	}
 	if _, kept := h.checkpoints[h.at]; kept {
@@ -64,10 +63,10 @@ func (h *History) keep() {
 	h.checkpoints[h.at] = checkpoint{cluster, observer}
 	if len(h.checkpoints) > checkpointsMax {
 		line := h.Line()
-		maps.DeleteFunc(h.checkpoints, func(id EventID, _ checkpoint) bool { return !h.stands(line, id) })
+		maps.DeleteFunc(h.checkpoints, func(id EventID, _ checkpoint) bool { return !h.isOnBranch(line, id) })
 	}
 	for len(h.checkpoints) > checkpointsMax {
 		h.stride *= 2
-		maps.DeleteFunc(h.checkpoints, func(id EventID, _ checkpoint) bool { return h.places[id].depth%h.stride != 0 })
+		maps.DeleteFunc(h.checkpoints, func(id EventID, _ checkpoint) bool { return h.tree[id].depth%h.stride != 0 })
 	}
 }

@@ -3,10 +3,9 @@
 // branch. Repeating an event that was already done there enters its existing
 // branch.
 //
-// A place in the tree is reached by replaying its events, which always produces
-// the same state because the engine is deterministic. To keep replays short, the
-// history caches copies of the cluster and its observer along the way. The cache
-// never affects results.
+// A position in the tree is reached by replaying its events, which always produces the same
+// state because the engine is deterministic. To keep replays short, the history caches
+// copies of the cluster and its observer along the way. The cache never affects results.
 //
 // The package doesn't read or write files; core/script saves and loads
 // histories.

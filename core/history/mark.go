@@ -9,9 +9,9 @@ import (
 	"glassraft/core"
 )
 
-// Mark summarizes one event for a picture of the whole run: the lane it belongs to,
-// where the arrow to it starts, and the changes that a viewer cares about. It is
-// computed when the event is first done, so that drawing needs no replay.
+// Mark summarises one event for the timeline: the lane it belongs to, where the arrow to it
+// starts, and the changes that a viewer cares about. It is computed when the event is first
+// done, so that drawing needs no replay.
 type Mark struct {
 	// Node is the node that the event happened to: the receiver of a delivery, or the
 	// node that a client's step sent a request to. It is 0 if the event concerns the
@@ -30,8 +30,8 @@ type Mark struct {
 	Message core.MsgID
 	To      core.NodeID // the receiver, which may not exist
 	MsgTerm core.Term   // 0 for messages without a term
-	// SentDepth is where an arrow to this event starts: the depth of the event that
-	// sent the message. For a duplicate it is the original's.
+	// SentDepth is the depth of the event that sent the message, where the timeline's arrow
+	// starts. For a duplicate it is the original's.
 	SentDepth int
 	MsgType   raftpb.MessageType
 
@@ -48,7 +48,7 @@ type Mark struct {
 // From returns the sender of the message, or 0 if the event is not about a message.
 func (m Mark) From() core.NodeID { return m.Message.From }
 
-// Milestones are the changes in an event that a viewer cares about.
+// Milestones is a bit set of the notable changes that an event caused.
 type Milestones uint32
 
 const (
@@ -67,8 +67,8 @@ const (
 	LogOverwritten // entries on a disk were replaced or removed
 	DiskRestored   // from a copy
 	RequestDone    // the client or caller of a node learned how its request ended
-	// VotesSplit: the node was the last candidate of its previous term and gave up.
-	// Other nodes had campaigned in that term, too, and none won.
+	// VotesSplit: a split vote. The node was the last candidate of its previous term and
+	// gave up. Other nodes had campaigned in that term, too, and none won.
 	VotesSplit
 	// ElectionLost: the node was a candidate in the term in which it was before the event, and did
 	// not win it. Another node may have won it.
@@ -76,25 +76,25 @@ const (
 	TransferAborted // the leader gave up a leadership transfer, and is still the leader
 )
 
-// matter are the milestones at which stepping through a run should stop.
-const matter = RoleChanged | BecameLeader | TermChanged | CommitAdvanced | Crashed | Restarted | Panicked |
+// stepMilestones are the milestones at which stepping through a run should stop.
+const stepMilestones = RoleChanged | BecameLeader | TermChanged | CommitAdvanced | Crashed | Restarted | Panicked |
 	SnapshotTaken | SnapshotInstalled | ConfigurationChanged | DiskWiped | DiskRestored | TransferAborted
 
-// Has reports whether m includes all of those.
-func (m Milestones) Has(those Milestones) bool { return m&those == those }
+// Has reports whether m includes all of the given milestones.
+func (m Milestones) Has(wanted Milestones) bool { return m&wanted == wanted }
 
 // Matters reports whether the event changed a node's role, term, commit index, snapshot
 // or configuration, stopped or started a node, wiped or restored a disk, or aborted a
 // leadership transfer.
-func (m Mark) Matters() bool { return m.Milestones&matter != 0 }
+func (m Mark) Matters() bool { return m.Milestones&stepMilestones != 0 }
 
-// turning are the milestones that change the course of a run.
-const turning = RoleChanged | Crashed | Restarted | Panicked | DiskWiped | DiskRestored | RequestDone | TransferAborted
+// turningPointMilestones are the milestones that change the course of a run.
+const turningPointMilestones = RoleChanged | Crashed | Restarted | Panicked | DiskWiped | DiskRestored | RequestDone | TransferAborted
 
 // IsTurningPoint reports whether the event changed a node's role, stopped or started a
 // node, wiped or restored a disk, ended a request, or aborted a leadership transfer. These
 // events are few enough to summarise a run.
-func (m Mark) IsTurningPoint() bool { return m.Milestones&turning != 0 }
+func (m Mark) IsTurningPoint() bool { return m.Milestones&turningPointMilestones != 0 }
 
 // NodeSet is a set of nodes.
 type NodeSet uint32
@@ -124,12 +124,12 @@ func (h *History) Mark(id EventID) Mark {
 	return h.marks.at(id)
 }
 
-// marks holds the marks by EventID, in pages, so that growing never copies them.
-type marks [][]Mark
+// markPages holds the marks by EventID, in pages, so that growing never copies them.
+type markPages [][]Mark
 
 const marksPerPage = 256
 
-func (m marks) at(id EventID) Mark {
+func (m markPages) at(id EventID) Mark {
 	if page := int(id / marksPerPage); page < len(m) {
 		return m[page][id%marksPerPage]
 	}
@@ -137,22 +137,22 @@ func (m marks) at(id EventID) Mark {
 }
 
 // set appends a mark, or replaces one that Try has undone.
-func (m *marks) set(id EventID, mark Mark) {
+func (m *markPages) set(id EventID, mark Mark) {
 	if int(id/marksPerPage) == len(*m) {
 		*m = append(*m, make([]Mark, marksPerPage))
 	}
 	(*m)[id/marksPerPage][id%marksPerPage] = mark
 }
 
-// markOf computes the mark of event e. commit is the highest commit index before it, m
+// newMark computes the mark of event e. commit is the highest commit index before it, m
 // the message it is about or nil, and c the cluster after it.
-func markOf(commit core.Index, e core.Event, m *core.Message, effects core.Effects, c *core.Cluster) Mark {
+func newMark(commit core.Index, e core.Event, m *core.Message, effects core.Effects, c *core.Cluster) Mark {
 	mark := Mark{Kind: e.Kind(), Node: core.NodeOf(e), Commit: commit}
 	if m != nil {
-		mark.carries(m)
+		mark.recordMessage(m)
 	}
 	for _, fx := range effects {
-		mark.note(fx, c)
+		mark.recordEffect(fx, c)
 	}
 	if mark.Lost {
 		mark.Node = 0
@@ -174,8 +174,8 @@ func markOf(commit core.Index, e core.Event, m *core.Message, effects core.Effec
 	return mark
 }
 
-// carries records the message that the event is about.
-func (m *Mark) carries(message *core.Message) {
+// recordMessage records the message that the event is about.
+func (m *Mark) recordMessage(message *core.Message) {
 	if m.Kind == core.KindDeliver {
 		m.Node = message.To()
 	}
@@ -185,42 +185,42 @@ func (m *Mark) carries(message *core.Message) {
 	m.Response = raft.IsResponseMsg(m.MsgType)
 }
 
-// note records an effect.
-func (m *Mark) note(fx core.Effect, c *core.Cluster) {
+// recordEffect records an effect.
+func (m *Mark) recordEffect(fx core.Effect, c *core.Cluster) {
 	switch fx := fx.(type) {
 	case core.StateChanged:
-		m.state(fx)
+		m.recordStateChange(fx)
 	case core.HardStateSaved:
 		// The node had applied these entries, so they were committed, even if the new
 		// commit index was not saved. The restart only catches up with that.
 		if m.Kind == core.KindRestart && fx.After.Commit > fx.Before.Commit {
-			m.on(fx.Node, CommitAdvanced)
+			m.addMilestone(fx.Node, CommitAdvanced)
 		}
 	case core.NodeCrashed:
-		m.on(fx.Node, Crashed)
+		m.addMilestone(fx.Node, Crashed)
 	case core.NodeRestarted:
-		m.on(fx.Node, Restarted)
+		m.addMilestone(fx.Node, Restarted)
 	case core.NodePanicked:
-		m.on(fx.Node, Panicked)
+		m.addMilestone(fx.Node, Panicked)
 	case core.SnapshotTaken:
-		m.on(fx.Node, SnapshotTaken)
+		m.addMilestone(fx.Node, SnapshotTaken)
 	case core.SnapshotInstalled:
-		m.on(fx.Node, SnapshotInstalled)
+		m.addMilestone(fx.Node, SnapshotInstalled)
 	case core.MembershipChanged:
-		m.on(fx.Node, ConfigurationChanged)
+		m.addMilestone(fx.Node, ConfigurationChanged)
 	case core.DiskWiped:
-		m.on(fx.Node, DiskWiped)
+		m.addMilestone(fx.Node, DiskWiped)
 	case core.DiskRestored:
-		m.on(fx.Node, DiskRestored)
+		m.addMilestone(fx.Node, DiskRestored)
 	case core.TransferAborted:
-		m.on(fx.Node, TransferAborted)
+		m.addMilestone(fx.Node, TransferAborted)
 	case core.NodeAdded: // the node may start with a snapshot
 		if n, err := c.Node(fx.Node); err == nil {
 			m.Commit = max(m.Commit, n.State().Commit)
 		}
 	case core.EntriesAppended:
 		if fx.Replaced > 0 {
-			m.on(fx.Node, LogOverwritten)
+			m.addMilestone(fx.Node, LogOverwritten)
 		}
 	case core.MessageLost:
 		if fx.Message.ID == m.Message {
@@ -233,29 +233,29 @@ func (m *Mark) note(fx core.Effect, c *core.Cluster) {
 	}
 }
 
-// on records that a milestone happened on a node.
-func (m *Mark) on(id core.NodeID, what Milestones) {
+// addMilestone records that a milestone happened on a node.
+func (m *Mark) addMilestone(id core.NodeID, what Milestones) {
 	m.Milestones |= what
 	m.Nodes |= 1 << id
 }
 
-// state records the changes to a node's state.
-func (m *Mark) state(fx core.StateChanged) {
+// recordStateChange records the changes to a node's state.
+func (m *Mark) recordStateChange(fx core.StateChanged) {
 	before, after := fx.Before, fx.After
 	if before.Role != after.Role {
-		m.on(fx.Node, RoleChanged)
+		m.addMilestone(fx.Node, RoleChanged)
 	}
 	if after.Role == core.Leader && (before.Role != core.Leader || before.Term != after.Term) {
-		m.on(fx.Node, BecameLeader)
+		m.addMilestone(fx.Node, BecameLeader)
 	}
 	if before.Term != after.Term {
-		m.on(fx.Node, TermChanged)
+		m.addMilestone(fx.Node, TermChanged)
 	}
 	if before.Role == core.Candidate && after.Role != core.Leader && (after.Role != before.Role || after.Term != before.Term) {
-		m.on(fx.Node, ElectionLost)
+		m.addMilestone(fx.Node, ElectionLost)
 	}
 	if after.Commit > before.Commit {
-		m.on(fx.Node, CommitAdvanced)
+		m.addMilestone(fx.Node, CommitAdvanced)
 		m.Commit = max(m.Commit, after.Commit)
 	}
 }

@@ -26,7 +26,7 @@ func (h *History) newCluster() (*core.Cluster, error) {
 	return core.NewCluster(h.config)
 }
 
-// step does one event and shows it to the observer.
+// step applies one event to the cluster and passes its effects to the observer.
 func (h *History) step(e core.Event) error {
 	fx, err := h.cluster.Do(e)
 	if err != nil {
@@ -43,19 +43,19 @@ func (h *History) step(e core.Event) error {
 	return nil
 }
 
-// Seek moves to any place in the tree. It replays from the nearest checkpoint
-// before that place, or from the current place if that is nearer. Forward then
-// follows the branch through that place. It returns ErrNoSuchEvent, and changes
-// nothing, if the id is unknown.
+// Seek moves to any position in the tree. It replays from the nearest checkpoint before
+// that position, or from the current position if that is nearer. Forward then follows the
+// branch through the new position. It returns ErrNoSuchEvent, and changes nothing, if the
+// id is unknown.
 func (h *History) Seek(id EventID) error {
 	if !h.has(id) {
 		return fmt.Errorf("%w: %d (legal: 0 to %d)", ErrNoSuchEvent, id, h.Len())
 	}
-	// Make the branch through id the current one. Its beginning may already be
-	// on the line.
+	// Make the branch through id the current one. It may share its beginning with the
+	// current branch.
 	line := h.line
-	for child := id; child != Start && !h.stands(line, child); child = h.places[child].parent {
-		h.follow(h.places[child].parent, child)
+	for child := id; child != Start && !h.isOnBranch(line, child); child = h.tree[child].parent {
+		h.setNext(h.tree[child].parent, child)
 	}
 	if id == h.at {
 		return nil
@@ -65,7 +65,7 @@ func (h *History) Seek(id EventID) error {
 	var path []EventID // from the last event to the first
 	for begin != Start {
 		path = append(path, begin)
-		begin = h.places[begin].parent
+		begin = h.tree[begin].parent
 		if _, kept := h.checkpoints[begin]; kept || begin == h.at {
 			break
 		}
@@ -75,65 +75,65 @@ func (h *History) Seek(id EventID) error {
 	}
 	for i := len(path) - 1; i >= 0; i-- {
 		next := path[i]
-		if err := h.step(h.places[next].event); err != nil {
+		if err := h.step(h.tree[next].event); err != nil {
 			panic(fmt.Sprintf("invariant: replay of event %d failed: %v", next, err))
 		}
 		h.at = next
-		h.keep()
+		h.checkpointIfDue()
 	}
 	return nil
 }
 
-// Unvisit removes the events between the current place and another one from
-// Line, as if they had never been visited. They stay in the tree.
+// Unvisit removes the events between the current position and another one from Line, as if
+// they had never been visited. They stay in the tree.
 func (h *History) Unvisit(id EventID) {
-	for ; h.Depth(id) > h.Depth(h.at); id = h.places[id].parent {
-		h.follow(h.places[id].parent, Start)
+	for ; h.Depth(id) > h.Depth(h.at); id = h.tree[id].parent {
+		h.setNext(h.tree[id].parent, Start)
 	}
 }
 
-// stands reports whether a place is on a line.
-func (h *History) stands(line []EventID, id EventID) bool {
-	depth := h.places[id].depth
+// isOnBranch reports whether an event is on the given branch.
+func (h *History) isOnBranch(line []EventID, id EventID) bool {
+	depth := h.tree[id].depth
 	return depth <= len(line) && line[depth-1] == id
 }
 
 // pathTo returns the events from the first to id.
 func (h *History) pathTo(id EventID) []EventID {
-	path := make([]EventID, h.places[id].depth)
-	for ; id != Start; id = h.places[id].parent {
-		path[h.places[id].depth-1] = id
+	path := make([]EventID, h.tree[id].depth)
+	for ; id != Start; id = h.tree[id].parent {
+		path[h.tree[id].depth-1] = id
 	}
 	return path
 }
 
-// Events returns the events from Start to the current place. Together with
-// Config, they are the whole run.
+// Events returns the events from Start to the current position. Together with Config, they
+// are the whole run.
 func (h *History) Events() []core.Event {
 	path := h.pathTo(h.at)
 	events := make([]core.Event, len(path))
 	for i, id := range path {
-		events[i] = h.places[id].event
+		events[i] = h.tree[id].event
 	}
 	return events
 }
 
-// Trace replays the run up to the current place and returns it as text
+// Trace replays the run up to the current position and returns it as text
 // (core.AppendTrace).
 func (h *History) Trace() []byte {
 	c, err := h.newCluster()
-	return traceOf(c, err, h.Events())
+	return replayTrace(c, err, h.Events())
 }
 
 // TraceOf returns the trace of a run. If an event is not possible, the trace
 // ends there, with the error as its last line.
 func TraceOf(config core.Config, events []core.Event) []byte {
 	c, err := core.NewCluster(config)
-	return traceOf(c, err, events)
+	return replayTrace(c, err, events)
 }
 
-// traceOf returns the trace of a run in a new cluster, or the error of creating one.
-func traceOf(c *core.Cluster, err error, events []core.Event) []byte {
+// replayTrace returns the trace of a run in a new cluster, or the error of creating one.
+func replayTrace(c *core.Cluster, err error, events []core.Event) []byte {
 	if err != nil {
 		return fmt.Appendf(nil, "error: %v\n", err)
 	}
