@@ -8,76 +8,76 @@ import (
 )
 
 // Chaos returns a random event that is possible now, whether it makes sense or not:
-// messages out of order, requests, membership changes, and faults of every kind. One
-// event in oneIn is drawn like that; the others happen next by themselves. If oneIn is
-// 1, a cluster rarely elects a leader; with 50 it has one most of the time. drawn
-// selects the event: the same number selects the same event in the same cluster. Chaos
-// returns false if no event is possible.
+// messages out of order, requests, membership changes, and faults of every kind. One event
+// in oneIn is chosen like that; the others come from Next. If oneIn is 1, a cluster rarely
+// elects a leader; with 50 it has one most of the time. random selects the event: the same
+// number selects the same event in the same cluster. Chaos returns false if no event is
+// possible.
 //
 // It never draws WipeDisk, RestoreDisk or ForceNewCluster, because Raft guarantees
 // nothing after them. Only leaders send a snapshot: the receiver considers the sender
 // its leader, and if that is wrong, the library may panic (core,
 // TestSnapshotOfAFollowerMisleadsItsReceiver).
-func Chaos(c *core.Cluster, drawn, oneIn uint64) (core.Event, bool) {
-	if core.Draw(drawn, drawWhether, 0, 0)%oneIn != 0 {
+func Chaos(c *core.Cluster, random, oneIn uint64) (core.Event, bool) {
+	if core.Draw(random, drawChaosOrNext, 0, 0)%oneIn != 0 {
 		if e, ok := Next(c); ok {
 			return e, true
 		}
 	}
-	const entrantsUsual = 96 // enough for three nodes
-	l := &lottery{c: c, entrants: make([]entrant, 0, entrantsUsual)}
-	l.byItself()
-	l.messages()
+	const typicalCount = 96 // enough for three nodes
+	l := &eventLottery{c: c, events: make([]weightedEvent, 0, typicalCount)}
+	l.offerScheduled()
+	l.offerMessages()
 	for _, n := range c.Nodes() {
-		l.node(n)
+		l.offerNodeEvents(n)
 	}
-	l.links(drawn)
-	l.clients()
-	l.power(drawn)
-	return l.winner(core.Draw(drawn, drawTicket, uint64(c.Events()), 0))
+	l.offerLinkFaults(random)
+	l.offerClients()
+	l.offerPowerCut(random)
+	return l.pick(core.Draw(random, drawTicket, uint64(c.Events()), 0))
 }
 
-// These numbers keep the draws of Chaos independent of each other.
+// These purposes keep the random numbers of Chaos independent of each other (see core.Draw).
 const (
-	drawWhether uint64 = iota + 100
+	drawChaosOrNext uint64 = iota + 100
 	drawTicket
 	drawLink
 	drawPower
 )
 
-// timeoutOneIn limits SetTimeout to every eighth event. If it were more frequent,
+// setTimeoutOneIn limits SetTimeout to every eighth event. If it were more frequent,
 // followers would rarely wait long enough for a leader.
-const timeoutOneIn = 8
+const setTimeoutOneIn = 8
 
-// lottery holds the events to draw from. Events that should be drawn more often have
-// several tickets.
-type lottery struct {
-	c        *core.Cluster
-	entrants []entrant
-	tickets  uint64 // of all entrants
+// eventLottery collects events for a weighted random choice. An event's weight is its number of
+// tickets.
+type eventLottery struct {
+	c       *core.Cluster
+	events  []weightedEvent
+	tickets uint64 // of all entrants
 }
 
-type entrant struct {
+type weightedEvent struct {
 	event      core.Event
-	ticketsEnd uint64 // the number of its own tickets and those of all earlier entrants
+	ticketsEnd uint64 // cumulative: its own tickets and those of all earlier events
 }
 
-func (l *lottery) add(tickets uint64, e core.Event) {
+func (l *eventLottery) add(tickets uint64, e core.Event) {
 	l.tickets += tickets
-	l.entrants = append(l.entrants, entrant{e, l.tickets})
+	l.events = append(l.events, weightedEvent{e, l.tickets})
 }
 
-// winner returns the event that a random number selects; false if there is no event.
-func (l *lottery) winner(drawn uint64) (core.Event, bool) {
+// pick returns the event that a random number selects; false if there is no event.
+func (l *eventLottery) pick(random uint64) (core.Event, bool) {
 	if l.tickets == 0 {
 		return nil, false
 	}
-	ticket := drawn % l.tickets
-	i := slices.IndexFunc(l.entrants, func(e entrant) bool { return ticket < e.ticketsEnd })
-	return l.entrants[i].event, true
+	ticket := random % l.tickets
+	i := slices.IndexFunc(l.events, func(e weightedEvent) bool { return ticket < e.ticketsEnd })
+	return l.events[i].event, true
 }
 
-func (l *lottery) byItself() {
+func (l *eventLottery) offerScheduled() {
 	if e, ok := Next(l.c); ok {
 		l.add(12, e)
 	}
@@ -90,19 +90,19 @@ func (l *lottery) byItself() {
 	}
 }
 
-// power offers a power cut, but rarely: otherwise there would be no time for anything
+// offerPowerCut offers a power cut, but rarely: otherwise there would be no time for anything
 // else.
-func (l *lottery) power(drawn uint64) {
+func (l *eventLottery) offerPowerCut(random uint64) {
 	const oneIn = 8
 	up := slices.ContainsFunc(l.c.Nodes(), (*core.Node).Up)
-	if up && core.Draw(drawn, drawPower, 0, 0)%oneIn == 0 {
+	if up && core.Draw(random, drawPower, 0, 0)%oneIn == 0 {
 		l.add(1, core.PowerCut{})
 	}
 }
 
-// messages offers only the oldest messages in flight, because all of them would
+// offerMessages offers only the oldest messages in flight, because all of them would
 // outnumber the other events.
-func (l *lottery) messages() {
+func (l *eventLottery) offerMessages() {
 	const oldest = 12
 	for i, m := range l.c.InFlight() {
 		if i == oldest {
@@ -128,20 +128,20 @@ func (l *lottery) messages() {
 	}
 }
 
-// node offers the events that concern one node.
-func (l *lottery) node(n *core.Node) {
+// offerNodeEvents offers the events that concern one node.
+func (l *eventLottery) offerNodeEvents(n *core.Node) {
 	id := n.ID()
 	if l.c.Events()%16 == 0 && len(l.c.DiskCopies()) < core.DiskCopiesMax {
 		l.add(1, core.CopyDisk{Node: id})
 	}
 	if !n.Up() {
 		l.add(8, core.Restart{Node: id})
-		l.upgrade(n)
+		l.offerOptionChange(n)
 		return
 	}
 	l.add(1, core.Crash{Node: id})
 	l.add(1, core.SetClock{Node: id, Speed: core.Permille(500 + 300*(l.c.Events()%5))})
-	l.disk(n)
+	l.offerDiskSpeed(n)
 	if n.Paused() {
 		l.add(6, core.Resume{Node: id})
 		return
@@ -152,25 +152,25 @@ func (l *lottery) node(n *core.Node) {
 	}
 	if !n.DiskHangs() {
 		l.add(1, core.Crash{Node: id, How: core.CrashClean})
-		l.tear(n)
+		l.offerTornWrite(n)
 	}
-	l.threads(n)
-	l.requests(n)
+	l.offerOperations(n)
+	l.offerRequests(n)
 	if n.HasReady() {
 		l.add(6, core.Ready{Node: id})
 	}
 	l.add(1, core.Tick{Node: id, Count: 1})
 	l.add(1, core.Campaign{Node: id})
 	l.add(1, core.ForgetLeader{Node: id})
-	if events := l.c.Events(); events%timeoutOneIn == 0 {
+	if events := l.c.Events(); events%setTimeoutOneIn == 0 {
 		l.add(1, core.SetTimeout{Node: id, Ticks: 1 + events%400})
 	}
-	l.snapshots(n)
+	l.offerSnapshots(n)
 }
 
-// upgrade offers to restart a node with a changed option, so that different nodes have
-// to work together.
-func (l *lottery) upgrade(n *core.Node) {
+// offerOptionChange offers to restart a node with a changed option, so that nodes with different
+// options have to work together.
+func (l *eventLottery) offerOptionChange(n *core.Node) {
 	name := [...]string{"prevote", "async-storage-writes", "fresh-snapshots"}[l.c.Events()%3]
 	for _, value := range []string{"true", "false"} {
 		e := core.Restart{Node: n.ID()}
@@ -183,9 +183,9 @@ func (l *lottery) upgrade(n *core.Node) {
 	}
 }
 
-// disk offers to change the speed of a node's disk. If the disk hangs, it mostly offers
+// offerDiskSpeed offers to change the speed of a node's disk. If the disk hangs, it mostly offers
 // to let it continue.
-func (l *lottery) disk(n *core.Node) {
+func (l *eventLottery) offerDiskSpeed(n *core.Node) {
 	speeds := [...]core.Permille{100, 1000, core.Hangs}
 	if !n.DiskHangs() {
 		l.add(1, core.SetDisk{Node: n.ID(), Speed: speeds[l.c.Events()%len(speeds)]})
@@ -194,8 +194,8 @@ func (l *lottery) disk(n *core.Node) {
 	l.add(6, core.SetDisk{Node: n.ID(), Speed: speeds[l.c.Events()%2]})
 }
 
-// snapshots offers to take or send a node's snapshot, and to compact its log.
-func (l *lottery) snapshots(n *core.Node) {
+// offerSnapshots offers to take or send a node's snapshot, and to compact its log.
+func (l *eventLottery) offerSnapshots(n *core.Node) {
 	id, covered := n.ID(), n.Disk().SnapshotIndex()
 	if n.DiskHangs() {
 		return
@@ -212,8 +212,8 @@ func (l *lottery) snapshots(n *core.Node) {
 	}
 }
 
-// threads offers a node's pending operations.
-func (l *lottery) threads(n *core.Node) {
+// offerOperations offers a node's pending operations.
+func (l *eventLottery) offerOperations(n *core.Node) {
 	write, apply := n.NextOperations()
 	if apply != nil {
 		l.add(3, core.ApplyThread{Node: n.ID()})
@@ -225,15 +225,15 @@ func (l *lottery) threads(n *core.Node) {
 	}
 }
 
-// tear offers a crash during the next write.
-func (l *lottery) tear(n *core.Node) {
+// offerTornWrite offers a crash during the next write.
+func (l *eventLottery) offerTornWrite(n *core.Node) {
 	if records, whole := n.NextWrite(); records > 0 && !whole {
 		l.add(1, core.Crash{Node: n.ID(), How: core.CrashTorn, Keep: l.c.Events() % (records + 1)})
 	}
 }
 
-// requests offers requests to a node, and reports about its peers.
-func (l *lottery) requests(n *core.Node) {
+// offerRequests offers requests to a node, and reports about its peers.
+func (l *eventLottery) offerRequests(n *core.Node) {
 	id, events := n.ID(), l.c.Events()
 	other := 1 + core.NodeID(events)%core.NodeID(len(l.c.Nodes()))
 	l.add(4, core.Propose{Node: id, Request: fmt.Sprintf("@client%d/%d append x %d", id, events+1, events)})
@@ -242,11 +242,11 @@ func (l *lottery) requests(n *core.Node) {
 	l.add(1, core.TransferLeader{Node: id, To: other})
 	l.add(1, core.ReportUnreachable{Node: id, Peer: other})
 	l.add(1, core.ReportSnapshot{Node: id, Peer: other, Delivered: events%2 == 0})
-	l.add(1, core.ProposeConfChange{Node: id, Change: l.change()})
+	l.add(1, core.ProposeConfChange{Node: id, Change: l.confChange()})
 }
 
-// change returns a membership change, which may or may not be possible now.
-func (l *lottery) change() core.ConfChange {
+// confChange returns a membership change, which may or may not be possible now.
+func (l *eventLottery) confChange() core.ConfChange {
 	id := 2 + l.c.Events()%5
 	switch l.c.Events() % 6 {
 	case 0:
@@ -263,13 +263,13 @@ func (l *lottery) change() core.ConfChange {
 	return core.ConfChange{}
 }
 
-// links offers to cut links, to repair all of them, and to make one unreliable.
-func (l *lottery) links(drawn uint64) {
+// offerLinkFaults offers to cut links, to repair all of them, and to make one unreliable.
+func (l *eventLottery) offerLinkFaults(random uint64) {
 	nodes := len(l.c.Nodes())
 	if nodes < 2 {
 		return
 	}
-	from := core.NodeID(core.Draw(drawn, drawLink, 0, 0)%uint64(nodes)) + 1
+	from := core.NodeID(core.Draw(random, drawLink, 0, 0)%uint64(nodes)) + 1
 	to := from%core.NodeID(nodes) + 1
 	_, cut, err := l.c.Link(core.LinkID{From: from, To: to})
 	if err != nil {
@@ -281,13 +281,13 @@ func (l *lottery) links(drawn uint64) {
 		l.add(1, core.Cut{From: from, To: to})
 		l.add(1, core.Partition{Groups: [][]core.NodeID{{from}}})
 	}
-	loose := l.c.Config().Link
-	loose.Loss, loose.Duplicate, loose.Reorder, loose.LongTail = 100, 100, 300, true
-	l.add(1, core.SetLink{From: from, To: to, Link: loose})
+	lossy := l.c.Config().Link
+	lossy.Loss, lossy.Duplicate, lossy.Reorder, lossy.LongTail = 100, 100, 300, true
+	l.add(1, core.SetLink{From: from, To: to, Link: lossy})
 	l.add(1, core.SetLink{Link: l.c.Config().Link})
 }
 
-func (l *lottery) clients() {
+func (l *eventLottery) offerClients() {
 	for _, cl := range l.c.Clients() {
 		if _, more := cl.Due(); more {
 			l.add(2, core.ClientAct{Client: cl.ID()})

@@ -1,9 +1,10 @@
-// Package schedule lets virtual time pass: Next returns the event that happens next
-// if nobody interferes. It depends only on the cluster, because the cluster itself
-// contains all latencies, timeouts and write times, which are drawn from its seed.
-// So the scheduler has no state to save, and a new branch of a run simply continues.
-// The same holds for the weather, which causes faults up to a point in time and then
-// repairs them all: it depends only on its seed and the virtual time.
+// Package schedule lets virtual time pass: Next returns the event that happens next without
+// any input from outside. It depends only on the cluster, because the cluster itself
+// contains all latencies, timeouts and write times, which are drawn from its seed. So the
+// scheduler has no state to save, and a new branch of a run simply continues. The same
+// holds for the Weather, which is this project's word for fault injection. It causes faults
+// up to a point in time and then repairs them all, and it depends only on its seed and the
+// virtual time.
 //
 // The package doesn't do events itself. The caller does them, with Cluster.Do or a
 // history; Run and RunFor are loops for that.

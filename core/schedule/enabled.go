@@ -35,7 +35,7 @@ func Enabled(c *core.Cluster) []Choice {
 		}
 	}
 	for _, m := range c.InFlight() {
-		if arrives(c, m) {
+		if isDeliverable(c, m) {
 			messages = append(messages, Choice{core.Deliver{Msg: m.ID}, m.Due})
 		}
 	}

@@ -7,10 +7,10 @@ import (
 	"glassraft/core"
 )
 
-// Options add events to those that a cluster does by itself. The zero value adds
-// none.
+// Options add faults and log compaction to the events that happen by themselves. The zero
+// value adds nothing.
 type Options struct {
-	// Weather causes faults and repairs them.
+	// Weather injects faults and repairs them.
 	Weather Weather
 	// CompactAfter is the number of applied entries after which a node takes its
 	// next snapshot; 0 means never. The node also compacts its log, but keeps as
@@ -19,7 +19,7 @@ type Options struct {
 	CompactAfter core.Index
 }
 
-// Next returns the next event in a cluster without faults; see Options.Next.
+// Next returns the next event without injecting faults; see Options.Next.
 func Next(c *core.Cluster) (core.Event, bool) { return Options{}.Next(c) }
 
 // Next returns the next event. Nodes with a Ready come first, then the event that
@@ -29,23 +29,23 @@ func Next(c *core.Cluster) (core.Event, bool) { return Options{}.Next(c) }
 // ticks in which nothing can happen. Next returns false if nothing will ever
 // happen by itself.
 func (o Options) Next(c *core.Cluster) (core.Event, bool) {
-	if e := o.Weather.difference(c, c.Now()); e != nil {
+	if e := o.Weather.reconcile(c, c.Now()); e != nil {
 		return e, true
 	}
 	// If the network is half full, deliver messages first: a Ready would add
 	// more.
 	full := len(c.InFlight()) > core.InFlightMax/2
-	if e := ready(c); e != nil && !full {
+	if e := firstReady(c); e != nil && !full {
 		return e, true
 	}
-	if e := o.compaction(c); e != nil {
+	if e := o.nextCompaction(c); e != nil {
 		return e, true
 	}
-	first := earliest(c)
-	if e := ready(c); e != nil && first.event == nil {
+	first := earliestEvent(c)
+	if e := firstReady(c); e != nil && first.event == nil {
 		return e, true
 	}
-	if at, changes := o.Weather.change(c, first); changes {
+	if at, changes := o.Weather.nextChange(c, first); changes {
 		return core.Wait{Until: at}, true
 	}
 	if first.event == nil {
@@ -59,8 +59,8 @@ func (o Options) Next(c *core.Cluster) (core.Event, bool) {
 	return first.event, true
 }
 
-// ready returns the Ready of the first node that has one, or nil.
-func ready(c *core.Cluster) core.Event {
+// firstReady returns the Ready of the first node that has one, or nil.
+func firstReady(c *core.Cluster) core.Event {
 	for _, n := range c.Nodes() {
 		if n.HasReady() {
 			return core.Ready{Node: n.ID()}
@@ -80,24 +80,24 @@ func NextVisible(c *core.Cluster) core.Event {
 	if t, isTick := e.(core.Tick); isTick {
 		if n, err := c.Node(t.Node); err == nil {
 			if timer, ok := n.Timer(); !ok || t.Count < timer.Ticks {
-				return earliest(c).event
+				return earliestEvent(c).event
 			}
 		}
 	}
 	return e
 }
 
-// candidate is an event that happens by itself, and when it is due. node is the
+// dueEvent is an event that happens by itself, and when it is due. node is the
 // node whose clock must be up to date first, or 0.
-type candidate struct {
+type dueEvent struct {
 	event core.Event
 	due   core.Time
 	node  core.NodeID
 }
 
-// earliest returns the event that is due first, without looking for Ready. Its
+// earliestEvent returns the event that is due first, without looking for Ready. Its
 // event is nil if nothing is due.
-func earliest(c *core.Cluster) candidate {
+func earliestEvent(c *core.Cluster) dueEvent {
 	id, timer, hasTimer := firstTimer(c)
 	op := firstOperation(c)
 	cl, clientDue := firstClient(c)
@@ -117,17 +117,17 @@ func earliest(c *core.Cluster) candidate {
 	messageIsFirst := m != nil && earlier(m.Due)
 	switch {
 	case messageIsFirst:
-		return candidate{core.Deliver{Msg: m.ID}, due, m.To()}
+		return dueEvent{core.Deliver{Msg: m.ID}, due, m.To()}
 	case clientIsFirst:
-		return candidate{core.ClientAct{Client: cl.ID()}, due, 0}
+		return dueEvent{core.ClientAct{Client: cl.ID()}, due, 0}
 	case opIsFirst && op.Apply:
-		return candidate{core.ApplyThread{Node: op.ID.Node}, due, op.ID.Node}
+		return dueEvent{core.ApplyThread{Node: op.ID.Node}, due, op.ID.Node}
 	case opIsFirst:
-		return candidate{core.AppendThread{Node: op.ID.Node}, due, op.ID.Node}
+		return dueEvent{core.AppendThread{Node: op.ID.Node}, due, op.ID.Node}
 	case hasTimer:
-		return candidate{core.Tick{Node: id, Count: timer.Ticks}, due, 0}
+		return dueEvent{core.Tick{Node: id, Count: timer.Ticks}, due, 0}
 	}
-	return candidate{}
+	return dueEvent{}
 }
 
 // firstTimer returns the timer that is due first. If there are several, it is
@@ -172,16 +172,16 @@ func firstClient(c *core.Cluster) (first *core.Client, due core.Time) {
 func firstMessage(c *core.Cluster) *core.Message {
 	var first *core.Message
 	for _, m := range c.InFlight() {
-		if (first == nil || m.Due < first.Due) && arrives(c, m) {
+		if (first == nil || m.Due < first.Due) && isDeliverable(c, m) {
 			first = m
 		}
 	}
 	return first
 }
 
-// arrives reports whether a message will arrive by itself: it is not held, and
+// isDeliverable reports whether a message will arrive by itself: it is not held, and
 // its receiver is not frozen.
-func arrives(c *core.Cluster, m *core.Message) bool {
+func isDeliverable(c *core.Cluster, m *core.Message) bool {
 	if m.Held {
 		return false
 	}
@@ -189,8 +189,8 @@ func arrives(c *core.Cluster, m *core.Message) bool {
 	return err != nil || !n.Frozen()
 }
 
-// compaction returns the next snapshot or compaction that is due, or nil.
-func (o Options) compaction(c *core.Cluster) core.Event {
+// nextCompaction returns the next snapshot or compaction that is due, or nil.
+func (o Options) nextCompaction(c *core.Cluster) core.Event {
 	if o.CompactAfter == 0 {
 		return nil
 	}
@@ -214,11 +214,11 @@ func (o Options) compaction(c *core.Cluster) core.Event {
 	return nil
 }
 
-// ErrCap is returned by Run if the condition is not met within the allowed number
-// of events.
+// ErrCap is returned by Run and RunFor if they reach their limit on the number of events,
+// or if Run's condition can never be met.
 var ErrCap = errors.New("condition not met")
 
-// Run calls Options.Run without faults.
+// Run calls Options.Run without injecting faults.
 func Run(c *core.Cluster, do func(core.Event) error, until func(*core.Cluster) bool, eventsMax int) (int, error) {
 	return Options{}.Run(c, do, until, eventsMax)
 }

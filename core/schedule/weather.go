@@ -8,7 +8,7 @@ import (
 	"glassraft/core"
 )
 
-// Hostility is the severity of the weather.
+// Hostility is the severity of the injected faults; see Weather.
 type Hostility uint8
 
 const (
@@ -35,10 +35,10 @@ func ParseHostility(s string) (Hostility, error) {
 	return 0, fmt.Errorf("%w: hostility %q (legal: %s)", core.ErrMalformed, s, strings.Join(hostilityNames[:], ", "))
 }
 
-// Weather causes faults. At each moment it determines which nodes are up, which
-// links are cut, and so on, and the schedule then changes the cluster to match,
-// one event at a time. This depends only on the seed and the virtual time. So the
-// weather has no state, and all branches of a run have the same weather.
+// Weather is deterministic fault injection. At each moment it determines which nodes are
+// up, which links are cut, and so on, and the schedule then changes the cluster to match,
+// one event at a time. This depends only on the seed and the virtual time. So the weather
+// has no state, and all branches of a run have the same weather.
 //
 // Until the time Until there are faults, and the cluster must stay safe. From
 // then on everything that the weather can break is repaired and stays so, and the
@@ -50,87 +50,87 @@ func ParseHostility(s string) (Hostility, error) {
 // Settings of a single link and held messages stay as they are.
 type Weather struct {
 	Hostility Hostility
-	Seed      uint64    // draws the faults; everything else is drawn from the cluster's seed
+	Seed      uint64    // seeds the faults; everything else depends on the cluster's seed
 	Until     core.Time // the end of the faults
 }
 
-// spell is the time for which the weather stays the same. It is about as long as
-// an election, so that faults happen before, during and after one.
-const spell = 200 * core.Millisecond
+// faultInterval is the length of the intervals in which the weather is constant. It is about as
+// long as an election, so that faults happen before, during and after one.
+const faultInterval = 200 * core.Millisecond
 
-// spellsMax limits how far change looks ahead.
-const spellsMax = 1000
+// lookaheadMax limits how many intervals nextChange looks ahead.
+const lookaheadMax = 1000
 
-// fate is the state that the weather determines for one node.
-type fate struct {
-	state state
-	how   core.CrashKind // how the node crashes, if it is down
-	clock core.Permille
-	disk  core.Permille
+// nodeFaults is the state that the weather prescribes for one node.
+type nodeFaults struct {
+	state      nodeState
+	crashKind  core.CrashKind // how the node crashes, if it is down
+	clockSpeed core.Permille
+	diskSpeed  core.Permille
 }
 
-type state uint8
+type nodeState uint8
 
 const (
-	up state = iota
-	down
-	paused
+	nodeUp nodeState = iota
+	nodeDown
+	nodePaused
 )
 
-// link returns the settings of all links: usual, made worse. In lossy weather
-// this is rarely noticeable; in cruel weather hardly any election succeeds at
-// once.
-func (w Weather) link(usual core.Link) core.Link {
+// linkSettings returns the settings of all links: base, with the weather's message faults added. In
+// lossy weather they are rarely noticeable; in cruel weather hardly any election succeeds
+// at once.
+func (w Weather) linkSettings(base core.Link) core.Link {
 	const percent = 10 // in core.Permille
-	l := usual
+	l := base
 	switch w.Hostility {
 	case Lossy:
-		worsen(&l, 2*percent, 1*percent, 5*percent)
+		raiseFaultRates(&l, 2*percent, 1*percent, 5*percent)
 	case Rough:
-		worsen(&l, 5*percent, 3*percent, 10*percent)
+		raiseFaultRates(&l, 5*percent, 3*percent, 10*percent)
 	case Cruel:
-		worsen(&l, 15*percent, 10*percent, 25*percent)
+		raiseFaultRates(&l, 15*percent, 10*percent, 25*percent)
 		l.LongTail = true
 	}
 	return l
 }
 
-// worsen raises the probabilities to at least these values.
-func worsen(l *core.Link, loss, duplicate, reorder core.Permille) {
+// raiseFaultRates raises the probabilities to at least these values.
+func raiseFaultRates(l *core.Link, loss, duplicate, reorder core.Permille) {
 	l.Loss, l.Duplicate, l.Reorder = max(l.Loss, loss), max(l.Duplicate, duplicate), max(l.Reorder, reorder)
 }
 
-// These numbers keep the draws of the weather independent of each other.
+// These purposes keep the weather's random numbers independent of each other (see core.Draw).
 const (
 	drawState uint64 = iota + 1
-	drawHow
+	drawCrashKind
 	drawClock
 	drawDisk
-	drawSplit
+	drawPartition
 	drawSide
-	drawKeep
+	drawTornRecords
 	drawPowerCut
 )
 
-func (w Weather) draw(what, number uint64, id core.NodeID, bound uint64) uint64 {
-	return core.Draw(w.Seed, what, number, uint64(id)) % bound
+func (w Weather) randomBelow(what, interval uint64, id core.NodeID, bound uint64) uint64 {
+	return core.Draw(w.Seed, what, interval, uint64(id)) % bound
 }
 
-// These are the lengths of faults, in spells. A partition lasts long enough for
-// an election on each side, a crash long enough for the node to fall behind, and
-// a wrong speed long enough to matter.
+// These are the lengths of faults, in intervals. A partition lasts long enough for an
+// election on each side, a crash long enough for the node to fall behind, and a wrong speed
+// long enough to matter.
 const (
-	partitionSpells = 4
-	crashSpells     = 3
-	cruelSpells     = 2 // for crashes, pauses and power cuts in cruel weather
-	speedSpells     = 10
+	partitionIntervals = 4
+	crashIntervals     = 3
+	cruelIntervals     = 2 // for crashes, pauses and power cuts in cruel weather
+	speedIntervals     = 10
 )
 
-// side returns a node's side of the partition during a spell. Nodes on different
-// sides cannot communicate. Each node draws its own side, so there are
-// majorities, minorities and ties.
-func (w Weather) side(number uint64, id core.NodeID) bool {
-	number /= partitionSpells
+// partitionSide returns a node's side of the partition during an interval. Nodes on different sides
+// cannot communicate. Each node draws its own side, so there are majorities, minorities and
+// ties.
+func (w Weather) partitionSide(interval uint64, id core.NodeID) bool {
+	interval /= partitionIntervals
 	oneIn := uint64(0)
 	switch w.Hostility {
 	case Rough:
@@ -138,55 +138,55 @@ func (w Weather) side(number uint64, id core.NodeID) bool {
 	case Cruel:
 		oneIn = 2
 	}
-	if oneIn == 0 || w.draw(drawSplit, number, 0, oneIn) != 0 {
+	if oneIn == 0 || w.randomBelow(drawPartition, interval, 0, oneIn) != 0 {
 		return false
 	}
-	return w.draw(drawSide, number, id, 2) == 0
+	return w.randomBelow(drawSide, interval, id, 2) == 0
 }
 
-// fate returns a node's state during a spell.
-func (w Weather) fate(number uint64, id core.NodeID) fate {
-	f := fate{clock: 1000, disk: 1000}
+// nodeFaults returns a node's state during an interval.
+func (w Weather) nodeFaults(interval uint64, id core.NodeID) nodeFaults {
+	f := nodeFaults{clockSpeed: 1000, diskSpeed: 1000}
 	switch w.Hostility {
 	case Rough:
 		const crashOneIn = 8
-		if w.draw(drawState, number/crashSpells, id, crashOneIn) == 0 {
-			f.state = down
+		if w.randomBelow(drawState, interval/crashIntervals, id, crashOneIn) == 0 {
+			f.state = nodeDown
 		}
 	case Cruel:
 		const oneIn, powerOneIn = 8, 10
-		period := number / cruelSpells
-		switch w.draw(drawState, period, id, oneIn) {
+		period := interval / cruelIntervals
+		switch w.randomBelow(drawState, period, id, oneIn) {
 		case 0, 1:
-			f.state = down
-			f.how = core.CrashKind(w.draw(drawHow, period, id, 3))
+			f.state = nodeDown
+			f.crashKind = core.CrashKind(w.randomBelow(drawCrashKind, period, id, 3))
 		case 2:
-			f.state = paused
+			f.state = nodePaused
 		}
-		if w.draw(drawPowerCut, period, 0, powerOneIn) == 0 {
-			f = fate{state: down, how: core.CrashLost}
+		if w.randomBelow(drawPowerCut, period, 0, powerOneIn) == 0 {
+			f = nodeFaults{state: nodeDown, crashKind: core.CrashLost}
 		}
 		clocks := [...]core.Permille{1000, 1000, 500, 950, 1050, 2000}
 		disks := [...]core.Permille{1000, 1000, 100, 20}
-		f.clock = clocks[w.draw(drawClock, number/speedSpells, id, uint64(len(clocks)))]
-		f.disk = disks[w.draw(drawDisk, number/speedSpells, id, uint64(len(disks)))]
+		f.clockSpeed = clocks[w.randomBelow(drawClock, interval/speedIntervals, id, uint64(len(clocks)))]
+		f.diskSpeed = disks[w.randomBelow(drawDisk, interval/speedIntervals, id, uint64(len(disks)))]
 	}
 	return f
 }
 
-// change returns the next time at which the weather changes the cluster, if that
+// nextChange returns the next time at which the weather changes the cluster, if that
 // is before the cluster's own next event. Otherwise it returns false.
-func (w Weather) change(c *core.Cluster, first candidate) (core.Time, bool) {
+func (w Weather) nextChange(c *core.Cluster, first dueEvent) (core.Time, bool) {
 	if w.Hostility == Calm {
 		return 0, false
 	}
 	t := c.Now()
-	for range spellsMax {
-		t = min((t/spell+1)*spell, max(t, w.Until))
+	for range lookaheadMax {
+		t = min((t/faultInterval+1)*faultInterval, max(t, w.Until))
 		if t <= c.Now() || first.event != nil && t > first.due {
 			return 0, false
 		}
-		if w.difference(c, t) != nil {
+		if w.reconcile(c, t) != nil {
 			return t, true
 		}
 		if t == w.Until {
@@ -196,52 +196,52 @@ func (w Weather) change(c *core.Cluster, first candidate) (core.Time, bool) {
 	return t, true // nothing changes up to t; continue the search from there
 }
 
-// difference returns an event that brings the cluster closer to what the weather
-// determines for the time t, or nil if nothing differs.
-func (w Weather) difference(c *core.Cluster, t core.Time) core.Event {
+// reconcile returns an event that brings the cluster closer to what the weather prescribes
+// for the time t, or nil if nothing differs.
+func (w Weather) reconcile(c *core.Cluster, t core.Time) core.Event {
 	if w.Hostility == Calm {
 		return nil
 	}
-	now, number := w, uint64(t/spell)
+	now, interval := w, uint64(t/faultInterval)
 	if t >= w.Until {
 		now.Hostility = Calm
 	}
-	if link := now.link(c.Config().Link); c.UsualLink() != link {
+	if link := now.linkSettings(c.Config().Link); c.UsualLink() != link {
 		return core.SetLink{Link: link}
 	}
 	if w.Hostility < Rough {
 		return nil // this weather doesn't control crashes and cuts
 	}
-	if e := partition(c, func(id core.NodeID) bool { return now.side(number, id) }); e != nil {
+	if e := reconcilePartition(c, func(id core.NodeID) bool { return now.partitionSide(interval, id) }); e != nil {
 		return e
 	}
 	for _, n := range c.Nodes() {
-		f := now.fate(number, n.ID())
+		f := now.nodeFaults(interval, n.ID())
 		switch {
-		case f.state == down && n.Up():
-			return w.crash(n, f.how, t)
-		case f.state == down:
+		case f.state == nodeDown && n.Up():
+			return w.crashEvent(n, f.crashKind, t)
+		case f.state == nodeDown:
 			continue // its clock and disk don't matter
 		case n.DownReason() != "" && n.Options().Breaks != 0:
 			continue // with a broken driver it may crash again at each restart, without time passing
 		case !n.Up():
 			return core.Restart{Node: n.ID()}
-		case f.state == paused && !n.Paused():
+		case f.state == nodePaused && !n.Paused():
 			return core.Pause{Node: n.ID()}
-		case f.state == up && n.Paused():
+		case f.state == nodeUp && n.Paused():
 			return core.Resume{Node: n.ID()}
-		case n.ClockSpeed() != f.clock:
-			return core.SetClock{Node: n.ID(), Speed: f.clock}
-		case n.DiskSpeed() != f.disk:
-			return core.SetDisk{Node: n.ID(), Speed: f.disk}
+		case n.ClockSpeed() != f.clockSpeed:
+			return core.SetClock{Node: n.ID(), Speed: f.clockSpeed}
+		case n.DiskSpeed() != f.diskSpeed:
+			return core.SetDisk{Node: n.ID(), Speed: f.diskSpeed}
 		}
 	}
 	return nil
 }
 
-// partition returns an event that cuts exactly the links between the two sides,
-// or nil if they are cut already.
-func partition(c *core.Cluster, side func(core.NodeID) bool) core.Event {
+// reconcilePartition returns an event that cuts exactly the links between the two sides, or nil if
+// exactly those are cut already.
+func reconcilePartition(c *core.Cluster, side func(core.NodeID) bool) core.Event {
 	differs, any := false, false
 	var members []core.NodeID
 	for _, n := range c.Nodes() {
@@ -271,9 +271,9 @@ func partition(c *core.Cluster, side func(core.NodeID) bool) core.Event {
 	return core.Partition{Groups: [][]core.NodeID{members}}
 }
 
-// crash returns a crash of the given kind. It returns a plain crash if there is
+// crashEvent returns a crash of the given kind. It returns a plain crash if there is
 // no write to tear, or if the disk hangs and therefore doesn't write.
-func (w Weather) crash(n *core.Node, how core.CrashKind, t core.Time) core.Event {
+func (w Weather) crashEvent(n *core.Node, how core.CrashKind, t core.Time) core.Event {
 	if n.DiskHangs() {
 		how = core.CrashLost
 	}
@@ -286,7 +286,7 @@ func (w Weather) crash(n *core.Node, how core.CrashKind, t core.Time) core.Event
 	}
 	keep := 0
 	if !whole {
-		keep = int(w.draw(drawKeep, uint64(t), n.ID(), uint64(records+1)))
+		keep = int(w.randomBelow(drawTornRecords, uint64(t), n.ID(), uint64(records+1)))
 	}
 	return core.Crash{Node: n.ID(), How: how, Keep: keep}
 }
