@@ -3,13 +3,13 @@ package export
 import "glassraft/core"
 
 // DrawHistory is Porcupine with a custom limit of steps.
-var DrawHistory = drawHistory
+var DrawHistory = writeVisualization
 
 // KindName returns the name of a kind of effect.
-func KindName(k core.EffectKind) string { return kinds[k].name }
+func KindName(k core.EffectKind) string { return effectInfos[k].name }
 
 // Kinds is the number of rows in the table of effects.
-const Kinds = len(kinds)
+const Kinds = len(effectInfos)
 
 // Traced returns an effect as Trace writes it.
-var Traced = traced
+var Traced = newTraceEffect

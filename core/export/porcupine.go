@@ -9,17 +9,15 @@ import (
 	"glassraft/core/check"
 )
 
-// Porcupine writes Porcupine's own visualization of the requests made by the
-// simulated clients and by hand, a self-contained HTML file. It shows an order of
-// the operations that explains the answers or, if there is none, the longest partial
-// orders.
+// Porcupine writes Porcupine's own visualization of the simulated clients' operations and
+// the manual requests, a self-contained HTML file. It shows an order of the operations that
+// explains the answers or, if there is none, the longest partial orders.
 //
-// The time axis is the order of calls and returns, not virtual time. Row 0 holds the
-// mark after the last answer. The clients follow by number, then the requests made
-// by hand. At the end, each operation in doubt has its own row, because its client
-// continues while the operation may still take effect. Like
-// check.Checker.Linearizable, the page omits rejected requests, reads without an
-// answer, and writes in doubt that no answer can reveal.
+// The time axis is the order of calls and returns, not virtual time. Row 0 holds a marker
+// after the last answer. The clients follow by number, then the manual requests. At the
+// end, each operation in doubt has its own row, because its client continues while the
+// operation may still take effect. Like check.Checker.Linearizable, the page omits rejected
+// requests, reads without an answer, and writes in doubt that no answer can reveal.
 //
 // The same run always shows the same page, but if there is no valid order, its bytes
 // may differ: Porcupine lists the partial orders in map order.
@@ -27,10 +25,10 @@ import (
 // It returns the errors of Trace. It returns check.ErrUndecided, and writes nothing,
 // if a key takes more than check.StepsUsual steps.
 func Porcupine(w io.Writer, config core.Config, events []core.Event) error {
-	return drawHistory(w, config, events, check.StepsUsual)
+	return writeVisualization(w, config, events, check.StepsUsual)
 }
 
-func drawHistory(w io.Writer, config core.Config, events []core.Event, stepsMax int) error {
+func writeVisualization(w io.Writer, config core.Config, events []core.Event, stepsMax int) error {
 	c, err := core.NewCluster(config)
 	if err != nil {
 		return err

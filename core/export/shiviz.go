@@ -45,41 +45,41 @@ func ShiViz(w io.Writer, config core.Config, events []core.Event) error {
 	if err != nil {
 		return err
 	}
-	d := diagram{
-		out:   bufio.NewWriter(w),
-		sent:  map[core.MsgID]letter{},
-		asked: map[core.HandleID]core.ClientID{},
+	d := shivizWriter{
+		out:            bufio.NewWriter(w),
+		sent:           map[core.MsgID]stampedMessage{},
+		clientRequests: map[core.HandleID]core.ClientID{},
 	}
 	_, _ = d.out.WriteString("\n\n") // Flush returns the error
 	err = replay(c, events, func(_ int, e core.Event, effects core.Effects) error {
-		d.event(e, effects)
+		d.writeEvent(e, effects)
 		return nil
 	})
-	return flushed(d.out, err)
+	return flush(d.out, err)
 }
 
-// diagram is the state of the log while it is written.
-type diagram struct {
-	out    *bufio.Writer // keeps its first error
-	clocks [hosts]clock
-	sent   map[core.MsgID]letter           // every message so far: the network can duplicate any that is in flight
-	asked  map[core.HandleID]core.ClientID // unfinished requests of clients
-	acting [core.NodesMax + 1]bool         // nodes that did something in this event so far
-	beside host                            // the host of a RequestDone whose node did nothing in this event
+// shivizWriter holds the state needed while a ShiViz log is written.
+type shivizWriter struct {
+	out            *bufio.Writer // keeps its first error
+	clocks         [hostCount]vectorClock
+	sent           map[core.MsgID]stampedMessage   // every message so far: the network can duplicate any that is in flight
+	clientRequests map[core.HandleID]core.ClientID // unfinished requests of clients
+	active         [core.NodesMax + 1]bool         // nodes that did something in this event so far
+	fallbackHost   host                            // the host of a RequestDone whose node did nothing in this event
 }
 
-// letter is a message with the clock that its receiver will merge.
-type letter struct {
+// stampedMessage is a message with its sender's vector clock at the time of sending.
+type stampedMessage struct {
 	message *core.Message
-	clock   clock
+	clock   vectorClock
 }
 
-// line writes that something happened at a host.
-func (d *diagram) line(h host, text string) {
+// writeEntry increments a host's clock and writes a log entry for it.
+func (d *shivizWriter) writeEntry(h host, text string) {
 	c := &d.clocks[h]
 	c[h]++
 	b := d.out.AvailableBuffer()
-	b = append(b, oneLine.Replace(text)...)
+	b = append(b, lineBreakReplacer.Replace(text)...)
 	b = append(b, '\n')
 	b = append(b, h.String()...)
 	b = append(b, ' ')
@@ -88,39 +88,39 @@ func (d *diagram) line(h host, text string) {
 	_, _ = d.out.Write(b) // Flush returns the error
 }
 
-// at writes that something happened at a node.
-func (d *diagram) at(id core.NodeID, text string) {
-	d.acting[id] = true
-	d.line(nodeHost(id), text)
+// writeNodeEntry writes a log entry for a node, and marks the node as active in this event.
+func (d *shivizWriter) writeNodeEntry(id core.NodeID, text string) {
+	d.active[id] = true
+	d.writeEntry(nodeHost(id), text)
 }
 
-// oneLine removes the characters at which JavaScript's pattern ends a line.
-var oneLine = strings.NewReplacer("\n", " ", "\r", " ", "\u2028", " ", "\u2029", " ")
+// lineBreakReplacer replaces the characters that end a line in JavaScript's regular expressions.
+var lineBreakReplacer = strings.NewReplacer("\n", " ", "\r", " ", "\u2028", " ", "\u2029", " ")
 
-func (d *diagram) event(e core.Event, effects core.Effects) {
+func (d *shivizWriter) writeEvent(e core.Event, effects core.Effects) {
 	if core.Silent(e, effects) {
 		return
 	}
-	d.acting = [len(d.acting)]bool{}
-	d.beside = networkHost
+	d.active = [len(d.active)]bool{}
+	d.fallbackHost = networkHost
 	switch e := e.(type) {
 	case core.Deliver:
-		d.arrived(e.Msg, effects)
+		d.writeDelivery(e.Msg, effects)
 	case core.ClientAct:
-		d.beside = clientHost(e.Client)
+		d.fallbackHost = clientHost(e.Client)
 	default:
 		if id := core.NodeOf(e); id != 0 {
-			d.at(id, e.String())
+			d.writeNodeEntry(id, e.String())
 		}
 	}
 	for _, fx := range effects {
-		d.effect(fx)
+		d.writeEffect(fx)
 	}
 }
 
-// arrived merges the sender's clock into the receiver's, unless the message was
+// writeDelivery merges the sender's clock into the receiver's, unless the message was
 // lost on arrival.
-func (d *diagram) arrived(id core.MsgID, effects core.Effects) {
+func (d *shivizWriter) writeDelivery(id core.MsgID, effects core.Effects) {
 	for _, fx := range effects {
 		if lost, ok := fx.(core.MessageLost); ok && lost.Message.ID == id {
 			return
@@ -129,79 +129,79 @@ func (d *diagram) arrived(id core.MsgID, effects core.Effects) {
 	l := d.sent[id]
 	to := l.message.To()
 	d.clocks[nodeHost(to)].merge(l.clock)
-	d.at(to, fmt.Sprintf("received %v: %s", id, l.message.Describe()))
+	d.writeNodeEntry(to, fmt.Sprintf("received %v: %s", id, l.message.Describe()))
 }
 
-func (d *diagram) effect(fx core.Effect) {
+func (d *shivizWriter) writeEffect(fx core.Effect) {
 	text := string(fx.AppendTrace(nil))
 	switch fx := fx.(type) {
 	case core.Logged, core.ReadyTaken:
 	case core.MessageSent:
-		d.messageSent(fx.Message, text)
+		d.writeMessageSent(fx.Message, text)
 	case core.MessageLost:
 		if fx.Reason == core.LostReceiverDown {
-			d.line(nodeHost(fx.Message.To()), text)
+			d.writeEntry(nodeHost(fx.Message.To()), text)
 		} else {
-			d.line(networkHost, text)
+			d.writeEntry(networkHost, text)
 		}
 	case core.MessageRefused:
-		d.at(fx.Message.To(), text)
+		d.writeNodeEntry(fx.Message.To(), text)
 	case core.MessageHeld, core.MessageReleased, core.LinkSet, core.LinksCut, core.LinksMended:
-		d.line(networkHost, text)
+		d.writeEntry(networkHost, text)
 	case core.ClientAdded:
-		d.line(clientHost(fx.Client), text)
+		d.writeEntry(clientHost(fx.Client), text)
 	case core.ClientSent:
-		d.clientSent(fx, text)
+		d.writeClientSent(fx, text)
 	case core.ClientDone:
-		d.line(clientHost(fx.Client), text)
+		d.writeEntry(clientHost(fx.Client), text)
 	case core.RequestDone:
-		d.requestDone(fx, text)
+		d.writeRequestDone(fx, text)
 	default:
-		for _, id := range kinds[fx.Kind()].nodes(fx) {
-			d.at(id, text)
+		for _, id := range effectInfos[fx.Kind()].nodes(fx) {
+			d.writeNodeEntry(id, text)
 		}
 	}
 }
 
-func (d *diagram) messageSent(m *core.Message, text string) {
+func (d *shivizWriter) writeMessageSent(m *core.Message, text string) {
 	original := m.ID
 	original.Copy = 0
 	if m.ID != original { // a duplicate made by the network; the sender doesn't know of it
-		d.line(networkHost, text)
-		d.sent[m.ID] = letter{m, d.sent[original].clock}
+		d.writeEntry(networkHost, text)
+		d.sent[m.ID] = stampedMessage{m, d.sent[original].clock}
 		return
 	}
-	d.at(m.From(), text)
-	d.sent[m.ID] = letter{m, d.clocks[nodeHost(m.From())]}
+	d.writeNodeEntry(m.From(), text)
+	d.sent[m.ID] = stampedMessage{m, d.clocks[nodeHost(m.From())]}
 }
 
-// clientSent writes the client's request and, if a node accepted it, an event at
+// writeClientSent writes the client's request and, if a node accepted it, an event at
 // that node.
-func (d *diagram) clientSent(fx core.ClientSent, text string) {
+func (d *shivizWriter) writeClientSent(fx core.ClientSent, text string) {
 	h := clientHost(fx.Client)
-	d.line(h, text)
+	d.writeEntry(h, text)
 	if fx.Handle == (core.HandleID{}) {
 		return
 	}
-	d.asked[fx.Handle] = fx.Client
+	d.clientRequests[fx.Handle] = fx.Client
 	d.clocks[nodeHost(fx.Node)].merge(d.clocks[h])
-	d.at(fx.Node, fmt.Sprintf("took request %v of %v: %s", fx.Handle, fx.Client, fx.Request))
+	d.writeNodeEntry(fx.Node, fmt.Sprintf("took request %v of %v: %s", fx.Handle, fx.Client, fx.Request))
 }
 
-// requestDone writes the end of a request and, if a client made it, the answer
+// writeRequestDone writes the end of a request and, if a client made it, the answer
 // at that client. A request can also end without its node: the client gives up,
 // or the simulator knows that the request's message is lost.
-func (d *diagram) requestDone(fx core.RequestDone, text string) {
-	client, isClients := d.asked[fx.Handle]
-	delete(d.asked, fx.Handle)
-	if !d.acting[fx.Handle.Node] {
-		d.line(d.beside, text)
+func (d *shivizWriter) writeRequestDone(fx core.RequestDone, text string) {
+	client, isClients := d.clientRequests[fx.Handle]
+	delete(d.clientRequests, fx.Handle)
+	if !d.active[fx.Handle.Node] {
+		d.writeEntry(d.fallbackHost, text)
 		return
 	}
-	d.at(fx.Handle.Node, text)
+	d.writeNodeEntry(fx.Handle.Node, text)
 	if isClients {
 		h := clientHost(client)
 		d.clocks[h].merge(d.clocks[nodeHost(fx.Handle.Node)])
-		d.line(h, "told: "+text)
+		d.writeEntry(h, "told: "+text)
 	}
 }

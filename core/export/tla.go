@@ -53,5 +53,5 @@ func TLA(w io.Writer, config core.Config, events []core.Event) error {
 		return err
 	}
 	err = replay(c, events, func(int, core.Event, core.Effects) error { return nil })
-	return flushed(out, err)
+	return flush(out, err)
 }

@@ -58,24 +58,24 @@ func Trace(w io.Writer, config core.Config, events []core.Event) error {
 			Effects: make([]traceEffect, len(effects)),
 		}
 		for i, fx := range effects {
-			line.Effects[i] = traced(fx)
+			line.Effects[i] = newTraceEffect(fx)
 		}
 		return lines.Encode(line)
 	})
-	return flushed(out, err)
+	return flush(out, err)
 }
 
-// flushed flushes out even if the run ended with err, and returns the first
+// flush flushes out even if the run ended with err, and returns the first
 // error.
-func flushed(out *bufio.Writer, err error) error {
+func flush(out *bufio.Writer, err error) error {
 	if flushErr := out.Flush(); err == nil {
 		err = flushErr
 	}
 	return err
 }
 
-func traced(fx core.Effect) traceEffect {
-	k := kinds[fx.Kind()]
+func newTraceEffect(fx core.Effect) traceEffect {
+	k := effectInfos[fx.Kind()]
 	t := traceEffect{Kind: k.name, Text: string(fx.AppendTrace(nil))}
 	if k.nodes != nil {
 		for _, id := range k.nodes(fx) {

@@ -6,36 +6,36 @@ import (
 	"glassraft/core"
 )
 
-// host is a line of the space-time diagram. The nodes come first, numbered by
-// their ids, then the clients, then the network.
+// host is a process in ShiViz's space-time diagram. The nodes come first, numbered by their
+// ids, then the clients, then the network.
 type host int
 
 const (
-	clientsFrom = core.NodesMax
-	networkHost = host(core.NodesMax + core.ClientsMax + 1)
-	hosts       = int(networkHost) + 1
+	clientHostOffset = core.NodesMax
+	networkHost      = host(core.NodesMax + core.ClientsMax + 1)
+	hostCount        = int(networkHost) + 1
 )
 
 func nodeHost(id core.NodeID) host     { return host(id) }
-func clientHost(id core.ClientID) host { return clientsFrom + host(id) }
+func clientHost(id core.ClientID) host { return clientHostOffset + host(id) }
 
 // String returns the host's name: "S1", "c1" or "network".
 func (h host) String() string {
 	switch {
 	case h == networkHost:
 		return "network"
-	case h > clientsFrom:
-		return core.ClientID(h - clientsFrom).String()
+	case h > clientHostOffset:
+		return core.ClientID(h - clientHostOffset).String()
 	}
 	return core.NodeID(h).String()
 }
 
-// clock is a vector clock: for each host, the number of its events that can
+// vectorClock is a vector clock: for each host, the number of its events that can
 // have influenced this one (Mattern 1989).
-type clock [hosts]uint32
+type vectorClock [hostCount]uint32
 
-// merge adds to c what other knows.
-func (c *clock) merge(other clock) {
+// merge sets c to the element-wise maximum of both clocks.
+func (c *vectorClock) merge(other vectorClock) {
 	for h := range c {
 		c[h] = max(c[h], other[h])
 	}
@@ -43,7 +43,7 @@ func (c *clock) merge(other clock) {
 
 // append appends the clock in ShiViz's format: {"S1":3, "S2":1}. It omits hosts
 // whose count is 0.
-func (c *clock) append(b []byte) []byte {
+func (c *vectorClock) append(b []byte) []byte {
 	b = append(b, '{')
 	for h, n := range c {
 		if n == 0 {
