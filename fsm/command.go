@@ -65,14 +65,14 @@ func ParseCommand(line string) (Command, error) {
 		return Command{}, err
 	}
 	if !found {
-		return Command{}, fmt.Errorf("column %d: empty command: legal verbs are %s", column(line, words.at), legalVerbs())
+		return Command{}, fmt.Errorf("column %d: empty command: legal verbs are %s", column(line, words.offset), legalVerbs())
 	}
 	rule, found := syntaxOf(Verb(verb))
 	if !found {
 		// Only spaces can precede the verb.
 		begin := len(line) - len(strings.TrimLeft(line, " "))
 		return Command{}, fmt.Errorf("column %d: unknown verb %s%s: legal verbs are %s",
-			column(line, begin), excerpt(verb), suggestion(verb), legalVerbs())
+			column(line, begin), excerpt(verb), suggestVerb(verb), legalVerbs())
 	}
 	return rule.parseOperands(&words)
 }
@@ -93,7 +93,7 @@ func (rule *syntax) parseOperands(words *scanner) (Command, error) {
 			return Command{}, err
 		}
 	}
-	rest := strings.TrimLeft(words.line[words.at:], " ")
+	rest := strings.TrimLeft(words.line[words.offset:], " ")
 	if rest != "" {
 		return Command{}, fmt.Errorf("column %d: unexpected %s: legal is %s",
 			column(words.line, len(words.line)-len(rest)), excerpt(rest), rule.usage)
@@ -109,7 +109,7 @@ func (rule *syntax) parseOperand(words *scanner, operand *string) error {
 	}
 	if !found {
 		return fmt.Errorf("column %d: command %s ends too early: legal is %s",
-			column(words.line, words.at), excerpt(words.line), rule.usage)
+			column(words.line, words.offset), excerpt(words.line), rule.usage)
 	}
 	*operand = word
 	return nil
@@ -160,8 +160,8 @@ func legalVerbs() string {
 // abbreviationBytesMin is the shortest abbreviation for which an error suggests a verb: del, but not de or g.
 const abbreviationBytesMin = 3
 
-// suggestion returns a "did you mean" for a misspelled verb, or "" if no verb is close.
-func suggestion(word string) string {
+// suggestVerb returns a "did you mean" for a misspelled verb, or "" if no verb is close.
+func suggestVerb(word string) string {
 	lower := strings.ToLower(word)
 	meant, found := syntaxOf(Verb(lower))
 	for i := 0; i < len(syntaxes) && !found; i++ {
@@ -176,8 +176,8 @@ func suggestion(word string) string {
 	return " (did you mean " + string(meant.verb) + "?)"
 }
 
-// isOneEditAway reports whether two words differ by at most one missing, extra or wrong letter, or by two neighboring
-// letters that are swapped.
+// isOneEditAway reports whether two words differ by at most one missing, extra or wrong letter, or by two
+// neighbouring letters that are swapped.
 func isOneEditAway(a, b string) bool {
 	for a != "" && b != "" && a[0] == b[0] {
 		a, b = a[1:], b[1:]

@@ -21,8 +21,8 @@ type KV struct {
 	version  *Version // never nil
 }
 
-// Version identifies a state of the keys, values and sessions: two machines with the same *Version have the same
-// ones, also after Clone. Only its address matters; it has no content.
+// Version is a token for detecting changes: two machines with the same *Version have the same keys, values and
+// sessions, also after Clone. Only its address matters; it has no content.
 type Version struct{ _ byte }
 
 var _ Cloner = (*KV)(nil)
@@ -43,12 +43,12 @@ func (kv *KV) Apply(index uint64, request []byte) (Response, error) {
 	kv.lastApplied = index
 	parsed, err := ParseRequest(request)
 	if err != nil {
-		return failed(err), nil
+		return errorResponse(err), nil
 	}
 	if parsed.Client != "" {
 		kv.version = new(Version)
 	}
-	return kv.sessions.Once(parsed, kv.do), nil
+	return kv.sessions.Once(parsed, kv.execute), nil
 }
 
 // Clone returns an independent copy of the machine.
@@ -63,11 +63,11 @@ func (kv *KV) Clone() StateMachine {
 // none.
 func (kv *KV) LastApplied() uint64 { return kv.lastApplied }
 
-// do executes the text of one command.
-func (kv *KV) do(line string) Response {
+// execute executes the text of one command.
+func (kv *KV) execute(line string) Response {
 	c, err := ParseCommand(line)
 	if err != nil {
-		return failed(err)
+		return errorResponse(err)
 	}
 	switch c.Verb {
 	case Set:
@@ -98,7 +98,7 @@ func (kv *KV) do(line string) Response {
 // write sets the command's key, unless the value is too long.
 func (kv *KV) write(c Command, value string) Response {
 	if len(value) > ValueBytesMax {
-		return failed(fmt.Errorf("%s: value of %s would be %d bytes: legal are at most %d",
+		return errorResponse(fmt.Errorf("%s: value of %s would be %d bytes: legal are at most %d",
 			c.Verb, excerpt(c.Key), len(value), ValueBytesMax))
 	}
 	kv.values[c.Key] = value

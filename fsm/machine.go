@@ -86,12 +86,12 @@ var statuses = [...]struct {
 	StatusError:    {"error", true},
 }
 
-// known reports whether s is one of the constants.
-func (s Status) known() bool { return int(s) < len(statuses) }
+// isValid reports whether s is one of the constants.
+func (s Status) isValid() bool { return int(s) < len(statuses) }
 
 // String returns the phrase for the status, such as "not found".
 func (s Status) String() string {
-	if !s.known() {
+	if !s.isValid() {
 		return "unknown status " + strconv.Itoa(int(s))
 	}
 	return statuses[s].phrase
@@ -137,18 +137,18 @@ func (r Response) appendText(b []byte) []byte {
 		return appendWord(b, r.Value)
 	}
 	b = append(b, r.Status.String()...)
-	if r.Value == "" && (!r.Status.known() || !statuses[r.Status].withValue) {
+	if r.Value == "" && (!r.Status.isValid() || !statuses[r.Status].withValue) {
 		return b
 	}
 	b = append(b, ": "...)
-	if r.Status == StatusError && isSentence(r.Value) {
+	if r.Status == StatusError && isPlainErrorText(r.Value) {
 		return append(b, r.Value...)
 	}
 	return appendWord(b, r.Value)
 }
 
-// isSentence reports whether an error's text can be written without quotes.
-func isSentence(text string) bool {
+// isPlainErrorText reports whether an error's text can be written without quotes.
+func isPlainErrorText(text string) bool {
 	return text != "" && text[0] != '"' && indexUnprintable(text) < 0
 }
 
@@ -165,7 +165,7 @@ func parseResponse(text string) (Response, error) {
 		if !found {
 			continue
 		}
-		if Status(status) == StatusError && isSentence(value) {
+		if Status(status) == StatusError && isPlainErrorText(value) {
 			return Response{Status: StatusError, Value: value}, nil
 		}
 		return parseValue(Status(status), value)
@@ -180,13 +180,13 @@ func parseValue(status Status, text string) (Response, error) {
 	if err != nil {
 		return Response{}, err
 	}
-	if !found || words.at != len(text) {
+	if !found || words.offset != len(text) {
 		return Response{}, fmt.Errorf("response %s: legal is one word, or a phrase such as ok", excerpt(text))
 	}
 	return Response{Status: status, Value: value}, nil
 }
 
-// failed returns the response to a request that cannot be executed.
-func failed(err error) Response {
+// errorResponse returns the response to a request that cannot be executed.
+func errorResponse(err error) Response {
 	return Response{Status: StatusError, Value: err.Error()}
 }

@@ -93,7 +93,7 @@ func (r Request) checkSession() error {
 		return err
 	}
 	if r.Sequence == 0 {
-		return badSequence("0")
+		return sequenceError("0")
 	}
 	return nil
 }
@@ -116,11 +116,11 @@ func checkClient(client string) error {
 func parseSequence(text string) (uint64, error) {
 	sequence, err := strconv.ParseUint(text, 10, 64)
 	if err != nil || text[0] == '0' {
-		return 0, badSequence(text)
+		return 0, sequenceError(text)
 	}
 	return sequence, nil
 }
 
-func badSequence(text string) error {
+func sequenceError(text string) error {
 	return fmt.Errorf("sequence %s: legal are 1 to %d without leading zeros", excerpt(text), uint64(math.MaxUint64))
 }

@@ -46,19 +46,19 @@ func (s *Sessions) Once(request Request, apply func(command string) Response) Re
 		return apply(request.Command)
 	}
 	if err := request.checkSession(); err != nil {
-		return failed(err)
+		return errorResponse(err)
 	}
 	session, known := s.byClient[request.Client]
 	switch {
 	case !known && len(s.byClient) >= SessionsMax:
-		return failed(fmt.Errorf("client %q: no room for its session: at most %d are kept", request.Client, SessionsMax))
+		return errorResponse(fmt.Errorf("client %q: no room for its session: at most %d are kept", request.Client, SessionsMax))
 	case !known:
 		// Cloned because the name may be a substring of a large request, which would stay in memory with it.
 		session.Client = strings.Clone(request.Client)
 	case request.Sequence == session.Sequence:
 		return session.Response
 	case request.Sequence < session.Sequence:
-		return failed(fmt.Errorf("stale sequence %d of client %q: %d is answered already, so legal is %d or a higher one",
+		return errorResponse(fmt.Errorf("stale sequence %d of client %q: %d is answered already, so legal is %d or a higher one",
 			request.Sequence, request.Client, session.Sequence, session.Sequence))
 	}
 	session.Sequence = request.Sequence
@@ -91,7 +91,7 @@ func (s *Sessions) All() iter.Seq[Session] {
 // error if a response has an unknown Status.
 func (s *Sessions) AppendText(b []byte) ([]byte, error) {
 	for session := range s.All() {
-		if !session.Response.Status.known() {
+		if !session.Response.Status.isValid() {
 			return nil, fmt.Errorf("session %q: %v", session.Client, session.Response.Status)
 		}
 		b = append(session.appendText(b), '\n')
@@ -118,11 +118,11 @@ func (s *Sessions) UnmarshalText(text []byte) error {
 	return nil
 }
 
-// sessionWord starts the line of a session.
-const sessionWord = "session "
+// sessionPrefix starts the line of a session in a snapshot.
+const sessionPrefix = "session "
 
 func (s Session) appendText(b []byte) []byte {
-	return s.Response.appendText(fmt.Appendf(b, "%s%s %d ", sessionWord, s.Client, s.Sequence))
+	return s.Response.appendText(fmt.Appendf(b, "%s%s %d ", sessionPrefix, s.Client, s.Sequence))
 }
 
 // parseSessions parses lines written by AppendText. Errors count lines from firstLine.
@@ -149,7 +149,7 @@ func parseSessions(lines []string, firstLine int) (Sessions, error) {
 
 // parseSession parses one line, and rejects any spelling that appendText would not write.
 func parseSession(line string) (Session, error) {
-	rest, found := strings.CutPrefix(line, sessionWord)
+	rest, found := strings.CutPrefix(line, sessionPrefix)
 	client, rest, _ := strings.Cut(rest, " ")
 	sequence, response, _ := strings.Cut(rest, " ")
 	if !found {

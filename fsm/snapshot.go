@@ -12,9 +12,9 @@ const (
 	snapshotFormat  = "glassraft kv version "
 	snapshotVersion = 1
 
-	appliedWord  = "applied "
-	setWord      = "set "
-	checksumWord = "crc32 "
+	appliedPrefix  = "applied "
+	setPrefix      = "set "
+	checksumPrefix = "crc32 "
 )
 
 // Snapshot returns the whole state as text. Equal states return equal bytes:
@@ -28,7 +28,7 @@ const (
 //
 // Keys and clients are sorted. The last line is the CRC-32 (IEEE) of everything before it.
 func (kv *KV) Snapshot() ([]byte, error) {
-	b := fmt.Appendf(nil, "%s%d\n%s%d\n", snapshotFormat, snapshotVersion, appliedWord, kv.lastApplied)
+	b := fmt.Appendf(nil, "%s%d\n%s%d\n", snapshotFormat, snapshotVersion, appliedPrefix, kv.lastApplied)
 	for key, value := range kv.All() {
 		b = append(Command{Verb: Set, Key: key, Value: value}.appendText(b), '\n')
 	}
@@ -64,13 +64,13 @@ func parseSnapshot(text string) (*KV, error) {
 	kv := NewKV()
 	line := 1
 	if line == len(lines) {
-		return nil, fmt.Errorf("line %d: no line %sINDEX", line+1, appliedWord)
+		return nil, fmt.Errorf("line %d: no line %sINDEX", line+1, appliedPrefix)
 	}
 	if kv.lastApplied, err = parseApplied(lines[line]); err != nil {
 		return nil, fmt.Errorf("line %d: %w", line+1, err)
 	}
 	keyLast := ""
-	for line++; line < len(lines) && strings.HasPrefix(lines[line], setWord); line++ {
+	for line++; line < len(lines) && strings.HasPrefix(lines[line], setPrefix); line++ {
 		c, err := parseSet(lines[line])
 		if err != nil {
 			return nil, fmt.Errorf("line %d: %w", line+1, err)
@@ -103,7 +103,7 @@ func checkFormat(text string) error {
 func cutChecksum(text string) (string, error) {
 	begin := strings.LastIndexByte(strings.TrimSuffix(text, "\n"), '\n') + 1
 	body, got := text[:begin], text[begin:]
-	if !strings.HasPrefix(got, checksumWord) {
+	if !strings.HasPrefix(got, checksumPrefix) {
 		return "", fmt.Errorf("last line: no checksum but %s: the snapshot is cut off or has something added", excerpt(got))
 	}
 	if want := checksumLine([]byte(body)); got != want {
@@ -114,15 +114,15 @@ func cutChecksum(text string) (string, error) {
 
 // checksumLine returns the last line of a snapshot.
 func checksumLine(body []byte) string {
-	return fmt.Sprintf("%s%08x\n", checksumWord, crc32.ChecksumIEEE(body))
+	return fmt.Sprintf("%s%08x\n", checksumPrefix, crc32.ChecksumIEEE(body))
 }
 
 // parseApplied parses the line with LastApplied.
 func parseApplied(line string) (uint64, error) {
-	text, _ := strings.CutPrefix(line, appliedWord)
+	text, _ := strings.CutPrefix(line, appliedPrefix)
 	index, err := strconv.ParseUint(text, 10, 64)
-	if err != nil || line != appliedWord+strconv.FormatUint(index, 10) {
-		return 0, fmt.Errorf("unexpected %s: legal is %sINDEX", excerpt(line), appliedWord)
+	if err != nil || line != appliedPrefix+strconv.FormatUint(index, 10) {
+		return 0, fmt.Errorf("unexpected %s: legal is %sINDEX", excerpt(line), appliedPrefix)
 	}
 	return index, nil
 }

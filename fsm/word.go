@@ -24,29 +24,29 @@ func appendWord(b []byte, word string) []byte {
 // scanner splits a line into words.
 type scanner struct {
 	line string
-	// at is the offset of the first unread byte.
-	at int
+	// offset is the offset of the first unread byte.
+	offset int
 }
 
 // next returns the next word, unquoted. found is false at the end of the line.
 func (s *scanner) next() (word string, found bool, err error) {
-	for s.at < len(s.line) && s.line[s.at] == ' ' {
-		s.at++
+	for s.offset < len(s.line) && s.line[s.offset] == ' ' {
+		s.offset++
 	}
-	if s.at == len(s.line) {
+	if s.offset == len(s.line) {
 		return "", false, nil
 	}
-	if s.line[s.at] == '"' {
-		word, err = s.quoted()
+	if s.line[s.offset] == '"' {
+		word, err = s.scanQuoted()
 	} else {
-		word, err = s.bare()
+		word, err = s.scanBare()
 	}
 	return word, err == nil, err
 }
 
-// bare reads a word without quotes.
-func (s *scanner) bare() (string, error) {
-	word, quote := s.line[s.at:], -1
+// scanBare reads a word without quotes.
+func (s *scanner) scanBare() (string, error) {
+	word, quote := s.line[s.offset:], -1
 	for at := range len(word) { // Words are short: one loop is faster than two searches.
 		c := word[at]
 		if c == ' ' {
@@ -59,25 +59,25 @@ func (s *scanner) bare() (string, error) {
 	}
 	if quote >= 0 {
 		return "", fmt.Errorf("column %d: quote in word %s: legal is a word wholly in double quotes, written as in Go",
-			column(s.line, s.at+quote), excerpt(word))
+			column(s.line, s.offset+quote), excerpt(word))
 	}
-	s.at += len(word)
+	s.offset += len(word)
 	return word, nil
 }
 
-// quoted reads a word in double quotes.
-func (s *scanner) quoted() (string, error) {
-	rest := s.line[s.at:]
+// scanQuoted reads a word in double quotes.
+func (s *scanner) scanQuoted() (string, error) {
+	rest := s.line[s.offset:]
 	prefix, err := strconv.QuotedPrefix(rest)
 	if err != nil {
 		return "", fmt.Errorf("column %d: bad quoted word %s: legal is a word in double quotes with the escapes of Go",
-			column(s.line, s.at), excerpt(rest))
+			column(s.line, s.offset), excerpt(rest))
 	}
 	if len(prefix) < len(rest) && rest[len(prefix)] != ' ' {
 		return "", fmt.Errorf("column %d: %s follows a closing quote: legal is a space",
-			column(s.line, s.at+len(prefix)), excerpt(rest[len(prefix):]))
+			column(s.line, s.offset+len(prefix)), excerpt(rest[len(prefix):]))
 	}
-	s.at += len(prefix)
+	s.offset += len(prefix)
 	return strconv.Unquote(prefix)
 }
 

@@ -31,7 +31,7 @@ func (s *Store) LogState() (purged, last LogID) {
 	return s.purged, LogID{Term: s.term(index), Index: index}
 }
 
-// Lineage returns the log's lineage.
+// Lineage returns a token that changes whenever an entry is dropped or replaced.
 func (s *Store) Lineage() *Lineage {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -153,7 +153,7 @@ func (s *Store) Append(entries []*raftpb.Entry) error {
 		s.lineage = new(Lineage)
 	}
 	s.entries = append(s.entries, entries...)
-	s.endIndex.Store(uint64(last)) // half of publishEnds, since the other end stays
+	s.endIndex.Store(uint64(last)) // purgedIndex is unchanged, so there is no need for publishBounds
 	return nil
 }
 
@@ -183,7 +183,7 @@ func (s *Store) TruncateFrom(index Index) error {
 		return fmt.Errorf("memstore: truncate from %d: %w: purged up to %d", index, raft.ErrCompacted, s.purged.Index)
 	}
 	s.truncateFrom(index)
-	s.publishEnds()
+	s.publishBounds()
 	return nil
 }
 
@@ -197,22 +197,22 @@ func (s *Store) truncateFrom(index Index) {
 	}
 	s.lineage = new(Lineage)
 	if keep < uint64(s.shared) {
-		// Somebody else still reads the entries dropped here. Without spare
-		// capacity, the next append allocates a new array instead of
+		// A clone or a caller of SharedEntries may still read the entries dropped here.
+		// Without spare capacity, the next append allocates a new array instead of
 		// overwriting them.
 		s.shared = int(keep)
 		s.entries = s.entries[:keep:keep]
 		return
 	}
-	// Clear the places, so that the array doesn't keep the dropped entries
-	// alive.
+	// Clear the elements, so that the array doesn't keep the dropped entries alive.
 	clear(s.entries[keep:])
 	s.entries = s.entries[:keep]
 }
 
-// publishEnds must be called after a change of the log. FirstIndex and LastIndex
-// each see their end before or after the change; only LogState sees both at once.
-func (s *Store) publishEnds() {
+// publishBounds updates the atomic copies of the log's bounds, and must be called after a
+// change of the log. FirstIndex and LastIndex may each see the value from before or after
+// the change; only LogState is consistent.
+func (s *Store) publishBounds() {
 	s.endIndex.Store(uint64(s.lastIndex()))
 	s.purgedIndex.Store(uint64(s.purged.Index))
 }

@@ -68,5 +68,5 @@ func (s *Store) purge(id LogID) {
 	s.shared = 0
 	s.lineage = new(Lineage)
 	s.purged = id
-	s.publishEnds()
+	s.publishBounds()
 }

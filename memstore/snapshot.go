@@ -94,6 +94,6 @@ func (s *Store) ApplySnapshot(snapshot *raftpb.Snapshot) error {
 	s.entries, s.shared = nil, 0
 	s.lineage = new(Lineage)
 	s.purged = LogID{Term: Term(metadata.GetTerm()), Index: Index(metadata.GetIndex())}
-	s.publishEnds()
+	s.publishBounds()
 	return nil
 }

@@ -50,17 +50,16 @@ type Store struct {
 	// entries is the log after purged.
 	// Invariant: entries[i].Index == purged.Index + 1 + i
 	entries []*raftpb.Entry
-	// shared is the number of entries, from the first, that are in an array
-	// which a clone or a caller of SharedEntries may read, too. This store must
-	// not overwrite them. The rest of the array belongs to this store alone.
-	// Invariant: shared <= len(entries)
+	// shared is the number of leading entries that a clone or a caller of SharedEntries may
+	// also read. This store must not overwrite them. The rest of the array belongs to this
+	// store alone. Invariant: shared <= len(entries)
 	shared int
 	// lineage changes whenever an entry is dropped or replaced; see Lineage. It
 	// is never nil.
 	lineage *Lineage
 
-	// These repeat purged.Index and lastIndex() for FirstIndex and LastIndex. Raft
-	// calls those several times for each message, so they don't take the lock.
+	// These duplicate purged.Index and lastIndex() for FirstIndex and LastIndex. Raft calls
+	// those several times for each message, so they don't take the lock.
 	purgedIndex, endIndex atomic.Uint64
 }
 
@@ -103,7 +102,7 @@ func (s *Store) Clone() *Store {
 		shared:       s.shared,
 		lineage:      s.lineage,
 	}
-	clone.publishEnds()
+	clone.publishBounds()
 	return clone
 }
 
