@@ -13,15 +13,15 @@ func (c *Cluster) addNodes(e AddNodes) error {
 	if e.Options != nil {
 		options = *e.Options
 	}
-	if err := c.mayAdd(e, options); err != nil {
+	if err := c.validateAddNodes(e, options); err != nil {
 		return err
 	}
-	if c.mended {
+	if c.breaksDisabled {
 		options.Breaks = 0
 	}
-	// membership is the configuration that the nodes start with, and onEmptyDisk the one
-	// that a node with an empty disk starts with.
-	membership, onEmptyDisk := c.formed, c.formed
+	// membership is the configuration that the new nodes start with. onEmptyDisk is the
+	// configuration that they get if their disk is wiped.
+	membership, onEmptyDisk := c.initialMembership, c.initialMembership
 	if len(e.Voters)+len(e.Learners) > 0 {
 		membership = Membership{Voters: slices.Clone(e.Voters), Learners: slices.Clone(e.Learners)}
 		onEmptyDisk = membership
@@ -29,7 +29,7 @@ func (c *Cluster) addNodes(e AddNodes) error {
 	var snapshot *raftpb.Snapshot
 	if e.Index > 0 {
 		var err error
-		if snapshot, err = c.firstSnapshot(e, membership); err != nil {
+		if snapshot, err = c.initialSnapshot(e, membership); err != nil {
 			return err
 		}
 		// The snapshot holds the configuration, so an empty disk has none.
@@ -45,7 +45,7 @@ func (c *Cluster) addNodes(e AddNodes) error {
 			TickInterval: c.config.TickInterval,
 			Disk:         c.config.Disk,
 			Options:      options,
-			Machine:      c.machine,
+			Machine:      c.newMachine,
 			Now:          &c.now,
 			Membership:   onEmptyDisk,
 			Snapshot:     snapshot,
@@ -61,14 +61,14 @@ func (c *Cluster) addNodes(e AddNodes) error {
 	}
 	c.nodes = append(c.nodes, added...)
 	c.network.sent = append(c.network.sent, make([]uint32, len(added))...)
-	c.network.links = append(c.network.links, make([][NodesMax + 1]link, len(added))...)
-	c.formed, c.indexed = onEmptyDisk, c.indexed || e.Index > 0
+	c.network.links = append(c.network.links, make([][NodesMax + 1]linkState, len(added))...)
+	c.initialMembership, c.formedFromSnapshot = onEmptyDisk, c.formedFromSnapshot || e.Index > 0
 	return nil
 }
 
-// firstSnapshot returns the snapshot on the disks of nodes that start at an index.
-func (c *Cluster) firstSnapshot(e AddNodes, membership Membership) (*raftpb.Snapshot, error) {
-	machine, method, last := c.machine(), MachineApply, LogID{Term: 1, Index: e.Index}
+// initialSnapshot returns the snapshot on the disks of nodes that start at an index.
+func (c *Cluster) initialSnapshot(e AddNodes, membership Membership) (*raftpb.Snapshot, error) {
+	machine, method, last := c.newMachine(), MachineApply, LogID{Term: 1, Index: e.Index}
 	var response Response
 	var data []byte
 	failure := callMachine(func() (err error) {
@@ -93,8 +93,7 @@ func (c *Cluster) firstSnapshot(e AddNodes, membership Membership) (*raftpb.Snap
 	}}, nil
 }
 
-// mayAdd returns an error if the nodes cannot be added.
-func (c *Cluster) mayAdd(e AddNodes, options Options) error {
+func (c *Cluster) validateAddNodes(e AddNodes, options Options) error {
 	if e.Count < 1 || e.Count > NodesMax-len(c.nodes) {
 		return argumentErrorf("count", "%w: %d nodes (legal: 1 to %d more, %d in all)", ErrLimit, e.Count, NodesMax-len(c.nodes), NodesMax)
 	}
@@ -124,15 +123,15 @@ func (c *Cluster) mayAdd(e AddNodes, options Options) error {
 	case len(e.Content) > RequestBytesMax:
 		return argumentErrorf("content", "%w: content of %d bytes (legal: up to %d)", ErrOutOfRange, len(e.Content), RequestBytesMax)
 	}
-	formed := len(c.formed.Voters) > 0
+	formed := len(c.initialMembership.Voters) > 0
 	switch {
 	case formed && e.Index > 0:
 		return argumentErrorf("index", "%w: the cluster was formed with an empty log; nodes join it by a configuration change", ErrConfig)
-	case c.indexed && e.Index == 0 && len(named) > 0:
+	case c.formedFromSnapshot && e.Index == 0 && len(named) > 0:
 		return argumentErrorf("voters", "%w: the cluster was formed from a snapshot; nodes join it by a configuration change, or start from a snapshot too", ErrConfig)
 	}
-	if formed && len(named) > 0 && !c.formed.Equal(Membership{Voters: e.Voters, Learners: e.Learners}) {
-		return argumentErrorf("voters", "%w: the cluster was formed with %v; nodes join it by a configuration change", ErrConfig, c.formed)
+	if formed && len(named) > 0 && !c.initialMembership.Equal(Membership{Voters: e.Voters, Learners: e.Learners}) {
+		return argumentErrorf("voters", "%w: the cluster was formed with %v; nodes join it by a configuration change", ErrConfig, c.initialMembership)
 	}
 	return nil
 }

@@ -6,10 +6,10 @@ import (
 	"strings"
 )
 
-// Break is a mistake that a node's driver makes on purpose. The driver is the code of
-// this package between the library and the node's disk, network and machine; the library
-// itself is unchanged. A node makes only the mistakes that its Options name, and reports
-// each one in the event in which it happens (ContractBroken).
+// Break is a deliberate bug in a node's driver: a violation of the contract that etcd/raft
+// imposes on its users. The driver is the code of this package between the library and the
+// node's disk, network and state machine; the library itself is unchanged. A node has only
+// the bugs that its Options name, and emits ContractBroken whenever one takes effect.
 type Break uint8
 
 const (
@@ -25,13 +25,13 @@ const (
 	BreakSnapshotNotReported
 	BreakResponsesOutOfOrder
 	BreakChangeAfterSnapshot
-	breaks // number of breaks
+	breakCount // number of breaks
 )
 
-var breakTexts = [breaks]struct {
+var breakTexts = [breakCount]struct {
 	name   string
 	does   string // what the driver does wrong; completes "the driver ..."
-	traced string // the same in traces and outputs, whose wording never changes; if empty, does
+	traced string // the wording of does in traces and script outputs, which never changes; if empty, does is used
 	rule   string // what the library requires of a driver instead
 	source string // where the library's source says so
 	needs  string // the option without which it has no effect; may be empty
@@ -125,8 +125,8 @@ var breakTexts = [breaks]struct {
 	},
 }
 
-// AllBreaks returns all breaks in the order of the table.
-func AllBreaks() []Break { return allBelow(breaks) }
+// AllBreaks returns all breaks, in the order of their constants.
+func AllBreaks() []Break { return enumValues(breakCount) }
 
 // String returns the name: "vote-not-persisted".
 func (b Break) String() string { return breakTexts[b].name }
@@ -135,7 +135,7 @@ func (b Break) String() string { return breakTexts[b].name }
 // "the driver".
 func (b Break) Does() string { return breakTexts[b].does }
 
-// Rule returns what the library requires of a driver instead, in our words.
+// Rule returns the library's requirement that the break violates, paraphrased.
 func (b Break) Rule() string { return breakTexts[b].rule }
 
 // Source returns where the library's source states the rule.
@@ -156,10 +156,10 @@ func BreaksOf(list ...Break) Breaks {
 // Has reports whether the set contains a break.
 func (s Breaks) Has(b Break) bool { return s&(1<<b) != 0 }
 
-// List returns the breaks of the set in the order of the table; nil if it is empty.
+// List returns the breaks of the set, in the order of their constants; nil if it is empty.
 func (s Breaks) List() []Break {
 	var list []Break
-	for b := range breaks {
+	for b := range breakCount {
 		if s.Has(b) {
 			list = append(list, b)
 		}
@@ -174,15 +174,15 @@ func (s Breaks) String() string {
 	if s == 0 {
 		return noBreaks
 	}
-	return joined(s.List(), ",")
+	return joinBreaks(s.List(), ",")
 }
 
-func joined(list []Break, between string) string {
+func joinBreaks(list []Break, separator string) string {
 	names := make([]string, len(list))
 	for i, b := range list {
 		names[i] = b.String()
 	}
-	return strings.Join(names, between)
+	return strings.Join(names, separator)
 }
 
 // ParseBreaks is the inverse of Breaks.String, but accepts the names in any order. It
@@ -204,15 +204,15 @@ func ParseBreaks(text string) (Breaks, error) {
 
 // breakNames returns the legal names, for errors.
 func breakNames() string {
-	return noBreaks + ", or with commas between them " + joined(AllBreaks(), ", ")
+	return noBreaks + ", or with commas between them " + joinBreaks(AllBreaks(), ", ")
 }
 
 // validate returns ErrConfig if a break lacks the option without which it has no effect.
 // Otherwise users would wait for a mistake that never happens.
 func (s Breaks) validate(o Options) error {
 	given := map[string]bool{"": true, "async-storage-writes": o.AsyncStorageWrites, "durable-machine": o.DurableMachine}
-	if s >= 1<<breaks {
-		return argumentErrorf("break", "%w: breaks %#x (legal: 0 to %#x)", ErrConfig, uint16(s), uint16(1<<breaks-1))
+	if s >= 1<<breakCount {
+		return argumentErrorf("break", "%w: breaks %#x (legal: 0 to %#x)", ErrConfig, uint16(s), uint16(1<<breakCount-1))
 	}
 	for _, b := range s.List() {
 		if needs := breakTexts[b].needs; !given[needs] {
@@ -222,8 +222,8 @@ func (s Breaks) validate(o Options) error {
 	return nil
 }
 
-// IdleBreak says which break is legal with these options but has no visible effect, and
-// why; "" if there is none.
+// IdleBreak returns a warning if one of the breaks is legal with these options but can have
+// no visible effect; "" otherwise.
 func (o Options) IdleBreak() string {
 	if o.Breaks.Has(BreakSnapshotNotReported) && !o.ReportSnapshots {
 		return "break=snapshot-not-reported changes nothing: with report-snapshots=false no snapshot is ever reported"

@@ -13,7 +13,7 @@ type ClientOptions struct {
 	Timeout    Time     // how long it waits for an answer
 	Attempts   int      // how often it tries an operation before it gives up
 	Keys       int      // number of keys that it uses: a, b, ...
-	Reads      Permille // share of operations that are reads through ReadIndex
+	Reads      Permille // fraction of operations that are reads through ReadIndex
 }
 
 // DefaultClient returns the default client options. As with Defaults, a later release may
@@ -50,19 +50,19 @@ type Client struct {
 	seed    uint64
 	options ClientOptions
 
-	target NodeID // the node that it asks
+	target NodeID // the node that it sends requests to
 	due    Time   // when it acts next or stops waiting
 	done   bool   // it has finished all operations
 
 	// The current operation.
-	op       uint32 // number of the operation, from 1
-	sequence uint64 // sequence number in its session; reads have none
-	calling  bool   // an operation is in progress
-	read     bool
-	request  string   // a key, or a command with its session
-	attempt  int      // from 1
-	handle   HandleID // of this attempt, while the client waits; Seq is 0 if the node is frozen and did not take the request
-	doubt    bool     // an earlier attempt may have had an effect
+	op         uint32 // number of the operation, from 1
+	sequence   uint64 // sequence number in its session; reads have none
+	inProgress bool   // an operation is in progress
+	read       bool
+	request    string   // a key, or a command with its session
+	attempt    int      // from 1
+	handle     HandleID // of this attempt, while the client waits; Seq is 0 if the node is frozen and did not take the request
+	inDoubt    bool     // an earlier attempt may have taken effect
 }
 
 func (cl *Client) ID() ClientID { return cl.id }
@@ -76,24 +76,24 @@ func (cl *Client) Due() (Time, bool) { return cl.due, !cl.done }
 // Operation returns the number of the latest operation and its request, which is only a
 // key for a read. underWay reports whether the operation is still in progress.
 func (cl *Client) Operation() (op uint32, request string, read, underWay bool) {
-	return cl.op, cl.request, cl.read, cl.calling
+	return cl.op, cl.request, cl.read, cl.inProgress
 }
 
 // Waiting returns the request whose answer the client is waiting for; false if there is
 // none. A request to a frozen node has no number, because the node did not take it.
-func (cl *Client) Waiting() (HandleID, bool) { return cl.handle, cl.waits() }
+func (cl *Client) Waiting() (HandleID, bool) { return cl.handle, cl.isWaiting() }
 
 // Attempt returns the number of attempts at the current operation so far.
 func (cl *Client) Attempt() int { return cl.attempt }
 
-// waits reports whether the client waits for an answer to the current attempt.
-func (cl *Client) waits() bool { return cl.handle.Node != 0 }
+// isWaiting reports whether the client waits for an answer to the current attempt.
+func (cl *Client) isWaiting() bool { return cl.handle.Node != 0 }
 
-func (cl *Client) draw(what, bound uint64) uint64 {
+func (cl *Client) randomBelow(what, bound uint64) uint64 {
 	return draw(cl.seed, drawClient, uint64(cl.id), uint64(cl.op), what) % bound
 }
 
-// What a client draws for each operation.
+// The random choices that a client makes for each operation.
 const (
 	drawThink uint64 = iota
 	drawRead
@@ -102,27 +102,27 @@ const (
 	drawTarget
 )
 
-// call starts the next operation.
-func (cl *Client) call(nodes int) {
+// startOperation starts the next operation.
+func (cl *Client) startOperation(nodes int) {
 	cl.op++
-	cl.calling, cl.attempt, cl.doubt = true, 0, false
-	key := string(rune('a' + cl.draw(drawKey, uint64(cl.options.Keys))))
-	cl.read = cl.draw(drawRead, 1000) < uint64(cl.options.Reads)
+	cl.inProgress, cl.attempt, cl.inDoubt = true, 0, false
+	key := string(rune('a' + cl.randomBelow(drawKey, uint64(cl.options.Keys))))
+	cl.read = cl.randomBelow(drawRead, 1000) < uint64(cl.options.Reads)
 	cl.request = key
 	if !cl.read {
 		cl.sequence++
-		cl.request = "@" + cl.id.String() + "/" + strconv.FormatUint(cl.sequence, 10) + " " + cl.command(key)
+		cl.request = "@" + cl.id.String() + "/" + strconv.FormatUint(cl.sequence, 10) + " " + cl.randomCommand(key)
 	}
-	cl.target = cmp.Or(cl.target, NodeID(cl.draw(drawTarget, uint64(nodes))+1))
+	cl.target = cmp.Or(cl.target, NodeID(cl.randomBelow(drawTarget, uint64(nodes))+1))
 }
 
-// command returns the command of a write. Most commands set or append, because that is
+// randomCommand returns the command of a write. Most commands set or append, because that is
 // visible. Values contain the operation's number, so that viewers can see where they come
 // from. cas expects the value that the client may have set just before, so that it
 // sometimes succeeds.
-func (cl *Client) command(key string) string {
+func (cl *Client) randomCommand(key string) string {
 	value := cl.id.String() + "." + strconv.FormatUint(uint64(cl.op), 10)
-	switch cl.draw(drawCommand, 8) {
+	switch cl.randomBelow(drawCommand, 8) {
 	case 0, 1, 2:
 		return "append " + key + " ," + value
 	case 3:
@@ -147,20 +147,20 @@ func (c *Cluster) addClients(e AddClients) error {
 	}
 	for range e.Count {
 		cl := &Client{id: ClientID(len(c.clients) + 1), seed: c.config.Seed, options: e.Options}
-		cl.rest(c.now)
+		cl.scheduleNextOperation(c.now)
 		c.clients = append(c.clients, cl)
 		c.effects = append(c.effects, ClientAdded{Client: cl.id, Options: e.Options})
 	}
 	return nil
 }
 
-// rest schedules the next operation.
-func (cl *Client) rest(now Time) {
-	cl.calling, cl.handle = false, HandleID{}
+// scheduleNextOperation ends the current operation and schedules the next one, after a random think time.
+func (cl *Client) scheduleNextOperation(now Time) {
+	cl.inProgress, cl.handle = false, HandleID{}
 	cl.done = cl.options.Operations > 0 && cl.op >= uint32(cl.options.Operations)
 	// Wait at least 1 ms, so that time advances even for a client without think time
 	// whose requests are refused.
-	cl.due = now + Millisecond + Time(cl.draw(drawThink, uint64(cl.options.Think)+1))
+	cl.due = now + Millisecond + Time(cl.randomBelow(drawThink, uint64(cl.options.Think)+1))
 }
 
 // Clients returns the clients in the order of their ids. The caller must not change them.
@@ -174,8 +174,8 @@ func (c *Cluster) Client(id ClientID) (*Client, error) {
 	return c.clients[id-1], nil
 }
 
-// clientActs makes a client take its next step.
-func (c *Cluster) clientActs(id ClientID) error {
+// stepClient makes a client start an operation, time out, or retry.
+func (c *Cluster) stepClient(id ClientID) error {
 	cl, err := c.Client(id)
 	if err != nil {
 		return err
@@ -185,27 +185,27 @@ func (c *Cluster) clientActs(id ClientID) error {
 	}
 	c.now = max(c.now, cl.due)
 	switch {
-	case !cl.calling:
-		cl.call(len(c.nodes))
-	case cl.waits():
+	case !cl.inProgress:
+		cl.startOperation(len(c.nodes))
+	case cl.isWaiting():
 		// The attempt timed out. If a node took the request, it may still take effect.
 		r := Result{Outcome: InDoubt, Reason: reasonTimeout}
 		if cl.handle.Seq == 0 {
 			r.Outcome = Refused
 		}
-		c.nodes[cl.handle.Node-1].end(cl.handle, Result{Outcome: InDoubt, Reason: reasonTimeout})
-		c.attemptEnded(cl, r)
+		c.nodes[cl.handle.Node-1].resolveRequest(cl.handle, Result{Outcome: InDoubt, Reason: reasonTimeout})
+		c.endAttempt(cl, r)
 		return nil
 	default:
 		// Try another node, since this one did not answer.
 		cl.target = cl.target%NodeID(len(c.nodes)) + 1
 	}
-	c.attempt(cl)
+	c.sendAttempt(cl)
 	return nil
 }
 
-// attempt sends the operation to the client's node.
-func (c *Cluster) attempt(cl *Client) {
+// sendAttempt sends the client's current operation to its target node.
+func (c *Cluster) sendAttempt(cl *Client) {
 	cl.attempt++
 	sent := ClientSent{Client: cl.id, Op: cl.op, Attempt: cl.attempt, Node: cl.target, Read: cl.read, Request: cl.request}
 	n := c.nodes[cl.target-1]
@@ -225,7 +225,7 @@ func (c *Cluster) attempt(cl *Client) {
 			cl.handle, cl.due = HandleID{Node: n.id}, c.now+cl.options.Timeout
 			return
 		}
-		c.attemptEnded(cl, Result{Outcome: Refused, Reason: err.Error()})
+		c.endAttempt(cl, Result{Outcome: Refused, Reason: err.Error()})
 		return
 	}
 	sent.Handle = h.ID
@@ -233,28 +233,28 @@ func (c *Cluster) attempt(cl *Client) {
 	cl.handle, cl.due = h.ID, c.now+cl.options.Timeout
 }
 
-// tellClients passes results to the clients that wait for them. If a request was lost or
+// notifyClients passes results to the clients that wait for them. If a request was lost or
 // dropped after it was forwarded, its client hears nothing and waits until it times out.
-func (c *Cluster) tellClients() {
+func (c *Cluster) notifyClients() {
 	for i := 0; i < len(c.effects); i++ {
 		done, ok := c.effects[i].(RequestDone)
-		if !ok || done.Result.unheard {
+		if !ok || done.Result.simulatorOnly {
 			continue
 		}
 		for _, cl := range c.clients {
-			if cl.calling && cl.handle == done.Handle {
-				c.attemptEnded(cl, done.Result)
+			if cl.inProgress && cl.handle == done.Handle {
+				c.endAttempt(cl, done.Result)
 			}
 		}
 	}
 }
 
-// attemptEnded ends the operation, or schedules the next attempt after a pause. The pause
+// endAttempt ends the operation, or schedules the next attempt after a pause. The pause
 // grows with the number of attempts, up to the timeout.
-func (c *Cluster) attemptEnded(cl *Client, r Result) {
+func (c *Cluster) endAttempt(cl *Client, r Result) {
 	cl.handle = HandleID{}
 	// An unanswered read has no effect, so it is never in doubt.
-	cl.doubt = cl.doubt || (r.Outcome == InDoubt && !cl.read)
+	cl.inDoubt = cl.inDoubt || (r.Outcome == InDoubt && !cl.read)
 	if r.Outcome != Answered && cl.attempt < cl.options.Attempts {
 		// about one round trip
 		const pause = 20 * Millisecond
@@ -263,11 +263,11 @@ func (c *Cluster) attemptEnded(cl *Client, r Result) {
 	}
 	switch {
 	case r.Outcome == Answered:
-	case !cl.doubt:
+	case !cl.inDoubt:
 		r.Outcome = Refused
 	case r.Outcome != InDoubt:
-		r = Result{Outcome: InDoubt, Reason: reasonEarlier}
+		r = Result{Outcome: InDoubt, Reason: reasonEarlierAttempt}
 	}
 	c.effects = append(c.effects, ClientDone{Client: cl.id, Op: cl.op, Result: r})
-	cl.rest(c.now)
+	cl.scheduleNextOperation(c.now)
 }

@@ -12,25 +12,25 @@ import (
 // Cluster is a deterministic cluster of real raft nodes and the network between them. Only
 // Do changes it. It is not safe for concurrent use.
 type Cluster struct {
-	config  Config
-	machine func() fsm.StateMachine
-	now     Time
-	events  int
-	nodes   []*Node // by id, from 1
-	network simNetwork
-	clients []*Client  // by id, from 1
-	copies  []DiskCopy // by number, from 1
-	formed  Membership // the configuration of nodes that start with an empty disk
-	indexed bool       // nodes have started from a snapshot, which holds the configuration
-	mended  bool       // every driver keeps its contract, see Mend
-	effects Effects
-	trace   func(event []byte) // receives the library's own trace, see TraceLibrary; nil: no trace
+	config             Config
+	newMachine         func() fsm.StateMachine
+	now                Time
+	events             int
+	nodes              []*Node // by id, from 1
+	network            simNetwork
+	clients            []*Client  // by id, from 1
+	diskCopies         []DiskCopy // by number, from 1
+	initialMembership  Membership // the configuration of nodes that start with an empty disk
+	formedFromSnapshot bool       // nodes have started from a snapshot, which holds the configuration
+	breaksDisabled     bool       // a Mend event has disabled all breaks
+	effects            Effects
+	trace              func(event []byte) // receives the library's own trace, see TraceLibrary; nil: no trace
 }
 
 // NewCluster returns a cluster without nodes. Its nodes will run the state machine that the
 // configuration names. It returns ErrConfig if the configuration is invalid.
 func NewCluster(config Config) (*Cluster, error) {
-	return NewClusterOf(config, config.Machine.new)
+	return NewClusterOf(config, config.Machine.newStateMachine)
 }
 
 // NewClusterOf is like NewCluster, but takes the state machine. machine must return a
@@ -39,8 +39,8 @@ func NewClusterOf(config Config, machine func() fsm.StateMachine) (*Cluster, err
 	if err := config.Validate(); err != nil {
 		return nil, err
 	}
-	c := &Cluster{config: config, machine: machine}
-	c.network = simNetwork{seed: config.Seed, usual: config.Link, now: &c.now, events: &c.events, nodes: &c.nodes, out: &c.effects}
+	c := &Cluster{config: config, newMachine: machine}
+	c.network = simNetwork{seed: config.Seed, defaultLink: config.Link, now: &c.now, events: &c.events, nodes: &c.nodes, out: &c.effects}
 	return c, nil
 }
 
@@ -65,7 +65,7 @@ func (c *Cluster) Node(id NodeID) (*Node, error) {
 	return c.nodes[id-1], nil
 }
 
-// rangeText returns "S1 to S3", or "none yet".
+// rangeText returns the range of existing ids for errors: "S1 to S3", or "none yet".
 func rangeText(letter string, n int) string {
 	switch n {
 	case 0:
@@ -88,10 +88,10 @@ func (c *Cluster) Do(e Event) (Effects, error) {
 	c.effects = c.effects[:0]
 	if err := c.do(e); err != nil {
 		c.effects = c.effects[:0]
-		return nil, fmt.Errorf("%s: %w", clip(fmt.Sprint(e)), ofEvent(e, err))
+		return nil, fmt.Errorf("%s: %w", clip(fmt.Sprint(e)), asArgumentError(e, err))
 	}
 	if len(c.clients) > 0 {
-		c.tellClients()
+		c.notifyClients()
 	}
 	c.events++
 	return c.effects, nil
@@ -110,17 +110,17 @@ func (c *Cluster) do(e Event) error {
 	case Tick:
 		return c.tick(e)
 	case SetTimeout:
-		return c.on(e.Node, func(n *Node) error { return n.SetTimeout(e.Ticks) })
+		return c.withNode(e.Node, func(n *Node) error { return n.SetTimeout(e.Ticks) })
 	case Campaign:
-		return c.on(e.Node, (*Node).Campaign)
+		return c.withNode(e.Node, (*Node).Campaign)
 	case Propose:
-		return c.on(e.Node, func(n *Node) error { _, err := n.Propose(e.Request); return err })
+		return c.withNode(e.Node, func(n *Node) error { _, err := n.Propose(e.Request); return err })
 	case Read:
-		return c.on(e.Node, func(n *Node) error { _, err := n.Read(e.Key); return err })
+		return c.withNode(e.Node, func(n *Node) error { _, err := n.Read(e.Key); return err })
 	case ProposeConfChange:
-		return c.on(e.Node, func(n *Node) error { _, err := n.ProposeConfChange(e.Change); return err })
+		return c.withNode(e.Node, func(n *Node) error { _, err := n.ProposeConfChange(e.Change); return err })
 	case TransferLeader:
-		return c.toPeer(e.Node, e.To, "to", (*Node).TransferLeader)
+		return c.withPeer(e.Node, e.To, "to", (*Node).TransferLeader)
 	case Deliver:
 		return c.deliver(e.Msg, e.Now)
 	case Drop:
@@ -132,39 +132,39 @@ func (c *Cluster) do(e Event) error {
 	case Release:
 		return c.release(e.Msg)
 	case Ready:
-		return c.send(e.Node, (*Node).Ready)
+		return c.withSender(e.Node, (*Node).Ready)
 	case AppendThread:
-		return c.thread(e.Node, false, e.Now)
+		return c.runThread(e.Node, false, e.Now)
 	case ApplyThread:
-		return c.thread(e.Node, true, e.Now)
+		return c.runThread(e.Node, true, e.Now)
 	case Crash:
-		return c.on(e.Node, func(n *Node) error { return n.Crash(e.How, e.Keep) })
+		return c.withNode(e.Node, func(n *Node) error { return n.Crash(e.How, e.Keep) })
 	case Restart:
 		return c.restart(e)
 	case PowerCut:
 		return c.powerCut()
 	case WipeDisk:
-		return c.on(e.Node, (*Node).WipeDisk)
+		return c.withNode(e.Node, (*Node).WipeDisk)
 	case Pause:
-		return c.withClock(e.Node, (*Node).Pause)
+		return c.withUpdatedClock(e.Node, (*Node).Pause)
 	case Resume:
-		return c.on(e.Node, func(n *Node) error { return n.Resume(c.now) })
+		return c.withNode(e.Node, func(n *Node) error { return n.Resume(c.now) })
 	case TakeSnapshot:
-		return c.on(e.Node, (*Node).TakeSnapshot)
+		return c.withNode(e.Node, (*Node).TakeSnapshot)
 	case SendSnapshot:
 		return c.sendSnapshot(e)
 	case Compact:
-		return c.on(e.Node, func(n *Node) error { return n.Compact(e.Index) })
+		return c.withNode(e.Node, func(n *Node) error { return n.Compact(e.Index) })
 	case ForgetLeader:
-		return c.on(e.Node, (*Node).ForgetLeader)
+		return c.withNode(e.Node, (*Node).ForgetLeader)
 	case ReportUnreachable:
-		return c.toPeer(e.Node, e.Peer, "peer", (*Node).ReportUnreachable)
+		return c.withPeer(e.Node, e.Peer, "peer", (*Node).ReportUnreachable)
 	case ReportSnapshot:
-		return c.toPeer(e.Node, e.Peer, "peer", func(n *Node, peer NodeID) error { return n.ReportSnapshot(peer, e.Delivered) })
+		return c.withPeer(e.Node, e.Peer, "peer", func(n *Node, peer NodeID) error { return n.ReportSnapshot(peer, e.Delivered) })
 	case SetLink:
 		return c.setLink(e)
 	case Cut:
-		return c.cut(e)
+		return c.cutLink(e)
 	case Partition:
 		return c.partition(e)
 	case Heal:
@@ -173,15 +173,15 @@ func (c *Cluster) do(e Event) error {
 		if err := checkSpeed(e.Speed); err != nil {
 			return err
 		}
-		return c.withClock(e.Node, func(n *Node) error { return n.SetClock(e.Speed) })
+		return c.withUpdatedClock(e.Node, func(n *Node) error { return n.SetClock(e.Speed) })
 	case SetDisk:
-		return c.on(e.Node, func(n *Node) error { return n.SetDisk(e.Speed) })
+		return c.withNode(e.Node, func(n *Node) error { return n.SetDisk(e.Speed) })
 	case Wait:
 		return c.wait(e)
 	case AddClients:
 		return c.addClients(e)
 	case ClientAct:
-		return c.clientActs(e.Client)
+		return c.stepClient(e.Client)
 	case Mend:
 		return c.mend()
 	case CopyDisk:
@@ -189,13 +189,13 @@ func (c *Cluster) do(e Event) error {
 	case RestoreDisk:
 		return c.restoreDisk(e)
 	case ForceNewCluster:
-		return c.on(e.Node, (*Node).ForceNewCluster)
+		return c.withNode(e.Node, (*Node).ForceNewCluster)
 	}
 	return fmt.Errorf("%w: unknown event %T", ErrMalformed, e)
 }
 
-// on calls do with the node.
-func (c *Cluster) on(id NodeID, do func(*Node) error) error {
+// withNode looks up a node and calls do with it.
+func (c *Cluster) withNode(id NodeID, do func(*Node) error) error {
 	n, err := c.Node(id)
 	if err != nil {
 		return err
@@ -204,31 +204,31 @@ func (c *Cluster) on(id NodeID, do func(*Node) error) error {
 }
 
 func (c *Cluster) tick(e Tick) error {
-	return c.on(e.Node, func(n *Node) error {
+	return c.withNode(e.Node, func(n *Node) error {
 		err := n.Tick(e.Count)
 		c.now = max(c.now, n.clock)
 		return err
 	})
 }
 
-// toPeer calls do with a node and one of its peers. argument is the peer's name in the
+// withPeer calls do with a node and one of its peers. argument is the peer's name in the
 // event, for errors.
-func (c *Cluster) toPeer(id, peer NodeID, argument string, do func(*Node, NodeID) error) error {
+func (c *Cluster) withPeer(id, peer NodeID, argument string, do func(*Node, NodeID) error) error {
 	if _, err := c.Node(peer); err != nil {
 		return ArgumentError{argument, err}
 	}
-	return c.on(id, func(n *Node) error { return do(n, peer) })
+	return c.withNode(id, func(n *Node) error { return do(n, peer) })
 }
 
-// send calls do with a node that is about to send messages, if the network has room for
+// withSender calls do with a node that is about to send messages, if the network has room for
 // them.
-func (c *Cluster) send(id NodeID, do func(*Node) error) error {
+func (c *Cluster) withSender(id NodeID, do func(*Node) error) error {
 	n, err := c.Node(id)
 	if err != nil {
 		return err
 	}
-	if n.Up() && len(c.network.inFlight)+n.unsent() > InFlightMax {
-		return fmt.Errorf("%w: %d messages in flight and %d to be sent (legal: %d in all; deliver or drop some)", ErrLimit, len(c.network.inFlight), n.unsent(), InFlightMax)
+	if n.Up() && len(c.network.inFlight)+n.unsentMessages() > InFlightMax {
+		return fmt.Errorf("%w: %d messages in flight and %d to be sent (legal: %d in all; deliver or drop some)", ErrLimit, len(c.network.inFlight), n.unsentMessages(), InFlightMax)
 	}
 	return do(n)
 }
@@ -239,13 +239,13 @@ func (c *Cluster) sendSnapshot(e SendSnapshot) error {
 	if err := c.checkLink(LinkID{e.Node, e.To}, "node", "receiver"); err != nil {
 		return err
 	}
-	return c.send(e.Node, func(n *Node) error { return n.SendSnapshot(e.To) })
+	return c.withSender(e.Node, func(n *Node) error { return n.SendSnapshot(e.To) })
 }
 
-// thread does the next operation of one of the node's threads, either when it is due or
+// runThread does the next operation of one of the node's threads, either when it is due or
 // now.
-func (c *Cluster) thread(id NodeID, applying, now bool) error {
-	return c.send(id, func(n *Node) error {
+func (c *Cluster) runThread(id NodeID, applying, now bool) error {
+	return c.withSender(id, func(n *Node) error {
 		write, apply := n.NextOperations()
 		next, do := write, (*Node).AppendThread
 		if applying {
@@ -271,10 +271,10 @@ func (c *Cluster) wait(e Wait) error {
 	return nil
 }
 
-// withClock lets the node's clock catch up with the cluster's before it calls do. Clocks lag
+// withUpdatedClock lets the node's clock catch up with the cluster's before it calls do. Clocks lag
 // because idle ticks are merged.
-func (c *Cluster) withClock(id NodeID, do func(*Node) error) error {
-	return c.on(id, func(n *Node) error {
+func (c *Cluster) withUpdatedClock(id NodeID, do func(*Node) error) error {
+	return c.withNode(id, func(n *Node) error {
 		up := n.Up()
 		if behind := n.Behind(c.now); behind > 0 {
 			if err := n.Tick(behind); err != nil {
@@ -283,7 +283,7 @@ func (c *Cluster) withClock(id NodeID, do func(*Node) error) error {
 		}
 		err := do(n)
 		if up && !n.Up() {
-			return nil // the library panicked on a tick, which is what the event did
+			return nil // the library panicked during the ticks; that panic is the event's effect
 		}
 		return err
 	})
@@ -297,7 +297,7 @@ func (c *Cluster) restart(e Restart) error {
 	if err != nil {
 		return err
 	}
-	if c.mended {
+	if c.breaksDisabled {
 		e.Options.values.Breaks = 0
 	}
 	if err := n.RestartWith(c.now, e.Options); err != nil {
@@ -306,7 +306,7 @@ func (c *Cluster) restart(e Restart) error {
 	for _, m := range slices.Clone(c.network.inFlight) {
 		if m.Local() && m.To() == n.id {
 			c.network.remove(m)
-			c.lose(m, LostReceiverDown)
+			c.loseMessage(m, LostReceiverDown)
 		}
 	}
 	return nil

@@ -12,12 +12,12 @@ import (
 // Config is what a run starts with. A Config and a list of events determine the whole
 // run.
 type Config struct {
-	Seed         uint64  // for timeouts, latencies, losses, write times and what clients do
+	Seed         uint64  // seeds the timeouts, latencies, losses, write times and clients' operations
 	TickInterval Time    // length of a tick on an accurate clock; 1 ms by default
-	Link         Link    // of every link, until SetLink changes it
-	Disk         Disk    // of every node
-	Machine      Machine // of every node; NewClusterOf ignores it
-	Options      Options // of nodes added without options of their own
+	Link         Link    // settings of every link, until SetLink changes them
+	Disk         Disk    // latencies of every node's disk
+	Machine      Machine // state machine of every node; NewClusterOf ignores it
+	Options      Options // for nodes that are added without their own options
 }
 
 type Machine uint8
@@ -29,23 +29,23 @@ const (
 
 var machineNames = [...]string{"kv", "appender"}
 
-func (m Machine) String() string { return nameOf("machine", m, machineNames[:]) }
+func (m Machine) String() string { return enumName("machine", m, machineNames[:]) }
 
-// new returns an empty machine.
-func (m Machine) new() fsm.StateMachine {
+// newStateMachine returns an empty state machine of this kind.
+func (m Machine) newStateMachine() fsm.StateMachine {
 	if m == MachineAppender {
 		return fsm.NewAppender()
 	}
 	return fsm.NewKV()
 }
 
-// Disk says how long the operations of a node with asynchronous storage writes take. Each
-// of the node's two threads does one operation at a time. Synchronous writes take no
-// time, since they are part of Ready.
+// Disk holds the latencies of a node's writes and applies, with asynchronous storage
+// writes. Each of the node's two threads does one operation at a time. Synchronous writes
+// take no time, since they are part of Ready.
 type Disk struct {
-	WriteMin Time // until entries, a vote or a snapshot are durable
+	WriteMin Time // shortest time until entries, a vote or a snapshot are durable
 	WriteMax Time // invariant: WriteMin <= WriteMax
-	ApplyMin Time // until committed entries are applied
+	ApplyMin Time // shortest time until committed entries are applied
 	ApplyMax Time // invariant: ApplyMin <= ApplyMax
 }
 
@@ -90,7 +90,7 @@ type Options struct {
 	// last applied entry instead of the snapshot.
 	DurableMachine bool
 
-	// Breaks are mistakes that the driver makes on purpose.
+	// Breaks are the driver's deliberate bugs.
 	Breaks Breaks
 }
 
@@ -101,7 +101,7 @@ func Defaults() Config { return BaseConfig() }
 // Validate returns ErrConfig, with the field, its value and the legal values, if the
 // configuration is invalid.
 func (c Config) Validate() error {
-	if err := cmp.Or(validTick(c.TickInterval), c.Link.Validate(), c.Disk.Validate()); err != nil {
+	if err := cmp.Or(validateTickInterval(c.TickInterval), c.Link.Validate(), c.Disk.Validate()); err != nil {
 		return err
 	}
 	if int(c.Machine) >= len(machineNames) {
@@ -110,24 +110,24 @@ func (c Config) Validate() error {
 	return c.Options.Validate()
 }
 
-// Validate returns ErrConfig if a time is invalid.
+// Validate returns ErrConfig if a latency is invalid.
 func (d Disk) Validate() error {
-	return cmp.Or(validRange("write", d.WriteMin, d.WriteMax), validRange("apply", d.ApplyMin, d.ApplyMax))
+	return cmp.Or(validateDelayRange("write", d.WriteMin, d.WriteMax), validateDelayRange("apply", d.ApplyMin, d.ApplyMax))
 }
 
-// validRange returns ErrConfig unless least and most are a legal range of delays.
-func validRange(what string, least, most Time) error {
-	if least < 0 || most < least || most > DelayMax {
+// validateDelayRange returns ErrConfig unless low and high are a legal range of delays.
+func validateDelayRange(what string, low, high Time) error {
+	if low < 0 || high < low || high > DelayMax {
 		argument := what + "-max-us"
-		if least < 0 || least > DelayMax {
+		if low < 0 || low > DelayMax {
 			argument = what + "-min-us"
 		}
-		return argumentErrorf(argument, "%w: %s %v to %v (legal: 0ms up to %v, the shortest first)", ErrConfig, what, least, most, DelayMax)
+		return argumentErrorf(argument, "%w: %s %v to %v (legal: 0ms up to %v, the shortest first)", ErrConfig, what, low, high, DelayMax)
 	}
 	return nil
 }
 
-func validTick(t Time) error {
+func validateTickInterval(t Time) error {
 	if t < 1 || t > TickIntervalMax {
 		return argumentErrorf("tick-us", "%w: tick interval %v (legal: 0.001ms to %v)", ErrConfig, t, TickIntervalMax)
 	}
@@ -156,8 +156,8 @@ func (o Options) Validate() error {
 	return o.Breaks.validate(o)
 }
 
-// raft returns the options as the library's Config, without id, storage and loggers.
-func (o Options) raft() raft.Config {
+// raftConfig returns the options as the library's Config, without id, storage and loggers.
+func (o Options) raftConfig() raft.Config {
 	read := raft.ReadOnlySafe
 	if o.LeaseReads {
 		read = raft.ReadOnlyLeaseBased

@@ -69,10 +69,10 @@ func HardStateOf(h *raftpb.HardState) HardState {
 // Raft returns the membership in the library's type.
 func (m Membership) Raft() *raftpb.ConfState {
 	return &raftpb.ConfState{
-		Voters:         idsAs[uint64](m.Voters),
-		VotersOutgoing: idsAs[uint64](m.Outgoing),
-		Learners:       idsAs[uint64](m.Learners),
-		LearnersNext:   idsAs[uint64](m.LearnersNext),
+		Voters:         convertIDs[uint64](m.Voters),
+		VotersOutgoing: convertIDs[uint64](m.Outgoing),
+		Learners:       convertIDs[uint64](m.Learners),
+		LearnersNext:   convertIDs[uint64](m.LearnersNext),
 		AutoLeave:      new(m.AutoLeave),
 	}
 }
@@ -81,16 +81,16 @@ func (m Membership) Raft() *raftpb.ConfState {
 // membership.
 func MembershipOf(cs *raftpb.ConfState) Membership {
 	return Membership{
-		Voters:       idsAs[NodeID](cs.GetVoters()),
-		Outgoing:     idsAs[NodeID](cs.GetVotersOutgoing()),
-		Learners:     idsAs[NodeID](cs.GetLearners()),
-		LearnersNext: idsAs[NodeID](cs.GetLearnersNext()),
+		Voters:       convertIDs[NodeID](cs.GetVoters()),
+		Outgoing:     convertIDs[NodeID](cs.GetVotersOutgoing()),
+		Learners:     convertIDs[NodeID](cs.GetLearners()),
+		LearnersNext: convertIDs[NodeID](cs.GetLearnersNext()),
 		AutoLeave:    cs.GetAutoLeave(),
 	}
 }
 
-// after returns the configuration after one more change, as the library computes it.
-func (m Membership) after(change raftpb.ConfChangeI) (Membership, error) {
+// withChange returns the configuration that results from a change, as the library computes it.
+func (m Membership) withChange(change raftpb.ConfChangeI) (Membership, error) {
 	var err error
 	changer := confchange.Changer{Tracker: tracker.MakeProgressTracker(1, 0)}
 	changer.Tracker.Config, changer.Tracker.Progress, err = confchange.Restore(changer, m.Raft())
@@ -124,8 +124,8 @@ func sameSet(a, b []NodeID) bool {
 	return slices.Equal(slices.Sorted(slices.Values(a)), slices.Sorted(slices.Values(b)))
 }
 
-// idsAs converts ids. An empty set becomes nil, so that round trips are exact.
-func idsAs[To, From ~uint64](ids []From) []To {
+// convertIDs converts node ids to another integer type. An empty set becomes nil, so that round trips are exact.
+func convertIDs[To, From ~uint64](ids []From) []To {
 	var out []To
 	for _, id := range ids {
 		out = append(out, To(id))
@@ -145,10 +145,10 @@ const (
 
 var transitionNames = [...]string{"auto", "implicit", "explicit"}
 
-func (t Transition) String() string { return nameOf("transition", t, transitionNames[:]) }
+func (t Transition) String() string { return enumName("transition", t, transitionNames[:]) }
 
 func ParseTransition(s string) (Transition, error) {
-	return parseName[Transition]("transition", s, transitionNames[:])
+	return parseEnum[Transition]("transition", s, transitionNames[:])
 }
 
 // ConfChange is a configuration change: a raftpb.ConfChangeV2 or, with V1, the older

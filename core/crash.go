@@ -19,23 +19,23 @@ func (n *Node) Crash(how CrashKind, keep int) error {
 	if n.rn == nil {
 		return fmt.Errorf("%w: %v", ErrNodeDown, n.id)
 	}
-	if err := n.mayCrash(how, keep); err != nil {
+	if err := n.validateCrash(how, keep); err != nil {
 		return err
 	}
 	n.emit(NodeCrashed{Node: n.id, How: how})
-	defer n.observe() // the disk may refuse a write
+	defer n.afterInput() // the disk may refuse a write
 	switch how {
 	case CrashClean:
-		n.finish()
-		n.settleStop(reasonStopped)
+		n.finishPending()
+		n.resolveOnStop(reasonStopped)
 	case CrashTorn:
-		n.tear(keep)
+		n.tearWrite(keep)
 	}
 	n.stop("")
 	return nil
 }
 
-func (n *Node) mayCrash(how CrashKind, keep int) error {
+func (n *Node) validateCrash(how CrashKind, keep int) error {
 	if how > CrashTorn {
 		return argumentErrorf("how", "%w: %v", ErrMalformed, how)
 	}
@@ -69,8 +69,8 @@ func (n *Node) waitsForDisk() bool {
 	return n.stuck || slices.ContainsFunc(n.appends, hangs) || slices.ContainsFunc(n.applies, hangs)
 }
 
-// NextWrite returns how many records the write has that a crash could tear now; 0 if there
-// is none. whole reports that the write is kept as a whole or not at all; see CrashTorn.
+// NextWrite returns the number of records in the write that a crash could tear now; 0 if
+// there is none. whole reports that the write is atomic; see CrashTorn.
 func (n *Node) NextWrite() (records int, whole bool) {
 	if n.rn == nil {
 		return 0, false
@@ -81,30 +81,30 @@ func (n *Node) NextWrite() (records int, whole bool) {
 
 // nextWrite returns the write that the node does next. It skips operations that only
 // carry responses, because they write nothing.
-func (n *Node) nextWrite() write {
+func (n *Node) nextWrite() diskWrite {
 	if n.config.Options.AsyncStorageWrites {
 		for _, op := range n.appends {
 			if op.write.records() > 0 {
 				return op.write
 			}
 		}
-		return write{}
+		return diskWrite{}
 	}
-	w := write{snapshot: n.in.UnstableSnapshot(), entries: n.in.UnstableEntries()}
+	w := diskWrite{snapshot: n.internals.UnstableSnapshot(), entries: n.internals.UnstableEntries()}
 	if hard := n.rn.BasicStatus().HardState; HardStateOf(hard) != n.saved {
 		w.hard = hard
 	}
 	return w
 }
 
-// tear writes only the first keep records of the next write to disk.
-func (n *Node) tear(keep int) {
+// tearWrite writes only the first keep records of the next write to disk.
+func (n *Node) tearWrite(keep int) {
 	w := n.nextWrite()
 	switch {
 	case keep == 0 || keep == w.records():
-	case n.hardStateFirst(w):
-		n.broke(BreakHardStateFirst)
-		n.persistHard(w.hard)
+	case n.writesHardStateFirst(w):
+		n.reportBreak(BreakHardStateFirst)
+		n.persistHardState(w.hard)
 		w.entries, w.hard = w.entries[:keep-1], nil
 	default:
 		w.entries, w.hard = w.entries[:keep], nil
@@ -121,8 +121,9 @@ func (n *Node) tear(keep int) {
 	}
 }
 
-// finish does all pending operations. It answers clients, but sends no messages.
-func (n *Node) finish() {
+// finishPending completes all pending writes and applies, for a clean shutdown. It answers
+// clients, but sends no messages.
+func (n *Node) finishPending() {
 	for ; len(n.appends) > 0; n.appends = n.appends[1:] {
 		n.persist(n.appends[0].write)
 		n.emit(OperationDone{Operation: n.appends[0]})
@@ -144,13 +145,13 @@ func (n *Node) RestartWith(now Time, changes OptionChanges) error {
 	if n.rn != nil {
 		return fmt.Errorf("%w: %v", ErrNodeUp, n.id)
 	}
-	why, options, durable := n.downFrom, n.config.Options, n.durable
+	why, options, durable := n.downReason, n.config.Options, n.durable
 	if err := n.setOptions(changes); err != nil {
 		return err
 	}
 	if err := n.start(true); err != nil {
-		n.downFrom = why
-		if err := n.brokenStart(err); err != nil {
+		n.downReason = why
+		if err := n.handleStartPanic(err); err != nil {
 			n.config.Options, n.durable = options, durable
 			return err
 		}
@@ -160,7 +161,7 @@ func (n *Node) RestartWith(now Time, changes OptionChanges) error {
 	n.saveCommit()
 	n.emit(NodeRestarted{Node: n.id, Applied: n.applied, Durable: n.durable.machine != nil})
 	n.durable = durableMachine{}
-	n.stick() // a state machine on disk may have to catch up
+	n.blockIfDiskHangs() // a state machine on disk may have to catch up
 	return nil
 }
 
@@ -208,6 +209,6 @@ func (n *Node) Resume(now Time) error {
 	}
 	n.paused = false
 	n.emit(NodeResumed{Node: n.id})
-	n.thaw(now)
+	n.unfreeze(now)
 	return nil
 }

@@ -25,7 +25,7 @@ func (c *Cluster) Digest() uint64 {
 	}
 	h = h.AddUint(uint64(messages))
 	for _, id := range c.LinksApart() {
-		h = h.AddUint(uint64(id.From)).AddUint(uint64(id.To)).AddBool(c.network.cut(id.From, id.To))
+		h = h.AddUint(uint64(id.From)).AddUint(uint64(id.To)).AddBool(c.network.isCut(id.From, id.To))
 	}
 	return uint64(h)
 }
@@ -33,7 +33,7 @@ func (c *Cluster) Digest() uint64 {
 // digest returns a hash of the node's disk and memory, without its timers.
 func (n *Node) digest() raftstate.Hash {
 	h := raftstate.Hash(0).AddValue(n.config.Options).AddBool(n.Up()).AddBool(n.paused).AddBool(n.stuck)
-	h = h.AddBool(n.DiskHangs()).AddValue(n.saved).AddUint(uint64(n.applied)).AddUint(uint64(n.redone))
+	h = h.AddBool(n.DiskHangs()).AddValue(n.saved).AddUint(uint64(n.applied)).AddUint(uint64(n.reapplyUpTo))
 	h = h.AddValue(n.membership).AddValue(n.durable.membership).AddUint(uint64(n.durable.applied))
 	h = hashMachine(hashMachine(h, n.machine), n.durable.machine)
 
@@ -49,11 +49,11 @@ func (n *Node) digest() raftstate.Hash {
 	for _, op := range slices.Concat(n.appends, n.applies) {
 		h = h.AddBool(op.Apply).AddValue(op.message)
 	}
-	h = h.AddValue(n.reports)
+	h = h.AddValue(n.deferredReports)
 	if n.rn == nil {
 		return h
 	}
-	return h.AddNode(n.in)
+	return h.AddNode(n.internals)
 }
 
 // hashMachine adds the state of a state machine, which may be nil. If the machine cannot take

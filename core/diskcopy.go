@@ -6,10 +6,10 @@ import (
 	"glassraft/memstore"
 )
 
-// Copies of disks: backups and snapshots of virtual machines. Raft assumes that a disk
-// never goes back in time, so restoring a copy is an operator's mistake.
+// This file simulates disk backups and snapshots of virtual machines. Raft assumes that a
+// disk never goes back in time, so restoring a backup is an operator's mistake.
 
-// DiskCopy is what a node's disk held at one moment. It is immutable.
+// DiskCopy is a backup of a node's disk. It is immutable.
 type DiskCopy struct {
 	Number   int // its number in the cluster, from 1; 0: no copy
 	Node     NodeID
@@ -18,7 +18,7 @@ type DiskCopy struct {
 	Last     LogID // the last entry of the log
 	Snapshot Index // the last index that the snapshot covers; 0: no snapshot
 
-	held *diskContent
+	content *diskContent
 }
 
 // diskContent is the content of a copy. It is immutable, so clusters share it.
@@ -37,51 +37,51 @@ func (d DiskCopy) String() string {
 }
 
 // DiskCopies returns the copies of disks by number. The caller must not change them.
-func (c *Cluster) DiskCopies() []DiskCopy { return c.copies }
+func (c *Cluster) DiskCopies() []DiskCopy { return c.diskCopies }
 
 func (c *Cluster) copyDisk(e CopyDisk) error {
 	n, err := c.Node(e.Node)
 	if err != nil {
 		return err
 	}
-	if len(c.copies) >= DiskCopiesMax {
-		return fmt.Errorf("%w: %d copies of disks (legal: %d)", ErrLimit, len(c.copies), DiskCopiesMax)
+	if len(c.diskCopies) >= DiskCopiesMax {
+		return fmt.Errorf("%w: %d copies of disks (legal: %d)", ErrLimit, len(c.diskCopies), DiskCopiesMax)
 	}
-	held, err := n.diskContent()
+	content, err := n.diskContent()
 	if err != nil {
-		return n.uncaptured(err)
+		return n.handleSnapshotError(err)
 	}
-	_, last := held.store.LogState()
+	_, last := content.store.LogState()
 	d := DiskCopy{
-		Number: len(c.copies) + 1, Node: n.id, Taken: c.now,
-		Saved: n.saved, Last: last, Snapshot: held.store.SnapshotIndex(), held: held,
+		Number: len(c.diskCopies) + 1, Node: n.id, Taken: c.now,
+		Saved: n.saved, Last: last, Snapshot: content.store.SnapshotIndex(), content: content,
 	}
-	c.copies = append(c.copies, d)
+	c.diskCopies = append(c.diskCopies, d)
 	c.effects = append(c.effects, DiskCopied{Node: n.id, Copy: d})
 	return nil
 }
 
 // diskContent copies what is on the node's disk now, without pending writes.
 func (n *Node) diskContent() (*diskContent, error) {
-	held := &diskContent{store: n.store.Clone()}
+	content := &diskContent{store: n.store.Clone()}
 	m := n.durable
 	if n.rn != nil && n.config.Options.DurableMachine {
 		m = durableMachine{n.machine, n.applied, n.membership}
 	}
 	if m.machine == nil {
-		return held, nil
+		return content, nil
 	}
-	data, err := n.captureOf(m.machine, m.applied)
+	data, err := n.snapshotMachine(m.machine, m.applied)
 	if err != nil {
 		return nil, err
 	}
-	held.machine, held.applied, held.membership = data, m.applied, m.membership
-	return held, nil
+	content.machine, content.applied, content.membership = data, m.applied, m.membership
+	return content, nil
 }
 
 func (c *Cluster) restoreDisk(e RestoreDisk) error {
-	return c.on(e.Node, func(n *Node) error {
-		d, err := c.diskCopy(e)
+	return c.withNode(e.Node, func(n *Node) error {
+		d, err := c.findDiskCopy(e)
 		if err != nil {
 			return err
 		}
@@ -89,18 +89,18 @@ func (c *Cluster) restoreDisk(e RestoreDisk) error {
 	})
 }
 
-// diskCopy returns the copy to restore: the one with the event's number or, without a
+// findDiskCopy returns the copy to restore: the one with the event's number or, without a
 // number, the latest of the node's own.
-func (c *Cluster) diskCopy(e RestoreDisk) (DiskCopy, error) {
+func (c *Cluster) findDiskCopy(e RestoreDisk) (DiskCopy, error) {
 	if e.Copy != 0 {
-		if e.Copy < 0 || e.Copy > len(c.copies) {
-			return DiskCopy{}, argumentErrorf("copy", "%w: copy=%d (copies of disks so far: %d)", ErrNoSuchCopy, e.Copy, len(c.copies))
+		if e.Copy < 0 || e.Copy > len(c.diskCopies) {
+			return DiskCopy{}, argumentErrorf("copy", "%w: copy=%d (copies of disks so far: %d)", ErrNoSuchCopy, e.Copy, len(c.diskCopies))
 		}
-		return c.copies[e.Copy-1], nil
+		return c.diskCopies[e.Copy-1], nil
 	}
-	for i := len(c.copies) - 1; i >= 0; i-- {
-		if c.copies[i].Node == e.Node {
-			return c.copies[i], nil
+	for i := len(c.diskCopies) - 1; i >= 0; i-- {
+		if c.diskCopies[i].Node == e.Node {
+			return c.diskCopies[i], nil
 		}
 	}
 	return DiskCopy{}, fmt.Errorf("%w: the disk of %v was never copied", ErrNoSuchCopy, e.Node)
@@ -114,20 +114,20 @@ func (n *Node) RestoreDisk(d DiskCopy) error {
 	switch {
 	case n.rn != nil:
 		return fmt.Errorf("%w: %v", ErrNodeUp, n.id)
-	case d.held == nil:
+	case d.content == nil:
 		return fmt.Errorf("%w: an empty DiskCopy", ErrNoSuchCopy)
 	}
-	store, durable := d.held.store.Clone(), durableMachine{}
+	store, durable := d.content.store.Clone(), durableMachine{}
 	if !n.config.Options.DurableMachine {
-		if err := n.mayForgetMachine(store); err != nil {
+		if err := n.checkMachineRebuildable(store); err != nil {
 			return ArgumentError{"copy", err}
 		}
-	} else if d.held.machine != nil {
-		machine, err := n.restored(d.held.machine, d.held.applied)
+	} else if d.content.machine != nil {
+		machine, err := n.machineFromSnapshot(d.content.machine, d.content.applied)
 		if err != nil {
 			return err
 		}
-		durable = durableMachine{machine, d.held.applied, d.held.membership}
+		durable = durableMachine{machine, d.content.applied, d.content.membership}
 	}
 	n.store, n.saved, n.durable = store, d.Saved, durable
 	n.emit(DiskRestored{Node: n.id, Copy: d})

@@ -13,17 +13,30 @@
 // event (Ready) writes, sends and applies. With asynchronous writes, each write and each
 // apply is an operation of its own, and a crash can come before it.
 //
-// Read cluster.go first, then event.go (what can happen), effect.go (what an event did),
-// node.go (a raft.RawNode and its surroundings) and ready.go (how a node handles a
-// raft.Ready). Every other file holds one idea and is named after it.
+// # Where to start
 //
-// A program or a test can also use a single Node without a cluster, on a StubNetwork that
+// Most exported names are kinds of events and effects. These are the ones to learn first:
+//
+//   - Creating a cluster: [Config], [Defaults], [Options], [NewCluster], and [NewClusterOf] for
+//     a custom state machine.
+//   - Running it: [Cluster.Do] applies an [Event] and returns its [Effects]. [AppendTrace] prints
+//     them.
+//   - Normal operation: the events [AddNodes], [Tick], [Campaign], [Propose], [Read], [Ready],
+//     [Deliver] and [AddClients].
+//   - Faults: the events [Drop], [Partition], [Heal], [Crash] and [Restart].
+//   - Looking inside: [Node], [Message], and the [Handle] that holds a request's result.
+//
+// The driver is the code between the library and a node's disk, network and state machine:
+// the part that every user of etcd/raft has to write. A [Break] is a deliberate bug in it.
+//
+// In the source, read cluster.go first, then event.go (what can happen), effect.go (what an
+// event did), node.go (a raft.RawNode and its surroundings) and ready.go (how a node handles
+// a raft.Ready).
+//
+// A program or a test can also use a single Node without a cluster, on a [StubNetwork] that
 // delivers nothing.
 //
-//	c, err := core.NewCluster(core.Defaults())
-//	effects, err := c.Do(core.AddNodes{Count: 3, Voters: []core.NodeID{1, 2, 3}})
-//	effects, err = c.Do(core.Campaign{Node: 1})
-//	effects, err = c.Do(core.Ready{Node: 1}) // writes the vote, sends the requests
+// # Importing
 //
 // To import this package from another module, point that module to a checkout, since go
 // get cannot download the path glassraft. docs/library.md has examples.

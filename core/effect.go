@@ -5,8 +5,8 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// Effect is one thing that an event did. It is a value; core/view and AppendTrace put it
-// into words when needed.
+// Effect is one consequence of an event, such as a message that was sent or an entry that
+// was applied. It is a value; core/view and AppendTrace turn it into text.
 type Effect interface {
 	Kind() EffectKind
 	// AppendTrace appends the effect's line in the trace, without a newline.
@@ -48,7 +48,7 @@ func (list Effects) Of(kind EffectKind) Effects {
 	return found
 }
 
-// EffectKind is the kind of an effect.
+// EffectKind identifies the type of an Effect.
 type EffectKind uint8
 
 const (
@@ -101,11 +101,11 @@ const (
 	KindDiskRestored
 	KindClusterForced
 	KindSnapshotProvided
-	effectKinds // number of kinds
+	effectKindCount // number of kinds
 )
 
 // EffectKinds returns all kinds.
-func EffectKinds() []EffectKind { return allBelow(effectKinds) }
+func EffectKinds() []EffectKind { return enumValues(effectKindCount) }
 
 // Role is a node's role in the current term (raft.StateType).
 type Role uint8
@@ -119,10 +119,10 @@ const (
 
 var roleNames = [...]string{"follower", "candidate", "leader", "pre-candidate"}
 
-func (r Role) String() string { return nameOf("role", r, roleNames[:]) }
+func (r Role) String() string { return enumName("role", r, roleNames[:]) }
 
-// State is what elections and commits change in a node's memory (raft.SoftState and
-// raftpb.HardState).
+// State is the part of a node's memory that elections and commits change (raft.SoftState
+// and raftpb.HardState).
 type State struct {
 	Role   Role
 	Term   Term
@@ -144,7 +144,7 @@ const (
 
 var lossNames = [...]string{"dropped", "receiver down", "no such receiver", "link cut", "lost on the link"}
 
-func (r LossReason) String() string { return nameOf("reason", r, lossNames[:]) }
+func (r LossReason) String() string { return enumName("reason", r, lossNames[:]) }
 
 type (
 	// NodeAdded: a node was added. It is up and starts with this configuration.
@@ -229,8 +229,8 @@ type (
 		Node        NodeID
 		Entries     []*raftpb.Entry // by index; immutable
 		Overwritten int             // number of old entries from the first new index on, which are gone
-		// Replaced is the number of overwritten entries that were not written again:
-		// other entries have replaced them, or none. Invariant: Replaced <= Overwritten
+		// Replaced is the number of overwritten entries that were really lost, rather than
+		// written again with the same term. Invariant: Replaced <= Overwritten
 		Replaced int
 	}
 
@@ -309,7 +309,7 @@ type (
 	// this one show what a torn write left on disk.
 	OperationLost struct {
 		Operation *Operation
-		Kept      int // records that are on disk nevertheless, see CrashTorn
+		Kept      int // number of records that reached the disk; see CrashTorn
 	}
 
 	// MessageHeld: the message will not arrive until an event releases or delivers it.
@@ -318,8 +318,7 @@ type (
 	// MessageReleased: a held message can arrive again.
 	MessageReleased struct{ Message *Message }
 
-	// LinkSet: a link treats messages differently from now on. If From and To are 0,
-	// every link does.
+	// LinkSet: a link has new settings. If From and To are 0, every link has.
 	LinkSet struct {
 		From, To NodeID
 		Link     Link
@@ -340,7 +339,7 @@ type (
 	// DiskSet: the speed of a node's disk and state machine changed.
 	DiskSet struct {
 		Node          NodeID
-		Before, After Permille // Hangs: the disk hangs
+		Before, After Permille // the speed Hangs means that the disk hangs
 		NoEffect      bool     // synchronous writes take no time at any speed
 	}
 
@@ -403,24 +402,25 @@ type (
 		Line  string
 	}
 
-	// ContractBroken: the node's driver made a mistake on purpose (Options.Breaks). The
-	// library is not at fault.
+	// ContractBroken: a deliberate bug in the node's driver took effect (Options.Breaks).
+	// The library is not at fault.
 	ContractBroken struct {
 		Node  NodeID
 		Break Break
-		// Emptied: BreakMessagesShared emptied a message that raft still holds. Otherwise
-		// raft wrote into one that the network still carries.
+		// Emptied applies to BreakMessagesShared. If true, the network reset a message that
+		// raft still holds. If false, raft modified a message that the network still
+		// carries.
 		Emptied bool
 	}
 
 	// TransferAborted: a leader gave up a leadership transfer and still leads.
 	TransferAborted struct {
 		Node NodeID
-		To   NodeID // the node that was to lead
+		To   NodeID // the intended new leader
 	}
 
-	// ChangeCovered: the node's state machine has passed a configuration change. raft is
-	// not told, because it has accepted a snapshot that covers the change.
+	// ChangeCovered: the node applied a configuration change without telling raft, because
+	// raft has accepted a snapshot that covers the change.
 	ChangeCovered struct {
 		Node     NodeID
 		ID       LogID // of the change

@@ -6,10 +6,10 @@ import (
 	"strings"
 )
 
-// Helpers for types whose values count from 0 and have names.
+// Helpers for enumerations whose values count from 0 and have names.
 
-// allBelow returns all values below count.
-func allBelow[T ~uint8](count T) []T {
+// enumValues returns all values below count.
+func enumValues[T ~uint8](count T) []T {
 	list := make([]T, count)
 	for i := range list {
 		list[i] = T(i)
@@ -17,16 +17,16 @@ func allBelow[T ~uint8](count T) []T {
 	return list
 }
 
-// nameOf returns the name of a value, or a text such as "crash(9)" if it is out of range.
-func nameOf[T ~uint8](what string, value T, names []string) string {
+// enumName returns the name of a value, or a text such as "crash(9)" if it is out of range.
+func enumName[T ~uint8](what string, value T, names []string) string {
 	if int(value) < len(names) {
 		return names[value]
 	}
 	return fmt.Sprintf("%s(%d)", what, uint8(value))
 }
 
-// parseName returns the value with this name. It returns ErrMalformed if there is none.
-func parseName[T ~uint8](what, text string, names []string) (T, error) {
+// parseEnum returns the value with this name. It returns ErrMalformed if there is none.
+func parseEnum[T ~uint8](what, text string, names []string) (T, error) {
 	if i := slices.Index(names, text); i >= 0 {
 		return T(i), nil
 	}

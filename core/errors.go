@@ -66,21 +66,21 @@ func argumentErrorf(argument, format string, details ...any) error {
 	return ArgumentError{argument, fmt.Errorf(format, details...)}
 }
 
-// ofEvent makes an event's error an ArgumentError if it is not one yet. The argument is
-// then what the event happens to: the node that is down, the message that is gone.
-func ofEvent(e Event, err error) error {
+// asArgumentError wraps an event's error in an ArgumentError, unless it is one already. It blames
+// the event's subject, such as the node that is down or the message that is gone.
+func asArgumentError(e Event, err error) error {
 	if _, known := errors.AsType[ArgumentError](err); known {
 		return err
 	}
-	if argument := subjectOf(e); argument != "" {
+	if argument := subjectArgument(e); argument != "" {
 		return ArgumentError{argument, err}
 	}
 	return err
 }
 
-// subjectOf returns the name of the argument that the event happens to; "" if there is
-// not exactly one.
-func subjectOf(e Event) string {
+// subjectArgument returns the name of the argument that identifies the event's node, message or
+// client; "" if there is not exactly one.
+func subjectArgument(e Event) string {
 	switch e.(type) {
 	case AddNodes, PowerCut, SetLink, Cut, Partition, Heal, Wait, AddClients, Mend:
 		return ""

@@ -1,13 +1,14 @@
 package core
 
-// Event is one indivisible happening. A run is a Config and a list of events; nothing
-// else changes a cluster. String returns the event as scripts write it.
+// Event is one atomic step of the simulation, such as a tick, a delivery or a crash. A run
+// is a Config and a list of events; nothing else changes a cluster. String returns the
+// event as a script command.
 type Event interface {
 	Kind() EventKind
 	String() string
 }
 
-// EventKind is the kind of an event.
+// EventKind identifies the type of an Event.
 type EventKind uint8
 
 const (
@@ -52,11 +53,11 @@ const (
 	KindCopyDisk
 	KindRestoreDisk
 	KindForceNewCluster
-	eventKinds // number of kinds
+	eventKindCount // number of kinds
 )
 
 // verbs holds each kind's name in scripts, traces and tests.
-var verbs = [eventKinds]string{
+var verbs = [eventKindCount]string{
 	KindAddNodes:          "add-nodes",
 	KindTick:              "tick",
 	KindSetTimeout:        "set-randomized-election-timeout",
@@ -101,10 +102,10 @@ var verbs = [eventKinds]string{
 }
 
 // EventKinds returns all kinds.
-func EventKinds() []EventKind { return allBelow(eventKinds) }
+func EventKinds() []EventKind { return enumValues(eventKindCount) }
 
-// String returns the kind's verb.
-func (k EventKind) String() string { return nameOf("event", k, verbs[:]) }
+// String returns the verb that scripts use for the kind.
+func (k EventKind) String() string { return enumName("event", k, verbs[:]) }
 
 type (
 	// AddNodes adds Count nodes with the next free ids. The first AddNodes that names
@@ -169,9 +170,9 @@ type (
 	TransferLeader struct{ Node, To NodeID }
 
 	// Deliver passes a message in flight to its receiver (raft.RawNode.Step). The message
-	// is lost if the receiver is down, if the link is cut or if the link was drawn to
-	// lose it. It stays in flight if the receiver is paused (ErrNodePaused) or stuck in a
-	// write (ErrDiskHangs).
+	// is lost if the receiver is down, if the link is cut or if the link loses it at random
+	// (Link.Loss). It stays in flight if the receiver is paused (ErrNodePaused) or stuck in
+	// a write (ErrDiskHangs).
 	//
 	// Virtual time advances to when the message is due, unless Now is set: then the
 	// message arrives early.
@@ -305,7 +306,7 @@ type (
 
 	// SetDisk sets how fast a node's disk and state machine do the operations that are
 	// queued from now on. With the speed Hangs, the disk hangs until the next SetDisk,
-	// even after a restart; see hang.go. Synchronous writes take no time, so no other
+	// even after a restart; see disk_hang.go. Synchronous writes take no time, so no other
 	// speed affects them.
 	SetDisk struct {
 		Node  NodeID
@@ -326,9 +327,9 @@ type (
 	// try again.
 	ClientAct struct{ Client ClientID }
 
-	// Mend makes the driver of every node keep its contract, whatever Options.Breaks
-	// says. It must come before the first node, because a driver's earlier mistakes could
-	// not be undone.
+	// Mend disables the deliberate bugs of all drivers, whatever Options.Breaks says, so
+	// that a run can be replayed with correct drivers. It must come before the first node,
+	// because the effects of earlier bugs could not be undone.
 	Mend struct{}
 
 	// CopyDisk copies a node's disk, like a backup or a snapshot of a virtual machine.
@@ -354,7 +355,7 @@ type (
 type CrashKind uint8
 
 const (
-	// CrashLost: they are lost.
+	// CrashLost: the pending writes are lost.
 	CrashLost CrashKind = iota
 	// CrashClean: the node finishes all pending writes and applies (Node.Pending) before it
 	// stops, but sends nothing. With synchronous writes nothing is pending, and what the
@@ -370,10 +371,10 @@ const (
 
 var crashNames = [...]string{"lost", "clean", "torn"}
 
-func (k CrashKind) String() string { return nameOf("crash", k, crashNames[:]) }
+func (k CrashKind) String() string { return enumName("crash", k, crashNames[:]) }
 
 // ParseCrashKind is the inverse of CrashKind.String. It returns ErrMalformed for any
 // other text.
 func ParseCrashKind(s string) (CrashKind, error) {
-	return parseName[CrashKind]("crash", s, crashNames[:])
+	return parseEnum[CrashKind]("crash", s, crashNames[:])
 }

@@ -50,7 +50,7 @@ func (ForceNewCluster) Kind() EventKind   { return KindForceNewCluster }
 
 func (e AddNodes) String() string {
 	s := fmt.Sprintf("%v %d", e.Kind(), e.Count)
-	s += idList(" voters", e.Voters) + idList(" learners", e.Learners)
+	s += formatIDArgument(" voters", e.Voters) + formatIDArgument(" learners", e.Learners)
 	if e.Index != 0 {
 		s += fmt.Sprintf(" index=%d", e.Index)
 	}
@@ -71,14 +71,16 @@ func (e Tick) String() string {
 	return fmt.Sprintf("%v %d count=%d", e.Kind(), uint64(e.Node), e.Count)
 }
 func (e SetTimeout) String() string {
-	return fmt.Sprintf("%v timeout=%d", line(e.Kind(), e.Node), e.Ticks)
+	return fmt.Sprintf("%v timeout=%d", formatOneNode(e.Kind(), e.Node), e.Ticks)
 }
-func (e SendSnapshot) String() string { return between(e.Kind(), e.Node, e.To) }
-func (e Campaign) String() string     { return line(e.Kind(), e.Node) }
-func (e Propose) String() string      { return line(e.Kind(), e.Node) + " " + quoted(e.Request) }
-func (e Read) String() string         { return line(e.Kind(), e.Node) + " " + quoted(e.Key) }
+func (e SendSnapshot) String() string { return formatTwoNodes(e.Kind(), e.Node, e.To) }
+func (e Campaign) String() string     { return formatOneNode(e.Kind(), e.Node) }
+func (e Propose) String() string {
+	return formatOneNode(e.Kind(), e.Node) + " " + quoteIfNeeded(e.Request)
+}
+func (e Read) String() string { return formatOneNode(e.Kind(), e.Node) + " " + quoteIfNeeded(e.Key) }
 func (e ProposeConfChange) String() string {
-	s := line(e.Kind(), e.Node) + " " + e.Change.String()
+	s := formatOneNode(e.Kind(), e.Node) + " " + e.Change.String()
 	if e.Change.Node.Addr != "" {
 		s += " addr=" + strconv.Quote(e.Change.Node.Addr)
 	}
@@ -87,27 +89,29 @@ func (e ProposeConfChange) String() string {
 func (e TransferLeader) String() string {
 	return fmt.Sprintf("%v from=%d to=%d", e.Kind(), uint64(e.Node), uint64(e.To))
 }
-func (e Deliver) String() string           { return e.Kind().String() + " " + e.Msg.String() + nowText(e.Now) }
+func (e Deliver) String() string {
+	return e.Kind().String() + " " + e.Msg.String() + nowArgument(e.Now)
+}
 func (e Drop) String() string              { return e.Kind().String() + " " + e.Msg.String() }
 func (e Duplicate) String() string         { return e.Kind().String() + " " + e.Msg.String() }
-func (e Ready) String() string             { return line(e.Kind(), e.Node) }
+func (e Ready) String() string             { return formatOneNode(e.Kind(), e.Node) }
 func (e Hold) String() string              { return e.Kind().String() + " " + e.Msg.String() }
 func (e Release) String() string           { return e.Kind().String() + " " + e.Msg.String() }
-func (e AppendThread) String() string      { return line(e.Kind(), e.Node) + nowText(e.Now) }
-func (e ApplyThread) String() string       { return line(e.Kind(), e.Node) + nowText(e.Now) }
+func (e AppendThread) String() string      { return formatOneNode(e.Kind(), e.Node) + nowArgument(e.Now) }
+func (e ApplyThread) String() string       { return formatOneNode(e.Kind(), e.Node) + nowArgument(e.Now) }
 func (e PowerCut) String() string          { return e.Kind().String() }
-func (e WipeDisk) String() string          { return line(e.Kind(), e.Node) }
-func (e Pause) String() string             { return line(e.Kind(), e.Node) }
-func (e Resume) String() string            { return line(e.Kind(), e.Node) }
-func (e ForgetLeader) String() string      { return line(e.Kind(), e.Node) }
-func (e ReportUnreachable) String() string { return between(e.Kind(), e.Node, e.Peer) }
-func (e Cut) String() string               { return between(e.Kind(), e.From, e.To) }
-func (e SetClock) String() string          { return line(e.Kind(), e.Node) + " " + e.Speed.String() }
-func (e SetDisk) String() string           { return line(e.Kind(), e.Node) + " " + e.speedText() }
+func (e WipeDisk) String() string          { return formatOneNode(e.Kind(), e.Node) }
+func (e Pause) String() string             { return formatOneNode(e.Kind(), e.Node) }
+func (e Resume) String() string            { return formatOneNode(e.Kind(), e.Node) }
+func (e ForgetLeader) String() string      { return formatOneNode(e.Kind(), e.Node) }
+func (e ReportUnreachable) String() string { return formatTwoNodes(e.Kind(), e.Node, e.Peer) }
+func (e Cut) String() string               { return formatTwoNodes(e.Kind(), e.From, e.To) }
+func (e SetClock) String() string          { return formatOneNode(e.Kind(), e.Node) + " " + e.Speed.String() }
+func (e SetDisk) String() string           { return formatOneNode(e.Kind(), e.Node) + " " + e.speedText() }
 func (e Wait) String() string              { return fmt.Sprintf("%v until-us=%d", e.Kind(), int64(e.Until)) }
 func (Mend) String() string                { return KindMend.String() }
-func (e CopyDisk) String() string          { return line(e.Kind(), e.Node) }
-func (e ForceNewCluster) String() string   { return line(e.Kind(), e.Node) }
+func (e CopyDisk) String() string          { return formatOneNode(e.Kind(), e.Node) }
+func (e ForceNewCluster) String() string   { return formatOneNode(e.Kind(), e.Node) }
 func (e ClientAct) String() string         { return fmt.Sprintf("%v %d", e.Kind(), e.Client) }
 
 // speedText returns the speed as scripts write it.
@@ -119,7 +123,7 @@ func (e SetDisk) speedText() string {
 }
 
 func (e Crash) String() string {
-	s := line(KindCrash, e.Node)
+	s := formatOneNode(KindCrash, e.Node)
 	if e.How != CrashLost {
 		s += " how=" + e.How.String()
 	}
@@ -128,31 +132,31 @@ func (e Crash) String() string {
 	}
 	return s
 }
-func (e Restart) String() string { return line(e.Kind(), e.Node) + e.Options.String() }
+func (e Restart) String() string { return formatOneNode(e.Kind(), e.Node) + e.Options.String() }
 func (e RestoreDisk) String() string {
 	if e.Copy == 0 {
-		return line(e.Kind(), e.Node)
+		return formatOneNode(e.Kind(), e.Node)
 	}
-	return fmt.Sprintf("%v copy=%d", line(e.Kind(), e.Node), e.Copy)
+	return fmt.Sprintf("%v copy=%d", formatOneNode(e.Kind(), e.Node), e.Copy)
 }
-func (e TakeSnapshot) String() string { return line(e.Kind(), e.Node) }
+func (e TakeSnapshot) String() string { return formatOneNode(e.Kind(), e.Node) }
 func (e Compact) String() string {
-	return fmt.Sprintf("%v %d", line(e.Kind(), e.Node), uint64(e.Index))
+	return fmt.Sprintf("%v %d", formatOneNode(e.Kind(), e.Node), uint64(e.Index))
 }
 
 func (e ReportSnapshot) String() string {
-	return fmt.Sprintf("%s delivered=%t", between(e.Kind(), e.Node, e.Peer), e.Delivered)
+	return fmt.Sprintf("%s delivered=%t", formatTwoNodes(e.Kind(), e.Node, e.Peer), e.Delivered)
 }
 func (e SetLink) String() string {
 	if e.From == 0 && e.To == 0 {
 		return e.Kind().String() + e.Link.String()
 	}
-	return between(e.Kind(), e.From, e.To) + e.Link.String()
+	return formatTwoNodes(e.Kind(), e.From, e.To) + e.Link.String()
 }
 
-// nowText returns the argument that makes an event happen now, without waiting until it
+// nowArgument returns the argument that makes an event happen now, without waiting until it
 // is due.
-func nowText(now bool) string {
+func nowArgument(now bool) string {
 	if now {
 		return " now"
 	}
@@ -162,7 +166,7 @@ func nowText(now bool) string {
 func (e Partition) String() string {
 	groups := make([]string, len(e.Groups))
 	for i, group := range e.Groups {
-		groups[i] = strings.Trim(listed(group), "()")
+		groups[i] = strings.Trim(formatIDs(group), "()")
 	}
 	return strings.TrimSpace(e.Kind().String() + " " + strings.Join(groups, " | "))
 }
@@ -170,39 +174,39 @@ func (e Heal) String() string {
 	if e.From == 0 && e.To == 0 {
 		return e.Kind().String()
 	}
-	return between(e.Kind(), e.From, e.To)
+	return formatTwoNodes(e.Kind(), e.From, e.To)
 }
 func (e AddClients) String() string {
 	return fmt.Sprintf("%v %d%v", e.Kind(), e.Count, e.Options)
 }
 
-// between returns "cut 1 2".
-func between(k EventKind, from, to NodeID) string {
-	return line(k, from) + " " + strconv.FormatUint(uint64(to), 10)
+// formatTwoNodes formats an event with two nodes: "cut 1 2".
+func formatTwoNodes(k EventKind, from, to NodeID) string {
+	return formatOneNode(k, from) + " " + strconv.FormatUint(uint64(to), 10)
 }
 
-func line(k EventKind, id NodeID) string {
+func formatOneNode(k EventKind, id NodeID) string {
 	return k.String() + " " + strconv.FormatUint(uint64(id), 10)
 }
 
-// quoted quotes text, as Go does, only where a script could not read it back otherwise.
-func quoted(s string) string {
+// quoteIfNeeded returns the text as a Go string literal if a script could not read it back otherwise.
+func quoteIfNeeded(s string) string {
 	if s == "" || s != strings.TrimSpace(s) || strconv.Quote(s) != `"`+s+`"` {
 		return strconv.Quote(s)
 	}
 	return s
 }
 
-// idList returns "name=(1,2,3)", or "" for an empty list.
-func idList(name string, ids []NodeID) string {
+// formatIDArgument returns "name=(1,2,3)", or "" for an empty list.
+func formatIDArgument(name string, ids []NodeID) string {
 	if len(ids) == 0 {
 		return ""
 	}
-	return name + "=" + listed(ids)
+	return name + "=" + formatIDs(ids)
 }
 
-// listed returns "(1,2,3)".
-func listed(ids []NodeID) string {
+// formatIDs formats node ids as "(1,2,3)".
+func formatIDs(ids []NodeID) string {
 	texts := make([]string, len(ids))
 	for i, id := range ids {
 		texts[i] = strconv.FormatUint(uint64(id), 10)

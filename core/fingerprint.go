@@ -20,12 +20,12 @@ type Fingerprint uint64
 func (f Fingerprint) Add(now Time, effects Effects) Fingerprint {
 	f = f.mix(uint64(now))
 	for _, fx := range effects {
-		f = f.effect(fx)
+		f = f.mixEffect(fx)
 	}
 	return f
 }
 
-// mix adds one number to the hash, as draw does.
+// mix adds one number to the hash.
 func (f Fingerprint) mix(word uint64) Fingerprint {
 	h := uint64(f) + word + 0x9e3779b97f4a7c15
 	h ^= h >> 30
@@ -34,75 +34,75 @@ func (f Fingerprint) mix(word uint64) Fingerprint {
 	return Fingerprint(h)
 }
 
-// The effects that a fingerprint covers. They have their own numbers because those of
-// EffectKind may change.
+// These tags identify the effects that a fingerprint covers. They are separate from
+// EffectKind, whose values may change.
 const (
-	markState = iota + 1
-	markSent
-	markLost
-	markWrote
-	markSaved
-	markInstalled
-	markApplied
-	markMembership
-	markRestarted
-	markPanicked
-	markRequestDone
-	markClientDone
-	markQueued
-	markDone
+	tagStateChanged = iota + 1
+	tagMessageSent
+	tagMessageLost
+	tagEntriesAppended
+	tagHardStateSaved
+	tagSnapshotInstalled
+	tagApplied
+	tagMembershipChanged
+	tagNodeRestarted
+	tagNodePanicked
+	tagRequestDone
+	tagClientDone
+	tagOperationQueued
+	tagOperationDone
 )
 
-func (f Fingerprint) effect(fx Effect) Fingerprint {
+func (f Fingerprint) mixEffect(fx Effect) Fingerprint {
 	switch fx := fx.(type) {
 	case StateChanged:
 		s := fx.After
-		return f.of(markState, fx.Node).mix(uint64(s.Role)).mix(uint64(s.Term)).mix(uint64(s.Vote)).mix(uint64(s.Leader)).mix(uint64(s.Commit))
+		return f.mixTag(tagStateChanged, fx.Node).mix(uint64(s.Role)).mix(uint64(s.Term)).mix(uint64(s.Vote)).mix(uint64(s.Leader)).mix(uint64(s.Commit))
 	case MessageSent:
-		return f.message(markSent, fx.Message).mix(uint64(fx.Message.Due))
+		return f.mixMessage(tagMessageSent, fx.Message).mix(uint64(fx.Message.Due))
 	case MessageLost:
-		return f.message(markLost, fx.Message)
+		return f.mixMessage(tagMessageLost, fx.Message)
 	case EntriesAppended:
-		return f.of(markWrote, fx.Node).entries(fx.Entries).mix(uint64(fx.Overwritten))
+		return f.mixTag(tagEntriesAppended, fx.Node).mixEntries(fx.Entries).mix(uint64(fx.Overwritten))
 	case HardStateSaved:
-		return f.of(markSaved, fx.Node).mix(uint64(fx.After.Vote.Term)).mix(uint64(fx.After.Vote.Node)).mix(uint64(fx.After.Commit))
+		return f.mixTag(tagHardStateSaved, fx.Node).mix(uint64(fx.After.Vote.Term)).mix(uint64(fx.After.Vote.Node)).mix(uint64(fx.After.Commit))
 	case SnapshotInstalled:
-		return f.of(markInstalled, fx.Node).mix(uint64(fx.ID.Term)).mix(uint64(fx.ID.Index))
+		return f.mixTag(tagSnapshotInstalled, fx.Node).mix(uint64(fx.ID.Term)).mix(uint64(fx.ID.Index))
 	case Applied:
-		return f.of(markApplied, fx.Node).mix(fx.Entry.GetIndex()).response(fx.Response)
+		return f.mixTag(tagApplied, fx.Node).mix(fx.Entry.GetIndex()).mixResponse(fx.Response)
 	case MembershipChanged:
-		return f.of(markMembership, fx.Node).membership(fx.Membership)
+		return f.mixTag(tagMembershipChanged, fx.Node).mixMembership(fx.Membership)
 	case NodeRestarted:
-		return f.of(markRestarted, fx.Node).mix(uint64(fx.Applied))
+		return f.mixTag(tagNodeRestarted, fx.Node).mix(uint64(fx.Applied))
 	case NodePanicked:
-		return f.of(markPanicked, fx.Node)
+		return f.mixTag(tagNodePanicked, fx.Node)
 	case RequestDone:
-		return f.of(markRequestDone, fx.Handle.Node).mix(uint64(fx.Handle.Seq)).result(fx.Result)
+		return f.mixTag(tagRequestDone, fx.Handle.Node).mix(uint64(fx.Handle.Seq)).mixResult(fx.Result)
 	case ClientDone:
-		return f.mix(markClientDone).mix(uint64(fx.Client)).mix(uint64(fx.Op)).result(fx.Result)
+		return f.mix(tagClientDone).mix(uint64(fx.Client)).mix(uint64(fx.Op)).mixResult(fx.Result)
 	case OperationQueued:
-		return f.of(markQueued, fx.Operation.ID.Node).mix(uint64(fx.Operation.ID.Seq)).mix(uint64(fx.Operation.Due))
+		return f.mixTag(tagOperationQueued, fx.Operation.ID.Node).mix(uint64(fx.Operation.ID.Seq)).mix(uint64(fx.Operation.Due))
 	case OperationDone:
-		return f.of(markDone, fx.Operation.ID.Node).mix(uint64(fx.Operation.ID.Seq))
+		return f.mixTag(tagOperationDone, fx.Operation.ID.Node).mix(uint64(fx.Operation.ID.Seq))
 	}
 	return f
 }
 
-func (f Fingerprint) of(mark uint64, id NodeID) Fingerprint { return f.mix(mark).mix(uint64(id)) }
+func (f Fingerprint) mixTag(mark uint64, id NodeID) Fingerprint { return f.mix(mark).mix(uint64(id)) }
 
-func (f Fingerprint) message(mark uint64, m *Message) Fingerprint {
+func (f Fingerprint) mixMessage(mark uint64, m *Message) Fingerprint {
 	r := m.Raft
-	f = f.of(mark, m.ID.From).mix(uint64(m.ID.Seq)).mix(uint64(m.ID.Copy)).mix(uint64(r.GetType())).mix(r.GetTo())
+	f = f.mixTag(mark, m.ID.From).mix(uint64(m.ID.Seq)).mix(uint64(m.ID.Copy)).mix(uint64(r.GetType())).mix(r.GetTo())
 	f = f.mix(r.GetTerm()).mix(r.GetLogTerm()).mix(r.GetIndex()).mix(r.GetCommit())
 	if r.GetReject() {
 		f = f.mix(r.GetRejectHint() + 1)
 	}
-	return f.entries(r.GetEntries())
+	return f.mixEntries(r.GetEntries())
 }
 
-// entries mixes in the position and the terms of a piece of log. The rest follows from
-// the events.
-func (f Fingerprint) entries(list []*raftpb.Entry) Fingerprint {
+// mixEntries mixes in the number of entries, the first index, and the first and last term. The
+// rest follows from the events.
+func (f Fingerprint) mixEntries(list []*raftpb.Entry) Fingerprint {
 	f = f.mix(uint64(len(list)))
 	if len(list) > 0 {
 		first, last := list[0], list[len(list)-1]
@@ -111,7 +111,7 @@ func (f Fingerprint) entries(list []*raftpb.Entry) Fingerprint {
 	return f
 }
 
-func (f Fingerprint) membership(m Membership) Fingerprint {
+func (f Fingerprint) mixMembership(m Membership) Fingerprint {
 	for _, ids := range [...][]NodeID{m.Voters, m.Outgoing, m.Learners, m.LearnersNext} {
 		f = f.mix(uint64(len(ids)))
 		for _, id := range ids {
@@ -121,13 +121,13 @@ func (f Fingerprint) membership(m Membership) Fingerprint {
 	return f
 }
 
-func (f Fingerprint) result(r Result) Fingerprint {
-	return f.mix(uint64(r.Outcome)).response(r.Response)
+func (f Fingerprint) mixResult(r Result) Fingerprint {
+	return f.mix(uint64(r.Outcome)).mixResponse(r.Response)
 }
 
-// response mixes in a state machine's response, except for error texts, which may be
+// mixResponse mixes in a state machine's response, except for error texts, which may be
 // reworded.
-func (f Fingerprint) response(r Response) Fingerprint {
+func (f Fingerprint) mixResponse(r Response) Fingerprint {
 	f = f.mix(uint64(r.Status))
 	if r.Status == fsm.StatusError || r.Value == "" {
 		return f

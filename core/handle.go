@@ -22,22 +22,22 @@ const (
 
 var outcomeNames = [...]string{"pending", "answered", "refused", "in doubt"}
 
-func (o Outcome) String() string { return nameOf("outcome", o, outcomeNames[:]) }
+func (o Outcome) String() string { return enumName("outcome", o, outcomeNames[:]) }
 
-// The possible values of Result.Reason, apart from error texts.
+// The possible values of Result.Reason, besides the texts of errors.
 const (
-	reasonDropped     = "raft dropped the proposal"
-	reasonReadDropped = "raft knows no leader and silently dropped the read"
-	reasonOverwritten = "another entry was committed in its place"
-	reasonConfChange  = "raft refused the configuration change"
-	reasonCrashed     = "the node crashed"
-	reasonSnapshot    = "a snapshot covers its place in the log"
-	reasonLost        = "it was lost on its way to the leader"
-	reasonByLeader    = "the leader dropped the proposal"
-	reasonOnTheWay    = "a node that knew no leader dropped it on the way"
-	reasonTimeout     = "the client waited too long"
-	reasonEarlier     = "an earlier attempt may have its effect"
-	reasonStopped     = "the node stopped"
+	reasonDropped          = "raft dropped the proposal"
+	reasonReadDropped      = "raft knows no leader and silently dropped the read"
+	reasonOverwritten      = "another entry was committed in its place"
+	reasonConfChange       = "raft refused the configuration change"
+	reasonCrashed          = "the node crashed"
+	reasonSnapshot         = "a snapshot covers its place in the log"
+	reasonLost             = "it was lost on its way to the leader"
+	reasonDroppedByLeader  = "the leader dropped the proposal"
+	reasonDroppedInTransit = "a node that knew no leader dropped it on the way"
+	reasonTimeout          = "the client waited too long"
+	reasonEarlierAttempt   = "an earlier attempt may have its effect"
+	reasonStopped          = "the node stopped"
 )
 
 type Result struct {
@@ -45,9 +45,9 @@ type Result struct {
 	Response Response // if Answered
 	Reason   string   // if Refused or InDoubt: why, in a few words
 
-	// unheard reports that only the simulator knows the outcome. Neither the node that
+	// simulatorOnly reports that only the simulator knows the outcome. Neither the node that
 	// forwarded the request nor its client is told.
-	unheard bool
+	simulatorOnly bool
 }
 
 // String returns "answered ok" or "refused: raft dropped the proposal".
@@ -61,34 +61,34 @@ func (r Result) String() string {
 	return r.Outcome.String() + ": " + r.Reason
 }
 
-// Handle follows a request that was sent to a node. It has a result once the entry is
-// applied, or once it is refused or in doubt.
+// Handle is a future for a request that was sent to a node. It has a result once the entry
+// is applied, or once the request is refused or in doubt.
 type Handle struct {
 	ID      HandleID
 	Request string // the request, the key, or the configuration change
 
-	kind      EventKind // KindPropose, KindRead or KindProposeConfChange
-	entry     LogID     // its place in the log; zero until a leader appends it
-	confirmed bool      // for a read: readIndex is known
-	readIndex Index     // for a confirmed read: the index that must be applied first
-	forwarded bool      // it went to another node, so the network may hold copies of it
-	copied    bool      // the network has duplicated a message with it
-	result    Result
+	kind       EventKind // KindPropose, KindRead or KindProposeConfChange
+	entry      LogID     // its position in the log; zero until a leader appends it
+	confirmed  bool      // for a read: readIndex is known
+	readIndex  Index     // for a confirmed read: the index that must be applied first
+	forwarded  bool      // it went to another node, so the network may hold copies of it
+	duplicated bool      // the network has duplicated a message that carries it
+	result     Result
 }
 
-// refused returns the result of a request that one node has refused. If there are copies of
-// the request, another one may still have an effect.
-func (h *Handle) refused(reason string) Result {
-	if h.copied {
+// refusalResult returns the result of a request that one node has refused. If the request was
+// duplicated, another copy may still take effect.
+func (h *Handle) refusalResult(reason string) Result {
+	if h.duplicated {
 		return Result{Outcome: InDoubt, Reason: reason}
 	}
 	return Result{Outcome: Refused, Reason: reason}
 }
 
-// Read reports whether the request is a read, which has no place in the log.
+// Read reports whether the request is a read, which gets no log entry.
 func (h *Handle) Read() bool { return h.kind == KindRead }
 
-// Entry returns the request's place in the log; false until a leader has appended it.
+// Entry returns the id of the request's log entry; false until a leader has appended it.
 func (h *Handle) Entry() (LogID, bool) { return h.entry, h.entry != LogID{} }
 
 // Result returns how the request ended. Its Outcome is Pending until then.
@@ -96,17 +96,17 @@ func (h *Handle) Result() Result { return h.result }
 
 func (h *Handle) Done() bool { return h.result.Outcome != Pending }
 
-// newHandle adds a request to those that wait.
+// newHandle creates a handle and adds it to the node's waiting requests.
 func (n *Node) newHandle(kind EventKind, request string) *Handle {
 	n.handleSeq++
 	h := &Handle{ID: HandleID{Node: n.id, Seq: n.handleSeq}, Request: request, kind: kind}
 	n.waiting = append(n.waiting, h)
-	n.asked = h
+	n.lastRequest = h
 	return h
 }
 
-// settle ends the waiting requests for which decide returns a result other than Pending.
-func (n *Node) settle(decide func(*Handle) Result) {
+// resolveRequests completes each waiting request for which decide returns a result other than Pending.
+func (n *Node) resolveRequests(decide func(*Handle) Result) {
 	n.waiting = slices.DeleteFunc(n.waiting, func(h *Handle) bool {
 		r := decide(h)
 		if r.Outcome == Pending {
@@ -118,15 +118,15 @@ func (n *Node) settle(decide func(*Handle) Result) {
 	})
 }
 
-// settleApplied ends the requests whose place in the log is the applied entry. If the
-// entry is theirs, they are answered. If it is another leader's, a request that this node
-// appended itself is refused, and a forwarded one is in doubt, because a copy of the
+// resolveApplied completes the requests that were appended at the applied entry's index. If
+// the entry is theirs, they are answered. If it is another leader's, a request that this
+// node appended itself is refused, and a forwarded one is in doubt, because a copy of the
 // message may still reach a leader.
-func (n *Node) settleApplied(e LogEntry, response Response) {
+func (n *Node) resolveApplied(e LogEntry, response Response) {
 	if len(n.waiting) == 0 {
 		return
 	}
-	n.settle(func(h *Handle) Result {
+	n.resolveRequests(func(h *Handle) Result {
 		switch {
 		case h.Read() || h.entry.Index != e.ID.Index:
 			return Result{}
@@ -137,18 +137,18 @@ func (n *Node) settleApplied(e LogEntry, response Response) {
 		case h.kind == KindProposeConfChange && e.Kind == EntryNormal:
 			// The leader replaces a change that it may not start now with an empty entry
 			// (raft.stepLeader, MsgProp).
-			return h.refused(reasonConfChange)
+			return h.refusalResult(reasonConfChange)
 		}
 		return Result{Outcome: Answered, Response: response}
 	})
 }
 
-// settleReads answers the reads whose index has been applied.
-func (n *Node) settleReads() {
+// resolveReads answers the reads whose index has been applied.
+func (n *Node) resolveReads() {
 	if len(n.waiting) == 0 {
 		return
 	}
-	n.settle(func(h *Handle) Result {
+	n.resolveRequests(func(h *Handle) Result {
 		if !h.confirmed || h.readIndex > n.applied {
 			return Result{}
 		}
@@ -160,10 +160,10 @@ func (n *Node) settleReads() {
 	})
 }
 
-// settleSnapshot ends the requests whose entries a snapshot covers: it does not show
-// whether they were applied.
-func (n *Node) settleSnapshot(upTo Index) {
-	n.settle(func(h *Handle) Result {
+// resolveCoveredBySnapshot marks the requests whose entries a snapshot covers as in doubt: the
+// snapshot does not show whether they were applied.
+func (n *Node) resolveCoveredBySnapshot(upTo Index) {
+	n.resolveRequests(func(h *Handle) Result {
 		if h.Read() || h.entry.Index == 0 || h.entry.Index > upTo {
 			return Result{}
 		}
@@ -171,9 +171,9 @@ func (n *Node) settleSnapshot(upTo Index) {
 	})
 }
 
-// settleStop ends all requests, because the node can no longer answer them.
-func (n *Node) settleStop(reason string) {
-	n.settle(func(h *Handle) Result {
+// resolveOnStop completes all requests when the node stops: reads are refused, and writes are in doubt.
+func (n *Node) resolveOnStop(reason string) {
+	n.resolveRequests(func(h *Handle) Result {
 		if h.Read() {
 			return Result{Outcome: Refused, Reason: reason}
 		}
@@ -181,20 +181,20 @@ func (n *Node) settleStop(reason string) {
 	})
 }
 
-// lose puts a forwarded request in doubt after its message is lost, unless a leader has
+// markRequestLost puts a forwarded request in doubt after its message is lost, unless a leader has
 // appended it. The node is not told, and the network may hold a copy.
-func (n *Node) lose(id HandleID, reason string) {
-	n.settle(func(h *Handle) Result {
+func (n *Node) markRequestLost(id HandleID, reason string) {
+	n.resolveRequests(func(h *Handle) Result {
 		if h.ID != id || h.entry != (LogID{}) {
 			return Result{}
 		}
-		return Result{Outcome: InDoubt, Reason: reason, unheard: true}
+		return Result{Outcome: InDoubt, Reason: reason, simulatorOnly: true}
 	})
 }
 
-// end ends a request if it still waits.
-func (n *Node) end(id HandleID, result Result) {
-	n.settle(func(h *Handle) Result {
+// resolveRequest completes a request with the given result, if it is still waiting.
+func (n *Node) resolveRequest(id HandleID, result Result) {
+	n.resolveRequests(func(h *Handle) Result {
 		if h.ID != id {
 			return Result{}
 		}
@@ -202,28 +202,28 @@ func (n *Node) end(id HandleID, result Result) {
 	})
 }
 
-// drop records that raft on this node dropped a request. If the request was sent to this
+// dropRequest records that raft on this node dropped a request. If the request was sent to this
 // node, it is refused.
-func (n *Node) drop(id HandleID, reason string) {
+func (n *Node) dropRequest(id HandleID, reason string) {
 	n.emit(RequestDropped{Handle: id, Node: n.id})
-	n.settle(func(h *Handle) Result {
+	n.resolveRequests(func(h *Handle) Result {
 		if h.ID != id {
 			return Result{}
 		}
-		return h.refused(reason)
+		return h.refusalResult(reason)
 	})
 }
 
-// duplicated records that the network has duplicated a message with a request.
-func (n *Node) duplicated(id HandleID) {
+// markRequestDuplicated records that the network has duplicated a message with a request.
+func (n *Node) markRequestDuplicated(id HandleID) {
 	for _, h := range n.waiting {
-		h.copied = h.copied || h.ID == id
+		h.duplicated = h.duplicated || h.ID == id
 	}
 }
 
-// place records a request's place in the log. Only the first place counts: if the network
+// setRequestEntry records the log entry of a request. Only the first entry counts: if the network
 // duplicates the message, the request is appended twice.
-func (n *Node) place(id HandleID, entry LogID) {
+func (n *Node) setRequestEntry(id HandleID, entry LogID) {
 	for _, h := range n.waiting {
 		if h.ID == id && h.entry == (LogID{}) {
 			h.entry = entry
@@ -237,8 +237,8 @@ func (id HandleID) readContext() []byte { return fmt.Appendf(nil, readPrefix+"%v
 
 const readPrefix = "read "
 
-// readOfContext is the inverse of readContext.
-func readOfContext(text string) (HandleID, bool) {
+// parseReadContext is the inverse of readContext.
+func parseReadContext(text string) (HandleID, bool) {
 	node, seq, found := strings.Cut(strings.TrimPrefix(text, readPrefix), "#")
 	n, errNode := strconv.ParseUint(node, 10, 8)
 	i, errSeq := strconv.ParseUint(seq, 10, 32)

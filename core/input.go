@@ -19,15 +19,15 @@ func (n *Node) Tick(count int) error {
 	if end := n.clock + Time(count)*n.TickLength(); end > TimeMax {
 		return argumentErrorf("count", "%w: %d ticks end at %v (legal: up to %v)", ErrOutOfRange, count, end, TimeMax)
 	}
-	if t, hasTimer := n.Timer(); hasTimer && n.peers() > 1 {
+	if t, hasTimer := n.Timer(); hasTimer && n.peerCount() > 1 {
 		// Each heartbeat or election sends to every peer. A pre-candidate may ask several
 		// times in the same term, with the timeout that was set.
 		rounds := count/min(n.config.Options.HeartbeatTick, n.config.Options.ElectionTick, t.Total) + 1
-		if err := n.checkRoom(rounds * n.peers()); err != nil {
+		if err := n.checkMessageLimit(rounds * n.peerCount()); err != nil {
 			return err
 		}
 	}
-	defer n.observe()
+	defer n.afterInput()
 	for n.rn != nil && !n.stuck && count > 0 { // the library may panic on the way
 		if idle := min(n.idleTicks(), count); idle > 0 {
 			n.clock += Time(idle) * n.TickLength()
@@ -59,12 +59,12 @@ func (n *Node) TickLength() Time {
 }
 
 func (n *Node) tickOnce() {
-	defer n.observe()
+	defer n.afterInput()
 	n.clock += n.TickLength()
 	leads := n.state.Role == Leader
 	n.rn.Tick()
-	// A timer that fires starts again at 0.
-	switch election, heartbeat := n.in.Elapsed(); {
+	// raft resets a timer to 0 when it fires.
+	switch election, heartbeat := n.internals.Elapsed(); {
 	case leads && heartbeat == 0:
 		n.emit(TimerFired{Node: n.id})
 	case !leads && election == 0:
@@ -84,22 +84,23 @@ func (n *Node) SetTimeout(ticks int) error {
 	}
 	n.emit(TimeoutSet{Node: n.id, Before: n.timeout, After: ticks})
 	n.timeout = ticks
-	n.plant()
+	n.setElectionTimeout()
 	return nil
 }
 
 // Campaign makes the node start an election immediately (raft.RawNode.Campaign). It has
 // no effect on a leader, a learner or a node outside the configuration.
 func (n *Node) Campaign() error {
-	return n.input(func() error { return n.rn.Campaign() })
+	return n.handleInput(func() error { return n.rn.Campaign() })
 }
 
-// input calls do, which may use raft, unless the node takes no input.
-func (n *Node) input(do func() error) error {
+// handleInput calls do, which passes an input to raft, and then emits the resulting effects. It
+// returns an error if the node is down or frozen.
+func (n *Node) handleInput(do func() error) error {
 	if err := n.checkUp(); err != nil {
 		return err
 	}
-	defer n.observe()
+	defer n.afterInput()
 	return do()
 }
 
@@ -109,7 +110,7 @@ func (n *Node) Step(m *Message) error { return n.step(copyIfWritable(m.Raft), m.
 
 // step passes a message to raft, which may change it; see copyIfWritable.
 func (n *Node) step(m *raftpb.Message, handles []HandleID) error {
-	return n.input(func() error {
+	return n.handleInput(func() error {
 		if m.GetType() == raftpb.MsgProp {
 			return n.propose(m, handles)
 		}
@@ -120,13 +121,13 @@ func (n *Node) step(m *raftpb.Message, handles []HandleID) error {
 // HasReady reports whether raft has anything to write, send or apply.
 func (n *Node) HasReady() bool {
 	// Nearly every Ready has messages, and counting them is much cheaper than asking raft.
-	return n.rn != nil && !n.Frozen() && (n.in.UnsentMessages() > 0 || n.rn.HasReady())
+	return n.rn != nil && !n.Frozen() && (n.internals.UnsentMessages() > 0 || n.rn.HasReady())
 }
 
 // TransferLeader asks raft to transfer leadership to another node
 // (raft.RawNode.TransferLeader). It does not wait for the outcome.
 func (n *Node) TransferLeader(to NodeID) error {
-	return n.input(func() error {
+	return n.handleInput(func() error {
 		n.rn.TransferLeader(uint64(to))
 		return nil
 	})
@@ -137,9 +138,9 @@ func (n *Node) SendSnapshot(to NodeID) error {
 	if err := n.checkUp(); err != nil {
 		return err
 	}
-	snap, err := disk{n.store, n}.Snapshot()
+	snap, err := nodeStorage{n.store, n}.Snapshot()
 	if err != nil {
-		return n.uncaptured(err)
+		return n.handleSnapshotError(err)
 	}
 	if raft.IsEmptySnap(snap) {
 		return fmt.Errorf("%w: %v has no snapshot", ErrNothingPending, n.id)
@@ -159,7 +160,7 @@ func (n *Node) ReportSnapshot(peer NodeID, delivered bool) error {
 	if err := n.checkUp(); err != nil {
 		return err
 	}
-	defer n.observe()
+	defer n.afterInput()
 	status := raft.SnapshotFailure
 	if delivered {
 		status = raft.SnapshotFinish
@@ -174,15 +175,15 @@ type snapshotReport struct {
 	delivered bool
 }
 
-// hear passes the transport's report about a snapshot to raft, immediately or when the
+// receiveSnapshotReport passes the transport's report about a snapshot to raft, immediately or when the
 // node is no longer frozen.
-func (n *Node) hear(r snapshotReport) {
+func (n *Node) receiveSnapshotReport(r snapshotReport) {
 	switch {
 	case n.rn == nil:
-	case n.breaks(BreakSnapshotNotReported):
-		n.broke(BreakSnapshotNotReported)
+	case n.hasBreak(BreakSnapshotNotReported):
+		n.reportBreak(BreakSnapshotNotReported)
 	case n.Frozen():
-		n.reports = append(n.reports, r)
+		n.deferredReports = append(n.deferredReports, r)
 	default:
 		if err := n.ReportSnapshot(r.peer, r.delivered); err != nil {
 			panic("invariant: a node that is up refused a report: " + err.Error())
@@ -192,7 +193,7 @@ func (n *Node) hear(r snapshotReport) {
 
 // ReportUnreachable tells raft that a message to peer was lost.
 func (n *Node) ReportUnreachable(peer NodeID) error {
-	return n.input(func() error {
+	return n.handleInput(func() error {
 		n.emit(UnreachableReported{Node: n.id, Peer: peer})
 		n.rn.ReportUnreachable(uint64(peer))
 		return nil
@@ -202,12 +203,12 @@ func (n *Node) ReportUnreachable(peer NodeID) error {
 // ForgetLeader makes a follower forget its leader (raft.RawNode.ForgetLeader). It has no
 // effect on a leader or on a node with lease-based reads.
 func (n *Node) ForgetLeader() error {
-	return n.input(func() error { return n.rn.ForgetLeader() })
+	return n.handleInput(func() error { return n.rn.ForgetLeader() })
 }
 
 // takeForwarded removes and returns the requests that a message forwards.
 func (n *Node) takeForwarded(m *raftpb.Message) []HandleID {
-	i := slices.IndexFunc(n.forwarded, func(f forward) bool { return f.message == m })
+	i := slices.IndexFunc(n.forwarded, func(f forwardedProposal) bool { return f.message == m })
 	if i < 0 {
 		return nil
 	}

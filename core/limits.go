@@ -2,42 +2,44 @@ package core
 
 // The limits of a run. Each is checked before anything changes.
 const (
-	// NodesMax: 25 nodes in a circle can still be told apart.
+	// NodesMax is the maximum number of nodes: 25 nodes in a circle can still be told apart.
 	NodesMax = 25
-	// InFlightMax: a leader whose messages are never delivered must not fill the browser
-	// tab's memory. Duplicates that links make by themselves (Link.Duplicate) may exceed it.
+	// InFlightMax is the maximum number of messages in flight: a leader whose messages are
+	// never delivered must not fill the browser tab's memory. Duplicates that links make by
+	// themselves (Link.Duplicate) may exceed it.
 	InFlightMax = 10_000
 	// IndexStartMax keeps all indexes of a run within the integers that JavaScript
 	// represents exactly.
 	IndexStartMax = 1 << 50
-	// TickCountMax: 1000 seconds, which is longer than any timeout.
+	// TickCountMax is the maximum Count of a Tick: 1000 seconds, which is longer than any timeout.
 	TickCountMax = 1_000_000
-	// RequestBytesMax: people read the requests, and 64 KiB is already a long text.
+	// RequestBytesMax is the maximum size of a request. Requests are shown to people, and
+	// 64 KiB is already a long text.
 	RequestBytesMax = 64 << 10
 	// PendingMax bounds how many requests may wait at one node, because every applied
 	// entry searches them.
 	PendingMax = 1000
-	// ElectionTickMax: ten minutes with ticks of 1 ms.
+	// ElectionTickMax is the longest election timeout: ten minutes with ticks of 1 ms.
 	ElectionTickMax = 600_000
 	// CopiesMax bounds how often the network may duplicate one message.
 	CopiesMax = 255
-	// DiskCopiesMax: people choose a copy from a list.
+	// DiskCopiesMax is the maximum number of disk backups. Users choose them from a list.
 	DiskCopiesMax = 100
-	// DelayMax: nobody wants to wait longer than a minute for a message or a write.
+	// DelayMax is the longest latency of a message or a write: one minute.
 	DelayMax = 60_000 * Millisecond
-	// TimeMax: a year of virtual time, far below where sums of times overflow.
+	// TimeMax is the end of virtual time: one year, far below where sums of times overflow.
 	TimeMax = 365 * 24 * 3600 * 1000 * Millisecond
 	// SpeedMin and SpeedMax bound the speeds of clocks and disks.
 	SpeedMin, SpeedMax Permille = 10, 10_000
-	// ClientsMax: the page shows every client, and the search for a linear order has to
-	// place each of their operations.
+	// ClientsMax is the maximum number of simulated clients. The page shows every client,
+	// and concurrent clients make the linearizability check expensive.
 	ClientsMax = 20
 	// OperationsMax and AttemptsMax are per client. They exceed the number of events that
 	// a history can hold.
 	OperationsMax = 1_000_000
 	AttemptsMax   = 1000
-	// TickIntervalMax: a second. The library's own programs do not tick more slowly.
+	// TickIntervalMax is the longest tick: one second. Programs that use the library do not tick more slowly.
 	TickIntervalMax = 1000 * Millisecond
-	// ClientKeysMax: the letters a to z.
+	// ClientKeysMax is the maximum number of keys that a client uses: the letters a to z.
 	ClientKeysMax = 26
 )

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Permille is a share in thousandths: a probability or a speed.
+// Permille is a ratio in thousandths: a probability, or a speed relative to normal. 1000 is 100%.
 type Permille int
 
 // String returns a percentage: "5%", "12.5%".
@@ -35,15 +35,15 @@ type Link struct {
 	// LongTail doubles the part of the latency above LatencyMin for a quarter of the
 	// messages, quadruples it for an eighth, and so on.
 	LongTail  bool
-	Loss      Permille // share of messages that are lost
-	Duplicate Permille // share of messages that arrive twice
-	Reorder   Permille // share of messages that arrive later, by up to 3*LatencyMax, while others overtake them
+	Loss      Permille // fraction of messages that are lost
+	Duplicate Permille // fraction of messages that arrive twice
+	Reorder   Permille // fraction of messages that arrive later, by up to 3*LatencyMax, while others overtake them
 }
 
 // Validate returns ErrConfig, with the field, its value and the legal values, if a
 // setting is invalid.
 func (l Link) Validate() error {
-	if err := validRange("latency", l.LatencyMin, l.LatencyMax); err != nil {
+	if err := validateDelayRange("latency", l.LatencyMin, l.LatencyMax); err != nil {
 		return err
 	}
 	for _, share := range []struct {

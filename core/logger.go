@@ -18,7 +18,7 @@ const (
 
 var levelNames = [...]string{"DEBUG", "INFO", "WARN", "ERROR"}
 
-func (l LogLevel) String() string { return nameOf("level", l, levelNames[:]) }
+func (l LogLevel) String() string { return enumName("level", l, levelNames[:]) }
 
 // raftLogger turns the library's log lines into effects. It formats them immediately,
 // because their arguments point into raft's state, which changes.

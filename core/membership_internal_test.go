@@ -23,7 +23,7 @@ func TestMembershipAfterAChangeIsRafts(t *testing.T) {
 			}
 			change, err := c.Raft()
 			require.NoError(t, err)
-			next, err := m.after(change)
+			next, err := m.withChange(change)
 			if err != nil {
 				require.Panics(t, func() { n.rn.ApplyConfChange(change) }, "%v to %v", m, c)
 				continue

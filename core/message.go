@@ -14,15 +14,15 @@ type Message struct {
 	Due  Time // arrival time, unless an event changes it
 	Held bool // it does not arrive by itself, see Hold
 
-	// These are here so that no byte is wasted: engines allocate nothing as often as messages.
-	severed  bool // its link was cut when it was sent
-	doomed   bool // its link will lose it
-	identity Identity
+	// The small fields are adjacent to avoid padding: messages are the engine's most frequent allocation.
+	sentOnCutLink bool // its link was cut when it was sent
+	randomlyLost  bool // its link will lose it at random (Link.Loss)
+	identity      Identity
 
 	// Origin is the event that sent the message. Duplicates keep the origin of the
 	// original message.
 	Origin Origin
-	// Raft is the message in the library's type. Nothing changes it.
+	// Raft is the message in the library's type. It must not be modified.
 	Raft *raftpb.Message
 	// Handles are the requests in a MsgProp, one for each entry. The simulator follows
 	// requests with them; raft never sees them.
@@ -35,8 +35,8 @@ type Origin struct {
 	Time  Time // when that event happened
 }
 
-// Identity identifies a message by its address. It holds no content, so storing the
-// pointer cannot make two frames of equal runs differ.
+// Identity is a token whose address identifies a message or an operation. It has no
+// content, so frames of equal runs that point to it still compare as equal.
 type Identity struct{ _ byte }
 
 // Identity returns the message's identity. Hold and Release replace the message, so its
@@ -44,8 +44,8 @@ type Identity struct{ _ byte }
 func (m *Message) Identity() *Identity { return &m.identity }
 
 // Lost reports whether the message is certain to be lost on arrival, because its link was
-// cut when it was sent or was drawn to lose it. No node can know this.
-func (m *Message) Lost() bool { return m.severed || m.doomed }
+// cut when it was sent or loses it at random. No node can know this.
+func (m *Message) Lost() bool { return m.sentOnCutLink || m.randomlyLost }
 
 // From returns the sender.
 func (m *Message) From() NodeID { return m.ID.From }
@@ -64,7 +64,7 @@ func (m *Message) ReadOf() (HandleID, bool) {
 	if t != raftpb.MsgReadIndex && t != raftpb.MsgReadIndexResp || len(m.Raft.Entries) != 1 {
 		return HandleID{}, false
 	}
-	return readOfContext(string(m.Raft.Entries[0].GetData()))
+	return parseReadContext(string(m.Raft.Entries[0].GetData()))
 }
 
 // Describe returns the message as raft.DescribeMessage prints it.

@@ -6,8 +6,8 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// Network takes the messages that a node sends. It must not change them. Raft writes to some
-// messages when it steps them, so these need a copy, which Node.Step makes.
+// Network transports the messages that a node sends. It must not change them. Raft writes to
+// some messages when it steps them, so these need a copy, which Node.Step makes.
 //
 // from is the node that sends m, which m.From may not name: a forwarded MsgTransferLeader
 // names the transferee there. handles are the requests in a forwarded proposal.

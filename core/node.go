@@ -40,41 +40,41 @@ type NodeConfig struct {
 // Node is a raft.RawNode with its disk, its state machine and the network. It is up or
 // down. No method blocks. A Node is not safe for concurrent use.
 type Node struct {
-	id         NodeID
-	config     NodeConfig
-	store      *memstore.Store // survives crashes
-	saved      HardState       // the hard state in the store
-	clock      Time            // time of its last tick
-	clockSpeed Permille
-	diskSpeed  Permille
-	paused     bool
-	stuck      bool            // waits in a write because its disk hangs
-	frozenAt   Time            // when it was paused or got stuck
-	out        *Effects        // where effects go: the list of its cluster, if it has one
-	waiting    []*Handle       // requests without a result, oldest first
-	asked      *Handle         // the latest request; nil: none yet
-	downFrom   string          // why the node is down; "" after a plain crash
-	failure    *MachineFailure // the failure of its machine that took it down; nil: none
+	id          NodeID
+	config      NodeConfig
+	store       *memstore.Store // survives crashes
+	saved       HardState       // the hard state in the store
+	clock       Time            // time of its last tick
+	clockSpeed  Permille
+	diskSpeed   Permille
+	paused      bool
+	stuck       bool            // waits in a write because its disk hangs
+	frozenAt    Time            // when it was paused or got stuck
+	out         *Effects        // receives its effects; the nodes of a cluster share one list
+	waiting     []*Handle       // requests without a result, oldest first
+	lastRequest *Handle         // the latest request; nil: none yet
+	downReason  string          // the panic that took it down; "" after a plain crash
+	failure     *MachineFailure // the failure of its machine that took it down; nil: none
 
-	handleSeq uint32
-	opSeq     uint32
-	durable   durableMachine // what a restart continues with; zero unless Options.DurableMachine
-	redone    Index          // its machine gets the entries up to here again; 0 unless BreakAppliedUnset
+	handleSeq   uint32
+	opSeq       uint32
+	durable     durableMachine // the state machine that survives a crash; zero unless Options.DurableMachine
+	reapplyUpTo Index          // entries up to this index are applied a second time; 0 unless BreakAppliedUnset
 
 	// The rest is in memory, and a crash loses it.
-	rn         *raft.RawNode      // nil while the node is down
-	in         raftstate.Accessor // rn's unexported fields
-	state      State              // after the last input
-	timeout    int                // election timeout in ticks
-	drawn      drawnFor
-	machine    fsm.StateMachine
-	applied    Index // invariant: machine.LastApplied() <= applied <= state.Commit
-	membership Membership
-	forwarded  []forward        // proposals that raft will forward with the next Ready
-	appends    []*Operation     // pending writes, in order
-	applies    []*Operation     // pending applies, in order
-	reports    []snapshotReport // the transport's reports, for when the node resumes
-	transferee NodeID           // the node that it is transferring leadership to, after the last input; 0: none
+	rn              *raft.RawNode      // nil while the node is down
+	internals       raftstate.Accessor // rn's unexported fields
+	state           State              // after the last input
+	timeout         int                // election timeout in ticks
+	timeoutKey      timeoutKey
+	machine         fsm.StateMachine
+	applied         Index // invariant: machine.LastApplied() <= applied <= state.Commit
+	membership      Membership
+	forwarded       []forwardedProposal // proposals that raft will forward with the next Ready
+	appends         []*Operation        // pending writes, in order
+	applies         []*Operation        // pending applies, in order
+	deferredReports []snapshotReport    // the transport's reports, for when the node resumes
+	transferee      NodeID              // the node that it is transferring leadership to, after the last input; 0: none
 }
 
 type durableMachine struct {
@@ -83,8 +83,8 @@ type durableMachine struct {
 	membership Membership
 }
 
-// forward links a proposal that raft forwards to its requests.
-type forward struct {
+// forwardedProposal links a proposal that raft forwards to its requests.
+type forwardedProposal struct {
 	message *raftpb.Message
 	handles []HandleID
 }
@@ -113,10 +113,10 @@ func (n *Node) checkUp() error {
 	return nil
 }
 
-// unsent returns how many messages the node can send at most with its next Ready or
+// unsentMessages returns how many messages the node can send at most with its next Ready or
 // operation.
-func (n *Node) unsent() int {
-	unsent := n.in.UnsentMessages()
+func (n *Node) unsentMessages() int {
+	unsent := n.internals.UnsentMessages()
 	for _, op := range n.appends {
 		unsent += len(op.Responses())
 	}
@@ -126,66 +126,66 @@ func (n *Node) unsent() int {
 	return unsent
 }
 
-// checkRoom returns ErrLimit if raft might hold more messages than the network can carry
-// after it adds this many.
-func (n *Node) checkRoom(more int) error {
-	if unsent := n.unsent(); unsent+more > InFlightMax {
+// checkMessageLimit returns ErrLimit if, with more new messages, raft would hold more than the
+// network can carry.
+func (n *Node) checkMessageLimit(more int) error {
+	if unsent := n.unsentMessages(); unsent+more > InFlightMax {
 		return fmt.Errorf("%w: %v holds %d unsent messages and might add %d (legal: %d in all; process-ready sends them)", ErrLimit, n.id, unsent, more, InFlightMax)
 	}
 	return nil
 }
 
-// peers returns how many nodes this one may send to at once.
-func (n *Node) peers() int {
+// peerCount returns how many nodes this one may send to at once.
+func (n *Node) peerCount() int {
 	m := n.membership
 	return len(m.Voters) + len(m.Outgoing) + len(m.Learners) + len(m.LearnersNext)
 }
 
-// observe is deferred by every input to raft. It recovers from a panic of the library,
-// emits changes of the state, and sets the election timeout.
-func (n *Node) observe() {
+// afterInput is deferred by every input to raft. It recovers from a panic of the library,
+// emits state changes, and sets the election timeout.
+func (n *Node) afterInput() {
 	if r := recover(); r != nil {
-		n.panicked(r)
+		n.handlePanic(r)
 		return
 	}
 	if n.rn == nil {
 		return
 	}
 	// Compare field by field: this runs after every input, and building a State is slower.
-	role, term, vote, leader, commit := n.in.Status()
+	role, term, vote, leader, commit := n.internals.Status()
 	s, termBefore := &n.state, n.state.Term
 	if s.Role != Role(role) || s.Term != Term(term) || s.Vote != NodeID(vote) || s.Leader != NodeID(leader) || s.Commit != Index(commit) {
 		before := n.state
-		n.state = stateOf(role, term, vote, leader, commit)
+		n.state = newState(role, term, vote, leader, commit)
 		n.emit(StateChanged{Node: n.id, Before: before, After: n.state})
 	}
-	n.followTransfer(termBefore)
-	n.plant()
-	n.stick()
+	n.trackTransfer(termBefore)
+	n.setElectionTimeout()
+	n.blockIfDiskHangs()
 }
 
-func stateOf(role raft.StateType, term, vote, leader, commit uint64) State {
+func newState(role raft.StateType, term, vote, leader, commit uint64) State {
 	return State{Role: Role(role), Term: Term(term), Vote: NodeID(vote), Leader: NodeID(leader), Commit: Index(commit)}
 }
 
-// followTransfer emits TransferAborted when a leadership transfer was given up, which
+// trackTransfer emits TransferAborted when a leadership transfer was given up, which
 // raft does not log (raft.abortLeaderTransfer). before is the term before the input.
-func (n *Node) followTransfer(before Term) {
+func (n *Node) trackTransfer(before Term) {
 	was := n.transferee
-	n.transferee = NodeID(n.in.Transferee())
+	n.transferee = NodeID(n.internals.Transferee())
 	if was != 0 && was != n.transferee && n.state.Role == Leader && n.state.Term == before {
 		n.emit(TransferAborted{Node: n.id, To: was})
 	}
 }
 
-// panicked takes the node down after a panic of the library. It re-raises panics from our
+// handlePanic takes the node down after a panic of the library. It re-raises panics from our
 // own invariants.
-func (n *Node) panicked(r any) {
+func (n *Node) handlePanic(r any) {
 	reason := fmt.Sprint(r)
 	if strings.HasPrefix(reason, "invariant:") {
 		panic(r)
 	}
-	_, driver := r.(refusal)
+	_, driver := r.(storageError)
 	failure, machine := r.(*MachineFailure) // raft panics with an error of disk.Snapshot
 	if machine {
 		reason, driver = "the "+failure.summary(), true
@@ -203,29 +203,29 @@ func (n *Node) stop(reason string) {
 	for _, op := range slices.Concat(n.appends, n.applies) {
 		n.emit(OperationLost{Operation: op})
 	}
-	n.rn, n.in, n.machine, n.forwarded = nil, raftstate.Accessor{}, nil, nil
+	n.rn, n.internals, n.machine, n.forwarded = nil, raftstate.Accessor{}, nil, nil
 	n.state, n.applied, n.membership = State{}, 0, Membership{}
-	n.appends, n.applies, n.reports = nil, nil, nil
+	n.appends, n.applies, n.deferredReports = nil, nil, nil
 	n.paused, n.stuck, n.transferee = false, false, 0
-	n.downFrom = reason
-	n.settleStop(reasonCrashed)
+	n.downReason = reason
+	n.resolveOnStop(reasonCrashed)
 }
 
-// plant replaces the election timeout that the library drew with the one for the node's
-// term and role; see electionTimeout. The library draws none when a node becomes a
-// pre-candidate (raft.becomePreCandidate).
-func (n *Node) plant() {
-	if drawn := (drawnFor{n.state.Term, n.state.Role}); drawn != n.drawn || n.timeout == 0 {
+// setElectionTimeout replaces the library's random election timeout with a deterministic one for the
+// node's term and role; see electionTimeout. The library keeps its timeout when a node
+// becomes a pre-candidate (raft.becomePreCandidate), and so does this method.
+func (n *Node) setElectionTimeout() {
+	if drawn := (timeoutKey{n.state.Term, n.state.Role}); drawn != n.timeoutKey || n.timeout == 0 {
 		if drawn.role != PreCandidate || n.timeout == 0 {
 			n.timeout = electionTimeout(n.config.Seed, n.config.Options, n.id, n.state.Term, n.state.Role)
 		}
-		n.drawn = drawn
+		n.timeoutKey = drawn
 	}
-	n.in.SetElectionTimeout(n.timeout)
+	n.internals.SetElectionTimeout(n.timeout)
 }
 
-// drawnFor holds what an election timeout depends on, apart from what never changes.
-type drawnFor struct {
+// timeoutKey is the term and role for which an election timeout was drawn.
+type timeoutKey struct {
 	term Term
 	role Role
 }

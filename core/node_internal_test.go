@@ -49,7 +49,7 @@ func TestBrokenInvariantIsNotTakenForThePanicOfANode(t *testing.T) {
 	n, err := NewNode(NodeConfig{ID: 1, Membership: Membership{Voters: []NodeID{1}}})
 	require.NoError(t, err)
 	require.PanicsWithValue(t, "invariant: broken", func() {
-		defer n.observe()
+		defer n.afterInput()
 		panic("invariant: broken")
 	})
 	require.True(t, n.Up())
@@ -59,7 +59,7 @@ func TestBrokenInvariantIsNotTakenForThePanicOfANode(t *testing.T) {
 func TestDrawsForDifferentThingsDiffer(t *testing.T) {
 	t.Parallel()
 	seen := map[uint64]bool{}
-	note := func(seed uint64, p purpose, a, b, c uint64) {
+	note := func(seed uint64, p randomPurpose, a, b, c uint64) {
 		d := draw(seed, p, a, b, c)
 		require.False(t, seen[d], "seed %d purpose %d for %d %d %d", seed, p, a, b, c)
 		seen[d] = true
@@ -73,8 +73,8 @@ func TestDrawsForDifferentThingsDiffer(t *testing.T) {
 			}
 		}
 	}
-	require.EqualValues(t, 5, within(17, 5, 5))
-	require.EqualValues(t, -2, within(9, -3, 0))
+	require.EqualValues(t, 5, scaleToRange(17, 5, 5))
+	require.EqualValues(t, -2, scaleToRange(9, -3, 0))
 }
 
 // A node forgets which requests a proposal belongs to once it has forwarded the proposal.

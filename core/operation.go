@@ -16,10 +16,10 @@ type Operation struct {
 	Queued Time
 	Due    Time // when it is done, unless an event changes that; Never while it waits for a disk that hangs
 
-	Entries []*raftpb.Entry // to write or to apply
-	message *raftpb.Message // MsgStorageAppend or MsgStorageApply
-	write   write           // what it writes to disk; empty for an apply
-	syncs   bool            // it needs the disk, so it waits while the disk hangs
+	Entries   []*raftpb.Entry // to write or to apply
+	message   *raftpb.Message // MsgStorageAppend or MsgStorageApply
+	write     diskWrite       // what it writes to disk; empty for an apply
+	needsSync bool            // it needs the disk, so it waits while the disk hangs
 
 	identity Identity
 }
@@ -81,15 +81,15 @@ func (op *Operation) String() string {
 	return s + fmt.Sprintf(" then %d responses", len(op.Responses()))
 }
 
-// write is what a node writes to disk at once. Each entry is a record, and so are the
+// diskWrite is a batch that a node writes to disk. Each entry is a record, and so are the
 // snapshot and the hard state.
-type write struct {
+type diskWrite struct {
 	snapshot *raftpb.Snapshot // nil: none
 	entries  []*raftpb.Entry
 	hard     *raftpb.HardState // nil: unchanged
 }
 
-func (w write) records() int {
+func (w diskWrite) records() int {
 	n := len(w.entries)
 	if w.snapshot != nil {
 		n++
@@ -100,9 +100,9 @@ func (w write) records() int {
 	return n
 }
 
-// writeOf returns what a MsgStorageAppend writes to disk.
-func writeOf(m *raftpb.Message) write {
-	w := write{entries: m.GetEntries()}
+// writeFromMessage returns what a MsgStorageAppend writes to disk.
+func writeFromMessage(m *raftpb.Message) diskWrite {
+	w := diskWrite{entries: m.GetEntries()}
 	if !raft.IsEmptySnap(m.GetSnapshot()) {
 		w.snapshot = m.GetSnapshot()
 	}
@@ -113,11 +113,11 @@ func writeOf(m *raftpb.Message) write {
 	return w
 }
 
-// queue adds the operation that raft asks for to its thread's queue.
-func (n *Node) queue(m *raftpb.Message) {
+// queueOperation adds the operation that raft asks for to its thread's queue.
+func (n *Node) queueOperation(m *raftpb.Message) {
 	var early []*raftpb.Message
 	if m.GetTo() == raft.LocalAppendThread {
-		early, m = n.acknowledge(m)
+		early, m = n.splitEarlyResponses(m)
 	}
 	n.opSeq++
 	op := &Operation{
@@ -130,19 +130,19 @@ func (n *Node) queue(m *raftpb.Message) {
 	thread := &n.applies
 	if !op.Apply {
 		thread = &n.appends
-		op.write = writeOf(m)
+		op.write = writeFromMessage(m)
 	}
-	op.syncs = n.syncs(op)
+	op.needsSync = n.needsSync(op)
 	op.Due = n.dueAfter(*thread, op)
 	*thread = append(*thread, op)
 	n.emit(OperationQueued{Operation: op})
-	n.answer(early)
+	n.sendResponses(early)
 }
 
-// syncs reports whether an operation that is about to be queued needs the disk. A write that
+// needsSync reports whether an operation that is about to be queued needs the disk. A write that
 // only moves the commit index, or only carries responses, needs no sync (raft.MustSync). An
 // apply needs the disk if the state machine is on it.
-func (n *Node) syncs(op *Operation) bool {
+func (n *Node) needsSync(op *Operation) bool {
 	if op.Apply {
 		return n.config.Options.DurableMachine
 	}
@@ -156,17 +156,17 @@ func (n *Node) syncs(op *Operation) bool {
 	return len(w.entries) > 0 || w.snapshot != nil || w.hard != nil && HardStateOf(w.hard).Vote != saved.Vote
 }
 
-// duration returns how long the thread works on an operation. A write that needs no sync
+// operationDuration returns how long the thread works on an operation. A write that needs no sync
 // takes no time. While the disk hangs, a state machine in memory works at its usual speed.
-func (n *Node) duration(op *Operation) Time {
-	if !op.Apply && !op.syncs {
+func (n *Node) operationDuration(op *Operation) Time {
+	if !op.Apply && !op.needsSync {
 		return 0
 	}
 	speed := n.diskSpeed
 	if speed == Hangs {
 		speed = 1000
 	}
-	return duration(n.config.Seed, n.config.Disk, op.ID, op.Apply) * 1000 / Time(speed)
+	return operationLatency(n.config.Seed, n.config.Disk, op.ID, op.Apply) * 1000 / Time(speed)
 }
 
 // postpone delays a thread's operations by the time that the node was frozen.
@@ -188,13 +188,13 @@ func (n *Node) AppendThread() error {
 	if err := n.checkThread(n.appends, "append"); err != nil {
 		return err
 	}
-	defer n.observe()
-	n.exchangeResponses()
+	defer n.afterInput()
+	n.swapResponses()
 	op := n.appends[0]
 	n.persist(op.write)
 	n.appends = n.appends[1:]
-	n.settleReads() // a snapshot may have brought the index that they wait for
-	n.respond(op)
+	n.resolveReads() // an installed snapshot may cover the index that a read waits for
+	n.completeOperation(op)
 	return nil
 }
 
@@ -205,12 +205,12 @@ func (n *Node) ApplyThread() error {
 	if err := n.checkThread(n.applies, "apply"); err != nil {
 		return err
 	}
-	defer n.observe()
+	defer n.afterInput()
 	op := n.applies[0]
 	n.applyAll(op.Entries)
 	n.applies = n.applies[1:]
-	n.settleReads()
-	n.respond(op)
+	n.resolveReads()
+	n.completeOperation(op)
 	return nil
 }
 
@@ -228,14 +228,14 @@ func (n *Node) checkThread(queue []*Operation, name string) error {
 	return nil
 }
 
-func (n *Node) respond(op *Operation) {
-	n.answer(op.Responses())
+func (n *Node) completeOperation(op *Operation) {
+	n.sendResponses(op.Responses())
 	n.emit(OperationDone{Operation: op})
 }
 
-// answer sends the responses to an operation, or passes them to raft if they are for the
+// sendResponses sends the responses to an operation, or passes them to raft if they are for the
 // node itself.
-func (n *Node) answer(responses []*raftpb.Message) {
+func (n *Node) sendResponses(responses []*raftpb.Message) {
 	for _, m := range responses {
 		if NodeID(m.GetTo()) != n.id || n.config.Options.QueueResponses {
 			n.config.Network.Send(n.id, m, nil)

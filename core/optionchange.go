@@ -5,8 +5,8 @@ import "glassraft/memstore"
 // OptionChanges are new values for some of a node's options. The others keep their
 // values. The zero value changes nothing.
 type OptionChanges struct {
-	named  uint64 // bit i: optionSettings[i] changes
-	values Options
+	changedMask uint64 // bit i is set if optionSettings[i] changes
+	values      Options
 }
 
 // SetOption sets the new value of an option, like Options.SetOption.
@@ -16,7 +16,7 @@ func (c *OptionChanges) SetOption(name, value string) error {
 	}
 	for i, each := range optionSettings {
 		if each.name == name {
-			c.named |= 1 << i
+			c.changedMask |= 1 << i
 		}
 	}
 	return nil
@@ -27,17 +27,17 @@ func (c *OptionChanges) SetOption(name, value string) error {
 func (c OptionChanges) String() string {
 	text := ""
 	for i, each := range optionSettings {
-		if c.named&(1<<i) != 0 {
+		if c.changedMask&(1<<i) != 0 {
 			text += " " + each.name + "=" + each.text(&c.values)
 		}
 	}
 	return text
 }
 
-// Of returns the options after the changes.
+// Of returns o with the changes applied.
 func (c OptionChanges) Of(o Options) Options {
 	for i, each := range optionSettings {
-		if c.named&(1<<i) == 0 {
+		if c.changedMask&(1<<i) == 0 {
 			continue
 		}
 		if err := each.set(&o, each.text(&c.values)); err != nil {
@@ -59,7 +59,7 @@ func (n *Node) setOptions(changes OptionChanges) error {
 		return err
 	}
 	if before.DurableMachine && !after.DurableMachine {
-		if err := n.mayForgetMachine(n.store); err != nil {
+		if err := n.checkMachineRebuildable(n.store); err != nil {
 			return err
 		}
 		n.durable = durableMachine{}
@@ -69,9 +69,9 @@ func (n *Node) setOptions(changes OptionChanges) error {
 	return nil
 }
 
-// mayForgetMachine returns ErrConfig if the state machine cannot be rebuilt from the
+// checkMachineRebuildable returns ErrConfig if the state machine cannot be rebuilt from the
 // snapshot and the log on the disk.
-func (n *Node) mayForgetMachine(store *memstore.Store) error {
+func (n *Node) checkMachineRebuildable(store *memstore.Store) error {
 	purged, _ := store.LogState()
 	if covered := store.SnapshotIndex(); purged.Index > covered {
 		return argumentErrorf("durable-machine", "%w: %v needs durable-machine=true: its log starts after index %d, but its snapshot covers only up to index %d", ErrConfig, n.id, purged.Index, covered)

@@ -15,7 +15,7 @@ var optionSettings = settings[Options]{
 	intSetting("heartbeat-tick", func(o *Options) *int { return &o.HeartbeatTick }),
 	boolSetting("prevote", func(o *Options) *bool { return &o.PreVote }),
 	boolSetting("checkquorum", func(o *Options) *bool { return &o.CheckQuorum }),
-	settingOf("read-only", strings.Join(readOnlyNames[:], ", "), func(o *Options) *bool { return &o.LeaseReads },
+	newSetting("read-only", strings.Join(readOnlyNames[:], ", "), func(o *Options) *bool { return &o.LeaseReads },
 		func(lease bool) string {
 			if lease {
 				return readOnlyNames[1]
@@ -42,7 +42,7 @@ var optionSettings = settings[Options]{
 	boolSetting("report-snapshots", func(o *Options) *bool { return &o.ReportSnapshots }),
 	boolSetting("queue-responses", func(o *Options) *bool { return &o.QueueResponses }),
 	boolSetting("durable-machine", func(o *Options) *bool { return &o.DurableMachine }),
-	settingOf("break", breakNames(), func(o *Options) *Breaks { return &o.Breaks }, Breaks.String, ParseBreaks),
+	newSetting("break", breakNames(), func(o *Options) *Breaks { return &o.Breaks }, Breaks.String, ParseBreaks),
 }
 
 var readOnlyNames = [...]string{"safe", "lease-based"}
@@ -51,9 +51,9 @@ var linkSettings = settings[Link]{
 	timeSetting("latency-min-us", func(l *Link) *Time { return &l.LatencyMin }),
 	timeSetting("latency-max-us", func(l *Link) *Time { return &l.LatencyMax }),
 	boolSetting("long-tail", func(l *Link) *bool { return &l.LongTail }),
-	shareSetting("loss", func(l *Link) *Permille { return &l.Loss }),
-	shareSetting("duplicate", func(l *Link) *Permille { return &l.Duplicate }),
-	shareSetting("reorder", func(l *Link) *Permille { return &l.Reorder }),
+	percentSetting("loss", func(l *Link) *Permille { return &l.Loss }),
+	percentSetting("duplicate", func(l *Link) *Permille { return &l.Duplicate }),
+	percentSetting("reorder", func(l *Link) *Permille { return &l.Reorder }),
 }
 
 var clientSettings = settings[ClientOptions]{
@@ -62,7 +62,7 @@ var clientSettings = settings[ClientOptions]{
 	timeSetting("timeout-us", func(o *ClientOptions) *Time { return &o.Timeout }),
 	intSetting("attempts", func(o *ClientOptions) *int { return &o.Attempts }),
 	intSetting("keys", func(o *ClientOptions) *int { return &o.Keys }),
-	shareSetting("reads", func(o *ClientOptions) *Permille { return &o.Reads }),
+	percentSetting("reads", func(o *ClientOptions) *Permille { return &o.Reads }),
 }
 
 // configSettings are the settings of Config, except for its seed, Link and Options.
@@ -72,12 +72,12 @@ var configSettings = settings[Config]{
 	timeSetting("write-max-us", func(c *Config) *Time { return &c.Disk.WriteMax }),
 	timeSetting("apply-min-us", func(c *Config) *Time { return &c.Disk.ApplyMin }),
 	timeSetting("apply-max-us", func(c *Config) *Time { return &c.Disk.ApplyMax }),
-	settingOf("machine", strings.Join(machineNames[:], ", "), func(c *Config) *Machine { return &c.Machine }, Machine.String,
-		func(s string) (Machine, error) { return parseName[Machine]("machine", s, machineNames[:]) }),
+	newSetting("machine", strings.Join(machineNames[:], ", "), func(c *Config) *Machine { return &c.Machine }, Machine.String,
+		func(s string) (Machine, error) { return parseEnum[Machine]("machine", s, machineNames[:]) }),
 }
 
 // seedSetting is separate because a seed is always written, even if it is the default.
-var seedSetting = settingOf(seedName, "a whole number", func(c *Config) *uint64 { return &c.Seed },
+var seedSetting = newSetting(seedName, "a whole number", func(c *Config) *uint64 { return &c.Seed },
 	func(seed uint64) string { return strconv.FormatUint(seed, 10) },
 	func(s string) (uint64, error) { return strconv.ParseUint(s, 10, 64) })
 

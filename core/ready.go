@@ -21,12 +21,12 @@ func (n *Node) Ready() error {
 	if !n.HasReady() {
 		return fmt.Errorf("%w: %v", ErrNothingReady, n.id)
 	}
-	defer n.observe()
+	defer n.afterInput()
 	rd := n.rn.Ready()
 	n.emit(ReadyTaken{Node: n.id, Ready: rd})
 	async := n.config.Options.AsyncStorageWrites
 	if !async {
-		w := write{entries: rd.Entries}
+		w := diskWrite{entries: rd.Entries}
 		if !raft.IsEmptySnap(rd.Snapshot) {
 			w.snapshot = rd.Snapshot
 		}
@@ -38,9 +38,9 @@ func (n *Node) Ready() error {
 	for _, m := range rd.Messages {
 		switch m.GetTo() {
 		case raft.LocalAppendThread, raft.LocalApplyThread:
-			n.queue(m)
+			n.queueOperation(m)
 		case raft.None:
-			n.takeForwarded(m) // it was emptied (Cluster.takenBack), so there is nothing to send
+			n.takeForwarded(m) // recycleMessage has reset it, so there is nothing to send
 		default:
 			n.config.Network.Send(n.id, m, n.takeForwarded(m))
 		}
@@ -51,7 +51,7 @@ func (n *Node) Ready() error {
 	for _, rs := range rd.ReadStates {
 		n.confirmRead(rs)
 	}
-	n.settleReads()
+	n.resolveReads()
 	if !async {
 		n.rn.Advance(rd)
 	}
@@ -61,7 +61,7 @@ func (n *Node) Ready() error {
 // persist writes the snapshot, the entries and the hard state to disk. The hard state
 // comes last, because its commit index must never be beyond the end of the log on disk.
 // The state machine restores a snapshot immediately.
-func (n *Node) persist(w write) {
+func (n *Node) persist(w diskWrite) {
 	if w.snapshot != nil {
 		must(n.store.ApplySnapshot(w.snapshot))
 		meta := w.snapshot.GetMetadata()
@@ -70,13 +70,13 @@ func (n *Node) persist(w write) {
 			ID:         LogID{Term: Term(meta.GetTerm()), Index: Index(meta.GetIndex())},
 			Membership: MembershipOf(meta.GetConfState()),
 		})
-		n.restore(w.snapshot)
+		n.restoreMachine(w.snapshot)
 		n.applied, n.membership = Index(meta.GetIndex()), MembershipOf(meta.GetConfState())
-		n.settleSnapshot(n.applied)
+		n.resolveCoveredBySnapshot(n.applied)
 	}
-	if n.hardStateFirst(w) {
-		n.broke(BreakHardStateFirst)
-		n.persistHard(w.hard)
+	if n.writesHardStateFirst(w) {
+		n.reportBreak(BreakHardStateFirst)
+		n.persistHardState(w.hard)
 		w.hard = nil
 	}
 	if len(w.entries) > 0 {
@@ -86,26 +86,26 @@ func (n *Node) persist(w write) {
 		if first := w.entries[0].GetIndex(); last >= first {
 			overwritten = int(last - first + 1)
 		}
-		replaced := overwritten - n.again(w.entries, last)
+		replaced := overwritten - n.countAlreadyStored(w.entries, last)
 		must(n.store.Append(w.entries))
 		n.emit(EntriesAppended{Node: n.id, Entries: w.entries, Overwritten: overwritten, Replaced: replaced})
 	}
 	if w.hard != nil {
-		n.persistHard(w.hard)
+		n.persistHardState(w.hard)
 	}
 }
 
-func (n *Node) persistHard(hard *raftpb.HardState) {
-	hard = n.withoutVote(hard)
+func (n *Node) persistHardState(hard *raftpb.HardState) {
+	hard = n.hardStateToSave(hard)
 	must(n.store.SetHardState(hard))
 	saved := HardStateOf(hard)
 	n.emit(HardStateSaved{Node: n.id, Before: n.saved, After: saved})
 	n.saved = saved
 }
 
-// again returns how many of the entries are on disk already. last is the last index on
+// countAlreadyStored returns how many of the entries are already on disk. last is the last index on
 // disk.
-func (n *Node) again(entries []*raftpb.Entry, last uint64) int {
+func (n *Node) countAlreadyStored(entries []*raftpb.Entry, last uint64) int {
 	count := 0
 	for _, e := range entries {
 		if e.GetIndex() > last {
@@ -118,14 +118,14 @@ func (n *Node) again(entries []*raftpb.Entry, last uint64) int {
 	return count
 }
 
-// refusal is the error with which a node's own disk refused what raft asked for.
-type refusal struct{ error }
+// storageError is the panic value when a node's own disk rejects a request from raft.
+type storageError struct{ error }
 
 // must panics if the node's disk refuses what raft asks for, which takes the node down.
 // Raft's guarantees would not hold if the node continued.
 func must(err error) {
 	if err != nil {
-		panic(refusal{err})
+		panic(storageError{err})
 	}
 }
 
@@ -148,39 +148,39 @@ func (n *Node) apply(raw *raftpb.Entry) {
 	case e.Kind != EntryNormal:
 		cc, err := decodeConfChange(e)
 		must(err)
-		if n.breaks(BreakConfChangeNotApplied) {
+		if n.hasBreak(BreakConfChangeNotApplied) {
 			n.emit(fx)
-			n.broke(BreakConfChangeNotApplied)
+			n.reportBreak(BreakConfChangeNotApplied)
 			break
 		}
-		changed := n.reconfigure(e.ID, cc)
+		changed := n.applyConfChange(e.ID, cc)
 		n.emit(fx)
 		n.emit(changed)
 	case len(e.Data) > 0:
-		fx.Response, fx.Err = n.carryOut(e)
+		fx.Response, fx.Err = n.applyToMachine(e)
 		answer = fx.Response
 		n.emit(fx)
 	default:
 		n.emit(fx) // a leader's no-op (Raft paper §8)
 	}
 	n.applied = e.ID.Index
-	n.settleApplied(e, answer)
+	n.resolveApplied(e, answer)
 }
 
-// reconfigure applies a committed configuration change. With asynchronous writes, raft may
+// applyConfChange applies a committed configuration change. With asynchronous writes, raft may
 // have accepted a snapshot after it handed out the change. Then raft already uses the
 // snapshot's newer configuration and must not be told about the change. Only n.membership
 // changes, because it is needed for snapshots and restarts until the new snapshot is
 // installed.
-func (n *Node) reconfigure(id LogID, change raftpb.ConfChangeI) Effect {
-	accepted := n.accepted()
+func (n *Node) applyConfChange(id LogID, change raftpb.ConfChangeI) Effect {
+	accepted := n.unstableSnapshotID()
 	late := accepted.Index >= id.Index
-	if late && n.breaks(BreakChangeAfterSnapshot) {
-		n.broke(BreakChangeAfterSnapshot)
+	if late && n.hasBreak(BreakChangeAfterSnapshot) {
+		n.reportBreak(BreakChangeAfterSnapshot)
 		late = false
 	}
 	if late {
-		changed, err := n.membership.after(change)
+		changed, err := n.membership.withChange(change)
 		must(err)
 		n.membership = changed
 		return ChangeCovered{Node: n.id, ID: id, Snapshot: accepted}
@@ -189,10 +189,10 @@ func (n *Node) reconfigure(id LogID, change raftpb.ConfChangeI) Effect {
 	return MembershipChanged{Node: n.id, ID: id, Membership: n.membership}
 }
 
-// accepted returns the last entry of the snapshot that raft has accepted but, as far as
+// unstableSnapshotID returns the last entry of the snapshot that raft has accepted but, as far as
 // raft knows, is not on disk yet; zero if there is none.
-func (n *Node) accepted() LogID {
-	meta := n.in.UnstableSnapshot().GetMetadata()
+func (n *Node) unstableSnapshotID() LogID {
+	meta := n.internals.UnstableSnapshot().GetMetadata()
 	return LogID{Term: Term(meta.GetTerm()), Index: Index(meta.GetIndex())}
 }
 
@@ -212,11 +212,11 @@ func (n *Node) TakeSnapshot() error {
 	if err := n.CheckSnapshot(); err != nil {
 		return err
 	}
-	data, err := n.capture()
+	data, err := n.snapshotOwnMachine()
 	if err != nil {
-		return n.uncaptured(err)
+		return n.handleSnapshotError(err)
 	}
-	snap, err := n.store.CreateSnapshot(uint64(n.applied), n.recorded().Raft(), data)
+	snap, err := n.store.CreateSnapshot(uint64(n.applied), n.snapshotMembership().Raft(), data)
 	if err != nil {
 		return err
 	}
@@ -263,11 +263,11 @@ func (n *Node) Compactable() Index {
 	if err != nil {
 		return 0
 	}
-	return min(n.covered(), n.told(), Index(last)) // A driver that breaks the rules can lose entries that the snapshot covers.
+	return min(n.recoverableIndex(), n.raftApplied(), Index(last)) // A buggy driver can lose entries that the snapshot covers.
 }
 
-// covered returns the highest index that can be compacted without losing state.
-func (n *Node) covered() Index {
+// recoverableIndex returns the highest index that can be compacted without losing state.
+func (n *Node) recoverableIndex() Index {
 	covered := n.store.SnapshotIndex()
 	if n.config.Options.FreshSnapshots && n.config.Options.DurableMachine {
 		covered = max(covered, n.applied)
@@ -275,8 +275,8 @@ func (n *Node) covered() Index {
 	return covered
 }
 
-// told returns the applied index as raft knows it.
-func (n *Node) told() Index { return Index(n.in.Applied()) }
+// raftApplied returns the applied index as raft knows it.
+func (n *Node) raftApplied() Index { return Index(n.internals.Applied()) }
 
 // Compact discards the log up to and including index. It returns ErrOutOfRange if index is
 // above Compactable, ErrNothingNew if these entries are gone already, and ErrDiskHangs if
@@ -289,17 +289,17 @@ func (n *Node) Compact(index Index) error {
 	if err != nil {
 		return err
 	}
-	covered, told := n.covered(), n.told()
+	covered, applied := n.recoverableIndex(), n.raftApplied()
 	switch {
-	case index > told && index <= covered:
-		return argumentErrorf("index", "%w: compact %v to %d (the library knows that entries up to %d are applied)", ErrOutOfRange, n.id, index, told)
+	case index > applied && index <= covered:
+		return argumentErrorf("index", "%w: compact %v to %d (the library knows that entries up to %d are applied)", ErrOutOfRange, n.id, index, applied)
 	case index > covered:
 		return argumentErrorf("index", "%w: compact %v to %d (its snapshot covers up to %d)", ErrOutOfRange, n.id, index, covered)
 	case uint64(index) < first:
 		return argumentErrorf("index", "%w: the log of %v starts at %d", ErrNothingNew, n.id, first)
 	}
-	if n.breaks(BreakCompactedPastSnapshot) && n.applied > covered {
-		n.broke(BreakCompactedPastSnapshot)
+	if n.hasBreak(BreakCompactedPastSnapshot) && n.applied > covered {
+		n.reportBreak(BreakCompactedPastSnapshot)
 		index = n.applied
 	}
 	term, err := n.store.Term(uint64(index))

@@ -18,7 +18,7 @@ func (n *Node) Propose(request string) (*Handle, error) {
 	if len(request) == 0 || len(request) > RequestBytesMax {
 		return nil, argumentErrorf("request", "%w: request of %d bytes (legal: 1 to %d)", ErrOutOfRange, len(request), RequestBytesMax)
 	}
-	if err := n.mayWait(); err != nil {
+	if err := n.checkRequestLimits(); err != nil {
 		return nil, err
 	}
 	return n.proposeEntry(KindPropose, request, nil, []byte(request)), nil
@@ -36,21 +36,21 @@ func (n *Node) ProposeConfChange(change ConfChange) (*Handle, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrMalformed, err)
 	}
-	if err := n.mayWait(); err != nil {
+	if err := n.checkRequestLimits(); err != nil {
 		return nil, err
 	}
 	text := cmp.Or(change.String(), "leave the joint configuration")
 	return n.proposeEntry(KindProposeConfChange, text, kind.Enum(), data), nil
 }
 
-func (n *Node) mayWait() error {
+func (n *Node) checkRequestLimits() error {
 	if err := n.checkUp(); err != nil {
 		return err
 	}
 	if len(n.waiting) >= PendingMax {
 		return fmt.Errorf("%w: %d requests wait at %v", ErrLimit, PendingMax, n.id)
 	}
-	return n.checkRoom(n.peers())
+	return n.checkMessageLimit(n.peerCount())
 }
 
 // proposal holds a MsgProp with one entry and everything that it points to, so that a request
@@ -66,7 +66,7 @@ type proposal struct {
 
 // proposeEntry proposes an entry and returns its handle. entryType is nil for a normal entry.
 func (n *Node) proposeEntry(kind EventKind, request string, entryType *raftpb.EntryType, data []byte) (h *Handle) {
-	defer n.observe() // return h even if the library panics
+	defer n.afterInput() // return h even if the library panics
 	h = n.newHandle(kind, request)
 	p := &proposal{from: uint64(n.id), messageType: raftpb.MsgProp}
 	p.entry.Type, p.entry.Data = entryType, data
@@ -82,7 +82,7 @@ func (n *Node) propose(m *raftpb.Message, handles []HandleID) error {
 	leads := n.state.Role == Leader
 	if err := n.rn.Step(m); err != nil {
 		for _, id := range handles {
-			n.drop(id, reasonDropped)
+			n.dropRequest(id, reasonDropped)
 		}
 		return err
 	}
@@ -90,18 +90,18 @@ func (n *Node) propose(m *raftpb.Message, handles []HandleID) error {
 		return nil
 	}
 	if !leads {
-		n.forwarded = append(n.forwarded, forward{message: m, handles: handles})
+		n.forwarded = append(n.forwarded, forwardedProposal{message: m, handles: handles})
 		for _, h := range n.waiting {
 			h.forwarded = h.forwarded || slices.Contains(handles, h.ID)
 		}
 		return nil
 	}
-	first := Index(n.in.LastUnstableIndex()) - Index(len(m.Entries)) + 1
+	first := Index(n.internals.LastUnstableIndex()) - Index(len(m.Entries)) + 1
 	for i, id := range handles {
 		at := LogID{Term: n.state.Term, Index: first + Index(i)}
 		n.emit(RequestAppended{Handle: id, Leader: n.id, ID: at})
 		if id.Node == n.id {
-			n.place(id, at)
+			n.setRequestEntry(id, at)
 		}
 	}
 	return nil
@@ -119,15 +119,15 @@ func (n *Node) Read(key string) (h *Handle, err error) {
 	if len(key) == 0 || len(key) > RequestBytesMax {
 		return nil, argumentErrorf("key", "%w: key of %d bytes (legal: 1 to %d)", ErrOutOfRange, len(key), RequestBytesMax)
 	}
-	if err := n.mayWait(); err != nil {
+	if err := n.checkRequestLimits(); err != nil {
 		return nil, err
 	}
-	defer n.observe() // return h even if the library panics
+	defer n.afterInput() // return h even if the library panics
 	h = n.newHandle(KindRead, key)
 	leaderless := n.state.Leader == 0
 	n.rn.ReadIndex(h.ID.readContext())
 	if leaderless {
-		n.drop(h.ID, reasonReadDropped)
+		n.dropRequest(h.ID, reasonReadDropped)
 	}
 	return h, nil
 }

@@ -34,20 +34,20 @@ func (s settings[T]) set(t *T, name, value string) error {
 	return s[i].set(t, value)
 }
 
-// differences returns the fields of t that differ from usual, each after a space.
-func (s settings[T]) differences(t, usual T) string {
+// differences returns the fields of t that differ from base, as name=value, each after a space.
+func (s settings[T]) differences(t, base T) string {
 	var b strings.Builder
 	for _, each := range s {
-		if text := each.text(&t); text != each.text(&usual) {
+		if text := each.text(&t); text != each.text(&base) {
 			b.WriteString(" " + each.name + "=" + text)
 		}
 	}
 	return b.String()
 }
 
-// settingOf returns a setting whose values text writes and parse reads. legal describes
-// the legal values, for errors.
-func settingOf[T, V any](name, legal string, field func(*T) *V, text func(V) string, parse func(string) (V, error)) setting[T] {
+// newSetting returns a setting whose values are formatted by text and parsed by parse. legal
+// describes the legal values, for errors.
+func newSetting[T, V any](name, legal string, field func(*T) *V, text func(V) string, parse func(string) (V, error)) setting[T] {
 	return setting[T]{
 		name: name,
 		text: func(t *T) string { return text(*field(t)) },
@@ -63,12 +63,12 @@ func settingOf[T, V any](name, legal string, field func(*T) *V, text func(V) str
 }
 
 func intSetting[T any](name string, field func(*T) *int) setting[T] {
-	return settingOf(name, "a whole number", field, strconv.Itoa, strconv.Atoi)
+	return newSetting(name, "a whole number", field, strconv.Itoa, strconv.Atoi)
 }
 
 func boolSetting[T any](name string, field func(*T) *bool) setting[T] {
-	return settingOf(name, "true, false", field, strconv.FormatBool, func(s string) (bool, error) {
-		if s == "" { // the name without a value
+	return newSetting(name, "true, false", field, strconv.FormatBool, func(s string) (bool, error) {
+		if s == "" { // a name without a value means true
 			return true, nil
 		}
 		i := slices.Index([]string{"false", "true"}, s)
@@ -82,7 +82,7 @@ func boolSetting[T any](name string, field func(*T) *bool) setting[T] {
 const noLimit = "no-limit"
 
 func sizeSetting[T any](name string, field func(*T) *uint64) setting[T] {
-	return settingOf(name, "bytes, or "+noLimit, field,
+	return newSetting(name, "bytes, or "+noLimit, field,
 		func(v uint64) string {
 			if v == math.MaxUint64 {
 				return noLimit
@@ -98,7 +98,7 @@ func sizeSetting[T any](name string, field func(*T) *uint64) setting[T] {
 }
 
 func timeSetting[T any](name string, field func(*T) *Time) setting[T] {
-	return settingOf(name, "microseconds", field,
+	return newSetting(name, "microseconds", field,
 		func(t Time) string { return strconv.FormatInt(int64(t), 10) },
 		func(s string) (Time, error) {
 			us, err := strconv.ParseInt(s, 10, 64)
@@ -106,6 +106,6 @@ func timeSetting[T any](name string, field func(*T) *Time) setting[T] {
 		})
 }
 
-func shareSetting[T any](name string, field func(*T) *Permille) setting[T] {
-	return settingOf(name, "percent like 5% or 12.5%", field, Permille.String, ParsePermille)
+func percentSetting[T any](name string, field func(*T) *Permille) setting[T] {
+	return newSetting(name, "percent like 5% or 12.5%", field, Permille.String, ParsePermille)
 }

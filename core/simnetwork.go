@@ -10,25 +10,25 @@ import (
 // simNetwork is a cluster's simulated network. Messages stay in flight until an event
 // delivers or drops them.
 type simNetwork struct {
-	seed     uint64
-	usual    Link // settings of all links without their own
-	now      *Time
-	events   *int // number of events before the current one
-	nodes    *[]*Node
-	out      *Effects
-	inFlight []*Message           // in send order
-	sent     []uint32             // messages sent so far, by sender, at NodeID-1
-	copies   map[MsgID]uint8      // duplicates made so far, by the original's id, while one of them is in flight
-	links    [][NodesMax + 1]link // by sender, at NodeID-1, then by receiver
-	blanks   []Message            // allocated, but not handed out yet; see blank
+	seed            uint64
+	defaultLink     Link // settings of all links that have none of their own
+	now             *Time
+	events          *int // number of events before the current one
+	nodes           *[]*Node
+	out             *Effects
+	inFlight        []*Message                // in send order
+	sent            []uint32                  // messages sent so far, by sender, at NodeID-1
+	duplicateCounts map[MsgID]uint8           // duplicates made so far, by the original's id, while one of them is in flight
+	links           [][NodesMax + 1]linkState // by sender, at NodeID-1, then by receiver
+	spareMessages   []Message                 // preallocated messages; see newMessage
 }
 
-// link is one direction between two nodes.
-type link struct {
+// linkState is the state of one direction between two nodes.
+type linkState struct {
 	Link
-	set    bool // use Link instead of simNetwork.usual
-	cut    bool
-	latest Time // when the last message that keeps the order is due
+	custom  bool // use Link instead of simNetwork.defaultLink
+	cut     bool
+	lastDue Time // due time of the last message that was not reordered
 }
 
 var _ Network = (*simNetwork)(nil)
@@ -39,7 +39,7 @@ func (s *simNetwork) Send(from NodeID, m *raftpb.Message, handles []HandleID) {
 		panic(fmt.Sprintf("invariant: message from unknown node %d", from))
 	}
 	s.sent[from-1]++
-	sent := s.blank()
+	sent := s.newMessage()
 	sent.ID = MsgID{From: from, Seq: s.sent[from-1]}
 	sent.Origin = Origin{Event: *s.events + 1, Time: *s.now}
 	sent.Raft, sent.Handles = copyIfWritable(m), handles
@@ -47,22 +47,23 @@ func (s *simNetwork) Send(from NodeID, m *raftpb.Message, handles []HandleID) {
 	if sent.Local() {
 		return
 	}
-	if share := s.link(from, sent.To()).Duplicate; share > 0 && happens(s.seed, drawDuplicate, sent.ID, share) {
+	if share := s.linkSettings(from, sent.To()).Duplicate; share > 0 && faultOccurs(s.seed, drawDuplicate, sent.ID, share) {
 		if err := s.duplicate(sent); err != nil {
 			panic("invariant: a message that was never copied has too many copies: " + err.Error())
 		}
 	}
 }
 
-// blank returns a new, empty message. Messages are the engine's most frequent allocation, so it
-// allocates a few at once. More would waste memory, because one that is in use keeps the others.
-func (s *simNetwork) blank() *Message {
-	const together = 6
-	if len(s.blanks) == 0 {
-		s.blanks = make([]Message, together)
+// newMessage returns a new, empty message. Messages are the engine's most frequent allocation, so
+// they are allocated in small batches. Larger batches would waste memory, because one live
+// message keeps its whole batch alive.
+func (s *simNetwork) newMessage() *Message {
+	const batchSize = 6
+	if len(s.spareMessages) == 0 {
+		s.spareMessages = make([]Message, batchSize)
 	}
-	m := &s.blanks[0]
-	s.blanks = s.blanks[1:]
+	m := &s.spareMessages[0]
+	s.spareMessages = s.spareMessages[1:]
 	return m
 }
 
@@ -70,30 +71,30 @@ func (s *simNetwork) blank() *Message {
 func (s *simNetwork) duplicate(m *Message) error {
 	id := m.ID
 	id.Copy = 0
-	made := s.copies[id]
+	made := s.duplicateCounts[id]
 	if made == CopiesMax {
 		return fmt.Errorf("%w: %d copies of one message", ErrLimit, CopiesMax)
 	}
-	if s.copies == nil {
-		s.copies = map[MsgID]uint8{}
+	if s.duplicateCounts == nil {
+		s.duplicateCounts = map[MsgID]uint8{}
 	}
-	s.copies[id] = made + 1
+	s.duplicateCounts[id] = made + 1
 	id.Copy = made + 1
 	s.add(&Message{ID: id, Origin: m.Origin, Raft: m.Raft, Handles: m.Handles})
 	for _, request := range m.Handles {
-		(*s.nodes)[request.Node-1].duplicated(request)
+		(*s.nodes)[request.Node-1].markRequestDuplicated(request)
 	}
 	return nil
 }
 
-// duplicated reports whether a message in flight is or was one of several copies.
-func (s *simNetwork) duplicated(m *Message) bool {
-	return len(s.copies) > 0 && s.copies[MsgID{From: m.ID.From, Seq: m.ID.Seq}] > 0
+// hasDuplicates reports whether a message in flight is or was one of several copies.
+func (s *simNetwork) hasDuplicates(m *Message) bool {
+	return len(s.duplicateCounts) > 0 && s.duplicateCounts[MsgID{From: m.ID.From, Seq: m.ID.Seq}] > 0
 }
 
-// add draws what the link does to the message and puts it in flight. A message is never
-// due before earlier messages on the same link, even if they were dropped since.
-// Reordered messages are the exception: others may overtake them.
+// add decides the message's latency and whether it is lost, and puts it in flight. A
+// message is never due before earlier messages on the same link, even if they were dropped
+// since. Reordered messages are the exception: others may overtake them.
 func (s *simNetwork) add(m *Message) {
 	m.Sent = *s.now
 	if m.Local() {
@@ -102,34 +103,34 @@ func (s *simNetwork) add(m *Message) {
 		*s.out = append(*s.out, MessageSent{Message: m})
 		return
 	}
-	l := s.link(m.From(), m.To())
-	m.Due = m.Sent + latency(s.seed, l, m.ID)
-	m.doomed = l.Loss > 0 && happens(s.seed, drawLoss, m.ID, l.Loss)
-	reordered := l.Reorder > 0 && happens(s.seed, drawReorder, m.ID, l.Reorder)
+	l := s.linkSettings(m.From(), m.To())
+	m.Due = m.Sent + messageLatency(s.seed, l, m.ID)
+	m.randomlyLost = l.Loss > 0 && faultOccurs(s.seed, drawLoss, m.ID, l.Loss)
+	reordered := l.Reorder > 0 && faultOccurs(s.seed, drawReorder, m.ID, l.Reorder)
 	if to := m.To(); to <= NodesMax {
-		way := &s.links[m.From()-1][to]
-		m.severed = way.cut
-		m.Due = max(m.Due, way.latest)
+		link := &s.links[m.From()-1][to]
+		m.sentOnCutLink = link.cut
+		m.Due = max(m.Due, link.lastDue)
 		if reordered {
-			m.Due += detour(s.seed, l, m.ID)
+			m.Due += reorderDelay(s.seed, l, m.ID)
 		} else if !m.Lost() {
-			way.latest = m.Due
+			link.lastDue = m.Due
 		}
 	}
 	s.inFlight = append(s.inFlight, m)
 	*s.out = append(*s.out, MessageSent{Message: m})
 }
 
-// link returns the settings of the link between two nodes.
-func (s *simNetwork) link(from, to NodeID) *Link {
-	if to <= NodesMax && s.links[from-1][to].set {
+// linkSettings returns the settings of the link between two nodes.
+func (s *simNetwork) linkSettings(from, to NodeID) *Link {
+	if to <= NodesMax && s.links[from-1][to].custom {
 		return &s.links[from-1][to].Link
 	}
-	return &s.usual
+	return &s.defaultLink
 }
 
-// cut reports whether the link between two nodes is cut.
-func (s *simNetwork) cut(from, to NodeID) bool {
+// isCut reports whether the link between two nodes is cut.
+func (s *simNetwork) isCut(from, to NodeID) bool {
 	return to <= NodesMax && s.links[from-1][to].cut
 }
 
@@ -155,14 +156,14 @@ func (s *simNetwork) remove(m *Message) {
 		s.inFlight[i] = s.inFlight[i+1]
 	}
 	s.inFlight[last], s.inFlight = nil, s.inFlight[:last]
-	if !s.duplicated(m) {
+	if !s.hasDuplicates(m) {
 		return
 	}
 	original := MsgID{From: m.ID.From, Seq: m.ID.Seq}
-	// After the last copy is gone, nothing can be duplicated, so their number is not
-	// needed.
+	// Forget the count once the last copy is gone: the message can never be duplicated
+	// again.
 	if !slices.ContainsFunc(s.inFlight, func(o *Message) bool { return o.ID.From == original.From && o.ID.Seq == original.Seq }) {
-		delete(s.copies, original)
+		delete(s.duplicateCounts, original)
 	}
 }
 
@@ -177,12 +178,12 @@ func (s *simNetwork) setCuts(nodes int, want func(LinkID) bool) {
 	var cut, mended []LinkID
 	for from := NodeID(1); int(from) <= nodes; from++ {
 		for to := NodeID(1); int(to) <= nodes; to++ {
-			id, way := LinkID{from, to}, &s.links[from-1][to]
-			if from == to || want(id) == way.cut {
+			id, link := LinkID{from, to}, &s.links[from-1][to]
+			if from == to || want(id) == link.cut {
 				continue
 			}
-			way.cut = !way.cut
-			if way.cut {
+			link.cut = !link.cut
+			if link.cut {
 				cut = append(cut, id)
 			} else {
 				mended = append(mended, id)

@@ -39,8 +39,8 @@ func (n *Node) SetDisk(speed Permille) error {
 	n.reschedule(n.applies)
 	if n.stuck && speed != Hangs {
 		n.stuck = false
-		n.thaw(max(*n.config.Now, n.frozenAt)) // without a cluster, Now may stand still
+		n.unfreeze(max(*n.config.Now, n.frozenAt)) // without a cluster, Now may stand still
 	}
-	n.stick()
+	n.blockIfDiskHangs()
 	return nil
 }

@@ -14,11 +14,11 @@ import (
 )
 
 // NewNode returns a node that has started with an empty disk, or with the configured
-// snapshot. It returns ErrConfig if the tick interval, a time of the disk or an option is
+// snapshot. It returns ErrConfig if the tick interval, a disk latency or an option is
 // invalid, or if the library refuses to start.
 func NewNode(config NodeConfig) (*Node, error) {
 	config.TickInterval = cmp.Or(config.TickInterval, Millisecond)
-	if err := cmp.Or(validTick(config.TickInterval), config.Disk.Validate()); err != nil {
+	if err := cmp.Or(validateTickInterval(config.TickInterval), config.Disk.Validate()); err != nil {
 		return nil, err
 	}
 	config.Options = cmp.Or(config.Options, Defaults().Options)
@@ -59,8 +59,8 @@ func (config NodeConfig) newStore() (*memstore.Store, HardState) {
 	return store, saved
 }
 
-// start starts the node from its disk. again is false for the first start.
-func (n *Node) start(again bool) (err error) {
+// start starts the node from its disk. restart is false for the first start.
+func (n *Node) start(restart bool) (err error) {
 	if err := n.config.Options.Validate(); err != nil {
 		return err
 	}
@@ -79,16 +79,16 @@ func (n *Node) start(again bool) (err error) {
 	}
 	// raft asks its storage for the configuration at Applied.
 	n.applied, n.membership = m.applied, m.membership
-	tells := m.applied
-	if again {
-		n.applied, tells = n.misreported(m.applied)
+	reported := m.applied
+	if restart {
+		n.applied, reported = n.appliedAtRestart(m.applied)
 	}
-	cfg := n.config.Options.raft()
+	cfg := n.config.Options.raftConfig()
 	cfg.ID = uint64(n.id)
 	cfg.Storage = n.storage()
 	cfg.Logger = raftLogger{n.id, n.out}
-	cfg.TraceLogger = libraryTrace(n.config.Trace)
-	cfg.Applied = uint64(tells)
+	cfg.TraceLogger = newTraceLogger(n.config.Trace)
+	cfg.Applied = uint64(reported)
 	rn, err := raft.NewRawNode(&cfg)
 	if err != nil {
 		return fmt.Errorf("%w: %w", ErrConfig, err)
@@ -97,14 +97,14 @@ func (n *Node) start(again bool) (err error) {
 	if err != nil {
 		return err
 	}
-	n.rn, n.in, n.machine, n.downFrom, n.failure = rn, in, m.machine, "", nil
-	n.state = stateOf(n.in.Status())
-	n.timeout = 0 // plant draws a new one
-	n.plant()
+	n.rn, n.internals, n.machine, n.downReason, n.failure = rn, in, m.machine, "", nil
+	n.state = newState(n.internals.Status())
+	n.timeout = 0 // setElectionTimeout draws a new one
+	n.setElectionTimeout()
 	return nil
 }
 
-// startPanic is the library's panic when it started.
+// startPanic is the error for a panic of the library in raft.NewRawNode.
 type startPanic struct{ reason string }
 
 func (p startPanic) Error() string { return ErrConfig.Error() + ": " + p.reason }
@@ -124,14 +124,14 @@ func (n *Node) storedMachine() (durableMachine, error) {
 	m := durableMachine{applied: applied, membership: MembershipOf(snap.GetMetadata().GetConfState())}
 	if raft.IsEmptySnap(snap) {
 		m.machine = n.config.Machine()
-	} else if m.machine, err = n.restored(snap.GetData(), applied); err != nil {
+	} else if m.machine, err = n.machineFromSnapshot(snap.GetData(), applied); err != nil {
 		return durableMachine{}, err
 	}
 	return m, nil
 }
 
-// disk is the node's storage, as raft sees it.
-type disk struct {
+// nodeStorage is the raft.Storage of a node: its store, adjusted to what its state machine has applied.
+type nodeStorage struct {
 	*memstore.Store
 	node *Node
 }
@@ -144,7 +144,7 @@ type disk struct {
 // and covered by a snapshot, before the commit index that allowed this is on disk.
 // Raising it is safe: applied entries were committed, and they are in the log on disk,
 // because raft hands out only stable entries to apply.
-func (d disk) InitialState() (*raftpb.HardState, *raftpb.ConfState, error) {
+func (d nodeStorage) InitialState() (*raftpb.HardState, *raftpb.ConfState, error) {
 	hard, _, err := d.Store.InitialState()
 	if applied := uint64(d.node.applied); applied > hard.GetCommit() {
 		hard = &raftpb.HardState{Term: new(hard.GetTerm()), Vote: new(hard.GetVote()), Commit: new(applied)}
@@ -154,7 +154,7 @@ func (d disk) InitialState() (*raftpb.HardState, *raftpb.ConfState, error) {
 
 // Entries returns entries without copying the slice. That is safe: raft.MemoryStorage
 // also shares its slices, so raft must not write into them.
-func (d disk) Entries(lo, hi, maxSizeBytes uint64) ([]*raftpb.Entry, error) {
+func (d nodeStorage) Entries(lo, hi, maxSizeBytes uint64) ([]*raftpb.Entry, error) {
 	return d.SharedEntries(lo, hi, maxSizeBytes)
 }
 
@@ -163,9 +163,9 @@ func (d disk) Entries(lo, hi, maxSizeBytes uint64) ([]*raftpb.Entry, error) {
 // was taken. Then a new node would refuse it, because it does not name the node
 // (raft.restore), and could never join; so Snapshot captures the current state. With
 // Options.FreshSnapshots, it does so whenever entries were applied since.
-func (d disk) Snapshot() (*raftpb.Snapshot, error) {
+func (d nodeStorage) Snapshot() (*raftpb.Snapshot, error) {
 	snap, err := d.Store.Snapshot()
-	membership := d.node.recorded()
+	membership := d.node.snapshotMembership()
 	stored := MembershipOf(snap.GetMetadata().GetConfState())
 	covered := Index(snap.GetMetadata().GetIndex())
 	reconfigured := !stored.Equal(membership)
@@ -175,7 +175,7 @@ func (d disk) Snapshot() (*raftpb.Snapshot, error) {
 	}
 	// With fresh snapshots, the log may start after the end of the snapshot on disk. If a
 	// restart turned them off, raft still needs a new snapshot.
-	if purged, _ := d.LogState(); purged.Index > covered && !d.node.breaks(BreakCompactedPastSnapshot) {
+	if purged, _ := d.LogState(); purged.Index > covered && !d.node.hasBreak(BreakCompactedPastSnapshot) {
 		upToDate = false
 	}
 	if err != nil {
@@ -186,13 +186,13 @@ func (d disk) Snapshot() (*raftpb.Snapshot, error) {
 		return snap, nil
 	}
 	term, err := d.Term(uint64(d.node.applied))
-	if errors.Is(err, raft.ErrUnavailable) { // a mistaken driver has applied entries that are not on disk yet
+	if errors.Is(err, raft.ErrUnavailable) { // a buggy driver has applied entries that are not on disk yet
 		return nil, raft.ErrSnapshotTemporarilyUnavailable
 	}
 	if err != nil {
 		return nil, err
 	}
-	data, err := d.node.capture()
+	data, err := d.node.snapshotOwnMachine()
 	if errors.Is(err, raft.ErrSnapshotTemporarilyUnavailable) {
 		return nil, raft.ErrSnapshotTemporarilyUnavailable // raft compares it with ==
 	}

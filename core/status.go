@@ -13,8 +13,8 @@ import (
 	"glassraft/memstore"
 )
 
-// What can be read from a node. These methods do not change the node, and they work while
-// it is down.
+// This file has the accessors of Node. They do not change the node, and they work while it
+// is down.
 
 func (n *Node) ID() NodeID { return n.id }
 
@@ -33,7 +33,7 @@ func (n *Node) DiskSpeed() Permille { return n.diskSpeed }
 
 // DownReason returns the message of the panic that took the node down; "" after a plain
 // crash.
-func (n *Node) DownReason() string { return n.downFrom }
+func (n *Node) DownReason() string { return n.downReason }
 
 func (n *Node) Options() Options { return n.config.Options }
 
@@ -57,17 +57,17 @@ func (n *Node) Transferee() (NodeID, bool) {
 	if n.rn == nil {
 		return 0, false
 	}
-	to := NodeID(n.in.Transferee())
+	to := NodeID(n.internals.Transferee())
 	return to, to != 0
 }
 
-// ConfirmedReads returns for how many reads a majority has confirmed, in this term, that
-// the node still leads; 0 if it does not lead.
+// ConfirmedReads returns the number of reads in this term for which a majority has
+// confirmed the node's leadership; 0 if it is not the leader.
 func (n *Node) ConfirmedReads() int {
 	if !n.IsLeader() {
 		return 0
 	}
-	confirmed, _ := n.in.Reads()
+	confirmed, _ := n.internals.Reads()
 	return confirmed
 }
 
@@ -78,22 +78,22 @@ func (n *Node) UnconfirmedReads() int {
 	if !n.IsLeader() {
 		return 0
 	}
-	_, unconfirmed := n.in.Reads()
+	_, unconfirmed := n.internals.Reads()
 	return unconfirmed
 }
 
 // Applied returns the index of the last entry that the node applied.
 func (n *Node) Applied() Index { return n.applied }
 
-// Formed returns the configuration of the node's disk when it was new.
+// Formed returns the node's initial configuration, which an empty disk starts with.
 func (n *Node) Formed() Membership { return n.config.Membership }
 
 // Membership returns the configuration that raft uses on this node. Usually the node has
-// applied it, but raft may have accepted a newer snapshot, or a mistaken driver may not
-// have told raft about a change.
+// applied it, but raft may have accepted a newer snapshot, or a buggy driver may not have
+// told raft about a change.
 func (n *Node) Membership() Membership {
-	if n.rn != nil && (n.accepted() != (LogID{}) || n.config.Options.Breaks != 0) {
-		return MembershipOf(n.in.Tracker().ConfState())
+	if n.rn != nil && (n.unstableSnapshotID() != (LogID{}) || n.config.Options.Breaks != 0) {
+		return MembershipOf(n.internals.Tracker().ConfState())
 	}
 	return n.membership
 }
@@ -114,9 +114,9 @@ func (n *Node) Get(key string) (string, bool) {
 	return "", false
 }
 
-// Asked returns the latest request that was sent to the node, whether or not it has a
+// Asked returns the handle of the latest request to the node, whether or not it has a
 // result; nil if there was none.
-func (n *Node) Asked() *Handle { return n.asked }
+func (n *Node) Asked() *Handle { return n.lastRequest }
 
 // Waiting returns the requests that were sent to this node and have no result yet.
 func (n *Node) Waiting() iter.Seq[*Handle] { return slices.Values(n.waiting) }
@@ -128,9 +128,9 @@ func (n *Node) Unsaved() []*raftpb.Entry {
 	if n.rn == nil {
 		return nil
 	}
-	entries := n.in.UnstableEntries()
-	if n.breaks(BreakAcknowledgedBeforeWrite) { // raft thinks that more entries are written
-		return overwritten(n.unwritten(), entries)
+	entries := n.internals.UnstableEntries()
+	if n.hasBreak(BreakAcknowledgedBeforeWrite) { // raft believes that the pending writes are done
+		return spliceEntries(n.unwrittenEntries(), entries)
 	}
 	return entries
 }
@@ -151,7 +151,7 @@ func (n *Node) Progress() iter.Seq2[NodeID, *tracker.Progress] {
 	if !n.IsLeader() {
 		return byID[*tracker.Progress](nil)
 	}
-	return byID(n.in.Tracker().Progress)
+	return byID(n.internals.Tracker().Progress)
 }
 
 // Votes returns the votes in the node's current campaign, by voter: true if granted. A
@@ -160,14 +160,14 @@ func (n *Node) Votes() iter.Seq2[NodeID, bool] {
 	if n.rn == nil {
 		return byID[bool](nil)
 	}
-	return byID(n.in.Tracker().Votes)
+	return byID(n.internals.Tracker().Votes)
 }
 
-// byID iterates over a map of raft's by node id.
-func byID[V any](kept map[uint64]V) iter.Seq2[NodeID, V] {
+// byID iterates over one of raft's maps in the order of the node ids.
+func byID[V any](values map[uint64]V) iter.Seq2[NodeID, V] {
 	return func(yield func(NodeID, V) bool) {
-		for _, id := range slices.Sorted(maps.Keys(kept)) {
-			if !yield(NodeID(id), kept[id]) {
+		for _, id := range slices.Sorted(maps.Keys(values)) {
+			if !yield(NodeID(id), values[id]) {
 				return
 			}
 		}
@@ -181,7 +181,7 @@ func (n *Node) Clock() Time { return n.clock }
 type Timer struct {
 	Ticks int  // until it fires; at least 1
 	Due   Time // when the last of these ticks happens
-	// Total is the timer's length in ticks. Views draw the remaining share with it.
+	// Total is the timer's full length in ticks, from which views compute the remaining fraction.
 	Total    int
 	Election bool // an election; otherwise a leader's heartbeat or quorum check
 }
@@ -193,16 +193,16 @@ func (n *Node) Timer() (Timer, bool) {
 	if n.rn == nil || n.Frozen() {
 		return Timer{}, false
 	}
-	election, heartbeat := n.in.Elapsed()
+	election, heartbeat := n.internals.Elapsed()
 	t := Timer{Total: n.timeout, Ticks: n.timeout - election, Election: true}
 	switch {
 	case n.state.Role == Leader:
 		o := n.config.Options
 		t = Timer{Total: o.HeartbeatTick, Ticks: o.HeartbeatTick - heartbeat}
-		if check := o.ElectionTick - election; (o.CheckQuorum || n.in.Transferee() != 0) && check < t.Ticks {
+		if check := o.ElectionTick - election; (o.CheckQuorum || n.internals.Transferee() != 0) && check < t.Ticks {
 			t.Ticks = check
 		}
-	case !slices.Contains(n.membership.Voters, n.id) && !slices.Contains(n.membership.Outgoing, n.id), n.accepted() != (LogID{}):
+	case !slices.Contains(n.membership.Voters, n.id) && !slices.Contains(n.membership.Outgoing, n.id), n.unstableSnapshotID() != (LogID{}):
 		return Timer{}, false
 	}
 	t.Ticks = max(t.Ticks, 1)

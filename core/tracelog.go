@@ -27,19 +27,19 @@ func (c *Cluster) TraceLibrary(take func(event []byte)) error {
 	return nil
 }
 
-// libraryTrace returns the logger for a node's raft; nil if there is no trace.
-func libraryTrace(take func(event []byte)) raft.TraceLogger {
+// newTraceLogger returns the logger for a node's raft; nil if there is no trace.
+func newTraceLogger(take func(event []byte)) raft.TraceLogger {
 	if take == nil {
 		return nil
 	}
-	return traceTaker(take)
+	return traceFunc(take)
 }
 
-type traceTaker func(event []byte)
+type traceFunc func(event []byte)
 
 // TraceEvent encodes the event immediately, because the library may reuse what it points
 // to.
-func (take traceTaker) TraceEvent(e *raft.TracingEvent) {
+func (take traceFunc) TraceEvent(e *raft.TracingEvent) {
 	event, err := json.Marshal(e)
 	if err != nil {
 		panic("invariant: an event of the library's trace has no JSON: " + err.Error())

@@ -8,4 +8,4 @@ import "go.etcd.io/raft/v3"
 // with_tla. See tracelog.go.
 func (c *Cluster) TraceLibrary(func(event []byte)) error { return ErrNoLibraryTrace }
 
-func libraryTrace(func(event []byte)) raft.TraceLogger { return nil }
+func newTraceLogger(func(event []byte)) raft.TraceLogger { return nil }

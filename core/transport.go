@@ -6,7 +6,8 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// deliver lets a message arrive, either when it is due or now.
+// deliver passes a message to its receiver, or loses it. Unless now is set, time first
+// advances to when the message is due.
 func (c *Cluster) deliver(id MsgID, now bool) error {
 	m, err := c.network.find(id)
 	if err != nil {
@@ -16,23 +17,23 @@ func (c *Cluster) deliver(id MsgID, now bool) error {
 	if errReceiver == nil && to.Frozen() {
 		return fmt.Errorf("%w; the message waits", to.checkUp())
 	}
-	duplicated := c.network.duplicated(m)
+	duplicated := c.network.hasDuplicates(m)
 	c.network.remove(m)
 	if !now {
 		c.now = max(c.now, m.Due)
 	}
 	switch {
 	case errReceiver != nil:
-		c.lose(m, LostNoReceiver)
+		c.loseMessage(m, LostNoReceiver)
 		return nil
-	case m.severed || c.network.cut(m.From(), m.To()):
-		c.lose(m, LostLinkCut)
+	case m.sentOnCutLink || c.network.isCut(m.From(), m.To()):
+		c.loseMessage(m, LostLinkCut)
 		return nil
-	case m.doomed:
-		c.lose(m, LostOnLink)
+	case m.randomlyLost:
+		c.loseMessage(m, LostOnLink)
 		return nil
 	case !to.Up():
-		c.lose(m, LostReceiverDown)
+		c.loseMessage(m, LostReceiverDown)
 		return nil
 	}
 	mark := len(c.effects)
@@ -40,49 +41,50 @@ func (c *Cluster) deliver(id MsgID, now bool) error {
 	if err := to.step(own, m.Handles); err != nil {
 		c.effects = append(c.effects, MessageRefused{Message: m, Err: err})
 	}
-	if to.breaks(BreakMessagesShared) {
-		c.writtenInto(to, m, own)
-		c.takenBack(to, m, own, duplicated)
+	if to.hasBreak(BreakMessagesShared) {
+		c.propagateMutation(to, m, own)
+		c.recycleMessage(to, m, own, duplicated)
 	}
 	if len(m.Handles) > 0 {
-		c.place(c.effects[mark:])
+		c.recordForwardedRequests(c.effects[mark:])
 	}
 	c.reportSnapshot(m, true)
 	return nil
 }
 
-// lostOnTheWay puts forwarded requests in doubt after they were lost or dropped.
-func (c *Cluster) lostOnTheWay(handles []HandleID, reason string) {
+// markRequestsLost puts forwarded requests in doubt after they were lost or dropped.
+func (c *Cluster) markRequestsLost(handles []HandleID, reason string) {
 	for _, id := range handles {
-		c.nodes[id.Node-1].lose(id, reason)
+		c.nodes[id.Node-1].markRequestLost(id, reason)
 	}
 }
 
-// place tells the nodes where a leader appended the requests that they forwarded. A real
-// program would recognise its requests by an id in their data.
-func (c *Cluster) place(effects Effects) {
+// recordForwardedRequests tells the nodes which of the requests that they forwarded were
+// appended, and where, and which were dropped. A real program would recognise its requests
+// by an id in their data.
+func (c *Cluster) recordForwardedRequests(effects Effects) {
 	for _, fx := range effects {
 		switch fx := fx.(type) {
 		case RequestAppended:
 			if fx.Handle.Node != fx.Leader {
-				c.nodes[fx.Handle.Node-1].place(fx.Handle, fx.ID)
+				c.nodes[fx.Handle.Node-1].setRequestEntry(fx.Handle, fx.ID)
 			}
 		case RequestDropped:
 			if fx.Handle.Node == fx.Node {
 				continue
 			}
-			reason := reasonOnTheWay
+			reason := reasonDroppedInTransit
 			if c.nodes[fx.Node-1].IsLeader() {
-				reason = reasonByLeader
+				reason = reasonDroppedByLeader
 			}
-			c.lostOnTheWay([]HandleID{fx.Handle}, reason)
+			c.markRequestsLost([]HandleID{fx.Handle}, reason)
 		}
 	}
 }
 
-// onTheWay returns a message that an event may drop, duplicate or hold. A thread's
-// response to its own node must arrive (raft.Config.AsyncStorageWrites).
-func (c *Cluster) onTheWay(id MsgID) (*Message, error) {
+// findRemoteMessage returns a message that an event may drop, duplicate or hold. It rejects a
+// thread's response to its own node, which must arrive (raft.Config.AsyncStorageWrites).
+func (c *Cluster) findRemoteMessage(id MsgID) (*Message, error) {
 	m, err := c.network.find(id)
 	if err == nil && m.Local() {
 		return nil, fmt.Errorf("%w: %v is within %v, and only to be delivered", ErrMalformed, id, m.To())
@@ -91,23 +93,23 @@ func (c *Cluster) onTheWay(id MsgID) (*Message, error) {
 }
 
 func (c *Cluster) drop(id MsgID) error {
-	m, err := c.onTheWay(id)
+	m, err := c.findRemoteMessage(id)
 	if err != nil {
 		return err
 	}
 	c.network.remove(m)
-	c.lose(m, LostDropped)
+	c.loseMessage(m, LostDropped)
 	return nil
 }
 
-func (c *Cluster) lose(m *Message, reason LossReason) {
+func (c *Cluster) loseMessage(m *Message, reason LossReason) {
 	c.effects = append(c.effects, MessageLost{Message: m, Reason: reason})
 	c.reportSnapshot(m, false)
-	c.lostOnTheWay(m.Handles, reasonLost)
+	c.markRequestsLost(m.Handles, reasonLost)
 }
 
 func (c *Cluster) duplicate(id MsgID) error {
-	m, err := c.onTheWay(id)
+	m, err := c.findRemoteMessage(id)
 	if err != nil {
 		return err
 	}
@@ -122,13 +124,13 @@ func (c *Cluster) duplicate(id MsgID) error {
 // forever (raft.Node.ReportSnapshot).
 func (c *Cluster) reportSnapshot(m *Message, delivered bool) {
 	if m.Raft.GetType() == raftpb.MsgSnap && c.nodes[m.From()-1].Options().ReportSnapshots {
-		c.nodes[m.From()-1].hear(snapshotReport{m.To(), delivered})
+		c.nodes[m.From()-1].receiveSnapshotReport(snapshotReport{m.To(), delivered})
 	}
 }
 
-// hold keeps a message from arriving by itself.
+// hold keeps a message in flight until an event releases or delivers it.
 func (c *Cluster) hold(id MsgID) error {
-	m, err := c.onTheWay(id)
+	m, err := c.findRemoteMessage(id)
 	if err != nil {
 		return err
 	}
@@ -164,27 +166,27 @@ func (c *Cluster) Link(id LinkID) (l Link, cut bool, err error) {
 	if err := c.checkLink(id, "from", "to"); err != nil {
 		return Link{}, false, err
 	}
-	return *c.network.link(id.From, id.To), c.network.cut(id.From, id.To), nil
+	return *c.network.linkSettings(id.From, id.To), c.network.isCut(id.From, id.To), nil
 }
 
-// LinksApart returns the links that are cut or have settings of their own, by sender,
-// then by receiver. Usually there are none, and asking for every link would be the most
-// expensive part of showing many nodes.
+// LinksApart returns the links that differ from the default: those that are cut or have
+// their own settings. They are sorted by sender, then by receiver. Usually there are none,
+// so this is much cheaper than calling Link for every pair of nodes.
 func (c *Cluster) LinksApart() []LinkID {
-	var apart []LinkID
+	var ids []LinkID
 	for from := range c.network.links {
 		row := &c.network.links[from]
 		for to := range c.network.links {
-			if way := &row[to+1]; from != to && (way.cut || way.set) {
-				apart = append(apart, LinkID{NodeID(from + 1), NodeID(to + 1)})
+			if link := &row[to+1]; from != to && (link.cut || link.custom) {
+				ids = append(ids, LinkID{NodeID(from + 1), NodeID(to + 1)})
 			}
 		}
 	}
-	return apart
+	return ids
 }
 
-// UsualLink returns the settings of all links without settings of their own.
-func (c *Cluster) UsualLink() Link { return c.network.usual }
+// UsualLink returns the default link settings, which apply to all links that have none of their own.
+func (c *Cluster) UsualLink() Link { return c.network.defaultLink }
 
 // checkLink returns an error if the link does not exist. from and to are the names of its
 // ends in the event, for errors.
@@ -210,14 +212,14 @@ func (c *Cluster) setLink(e SetLink) error {
 		if err := c.checkLink(LinkID{e.From, e.To}, "from", "to"); err != nil {
 			return err
 		}
-		way := &c.network.links[e.From-1][e.To]
-		way.Link, way.set, way.latest = e.Link, true, 0
+		link := &c.network.links[e.From-1][e.To]
+		link.Link, link.custom, link.lastDue = e.Link, true, 0
 	} else {
-		c.network.usual = e.Link
+		c.network.defaultLink = e.Link
 		for from := range c.network.links {
 			for to := range c.network.links[from] {
-				way := &c.network.links[from][to]
-				way.set, way.latest = false, 0
+				link := &c.network.links[from][to]
+				link.custom, link.lastDue = false, 0
 			}
 		}
 	}
@@ -225,12 +227,12 @@ func (c *Cluster) setLink(e SetLink) error {
 	return nil
 }
 
-func (c *Cluster) cut(e Cut) error {
+func (c *Cluster) cutLink(e Cut) error {
 	id := LinkID(e)
 	if err := c.checkLink(id, "from", "to"); err != nil {
 		return err
 	}
-	if c.network.cut(id.From, id.To) {
+	if c.network.isCut(id.From, id.To) {
 		return fmt.Errorf("%w: %v is cut already", ErrNothingNew, id)
 	}
 	c.network.links[id.From-1][id.To].cut = true
@@ -273,7 +275,7 @@ func (c *Cluster) heal(e Heal) error {
 		}
 	}
 	c.network.setCuts(len(c.nodes), func(id LinkID) bool {
-		return c.network.cut(id.From, id.To) && !every && id != LinkID(e)
+		return c.network.isCut(id.From, id.To) && !every && id != LinkID(e)
 	})
 	if len(c.effects) == 0 {
 		return fmt.Errorf("%w: nothing is cut there", ErrNothingNew)

@@ -34,8 +34,8 @@ func (t Time) String() string {
 	return strconv.FormatFloat(float64(t)/float64(Millisecond), 'f', -1, 64) + "ms"
 }
 
-// BasicNode is what the cluster knows about a node besides its id. It travels in the
-// Context of the configuration change that adds the node.
+// BasicNode is a node's metadata: its address. It travels in the Context of the
+// configuration change that adds the node.
 type BasicNode struct {
 	Addr string // the node's address: any UTF-8 text, may be empty
 }
@@ -86,7 +86,7 @@ func (m Membership) String() string {
 	var words []string
 	section := func(name string, ids []NodeID) {
 		if len(ids) > 0 {
-			words = append(words, name, strings.Trim(fmt.Sprint(idsAs[uint64](ids)), "[]"))
+			words = append(words, name, strings.Trim(fmt.Sprint(convertIDs[uint64](ids)), "[]"))
 		}
 	}
 	section("voters", m.Voters)

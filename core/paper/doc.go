@@ -12,7 +12,7 @@
 //
 // The package does not test the engine around the library: the tests of core do that.
 //
-// Read helpers_test.go (how tests create a situation) and look_test.go (what they
+// Read world_test.go (how tests create a situation) and assertions_test.go (what they
 // check), then election_test.go (§5.2) and figure8_test.go. The other files are named
 // after their part of the paper.
 //

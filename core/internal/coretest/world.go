@@ -12,20 +12,20 @@ import (
 // StepsMax limits the steps until a condition holds or the cluster is quiet. No test needs this many.
 const StepsMax = 50_000
 
-// World is a cluster with its events and effects.
+// World is a test harness: a cluster, and a record of its events and effects.
 type World struct {
 	T       require.TestingT
 	C       *core.Cluster
 	Events  []core.Event
 	Effects []core.Effect
-	Results map[core.HandleID]core.Result // Results of the requests that have ended.
+	Results map[core.HandleID]core.Result // results of the requests that have ended
 
-	Schedule schedule.Options               // How the next event is chosen.
-	Observe  func(core.Event, core.Effects) // Sees each event; may be nil.
+	Schedule schedule.Options               // how the next event is chosen
+	Observe  func(core.Event, core.Effects) // called after each event; may be nil
 
-	Cut  map[core.NodeID]bool     // Nodes whose messages are lost.
-	Lose func(*core.Message) bool // Selects other messages to lose; may be nil.
-	Keep func(*core.Message) bool // Selects messages that Settle leaves in flight; may be nil.
+	Cut  map[core.NodeID]bool     // nodes whose messages are lost
+	Lose func(*core.Message) bool // selects other messages to lose; may be nil
+	Keep func(*core.Message) bool // selects messages that Settle leaves in flight; may be nil
 }
 
 // New returns a World without nodes.
@@ -101,15 +101,15 @@ func (w *World) Node(id core.NodeID) *core.Node {
 func (w *World) Next() bool {
 	e, ok := w.Schedule.Next(w.C)
 	if ok {
-		w.Do(w.unlessLost(e))
+		w.Do(w.dropIfLost(e))
 	}
 	return ok
 }
 
 // StepUntil calls step until the condition holds.
-func (w *World) StepUntil(so func() bool, step func()) {
+func (w *World) StepUntil(predicate func() bool, step func()) {
 	for range StepsMax {
-		if so() {
+		if predicate() {
 			return
 		}
 		step()
@@ -118,8 +118,8 @@ func (w *World) StepUntil(so func() bool, step func()) {
 }
 
 // RunUntil lets virtual time pass until the condition holds.
-func (w *World) RunUntil(so func() bool) {
-	w.StepUntil(so, func() { require.True(w.T, w.Next(), "nothing happens any more") })
+func (w *World) RunUntil(predicate func() bool) {
+	w.StepUntil(predicate, func() { require.True(w.T, w.Next(), "nothing happens any more") })
 }
 
 // RunFor lets this much virtual time pass.
@@ -153,7 +153,7 @@ func (w *World) Finish(ids ...core.NodeID) (any bool) {
 		ids = IDs(len(w.C.Nodes()))
 	}
 	for _, id := range ids {
-		for e := todo(w.Node(id)); e != nil; e = todo(w.Node(id)) {
+		for e := nextWork(w.Node(id)); e != nil; e = nextWork(w.Node(id)) {
 			w.Do(e)
 			any = true
 		}
@@ -161,8 +161,8 @@ func (w *World) Finish(ids ...core.NodeID) (any bool) {
 	return any
 }
 
-// todo returns the next event for a node that has work to do, or nil.
-func todo(n *core.Node) core.Event {
+// nextWork returns the next event for a node that has work to do, or nil.
+func nextWork(n *core.Node) core.Event {
 	appends, applies := n.Pending()
 	switch {
 	case n.Paused():
@@ -178,11 +178,11 @@ func todo(n *core.Node) core.Event {
 
 // Deliver delivers a message, or drops it if Cut or Lose selects it.
 func (w *World) Deliver(m *core.Message) core.Effects {
-	return w.Do(w.unlessLost(core.Deliver{Msg: m.ID}))
+	return w.Do(w.dropIfLost(core.Deliver{Msg: m.ID}))
 }
 
-// unlessLost replaces a Deliver with a Drop if Cut or Lose selects the message.
-func (w *World) unlessLost(e core.Event) core.Event {
+// dropIfLost replaces a Deliver with a Drop if Cut or Lose selects the message.
+func (w *World) dropIfLost(e core.Event) core.Event {
 	d, ok := e.(core.Deliver)
 	if !ok {
 		return e
@@ -195,8 +195,8 @@ func (w *World) unlessLost(e core.Event) core.Event {
 }
 
 // Message returns the first message in flight that matches the predicate. There must be one.
-func (w *World) Message(so func(*core.Message) bool) *core.Message {
-	i := slices.IndexFunc(w.C.InFlight(), so)
+func (w *World) Message(predicate func(*core.Message) bool) *core.Message {
+	i := slices.IndexFunc(w.C.InFlight(), predicate)
 	require.GreaterOrEqual(w.T, i, 0, "no such message in flight")
 	return w.C.InFlight()[i]
 }
@@ -233,7 +233,7 @@ func (w *World) Read(id core.NodeID, key string) core.HandleID {
 	return w.Ask(id, core.Read{Node: id, Key: key})
 }
 
-// Result returns how a request ended, in words.
+// Result returns the result of a request as text, such as "answered ok".
 func (w *World) Result(h core.HandleID) string { return w.Results[h].String() }
 
 // Value returns the key's value on a node, or "-" if it has none.

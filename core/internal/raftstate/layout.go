@@ -109,19 +109,19 @@ func CheckLayout() error { return errLayout }
 
 // errLayout is computed once, because types cannot change at run time.
 var errLayout = errors.Join(
-	sameLayout(reflect.TypeFor[raft.RawNode](), reflect.TypeFor[rawNode](), "RawNode"),
+	compareLayout(reflect.TypeFor[raft.RawNode](), reflect.TypeFor[rawNode](), "RawNode"),
 	// The exported types need no mirror, but must not have more references than the copy
 	// follows.
-	onlyReferences[raft.SoftState](),
-	onlyReferences[raft.ReadState]("RequestCtx"),
-	onlyReferences[tracker.ProgressTracker]("Config", "Progress", "Votes"),
-	onlyReferences[tracker.Config]("Voters", "Learners", "LearnersNext"),
-	onlyReferences[tracker.Progress]("Inflights"), // it has a Clone method
+	checkReferences[raft.SoftState](),
+	checkReferences[raft.ReadState]("RequestCtx"),
+	checkReferences[tracker.ProgressTracker]("Config", "Progress", "Votes"),
+	checkReferences[tracker.Config]("Voters", "Learners", "LearnersNext"),
+	checkReferences[tracker.Progress]("Inflights"), // it has a Clone method
 )
 
-// sameLayout returns ErrLibraryChanged, with the field's path, if a type of the library differs from its mirror. A basic
+// compareLayout returns ErrLibraryChanged, with the field's path, if a type of the library differs from its mirror. A basic
 // type may mirror a named one; interfaces must be identical.
-func sameLayout(library, mirror reflect.Type, path string) error {
+func compareLayout(library, mirror reflect.Type, path string) error {
 	if library == mirror {
 		return nil
 	}
@@ -130,16 +130,16 @@ func sameLayout(library, mirror reflect.Type, path string) error {
 	}
 	switch library.Kind() {
 	case reflect.Struct:
-		return sameFields(library, mirror, path)
+		return compareFields(library, mirror, path)
 	case reflect.Pointer, reflect.Slice:
-		return sameLayout(library.Elem(), mirror.Elem(), path)
+		return compareLayout(library.Elem(), mirror.Elem(), path)
 	case reflect.Array, reflect.Map, reflect.Interface, reflect.Chan, reflect.UnsafePointer:
 		return fmt.Errorf("%w: %s is a %v, was a %v", ErrLibraryChanged, path, library, mirror)
 	}
 	return nil // numbers and functions, whose signatures do not affect the layout
 }
 
-func sameFields(library, mirror reflect.Type, path string) error {
+func compareFields(library, mirror reflect.Type, path string) error {
 	for i := range max(library.NumField(), mirror.NumField()) {
 		switch {
 		case i == library.NumField():
@@ -157,19 +157,19 @@ func sameFields(library, mirror reflect.Type, path string) error {
 		if is.Name != was.Name || is.Offset != was.Offset {
 			return fmt.Errorf("%w: %s.%s at %d was .%s at %d", ErrLibraryChanged, path, is.Name, is.Offset, was.Name, was.Offset)
 		}
-		if err := sameLayout(is.Type, was.Type, path+"."+is.Name); err != nil {
+		if err := compareLayout(is.Type, was.Type, path+"."+is.Name); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// onlyReferences returns ErrLibraryChanged if T has other reference fields (pointers, slices, maps) than the known ones.
-func onlyReferences[T any](known ...string) error {
+// checkReferences returns ErrLibraryChanged if T has other reference fields (pointers, slices, maps) than the known ones.
+func checkReferences[T any](known ...string) error {
 	t := reflect.TypeFor[T]()
 	var found []string
 	for i := range t.NumField() {
-		if f := t.Field(i); !plain(f.Type) {
+		if f := t.Field(i); !isValueType(f.Type) {
 			found = append(found, f.Name)
 		}
 	}
@@ -179,18 +179,18 @@ func onlyReferences[T any](known ...string) error {
 	return fmt.Errorf("%w: %v refers to others by %s, did by %s", ErrLibraryChanged, t, strings.Join(found, " "), strings.Join(known, " "))
 }
 
-// plain reports whether the type holds no references, so that an assignment is a deep copy.
-func plain(t reflect.Type) bool {
+// isValueType reports whether the type holds no references, so that an assignment is a deep copy.
+func isValueType(t reflect.Type) bool {
 	switch t.Kind() {
 	case reflect.Struct:
 		for i := range t.NumField() {
-			if !plain(t.Field(i).Type) {
+			if !isValueType(t.Field(i).Type) {
 				return false
 			}
 		}
 		return true
 	case reflect.Array:
-		return plain(t.Elem())
+		return isValueType(t.Elem())
 	case reflect.Pointer, reflect.Map, reflect.Slice, reflect.Interface, reflect.Func, reflect.Chan, reflect.UnsafePointer:
 		return false
 	}

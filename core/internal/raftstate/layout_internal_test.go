@@ -77,7 +77,7 @@ func TestLayoutCheckNamesTheChangedField(t *testing.T) {
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
-			err := sameLayout(reflect.TypeOf(sample{tick: nil, votes: nil, log: nil}), reflect.TypeOf(row.mirror), "R")
+			err := compareLayout(reflect.TypeOf(sample{tick: nil, votes: nil, log: nil}), reflect.TypeOf(row.mirror), "R")
 			if row.text == "" {
 				require.NoError(t, err)
 				return
@@ -90,19 +90,19 @@ func TestLayoutCheckNamesTheChangedField(t *testing.T) {
 
 func TestLayoutCheckFindsUnknownReferences(t *testing.T) {
 	t.Parallel()
-	require.NoError(t, onlyReferences[sample]("tick", "votes", "log"))
-	require.NoError(t, onlyReferences[struct {
+	require.NoError(t, checkReferences[sample]("tick", "votes", "log"))
+	require.NoError(t, checkReferences[struct {
 		a [3]struct{ b uint64 }
 		c string
 	}]())
-	err := onlyReferences[sample]("tick", "log")
+	err := checkReferences[sample]("tick", "log")
 	require.ErrorIs(t, err, ErrLibraryChanged)
 	require.EqualError(t, err, "raft's internals changed: raftstate.sample refers to others by tick votes log, did by tick log")
 	for _, unknown := range []reflect.Type{
 		reflect.TypeFor[any](), reflect.TypeFor[unsafe.Pointer](), reflect.TypeFor[[]int](), reflect.TypeFor[struct{ p *int }](),
 		reflect.ChanOf(reflect.BothDir, reflect.TypeFor[int]()), reflect.TypeFor[[2][]int](),
 	} {
-		require.False(t, plain(unknown), "%v", unknown)
+		require.False(t, isValueType(unknown), "%v", unknown)
 	}
 }
 

@@ -2,5 +2,5 @@
 // none could win. core/history marks them on the timeline, and core/check counts them for
 // conditions.
 //
-// It keeps nothing: the caller knows who campaigned. Read split.go.
+// It has no state: the caller tracks which nodes campaigned. Read split.go.
 package votes

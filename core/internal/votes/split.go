@@ -2,12 +2,11 @@ package votes
 
 import "glassraft/core"
 
-// Split returns the node at which the votes of a term turned out to be split in an event,
-// and that term. The node is the term's last candidate, which gives up. Split returns 0 if
-// there is no such node.
+// Split detects a split vote in an event. It returns the last candidate of the term, which
+// gave up in this event, and the term; or 0 if there was no split vote.
 //
-// contested reports whether at least two nodes campaigned in a term, none won, and its votes
-// were not split before: a node that is behind can still campaign in such a term.
+// contested reports whether at least two nodes campaigned in a term, none won, and no split
+// vote was reported for it yet: a node that is behind can still campaign in such a term.
 func Split(c *core.Cluster, effects core.Effects, contested func(core.Term) bool) (core.NodeID, core.Term) {
 	for _, fx := range effects {
 		changed, is := fx.(core.StateChanged)
@@ -18,17 +17,17 @@ func Split(c *core.Cluster, effects core.Effects, contested func(core.Term) bool
 		if now.Term == term && (now.Role == core.Candidate || now.Role == core.Leader || now.Leader != 0) {
 			continue
 		}
-		if over(c, changed.Node, term) && contested(term) {
+		if isUnwinnable(c, changed.Node, term) && contested(term) {
 			return changed.Node, term
 		}
 	}
 	return 0, 0
 }
 
-// over reports whether a term has no leader and can no longer get one: it has no
-// candidate, and the voters that have not voted in it are no majority. The voters are
-// those in the configuration of the node id.
-func over(c *core.Cluster, id core.NodeID, term core.Term) bool {
+// isUnwinnable reports whether a term has no leader and can no longer get one: it has no candidate,
+// and the voters that have not voted in it are not a majority. The voters are those in the
+// configuration of the node id.
+func isUnwinnable(c *core.Cluster, id core.NodeID, term core.Term) bool {
 	n, err := c.Node(id)
 	if err != nil {
 		return false

@@ -301,13 +301,13 @@ func TestStackOfAStateMachineThatPanicked(t *testing.T) {
 		} {
 			effects, err := c.Do(e)
 			require.NoError(t, err)
-			require.NotContains(t, string(core.AppendTrace(nil, 1, 0, e, effects)), "failure_test.go", "a trace is the same everywhere")
+			require.NotContains(t, string(core.AppendTrace(nil, 1, 0, e, effects)), "machine_failure_test.go", "a trace is the same everywhere")
 		}
 		require.NotNil(t, c.Nodes()[0].MachineFailure())
 		return c.Nodes()[0].MachineFailure().Stack
 	}
 	first := stack()
-	require.Regexp(t, `^\tglassraft/core_test\.\(\*faulty\)\.outOfRange\n\t\t.*failure_test\.go:\d+\n\tglassraft/core_test\.\(\*faulty\)\.Apply\n\t\t.*failure_test\.go:\d+$`, first)
+	require.Regexp(t, `^\tglassraft/core_test\.\(\*faulty\)\.outOfRange\n\t\t.*machine_failure_test\.go:\d+\n\tglassraft/core_test\.\(\*faulty\)\.Apply\n\t\t.*failure_test\.go:\d+$`, first)
 	require.Equal(t, first, stack())
 }
 

@@ -32,7 +32,7 @@ func (c *Cluster) Clone() (*Cluster, error) {
 	c2.network = c.network.clone()
 	c2.network.now, c2.network.events, c2.network.nodes, c2.network.out = &c2.now, &c2.events, &c2.nodes, &c2.effects
 	c2.clients = cloneAll(c.clients)
-	c2.copies = slices.Clone(c.copies)
+	c2.diskCopies = slices.Clone(c.diskCopies)
 	c2.nodes = slices.Clone(c.nodes)
 	for i, n := range c.nodes {
 		n2, err := n.clone(c2)
@@ -44,15 +44,15 @@ func (c *Cluster) Clone() (*Cluster, error) {
 	return c2, nil
 }
 
-// clone shares the messages, which are immutable. The caller must replace now, events,
-// nodes and out.
+// clone returns a copy that shares the messages, which are immutable. The caller must
+// replace now, events, nodes and out.
 func (s *simNetwork) clone() simNetwork {
 	s2 := *s
 	s2.inFlight = slices.Clone(s.inFlight)
 	s2.sent = slices.Clone(s.sent)
-	s2.copies = maps.Clone(s.copies)
+	s2.duplicateCounts = maps.Clone(s.duplicateCounts)
 	s2.links = slices.Clone(s.links)
-	s2.blanks = nil
+	s2.spareMessages = nil
 	return s2
 }
 
@@ -65,14 +65,14 @@ func (n *Node) clone(c2 *Cluster) (*Node, error) {
 	n2.config.Trace = nil
 	n2.store = n.store.Clone()
 	n2.waiting = cloneAll(n.waiting)
-	if n.asked != nil {
-		n2.asked = new(*n.asked)
-		if i := slices.Index(n.waiting, n.asked); i >= 0 {
-			n2.asked = n2.waiting[i]
+	if n.lastRequest != nil {
+		n2.lastRequest = new(*n.lastRequest)
+		if i := slices.Index(n.waiting, n.lastRequest); i >= 0 {
+			n2.lastRequest = n2.waiting[i]
 		}
 	}
 	n2.appends, n2.applies = slices.Clone(n.appends), slices.Clone(n.applies)
-	n2.reports = slices.Clone(n.reports)
+	n2.deferredReports = slices.Clone(n.deferredReports)
 	var err error
 	if n2.machine, err = n.cloneMachine(n.machine, n.applied); err != nil {
 		return nil, err
@@ -84,16 +84,16 @@ func (n *Node) clone(c2 *Cluster) (*Node, error) {
 		return n2, nil // a node that is down has nothing in memory
 	}
 	messages := messageCopies{}
-	if n2.rn, err = raftstate.Clone(n.rn, n2.storage(), raftLogger{n2.id, out}, messages.of); err != nil {
+	if n2.rn, err = raftstate.Clone(n.rn, n2.storage(), raftLogger{n2.id, out}, messages.clone); err != nil {
 		return nil, err
 	}
-	if n2.in, err = raftstate.NewAccessor(n2.rn); err != nil {
+	if n2.internals, err = raftstate.NewAccessor(n2.rn); err != nil {
 		return nil, err
 	}
 	// forwarded is searched by message address, so it must refer to the copy's messages.
 	n2.forwarded = slices.Clone(n.forwarded)
 	for i := range n2.forwarded {
-		n2.forwarded[i].message = messages.of(n2.forwarded[i].message)
+		n2.forwarded[i].message = messages.clone(n2.forwarded[i].message)
 	}
 	return n2, nil
 }
@@ -102,8 +102,8 @@ func (n *Node) clone(c2 *Cluster) (*Node, error) {
 func cloneAll[T any](list []*T) []*T {
 	copies := slices.Clone(list)
 	for i, each := range list {
-		its := *each
-		copies[i] = &its
+		copied := *each
+		copies[i] = &copied
 	}
 	return copies
 }
@@ -116,25 +116,25 @@ func (n *Node) cloneMachine(original fsm.StateMachine, index Index) (fsm.StateMa
 		return nil, nil
 	}
 	if m, ok := original.(fsm.Cloner); ok {
-		// A machine that embeds another one has that one's Clone, which returns only the
-		// embedded machine.
+		// A machine that embeds another type inherits that type's Clone, which copies only
+		// the embedded part.
 		if clone := m.Clone(); reflect.TypeOf(clone) == reflect.TypeOf(original) {
 			return clone, nil
 		}
 	}
-	data, err := n.captureOf(original, index)
+	data, err := n.snapshotMachine(original, index)
 	if err != nil {
 		return nil, err
 	}
-	return n.restored(data, index)
+	return n.machineFromSnapshot(data, index)
 }
 
-// messageCopies maps a node's messages to their copies, so that a message in two places
-// of the original is also one message in the copy.
+// messageCopies memoises the copies of a node's messages, so that two pointers to one
+// message in the original also point to one message in the copy.
 type messageCopies map[*raftpb.Message]*raftpb.Message
 
-// of returns the copy of a message; see cloneMessage.
-func (known messageCopies) of(m *raftpb.Message) *raftpb.Message {
+// clone returns the copy of a message, and makes it on the first call; see cloneMessage.
+func (known messageCopies) clone(m *raftpb.Message) *raftpb.Message {
 	if m == nil {
 		return nil
 	}

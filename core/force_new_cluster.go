@@ -9,11 +9,11 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// How one survivor forms a new cluster when a majority is lost for good. Raft has no way
-// to do this, since it cannot tell a lost majority from an unreachable one. The driver
-// does it without raft, as etcd --force-new-cluster does: it discards the entries that
-// the survivor does not know to be committed, writes changes that remove all other nodes,
-// and treats those changes as committed.
+// This file lets one survivor form a new cluster when a majority is lost for good. Raft has
+// no way to do this, since it cannot tell a lost majority from an unreachable one. The
+// driver does it without raft, as etcd --force-new-cluster does: it discards the entries
+// that the survivor does not know to be committed, writes changes that remove all other
+// nodes, and treats those changes as committed.
 
 // ForceNewCluster makes a node that is down the only voter, with its own disk. It returns
 // ErrNodeUp if the node is up, ErrDiskHangs if the disk hangs, and ErrNothingNew if the
@@ -26,21 +26,21 @@ func (n *Node) ForceNewCluster() error {
 		return fmt.Errorf("%w: %v", ErrDiskHangs, n.id)
 	}
 	committed, last := n.committedOnDisk()
-	was, err := n.membershipAt(committed)
+	old, err := n.membershipAt(committed)
 	if err != nil {
 		return err
 	}
 	// A new term distinguishes the new entries from the discarded ones.
 	term := max(n.saved.Vote.Term, last.Term) + 1
-	entries, err := n.removals(was, LogID{Term: term, Index: committed + 1})
+	entries, err := n.removalEntries(old, LogID{Term: term, Index: committed + 1})
 	if err != nil {
 		return err
 	}
 	if len(entries) == 0 {
 		return fmt.Errorf("%w: %v is the only member already", ErrNothingNew, n.id)
 	}
-	n.emit(ClusterForced{Node: n.id, Membership: was, Committed: committed, Discarded: int(last.Index - committed)})
-	n.persist(write{entries: entries, hard: HardState{
+	n.emit(ClusterForced{Node: n.id, Membership: old, Committed: committed, Discarded: int(last.Index - committed)})
+	n.persist(diskWrite{entries: entries, hard: HardState{
 		Vote:   Vote{Term: term, Node: n.id},
 		Commit: committed + Index(len(entries)),
 	}.Raft()})
@@ -84,17 +84,17 @@ func (n *Node) membershipAt(index Index) (Membership, error) {
 		if err != nil {
 			return m, err
 		}
-		if m, err = m.after(change); err != nil {
+		if m, err = m.withChange(change); err != nil {
 			return m, err
 		}
 	}
 	return m, nil
 }
 
-// removals returns the entries that leave the node as the only member, starting at first.
+// removalEntries returns the entries that leave the node as the only member, starting at first.
 // Each removes one node, because several changes at once would need a majority of the old
 // voters.
-func (n *Node) removals(m Membership, first LogID) ([]*raftpb.Entry, error) {
+func (n *Node) removalEntries(m Membership, first LogID) ([]*raftpb.Entry, error) {
 	var changes []ConfChange
 	if m.Joint() {
 		changes = append(changes, ConfChange{})

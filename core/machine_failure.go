@@ -21,7 +21,7 @@ type MachineFailure struct {
 	Entry   LogID  // the entry passed to Apply; for other methods, the last one in the snapshot
 	Request string // the request passed to Apply
 	Reason  string // the text of the panic or the error
-	// Stack lists the calls of a panic, down to the method; "" for an error. It is not
+	// Stack is the stack trace of a panic, down to the method; "" for an error. It is not
 	// part of traces and fingerprints, which are the same on every platform.
 	Stack string
 
@@ -39,7 +39,7 @@ const (
 
 // String returns the method's name.
 func (m MachineMethod) String() string {
-	return nameOf("MachineMethod", m, []string{"Apply", "Restore", "Snapshot"})
+	return enumName("MachineMethod", m, []string{"Apply", "Restore", "Snapshot"})
 }
 
 // Error returns the reason with the node and the entry, and below it the stack.
@@ -73,11 +73,11 @@ func (f *MachineFailure) summary() string {
 // or if the node is up again.
 func (n *Node) MachineFailure() *MachineFailure { return n.failure }
 
-// carryOut hands a request to the machine. A machine that fails takes the node down,
-// with a reason that does not blame the library.
-func (n *Node) carryOut(e LogEntry) (response Response, err error) {
+// applyToMachine applies a request to the state machine. If the machine fails, the node goes
+// down, with a reason that does not blame the library.
+func (n *Node) applyToMachine(e LogEntry) (response Response, err error) {
 	failure := callMachine(func() error {
-		response, err = n.machine.Apply(n.position(e.ID.Index), e.Data)
+		response, err = n.machine.Apply(n.applyIndex(e.ID.Index), e.Data)
 		return err
 	})
 	if failure == nil || errors.Is(err, fsm.ErrAlreadyApplied) {
@@ -87,9 +87,9 @@ func (n *Node) carryOut(e LogEntry) (response Response, err error) {
 	panic(failure)
 }
 
-// restore gives the machine a leader's snapshot. A machine that fails takes the node
-// down, as in carryOut.
-func (n *Node) restore(snap *raftpb.Snapshot) {
+// restoreMachine loads a leader's snapshot into the state machine. If the machine fails, the node
+// goes down, as in applyToMachine.
+func (n *Node) restoreMachine(snap *raftpb.Snapshot) {
 	failure := callMachine(func() error { return n.machine.Restore(snap.GetData()) })
 	if failure == nil {
 		return
@@ -100,24 +100,24 @@ func (n *Node) restore(snap *raftpb.Snapshot) {
 	panic(failure)
 }
 
-// restored returns a new machine with the state in a snapshot that ends at index. The error
+// machineFromSnapshot returns a new machine with the state in a snapshot that ends at index. The error
 // is a *MachineFailure.
-func (n *Node) restored(snapshot []byte, index Index) (fsm.StateMachine, error) {
+func (n *Node) machineFromSnapshot(snapshot []byte, index Index) (fsm.StateMachine, error) {
 	machine := n.config.Machine()
 	failure := callMachine(func() error { return machine.Restore(snapshot) })
 	if failure == nil {
 		return machine, nil
 	}
-	failure.Node, failure.Method, failure.Entry = n.id, MachineRestore, n.entryAt(index)
+	failure.Node, failure.Method, failure.Entry = n.id, MachineRestore, n.logIDAt(index)
 	return nil, failure
 }
 
-// capture returns the state of the node's machine as bytes; see captureOf.
-func (n *Node) capture() ([]byte, error) { return n.captureOf(n.machine, n.applied) }
+// snapshotOwnMachine returns a snapshot of the node's state machine; see snapshotMachine.
+func (n *Node) snapshotOwnMachine() ([]byte, error) { return n.snapshotMachine(n.machine, n.applied) }
 
-// captureOf returns the state of a machine that has applied the entries up to index. The
-// error is a *MachineFailure, except for the one with which raft tries again later.
-func (n *Node) captureOf(machine fsm.StateMachine, index Index) (data []byte, err error) {
+// snapshotMachine returns a snapshot of a machine that has applied the entries up to index. The
+// error is a *MachineFailure, or wraps raft.ErrSnapshotTemporarilyUnavailable.
+func (n *Node) snapshotMachine(machine fsm.StateMachine, index Index) (data []byte, err error) {
 	failure := callMachine(func() error {
 		data, err = machine.Snapshot()
 		return err
@@ -125,27 +125,27 @@ func (n *Node) captureOf(machine fsm.StateMachine, index Index) (data []byte, er
 	if failure == nil || errors.Is(err, raft.ErrSnapshotTemporarilyUnavailable) {
 		return data, err
 	}
-	failure.Node, failure.Method, failure.Entry = n.id, MachineSnapshot, n.entryAt(index)
+	failure.Node, failure.Method, failure.Entry = n.id, MachineSnapshot, n.logIDAt(index)
 	return nil, failure
 }
 
-// entryAt returns the entry at an index, with term 0 if that is not on disk.
-func (n *Node) entryAt(index Index) LogID {
+// logIDAt returns the id of the entry at an index, with term 0 if the entry is not on disk.
+func (n *Node) logIDAt(index Index) LogID {
 	term, _ := n.store.Term(uint64(index))
 	return LogID{Term: Term(term), Index: index}
 }
 
-// uncaptured handles an error from captureOf in an event. An error that the machine
-// returned refuses the event; a panic takes the node down if it is up.
-func (n *Node) uncaptured(err error) error {
+// handleSnapshotError handles an error from snapshotMachine during an event. If the machine returned
+// an error, the event fails with it. If it panicked and the node is up, the node goes down.
+func (n *Node) handleSnapshotError(err error) error {
 	if failure, is := err.(*MachineFailure); is && failure.Stack != "" && n.rn != nil {
-		n.panicked(failure)
+		n.handlePanic(failure)
 		return nil
 	}
 	return err
 }
 
-// callMachine calls a method of the machine, and returns why that failed.
+// callMachine calls a method of a state machine, and converts an error or a panic into a MachineFailure.
 func callMachine(method func() error) (failure *MachineFailure) {
 	defer func() {
 		if r := recover(); r != nil {
@@ -158,8 +158,8 @@ func callMachine(method func() error) (failure *MachineFailure) {
 	return nil
 }
 
-// panicStack lists the calls between this package and the panic that callMachine recovers
-// from, the innermost first. Unlike debug.Stack it holds no addresses.
+// panicStack returns the stack frames between this package and the panic that callMachine
+// recovers from, the innermost first. Unlike debug.Stack, it contains no addresses.
 func panicStack() string {
 	const callsMax = 64
 	pcs := make([]uintptr, callsMax)
@@ -172,7 +172,7 @@ func panicStack() string {
 		case f.Function == "runtime.gopanic":
 			panicked = true
 		case !panicked, len(calls) == 0 && strings.HasPrefix(f.Function, "runtime."):
-			// the recovery, and the runtime's own calls for a fault
+			// Skip the frames of the recovery, and those with which the runtime raises a panic.
 		case strings.HasPrefix(f.Function, "glassraft/core."):
 			more = false
 		default:

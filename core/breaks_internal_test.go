@@ -10,21 +10,21 @@ func (c *Cluster) Break(id NodeID, careless func(*Node)) Effects {
 	c.effects = c.effects[:0]
 	careless(c.nodes[id-1])
 	c.events++
-	c.tellClients()
+	c.notifyClients()
 	return c.effects
 }
 
 // ForgetVote sends the responses to the first pending write but never does the write.
 func ForgetVote(n *Node) {
-	defer n.observe()
+	defer n.afterInput()
 	op := n.appends[0]
 	n.appends = n.appends[1:]
-	n.respond(op)
+	n.completeOperation(op)
 }
 
 // AcknowledgeEarly sends the responses to the first pending write, which stays pending.
 func AcknowledgeEarly(n *Node) {
-	defer n.observe()
+	defer n.afterInput()
 	for _, m := range n.appends[0].Responses() {
 		if NodeID(m.GetTo()) != n.id {
 			n.config.Network.Send(n.id, m, nil)
@@ -34,7 +34,7 @@ func AcknowledgeEarly(n *Node) {
 
 // ApplyTwice does the first pending apply and applies its entries again.
 func ApplyTwice(n *Node) {
-	defer n.observe()
+	defer n.afterInput()
 	op := n.applies[0]
 	n.applies = n.applies[1:]
 	n.applyAll(op.Entries)
@@ -43,7 +43,7 @@ func ApplyTwice(n *Node) {
 			n.apply(e)
 		}
 	}
-	n.respond(op)
+	n.completeOperation(op)
 }
 
 // AnswerAtOnce answers all reads from the node's current state, without asking a
@@ -54,5 +54,5 @@ func AnswerAtOnce(n *Node) {
 			h.readIndex, h.confirmed = n.applied, true
 		}
 	}
-	n.settleReads()
+	n.resolveReads()
 }

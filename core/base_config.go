@@ -1,12 +1,13 @@
 package core
 
-// Scripts, links and saved runs omit settings that have the values below, and must open
-// as the same run in ten years. So these values never change. A new option gets the value
-// that keeps the engine's earlier behavior.
+// Scripts, links and saved runs omit settings that have the values below, and must open as
+// the same run in ten years. So these values never change. A new option gets the value that
+// keeps the engine's earlier behaviour.
 
-// BaseConfig returns the configuration that scripts and saved runs omit. Its election
-// timeouts are those of the Raft paper (§5.2, §9.3: 150 to 299 ms). Heartbeats every 50
-// ms are our own choice. Messages take 10 to 20 ms.
+// BaseConfig returns the baseline configuration: scripts and saved runs list only the
+// settings that differ from it. Its election timeouts are those of the Raft paper (§5.2,
+// §9.3: 150 to 299 ms). Heartbeats every 50 ms are our own choice. Messages take 10 to 20
+// ms.
 func BaseConfig() Config {
 	return Config{
 		Seed:         1,
@@ -27,7 +28,8 @@ func BaseConfig() Config {
 	}
 }
 
-// BaseClient returns the client options that scripts and saved runs omit.
+// BaseClient returns the baseline client options: scripts and saved runs list only the
+// options that differ from them.
 func BaseClient() ClientOptions {
 	return ClientOptions{
 		Think:    100 * Millisecond,

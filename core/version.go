@@ -7,8 +7,8 @@ import "fmt"
 // also needs a case in Corrected and a row in docs/formats.md.
 const Engine = 3
 
-// Corrected returns the fault of an earlier engine that made this event have other
-// effects there; "" if there is none.
+// Corrected checks whether an event with these effects behaved differently in an earlier
+// version of the engine. If so, it describes that version's bug; otherwise it returns "".
 func Corrected(engine int, effects Effects) string {
 	answered := false
 	for _, fx := range effects {

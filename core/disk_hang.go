@@ -40,8 +40,8 @@ func (n *Node) checkWritable() error {
 	return nil
 }
 
-// stick makes the node stuck if it has to write and its disk hangs.
-func (n *Node) stick() {
+// blockIfDiskHangs blocks the node if it has to write synchronously and its disk hangs.
+func (n *Node) blockIfDiskHangs() {
 	if !n.DiskHangs() || n.stuck || n.config.Options.AsyncStorageWrites || !n.mustSync() {
 		return
 	}
@@ -53,7 +53,7 @@ func (n *Node) stick() {
 // mustSync reports whether the next Ready needs the disk: it holds something that must be
 // durable before anything is sent, or committed entries for a state machine on disk.
 func (n *Node) mustSync() bool {
-	return n.in.MustSync() || n.config.Options.DurableMachine && n.in.HasEntriesToApply()
+	return n.internals.MustSync() || n.config.Options.DurableMachine && n.internals.HasEntriesToApply()
 }
 
 // freeze records when the node stopped taking input.
@@ -63,18 +63,19 @@ func (n *Node) freeze(now Time) {
 	}
 }
 
-// thaw lets a node that takes input again continue at time now. It postpones the node's
-// clock and operations, and delivers the transport's reports.
-func (n *Node) thaw(now Time) {
+// unfreeze lets a node continue at time now, unless it is still paused or stuck. It shifts the
+// node's clock and operations by the time that it was frozen, and delivers the transport's
+// reports.
+func (n *Node) unfreeze(now Time) {
 	if n.Frozen() {
 		return
 	}
-	stood := now - n.frozenAt
-	n.clock += stood
-	postpone(n.appends, stood)
-	postpone(n.applies, stood)
-	reports := n.reports
-	n.reports = nil
+	frozenFor := now - n.frozenAt
+	n.clock += frozenFor
+	postpone(n.appends, frozenFor)
+	postpone(n.applies, frozenFor)
+	reports := n.deferredReports
+	n.deferredReports = nil
 	for _, r := range reports {
 		if err := n.ReportSnapshot(r.peer, r.delivered); err != nil {
 			break // the library panicked on an earlier one
@@ -88,9 +89,9 @@ func (n *Node) reschedule(thread []*Operation) {
 	for i, op := range thread {
 		due := n.dueAfter(thread[:i], op)
 		if due == Never || op.Due == Never {
-			again := *op
-			again.Due = due
-			thread[i] = &again
+			rescheduled := *op
+			rescheduled.Due = due
+			thread[i] = &rescheduled
 		}
 	}
 }
@@ -104,8 +105,8 @@ func (n *Node) dueAfter(earlier []*Operation, op *Operation) Time {
 	if len(earlier) > 0 {
 		start = max(start, earlier[len(earlier)-1].Due)
 	}
-	if start == Never || op.syncs && n.DiskHangs() {
+	if start == Never || op.needsSync && n.DiskHangs() {
 		return Never
 	}
-	return start + n.duration(op)
+	return start + n.operationDuration(op)
 }
