@@ -51,19 +51,19 @@ type Lesson struct {
 // Lessons lists the lessons in the order of the course. The page's program must not call it:
 // that would put every lesson into the program.
 func Lessons() []Lesson {
-	list, _ := lessonsIn(courseText, lessonFiles)
+	list, _ := parseCourse(courseText, lessonFiles)
 	return list
 }
 
 // CheckCourse returns an error if course.txt cannot be read, or does not list exactly the
 // files in the folder of the lessons.
 func CheckCourse() error {
-	_, err := lessonsIn(courseText, lessonFiles)
+	_, err := parseCourse(courseText, lessonFiles)
 	return err
 }
 
-// lessonsIn reads a course. It returns the lessons that it can read together with the first error.
-func lessonsIn(course string, files fs.FS) (list []Lesson, first error) {
+// parseCourse reads a course. It returns the lessons that it can read together with the first error.
+func parseCourse(course string, files fs.FS) (list []Lesson, first error) {
 	fault := func(format string, a ...any) {
 		if first == nil {
 			first = fmt.Errorf("web/course.txt: "+format, a...)
@@ -87,8 +87,8 @@ func lessonsIn(course string, files fs.FS) (list []Lesson, first error) {
 			}
 			script := string(text)
 			list = append(list, Lesson{
-				Name: words[1], Number: len(list) + 1, Chapter: chapter, Title: head(script, "title"), Goal: head(script, "goal"),
-				Minutes: minutes(script), IsShort: words[0] == "short", Was: strings.Join(words[2:], " "), Text: script,
+				Name: words[1], Number: len(list) + 1, Chapter: chapter, Title: headerValue(script, "title"), Goal: headerValue(script, "goal"),
+				Minutes: estimateMinutes(script), IsShort: words[0] == "short", Was: strings.Join(words[2:], " "), Text: script,
 			})
 		default:
 			fault("want chapter TITLE, lesson NAME or short NAME, not %q", strings.TrimSpace(line))
@@ -107,15 +107,15 @@ func lessonsIn(course string, files fs.FS) (list []Lesson, first error) {
 	return list, first
 }
 
-// head returns the rest of the first line that begins with a word.
-func head(script, word string) string {
+// headerValue returns the rest of the first line that begins with a word.
+func headerValue(script, word string) string {
 	_, after, _ := strings.Cut("\n"+script, "\n"+word+" ")
 	text, _, _ := strings.Cut(after, "\n")
 	return strings.TrimSpace(text)
 }
 
-// minutes estimates how long a lesson takes: readers need about 20 seconds for a step.
-func minutes(script string) int {
+// estimateMinutes estimates how long a lesson takes: readers need about 20 seconds for a step.
+func estimateMinutes(script string) int {
 	const stepsPerMinute = 3
 	steps := strings.Count(script, "\nsay ") + strings.Count(script, "\nask ")
 	return (steps + stepsPerMinute - 1) / stepsPerMinute

@@ -18,7 +18,7 @@ func TestCourse(t *testing.T) {
 	t.Parallel()
 	one := "glassraft 1\ntitle One\ngoal count to one\nsay 1\nsay 2\nask 3?\nsay 4\n"
 	files := fstest.MapFS{"lessons/one.txt": {Data: []byte(one)}, "lessons/two.txt": {}, "lessons/README.md": {}}
-	list, err := lessonsIn("# A comment.\nchapter The first numbers\nshort one 01a-one\n\nlesson two\n  02a-three.4=end 02b\n", files)
+	list, err := parseCourse("# A comment.\nchapter The first numbers\nshort one 01a-one\n\nlesson two\n  02a-three.4=end 02b\n", files)
 	require.NoError(t, err)
 	require.Equal(t, []Lesson{
 		{Name: "one", Number: 1, Chapter: "The first numbers", Title: "One", Goal: "count to one", Minutes: 2, IsShort: true, Was: "01a-one", Text: one},
@@ -31,7 +31,7 @@ func TestCourse(t *testing.T) {
 		"lesson":                             "want chapter TITLE, lesson NAME or short NAME, not \"lesson\"",
 		"part One":                           "want chapter TITLE, lesson NAME or short NAME, not \"part One\"",
 	} {
-		_, err := lessonsIn(course, files)
+		_, err := parseCourse(course, files)
 		require.EqualError(t, err, "web/course.txt: "+want, course)
 	}
 }

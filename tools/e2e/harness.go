@@ -9,6 +9,7 @@ import (
 	"glassraft/tools/internal/browser"
 	"glassraft/tools/internal/browser/driver"
 	"glassraft/tools/site"
+	"glassraft/tools/site/serve"
 	"glassraft/tools/site/sitetest"
 )
 
@@ -61,7 +62,7 @@ func (h *Harness) loadSite() error {
 			h.sources["/"+file.Name+suffix] = "/" + file.Source + suffix
 		}
 	}
-	h.Handler, err = site.Handler(h.Dir)
+	h.Handler, err = serve.Handler(h.Dir)
 	return err
 }
 

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"glassraft/tools/site"
+	"glassraft/tools/site/serve"
 )
 
 const (
@@ -109,5 +110,5 @@ func (s serveCommand) handler(ctx context.Context, stderr io.Writer) (http.Handl
 	if _, err := writeSite(ctx, s.dir, defaultQuality()); err != nil {
 		return nil, err
 	}
-	return site.Handler(s.dir)
+	return serve.Handler(s.dir)
 }

@@ -5,6 +5,7 @@ import (
 	_ "embed"
 
 	"glassraft/tools/site"
+	"glassraft/tools/site/serve"
 )
 
 // siteZip is the built site as a zip archive. The file in the repository is empty: tools/pack substitutes the real archive
@@ -17,11 +18,11 @@ var siteZip []byte
 // the sources.
 var embeddedSite = openEmbeddedSite()
 
-func openEmbeddedSite() *site.Archive {
+func openEmbeddedSite() *serve.Archive {
 	if len(siteZip) == 0 {
 		return nil
 	}
-	archive, err := site.OpenArchive(siteZip)
+	archive, err := serve.OpenArchive(siteZip)
 	if err != nil {
 		panic("invariant: " + err.Error())
 	}

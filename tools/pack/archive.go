@@ -10,14 +10,14 @@ import (
 	"time"
 )
 
-// file is a file in an archive.
-type file struct {
+// archiveFile is a file in an archive.
+type archiveFile struct {
 	name string
 	mode fs.FileMode
-	text []byte
+	data []byte
 }
 
-func writeTar(files []file, modified time.Time) ([]byte, error) {
+func writeTar(files []archiveFile, modified time.Time) ([]byte, error) {
 	var out bytes.Buffer
 	compressed, err := gzip.NewWriterLevel(&out, gzip.BestCompression)
 	if err != nil {
@@ -25,11 +25,11 @@ func writeTar(files []file, modified time.Time) ([]byte, error) {
 	}
 	archive := tar.NewWriter(compressed)
 	for _, f := range files {
-		header := &tar.Header{Name: f.name, Mode: int64(f.mode), Size: int64(len(f.text)), ModTime: modified, Format: tar.FormatUSTAR}
+		header := &tar.Header{Name: f.name, Mode: int64(f.mode), Size: int64(len(f.data)), ModTime: modified, Format: tar.FormatUSTAR}
 		if err := archive.WriteHeader(header); err != nil {
 			return nil, err
 		}
-		if _, err := archive.Write(f.text); err != nil {
+		if _, err := archive.Write(f.data); err != nil {
 			return nil, err
 		}
 	}
@@ -37,7 +37,7 @@ func writeTar(files []file, modified time.Time) ([]byte, error) {
 	return out.Bytes(), err
 }
 
-func writeZip(files []file, modified time.Time) ([]byte, error) {
+func writeZip(files []archiveFile, modified time.Time) ([]byte, error) {
 	var out bytes.Buffer
 	archive := zip.NewWriter(&out)
 	for _, f := range files {
@@ -47,7 +47,7 @@ func writeZip(files []file, modified time.Time) ([]byte, error) {
 		if err != nil {
 			return nil, err
 		}
-		if _, err := w.Write(f.text); err != nil {
+		if _, err := w.Write(f.data); err != nil {
 			return nil, err
 		}
 	}

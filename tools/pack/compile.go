@@ -15,49 +15,49 @@ import (
 	"strings"
 
 	"glassraft/tools/internal/gocommand"
-	"glassraft/tools/site"
+	"glassraft/tools/site/serve"
 )
 
 const (
-	command = "./tools/glassraft"
+	commandPackage = "./tools/glassraft"
 
-	// tags makes the library able to write its own trace (play -tla).
-	tags = "with_tla"
+	// buildTags makes the library able to write its own trace (play -tla).
+	buildTags = "with_tla"
 
-	// embedded is the file that the command embeds. It is empty in the sources.
-	embedded = "tools/glassraft/site.zip"
+	// embeddedArchive is the file that the command embeds. It is empty in the sources.
+	embeddedArchive = "tools/glassraft/site.zip"
 )
 
 // compiler compiles the command with the page inside. It leaves the sources as they are: an overlay makes the go command read
 // the page where it would read the empty file.
 type compiler struct {
-	root  string // the folder of go.mod
-	page  string // the folder of the finished page
-	work  string // a temporary folder
-	flags []string
+	root    string // the folder of go.mod
+	siteDir string // the folder of the finished page
+	work    string // a temporary folder
+	flags   []string
 }
 
 func newCompiler(ctx context.Context, root, page, work string) (*compiler, error) {
 	archive, overlay := filepath.Join(work, "site.zip"), filepath.Join(work, "overlay.json")
 	var text bytes.Buffer
-	if err := site.WriteArchive(&text, os.DirFS(page)); err != nil {
+	if err := serve.WriteArchive(&text, os.DirFS(page)); err != nil {
 		return nil, err
 	}
-	replace, err := json.Marshal(map[string]any{"Replace": map[string]string{filepath.Join(root, filepath.FromSlash(embedded)): archive}})
+	replace, err := json.Marshal(map[string]any{"Replace": map[string]string{filepath.Join(root, filepath.FromSlash(embeddedArchive)): archive}})
 	if err != nil {
 		return nil, err
 	}
 	if err := errors.Join(os.WriteFile(archive, text.Bytes(), 0o644), os.WriteFile(overlay, replace, 0o644)); err != nil {
 		return nil, err
 	}
-	c := &compiler{root: root, page: page, work: work}
-	c.flags = []string{"-trimpath", "-tags=" + tags, "-ldflags=-s -w", "-overlay=" + overlay, "-buildvcs=" + c.stamp(ctx)}
+	c := &compiler{root: root, siteDir: page, work: work}
+	c.flags = []string{"-trimpath", "-tags=" + buildTags, "-ldflags=-s -w", "-overlay=" + overlay, "-buildvcs=" + c.buildVCSFlag(ctx)}
 	return c, nil
 }
 
-// stamp returns the value of -buildvcs. It is false if Git can't read the folder, for example in a download without history
+// buildVCSFlag returns the value of -buildvcs. It is false if Git can't read the folder, for example in a download without history
 // or a folder of another user: the program then has no version, but the build succeeds.
-func (c *compiler) stamp(ctx context.Context) string {
+func (c *compiler) buildVCSFlag(ctx context.Context) string {
 	git := exec.CommandContext(ctx, "git", "status", "--porcelain")
 	git.Dir = c.root
 	if git.Run() != nil {
@@ -68,27 +68,27 @@ func (c *compiler) stamp(ctx context.Context) string {
 
 // build compiles the program for a platform and returns its file.
 func (c *compiler) build(ctx context.Context, p platform) (string, error) {
-	file := filepath.Join(c.work, p.os+"-"+p.arch, p.program())
-	_, err := c.run(ctx, p, slices.Concat([]string{"build", "-o", file}, c.flags, []string{command})...)
+	file := filepath.Join(c.work, p.os+"-"+p.arch, p.executableName())
+	_, err := c.goCommand(ctx, p, slices.Concat([]string{"build", "-o", file}, c.flags, []string{commandPackage})...)
 	return file, err
 }
 
 // install installs the program where go install does, and says how to start it.
 func (c *compiler) install(ctx context.Context, out io.Writer) error {
 	here := platform{runtime.GOOS, runtime.GOARCH}
-	if _, err := c.run(ctx, here, slices.Concat([]string{"install"}, c.flags, []string{command})...); err != nil {
+	if _, err := c.goCommand(ctx, here, slices.Concat([]string{"install"}, c.flags, []string{commandPackage})...); err != nil {
 		return err
 	}
-	target, err := c.run(ctx, here, "list", "-f", "{{.Target}}", command)
+	target, err := c.goCommand(ctx, here, "list", "-f", "{{.Target}}", commandPackage)
 	if err != nil {
 		return err
 	}
-	_, err = io.WriteString(out, installed(target))
+	_, err = io.WriteString(out, installMessage(target))
 	return err
 }
 
-// installed says where the program is, and what to do if the shell doesn't find it there.
-func installed(target string) string {
+// installMessage says where the program is, and what to do if the shell doesn't find it there.
+func installMessage(target string) string {
 	text := "Installed " + target + "\n"
 	found, err := exec.LookPath("glassraft")
 	switch {
@@ -108,8 +108,8 @@ func sameFile(a, b string) bool {
 	return errA == nil && errB == nil && os.SameFile(infoA, infoB)
 }
 
-// run runs the go command for a platform and returns its output.
-func (c *compiler) run(ctx context.Context, p platform, args ...string) (string, error) {
+// goCommand runs the go command for a platform and returns its output.
+func (c *compiler) goCommand(ctx context.Context, p platform, args ...string) (string, error) {
 	out, err := gocommand.Output(ctx, c.root, p.env(), args...)
 	if err != nil {
 		return "", fmt.Errorf("%s: %w", p, err)

@@ -11,7 +11,7 @@ import (
 func (c *compiler) licences(ctx context.Context) ([]byte, error) {
 	programs := site.Programs()
 	for _, p := range platforms {
-		programs = append(programs, licences.Program{Package: command, Tags: tags, Env: p.env()})
+		programs = append(programs, licences.Program{Package: commandPackage, Tags: buildTags, Env: p.env()})
 	}
 	return licences.Of(ctx, c.root, programs...)
 }

@@ -28,14 +28,14 @@ func run(ctx context.Context, args []string, out io.Writer) (err error) {
 	flags := flag.NewFlagSet("pack", flag.ExitOnError)
 	install := flags.Bool("install", false, "install the program on this machine instead of packing it")
 	dir := flags.String("o", filepath.Join(".build", "package"), "`folder` to write the packages into, instead of earlier ones")
-	wanted := flags.String("platforms", "", "comma-separated `list` of platforms to pack for (default "+names(platforms)+")")
+	wanted := flags.String("platforms", "", "comma-separated `list` of platforms to pack for (default "+joinPlatforms(platforms)+")")
 	if err := flags.Parse(args); err != nil {
 		return err
 	}
 	if flags.NArg() > 0 {
 		return fmt.Errorf("unexpected argument %q", flags.Arg(0))
 	}
-	chosen, err := choose(*wanted)
+	chosen, err := parsePlatforms(*wanted)
 	if err != nil {
 		return err
 	}

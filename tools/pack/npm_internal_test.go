@@ -16,7 +16,7 @@ import (
 func TestPlayerArchive(t *testing.T) {
 	t.Parallel()
 	site := fstest.MapFS{"embed.html": {Data: []byte("page")}, "lessons/a.txt": {}, "a.wasm.gz": {}, "a.wasm.br": {}}
-	licences := []file{{"glassraft/LICENSE", 0o644, []byte("Apache")}}
+	licences := []archiveFile{{"glassraft/LICENSE", 0o644, []byte("Apache")}}
 	for _, row := range []struct{ version, name, want string }{
 		{"v1.2.3", "glassraft-player-1.2.3.tgz", "1.2.3"},
 		{"v0.0.0-20261221141127-dde146912345+dirty", "glassraft-player-0.0.0-20261221141127-dde146912345+dirty.tgz", "0.0.0-20261221141127-dde146912345+dirty"},

@@ -18,7 +18,7 @@ import (
 )
 
 var (
-	packedFiles = []file{{"glassraft/glassraft", 0o755, []byte("program")}, {"glassraft/LICENSE", 0o644, []byte("licence")}}
+	packedFiles = []archiveFile{{"glassraft/glassraft", 0o755, []byte("program")}, {"glassraft/LICENSE", 0o644, []byte("licence")}}
 	packedAt    = time.Date(2026, time.March, 4, 5, 6, 8, 0, time.UTC)
 )
 
@@ -41,7 +41,7 @@ func TestTarHoldsTheFiles(t *testing.T) {
 		require.True(t, packedAt.Equal(header.ModTime))
 		got, err := io.ReadAll(archive)
 		require.NoError(t, err)
-		require.Equal(t, want.text, got)
+		require.Equal(t, want.data, got)
 	}
 }
 
@@ -64,19 +64,19 @@ func TestZipHoldsTheFiles(t *testing.T) {
 		require.NoError(t, err)
 		got, err := io.ReadAll(reader)
 		require.NoError(t, err)
-		require.Equal(t, want.text, got)
+		require.Equal(t, want.data, got)
 	}
 }
 
 func TestChoosePlatforms(t *testing.T) {
 	t.Parallel()
-	all, err := choose("")
+	all, err := parsePlatforms("")
 	require.NoError(t, err)
 	require.Equal(t, platforms, all)
-	two, err := choose("windows/amd64,linux/arm64")
+	two, err := parsePlatforms("windows/amd64,linux/arm64")
 	require.NoError(t, err)
 	require.Equal(t, []platform{{"windows", "amd64"}, {"linux", "arm64"}}, two)
-	_, err = choose("linux/amd64,beos/ppc")
+	_, err = parsePlatforms("linux/amd64,beos/ppc")
 	require.EqualError(t, err, `-platforms: unknown platform "beos/ppc": want some of linux/amd64,linux/arm64,darwin/arm64,darwin/amd64,windows/amd64`)
 }
 
@@ -87,7 +87,7 @@ func TestOnlyPackagesAreDeleted(t *testing.T) {
 	for _, name := range []string{"glassraft-v1.0.0-linux-amd64.tar.gz", "glassraft-notes.txt", "mine.tar.gz"} {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), nil, 0o600))
 	}
-	require.NoError(t, empty(dir))
+	require.NoError(t, removeOldPackages(dir))
 	left, err := filepath.Glob(filepath.Join(dir, "*"))
 	require.NoError(t, err)
 	require.Equal(t, []string{filepath.Join(dir, "glassraft-notes.txt"), filepath.Join(dir, "mine.tar.gz")}, left)
@@ -95,6 +95,9 @@ func TestOnlyPackagesAreDeleted(t *testing.T) {
 
 // The page contains modules that the program doesn't use.
 func TestLicencesCoverTheProgramAndThePage(t *testing.T) {
+	if testing.Short() {
+		t.Skip("lists the packages of seven programs")
+	}
 	t.Parallel()
 	root, err := site.Root(t.Context())
 	require.NoError(t, err)
@@ -122,7 +125,7 @@ func TestInstalledSaysHowToStart(t *testing.T) {
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			t.Setenv("PATH", row.path)
-			require.Equal(t, row.want, installed(target))
+			require.Equal(t, row.want, installMessage(target))
 		})
 	}
 }

@@ -19,8 +19,8 @@ import (
 //go:embed Containerfile
 var containerfile []byte
 
-// openOnWindows is a script to double-click. The program itself would only show its help, in a window that closes at once.
-const openOnWindows = "@\"%~dp0glassraft.exe\" serve -open\r\n@pause\r\n"
+// windowsLauncher is a script to double-click. The program itself would only show its help, in a window that closes at once.
+const windowsLauncher = "@\"%~dp0glassraft.exe\" serve -open\r\n@pause\r\n"
 
 // pack writes the packages for the platforms into dir.
 func (c *compiler) pack(ctx context.Context, platforms []platform, dir string, out io.Writer) error {
@@ -32,8 +32,8 @@ func (c *compiler) pack(ctx context.Context, platforms []platform, dir string, o
 	if err != nil {
 		return err
 	}
-	licences := []file{{"glassraft/LICENSE", 0o644, licence}, {"glassraft/THIRD_PARTY_LICENSES", 0o644, others}}
-	if err := empty(dir); err != nil {
+	licences := []archiveFile{{"glassraft/LICENSE", 0o644, licence}, {"glassraft/THIRD_PARTY_LICENSES", 0o644, others}}
+	if err := removeOldPackages(dir); err != nil {
 		return err
 	}
 	sums := ""
@@ -50,7 +50,7 @@ func (c *compiler) pack(ctx context.Context, platforms []platform, dir string, o
 			return err
 		}
 	}
-	if err := write(c.player(ctx, platforms[0], licences)); err != nil {
+	if err := write(c.playerPackage(ctx, platforms[0], licences)); err != nil {
 		return err
 	}
 	return errors.Join(
@@ -60,7 +60,7 @@ func (c *compiler) pack(ctx context.Context, platforms []platform, dir string, o
 }
 
 // archive compiles the program for a platform and returns its archive with the archive's name.
-func (c *compiler) archive(ctx context.Context, p platform, licences []file) (name string, text []byte, err error) {
+func (c *compiler) archive(ctx context.Context, p platform, licences []archiveFile) (name string, text []byte, err error) {
 	path, err := c.build(ctx, p)
 	if err != nil {
 		return "", nil, err
@@ -69,22 +69,22 @@ func (c *compiler) archive(ctx context.Context, p platform, licences []file) (na
 	if err != nil {
 		return "", nil, err
 	}
-	version, built, err := origin(path)
+	version, built, err := readVersion(path)
 	if err != nil {
 		return "", nil, err
 	}
 	name = fmt.Sprintf("glassraft-%s-%s-%s", version, p.os, p.arch)
-	files := append([]file{{"glassraft/" + p.program(), 0o755, program}}, licences...)
+	files := append([]archiveFile{{"glassraft/" + p.executableName(), 0o755, program}}, licences...)
 	if p.os == "windows" {
-		text, err = writeZip(append(files, file{"glassraft/open.cmd", 0o755, []byte(openOnWindows)}), built)
+		text, err = writeZip(append(files, archiveFile{"glassraft/open.cmd", 0o755, []byte(windowsLauncher)}), built)
 		return name + ".zip", text, err
 	}
 	text, err = writeTar(files, built)
 	return name + ".tar.gz", text, err
 }
 
-// empty creates the folder for the packages, or deletes the packages of earlier versions from it.
-func empty(dir string) error {
+// removeOldPackages creates the folder for the packages, or deletes the packages of earlier versions from it.
+func removeOldPackages(dir string) error {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return err
 	}
@@ -100,9 +100,9 @@ func empty(dir string) error {
 	return nil
 }
 
-// origin returns the version of a program and the time of its commit. Without Git, the version is devel and the time is the
+// readVersion returns the version of a program and the time of its commit. Without Git, the version is devel and the time is the
 // earliest that a zip file can hold.
-func origin(program string) (version string, built time.Time, err error) {
+func readVersion(program string) (version string, built time.Time, err error) {
 	info, err := buildinfo.ReadFile(program)
 	if err != nil {
 		return "", built, err

@@ -15,16 +15,16 @@ var platforms = []platform{
 
 func (p platform) String() string { return p.os + "/" + p.arch }
 
-// program returns the file name of the program.
-func (p platform) program() string {
+// executableName returns the file name of the program.
+func (p platform) executableName() string {
 	if p.os == "windows" {
 		return "glassraft.exe"
 	}
 	return "glassraft"
 }
 
-// choose returns the platforms in a comma-separated list, or all of them if the list is empty.
-func choose(list string) ([]platform, error) {
+// parsePlatforms returns the platforms in a comma-separated list, or all of them if the list is empty.
+func parsePlatforms(list string) ([]platform, error) {
 	if list == "" {
 		return platforms, nil
 	}
@@ -32,14 +32,14 @@ func choose(list string) ([]platform, error) {
 	for name := range strings.SplitSeq(list, ",") {
 		i := slices.IndexFunc(platforms, func(p platform) bool { return p.String() == name })
 		if i < 0 {
-			return nil, fmt.Errorf("-platforms: unknown platform %q: want some of %s", name, names(platforms))
+			return nil, fmt.Errorf("-platforms: unknown platform %q: want some of %s", name, joinPlatforms(platforms))
 		}
 		chosen = append(chosen, platforms[i])
 	}
 	return chosen, nil
 }
 
-func names(platforms []platform) string {
+func joinPlatforms(platforms []platform) string {
 	var all []string
 	for _, p := range platforms {
 		all = append(all, p.String())

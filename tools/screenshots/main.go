@@ -16,6 +16,7 @@ import (
 
 	"glassraft/tools/internal/browser"
 	"glassraft/tools/site"
+	"glassraft/tools/site/serve"
 )
 
 func main() {
@@ -129,7 +130,7 @@ func serveSite(ctx context.Context) (url string, stop func(), err error) {
 	if _, err := site.Build(ctx, dir, site.Options{Root: root, Brotli: 4}); err != nil {
 		return "", nil, err
 	}
-	handler, err := site.Handler(dir)
+	handler, err := serve.Handler(dir)
 	if err != nil {
 		return "", nil, err
 	}

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"glassraft/tools/site/sitetest"
+
 	"github.com/stretchr/testify/require"
 )
 
@@ -33,8 +35,8 @@ func culprits(name, text string) []string {
 func TestProgramHoldsNoElementTypes(t *testing.T) {
 	t.Parallel()
 	const binding = "honnef.co/go/js/dom/v2."
-	b := shared(t)
-	program := read(t, b.dir, b.name(t, "glassraft.wasm"))
+	b := sitetest.Shared(t)
+	program := b.Read(t, "glassraft.wasm")
 	require.True(t, bytes.Contains(program, []byte(binding+"wrapEvent")), "the program holds the names of its functions")
 	if !bytes.Contains(program, []byte(binding+elementTypes)) {
 		return

@@ -2,26 +2,22 @@ package site_test
 
 import (
 	"bytes"
-	"compress/gzip"
-	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"path"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 
-	"github.com/andybalholm/brotli"
 	"github.com/stretchr/testify/require"
 
 	"glassraft/tools/site"
+	"glassraft/tools/site/internal/dist"
+	"glassraft/tools/site/internal/filetest"
+	"glassraft/tools/site/serve"
+	"glassraft/tools/site/sitetest"
 	"glassraft/web"
 )
 
@@ -29,114 +25,61 @@ const (
 	// programSizeMax is the limit for the page's program before compression, about 3 % above its size.
 	programSizeMax = 15_600_000
 
-	// startSizeMax is the limit for what index.html loads when it opens, in bytes after compression. Releases are
-	// compressed with site.BrotliMax, which takes minutes. With the quality of these tests, the files are startGrowth times
-	// as large.
+	// startSizeMax is the limit for what index.html loads when it opens, in bytes after compression with site.BrotliMax.
 	startSizeMax = 2_400_000
-
-	// quality is low, to keep the tests fast.
-	quality = 1
-
-	// startGrowth is the size with that quality divided by the size with site.BrotliMax, measured when the latter was
-	// 1,900,726.
-	startGrowth = 1.597
 )
 
-// built is a finished build.
-type built struct {
-	dir    string
-	report site.Report
-}
-
-// name returns the name that a source has in the site.
-func (b built) name(t *testing.T, source string) string {
-	t.Helper()
-	file, found := b.report.Of(source)
-	require.True(t, found, source)
-	return file.Name
-}
-
-// sharedDir is the folder of the shared build; TestMain makes and removes it.
-var sharedDir string
-
-// buildOnce builds the site once for all tests that only read it.
-var buildOnce = sync.OnceValues(func() (built, error) {
-	report, err := build(context.Background(), sharedDir)
-	return built{sharedDir, report}, err
-})
-
-func build(ctx context.Context, dir string) (site.Report, error) {
-	root, err := site.Root(ctx)
-	if err != nil {
-		return site.Report{}, err
-	}
-	return site.Build(ctx, dir, site.Options{Root: root, Brotli: quality})
-}
-
-func TestMain(m *testing.M) {
-	os.Exit(runTests(m))
-}
-
-func runTests(m *testing.M) (status int) {
-	dir, err := os.MkdirTemp("", "glassraft-site-test-")
-	if err != nil {
-		panic(err)
-	}
-	defer func() {
-		if err := os.RemoveAll(dir); err != nil {
-			panic(err)
-		}
-	}()
-	sharedDir = dir
-	return m.Run()
-}
-
-func shared(t *testing.T) built {
-	t.Helper()
-	b, err := buildOnce()
-	require.NoError(t, err)
-	return b
-}
+func TestMain(m *testing.M) { sitetest.Main(m) }
 
 func TestBuildMakesASmallProgram(t *testing.T) {
 	t.Parallel()
-	b := shared(t)
-	program := read(t, b.dir, b.name(t, "glassraft.wasm"))
+	b := sitetest.Shared(t)
+	program := b.Read(t, "glassraft.wasm")
 	require.Less(t, len(program), programSizeMax)
 	require.True(t, bytes.HasPrefix(program, []byte("\x00asm\x01\x00\x00\x00")), "not a WebAssembly module")
 }
 
-// See startSizeMax.
-func TestPageStartsSmall(t *testing.T) {
+// The highest quality takes twice as long as the one below it, and its files are smaller. So if the page fits with the lower
+// quality, it also fits in a release.
+func TestSlowPageStartsSmall(t *testing.T) {
 	t.Parallel()
-	b := shared(t)
-	require.Less(t, float64(b.report.AtStart().Brotli), startSizeMax*startGrowth)
+	b := sitetest.Shared(t)
+	builder := dist.NewMemoryBuilder(site.BrotliMax - 1)
+	for _, file := range b.Report.Files {
+		if (site.Report{Files: []site.File{file}}).AtStart().Raw > 0 {
+			require.NoError(t, builder.Add(t.Context(), dist.Asset{Source: file.Source, Name: file.Name, Data: b.Read(t, file.Source)}))
+		}
+	}
+	start := builder.Report().AtStart()
+	require.Equal(t, b.Report.AtStart().Raw, start.Raw)
+	t.Attr("start", fmt.Sprintf("%d bytes with brotli quality %d", start.Brotli, site.BrotliMax-1))
+	require.Less(t, start.Brotli, startSizeMax)
 }
 
 func TestAtStartIsWhatThePageRefersTo(t *testing.T) {
 	t.Parallel()
-	b := shared(t)
-	index := string(read(t, b.dir, "index.html"))
-	want, _ := b.report.Of("index.html")
-	for _, file := range b.report.Files {
+	b := sitetest.Shared(t)
+	index := string(filetest.Read(t, b.Dir, "index.html"))
+	want, _ := b.Report.Of("index.html")
+	for _, file := range b.Report.Files {
 		if strings.Contains(index, `"`+file.Name+`"`) && !slices.Contains([]string{"worker.wasm", "worker/task.js", "offline.js"}, file.Source) {
 			want.Raw += file.Raw
 			want.Brotli += file.Brotli
 			want.Gzip += file.Gzip
 		}
 	}
-	got := b.report.AtStart()
+	got := b.Report.AtStart()
 	require.Equal(t, []int{want.Raw, want.Brotli, want.Gzip}, []int{got.Raw, got.Brotli, got.Gzip})
 }
 
 // The comments in the page's scripts hold types, which browsers don't need to download.
 func TestScriptsHaveNoComments(t *testing.T) {
 	t.Parallel()
-	b := shared(t)
+	b := sitetest.Shared(t)
 	built := ""
-	for _, file := range b.report.Files {
+	for _, file := range b.Report.Files {
 		if path.Ext(file.Name) == ".js" {
-			built += string(read(t, b.dir, file.Name))
+			built += string(filetest.Read(t, b.Dir, file.Name))
 		}
 	}
 	require.NotContains(t, built, "/**")
@@ -154,9 +97,9 @@ func TestScriptsHaveNoComments(t *testing.T) {
 // Each request delays the start.
 func TestPageStartsWithTwoScripts(t *testing.T) {
 	t.Parallel()
-	b := shared(t)
-	require.Equal(t, 2, bytes.Count(read(t, b.dir, "index.html"), []byte("<script")))
-	require.Contains(t, string(read(t, b.dir, b.name(t, "boot.js"))), "The Go Authors", "wasm_exec.js keeps its copyright notice")
+	b := sitetest.Shared(t)
+	require.Equal(t, 2, bytes.Count(filetest.Read(t, b.Dir, "index.html"), []byte("<script")))
+	require.Contains(t, string(b.Read(t, "boot.js")), "The Go Authors", "wasm_exec.js keeps its copyright notice")
 }
 
 // reference matches an attribute that refers to another file.
@@ -167,51 +110,46 @@ var hashedName = regexp.MustCompile(`^[a-z_]+\.([0-9a-f]{12})\.(css|js|json|svg|
 
 func TestPagesReferToWhatIsThereByHash(t *testing.T) {
 	t.Parallel()
-	b := shared(t)
+	b := sitetest.Shared(t)
 	for _, page := range []string{"index.html", "embed.html"} {
-		text := string(read(t, b.dir, page))
+		text := string(filetest.Read(t, b.Dir, page))
 		references := reference.FindAllStringSubmatch(text, -1)
 		require.GreaterOrEqual(t, len(references), 8)
 		for _, found := range references {
 			name := hashedName.FindStringSubmatch(found[1])
 			require.NotNil(t, name, "%s refers to %s", page, found[1])
-			require.Equal(t, sum(read(t, b.dir, found[1]))[:12], name[1])
+			require.Equal(t, filetest.SHA256(filetest.Read(t, b.Dir, found[1]))[:12], name[1])
 		}
 		for source, attribute := range map[string]string{"glassraft.wasm": "data-module", "worker.wasm": "data-worker"} {
-			program, found := b.report.Of(source)
+			program, found := b.Report.Of(source)
 			require.True(t, found)
 			require.Contains(t, text, fmt.Sprintf(`%[1]s="%[2]s" %[1]s-bytes="%[3]d" %[1]s-gzip-bytes="%[4]d"`, attribute, program.Name, program.Raw, program.Gzip))
 		}
 	}
-	require.NotContains(t, string(read(t, b.dir, b.name(t, "style.css"))), "url(", "the build doesn't fill in names in the style sheet")
+	require.NotContains(t, string(b.Read(t, "style.css")), "url(", "the build doesn't fill in names in the style sheet")
 }
 
 // embed.html equals index.html except for its title, its class and a script.
 func TestEmbedIsThePage(t *testing.T) {
 	t.Parallel()
-	b := shared(t)
-	dir := b.dir
-	index, embed := string(read(t, dir, "index.html")), string(read(t, dir, "embed.html"))
+	b := sitetest.Shared(t)
+	dir := b.Dir
+	index, embed := string(filetest.Read(t, dir, "index.html")), string(filetest.Read(t, dir, "embed.html"))
 	require.Contains(t, embed, `<body class="embed" `)
-	back := strings.NewReplacer(`<script defer src="`+b.name(t, "embed.js")+`"></script>`, "", `<body class="embed" `, "<body ", "<title>Glassraft, embedded</title>", "<title>Glassraft</title>")
+	back := strings.NewReplacer(`<script defer src="`+b.Name(t, "embed.js")+`"></script>`, "", `<body class="embed" `, "<body ", "<title>Glassraft, embedded</title>", "<title>Glassraft</title>")
 	require.Equal(t, index, back.Replace(embed))
-}
-
-func sum(text []byte) string {
-	hash := sha256.Sum256(text)
-	return hex.EncodeToString(hash[:])
 }
 
 func TestBuildReportsWhatItWrote(t *testing.T) {
 	t.Parallel()
-	b := shared(t)
+	b := sitetest.Shared(t)
 	var names, sources []string
-	for _, file := range b.report.Files {
+	for _, file := range b.Report.Files {
 		names = append(names, file.Name)
 		sources = append(sources, file.Source)
-		require.Len(t, read(t, b.dir, file.Name), file.Raw)
-		require.Len(t, read(t, b.dir, file.Name+".br"), file.Brotli)
-		require.Len(t, read(t, b.dir, file.Name+".gz"), file.Gzip)
+		require.Len(t, filetest.Read(t, b.Dir, file.Name), file.Raw)
+		require.Len(t, filetest.Read(t, b.Dir, file.Name+".br"), file.Brotli)
+		require.Len(t, filetest.Read(t, b.Dir, file.Name+".gz"), file.Gzip)
 	}
 	require.Subset(t, sources, []string{
 		"boot.js", "embed.html", "worker.wasm", "glassraft.wasm", "icon.svg", "index.html", "preload.js", "scripts/index.json", "style.css",
@@ -219,75 +157,25 @@ func TestBuildReportsWhatItWrote(t *testing.T) {
 	require.IsIncreasing(t, names)
 }
 
-func TestBuildCompresses(t *testing.T) {
-	t.Parallel()
-	b := shared(t)
-	for _, file := range b.report.Files {
-		raw := read(t, b.dir, file.Name)
-		br, err := io.ReadAll(brotli.NewReader(bytes.NewReader(read(t, b.dir, file.Name+".br"))))
-		require.NoError(t, err)
-		require.True(t, bytes.Equal(raw, br), "%s.br", file.Name)
-		reader, err := gzip.NewReader(bytes.NewReader(read(t, b.dir, file.Name+".gz")))
-		require.NoError(t, err)
-		gz, err := io.ReadAll(reader)
-		require.NoError(t, err)
-		require.True(t, bytes.Equal(raw, gz), "%s.gz", file.Name)
-		require.True(t, reader.ModTime.IsZero(), "%s.gz holds a time", file.Name)
-	}
-}
-
 func TestBuildTwiceGivesTheSameBytes(t *testing.T) {
 	t.Parallel()
-	b := shared(t)
+	b := sitetest.Shared(t)
+	root, err := site.Root(t.Context())
+	require.NoError(t, err)
 	dir := t.TempDir()
-	again, err := build(t.Context(), dir)
+	again, err := site.Build(t.Context(), dir, site.Options{Root: root, Brotli: b.Report.Brotli})
 	require.NoError(t, err)
-	require.Equal(t, b.report, again)
-	require.Equal(t, filesOf(t, b.dir), filesOf(t, dir))
-	for _, name := range filesOf(t, b.dir) {
-		require.True(t, bytes.Equal(read(t, b.dir, name), read(t, dir, name)), "%s", name)
-	}
-}
-
-// filesOf lists the files below a folder.
-func filesOf(t *testing.T, dir string) []string {
-	t.Helper()
-	var names []string
-	require.NoError(t, fs.WalkDir(os.DirFS(dir), ".", func(name string, entry fs.DirEntry, err error) error {
-		if err == nil && !entry.IsDir() {
-			names = append(names, name)
-		}
-		return err
-	}))
-	return names
-}
-
-func TestBuildWritesOnlyWhatChanged(t *testing.T) {
-	t.Parallel()
-	dir := t.TempDir()
-	first, err := build(t.Context(), dir)
-	require.NoError(t, err)
-	now := built{dir, first}
-	program, script, style := now.name(t, "glassraft.wasm"), now.name(t, "boot.js"), now.name(t, "style.css")
-	before := stat(t, dir, program+".br")
-
-	require.NoError(t, os.Remove(filepath.Join(dir, script)))
-	require.NoError(t, os.Remove(filepath.Join(dir, style+".gz")))
-	second, err := build(t.Context(), dir)
-	require.NoError(t, err)
-	require.Equal(t, first, second)
-	require.True(t, os.SameFile(before, stat(t, dir, program+".br")), "the program was compressed again")
-	require.NotEmpty(t, read(t, dir, script))
-	require.NotEmpty(t, read(t, dir, style+".gz"))
+	require.Equal(t, b.Report, again)
+	require.Equal(t, filetest.Snapshot(t, b.Dir), filetest.Snapshot(t, dir))
 }
 
 func TestBuildLeavesNoAbsolutePaths(t *testing.T) {
 	t.Parallel()
 	root, err := site.Root(t.Context())
 	require.NoError(t, err)
-	b := shared(t)
+	b := sitetest.Shared(t)
 	for _, source := range []string{"glassraft.wasm", "worker.wasm"} {
-		program := read(t, b.dir, b.name(t, source))
+		program := b.Read(t, source)
 		require.False(t, bytes.Contains(program, []byte(root)), "%s names the folder that it was built in", source)
 	}
 }
@@ -313,16 +201,31 @@ func TestBuildRefuses(t *testing.T) {
 	}
 }
 
-func read(t *testing.T, dir, name string) []byte {
-	t.Helper()
-	text, err := os.ReadFile(filepath.Join(dir, name))
-	require.NoError(t, err)
-	return text
+// The tests of internal/dist cover the other ways in which a file can be in the way.
+func TestBuildRefusesAForeignFile(t *testing.T) {
+	t.Parallel()
+	dir := t.TempDir()
+	filetest.Write(t, dir, "index.html", "mine")
+	_, err := site.Build(t.Context(), dir, site.Options{Root: ".", Brotli: site.BrotliQuick})
+	require.ErrorContains(t, err, "index.html was not written by an earlier build")
+	require.Equal(t, map[string]string{"index.html": "mine"}, filetest.Snapshot(t, dir))
 }
 
-func stat(t *testing.T, dir, name string) os.FileInfo {
+func archiveBytes(t *testing.T) []byte {
 	t.Helper()
-	info, err := os.Stat(filepath.Join(dir, name))
-	require.NoError(t, err)
-	return info
+	var text bytes.Buffer
+	require.NoError(t, serve.WriteArchive(&text, os.DirFS(sitetest.Shared(t).Dir)))
+	return text.Bytes()
+}
+
+// The archive makes up a third of the installed program, so it must not contain anything twice.
+func TestArchiveIsSmallAndReproducible(t *testing.T) {
+	t.Parallel()
+	text := archiveBytes(t)
+	require.True(t, bytes.Equal(text, archiveBytes(t)))
+	compressed := 0
+	for _, file := range sitetest.Shared(t).Report.Files {
+		compressed += file.Brotli + file.Gzip
+	}
+	require.Less(t, float64(len(text)), 1.02*float64(compressed))
 }

@@ -1,9 +1,11 @@
 package site_test
 
 import (
-	"path/filepath"
 	"regexp"
 	"testing"
+
+	"glassraft/tools/site/internal/filetest"
+	"glassraft/tools/site/sitetest"
 
 	"github.com/stretchr/testify/require"
 )
@@ -14,11 +16,11 @@ var sourceFile = regexp.MustCompile(`\x00([a-z0-9.-]+\.[a-z]+/[\w./-]+)@(v[\w.+-
 // The build asks the go command for the modules. This test reads them from the finished programs.
 func TestSiteHasTheLicencesOfItsPrograms(t *testing.T) {
 	t.Parallel()
-	b := shared(t)
-	licences := string(read(t, b.dir, "licences.txt"))
+	b := sitetest.Shared(t)
+	licences := string(filetest.Read(t, b.Dir, "licences.txt"))
 	found := map[string]bool{}
 	for _, source := range []string{"glassraft.wasm", "worker.wasm"} {
-		for _, path := range sourceFile.FindAllSubmatch(read(t, b.dir, b.name(t, source)), -1) {
+		for _, path := range sourceFile.FindAllSubmatch(b.Read(t, source), -1) {
 			found[string(path[1])] = true
 			require.Contains(t, licences, "==== "+string(path[1])+" "+string(path[2])+": LICENSE")
 		}
@@ -26,13 +28,8 @@ func TestSiteHasTheLicencesOfItsPrograms(t *testing.T) {
 	for _, module := range []string{"go.etcd.io/raft/v3", "google.golang.org/protobuf", "github.com/anishathalye/porcupine", "rsc.io/qr"} {
 		require.Contains(t, found, module)
 	}
-	require.Contains(t, licences, "==== Glassraft: LICENSE ====\n\n"+string(read(t, "../..", "LICENSE")))
+	require.Contains(t, licences, "==== Glassraft: LICENSE ====\n\n"+string(filetest.Read(t, "../..", "LICENSE")))
 	require.Contains(t, licences, "The Go Authors")
 	require.NotContains(t, licences, "goldmark", "only the build uses it")
-	require.NotContains(t, string(read(t, b.dir, "index.html")), "licences.txt", "the page must not load it at its start")
-
-	file := filepath.Join(t.TempDir(), "page.html")
-	_, err := archived(t).Single(file)
-	require.NoError(t, err)
-	require.Contains(t, string(read(t, filepath.Dir(file), "page.html")), licences)
+	require.NotContains(t, string(filetest.Read(t, b.Dir, "index.html")), "licences.txt", "the page must not load it at its start")
 }

@@ -7,19 +7,16 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"glassraft/tools/site/internal/dist"
+	"glassraft/tools/site/internal/textedit"
 )
 
 const (
-	indexName = "index" + pageSuffix
-	embedName = "embed" + pageSuffix
-	notesName = "notes" + pageSuffix
-
 	embedClass = "embed" // the class by which the style sheet recognises embed.html
 	embedTitle = "Glassraft, embedded"
-	// embedScript answers the page around embed.html. It comes after the other scripts, whose globals it needs.
+	// embedScript exchanges messages with the parent page. It comes after boot.js, because it uses the page's API.
 	embedScript = `<script defer src="embed.js"></script>`
-
-	manifestName = "manifest.json" // what a browser needs to know to install the page
 )
 
 var (
@@ -27,87 +24,87 @@ var (
 	titleTag = regexp.MustCompile(`<title>[^<]*</title>`)
 )
 
-// pages returns the pages and the manifest. The pages have no hash in their names, because people and other sites link to them.
-func pages(root string, parts Report) ([]content, error) {
-	manifest, err := readSource(manifestName)
+// buildPages returns the pages and the manifest. The pages have no hash in their names, because people and other sites link to them.
+func buildPages(root string, assets Report) ([]dist.Asset, error) {
+	manifest, err := readSource(dist.ManifestSource)
 	if err != nil {
 		return nil, fmt.Errorf("site: %w", err)
 	}
-	installs := hashed(manifestName, named(manifest, parts))
-	parts.Files = append(slices.Clone(parts.Files), File{Name: installs.name, Source: installs.source})
-	text, err := readSource(indexName)
+	manifestAsset := dist.Hashed(dist.ManifestSource, fillFileNames(manifest, assets))
+	assets.Files = append(slices.Clone(assets.Files), File{Name: manifestAsset.Name, Source: manifestAsset.Source})
+	text, err := readSource(dist.IndexName)
 	if err != nil {
 		return nil, fmt.Errorf("site: %w", err)
 	}
-	index, err := indexOf(text, parts)
+	index, err := fillIndex(text, assets)
 	if err != nil {
-		return nil, fmt.Errorf("site: %s: %w", indexName, err)
+		return nil, fmt.Errorf("site: %s: %w", dist.IndexName, err)
 	}
-	if index, err = spoken(index, parts); err != nil {
-		return nil, fmt.Errorf("site: %s: %w", indexName, err)
+	if index, err = fillLanguages(index, assets); err != nil {
+		return nil, fmt.Errorf("site: %s: %w", dist.IndexName, err)
 	}
-	if index, err = opened(index); err != nil {
-		return nil, fmt.Errorf("site: %s: %w", indexName, err)
+	if index, err = prerender(index); err != nil {
+		return nil, fmt.Errorf("site: %s: %w", dist.IndexName, err)
 	}
-	embed, err := embedOf(index)
+	embed, err := makeEmbedPage(index)
 	if err != nil {
-		return nil, fmt.Errorf("site: %s: %w", embedName, err)
+		return nil, fmt.Errorf("site: %s: %w", dist.EmbedName, err)
 	}
-	embed = named(embed, parts)
-	notes, err := readSource(notesName)
+	embed = fillFileNames(embed, assets)
+	notes, err := readSource(dist.NotesName)
 	if err != nil {
 		return nil, fmt.Errorf("site: %w", err)
 	}
-	if notes, err = spoken(named(notes, parts), parts); err != nil {
-		return nil, fmt.Errorf("site: %s: %w", notesName, err)
+	if notes, err = fillLanguages(fillFileNames(notes, assets), assets); err != nil {
+		return nil, fmt.Errorf("site: %s: %w", dist.NotesName, err)
 	}
-	reading, err := reading(root, parts)
+	docs, err := buildDocPages(root, assets)
 	if err != nil {
 		return nil, err
 	}
-	return append(reading, content{indexName, indexName, index}, content{embedName, embedName, embed}, content{notesName, notesName, notes}, installs), nil
+	return append(docs, dist.Fixed(dist.IndexName, index), dist.Fixed(dist.EmbedName, embed), dist.Fixed(dist.NotesName, notes), manifestAsset), nil
 }
 
-// indexOf fills in the names of the files that a page refers to, and the programs' sizes, which are 0 in the source.
-func indexOf(page []byte, parts Report) ([]byte, error) {
+// fillIndex fills in the names of the files that a page refers to, and the programs' sizes, which are 0 in the source.
+func fillIndex(page []byte, assets Report) ([]byte, error) {
 	for _, p := range programs {
-		file, found := parts.Of(p.name)
+		file, found := assets.Of(p.name)
 		if !found {
 			return nil, fmt.Errorf("no %s", p.name)
 		}
 		for name, bytes := range map[string]int{p.attribute + "-bytes": file.Raw, p.attribute + "-gzip-bytes": file.Gzip} {
 			var err error
-			if page, err = replaceOnce(page, name+`="0"`, name+`="`+strconv.Itoa(bytes)+`"`); err != nil {
+			if page, err = textedit.ReplaceOnce(page, name+`="0"`, name+`="`+strconv.Itoa(bytes)+`"`); err != nil {
 				return nil, err
 			}
 		}
 	}
-	return named(page, parts), nil
+	return fillFileNames(page, assets), nil
 }
 
-// spoken fills in the list of translations: each language with the name of its file.
-func spoken(page []byte, parts Report) ([]byte, error) {
+// fillLanguages fills in the list of translations: each language with the name of its file.
+func fillLanguages(page []byte, assets Report) ([]byte, error) {
 	var list []string
-	for _, part := range parts.Files {
-		rest, begins := strings.CutPrefix(part.Source, wordsPrefix)
-		if language, ends := strings.CutSuffix(rest, wordsSuffix); begins && ends {
-			list = append(list, language, part.Name)
+	for _, asset := range assets.Files {
+		rest, begins := strings.CutPrefix(asset.Source, translationPrefix)
+		if language, ends := strings.CutSuffix(rest, translationSuffix); begins && ends {
+			list = append(list, language, asset.Name)
 		}
 	}
-	return replaceOnce(page, `data-languages=""`, `data-languages="`+strings.Join(list, " ")+`"`)
+	return textedit.ReplaceOnce(page, `data-languages=""`, `data-languages="`+strings.Join(list, " ")+`"`)
 }
 
-// named fills in the names of the files that a page refers to.
-func named(page []byte, parts Report) []byte {
-	for _, part := range parts.Files {
-		page = bytes.ReplaceAll(page, []byte(`"`+part.Source+`"`), []byte(`"`+part.Name+`"`))
+// fillFileNames replaces the names of the sources that a page refers to by the names with hashes.
+func fillFileNames(page []byte, assets Report) []byte {
+	for _, asset := range assets.Files {
+		page = bytes.ReplaceAll(page, []byte(`"`+asset.Source+`"`), []byte(`"`+asset.Name+`"`))
 	}
 	return page
 }
 
-// embedOf returns embed.html, which is index.html with a class that makes the style sheet hide parts of the page, and with
+// makeEmbedPage returns embed.html, which is index.html with a class that makes the style sheet hide assets of the page, and with
 // embedScript. So there is no second page to maintain.
-func embedOf(index []byte) ([]byte, error) {
+func makeEmbedPage(index []byte) ([]byte, error) {
 	title := titleTag.FindAll(index, -1)
 	body := bodyTag.FindAllSubmatch(index, -1)
 	if len(title) != 1 || len(body) != 1 {
@@ -116,20 +113,12 @@ func embedOf(index []byte) ([]byte, error) {
 	if bytes.Contains(body[0][1], []byte("class=")) {
 		return nil, fmt.Errorf("%s has a class already: want none, since the build gives it one", body[0][0])
 	}
-	page, err := replaceOnce(index, string(title[0]), "<title>"+embedTitle+"</title>")
+	page, err := textedit.ReplaceOnce(index, string(title[0]), "<title>"+embedTitle+"</title>")
 	if err != nil {
 		return nil, err
 	}
-	if page, err = replaceOnce(page, "</body>", embedScript+"</body>"); err != nil {
+	if page, err = textedit.ReplaceOnce(page, "</body>", embedScript+"</body>"); err != nil {
 		return nil, err
 	}
-	return replaceOnce(page, string(body[0][0]), `<body class="`+embedClass+`"`+string(body[0][1])+`>`)
-}
-
-// replaceOnce replaces a text that must occur exactly once.
-func replaceOnce(page []byte, old, new string) ([]byte, error) {
-	if n := bytes.Count(page, []byte(old)); n != 1 {
-		return nil, fmt.Errorf("holds %s %d times, want once", old, n)
-	}
-	return bytes.Replace(page, []byte(old), []byte(new), 1), nil
+	return textedit.ReplaceOnce(page, string(body[0][0]), `<body class="`+embedClass+`"`+string(body[0][1])+`>`)
 }

@@ -6,27 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestHashedName(t *testing.T) {
-	t.Parallel()
-	const hash = "2c26b46b68ff" // of foo
-	for source, want := range map[string]string{
-		"style.css":         "style." + hash + ".css",
-		"scripts/a_b.txt":   "scripts/a_b." + hash + ".txt",
-		"archive.tar.json":  "archive.tar." + hash + ".json",
-		"glassraft.wasm":    "glassraft." + hash + ".wasm",
-		"folder.x/file.txt": "folder.x/file." + hash + ".txt",
-	} {
-		got := hashedName(source, []byte("foo"))
-		require.Equal(t, want, got)
-		for _, suffix := range []string{"", brotliSuffix, gzipSuffix} {
-			require.Equal(t, cacheForEver, cacheControlOf(got+suffix))
-			require.Equal(t, cacheAndAsk, cacheControlOf(source+suffix))
-		}
-	}
-	require.NotEqual(t, hashedName("a.js", []byte("foo")), hashedName("a.js", []byte("bar")))
-}
-
-func TestIndexOfWritesNamesAndSizes(t *testing.T) {
+func TestFillIndexWritesNamesAndSizes(t *testing.T) {
 	t.Parallel()
 	const (
 		exportSizes = `data-worker-bytes="0" data-worker-gzip-bytes="0"`
@@ -44,7 +24,7 @@ func TestIndexOfWritesNamesAndSizes(t *testing.T) {
 		{"a reference", `<script src="a.js" ` + sizes + `>`, `<script src="a.1.js" ` + written + `>`, ""},
 		{"two references", `"a.js""a.js"` + sizes, `"a.1.js""a.1.js"` + written, ""},
 		{"the program", `data-module="glassraft.wasm"` + sizes, `data-module="glassraft.0.wasm"` + written, ""},
-		{"the exports' program", `data-worker="worker.wasm"` + sizes, `data-worker="worker.2.wasm"` + written, ""},
+		{"the worker's program", `data-worker="worker.wasm"` + sizes, `data-worker="worker.2.wasm"` + written, ""},
 		{"other words", `"aa.js" a.js` + sizes, `"aa.js" a.js` + written, ""},
 		{"no size", exportSizes + moduleGzip, "", `holds data-module-bytes="0" 0 times, want once`},
 		{"no compressed size", exportSizes + moduleBytes, "", `holds data-module-gzip-bytes="0" 0 times, want once`},
@@ -53,7 +33,7 @@ func TestIndexOfWritesNamesAndSizes(t *testing.T) {
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
-			got, err := indexOf([]byte(test.page), parts)
+			got, err := fillIndex([]byte(test.page), parts)
 			if test.wantErr != "" {
 				require.ErrorContains(t, err, test.wantErr)
 				return
@@ -62,11 +42,11 @@ func TestIndexOfWritesNamesAndSizes(t *testing.T) {
 			require.Equal(t, test.want, string(got))
 		})
 	}
-	_, err := indexOf([]byte(sizes), Report{})
+	_, err := fillIndex([]byte(sizes), Report{})
 	require.ErrorContains(t, err, "no glassraft.wasm")
 }
 
-func TestEmbedOfChangesOnlyTitleAndBody(t *testing.T) {
+func TestEmbedPageChangesOnlyTitleAndBody(t *testing.T) {
 	t.Parallel()
 	tests := []struct{ name, index, want, wantErr string }{
 		{
@@ -84,7 +64,7 @@ func TestEmbedOfChangesOnlyTitleAndBody(t *testing.T) {
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
-			got, err := embedOf([]byte(test.index))
+			got, err := makeEmbedPage([]byte(test.index))
 			if test.wantErr != "" {
 				require.ErrorContains(t, err, test.wantErr)
 				return
@@ -118,17 +98,17 @@ func TestScriptTitle(t *testing.T) {
 }
 
 // The build writes the list of translations into the page.
-func TestSpoken(t *testing.T) {
+func TestFillLanguages(t *testing.T) {
 	t.Parallel()
 	parts := Report{Files: []File{
 		{Name: "words.aa.js", Source: "words.js"}, {Name: "words/de.bb.json", Source: "words/de.json"}, {Name: "words/fr.cc.json", Source: "words/fr.json"},
 	}}
-	page, err := spoken([]byte(`<script data-languages=""></script>`), parts)
+	page, err := fillLanguages([]byte(`<script data-languages=""></script>`), parts)
 	require.NoError(t, err)
 	require.Equal(t, `<script data-languages="de words/de.bb.json fr words/fr.cc.json"></script>`, string(page))
-	page, err = spoken([]byte(`<script data-languages=""></script>`), Report{})
+	page, err = fillLanguages([]byte(`<script data-languages=""></script>`), Report{})
 	require.NoError(t, err)
 	require.Equal(t, `<script data-languages=""></script>`, string(page))
-	_, err = spoken([]byte(`<script></script>`), parts)
+	_, err = fillLanguages([]byte(`<script></script>`), parts)
 	require.Error(t, err)
 }

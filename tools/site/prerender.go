@@ -6,19 +6,20 @@ import (
 	"slices"
 	"strings"
 
+	"glassraft/tools/site/internal/textedit"
 	"glassraft/wasm/app"
 	"glassraft/wasm/scene"
 )
 
-// New visitors see the first minute (wasm/app/minute.go). The build draws its first picture into index.html, using the
+// New visitors see the introduction. The build renders its first frame into index.html, using the
 // program's own code, so that the picture appears before any script has run. preload.js hides it from everybody else. When
 // the program draws its first picture, which looks the same, patch.js removes the one in index.html.
 
-// openingAttribute marks elements that are removed once the program runs.
-const openingAttribute = ` data-early=""`
+// prerenderedAttribute marks elements that are removed once the program runs.
+const prerenderedAttribute = ` data-early=""`
 
-// opened draws the first picture into index.html.
-func opened(index []byte) ([]byte, error) {
+// prerender renders the first frame into index.html.
+func prerender(index []byte) ([]byte, error) {
 	var stages [2]string // for a wide and a narrow window
 	var lesson, page string
 	for i, class := range []string{"wide", "narrow"} {
@@ -30,14 +31,14 @@ func opened(index []byte) ([]byte, error) {
 			return nil, err
 		}
 		var painter scene.Painter
-		tree := newTree(painter.Draw(model).All())
+		tree := newSceneTree(painter.Draw(model).All())
 		if tree.attribute(scene.RootStage, "class") != "stage" {
 			return nil, fmt.Errorf("the stage has another class than stage, which its first picture in index.html would lack")
 		}
-		stages[i] = `<svg class="` + class + `" width="100%" height="100%" viewBox="` + tree.attribute(scene.RootStage, "viewBox") + `"` + openingAttribute + `>` +
-			tree.inside(scene.RootLinks) + tree.inside(scene.RootNodes) + `</svg>`
+		stages[i] = `<svg class="` + class + `" width="100%" height="100%" viewBox="` + tree.attribute(scene.RootStage, "viewBox") + `"` + prerenderedAttribute + `>` +
+			tree.innerHTML(scene.RootLinks) + tree.innerHTML(scene.RootNodes) + `</svg>`
 		if i == 0 {
-			lesson = strings.Replace(tree.inside(scene.RootLesson), ">", openingAttribute+">", 1)
+			lesson = strings.Replace(tree.innerHTML(scene.RootLesson), ">", prerenderedAttribute+">", 1)
 			page = tree.attributes(scene.RootPage, func(name string) bool {
 				return strings.HasPrefix(name, "data-") && name != "data-tab" && name != "data-rows"
 			})
@@ -49,30 +50,30 @@ func opened(index []byte) ([]byte, error) {
 		{`<g class="links" data-root="stage.links">`, stages[0] + stages[1] + `<g class="links" data-root="stage.links">`},
 	} {
 		var err error
-		if index, err = replaceOnce(index, change[0], change[1]); err != nil {
+		if index, err = textedit.ReplaceOnce(index, change[0], change[1]); err != nil {
 			return nil, err
 		}
 	}
 	return index, nil
 }
 
-// tree finds the elements of a scene by key and by parent.
-type tree struct {
-	all      map[string]scene.Element
+// sceneTree finds the elements of a scene by key and by parent.
+type sceneTree struct {
+	byKey    map[string]scene.Element
 	children map[string][]scene.Element
 }
 
-func newTree(elements []scene.Element) tree {
-	t := tree{map[string]scene.Element{}, map[string][]scene.Element{}}
+func newSceneTree(elements []scene.Element) sceneTree {
+	t := sceneTree{map[string]scene.Element{}, map[string][]scene.Element{}}
 	for _, e := range elements {
-		t.all[e.Key] = e
+		t.byKey[e.Key] = e
 		t.children[e.Parent] = append(t.children[e.Parent], e)
 	}
 	return t
 }
 
-func (t tree) attribute(key, name string) string {
-	attrs := t.all[key].Attrs
+func (t sceneTree) attribute(key, name string) string {
+	attrs := t.byKey[key].Attrs
 	i := slices.IndexFunc(attrs, func(a scene.Attr) bool { return a.Name == name })
 	if i < 0 {
 		return ""
@@ -81,9 +82,9 @@ func (t tree) attribute(key, name string) string {
 }
 
 // attributes returns the wanted attributes of an element as HTML.
-func (t tree) attributes(key string, wanted func(name string) bool) string {
+func (t sceneTree) attributes(key string, wanted func(name string) bool) string {
 	text := ""
-	for _, a := range t.all[key].Attrs {
+	for _, a := range t.byKey[key].Attrs {
 		if wanted(a.Name) {
 			text += " " + a.Name + `="` + html.EscapeString(a.Value) + `"`
 		}
@@ -91,18 +92,18 @@ func (t tree) attributes(key string, wanted func(name string) bool) string {
 	return text
 }
 
-// inside returns the children of an element as HTML. It leaves out the attributes for interaction, since nothing reacts yet.
-func (t tree) inside(key string) string {
-	looks := func(name string) bool {
+// innerHTML returns the children of an element as HTML. It leaves out the attributes for interaction, since nothing reacts yet.
+func (t sceneTree) innerHTML(key string) string {
+	isVisual := func(name string) bool {
 		return name != "role" && name != "tabindex" && name != "title" && !strings.HasPrefix(name, "data-") && !strings.HasPrefix(name, "aria-")
 	}
 	text := ""
 	for _, e := range t.children[key] {
-		if t.attribute(e.Key, "class") == "note" { // The first minute shows no notes.
+		if t.attribute(e.Key, "class") == "note" { // The introduction shows no notes.
 			continue
 		}
 		tag := strings.TrimPrefix(e.Tag, "svg:")
-		text += "<" + tag + t.attributes(e.Key, looks) + ">" + html.EscapeString(e.Text) + t.inside(e.Key) + "</" + tag + ">"
+		text += "<" + tag + t.attributes(e.Key, isVisual) + ">" + html.EscapeString(e.Text) + t.innerHTML(e.Key) + "</" + tag + ">"
 	}
 	return text
 }

@@ -1,35 +1,46 @@
 package site_test
 
 import (
-	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"glassraft/tools/site"
+	"glassraft/tools/site/internal/dist"
+	"glassraft/tools/site/internal/filetest"
+	"glassraft/tools/site/serve"
+	"glassraft/tools/site/sitetest"
 )
 
-// tools/e2e opens the single file in a browser.
-func TestSingleReplacesOnlyItsOwnFile(t *testing.T) {
+func TestSingleRefusesAForeignFile(t *testing.T) {
 	t.Parallel()
-	root, err := site.Root(t.Context())
-	require.NoError(t, err)
-	file := filepath.Join(t.TempDir(), "page.html")
-	require.NoError(t, os.WriteFile(file, []byte("<!doctype html><p>My page."), 0o600))
-	_, err = site.Single(t.Context(), file, root)
+	dir := t.TempDir()
+	filetest.Write(t, dir, "page.html", "<!doctype html><p>My page.")
+	_, err := site.Single(t.Context(), filepath.Join(dir, "page.html"), ".")
 	require.ErrorContains(t, err, "page.html was not written by an earlier build")
-	require.Equal(t, "<!doctype html><p>My page.", string(read(t, filepath.Dir(file), "page.html")))
+	require.Equal(t, "<!doctype html><p>My page.", string(filetest.Read(t, dir, "page.html")))
+}
 
-	require.NoError(t, os.Remove(file))
-	size, err := site.Single(t.Context(), file, root)
+// The installed program writes the single file from its archive. tools/e2e builds it from the sources and opens it in a browser.
+func TestSingleFromAnArchive(t *testing.T) {
+	t.Parallel()
+	archive, err := serve.OpenArchive(archiveBytes(t))
 	require.NoError(t, err)
-	built := read(t, filepath.Dir(file), "page.html")
-	require.Len(t, built, size)
+	dir := t.TempDir()
+	for range 2 { // The second time, it replaces its own file.
+		size, err := archive.Single(filepath.Join(dir, "page.html"))
+		require.NoError(t, err)
+		require.Len(t, filetest.Read(t, dir, "page.html"), size)
+	}
+	page := string(filetest.Read(t, dir, "page.html"))
+	require.True(t, strings.Contains(page, string(sitetest.Shared(t).Read(t, "licences.txt"))), "the licences are not there as plain text")
+	for _, name := range append([]string{"offline.js", "embed.html"}, dist.DocPageNames...) {
+		require.False(t, strings.Contains(page, `data-file="`+name+`"`), name)
+	}
 
-	// The installed program writes the same file, and replaces the first.
-	size, err = archived(t).Single(file)
-	require.NoError(t, err)
-	require.Len(t, built, size)
-	require.Equal(t, string(built[:1000]), string(read(t, filepath.Dir(file), "page.html")[:1000]))
+	filetest.Write(t, dir, "page.html", "mine")
+	_, err = archive.Single(filepath.Join(dir, "page.html"))
+	require.ErrorContains(t, err, "page.html was not written by an earlier build")
 }

@@ -1,4 +1,4 @@
-// single-file.js stands in for the server in the single-file page (tools/site/single.go). There, the site's files are inside the
+// single-file.js stands in for the server in the single-file page (tools/site/internal/single). There, the site's files are inside the
 // page, in elements <script type="text/plain" data-file="NAME">.
 
 export const isSingleFile = document.querySelector("script[data-file]") !== null;

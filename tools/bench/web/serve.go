@@ -8,7 +8,7 @@ import (
 	"os"
 	"os/exec"
 
-	"glassraft/tools/site"
+	"glassraft/tools/site/serve"
 )
 
 // serveCheckout builds the page of a checkout with that checkout's own command, and serves it.
@@ -21,7 +21,7 @@ func serveCheckout(ctx context.Context, checkout string) (*httptest.Server, erro
 	if err := runCommand(ctx, checkout, "go", "run", "./tools/glassraft", "build", "-o", dir); err != nil {
 		return nil, err
 	}
-	handler, err := site.Handler(dir)
+	handler, err := serve.Handler(dir)
 	if err != nil {
 		return nil, err
 	}

@@ -7,9 +7,9 @@ import (
 	"syscall"
 )
 
-// endWithChildren makes a cancelled context kill the processes that the command has started, too. The go command doesn't pass
+// killChildrenOnCancel makes a cancelled context kill the processes that the command has started, too. The go command doesn't pass
 // signals on to its compilers.
-func endWithChildren(cmd *exec.Cmd) {
+func killChildrenOnCancel(cmd *exec.Cmd) {
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
 	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGKILL) }
 }

@@ -29,7 +29,7 @@ func Output(ctx context.Context, dir string, env []string, args ...string) (out 
 	// as overlays require.
 	cmd.Env = append(append(cmd.Environ(), env...), "GOTMPDIR="+temporary)
 	cmd.WaitDelay = waitMax
-	endWithChildren(cmd)
+	killChildrenOnCancel(cmd)
 	var stderr bytes.Buffer
 	cmd.Stderr = &stderr
 	out, err = cmd.Output()

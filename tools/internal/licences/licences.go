@@ -23,8 +23,8 @@ type Program struct {
 	Env     []string // such as GOOS=js
 }
 
-// source is a module, or Go itself.
-type source struct {
+// dependency is a module, or Go itself.
+type dependency struct {
 	dir     string
 	folders map[string]bool // those with packages of the programs, and all above them; relative to dir, with slashes
 }
@@ -37,16 +37,16 @@ var licenceFile = regexp.MustCompile(`(?i)^(licen[cs]e|copying|notice|patents)\b
 // Of returns the licences and notices of everything in the programs except the module in the folder root, each under a
 // heading. It returns an error if a module has no licence.
 func Of(ctx context.Context, root string, programs ...Program) ([]byte, error) {
-	sources := map[string]source{} // by name and version
+	sources := map[string]dependency{} // by name and version
 	for _, p := range programs {
-		if err := p.addSources(ctx, root, sources); err != nil {
+		if err := p.addDependencies(ctx, root, sources); err != nil {
 			return nil, err
 		}
 	}
 	var text bytes.Buffer
 	for _, name := range slices.Sorted(maps.Keys(sources)) {
 		before := text.Len()
-		if err := sources[name].write(&text, name); err != nil {
+		if err := sources[name].writeLicences(&text, name); err != nil {
 			return nil, err
 		}
 		if text.Len() == before {
@@ -56,8 +56,8 @@ func Of(ctx context.Context, root string, programs ...Program) ([]byte, error) {
 	return text.Bytes(), nil
 }
 
-// addSources adds the folders of the program's packages.
-func (p Program) addSources(ctx context.Context, root string, sources map[string]source) error {
+// addDependencies adds the folders of the program's packages.
+func (p Program) addDependencies(ctx context.Context, root string, sources map[string]dependency) error {
 	out, err := gocommand.Output(ctx, root, p.Env, "list", "-deps", "-tags="+p.Tags, "-json=Dir,Root,Module", p.Package)
 	if err != nil {
 		return err
@@ -80,7 +80,7 @@ func (p Program) addSources(ctx context.Context, root string, sources map[string
 			name, dir = m.Path+" "+m.Version, m.Dir
 		}
 		if _, known := sources[name]; !known {
-			sources[name] = source{dir, map[string]bool{".": true}}
+			sources[name] = dependency{dir, map[string]bool{".": true}}
 		}
 		inside, err := filepath.Rel(dir, pkg.Dir)
 		if err != nil {
@@ -93,8 +93,8 @@ func (p Program) addSources(ctx context.Context, root string, sources map[string
 	return nil
 }
 
-// write writes the licences of the source. It writes each text only once.
-func (s source) write(text *bytes.Buffer, name string) error {
+// writeLicences writes the licences of the source. It writes each text only once.
+func (s dependency) writeLicences(text *bytes.Buffer, name string) error {
 	folders := slices.Sorted(maps.Keys(s.folders))
 	if _, err := os.Stat(filepath.Join(s.dir, "LICENSE")); name == goName && err != nil {
 		// Some package managers move Go's licence out of GOROOT. The Go project's own modules have the same one.

@@ -9,8 +9,8 @@ import (
 	"glassraft/core/script"
 )
 
-// meansPrefix begins the line that holds a piece's translation.
-const meansPrefix = "= "
+// translationPrefix begins the line that holds a piece's translation.
+const translationPrefix = "= "
 
 // Original parses page.words: one piece per line. Empty lines and lines that begin with # are ignored.
 func Original(text string) []string {
@@ -23,30 +23,30 @@ func Original(text string) []string {
 	return pieces
 }
 
-// Translation parses a translation of page.words: each piece, and on the next line "= " and its translation, which must
+// ParseTranslation parses a translation of page.words: each piece, and on the next line "= " and its translation, which must
 // contain the same values ({1}, {2}, ...) in any order. Errors name the first line that doesn't fit the original, or a
 // piece that has no translation.
-func Translation(original []string, text string) (map[string]string, error) {
+func ParseTranslation(original []string, text string) (map[string]string, error) {
 	said := map[string]string{}
 	piece := ""
 	for i, line := range strings.Split(strings.TrimPrefix(text, "\ufeff"), "\n") {
 		line = strings.TrimSpace(line)
-		means, is := strings.CutPrefix(line, strings.TrimSpace(meansPrefix))
+		means, is := strings.CutPrefix(line, strings.TrimSpace(translationPrefix))
 		means = strings.TrimSpace(means)
 		switch {
 		case line == "" || strings.HasPrefix(line, "#"):
 		case !is && piece != "":
-			return nil, fmt.Errorf("line %d: want %q and the translation of %q, got %q", i+1, meansPrefix, piece, line)
+			return nil, fmt.Errorf("line %d: want %q and the translation of %q, got %q", i+1, translationPrefix, piece, line)
 		case !is && !slices.Contains(original, line):
-			return nil, fmt.Errorf("line %d: the page does not say %q%s", i+1, line, meant(line, original))
+			return nil, fmt.Errorf("line %d: the page does not say %q%s", i+1, line, suggestion(line, original))
 		case !is:
 			piece = line
 		case piece == "":
 			return nil, fmt.Errorf("line %d: no text above the translation %q", i+1, line)
 		case means == "":
 			return nil, fmt.Errorf("line %d: the translation of %q is empty", i+1, piece)
-		case !slices.Equal(numbers(piece), numbers(means)):
-			return nil, fmt.Errorf("line %d: the values %v of %q became %v in %q", i+1, numbers(piece), piece, numbers(means), means)
+		case !slices.Equal(placeholders(piece), placeholders(means)):
+			return nil, fmt.Errorf("line %d: the values %v of %q became %v in %q", i+1, placeholders(piece), piece, placeholders(means), means)
 		case said[piece] != "":
 			return nil, fmt.Errorf("line %d: %q is translated twice", i+1, piece)
 		default:
@@ -61,17 +61,17 @@ func Translation(original []string, text string) (map[string]string, error) {
 	return said, nil
 }
 
-// meant suggests the piece that an unknown line probably stands for, or returns "".
-func meant(line string, original []string) string {
+// suggestion suggests the piece that an unknown line probably stands for, or returns "".
+func suggestion(line string, original []string) string {
 	if piece, is := script.Nearest(line, original); is {
 		return fmt.Sprintf(" (did you mean %q?)", piece)
 	}
 	return ""
 }
 
-var number = regexp.MustCompile(`\{\d+\}`)
+var placeholder = regexp.MustCompile(`\{\d+\}`)
 
-// numbers returns the values in a piece, such as {1}, sorted.
-func numbers(piece string) []string {
-	return slices.Sorted(slices.Values(number.FindAllString(piece, -1)))
+// placeholders returns the values in a piece, such as {1}, sorted.
+func placeholders(piece string) []string {
+	return slices.Sorted(slices.Values(placeholder.FindAllString(piece, -1)))
 }

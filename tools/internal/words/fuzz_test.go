@@ -15,7 +15,7 @@ func FuzzTranslation(f *testing.F) {
 	f.Add(original, "\ufeffCampaign\r\n=Kandidieren\r\n{1} of {2} votes\r\n= {1}\r\n")
 	f.Fuzz(func(t *testing.T, original, text string) {
 		pieces := words.Original(original)
-		said, err := words.Translation(pieces, text)
+		said, err := words.ParseTranslation(pieces, text)
 		if err != nil {
 			return
 		}

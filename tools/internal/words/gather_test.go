@@ -38,8 +38,11 @@ const header = `# What the page can say, one piece per line. tools/internal/word
 
 `
 
-// TestTheOriginalIsComplete walks through the page and checks that page.words holds exactly the pieces that the page shows.
-func TestTheOriginalIsComplete(t *testing.T) {
+// TestSlowPageWordsIsComplete walks through the page and checks that page.words holds exactly the pieces that the page shows.
+func TestSlowPageWordsIsComplete(t *testing.T) {
+	if testing.Short() {
+		t.Skip("walks through every lesson and dialog")
+	}
 	t.Parallel()
 	g := &gatherer{t: t, found: map[string]string{}, seen: map[string]bool{}, lessons: lessonTexts(t), unsaid: map[string]bool{}}
 	g.static()

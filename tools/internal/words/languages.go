@@ -20,8 +20,8 @@ const (
 	lessonSuffix = ".txt"
 )
 
-// said is the translation of a text, and the file that it comes from.
-type said struct{ words, file string }
+// translation is the translation of a text, and the file that it comes from.
+type translation struct{ text, file string }
 
 // Languages returns the translations of all pieces and lesson texts, by language and English text. files holds page.words
 // and its translations, such as page.de.words, and the lessons with theirs: lessons/NAME.txt and lessons/NAME.de.words. A
@@ -34,7 +34,7 @@ func Languages(files fs.FS) (map[string]map[string]string, error) {
 		return nil, fmt.Errorf("words: %w", err)
 	}
 	original := Original(string(text))
-	all := map[string]map[string]said{}
+	all := map[string]map[string]translation{}
 	err = fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() || name == originalName || path.Ext(name) == lessonSuffix {
 			return err
@@ -43,15 +43,15 @@ func Languages(files fs.FS) (map[string]map[string]string, error) {
 			return fmt.Errorf("%s: want the name of a lesson (%s) or of a translation (%s)", name, lessonSuffix, suffix)
 		}
 		of, language, _ := strings.Cut(strings.TrimSuffix(name, suffix), ".")
-		if !tag.MatchString(language) {
+		if !languageTag.MatchString(language) {
 			return fmt.Errorf("%s: want a language in its name, as in page.de%[2]s or page.pt-BR%[2]s, got %q", name, suffix, language)
 		}
-		words, err := translated(files, original, of, name)
+		words, err := readTranslation(files, original, of, name)
 		if err != nil {
 			return fmt.Errorf("%s: %w", name, err)
 		}
 		if all[language] == nil {
-			all[language] = map[string]said{}
+			all[language] = map[string]translation{}
 		}
 		return merge(all[language], name, words)
 	})
@@ -62,30 +62,30 @@ func Languages(files fs.FS) (map[string]map[string]string, error) {
 	for language, texts := range all {
 		languages[language] = map[string]string{}
 		for text, s := range texts {
-			languages[language][text] = s.words
+			languages[language][text] = s.text
 		}
 	}
 	return languages, nil
 }
 
-// tag matches a language as browsers name it, with or without a region.
-var tag = regexp.MustCompile(`^[a-z]{2,3}(-[A-Z]{2})?$`)
+// languageTag matches a language as browsers name it, with or without a region.
+var languageTag = regexp.MustCompile(`^[a-z]{2,3}(-[A-Z]{2})?$`)
 
 // merge adds the translations of a file to those of the other files in the same language.
-func merge(all map[string]said, file string, words map[string]string) error {
+func merge(all map[string]translation, file string, words map[string]string) error {
 	for _, text := range slices.Sorted(maps.Keys(words)) {
 		other, is := all[text]
-		if is && other.words != words[text] {
-			return fmt.Errorf("%s: %q is translated as %q here, and as %q in %s: want one translation for each text", file, text, words[text], other.words, other.file)
+		if is && other.text != words[text] {
+			return fmt.Errorf("%s: %q is translated as %q here, and as %q in %s: want one translation for each text", file, text, words[text], other.text, other.file)
 		}
-		all[text] = said{words[text], file}
+		all[text] = translation{words[text], file}
 	}
 	return nil
 }
 
-// translated returns the translations in the file name. of is the path of the page or lesson that it translates, without
+// readTranslation returns the translations in the file name. of is the path of the page or lesson that it translates, without
 // suffix.
-func translated(files fs.FS, original []string, of, name string) (map[string]string, error) {
+func readTranslation(files fs.FS, original []string, of, name string) (map[string]string, error) {
 	text, err := fs.ReadFile(files, name)
 	switch {
 	case err != nil:
@@ -93,13 +93,13 @@ func translated(files fs.FS, original []string, of, name string) (map[string]str
 	case !utf8.Valid(text):
 		return nil, errors.New("want the encoding UTF-8")
 	case of+suffix == originalName:
-		return Translation(original, string(text))
+		return ParseTranslation(original, string(text))
 	}
-	return ofLesson(files, of+lessonSuffix, string(text))
+	return readLessonTranslation(files, of+lessonSuffix, string(text))
 }
 
-// ofLesson returns the translation of each text of a lesson.
-func ofLesson(files fs.FS, name, words string) (map[string]string, error) {
+// readLessonTranslation returns the translation of each text of a lesson.
+func readLessonTranslation(files fs.FS, name, words string) (map[string]string, error) {
 	text, err := fs.ReadFile(files, name)
 	if err != nil {
 		return nil, err
@@ -117,12 +117,12 @@ func Lesson(lesson *script.File, words string) (map[string]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	return withValues(lesson, said)
+	return addInterpolated(lesson, said)
 }
 
-// withValues adds the texts as the reader of the lesson sees them, with values from the run instead of the expressions in
+// addInterpolated adds the texts as the reader of the lesson sees them, with values from the run instead of the expressions in
 // braces: "S1 leads term 2." for "S1 leads term {S1.term}.".
-func withValues(lesson *script.File, said map[string]string) (map[string]string, error) {
+func addInterpolated(lesson *script.File, said map[string]string) (map[string]string, error) {
 	other := *lesson
 	other.Commands = slices.Clone(lesson.Commands)
 	for i, c := range other.Commands {

@@ -1,0 +1,79 @@
+package site
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+
+	"glassraft/tools/internal/words"
+	"glassraft/tools/site/internal/dist"
+	"glassraft/web"
+)
+
+const (
+	// The translations into a language, such as de, are in words/de.json.
+	translationPrefix = "words/"
+	translationSuffix = ".json"
+)
+
+// buildAssets returns all files of the site except those that refer to them: the pages, the manifest and the service worker.
+func buildAssets(ctx context.Context, root string) ([]dist.Asset, error) {
+	compiled, err := compile(ctx, root)
+	if err != nil {
+		return nil, err
+	}
+	wasmExec, err := WasmExec(ctx, root)
+	if err != nil {
+		return nil, err
+	}
+	scripts, err := raftScripts(ctx, root)
+	if err != nil {
+		return nil, err
+	}
+	translations, err := words.Languages(web.Words)
+	if err != nil {
+		return nil, fmt.Errorf("site: %w", err)
+	}
+	if err := web.CheckCourse(); err != nil {
+		return nil, fmt.Errorf("site: %w", err)
+	}
+	lessons, err := json.Marshal(web.Lessons())
+	if err != nil {
+		return nil, fmt.Errorf("site: %w", err)
+	}
+	licences, err := licencesFile(ctx, root)
+	if err != nil {
+		return nil, err
+	}
+	assets := append(scripts, licences, dist.Fixed(web.LessonsIndex, lessons))
+	for _, language := range slices.Sorted(maps.Keys(translations)) {
+		text, err := json.Marshal(translations[language]) // It sorts the keys.
+		if err != nil {
+			return nil, fmt.Errorf("site: %w", err)
+		}
+		assets = append(assets, dist.Hashed(translationPrefix+language+translationSuffix, text))
+	}
+	for i, text := range compiled {
+		assets = append(assets, dist.Hashed(programs[i].name, text))
+	}
+	for _, name := range entryPoints {
+		text, err := bundle(name, wasmExec, nil)
+		if err != nil {
+			return nil, err
+		}
+		assets = append(assets, dist.Hashed(name, text))
+	}
+	for _, name := range icons {
+		text, err := readSource(name)
+		if err != nil {
+			return nil, fmt.Errorf("site: %w", err)
+		}
+		assets = append(assets, dist.Hashed(name, text))
+	}
+	return assets, nil
+}
+
+// icons are the sources that the build copies unchanged.
+var icons = []string{"icon.svg", "icon-512.png"}

@@ -1,0 +1,161 @@
+package single
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"io/fs"
+	"regexp"
+	"slices"
+	"strings"
+
+	"glassraft/tools/site/internal/dist"
+	"glassraft/tools/site/internal/textedit"
+)
+
+const (
+	// generatorTag shows that a build wrote the file, so that the next one may replace it.
+	generatorTag = `<meta name="generator" content="glassraft build -single">`
+
+	// policyFormat is the Content-Security-Policy of the single-file page: nothing leaves the page, and only the scripts and
+	// the style with these hashes work.
+	policyFormat = "default-src 'none'; script-src 'wasm-unsafe-eval'%s; style-src%s; img-src data: blob:; worker-src blob:; " +
+		"base-uri 'none'; form-action 'none'; require-trusted-types-for 'script'; trusted-types glassraft"
+)
+
+var (
+	policyAttribute = regexp.MustCompile(`(http-equiv="Content-Security-Policy" content=)"[^"]*"`)
+	linkTag         = regexp.MustCompile(` *<link rel="(stylesheet|icon)" href="([^"]*)"[^>]*>\n`)
+	scriptTag       = regexp.MustCompile(` *<script (defer )?src="([^"]*)"([^>]*)></script>\n`)
+)
+
+// Write writes a site into one HTML file, and returns the file's size in bytes. Call [CheckTarget] first.
+func Write(file string, report dist.Report, contents dist.Contents) (size int, err error) {
+	page, err := render(report, contents)
+	if err == nil {
+		err = dist.WriteAtomically(file, page)
+	}
+	if err != nil {
+		return 0, fmt.Errorf("site: %s: %w", file, err)
+	}
+	return len(page), nil
+}
+
+// CheckTarget returns an error if a file that no build wrote is in the way.
+func CheckTarget(file string) error {
+	old, err := dist.ReadRegular(file)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	if err == nil && !bytes.Contains(old, []byte(generatorTag)) {
+		err = dist.ForeignFileError(file)
+	}
+	if err != nil {
+		return fmt.Errorf("site: %w", err)
+	}
+	return nil
+}
+
+// inliner moves a site's files into its page.
+type inliner struct {
+	contents dist.Contents
+	deferred strings.Builder   // the script elements for the end of the page
+	inlined  []string          // the names of the files that have replaced the tags that referred to them
+	hashes   map[string]string // of the inline elements, by tag, as the policy lists them
+	err      error
+}
+
+func render(report dist.Report, contents dist.Contents) ([]byte, error) {
+	in := &inliner{contents: contents, hashes: map[string]string{}}
+	page := in.take(dist.IndexName)
+	page = replaceTags(page, linkTag, in.link)
+	page = replaceTags(page, scriptTag, in.script)
+	page, err := textedit.ReplaceOnce(page, "</body>", in.dataElements(report)+in.deferred.String()+"</body>")
+	if err = errors.Join(in.err, err); err != nil {
+		return nil, err
+	}
+	policy := fmt.Sprintf(policyFormat, in.hashes["script"], in.hashes["style"])
+	if !policyAttribute.Match(page) {
+		return nil, errors.New("no Content-Security-Policy")
+	}
+	page = policyAttribute.ReplaceAll(page, []byte(`${1}"`+policy+`"`))
+	return textedit.ReplaceOnce(page, "<head>\n", "<head>\n  "+generatorTag+"\n")
+}
+
+// replaceTags replaces each tag that matches by the result of replace, which receives the submatches.
+func replaceTags(page []byte, tag *regexp.Regexp, replace func(parts []string) string) []byte {
+	return tag.ReplaceAllFunc(page, func(found []byte) []byte {
+		parts := tag.FindSubmatch(found)
+		texts := make([]string, len(parts))
+		for i, part := range parts {
+			texts[i] = string(part)
+		}
+		return []byte(replace(texts))
+	})
+}
+
+// take returns a file, and records that the page contains it.
+func (in *inliner) take(name string) []byte {
+	data, found := in.contents[name]
+	if !found {
+		in.err = errors.Join(in.err, fmt.Errorf("no %s", name))
+	}
+	in.inlined = append(in.inlined, name)
+	return data
+}
+
+// inline returns an element that contains a script or a style, and allows it in the policy.
+func (in *inliner) inline(tag, attributes string, text []byte) string {
+	in.checkInlinable(tag, text)
+	sum := sha256.Sum256(text)
+	in.hashes[tag] += " 'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'"
+	return "<" + tag + attributes + ">" + string(text) + "</" + tag + ">\n"
+}
+
+// checkInlinable records an error if a text would end its element early.
+func (in *inliner) checkInlinable(tag string, text []byte) {
+	if lower := bytes.ToLower(text); bytes.Contains(lower, []byte("</"+tag)) || bytes.Contains(lower, []byte("<!--")) {
+		in.err = errors.Join(in.err, fmt.Errorf("a %s contains </%s or <!--, which HTML takes for its end", tag, tag))
+	}
+}
+
+func (in *inliner) link(parts []string) string {
+	rel, name := parts[1], parts[2]
+	if rel == "stylesheet" {
+		return in.inline("style", "", in.take(name))
+	}
+	return `<link rel="icon" href="data:image/svg+xml;base64,` + base64.StdEncoding.EncodeToString(in.take(name)) + "\">\n"
+}
+
+// script moves deferred scripts to the end of the page, because a script inside the page cannot be deferred. The others lose
+// their attributes, so that preload.js does not request the program before single-file.js can answer.
+func (in *inliner) script(parts []string) string {
+	deferred, name, attributes := parts[1] != "", parts[2], parts[3]
+	if !deferred {
+		return in.inline("script", "", in.take(name))
+	}
+	in.deferred.WriteString(in.inline("script", attributes, in.take(name)))
+	return ""
+}
+
+// dataElements returns the elements in which single-file.js finds all other files that the page can ask for.
+func (in *inliner) dataElements(report dist.Report) string {
+	var elements strings.Builder
+	for _, f := range report.Files {
+		text := base64.StdEncoding.EncodeToString(in.contents[f.Name+dist.GzipSuffix])
+		switch {
+		case slices.Contains(in.inlined, f.Name), slices.Contains(excluded, f.Source):
+			continue
+		case strings.HasPrefix(f.Source, "worker/"), f.Source == dist.LicencesName: // People can read the licences in the file itself.
+			in.checkInlinable("script", in.contents[f.Name])
+			text = string(in.contents[f.Name])
+		}
+		elements.WriteString(`<script type="text/plain" data-file="` + f.Name + `">` + text + "</script>\n")
+	}
+	return elements.String()
+}
+
+// excluded lists the files that the single file doesn't need: the other pages, and the files for installing and offline use.
+var excluded = append([]string{dist.EmbedName, "embed.js", dist.NotesName, "notes.js", "reading.css", dist.ManifestSource, dist.ServiceWorkerName, "icon-512.png"}, dist.DocPageNames...)
