@@ -45,7 +45,7 @@ LIST_TAGS = $(GREP_GO) -h '^//go:build ' . | cut -d ' ' -f 2- | grep -oE '[[:aln
 	| grep -vxF "$$(echo unix; go tool dist list | tr / '\n')"
 
 .PHONY: help run install package test test-slow test-race test-a11y test-slides test-browsers test-lighthouse test-all cover \
-	gotestsum test-setup build check check-js bench bench-web find-breaks screenshots figure16 golden fuzz
+	gotestsum test-setup build check check-js check-workflows bench bench-web find-breaks screenshots figure16 golden fuzz
 # The test targets share files in .build, and each of them already uses all cores.
 .NOTPARALLEL:
 
@@ -108,7 +108,7 @@ test-lighthouse: test-setup ## require 100 points from Lighthouse, which npm ins
 
 # make test and make test-slow have already run the browser tests in Chromium.
 test-all: BROWSERS = firefox webkit
-test-all: test test-slow test-race check-js test-a11y test-lighthouse test-slides test-browsers ## run every check and every test
+test-all: test test-slow test-race check-js check-workflows test-a11y test-lighthouse test-slides test-browsers ## run every check and every test
 
 cover: gotestsum ## print how much of the engine its own tests cover, and write .build/coverage.out
 	@$(GO_TEST) -coverpkg=$(ENGINE_PACKAGES) -coverprofile=$(COVERAGE) ./memstore ./fsm ./core/...
@@ -139,6 +139,10 @@ check: ## check formatting, go.mod, vet and staticcheck with every build tag, th
 check-js: $(NPM_INSTALLED) ## check the page's scripts with tsc and ESLint, which npm installs, and the player's package with Node.js
 	@cd web && node_modules/.bin/tsc && node_modules/.bin/tsc -p src/worker && node_modules/.bin/eslint --max-warnings 0 .
 	@go test -count=1 -tags npm -run 'NodeResolvesThePlayer' ./tools/pack
+
+# go run with a version keeps actionlint out of go.mod, and so out of the module graph of programs that import the engine.
+check-workflows: ## check the GitHub workflows with actionlint
+	@go run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 .github/workflows/*.yml
 
 $(NPM_INSTALLED): web/package-lock.json
 	@cd web && npm ci --loglevel=error

@@ -1,0 +1,46 @@
+# Runs the same targets as .ci/run, in parallel jobs.
+name: Checks
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: checks-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  make:
+    name: make ${{ matrix.targets }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        targets:
+          - test
+          - test-slow
+          - test-race
+          - check-js test-a11y check-workflows
+    env:
+      # Use the runner's Chrome, because Ubuntu's chromium package is a snap. The tests start it without its sandbox, so
+      # Ubuntu's restriction of user namespaces doesn't affect them.
+      CHROME_PATH: google-chrome
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-go@v7
+        with:
+          go-version: "1.26"
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+      - name: Install the font that the layout tests are measured with
+        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends fonts-dejavu-core
+      - run: make ${{ matrix.targets }}
