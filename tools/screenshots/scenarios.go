@@ -26,11 +26,11 @@ var scenarios = []scenario{
 	{name: "election", script: clusterJS + `until((f) => f.nodes.some((n) => n.role === "candidate" && n.campaign.granted.length === 2));`},
 	{name: "replication", script: clusterJS + `
 		until(leader);
-		for (const [k, v] of [["x", 3], ["y", 1], ["x", 4], ["name", "ann"]]) {
+		for (const [k, v] of [["x", 3], ["y", 1], ["x", 4], ["z", 7]]) {
 			glassraft.do("propose " + leader(glassraft.frame()).id + " set " + k + " " + v);
 			glassraft.step(9);
 		}
-		click("node." + leader(glassraft.frame()).id);`},
+		click("node." + leader(glassraft.frame()).id); await soon(); click("tab.clients");`},
 	{name: "partition", script: clusterJS + `
 		until(leader);
 		glassraft.do("propose " + leader(glassraft.frame()).id + " set x 1"); glassraft.step(60);
