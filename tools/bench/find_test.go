@@ -13,6 +13,9 @@ import (
 
 // The measurement reads what the command prints, so this test fails if they no longer fit.
 func TestFindCountsTheEventsOfTheRealCommand(t *testing.T) {
+	if testing.Short() {
+		t.Skip("builds the command")
+	}
 	t.Parallel()
 	program := filepath.Join(t.TempDir(), "glassraft")
 	said, err := exec.CommandContext(t.Context(), "go", "build", "-o", program, "glassraft/tools/glassraft").CombinedOutput()

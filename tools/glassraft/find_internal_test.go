@@ -186,7 +186,7 @@ func TestMergeTakesTheLowestSeed(t *testing.T) {
 }
 
 // During a search, the user must hear once that the results cannot be saved.
-func TestKeeperNotesAFailedSave(t *testing.T) {
+func TestCheckpointerNotesAFailedSave(t *testing.T) {
 	t.Parallel()
 	notes := 0
 	k := checkpointer{file: filepath.Join(t.TempDir(), "none", "a.ndjson"), warn: func(error) { notes++ }}

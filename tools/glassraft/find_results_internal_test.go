@@ -8,6 +8,9 @@ import (
 )
 
 func TestFindRefusesHugeResults(t *testing.T) {
+	if testing.Short() {
+		t.Skip("reads 128 MiB")
+	}
 	t.Parallel()
 	name := written(t, "")
 	require.NoError(t, os.Truncate(name, resultsBytesMax+1))

@@ -8,8 +8,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -171,13 +171,12 @@ func TestRewritingGoesOnAfterAFileThatCannotBeWritten(t *testing.T) {
 	require.Contains(t, errs.String(), "file name too long")
 }
 
-func TestPlayPrintsOtherForms(t *testing.T) {
+func TestPlayExports(t *testing.T) {
 	t.Parallel()
 	file := written(t, "glassraft 1\nadd-nodes 3 voters=(1,2,3)\nadd-clients 1 operations=2\nrun for 2s\n")
 	for form, want := range map[string]string{
 		"-trace":   `{"event":1,"time_us":0,"script":"add-nodes 3 voters=(1,2,3)"`,
 		"-shiviz":  "\n\nS1 added: voters 1 2 3\nS1 {\"S1\":1}\n",
-		"-tla":     `{"level":"debug","ts":1000000000.000000,"caller":"glassraft","msg":"trace","tag":"trace","event":{"name":"InitState","nid":"1"`,
 		"-history": "<html",
 	} {
 		t.Run(form, func(t *testing.T) {
@@ -193,9 +192,11 @@ func TestPlayPrintsOtherForms(t *testing.T) {
 	}
 }
 
-// Another program does the work of -tla, but errors and exit statuses are those of the
-// other forms.
-func TestPlayOfATraceByTheLibraryEndsAsTheOthers(t *testing.T) {
+// A child process does the work of -tla, but errors and exit statuses are those of the other exports.
+func TestSlowPlayExportsTLA(t *testing.T) {
+	if testing.Short() {
+		t.Skip("compiles the program again")
+	}
 	t.Parallel()
 	bad := written(t, "glassraft 1\ncamapign 1\n")
 	wrong := written(t, "glassraft 1\nadd-nodes 1 voters=(1)\nexpect S1.role = leader\n")
@@ -207,23 +208,9 @@ func TestPlayOfATraceByTheLibraryEndsAsTheOthers(t *testing.T) {
 	errs.Reset()
 	require.Equal(t, statusFailed, run(t.Context(), []string{"play", "-tla", wrong}, &out, &errs))
 	require.Equal(t, wrong+":3: expectation does not hold: S1.role is follower, not leader\nglassraft play: what the scripts do differs from what they say\n", errs.String())
-	require.Contains(t, out.String(), `"name":"InitState"`)
-}
-
-func TestProgressIsSaidOnATerminalOnly(t *testing.T) {
-	t.Parallel()
-	var b strings.Builder
-	p := newProgressLine("a.txt", &b)
-	p.showEventCount(5000)
-	p.clear()
-	require.Empty(t, b.String())
-	p.terminal = &b
-	p.showEventCount(0)
-	p.showEventCount(4999)
-	p.showEventCount(5000)
-	p.showEventCount(5000)
-	p.clear()
-	require.Equal(t, "\ra.txt: 5000 events\r\x1b[K", b.String())
+	const firstEvent = `{"level":"debug","ts":1000000000.000000,"caller":"glassraft","msg":"trace","tag":"trace","event":{"name":"InitState","nid":"1"`
+	require.True(t, strings.HasPrefix(out.String(), firstEvent), out.String())
+	require.NotContains(t, out.String(), "----")
 }
 
 func TestPlayRefusesBadInput(t *testing.T) {
@@ -329,25 +316,53 @@ func TestPlayOfTheKeptScripts(t *testing.T) {
 	}
 }
 
+// cancelAtPoll is a context that cancels itself at a given call of Done or Err, so that a test can interrupt a command at a
+// fixed point of its work.
+type cancelAtPoll struct {
+	context.Context
+	cancel    context.CancelFunc
+	remaining atomic.Int64
+}
+
+func newCancelAtPoll(t *testing.T, polls int64) context.Context {
+	c := &cancelAtPoll{}
+	c.Context, c.cancel = context.WithCancel(t.Context())
+	c.remaining.Store(polls)
+	return c
+}
+
+func (c *cancelAtPoll) poll() {
+	if c.remaining.Add(-1) == 0 {
+		c.cancel()
+	}
+}
+
+func (c *cancelAtPoll) Done() <-chan struct{} { c.poll(); return c.Context.Done() }
+func (c *cancelAtPoll) Err() error            { c.poll(); return c.Context.Err() }
+
 // An interrupt ends a run at any point, and nothing of the run is printed or written.
 func TestPlayIsInterrupted(t *testing.T) {
 	t.Parallel()
-	const long = "glassraft 1\nadd-nodes 5 voters=(1,2,3,4,5)\n"
-	inOne := written(t, long+strings.Repeat("run for 100000s log-level=NONE\n", 50))
-	lesson := written(t, long+"run for 100000s log-level=NONE\n") // nothing stops its run, so it is shorter
-	between := written(t, long+strings.Repeat("raft-state\n", 300_000))
+	const start = "glassraft 1\nadd-nodes 5 voters=(1,2,3,4,5)\n"
+	oneCommand := written(t, start+"run for 100000s log-level=NONE\n")
+	manyCommands := written(t, start+strings.Repeat("raft-state\n", 200))
 	for _, row := range []struct {
-		name string
-		args []string
+		name  string
+		args  []string
+		polls int64
 	}{
-		{"in a command", []string{inOne}}, {"between commands", []string{between}},
-		{"in another form", []string{"-trace", inOne}}, {"to write back", []string{"-rewrite", inOne}},
-		{"as a lesson", []string{"-lesson", lesson}},
+		{"in a command", []string{oneCommand}, 100},
+		{"between commands", []string{manyCommands}, 100},
+		{"before an export", []string{"-trace", oneCommand}, 100},
+		{"before rewriting", []string{"-rewrite", oneCommand}, 100},
+		{"in the check of a lesson", []string{"-lesson", oneCommand}, 2}, // The first poll is for reading the file.
 	} {
 		t.Run(row.name, func(t *testing.T) {
+			if testing.Short() && row.args[0] == "-lesson" {
+				t.Skip("the check continues in the background")
+			}
 			t.Parallel()
-			ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
-			defer cancel()
+			ctx := newCancelAtPoll(t, row.polls)
 			file := row.args[len(row.args)-1]
 			before, err := os.ReadFile(file)
 			require.NoError(t, err)

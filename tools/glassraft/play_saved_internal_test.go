@@ -41,6 +41,9 @@ func TestPlayOpensSavedRuns(t *testing.T) {
 
 // A saved run may be longer than a script that somebody writes.
 func TestPlayOpensLongSavedRuns(t *testing.T) {
+	if testing.Short() {
+		t.Skip("plays a run of several megabytes")
+	}
 	t.Parallel()
 	parsed, err := script.Parse("glassraft 1\nlog-level none\nadd-nodes 1 voters=(1)\ncampaign 1\nstabilize\n")
 	require.NoError(t, err)
@@ -80,7 +83,10 @@ func TestPlayOfOtherSavedRuns(t *testing.T) {
 }
 
 // Two programs read a run for -tla, but only one of them says what is special about it.
-func TestPlayNotesADifferenceOnce(t *testing.T) {
+func TestSlowPlayNotesADifferenceOnce(t *testing.T) {
+	if testing.Short() {
+		t.Skip("compiles the program again")
+	}
 	t.Parallel()
 	var out, errs strings.Builder
 	require.Equal(t, statusOK, run(t.Context(), []string{"play", "-tla", "../../core/script/testdata/differs-later.run"}, &out, &errs), errs.String())

@@ -53,11 +53,21 @@ func TestRunWithoutWork(t *testing.T) {
 	}
 }
 
-func TestBuildPrintsSizes(t *testing.T) {
+// build reuses the files that serve has compressed.
+func TestServeAndBuild(t *testing.T) {
+	if testing.Short() {
+		t.Skip("builds the site")
+	}
 	t.Parallel()
 	dir := t.TempDir()
+	t.Run("serve serves until it is interrupted", func(t *testing.T) { testServe(t, dir) })
+	require.NoError(t, os.Remove(filepath.Join(dir, "index.html")))
+	t.Run("build prints sizes", func(t *testing.T) { testBuild(t, dir) })
+}
+
+func testBuild(t *testing.T, dir string) {
 	var out, errs strings.Builder
-	status := run(t.Context(), []string{"build", "-o", dir, "-brotli", "1"}, &out, &errs)
+	status := run(t.Context(), []string{"build", "-o", dir}, &out, &errs)
 	require.Equal(t, statusOK, status, errs.String())
 	require.Regexp(t, `(?m)^ +bytes +raw +brotli +gzip$`, out.String())
 	require.Regexp(t, `(?m)^ *glassraft\.[0-9a-f]{12}\.wasm +\d+ +\d+ +\d+$`, out.String())
@@ -100,15 +110,13 @@ func TestBuildRefusesToOverwriteFilesOfOtherPeople(t *testing.T) {
 	}
 }
 
-func TestServeServesUntilInterrupted(t *testing.T) {
-	t.Parallel()
+func testServe(t *testing.T, dir string) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
 	reader, writer := io.Pipe()
 	defer reader.Close()
 	status := make(chan int, 1)
 	var errs strings.Builder
-	dir := t.TempDir()
 	go func() {
 		status <- run(ctx, []string{"serve", "-addr", "127.0.0.1:0", "-dir", dir}, writer, &errs)
 		writer.Close()

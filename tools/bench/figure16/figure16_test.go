@@ -269,6 +269,9 @@ func TestPrint(t *testing.T) {
 // 16). If it fails, run go run ./tools/glassraft bench -pictures, which measures and draws all
 // figures again, and check what the lesson random-timeouts says about them.
 func TestPicturesAreMeasured(t *testing.T) {
+	if testing.Short() {
+		t.Skip("simulates 3,700 elections")
+	}
 	t.Parallel()
 	want, err := os.ReadFile("measured.txt")
 	require.NoError(t, err)

@@ -5,7 +5,8 @@
 // test file in a module of its own. Commands and script lines in sentences are tested, too. Whatever cannot run here is listed
 // in notRun with its reason.
 //
-// Commands run in a copy of the source tree, so that they can't change it.
+// Commands run in a copy of the source tree, so that they can't change it. That takes a while, so make test only checks links
+// and file names, and make test-slow runs the commands.
 //
 // Read docs_test.go (the tests), then snippets_test.go (what is in a page) and run_test.go (how it runs).
 package docs

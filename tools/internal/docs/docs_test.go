@@ -36,7 +36,10 @@ func install(t *testing.T) string {
 	return dir
 }
 
-func TestEveryCommandRuns(t *testing.T) {
+func TestSlowEveryCommandRuns(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs every command of the documentation")
+	}
 	t.Parallel()
 	programs := install(t)
 	var skipped sync.Map
@@ -59,7 +62,10 @@ func TestEveryCommandRuns(t *testing.T) {
 }
 
 // The test can fail.
-func TestABadPageIsRefused(t *testing.T) {
+func TestSlowABadPageIsRefused(t *testing.T) {
+	if testing.Short() {
+		t.Skip("builds the command")
+	}
 	t.Parallel()
 	programs := install(t)
 	for name, row := range map[string]struct{ page, fault string }{
@@ -108,6 +114,22 @@ func TestLinksAndFilesExist(t *testing.T) {
 			require.NotEmpty(t, found, "%s: there is no %s", file, match[1])
 		}
 	}
+}
+
+// The workflow for GitHub runs the same targets as .ci/run.
+func TestWorkflowRunsTheTargetsOfCI(t *testing.T) {
+	t.Parallel()
+	targets := func(file, pattern string) []string {
+		text, err := os.ReadFile(filepath.Join("../../..", file))
+		require.NoError(t, err)
+		var list []string
+		for _, match := range regexp.MustCompile(pattern).FindAllStringSubmatch(string(text), -1) {
+			list = append(list, strings.Fields(match[1])...)
+		}
+		require.NotEmpty(t, list, file)
+		return list
+	}
+	require.ElementsMatch(t, targets(".ci/run", `(?m)^make (.+)$`), targets(".github/workflows/checks.yml", `(?m)^ +- ([a-z0-9 -]+)$`))
 }
 
 // hasHeading reports whether a page has a heading with this name in links.

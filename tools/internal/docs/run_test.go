@@ -18,17 +18,19 @@ import (
 
 // notRun lists the commands and the languages of blocks that can't run here, and why.
 var notRun = map[string]string{
-	"go run ./tools/glassraft build -o dist -brotli 11":                         "takes minutes",
-	"glassraft build -o dist -brotli 11":                                        "takes minutes",
-	"glassraft serve -open":                                                     "opens a browser; tools/pack tests it",
-	"glassraft play -tla core/testdata/play/play_first_election.txt":            "compiles everything; tools/glassraft tests it",
-	`go run ./tools/bench/web -only "9 nodes"`:                                  "measures in a browser",
-	`go run ./tools/bench/web -against 123a927 -only "first picture" -turns 61`: "measures in a browser, for many minutes",
+	"go run ./tools/glassraft build -o dist -brotli 11":              "takes minutes",
+	"glassraft build -o dist -brotli 11":                             "takes minutes",
+	"glassraft serve -open":                                          "opens a browser; tools/pack tests it",
+	"glassraft play -tla core/testdata/play/play_first_election.txt": "compiles everything; tools/glassraft tests it",
+	`go run ./tools/bench/web -only "9 nodes"`:                       "measures in a browser",
 
 	"html": "is for a browser",
 	"js":   "is for a browser; tools/e2e tests the page's API",
 	"text": "is an output, or the content of a file",
 }
+
+// moduleSetup creates the module for the examples of a page that leaves this to docs/library.md.
+var moduleSetup = []string{"go mod init cases", "go mod edit -replace glassraft=../glassraft", "go get glassraft/core/..."}
 
 // runner runs the snippets of a page.
 type runner struct {
@@ -92,6 +94,11 @@ func (r *runner) faults(page string) []string {
 	}
 	if lastExample > 0 {
 		r.dir = r.cases
+		if _, err := os.Stat(filepath.Join(r.cases, "go.mod")); err != nil {
+			for _, line := range moduleSetup {
+				try(lastExample, r.command(line))
+			}
+		}
 		try(lastExample, r.shell("go test ."))
 	}
 	return list
@@ -110,6 +117,9 @@ func (r *runner) skip(what string) error {
 func (r *runner) command(line string) error {
 	line, _, _ = strings.Cut(line, " #")
 	line = strings.TrimSpace(line)
+	if line == "" {
+		return nil
+	}
 	if notRun[line] != "" {
 		return r.skip(line)
 	}
@@ -125,6 +135,8 @@ func (r *runner) command(line string) error {
 		return r.serve(strings.Fields(line)[1:])
 	case strings.HasPrefix(line, "glassraft find "):
 		return r.shell(line + " || test $? = 1") // 1 means that it found a run
+	case strings.HasPrefix(line, "go test ") && inTree && strings.Contains(line, "/..."):
+		return r.inRoot("go test -n " + strings.TrimPrefix(line, "go test ")) // -list would link the tests of every package.
 	case strings.HasPrefix(line, "go test ") && inTree:
 		if !strings.Contains(line, " -run ") {
 			line += " -run ."

@@ -16,8 +16,8 @@ import (
 	"glassraft/web"
 )
 
-// TestLessonsSayWhatIsSo checks the page's lessons against their own runs.
-func TestLessonsSayWhatIsSo(t *testing.T) {
+// TestLessonsAgreeWithTheirRuns checks the page's lessons against their own runs.
+func TestLessonsAgreeWithTheirRuns(t *testing.T) {
 	t.Parallel()
 	require.NotEmpty(t, web.Lessons())
 	for _, l := range web.Lessons() {
@@ -76,7 +76,10 @@ func TestLessonsNameOneAnother(t *testing.T) {
 }
 
 // Every question has exactly one defensible answer.
-func TestNoOtherAnswerIsRight(t *testing.T) {
+func TestSlowNoOtherAnswerIsRight(t *testing.T) {
+	if testing.Short() {
+		t.Skip("plays each lesson once for every wrong answer")
+	}
 	t.Parallel()
 	questions := 0
 	for _, l := range web.Lessons() {
