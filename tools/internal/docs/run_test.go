@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -92,7 +93,7 @@ func (r *runner) faults(page string) []string {
 			try(s.line, r.skip(s.language))
 		}
 	}
-	if lastExample > 0 {
+	if lastExample > 0 && !strings.Contains(page, "\ngo test\n") { // Otherwise the page has run its examples itself.
 		r.dir = r.cases
 		if _, err := os.Stat(filepath.Join(r.cases, "go.mod")); err != nil {
 			for _, line := range moduleSetup {
@@ -149,10 +150,21 @@ func (r *runner) command(line string) error {
 	return r.shell(strings.Replace(line, "../glassraft", r.root, 1))
 }
 
+// passedInRoot holds the lines that inRoot has run without an error. Several pages name the same commands.
+var passedInRoot sync.Map
+
+// inRoot runs a line in the source tree itself, where the go command has cached its work.
 func (r *runner) inRoot(line string) error {
+	if _, passed := passedInRoot.Load(line); passed {
+		return nil
+	}
 	r.dir = r.root
 	defer func() { r.dir = r.tree }()
-	return r.shell(line)
+	err := r.shell(line)
+	if err == nil {
+		passedInRoot.Store(line, true)
+	}
+	return err
 }
 
 // shell runs a line in the current folder.
