@@ -58,6 +58,9 @@ func TestExploreContinuesARun(t *testing.T) {
 
 // The shortest way to a violation must be found without trying anything at random.
 func TestExploreFindsTheShortestViolation(t *testing.T) {
+	if testing.Short() {
+		t.Skip("explores thousands of states")
+	}
 	t.Parallel()
 	small := find.Small{Config: core.Defaults(), Nodes: 3, Campaigns: 1}
 	small.Config.Options.AsyncStorageWrites = true

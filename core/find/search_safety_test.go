@@ -31,6 +31,14 @@ func everyOption() []core.Options {
 	return list
 }
 
+// runCount returns the number of random runs: a tenth of the usual one with -short.
+func runCount(usual int) int {
+	if testing.Short() {
+		return usual / 10
+	}
+	return usual
+}
+
 // Whatever happens, the library and its driver must keep Raft's guarantees.
 func TestNothingBreaksRaft(t *testing.T) {
 	t.Parallel()
@@ -39,7 +47,7 @@ func TestNothingBreaksRaft(t *testing.T) {
 			t.Parallel()
 			w := find.Usual()
 			w.Nodes, w.Options = nodes, everyOption()
-			find.Never(t, w, 400, "not safe")
+			find.Never(t, w, runCount(400), "not safe")
 		})
 	}
 }
@@ -49,5 +57,5 @@ func TestNothingMakesRaftPanic(t *testing.T) {
 	t.Parallel()
 	w := find.Usual()
 	w.Options = everyOption()
-	find.Never(t, w, 150, `any.panic != none and not any.panic = "term should be set when sending MsgPreVoteResp"`)
+	find.Never(t, w, runCount(150), `any.panic != none and not any.panic = "term should be set when sending MsgPreVoteResp"`)
 }

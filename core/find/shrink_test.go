@@ -80,6 +80,9 @@ func TestNothingCanGo(t *testing.T) {
 		{"mistakes > 0 and any.panic != none", core.BreakChangeAfterSnapshot, 40}, // only runs with slow state machines get there
 	} {
 		t.Run(row.condition, func(t *testing.T) {
+			if testing.Short() && row.eventsMax > 12 {
+				t.Skip("takes long to find and to shrink")
+			}
 			t.Parallel()
 			w := find.Usual()
 			w.Config.Options.Breaks = core.BreaksOf(row.breaks)
@@ -139,6 +142,9 @@ func TestNoCommandCanGo(t *testing.T) {
 
 // People propose to the leader, need no more nodes than the condition does, and let time pass in one line.
 func TestScriptsAreAsShortAsAPersons(t *testing.T) {
+	if testing.Short() {
+		t.Skip("shrinks runs of several seconds")
+	}
 	t.Parallel()
 	for condition, linesMax := range map[string]int{"commit >= 5": 8, "time > 2s": 2} {
 		text := scriptFor(t, condition)
@@ -149,7 +155,10 @@ func TestScriptsAreAsShortAsAPersons(t *testing.T) {
 }
 
 // Without shrinkSettled, this run keeps 44 events.
-func TestTangledRunsShrink(t *testing.T) {
+func TestSlowTangledRunsShrink(t *testing.T) {
+	if testing.Short() {
+		t.Skip("shrinks a run of 323 events")
+	}
 	t.Parallel()
 	w := find.Usual()
 	w.Config.Options.Breaks = core.BreaksOf(core.BreakSnapshotOfOldMembership)
@@ -181,6 +190,9 @@ func playsWell(t *testing.T, text string) {
 
 // A run of thousands of events must not take minutes to shrink, nor ignore an interrupt.
 func TestLongRunsShrink(t *testing.T) {
+	if testing.Short() {
+		t.Skip("shrinks a run of over 2,000 events")
+	}
 	t.Parallel()
 	const condition = "S1.commit >= 40"
 	w := find.Usual()

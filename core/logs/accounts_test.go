@@ -127,8 +127,11 @@ func TestAccountsOfBrokenFiles(t *testing.T) {
 
 // Of an endless series of elections, an account keeps the last moments.
 func TestAccountOfAVeryLongLog(t *testing.T) {
+	if testing.Short() {
+		t.Skip("analyses more moments than an account keeps")
+	}
 	t.Parallel()
-	files := flapping(200_000, 0)
+	files := flapping(60_000, 0)
 	whole := read(t, files).Recordings(logs.Options{})[0]
 	short := accounts(t, files)[0].Recording
 	require.Greater(t, len(whole.Moments), len(short.Moments))

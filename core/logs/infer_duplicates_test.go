@@ -13,6 +13,9 @@ import (
 func TestACopyChangesNothing(t *testing.T) {
 	t.Parallel()
 	for _, folder := range []string{"healthy-start", "leader-killed", "cut-off-no-prevote", "cut-off-no-prevote-3.6", "two-of-three-down", "restarted-too-fast", "slow-disk"} {
+		if testing.Short() && folder != "leader-killed" {
+			continue
+		}
 		t.Run(folder, func(t *testing.T) {
 			t.Parallel()
 			all := plain(t, sample(t, folder+"/*"))

@@ -41,7 +41,10 @@ func lineAt(second int, format string, args ...any) string {
 	return fmt.Sprintf(`{"level":"info","ts":%q,"msg":%s}`+"\n", at, fmt.Sprintf(format, args...))
 }
 
-func TestEndlessLogsAreRefused(t *testing.T) {
+func TestSlowEndlessLogsAreRefused(t *testing.T) {
+	if testing.Short() {
+		t.Skip("reads several gigabytes")
+	}
 	t.Parallel()
 	const id = "aaaaaaaaaaaaaaa1"
 	always := func(text string) func(int) string { return func(int) string { return text } }

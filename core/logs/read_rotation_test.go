@@ -25,6 +25,9 @@ func TestARotatedLogGivesTheSameReport(t *testing.T) {
 		"healthy-start", "leader-killed", "leader-paused", "cut-off-no-prevote", "cut-off-no-prevote-3.6", "cut-off-prevote",
 		"two-of-three-down", "member-replaced", "restarted-too-fast", "slow-disk",
 	} {
+		if testing.Short() && folder != "leader-killed" && folder != "restarted-too-fast" {
+			continue
+		}
 		t.Run(folder, func(t *testing.T) {
 			t.Parallel()
 			all := plain(t, sample(t, folder+"/*"))

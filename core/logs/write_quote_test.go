@@ -176,6 +176,9 @@ func requireStaysText(t require.TestingT, evil string, raw bool) {
 }
 
 func TestTextFromLogsStaysText(t *testing.T) {
+	if testing.Short() {
+		t.Skip("the seeds of FuzzTextFromLogs try each piece")
+	}
 	t.Parallel()
 	for _, piece := range hostile {
 		for _, evil := range []string{piece + secret + piece, secret + piece + secret} {

@@ -4,54 +4,17 @@ import (
 	"errors"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/script"
 )
 
-// Parsing must take linear time for scripts of any shape. Each script here has
-// an eighth of the maximum length.
-func TestAnyShapeIsReadInTime(t *testing.T) {
-	t.Parallel()
-	shapes := map[string]string{
-		"lines that go on":           "\\\n",
-		"commands that go on":        "crash \\\n1\n",
-		"short commands":             "heal\n",
-		"unknown arguments":          "add-nodes 1 a=1\n",
-		"long lists":                 "add-nodes 1 voters=(" + strings.Repeat("1,", 20_000) + "1) index=2\n",
-		"many nodes":                 "stabilize" + strings.Repeat(" 1", 100_000) + "\n",
-		"many deliveries":            "deliver-msgs" + strings.Repeat(" drop=1", 30_000) + "\n",
-		"comments":                   "#\n",
-		"empty lines":                "\n",
-		"empty lines after commands": "heal\n\n\n\n\n\n\n\n\n",
-		"outputs":                    "heal\n----\nok\n\n",
-		"outputs with empty lines":   "heal\n----\n----\n\n----\nx\n----\n----\n",
-		"changes":                    "propose-conf-change 1\nv1 v2\n",
-		"changes with outputs":       "propose-conf-change 1\nv1\n----\n",
-		"words":                      "say a\n b\n",
-		"questions":                  "ask a\n - b\n + c\n",
-		"conditions":                 "expect not not not S1.term = 1 or S1.log = [1 2 3]\n",
-		"runs":                       "run until safe within 1s log-level=INFO\n",
-		"open parentheses":           "add-nodes 1 voters=((((((((((\n",
-		"configurations":             "config\n",
-		"long words":                 strings.Repeat("x", 100_000) + "\n",
-	}
-	for name, unit := range shapes {
-		for _, first := range []string{"", "glassraft 1\n"} {
-			t.Run(name+" "+first, func(t *testing.T) {
-				text := first + strings.Repeat(unit, script.BytesMax/8/len(unit))
-				start := time.Now()
-				_, _ = script.Parse(text)
-				require.Less(t, time.Since(start), 5*time.Second, "parsing takes far less than this, even on a busy machine")
-			})
-		}
-	}
-}
-
 // The output of a command, and of a script, must be limited.
 func TestOutputsHaveAnEnd(t *testing.T) {
+	if testing.Short() {
+		t.Skip("prints about 100 MB")
+	}
 	t.Parallel()
 	const lively = "log-level none\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\nlog-level debug\n"
 	propose := "propose 1 set x " + strings.Repeat("y", 60_000) + "\n"

@@ -29,15 +29,11 @@ func parse(content string) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
-	r := &fileParser{file: &File{Config: InteractionConfig(), Interaction: true, lines: splitLines(text), encoding: encoding}}
-	for _, line := range r.file.lines {
-		line, _ = cutLineEnd(line)
-		r.lines = append(r.lines, normaliseSpaces(line))
-	}
-	if err := r.parseLines(); err != nil {
+	p := newFileParser(text, encoding)
+	if err := p.parseLines(); err != nil {
 		return nil, err
 	}
-	return r.file, nil
+	return p.file, nil
 }
 
 const (
@@ -76,10 +72,21 @@ type fileParser struct {
 	started    bool            // a statement was read
 	optionsSet map[string]bool // the options that config lines have set
 	subtests   []subtest       // the subtests that have not ended
+	lineReads  int             // calls of line, so that a test can check that looking ahead takes linear time
+}
+
+func newFileParser(text string, as encoding) *fileParser {
+	p := &fileParser{file: &File{Config: InteractionConfig(), Interaction: true, lines: splitLines(text), encoding: as}}
+	for _, line := range p.file.lines {
+		line, _ = cutLineEnd(line)
+		p.lines = append(p.lines, normaliseSpaces(line))
+	}
+	return p
 }
 
 // line returns the i-th line without surrounding spaces, or "" after the last one.
 func (p *fileParser) line(i int) string {
+	p.lineReads++
 	if i >= len(p.lines) {
 		return ""
 	}

@@ -2,7 +2,6 @@ package script_test
 
 import (
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strconv"
 	"strings"
@@ -10,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core/internal/upstream"
 	"glassraft/core/script"
 )
 
@@ -34,16 +34,14 @@ func withoutSentences(text string) (plain string, sentences int) {
 // Every event must be explained if it isn't silent or is a command by itself. The
 // outputs must stay the same, both in our scripts and in etcd/raft's.
 func TestExplainingChangesNoOutput(t *testing.T) {
-	t.Parallel()
-	dir, err := exec.CommandContext(t.Context(), "go", "list", "-m", "-f", "{{.Dir}}", "go.etcd.io/raft/v3").Output()
-	require.NoError(t, err)
-	var files []string
-	for _, pattern := range []string{filepath.Join(strings.TrimSpace(string(dir)), "testdata", "*.txt"), "../testdata/play/*.txt"} {
-		found, err := filepath.Glob(pattern)
-		require.NoError(t, err)
-		require.NotEmpty(t, found)
-		files = append(files, found...)
+	if testing.Short() {
+		t.Skip("plays every script twice")
 	}
+	t.Parallel()
+	files, err := filepath.Glob("../testdata/play/*.txt")
+	require.NoError(t, err)
+	require.NotEmpty(t, files)
+	files = append(files, upstream.Scripts(t)...)
 	for _, file := range files {
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()

@@ -179,6 +179,9 @@ func TestCommandsThatCannotEndAreCapped(t *testing.T) {
 
 // The number of events in one command is limited.
 func TestCommandsOfTooManyEventsEnd(t *testing.T) {
+	if testing.Short() {
+		t.Skip("does 200,000 events")
+	}
 	t.Parallel()
 	for _, row := range []struct{ name, text, want string }{
 		{"a long time", "add-nodes 5 voters=(1,2,3,4,5)\nrun for 100000s log-level=NONE", "too many events: 200000 (legal: up to 200000 in one command)"},

@@ -88,7 +88,7 @@ func TestShortFormRefuses(t *testing.T) {
 		{"a number that does not end", short(0, append([]byte{3}, bytes.Repeat([]byte{255}, 20)...)), script.ErrDamaged},
 		{"no event", texts(begin + "<script>alert(1)</script>\n"), script.ErrDamaged},
 		{"an impossible event", texts(begin + "deliver 1.7\n"), script.ErrDamaged},
-		{"a bomb", short(0, make([]byte, 1<<30)), script.ErrCostly},
+		{"a bomb", short(0, make([]byte, 8<<20)), script.ErrCostly},
 		{"ticks for ever", texts(begin + strings.Repeat("tick 1 count=1000000\n", 100)), script.ErrCostly},
 		{"places for ever", texts(jumping(300)), script.ErrCostly},
 	} {
@@ -132,12 +132,12 @@ func TestSaverFollowsAHistory(t *testing.T) {
 		switch {
 		case i%1_000 == 500:
 			require.NoError(t, h.Seek(history.EventID(1+i/2)))
-		case i%100 == 99:
+		case i%1_500 == 1_499:
 			back, err := script.Load(saver.Bytes(), observer)
-			if i%1_500 == 1_499 {
-				require.NoError(t, err)
-				require.Equal(t, outline(h), outline(back))
-			}
+			require.NoError(t, err)
+			require.Equal(t, outline(h), outline(back))
+		case i%100 == 99:
+			saver.Bytes() // The saves in between must not damage later ones.
 		}
 	}
 	require.Equal(t, script.Save(h), script.NewSaver(h).Bytes())

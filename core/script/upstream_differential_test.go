@@ -343,13 +343,17 @@ const (
 // Random scripts must print the same here as in etcd/raft's own test driver.
 func TestRandomScriptsAgainstRafttest(t *testing.T) {
 	t.Parallel()
+	scripts := uint64(againstScripts)
+	if testing.Short() {
+		scripts /= 10
+	}
 	met := map[string]int{}
-	for seed := uint64(1); seed <= againstScripts; seed++ {
+	for seed := uint64(1); seed <= scripts; seed++ {
 		for name, n := range against(t, seed, againstCommands) {
 			met[name] += n
 		}
 	}
-	t.Logf("seeds 1 to %d, %d commands at most in each: %v", againstScripts, againstCommands, met)
+	t.Logf("seeds 1 to %d, %d commands at most in each: %v", scripts, againstCommands, met)
 	for _, v := range script.Verbs() {
 		if _, upstreams := upstreamVerbs[v.Name]; upstreams {
 			require.Positive(t, met[v.Name], v.Name)

@@ -2,7 +2,6 @@ package script_test
 
 import (
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -10,25 +9,15 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/check"
+	"glassraft/core/internal/upstream"
 	"glassraft/core/script"
 )
-
-// upstream returns etcd/raft's own interaction scripts from the library's module.
-func upstream(t *testing.T) []string {
-	t.Helper()
-	dir, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}}", "go.etcd.io/raft/v3").Output()
-	require.NoError(t, err)
-	files, err := filepath.Glob(filepath.Join(strings.TrimSpace(string(dir)), "testdata", "*.txt"))
-	require.NoError(t, err)
-	require.Len(t, files, 28)
-	return files
-}
 
 // Every interaction script of etcd/raft must have exactly the output that it
 // states.
 func TestUpstreamScripts(t *testing.T) {
 	t.Parallel()
-	for _, file := range upstream(t) {
+	for _, file := range upstream.Scripts(t) {
 		t.Run(strings.TrimSuffix(filepath.Base(file), ".txt"), func(t *testing.T) {
 			t.Parallel()
 			text, err := os.ReadFile(file)
