@@ -8,6 +8,7 @@ import (
 
 	"glassraft/core/view"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/lesson"
 )
 
 // offer adds the calls of the API to globalThis.glassraft, which boot.js has
@@ -17,7 +18,7 @@ func (p *page) offer() {
 	api := js.Global().Get("glassraft")
 	api.Set("version", version)
 	m := p.model
-	p.method(api, "load", func(a args) (any, error) { return nil, a.withText(m.Load) })
+	p.method(api, "load", func(a args) (any, error) { return nil, a.withText(m.Session.Load) })
 	p.method(api, "do", func(a args) (any, error) {
 		var output string
 		err := a.withText(func(text string) (err error) { output, err = m.Command(text); return err })
@@ -26,11 +27,11 @@ func (p *page) offer() {
 	p.method(api, "step", func(a args) (any, error) { return nil, a.withCount(1, m.Forward) })
 	p.method(api, "back", func(a args) (any, error) { return nil, a.withCount(1, m.Back) })
 	p.method(api, "seek", func(a args) (any, error) { return nil, a.withCount(-1, m.Seek) })
-	p.method(api, "lesson", func(args) (any, error) { return lessonValue(m.LessonPlace()), nil })
+	p.method(api, "lesson", func(args) (any, error) { return lessonValue(m.Lessons.Position()), nil })
 	p.method(api, "lessonNext", func(args) (any, error) { return nil, m.LessonNext() })
 	p.method(api, "lessonBack", func(args) (any, error) { return nil, m.LessonBack() })
-	p.method(api, "play", func(args) (any, error) { m.Play(); return nil, nil })
-	p.method(api, "pause", func(args) (any, error) { m.Pause(); return nil, nil })
+	p.method(api, "play", func(args) (any, error) { m.Session.Play(); return nil, nil })
+	p.method(api, "pause", func(args) (any, error) { m.Session.Pause(); return nil, nil })
 	p.method(api, "frame", func(args) (any, error) {
 		text, err := m.FrameJSON()
 		if err != nil {
@@ -41,7 +42,7 @@ func (p *page) offer() {
 	p.method(api, "check", func(a args) (any, error) {
 		var result any
 		err := a.withText(func(text string) error {
-			checked, err := m.Check(text)
+			checked, err := app.Check(text)
 			if err == nil {
 				result = js.Global().Get("JSON").Call("parse", string(checked))
 			}
@@ -51,7 +52,7 @@ func (p *page) offer() {
 	})
 	p.method(api, "trace", func(args) (any, error) { return m.Trace(), nil })
 	p.method(api, "traceHash", func(args) (any, error) { return m.TraceHash(), nil })
-	p.method(api, "script", func(args) (any, error) { return m.Script(), nil })
+	p.method(api, "script", func(args) (any, error) { return m.Session.Script(), nil })
 	p.method(api, "on", func(a args) (any, error) { return nil, p.watch(a) })
 }
 
@@ -61,8 +62,8 @@ func (p *page) offer() {
 func (p *page) method(api js.Value, name string, call func(args) (any, error)) {
 	f := js.FuncOf(func(_ js.Value, a []js.Value) any {
 		var result any
-		err := p.model.Whole(func() (err error) {
-			if err := p.model.EndMinute(); err != nil {
+		err := p.model.Atomically(func() (err error) {
+			if err := p.model.Navigation.SkipIntro(); err != nil {
 				return err
 			}
 			result, err = call(args(a))
@@ -108,8 +109,8 @@ func (a args) withCount(otherwise int, do func(int) error) error {
 }
 
 // lessonValue returns a place in a lesson for JavaScript, or null if there is no lesson.
-func lessonValue(at app.LessonPlace) any {
-	if at == (app.LessonPlace{}) {
+func lessonValue(at lesson.Position) any {
+	if at == (lesson.Position{}) {
 		return nil
 	}
 	return map[string]any{"name": at.Name, "title": at.Title, "step": at.Step, "steps": at.Steps, "ended": at.Ended}
@@ -119,7 +120,7 @@ func lessonValue(at app.LessonPlace) any {
 type watchers struct {
 	change, lesson []js.Value
 	frame          *view.Frame
-	place          app.LessonPlace
+	place          lesson.Position
 }
 
 // watch adds a callback. on("change", f) calls f with the number of the current
@@ -143,11 +144,11 @@ func (p *page) watch(a args) error {
 // tell calls the watchers of what has changed.
 func (p *page) tell() {
 	w := &p.watchers
-	if p.model.Frame != w.frame {
-		w.frame = p.model.Frame
+	if p.model.Session.Frame != w.frame {
+		w.frame = p.model.Session.Frame
 		invoke(w.change, w.frame.Event)
 	}
-	if place := p.model.LessonPlace(); place != w.place {
+	if place := p.model.Lessons.Position(); place != w.place {
 		w.place = place
 		invoke(w.lesson, lessonValue(place))
 	}

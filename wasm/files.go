@@ -8,7 +8,7 @@ import (
 	"honnef.co/go/js/dom/v2"
 
 	"glassraft/wasm/app"
-	"glassraft/wasm/app/incident"
+	"glassraft/wasm/app/logview"
 )
 
 // fileBytesMax is the largest saved run or script that can be opened. Logs may be of any size.
@@ -30,11 +30,11 @@ func (p *page) listenFiles() {
 			return
 		}
 		e.PreventDefault()
-		if incident.IsLog([]byte(text[:min(len(text), incident.HeadBytes)])) {
+		if logview.IsLog([]byte(text[:min(len(text), logview.HeadBytes)])) {
 			p.readLogs(js.ValueOf([]any{js.Global().Get("File").New([]any{text}, "pasted text")}))
 			return
 		}
-		p.update(app.Opened{Name: "pasted", Content: []byte(text)})
+		p.update(app.FileOpened{Name: "pasted", Content: []byte(text)})
 	}))
 }
 
@@ -61,8 +61,8 @@ func (p *page) open(files js.Value) {
 		return
 	}
 	file := files.Index(0)
-	p.settle(file.Call("slice", 0, incident.HeadBytes).Call("arrayBuffer"), func(buffer js.Value, ok bool) {
-		if ok && incident.IsLog(contentOf(buffer)) {
+	p.settle(file.Call("slice", 0, logview.HeadBytes).Call("arrayBuffer"), func(buffer js.Value, ok bool) {
+		if ok && logview.IsLog(contentOf(buffer)) {
 			p.readLogs(js.ValueOf([]any{file}))
 			return
 		}
@@ -82,7 +82,7 @@ func (p *page) read(file js.Value) {
 			p.update(app.Failed{Text: name + " cannot be read"})
 			return
 		}
-		p.update(app.Opened{Name: name, Content: contentOf(buffer)})
+		p.update(app.FileOpened{Name: name, Content: contentOf(buffer)})
 	})
 }
 
@@ -98,7 +98,7 @@ func (p *page) readLogs(files js.Value) {
 	case p.reading.files.Truthy():
 		p.reading.controller.Call("abort")
 		all = p.reading.files.Call("slice")
-	case p.model.Incident.Open:
+	case p.model.Logs.IsOpen():
 		all = p.logs.Call("slice")
 	}
 	for i := range files.Length() {

@@ -6,13 +6,14 @@ import (
 	"syscall/js"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/lesson"
 )
 
 // notes is the connection to the window with the speaker's notes.
 type notes struct {
 	channel js.Value
 	wanted  bool // the window has said that it is open
-	sent    app.Notes
+	sent    lesson.Notes
 }
 
 // listenNotes waits for a window with the speaker's notes, and for the keys that it passes on.
@@ -21,7 +22,7 @@ func (p *page) listenNotes() {
 	p.notes.channel.Call("addEventListener", "message", p.callback(func(args []js.Value) {
 		switch data := args[0].Get("data"); data.Type() {
 		case js.TypeString: // "here"
-			p.notes.wanted, p.notes.sent = true, app.Notes{}
+			p.notes.wanted, p.notes.sent = true, lesson.Notes{}
 			p.sendNotes()
 		case js.TypeObject:
 			if key := data.Get("key"); key.Type() == js.TypeString { // another open page sends its notes on this channel, too
@@ -36,7 +37,7 @@ func (p *page) sendNotes() {
 	if !p.notes.wanted {
 		return
 	}
-	now := p.model.Notes()
+	now := p.model.Lessons.Notes()
 	if now == p.notes.sent {
 		return
 	}

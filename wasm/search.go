@@ -5,11 +5,12 @@ package main
 import (
 	"syscall/js"
 
-	"glassraft/wasm/app/search"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/browser"
 )
 
 // search ends the workers of the last search, and starts new ones.
-func (p *page) search(work search.Work) {
+func (p *page) search(work browser.StartSearch) {
 	if p.searchers.Truthy() {
 		p.searchers.Call("abort")
 	}
@@ -19,7 +20,7 @@ func (p *page) search(work search.Work) {
 	for i, task := range work.Tasks {
 		tell := p.callback(func(args []js.Value) {
 			if current() {
-				p.update(search.Told{Worker: i, Run: args[0].Int()})
+				p.update(app.SearchProgress{Worker: i, Run: args[0].Int()})
 			}
 		})
 		p.task("find", bytesOf(task), tell, func(answer js.Value, why string) {
@@ -27,11 +28,11 @@ func (p *page) search(work search.Work) {
 			if !current() {
 				return
 			}
-			answered := search.Answered{Worker: i, Error: why}
+			result := app.SearchResult{Worker: i, Error: why}
 			if why == "" {
-				answered.Answer = string(contentOf(answer))
+				result.Answer = string(contentOf(answer))
 			}
-			p.update(answered)
+			p.update(result)
 		}, signal)
 	}
 }

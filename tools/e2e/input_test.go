@@ -12,6 +12,7 @@ import (
 	"glassraft/core"
 	"glassraft/tools/e2e"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 )
 
 // click clicks the middle of an element with the mouse and waits until the page has drawn the result. The element must
@@ -212,9 +213,11 @@ func (p *page) speed(name string) {
 // menu opens the menu that contains an action and clicks the action. On a phone, one menu contains all actions.
 func (p *page) menu(id string) {
 	p.t.Helper()
-	a, ok := app.ActionByID(id)
+	m, err := app.New(app.DefaultCluster())
+	require.NoError(p.t, err)
+	a, ok := m.Actions.ByID(action.ID(id))
 	require.True(p.t, ok, id)
-	menu := "menu." + app.MenuOf(id)
+	menu := "menu." + action.MenuOf(a.ID)
 	if !p.visible(testID(menu)) {
 		menu = "menu.Menu"
 	}

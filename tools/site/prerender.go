@@ -8,6 +8,8 @@ import (
 
 	"glassraft/tools/site/internal/textedit"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/scene"
 )
 
@@ -23,11 +25,11 @@ func prerender(index []byte) ([]byte, error) {
 	var stages [2]string // for a wide and a narrow window
 	var lesson, page string
 	for i, class := range []string{"wide", "narrow"} {
-		model, err := app.New(app.First())
+		model, err := app.New(app.DefaultCluster())
 		if err != nil {
 			return nil, err
 		}
-		if err := model.Update(app.Begin{First: true, Narrow: class == "narrow", Now: func() int64 { return 0 }}); err != nil {
+		if err := model.Update(app.Start{Window: browser.Window{Narrow: class == "narrow", Clock: func() int64 { return 0 }}, Visit: navigation.Visit{First: true}}); err != nil {
 			return nil, err
 		}
 		var painter scene.Painter

@@ -11,19 +11,23 @@ import (
 	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/command"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/session"
 )
 
 func TestActionsHaveTextAndNamesOfTheirOwn(t *testing.T) {
 	t.Parallel()
 	ids, keys := map[string]bool{}, map[string]bool{}
-	wheres := []string{"", app.WhereToolbar, app.WhereCluster, app.WhereNode, app.WhereMessage, app.WhereBar, app.WherePlaces, app.WhereTimeline}
-	for _, a := range app.Actions() {
+	wheres := []action.Where{"", action.WhereToolbar, action.WhereCluster, action.WhereNode, action.WhereMessage, action.WhereBar, action.WherePlaces, action.WhereTimeline}
+	for _, a := range page(t, 1).Actions.All() {
 		require.NotEmpty(t, a.ID)
 		require.NotEmpty(t, a.Help, a.ID)
 		require.NotNil(t, a.Enabled, a.ID)
 		require.Contains(t, wheres, a.Where, a.ID)
-		require.False(t, ids[a.ID], "id %q is there twice", a.ID)
-		ids[a.ID] = true
+		require.False(t, ids[string(a.ID)], "id %q is there twice", a.ID)
+		ids[string(a.ID)] = true
 		if a.Where != "" || a.Menu != "" {
 			require.NotEmpty(t, a.Label, a.ID)
 		}
@@ -40,13 +44,13 @@ func TestActionsHaveTextAndNamesOfTheirOwn(t *testing.T) {
 			require.NotEmpty(t, f.Label, "%s: %s", a.ID, f.Name)
 			require.False(t, fields[f.Name], "%s: field %q is there twice", a.ID, f.Name)
 			fields[f.Name] = true
-			require.Equal(t, f.Kind == app.FieldSelect, f.Options != nil, "%s: %s", a.ID, f.Name)
+			require.Equal(t, f.Kind == action.SelectField, f.Options != nil, "%s: %s", a.ID, f.Name)
 		}
-		found, ok := app.ActionByID(a.ID)
+		found, ok := page(t, 1).Actions.ByID(a.ID)
 		require.True(t, ok)
 		require.Equal(t, a.Help, found.Help)
 	}
-	_, ok := app.ActionByID("nonsense")
+	_, ok := page(t, 1).Actions.ByID("nonsense")
 	require.False(t, ok)
 }
 
@@ -87,7 +91,7 @@ var moments = []struct {
 	}, slices.Concat(moving, words("end"))},
 	{"no nodes at all", func(t testing.TB) *app.Model {
 		m := page(t, 3)
-		require.NoError(t, m.Load(""))
+		require.NoError(t, m.Session.Load(""))
 		return m
 	}, words("slower faster")},
 	{"the first event", func(t testing.TB) *app.Model { return page(t, 3) }, cluster},
@@ -132,19 +136,19 @@ var moments = []struct {
 		require.NoError(t, err)
 		local := func(v view.Message) bool { return v.Local }
 		until(t, m, func(f *view.Frame) bool { return slices.ContainsFunc(f.Messages, local) })
-		click(t, m, "select-message", m.Frame.Messages[slices.IndexFunc(m.Frame.Messages, local)].Name)
+		click(t, m, "select-message", m.Session.Frame.Messages[slices.IndexFunc(m.Session.Frame.Messages, local)].Name)
 		return m
 	}, slices.Concat(cluster, words("start again deliver select-message"))},
 	{"the slowest", func(t testing.TB) *app.Model {
 		m := page(t, 3)
-		for m.Speed > 0 {
+		for m.Session.Speed > 0 {
 			press(t, m, "slower")
 		}
 		return m
 	}, without(cluster, "slower")},
 	{"the fastest", func(t testing.TB) *app.Model {
 		m := page(t, 3)
-		for m.Speed < len(app.Speeds)-1 {
+		for m.Session.Speed < len(session.Speeds)-1 {
 			press(t, m, "faster")
 		}
 		return m
@@ -180,13 +184,13 @@ var moments = []struct {
 	}, slices.Concat(cluster, words("start again deliver release drop duplicate select-message"))},
 	{"a learner is selected", func(t testing.TB) *app.Model {
 		m := page(t, 3)
-		require.NoError(t, m.Load("glassraft 1\nadd-nodes 3 voters=(1,2) learners=(3)\ncampaign 1\nstabilize log-level=none\n"))
+		require.NoError(t, m.Session.Load("glassraft 1\nadd-nodes 3 voters=(1,2) learners=(3)\ncampaign 1\nstabilize log-level=none\n"))
 		click(t, m, "select", "3")
 		return m
 	}, slices.Concat(without(cluster, "propose-key"), without(withLeader, "demote"), words("propose-key start snapshot promote"))},
 	{"a joint configuration", func(t testing.TB) *app.Model {
 		m := page(t, 3)
-		require.NoError(t, m.Load("glassraft 1\n"+three+"campaign 1\nstabilize log-level=none\npropose-conf-change 1 l3 transition=explicit\nstabilize log-level=none\n"))
+		require.NoError(t, m.Session.Load("glassraft 1\n"+three+"campaign 1\nstabilize log-level=none\npropose-conf-change 1 l3 transition=explicit\nstabilize log-level=none\n"))
 		return m
 	}, slices.Concat(cluster, withLeader, words("start snapshot leave-joint"))},
 	{"a cluster of one", func(t testing.TB) *app.Model {
@@ -201,7 +205,11 @@ func TestActionsCanBeDoneWhenTheyMeanSomething(t *testing.T) {
 	for _, row := range moments {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
-			require.ElementsMatch(t, slices.Concat(always, row.enabled), enabled(row.arrange(t)))
+			var want []action.ID
+			for _, id := range slices.Concat(always, row.enabled) {
+				want = append(want, action.ID(id))
+			}
+			require.ElementsMatch(t, want, enabled(row.arrange(t)))
 		})
 	}
 }
@@ -213,8 +221,8 @@ func TestDisabledActionsChangeNothing(t *testing.T) {
 			t.Parallel()
 			m := row.arrange(t)
 			before := seen(m)
-			for _, a := range app.Actions() {
-				if !a.Enabled(m) {
+			for _, a := range m.Actions.All() {
+				if !a.Enabled() {
 					require.NoError(t, m.Update(app.Act{ID: a.ID}), a.ID)
 					require.Equal(t, before, seen(m), a.ID)
 				}
@@ -227,12 +235,12 @@ func TestUnknownActionIsAnError(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
 	require.EqualError(t, m.Update(app.Act{ID: "campagin"}), `unknown action "campagin"`)
-	require.Equal(t, `unknown action "campagin"`, m.Error)
+	require.Equal(t, `unknown action "campagin"`, m.Notices.Error)
 }
 
 // lastLine returns the current event in the script language.
 func lastLine(m *app.Model) string {
-	lines := slices.Collect(splitLines(m.Script()))
+	lines := slices.Collect(splitLines(m.Session.Script()))
 	return lines[len(lines)-1]
 }
 
@@ -243,7 +251,7 @@ func TestNodeActionsDoTheirEvents(t *testing.T) {
 	id := strconv.Itoa(int(n.ID))
 	click(t, m, "select", id)
 
-	m.Fields[app.FieldRequest] = "set k 7"
+	m.Commands.Request = "set k 7"
 	press(t, m, "propose")
 	require.Equal(t, "propose "+id+" set k 7", lastLine(m))
 	require.NoError(t, m.Forward(30))
@@ -258,17 +266,17 @@ func TestNodeActionsDoTheirEvents(t *testing.T) {
 	now := leader(t, m)
 	require.Equal(t, applied, now.Log.Snapshot.ID.Index)
 	require.Equal(t, applied, now.Log.Compacted.Index)
-	require.NotContains(t, enabled(m), "snapshot", "there is nothing new to write")
-	require.NotContains(t, enabled(m), "compact", "there is nothing left to discard")
+	require.NotContains(t, enabled(m), action.Snapshot, "there is nothing new to write")
+	require.NotContains(t, enabled(m), action.Compact, "there is nothing left to discard")
 
 	press(t, m, "crash")
 	require.Equal(t, "crash "+id, lastLine(m))
-	selected, ok := m.Selected()
+	selected, ok := m.Panels.SelectedNode()
 	require.True(t, ok, "a crashed node stays selected")
 	require.False(t, selected.Up)
 	press(t, m, "restart")
 	require.Equal(t, "restart "+id, lastLine(m))
-	selected, _ = m.Selected()
+	selected, _ = m.Panels.SelectedNode()
 	require.True(t, selected.Up)
 }
 
@@ -287,17 +295,17 @@ func TestMessageActionsDoTheirEvents(t *testing.T) {
 			t.Parallel()
 			m := page(t, 3)
 			until(t, m, hasMessages(2))
-			require.Len(t, m.Frame.Messages, 2)
-			second := m.Frame.Messages[1]
+			require.Len(t, m.Session.Frame.Messages, 2)
+			second := m.Session.Frame.Messages[1]
 			click(t, m, "select-message", second.Name)
-			require.Equal(t, second.ID, m.Message)
-			press(t, m, row.action)
+			require.Equal(t, second.ID, m.Panels.Selection.Message)
+			press(t, m, action.ID(row.action))
 			require.Equal(t, row.verb+" "+second.Name, lastLine(m))
-			require.Len(t, m.Frame.Messages, row.left)
-			_, selected := m.SelectedMessage()
+			require.Len(t, m.Session.Frame.Messages, row.left)
+			_, selected := m.Panels.SelectedMessage()
 			require.Equal(t, row.selected, selected)
 			if !row.selected {
-				require.Zero(t, m.Message, "a message that is gone must not stay selected")
+				require.Zero(t, m.Panels.Selection.Message, "a message that is gone must not stay selected")
 			}
 		})
 	}
@@ -308,38 +316,38 @@ func TestSelectionFollowsClicks(t *testing.T) {
 	m := page(t, 3)
 	until(t, m, hasMessages(2))
 	click(t, m, "select", "2")
-	require.Equal(t, core.NodeID(2), m.Node)
+	require.Equal(t, core.NodeID(2), m.Panels.Selection.Node)
 	click(t, m, "select", "3")
-	require.Equal(t, core.NodeID(3), m.Node)
+	require.Equal(t, core.NodeID(3), m.Panels.Selection.Node)
 	click(t, m, "select", "3")
-	require.Zero(t, m.Node, "a second click takes the selection back")
+	require.Zero(t, m.Panels.Selection.Node, "a second click takes the selection back")
 	click(t, m, "select", "4")
-	require.Zero(t, m.Node, "there is no fourth node")
+	require.Zero(t, m.Panels.Selection.Node, "there is no fourth node")
 
-	first, second := m.Frame.Messages[0], m.Frame.Messages[1]
+	first, second := m.Session.Frame.Messages[0], m.Session.Frame.Messages[1]
 	click(t, m, "select-message", second.Name)
-	require.Equal(t, second.ID, m.Message)
+	require.Equal(t, second.ID, m.Panels.Selection.Message)
 	click(t, m, "select-message", second.Name)
-	require.Zero(t, m.Message)
+	require.Zero(t, m.Panels.Selection.Message)
 	press(t, m, "select-message")
 	earliest := first
 	if second.Due < first.Due {
 		earliest = second
 	}
-	require.Equal(t, earliest.ID, m.Message, "m is for the message that arrives next")
+	require.Equal(t, earliest.ID, m.Panels.Selection.Message, "m is for the message that arrives next")
 
 	click(t, m, "select", "1")
 	press(t, m, "help")
-	require.Equal(t, app.DialogHelp, m.Dialog.Kind)
+	require.Equal(t, dialog.Help, m.Dialogs.Current.Kind)
 	press(t, m, "close")
-	require.Nil(t, m.Dialog)
+	require.Nil(t, m.Dialogs.Current)
 	click(t, m, "menu", "Run")
 	press(t, m, "deselect")
-	require.Empty(t, m.Menu, "Escape first closes the menu")
-	require.Equal(t, core.NodeID(1), m.Node)
+	require.Empty(t, m.Dialogs.Menu, "Escape first closes the menu")
+	require.Equal(t, core.NodeID(1), m.Panels.Selection.Node)
 	press(t, m, "deselect")
-	require.Zero(t, m.Node)
-	require.Zero(t, m.Message)
+	require.Zero(t, m.Panels.Selection.Node)
+	require.Zero(t, m.Panels.Selection.Message)
 
 	require.Error(t, m.Update(app.Act{ID: "select", Arg: "first"}))
 	require.Error(t, m.Update(app.Act{ID: "select-message", Arg: "first"}))
@@ -350,12 +358,15 @@ func TestSelectionEndsWithWhatWasSelected(t *testing.T) {
 	m := page(t, 5)
 	until(t, m, hasMessages(2))
 	press(t, m, "select-message")
-	until(t, m, func(f *view.Frame) bool { _, ok := f.Message(m.Message); return !ok || m.Message == core.MsgID{} })
-	require.Zero(t, m.Message, "it has been delivered")
+	until(t, m, func(f *view.Frame) bool {
+		_, ok := f.Message(m.Panels.Selection.Message)
+		return !ok || m.Panels.Selection.Message == core.MsgID{}
+	})
+	require.Zero(t, m.Panels.Selection.Message, "it has been delivered")
 
 	click(t, m, "select", "5")
 	press(t, m, "new3")
-	require.Zero(t, m.Node, "there is no fifth node any more")
+	require.Zero(t, m.Panels.Selection.Node, "there is no fifth node any more")
 }
 
 func TestProposeGoesToTheSelectedNodeOrTheLeader(t *testing.T) {
@@ -365,7 +376,7 @@ func TestProposeGoesToTheSelectedNodeOrTheLeader(t *testing.T) {
 	require.Equal(t, "propose "+strconv.Itoa(int(n.ID))+" set x 1", lastLine(m), "without a selection, the leader gets the request")
 	other := strconv.Itoa(int(n.ID)%3 + 1)
 	click(t, m, "select", other)
-	require.NoError(t, m.Update(app.Input{Field: app.FieldRequest, Text: "append x  é"}))
+	require.NoError(t, m.Update(app.Input{Field: command.RequestField, Text: "append x  é"}))
 	press(t, m, "propose")
 	require.Equal(t, "propose "+other+" append x  é", lastLine(m))
 
@@ -374,55 +385,55 @@ func TestProposeGoesToTheSelectedNodeOrTheLeader(t *testing.T) {
 	require.Equal(t, "propose "+strconv.Itoa(int(n.ID))+" append x  é", lastLine(m), "the selected node is down, so the leader gets the request")
 	click(t, m, "select", strconv.Itoa(int(n.ID)))
 	press(t, m, "crash")
-	require.NotContains(t, enabled(m), "propose", "nobody leads")
+	require.NotContains(t, enabled(m), action.Propose, "nobody leads")
 }
 
 func TestErrorShowsUntilSomethingIsDone(t *testing.T) {
 	t.Parallel()
 	m, _ := led(t, 3)
-	require.NoError(t, m.Update(app.Input{Field: app.FieldRequest, Text: "put x 1"}))
+	require.NoError(t, m.Update(app.Input{Field: command.RequestField, Text: "put x 1"}))
 	before := seen(m)
 	err := m.Update(app.Act{ID: "propose"})
 	require.ErrorContains(t, err, `unknown verb "put"`)
-	require.Equal(t, err.Error(), m.Error)
-	before.Model.Error = m.Error
+	require.Equal(t, err.Error(), m.Notices.Error)
+	before.Error = m.Notices.Error
 	require.Equal(t, before, seen(m))
-	require.NoError(t, m.Update(app.Input{Field: app.FieldRequest, Text: "set x 1"}))
-	require.Equal(t, err.Error(), m.Error, "typing does not remove the error")
+	require.NoError(t, m.Update(app.Input{Field: command.RequestField, Text: "set x 1"}))
+	require.Equal(t, err.Error(), m.Notices.Error, "typing does not remove the error")
 	press(t, m, "propose")
-	require.Empty(t, m.Error)
+	require.Empty(t, m.Notices.Error)
 }
 
 func TestNewClustersKeepTheConfiguration(t *testing.T) {
 	t.Parallel()
 	m, _ := led(t, 3)
-	require.NoError(t, m.Load("glassraft 1\nconfig seed=9 prevote=true\n"+three))
+	require.NoError(t, m.Session.Load("glassraft 1\nconfig seed=9 prevote=true\n"+three))
 	for _, row := range []struct {
-		action string
+		action action.ID
 		nodes  int
 	}{{"new5", 5}, {"new3", 3}} {
 		press(t, m, "play")
 		click(t, m, "select", "1")
 		press(t, m, row.action)
-		require.Len(t, m.Frame.Nodes, row.nodes)
-		require.Equal(t, 1, m.Frame.Event)
-		require.Equal(t, 1, m.Total(), "it is another run")
-		require.False(t, m.Playing)
-		require.Zero(t, m.Node)
-		require.Contains(t, m.Script(), "config seed=9 prevote=true\n")
+		require.Len(t, m.Session.Frame.Nodes, row.nodes)
+		require.Equal(t, 1, m.Session.Frame.Event)
+		require.Equal(t, 1, m.Session.Total(), "it is another run")
+		require.False(t, m.Session.Playing)
+		require.Zero(t, m.Panels.Selection.Node)
+		require.Contains(t, m.Session.Script(), "config seed=9 prevote=true\n")
 	}
 }
 
 func TestSpeedStaysInItsTable(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	require.True(t, slices.IsSorted(app.Speeds))
-	usual := m.Speed
+	require.True(t, slices.IsSorted(session.Speeds))
+	usual := m.Session.Speed
 	press(t, m, "faster")
-	require.Equal(t, usual+1, m.Speed)
+	require.Equal(t, usual+1, m.Session.Speed)
 	press(t, m, "slower")
 	press(t, m, "slower")
-	require.Equal(t, usual-1, m.Speed)
+	require.Equal(t, usual-1, m.Session.Speed)
 }
 
 func TestListOffersWhatCanHappen(t *testing.T) {
@@ -431,7 +442,7 @@ func TestListOffersWhatCanHappen(t *testing.T) {
 	until(t, m, hasMessages(2))
 	groups := []string{}
 	auto := 0
-	for _, c := range m.Choices() {
+	for _, c := range m.Session.Choices() {
 		require.NotEmpty(t, c.What)
 		require.GreaterOrEqual(t, c.Wait, core.Time(0))
 		if !slices.Contains(groups, c.Group) {
@@ -443,8 +454,8 @@ func TestListOffersWhatCanHappen(t *testing.T) {
 	}
 	require.Equal(t, []string{"S1", "S2", "S3"}, groups)
 	for _, g := range groups {
-		last := slices.IndexFunc(m.Choices(), func(c app.Choice) bool { return c.Group == g && c.Fault })
-		require.Equal(t, "click to crash it", m.Choices()[last].What, "faults come last")
+		last := slices.IndexFunc(m.Session.Choices(), func(c session.Choice) bool { return c.Group == g && c.Fault })
+		require.Equal(t, "click to crash it", m.Session.Choices()[last].What, "faults come last")
 	}
 	require.Equal(t, 1, auto, "one of them would happen by itself")
 }
@@ -453,8 +464,8 @@ func TestChooseTheSecondOfThreeMessages(t *testing.T) {
 	t.Parallel()
 	m := page(t, 4)
 	until(t, m, hasMessages(3))
-	var offered []app.Choice
-	for _, c := range m.Choices() {
+	var offered []session.Choice
+	for _, c := range m.Session.Choices() {
 		if _, is := c.Event.(core.Deliver); is {
 			offered = append(offered, c)
 		}
@@ -465,10 +476,10 @@ func TestChooseTheSecondOfThreeMessages(t *testing.T) {
 	press(t, m, "play")
 	click(t, m, "choose", offered[1].Event.String())
 	require.Equal(t, offered[1].Event.String(), lastLine(m))
-	require.False(t, m.Playing, "choosing an event pauses the run")
-	require.Len(t, m.Frame.Messages, 2)
-	require.NotEqual(t, offered[1].Event, core.Deliver{Msg: m.Frame.Messages[0].ID})
-	require.NotEqual(t, offered[1].Event, core.Deliver{Msg: m.Frame.Messages[1].ID})
+	require.False(t, m.Session.Playing, "choosing an event pauses the run")
+	require.Len(t, m.Session.Frame.Messages, 2)
+	require.NotEqual(t, offered[1].Event, core.Deliver{Msg: m.Session.Frame.Messages[0].ID})
+	require.NotEqual(t, offered[1].Event, core.Deliver{Msg: m.Session.Frame.Messages[1].ID})
 }
 
 func TestChooseWhatIsGone(t *testing.T) {
@@ -481,8 +492,8 @@ func TestChooseWhatIsGone(t *testing.T) {
 			press(t, m, "play")
 			before := seen(m)
 			require.EqualError(t, m.Update(app.Act{ID: "choose", Arg: arg}), "that cannot happen any more")
-			require.Equal(t, "that cannot happen any more", m.Error)
-			before.Model.Error = m.Error
+			require.Equal(t, "that cannot happen any more", m.Notices.Error)
+			before.Error = m.Notices.Error
 			require.Equal(t, before, seen(m))
 		})
 	}

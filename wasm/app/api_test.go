@@ -14,6 +14,7 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/script"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/command"
 )
 
 func TestNewRefusesABadCluster(t *testing.T) {
@@ -30,20 +31,20 @@ func TestNewRefusesABadCluster(t *testing.T) {
 // the others and is elected at once.
 func TestTheFirstClusterElectsAPlainLeader(t *testing.T) {
 	t.Parallel()
-	config, nodes := app.First()
+	config, nodes := app.DefaultCluster()
 	require.True(t, config.Options.AsyncStorageWrites)
 	m, err := app.New(config, nodes)
 	require.NoError(t, err)
 	var due []core.Time
-	for i := range m.Frame.Nodes {
-		due = append(due, m.Frame.Nodes[i].Timer.Due)
+	for i := range m.Session.Frame.Nodes {
+		due = append(due, m.Session.Frame.Nodes[i].Timer.Due)
 	}
 	slices.Sort(due)
 	require.Len(t, due, 5)
 	require.Greater(t, due[1], due[0]+20*core.Millisecond)
 	until(t, m, hasLeader)
 	require.Equal(t, core.Term(1), leader(t, m).Term)
-	require.Less(t, m.Frame.Now, due[1])
+	require.Less(t, m.Session.Frame.Now, due[1])
 }
 
 func TestLoadReplacesTheRunAndGoesToItsEnd(t *testing.T) {
@@ -51,16 +52,16 @@ func TestLoadReplacesTheRunAndGoesToItsEnd(t *testing.T) {
 	m, _ := led(t, 5)
 	click(t, m, "select", "5")
 	press(t, m, "play")
-	require.NoError(t, m.Load("glassraft 1\nconfig seed=3 checkquorum=true\n"+three+"campaign 2\n# a remark\nprocess-ready 2\n"))
-	require.Len(t, m.Frame.Nodes, 3)
-	require.Equal(t, 3, m.Frame.Event)
-	require.Equal(t, 3, m.Total())
-	require.False(t, m.Playing)
-	require.Zero(t, m.Node)
-	require.Equal(t, uint64(3), m.Config().Seed)
-	require.True(t, m.Config().Options.CheckQuorum)
-	require.Len(t, m.Frame.Messages, 2)
-	require.Contains(t, m.Why.Sentence, "S2")
+	require.NoError(t, m.Session.Load("glassraft 1\nconfig seed=3 checkquorum=true\n"+three+"campaign 2\n# a remark\nprocess-ready 2\n"))
+	require.Len(t, m.Session.Frame.Nodes, 3)
+	require.Equal(t, 3, m.Session.Frame.Event)
+	require.Equal(t, 3, m.Session.Total())
+	require.False(t, m.Session.Playing)
+	require.Zero(t, m.Panels.Selection.Node)
+	require.Equal(t, uint64(3), m.Session.History().Config().Seed)
+	require.True(t, m.Session.History().Config().Options.CheckQuorum)
+	require.Len(t, m.Session.Frame.Messages, 2)
+	require.Contains(t, m.Session.Why.Sentence, "S2")
 }
 
 func TestBadScriptsChangeNothing(t *testing.T) {
@@ -81,7 +82,7 @@ func TestBadScriptsChangeNothing(t *testing.T) {
 			m, _ := led(t, 3)
 			press(t, m, "play")
 			before := seen(m)
-			require.ErrorContains(t, m.Load(row.text), row.want)
+			require.ErrorContains(t, m.Session.Load(row.text), row.want)
 			require.Equal(t, before, seen(m))
 		})
 	}
@@ -92,8 +93,8 @@ func TestDoDoesALine(t *testing.T) {
 	m := page(t, 3)
 	require.NoError(t, m.Do("campaign 3"))
 	require.Equal(t, "campaign 3", lastLine(m))
-	require.Equal(t, core.Candidate.String(), m.Frame.Nodes[2].Role)
-	require.Contains(t, m.Why.Sentence, "S3")
+	require.Equal(t, core.Candidate.String(), m.Session.Frame.Nodes[2].Role)
+	require.Contains(t, m.Session.Why.Sentence, "S3")
 	for _, row := range []struct{ line, want string }{
 		{"", `unknown verb ""`},
 		{"campaing 3", `unknown verb "campaing" (did you mean campaign?)`},
@@ -127,7 +128,7 @@ func TestStepAndBackAreNextAndBack(t *testing.T) {
 	require.NoError(t, m.Back(0))
 	require.Equal(t, seen(byHand), seen(m))
 	require.NoError(t, m.Back(1000))
-	require.Zero(t, m.Frame.Event, "back stops at the start")
+	require.Zero(t, m.Session.Frame.Event, "back stops at the start")
 }
 
 func TestStepsHaveABound(t *testing.T) {
@@ -146,13 +147,13 @@ func TestSeekHasARange(t *testing.T) {
 	t.Parallel()
 	m, _ := led(t, 3)
 	before := seen(m)
-	for _, index := range []int{-1, m.Total() + 1, 1 << 40} {
+	for _, index := range []int{-1, m.Session.Total() + 1, 1 << 40} {
 		require.ErrorContains(t, m.Seek(index), "(legal: 0 to ")
 		require.Equal(t, before, seen(m))
 	}
-	for _, index := range []int{0, 1, m.Total()} {
+	for _, index := range []int{0, 1, m.Session.Total()} {
 		require.NoError(t, m.Seek(index))
-		require.Equal(t, index, m.Frame.Event)
+		require.Equal(t, index, m.Session.Frame.Event)
 	}
 	require.Equal(t, before, seen(m))
 }
@@ -164,11 +165,11 @@ func TestFrameJSONHoldsTheFrameAndWhereItStands(t *testing.T) {
 	press(t, m, "play")
 	frame := frameOf(t, m)
 	require.ElementsMatch(t, []string{"event", "now", "nodes", "messages", "total", "sentence", "playing", "violations"}, keysOf(frame))
-	require.InEpsilon(t, float64(m.Frame.Event), frame["event"], 0)
-	require.InEpsilon(t, float64(m.Frame.Now), frame["now"], 0)
-	require.InEpsilon(t, float64(m.Total()), frame["total"], 0)
-	require.Greater(t, m.Total(), m.Frame.Event)
-	require.Equal(t, m.Why.Sentence, frame["sentence"])
+	require.InEpsilon(t, float64(m.Session.Frame.Event), frame["event"], 0)
+	require.InEpsilon(t, float64(m.Session.Frame.Now), frame["now"], 0)
+	require.InEpsilon(t, float64(m.Session.Total()), frame["total"], 0)
+	require.Greater(t, m.Session.Total(), m.Session.Frame.Event)
+	require.Equal(t, m.Session.Why.Sentence, frame["sentence"])
 	require.Equal(t, true, frame["playing"])
 	require.Equal(t, []any{}, frame["violations"])
 	nodes, ok := frame["nodes"].([]any)
@@ -181,7 +182,7 @@ func TestFrameJSONHoldsTheFrameAndWhereItStands(t *testing.T) {
 	}
 	require.Equal(t, "S1", node["name"])
 
-	require.NoError(t, m.Load(""))
+	require.NoError(t, m.Session.Load(""))
 	frame = frameOf(t, m)
 	require.Equal(t, []any{}, frame["nodes"], "a list, never null")
 	require.Equal(t, []any{}, frame["messages"], "a list, never null")
@@ -198,13 +199,13 @@ func keysOf(object map[string]any) []string {
 func TestTraceIsTheNativeTrace(t *testing.T) {
 	t.Parallel()
 	m, _ := led(t, 5)
-	file, err := script.Parse(m.Script())
+	file, err := script.Parse(m.Session.Script())
 	require.NoError(t, err)
 	trace := history.TraceOf(file.Config, file.Events())
 	require.Equal(t, string(trace), m.Trace())
 	sum := sha256.Sum256(trace)
 	require.Equal(t, hex.EncodeToString(sum[:]), m.TraceHash())
-	require.NoError(t, m.Seek(m.Total()-3))
+	require.NoError(t, m.Seek(m.Session.Total()-3))
 	require.True(t, strings.HasPrefix(string(trace), m.Trace()), "it goes up to the current event")
 }
 
@@ -214,27 +215,27 @@ func TestScriptOfARunIsTheRun(t *testing.T) {
 		"", "config seed=77 prevote=true checkquorum=true\n", "config latency-min-us=1000 latency-max-us=90000\n",
 	} {
 		m := page(t, 3)
-		require.NoError(t, m.Load("glassraft 1\n"+head+three))
+		require.NoError(t, m.Session.Load("glassraft 1\n"+head+three))
 		until(t, m, hasLeader)
-		require.NoError(t, m.Update(app.Input{Field: app.FieldRequest, Text: `set x "<b> é` + "\t"}))
+		require.NoError(t, m.Update(app.Input{Field: command.RequestField, Text: `set x "<b> é` + "\t"}))
 		_ = m.Update(app.Act{ID: "propose"}) // the engine may refuse it
 		click(t, m, "select", "1")
 		press(t, m, "crash")
 		require.NoError(t, m.Forward(30))
 
 		again := page(t, 5)
-		require.NoError(t, again.Load(m.Script()))
+		require.NoError(t, again.Session.Load(m.Session.Script()))
 		require.Equal(t, m.TraceHash(), again.TraceHash())
-		require.Equal(t, m.Script(), again.Script())
-		require.Equal(t, m.Frame, again.Frame)
-		require.Equal(t, m.Why, again.Why)
+		require.Equal(t, m.Session.Script(), again.Session.Script())
+		require.Equal(t, m.Session.Frame, again.Session.Frame)
+		require.Equal(t, m.Session.Why, again.Session.Why)
 	}
 }
 
 func TestFramesStayAsTheyAre(t *testing.T) {
 	t.Parallel()
 	m, _ := led(t, 3)
-	kept := m.Frame
+	kept := m.Session.Frame
 	before, err := json.Marshal(kept)
 	require.NoError(t, err)
 	require.NoError(t, m.Forward(50))

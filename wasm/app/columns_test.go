@@ -7,6 +7,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/stage"
 )
 
@@ -14,12 +15,12 @@ import (
 func filled(t *testing.T, entries int) *app.Model {
 	t.Helper()
 	m := page(t, 3)
-	require.NoError(t, m.Load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize log-level=none\n"))
+	require.NoError(t, m.Session.Load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize log-level=none\n"))
 	for range entries - 1 {
 		require.NoError(t, m.Do("propose 1 set x 1"))
 	}
 	require.NoError(t, m.Do("stabilize log-level=none"))
-	require.Equal(t, core.Index(entries), app.LastIndex(m.Frame))
+	require.Equal(t, core.Index(entries), panels.LastIndex(m.Session.Frame))
 	return m
 }
 
@@ -33,7 +34,7 @@ func TestColumnsOfTheLogsFitTheirFrame(t *testing.T) {
 			if width == 400 {
 				last = 0 // from here on it is not a phone
 			}
-			c := m.LogColumns()
+			c := m.Panels.LogColumns()
 			require.Positive(t, c.Count)
 			if c.Narrow {
 				require.GreaterOrEqual(t, c.Count, last, "%d entries, %v wide", entries, width)
@@ -52,24 +53,24 @@ func TestFigureSevenFitsBesideALesson(t *testing.T) {
 	for _, row := range []struct {
 		width   float64 // of the logs, in windows of 1280, 1440 and 1920 pixels
 		entries int
-		want    app.Columns
+		want    panels.Columns
 	}{
-		{509, 4, app.Columns{Count: 5}},
-		{509, 7, app.Columns{Count: 7, Tight: true}},
-		{509, 12, app.Columns{Count: 12, Tight: true, Narrow: true, Stateless: true}},
-		{503, 12, app.Columns{Count: 12, Tight: true, Narrow: true, Stateless: true}},
-		{503, 40, app.Columns{Count: 16, Tight: true, Narrow: true, Stateless: true}},
-		{674, 8, app.Columns{Count: 8}},
-		{674, 11, app.Columns{Count: 11, Tight: true}},
-		{674, 12, app.Columns{Count: 12, Tight: true, Narrow: true, Stateless: true}},
-		{374, 4, app.Columns{Count: 4, Tight: true}},
-		{374, 12, app.Columns{Count: 11, Tight: true, Narrow: true, Stateless: true}},
+		{509, 4, panels.Columns{Count: 5}},
+		{509, 7, panels.Columns{Count: 7, Tight: true}},
+		{509, 12, panels.Columns{Count: 12, Tight: true, Narrow: true, Stateless: true}},
+		{503, 12, panels.Columns{Count: 12, Tight: true, Narrow: true, Stateless: true}},
+		{503, 40, panels.Columns{Count: 16, Tight: true, Narrow: true, Stateless: true}},
+		{674, 8, panels.Columns{Count: 8}},
+		{674, 11, panels.Columns{Count: 11, Tight: true}},
+		{674, 12, panels.Columns{Count: 12, Tight: true, Narrow: true, Stateless: true}},
+		{374, 4, panels.Columns{Count: 4, Tight: true}},
+		{374, 12, panels.Columns{Count: 11, Tight: true, Narrow: true, Stateless: true}},
 	} {
 		m := filled(t, row.entries)
 		send(t, m, app.Resize{Root: "logs", Size: stage.Size{Width: row.width, Height: 100}})
-		require.Equal(t, row.want, m.LogColumns(), "%v wide, %d entries", row.width, row.entries)
-		if m.Tab = app.TabLesson; row.width == 374 && row.entries == 12 {
-			require.Equal(t, core.Index(12), m.LogColumns().Count, "next to a lesson on a phone")
+		require.Equal(t, row.want, m.Panels.LogColumns(), "%v wide, %d entries", row.width, row.entries)
+		if m.Panels.Tab = panels.TabLesson; row.width == 374 && row.entries == 12 {
+			require.Equal(t, core.Index(12), m.Panels.LogColumns().Count, "next to a lesson on a phone")
 		}
 	}
 }

@@ -23,12 +23,12 @@ func TestLoadRefusesWhatDoesNotHold(t *testing.T) {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
 			m := page(t, 3)
-			require.ErrorContains(t, m.Load(row.text), row.want)
+			require.ErrorContains(t, m.Session.Load(row.text), row.want)
 		})
 	}
 	m := page(t, 3)
-	require.NoError(t, m.Load(head+"restart 2\n----\nerror: restart 2: node is up: S2\n\ncampaign 1\n----\nstale\n"), "a stale output is no error")
-	require.Equal(t, 2, m.Total())
+	require.NoError(t, m.Session.Load(head+"restart 2\n----\nerror: restart 2: node is up: S2\n\ncampaign 1\n----\nstale\n"), "a stale output is no error")
+	require.Equal(t, 2, m.Session.Total())
 }
 
 // A command that fails leaves nothing behind, not even a branch.
@@ -37,19 +37,19 @@ func TestCommandsAreDoneAsAWholeOrNotAtAll(t *testing.T) {
 	m := page(t, 3)
 	require.NoError(t, m.Do("run until leader != none"))
 	before := seen(m)
-	total := m.Total()
+	total := m.Session.Total()
 	_, err := m.Command("run until term = 99 within 1s")
 	require.ErrorContains(t, err, "expectation does not hold within 1000ms: ")
 	require.Equal(t, before, seen(m))
 	require.NoError(t, m.Forward(1))
-	require.Equal(t, total+1, m.Total())
+	require.Equal(t, total+1, m.Session.Total())
 }
 
 // Command returns what a command prints.
 func TestCommandsGiveWhatTheyPrint(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	require.NoError(t, m.Load("glassraft 1\n"+three+"campaign 1\nstabilize\n"))
+	require.NoError(t, m.Session.Load("glassraft 1\n"+three+"campaign 1\nstabilize\n"))
 	output, err := m.Command("raft-state")
 	require.NoError(t, err)
 	require.Equal(t, "1: StateLeader (Voter) Term:1 Lead:1\n2: StateFollower (Voter) Term:1 Lead:1\n3: StateFollower (Voter) Term:1 Lead:1\n", output)
@@ -67,7 +67,7 @@ func TestRunUntilNoticesOnlyTheNumberOfEvents(t *testing.T) {
 	m := page(t, 3)
 	press(t, m, "run-until")
 	require.NoError(t, m.Update(app.Submit{}))
-	require.Regexp(t, `^\d+ events, 0ms to [0-9.]+ms$`, m.Notice)
+	require.Regexp(t, `^\d+ events, 0ms to [0-9.]+ms$`, m.Notices.Output)
 	output, err := page(t, 3).Command("run until leader != none")
 	require.NoError(t, err)
 	require.Contains(t, output, "INFO 2 became candidate", "programs get all of it")

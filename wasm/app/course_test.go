@@ -12,8 +12,12 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/course"
 	"glassraft/wasm/app/link"
+	"glassraft/wasm/app/navigation"
+	"glassraft/wasm/app/notice"
+	"glassraft/wasm/app/share"
 	"glassraft/web"
 )
 
@@ -23,16 +27,19 @@ func opening(t *testing.T, settings, fragment string) *app.Model {
 	m, err := app.New(core.Defaults(), 3)
 	require.NoError(t, err)
 	m.Course.Lessons = web.Lessons()
-	m.Look.Still = true
-	require.NoError(t, m.Update(app.Begin{Page: "https://example.org/", Tab: "t", Settings: settings, Fragment: fragment, Still: true, Now: func() int64 { return 1 }}))
+	m.Appearance.ReducedMotion = true
+	require.NoError(t, m.Update(app.Start{
+		Window: browser.Window{Address: "https://example.org/", TabID: "t", Clock: func() int64 { return 1 }},
+		Visit:  navigation.Visit{Settings: settings, Fragment: fragment, ReducedMotion: true},
+	}))
 	return m
 }
 
 // settingsOf returns the settings that the page saved last.
 func settingsOf(m *app.Model) string {
 	last := ""
-	for _, e := range m.Errands() {
-		if k, is := e.(app.KeepSettings); is {
+	for _, e := range m.Window.TakeRequests() {
+		if k, is := e.(browser.SaveSettings); is {
 			last = k.Value
 		}
 	}
@@ -44,32 +51,32 @@ func TestLessonGoesOnWhereItWasLeft(t *testing.T) {
 	t.Parallel()
 	first, second := web.Lessons()[0].Name, web.Lessons()[1].Name
 	m := opening(t, "", "")
-	_, ok := m.Course.ReachedIn(first)
+	_, ok := m.Course.ProgressIn(first)
 	require.False(t, ok)
 	act(t, m, "open-lesson", first)
 	act(t, m, "lesson-next", "")
 	act(t, m, "lesson-next", "")
-	r, ok := m.Course.ReachedIn(first)
+	r, ok := m.Course.ProgressIn(first)
 	require.True(t, ok)
 	require.Equal(t, 3, r.Step)
 	require.False(t, r.Done)
 	act(t, m, "open-lesson", second)
-	require.Equal(t, 1, m.Player.Read().Step)
+	require.Equal(t, 1, m.Lessons.Player().Read().Step)
 	kept := settingsOf(m)
 	require.Contains(t, kept, first+":3/")
 
 	m = opening(t, kept, "")
 	act(t, m, "open-lesson", first)
-	require.Equal(t, 3, m.Player.Read().Step)
+	require.Equal(t, 3, m.Lessons.Player().Read().Step)
 	act(t, m, "script-run", "")
-	r, _ = m.Course.ReachedIn(first)
+	r, _ = m.Course.ProgressIn(first)
 	require.True(t, r.Done)
 	require.Equal(t, r.Steps, r.Step)
 
 	m = opening(t, settingsOf(m), "")
 	act(t, m, "open-lesson", first)
-	require.Equal(t, 1, m.Player.Read().Step)
-	r, _ = m.Course.ReachedIn(first)
+	require.Equal(t, 1, m.Lessons.Player().Read().Step)
+	r, _ = m.Course.ProgressIn(first)
 	require.True(t, r.Done, "a finished lesson stays finished")
 	require.Equal(t, 1, r.Step)
 }
@@ -79,13 +86,13 @@ func TestWhatCannotBeReadOfTheProgressIsLeftOut(t *testing.T) {
 	name := web.Lessons()[0].Name
 	for _, words := range []string{"x:1/2", name, name + ":", name + ":0/3", name + ":4/3", name + ":a/b", name + ":1", ":", "*"} {
 		m := opening(t, `{"version":1,"lessons":"`+words+`"}`, "")
-		_, ok := m.Course.ReachedIn(name)
+		_, ok := m.Course.ProgressIn(name)
 		require.False(t, ok, words)
 	}
 	m := opening(t, `{"version":1,"lessons":"junk `+name+`:2/9* junk:1/1"}`, "")
-	r, ok := m.Course.ReachedIn(name)
+	r, ok := m.Course.ProgressIn(name)
 	require.True(t, ok)
-	require.Equal(t, course.Reached{Step: 2, Steps: 9, Done: true}, r)
+	require.Equal(t, course.Progress{Step: 2, Steps: 9, Done: true}, r)
 }
 
 // A link leads to a step of a lesson, even if a chat program has added text to it.
@@ -93,37 +100,37 @@ func TestLinkToAStepOfALesson(t *testing.T) {
 	t.Parallel()
 	name := web.Lessons()[1].Name
 	m := opening(t, "", "")
-	require.Empty(t, m.LessonFragment())
+	require.Empty(t, m.Lessons.Link())
 	act(t, m, "open-lesson", name)
 	act(t, m, "lesson-next", "")
-	fragment := m.LessonFragment()
+	fragment := m.Lessons.Link()
 	require.Equal(t, "lesson."+name+".2", fragment)
 	want := m.Trace()
 
 	for _, link := range []string{fragment, fragment + ".", fragment + ")", "lesson.02b-" + name + ".2", "lesson.2b.2", "lesson.02b.2"} {
 		m = opening(t, "", link)
-		require.Empty(t, m.Banner.Text)
-		require.Equal(t, 2, m.Player.Read().Step, link)
+		require.Empty(t, m.Notices.Banner.Text)
+		require.Equal(t, 2, m.Lessons.Player().Read().Step, link)
 		require.Equal(t, want, m.Trace())
 	}
 	for _, link := range []string{"lesson." + name, "lesson." + name + ")", "lesson.2b", "lesson.02b."} {
 		m = opening(t, "", link)
-		require.Empty(t, m.Banner.Text, link)
-		require.Equal(t, web.Lessons()[1].Title, m.Player.Title(), link)
-		require.Equal(t, 1, m.Player.Read().Step, link)
+		require.Empty(t, m.Notices.Banner.Text, link)
+		require.Equal(t, web.Lessons()[1].Title, m.Lessons.Player().Title(), link)
+		require.Equal(t, 1, m.Lessons.Player().Read().Step, link)
 	}
 	for step, want := range map[string]int{"": 1, "1": 1, "002": 2, "2.5": 2, "2%22": 2} {
 		m = opening(t, "", "lesson."+name+"."+step)
-		require.Empty(t, m.Banner.Text)
-		require.Equal(t, want, m.Player.Read().Step, "step %q", step)
+		require.Empty(t, m.Notices.Banner.Text)
+		require.Equal(t, want, m.Lessons.Player().Read().Step, "step %q", step)
 	}
 
 	// on a page that is already open
 	m = opening(t, "", "")
 	require.NoError(t, m.Update(app.OpenLink{Fragment: fragment}))
-	require.Equal(t, 2, m.Player.Read().Step)
+	require.Equal(t, 2, m.Lessons.Player().Read().Step)
 	require.True(t, errors.Is(m.Update(app.OpenLink{Fragment: "lesson."}), link.ErrBroken))
-	require.Equal(t, 2, m.Player.Read().Step, "a link that cannot be opened changes nothing")
+	require.Equal(t, 2, m.Lessons.Player().Read().Step, "a link that cannot be opened changes nothing")
 }
 
 // A link to a step that does not exist leads to the nearest step, and the page says so.
@@ -131,7 +138,7 @@ func TestLinkToAStepThatALessonHasNot(t *testing.T) {
 	t.Parallel()
 	name := web.Lessons()[1].Name
 	m := opening(t, "", "lesson."+name)
-	steps := m.Player.Read().Steps
+	steps := m.Lessons.Player().Read().Steps
 	last := fmt.Sprintf(" This is its last one, step %d.", steps)
 	for _, row := range []struct {
 		step string
@@ -150,40 +157,40 @@ func TestLinkToAStepThatALessonHasNot(t *testing.T) {
 		{strings.Repeat("x", 41), 1, "This lesson has no such step. This is its first one."},
 	} {
 		m = opening(t, "", "lesson."+name+"."+row.step)
-		require.Equal(t, app.Banner{Text: row.want}, m.Banner)
-		require.Equal(t, row.at, m.Player.Read().Step, "step %q", row.step)
+		require.Equal(t, notice.Banner{Text: row.want}, m.Notices.Banner)
+		require.Equal(t, row.at, m.Lessons.Player().Read().Step, "step %q", row.step)
 	}
 
 	// on a page that is already open, and on one that has not loaded the lessons yet
 	require.NoError(t, m.Update(app.OpenLink{Fragment: "lesson." + name + ".0"}))
-	require.Equal(t, "This lesson has no step “0”. This is its first one. This run came from a link. Your earlier run is saved.", m.Banner.Text)
-	require.Len(t, m.Banner.Buttons, 1)
+	require.Equal(t, "This lesson has no step “0”. This is its first one. This run came from a link. Your earlier run is saved.", m.Notices.Banner.Text)
+	require.Len(t, m.Notices.Banner.Buttons, 1)
 	require.NoError(t, m.Update(app.OpenLink{Fragment: "lesson." + name + ".1"}))
-	require.NotContains(t, m.Banner.Text, "no step")
+	require.NotContains(t, m.Notices.Banner.Text, "no step")
 	content, err := json.Marshal(web.Lessons())
 	require.NoError(t, err)
 	m = withoutLessons(t, "")
 	require.NoError(t, m.Update(app.Act{ID: "next"}))
 	require.Error(t, m.Update(app.OpenLink{Fragment: "nothing"}))
 	require.NoError(t, m.Update(app.OpenLink{Fragment: "lesson." + name + ".999"}))
-	require.Empty(t, m.Banner, "the earlier message is gone, and the lesson is not there yet")
-	require.NoError(t, m.Update(course.Fetched{Path: web.LessonsIndex, Content: content}))
-	require.Equal(t, "This lesson has no step “999”."+last+" This run came from a link. Your earlier run is saved.", m.Banner.Text)
-	require.Equal(t, []string{"open-kept"}, buttons(m.Banner))
+	require.Empty(t, m.Notices.Banner, "the earlier message is gone, and the lesson is not there yet")
+	require.NoError(t, m.Update(app.FileFetched{Path: web.LessonsIndex, Content: content}))
+	require.Equal(t, "This lesson has no step “999”."+last+" This run came from a link. Your earlier run is saved.", m.Notices.Banner.Text)
+	require.Equal(t, []string{"open-kept"}, buttons(m.Notices.Banner))
 	m = withoutLessons(t, "lesson."+name+".999")
-	require.NoError(t, m.Update(course.Fetched{Path: web.LessonsIndex, Content: content}))
-	require.Equal(t, "This lesson has no step “999”."+last, m.Banner.Text)
+	require.NoError(t, m.Update(app.FileFetched{Path: web.LessonsIndex, Content: content}))
+	require.Equal(t, "This lesson has no step “999”."+last, m.Notices.Banner.Text)
 }
 
 // A link to a step that was removed leads to the step before it.
 func TestLinkToAStepThatIsGone(t *testing.T) {
 	t.Parallel()
 	for step, want := range map[string]int{"1": 1, "2": 1, "new": 2, "3": 3, "4": 4} {
-		at, missing := course.ParseLink("lesson.x." + step).Among([]string{"1", "new", "3", "4", "5"})
+		at, missing := course.ParseLink("lesson.x." + step).StepNumber([]string{"1", "new", "3", "4", "5"})
 		require.Equal(t, want, at)
 		require.Equal(t, step == "2", missing != "", missing)
 	}
-	at, missing := course.ParseLink("lesson.x.3").Among([]string{"1", "2", "4"})
+	at, missing := course.ParseLink("lesson.x.3").StepNumber([]string{"1", "2", "4"})
 	require.Equal(t, 2, at)
 	require.Equal(t, "This lesson has no step “3”. This is the nearest one, step 2.", missing)
 }
@@ -204,9 +211,9 @@ func TestLinkToALessonThatIsNotHere(t *testing.T) {
 		"lesson." + strings.Repeat("a", 100_000):     "there is no lesson of this name here",
 	} {
 		m := opening(t, "", link)
-		require.False(t, m.Player.IsOpen(), link)
-		require.Equal(t, app.Banner{Text: "This link cannot be opened: " + want + "."}, m.Banner)
-		require.Less(t, len(m.Banner.Text), 160)
+		require.False(t, m.Lessons.IsOpen(), link)
+		require.Equal(t, notice.Banner{Text: "This link cannot be opened: " + want + "."}, m.Notices.Banner)
+		require.Less(t, len(m.Notices.Banner.Text), 160)
 	}
 }
 
@@ -215,8 +222,11 @@ func withoutLessons(t *testing.T, fragment string) *app.Model {
 	t.Helper()
 	m, err := app.New(core.Defaults(), 3)
 	require.NoError(t, err)
-	m.Look.Still = true
-	require.NoError(t, m.Update(app.Begin{Page: "https://example.org/", Tab: "t", Fragment: fragment, Still: true, Now: func() int64 { return 1 }}))
+	m.Appearance.ReducedMotion = true
+	require.NoError(t, m.Update(app.Start{
+		Window: browser.Window{Address: "https://example.org/", TabID: "t", Clock: func() int64 { return 1 }},
+		Visit:  navigation.Visit{Fragment: fragment, ReducedMotion: true},
+	}))
 	return m
 }
 
@@ -225,7 +235,7 @@ func TestTheLessonsAreFetched(t *testing.T) {
 	t.Parallel()
 	content, err := json.Marshal(web.Lessons())
 	require.NoError(t, err)
-	fetch := app.Errand(course.Fetch{Path: web.LessonsIndex})
+	fetch := browser.Request(browser.FetchFile{Path: web.LessonsIndex})
 	name := web.Lessons()[3].Name
 	for what, row := range map[string]struct {
 		m    *app.Model
@@ -239,32 +249,32 @@ func TestTheLessonsAreFetched(t *testing.T) {
 	} {
 		m := row.m
 		if row.act.ID != "" {
-			act(t, m, row.act.ID, row.act.Arg)
+			act(t, m, string(row.act.ID), row.act.Arg)
 		}
-		require.Contains(t, m.Errands(), fetch, what)
-		require.False(t, m.Player.IsOpen(), what)
+		require.Contains(t, m.Window.TakeRequests(), fetch, what)
+		require.False(t, m.Lessons.IsOpen(), what)
 		require.True(t, m.Course.IsLoading())
-		require.NoError(t, m.Update(course.Fetched{Path: web.LessonsIndex, Content: content}))
-		require.Equal(t, row.want, m.Player.Title(), what)
-		require.Equal(t, row.step, m.Player.Read().Step, what)
-		require.Equal(t, web.Lessons()[1].Title == m.Player.Read().Next, what == "the tour")
+		require.NoError(t, m.Update(app.FileFetched{Path: web.LessonsIndex, Content: content}))
+		require.Equal(t, row.want, m.Lessons.Player().Title(), what)
+		require.Equal(t, row.step, m.Lessons.Player().Read().Step, what)
+		require.Equal(t, web.Lessons()[1].Title == m.Lessons.Player().Read().Next, what == "the tour")
 	}
 
 	m := withoutLessons(t, "lesson.nothing.3")
-	require.ErrorIs(t, m.Update(course.Fetched{Path: web.LessonsIndex, Content: content}), link.ErrBroken)
-	require.False(t, m.Player.IsOpen())
-	require.Contains(t, m.Banner.Text, "there is no lesson “nothing” here")
+	require.ErrorIs(t, m.Update(app.FileFetched{Path: web.LessonsIndex, Content: content}), link.ErrBroken)
+	require.False(t, m.Lessons.IsOpen())
+	require.Contains(t, m.Notices.Banner.Text, "there is no lesson “nothing” here")
 
 	m = withoutLessons(t, "")
 	act(t, m, "first-lesson", "")
-	require.ErrorContains(t, m.Update(course.Fetched{Path: web.LessonsIndex, Error: "offline"}), "the lessons could not be loaded: offline")
-	require.False(t, m.Player.IsOpen())
+	require.ErrorContains(t, m.Update(app.FileFetched{Path: web.LessonsIndex, Error: "offline"}), "the lessons could not be loaded: offline")
+	require.False(t, m.Lessons.IsOpen())
 	act(t, m, "first-lesson", "") // requests the list again
-	require.NoError(t, m.Update(course.Fetched{Path: web.LessonsIndex, Content: content}))
-	require.True(t, m.Player.IsOpen())
-	m.Errands()
+	require.NoError(t, m.Update(app.FileFetched{Path: web.LessonsIndex, Content: content}))
+	require.True(t, m.Lessons.IsOpen())
+	m.Window.TakeRequests()
 	act(t, m, "lessons", "")
-	require.NotContains(t, m.Errands(), fetch, "the lessons are already loaded")
+	require.NotContains(t, m.Window.TakeRequests(), fetch, "the lessons are already loaded")
 }
 
 // While a lesson is open, Share also offers the short link to it.
@@ -272,17 +282,17 @@ func TestShareOffersTheLinkToTheLesson(t *testing.T) {
 	t.Parallel()
 	m := opening(t, "", "")
 	act(t, m, "share", "")
-	require.Empty(t, m.Dialog.Values[app.ValueLesson])
-	require.Error(t, m.Update(app.Act{ID: "copy-link", Arg: app.ValueLesson}))
+	require.Empty(t, m.Dialogs.Current.Values[share.ValueLesson])
+	require.Error(t, m.Update(app.Act{ID: "copy-link", Arg: share.ValueLesson}))
 	act(t, m, "close", "")
 	act(t, m, "open-lesson", web.Lessons()[0].Name)
 	act(t, m, "share", "")
-	link := m.Dialog.Values[app.ValueLesson]
+	link := m.Dialogs.Current.Values[share.ValueLesson]
 	require.Equal(t, "https://example.org/#lesson."+web.Lessons()[0].Name+".1", link)
-	m.Errands()
-	act(t, m, "copy-link", app.ValueLesson)
-	require.Contains(t, m.Errands(), app.Errand(app.Copy{Text: link}))
+	m.Window.TakeRequests()
+	act(t, m, "copy-link", share.ValueLesson)
+	require.Contains(t, m.Window.TakeRequests(), browser.Request(browser.Copy{Text: link}))
 	require.NoError(t, m.Update(app.Copied{Text: link, Done: true}))
-	require.Equal(t, app.ValueLesson, m.Dialog.Values[app.ValueCopied])
-	require.True(t, strings.HasPrefix(m.Dialog.Values[app.ValueLink], "https://example.org/#run2."))
+	require.Equal(t, share.ValueLesson, m.Dialogs.Current.Values[share.ValueCopied])
+	require.True(t, strings.HasPrefix(m.Dialogs.Current.Values[share.ValueLink], "https://example.org/#run2."))
 }

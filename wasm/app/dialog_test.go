@@ -10,6 +10,9 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/session"
 )
 
 // Situations in which the tests try actions. Node 1 is the leader if there is one.
@@ -17,7 +20,7 @@ func formed(t testing.TB) *app.Model { return page(t, 3) }
 
 func scripted(t testing.TB, text string) *app.Model {
 	m := page(t, 3)
-	require.NoError(t, m.Load("glassraft 1\n"+text))
+	require.NoError(t, m.Session.Load("glassraft 1\n"+text))
 	return m
 }
 
@@ -52,7 +55,7 @@ func after(arrange func(testing.TB) *app.Model, lines ...string) func(testing.TB
 // asking are the actions that open a dialog if nothing is selected, and the events that
 // they do with the initial values of their fields.
 var asking = []struct {
-	action    string
+	action    action.ID
 	situation func(testing.TB) *app.Model
 	want      []string // the new lines of the run; nil for actions that TestWhatActionsDoThatAreNoEvent checks
 }{
@@ -102,27 +105,27 @@ func TestActionsThatAskDoTheirLine(t *testing.T) {
 	t.Parallel()
 	tried := map[string]bool{}
 	for _, row := range asking {
-		tried[row.action] = true
-		t.Run(row.action, func(t *testing.T) {
+		tried[string(row.action)] = true
+		t.Run(string(row.action), func(t *testing.T) {
 			t.Parallel()
 			m := row.situation(t)
 			before, lines := seen(m), lineCount(m)
 			press(t, m, row.action)
-			require.NotNil(t, m.Dialog)
-			require.Equal(t, app.DialogForm, m.Dialog.Kind)
-			require.Equal(t, row.action, m.Dialog.Action.ID)
-			for _, f := range m.Dialog.Action.Fields {
-				value, there := m.Dialog.Values[f.Name]
+			require.NotNil(t, m.Dialogs.Current)
+			require.Equal(t, dialog.Form, m.Dialogs.Current.Kind)
+			require.Equal(t, row.action, m.Dialogs.Current.Action.ID)
+			for _, f := range m.Dialogs.Current.Action.Fields {
+				value, there := m.Dialogs.Current.Values[f.Name]
 				require.True(t, there, f.Name)
-				if f.Kind == app.FieldSelect {
-					require.Contains(t, values(f.Options(m)), value, f.Name)
+				if f.Kind == action.SelectField {
+					require.Contains(t, values(f.Options()), value, f.Name)
 				}
 			}
 			asked := seen(m)
-			asked.Dialog, asked.Model.Tab = before.Dialog, before.Model.Tab
+			asked.Dialog, asked.Tab = before.Dialog, before.Tab
 			require.Equal(t, before, asked, "opening the dialog changes nothing else")
-			if row.want != nil && m.Dialog.Action.Commands != nil {
-				printed := m.Dialog.Lines(m)
+			if row.want != nil && m.Dialogs.Current.Action.Commands != nil {
+				printed := m.Dialogs.Current.Preview()
 				require.NotEmpty(t, printed)
 				if len(row.want) > 0 {
 					require.Equal(t, strings.Join(row.want, "\n"), printed, "the dialog shows the commands")
@@ -130,19 +133,19 @@ func TestActionsThatAskDoTheirLine(t *testing.T) {
 			}
 
 			require.NoError(t, m.Update(app.Submit{}))
-			require.Nil(t, m.Dialog, "the dialog is closed")
-			require.Empty(t, m.Error)
+			require.Nil(t, m.Dialogs.Current, "the dialog is closed")
+			require.Empty(t, m.Notices.Error)
 			if row.want != nil {
-				require.Equal(t, row.want, append([]string{}, strings.Split(strings.TrimSpace(m.Script()), "\n")[lines:]...))
+				require.Equal(t, row.want, append([]string{}, strings.Split(strings.TrimSpace(m.Session.Script()), "\n")[lines:]...))
 			}
 		})
 	}
-	for _, a := range app.Actions() {
-		require.True(t, len(a.Fields) == 0 || tried[a.ID], "no test tries %s", a.ID)
+	for _, a := range page(t, 1).Actions.All() {
+		require.True(t, len(a.Fields) == 0 || tried[string(a.ID)], "no test tries %s", a.ID)
 	}
 }
 
-func values(options []app.Option) []string {
+func values(options []action.Option) []string {
 	list := make([]string, len(options))
 	for i, o := range options {
 		list[i] = o.Value
@@ -150,49 +153,51 @@ func values(options []app.Option) []string {
 	return list
 }
 
-func lineCount(m *app.Model) int { return len(strings.Split(strings.TrimSpace(m.Script()), "\n")) }
+func lineCount(m *app.Model) int {
+	return len(strings.Split(strings.TrimSpace(m.Session.Script()), "\n"))
+}
 
 func TestWhatActionsDoThatAreNoEvent(t *testing.T) {
 	t.Parallel()
 	m := leading(t)
 	press(t, m, "read-local")
 	require.NoError(t, m.Update(app.Submit{}))
-	require.Equal(t, "S1 has 1 for x, as of index 2. Nobody else was asked, so it may be old.", m.Notice)
+	require.Equal(t, "S1 has 1 for x, as of index 2. Nobody else was asked, so it may be old.", m.Notices.Output)
 
 	press(t, m, "speed")
 	require.NoError(t, m.Update(app.Input{Field: "speed", Text: "7"}))
 	require.NoError(t, m.Update(app.Submit{}))
-	require.Equal(t, 7, m.Speed)
+	require.Equal(t, 7, m.Session.Speed)
 	press(t, m, "step-size")
 	require.NoError(t, m.Update(app.Input{Field: "step", Text: "happening"}))
 	require.NoError(t, m.Update(app.Submit{}))
-	require.Equal(t, "happening", app.StepSizes[m.Step].ID)
+	require.Equal(t, "happening", session.StepSizes[m.Session.Step].ID)
 
 	press(t, m, "hostility")
 	require.NoError(t, m.Update(app.Input{Field: "hostility", Text: "rough"}))
 	require.NoError(t, m.Update(app.Submit{}))
-	require.Equal(t, m.Frame.Now+5_000_000, m.Weather().Weather.Until)
+	require.Equal(t, m.Session.Frame.Now+5_000_000, m.Session.Weather().Weather.Until)
 	press(t, m, "hostility")
 	require.NoError(t, m.Update(app.Submit{}))
-	require.Zero(t, m.Weather().Weather.Hostility, "calm again")
+	require.Zero(t, m.Session.Weather().Weather.Hostility, "calm again")
 
-	now := m.Frame.Now
+	now := m.Session.Frame.Now
 	press(t, m, "run-for")
 	require.NoError(t, m.Update(app.Submit{}))
-	require.Equal(t, now+100_000, m.Frame.Now)
+	require.Equal(t, now+100_000, m.Session.Frame.Now)
 
 	m = formed(t)
 	press(t, m, "run-until")
 	require.NoError(t, m.Update(app.Submit{}))
-	require.True(t, hasLeader(m.Frame))
-	require.NotEmpty(t, m.Notice)
+	require.True(t, hasLeader(m.Session.Frame))
+	require.NotEmpty(t, m.Notices.Output)
 
 	press(t, m, "new")
 	for field, text := range map[string]string{"nodes": "4", "learners": "2", "seed": "77", "prevote": "true", "checkquorum": "true", "read-only": "lease-based", "inflight": "3", "more": "election-tick=200 loss=5%"} {
 		require.NoError(t, m.Update(app.Input{Field: field, Text: text}))
 	}
 	require.NoError(t, m.Update(app.Submit{}))
-	require.Equal(t, "glassraft 1\nconfig seed=77 loss=5% election-tick=200 prevote=true checkquorum=true read-only=lease-based inflight=3\nadd-nodes 6 voters=(1,2,3,4) learners=(5,6)\n", m.Script())
+	require.Equal(t, "glassraft 1\nconfig seed=77 loss=5% election-tick=200 prevote=true checkquorum=true read-only=lease-based inflight=3\nadd-nodes 6 voters=(1,2,3,4) learners=(5,6)\n", m.Session.Script())
 }
 
 func TestBurstOfRequests(t *testing.T) {
@@ -215,7 +220,7 @@ func TestBurstOfRequests(t *testing.T) {
 			require.NoError(t, m.Update(app.Input{Field: "value", Text: row.value}))
 			require.NoError(t, m.Update(app.Input{Field: "times", Text: "3"}))
 			require.NoError(t, m.Update(app.Submit{}))
-			for i, line := range strings.Split(strings.TrimSpace(m.Script()), "\n")[lines:] {
+			for i, line := range strings.Split(strings.TrimSpace(m.Session.Script()), "\n")[lines:] {
 				require.Equal(t, "propose 1 set x "+row.want[i], line)
 			}
 			require.Equal(t, lines+3, lineCount(m))
@@ -225,7 +230,7 @@ func TestBurstOfRequests(t *testing.T) {
 
 // wrongInput is an invalid value for a field.
 type wrongInput struct {
-	action    string
+	action    action.ID
 	situation func(testing.TB) *app.Model
 	field     string
 	text      string
@@ -301,15 +306,15 @@ func TestWrongInputIsAnsweredBesideItsField(t *testing.T) {
 	t.Parallel()
 	rows, tried := slices.Clone(wrong), map[string]bool{}
 	for _, row := range asking {
-		a, _ := app.ActionByID(row.action)
+		a, _ := page(t, 1).Actions.ByID(row.action)
 		for _, f := range a.Fields {
-			if f.Kind == app.FieldSelect { // an option may have disappeared since it was chosen
+			if f.Kind == action.SelectField { // an option may have disappeared since it was chosen
 				rows = append(rows, wrongInput{a.ID, row.situation, f.Name, "99"})
 			}
 		}
 	}
 	for _, row := range rows {
-		tried[row.action+" "+row.field] = true
+		tried[string(row.action)+" "+row.field] = true
 		t.Run(fmt.Sprintf("%s %s=%.20s", row.action, row.field, row.text), func(t *testing.T) {
 			t.Parallel()
 			m := row.situation(t)
@@ -321,23 +326,23 @@ func TestWrongInputIsAnsweredBesideItsField(t *testing.T) {
 			before := seen(m)
 			err := m.Update(app.Submit{})
 			require.Error(t, err)
-			require.NotNil(t, m.Dialog, "the dialog stays open")
-			require.Equal(t, row.field, m.Dialog.Field, "%v", err)
-			require.Equal(t, err.Error(), m.Dialog.Error)
-			require.Empty(t, m.Error, "the error appears only once")
+			require.NotNil(t, m.Dialogs.Current, "the dialog stays open")
+			require.Equal(t, row.field, m.Dialogs.Current.Field, "%v", err)
+			require.Equal(t, err.Error(), m.Dialogs.Current.Error)
+			require.Empty(t, m.Notices.Error, "the error appears only once")
 			answered := seen(m)
 			answered.Dialog.Error, answered.Dialog.Field = "", ""
 			require.Equal(t, before, answered, "a refused dialog changes nothing")
 
 			require.NoError(t, m.Update(app.Input{Field: row.field, Text: "something else"}))
-			require.Empty(t, m.Dialog.Error, "typing removes the error")
+			require.Empty(t, m.Dialogs.Current.Error, "typing removes the error")
 			press(t, m, "close")
-			require.Nil(t, m.Dialog)
+			require.Nil(t, m.Dialogs.Current)
 		})
 	}
-	for _, a := range app.Actions() {
+	for _, a := range page(t, 1).Actions.All() {
 		for _, f := range a.Fields {
-			require.True(t, f.Kind == app.FieldCheck || tried[a.ID+" "+f.Name], "%s: no test has an invalid value for %s", a.ID, f.Name)
+			require.True(t, f.Kind == action.CheckboxField || tried[string(a.ID)+" "+f.Name], "%s: no test has an invalid value for %s", a.ID, f.Name)
 		}
 	}
 }
@@ -349,8 +354,8 @@ func TestAnswerStaysWhileAnotherFieldIsTyped(t *testing.T) {
 	require.NoError(t, m.Update(app.Input{Field: "speed", Text: "x"}))
 	require.Error(t, m.Update(app.Submit{}))
 	require.NoError(t, m.Update(app.Input{Field: "node", Text: "2"}))
-	require.Equal(t, "speed", m.Dialog.Field)
-	require.NotEmpty(t, m.Dialog.Error)
+	require.Equal(t, "speed", m.Dialogs.Current.Field)
+	require.NotEmpty(t, m.Dialogs.Current.Error)
 }
 
 // If one request of a burst is invalid, none is sent.
@@ -363,7 +368,7 @@ func TestBurstIsDoneAsAWholeOrNotAtAll(t *testing.T) {
 	require.NoError(t, m.Update(app.Input{Field: "times", Text: "3"}))
 	before := seen(m)
 	require.Error(t, m.Update(app.Submit{}))
-	require.NotNil(t, m.Dialog)
+	require.NotNil(t, m.Dialogs.Current)
 	answered := seen(m)
 	answered.Dialog.Error, answered.Dialog.Field = "", ""
 	require.Equal(t, before, answered)
@@ -373,15 +378,16 @@ func TestBurstIsDoneAsAWholeOrNotAtAll(t *testing.T) {
 func TestActionsOnANodeAskOnlyForTheNode(t *testing.T) {
 	t.Parallel()
 	for _, row := range asking {
-		a, ok := app.ActionByID(row.action)
+		a, ok := page(t, 1).Actions.ByID(row.action)
 		require.True(t, ok)
 		if len(a.Fields) != 1 || a.Fields[0].Known == nil {
 			continue
 		}
-		t.Run(row.action, func(t *testing.T) {
+		t.Run(string(row.action), func(t *testing.T) {
 			t.Parallel()
 			m := row.situation(t)
-			legal := values(a.Fields[0].Options(m))
+			a, _ := m.Actions.ByID(row.action)
+			legal := values(a.Fields[0].Options())
 			require.NotEmpty(t, legal)
 			last := legal[len(legal)-1]
 			if row.action == "crash-torn" {
@@ -390,13 +396,13 @@ func TestActionsOnANodeAskOnlyForTheNode(t *testing.T) {
 			click(t, m, "select", last)
 			lines := lineCount(m)
 			press(t, m, row.action)
-			require.Nil(t, m.Dialog)
+			require.Nil(t, m.Dialogs.Current)
 			require.Equal(t, lines+1, lineCount(m))
 			require.Contains(t, lastLine(m), last)
 
 			m = row.situation(t)
 			press(t, m, row.action)
-			require.NotNil(t, m.Dialog)
+			require.NotNil(t, m.Dialogs.Current)
 			require.NoError(t, m.Update(app.Input{Field: "node", Text: last}))
 			require.NoError(t, m.Update(app.Submit{}))
 			require.Contains(t, lastLine(m), last)
@@ -408,10 +414,10 @@ func TestArgumentStandsInTheFirstField(t *testing.T) {
 	t.Parallel()
 	m := formed(t)
 	click(t, m, "clock", "2")
-	require.Equal(t, "2", m.Dialog.Values["node"])
+	require.Equal(t, "2", m.Dialogs.Current.Values["node"])
 	require.NoError(t, m.Update(app.Submit{}))
 	require.Equal(t, "clock 2 50%", lastLine(m))
-	for _, a := range app.Actions() { // whatever its argument is
+	for _, a := range m.Actions.All() { // whatever its argument is
 		_ = m.Update(app.Act{ID: a.ID, Arg: "99"})
 		_ = m.Update(app.Act{ID: a.ID, Arg: "nonsense"})
 		_ = m.Update(app.Act{ID: "close"})
@@ -424,20 +430,20 @@ func TestDialogsPauseAndTakeTheKeys(t *testing.T) {
 		m := page(t, 3)
 		press(t, m, "play")
 		click(t, m, "menu", "Run")
-		press(t, m, id)
+		press(t, m, action.ID(id))
 		require.False(t, m.Moving())
-		require.Empty(t, m.Menu)
-		event := m.Frame.Event
+		require.Empty(t, m.Dialogs.Menu)
+		event := m.Session.Frame.Event
 		for _, key := range []string{" ", "ArrowRight", "c", "1", "Escape", "?"} {
-			require.False(t, m.Handles(key), key)
+			require.False(t, m.Actions.Handles(key), key)
 			require.NoError(t, m.Update(app.Key{Key: key}))
 		}
-		require.Equal(t, event, m.Frame.Event)
-		require.Zero(t, m.Node)
-		require.NotNil(t, m.Dialog)
+		require.Equal(t, event, m.Session.Frame.Event)
+		require.Zero(t, m.Panels.Selection.Node)
+		require.NotNil(t, m.Dialogs.Current)
 		if id != "palette" && id != "new" {
 			require.NoError(t, m.Update(app.Submit{}))
-			require.Nil(t, m.Dialog, "there is nothing to submit in %s, so Enter closes it", id)
+			require.Nil(t, m.Dialogs.Current, "there is nothing to submit in %s, so Enter closes it", id)
 		}
 	}
 	require.NoError(t, page(t, 3).Update(app.Submit{}), "no dialog is open")
@@ -447,13 +453,13 @@ func TestMenusOpenOneAtATime(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
 	click(t, m, "menu", "Node")
-	require.Equal(t, "Node", m.Menu)
+	require.Equal(t, "Node", m.Dialogs.Menu)
 	click(t, m, "menu", "Run")
-	require.Equal(t, "Run", m.Menu)
+	require.Equal(t, "Run", m.Dialogs.Menu)
 	click(t, m, "menu", "Run")
-	require.Empty(t, m.Menu)
+	require.Empty(t, m.Dialogs.Menu)
 	click(t, m, "menu", "View")
 	press(t, m, "contrast")
-	require.Empty(t, m.Menu, "an action from the menu closes it")
-	require.True(t, m.Look.High)
+	require.Empty(t, m.Dialogs.Menu, "an action from the menu closes it")
+	require.True(t, m.Appearance.HighContrast)
 }

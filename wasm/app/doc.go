@@ -1,21 +1,15 @@
-// Package app is the page's model: its state, its actions and what each of them does. It takes
-// messages and changes the model. It does not touch the browser, so every decision of the page
-// can be tested natively.
-//
-// The model is made of smaller ones, each in a package below this one: player (the script or
-// lesson being played), editor, course (the lessons and scripts of the site), timeline, stage,
-// keep (runs in the browser's storage), search (for a run), film (a lesson's step, played back) and incident (the
-// logs of a real cluster). Each of them owns its state and knows nothing of the page. Package
-// link reads and writes links.
-//
-// It does not draw (wasm/scene does) and has no knowledge of Raft (core/view has the words,
+// Package app is the page's model. It takes messages and changes its state, but does not touch the browser, so every decision of
+// the page can be tested natively. It does not draw (wasm/scene does) and has no knowledge of Raft (core/view has the words,
 // core/schedule chooses the next event).
 //
-// Read model.go (the state), update.go (the messages), actions.go (the table of actions behind
-// buttons, menus, keys, palette and help), run.go (the current place in the run) and whole.go
-// (why a refused action changes nothing).
+// Model only routes. The state and the behaviour are in its parts, one in each package below this one. A part holds pointers to
+// the parts that it uses, which come before it in Model, and none of them knows Model. The centre is package session: the run,
+// and the mode that says what the page is doing.
 //
-//	m, err := app.New(core.Defaults(), 5)
-//	m.Update(app.Act{ID: "next"})
-//	fmt.Println(m.Why.Sentence)
+// Read model.go (the parts), messages.go, update.go (which part gets a message) and transaction.go (why a refused action changes
+// nothing).
+//
+//	m, err := app.New(app.DefaultCluster())
+//	err = m.Update(app.Act{ID: action.Next})
+//	fmt.Println(m.Session.Why.Sentence)
 package app

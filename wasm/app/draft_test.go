@@ -6,12 +6,15 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/panels"
 )
 
 // draftOf returns the draft in the storage after the model's errands. was is the draft before them.
 func draftOf(m *app.Model, was string) string {
-	for _, e := range m.Errands() {
-		if d, is := e.(app.KeepDraft); is {
+	for _, e := range m.Window.TakeRequests() {
+		if d, is := e.(browser.SaveDraft); is {
 			was = d.Text
 		}
 	}
@@ -21,7 +24,7 @@ func draftOf(m *app.Model, was string) string {
 func begun(t *testing.T) *app.Model {
 	t.Helper()
 	m := page(t, 3)
-	require.NoError(t, m.Update(app.Begin{Tab: "a", Now: func() int64 { return 0 }}))
+	require.NoError(t, m.Update(app.Start{Window: browser.Window{TabID: "a", Clock: func() int64 { return 0 }}}))
 	return m
 }
 
@@ -35,17 +38,17 @@ func TestDraftFollowsTheEditor(t *testing.T) {
 	kept = draftOf(m, kept)
 	require.Equal(t, m.Editor.Text, kept)
 	text := "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncamp 🙂"
-	require.NoError(t, m.Update(app.Typed{Text: text, Caret: 3}))
+	require.NoError(t, m.Update(app.EditorInput{Text: text, Caret: 3}))
 	kept = draftOf(m, kept)
 	require.Equal(t, text, kept)
-	require.NoError(t, m.Update(app.Act{ID: "tab", Arg: app.TabNext}))
+	require.NoError(t, m.Update(app.Act{ID: "tab", Arg: panels.TabNext}))
 	require.Equal(t, text, draftOf(m, kept))
 
 	again := begun(t)
-	require.NoError(t, again.Update(app.Drafted{Text: kept}))
+	require.NoError(t, again.Update(app.RestoreDraft{Draft: browser.SaveDraft{Text: kept}}))
 	require.Equal(t, text, again.Editor.Text)
-	require.Equal(t, app.TabScript, again.Tab)
-	require.False(t, again.Playing)
+	require.Equal(t, panels.TabScript, again.Panels.Tab)
+	require.False(t, again.Session.Playing)
 	require.Equal(t, 3, again.Editor.ErrorLine)
 	press(t, again, "script-cancel")
 	require.Empty(t, draftOf(again, kept))
@@ -54,9 +57,9 @@ func TestDraftFollowsTheEditor(t *testing.T) {
 func TestDraftWaitsBehindALink(t *testing.T) {
 	t.Parallel()
 	m := begun(t)
-	tab := m.Tab
-	require.NoError(t, m.Update(app.Drafted{Text: "glassraft 1\n", Aside: true}))
-	require.Equal(t, tab, m.Tab)
+	tab := m.Panels.Tab
+	require.NoError(t, m.Update(app.RestoreDraft{Draft: browser.SaveDraft{Text: "glassraft 1\n"}, Background: true}))
+	require.Equal(t, tab, m.Panels.Tab)
 	require.True(t, m.Editor.Open)
 }
 
@@ -64,9 +67,9 @@ func TestDraftWaitsBehindALink(t *testing.T) {
 func TestDamagedDraftIsAText(t *testing.T) {
 	t.Parallel()
 	m := begun(t)
-	require.NoError(t, m.Update(app.Drafted{}))
+	require.NoError(t, m.Update(app.RestoreDraft{}))
 	require.False(t, m.Editor.Open)
-	require.NoError(t, m.Update(app.Drafted{Text: "\x00\xff{"}))
+	require.NoError(t, m.Update(app.RestoreDraft{Draft: browser.SaveDraft{Text: "\x00\xff{"}}))
 	require.NotEmpty(t, m.Editor.Error)
 	press(t, m, "script-cancel")
 }
@@ -81,7 +84,7 @@ func TestOpeningSomethingElseKeepsTheText(t *testing.T) {
 	}{
 		{"a lesson", app.Act{ID: "open-lesson", Arg: "first-election"}},
 		{"a link to a lesson", app.OpenLink{Fragment: "lesson.first-election.2"}},
-		{"a script", app.Opened{Name: "other.txt", Content: []byte("glassraft 1\n" + three)}},
+		{"a script", app.FileOpened{Name: "other.txt", Content: []byte("glassraft 1\n" + three)}},
 		{"the tour", app.Act{ID: "tour"}},
 	}
 	for _, tt := range tests {
@@ -89,17 +92,17 @@ func TestOpeningSomethingElseKeepsTheText(t *testing.T) {
 			t.Parallel()
 			m := begun(t)
 			press(t, m, "script-new")
-			require.NoError(t, m.Update(app.Typed{Text: text, Caret: 3}))
+			require.NoError(t, m.Update(app.EditorInput{Text: text, Caret: 3}))
 			require.NoError(t, m.Update(tt.open))
 			require.False(t, m.Editor.Open)
-			require.NotEmpty(t, m.Banner.Text)
+			require.NotEmpty(t, m.Notices.Banner.Text)
 			require.Equal(t, text, draftOf(m, ""))
 			press(t, m, "script-resume")
 			require.Equal(t, text, m.Editor.Text)
-			require.Equal(t, app.TabScript, m.Tab)
+			require.Equal(t, panels.TabScript, m.Panels.Tab)
 			press(t, m, "script-cancel")
 			require.Empty(t, draftOf(m, text))
-			require.NotContains(t, enabled(m), "script-resume")
+			require.NotContains(t, enabled(m), action.ResumeDraft)
 		})
 	}
 }
@@ -110,16 +113,16 @@ func TestLoadedTextSurvivesAReload(t *testing.T) {
 	const text = "glassraft 1\n" + three
 	m := begun(t)
 	press(t, m, "script-new")
-	require.NoError(t, m.Update(app.Typed{Text: text, Caret: 3}))
+	require.NoError(t, m.Update(app.EditorInput{Text: text, Caret: 3}))
 	press(t, m, "script-load")
 	require.Equal(t, text, draftOf(m, ""))
 
 	// After a reload, the text waits behind the run.
 	again := begun(t)
-	tab := again.Tab
-	require.NoError(t, again.Update(app.Drafted{Text: text, Closed: true}))
+	tab := again.Panels.Tab
+	require.NoError(t, again.Update(app.RestoreDraft{Draft: browser.SaveDraft{Text: text, Closed: true}}))
 	require.False(t, again.Editor.Open)
-	require.Equal(t, tab, again.Tab)
+	require.Equal(t, tab, again.Panels.Tab)
 	press(t, again, "script-resume")
 	require.Equal(t, text, again.Editor.Text)
 
@@ -127,7 +130,7 @@ func TestLoadedTextSurvivesAReload(t *testing.T) {
 	press(t, m, "script-resume")
 	require.Equal(t, text, m.Editor.Text)
 
-	require.NoError(t, m.Update(app.Typed{Text: quiz, Caret: 3}))
+	require.NoError(t, m.Update(app.EditorInput{Text: quiz, Caret: 3}))
 	press(t, m, "script-load")
 	click(t, m, "open-lesson", "first-election") // too soon for the run to be saved
 	require.Equal(t, quiz, draftOf(m, ""))
@@ -139,5 +142,5 @@ func TestUnchangedTextIsNoDraft(t *testing.T) {
 	press(t, m, "script-new")
 	click(t, m, "open-lesson", "first-election")
 	require.Empty(t, draftOf(m, "was"))
-	require.Empty(t, m.Banner.Text)
+	require.Empty(t, m.Notices.Banner.Text)
 }

@@ -10,6 +10,7 @@ import (
 	"glassraft/core/script"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/editor"
+	"glassraft/wasm/app/panels"
 	"glassraft/web"
 )
 
@@ -23,25 +24,25 @@ func TestTheEditorTakesAllOrNothing(t *testing.T) {
 	require.Contains(t, m.Editor.Text, "glassraft 1\nconfig")
 	require.Empty(t, m.Editor.Error)
 	text := "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncamp"
-	require.NoError(t, m.Update(app.Typed{Text: text, Caret: len(text)}))
+	require.NoError(t, m.Update(app.EditorInput{Text: text, Caret: len(text)}))
 	require.Contains(t, m.Editor.Error, `unknown verb "camp"`)
 	require.Equal(t, 3, m.Editor.ErrorLine)
 	require.Equal(t, []string{"campaign"}, m.Editor.Words)
 	require.Error(t, m.Update(app.Act{ID: "script-load"}))
 	require.Equal(t, trace, m.Trace())
-	require.False(t, m.Player.IsOpen())
+	require.False(t, m.Lessons.IsOpen())
 	require.True(t, m.Editor.Open)
 
 	act(t, m, "script-complete", "campaign")
 	require.Equal(t, "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign ", m.Editor.Text)
 	require.Error(t, m.Update(app.Act{ID: "script-complete", Arg: "campaign"})) // the caret is after another word
 	text = m.Editor.Text + "1\n"
-	require.NoError(t, m.Update(app.Typed{Text: text, Caret: len(text)}))
+	require.NoError(t, m.Update(app.EditorInput{Text: text, Caret: len(text)}))
 	require.Empty(t, m.Editor.Error)
 	act(t, m, "script-load", "")
 	require.False(t, m.Editor.Open)
-	require.Equal(t, 2, m.Player.Len())
-	require.Zero(t, m.Frame.Event)
+	require.Equal(t, 2, m.Lessons.Player().Len())
+	require.Zero(t, m.Session.Frame.Event)
 
 	act(t, m, "script-edit", "")
 	require.Equal(t, text, m.Editor.Text)
@@ -75,10 +76,10 @@ func TestCompletionStandsAtTheCaret(t *testing.T) {
 				units++
 			}
 		}
-		require.NoError(t, m.Update(app.Typed{Text: before + after, Caret: units}))
+		require.NoError(t, m.Update(app.EditorInput{Text: before + after, Caret: units}))
 		require.Equal(t, words, m.Editor.Words, text)
 	}
-	require.NoError(t, m.Update(app.Typed{Text: "x", Caret: 99})) // a caret outside the text
+	require.NoError(t, m.Update(app.EditorInput{Text: "x", Caret: 99})) // a caret outside the text
 }
 
 // The preview next to the editor shows the text at the caret.
@@ -88,11 +89,11 @@ func TestPreviewFollowsTheCaret(t *testing.T) {
 	press(t, m, "lesson-new")
 	text := m.Editor.Text
 	require.Equal(t, web.Template, text)
-	require.Equal(t, app.TabScript, m.Tab)
+	require.Equal(t, panels.TabScript, m.Panels.Tab)
 	at := func(part string) editor.Preview {
 		caret := strings.Index(text, part)
 		require.GreaterOrEqual(t, caret, 0)
-		require.NoError(t, m.Update(app.Typed{Text: text, Caret: caret + len(part)}))
+		require.NoError(t, m.Update(app.EditorInput{Text: text, Caret: caret + len(part)}))
 		return m.Editor.Preview
 	}
 	first := editor.Preview{Paragraphs: []string{"Three nodes have started, and none of them leads.", "Say here what to look at."}}
@@ -106,10 +107,10 @@ func TestPreviewFollowsTheCaret(t *testing.T) {
 	require.True(t, question.Choices[1].Right)
 	require.Equal(t, question, at("run until S1.role"))
 	broken := strings.Replace(text, "run until S1.role", "rum until S1.role", 1)
-	require.NoError(t, m.Update(app.Typed{Text: broken, Caret: 0}))
+	require.NoError(t, m.Update(app.EditorInput{Text: broken, Caret: 0}))
 	require.NotEmpty(t, m.Editor.Error)
 	require.Equal(t, question, m.Editor.Preview, "an invalid script leaves the last preview")
-	require.NoError(t, m.Update(app.Typed{Text: "glassraft 1\nadd-nodes 1\n", Caret: 3}))
+	require.NoError(t, m.Update(app.EditorInput{Text: "glassraft 1\nadd-nodes 1\n", Caret: 3}))
 	require.Equal(t, editor.Preview{}, m.Editor.Preview)
 }
 
@@ -120,9 +121,9 @@ func TestTemplatePlays(t *testing.T) {
 	press(t, m, "lesson-new")
 	require.Empty(t, m.Editor.Error)
 	require.NoError(t, m.Update(app.Act{ID: "script-load"}))
-	for m.Player.At() < m.Player.Len() {
+	for m.Lessons.Player().At() < m.Lessons.Player().Len() {
 		require.NoError(t, m.Update(app.Act{ID: "lesson-next"}))
-		require.Empty(t, m.Player.Read().Errors)
+		require.Empty(t, m.Lessons.Player().Read().Errors)
 	}
-	require.Equal(t, 4, m.Player.Read().Steps)
+	require.Equal(t, 4, m.Lessons.Player().Read().Steps)
 }

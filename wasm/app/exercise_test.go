@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 )
 
 // Many lessons end with something to try. The controls that they name lead to what they promise.
@@ -35,8 +36,8 @@ func TestExercisesLeadToWhatTheyPromise(t *testing.T) {
 			name, _, _ := strings.Cut(row.lesson, ".")
 			click(t, m, "open-lesson", "lesson."+name+".1")
 			press(t, m, "script-run")
-			said := strings.Join(m.Player.Read().Paragraphs, " ")
-			a, _ := app.ActionByID(row.named)
+			said := strings.Join(m.Lessons.Player().Read().Paragraphs, " ")
+			a, _ := m.Actions.ByID(action.ID(row.named))
 			require.Contains(t, said, "Try it yourself: ")
 			require.Contains(t, said, a.Label)
 			if !strings.HasSuffix(row.lesson, ".end") {
@@ -60,11 +61,11 @@ func try(t *testing.T, m *app.Model, act string) {
 	}
 	words := strings.Fields(act)
 	if len(words) == 2 && !strings.Contains(words[1], "=") {
-		click(t, m, words[0], words[1])
+		click(t, m, action.ID(words[0]), words[1])
 		return
 	}
-	press(t, m, words[0])
-	if m.Dialog == nil {
+	press(t, m, action.ID(words[0]))
+	if m.Dialogs.Current == nil {
 		return
 	}
 	for _, word := range words[1:] {
@@ -72,5 +73,5 @@ func try(t *testing.T, m *app.Model, act string) {
 		require.NoError(t, m.Update(app.Input{Field: field, Text: text}))
 	}
 	require.NoError(t, m.Update(app.Submit{}))
-	require.Nil(t, m.Dialog, act)
+	require.Nil(t, m.Dialogs.Current, act)
 }

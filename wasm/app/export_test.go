@@ -8,6 +8,8 @@ import (
 
 	"glassraft/core/script"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
 )
 
 // Each export goes to the program wasm/worker, with the run up to the current event.
@@ -15,20 +17,20 @@ func TestExportsAreLeftToTheirProgram(t *testing.T) {
 	t.Parallel()
 	m, _ := led(t, 3)
 	require.NoError(t, m.Back(2))
-	m.Errands()
-	for id, want := range map[string]app.Export{
+	m.Window.TakeRequests()
+	for id, want := range map[string]browser.Export{
 		"save-trace":   {Kind: "trace", Name: "run.ndjson", Type: "application/x-ndjson"},
 		"save-shiviz":  {Kind: "shiviz", Name: "run.shiviz.txt", Type: "text/plain"},
 		"save-tla":     {Kind: "tla", Name: "run.tla.ndjson", Type: "application/x-ndjson"},
 		"save-history": {Kind: "history", Name: "history.html", Type: "text/html"},
 	} {
-		press(t, m, id)
-		errands := m.Errands()
+		press(t, m, action.ID(id))
+		errands := m.Window.TakeRequests()
 		require.Len(t, errands, 1, id)
-		got := errands[0].(app.Export)
+		got := errands[0].(browser.Export)
 		h, err := script.Load(got.Saved, nil)
 		require.NoError(t, err)
-		require.Equal(t, m.Script(), script.Format(h.Config(), h.Events()))
+		require.Equal(t, m.Session.Script(), script.Format(h.Config(), h.Events()))
 		got.Saved = nil
 		require.Equal(t, want, got)
 	}
@@ -45,10 +47,10 @@ func TestASavedScriptChecksItsOutcome(t *testing.T) {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
 			m := page(t, 3)
-			require.NoError(t, m.Load("glassraft 1\n"+row.lines))
+			require.NoError(t, m.Session.Load("glassraft 1\n"+row.lines))
 			press(t, m, "save-script")
-			errands := m.Errands()
-			saved := string(errands[len(errands)-1].(app.Download).Bytes)
+			errands := m.Window.TakeRequests()
+			saved := string(errands[len(errands)-1].(browser.Download).Bytes)
 			require.True(t, strings.HasSuffix(saved, row.want), saved)
 			f, err := script.Parse(saved)
 			require.NoError(t, err)
@@ -65,7 +67,7 @@ func TestExportThatFailed(t *testing.T) {
 	m, _ := led(t, 3)
 	require.NoError(t, m.Update(app.Act{ID: "save-trace"}))
 	require.Error(t, m.Update(app.Failed{Text: "The export could not be loaded: the server cannot be reached."}))
-	require.Equal(t, "The export could not be loaded: the server cannot be reached.", m.Error)
+	require.Equal(t, "The export could not be loaded: the server cannot be reached.", m.Notices.Error)
 	press(t, m, "back")
-	require.Empty(t, m.Error)
+	require.Empty(t, m.Notices.Error)
 }

@@ -10,6 +10,9 @@ import (
 	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/panels"
+	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/stage"
 )
 
@@ -18,14 +21,14 @@ import (
 func campaigns(t require.TestingT, m *app.Model, count int) map[core.NodeID]core.Time {
 	began := map[core.NodeID]core.Time{}
 	term := map[core.NodeID]core.Term{}
-	for i := range m.Frame.Nodes {
-		term[m.Frame.Nodes[i].ID] = m.Frame.Nodes[i].Term
+	for i := range m.Session.Frame.Nodes {
+		term[m.Session.Frame.Nodes[i].ID] = m.Session.Frame.Nodes[i].Term
 	}
 	for range stepsMax {
-		for i := range m.Frame.Nodes {
-			n := &m.Frame.Nodes[i]
+		for i := range m.Session.Frame.Nodes {
+			n := &m.Session.Frame.Nodes[i]
 			if _, known := began[n.ID]; !known && n.Role == core.Candidate.String() && n.Term > term[n.ID] {
-				began[n.ID] = m.Frame.Now
+				began[n.ID] = m.Session.Frame.Now
 			}
 		}
 		if len(began) == count {
@@ -93,9 +96,9 @@ func TestSpreadTimersRunOutOneByOne(t *testing.T) {
 			campaigns(t, m, 1)
 			require.NoError(t, m.Do("run until leader != none within 500ms"), "no other node interrupts the election")
 			terms := map[core.Term]bool{}
-			for i := range m.Frame.Nodes {
-				if m.Frame.Nodes[i].Up {
-					terms[m.Frame.Nodes[i].Term] = true
+			for i := range m.Session.Frame.Nodes {
+				if m.Session.Frame.Nodes[i].Up {
+					terms[m.Session.Frame.Nodes[i].Term] = true
 				}
 			}
 			require.Len(t, terms, 1, "one election was enough")
@@ -136,7 +139,7 @@ func TestMembersChange(t *testing.T) {
 			require.Empty(t, l.Membership.Outgoing)
 			require.ElementsMatch(t, row.want.Learners, l.Membership.Learners)
 			for _, id := range row.want.Voters {
-				n, ok := m.Frame.Node(id)
+				n, ok := m.Session.Frame.Node(id)
 				require.True(t, ok)
 				require.Equal(t, l.Applied, n.Applied, "%v has come up to date", id)
 			}
@@ -146,9 +149,9 @@ func TestMembersChange(t *testing.T) {
 
 func ids(list ...core.NodeID) []core.NodeID { return list }
 
-func on(node, action string) func(testing.TB, *app.Model) {
+func on(node, action action.ID) func(testing.TB, *app.Model) {
 	return func(t testing.TB, m *app.Model) {
-		click(t, m, "select", node)
+		click(t, m, "select", string(node))
 		press(t, m, action)
 	}
 }
@@ -161,24 +164,24 @@ func TestWeatherBringsFaultsWhileItPlays(t *testing.T) {
 		require.NoError(t, m.Update(app.Input{Field: field, Text: text}))
 	}
 	require.NoError(t, m.Update(app.Submit{}))
-	m.Speed = len(app.Speeds) - 1
+	m.Session.Speed = len(session.Speeds) - 1
 	press(t, m, "play")
 	for range stepsMax {
 		animate(t, m, 100)
-		if !m.Playing || strings.Contains(m.Script(), "\ncrash ") || strings.Contains(m.Script(), "\npower-cut") {
+		if !m.Session.Playing || strings.Contains(m.Session.Script(), "\ncrash ") || strings.Contains(m.Session.Script(), "\npower-cut") {
 			break
 		}
 	}
-	require.True(t, m.Playing)
-	require.Regexp(t, `\n(crash|power-cut)`, m.Script())
+	require.True(t, m.Session.Playing)
+	require.Regexp(t, `\n(crash|power-cut)`, m.Session.Script())
 
 	calm := page(t, 5)
-	calm.Speed = len(app.Speeds) - 1
+	calm.Session.Speed = len(session.Speeds) - 1
 	press(t, calm, "play")
 	for range 50 {
 		animate(t, calm, 100)
 	}
-	require.NotRegexp(t, `\n(crash|power-cut|cut|pause)`, calm.Script())
+	require.NotRegexp(t, `\n(crash|power-cut|cut|pause)`, calm.Session.Script())
 }
 
 func TestRestartAllAndIsolate(t *testing.T) {
@@ -187,8 +190,8 @@ func TestRestartAllAndIsolate(t *testing.T) {
 	press(t, m, "power-cut")
 	require.Equal(t, "power-cut", lastLine(m))
 	press(t, m, "restart-all")
-	for i := range m.Frame.Nodes {
-		require.True(t, m.Frame.Nodes[i].Up)
+	for i := range m.Session.Frame.Nodes {
+		require.True(t, m.Session.Frame.Nodes[i].Up)
 	}
 
 	m = leading(t)
@@ -196,7 +199,7 @@ func TestRestartAllAndIsolate(t *testing.T) {
 	require.Equal(t, "partition 1 | 2,3", lastLine(m), "without a selection, the leader is cut off")
 	press(t, m, "heal")
 	require.Equal(t, "heal", lastLine(m))
-	require.Empty(t, m.Frame.Links)
+	require.Empty(t, m.Session.Frame.Links)
 	click(t, m, "select", "2")
 	press(t, m, "isolate")
 	require.Equal(t, "partition 2 | 1,3", lastLine(m))
@@ -207,27 +210,27 @@ func TestNodesAreCutOffOneByOne(t *testing.T) {
 	t.Parallel()
 	m := page(t, 5)
 	off := func(node string) error {
-		m.Selection = app.Selection{}
+		m.Panels.Selection = panels.Selection{}
 		click(t, m, "select", node)
 		return m.Update(app.Act{ID: "isolate"})
 	}
 	require.NoError(t, off("1"))
 	require.NoError(t, off("2"))
 	require.Equal(t, "partition 2 | 1 | 3,4,5", lastLine(m))
-	require.Len(t, m.Frame.Links, 14)
+	require.Len(t, m.Session.Frame.Links, 14)
 	require.ErrorIs(t, off("1"), core.ErrNothingNew)
 
 	press(t, m, "heal")
 	require.NoError(t, m.Do("cut 3 4"))
 	require.NoError(t, off("1"))
-	require.Len(t, m.Frame.Links, 9, "the link from S3 to S4, which no partition can cut alone, and those of S1")
+	require.Len(t, m.Session.Frame.Links, 9, "the link from S3 to S4, which no partition can cut alone, and those of S1")
 	require.ErrorIs(t, off("1"), core.ErrNothingNew)
 
 	press(t, m, "heal")
 	m = page(t, 5)
 	require.NoError(t, off("1"))
 	send(t, m, app.DrawLine{From: stage.Place{X: 0, Y: 0.6}, To: stage.Place{X: 1, Y: 0.6}, Done: true})
-	require.Len(t, m.Frame.Links, 16, "S1, then S2 and S5, then S3 and S4")
+	require.Len(t, m.Session.Frame.Links, 16, "S1, then S2 and S5, then S3 and S4")
 }
 
 // A message that the network holds back does not arrive next.
@@ -236,15 +239,15 @@ func TestHeldMessagesDoNotArriveNext(t *testing.T) {
 	m := page(t, 3)
 	until(t, m, hasMessages(2))
 	press(t, m, "select-message")
-	held := m.Message
+	held := m.Panels.Selection.Message
 	press(t, m, "hold")
 	press(t, m, "select-message")
-	require.NotEqual(t, held, m.Message)
+	require.NotEqual(t, held, m.Panels.Selection.Message)
 	press(t, m, "hold")
-	for range len(m.Frame.Messages) - 2 {
+	for range len(m.Session.Frame.Messages) - 2 {
 		press(t, m, "select-message")
 		press(t, m, "hold")
 	}
 	press(t, m, "select-message")
-	require.Equal(t, held, m.Message, "if all are held, the user can still select one")
+	require.Equal(t, held, m.Panels.Selection.Message, "if all are held, the user can still select one")
 }

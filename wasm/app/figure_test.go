@@ -28,8 +28,8 @@ say That is all.
 `)
 	figures := func() (list []string) {
 		for {
-			list = append(list, m.Player.Read().Figure)
-			if m.Player.Read().Finished {
+			list = append(list, m.Lessons.Player().Read().Figure)
+			if m.Lessons.Player().Read().Finished {
 				return list
 			}
 			act(t, m, "lesson-next", "")
@@ -37,9 +37,9 @@ say That is all.
 	}
 	require.Equal(t, []string{"", "", web.Figure("16-bottom"), web.Figure("16-top"), ""}, figures())
 	act(t, m, "lesson-to", "3")
-	require.Equal(t, web.Figure("16-bottom"), m.Player.Read().Figure)
+	require.Equal(t, web.Figure("16-bottom"), m.Lessons.Player().Read().Figure)
 	act(t, m, "lesson-back", "")
-	require.Empty(t, m.Player.Read().Figure)
+	require.Empty(t, m.Lessons.Player().Read().Figure)
 }
 
 // The preview in the editor also shows the figure.
@@ -48,9 +48,9 @@ func TestPreviewHasTheFigure(t *testing.T) {
 	m := page(t, 3)
 	press(t, m, "lesson-new")
 	text := "glassraft 1\nfigure 16-top\nsay Chance.\nsay More."
-	require.NoError(t, m.Update(app.Typed{Text: text, Caret: len(text) - 10}))
+	require.NoError(t, m.Update(app.EditorInput{Text: text, Caret: len(text) - 10}))
 	require.Equal(t, []string{"Chance."}, m.Editor.Preview.Paragraphs)
 	require.Equal(t, web.Figure("16-top"), m.Editor.Preview.Figure)
-	require.NoError(t, m.Update(app.Typed{Text: text, Caret: len(text)}))
+	require.NoError(t, m.Update(app.EditorInput{Text: text, Caret: len(text)}))
 	require.Equal(t, editor.Preview{Paragraphs: []string{"More."}}, m.Editor.Preview)
 }

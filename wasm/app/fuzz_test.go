@@ -9,13 +9,16 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
-	"glassraft/wasm/app/keep"
+	"glassraft/wasm/app/autosave"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/navigation"
+	"glassraft/wasm/app/transaction"
 	"glassraft/web"
 )
 
 // requireWhole fails the test if an error is a panic that the model has caught.
 func requireWhole(t *testing.T, err error) {
-	var fault *app.Fault
+	var fault *transaction.Panic
 	if errors.As(err, &fault) {
 		t.Fatalf("%v\n%s", fault.Cause, fault.Stack)
 	}
@@ -25,7 +28,7 @@ func requireWhole(t *testing.T, err error) {
 func FuzzOpened(f *testing.F) {
 	m := usual(f)
 	require.NoError(f, m.Forward(10))
-	f.Add(m.Saved())
+	f.Add(m.Autosave.Bytes())
 	f.Add([]byte(quiz))
 	f.Add([]byte(web.Template))
 	f.Add([]byte("\xff\xfec\x00r\x00a\x00s\x00h\x00 \x001\x00"))
@@ -33,12 +36,12 @@ func FuzzOpened(f *testing.F) {
 	f.Fuzz(func(t *testing.T, content []byte) {
 		m := usual(t)
 		hash := m.TraceHash()
-		if err := m.Update(app.Opened{Name: "<b>a file</b>", Content: content}); err != nil {
+		if err := m.Update(app.FileOpened{Name: "<b>a file</b>", Content: content}); err != nil {
 			requireWhole(t, err)
 			require.Equal(t, hash, m.TraceHash())
 			return
 		}
-		for range min(m.Player.Steps(), 5) {
+		for range min(m.Lessons.Player().Steps(), 5) {
 			requireWhole(t, m.Update(app.Act{ID: "lesson-next"}))
 		}
 		_, err := m.FrameJSON()
@@ -61,11 +64,11 @@ func FuzzBegin(f *testing.F) {
 		m, err := app.New(core.Defaults(), 3)
 		require.NoError(t, err)
 		m.Course.Lessons = web.Lessons()
-		requireWhole(t, m.Update(app.Begin{
-			Page: "https://example.org/", Tab: "t", Run: "old-1", Own: true, Settings: settings,
-			Kept: []keep.Entry{{ID: "old-1", Value: run}}, Now: func() int64 { return 1 },
+		requireWhole(t, m.Update(app.Start{
+			Window: browser.Window{Address: "https://example.org/", TabID: "t", Clock: func() int64 { return 1 }},
+			Visit:  navigation.Visit{Run: "old-1", RunLocked: true, Settings: settings, SavedRuns: []autosave.Entry{{ID: "old-1", Value: run}}},
 		}))
-		requireWhole(t, m.Update(app.Drafted{Text: draft}))
+		requireWhole(t, m.Update(app.RestoreDraft{Draft: browser.SaveDraft{Text: draft}}))
 		requireWhole(t, m.Update(app.Act{ID: "open-kept", Arg: "old-1"}))
 		_, err = m.FrameJSON()
 		require.NoError(t, err)

@@ -7,13 +7,14 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/session"
 )
 
 // gliding returns a page with animation, and with a message in flight.
 func gliding(t require.TestingT) *app.Model {
 	m := page(t, 3)
 	until(t, m, hasMessages(2))
-	m.Look.Still = false
+	m.Appearance.ReducedMotion = false
 	return m
 }
 
@@ -35,39 +36,39 @@ func TestStepGlidesToItsMoment(t *testing.T) {
 			t.Parallel()
 			m := gliding(t)
 			require.NoError(t, m.Forward(3))
-			for m.Gliding() {
+			for m.Session.Gliding() {
 				animate(t, m, pictureMs)
 			}
 			still := gliding(t)
-			still.Look.Still = true
+			still.Appearance.ReducedMotion = true
 			require.NoError(t, still.Forward(3))
-			for m.Frame.Now == still.Frame.Now { // until a step takes time
+			for m.Session.Frame.Now == still.Session.Frame.Now { // until a step takes time
 				row.do(t, m)
-				if m.Frame.Now != still.Frame.Now {
+				if m.Session.Frame.Now != still.Session.Frame.Now {
 					break
 				}
 				row.do(t, still)
 			}
-			from := still.Clock
+			from := still.Session.Clock
 			row.do(t, still)
-			require.Equal(t, still.Frame, m.Frame, "the glide delays nothing")
-			require.Equal(t, still.Why, m.Why)
-			require.Equal(t, still.Frame.Now, still.Clock, "without animation the clock jumps")
+			require.Equal(t, still.Session.Frame, m.Session.Frame, "the glide delays nothing")
+			require.Equal(t, still.Session.Why, m.Session.Why)
+			require.Equal(t, still.Session.Frame.Now, still.Session.Clock, "without animation the clock jumps")
 			require.False(t, still.Moving())
 
-			require.True(t, m.Gliding())
+			require.True(t, m.Session.Gliding())
 			require.True(t, m.Moving())
-			require.Equal(t, from, m.Clock, "the glide begins at the old time")
-			frame, elapsed, clock := m.Frame, 0.0, m.Clock
-			for m.Gliding() {
+			require.Equal(t, from, m.Session.Clock, "the glide begins at the old time")
+			frame, elapsed, clock := m.Session.Frame, 0.0, m.Session.Clock
+			for m.Session.Gliding() {
 				animate(t, m, pictureMs)
 				elapsed += pictureMs
-				require.LessOrEqual(t, abs(m.Frame.Now-m.Clock), abs(m.Frame.Now-clock), "the clock only gets closer")
-				clock = m.Clock
-				require.Same(t, frame, m.Frame)
+				require.LessOrEqual(t, abs(m.Session.Frame.Now-m.Session.Clock), abs(m.Session.Frame.Now-clock), "the clock only gets closer")
+				clock = m.Session.Clock
+				require.Same(t, frame, m.Session.Frame)
 			}
 			require.InDelta(t, 250, elapsed, pictureMs)
-			require.Equal(t, m.Frame.Now, m.Clock)
+			require.Equal(t, m.Session.Frame.Now, m.Session.Clock)
 			require.False(t, m.Moving())
 			before := seen(m)
 			animate(t, m, 100)
@@ -92,15 +93,15 @@ func TestWhatIsDoneMeanwhileEndsAGlide(t *testing.T) {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
 			m := gliding(t)
-			for !m.Gliding() {
+			for !m.Session.Gliding() {
 				press(t, m, "next")
 			}
 			animate(t, m, 50)
 			require.NoError(t, row.do(m))
-			require.False(t, m.Gliding())
-			require.Equal(t, m.Frame.Now, m.Clock)
+			require.False(t, m.Session.Gliding())
+			require.Equal(t, m.Session.Frame.Now, m.Session.Clock)
 			animate(t, m, 50)
-			require.Equal(t, m.Frame.Now, m.Clock)
+			require.Equal(t, m.Session.Frame.Now, m.Session.Clock)
 		})
 	}
 }
@@ -112,30 +113,30 @@ func TestPlayingFromAGlideBack(t *testing.T) {
 	require.NoError(t, m.Do("run for 50ms"))
 	stepOf(t, m, "10ms")
 	press(t, m, "back")
-	require.True(t, m.Gliding())
-	require.Greater(t, m.Clock, m.Frame.Now)
+	require.True(t, m.Session.Gliding())
+	require.Greater(t, m.Session.Clock, m.Session.Frame.Now)
 	press(t, m, "play")
-	require.Equal(t, m.Frame.Now, m.Clock)
-	require.LessOrEqual(t, m.Clock, dueNext(m))
+	require.Equal(t, m.Session.Frame.Now, m.Session.Clock)
+	require.LessOrEqual(t, m.Session.Clock, dueNext(m))
 }
 
 func TestOneEventASecond(t *testing.T) {
 	t.Parallel()
 	for _, still := range []bool{true, false} {
 		m := page(t, 5)
-		m.Look.Still = still
+		m.Appearance.ReducedMotion = still
 		click(t, m, "speed", "0")
-		require.Zero(t, app.Speeds[m.Speed])
+		require.Zero(t, session.Speeds[m.Session.Speed])
 		stepped := page(t, 5)
 		press(t, m, "play")
 		const seconds = 20
 		for range seconds * 1000 / 10 {
 			animate(t, m, 10)
 		}
-		require.True(t, m.Playing)
+		require.True(t, m.Session.Playing)
 		require.NoError(t, stepped.Forward(seconds))
-		require.Equal(t, stepped.Frame, m.Frame, "as many events as seconds have passed")
-		require.Equal(t, stepped.Why, m.Why)
+		require.Equal(t, stepped.Session.Frame, m.Session.Frame, "as many events as seconds have passed")
+		require.Equal(t, stepped.Session.Why, m.Session.Why)
 	}
 	m := page(t, 1)
 	require.NoError(t, m.Do("crash 1"))
@@ -144,15 +145,15 @@ func TestOneEventASecond(t *testing.T) {
 	for range 110 {
 		animate(t, m, 10)
 	}
-	require.False(t, m.Playing, "the run pauses when nothing more happens")
+	require.False(t, m.Session.Playing, "the run pauses when nothing more happens")
 }
 
 func TestSpeedIsChosenByItsIndex(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
 	for _, arg := range []string{"-1", "99", "fast"} {
-		before := m.Speed
+		before := m.Session.Speed
 		require.Error(t, m.Update(app.Act{ID: "speed", Arg: arg}))
-		require.Equal(t, before, m.Speed)
+		require.Equal(t, before, m.Session.Speed)
 	}
 }

@@ -2,6 +2,7 @@ package app_test
 
 import (
 	"encoding/json"
+	"fmt"
 	"maps"
 	"testing"
 
@@ -11,6 +12,11 @@ import (
 	"glassraft/core/schedule"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/panels"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/app/stage"
 	"glassraft/web"
 )
 
@@ -25,26 +31,26 @@ func page(t require.TestingT, nodes int) *app.Model {
 	m, err := app.New(core.Defaults(), nodes)
 	require.NoError(t, err)
 	m.Course.Lessons = web.Lessons()
-	m.Look.Still = true
+	m.Appearance.ReducedMotion = true
 	return m
 }
 
 // press clicks a button. The button must be enabled.
-func press(t require.TestingT, m *app.Model, id string) {
+func press(t require.TestingT, m *app.Model, id action.ID) {
 	require.Contains(t, enabled(m), id)
 	require.NoError(t, m.Update(app.Act{ID: id}))
 }
 
 // click clicks something with an argument.
-func click(t require.TestingT, m *app.Model, id, arg string) {
+func click(t require.TestingT, m *app.Model, id action.ID, arg string) {
 	require.NoError(t, m.Update(app.Act{ID: id, Arg: arg}))
 }
 
 // enabled returns the actions that are possible.
-func enabled(m *app.Model) []string {
-	var ids []string
-	for _, a := range app.Actions() {
-		if a.Enabled(m) {
+func enabled(m *app.Model) []action.ID {
+	var ids []action.ID
+	for _, a := range m.Actions.All() {
+		if a.Enabled() {
 			ids = append(ids, a.ID)
 		}
 	}
@@ -54,7 +60,7 @@ func enabled(m *app.Model) []string {
 // until presses Next until the predicate holds.
 func until(t require.TestingT, m *app.Model, holds func(*view.Frame) bool) {
 	for range stepsMax {
-		if holds(m.Frame) {
+		if holds(m.Session.Frame) {
 			return
 		}
 		press(t, m, "next")
@@ -77,37 +83,48 @@ func led(t require.TestingT, nodes int) (*app.Model, *view.Node) {
 
 // leader returns the leader. The test fails if there is none.
 func leader(t require.TestingT, m *app.Model) *view.Node {
-	n, ok := m.Frame.Leader()
+	n, ok := m.Session.Frame.Leader()
 	require.True(t, ok, "there is no leader")
 	return n
 }
 
-// everything is all that the user can see of a page, for tests in which nothing may change.
-type everything struct {
-	Model   app.Model // its history is only in the fields below
-	Dialog  app.Dialog
-	Choices []app.Choice
-	Weather schedule.Options
-	Total   int
-	Trace   string
+// visibleState is all that the user can see of a page, for tests in which nothing may change.
+type visibleState struct {
+	Frame, Before *view.Frame
+	Why           view.Explanation
+	WhyAt         int
+	Pace          session.Pace
+	Choices       []session.Choice
+	Cursor        int
+	Weather       schedule.Options
+	Total         int
+	Trace         string
+
+	Tab, Menu, Request string
+	Selection          panels.Selection
+	LastIndex          core.Index
+	Sizes              map[string]stage.Size
+	Appearance         string
+	Stage              stage.Model
+	Error, Output      string
+	Dialog             dialog.Dialog
 }
 
-func seen(m *app.Model) everything {
-	e := everything{Model: app.Model{
-		Run:      app.Run{Frame: m.Frame, Before: m.Before},
-		Sentence: app.Sentence{Why: m.Why, WhyAt: m.WhyAt},
-		Pace:     app.Pace{Playing: m.Playing, Speed: m.Speed, Step: m.Step, Clock: m.Clock},
-		Next:     app.Next{Cursor: m.Cursor}, Selection: m.Selection,
-		Desk: app.Desk{Tab: m.Tab, Menu: m.Menu, Fields: m.Fields, Sizes: m.Sizes, Pan: m.Pan},
-		Look: m.Look, Stage: m.Stage,
-		Talk: app.Talk{Error: m.Error, Notice: m.Notice},
-	}}
-	if d := m.Dialog; d != nil {
-		e.Dialog = app.Dialog{Kind: d.Kind, Action: app.Action{ID: d.Action.ID}, Values: maps.Clone(d.Values), Error: d.Error, Field: d.Field, Cursor: d.Cursor}
+func seen(m *app.Model) visibleState {
+	s, p, a := &m.Session, &m.Panels, &m.Appearance
+	v := visibleState{
+		Frame: s.Frame, Before: s.Before, Why: s.Why, WhyAt: s.WhyAt,
+		Pace:    session.Pace{Playing: s.Playing, Speed: s.Speed, Step: s.Step, Clock: s.Clock},
+		Choices: s.Choices(), Cursor: s.Cursor(), Weather: s.Weather(), Total: s.Total(), Trace: m.Trace(),
+		Tab: p.Tab, Menu: m.Dialogs.Menu, Request: m.Commands.Request, Selection: p.Selection, LastIndex: p.LastIndex, Sizes: p.Sizes,
+		Appearance: fmt.Sprint(a.Theme, a.HighContrast, a.ReducedMotion, a.Presenting, a.BlackScreen, a.TallPanel),
+		Stage:      m.Stage, Error: m.Notices.Error, Output: m.Notices.Output,
 	}
-	e.Choices, e.Weather = m.Choices(), m.Weather()
-	e.Total, e.Trace = m.Total(), m.Trace()
-	return e
+	if d := m.Dialogs.Current; d != nil {
+		v.Dialog = *d
+		v.Dialog.Action, v.Dialog.Values = action.Action{ID: d.Action.ID}, maps.Clone(d.Values)
+	}
+	return v
 }
 
 // frameOf decodes the frame of the API.

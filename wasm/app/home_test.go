@@ -13,18 +13,18 @@ import (
 func TestNewWindowIsOfferedTheLesson(t *testing.T) {
 	t.Parallel()
 	b := newBrowser()
-	x := b.open(t, "", "lesson.first-election.1", func(b *app.Begin) { b.Still = true })
+	x := b.open(t, "", "lesson.first-election.1", func(b *app.Start) { b.Visit.ReducedMotion = true })
 	for range 8 {
 		x.act("lesson-next")
 	}
-	hash, event, total := x.TraceHash(), x.Frame.Event, x.Total()
+	hash, event, total := x.TraceHash(), x.Session.Frame.Event, x.Session.Total()
 	x.close()
 	y := b.open(t, "", "")
-	require.Equal(t, "You were in “The first election”, step 9 of 14.", y.Banner.Text)
-	require.Equal(t, "Continue", y.Banner.Buttons[0].Label)
-	y.act(y.Banner.Buttons[0].Act.ID, y.Banner.Buttons[0].Act.Arg)
-	require.Equal(t, 9, y.Player.Read().Step)
-	require.Empty(t, y.Banner)
+	require.Equal(t, "You were in “The first election”, step 9 of 14.", y.Notices.Banner.Text)
+	require.Equal(t, "Continue", y.Notices.Banner.Buttons[0].Label)
+	y.act(string(y.Notices.Banner.Buttons[0].Act.ID), y.Notices.Banner.Buttons[0].Act.Arg)
+	require.Equal(t, 9, y.Lessons.Player().Read().Step)
+	require.Empty(t, y.Notices.Banner)
 	y.same(hash, event, total)
 }
 
@@ -42,22 +42,22 @@ func TestHomeLosesNothing(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			x := newBrowser().open(t, "", row.link, func(b *app.Begin) { b.Still = true })
+			x := newBrowser().open(t, "", row.link, func(b *app.Start) { b.Visit.ReducedMotion = true })
 			row.do(x)
-			hash, event, total := x.TraceHash(), x.Frame.Event, x.Total()
+			hash, event, total := x.TraceHash(), x.Session.Frame.Event, x.Session.Total()
 			x.act("home")
-			require.True(t, x.Doors())
-			require.False(t, x.Player.IsOpen())
-			require.Equal(t, 1, x.Frame.Event)
-			require.Equal(t, cmp.Or(row.want, "A run of "+plural(total)+" from just now is kept."), x.Banner.Text)
-			back := x.Banner.Buttons[0].Act
-			x.act(back.ID, back.Arg)
+			require.True(t, x.Navigation.OffersTour)
+			require.False(t, x.Lessons.IsOpen())
+			require.Equal(t, 1, x.Session.Frame.Event)
+			require.Equal(t, cmp.Or(row.want, "A run of "+plural(total)+" from just now is kept."), x.Notices.Banner.Text)
+			back := x.Notices.Banner.Buttons[0].Act
+			x.act(string(back.ID), back.Arg)
 			x.same(hash, event, total)
 		})
 	}
 	x := newBrowser().open(t, "", "")
 	x.act("home")
-	require.Empty(t, x.Banner, "there is nothing to go back to")
+	require.Empty(t, x.Notices.Banner, "there is nothing to go back to")
 }
 
 // If the browser saves nothing, the page's name does not end the run.
@@ -67,20 +67,20 @@ func TestHomeNeedsTheStorage(t *testing.T) {
 	b.denied = true
 	x := b.open(t, "", "")
 	require.NoError(t, x.Forward(30))
-	x.do(app.KeepNow{})
-	event := x.Frame.Event
+	x.do(app.SaveNow{})
+	event := x.Session.Frame.Event
 	x.act("home")
-	require.Equal(t, event, x.Frame.Event)
+	require.Equal(t, event, x.Session.Frame.Event)
 }
 
 // When the user leaves a lesson, its run stays, and the course remembers the step.
 func TestLeavingALessonKeepsTheRun(t *testing.T) {
 	t.Parallel()
 	x := newBrowser().open(t, "", "lesson.first-election.5")
-	hash, event, total, step := x.TraceHash(), x.Frame.Event, x.Total(), x.Player.Read().Step
+	hash, event, total, step := x.TraceHash(), x.Session.Frame.Event, x.Session.Total(), x.Lessons.Player().Read().Step
 	x.act("lesson-leave")
-	require.False(t, x.Player.IsOpen())
+	require.False(t, x.Lessons.IsOpen())
 	x.same(hash, event, total)
 	x.act("open-lesson", "first-election")
-	require.Equal(t, step, x.Player.Read().Step)
+	require.Equal(t, step, x.Lessons.Player().Read().Step)
 }

@@ -28,22 +28,22 @@ func TestCommittedAtIsTheFirstFrameWithTheCommit(t *testing.T) {
 	var top core.Index
 	for range 400 {
 		press(t, m, "next")
-		for commit := highest(m.Frame); top < commit; {
+		for commit := highest(m.Session.Frame); top < commit; {
 			top++
-			first[top], times[top] = m.Frame.Event, m.Frame.Now
+			first[top], times[top] = m.Session.Frame.Event, m.Session.Frame.Now
 		}
 	}
 	require.Greater(t, top, core.Index(5))
 	check := func() {
 		for index, event := range first {
-			at, when, ok := m.CommittedAt(index)
-			require.Equal(t, event <= m.Frame.Event, ok)
+			at, when, ok := m.Session.Checks().CommittedAt(index)
+			require.Equal(t, event <= m.Session.Frame.Event, ok)
 			if ok {
 				require.Equal(t, event, at)
 				require.Equal(t, times[index], when)
 			}
 		}
-		_, _, ok := m.CommittedAt(top + 1)
+		_, _, ok := m.Session.Checks().CommittedAt(top + 1)
 		require.False(t, ok)
 	}
 	check()
@@ -59,17 +59,17 @@ func TestAnswerOfAnEntry(t *testing.T) {
 	m, leader := led(t, 3)
 	require.NoError(t, m.Do("propose "+leader.Name[1:]+" set x 5"))
 	index := leader.Log.Last().Index + 1
-	a, ok := m.Answer(index)
+	a, ok := m.Session.Checks().Answer(index)
 	require.True(t, ok)
 	require.Equal(t, core.Pending, a.Outcome)
-	until(t, m, func(*view.Frame) bool { a, _ := m.Answer(index); return a.Outcome == core.Answered })
-	a, _ = m.Answer(index)
-	require.Equal(t, m.Frame.Event, a.Event)
+	until(t, m, func(*view.Frame) bool { a, _ := m.Session.Checks().Answer(index); return a.Outcome == core.Answered })
+	a, _ = m.Session.Checks().Answer(index)
+	require.Equal(t, m.Session.Frame.Event, a.Event)
 	require.Equal(t, leader.ID, a.Handle.Node)
 	require.Zero(t, a.Client)
 	press(t, m, "back")
-	a, _ = m.Answer(index)
+	a, _ = m.Session.Checks().Answer(index)
 	require.Equal(t, core.Pending, a.Outcome, "at this event the answer is not known yet")
-	_, ok = m.Answer(index - 1)
+	_, ok = m.Session.Checks().Answer(index - 1)
 	require.False(t, ok, "a new leader's empty entry has no request")
 }

@@ -8,6 +8,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/dialog"
 )
 
 func TestKeysDoWhatTheirActionsDo(t *testing.T) {
@@ -15,13 +16,13 @@ func TestKeysDoWhatTheirActionsDo(t *testing.T) {
 	for _, row := range moments {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
-			for _, a := range app.Actions() {
+			for _, a := range page(t, 1).Actions.All() {
 				for _, key := range []string{a.Key, a.Key2} {
 					if key == "" {
 						continue
 					}
 					byKey, byAction := row.arrange(t), row.arrange(t)
-					require.True(t, byKey.Handles(key))
+					require.True(t, byKey.Actions.Handles(key))
 					require.Equal(t, byAction.Update(app.Act{ID: a.ID}), byKey.Update(app.Key{Key: key}), a.ID)
 					require.Equal(t, seen(byAction), seen(byKey), a.ID)
 				}
@@ -34,14 +35,14 @@ func TestDigitsSelectNodes(t *testing.T) {
 	t.Parallel()
 	m := page(t, 5)
 	for i := 1; i <= 9; i++ {
-		m.Node = 0
-		require.True(t, m.Handles(strconv.Itoa(i)))
+		m.Panels.Selection.Node = 0
+		require.True(t, m.Actions.Handles(strconv.Itoa(i)))
 		require.NoError(t, m.Update(app.Key{Key: strconv.Itoa(i)}))
 		want := core.NodeID(i)
 		if i > 5 {
 			want = 0
 		}
-		require.Equal(t, want, m.Node)
+		require.Equal(t, want, m.Panels.Selection.Node)
 	}
 }
 
@@ -50,24 +51,24 @@ func TestShiftMayBeNeededToTypeACharacter(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
 	require.NoError(t, m.Update(app.Key{Key: "Shift+2"}))
-	require.Equal(t, core.NodeID(2), m.Node)
+	require.Equal(t, core.NodeID(2), m.Panels.Selection.Node)
 	press(t, m, "next")
 	require.NoError(t, m.Update(app.Key{Key: "Shift+."}))
-	require.Equal(t, 3, m.Frame.Event)
-	speed := m.Speed
+	require.Equal(t, 3, m.Session.Frame.Event)
+	speed := m.Session.Speed
 	require.NoError(t, m.Update(app.Key{Key: "Shift++"}))
-	require.Equal(t, speed+1, m.Speed)
+	require.Equal(t, speed+1, m.Session.Speed)
 	require.NoError(t, m.Update(app.Key{Key: "Shift+?"}))
-	require.Equal(t, app.DialogHelp, m.Dialog.Kind)
+	require.Equal(t, dialog.Help, m.Dialogs.Current.Kind)
 }
 
 func TestUnknownKeysDoNothing(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	m.Error = "an error that nobody has read"
+	m.Notices.Error = "an error that nobody has read"
 	before := seen(m)
 	for _, key := range []string{"", "10", "q", "Q", "é", "F5", "Tab", "Shift", "Ctrl+c", "Shift+a"} {
-		require.False(t, m.Handles(key), "%q", key)
+		require.False(t, m.Actions.Handles(key), "%q", key)
 		require.NoError(t, m.Update(app.Key{Key: key}))
 		require.Equal(t, before, seen(m), "%q", key)
 	}
@@ -82,10 +83,10 @@ func TestABlackScreenWhilePresenting(t *testing.T) {
 		press(t, m, "present")
 		before := seen(m)
 		require.NoError(t, m.Update(app.Key{Key: key}))
-		require.True(t, m.Look.Blank, key)
-		require.Equal(t, before.Total, m.Total(), key)
+		require.True(t, m.Appearance.BlackScreen, key)
+		require.Equal(t, before.Total, m.Session.Total(), key)
 		for _, other := range []string{key, "q", "ArrowRight", "Escape", "1"} {
-			require.True(t, m.Handles(other), other)
+			require.True(t, m.Actions.Handles(other), other)
 			require.NoError(t, m.Update(app.Key{Key: other}))
 			require.Equal(t, before, seen(m), "%q only brings the page back", other)
 			require.NoError(t, m.Update(app.Key{Key: key}))
@@ -94,6 +95,6 @@ func TestABlackScreenWhilePresenting(t *testing.T) {
 		require.Equal(t, before, seen(m), "so does a click")
 		press(t, m, "present")
 		require.NoError(t, m.Update(app.Key{Key: "."}))
-		require.Equal(t, before.Total+1, m.Total())
+		require.Equal(t, before.Total+1, m.Session.Total())
 	}
 }

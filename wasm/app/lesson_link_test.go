@@ -8,21 +8,24 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/link"
+	"glassraft/wasm/app/panels"
+	"glassraft/wasm/app/share"
 	"glassraft/web"
 )
 
 // still turns animation off.
-func still(b *app.Begin) { b.Still = true }
+func still(b *app.Start) { b.Visit.ReducedMotion = true }
 
 // written opens a lesson from the editor, as its author does.
 func written(t *testing.T, text string) *tab {
 	t.Helper()
 	x := newBrowser().open(t, "", "", still)
 	x.act("lesson-new")
-	x.do(app.Typed{Text: text})
+	x.do(app.EditorInput{Text: text})
 	x.act("script-load")
-	require.Equal(t, app.TabLesson, x.Tab)
+	require.Equal(t, panels.TabLesson, x.Panels.Tab)
 	return x
 }
 
@@ -40,25 +43,25 @@ func TestOwnLessonIsSharedByLink(t *testing.T) {
 	x := written(t, text)
 	x.act("lesson-next")
 	x.act("share")
-	shared := x.Dialog.Values[app.ValueLesson]
+	shared := x.Dialogs.Current.Values[share.ValueLesson]
 	address, fragment, _ := strings.Cut(shared, "#")
 	require.Equal(t, "https://example.org/", address)
 	require.Regexp(t, `^lesson1\.2\.[0-9]+\.[A-Za-z0-9_-]*[A-Za-z0-9]$`, fragment)
 
 	y := newBrowser().open(t, "", fragment, still)
-	require.Empty(t, y.Banner.Text)
-	require.Equal(t, "Wer führt? 🙂", y.Player.Title())
-	require.Equal(t, text, y.Player.Text())
-	require.Equal(t, x.Player.Read(), y.Player.Read())
-	require.Equal(t, "S1 has the shortest timeout. What will it do?", y.Player.Read().Question)
+	require.Empty(t, y.Notices.Banner.Text)
+	require.Equal(t, "Wer führt? 🙂", y.Lessons.Player().Title())
+	require.Equal(t, text, y.Lessons.Player().Text())
+	require.Equal(t, x.Lessons.Player().Read(), y.Lessons.Player().Read())
+	require.Equal(t, "S1 has the shortest timeout. What will it do?", y.Lessons.Player().Read().Question)
 	require.Equal(t, x.TraceHash(), y.TraceHash())
-	require.Equal(t, app.TabLesson, y.Tab)
+	require.Equal(t, panels.TabLesson, y.Panels.Tab)
 	y.act("lesson-answer", "1")
 	y.act("lesson-next")
-	require.True(t, y.Player.Read().Foretold.Correct)
+	require.True(t, y.Lessons.Player().Read().Foretold.Correct)
 
 	y.act("share")
-	require.Equal(t, strings.Replace(shared, "lesson1.2.", "lesson1.3.", 1), y.Dialog.Values[app.ValueLesson], "the lesson can be shared again")
+	require.Equal(t, strings.Replace(shared, "lesson1.2.", "lesson1.3.", 1), y.Dialogs.Current.Values[share.ValueLesson], "the lesson can be shared again")
 }
 
 // An author shares the lesson after playing it to the end. Students get it from the start, without the answers.
@@ -66,25 +69,25 @@ func TestOwnLessonIsSharedFromItsStart(t *testing.T) {
 	t.Parallel()
 	x := written(t, web.Template)
 	x.act("share")
-	require.Equal(t, []string{app.ValueLesson, app.ValueLink}, x.Links(), "the first step is the start")
+	require.Equal(t, []string{share.ValueLesson, share.ValueLink}, x.Share.Links(), "the first step is the start")
 	x.act("close")
 	x.act("script-run")
-	require.True(t, x.Player.Read().Finished)
+	require.True(t, x.Lessons.Player().Read().Finished)
 	x.act("share")
-	require.Equal(t, []string{app.ValueStart, app.ValueLesson, app.ValueLink}, x.Links())
+	require.Equal(t, []string{share.ValueStart, share.ValueLesson, share.ValueLink}, x.Share.Links())
 	copied := x.clip[len(x.clip)-1].Text
-	require.Equal(t, x.Dialog.Values[app.ValueStart], copied)
-	require.Contains(t, x.Dialog.Values[app.ValueEmbed], strings.TrimPrefix(copied, "https://example.org/"))
+	require.Equal(t, x.Dialogs.Current.Values[share.ValueStart], copied)
+	require.Contains(t, x.Dialogs.Current.Values[share.ValueEmbed], strings.TrimPrefix(copied, "https://example.org/"))
 
 	_, fragment, _ := strings.Cut(copied, "#")
 	y := newBrowser().open(t, "", fragment, still)
-	require.Equal(t, 1, y.Player.Read().Step)
-	require.False(t, y.Player.Read().Finished)
+	require.Equal(t, 1, y.Lessons.Player().Read().Step)
+	require.False(t, y.Lessons.Player().Read().Finished)
 
 	z := newBrowser().open(t, "", "lesson.first-election.3", still)
 	z.act("share")
-	require.Equal(t, []string{app.ValueLesson, app.ValueStart, app.ValueLink}, z.Links(), "a lesson of the course is shared at its step")
-	require.Equal(t, "https://example.org/#lesson.first-election.1", z.Dialog.Values[app.ValueStart])
+	require.Equal(t, []string{share.ValueLesson, share.ValueStart, share.ValueLink}, z.Share.Links(), "a lesson of the course is shared at its step")
+	require.Equal(t, "https://example.org/#lesson.first-election.1", z.Dialogs.Current.Values[share.ValueStart])
 }
 
 // A page that already shows another run saves it, and opens the step of the link or the nearest one.
@@ -93,7 +96,7 @@ func TestLinkToAnOwnLessonOpensAtItsStep(t *testing.T) {
 	for step, want := range map[int]int{-1: 1, 1: 1, 3: 3, 4: 4, 99: 4} {
 		m := usual(t)
 		require.NoError(t, m.Update(app.OpenLink{Fragment: lessonLink(t, web.Template, step)}))
-		require.Equal(t, want, m.Player.Read().Step)
+		require.Equal(t, want, m.Lessons.Player().Read().Step)
 	}
 }
 
@@ -110,8 +113,8 @@ func TestLinkToAnOwnLessonSurvivesChatAndMail(t *testing.T) {
 	} {
 		m := usual(t)
 		require.NoError(t, m.Update(app.OpenLink{Fragment: changed}), name)
-		require.Equal(t, web.Template, m.Player.Text(), name)
-		require.Equal(t, 3, m.Player.Read().Step, name)
+		require.Equal(t, web.Template, m.Lessons.Player().Text(), name)
+		require.Equal(t, 3, m.Lessons.Player().Read().Step, name)
 	}
 }
 
@@ -140,12 +143,12 @@ func TestHostileLinksToLessonsAreRefused(t *testing.T) {
 			m := usual(t)
 			hash := m.TraceHash()
 			require.ErrorIs(t, m.Update(app.OpenLink{Fragment: row.fragment}), link.ErrBroken)
-			require.Contains(t, m.Banner.Text, "This link cannot be opened: "+row.want)
-			require.Less(t, len(m.Banner.Text), 160)
-			require.NotContains(t, m.Banner.Text, "<", "the message has no text from the link")
-			require.Empty(t, m.Error, "the error appears only once")
+			require.Contains(t, m.Notices.Banner.Text, "This link cannot be opened: "+row.want)
+			require.Less(t, len(m.Notices.Banner.Text), 160)
+			require.NotContains(t, m.Notices.Banner.Text, "<", "the message has no text from the link")
+			require.Empty(t, m.Notices.Error, "the error appears only once")
 			require.Equal(t, hash, m.TraceHash())
-			require.False(t, m.Player.IsOpen())
+			require.False(t, m.Lessons.IsOpen())
 		})
 	}
 }
@@ -156,7 +159,7 @@ func TestLinkToALessonForEverStops(t *testing.T) {
 	m := usual(t)
 	text := "glassraft 1\nadd-nodes 1 voters=(1)\n" + strings.Repeat("tick 1 count=1000000\n", 1_000) + "say At last.\n"
 	require.ErrorContains(t, m.Update(app.OpenLink{Fragment: lessonLink(t, text, 1)}), "so many events are enough for one step")
-	require.Less(t, m.Player.At(), 20)
+	require.Less(t, m.Lessons.Player().At(), 20)
 }
 
 func TestLessonTooLongForALinkIsAFile(t *testing.T) {
@@ -172,15 +175,15 @@ func TestLessonTooLongForALinkIsAFile(t *testing.T) {
 	require.ErrorIs(t, err, link.ErrLessonLong)
 	x := written(t, b.String())
 	x.act("share")
-	require.Empty(t, x.Dialog.Values[app.ValueLesson])
+	require.Empty(t, x.Dialogs.Current.Values[share.ValueLesson])
 	require.NoError(t, x.Update(app.Act{ID: "save-lesson"}))
-	errands := x.Errands()
+	errands := x.Window.TakeRequests()
 	require.Len(t, errands, 1)
-	file := errands[0].(app.Download)
+	file := errands[0].(browser.Download)
 	require.Equal(t, "My lesson.txt", file.Name)
 	y := usual(t)
-	require.NoError(t, y.Update(app.Opened{Name: file.Name, Content: file.Bytes}))
-	require.Equal(t, x.Player.Read(), y.Player.Read())
+	require.NoError(t, y.Update(app.FileOpened{Name: file.Name, Content: file.Bytes}))
+	require.Equal(t, x.Lessons.Player().Read(), y.Lessons.Player().Read())
 }
 
 // Any system can save the file of a lesson, whatever its title.
@@ -188,8 +191,8 @@ func TestFileNameOfALesson(t *testing.T) {
 	t.Parallel()
 	x := written(t, strings.Replace(web.Template, "title My lesson", `title Read/write: who "wins"?`, 1))
 	require.NoError(t, x.Update(app.Act{ID: "save-lesson"}))
-	errands := x.Errands()
-	require.Equal(t, "Read_write_ who _wins__.txt", errands[len(errands)-1].(app.Download).Name)
+	errands := x.Window.TakeRequests()
+	require.Equal(t, "Read_write_ who _wins__.txt", errands[len(errands)-1].(browser.Download).Name)
 }
 
 // A reload brings back a lesson outside the course like one of the course.
@@ -200,19 +203,19 @@ func TestReloadBringsTheOwnLessonBack(t *testing.T) {
 	x.act("lesson-next")
 	y := x.again()
 	require.Equal(t, x.TraceHash(), y.TraceHash())
-	require.Equal(t, x.Player.Read(), y.Player.Read())
-	require.Equal(t, app.TabLesson, y.Tab)
+	require.Equal(t, x.Lessons.Player().Read(), y.Lessons.Player().Read())
+	require.Equal(t, panels.TabLesson, y.Panels.Tab)
 	require.Equal(t, x.run, y.run, "it is the same run")
-	require.Equal(t, []string{"start-anew"}, buttons(y.Banner))
+	require.Equal(t, []string{"start-anew"}, buttons(y.Notices.Banner))
 
 	require.NoError(t, y.Do("crash 1"))
 	z := y.again()
 	require.Equal(t, y.TraceHash(), z.TraceHash())
-	require.Equal(t, []string{"open-lesson", "start-anew"}, buttons(z.Banner))
-	back := z.Banner.Buttons[0].Act
-	z.act(back.ID, back.Arg)
-	require.Equal(t, 3, z.Player.Read().Step)
-	require.Equal(t, web.Template, z.Player.Text())
+	require.Equal(t, []string{"open-lesson", "start-anew"}, buttons(z.Notices.Banner))
+	back := z.Notices.Banner.Buttons[0].Act
+	z.act(string(back.ID), back.Arg)
+	require.Equal(t, 3, z.Lessons.Player().Read().Step)
+	require.Equal(t, web.Template, z.Lessons.Player().Text())
 }
 
 func TestFrameShowsWhatTheLinkLeadsTo(t *testing.T) {
@@ -222,42 +225,42 @@ func TestFrameShowsWhatTheLinkLeadsTo(t *testing.T) {
 		"https://example.org/raft/index.html":       "https://example.org/raft/embed.html",
 		"http://127.0.0.1:8080/embed.html?a=1&copy": "http://127.0.0.1:8080/embed.html?a=1&amp;copy",
 	} {
-		x := newBrowser().open(t, "", "lesson.2a.3", still, func(b *app.Begin) { b.Page = page })
+		x := newBrowser().open(t, "", "lesson.2a.3", still, func(b *app.Start) { b.Window.Address = page })
 		x.act("share")
-		frame := x.Dialog.Values[app.ValueEmbed]
-		require.Contains(t, frame, `<iframe src="`+want+`#lesson.`+x.Player.Lesson+`.3" title="Glassraft" `)
-		x.act("copy-link", app.ValueEmbed)
+		frame := x.Dialogs.Current.Values[share.ValueEmbed]
+		require.Contains(t, frame, `<iframe src="`+want+`#lesson.`+x.Lessons.Player().Lesson+`.3" title="Glassraft" `)
+		x.act("copy-link", share.ValueEmbed)
 		require.Equal(t, frame, x.clip[len(x.clip)-1].Text)
 		x.do(app.Copied{Text: frame, Done: true})
-		require.Equal(t, app.ValueEmbed, x.Dialog.Values[app.ValueCopied])
+		require.Equal(t, share.ValueEmbed, x.Dialogs.Current.Values[share.ValueCopied])
 	}
-	x := newBrowser().open(t, "", "", still, func(b *app.Begin) { b.Page = "file:///home/me/index.html" })
+	x := newBrowser().open(t, "", "", still, func(b *app.Start) { b.Window.Address = "file:///home/me/index.html" })
 	x.act("share")
-	require.Empty(t, x.Dialog.Values[app.ValueEmbed], "no other page could load it")
+	require.Empty(t, x.Dialogs.Current.Values[share.ValueEmbed], "no other page could load it")
 }
 
 func TestCodeIsDrawnWhereTheLinkFits(t *testing.T) {
 	t.Parallel()
 	x := newBrowser().open(t, "", "lesson.2a.3", still)
 	x.act("share")
-	shared := x.Dialog.Values[app.ValueLesson]
-	x.Errands()
-	require.NoError(t, x.Update(app.Act{ID: "share-way", Arg: app.WayCode}))
-	require.Equal(t, []app.Errand{app.DrawCode{Text: shared}}, x.Errands(), "the code has the short link")
-	x.do(app.CodeDrawn{Text: "another", Drawn: "-4 -4 29 29|M0 0h1v1H0z"})
-	require.Empty(t, x.Dialog.Values[app.ValueCode])
-	x.do(app.CodeDrawn{Text: shared, Error: "The export could not be loaded."})
-	require.Equal(t, "The export could not be loaded.", x.Dialog.Error)
-	x.do(app.CodeDrawn{Text: shared, Drawn: "-4 -4 29 29|M0 0h1v1H0z"})
-	require.Empty(t, x.Dialog.Error)
-	require.NoError(t, x.Update(app.Act{ID: "share-way", Arg: app.WayCode}))
-	require.Empty(t, x.Dialog.Values[app.ValueWay], "a second click closes it")
+	shared := x.Dialogs.Current.Values[share.ValueLesson]
+	x.Window.TakeRequests()
+	require.NoError(t, x.Update(app.Act{ID: "share-way", Arg: share.WayQRCode}))
+	require.Equal(t, []browser.Request{browser.DrawQRCode{Text: shared}}, x.Window.TakeRequests(), "the code has the short link")
+	x.do(app.QRCodeDrawn{Text: "another", Code: "-4 -4 29 29|M0 0h1v1H0z"})
+	require.Empty(t, x.Dialogs.Current.Values[share.ValueQRCode])
+	x.do(app.QRCodeDrawn{Text: shared, Error: "The export could not be loaded."})
+	require.Equal(t, "The export could not be loaded.", x.Dialogs.Current.Error)
+	x.do(app.QRCodeDrawn{Text: shared, Code: "-4 -4 29 29|M0 0h1v1H0z"})
+	require.Empty(t, x.Dialogs.Current.Error)
+	require.NoError(t, x.Update(app.Act{ID: "share-way", Arg: share.WayQRCode}))
+	require.Empty(t, x.Dialogs.Current.Values[share.ValueWay], "a second click closes it")
 	x.act("close")
 
-	require.NoError(t, x.Load("glassraft 1\n"+three+"campaign 1\nstabilize\n"+strings.Repeat("propose 1 set x 1\nstabilize\n", 200)))
+	require.NoError(t, x.Session.Load("glassraft 1\n"+three+"campaign 1\nstabilize\n"+strings.Repeat("propose 1 set x 1\nstabilize\n", 200)))
 	x.act("share")
-	require.Greater(t, len(x.Dialog.Values[app.ValueLink]), app.CodeLettersMax)
-	x.Errands()
-	require.NoError(t, x.Update(app.Act{ID: "share-way", Arg: app.WayCode}))
-	require.Empty(t, x.Errands(), "the link is too long for a phone to read its code")
+	require.Greater(t, len(x.Dialogs.Current.Values[share.ValueLink]), share.QRCodeLengthMax)
+	x.Window.TakeRequests()
+	require.NoError(t, x.Update(app.Act{ID: "share-way", Arg: share.WayQRCode}))
+	require.Empty(t, x.Window.TakeRequests(), "the link is too long for a phone to read its code")
 }

@@ -9,6 +9,8 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/player"
 	"glassraft/web"
 )
@@ -41,7 +43,7 @@ crash 1
 func TestAQuestionThatIsReachedByKeyTakesTheFocus(t *testing.T) {
 	t.Parallel()
 	m := opened(t, quiz)
-	focus := func() int { return m.Player.Read().Focus }
+	focus := func() int { return m.Lessons.Player().Read().Focus }
 	act(t, m, "lesson-next", "")
 	require.Zero(t, focus(), "a click leaves the focus")
 	act(t, m, "lesson-back", "")
@@ -61,15 +63,15 @@ func TestAQuestionThatIsReachedByKeyTakesTheFocus(t *testing.T) {
 func TestALessonGoesFromWordsToWords(t *testing.T) {
 	t.Parallel()
 	m := opened(t, quiz)
-	lesson := func() player.Reading { return m.Player.Read() }
+	lesson := func() player.Reading { return m.Lessons.Player().Read() }
 	require.Equal(t, player.Reading{
 		Title: "A quiz", Grade: "basic", Section: "First", See: []string{"this part"}, Step: 1, Steps: 4,
 		Paragraphs: []string{"One node.", "It waits for its timeout."}, About: []string{},
 		Sections: []player.Section{{Title: "First", Step: 1, Current: true}, {Title: "Second", Step: 2}, {Title: "Third", Step: 4}},
 	}, lesson())
-	require.Equal(t, 1, m.Frame.Event, "the node is there")
-	back, _ := app.ActionByID("lesson-back")
-	require.False(t, back.Enabled(m))
+	require.Equal(t, 1, m.Session.Frame.Event, "the node is there")
+	back, _ := m.Actions.ByID("lesson-back")
+	require.False(t, back.Enabled())
 
 	act(t, m, "lesson-next", "")
 	l := lesson()
@@ -97,14 +99,14 @@ func TestALessonGoesFromWordsToWords(t *testing.T) {
 	require.True(t, lesson().Seen)
 	act(t, m, "lesson-answer", "1")
 	require.True(t, lesson().Choices[0].Chosen, "the right answer is revealed, so the choice is final")
-	require.Equal(t, 1, m.Frame.Event)
+	require.Equal(t, 1, m.Session.Frame.Event)
 	act(t, m, "lesson-next", "")
 	act(t, m, "lesson-explore", "")
-	require.Equal(t, app.TabNext, m.Tab)
+	require.Equal(t, panels.TabNext, m.Panels.Tab)
 	require.NoError(t, m.Do("crash 1"))
 	require.True(t, lesson().Left)
 	act(t, m, "script-return", "")
-	require.Equal(t, app.TabLesson, m.Tab)
+	require.Equal(t, panels.TabLesson, m.Panels.Tab)
 	require.False(t, lesson().Left)
 	require.Equal(t, 3, lesson().Step)
 
@@ -133,10 +135,10 @@ func TestEveryLessonGoesOnThePageAsNatively(t *testing.T) {
 			m := page(t, 3)
 			act(t, m, "open-lesson", lesson.Name)
 			require.NotEmpty(t, lesson.Title)
-			require.Equal(t, lesson.Title, m.Player.Title())
-			require.Equal(t, app.TabLesson, m.Tab)
-			require.NotEmpty(t, m.Frame.Nodes, "there is something to see")
-			p := &m.Player
+			require.Equal(t, lesson.Title, m.Lessons.Player().Title())
+			require.Equal(t, panels.TabLesson, m.Panels.Tab)
+			require.NotEmpty(t, m.Session.Frame.Nodes, "there is something to see")
+			p := m.Lessons.Player()
 			for step := 1; ; step++ {
 				l := p.Read()
 				require.Equal(t, step, l.Step)
@@ -156,17 +158,17 @@ func TestEveryLessonGoesOnThePageAsNatively(t *testing.T) {
 			}
 			require.True(t, p.Read().Finished)
 			require.Empty(t, p.Differing())
-			for _, v := range m.Violations() { // only the violations that the lesson expects
+			for _, v := range m.Session.Checks().Violations() { // only the violations that the lesson expects
 				require.Contains(t, lesson.Text, fmt.Sprintf("violated(%v) = ", v.Property))
 			}
 			native := natively(t, lesson.Text)
 			require.Empty(t, native.differing)
 			require.Equal(t, native.trace, m.Trace())
-			onward, _ := app.ActionByID("lesson-onward")
-			require.Equal(t, i+1 < len(web.Lessons()), onward.Enabled(m))
-			if onward.Enabled(m) {
+			onward, _ := m.Actions.ByID("lesson-onward")
+			require.Equal(t, i+1 < len(web.Lessons()), onward.Enabled())
+			if onward.Enabled() {
 				act(t, m, "lesson-onward", "")
-				require.Equal(t, web.Lessons()[i+1].Title, m.Player.Title())
+				require.Equal(t, web.Lessons()[i+1].Title, m.Lessons.Player().Title())
 			}
 		})
 	}
@@ -176,35 +178,35 @@ func TestEveryLessonGoesOnThePageAsNatively(t *testing.T) {
 func TestSentencesTakeValuesFromTheRun(t *testing.T) {
 	t.Parallel()
 	m := page(t, 1)
-	require.NoError(t, m.Open("own.txt", []byte("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\nsay S1 leads term {S1.term}.\nask Is {S2.leader} the leader?\n  + yes\n  - no\n")))
-	l := m.Player.Read()
+	require.NoError(t, m.Navigation.OpenFile("own.txt", []byte("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\nsay S1 leads term {S1.term}.\nask Is {S2.leader} the leader?\n  + yes\n  - no\n")))
+	l := m.Lessons.Player().Read()
 	require.Equal(t, []string{"S1 leads term 1."}, l.Paragraphs)
 	require.Equal(t, []core.NodeID{1}, l.Named)
 	press(t, m, "lesson-next")
-	require.Equal(t, "Is S1 the leader?", m.Player.Read().Question)
+	require.Equal(t, "Is S1 the leader?", m.Lessons.Player().Read().Question)
 }
 
 // A press that was meant to end the film but comes just after its end skips no text.
 func TestALatePressSkipsNothing(t *testing.T) {
 	t.Parallel()
 	now := int64(1_000_000)
-	m, err := app.New(app.First())
+	m, err := app.New(app.DefaultCluster())
 	require.NoError(t, err)
-	require.NoError(t, m.Update(app.Begin{Now: func() int64 { return now }}))
-	require.NoError(t, m.Update(app.Opened{Name: "own.txt", Content: []byte("glassraft 1\nadd-nodes 3 voters=(1,2,3)\nsay One.\ncampaign 1\nstabilize\nsay Two.\npropose 1 set x 1\nstabilize\nsay Three.\n")}))
+	require.NoError(t, m.Update(app.Start{Window: browser.Window{Clock: func() int64 { return now }}}))
+	require.NoError(t, m.Update(app.FileOpened{Name: "own.txt", Content: []byte("glassraft 1\nadd-nodes 3 voters=(1,2,3)\nsay One.\ncampaign 1\nstabilize\nsay Two.\npropose 1 set x 1\nstabilize\nsay Three.\n")}))
 	press(t, m, "lesson-next")
-	require.True(t, m.Film.On())
+	require.True(t, m.Lessons.Playback().On())
 	for range 600 {
 		require.NoError(t, m.Update(app.Animate{ElapsedMs: 20}))
 	}
-	require.False(t, m.Film.On())
+	require.False(t, m.Lessons.Playback().On())
 	now += 100
 	press(t, m, "lesson-next")
-	require.False(t, m.Film.On())
-	require.Equal(t, 2, m.Player.Step())
+	require.False(t, m.Lessons.Playback().On())
+	require.Equal(t, 2, m.Lessons.Player().Step())
 	now += 1000
 	press(t, m, "lesson-next")
-	require.True(t, m.Film.On())
+	require.True(t, m.Lessons.Playback().On())
 }
 
 // If the reader does not answer a question, the right answer still appears.
@@ -212,7 +214,7 @@ func TestAQuestionIsAnsweredWhoeverWasAsked(t *testing.T) {
 	t.Parallel()
 	m := opened(t, quiz)
 	act(t, m, "lesson-next", "")
-	require.NotEmpty(t, m.Player.Read().Question)
+	require.NotEmpty(t, m.Lessons.Player().Read().Question)
 	act(t, m, "lesson-next", "")
-	require.Equal(t, &player.Foretold{Right: "S1"}, m.Player.Read().Foretold)
+	require.Equal(t, &player.Foretold{Right: "S1"}, m.Lessons.Player().Read().Foretold)
 }

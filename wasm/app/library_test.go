@@ -7,7 +7,8 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
-	"glassraft/wasm/app/course"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/panels"
 	"glassraft/web"
 )
 
@@ -18,40 +19,40 @@ func TestTheLibraryListsTheSitesScripts(t *testing.T) {
 	m.Course.Lessons = web.Lessons()
 	index := "scripts/index.json"
 	act(t, m, "lessons", "")
-	require.Equal(t, []app.Errand{course.Fetch{Path: index}}, m.Errands())
+	require.Equal(t, []browser.Request{browser.FetchFile{Path: index}}, m.Window.TakeRequests())
 	require.True(t, m.Course.IsLoading())
-	require.NoError(t, m.Update(course.Fetched{Path: index, Error: "the server answered 404"}))
+	require.NoError(t, m.Update(app.FileFetched{Path: index, Error: "the server answered 404"}))
 	require.Equal(t, "the server answered 404", m.Course.Error)
 	act(t, m, "lessons", "")
-	require.Len(t, m.Errands(), 1)
-	require.NoError(t, m.Update(course.Fetched{Path: index, Content: []byte("<html>")}))
+	require.Len(t, m.Window.TakeRequests(), 1)
+	require.NoError(t, m.Update(app.FileFetched{Path: index, Content: []byte("<html>")}))
 	require.NotEmpty(t, m.Course.Error)
 
 	act(t, m, "lessons", "") // requests the list again
-	require.Len(t, m.Errands(), 1)
-	require.NoError(t, m.Update(course.Fetched{Path: index, Content: []byte(`[{"name":"campaign","file":"scripts/campaign.txt","title":"An election","about":"Three nodes."},{"name":"x","file":"scripts/../x"}]`)}))
+	require.Len(t, m.Window.TakeRequests(), 1)
+	require.NoError(t, m.Update(app.FileFetched{Path: index, Content: []byte(`[{"name":"campaign","file":"scripts/campaign.txt","title":"An election","about":"Three nodes."},{"name":"x","file":"scripts/../x"}]`)}))
 	require.Len(t, m.Course.Scripts, 2)
 	act(t, m, "lessons", "")
-	require.Empty(t, m.Errands(), "the list is already loaded")
+	require.Empty(t, m.Window.TakeRequests(), "the list is already loaded")
 	require.Error(t, m.Update(app.Act{ID: "open-script", Arg: "other.txt"}))
 	require.Error(t, m.Update(app.Act{ID: "open-script", Arg: "scripts/../x"}))
 	act(t, m, "open-script", "scripts/campaign.txt")
-	fetch := course.Fetch{Path: "scripts/campaign.txt", Name: "campaign"}
-	require.Equal(t, []app.Errand{fetch}, m.Errands())
-	require.Nil(t, m.Dialog)
-	require.ErrorContains(t, m.Update(course.Fetched{Path: fetch.Path, Name: fetch.Name, Error: "offline"}), "campaign could not be loaded: offline")
-	require.False(t, m.Player.IsOpen())
-	require.NoError(t, m.Update(course.Fetched{Path: fetch.Path, Name: fetch.Name, Content: []byte("log-level none\n----\nok\n\nadd-nodes 3 voters=(1,2,3) index=2\n")}))
-	require.Equal(t, "campaign", m.Player.Title())
-	require.Equal(t, "Three nodes.", m.Player.About)
+	fetch := browser.FetchFile{Path: "scripts/campaign.txt", Name: "campaign"}
+	require.Equal(t, []browser.Request{fetch}, m.Window.TakeRequests())
+	require.Nil(t, m.Dialogs.Current)
+	require.ErrorContains(t, m.Update(app.FileFetched{Path: fetch.Path, Name: fetch.Name, Error: "offline"}), "campaign could not be loaded: offline")
+	require.False(t, m.Lessons.IsOpen())
+	require.NoError(t, m.Update(app.FileFetched{Path: fetch.Path, Name: fetch.Name, Content: []byte("log-level none\n----\nok\n\nadd-nodes 3 voters=(1,2,3) index=2\n")}))
+	require.Equal(t, "campaign", m.Lessons.Player().Title())
+	require.Equal(t, "Three nodes.", m.Lessons.Player().About)
 	compared := func(same, stated int) {
-		s, n := m.Player.Compared()
+		s, n := m.Lessons.Player().Compared()
 		require.Equal(t, []int{same, stated}, []int{s, n})
 	}
 	compared(1, 1)
-	out, _ := m.Player.Output(0)
+	out, _ := m.Lessons.Player().Output(0)
 	require.True(t, out.Stated)
 	act(t, m, "script-next", "")
 	compared(1, 1)
-	require.Equal(t, app.TabScript, m.Tab)
+	require.Equal(t, panels.TabScript, m.Panels.Tab)
 }

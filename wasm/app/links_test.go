@@ -14,7 +14,11 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/link"
+	"glassraft/wasm/app/share"
 	"glassraft/web"
 )
 
@@ -23,7 +27,7 @@ func linked(t testing.TB, events int) (*app.Model, string) {
 	t.Helper()
 	m := usual(t)
 	require.NoError(t, m.Forward(events))
-	fragment, err := m.Fragment()
+	fragment, err := m.Share.Fragment()
 	require.NoError(t, err)
 	return m, fragment
 }
@@ -62,14 +66,14 @@ func TestLinkHoldsTheRunAndThePlace(t *testing.T) {
 	for events := range 60 {
 		m, _ := linked(t, events)
 		require.NoError(t, m.Back(events/3))
-		fragment, err := m.Fragment()
+		fragment, err := m.Share.Fragment()
 		require.NoError(t, err)
 		require.Regexp(t, `^run2\.[0-9]+\.[A-Za-z0-9_-]*[A-Za-z0-9]$`, fragment)
 		back := usual(t)
 		require.NoError(t, back.Update(app.OpenLink{Fragment: fragment}))
 		require.Equal(t, m.TraceHash(), back.TraceHash())
-		require.Equal(t, m.Frame.Event, back.Frame.Event)
-		require.Equal(t, m.Total(), back.Total())
+		require.Equal(t, m.Session.Frame.Event, back.Session.Frame.Event)
+		require.Equal(t, m.Session.Total(), back.Session.Total())
 	}
 }
 
@@ -109,8 +113,8 @@ func TestLinkOpensUpToWhatDiffers(t *testing.T) {
 	m := usual(t)
 	link := scriptLink("config seed=1\nadd-nodes 1 voters=(1)\ncampaign 1\ndeliver 9.9\nprocess-ready 1\n")
 	require.NoError(t, m.Update(app.OpenLink{Fragment: link}))
-	require.Equal(t, 2, m.Total())
-	require.Equal(t, "This run opens only up to event 2. From the next one on, “deliver 9.9”, this release of Glassraft behaves differently. The saved run itself hasn't changed.", m.Banner.Text)
+	require.Equal(t, 2, m.Session.Total())
+	require.Equal(t, "This run opens only up to event 2. From the next one on, “deliver 9.9”, this release of Glassraft behaves differently. The saved run itself hasn't changed.", m.Notices.Banner.Text)
 }
 
 // Whatever a link contains, the page answers with one plain sentence and does not change.
@@ -143,11 +147,11 @@ func TestHostileLinksAreRefused(t *testing.T) {
 			m := usual(t)
 			hash := m.TraceHash()
 			require.ErrorIs(t, m.Update(app.OpenLink{Fragment: row.fragment}), link.ErrBroken)
-			require.Contains(t, m.Banner.Text, "This link cannot be opened: "+row.want)
-			require.Less(t, len(m.Banner.Text), 160)
-			require.NotContains(t, m.Banner.Text, "\n")
-			require.NotContains(t, m.Banner.Text, "<", "the message has no text from the link")
-			require.Empty(t, m.Error, "the error appears only once")
+			require.Contains(t, m.Notices.Banner.Text, "This link cannot be opened: "+row.want)
+			require.Less(t, len(m.Notices.Banner.Text), 160)
+			require.NotContains(t, m.Notices.Banner.Text, "\n")
+			require.NotContains(t, m.Notices.Banner.Text, "<", "the message has no text from the link")
+			require.Empty(t, m.Notices.Error, "the error appears only once")
 			require.Equal(t, hash, m.TraceHash())
 		})
 	}
@@ -158,23 +162,23 @@ func TestSharingSaysWhetherItCopied(t *testing.T) {
 	x := newBrowser().open(t, "", "")
 	require.NoError(t, x.Forward(10))
 	x.act("share")
-	link := x.Dialog.Values[app.ValueLink]
+	link := x.Dialogs.Current.Values[share.ValueLink]
 	require.True(t, strings.HasPrefix(link, "https://example.org/#run2."), link)
-	require.Equal(t, []app.Copy{{Text: link}}, x.clip)
-	require.Empty(t, x.Dialog.Values[app.ValueCopied], "not before the browser says so")
+	require.Equal(t, []browser.Copy{{Text: link}}, x.clip)
+	require.Empty(t, x.Dialogs.Current.Values[share.ValueCopied], "not before the browser says so")
 	x.do(app.Copied{Text: link})
-	require.Equal(t, "no", x.Dialog.Values[app.ValueCopied])
+	require.Equal(t, "no", x.Dialogs.Current.Values[share.ValueCopied])
 	x.act("copy-link")
 	require.Len(t, x.clip, 2)
-	require.Empty(t, x.Dialog.Values[app.ValueCopied])
+	require.Empty(t, x.Dialogs.Current.Values[share.ValueCopied])
 	x.do(app.Copied{Text: "another", Done: true})
-	require.Empty(t, x.Dialog.Values[app.ValueCopied])
+	require.Empty(t, x.Dialogs.Current.Values[share.ValueCopied])
 	x.do(app.Copied{Text: link, Done: true})
-	require.Equal(t, app.ValueLink, x.Dialog.Values[app.ValueCopied])
+	require.Equal(t, share.ValueLink, x.Dialogs.Current.Values[share.ValueCopied])
 	x.act("close")
 	x.do(app.Copied{Text: link, Done: true})
 	x.do(app.Act{ID: "copy-link"})
-	require.NotEmpty(t, x.Error)
+	require.NotEmpty(t, x.Notices.Error)
 }
 
 func TestRunTooLongForALinkIsAFile(t *testing.T) {
@@ -187,18 +191,18 @@ func TestRunTooLongForALinkIsAFile(t *testing.T) {
 		random = random*1_664_525 + 1_013_904_223
 		fmt.Fprintf(&b, "propose 1 set k%d %x%x\n", random%97, random, random*2_654_435_761)
 	}
-	require.NoError(t, x.Load(b.String()))
-	_, err := x.Fragment()
+	require.NoError(t, x.Session.Load(b.String()))
+	_, err := x.Share.Fragment()
 	require.ErrorIs(t, err, link.ErrLong)
 	x.act("share")
-	require.Equal(t, app.DialogShare, x.Dialog.Kind)
-	require.Empty(t, x.Dialog.Values[app.ValueLink])
+	require.Equal(t, dialog.Share, x.Dialogs.Current.Kind)
+	require.Empty(t, x.Dialogs.Current.Values[share.ValueLink])
 	require.Empty(t, x.clip)
 	require.NoError(t, x.Update(app.Act{ID: "save"}))
-	errands := x.Errands()
+	errands := x.Window.TakeRequests()
 	require.Len(t, errands, 1)
 	back := usual(t)
-	require.NoError(t, back.Open("run.graft", errands[0].(app.Download).Bytes))
+	require.NoError(t, back.Navigation.OpenFile("run.graft", errands[0].(browser.Download).Bytes))
 	require.Equal(t, x.TraceHash(), back.TraceHash())
 }
 
@@ -223,10 +227,10 @@ func FuzzFragment(f *testing.F) {
 		if err := m.Update(app.OpenLink{Fragment: fragment}); err != nil {
 			require.ErrorIs(t, err, link.ErrBroken)
 			require.Equal(t, hash, m.TraceHash())
-			require.Len(t, m.Frame.Nodes, 3)
+			require.Len(t, m.Session.Frame.Nodes, 3)
 			return
 		}
-		again, err := m.Fragment()
+		again, err := m.Share.Fragment()
 		if err != nil {
 			require.ErrorIs(t, err, link.ErrLong)
 			return
@@ -234,7 +238,7 @@ func FuzzFragment(f *testing.F) {
 		back := usual(t)
 		require.NoError(t, back.Update(app.OpenLink{Fragment: again}))
 		require.Equal(t, m.TraceHash(), back.TraceHash())
-		require.Equal(t, m.Frame.Event, back.Frame.Event)
+		require.Equal(t, m.Session.Frame.Event, back.Session.Frame.Event)
 	})
 }
 
@@ -245,16 +249,16 @@ func TestLinksThatOpenOnlyHere(t *testing.T) {
 		"file:///home/glassraft.html": true, "http://127.0.0.1:8080/": true, "http://localhost/raft/": true, "http://[::1]:8080/": true,
 		"https://example.org/raft/": false, "http://192.168.0.7:8080/": false, "https://example.org/?127.": false,
 	} {
-		x := newBrowser().open(t, "", "", func(begin *app.Begin) { begin.Page = page })
-		require.Equal(t, want, x.Model.OpensOnlyHere(), page)
+		x := newBrowser().open(t, "", "", func(begin *app.Start) { begin.Window.Address = page })
+		require.Equal(t, want, x.Model.Window.IsLocal(), page)
 	}
 }
 
 // A page that is a single file has no other pages.
 func TestPageIsAFile(t *testing.T) {
 	t.Parallel()
-	x := newBrowser().open(t, "", "", func(begin *app.Begin) { begin.Page = "file:///home/glassraft.html" })
+	x := newBrowser().open(t, "", "", func(begin *app.Start) { begin.Window.Address = "file:///home/glassraft.html" })
 	for _, id := range []string{"notes", "teaching", "lesson-help", "offline"} {
-		require.NotContains(t, enabled(x.Model), id)
+		require.NotContains(t, enabled(x.Model), action.ID(id))
 	}
 }

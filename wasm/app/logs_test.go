@@ -15,6 +15,9 @@ import (
 	"glassraft/core/logs"
 	"glassraft/core/logs/recording"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/stage"
 )
 
@@ -50,7 +53,7 @@ func withLogs(t testing.TB, pattern string) *app.Model {
 // passage returns the number of the first passage of the report that contains a text.
 func passage(t testing.TB, m *app.Model, text string) string {
 	t.Helper()
-	for i, p := range m.Incident.Report() {
+	for i, p := range m.Logs.Report() {
 		if strings.Contains(p.Text, text) {
 			return strconv.Itoa(i + 1)
 		}
@@ -62,15 +65,15 @@ func passage(t testing.TB, m *app.Model, text string) string {
 func TestLogsLieOverTheRun(t *testing.T) {
 	t.Parallel()
 	m, _ := led(t, 3)
-	m.Tab = app.TabInspect
+	m.Panels.Tab = panels.TabInspector
 	click(t, m, "select", "1")
-	before, saved := seen(m), m.Saved()
+	before, saved := seen(m), m.Autosave.Bytes()
 	require.NoError(t, m.Update(app.LogsRead{Answer: answer(t, "leader-killed/*.gz")}))
-	require.Equal(t, app.TabReport, m.Tab)
-	require.Equal(t, "etcd-1", m.Frame.Nodes[0].Name)
-	require.Equal(t, "etcd-2 stops.", m.Why.Sentence, "the page begins with the trouble")
-	require.False(t, m.Frame.Nodes[1].Up)
-	require.Equal(t, saved, m.Saved(), "the run is still there")
+	require.Equal(t, panels.TabReport, m.Panels.Tab)
+	require.Equal(t, "etcd-1", m.Session.Frame.Nodes[0].Name)
+	require.Equal(t, "etcd-2 stops.", m.Session.Why.Sentence, "the page begins with the trouble")
+	require.False(t, m.Session.Frame.Nodes[1].Up)
+	require.Equal(t, saved, m.Autosave.Bytes(), "the run is still there")
 
 	press(t, m, "logs-close")
 	require.Equal(t, before, seen(m))
@@ -80,45 +83,45 @@ func TestLogsLieOverTheRun(t *testing.T) {
 func TestSteppingThroughLogs(t *testing.T) {
 	t.Parallel()
 	m := withLogs(t, "leader-killed/*.gz")
-	crash := m.Frame.Event
+	crash := m.Session.Frame.Event
 	press(t, m, "next")
-	require.Equal(t, crash+1, m.Frame.Event)
-	require.Equal(t, crash, m.Before.Event)
+	require.Equal(t, crash+1, m.Session.Frame.Event)
+	require.Equal(t, crash, m.Session.Before.Event)
 	press(t, m, "back")
 	press(t, m, "start")
-	require.Equal(t, 1, m.Frame.Event)
-	require.Equal(t, "etcd-1 starts for the first time.", m.Why.Sentence)
+	require.Equal(t, 1, m.Session.Frame.Event)
+	require.Equal(t, "etcd-1 starts for the first time.", m.Session.Why.Sentence)
 	press(t, m, "back")
-	require.NotContains(t, enabled(m), "back")
+	require.NotContains(t, enabled(m), action.Back)
 	press(t, m, "end")
-	require.Equal(t, m.Total(), m.Frame.Event)
-	require.NotContains(t, enabled(m), "next")
-	for range m.Total() {
-		if m.Frame.Event > crash {
+	require.Equal(t, m.Session.Total(), m.Session.Frame.Event)
+	require.NotContains(t, enabled(m), action.Next)
+	for range m.Session.Total() {
+		if m.Session.Frame.Event > crash {
 			press(t, m, "last-happening")
 		}
 	}
-	require.Equal(t, crash, m.Frame.Event, "a crash is a milestone")
+	require.Equal(t, crash, m.Session.Frame.Event, "a crash is a milestone")
 	require.NoError(t, m.Update(app.Scrub{Index: 3}))
-	require.Equal(t, 3, m.Frame.Event)
-	require.Error(t, m.Update(app.Scrub{Index: m.Total() + 1}))
+	require.Equal(t, 3, m.Session.Frame.Event)
+	require.Error(t, m.Update(app.Scrub{Index: m.Session.Total() + 1}))
 	require.NoError(t, m.Back(2))
 	require.NoError(t, m.Forward(4))
-	require.Equal(t, 5, m.Frame.Event)
+	require.Equal(t, 5, m.Session.Frame.Event)
 
 	press(t, m, "play")
 	for range 25 {
 		require.NoError(t, m.Update(app.Animate{ElapsedMs: 100}))
 	}
-	require.Equal(t, 7, m.Frame.Event, "one moment a second")
-	require.NoError(t, m.Seek(m.Total()-1))
-	m.Play()
+	require.Equal(t, 7, m.Session.Frame.Event, "one moment a second")
+	require.NoError(t, m.Seek(m.Session.Total()-1))
+	m.Session.Play()
 	for range 25 {
 		require.NoError(t, m.Update(app.Animate{ElapsedMs: 100}))
 	}
-	require.False(t, m.Playing)
-	require.Equal(t, m.Total(), m.Frame.Event)
-	require.Empty(t, m.Notice)
+	require.False(t, m.Session.Playing)
+	require.Equal(t, m.Session.Total(), m.Session.Frame.Event)
+	require.Empty(t, m.Notices.Output)
 }
 
 // A click on a sentence shows its lines and the moment that it is about.
@@ -127,12 +130,12 @@ func TestSentencesShowTheirLines(t *testing.T) {
 	m := withLogs(t, "leader-killed/*.gz")
 	won := passage(t, m, "etcd-1 won term 3")
 	click(t, m, "logs-passage", won)
-	require.Equal(t, "etcd-1 wins term 3.", m.Why.Sentence)
-	require.Contains(t, m.Why.Raft[0], "became leader at term 3")
-	require.Contains(t, m.Why.Source, "etcd-1.log:")
-	require.Equal(t, won, strconv.Itoa(m.Incident.Passage))
+	require.Equal(t, "etcd-1 wins term 3.", m.Session.Why.Sentence)
+	require.Contains(t, m.Session.Why.Raft[0], "became leader at term 3")
+	require.Contains(t, m.Session.Why.Source, "etcd-1.log:")
+	require.Equal(t, won, strconv.Itoa(m.Logs.Passage))
 	click(t, m, "logs-passage", won)
-	require.Zero(t, m.Incident.Passage)
+	require.Zero(t, m.Logs.Passage)
 	require.Error(t, m.Update(app.Act{ID: "logs-passage", Arg: "999"}))
 }
 
@@ -151,7 +154,7 @@ func TestNothingCanBeChangedInLogs(t *testing.T) {
 		"sharing": func() error { return m.Update(app.Act{ID: "share"}) },
 	} {
 		require.ErrorContains(t, do(), why, name)
-		require.Nil(t, m.Dialog, name)
+		require.Nil(t, m.Dialogs.Current, name)
 	}
 	require.Equal(t, run, m.Trace())
 }
@@ -160,22 +163,22 @@ func TestPlayingAnElectionOfLogsAgain(t *testing.T) {
 	t.Parallel()
 	m := withLogs(t, "leader-killed/*.gz")
 	click(t, m, "logs-play", passage(t, m, "16:06:15.340 no leader"))
-	require.False(t, m.Incident.Open)
-	require.True(t, m.Player.IsOpen())
-	require.Contains(t, m.Player.Text(), "title S1 wins, as etcd-1 won term 3")
-	require.Equal(t, "logs-again", m.Banner.Buttons[0].Act.ID)
+	require.False(t, m.Logs.IsOpen())
+	require.True(t, m.Lessons.IsOpen())
+	require.Contains(t, m.Lessons.Player().Text(), "title S1 wins, as etcd-1 won term 3")
+	require.Equal(t, action.ReopenLogs, m.Notices.Banner.Buttons[0].Act.ID)
 	press(t, m, "logs-again")
-	require.Equal(t, "etcd-2 stops.", m.Why.Sentence)
-	require.Empty(t, m.Banner.Text)
+	require.Equal(t, "etcd-2 stops.", m.Session.Why.Sentence)
+	require.Empty(t, m.Notices.Banner.Text)
 	press(t, m, "logs-close")
-	require.True(t, m.Player.IsOpen(), "the script is still there")
+	require.True(t, m.Lessons.IsOpen(), "the script is still there")
 }
 
 func TestOpeningSomethingClosesTheLogs(t *testing.T) {
 	t.Parallel()
 	m := withLogs(t, "leader-killed/*.gz")
-	require.NoError(t, m.Update(app.Opened{Name: "a", Content: []byte("glassraft 1\nadd-nodes 5 voters=(1,2,3,4,5)\n")}))
-	require.False(t, m.Incident.Open)
+	require.NoError(t, m.Update(app.FileOpened{Name: "a", Content: []byte("glassraft 1\nadd-nodes 5 voters=(1,2,3,4,5)\n")}))
+	require.False(t, m.Logs.IsOpen())
 	require.False(t, m.Timeline.Chosen, "the axis is the run's again")
 	press(t, m, "script-next")
 }
@@ -184,22 +187,22 @@ func TestOpeningSomethingClosesTheLogs(t *testing.T) {
 func TestTheReportOfAddedLogsIsShown(t *testing.T) {
 	t.Parallel()
 	m := withLogs(t, "slow-disk/*.gz")
-	require.Empty(t, m.Notice)
+	require.Empty(t, m.Notices.Output)
 	passage(t, m, "because a write to the disk of its leader, etcd-1")
 
 	both := answer(t, "slow-disk/*.gz", "cut-off-no-prevote-3.6/*.gz")
 	require.NoError(t, m.Update(app.LogsRead{Answer: both}))
 	passage(t, m, "because etcd-2 came back with a higher term")
-	require.Equal(t, "etcd-3 hears of term 12 from etcd-2.", m.Why.Sentence, "the summary is about this")
-	require.Equal(t, "16:12", m.Incident.Label(m.Incident.Cluster()))
-	require.Equal(t, "This is the report of 16:12. To read another one, press its time above the report.", m.Notice)
+	require.Equal(t, "etcd-3 hears of term 12 from etcd-2.", m.Session.Why.Sentence, "the summary is about this")
+	require.Equal(t, "16:12", m.Logs.Label(m.Logs.Cluster()))
+	require.Equal(t, "This is the report of 16:12. To read another one, press its time above the report.", m.Notices.Output)
 
-	old := 3 - m.Incident.Cluster()
-	require.Equal(t, "16:08", m.Incident.Label(old))
+	old := 3 - m.Logs.Cluster()
+	require.Equal(t, "16:08", m.Logs.Label(old))
 	click(t, m, "logs-cluster", strconv.Itoa(old))
 	passage(t, m, "because a write to the disk of its leader, etcd-1")
 	require.NoError(t, m.Update(app.LogsRead{Answer: both}))
-	require.Equal(t, old, m.Incident.Cluster(), "nothing is new")
+	require.Equal(t, old, m.Logs.Cluster(), "nothing is new")
 }
 
 // The cluster lost its majority after two planned handovers, which nobody should take for the cause.
@@ -207,12 +210,12 @@ func TestReportsOfDifferentDaysNameThem(t *testing.T) {
 	t.Parallel()
 	m, _ := led(t, 3)
 	require.NoError(t, m.Update(app.LogsRead{Answer: answer(t, "restarted-too-fast/*.gz", "two-of-three-down/*.gz")}))
-	require.Equal(t, []string{"18 Dec 16:07", "21 Dec 14:29"}, []string{m.Incident.Label(1), m.Incident.Label(2)}, "by time")
-	require.Contains(t, m.Notice, "This is the report of 18 Dec 16:07.")
+	require.Equal(t, []string{"18 Dec 16:07", "21 Dec 14:29"}, []string{m.Logs.Label(1), m.Logs.Label(2)}, "by time")
+	require.Contains(t, m.Notices.Output, "This is the report of 18 Dec 16:07.")
 	click(t, m, "logs-cluster", "2")
-	require.Equal(t, "etcd-3 is told to stop.", m.Why.Sentence, "not the handovers before")
-	require.Equal(t, "21 Dec 14:29:49.608", m.Incident.Clock(m.Frame.Event))
-	require.Equal(t, "14:29:49.608", m.Incident.TimeOfDay(m.Frame.Event))
+	require.Equal(t, "etcd-3 is told to stop.", m.Session.Why.Sentence, "not the handovers before")
+	require.Equal(t, "21 Dec 14:29:49.608", m.Logs.Clock(m.Session.Frame.Event))
+	require.Equal(t, "14:29:49.608", m.Logs.TimeOfDay(m.Session.Frame.Event))
 	passage(t, m, "No write could succeed for 6.6 s, from 14:29:49,")
 }
 
@@ -222,38 +225,38 @@ func TestClustersOfTheSameMinuteHaveDifferentLabels(t *testing.T) {
 	require.NoError(t, err)
 	m, _ := led(t, 3)
 	require.NoError(t, m.Update(app.LogsRead{Answer: recording.Encode(slices.Repeat(accounts, 3))}))
-	require.Equal(t, []string{"16:06", "16:06:15.340", "Cluster 3"}, []string{m.Incident.Label(1), m.Incident.Label(2), m.Incident.Label(3)})
+	require.Equal(t, []string{"16:06", "16:06:15.340", "Cluster 3"}, []string{m.Logs.Label(1), m.Logs.Label(2), m.Logs.Label(3)})
 }
 
 func TestReportsAreCopied(t *testing.T) {
 	t.Parallel()
 	m := withLogs(t, "leader-killed/*.gz")
-	m.Keep.Page = "https://example.org/raft/"
-	m.Errands()
+	m.Window.Address = "https://example.org/raft/"
+	m.Window.TakeRequests()
 	press(t, m, "logs-copy")
 	press(t, m, "logs-copy-anonymous")
-	errands := m.Errands()
+	errands := m.Window.TakeRequests()
 	require.Len(t, errands, 2)
-	require.Contains(t, errands[0].(app.Copy).Text, "because its leader, etcd-2, stopped suddenly")
-	require.Contains(t, errands[1].(app.Copy).Text, "because its leader, S2, stopped suddenly")
-	require.NotContains(t, errands[1].(app.Copy).Text, "etcd-2")
-	require.Contains(t, errands[1].(app.Copy).Text, "It had its own vote and that of S3. [S1:97 S3:85]")
+	require.Contains(t, errands[0].(browser.Copy).Text, "because its leader, etcd-2, stopped suddenly")
+	require.Contains(t, errands[1].(browser.Copy).Text, "because its leader, S2, stopped suddenly")
+	require.NotContains(t, errands[1].(browser.Copy).Text, "etcd-2")
+	require.Contains(t, errands[1].(browser.Copy).Text, "It had its own vote and that of S3. [S1:97 S3:85]")
 	for _, e := range errands {
-		require.Contains(t, e.(app.Copy).Text, "https://example.org/raft/#lesson.leader-crash", "the link works outside the page")
-		require.NotContains(t, e.(app.Copy).Text, "index.html")
+		require.Contains(t, e.(browser.Copy).Text, "https://example.org/raft/#lesson.leader-crash", "the link works outside the page")
+		require.NotContains(t, e.(browser.Copy).Text, "index.html")
 	}
 	require.NoError(t, m.Update(app.Copied{Done: true}))
-	require.Equal(t, "The report is on the clipboard.", m.Notice)
+	require.Equal(t, "The report is on the clipboard.", m.Notices.Output)
 }
 
 // Pages about the trouble open in a new tab, so that the report stays.
 func TestReportsLeadToMore(t *testing.T) {
 	t.Parallel()
 	m := withLogs(t, "leader-killed/*.gz")
-	m.Keep.Page = "https://example.org/"
-	m.Errands()
+	m.Window.Address = "https://example.org/"
+	m.Window.TakeRequests()
 	click(t, m, "logs-more", passage(t, m, "--election-timeout sets how long"))
-	require.Equal(t, []app.Errand{app.OpenPage{Address: "https://etcd.io/docs/latest/tuning/"}}, m.Errands())
+	require.Equal(t, []browser.Request{browser.OpenPage{Address: "https://etcd.io/docs/latest/tuning/"}}, m.Window.TakeRequests())
 	require.Error(t, m.Update(app.Act{ID: "logs-more", Arg: "1"}))
 }
 
@@ -262,10 +265,10 @@ func TestLogsThatCannotBeExplained(t *testing.T) {
 	m, _ := led(t, 3)
 	before := seen(m)
 	require.NoError(t, m.Update(app.ReadingLogs{Files: 3, Part: 0.5}))
-	require.Equal(t, "Reading 3 files: 50 %. Nothing leaves this browser.", m.Notice)
+	require.Equal(t, "Reading 3 files: 50 %. Nothing leaves this browser.", m.Notices.Output)
 	require.EqualError(t, m.Update(app.LogsRead{Error: "no raft"}), "no raft")
 	require.Error(t, m.Update(app.LogsRead{Answer: []byte("x")}))
 	require.Error(t, m.Update(app.LogsRead{}))
-	m.Error = ""
+	m.Notices.Error = ""
 	require.Equal(t, before, seen(m), "nothing is being read any more")
 }

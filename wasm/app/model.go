@@ -1,66 +1,147 @@
 package app
 
 import (
+	"slices"
+
 	"glassraft/core"
+	"glassraft/wasm/app/appearance"
+	"glassraft/wasm/app/autosave"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/command"
 	"glassraft/wasm/app/course"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/dispatch"
 	"glassraft/wasm/app/editor"
-	"glassraft/wasm/app/incident"
-	"glassraft/wasm/app/keep"
-	"glassraft/wasm/app/player"
+	"glassraft/wasm/app/intro"
+	"glassraft/wasm/app/lesson"
+	"glassraft/wasm/app/logview"
+	"glassraft/wasm/app/navigation"
+	"glassraft/wasm/app/notice"
+	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/search"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/app/settings"
+	"glassraft/wasm/app/share"
 	"glassraft/wasm/app/stage"
 	"glassraft/wasm/app/timeline"
 )
 
-// Model is the state of the page. Its parts own their state, and Update passes messages on
-// to them. It holds only values, so a copy of it undoes whatever was done since (see whole.go).
+// Model is the state of the page. Its parts are values, so a copy of it undoes whatever was done since (see Atomically).
+// They point to each other, so such a copy is good for nothing else.
 type Model struct {
-	Run            // run.go: the history and the event that is shown
-	Pace           // play.go: how time passes while the run plays
-	Sentence       // sentence.go: the explanation of the event
-	Next           // choices.go: the events that could happen next
-	Selection      // desk.go: the selected node, message, entry or client
-	Desk           // desk.go: tabs, menus, dialogs and fields
-	Talk           // desk.go: messages to the user that are not about the run
-	Look      Look // desk.go: theme, contrast and motion
+	Window     browser.Window   // the browser, and the requests to it
+	Notices    notice.Model     // the banner, the last error and the last output
+	Appearance appearance.Model // theme, contrast, motion and the view for a projector
+	Dialogs    dialog.Model     // the open dialog or menu
+	Stage      stage.Model      // the positions of the nodes
+	Course     course.Model     // the lessons and scripts that the site offers
 
-	Player   player.Model   // the script or lesson being played
-	Editor   editor.Model   // the script being edited
-	Course   course.Model   // the lessons and scripts that the site offers
-	Timeline timeline.Model // the visible part of the run
-	Stage    stage.Model    // the positions of the nodes
-	Keep     keep.Model     // the runs in the browser's storage
-	Incident incident.Model // the logs of a real cluster, which may lie over the run
-	Search   search.Model   // the search for a run
+	Session session.Model // the run, the event that is shown, the pace and the mode
 
-	// Revision changes whenever anything but Clock changes. A painter that has already drawn
-	// the current revision only has to move things.
-	Revision int
+	Actions    dispatch.Model   // runs the actions of all parts
+	Panels     panels.Model     // the open tab and the selection
+	Timeline   timeline.Model   // the visible part of the run
+	Commands   command.Model    // the actions that change the cluster
+	Editor     editor.Model     // the script being edited
+	Settings   settings.Model   // saves the user's choices
+	Autosave   autosave.Model   // saves the run
+	Search     search.Model     // searches for a run
+	Lessons    lesson.Model     // plays scripts and lessons
+	Intro      intro.Model      // plays the introduction
+	Share      share.Model      // links, files and pictures
+	Navigation navigation.Model // opens other runs
+	Logs       logview.Model    // shows the logs of a real cluster
 
-	narrow     bool      // the window was narrow when the page was opened
-	minute     bool      // see Minute
-	tabAfter   string    // the tab to open after the first minute
-	beforeLink string    // the run before a link whose lesson is still being loaded; "" if there was none
-	first      first     // the first cluster of the page
-	covered    covered   // what the open logs cover
-	settings   settings  // as last written to the storage
-	draft      KeepDraft // as last written to the storage
-	cores      int       // of the machine; 0 if unknown
-	updates    int       // number of messages so far, without Animate and those about saving runs
-	errands    []Errand  // see Errands
-	again      Act       // the last action that can be repeated
+	revision int     // see Revision
+	updates  int     // the number of messages so far, without Animate and those of autosave
+	movingMs float64 // for how long the page has been in motion, in real milliseconds
+}
+
+// DefaultCluster returns the arguments of New for the cluster of the start page.
+func DefaultCluster() (config core.Config, nodes int) {
+	config = core.Defaults()
+	config.Seed = 31                         // one node times out well before the others, so the first election is a simple one
+	config.Options.AsyncStorageWrites = true // makes each disk write and each apply an event of its own
+	return config, 5
 }
 
 // New returns a page with a new cluster. Its errors are those of the engine.
 func New(config core.Config, nodes int) (*Model, error) {
-	m := &Model{
-		Pace:  Pace{Speed: usualSpeed},
-		Desk:  Desk{Tab: TabNext, Fields: map[string]string{FieldRequest: "set x 1"}},
-		first: first{config: config, nodes: nodes},
-	}
-	if err := m.reset(config, firstEvents(nodes)); err != nil {
+	m := &Model{}
+	window, notices, look, dialogs, run := &m.Window, &m.Notices, &m.Appearance, &m.Dialogs, &m.Session
+	m.Appearance = appearance.New(window)
+	m.Dialogs = dialog.New(window)
+	m.Session = session.New(notices, look, session.Hooks{RunEnding: m.runEnding, RunStarted: m.runStarted, FrameChanged: m.frameChanged})
+	m.Actions = dispatch.New(run, dialogs, look)
+	m.Panels = panels.New(run, dialogs, notices, look, window)
+	m.Timeline = timeline.New(run, dialogs, notices)
+	m.Commands = command.New(run, &m.Panels, &m.Stage, notices)
+	m.Editor = editor.New(run, &m.Panels, window)
+	m.Settings = settings.New(window, look, run, &m.Course)
+	m.Autosave = autosave.New(run, window, notices, dialogs)
+	m.Search = search.New(run, &m.Autosave, &m.Timeline, dialogs, notices, window)
+	m.Lessons = lesson.New(run, &m.Course, &m.Editor, &m.Autosave, &m.Panels, dialogs, notices, look, window)
+	m.Intro = intro.New(&m.Lessons, run, &m.Panels, &m.Stage, dialogs, &m.Settings, look, window)
+	m.Share = share.New(run, &m.Lessons, &m.Autosave, dialogs, window)
+	m.Navigation = navigation.New(run, &m.Lessons, &m.Intro, &m.Course, &m.Autosave, &m.Settings, &m.Panels, dialogs, notices, window, m.Atomically)
+	m.Logs = logview.New(run, &m.Lessons, &m.Navigation, &m.Search, &m.Timeline, &m.Panels, dialogs, notices, window)
+
+	m.Actions.Register(slices.Concat(
+		run.StepActions(), m.Actions.Actions(), run.PaceActions(), m.Search.Actions(), run.ChoiceActions(),
+		m.Commands.Actions(),
+		m.Navigation.NewClusterActions(), m.Share.LinkActions(), m.Navigation.OpenActions(), m.Share.FileActions(), m.Autosave.Actions(),
+		m.Intro.Actions(), m.Lessons.Actions(), m.Editor.Actions(),
+		look.Actions(), m.Stage.Actions(), dialogs.Actions(), m.Panels.Actions(), notices.Actions(),
+		m.Timeline.Actions(), m.Logs.Actions(),
+	)...)
+	if err := m.Navigation.SetHome(config, nodes); err != nil {
 		return nil, err
 	}
-	m.atDoors = true
 	return m, nil
+}
+
+// The next three methods pass the session's hooks on to the parts that depend on it.
+
+func (m *Model) runEnding() {
+	m.Logs.UncoverRun()
+	m.Autosave.EndRun()
+	m.Search.Cancel()
+}
+
+func (m *Model) runStarted() {
+	m.Stage.Fix(stage.Size{})
+	m.Timeline.Reset()
+	m.Panels.Reset()
+	m.Autosave.StartRun()
+	m.Navigation.OffersTour = false
+	if m.Window.Started() {
+		m.Notices.Dismiss()
+	}
+}
+
+func (m *Model) frameChanged() {
+	m.Timeline.ChooseAxis()
+	m.Timeline.FollowCursor()
+	m.Stage.Hold(len(m.Session.Frame.Nodes))
+	m.Panels.PruneSelection()
+}
+
+// Moving reports whether the page changes as real time passes. The run does not play while a dialog is open.
+func (m *Model) Moving() bool { return m.Session.Playing && !m.Dialogs.IsOpen() || m.Session.Gliding() }
+
+// Revision returns a number that changes whenever anything but the session's clock changes. A painter that has already
+// drawn the current revision only has to move things.
+func (m *Model) Revision() int { return m.revision + m.Session.Revision }
+
+// textIntervalMs is how often panels of text are redrawn while the run plays, in real milliseconds.
+const textIntervalMs = 150
+
+// Stamp returns a value that changes whenever the page may look different. With throttled, it changes only every
+// textIntervalMs while the run plays: that is enough for text.
+func (m *Model) Stamp(throttled bool) any {
+	type stamp struct{ revision, updates, interval int }
+	if m.Session.Playing && throttled {
+		return stamp{-1, m.updates, int(m.movingMs / textIntervalMs)}
+	}
+	return stamp{revision: m.Revision()}
 }

@@ -7,14 +7,15 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/lesson"
 	"glassraft/web"
 )
 
 func TestNotesOfALesson(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	require.Equal(t, app.Notes{Where: "event 1 of 1", Now: m.Why.Sentence}, m.Notes())
-	require.NoError(t, m.Update(app.Opened{Name: "talk.txt", Content: []byte(`glassraft 1
+	require.Equal(t, lesson.Notes{Where: "event 1 of 1", Now: m.Session.Why.Sentence}, m.Lessons.Notes())
+	require.NoError(t, m.Update(app.FileOpened{Name: "talk.txt", Content: []byte(`glassraft 1
 title A talk
 add-nodes 3 voters=(1,2,3)
 say Welcome.
@@ -28,12 +29,12 @@ ask Who asks for votes?
   - S1
 say Thank you.
 `)}))
-	require.Equal(t, app.Notes{
+	require.Equal(t, lesson.Notes{
 		Where: "A talk: step 1 of 3", Now: "Welcome.",
 		Notes: "Ask the audience who will be first. Wait for an answer.\nRight answer to the next question: S2", Next: "Who asks for votes?",
-	}, m.Notes())
+	}, m.Lessons.Notes())
 	require.NoError(t, m.Update(app.Act{ID: "lesson-next"}))
-	require.Equal(t, app.Notes{Where: "A talk: step 2 of 3", Now: "Who asks for votes?", Notes: "Right answer: S2", Next: "Thank you."}, m.Notes())
+	require.Equal(t, lesson.Notes{Where: "A talk: step 2 of 3", Now: "Who asks for votes?", Notes: "Right answer: S2", Next: "Thank you."}, m.Lessons.Notes())
 }
 
 // The next text takes its values from the run, so they are unknown before it was there once.
@@ -48,22 +49,22 @@ say S2 leads term {S2.term}, and
   {S1.leader} has their votes.
   Good.
 `)
-	require.Equal(t, "S2 leads term …, and … has their votes.\nGood.", m.Notes().Next)
+	require.Equal(t, "S2 leads term …, and … has their votes.\nGood.", m.Lessons.Notes().Next)
 	act(t, m, "lesson-next", "")
-	require.Empty(t, m.Notes().Next)
+	require.Empty(t, m.Lessons.Notes().Next)
 	act(t, m, "lesson-back", "")
-	require.Equal(t, "S2 leads term 1, and S2 has their votes.\nGood.", m.Notes().Next)
+	require.Equal(t, "S2 leads term 1, and S2 has their votes.\nGood.", m.Lessons.Notes().Next)
 }
 
 // The template's comments to its author are not notes for a presenter.
 func TestNotesOfTheTemplateAreNone(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	require.NoError(t, m.Update(app.Opened{Name: "mine.txt", Content: []byte(web.Template)}))
-	require.Equal(t, 1, m.Player.Read().Step)
+	require.NoError(t, m.Update(app.FileOpened{Name: "mine.txt", Content: []byte(web.Template)}))
+	require.Equal(t, 1, m.Lessons.Player().Read().Step)
 	require.Contains(t, web.Template, "\n# This is a template")
-	for step := range m.Player.Read().Steps {
-		for line := range strings.SplitSeq(m.Notes().Notes, "\n") {
+	for step := range m.Lessons.Player().Read().Steps {
+		for line := range strings.SplitSeq(m.Lessons.Notes().Notes, "\n") {
 			require.Regexp(t, "^$|^Right answer", line, "step %d", step+1)
 		}
 		require.NoError(t, m.Update(app.Act{ID: "lesson-next"}))

@@ -7,10 +7,13 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/dispatch"
 )
 
 func typed(t require.TestingT, m *app.Model, text string) {
-	require.NoError(t, m.Update(app.Input{Field: app.FieldQuery, Text: text}))
+	require.NoError(t, m.Update(app.Input{Field: dialog.QueryField, Text: text}))
 }
 
 func TestPaletteFindsEveryActionByItsLabel(t *testing.T) {
@@ -20,10 +23,10 @@ func TestPaletteFindsEveryActionByItsLabel(t *testing.T) {
 			t.Parallel()
 			m := row.arrange(t)
 			press(t, m, "palette")
-			for _, a := range app.Actions() {
+			for _, a := range m.Actions.All() {
 				typed(t, m, a.Label)
-				found := slices.ContainsFunc(m.Offers(), func(o app.Offer) bool { return o.Action.ID == a.ID })
-				require.Equal(t, a.Label != "" && a.Enabled(m), found, a.ID)
+				found := slices.ContainsFunc(m.Actions.Matches(), func(o dispatch.Match) bool { return o.Action.ID == a.ID })
+				require.Equal(t, a.Label != "" && a.Enabled(), found, a.ID)
 			}
 		})
 	}
@@ -33,13 +36,13 @@ func TestPaletteFindsByWordsInAnyOrderAndCase(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
 	press(t, m, "palette")
-	require.NotEmpty(t, m.Offers(), "there are offers before the user types")
+	require.NotEmpty(t, m.Actions.Matches(), "there are offers before the user types")
 	typed(t, m, "TIMERS align")
-	require.Equal(t, "align", m.Offers()[0].Action.ID)
+	require.Equal(t, action.AlignTimers, m.Actions.Matches()[0].Action.ID)
 	typed(t, m, "split vote")
-	require.Equal(t, "align", m.Offers()[0].Action.ID, "the search includes the help")
+	require.Equal(t, action.AlignTimers, m.Actions.Matches()[0].Action.ID, "the search includes the help")
 	typed(t, m, "qqq")
-	require.Empty(t, m.Offers())
+	require.Empty(t, m.Actions.Matches())
 }
 
 func TestPaletteDoesWhatIsAtItsCursor(t *testing.T) {
@@ -48,33 +51,33 @@ func TestPaletteDoesWhatIsAtItsCursor(t *testing.T) {
 	press(t, m, "palette")
 	typed(t, m, "contrast")
 	require.NoError(t, m.Update(app.Submit{}))
-	require.Nil(t, m.Dialog)
-	require.True(t, m.Look.High)
+	require.Nil(t, m.Dialogs.Current)
+	require.True(t, m.Appearance.HighContrast)
 
 	press(t, m, "palette")
 	typed(t, m, "new cluster")
-	require.Len(t, m.Offers(), 3)
+	require.Len(t, m.Actions.Matches(), 3)
 	for _, step := range []struct {
 		key  string
 		want int
 	}{{"ArrowUp", 0}, {"ArrowDown", 1}, {"Ctrl+k", 1}, {"ArrowDown", 2}, {"ArrowDown", 2}, {"ArrowUp", 1}} {
 		require.NoError(t, m.Update(app.Key{Key: step.key}))
-		require.Equal(t, step.want, m.Dialog.Cursor, step.key)
+		require.Equal(t, step.want, m.Dialogs.Current.Cursor, step.key)
 	}
 	require.NoError(t, m.Update(app.Submit{}))
-	require.Len(t, m.Frame.Nodes, 5, "the second offer")
+	require.Len(t, m.Session.Frame.Nodes, 5, "the second offer")
 
 	press(t, m, "palette")
 	typed(t, m, "new cluster")
 	click(t, m, "pick", "0")
-	require.Len(t, m.Frame.Nodes, 3, "the clicked offer")
+	require.Len(t, m.Session.Frame.Nodes, 3, "the clicked offer")
 	require.Error(t, m.Update(app.Act{ID: "pick", Arg: "0"}), "the palette is closed")
 
 	press(t, m, "palette")
 	typed(t, m, "clock speed")
 	require.NoError(t, m.Update(app.Submit{}))
-	require.Equal(t, app.DialogForm, m.Dialog.Kind, "a form replaces the palette")
-	require.Equal(t, "clock", m.Dialog.Action.ID)
+	require.Equal(t, dialog.Form, m.Dialogs.Current.Kind, "a form replaces the palette")
+	require.Equal(t, action.SetClockSpeed, m.Dialogs.Current.Action.ID)
 }
 
 func TestPaletteRunsCommands(t *testing.T) {
@@ -82,10 +85,10 @@ func TestPaletteRunsCommands(t *testing.T) {
 	m := page(t, 3)
 	press(t, m, "palette")
 	typed(t, m, "  crash 2 ")
-	require.Equal(t, "crash 2", m.Offers()[0].Command.String())
+	require.Equal(t, "crash 2", m.Actions.Matches()[0].Command.String())
 	require.NoError(t, m.Update(app.Submit{}))
 	require.Equal(t, "crash 2", lastLine(m))
-	require.Nil(t, m.Dialog)
+	require.Nil(t, m.Dialogs.Current)
 
 	for _, row := range []struct{ text, want string }{
 		{"crash 2", "S2"},
@@ -97,7 +100,7 @@ func TestPaletteRunsCommands(t *testing.T) {
 		typed(t, m, row.text)
 		before := seen(m)
 		require.ErrorContains(t, m.Update(app.Submit{}), row.want)
-		require.Contains(t, m.Dialog.Error, row.want)
+		require.Contains(t, m.Dialogs.Current.Error, row.want)
 		after := seen(m)
 		after.Dialog.Error = ""
 		require.Equal(t, before, after)

@@ -8,6 +8,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/session"
 )
 
 // BenchmarkPlay measures the model's work for one picture while the run plays, by number
@@ -22,19 +23,19 @@ func BenchmarkPlay(b *testing.B) {
 			require.NoError(b, err)
 			require.NoError(b, m.Do("add-clients 2 operations=0"))
 			require.NoError(b, m.Do("run for 2s log-level=none"))
-			for i, speed := range app.Speeds {
+			for i, speed := range session.Speeds {
 				if speed == row.speed {
-					m.Speed = i
+					m.Session.Speed = i
 				}
 			}
-			m.Play()
-			began := m.Total()
+			m.Session.Play()
+			began := m.Session.Total()
 			b.ReportAllocs()
 			b.ResetTimer()
 			for range b.N {
 				require.NoError(b, m.Update(app.Animate{ElapsedMs: 16}))
 			}
-			b.ReportMetric(float64(m.Total()-began)/float64(b.N), "events/op")
+			b.ReportMetric(float64(m.Session.Total()-began)/float64(b.N), "events/op")
 		})
 	}
 }

@@ -9,6 +9,8 @@ import (
 	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/session"
 )
 
 // pictureMs is about the time between two pictures on a usual screen.
@@ -21,9 +23,9 @@ func animate(t require.TestingT, m *app.Model, elapsedMs float64) {
 // dueNext returns when the next listed event is due.
 func dueNext(m *app.Model) core.Time {
 	due := core.Time(1 << 62)
-	for _, c := range m.Choices() {
+	for _, c := range m.Session.Choices() {
 		if !c.Fault {
-			due = min(due, m.Frame.Now+c.Wait)
+			due = min(due, m.Session.Frame.Now+c.Wait)
 		}
 	}
 	return due
@@ -31,41 +33,41 @@ func dueNext(m *app.Model) core.Time {
 
 func TestPlayingDoesEventsWhenTheyAreDue(t *testing.T) {
 	t.Parallel()
-	for speed := 1; speed < len(app.Speeds); speed++ { // speed 0 is one event a second
+	for speed := 1; speed < len(session.Speeds); speed++ { // speed 0 is one event a second
 		m := page(t, 5)
-		m.Speed = speed
+		m.Session.Speed = speed
 		press(t, m, "play")
 		for range stepsMax {
-			clock := m.Clock
+			clock := m.Session.Clock
 			animate(t, m, pictureMs)
-			require.GreaterOrEqual(t, m.Clock, clock, "the clock never goes back")
-			require.LessOrEqual(t, m.Clock-clock, core.Time(pictureMs*app.Speeds[speed]*6), "an event has happened before it was due")
-			require.LessOrEqual(t, m.Frame.Now, m.Clock)
-			require.LessOrEqual(t, m.Clock, dueNext(m), "an event that is due has not happened")
-			if m.Frame.Event > 40 {
+			require.GreaterOrEqual(t, m.Session.Clock, clock, "the clock never goes back")
+			require.LessOrEqual(t, m.Session.Clock-clock, core.Time(pictureMs*session.Speeds[speed]*6), "an event has happened before it was due")
+			require.LessOrEqual(t, m.Session.Frame.Now, m.Session.Clock)
+			require.LessOrEqual(t, m.Session.Clock, dueNext(m), "an event that is due has not happened")
+			if m.Session.Frame.Event > 40 {
 				break
 			}
 		}
-		require.Greater(t, m.Frame.Event, 40)
-		require.True(t, m.Playing)
+		require.Greater(t, m.Session.Frame.Event, 40)
+		require.True(t, m.Session.Playing)
 	}
 }
 
 func TestPlayedRunIsTheSteppedRun(t *testing.T) {
 	t.Parallel()
 	played, stepped := page(t, 5), page(t, 5)
-	played.Speed = len(app.Speeds) - 1
+	played.Session.Speed = len(session.Speeds) - 1
 	press(t, played, "play")
 	for range 100 {
 		animate(t, played, pictureMs)
 	}
-	require.Greater(t, played.Frame.Event, 100)
-	for stepped.Frame.Event < played.Frame.Event {
+	require.Greater(t, played.Session.Frame.Event, 100)
+	for stepped.Session.Frame.Event < played.Session.Frame.Event {
 		press(t, stepped, "next")
 	}
-	require.NoError(t, stepped.Seek(played.Frame.Event))
+	require.NoError(t, stepped.Seek(played.Session.Frame.Event))
 	require.Equal(t, played.TraceHash(), stepped.TraceHash())
-	require.Equal(t, played.Frame, stepped.Frame)
+	require.Equal(t, played.Session.Frame, stepped.Session.Frame)
 }
 
 func TestPlayingInThePastFollowsTheBranch(t *testing.T) {
@@ -73,10 +75,10 @@ func TestPlayingInThePastFollowsTheBranch(t *testing.T) {
 	m, n := led(t, 3)
 	require.NoError(t, m.Do("crash "+string(rune('0'+n.ID))))
 	require.NoError(t, m.Forward(10))
-	total, hash := m.Total(), m.TraceHash()
+	total, hash := m.Session.Total(), m.TraceHash()
 	require.NoError(t, m.Seek(1))
 	press(t, m, "play")
-	for m.Frame.Event < total {
+	for m.Session.Frame.Event < total {
 		animate(t, m, pictureMs)
 	}
 	require.NoError(t, m.Seek(total))
@@ -85,18 +87,18 @@ func TestPlayingInThePastFollowsTheBranch(t *testing.T) {
 
 func TestSpeedsAreVirtualMillisecondsPerSecond(t *testing.T) {
 	t.Parallel()
-	for speed, msPerSecond := range app.Speeds {
+	for speed, msPerSecond := range session.Speeds {
 		if msPerSecond == 0 {
 			continue // one event a second
 		}
 		m := page(t, 3)
 		until(t, m, hasMessages(2))
-		m.Speed = speed
+		m.Session.Speed = speed
 		press(t, m, "play")
 		elapsedMs := min(0.5, 5000/float64(msPerSecond)) // short enough that no message arrives
-		clock := m.Clock
+		clock := m.Session.Clock
 		animate(t, m, elapsedMs)
-		require.Equal(t, core.Time(elapsedMs*float64(msPerSecond)), m.Clock-clock, "at %d", msPerSecond)
+		require.Equal(t, core.Time(elapsedMs*float64(msPerSecond)), m.Session.Clock-clock, "at %d", msPerSecond)
 	}
 }
 
@@ -104,21 +106,21 @@ func TestQuietTimeRunsFaster(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
 	until(t, m, func(f *view.Frame) bool { return !f.Nodes[0].Ready && !f.Nodes[1].Ready && !f.Nodes[2].Ready })
-	require.Empty(t, m.Frame.Messages)
+	require.Empty(t, m.Session.Frame.Messages)
 	press(t, m, "play")
-	clock := m.Clock
+	clock := m.Session.Clock
 	animate(t, m, 10)
-	require.True(t, m.Hastens())
-	require.Equal(t, 6*10*core.Time(app.Speeds[m.Speed]), m.Clock-clock)
+	require.True(t, m.Session.FastForwarding())
+	require.Equal(t, 6*10*core.Time(session.Speeds[m.Session.Speed]), m.Session.Clock-clock)
 
-	m.Speed = slices.Index(app.Speeds, 1000)
-	require.False(t, m.Hastens(), "real time is never faster")
-	clock = m.Clock
+	m.Session.Speed = slices.Index(session.Speeds, 1000)
+	require.False(t, m.Session.FastForwarding(), "real time is never faster")
+	clock = m.Session.Clock
 	animate(t, m, 10)
-	require.Equal(t, 10*core.Time(1000), m.Clock-clock)
+	require.Equal(t, 10*core.Time(1000), m.Session.Clock-clock)
 	press(t, m, "play")
-	m.Speed = 2
-	require.False(t, m.Hastens(), "nothing runs while it is paused")
+	m.Session.Speed = 2
+	require.False(t, m.Session.FastForwarding(), "nothing runs while it is paused")
 }
 
 func TestHiddenTabDoesNotRaceOn(t *testing.T) {
@@ -128,8 +130,8 @@ func TestHiddenTabDoesNotRaceOn(t *testing.T) {
 	press(t, same, "play")
 	animate(t, m, 1e9)
 	animate(t, same, 100)
-	require.Equal(t, same.Clock, m.Clock)
-	require.Equal(t, same.Frame, m.Frame)
+	require.Equal(t, same.Session.Clock, m.Session.Clock)
+	require.Equal(t, same.Session.Frame, m.Session.Frame)
 }
 
 func TestOnePictureCatchesUpOnSoMuch(t *testing.T) {
@@ -137,15 +139,15 @@ func TestOnePictureCatchesUpOnSoMuch(t *testing.T) {
 	const eventsPerPicture = 40
 	m := page(t, 9)
 	until(t, m, hasLeader)
-	m.Speed = len(app.Speeds) - 1
+	m.Session.Speed = len(session.Speeds) - 1
 	press(t, m, "play")
 	most := 0
 	for range 30 {
-		event := m.Frame.Event
+		event := m.Session.Frame.Event
 		animate(t, m, 100)
-		most = max(most, m.Frame.Event-event)
-		require.LessOrEqual(t, m.Frame.Now, m.Clock)
-		require.LessOrEqual(t, m.Clock, dueNext(m), "the clock has passed an event that is still due")
+		most = max(most, m.Session.Frame.Event-event)
+		require.LessOrEqual(t, m.Session.Frame.Now, m.Session.Clock)
+		require.LessOrEqual(t, m.Session.Clock, dueNext(m), "the clock has passed an event that is still due")
 	}
 	require.Equal(t, eventsPerPicture, most)
 }
@@ -155,14 +157,14 @@ func TestPlayingPausesWhereNothingIsLeft(t *testing.T) {
 	m := page(t, 1)
 	require.NoError(t, m.Do("crash 1"))
 	press(t, m, "play")
-	require.True(t, m.Playing)
-	clock := m.Clock
+	require.True(t, m.Session.Playing)
+	clock := m.Session.Clock
 	animate(t, m, pictureMs)
-	require.False(t, m.Playing)
-	require.GreaterOrEqual(t, m.Clock, clock)
-	frame := m.Frame
+	require.False(t, m.Session.Playing)
+	require.GreaterOrEqual(t, m.Session.Clock, clock)
+	frame := m.Session.Frame
 	animate(t, m, pictureMs)
-	require.Equal(t, frame, m.Frame)
+	require.Equal(t, frame, m.Session.Frame)
 }
 
 func TestPausedPageStandsStill(t *testing.T) {
@@ -181,15 +183,15 @@ func TestPausedPageStandsStill(t *testing.T) {
 
 func TestTurningPointsAreExplainedWhileItPlays(t *testing.T) {
 	t.Parallel()
-	m, err := app.New(app.First())
+	m, err := app.New(app.DefaultCluster())
 	require.NoError(t, err)
 	press(t, m, "play")
 	var told []string
 	listen := func(seconds int) {
 		for range seconds * 1000 / pictureMs {
 			animate(t, m, pictureMs)
-			if len(told) == 0 || told[len(told)-1] != m.Why.Sentence {
-				told = append(told, m.Why.Sentence)
+			if len(told) == 0 || told[len(told)-1] != m.Session.Why.Sentence {
+				told = append(told, m.Session.Why.Sentence)
 			}
 		}
 	}
@@ -200,11 +202,11 @@ func TestTurningPointsAreExplainedWhileItPlays(t *testing.T) {
 	for i, what := range []string{"start with empty logs", "becomes a candidate", "has a majority, and is the leader", "A client asks", "replies to the request “set x 1”: ok"} {
 		require.Contains(t, told[i], what)
 	}
-	require.Less(t, m.WhyAt, m.Frame.Event)
+	require.Less(t, m.Session.WhyAt, m.Session.Frame.Event)
 	press(t, m, "play")
-	require.Equal(t, m.Frame.Event, m.WhyAt, "after a pause, the page explains the current event")
+	require.Equal(t, m.Session.Frame.Event, m.Session.WhyAt, "after a pause, the page explains the current event")
 	press(t, m, "next")
-	require.Equal(t, m.Frame.Event, m.WhyAt)
+	require.Equal(t, m.Session.Frame.Event, m.Session.WhyAt)
 }
 
 // When a leader gives up a transfer, only heartbeats are in flight, and nothing else shows it.
@@ -214,12 +216,12 @@ func TestAnAbortedTransferIsNotSkipped(t *testing.T) {
 	for name, goOn := range map[string]func(*testing.T, *app.Model){
 		"while it plays": func(t *testing.T, m *app.Model) {
 			press(t, m, "play")
-			for end := m.Frame.Now + 200*core.Millisecond; m.Frame.Now < end; {
+			for end := m.Session.Frame.Now + 200*core.Millisecond; m.Session.Frame.Now < end; {
 				animate(t, m, pictureMs)
 			}
 		},
 		"by a step to the next milestone": func(t *testing.T, m *app.Model) {
-			for app.StepSizes[m.Step].ID != "happening" {
+			for session.StepSizes[m.Session.Step].ID != "happening" {
 				press(t, m, "step-cycle")
 			}
 			press(t, m, "next")
@@ -232,7 +234,7 @@ func TestAnAbortedTransferIsNotSkipped(t *testing.T) {
 				require.NoError(t, m.Do(line))
 			}
 			goOn(t, m)
-			require.Contains(t, m.Why.Sentence, aborted)
+			require.Contains(t, m.Session.Why.Sentence, aborted)
 		})
 	}
 }
@@ -257,20 +259,20 @@ func TestWhatIsDoneMeanwhileDoesNotEndThePlaying(t *testing.T) {
 			press(t, m, "play")
 			animate(t, m, pictureMs)
 			if row.asks != "" {
-				press(t, m, row.asks)
-				frame, clock := m.Frame, m.Clock
+				press(t, m, action.ID(row.asks))
+				frame, clock := m.Session.Frame, m.Session.Clock
 				animate(t, m, pictureMs)
 				require.False(t, m.Moving(), "time stands still while a dialog is open")
-				require.Equal(t, clock, m.Clock)
-				require.Same(t, frame, m.Frame)
+				require.Equal(t, clock, m.Session.Clock)
+				require.Same(t, frame, m.Session.Frame)
 			}
-			clock := m.Clock
+			clock := m.Session.Clock
 			require.NoError(t, m.Update(row.msg))
-			require.Equal(t, !row.ends, m.Playing)
-			require.GreaterOrEqual(t, m.Clock, clock)
-			clock = m.Clock
+			require.Equal(t, !row.ends, m.Session.Playing)
+			require.GreaterOrEqual(t, m.Session.Clock, clock)
+			clock = m.Session.Clock
 			animate(t, m, pictureMs)
-			require.Equal(t, !row.ends, m.Clock > clock)
+			require.Equal(t, !row.ends, m.Session.Clock > clock)
 		})
 	}
 }
@@ -282,11 +284,11 @@ func TestHeartbeatsAreNothingToWaitFor(t *testing.T) {
 	until := func(hastens bool, kind string) {
 		for range stepsMax {
 			animate(t, m, pictureMs)
-			if len(m.Frame.Messages) > 0 && m.Frame.Messages[0].Type == kind && !m.Frame.Nodes[0].Ready {
+			if len(m.Session.Frame.Messages) > 0 && m.Session.Frame.Messages[0].Type == kind && !m.Session.Frame.Nodes[0].Ready {
 				break
 			}
 		}
-		require.Equal(t, hastens, m.Hastens())
+		require.Equal(t, hastens, m.Session.FastForwarding())
 	}
 	until(false, "MsgApp")
 	until(true, "MsgHeartbeat")

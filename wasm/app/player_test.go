@@ -14,6 +14,8 @@ import (
 	"glassraft/core"
 	"glassraft/core/script"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/player"
 )
 
@@ -45,17 +47,17 @@ say It is done.
 // opened returns a page on which a script was opened as a file.
 func opened(t require.TestingT, text string) *app.Model {
 	m := page(t, 3)
-	require.NoError(t, m.Update(app.Opened{Name: "a file", Content: []byte(text)}))
-	require.True(t, m.Player.IsOpen())
+	require.NoError(t, m.Update(app.FileOpened{Name: "a file", Content: []byte(text)}))
+	require.True(t, m.Lessons.IsOpen())
 	return m
 }
 
 // act does an action, which must be possible.
 func act(t require.TestingT, m *app.Model, id, arg string) {
-	a, ok := app.ActionByID(id)
+	a, ok := m.Actions.ByID(action.ID(id))
 	require.True(t, ok, id)
-	require.True(t, a.Enabled(m), id)
-	require.NoError(t, m.Update(app.Act{ID: id, Arg: arg}))
+	require.True(t, a.Enabled(), id)
+	require.NoError(t, m.Update(app.Act{ID: action.ID(id), Arg: arg}))
 }
 
 // native is the result of a script that runs by itself, as with the command "glassraft play".
@@ -88,47 +90,47 @@ func natively(t require.TestingT, text string) native {
 func TestAScriptOpensBeforeItsFirstEvent(t *testing.T) {
 	t.Parallel()
 	m := opened(t, "glassraft 1\n# words\nlog-level none\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\n")
-	require.Equal(t, 1, m.Player.At())
-	require.Zero(t, m.Frame.Event)
-	require.Equal(t, app.TabScript, m.Tab)
-	require.False(t, m.Player.HasLesson())
-	require.Equal(t, "a file", m.Player.Title())
+	require.Equal(t, 1, m.Lessons.Player().At())
+	require.Zero(t, m.Session.Frame.Event)
+	require.Equal(t, panels.TabScript, m.Panels.Tab)
+	require.False(t, m.Lessons.HasLesson())
+	require.Equal(t, "a file", m.Lessons.Player().Title())
 }
 
 func TestALessonOpensAtItsFirstWords(t *testing.T) {
 	t.Parallel()
 	m := opened(t, election)
-	require.True(t, m.Player.HasLesson())
-	require.Equal(t, app.TabLesson, m.Tab)
-	require.Equal(t, "An election", m.Player.Title())
-	require.Equal(t, 2, m.Player.At())
-	require.Zero(t, m.Frame.Event)
+	require.True(t, m.Lessons.HasLesson())
+	require.Equal(t, panels.TabLesson, m.Panels.Tab)
+	require.Equal(t, "An election", m.Lessons.Player().Title())
+	require.Equal(t, 2, m.Lessons.Player().At())
+	require.Zero(t, m.Session.Frame.Event)
 }
 
 func TestWhatCannotBeReadChangesNothing(t *testing.T) {
 	t.Parallel()
 	m := opened(t, election)
-	id, trace := m.Player.ID(), m.Trace()
+	id, trace := m.Lessons.Player().ID(), m.Trace()
 	for _, text := range []string{"glassraft 1\nnonsense\n", "glassraft 2\n", "glassraft 1\nconfig nodes=3\n"} {
-		require.Error(t, m.Update(app.Opened{Name: "bad", Content: []byte(text)}))
-		require.Equal(t, id, m.Player.ID())
+		require.Error(t, m.Update(app.FileOpened{Name: "bad", Content: []byte(text)}))
+		require.Equal(t, id, m.Lessons.Player().ID())
 		require.Equal(t, trace, m.Trace())
-		require.NotEmpty(t, m.Error)
+		require.NotEmpty(t, m.Notices.Error)
 	}
 }
 
 func TestThePositionFollowsTheHistory(t *testing.T) {
 	t.Parallel()
 	m := opened(t, election)
-	p := &m.Player
+	p := m.Lessons.Player()
 	for range p.Len() - p.At() {
 		at := p.At()
 		_ = m.Update(app.Act{ID: "script-next"}) // one of them states a wrong output
 		require.Equal(t, at+1, p.At())
 		require.False(t, p.Left())
 	}
-	total := m.Total()
-	require.Equal(t, total, m.Frame.Event)
+	total := m.Session.Total()
+	require.Equal(t, total, m.Session.Frame.Event)
 
 	// Several commands can end at one place. Moving along the timeline passes all of them, and single
 	// steps pass one at a time.
@@ -138,11 +140,11 @@ func TestThePositionFollowsTheHistory(t *testing.T) {
 	require.Equal(t, 5, p.At(), "add-nodes, say and section")
 	act(t, m, "script-back", "")
 	require.Equal(t, 4, p.At())
-	require.Equal(t, 1, m.Frame.Event)
+	require.Equal(t, 1, m.Session.Frame.Event)
 	act(t, m, "script-back", "")
 	act(t, m, "script-back", "")
 	require.Equal(t, 2, p.At())
-	require.Zero(t, m.Frame.Event)
+	require.Zero(t, m.Session.Frame.Event)
 	act(t, m, "script-to", "1")
 	require.Zero(t, p.At())
 
@@ -151,14 +153,14 @@ func TestThePositionFollowsTheHistory(t *testing.T) {
 	require.Equal(t, 6, p.At(), "up to campaign")
 	act(t, m, "script-back", "")
 	require.Equal(t, 6, p.At())
-	require.Equal(t, 2, m.Frame.Event)
+	require.Equal(t, 2, m.Session.Frame.Event)
 	require.NoError(t, m.Seek(3))
 	act(t, m, "script-next", "")
 	require.Equal(t, 7, p.At())
 
 	act(t, m, "script-run", "")
 	require.Equal(t, p.Len(), p.At())
-	require.Equal(t, total, m.Frame.Event)
+	require.Equal(t, total, m.Session.Frame.Event)
 	require.Equal(t, []int{18}, p.Differing())
 	act(t, m, "script-restart", "")
 	require.Equal(t, 2, p.At())
@@ -168,9 +170,9 @@ func TestThePositionFollowsTheHistory(t *testing.T) {
 func TestOffTheScriptThePlayerWaits(t *testing.T) {
 	t.Parallel()
 	m := opened(t, election)
-	p := &m.Player
+	p := m.Lessons.Player()
 	act(t, m, "script-to", "11") // campaign 1
-	at, place := p.At(), m.Frame.Event
+	at, place := p.At(), m.Session.Frame.Event
 	require.NoError(t, m.Do("crash 2"))
 	require.NoError(t, m.Do("propose 1 set y 1"))
 	require.True(t, p.Left())
@@ -184,7 +186,7 @@ func TestOffTheScriptThePlayerWaits(t *testing.T) {
 	act(t, m, "script-return", "")
 	require.False(t, p.Left())
 	require.Equal(t, at, p.At())
-	require.Equal(t, place, m.Frame.Event)
+	require.Equal(t, place, m.Session.Frame.Event)
 
 	// Continuing the script also leads back to it.
 	require.NoError(t, m.Do("crash 3"))
@@ -192,7 +194,7 @@ func TestOffTheScriptThePlayerWaits(t *testing.T) {
 	act(t, m, "script-next", "")
 	require.False(t, p.Left())
 	require.Equal(t, at+1, p.At())
-	n, ok := m.Frame.Node(3)
+	n, ok := m.Session.Frame.Node(3)
 	require.True(t, ok && n.Up)
 
 	// An event that the page does by itself can be the next one of the script.
@@ -205,22 +207,22 @@ func TestOffTheScriptThePlayerWaits(t *testing.T) {
 func TestTheScriptSetsTheWeather(t *testing.T) {
 	t.Parallel()
 	m := opened(t, "glassraft 1\nadd-nodes 3 voters=(1,2,3)\nhostility cruel\nrun for 1s\nhostility calm\n")
-	calm := m.Weather()
+	calm := m.Session.Weather()
 	act(t, m, "script-to", "3")
-	require.NotEqual(t, calm, m.Weather())
+	require.NotEqual(t, calm, m.Session.Weather())
 	act(t, m, "script-back", "")
-	require.Equal(t, calm, m.Weather())
+	require.Equal(t, calm, m.Session.Weather())
 	require.NoError(t, m.Do("hostility rough"))
-	rough := m.Weather()
+	rough := m.Session.Weather()
 	act(t, m, "script-run", "")
-	require.Equal(t, rough, m.Weather(), "the user's setting wins")
+	require.Equal(t, rough, m.Session.Weather(), "the user's setting wins")
 }
 
 func TestOutputs(t *testing.T) {
 	t.Parallel()
 	m := opened(t, "glassraft 1\nadd-nodes 1 voters=(1)\n----\nINFO 1 switched to configuration voters=(2)\nINFO 1 became follower at term 0\n\n"+
 		"crash 1\n\ncrash 1\n\ncrash 1\n----\nerror: something else\n\nexpect S1.up\nexpect leader = S1\n")
-	p := &m.Player
+	p := m.Lessons.Player()
 	out, ok := p.Output(0)
 	require.True(t, ok)
 	require.False(t, out.Done)
@@ -249,7 +251,7 @@ func TestOutputs(t *testing.T) {
 	m = opened(t, "glassraft 1\nadd-nodes 1 voters=(1)\ncrash 2\n")
 	act(t, m, "script-next", "")
 	require.ErrorIs(t, m.Update(app.Act{ID: "script-next"}), core.ErrNoSuchNode, "a single step reports its error at once")
-	require.Equal(t, 2, m.Player.At())
+	require.Equal(t, 2, m.Lessons.Player().At())
 }
 
 // The parts contain the whole text, with the right line numbers.
@@ -259,7 +261,7 @@ func TestPartsAreTheWholeText(t *testing.T) {
 		f, err := script.Parse(text)
 		require.NoError(t, err)
 		m := opened(t, text)
-		parts := m.Player.Parts()
+		parts := m.Lessons.Player().Parts()
 		require.Len(t, parts, len(f.Commands)+1)
 		lines := strings.Split(text, "\n")
 		for i, part := range parts {
@@ -285,8 +287,8 @@ func TestAnyWayThroughAScriptLeadsToTheSameEnd(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		which := rapid.IntRange(0, len(scripts)-1).Draw(t, "script")
 		m := opened(t, scripts[which])
-		m.Look.Still = rapid.Bool().Draw(t, "still")
-		p := &m.Player
+		m.Appearance.ReducedMotion = rapid.Bool().Draw(t, "still")
+		p := m.Lessons.Player()
 		last := strings.Count(scripts[which], "\n")
 		for range rapid.IntRange(0, 25).Draw(t, "moves") {
 			walkScript(t, m, last)
@@ -312,31 +314,31 @@ func walkScript(t *rapid.T, m *app.Model, last int) {
 	case "lesson-to":
 		_ = m.Update(app.Act{ID: "lesson-to", Arg: strconv.Itoa(rapid.IntRange(0, 9).Draw(t, "step"))})
 	case "scrub":
-		_ = m.Update(app.Scrub{Index: rapid.IntRange(0, m.Total()).Draw(t, "index")})
+		_ = m.Update(app.Scrub{Index: rapid.IntRange(0, m.Session.Total()).Draw(t, "index")})
 	case "do":
 		_ = m.Do(rapid.SampledFrom([]string{"crash 1", "restart 1", "propose 1 set q 7", "campaign 2", "run for 20ms", "hostility rough", "run until leader = S99 within 1ms"}).Draw(t, "line"))
 	case "animate":
-		m.Play()
+		m.Session.Play()
 		for range rapid.IntRange(1, 5).Draw(t, "pictures") {
 			_ = m.Update(app.Animate{ElapsedMs: 100})
 		}
 	case "answer":
 		_ = m.Update(app.Act{ID: "lesson-answer", Arg: "1"})
 	default:
-		_ = m.Update(app.Act{ID: kind})
+		_ = m.Update(app.Act{ID: action.ID(kind)})
 	}
 }
 
 // requireConsistent compares the player with the current place in the history and with the script when
 // it runs by itself.
 func requireConsistent(t require.TestingT, m *app.Model, n native) {
-	if m.Film.On() {
+	if m.Lessons.Playback().On() {
 		return // the film shows events that the player's text does not mention yet
 	}
-	p := &m.Player
+	p := m.Lessons.Player()
 	require.LessOrEqual(t, p.At(), p.Done())
 	require.LessOrEqual(t, p.Done(), p.Len())
-	f, err := script.Parse(m.Script())
+	f, err := script.Parse(m.Session.Script())
 	require.NoError(t, err)
 	done := n.events[:n.depths[p.Done()]]
 	shared := 0 // events that the run shares with the script so far
@@ -346,7 +348,7 @@ func requireConsistent(t require.TestingT, m *app.Model, n native) {
 		}
 		shared++
 	}
-	require.Equal(t, shared < m.Frame.Event, p.Left())
+	require.Equal(t, shared < m.Session.Frame.Event, p.Left())
 	passed := 0 // commands that end at or before the place where the user left the script
 	for passed < p.Done() && n.depths[passed+1] <= shared {
 		passed++
@@ -378,7 +380,7 @@ func TestUpstreamScriptsInThePlayer(t *testing.T) {
 			text, err := os.ReadFile(file)
 			require.NoError(t, err)
 			m := opened(t, string(text))
-			p := &m.Player
+			p := m.Lessons.Player()
 			for p.At() < p.Len() {
 				act(t, m, "script-next", "")
 			}
@@ -400,12 +402,12 @@ func TestClosingAScriptKeepsTheRun(t *testing.T) {
 	act(t, m, "script-run", "")
 	trace := m.Trace()
 	act(t, m, "script-close", "")
-	require.False(t, m.Player.IsOpen())
-	require.False(t, m.Player.HasLesson())
-	require.Equal(t, app.TabNext, m.Tab)
+	require.False(t, m.Lessons.IsOpen())
+	require.False(t, m.Lessons.HasLesson())
+	require.Equal(t, panels.TabNext, m.Panels.Tab)
 	require.Equal(t, trace, m.Trace())
-	for _, a := range app.Actions() {
-		if strings.HasPrefix(a.ID, "script-") || strings.HasPrefix(a.ID, "lesson-") {
+	for _, a := range m.Actions.All() {
+		if strings.HasPrefix(string(a.ID), "script-") || strings.HasPrefix(string(a.ID), "lesson-") {
 			require.NoError(t, m.Update(app.Act{ID: a.ID, Arg: "1"}), a.ID)
 		}
 	}
@@ -415,8 +417,8 @@ func TestAnotherRunTakesTheScriptAway(t *testing.T) {
 	t.Parallel()
 	m := opened(t, election)
 	act(t, m, "new3", "")
-	require.False(t, m.Player.IsOpen())
-	require.Equal(t, app.TabNext, m.Tab)
+	require.False(t, m.Lessons.IsOpen())
+	require.Equal(t, panels.TabNext, m.Panels.Tab)
 }
 
 func TestOneActionOfThePlayerIsBounded(t *testing.T) {
@@ -427,7 +429,7 @@ func TestOneActionOfThePlayerIsBounded(t *testing.T) {
 		text.WriteString("run for 20s\n")
 	}
 	m := opened(t, text.String())
-	p := &m.Player
+	p := m.Lessons.Player()
 	err := m.Update(app.Act{ID: "script-run"})
 	require.ErrorContains(t, err, "is the last that was done")
 	require.Less(t, p.At(), p.Len())
@@ -441,49 +443,49 @@ func TestOneActionOfThePlayerIsBounded(t *testing.T) {
 func TestPlayPlaysTheScript(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	m.Look.Still = false
-	require.NoError(t, m.Open("votes.txt", []byte("glassraft 1\n"+three+"campaign 1\nlog-level none\nprocess-ready 1\ndeliver-msgs 2 3\nprocess-ready 2\n")))
+	m.Appearance.ReducedMotion = false
+	require.NoError(t, m.Navigation.OpenFile("votes.txt", []byte("glassraft 1\n"+three+"campaign 1\nlog-level none\nprocess-ready 1\ndeliver-msgs 2 3\nprocess-ready 2\n")))
 	places := map[int]bool{}
 	press(t, m, "play")
 	for range 60 * 60 {
-		if !m.Playing {
+		if !m.Session.Playing {
 			break
 		}
-		places[m.Player.At()] = true
+		places[m.Lessons.Player().At()] = true
 		require.NoError(t, m.Update(app.Animate{ElapsedMs: 1000.0 / 60}))
 	}
-	require.Equal(t, m.Player.Len(), m.Player.At())
+	require.Equal(t, m.Lessons.Player().Len(), m.Lessons.Player().At())
 	require.Greater(t, len(places), 3, "it does not jump to the end")
-	require.False(t, m.Player.Left())
-	total := m.Total()
+	require.False(t, m.Lessons.Player().Left())
+	total := m.Session.Total()
 	press(t, m, "play")
 	require.NoError(t, m.Update(app.Animate{ElapsedMs: 1000}))
-	require.True(t, m.Playing)
-	require.False(t, m.Film.On())
+	require.True(t, m.Session.Playing)
+	require.False(t, m.Lessons.Playback().On())
 	for range 600 {
 		require.NoError(t, m.Update(app.Animate{ElapsedMs: 100}))
 	}
-	require.Greater(t, m.Total(), total)
+	require.Greater(t, m.Session.Total(), total)
 }
 
 // After stopping the script, the user can continue from there. Any action of their own starts a branch.
 func TestPlayingAScriptStops(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	m.Look.Still = false
-	require.NoError(t, m.Open("votes.txt", []byte("glassraft 1\n"+three+"campaign 1\nprocess-ready 1\ndeliver-msgs 2 3\n")))
+	m.Appearance.ReducedMotion = false
+	require.NoError(t, m.Navigation.OpenFile("votes.txt", []byte("glassraft 1\n"+three+"campaign 1\nprocess-ready 1\ndeliver-msgs 2 3\n")))
 	press(t, m, "play")
 	require.NoError(t, m.Update(app.Animate{ElapsedMs: 100}))
 	press(t, m, "play")
-	require.False(t, m.Playing)
-	at := m.Player.At()
+	require.False(t, m.Session.Playing)
+	at := m.Lessons.Player().At()
 	require.NoError(t, m.Update(app.Animate{ElapsedMs: 60_000}))
-	require.Equal(t, at, m.Player.At())
+	require.Equal(t, at, m.Lessons.Player().At())
 	press(t, m, "play")
-	require.True(t, m.Playing)
+	require.True(t, m.Session.Playing)
 	click(t, m, "select", "2")
 	act(t, m, "crash", "2")
-	require.False(t, m.Film.On())
+	require.False(t, m.Lessons.Playback().On())
 }
 
 // The list of scripts has a button for the user's own file. It doesn't stay open over that file.
@@ -491,8 +493,8 @@ func TestAnOpenedFileClosesTheListOfScripts(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
 	press(t, m, "scripts")
-	require.Error(t, m.Update(app.Opened{Name: "broken.txt", Content: []byte("glassraft 1\nnonsense")}))
-	require.NotNil(t, m.Dialog, "the user can choose another file")
-	require.NoError(t, m.Update(app.Opened{Name: "own.txt", Content: []byte("glassraft 1\n" + three)}))
-	require.Nil(t, m.Dialog)
+	require.Error(t, m.Update(app.FileOpened{Name: "broken.txt", Content: []byte("glassraft 1\nnonsense")}))
+	require.NotNil(t, m.Dialogs.Current, "the user can choose another file")
+	require.NoError(t, m.Update(app.FileOpened{Name: "own.txt", Content: []byte("glassraft 1\n" + three)}))
+	require.Nil(t, m.Dialogs.Current)
 }

@@ -11,6 +11,8 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/stage"
 )
 
@@ -35,15 +37,15 @@ func TestLineAcrossTheStageDividesTheCluster(t *testing.T) {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
 			m := page(t, 5)
-			script := m.Script()
+			script := m.Session.Script()
 			send(t, m, app.DrawLine{From: row.from, To: row.to})
 			require.Equal(t, &[2]stage.Place{row.from, row.to}, m.Stage.Line, "the line is visible while the user draws it")
-			require.Equal(t, script, m.Script())
+			require.Equal(t, script, m.Session.Script())
 			_ = m.Update(app.DrawLine{From: row.from, To: row.to, Done: true})
-			require.Equal(t, row.name == "with everybody on one side", strings.HasPrefix(m.Error, "this line cuts nothing"), m.Error)
+			require.Equal(t, row.name == "with everybody on one side", strings.HasPrefix(m.Notices.Error, "this line cuts nothing"), m.Notices.Error)
 			require.Nil(t, m.Stage.Line)
 			if row.want == "" {
-				require.Equal(t, script, m.Script())
+				require.Equal(t, script, m.Session.Script())
 				return
 			}
 			require.Contains(t, []string{row.want, swapped(row.want)}, lastLine(m))
@@ -136,14 +138,14 @@ func TestZoomKeepsWhatIsUnderThePointer(t *testing.T) {
 		nowX, nowY := under()
 		require.InDelta(t, 0, math.Hypot(nowX-x, nowY-y), 1e-9)
 	}
-	require.Contains(t, enabled(m), "zoom-out")
+	require.Contains(t, enabled(m), action.ZoomOut)
 	left, _, _, _ := seenAt(m.Stage.Zoom)
 	send(t, m, app.PanStage{By: stage.Place{X: -0.1}})
 	moved, _, _, _ := seenAt(m.Stage.Zoom)
 	require.InDelta(t, left+0.1/m.Stage.Zoom.Factor, moved, 1e-9, "the picture follows the pointer")
 	press(t, m, "fit")
 	require.Equal(t, stage.Zoom{}, m.Stage.Zoom)
-	require.NotContains(t, enabled(m), "zoom-out")
+	require.NotContains(t, enabled(m), action.ZoomOut)
 }
 
 // long returns a page whose logs are too long to be visible completely.
@@ -153,29 +155,29 @@ func long(t testing.TB) *app.Model {
 		require.NoError(t, m.Do("propose 1 set x 1"))
 	}
 	require.NoError(t, m.Do("stabilize log-level=none"))
-	require.Equal(t, core.Index(32), app.LastIndex(m.Frame))
+	require.Equal(t, core.Index(32), panels.LastIndex(m.Session.Frame))
 	return m
 }
 
 func TestLogsArePanned(t *testing.T) {
 	t.Parallel()
 	m := long(t)
-	require.Zero(t, m.Pan.Last, "the logs follow the newest entry")
-	shown := int(m.LogColumns().Count)
+	require.Zero(t, m.Panels.LastIndex, "the logs follow the newest entry")
+	shown := int(m.Panels.LogColumns().Count)
 	for _, step := range []struct {
 		by   int
 		want core.Index
 	}{{1, 0}, {-1, 31}, {-6, 25}, {2, 27}, {-100, core.Index(shown)}, {1, core.Index(shown) + 1}, {100, 0}, {-1, 31}, {1, 0}} {
 		send(t, m, app.PanLogs{By: step.by})
-		require.Equal(t, step.want, m.Pan.Last, "by %d", step.by)
+		require.Equal(t, step.want, m.Panels.LastIndex, "by %d", step.by)
 	}
 	for _, row := range []struct {
 		text string
 		want core.Index
 	}{{"20", 20}, {"32", 0}, {"99", 0}, {"12", 12}, {"nonsense", 12}} {
 		send(t, m, app.Input{Field: "pan-logs", Text: row.text})
-		require.Equal(t, row.want, m.Pan.Last, row.text)
+		require.Equal(t, row.want, m.Panels.LastIndex, row.text)
 	}
 	press(t, m, "new3")
-	require.Zero(t, m.Pan.Last, "another run is followed from its start")
+	require.Zero(t, m.Panels.LastIndex, "another run is followed from its start")
 }

@@ -6,19 +6,21 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/command"
 )
 
 // The error for a request in the field below the stage appears there, and stays until the user types.
 func TestRequestIsRefusedBesideItsField(t *testing.T) {
 	t.Parallel()
 	m, _ := led(t, 3)
-	require.NoError(t, m.Update(app.Input{Field: app.FieldRequest, Text: "bogus nonsense"}))
+	require.NoError(t, m.Update(app.Input{Field: command.RequestField, Text: "bogus nonsense"}))
 	require.Error(t, m.Update(app.Act{ID: "propose"}))
-	require.Contains(t, m.Refused, "bogus")
-	require.NoError(t, m.Update(app.Input{Field: app.FieldRequest, Text: "set x 2"}))
-	require.Empty(t, m.Refused)
+	require.Contains(t, m.Commands.RequestError, "bogus")
+	require.NoError(t, m.Update(app.Input{Field: command.RequestField, Text: "set x 2"}))
+	require.Empty(t, m.Commands.RequestError)
 	require.NoError(t, m.Update(app.Act{ID: "propose"}))
-	require.Empty(t, m.Refused)
+	require.Empty(t, m.Commands.RequestError)
 }
 
 // A file that is not a script changes nothing, and the error says what it is instead.
@@ -37,16 +39,16 @@ func TestFilesThatAreNoScripts(t *testing.T) {
 			t.Parallel()
 			m := page(t, 3)
 			before := seen(m)
-			err := m.Update(app.Opened{Name: "it", Content: []byte(row.content)})
+			err := m.Update(app.FileOpened{Name: "it", Content: []byte(row.content)})
 			require.EqualError(t, err, row.want)
-			before.Model.Error = err.Error()
+			before.Error = err.Error()
 			require.Equal(t, before, seen(m))
 		})
 	}
 }
 
 // submitted fills in and submits the dialog of an action.
-func submitted(t *testing.T, m *app.Model, action string, fields map[string]string) error {
+func submitted(t *testing.T, m *app.Model, action action.ID, fields map[string]string) error {
 	t.Helper()
 	press(t, m, action)
 	for field, text := range fields {
@@ -60,22 +62,22 @@ func TestLinksAreCutOneWayOrBoth(t *testing.T) {
 	for ways, want := range map[string]int{"one": 1, "both": 2} {
 		m := leading(t)
 		require.NoError(t, submitted(t, m, "cut", map[string]string{"from": "1", "to": "3", "ways": ways}))
-		require.Len(t, m.Frame.Links, want)
+		require.Len(t, m.Session.Frame.Links, want)
 		m = leading(t)
 		require.NoError(t, submitted(t, m, "link", map[string]string{"from": "1", "to": "3", "ways": ways, "loss": "5%"}))
-		require.Len(t, m.Frame.Links, want)
+		require.Len(t, m.Session.Frame.Links, want)
 	}
 	m := leading(t)
-	before := m.Script()
+	before := m.Session.Script()
 	require.Error(t, submitted(t, m, "link", map[string]string{"from": "1", "to": "1", "ways": "both"}))
-	require.Equal(t, before, m.Script(), "all or nothing")
+	require.Equal(t, before, m.Session.Script(), "all or nothing")
 }
 
 // Values in fields need no quotes, and cannot add other arguments to the command.
 func TestFieldsHoldAnyText(t *testing.T) {
 	t.Parallel()
 	for _, row := range []struct {
-		action string
+		action action.ID
 		fields map[string]string
 		want   string
 	}{
@@ -91,7 +93,7 @@ func TestFieldsHoldAnyText(t *testing.T) {
 	}
 	m := leading(t)
 	require.Error(t, submitted(t, m, "clock", map[string]string{"speed": "50% x"}))
-	require.NotContains(t, m.Dialog.Error, "usage")
+	require.NotContains(t, m.Dialogs.Current.Error, "usage")
 }
 
 // Actions without fields do the commands that they print.
@@ -99,29 +101,29 @@ func TestActionsDoWhatTheyPrint(t *testing.T) {
 	t.Parallel()
 	done := map[string]bool{}
 	for _, row := range moments {
-		for _, a := range app.Actions() {
-			m := row.arrange(t)
-			if a.Commands == nil || len(a.Fields) > 0 || !a.Enabled(m) {
+		for _, a := range row.arrange(t).Actions.All() {
+			if a.Commands == nil || len(a.Fields) > 0 || !a.Enabled() {
 				continue
 			}
-			commands, err := a.Commands(m, nil)
+			m := row.arrange(t)
+			commands, err := a.Commands(nil)
 			require.NoError(t, err)
-			before, lines := m.Script(), ""
+			before, lines := m.Session.Script(), ""
 			for _, c := range commands {
 				lines += c.String() + "\n"
 			}
 			if err := m.Update(app.Act{ID: a.ID}); err != nil {
-				require.Equal(t, before, m.Script(), a.ID)
+				require.Equal(t, before, m.Session.Script(), a.ID)
 				continue
 			}
 			if a.ID == "mend" {
 				continue // its events depend on the run
 			}
-			require.Equal(t, before+lines, m.Script(), "%s: %s", row.name, a.ID)
-			done[a.ID] = true
+			require.Equal(t, before+lines, m.Session.Script(), "%s: %s", row.name, a.ID)
+			done[string(a.ID)] = true
 		}
 	}
-	for _, a := range app.Actions() {
-		require.True(t, a.Commands == nil || len(a.Fields) > 0 || done[a.ID] || a.ID == "mend", a.ID)
+	for _, a := range page(t, 1).Actions.All() {
+		require.True(t, a.Commands == nil || len(a.Fields) > 0 || done[string(a.ID)] || a.ID == "mend", a.ID)
 	}
 }

@@ -13,8 +13,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/script"
-	"glassraft/wasm/app"
 	"glassraft/wasm/app/course"
+	"glassraft/wasm/app/session"
 	"glassraft/web"
 )
 
@@ -46,15 +46,15 @@ func TestWhatEachReleaseKeptIsHereAgain(t *testing.T) {
 		"release2/kept-own-lesson.json":  {2, 2, 2, ""},
 	} {
 		x := reopened(t, name)
-		require.Equal(t, "Your run is back, as you left it.", x.Banner.Text, name)
-		require.Equal(t, []int{want.event, want.total, want.step}, []int{x.Frame.Event, x.Total(), x.Player.Step()}, name)
+		require.Equal(t, "Your run is back, as you left it.", x.Notices.Banner.Text, name)
+		require.Equal(t, []int{want.event, want.total, want.step}, []int{x.Session.Frame.Event, x.Session.Total(), x.Lessons.Player().Step()}, name)
 		if want.x != "" {
-			require.Equal(t, "x", x.Frame.Nodes[0].Values[0].Key, name)
-			require.Equal(t, want.x, x.Frame.Nodes[0].Values[0].Value, name)
+			require.Equal(t, "x", x.Session.Frame.Nodes[0].Values[0].Key, name)
+			require.Equal(t, want.x, x.Session.Frame.Nodes[0].Values[0].Value, name)
 		}
 	}
-	require.Contains(t, buttons(reopened(t, "release2/kept-lesson-left.json").Banner), "open-lesson")
-	require.Equal(t, frozen(t, "release2/lesson.txt"), reopened(t, "release2/kept-own-lesson.json").Player.Text())
+	require.Contains(t, buttons(reopened(t, "release2/kept-lesson-left.json").Notices.Banner), "open-lesson")
+	require.Equal(t, frozen(t, "release2/lesson.txt"), reopened(t, "release2/kept-own-lesson.json").Lessons.Player().Text())
 }
 
 func TestSettingsOfEachReleaseApply(t *testing.T) {
@@ -64,17 +64,17 @@ func TestSettingsOfEachReleaseApply(t *testing.T) {
 		b.settings = frozen(t, name)
 		return b.open(t, "", "")
 	}
-	require.Equal(t, "light", with("release1/settings.json").Look.Theme)
+	require.Equal(t, "light", with("release1/settings.json").Appearance.Theme)
 
 	x := with("release2/settings.json")
-	require.Equal(t, "dark", x.Look.Theme)
-	require.True(t, x.Look.High)
-	require.True(t, x.Look.Still)
-	require.Equal(t, 20, app.Speeds[x.Speed])
-	require.Equal(t, "message", app.StepSizes[x.Step].ID)
-	begun, _ := x.Course.ReachedIn("first-election")
-	require.Equal(t, course.Reached{Step: 3, Steps: 14}, begun)
-	finished, _ := x.Course.ReachedIn("one-copy")
+	require.Equal(t, "dark", x.Appearance.Theme)
+	require.True(t, x.Appearance.HighContrast)
+	require.True(t, x.Appearance.ReducedMotion)
+	require.Equal(t, 20, session.Speeds[x.Session.Speed])
+	require.Equal(t, "message", session.StepSizes[x.Session.Step].ID)
+	begun, _ := x.Course.ProgressIn("first-election")
+	require.Equal(t, course.Progress{Step: 3, Steps: 14}, begun)
+	finished, _ := x.Course.ProgressIn("one-copy")
 	require.True(t, finished.Done)
 }
 
@@ -89,8 +89,8 @@ func TestLinksOfEachReleaseOpenOnThePage(t *testing.T) {
 			row := strings.Fields(line)
 			if name, events, fragment := row[0], row[1], row[len(row)-1]; !strings.HasPrefix(name, "fault-") {
 				m := usual(t)
-				require.NoError(t, m.LoadFragment(fragment), name)
-				h, err := script.Load(m.Saved(), nil)
+				require.NoError(t, m.Navigation.LoadFragment(fragment), name)
+				h, err := script.Load(m.Autosave.Bytes(), nil)
 				require.NoError(t, err, name)
 				require.Equal(t, events, fmt.Sprint("events=", h.Len()), name)
 			}
@@ -101,9 +101,9 @@ func TestLinksOfEachReleaseOpenOnThePage(t *testing.T) {
 func TestLinkToAnOwnLessonOfRelease2Opens(t *testing.T) {
 	t.Parallel()
 	x := newBrowser().open(t, "", strings.TrimSpace(frozen(t, "release2/lesson-link.txt")))
-	require.Empty(t, x.Banner.Text)
-	require.Equal(t, frozen(t, "release2/lesson.txt"), x.Player.Text())
-	require.Equal(t, 2, x.Player.Step())
+	require.Empty(t, x.Notices.Banner.Text)
+	require.Equal(t, frozen(t, "release2/lesson.txt"), x.Lessons.Player().Text())
+	require.Equal(t, 2, x.Lessons.Player().Step())
 }
 
 // Each line of the file has a lesson of release 2 and the names of its steps.
@@ -118,7 +118,7 @@ func TestLinksToTheCourseOfRelease2FindTheirSteps(t *testing.T) {
 			require.NoError(t, err, fragment)
 			file, err := script.Parse(lesson.Text)
 			require.NoError(t, err)
-			_, missing := at.Among(file.StepNames())
+			_, missing := at.StepNumber(file.StepNames())
 			require.Empty(t, missing, fragment)
 		}
 	}
@@ -145,12 +145,12 @@ func TestKeptRunThatDiffersIsNotOverwritten(t *testing.T) {
 	b := newBrowser()
 	b.runs["old-1"] = string(value)
 	x := b.open(t, "old-1", "")
-	require.Contains(t, x.Banner.Text, "This run opens only up to event 2.")
+	require.Contains(t, x.Notices.Banner.Text, "This run opens only up to event 2.")
 	require.NoError(t, x.Do("tick 1"))
 	x.close()
 	require.Equal(t, string(value), b.runs["old-1"])
 	require.Len(t, b.runs, 2)
-	require.Contains(t, b.open(t, x.run, "").Banner.Text, "Your run is back")
+	require.Contains(t, b.open(t, x.run, "").Notices.Banner.Text, "Your run is back")
 }
 
 // If this release behaves differently from a saved run, the page says up to which event it opens.
@@ -163,10 +163,10 @@ func TestFileThatDiffersSaysHowFarItOpens(t *testing.T) {
 		saved, err := os.ReadFile("../../core/script/testdata/" + name)
 		require.NoError(t, err)
 		m := usual(t)
-		require.NoError(t, m.Open(name, saved))
-		require.Equal(t, want, m.Banner.Text)
+		require.NoError(t, m.Navigation.OpenFile(name, saved))
+		require.Equal(t, want, m.Notices.Banner.Text)
 	}
 	saved, err := os.ReadFile("../../core/script/testdata/differs-first.run")
 	require.NoError(t, err)
-	require.EqualError(t, usual(t).Open("differs-first.run", saved), "from its first event on, this release of Glassraft behaves differently")
+	require.EqualError(t, usual(t).Navigation.OpenFile("differs-first.run", saved), "from its first event on, this release of Glassraft behaves differently")
 }

@@ -7,6 +7,7 @@ import (
 	"pgregory.net/rapid"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/session"
 )
 
 // A stamp changes whenever the page may look different, and stays the same while only the clock moves.
@@ -20,15 +21,15 @@ func TestStampTellsOfChanges(t *testing.T) {
 		require.NotEqual(t, stamp, m.Stamp(slow))
 	}
 	// Other weather changes the list of next events, even though nothing has happened yet.
-	revision := m.Revision
+	revision := m.Revision()
 	require.NoError(t, m.Do("hostility cruel for=10s"))
-	require.NotEqual(t, revision, m.Revision)
+	require.NotEqual(t, revision, m.Revision())
 }
 
 func TestSlowStampKeepsABeatWhileItPlays(t *testing.T) {
 	t.Parallel()
 	m := page(t, 5)
-	m.Speed = len(app.Speeds) - 2
+	m.Session.Speed = len(session.Speeds) - 2
 	press(t, m, "play")
 	const pictures = 300
 	quick, slow := map[any]bool{}, map[any]bool{}
@@ -48,12 +49,12 @@ func TestRevisionTellsOfEveryChange(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		m := recorded(t)
-		m.Look.Still = false
-		last, revision := seen(m), m.Revision
+		m.Appearance.ReducedMotion = false
+		last, revision := seen(m), m.Revision()
 		for range rapid.IntRange(5, 12).Draw(t, "steps") {
 			switch rapid.SampledFrom([]string{"act", "picture", "picture", "picture", "line", "api"}).Draw(t, "kind") {
 			case "act":
-				_ = m.Update(app.Act{ID: rapid.SampledFrom(app.Actions()).Draw(t, "action").ID})
+				_ = m.Update(app.Act{ID: rapid.SampledFrom(m.Actions.All()).Draw(t, "action").ID})
 			case "picture":
 				_ = m.Update(app.Animate{ElapsedMs: 40})
 			case "line":
@@ -62,11 +63,11 @@ func TestRevisionTellsOfEveryChange(t *testing.T) {
 				_ = m.Back(rapid.IntRange(0, 3).Draw(t, "back"))
 			}
 			now := seen(m)
-			if m.Revision == revision {
-				last.Model.Clock = now.Model.Clock
+			if m.Revision() == revision {
+				last.Pace.Clock = now.Pace.Clock
 				require.Equal(t, last, now)
 			}
-			last, revision = now, m.Revision
+			last, revision = now, m.Revision()
 		}
 	})
 }

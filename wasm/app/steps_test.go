@@ -11,6 +11,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 )
 
 // splitLines returns the lines of a text.
@@ -23,16 +24,16 @@ func TestNextLeavesOutWhatNobodySees(t *testing.T) {
 	m, _ := led(t, 3)
 	silent := 0
 	for range 100 {
-		event, before := m.Frame.Event, m.Frame
+		event, before := m.Session.Frame.Event, m.Session.Frame
 		press(t, m, "next")
-		silent += m.Frame.Event - event - 1
-		require.NotEmpty(t, m.Why.Sentence)
+		silent += m.Session.Frame.Event - event - 1
+		require.NotEmpty(t, m.Session.Why.Sentence)
 		if isTick(lastLine(m)) {
-			require.NotEqual(t, before.Nodes, m.Frame.Nodes, "Next stops only at ticks with an effect")
+			require.NotEqual(t, before.Nodes, m.Session.Frame.Nodes, "Next stops only at ticks with an effect")
 		}
 	}
 	require.Positive(t, silent, "ticks without an effect are part of the run")
-	require.Equal(t, m.Frame.Event, m.Total())
+	require.Equal(t, m.Session.Frame.Event, m.Session.Total())
 }
 
 func TestBackIsExact(t *testing.T) {
@@ -42,56 +43,56 @@ func TestBackIsExact(t *testing.T) {
 		config.Seed = rapid.Uint64().Draw(t, "seed")
 		m, err := app.New(config, rapid.IntRange(1, 5).Draw(t, "nodes"))
 		require.NoError(t, err)
-		m.Look.Still = true
+		m.Appearance.ReducedMotion = true
 		type place struct {
 			frame *view.Frame
 			trace string
 			backs int // how many times Back must be pressed to return to the place before
 		}
-		places := []place{{m.Frame, m.TraceHash(), 0}}
+		places := []place{{m.Session.Frame, m.TraceHash(), 0}}
 		for range rapid.IntRange(5, 40).Draw(t, "steps") {
 			backs := walk(t, m)
-			places = append(places, place{m.Frame, m.TraceHash(), backs})
+			places = append(places, place{m.Session.Frame, m.TraceHash(), backs})
 		}
 		for i := len(places) - 2; i >= 0; i-- {
 			for range places[i+1].backs {
 				press(t, m, "back")
 			}
-			require.Equal(t, places[i].frame, m.Frame)
+			require.Equal(t, places[i].frame, m.Session.Frame)
 			require.Equal(t, places[i].trace, m.TraceHash())
-			require.Equal(t, m.Frame.Now, m.Clock)
+			require.Equal(t, m.Session.Frame.Now, m.Session.Clock)
 		}
 		last := places[len(places)-1]
-		for m.Frame.Event < last.frame.Event {
+		for m.Session.Frame.Event < last.frame.Event {
 			press(t, m, "next")
 		}
-		require.Equal(t, last.frame, m.Frame)
+		require.Equal(t, last.frame, m.Session.Frame)
 		require.Equal(t, last.trace, m.TraceHash())
 		click(t, m, "start", "")
-		require.Equal(t, 1, m.Frame.Event)
+		require.Equal(t, 1, m.Session.Frame.Event)
 		click(t, m, "end", "")
-		require.Equal(t, last.frame, m.Frame)
+		require.Equal(t, last.frame, m.Session.Frame)
 		require.Equal(t, last.trace, m.TraceHash())
 	})
 }
 
 // walk does a random action, and returns how many times Back must be pressed to undo it.
 func walk(t *rapid.T, m *app.Model) (backs int) {
-	event := m.Frame.Event
+	event := m.Session.Frame.Event
 	click(t, m, "select", rapid.SampledFrom([]string{"1", "2", "3"}).Draw(t, "node"))
-	action := rapid.SampledFrom([]string{
+	id := rapid.SampledFrom([]action.ID{
 		"next", "next", "next", "next", "choose", "propose", "crash", "restart", "snapshot", "compact", "campaign", "select-message", "drop", "duplicate",
 	}).Draw(t, "action")
 	arg := ""
-	if action == "choose" {
-		if len(m.Choices()) == 0 {
+	if id == "choose" {
+		if len(m.Session.Choices()) == 0 {
 			return 0
 		}
-		arg = rapid.SampledFrom(m.Choices()).Draw(t, "choice").Event.String()
+		arg = rapid.SampledFrom(m.Session.Choices()).Draw(t, "choice").Event.String()
 	}
-	click(t, m, action, arg)
+	click(t, m, id, arg)
 	switch {
-	case m.Frame.Event == event:
+	case m.Session.Frame.Event == event:
 		return 0
 	}
 	return 1
@@ -101,14 +102,14 @@ func TestNextAndBackAreInverse(t *testing.T) {
 	t.Parallel()
 	m, _ := led(t, 5)
 	for range 100 {
-		before := m.Frame
+		before := m.Session.Frame
 		press(t, m, "next")
-		after, sentence := m.Frame, m.Why
+		after, sentence := m.Session.Frame, m.Session.Why
 		press(t, m, "back")
-		require.Equal(t, before, m.Frame)
+		require.Equal(t, before, m.Session.Frame)
 		press(t, m, "next")
-		require.Equal(t, after, m.Frame)
-		require.Equal(t, sentence, m.Why)
+		require.Equal(t, after, m.Session.Frame)
+		require.Equal(t, sentence, m.Session.Why)
 	}
 }
 
@@ -131,7 +132,7 @@ func TestStepsPause(t *testing.T) {
 			require.NoError(t, m.Seek(5))
 			press(t, m, "play")
 			require.NoError(t, m.Update(row.msg))
-			require.False(t, m.Playing)
+			require.False(t, m.Session.Playing)
 		})
 	}
 }
@@ -140,28 +141,28 @@ func TestActingInThePastBranches(t *testing.T) {
 	t.Parallel()
 	m, n := led(t, 3)
 	require.NoError(t, m.Forward(20))
-	total, hash := m.Total(), m.TraceHash()
-	lines := strings.Split(strings.TrimSpace(m.Script()), "\n")
+	total, hash := m.Session.Total(), m.TraceHash()
+	lines := strings.Split(strings.TrimSpace(m.Session.Script()), "\n")
 	lines = lines[len(lines)-total:] // without the head
 	fork := n.ID
 	require.NoError(t, m.Seek(4))
-	atFork := m.Frame
+	atFork := m.Session.Frame
 
 	click(t, m, "select", "1")
 	press(t, m, "crash")
-	require.Equal(t, 5, m.Total(), "the branch ends here")
-	require.NotContains(t, enabled(m), "end")
+	require.Equal(t, 5, m.Session.Total(), "the branch ends here")
+	require.NotContains(t, enabled(m), action.Last)
 	require.NoError(t, m.Forward(3))
-	branch := m.Total()
+	branch := m.Session.Total()
 	branchHash := m.TraceHash()
 	require.NotEqual(t, hash, branchHash)
 
 	// Doing the same events as before leads along the old branch to its end.
 	require.NoError(t, m.Seek(4))
-	require.Equal(t, atFork, m.Frame)
-	require.Equal(t, branch, m.Total(), "going back stays on the branch")
+	require.Equal(t, atFork, m.Session.Frame)
+	require.Equal(t, branch, m.Session.Total(), "going back stays on the branch")
 	require.NoError(t, m.Do(lines[4]))
-	require.Equal(t, total, m.Total())
+	require.Equal(t, total, m.Session.Total())
 	require.NoError(t, m.Seek(total))
 	require.Equal(t, hash, m.TraceHash())
 	require.Equal(t, fork, leader(t, m).ID)
@@ -175,24 +176,24 @@ func TestActingInThePastBranches(t *testing.T) {
 func TestScrubGoesToAnyEvent(t *testing.T) {
 	t.Parallel()
 	m, _ := led(t, 3)
-	total := m.Total()
+	total := m.Session.Total()
 	for index := range total + 1 {
 		require.NoError(t, m.Update(app.Scrub{Index: index}))
-		require.Equal(t, index, m.Frame.Event)
-		require.Equal(t, total, m.Total())
-		require.Equal(t, m.Frame.Now, m.Clock)
+		require.Equal(t, index, m.Session.Frame.Event)
+		require.Equal(t, total, m.Session.Total())
+		require.Equal(t, m.Session.Frame.Now, m.Session.Clock)
 	}
-	frame := m.Frame
+	frame := m.Session.Frame
 	for _, index := range []int{-1, total + 1} {
 		require.Error(t, m.Update(app.Scrub{Index: index}))
-		require.Equal(t, frame, m.Frame)
-		require.NotEmpty(t, m.Error)
+		require.Equal(t, frame, m.Session.Frame)
+		require.NotEmpty(t, m.Notices.Error)
 	}
 	require.NoError(t, m.Update(app.Scrub{Index: 0}))
-	require.Empty(t, m.Error)
-	require.Equal(t, "Nothing has happened yet.", m.Why.Sentence)
-	require.Empty(t, m.Frame.Nodes)
-	require.NotContains(t, enabled(m), "back")
+	require.Empty(t, m.Notices.Error)
+	require.Equal(t, "Nothing has happened yet.", m.Session.Why.Sentence)
+	require.Empty(t, m.Session.Frame.Nodes)
+	require.NotContains(t, enabled(m), action.Back)
 }
 
 // An idle cluster has no further milestone to step to: nothing changes, and the page says so.
@@ -203,16 +204,16 @@ func TestAStepThatLeadsNowhereDoesNothing(t *testing.T) {
 	before := seen(m)
 	err := m.Update(app.Act{ID: "next-happening"})
 	require.ErrorContains(t, err, "nothing of that kind happens within the next ")
-	require.Equal(t, err.Error(), m.Error)
-	m.Error = ""
+	require.Equal(t, err.Error(), m.Notices.Error)
+	m.Notices.Error = ""
 	after := seen(m)
 	require.Equal(t, before, after)
 
 	// A step reaches events that have already happened, however far away they are.
 	require.NoError(t, m.Do("run for 60s"))
 	require.NoError(t, m.Do("crash 1"))
-	total := m.Total()
-	require.NoError(t, m.Seek(before.Model.Frame.Event))
+	total := m.Session.Total()
+	require.NoError(t, m.Seek(before.Frame.Event))
 	press(t, m, "next-happening")
-	require.Equal(t, total, m.Frame.Event)
+	require.Equal(t, total, m.Session.Frame.Event)
 }

@@ -11,11 +11,13 @@ import (
 	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/session"
 )
 
 func stepOf(t require.TestingT, m *app.Model, id string) {
 	require.NoError(t, m.Update(app.Act{ID: "step-size", Arg: id}))
-	require.Equal(t, id, app.StepSizes[m.Step].ID)
+	require.Equal(t, id, session.StepSizes[m.Session.Step].ID)
 }
 
 // recorded returns a page with a run of many kinds of events, and a random seed.
@@ -25,7 +27,7 @@ func recorded(t *rapid.T) *app.Model {
 	config.Options.AsyncStorageWrites = rapid.Bool().Draw(t, "async")
 	m, err := app.New(config, rapid.IntRange(1, 4).Draw(t, "nodes"))
 	require.NoError(t, err)
-	m.Look.Still = true
+	m.Appearance.ReducedMotion = true
 	lines := []string{"run until leader != none within 400ms", "run for 30ms", "run for 5ms", "propose 1 set x 1", "campaign 1", "crash 1", "restart 1", "snapshot 1", "cut 1 2", "heal"}
 	for range rapid.IntRange(2, 6).Draw(t, "lines") {
 		_ = m.Do(rapid.SampledFrom(lines).Draw(t, "line")) // some commands are not possible
@@ -44,18 +46,18 @@ func TestStepsForwardAndBackAreInverse(t *testing.T) {
 			t.Parallel()
 			rapid.Check(t, func(t *rapid.T) {
 				m := recorded(t)
-				total := m.Total()
+				total := m.Session.Total()
 				stepOf(t, m, size)
 				require.NoError(t, m.Seek(0))
 				places := []int{0}
-				for m.Frame.Event < total {
-					before := m.Frame.Event
+				for m.Session.Frame.Event < total {
+					before := m.Session.Frame.Event
 					if err := m.Update(app.Act{ID: "next"}); err != nil { // there are no more events of this kind
 						require.ErrorContains(t, err, "nothing of that kind")
-						require.Equal(t, before, m.Frame.Event)
+						require.Equal(t, before, m.Session.Frame.Event)
 						break
 					}
-					places = append(places, m.Frame.Event)
+					places = append(places, m.Session.Frame.Event)
 				}
 				if last := len(places) - 1; places[last] > total { // after the recorded events
 					places = places[:last]
@@ -63,11 +65,11 @@ func TestStepsForwardAndBackAreInverse(t *testing.T) {
 				}
 				for _, place := range slices.Backward(places[:len(places)-1]) {
 					press(t, m, "back")
-					require.Equal(t, place, m.Frame.Event)
+					require.Equal(t, place, m.Session.Frame.Event)
 				}
 				for _, place := range places[1:] {
 					press(t, m, "next")
-					require.Equal(t, place, m.Frame.Event)
+					require.Equal(t, place, m.Session.Frame.Event)
 				}
 			})
 		})
@@ -82,21 +84,21 @@ func TestStepsOfTime(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		m := recorded(t)
 		stepOf(t, m, "10ms")
-		from := rapid.IntRange(0, m.Total()).Draw(t, "from")
+		from := rapid.IntRange(0, m.Session.Total()).Draw(t, "from")
 		require.NoError(t, m.Seek(from))
-		began := m.Frame.Now
+		began := m.Session.Frame.Now
 		require.NoError(t, m.Update(app.Act{ID: "next"}))
-		if m.Frame.Now < began+10*core.Millisecond {
-			require.NotContains(t, enabled(m), "next", "nothing happens any more")
+		if m.Session.Frame.Now < began+10*core.Millisecond {
+			require.NotContains(t, enabled(m), action.Next, "nothing happens any more")
 			return
 		}
-		reached, at := m.Frame.Now, m.Frame.Event
+		reached, at := m.Session.Frame.Now, m.Session.Frame.Event
 		press(t, m, "back")
-		require.LessOrEqual(t, m.Frame.Now, reached-10*core.Millisecond)
-		back := m.Frame.Now
+		require.LessOrEqual(t, m.Session.Frame.Now, reached-10*core.Millisecond)
+		back := m.Session.Frame.Now
 		press(t, m, "next")
-		require.LessOrEqual(t, m.Frame.Event, at)
-		require.GreaterOrEqual(t, m.Frame.Now, back+10*core.Millisecond)
+		require.LessOrEqual(t, m.Session.Frame.Event, at)
+		require.GreaterOrEqual(t, m.Session.Frame.Now, back+10*core.Millisecond)
 	})
 }
 
@@ -115,7 +117,7 @@ func TestStepsStopAtWhatTheyAreNamedAfter(t *testing.T) {
 		var id int
 		_, err := fmt.Sscanf(lastLine(m), "process-ready %d", &id)
 		require.NoError(t, err)
-		require.False(t, m.Frame.Nodes[id-1].Ready, "the Ready is complete")
+		require.False(t, m.Session.Frame.Nodes[id-1].Ready, "the Ready is complete")
 	}
 	press(t, m, "back")
 	require.Regexp(t, "^process-ready ", lastLine(m))
@@ -131,7 +133,7 @@ func TestStepsStopAtWhatTheyAreNamedAfter(t *testing.T) {
 				break
 			}
 		}
-		require.Empty(t, m.Frame.Nodes[id-1].Pending)
+		require.Empty(t, m.Session.Frame.Nodes[id-1].Pending)
 	}
 }
 
@@ -147,53 +149,53 @@ func TestHappeningsAreNotSteppedOver(t *testing.T) {
 	require.NoError(t, m.Do("snapshot 1"))
 	require.NoError(t, m.Do("crash 2"))
 	require.NoError(t, m.Do("restart 2"))
-	total := m.Total()
+	total := m.Session.Total()
 	var matter []int
 	for i := 1; i <= total; i++ {
 		require.NoError(t, m.Seek(i))
-		if matters(m.Why) || slices.Contains([]string{"crash 2", "restart 2"}, lastLine(m)) {
+		if matters(m.Session.Why) || slices.Contains([]string{"crash 2", "restart 2"}, lastLine(m)) {
 			matter = append(matter, i)
 		}
 	}
 	require.Greater(t, len(matter), 8)
 	require.NoError(t, m.Seek(0))
 	var stops []int
-	for m.Frame.Event < total {
+	for m.Session.Frame.Event < total {
 		press(t, m, "next-happening")
-		stops = append(stops, m.Frame.Event)
+		stops = append(stops, m.Session.Frame.Event)
 	}
 	for _, i := range matter {
 		require.Contains(t, stops, i)
 	}
 	for _, i := range slices.Backward(stops[:len(stops)-1]) {
 		press(t, m, "last-happening")
-		require.Equal(t, i, m.Frame.Event)
+		require.Equal(t, i, m.Session.Frame.Event)
 	}
 }
 
 func TestStepSizesGoRound(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	for i := range app.StepSizes {
-		require.Equal(t, i, m.Step)
+	for i := range session.StepSizes {
+		require.Equal(t, i, m.Session.Step)
 		press(t, m, "step-cycle")
 	}
-	require.Zero(t, m.Step)
+	require.Zero(t, m.Session.Step)
 	require.Error(t, m.Update(app.Act{ID: "step-size", Arg: "mile"}))
-	require.Zero(t, m.Step)
+	require.Zero(t, m.Session.Step)
 }
 
 func TestAgainRepeatsTheLastStepOrDeed(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	require.NotContains(t, enabled(m), "again", "there is nothing to repeat")
+	require.NotContains(t, enabled(m), action.Repeat, "there is nothing to repeat")
 	press(t, m, "next")
-	event := m.Frame.Event
+	event := m.Session.Frame.Event
 	require.NoError(t, m.Update(app.Key{Key: "."}))
-	require.Greater(t, m.Frame.Event, event)
+	require.Greater(t, m.Session.Frame.Event, event)
 	press(t, m, "back")
 	require.NoError(t, m.Update(app.Key{Key: "."}))
-	require.Less(t, m.Frame.Event, event+1)
+	require.Less(t, m.Session.Frame.Event, event+1)
 
 	m = page(t, 3)
 	click(t, m, "select", "2")
@@ -205,7 +207,7 @@ func TestAgainRepeatsTheLastStepOrDeed(t *testing.T) {
 	require.Equal(t, "campaign 3", lastLine(m), "on the node that is selected now")
 	click(t, m, "select", "3")
 	require.NoError(t, m.Update(app.Key{Key: "."}))
-	require.Equal(t, "campaign", m.Dialog.Action.ID, "a dialog opens if nothing is selected")
+	require.Equal(t, action.Campaign, m.Dialogs.Current.Action.ID, "a dialog opens if nothing is selected")
 }
 
 // matters reports whether an explanation has a change that counts as a milestone.

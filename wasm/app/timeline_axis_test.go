@@ -29,7 +29,7 @@ func TestTheAxisFollowsTheRun(t *testing.T) {
 		require.NoError(t, m.Do("crash 1"))
 		require.NoError(t, m.Do("restart 1"))
 	}
-	for at := m.Total(); m.Total() < 2*at; {
+	for at := m.Session.Total(); m.Session.Total() < 2*at; {
 		require.True(t, m.Timeline.ByEvent, "most events are at the same time")
 		require.NoError(t, m.Do("tick 2"))
 	}
@@ -58,6 +58,6 @@ func TestLessonsWithoutTimeHaveATimeline(t *testing.T) {
 	t.Parallel()
 	for _, name := range []string{"log-repair", "who-may-lead", "leader-completeness", "vote-not-on-disk", "wiped-and-asked"} {
 		m := opening(t, "", "lesson."+name+".99")
-		require.Greater(t, m.Timeline.AxisOf(m.Total()), m.Timeline.AxisOf(1)+12, name)
+		require.Greater(t, m.Timeline.AxisOf(m.Session.Total()), m.Timeline.AxisOf(1)+12, name)
 	}
 }

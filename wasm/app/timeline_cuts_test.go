@@ -27,7 +27,7 @@ func TestTimelineTellsWhenLinksAreCut(t *testing.T) {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
 			m := page(t, 3)
-			require.NoError(t, m.Load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\n"+row.script+"\n"))
+			require.NoError(t, m.Session.Load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\n"+row.script+"\n"))
 			if !m.Timeline.ByEvent {
 				m.Timeline.Turn()
 			}

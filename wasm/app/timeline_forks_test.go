@@ -15,7 +15,7 @@ import (
 func TestWhatABranchIsAbout(t *testing.T) {
 	t.Parallel()
 	m, _ := led(t, 3)
-	at := m.Total()
+	at := m.Session.Total()
 	require.NoError(t, m.Do("run for 60ms"))
 	require.NoError(t, m.Seek(at))
 	require.NoError(t, m.Do("pause 1"))

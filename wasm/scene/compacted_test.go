@@ -20,7 +20,7 @@ func TestACompactedLogSaysHowFarItIsDiscarded(t *testing.T) {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
 			m := page(t, 3)
-			require.NoError(t, m.Load(row.text))
+			require.NoError(t, m.Session.Load(row.text))
 			box, _ := find(scene.Draw(m), "log.1.snapshot")
 			require.Equal(t, row.want, attr(box, "title"))
 		})

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/scene"
 )
 
@@ -15,7 +16,7 @@ func TestRequestsAfterACrash(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
 	until(t, m, hasLeader)
-	leader, _ := m.Frame.Leader()
+	leader, _ := m.Session.Frame.Leader()
 	for _, row := range []struct{ node, label, why string }{
 		{strconv.Itoa(int(leader.ID)%3 + 1), "Request to the leader", ""},
 		{strconv.Itoa(int(leader.ID)), "Request to the leader", leader.Name + " is down, and there is no leader yet."},
@@ -36,7 +37,7 @@ func TestRequestsAfterACrash(t *testing.T) {
 func TestAPresentationHasTheActionsOfTheSelectedNode(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	m.Look.Present = true
+	m.Appearance.Presenting = true
 	require.NoError(t, m.Update(app.Act{ID: "select", Arg: "2"}))
 	s := scene.Draw(m)
 	for key, want := range map[string]bool{"context.about": true, "button.context.crash": true, "button.context.pause": true, "request": false, "context.propose": true} {
@@ -56,10 +57,10 @@ func TestTheRequestStaysInSight(t *testing.T) {
 	for _, row := range []struct{ id, arg, label string }{
 		{"", "", "Request to the leader"},
 		{"select", "2", "Request to S2"},
-		{"select-message", m.Frame.Messages[0].Name, "Request to the leader"},
+		{"select-message", m.Session.Frame.Messages[0].Name, "Request to the leader"},
 	} {
 		if row.id != "" {
-			require.NoError(t, m.Update(app.Act{ID: row.id, Arg: row.arg}))
+			require.NoError(t, m.Update(app.Act{ID: action.ID(row.id), Arg: row.arg}))
 		}
 		s := scene.Draw(m)
 		label, found := find(s, "request.name")

@@ -10,6 +10,10 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/command"
+	"glassraft/wasm/app/panels"
+	"glassraft/wasm/app/session"
 )
 
 // rowsMax is the number of log rows that a phone shows next to a lesson; the user scrolls to the rest.
@@ -17,28 +21,28 @@ const rowsMax = 7
 
 // page sets the attributes from which the style sheet knows how the page looks and which panels are shown.
 func (b *builder) page(m *app.Model) {
-	b.root(RootPage, "data-theme", m.Look.Theme, "data-contrast", when(m.Look.High, "high"),
-		"data-motion", when(m.Look.Still, "none"), "data-present", when(m.Look.Present, "yes"), "data-tab", m.Tab,
-		"data-act", when(m.Look.Blank, "blank"), // A click anywhere brings the page back.
-		"data-lesson", when(m.Player.HasLesson(), "yes"), "data-minute", minuteState(m), "data-writing", when(m.Editor.Open && m.Tab == app.TabScript, "yes"),
+	b.root(RootPage, "data-theme", m.Appearance.Theme, "data-contrast", when(m.Appearance.HighContrast, "high"),
+		"data-motion", when(m.Appearance.ReducedMotion, "none"), "data-present", when(m.Appearance.Presenting, "yes"), "data-tab", m.Panels.Tab,
+		"data-act", when(m.Appearance.BlackScreen, string(action.BlackScreen)), // A click anywhere brings the page back.
+		"data-lesson", when(m.Lessons.HasLesson(), "yes"), "data-minute", minuteState(m), "data-writing", when(m.Editor.Open && m.Panels.Tab == panels.TabScript, "yes"),
 		"data-tall", when(isTall(m), "yes"),
-		"data-new", when(m.Doors(), "yes"), "data-logs", when(m.Incident.Open, "yes"),
-		"data-rows", strconv.Itoa(min(len(m.Frame.Nodes), rowsMax)))
+		"data-new", when(m.Navigation.OffersTour, "yes"), "data-logs", when(m.Logs.IsOpen(), "yes"),
+		"data-rows", strconv.Itoa(min(len(m.Session.Frame.Nodes), rowsMax)))
 }
 
 // isTall reports whether the panel below the logs has their room, too: if the user asks for it, or if a script has gone wrong.
 func isTall(m *app.Model) bool {
-	return m.Look.Tall && !m.Player.HasLesson() && !m.Look.Present ||
-		m.Tab == app.TabScript && !m.Editor.Open && m.Player.IsOpen() && m.Player.LooksAtDifference()
+	return m.Appearance.TallPanel && !m.Lessons.HasLesson() && !m.Appearance.Presenting ||
+		m.Panels.Tab == panels.TabScript && !m.Editor.Open && m.Lessons.IsOpen() && m.Lessons.Player().LooksAtDifference()
 }
 
 // places draws the buttons next to the page's name: lessons and scripts, for example.
 func (b *builder) places(m *app.Model) {
-	for _, a := range app.Actions() {
-		if a.Where == app.WherePlaces {
-			here := a.ID == "lessons" && m.Player.HasLesson() || a.ID == "scripts" && m.Player.IsOpen() && !m.Player.HasLesson()
-			b.in("place."+a.ID, here, func() {
-				b.text(RootPlaces, "place."+a.ID, "button", a.Label, "type", "button", "class", "plain", "data-act", a.ID, "data-testid", a.ID,
+	for _, a := range m.Actions.All() {
+		if a.Where == action.WherePlaces {
+			here := a.ID == action.ListLessons && m.Lessons.HasLesson() || a.ID == action.ListScripts && m.Lessons.IsOpen() && !m.Lessons.HasLesson()
+			b.in("place."+string(a.ID), here, func() {
+				b.text(RootPlaces, "place."+string(a.ID), "button", a.Label, "type", "button", "class", "plain", "data-act", string(a.ID), "data-testid", string(a.ID),
 					"title", a.Help+keyHint(a.Key), "aria-current", when(here, "true"))
 			})
 		}
@@ -47,21 +51,22 @@ func (b *builder) places(m *app.Model) {
 
 // toolbar draws the playback controls. They never move.
 func (b *builder) toolbar(m *app.Model) {
-	for _, a := range app.Actions() {
-		if a.Where == app.WhereToolbar {
+	for _, a := range m.Actions.All() {
+		if a.Where == action.WhereToolbar {
 			b.button(RootToolbar, m, a)
 		}
 	}
-	b.choice(RootToolbar, "speed", "Speed", app.SpeedOptions(), fmt.Sprint(m.Speed))
-	sizes := app.StepOptions()
+	b.choice(RootToolbar, action.SetSpeed, "Speed", session.SpeedOptions(), fmt.Sprint(m.Session.Speed))
+	sizes := session.StepOptions()
 	for i := range sizes {
 		sizes[i].Label = "step: " + sizes[i].Label
 	}
-	b.choice(RootToolbar, "step-size", "Step", sizes, app.StepSizes[m.Step].ID)
+	b.choice(RootToolbar, action.SetStepSize, "Step", sizes, session.StepSizes[m.Session.Step].ID)
 }
 
 // choice draws a select whose options are the arguments of an action.
-func (b *builder) choice(root, id, label string, options []app.Option, value string) {
+func (b *builder) choice(root string, act action.ID, label string, options []action.Option, value string) {
+	id := string(act)
 	key := "choice." + id
 	moving(b, key, [2]string{id, value}, nil, func() {
 		b.add(root, key, "label", "class", "choice-of")
@@ -83,28 +88,28 @@ var icons = map[string]string{
 	"end":   "M12 3v10 M3 3.5 9.5 8 3 12.5z",
 }
 
-func (b *builder) button(root string, m *app.Model, a app.Action) {
+func (b *builder) button(root string, m *app.Model, a action.Action) {
 	label, icon := a.Label, ""
 	if root == RootToolbar {
-		icon = icons[a.ID]
+		icon = icons[string(a.ID)]
 	}
-	if a.ID == "play" && m.Playing {
+	if a.ID == action.Play && m.Session.Playing {
 		label, icon = "Pause", icons["pause"]
 	}
 	on := ""
 	if a.On != nil {
-		on = fmt.Sprint(a.On(m))
+		on = fmt.Sprint(a.On())
 	}
-	key := "button." + root + "." + a.ID
+	key := "button." + root + "." + string(a.ID)
 	type stamp struct {
 		label, icon, on string
 		enabled         bool
 	}
-	enabled := a.Enabled(m)
+	enabled := a.Enabled()
 	moving(b, key, stamp{label, icon, on, enabled}, nil, func() {
 		b.add(root, key, "button", "type", "button",
-			"class", strings.TrimSpace(when(a.ID == "play", "primary")+when(icon != "" && a.ID != "play", " icon")),
-			"data-act", a.ID, "data-testid", a.ID,
+			"class", strings.TrimSpace(when(a.ID == action.Play, "primary")+when(icon != "" && a.ID != action.Play, " icon")),
+			"data-act", string(a.ID), "data-testid", string(a.ID),
 			"aria-label", buttonName(a, label, icon),
 			"aria-pressed", on,
 			"title", a.Help+keyHint(a.Key),
@@ -113,7 +118,7 @@ func (b *builder) button(root string, m *app.Model, a app.Action) {
 			b.add(key, key+".icon", "svg:svg", "viewBox", "0 0 16 16", "class", "icon", "aria-hidden", "true")
 			b.add(key+".icon", key+".path", "svg:path", "d", icon)
 		}
-		if icon == "" || a.ID == "play" {
+		if icon == "" || a.ID == action.Play {
 			b.text(key, key+".label", "span", label)
 		}
 	})
@@ -121,7 +126,7 @@ func (b *builder) button(root string, m *app.Model, a app.Action) {
 
 // buttonName returns the accessible name of a button that shows an icon or a sign instead of a word,
 // and "" for any other button.
-func buttonName(a app.Action, label, icon string) string {
+func buttonName(a action.Action, label, icon string) string {
 	switch {
 	case icon != "":
 		return label
@@ -161,9 +166,9 @@ func (b *builder) clockTime(m *app.Model) {
 		at, unit string
 		hastens  bool
 	}
-	s := stamp{num(float64(m.Clock) / float64(core.Millisecond)), " ms", m.Hastens()}
-	if m.Incident.Open {
-		s.at, s.unit = m.Incident.TimeOfDay(m.Frame.Event), ""
+	s := stamp{num(float64(m.Session.Clock) / float64(core.Millisecond)), " ms", m.Session.FastForwarding()}
+	if m.Logs.IsOpen() {
+		s.at, s.unit = m.Logs.TimeOfDay(m.Session.Frame.Event), ""
 	}
 	moving(b, "clock.time", s, nil, func() {
 		b.add(RootClock, "clock.time", "span", "class", "time"+when(s.hastens, " hastens"), "title", when(s.hastens, "Only heartbeats are happening, so we're playing at six times the speed"))
@@ -175,7 +180,7 @@ func (b *builder) clockTime(m *app.Model) {
 
 // clock draws the position in the run.
 func (b *builder) clock(m *app.Model) {
-	place := [2]int{m.Frame.Event, m.Total()}
+	place := [2]int{m.Session.Frame.Event, m.Session.Total()}
 	b.in("clock.event", place, func() {
 		b.text(RootClock, "clock.event", "span", fmt.Sprintf("event %d of %d", place[0], place[1]), "data-testid", "event")
 	})
@@ -183,32 +188,34 @@ func (b *builder) clock(m *app.Model) {
 
 // promises draws the badge that says whether Raft's safety properties hold.
 func (b *builder) promises(m *app.Model) {
-	violations, undecided := len(m.Violations()), slices.ContainsFunc(m.Properties(), m.Undecided)
-	unchecked := slices.ContainsFunc(m.Properties(), m.Unchecked)
+	violations, undecided := len(m.Session.Checks().Violations()), slices.ContainsFunc(m.Session.Checks().Properties(), m.Session.Checks().Undecided)
+	unchecked := slices.ContainsFunc(m.Session.Checks().Properties(), m.Session.Checks().Unchecked)
 	b.in("safety.badge", [3]any{violations, undecided, unchecked}, func() {
-		text := fmt.Sprintf("%d properties hold", len(m.Properties()))
+		text := fmt.Sprintf("%d properties hold", len(m.Session.Checks().Properties()))
 		switch {
 		case violations > 0:
 			text = fmt.Sprintf("%d violated", violations)
 		case undecided:
-			text = fmt.Sprintf("%d properties hold, 1 undecided", len(m.Properties())-1)
+			text = fmt.Sprintf("%d properties hold, 1 undecided", len(m.Session.Checks().Properties())-1)
 		case unchecked:
-			text = fmt.Sprintf("%d properties hold, 1 not checked", len(m.Properties())-1)
+			text = fmt.Sprintf("%d properties hold, 1 not checked", len(m.Session.Checks().Properties())-1)
 		}
 		b.add(RootSafety, "safety.badge", "button", "type", "button", "class", "badge"+when(violations > 0, " bad"),
-			"data-act", "safety", "data-testid", "safety", "title", "What is checked")
+			"data-act", string(action.ShowSafety), "data-testid", "safety", "title", "What is checked")
 		b.text("safety.badge", "safety.badge.mark", "span", map[bool]string{true: "✗", false: "✓"}[violations > 0], "aria-hidden", "true")
 		b.text("safety.badge", "safety.badge.text", "span", text)
 	})
 }
 
 // behind makes the page behind an open menu inert until the menu is closed.
-func (b *builder) behind(m *app.Model) { b.root(RootMain, "inert", when(m.Menu != "", "inert")) }
+func (b *builder) behind(m *app.Model) {
+	b.root(RootMain, "inert", when(m.Dialogs.Menu != "", "inert"))
+}
 
 // menus draws the menus, the open one with its actions, and the buttons next to them.
 func (b *builder) menus(m *app.Model) {
-	for _, menu := range append(slices.Clip(app.Menus), everyMenu) {
-		open := m.Menu == menu.Name
+	for _, menu := range append(slices.Clip(action.Menus), everyMenu) {
+		open := m.Dialogs.Menu == menu.Name
 		key := "menu." + menu.Name
 		var stamp any
 		if !open {
@@ -217,32 +224,32 @@ func (b *builder) menus(m *app.Model) {
 		b.in(key, stamp, func() {
 			b.add(RootMenus, key, "div", "class", "menu of-"+menu.Name+when(open, " open"))
 			b.text(key, key+".button", "button", menu.Name, "type", "button", "class", "plain opens", "aria-expanded", fmt.Sprint(open),
-				"aria-haspopup", "true", "data-act", "menu", "data-arg", menu.Name, "data-testid", "menu."+menu.Name)
+				"aria-haspopup", "true", "data-act", string(action.ToggleMenu), "data-arg", menu.Name, "data-testid", "menu."+menu.Name)
 			if open {
 				b.menuPage(m, key, menu)
 			}
 		})
 	}
-	for _, a := range app.Actions() {
-		if a.Where == app.WhereBar {
+	for _, a := range m.Actions.All() {
+		if a.Where == action.WhereBar {
 			b.button(RootMenus, m, a)
 		}
 	}
 }
 
 // everyMenu combines all menus and the buttons next to them. A phone shows only this one.
-var everyMenu = func() app.Menu {
-	all := app.Menu{Name: "Menu", Columns: [][]app.MenuGroup{{{Items: []app.MenuItem{{ID: "etcd-logs"}, {ID: "share"}, {ID: "help", Label: "Keys, and what the picture means"}}}}}}
-	for _, menu := range app.Menus {
+var everyMenu = func() action.Menu {
+	all := action.Menu{Name: "Menu", Columns: [][]action.MenuGroup{{{Items: []action.MenuItem{{ID: action.OpenLogs}, {ID: action.Share}, {ID: action.ShowHelp, Label: "Keys, and what the picture means"}}}}}}
+	for _, menu := range action.Menus {
 		all.Columns = append(all.Columns, menu.Columns...)
 	}
 	return all
 }()
 
 // menuPage draws the groups of an open menu.
-func (b *builder) menuPage(m *app.Model, key string, menu app.Menu) {
+func (b *builder) menuPage(m *app.Model, key string, menu action.Menu) {
 	list := b.add(key, key+".list", "div", "class", "columns", "data-testid", "menu-list", "role", "group", "aria-label", menu.Name)
-	if n, ok := m.Selected(); ok && menu.Name != "Run" && menu.Name != "View" {
+	if n, ok := m.Panels.SelectedNode(); ok && menu.Name != "Run" && menu.Name != "View" {
 		b.text(list, key+".about", "p", "For "+n.Name+", which is selected", "class", "about")
 	}
 	for i, groups := range menu.Columns {
@@ -260,21 +267,21 @@ func (b *builder) menuPage(m *app.Model, key string, menu app.Menu) {
 	}
 }
 
-func (b *builder) menuItem(m *app.Model, group, menu string, item app.MenuItem) {
-	a, _ := app.ActionByID(item.ID)
-	key := "menu." + menu + "." + a.ID
+func (b *builder) menuItem(m *app.Model, group, menu string, item action.MenuItem) {
+	a, _ := m.Actions.ByID(item.ID)
+	key := "menu." + menu + "." + string(a.ID)
 	label, on := a.Label, ""
 	if a.On != nil {
-		on = fmt.Sprint(a.On(m))
+		on = fmt.Sprint(a.On())
 	}
 	if item.Label != "" {
 		label = item.Label
 	}
-	if a.Opens(m) && !strings.HasSuffix(label, "…") {
+	if a.NeedsForm("") && !strings.HasSuffix(label, "…") {
 		label += " …"
 	}
-	b.add(group, key, "button", "type", "button", "data-act", a.ID, "data-testid", "menu."+cmp.Or(a.Menu, menu)+"."+a.ID, "title", a.Help,
-		"aria-disabled", when(!a.Enabled(m), "true"), "aria-pressed", on)
+	b.add(group, key, "button", "type", "button", "data-act", string(a.ID), "data-testid", "menu."+cmp.Or(a.Menu, menu)+"."+string(a.ID), "title", a.Help,
+		"aria-disabled", when(!a.Enabled(), "true"), "aria-pressed", on)
 	b.text(key, key+".label", "span", label)
 	if a.Key != "" {
 		b.text(key, key+".key", "kbd", keyName(a.Key))
@@ -283,50 +290,50 @@ func (b *builder) menuItem(m *app.Model, group, menu string, item app.MenuItem) 
 
 // notice shows a message of the page that is not about the run.
 func (b *builder) notice(m *app.Model) {
-	if m.Notice == "" {
+	if m.Notices.Output == "" {
 		return
 	}
-	b.in("notice.text", m.Notice, func() {
-		b.text(RootNotice, "notice.text", "p", m.Notice, "data-testid", "notice")
+	b.in("notice.text", m.Notices.Output, func() {
+		b.text(RootNotice, "notice.text", "p", m.Notices.Output, "data-testid", "notice")
 	})
 }
 
 // context draws the actions below the stage: a request, and those for the selected node or message. A presentation has
 // only the latter.
 func (b *builder) context(m *app.Model) {
-	where, about, to := "", "", "the leader"
-	if v, ok := m.SelectedMessage(); ok {
-		where, about = app.WhereMessage, fmt.Sprintf("%v → %v", v.From, v.To)
-	} else if n, ok := m.Selected(); ok {
-		where, about = app.WhereNode, n.Name
+	where, about, to := action.Where(""), "", "the leader"
+	if v, ok := m.Panels.SelectedMessage(); ok {
+		where, about = action.WhereMessage, fmt.Sprintf("%v → %v", v.From, v.To)
+	} else if n, ok := m.Panels.SelectedNode(); ok {
+		where, about = action.WhereNode, n.Name
 		if n.Up {
 			to = n.Name
 		}
 	}
-	if !m.Look.Present {
+	if !m.Appearance.Presenting {
 		b.request(m, to)
 	}
 	if about != "" {
 		b.in("context.about", about, func() {
 			b.text(RootContext, "context.about", "strong", about, "class", "about")
 		})
-	} else if !m.Player.IsOpen() {
+	} else if !m.Lessons.IsOpen() {
 		b.in("context.hint", nil, func() {
 			b.text(RootContext, "context.hint", "p", "Click a node to see what you can do to it. Draw a line to cut the network.", "class", "hint")
 		})
 	}
-	propose, _ := app.ActionByID("propose")
-	if request := m.Fields[app.FieldRequest]; m.Look.Present && where == app.WhereNode && propose.Enabled(m) {
+	propose, _ := m.Actions.ByID(action.Propose)
+	if request := m.Commands.Request; m.Appearance.Presenting && where == action.WhereNode && propose.Enabled() {
 		b.in("context.propose", request, func() {
-			b.text(RootContext, "context.propose", "button", "Propose "+request, "type", "button", "data-act", propose.ID, "data-testid", propose.ID)
+			b.text(RootContext, "context.propose", "button", "Propose "+request, "type", "button", "data-act", string(propose.ID), "data-testid", string(propose.ID))
 		})
 	}
-	for _, a := range app.Actions() {
-		if a.Where != "" && a.Where == where && a.Enabled(m) {
+	for _, a := range m.Actions.All() {
+		if a.Where != "" && a.Where == where && a.Enabled() {
 			b.button(RootContext, m, a)
 		}
 	}
-	if where == app.WhereNode && !m.Look.Present && !propose.Enabled(m) {
+	if where == action.WhereNode && !m.Appearance.Presenting && !propose.Enabled() {
 		b.in("context.down", about, func() {
 			b.text(RootContext, "context.down", "p", about+" is down, and there is no leader yet.", "class", "hint", "data-testid", "nobody-to-ask")
 		})
@@ -338,13 +345,13 @@ func (b *builder) request(m *app.Model, to string) {
 	b.in("request", nil, func() {
 		b.add(RootContext, "request", "label", "class", "field")
 		b.text("request", "request.name", "span", "Request to "+to, "class", "aside")
-		b.control("request", "request.input", "input", m.Fields[app.FieldRequest],
-			"type", "text", "data-input", app.FieldRequest, "data-enter", "propose", "data-testid", "request", "spellcheck", "false", "autocomplete", "off",
-			"aria-invalid", when(m.Refused != "", "true"), "aria-describedby", when(m.Refused != "", "request-error"))
-		if m.Refused != "" {
-			b.text("request", "request.error", "span", "Write it like this: set x 5. "+m.Refused, "class", "error", "role", "alert", "id", "request-error", "data-testid", "request-error")
+		b.control("request", "request.input", "input", m.Commands.Request,
+			"type", "text", "data-input", command.RequestField, "data-enter", string(action.Propose), "data-testid", "request", "spellcheck", "false", "autocomplete", "off",
+			"aria-invalid", when(m.Commands.RequestError != "", "true"), "aria-describedby", when(m.Commands.RequestError != "", "request-error"))
+		if m.Commands.RequestError != "" {
+			b.text("request", "request.error", "span", "Write it like this: set x 5. "+m.Commands.RequestError, "class", "error", "role", "alert", "id", "request-error", "data-testid", "request-error")
 		}
 	})
-	a, _ := app.ActionByID("propose")
+	a, _ := m.Actions.ByID(action.Propose)
 	b.button(RootContext, m, a)
 }

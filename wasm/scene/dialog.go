@@ -5,31 +5,34 @@ import (
 	"fmt"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/share"
 )
 
 // dialog draws the open dialog, if there is one.
 func (b *builder) dialog(m *app.Model) {
-	d := m.Dialog
-	b.root(RootDialog, "data-open", when(d != nil, "yes"), "class", when(d != nil && d.Kind == app.DialogPalette, "palette")+when(d != nil && d.Kind == app.DialogShare && d.Values[app.ValueWay] == app.WayCode && d.Values[app.ValueCode] != "", "code"))
+	d := m.Dialogs.Current
+	b.root(RootDialog, "data-open", when(d != nil, "yes"), "class", when(d != nil && d.Kind == dialog.Palette, "palette")+when(d != nil && d.Kind == dialog.Share && d.Values[share.ValueWay] == share.WayQRCode && d.Values[share.ValueQRCode] != "", "code"))
 	if d == nil {
 		return
 	}
 	switch d.Kind {
-	case app.DialogHelp:
-		b.help()
-	case app.DialogSafety:
+	case dialog.Help:
+		b.help(m)
+	case dialog.Safety:
 		b.safety(m)
-	case app.DialogPalette:
+	case dialog.Palette:
 		b.palette(m)
-	case app.DialogShare:
+	case dialog.Share:
 		b.shared(m)
-	case app.DialogLessons:
+	case dialog.Lessons:
 		b.lessons(m)
-	case app.DialogScripts:
+	case dialog.Scripts:
 		b.scripts(m)
-	case app.DialogKept:
+	case dialog.SavedRuns:
 		b.keptRuns(m)
-	case app.DialogLogs:
+	case dialog.Logs:
 		b.logsToOpen(m)
 	default:
 		b.form(m)
@@ -49,7 +52,7 @@ func (b *builder) card(title, text string) {
 // that submits.
 func (b *builder) ends(submit string) {
 	row := b.add("card", "card.ends", "div", "class", "ends")
-	b.text(row, "card.close", "button", map[bool]string{true: "Close", false: "Cancel"}[submit == ""], "type", "button", "data-act", "close", "data-testid", "dialog-close")
+	b.text(row, "card.close", "button", map[bool]string{true: "Close", false: "Cancel"}[submit == ""], "type", "button", "data-act", string(action.CloseDialog), "data-testid", "dialog-close")
 	if submit != "" {
 		b.text(row, "card.submit", "button", submit, "type", "submit", "class", "primary", "data-testid", "dialog-submit")
 	}
@@ -57,7 +60,7 @@ func (b *builder) ends(submit string) {
 
 // form draws the fields of an action.
 func (b *builder) form(m *app.Model) {
-	d := m.Dialog
+	d := m.Dialogs.Current
 	b.in("card", nil, func() {
 		b.card(trimDots(d.Action.Label), d.Action.Help)
 		for _, f := range d.Action.Fields {
@@ -67,19 +70,19 @@ func (b *builder) form(m *app.Model) {
 			b.text("card", "card.error", "p", d.Error, "class", "error", "role", "alert", "data-testid", "dialog-error")
 		}
 		if d.Action.Commands != nil {
-			b.text("card", "card.line", "code", cmp.Or(d.Lines(m), "…"), "class", "line", "data-testid", "dialog-line", "title", "The command of the script language that this stands for")
+			b.text("card", "card.line", "code", cmp.Or(d.Preview(), "…"), "class", "line", "data-testid", "dialog-line", "title", "The command of the script language that this stands for")
 		}
 		b.ends(trimDots(d.Action.Label))
-		if a, is := app.ActionByID(d.Action.Instead); is {
+		if a, is := m.Actions.ByID(d.Action.Alternative); is {
 			b.text("card.ends", "card.instead", "button", trimDots(a.Label), "type", "button", "title", a.Help,
-				"data-act", a.ID, "data-arg", d.Values[d.Action.Fields[0].Name], "data-testid", "dialog-instead")
+				"data-act", string(a.ID), "data-arg", d.Values[d.Action.Fields[0].Name], "data-testid", "dialog-instead")
 		}
 	})
 }
 
-func (b *builder) field(m *app.Model, f app.Field) {
-	d := m.Dialog
-	key := "field." + cmp.Or(f.Page, f.Name)
+func (b *builder) field(m *app.Model, f action.Field) {
+	d := m.Dialogs.Current
+	key := "field." + cmp.Or(f.TestID, f.Name)
 	value := d.Values[f.Name]
 	wrong := d.Error != "" && d.Field == f.Name
 	about := ""
@@ -88,22 +91,22 @@ func (b *builder) field(m *app.Model, f app.Field) {
 	} else if f.Hint != "" {
 		about = key + "-hint"
 	}
-	row := b.add("card", key, "label", "class", "row"+when(f.Kind == app.FieldCheck, " check"))
+	row := b.add("card", key, "label", "class", "row"+when(f.Kind == action.CheckboxField, " check"))
 	common := []string{"data-input", f.Name, "data-testid", key, "aria-describedby", about, "aria-invalid", when(wrong, "true"), "autocomplete", "off", "spellcheck", "false"}
 	input := key + ".input"
-	if f.Kind != app.FieldCheck {
+	if f.Kind != action.CheckboxField {
 		b.text(row, key+".label", "span", f.Label, "class", "name")
 	}
 	switch f.Kind {
-	case app.FieldSelect:
+	case action.SelectField:
 		b.control(row, input, "select", value, common...)
-		for _, o := range f.Options(m) {
+		for _, o := range f.Options() {
 			b.text(input, input+"."+o.Value, "option", o.Label, "value", o.Value)
 		}
-	case app.FieldCheck:
+	case action.CheckboxField:
 		b.control(row, input, "input", value, append(common, "type", "checkbox")...)
 		b.text(row, key+".label", "span", f.Label)
-	case app.FieldNumber:
+	case action.NumberField:
 		b.control(row, input, "input", value, append(common, "type", "text", "inputmode", "numeric")...)
 	default:
 		b.control(row, input, "input", value, append(common, "type", "text")...)
@@ -124,7 +127,7 @@ func trimDots(label string) string {
 }
 
 // help explains the picture and lists every key.
-func (b *builder) help() {
+func (b *builder) help(m *app.Model) {
 	b.in("card", "help", func() {
 		b.card("The picture", "")
 		for i, text := range pictureWords {
@@ -132,12 +135,12 @@ func (b *builder) help() {
 		}
 		b.text("card", "help.keys.title", "h3", "Keys")
 		keys := b.add("card", "help.keys", "dl", "class", "keys")
-		for _, a := range app.Actions() {
+		for _, a := range m.Actions.All() {
 			if a.Key == "" {
 				continue
 			}
-			b.text(keys, "help."+a.ID, "dt", keyName(a.Key))
-			b.text(keys, "help."+a.ID+".text", "dd", a.Help)
+			b.text(keys, "help."+string(a.ID), "dt", keyName(a.Key))
+			b.text(keys, "help."+string(a.ID)+".text", "dd", a.Help)
 		}
 		b.text(keys, "help.digits", "dt", "1 to 9")
 		b.text(keys, "help.digits.text", "dd", "Select a node")
@@ -160,30 +163,30 @@ func (b *builder) safety(m *app.Model) {
 		b.card("What is checked", "")
 		b.text("card", "safety.when", "p", "The page checks these after every event. Linearizability is about the replies to clients, so it's checked when the run pauses.", "class", "about")
 		list := b.add("card", "safety.list", "dl", "class", "safety")
-		for _, p := range m.Properties() {
+		for _, p := range m.Session.Checks().Properties() {
 			name := p.String()
-			v, bad := m.Broken(p)
+			v, bad := m.Session.Checks().FirstViolation(p)
 			mark := "✓ "
 			switch {
 			case bad:
 				mark = "✗ "
-			case m.Undecided(p), m.Unchecked(p):
+			case m.Session.Checks().Undecided(p), m.Session.Checks().Unchecked(p):
 				mark = "? "
 			}
 			b.text(list, "safety."+name, "dt", mark+name, "class", when(bad, "error"))
 			dd := b.add(list, "safety."+name+".about", "dd")
 			b.text(dd, dd+".text", "span", p.Meaning())
-			if m.Undecided(p) {
+			if m.Session.Checks().Undecided(p) {
 				b.text(dd, dd+".undecided", "span", " Undecided: the requests could have happened in too many orders to try them all.", "data-testid", "safety-undecided")
 			}
-			if m.Unchecked(p) {
+			if m.Session.Checks().Unchecked(p) {
 				b.text(dd, dd+".unchecked", "span", " Not checked: the state machine is not the key-value store, so the correct replies are unknown.")
 			}
 			if !bad {
 				continue
 			}
 			b.text(dd, dd+".broken", "span", fmt.Sprintf(" Broken at event %d: %s ", v.Event, v.Reason), "class", "error", "data-testid", "safety-broken")
-			b.text(dd, dd+".go", "button", "Go there", "type", "button", "data-act", "go-to", "data-arg", fmt.Sprint(v.Event), "data-testid", "safety-go")
+			b.text(dd, dd+".go", "button", "Go there", "type", "button", "data-act", string(action.GoToEvent), "data-arg", fmt.Sprint(v.Event), "data-testid", "safety-go")
 		}
 		b.ends("")
 	})
@@ -192,11 +195,11 @@ func (b *builder) safety(m *app.Model) {
 // palette finds actions by name and accepts commands.
 func (b *builder) palette(m *app.Model) {
 	b.in("card", nil, func() {
-		d := m.Dialog
+		d := m.Dialogs.Current
 		b.add(RootForm, "card", "div", "class", "card", "data-testid", "palette")
 		b.text("card", "card.title", "h2", "Find an action", "id", "dialog-title", "class", "aside")
-		list := m.Offers()
-		b.control("card", "palette.query", "input", d.Values[app.FieldQuery], "type", "text", "data-input", app.FieldQuery,
+		list := m.Actions.Matches()
+		b.control("card", "palette.query", "input", d.Values[dialog.QueryField], "type", "text", "data-input", dialog.QueryField,
 			"data-testid", "palette-query", "role", "combobox", "aria-expanded", "true", "aria-controls", "palette-list", "aria-label", "Find an action, or type a command",
 			"aria-activedescendant", when(len(list) > 0, fmt.Sprintf("palette-%d", d.Cursor)),
 			"placeholder", "Find an action, or type a command: crash 1", "autocomplete", "off", "spellcheck", "false")
@@ -204,7 +207,7 @@ func (b *builder) palette(m *app.Model) {
 		for i, offer := range list {
 			key := fmt.Sprintf("palette.%d", i)
 			b.add("palette.list", key, "div", "role", "option", "id", fmt.Sprintf("palette-%d", i), "aria-selected", fmt.Sprint(i == d.Cursor),
-				"class", "match"+when(i == d.Cursor, " chosen"), "data-act", "pick", "data-arg", fmt.Sprint(i), "data-testid", "match")
+				"class", "match"+when(i == d.Cursor, " chosen"), "data-act", string(action.PickMatch), "data-arg", fmt.Sprint(i), "data-testid", "match")
 			if offer.Command != nil {
 				b.text(key, key+".label", "code", offer.Command.String())
 				b.text(key, key+".help", "span", "run this command", "class", "what")

@@ -16,8 +16,8 @@ func crowded(t require.TestingT, messages int) *app.Model {
 	m := page(t, 9)
 	until(t, m, hasLeader)
 	require.NoError(t, m.Do("run for 50ms"))
-	n, _ := m.Frame.Leader()
-	for i := 0; len(m.Frame.Messages) < messages; i++ {
+	n, _ := m.Session.Frame.Leader()
+	for i := 0; len(m.Session.Frame.Messages) < messages; i++ {
 		require.NoError(t, m.Do(fmt.Sprintf("propose %d set k%d %d", n.ID, i%9, i)))
 		require.NoError(t, m.Do(fmt.Sprintf("process-ready %d", n.ID)))
 	}
@@ -55,26 +55,26 @@ func BenchmarkDraw(b *testing.B) {
 	} {
 		b.Run(row.name, func(b *testing.B) {
 			m := row.page()
-			now := m.Frame.Now
-			picture(b, m, func(i int) { m.Clock = now + core.Time(i*37%9_000) })
+			now := m.Session.Frame.Now
+			picture(b, m, func(i int) { m.Session.Clock = now + core.Time(i*37%9_000) })
 		})
 	}
 	b.Run("an event, 5 nodes", func(b *testing.B) {
 		m := page(b, 5)
 		until(b, m, hasLeader)
 		require.NoError(b, m.Do("run for 200ms"))
-		at := m.Frame.Event
+		at := m.Session.Frame.Event
 		frames := make([]app.Model, 2) // two moments in turn, so that only drawing is measured
 		for i := range frames {
 			require.NoError(b, m.Seek(at-i))
-			m.Choices()
+			m.Session.Choices()
 			frames[i] = *m
 		}
-		revision := m.Revision
+		revision := m.Session.Revision
 		picture(b, m, func(i int) {
 			*m = frames[i%2]
 			revision++
-			m.Revision = revision
+			m.Session.Revision = revision
 		})
 	})
 }

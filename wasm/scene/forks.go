@@ -9,6 +9,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/core/view"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/timeline"
 	"glassraft/wasm/english"
 )
@@ -114,7 +115,7 @@ func layHooks(a axis, list []timeline.Fork, taken []reach) []hook {
 func (b *builder) hook(h *hook) {
 	key := fmt.Sprintf("fork.%d", h.To)
 	about := fmt.Sprintf("other run: %s, from event %d, %d event%s long", branchName(h.Branch), h.Index, h.Events, when(h.Events != 1, "s"))
-	b.spot("forks", key, translate(point{h.x, 0}), "fork", "fork", about, "branch", strconv.Itoa(int(h.To)))
+	b.spot("forks", key, translate(point{h.x, 0}), "fork", "fork", about, action.GoToBranch, strconv.Itoa(int(h.To)))
 	b.text(key, key+".title", "svg:title", about)
 	left, wide := -4.0, hookWide+nameLetterWide*float64(utf8.RuneCountInString(h.name))
 	x, anchor := hookWide-4.0, ""

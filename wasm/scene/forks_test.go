@@ -22,7 +22,7 @@ func branching(t *testing.T, width float64, others ...aside) *app.Model {
 	t.Helper()
 	m := page(t, 3)
 	require.NoError(t, m.Update(app.Resize{Root: scene.RootTimeline, Size: stage.Size{Width: width, Height: 120}}))
-	require.NoError(t, m.Load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\n"+strings.Repeat("pause 3\nresume 3\n", 50)))
+	require.NoError(t, m.Session.Load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\n"+strings.Repeat("pause 3\nresume 3\n", 50)))
 	for _, other := range others {
 		require.NoError(t, m.Seek(other.at))
 		require.NoError(t, m.Do(other.line))

@@ -138,7 +138,7 @@ func TestWhatBelongsToANodeIsInside(t *testing.T) {
 // atTime returns the page at another moment of the same event.
 func atTime(m *app.Model, clock core.Time) *app.Model {
 	later := *m
-	later.Clock = clock
+	later.Session.Clock = clock
 	return &later
 }
 
@@ -151,8 +151,8 @@ func TestMessagesGoFromSenderToReceiver(t *testing.T) {
 			for _, n := range []int{2, 3, 5, 9, 25} {
 				m := sized(t, n, size)
 				until(t, m, hasMessages(n-1))
-				require.NoError(t, m.Do("duplicate "+m.Frame.Messages[0].Name))
-				for _, v := range m.Frame.Messages {
+				require.NoError(t, m.Do("duplicate "+m.Session.Frame.Messages[0].Name))
+				for _, v := range m.Session.Frame.Messages {
 					s := elements(scene.Draw(m))
 					from, to := ground(t, s, v.From), ground(t, s, v.To)
 					at := func(clock core.Time) circle {
@@ -193,10 +193,10 @@ func TestDirectionsOfALinkKeepApart(t *testing.T) {
 	require.NoError(t, m.Do("process-ready 1"))
 	require.NoError(t, m.Do("campaign 2"))
 	require.NoError(t, m.Do("process-ready 2"))
-	require.Len(t, m.Frame.Messages, 2)
-	s := scene.Draw(atTime(m, m.Frame.Messages[0].Due))
+	require.Len(t, m.Session.Frame.Messages, 2)
+	s := scene.Draw(atTime(m, m.Session.Frame.Messages[0].Due))
 	var x []float64
-	for _, v := range m.Frame.Messages {
+	for _, v := range m.Session.Frame.Messages {
 		e, ok := find(s, "msg."+v.Name)
 		require.True(t, ok)
 		at, _ := place(t, e)
@@ -209,7 +209,7 @@ func TestDirectionsOfALinkKeepApart(t *testing.T) {
 func TestTimerRunsDown(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	n := m.Frame.Nodes[0]
+	n := m.Session.Frame.Nodes[0]
 	for tenth := range core.Time(14) { // Beyond the end of the timer, which lasts ten tenths.
 		clock := n.Timer.Due - n.Timer.Total + n.Timer.Total*tenth/10
 		e, ok := find(scene.Draw(atTime(m, clock)), "timer.1")
@@ -257,7 +257,7 @@ func TestZoomIsAPartOfTheStage(t *testing.T) {
 func TestLogsShowTheNewestColumns(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	require.NoError(t, m.Load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize log-level=none\n"))
+	require.NoError(t, m.Session.Load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize log-level=none\n"))
 	for i := range 30 {
 		require.NoError(t, m.Do(fmt.Sprintf("propose 1 set x %d", i)))
 	}

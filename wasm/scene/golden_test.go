@@ -12,6 +12,8 @@ import (
 
 	"glassraft/core/view"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/command"
 	"glassraft/wasm/scene"
 )
 
@@ -75,7 +77,7 @@ func direct(t *testing.T, m *app.Model, d *datadriven.TestData) string {
 	var err error
 	switch d.Cmd {
 	case "load":
-		err = m.Load("glassraft 1\n" + d.Input)
+		err = m.Session.Load("glassraft 1\n" + d.Input)
 	case "do":
 		for line := range strings.SplitSeq(d.Input, "\n") {
 			require.NoError(t, m.Do(line), d.Pos)
@@ -89,11 +91,11 @@ func direct(t *testing.T, m *app.Model, d *datadriven.TestData) string {
 		require.True(t, ok, "%s: unknown condition", d.Pos)
 		until(t, m, holds)
 	case "act":
-		act := app.Act{ID: d.CmdArgs[0].Key}
+		act := app.Act{ID: action.ID(d.CmdArgs[0].Key)}
 		d.MaybeScanArgs(t, "arg", &act.Arg)
 		_ = m.Update(act) // Errors appear on the page.
 	case "input":
-		err = m.Update(app.Input{Field: app.FieldRequest, Text: d.Input})
+		err = m.Update(app.Input{Field: command.RequestField, Text: d.Input})
 	case "field":
 		err = m.Update(app.Input{Field: d.CmdArgs[0].Key, Text: d.Input})
 	case "submit":
@@ -106,8 +108,8 @@ func direct(t *testing.T, m *app.Model, d *datadriven.TestData) string {
 	if err != nil {
 		return fmt.Sprintf("error: %v\n", err)
 	}
-	text := fmt.Sprintf("event %d at %v", m.Frame.Event, m.Clock)
-	for _, v := range m.Frame.Messages {
+	text := fmt.Sprintf("event %d at %v", m.Session.Frame.Event, m.Session.Clock)
+	for _, v := range m.Session.Frame.Messages {
 		text += fmt.Sprintf(", %s %v→%v %s", v.Name, v.From, v.To, v.Type)
 	}
 	return text + "\n"

@@ -13,11 +13,11 @@ import (
 func TestLongExplanationsAreSmaller(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	require.NoError(t, m.Load("glassraft 1\nconfig async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize log-level=none\npropose 1 set x 7\n"))
+	require.NoError(t, m.Session.Load("glassraft 1\nconfig async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize log-level=none\npropose 1 set x 7\n"))
 	said, _ := find(scene.Draw(m), "headline.said")
 	require.Equal(t, "said", attr(said, "class"))
 	require.NoError(t, m.Do("crash 1"))
-	require.Greater(t, len(m.Why.Sentence), 200)
+	require.Greater(t, len(m.Session.Why.Sentence), 200)
 	said, _ = find(scene.Draw(m), "headline.said")
 	require.Equal(t, "said long", attr(said, "class"))
 }
@@ -26,7 +26,7 @@ func TestLongExplanationsAreSmaller(t *testing.T) {
 func TestVeryLongExplanationsAreBroader(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	m.Why.Sentence = strings.Repeat("A word. ", 40)
+	m.Session.Why.Sentence = strings.Repeat("A word. ", 40)
 	said, _ := find(scene.Draw(m), "headline.said")
 	require.Equal(t, "said long broad", attr(said, "class"))
 }

@@ -21,14 +21,14 @@ func page(t require.TestingT, nodes int) *app.Model {
 	m, err := app.New(core.Defaults(), nodes)
 	require.NoError(t, err)
 	m.Course.Lessons = web.Lessons()
-	m.Look.Still = true // Steps do not glide.
+	m.Appearance.ReducedMotion = true // Steps do not glide.
 	return m
 }
 
 // until steps until a condition holds.
 func until(t require.TestingT, m *app.Model, holds func(*view.Frame) bool) {
 	for range stepsMax {
-		if holds(m.Frame) {
+		if holds(m.Session.Frame) {
 			return
 		}
 		require.NoError(t, m.Forward(1))

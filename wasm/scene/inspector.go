@@ -7,22 +7,24 @@ import (
 	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
-	"glassraft/wasm/app/incident"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/command"
+	"glassraft/wasm/app/logview"
 )
 
 // inspector shows the details of the selected message, node, log index or client.
 func (b *builder) inspector(m *app.Model) {
 	b.in("inspect", m.Stamp(true), func() {
 		b.add(RootInspect, "inspect", "div", "data-testid", "inspector")
-		n, isNode := m.Selected()
-		v, isMessage := m.SelectedMessage()
-		c, isClient := m.Frame.Client(m.Client)
+		n, isNode := m.Panels.SelectedNode()
+		v, isMessage := m.Panels.SelectedMessage()
+		c, isClient := m.Session.Frame.Client(m.Panels.Selection.Client)
 		switch {
 		case isMessage:
 			b.inspectMessage(m, v)
 		case isNode:
 			b.inspectNode(m, n)
-		case m.Index != 0:
+		case m.Panels.Selection.Index != 0:
 			b.inspectEntry(m)
 		case isClient:
 			b.inspectClient(m, c)
@@ -132,7 +134,7 @@ func (b *builder) inspectNode(m *app.Model, n *view.Node) {
 			b.text(list, "request."+r.ID, "li", fmt.Sprintf("%s: %s · waiting", r.ID, r.Text))
 		}
 		if a := n.Asked; a != nil && !waits(n, a.ID) {
-			b.text(list, "request."+a.ID, "li", fmt.Sprintf("%s: %s · %s", a.ID, a.Text, strings.TrimRight(a.Outcome+": "+a.Answer+a.Reason, ": ")))
+			b.text(list, "request."+string(a.ID), "li", fmt.Sprintf("%s: %s · %s", a.ID, a.Text, strings.TrimRight(a.Outcome+": "+a.Answer+a.Reason, ": ")))
 		}
 	}
 }
@@ -141,7 +143,7 @@ func (b *builder) inspectNode(m *app.Model, n *view.Node) {
 func (b *builder) inspectMember(m *app.Model, n *view.Node) {
 	b.text("inspect", "inspect.title", "h3", n.Name+when(!n.Up, " is down")+when(n.DownReason != "", ": "+n.DownReason), "data-testid", "inspector-title", "translate", "no")
 	list := b.add("inspect", "member", "dl", "class", "facts")
-	for _, fact := range incident.Facts(m.Frame, n) {
+	for _, fact := range logview.Facts(m.Session.Frame, n) {
 		b.text(list, "member."+fact.Name, "dt", fact.Name)
 		b.text(list, "member."+fact.Name+".value", "dd", fact.Value, "translate", "no")
 	}
@@ -151,7 +153,7 @@ func (b *builder) inspectMember(m *app.Model, n *view.Node) {
 // diskCopies lists the copies of the node's disk.
 func (b *builder) diskCopies(m *app.Model, n *view.Node) {
 	list := ""
-	for _, d := range m.Frame.DiskCopies {
+	for _, d := range m.Session.Frame.DiskCopies {
 		if d.Node != n.ID {
 			continue
 		}
@@ -159,7 +161,7 @@ func (b *builder) diskCopies(m *app.Model, n *view.Node) {
 			b.heading("copies", "Copies of its disk")
 			list = b.add("inspect", "copies", "ul")
 		}
-		b.text(list, fmt.Sprintf("copy.%d", d.Number), "li", app.CopyText(d))
+		b.text(list, fmt.Sprintf("copy.%d", d.Number), "li", command.DescribeDiskCopy(d))
 	}
 }
 
@@ -180,7 +182,7 @@ func (b *builder) machine(m *app.Model, n *view.Node) {
 		return
 	}
 	was := map[string]string{}
-	if before, ok := m.Before.Node(n.ID); ok {
+	if before, ok := m.Session.Before.Node(n.ID); ok {
 		for _, p := range before.Values {
 			was[p.Key] = p.Value
 		}
@@ -191,7 +193,7 @@ func (b *builder) machine(m *app.Model, n *view.Node) {
 		b.text(list, key, "dt", p.Key)
 		before, had := was[p.Key]
 		switch {
-		case m.Before == m.Frame || had && before == p.Value:
+		case m.Session.Before == m.Session.Frame || had && before == p.Value:
 			b.text(list, key+".value", "dd", p.Value)
 		default:
 			dd := b.add(list, key+".value", "dd")
@@ -273,21 +275,21 @@ func pausedText(p view.Progress) string {
 
 // inspectEntry shows one log index on every node.
 func (b *builder) inspectEntry(m *app.Model) {
-	b.text("inspect", "inspect.title", "h3", fmt.Sprintf("Index %d on every node", m.Index), "data-testid", "inspector-title")
+	b.text("inspect", "inspect.title", "h3", fmt.Sprintf("Index %d on every node", m.Panels.Selection.Index), "data-testid", "inspector-title")
 	table := b.add("inspect", "entry", "table", "class", "progress")
 	head := b.add(b.add(table, "entry.head", "thead"), "entry.names", "tr")
 	for _, name := range []string{"node", "term", "entry", "state"} {
 		b.text(head, "entry."+name, "th", name, "scope", "col")
 	}
 	body := b.add(table, "entry.body", "tbody")
-	for i := range m.Frame.Nodes {
-		n := &m.Frame.Nodes[i]
+	for i := range m.Session.Frame.Nodes {
+		n := &m.Session.Frame.Nodes[i]
 		key := fmt.Sprintf("entry.%d", n.ID)
 		row := b.add(body, key, "tr")
 		b.text(row, key+".node", "th", n.Name, "scope", "row")
-		e, ok := n.Log.At(m.Index)
+		e, ok := n.Log.At(m.Panels.Selection.Index)
 		switch {
-		case m.Index <= n.Log.Compacted.Index:
+		case m.Panels.Selection.Index <= n.Log.Compacted.Index:
 			b.text(row, key+".text", "td", "in its snapshot", "colspan", "3")
 		case !ok:
 			b.text(row, key+".text", "td", "not there", "colspan", "3")
@@ -298,7 +300,7 @@ func (b *builder) inspectEntry(m *app.Model) {
 		}
 	}
 	committed := "not yet"
-	if event, at, ok := m.CommittedAt(m.Index); ok {
+	if event, at, ok := m.Session.Checks().CommittedAt(m.Panels.Selection.Index); ok {
 		committed = fmt.Sprintf("at event %d, %s", event, timeText(at))
 	}
 	b.facts("index", "committed", committed, "reply", replyText(m))
@@ -307,7 +309,7 @@ func (b *builder) inspectEntry(m *app.Model) {
 // replyText says how the request at the selected index was answered, and to
 // whom. It returns "" if there is no request at that index.
 func replyText(m *app.Model) string {
-	a, ok := m.Answer(m.Index)
+	a, ok := m.Session.Checks().Answer(m.Panels.Selection.Index)
 	if !ok {
 		return ""
 	}
@@ -326,16 +328,16 @@ func replyText(m *app.Model) string {
 
 // clients lists the simulated clients.
 func (b *builder) clients(m *app.Model) {
-	if len(m.Frame.Clients) == 0 {
+	if len(m.Session.Frame.Clients) == 0 {
 		return
 	}
 	b.heading("clients", "Clients")
 	list := b.add("inspect", "clients", "ul", "class", "plain")
-	for i := range m.Frame.Clients {
-		c := &m.Frame.Clients[i]
+	for i := range m.Session.Frame.Clients {
+		c := &m.Session.Frame.Clients[i]
 		key := "client." + c.Name
 		b.add(list, key, "li")
-		b.text(key, key+".button", "button", c.Name+": "+clientText(c), "type", "button", "data-act", "select-client", "data-arg", c.Name, "data-testid", key)
+		b.text(key, key+".button", "button", c.Name+": "+clientText(c), "type", "button", "data-act", string(action.SelectClient), "data-arg", c.Name, "data-testid", key)
 	}
 }
 
@@ -364,7 +366,7 @@ func (b *builder) inspectClient(m *app.Model, c *view.Client) {
 		"attempt", when(c.Attempt > 0, fmt.Sprint(c.Attempt)),
 		"request", c.Handle,
 		"acts at", when(!c.Done, timeText(c.Due)))
-	operations := m.Operations(c.ID)
+	operations := m.Session.Checks().Operations(c.ID)
 	if len(operations) == 0 {
 		return
 	}

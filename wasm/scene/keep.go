@@ -5,34 +5,36 @@ import (
 	"slices"
 
 	"glassraft/wasm/app"
-	"glassraft/wasm/app/keep"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/autosave"
+	"glassraft/wasm/app/notice"
 )
 
 // banner shows a message about the page itself, with buttons to respond to it.
 func (b *builder) banner(m *app.Model) {
-	if m.Banner.Text == "" {
+	if m.Notices.Banner.Text == "" {
 		return
 	}
-	b.in("banner", fmt.Sprint(m.Banner), func() {
+	b.in("banner", fmt.Sprint(m.Notices.Banner), func() {
 		b.add(RootNotice, "banner", "p", "class", "banner", "data-testid", "banner")
-		b.text("banner", "banner.text", "span", m.Banner.Text, "data-testid", "banner-text")
-		buttons := append(slices.Clip(m.Banner.Buttons), app.Button{Label: "Close", Act: app.Act{ID: "dismiss"}})
+		b.text("banner", "banner.text", "span", m.Notices.Banner.Text, "data-testid", "banner-text")
+		buttons := append(slices.Clip(m.Notices.Banner.Buttons), notice.Button{Label: "Close", Act: action.Act{ID: action.DismissBanner}})
 		for i, button := range buttons {
 			b.text("banner", fmt.Sprintf("banner.%d", i), "button", button.Label, "type", "button",
-				"data-act", button.Act.ID, "data-arg", button.Act.Arg, "data-testid", "banner-"+button.Act.ID)
+				"data-act", string(button.Act.ID), "data-arg", button.Act.Arg, "data-testid", "banner-"+string(button.Act.ID))
 		}
 	})
 }
 
 // keptRuns lists the saved runs.
 func (b *builder) keptRuns(m *app.Model) {
-	list := m.Keep.Kept()
+	list := m.Autosave.Runs()
 	b.in("card", nil, func() {
 		about := "Saved only in this browser, which keeps your eight latest runs and your own lessons."
 		if len(list) == 0 {
 			about = "None yet. Runs are saved here automatically once something has happened in them."
 		}
-		if m.Keep.Safari {
+		if m.Window.Safari {
 			about += " Safari deletes them after a week without a visit, so save the ones you need as files."
 		}
 		b.card("Saved runs", about)
@@ -42,20 +44,20 @@ func (b *builder) keptRuns(m *app.Model) {
 		for _, r := range list {
 			b.keptRun(m, r)
 		}
-		if m.Error != "" {
-			b.text("card", "card.error", "p", m.Error, "class", "error", "role", "alert", "data-testid", "dialog-error")
+		if m.Notices.Error != "" {
+			b.text("card", "card.error", "p", m.Notices.Error, "class", "error", "role", "alert", "data-testid", "dialog-error")
 		}
 		b.ends("")
 	})
 }
 
-func (b *builder) keptRun(m *app.Model, r keep.Kept) {
+func (b *builder) keptRun(m *app.Model, r autosave.Summary) {
 	key := "kept." + r.ID
 	title := r.Title
 	if title == "" {
 		title = "run"
 	}
-	about := fmt.Sprintf("event %d of %d, %s", r.Event, r.Total, m.Ago(r.Written))
+	about := fmt.Sprintf("event %d of %d, %s", r.Event, r.Total, m.Autosave.Ago(r.Written))
 	switch {
 	case r.Current:
 		about += ", this run"
@@ -70,10 +72,10 @@ func (b *builder) keptRun(m *app.Model, r keep.Kept) {
 		return
 	}
 	open := map[bool]string{true: "Open a copy", false: "Open"}[r.Open]
-	b.text(key, key+".open", "button", open, "type", "button", "data-act", "open-kept", "data-arg", r.ID,
+	b.text(key, key+".open", "button", open, "type", "button", "data-act", string(action.OpenSavedRun), "data-arg", r.ID,
 		"aria-label", open+": "+name, "data-testid", "open-kept")
 	if !r.Open {
-		b.text(key, key+".forget", "button", "Delete", "type", "button", "data-act", "forget-kept", "data-arg", r.ID,
+		b.text(key, key+".forget", "button", "Delete", "type", "button", "data-act", string(action.DeleteSavedRun), "data-arg", r.ID,
 			"aria-label", "Delete: "+name, "data-testid", "forget-kept")
 	}
 }

@@ -102,7 +102,7 @@ func labelBox(p point, side labelSide, label string) box {
 func (l layout) taken(m *app.Model) (boxes []box) {
 	if l.radius >= stage.RadiusPlain {
 		for i, p := range l.nodes {
-			n := &m.Frame.Nodes[i]
+			n := &m.Session.Frame.Nodes[i]
 			s := seenNode{radius: l.radius, above: l.above(n.ID), detail: nodeDetail(m, n)}
 			if n.Campaign != nil {
 				s.all = 1
@@ -116,7 +116,7 @@ func (l layout) taken(m *app.Model) (boxes []box) {
 			}
 		}
 	}
-	for _, link := range m.Frame.Links {
+	for _, link := range m.Session.Frame.Links {
 		part, wide := paceAt, wordsWide(link.Latency)
 		if link.Cut {
 			part, wide = 0.5, 12

@@ -82,7 +82,7 @@ func TestLabelsLieOnNothing(t *testing.T) {
 				for _, o := range append(taken, shown[:i]...) {
 					require.False(t, label.over(o), "%s: %s lies on %s", where, label.name, o.name)
 				}
-				for id := range m.Frame.Nodes {
+				for id := range m.Session.Frame.Nodes {
 					c := ground(t, s, core.NodeID(id+1))
 					near := circle{min(max(c.x, label.left), label.right), min(max(c.y, label.top), label.bottom), 0}
 					require.Positive(t, near.apart(c), "%s: %s lies on S%d", where, label.name, id+1)
@@ -134,7 +134,7 @@ func TestTheWordsOfTheTimelineKeepApart(t *testing.T) {
 					named += e.Text
 				}
 			}
-			for _, v := range m.Violations() {
+			for _, v := range m.Session.Checks().Violations() {
 				require.Contains(t, named, v.Property.String(), link)
 			}
 			require.NoError(t, m.Update(app.Act{ID: "timeline-axis"}))
@@ -197,7 +197,7 @@ func TestElectionsOnOneSpotHaveWordsOnce(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
 	const election = "campaign 1\nstabilize log-level=none\n"
-	require.NoError(t, m.Load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\n"+election+"crash 1\nrestart 1\n"+election))
+	require.NoError(t, m.Session.Load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\n"+election+"crash 1\nrestart 1\n"+election))
 	require.NoError(t, m.Update(app.Act{ID: "timeline-axis"}))
 	require.False(t, m.Timeline.ByEvent)
 	var words, titles []string

@@ -23,13 +23,13 @@ type layout struct {
 
 func newLayout(m *app.Model) layout {
 	l := layout{
-		count: len(m.Frame.Nodes), size: m.Stage.Size(), radius: m.Stage.Radius(),
-		nodes: make([]point, 0, len(m.Frame.Nodes)),
+		count: len(m.Session.Frame.Nodes), size: m.Stage.Size(), radius: m.Stage.Radius(),
+		nodes: make([]point, 0, len(m.Session.Frame.Nodes)),
 	}
 	l.named, l.about = namedIn(m)
 	l.reach = stage.NodeReach(l.radius)
-	for i := range m.Frame.Nodes {
-		p := m.Stage.PlaceOf(m.Frame.Nodes[i].ID)
+	for i := range m.Session.Frame.Nodes {
+		p := m.Stage.PlaceOf(m.Session.Frame.Nodes[i].ID)
 		l.nodes = append(l.nodes, point{p.X * l.size.Width, p.Y * l.size.Height})
 	}
 	return l

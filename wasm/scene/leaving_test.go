@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/scene"
 )
 
@@ -21,7 +22,7 @@ func TestABranchOfOnesOwnCanBePlayedNextToTheLesson(t *testing.T) {
 		button, _ := find(scene.Draw(m), "lesson.play")
 		require.Equal(t, label, button.Text)
 		require.Equal(t, "lesson.moves", button.Parent)
-		require.NoError(t, m.Update(app.Act{ID: attr(button, "data-act")}))
+		require.NoError(t, m.Update(app.Act{ID: action.ID(attr(button, "data-act"))}))
 	}
 	require.NoError(t, m.Update(app.Act{ID: "script-return"}))
 	_, found = find(scene.Draw(m), "lesson.moves.lesson-back")
@@ -35,7 +36,7 @@ func TestALessonCanBeLeft(t *testing.T) {
 	require.NoError(t, m.Update(app.Act{ID: "open-lesson", Arg: "lesson.first-election.3"}))
 	button, _ := find(scene.Draw(m), "lesson.head.lesson-leave")
 	require.Equal(t, "Leave the lesson", button.Text)
-	require.NoError(t, m.Update(app.Act{ID: attr(button, "data-act")}))
+	require.NoError(t, m.Update(app.Act{ID: action.ID(attr(button, "data-act"))}))
 	_, found := find(scene.Draw(m), "lesson.text")
 	require.False(t, found)
 }
@@ -45,12 +46,12 @@ func TestAWhatIfTakesThePlaceOfTheQuestion(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
 	require.NoError(t, m.Update(app.Act{ID: "open-lesson", Arg: "lesson.leader-crash.2"}))
-	require.NotEmpty(t, m.Player.Read().Question)
+	require.NotEmpty(t, m.Lessons.Player().Read().Question)
 	require.NoError(t, m.Do("crash 2"))
 	said := words(m, "lesson.")
-	require.Contains(t, said, m.Why.Sentence)
+	require.Contains(t, said, m.Session.Why.Sentence)
 	require.Contains(t, said, "You left the lesson here")
-	require.NotContains(t, said, m.Player.Read().Question)
+	require.NotContains(t, said, m.Lessons.Player().Read().Question)
 	require.NoError(t, m.Update(app.Act{ID: "script-return"}))
-	require.Contains(t, words(m, "lesson."), m.Player.Read().Question)
+	require.Contains(t, words(m, "lesson."), m.Lessons.Player().Read().Question)
 }

@@ -8,13 +8,15 @@ import (
 	"unicode/utf8"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/intro"
 	"glassraft/wasm/app/player"
 )
 
 // lesson draws the open lesson: its text or question, its parts and its figure.
 func (b *builder) lesson(m *app.Model) {
-	p := &m.Player
-	if !m.Player.HasLesson() {
+	p := m.Lessons.Player()
+	if !m.Lessons.HasLesson() {
 		return
 	}
 	type stamp struct {
@@ -23,21 +25,21 @@ func (b *builder) lesson(m *app.Model) {
 		next    bool
 		back    bool
 		present bool
-		turn    app.Turn
+		turn    intro.Turn
 		playing bool
 		film    bool
 		event   int // of the user's own branch
 	}
-	now := stamp{p.ID(), p.Version(), enabled(m, "lesson-next"), enabled(m, "lesson-back"), m.Look.Present, turnOf(m), (m.Minute() || p.Left()) && m.Playing, m.Film.On(), 0}
+	now := stamp{p.ID(), p.Version(), enabled(m, "lesson-next"), enabled(m, "lesson-back"), m.Appearance.Presenting, m.Intro.Turn(), (m.Intro.IsOpen() || p.Left()) && m.Session.Playing, m.Lessons.Playback().On(), 0}
 	if p.Left() {
-		now.event = m.WhyAt
+		now.event = m.Session.WhyAt
 	}
 	b.in("lesson.text", now, func() {
 		l := p.Read()
 		b.add(RootLesson, "lesson.text", "div", "class", "words", "data-testid", "lesson")
 		b.lessonHead(m, l)
 		b.lessonWords(m, l)
-		if m.Minute() {
+		if m.Intro.IsOpen() {
 			b.minuteMoves(m)
 		} else {
 			b.lessonMoves(m)
@@ -52,7 +54,7 @@ func (b *builder) lesson(m *app.Model) {
 // lessonHead shows the title of the lesson and the current step.
 func (b *builder) lessonHead(m *app.Model, l player.Reading) {
 	head := b.add("lesson.text", "lesson.head", "div", "class", "head")
-	if m.Minute() {
+	if m.Intro.IsOpen() {
 		b.text(head, "lesson.title", "h2", l.Title, "data-testid", "lesson-title")
 		b.minuteControls(m, head)
 		return
@@ -65,15 +67,15 @@ func (b *builder) lessonHead(m *app.Model, l player.Reading) {
 	if l.Finished {
 		b.text(head, "lesson.end", "span", "finished", "data-testid", "lesson-end")
 		// After a lesson of the short course, the next one of it is often further on than the next lesson.
-		if next := m.Course.ShortAfter(m.Player.Lesson); next.Name != "" && next.Title != l.Next {
-			b.text(head, "lesson.short", "button", "Short course: “"+next.Title+"”", "type", "button", "data-act", "open-lesson", "data-arg", next.Name, "data-testid", "lesson-short")
+		if next := m.Course.ShortAfter(m.Lessons.Player().Lesson); next.Name != "" && next.Title != l.Next {
+			b.text(head, "lesson.short", "button", "Short course: “"+next.Title+"”", "type", "button", "data-act", string(action.OpenLesson), "data-arg", next.Name, "data-testid", "lesson-short")
 		}
 	}
-	if m.Look.Present {
-		b.act(head, m, "present", "Leave (Esc)")
+	if m.Appearance.Presenting {
+		b.act(head, m, action.TogglePresenting, "Leave (Esc)")
 	} else {
-		b.act(head, m, "lesson-explore", "")
-		b.act(head, m, "lesson-leave", "")
+		b.act(head, m, action.LessonExplore, "")
+		b.act(head, m, action.LeaveLesson, "")
 	}
 }
 
@@ -81,24 +83,24 @@ func (b *builder) lessonHead(m *app.Model, l player.Reading) {
 // replaces Back: a phone has no other one next to the lesson.
 func (b *builder) lessonMoves(m *app.Model) {
 	row := b.add("lesson.text", "lesson.moves", "div", "class", "moves", "role", "group", "aria-label", "Lesson")
-	next, ids := m.LessonForward(), []string{"lesson-back"}
-	if next == "lesson-next" && m.Player.Read().Finished && !m.Film.On() {
-		next = "script-restart" // No lesson follows. The keys stay at the end, as in other slides.
+	next, ids := m.Lessons.ForwardAction(), []action.ID{action.LessonBack}
+	if next == action.LessonNext && m.Lessons.Player().Read().Finished && !m.Lessons.Playback().On() {
+		next = action.ScriptRestart // No lesson follows. The keys stay at the end, as in other slides.
 	}
-	if m.Player.Left() {
+	if m.Lessons.Player().Left() {
 		b.playButton(m, row, "lesson-play")
 		ids = nil
 	}
 	for _, id := range append(ids, next) {
-		a, _ := app.ActionByID(id)
-		b.text(row, "lesson.moves."+id, "button", lessonLabels[id], "type", "button", "class", when(id == next, "primary"), "data-act", id, "data-testid", strings.Replace(id, "script-restart", "lesson-restart", 1),
-			"title", a.Help+keyHint(a.Key), "aria-disabled", when(!a.Enabled(m), "true"), "aria-keyshortcuts", a.Key)
+		a, _ := m.Actions.ByID(id)
+		b.text(row, "lesson.moves."+string(id), "button", lessonLabels[id], "type", "button", "class", when(id == next, "primary"), "data-act", string(id), "data-testid", strings.Replace(string(id), string(action.ScriptRestart), "lesson-restart", 1),
+			"title", a.Help+keyHint(a.Key), "aria-disabled", when(!a.Enabled(), "true"), "aria-keyshortcuts", a.Key)
 	}
 }
 
-var lessonLabels = map[string]string{
-	"lesson-back": "Back", "lesson-next": "Continue", "lesson-onward": "Next lesson", "script-return": "Back to it",
-	"script-restart": "Start over",
+var lessonLabels = map[action.ID]string{
+	action.LessonBack: "Back", action.LessonNext: "Continue", action.OpenNextLesson: "Next lesson", action.ReturnToScript: "Back to it",
+	action.ScriptRestart: "Start over",
 }
 
 // lessonWords draws the text or the question. Longer ones are set in a smaller size, so that they fit: see style.css.
@@ -118,12 +120,12 @@ func (b *builder) lessonWords(m *app.Model, l player.Reading) {
 	if l.Foretold != nil || l.Left {                                                       // takes a line
 		most, more = 100, 190
 	}
-	if m.Look.Present { // Presented text is larger.
+	if m.Appearance.Presenting { // Presented text is larger.
 		most, more = most*4/5, more*4/5
 	}
 	asked := utf8.RuneCountInString(l.Question)
 	size := when(letters > most || asked > 72, " long") + when(letters > more || asked > 72 && l.Foretold != nil, " longer")
-	said := b.add("lesson.text", "lesson.said", "div", "class", "said"+size+when(l.Question != "", " asks")+when(m.TextIsPast(), " past"), "aria-live", "polite", "data-in-view", strconv.Itoa(l.Step+1))
+	said := b.add("lesson.text", "lesson.said", "div", "class", "said"+size+when(l.Question != "", " asks")+when(m.Lessons.Playback().On() && !m.Intro.NarratesPlayback(), " past"), "aria-live", "polite", "data-in-view", strconv.Itoa(l.Step+1))
 	if f := l.Foretold; f != nil {
 		b.foretold(said, l.Step, *f)
 	}
@@ -170,13 +172,13 @@ func (b *builder) foretold(said string, step int, f player.Foretold) {
 // has seen the outcome, the right one.
 func (b *builder) lessonQuestion(m *app.Model, said string, l player.Reading) {
 	b.text(said, fmt.Sprintf("lesson.question.%d", l.Step), "p", l.Question, "id", "lesson-question", "class", "question", "data-testid", "lesson-question")
-	if m.Film.On() && !l.Answered {
+	if m.Lessons.Playback().On() && !l.Answered {
 		return // The film is showing the answer.
 	}
 	list := b.add(said, fmt.Sprintf("lesson.choices.%d", l.Step), "div", "class", "answers", "role", "group", "aria-labelledby", "lesson-question")
 	told := l.Answered && l.Seen
 	verdict := "Continue to find out."
-	if m.Minute() {
+	if m.Intro.IsOpen() {
 		verdict = "Let's see."
 	}
 	for i, c := range l.Choices {
@@ -188,11 +190,11 @@ func (b *builder) lessonQuestion(m *app.Model, said string, l player.Reading) {
 		case told && c.Chosen:
 			mark, class = "✗ ", "wrong"
 		}
-		b.text(list, fmt.Sprintf("%s.%d", list, i), "button", mark+c.Text, "type", "button", "class", class, "data-act", "lesson-answer", "data-arg", strconv.Itoa(i),
+		b.text(list, fmt.Sprintf("%s.%d", list, i), "button", mark+c.Text, "type", "button", "class", class, "data-act", string(action.LessonAnswer), "data-arg", strconv.Itoa(i),
 			"data-testid", "lesson-choice", "data-focus", when(i == 0 && l.Focus > 0 && !l.Answered, strconv.Itoa(l.Focus)),
 			"data-in-view", when(told && c.Right, "right"), "aria-pressed", when(l.Answered, fmt.Sprint(c.Chosen)), "aria-disabled", when(told, "true"))
 	}
-	if l.Answered && (told || !m.Look.Present) { // A presenter does not need to be told how to continue.
+	if l.Answered && (told || !m.Appearance.Presenting) { // A presenter does not need to be told how to continue.
 		b.text(said, fmt.Sprintf("lesson.verdict.%d", l.Step), "p", verdict, "class", "verdict", "data-testid", "lesson-verdict")
 	}
 }
@@ -204,7 +206,7 @@ func (b *builder) parts(l player.Reading) {
 		b.text("lesson.parts", "lesson.grade", "p", l.Title+": "+l.Grade, "class", "hint")
 	}
 	for i, s := range l.Sections {
-		b.text("lesson.parts", fmt.Sprintf("lesson.parts.%d", i), "button", s.Title, "type", "button", "data-act", "lesson-to", "data-arg", strconv.Itoa(s.Step),
+		b.text("lesson.parts", fmt.Sprintf("lesson.parts.%d", i), "button", s.Title, "type", "button", "data-act", string(action.LessonGoTo), "data-arg", strconv.Itoa(s.Step),
 			"data-testid", "lesson-section", "aria-current", when(s.Current, "true"))
 	}
 	for i, text := range l.See {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/course"
 )
 
@@ -12,7 +13,7 @@ import (
 func (b *builder) lessons(m *app.Model) {
 	b.in("card", nil, func() {
 		b.card("Lessons", "Short guided runs. Leave one whenever you like; it will wait where you left off. ★ marks the short course of about an hour.")
-		b.act("card", m, "teaching", "")
+		b.act("card", m, action.OpenTeachingGuide, "")
 		b.ownLessons(m)
 		b.listState(m)
 		chapter, list := "", ""
@@ -23,14 +24,14 @@ func (b *builder) lessons(m *app.Model) {
 				list = b.add("card", "library.lessons."+l.Name, "div", "class", "shelf")
 			}
 			key := "library." + l.Name
-			b.add(list, key, "button", "type", "button", "data-act", "open-lesson", "data-arg", l.Name, "data-testid", "lesson."+l.Name)
+			b.add(list, key, "button", "type", "button", "data-act", string(action.OpenLesson), "data-arg", l.Name, "data-testid", "lesson."+l.Name)
 			words := b.add(key, key+".words", "span", "class", "told")
 			b.text(words, key+".name", "span", fmt.Sprintf("%d · %s", l.Number, l.Title)+when(l.IsShort, " ★"))
 			if l.Goal != "" {
 				b.text(words, key+".goal", "span", l.Goal, "class", "about")
 			}
 			side := fmt.Sprintf("%d min", l.Minutes)
-			if r, ok := m.Course.ReachedIn(l.Name); ok {
+			if r, ok := m.Course.ProgressIn(l.Name); ok {
 				side = reachedText(r)
 			}
 			b.text(key, key+".reached", "span", side, "class", "hint", "data-testid", "reached."+l.Name)
@@ -41,7 +42,7 @@ func (b *builder) lessons(m *app.Model) {
 
 // ownLessons lists the lessons that the user wrote, or opened from a link or file.
 func (b *builder) ownLessons(m *app.Model) {
-	list := m.Keep.OwnLessons()
+	list := m.Autosave.OwnLessons()
 	if len(list) == 0 {
 		return
 	}
@@ -49,9 +50,9 @@ func (b *builder) ownLessons(m *app.Model) {
 	b.add("card", "library.yours.list", "div", "class", "shelf")
 	for _, r := range list {
 		key := "library.yours." + r.ID
-		b.add("library.yours.list", key, "button", "type", "button", "data-act", "open-kept", "data-arg", r.ID, "data-testid", "own-lesson")
+		b.add("library.yours.list", key, "button", "type", "button", "data-act", string(action.OpenSavedRun), "data-arg", r.ID, "data-testid", "own-lesson")
 		b.text(key, key+".name", "span", cmp.Or(r.Title, "lesson"), "class", "told")
-		b.text(key, key+".written", "span", m.Ago(r.Written), "class", "hint")
+		b.text(key, key+".written", "span", m.Autosave.Ago(r.Written), "class", "hint")
 	}
 }
 
@@ -71,7 +72,7 @@ func (b *builder) scripts(m *app.Model) {
 	b.in("card", nil, func() {
 		b.card("Scripts", "A script is a run as text: commands, and what you expect of them.")
 		row := b.add("card", "library.own", "div", "class", "beside")
-		for _, id := range []string{"open", "script-new", "script-take"} {
+		for _, id := range []action.ID{action.OpenFile, action.NewScript, action.RunToScript} {
 			b.act(row, m, id, "")
 		}
 		b.text("card", "library.upstream", "h3", "etcd/raft’s own scripts")
@@ -91,7 +92,7 @@ func (b *builder) scripts(m *app.Model) {
 			if about == "" && s.Title != s.Name {
 				about = s.Title
 			}
-			b.add(shelf, key, "button", "type", "button", "class", "told", "data-act", "open-script", "data-arg", s.File, "data-testid", "site-script")
+			b.add(shelf, key, "button", "type", "button", "class", "told", "data-act", string(action.OpenScript), "data-arg", s.File, "data-testid", "site-script")
 			b.text(key, key+".name", "span", s.Name)
 			if about != "" {
 				b.text(key, key+".about", "span", about, "class", "about")
@@ -101,7 +102,7 @@ func (b *builder) scripts(m *app.Model) {
 	})
 }
 
-func reachedText(r course.Reached) string {
+func reachedText(r course.Progress) string {
 	if r.Done {
 		return "✓ finished"
 	}

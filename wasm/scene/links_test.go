@@ -40,8 +40,8 @@ func TestArrowOfAHalfCutLink(t *testing.T) {
 func TestWritesThatWaitAreBars(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	require.NoError(t, m.Load("glassraft 1\nconfig async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nprocess-ready 1\n"))
-	n, _ := m.Frame.Node(1)
+	require.NoError(t, m.Session.Load("glassraft 1\nconfig async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nprocess-ready 1\n"))
+	n, _ := m.Session.Frame.Node(1)
 	require.Len(t, n.Pending, 1)
 	_, first := find(scene.Draw(m), "node.1.write.0")
 	_, second := find(scene.Draw(m), "node.1.write.1")

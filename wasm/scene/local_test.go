@@ -24,10 +24,10 @@ func TestAnswerOfAThreadIsListedAndNotDrawn(t *testing.T) {
 	})
 	s := scene.Draw(m)
 	listed := map[string]bool{}
-	for _, c := range m.Choices() {
+	for _, c := range m.Session.Choices() {
 		listed[c.Event.String()] = true
 	}
-	for _, v := range m.Frame.Messages {
+	for _, v := range m.Session.Frame.Messages {
 		_, drawn := find(s, "msg."+v.Name)
 		require.Equal(t, !v.Local, drawn, v.Name)
 		require.True(t, listed["deliver "+v.Name], v.Name)

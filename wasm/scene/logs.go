@@ -10,6 +10,8 @@ import (
 	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/panels"
 )
 
 // rowsMany is the number of nodes above which the rows of the logs are lower.
@@ -18,19 +20,19 @@ const rowsMany = 5
 // logs draws a table with a row for each node and a column for each visible index.
 // Consecutive indexes that exist only in snapshots share a column.
 func (b *builder) logs(m *app.Model) {
-	columns, table := m.LogColumns(), app.NewLogTable(m.Frame)
+	columns, table := m.Panels.LogColumns(), panels.NewLogTable(m.Session.Frame)
 	first, last := window(m, table, columns.Count)
-	seen := make([]app.Column, 0, columns.Count)
+	seen := make([]panels.Column, 0, columns.Count)
 	for number := first; number <= last; number++ {
 		seen = append(seen, table.Column(number))
 	}
-	b.root(RootLogs, "class", "log"+when(columns.Tight, " tight")+when(columns.Narrow, " narrow")+when(columns.Stateless, " stateless")+when(len(m.Frame.Nodes) > rowsMany, " many"))
+	b.root(RootLogs, "class", "log"+when(columns.Tight, " tight")+when(columns.Narrow, " narrow")+when(columns.Stateless, " stateless")+when(len(m.Session.Frame.Nodes) > rowsMany, " many"))
 	step := core.Index(1) // the distance between two numbered columns
 	if columns.Narrow && seen[len(seen)-1].Last >= 1000 {
 		step = 2
 	}
 	b.stamp = b.stamp[:0]
-	b.note(uint64(m.Index), uint64(step))
+	b.note(uint64(m.Panels.Selection.Index), uint64(step))
 	for _, c := range seen {
 		b.note(uint64(c.First), uint64(c.Last))
 	}
@@ -42,38 +44,38 @@ func (b *builder) logs(m *app.Model) {
 		}
 		b.text("log.indexes", "log.state", "th", "state", "scope", "col", "class", "state", "title", "What the state machine holds")
 	})
-	leader, _ := m.Frame.Leader()
-	for i := range m.Frame.Nodes {
-		b.logRow(m, &m.Frame.Nodes[i], leader, seen, columns)
+	leader, _ := m.Session.Frame.Leader()
+	for i := range m.Session.Frame.Nodes {
+		b.logRow(m, &m.Session.Frame.Nodes[i], leader, seen, columns)
 	}
 	b.logPan(table, first, last)
 }
 
 // logHead draws the head of a column.
-func (b *builder) logHead(m *app.Model, c app.Column, step core.Index) {
+func (b *builder) logHead(m *app.Model, c panels.Column, step core.Index) {
 	key := fmt.Sprintf("log.index.%d", c.Last)
 	number, about := when(c.Last%step == 0, fmt.Sprint(c.Last)), fmt.Sprintf("index %d on every node", c.Last)
 	if c.Folds() {
 		number = fmt.Sprintf("%d–%d", c.First, c.Last)
 		about = "indexes " + number + ", in snapshots only"
 	}
-	head := b.add("log.indexes", key, "th", "scope", "col", "class", "index"+when(c.Folds(), " fold")+when(c.First <= m.Index && m.Index <= c.Last, " selected"), "data-index", number)
+	head := b.add("log.indexes", key, "th", "scope", "col", "class", "index"+when(c.Folds(), " fold")+when(c.First <= m.Panels.Selection.Index && m.Panels.Selection.Index <= c.Last, " selected"), "data-index", number)
 	b.text(head, key+".button", "button", number, "type", "button",
-		"data-act", "select-entry", "data-arg", fmt.Sprint(c.Last), "data-testid", key, "aria-label", about)
+		"data-act", string(action.SelectEntry), "data-arg", fmt.Sprint(c.Last), "data-testid", key, "aria-label", about)
 }
 
 // window returns the range of visible columns: the newest, or those that the user has
 // scrolled to.
-func window(m *app.Model, table app.LogTable, shown core.Index) (first, last core.Index) {
+func window(m *app.Model, table panels.LogTable, shown core.Index) (first, last core.Index) {
 	last = max(table.Count, shown)
-	if m.Pan.Last > 0 {
-		last = min(max(table.Number(m.Pan.Last), shown), last)
+	if m.Panels.LastIndex > 0 {
+		last = min(max(table.Number(m.Panels.LastIndex), shown), last)
 	}
 	return last - shown + 1, last
 }
 
 // logPan draws the slider that scrolls the logs, if there are more columns than are visible.
-func (b *builder) logPan(table app.LogTable, first, last core.Index) {
+func (b *builder) logPan(table panels.LogTable, first, last core.Index) {
 	shown := last - first + 1
 	if table.Count <= shown {
 		return
@@ -96,7 +98,7 @@ type seenCell struct {
 	named         bool // see saidOf
 }
 
-func (b *builder) logRow(m *app.Model, n, leader *view.Node, seen []app.Column, columns app.Columns) {
+func (b *builder) logRow(m *app.Model, n, leader *view.Node, seen []panels.Column, columns panels.Columns) {
 	narrow := columns.Narrow
 	key := "log." + strconv.FormatUint(uint64(n.ID), 10)
 	cells := make([]seenCell, 0, len(seen))
@@ -112,7 +114,7 @@ func (b *builder) logRow(m *app.Model, n, leader *view.Node, seen []app.Column, 
 		b.note(uint64(c.Last))
 	}
 	b.note(uint64(covered), uint64(n.Log.Compacted.Index), uint64(n.Log.Snapshot.ID.Index), uint64(n.Log.Snapshot.ID.Term))
-	before, _ := m.Before.Node(n.ID)
+	before, _ := m.Session.Before.Node(n.ID)
 	discards := before != nil && before.Log.Compacted.Index < n.Log.Compacted.Index // in this event
 	b.noteBools(n.Up, n.Role == "leader", narrow, whole, discards)
 	clash := core.Index(math.MaxUint64)
@@ -126,8 +128,8 @@ func (b *builder) logRow(m *app.Model, n, leader *view.Node, seen []app.Column, 
 		if other, has := logAt(leader, i); has && leader.ID != n.ID && other.ID != e.ID && i < clash {
 			clash = i
 		}
-		c := seenCell{id: e.ID, label: e.Label, text: e.Text, state: entryState(n, e), onDisk: e.OnDisk, clash: i >= clash, selected: m.Index == i, named: named == i}
-		if narrow && len(m.Frame.Nodes) > rowsMany {
+		c := seenCell{id: e.ID, label: e.Label, text: e.Text, state: entryState(n, e), onDisk: e.OnDisk, clash: i >= clash, selected: m.Panels.Selection.Index == i, named: named == i}
+		if narrow && len(m.Session.Frame.Nodes) > rowsMany {
 			c.label = "" // only terms, as in Figure 7 of the Raft paper
 		}
 		cells = append(cells, c)
@@ -135,7 +137,7 @@ func (b *builder) logRow(m *app.Model, n, leader *view.Node, seen []app.Column, 
 		b.stamp = append(append(append(b.stamp, c.text...), c.label...), c.state...)
 		b.noteBools(c.onDisk, c.clash, c.selected, c.named)
 	}
-	values := valuesText(n, columns.Tight && m.Player.HasLesson()) // A lesson's rows are high enough for a second line.
+	values := valuesText(n, columns.Tight && m.Lessons.HasLesson()) // A lesson's rows are high enough for a second line.
 	b.stamp = append(b.stamp, values...)
 	b.written(key, func() {
 		b.add(RootLogBody, key, "tr", "class", strings.TrimSpace(when(!n.Up, "down")+when(n.Role == "leader", " leads")), "data-testid", key)
@@ -209,7 +211,7 @@ func (b *builder) logCell(row, key string, c seenCell, narrow bool) {
 	}
 	about := fmt.Sprintf("%s: %s · %s", c.id, c.text, note)
 	cell := b.add(row, key, "td", "class", class+when(c.named, " named")+when(c.selected, " selected"),
-		"title", about, "aria-label", about, "data-act", "select-entry", "data-arg", fmt.Sprint(uint64(c.id.Index)), "data-testid", key)
+		"title", about, "aria-label", about, "data-act", string(action.SelectEntry), "data-arg", fmt.Sprint(uint64(c.id.Index)), "data-testid", key)
 	b.text(cell, key+".term", "span", fmt.Sprint(c.id.Term), "class", "term")
 	name, value := "", c.label
 	if i := strings.IndexAny(c.label, "=+"); i > 0 { // x=5, or cart+tea for an append

@@ -8,6 +8,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 )
 
 // drawnMax limits the messages that are drawn. It is more than anyone can tell apart,
@@ -26,7 +27,7 @@ const (
 // on returns the position of a message at a moment. In a film, a message may arrive
 // before it is due.
 func (l layout) on(m *app.Model, v *view.Message, at core.Time) point {
-	part, arrives := m.Film.Flown(v)
+	part, arrives := m.Lessons.Playback().Flown(v)
 	if !arrives {
 		part = progress(v, at)
 	}
@@ -37,13 +38,13 @@ func (b *builder) messages(m *app.Model) {
 	l := b.layout
 	if b.still {
 		for i, g := range b.last {
-			b.scene = append(b.scene, g.moved([]Attr{{"transform", translate(l.on(m, b.flying[i], m.Clock))}}))
+			b.scene = append(b.scene, g.moved([]Attr{{"transform", translate(l.on(m, b.flying[i], m.Session.Clock))}}))
 		}
 		return
 	}
 	labelled := 0
-	for i := range m.Frame.Messages {
-		if wantsLabel(m, &m.Frame.Messages[i]) {
+	for i := range m.Session.Frame.Messages {
+		if wantsLabel(m, &m.Session.Frame.Messages[i]) {
 			labelled++
 		}
 	}
@@ -51,9 +52,9 @@ func (b *builder) messages(m *app.Model) {
 	if l.size.Width < narrowWidth {
 		most = labelledNarrowMax
 	}
-	shown := m.Frame.Messages[:min(len(m.Frame.Messages), drawnMax)]
+	shown := m.Session.Frame.Messages[:min(len(m.Session.Frame.Messages), drawnMax)]
 	// Place the labels for the moment of the event, so that they keep their sides until the next one.
-	now := m.Frame.Now
+	now := m.Session.Frame.Now
 	var taken []box
 	if labelled <= most {
 		taken = l.taken(m)
@@ -71,7 +72,7 @@ func (b *builder) messages(m *app.Model) {
 		}
 		link := [2]core.NodeID{v.From, v.To}
 		side := l.usualSide(v)
-		label := m.Message == v.ID
+		label := m.Panels.Selection.Message == v.ID
 		if labelled <= most && wantsLabel(m, v) && !named[link] {
 			at := l.on(m, v, now)
 			if free, ok := l.freeSide(at, side, v.Label, taken); ok {
@@ -84,10 +85,10 @@ func (b *builder) messages(m *app.Model) {
 	}
 	// While the shown moment catches up with the last step, the messages that the step
 	// delivered or lost are still on their way.
-	if m.Gliding() && m.Glide.To > m.Glide.From {
-		for i := range m.Before.Messages[:min(len(m.Before.Messages), drawnMax)] {
-			v := &m.Before.Messages[i]
-			if _, still := m.Frame.Message(v.ID); !still && l.draws(v) {
+	if m.Session.Gliding() && m.Session.Glide.To > m.Session.Glide.From {
+		for i := range m.Session.Before.Messages[:min(len(m.Session.Before.Messages), drawnMax)] {
+			v := &m.Session.Before.Messages[i]
+			if _, still := m.Session.Frame.Message(v.ID); !still && l.draws(v) {
 				b.message(m, l, v, labelRight, false, "arriving")
 			}
 		}
@@ -95,7 +96,9 @@ func (b *builder) messages(m *app.Model) {
 }
 
 // wantsLabel reports whether a message deserves a label.
-func wantsLabel(m *app.Model, v *view.Message) bool { return shape(v) != "beat" && !m.Film.Faint(v.ID) }
+func wantsLabel(m *app.Model, v *view.Message) bool {
+	return shape(v) != "beat" && !m.Lessons.Playback().Faint(v.ID)
+}
 
 // seenMessage is everything that the stage shows of a message, except its position.
 type seenMessage struct {
@@ -119,17 +122,17 @@ func (b *builder) message(m *app.Model, l layout, v *view.Message, side labelSid
 	b.flying = append(b.flying, v)
 	s := seenMessage{
 		from: v.From, to: v.To, term: v.Term, kind: shape(v), raw: v.Raw, what: v.Label, entries: v.Entries, labelled: labelled,
-		response: v.Response, reject: v.Reject, held: v.Held, selected: m.Message == v.ID && state == "",
-		state: state, side: side, faint: m.Film.Faint(v.ID), small: l.radius < tightRadius, named: slices.Contains(l.about, v.Type),
+		response: v.Response, reject: v.Reject, held: v.Held, selected: m.Panels.Selection.Message == v.ID && state == "",
+		state: state, side: side, faint: m.Lessons.Playback().Faint(v.ID), small: l.radius < tightRadius, named: slices.Contains(l.about, v.Type),
 	}
 	key := "msg." + v.Name
-	moving(b, key, s, []Attr{{"transform", translate(l.on(m, v, m.Clock))}}, func() {
+	moving(b, key, s, []Attr{{"transform", translate(l.on(m, v, m.Session.Clock))}}, func() {
 		words := fmt.Sprintf("message from %v to %v: %s", s.from, s.to, s.what) + when(s.held, ", held")
 		pairs := []string{"class", "message " + s.kind + " " + termClass(s.term) + when(s.response, " response") + when(s.reject, " reject") +
 			when(s.selected, " selected") + when(s.held, " held") + when(s.faint, " faint") + when(s.named, " named") + when(state != "", " "+state)}
 		if state == "" {
 			pairs = append(pairs, "role", "button", "tabindex", "0", "aria-pressed", strconv.FormatBool(s.selected),
-				"aria-label", words, "data-act", "select-message", "data-arg", v.Name, "data-testid", "message")
+				"aria-label", words, "data-act", string(action.SelectMessage), "data-arg", v.Name, "data-testid", "message")
 		}
 		b.add(RootMessages, key, "svg:g", pairs...)
 		b.text(key, key+".title", "svg:title", words+"\n"+s.raw)

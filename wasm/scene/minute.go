@@ -7,66 +7,60 @@ import (
 	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/intro"
 	"glassraft/wasm/app/player"
 )
 
 // The first minute has actions of its own. There are no logs next to the stage yet, so each node shows
 // the value that it holds.
 
-// turnOf returns whose turn it is in the first minute, and app.TurnOurs at any other time.
-func turnOf(m *app.Model) app.Turn {
-	if !m.Minute() {
-		return app.TurnOurs
-	}
-	return m.Turn()
-}
-
 // minuteState tells the style sheet about the first minute: "turn" means that it is the user's turn.
 func minuteState(m *app.Model) string {
-	if turn := turnOf(m); turn == app.TurnCrash || turn == app.TurnBet {
+	if turn := m.Intro.Turn(); turn == intro.TurnCrash || turn == intro.TurnPredict {
 		return "turn"
 	}
-	return when(m.Minute(), "yes")
+	return when(m.Intro.IsOpen(), "yes")
 }
 
 // minuteControls draws the buttons that pause and leave the first minute.
 func (b *builder) minuteControls(m *app.Model, head string) {
-	if m.Turn() == app.TurnLeave {
+	if m.Intro.Turn() == intro.TurnLeave {
 		return
 	}
-	if m.MinuteGoesOn() || m.Turn() == app.TurnCrash && !m.Look.Still {
+	if m.Intro.ContinuesByItself() || m.Intro.Turn() == intro.TurnCrash && !m.Appearance.ReducedMotion {
 		b.playButton(m, head, "minute-play")
 	}
-	b.act(head, m, "tour-leave", "Skip")
+	b.act(head, m, action.LeaveIntro, "Skip")
 }
 
 // playButton draws a button with a word that plays or pauses the run.
 func (b *builder) playButton(m *app.Model, parent, testID string) {
-	a, _ := app.ActionByID("play")
+	a, _ := m.Actions.ByID(action.Play)
 	label := a.Label
-	if m.Playing {
+	if m.Session.Playing {
 		label = "Pause"
 	}
-	b.text(parent, "lesson.play", "button", label, "type", "button", "data-act", a.ID, "data-testid", testID, "title", a.Help+keyHint(a.Key))
+	b.text(parent, "lesson.play", "button", label, "type", "button", "data-act", string(a.ID), "data-testid", testID, "title", a.Help+keyHint(a.Key))
 }
 
 // minuteMoves draws the buttons for what the user can do next.
 func (b *builder) minuteMoves(m *app.Model) {
 	row := "lesson.moves"
-	primary := func(id, label string) {
+	primary := func(id action.ID, label string) {
 		b.add("lesson.text", row, "div", "class", "moves", "role", "group", "aria-label", "What comes next")
-		a, _ := app.ActionByID(id)
-		b.text(row, "lesson.moves."+id, "button", label, "type", "button", "class", "primary", "data-act", id, "data-testid", id, "title", a.Help)
+		a, _ := m.Actions.ByID(id)
+		b.text(row, "lesson.moves."+string(id), "button", label, "type", "button", "class", "primary", "data-act", string(id), "data-testid", string(id), "title", a.Help)
 	}
-	switch m.Turn() {
-	case app.TurnCrash:
-		primary("lesson-next", "Crash S1")
-	case app.TurnLeave:
-		primary("first-lesson", "Start lesson 1")
-		b.act(row, m, "tour-leave", "")
-	case app.TurnOurs:
-		if m.Look.Still {
-			primary("lesson-next", "Continue")
+	switch m.Intro.Turn() {
+	case intro.TurnCrash:
+		primary(action.LessonNext, "Crash S1")
+	case intro.TurnLeave:
+		primary(action.OpenFirstLesson, "Start lesson 1")
+		b.act(row, m, action.LeaveIntro, "")
+	case intro.TurnAuto:
+		if m.Appearance.ReducedMotion {
+			primary(action.LessonNext, "Continue")
 		}
 	}
 }
@@ -75,18 +69,18 @@ func (b *builder) minuteMoves(m *app.Model) {
 // values and messages that the text is about: see player.Reading. In a lesson, nothing is marked while
 // a film plays.
 func namedIn(m *app.Model) (named []core.NodeID, about []string) {
-	if !m.Player.HasLesson() || m.Film.On() && !m.Minute() {
+	if !m.Lessons.HasLesson() || m.Lessons.Playback().On() && !m.Intro.IsOpen() {
 		return nil, nil
 	}
-	l := m.Player.Read()
-	if !m.Minute() {
+	l := m.Lessons.Player().Read()
+	if !m.Intro.IsOpen() {
 		return l.Named, l.About
 	}
-	if m.Turn() != app.TurnBet {
+	if m.Intro.Turn() != intro.TurnPredict {
 		return l.Named, nil
 	}
-	for i := range m.Frame.Nodes {
-		if n := &m.Frame.Nodes[i]; slices.ContainsFunc(l.Choices, func(c player.Choice) bool { return c.Text == n.Name }) {
+	for i := range m.Session.Frame.Nodes {
+		if n := &m.Session.Frame.Nodes[i]; slices.ContainsFunc(l.Choices, func(c player.Choice) bool { return c.Text == n.Name }) {
 			named = append(named, n.ID)
 		}
 	}
@@ -120,7 +114,7 @@ func (l layout) saidOf(n *view.Node) (entry core.Index, term bool) {
 // heldValue returns the value that a node holds, and whether the node has applied it. Outside the first
 // minute it returns "".
 func heldValue(m *app.Model, n *view.Node) (text string, applied bool) {
-	if !m.Minute() {
+	if !m.Intro.IsOpen() {
 		return "", false
 	}
 	for _, e := range slices.Backward(n.Log.Entries) {
@@ -134,10 +128,10 @@ func heldValue(m *app.Model, n *view.Node) (text string, applied bool) {
 // client draws the client that asked for the value, with its request on the way to the node or the
 // answer on the way back. It appears only in the first minute.
 func (b *builder) client(m *app.Model) {
-	if !m.Minute() {
+	if !m.Intro.IsOpen() {
 		return
 	}
-	requests := m.Requests()
+	requests := m.Session.Checks().Requests()
 	if len(requests) == 0 {
 		return
 	}

@@ -7,15 +7,17 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/scene"
 )
 
 // In the first minute, the stage shows a client with its request and its answer. Later, the Clients panel shows them.
 func TestTheFirstMinuteHasAClient(t *testing.T) {
 	t.Parallel()
-	m, err := app.New(app.First())
+	m, err := app.New(app.DefaultCluster())
 	require.NoError(t, err)
-	require.NoError(t, m.Update(app.Begin{First: true, Still: true, Now: func() int64 { return 0 }}))
+	require.NoError(t, m.Update(app.Start{Window: browser.Window{Clock: func() int64 { return 0 }}, Visit: navigation.Visit{First: true, ReducedMotion: true}}))
 	var seen []string
 	for range 7 {
 		require.NoError(t, m.Update(app.Act{ID: "lesson-next"}))

@@ -30,8 +30,8 @@ func TestWhatASentenceSpeaksOfIsMarked(t *testing.T) {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
 			m := page(t, 1)
-			require.NoError(t, m.Open("own.txt", []byte(cluster+"say "+row.say+"\n")))
-			require.Empty(t, m.Player.Read().Errors)
+			require.NoError(t, m.Navigation.OpenFile("own.txt", []byte(cluster+"say "+row.say+"\n")))
+			require.Empty(t, m.Lessons.Player().Read().Errors)
 			require.Equal(t, row.want, marked(m))
 			require.NoError(t, m.Update(app.Act{ID: "script-close"}))
 			require.Empty(t, marked(m))
@@ -43,7 +43,7 @@ func TestWhatASentenceSpeaksOfIsMarked(t *testing.T) {
 func TestEarlierExpectationsMarkNothing(t *testing.T) {
 	t.Parallel()
 	m := page(t, 1)
-	require.NoError(t, m.Open("own.txt", []byte("glassraft 1\nadd-nodes 3 voters=(1,2,3)\nexpect S3.up\ncampaign 1\nsay S1 campaigns.\n")))
+	require.NoError(t, m.Navigation.OpenFile("own.txt", []byte("glassraft 1\nadd-nodes 3 voters=(1,2,3)\nexpect S3.up\ncampaign 1\nsay S1 campaigns.\n")))
 	require.Equal(t, []string{"node.1.halo"}, marked(m))
 }
 

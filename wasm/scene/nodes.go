@@ -10,6 +10,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/stage"
 	"glassraft/wasm/english"
 )
@@ -17,9 +18,9 @@ import (
 // nodes draws the nodes and their timers.
 func (b *builder) nodes(m *app.Model) {
 	l := b.layout
-	longest := longestTimeout(m.Frame)
-	for i := range m.Frame.Nodes {
-		n := &m.Frame.Nodes[i]
+	longest := longestTimeout(m.Session.Frame)
+	for i := range m.Session.Frame.Nodes {
+		n := &m.Session.Frame.Nodes[i]
 		if old := b.before[nodeKey(n.ID)]; b.still && old != nil {
 			b.scene = append(b.scene, old)
 		} else {
@@ -53,7 +54,7 @@ func (b *builder) node(m *app.Model, l layout, n *view.Node) {
 	s := seenNode{
 		at: l.node(n.ID), radius: l.radius, name: english.ClipStart(n.Name, nameLettersMax),
 		role: n.Role, term: "term " + strconv.FormatUint(uint64(n.Term), 10), note: nodeNote(n), detail: nodeDetail(m, n),
-		writes: writesWaiting(n), selected: m.Node == n.ID, above: l.above(n.ID), named: slices.Contains(l.named, n.ID),
+		writes: writesWaiting(n), selected: m.Panels.Selection.Node == n.ID, above: l.above(n.ID), named: slices.Contains(l.named, n.ID),
 	}
 	s.held, s.applied = heldValue(m, n)
 	_, s.termNamed = l.saidOf(n)
@@ -84,7 +85,7 @@ func (b *builder) node(m *app.Model, l layout, n *view.Node) {
 	moving(b, key, s, nil, func() {
 		b.add(RootNodes, key, "svg:g", "class", s.class, "transform", translate(s.at),
 			"role", "button", "tabindex", "0", "aria-pressed", strconv.FormatBool(s.selected),
-			"aria-label", s.label, "data-act", "select", "data-arg", strconv.FormatUint(uint64(n.ID), 10),
+			"aria-label", s.label, "data-act", string(action.SelectNode), "data-arg", strconv.FormatUint(uint64(n.ID), 10),
 			"data-drag", "node", "data-testid", key)
 		b.add(key, key+".ground", "svg:circle", "r", num(l.reach), "class", "ground")
 		b.add(key, key+".track", "svg:circle", "r", num(l.rim()), "class", "track")
@@ -204,7 +205,7 @@ func (b *builder) votes(key string, s seenNode) {
 
 // timer draws the remaining part of a node's timer as an arc, clockwise from the top. The arc is a dash that gets shorter.
 func (b *builder) timer(m *app.Model, l layout, n *view.Node, longest core.Time) {
-	left := timerLeft(n, m.Clock, longest)
+	left := timerLeft(n, m.Session.Clock, longest)
 	if left <= 0 {
 		return
 	}
@@ -318,7 +319,7 @@ func nodeDetail(m *app.Model, n *view.Node) string {
 	case n.Ready:
 		return "ready"
 	case n.Role == core.Follower.String() && n.Vote != 0 && n.Leader == 0:
-		if len(m.Frame.Nodes) >= stage.Many {
+		if len(m.Session.Frame.Nodes) >= stage.Many {
 			return "vote: " + nameOf(m, n.Vote)
 		}
 		return "voted for " + nameOf(m, n.Vote)
@@ -328,17 +329,17 @@ func nodeDetail(m *app.Model, n *view.Node) string {
 
 // lost shows the writes that a node loses when it crashes: in that event, their bars fall off the node.
 func (b *builder) lost(m *app.Model, l layout) {
-	for i := range m.Before.Nodes {
-		was := &m.Before.Nodes[i]
-		is, ok := m.Frame.Node(was.ID)
-		if !ok || !was.Up || is.Up || m.Frame.Event != m.Before.Event+1 {
+	for i := range m.Session.Before.Nodes {
+		was := &m.Session.Before.Nodes[i]
+		is, ok := m.Session.Frame.Node(was.ID)
+		if !ok || !was.Up || is.Up || m.Session.Frame.Event != m.Session.Before.Event+1 {
 			continue
 		}
 		writes := writesLost(was, is)
 		if writes == 0 {
 			continue
 		}
-		key := fmt.Sprintf("lost.%d.%d", was.ID, m.Frame.Event)
+		key := fmt.Sprintf("lost.%d.%d", was.ID, m.Session.Frame.Event)
 		at := l.node(was.ID)
 		type stamp struct {
 			at     point

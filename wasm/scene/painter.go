@@ -5,6 +5,7 @@ import (
 
 	"glassraft/core/view"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/transaction"
 )
 
 // Painter draws one picture after another, and reuses the groups that have not changed.
@@ -20,7 +21,7 @@ type Painter struct {
 
 	// contain leaves a part as it was if drawing it panics. Without it, Draw panics.
 	contain bool
-	causes  [len(parts)]*app.Fault // why each part could not be drawn; nil if it could
+	causes  [len(parts)]*transaction.Panic // why each part could not be drawn; nil if it could
 }
 
 // habit says when a part is drawn.
@@ -76,7 +77,7 @@ const PartDialog = "dialog"
 // Draw draws the whole page. It reuses what has not changed since the last picture.
 func (p *Painter) Draw(m *app.Model) Scene {
 	b := &builder{
-		before: p.drawn, still: p.model == m && p.revision == m.Revision,
+		before: p.drawn, still: p.model == m && p.revision == m.Revision(),
 		scene: make(Scene, 0, len(p.scene)+16), layout: p.layout, flying: p.flying,
 	}
 	if !b.still {
@@ -91,7 +92,7 @@ func (p *Painter) Draw(m *app.Model) Scene {
 		switch {
 		case b.still && !part.is(moves):
 			b.scene = append(b.scene, b.last...)
-		case part.is(late) && m.Minute(): // hidden
+		case part.is(late) && m.Intro.IsOpen(): // hidden
 		default:
 			p.draw(b, i, m)
 		}
@@ -100,7 +101,7 @@ func (p *Painter) Draw(m *app.Model) Scene {
 		distinctGroups(b.scene)
 	}
 	p.begins[len(parts)] = len(b.scene)
-	p.model, p.revision, p.scene, p.layout, p.flying = m, m.Revision, b.scene, b.layout, b.flying
+	p.model, p.revision, p.scene, p.layout, p.flying = m, m.Revision(), b.scene, b.layout, b.flying
 	if !b.still {
 		p.drawn = make(map[string]*Group, len(b.scene))
 		for _, g := range b.scene {
@@ -116,7 +117,7 @@ func (p *Painter) draw(b *builder, i int, m *app.Model) {
 	if p.contain {
 		began := len(b.scene)
 		defer func() {
-			p.causes[i] = app.Caught(recover())
+			p.causes[i] = transaction.Recovered(recover())
 			if p.causes[i] != nil {
 				b.group, b.scene = nil, append(b.scene[:began], b.last...)
 			}

@@ -9,13 +9,16 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/panels"
+	"glassraft/wasm/app/session"
 )
 
 // toast shows why the last action failed. It lies over the page, so that nothing moves.
 func (b *builder) toast(m *app.Model) {
-	if m.Error != "" && (m.Error != m.Refused || m.Look.Present) { // The field for requests shows its own.
-		b.in("error.text", m.Error, func() {
-			b.text(RootError, "error.text", "p", m.Error, "class", "error", "role", "alert", "data-testid", "error")
+	if m.Notices.Error != "" && (m.Notices.Error != m.Commands.RequestError || m.Appearance.Presenting) { // The field for requests shows its own.
+		b.in("error.text", m.Notices.Error, func() {
+			b.text(RootError, "error.text", "p", m.Notices.Error, "class", "error", "role", "alert", "data-testid", "error")
 		})
 	}
 }
@@ -23,41 +26,41 @@ func (b *builder) toast(m *app.Model) {
 // headline explains the current event at the top of the page. In a lesson, the lesson's text
 // is there, and the explanation is in a panel.
 func (b *builder) headline(m *app.Model) {
-	if m.Player.HasLesson() {
+	if m.Lessons.HasLesson() {
 		return
 	}
 	title := ""
-	if m.Player.IsOpen() {
-		title = m.Player.Title()
+	if m.Lessons.IsOpen() {
+		title = m.Lessons.Player().Title()
 	}
-	b.in("headline.text", [3]any{m.Stamp(false), m.Doors(), title}, func() {
+	b.in("headline.text", [3]any{m.Stamp(false), m.Navigation.OffersTour, title}, func() {
 		b.add(RootHeadline, "headline.text", "div", "class", "words")
 		head := b.add("headline.text", "headline.head", "div", "class", "head")
 		if title != "" {
 			b.text(head, "headline.run", "strong", title, "data-testid", "run")
 		}
-		if m.Incident.Open {
-			b.text(head, "headline.event", "strong", cmp.Or(m.Incident.Clock(m.WhyAt), "Before the logs"))
+		if m.Logs.IsOpen() {
+			b.text(head, "headline.event", "strong", cmp.Or(m.Logs.Clock(m.Session.WhyAt), "Before the logs"))
 		} else {
-			b.text(head, "headline.event", "strong", fmt.Sprintf("Event %d", m.WhyAt)+when(m.WhyAt != m.Frame.Event, ", the last that matters"))
+			b.text(head, "headline.event", "strong", fmt.Sprintf("Event %d", m.Session.WhyAt)+when(m.Session.WhyAt != m.Session.Frame.Event, ", the last that matters"))
 		}
-		if m.Why.Source != "" {
-			b.text(head, "headline.source", "span", m.Why.Source)
+		if m.Session.Why.Source != "" {
+			b.text(head, "headline.source", "span", m.Session.Why.Source)
 		}
-		if m.Look.Present {
-			b.act(head, m, "present", "Leave (Esc)")
+		if m.Appearance.Presenting {
+			b.act(head, m, action.TogglePresenting, "Leave (Esc)")
 		}
 		letters := explainedLetters(m)
 		said := b.add("headline.text", "headline.said", "div", "class", "said"+when(letters > usualSizeMax, " long")+when(letters > usualWidthMax, " broad"))
 		b.explanation(m, said)
-		if m.Doors() {
+		if m.Navigation.OffersTour {
 			moves := b.add("headline.text", "headline.moves", "div", "class", "moves")
-			a, _ := app.ActionByID("tour")
-			b.text(moves, "headline.tour", "button", a.Label, "type", "button", "class", "primary", "data-act", a.ID, "data-testid", a.ID, "title", a.Help)
-		} else if m.Look.Present {
+			a, _ := m.Actions.ByID(action.StartIntro)
+			b.text(moves, "headline.tour", "button", a.Label, "type", "button", "class", "primary", "data-act", string(a.ID), "data-testid", string(a.ID), "title", a.Help)
+		} else if m.Appearance.Presenting {
 			moves := b.add("headline.text", "headline.moves", "div", "class", "moves")
-			a, _ := app.ActionByID("next")
-			b.text(moves, "headline.next", "button", a.Label, "type", "button", "class", "primary", "data-act", a.ID, "data-testid", "present-next", "title", a.Help+keyHint(a.Key))
+			a, _ := m.Actions.ByID(action.Next)
+			b.text(moves, "headline.next", "button", a.Label, "type", "button", "class", "primary", "data-act", string(a.ID), "data-testid", "present-next", "title", a.Help+keyHint(a.Key))
 		}
 	})
 }
@@ -71,8 +74,8 @@ const (
 
 // explainedLetters returns the length of what explanation draws.
 func explainedLetters(m *app.Model) int {
-	letters := utf8.RuneCountInString(m.Why.Sentence)
-	for _, v := range m.Violations() {
+	letters := utf8.RuneCountInString(m.Session.Why.Sentence)
+	for _, v := range m.Session.Checks().Violations() {
 		letters += utf8.RuneCountInString(v.Reason)
 	}
 	return letters
@@ -80,39 +83,39 @@ func explainedLetters(m *app.Model) int {
 
 // explanation draws the sentence about the current event, and the violations.
 func (b *builder) explanation(m *app.Model, parent string) {
-	for i, v := range m.Violations() { // One event can break a promise more than once.
+	for i, v := range m.Session.Checks().Violations() { // One event can break a promise more than once.
 		b.text(parent, fmt.Sprintf("%s.violation.%d", parent, i), "p", v.Property.String()+" is violated: "+v.Reason, "class", "error", "data-testid", "violation")
 	}
-	b.text(parent, parent+".sentence", "p", m.Why.Sentence, "class", "sentence", "translate", when(m.Incident.Open, "no"), "data-testid", "why", "aria-live", when(!m.Playing, "polite"))
+	b.text(parent, parent+".sentence", "p", m.Session.Why.Sentence, "class", "sentence", "translate", when(m.Logs.IsOpen(), "no"), "data-testid", "why", "aria-live", when(!m.Session.Playing, "polite"))
 }
 
 // why shows in detail what the event did.
 func (b *builder) why(m *app.Model) {
 	b.in("why.text", m.Stamp(false), func() {
 		b.add(RootWhy, "why.text", "div")
-		if m.Player.HasLesson() {
+		if m.Lessons.HasLesson() {
 			b.explanation(m, "why.text")
-			source := fmt.Sprintf("event %d", m.WhyAt)
-			if m.Why.Source != "" {
-				source += " · " + m.Why.Source
+			source := fmt.Sprintf("event %d", m.Session.WhyAt)
+			if m.Session.Why.Source != "" {
+				source += " · " + m.Session.Why.Source
 			}
 			b.text("why.text", "why.source", "p", source, "class", "source")
 		}
-		if len(m.Why.Changes) > 0 {
+		if len(m.Session.Why.Changes) > 0 {
 			b.changes(m)
 		} else {
 			b.text("why.text", "why.same", "p", "No node changed.", "class", "hint")
 		}
 	})
-	if m.Why.Raw != "" || len(m.Why.Raft) > 0 {
-		lines := m.Why.Raft
-		if m.Why.Raw != "" {
-			lines = append([]string{m.Why.Raw}, lines...)
+	if m.Session.Why.Raw != "" || len(m.Session.Why.Raft) > 0 {
+		lines := m.Session.Why.Raft
+		if m.Session.Why.Raw != "" {
+			lines = append([]string{m.Session.Why.Raw}, lines...)
 		}
-		b.folded("why.raw", map[bool]string{true: "The line in the log", false: "What raft says"}[m.Incident.Open], strings.Join(lines, "\n"), "raft-lines")
+		b.folded("why.raw", map[bool]string{true: "The line in the log", false: "What raft says"}[m.Logs.IsOpen()], strings.Join(lines, "\n"), "raft-lines")
 	}
-	if m.Why.Ready != "" {
-		b.folded("why.ready", "The Ready", strings.TrimSuffix(m.Why.Ready, "\n"), "ready-lines")
+	if m.Session.Why.Ready != "" {
+		b.folded("why.ready", "The Ready", strings.TrimSuffix(m.Session.Why.Ready, "\n"), "ready-lines")
 	}
 }
 
@@ -127,7 +130,7 @@ func (b *builder) folded(key, summary, text, testID string) {
 
 func (b *builder) changes(m *app.Model) {
 	const shownMax = 12
-	changes := m.Why.Changes
+	changes := m.Session.Why.Changes
 	dl := b.add("why.text", "why.changes", "dl", "class", "changes")
 	for i, c := range changes[:min(len(changes), shownMax)] {
 		key := fmt.Sprintf("why.change.%d", i)
@@ -149,42 +152,42 @@ func (b *builder) changes(m *app.Model) {
 // tabNames are the tabs in their order. On a phone the lesson, the logs and the timeline are
 // tabs, too; on wider screens they have places of their own.
 var tabNames = []struct{ id, label string }{
-	{app.TabReport, "Report"},
-	{app.TabLesson, "Lesson"},
-	{app.TabParts, "Parts"},
-	{app.TabClients, "Clients"},
-	{app.TabWhy, "Why"},
-	{app.TabLogs, "Logs"},
-	{app.TabNext, "Coming up"},
-	{app.TabInspect, "Inspector"},
-	{app.TabScript, "Script"},
-	{app.TabTimeline, "Timeline"},
+	{panels.TabReport, "Report"},
+	{panels.TabLesson, "Lesson"},
+	{panels.TabParts, "Parts"},
+	{panels.TabClients, "Clients"},
+	{panels.TabWhy, "Why"},
+	{panels.TabLogs, "Logs"},
+	{panels.TabNext, "Coming up"},
+	{panels.TabInspector, "Inspector"},
+	{panels.TabScript, "Script"},
+	{panels.TabTimeline, "Timeline"},
 }
 
 // ofLogs are the tabs that say something about the logs of a real cluster.
-var ofLogs = map[string]bool{app.TabReport: true, app.TabWhy: true, app.TabInspect: true, app.TabTimeline: true}
+var ofLogs = map[string]bool{panels.TabReport: true, panels.TabWhy: true, panels.TabInspector: true, panels.TabTimeline: true}
 
 func (b *builder) tabs(m *app.Model) {
-	lesson := m.Player.HasLesson()
+	lesson := m.Lessons.HasLesson()
 	for _, t := range tabNames {
-		if !lesson && (t.id == app.TabLesson || t.id == app.TabParts) || !m.Incident.Open && t.id == app.TabReport || m.Incident.Open && !ofLogs[t.id] {
+		if !lesson && (t.id == panels.TabLesson || t.id == panels.TabParts) || !m.Logs.IsOpen() && t.id == panels.TabReport || m.Logs.IsOpen() && !ofLogs[t.id] {
 			continue
 		}
-		on := m.Tab == t.id
-		if !lesson && t.id == app.TabWhy { // The explanation is above the cluster.
+		on := m.Panels.Tab == t.id
+		if !lesson && t.id == panels.TabWhy { // The explanation is above the cluster.
 			t.label = "What changed"
 		}
 		b.tab(RootTabs, "tab.", t.id, t.label, on)
 		// A lesson has room for one panel below the logs. It is empty until the user opens one.
-		if lesson && t.id != app.TabLesson && t.id != app.TabLogs {
+		if lesson && t.id != panels.TabLesson && t.id != panels.TabLogs {
 			b.tab(RootLooks, "look.", t.id, t.label, on)
 		}
 	}
-	if !lesson && !m.Incident.Open {
-		b.in("tab.tall", m.Look.Tall, func() {
-			a, _ := app.ActionByID("tall")
-			b.text(RootTabs, "tab.tall", "button", map[bool]string{true: "↓", false: "↑"}[m.Look.Tall], "type", "button", "class", "tab tall",
-				"data-act", a.ID, "data-testid", a.ID, "title", a.Help, "aria-label", a.Label, "aria-pressed", fmt.Sprint(m.Look.Tall))
+	if !lesson && !m.Logs.IsOpen() {
+		b.in("tab.tall", m.Appearance.TallPanel, func() {
+			a, _ := m.Actions.ByID(action.ToggleTallPanel)
+			b.text(RootTabs, "tab.tall", "button", map[bool]string{true: "↓", false: "↑"}[m.Appearance.TallPanel], "type", "button", "class", "tab tall",
+				"data-act", string(a.ID), "data-testid", string(a.ID), "title", a.Help, "aria-label", a.Label, "aria-pressed", fmt.Sprint(m.Appearance.TallPanel))
 		})
 	}
 }
@@ -192,7 +195,7 @@ func (b *builder) tabs(m *app.Model) {
 func (b *builder) tab(root, prefix, id, label string, on bool) {
 	b.in(prefix+id, [2]any{on, label}, func() {
 		b.text(root, prefix+id, "button", label, "type", "button", "class", "tab of-"+id,
-			"aria-current", fmt.Sprint(on), "data-act", "tab", "data-arg", id, "data-testid", prefix+id, "data-in-view", when(on, "tab"))
+			"aria-current", fmt.Sprint(on), "data-act", string(action.ShowTab), "data-arg", id, "data-testid", prefix+id, "data-in-view", when(on, "tab"))
 	})
 }
 
@@ -202,9 +205,9 @@ const choicesMax = 120
 // next lists the events that can happen next.
 func (b *builder) next(m *app.Model) {
 	b.in("next.list", m.Stamp(true), func() {
-		list := m.Choices()
-		chosen, _ := m.Chosen()
-		chosenID, moment := "choice-"+strconv.Itoa(chosen), strconv.Itoa(m.Frame.Event)+" "
+		list := m.Session.Choices()
+		chosen, _ := m.Session.Chosen()
+		chosenID, moment := "choice-"+strconv.Itoa(chosen), strconv.Itoa(m.Session.Frame.Event)+" "
 		b.add(RootNext, "next.list", "div", "class", "choices", "data-testid", "choices", "tabindex", "0",
 			"role", "listbox", "aria-label", "What can happen next", "aria-activedescendant", when(chosen < min(len(list), choicesMax), chosenID))
 		group, inside := "", ""
@@ -217,14 +220,14 @@ func (b *builder) next(m *app.Model) {
 			event := c.Event.String()
 			key := "event." + event
 			b.add(inside, key, "div", "role", "option", "id", when(i == chosen, chosenID), "aria-selected", strconv.FormatBool(i == chosen),
-				"class", "choice"+when(c.Auto, " auto")+when(c.Fault, " fault")+when(i == chosen && m.Cursor >= 0, " chosen"),
-				"data-in-view", when(i == chosen && !m.Playing, moment+event),
-				"data-act", "choose", "data-arg", event, "data-testid", "choice",
+				"class", "choice"+when(c.Auto, " auto")+when(c.Fault, " fault")+when(i == chosen && m.Session.Cursor() >= 0, " chosen"),
+				"data-in-view", when(i == chosen && !m.Session.Playing, moment+event),
+				"data-act", string(action.ChooseEvent), "data-arg", event, "data-testid", "choice",
 				"title", when(c.Auto, "happens next unless you choose something else"))
 			if c.Who != "" {
 				b.text(key, "who."+key, "span", c.Who, "class", "who")
 			}
-			b.text(key, "what."+key, "span", c.What+when(c.Done && c.Group != app.GroupBefore, " · happened here before"), "class", "what")
+			b.text(key, "what."+key, "span", c.What+when(c.Done && c.Group != session.GroupBefore, " · happened here before"), "class", "what")
 			if !c.Fault {
 				b.text(key, "wait."+key, "span", waitText(c.Wait), "class", "wait")
 			}
@@ -234,7 +237,7 @@ func (b *builder) next(m *app.Model) {
 		}
 		if len(list) == 0 {
 			text := "Nothing more will happen on its own. Restart a node."
-			if len(m.Frame.Nodes) == 0 {
+			if len(m.Session.Frame.Nodes) == 0 {
 				text = "There are no nodes yet."
 			}
 			b.text("next.list", "next.nothing", "p", text, "class", "hint")

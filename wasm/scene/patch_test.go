@@ -49,7 +49,7 @@ func TestPainterLeadsThroughAnyRun(t *testing.T) {
 		var drawn scene.Scene
 		anyPage(t, func(m *app.Model) {
 			now, anew := painter.Draw(m), scene.Draw(m)
-			if m.Playing {
+			if m.Session.Playing {
 				requireSame(t, without(anew, late).All(), without(now, late).All())
 			} else {
 				requireSame(t, anew.All(), now.All())
@@ -83,7 +83,7 @@ func TestWhatIsReadFollowsWhileItPlays(t *testing.T) {
 			require.LessOrEqual(t, stood[key], beatMs+pictureMs+0.0, key)
 		}
 	}
-	m.Pause()
+	m.Session.Pause()
 	require.Equal(t, scene.Draw(m).All(), painter.Draw(m).All(), "after a pause, everything must be up to date")
 }
 
@@ -120,10 +120,10 @@ func TestRevisionTellsOfEveryChange(t *testing.T) {
 		last, revision := "", -1
 		anyPage(t, func(m *app.Model) {
 			now := still(m)
-			if m.Revision == revision {
+			if m.Revision() == revision {
 				require.Equal(t, last, now)
 			}
-			last, revision = now, m.Revision
+			last, revision = now, m.Revision()
 		})
 	})
 }

@@ -6,28 +6,29 @@ import (
 
 	"glassraft/core/logs/recording"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 )
 
 // report draws the report about a real cluster. A click on a sentence shows the lines that prove it.
 func (b *builder) report(m *app.Model) {
-	if !m.Incident.Open {
+	if !m.Logs.IsOpen() {
 		return
 	}
-	b.in("report.all", [3]int{m.Number, m.Incident.Cluster(), m.Incident.Passage}, func() {
+	b.in("report.all", [3]int{m.Session.Number, m.Logs.Cluster(), m.Logs.Passage}, func() {
 		b.add(RootReport, "report.all", "div")
-		bar := b.add("report.all", "report.bar", "div", "class", "bar", "data-in-view", fmt.Sprint(m.Number)) // A new report begins at its top.
-		for _, id := range []string{"logs-copy", "logs-copy-anonymous", "logs-close"} {
+		bar := b.add("report.all", "report.bar", "div", "class", "bar", "data-in-view", fmt.Sprint(m.Session.Number)) // A new report begins at its top.
+		for _, id := range []action.ID{action.CopyReport, action.CopyAnonymousReport, action.CloseLogs} {
 			b.act(bar, m, id, "")
 		}
-		if of := m.Incident.Clusters(); of > 1 {
+		if of := m.Logs.Clusters(); of > 1 {
 			for i := range of {
-				b.text(bar, fmt.Sprintf("report.cluster.%d", i+1), "button", m.Incident.Label(i+1), "type", "button",
-					"title", "The report of this time", "data-act", "logs-cluster", "data-arg", fmt.Sprint(i+1), "aria-pressed", fmt.Sprint(m.Incident.Cluster() == i+1))
+				b.text(bar, fmt.Sprintf("report.cluster.%d", i+1), "button", m.Logs.Label(i+1), "type", "button",
+					"title", "The report of this time", "data-act", string(action.ShowCluster), "data-arg", fmt.Sprint(i+1), "aria-pressed", fmt.Sprint(m.Logs.Cluster() == i+1))
 			}
 		}
 		b.text("report.all", "report.hint", "p", "Click a sentence to see the lines that prove it; a grey one follows from others. Nothing has left this browser. Drop more logs to add them.", "class", "hint")
 		b.add("report.all", "report.words", "div", "translate", "no", "data-testid", "report")
-		for i, p := range m.Incident.Report() {
+		for i, p := range m.Logs.Report() {
 			b.passage(m, i+1, p)
 		}
 	})
@@ -42,26 +43,26 @@ var passageClasses = [...]string{
 // passage draws a sentence or a title of the report, and below it the lines that prove it if it is open.
 func (b *builder) passage(m *app.Model, number int, p recording.Passage) {
 	key, arg := fmt.Sprintf("report.%d", number), fmt.Sprint(number)
-	class, open := passageClasses[p.Kind]+when(p.Guess, " guess"), m.Incident.Passage == number
+	class, open := passageClasses[p.Kind]+when(p.Guess, " guess"), m.Logs.Passage == number
 	switch {
 	case p.Kind == recording.Section:
 		b.text("report.words", key, "h3", p.Text)
 		return
 	case len(p.Lines) > 0 || p.Kind == recording.Incident:
 		b.quoting("report.words", key, "button", p.Text, "type", "button", "class", class, "aria-expanded", when(len(p.Lines) > 0, fmt.Sprint(open)),
-			"data-act", "logs-passage", "data-arg", arg, "data-testid", "passage")
+			"data-act", string(action.ShowEvidence), "data-arg", arg, "data-testid", "passage")
 	default:
 		b.quoting("report.words", key, "p", p.Text, "class", class)
 	}
 	if p.Script != "" {
-		b.text("report.words", key+".play", "button", "Try it in a simulation", "type", "button", "class", "more", "title", "Repeat this election with the real library", "data-act", "logs-play", "data-arg", arg, "data-testid", "logs-play")
+		b.text("report.words", key+".play", "button", "Try it in a simulation", "type", "button", "class", "more", "title", "Repeat this election with the real library", "data-act", string(action.SimulateElection), "data-arg", arg, "data-testid", "logs-play")
 	}
 	if p.Link != "" || p.Lesson != "" {
 		label := "The lesson about it"
 		if p.Link != "" {
 			label = "etcd’s documentation"
 		}
-		b.text("report.words", key+".more", "button", label, "type", "button", "class", "more", "data-act", "logs-more", "data-arg", arg, "data-testid", "logs-more")
+		b.text("report.words", key+".more", "button", label, "type", "button", "class", "more", "data-act", string(action.ReadMore), "data-arg", arg, "data-testid", "logs-more")
 	}
 	if open && len(p.Lines) > 0 {
 		b.quotes(m, key, p.Lines)
@@ -88,7 +89,7 @@ func (b *builder) quotes(m *app.Model, key string, lines []recording.Line) {
 	for i, l := range lines[:min(len(lines), shownMax)] {
 		line := fmt.Sprintf("%s.line.%d", key, i)
 		b.text(list, line+".place", "p", l.String(), "class", "hint")
-		b.text(list, line, "pre", m.Incident.Quote(l))
+		b.text(list, line, "pre", m.Logs.Quote(l))
 	}
 	if more := len(lines) - shownMax; more > 0 {
 		b.text(list, key+".rest", "p", fmt.Sprintf("and %d more lines", more), "class", "hint")
@@ -108,8 +109,8 @@ func (b *builder) logsToOpen(m *app.Model) {
 	b.in("card", nil, func() {
 		b.card("What happened in your etcd cluster?", "Drop the logs of its members anywhere on this page, or paste them. One log is often enough; several explain more. This browser reads them, and nothing leaves it.")
 		row := b.add("card", "logs.ways", "div", "class", "beside")
-		b.act(row, m, "open", "Choose the logs …")
-		if a, _ := app.ActionByID("logs-again"); a.Enabled(m) {
+		b.act(row, m, action.OpenFile, "Choose the logs …")
+		if a, _ := m.Actions.ByID(action.ReopenLogs); a.Enabled() {
 			b.act(row, m, a.ID, "")
 		}
 		b.text("card", "logs.how", "h3", "How to get them, from a few minutes before the trouble")

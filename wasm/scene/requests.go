@@ -5,15 +5,16 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/panels"
 )
 
 // requests lists all requests, newest first, with their outcomes and the reasons.
 func (b *builder) requests(m *app.Model) {
-	if m.Tab != app.TabClients {
+	if m.Panels.Tab != panels.TabClients {
 		return
 	}
 	b.in("clients.list", m.Stamp(true), func() {
-		list := m.Requests()
+		list := m.Session.Checks().Requests()
 		if len(list) == 0 {
 			b.text(RootAsked, "clients.list", "p", "No client has asked for anything yet. Propose a value, or add simulated clients (menu Cluster).", "class", "hint")
 			return

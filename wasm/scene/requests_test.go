@@ -7,6 +7,7 @@ import (
 
 	"glassraft/core/view"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/panels"
 	"glassraft/wasm/scene"
 )
 
@@ -15,9 +16,9 @@ import (
 func TestRequestsAndWhatBecameOfThem(t *testing.T) {
 	t.Parallel()
 	m := page(t, 5)
-	require.NoError(t, m.Update(app.Act{ID: "tab", Arg: app.TabClients}))
+	require.NoError(t, m.Update(app.Act{ID: "tab", Arg: panels.TabClients}))
 	require.Contains(t, outline(m, scene.RootAsked), "No client has asked for anything yet.")
-	require.NoError(t, m.Load(`glassraft 1
+	require.NoError(t, m.Session.Load(`glassraft 1
 add-nodes 5 voters=(1,2,3,4,5)
 propose 2 get x
 campaign 1
@@ -65,7 +66,7 @@ td: raft dropped the proposal
 	require.Contains(t, outline(m, scene.RootAsked), "td: set x 2\ntd: to S1\ntd: ✗ refused\ntd: another entry was committed in its place\n")
 
 	require.NoError(t, m.Do("add-clients 1"))
-	until(t, m, func(*view.Frame) bool { return m.Requests()[0].Client != 0 })
+	until(t, m, func(*view.Frame) bool { return m.Session.Checks().Requests()[0].Client != 0 })
 	require.Contains(t, outline(m, scene.RootAsked), "td: c1 to S")
 }
 
@@ -73,8 +74,8 @@ td: raft dropped the proposal
 func TestWhyARequestWaits(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	require.NoError(t, m.Load("glassraft 1\nconfig async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n"))
-	require.NoError(t, m.Update(app.Act{ID: "tab", Arg: app.TabClients}))
+	require.NoError(t, m.Session.Load("glassraft 1\nconfig async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n"))
+	require.NoError(t, m.Update(app.Act{ID: "tab", Arg: panels.TabClients}))
 	for _, row := range [][2]string{
 		{"propose 2 set x 1", "not in S2's log yet"},
 		{"run until S2.last = 2", "in S2's log, but not committed yet"},

@@ -12,6 +12,10 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/intro"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/app/share"
 	"glassraft/wasm/scene"
 	"glassraft/web"
 )
@@ -73,6 +77,7 @@ var repeated = []string{"choice", "message", "violation", "match", "fork", "kept
 
 // controlsMeanSomething checks everything that users can press or fill in.
 func controlsMeanSomething(t require.TestingT, s scene.Scene) {
+	actions := &page(t, 1).Actions
 	testids, ids := map[string]bool{}, map[string]bool{"dialog-title": true}
 	all := s.All()
 	for _, e := range all {
@@ -95,7 +100,7 @@ func controlsMeanSomething(t require.TestingT, s scene.Scene) {
 		presses := e.Tag == "button" || role == "button" || role == "option" || e.Tag == "td"
 		for _, name := range []string{"data-act", "data-change"} {
 			if act := attr(e, name); act != "" {
-				_, ok := app.ActionByID(act)
+				_, ok := actions.ByID(action.ID(act))
 				require.True(t, ok, "%s is for the unknown action %q", e.Key, act)
 				require.True(t, presses || e.Tag == "select", "%s can only be pressed with the mouse", e.Key)
 			}
@@ -189,17 +194,17 @@ func wordless(e scene.Element) bool {
 // and is in the palette. The help lists every key.
 func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 	t.Parallel()
-	reached := map[string]bool{}
+	reached := map[action.ID]bool{}
 	look := func(m *app.Model) {
 		for _, e := range scene.Draw(m).All() {
-			id := attr(e, "data-act") + attr(e, "data-change")
-			a, ok := app.ActionByID(id)
+			id := action.ID(attr(e, "data-act") + attr(e, "data-change"))
+			a, ok := m.Actions.ByID(id)
 			if !ok {
 				continue
 			}
 			reached[id] = true
-			if strings.HasPrefix(e.Key, "button.") || strings.HasPrefix(e.Key, "menu."+app.MenuOf(id)+"."+id) {
-				require.Equal(t, !a.Enabled(m), attr(e, "aria-disabled") == "true", e.Key)
+			if strings.HasPrefix(e.Key, "button.") || strings.HasPrefix(e.Key, "menu."+action.MenuOf(id)+"."+string(id)) {
+				require.Equal(t, !a.Enabled(), attr(e, "aria-disabled") == "true", e.Key)
 				require.Contains(t, attr(e, "title"), a.Help)
 			}
 		}
@@ -209,15 +214,15 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 	require.NoError(t, m.Do("add-clients 1"))
 	until(t, m, hasLeader)
 	until(t, m, hasMessages(2))
-	for _, menu := range app.Menus {
+	for _, menu := range action.Menus {
 		require.NoError(t, m.Update(app.Act{ID: "menu", Arg: menu.Name}))
 		look(m)
-		for _, a := range app.Actions() {
-			if app.MenuOf(a.ID) == menu.Name {
-				e, ok := find(scene.Draw(m), "menu."+menu.Name+"."+a.ID)
+		for _, a := range m.Actions.All() {
+			if action.MenuOf(a.ID) == menu.Name {
+				e, ok := find(scene.Draw(m), "menu."+menu.Name+"."+string(a.ID))
 				require.True(t, ok, "%s is not in its menu", a.ID)
 				if a.Menu != "" {
-					require.Equal(t, "menu."+a.Menu+"."+a.ID, attr(e, "data-testid"))
+					require.Equal(t, "menu."+a.Menu+"."+string(a.ID), attr(e, "data-testid"))
 				}
 			}
 		}
@@ -229,18 +234,18 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 	}
 	require.NoError(t, m.Update(app.Act{ID: "close"}))
 	require.NoError(t, m.Update(app.Act{ID: "tour"}))
-	for m.Turn() != app.TurnLeave {
+	for m.Intro.Turn() != intro.TurnLeave {
 		look(m)
 		require.NoError(t, m.Update(app.Act{ID: "lesson-next"}))
 	}
 	look(m)
-	for _, act := range []app.Act{{ID: "share"}, {ID: "share-way", Arg: app.WayCode}, {ID: "share-way", Arg: app.WayHandout}, {ID: "close"}, {ID: "lessons"}, {ID: "close"}, {ID: "scripts"}, {ID: "close"}, {ID: "first-lesson"}, {ID: "lesson-next"}, {ID: "lesson-next"}, {ID: "tab", Arg: "script"}, {ID: "script-next"}, {ID: "crash", Arg: "1"}, {ID: "tab", Arg: "lesson"}, {ID: "tab", Arg: "script"}, {ID: "script-edit"}, {ID: "script-cancel"}, {ID: "script-close"}} {
+	for _, act := range []app.Act{{ID: "share"}, {ID: "share-way", Arg: share.WayQRCode}, {ID: "share-way", Arg: share.WayHandout}, {ID: "close"}, {ID: "lessons"}, {ID: "close"}, {ID: "scripts"}, {ID: "close"}, {ID: "first-lesson"}, {ID: "lesson-next"}, {ID: "lesson-next"}, {ID: "tab", Arg: "script"}, {ID: "script-next"}, {ID: "crash", Arg: "1"}, {ID: "tab", Arg: "lesson"}, {ID: "tab", Arg: "script"}, {ID: "script-edit"}, {ID: "script-cancel"}, {ID: "script-close"}} {
 		_ = m.Update(act) // The page must also be right after an action that is impossible.
 		look(m)
 	}
 	require.NoError(t, m.Update(app.Act{ID: "help"}))
 	s := scene.Draw(m)
-	elsewhere := []string{
+	elsewhere := []action.ID{
 		"find-end", // search_test.go
 		"close", "select-client", "deselect", "mend",
 		"home",                                                           // index.html
@@ -248,17 +253,17 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 		"logs-again", "logs-close", "logs-copy", "logs-copy-anonymous", "logs-passage", "logs-play", "logs-more", "logs-cluster", // report_test.go
 		"open-script", "lesson-answer", "lesson-onward", "script-return", "script-complete", "script-load", "script-look", "branch", // script_test.go, the walks and tools/e2e
 	}
-	for _, a := range app.Actions() {
+	for _, a := range m.Actions.All() {
 		require.True(t, reached[a.ID] || a.Key != "" && a.Label != "" || slices.Contains(elsewhere, a.ID), "%s cannot be reached", a.ID)
-		if a.Where != "" && a.Where != app.WhereMessage && a.Where != app.WhereNode {
-			e, ok := find(s, map[string]string{
-				app.WhereToolbar: "button.toolbar.", app.WhereBar: "button.menus.", app.WherePlaces: "place.", app.WhereCluster: "button.context.", app.WhereTimeline: "button.timeline.tools.",
-			}[a.Where]+a.ID)
+		if a.Where != "" && a.Where != action.WhereMessage && a.Where != action.WhereNode {
+			e, ok := find(s, map[action.Where]string{
+				action.WhereToolbar: "button.toolbar.", action.WhereBar: "button.menus.", action.WherePlaces: "place.", action.WhereCluster: "button.context.", action.WhereTimeline: "button.timeline.tools.",
+			}[a.Where]+string(a.ID))
 			require.True(t, ok, a.ID)
-			require.Equal(t, a.ID, attr(e, "data-testid"))
+			require.Equal(t, string(a.ID), attr(e, "data-testid"))
 		}
 		if a.Key != "" {
-			e, ok := find(s, "help."+a.ID+".text")
+			e, ok := find(s, "help."+string(a.ID)+".text")
 			require.True(t, ok, a.ID)
 			require.Equal(t, a.Help, e.Text)
 		}
@@ -270,7 +275,7 @@ func TestHostileTextStaysText(t *testing.T) {
 	const hostile = `set x <img src=x onerror=alert(1)>`
 	m := page(t, 3)
 	until(t, m, hasLeader)
-	n, _ := m.Frame.Leader()
+	n, _ := m.Session.Frame.Leader()
 	require.NoError(t, m.Do(core.Propose{Node: n.ID, Request: hostile}.String()))
 	require.NoError(t, m.Forward(1))
 	l := listsOfPatch(t)
@@ -289,7 +294,7 @@ func TestKeysStayApartWhateverIsWritten(t *testing.T) {
 	t.Parallel()
 	l := listsOfPatch(t)
 	m := page(t, 3)
-	require.NoError(t, m.Load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize log-level=none\n"))
+	require.NoError(t, m.Session.Load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize log-level=none\n"))
 	names := []string{"a", "a.value", "a.was", "a.now", "a.what", "a.who", "a.wait", "none"}
 	for _, name := range names { // branches that all begin at this event
 		require.NoError(t, m.Do("propose 1 set x "+name))
@@ -301,7 +306,7 @@ func TestKeysStayApartWhateverIsWritten(t *testing.T) {
 	}
 	require.NoError(t, m.Do("stabilize log-level=none"))
 	require.NoError(t, m.Update(app.Act{ID: "select", Arg: "1"}))
-	require.Len(t, m.Frame.Nodes[0].Values, len(names))
+	require.Len(t, m.Session.Frame.Nodes[0].Values, len(names))
 	wellFormed(t, l, scene.Draw(m))
 }
 
@@ -320,7 +325,7 @@ func TestPageOfARunWithOperationsClientsAndFaults(t *testing.T) {
 	t.Parallel()
 	l := listsOfPatch(t)
 	m := page(t, 3)
-	require.NoError(t, m.Load("glassraft 1\nconfig async-storage-writes=true durable-machine=true\nadd-nodes 3 voters=(1,2,3)\nadd-clients 2\nlink loss=5%\ncut 1 2\n"))
+	require.NoError(t, m.Session.Load("glassraft 1\nconfig async-storage-writes=true durable-machine=true\nadd-nodes 3 voters=(1,2,3)\nadd-clients 2\nlink loss=5%\ncut 1 2\n"))
 	groups := map[string]bool{}
 	for i := range 300 {
 		switch i {
@@ -331,12 +336,12 @@ func TestPageOfARunWithOperationsClientsAndFaults(t *testing.T) {
 		default:
 			require.NoError(t, m.Forward(1))
 		}
-		for _, c := range m.Choices() {
+		for _, c := range m.Session.Choices() {
 			groups[c.Group] = true
 		}
 		if i%10 == 0 {
 			wellFormed(t, l, scene.Draw(m))
 		}
 	}
-	require.Equal(t, map[string]bool{"S1": true, "S2": true, "S3": true, app.GroupClients: true}, groups)
+	require.Equal(t, map[string]bool{"S1": true, "S2": true, "S3": true, session.GroupClients: true}, groups)
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/transaction"
 )
 
 // Screen keeps the page in step with a model, and survives faults. A part that cannot be
@@ -18,7 +19,7 @@ type Screen struct {
 // Fault says why a part of the page could not be drawn.
 type Fault struct {
 	Part string // PartDialog or another name in parts, or one of the constants below
-	Err  error  // an *app.Fault, or the page's error
+	Err  error  // an *transaction.Panic, or the page's error
 }
 
 const (
@@ -62,7 +63,7 @@ func has(faults []Fault, part string) bool {
 
 func (s *Screen) show(m *app.Model) (faults []Fault) {
 	defer func() {
-		if fault := app.Caught(recover()); fault != nil {
+		if fault := transaction.Recovered(recover()); fault != nil {
 			// The page still shows the last picture, and the next patch starts from there.
 			s.painter = Painter{contain: true}
 			faults = append(faults, Fault{partPage, fault})

@@ -8,7 +8,10 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/editor"
+	"glassraft/wasm/app/panels"
 	"glassraft/wasm/scene"
 )
 
@@ -44,9 +47,9 @@ func (s *screened) requireShows(t *testing.T, m *app.Model) {
 }
 
 // undrawable returns a dialog that cannot be drawn.
-func undrawable() *app.Dialog {
-	broken := app.Field{Name: "x", Kind: app.FieldSelect, Options: func(*app.Model) []app.Option { panic("a fault") }}
-	return &app.Dialog{Action: app.Action{ID: "x", Fields: []app.Field{broken}}, Values: app.Values{}}
+func undrawable() *dialog.Dialog {
+	broken := action.Field{Name: "x", Kind: action.SelectField, Options: func() []action.Option { panic("a fault") }}
+	return &dialog.Dialog{Action: action.Action{ID: "x", Fields: []action.Field{broken}}, Values: action.Values{}}
 }
 
 // A part that cannot be drawn stays as it was, until it can be drawn again. All other
@@ -57,7 +60,7 @@ func TestFaultCostsOnePartOfThePicture(t *testing.T) {
 	require.Empty(t, s.Show(m))
 	s.requireShows(t, m)
 
-	m.Dialog = undrawable()
+	m.Dialogs.Current = undrawable()
 	require.NoError(t, m.Forward(1))
 	require.Panics(t, func() { scene.Draw(m) })
 	faults := s.Show(m)
@@ -69,13 +72,13 @@ func TestFaultCostsOnePartOfThePicture(t *testing.T) {
 	require.Empty(t, s.Show(m), "the same fault must be reported only once")
 	require.Contains(t, s.text(t, "headline.event"), "Event 3")
 
-	require.NoError(t, m.Update(app.Undrawn{Dialog: true}))
+	require.NoError(t, m.Update(app.DrawFailed{Dialog: true}))
 	require.Empty(t, s.Show(m))
 	s.requireShows(t, m)
 	require.Contains(t, s.text(t, "banner.text"), "your run and your script are safe")
 
-	m.Dialog = undrawable()
-	m.Revision++
+	m.Dialogs.Current = undrawable()
+	m.Session.Revision++
 	require.Len(t, s.Show(m), 1, "a fault that comes back must be reported again")
 }
 
@@ -91,12 +94,12 @@ func TestFaultInTheWholePictureLeavesTheLast(t *testing.T) {
 	t.Parallel()
 	m, s := page(t, 3), newScreened(t)
 	require.Empty(t, s.Show(m))
-	was, frame := s.tree.shown(), m.Frame
-	m.Frame = nil
-	m.Revision++
+	was, frame := s.tree.shown(), m.Session.Frame
+	m.Session.Frame = nil
+	m.Session.Revision++
 	require.NotEmpty(t, s.Show(m))
 	require.Equal(t, was, s.tree.shown())
-	m.Frame = frame
+	m.Session.Frame = frame
 	require.NoError(t, m.Forward(3))
 	require.Empty(t, s.Show(m))
 	s.requireShows(t, m)
@@ -125,10 +128,10 @@ var errTorn = errors.New("torn")
 func TestSiblingsWithTheSameKey(t *testing.T) {
 	t.Parallel()
 	m, s := page(t, 3), newScreened(t)
-	m.Tab = app.TabScript
+	m.Panels.Tab = panels.TabScript
 	for _, words := range [][]string{{"a", "b"}, {"a", "b", "a", "a"}, {"a", "a", "b"}, {"b"}, {"a", "a"}, nil} {
-		m.Editor = editor.Model{Open: true, Text: "expect ", Words: words}
-		m.Revision++
+		m.Editor.Buffer = editor.Buffer{Open: true, Text: "expect ", Words: words}
+		m.Session.Revision++
 		require.Empty(t, s.Show(m))
 		s.requireShows(t, m)
 		var shown []string

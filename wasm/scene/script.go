@@ -7,7 +7,9 @@ import (
 	"strings"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/editor"
+	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/player"
 	"glassraft/wasm/english"
 )
@@ -24,10 +26,10 @@ const (
 
 // script draws the panel with the script that is playing or being edited.
 func (b *builder) script(m *app.Model) {
-	if m.Tab != app.TabScript {
+	if m.Panels.Tab != panels.TabScript {
 		return // a hidden panel needs no lines, and cannot be scrolled
 	}
-	p := &m.Player
+	p := m.Lessons.Player()
 	b.scriptBar(m, p)
 	switch {
 	case m.Editor.Open:
@@ -44,15 +46,15 @@ func (b *builder) script(m *app.Model) {
 // scriptBar draws the panel's buttons, always in the same place, and says how far the
 // script has run.
 func (b *builder) scriptBar(m *app.Model, p *player.Model) {
-	ids := []string{"script-new", "script-take", "open", "lessons"}
+	ids := []action.ID{action.NewScript, action.RunToScript, action.OpenFile, action.ListLessons}
 	switch {
 	case m.Editor.Open:
-		ids = []string{"script-load", "script-cancel"}
+		ids = []action.ID{action.LoadDraft, action.DiscardDraft}
 		if enabled(m, "lesson-help") {
 			ids = append(ids, "lesson-help")
 		}
 	case p.IsOpen():
-		ids = []string{"script-back", "script-next", "script-run", "script-restart", "script-edit", "script-close"}
+		ids = []action.ID{action.ScriptBack, action.ScriptNext, action.ScriptRunToEnd, action.ScriptRestart, action.EditScript, action.CloseScript}
 	}
 	type stamp struct {
 		ids, enabled, place string
@@ -60,7 +62,7 @@ func (b *builder) scriptBar(m *app.Model, p *player.Model) {
 		version             int
 		script              any
 	}
-	s := stamp{ids: strings.Join(ids, " "), script: p.ID()}
+	s := stamp{ids: fmt.Sprint(ids), script: p.ID()}
 	for _, id := range ids {
 		s.enabled += fmt.Sprint(enabled(m, id))
 	}
@@ -86,7 +88,7 @@ func (b *builder) scriptBar(m *app.Model, p *player.Model) {
 		if p.Left() {
 			note := b.add("script.bar", "script.left", "p", "class", "left")
 			b.text(note, "script.left.text", "span", "You left the script here.")
-			b.act(note, m, "script-return", "Back to it")
+			b.act(note, m, action.ReturnToScript, "Back to it")
 		}
 	})
 }
@@ -98,7 +100,7 @@ func (b *builder) differing(lines []int) {
 	b.text(p, "script.differing.text", "span", "Not as expected: line ")
 	for i, line := range lines[:min(len(lines), listedMax)] {
 		text := strconv.Itoa(line)
-		b.text(p, fmt.Sprintf("script.differing.%d", i), "button", text, "type", "button", "class", "plain", "data-act", "script-look", "data-arg", text)
+		b.text(p, fmt.Sprintf("script.differing.%d", i), "button", text, "type", "button", "class", "plain", "data-act", string(action.ScrollScript), "data-arg", text)
 	}
 	if more := len(lines) - listedMax; more > 0 {
 		b.text(p, "script.differing.more", "span", fmt.Sprintf("and %d more", more))
@@ -106,29 +108,29 @@ func (b *builder) differing(lines []int) {
 }
 
 // enabled reports whether an action is possible.
-func enabled(m *app.Model, id string) bool {
-	a, ok := app.ActionByID(id)
-	return ok && a.Enabled(m)
+func enabled(m *app.Model, id action.ID) bool {
+	a, ok := m.Actions.ByID(id)
+	return ok && a.Enabled()
 }
 
 // shortLabels are for buttons that are next to the thing they are about.
-var shortLabels = map[string]string{
-	"script-back": "Back", "script-run": "To the end", "script-restart": "Start over",
-	"script-edit": "Edit", "script-close": "Close", "script-load": "Load", "script-cancel": "Discard",
-	"lesson-back": "Back",
+var shortLabels = map[action.ID]string{
+	action.ScriptBack: "Back", action.ScriptRunToEnd: "To the end", action.ScriptRestart: "Start over",
+	action.EditScript: "Edit", action.CloseScript: "Close", action.LoadDraft: "Load", action.DiscardDraft: "Discard",
+	action.LessonBack: "Back",
 }
 
 // act draws an action's button inside the current group.
-func (b *builder) act(parent string, m *app.Model, id, label string) {
-	a, _ := app.ActionByID(id)
+func (b *builder) act(parent string, m *app.Model, id action.ID, label string) {
+	a, _ := m.Actions.ByID(id)
 	if label == "" {
 		label = shortLabels[id]
 	}
 	if label == "" {
 		label = a.Label
 	}
-	b.text(parent, parent+"."+id, "button", label, "type", "button", "data-act", id, "data-testid", id,
-		"title", a.Help+keyHint(a.Key), "aria-disabled", when(!a.Enabled(m), "true"))
+	b.text(parent, parent+"."+string(id), "button", label, "type", "button", "data-act", string(id), "data-testid", string(id),
+		"title", a.Help+keyHint(a.Key), "aria-disabled", when(!a.Enabled(), "true"))
 }
 
 // scriptText shows the lines around the current one, or around the line that the user looks at.
@@ -155,7 +157,7 @@ func (b *builder) scriptText(p *player.Model) {
 func (b *builder) scriptMore(key, where string, line int) {
 	b.in(key, line, func() {
 		b.text(RootScript, key, "button", "… more "+where, "type", "button", "class", "plain more",
-			"data-act", "script-look", "data-arg", strconv.Itoa(line), "data-testid", "script-"+where)
+			"data-act", string(action.ScrollScript), "data-arg", strconv.Itoa(line), "data-testid", "script-"+where)
 	})
 }
 
@@ -223,7 +225,7 @@ func (b *builder) scriptLine(part string, number int, text, kind, current string
 	n := strconv.Itoa(number)
 	key := "script.line." + n
 	b.add(part, key, "div", "class", "line "+kind, "aria-current", current, "data-testid", when(current != "", "script-current"))
-	b.text(key, key+".number", "button", n, "type", "button", "class", "number", "tabindex", "-1", "data-act", "script-to", "data-arg", n,
+	b.text(key, key+".number", "button", n, "type", "button", "class", "number", "tabindex", "-1", "data-act", string(action.ScriptGoTo), "data-arg", n,
 		"data-testid", "line-"+n, "title", "Run to here", "aria-label", "Run to line "+n)
 	b.text(key, key+".text", "code", text)
 }
@@ -308,7 +310,7 @@ func (b *builder) editor(e *editor.Model) {
 		b.add(RootScript, "script.edit", "div", "class", "editor")
 		numbers := b.add("script.edit", "script.numbers", "div", "class", "numbers", "aria-hidden", "true")
 		b.numbers(numbers, e)
-		b.control("script.edit", "script.input", "textarea", e.Text, "data-input", app.FieldScript, "data-testid", "script-input",
+		b.control("script.edit", "script.input", "textarea", e.Text, "data-input", editor.Field, "data-testid", "script-input",
 			"rows", strconv.Itoa(e.Lines()+1), "wrap", "off", "spellcheck", "false", "autocomplete", "off", "autocapitalize", "off",
 			"aria-label", "The script", "aria-invalid", when(e.Error != "", "true"), "aria-describedby", "script-error",
 			"data-caret", strconv.Itoa(e.SetCaret))
@@ -327,7 +329,7 @@ func (b *builder) editor(e *editor.Model) {
 		// The row is there without words too, so that the editor keeps its height.
 		row := b.add("script.help", "script.words", "div", "class", "words", "role", "group", "aria-label", "What you can write here")
 		for _, word := range e.Words {
-			b.text(row, "script.word."+word, "button", word, "type", "button", "data-act", "script-complete", "data-arg", word, "translate", "no", "data-testid", "script-word")
+			b.text(row, "script.word."+word, "button", word, "type", "button", "data-act", string(action.CompleteWord), "data-arg", word, "translate", "no", "data-testid", "script-word")
 		}
 	})
 }

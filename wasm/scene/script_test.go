@@ -11,7 +11,9 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
-	"glassraft/wasm/app/course"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/share"
 	"glassraft/wasm/scene"
 	"glassraft/web"
 )
@@ -21,7 +23,7 @@ func playing(t require.TestingT, text string) *app.Model {
 	m, err := app.New(core.Defaults(), 3)
 	require.NoError(t, err)
 	m.Course.Lessons = web.Lessons()
-	require.NoError(t, m.Update(app.Opened{Name: "a.txt", Content: []byte(text)}))
+	require.NoError(t, m.Update(app.FileOpened{Name: "a.txt", Content: []byte(text)}))
 	return m
 }
 
@@ -227,7 +229,7 @@ func TestTheEditorMarksTheLine(t *testing.T) {
 	m := playing(t, "glassraft 1\nadd-nodes 1 voters=(1)\n")
 	require.NoError(t, m.Update(app.Act{ID: "script-edit"}))
 	text := "glassraft 1\nadd-nodes 1 voters=(1)\nheart\nhea"
-	require.NoError(t, m.Update(app.Typed{Text: text, Caret: len(text)}))
+	require.NoError(t, m.Update(app.EditorInput{Text: text, Caret: len(text)}))
 	s := outline(m, scene.RootScript)
 	require.Contains(t, s, "pre: 1⏎2\npre: ✗ 3\npre: 4\n")
 	require.Contains(t, s, "p: line 3: unknown verb")
@@ -250,7 +252,7 @@ func TestTheEditorShowsTheLineOfTheCaret(t *testing.T) {
 			caret += strings.IndexByte(text[caret:], '\n') + 1
 		}
 		text = text[:caret-1] + " " + text[caret-1:]
-		require.NoError(t, m.Update(app.Typed{Text: text, Caret: caret}))
+		require.NoError(t, m.Update(app.EditorInput{Text: text, Caret: caret}))
 		var inView []string
 		for _, e := range drawn(scene.Draw(m), "script.numbers.") {
 			if at := attr(e, "data-in-view"); at != "" {
@@ -293,11 +295,11 @@ func TestTheLibrary(t *testing.T) {
 	first := web.Lessons()[0]
 	require.Contains(t, text, "h3: "+first.Chapter+"\n")
 	require.Less(t, strings.Index(text, "For teachers"), strings.Index(text, first.Chapter), "teachers need not scroll past the lessons")
-	require.Equal(t, "View", app.MenuOf("teaching"))
+	require.Equal(t, "View", action.MenuOf("teaching"))
 	require.Contains(t, text, fmt.Sprintf("span: %d · %s ★\n", first.Number, first.Title))
 	require.NotContains(t, text, "step ")
 	require.Contains(t, text, "Loading the list")
-	require.NoError(t, m.Update(course.Fetched{Path: "scripts/index.json", Content: []byte(`[{"name":"campaign","file":"scripts/campaign.txt","title":"An <b>election"}]`)}))
+	require.NoError(t, m.Update(app.FileFetched{Path: "scripts/index.json", Content: []byte(`[{"name":"campaign","file":"scripts/campaign.txt","title":"An <b>election"}]`)}))
 	require.NotContains(t, outline(m, scene.RootForm), "Loading")
 	require.NoError(t, m.Update(app.Act{ID: "scripts"}))
 	require.Contains(t, outline(m, scene.RootForm), "span: An <b>election\n")
@@ -305,7 +307,7 @@ func TestTheLibrary(t *testing.T) {
 	require.NoError(t, m.Update(app.Act{ID: "open-lesson", Arg: first.Name}))
 	require.NoError(t, m.Update(app.Act{ID: "lesson-next"}))
 	require.NoError(t, m.Update(app.Act{ID: "lessons"}))
-	require.Contains(t, outline(m, scene.RootForm), fmt.Sprintf("span: step 2 of %d\n", m.Player.Read().Steps))
+	require.Contains(t, outline(m, scene.RootForm), fmt.Sprintf("span: step 2 of %d\n", m.Lessons.Player().Read().Steps))
 	require.NoError(t, m.Update(app.Act{ID: "script-run"}))
 	require.NoError(t, m.Update(app.Act{ID: "lessons"}))
 	require.Contains(t, outline(m, scene.RootForm), "span: ✓ finished\n")
@@ -316,7 +318,7 @@ func TestALongLinkComesWithAdvice(t *testing.T) {
 	t.Parallel()
 	for length, want := range map[int]int{2000: 0, 2001: 1} {
 		m := page(t, 3)
-		m.Dialog = &app.Dialog{Kind: app.DialogShare, Values: app.Values{app.ValueLink: strings.Repeat("x", length)}}
+		m.Dialogs.Current = &dialog.Dialog{Kind: dialog.Share, Values: action.Values{share.ValueLink: strings.Repeat("x", length)}}
 		require.Len(t, drawn(scene.Draw(m), "share.long"), want)
 	}
 }

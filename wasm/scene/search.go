@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/search"
 )
 
@@ -11,24 +12,24 @@ import (
 func (b *builder) searching(m *app.Model) {
 	s := &m.Search
 	text, part := "", "" // without a part, the bar only shows that something is happening
-	switch s.Step {
+	switch s.Phase {
 	case search.Idle:
 		return
 	case search.Searching:
-		text, part = "Searching for a run in which this holds: "+s.Condition, fmt.Sprintf("%.3f", s.Part())
+		text, part = "Searching for a run in which this holds: "+s.Condition, fmt.Sprintf("%.3f", s.Fraction())
 	case search.Shortening:
 		text = fmt.Sprintf("Run %d does it. Leaving out everything that is not necessary …", s.Run)
-	case search.FindingWay:
+	case search.Simplifying:
 		text = "Leaving out everything that is not necessary for this event …"
 	}
 	b.in("searching", [2]string{text, part}, func() {
 		b.add(RootNotice, "searching", "p", "class", "banner", "data-testid", "searching")
 		b.text("searching", "searching.text", "span", text)
-		if s.Step == search.Searching { // Screen readers have the bar, and would read out each new number.
-			done := fmt.Sprintf("%.0f of %d runs", s.Part()*search.RunsMax, search.RunsMax)
+		if s.Phase == search.Searching { // Screen readers have the bar, and would read out each new number.
+			done := fmt.Sprintf("%.0f of %d runs", s.Fraction()*search.RunsMax, search.RunsMax)
 			b.text("searching", "searching.runs", "span", done, "class", "runs", "aria-hidden", "true", "data-testid", "searching-runs")
 		}
 		b.add("searching", "searching.part", "progress", "value", part, "aria-label", "Runs done")
-		b.act("searching", m, "find-end", "")
+		b.act("searching", m, action.CancelSearch, "")
 	})
 }

@@ -6,6 +6,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/search"
 	"glassraft/wasm/scene"
 )
@@ -17,10 +19,10 @@ func TestSearchIsShownUntilItEnds(t *testing.T) {
 	require.NoError(t, m.Update(app.Input{Field: "condition", Text: "leaders = 3"}))
 	instead, ok := find(scene.Draw(m), "card.instead")
 	require.True(t, ok)
-	require.NoError(t, m.Update(app.Act{ID: attr(instead, "data-act"), Arg: attr(instead, "data-arg")}))
-	require.Nil(t, m.Dialog)
+	require.NoError(t, m.Update(app.Act{ID: action.ID(attr(instead, "data-act")), Arg: attr(instead, "data-arg")}))
+	require.Nil(t, m.Dialogs.Current)
 
-	require.NoError(t, m.Update(search.Told{Run: search.RunsMax / 4}))
+	require.NoError(t, m.Update(app.SearchProgress{Run: search.RunsMax / 4}))
 	s := scene.Draw(m)
 	text, ok := find(s, "searching.text")
 	require.True(t, ok)
@@ -30,8 +32,8 @@ func TestSearchIsShownUntilItEnds(t *testing.T) {
 	require.Equal(t, "0.250", attr(bar, "value"))
 
 	require.Len(t, textsOf(s, "find-end"), 1)
-	m.Errands()
+	m.Window.TakeRequests()
 	require.NoError(t, m.Update(app.Act{ID: "find-end"}))
-	require.Equal(t, []app.Errand{search.Work{}}, m.Errands(), "the workers must end")
+	require.Equal(t, []browser.Request{browser.StartSearch{}}, m.Window.TakeRequests(), "the workers must end")
 	require.Empty(t, textsOf(scene.Draw(m), "searching"))
 }

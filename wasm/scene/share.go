@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/share"
 )
 
 // linkSafe is the length up to which links arrive whole wherever people send them.
@@ -13,16 +15,16 @@ const linkSafe = 2000
 // shared shows the link that the user most likely wants first, and the others below it. It offers a file if a
 // link would be too long.
 func (b *builder) shared(m *app.Model) {
-	values := m.Dialog.Values
-	reads := m.SharesLesson()
-	first := m.Links()[0]
+	values := m.Dialogs.Current.Values
+	reads := m.Share.SharesLesson()
+	first := m.Share.Links()[0]
 	b.in("card", nil, func() {
 		switch {
 		case values[first] == "" && reads:
 			b.card("Too long for a link", "Send this lesson as a file. People can drop it on this page to open it.")
 		case values[first] == "":
 			b.card("Too long for a link", "This run is too long for a link. Send it as a file: people can drop it on this page and see the same.")
-		case reads && m.Player.Lesson == "":
+		case reads && m.Lessons.Player().Lesson == "":
 			b.card("A link to this lesson", "It contains your whole lesson.")
 		case reads:
 			b.card("A link to this lesson", "")
@@ -30,26 +32,26 @@ func (b *builder) shared(m *app.Model) {
 			b.card("A link to this moment", "It contains the whole run and opens at the event that you see now.")
 		}
 		switch {
-		case m.IsFile():
+		case m.Window.IsFile():
 			b.shareHint("share.file", "This page is a file on your computer, so its links open only here. To share this, send it as a file.")
-		case m.OpensOnlyHere():
+		case m.Window.IsLocal():
 			b.shareHint("share.file", "This page runs on your computer, so its links open only here. To share this, put the page on the web or send a file.")
 		}
 		if m.Editor.Open {
 			b.shareHint("share.editor", "The text in your editor is not part of this. To share it, press Load there first.")
 		}
-		for _, which := range m.Links() {
+		for _, which := range m.Share.Links() {
 			b.sharedLink(values, which, aboutLink(m, which), which == first)
 		}
 		state := ""
-		if copied := values[app.ValueCopied]; copied == "no" {
+		if copied := values[share.ValueCopied]; copied == "no" {
 			state = "Your browser blocked copying. Select the link and copy it yourself."
 		} else if copied != "" {
 			state = "Copied: " + sharedLabels[copied]
 		}
 		b.text("card", "share.state", "p", state, "class", "hint", "role", "status", "data-testid", "share-state")
 		b.sharedWays(m, len(values[first]))
-		if wrong := m.Dialog.Error + m.Error; wrong != "" {
+		if wrong := m.Dialogs.Current.Error + m.Notices.Error; wrong != "" {
 			b.text("card", "card.error", "p", wrong, "class", "error", "role", "alert", "data-testid", "dialog-error")
 		}
 		b.sharedEnds(m, values[first])
@@ -58,15 +60,15 @@ func (b *builder) shared(m *app.Model) {
 
 // aboutLink says where a link leads, or returns "" if the head of the dialog says it.
 func aboutLink(m *app.Model, which string) string {
-	reads := m.SharesLesson()
+	reads := m.Share.SharesLesson()
 	switch {
-	case which == app.ValueLink && reads:
+	case which == share.ValueLink && reads:
 		return "The run without the lesson:"
-	case which == app.ValueLink:
+	case which == share.ValueLink:
 		return ""
 	case !reads:
 		return "A link to this step of the lesson:"
-	case which == app.ValueStart || m.Player.Step() <= 1:
+	case which == share.ValueStart || m.Lessons.Player().Step() <= 1:
 		return "From the start:"
 	}
 	return "From this step:"
@@ -74,13 +76,13 @@ func aboutLink(m *app.Model, which string) string {
 
 // sharedLabels are the names of the texts that can be copied.
 var sharedLabels = map[string]string{
-	app.ValueLink: "Link to the run", app.ValueLesson: "Link to this step of the lesson", app.ValueStart: "Link to the start of the lesson",
-	app.ValueEmbed: "HTML of the frame",
+	share.ValueLink: "Link to the run", share.ValueLesson: "Link to this step of the lesson", share.ValueStart: "Link to the start of the lesson",
+	share.ValueEmbed: "HTML of the frame",
 }
 
 // sharedLink shows a text to copy, if there is one, below a sentence about it. first marks the text that
 // the user most likely wants.
-func (b *builder) sharedLink(values app.Values, which, about string, first bool) {
+func (b *builder) sharedLink(values action.Values, which, about string, first bool) {
 	text := values[which]
 	if text == "" {
 		return
@@ -93,10 +95,10 @@ func (b *builder) sharedLink(values app.Values, which, about string, first bool)
 	id := "share-" + which
 	b.control(row, key, "input", text, "type", "text", "readonly", "readonly", "autofocus", when(first, "autofocus"),
 		"aria-label", sharedLabels[which], "data-testid", id, "class", "link")
-	if which == app.ValueLink {
+	if which == share.ValueLink {
 		id = "share"
 	}
-	b.shareButton(row, "copy-link", which, "Copy", "Copy: "+sharedLabels[which], when(first, "primary"), "", id+"-copy")
+	b.shareButton(row, action.CopyLink, which, "Copy", "Copy: "+sharedLabels[which], when(first, "primary"), "", id+"-copy")
 	if first && len(text) > linkSafe {
 		b.text("card", "share.long", "p", fmt.Sprintf("This link has %d characters. Some chat programs break links of more than %d characters when people click them. Ask people to paste the link into the address bar, or send a file.", len(text), linkSafe),
 			"class", "hint", "data-testid", "share-long")
@@ -105,36 +107,36 @@ func (b *builder) sharedLink(values app.Values, which, about string, first bool)
 
 // shareButton draws a button for an action. name is its accessible name if the label does not say enough.
 // expanded says whether the button has opened something; it is "" for a button that opens nothing.
-func (b *builder) shareButton(row, act, arg, label, name, class, expanded, id string) {
-	b.text(row, row+"."+id, "button", label, "type", "button", "data-act", act, "data-arg", arg, "aria-label", name, "class", class, "aria-expanded", expanded, "data-testid", id)
+func (b *builder) shareButton(row string, act action.ID, arg, label, name, class, expanded, id string) {
+	b.text(row, row+"."+id, "button", label, "type", "button", "data-act", string(act), "data-arg", arg, "aria-label", name, "class", class, "aria-expanded", expanded, "data-testid", id)
 }
 
 // sharedWays draws the other ways to share; letters is the length of the link, or 0 without a link. At
 // most one way is open.
 func (b *builder) sharedWays(m *app.Model, letters int) {
-	values := m.Dialog.Values
-	open := values[app.ValueWay]
+	values := m.Dialogs.Current.Values
+	open := values[share.ValueWay]
 	row := b.add("card", "share.ways", "div", "class", "beside")
 	way := func(name, label string) {
-		b.shareButton(row, "share-way", name, label, "", "", fmt.Sprint(name == open), "share-way-"+name)
+		b.shareButton(row, action.ShareAs, name, label, "", "", fmt.Sprint(name == open), "share-way-"+name)
 	}
-	if values[app.ValueEmbed] != "" {
-		way(app.WayEmbed, "Embed")
+	if values[share.ValueEmbed] != "" {
+		way(share.WayEmbed, "Embed")
 	}
-	if letters > 0 && !m.IsFile() {
-		way(app.WayCode, "QR code")
+	if letters > 0 && !m.Window.IsFile() {
+		way(share.WayQRCode, "QR code")
 	}
-	way(app.WayHandout, "Picture")
+	way(share.WayHandout, "Picture")
 	switch open {
-	case app.WayEmbed:
-		b.sharedLink(values, app.ValueEmbed, "HTML for a web page or slides, which shows this in a frame:", false)
-	case app.WayCode:
-		b.code(values[app.ValueCode], letters)
-	case app.WayHandout:
+	case share.WayEmbed:
+		b.sharedLink(values, share.ValueEmbed, "HTML for a web page or slides, which shows this in a frame:", false)
+	case share.WayQRCode:
+		b.code(values[share.ValueQRCode], letters)
+	case share.WayHandout:
 		b.shareHint("share.handout", "One picture of the nodes, the logs and the sentence, for paper or slides:")
 		row := b.add("card", "share.handout.row", "div", "class", "beside")
-		b.act(row, m, "handout-svg", "Save as SVG")
-		b.act(row, m, "handout-png", "Save as PNG")
+		b.act(row, m, action.HandoutSVG, "Save as SVG")
+		b.act(row, m, action.HandoutPNG, "Save as PNG")
 	}
 }
 
@@ -147,12 +149,12 @@ func (b *builder) shareHint(key, text string) {
 // in every theme. A click on it leads back to the links; the button below it closes the dialog, as Escape
 // does.
 func (b *builder) code(drawn string, letters int) {
-	if letters > app.CodeLettersMax {
-		b.shareHint("share.code.long", fmt.Sprintf("This link has %d characters, and its code would be too dense for phones at the back of a room: they can read up to %d. Send the link above instead.", letters, app.CodeLettersMax))
+	if letters > share.QRCodeLengthMax {
+		b.shareHint("share.code.long", fmt.Sprintf("This link has %d characters, and its code would be too dense for phones at the back of a room: they can read up to %d. Send the link above instead.", letters, share.QRCodeLengthMax))
 		return
 	}
 	if view, path, is := strings.Cut(drawn, "|"); is {
-		b.shareButton("card", "share-way", app.WayCode, "", "QR code of the link; a click closes it", "", "", "share-code")
+		b.shareButton("card", "share-way", share.WayQRCode, "", "QR code of the link; a click closes it", "", "", "share-code")
 		b.add("card.share-code", "share.code", "svg:svg", "viewBox", view)
 		b.add("share.code", "share.code.dark", "svg:path", "d", path)
 	}
@@ -163,9 +165,9 @@ func (b *builder) code(drawn string, letters int) {
 func (b *builder) sharedEnds(m *app.Model, link string) {
 	b.ends("")
 	switch {
-	case m.SharesLesson():
-		b.act("card.ends", m, "save-lesson", "")
-	case link == "" || len(link) > linkSafe || m.OpensOnlyHere():
+	case m.Share.SharesLesson():
+		b.act("card.ends", m, action.SaveLesson, "")
+	case link == "" || len(link) > linkSafe || m.Window.IsLocal():
 		b.shareButton("card.ends", "save", "", "Save as a file", "", when(link == "", "primary"), "", "share-save")
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/stage"
 	"glassraft/wasm/english"
 )
@@ -20,23 +21,23 @@ const tightRadius = 34
 func (b *builder) stage(m *app.Model) {
 	l := b.layout
 	b.root(RootStage, "viewBox", viewBox(m, l), "class", "stage"+when(l.radius < stage.RadiusPlain, " crowded")+when(l.radius < tightRadius, " tight"))
-	if summary := clusterSummary(m.Frame); summary != "" {
+	if summary := clusterSummary(m.Session.Frame); summary != "" {
 		b.in("cluster.summary", summary, func() {
 			b.text(RootCluster, "cluster.summary", "span", summary, "data-testid", "cluster-summary")
 		})
 	}
-	if cutLinks(m.Frame) > 0 && !m.Player.HasLesson() && !m.Look.Present {
+	if cutLinks(m.Session.Frame) > 0 && !m.Lessons.HasLesson() && !m.Appearance.Presenting {
 		b.in("cluster.heal", nil, func() {
 			b.add(RootCluster, "cluster.heal", "span")
-			a, _ := app.ActionByID("heal")
-			b.text("cluster.heal", "cluster.heal.button", "button", "Heal the network", "type", "button", "data-act", a.ID, "data-testid", "cluster-heal", "title", a.Help+keyHint(a.Key))
+			a, _ := m.Actions.ByID(action.Heal)
+			b.text("cluster.heal", "cluster.heal.button", "button", "Heal the network", "type", "button", "data-act", string(a.ID), "data-testid", "cluster-heal", "title", a.Help+keyHint(a.Key))
 		})
 	}
-	if breaks := strings.Join(m.DriverBreaks(), ", "); breaks != "" {
+	if breaks := strings.Join(m.Commands.DriverBreaks(), ", "); breaks != "" {
 		b.in("cluster.breaks", breaks, func() {
 			broken := b.add(RootCluster, "cluster.breaks", "span", "class", "error")
 			b.text(broken, "cluster.breaks.names", "strong", "driver broken on purpose: "+breaks+" ", "data-testid", "cluster-breaks")
-			b.act(broken, m, "mend", "Fix it")
+			b.act(broken, m, action.FixDriver, "Fix it")
 		})
 	}
 	b.links(m, l)
@@ -105,14 +106,14 @@ func cutLinks(f *view.Frame) int {
 
 // links draws all links as one group, because there may be hundreds, and they rarely change.
 func (b *builder) links(m *app.Model, l layout) {
-	nodes := m.Frame.Nodes
+	nodes := m.Session.Frame.Nodes
 	b.stamp = b.stamp[:0]
 	for i, at := range l.nodes {
 		b.note(math.Float64bits(at.x), math.Float64bits(at.y))
 		b.stamp = append(b.stamp, nodes[i].Name...)
 		b.noteBools(nodes[i].Up)
 	}
-	for _, link := range m.Frame.Links {
+	for _, link := range m.Session.Frame.Links {
 		b.note(uint64(link.From), uint64(link.To))
 		b.stamp = append(b.stamp, link.Text...) // It includes the latency.
 		b.noteBools(link.Cut)
@@ -130,8 +131,8 @@ func (b *builder) links(m *app.Model, l layout) {
 // link draws the line between two nodes. A cross marks a cut, and an arrow the
 // direction that still works.
 func (b *builder) link(m *app.Model, l layout, from, to *view.Node) {
-	there, _ := m.Frame.Link(core.LinkID{From: from.ID, To: to.ID})
-	back, _ := m.Frame.Link(core.LinkID{From: to.ID, To: from.ID})
+	there, _ := m.Session.Frame.Link(core.LinkID{From: from.ID, To: to.ID})
+	back, _ := m.Session.Frame.Link(core.LinkID{From: to.ID, To: from.ID})
 	class, words := "link", ""
 	switch {
 	case there.Cut && back.Cut:

@@ -11,6 +11,7 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/stage"
 	"glassraft/wasm/app/timeline"
 	"glassraft/wasm/english"
@@ -36,11 +37,11 @@ type axis struct {
 }
 
 func newAxis(m *app.Model) axis {
-	size, ok := m.Sizes[RootTimeline]
+	size, ok := m.Panels.Sizes[RootTimeline]
 	if !ok || size.Width < 100 || size.Height < 40 {
 		size = usualTimeline
 	}
-	return axis{size, m.Timeline.Start, (size.Width - LaneNames - LaneRight) / m.Timeline.SpanOf(), len(m.Frame.Nodes)}
+	return axis{size, m.Timeline.Start, (size.Width - LaneNames - LaneRight) / m.Timeline.SpanOf(), len(m.Session.Frame.Nodes)}
 }
 
 func (a axis) x(at float64) float64 { return LaneNames + (at-a.start)*a.scale }
@@ -65,14 +66,14 @@ func (b *builder) timeline(m *app.Model) {
 	b.forks(a, pieces, b.broken(m, a))
 	b.laneNames(m, a)
 	b.cursor(m, a)
-	b.in("scrub", [2]int{m.Frame.Event, m.Total()}, func() {
-		b.control(RootScrub, "scrub", "input", strconv.Itoa(m.Frame.Event),
-			"type", "range", "min", "0", "max", strconv.Itoa(m.Total()), "step", "1",
+	b.in("scrub", [2]int{m.Session.Frame.Event, m.Session.Total()}, func() {
+		b.control(RootScrub, "scrub", "input", strconv.Itoa(m.Session.Frame.Event),
+			"type", "range", "min", "0", "max", strconv.Itoa(m.Session.Total()), "step", "1",
 			"data-input", "scrub", "data-testid", "scrub", "aria-label", "Event",
-			"aria-valuetext", fmt.Sprintf("event %d of %d", m.Frame.Event, m.Total()))
+			"aria-valuetext", fmt.Sprintf("event %d of %d", m.Session.Frame.Event, m.Session.Total()))
 	})
-	for _, act := range app.Actions() {
-		if act.Where == app.WhereTimeline {
+	for _, act := range m.Actions.All() {
+		if act.Where == action.WhereTimeline {
 			b.button(RootTools, m, act)
 		}
 	}
@@ -94,7 +95,7 @@ type seenPiece struct {
 func (b *builder) piece(m *app.Model, a axis, p timeline.Piece) {
 	origin := m.Timeline.AxisOf(p.First - 1)
 	key := fmt.Sprintf("piece.%d", p.First)
-	stamp := seenPiece{m.Number, p.First, p.Last, p.Tip, a.size, a.scale, a.nodes, m.Timeline.ByEvent, m.Timeline.Few, m.Timeline.Node}
+	stamp := seenPiece{m.Session.Number, p.First, p.Last, p.Tip, a.size, a.scale, a.nodes, m.Timeline.ByEvent, m.Timeline.Few, m.Timeline.Node}
 	local := a
 	local.start = origin + LaneNames/a.scale // so that x counts from the beginning of the piece
 	moving(b, key, stamp, []Attr{{"transform", "translate(" + num(a.x(origin)) + ",0)"}}, func() {
@@ -216,7 +217,7 @@ func markText(word, node string, term core.Term) string {
 
 // nameOf returns the name of a node: S1 in a simulated cluster, and its own in a real one.
 func nameOf(m *app.Model, id core.NodeID) string {
-	if n, ok := m.Frame.Node(id); ok {
+	if n, ok := m.Session.Frame.Node(id); ok {
 		return n.Name
 	}
 	return id.String()
@@ -250,23 +251,23 @@ func (b *builder) milestone(m *app.Model, key string, a axis, e *timeline.PieceE
 // mark draws a mark. A click on it goes to its event.
 func (b *builder) mark(key, mark string, at point, class, more, text string, index int, shape string) {
 	event := strconv.Itoa(index)
-	b.spot(key, mark, translate(at), "mark "+class+more, "mark."+class, text+": go to event "+event, "go-to", event)
+	b.spot(key, mark, translate(at), "mark "+class+more, "mark."+class, text+": go to event "+event, action.GoToEvent, event)
 	b.text(mark, mark+".title", "svg:title", text+" (event "+event+")")
 	b.add(mark, mark+".shape", "svg:path", "d", shape)
 }
 
 // spot draws a part of the timeline that the user can click.
-func (b *builder) spot(parent, key, transform, class, test, about, act, arg string) {
+func (b *builder) spot(parent, key, transform, class, test, about string, act action.ID, arg string) {
 	b.add(parent, key, "svg:g", "transform", transform, "class", class, "data-testid", test,
-		"role", "button", "tabindex", "0", "aria-label", about, "data-act", act, "data-arg", arg)
+		"role", "button", "tabindex", "0", "aria-label", about, "data-act", string(act), "data-arg", arg)
 }
 
 // broken marks where properties were violated. It returns the ranges that have words
 // below the lanes.
 func (b *builder) broken(m *app.Model, a axis) (taken []reach) {
 	words := brokenWords(m, a)
-	for i, v := range m.Violations() {
-		if v.Event < 1 || v.Event > m.Total() || i >= brokenMax {
+	for i, v := range m.Session.Checks().Violations() {
+		if v.Event < 1 || v.Event > m.Session.Total() || i >= brokenMax {
 			return taken
 		}
 		key, x := fmt.Sprintf("broken.%d", i), a.x(m.Timeline.AxisOf(v.Event))
@@ -275,7 +276,7 @@ func (b *builder) broken(m *app.Model, a axis) (taken []reach) {
 		}
 		moving(b, key, [2]string{num(a.size.Height), words[i]}, []Attr{{"transform", "translate(" + num(x) + ",0)"}}, func() {
 			event := strconv.Itoa(v.Event)
-			b.spot(RootTracks, key, "", "", "mark.broken", v.Property.String()+" is violated: go to event "+event, "go-to", event)
+			b.spot(RootTracks, key, "", "", "mark.broken", v.Property.String()+" is violated: go to event "+event, action.GoToEvent, event)
 			b.text(key, key+".title", "svg:title", v.Property.String()+" is violated: "+v.Reason)
 			b.add(key, key+".line", "svg:line", "x1", "0", "x2", "0", "y1", "0", "y2", num(a.size.Height-laneBottom), "class", "broken")
 			b.text(key, key+".text", "svg:text", words[i], "x", "5", "y", num(a.size.Height-5), "class", "broken-text")
@@ -289,11 +290,11 @@ func (b *builder) broken(m *app.Model, a axis) (taken []reach) {
 func brokenWords(m *app.Model, a axis) []string {
 	words := make([]string, brokenMax)
 	first, end := 0, math.Inf(-1)
-	for i, v := range m.Violations() {
+	for i, v := range m.Session.Checks().Violations() {
 		if i == brokenMax {
 			break
 		}
-		x, name := a.x(m.Timeline.AxisOf(min(v.Event, m.Total()))), v.Property.String()
+		x, name := a.x(m.Timeline.AxisOf(min(v.Event, m.Session.Total()))), v.Property.String()
 		switch {
 		case x >= end:
 			words[i], first, end = name, i, x+10
@@ -320,7 +321,7 @@ func (b *builder) laneNames(m *app.Model, a axis) {
 		only  core.NodeID
 		run   int
 	}
-	b.in("lanes", stamp{a.size, a.nodes, m.Timeline.Node, m.Number}, func() {
+	b.in("lanes", stamp{a.size, a.nodes, m.Timeline.Node, m.Session.Number}, func() {
 		b.add(RootLanes, "lanes", "svg:g")
 		for id := core.NodeID(1); int(id) <= a.nodes; id++ {
 			b.add("lanes", fmt.Sprintf("lane.%d", id), "svg:line", "x1", num(LaneNames), "x2", num(a.size.Width), "y1", num(a.y(id)), "y2", num(a.y(id)), "class", "lane")
@@ -336,7 +337,7 @@ func (b *builder) laneNames(m *app.Model, a axis) {
 			}
 			b.text("lanes", fmt.Sprintf("lane.%d.name", id), "svg:text", english.ClipStart(name, 7), "x", x, "y", num(a.y(id)+4),
 				"class", "name"+when(long, " long")+when(only, " only"), "role", "button", "tabindex", "0", "aria-pressed", strconv.FormatBool(only),
-				"aria-label", "Show only "+name+"’s events", "data-act", "timeline-node", "data-arg", strconv.FormatUint(uint64(id), 10),
+				"aria-label", "Show only "+name+"’s events", "data-act", string(action.TimelineNode), "data-arg", strconv.FormatUint(uint64(id), 10),
 				"data-testid", fmt.Sprintf("lane.%d", id))
 		}
 	})
@@ -345,12 +346,12 @@ func (b *builder) laneNames(m *app.Model, a axis) {
 // cursor draws the shown moment and the messages in flight. To the right of it, the
 // part of this branch that has not happened yet is shaded.
 func (b *builder) cursor(m *app.Model, a axis) {
-	x := a.x(m.CursorAxis())
+	x := a.x(m.Timeline.Cursor())
 	type stamp struct {
 		size   stage.Size
 		future bool
 	}
-	future := m.Frame.Event < m.Total()
+	future := m.Session.Frame.Event < m.Session.Total()
 	moving(b, "cursor", stamp{a.size, future}, []Attr{{"transform", "translate(" + num(x) + ",0)"}}, func() {
 		b.add(RootCursor, "cursor", "svg:g", "data-testid", "timeline-cursor")
 		b.add("cursor", "cursor.future", "svg:rect", "visibility", when(!future, "hidden"), "x", "0", "y", "0", "width", num(a.size.Width), "height", num(a.size.Height-laneBottom), "class", "future")
@@ -361,9 +362,9 @@ func (b *builder) cursor(m *app.Model, a axis) {
 		return
 	}
 	var flying strings.Builder
-	for i := range m.Frame.Messages[:min(len(m.Frame.Messages), drawnMax)] {
-		v := &m.Frame.Messages[i]
-		if x1, y1, x2, y2, ok := flight(a, v, m.Clock); ok {
+	for i := range m.Session.Frame.Messages[:min(len(m.Session.Frame.Messages), drawnMax)] {
+		v := &m.Session.Frame.Messages[i]
+		if x1, y1, x2, y2, ok := flight(a, v, m.Session.Clock); ok {
 			line(&flying, x1, y1, x2, y2)
 		}
 	}

@@ -7,6 +7,10 @@ import (
 	"pgregory.net/rapid"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/command"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/stage"
 )
 
@@ -31,8 +35,8 @@ var lines = []string{
 }
 
 var inputs = []app.Input{
-	{Field: app.FieldRequest, Text: ""}, {Field: app.FieldRequest, Text: "set y 2"}, {Field: app.FieldRequest, Text: "<b>"},
-	{Field: app.FieldQuery, Text: "new"}, {Field: app.FieldQuery, Text: "crash 1"}, {Field: "node", Text: "99"}, {Field: "node", Text: "2"},
+	{Field: command.RequestField, Text: ""}, {Field: command.RequestField, Text: "set y 2"}, {Field: command.RequestField, Text: "<b>"},
+	{Field: dialog.QueryField, Text: "new"}, {Field: dialog.QueryField, Text: "crash 1"}, {Field: "node", Text: "99"}, {Field: "node", Text: "2"},
 	{Field: "speed", Text: "x"}, {Field: "group", Text: "1 | 2"}, {Field: "pan-logs", Text: "12"}, {Field: "pan-logs", Text: "1"},
 }
 
@@ -44,10 +48,10 @@ var kinds = []string{
 // walk does something that a user, an embedding page or time could do. Errors
 // are expected: the page shows them.
 func walk(t *rapid.T, m *app.Model, look func()) {
-	act := func(id, arg string) { _ = m.Update(app.Act{ID: id, Arg: arg}) }
+	act := func(id, arg string) { _ = m.Update(app.Act{ID: action.ID(id), Arg: arg}) }
 	var ids, keys []string
-	for _, a := range app.Actions() {
-		ids, keys = append(ids, a.ID), append(keys, a.Key)
+	for _, a := range m.Actions.All() {
+		ids, keys = append(ids, string(a.ID)), append(keys, a.Key)
 	}
 	part := func(name string) float64 { return float64(rapid.IntRange(-1, 11).Draw(t, name)) / 10 }
 	place := func(name string) stage.Place { return stage.Place{X: part(name + " x"), Y: part(name + " y")} }
@@ -65,23 +69,23 @@ func walk(t *rapid.T, m *app.Model, look func()) {
 	case "entry":
 		act("select-entry", strconv.Itoa(rapid.IntRange(0, 9).Draw(t, "entry")))
 	case "message":
-		if len(m.Frame.Messages) > 0 {
-			act("select-message", rapid.SampledFrom(m.Frame.Messages).Draw(t, "message").Name)
+		if len(m.Session.Frame.Messages) > 0 {
+			act("select-message", rapid.SampledFrom(m.Session.Frame.Messages).Draw(t, "message").Name)
 		}
 	case "choose":
-		if len(m.Choices()) > 0 {
-			act("choose", rapid.SampledFrom(m.Choices()).Draw(t, "choice").Event.String())
+		if len(m.Session.Choices()) > 0 {
+			act("choose", rapid.SampledFrom(m.Session.Choices()).Draw(t, "choice").Event.String())
 		}
 	case "scrub":
-		_ = m.Update(app.Scrub{Index: rapid.IntRange(-1, m.Total()+1).Draw(t, "index")})
+		_ = m.Update(app.Scrub{Index: rapid.IntRange(-1, m.Session.Total()+1).Draw(t, "index")})
 	case "input":
 		_ = m.Update(rapid.SampledFrom(inputs).Draw(t, "input"))
 	case "submit":
 		_ = m.Update(app.Submit{})
 	case "play":
 		act("close", "")
-		act("speed", strconv.Itoa(rapid.IntRange(0, len(app.Speeds)-1).Draw(t, "speed")))
-		if !m.Playing {
+		act("speed", strconv.Itoa(rapid.IntRange(0, len(session.Speeds)-1).Draw(t, "speed")))
+		if !m.Session.Playing {
 			act("play", "")
 		}
 		for range rapid.IntRange(1, 10).Draw(t, "pictures") {
@@ -90,7 +94,7 @@ func walk(t *rapid.T, m *app.Model, look func()) {
 		}
 	case "glide":
 		act("close", "")
-		if m.Look.Still {
+		if m.Appearance.ReducedMotion {
 			act("still", "")
 		}
 		act(rapid.SampledFrom([]string{"next", "back", "next-happening"}).Draw(t, "step"), "")
@@ -99,7 +103,7 @@ func walk(t *rapid.T, m *app.Model, look func()) {
 			_ = m.Update(app.Animate{ElapsedMs: 30})
 		}
 	case "load":
-		_ = m.Load(rapid.SampledFrom(scripts).Draw(t, "script"))
+		_ = m.Session.Load(rapid.SampledFrom(scripts).Draw(t, "script"))
 	case "do":
 		_ = m.Do(rapid.SampledFrom(lines).Draw(t, "line"))
 	case "step":
@@ -111,15 +115,15 @@ func walk(t *rapid.T, m *app.Model, look func()) {
 			}
 		}
 	case "propose":
-		if n, ok := m.Frame.Leader(); ok {
+		if n, ok := m.Session.Frame.Leader(); ok {
 			_ = m.Do("propose " + strconv.Itoa(int(n.ID)) + " set k" + strconv.Itoa(rapid.IntRange(0, 9).Draw(t, "key")) + " v")
 		}
 	case "resize":
 		root := rapid.SampledFrom([]string{"stage", "logs"}).Draw(t, "root")
 		_ = m.Update(app.Resize{Root: root, Size: stage.Size{Width: float64(rapid.IntRange(0, 1600).Draw(t, "width")), Height: float64(rapid.IntRange(0, 900).Draw(t, "height"))}})
 	case "drag":
-		if n := len(m.Frame.Nodes); n > 0 {
-			_ = m.Update(app.MoveNode{Node: m.Frame.Nodes[rapid.IntRange(0, n-1).Draw(t, "node")].ID, To: place("to")})
+		if n := len(m.Session.Frame.Nodes); n > 0 {
+			_ = m.Update(app.MoveNode{Node: m.Session.Frame.Nodes[rapid.IntRange(0, n-1).Draw(t, "node")].ID, To: place("to")})
 		}
 	case "line":
 		_ = m.Update(app.DrawLine{From: place("from"), To: place("to"), Done: rapid.Bool().Draw(t, "done")})
@@ -129,7 +133,7 @@ func walk(t *rapid.T, m *app.Model, look func()) {
 	case "pan":
 		_ = m.Update(app.PanLogs{By: rapid.IntRange(-5, 5).Draw(t, "by")})
 	case "menu":
-		act("menu", rapid.SampledFrom(app.Menus).Draw(t, "menu").Name)
+		act("menu", rapid.SampledFrom(action.Menus).Draw(t, "menu").Name)
 	}
 }
 

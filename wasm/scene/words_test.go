@@ -55,7 +55,7 @@ func voted(t *testing.T, m *app.Model) {
 	t.Helper()
 	require.NoError(t, m.Do("campaign 1"))
 	require.NoError(t, m.Do("process-ready 1"))
-	for id := 2; id <= len(m.Frame.Nodes); id++ {
+	for id := 2; id <= len(m.Session.Frame.Nodes); id++ {
 		require.NoError(t, m.Do(fmt.Sprintf("deliver-msgs %d", id)))
 		require.NoError(t, m.Do(fmt.Sprintf("process-ready %d", id)))
 	}
@@ -75,7 +75,7 @@ func TestLabelsStandBesideTheWay(t *testing.T) {
 			require.NoError(t, m.Do(fmt.Sprintf("campaign %d", from)))
 			require.NoError(t, m.Do(fmt.Sprintf("process-ready %d", from)))
 			until(t, m, hasMessages(1))
-			v := m.Frame.Messages[0]
+			v := m.Session.Frame.Messages[0]
 			s := elements(scene.Draw(m))
 			label, there := s["msg."+v.Name+".label"]
 			require.True(t, there)
@@ -102,7 +102,7 @@ func TestLabelsStayOnTheStage(t *testing.T) {
 			require.NoError(t, m.Do(fmt.Sprintf("process-ready %d", from)))
 			until(t, m, hasMessages(1))
 			s := elements(scene.Draw(m))
-			v := m.Frame.Messages[0]
+			v := m.Session.Frame.Messages[0]
 			label := s["msg."+v.Name+".label"]
 			at, _ := place(t, s["msg."+v.Name])
 			wide := 6 * float64(utf8.RuneCountInString(v.Label))

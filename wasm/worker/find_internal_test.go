@@ -7,24 +7,25 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/search"
 )
 
 // serve does the searches that the page asks for, one after the other.
 func serve(t *testing.T, m *app.Model) {
 	t.Helper()
-	for m.Search.Step != search.Idle {
-		var work search.Work
-		for _, e := range m.Errands() {
-			if asked, is := e.(search.Work); is {
+	for m.Search.Phase != search.Idle {
+		var work browser.StartSearch
+		for _, e := range m.Window.TakeRequests() {
+			if asked, is := e.(browser.StartSearch); is {
 				work = asked
 			}
 		}
 		require.NotEmpty(t, work.Tasks)
 		for i, task := range work.Tasks {
-			answer, err := findRun(task, func(run int) { require.NoError(t, m.Update(search.Told{Worker: i, Run: run})) })
+			answer, err := findRun(task, func(run int) { require.NoError(t, m.Update(app.SearchProgress{Worker: i, Run: run})) })
 			require.NoError(t, err)
-			require.NoError(t, m.Update(search.Answered{Worker: i, Answer: string(answer)}))
+			require.NoError(t, m.Update(app.SearchResult{Worker: i, Answer: string(answer)}))
 		}
 	}
 }
@@ -41,27 +42,27 @@ func TestPageFindsABranch(t *testing.T) {
 	t.Parallel()
 	m := page(t)
 	require.NoError(t, m.Do("run until leader != none"))
-	from, trace := m.Frame.Event, m.Trace()
+	from, trace := m.Session.Frame.Event, m.Trace()
 	require.NoError(t, m.Do("run for 100ms"))
-	length := m.Total()
+	length := m.Session.Total()
 	require.NoError(t, m.Seek(from))
 	require.NoError(t, m.Update(app.Act{ID: "find", Arg: "leaders = 2"}))
 	serve(t, m)
-	require.Empty(t, m.Error)
+	require.Empty(t, m.Notices.Error)
 	require.NoError(t, m.Do("expect leaders = 2"))
-	require.LessOrEqual(t, m.Frame.Event, from+12)
-	require.Contains(t, m.Banner.Text, "Found: leaders = 2.")
+	require.LessOrEqual(t, m.Session.Frame.Event, from+12)
+	require.Contains(t, m.Notices.Banner.Text, "Found: leaders = 2.")
 
-	require.NoError(t, m.Update(m.Banner.Buttons[0].Act))
-	require.Equal(t, from+1, m.Frame.Event)
+	require.NoError(t, m.Update(app.Act(m.Notices.Banner.Buttons[0].Act)))
+	require.Equal(t, from+1, m.Session.Frame.Event)
 	require.NoError(t, m.Seek(from))
 	require.Equal(t, trace, m.Trace())
-	require.Less(t, m.Total(), length)
+	require.Less(t, m.Session.Total(), length)
 
 	require.NoError(t, m.Update(app.Act{ID: "find", Arg: "leaders = 1"}))
 	serve(t, m)
-	require.Equal(t, from, m.Frame.Event)
-	require.Equal(t, "This holds here already: leaders = 1.", m.Banner.Text)
+	require.Equal(t, from, m.Session.Frame.Event)
+	require.Equal(t, "This holds here already: leaders = 1.", m.Notices.Banner.Text)
 }
 
 func TestPageFindsTheShortestWay(t *testing.T) {
@@ -70,23 +71,23 @@ func TestPageFindsTheShortestWay(t *testing.T) {
 	require.NoError(t, m.Do("run for 2s"))
 	require.NoError(t, m.Do("crash leader"))
 	require.NoError(t, m.Do("run until leader != none"))
-	before, leader := m.Frame.Event, m.Why.Sentence
+	before, leader := m.Session.Frame.Event, m.Session.Why.Sentence
 	require.NoError(t, m.Update(app.Act{ID: "way"}))
 	serve(t, m)
-	require.Less(t, m.Frame.Event, 10)
+	require.Less(t, m.Session.Frame.Event, 10)
 	require.Contains(t, leader, "leader")
-	require.Contains(t, m.Banner.Text, "The same happens here after only")
+	require.Contains(t, m.Notices.Banner.Text, "The same happens here after only")
 
 	require.NoError(t, m.Update(app.Act{ID: "way"}))
 	serve(t, m)
-	require.Equal(t, "No shorter way leads here.", m.Banner.Text)
+	require.Equal(t, "No shorter way leads here.", m.Notices.Banner.Text)
 	require.NoError(t, m.Update(app.Act{ID: "go-to", Arg: "1"}))
-	require.Greater(t, before, m.Total())
+	require.Greater(t, before, m.Session.Total())
 }
 
 func TestFindRunSaysWhatIsWrong(t *testing.T) {
 	t.Parallel()
-	saved := string(page(t).Saved())
+	saved := string(page(t).Autosave.Bytes())
 	for _, row := range []struct{ name, input, want string }{
 		{"an unknown task", "dance 1\n" + saved, `unknown task "dance"`},
 		{"a number is missing", "search 0 leaders = 2\n" + saved, `"0 leaders = 2" (legal: 3 numbers and a condition)`},
@@ -106,7 +107,7 @@ func TestSearchAnswersWithItsGap(t *testing.T) {
 	config.Machine = core.MachineAppender
 	m, err := app.New(config, 3)
 	require.NoError(t, err)
-	answer, err := findRun([]byte("search 0 1 2 not safe\n"+string(m.Saved())), func(int) {})
+	answer, err := findRun([]byte("search 0 1 2 not safe\n"+string(m.Autosave.Bytes())), func(int) {})
 	require.NoError(t, err)
 	require.Regexp(t, `^gap 2 Linearizability .* not checked`, string(answer))
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/logs"
-	"glassraft/wasm/app/incident"
+	"glassraft/wasm/app/logview"
 )
 
 func TestExplainAnswersForThePage(t *testing.T) {
@@ -17,7 +17,7 @@ func TestExplainAnswersForThePage(t *testing.T) {
 	open := func() (io.Reader, error) { return os.Open("../../core/logs/testdata/leader-killed/etcd-1.log.gz") }
 	answer, err := explain([]logs.Source{{Name: "etcd-1.log.gz", Open: open}})
 	require.NoError(t, err)
-	m, err := incident.New(answer)
+	m, err := logview.Decode(answer)
 	require.NoError(t, err)
 	require.Contains(t, m.Text(false, ""), "etcd-1 won term 3")
 

@@ -93,7 +93,7 @@ func TestLinksOfTheFirstCourseLeadSomewhere(t *testing.T) {
 		former := strings.Fields(line)[0]
 		lesson, at, err := m.Find(course.ParseLink("lesson."+former), nil)
 		require.NoError(t, err, former)
-		step, missing := at.Among(names[lesson.Name])
+		step, missing := at.StepNumber(names[lesson.Name])
 		near := ""
 		if missing != "" {
 			near = " (the nearest)"

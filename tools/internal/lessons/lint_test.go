@@ -63,7 +63,9 @@ func TestLessonsNameOneAnother(t *testing.T) {
 	for _, l := range web.Lessons() {
 		titles[l.Title], titles[l.Chapter] = true, true
 	}
-	for _, a := range app.Actions() {
+	m, err := app.New(app.DefaultCluster())
+	require.NoError(t, err)
+	for _, a := range m.Actions.All() {
 		titles[a.Label] = true
 	}
 	for _, l := range web.Lessons() {

@@ -39,13 +39,13 @@ func (g *gatherer) logs() {
 		g.look(m)
 		require.NoError(g.t, m.Update(app.LogsRead{Answer: recording.Encode(slices.Repeat(accounts, 3))}))
 		g.look(m)
-		for event := range m.Total() {
+		for event := range m.Session.Total() {
 			require.NoError(g.t, m.Seek(event))
 			g.act(m, "select", "2")
 			g.look(m)
 		}
 	}
-	for i := range m.Incident.Report() {
+	for i := range m.Logs.Report() {
 		g.act(m, "logs-passage", strconv.Itoa(i+1))
 		g.look(m)
 	}
@@ -55,7 +55,7 @@ func (g *gatherer) logs() {
 		require.NoError(g.t, m.Update(app.Copied{Done: done}))
 		g.look(m)
 	}
-	playable := slices.IndexFunc(m.Incident.Report(), func(p recording.Passage) bool { return p.Script != "" })
+	playable := slices.IndexFunc(m.Logs.Report(), func(p recording.Passage) bool { return p.Script != "" })
 	g.act(m, "logs-play", strconv.Itoa(playable+1))
 	g.look(m)
 	g.act(m, "etcd-logs", "")

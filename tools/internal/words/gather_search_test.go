@@ -3,7 +3,7 @@ package words_test
 import (
 	"github.com/stretchr/testify/require"
 
-	"glassraft/wasm/app/search"
+	"glassraft/wasm/app"
 )
 
 // searches collects what the page says about a search, with the answers that workers would give.
@@ -13,20 +13,20 @@ func (g *gatherer) searches() {
 		require.NoError(g.t, m.Do("run for 300ms"))
 		g.act(m, "find", "leaders = 2")
 		g.look(m)
-		require.NoError(g.t, m.Update(search.Answered{Answer: "17 80"}))
+		require.NoError(g.t, m.Update(app.SearchResult{Answer: "17 80"}))
 		g.look(m)
-		require.NoError(g.t, m.Update(search.Answered{Answer: found}))
+		require.NoError(g.t, m.Update(app.SearchResult{Answer: found}))
 		g.look(m)
 	}
 	m := g.page()
 	require.NoError(g.t, m.Do("run for 300ms"))
 	g.act(m, "find", "leaders = 2")
-	_ = m.Update(search.Answered{}) // It returns the error that the page shows.
+	_ = m.Update(app.SearchResult{}) // It returns the error that the page shows.
 	g.look(m)
 	for _, way := range []string{"add-nodes 3 voters=(1,2,3)\ncampaign 2\n", "add-nodes 3 voters=(1,2,3)\ncampaign 2\n"} {
 		g.act(m, "way", "")
 		g.look(m)
-		require.NoError(g.t, m.Update(search.Answered{Answer: way}))
+		require.NoError(g.t, m.Update(app.SearchResult{Answer: way}))
 		g.look(m)
 	}
 }

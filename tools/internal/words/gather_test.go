@@ -21,9 +21,14 @@ import (
 	"glassraft/core/script"
 	"glassraft/tools/internal/words"
 	"glassraft/wasm/app"
-	"glassraft/wasm/app/course"
-	"glassraft/wasm/app/keep"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/autosave"
+	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/link"
+	"glassraft/wasm/app/navigation"
+	"glassraft/wasm/app/panels"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/app/share"
 	"glassraft/wasm/app/stage"
 	"glassraft/wasm/scene"
 	"glassraft/web"
@@ -184,20 +189,20 @@ func (g *gatherer) page() *app.Model {
 	m, err := app.New(core.Defaults(), 3)
 	require.NoError(g.t, err)
 	m.Course.Lessons = web.Lessons()
-	m.Look.Still = true
+	m.Appearance.ReducedMotion = true
 	return m
 }
 
 func (g *gatherer) act(m *app.Model, id, arg string) {
-	_ = m.Update(app.Act{ID: id, Arg: arg}) // The page shows the error.
+	_ = m.Update(app.Act{ID: action.ID(id), Arg: arg}) // The page shows the error.
 }
 
 // through steps from the current event to a later one and looks at the page after each.
 func (g *gatherer) through(m *app.Model, to int) {
-	for m.Frame.Event < to {
+	for m.Session.Frame.Event < to {
 		require.NoError(g.t, m.Forward(1))
-		if m.Frame.Event%3 == 0 && len(m.Frame.Nodes) > 0 {
-			g.act(m, "select", strconv.FormatUint(uint64(m.Frame.Nodes[m.Frame.Event/3%len(m.Frame.Nodes)].ID), 10))
+		if m.Session.Frame.Event%3 == 0 && len(m.Session.Frame.Nodes) > 0 {
+			g.act(m, "select", strconv.FormatUint(uint64(m.Session.Frame.Nodes[m.Session.Frame.Event/3%len(m.Session.Frame.Nodes)].ID), 10))
 		}
 		g.look(m)
 	}
@@ -271,8 +276,8 @@ func (g *gatherer) beginning() {
 	require.NoError(g.t, err)
 	m.Course.Lessons = web.Lessons()
 	g.look(m)
-	m.Playing = true
-	m.Revision++
+	m.Session.Playing = true
+	m.Session.Revision++
 	g.look(m)
 }
 
@@ -287,42 +292,42 @@ func (g *gatherer) browser() {
 			g.look(m)
 		}
 	}
-	update(app.Begin{Page: "https://example.org/", Tab: "a", Own: true, Now: func() int64 { return now }})
-	require.NoError(g.t, m.Load(three))
-	update(app.KeepNow{})
-	var kept keep.Store
-	for _, errand := range m.Errands() {
-		if keep, is := errand.(keep.Store); is {
+	update(app.Start{Window: browser.Window{Address: "https://example.org/", TabID: "a", Clock: func() int64 { return now }}, Visit: navigation.Visit{RunLocked: true}})
+	require.NoError(g.t, m.Session.Load(three))
+	update(app.SaveNow{})
+	var kept browser.StoreRun
+	for _, errand := range m.Window.TakeRequests() {
+		if keep, is := errand.(browser.StoreRun); is {
 			kept = keep
 		}
 	}
 	require.NotEmpty(g.t, kept.Value)
-	for _, problem := range []keep.Problem{keep.ProblemNone, keep.ProblemFull, keep.ProblemDenied} {
-		update(keep.Stored{ID: kept.ID, Problem: problem})
+	for _, problem := range []autosave.Problem{autosave.ProblemNone, autosave.ProblemFull, autosave.ProblemDenied} {
+		update(app.RunStored{ID: kept.ID, Problem: problem})
 	}
 	for _, age := range []int64{0, 90_000, 2 * 3_600_000, 50 * 3_600_000} {
 		now = age
-		update(app.Act{ID: "kept"}, keep.Listed{Entries: []keep.Entry{{ID: kept.ID, Value: kept.Value}, {ID: "b", Value: kept.Value, Open: true}}}, app.Act{ID: "close"})
+		update(app.Act{ID: "kept"}, app.RunsListed{Entries: []autosave.Entry{{ID: kept.ID, Value: kept.Value}, {ID: "b", Value: kept.Value, Open: true}}}, app.Act{ID: "close"})
 	}
-	update(app.Act{ID: "kept"}, keep.Listed{}, app.Act{ID: "close"})
+	update(app.Act{ID: "kept"}, app.RunsListed{}, app.Act{ID: "close"})
 	update(app.Act{ID: "share"})
-	update(app.Copied{Text: m.Dialog.Values[app.ValueLink], Done: true}, app.Copied{Text: m.Dialog.Values[app.ValueLink]}, app.Act{ID: "close"})
+	update(app.Copied{Text: m.Dialogs.Current.Values[share.ValueLink], Done: true}, app.Copied{Text: m.Dialogs.Current.Values[share.ValueLink]}, app.Act{ID: "close"})
 	update(app.Act{ID: "open-lesson", Arg: web.Lessons()[0].Name}, app.Act{ID: "lesson-next"}, app.Act{ID: "share"}, app.Act{ID: "close"})
 	update(app.Act{ID: "home"}, app.Act{ID: "next"}, app.Act{ID: "next"}, app.Act{ID: "home"}) // banners lead back to the lesson and to the run
-	update(app.Act{ID: "script-new"}, app.Typed{Text: "glassraft 1\n"}, app.Act{ID: "open-lesson", Arg: web.Lessons()[0].Name})
+	update(app.Act{ID: "script-new"}, app.EditorInput{Text: "glassraft 1\n"}, app.Act{ID: "open-lesson", Arg: web.Lessons()[0].Name})
 	update(app.OpenLink{Fragment: lessonOf(g.t, web.Lessons()[0].Text)}, app.Act{ID: "share"})
-	for _, way := range []string{app.WayEmbed, app.WayCode, app.WayHandout} {
+	for _, way := range []string{share.WayEmbed, share.WayQRCode, share.WayHandout} {
 		update(app.Act{ID: "share-way", Arg: way})
 	}
-	m.Dialog.Values[app.ValueLesson] += strings.Repeat("x", app.CodeLettersMax)
-	update(app.Act{ID: "share-way", Arg: app.WayCode})
-	m.Dialog.Values[app.ValueLesson] = ""
+	m.Dialogs.Current.Values[share.ValueLesson] += strings.Repeat("x", share.QRCodeLengthMax)
+	update(app.Act{ID: "share-way", Arg: share.WayQRCode})
+	m.Dialogs.Current.Values[share.ValueLesson] = ""
 	update(app.Resize{}, app.Act{ID: "close"})
 	for _, fragment := range []string{"run1.broken", "run9.new", "lesson1.1.broken", lessonOf(g.t, "nonsense"), lessonOf(g.t, "glassraft 1\n"), "lesson.none.1", "anything", "lesson.", "lesson.a%20b", "lesson.01a", "lesson.01a.x", "lesson.01a.999", "lesson.01a.a%20b", "lesson.one-cpoy"} {
 		update(app.OpenLink{Fragment: fragment}, app.Act{ID: "dismiss"})
 	}
 	for _, content := range []string{"", "\x00\x01", "no script", "glassraft 1\nnonsense", "glassraft 2\n"} {
-		update(app.Opened{Name: "file.txt", Content: []byte(content)}, app.Act{ID: "dismiss"})
+		update(app.FileOpened{Name: "file.txt", Content: []byte(content)}, app.Act{ID: "dismiss"})
 	}
 	// These runs open only in part, or not at all.
 	faulty, err := filepath.Glob("../../../core/script/testdata/release1/fault-*.run")
@@ -332,11 +337,11 @@ func (g *gatherer) browser() {
 	for _, file := range append(faulty, others...) {
 		content, err := os.ReadFile(file)
 		require.NoError(g.t, err)
-		update(app.Opened{Name: file, Content: content}, app.Act{ID: "dismiss"})
+		update(app.FileOpened{Name: file, Content: content}, app.Act{ID: "dismiss"})
 	}
-	update(app.Act{ID: "lessons"}, course.Fetched{Path: web.ScriptsIndex, Error: "the server answered 404"}, app.Act{ID: "close"})
+	update(app.Act{ID: "lessons"}, app.FileFetched{Path: web.ScriptsIndex, Error: "the server answered 404"}, app.Act{ID: "close"})
 	for _, page := range []string{"file:///glassraft.html", "http://127.0.0.1:8080/"} {
-		m.Keep.Page = page
+		m.Window.Address = page
 		update(app.Act{ID: "share"}, app.Act{ID: "close"})
 	}
 }
@@ -367,7 +372,7 @@ func (g *gatherer) scripts() {
 	require.NoError(g.t, err)
 	m := g.page()
 	g.act(m, "scripts", "")
-	require.NoError(g.t, m.Update(course.Fetched{Path: web.ScriptsIndex, Content: content}))
+	require.NoError(g.t, m.Update(app.FileFetched{Path: web.ScriptsIndex, Content: content}))
 	g.look(m)
 }
 
@@ -377,15 +382,15 @@ func (g *gatherer) lessonsStepByStep() {
 		g.act(m, "still", "") // each step is done at once
 		g.act(m, "open-lesson", l.Name)
 		g.look(m)
-		next, _ := app.ActionByID("lesson-next")
-		for next.Enabled(m) {
-			if len(m.Player.Read().Choices) > 0 {
+		next, _ := m.Actions.ByID("lesson-next")
+		for next.Enabled() {
+			if len(m.Lessons.Player().Read().Choices) > 0 {
 				g.act(m, "lesson-answer", "0")
 				g.look(m)
 			}
-			from := m.Frame.Event
+			from := m.Session.Frame.Event
 			g.act(m, "lesson-next", "")
-			if to := m.Frame.Event; to > from {
+			if to := m.Session.Frame.Event; to > from {
 				require.NoError(g.t, m.Seek(from))
 				g.through(m, to)
 			}
@@ -405,15 +410,15 @@ func (g *gatherer) plays() {
 			maps.Copy(g.lessons, textsOf(g.t, play))
 		}
 		m := g.page()
-		_ = m.Open(filepath.Base(file), text) // Some scripts are meant to fail.
+		_ = m.Navigation.OpenFile(filepath.Base(file), text) // Some scripts are meant to fail.
 		g.look(m)
-		end := m.Frame.Event
+		end := m.Session.Frame.Event
 		if m.Seek(0) == nil && end < 1000 {
 			g.through(m, end)
 		}
-		if mend, _ := app.ActionByID("mend"); mend.Enabled(m) {
+		if mend, _ := m.Actions.ByID("mend"); mend.Enabled() {
 			g.act(m, "script-run", "")
-			g.act(m, mend.ID, "")
+			g.act(m, string(mend.ID), "")
 			g.look(m)
 			require.NoError(g.t, m.Seek(1))
 			g.look(m)
@@ -425,18 +430,18 @@ func (g *gatherer) plays() {
 func (g *gatherer) dialogs() {
 	const three = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\n"
 	for _, text := range []string{three, three + "campaign 1\nstabilize log-level=none\npropose 1 set x 1\nstabilize log-level=none\n"} {
-		for _, a := range app.Actions() {
+		for _, a := range g.page().Actions.All() {
 			m := g.page()
-			require.NoError(g.t, m.Load(text))
-			g.text(a.Label, a.ID)
-			g.text(a.Help, a.ID)
-			g.act(m, a.ID, "")
+			require.NoError(g.t, m.Session.Load(text))
+			g.text(a.Label, string(a.ID))
+			g.text(a.Help, string(a.ID))
+			g.act(m, string(a.ID), "")
 			g.look(m)
 			_ = m.Update(app.Submit{})
 			g.look(m)
 		}
 	}
-	for _, menu := range app.Menus {
+	for _, menu := range action.Menus {
 		m := g.page()
 		g.act(m, "menu", menu.Name)
 		g.look(m)
@@ -452,10 +457,10 @@ func (g *gatherer) anythingAtAll() {
 		if seed%2 == 1 {
 			config = "config async-storage-writes=true prevote=true checkquorum=true\n"
 		}
-		require.NoError(g.t, m.Load("glassraft 1\n"+config+"add-nodes 4 voters=(1,2,3) learners=(4)\nadd-clients 2 operations=20 reads=25%\n"))
+		require.NoError(g.t, m.Session.Load("glassraft 1\n"+config+"add-nodes 4 voters=(1,2,3) learners=(4)\nadd-clients 2 operations=20 reads=25%\n"))
 		for range 600 {
-			list := m.Choices()
-			var chosen []app.Choice
+			list := m.Session.Choices()
+			var chosen []session.Choice
 			for _, c := range list {
 				if !c.Fault || random.IntN(40) == 0 {
 					chosen = append(chosen, c)
@@ -473,25 +478,25 @@ func (g *gatherer) anythingAtAll() {
 // rare collects texts that random runs hardly ever show.
 func (g *gatherer) rare() {
 	m := g.page()
-	require.NoError(g.t, m.Load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nprocess-ready 1\nwait until-us=45000\n"))
+	require.NoError(g.t, m.Session.Load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nprocess-ready 1\nwait until-us=45000\n"))
 	g.look(m) // The clock jumps past the time at which messages were due.
 	for _, options := range []string{"", "config async-storage-writes=true\n"} {
-		require.NoError(g.t, m.Load("glassraft 1\n"+options+"add-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize log-level=none\n"))
+		require.NoError(g.t, m.Session.Load("glassraft 1\n"+options+"add-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize log-level=none\n"))
 		g.act(m, "select", "1")
 		for _, line := range []string{"disk 1 hang", "propose 1 set x 1", "stabilize log-level=none", "disk 1 100%"} {
 			require.NoError(g.t, m.Do(line))
 			g.look(m)
 		}
 	}
-	require.NoError(g.t, m.Load("glassraft 1\nconfig break=messages-shared\nadd-nodes 2 voters=(1,2)\ncampaign 1\nstabilize log-level=none\n"+
+	require.NoError(g.t, m.Session.Load("glassraft 1\nconfig break=messages-shared\nadd-nodes 2 voters=(1,2)\ncampaign 1\nstabilize log-level=none\n"+
 		"read 2 x\nprocess-ready 2\ndeliver-msgs 1\n"))
 	g.look(m)
-	require.Error(g.t, m.Whole(func() error { panic("a fault") }))
+	require.Error(g.t, m.Atomically(func() error { panic("a fault") }))
 	g.look(m)
 
 	m = g.page()
-	require.NoError(g.t, m.Load("glassraft 1\nconfig async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n"))
-	g.act(m, "tab", app.TabClients)
+	require.NoError(g.t, m.Session.Load("glassraft 1\nconfig async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n"))
+	g.act(m, "tab", panels.TabClients)
 	for _, line := range []string{"propose 2 set x 1", "run until S2.last = 2", "run until S2.commit = 2", "read 3 x", "partition 3"} { // why requests wait
 		require.NoError(g.t, m.Do(line))
 		g.look(m)
@@ -501,7 +506,7 @@ func (g *gatherer) rare() {
 	g.act(m, "open-lesson", "lesson.figure-8-overwritten.8") // a step that is gone
 	g.act(m, "script-new", "")
 	const says = "glassraft 1\nsay {leader}\n"
-	require.NoError(g.t, m.Update(app.Typed{Text: says, Caret: len(says)}))
+	require.NoError(g.t, m.Update(app.EditorInput{Text: says, Caret: len(says)}))
 	g.look(m)
 	g.act(m, "share", "")
 	g.look(m)
@@ -518,8 +523,8 @@ func (g *gatherer) rare() {
 		"copy-disk 3\ncampaign 3\nstabilize log-level=none\ncrash 3\nrestore-disk 3\n",
 	} {
 		m := g.page()
-		require.NoError(g.t, m.Load(three+line))
-		end := m.Frame.Event
+		require.NoError(g.t, m.Session.Load(three+line))
+		end := m.Session.Frame.Event
 		require.NoError(g.t, m.Seek(max(end-strings.Count(line, "\n"), 1)))
 		g.through(m, end)
 	}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"glassraft/wasm/app/browser"
 	"glassraft/web"
 )
 
@@ -18,20 +19,17 @@ type Model struct {
 	// Error is why a list could not be loaded; "" if there was no error.
 	Error string
 
-	lessonsAsked, scriptsAsked bool // the request is still open
+	lessonsLoading, scriptsLoading bool
 
-	wanted *Place // the lesson to open once the lessons are loaded; nil if there is none
+	pending *Place // the lesson to open once the lessons are loaded; nil if there is none
 
-	reached  map[string]Reached // by lesson name
-	progress string             // see Progress
+	progress map[string]Progress // by lesson name
+	encoded  string              // see EncodeProgress
 }
 
-// Fetch asks for a file of the site. The answer is Fetched.
-type Fetch struct{ Path, Name string }
-
-// Fetched is the answer to Fetch.
-type Fetched struct {
-	Path, Name string // as in Fetch
+// File is a file of the site that the browser has loaded, or the reason why it could not.
+type File struct {
+	Path, Name string // as in browser.FetchFile
 	Content    []byte
 	Error      string // why the file could not be loaded; "" if it could
 }
@@ -40,37 +38,37 @@ type Fetched struct {
 var ErrGone = errors.New("that cannot be opened any more")
 
 // IsLoading reports whether a list is being loaded.
-func (m *Model) IsLoading() bool { return m.lessonsAsked || m.scriptsAsked }
+func (m *Model) IsLoading() bool { return m.lessonsLoading || m.scriptsLoading }
 
-// AskForAll requests the lists that are not loaded yet.
-func (m *Model) AskForAll(send func(errand any)) {
+// FetchAll requests the lists that are not loaded yet.
+func (m *Model) FetchAll(window *browser.Window) {
 	m.Error = ""
-	m.AskForLessons(send)
-	if len(m.Scripts) == 0 && !m.scriptsAsked {
-		m.scriptsAsked = true
-		send(Fetch{Path: web.ScriptsIndex})
+	m.FetchLessons(window)
+	if len(m.Scripts) == 0 && !m.scriptsLoading {
+		m.scriptsLoading = true
+		window.Send(browser.FetchFile{Path: web.ScriptsIndex})
 	}
 }
 
-// AskForLessons requests the lessons if they are not loaded yet.
-func (m *Model) AskForLessons(send func(errand any)) {
-	if len(m.Lessons) == 0 && !m.lessonsAsked {
-		m.lessonsAsked = true
-		send(Fetch{Path: web.LessonsIndex})
+// FetchLessons requests the lessons if they are not loaded yet.
+func (m *Model) FetchLessons(window *browser.Window) {
+	if len(m.Lessons) == 0 && !m.lessonsLoading {
+		m.lessonsLoading = true
+		window.Send(browser.FetchFile{Path: web.LessonsIndex})
 	}
 }
 
-// Take stores a list that has been loaded. It returns false if the file is not a list.
-func (m *Model) Take(f Fetched) bool {
+// Store stores a list that has been loaded. It returns false if the file is not a list.
+func (m *Model) Store(f File) bool {
 	var err error
 	switch f.Path {
 	case web.LessonsIndex:
-		m.lessonsAsked = false
-		m.Lessons, err = list[web.Lesson](f)
-		m.renameReached()
+		m.lessonsLoading = false
+		m.Lessons, err = parseList[web.Lesson](f)
+		m.migrateProgress()
 	case web.ScriptsIndex:
-		m.scriptsAsked = false
-		m.Scripts, err = list[web.Script](f)
+		m.scriptsLoading = false
+		m.Scripts, err = parseList[web.Script](f)
 	default:
 		return false
 	}
@@ -80,8 +78,8 @@ func (m *Model) Take(f Fetched) bool {
 	return true
 }
 
-// list parses a list. It returns an error if the list is empty.
-func list[T any](f Fetched) (items []T, err error) {
+// parseList parses a list. It returns an error if the list is empty.
+func parseList[T any](f File) (items []T, err error) {
 	if f.Error != "" {
 		return nil, errors.New(f.Error)
 	}
@@ -94,27 +92,27 @@ func list[T any](f Fetched) (items []T, err error) {
 	return items, nil
 }
 
-// Wanted returns the lesson that the user asked for before the lessons were loaded, once. It
+// TakePending returns the lesson that the user asked for before the lessons were loaded, once. It
 // returns nil if there is none or the lessons are still being loaded, and an error if they
 // could not be loaded.
-func (m *Model) Wanted() (*Place, error) {
-	wanted := m.wanted
-	if wanted == nil || m.lessonsAsked {
+func (m *Model) TakePending() (*Place, error) {
+	pending := m.pending
+	if pending == nil || m.lessonsLoading {
 		return nil, nil
 	}
-	m.wanted = nil
+	m.pending = nil
 	if len(m.Lessons) == 0 {
-		return wanted, fmt.Errorf("the lessons could not be loaded: %s", m.Error)
+		return pending, fmt.Errorf("the lessons could not be loaded: %s", m.Error)
 	}
-	return wanted, nil
+	return pending, nil
 }
 
-// Awaited returns the name of the lesson that Wanted will return, or "" if there is none.
-func (m *Model) Awaited() string {
-	if m.wanted == nil {
+// PendingName returns the name of the lesson that TakePending will return, or "" if there is none.
+func (m *Model) PendingName() string {
+	if m.pending == nil {
 		return ""
 	}
-	return m.wanted.Name
+	return m.pending.Name
 }
 
 // Script returns the site's script at a path, or false if there is none.

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"glassraft/core/script"
+	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/link"
 	"glassraft/web"
 )
@@ -20,48 +21,48 @@ type Place struct {
 
 // A link to a step of a lesson contains only their names: "lesson.first-election.7". Numbers of steps do not
 // change when steps are added (see script.StepNames).
-const linkWord = "lesson"
+const linkPrefix = "lesson"
 
 // Link returns the fragment of a link to a step of a lesson.
-func Link(name, step string) string { return linkWord + "." + name + "." + step }
+func Link(name, step string) string { return linkPrefix + "." + name + "." + step }
 
 // IsLink reports whether a fragment is a link to a lesson of the course.
-func IsLink(fragment string) bool { return strings.HasPrefix(fragment, linkWord+".") }
+func IsLink(fragment string) bool { return strings.HasPrefix(fragment, linkPrefix+".") }
 
 // ParseLink parses the fragment of such a link.
 func ParseLink(fragment string) Place {
 	fragment = strings.TrimRight(fragment, ".,;:!?)]}>'\"") // a chat program may have added punctuation
-	name, step, _ := strings.Cut(strings.TrimPrefix(strings.TrimPrefix(fragment, linkWord), "."), ".")
+	name, step, _ := strings.Cut(strings.TrimPrefix(strings.TrimPrefix(fragment, linkPrefix), "."), ".")
 	return Place{Name: name, Step: step, Link: true}
 }
 
 // Find returns the lesson at a place, and the place with its current names. If the lessons are not loaded
-// yet, it requests them and returns nil without an error; once they are loaded, Wanted returns the place. It
+// yet, it requests them and returns nil without an error; once they are loaded, TakePending returns the place. It
 // returns link.ErrBroken if a link names a lesson that does not exist.
-func (m *Model) Find(at Place, send func(errand any)) (*web.Lesson, Place, error) {
+func (m *Model) Find(at Place, window *browser.Window) (*web.Lesson, Place, error) {
 	if len(m.Lessons) == 0 {
-		m.wanted = &at
-		m.AskForLessons(send)
+		m.pending = &at
+		m.FetchLessons(window)
 		return nil, at, nil
 	}
 	for i, l := range m.Lessons {
 		step, was := at.Step, l.Name == at.Name || at.Name == "" && !at.Link
 		if !was {
-			step, was = formerly(l, at)
+			step, was = matchesOldName(l, at)
 		}
 		if was {
 			return &m.Lessons[i], Place{l.Name, step, at.Link}, nil
 		}
 	}
 	if at.Link {
-		return nil, at, noLesson(at.Name, m.Lessons)
+		return nil, at, unknownLessonError(at.Name, m.Lessons)
 	}
 	return nil, at, ErrGone
 }
 
-// formerly reports whether a place from an earlier version of the course is in this lesson, and at which
+// matchesOldName reports whether a place from an earlier version of the course is in this lesson, and at which
 // step. The place may have the lesson's old number instead of its name, such as 2a for 02a-first-election.
-func formerly(l web.Lesson, at Place) (step string, is bool) {
+func matchesOldName(l web.Lesson, at Place) (step string, is bool) {
 	for word := range strings.FieldsSeq(l.Was) {
 		old, now, moved := strings.Cut(word, "=")
 		number, _, _ := strings.Cut(old, "-")
@@ -80,7 +81,7 @@ func formerly(l web.Lesson, at Place) (step string, is bool) {
 
 // After returns the next lesson, or the zero value after the last one.
 func (m *Model) After(name string) web.Lesson {
-	return m.following(name, func(web.Lesson) bool { return true })
+	return m.firstAfter(name, func(web.Lesson) bool { return true })
 }
 
 // ShortAfter returns the next lesson of the short course. It returns the zero value after the last one, and
@@ -89,10 +90,10 @@ func (m *Model) ShortAfter(name string) web.Lesson {
 	if i := slices.IndexFunc(m.Lessons, func(l web.Lesson) bool { return l.Name == name }); i < 0 || !m.Lessons[i].IsShort {
 		return web.Lesson{}
 	}
-	return m.following(name, func(l web.Lesson) bool { return l.IsShort })
+	return m.firstAfter(name, func(l web.Lesson) bool { return l.IsShort })
 }
 
-func (m *Model) following(name string, fits func(web.Lesson) bool) web.Lesson {
+func (m *Model) firstAfter(name string, fits func(web.Lesson) bool) web.Lesson {
 	passed := false
 	for _, l := range m.Lessons {
 		if passed && fits(l) {
@@ -103,9 +104,9 @@ func (m *Model) following(name string, fits func(web.Lesson) bool) web.Lesson {
 	return web.Lesson{}
 }
 
-// Among returns the number of the place's step, from 1, given the names of the lesson's steps. If no step has
+// StepNumber returns the number of the place's step, from 1, given the names of the lesson's steps. If no step has
 // the place's name, it returns the step with the nearest lower number, and a message that says so.
-func (at Place) Among(names []string) (step int, missing string) {
+func (at Place) StepNumber(names []string) (step int, missing string) {
 	if i := slices.Index(names, at.Step); i >= 0 || at.Step == "" {
 		return max(i, 0) + 1, ""
 	}
@@ -135,9 +136,9 @@ func (at Place) Among(names []string) (step int, missing string) {
 	return step, missing + fmt.Sprintf(" This is the nearest one, step %d.", step)
 }
 
-// noLesson returns the error for a link to a lesson that does not exist. It is link.ErrBroken, and suggests a
+// unknownLessonError returns the error for a link to a lesson that does not exist. It is link.ErrBroken, and suggests a
 // lesson with a similar name.
-func noLesson(name string, lessons []web.Lesson) error {
+func unknownLessonError(name string, lessons []web.Lesson) error {
 	if name == "" {
 		return fmt.Errorf("%w: it names no lesson", link.ErrBroken)
 	}

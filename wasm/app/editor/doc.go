@@ -1,10 +1,12 @@
-// Package editor holds the text of a script while the user edits it. It reports why the text
-// is invalid, offers completions, and previews what a reader of the lesson will see.
+// Package editor holds the text of a script while the user edits it. It reports why the text is invalid, offers completions,
+// and previews what a reader of the lesson will see.
 //
-// A Model is a value, so a copy of it undoes later changes. It never plays the script
-// (wasm/app/player does).
+// The text is saved in the tab with every change, so that a reload brings it back. When the page opens something else, the
+// editor closes but keeps a text that the user has changed. It never plays the script (package lesson does).
 //
-//	e, err := editor.New("glassraft 1\n")
+// Read model.go (opening, closing and saving), then buffer.go (the text).
+//
+//	e, err := editor.Open("glassraft 1\n")
 //	e.Type("glassraft 1\ncam", 15)
 //	fmt.Println(e.Words) // campaign
 package editor

@@ -1,11 +1,12 @@
-// Package search is the state of a search for a run: how far its workers are, and what they have
-// found. It does not search itself, and knows nothing of the page: the errand Work starts the
-// workers, which run the program wasm/worker, and the page brings their answers back.
+// Package search searches for a run in which a condition holds, or for the shortest run to the current event, and opens the
+// result as a branch. The work is done by workers, which run the program wasm/worker.
 //
-// A search has two steps. First, each worker does its share of the runs. Run number 17 is the same
-// for everybody and the lowest number wins, so that the number of workers does not change what a
-// search finds. Then one worker removes from that run all that is not necessary.
+// A search has two phases. First, each worker does its shard of the runs. A run's number decides what happens in it, and the
+// lowest number that meets the condition wins, so the number of workers does not change the result. Then one worker shrinks
+// that run.
 //
-//	work := m.Find("leaders = 2", place, saved, 3)
-//	work, found, err := m.Answered(answer) // for each answer
+// Read model.go (starting a search and showing its result), then job.go (the state of the workers).
+//
+//	request := job.Find("leaders = 2", place, saved, 3)
+//	next, found, err := job.Finish(result) // for each worker
 package search

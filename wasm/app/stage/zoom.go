@@ -1,5 +1,7 @@
 package stage
 
+import "glassraft/wasm/app/action"
+
 // Zoom is the visible part of the stage: its upper left corner, as parts of the whole
 // stage, and the magnification. The zero value shows everything.
 type Zoom struct{ X, Y, Factor float64 }
@@ -30,4 +32,28 @@ func (z Zoom) Moved(by Place) Zoom {
 func (z Zoom) bounded() Zoom {
 	room := 1 - 1/max(z.Factor, 1)
 	return Zoom{min(max(z.X, 0), room), min(max(z.Y, 0), room), z.Factor}
+}
+
+// Actions returns the actions that zoom the stage.
+func (m *Model) Actions() []action.Action {
+	return []action.Action{
+		{
+			ID: action.ZoomIn, Label: "Zoom in", Key: "]", Menu: "View", Help: "Zoom in on the nodes",
+			Enabled: func() bool { return m.Zoom.Factor < ZoomMax },
+			Do: action.Simple(func() {
+				m.Zoom = m.Zoom.By(Place{X: 0.5, Y: 0.5}, 1.4)
+			}),
+		},
+		{
+			ID: action.ZoomOut, Label: "Zoom out", Key: "[", Menu: "View", Help: "Zoom out",
+			Enabled: func() bool { return m.Zoom.Factor > 1 },
+			Do: action.Simple(func() {
+				m.Zoom = m.Zoom.By(Place{X: 0.5, Y: 0.5}, 1/1.4)
+			}),
+		},
+		{
+			ID: action.FitStage, Label: "Fit the stage", Key: "0", Menu: "View", Help: "Show all nodes, each in its original place",
+			Do: action.Simple(m.Fit),
+		},
+	}
 }

@@ -31,7 +31,7 @@ type branches struct {
 }
 
 // forks returns the other branches that begin after events first to last, or at the start.
-func (t *Model) forks(first, last int) []Fork {
+func (t *View) forks(first, last int) []Fork {
 	var list []Fork
 	if t.run.Len() == len(t.line()) {
 		return nil // there is only one branch
@@ -58,7 +58,7 @@ func (t *Model) forks(first, last int) []Fork {
 }
 
 // branch describes the branch that begins with an event.
-func (t *Model) branch(to history.EventID) Branch {
+func (t *View) branch(to history.EventID) Branch {
 	if size, tip := t.run.Len(), t.line()[len(t.line())-1]; t.others.size != size || t.others.tip != tip {
 		t.others = branches{map[history.EventID]Branch{}, size, tip}
 	}

@@ -41,7 +41,7 @@ type LaneRun struct {
 
 // LedBefore returns the nodes that became leader shortly before an event. within is the
 // distance on the axis.
-func (t *Model) LedBefore(index int, within float64) (led history.NodeSet) {
+func (t *View) LedBefore(index int, within float64) (led history.NodeSet) {
 	const eventsMax = 400 // more events are so close together that their labels are unreadable
 	for i := index - 1; i > max(0, index-eventsMax) && t.AxisOf(index)-t.AxisOf(i) < within; i-- {
 		if mark := t.run.Mark(t.line()[i-1]); mark.Milestones.Has(history.BecameLeader) {
@@ -52,7 +52,7 @@ func (t *Model) LedBefore(index int, within float64) (led history.NodeSet) {
 }
 
 // Pieces returns the pieces in the visible part of the branch.
-func (t *Model) Pieces() []Piece {
+func (t *View) Pieces() []Piece {
 	first := t.IndexAt(t.Start) / pieceEvents
 	last := t.IndexAt(t.Start+t.SpanOf()) / pieceEvents
 	// An arrow can begin long before its end, so include one more piece on the right.
@@ -80,7 +80,7 @@ type lane struct {
 
 // piece returns a piece. Complete pieces are cached: the last event and the axis
 // determine them. So is the last piece, which still grows.
-func (t *Model) piece(i int) Piece {
+func (t *View) piece(i int) Piece {
 	first, last := i*pieceEvents+1, min((i+1)*pieceEvents, len(t.line()))
 	key := pieceKey{t.line()[last-1], first, t.ByEvent}
 	p, ok := t.pieces[key]
@@ -103,7 +103,7 @@ type pieceKey struct {
 	byEvent bool
 }
 
-func (t *Model) newPiece(first, last int, lanes []lane) Piece {
+func (t *View) newPiece(first, last int, lanes []lane) Piece {
 	p := Piece{First: first, Last: last, Tip: t.line()[last-1]}
 	begun := make([]float64, len(lanes)) // since when each node has been in its state
 	for n := range begun {
@@ -193,7 +193,7 @@ func advance(lanes []lane, e core.Event, mark history.Mark, changed func(n int, 
 
 // lanesAt returns the nodes' states before a piece. It caches them by the event before
 // the piece, which determines them, so the caller must not change them.
-func (t *Model) lanesAt(piece int) []lane {
+func (t *View) lanesAt(piece int) []lane {
 	known := piece
 	for known > 0 && t.lanes[t.line()[known*pieceEvents-1]] == nil {
 		known--

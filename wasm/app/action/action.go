@@ -1,0 +1,134 @@
+package action
+
+import (
+	"errors"
+	"slices"
+	"strconv"
+
+	"glassraft/core"
+	"glassraft/core/script"
+)
+
+// Action is something the user can do on the page.
+type Action struct {
+	ID    ID
+	Label string // on its button and in the palette
+	Key   string // its shortcut, as in app.Key; "" if it has none
+	Key2  string // a second shortcut
+	Help  string // what it does, for the help and as its tooltip
+	Menu  string // part of its data-testid, menu.<Menu>.<ID>, and so never changed; Menus has the real menu
+	Where Where
+
+	// Enabled reports whether the action is possible now. If it is left out, the action is always possible.
+	Enabled func() bool
+	// On reports whether a toggle is on. It is nil for other actions.
+	On func() bool
+	// Repeatable means that the action Repeat does it again.
+	Repeatable bool
+	// NeedsRun means that it has no Commands but still makes sense only for a simulated run, not for real logs.
+	NeedsRun bool
+
+	// Fields are its arguments. If all of them are known, no form opens.
+	Fields []Field
+	// Alternative is another action that its form offers for the value of the first field.
+	Alternative ID
+
+	// An action has exactly one of the following three functions.
+
+	// Commands returns the script commands that change the cluster. They run completely or not at all.
+	Commands func(Values) ([]script.Action, error)
+	// Do changes only the page. Its argument is the clicked item, or the value of the only field.
+	Do func(arg string) error
+	// Submit is like Do, for a form with several fields.
+	Submit func(Values) error
+}
+
+// Act is one use of an action. Arg is the item to which it applies, if it needs one.
+type Act struct {
+	ID  ID
+	Arg string
+}
+
+// Where is the place of an action's button outside the menus. The zero value means that it has none.
+type Where string
+
+const (
+	WhereToolbar  Where = "toolbar"
+	WhereCluster  Where = "cluster"  // below the stage
+	WhereNode     Where = "node"     // next to the stage, while a node is selected
+	WhereMessage  Where = "message"  // next to the stage, while a message is selected
+	WhereBar      Where = "bar"      // at the right end of the header
+	WherePlaces   Where = "places"   // at the left end of the header
+	WhereTimeline Where = "timeline" // above the timeline
+)
+
+// ErrGone means that a clicked item does not exist any more.
+var ErrGone = errors.New("that cannot happen any more")
+
+// NeedsForm reports whether the user must fill in a field first. arg, unless it is empty, is the value of the first field.
+func (a *Action) NeedsForm(arg string) bool {
+	fields := a.Fields
+	if arg != "" && len(fields) > 0 {
+		fields = fields[1:]
+	}
+	return slices.ContainsFunc(fields, func(f Field) bool { _, known := f.knownValue(); return !known })
+}
+
+// InitialValues returns the values that the fields start with. arg, unless it is empty, is the value of the first field.
+func (a *Action) InitialValues(arg string) Values {
+	values := Values{}
+	for i, f := range a.Fields {
+		values[f.Name] = f.initialValue()
+		if i == 0 && arg != "" {
+			values[f.Name] = arg
+		}
+	}
+	return values
+}
+
+// Simple returns a Do function that ignores its argument and cannot fail.
+func Simple(do func()) func(string) error {
+	return func(string) error { do(); return nil }
+}
+
+// NoArg returns a Do function that ignores its argument.
+func NoArg(do func() error) func(string) error {
+	return func(string) error { return do() }
+}
+
+// IntArg returns a Do function whose argument is a number.
+func IntArg(do func(int) error) func(string) error {
+	return func(text string) error {
+		n, err := strconv.Atoi(text)
+		if err != nil {
+			return ErrGone
+		}
+		return do(n)
+	}
+}
+
+// Command returns a Commands function for a single command whose arguments are the fields. more holds further
+// arguments, as pairs of name and value.
+func Command(verb string, more ...string) func(Values) ([]script.Action, error) {
+	return func(v Values) ([]script.Action, error) {
+		for i := 0; i+1 < len(more); i += 2 {
+			v = v.With(more[i], more[i+1])
+		}
+		return NewCommand(verb, v)
+	}
+}
+
+// NewCommand returns one command as the result of a Commands function.
+func NewCommand(verb string, arguments Values) ([]script.Action, error) {
+	c, err := script.NewAction(verb, arguments)
+	return []script.Action{c}, err
+}
+
+// Events returns events as the result of a Commands function.
+func Events(events ...core.Event) ([]script.Action, error) {
+	commands := make([]script.Action, len(events))
+	for i, e := range events {
+		commands[i] = script.Do{Event: e}
+	}
+	return commands, nil
+}

@@ -1,0 +1,139 @@
+package action
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"glassraft/core"
+)
+
+// Field is an argument of an action.
+type Field struct {
+	Name   string // its key in Values and its data-input on the page: the name of the command's argument
+	TestID string // its name in the page's data-testid, which never changes; "" if it is the same as Name
+	Label  string
+	Kind   FieldKind
+	Hint   string // shown below the field
+
+	Required bool // it cannot be empty
+	CatchAll bool // it shows errors about arguments that have no field of their own
+
+	// Options returns the options of a SelectField. It is nil for other kinds.
+	Options func() []Option
+	// Known returns the value if there is no need to ask for it. It may be nil.
+	Known func() (string, bool)
+	// Default returns the initial value. If it is nil, the field is empty at first.
+	Default func() string
+}
+
+// FieldKind is the kind of control that shows a field.
+type FieldKind uint8
+
+const (
+	TextField FieldKind = iota
+	NumberField
+	SelectField
+	CheckboxField // "true" or ""
+)
+
+// Option is an option of a SelectField.
+type Option struct{ Value, Label string }
+
+// Values holds the values of an action's fields by name.
+type Values map[string]string
+
+// With returns a copy with one value changed.
+func (v Values) With(name, value string) Values {
+	changed := Values{}
+	maps.Copy(changed, v)
+	changed[name] = value
+	return changed
+}
+
+// Validate returns an error if the field cannot have a value.
+func (f *Field) Validate(value string) error {
+	switch {
+	case f.Kind == SelectField && !f.hasOption(value):
+		return FieldError(f.Name, "%q cannot be chosen any more", value)
+	case f.Required && strings.TrimSpace(value) == "":
+		return FieldError(f.Name, "this cannot be empty")
+	}
+	return nil
+}
+
+func (f *Field) knownValue() (string, bool) {
+	if f.Known == nil {
+		return "", false
+	}
+	return f.Known()
+}
+
+func (f *Field) initialValue() string {
+	if value, known := f.knownValue(); known {
+		return value
+	}
+	value := ""
+	if f.Default != nil {
+		value = f.Default()
+	}
+	if f.Kind == SelectField && !f.hasOption(value) {
+		if options := f.Options(); len(options) > 0 {
+			return options[0].Value
+		}
+	}
+	return value
+}
+
+func (f *Field) hasOption(value string) bool {
+	return slices.ContainsFunc(f.Options(), func(o Option) bool { return o.Value == value })
+}
+
+// FieldError returns an error that the page shows next to a field.
+func FieldError(field, format string, details ...any) error {
+	return core.ArgumentError{Argument: field, Err: fmt.Errorf(format, details...)}
+}
+
+// Fixed returns a Default function for a constant value.
+func Fixed(value string) func() string { return func() string { return value } }
+
+// FixedOptions returns an Options function for constant pairs of value and label.
+func FixedOptions(pairs ...string) func() []Option {
+	var list []Option
+	for i := 0; i+1 < len(pairs); i += 2 {
+		list = append(list, Option{pairs[i], pairs[i+1]})
+	}
+	return func() []Option { return list }
+}
+
+// ConditionField returns a field for a condition of the script language.
+func ConditionField(example string) Field {
+	return Field{
+		Name: "condition", Label: "Condition", Default: Fixed(example),
+		Hint: "As in scripts: S2.role = leader and every.commit >= 3. The last word completes as you type.",
+	}
+}
+
+// ParseNode parses the value of the field "node".
+func ParseNode(text string) (core.NodeID, error) {
+	id, err := strconv.ParseUint(text, 10, 16)
+	if err != nil {
+		return 0, FieldError("node", "%q is not a node", text)
+	}
+	return core.NodeID(id), nil
+}
+
+// ParseAssignments parses name=value pairs, separated by spaces.
+func ParseAssignments(text string) (Values, error) {
+	v := Values{}
+	for word := range strings.FieldsSeq(text) {
+		name, value, found := strings.Cut(word, "=")
+		if !found {
+			return nil, FieldError(word, "%q (legal: name=value)", word)
+		}
+		v[name] = value
+	}
+	return v, nil
+}

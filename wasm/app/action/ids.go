@@ -1,0 +1,236 @@
+package action
+
+// ID names an action. It is also the data-act and the data-testid of the action's button, so the values never change.
+type ID string
+
+// Moving through a run.
+const (
+	First             ID = "start"
+	Back              ID = "back"
+	Play              ID = "play"
+	Next              ID = "next"
+	Last              ID = "end"
+	PreviousMilestone ID = "last-happening"
+	NextMilestone     ID = "next-happening"
+	Repeat            ID = "again"
+	Slower            ID = "slower"
+	Faster            ID = "faster"
+	SetSpeed          ID = "speed"
+	SetStepSize       ID = "step-size"
+	CycleStepSize     ID = "step-cycle"
+	RunUntil          ID = "run-until"
+	RunFor            ID = "run-for"
+	ChoiceUp          ID = "choice-up"
+	ChoiceDown        ID = "choice-down"
+	ChooseEvent       ID = "choose"
+)
+
+// Searching for a run.
+const (
+	Find         ID = "find"
+	FindShortest ID = "way"
+	CancelSearch ID = "find-end"
+)
+
+// Client requests.
+const (
+	Propose      ID = "propose"
+	ProposeValue ID = "propose-key"
+	Read         ID = "read"
+	ReadLocal    ID = "read-local"
+	AddClients   ID = "add-clients"
+)
+
+// Nodes, their disks and their clocks.
+const (
+	Campaign           ID = "campaign"
+	TransferLeadership ID = "transfer"
+	ForgetLeader       ID = "forget-leader"
+	Crash              ID = "crash"
+	CrashClean         ID = "crash-clean"
+	CrashTorn          ID = "crash-torn"
+	Restart            ID = "restart"
+	RestartAll         ID = "restart-all"
+	PowerCut           ID = "power-cut"
+	WipeDisk           ID = "wipe"
+	FreezeNode         ID = "pause"
+	UnfreezeNode       ID = "resume"
+	HangDisk           ID = "disk-hang"
+	ResumeDisk         ID = "disk-work"
+	Snapshot           ID = "snapshot"
+	Compact            ID = "compact"
+	SetClockSpeed      ID = "clock"
+	SetDiskSpeed       ID = "disk"
+	SetElectionTimeout ID = "timeout"
+	AlignTimers        ID = "align"
+	SpreadTimers       ID = "spread"
+	RestartWithOptions ID = "upgrade"
+	CopyDisk           ID = "copy-disk"
+	ForceNewCluster    ID = "force-new-cluster"
+	RestoreDisk        ID = "restore-disk"
+	FixDriver          ID = "mend"
+)
+
+// Membership changes.
+const (
+	AddVoter      ID = "add-node"
+	AddLearner    ID = "add-learner"
+	Promote       ID = "promote"
+	Demote        ID = "demote"
+	RemoveNode    ID = "remove"
+	ChangeMembers ID = "change-members"
+	LeaveJoint    ID = "leave-joint"
+)
+
+// The network and its messages.
+const (
+	Partition         ID = "partition"
+	Isolate           ID = "isolate"
+	Heal              ID = "heal"
+	CutLink           ID = "cut"
+	SetLinkQuality    ID = "link"
+	SetNetworkQuality ID = "links"
+	SetWeather        ID = "hostility"
+	DeliverMessage    ID = "deliver"
+	HoldMessage       ID = "hold"
+	ReleaseMessage    ID = "release"
+	DropMessage       ID = "drop"
+	DuplicateMessage  ID = "duplicate"
+)
+
+// The selection.
+const (
+	SelectNode    ID = "select"
+	SelectEntry   ID = "select-entry"
+	SelectClient  ID = "select-client"
+	SelectMessage ID = "select-message"
+	Deselect      ID = "deselect"
+)
+
+// Starting and opening runs.
+const (
+	NewClusterOf3  ID = "new3"
+	NewClusterOf5  ID = "new5"
+	NewCluster     ID = "new"
+	OpenFile       ID = "open"
+	StartOver      ID = "start-anew"
+	GoHome         ID = "home"
+	ListSavedRuns  ID = "kept"
+	OpenSavedRun   ID = "open-kept"
+	DeleteSavedRun ID = "forget-kept"
+)
+
+// Sharing and exporting.
+const (
+	Share         ID = "share"
+	ShareAs       ID = "share-way"
+	CopyLink      ID = "copy-link"
+	SaveLesson    ID = "save-lesson"
+	SaveRun       ID = "save"
+	SaveScript    ID = "save-script"
+	ExportTrace   ID = "save-trace"
+	ExportShiViz  ID = "save-shiviz"
+	ExportTLA     ID = "save-tla"
+	ExportHistory ID = "save-history"
+	HandoutSVG    ID = "handout-svg"
+	HandoutPNG    ID = "handout-png"
+	StageSVG      ID = "picture-svg"
+	StagePNG      ID = "picture-png"
+	TimelineSVG   ID = "picture-timeline"
+	TimelinePNG   ID = "picture-timeline-png"
+)
+
+// The introduction and lessons.
+const (
+	StartIntro      ID = "tour"
+	LeaveIntro      ID = "tour-leave"
+	OpenFirstLesson ID = "first-lesson"
+	ListLessons     ID = "lessons"
+	OpenLesson      ID = "open-lesson"
+	LessonNext      ID = "lesson-next"
+	LessonBack      ID = "lesson-back"
+	LessonGoTo      ID = "lesson-to"
+	LessonAnswer    ID = "lesson-answer"
+	LessonExplore   ID = "lesson-explore"
+	LeaveLesson     ID = "lesson-leave"
+	OpenNextLesson  ID = "lesson-onward"
+)
+
+// Scripts and their editor.
+const (
+	ListScripts     ID = "scripts"
+	OpenScript      ID = "open-script"
+	ScriptNext      ID = "script-next"
+	ScriptBack      ID = "script-back"
+	ScriptGoTo      ID = "script-to"
+	ScriptRunToEnd  ID = "script-run"
+	ScriptRestart   ID = "script-restart"
+	ReturnToScript  ID = "script-return"
+	ScrollScript    ID = "script-look"
+	CloseScript     ID = "script-close"
+	EditScript      ID = "script-edit"
+	LoadDraft       ID = "script-load"
+	DiscardDraft    ID = "script-cancel"
+	ResumeDraft     ID = "script-resume"
+	CompleteWord    ID = "script-complete"
+	NewScript       ID = "script-new"
+	NewLesson       ID = "lesson-new"
+	OpenLessonGuide ID = "lesson-help"
+	RunToScript     ID = "script-take"
+)
+
+// Appearance and the stage.
+const (
+	CycleTheme          ID = "theme"
+	ToggleContrast      ID = "contrast"
+	ToggleTallPanel     ID = "tall"
+	ToggleMotion        ID = "still"
+	TogglePresenting    ID = "present"
+	BlackScreen         ID = "blank"
+	OpenSpeakerNotes    ID = "notes"
+	OpenTeachingGuide   ID = "teaching"
+	OpenLicences        ID = "licences"
+	OpenOfflineSettings ID = "offline"
+	ZoomIn              ID = "zoom-in"
+	ZoomOut             ID = "zoom-out"
+	FitStage            ID = "fit"
+)
+
+// Menus, tabs and dialogs.
+const (
+	OpenPalette   ID = "palette"
+	PickMatch     ID = "pick"
+	ToggleMenu    ID = "menu"
+	ShowTab       ID = "tab"
+	CloseDialog   ID = "close"
+	DismissBanner ID = "dismiss"
+	ShowSafety    ID = "safety"
+	ShowHelp      ID = "help"
+)
+
+// The timeline.
+const (
+	TimelineAxis       ID = "timeline-axis"
+	TimelineMilestones ID = "timeline-few"
+	TimelineNode       ID = "timeline-node"
+	TimelineZoomOut    ID = "timeline-out"
+	TimelineZoomIn     ID = "timeline-in"
+	TimelineShowAll    ID = "timeline-all"
+	TimelineEarlier    ID = "timeline-earlier"
+	TimelineLater      ID = "timeline-later"
+	GoToEvent          ID = "go-to"
+	GoToBranch         ID = "branch"
+)
+
+// The logs of a real cluster.
+const (
+	OpenLogs            ID = "etcd-logs"
+	ReopenLogs          ID = "logs-again"
+	CloseLogs           ID = "logs-close"
+	CopyReport          ID = "logs-copy"
+	CopyAnonymousReport ID = "logs-copy-anonymous"
+	ShowEvidence        ID = "logs-passage"
+	SimulateElection    ID = "logs-play"
+	ReadMore            ID = "logs-more"
+	ShowCluster         ID = "logs-cluster"
+)

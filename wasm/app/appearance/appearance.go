@@ -1,0 +1,82 @@
+package appearance
+
+import (
+	"slices"
+
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
+)
+
+// Model is the page's appearance.
+type Model struct {
+	Theme         string // one of Themes
+	HighContrast  bool
+	ReducedMotion bool // no animation
+	Presenting    bool // for a projector: only the stage, logs, explanation and timeline, in larger type
+	BlackScreen   bool // until the next action
+	TallPanel     bool // outside lessons, the panel below the logs has their room, too
+
+	window *browser.Window
+}
+
+// Themes are the themes in the order in which the user switches through them. "" follows the system's settings.
+var Themes = []string{"", "light", "dark"}
+
+// New returns the default appearance.
+func New(window *browser.Window) Model { return Model{window: window} }
+
+// Actions returns the actions that change the appearance, and those that open the pages for presenters and teachers.
+func (m *Model) Actions() []action.Action {
+	return []action.Action{
+		{
+			ID: action.CycleTheme, Label: "Light or dark", Menu: "View", Help: "Follow the system, light or dark",
+			Do: action.Simple(func() {
+				m.Theme = Themes[(slices.Index(Themes, m.Theme)+1)%len(Themes)]
+			}),
+		},
+		{
+			ID: action.ToggleContrast, Label: "High contrast", Menu: "View", Help: "Use stronger lines and text",
+			On: func() bool { return m.HighContrast },
+			Do: action.Simple(func() { m.HighContrast = !m.HighContrast }),
+		},
+		{
+			ID: action.ToggleTallPanel, Label: "Larger panel", Help: "Hide the logs to enlarge the panel, or show them again",
+			On: func() bool { return m.TallPanel },
+			Do: action.Simple(func() { m.TallPanel = !m.TallPanel }),
+		},
+		{
+			ID: action.ToggleMotion, Label: "No motion", Menu: "View", Help: "Show each step at once, without animation",
+			On: func() bool { return m.ReducedMotion },
+			Do: action.Simple(func() { m.ReducedMotion = !m.ReducedMotion }),
+		},
+		{
+			ID: action.TogglePresenting, Label: "Present", Key: "P", Key2: "Shift+P", Menu: "View", Help: "Show only the cluster and one sentence, in large type, for a projector",
+			On: func() bool { return m.Presenting },
+			Do: action.Simple(func() { m.Presenting = !m.Presenting }),
+		},
+		{
+			ID: action.BlackScreen, Label: "Black screen", Key: "b", Help: "Make the screen black while presenting; any key brings the page back",
+			Enabled: func() bool { return m.Presenting },
+			Do:      action.Simple(func() { m.BlackScreen = true }),
+		},
+		{
+			ID: action.OpenSpeakerNotes, Label: "Speaker's notes …", Menu: "View", Help: "A second window for the presenter: the current text, your notes and the next step",
+			Enabled: m.window.HasSite,
+			Do:      action.Simple(func() { m.window.Send(browser.OpenNotes{}) }),
+		},
+		{
+			ID: action.OpenTeachingGuide, Label: "For teachers", Menu: "View", Help: "Goals and minutes for each lesson, questions to ask, and how to present and share",
+			Enabled: m.window.HasSite,
+			Do:      action.Simple(func() { m.window.Send(browser.OpenGuide{Name: "teaching"}) }),
+		},
+		{
+			ID: action.OpenLicences, Label: "Licences", Menu: "View", Help: "The licences of Glassraft and of the software that it contains",
+			Do: action.Simple(func() { m.window.Send(browser.OpenLicences{}) }),
+		},
+		{
+			ID: action.OpenOfflineSettings, Label: "Without a network …", Menu: "View", Help: "Choose whether this browser keeps the page, so that it also opens without a network",
+			Enabled: m.window.HasSite,
+			Do:      action.Simple(func() { m.window.Send(browser.OpenOffline{}) }),
+		},
+	}
+}

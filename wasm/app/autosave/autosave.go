@@ -1,0 +1,240 @@
+package autosave
+
+import (
+	"encoding/json"
+	"fmt"
+
+	"glassraft/core/history"
+	"glassraft/core/script"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/notice"
+	"glassraft/wasm/app/session"
+)
+
+// Model saves the current run. Until the page has started in a browser, it saves nothing.
+type Model struct {
+	id     string // of the current run
+	ids    int    // the number of IDs that this tab has used
+	title  string // the name of the file that the run came from; "" if there is none
+	locked bool   // this tab holds the run's lock. A run that was never written has no lock
+
+	saver *script.Saver // for the current history; nil before the first save
+	saves int           // the number of calls of Bytes
+
+	saved      State // the state that was last written
+	unattended State // the state that the run reached without the user
+	untouched  bool
+
+	savedMs      int64 // when the run was last written, or when it began
+	writeStartMs int64 // when the last write began
+	writeTookMs  int64 // how long it took
+
+	needsRoom bool    // the storage is full, so an older run must be deleted first
+	size      int     // of the value that was last written
+	freed     int     // the size of the runs that were deleted since the last successful write
+	problem   Problem // why the storage refuses this run; it is not asked again
+	warned    bool    // the user has been told about a problem
+
+	list []Summary // the saved runs, newest first, as last seen
+
+	session *session.Model
+	window  *browser.Window
+	notices *notice.Model
+	dialogs *dialog.Model
+}
+
+// New returns the model. It keeps the pointers to the other parts of the page.
+func New(session *session.Model, window *browser.Window, notices *notice.Model, dialogs *dialog.Model) Model {
+	return Model{session: session, window: window, notices: notices, dialogs: dialogs}
+}
+
+// A run that grows is written every intervalMinMs at most. Writing may take timeShareMax of the time: if it takes
+// 200 ms, the run is written every 4 s.
+const (
+	intervalMinMs = 2_000
+	timeShareMax  = 0.05
+)
+
+// State identifies a state of the run. If it is unchanged, there is nothing new to save.
+type State struct {
+	events int
+	at     history.EventID
+	step   int // of the lesson
+}
+
+// State returns the current state of the run.
+func (m *Model) State() State {
+	h := m.session.History()
+	return State{h.Len(), h.At(), m.session.Mode().Bookmark().Step}
+}
+
+// ID returns the ID of the current run.
+func (m *Model) ID() string { return m.id }
+
+// SetTitle names the run after the file that it came from.
+func (m *Model) SetTitle(title string) { m.title = title }
+
+// CanSave reports whether runs are saved and the storage has not refused this one.
+func (m *Model) CanSave() bool { return m.window.Started() && m.problem == ProblemNone }
+
+// Bytes returns the run with all its branches and the current place. It reuses the work of earlier calls.
+func (m *Model) Bytes() []byte {
+	if m.saver == nil {
+		m.saver = script.NewSaver(m.session.History())
+	}
+	m.saves++
+	return m.saver.Bytes()
+}
+
+// StartRun gives the session's run a new ID.
+func (m *Model) StartRun() {
+	m.saver, m.title, m.untouched, m.saved, m.unattended = nil, "", false, State{}, State{}
+	if !m.window.Started() {
+		return
+	}
+	m.ids++
+	m.id = fmt.Sprintf("%s-%d", m.window.TabID, m.ids)
+	m.locked, m.needsRoom, m.freed, m.problem = false, false, 0, ProblemNone
+	m.savedMs, m.writeTookMs = m.window.Now(), 0
+}
+
+// EndRun saves the current run before another replaces it. Runs that nobody touched, or that were too short-lived to be
+// written, are not kept.
+func (m *Model) EndRun() {
+	switch {
+	case !m.locked:
+	case m.isUntouched():
+		m.window.Send(browser.DeleteRun{ID: m.id})
+	default:
+		m.Save()
+	}
+}
+
+// MarkUntouched records that the user has not done anything in the run yet.
+func (m *Model) MarkUntouched() { m.untouched, m.saved, m.unattended = true, m.State(), m.State() }
+
+// Resume continues a saved run. With sameID, the run keeps its ID. Otherwise it becomes a new run, and the saved one
+// does not change.
+func (m *Model) Resume(id string, record Record, sameID bool) {
+	m.title, m.untouched, m.unattended = record.Title, record.Untouched, m.State()
+	if !sameID {
+		m.Save()
+		return
+	}
+	m.id, m.locked, m.saved = id, true, m.State()
+	m.window.Send(browser.LockRun{ID: id})
+}
+
+// PlayedOn records that the run continued from a state without the user.
+func (m *Model) PlayedOn(from State) {
+	if m.unattended == from {
+		m.unattended = m.State()
+	}
+}
+
+// isUntouched reports whether the user has not done anything in the run.
+func (m *Model) isUntouched() bool {
+	m.untouched = m.untouched && m.unattended == m.State()
+	return m.untouched
+}
+
+// isDirty reports whether the run has changed since it was written, and can be written now.
+func (m *Model) isDirty() bool { return m.CanSave() && !m.needsRoom && m.saved != m.State() }
+
+// DueIn returns the real time until Flush should be called, in milliseconds. It returns false if there is nothing to
+// save. That includes the introduction, which the user can replay.
+func (m *Model) DueIn() (ms int64, dirty bool) {
+	if m.session.In(session.ModeIntro) || !m.isDirty() {
+		return 0, false
+	}
+	interval := max(intervalMinMs, int64(float64(m.writeTookMs)/timeShareMax))
+	return max(0, m.savedMs+interval-m.window.Now()), true
+}
+
+// Flush saves the run now, if DueIn says that there is anything to save.
+func (m *Model) Flush() {
+	if _, dirty := m.DueIn(); dirty {
+		m.Save()
+	}
+}
+
+// SaveIfTouched saves the run now and returns its ID. It returns "" if the user has not done anything in it.
+func (m *Model) SaveIfTouched() string {
+	if !m.window.Started() || m.isUntouched() {
+		return ""
+	}
+	m.Save()
+	return m.id
+}
+
+// Save writes the run if it has changed since the last time.
+func (m *Model) Save() {
+	if !m.isDirty() {
+		return
+	}
+	m.writeStartMs = m.window.Now()
+	h, lesson := m.session.History(), m.session.Mode().Bookmark()
+	record := Record{
+		Version: recordVersion, Written: m.writeStartMs, Event: h.Depth(h.At()), Total: len(h.Line()),
+		Title: m.title, Untouched: m.isUntouched(), Lesson: lesson.Link, Run: m.Bytes(),
+	}
+	if lesson.Link != "" {
+		record.OwnEvents, record.Title = lesson.OwnEvents, lesson.Title
+	}
+	value, err := json.Marshal(record)
+	if err != nil {
+		panic("invariant: a saved run is JSON: " + err.Error())
+	}
+	if !m.locked {
+		m.window.Send(browser.LockRun{ID: m.id})
+		m.window.Send(browser.ListRuns{}) // for Listed: there may be too many runs
+		m.locked = true
+	}
+	m.size = len(value)
+	m.window.Send(browser.StoreRun{ID: m.id, Value: string(value)})
+	m.saved, m.savedMs = m.State(), m.writeStartMs
+}
+
+// Stored handles the result of a write.
+func (m *Model) Stored(id string, problem Problem) {
+	switch {
+	case id != m.id:
+	case problem == ProblemNone:
+		m.needsRoom, m.freed = false, 0
+		m.savedMs = m.window.Now()
+		m.writeTookMs = m.savedMs - m.writeStartMs
+	case problem == ProblemFull && m.problem == ProblemNone:
+		m.needsRoom = true
+		m.window.Send(browser.ListRuns{}) // for Listed, which deletes the oldest run
+	default:
+		m.giveUp(problem)
+	}
+}
+
+// giveUp stops saving this run.
+func (m *Model) giveUp(problem Problem) { m.problem, m.needsRoom, m.saved = problem, false, State{} }
+
+// WarnIfUnsaved says once that the run cannot be saved, as soon as the user has done anything in it.
+func (m *Model) WarnIfUnsaved() {
+	if m.warned || m.problem == ProblemNone || m.isUntouched() {
+		return
+	}
+	m.warned = true
+	text := "This browser's storage is full, so this run can't be saved here. Save it as a file if you want it back later."
+	if m.problem == ProblemDenied {
+		text = "This browser doesn't let the page save anything. Save this run as a file if you want it back later."
+	}
+	m.notices.Show(text, saveAsFile)
+}
+
+var saveAsFile = notice.NewButton("Save as a file", action.SaveRun, "")
+
+// RolledBack is called on the earlier copy of the model that a rollback restores. If the run was saved since, the saver
+// may contain events that were undone, so the next save starts from the beginning.
+func (m *Model) RolledBack(from *Model) {
+	if from.saves != m.saves {
+		m.saver = nil
+	}
+}

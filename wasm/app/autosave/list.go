@@ -1,0 +1,204 @@
+package autosave
+
+import (
+	"errors"
+	"slices"
+	"sort"
+	"time"
+
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/link"
+	"glassraft/wasm/app/notice"
+	"glassraft/wasm/english"
+)
+
+const (
+	// runsMax is the number of saved runs. If there are more, the oldest are deleted.
+	runsMax = 8
+	// lessonsMax is the number of the user's own lessons that are saved besides them.
+	lessonsMax = 24
+)
+
+// Summary describes a saved run in the list of runs.
+type Summary struct {
+	ID        string
+	Title     string
+	Written   int64  // ms since 1970
+	Event     int    // the current one
+	Total     int    // the length of the branch
+	Lesson    string // see Record.Lesson
+	Untouched bool   // the user has not done anything in it
+	Open      bool   // in another tab
+	Current   bool   // it is the run on this page
+
+	size int // of its value in the storage
+}
+
+// Runs returns the saved runs, newest first.
+func (m *Model) Runs() []Summary {
+	list := slices.Clone(m.list)
+	for i := range list {
+		list[i].Current = m.isCurrent(list[i].ID)
+	}
+	return list
+}
+
+// isCurrent reports whether a run is the one on the page.
+func (m *Model) isCurrent(id string) bool { return id == m.id }
+
+// SetEntries updates the list of saved runs. Entries that it cannot read are left out, but stay
+// in the storage.
+func (m *Model) SetEntries(entries []Entry) {
+	m.list = nil
+	for _, e := range entries {
+		record, err := e.Read()
+		if err != nil {
+			continue
+		}
+		m.list = append(m.list, Summary{
+			ID: e.ID, Title: record.Title, Written: record.Written, Event: record.Event, Total: record.Total,
+			Lesson: record.Lesson, Untouched: record.Untouched, Open: e.Open && !m.isCurrent(e.ID), size: len(e.Value),
+		})
+	}
+	sort.SliceStable(m.list, func(i, j int) bool { return m.list[i].Written > m.list[j].Written })
+}
+
+// HasOwnLesson reports whether the run contains a lesson that is not in the course.
+func (r Summary) HasOwnLesson() bool { return link.IsLesson(r.Lesson) }
+
+// OwnLessons returns the saved runs with lessons that are not in the course, newest first.
+func (m *Model) OwnLessons() []Summary {
+	return slices.DeleteFunc(m.Runs(), func(r Summary) bool { return !r.HasOwnLesson() })
+}
+
+// Listed takes the list of saved runs from the browser, and deletes old ones if necessary.
+func (m *Model) Listed(entries []Entry) {
+	m.SetEntries(entries)
+	if r := m.makeRoom(); r != nil {
+		m.notices.Show("This browser's storage is full. To save this run, the page deleted your oldest one, from "+m.Ago(r.Written)+".",
+			saveAsFile, notice.NewButton("Saved runs", action.ListSavedRuns, ""))
+	}
+}
+
+// makeRoom deletes the oldest saved runs if there are more than
+// runsMax, or more than lessonsMax own lessons. Runs that the user has not touched go first,
+// and runs that are open in a tab never go. If the current run is waiting for room, at least
+// one old run goes, and the current one is written again. But if it is larger than all old runs
+// together, they stay, and it is not saved. makeRoom returns the run that had to go for the current
+// one, or nil if there was none, or if the user had not touched it.
+func (m *Model) makeRoom() (evicted *Summary) {
+	runs, lessons := m.evictionOrder()
+	doomed := append(surplus(runs, runsMax-1), surplus(lessons, lessonsMax)...)
+	if m.needsRoom && len(doomed) == 0 {
+		spare := surplus(append(runs, lessons...), 0)
+		room := m.freed
+		for _, r := range m.list {
+			if m.isCurrent(r.ID) {
+				room += r.size
+			}
+		}
+		for _, r := range spare {
+			room += r.size
+		}
+		if len(spare) == 0 || room < m.size {
+			m.giveUp(ProblemFull)
+			return nil
+		}
+		doomed = spare[:1]
+		m.freed += doomed[0].size
+		if !doomed[0].Untouched {
+			evicted = &doomed[0]
+		}
+	}
+	for _, r := range doomed {
+		m.remove(r.ID)
+	}
+	if m.needsRoom {
+		m.needsRoom, m.saved = false, State{}
+		m.Save()
+	}
+	return evicted
+}
+
+// evictionOrder returns the saved runs without the current one, in the order of deletion. lessons has
+// the latest run of each own lesson. Earlier runs with the same title are usually drafts, so
+// they are among the other runs.
+func (m *Model) evictionOrder() (runs, lessons []Summary) {
+	latest := map[string]string{} // the IDs by title
+	for _, r := range slices.Backward(m.list) {
+		if r.HasOwnLesson() {
+			latest[r.Title] = r.ID
+		}
+	}
+	for _, untouched := range []bool{true, false} {
+		for _, r := range slices.Backward(m.list) {
+			switch {
+			case m.isCurrent(r.ID) || r.Untouched != untouched:
+			case r.HasOwnLesson() && latest[r.Title] == r.ID:
+				lessons = append(lessons, r)
+			default:
+				runs = append(runs, r)
+			}
+		}
+	}
+	return runs, lessons
+}
+
+// surplus returns the runs to delete so that at most limit remain. It leaves out those that are open in a tab.
+func surplus(runs []Summary, limit int) []Summary {
+	closed := slices.DeleteFunc(slices.Clone(runs), func(r Summary) bool { return r.Open })
+	return closed[:min(max(len(runs)-limit, 0), len(closed))]
+}
+
+func (m *Model) remove(id string) {
+	m.window.Send(browser.DeleteRun{ID: id})
+	m.list = slices.DeleteFunc(slices.Clone(m.list), func(r Summary) bool { return r.ID == id })
+}
+
+// deleteRun deletes a saved run that is not open in any tab.
+func (m *Model) deleteRun(id string) error {
+	switch {
+	case id == "" || m.isCurrent(id):
+		return action.ErrGone
+	case slices.ContainsFunc(m.list, func(r Summary) bool { return r.ID == id && r.Open }):
+		return errors.New("that run is open in another tab")
+	}
+	m.remove(id)
+	m.notices.DismissIf(func(a action.Act) bool { return a.Arg == id })
+	return nil
+}
+
+// Ago describes how long ago a moment was, such as "2 hours ago". ms is in ms since 1970.
+func (m *Model) Ago(ms int64) string {
+	age := time.Duration(m.window.Now()-ms) * time.Millisecond
+	const day = 24 * time.Hour
+	switch {
+	case age < time.Minute:
+		return "just now"
+	case age < time.Hour:
+		return english.Count(int(age/time.Minute), "minute") + " ago"
+	case age < day:
+		return english.Count(int(age/time.Hour), "hour") + " ago"
+	}
+	return english.Count(int(age/day), "day") + " ago"
+}
+
+// Actions returns the actions on saved runs.
+func (m *Model) Actions() []action.Action {
+	return []action.Action{
+		{
+			ID: action.ListSavedRuns, Label: "Saved runs …", Menu: "Run", Help: "Open or delete the runs that this browser has saved",
+			Do: action.Simple(func() { m.dialogs.Open(dialog.SavedRuns); m.window.Send(browser.ListRuns{}) }),
+		},
+		{
+			ID: action.OpenSavedRun, Help: "Open a saved run",
+			Do: func(id string) error { m.window.Send(browser.FetchRun{ID: id}); return nil },
+		},
+		{
+			ID: action.DeleteSavedRun, Help: "Delete a saved run",
+			Do: m.deleteRun,
+		},
+	}
+}

@@ -1,0 +1,56 @@
+package autosave
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+)
+
+// KeyPrefix is the beginning of each saved run's key. A run's lock has the same name as its key.
+const KeyPrefix = "glassraft.run."
+
+// Problem is why the storage refused a run.
+type Problem uint8
+
+const (
+	ProblemNone   Problem = iota
+	ProblemFull           // there is no room
+	ProblemDenied         // the browser does not allow storage
+)
+
+// Entry is a saved run as it is in the storage.
+type Entry struct {
+	ID    string
+	Value string // see Record; "" if the run does not exist
+	Open  bool   // in another tab
+}
+
+// Record is the value of a saved run, as JSON. The page's loader also reads it, after this program has crashed.
+type Record struct {
+	Version int    `json:"version"`
+	Written int64  `json:"written"` // ms since 1970
+	Event   int    `json:"event"`   // the current one, counted from 1
+	Total   int    `json:"total"`   // the length of the branch
+	Title   string `json:"title"`   // "" if it has none
+	// Untouched means that the user has not done anything in the run.
+	Untouched bool `json:"untouched,omitempty"`
+	// Lesson is a link to the lesson's current step; "" if there was no lesson. OwnEvents means
+	// that the run also has events that are not from the lesson.
+	Lesson    string `json:"lesson,omitempty"`
+	OwnEvents bool   `json:"own,omitempty"`
+	Run       []byte `json:"saved"` // as script.Save returns it
+}
+
+const recordVersion = 1
+
+// Read parses the value. It returns an error if the value is damaged or from another version.
+func (e Entry) Read() (Record, error) {
+	var record Record
+	if err := json.Unmarshal([]byte(e.Value), &record); err != nil {
+		return record, fmt.Errorf("it is damaged (%w)", err)
+	}
+	if record.Version != recordVersion {
+		return record, errors.New("it was saved by another version of Glassraft")
+	}
+	return record, nil
+}

@@ -1,0 +1,99 @@
+package browser
+
+// Request is something that only the browser can do for the page. The types in this file are all there are.
+type Request interface{ isRequest() }
+
+// Files, the clipboard and other pages.
+type (
+	// Copy puts a text on the clipboard. The answer is app.Copied.
+	Copy struct{ Text string }
+	// SelectText selects the text of a field once the field is drawn.
+	SelectText struct{ TestID string }
+	// Download saves a file on the user's computer.
+	Download struct {
+		Name, Type string // Type is the media type
+		Bytes      []byte
+	}
+	// SavePicture saves a part of the page as a picture. The root "handout" is the stage above the logs, with the
+	// explanation below them.
+	SavePicture struct {
+		Root, Name string
+		PNG        bool // otherwise SVG
+	}
+	// ChooseFile lets the user choose a file, or several logs. The answer is app.FileOpened or app.LogsRead.
+	ChooseFile struct{}
+	// FetchFile loads a file of the site. The answer is app.FileFetched.
+	FetchFile struct{ Path, Name string }
+	// OpenPage opens an address in a new tab.
+	OpenPage struct{ Address string }
+	// OpenGuide opens a page of the site that was made from a file in docs, such as teaching or lessons.
+	OpenGuide struct{ Name string }
+	// OpenNotes opens the window with the speaker's notes.
+	OpenNotes struct{}
+	// OpenLicences shows the licences of everything in the page.
+	OpenLicences struct{}
+	// OpenOffline shows whether the browser keeps the page for use without a network, and lets the user change that.
+	OpenOffline struct{}
+	// DropFragment removes the fragment from the page's address. Otherwise a reload would open the link again and not
+	// the user's run.
+	DropFragment struct{}
+)
+
+// Tasks for the program wasm/worker.
+type (
+	// Export converts a saved run to the format that the worker calls Kind, and saves it as a file. If that fails, the
+	// answer is app.Failed.
+	Export struct {
+		Kind, Name, Type string // Type is the media type
+		Saved            []byte // as script.Save returns it
+	}
+	// DrawQRCode draws a text as a QR code. The answer is app.QRCodeDrawn.
+	DrawQRCode struct{ Text string }
+	// StartSearch stops the workers of the last search, and starts one for each task. The answers are app.SearchProgress
+	// and app.SearchResult.
+	StartSearch struct{ Tasks [][]byte }
+)
+
+// The browser's storage.
+type (
+	// StoreRun writes a value under the key of a run. The answer is app.RunStored.
+	StoreRun struct{ ID, Value string }
+	// LockRun takes the lock of a run for this tab, and releases that of the previous run.
+	LockRun struct{ ID string }
+	// DeleteRun deletes a saved run.
+	DeleteRun struct{ ID string }
+	// ListRuns asks for all saved runs. The answer is app.RunsListed.
+	ListRuns struct{}
+	// FetchRun asks for a saved run and its lock. The answer is app.RunFetched.
+	FetchRun struct{ ID string }
+	// SaveSettings saves the user's settings.
+	SaveSettings struct{ Value string }
+	// SaveDraft saves the editor's text for this tab; "" if it has none.
+	SaveDraft struct {
+		Text   string
+		Closed bool // the editor is closed and keeps the text
+	}
+)
+
+func (Copy) isRequest()         {}
+func (SelectText) isRequest()   {}
+func (Download) isRequest()     {}
+func (SavePicture) isRequest()  {}
+func (ChooseFile) isRequest()   {}
+func (FetchFile) isRequest()    {}
+func (OpenPage) isRequest()     {}
+func (OpenGuide) isRequest()    {}
+func (OpenNotes) isRequest()    {}
+func (OpenLicences) isRequest() {}
+func (OpenOffline) isRequest()  {}
+func (DropFragment) isRequest() {}
+func (Export) isRequest()       {}
+func (DrawQRCode) isRequest()   {}
+func (StartSearch) isRequest()  {}
+func (StoreRun) isRequest()     {}
+func (LockRun) isRequest()      {}
+func (DeleteRun) isRequest()    {}
+func (ListRuns) isRequest()     {}
+func (FetchRun) isRequest()     {}
+func (SaveSettings) isRequest() {}
+func (SaveDraft) isRequest()    {}

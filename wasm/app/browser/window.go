@@ -1,0 +1,57 @@
+package browser
+
+import "strings"
+
+// Window describes the browser window, and queues requests to it. In the zero value, the page has not started yet.
+type Window struct {
+	Address string       // of the page, without the fragment
+	TabID   string       // a name that no other tab has, and that this tab has not had before
+	Narrow  bool         // at the start, it was so narrow that the panels next to the stage are tabs
+	Safari  bool         // the browser is Safari, which clears the storage after a week without a visit
+	Cores   int          // of the machine; 0 if unknown
+	Clock   func() int64 // returns the real time, in ms since 1970
+
+	requests []Request
+}
+
+// Attach takes the description of the real window, and keeps the queued requests.
+func (w *Window) Attach(real Window) {
+	real.requests = w.requests
+	*w = real
+}
+
+// Started reports whether the page runs in a browser. Until then, nothing is saved.
+func (w *Window) Started() bool { return w.Clock != nil }
+
+// Now returns the real time in ms since 1970, or 0 before the page has started.
+func (w *Window) Now() int64 {
+	if !w.Started() {
+		return 0
+	}
+	return w.Clock()
+}
+
+// IsFile reports whether the page is a file on the user's computer.
+func (w *Window) IsFile() bool { return strings.HasPrefix(w.Address, "file:") }
+
+// HasSite reports whether the page is part of a site. A single file has no other pages.
+func (w *Window) HasSite() bool { return !w.IsFile() }
+
+// IsLocal reports whether links to the page work only on the user's computer.
+func (w *Window) IsLocal() bool {
+	_, host, _ := strings.Cut(w.Address, "://")
+	return w.IsFile() || strings.HasPrefix(host, "localhost") || strings.HasPrefix(host, "127.") || strings.HasPrefix(host, "[::1]")
+}
+
+// Link returns the address of the page with a fragment.
+func (w *Window) Link(fragment string) string { return w.Address + "#" + fragment }
+
+// Send queues a request.
+func (w *Window) Send(r Request) { w.requests = append(w.requests, r) }
+
+// TakeRequests returns the queued requests and empties the queue.
+func (w *Window) TakeRequests() []Request {
+	requests := w.requests
+	w.requests = nil
+	return requests
+}

@@ -1,0 +1,38 @@
+package command
+
+import (
+	"slices"
+
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/notice"
+	"glassraft/wasm/app/panels"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/app/stage"
+)
+
+// Model holds the request that the user is writing below the stage.
+type Model struct {
+	Request      string
+	RequestError string // why Request was refused; "" if it was not
+
+	session *session.Model
+	panels  *panels.Model
+	stage   *stage.Model
+	notices *notice.Model
+}
+
+// New returns the model. It keeps the pointers to the other parts of the page.
+func New(session *session.Model, panels *panels.Model, stage *stage.Model, notices *notice.Model) Model {
+	return Model{Request: "set x 1", session: session, panels: panels, stage: stage, notices: notices}
+}
+
+// RequestField is the name of the text field for Request.
+const RequestField = "request"
+
+// SetRequest takes the new text of the field.
+func (m *Model) SetRequest(text string) { m.Request, m.RequestError = text, "" }
+
+// Actions returns the actions that change the cluster.
+func (m *Model) Actions() []action.Action {
+	return slices.Concat(m.clientActions(), m.nodeActions(), m.operatorActions(), m.memberActions(), m.networkActions(), m.messageActions())
+}

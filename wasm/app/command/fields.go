@@ -1,0 +1,80 @@
+package command
+
+import (
+	"fmt"
+
+	"glassraft/core"
+	"glassraft/core/script"
+	"glassraft/core/view"
+	"glassraft/wasm/app/action"
+)
+
+// nodeFilter reports whether an action applies to a node.
+type nodeFilter func(*view.Node) bool
+
+func anyNode(*view.Node) bool  { return true }
+func isUp(n *view.Node) bool   { return n.Up }
+func isDown(n *view.Node) bool { return !n.Up }
+
+func (m *Model) hasNode() bool   { return len(m.session.Frame.Nodes) > 0 }
+func (m *Model) hasNodeUp() bool { return len(m.nodeOptions(isUp)) > 0 }
+
+// nodeAction completes an action on one node: the selected one, or one that the user chooses in a form.
+func (m *Model) nodeAction(a action.Action, applies nodeFilter, commands func(action.Values) ([]script.Action, error)) action.Action {
+	a.Menu, a.Repeatable = "Node", true
+	a.Enabled = func() bool {
+		if n, selected := m.panels.SelectedNode(); selected {
+			return applies(n)
+		}
+		return len(m.nodeOptions(applies)) > 0
+	}
+	a.Fields, a.Commands = []action.Field{m.nodeField("Node", applies)}, commands
+	return a
+}
+
+// nodeField asks for a node unless a suitable one is selected.
+func (m *Model) nodeField(label string, applies nodeFilter) action.Field {
+	return action.Field{
+		Name: "node", Label: label, Kind: action.SelectField,
+		Options: func() []action.Option { return m.nodeOptions(applies) },
+		Known: func() (string, bool) {
+			n, selected := m.panels.SelectedNode()
+			return fmt.Sprint(uint64(m.panels.Selection.Node)), selected && applies(n)
+		},
+	}
+}
+
+// anyNodeField asks for a node in a form with other fields. Its default is the selected node.
+func (m *Model) anyNodeField() action.Field {
+	return action.Field{
+		Name: "node", Label: "Node", Kind: action.SelectField,
+		Options: func() []action.Option { return m.nodeOptions(anyNode) },
+		Default: func() string { return fmt.Sprint(max(uint64(m.panels.Selection.Node), 1)) },
+	}
+}
+
+func (m *Model) nodeOptions(applies nodeFilter) []action.Option {
+	var options []action.Option
+	for i := range m.session.Frame.Nodes {
+		if n := &m.session.Frame.Nodes[i]; applies(n) {
+			options = append(options, action.Option{Value: fmt.Sprint(uint64(n.ID)), Label: n.Name + ", " + n.Role})
+		}
+	}
+	return options
+}
+
+// leaderID returns the leader's ID, or 0 if there is no leader.
+func (m *Model) leaderID() core.NodeID {
+	if n, ok := m.session.Frame.Leader(); ok {
+		return n.ID
+	}
+	return 0
+}
+
+// leaderValue returns the leader as the value of a field, or "" if there is none.
+func (m *Model) leaderValue() string {
+	if id := m.leaderID(); id != 0 {
+		return fmt.Sprint(uint64(id))
+	}
+	return ""
+}

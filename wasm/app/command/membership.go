@@ -1,0 +1,67 @@
+package command
+
+import (
+	"fmt"
+
+	"glassraft/core"
+	"glassraft/core/script"
+	"glassraft/core/view"
+	"glassraft/wasm/app/action"
+)
+
+// memberActions change the membership. They are requests to the leader; a new node must be started first.
+func (m *Model) memberActions() []action.Action {
+	return []action.Action{
+		{
+			ID: action.AddVoter, Label: "Add a voter", Menu: "Members", Help: "Start a new node and ask the leader to make it a voter",
+			Enabled:  func() bool { return m.leaderID() != 0 && len(m.session.Frame.Nodes) < core.NodesMax },
+			Commands: m.addNodeCommands("v"),
+		},
+		{
+			ID: action.AddLearner, Label: "Add a learner", Menu: "Members", Help: "Start a new node and ask the leader to make it a learner: it gets the log but has no vote",
+			Enabled:  func() bool { return m.leaderID() != 0 && len(m.session.Frame.Nodes) < core.NodesMax },
+			Commands: m.addNodeCommands("l"),
+		},
+		m.memberAction(action.Action{ID: action.Promote, Label: "Make it a voter", Help: "Ask the leader to make this node a voter"}, "v", func(n *view.Node) bool { return n.Standing != view.StandingVoter }),
+		m.memberAction(action.Action{ID: action.Demote, Label: "Make it a learner", Help: "Ask the leader to make this node a learner"}, "l", func(n *view.Node) bool { return n.Standing != view.StandingLearner }),
+		m.memberAction(action.Action{ID: action.RemoveNode, Label: "Remove it", Help: "Ask the leader to remove this node from the cluster"}, "r", func(n *view.Node) bool { return n.Standing != view.StandingOutside }),
+		{
+			ID: action.ChangeMembers, Label: "Change several …", Menu: "Members", Help: "Change several members at once, through a joint configuration",
+			Enabled: func() bool { return m.leaderID() != 0 },
+			Fields: []action.Field{
+				{Name: "node", Label: "Ask", Kind: action.SelectField, Options: func() []action.Option { return m.nodeOptions(isUp) }, Default: m.leaderValue},
+				{Name: "changes", Label: "Changes", Required: true, Default: action.Fixed("r1 v4"), Hint: "v adds a voter, l a learner, r removes: r1 v4"},
+				{Name: "transition", Label: "The joint configuration", Kind: action.SelectField, Options: action.FixedOptions("auto", "only if it is needed, and ends by itself", "implicit", "ends by itself", "explicit", "stays until somebody asks to leave it")},
+			},
+			Commands: action.Command("propose-conf-change"),
+		},
+		{
+			ID: action.LeaveJoint, Label: "Leave the joint configuration", Menu: "Members", Help: "Ask the leader to finish the change and keep only the new voters",
+			Enabled: func() bool {
+				n, ok := m.session.Frame.Leader()
+				return ok && len(n.Membership.Outgoing) > 0
+			},
+			Commands: func(_ action.Values) ([]script.Action, error) {
+				return action.Events(core.ProposeConfChange{Node: m.leaderID()})
+			},
+		},
+	}
+}
+
+// memberAction returns an action that changes the membership of one node.
+func (m *Model) memberAction(a action.Action, letter string, filter nodeFilter) action.Action {
+	applies := func(n *view.Node) bool { return filter(n) && m.leaderID() != 0 }
+	a = m.nodeAction(a, applies, func(v action.Values) ([]script.Action, error) {
+		return action.NewCommand("propose-conf-change", action.Values{"node": m.leaderValue(), "changes": letter + v["node"]})
+	})
+	a.Menu = "Members"
+	return a
+}
+
+// addNodeCommands returns a Commands function that starts a node and asks the leader to add it.
+func (m *Model) addNodeCommands(letter string) func(action.Values) ([]script.Action, error) {
+	return func(_ action.Values) ([]script.Action, error) {
+		change := core.ConfChange{Changes: fmt.Sprintf("%s%d", letter, len(m.session.Frame.Nodes)+1)}
+		return action.Events(core.AddNodes{Count: 1}, core.ProposeConfChange{Node: m.leaderID(), Change: change})
+	}
+}

@@ -1,0 +1,258 @@
+package command
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/schedule"
+	"glassraft/core/script"
+	"glassraft/core/view"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/stage"
+	"glassraft/wasm/app/transaction"
+)
+
+func (m *Model) networkActions() []action.Action {
+	return []action.Action{
+		{
+			ID: action.Partition, Label: "Partition …", Key: "k", Menu: "Network", Help: "Cut every link between groups of nodes",
+			Enabled: func() bool { return len(m.session.Frame.Nodes) > 1 },
+			Fields: []action.Field{{
+				Name: "group", TestID: "groups", Label: "Groups", Default: m.defaultPartition,
+				Hint: "Separate nodes with commas and groups with |. All other nodes form one more group.",
+			}},
+			Commands: action.Command("partition"),
+		},
+		{
+			ID: action.Isolate, Label: "Cut it off", Menu: "Network", Help: "Cut every link of the selected node, or of the leader",
+			Enabled: func() bool {
+				return len(m.session.Frame.Nodes) > 1 && (m.panels.Selection.Node != 0 || m.leaderID() != 0)
+			},
+			Commands: func(_ action.Values) ([]script.Action, error) {
+				var sides [2][]core.NodeID
+				for i := range m.session.Frame.Nodes {
+					side := 1
+					if m.session.Frame.Nodes[i].ID == cmp.Or(m.panels.Selection.Node, m.leaderID()) {
+						side = 0
+					}
+					sides[side] = append(sides[side], m.session.Frame.Nodes[i].ID)
+				}
+				return action.Events(m.partitionEvents(sides)...)
+			},
+		},
+		{
+			ID: action.Heal, Label: "Heal", Key: "h", Menu: "Network", Help: "Repair every link",
+			Enabled:  func() bool { return len(m.session.Frame.Links) > 0 },
+			Commands: action.Command("heal"),
+		},
+		{
+			ID: action.CutLink, Label: "Cut a link …", Menu: "Network", Help: "Cut the link from one node to another, one way or both",
+			Enabled:  func() bool { return len(m.session.Frame.Nodes) > 1 },
+			Fields:   []action.Field{m.fromField(), m.toField(), directionField},
+			Commands: linkCommands("cut"),
+		},
+		{
+			ID: action.SetLinkQuality, Label: "A link's quality …", Menu: "Network", Help: "Set latency, loss, duplicates and reordering between two nodes, one way or both",
+			Enabled:  func() bool { return len(m.session.Frame.Nodes) > 1 },
+			Fields:   append([]action.Field{m.fromField(), m.toField(), directionField}, linkFields...),
+			Commands: linkCommands("link"),
+		},
+		{
+			ID: action.SetNetworkQuality, Label: "Every link's quality …", Menu: "Network", Help: "Set latency, loss, duplicates and reordering for the whole network",
+			Fields:   linkFields,
+			Commands: action.Command("link"),
+		},
+		{
+			ID: action.SetWeather, Label: "Weather …", Menu: "Network", Help: "Let faults happen while the run plays: lost messages, crashes, partitions, torn writes, wrong clocks",
+			Fields: []action.Field{
+				{Name: "hostility", TestID: "level", Label: "Weather", Kind: action.SelectField, Options: action.FixedOptions("calm", "calm: nothing", "lossy", "lossy: lost, duplicated and late messages", "rough", "rough: also crashes and cut links", "cruel", "cruel: also torn writes, frozen nodes, wrong clocks and power cuts")},
+				{Name: "for", Label: "For", Default: action.Fixed("5s"), Hint: "Virtual time. Then all faults stop and everything is repaired"},
+				{Name: "seed", Label: "Seed", Kind: action.NumberField, Default: action.Fixed("1")},
+				{Name: "compact-after", TestID: "compact", Label: "Entries per snapshot", Kind: action.NumberField, Hint: "Empty: nodes take no snapshots on their own"},
+			},
+			Commands: func(v action.Values) ([]script.Action, error) {
+				if v["hostility"] == schedule.Calm.String() {
+					v = action.Values{"hostility": v["hostility"], "compact-after": v["compact-after"]} // calm has no end
+				}
+				return action.NewCommand("hostility", v)
+			},
+		},
+	}
+}
+
+// partitionEvents returns the events that cut every link between two sides, which together have all nodes. Links that are cut
+// already stay cut, although core.Partition repairs those within a group.
+func (m *Model) partitionEvents(sides [2][]core.NodeID) []core.Event {
+	cut := func(from, to core.NodeID) bool {
+		return slices.ContainsFunc(m.session.Frame.Links, func(l view.Link) bool { return l.From == from && l.To == to && l.Cut })
+	}
+	var cuts []core.Event
+	for _, a := range sides[0] {
+		for _, b := range sides[1] {
+			for _, id := range []core.LinkID{{From: a, To: b}, {From: b, To: a}} {
+				if !cut(id.From, id.To) {
+					cuts = append(cuts, core.Cut(id))
+				}
+			}
+		}
+	}
+	if groups, ok := partitionGroups(slices.Concat(sides[:]...), func(from, to core.NodeID) bool {
+		return cut(from, to) || slices.Contains(sides[0], from) != slices.Contains(sides[0], to)
+	}); ok {
+		return []core.Event{core.Partition{Groups: groups}} // refused if nothing is left to cut
+	}
+	if len(cuts) == 0 {
+		return []core.Event{core.Cut{From: sides[0][0], To: sides[1][0]}} // refused, too
+	}
+	return cuts
+}
+
+// partitionGroups returns the groups of the partition that cuts exactly these links, or false if there is none.
+func partitionGroups(nodes []core.NodeID, cut func(from, to core.NodeID) bool) (groups [][]core.NodeID, ok bool) {
+	for _, id := range nodes {
+		i := slices.IndexFunc(groups, func(g []core.NodeID) bool { return !cut(g[0], id) })
+		if i < 0 {
+			i = len(groups)
+			groups = append(groups, nil)
+		}
+		groups[i] = append(groups[i], id)
+	}
+	for _, group := range groups {
+		for _, a := range group {
+			for _, b := range nodes {
+				if a != b && cut(a, b) == slices.Contains(group, b) {
+					return nil, false
+				}
+			}
+		}
+	}
+	return groups, true
+}
+
+func (m *Model) fromField() action.Field {
+	return action.Field{
+		Name: "from", Label: "From", Kind: action.SelectField,
+		Options: m.anyNodeField().Options, Default: m.anyNodeField().Default,
+	}
+}
+
+func (m *Model) toField() action.Field {
+	return action.Field{
+		Name: "to", Label: "To", Kind: action.SelectField, Options: m.anyNodeField().Options,
+		Default: func() string {
+			if max(m.panels.Selection.Node, 1) == 1 {
+				return "2"
+			}
+			return "1"
+		},
+	}
+}
+
+var directionField = action.Field{Name: "ways", Label: "Which way", Kind: action.SelectField, Options: action.FixedOptions("one", "only this way", "both", "both ways")}
+
+// linkCommands returns a Commands function that runs a command on a link, and also on the
+// opposite link if the user chose both ways.
+func linkCommands(verb string) func(action.Values) ([]script.Action, error) {
+	return func(v action.Values) ([]script.Action, error) {
+		there := maps.Clone(v)
+		delete(there, "ways")
+		commands, err := action.NewCommand(verb, there)
+		if err != nil || v["ways"] != "both" {
+			return commands, err
+		}
+		back, err := script.NewAction(verb, there.With("from", v["to"]).With("to", v["from"]))
+		return append(commands, back), err
+	}
+}
+
+var linkFields = []action.Field{
+	{Name: "latency-min-us", TestID: "latency-min", Label: "Shortest latency", Kind: action.NumberField, Default: action.Fixed("10000"), Hint: "Microseconds"},
+	{Name: "latency-max-us", TestID: "latency-max", Label: "Longest latency", Kind: action.NumberField, Default: action.Fixed("20000"), Hint: "Microseconds; the difference is jitter"},
+	{Name: "loss", Label: "Lost", Default: action.Fixed("0%")},
+	{Name: "duplicate", Label: "Duplicated", Default: action.Fixed("0%")},
+	{Name: "reorder", Label: "Out of order", Default: action.Fixed("0%")},
+}
+
+// defaultPartition returns the default partition: the leader in a minority, and all other nodes.
+func (m *Model) defaultPartition() string {
+	leader := m.leaderValue()
+	if leader == "" {
+		leader = "1"
+	}
+	minority := []string{leader}
+	var rest []string
+	for i := range m.session.Frame.Nodes {
+		id := fmt.Sprint(uint64(m.session.Frame.Nodes[i].ID))
+		switch {
+		case id == leader:
+		case len(minority) < (len(m.session.Frame.Nodes)-1)/2:
+			minority = append(minority, id)
+		default:
+			rest = append(rest, id)
+		}
+	}
+	return strings.Join(minority, ",") + " | " + strings.Join(rest, ",")
+}
+
+// messageActions apply to the selected message.
+func (m *Model) messageActions() []action.Action {
+	return []action.Action{
+		m.messageAction(action.Action{ID: action.DeliverMessage, Label: "Deliver now", Key: "d", Help: "Deliver this message now"}, "deliver", m.hasMessage),
+		m.messageAction(action.Action{ID: action.HoldMessage, Label: "Hold", Help: "Hold this message back until you release it"}, "hold", func() bool {
+			v, ok := m.panels.SelectedMessage()
+			return ok && !v.Local && !v.Held
+		}),
+		m.messageAction(action.Action{ID: action.ReleaseMessage, Label: "Release", Help: "Let this message arrive"}, "release", func() bool {
+			v, ok := m.panels.SelectedMessage()
+			return ok && v.Held
+		}),
+		m.messageAction(action.Action{ID: action.DropMessage, Label: "Drop", Key: "Delete", Help: "Drop this message"}, "drop", m.hasNetworkMessage),
+		m.messageAction(action.Action{ID: action.DuplicateMessage, Label: "Duplicate", Help: "Duplicate this message"}, "duplicate", m.hasNetworkMessage),
+		{
+			ID: action.SelectMessage, Label: "Select the next message", Key: "m", Help: "Select the message that arrives next",
+			Enabled: func() bool { return len(m.session.Frame.Messages) > 0 },
+			Do:      m.panels.SelectMessage,
+		},
+	}
+}
+
+func (m *Model) messageAction(a action.Action, verb string, enabled func() bool) action.Action {
+	a.Where, a.Enabled = action.WhereMessage, enabled
+	a.Commands = func(_ action.Values) ([]script.Action, error) {
+		return action.NewCommand(verb, action.Values{"message": m.panels.Selection.Message.String()})
+	}
+	return a
+}
+
+func (m *Model) hasMessage() bool { _, ok := m.panels.SelectedMessage(); return ok }
+
+// hasNetworkMessage reports whether a message between nodes is selected. Messages
+// from a node's own threads cannot be held, dropped or duplicated.
+func (m *Model) hasNetworkMessage() bool { v, ok := m.panels.SelectedMessage(); return ok && !v.Local }
+
+// DrawLine shows the line that the user is drawing across the stage. When it is done, it cuts the links between the nodes
+// on its two sides.
+func (m *Model) DrawLine(from, to stage.Place, done bool) error {
+	m.stage.Line = nil
+	if !done {
+		m.stage.Line = &[2]stage.Place{m.stage.Zoom.Whole(from), m.stage.Zoom.Whole(to)}
+		return nil
+	}
+	if !m.stage.IsLine(from, to) {
+		return nil
+	}
+	sides := m.stage.Sides(from, to)
+	if len(sides[0]) == 0 {
+		return transaction.NoRollback(errors.New("this line cuts nothing: draw a straight one with nodes on both sides"))
+	}
+	commands, err := action.Events(m.partitionEvents(sides)...)
+	if err != nil {
+		return err
+	}
+	return m.session.Execute(commands...)
+}

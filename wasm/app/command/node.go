@@ -1,0 +1,144 @@
+package command
+
+import (
+	"fmt"
+
+	"glassraft/core"
+	"glassraft/core/script"
+	"glassraft/core/view"
+	"glassraft/wasm/app/action"
+)
+
+func (m *Model) nodeActions() []action.Action {
+	return []action.Action{
+		m.nodeAction(action.Action{ID: action.Campaign, Label: "Campaign", Key: "c", Where: action.WhereNode, Help: "Make this node start an election"}, isUp, action.Command("campaign")),
+		m.nodeAction(action.Action{ID: action.TransferLeadership, Label: "Make it leader", Help: "Ask the leader to hand over to this node"}, func(n *view.Node) bool {
+			leader, ok := m.session.Frame.Leader()
+			return ok && leader.ID != n.ID
+		}, func(v action.Values) ([]script.Action, error) {
+			return action.NewCommand("transfer-leadership", action.Values{"from": m.leaderValue(), "to": v["node"]})
+		}),
+		m.nodeAction(action.Action{ID: action.ForgetLeader, Label: "Forget the leader", Help: "Make the follower forget its leader"}, func(n *view.Node) bool {
+			return n.Up && n.Leader != 0 && n.Leader != n.ID
+		}, action.Command("forget-leader")),
+		m.nodeAction(action.Action{ID: action.Crash, Label: "Crash", Key: "x", Where: action.WhereNode, Help: "Crash the node now; writes that are not on disk yet are lost"}, isUp, action.Command("crash")),
+		m.nodeAction(action.Action{ID: action.CrashClean, Label: "Crash, writes done", Help: "Crash the node once its pending writes are on disk"}, isUp,
+			action.Command("crash", "how", "clean")),
+		m.nodeAction(action.Action{ID: action.CrashTorn, Label: "Crash, tearing a write", Help: "Crash the node halfway through a write, so that only the first record survives"}, isUp,
+			action.Command("crash", "how", "torn", "keep", "1")),
+		m.nodeAction(action.Action{ID: action.Restart, Label: "Restart", Key: "r", Where: action.WhereNode, Help: "Restart the node from its disk"}, isDown, action.Command("restart")),
+		{
+			ID: action.RestartAll, Label: "Restart all nodes", Menu: "Node", Help: "Restart every node that is down",
+			Enabled: func() bool { return len(m.nodeOptions(isDown)) > 0 },
+			Commands: func(_ action.Values) ([]script.Action, error) {
+				var restarts []core.Event
+				for i := range m.session.Frame.Nodes {
+					if n := &m.session.Frame.Nodes[i]; !n.Up {
+						restarts = append(restarts, core.Restart{Node: n.ID})
+					}
+				}
+				return action.Events(restarts...)
+			},
+		},
+		{
+			ID: action.PowerCut, Label: "Cut the power", Menu: "Node", Help: "Crash all nodes at once",
+			Enabled:  func() bool { return len(m.nodeOptions(isUp)) > 0 },
+			Commands: action.Command("power-cut"),
+		},
+		m.nodeAction(action.Action{ID: action.WipeDisk, Label: "Wipe the disk", Help: "Give the node an empty disk but keep its id. This breaks Raft's promises"}, isDown, action.Command("wipe-disk")),
+		m.nodeAction(action.Action{ID: action.FreezeNode, Label: "Freeze", Where: action.WhereNode, Help: "Stop the node's clock, disk and messages while the others run on (in a script: pause)"}, func(n *view.Node) bool {
+			return n.Up && !n.Paused
+		}, action.Command("pause")),
+		m.nodeAction(action.Action{ID: action.UnfreezeNode, Label: "Unfreeze", Where: action.WhereNode, Help: "Let the node run again (in a script: resume)"}, func(n *view.Node) bool {
+			return n.Paused
+		}, action.Command("resume")),
+		m.nodeAction(action.Action{ID: action.HangDisk, Label: "Hang the disk", Help: "Stop the disk from writing until you let it work again"}, func(n *view.Node) bool {
+			return n.Up && !n.DiskHangs
+		}, action.Command("disk", "speed", "hang")),
+		m.nodeAction(action.Action{ID: action.ResumeDisk, Label: "Let the disk work again", Help: "Let the disk write again at its usual speed"}, func(n *view.Node) bool {
+			return n.DiskHangs
+		}, action.Command("disk", "speed", "100%")),
+		m.nodeAction(action.Action{ID: action.Snapshot, Label: "Snapshot", Where: action.WhereNode, Help: "Save a snapshot of the node's state machine to its disk"}, func(n *view.Node) bool {
+			return n.Up && n.Applied > n.Log.Snapshot.ID.Index
+		}, action.Command("snapshot")),
+		m.nodeAction(action.Action{ID: action.Compact, Label: "Compact", Where: action.WhereNode, Help: "Discard the log that the node's snapshot covers"}, func(n *view.Node) bool {
+			return n.Up && n.Log.Snapshot.ID.Index > n.Log.Compacted.Index
+		}, func(v action.Values) ([]script.Action, error) {
+			id, err := action.ParseNode(v["node"])
+			if err != nil {
+				return nil, err
+			}
+			var covered core.Index // 0 if the node does not exist any more
+			if n, ok := m.session.Frame.Node(id); ok {
+				covered = n.Log.Snapshot.ID.Index
+			}
+			return action.Events(core.Compact{Node: id, Index: covered})
+		}),
+		{
+			ID: action.SetClockSpeed, Label: "Clock speed …", Menu: "Node", Help: "Set how fast the node's clock runs",
+			Enabled:  m.hasNode,
+			Fields:   []action.Field{m.anyNodeField(), {Name: "speed", Label: "Speed", Default: action.Fixed("50%"), Hint: "100% is the normal speed; 1% to 1000%"}},
+			Commands: action.Command("clock"),
+		},
+		{
+			ID: action.SetDiskSpeed, Label: "Disk speed …", Menu: "Node", Help: "Set how fast the node writes and applies (with asynchronous storage writes)",
+			Enabled:  m.hasNode,
+			Fields:   []action.Field{m.anyNodeField(), {Name: "speed", Label: "Speed", Default: action.Fixed("10%"), Hint: "100% is the usual speed; 1% to 1000%, or hang"}},
+			Commands: action.Command("disk"),
+		},
+		{
+			ID: action.SetElectionTimeout, Label: "Election timeout …", Menu: "Node", Help: "Set how many ticks the node waits without a leader before it starts an election; lasts until it draws a new timeout",
+			Enabled:  m.hasNode,
+			Fields:   []action.Field{m.anyNodeField(), {Name: "timeout", TestID: "ticks", Label: "Ticks", Kind: action.NumberField, Default: m.timeoutTicks, Hint: "One tick is a millisecond, unless the run has another tick length"}},
+			Commands: action.Command("set-randomized-election-timeout"),
+		},
+		{
+			ID: action.AlignTimers, Label: "Align the timers", Key: "a", Menu: "Node", Help: "Let all followers time out together, which forces a split vote",
+			Enabled:  m.hasNodeUp,
+			Commands: m.staggerTimers(func(int) int { return 0 }),
+		},
+		{
+			ID: action.SpreadTimers, Label: "Spread the timers", Key: "t", Menu: "Node", Help: "Let one node time out long before the others, which avoids a split vote",
+			Enabled:  m.hasNodeUp,
+			Commands: m.staggerTimers(func(i int) int { return i }),
+		},
+		{
+			ID: action.Deselect, Key: "Escape", Help: "Close the menu, stop presenting, clear the selection",
+			Do: action.Simple(m.panels.Escape),
+		},
+	}
+}
+
+// timeoutTicks returns the election timeout of the node that anyNodeField offers first, or else the shortest usual one.
+func (m *Model) timeoutTicks() string {
+	if n, err := m.session.History().Cluster().Node(max(m.panels.Selection.Node, 1)); err == nil {
+		if timer, runs := n.Timer(); runs && timer.Election {
+			return fmt.Sprint(timer.Total)
+		}
+	}
+	return fmt.Sprint(m.session.History().Config().Options.ElectionTick)
+}
+
+// staggerTimers returns a Commands function that sets the order in which the followers'
+// election timers run out. Those of rank 0 run out together, at the shortest timeout of
+// the timer that was reset last; each further rank runs out a fifth of that timeout later.
+func (m *Model) staggerTimers(rank func(i int) int) func(action.Values) ([]script.Action, error) {
+	return func(_ action.Values) ([]script.Action, error) {
+		shortest, tick := m.session.History().Config().Options.ElectionTick, m.session.History().Config().TickInterval
+		var timers []core.SetTimeout // with the number of ticks that have passed
+		least := shortest
+		for i := range m.session.Frame.Nodes {
+			if n := &m.session.Frame.Nodes[i]; n.Up && n.Timer != nil && n.Timer.Election {
+				ran := int((n.Timer.Total - (n.Timer.Due - m.session.Frame.Now)) / tick)
+				timers = append(timers, core.SetTimeout{Node: n.ID, Ticks: ran})
+				least = min(least, ran)
+			}
+		}
+		list := make([]core.Event, len(timers))
+		for i, t := range timers {
+			t.Ticks += shortest - least + rank(i)*shortest/5
+			list[i] = t
+		}
+		return action.Events(list...)
+	}
+}

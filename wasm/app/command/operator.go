@@ -1,0 +1,89 @@
+package command
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"glassraft/core/script"
+	"glassraft/core/view"
+	"glassraft/wasm/app/action"
+)
+
+// operatorActions are an operator's actions on a node's disk, options and driver.
+func (m *Model) operatorActions() []action.Action {
+	return []action.Action{
+		{
+			ID: action.RestartWithOptions, Label: "Restart with other options …", Menu: "Node", Help: "Restart the node with other options, as in a rolling upgrade",
+			Enabled: func() bool { return len(m.nodeOptions(isDown)) > 0 },
+			Fields: []action.Field{
+				m.nodeField("Node", isDown),
+				{Name: "options", Label: "Options", CatchAll: true, Default: action.Fixed("prevote=true"), Hint: "As in scripts, separated by spaces. All other options stay"},
+			},
+			Commands: func(v action.Values) ([]script.Action, error) {
+				arguments, err := action.ParseAssignments(v["options"])
+				if err != nil {
+					return nil, err
+				}
+				return action.NewCommand("restart", arguments.With("node", v["node"]))
+			},
+		},
+		m.nodeAction(action.Action{ID: action.CopyDisk, Label: "Copy the disk", Help: "Copy the node's disk as it is now, like a backup or a VM snapshot"},
+			anyNode, action.Command("copy-disk")),
+		m.nodeAction(action.Action{ID: action.ForceNewCluster, Label: "Start a new cluster from it", Help: "Make this node the only member after a majority is lost for good; writes may be lost"}, isDown, action.Command("force-new-cluster")),
+		{
+			ID: action.RestoreDisk, Label: "Restore a disk …", Menu: "Node", Help: "Replace the node's disk with an older copy. This breaks Raft if the node has voted or acknowledged entries since",
+			Enabled: func() bool { return len(m.session.Frame.DiskCopies) > 0 && len(m.nodeOptions(isDown)) > 0 },
+			Fields: []action.Field{
+				m.nodeField("Node", isDown),
+				{Name: "copy", Label: "Copy", Kind: action.SelectField, Options: m.copyOptions, Default: m.latestCopy},
+			},
+			Commands: action.Command("restore-disk"),
+		},
+		{
+			ID: action.FixDriver, Label: "Fix the driver", Menu: "Run", Help: "Replay the events up to here with the driver's bug fixed",
+			Enabled:  func() bool { return len(m.DriverBreaks()) > 0 },
+			Commands: action.Command("again"),
+		},
+	}
+}
+
+func (m *Model) copyOptions() []action.Option {
+	var options []action.Option
+	for _, d := range m.session.Frame.DiskCopies {
+		options = append(options, action.Option{Value: fmt.Sprint(d.Number), Label: DescribeDiskCopy(d)})
+	}
+	return options
+}
+
+// DescribeDiskCopy describes a copy of a disk.
+func DescribeDiskCopy(d view.DiskCopy) string {
+	return fmt.Sprintf("copy %d: %v at %v, term %d, log up to index %d", d.Number, d.Node, d.Taken, d.Saved.Term, d.Last.Index)
+}
+
+// latestCopy returns the number of the latest copy of the selected node's disk. If that
+// disk was never copied or no node is selected, it is the latest copy of any disk.
+func (m *Model) latestCopy() string {
+	latest, ofSelected := "", ""
+	for _, d := range m.session.Frame.DiskCopies {
+		latest = fmt.Sprint(d.Number)
+		if d.Node == m.panels.Selection.Node {
+			ofSelected = latest
+		}
+	}
+	return cmp.Or(ofSelected, latest)
+}
+
+// DriverBreaks returns the bugs that the nodes' drivers have on purpose in this run
+// (see core.Break), without duplicates.
+func (m *Model) DriverBreaks() []string {
+	var names []string
+	for i := range m.session.Frame.Nodes {
+		for _, name := range m.session.Frame.Nodes[i].Breaks {
+			if !slices.Contains(names, name) {
+				names = append(names, name)
+			}
+		}
+	}
+	return names
+}

@@ -1,0 +1,156 @@
+package dialog
+
+import (
+	"cmp"
+	"errors"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
+)
+
+// Model holds what covers the page.
+type Model struct {
+	Current *Dialog // nil if no dialog is open. Replace it, never change it: see package transaction
+	Menu    string  // the name of the open menu; "" if none is open
+
+	window *browser.Window
+}
+
+// Dialog is an open dialog.
+type Dialog struct {
+	Kind   Kind
+	Action action.Action // of a Form: the action that needs the values
+	Values action.Values
+	Error  string // why the input was refused
+	Field  string // the field that Error is about; "" if none
+	Cursor int    // of the Palette: the index of the match that Enter chooses
+}
+
+// Kind is the purpose of a dialog.
+type Kind uint8
+
+const (
+	Form      Kind = iota // the fields of an action
+	Help                  // the keys, and what the picture means
+	Safety                // the checked properties
+	Palette               // all actions by name
+	Share                 // links to the lesson or the run
+	Lessons               // lessons to open
+	Scripts               // scripts to open
+	SavedRuns             // runs in the browser's storage
+	Logs                  // how to open the logs of a real cluster
+)
+
+// QueryField is the text field of the Palette.
+const QueryField = "query"
+
+// New returns a model in which nothing is open.
+func New(window *browser.Window) Model { return Model{window: window} }
+
+// IsOpen reports whether a dialog is open.
+func (m *Model) IsOpen() bool { return m.Current != nil }
+
+// Shows reports whether a dialog of this kind is open.
+func (m *Model) Shows(kind Kind) bool { return m.IsOpen() && m.Current.Kind == kind }
+
+// Open opens a dialog that is not a form.
+func (m *Model) Open(kind Kind) { m.Current, m.Menu = &Dialog{Kind: kind, Values: action.Values{}}, "" }
+
+// OpenForm opens the form of an action. arg, unless it is empty, is the value of its first field.
+func (m *Model) OpenForm(a action.Action, arg string) {
+	m.Current, m.Menu = &Dialog{Action: a, Values: a.InitialValues(arg)}, ""
+	if first := a.Fields[0]; first.Kind == action.TextField { // so that typing replaces the example
+		m.window.Send(browser.SelectText{TestID: "field." + cmp.Or(first.TestID, first.Name)})
+	}
+}
+
+// Close closes the dialog.
+func (m *Model) Close() { m.Current = nil }
+
+// edit replaces the open dialog with a copy, and returns that copy for the caller to change.
+func (m *Model) edit() *Dialog {
+	d := *m.Current
+	m.Current = &d
+	return &d
+}
+
+// Input sets a value of the open dialog, and clears an error unless it is about another field.
+func (m *Model) Input(field, text string) {
+	d := m.edit()
+	d.Values, d.Cursor = d.Values.With(field, text), 0
+	if d.Field == field || d.Field == "" {
+		d.Error, d.Field = "", ""
+	}
+}
+
+// SetCursor moves the cursor of the open Palette.
+func (m *Model) SetCursor(index int) { m.edit().Cursor = index }
+
+// ShowError shows an error in the open dialog, next to the field that it is about.
+func (m *Model) ShowError(err error) {
+	d := m.edit()
+	d.Error, d.Field = err.Error(), ""
+	about, is := errors.AsType[core.ArgumentError](err)
+	for _, f := range d.Action.Fields {
+		if is && (f.Name == about.Argument || f.CatchAll && d.Field == "") {
+			d.Field = f.Name
+		}
+	}
+}
+
+// Validate returns the error of the first field whose value is invalid.
+func (d *Dialog) Validate() error {
+	for _, f := range d.Action.Fields {
+		if err := f.Validate(d.Values[f.Name]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Preview returns the form's commands in the script language, one a line. It returns "" while a value is invalid.
+func (d *Dialog) Preview() string {
+	commands, err := d.Action.Commands(d.Values)
+	if err != nil {
+		return ""
+	}
+	lines := make([]string, len(commands))
+	for i, c := range commands {
+		lines[i] = c.String()
+	}
+	return strings.Join(lines, "\n")
+}
+
+// Actions returns the actions that open and close menus and the general dialogs.
+func (m *Model) Actions() []action.Action {
+	return []action.Action{
+		{
+			ID: action.OpenPalette, Label: "Find an action", Key: "Ctrl+k", Menu: "View", Help: "Find any action by name, or type a command of the script language",
+			Do: action.Simple(func() { m.Open(Palette) }),
+		},
+		{
+			ID: action.ToggleMenu, Help: "Open a menu",
+			Do: func(name string) error {
+				if m.Menu == name {
+					name = ""
+				}
+				m.Menu = name
+				return nil
+			},
+		},
+		{
+			ID: action.CloseDialog, Help: "Close the dialog",
+			Do: action.Simple(m.Close),
+		},
+		{
+			ID: action.ShowSafety, Label: "What is checked", Help: "See Raft's promises, and whether they hold",
+			Do: action.Simple(func() { m.Open(Safety) }),
+		},
+		{
+			ID: action.ShowHelp, Label: "?", Key: "?", Where: action.WhereBar, Help: "All keys, and what the picture means",
+			Do: action.Simple(func() { m.Open(Help) }),
+		},
+	}
+}

@@ -1,0 +1,131 @@
+package dispatch
+
+import (
+	"fmt"
+
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/appearance"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/session"
+)
+
+// Model is the table of all actions.
+type Model struct {
+	table []action.Action
+	last  action.Act // the last action that can be repeated
+
+	session    *session.Model
+	dialogs    *dialog.Model
+	appearance *appearance.Model
+}
+
+// New returns the model. It keeps the pointers to the other parts of the page.
+func New(session *session.Model, dialogs *dialog.Model, appearance *appearance.Model) Model {
+	return Model{session: session, dialogs: dialogs, appearance: appearance}
+}
+
+// Register adds actions to the table. Their order is that of the palette and the help.
+func (m *Model) Register(actions ...action.Action) {
+	for _, a := range actions {
+		if a.Enabled == nil {
+			a.Enabled = func() bool { return true }
+		}
+		m.table = append(m.table, a)
+	}
+}
+
+// All returns all actions.
+func (m *Model) All() []action.Action { return m.table }
+
+// ByID returns an action, or false if the ID is unknown.
+func (m *Model) ByID(id action.ID) (action.Action, bool) {
+	for i := range m.table {
+		if m.table[i].ID == id {
+			return m.table[i], true
+		}
+	}
+	return action.Action{}, false
+}
+
+// Run does an action, or opens its form if it needs values. An action that is not possible now does nothing.
+func (m *Model) Run(act action.Act) error {
+	a, ok := m.ByID(act.ID)
+	switch {
+	case !ok:
+		return fmt.Errorf("unknown action %q", act.ID)
+	case m.appearance.BlackScreen: // The user cannot see what else the action would do.
+		m.appearance.BlackScreen = false
+		return nil
+	case !a.Enabled():
+		return nil
+	}
+	if handled, err := m.session.Mode().Intercept(&a, act.Arg); handled || err != nil {
+		return err
+	}
+	if a.Repeatable {
+		m.last = act
+	}
+	switch {
+	case a.NeedsForm(act.Arg):
+		m.dialogs.OpenForm(a, act.Arg)
+		return nil
+	case a.Do != nil:
+		return a.Do(act.Arg)
+	}
+	return m.runWith(a, a.InitialValues(act.Arg))
+}
+
+// runWith does an action with the values of its fields.
+func (m *Model) runWith(a action.Action, values action.Values) error {
+	switch {
+	case a.Submit != nil:
+		return a.Submit(values)
+	case a.Do != nil:
+		return a.Do(values[a.Fields[0].Name])
+	}
+	commands, err := a.Commands(values)
+	if err != nil {
+		return err
+	}
+	return m.session.Execute(commands...)
+}
+
+// Submit does what the open dialog is for, and closes it.
+func (m *Model) Submit() error {
+	d := m.dialogs.Current
+	if d == nil {
+		return nil
+	}
+	var err error
+	switch d.Kind {
+	case dialog.Form:
+		if err = d.Validate(); err == nil {
+			err = m.runWith(d.Action, d.Values)
+		}
+	case dialog.Palette:
+		err = m.runMatch(d.Cursor)
+	}
+	if m.dialogs.Current == d { // Otherwise the action has opened another one.
+		m.dialogs.Close()
+	}
+	return err
+}
+
+// CloseMenu closes the open menu if an action belongs to a menu.
+func (m *Model) CloseMenu(id action.ID) {
+	if a, ok := m.ByID(id); ok && a.Menu != "" {
+		m.dialogs.Menu = ""
+	}
+}
+
+// Actions returns the actions that run other actions.
+func (m *Model) Actions() []action.Action {
+	return []action.Action{
+		{
+			ID: action.Repeat, Label: "Repeat", Key: ".", Help: "Repeat your last step or action",
+			Enabled: func() bool { return m.last.ID != "" },
+			Do:      func(string) error { return m.Run(m.last) },
+		},
+		{ID: action.PickMatch, Help: "Run this command", Do: action.IntArg(m.pickMatch)},
+	}
+}

@@ -1,0 +1,67 @@
+package dispatch
+
+import (
+	"strings"
+
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/dialog"
+)
+
+// Handles reports whether a key does something now. Keys are named as in app.Key.
+func (m *Model) Handles(key string) bool {
+	if m.dialogs.IsOpen() { // The browser handles a dialog's other keys.
+		return m.dialogs.Shows(dialog.Palette) && (key == "ArrowUp" || key == "ArrowDown")
+	}
+	return m.actionFor(key).ID != ""
+}
+
+// Press does what a key means now, and returns the ID of its action; "" if it has none.
+func (m *Model) Press(key string) (action.ID, error) {
+	switch {
+	case !m.Handles(key):
+		return "", nil
+	case m.dialogs.IsOpen():
+		m.moveCursor(key == "ArrowDown")
+		return "", nil
+	}
+	act := m.actionFor(key)
+	return act.ID, m.Run(act)
+}
+
+// actionFor returns the action of a key outside dialogs, or the zero value.
+func (m *Model) actionFor(key string) action.Act {
+	key = withoutShift(key)
+	presenting := m.appearance.Presenting
+	switch {
+	// Many presenters' clickers send "." for a black screen, and the window with the speaker's notes sends "Blank".
+	case m.appearance.BlackScreen, presenting && (key == "." || key == "Blank"):
+		return action.Act{ID: action.BlackScreen}
+	case len(key) == 1 && key[0] >= '1' && key[0] <= '9':
+		return action.Act{ID: action.SelectNode, Arg: key}
+	}
+	if act, handled := m.session.Mode().Key(key); handled {
+		return act
+	}
+	switch {
+	case presenting && key == "PageDown":
+		return action.Act{ID: action.Next}
+	case presenting && key == "PageUp":
+		return action.Act{ID: action.Back}
+	}
+	for _, a := range m.table {
+		if key != "" && (a.Key == key || a.Key2 == key) {
+			return action.Act{ID: a.ID}
+		}
+	}
+	return action.Act{}
+}
+
+// withoutShift returns a key without Shift if the user only needs Shift to type its character: French keyboards
+// need it for digits. With letters and named keys, Shift has a meaning of its own.
+func withoutShift(key string) string {
+	char, shifted := strings.CutPrefix(key, "Shift+")
+	if shifted && len(char) == 1 && char != " " && strings.ToLower(char) == strings.ToUpper(char) {
+		return char
+	}
+	return key
+}

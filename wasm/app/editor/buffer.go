@@ -1,0 +1,204 @@
+package editor
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode/utf16"
+	"unicode/utf8"
+
+	"glassraft/core/script"
+	"glassraft/web"
+)
+
+// Buffer is a script that is being edited. The zero value is a closed editor.
+type Buffer struct {
+	Open      bool
+	Text      string // a closed editor may still have a text: see Closed
+	Changed   bool   // the text has changes that the user made
+	Error     string // why the text is invalid; "" if it is valid, or too long to check
+	ErrorLine int    // the line that Error is about, from 1; 0 if it is about none
+
+	// Words are the completions of Word, the word before the caret.
+	Words []string
+	Word  string
+
+	// Preview is what the reader of the lesson sees at the caret.
+	Preview Preview
+
+	// SetCaret is where to put the caret after the page, and not the user, has changed the
+	// text. Like browsers, it counts UTF-16 code units.
+	SetCaret int
+
+	caret int // in bytes
+}
+
+// Preview is a text or question of a lesson. It is zero if the script is not a lesson.
+type Preview struct {
+	Paragraphs []string
+	Question   string
+	Choices    []script.Choice
+	Figure     string // see web.Figure
+}
+
+const (
+	// editBytesMax is the longest text that a browser's text field can handle without becoming slow.
+	editBytesMax = 1 << 20
+	// parseBytesMax is the length up to which the text is parsed after each change.
+	parseBytesMax = 100_000
+	// wordsMax is the largest number of completions: nobody reads a longer list.
+	wordsMax = 12
+)
+
+// Open opens a text with the caret at its beginning. It returns an error if the text is too long to edit.
+func Open(text string) (Buffer, error) {
+	if len(text) > editBytesMax {
+		return Buffer{}, fmt.Errorf("script of %d bytes (legal here: up to %d); it can be saved as a file", len(text), editBytesMax)
+	}
+	e := Buffer{Open: true, Text: text}
+	e.parse()
+	return e, nil
+}
+
+// Closed returns the closed editor. It keeps a text that the user has changed, so that Reopen can show it again.
+func (e *Buffer) Closed() Buffer {
+	if !e.Changed {
+		return Buffer{}
+	}
+	return Buffer{Text: e.Text, Changed: true}
+}
+
+// HasHiddenDraft reports whether the editor is closed and keeps a text.
+func (e *Buffer) HasHiddenDraft() bool { return !e.Open && e.Text != "" }
+
+// Reopen opens a text that the user has changed before, with the caret at its end.
+func Reopen(text string) Buffer {
+	e := OpenAtEnd(text)
+	e.Changed = true
+	return e
+}
+
+// OpenAtEnd opens a text with the caret at its end. It accepts texts of any length.
+func OpenAtEnd(text string) Buffer {
+	e := Buffer{Open: true, Text: text, SetCaret: utf16Len(text), caret: len(text)}
+	e.parse()
+	return e
+}
+
+// Type records a change by the user. caret counts like SetCaret.
+func (e *Buffer) Type(text string, caret int) {
+	e.Text, e.caret, e.Changed = text, byteOffset(text, caret), true
+	e.Words, e.Word = nil, "" // they belong to the text before the change
+	e.parse()
+	e.findCompletions()
+}
+
+// parse parses the text, and updates the error and the preview.
+func (e *Buffer) parse() {
+	e.Error, e.ErrorLine = "", 0
+	if len(e.Text) < parseBytesMax {
+		f, err := script.Parse(e.Text)
+		e.ShowError(err)
+		if err == nil {
+			e.preview(f)
+		}
+	}
+}
+
+// preview finds the text or question at the caret, or else the last one before it. While
+// the script is invalid, the previous preview stays.
+func (e *Buffer) preview(f *script.File) {
+	e.Preview = Preview{}
+	line := e.Line()
+	figure := ""
+	for _, c := range f.Commands {
+		if c.Line > line && (e.Preview.Question != "" || len(e.Preview.Paragraphs) > 0) {
+			return // a caret before the first text shows that one
+		}
+		switch a := c.Action.(type) {
+		case script.Figure:
+			figure = web.Figure(a.Name)
+		case script.Say:
+			e.Preview = Preview{Paragraphs: a.Paragraphs(), Figure: figure}
+			figure = ""
+		case script.Ask:
+			e.Preview = Preview{Question: a.Question, Choices: a.Choices, Figure: figure}
+			figure = ""
+		}
+	}
+}
+
+// ShowError shows why the text was refused. It ignores nil.
+func (e *Buffer) ShowError(err error) {
+	if err == nil {
+		return
+	}
+	e.Error, e.ErrorLine = err.Error(), 0
+	if at, is := errors.AsType[script.LineError](err); is {
+		e.Error, e.ErrorLine = at.Err.Error(), at.Line
+	}
+}
+
+// typedLine returns the caret's line up to the caret.
+func (e *Buffer) typedLine() string {
+	return e.Text[strings.LastIndexByte(e.Text[:e.caret], '\n')+1 : e.caret]
+}
+
+// findCompletions finds completions. There are none in a comment or with the caret inside a word.
+func (e *Buffer) findCompletions() {
+	e.Words, e.Word = nil, ""
+	line := e.typedLine()
+	rest := e.Text[e.caret:]
+	if strings.HasPrefix(line, "#") || rest != "" && !strings.ContainsAny(rest[:1], " \t\n\r)|") {
+		return
+	}
+	from, words := script.Complete(line)
+	e.Word, e.Words = line[from:], words[:min(len(words), wordsMax)]
+}
+
+// Complete inserts one of Words, and reports whether it was one of them.
+func (e *Buffer) Complete(word string) bool {
+	if !slices.Contains(e.Words, word) {
+		return false
+	}
+	before := e.Text[:e.caret-len(e.Word)] + word
+	if !strings.HasSuffix(word, "=") && !strings.HasSuffix(word, ".") {
+		before += " "
+	}
+	e.Text, e.Changed = before+e.Text[e.caret:], true
+	e.caret = len(before)
+	e.SetCaret = utf16Len(before)
+	e.parse()
+	e.findCompletions()
+	return true
+}
+
+// Lines returns the number of lines in the text.
+func (e *Buffer) Lines() int { return strings.Count(e.Text, "\n") + 1 }
+
+// Line returns the number of the caret's line, from 1.
+func (e *Buffer) Line() int { return strings.Count(e.Text[:e.caret], "\n") + 1 }
+
+// byteOffset converts a number of UTF-16 code units at the beginning of a text to bytes. If
+// the text is shorter, it returns its length.
+func byteOffset(text string, units int) int {
+	for i, r := range text {
+		if units <= 0 {
+			return i
+		}
+		units -= max(utf16.RuneLen(r), 1)
+	}
+	return len(text)
+}
+
+// utf16Len returns the length of a text in UTF-16 code units.
+func utf16Len(text string) int {
+	units := 0
+	for len(text) > 0 {
+		r, size := utf8.DecodeRuneInString(text)
+		units += max(utf16.RuneLen(r), 1)
+		text = text[size:]
+	}
+	return units
+}

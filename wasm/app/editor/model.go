@@ -1,0 +1,133 @@
+package editor
+
+import (
+	"glassraft/core/script"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/panels"
+	"glassraft/wasm/app/session"
+	"glassraft/web"
+)
+
+// Model is the editor on the page.
+type Model struct {
+	Buffer
+
+	saved browser.SaveDraft // as last written to the storage
+
+	session *session.Model
+	panels  *panels.Model
+	window  *browser.Window
+}
+
+// New returns the model. It keeps the pointers to the other parts of the page.
+func New(session *session.Model, panels *panels.Model, window *browser.Window) Model {
+	return Model{session: session, panels: panels, window: window}
+}
+
+// Field is the name of the editor's text field.
+const Field = "script"
+
+// Edit opens a text. It returns an error if the text is too long to edit.
+func (m *Model) Edit(text string) error {
+	b, err := Open(text)
+	if err == nil {
+		m.show(b)
+	}
+	return err
+}
+
+// Close closes the editor, but keeps a text that the user has changed.
+func (m *Model) Close() { m.Buffer = m.Closed() }
+
+// Input takes the user's new text, if the editor is open.
+func (m *Model) Input(text string, caret int) {
+	if m.Open {
+		m.Type(text, caret)
+	}
+}
+
+// SaveDraft saves the text if it has changed.
+func (m *Model) SaveDraft() {
+	if draft := (browser.SaveDraft{Text: m.Text, Closed: m.HasHiddenDraft()}); m.window.Started() && draft != m.saved {
+		m.saved = draft
+		m.window.Send(draft)
+	}
+}
+
+// RestoreDraft brings back a saved text, even if it is not a script. With background, an open editor stays behind
+// what the page shows.
+func (m *Model) RestoreDraft(draft browser.SaveDraft, background bool) {
+	if draft.Text == "" {
+		return
+	}
+	m.Buffer = Reopen(draft.Text)
+	switch {
+	case draft.Closed:
+		m.Close()
+	case !background:
+		m.show(m.Buffer)
+	}
+}
+
+// show pauses the run and shows a text.
+func (m *Model) show(b Buffer) {
+	m.session.Pause()
+	m.panels.Tab, m.Buffer = panels.TabScript, b
+}
+
+// newScript opens a script with this run's configuration and no commands.
+func (m *Model) newScript() {
+	m.show(OpenAtEnd(script.Format(m.session.History().Config(), nil) + "\n"))
+}
+
+func (m *Model) complete(word string) error {
+	if !m.Complete(word) {
+		return action.ErrGone
+	}
+	return nil
+}
+
+// Actions returns the editor's actions.
+func (m *Model) Actions() []action.Action {
+	return []action.Action{
+		{
+			ID: action.DiscardDraft, Label: "Discard the edited script", Help: "Close the editor and discard its text",
+			Enabled: func() bool { return m.Open },
+			Do:      action.Simple(func() { m.Buffer = Buffer{} }),
+		},
+		{
+			ID: action.ResumeDraft, Label: "Back to your text", Menu: "Run", Help: "Show the text again that you last wrote in the editor",
+			Enabled: func() bool { return m.HasHiddenDraft() },
+			Do:      action.Simple(func() { m.show(Reopen(m.Text)) }),
+		},
+		{
+			ID: action.CompleteWord, Help: "Insert this word",
+			Enabled: func() bool { return m.Open },
+			Do:      m.complete,
+		},
+		{
+			ID: action.NewScript, Label: "New script", Menu: "Run", Help: "Start an empty script with this run's configuration",
+			Enabled:  func() bool { return !m.Open },
+			Do:       action.Simple(m.newScript),
+			NeedsRun: true,
+		},
+		{
+			ID: action.NewLesson, Label: "New lesson", Menu: "Run", Help: "Start your own lesson from a template",
+			Enabled:  func() bool { return !m.Open },
+			Do:       func(string) error { return m.Edit(web.Template) },
+			NeedsRun: true,
+		},
+		{
+			ID: action.OpenLessonGuide, Label: "How to write lessons", Menu: "Run", Help: "A page about the texts, questions and commands of a lesson",
+			Enabled: m.window.HasSite,
+			Do:      action.Simple(func() { m.window.Send(browser.OpenGuide{Name: "lessons"}) }),
+		},
+		{
+			ID: action.RunToScript, Label: "Turn the run into a script", Menu: "Run", Help: "Turn the events up to here into a script that you can edit",
+			Enabled:  func() bool { return !m.Open },
+			Do:       func(string) error { return m.Edit(m.session.CheckedScript()) },
+			NeedsRun: true,
+		},
+	}
+}

@@ -1,0 +1,54 @@
+package intro
+
+import (
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/lesson"
+	"glassraft/wasm/app/session"
+)
+
+// Mode is the session's mode during the introduction.
+type Mode struct {
+	*lesson.Mode
+
+	intro    *Model
+	tabAfter string // see Model.TabAfter
+}
+
+// Name implements session.Mode.
+func (*Mode) Name() session.ModeName { return session.ModeIntro }
+
+// Key switches off the usual shortcuts, except for the one that opens a file.
+func (i *Mode) Key(key string) (action.Act, bool) {
+	switch {
+	case key == "Escape":
+		return action.Act{ID: action.LeaveIntro}, true
+	case key == " " && i.intro.ContinuesByItself():
+		return action.Act{ID: action.Play}, true
+	}
+	act, handled := i.Mode.Key(key)
+	return act, handled || key != "o"
+}
+
+// Intercept makes a click on a node the visitor's move.
+func (i *Mode) Intercept(a *action.Action, arg string) (bool, error) {
+	if a.ID == action.SelectNode {
+		return true, i.intro.clickNode(arg)
+	}
+	return i.Mode.Intercept(a, arg)
+}
+
+// Animate starts the next playback if none is running: at the start, or after the visitor went back.
+func (i *Mode) Animate(elapsedMs float64) (bool, error) {
+	if !i.PlayingBack() && i.intro.ContinuesByItself() {
+		return true, i.intro.next()
+	}
+	return i.Mode.Animate(elapsedMs)
+}
+
+// Moved lets the lesson continue after the events that happen while it waits for the visitor.
+func (i *Mode) Moved() {
+	if i.intro.session.Playing && !i.PlayingBack() {
+		i.intro.lessons.Player().Prolong()
+	}
+	i.Mode.Moved()
+}

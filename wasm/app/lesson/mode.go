@@ -1,0 +1,131 @@
+package lesson
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"glassraft/core/history"
+	"glassraft/core/schedule"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/playback"
+	"glassraft/wasm/app/player"
+	"glassraft/wasm/app/session"
+)
+
+// Mode is the session's mode while a script or a lesson is open. Other modes can embed it.
+type Mode struct {
+	session.FreePlay
+
+	// AfterStep, if it is not nil, is called when a playback has ended or the reader has answered a question.
+	AfterStep func() error
+
+	lessons *Model
+	player  player.Model
+
+	playback        playback.Model
+	afterPlayback   player.Model // the player at the end of playback
+	playsOn         bool         // after playback, the script's next command is played
+	playbackEndedMs int64        // when the last playback ended by itself, in real time
+}
+
+func (s *Mode) scriptMode() *Mode { return s }
+
+// Name returns ModeLesson if the script has texts or questions, and otherwise ModeScript.
+func (s *Mode) Name() session.ModeName {
+	if s.player.HasLesson() {
+		return session.ModeLesson
+	}
+	return session.ModeScript
+}
+
+// Snapshot implements session.Mode.
+func (s *Mode) Snapshot() func() {
+	saved := *s
+	return func() { *s = saved }
+}
+
+// Key gives the keys for slides their meaning in a lesson. In a presentation, letters answer the question.
+func (s *Mode) Key(key string) (action.Act, bool) {
+	if choice, is := s.answerKey(key); is {
+		return action.Act{ID: action.LessonAnswer, Arg: strconv.Itoa(choice)}, true
+	}
+	id := s.lessons.SlideAction(key)
+	return action.Act{ID: id}, id != ""
+}
+
+// answerKey returns the answer that a letter stands for. Only a presentation shows these letters.
+func (s *Mode) answerKey(key string) (choice int, is bool) {
+	letter := strings.ToLower(strings.TrimPrefix(key, "Shift+"))
+	if !s.lessons.appearance.Presenting || !s.player.HasLesson() || s.player.Left() || s.PlayingBack() || len(letter) != 1 {
+		return 0, false
+	}
+	choice = int(letter[0]) - 'a'
+	return choice, choice >= 0 && choice < len(s.player.Read().Choices)
+}
+
+// Intercept makes Play play the rest of a script, and First event show the first text of a lesson.
+func (s *Mode) Intercept(a *action.Action, _ string) (bool, error) {
+	p, run := &s.player, s.lessons.session
+	switch {
+	case a.ID == action.Play && !p.HasLesson() && !run.Playing && !s.PlayingBack() && !p.Astray() && p.At() < p.Len():
+		return true, s.lessons.playScript()
+	case a.ID == action.First && slices.Contains(run.History().Line(), s.Opening()):
+		p.Rewind()
+	}
+	return false, nil
+}
+
+// Animate continues the playback, if there is one.
+func (s *Mode) Animate(elapsedMs float64) (bool, error) {
+	if !s.PlayingBack() {
+		return false, nil
+	}
+	return true, s.lessons.continuePlayback(elapsedMs)
+}
+
+// Moved makes the player follow the history. If the user has gone elsewhere during a playback, that ends it.
+func (s *Mode) Moved() {
+	if s.PlayingBack() && s.playback.Event() != s.player.History().At() {
+		s.cancelPlayback()
+	}
+	if !s.PlayingBack() {
+		s.player.Follow()
+	}
+}
+
+// PlayingBack implements session.Mode.
+func (s *Mode) PlayingBack() bool { return s.playback.On() }
+
+func (s *Mode) cancelPlayback() {
+	s.playback, s.afterPlayback, s.playsOn, s.playbackEndedMs = playback.Model{}, player.Model{}, false, 0
+}
+
+// Weather returns the script's weather at the current place.
+func (s *Mode) Weather() schedule.Options { return s.player.Weather() }
+
+// Opening returns the place of a lesson's first text: the events before it only set the scene.
+func (s *Mode) Opening() history.EventID {
+	if !s.player.HasLesson() {
+		return history.Start
+	}
+	return s.player.OpeningPlace()
+}
+
+// Bookmark implements session.Mode.
+func (s *Mode) Bookmark() session.Bookmark {
+	p := &s.player
+	b := session.Bookmark{Step: p.Step(), Link: linkTo(p, p.Step())}
+	if b.Link != "" {
+		b.Title, b.OwnEvents = p.Title(), p.History().Len() > s.latestPlayer().Events()
+	}
+	return b
+}
+
+// latestPlayer returns the player where the lesson has arrived. During a playback, the page still shows the text before that.
+func (s *Mode) latestPlayer() *player.Model {
+	if s.PlayingBack() {
+		return &s.afterPlayback
+	}
+	return &s.player
+}

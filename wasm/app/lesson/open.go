@@ -1,0 +1,190 @@
+package lesson
+
+import (
+	"fmt"
+
+	"glassraft/core"
+	"glassraft/core/script"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/course"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/editor"
+	"glassraft/wasm/app/link"
+	"glassraft/wasm/app/notice"
+	"glassraft/wasm/app/panels"
+	"glassraft/wasm/app/player"
+	"glassraft/wasm/app/session"
+)
+
+// OpenScript opens a script in the player, before its first event.
+func (m *Model) OpenScript(name, text string) error {
+	p, err := newPlayer(name, text)
+	if err != nil {
+		return err
+	}
+	return m.start(p)
+}
+
+// newPlayer prepares a script that is not in the course. If it is a lesson, links can lead to it.
+func newPlayer(name, text string) (player.Model, error) {
+	p, err := player.New(name, text)
+	if err == nil && p.HasLesson() {
+		p.Link, _ = link.WrapLesson(p.Text()) // if it is too long for a link, it is shared as a file
+	}
+	return p, err
+}
+
+// Start replaces the run with that of a player, and goes to the script's opening. It returns the session's new mode.
+func (m *Model) Start(p player.Model) (*Mode, error) {
+	// The user's commands have a runner of their own, so that their settings do not change those of the script.
+	if err := m.session.Start(script.NewRunnerIn(p.History(), &script.File{})); err != nil {
+		return nil, err
+	}
+	if m.editor.Open && m.editor.Changed {
+		m.notices.Show("The text from your editor is kept.", notice.NewButton("Back to it", action.ResumeDraft, ""))
+	}
+	m.editor.Close()
+	mode := &Mode{lessons: m, player: p}
+	m.session.SetMode(mode)
+	m.panels.Tab = panels.TabScript
+	if p.HasLesson() {
+		m.panels.Tab = panels.TabLesson
+	}
+	err := m.GoToCommand(p.Opening())
+	m.session.Glide = session.Glide{}
+	return mode, err
+}
+
+func (m *Model) start(p player.Model) error {
+	_, err := m.Start(p)
+	return err
+}
+
+// Close returns to free play and keeps the run. A lesson outside the course exists only in its saved run, so autosave
+// continues with a new one.
+func (m *Model) Close() {
+	m.CancelPlayback()
+	if link.IsLesson(m.Link()) {
+		m.autosave.EndRun()
+		m.autosave.StartRun()
+	}
+	m.session.SetMode(session.FreePlay{})
+	m.editor.Close()
+	m.panels.ShowDefaultTab()
+}
+
+// Open opens a lesson. A name opens a lesson of the course where the reader left it, and "" the
+// first lesson. A link opens any lesson at the link's step.
+func (m *Model) Open(name string) error {
+	switch {
+	case course.IsLink(name):
+		return m.OpenAt(course.ParseLink(name))
+	case link.IsLesson(name):
+		return m.OpenLinked(name)
+	}
+	return m.OpenAt(course.Place{Name: name})
+}
+
+// OpenLinked opens a lesson whose text is in a link, at the link's step. It returns link.ErrBroken if
+// the link is invalid. If the lesson takes too long to run, it stops on the way and returns player.ErrEnough.
+func (m *Model) OpenLinked(fragment string) error {
+	text, step, err := link.UnwrapLesson(fragment)
+	if err != nil {
+		return err
+	}
+	p, err := newPlayer("", text)
+	switch {
+	case err != nil:
+		return fmt.Errorf("%w: this release of Glassraft cannot read its lesson", link.ErrBroken)
+	case !p.HasLesson():
+		return fmt.Errorf("%w: it holds no lesson", link.ErrBroken)
+	}
+	m.dialogs.Close()
+	if err := m.start(p); err != nil || step == 1 {
+		return err
+	}
+	return m.goToStep(min(step, p.Steps()))
+}
+
+// OpenAt opens a step of a lesson of the course. If a link names a step that does not exist, it
+// opens the nearest one and says so. If the lessons are not loaded yet, it opens the step as soon as they are.
+func (m *Model) OpenAt(at course.Place) error {
+	lesson, at, err := m.course.Find(at, m.window)
+	if lesson == nil {
+		return err
+	}
+	p, err := player.New(lesson.Title, lesson.Text)
+	if err != nil {
+		return err
+	}
+	p.Lesson, p.After = lesson.Name, m.course.After(lesson.Name).Title
+	m.dialogs.Close()
+	if err := m.start(p); err != nil {
+		return err
+	}
+	step, missing := at.StepNumber(p.StepNames())
+	if missing != "" {
+		m.notices.Show(missing)
+	}
+	if r, ok := m.course.ProgressIn(lesson.Name); !at.Link && ok && !r.Done {
+		step = min(r.Step, p.Steps())
+	}
+	if step <= 1 {
+		return nil
+	}
+	return m.goToStep(step)
+}
+
+// openNext opens the next lesson.
+func (m *Model) openNext() error {
+	from := m.Player().Lesson
+	if err := m.Open(m.course.After(from).Name); err != nil {
+		return err
+	}
+	m.Player().Before = from
+	return nil
+}
+
+// showList opens a dialog with lessons or scripts, and loads the lists if they are missing.
+func (m *Model) showList(kind dialog.Kind) {
+	m.dialogs.Open(kind)
+	m.course.FetchAll(m.window)
+	if m.window.Started() {
+		m.window.Send(browser.ListRuns{}) // for the user's own lessons
+	}
+}
+
+// fetchScript loads a script of the site.
+func (m *Model) fetchScript(path string) error {
+	s, ok := m.course.Script(path)
+	if !ok {
+		return action.ErrGone
+	}
+	m.dialogs.Close()
+	m.window.Send(browser.FetchFile{Path: path, Name: s.Name})
+	return nil
+}
+
+// OpenFetched opens a script of the site that the browser has loaded.
+func (m *Model) OpenFetched(f course.File) error {
+	if f.Error != "" {
+		return fmt.Errorf("%s could not be loaded: %s", f.Name, f.Error)
+	}
+	if err := m.OpenScript(f.Name, string(f.Content)); err != nil {
+		return err
+	}
+	s, _ := m.course.Script(f.Path)
+	m.Player().About = s.About
+	return nil
+}
+
+// openDraft opens the editor's text. If it is invalid, it stays in the editor.
+func (m *Model) openDraft() error {
+	p, err := newPlayer(m.Player().Name, m.editor.Text)
+	if err != nil {
+		return core.ArgumentError{Argument: editor.Field, Err: err}
+	}
+	m.editor.Close() // It keeps the text: a run is saved without its script, and a lesson perhaps not at all.
+	return m.start(p)
+}

@@ -1,0 +1,115 @@
+package lesson
+
+import (
+	"glassraft/wasm/app/playback"
+	"glassraft/wasm/app/player"
+	"glassraft/wasm/app/transaction"
+)
+
+// playTo runs the script up to the place after the first n commands, and plays back the events on the way. Without a
+// playback, the page shows that place at once. With stopOnError, so it does if the last command fails.
+func (m *Model) playTo(n int, stopOnError bool) error {
+	mode, h := m.current(), m.session.History()
+	m.session.Pause()
+	before, from, knownEvents := mode.player, h.At(), h.Len()
+	why, whyAt := m.session.Why, m.session.WhyAt
+	frames, err := m.advance(n)
+	to := mode.player.Place()
+	p := playback.New(h, from, to)
+	failed := stopOnError && mode.player.Err() != nil
+	if err == nil && !failed && p.On() && !m.appearance.ReducedMotion {
+		return m.startPlayback(p, before, h.Len() > knownEvents)
+	}
+
+	switch err := m.showPlayer(frames, err); {
+	case err != nil:
+		return err
+	case failed:
+		return transaction.NoRollback(mode.player.Err())
+	case from == to:
+		m.session.Why, m.session.WhyAt = why, whyAt
+	case p.On():
+		return m.session.ExplainEarlier(p.Turn())
+	}
+	return nil
+}
+
+// startPlayback returns the history and the player to where they were before the step, and starts its playback. With
+// hideEvents, the timeline does not show the events until they are played back.
+func (m *Model) startPlayback(p playback.Model, before player.Model, hideEvents bool) error {
+	mode, h, to := m.current(), m.session.History(), m.Player().Place()
+	if err := h.Seek(to); err != nil {
+		return err
+	}
+	mode.player.Follow()
+	p.Begin(m.session.Clock)
+	mode.player, mode.afterPlayback, mode.playback = before, mode.player, p
+	if err := h.Seek(p.First()); err != nil {
+		return err
+	}
+	if hideEvents {
+		h.Unvisit(to)
+	}
+	m.session.Play()
+	return nil
+}
+
+// continuePlayback lets real time pass in the playback.
+func (m *Model) continuePlayback(elapsedMs float64) error {
+	p := m.Playback()
+	p.Pass(elapsedMs)
+	if p.Ended() {
+		err := m.finishPlayback()
+		m.current().playbackEndedMs = m.window.Now()
+		return err
+	}
+	if place := p.Event(); place != m.session.History().At() {
+		if err := m.session.Seek(place); err != nil {
+			return err
+		}
+	}
+	m.session.Clock = p.Clock()
+	return nil
+}
+
+// finishPlayback shows the end of the playback with the new text, and explains its most important event.
+func (m *Model) finishPlayback() error {
+	mode := m.current()
+	mode.playback.End()
+	if err := m.session.Seek(mode.playback.Event()); err != nil {
+		return err
+	}
+	highlight, playsOn := mode.playback.Turn(), mode.playsOn
+	mode.player, m.session.Playing = mode.afterPlayback, false
+	mode.cancelPlayback()
+	if err := m.session.ExplainEarlier(highlight); err != nil {
+		return err
+	}
+	if playsOn {
+		return m.playScript()
+	}
+	return m.afterStep()
+}
+
+// CancelPlayback drops the playback, if there is one, and leaves the run at the event that is shown.
+func (m *Model) CancelPlayback() { m.current().cancelPlayback() }
+
+// playScript plays back the remaining commands of the script, one after the other. It stops at a command that fails.
+// With less motion, it stops after each command that does an event.
+func (m *Model) playScript() error {
+	mode, h := m.current(), m.session.History()
+	for mode.player.At() < mode.player.Len() {
+		from := h.At()
+		if err := m.playTo(mode.player.At()+1, true); err != nil {
+			return err
+		}
+		if mode.PlayingBack() {
+			mode.playsOn = true
+			return nil
+		}
+		if m.appearance.ReducedMotion && h.At() != from {
+			return nil
+		}
+	}
+	return nil
+}

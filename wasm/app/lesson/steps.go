@@ -1,0 +1,157 @@
+package lesson
+
+import (
+	"errors"
+	"strings"
+
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/panels"
+	"glassraft/wasm/app/player"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/app/transaction"
+)
+
+// GoToCommand brings the player and the session to the place after the first n commands. If the player stops on the way,
+// the commands before that stay done.
+func (m *Model) GoToCommand(n int) error {
+	frames, err := m.advance(n)
+	return m.showPlayer(frames, err)
+}
+
+// advance moves only the player and the history. It returns player.ErrEnough if the player stopped on the way.
+func (m *Model) advance(n int) (*session.FrameTracker, error) {
+	m.session.Pause()
+	m.CancelPlayback()
+	frames := m.session.TrackFrames()
+	return frames, m.Player().PassTo(n, frames.Capture)
+}
+
+// showPlayer shows the place that the player has reached, given the results of advance.
+func (m *Model) showPlayer(frames *session.FrameTracker, stopped error) error {
+	if stopped != nil && !errors.Is(stopped, player.ErrEnough) {
+		return stopped
+	}
+	began := m.session.Clock
+	if err := m.session.SeekTracked(frames, m.Player().Place()); err != nil {
+		return err
+	}
+	m.session.GlideFrom(began)
+	return transaction.NoRollback(stopped)
+}
+
+// nextCommand runs the next command. It returns the command's error but counts it as done, as a script that runs by
+// itself does.
+func (m *Model) nextCommand() error {
+	if err := m.GoToCommand(m.Player().At() + 1); err != nil {
+		return err
+	}
+	return transaction.NoRollback(m.Player().Err())
+}
+
+// Next goes to the next text or question, or to the end after the last one. It plays back what happens on the way. During
+// that playback, it skips to its end.
+func (m *Model) Next() error {
+	m.panels.Tab = panels.TabLesson
+	if m.Playback().On() {
+		return m.finishPlayback()
+	}
+	return m.playTo(m.Player().NextStop(), false)
+}
+
+// pressNext is Next for a press by the user. It ignores a press just after the end of a playback: that was meant to end
+// the playback, and would skip a text that the user has not read.
+func (m *Model) pressNext() error {
+	const lateMs = 400
+	if ended := m.current().playbackEndedMs; ended > 0 && m.window.Now()-ended < lateMs {
+		return nil
+	}
+	return m.Next()
+}
+
+// back goes back to where the current text first appeared, or to the previous text if the page
+// is there already. From the first text, it returns to the lesson from which the user went on to this one.
+func (m *Model) back() error {
+	m.panels.Tab = panels.TabLesson
+	if m.Playback().On() {
+		return m.GoToCommand(m.Player().At())
+	}
+	if !m.Player().HasPreviousStop() {
+		if err := m.Open(m.Player().Before); err != nil {
+			return err
+		}
+		return m.GoToCommand(m.Player().Len())
+	}
+	return m.GoToCommand(m.Player().PreviousStop())
+}
+
+func (m *Model) goToStep(step int) error {
+	if step < 1 || step > m.Player().Steps() {
+		return action.ErrGone
+	}
+	return m.GoToCommand(m.Player().Stop(step))
+}
+
+// Answer picks an answer to the current question.
+func (m *Model) Answer(choice int) error {
+	if m.Playback().On() || !m.Player().Answer(choice) {
+		return action.ErrGone
+	}
+	return m.afterStep()
+}
+
+func (m *Model) afterStep() error {
+	if hook := m.current().AfterStep; hook != nil {
+		return hook()
+	}
+	return nil
+}
+
+// returnToScript goes back to where the user left the script.
+func (m *Model) returnToScript() error {
+	n := m.Player().At()
+	if m.Player().Task() != "" {
+		n = m.Player().Done() // The user went back only for the exercise.
+	}
+	err := m.GoToCommand(n)
+	if m.panels.Tab == panels.TabNext && m.Player().HasLesson() {
+		m.panels.Tab = panels.TabLesson
+	}
+	return err
+}
+
+// ForwardAction returns the action that continues the lesson: it goes to the next text, back to the
+// lesson if the user has left it, or to the next lesson.
+func (m *Model) ForwardAction() action.ID {
+	switch l := m.Player().Read(); {
+	case l.Left:
+		return action.ReturnToScript
+	case l.Finished && l.Next != "":
+		return action.OpenNextLesson
+	}
+	return action.LessonNext
+}
+
+// SlideAction returns the action of a key in a lesson. The keys for slides, which presenters' clickers
+// send, move through the lesson. After the user has gone elsewhere in the run, Space and the arrow
+// keys have their usual meaning.
+func (m *Model) SlideAction(key string) action.ID {
+	if !m.Player().HasLesson() {
+		return ""
+	}
+	onTrack := m.Playback().On() || !m.Player().Astray()
+	switch {
+	case key == "PageDown", onTrack && (key == " " || key == "ArrowRight"):
+		return m.ForwardAction()
+	case key == "PageUp", onTrack && key == "ArrowLeft":
+		return action.LessonBack
+	}
+	return ""
+}
+
+// FocusQuestion is called after a key has done an action. If the action's own shortcut has led to a question, its first
+// answer gets the focus. The keys for slides leave the focus alone, so that Space does not answer by accident.
+func (m *Model) FocusQuestion(key string, id action.ID) {
+	if m.HasLesson() && (id == action.LessonNext || id == action.LessonBack) && strings.EqualFold(strings.TrimPrefix(key, "Shift+"), "l") {
+		m.current().latestPlayer().TakeFocus()
+	}
+}

@@ -1,0 +1,86 @@
+package logview
+
+import (
+	"fmt"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/view"
+)
+
+// unknown stands for a value that the logs do not show. It differs from a vote for nobody.
+const unknown = "?"
+
+// Fact is a value of a node, in words.
+type Fact struct{ Name, Value string }
+
+// Facts returns what is known of a node, always in the same order.
+func Facts(f *view.Frame, n *view.Node) []Fact {
+	u := n.Unknown
+	known := func(isUnknown bool, value string) string {
+		if isUnknown {
+			return unknown
+		}
+		return value
+	}
+	votes := "none needed"
+	if c := n.Campaign; c != nil {
+		votes = fmt.Sprintf("%d of %d needed", len(c.Granted), c.Needed)
+	}
+	disk, process := "as usual", "runs"
+	if n.DiskHangs {
+		disk = "does not finish a write"
+	}
+	switch {
+	case !n.Up:
+		process = "is down"
+	case n.Paused:
+		process = "is frozen"
+	}
+	members := names(f, n.Membership.Voters)
+	if len(n.Membership.Learners) > 0 {
+		members += "; learners: " + names(f, n.Membership.Learners)
+	}
+	return []Fact{
+		{"process", process},
+		{"role", known(u.Role, n.Role)},
+		{"term", known(u.Term, fmt.Sprint(n.Term))},
+		{"vote", known(u.Vote, Name(f, n.Vote))},
+		{"leader", known(u.Leader, Name(f, n.Leader))},
+		{"votes", votes},
+		{"last entry", known(u.Log, n.Log.Last().String()+" or later")},
+		{"commit", known(u.Commit, fmt.Sprint(n.Commit))},
+		{"disk", disk},
+		{"voters", known(u.Standing, members)},
+	}
+}
+
+// Changes returns the differences between two frames of the same cluster.
+func Changes(before, after *view.Frame) []view.Change {
+	var changes []view.Change
+	for i := range after.Nodes {
+		was := Facts(before, &before.Nodes[i])
+		for j, now := range Facts(after, &after.Nodes[i]) {
+			if now.Value != was[j].Value {
+				changes = append(changes, view.Change{Node: after.Nodes[i].ID, What: now.Name, Before: was[j].Value, After: now.Value})
+			}
+		}
+	}
+	return changes
+}
+
+// Name returns the name of a node; 0 is nobody.
+func Name(f *view.Frame, id core.NodeID) string {
+	if n, ok := f.Node(id); ok {
+		return n.Name
+	}
+	return "nobody"
+}
+
+func names(f *view.Frame, ids []core.NodeID) string {
+	list := make([]string, len(ids))
+	for i, id := range ids {
+		list[i] = Name(f, id)
+	}
+	return strings.Join(list, ", ")
+}

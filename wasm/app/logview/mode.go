@@ -1,0 +1,40 @@
+package logview
+
+import (
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/panels"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/app/timeline"
+)
+
+// Mode is the session's mode while logs are open. It holds what they cover.
+type Mode struct {
+	session.FreePlay
+
+	reports *Reports
+
+	coveredMode      session.Mode
+	coveredTimeline  timeline.View
+	coveredSelection panels.Selection
+	coveredTab       string
+}
+
+// Name implements session.Mode.
+func (*Mode) Name() session.ModeName { return session.ModeLogs }
+
+// Snapshot takes one of the covered mode, which can change once the logs are closed. Mode itself never changes.
+func (l *Mode) Snapshot() func() { return l.coveredMode.Snapshot() }
+
+// Intercept refuses the actions that need a simulated cluster.
+func (*Mode) Intercept(a *action.Action, _ string) (bool, error) {
+	if a.Commands != nil || a.NeedsRun {
+		return true, session.ErrRecorded
+	}
+	return false, nil
+}
+
+// Bookmark returns that of the covered run, which is the one that autosave saves.
+func (l *Mode) Bookmark() session.Bookmark { return l.coveredMode.Bookmark() }
+
+// Recording returns the chosen cluster.
+func (l *Mode) Recording() session.Recording { return l.reports }

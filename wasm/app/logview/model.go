@@ -1,0 +1,207 @@
+package logview
+
+import (
+	"errors"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/lesson"
+	"glassraft/wasm/app/navigation"
+	"glassraft/wasm/app/notice"
+	"glassraft/wasm/app/panels"
+	"glassraft/wasm/app/search"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/app/timeline"
+	"glassraft/wasm/app/transaction"
+	"glassraft/wasm/english"
+)
+
+// Model shows logs on the page. It keeps the last ones after they are closed, so that the user can go back to them.
+type Model struct {
+	Reports
+
+	session    *session.Model
+	lessons    *lesson.Model
+	navigation *navigation.Model
+	search     *search.Model
+	timeline   *timeline.Model
+	panels     *panels.Model
+	dialogs    *dialog.Model
+	notices    *notice.Model
+	window     *browser.Window
+}
+
+// New returns the model. It keeps the pointers to the other parts of the page.
+func New(
+	session *session.Model, lessons *lesson.Model, navigation *navigation.Model, search *search.Model, timeline *timeline.Model,
+	panels *panels.Model, dialogs *dialog.Model, notices *notice.Model, window *browser.Window,
+) Model {
+	return Model{
+		session: session, lessons: lessons, navigation: navigation, search: search, timeline: timeline, panels: panels,
+		dialogs: dialogs, notices: notices, window: window,
+	}
+}
+
+// IsOpen reports whether the page shows the logs and not the run.
+func (m *Model) IsOpen() bool { return m.session.In(session.ModeLogs) }
+
+// ShowProgress says how much of the files the worker has read, from 0 to 1.
+func (m *Model) ShowProgress(files int, fraction float64) {
+	if fraction == 0 {
+		m.dialogs.Close() // The user may have chosen the files in the dialog about logs.
+	}
+	m.notices.Output = fmt.Sprintf("Reading %s: %.0f %%. Nothing leaves this browser.", english.Count(files, "file"), fraction*100)
+}
+
+// Open shows the logs in an answer of the worker. failure is the reason if there is no answer.
+func (m *Model) Open(answer []byte, failure string) error {
+	m.notices.Output = ""
+	if failure != "" {
+		return transaction.NoRollback(errors.New(failure))
+	}
+	reports, err := Decode(answer)
+	if err != nil {
+		return transaction.NoRollback(err)
+	}
+	m.navigation.OffersTour = false
+	if err := m.navigation.SkipIntro(); err != nil {
+		return err
+	}
+	m.coverRun()
+	reports.ChooseNew(&m.Reports)
+	m.Reports = reports
+	if m.Clusters() > 1 {
+		m.notices.Output = fmt.Sprintf("This is the report of %s. To read another one, press its time above the report.", m.Label(m.Cluster()))
+	}
+	return m.showCluster()
+}
+
+// coverRun changes the mode, unless logs are open already.
+func (m *Model) coverRun() {
+	if m.IsOpen() {
+		return
+	}
+	m.session.Pause()
+	m.search.Cancel()
+	m.lessons.CancelPlayback()
+	m.session.SetMode(&Mode{
+		reports:     &m.Reports,
+		coveredMode: m.session.Mode(), coveredTimeline: m.timeline.View, coveredSelection: m.panels.Selection, coveredTab: m.panels.Tab,
+	})
+}
+
+// UncoverRun restores what the logs cover, if they are open. The caller must then seek, or start another run.
+func (m *Model) UncoverRun() {
+	if mode, open := m.session.Mode().(*Mode); open {
+		m.session.SetMode(mode.coveredMode)
+		m.timeline.View, m.panels.Selection, m.panels.Tab = mode.coveredTimeline, mode.coveredSelection, mode.coveredTab
+	}
+}
+
+// showCluster shows the chosen cluster, at its first trouble.
+func (m *Model) showCluster() error {
+	track, nodes := m.Track()
+	m.session.Number++ // The events of another cluster have the same IDs.
+	m.timeline.View = timeline.View{ByEvent: true, Chosen: true}.Of(track, nodes)
+	m.timeline.Span = min(float64(m.Total()+1), m.timeline.SpanOf()) // A short log fills the width.
+	m.panels.Selection, m.panels.Tab = panels.Selection{}, panels.TabReport
+	m.dialogs.Current, m.dialogs.Menu = nil, ""
+	return m.session.SeekIndex(m.First())
+}
+
+func (m *Model) chooseCluster(cluster int) error {
+	if !m.Choose(cluster) {
+		return action.ErrGone
+	}
+	return m.showCluster()
+}
+
+func (m *Model) close() error {
+	m.session.Pause()
+	m.UncoverRun()
+	return m.session.Seek(m.session.History().At())
+}
+
+// reopen shows the logs that were closed last.
+func (m *Model) reopen() error {
+	m.coverRun()
+	m.notices.Dismiss()
+	return m.showCluster()
+}
+
+// parsePassage returns the number of a passage of the report, from 1.
+func (m *Model) parsePassage(text string) (int, error) {
+	n, err := strconv.Atoi(text)
+	if err != nil || !m.IsOpen() || n < 1 || n > len(m.Report()) {
+		return 0, action.ErrGone
+	}
+	return n, nil
+}
+
+// toggleEvidence shows the lines behind a sentence of the report, and goes to the event that it is about. A
+// second click hides the lines.
+func (m *Model) toggleEvidence(text string) error {
+	n, err := m.parsePassage(text)
+	switch {
+	case err != nil:
+		return err
+	case m.Passage == n:
+		m.Passage = 0
+		return nil
+	}
+	m.Passage = n
+	if event := m.EventOf(n); event > 0 {
+		return m.session.SeekIndex(event)
+	}
+	return nil
+}
+
+// simulateElection opens the script that reproduces an election from the logs.
+func (m *Model) simulateElection(text string) error {
+	n, err := m.parsePassage(text)
+	if err != nil {
+		return err
+	}
+	p := m.Report()[n-1]
+	if p.Script == "" {
+		return action.ErrGone
+	}
+	if err := m.lessons.OpenScript("An election from your logs", p.Script); err != nil {
+		return err
+	}
+	m.notices.Show("This is a simulation: the real library repeats the election of your logs, with S1, S2 and so on in place of your members. At its end, the script says what would have helped.",
+		notice.NewButton("Back to the report", action.ReopenLogs, ""))
+	return nil
+}
+
+// readMore opens the page or the lesson that a passage names, in a new tab, so that the report stays open.
+func (m *Model) readMore(text string) error {
+	n, err := m.parsePassage(text)
+	if err != nil {
+		return err
+	}
+	switch p := m.Report()[n-1]; {
+	case strings.HasPrefix(p.Link, "https://etcd.io/"):
+		m.window.Send(browser.OpenPage{Address: p.Link})
+	case p.Lesson != "":
+		m.window.Send(browser.OpenPage{Address: m.window.Link(p.Lesson)})
+	default:
+		return action.ErrGone
+	}
+	return nil
+}
+
+// Copied says whether the report is on the clipboard. If a dialog is open, the text came from there.
+func (m *Model) Copied(done bool) {
+	if !m.IsOpen() || m.dialogs.IsOpen() {
+		return
+	}
+	m.notices.Output = "The report is on the clipboard."
+	if !done {
+		m.notices.Output = "The browser did not allow this page to copy the report. Select its text and copy it yourself."
+	}
+}

@@ -1,0 +1,183 @@
+package logview
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"glassraft/core/logs/recording"
+	"glassraft/core/view"
+)
+
+// Reports holds what is known from the logs that the user has opened last, for one or more clusters. The zero value has none.
+// Events count from 1, and 0 is the time before the first.
+type Reports struct {
+	Passage int // the passage of the report whose lines are shown, from 1; 0 if none is
+
+	accounts []*recording.Account
+	labels   []string // of the clusters
+	chosen   int      // index of the cluster that is shown
+}
+
+// Decode parses an answer of wasm/worker.
+func Decode(answer []byte) (Reports, error) {
+	accounts, err := recording.Decode(answer)
+	if err == nil && len(accounts) == 0 {
+		err = recording.ErrDamaged
+	}
+	m := Reports{accounts: accounts}
+	m.label()
+	return m, err
+}
+
+// label names each cluster by the time of its trouble: 16:08, or 18 Dec 16:08 if the days differ.
+func (m *Reports) label() {
+	for i := range m.accounts {
+		of := Reports{accounts: m.accounts[i : i+1]}
+		clock := of.Clock(of.First())
+		if end := strings.LastIndexByte(clock, ':'); end > 0 && !slices.Contains(m.labels, clock[:end]) {
+			clock = clock[:end]
+		}
+		if clock == "" || slices.Contains(m.labels, clock) {
+			clock = fmt.Sprintf("Cluster %d", i+1)
+		}
+		m.labels = append(m.labels, clock)
+	}
+}
+
+// ChooseNew shows the first cluster that earlier reports do not have, or of which they know less. The
+// user has just added its logs. If there is none, the cluster stays the same.
+func (m *Reports) ChooseNew(before *Reports) {
+	same := func(a, b *recording.Account) bool {
+		x, y := a.Recording.Moments, b.Recording.Moments
+		return len(x) == len(y) && (len(x) == 0 || slices.Equal(x[0].Lines, y[0].Lines))
+	}
+	for i, a := range m.accounts {
+		if !slices.ContainsFunc(before.accounts, func(b *recording.Account) bool { return same(a, b) }) {
+			m.chosen = i
+			return
+		}
+	}
+	m.chosen = min(before.chosen, len(m.accounts)-1)
+}
+
+// Clusters returns how many clusters the logs are about; 0 if there are no logs.
+func (m *Reports) Clusters() int { return len(m.accounts) }
+
+// Cluster returns the number of the cluster that is shown, from 1.
+func (m *Reports) Cluster() int { return m.chosen + 1 }
+
+// Label names a cluster, from 1, by its time.
+func (m *Reports) Label(cluster int) string { return m.labels[cluster-1] }
+
+// Choose shows another cluster. It returns false if that does not exist.
+func (m *Reports) Choose(cluster int) bool {
+	if cluster < 1 || cluster > len(m.accounts) {
+		return false
+	}
+	m.chosen, m.Passage = cluster-1, 0
+	return true
+}
+
+func (m *Reports) account() *recording.Account { return m.accounts[m.chosen] }
+
+// Report returns the report about the cluster.
+func (m *Reports) Report() recording.Report { return m.account().Report }
+
+// Text returns the report as text, if wanted without the names of members, hosts and files. Its links to
+// lessons lead to the page with this address.
+func (m *Reports) Text(anonymous bool, page string) string {
+	text := m.account().Text
+	if anonymous {
+		text = m.account().Anonymous
+	}
+	parts := strings.Split(text, "`")
+	for i := 0; i < len(parts); i += 2 { // The other parts quote the logs.
+		parts[i] = strings.ReplaceAll(parts[i], recording.Page+"#", page+"#")
+	}
+	return strings.Join(parts, "`")
+}
+
+// Quote returns the text of a line, or "" if it is unknown.
+func (m *Reports) Quote(line recording.Line) string { return m.account().Quote(line) }
+
+// Total returns the number of events.
+func (m *Reports) Total() int { return len(m.account().Recording.Moments) }
+
+// Frame returns what is known after an event.
+func (m *Reports) Frame(event int) *view.Frame { return m.account().Recording.Frame(event - 1) }
+
+// Clock returns the time of an event in the logs, such as 16:06:15.340. If the logs cover several days, the date
+// comes first.
+func (m *Reports) Clock(event int) string {
+	if event == 0 {
+		return ""
+	}
+	return m.account().Recording.Moments[event-1].Clock
+}
+
+// TimeOfDay returns the time of an event without the date, for places with little room.
+func (m *Reports) TimeOfDay(event int) string {
+	clock := m.Clock(event)
+	return clock[max(strings.IndexByte(clock, ':')-len("16"), 0):]
+}
+
+// Explain explains an event, with the lines of the logs that say so.
+func (m *Reports) Explain(event int) view.Explanation {
+	if event == 0 {
+		return view.Explanation{Sentence: "The logs begin after this."}
+	}
+	moment := &m.account().Recording.Moments[event-1]
+	x := view.Explanation{Sentence: moment.Sentence, Changes: Changes(m.Frame(event-1), m.Frame(event))}
+	for _, l := range moment.Lines {
+		x.Source = l.String()
+		x.Raft = append(x.Raft, m.Quote(l))
+	}
+	return x
+}
+
+// Step returns the event that is some events after another or, if by is negative, before it. With
+// toMilestone, the step continues to an event that changed a role, a term or the members.
+func (m *Reports) Step(from, by int, toMilestone bool) int {
+	to := from + by
+	for toMilestone && to > 0 && to < m.Total() && !m.account().Recording.Moments[to-1].Mark.Matters() {
+		to += cmp.Compare(by, 0)
+	}
+	return min(max(to, 0), m.Total())
+}
+
+// EventOf returns the event that a passage of the report is about, or 0 if there is none. A title
+// stands for the sentences below it. Passages count from 1.
+func (m *Reports) EventOf(passage int) int {
+	report := m.Report()
+	for i := passage - 1; i < len(report) && (i == passage-1 || report[i].Kind == recording.Sentence); i++ {
+		if moment := m.account().Recording.MomentOf(report[i].Lines); moment >= 0 {
+			return moment + 1
+		}
+		if report[i].Kind != recording.Incident && report[i].Kind != recording.Sentence {
+			break
+		}
+	}
+	return 0
+}
+
+// First returns the event that the page shows first. That is the one that the summary explains, or else the
+// first of all incidents, or the last event if there was no trouble.
+func (m *Reports) First() int {
+	report, first := m.Report(), m.Total()
+	headline := slices.IndexFunc(report, func(p recording.Passage) bool { return len(p.Lines) > 0 })
+	for i, p := range report {
+		switch p.Kind {
+		case recording.Sentence:
+			if slices.Contains(p.Lines, report[headline].Lines[0]) {
+				return m.EventOf(headline + 1)
+			}
+		case recording.Incident:
+			if event := m.EventOf(i + 1); event > 0 {
+				first = min(first, event)
+			}
+		}
+	}
+	return first
+}

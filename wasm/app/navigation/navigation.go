@@ -1,0 +1,144 @@
+package navigation
+
+import (
+	"glassraft/core"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/autosave"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/course"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/intro"
+	"glassraft/wasm/app/lesson"
+	"glassraft/wasm/app/notice"
+	"glassraft/wasm/app/panels"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/app/settings"
+	"glassraft/wasm/app/transaction"
+)
+
+// Model opens runs.
+type Model struct {
+	// OffersTour means that the page offers the introduction, because the user has not done anything yet.
+	OffersTour bool
+
+	home          cluster // the one that the page starts with
+	runBeforeLink string  // the ID of the run before a link whose lesson is still being loaded; "" if there was none
+
+	session    *session.Model
+	lessons    *lesson.Model
+	intro      *intro.Model
+	course     *course.Model
+	autosave   *autosave.Model
+	settings   *settings.Model
+	panels     *panels.Model
+	dialogs    *dialog.Model
+	notices    *notice.Model
+	window     *browser.Window
+	atomically transaction.Runner
+}
+
+// New returns the model. It keeps the pointers to the other parts of the page.
+func New(
+	session *session.Model, lessons *lesson.Model, intro *intro.Model, course *course.Model, autosave *autosave.Model,
+	settings *settings.Model, panels *panels.Model, dialogs *dialog.Model, notices *notice.Model, window *browser.Window,
+	atomically transaction.Runner,
+) Model {
+	return Model{
+		session: session, lessons: lessons, intro: intro, course: course, autosave: autosave, settings: settings, panels: panels,
+		dialogs: dialogs, notices: notices, window: window, atomically: atomically,
+	}
+}
+
+// cluster describes a new cluster.
+type cluster struct {
+	config core.Config
+	nodes  int
+}
+
+// SetHome chooses the cluster of the start page, and shows it.
+func (m *Model) SetHome(config core.Config, nodes int) error {
+	m.home = cluster{config, nodes}
+	err := m.newHomeCluster()
+	m.OffersTour = true
+	return err
+}
+
+func (m *Model) newHomeCluster() error {
+	return m.session.NewCluster(m.home.config, session.Voters(m.home.nodes))
+}
+
+// SkipIntro replaces the introduction, if it is open, with the cluster of the start page. Programs that drive the page
+// expect to start there.
+func (m *Model) SkipIntro() error {
+	if !m.intro.IsOpen() {
+		return nil
+	}
+	tab := m.intro.TabAfter()
+	if err := m.newHomeCluster(); err != nil {
+		return err
+	}
+	m.panels.Tab, m.OffersTour = tab, true
+	m.session.Autoplay()
+	return nil
+}
+
+// startOver starts over with the cluster of the start page.
+func (m *Model) startOver() error {
+	if err := m.newHomeCluster(); err != nil {
+		return err
+	}
+	m.autosave.MarkUntouched()
+	m.session.Autoplay()
+	return nil
+}
+
+// goHome shows the start page. The current run stays saved, and a banner leads back to it.
+func (m *Model) goHome() error {
+	bookmark := m.session.Mode().Bookmark()
+	left := autosave.Summary{ID: m.autosave.SaveIfTouched(), Title: bookmark.Title, Lesson: bookmark.Link, Total: m.session.Total(), Written: m.window.Now()}
+	if err := m.startOver(); err != nil {
+		return err
+	}
+	m.dialogs.Close()
+	m.panels.ShowDefaultTab()
+	m.OffersTour = true
+	if left.ID != "" {
+		m.offerRun(left)
+	}
+	return nil
+}
+
+// NewClusterActions returns the actions that start a new cluster.
+func (m *Model) NewClusterActions() []action.Action {
+	return []action.Action{
+		{
+			ID: action.NewClusterOf3, Label: "New cluster of 3", Menu: "Run", Help: "Start over with three nodes",
+			Do: func(string) error { return m.session.NewCluster(m.session.History().Config(), session.Voters(3)) },
+		},
+		{
+			ID: action.NewClusterOf5, Label: "New cluster of 5", Menu: "Run", Help: "Start over with five nodes",
+			Do: func(string) error { return m.session.NewCluster(m.session.History().Config(), session.Voters(5)) },
+		},
+		{
+			ID: action.NewCluster, Label: "New cluster …", Key: "n", Menu: "Run", Help: "Start over with other options, another seed or more nodes",
+			Fields: m.newClusterFields(),
+			Submit: m.newCluster,
+		},
+	}
+}
+
+// OpenActions returns the actions that open a file or the start page.
+func (m *Model) OpenActions() []action.Action {
+	return []action.Action{
+		{
+			ID: action.OpenFile, Label: "Open a file …", Key: "o", Menu: "Run", Help: "Open a saved run, a script, or the logs of an etcd cluster; you can also drop the files on the page",
+			Do: action.Simple(func() { m.window.Send(browser.ChooseFile{}) }),
+		},
+		{ID: action.StartOver, Help: "Start over with the usual first cluster; this run stays saved", Do: action.NoArg(m.startOver)},
+		{
+			ID: action.GoHome, Help: "Go to the start page; this run stays saved",
+			Enabled: func() bool { return m.autosave.CanSave() && !m.intro.IsOpen() },
+			Do:      action.NoArg(m.goHome),
+		},
+	}
+}

@@ -1,0 +1,175 @@
+package navigation
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"strings"
+
+	"glassraft/core/history"
+	"glassraft/core/script"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/course"
+	"glassraft/wasm/app/link"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/app/transaction"
+	"glassraft/wasm/english"
+)
+
+// OpenFile opens a saved run, or a script, which then plays from its beginning. The run gets the file's name.
+func (m *Model) OpenFile(name string, content []byte) error {
+	var err error
+	switch {
+	case len(bytes.TrimSpace(content)) == 0:
+		return fmt.Errorf("%s is empty", name)
+	case script.IsSaved(content):
+		_, err = m.loadSaved(content)
+	default:
+		err = m.lessons.OpenScript(name, string(content))
+	}
+	if errors.Is(err, script.ErrBinary) {
+		return fmt.Errorf("%s is neither a script nor a run that was saved here", name)
+	}
+	if err != nil {
+		return err
+	}
+	m.autosave.SetTitle(name)
+	m.dialogs.Close() // such as the list of scripts, which has a button for files
+	return nil
+}
+
+// OpenLink saves the current run, and opens the run or the lesson of a link.
+func (m *Model) OpenLink(fragment string) error {
+	err := m.openLink(fragment, m.autosave.SaveIfTouched())
+	if err != nil {
+		m.notices.Banner.Buttons = nil // the run is still open
+	}
+	return transaction.NoRollback(err)
+}
+
+// openLink opens the run or the lesson of a link. previous is the ID of the run before it; "" if there was none.
+func (m *Model) openLink(fragment, previous string) error {
+	if m.window.Started() {
+		m.window.Send(browser.DropFragment{})
+	}
+	m.notices.Dismiss()
+	err := m.atomically(func() error {
+		if course.IsLink(fragment) {
+			return m.lessons.Open(fragment)
+		}
+		return m.LoadFragment(fragment)
+	})
+	switch {
+	case err != nil && previous == "":
+		m.notices.ShowError(err)
+	case err != nil:
+		m.notices.ShowError(err, openButton("Open the last run", previous))
+	case m.course.PendingName() != "":
+		m.runBeforeLink = previous // see openPendingLesson
+	default:
+		m.finishLink(previous)
+	}
+	return err
+}
+
+// finishLink saves the run of a link that was just opened, and offers the way back to the previous run, if there was one.
+func (m *Model) finishLink(previous string) {
+	if previous != "" {
+		// The banner may already have a message about the lesson's step.
+		text := strings.TrimSpace(m.notices.Banner.Text + " This run came from a link. Your earlier run is saved.")
+		m.notices.Show(text, openButton("Open that one", previous))
+	}
+	m.autosave.Save()
+}
+
+// OpenFetched handles a file of the site: a script to open, or a list, for which a lesson may be waiting.
+func (m *Model) OpenFetched(f course.File) error {
+	if m.course.Store(f) {
+		return transaction.NoRollback(m.openPendingLesson())
+	}
+	return m.lessons.OpenFetched(f)
+}
+
+// openPendingLesson opens the lesson that the user asked for before the lessons were loaded, if there is one.
+func (m *Model) openPendingLesson() error {
+	place, err := m.course.TakePending()
+	if place == nil {
+		return nil
+	}
+	if err == nil {
+		err = m.atomically(func() error { return m.lessons.OpenAt(*place) })
+	}
+	switch {
+	case err != nil && place.Link:
+		m.notices.ShowError(err)
+	case place.Link:
+		m.finishLink(m.runBeforeLink)
+	}
+	return err
+}
+
+// LoadFragment replaces the run by the run or lesson in a link. It returns link.ErrBroken if
+// the link cannot be opened, and then changes nothing.
+func (m *Model) LoadFragment(fragment string) error {
+	if link.IsLesson(fragment) {
+		return m.lessons.OpenLinked(fragment)
+	}
+	saved, err := link.Unwrap(fragment)
+	if err != nil {
+		return err
+	}
+	_, err = m.showLoaded(script.LoadShort(saved, session.NewChecker))
+	switch {
+	case err == nil:
+		return nil
+	case errors.Is(err, errDivergesAtOnce):
+		return fmt.Errorf("%w: %w", link.ErrBroken, err)
+	case errors.Is(err, script.ErrCostly):
+		return fmt.Errorf("%w: its run would take too long to do again", link.ErrBroken)
+	}
+	return fmt.Errorf("%w: it was damaged on its way, or isn't a Glassraft link; ask for it again, or for the run as a file", link.ErrBroken)
+}
+
+// errDivergesAtOnce means that this release of Glassraft already differs at the first event of a saved run.
+var errDivergesAtOnce = errors.New("from its first event on, this release of Glassraft behaves differently")
+
+// showLoaded shows a saved run. If this release behaves differently from some event on, the page
+// shows the run up to there and says so.
+func (m *Model) showLoaded(h *history.History, err error) (*script.Divergence, error) {
+	var d *script.Divergence
+	switch {
+	case errors.As(err, &d) && h.Len() == 0 && !errors.Is(err, script.ErrDamaged):
+		return nil, errDivergesAtOnce
+	case d != nil && h.Len() == 0:
+		return nil, err
+	case d == nil && err != nil:
+		return nil, err
+	}
+	if err := m.session.Start(script.NewRunnerIn(h, &script.File{})); err != nil {
+		return nil, err
+	}
+	if d != nil {
+		m.notices.Show(describeDivergence(d))
+	}
+	return d, nil
+}
+
+// describeDivergence explains why only a part of a run was opened.
+func describeDivergence(d *script.Divergence) string {
+	event := english.Clip(d.Event.String(), 61) // a request in the event may have any length
+	text := fmt.Sprintf("This run opens only up to event %d. ", d.Number-1)
+	switch {
+	case d.Why != "":
+		text += fmt.Sprintf("At the next one, “%v”, %s. That was a fault of an earlier release, and it is fixed now.", event, d.Why)
+	case d.Last > d.Number:
+		text += fmt.Sprintf("Between there and event %d, this release of Glassraft behaves differently.", d.Last)
+	default:
+		text += fmt.Sprintf("From the next one on, “%v”, this release of Glassraft behaves differently.", event)
+	}
+	return text + " The saved run itself hasn't changed."
+}
+
+// loadSaved replaces the run with a saved one. See showLoaded for the results.
+func (m *Model) loadSaved(saved []byte) (*script.Divergence, error) {
+	return m.showLoaded(script.Load(saved, session.NewChecker))
+}

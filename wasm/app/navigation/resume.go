@@ -1,0 +1,124 @@
+package navigation
+
+import (
+	"errors"
+	"fmt"
+
+	"glassraft/core/script"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/autosave"
+	"glassraft/wasm/app/course"
+	"glassraft/wasm/app/link"
+	"glassraft/wasm/app/notice"
+	"glassraft/wasm/english"
+)
+
+func openButton(label, id string) notice.Button {
+	return notice.NewButton(label, action.OpenSavedRun, id)
+}
+
+func deleteButton(id string) notice.Button {
+	return notice.NewButton("Delete it", action.DeleteSavedRun, id)
+}
+
+// offerLatestRun offers the newest saved run that the user has worked on and that no tab has open.
+func (m *Model) offerLatestRun() {
+	for _, r := range m.autosave.Runs() {
+		if !r.Open && !r.Untouched {
+			m.offerRun(r)
+			return
+		}
+	}
+}
+
+// offerRun shows a banner that leads back to a saved run. A lesson can only be continued once the lessons are loaded, so
+// it requests them.
+func (m *Model) offerRun(r autosave.Summary) {
+	if r.Lesson == "" {
+		text := "A run of " + english.Count(r.Total, "event") + " from " + m.autosave.Ago(r.Written) + " is kept."
+		m.notices.Show(text, openButton("Open it", r.ID), deleteButton(r.ID))
+		return
+	}
+	m.course.FetchLessons(m.window)
+	step := ""
+	if at, ok := m.course.ProgressIn(course.ParseLink(r.Lesson).Name); ok {
+		step = fmt.Sprintf(", step %d of %d", at.Step, at.Steps)
+	}
+	m.notices.Show("You were in “"+r.Title+"”"+step+".", openButton("Continue", r.ID))
+}
+
+// OpenSaved opens a run from the browser's storage. locked means that this tab holds its lock.
+func (m *Model) OpenSaved(e autosave.Entry, locked bool) error {
+	if e.Value == "" {
+		return errors.New("that run is not kept any more")
+	}
+	m.dialogs.Close()
+	if e.ID == m.autosave.ID() {
+		return nil
+	}
+	m.resume(e, locked)
+	if e.ID == m.autosave.ID() && m.lessons.HasLesson() {
+		m.notices.Dismiss() // the lesson itself shows that it is back
+	}
+	return nil
+}
+
+// resume continues a saved run. Without its lock, the run is also open in another tab, and each tab continues with a run
+// of its own.
+func (m *Model) resume(e autosave.Entry, locked bool) {
+	record, err := e.Read()
+	inLesson := false
+	var divergence *script.Divergence
+	if err == nil && !record.OwnEvents && m.canReopen(record.Lesson) {
+		inLesson = m.atomically(func() error { return m.reopenLesson(record) }) == nil
+	}
+	if err == nil && !inLesson {
+		divergence, err = m.loadSaved(record.Run)
+	}
+	if err != nil {
+		m.notices.Show("A run that was kept cannot be opened again: "+err.Error()+".", deleteButton(e.ID))
+		return
+	}
+	// If this release behaves differently, the saved run stays complete, and the open part becomes another run.
+	m.autosave.Resume(e.ID, record, locked && divergence == nil)
+	switch {
+	case divergence != nil:
+	case !locked:
+		m.notices.Show("This is a copy: the run is also open in another tab. From here on, each tab has its own run.")
+	default:
+		var buttons []notice.Button
+		if !inLesson && record.Lesson != "" {
+			buttons = append(buttons, notice.NewButton("Back to the lesson", action.OpenLesson, record.Lesson))
+		}
+		m.notices.Show("Your run is back, as you left it.", append(buttons, notice.NewButton("Start over", action.StartOver, ""))...)
+	}
+}
+
+// canReopen reports whether the lesson of a link can be opened at once, without loading anything.
+func (m *Model) canReopen(lesson string) bool {
+	return course.IsLink(lesson) && len(m.course.Lessons) > 0 || link.IsLesson(lesson)
+}
+
+// reopenLesson opens the lesson of a run that has no events of its own, at the same step and
+// event. It returns an error if the lesson's events have changed since; the caller then opens
+// the run instead.
+func (m *Model) reopenLesson(run autosave.Record) error {
+	if err := m.lessons.Open(run.Lesson); err != nil {
+		return err
+	}
+	if run.Event > m.session.Total() { // the event is between this step and the next, or the end
+		if err := m.lessons.GoToCommand(m.lessons.Player().NextStop()); err != nil {
+			return err
+		}
+	}
+	if run.Event != m.session.Frame.Event {
+		if err := m.session.SeekIndex(min(run.Event, m.session.Total())); err != nil {
+			return err
+		}
+	}
+	saved, err := script.Load(run.Run, nil) // If it can't be opened whole, the lesson is the better place to continue.
+	if err == nil && saved.Fingerprint(saved.At()) != m.session.History().Fingerprint(m.session.History().At()) {
+		return errors.New("the lesson has other events now")
+	}
+	return nil
+}

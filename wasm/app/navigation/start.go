@@ -1,0 +1,71 @@
+package navigation
+
+import (
+	"glassraft/wasm/app/autosave"
+	"glassraft/wasm/app/course"
+)
+
+// Visit is how the user came to the page, and what the browser has stored.
+type Visit struct {
+	Fragment string // of the page's address; "" if it has none
+	First    bool   // this is the visitor's first time here, and the page is not embedded in another one
+
+	Run       string // the ID of the run that this tab had; "" if it had none
+	RunLocked bool   // this tab holds the lock of that run; otherwise the run is open in another tab
+	RunFailed bool   // the page did not finish opening that run last time
+
+	SavedRuns     []autosave.Entry
+	Settings      string // as package settings has saved them; "" if there are none
+	ReducedMotion bool   // the system asks for less motion
+}
+
+// NeedsLessons reports whether the page starts in a lesson of the course. If so, it is best to load the lessons first.
+func (v Visit) NeedsLessons() bool {
+	if course.IsLink(v.Fragment) {
+		return true
+	}
+	record, err := v.lastRun().Read()
+	return err == nil && course.IsLink(record.Lesson) && !record.OwnEvents
+}
+
+// lastRun returns the run that this tab had, or the zero value.
+func (v Visit) lastRun() autosave.Entry {
+	for _, e := range v.SavedRuns {
+		if e.ID == v.Run {
+			return e
+		}
+	}
+	return autosave.Entry{}
+}
+
+// Start opens the run of the link, or the run that this tab had, or the introduction, or else plays the cluster of the
+// start page. If a link cannot be opened, it returns no error: a banner says so, which is visible on every screen.
+func (m *Model) Start(v Visit) error {
+	m.panels.ShowDefaultTab()
+	m.settings.Load(v.Settings, v.ReducedMotion)
+	m.autosave.SetEntries(v.SavedRuns)
+	m.autosave.StartRun()
+	m.autosave.MarkUntouched()
+
+	switch last := v.lastRun(); {
+	case v.Fragment != "":
+		previous := ""
+		if record, err := last.Read(); err == nil && !record.Untouched {
+			previous = v.Run
+		}
+		if err := m.openLink(v.Fragment, previous); err == nil {
+			return nil
+		}
+	case last.Value != "" && v.RunFailed:
+		m.notices.Show("The run saved here did not open last time.", openButton("Open it", v.Run), deleteButton(v.Run))
+	case last.Value != "":
+		m.resume(last, v.RunLocked)
+		return nil
+	case v.First:
+		return m.intro.Start()
+	default:
+		m.offerLatestRun()
+	}
+	m.session.Autoplay()
+	return nil
+}

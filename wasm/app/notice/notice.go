@@ -1,0 +1,59 @@
+package notice
+
+import (
+	"slices"
+	"strings"
+
+	"glassraft/wasm/app/action"
+)
+
+// Model holds the messages that are shown. The zero value shows none.
+type Model struct {
+	Error  string // why the last action failed; "" if it succeeded
+	Output string // of the last action; "" if it had none
+	Banner Banner
+}
+
+// Banner is a message about the page itself, shown above everything else, with buttons for what the user can do
+// about it. The zero value shows nothing.
+type Banner struct {
+	Text    string
+	Buttons []Button
+}
+
+// Button does an action under a label of its own.
+type Button struct {
+	Label string
+	Act   action.Act
+}
+
+// NewButton returns a button. arg is "" if the action needs no argument.
+func NewButton(label string, id action.ID, arg string) Button {
+	return Button{label, action.Act{ID: id, Arg: arg}}
+}
+
+// Show replaces the banner.
+func (m *Model) Show(text string, buttons ...Button) { m.Banner = Banner{text, buttons} }
+
+// ShowError shows an error in the banner, as a sentence.
+func (m *Model) ShowError(err error, buttons ...Button) {
+	text := err.Error()
+	m.Show(strings.ToUpper(text[:1])+text[1:]+".", buttons...)
+}
+
+// Dismiss removes the banner.
+func (m *Model) Dismiss() { m.Banner = Banner{} }
+
+// DismissIf removes the banner if one of its buttons matches the predicate.
+func (m *Model) DismissIf(matches func(action.Act) bool) {
+	if slices.ContainsFunc(m.Banner.Buttons, func(b Button) bool { return matches(b.Act) }) {
+		m.Dismiss()
+	}
+}
+
+// Actions returns the action that closes the banner.
+func (m *Model) Actions() []action.Action {
+	return []action.Action{
+		{ID: action.DismissBanner, Help: "Close this message", Do: action.Simple(m.Dismiss)},
+	}
+}

@@ -1,0 +1,130 @@
+package panels
+
+import (
+	"strconv"
+
+	"glassraft/core"
+	"glassraft/core/view"
+	"glassraft/wasm/app/action"
+)
+
+// Selection is the node, message, entry or client that the user has selected.
+type Selection struct {
+	Node    core.NodeID // 0 if none is selected
+	Message core.MsgID  // the zero value if none is selected
+	Index   core.Index  // an entry's index; 0 if none is selected
+	Client  core.ClientID
+}
+
+// SelectedNode returns the selected node, or false if none is selected.
+func (m *Model) SelectedNode() (*view.Node, bool) { return m.session.Frame.Node(m.Selection.Node) }
+
+// SelectedMessage returns the selected message, or false if none is selected.
+func (m *Model) SelectedMessage() (*view.Message, bool) {
+	return m.session.Frame.Message(m.Selection.Message)
+}
+
+// Select replaces the selection, and shows the tab with its details.
+func (m *Model) Select(s Selection) {
+	m.Selection = s
+	switch {
+	case s == Selection{} && m.Tab == TabInspector:
+		m.Tab = TabNext
+	case s != Selection{} && m.Tab != TabScript && m.Tab != TabLesson:
+		m.Tab = TabInspector
+	}
+}
+
+// toggle selects something, or clears the selection if it is selected already.
+func (m *Model) toggle(s Selection) {
+	if m.Selection == s {
+		s = Selection{}
+	}
+	m.Select(s)
+}
+
+// PruneSelection deselects whatever the current frame lacks.
+func (m *Model) PruneSelection() {
+	f, s := m.session.Frame, &m.Selection
+	if _, ok := f.Message(s.Message); !ok {
+		s.Message = core.MsgID{}
+	}
+	if _, ok := f.Node(s.Node); !ok {
+		s.Node = 0
+	}
+	if _, ok := f.Client(s.Client); !ok {
+		s.Client = 0
+	}
+	if *s == (Selection{}) {
+		m.Select(Selection{})
+	}
+}
+
+// Escape closes the menu, or else stops presenting, or else clears the selection.
+func (m *Model) Escape() {
+	switch {
+	case m.dialogs.Menu != "":
+		m.dialogs.Menu = ""
+	case m.appearance.Presenting:
+		m.appearance.Presenting = false
+	default:
+		m.Select(Selection{})
+		m.notices.Output = ""
+	}
+}
+
+func (m *Model) selectNode(text string) error {
+	id, err := action.ParseNode(text)
+	if _, exists := m.session.Frame.Node(id); exists {
+		m.toggle(Selection{Node: id})
+	}
+	return err
+}
+
+func (m *Model) selectEntry(text string) error {
+	index, err := strconv.ParseUint(text, 10, 64)
+	if err == nil {
+		m.toggle(Selection{Index: core.Index(index)})
+	}
+	return err
+}
+
+func (m *Model) selectClient(name string) error {
+	for _, c := range m.session.Frame.Clients {
+		if c.Name == name {
+			m.Select(Selection{Client: c.ID})
+		}
+	}
+	return nil
+}
+
+// SelectMessage toggles the selection of the message with an ID. Without one, it selects the message that arrives next.
+func (m *Model) SelectMessage(text string) error {
+	if text == "" {
+		if id, ok := nextToArrive(m.session.Frame); ok {
+			m.Select(Selection{Message: id})
+		}
+		return nil
+	}
+	id, err := core.ParseMsgID(text)
+	if err == nil {
+		m.toggle(Selection{Message: id})
+	}
+	return err
+}
+
+// nextToArrive returns the message that arrives next, or false if none is in flight. Messages that the network holds back
+// come last.
+func nextToArrive(f *view.Frame) (core.MsgID, bool) {
+	var first *view.Message
+	for i := range f.Messages {
+		m := &f.Messages[i]
+		if first == nil || first.Held && !m.Held || first.Held == m.Held && m.Due < first.Due {
+			first = m
+		}
+	}
+	if first == nil {
+		return core.MsgID{}, false
+	}
+	return first.ID, true
+}

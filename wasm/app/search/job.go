@@ -1,0 +1,171 @@
+package search
+
+import (
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"glassraft/core/history"
+	"glassraft/wasm/app/browser"
+)
+
+type (
+	// Progress is the last run that a worker has finished.
+	Progress struct{ Worker, Run int }
+	// Result is a worker's answer, or the error that prevented it.
+	Result struct {
+		Worker int
+		Answer string
+		Error  string
+	}
+)
+
+// RunsMax is the number of runs in a search.
+const RunsMax = 5000
+
+// Phase is what a search does now.
+type Phase uint8
+
+const (
+	Idle        Phase = iota
+	Searching         // doing runs, until one of them meets the condition
+	Shortening        // removing every unnecessary event from that run
+	Simplifying       // doing the same to the run on the page
+)
+
+// Job is a search. The zero value means that none is going on.
+type Job struct {
+	Phase     Phase
+	Condition string // "" while Simplifying
+	Run       int    // the run that was found; 0 before that
+	// From is the place where the events begin that the search returns.
+	From history.EventID
+
+	saved  []byte // the run on the page
+	shards []shard
+
+	unchecked int    // the number of runs in which a check was off or undecided
+	reason    string // which check, and why
+}
+
+// shard is what one worker does while Searching.
+type shard struct {
+	done  int    // all runs up to this one are done
+	found string // the run that it has found, and its number of events; "" if none
+}
+
+// Find starts a search for a run that continues from the current place of a saved run.
+func (m *Job) Find(condition string, from history.EventID, saved []byte, workers int) browser.StartSearch {
+	workers = max(workers, 1)
+	*m = Job{Phase: Searching, Condition: condition, From: from, saved: saved, shards: make([]shard, workers)}
+	var w browser.StartSearch
+	for i := range workers {
+		w.Tasks = append(w.Tasks, m.task("search %d %d %d %s", i, workers, RunsMax, condition))
+	}
+	return w
+}
+
+// Simplify starts looking for the shortest run to the current event of a saved one.
+func (m *Job) Simplify(saved []byte) browser.StartSearch {
+	*m = Job{Phase: Simplifying, saved: saved}
+	return browser.StartSearch{Tasks: [][]byte{m.task("way")}}
+}
+
+func (m *Job) task(format string, details ...any) []byte {
+	return append(fmt.Appendf(nil, format+"\n", details...), m.saved...)
+}
+
+// Fraction returns which part of the runs is done, from 0 to 1.
+func (m *Job) Fraction() float64 {
+	sum := 0
+	for _, s := range m.shards {
+		sum += min(s.done, RunsMax)
+	}
+	return float64(sum) / float64(RunsMax*max(len(m.shards), 1))
+}
+
+// Update records a worker's progress. It returns nil unless that ends the phase.
+func (m *Job) Update(msg Progress) *browser.StartSearch {
+	if m.Phase != Searching {
+		return nil
+	}
+	m.setShard(msg.Worker, shard{done: msg.Run})
+	return m.advance()
+}
+
+// Finish takes a worker's answer. At the end of the search, found has the events that lead to
+// the goal, one a line, and the search is over. It is over, too, after an error.
+func (m *Job) Finish(msg Result) (work *browser.StartSearch, found *string, err error) {
+	switch {
+	case msg.Error != "":
+		err = errors.New(msg.Error)
+	case m.Phase != Searching:
+		found = &msg.Answer
+	default:
+		s := shard{done: math.MaxInt, found: msg.Answer}
+		if gap, is := strings.CutPrefix(msg.Answer, "gap "); is {
+			m.addGap(gap)
+			s.found = ""
+		}
+		if run := runNumber(s.found); run > 0 {
+			s.done = run
+		}
+		m.setShard(msg.Worker, s)
+		if work = m.advance(); work == nil && m.exhausted() {
+			err = fmt.Errorf("%s: none of %d runs that continue from here gets there", m.Condition, RunsMax)
+			if m.unchecked > 0 {
+				err = fmt.Errorf("%w; but in %d of them, %s", err, m.unchecked, m.reason)
+			}
+		}
+	}
+	if found != nil || err != nil {
+		*m = Job{}
+		work = &browser.StartSearch{}
+	}
+	return work, found, err
+}
+
+// addGap adds the runs of a worker in which a check was off or undecided: "runs reason".
+func (m *Job) addGap(gap string) {
+	number, reason, _ := strings.Cut(gap, " ")
+	runs, _ := strconv.Atoi(number)
+	m.unchecked, m.reason = m.unchecked+runs, reason
+}
+
+// setShard replaces the list of shards, because the page may restore an earlier model.
+func (m *Job) setShard(worker int, s shard) {
+	m.shards = slices.Clone(m.shards)
+	m.shards[worker] = s
+}
+
+// advance moves on to Shortening as soon as no worker can find a run with a lower number.
+func (m *Job) advance() *browser.StartSearch {
+	best := ""
+	for _, s := range m.shards {
+		if s.found != "" && (best == "" || runNumber(s.found) < runNumber(best)) {
+			best = s.found
+		}
+	}
+	if best == "" || slices.ContainsFunc(m.shards, func(s shard) bool { return s.done < runNumber(best) }) {
+		return nil
+	}
+	m.Phase, m.Run, m.shards = Shortening, runNumber(best), nil
+	return &browser.StartSearch{Tasks: [][]byte{m.task("branch %s %s", best, m.Condition)}}
+}
+
+// exhausted reports whether all runs are done.
+func (m *Job) exhausted() bool {
+	return !slices.ContainsFunc(m.shards, func(s shard) bool { return s.done < math.MaxInt })
+}
+
+// runNumber returns the number of a run that was found; 0 if none was.
+func runNumber(found string) (run int) {
+	number, _, _ := strings.Cut(found, " ")
+	for _, digit := range number {
+		run = 10*run + int(digit-'0')
+	}
+	return run
+}

@@ -1,0 +1,158 @@
+package search
+
+import (
+	"fmt"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/core/script"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/autosave"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/notice"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/app/timeline"
+	"glassraft/wasm/app/transaction"
+	"glassraft/wasm/english"
+)
+
+// Model is the search on the page.
+type Model struct {
+	Job
+
+	session  *session.Model
+	autosave *autosave.Model
+	timeline *timeline.Model
+	dialogs  *dialog.Model
+	notices  *notice.Model
+	window   *browser.Window
+}
+
+// New returns the model. It keeps the pointers to the other parts of the page.
+func New(
+	session *session.Model, autosave *autosave.Model, timeline *timeline.Model, dialogs *dialog.Model, notices *notice.Model,
+	window *browser.Window,
+) Model {
+	return Model{
+		session: session, autosave: autosave, timeline: timeline, dialogs: dialogs, notices: notices, window: window,
+	}
+}
+
+// Running reports whether a search is going on.
+func (m *Model) Running() bool { return m.Phase != Idle }
+
+// Cancel stops the search, if there is one.
+func (m *Model) Cancel() {
+	if m.Running() {
+		m.Job = Job{}
+		m.window.Send(browser.StartSearch{})
+	}
+}
+
+// find starts a search for a run that continues from the current event. It leaves one core to the page.
+func (m *Model) find(condition string) error {
+	c, err := script.ParseCondition(condition)
+	if err != nil {
+		return core.ArgumentError{Argument: "condition", Err: err}
+	}
+	m.start(m.Find(c.String(), m.session.History().At(), m.autosave.Bytes(), m.window.Cores-1))
+	return nil
+}
+
+func (m *Model) start(request browser.StartSearch) {
+	m.session.Pause()
+	m.dialogs.Close()
+	m.notices.Dismiss()
+	m.window.Send(request)
+}
+
+// OnProgress takes a worker's progress.
+func (m *Model) OnProgress(p Progress) {
+	if next := m.Update(p); next != nil {
+		m.window.Send(*next)
+	}
+}
+
+// OnResult takes a worker's result. After an error, the search stays over.
+func (m *Model) OnResult(r Result) error {
+	job := m.Job
+	next, events, err := m.Finish(r)
+	if next != nil {
+		m.window.Send(*next)
+	}
+	if events != nil {
+		err = m.session.History().Try(func() error { return m.openBranch(job, *events) })
+	}
+	return transaction.NoRollback(err)
+}
+
+// openBranch opens the events that a search has found, one a line, as a branch.
+func (m *Model) openBranch(job Job, events string) error {
+	h := m.session.History()
+	origin, knownEvents := h.At(), h.Len()
+	if err := h.Seek(job.From); err != nil {
+		return err
+	}
+	for line := range strings.Lines(events) {
+		e, err := script.ParseLine(strings.TrimSuffix(line, "\n"))
+		if err != nil {
+			return err
+		}
+		if _, err := h.Do(e); err != nil {
+			return err
+		}
+	}
+	if err := m.session.Seek(h.At()); err != nil {
+		return err
+	}
+	m.session.MarkGoal(job.Condition)
+	m.announce(job, origin, h.Len() > knownEvents)
+	if h.At() != job.From && m.session.Frame.Now-h.Time(job.From) < core.Millisecond && !m.timeline.ByEvent {
+		m.timeline.Turn() // By time, the whole branch would hide below the cursor.
+		m.timeline.KeepInSight(m.timeline.Cursor(), false)
+	}
+	return nil
+}
+
+// announce says what a search has found. origin was the current place before, and grew means that it has added events.
+func (m *Model) announce(job Job, origin history.EventID, grew bool) {
+	h := m.session.History()
+	switch count := h.Depth(h.At()) - h.Depth(job.From); {
+	case job.Phase == Simplifying && !grew && h.At() == origin:
+		m.notices.Show("No shorter way leads here.")
+	case job.Phase == Simplifying:
+		m.notices.Show(fmt.Sprintf("The same happens here after only %d events. The run that you came from is another branch.", count),
+			notice.NewButton("Back to it", action.GoToBranch, fmt.Sprint(int(origin))))
+	case count == 0:
+		m.notices.Show(fmt.Sprintf("This holds here already: %s.", job.Condition))
+	default:
+		m.notices.Show(fmt.Sprintf("Found: %s. It takes %s on a new branch.", job.Condition, english.Count(count, "event")),
+			notice.NewButton("Go to its beginning", action.GoToEvent, fmt.Sprint(h.Depth(job.From)+1)))
+	}
+}
+
+// Actions returns the actions that start and cancel a search.
+func (m *Model) Actions() []action.Action {
+	return []action.Action{
+		{
+			ID: action.Find, Label: "Find …", Key: "f", Menu: "Run", Help: "Search thousands of runs that continue from here for one in which a condition holds",
+			Fields:   []action.Field{action.ConditionField("leaders = 2")},
+			Enabled:  func() bool { return m.session.Frame.Event > 0 && len(m.session.Frame.Nodes) > 0 },
+			Do:       m.find,
+			NeedsRun: true,
+		},
+		{
+			ID: action.FindShortest, Label: "The shortest way here", Menu: "Run", Help: "Leave out everything that is not necessary for this event",
+			Enabled:  func() bool { return m.session.Frame.Event > 0 },
+			Do:       action.Simple(func() { m.start(m.Simplify(m.autosave.Bytes())) }),
+			NeedsRun: true,
+		},
+		{
+			ID: action.CancelSearch, Label: "Cancel", Help: "End the search",
+			Enabled: m.Running,
+			Do:      action.Simple(m.Cancel),
+		},
+	}
+}

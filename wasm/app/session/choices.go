@@ -1,0 +1,206 @@
+package session
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/schedule"
+	"glassraft/core/view"
+	"glassraft/wasm/app/action"
+)
+
+// choiceList is the list of events that could happen next.
+type choiceList struct {
+	choices []Choice
+	valid   bool // the choices belong to the current place
+	cursor  int  // the index of the choice that Enter does; -1 until the user moves it
+}
+
+// Choice is an event in the list of what could happen next.
+type Choice struct {
+	Event core.Event
+	Group string // the node on which it happens, such as S1, or one of GroupClients and the others
+	Who   string // of a message: S1 → S2; of a client: c1
+	What  string
+	Wait  core.Time // from now
+	Auto  bool      // it happens if the user chooses nothing
+	Fault bool      // a fault, which never happens by itself
+	Done  bool      // it was done here before, so a branch already begins with it
+}
+
+// Groups of choices that belong to no node.
+const (
+	GroupClients   = "Clients"
+	GroupElsewhere = "Elsewhere" // for a node that does not exist
+	GroupBefore    = "Done here before"
+)
+
+// Choices returns the events that could happen next, node by node: those that the engine
+// has pending, and crashes and restarts. After them come the events that were done at
+// this place before, so that the user can return to every branch.
+func (m *Model) Choices() []Choice {
+	if m.mode.Recording() != nil {
+		return nil
+	}
+	if !m.next.valid {
+		m.next.choices, m.next.valid = m.listChoices(), true
+	}
+	return m.next.choices
+}
+
+func (m *Model) listChoices() []Choice {
+	auto := ""
+	if e := m.nextVisible(); e != nil {
+		auto = e.String()
+	}
+	var list []Choice
+	for _, enabled := range schedule.Enabled(m.history.Cluster()) {
+		choice := Choice{
+			Event: enabled.Event,
+			Wait:  max(enabled.Due-m.Frame.Now, 0),
+			Auto:  enabled.Event.String() == auto,
+		}
+		choice.Group, choice.Who, choice.What = describeEvent(enabled.Event, m.Frame)
+		list = append(list, choice)
+	}
+	for i := range m.Frame.Nodes {
+		n := &m.Frame.Nodes[i]
+		choice := Choice{Event: core.Crash{Node: n.ID}, Group: n.Name, What: "click to crash it", Fault: true}
+		if !n.Up {
+			choice.Event, choice.What = core.Restart{Node: n.ID}, "start again"
+		}
+		choice.Auto = choice.Event.String() == auto
+		list = append(list, choice)
+	}
+	list = sortByGroup(list, m.Frame)
+	if m.mode.PlayingBack() {
+		return list // the events done here before are those that the playback is about to show
+	}
+	for _, id := range m.history.Children(m.history.At()) {
+		text := m.history.Event(id).String()
+		if m.history.Silent(id) {
+			continue
+		}
+		if i := slices.IndexFunc(list, func(c Choice) bool { return c.Event.String() == text }); i >= 0 {
+			list[i].Done = true
+			continue
+		}
+		list = append(list, Choice{Event: m.history.Event(id), Group: GroupBefore, What: text, Auto: text == auto, Done: true})
+	}
+	return list
+}
+
+// sortByGroup returns the choices in the order of their groups.
+func sortByGroup(list []Choice, f *view.Frame) []Choice {
+	var groups []string
+	for i := range f.Nodes {
+		groups = append(groups, f.Nodes[i].Name)
+	}
+	sorted := make([]Choice, 0, len(list))
+	for _, group := range append(groups, GroupClients, GroupElsewhere) {
+		for i := range list {
+			if list[i].Group == group {
+				sorted = append(sorted, list[i])
+			}
+		}
+	}
+	return sorted
+}
+
+// Chosen returns the index of the choice that Enter does: the one that the user moved to,
+// or else the one that would happen by itself, or else the first. It returns false if the list is empty.
+func (m *Model) Chosen() (int, bool) {
+	list := m.Choices()
+	if m.next.cursor >= 0 && m.next.cursor < len(list) {
+		return m.next.cursor, true
+	}
+	return max(slices.IndexFunc(list, func(c Choice) bool { return c.Auto }), 0), len(list) > 0
+}
+
+// moveCursor moves the cursor up or down the list.
+func (m *Model) moveCursor(by int) {
+	if at, ok := m.Chosen(); ok {
+		m.next.cursor = min(max(at+by, 0), len(m.Choices())-1)
+	}
+}
+
+// choose does the event of the list with this text in the script language. Without a
+// text, it does the one at the cursor.
+func (m *Model) choose(text string) error {
+	at, ok := m.Chosen()
+	if text != "" {
+		at = slices.IndexFunc(m.Choices(), func(c Choice) bool { return c.Event.String() == text })
+		ok = at >= 0
+	}
+	if !ok {
+		return action.ErrGone
+	}
+	now := m.Clock
+	if err := m.doEvent(m.Choices()[at].Event); err != nil {
+		return err
+	}
+	if m.Playing && m.Frame.Now <= now {
+		m.Clock = now // no time has passed, such as for a crash, so the run keeps playing
+		return nil
+	}
+	m.Pause()
+	return nil
+}
+
+// nextVisible returns the event that Next will show, after any silent ticks. It returns
+// nil if there is none.
+func (m *Model) nextVisible() core.Event {
+	for _, id := range m.history.Line()[m.Frame.Event:] {
+		if !m.history.Silent(id) {
+			return m.history.Event(id)
+		}
+	}
+	if e, ok := m.Weather().Next(m.history.Cluster()); ok {
+		if _, isTick := e.(core.Tick); !isTick {
+			return e // possibly a fault
+		}
+	}
+	return schedule.NextVisible(m.history.Cluster())
+}
+
+// describeEvent returns a pending event's group, its client or message, and its description.
+func describeEvent(e core.Event, f *view.Frame) (group, who, what string) {
+	switch e := e.(type) {
+	case core.Ready:
+		return e.Node.String(), "", "write, send, apply"
+	case core.AppendThread:
+		return e.Node.String(), "", nextOperation(f, e.Node, view.ThreadAppend)
+	case core.ApplyThread:
+		return e.Node.String(), "", nextOperation(f, e.Node, view.ThreadApply)
+	case core.ClientAct:
+		return GroupClients, e.Client.String(), "acts"
+	case core.Deliver:
+		if m, ok := f.Message(e.Msg); ok {
+			if _, there := f.Node(m.To); there {
+				return m.To.String(), m.From.String() + " → " + m.To.String(), m.Label
+			}
+			return GroupElsewhere, m.From.String() + " → " + m.To.String(), m.Label
+		}
+	case core.Tick:
+		if n, ok := f.Node(e.Node); ok && n.Timer != nil && !n.Timer.Election {
+			return e.Node.String(), "", "heartbeat"
+		}
+		return e.Node.String(), "", "election timeout"
+	}
+	return GroupElsewhere, "", e.String()
+}
+
+// nextOperation returns the label of a thread's next operation.
+func nextOperation(f *view.Frame, id core.NodeID, thread string) string {
+	if n, ok := f.Node(id); ok {
+		for _, op := range n.Pending {
+			if op.Thread == thread {
+				return op.Label
+			}
+		}
+	}
+	return thread
+}
+
+// Cursor returns the index of the choice that the user has moved to, or -1.
+func (m *Model) Cursor() int { return m.next.cursor }

@@ -1,0 +1,109 @@
+package session
+
+import (
+	"errors"
+
+	"glassraft/core/history"
+	"glassraft/core/schedule"
+	"glassraft/core/view"
+	"glassraft/wasm/app/action"
+)
+
+// Mode is what the page is doing. A session has exactly one, and the mode holds the state that exists only in it. So
+// a lesson cannot be open in free play, and the introduction cannot run without its lesson.
+//
+// To add a mode, give it a ModeName, embed FreePlay or another mode, override the methods that differ, and pass it
+// to SetMode. Starting another run always returns to free play.
+type Mode interface {
+	Name() ModeName
+
+	// Snapshot returns a function that restores the mode's current state, for a rollback.
+	Snapshot() (restore func())
+
+	// Key returns the action of a key if the mode gives it a meaning of its own. A handled key without an action does nothing.
+	Key(key string) (act action.Act, handled bool)
+	// Intercept is called before each action. If it handles the action or returns an error, the action does not run.
+	Intercept(a *action.Action, arg string) (handled bool, err error)
+	// Animate lets real time pass while the run plays. If the mode does not handle it, the scheduler does the next events.
+	Animate(elapsedMs float64) (handled bool, err error)
+	// Moved is called whenever the history has moved to another event.
+	Moved()
+
+	// PlayingBack reports whether the mode is showing events that have already happened.
+	PlayingBack() bool
+	// Weather returns the faults that happen by themselves, unless the user has chosen others.
+	Weather() schedule.Options
+	// Opening returns the place that the button First event leads to, or history.Start for the usual one.
+	Opening() history.EventID
+	// Bookmark returns the place in a lesson, which is saved with the run.
+	Bookmark() Bookmark
+	// Recording returns what the page shows instead of the run, or nil.
+	Recording() Recording
+}
+
+// ModeName identifies a Mode.
+type ModeName string
+
+const (
+	ModeFreePlay ModeName = "free play"
+	ModeIntro    ModeName = "introduction" // intro.Mode
+	ModeLesson   ModeName = "lesson"       // lesson.Mode
+	ModeScript   ModeName = "script"       // lesson.Mode, for a script without texts or questions
+	ModeLogs     ModeName = "logs"         // logview.Mode
+)
+
+// Bookmark is a place in a lesson. The zero value means that there is no lesson.
+type Bookmark struct {
+	Step      int    // two steps can be at the same event
+	Link      string // the fragment of a link to that step; "" if the lesson has no link, and then the fields below are empty
+	Title     string
+	OwnEvents bool // the run also has events that are not from the lesson
+}
+
+// Recording is what happened in a real cluster. The user can move through it, but not change it. Its events count from
+// 1, and 0 is the time before the first.
+type Recording interface {
+	Total() int
+	Frame(event int) *view.Frame
+	Explain(event int) view.Explanation
+	// Step returns the event that is by events after from. With toMilestone, it continues to the next milestone.
+	Step(from, by int, toMilestone bool) int
+}
+
+// ErrRecorded refuses an action that needs a simulated cluster while a Recording is shown.
+var ErrRecorded = errors.New("these are the logs of a real cluster, and nothing can be changed in them: press “Try it in a simulation” in the report, or close the logs")
+
+// FreePlay is the mode in which the user is in control. Other modes embed it for its defaults.
+type FreePlay struct{}
+
+func (FreePlay) Name() ModeName                                 { return ModeFreePlay }
+func (FreePlay) Snapshot() func()                               { return func() {} }
+func (FreePlay) Key(string) (action.Act, bool)                  { return action.Act{}, false }
+func (FreePlay) Intercept(*action.Action, string) (bool, error) { return false, nil }
+func (FreePlay) Animate(float64) (bool, error)                  { return false, nil }
+func (FreePlay) Moved()                                         {}
+func (FreePlay) PlayingBack() bool                              { return false }
+func (FreePlay) Weather() schedule.Options                      { return schedule.Options{} }
+func (FreePlay) Opening() history.EventID                       { return history.Start }
+func (FreePlay) Bookmark() Bookmark                             { return Bookmark{} }
+func (FreePlay) Recording() Recording                           { return nil }
+
+// Mode returns the current mode.
+func (m *Model) Mode() Mode { return m.mode }
+
+// In reports whether the page is in a mode.
+func (m *Model) In(name ModeName) bool { return m.mode.Name() == name }
+
+// SetMode changes the mode, and keeps the run. If a Recording appears or disappears, the caller must seek next.
+func (m *Model) SetMode(mode Mode) {
+	if m.mode.Recording() != nil || mode.Recording() != nil {
+		m.Number++
+	}
+	m.mode = mode
+}
+
+// showRecorded shows an event of the mode's Recording.
+func (m *Model) showRecorded(event int) {
+	r := m.mode.Recording()
+	m.showFrames(r.Frame(max(event-1, 0)), r.Frame(event))
+}

@@ -1,0 +1,223 @@
+package session
+
+import (
+	"fmt"
+	"strconv"
+
+	"glassraft/core"
+	"glassraft/core/view"
+	"glassraft/wasm/app/action"
+)
+
+// Pace is how time passes on the page.
+type Pace struct {
+	Playing bool
+	Speed   int       // index into Speeds
+	Step    int       // index into StepSizes
+	Clock   core.Time // the virtual time that is shown
+	Glide   Glide     // the animation of Clock after a single step
+
+	eventAgeMs float64 // how long the current event has been shown, at one event a second
+	streaming  bool    // playTime is doing events
+}
+
+const defaultSpeed = 2
+
+// While the run plays, Clock advances at the chosen speed, and each event happens when it is
+// due. While only heartbeats are in flight, time runs faster: there is little to watch.
+const (
+	quietFactor = 6
+	// eventsPerAnimationFrame limits the events between two pictures. An event
+	// takes 0.2 ms in a browser, and ten times as long with many nodes.
+	eventsPerAnimationFrame = 40
+	// elapsedMaxMs limits the real time that counts between two pictures, so that a tab that
+	// was hidden does not try to catch up.
+	elapsedMaxMs = 100
+)
+
+// Speeds are in virtual milliseconds per real second. 0 is one event a second.
+var Speeds = []int{0, 5, 10, 20, 50, 100, 250, 1000, 10_000, speedMax}
+
+// speedMax is faster than any machine: as fast as possible.
+const speedMax = 10_000_000
+
+// SpeedOptions returns the speeds for a select. Their values are indexes into Speeds.
+func SpeedOptions() []action.Option {
+	list := make([]action.Option, len(Speeds))
+	for i, s := range Speeds {
+		list[i] = action.Option{Value: strconv.Itoa(i), Label: speedText(s)}
+	}
+	return list
+}
+
+func speedText(msPerSecond int) string {
+	switch {
+	case msPerSecond == 0:
+		return "1 event a second"
+	case msPerSecond == speedMax:
+		return "as fast as possible"
+	case msPerSecond == 1000:
+		return "real time"
+	case msPerSecond > 1000:
+		return fmt.Sprintf("%d× real time", msPerSecond/1000)
+	}
+	return fmt.Sprintf("1/%d speed", 1000/msPerSecond)
+}
+
+// eventMs is how long an event is shown at one event a second.
+const eventMs = 1000
+
+// Glide animates a single step: Clock moves to the event's time within a quarter of a
+// second. This delays nothing, because the event has already happened and its results are on the page.
+type Glide struct {
+	From, To    core.Time
+	remainingMs float64
+}
+
+const glideMs = 250
+
+// Gliding reports whether Clock is still moving after a single step.
+func (p *Pace) Gliding() bool { return p.Glide.remainingMs > 0 }
+
+// GlideFrom starts to move Clock from a time to that of the current event.
+func (m *Model) GlideFrom(from core.Time) {
+	if m.appearance.ReducedMotion || from == m.Frame.Now {
+		return
+	}
+	m.Glide = Glide{From: from, To: m.Frame.Now, remainingMs: glideMs}
+	m.Clock = from
+}
+
+// Play starts playing the run.
+func (m *Model) Play() { m.SetPlaying(true) }
+
+// Pause stops the run, and explains the current event.
+func (m *Model) Pause() { m.SetPlaying(false) }
+
+// Autoplay starts playing the run, unless the user wants less motion.
+func (m *Model) Autoplay() { m.SetPlaying(!m.appearance.ReducedMotion) }
+
+// SetPlaying plays or pauses the run.
+func (m *Model) SetPlaying(on bool) {
+	m.Revision++
+	if m.Gliding() {
+		m.Clock = m.Frame.Now // after a step back, Clock would still be ahead of the event
+	}
+	m.Playing, m.Glide, m.eventAgeMs = on, Glide{}, 0
+	if on {
+		return
+	}
+	if m.WhyAt != m.Frame.Event {
+		m.explain()
+	}
+	m.Clock = max(m.Clock, m.Frame.Now)
+}
+
+// Animate lets real time pass. With suspended, only a glide continues. late, if it is not nil, reports whether it is
+// too late for another event before the next picture.
+func (m *Model) Animate(elapsedMs float64, suspended bool, late func() bool) error {
+	elapsedMs = min(elapsedMs, elapsedMaxMs)
+	if m.Gliding() {
+		m.continueGlide(elapsedMs)
+	}
+	if suspended || !m.Playing {
+		return nil
+	}
+	if handled, err := m.mode.Animate(elapsedMs); handled {
+		return err
+	}
+	switch {
+	case Speeds[m.Speed] == 0 || m.mode.Recording() != nil: // the events of real logs can be hours apart
+		return m.playEvents(elapsedMs)
+	case !m.Gliding():
+		return m.playTime(elapsedMs, late)
+	}
+	return nil
+}
+
+func (m *Model) continueGlide(elapsedMs float64) {
+	g := &m.Glide
+	g.remainingMs = max(g.remainingMs-elapsedMs, 0)
+	m.Clock = g.To - core.Time(float64(g.To-g.From)*g.remainingMs/glideMs)
+	if g.remainingMs == 0 {
+		m.Revision++ // redraw without what is visible only during a glide
+	}
+}
+
+// playEvents does one event a second.
+func (m *Model) playEvents(elapsedMs float64) error {
+	m.eventAgeMs += elapsedMs
+	if m.eventAgeMs < eventMs {
+		return nil
+	}
+	m.eventAgeMs -= eventMs
+	if !m.hasNext() {
+		m.stopAtEnd()
+		return nil
+	}
+	return m.Forward(StepEvent, 1)
+}
+
+// stopAtEnd pauses because nothing more can happen by itself.
+func (m *Model) stopAtEnd() {
+	m.Pause()
+	if m.mode.Recording() == nil {
+		m.notices.Output = "Nothing more will happen on its own. Restart a node."
+	}
+}
+
+// playTime advances Clock at the chosen speed, and does the events that become due.
+func (m *Model) playTime(elapsedMs float64, late func() bool) error {
+	speed := float64(Speeds[m.Speed])
+	if m.FastForwarding() {
+		speed *= quietFactor
+	}
+	// Real ms times virtual ms per real second are virtual µs.
+	target := m.Clock + core.Time(elapsedMs*speed)
+	m.streaming = true
+	defer func() { m.streaming = false }()
+	for range eventsPerAnimationFrame {
+		e, due, ok := m.peek()
+		if !ok {
+			m.stopAtEnd()
+			break
+		}
+		if due > target {
+			break
+		}
+		clock := m.Clock
+		if err := m.doEvent(e); err != nil {
+			return err
+		}
+		m.Clock = max(clock, m.Frame.Now)
+		if late != nil && late() {
+			break // after at least one event, so that the run always advances
+		}
+	}
+	if _, due, ok := m.peek(); ok {
+		target = min(target, due) // that event has to wait for the next picture
+	}
+	m.Clock = max(m.Clock, target)
+	return nil
+}
+
+// FastForwarding reports whether time runs faster than the chosen speed, because only heartbeats are in flight.
+func (m *Model) FastForwarding() bool {
+	slow := Speeds[m.Speed] > 0 && Speeds[m.Speed] < 1000
+	return m.Playing && slow && !m.mode.PlayingBack() && m.mode.Recording() == nil && isQuiet(m.Frame)
+}
+
+// isQuiet reports whether a cluster has nothing to do but exchange heartbeats.
+func isQuiet(f *view.Frame) bool {
+	for i := range f.Messages {
+		if kind := f.Messages[i].Type; kind != "MsgHeartbeat" && kind != "MsgHeartbeatResp" {
+			return false
+		}
+	}
+	for i := range f.Nodes {
+		if n := &f.Nodes[i]; n.Ready || len(n.Pending) > 0 {
+			return false
+		}
+	}
+	return true
+}

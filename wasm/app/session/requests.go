@@ -1,0 +1,54 @@
+package session
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/view"
+)
+
+// Requests returns the latest requests of all clients and of the user, newest first. Those that still wait have a
+// Reason, too.
+func (c Checks) Requests() []check.Operation {
+	list := c.checker.Requests(operationsMax)
+	for i := range list {
+		list[i].Reason = requestStatus(c.session.Frame, list[i])
+	}
+	return list
+}
+
+// requestStatus says why a request was refused, is in doubt, or still waits.
+func requestStatus(f *view.Frame, o check.Operation) string {
+	n, exists := f.Node(o.Node)
+	if o.Outcome != core.Pending || !exists || !n.Up {
+		return o.Reason
+	}
+	// Equal requests can't be told apart, so a request counts as committed only if all of them are.
+	holds := func(after core.Index) bool {
+		return !o.Read && slices.ContainsFunc(n.Log.Entries, func(e view.Entry) bool { return e.ID.Index > after && e.Text == o.Request })
+	}
+	switch {
+	case holds(n.Applied) && !holds(n.Commit):
+		return "committed, but not applied yet"
+	case n.Role == core.Leader.String() && !reachesMajority(f, n):
+		return n.Name + " can't reach a majority"
+	case o.Read:
+		return n.Name + " must first make sure that it is up to date"
+	case holds(n.Commit):
+		return "in " + n.Name + "'s log, but not committed yet"
+	}
+	return "not in " + n.Name + "'s log yet"
+}
+
+// reachesMajority reports whether most voters are up and can exchange messages with a node.
+func reachesMajority(f *view.Frame, n *view.Node) bool {
+	reached := 0
+	for _, id := range n.Membership.Voters {
+		cut := func(l view.Link) bool { return l.Cut && (l.From == n.ID && l.To == id || l.From == id && l.To == n.ID) }
+		if voter, exists := f.Node(id); exists && voter.Up && !slices.ContainsFunc(f.Links, cut) {
+			reached++
+		}
+	}
+	return 2*reached > len(n.Membership.Voters)
+}

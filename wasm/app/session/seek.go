@@ -1,0 +1,110 @@
+package session
+
+import (
+	"fmt"
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/core/view"
+)
+
+// Seek goes to a place in the history.
+func (m *Model) Seek(id history.EventID) error {
+	before, err := frameBefore(m.history, id, m.Frame)
+	if err != nil {
+		return err
+	}
+	m.showEvent(before)
+	return nil
+}
+
+// SeekIndex pauses, and goes to an event of the branch, counted from 1; 0 is the start.
+func (m *Model) SeekIndex(index int) error {
+	if index < 0 || index > m.Total() {
+		return fmt.Errorf("event %d (legal: 0 to %d)", index, m.Total())
+	}
+	m.Pause()
+	switch {
+	case m.mode.Recording() != nil:
+		m.showRecorded(index)
+		return nil
+	case index == 0:
+		return m.Seek(history.Start)
+	}
+	return m.Seek(m.history.Line()[index-1])
+}
+
+// SetClock shows a time between the current event and the next one of the branch.
+func (m *Model) SetClock(at core.Time) {
+	if index := m.Frame.Event; m.mode.Recording() == nil && index < m.Total() {
+		m.Clock = max(m.Frame.Now, min(at, m.history.Time(m.history.Line()[index])))
+	}
+}
+
+// firstIndex returns the index of the first event that is worth showing: the mode's opening, or else the first one
+// that is not a core.Mend, which can come before any node exists.
+func (m *Model) firstIndex() int {
+	if m.mode.Recording() != nil {
+		return 1
+	}
+	line := m.history.Line()
+	if opening := m.mode.Opening(); opening != history.Start {
+		if i := slices.Index(line, opening); i >= 0 {
+			return i + 1
+		}
+	}
+	visible := func(id history.EventID) bool { _, mends := m.history.Event(id).(core.Mend); return !mends }
+	return max(slices.IndexFunc(line, visible), 0) + 1
+}
+
+// frameBefore moves a history to an event, and returns the frame before that event. The frame shares what has not
+// changed with previous, which may be nil.
+func frameBefore(h *history.History, id history.EventID, previous *view.Frame) (*view.Frame, error) {
+	if err := h.Seek(h.Parent(id)); err != nil {
+		return nil, err
+	}
+	return view.CaptureAfter(previous, h.Cluster()), h.Seek(id)
+}
+
+// FrameTracker captures frames while events happen, so that the session need not seek back for the frame before the
+// last event.
+type FrameTracker struct {
+	history   *history.History
+	at        history.EventID // the last place that it captured
+	before    *view.Frame     // the frame before the event at that place; nil if unknown
+	frame     *view.Frame     // the frame at that place
+	remaining int             // the number of frames that it may still capture
+}
+
+// trackedFramesMax limits the frames that a tracker captures. After more events, seeking back by one is cheap, thanks
+// to the history's checkpoints.
+const trackedFramesMax = 500
+
+// TrackFrames returns a tracker for the events after the current place.
+func (m *Model) TrackFrames() *FrameTracker {
+	return &FrameTracker{history: m.history, at: m.history.At(), before: m.Before, frame: m.Frame, remaining: trackedFramesMax}
+}
+
+// Capture captures the frame at the history's current place.
+func (t *FrameTracker) Capture() {
+	at := t.history.At()
+	if at == t.at || t.remaining == 0 {
+		return
+	}
+	t.before = nil
+	if t.history.Parent(at) == t.at {
+		t.before = t.frame
+	}
+	t.at, t.frame = at, view.CaptureAfter(t.frame, t.history.Cluster())
+	t.remaining--
+}
+
+// SeekTracked is like Seek, but uses the tracker's frames if it has the right ones.
+func (m *Model) SeekTracked(t *FrameTracker, id history.EventID) error {
+	if m.history.At() != id || t.at != id || t.before == nil {
+		return m.Seek(id)
+	}
+	m.showEvent(t.before)
+	return nil
+}

@@ -1,0 +1,220 @@
+package session
+
+import (
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/history"
+	"glassraft/core/schedule"
+	"glassraft/core/script"
+	"glassraft/core/view"
+	"glassraft/wasm/app/appearance"
+	"glassraft/wasm/app/notice"
+)
+
+// Model is the run on the page and the event of it that is shown.
+type Model struct {
+	Number int         // differs for each run, because EventIDs are valid only within one
+	Frame  *view.Frame // after the current event
+	Before *view.Frame // before the current event; at the start, the same as Frame
+
+	// Why explains the current event. While the run plays, it explains the last turning point or the user's last action.
+	Why   view.Explanation
+	WhyAt int // the event that Why explains, counted from 1; 0 at the start
+
+	// Revision changes whenever anything but Clock changes.
+	Revision int
+
+	Pace
+
+	history *history.History
+	runner  script.Runner // runs the user's commands
+	mode    Mode
+	next    choiceList
+	goal    goal
+
+	notices    *notice.Model
+	appearance *appearance.Model
+	hooks      Hooks
+}
+
+// Hooks tell the rest of the page what happens in the session.
+type Hooks struct {
+	RunEnding    func() // another run is about to replace the current one
+	RunStarted   func() // it has; FrameChanged follows
+	FrameChanged func()
+}
+
+// New returns a session without a run. The caller must start one with NewCluster or Start.
+func New(notices *notice.Model, appearance *appearance.Model, hooks Hooks) Model {
+	return Model{Pace: Pace{Speed: defaultSpeed}, mode: FreePlay{}, notices: notices, appearance: appearance, hooks: hooks}
+}
+
+// Voters returns the event that starts a cluster of n voters.
+func Voters(n int) core.AddNodes {
+	voters := make([]core.NodeID, n)
+	for i := range voters {
+		voters[i] = core.NodeID(i + 1)
+	}
+	return core.AddNodes{Count: n, Voters: voters}
+}
+
+// NewChecker returns the observer that the history of every run on the page must have.
+func NewChecker() core.Observer { return check.New() }
+
+// NewCluster replaces the run with a new one.
+func (m *Model) NewCluster(config core.Config, nodes core.AddNodes) error {
+	h, err := history.New(config, NewChecker)
+	if err != nil {
+		return err
+	}
+	if _, err := h.Do(nodes); err != nil {
+		return err
+	}
+	return m.Start(script.NewRunnerIn(h, &script.File{}))
+}
+
+// Start replaces the run with that of a runner, at its current place and in free play.
+func (m *Model) Start(r *script.Runner) error {
+	h := r.History()
+	before, err := frameBefore(h, h.At(), nil)
+	if err != nil {
+		return err
+	}
+	if m.history != nil {
+		m.hooks.RunEnding()
+	}
+	m.Number++
+	m.history, m.runner, m.mode, m.goal, m.Playing = h, *r, FreePlay{}, goal{}, false
+	m.hooks.RunStarted()
+	m.showEvent(before)
+	return nil
+}
+
+// History returns the run's tree of events. After moving in it, the caller must call Seek or move back.
+func (m *Model) History() *history.History { return m.history }
+
+// Total returns the number of events on the branch, or in the open logs.
+func (m *Model) Total() int {
+	if r := m.mode.Recording(); r != nil {
+		return r.Total()
+	}
+	return len(m.history.Line())
+}
+
+// Execute runs commands for the user, and shows the last line of their output. The panel What changed has the library's log.
+func (m *Model) Execute(commands ...script.Action) error {
+	began, printed := m.Clock, ""
+	for _, c := range commands {
+		output, err := m.Command(c)
+		if err != nil {
+			return err
+		}
+		printed += output
+	}
+	printed = strings.TrimSpace(printed)
+	m.notices.Output = printed[strings.LastIndexByte(printed, '\n')+1:]
+	if m.Frame.Now <= began {
+		m.Clock = began // No time has passed, so the run keeps playing.
+		return nil
+	}
+	m.Pause() // so that the user sees the result
+	m.GlideFrom(began)
+	return nil
+}
+
+// Command runs one command of the script language, completely or not at all, and returns its output. A single event has
+// none: the page shows what it did. Settings for later commands (the log level, the weather) belong to the page, not to a
+// place in the history.
+func (m *Model) Command(command script.Action) (output string, err error) {
+	if m.mode.Recording() != nil {
+		return "", ErrRecorded
+	}
+	if do, isEvent := command.(script.Do); isEvent {
+		return "", m.doEvent(do.Event)
+	}
+	var o script.Outcome
+	frames := m.TrackFrames()
+	m.runner.Watch(func(int) error { frames.Capture(); return nil })
+	defer func() { m.runner.Watch(nil) }()
+	if err := m.history.Try(func() error { o = m.runner.Do(command); return o.Err }); err != nil {
+		return "", err
+	}
+	if o.Events == 0 {
+		m.Revision++ // other weather changes the events that could happen next
+		m.next.valid = false
+		return o.Output, nil
+	}
+	return o.Output, m.SeekTracked(frames, m.history.At())
+}
+
+// doEvent does an event at the current place. In the past, that begins a branch.
+func (m *Model) doEvent(e core.Event) error {
+	if _, err := m.history.Do(e); err != nil {
+		return err
+	}
+	m.showEvent(m.Frame)
+	return nil
+}
+
+// showEvent shows the history's current event. before is the frame before it.
+func (m *Model) showEvent(before *view.Frame) {
+	m.mode.Moved()
+	m.showFrames(before, view.CaptureAfter(before, m.history.Cluster()))
+}
+
+// showFrames sets the frames, and updates everything that depends on them.
+func (m *Model) showFrames(before, after *view.Frame) {
+	m.Revision++
+	m.Before, m.Frame = before, after
+	m.Clock, m.Glide = after.Now, Glide{}
+	m.next = choiceList{cursor: -1}
+	m.notices.Error = ""
+	// When events pass too quickly to read about each, only turning points are explained.
+	if !m.streaming && !m.mode.PlayingBack() || m.history.Mark(m.history.At()).IsTurningPoint() {
+		m.explain()
+	}
+	m.hooks.FrameChanged()
+}
+
+// explain explains the current event.
+func (m *Model) explain() {
+	m.WhyAt = m.Frame.Event
+	if r := m.mode.Recording(); r != nil {
+		m.Why = r.Explain(m.Frame.Event)
+		return
+	}
+	m.Why = explainEvent(m.history, m.Before, m.Frame)
+}
+
+// explainEvent explains the current event of a history, given the frames around it.
+func explainEvent(h *history.History, before, after *view.Frame) view.Explanation {
+	e := h.Event(h.At())
+	if e == nil {
+		return view.Explanation{Sentence: "Nothing has happened yet."}
+	}
+	return view.Explain(e, h.Effects(), before, after)
+}
+
+// ExplainEarlier makes Why explain an event on the way to the current one.
+func (m *Model) ExplainEarlier(event history.EventID) error {
+	h, at := m.history, m.history.At()
+	if m.WhyAt == h.Depth(event) {
+		return nil
+	}
+	before, err := frameBefore(h, event, m.Frame)
+	if err != nil {
+		return err
+	}
+	m.Why, m.WhyAt = explainEvent(h, before, view.CaptureAfter(before, h.Cluster())), h.Depth(event)
+	return h.Seek(at)
+}
+
+// Weather returns the faults that happen by themselves: those that the user chose, or else those of the mode.
+func (m *Model) Weather() schedule.Options {
+	if own := m.runner.Weather(); own != (schedule.Options{}) {
+		return own
+	}
+	return m.mode.Weather()
+}

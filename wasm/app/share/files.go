@@ -1,0 +1,78 @@
+package share
+
+import (
+	"cmp"
+	"strings"
+
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
+)
+
+// FileActions returns the actions that save the run, the lesson or a picture as a file.
+func (m *Model) FileActions() []action.Action {
+	return []action.Action{
+		{
+			ID: action.SaveLesson, Label: "Save the lesson", Help: "Save the lesson as a file that this page can open",
+			Enabled: m.lessons.HasLesson,
+			Do:      action.Simple(m.saveLesson),
+		},
+		{
+			ID: action.SaveRun, Label: "Save the run", Menu: "Run", Help: "Save the run and all its branches as a file",
+			Do: action.Simple(func() {
+				m.window.Send(browser.Download{Name: "run.graft", Type: "application/octet-stream", Bytes: m.autosave.Bytes()})
+			}),
+		},
+		{
+			ID: action.SaveScript, Label: "Save as a script", Menu: "Run", Help: "Save the events up to here as a script for the command line",
+			NeedsRun: true,
+			Do: action.Simple(func() {
+				m.window.Send(browser.Download{Name: "run.txt", Type: "text/plain", Bytes: []byte(m.session.CheckedScript())})
+			}),
+		},
+		m.exportAction(action.ExportTrace, "trace", "Save the trace (lines of JSON)", "Every event up to here, and what it did", "run.ndjson", "application/x-ndjson"),
+		m.exportAction(action.ExportShiViz, "shiviz", "Save for ShiViz", "The run as a log with vector clocks, for ShiViz", "run.shiviz.txt", "text/plain"),
+		m.exportAction(action.ExportTLA, "tla", "Save the TLA+ trace", "The library's own trace, for the checker of etcd/raft's TLA+ specification", "run.tla.ndjson", "application/x-ndjson"),
+		m.exportAction(action.ExportHistory, "history", "Save the clients' history", "All requests and their replies, as an HTML page by Porcupine", "history.html", "text/html"),
+		m.pictureAction(action.HandoutSVG, "", "Handout (SVG)", handoutHelp, "handout.svg"),
+		m.pictureAction(action.HandoutPNG, "", "Handout (PNG)", handoutHelp, "handout.png"),
+		m.pictureAction(action.StageSVG, "Run", "Picture of the stage (SVG)", "Save the nodes as an SVG picture", "stage.svg"),
+		m.pictureAction(action.StagePNG, "Run", "Picture of the stage (PNG)", "Save the nodes as a PNG picture", "stage.png"),
+		m.pictureAction(action.TimelineSVG, "Run", "Picture of the timeline (SVG)", "Save the timeline as an SVG picture", "timeline.svg"),
+		m.pictureAction(action.TimelinePNG, "Run", "Picture of the timeline (PNG)", "Save the timeline as a PNG picture", "timeline.png"),
+	}
+}
+
+const handoutHelp = "Save one picture of the nodes, the logs and the text, for paper or slides"
+
+// exportAction returns an action that saves the run up to the current event in a format of core/export. The worker
+// writes it, because all the formats together would make the page a tenth larger.
+func (m *Model) exportAction(id action.ID, kind, label, help, file, mediaType string) action.Action {
+	return action.Action{ID: id, Label: label, Help: help, Menu: "Run", NeedsRun: true, Do: action.Simple(func() {
+		m.window.Send(browser.Export{Kind: kind, Name: file, Type: mediaType, Saved: m.autosave.Bytes()})
+	})}
+}
+
+// pictureAction returns an action that saves a picture. The file's name says of which part of the page, and in which format.
+func (m *Model) pictureAction(id action.ID, menu, label, help, file string) action.Action {
+	root, format, _ := strings.Cut(file, ".")
+	return action.Action{ID: id, Label: label, Help: help, Menu: menu, Do: action.Simple(func() {
+		m.window.Send(browser.SavePicture{Root: root, Name: file, PNG: format == "png"})
+	})}
+}
+
+// saveLesson saves the lesson as a file that this page can open.
+func (m *Model) saveLesson() {
+	p := m.lessons.Player()
+	m.window.Send(browser.Download{Name: safeFileName(cmp.Or(p.Title(), "lesson")) + ".txt", Type: "text/plain", Bytes: []byte(p.Text())})
+}
+
+// safeFileName replaces the characters of a title that no file name can have on Windows. Browsers differ in what they do with them:
+// WebKit cuts off everything up to the last slash.
+func safeFileName(title string) string {
+	return strings.Map(func(r rune) rune {
+		if r < ' ' || strings.ContainsRune(`<>:"/\|?*`, r) {
+			return '_'
+		}
+		return r
+	}, title)
+}

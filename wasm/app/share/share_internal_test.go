@@ -1,0 +1,13 @@
+package share
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestAddressStaysInsideTheFramesAttribute(t *testing.T) {
+	t.Parallel()
+	require.Contains(t, embedCode(`https://example.org/a&copy/?b="c"&d#lesson.quiz.1`),
+		`<iframe src="https://example.org/a&amp;copy/embed.html?b=&quot;c&quot;&amp;d#lesson.quiz.1" title=`)
+}

@@ -1,0 +1,136 @@
+package timeline
+
+import (
+	"fmt"
+	"strconv"
+
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/notice"
+	"glassraft/wasm/app/session"
+)
+
+// Model is the timeline of the session.
+type Model struct {
+	View
+
+	session *session.Model
+	dialogs *dialog.Model
+	notices *notice.Model
+}
+
+// New returns the model. It keeps the pointers to the other parts of the page.
+func New(session *session.Model, dialogs *dialog.Model, notices *notice.Model) Model {
+	return Model{session: session, dialogs: dialogs, notices: notices}
+}
+
+// panStep is how far a button moves the timeline, as a part of its width.
+const panStep = 0.5
+
+// Reset shows the session's run from its beginning.
+func (m *Model) Reset() { m.View = m.Of(m.session.History(), 0) }
+
+// Cursor returns the cursor's position on the axis.
+func (m *Model) Cursor() float64 {
+	if m.ByEvent {
+		return float64(m.session.Frame.Event)
+	}
+	return float64(m.session.Clock)
+}
+
+// FollowCursor scrolls the timeline so that the cursor is visible.
+func (m *Model) FollowCursor() { m.KeepInSight(m.Cursor(), m.session.Playing) }
+
+// Scrub goes to a point of the timeline, given as a part of its width. Between two events it shows the messages on
+// their way.
+func (m *Model) Scrub(part float64) error {
+	m.Still = true
+	at := m.At(part)
+	index := max(m.IndexAt(at), min(m.session.Total(), 1))
+	if index != m.session.Frame.Event {
+		if err := m.session.SeekIndex(index); err != nil {
+			return err
+		}
+	}
+	m.session.Pause()
+	if !m.ByEvent {
+		m.session.SetClock(core.Time(at))
+	}
+	return nil
+}
+
+func (m *Model) toggleAxis() {
+	m.Turn()
+	if m.session.In(session.ModeLogs) && !m.ByEvent {
+		m.ShowAll() // real logs are much longer than the usual part of a run
+	}
+	m.FollowCursor()
+}
+
+// goToBranch goes to the end of the branch that has the event with an ID.
+func (m *Model) goToBranch(text string) error {
+	id, err := strconv.Atoi(text)
+	if err != nil || id <= 0 || id > m.session.History().Len() {
+		return fmt.Errorf("branch %q: %w", text, action.ErrGone)
+	}
+	m.session.Pause()
+	m.notices.DismissIf(func(a action.Act) bool { return a.ID == action.GoToBranch }) // It is about the branch that the user leaves.
+	if err := m.session.Seek(history.EventID(id)); err != nil {
+		return err
+	}
+	return m.session.SeekIndex(m.session.Total())
+}
+
+// Actions returns the timeline's actions.
+func (m *Model) Actions() []action.Action {
+	return []action.Action{
+		{
+			ID: action.TimelineAxis, Label: "Space events evenly", Where: action.WhereTimeline, Help: "Space events evenly instead of by time, for runs in which no time passes",
+			On: func() bool { return m.ByEvent },
+			Do: action.Simple(m.toggleAxis),
+		},
+		{
+			ID: action.TimelineMilestones, Label: "Only what matters", Where: action.WhereTimeline, Help: "Show only elections, commits, crashes, snapshots and configuration changes",
+			On: func() bool { return m.Few },
+			Do: action.Simple(func() { m.Few = !m.Few }),
+		},
+		{
+			ID: action.TimelineNode, Help: "Show only one node",
+			Do: func(text string) error {
+				id, err := action.ParseNode(text)
+				if m.Node == id {
+					id = 0
+				}
+				m.Node = id
+				return err
+			},
+		},
+		{
+			ID: action.TimelineZoomOut, Label: "−", Where: action.WhereTimeline, Help: "Zoom out of the timeline",
+			Do: action.Simple(func() { m.Zoom(0.5, 0.5) }),
+		},
+		{
+			ID: action.TimelineZoomIn, Label: "+", Where: action.WhereTimeline, Help: "Zoom in on the timeline",
+			Do: action.Simple(func() { m.Zoom(0.5, 2) }),
+		},
+		{
+			ID: action.TimelineShowAll, Label: "All", Where: action.WhereTimeline, Help: "Show the whole branch",
+			Do: action.Simple(m.ShowAll),
+		},
+		{
+			ID: action.TimelineEarlier, Label: "←", Where: action.WhereTimeline, Help: "Show earlier events",
+			Do: action.Simple(func() { m.Pan(-panStep) }),
+		},
+		{
+			ID: action.TimelineLater, Label: "→", Where: action.WhereTimeline, Help: "Show later events",
+			Do: action.Simple(func() { m.Pan(panStep) }),
+		},
+		{
+			ID: action.GoToEvent, Help: "Go to this event",
+			Do: action.IntArg(func(index int) error { m.dialogs.Close(); return m.session.SeekIndex(index) }),
+		},
+		{ID: action.GoToBranch, Help: "Go to the end of this branch", Do: m.goToBranch},
+	}
+}

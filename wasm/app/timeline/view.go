@@ -1,0 +1,167 @@
+package timeline
+
+import (
+	"sort"
+
+	"glassraft/core"
+	"glassraft/core/history"
+)
+
+// Run is what a timeline shows: a *history.History, or the recording of a real cluster.
+type Run interface {
+	Line() []history.EventID // the events of the branch
+	Len() int                // the number of events of all branches
+	Event(id history.EventID) core.Event
+	Mark(id history.EventID) history.Mark
+	Time(id history.EventID) core.Time
+	Silent(id history.EventID) bool
+	Parent(id history.EventID) history.EventID
+	Children(id history.EventID) []history.EventID
+	End(id history.EventID) history.EventID
+}
+
+// View is the visible part of a run. Its axis is virtual time in µs or, with ByEvent, the
+// numbers of the events.
+type View struct {
+	ByEvent bool
+	Chosen  bool        // the user chose the axis, so it stays for other runs, too
+	Start   float64     // the left end, on the axis
+	Span    float64     // the visible length of the axis; 0 for the usual one
+	Still   bool        // the user moved the timeline, so it stays until the cursor leaves it
+	Node    core.NodeID // show only this node; 0 for all
+	Few     bool        // show only milestones, without messages
+
+	run     Run
+	first   []lane                     // the nodes that exist before the first event
+	lanes   map[history.EventID][]lane // see lanesAt
+	pieces  map[pieceKey]Piece         // see piece
+	growing pieceKey                   // the key of the incomplete piece
+	others  branches
+}
+
+// Of returns the timeline of another run, from its beginning. nodes is how many exist before the
+// first event. The user's choice of axis stays.
+func (t View) Of(run Run, nodes int) View {
+	first := make([]lane, nodes)
+	for i := range first {
+		first[i].up = true
+	}
+	return View{
+		ByEvent: t.ByEvent, Chosen: t.Chosen,
+		run: run, first: first, lanes: map[history.EventID][]lane{}, pieces: map[pieceKey]Piece{},
+	}
+}
+
+// The usual spans: a few rounds of heartbeats, or of messages.
+const (
+	spanTime      = float64(240 * core.Millisecond)
+	spanEvents    = 120.0
+	spanMin       = 1000.0 // one millisecond; see spanMinEvents for ByEvent
+	spanMinEvents = 8.0
+)
+
+// The cursor's positions, as parts of the width. While the run plays, the timeline scrolls
+// once the cursor has passed cursorRight. After the user has moved the timeline, the cursor
+// must stay between sightLeft and sightRight.
+const (
+	cursorRight = 0.86
+	sightLeft   = 0.02
+	sightRight  = 0.97
+)
+
+func (t *View) line() []history.EventID { return t.run.Line() }
+
+// AxisOf returns the position of an event on the axis. index counts from 1, and 0 is the start.
+func (t *View) AxisOf(index int) float64 {
+	switch {
+	case t.ByEvent:
+		return float64(index)
+	case index == 0:
+		return 0
+	}
+	return float64(t.run.Time(t.line()[index-1]))
+}
+
+// end returns the position of the branch's last event.
+func (t *View) end() float64 { return t.AxisOf(len(t.line())) }
+
+// At returns the point on the axis at a part of the width.
+func (t *View) At(part float64) float64 { return max(t.Start+part*t.SpanOf(), 0) }
+
+// IndexAt returns the last event of the branch at or before a point on the axis.
+func (t *View) IndexAt(at float64) int {
+	return sort.Search(len(t.line()), func(i int) bool { return t.AxisOf(i+1) > at })
+}
+
+// SpanOf returns the visible length of the axis.
+func (t *View) SpanOf() float64 {
+	if t.Span > 0 {
+		return t.Span
+	}
+	return t.usualSpan()
+}
+
+func (t *View) usualSpan() float64 {
+	if t.ByEvent {
+		return spanEvents
+	}
+	return spanTime
+}
+
+// ChooseAxis chooses the axis, unless the user has. If most of the branch happened before
+// any virtual time passed, as in a script that does everything by hand, it spaces events
+// evenly: by time, they would all be in one spot. Once time has passed, a few events in one
+// spot do no harm.
+func (t *View) ChooseAxis() {
+	line := t.line()
+	end := len(line)
+	atOnce := sort.Search(end, func(i int) bool { return t.run.Time(line[i]) > 0 })
+	const few = 20
+	byEvent := end > 1 && atOnce > end/2 && (atOnce == end || atOnce > few)
+	if !t.Chosen && t.ByEvent != byEvent {
+		t.turn()
+	}
+}
+
+// Turn switches the axis, as the user's choice.
+func (t *View) Turn() {
+	t.turn()
+	t.Chosen = true
+}
+
+func (t *View) turn() { t.ByEvent, t.Start, t.Span, t.Still = !t.ByEvent, 0, 0, false }
+
+// KeepInSight scrolls the timeline so that a point on the axis, the cursor, is visible.
+// plays means that the cursor is moving.
+func (t *View) KeepInSight(at float64, plays bool) {
+	span := t.SpanOf()
+	part := (at - t.Start) / span
+	switch {
+	case part < sightLeft:
+		t.Start, t.Still = at-span/2, false
+	case part > sightRight:
+		t.Start, t.Still = at-span*cursorRight, false
+	case !t.Still && part > cursorRight && plays:
+		t.Start = at - span*cursorRight
+	}
+	t.Start = max(t.Start, 0)
+}
+
+// Zoom shows more or less of the axis. The point at a part of the width does not move.
+func (t *View) Zoom(part, factor float64) {
+	span := t.SpanOf()
+	least := spanMin
+	if t.ByEvent {
+		least = spanMinEvents
+	}
+	next := min(max(span/factor, least), max(t.end()*1.1, t.usualSpan()))
+	t.Start, t.Span, t.Still = max(t.Start+(span-next)*part, 0), next, true
+}
+
+// Pan scrolls the timeline by a part of its width.
+func (t *View) Pan(by float64) { t.Start, t.Still = t.At(by), true }
+
+// ShowAll shows the whole branch.
+func (t *View) ShowAll() {
+	t.Start, t.Span, t.Still = 0, max(t.end()*1.02, t.usualSpan()), true
+}

@@ -1,0 +1,48 @@
+package transaction
+
+import (
+	"errors"
+	"fmt"
+	"runtime/debug"
+)
+
+// Runner runs a function completely or not at all. Transactions can be nested.
+type Runner func(do func() error) error
+
+// NoRollback marks an error that undoes nothing, because a part of the action was done or the page already explains it.
+// It returns nil for nil.
+func NoRollback(err error) error {
+	if err == nil {
+		return nil
+	}
+	return noRollbackError{err}
+}
+
+// Split separates an error that rolls back from one that NoRollback has marked. At most one result is not nil.
+func Split(err error) (rollback, report error) {
+	if marked, is := errors.AsType[noRollbackError](err); is {
+		return nil, marked.error
+	}
+	return err, nil
+}
+
+type noRollbackError struct{ error }
+
+func (e noRollbackError) Unwrap() error { return e.error }
+
+// Panic is a recovered panic: a bug in Glassraft.
+type Panic struct {
+	Cause any
+	Stack string // where it happened
+}
+
+// Recovered turns the value returned by recover into a Panic, or returns nil if there was no panic.
+// Call it in the deferred function, while the stack is still there.
+func Recovered(cause any) *Panic {
+	if cause == nil {
+		return nil
+	}
+	return &Panic{Cause: cause, Stack: string(debug.Stack())}
+}
+
+func (p *Panic) Error() string { return fmt.Sprintf("a fault of Glassraft itself: %v", p.Cause) }
