@@ -2,15 +2,15 @@ package web
 
 import "embed"
 
-// figureFiles are pictures of measured runs. They are drawn in advance, because they are the same
-// each time: "glassraft bench -pictures" writes them.
+// figureFiles are charts of measured runs. They are drawn in advance, because they never
+// change: "glassraft bench -pictures" writes them.
 //
 //go:embed lessons/figures/*.txt
 var figureFiles embed.FS
 
-// Figure returns a picture that a lesson shows (script.Figures). Each line is an element:
-// its tag, its text, and the names and values of its attributes, separated by |. It is
-// below its parent, and indented by one space more.
+// Figure returns a chart that a lesson shows (script.Figures). Each line is an element:
+// its tag, its text, and the names and values of its attributes, separated by |. A child
+// follows its parent, indented by one more space.
 func Figure(name string) string {
 	text, err := figureFiles.ReadFile("lessons/figures/" + name + ".txt")
 	if err != nil {

@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// lessonFiles are the page's own lessons: scripts with text for a reader.
+// lessonFiles are the built-in lessons, which are scripts with text for the reader.
 //
 //go:embed lessons/*.txt
 var lessonFiles embed.FS
@@ -34,15 +34,15 @@ const LessonsIndex = "lessons/index.json"
 // Lesson is one of the page's own lessons. tools/site writes them all to LessonsIndex, and the
 // page reads that list when the user wants a lesson.
 type Lesson struct {
-	Name    string `json:"name"`    // its file's name, without the ending
-	Number  int    `json:"number"`  // its place in the course, from 1
+	Name    string `json:"name"`    // its file's name, without the extension
+	Number  int    `json:"number"`  // its position in the course, from 1
 	Chapter string `json:"chapter"` // the chapter's title
 	Title   string `json:"title"`
 	Goal    string `json:"goal"` // what the reader can do afterwards; continues "You can"
 	Minutes int    `json:"minutes"`
 	IsShort bool   `json:"short"` // it is on the one-hour path
-	// Was lists the names that links had for the lesson in earlier courses: "02a-election". NAME=STEP
-	// leads links to a lesson that is gone, or to one of its steps, to a step of this one:
+	// Was lists the lesson's former names, which old links use: "02a-election". NAME=STEP
+	// redirects links to a removed lesson, or to one of its steps, to a step of this one:
 	// "08e-two-nodes=two 08e-two-nodes.7=three".
 	Was  string `json:"was"`
 	Text string `json:"text"` // the script
@@ -62,9 +62,9 @@ func CheckCourse() error {
 	return err
 }
 
-// parseCourse reads a course. It returns the lessons that it can read together with the first error.
+// parseCourse parses a text in the format of course.txt. It returns the valid lessons and the first error.
 func parseCourse(course string, files fs.FS) (list []Lesson, first error) {
-	fault := func(format string, a ...any) {
+	fail := func(format string, a ...any) {
 		if first == nil {
 			first = fmt.Errorf("web/course.txt: "+format, a...)
 		}
@@ -82,7 +82,7 @@ func parseCourse(course string, files fs.FS) (list []Lesson, first error) {
 		case len(words) > 1 && (words[0] == "lesson" || words[0] == "short"):
 			text, err := fs.ReadFile(files, "lessons/"+words[1]+".txt")
 			if err != nil {
-				fault("there is no lessons/%s.txt", words[1])
+				fail("there is no lessons/%s.txt", words[1])
 				continue
 			}
 			script := string(text)
@@ -91,7 +91,7 @@ func parseCourse(course string, files fs.FS) (list []Lesson, first error) {
 				Minutes: estimateMinutes(script), IsShort: words[0] == "short", Was: strings.Join(words[2:], " "), Text: script,
 			})
 		default:
-			fault("want chapter TITLE, lesson NAME or short NAME, not %q", strings.TrimSpace(line))
+			fail("want chapter TITLE, lesson NAME or short NAME, not %q", strings.TrimSpace(line))
 		}
 	}
 	names, err := fs.Glob(files, "lessons/*.txt")
@@ -101,13 +101,13 @@ func parseCourse(course string, files fs.FS) (list []Lesson, first error) {
 	for _, file := range names {
 		name := strings.TrimSuffix(strings.TrimPrefix(file, "lessons/"), ".txt")
 		if !slices.ContainsFunc(list, func(l Lesson) bool { return l.Name == name }) {
-			fault("%s is missing: add a line “lesson %s” to its chapter", file, name)
+			fail("%s is missing: add a line “lesson %s” to its chapter", file, name)
 		}
 	}
 	return list, first
 }
 
-// headerValue returns the rest of the first line that begins with a word.
+// headerValue returns the rest of the first line that begins with the given word.
 func headerValue(script, word string) string {
 	_, after, _ := strings.Cut("\n"+script, "\n"+word+" ")
 	text, _, _ := strings.Cut(after, "\n")

@@ -6,7 +6,7 @@ const (
 	ScriptsIndex  = ScriptsFolder + "index.json"
 )
 
-// Script is an entry of that list, which tools/site writes and the page reads.
+// Script is an entry of the list at ScriptsIndex, which tools/site writes and the page reads.
 type Script struct {
 	Name  string `json:"name"`  // campaign_learner_must_vote
 	File  string `json:"file"`  // its path, relative to the page

@@ -33,13 +33,13 @@ func fakeTranslation(t *testing.T, lesson web.Lesson) []byte {
 	text, err := web.Words.ReadFile("page.words")
 	require.NoError(t, err)
 	said := map[string]string{}
-	for _, piece := range words.Original(string(text)) {
+	for _, piece := range words.ParseOriginal(string(text)) {
 		said[piece] = translatedStart + piece + translatedEnd
 	}
 	file, err := script.Parse(lesson.Text)
 	require.NoError(t, err)
 	form := regexp.MustCompile(`(?m)^(\S+ )(.*)\n= \n`)
-	texts, err := words.Lesson(file, form.ReplaceAllString(script.Words(file), "$1$2\n= "+translatedStart+"$2"+translatedEnd+"\n"))
+	texts, err := words.TranslateLesson(file, form.ReplaceAllString(script.Words(file), "$1$2\n= "+translatedStart+"$2"+translatedEnd+"\n"))
 	require.NoError(t, err)
 	maps.Copy(said, texts)
 	content, err := json.Marshal(said)

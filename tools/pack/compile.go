@@ -32,7 +32,7 @@ const (
 // the page where it would read the empty file.
 type compiler struct {
 	root    string // the folder of go.mod
-	siteDir string // the folder of the finished page
+	siteDir string // the folder of the built site
 	work    string // a temporary folder
 	flags   []string
 }

@@ -7,5 +7,5 @@
 // The second command writes an archive for each platform, the page as a package for npm, the container image definition, and the
 // checksums. The same commit and the same Go release give the same bytes.
 //
-// Read main.go (the two jobs), compile.go (how the page gets into the program), then package.go (what an archive contains).
+// Read main.go (the two jobs), compile.go (how the page gets into the program), then package.go (the contents of an archive).
 package main

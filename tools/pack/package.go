@@ -83,7 +83,7 @@ func (c *compiler) archive(ctx context.Context, p platform, licences []archiveFi
 	return name + ".tar.gz", text, err
 }
 
-// removeOldPackages creates the folder for the packages, or deletes the packages of earlier versions from it.
+// removeOldPackages deletes the packages of earlier versions from dir. It creates dir if it is missing.
 func removeOldPackages(dir string) error {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return err

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"glassraft/tools/site/sitetest"
-
 	"github.com/stretchr/testify/require"
+
+	"glassraft/tools/site/sitetest"
 )
 
 // The DOM binding has one function that distinguishes 72 types of elements. If the program can reach it, it contains code

@@ -7,11 +7,11 @@ import (
 	"path/filepath"
 	"regexp"
 
-	"glassraft/tools/site/internal/dist"
-	"glassraft/tools/site/internal/textedit"
-
 	"github.com/yuin/goldmark"
 	"github.com/yuin/goldmark/extension"
+
+	"glassraft/tools/site/internal/dist"
+	"glassraft/tools/site/internal/textedit"
 )
 
 // docTemplate is the HTML around the text of each page from docs.

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"testing"
 
-	"glassraft/tools/site/internal/dist"
-
 	"github.com/stretchr/testify/require"
+
+	"glassraft/tools/site/internal/dist"
 )
 
 func TestLinksOfDocPages(t *testing.T) {

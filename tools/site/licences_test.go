@@ -4,10 +4,10 @@ import (
 	"regexp"
 	"testing"
 
+	"github.com/stretchr/testify/require"
+
 	"glassraft/tools/site/internal/filetest"
 	"glassraft/tools/site/sitetest"
-
-	"github.com/stretchr/testify/require"
 )
 
 // sourceFile matches the paths of source files of other modules, which a program contains for its stack traces.

@@ -102,7 +102,7 @@ func fillFileNames(page []byte, assets Report) []byte {
 	return page
 }
 
-// makeEmbedPage returns embed.html, which is index.html with a class that makes the style sheet hide assets of the page, and with
+// makeEmbedPage returns embed.html, which is index.html with a class that makes the style sheet hide parts of the page, and with
 // embedScript. So there is no second page to maintain.
 func makeEmbedPage(index []byte) ([]byte, error) {
 	title := titleTag.FindAll(index, -1)

@@ -5,10 +5,10 @@ import (
 	"regexp"
 	"testing"
 
+	"github.com/stretchr/testify/require"
+
 	"glassraft/tools/site/internal/filetest"
 	"glassraft/tools/site/sitetest"
-
-	"github.com/stretchr/testify/require"
 )
 
 // The service worker knows every other file, so that it can keep the whole site and nothing else.

@@ -1,4 +1,4 @@
-/** Where a player is. */
+/** A player's position in its lesson. */
 export interface Place {
   /** The lesson's name in the course; "" if it is not part of it. */
   lesson: string;
@@ -7,11 +7,11 @@ export interface Place {
   /** The current step, from 1; 0 without a lesson. */
   step: number;
   steps: number;
-  /** There is no next step. */
+  /** True if there is no next step. */
   ended: boolean;
 }
 
-/** What a frame with embed.html sends: an answer to the call with this id, or an event. */
+/** A message from embed.html: an answer to the call with this id, or an event. */
 export interface Message extends Place {
   glassraft: 1;
   id?: number;
@@ -24,9 +24,9 @@ export interface PlayerEvents {
   ready: CustomEvent<Place>;
   /** Another step of the lesson is shown. */
   step: CustomEvent<Place>;
-  /** It is the last one. */
+  /** The last step is shown. */
   end: CustomEvent<Place>;
-  /** The player cannot show what it should. */
+  /** The page or the lesson failed to load. */
   error: ErrorEvent;
 }
 
@@ -36,12 +36,12 @@ export interface PlayerEvents {
  * - lesson: the name of a lesson of the course, such as first-election
  * - step: the number or the name of the step to open
  * - link: in place of these two, a link that Share on the page has made
- * - theme: light or dark; without it, that of the page around
+ * - theme: light or dark; without it, that of the surrounding page
  * - title: what screen readers call the player
  * - src: the address of embed.html, if the folder "site" is not next to player.js
  */
 export class GlassraftPlayer extends HTMLElement {
-  /** Where the player is; null until it is ready. */
+  /** The current position; null until it is ready. */
   readonly place: Place | null;
   /** Goes to the next step, as Page Down does in the lesson; after the last one, it stays. Without a lesson, it goes to the next event. */
   next(): Promise<Place>;

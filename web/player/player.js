@@ -1,9 +1,9 @@
 // player.js defines <glassraft-player>: a lesson in a page of your own, or on a slide. The lesson runs in a frame, from the folder
 // "site" next to this file. The player and the frame exchange messages, which "Embed" in docs/hosting.md describes.
 
-const version = 1; // of the messages
-const silenceMs = 10_000; // A frame that has loaded and says nothing for so long is not Glassraft's.
-const here = import.meta.url; // Bundlers look for new URL(..., import.meta.url), and would copy embed.html without its files.
+const protocolVersion = 1;
+const timeoutMs = 10_000; // If a frame sends no message this long after it has loaded, it is not Glassraft.
+const moduleURL = import.meta.url; // Bundlers look for new URL(..., import.meta.url), and would copy embed.html without its files.
 
 const style = new CSSStyleSheet(); // A page's Content-Security-Policy may forbid the element <style>.
 style.replaceSync(`
@@ -15,11 +15,11 @@ style.replaceSync(`
 /**
  * @typedef {import("./player.d.ts").Place} Place
  * @typedef {import("./player.d.ts").Message} Message
- * @typedef {Pick<import("./player.d.ts").GlassraftPlayer, "place" | "next" | "back" | "play" | "pause">} Offered
- * @typedef {{ call: string, resolve: (place: Place) => void, reject: (why: Error) => void }} Call
+ * @typedef {Pick<import("./player.d.ts").GlassraftPlayer, "place" | "next" | "back" | "play" | "pause">} PublicMembers
+ * @typedef {{ call: string, resolve: (place: Place) => void, reject: (reason: Error) => void }} Call
  */
 
-/** @implements {Offered} */
+/** @implements {PublicMembers} */
 export class GlassraftPlayer extends HTMLElement {
   static observedAttributes = ["lesson", "link", "step", "src", "theme", "title"];
 
@@ -28,9 +28,9 @@ export class GlassraftPlayer extends HTMLElement {
   /** @type {Place | null} */
   #place = null;
   /** @type {Map<number, Call>} */
-  #calls = new Map(); // Those without an answer. Their ids count up.
-  #lastCall = 0;
-  #silence = 0;
+  #pendingCalls = new Map(); // by ID
+  #lastCallID = 0;
+  #timeout = 0;
 
   get place() {
     return this.#place;
@@ -54,13 +54,13 @@ export class GlassraftPlayer extends HTMLElement {
 
   connectedCallback() {
     this.#root.adoptedStyleSheets = [style];
-    addEventListener("message", this.#hear);
+    addEventListener("message", this.#onMessage);
     this.#load();
   }
 
   disconnectedCallback() {
-    removeEventListener("message", this.#hear);
-    this.#end("the player was removed from the page");
+    removeEventListener("message", this.#onMessage);
+    this.#reset("the player was removed from the page");
   }
 
   /**
@@ -73,19 +73,19 @@ export class GlassraftPlayer extends HTMLElement {
       return;
     }
     if (name === "theme" || name === "title") {
-      this.#dress();
+      this.#applyAttributes();
     } else if (name === "step" && this.#place !== null) {
-      // Only the part behind the # changes, so the frame goes there without loading again.
-      this.#frame.contentWindow?.location.replace(this.#address());
+      // Only the fragment changes, so the frame does not reload.
+      this.#frame.contentWindow?.location.replace(this.#frameURL());
     } else {
-      this.#end("the player opens something else");
+      this.#reset("the player opens something else");
       this.#load();
     }
   }
 
-  /** Returns the address of what the frame shows. */
-  #address() {
-    const address = new URL(this.getAttribute("src") ?? new URL("site/embed.html", here).href, document.baseURI);
+  /** Returns the URL that the attributes describe. */
+  #frameURL() {
+    const address = new URL(this.getAttribute("src") ?? new URL("site/embed.html", moduleURL).href, document.baseURI);
     const link = this.getAttribute("link");
     const lesson = this.getAttribute("lesson");
     if (link !== null) {
@@ -96,59 +96,59 @@ export class GlassraftPlayer extends HTMLElement {
     return address.href;
   }
 
-  /** Shows a new frame. Another address for the old one would be an entry in the browser's history. */
+  /** Creates a new frame. Navigating the old one would add an entry to the browser's history. */
   #load() {
     const frame = document.createElement("iframe");
-    frame.loading = this.#calls.size > 0 ? "eager" : "lazy";
-    frame.src = this.#address();
+    frame.loading = this.#pendingCalls.size > 0 ? "eager" : "lazy";
+    frame.src = this.#frameURL();
     frame.addEventListener("load", () => {
       if (this.#place === null) {
-        this.#silence = setTimeout(() => this.#fail(`no Glassraft answers at ${frame.src}`), silenceMs);
+        this.#timeout = setTimeout(() => this.#fail(`no Glassraft answers at ${frame.src}`), timeoutMs);
       }
     });
     this.#frame = frame;
-    this.#dress();
+    this.#applyAttributes();
     this.#root.replaceChildren(frame);
   }
 
-  #dress() {
+  #applyAttributes() {
     const title = this.#place?.title;
     this.#frame.title = this.getAttribute("title") ?? (title ? `Glassraft: ${title}` : "Glassraft");
     const theme = this.getAttribute("theme") ?? "";
     this.#frame.style.colorScheme = theme; // The page in the frame follows it. In WebKit, it only follows the message.
-    this.#frame.contentWindow?.postMessage({ glassraft: version, theme }, "*");
+    this.#frame.contentWindow?.postMessage({ glassraft: protocolVersion, theme }, "*");
   }
 
   /**
-   * Refuses the calls that wait for an answer.
-   * @param {string} why
+   * Forgets the frame's state, and rejects the pending calls.
+   * @param {string} reason
    */
-  #end(why) {
-    clearTimeout(this.#silence);
+  #reset(reason) {
+    clearTimeout(this.#timeout);
     this.#place = null;
-    for (const { reject } of this.#calls.values()) {
-      reject(new Error(why));
+    for (const { reject } of this.#pendingCalls.values()) {
+      reject(new Error(reason));
     }
-    this.#calls.clear();
+    this.#pendingCalls.clear();
   }
 
-  /** @param {string} why */
-  #fail(why) {
-    this.#end(why);
-    this.dispatchEvent(new ErrorEvent("error", { message: why }));
+  /** @param {string} reason */
+  #fail(reason) {
+    this.#reset(reason);
+    this.dispatchEvent(new ErrorEvent("error", { message: reason }));
   }
 
   /**
-   * Calls the frame, as soon as it is ready.
+   * Sends a call to the frame, as soon as it is ready.
    * @param {string} call
    * @returns {Promise<Place>}
    */
   #call(call) {
     this.#frame.loading = "eager";
-    const id = ++this.#lastCall;
+    const id = ++this.#lastCallID;
     /** @type {Promise<Place>} */
-    const answer = new Promise((resolve, reject) => this.#calls.set(id, { call, resolve, reject }));
-    answer.catch(() => {}); // Not everybody waits for the answer, and then the browser would report each error.
+    const answer = new Promise((resolve, reject) => this.#pendingCalls.set(id, { call, resolve, reject }));
+    answer.catch(() => {}); // If the caller ignores the promise, the browser must not report an unhandled rejection.
     if (this.#place !== null) {
       this.#send(id, call);
     }
@@ -160,27 +160,27 @@ export class GlassraftPlayer extends HTMLElement {
    * @param {string} call
    */
   #send(id, call) {
-    this.#frame.contentWindow?.postMessage({ glassraft: version, id, call }, "*");
+    this.#frame.contentWindow?.postMessage({ glassraft: protocolVersion, id, call }, "*");
   }
 
-  #hear = (/** @type {MessageEvent<Message | null>} */ { source, data }) => {
-    if (source !== this.#frame.contentWindow || data?.glassraft !== version) {
+  #onMessage = (/** @type {MessageEvent<Message | null>} */ { source, data }) => {
+    if (source !== this.#frame.contentWindow || data?.glassraft !== protocolVersion) {
       return;
     }
     const { lesson, title, step, steps, ended, id, event, error } = data;
     const place = { lesson, title, step, steps, ended };
-    clearTimeout(this.#silence);
+    clearTimeout(this.#timeout);
     if (id !== undefined) {
-      this.#answered(id, error, place);
+      this.#settleCall(id, error, place);
     } else if (event === "loading") {
-      this.#dress();
+      this.#applyAttributes();
     } else if (event === "error") {
       this.#fail(String(error));
     } else if (event === "leave") {
       this.#frame.blur();
       window.focus();
     } else if (event === "ready" || event === "step" || event === "end") {
-      this.#moved(event, place);
+      this.#onLessonEvent(event, place);
     }
   };
 
@@ -189,9 +189,9 @@ export class GlassraftPlayer extends HTMLElement {
    * @param {string | undefined} error
    * @param {Place} place
    */
-  #answered(id, error, place) {
-    const call = this.#calls.get(id);
-    this.#calls.delete(id);
+  #settleCall(id, error, place) {
+    const call = this.#pendingCalls.get(id);
+    this.#pendingCalls.delete(id);
     if (error !== undefined) {
       call?.reject(new Error(error));
       return;
@@ -204,9 +204,9 @@ export class GlassraftPlayer extends HTMLElement {
    * @param {"ready" | "step" | "end"} event
    * @param {Place} place
    */
-  #moved(event, place) {
+  #onLessonEvent(event, place) {
     this.#place = place;
-    this.#dress();
+    this.#applyAttributes();
     this.dispatchEvent(new CustomEvent(event, { detail: place }));
     if (event !== "ready") {
       return;
@@ -215,7 +215,7 @@ export class GlassraftPlayer extends HTMLElement {
     if (lesson !== null && place.steps === 0 && !this.hasAttribute("link")) {
       this.dispatchEvent(new ErrorEvent("error", { message: `there is no lesson "${lesson}"` }));
     }
-    for (const [id, { call }] of this.#calls) {
+    for (const [id, { call }] of this.#pendingCalls) {
       this.#send(id, call);
     }
   }

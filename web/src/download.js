@@ -21,7 +21,7 @@ const redeployAdvice = "Please reload the page; if that does not help, the site 
 
 /**
  * Returns an error with a message for users.
- * @param {string} what happened
+ * @param {string} what went wrong
  * @param {string} advice on what to do
  */
 const userError = (what, advice) => new Error(`${what}. ${advice}`);
@@ -78,7 +78,7 @@ const sniff = async (stream) => {
     }
     head.push(...value.subarray(0, 4));
   }
-  void reader.cancel(); // This settles only when the whole has been read, so do not wait for it.
+  void reader.cancel(); // This settles only when the other branch has been read, so do not wait for it.
   const found = signatures.find(({ magic }) => magic.every((byte, i) => byte === head[i]));
   return { kind: found?.kind, whole };
 };

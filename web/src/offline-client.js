@@ -15,7 +15,7 @@ const serviceWorkers = () => {
 
 // --- The setting ---------------------------------------------------------------------------------------------------
 
-// An embedded page leaves this to the site's own pages. A site on this machine needs no network, and its developers want to see
+// Offline use is on by default, except in frames and on localhost. A local site needs no network, and its developers want to see
 // each new build at once.
 const defaultSetting = top !== self || /^(localhost|127\.[\d.]+|\[::1\])$/.test(location.hostname) ? "" : "on";
 const settingKey = "glassraft-offline"; // in localStorage
@@ -34,7 +34,7 @@ const saveSetting = (value) => {
   try {
     localStorage.setItem(settingKey, value);
   } catch {
-    // Then it applies until the page is closed.
+    // Without storage, the choice is not remembered.
   }
 };
 

@@ -6,6 +6,7 @@ import { addElement, backgroundFill, colourAttributes, drawHTML, drawSVG, measur
 const find = (selector) => /** @type {HTMLElement} */ (document.querySelector(selector));
 
 /**
+ * Returns an SVG that is empty except for its background.
  * @param {import("./shapes.js").Box} view
  * @param {import("./shapes.js").Attributes} background
  */

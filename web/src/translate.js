@@ -8,7 +8,7 @@ const values = new RegExp(value + `(?:(?:, ?` + value + `)*(?: and | or )` + val
 const cuts = new RegExp(String.raw`([^\n]*?)([.:;!?]\s+| · |, then |\n|$)`, "g");
 const parts = new RegExp(String.raw`^([^\w“(§]*)(.*?)([^\w”)§.:;!?%…]*)$`, "s");
 
-// This maps pieces and whole texts to their translations. It is empty in English.
+// The translations of pieces and whole texts, by their English form. It is empty in English.
 /** @type {Map<string, string>} */
 let translations = new Map();
 

@@ -12,8 +12,8 @@ import (
 // translationPrefix begins the line that holds a piece's translation.
 const translationPrefix = "= "
 
-// Original parses page.words: one piece per line. Empty lines and lines that begin with # are ignored.
-func Original(text string) []string {
+// ParseOriginal parses page.words: one piece per line. Empty lines and lines that begin with # are ignored.
+func ParseOriginal(text string) []string {
 	var pieces []string
 	for line := range strings.SplitSeq(text, "\n") {
 		if line != "" && !strings.HasPrefix(line, "#") {
@@ -27,43 +27,43 @@ func Original(text string) []string {
 // contain the same values ({1}, {2}, ...) in any order. Errors name the first line that doesn't fit the original, or a
 // piece that has no translation.
 func ParseTranslation(original []string, text string) (map[string]string, error) {
-	said := map[string]string{}
+	translations := map[string]string{}
 	piece := ""
 	for i, line := range strings.Split(strings.TrimPrefix(text, "\ufeff"), "\n") {
 		line = strings.TrimSpace(line)
-		means, is := strings.CutPrefix(line, strings.TrimSpace(translationPrefix))
-		means = strings.TrimSpace(means)
+		translated, isTranslation := strings.CutPrefix(line, strings.TrimSpace(translationPrefix))
+		translated = strings.TrimSpace(translated)
 		switch {
 		case line == "" || strings.HasPrefix(line, "#"):
-		case !is && piece != "":
+		case !isTranslation && piece != "":
 			return nil, fmt.Errorf("line %d: want %q and the translation of %q, got %q", i+1, translationPrefix, piece, line)
-		case !is && !slices.Contains(original, line):
+		case !isTranslation && !slices.Contains(original, line):
 			return nil, fmt.Errorf("line %d: the page does not say %q%s", i+1, line, suggestion(line, original))
-		case !is:
+		case !isTranslation:
 			piece = line
 		case piece == "":
 			return nil, fmt.Errorf("line %d: no text above the translation %q", i+1, line)
-		case means == "":
+		case translated == "":
 			return nil, fmt.Errorf("line %d: the translation of %q is empty", i+1, piece)
-		case !slices.Equal(placeholders(piece), placeholders(means)):
-			return nil, fmt.Errorf("line %d: the values %v of %q became %v in %q", i+1, placeholders(piece), piece, placeholders(means), means)
-		case said[piece] != "":
+		case !slices.Equal(placeholders(piece), placeholders(translated)):
+			return nil, fmt.Errorf("line %d: the values %v of %q became %v in %q", i+1, placeholders(piece), piece, placeholders(translated), translated)
+		case translations[piece] != "":
 			return nil, fmt.Errorf("line %d: %q is translated twice", i+1, piece)
 		default:
-			said[piece], piece = means, ""
+			translations[piece], piece = translated, ""
 		}
 	}
 	for _, piece := range original {
-		if said[piece] == "" {
+		if translations[piece] == "" {
 			return nil, fmt.Errorf("%q has no translation", piece)
 		}
 	}
-	return said, nil
+	return translations, nil
 }
 
-// suggestion suggests the piece that an unknown line probably stands for, or returns "".
+// suggestion returns a hint at the piece that is closest to an unknown line, or "".
 func suggestion(line string, original []string) string {
-	if piece, is := script.Nearest(line, original); is {
+	if piece, found := script.Nearest(line, original); found {
 		return fmt.Sprintf(" (did you mean %q?)", piece)
 	}
 	return ""
@@ -71,7 +71,7 @@ func suggestion(line string, original []string) string {
 
 var placeholder = regexp.MustCompile(`\{\d+\}`)
 
-// placeholders returns the values in a piece, such as {1}, sorted.
+// placeholders returns the placeholders in a piece, such as {1}, sorted.
 func placeholders(piece string) []string {
 	return slices.Sorted(slices.Values(placeholder.FindAllString(piece, -1)))
 }

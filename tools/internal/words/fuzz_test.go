@@ -14,7 +14,7 @@ func FuzzTranslation(f *testing.F) {
 	f.Add(original, "Campaign\n= Kandidieren\n\n{1} of {2} votes\n= {2} Stimmen, davon {1}\n")
 	f.Add(original, "\ufeffCampaign\r\n=Kandidieren\r\n{1} of {2} votes\r\n= {1}\r\n")
 	f.Fuzz(func(t *testing.T, original, text string) {
-		pieces := words.Original(original)
+		pieces := words.ParseOriginal(original)
 		said, err := words.ParseTranslation(pieces, text)
 		if err != nil {
 			return

@@ -68,7 +68,7 @@ func TestSlowPageWordsIsComplete(t *testing.T) {
 	}
 	text, err := os.ReadFile(pageWords)
 	require.NoError(t, err)
-	known := words.Original(string(text))
+	known := words.ParseOriginal(string(text))
 	for _, piece := range pieces {
 		require.Contains(t, known, piece, "page.words lacks a text seen at %s: run go test ./tools/internal/words -rewrite", g.found[piece])
 	}

@@ -33,7 +33,7 @@ func Languages(files fs.FS) (map[string]map[string]string, error) {
 	if err != nil {
 		return nil, fmt.Errorf("words: %w", err)
 	}
-	original := Original(string(text))
+	original := ParseOriginal(string(text))
 	all := map[string]map[string]translation{}
 	err = fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() || name == originalName || path.Ext(name) == lessonSuffix {
@@ -42,11 +42,11 @@ func Languages(files fs.FS) (map[string]map[string]string, error) {
 		if path.Ext(name) != suffix {
 			return fmt.Errorf("%s: want the name of a lesson (%s) or of a translation (%s)", name, lessonSuffix, suffix)
 		}
-		of, language, _ := strings.Cut(strings.TrimSuffix(name, suffix), ".")
+		base, language, _ := strings.Cut(strings.TrimSuffix(name, suffix), ".")
 		if !languageTag.MatchString(language) {
 			return fmt.Errorf("%s: want a language in its name, as in page.de%[2]s or page.pt-BR%[2]s, got %q", name, suffix, language)
 		}
-		words, err := readTranslation(files, original, of, name)
+		words, err := readTranslation(files, original, base, name)
 		if err != nil {
 			return fmt.Errorf("%s: %w", name, err)
 		}
@@ -74,8 +74,8 @@ var languageTag = regexp.MustCompile(`^[a-z]{2,3}(-[A-Z]{2})?$`)
 // merge adds the translations of a file to those of the other files in the same language.
 func merge(all map[string]translation, file string, words map[string]string) error {
 	for _, text := range slices.Sorted(maps.Keys(words)) {
-		other, is := all[text]
-		if is && other.text != words[text] {
+		other, found := all[text]
+		if found && other.text != words[text] {
 			return fmt.Errorf("%s: %q is translated as %q here, and as %q in %s: want one translation for each text", file, text, words[text], other.text, other.file)
 		}
 		all[text] = translation{words[text], file}
@@ -83,19 +83,19 @@ func merge(all map[string]translation, file string, words map[string]string) err
 	return nil
 }
 
-// readTranslation returns the translations in the file name. of is the path of the page or lesson that it translates, without
+// readTranslation returns the translations in the file name. base is the path of the page or lesson that it translates, without
 // suffix.
-func readTranslation(files fs.FS, original []string, of, name string) (map[string]string, error) {
+func readTranslation(files fs.FS, original []string, base, name string) (map[string]string, error) {
 	text, err := fs.ReadFile(files, name)
 	switch {
 	case err != nil:
 		return nil, err
 	case !utf8.Valid(text):
 		return nil, errors.New("want the encoding UTF-8")
-	case of+suffix == originalName:
+	case base+suffix == originalName:
 		return ParseTranslation(original, string(text))
 	}
-	return readLessonTranslation(files, of+lessonSuffix, string(text))
+	return readLessonTranslation(files, base+lessonSuffix, string(text))
 }
 
 // readLessonTranslation returns the translation of each text of a lesson.
@@ -108,21 +108,21 @@ func readLessonTranslation(files fs.FS, name, words string) (map[string]string, 
 	if err != nil {
 		return nil, err
 	}
-	return Lesson(lesson, words)
+	return TranslateLesson(lesson, words)
 }
 
-// Lesson returns the translation of each text of a lesson. See script.Translate for the form of words.
-func Lesson(lesson *script.File, words string) (map[string]string, error) {
-	said, err := script.Translate(lesson, words)
+// TranslateLesson returns the translation of each text of a lesson. See script.Translate for the form of words.
+func TranslateLesson(lesson *script.File, words string) (map[string]string, error) {
+	translations, err := script.Translate(lesson, words)
 	if err != nil {
 		return nil, err
 	}
-	return addInterpolated(lesson, said)
+	return addInterpolated(lesson, translations)
 }
 
 // addInterpolated adds the texts as the reader of the lesson sees them, with values from the run instead of the expressions in
 // braces: "S1 leads term 2." for "S1 leads term {S1.term}.".
-func addInterpolated(lesson *script.File, said map[string]string) (map[string]string, error) {
+func addInterpolated(lesson *script.File, translations map[string]string) (map[string]string, error) {
 	other := *lesson
 	other.Commands = slices.Clone(lesson.Commands)
 	for i, c := range other.Commands {
@@ -130,11 +130,11 @@ func addInterpolated(lesson *script.File, said map[string]string) (map[string]st
 		case script.Say:
 			var paragraphs []string
 			for _, text := range a.Paragraphs() {
-				paragraphs = append(paragraphs, said[text]+paragraphEnd)
+				paragraphs = append(paragraphs, translations[text]+paragraphEnd)
 			}
 			other.Commands[i].Action = script.Say{Text: strings.Join(paragraphs, "\n")}
 		case script.Ask:
-			a.Question = said[a.Question]
+			a.Question = translations[a.Question]
 			other.Commands[i].Action = a
 		}
 	}
@@ -150,15 +150,15 @@ func addInterpolated(lesson *script.File, said map[string]string) (map[string]st
 		from, more := english.Step()
 		to, _ := translated.Step()
 		if !more {
-			return said, nil
+			return translations, nil
 		}
 		switch from.Command.Action.(type) {
 		case script.Ask:
-			said[from.Said] = to.Said
+			translations[from.Said] = to.Said
 		case script.Say:
 			lines := strings.Split(to.Said, paragraphEnd+"\n")
 			for i, text := range (script.Say{Text: from.Said}).Paragraphs() {
-				said[text] = strings.TrimSuffix(lines[i], paragraphEnd)
+				translations[text] = strings.TrimSuffix(lines[i], paragraphEnd)
 			}
 		}
 	}

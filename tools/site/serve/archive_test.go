@@ -9,12 +9,12 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"github.com/stretchr/testify/require"
+
 	"glassraft/tools/site/internal/dist"
 	"glassraft/tools/site/internal/fakesite"
 	"glassraft/tools/site/internal/filetest"
 	"glassraft/tools/site/serve"
-
-	"github.com/stretchr/testify/require"
 )
 
 const advice = " was not written by an earlier build, or has changed since: move it away or choose another folder"

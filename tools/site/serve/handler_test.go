@@ -10,12 +10,12 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/andybalholm/brotli"
+	"github.com/stretchr/testify/require"
+
 	"glassraft/tools/site/internal/fakesite"
 	"glassraft/tools/site/internal/filetest"
 	"glassraft/tools/site/serve"
-
-	"github.com/andybalholm/brotli"
-	"github.com/stretchr/testify/require"
 )
 
 func TestHandlerServesTheProgramInEveryCoding(t *testing.T) {

@@ -1,4 +1,4 @@
-// offline.js is the entry point of the service worker. It caches all files of one build in the browser, so that the page also opens without a
+// offline.js is the entry point of the service worker. It caches all files of one build, so that the page also opens without a
 // network. ../offline-client.js registers it and sends it its tasks.
 //
 // The script contains the list of files, so browsers notice each new build. They download it in the background, and it
@@ -42,7 +42,7 @@ const fetchCompressed = async (name) => {
 const fetchUncached = (name) => fetch(name, { cache: "reload" });
 
 /**
- * Downloads a file. Half a file, or that of another build, is an error.
+ * Downloads a file. It throws if the file is incomplete or belongs to another build.
  * @param {string} name
  */
 const download = async (name) => {
@@ -79,7 +79,7 @@ const precache = async () => {
     if ((await missingFiles()).length === 0) {
       return;
     }
-    await caches.delete(buildCache); // After a broken download, WebKit keeps nothing more in the same cache.
+    await caches.delete(buildCache); // After a broken download, WebKit stores nothing more in the same cache.
   }
   throw new Error("the browser did not keep all files");
 };
@@ -117,15 +117,15 @@ const deleteCaches = async (matches) => {
  * @param {FetchEvent} event
  */
 const respond = async ({ request, clientId, resultingClientId }) => {
-  const opens = request.mode === "navigate";
+  const isNavigation = request.mode === "navigate";
   const [address] = request.url.split(/[?#]/);
   const url = address === registration.scope ? `${address}index.html` : address;
-  const from = opens ? buildCache : await (await caches.match(`?${clientId}`, { cacheName: pagesCache }))?.text();
+  const from = isNavigation ? buildCache : await (await caches.match(`?${clientId}`, { cacheName: pagesCache }))?.text();
   if (from !== undefined && request.cache === "reload") {
-    await (await caches.open(from)).delete(url); // The page asks like this if a file is damaged.
+    await (await caches.open(from)).delete(url); // The page sends such a request if a file is damaged.
   } else if (from !== undefined) {
     const cached = await caches.match(url, { cacheName: from });
-    if (cached !== undefined && opens) {
+    if (cached !== undefined && isNavigation) {
       await (await caches.open(pagesCache)).put(`?${resultingClientId}`, new Response(from));
     }
     if (cached !== undefined) {

@@ -44,7 +44,7 @@ func (b *Builder) Add(ctx context.Context, assets ...Asset) error {
 
 // AddCompressed adds a file of another site with the same quality, without compressing it again.
 func (b *Builder) AddCompressed(file File, from Contents) {
-	if last, found := b.target.unchanged(file, from[file.Name], b.quality); found {
+	if last, found := b.target.findUnchanged(file, from[file.Name], b.quality); found {
 		b.files = append(b.files, compressedFile{File: last})
 		return
 	}

@@ -41,7 +41,7 @@ func compress(asset Asset, target folder, quality int) (compressedFile, error) {
 	sum := sha256.Sum256(asset.Data)
 	file := File{Name: asset.Name, Source: asset.Source, SHA256: hex.EncodeToString(sum[:]), Raw: len(asset.Data)}
 
-	if entry, found := target.unchanged(file, asset.Data, quality); found {
+	if entry, found := target.findUnchanged(file, asset.Data, quality); found {
 		return compressedFile{File: entry}, nil
 	}
 
@@ -57,9 +57,9 @@ func compress(asset Asset, target folder, quality int) (compressedFile, error) {
 	return compressedFile{file, map[string][]byte{"": asset.Data, BrotliSuffix: br, GzipSuffix: gz}}, nil
 }
 
-// unchanged returns the last build's entry for a file, if the folder still holds the file in all three variants and with this
+// findUnchanged returns the last build's entry for a file, if the folder still holds the file in all three variants and with this
 // quality.
-func (f folder) unchanged(file File, text []byte, quality int) (entry File, found bool) {
+func (f folder) findUnchanged(file File, text []byte, quality int) (entry File, found bool) {
 	last := slices.IndexFunc(f.last.Files, func(l File) bool { return l.Name == file.Name && l.SHA256 == file.SHA256 })
 	if last < 0 || f.last.Brotli != quality || !isIntact(f.path(file.Name), f.last.Files[last], text) {
 		return File{}, false

@@ -11,12 +11,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/andybalholm/brotli"
+	"github.com/stretchr/testify/require"
+
 	"glassraft/tools/site/internal/dist"
 	"glassraft/tools/site/internal/fakesite"
 	"glassraft/tools/site/internal/filetest"
-
-	"github.com/andybalholm/brotli"
-	"github.com/stretchr/testify/require"
 )
 
 const advice = " was not written by an earlier build, or has changed since: move it away or choose another folder"

@@ -29,7 +29,7 @@ var DocPageNames = []string{"teaching.html", "lessons.html", "scripts.html"}
 // FixedNames lists all files without a hash in their names. Every site has them.
 var FixedNames = append([]string{IndexName, EmbedName, NotesName, ServiceWorkerName, LicencesName, web.LessonsIndex, web.ScriptsIndex}, DocPageNames...)
 
-// These are names before the build adds the hash.
+// These files get a hash in their names; the constants are the names without it.
 const (
 	ProgramSource  = "glassraft.wasm" // the page's Go program
 	ManifestSource = "manifest.json"  // the web app manifest, with which browsers install the page

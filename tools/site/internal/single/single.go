@@ -69,9 +69,9 @@ type inliner struct {
 
 func render(report dist.Report, contents dist.Contents) ([]byte, error) {
 	in := &inliner{contents: contents, hashes: map[string]string{}}
-	page := in.take(dist.IndexName)
-	page = replaceTags(page, linkTag, in.link)
-	page = replaceTags(page, scriptTag, in.script)
+	page := in.useFile(dist.IndexName)
+	page = replaceTags(page, linkTag, in.inlineLink)
+	page = replaceTags(page, scriptTag, in.inlineScript)
 	page, err := textedit.ReplaceOnce(page, "</body>", in.dataElements(report)+in.deferred.String()+"</body>")
 	if err = errors.Join(in.err, err); err != nil {
 		return nil, err
@@ -96,8 +96,8 @@ func replaceTags(page []byte, tag *regexp.Regexp, replace func(parts []string) s
 	})
 }
 
-// take returns a file, and records that the page contains it.
-func (in *inliner) take(name string) []byte {
+// useFile returns a file, and records that the page contains it.
+func (in *inliner) useFile(name string) []byte {
 	data, found := in.contents[name]
 	if !found {
 		in.err = errors.Join(in.err, fmt.Errorf("no %s", name))
@@ -106,8 +106,8 @@ func (in *inliner) take(name string) []byte {
 	return data
 }
 
-// inline returns an element that contains a script or a style, and allows it in the policy.
-func (in *inliner) inline(tag, attributes string, text []byte) string {
+// inlineElement returns an element that contains a script or a style, and allows it in the policy.
+func (in *inliner) inlineElement(tag, attributes string, text []byte) string {
 	in.checkInlinable(tag, text)
 	sum := sha256.Sum256(text)
 	in.hashes[tag] += " 'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'"
@@ -121,22 +121,22 @@ func (in *inliner) checkInlinable(tag string, text []byte) {
 	}
 }
 
-func (in *inliner) link(parts []string) string {
+func (in *inliner) inlineLink(parts []string) string {
 	rel, name := parts[1], parts[2]
 	if rel == "stylesheet" {
-		return in.inline("style", "", in.take(name))
+		return in.inlineElement("style", "", in.useFile(name))
 	}
-	return `<link rel="icon" href="data:image/svg+xml;base64,` + base64.StdEncoding.EncodeToString(in.take(name)) + "\">\n"
+	return `<link rel="icon" href="data:image/svg+xml;base64,` + base64.StdEncoding.EncodeToString(in.useFile(name)) + "\">\n"
 }
 
-// script moves deferred scripts to the end of the page, because a script inside the page cannot be deferred. The others lose
+// inlineScript moves deferred scripts to the end of the page, because a script inside the page cannot be deferred. The others lose
 // their attributes, so that preload.js does not request the program before single-file.js can answer.
-func (in *inliner) script(parts []string) string {
+func (in *inliner) inlineScript(parts []string) string {
 	deferred, name, attributes := parts[1] != "", parts[2], parts[3]
 	if !deferred {
-		return in.inline("script", "", in.take(name))
+		return in.inlineElement("script", "", in.useFile(name))
 	}
-	in.deferred.WriteString(in.inline("script", attributes, in.take(name)))
+	in.deferred.WriteString(in.inlineElement("script", attributes, in.useFile(name)))
 	return ""
 }
 
