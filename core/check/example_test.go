@@ -1,0 +1,63 @@
+package check_test
+
+import (
+	"fmt"
+
+	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/schedule"
+)
+
+// A checker sees every event. Here it notices that a committed write is gone from a
+// majority of the disks.
+func Example() {
+	c, _ := core.NewCluster(core.Defaults())
+	checker := check.New()
+	do := func(e core.Event) error {
+		effects, err := c.Do(e)
+		if err == nil {
+			checker.Observe(c, e, effects)
+		}
+		return err
+	}
+
+	_ = do(core.AddNodes{Count: 3, Voters: []core.NodeID{1, 2, 3}})
+	_, _ = schedule.Options{}.RunFor(c, do, 500*core.Millisecond, 10_000)
+	_ = do(core.Propose{Node: 1, Request: "set x 5"})
+	_, _ = schedule.Options{}.RunFor(c, do, 200*core.Millisecond, 10_000)
+	_ = do(core.PowerCut{})
+	fmt.Println("violations after a power cut:", len(checker.Violations()))
+
+	_ = do(core.WipeDisk{Node: 1})
+	_ = do(core.WipeDisk{Node: 2})
+	for _, v := range checker.Violations() {
+		fmt.Printf("%v: %s\n", v.Property, v.Reason)
+	}
+	// Output:
+	// violations after a power cut: 0
+	// Durable Commit: S2 loses entry 1/2, which is committed, and now a majority of the voters (S1 and S2) does not have it on disk.
+}
+
+// Simulated clients work while nodes crash and links are cut. Their answers are still
+// linearizable.
+func ExampleChecker_Linearizable() {
+	c, _ := core.NewCluster(core.Defaults())
+	checker := check.New()
+	do := func(e core.Event) error {
+		effects, err := c.Do(e)
+		if err == nil {
+			checker.Observe(c, e, effects)
+		}
+		return err
+	}
+
+	_ = do(core.AddNodes{Count: 3, Voters: []core.NodeID{1, 2, 3}})
+	_ = do(core.AddClients{Count: 2, Options: core.DefaultClient()})
+	faults := schedule.Weather{Hostility: schedule.Rough, Seed: 1, Until: 3000 * core.Millisecond}
+	_, _ = schedule.Options{Weather: faults}.RunFor(c, do, 5000*core.Millisecond, 100_000)
+
+	violations, err := checker.Linearizable(check.StepsUsual)
+	fmt.Printf("%d operations, %d violations, error: %v\n", len(checker.Requests(1000)), len(violations), err)
+	// Output:
+	// 96 operations, 0 violations, error: <nil>
+}

@@ -1,0 +1,66 @@
+package core_test
+
+import (
+	"fmt"
+
+	"glassraft/core"
+	"glassraft/core/schedule"
+)
+
+// Three nodes elect a leader and replicate a write. Package schedule chooses the events:
+// ticks, deliveries and disk writes, in the order of virtual time.
+func Example() {
+	c, _ := core.NewCluster(core.Defaults())
+	do := func(e core.Event) error {
+		_, err := c.Do(e)
+		return err
+	}
+	run := func(span core.Time) { _, _ = schedule.Options{}.RunFor(c, do, span, 10_000) }
+
+	_ = do(core.AddNodes{Count: 3, Voters: []core.NodeID{1, 2, 3}})
+	run(500 * core.Millisecond)
+	_ = do(core.Propose{Node: 1, Request: "set x 5"})
+	run(200 * core.Millisecond)
+
+	for _, n := range c.Nodes() {
+		x, _ := n.Get("x")
+		fmt.Printf("%v is a %v and has x=%s\n", n.ID(), n.State().Role, x)
+	}
+	fmt.Println("the request was", c.Nodes()[0].Asked().Result())
+	// Output:
+	// S1 is a follower and has x=5
+	// S2 is a leader and has x=5
+	// S3 is a follower and has x=5
+	// the request was answered ok
+}
+
+// Without a scheduler, the caller chooses every event, and reads what it did from its
+// effects. Here S2 gets the request for a vote, and S3 never does.
+func ExampleCluster_Do() {
+	c, _ := core.NewCluster(core.Defaults())
+	for _, e := range []core.Event{
+		core.AddNodes{Count: 3, Voters: []core.NodeID{1, 2, 3}},
+		core.Campaign{Node: 1},
+		core.Ready{Node: 1}, // saves the vote, and sends messages 1.1 and 1.2
+		core.Deliver{Msg: core.MsgID{From: 1, Seq: 1}},
+		core.Drop{Msg: core.MsgID{From: 1, Seq: 2}},
+		core.Ready{Node: 2},
+		core.Deliver{Msg: core.MsgID{From: 2, Seq: 1}},
+		core.Restart{Node: 1}, // not possible, so it changes nothing
+	} {
+		effects, err := c.Do(e)
+		if err != nil {
+			fmt.Println("error:", err)
+		}
+		for _, fx := range effects {
+			if fx, ok := fx.(core.StateChanged); ok {
+				fmt.Printf("%v: %v is a %v in term %d\n", e, fx.Node, fx.After.Role, fx.After.Term)
+			}
+		}
+	}
+	// Output:
+	// campaign 1: S1 is a candidate in term 1
+	// deliver 1.1: S2 is a follower in term 1
+	// deliver 2.1: S1 is a leader in term 1
+	// error: restart 1: node is up: S1
+}
