@@ -79,6 +79,9 @@ func TestBreaksThatCannotActAreRefused(t *testing.T) {
 
 // Clones are also exact if a driver makes mistakes, at every moment of every play.
 func TestClustersThatBreakTheContractAreCopied(t *testing.T) {
+	if testing.Short() {
+		t.Skip("compares whole clusters after every event")
+	}
 	t.Parallel()
 	files, err := filepath.Glob(filepath.Join("testdata", "play", "play_break_*.txt"))
 	require.NoError(t, err)

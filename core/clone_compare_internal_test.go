@@ -162,7 +162,9 @@ func (w *walker) walk(path string, a, b reflect.Value) {
 	case reflect.Chan, reflect.UnsafePointer:
 		w.report(path, "nothing is known of a %v", a.Type())
 	default:
-		w.same(path, fmt.Sprint(a), fmt.Sprint(b))
+		if !a.Equal(b) {
+			w.report(path, "%v became %v", a, b)
+		}
 	}
 }
 

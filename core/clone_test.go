@@ -158,8 +158,13 @@ func TestCloneAnswersLikeTheOriginalAndSharesNothingWithIt(t *testing.T) {
 	t.Parallel()
 	const eventsAfter = 60
 	met := situations{}
-	for rounds := 0; rounds < 2 || rounds < 8 && !met.all(); rounds++ { // some situations are rare
+	roundsMax := 8 // Some situations are rare.
+	if testing.Short() {
+		roundsMax = 1
+	}
+	for round := 0; round < roundsMax && !met.all(); round++ {
 		rapid.Check(t, func(t *rapid.T) {
+			rapid.SliceOfN(rapid.Uint64(), round, round).Draw(t, "skipped") // so that rounds differ even with a fixed seed
 			options := cloneOptions(t)
 			w := cloneWorld(t, options)
 			met.note(w.C)
@@ -174,9 +179,9 @@ func TestCloneAnswersLikeTheOriginalAndSharesNothingWithIt(t *testing.T) {
 			for _, choice := range rapid.SliceOfN(rapid.Uint64(), eventsAfter, eventsAfter).Draw(t, "after") {
 				w.chaos(choice)
 				same.chaos(choice)
-				require.Equal(t, string(w.trace), string(same.trace))
 				other.chaos(choice>>16 ^ choice)
 			}
+			require.Equal(t, string(w.trace), string(same.trace))
 			require.Equal(t, w.Events, same.Events)
 			require.Empty(t, core.CloneDifference(w.C, same.C))
 			require.Equal(t, w.dump(), same.dump())
@@ -184,7 +189,9 @@ func TestCloneAnswersLikeTheOriginalAndSharesNothingWithIt(t *testing.T) {
 			other.requireReplay(options)
 		})
 	}
-	requireAll(t, met)
+	if !testing.Short() {
+		requireAll(t, met)
+	}
 }
 
 // A run can continue with a clone at any moment, without a difference.

@@ -8,11 +8,12 @@ import (
 	"pgregory.net/rapid"
 )
 
-// Membership.after returns the same configuration as raft itself.
+// Membership.withChange returns the same configuration as raft itself.
 func TestMembershipAfterAChangeIsRafts(t *testing.T) {
 	t.Parallel()
-	changed := 0
+	checks, changed := 0, 0
 	rapid.Check(t, func(t *rapid.T) {
+		checks++
 		n, err := NewNode(NodeConfig{ID: 1, Membership: Membership{Voters: []NodeID{1, 2, 3}}})
 		require.NoError(t, err)
 		m := n.Membership()
@@ -33,5 +34,5 @@ func TestMembershipAfterAChangeIsRafts(t *testing.T) {
 			changed++
 		}
 	})
-	require.Greater(t, changed, 200)
+	require.Greater(t, changed, 2*checks)
 }

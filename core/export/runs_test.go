@@ -75,6 +75,9 @@ func everyWeather(t *testing.T, test func(*testing.T, run)) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			for seed, oneIn := range []uint64{1, 4, 10, 40, 10, 40} {
+				if testing.Short() && seed != 2 {
+					continue
+				}
 				test(t, chaos(t, uint64(seed), oneIn, async, 700))
 			}
 		})

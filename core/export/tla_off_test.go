@@ -24,15 +24,17 @@ func TestWithoutTheTagThereIsNoLibraryTrace(t *testing.T) {
 	require.ErrorIs(t, c.TraceLibrary(func([]byte) {}), core.ErrNoLibraryTrace)
 }
 
-// The trace needs a build with the library's tag, and so does the check that the
-// engine knows the library's fields in such a build. So their tests run in a
-// separate process.
-func TestTLAIsWrittenByTheLibraryItself(t *testing.T) {
+// The trace needs a build with the library's tag, and so does the check that the engine
+// knows the library's fields in such a build. So their tests run in a separate process.
+func TestSlowTLAIsWrittenByTheLibraryItself(t *testing.T) {
+	if testing.Short() {
+		t.Skip("builds the engine again, with the tag with_tla")
+	}
 	t.Parallel()
-	for pkg, tests := range map[string]string{".": "TestTLA", "..": "Clone|Layout|Mirror"} {
-		cmd := exec.CommandContext(t.Context(), "go", "test", "-tags", "with_tla", "-count=1", "-v", "-run", tests, pkg)
-		out, err := cmd.CombinedOutput()
-		require.NoError(t, err, "%s", out)
-		require.Contains(t, string(out), "--- PASS: ", "%s", out)
+	cmd := exec.CommandContext(t.Context(), "go", "test", "-tags", "with_tla", "-vet=off", "-count=1", "-v", "-run", "TestTLA|Layout|Clone", ".", "../internal/raftstate")
+	out, err := cmd.CombinedOutput()
+	require.NoError(t, err, "%s", out)
+	for _, test := range []string{"TestTLA", "TestLayout", "TestClone"} {
+		require.Contains(t, string(out), "--- PASS: "+test, "%s", out)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"io"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -92,14 +93,28 @@ func grown(t *testing.T, async bool) run {
 	return r
 }
 
+// traces caches the traces for everyTrace, because the library sleeps while it traces.
+var traces struct {
+	sync.Once
+	list [][]byte
+}
+
 // everyTrace runs the test on the traces of several different runs.
 func everyTrace(t *testing.T, test func(t *testing.T, trace []byte)) {
 	t.Helper()
-	for _, async := range []bool{false, true} {
-		test(t, grown(t, async).bytes(t, export.TLA))
-		for seed, oneIn := range []uint64{4, 40} {
-			test(t, chaos(t, uint64(seed), oneIn, async, 400).bytes(t, export.TLA))
+	traces.Do(func() {
+		var list [][]byte
+		for _, async := range []bool{false, true} {
+			list = append(list, grown(t, async).bytes(t, export.TLA))
+			for seed, oneIn := range []uint64{4, 40} {
+				list = append(list, chaos(t, uint64(seed), oneIn, async, 400).bytes(t, export.TLA))
+			}
 		}
+		traces.list = list
+	})
+	require.NotEmpty(t, traces.list, "another test failed to make the traces")
+	for _, trace := range traces.list {
+		test(t, trace)
 	}
 }
 

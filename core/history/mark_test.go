@@ -204,7 +204,7 @@ func TestMarksAreWhatHappened(t *testing.T) {
 	var bits history.Milestones
 	lost := map[core.LossReason]int{}
 	rapid.Check(t, func(t *rapid.T) {
-		for range 2 {
+		for range runsPerCheck(2) {
 			m := newMarked(t)
 			choices, oneIn := drawChoices(t)
 			for _, choice := range choices {
@@ -216,6 +216,9 @@ func TestMarksAreWhatHappened(t *testing.T) {
 			}
 		}
 	})
+	if testing.Short() {
+		return // Too few runs to expect every milestone.
+	}
 	bits |= milestonesOf(t, "../testdata/play/play_snapshot_install.txt") // few random runs install a snapshot
 	for bit := history.RoleChanged; bit <= history.LogOverwritten; bit <<= 1 {
 		switch bit {
@@ -232,11 +235,18 @@ func TestMarksAreWhatHappened(t *testing.T) {
 
 // marks returns the marks of all events.
 func marks(h *history.History) []history.Mark {
-	var list []history.Mark
+	list := make([]history.Mark, 0, h.Len()+1)
 	for id := range history.EventID(h.Len() + 1) {
 		list = append(list, h.Mark(id))
 	}
 	return list
+}
+
+// requireSameMarks is require.Equal without its slow reflection, unless the marks differ.
+func requireSameMarks(t require.TestingT, want, got []history.Mark) {
+	if !slices.Equal(want, got) {
+		require.Equal(t, want, got)
+	}
 }
 
 // A mark must never change: not by moving, new branches, failed tries, saving
@@ -246,6 +256,7 @@ func TestMarksStay(t *testing.T) {
 	failed := errors.New("failed")
 	rapid.Check(t, func(t *rapid.T) {
 		l := newLive(t)
+		l.h.SetStride(16)
 		choices, oneIn := drawChoices(t)
 		for _, choice := range choices {
 			chaos := func(drawn uint64) error {
@@ -257,7 +268,7 @@ func TestMarksStay(t *testing.T) {
 			switch was := marks(l.h); {
 			case choice%31 == 0:
 				require.NoError(t, l.h.Seek(history.EventID(choice/31%uint64(len(was)))))
-				require.Equal(t, was, marks(l.h))
+				requireSameMarks(t, was, marks(l.h))
 			case choice%31 == 1:
 				require.ErrorIs(t, l.h.Try(func() error {
 					for i := range choice % 7 {
@@ -265,10 +276,10 @@ func TestMarksStay(t *testing.T) {
 					}
 					return failed
 				}), failed)
-				require.Equal(t, was, marks(l.h))
+				requireSameMarks(t, was, marks(l.h))
 			default:
 				require.NoError(t, chaos(choice))
-				require.Equal(t, was, marks(l.h)[:len(was)])
+				requireSameMarks(t, was, marks(l.h)[:len(was)])
 			}
 		}
 		want := marks(l.h)

@@ -17,12 +17,17 @@ import (
 	"glassraft/core/view"
 )
 
-// runs is how many clusters each check of a property covers. rapid does a hundred
-// checks unless -rapid.checks says otherwise.
-const runs = 24
-
 // eventsMax is the maximum number of events in a random run.
 const eventsMax = 400
+
+// runsPerCheck returns how many runs to do in each of rapid's checks: usual, or only one
+// with -short.
+func runsPerCheck(usual int) int {
+	if testing.Short() {
+		return 1
+	}
+	return usual
+}
 
 // anyConfig draws a configuration.
 func anyConfig(t *rapid.T) core.Config {
@@ -55,7 +60,7 @@ func anyConfig(t *rapid.T) core.Config {
 type live struct {
 	t     *rapid.T
 	h     *history.History
-	trace []byte
+	trace []byte // nil unless the run is traced
 	seen  map[history.EventID]*view.Frame
 	met   map[core.EffectKind]int // nil if not counted
 	lone  bool                    // some node knew of only one voter
@@ -68,17 +73,26 @@ func newLive(t *rapid.T) *live {
 	return newLiveOf(t, anyConfig(t), rapid.SampledFrom([]int{3, 3, 5, 3, 2, 4, 1}).Draw(t, "nodes"))
 }
 
-func newLiveOf(t *rapid.T, config core.Config, nodes int) *live {
+func newLiveOf(t *rapid.T, config core.Config, nodes int, options ...func(*live)) *live {
 	h, err := history.New(config, func() core.Observer { return check.New() })
 	require.NoError(t, err)
-	h.SetStride(16)
 	l := &live{t: t, h: h, seen: map[history.EventID]*view.Frame{}}
+	for _, option := range options {
+		option(l)
+	}
 	voters := make([]core.NodeID, nodes)
 	for i := range voters {
 		voters[i] = core.NodeID(i + 1)
 	}
 	require.NoError(t, l.do(core.AddNodes{Count: nodes, Voters: voters}))
 	return l
+}
+
+// replayable prepares a run for requireReplay: it records the trace, and makes checkpoints
+// frequent. Both are slow.
+func replayable(l *live) {
+	l.trace = []byte{}
+	l.h.SetStride(16)
 }
 
 // refusedWithoutTerm is a panic of the library that a torn write can cause if it
@@ -100,7 +114,9 @@ func (l *live) do(e core.Event) error {
 		knows := len(m.Voters) > 0 // a node that has just joined knows no voters
 		l.few = l.few || knows && !m.Equal(formed) && (len(m.Voters) <= 2 || m.Joint() && len(m.Outgoing) <= 2 || len(formed.Voters) <= 2)
 	}
-	l.trace = core.AppendTrace(l.trace, c.Events(), c.Now(), e, effects)
+	if l.trace != nil {
+		l.trace = core.AppendTrace(l.trace, c.Events(), c.Now(), e, effects)
+	}
 	for _, fx := range effects {
 		if done, ok := fx.(core.ClientDone); ok && done.Result.Outcome == core.Answered {
 			l.answered++
@@ -122,7 +138,7 @@ func (l *live) checker() *check.Checker { return l.h.Observer().(*check.Checker)
 
 // requireSafe requires that every guarantee of Raft was kept. Reads are not
 // checked if there was a lone voter: after a restart it may return old values,
-// which is the library's behavior (core/paper,
+// which is the library's behaviour (core/paper,
 // TestLoneVoterAnswersAReadWithThePastAfterARestart).
 func (l *live) requireSafe() {
 	require.Empty(l.t, l.checker().Violations())
@@ -231,9 +247,35 @@ func (l *live) requireProgress(o schedule.Options) {
 // broken guarantees of Raft.
 func TestAnythingAtAll(t *testing.T) {
 	t.Parallel()
+	checkRandomRuns(t, 0, runsPerCheck(4))
+}
+
+// This test does five times as many runs, which is enough for every kind of effect.
+func TestSlowAnythingAtAll(t *testing.T) {
+	if testing.Short() {
+		t.Skip("does 2,000 random runs")
+	}
+	t.Parallel()
+	met := checkRandomRuns(t, 1, 20)
+	for _, kind := range core.EffectKinds() {
+		switch kind {
+		case core.KindNodePanicked, core.KindDiskWiped, core.KindDiskRestored, core.KindClusterForced, core.KindLogged, core.KindContractBroken:
+			// These must not happen, cannot happen, or don't have to.
+		case core.KindChangeCovered: // see TestSnapshotsOvertakeQueuedChanges
+		default:
+			require.Positive(t, met[kind], "no run had an effect of kind %d", kind)
+		}
+	}
+}
+
+// checkRandomRuns does a number of runs for each of rapid's checks, of which there are a
+// hundred by default. Calls with different streams do different runs, even if rapid's seed
+// is fixed. It returns how often each kind of effect occurred.
+func checkRandomRuns(t *testing.T, stream, runs int) map[core.EffectKind]int {
 	all, events, progressed := 0, 0, 0
 	met := map[core.EffectKind]int{}
 	rapid.Check(t, func(t *rapid.T) {
+		rapid.SliceOfN(rapid.Uint64(), stream, stream).Draw(t, "skipped")
 		for range runs {
 			w := find.World{
 				Config:    anyConfig(t),
@@ -247,7 +289,7 @@ func TestAnythingAtAll(t *testing.T) {
 			require.NoError(t, w.Play(w.Config.Seed, func(r *find.Run) bool {
 				if r.Cluster.Events() == 1 {
 					// Not w.Config, because some runs have slower state machines.
-					l = newLiveOf(t, r.Cluster.Config(), w.Nodes)
+					l = newLiveOf(t, r.Cluster.Config(), w.Nodes, replayable)
 					l.met = met
 					return true // newLiveOf has added the nodes
 				}
@@ -272,18 +314,11 @@ func TestAnythingAtAll(t *testing.T) {
 		}
 	})
 	t.Logf("%d random events; %d of %d runs had to go on", events, progressed, all)
-	require.Greater(t, progressed, all*9/10)
-	for _, kind := range core.EffectKinds() {
-		switch kind {
-		case core.KindNodePanicked, core.KindDiskWiped, core.KindDiskRestored, core.KindClusterForced, core.KindLogged:
-			// These must not happen, cannot happen, or don't have to.
-		case core.KindChangeCovered: // see TestSnapshotsOvertakeQueuedChanges
-		case core.KindContractBroken:
-			require.Zero(t, met[kind], "no break was configured")
-		default:
-			require.Positive(t, met[kind], "no run had an effect of kind %d", kind)
-		}
+	if !testing.Short() { // Too few runs would make the ratio vary.
+		require.Greater(t, progressed, all*9/10)
 	}
+	require.Zero(t, met[core.KindContractBroken], "no break was configured")
+	return met
 }
 
 // The weather is bad for a few seconds while clients are at work. Once it clears,

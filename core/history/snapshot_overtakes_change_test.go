@@ -19,7 +19,7 @@ func TestSnapshotsOvertakeQueuedChanges(t *testing.T) {
 	t.Parallel()
 	overtaken, all := 0, 0
 	rapid.Check(t, func(t *rapid.T) {
-		for range runs / 12 {
+		for range runsPerCheck(2) {
 			config := anyConfig(t)
 			config.Options.AsyncStorageWrites = true
 			// A disk at the lowest speed takes a hundred times as long, so the snapshot is
@@ -45,7 +45,9 @@ func TestSnapshotsOvertakeQueuedChanges(t *testing.T) {
 		}
 	})
 	t.Attr("runs-in-which-a-snapshot-overtook-a-queued-change", fmt.Sprintf("%d of %d", overtaken, all))
-	require.Greater(t, overtaken, 100)
+	if !testing.Short() { // Too few runs would make the ratio vary.
+		require.Greater(t, overtaken, all/2)
+	}
 }
 
 // fallBehind makes a follower miss changes and writes until it needs a snapshot.

@@ -26,11 +26,18 @@ import (
 func TestClaimsOfRandomRunsAreTrue(t *testing.T) {
 	t.Parallel()
 	seen := map[string]bool{}
-	for seed := range uint64(48) {
+	seeds := uint64(48)
+	if testing.Short() {
+		seeds = 4
+	}
+	for seed := range seeds {
 		a := newAudit(t, seed, seen)
 		for range 900 {
 			a.step()
 		}
+	}
+	if testing.Short() {
+		return // Too few runs to expect every claim.
 	}
 	for _, claim := range []string{
 		"is committed, but", "doesn’t know whether it’s committed", "doesn’t have that entry. So",

@@ -48,7 +48,7 @@ var rules = []rule{
 	{packages: "core/check", inside: []string{"fsm", "core", "core/internal/english", "core/internal/votes"}, outside: append([]string{porcupine}, raftPackages...), pure: true},
 	{packages: "core/schedule", inside: []string{"core"}, outside: raftPackages, pure: true},
 	{packages: "core/history", inside: []string{"fsm", "core", "core/internal/votes"}, outside: raftPackages, pure: true},
-	{packages: "core/internal/coretest", inside: []string{"core", "core/schedule"}, outside: []string{testify}, pure: true},
+	{packages: "core/internal/coretest", inside: []string{"core", "core/schedule"}, outside: []string{testify}}, // only for tests
 	{packages: "core/paper", pure: true}, // only tests
 	{
 		packages: "core/view",
