@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"runtime/debug"
 	"slices"
 	"strconv"
 	"strings"
@@ -48,8 +49,8 @@ func TestSlowPageWordsIsComplete(t *testing.T) {
 	if testing.Short() {
 		t.Skip("walks through every lesson and dialog")
 	}
-	t.Parallel()
-	g := &gatherer{t: t, found: map[string]string{}, seen: map[string]bool{}, lessons: lessonTexts(t), unsaid: map[string]bool{}}
+	defer debug.SetGCPercent(debug.SetGCPercent(800)) // The walk makes much garbage and keeps little.
+	g := &gatherer{t: t, found: map[string]string{}, seen: map[seenText]bool{}, lessons: lessonTexts(t), unsaid: map[string]bool{}}
 	g.static()
 	g.beginning()
 	g.browser()
@@ -70,10 +71,10 @@ func TestSlowPageWordsIsComplete(t *testing.T) {
 	require.NoError(t, err)
 	known := words.ParseOriginal(string(text))
 	for _, piece := range pieces {
-		require.Contains(t, known, piece, "page.words lacks a text seen at %s: run go test ./tools/internal/words -rewrite", g.found[piece])
+		require.True(t, slices.Contains(known, piece), "page.words lacks %q, seen at %s: run go test ./tools/internal/words -rewrite", piece, g.found[piece])
 	}
 	for _, piece := range known {
-		require.Contains(t, g.found, piece, "the page no longer shows this text: run go test ./tools/internal/words -rewrite")
+		require.NotEmpty(t, g.found[piece], "the page doesn't show %q: run go test ./tools/internal/words -rewrite", piece)
 	}
 	for _, u := range unsaid {
 		require.True(t, g.unsaid[u.what], "no piece matches this row of unsaid: %s", u.what)
@@ -86,7 +87,7 @@ func TestSlowPageWordsIsComplete(t *testing.T) {
 type gatherer struct {
 	t       *testing.T
 	found   map[string]string // the pieces, and where each was first seen
-	seen    map[string]bool   // whole texts that need no second look
+	seen    map[seenText]bool // whole texts that need no second look
 	lessons map[string]bool   // the lessons' texts, which are translated in files of their own
 	unsaid  map[string]bool   // which rows of unsaid have matched a piece
 
@@ -95,13 +96,22 @@ type gatherer struct {
 	looked  map[*scene.Group]bool
 }
 
+type seenText struct {
+	text     string
+	inLesson bool
+}
+
 func (g *gatherer) text(text, where string) {
 	// A lesson's own texts are translated in its own file, so they are skipped wherever the page shows a lesson.
 	lesson := ofLesson.MatchString(where)
-	if g.seen[text] || lesson && g.lessons[strings.TrimLeft(text, "✓✗ ")] || isCommand(text) {
+	key := seenText{text, lesson}
+	if g.seen[key] {
 		return
 	}
-	g.seen[text] = !lesson
+	g.seen[key] = true
+	if lesson && g.lessons[strings.TrimLeft(text, "✓✗ ")] || isCommand(text) {
+		return
+	}
 	for _, piece := range piecesOf(text) {
 		if _, known := g.found[piece]; !known && !(lesson && g.lessons[piece]) && !g.isUnsaid(piece) {
 			g.found[piece] = where
