@@ -59,7 +59,7 @@ func TestLogsAreDropped(t *testing.T) {
 		require.Regexp(t, `/(worker\.[0-9a-f]+\.wasm(\.gz)?|worker/task\.[0-9a-f]+\.js)$`, asked.Path, "only the program that reads logs is loaded")
 		require.Empty(t, asked.RawQuery)
 	}
-	require.True(t, slices.ContainsFunc(addresses(), func(address string) bool { return strings.Contains(address, "export") }))
+	require.True(t, slices.ContainsFunc(addresses(), func(address string) bool { return strings.Contains(address, "/worker.") }))
 	require.Empty(t, evaluate[[]string](p, "violations"))
 
 	p.press("logs-close")
