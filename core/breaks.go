@@ -141,7 +141,7 @@ func (b Break) Rule() string { return breakTexts[b].rule }
 // Source returns where the library's source states the rule.
 func (b Break) Source() string { return breakTexts[b].source }
 
-// Breaks is a set of breaks. The zero value is a driver without mistakes.
+// Breaks is a set of breaks. The zero value is a correct driver.
 type Breaks uint16
 
 // BreaksOf returns the set of these breaks.
@@ -208,7 +208,7 @@ func breakNames() string {
 }
 
 // validate returns ErrConfig if a break lacks the option without which it has no effect.
-// Otherwise users would wait for a mistake that never happens.
+// Otherwise users would wait for a bug that never occurs.
 func (s Breaks) validate(o Options) error {
 	given := map[string]bool{"": true, "async-storage-writes": o.AsyncStorageWrites, "durable-machine": o.DurableMachine}
 	if s >= 1<<breakCount {

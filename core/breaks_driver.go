@@ -20,8 +20,8 @@ func (n *Node) hasBreak(b Break) bool { return n.config.Options.Breaks.Has(b) }
 // reportBreak records that a deliberate bug has just taken effect.
 func (n *Node) reportBreak(b Break) { n.emit(ContractBroken{Node: n.id, Break: b}) }
 
-// mend disables the breaks of all drivers. It must come before the first node.
-func (c *Cluster) mend() error {
+// disableBreaks disables the breaks of all drivers. It must come before the first node.
+func (c *Cluster) disableBreaks() error {
 	switch {
 	case len(c.nodes) > 0:
 		return fmt.Errorf("%w: there are nodes already (a driver is mended before it does anything)", ErrConfig)

@@ -88,7 +88,7 @@ func (c *Cluster) Do(e Event) (Effects, error) {
 	c.effects = c.effects[:0]
 	if err := c.do(e); err != nil {
 		c.effects = c.effects[:0]
-		return nil, fmt.Errorf("%s: %w", clip(fmt.Sprint(e)), asArgumentError(e, err))
+		return nil, fmt.Errorf("%s: %w", clipToLine(fmt.Sprint(e)), asArgumentError(e, err))
 	}
 	if len(c.clients) > 0 {
 		c.notifyClients()
@@ -97,8 +97,8 @@ func (c *Cluster) Do(e Event) (Effects, error) {
 	return c.effects, nil
 }
 
-// clip shortens the text to one line, for errors about long requests.
-func clip(text string) string {
+// clipToLine shortens the text to one line, for errors about long requests.
+func clipToLine(text string) string {
 	const bytesMax = 200
 	return english.ClipBytes(strings.ReplaceAll(text, "\n", " "), bytesMax)
 }
@@ -183,7 +183,7 @@ func (c *Cluster) do(e Event) error {
 	case ClientAct:
 		return c.stepClient(e.Client)
 	case Mend:
-		return c.mend()
+		return c.disableBreaks()
 	case CopyDisk:
 		return c.copyDisk(e)
 	case RestoreDisk:

@@ -31,7 +31,7 @@ func (n *Node) Crash(how CrashKind, keep int) error {
 	case CrashTorn:
 		n.tearWrite(keep)
 	}
-	n.stop("")
+	n.dropVolatileState("")
 	return nil
 }
 
@@ -165,7 +165,7 @@ func (n *Node) RestartWith(now Time, changes OptionChanges) error {
 	return nil
 }
 
-// saveCommit writes the commit index to disk if disk.InitialState raised it.
+// saveCommit writes the commit index to disk if nodeStorage.InitialState raised it.
 func (n *Node) saveCommit() {
 	if n.state.Commit <= n.saved.Commit {
 		return

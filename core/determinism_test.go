@@ -259,8 +259,9 @@ func anyEvent(t *rapid.T) core.Event {
 
 func TestEventThatFailsNeverChangesTheCluster(t *testing.T) {
 	t.Parallel()
-	failures := 0
+	checks, failures := 0, 0
 	rapid.Check(t, func(t *rapid.T) {
+		checks++
 		w := newWorld(t, 3)
 		for range 60 {
 			if rapid.Bool().Draw(t, "possible") {
@@ -274,7 +275,7 @@ func TestEventThatFailsNeverChangesTheCluster(t *testing.T) {
 			}
 		}
 	})
-	require.Greater(t, failures, 500)
+	require.Greater(t, failures, 5*checks)
 }
 
 func TestParallelClustersDoNotDisturbOneAnother(t *testing.T) {

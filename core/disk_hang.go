@@ -72,8 +72,8 @@ func (n *Node) unfreeze(now Time) {
 	}
 	frozenFor := now - n.frozenAt
 	n.clock += frozenFor
-	postpone(n.appends, frozenFor)
-	postpone(n.applies, frozenFor)
+	postponeOperations(n.appends, frozenFor)
+	postponeOperations(n.applies, frozenFor)
 	reports := n.deferredReports
 	n.deferredReports = nil
 	for _, r := range reports {

@@ -56,8 +56,8 @@ const (
 	eventKindCount // number of kinds
 )
 
-// verbs holds each kind's name in scripts, traces and tests.
-var verbs = [eventKindCount]string{
+// eventVerbs holds each kind's name in scripts, traces and tests.
+var eventVerbs = [eventKindCount]string{
 	KindAddNodes:          "add-nodes",
 	KindTick:              "tick",
 	KindSetTimeout:        "set-randomized-election-timeout",
@@ -105,7 +105,7 @@ var verbs = [eventKindCount]string{
 func EventKinds() []EventKind { return enumValues(eventKindCount) }
 
 // String returns the verb that scripts use for the kind.
-func (k EventKind) String() string { return enumName("event", k, verbs[:]) }
+func (k EventKind) String() string { return enumName("event", k, eventVerbs[:]) }
 
 type (
 	// AddNodes adds Count nodes with the next free ids. The first AddNodes that names

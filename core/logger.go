@@ -51,7 +51,7 @@ func (l raftLogger) Warningf(f string, v ...any) { l.logf(LogWarn, f, v) }
 func (l raftLogger) Error(v ...any)              { l.log(LogError, fmt.Sprint(v...)) }
 func (l raftLogger) Errorf(f string, v ...any)   { l.logf(LogError, f, v) }
 
-// The library relies on Panic and Fatal not to return. Node.observe recovers from these
+// The library relies on Panic and Fatal not to return. Node.afterInput recovers from these
 // panics and takes the node down.
 
 func (l raftLogger) Panic(v ...any)            { panic(fmt.Sprint(v...)) }

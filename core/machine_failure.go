@@ -46,7 +46,7 @@ func (m MachineMethod) String() string {
 func (f *MachineFailure) Error() string {
 	about := fmt.Sprintf("snapshot up to entry %v", f.Entry)
 	if f.Method == MachineApply {
-		about = fmt.Sprintf("entry %v, %q", f.Entry, clip(f.Request))
+		about = fmt.Sprintf("entry %v, %q", f.Entry, clipToLine(f.Request))
 	}
 	text := fmt.Sprintf("%v's %s (%s)", f.Node, f.summary(), about)
 	if f.Stack != "" {

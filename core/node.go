@@ -186,17 +186,17 @@ func (n *Node) handlePanic(r any) {
 		panic(r)
 	}
 	_, driver := r.(storageError)
-	failure, machine := r.(*MachineFailure) // raft panics with an error of disk.Snapshot
+	failure, machine := r.(*MachineFailure) // raft panics with an error of nodeStorage.Snapshot
 	if machine {
 		reason, driver = "the "+failure.summary(), true
 	}
-	n.stop(reason)
+	n.dropVolatileState(reason)
 	n.failure = failure
 	n.emit(NodePanicked{Node: n.id, Reason: reason, Driver: driver, Machine: n.failure})
 }
 
-// stop discards everything that a crash loses.
-func (n *Node) stop(reason string) {
+// dropVolatileState discards everything that a crash loses.
+func (n *Node) dropVolatileState(reason string) {
 	if n.config.Options.DurableMachine {
 		n.durable = durableMachine{n.machine, n.applied, n.membership}
 	}

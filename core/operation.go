@@ -169,8 +169,8 @@ func (n *Node) operationDuration(op *Operation) Time {
 	return operationLatency(n.config.Seed, n.config.Disk, op.ID, op.Apply) * 1000 / Time(speed)
 }
 
-// postpone delays a thread's operations by the time that the node was frozen.
-func postpone(ops []*Operation, by Time) {
+// postponeOperations delays a thread's operations by the time that the node was frozen.
+func postponeOperations(ops []*Operation, by Time) {
 	for i, op := range ops {
 		if op.Due == Never {
 			continue

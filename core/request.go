@@ -53,9 +53,9 @@ func (n *Node) checkRequestLimits() error {
 	return n.checkMessageLimit(n.peerCount())
 }
 
-// proposal holds a MsgProp with one entry and everything that it points to, so that a request
+// proposalBuffer holds a MsgProp with one entry and everything that it points to, so that a request
 // needs one allocation instead of six.
-type proposal struct {
+type proposalBuffer struct {
 	message     raftpb.Message
 	entry       raftpb.Entry
 	entries     [1]*raftpb.Entry
@@ -68,7 +68,7 @@ type proposal struct {
 func (n *Node) proposeEntry(kind EventKind, request string, entryType *raftpb.EntryType, data []byte) (h *Handle) {
 	defer n.afterInput() // return h even if the library panics
 	h = n.newHandle(kind, request)
-	p := &proposal{from: uint64(n.id), messageType: raftpb.MsgProp}
+	p := &proposalBuffer{from: uint64(n.id), messageType: raftpb.MsgProp}
 	p.entry.Type, p.entry.Data = entryType, data
 	p.entries[0], p.handles[0] = &p.entry, h.ID
 	p.message.Type, p.message.From, p.message.Entries = &p.messageType, &p.from, p.entries[:]

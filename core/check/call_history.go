@@ -32,7 +32,7 @@ type operationID struct {
 // openCall is an operation that has not ended.
 type openCall struct {
 	id operationID
-	at uint64 // its index in calls.operations
+	at uint64 // its index in callHistory.operations
 }
 
 // operation is an operation of a simulated client, with all its attempts, or a manual request.

@@ -16,7 +16,7 @@ type Checker struct {
 	slots        pagedArray[logSlot]
 	leaders      map[core.Term]core.NodeID
 	committed    []commitRecord // one for each term in which a commit index moved, oldest first
-	newestConfig configuration
+	newestConfig appliedConfig
 	sessions     map[string]*session
 	history      callHistory
 	verdictCache verdictCache
@@ -33,7 +33,7 @@ type nodeModel struct {
 	id         core.NodeID
 	disk       diskModel
 	saved      core.HardState // on disk
-	leadership leadership     // zero if it does not lead
+	leadership leaderLog      // zero if it does not lead
 	machine    machineProgress
 	membership core.Membership // the configuration that it uses
 	// earlierConfigs lists the configurations that the node used earlier during the event earlierConfigsEvent.
@@ -126,9 +126,9 @@ func (c *Checker) Observe(cluster *core.Cluster, e core.Event, effects core.Effe
 		case core.NodeRestarted:
 			c.onNodeRestarted(fx)
 		case core.NodeCrashed:
-			c.node(fx.Node).leadership = leadership{}
+			c.node(fx.Node).leadership = leaderLog{}
 		case core.NodePanicked:
-			c.node(fx.Node).leadership = leadership{}
+			c.node(fx.Node).leadership = leaderLog{}
 			c.onNodePanicked(fx)
 		case core.DiskWiped:
 			n := c.node(fx.Node)
@@ -174,7 +174,7 @@ func (c *Checker) onStateChanged(fx *core.StateChanged) {
 	}
 	switch {
 	case after.Role != core.Leader:
-		n.leadership = leadership{}
+		n.leadership = leaderLog{}
 	case before.Role != core.Leader || before.Term != after.Term:
 		c.checkNewLeader(n, after.Term)
 	}
@@ -206,7 +206,7 @@ func (c *Checker) onNodeAdded(fx core.NodeAdded) {
 // onNodeRestarted checks what a node knows after it started from its disk.
 func (c *Checker) onNodeRestarted(fx core.NodeRestarted) {
 	n := c.node(fx.Node)
-	n.leadership = leadership{}
+	n.leadership = leaderLog{}
 	n.machine = machineProgress{applied: fx.Applied, inState: fx.Applied}
 	actual, err := c.cluster.Node(fx.Node)
 	if err != nil {

@@ -16,17 +16,17 @@ import (
 // So the disks are checked only when one of them loses entries. By Log Matching it is
 // enough to look for the last committed entry.
 
-// configuration is the newest configuration that any node has applied, or that
+// appliedConfig is the newest configuration that any node has applied, or that
 // force-new-cluster created since then.
-type configuration struct {
+type appliedConfig struct {
 	membership core.Membership
 	index      core.Index // index of the entry with the change; 0 for the initial configuration
 }
 
 // update records a configuration if it is newer than the current one.
-func (c *configuration) update(m core.Membership, at core.Index) {
+func (c *appliedConfig) update(m core.Membership, at core.Index) {
 	if at > c.index || len(c.membership.Voters) == 0 {
-		*c = configuration{membership: m, index: at}
+		*c = appliedConfig{membership: m, index: at}
 	}
 }
 
@@ -34,7 +34,7 @@ func (c *configuration) update(m core.Membership, at core.Index) {
 // members applied are obsolete, even those at a higher index.
 func (c *Checker) onClusterForced(fx core.ClusterForced) {
 	if actual, err := c.cluster.Node(fx.Node); err == nil {
-		c.newestConfig = configuration{membership: core.Membership{Voters: []core.NodeID{fx.Node}}, index: actual.Saved().Commit}
+		c.newestConfig = appliedConfig{membership: core.Membership{Voters: []core.NodeID{fx.Node}}, index: actual.Saved().Commit}
 	}
 }
 

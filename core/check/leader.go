@@ -25,8 +25,8 @@ import (
 // latest when it is written. The cost depends on neither the length of the log
 // nor that of Unsaved.
 
-// leadership describes a leader's log during its term.
-type leadership struct {
+// leaderLog describes a leader's log during its term.
+type leaderLog struct {
 	term core.Term  // 0: it does not lead
 	base core.Index // last index of its log before its own first entry
 	last core.Index // highest index that its log is known to have reached
@@ -41,7 +41,7 @@ func (c *Checker) checkNewLeader(n *nodeModel, term core.Term) {
 	}
 	c.leaders[term] = n.id
 	unsaved := c.unsavedEntries(n)
-	n.leadership = leadership{term: term, last: n.lastIndex(unsaved)}
+	n.leadership = leaderLog{term: term, last: n.lastIndex(unsaved)}
 	n.leadership.base = n.leadership.last
 	for i := len(unsaved) - 1; i >= 0 && core.Term(unsaved[i].GetTerm()) == term; i-- {
 		n.leadership.base-- // the no-op, which raft appends at once

@@ -28,7 +28,7 @@ import (
 //     that does not read the value.
 //
 // For the same reason, all values that neither an answer shows nor a shown value begins with count
-// as the same value (value.unseen). Otherwise, porcupine would try ten overlapping requests in each
+// as the same value (registerValue.unseen). Otherwise, porcupine would try ten overlapping requests in each
 // of their 3,628,800 orders, although the order makes no difference.
 type register struct {
 	shown     []string // values that an answer shows or a cas expects, sorted
@@ -56,7 +56,7 @@ type registerValue struct {
 	pastEnd bool // endMarker has been applied
 	// unseen: no answer shows the value, or a value that appends could make from it. text is empty.
 	unseen   bool
-	lastCall int64 // call time of the last operation that only replaced one unseen value by another; see try
+	lastCall int64 // call time of the last operation that only replaced one unseen value by another; see tryStep
 }
 
 func (v registerValue) hash() uint64 {
@@ -157,7 +157,7 @@ func (r *register) step(state, input, output any) (bool, any) {
 	if r.stepsLeft == 0 {
 		return false, state
 	}
-	ok, next := r.try(state.(registerValue), input, output)
+	ok, next := r.tryStep(state.(registerValue), input, output)
 	if !ok {
 		return false, state
 	}
@@ -165,10 +165,10 @@ func (r *register) step(state, input, output any) (bool, any) {
 	return true, next
 }
 
-// try applies an operation to a value, and reports whether it may come next in the order. The
+// tryStep applies an operation to a value, and reports whether it may come next in the order. The
 // order of consecutive operations that only replace one unseen value by another does not
-// matter, so try accepts them only in the order of their calls.
-func (r *register) try(v registerValue, input, output any) (bool, registerValue) {
+// matter, so tryStep accepts them only in the order of their calls.
+func (r *register) tryStep(v registerValue, input, output any) (bool, registerValue) {
 	ok, next := r.apply(v, input, output)
 	next = r.normalise(next)
 	next.lastCall = 0
@@ -193,7 +193,7 @@ func (r *register) isShown(text string) bool {
 	return at < len(r.shown) && strings.HasPrefix(r.shown[at], text)
 }
 
-// apply applies an operation to a value, and reports whether its answer fits. See try for the
+// apply applies an operation to a value, and reports whether its answer fits. See tryStep for the
 // rules on the order of operations.
 func (r *register) apply(v registerValue, input, output any) (bool, registerValue) {
 	a, isAccess := input.(*keyOperation)

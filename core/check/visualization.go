@@ -121,7 +121,7 @@ type keyedInput struct {
 // step is register.step without a limit on the steps. It must always return the same
 // result, because porcupine repeats the steps for the visualization.
 func (d keyedInput) step(v registerValue, output any) (bool, any) {
-	return d.register.try(v, d.input, output)
+	return d.register.tryStep(v, d.input, output)
 }
 
 // describe returns "c1 at S2: append x 3 -> ok", or "by hand at S2: ...".

@@ -267,7 +267,7 @@ func valueChanges(was, now *Node) []Change {
 			b = value
 		}
 		if a != b {
-			changes = append(changes, Change{now.ID, "key " + clip(key), clip(a), clip(b)})
+			changes = append(changes, Change{now.ID, "key " + clipUserText(key), clipUserText(a), clipUserText(b)})
 		}
 	}
 	return changes

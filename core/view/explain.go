@@ -46,7 +46,7 @@ func Explain(e core.Event, effects core.Effects, before, after *Frame) Explanati
 		case core.Logged:
 			x.Raft = append(x.Raft, fx.Level.String()+" "+fx.Line)
 		case core.ReadyTaken:
-			x.Ready += raft.DescribeReady(fx.Ready, func(data []byte) string { return strconv.Quote(clip(string(data))) })
+			x.Ready += raft.DescribeReady(fx.Ready, func(data []byte) string { return strconv.Quote(clipUserText(string(data))) })
 		}
 	}
 	if m := s.message(); m != nil {
@@ -70,7 +70,7 @@ func (s *explainer) explainEvent() (sentence, source string) {
 	case core.Campaign:
 		return s.explainCampaign(e.Node, fmt.Sprintf("%v is told to campaign", e.Node)), "Raft paper §5.2"
 	case core.Propose:
-		return s.explainRequest(e.Node, fmt.Sprintf("to “%s”", clip(e.Request))), "Raft paper §5.3"
+		return s.explainRequest(e.Node, fmt.Sprintf("to “%s”", clipUserText(e.Request))), "Raft paper §5.3"
 	case core.Read:
 		return s.explainRead(e), "Raft dissertation §6.4"
 	case core.ProposeConfChange:
@@ -224,9 +224,9 @@ func (s *explainer) lastStateChange(id core.NodeID) (core.StateChanged, bool) {
 	return core.StateChanged{}, false
 }
 
-// logged reports whether the library logged a line with this text on a node. A
+// raftLogged reports whether the library logged a line with this text on a node. A
 // test checks that each format occurs in the pinned version's source.
-func (s *explainer) logged(id core.NodeID, format string, args ...any) bool {
+func (s *explainer) raftLogged(id core.NodeID, format string, args ...any) bool {
 	text := fmt.Sprintf(format, args...)
 	return slices.ContainsFunc(s.effects, func(fx core.Effect) bool {
 		l, ok := fx.(core.Logged)
@@ -281,11 +281,11 @@ func (s *explainer) explainCampaign(id core.NodeID, reason string) string {
 		return fmt.Sprintf("%s, so it tries again in term %d, and votes for itself.", reason, c.After.Term)
 	case changed && c.After.Role == core.Candidate:
 		return fmt.Sprintf("%s, so it becomes a candidate in term %d and votes for itself.", reason, c.After.Term)
-	case s.logged(id, "ignoring MsgHup because already leader"):
+	case s.raftLogged(id, "ignoring MsgHup because already leader"):
 		return fmt.Sprintf("%s, but it’s already the leader, so nothing happens.", reason)
 	case s.campaignObstacle(id) != "":
 		return fmt.Sprintf("%s, but it %s.", reason, s.campaignObstacle(id))
-	case s.logged(id, "is starting a new election at term"):
+	case s.raftLogged(id, "is starting a new election at term"):
 		return fmt.Sprintf("%s, so it asks again whether it could win (PreVote).", reason)
 	}
 	return fmt.Sprintf("%s. Nothing changes.", reason)
@@ -296,9 +296,9 @@ func (s *explainer) explainCampaign(id core.NodeID, reason string) string {
 func (s *explainer) campaignObstacle(id core.NodeID) string {
 	n, _ := s.after.Node(id)
 	switch {
-	case s.logged(id, "there are still pending configuration changes to apply"):
+	case s.raftLogged(id, "there are still pending configuration changes to apply"):
 		return "has to apply a committed configuration change first"
-	case !s.logged(id, "is unpromotable and can not campaign"):
+	case !s.raftLogged(id, "is unpromotable and can not campaign"):
 		return ""
 	case n.awaitsSnapshot():
 		return "has to install a snapshot first"

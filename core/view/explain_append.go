@@ -22,7 +22,7 @@ func (d deliveryExplainer) explainAppend() (string, string) {
 	commit := d.describeNewCommit()
 	added, gone := d.appendedEntries(), d.countOverwritten()
 	switch {
-	case d.logged(m.To, "rejected MsgApp"):
+	case d.raftLogged(m.To, "rejected MsgApp"):
 		return fmt.Sprintf("%s continues after index %d, but %s. So %v refuses it, and hints at where the logs may match.", request, m.Index, d.describeMismatch(), m.To), source
 	case m.Index < d.was.Commit:
 		return fmt.Sprintf("%s continues after index %d, but %v has already committed index %d. It ignores the request, and only reports its own commit index.", request, m.Index, m.To, d.was.Commit), source
@@ -78,7 +78,7 @@ func (d deliveryExplainer) countOverwritten() int {
 // entryRangeText names a range of entries, given the first and the last: "entry 2 (x=5)", "entries 2 to 4".
 func entryRangeText(first, last Entry) string {
 	if first.ID == last.ID {
-		return fmt.Sprintf("entry %d (%s)", first.ID.Index, clip(first.Label))
+		return fmt.Sprintf("entry %d (%s)", first.ID.Index, clipUserText(first.Label))
 	}
 	return fmt.Sprintf("entries %d to %d", first.ID.Index, last.ID.Index)
 }
@@ -142,7 +142,7 @@ func (d deliveryExplainer) explainAppendResponse() (string, string) {
 func (d deliveryExplainer) explainIgnoredRejection(now Progress) string {
 	m := d.m
 	switch {
-	case d.logged(m.To, "decreased progress of"):
+	case d.raftLogged(m.To, "decreased progress of"):
 		return fmt.Sprintf("%v refused to continue after index %d, although it once acknowledged that index. %v never goes back past an acknowledged index, so it will send the same request again.", m.From, m.Index, m.To)
 	case m.Index <= now.Match:
 		return fmt.Sprintf("%v refused to continue after index %d, but it has acknowledged index %d. So %v thinks the refusal is an old one, and ignores it.", m.From, m.Index, now.Match, m.To)
@@ -205,7 +205,7 @@ func (f *Frame) hasEntryOnDisk(id, reference core.NodeID, i core.Index) bool {
 // describeTransferProgress says that this acknowledgement lets the leader continue a leadership transfer;
 // "" if it does not.
 func (d deliveryExplainer) describeTransferProgress() string {
-	if !d.logged(d.m.To, "sent MsgTimeoutNow to %x after received MsgAppResp", uint64(d.m.From)) {
+	if !d.raftLogged(d.m.To, "sent MsgTimeoutNow to %x after received MsgAppResp", uint64(d.m.From)) {
 		return ""
 	}
 	return fmt.Sprintf(" %v now has every entry, so %v will tell it to campaign at once.", d.m.From, d.m.To)
@@ -284,11 +284,11 @@ func (d deliveryExplainer) explainSnapshot() (string, string) {
 		text = fmt.Sprintf("The snapshot covers the log up to index %d. ", m.Index)
 	}
 	switch {
-	case d.logged(m.To, "] restored snapshot ["):
+	case d.raftLogged(m.To, "] restored snapshot ["):
 		text += fmt.Sprintf("Once it’s on disk, it will replace %v’s log and state machine.", m.To)
-	case d.logged(m.To, "fast-forwarded commit to snapshot"):
+	case d.raftLogged(m.To, "fast-forwarded commit to snapshot"):
 		text += fmt.Sprintf("%v’s log already has everything in it, so %v only learns %s", m.To, m.To, d.describeNewCommit())
-	case d.logged(m.To, "attempted to restore snapshot but it is not in the ConfState"):
+	case d.raftLogged(m.To, "attempted to restore snapshot but it is not in the ConfState"):
 		text += fmt.Sprintf("%v ignores it, because %v isn’t in the snapshot’s configuration.", m.To, m.To)
 	default:
 		text += fmt.Sprintf("%v has already committed index %d, so it ignores the snapshot.", m.To, d.was.Commit)

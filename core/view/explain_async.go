@@ -145,7 +145,7 @@ func (s *explainer) explainAppendThread(e core.AppendThread) string {
 // describeIgnoredWrite explains an acknowledgement that raft ignores, because the node's term
 // has changed since raft asked for the write.
 func (s *explainer) describeIgnoredWrite(id core.NodeID) string {
-	if !s.logged(id, "ignored entry appends from a %s message with lower term", raftpb.MsgStorageAppendResp) {
+	if !s.raftLogged(id, "ignored entry appends from a %s message with lower term", raftpb.MsgStorageAppendResp) {
 		return ""
 	}
 	return fmt.Sprintf(" %v’s term has changed in the meantime, so raft waits for a later write to confirm that its entries are on disk.", id)

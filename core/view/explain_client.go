@@ -49,9 +49,9 @@ func (s *explainer) explainClientAttempt(sent core.ClientSent) string {
 		text = fmt.Sprintf("Client %v tries operation %d again (attempt %d)", sent.Client, sent.Op, sent.Attempt)
 	}
 	n, _ := s.after.Node(sent.Node)
-	asked, became := "to “"+clip(sent.Request)+"”", s.describeProposalHandling
+	asked, became := "to “"+clipUserText(sent.Request)+"”", s.describeProposalHandling
 	if sent.Read {
-		asked, became = "for "+clip(sent.Request), s.describeReadHandling
+		asked, became = "for "+clipUserText(sent.Request), s.describeReadHandling
 	}
 	text += fmt.Sprintf(": it asks %v %s.", sent.Node, asked)
 	switch {

@@ -110,7 +110,7 @@ var messageExplainers = map[string]func(deliveryExplainer) (string, string){
 // explainStaleTerm explains a message from an earlier term.
 func (d deliveryExplainer) explainStaleTerm() string {
 	text := fmt.Sprintf("%s is from term %d, but %v is already in term %d", d.m.shortName(), d.m.Term, d.m.To, d.was.Term)
-	if d.logged(d.m.To, "ignored a %s message with lower term", d.m.Type) {
+	if d.raftLogged(d.m.To, "ignored a %s message with lower term", d.m.Type) {
 		return fmt.Sprintf("%s, so %v ignores it.", text, d.m.To)
 	}
 	// With PreVote or CheckQuorum, raft responds to an old leader, which could not learn
@@ -176,17 +176,17 @@ func (d deliveryExplainer) explainVoteRequest() (string, string) {
 		source = "Raft dissertation §9.6"
 	}
 	switch {
-	case d.logged(m.To, "lease is not expired") && d.was.Role == core.Leader.String():
+	case d.raftLogged(m.To, "lease is not expired") && d.was.Role == core.Leader.String():
 		return fmt.Sprintf("%v is the leader, so it ignores %s (CheckQuorum).", m.To, m.shortName()), "Raft dissertation §4.2.3"
-	case d.logged(m.To, "lease is not expired"):
+	case d.raftLogged(m.To, "lease is not expired"):
 		return fmt.Sprintf("%v ignores %s, because it has heard from %v within an election timeout (CheckQuorum).", m.To, m.shortName(), d.was.Leader), "Raft dissertation §4.2.3"
-	case d.logged(m.To, "cast %s for", m.Type) && pre:
+	case d.raftLogged(m.To, "cast %s for", m.Type) && pre:
 		return fmt.Sprintf("%v would vote for %v in term %d, because %v’s log is at least as up to date as its own. %v doesn’t change its term or its vote yet.", m.To, m.From, m.Term, m.From, m.To), source
-	case d.logged(m.To, "cast %s for", m.Type):
+	case d.raftLogged(m.To, "cast %s for", m.Type):
 		return fmt.Sprintf("%v votes for %v: it remembers no other vote in term %d, and %v’s log is at least as up to date as its own. The response has to wait until the vote is on disk.", m.To, m.From, m.Term, m.From), source
-	case d.logged(m.To, "rejected %s from", m.Type) && pre:
+	case d.raftLogged(m.To, "rejected %s from", m.Type) && pre:
 		return fmt.Sprintf("%v wouldn’t vote for %v in term %d: %s.", m.To, m.From, m.Term, d.voteRejectionReason()), source
-	case d.logged(m.To, "rejected %s from", m.Type):
+	case d.raftLogged(m.To, "rejected %s from", m.Type):
 		return fmt.Sprintf("%v refuses to vote for %v in term %d: %s.", m.To, m.From, m.Term, d.voteRejectionReason()), source
 	}
 	return fmt.Sprintf("%s arrives.", m.fullName()), source

@@ -56,7 +56,7 @@ func (s *explainer) describeFreshSnapshots() string {
 }
 
 func (s *explainer) snapshotUnavailable(id core.NodeID) bool {
-	return s.logged(id, "because snapshot is temporarily unavailable")
+	return s.raftLogged(id, "because snapshot is temporarily unavailable")
 }
 
 // freshSnapshotReason says why the driver could not send the snapshot on disk.

@@ -16,7 +16,7 @@ import (
 func (s *explainer) describeOldConfiguration() string {
 	for i := range s.after.Nodes {
 		n := &s.after.Nodes[i]
-		if s.logged(n.ID, "is starting a new election at term") || s.logged(n.ID, "is unpromotable and can not campaign") {
+		if s.raftLogged(n.ID, "is starting a new election at term") || s.raftLogged(n.ID, "is unpromotable and can not campaign") {
 			return s.after.describeMissedChange(n)
 		}
 	}

@@ -32,7 +32,7 @@ func (s *explainer) explainAddNodes(e core.AddNodes) string {
 func (s *explainer) explainAddNodesWithSnapshot(e core.AddNodes, ids []core.NodeID) string {
 	start := fmt.Sprintf("%s %s with a snapshot up to index %d, and no entries.", listNodes(ids), chooseForNodes(ids, "starts", "start"), e.Index)
 	if e.Content != "" {
-		start += fmt.Sprintf(" The snapshot holds the result of “%s”.", clip(e.Content))
+		start += fmt.Sprintf(" The snapshot holds the result of “%s”.", clipUserText(e.Content))
 	}
 	start += " A snapshot covers only committed entries, so the driver starts with that commit index."
 	switch {

@@ -12,7 +12,7 @@ import (
 // each response repeats it (raft.readOnly).
 
 func (s *explainer) explainRead(e core.Read) string {
-	return fmt.Sprintf("A client asks %v for %s. %s", e.Node, clip(e.Key), s.describeReadHandling(e.Node))
+	return fmt.Sprintf("A client asks %v for %s. %s", e.Node, clipUserText(e.Key), s.describeReadHandling(e.Node))
 }
 
 // describeReadHandling says what the node does with the read.

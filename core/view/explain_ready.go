@@ -253,7 +253,7 @@ func (s *explainer) describeRequestResults() string {
 		case done.Result.Response == core.Response{}: // a configuration change
 			fmt.Fprintf(&b, " %s is done.", english.Capitalise(what))
 		default:
-			fmt.Fprintf(&b, " %v replies to %s: %s.", done.Handle.Node, what, clip(done.Result.Response.String()))
+			fmt.Fprintf(&b, " %v replies to %s: %s.", done.Handle.Node, what, clipUserText(done.Result.Response.String()))
 		}
 	}
 	return b.String()
@@ -266,9 +266,9 @@ func (s *explainer) requestName(id core.HandleID) string {
 			switch {
 			case r.ID != id.String():
 			case r.Read:
-				return fmt.Sprintf("the read of %s", clip(r.Text))
+				return fmt.Sprintf("the read of %s", clipUserText(r.Text))
 			default:
-				return fmt.Sprintf("the request “%s”", clip(r.Text))
+				return fmt.Sprintf("the request “%s”", clipUserText(r.Text))
 			}
 		}
 	}
@@ -289,7 +289,7 @@ func (s *explainer) describeConsequences(id core.NodeID) string {
 			fmt.Fprintf(&b, " %v switches to a new configuration: %s.", fx.Node, membershipText(fx.Membership))
 		}
 	}
-	if s.logged(id, "initiating automatic transition out of joint configuration") {
+	if s.raftLogged(id, "initiating automatic transition out of joint configuration") {
 		fmt.Fprintf(&b, " %v proposes to leave the joint configuration.", id)
 	}
 	c, changed := s.lastStateChange(id)

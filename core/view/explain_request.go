@@ -51,15 +51,15 @@ func (s *explainer) describeFullInflights(fx core.RequestAppended) string {
 func (s *explainer) dropReason(id core.NodeID, otherwise string) string {
 	n, _ := s.after.Node(id)
 	switch {
-	case s.logged(id, "would exceed uncommitted entry size limit; dropping proposal"):
+	case s.raftLogged(id, "would exceed uncommitted entry size limit; dropping proposal"):
 		return "too much of its log isn’t committed yet (max-uncommitted-size)"
 	case n.Role == core.Leader.String() && n.Standing == StandingOutside:
 		return "it’s still the leader, but was removed from the configuration"
-	case s.logged(id, "is in progress; dropping proposal"):
+	case s.raftLogged(id, "is in progress; dropping proposal"):
 		return "it’s handing over leadership"
-	case s.logged(id, "not forwarding to leader"):
+	case s.raftLogged(id, "not forwarding to leader"):
 		return "it isn’t the leader, and its options don’t let it forward proposals"
-	case s.logged(id, "no leader at term"):
+	case s.raftLogged(id, "no leader at term"):
 		return "it knows no leader"
 	}
 	return otherwise
@@ -79,16 +79,16 @@ func (s *explainer) explainProposeConfChange(e core.ProposeConfChange) string {
 // describeRefusedChange says why a leader may not start a configuration change, and what it
 // does instead (raft.stepLeader, MsgProp); "" if it may start it.
 func (s *explainer) describeRefusedChange(id core.NodeID) string {
-	if !s.logged(id, "ignoring conf change") {
+	if !s.raftLogged(id, "ignoring conf change") {
 		return ""
 	}
 	reason := "raft doesn’t let it start that now"
 	switch {
-	case s.logged(id, "possible unapplied conf change at index"):
+	case s.raftLogged(id, "possible unapplied conf change at index"):
 		reason = "it may not have applied an earlier change yet"
-	case s.logged(id, "must transition out of joint config first"):
+	case s.raftLogged(id, "must transition out of joint config first"):
 		reason = "it has to leave the joint configuration first"
-	case s.logged(id, "not in joint state; refusing empty conf change"):
+	case s.raftLogged(id, "not in joint state; refusing empty conf change"):
 		reason = "there is no joint configuration to leave"
 	}
 	if a, ok := s.effects.First(core.KindRequestAppended).(core.RequestAppended); ok {

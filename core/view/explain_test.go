@@ -208,7 +208,7 @@ func TestEveryLogLineThatIsLookedForIsTheLibrarys(t *testing.T) {
 			if !ok {
 				return true
 			}
-			if sel, ok := call.Fun.(*ast.SelectorExpr); !ok || sel.Sel.Name != "logged" {
+			if sel, ok := call.Fun.(*ast.SelectorExpr); !ok || sel.Sel.Name != "raftLogged" {
 				return true
 			}
 			literal, ok := call.Args[1].(*ast.BasicLit)

@@ -60,7 +60,7 @@ func (s *explainer) explainThreadResponse(m *Message) (string, string) {
 		}
 	}
 	text := m.threadResponseText() + "."
-	if s.logged(m.To, "ignored a %s message with lower term", m.Type) {
+	if s.raftLogged(m.To, "ignored a %s message with lower term", m.Type) {
 		n, _ := s.after.Node(m.To)
 		return text + fmt.Sprintf(" That response is from term %d, but %v is now in term %d, so raft ignores it.", m.Term, m.To, n.Term), source
 	}

@@ -83,7 +83,7 @@ func (s *explainer) describeTimers(id core.NodeID, fired core.Effects) string {
 
 // quorumLost reports whether a leader stepped down because it had lost its majority.
 func (s *explainer) quorumLost(id core.NodeID) bool {
-	return s.logged(id, "stepped down to follower since quorum is not active")
+	return s.raftLogged(id, "stepped down to follower since quorum is not active")
 }
 
 func (s *explainer) describeQuorumLoss(id core.NodeID) string {

@@ -34,17 +34,17 @@ func (d deliveryExplainer) explainTransferRequest() (string, string) {
 // (raft.stepLeader, MsgTransferLeader).
 func (s *explainer) describeTransferStart(leader, to core.NodeID) string {
 	switch {
-	case s.logged(leader, "sends MsgTimeoutNow to %x immediately as %x already has up-to-date log", uint64(to), uint64(to)):
+	case s.raftLogged(leader, "sends MsgTimeoutNow to %x immediately as %x already has up-to-date log", uint64(to), uint64(to)):
 		return fmt.Sprintf("%v takes no more proposals. %v already has every entry, so %v will tell it to campaign at once.", leader, to, leader)
-	case s.logged(leader, "starts to transfer leadership to"):
+	case s.raftLogged(leader, "starts to transfer leadership to"):
 		return fmt.Sprintf("%v takes no more proposals until %v has every entry and takes over, or until an election timeout has passed.", leader, to)
-	case s.logged(leader, "is learner. Ignored transferring leadership"):
+	case s.raftLogged(leader, "is learner. Ignored transferring leadership"):
 		return fmt.Sprintf("%v is a learner and can’t lead, so %v stays the leader.", to, leader)
-	case s.logged(leader, "is in progress, ignores request to same node"):
+	case s.raftLogged(leader, "is in progress, ignores request to same node"):
 		return fmt.Sprintf("%v is already doing that, so nothing changes.", leader)
-	case s.logged(leader, "is already leader. Ignored transferring leadership to self"):
+	case s.raftLogged(leader, "is already leader. Ignored transferring leadership to self"):
 		return fmt.Sprintf("%v is already the leader.", leader)
-	case s.logged(leader, "no progress available for"):
+	case s.raftLogged(leader, "no progress available for"):
 		return fmt.Sprintf("%v isn’t in %v’s configuration, so %v stays the leader.", to, leader, leader)
 	}
 	return fmt.Sprintf("%v stays the leader.", leader)
@@ -101,7 +101,7 @@ func (d deliveryExplainer) explainTimeoutNow() (string, string) {
 	}
 	why := d.campaignObstacle(d.m.To)
 	switch {
-	case d.logged(d.m.To, "ignored MsgTimeoutNow from"):
+	case d.raftLogged(d.m.To, "ignored MsgTimeoutNow from"):
 		why = "is already campaigning"
 	case d.now.Role == core.Leader.String():
 		why = "is already the leader"

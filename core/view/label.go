@@ -298,8 +298,8 @@ func listOrNobody(texts []string) string {
 	return cmp.Or(english.List(texts), "nobody")
 }
 
-// clip shortens text from users, so that a sentence stays readable.
-func clip(s string) string {
+// clipUserText shortens text from users, so that a sentence stays readable.
+func clipUserText(s string) string {
 	const runesMax = 60
 	return english.Clip(s, runesMax)
 }
