@@ -19,7 +19,7 @@ type Small struct {
 	// Begin holds the first events of every run, to start from a given state. If it is empty, runs
 	// start with Nodes new nodes.
 	Begin     []core.Event
-	Nodes     int // all of them voters
+	Nodes     int // the number of nodes, which are all voters
 	Campaigns int // how many elections each node may begin
 	Proposals int // how many requests clients may send, to any leader
 	Crashes   int // how many crashes there may be, of any nodes; each node may restart at any time
@@ -102,7 +102,7 @@ type transition struct {
 	event       core.Event
 	digest      uint64
 	reachesGoal bool
-	checks      string // see checksKey
+	checks      string // the key of Coverage that says which checks the run had
 }
 
 // expand adds the successors of the states with the indexes from to to-1. It returns the index of the

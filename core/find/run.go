@@ -13,7 +13,7 @@ type Run struct {
 	Cluster *core.Cluster
 	Checker *check.Checker
 	Event   core.Event   // the latest event
-	Effects core.Effects // its effects
+	Effects core.Effects // the effects of Event
 
 	message *core.Message // the message that the latest event delivered, or nil
 

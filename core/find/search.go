@@ -35,7 +35,7 @@ type Result struct {
 	Runs     int // their number, without those of other shards
 	Events   int
 	Coverage Coverage
-	Found    []Found // for each goal
+	Found    []Found // the best run for each goal
 }
 
 // copyFor returns a copy that shares no memory with the result, and has room for all goals.

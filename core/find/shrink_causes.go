@@ -7,7 +7,7 @@ import "glassraft/core"
 type causeTracker struct {
 	inputs    [core.NodesMax + 1][]int // by node: the steps since its last Ready
 	crashedBy [core.NodesMax + 1]int   // by node: the step that crashed it
-	node      core.NodeID              // of the next event
+	node      core.NodeID              // the node that the next event is about
 	before    int                      // the number of events before the first step; their indexes are negative
 }
 

@@ -11,8 +11,8 @@ import (
 
 // Witness is the simplest run that was found for a goal.
 type Witness struct {
-	Seed   uint64 // of the run that was found first
-	Before int    // its number of events
+	Seed   uint64 // the seed of the run that the search found
+	Before int    // the number of events before shrinking
 	Config core.Config
 	Events []core.Event
 

@@ -19,7 +19,7 @@ type World struct {
 	// have no effect. If it is empty, runs start with Nodes new nodes and Clients clients.
 	Begin []core.Event
 
-	Nodes   int // all of them voters
+	Nodes   int // the number of nodes, which are all voters
 	Clients int
 	Client  core.ClientOptions
 
@@ -35,7 +35,7 @@ type World struct {
 	// CompactAfter is as in schedule.Options.
 	CompactAfter []core.Index
 
-	Events int // in each run, after those of Begin
+	Events int // the number of events in each run, after those of Begin
 
 	// Options of all nodes; empty: those of Config.
 	Options []core.Options

@@ -16,8 +16,8 @@ type analysis struct {
 	facts     []*fact.Fact // by time
 	secondary []*fact.Fact // in the order of reading
 	sources   map[int]bool // the indexes of the files that the facts are from
-	start     record.Time  // of the first fact
-	end       record.Time  // of the last line
+	start     record.Time  // the time of the first fact
+	end       record.Time  // the time of the last line
 
 	zone  record.Time // the offset of the logs' times from UTC
 	zoned bool        // the logs state their zone

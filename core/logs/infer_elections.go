@@ -19,10 +19,10 @@ type candidacy struct {
 	candidate *member
 	term      uint64
 	at        record.Time
-	began     *fact.Fact // of the candidate, or of the first member that heard of it
+	began     *fact.Fact // the candidate's line, or that of the first member that heard from it
 	confirmed bool       // the candidate's own log shows it
 	transfer  *fact.Fact // the MsgTimeoutNow of a leadership transfer, or nil
-	votes     []vote     // including its own
+	votes     []vote     // the votes that it got, including its own
 	refusals  []vote
 	won       bool
 }
@@ -128,7 +128,7 @@ func (an *analysis) findLeaderships() {
 		term uint64
 		id   fact.ID
 	}
-	known := map[key]*leadership{} // with term 0: the first of a leader
+	known := map[key]*leadership{} // the key with term 0 has a member's first leadership
 	add := func(r *leadership) *leadership {
 		an.leaderships = append(an.leaderships, r)
 		known[key{r.term, r.leader.id}] = r

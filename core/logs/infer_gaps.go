@@ -58,12 +58,12 @@ type gapCause uint8
 const (
 	causeUnknown     gapCause = iota
 	causeTransfer             // a leadership transfer
-	causeStopped              // its process ended
-	causeNoQuorum             // it could not reach a majority
+	causeStopped              // the leader's process ended
+	causeNoQuorum             // the leader could not reach a majority
 	causeHigherTerm           // a member with a higher term came back
-	causeDisk                 // its disk did not finish a write
-	causePause                // its process froze
-	causeUnreachable          // its messages did not arrive
+	causeDisk                 // the leader's disk did not finish a write
+	causePause                // the leader's process froze
+	causeUnreachable          // the leader's messages did not arrive
 )
 
 // findGaps finds the times without a leader and their causes.
@@ -78,7 +78,7 @@ func (an *analysis) findGaps() {
 			g.to = next.from
 			g.coarse = next.began.Coarse
 		} else if r.ended == nil && an.absenceAt(r.leader, an.end) == nil && !an.lostByAll(r) {
-			continue // it leads to the end
+			continue // it is still the leader when the logs end
 		}
 		an.findCause(g)
 		g.coarse = g.coarse || len(g.evidence) > 0 && g.evidence[0].Coarse
@@ -186,7 +186,7 @@ func (an *analysis) findCause(g *leaderGap) {
 		if g.heardOfSuccessor() {
 			g.missedBy = leader
 		}
-	case g.after != nil && g.after.began.Kind == fact.ChangedLeader: // after one election timeout, too
+	case g.after != nil && g.after.began.Kind == fact.ChangedLeader: // here, too, the follower waited for one election timeout
 		g.evidence, g.from, g.beganEarlier = []*fact.Fact{g.after.began}, max(g.to-an.electionTimeout, r.from), true
 	case g.after != nil:
 		g.evidence, g.missedBy = []*fact.Fact{g.after.began}, an.byID[g.after.began.Member]

@@ -14,7 +14,7 @@ type process struct {
 
 	hasFact  bool // at least one of its lines has a fact
 	hasStart bool // it begins with the start of the process
-	starting bool // it ends before newRaft
+	starting bool // the process has not logged newRaft yet
 	ended    bool // its last fact is a signal or a fatal error
 }
 
@@ -22,7 +22,7 @@ type process struct {
 type startLine struct {
 	kind      fact.Kind // None: there is no such line
 	at        record.Time
-	before    record.Time // of the line before it
+	before    record.Time // the time of the previous line
 	line      int
 	afterFact bool // a line before it has a fact of the same process
 }

@@ -31,7 +31,7 @@ func rotationGroup(name string) string {
 // older than the one before it. Within a file, advance does the same.
 func (r *Reader) alignParts() {
 	files := r.sortedParts()
-	least := make([]record.Time, len(r.files)) // by file
+	least := make([]record.Time, len(r.files)) // the earliest possible time in each file
 	for i := 1; i < len(files); i++ {
 		before, part := files[i-1], files[i]
 		if before.group == part.group && part.begin < before.end && before.end-part.begin < record.Second {

@@ -79,7 +79,7 @@ func (r *Reader) assignWriters() {
 	writers := make([]map[fact.ID]bool, 0, len(r.streams)) // of each process, in the order of the streams
 	first := make([]int, len(r.streams))                   // the first process of a stream in writers
 	ofFile := make([]map[fact.ID]bool, len(r.files))
-	ofGroup := make([]map[fact.ID]bool, len(r.files)) // of a file and its older parts
+	ofGroup := make([]map[fact.ID]bool, len(r.files)) // the writers of each file's rotation group
 	for i, s := range r.streams {
 		first[i] = len(writers)
 		for range s.processes {

@@ -99,7 +99,7 @@ func (w *reportWriter) writeUnknowns() {
 		}
 	}
 	var doubts []string
-	who := map[string][]string{} // by doubt
+	who := map[string][]string{} // the members that each open question is about
 	for _, a := range w.absences {
 		d := a.openQuestion()
 		if who[d] == nil {

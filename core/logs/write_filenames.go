@@ -49,7 +49,7 @@ func uniqueSuffixes(paths []string) []string {
 		}
 	}
 	folder := func(p string) string { return p[:strings.LastIndexByte(p, '/')+1] }
-	depth := map[string]int{} // by folder
+	depth := map[string]int{} // the index of the suffix to use for each folder
 	for _, p := range unpacked {
 		all := pathSuffixes(p)
 		unique := slices.IndexFunc(all, func(end string) bool { return count[end] == 1 })

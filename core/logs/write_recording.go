@@ -28,7 +28,7 @@ type timelineEvent struct {
 	member     *member
 	fact       *fact.Fact
 	begins     *absence   // a process stops
-	ends       *absence   // it is back
+	ends       *absence   // a process is back
 	stalls     *fact.Fact // a write or a pause begins; the fact is its end
 	peerReport *fact.Fact // another member's fact about this one, whose own log is missing
 }
@@ -39,7 +39,7 @@ type recorder struct {
 	options   Options
 	files     []string
 	out       *recording.Recording
-	first     record.Time // of the first moment
+	first     record.Time // the time of the first moment
 	states    []recording.State
 	replaying map[*member]bool          // the members that are replaying old changes after a start
 	asked     map[[2]core.NodeID]int    // the index in Requests of the latest request from one node to another

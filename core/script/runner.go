@@ -21,15 +21,15 @@ type Runner struct {
 	history            *history.History
 	printer            printer
 	weather            schedule.Options
-	muted              bool   // see Mute
-	said               string // see Outcome.Said
+	muted              bool   // events are not printed; see Mute
+	said               string // the current command's Outcome.Said
 	events             int    // the number of events done
 	watch              func(events int) error
 	stopped            error // the error with which watch ended the script
 	printed            int   // the number of bytes that Step has printed
 	frames             *frameCache
 	explainedBytes     int             // the size of the explanations so far; see Explain
-	explanations       []string        // see Outcome.Explanations
+	explanations       []string        // the lines of the current command's Outcome.Explanations
 	heartbeats         int             // the heartbeat events of the current command that were not explained
 	heartbeatSentences map[string]bool // the sentences about heartbeats in the current command
 	singleEvent        bool            // the current command is a single event

@@ -11,7 +11,7 @@ import (
 
 // Recording is the timeline of one cluster, as far as its logs show it.
 type Recording struct {
-	Names    []string  // of the nodes; S1 is the first
+	Names    []string  // the nodes' names in the logs; S1 is the first
 	Moments  []Moment  // by time
 	Requests []Request // by Sent
 
@@ -25,7 +25,7 @@ type Moment struct {
 	Sentence string
 	Lines    []Line
 	Mark     history.Mark // Mark.Node is the node
-	State    State        // of that node, after the moment
+	State    State        // that node's state after the moment
 }
 
 // Line is the position of a line in a log file.

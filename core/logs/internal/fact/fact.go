@@ -68,16 +68,16 @@ const (
 	BecameLeader       // the most reliable sign of a leader
 	StartedElection    // starts a new election at Term, its old term
 	AskedForVote       // requests Peer's vote
-	GotVote            // from Peer
-	GotRefusal         // from Peer
+	GotVote            // got Peer's vote
+	GotRefusal         // got a refusal from Peer
 	Voted              // grants Peer its vote
 	RefusedVote        // refuses Peer its vote
 	IgnoredVoteRequest // ignores Peer's vote request, because it still hears from a leader
-	HeardHigherTerm    // from Peer, whose term is Theirs
-	IgnoredLowerTerm   // a message of Peer, whose term is Theirs
+	HeardHigherTerm    // got a message from Peer with the higher term PeerTerm
+	IgnoredLowerTerm   // ignored a message from Peer with the lower term PeerTerm
 	LostQuorum         // a leader steps down because it hears no majority
 	LearnedLeader      // knows that Peer leads
-	ChangedLeader      // from Other to Peer
+	ChangedLeader      // saw the leader change from Other to Peer
 	LostLeader         // has lost the leader Peer; Term is the writer's current term
 	TransferStarted    // starts to transfer leadership to Peer
 	GotTimeoutNow      // has received MsgTimeoutNow from Peer
@@ -104,11 +104,11 @@ const (
 	Launched        // one of the first lines of a process
 	Named           // Text is the writer's name; Took is its election timeout
 	ElectionTimeout // Took is the election timeout
-	InitialCluster  // Text is name=URL,name=URL
+	InitialCluster  // the initial cluster; Text is name=URL,name=URL
 	AddedMember     // added Peer as a voter or a learner
 	PromotedMember  // promoted the learner Peer
 	RemovedMember   // removed Peer
-	Alarm           // Text is its name
+	Alarm           // an alarm was raised; Text is its name
 	FatalError      // a fatal error; Text is the message
 
 	// Secondary messages, which only Classify finds.

@@ -33,7 +33,7 @@ const (
 	slotCluster    // only in JSON
 	slotLearner    // only in JSON
 
-	slotMethod   // of a request: /etcdserverpb.KV/Put
+	slotMethod   // a request's gRPC method: /etcdserverpb.KV/Put
 	slotResponse // the size of the response; 0 means that the request failed
 	slotWritten  // key:"x" value_size:64
 	slotApplied  // header:<ID:1 > put:<key:"x" value_size:64 >
@@ -216,7 +216,7 @@ func parseDuration(text []byte) (record.Time, bool) {
 	if seconds, err := strconv.ParseFloat(string(text), 64); err == nil {
 		return record.Time(seconds * float64(record.Second)), seconds >= 0 && seconds < 1e9
 	}
-	text = bytes.TrimPrefix(text, []byte("-")) // of a clock that is behind
+	text = bytes.TrimPrefix(text, []byte("-")) // the drift of a clock that is behind is negative
 	total := 0.0
 	for len(text) > 0 {
 		n := 0

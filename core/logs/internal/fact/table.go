@@ -97,9 +97,9 @@ var fieldSlots = map[string]slot{
 	"added-peer-id":           slotPeer,
 	"removed-remote-peer-id":  slotPeer,
 	"promoted-member-id":      slotPeer,
-	"from":                    slotPeer, // of an alarm
+	"from":                    slotPeer, // the member that raised an alarm
 	"took":                    slotTook,
-	"time spent":              slotTook, // of a request
+	"time spent":              slotTook, // the duration of a request
 	"response type":           slotMethod,
 	"response size":           slotResponse,
 	"request content":         slotWritten,

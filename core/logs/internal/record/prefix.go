@@ -41,7 +41,7 @@ func parseTimestamp(b []byte) (at timestamp, n int) {
 // parsePrefix parses the text that other tools have put before a record. It returns the time and the
 // name of the writer: a host, a pod or a container.
 func parsePrefix(b []byte) (at timestamp, writer []byte) {
-	var from, to int // of the writer in b
+	var from, to int // the position of the writer's name in b
 	for i := 0; i < len(b); {
 		if b[i] == ' ' || b[i] == '\t' {
 			i++

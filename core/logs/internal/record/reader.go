@@ -19,7 +19,7 @@ type Record struct {
 
 	Level   byte   // D, I, N, W, E, C, P or F; 0: unknown
 	Message []byte // without the package's name
-	Fields  Fields // of a JSON record
+	Fields  Fields // the fields of a JSON record after its message
 	JSON    bool
 	// More is the text of the following lines that are not records. It may be the rest of a message
 	// that a chat or a terminal has wrapped.
