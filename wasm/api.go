@@ -11,35 +11,35 @@ import (
 	"glassraft/wasm/app/lesson"
 )
 
-// offer adds the calls of the API to globalThis.glassraft, which boot.js has
+// registerAPI adds the calls of the API to globalThis.glassraft, which boot.js has
 // created. A call that cannot do what it was asked changes nothing, and throws
 // an Error with the engine's message.
-func (p *page) offer() {
+func (p *page) registerAPI() {
 	api := js.Global().Get("glassraft")
 	api.Set("version", version)
 	m := p.model
-	p.method(api, "load", func(a args) (any, error) { return nil, a.withText(m.Session.Load) })
-	p.method(api, "do", func(a args) (any, error) {
+	p.registerMethod(api, "load", func(a arguments) (any, error) { return nil, a.withText(m.Session.Load) })
+	p.registerMethod(api, "do", func(a arguments) (any, error) {
 		var output string
 		err := a.withText(func(text string) (err error) { output, err = m.Command(text); return err })
 		return output, err
 	})
-	p.method(api, "step", func(a args) (any, error) { return nil, a.withCount(1, m.Forward) })
-	p.method(api, "back", func(a args) (any, error) { return nil, a.withCount(1, m.Back) })
-	p.method(api, "seek", func(a args) (any, error) { return nil, a.withCount(-1, m.Seek) })
-	p.method(api, "lesson", func(args) (any, error) { return lessonValue(m.Lessons.Position()), nil })
-	p.method(api, "lessonNext", func(args) (any, error) { return nil, m.LessonNext() })
-	p.method(api, "lessonBack", func(args) (any, error) { return nil, m.LessonBack() })
-	p.method(api, "play", func(args) (any, error) { m.Session.Play(); return nil, nil })
-	p.method(api, "pause", func(args) (any, error) { m.Session.Pause(); return nil, nil })
-	p.method(api, "frame", func(args) (any, error) {
+	p.registerMethod(api, "step", func(a arguments) (any, error) { return nil, a.withCount(1, m.Forward) })
+	p.registerMethod(api, "back", func(a arguments) (any, error) { return nil, a.withCount(1, m.Back) })
+	p.registerMethod(api, "seek", func(a arguments) (any, error) { return nil, a.withCount(-1, m.Seek) })
+	p.registerMethod(api, "lesson", func(arguments) (any, error) { return lessonPositionToJS(m.Lessons.Position()), nil })
+	p.registerMethod(api, "lessonNext", func(arguments) (any, error) { return nil, m.LessonNext() })
+	p.registerMethod(api, "lessonBack", func(arguments) (any, error) { return nil, m.LessonBack() })
+	p.registerMethod(api, "play", func(arguments) (any, error) { m.Session.Play(); return nil, nil })
+	p.registerMethod(api, "pause", func(arguments) (any, error) { m.Session.Pause(); return nil, nil })
+	p.registerMethod(api, "frame", func(arguments) (any, error) {
 		text, err := m.FrameJSON()
 		if err != nil {
 			return nil, err
 		}
 		return js.Global().Get("JSON").Call("parse", string(text)), nil
 	})
-	p.method(api, "check", func(a args) (any, error) {
+	p.registerMethod(api, "check", func(a arguments) (any, error) {
 		var result any
 		err := a.withText(func(text string) error {
 			checked, err := app.Check(text)
@@ -50,46 +50,46 @@ func (p *page) offer() {
 		})
 		return result, err
 	})
-	p.method(api, "trace", func(args) (any, error) { return m.Trace(), nil })
-	p.method(api, "traceHash", func(args) (any, error) { return m.TraceHash(), nil })
-	p.method(api, "script", func(args) (any, error) { return m.Session.Script(), nil })
-	p.method(api, "on", func(a args) (any, error) { return nil, p.watch(a) })
+	p.registerMethod(api, "trace", func(arguments) (any, error) { return m.Trace(), nil })
+	p.registerMethod(api, "traceHash", func(arguments) (any, error) { return m.TraceHash(), nil })
+	p.registerMethod(api, "script", func(arguments) (any, error) { return m.Session.Script(), nil })
+	p.registerMethod(api, "on", func(a arguments) (any, error) { return nil, p.subscribe(a) })
 }
 
-// method adds a call to the API. Go cannot throw exceptions, so
+// registerMethod adds a call to the API. Go cannot throw exceptions, so
 // throwing in host.js wraps each method and throws the error that it
 // returns.
-func (p *page) method(api js.Value, name string, call func(args) (any, error)) {
+func (p *page) registerMethod(api js.Value, name string, call func(arguments) (any, error)) {
 	f := js.FuncOf(func(_ js.Value, a []js.Value) any {
 		var result any
 		err := p.model.Atomically(func() (err error) {
 			if err := p.model.Navigation.SkipIntro(); err != nil {
 				return err
 			}
-			result, err = call(args(a))
+			result, err = call(arguments(a))
 			return err
 		})
 		if err != nil {
-			p.reportFault(err)
-			p.ask() // step keeps what it did before the error
+			p.reportIfPanic(err)
+			p.requestFrame() // step keeps what it did before the error
 			return map[string]any{"error": fmt.Sprintf("%s: %v", name, err)}
 		}
 		p.guard(func() {
-			p.errands()
+			p.runBrowserRequests()
 			p.draw()
 		})
 		if p.model.Moving() {
-			p.ask()
+			p.requestFrame()
 		}
 		return map[string]any{"result": result}
 	})
 	api.Set(name, host.Call("throwing", f))
 }
 
-// args are the arguments of a call.
-type args []js.Value
+// arguments are the arguments of a call.
+type arguments []js.Value
 
-func (a args) withText(do func(string) error) error {
+func (a arguments) withText(do func(string) error) error {
 	if len(a) != 1 || a[0].Type() != js.TypeString {
 		return fmt.Errorf("takes one text")
 	}
@@ -98,7 +98,7 @@ func (a args) withText(do func(string) error) error {
 
 // withCount calls do with a whole number. If the number is left out, do gets
 // otherwise; if that is negative, the number is required.
-func (a args) withCount(otherwise int, do func(int) error) error {
+func (a arguments) withCount(otherwise int, do func(int) error) error {
 	switch {
 	case len(a) == 0 && otherwise >= 0:
 		return do(otherwise)
@@ -108,55 +108,55 @@ func (a args) withCount(otherwise int, do func(int) error) error {
 	return do(int(a[0].Float()))
 }
 
-// lessonValue returns a place in a lesson for JavaScript, or null if there is no lesson.
-func lessonValue(at lesson.Position) any {
+// lessonPositionToJS returns a place in a lesson for JavaScript, or null if there is no lesson.
+func lessonPositionToJS(at lesson.Position) any {
 	if at == (lesson.Position{}) {
 		return nil
 	}
 	return map[string]any{"name": at.Name, "title": at.Title, "step": at.Step, "steps": at.Steps, "ended": at.Ended}
 }
 
-// watchers are the callbacks of the API's on, and what they were told last.
-type watchers struct {
+// subscribers are the callbacks of the API's on, and what they were told last.
+type subscribers struct {
 	change, lesson []js.Value
 	frame          *view.Frame
-	place          lesson.Position
+	position       lesson.Position
 }
 
-// watch adds a callback. on("change", f) calls f with the number of the current
+// subscribe adds a callback. on("change", f) calls f with the number of the current
 // event whenever the position in the run changes, and on("lesson", f) with what
 // lesson() returns whenever that changes.
-func (p *page) watch(a args) error {
+func (p *page) subscribe(a arguments) error {
 	if len(a) != 2 || a[0].Type() != js.TypeString || a[1].Type() != js.TypeFunction {
 		return fmt.Errorf("takes a name and a function")
 	}
 	switch name := a[0].String(); name {
 	case "change":
-		p.watchers.change = append(p.watchers.change, a[1])
+		p.subscribers.change = append(p.subscribers.change, a[1])
 	case "lesson":
-		p.watchers.lesson = append(p.watchers.lesson, a[1])
+		p.subscribers.lesson = append(p.subscribers.lesson, a[1])
 	default:
 		return fmt.Errorf("unknown name %q (legal: change, lesson)", name)
 	}
 	return nil
 }
 
-// tell calls the watchers of what has changed.
-func (p *page) tell() {
-	w := &p.watchers
+// notifySubscribers calls the watchers of what has changed.
+func (p *page) notifySubscribers() {
+	w := &p.subscribers
 	if p.model.Session.Frame != w.frame {
 		w.frame = p.model.Session.Frame
-		invoke(w.change, w.frame.Event)
+		invokeCallbacks(w.change, w.frame.Event)
 	}
-	if place := p.model.Lessons.Position(); place != w.place {
-		w.place = place
-		invoke(w.lesson, lessonValue(place))
+	if place := p.model.Lessons.Position(); place != w.position {
+		w.position = place
+		invokeCallbacks(w.lesson, lessonPositionToJS(place))
 	}
 }
 
-// invoke calls callbacks. It logs an exception that a callback throws, and stops
+// invokeCallbacks calls callbacks. It logs an exception that a callback throws, and stops
 // it there: the fault is not the page's.
-func invoke(callbacks []js.Value, argument any) {
+func invokeCallbacks(callbacks []js.Value, argument any) {
 	for _, callback := range callbacks {
 		func() {
 			defer func() {

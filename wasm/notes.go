@@ -9,20 +9,20 @@ import (
 	"glassraft/wasm/app/lesson"
 )
 
-// notes is the connection to the window with the speaker's notes.
-type notes struct {
+// notesWindow is the connection to the window with the speaker's notes.
+type notesWindow struct {
 	channel js.Value
-	wanted  bool // the window has said that it is open
+	open    bool // the window has said that it is open
 	sent    lesson.Notes
 }
 
-// listenNotes waits for a window with the speaker's notes, and for the keys that it passes on.
-func (p *page) listenNotes() {
+// listenToNotesWindow waits for a window with the speaker's notes, and for the keys that it passes on.
+func (p *page) listenToNotesWindow() {
 	p.notes.channel = js.Global().Get("BroadcastChannel").New("glassraft.notes")
-	p.notes.channel.Call("addEventListener", "message", p.callback(func(args []js.Value) {
+	p.notes.channel.Call("addEventListener", "message", p.guardedFunc(func(args []js.Value) {
 		switch data := args[0].Get("data"); data.Type() {
 		case js.TypeString: // "here"
-			p.notes.wanted, p.notes.sent = true, lesson.Notes{}
+			p.notes.open, p.notes.sent = true, lesson.Notes{}
 			p.sendNotes()
 		case js.TypeObject:
 			if key := data.Get("key"); key.Type() == js.TypeString { // another open page sends its notes on this channel, too
@@ -34,7 +34,7 @@ func (p *page) listenNotes() {
 
 // sendNotes sends the current notes to that window if they have changed.
 func (p *page) sendNotes() {
-	if !p.notes.wanted {
+	if !p.notes.open {
 		return
 	}
 	now := p.model.Lessons.Notes()

@@ -9,11 +9,11 @@ import (
 
 // The browser answers at once, by throwing an exception, or later through a promise.
 
-// answerWait limits how long the page waits for an answer before it continues without one.
-const answerWait = 2 * time.Second
+// awaitTimeout limits how long the page waits for an answer before it continues without one.
+const awaitTimeout = 2 * time.Second
 
-// attempt calls do and returns the exception that it threw, or undefined.
-func attempt(do func()) (thrown js.Value) {
+// catchException calls do and returns the exception that it threw, or undefined.
+func catchException(do func()) (thrown js.Value) {
 	defer func() {
 		switch r := recover().(type) {
 		case nil:
@@ -29,8 +29,8 @@ func attempt(do func()) (thrown js.Value) {
 	return js.Undefined()
 }
 
-// settle calls done when a promise is fulfilled or rejected.
-func (p *page) settle(promise js.Value, done func(value js.Value, ok bool)) {
+// whenSettled calls done when a promise is fulfilled or rejected.
+func (p *page) whenSettled(promise js.Value, done func(value js.Value, ok bool)) {
 	var kept, broken js.Func
 	release := func() { kept.Release(); broken.Release() }
 	value := func(args []js.Value) js.Value {
@@ -39,14 +39,14 @@ func (p *page) settle(promise js.Value, done func(value js.Value, ok bool)) {
 		}
 		return args[0]
 	}
-	kept = p.callback(func(args []js.Value) { release(); done(value(args), true) })
-	broken = p.callback(func(args []js.Value) { release(); done(value(args), false) })
+	kept = p.guardedFunc(func(args []js.Value) { release(); done(value(args), true) })
+	broken = p.guardedFunc(func(args []js.Value) { release(); done(value(args), false) })
 	promise.Call("then", kept, broken)
 }
 
-// wait blocks until ask has an answer, and returns it. After answerWait, it returns the
+// await blocks until ask has an answer, and returns it. After awaitTimeout, it returns the
 // zero value instead. Only the program's first goroutine may wait.
-func wait[T any](ask func(done func(T))) (answer T) {
+func await[T any](ask func(done func(T))) (answer T) {
 	answered := make(chan T, 1)
 	ask(func(a T) {
 		select {
@@ -59,7 +59,7 @@ func wait[T any](ask func(done func(T))) (answer T) {
 	}
 	select {
 	case answer = <-answered:
-	case <-time.After(answerWait):
+	case <-time.After(awaitTimeout):
 	}
 	return answer
 }

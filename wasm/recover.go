@@ -14,8 +14,8 @@ import (
 // guard wraps each callback, the model's changes are all or nothing (app.Model.Whole), and
 // scene.Screen looks after the picture.
 
-// callback returns a function for the browser to call. A fault ends only that call.
-func (p *page) callback(do func(args []js.Value)) js.Func {
+// guardedFunc returns a function for the browser to call. A fault ends only that call.
+func (p *page) guardedFunc(do func(args []js.Value)) js.Func {
 	return js.FuncOf(func(_ js.Value, args []js.Value) any {
 		p.guard(func() { do(args) })
 		return nil
@@ -29,38 +29,29 @@ func (p *page) guard(do func()) {
 		if fault == nil {
 			return
 		}
-		report(fault)
+		logError(fault)
 		// A fault that every picture causes must not request the next picture.
-		if text := fault.Error(); text != p.fault {
+		if text := fault.Error(); text != p.lastPanic {
 			p.update(app.DrawFailed{})
-			p.fault = text
+			p.lastPanic = text
 		}
 	}()
 	do()
 }
 
-// reportFault reports an error of the model if it comes from a panic.
-func (p *page) reportFault(err error) {
+// reportIfPanic reports an error of the model if it comes from a panic.
+func (p *page) reportIfPanic(err error) {
 	if fault := (*transaction.Panic)(nil); errors.As(err, &fault) {
-		report(fault)
-		p.ask()
+		logError(fault)
+		p.requestFrame()
 	}
 }
 
-// report writes a fault to the console, for developers.
-func report(fault error) {
+// logError writes a fault to the console, for developers.
+func logError(fault error) {
 	text := "glassraft: " + fault.Error()
 	if caught := (*transaction.Panic)(nil); errors.As(fault, &caught) {
 		text += "\n" + caught.Stack
 	}
 	js.Global().Get("console").Call("error", text)
-}
-
-// applyPatch lets patch.js change the page.
-func applyPatch(patch []byte) error {
-	thrown := attempt(func() { host.Call("applyPatch", string(patch)) })
-	if thrown.IsUndefined() {
-		return nil
-	}
-	return js.Error{Value: thrown}
 }

@@ -10,37 +10,37 @@ import (
 	"glassraft/wasm/app/share"
 )
 
-// dialog draws the open dialog, if there is one.
-func (b *builder) dialog(m *app.Model) {
+// drawDialog draws the open dialog, if there is one.
+func drawDialog(b *builder, m *app.Model) {
 	d := m.Dialogs.Current
-	b.root(RootDialog, "data-open", when(d != nil, "yes"), "class", when(d != nil && d.Kind == dialog.Palette, "palette")+when(d != nil && d.Kind == dialog.Share && d.Values[share.ValueWay] == share.WayQRCode && d.Values[share.ValueQRCode] != "", "code"))
+	b.setRoot(RootDialog, "data-open", when(d != nil, "yes"), "class", when(d != nil && d.Kind == dialog.Palette, "palette")+when(d != nil && d.Kind == dialog.Share && d.Values[share.ValueWay] == share.WayQRCode && d.Values[share.ValueQRCode] != "", "code"))
 	if d == nil {
 		return
 	}
 	switch d.Kind {
 	case dialog.Help:
-		b.help(m)
+		drawHelpDialog(b, m)
 	case dialog.Safety:
-		b.safety(m)
+		drawSafetyDialog(b, m)
 	case dialog.Palette:
-		b.palette(m)
+		drawPalette(b, m)
 	case dialog.Share:
-		b.shared(m)
+		drawShareDialog(b, m)
 	case dialog.Lessons:
-		b.lessons(m)
+		drawLessonsDialog(b, m)
 	case dialog.Scripts:
-		b.scripts(m)
+		drawScriptsDialog(b, m)
 	case dialog.SavedRuns:
-		b.keptRuns(m)
+		drawSavedRunsDialog(b, m)
 	case dialog.Logs:
-		b.logsToOpen(m)
+		drawOpenLogsDialog(b, m)
 	default:
-		b.form(m)
+		drawFormDialog(b, m)
 	}
 }
 
-// card begins a dialog with its title and a sentence about it.
-func (b *builder) card(title, text string) {
+// drawDialogHeader begins a dialog with its title and a sentence about it.
+func drawDialogHeader(b *builder, title, text string) {
 	b.add(RootForm, "card", "div", "class", "card", "data-testid", "dialog")
 	b.text("card", "card.title", "h2", title, "id", "dialog-title")
 	if text != "" {
@@ -48,9 +48,9 @@ func (b *builder) card(title, text string) {
 	}
 }
 
-// ends draws the buttons at the end of a dialog: Close, or Cancel and a button
+// drawDialogFooter draws the buttons at the end of a dialog: Close, or Cancel and a button
 // that submits.
-func (b *builder) ends(submit string) {
+func drawDialogFooter(b *builder, submit string) {
 	row := b.add("card", "card.ends", "div", "class", "ends")
 	b.text(row, "card.close", "button", map[bool]string{true: "Close", false: "Cancel"}[submit == ""], "type", "button", "data-act", string(action.CloseDialog), "data-testid", "dialog-close")
 	if submit != "" {
@@ -58,13 +58,13 @@ func (b *builder) ends(submit string) {
 	}
 }
 
-// form draws the fields of an action.
-func (b *builder) form(m *app.Model) {
+// drawFormDialog draws the fields of an action.
+func drawFormDialog(b *builder, m *app.Model) {
 	d := m.Dialogs.Current
-	b.in("card", nil, func() {
-		b.card(trimDots(d.Action.Label), d.Action.Help)
+	b.addGroup("card", nil, func() {
+		drawDialogHeader(b, trimEllipsis(d.Action.Label), d.Action.Help)
 		for _, f := range d.Action.Fields {
-			b.field(m, f)
+			drawField(b, m, f)
 		}
 		if d.Error != "" && d.Field == "" {
 			b.text("card", "card.error", "p", d.Error, "class", "error", "role", "alert", "data-testid", "dialog-error")
@@ -72,15 +72,15 @@ func (b *builder) form(m *app.Model) {
 		if d.Action.Commands != nil {
 			b.text("card", "card.line", "code", cmp.Or(d.Preview(), "…"), "class", "line", "data-testid", "dialog-line", "title", "The command of the script language that this stands for")
 		}
-		b.ends(trimDots(d.Action.Label))
+		drawDialogFooter(b, trimEllipsis(d.Action.Label))
 		if a, is := m.Actions.ByID(d.Action.Alternative); is {
-			b.text("card.ends", "card.instead", "button", trimDots(a.Label), "type", "button", "title", a.Help,
+			b.text("card.ends", "card.instead", "button", trimEllipsis(a.Label), "type", "button", "title", a.Help,
 				"data-act", string(a.ID), "data-arg", d.Values[d.Action.Fields[0].Name], "data-testid", "dialog-instead")
 		}
 	})
 }
 
-func (b *builder) field(m *app.Model, f action.Field) {
+func drawField(b *builder, m *app.Model, f action.Field) {
 	d := m.Dialogs.Current
 	key := "field." + cmp.Or(f.TestID, f.Name)
 	value := d.Values[f.Name]
@@ -119,18 +119,18 @@ func (b *builder) field(m *app.Model, f action.Field) {
 	}
 }
 
-func trimDots(label string) string {
+func trimEllipsis(label string) string {
 	for len(label) > 0 && (label[len(label)-1] == ' ' || label[len(label)-1] >= 0x80) {
 		label = label[:len(label)-1]
 	}
 	return label
 }
 
-// help explains the picture and lists every key.
-func (b *builder) help(m *app.Model) {
-	b.in("card", "help", func() {
-		b.card("The picture", "")
-		for i, text := range pictureWords {
+// drawHelpDialog explains the picture and lists every key.
+func drawHelpDialog(b *builder, m *app.Model) {
+	b.addGroup("card", "help", func() {
+		drawDialogHeader(b, "The picture", "")
+		for i, text := range stageLegend {
 			b.text("card", fmt.Sprintf("help.picture.%d", i), "p", text, "class", "about")
 		}
 		b.text("card", "help.keys.title", "h3", "Keys")
@@ -144,23 +144,23 @@ func (b *builder) help(m *app.Model) {
 		}
 		b.text(keys, "help.digits", "dt", "1 to 9")
 		b.text(keys, "help.digits.text", "dd", "Select a node")
-		b.ends("")
+		drawDialogFooter(b, "")
 	})
 }
 
-// pictureWords explain what the stage shows.
-var pictureWords = []string{
+// stageLegend explain what the stage shows.
+var stageLegend = []string{
 	"Each circle is a node that runs the real library. Its colour and number show its term. A solid disc is the leader, a broken outline a candidate. The ring around it shows what's left of its election timeout or, for a leader, the time to its next heartbeat.",
 	"Boxes carry entries, diamonds are votes, dots are heartbeats, and a box in a box is a snapshot. Solid shapes are requests, hollow ones are responses. A red broken edge is a refusal.",
 	"Dots on a candidate's edge are its votes. Small bars next to a node are writes that its disk hasn't finished: a crash loses them.",
 	"In the logs, an entry has a broken edge until it's committed and a thick base once it's applied. Hatched entries aren't on disk yet. A red frame marks an entry that conflicts with the leader's log.",
 }
 
-// safety lists the properties that are checked, what each one means, and where
+// drawSafetyDialog lists the properties that are checked, what each one means, and where
 // it is violated.
-func (b *builder) safety(m *app.Model) {
-	b.in("card", nil, func() {
-		b.card("What is checked", "")
+func drawSafetyDialog(b *builder, m *app.Model) {
+	b.addGroup("card", nil, func() {
+		drawDialogHeader(b, "What is checked", "")
 		b.text("card", "safety.when", "p", "The page checks these after every event. Linearizability is about the replies to clients, so it's checked when the run pauses.", "class", "about")
 		list := b.add("card", "safety.list", "dl", "class", "safety")
 		for _, p := range m.Session.Checks().Properties() {
@@ -188,13 +188,13 @@ func (b *builder) safety(m *app.Model) {
 			b.text(dd, dd+".broken", "span", fmt.Sprintf(" Broken at event %d: %s ", v.Event, v.Reason), "class", "error", "data-testid", "safety-broken")
 			b.text(dd, dd+".go", "button", "Go there", "type", "button", "data-act", string(action.GoToEvent), "data-arg", fmt.Sprint(v.Event), "data-testid", "safety-go")
 		}
-		b.ends("")
+		drawDialogFooter(b, "")
 	})
 }
 
-// palette finds actions by name and accepts commands.
-func (b *builder) palette(m *app.Model) {
-	b.in("card", nil, func() {
+// drawPalette finds actions by name and accepts commands.
+func drawPalette(b *builder, m *app.Model) {
+	b.addGroup("card", nil, func() {
 		d := m.Dialogs.Current
 		b.add(RootForm, "card", "div", "class", "card", "data-testid", "palette")
 		b.text("card", "card.title", "h2", "Find an action", "id", "dialog-title", "class", "aside")

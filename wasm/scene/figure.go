@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// figure shows a picture that was drawn in advance: see web.Figure.
-func (b *builder) figure(parent, key, drawn string) {
+// drawFigure shows a picture that was drawn in advance: see web.Figure.
+func drawFigure(b *builder, parent, key, drawn string) {
 	if drawn == "" {
 		return
 	}

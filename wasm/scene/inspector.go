@@ -12,31 +12,31 @@ import (
 	"glassraft/wasm/app/logview"
 )
 
-// inspector shows the details of the selected message, node, log index or client.
-func (b *builder) inspector(m *app.Model) {
-	b.in("inspect", m.Stamp(true), func() {
-		b.add(RootInspect, "inspect", "div", "data-testid", "inspector")
+// drawInspector shows the details of the selected message, node, log index or client.
+func drawInspector(b *builder, m *app.Model) {
+	b.addGroup("inspect", m.Stamp(true), func() {
+		b.add(RootInspector, "inspect", "div", "data-testid", "inspector")
 		n, isNode := m.Panels.SelectedNode()
 		v, isMessage := m.Panels.SelectedMessage()
 		c, isClient := m.Session.Frame.Client(m.Panels.Selection.Client)
 		switch {
 		case isMessage:
-			b.inspectMessage(m, v)
+			drawMessageDetails(b, m, v)
 		case isNode:
-			b.inspectNode(m, n)
+			drawNodeDetails(b, m, n)
 		case m.Panels.Selection.Index != 0:
-			b.inspectEntry(m)
+			drawEntryDetails(b, m)
 		case isClient:
-			b.inspectClient(m, c)
+			drawClientDetails(b, m, c)
 		default:
 			b.text("inspect", "inspect.hint", "p", "Click a node, a message or a log entry to see its details. Keys 1 to 9 select a node, m selects the message that arrives next.", "class", "hint")
-			b.clients(m)
+			drawClientList(b, m)
 		}
 	})
 }
 
-// facts lists names and values, and leaves out empty values.
-func (b *builder) facts(key string, pairs ...string) {
+// drawFacts lists names and values, and leaves out empty values.
+func drawFacts(b *builder, key string, pairs ...string) {
 	list := b.add("inspect", key, "dl", "class", "facts")
 	for i := 0; i+1 < len(pairs); i += 2 {
 		if pairs[i+1] == "" {
@@ -47,15 +47,17 @@ func (b *builder) facts(key string, pairs ...string) {
 	}
 }
 
-func (b *builder) heading(key, text string) { b.text("inspect", "inspect."+key, "h3", text) }
+func drawInspectorHeading(b *builder, key, text string) {
+	b.text("inspect", "inspect."+key, "h3", text)
+}
 
-func (b *builder) inspectMessage(m *app.Model, v *view.Message) {
-	b.text("inspect", "inspect.title", "h3", fmt.Sprintf("%s from %s to %s", v.Type, nameOf(m, v.From), nameOf(m, v.To)), "data-testid", "inspector-title")
+func drawMessageDetails(b *builder, m *app.Model, v *view.Message) {
+	b.text("inspect", "inspect.title", "h3", fmt.Sprintf("%s from %s to %s", v.Type, nodeName(m, v.From), nodeName(m, v.To)), "data-testid", "inspector-title")
 	index := ""
 	if v.Index > 0 {
 		index = fmt.Sprint(v.Index)
 	}
-	b.facts("message",
+	drawFacts(b, "message",
 		"says", v.Label,
 		"name", v.Name,
 		"term", when(v.Term > 0, fmt.Sprint(v.Term)),
@@ -66,7 +68,7 @@ func (b *builder) inspectMessage(m *app.Model, v *view.Message) {
 		"rejects", when(v.Reject, "yes"),
 		"stays on its node", when(v.Local, "yes: a thread's response"))
 	if v.Raw != "" {
-		b.heading("raw", "As raft prints it")
+		drawInspectorHeading(b, "raw", "As raft prints it")
 		b.text("inspect", "inspect.raw.text", "pre", v.Raw)
 	}
 }
@@ -79,13 +81,9 @@ func dueText(due core.Time) string {
 	return "done at " + timeText(due)
 }
 
-func timeText(t core.Time) string {
-	return fmt.Sprintf("%.1f ms", float64(t)/float64(core.Millisecond))
-}
-
-func (b *builder) inspectNode(m *app.Model, n *view.Node) {
+func drawNodeDetails(b *builder, m *app.Model, n *view.Node) {
 	if n.Unknown != nil {
-		b.inspectMember(m, n)
+		drawMemberDetails(b, m, n)
 		return
 	}
 	title := fmt.Sprintf("%s: %s in term %d", n.Name, n.Role, n.Term)
@@ -99,7 +97,7 @@ func (b *builder) inspectNode(m *app.Model, n *view.Node) {
 	if n.DownStack != "" {
 		b.text("inspect", "inspect.stack", "pre", n.DownStack)
 	}
-	b.facts("node",
+	drawFacts(b, "node",
 		"vote", n.Vote.String(),
 		"leader", n.Leader.String(),
 		"commit, applied", fmt.Sprintf("%d, %d", n.Commit, n.Applied),
@@ -112,35 +110,35 @@ func (b *builder) inspectNode(m *app.Model, n *view.Node) {
 		"frozen", when(n.Paused, "yes"),
 		"its driver", when(len(n.Breaks) > 0, "breaks the contract on purpose: "+strings.Join(n.Breaks, ", ")),
 		"snapshot", snapshotText(n))
-	b.diskCopies(m, n)
+	drawDiskCopies(b, m, n)
 	if len(n.Progress) > 0 {
-		b.heading("progress", "What it knows about the others")
-		b.progress(n)
+		drawInspectorHeading(b, "progress", "What it knows about the others")
+		drawProgressTable(b, n)
 	}
 	if len(n.Pending) > 0 {
-		b.heading("pending", "What its disk and state machine still have to do")
+		drawInspectorHeading(b, "pending", "What its disk and state machine still have to do")
 		list := b.add("inspect", "pending", "ul")
 		for _, op := range n.Pending {
 			b.text(list, "pending."+op.Name, "li", op.Label+" · "+dueText(op.Due))
 		}
 	}
-	b.heading("machine", "Its state machine")
-	b.machine(m, n)
-	b.sessions(n)
+	drawInspectorHeading(b, "machine", "Its state machine")
+	drawStateMachine(b, m, n)
+	drawClientSessions(b, n)
 	if len(n.Waiting) > 0 || n.Asked != nil {
-		b.heading("requests", "Its requests")
+		drawInspectorHeading(b, "requests", "Its requests")
 		list := b.add("inspect", "requests", "ul")
 		for _, r := range n.Waiting {
 			b.text(list, "request."+r.ID, "li", fmt.Sprintf("%s: %s · waiting", r.ID, r.Text))
 		}
-		if a := n.Asked; a != nil && !waits(n, a.ID) {
+		if a := n.Asked; a != nil && !isRequestWaiting(n, a.ID) {
 			b.text(list, "request."+string(a.ID), "li", fmt.Sprintf("%s: %s · %s", a.ID, a.Text, strings.TrimRight(a.Outcome+": "+a.Answer+a.Reason, ": ")))
 		}
 	}
 }
 
-// inspectMember shows what logs say about a member of a real cluster.
-func (b *builder) inspectMember(m *app.Model, n *view.Node) {
+// drawMemberDetails shows what logs say about a member of a real cluster.
+func drawMemberDetails(b *builder, m *app.Model, n *view.Node) {
 	b.text("inspect", "inspect.title", "h3", n.Name+when(!n.Up, " is down")+when(n.DownReason != "", ": "+n.DownReason), "data-testid", "inspector-title", "translate", "no")
 	list := b.add("inspect", "member", "dl", "class", "facts")
 	for _, fact := range logview.Facts(m.Session.Frame, n) {
@@ -150,22 +148,22 @@ func (b *builder) inspectMember(m *app.Model, n *view.Node) {
 	b.text("inspect", "member.hint", "p", "? means that the logs do not show it.", "class", "hint")
 }
 
-// diskCopies lists the copies of the node's disk.
-func (b *builder) diskCopies(m *app.Model, n *view.Node) {
+// drawDiskCopies lists the copies of the node's disk.
+func drawDiskCopies(b *builder, m *app.Model, n *view.Node) {
 	list := ""
 	for _, d := range m.Session.Frame.DiskCopies {
 		if d.Node != n.ID {
 			continue
 		}
 		if list == "" {
-			b.heading("copies", "Copies of its disk")
+			drawInspectorHeading(b, "copies", "Copies of its disk")
 			list = b.add("inspect", "copies", "ul")
 		}
 		b.text(list, fmt.Sprintf("copy.%d", d.Number), "li", command.DescribeDiskCopy(d))
 	}
 }
 
-func waits(n *view.Node, id string) bool {
+func isRequestWaiting(n *view.Node, id string) bool {
 	for _, r := range n.Waiting {
 		if r.ID == id {
 			return true
@@ -174,9 +172,9 @@ func waits(n *view.Node, id string) bool {
 	return false
 }
 
-// machine lists the keys and values of the state machine, and marks those that
+// drawStateMachine lists the keys and values of the state machine, and marks those that
 // the event changed.
-func (b *builder) machine(m *app.Model, n *view.Node) {
+func drawStateMachine(b *builder, m *app.Model, n *view.Node) {
 	if !n.Up || len(n.Values) == 0 {
 		b.text("inspect", "machine.none", "p", valuesText(n, false), "class", "hint")
 		return
@@ -204,13 +202,13 @@ func (b *builder) machine(m *app.Model, n *view.Node) {
 	}
 }
 
-// sessions lists the clients that the state machine remembers.
-func (b *builder) sessions(n *view.Node) {
+// drawClientSessions lists the clients that the state machine remembers.
+func drawClientSessions(b *builder, n *view.Node) {
 	const shownMax = 12
 	if len(n.Sessions) == 0 {
 		return
 	}
-	b.heading("sessions", "Clients that it remembers")
+	drawInspectorHeading(b, "sessions", "Clients that it remembers")
 	list := b.add("inspect", "sessions", "dl", "class", "facts")
 	for i, s := range n.Sessions[:min(len(n.Sessions), shownMax)] {
 		key := fmt.Sprintf("session.%d", i)
@@ -237,7 +235,7 @@ func snapshotText(n *view.Node) string {
 	return "none"
 }
 
-func (b *builder) progress(n *view.Node) {
+func drawProgressTable(b *builder, n *view.Node) {
 	table := b.add("inspect", "progress", "table", "class", "progress")
 	b.text(table, "progress.caption", "caption", "What "+n.Name+" knows about the others", "class", "aside")
 	head := b.add(b.add(table, "progress.head", "thead"), "progress.names", "tr")
@@ -273,8 +271,8 @@ func pausedText(p view.Progress) string {
 	return ", nothing more is sent until it responds to the last message, or to a heartbeat"
 }
 
-// inspectEntry shows one log index on every node.
-func (b *builder) inspectEntry(m *app.Model) {
+// drawEntryDetails shows one log index on every node.
+func drawEntryDetails(b *builder, m *app.Model) {
 	b.text("inspect", "inspect.title", "h3", fmt.Sprintf("Index %d on every node", m.Panels.Selection.Index), "data-testid", "inspector-title")
 	table := b.add("inspect", "entry", "table", "class", "progress")
 	head := b.add(b.add(table, "entry.head", "thead"), "entry.names", "tr")
@@ -303,7 +301,7 @@ func (b *builder) inspectEntry(m *app.Model) {
 	if event, at, ok := m.Session.Checks().CommittedAt(m.Panels.Selection.Index); ok {
 		committed = fmt.Sprintf("at event %d, %s", event, timeText(at))
 	}
-	b.facts("index", "committed", committed, "reply", replyText(m))
+	drawFacts(b, "index", "committed", committed, "reply", replyText(m))
 }
 
 // replyText says how the request at the selected index was answered, and to
@@ -326,12 +324,12 @@ func replyText(m *app.Model) string {
 	return fmt.Sprintf("%v: %s was told so at event %d", a.Outcome, who, a.Event)
 }
 
-// clients lists the simulated clients.
-func (b *builder) clients(m *app.Model) {
+// drawClientList lists the simulated clients.
+func drawClientList(b *builder, m *app.Model) {
 	if len(m.Session.Frame.Clients) == 0 {
 		return
 	}
-	b.heading("clients", "Clients")
+	drawInspectorHeading(b, "clients", "Clients")
 	list := b.add("inspect", "clients", "ul", "class", "plain")
 	for i := range m.Session.Frame.Clients {
 		c := &m.Session.Frame.Clients[i]
@@ -358,9 +356,9 @@ func clientText(c *view.Client) string {
 	return text
 }
 
-func (b *builder) inspectClient(m *app.Model, c *view.Client) {
+func drawClientDetails(b *builder, m *app.Model, c *view.Client) {
 	b.text("inspect", "inspect.title", "h3", "Client "+c.Name, "data-testid", "inspector-title")
-	b.facts("client",
+	drawFacts(b, "client",
 		"does", clientText(c),
 		"operation", fmt.Sprint(c.Operation),
 		"attempt", when(c.Attempt > 0, fmt.Sprint(c.Attempt)),
@@ -370,7 +368,7 @@ func (b *builder) inspectClient(m *app.Model, c *view.Client) {
 	if len(operations) == 0 {
 		return
 	}
-	b.heading("operations", "What it asked, newest first")
+	drawInspectorHeading(b, "operations", "What it asked, newest first")
 	table := b.add("inspect", "operations", "table", "class", "progress")
 	head := b.add(b.add(table, "operations.head", "thead"), "operations.names", "tr")
 	for _, name := range []string{"", "request", "of", "outcome"} {

@@ -6,8 +6,8 @@ import "fmt"
 // key are a bug in the code that drew them, but the page should still show both: the second
 // one gets another key, and so does everything inside it.
 
-// distinct makes the keys of a group's elements unique.
-func distinct(elements []Element) {
+// deduplicateKeys makes the keys of a group's elements unique.
+func deduplicateKeys(elements []Element) {
 	if len(elements) < 2 {
 		return
 	}
@@ -25,28 +25,28 @@ func distinct(elements []Element) {
 		if parent, inside := given[e.Parent]; inside {
 			e.Parent = parent
 		}
-		key := free(taken, e.Key)
+		key := uniqueKey(taken, e.Key)
 		taken[key], given[e.Key] = true, key
 		e.Key = key
 	}
 }
 
-// distinctGroups makes the keys of groups unique. Other scenes may share a group, so it renames a copy.
-func distinctGroups(s Scene) {
+// deduplicateGroupKeys makes the keys of groups unique. Other scenes may share a group, so it renames a copy.
+func deduplicateGroupKeys(s Scene) {
 	taken := make(map[string]bool, len(s))
 	for i, g := range s {
-		if g.Fixed {
+		if g.IsRoot {
 			continue // The key of a region of the page cannot change.
 		}
-		if key := free(taken, g.Key()); key != g.Key() {
-			s[i] = g.renamed(key[len(g.Key()):])
+		if key := uniqueKey(taken, g.Key()); key != g.Key() {
+			s[i] = g.withKeySuffix(key[len(g.Key()):])
 		}
 		taken[s[i].Key()] = true
 	}
 }
 
-// free returns the key if it is not taken, and otherwise the key with a number appended.
-func free(taken map[string]bool, key string) string {
+// uniqueKey returns the key if it is not taken, and otherwise the key with a number appended.
+func uniqueKey(taken map[string]bool, key string) string {
 	unique := key
 	for n := 2; taken[unique]; n++ {
 		unique = fmt.Sprintf("%s~%d", key, n)
@@ -54,8 +54,8 @@ func free(taken map[string]bool, key string) string {
 	return unique
 }
 
-// renamed returns a copy of the group with a suffix on each key.
-func (g *Group) renamed(behind string) *Group {
+// withKeySuffix returns a copy of the group with a suffix on each key.
+func (g *Group) withKeySuffix(behind string) *Group {
 	elements := make([]Element, len(g.Elements))
 	for i, e := range g.Elements {
 		e.Key += behind
@@ -64,5 +64,5 @@ func (g *Group) renamed(behind string) *Group {
 		}
 		elements[i] = e
 	}
-	return &Group{Elements: elements, Moves: g.Moves, Fixed: g.Fixed, stamp: g.stamp}
+	return &Group{Elements: elements, Animated: g.Animated, IsRoot: g.IsRoot, stamp: g.stamp}
 }

@@ -28,33 +28,33 @@ const (
 // These are the distance of a label from the middle of its message, and the approximate width of
 // a letter, in CSS pixels.
 const (
-	labelOff  = 17
-	labelWide = 6.2
-	labelUp   = -labelOff + 3
-	labelDown = labelOff + 6
+	labelOffset      = 17
+	labelLetterWidth = 6.2
+	labelAboveY      = -labelOffset + 3
+	labelBelowY      = labelOffset + 6
 )
 
-var labelPlaces = [...]struct {
+var labelOffsets = [...]struct {
 	x, y   float64
 	anchor string
 }{
-	labelRight: {labelOff, 4, "start"}, labelLeft: {-labelOff, 4, "end"}, labelAbove: {0, labelUp, "middle"}, labelBelow: {0, labelDown, "middle"},
-	labelAboveRight: {-8, labelUp, "start"}, labelAboveLeft: {8, labelUp, "end"}, labelBelowRight: {-8, labelDown, "start"}, labelBelowLeft: {8, labelDown, "end"},
+	labelRight: {labelOffset, 4, "start"}, labelLeft: {-labelOffset, 4, "end"}, labelAbove: {0, labelAboveY, "middle"}, labelBelow: {0, labelBelowY, "middle"},
+	labelAboveRight: {-8, labelAboveY, "start"}, labelAboveLeft: {8, labelAboveY, "end"}, labelBelowRight: {-8, labelBelowY, "start"}, labelBelowLeft: {8, labelBelowY, "end"},
 }
 
-// labelTries lists the other sides to try, best first, if the usual side of a label is taken:
+// labelFallbacks lists the other sides to try, best first, if the usual side of a label is taken:
 // first those on the same side of the link.
-var labelTries = [...][]labelSide{
+var labelFallbacks = [...][]labelSide{
 	labelRight: {labelAboveRight, labelBelowRight, labelLeft, labelAboveLeft, labelBelowLeft, labelAbove, labelBelow},
 	labelLeft:  {labelAboveLeft, labelBelowLeft, labelRight, labelAboveRight, labelBelowRight, labelAbove, labelBelow},
 	labelAbove: {labelAboveLeft, labelAboveRight, labelBelow, labelBelowLeft, labelBelowRight, labelLeft, labelRight},
 	labelBelow: {labelBelowRight, labelBelowLeft, labelAbove, labelAboveRight, labelAboveLeft, labelRight, labelLeft},
 }
 
-// usualSide returns the preferred side of a label. A label that would leave the stage on the
+// preferredLabelSide returns the preferred side of a label. A label that would leave the stage on the
 // right or left goes on the other side.
-func (l layout) usualSide(v *view.Message) labelSide {
-	start, end := l.along(v.From, v.To, v.ID.Copy, 0), l.along(v.From, v.To, v.ID.Copy, 1)
+func (l layout) preferredLabelSide(v *view.Message) labelSide {
+	start, end := l.pointOnLink(v.From, v.To, v.ID.Copy, 0), l.pointOnLink(v.From, v.To, v.ID.Copy, 1)
 	dx, dy := end.x-start.x, end.y-start.y
 	if math.Abs(dx) > 1.6*math.Abs(dy) { // so flat that a label at the side would cover the link
 		if dx > 0 {
@@ -62,7 +62,7 @@ func (l layout) usualSide(v *view.Message) labelSide {
 		}
 		return labelAbove
 	}
-	wide := labelOff + wordsWide(v.Label)
+	wide := labelOffset + textWidth(v.Label)
 	fitsLeft, fitsRight := min(start.x, end.x) > wide, max(start.x, end.x)+wide < l.size.Width
 	if dy > 0 && fitsLeft || !fitsRight {
 		return labelLeft
@@ -70,23 +70,23 @@ func (l layout) usualSide(v *view.Message) labelSide {
 	return labelRight
 }
 
-func wordsWide(text string) float64 { return labelWide * float64(utf8.RuneCountInString(text)) }
+func textWidth(text string) float64 { return labelLetterWidth * float64(utf8.RuneCountInString(text)) }
 
 // box is a rectangle on the stage.
 type box struct{ left, top, right, bottom float64 }
 
-func around(p point, wide, high float64) box {
+func centredBox(p point, wide, high float64) box {
 	return box{p.x - wide/2, p.y - high/2, p.x + wide/2, p.y + high/2}
 }
 
-// over reports whether two boxes overlap. A box without width overlaps nothing.
-func (a box) over(o box) bool {
+// overlaps reports whether two boxes overlap. A box without width overlaps nothing.
+func (a box) overlaps(o box) bool {
 	return o.left < o.right && a.left < o.right && o.left < a.right && a.top < o.bottom && o.top < a.bottom
 }
 
 // labelBox returns the box that a label covers.
 func labelBox(p point, side labelSide, label string) box {
-	at, wide := labelPlaces[side], wordsWide(label)
+	at, wide := labelOffsets[side], textWidth(label)
 	x := p.x + at.x
 	switch at.anchor {
 	case "middle":
@@ -97,61 +97,61 @@ func labelBox(p point, side labelSide, label string) box {
 	return box{x, p.y + at.y - 10, x + wide, p.y + at.y + 3}
 }
 
-// taken lists what labels may not cover, apart from the nodes: the words next to the nodes, and
+// occupiedBoxes lists what labels may not cover, apart from the nodes: the words next to the nodes, and
 // the marks on the links.
-func (l layout) taken(m *app.Model) (boxes []box) {
+func (l layout) occupiedBoxes(m *app.Model) (boxes []box) {
 	if l.radius >= stage.RadiusPlain {
 		for i, p := range l.nodes {
 			n := &m.Session.Frame.Nodes[i]
-			s := seenNode{radius: l.radius, above: l.above(n.ID), detail: nodeDetail(m, n)}
+			s := nodeState{radius: l.radius, notesAbove: l.hasNotesAbove(n.ID), detail: nodeDetail(m, n)}
 			if n.Campaign != nil {
-				s.all = 1
+				s.voteCount = 1
 			}
-			note, detail := s.notesAt()
+			note, detail := s.noteBaselines()
 			for _, line := range []struct {
 				text string
 				y    float64
 			}{{nodeNote(n), note}, {s.detail, detail}} {
-				boxes = append(boxes, around(point{p.x, p.y + line.y - 4}, wordsWide(line.text), 14))
+				boxes = append(boxes, centredBox(point{p.x, p.y + line.y - 4}, textWidth(line.text), 14))
 			}
 		}
 	}
 	for _, link := range m.Session.Frame.Links {
-		part, wide := paceAt, wordsWide(link.Latency)
+		part, wide := latencyLabelFraction, textWidth(link.Latency)
 		if link.Cut {
 			part, wide = 0.5, 12
 		}
-		boxes = append(boxes, around(l.toward(l.node(link.From), l.node(link.To), part), wide, 12))
+		boxes = append(boxes, centredBox(l.toward(l.nodePosition(link.From), l.nodePosition(link.To), part), wide, 12))
 	}
 	return boxes
 }
 
-// freeSide returns a side on which a label covers nothing, preferably the usual one. It returns
+// findLabelSide returns a side on which a label covers nothing, preferably the usual one. It returns
 // false if there is none.
-func (l layout) freeSide(p point, usual labelSide, label string, taken []box) (labelSide, bool) {
-	if l.free(labelBox(p, usual, label), taken) {
+func (l layout) findLabelSide(p point, usual labelSide, label string, taken []box) (labelSide, bool) {
+	if l.isFree(labelBox(p, usual, label), taken) {
 		return usual, true
 	}
-	for _, side := range labelTries[usual] {
-		if l.free(labelBox(p, side, label), taken) {
+	for _, side := range labelFallbacks[usual] {
+		if l.isFree(labelBox(p, side, label), taken) {
 			return side, true
 		}
 	}
 	return usual, false
 }
 
-// free reports whether a box is inside the stage and covers nothing.
-func (l layout) free(a box, taken []box) bool {
+// isFree reports whether a box is inside the stage and covers nothing.
+func (l layout) isFree(a box, taken []box) bool {
 	if a.left < 2 || a.right > l.size.Width-2 || a.top < 2 || a.bottom > l.size.Height-2 {
 		return false
 	}
 	for _, p := range l.nodes {
-		if math.Hypot(p.x-min(max(p.x, a.left), a.right), p.y-min(max(p.y, a.top), a.bottom)) < l.reach {
+		if math.Hypot(p.x-min(max(p.x, a.left), a.right), p.y-min(max(p.y, a.top), a.bottom)) < l.outerRadius {
 			return false
 		}
 	}
 	for _, o := range taken {
-		if a.over(o) {
+		if a.overlaps(o) {
 			return false
 		}
 	}

@@ -12,22 +12,22 @@ type point struct{ x, y float64 }
 
 // layout has the positions and sizes of the nodes, in CSS pixels.
 type layout struct {
-	count  int
-	size   stage.Size
-	radius float64 // of a node
-	reach  float64 // of a node with its timer
-	nodes  []point
-	named  []core.NodeID // see namedIn
-	about  []string
+	nodeCount         int
+	size              stage.Size
+	radius            float64 // of a node
+	outerRadius       float64 // of a node with its timer
+	nodes             []point
+	highlightedNodes  []core.NodeID // see lessonHighlights
+	highlightedTopics []string
 }
 
 func newLayout(m *app.Model) layout {
 	l := layout{
-		count: len(m.Session.Frame.Nodes), size: m.Stage.Size(), radius: m.Stage.Radius(),
+		nodeCount: len(m.Session.Frame.Nodes), size: m.Stage.Size(), radius: m.Stage.Radius(),
 		nodes: make([]point, 0, len(m.Session.Frame.Nodes)),
 	}
-	l.named, l.about = namedIn(m)
-	l.reach = stage.NodeReach(l.radius)
+	l.highlightedNodes, l.highlightedTopics = lessonHighlights(m)
+	l.outerRadius = stage.NodeReach(l.radius)
 	for i := range m.Session.Frame.Nodes {
 		p := m.Stage.PlaceOf(m.Session.Frame.Nodes[i].ID)
 		l.nodes = append(l.nodes, point{p.X * l.size.Width, p.Y * l.size.Height})
@@ -35,17 +35,17 @@ func newLayout(m *app.Model) layout {
 	return l
 }
 
-func (l layout) node(id core.NodeID) point { return l.nodes[id-1] }
+func (l layout) nodePosition(id core.NodeID) point { return l.nodes[id-1] }
 
-// above reports whether a node's words are above it, as in the upper half of the stage.
-func (l layout) above(id core.NodeID) bool {
-	return stage.IsAbove(stage.Place{Y: l.node(id).y / l.size.Height})
+// hasNotesAbove reports whether a node's words are above it, as in the upper half of the stage.
+func (l layout) hasNotesAbove(id core.NodeID) bool {
+	return stage.IsAbove(stage.Place{Y: l.nodePosition(id).y / l.size.Height})
 }
 
-// along returns the position of a message on its way; progress runs from 0 to 1. Each
+// pointOnLink returns the position of a message on its way; progress runs from 0 to 1. Each
 // direction of a link has its own side, and a duplicate travels next to its original.
-func (l layout) along(from, to core.NodeID, copy uint8, progress float64) point {
-	a, b := l.node(from), l.node(to)
+func (l layout) pointOnLink(from, to core.NodeID, copy uint8, progress float64) point {
+	a, b := l.nodePosition(from), l.nodePosition(to)
 	dx, dy := b.x-a.x, b.y-a.y
 	length := math.Hypot(dx, dy)
 	if length == 0 {
@@ -53,18 +53,18 @@ func (l layout) along(from, to core.NodeID, copy uint8, progress float64) point 
 	}
 	ux, uy := dx/length, dy/length
 	lane := 8 + 12*float64(min(copy, 3))
-	start, end := min(l.clear(ux, uy, l.above(from)), length*0.4), min(l.clear(-ux, -uy, l.above(to)), length*0.4)
+	start, end := min(l.clearance(ux, uy, l.hasNotesAbove(from)), length*0.4), min(l.clearance(-ux, -uy, l.hasNotesAbove(to)), length*0.4)
 	d := start + (length-start-end)*progress
 	return point{
-		min(max(a.x+ux*d-uy*lane, messageReach), l.size.Width-messageReach),
-		min(max(a.y+uy*d+ux*lane, messageReach), l.size.Height-messageReach),
+		min(max(a.x+ux*d-uy*lane, messageRadius), l.size.Width-messageRadius),
+		min(max(a.y+uy*d+ux*lane, messageRadius), l.size.Height-messageRadius),
 	}
 }
 
-// clear returns the distance from a node's centre, in the given direction, at which a
+// clearance returns the distance from a node's centre, in the given direction, at which a
 // message covers neither the node nor its words.
-func (l layout) clear(ux, uy float64, above bool) float64 {
-	d := l.reach + messageReach
+func (l layout) clearance(ux, uy float64, above bool) float64 {
+	d := l.outerRadius + messageRadius
 	if above {
 		uy = -uy
 	}
@@ -75,5 +75,5 @@ func (l layout) clear(ux, uy float64, above bool) float64 {
 	return max(d, min(wide/max(math.Abs(ux), 0.01), (l.radius+low)/uy)+10)
 }
 
-// messageReach is how far a message reaches from its centre, in CSS pixels.
-const messageReach = 14
+// messageRadius is how far a message reaches from its centre, in CSS pixels.
+const messageRadius = 14

@@ -13,8 +13,8 @@ import (
 	"glassraft/wasm/app/player"
 )
 
-// lesson draws the open lesson: its text or question, its parts and its figure.
-func (b *builder) lesson(m *app.Model) {
+// drawLesson draws the open lesson: its text or question, its parts and its figure.
+func drawLesson(b *builder, m *app.Model) {
 	p := m.Lessons.Player()
 	if !m.Lessons.HasLesson() {
 		return
@@ -30,33 +30,33 @@ func (b *builder) lesson(m *app.Model) {
 		film    bool
 		event   int // of the user's own branch
 	}
-	now := stamp{p.ID(), p.Version(), enabled(m, "lesson-next"), enabled(m, "lesson-back"), m.Appearance.Presenting, m.Intro.Turn(), (m.Intro.IsOpen() || p.Left()) && m.Session.Playing, m.Lessons.Playback().On(), 0}
+	now := stamp{p.ID(), p.Version(), isEnabled(m, action.LessonNext), isEnabled(m, action.LessonBack), m.Appearance.Presenting, m.Intro.Turn(), (m.Intro.IsOpen() || p.Left()) && m.Session.Playing, m.Lessons.Playback().On(), 0}
 	if p.Left() {
 		now.event = m.Session.WhyAt
 	}
-	b.in("lesson.text", now, func() {
+	b.addGroup("lesson.text", now, func() {
 		l := p.Read()
 		b.add(RootLesson, "lesson.text", "div", "class", "words", "data-testid", "lesson")
-		b.lessonHead(m, l)
-		b.lessonWords(m, l)
+		drawLessonHeader(b, m, l)
+		drawLessonText(b, m, l)
 		if m.Intro.IsOpen() {
-			b.minuteMoves(m)
+			drawIntroButtons(b, m)
 		} else {
-			b.lessonMoves(m)
+			drawLessonButtons(b, m)
 		}
 	})
-	b.in("lesson.parts", stamp{script: p.ID(), version: p.Version()}, func() { b.parts(p.Read()) })
+	b.addGroup("lesson.parts", stamp{script: p.ID(), version: p.Version()}, func() { drawLessonContents(b, p.Read()) })
 	if drawn := p.Read().Figure; drawn != "" {
-		b.in("lesson.figure", drawn, func() { b.figure(RootFigure, "lesson.figure", drawn) })
+		b.addGroup("lesson.figure", drawn, func() { drawFigure(b, RootFigure, "lesson.figure", drawn) })
 	}
 }
 
-// lessonHead shows the title of the lesson and the current step.
-func (b *builder) lessonHead(m *app.Model, l player.Reading) {
+// drawLessonHeader shows the title of the lesson and the current step.
+func drawLessonHeader(b *builder, m *app.Model, l player.Reading) {
 	head := b.add("lesson.text", "lesson.head", "div", "class", "head")
 	if m.Intro.IsOpen() {
 		b.text(head, "lesson.title", "h2", l.Title, "data-testid", "lesson-title")
-		b.minuteControls(m, head)
+		drawIntroControls(b, m, head)
 		return
 	}
 	b.text(head, "lesson.title", "h2", l.Title, "data-testid", "lesson-title")
@@ -72,23 +72,23 @@ func (b *builder) lessonHead(m *app.Model, l player.Reading) {
 		}
 	}
 	if m.Appearance.Presenting {
-		b.act(head, m, action.TogglePresenting, "Leave (Esc)")
+		drawActionButton(b, head, m, action.TogglePresenting, "Leave (Esc)")
 	} else {
-		b.act(head, m, action.LessonExplore, "")
-		b.act(head, m, action.LeaveLesson, "")
+		drawActionButton(b, head, m, action.LessonExplore, "")
+		drawActionButton(b, head, m, action.LeaveLesson, "")
 	}
 }
 
-// lessonMoves draws the buttons that go through the lesson. They never move. On a branch of the user's own, Play
+// drawLessonButtons draws the buttons that go through the lesson. They never move. On a branch of the user's own, Play
 // replaces Back: a phone has no other one next to the lesson.
-func (b *builder) lessonMoves(m *app.Model) {
+func drawLessonButtons(b *builder, m *app.Model) {
 	row := b.add("lesson.text", "lesson.moves", "div", "class", "moves", "role", "group", "aria-label", "Lesson")
 	next, ids := m.Lessons.ForwardAction(), []action.ID{action.LessonBack}
 	if next == action.LessonNext && m.Lessons.Player().Read().Finished && !m.Lessons.Playback().On() {
 		next = action.ScriptRestart // No lesson follows. The keys stay at the end, as in other slides.
 	}
 	if m.Lessons.Player().Left() {
-		b.playButton(m, row, "lesson-play")
+		drawPlayButton(b, m, row, "lesson-play")
 		ids = nil
 	}
 	for _, id := range append(ids, next) {
@@ -103,16 +103,16 @@ var lessonLabels = map[action.ID]string{
 	action.ScriptRestart: "Start over",
 }
 
-// lessonWords draws the text or the question. Longer ones are set in a smaller size, so that they fit: see style.css.
-func (b *builder) lessonWords(m *app.Model, l player.Reading) {
+// drawLessonText draws the text or the question. Longer ones are set in a smaller size, so that they fit: see style.css.
+func drawLessonText(b *builder, m *app.Model, l player.Reading) {
 	if l.Task != "" && !slices.Contains(l.Paragraphs, l.Task) && (l.Left || l.Step <= 1) {
 		l.Paragraphs, l.Question, l.Foretold = []string{l.Task}, "", nil // The user has gone back to do it.
 	}
 	if l.Left && l.Question != "" { // The answers are about the lesson's run, not about the user's own.
-		letters := explainedLetters(m)
-		said := b.add("lesson.text", "lesson.said", "div", "class", "said"+when(letters > usualSizeMax, " long"))
-		b.explanation(m, said)
-		b.left(said)
+		letters := explanationLength(m)
+		said := b.add("lesson.text", "lesson.said", "div", "class", "said"+when(letters > headlineLengthLong, " long"))
+		drawExplanation(b, m, said)
+		drawOwnBranchHint(b, said)
 		return
 	}
 	letters := utf8.RuneCountInString(strings.Join(l.Paragraphs, strings.Repeat(" ", 40))) // A paragraph's last line is half empty.
@@ -127,31 +127,31 @@ func (b *builder) lessonWords(m *app.Model, l player.Reading) {
 	size := when(letters > most || asked > 72, " long") + when(letters > more || asked > 72 && l.Foretold != nil, " longer")
 	said := b.add("lesson.text", "lesson.said", "div", "class", "said"+size+when(l.Question != "", " asks")+when(m.Lessons.Playback().On() && !m.Intro.NarratesPlayback(), " past"), "aria-live", "polite", "data-in-view", strconv.Itoa(l.Step+1))
 	if f := l.Foretold; f != nil {
-		b.foretold(said, l.Step, *f)
+		drawPreviousAnswer(b, said, l.Step, *f)
 	}
 	for i, text := range l.Paragraphs {
 		b.text(said, fmt.Sprintf("lesson.said.%d.%d", l.Step, i), "p", text, "class", when(text == l.Task, "task"), "data-testid", "lesson-say")
 	}
 	if l.Question != "" {
-		b.lessonQuestion(m, said, l)
+		drawQuestion(b, m, said, l)
 	}
 	if len(l.Paragraphs) == 0 && l.Question == "" && !l.Left {
 		b.text(said, "lesson.silent", "p", "This step has no text. Press Continue.", "class", "hint")
 	}
 	if l.Left {
-		b.left(said)
+		drawOwnBranchHint(b, said)
 	}
 	for i, text := range l.Errors {
 		b.text(said, fmt.Sprintf("lesson.error.%d", i), "p", text, "class", "error", "role", "alert", "data-testid", "lesson-error")
 	}
 }
 
-func (b *builder) left(said string) {
+func drawOwnBranchHint(b *builder, said string) {
 	b.text(said, "lesson.left", "p", "You left the lesson here and are on your own branch.", "class", "hint")
 }
 
-// foretold shows the user's answer to the previous question, and the right one.
-func (b *builder) foretold(said string, step int, f player.Foretold) {
+// drawPreviousAnswer shows the user's answer to the previous question, and the right one.
+func drawPreviousAnswer(b *builder, said string, step int, f player.Foretold) {
 	key := b.add(said, fmt.Sprintf("lesson.foretold.%d", step), "div", "class", "foretold"+when(f.Correct, " right")+when(f.Chosen != "" && !f.Correct, " wrong"), "data-testid", "lesson-foretold")
 	line := func(name, class, label, text string) {
 		p := b.add(key, key+"."+name, "p", "class", class)
@@ -168,9 +168,9 @@ func (b *builder) foretold(said string, step int, f player.Foretold) {
 	line("right", "right", "✓ Correct answer: ", f.Right)
 }
 
-// lessonQuestion draws a question and its answers. Words, not only colours, mark the chosen answer and, once the user
+// drawQuestion draws a question and its answers. Words, not only colours, mark the chosen answer and, once the user
 // has seen the outcome, the right one.
-func (b *builder) lessonQuestion(m *app.Model, said string, l player.Reading) {
+func drawQuestion(b *builder, m *app.Model, said string, l player.Reading) {
 	b.text(said, fmt.Sprintf("lesson.question.%d", l.Step), "p", l.Question, "id", "lesson-question", "class", "question", "data-testid", "lesson-question")
 	if m.Lessons.Playback().On() && !l.Answered {
 		return // The film is showing the answer.
@@ -199,9 +199,9 @@ func (b *builder) lessonQuestion(m *app.Model, said string, l player.Reading) {
 	}
 }
 
-// parts lists the parts of the lesson, its level, and where to read more.
-func (b *builder) parts(l player.Reading) {
-	b.add(RootParts, "lesson.parts", "div", "class", "contents", "role", "group", "aria-label", "Parts of the lesson")
+// drawLessonContents lists the parts of the lesson, its level, and where to read more.
+func drawLessonContents(b *builder, l player.Reading) {
+	b.add(RootLessonContents, "lesson.parts", "div", "class", "contents", "role", "group", "aria-label", "Parts of the lesson")
 	if l.Grade != "" {
 		b.text("lesson.parts", "lesson.grade", "p", l.Title+": "+l.Grade, "class", "hint")
 	}

@@ -11,9 +11,9 @@ import (
 	"glassraft/wasm/app/action"
 )
 
-// drawnMax limits the messages that are drawn. It is more than anyone can tell apart,
+// messagesDrawnMax limits the messages that are drawn. It is more than anyone can tell apart,
 // and few enough to draw in time.
-const drawnMax = 300
+const messagesDrawnMax = 300
 
 // labelledMax limits the messages in flight: if there are more, none has a label.
 // Heartbeats do not count and have no labels, because there are many and all say the
@@ -24,21 +24,21 @@ const (
 	narrowWidth       = 480
 )
 
-// on returns the position of a message at a moment. In a film, a message may arrive
+// messagePosition returns the position of a message at a moment. In a film, a message may arrive
 // before it is due.
-func (l layout) on(m *app.Model, v *view.Message, at core.Time) point {
+func (l layout) messagePosition(m *app.Model, v *view.Message, at core.Time) point {
 	part, arrives := m.Lessons.Playback().Flown(v)
 	if !arrives {
-		part = progress(v, at)
+		part = flightProgress(v, at)
 	}
-	return l.along(v.From, v.To, v.ID.Copy, part)
+	return l.pointOnLink(v.From, v.To, v.ID.Copy, part)
 }
 
-func (b *builder) messages(m *app.Model) {
+func drawMessages(b *builder, m *app.Model) {
 	l := b.layout
-	if b.still {
-		for i, g := range b.last {
-			b.scene = append(b.scene, g.moved([]Attr{{"transform", translate(l.on(m, b.flying[i], m.Session.Clock))}}))
+	if b.onlyTimeChanged {
+		for i, g := range b.previous {
+			b.reuse(g.withAnimated([]Attr{{"transform", translate(l.messagePosition(m, b.messages[i], m.Session.Clock))}}))
 		}
 		return
 	}
@@ -52,44 +52,44 @@ func (b *builder) messages(m *app.Model) {
 	if l.size.Width < narrowWidth {
 		most = labelledNarrowMax
 	}
-	shown := m.Session.Frame.Messages[:min(len(m.Session.Frame.Messages), drawnMax)]
+	shown := m.Session.Frame.Messages[:min(len(m.Session.Frame.Messages), messagesDrawnMax)]
 	// Place the labels for the moment of the event, so that they keep their sides until the next one.
 	now := m.Session.Frame.Now
 	var taken []box
 	if labelled <= most {
-		taken = l.taken(m)
+		taken = l.occupiedBoxes(m)
 		for i := range shown {
-			if v := &shown[i]; l.draws(v) {
-				taken = append(taken, around(l.on(m, v, now), 2*messageReach, 20))
+			if v := &shown[i]; l.isOnStage(v) {
+				taken = append(taken, centredBox(l.messagePosition(m, v, now), 2*messageRadius, 20))
 			}
 		}
 	}
 	named := map[[2]core.NodeID]bool{} // links that already have a label
 	for i := range shown {
 		v := &shown[i]
-		if !l.draws(v) {
+		if !l.isOnStage(v) {
 			continue
 		}
 		link := [2]core.NodeID{v.From, v.To}
-		side := l.usualSide(v)
+		side := l.preferredLabelSide(v)
 		label := m.Panels.Selection.Message == v.ID
 		if labelled <= most && wantsLabel(m, v) && !named[link] {
-			at := l.on(m, v, now)
-			if free, ok := l.freeSide(at, side, v.Label, taken); ok {
+			at := l.messagePosition(m, v, now)
+			if free, ok := l.findLabelSide(at, side, v.Label, taken); ok {
 				side, label = free, true
 				taken = append(taken, labelBox(at, side, v.Label))
 			}
 		}
 		named[link] = named[link] || label
-		b.message(m, l, v, side, label, "")
+		drawMessage(b, m, l, v, side, label, "")
 	}
 	// While the shown moment catches up with the last step, the messages that the step
 	// delivered or lost are still on their way.
 	if m.Session.Gliding() && m.Session.Glide.To > m.Session.Glide.From {
-		for i := range m.Session.Before.Messages[:min(len(m.Session.Before.Messages), drawnMax)] {
+		for i := range m.Session.Before.Messages[:min(len(m.Session.Before.Messages), messagesDrawnMax)] {
 			v := &m.Session.Before.Messages[i]
-			if _, still := m.Session.Frame.Message(v.ID); !still && l.draws(v) {
-				b.message(m, l, v, labelRight, false, "arriving")
+			if _, still := m.Session.Frame.Message(v.ID); !still && l.isOnStage(v) {
+				drawMessage(b, m, l, v, labelRight, false, "arriving")
 			}
 		}
 	}
@@ -97,39 +97,39 @@ func (b *builder) messages(m *app.Model) {
 
 // wantsLabel reports whether a message deserves a label.
 func wantsLabel(m *app.Model, v *view.Message) bool {
-	return shape(v) != "beat" && !m.Lessons.Playback().Faint(v.ID)
+	return messageShape(v) != "beat" && !m.Lessons.Playback().Faint(v.ID)
 }
 
-// seenMessage is everything that the stage shows of a message, except its position.
-type seenMessage struct {
-	from, to               core.NodeID
-	term                   core.Term
-	kind, what, raw, state string
-	entries                int
-	response, reject, held bool
-	labelled, selected     bool
-	faint, small, named    bool
-	side                   labelSide
+// messageState is everything that the stage shows of a message, except its position.
+type messageState struct {
+	from, to                  core.NodeID
+	term                      core.Term
+	kind, label, raw, state   string
+	entries                   int
+	response, reject, held    bool
+	labelled, selected        bool
+	faint, small, highlighted bool
+	side                      labelSide
 }
 
-// draws reports whether a message is drawn on the stage. A message that never leaves
+// isOnStage reports whether a message is drawn on the stage. A message that never leaves
 // its node, or whose receiver does not exist, is only in the list of next events.
-func (l layout) draws(v *view.Message) bool {
-	return !v.Local && v.To > 0 && int(v.To) <= l.count && v.From > 0 && int(v.From) <= l.count
+func (l layout) isOnStage(v *view.Message) bool {
+	return !v.Local && v.To > 0 && int(v.To) <= l.nodeCount && v.From > 0 && int(v.From) <= l.nodeCount
 }
 
-func (b *builder) message(m *app.Model, l layout, v *view.Message, side labelSide, labelled bool, state string) {
-	b.flying = append(b.flying, v)
-	s := seenMessage{
-		from: v.From, to: v.To, term: v.Term, kind: shape(v), raw: v.Raw, what: v.Label, entries: v.Entries, labelled: labelled,
+func drawMessage(b *builder, m *app.Model, l layout, v *view.Message, side labelSide, labelled bool, state string) {
+	b.messages = append(b.messages, v)
+	s := messageState{
+		from: v.From, to: v.To, term: v.Term, kind: messageShape(v), raw: v.Raw, label: v.Label, entries: v.Entries, labelled: labelled,
 		response: v.Response, reject: v.Reject, held: v.Held, selected: m.Panels.Selection.Message == v.ID && state == "",
-		state: state, side: side, faint: m.Lessons.Playback().Faint(v.ID), small: l.radius < tightRadius, named: slices.Contains(l.about, v.Type),
+		state: state, side: side, faint: m.Lessons.Playback().Faint(v.ID), small: l.radius < tightRadius, highlighted: slices.Contains(l.highlightedTopics, v.Type),
 	}
 	key := "msg." + v.Name
-	moving(b, key, s, []Attr{{"transform", translate(l.on(m, v, m.Session.Clock))}}, func() {
-		words := fmt.Sprintf("message from %v to %v: %s", s.from, s.to, s.what) + when(s.held, ", held")
+	addAnimatedGroup(b, key, s, []Attr{{"transform", translate(l.messagePosition(m, v, m.Session.Clock))}}, func() {
+		words := fmt.Sprintf("message from %v to %v: %s", s.from, s.to, s.label) + when(s.held, ", held")
 		pairs := []string{"class", "message " + s.kind + " " + termClass(s.term) + when(s.response, " response") + when(s.reject, " reject") +
-			when(s.selected, " selected") + when(s.held, " held") + when(s.faint, " faint") + when(s.named, " named") + when(state != "", " "+state)}
+			when(s.selected, " selected") + when(s.held, " held") + when(s.faint, " faint") + when(s.highlighted, " named") + when(state != "", " "+state)}
 		if state == "" {
 			pairs = append(pairs, "role", "button", "tabindex", "0", "aria-pressed", strconv.FormatBool(s.selected),
 				"aria-label", words, "data-act", string(action.SelectMessage), "data-arg", v.Name, "data-testid", "message")
@@ -137,15 +137,15 @@ func (b *builder) message(m *app.Model, l layout, v *view.Message, side labelSid
 		b.add(RootMessages, key, "svg:g", pairs...)
 		b.text(key, key+".title", "svg:title", words+"\n"+s.raw)
 		b.add(key, key+".hit", "svg:circle", "r", "16", "class", "hit")
-		b.glyph(key, s)
-		at := labelPlaces[s.side] // a quiet label is shown only while its message is pointed at or has the focus
-		b.text(key, key+".label", "svg:text", s.what, "x", num(at.x), "y", num(at.y), "text-anchor", at.anchor, "class", "label"+when(!labelled, " quiet"))
+		drawMessageShape(b, key, s)
+		at := labelOffsets[s.side] // a quiet label is shown only while its message is pointed at or has the focus
+		b.text(key, key+".label", "svg:text", s.label, "x", num(at.x), "y", num(at.y), "text-anchor", at.anchor, "class", "label"+when(!labelled, " quiet"))
 	})
 }
 
-// glyph draws the shape of a message: a box for entries, a diamond for a vote, a box
+// drawMessageShape draws the shape of a message: a box for entries, a diamond for a vote, a box
 // in a box for a snapshot, and a dot for the rest.
-func (b *builder) glyph(key string, s seenMessage) {
+func drawMessageShape(b *builder, key string, s messageState) {
 	k := 1.0 // its scale; a transform would cost time in every picture, and not every program draws it
 	if s.small {
 		k = 0.75
@@ -178,16 +178,16 @@ func entriesPath(entries int, k float64) string {
 	return path
 }
 
-// progress returns how far a message has come, from 0 to 1.
-func progress(v *view.Message, at core.Time) float64 {
+// flightProgress returns how far a message has come, from 0 to 1.
+func flightProgress(v *view.Message, at core.Time) float64 {
 	if v.Due <= v.Sent {
 		return 1
 	}
 	return min(max(float64(at-v.Sent)/float64(v.Due-v.Sent), 0), 1)
 }
 
-// shape returns the kind of a message. Kinds differ in shape, not only in colour.
-func shape(v *view.Message) string {
+// messageShape returns the kind of a message. Kinds differ in shape, not only in colour.
+func messageShape(v *view.Message) string {
 	switch v.Type {
 	case "MsgApp", "MsgAppResp", "MsgProp":
 		return "append"

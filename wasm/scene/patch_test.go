@@ -187,7 +187,7 @@ func anyScene(t *rapid.T, parents []int, other scene.Scene) scene.Scene {
 	for _, i := range children[""] {
 		if old, had := group(other, fmt.Sprint(i)); had && rapid.Bool().Draw(t, "keep") {
 			if rapid.Bool().Draw(t, "moves") {
-				old = &scene.Group{Elements: old.Elements, Moves: []scene.Attr{{Name: "transform", Value: rapid.SampledFrom([]string{"a", "b"}).Draw(t, "transform")}}}
+				old = &scene.Group{Elements: old.Elements, Animated: []scene.Attr{{Name: "transform", Value: rapid.SampledFrom([]string{"a", "b"}).Draw(t, "transform")}}}
 			}
 			s = append(s, old)
 			continue
@@ -198,7 +198,7 @@ func anyScene(t *rapid.T, parents []int, other scene.Scene) scene.Scene {
 			s = append(s, g)
 		}
 	}
-	return append(s, &scene.Group{Fixed: true, Elements: []scene.Element{{Key: scene.RootStage, Attrs: attrs()}}})
+	return append(s, &scene.Group{IsRoot: true, Elements: []scene.Element{{Key: scene.RootStage, Attrs: attrs()}}})
 }
 
 func intsBelow(n int) []int {

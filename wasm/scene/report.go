@@ -9,16 +9,16 @@ import (
 	"glassraft/wasm/app/action"
 )
 
-// report draws the report about a real cluster. A click on a sentence shows the lines that prove it.
-func (b *builder) report(m *app.Model) {
+// drawReport draws the report about a real cluster. A click on a sentence shows the lines that prove it.
+func drawReport(b *builder, m *app.Model) {
 	if !m.Logs.IsOpen() {
 		return
 	}
-	b.in("report.all", [3]int{m.Session.Number, m.Logs.Cluster(), m.Logs.Passage}, func() {
+	b.addGroup("report.all", [3]int{m.Session.Number, m.Logs.Cluster(), m.Logs.Passage}, func() {
 		b.add(RootReport, "report.all", "div")
 		bar := b.add("report.all", "report.bar", "div", "class", "bar", "data-in-view", fmt.Sprint(m.Session.Number)) // A new report begins at its top.
 		for _, id := range []action.ID{action.CopyReport, action.CopyAnonymousReport, action.CloseLogs} {
-			b.act(bar, m, id, "")
+			drawActionButton(b, bar, m, id, "")
 		}
 		if of := m.Logs.Clusters(); of > 1 {
 			for i := range of {
@@ -29,7 +29,7 @@ func (b *builder) report(m *app.Model) {
 		b.text("report.all", "report.hint", "p", "Click a sentence to see the lines that prove it; a grey one follows from others. Nothing has left this browser. Drop more logs to add them.", "class", "hint")
 		b.add("report.all", "report.words", "div", "translate", "no", "data-testid", "report")
 		for i, p := range m.Logs.Report() {
-			b.passage(m, i+1, p)
+			drawPassage(b, m, i+1, p)
 		}
 	})
 }
@@ -40,8 +40,8 @@ var passageClasses = [...]string{
 	recording.Sentence: "claim", recording.Point: "claim point", recording.Note: "hint",
 }
 
-// passage draws a sentence or a title of the report, and below it the lines that prove it if it is open.
-func (b *builder) passage(m *app.Model, number int, p recording.Passage) {
+// drawPassage draws a sentence or a title of the report, and below it the lines that prove it if it is open.
+func drawPassage(b *builder, m *app.Model, number int, p recording.Passage) {
 	key, arg := fmt.Sprintf("report.%d", number), fmt.Sprint(number)
 	class, open := passageClasses[p.Kind]+when(p.Guess, " guess"), m.Logs.Passage == number
 	switch {
@@ -49,10 +49,10 @@ func (b *builder) passage(m *app.Model, number int, p recording.Passage) {
 		b.text("report.words", key, "h3", p.Text)
 		return
 	case len(p.Lines) > 0 || p.Kind == recording.Incident:
-		b.quoting("report.words", key, "button", p.Text, "type", "button", "class", class, "aria-expanded", when(len(p.Lines) > 0, fmt.Sprint(open)),
+		drawTextWithCode(b, "report.words", key, "button", p.Text, "type", "button", "class", class, "aria-expanded", when(len(p.Lines) > 0, fmt.Sprint(open)),
 			"data-act", string(action.ShowEvidence), "data-arg", arg, "data-testid", "passage")
 	default:
-		b.quoting("report.words", key, "p", p.Text, "class", class)
+		drawTextWithCode(b, "report.words", key, "p", p.Text, "class", class)
 	}
 	if p.Script != "" {
 		b.text("report.words", key+".play", "button", "Try it in a simulation", "type", "button", "class", "more", "title", "Repeat this election with the real library", "data-act", string(action.SimulateElection), "data-arg", arg, "data-testid", "logs-play")
@@ -65,12 +65,12 @@ func (b *builder) passage(m *app.Model, number int, p recording.Passage) {
 		b.text("report.words", key+".more", "button", label, "type", "button", "class", "more", "data-act", string(action.ReadMore), "data-arg", arg, "data-testid", "logs-more")
 	}
 	if open && len(p.Lines) > 0 {
-		b.quotes(m, key, p.Lines)
+		drawEvidence(b, m, key, p.Lines)
 	}
 }
 
-// quoting adds an element with a sentence, and shows as code what that quotes from the logs.
-func (b *builder) quoting(parent, key, tag, text string, pairs ...string) {
+// drawTextWithCode adds an element with a sentence, and shows as code what that quotes from the logs.
+func drawTextWithCode(b *builder, parent, key, tag, text string, pairs ...string) {
 	parts := strings.Split(text, "`")
 	if len(parts) == 1 {
 		b.text(parent, key, tag, text, pairs...)
@@ -82,8 +82,8 @@ func (b *builder) quoting(parent, key, tag, text string, pairs ...string) {
 	}
 }
 
-// quotes shows lines of the logs.
-func (b *builder) quotes(m *app.Model, key string, lines []recording.Line) {
+// drawEvidence shows lines of the logs.
+func drawEvidence(b *builder, m *app.Model, key string, lines []recording.Line) {
 	const shownMax = 12
 	list := b.add("report.words", key+".lines", "div", "class", "quotes", "data-testid", "quotes")
 	for i, l := range lines[:min(len(lines), shownMax)] {
@@ -96,29 +96,29 @@ func (b *builder) quotes(m *app.Model, key string, lines []recording.Line) {
 	}
 }
 
-// waysToLogs say how to get the logs of etcd.
-var waysToLogs = []struct{ where, command string }{
+// logCommands say how to get the logs of etcd.
+var logCommands = []struct{ where, command string }{
 	{"systemd", `journalctl -u etcd --since "1 hour ago" > etcd-1.txt`},
 	{"Kubernetes", "kubectl logs -n kube-system etcd-host1 > etcd-1.txt"},
 	{"Kubernetes, before the last restart", "kubectl logs -n kube-system --previous etcd-host1 > etcd-1-before.txt"},
 	{"Docker", "docker logs etcd > etcd-1.txt 2>&1"},
 }
 
-// logsToOpen explains how to open the logs of a real cluster.
-func (b *builder) logsToOpen(m *app.Model) {
-	b.in("card", nil, func() {
-		b.card("What happened in your etcd cluster?", "Drop the logs of its members anywhere on this page, or paste them. One log is often enough; several explain more. This browser reads them, and nothing leaves it.")
+// drawOpenLogsDialog explains how to open the logs of a real cluster.
+func drawOpenLogsDialog(b *builder, m *app.Model) {
+	b.addGroup("card", nil, func() {
+		drawDialogHeader(b, "What happened in your etcd cluster?", "Drop the logs of its members anywhere on this page, or paste them. One log is often enough; several explain more. This browser reads them, and nothing leaves it.")
 		row := b.add("card", "logs.ways", "div", "class", "beside")
-		b.act(row, m, action.OpenFile, "Choose the logs …")
+		drawActionButton(b, row, m, action.OpenFile, "Choose the logs …")
 		if a, _ := m.Actions.ByID(action.ReopenLogs); a.Enabled() {
-			b.act(row, m, a.ID, "")
+			drawActionButton(b, row, m, a.ID, "")
 		}
 		b.text("card", "logs.how", "h3", "How to get them, from a few minutes before the trouble")
-		for i, w := range waysToLogs {
+		for i, w := range logCommands {
 			key := fmt.Sprintf("logs.way.%d", i)
 			b.text("card", key, "p", w.where, "class", "hint")
 			b.text("card", key+".command", "code", w.command, "class", "line")
 		}
-		b.ends("")
+		drawDialogFooter(b, "")
 	})
 }

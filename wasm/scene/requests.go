@@ -8,18 +8,18 @@ import (
 	"glassraft/wasm/app/panels"
 )
 
-// requests lists all requests, newest first, with their outcomes and the reasons.
-func (b *builder) requests(m *app.Model) {
+// drawRequests lists all requests, newest first, with their outcomes and the reasons.
+func drawRequests(b *builder, m *app.Model) {
 	if m.Panels.Tab != panels.TabClients {
 		return
 	}
-	b.in("clients.list", m.Stamp(true), func() {
+	b.addGroup("clients.list", m.Stamp(true), func() {
 		list := m.Session.Checks().Requests()
 		if len(list) == 0 {
-			b.text(RootAsked, "clients.list", "p", "No client has asked for anything yet. Propose a value, or add simulated clients (menu Cluster).", "class", "hint")
+			b.text(RootRequests, "clients.list", "p", "No client has asked for anything yet. Propose a value, or add simulated clients (menu Cluster).", "class", "hint")
 			return
 		}
-		b.add(RootAsked, "clients.list", "table", "class", "requests", "data-testid", "requests")
+		b.add(RootRequests, "clients.list", "table", "class", "requests", "data-testid", "requests")
 		body := b.add("clients.list", "clients.body", "tbody")
 		for _, o := range list {
 			who, from := o.Node.String(), "to "+o.Node.String()
@@ -27,7 +27,7 @@ func (b *builder) requests(m *app.Model) {
 				who, from = o.Client.String(), o.Client.String()+" "+from
 			}
 			key := fmt.Sprintf("client.%s.%d", who, o.Number)
-			class, outcome := outcomeWords(o.Outcome, o.Answer)
+			class, outcome := describeOutcome(o.Outcome, o.Answer)
 			b.add(body, key, "tr", "class", class)
 			b.text(key, key+".request", "td", when(o.Read, "read ")+o.Request, "class", "request", "translate", "no")
 			b.text(key, key+".node", "td", from)
@@ -37,8 +37,8 @@ func (b *builder) requests(m *app.Model) {
 	})
 }
 
-// outcomeWords returns the class and the words for the outcome of a request.
-func outcomeWords(outcome core.Outcome, answer core.Response) (class, words string) {
+// describeOutcome returns the class and the words for the outcome of a request.
+func describeOutcome(outcome core.Outcome, answer core.Response) (class, words string) {
 	switch outcome {
 	case core.Answered:
 		return "done", "✓ " + answer.String()

@@ -17,7 +17,7 @@ func TestRequestsAndWhatBecameOfThem(t *testing.T) {
 	t.Parallel()
 	m := page(t, 5)
 	require.NoError(t, m.Update(app.Act{ID: "tab", Arg: panels.TabClients}))
-	require.Contains(t, outline(m, scene.RootAsked), "No client has asked for anything yet.")
+	require.Contains(t, outline(m, scene.RootRequests), "No client has asked for anything yet.")
 	require.NoError(t, m.Session.Load(`glassraft 1
 add-nodes 5 voters=(1,2,3,4,5)
 propose 2 get x
@@ -60,14 +60,14 @@ td: get x
 td: to S2
 td: ✗ refused
 td: raft dropped the proposal
-`, outline(m, scene.RootAsked))
+`, outline(m, scene.RootRequests))
 	require.NoError(t, m.Do("heal"))
 	require.NoError(t, m.Do("run for 500ms log-level=none"))
-	require.Contains(t, outline(m, scene.RootAsked), "td: set x 2\ntd: to S1\ntd: ✗ refused\ntd: another entry was committed in its place\n")
+	require.Contains(t, outline(m, scene.RootRequests), "td: set x 2\ntd: to S1\ntd: ✗ refused\ntd: another entry was committed in its place\n")
 
 	require.NoError(t, m.Do("add-clients 1"))
 	until(t, m, func(*view.Frame) bool { return m.Session.Checks().Requests()[0].Client != 0 })
-	require.Contains(t, outline(m, scene.RootAsked), "td: c1 to S")
+	require.Contains(t, outline(m, scene.RootRequests), "td: c1 to S")
 }
 
 // A write waits for something else at each stage of its way.
@@ -83,6 +83,6 @@ func TestWhyARequestWaits(t *testing.T) {
 		{"read 3 x", "S3 must first make sure that it is up to date"},
 	} {
 		require.NoError(t, m.Do(row[0]))
-		require.Contains(t, outline(m, scene.RootAsked), "td: ○ waiting\ntd: "+row[1]+"\n")
+		require.Contains(t, outline(m, scene.RootRequests), "td: ○ waiting\ntd: "+row[1]+"\n")
 	}
 }

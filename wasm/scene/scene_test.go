@@ -140,7 +140,7 @@ func labelsSaySomething(t require.TestingT, s scene.Scene) {
 	}
 }
 
-// nameOf returns the accessible name of a control.
+// nodeName returns the accessible name of a control.
 func nameOf(s scene.Scene, e scene.Element) string {
 	if label := attr(e, "aria-label"); label != "" {
 		return label

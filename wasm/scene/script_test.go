@@ -198,7 +198,7 @@ button: data-arg=2 Second
 p: .source 
 span: see 
 span: the paper
-`, outline(m, scene.RootParts))
+`, outline(m, scene.RootLessonContents))
 
 	require.NoError(t, m.Update(app.Act{ID: "lesson-next"}))
 	require.NoError(t, m.Update(app.Act{ID: "lesson-answer", Arg: "0"}))

@@ -8,8 +8,8 @@ import (
 	"glassraft/wasm/app/search"
 )
 
-// searching shows how far a search is, and a button that ends it.
-func (b *builder) searching(m *app.Model) {
+// drawSearchProgress shows how far a search is, and a button that ends it.
+func drawSearchProgress(b *builder, m *app.Model) {
 	s := &m.Search
 	text, part := "", "" // without a part, the bar only shows that something is happening
 	switch s.Phase {
@@ -22,7 +22,7 @@ func (b *builder) searching(m *app.Model) {
 	case search.Simplifying:
 		text = "Leaving out everything that is not necessary for this event …"
 	}
-	b.in("searching", [2]string{text, part}, func() {
+	b.addGroup("searching", [2]string{text, part}, func() {
 		b.add(RootNotice, "searching", "p", "class", "banner", "data-testid", "searching")
 		b.text("searching", "searching.text", "span", text)
 		if s.Phase == search.Searching { // Screen readers have the bar, and would read out each new number.
@@ -30,6 +30,6 @@ func (b *builder) searching(m *app.Model) {
 			b.text("searching", "searching.runs", "span", done, "class", "runs", "aria-hidden", "true", "data-testid", "searching-runs")
 		}
 		b.add("searching", "searching.part", "progress", "value", part, "aria-label", "Runs done")
-		b.act("searching", m, action.CancelSearch, "")
+		drawActionButton(b, "searching", m, action.CancelSearch, "")
 	})
 }

@@ -9,57 +9,57 @@ import (
 	"glassraft/wasm/app/share"
 )
 
-// linkSafe is the length up to which links arrive whole wherever people send them.
-const linkSafe = 2000
+// safeLinkLengthMax is the length up to which links arrive whole wherever people send them.
+const safeLinkLengthMax = 2000
 
-// shared shows the link that the user most likely wants first, and the others below it. It offers a file if a
+// drawShareDialog shows the link that the user most likely wants first, and the others below it. It offers a file if a
 // link would be too long.
-func (b *builder) shared(m *app.Model) {
+func drawShareDialog(b *builder, m *app.Model) {
 	values := m.Dialogs.Current.Values
 	reads := m.Share.SharesLesson()
 	first := m.Share.Links()[0]
-	b.in("card", nil, func() {
+	b.addGroup("card", nil, func() {
 		switch {
 		case values[first] == "" && reads:
-			b.card("Too long for a link", "Send this lesson as a file. People can drop it on this page to open it.")
+			drawDialogHeader(b, "Too long for a link", "Send this lesson as a file. People can drop it on this page to open it.")
 		case values[first] == "":
-			b.card("Too long for a link", "This run is too long for a link. Send it as a file: people can drop it on this page and see the same.")
+			drawDialogHeader(b, "Too long for a link", "This run is too long for a link. Send it as a file: people can drop it on this page and see the same.")
 		case reads && m.Lessons.Player().Lesson == "":
-			b.card("A link to this lesson", "It contains your whole lesson.")
+			drawDialogHeader(b, "A link to this lesson", "It contains your whole lesson.")
 		case reads:
-			b.card("A link to this lesson", "")
+			drawDialogHeader(b, "A link to this lesson", "")
 		default:
-			b.card("A link to this moment", "It contains the whole run and opens at the event that you see now.")
+			drawDialogHeader(b, "A link to this moment", "It contains the whole run and opens at the event that you see now.")
 		}
 		switch {
 		case m.Window.IsFile():
-			b.shareHint("share.file", "This page is a file on your computer, so its links open only here. To share this, send it as a file.")
+			drawShareHint(b, "share.file", "This page is a file on your computer, so its links open only here. To share this, send it as a file.")
 		case m.Window.IsLocal():
-			b.shareHint("share.file", "This page runs on your computer, so its links open only here. To share this, put the page on the web or send a file.")
+			drawShareHint(b, "share.file", "This page runs on your computer, so its links open only here. To share this, put the page on the web or send a file.")
 		}
 		if m.Editor.Open {
-			b.shareHint("share.editor", "The text in your editor is not part of this. To share it, press Load there first.")
+			drawShareHint(b, "share.editor", "The text in your editor is not part of this. To share it, press Load there first.")
 		}
 		for _, which := range m.Share.Links() {
-			b.sharedLink(values, which, aboutLink(m, which), which == first)
+			drawCopyField(b, values, which, linkCaption(m, which), which == first)
 		}
 		state := ""
 		if copied := values[share.ValueCopied]; copied == "no" {
 			state = "Your browser blocked copying. Select the link and copy it yourself."
 		} else if copied != "" {
-			state = "Copied: " + sharedLabels[copied]
+			state = "Copied: " + copyLabels[copied]
 		}
 		b.text("card", "share.state", "p", state, "class", "hint", "role", "status", "data-testid", "share-state")
-		b.sharedWays(m, len(values[first]))
+		drawShareOptions(b, m, len(values[first]))
 		if wrong := m.Dialogs.Current.Error + m.Notices.Error; wrong != "" {
 			b.text("card", "card.error", "p", wrong, "class", "error", "role", "alert", "data-testid", "dialog-error")
 		}
-		b.sharedEnds(m, values[first])
+		drawShareFooter(b, m, values[first])
 	})
 }
 
-// aboutLink says where a link leads, or returns "" if the head of the dialog says it.
-func aboutLink(m *app.Model, which string) string {
+// linkCaption says where a link leads, or returns "" if the head of the dialog says it.
+func linkCaption(m *app.Model, which string) string {
 	reads := m.Share.SharesLesson()
 	switch {
 	case which == share.ValueLink && reads:
@@ -74,51 +74,51 @@ func aboutLink(m *app.Model, which string) string {
 	return "From this step:"
 }
 
-// sharedLabels are the names of the texts that can be copied.
-var sharedLabels = map[string]string{
+// copyLabels are the names of the texts that can be copied.
+var copyLabels = map[string]string{
 	share.ValueLink: "Link to the run", share.ValueLesson: "Link to this step of the lesson", share.ValueStart: "Link to the start of the lesson",
 	share.ValueEmbed: "HTML of the frame",
 }
 
-// sharedLink shows a text to copy, if there is one, below a sentence about it. first marks the text that
+// drawCopyField shows a text to copy, if there is one, below a sentence about it. first marks the text that
 // the user most likely wants.
-func (b *builder) sharedLink(values action.Values, which, about string, first bool) {
+func drawCopyField(b *builder, values action.Values, which, about string, first bool) {
 	text := values[which]
 	if text == "" {
 		return
 	}
 	key := "share." + which
 	if about != "" {
-		b.shareHint(key+".about", about)
+		drawShareHint(b, key+".about", about)
 	}
 	row := b.add("card", key+".row", "div", "class", "beside")
 	id := "share-" + which
 	b.control(row, key, "input", text, "type", "text", "readonly", "readonly", "autofocus", when(first, "autofocus"),
-		"aria-label", sharedLabels[which], "data-testid", id, "class", "link")
+		"aria-label", copyLabels[which], "data-testid", id, "class", "link")
 	if which == share.ValueLink {
 		id = "share"
 	}
-	b.shareButton(row, action.CopyLink, which, "Copy", "Copy: "+sharedLabels[which], when(first, "primary"), "", id+"-copy")
-	if first && len(text) > linkSafe {
-		b.text("card", "share.long", "p", fmt.Sprintf("This link has %d characters. Some chat programs break links of more than %d characters when people click them. Ask people to paste the link into the address bar, or send a file.", len(text), linkSafe),
+	drawShareButton(b, row, action.CopyLink, which, "Copy", "Copy: "+copyLabels[which], when(first, "primary"), "", id+"-copy")
+	if first && len(text) > safeLinkLengthMax {
+		b.text("card", "share.long", "p", fmt.Sprintf("This link has %d characters. Some chat programs break links of more than %d characters when people click them. Ask people to paste the link into the address bar, or send a file.", len(text), safeLinkLengthMax),
 			"class", "hint", "data-testid", "share-long")
 	}
 }
 
-// shareButton draws a button for an action. name is its accessible name if the label does not say enough.
+// drawShareButton draws a button for an action. name is its accessible name if the label does not say enough.
 // expanded says whether the button has opened something; it is "" for a button that opens nothing.
-func (b *builder) shareButton(row string, act action.ID, arg, label, name, class, expanded, id string) {
+func drawShareButton(b *builder, row string, act action.ID, arg, label, name, class, expanded, id string) {
 	b.text(row, row+"."+id, "button", label, "type", "button", "data-act", string(act), "data-arg", arg, "aria-label", name, "class", class, "aria-expanded", expanded, "data-testid", id)
 }
 
-// sharedWays draws the other ways to share; letters is the length of the link, or 0 without a link. At
+// drawShareOptions draws the other ways to share; letters is the length of the link, or 0 without a link. At
 // most one way is open.
-func (b *builder) sharedWays(m *app.Model, letters int) {
+func drawShareOptions(b *builder, m *app.Model, letters int) {
 	values := m.Dialogs.Current.Values
 	open := values[share.ValueWay]
 	row := b.add("card", "share.ways", "div", "class", "beside")
 	way := func(name, label string) {
-		b.shareButton(row, action.ShareAs, name, label, "", "", fmt.Sprint(name == open), "share-way-"+name)
+		drawShareButton(b, row, action.ShareAs, name, label, "", "", fmt.Sprint(name == open), "share-way-"+name)
 	}
 	if values[share.ValueEmbed] != "" {
 		way(share.WayEmbed, "Embed")
@@ -129,45 +129,45 @@ func (b *builder) sharedWays(m *app.Model, letters int) {
 	way(share.WayHandout, "Picture")
 	switch open {
 	case share.WayEmbed:
-		b.sharedLink(values, share.ValueEmbed, "HTML for a web page or slides, which shows this in a frame:", false)
+		drawCopyField(b, values, share.ValueEmbed, "HTML for a web page or slides, which shows this in a frame:", false)
 	case share.WayQRCode:
-		b.code(values[share.ValueQRCode], letters)
+		drawQRCode(b, values[share.ValueQRCode], letters)
 	case share.WayHandout:
-		b.shareHint("share.handout", "One picture of the nodes, the logs and the sentence, for paper or slides:")
+		drawShareHint(b, "share.handout", "One picture of the nodes, the logs and the sentence, for paper or slides:")
 		row := b.add("card", "share.handout.row", "div", "class", "beside")
-		b.act(row, m, action.HandoutSVG, "Save as SVG")
-		b.act(row, m, action.HandoutPNG, "Save as PNG")
+		drawActionButton(b, row, m, action.HandoutSVG, "Save as SVG")
+		drawActionButton(b, row, m, action.HandoutPNG, "Save as PNG")
 	}
 }
 
-// shareHint draws a sentence in small letters. Its key is also its testid.
-func (b *builder) shareHint(key, text string) {
+// drawShareHint draws a sentence in small letters. Its key is also its testid.
+func drawShareHint(b *builder, key, text string) {
 	b.text("card", key, "p", text, "class", "hint", "data-testid", key)
 }
 
-// code draws the QR code of a link with that many letters. It is as large as the page, and dark on white
+// drawQRCode draws the QR code of a link with that many letters. It is as large as the page, and dark on white
 // in every theme. A click on it leads back to the links; the button below it closes the dialog, as Escape
 // does.
-func (b *builder) code(drawn string, letters int) {
+func drawQRCode(b *builder, drawn string, letters int) {
 	if letters > share.QRCodeLengthMax {
-		b.shareHint("share.code.long", fmt.Sprintf("This link has %d characters, and its code would be too dense for phones at the back of a room: they can read up to %d. Send the link above instead.", letters, share.QRCodeLengthMax))
+		drawShareHint(b, "share.code.long", fmt.Sprintf("This link has %d characters, and its code would be too dense for phones at the back of a room: they can read up to %d. Send the link above instead.", letters, share.QRCodeLengthMax))
 		return
 	}
 	if view, path, is := strings.Cut(drawn, "|"); is {
-		b.shareButton("card", "share-way", share.WayQRCode, "", "QR code of the link; a click closes it", "", "", "share-code")
+		drawShareButton(b, "card", action.ShareAs, share.WayQRCode, "", "QR code of the link; a click closes it", "", "", "share-code")
 		b.add("card.share-code", "share.code", "svg:svg", "viewBox", view)
 		b.add("share.code", "share.code.dark", "svg:path", "d", path)
 	}
 }
 
-// sharedEnds draws the buttons at the end. Without a link, or with one that may not arrive, it offers
+// drawShareFooter draws the buttons at the end. Without a link, or with one that may not arrive, it offers
 // the run as a file.
-func (b *builder) sharedEnds(m *app.Model, link string) {
-	b.ends("")
+func drawShareFooter(b *builder, m *app.Model, link string) {
+	drawDialogFooter(b, "")
 	switch {
 	case m.Share.SharesLesson():
-		b.act("card.ends", m, action.SaveLesson, "")
-	case link == "" || len(link) > linkSafe || m.Window.IsLocal():
-		b.shareButton("card.ends", "save", "", "Save as a file", "", when(link == "", "primary"), "", "share-save")
+		drawActionButton(b, "card.ends", m, action.SaveLesson, "")
+	case link == "" || len(link) > safeLinkLengthMax || m.Window.IsLocal():
+		drawShareButton(b, "card.ends", action.SaveRun, "", "Save as a file", "", when(link == "", "primary"), "", "share-save")
 	}
 }

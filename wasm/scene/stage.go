@@ -17,44 +17,44 @@ import (
 // tightRadius is the radius below which a node's words are smaller.
 const tightRadius = 34
 
-// stage draws what does not move: the links between the nodes, and the summary of the cluster.
-func (b *builder) stage(m *app.Model) {
+// drawStage draws what does not move: the links between the nodes, and the summary of the cluster.
+func drawStage(b *builder, m *app.Model) {
 	l := b.layout
-	b.root(RootStage, "viewBox", viewBox(m, l), "class", "stage"+when(l.radius < stage.RadiusPlain, " crowded")+when(l.radius < tightRadius, " tight"))
+	b.setRoot(RootStage, "viewBox", viewBox(m, l), "class", "stage"+when(l.radius < stage.RadiusPlain, " crowded")+when(l.radius < tightRadius, " tight"))
 	if summary := clusterSummary(m.Session.Frame); summary != "" {
-		b.in("cluster.summary", summary, func() {
+		b.addGroup("cluster.summary", summary, func() {
 			b.text(RootCluster, "cluster.summary", "span", summary, "data-testid", "cluster-summary")
 		})
 	}
-	if cutLinks(m.Session.Frame) > 0 && !m.Lessons.HasLesson() && !m.Appearance.Presenting {
-		b.in("cluster.heal", nil, func() {
+	if countCutLinks(m.Session.Frame) > 0 && !m.Lessons.HasLesson() && !m.Appearance.Presenting {
+		b.addGroup("cluster.heal", nil, func() {
 			b.add(RootCluster, "cluster.heal", "span")
 			a, _ := m.Actions.ByID(action.Heal)
 			b.text("cluster.heal", "cluster.heal.button", "button", "Heal the network", "type", "button", "data-act", string(a.ID), "data-testid", "cluster-heal", "title", a.Help+keyHint(a.Key))
 		})
 	}
 	if breaks := strings.Join(m.Commands.DriverBreaks(), ", "); breaks != "" {
-		b.in("cluster.breaks", breaks, func() {
+		b.addGroup("cluster.breaks", breaks, func() {
 			broken := b.add(RootCluster, "cluster.breaks", "span", "class", "error")
 			b.text(broken, "cluster.breaks.names", "strong", "driver broken on purpose: "+breaks+" ", "data-testid", "cluster-breaks")
-			b.act(broken, m, action.FixDriver, "Fix it")
+			drawActionButton(b, broken, m, action.FixDriver, "Fix it")
 		})
 	}
-	b.links(m, l)
+	drawLinks(b, m, l)
 }
 
-// over draws what lies over everything else.
-func (b *builder) over(m *app.Model) {
+// drawStageOverlay draws what lies over everything else.
+func drawStageOverlay(b *builder, m *app.Model) {
 	l := b.layout
-	b.lost(m, l)
-	b.client(m)
+	drawLostWrites(b, m, l)
+	drawIntroClient(b, m)
 	if line := m.Stage.Line; line != nil {
 		type stamp struct {
 			line [2]stage.Place
 			size stage.Size
 		}
-		b.in("cutting", stamp{*line, l.size}, func() {
-			b.add(RootOver, "cutting", "svg:line", "class", "cutting",
+		b.addGroup("cutting", stamp{*line, l.size}, func() {
+			b.add(RootOverlay, "cutting", "svg:line", "class", "cutting",
 				"x1", num(line[0].X*l.size.Width), "y1", num(line[0].Y*l.size.Height),
 				"x2", num(line[1].X*l.size.Width), "y2", num(line[1].Y*l.size.Height))
 		})
@@ -87,14 +87,14 @@ func clusterSummary(f *view.Frame) string {
 	if n := len(leader.Membership.Voters); len(leader.Membership.Outgoing) == 0 && len(leader.Membership.Learners) == 0 {
 		text = english.Count(n, "voter")
 	}
-	if cut := cutLinks(f); cut > 0 {
+	if cut := countCutLinks(f); cut > 0 {
 		text += " · " + english.Count(cut, "link") + " cut"
 	}
 	return text
 }
 
-// cutLinks counts the directions in which links are cut.
-func cutLinks(f *view.Frame) int {
+// countCutLinks counts the directions in which links are cut.
+func countCutLinks(f *view.Frame) int {
 	cut := 0
 	for _, link := range f.Links {
 		if link.Cut {
@@ -104,33 +104,33 @@ func cutLinks(f *view.Frame) int {
 	return cut
 }
 
-// links draws all links as one group, because there may be hundreds, and they rarely change.
-func (b *builder) links(m *app.Model, l layout) {
+// drawLinks draws all links as one group, because there may be hundreds, and they rarely change.
+func drawLinks(b *builder, m *app.Model, l layout) {
 	nodes := m.Session.Frame.Nodes
-	b.stamp = b.stamp[:0]
+	b.stamp.reset()
 	for i, at := range l.nodes {
-		b.note(math.Float64bits(at.x), math.Float64bits(at.y))
-		b.stamp = append(b.stamp, nodes[i].Name...)
-		b.noteBools(nodes[i].Up)
+		b.stamp.addNumbers(math.Float64bits(at.x), math.Float64bits(at.y))
+		b.stamp.addText(nodes[i].Name)
+		b.stamp.addBools(nodes[i].Up)
 	}
 	for _, link := range m.Session.Frame.Links {
-		b.note(uint64(link.From), uint64(link.To))
-		b.stamp = append(b.stamp, link.Text...) // It includes the latency.
-		b.noteBools(link.Cut)
+		b.stamp.addNumbers(uint64(link.From), uint64(link.To))
+		b.stamp.addText(link.Text) // It includes the latency.
+		b.stamp.addBools(link.Cut)
 	}
-	b.written("links", func() {
+	b.addGroupWithTextStamp("links", func() {
 		b.add(RootLinks, "links", "svg:g")
 		for i := range nodes {
 			for j := i + 1; j < len(nodes); j++ {
-				b.link(m, l, &nodes[i], &nodes[j])
+				drawLink(b, m, l, &nodes[i], &nodes[j])
 			}
 		}
 	})
 }
 
-// link draws the line between two nodes. A cross marks a cut, and an arrow the
+// drawLink draws the line between two nodes. A cross marks a cut, and an arrow the
 // direction that still works.
-func (b *builder) link(m *app.Model, l layout, from, to *view.Node) {
+func drawLink(b *builder, m *app.Model, l layout, from, to *view.Node) {
 	there, _ := m.Session.Frame.Link(core.LinkID{From: from.ID, To: to.ID})
 	back, _ := m.Session.Frame.Link(core.LinkID{From: to.ID, To: from.ID})
 	class, words := "link", ""
@@ -142,14 +142,14 @@ func (b *builder) link(m *app.Model, l layout, from, to *view.Node) {
 	case back.Cut:
 		class, words = "link half", fmt.Sprintf("%s cannot reach %s", to.Name, from.Name)
 	case there.Text != "" || back.Text != "":
-		class, words = "link lossy", fmt.Sprintf("%s to %s: %s; back: %s", from.Name, to.Name, usual(there.Text), usual(back.Text))
+		class, words = "link lossy", fmt.Sprintf("%s to %s: %s; back: %s", from.Name, to.Name, orAsUsual(there.Text), orAsUsual(back.Text))
 		if (there.Text == "" || there.Latency != "") && (back.Text == "" || back.Latency != "") {
 			class = "link paced"
 		}
 	case !from.Up || !to.Up:
 		class = "link dead"
 	}
-	p, q := l.node(from.ID), l.node(to.ID)
+	p, q := l.nodePosition(from.ID), l.nodePosition(to.ID)
 	key := "link." + strconv.FormatUint(uint64(from.ID), 10) + "." + strconv.FormatUint(uint64(to.ID), 10)
 	b.add("links", key, "svg:g", "class", class, "data-testid", key)
 	b.add(key, key+".line", "svg:line", "x1", num(p.x), "y1", num(p.y), "x2", num(q.x), "y2", num(q.y))
@@ -161,8 +161,8 @@ func (b *builder) link(m *app.Model, l layout, from, to *view.Node) {
 	case "link lossy":
 		return
 	case "link paced":
-		b.pace(key, key+".there", l.toward(p, q, paceAt), there.Latency)
-		b.pace(key, key+".back", l.toward(q, p, paceAt), back.Latency)
+		drawLatency(b, key, key+".there", l.toward(p, q, latencyLabelFraction), there.Latency)
+		drawLatency(b, key, key+".back", l.toward(q, p, latencyLabelFraction), back.Latency)
 		return
 	}
 	mid := point{(p.x + q.x) / 2, (p.y + q.y) / 2}
@@ -178,12 +178,12 @@ func (b *builder) link(m *app.Model, l layout, from, to *view.Node) {
 	}
 }
 
-// paceAt is where the latency of a link is written: closer to the sender.
-const paceAt = 0.38
+// latencyLabelFraction is where the latency of a link is written: closer to the sender.
+const latencyLabelFraction = 0.38
 
-// pace shows the latency of one direction of a link, if that is all that is unusual
+// drawLatency shows the latency of one direction of a link, if that is all that is unusual
 // about the link.
-func (b *builder) pace(link, key string, at point, pace string) {
+func drawLatency(b *builder, link, key string, at point, pace string) {
 	if pace != "" {
 		b.text(link, key, "svg:text", pace, "x", num(at.x), "y", num(at.y+4), "class", "pace")
 	}
@@ -193,7 +193,7 @@ func (l layout) toward(from, to point, part float64) point {
 	return point{from.x + (to.x-from.x)*part, from.y + (to.y-from.y)*part}
 }
 
-func usual(text string) string {
+func orAsUsual(text string) string {
 	if text == "" {
 		return "as usual"
 	}

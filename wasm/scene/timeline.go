@@ -17,15 +17,15 @@ import (
 	"glassraft/wasm/english"
 )
 
-// usualTimeline is the size of the timeline until the page reports the real one.
-var usualTimeline = stage.Size{Width: 1200, Height: 150}
+// defaultTimelineSize is the size of the timeline until the page reports the real one.
+var defaultTimelineSize = stage.Size{Width: 1200, Height: 150}
 
 // These leave room around the lanes, in CSS pixels.
 const (
-	LaneNames  = 40 // to their left
-	LaneRight  = 12 // to their right
-	laneTop    = 10
-	laneBottom = 20 // for other branches
+	LaneMarginLeft   = 40 // to their left
+	LaneMarginRight  = 12 // to their right
+	laneMarginTop    = 10
+	laneMarginBottom = 20 // for other branches
 )
 
 // axis converts positions on the timeline's axis into pixels.
@@ -39,34 +39,34 @@ type axis struct {
 func newAxis(m *app.Model) axis {
 	size, ok := m.Panels.Sizes[RootTimeline]
 	if !ok || size.Width < 100 || size.Height < 40 {
-		size = usualTimeline
+		size = defaultTimelineSize
 	}
-	return axis{size, m.Timeline.Start, (size.Width - LaneNames - LaneRight) / m.Timeline.SpanOf(), len(m.Session.Frame.Nodes)}
+	return axis{size, m.Timeline.Start, (size.Width - LaneMarginLeft - LaneMarginRight) / m.Timeline.SpanOf(), len(m.Session.Frame.Nodes)}
 }
 
-func (a axis) x(at float64) float64 { return LaneNames + (at-a.start)*a.scale }
+func (a axis) x(at float64) float64 { return LaneMarginLeft + (at-a.start)*a.scale }
 
 func (a axis) y(id core.NodeID) float64 {
-	return laneTop + (a.size.Height-laneTop-laneBottom)*(float64(id)-0.5)/float64(max(a.nodes, 1))
+	return laneMarginTop + (a.size.Height-laneMarginTop-laneMarginBottom)*(float64(id)-0.5)/float64(max(a.nodes, 1))
 }
 
 func (a axis) laneHeight() float64 {
-	return (a.size.Height - laneTop - laneBottom) / float64(max(a.nodes, 1))
+	return (a.size.Height - laneMarginTop - laneMarginBottom) / float64(max(a.nodes, 1))
 }
 
-// timeline draws the current branch: a lane for each node, messages as slanted lines,
+// drawTimeline draws the current branch: a lane for each node, messages as slanted lines,
 // terms as bands, milestones as marks, and hooks where other branches begin.
-func (b *builder) timeline(m *app.Model) {
+func drawTimeline(b *builder, m *app.Model) {
 	a := newAxis(m)
-	b.root(RootTimeline, "viewBox", "0 0 "+num(a.size.Width)+" "+num(a.size.Height))
+	b.setRoot(RootTimeline, "viewBox", "0 0 "+num(a.size.Width)+" "+num(a.size.Height))
 	pieces := m.Timeline.Pieces()
 	for _, p := range pieces {
-		b.piece(m, a, p)
+		drawTimelinePiece(b, m, a, p)
 	}
-	b.forks(a, pieces, b.broken(m, a))
-	b.laneNames(m, a)
-	b.cursor(m, a)
-	b.in("scrub", [2]int{m.Session.Frame.Event, m.Session.Total()}, func() {
+	drawForks(b, a, pieces, drawViolationMarkers(b, m, a))
+	drawLaneNames(b, m, a)
+	drawCursor(b, m, a)
+	b.addGroup("scrub", [2]int{m.Session.Frame.Event, m.Session.Total()}, func() {
 		b.control(RootScrub, "scrub", "input", strconv.Itoa(m.Session.Frame.Event),
 			"type", "range", "min", "0", "max", strconv.Itoa(m.Session.Total()), "step", "1",
 			"data-input", "scrub", "data-testid", "scrub", "aria-label", "Event",
@@ -74,13 +74,13 @@ func (b *builder) timeline(m *app.Model) {
 	})
 	for _, act := range m.Actions.All() {
 		if act.Where == action.WhereTimeline {
-			b.button(RootTools, m, act)
+			drawToolButton(b, RootTimelineTools, m, act)
 		}
 	}
 }
 
-// seenPiece is everything that determines the picture of a piece, except its position.
-type seenPiece struct {
+// pieceState is everything that determines the picture of a piece, except its position.
+type pieceState struct {
 	run         int
 	first, last int
 	tip         history.EventID
@@ -92,40 +92,40 @@ type seenPiece struct {
 	node        core.NodeID
 }
 
-func (b *builder) piece(m *app.Model, a axis, p timeline.Piece) {
+func drawTimelinePiece(b *builder, m *app.Model, a axis, p timeline.Piece) {
 	origin := m.Timeline.AxisOf(p.First - 1)
 	key := fmt.Sprintf("piece.%d", p.First)
-	stamp := seenPiece{m.Session.Number, p.First, p.Last, p.Tip, a.size, a.scale, a.nodes, m.Timeline.ByEvent, m.Timeline.Few, m.Timeline.Node}
+	stamp := pieceState{m.Session.Number, p.First, p.Last, p.Tip, a.size, a.scale, a.nodes, m.Timeline.ByEvent, m.Timeline.Few, m.Timeline.Node}
 	local := a
-	local.start = origin + LaneNames/a.scale // so that x counts from the beginning of the piece
-	moving(b, key, stamp, []Attr{{"transform", "translate(" + num(a.x(origin)) + ",0)"}}, func() {
+	local.start = origin + LaneMarginLeft/a.scale // so that x counts from the beginning of the piece
+	addAnimatedGroup(b, key, stamp, []Attr{{"transform", "translate(" + num(a.x(origin)) + ",0)"}}, func() {
 		b.add(RootTracks, key, "svg:g")
-		b.bands(key, local, p)
+		drawTermBands(b, key, local, p)
 		if !m.Timeline.Few {
-			b.arrows(m, key, local, p)
+			drawMessageArrows(b, m, key, local, p)
 		}
-		b.cuts(key, local, p)
-		b.milestones(m, key, local, p)
+		drawCuts(b, key, local, p)
+		drawMilestones(b, m, key, local, p)
 	})
 }
 
-// bands colours the lanes by term. The colour is stronger while the node leads, and
+// drawTermBands colours the lanes by term. The colour is stronger while the node leads, and
 // missing while it is down.
-func (b *builder) bands(key string, a axis, p timeline.Piece) {
+func drawTermBands(b *builder, key string, a axis, p timeline.Piece) {
 	h := a.laneHeight()
-	var all paths
+	var all pathSet
 	for _, l := range p.Lanes {
 		left, right, top := num(a.x(l.From)), num(a.x(l.To)), a.y(l.Node)-h/2
 		class := "band " + termClass(l.Term) + when(l.Lead, " leads") + when(!l.Up, " gone")
-		all.of(class).WriteString("M" + left + " " + num(top) + "H" + right + "V" + num(top+h) + "H" + left + "Z")
+		all.forClass(class).WriteString("M" + left + " " + num(top) + "H" + right + "V" + num(top+h) + "H" + left + "Z")
 	}
-	b.paths(key, key+".band.", all)
+	drawPaths(b, key, key+".band.", all)
 }
 
-// arrows draws a line for each message, from when it was sent to when it arrived. A
+// drawMessageArrows draws a line for each message, from when it was sent to when it arrived. A
 // lost message ends in a cross.
-func (b *builder) arrows(m *app.Model, key string, a axis, p timeline.Piece) {
-	var all paths
+func drawMessageArrows(b *builder, m *app.Model, key string, a axis, p timeline.Piece) {
+	var all pathSet
 	only := m.Timeline.Node
 	for i := range p.Events {
 		e := &p.Events[i]
@@ -139,20 +139,20 @@ func (b *builder) arrows(m *app.Model, key string, a axis, p timeline.Piece) {
 		x1, y1, x2, y2 := a.x(e.SentAt), a.y(from), a.x(e.At), a.y(to)
 		if e.Lost {
 			x, y := x1+(x2-x1)*0.7, y1+(y2-y1)*0.7
-			line(all.of("arrow lost "+termClass(e.MsgTerm)), x1, y1, x, y)
-			cross(all.of("arrow cross"), x, y)
+			writeLine(all.forClass("arrow lost "+termClass(e.MsgTerm)), x1, y1, x, y)
+			writeCross(all.forClass("arrow cross"), x, y)
 			continue
 		}
 		class := "arrow " + termClass(e.MsgTerm) + when(e.Response, " response")
-		line(all.of(class), x1, y1, x2, y2)
-		dot(all.of("dot "+termClass(e.MsgTerm)), x2, y2)
+		writeLine(all.forClass(class), x1, y1, x2, y2)
+		writeDot(all.forClass("dot "+termClass(e.MsgTerm)), x2, y2)
 	}
-	b.paths(key, key+".path.", all)
+	drawPaths(b, key, key+".path.", all)
 }
 
-// markWords describes the milestones, most important first. Each has a shape, which
+// milestoneStyles describes the milestones, most important first. Each has a shape, which
 // is drawn on the node's lane, and words, which are the title of that shape.
-var markWords = []struct {
+var milestoneStyles = []struct {
 	is    history.Milestones
 	class string
 	word  string
@@ -171,15 +171,15 @@ var markWords = []struct {
 	{history.LogOverwritten, "clash", "%v overwrites entries of its log", "M-5 0L0-6L5 0L0 6Z"},
 }
 
-// milestones draws at most one mark for each node and event, and a tick below the
+// drawMilestones draws at most one mark for each node and event, and a tick below the
 // lanes when an entry is committed.
-func (b *builder) milestones(m *app.Model, key string, a axis, p timeline.Piece) {
+func drawMilestones(b *builder, m *app.Model, key string, a axis, p timeline.Piece) {
 	for i := range p.Events {
 		e := &p.Events[i]
 		if e.Milestones.Has(history.CommitAdvancedInCluster) {
-			b.add(key, fmt.Sprintf("%s.commit.%d", key, e.Index), "svg:path", "d", "M0 0V-5", "transform", "translate("+num(a.x(e.At))+","+num(a.size.Height-laneBottom+5)+")", "class", "commit")
+			b.add(key, fmt.Sprintf("%s.commit.%d", key, e.Index), "svg:path", "d", "M0 0V-5", "transform", "translate("+num(a.x(e.At))+","+num(a.size.Height-laneMarginBottom+5)+")", "class", "commit")
 		}
-		for _, w := range markWords {
+		for _, w := range milestoneStyles {
 			if !e.Milestones.Has(w.is) {
 				continue
 			}
@@ -188,19 +188,19 @@ func (b *builder) milestones(m *app.Model, key string, a axis, p timeline.Piece)
 				split.Term = e.Split
 				e = &split
 			}
-			for _, id := range nodesOf(e) {
+			for _, id := range milestoneNodes(e) {
 				if m.Timeline.Node != 0 && m.Timeline.Node != id {
 					continue
 				}
-				b.milestone(m, key, a, e, id, w.class, markText(w.word, nameOf(m, id), e.Term), w.shape)
+				drawMilestone(b, m, key, a, e, id, w.class, milestoneText(w.word, nodeName(m, id), e.Term), w.shape)
 			}
 			break
 		}
 	}
 }
 
-// nodesOf returns the nodes on which a milestone happened, in order.
-func nodesOf(e *timeline.PieceEvent) []core.NodeID {
+// milestoneNodes returns the nodes on which a milestone happened, in order.
+func milestoneNodes(e *timeline.PieceEvent) []core.NodeID {
 	ids := slices.Collect(e.Nodes.All())
 	if len(ids) == 0 && e.Node != 0 {
 		ids = append(ids, e.Node)
@@ -208,90 +208,82 @@ func nodesOf(e *timeline.PieceEvent) []core.NodeID {
 	return ids
 }
 
-func markText(word, node string, term core.Term) string {
+func milestoneText(word, node string, term core.Term) string {
 	if strings.Contains(word, "term") {
 		return fmt.Sprintf(word, node, term)
 	}
 	return fmt.Sprintf(word, node)
 }
 
-// nameOf returns the name of a node: S1 in a simulated cluster, and its own in a real one.
-func nameOf(m *app.Model, id core.NodeID) string {
-	if n, ok := m.Session.Frame.Node(id); ok {
-		return n.Name
-	}
-	return id.String()
-}
-
 // These are the approximate room that the words of a mark take, in CSS pixels.
 const (
-	markWordsWide  = 112
-	markWordsHigh  = 13
-	markLetterWide = 7
+	markerTextWidth   = 112
+	markerTextHeight  = 13
+	markerLetterWidth = 7
 )
 
-func (b *builder) milestone(m *app.Model, key string, a axis, e *timeline.PieceEvent, id core.NodeID, class, text, shape string) {
+func drawMilestone(b *builder, m *app.Model, key string, a axis, e *timeline.PieceEvent, id core.NodeID, class, text, shape string) {
 	if int(id) > a.nodes {
 		return
 	}
 	mark := fmt.Sprintf("%s.mark.%d.%d", key, e.Index, id)
-	b.mark(key, mark, point{a.x(e.At), a.y(id)}, class, " "+termClass(e.Term), text, e.Index, shape)
+	drawEventMarker(b, key, mark, point{a.x(e.At), a.y(id)}, class, " "+termClass(e.Term), text, e.Index, shape)
 	crowded := false
 	if class == "lead" {
-		led := m.Timeline.LedBefore(e.Index, markWordsWide/a.scale)
+		led := m.Timeline.LedBefore(e.Index, markerTextWidth/a.scale)
 		for other := core.NodeID(1); int(other) <= a.nodes; other++ {
-			crowded = crowded || led.Has(other) && math.Abs(a.y(other)-a.y(id)) < markWordsHigh
+			crowded = crowded || led.Has(other) && math.Abs(a.y(other)-a.y(id)) < markerTextHeight
 		}
 	}
 	if class == "lead" && !crowded {
-		b.text(mark, mark+".text", "svg:text", fmt.Sprintf("%s wins term %d", nameOf(m, id), e.Term), "x", "10", "y", "-5")
+		b.text(mark, mark+".text", "svg:text", fmt.Sprintf("%s wins term %d", nodeName(m, id), e.Term), "x", "10", "y", "-5")
 	}
 }
 
-// mark draws a mark. A click on it goes to its event.
-func (b *builder) mark(key, mark string, at point, class, more, text string, index int, shape string) {
+// drawEventMarker draws a mark. A click on it goes to its event.
+func drawEventMarker(b *builder, key, mark string, at point, class, more, text string, index int, shape string) {
 	event := strconv.Itoa(index)
-	b.spot(key, mark, translate(at), "mark "+class+more, "mark."+class, text+": go to event "+event, action.GoToEvent, event)
+	drawTimelineButton(b, key, mark, translate(at), "mark "+class+more, "mark."+class, text+": go to event "+event, action.GoToEvent, event)
 	b.text(mark, mark+".title", "svg:title", text+" (event "+event+")")
 	b.add(mark, mark+".shape", "svg:path", "d", shape)
 }
 
-// spot draws a part of the timeline that the user can click.
-func (b *builder) spot(parent, key, transform, class, test, about string, act action.ID, arg string) {
+// drawTimelineButton draws a part of the timeline that the user can click.
+func drawTimelineButton(b *builder, parent, key, transform, class, test, about string, act action.ID, arg string) {
 	b.add(parent, key, "svg:g", "transform", transform, "class", class, "data-testid", test,
 		"role", "button", "tabindex", "0", "aria-label", about, "data-act", string(act), "data-arg", arg)
 }
 
-// broken marks where properties were violated. It returns the ranges that have words
+// drawViolationMarkers marks where properties were violated. It returns the ranges that have words
 // below the lanes.
-func (b *builder) broken(m *app.Model, a axis) (taken []reach) {
-	words := brokenWords(m, a)
+func drawViolationMarkers(b *builder, m *app.Model, a axis) (taken []interval) {
+	words := violationLabels(m, a)
 	for i, v := range m.Session.Checks().Violations() {
-		if v.Event < 1 || v.Event > m.Session.Total() || i >= brokenMax {
+		if v.Event < 1 || v.Event > m.Session.Total() || i >= violationMarkersMax {
 			return taken
 		}
 		key, x := fmt.Sprintf("broken.%d", i), a.x(m.Timeline.AxisOf(v.Event))
 		if words[i] != "" {
-			taken = append(taken, reach{x, x + 10 + markLetterWide*float64(len(words[i]))})
+			taken = append(taken, interval{x, x + 10 + markerLetterWidth*float64(len(words[i]))})
 		}
-		moving(b, key, [2]string{num(a.size.Height), words[i]}, []Attr{{"transform", "translate(" + num(x) + ",0)"}}, func() {
+		addAnimatedGroup(b, key, [2]string{num(a.size.Height), words[i]}, []Attr{{"transform", "translate(" + num(x) + ",0)"}}, func() {
 			event := strconv.Itoa(v.Event)
-			b.spot(RootTracks, key, "", "", "mark.broken", v.Property.String()+" is violated: go to event "+event, action.GoToEvent, event)
+			drawTimelineButton(b, RootTracks, key, "", "", "mark.broken", v.Property.String()+" is violated: go to event "+event, action.GoToEvent, event)
 			b.text(key, key+".title", "svg:title", v.Property.String()+" is violated: "+v.Reason)
-			b.add(key, key+".line", "svg:line", "x1", "0", "x2", "0", "y1", "0", "y2", num(a.size.Height-laneBottom), "class", "broken")
+			b.add(key, key+".line", "svg:line", "x1", "0", "x2", "0", "y1", "0", "y2", num(a.size.Height-laneMarginBottom), "class", "broken")
 			b.text(key, key+".text", "svg:text", words[i], "x", "5", "y", num(a.size.Height-5), "class", "broken-text")
 		})
 	}
 	return taken
 }
 
-// brokenWords returns the words below the marks of the first violations. A mark above
+// violationLabels returns the words below the marks of the first violations. A mark above
 // the words of an earlier one has no words of its own: they are appended to those.
-func brokenWords(m *app.Model, a axis) []string {
-	words := make([]string, brokenMax)
+func violationLabels(m *app.Model, a axis) []string {
+	words := make([]string, violationMarkersMax)
 	first, end := 0, math.Inf(-1)
 	for i, v := range m.Session.Checks().Violations() {
-		if i == brokenMax {
+		if i == violationMarkersMax {
 			break
 		}
 		x, name := a.x(m.Timeline.AxisOf(min(v.Event, m.Session.Total()))), v.Property.String()
@@ -304,33 +296,33 @@ func brokenWords(m *app.Model, a axis) []string {
 			name = " · " + name // translate.js splits the text here
 			words[first] += name
 		}
-		end += markLetterWide * float64(len(name))
+		end += markerLetterWidth * float64(len(name))
 	}
 	return words
 }
 
-// brokenMax limits the marks of violations: more of them would say nothing new.
-const brokenMax = 20
+// violationMarkersMax limits the marks of violations: more of them would say nothing new.
+const violationMarkersMax = 20
 
-// laneNames draws the names to the left of the lanes. They cover what has scrolled
+// drawLaneNames draws the names to the left of the lanes. They cover what has scrolled
 // out of the picture there.
-func (b *builder) laneNames(m *app.Model, a axis) {
+func drawLaneNames(b *builder, m *app.Model, a axis) {
 	type stamp struct {
 		size  stage.Size
 		nodes int
 		only  core.NodeID
 		run   int
 	}
-	b.in("lanes", stamp{a.size, a.nodes, m.Timeline.Node, m.Session.Number}, func() {
+	b.addGroup("lanes", stamp{a.size, a.nodes, m.Timeline.Node, m.Session.Number}, func() {
 		b.add(RootLanes, "lanes", "svg:g")
 		for id := core.NodeID(1); int(id) <= a.nodes; id++ {
-			b.add("lanes", fmt.Sprintf("lane.%d", id), "svg:line", "x1", num(LaneNames), "x2", num(a.size.Width), "y1", num(a.y(id)), "y2", num(a.y(id)), "class", "lane")
+			b.add("lanes", fmt.Sprintf("lane.%d", id), "svg:line", "x1", num(LaneMarginLeft), "x2", num(a.size.Width), "y1", num(a.y(id)), "y2", num(a.y(id)), "class", "lane")
 		}
-		b.add("lanes", "lanes.ground", "svg:rect", "x", "0", "y", "0", "width", num(LaneNames-4), "height", num(a.size.Height), "class", "ground")
+		b.add("lanes", "lanes.ground", "svg:rect", "x", "0", "y", "0", "width", num(LaneMarginLeft-4), "height", num(a.size.Height), "class", "ground")
 		const nameHeight = 10.5
 		apart := max(int(math.Ceil(nameHeight/a.laneHeight())), 1) // if the lanes are too low, not every one has room for its name
 		for id := core.NodeID(1); int(id) <= a.nodes; id += core.NodeID(apart) {
-			only, name, x := m.Timeline.Node == id, nameOf(m, id), "14"
+			only, name, x := m.Timeline.Node == id, nodeName(m, id), "14"
 			long := len(name) > len("S25") // of a real cluster
 			if long {
 				x = "1"
@@ -343,46 +335,46 @@ func (b *builder) laneNames(m *app.Model, a axis) {
 	})
 }
 
-// cursor draws the shown moment and the messages in flight. To the right of it, the
+// drawCursor draws the shown moment and the messages in flight. To the right of it, the
 // part of this branch that has not happened yet is shaded.
-func (b *builder) cursor(m *app.Model, a axis) {
+func drawCursor(b *builder, m *app.Model, a axis) {
 	x := a.x(m.Timeline.Cursor())
 	type stamp struct {
 		size   stage.Size
 		future bool
 	}
 	future := m.Session.Frame.Event < m.Session.Total()
-	moving(b, "cursor", stamp{a.size, future}, []Attr{{"transform", "translate(" + num(x) + ",0)"}}, func() {
+	addAnimatedGroup(b, "cursor", stamp{a.size, future}, []Attr{{"transform", "translate(" + num(x) + ",0)"}}, func() {
 		b.add(RootCursor, "cursor", "svg:g", "data-testid", "timeline-cursor")
-		b.add("cursor", "cursor.future", "svg:rect", "visibility", when(!future, "hidden"), "x", "0", "y", "0", "width", num(a.size.Width), "height", num(a.size.Height-laneBottom), "class", "future")
-		b.add("cursor", "cursor.line", "svg:line", "x1", "0", "x2", "0", "y1", "2", "y2", num(a.size.Height-laneBottom+6), "class", "now")
+		b.add("cursor", "cursor.future", "svg:rect", "visibility", when(!future, "hidden"), "x", "0", "y", "0", "width", num(a.size.Width), "height", num(a.size.Height-laneMarginBottom), "class", "future")
+		b.add("cursor", "cursor.line", "svg:line", "x1", "0", "x2", "0", "y1", "2", "y2", num(a.size.Height-laneMarginBottom+6), "class", "now")
 		b.add("cursor", "cursor.knob", "svg:circle", "r", "4.5", "cx", "0", "cy", "5", "class", "knob")
 	})
 	if future || m.Timeline.Few || m.Timeline.ByEvent {
 		return
 	}
 	var flying strings.Builder
-	for i := range m.Session.Frame.Messages[:min(len(m.Session.Frame.Messages), drawnMax)] {
+	for i := range m.Session.Frame.Messages[:min(len(m.Session.Frame.Messages), messagesDrawnMax)] {
 		v := &m.Session.Frame.Messages[i]
-		if x1, y1, x2, y2, ok := flight(a, v, m.Session.Clock); ok {
-			line(&flying, x1, y1, x2, y2)
+		if x1, y1, x2, y2, ok := travelledLine(a, v, m.Session.Clock); ok {
+			writeLine(&flying, x1, y1, x2, y2)
 		}
 	}
 	d := flying.String()
 	if d == "" {
 		return
 	}
-	b.in("cursor.flying", d, func() {
+	b.addGroup("cursor.flying", d, func() {
 		b.add(RootCursor, "cursor.flying", "svg:path", "d", d, "class", "arrow flying")
 	})
 }
 
-// flight returns the part of its way that a message has already travelled.
-func flight(a axis, v *view.Message, now core.Time) (x1, y1, x2, y2 float64, ok bool) {
+// travelledLine returns the part of its way that a message has already travelled.
+func travelledLine(a axis, v *view.Message, now core.Time) (x1, y1, x2, y2 float64, ok bool) {
 	if v.Local || v.From == 0 || v.To == 0 || int(v.From) > a.nodes || int(v.To) > a.nodes {
 		return 0, 0, 0, 0, false
 	}
-	part := progress(v, now)
+	part := flightProgress(v, now)
 	x1, y1 = a.x(float64(v.Sent)), a.y(v.From)
 	x2 = a.x(float64(max(v.Sent, min(now, v.Due))))
 	y2 = y1 + (a.y(v.To)-y1)*part

@@ -17,12 +17,12 @@ import (
 
 // rootKeys are the elements of index.html that scenes fill in.
 var rootKeys = []string{
-	scene.RootPage, scene.RootMain, scene.RootPlaces, scene.RootSafety, scene.RootMenus, scene.RootNotice, scene.RootError,
-	scene.RootHeadline, scene.RootFigure, scene.RootParts, scene.RootToolbar, scene.RootClock, scene.RootLooks, scene.RootCluster,
-	scene.RootStage, scene.RootLinks, scene.RootNodes, scene.RootMessages, scene.RootOver, scene.RootContext,
-	scene.RootLogs, scene.RootLogHead, scene.RootLogBody, scene.RootLogPan, scene.RootWhy, scene.RootTabs, scene.RootAsked, scene.RootNext, scene.RootInspect,
+	scene.RootPage, scene.RootMain, scene.RootNavigation, scene.RootSafety, scene.RootMenus, scene.RootNotice, scene.RootError,
+	scene.RootHeadline, scene.RootFigure, scene.RootLessonContents, scene.RootToolbar, scene.RootClock, scene.RootLessonTabs, scene.RootCluster,
+	scene.RootStage, scene.RootLinks, scene.RootNodes, scene.RootMessages, scene.RootOverlay, scene.RootContext,
+	scene.RootLogs, scene.RootLogHead, scene.RootLogBody, scene.RootLogPan, scene.RootWhy, scene.RootTabs, scene.RootRequests, scene.RootNext, scene.RootInspector,
 	scene.RootScript, scene.RootLesson, scene.RootReport, scene.RootTimeline, scene.RootLanes, scene.RootTracks, scene.RootCursor, scene.RootScrub,
-	scene.RootTools, scene.RootDialog, scene.RootForm,
+	scene.RootTimelineTools, scene.RootDialog, scene.RootForm,
 }
 
 // lists are the names that patch.js allows and refuses, read from its source.

@@ -12,19 +12,19 @@ import (
 	"glassraft/core/script"
 )
 
-// searches are the tasks of package wasm/app/search. tell hears up to which run a search is done.
-var searches = map[string]func(details string, h *history.History, tell func(run int)) (string, error){
+// searchTasks are the tasks of package wasm/app/search. tell hears up to which run a search is done.
+var searchTasks = map[string]func(details string, h *history.History, tell func(run int)) (string, error){
 	"search": searchRuns,
-	"branch": branch,
-	"way":    way,
+	"branch": findBranch,
+	"way":    findShortestRun,
 }
 
-// findRun does one of these tasks. The first line of its input has the name of the task and its
+// runSearchTask does one of these tasks. The first line of its input has the name of the task and its
 // details. A saved run follows.
-func findRun(input []byte, tell func(run int)) ([]byte, error) {
+func runSearchTask(input []byte, tell func(run int)) ([]byte, error) {
 	line, saved, _ := bytes.Cut(input, []byte("\n"))
 	name, details, _ := strings.Cut(string(line), " ")
-	task := searches[name]
+	task := searchTasks[name]
 	if task == nil {
 		return nil, fmt.Errorf("unknown task %q", name)
 	}
@@ -41,7 +41,7 @@ func findRun(input []byte, tell func(run int)) ([]byte, error) {
 // returns "", or "gap runs reason" if a check was off or undecided in some runs.
 func searchRuns(details string, h *history.History, tell func(run int)) (string, error) {
 	s := find.Search{World: find.Usual().After(h), Workers: 1, Progress: func(r find.Result) { tell(r.Done) }}
-	condition, err := scan(details, &s.Shard, &s.Shards, &s.Runs)
+	condition, err := parseArguments(details, &s.Shard, &s.Shards, &s.Runs)
 	if err != nil {
 		return "", err
 	}
@@ -58,26 +58,26 @@ func searchRuns(details string, h *history.History, tell func(run int)) (string,
 	return "", nil
 }
 
-// branch returns the simplest events that lead from here to a condition. Its details are "run events
+// findBranch returns the simplest events that lead from here to a condition. Its details are "run events
 // condition", with the answer of searchRuns.
-func branch(details string, h *history.History, _ func(int)) (string, error) {
+func findBranch(details string, h *history.History, _ func(int)) (string, error) {
 	var found find.Found
-	condition, err := scan(details, &found.Seed, &found.Events)
+	condition, err := parseArguments(details, &found.Seed, &found.Events)
 	if err != nil {
 		return "", err
 	}
 	events, err := find.Usual().After(h).Branch(find.When(condition), found)
-	return lines(events), err
+	return formatEvents(events), err
 }
 
-// way returns the shortest run to what has happened here. It has no details.
-func way(_ string, h *history.History, _ func(int)) (string, error) {
+// findShortestRun returns the shortest run to what has happened here. It has no details.
+func findShortestRun(_ string, h *history.History, _ func(int)) (string, error) {
 	events, err := find.Way(h.Config(), h.Events())
-	return lines(events), err
+	return formatEvents(events), err
 }
 
-// scan reads numbers, and the condition after them.
-func scan(details string, numbers ...any) (script.Condition, error) {
+// parseArguments reads numbers, and the condition after them.
+func parseArguments(details string, numbers ...any) (script.Condition, error) {
 	words := strings.SplitN(details, " ", len(numbers)+1)
 	if _, err := fmt.Sscan(details, numbers...); err != nil || len(words) <= len(numbers) {
 		return script.Condition{}, fmt.Errorf("%q (legal: %d numbers and a condition)", details, len(numbers))
@@ -85,8 +85,8 @@ func scan(details string, numbers ...any) (script.Condition, error) {
 	return script.ParseCondition(words[len(numbers)])
 }
 
-// lines returns events as commands, one a line.
-func lines(events []core.Event) string {
+// formatEvents returns events as commands, one a line.
+func formatEvents(events []core.Event) string {
 	var b strings.Builder
 	for _, e := range events {
 		b.WriteString(e.String() + "\n")

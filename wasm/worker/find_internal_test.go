@@ -23,7 +23,7 @@ func serve(t *testing.T, m *app.Model) {
 		}
 		require.NotEmpty(t, work.Tasks)
 		for i, task := range work.Tasks {
-			answer, err := findRun(task, func(run int) { require.NoError(t, m.Update(app.SearchProgress{Worker: i, Run: run})) })
+			answer, err := runSearchTask(task, func(run int) { require.NoError(t, m.Update(app.SearchProgress{Worker: i, Run: run})) })
 			require.NoError(t, err)
 			require.NoError(t, m.Update(app.SearchResult{Worker: i, Answer: string(answer)}))
 		}
@@ -95,7 +95,7 @@ func TestFindRunSaysWhatIsWrong(t *testing.T) {
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
-			_, err := findRun([]byte(row.input), func(int) {})
+			_, err := runSearchTask([]byte(row.input), func(int) {})
 			require.EqualError(t, err, row.want)
 		})
 	}
@@ -107,7 +107,7 @@ func TestSearchAnswersWithItsGap(t *testing.T) {
 	config.Machine = core.MachineAppender
 	m, err := app.New(config, 3)
 	require.NoError(t, err)
-	answer, err := findRun([]byte("search 0 1 2 not safe\n"+string(m.Autosave.Bytes())), func(int) {})
+	answer, err := runSearchTask([]byte("search 0 1 2 not safe\n"+string(m.Autosave.Bytes())), func(int) {})
 	require.NoError(t, err)
 	require.Regexp(t, `^gap 2 Linearizability .* not checked`, string(answer))
 }

@@ -5,8 +5,8 @@ import (
 	"glassraft/core/logs/recording"
 )
 
-// explain explains the logs of real clusters, in the form that package wasm/app/incident reads.
-func explain(sources []logs.Source) ([]byte, error) {
+// explainLogs explains the logs of real clusters, in the form that package wasm/app/incident reads.
+func explainLogs(sources []logs.Source) ([]byte, error) {
 	accounts, err := logs.Accounts(sources)
 	if err != nil {
 		return nil, err

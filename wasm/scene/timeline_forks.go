@@ -14,10 +14,10 @@ import (
 	"glassraft/wasm/english"
 )
 
-// reach is a range of the timeline's width, in CSS pixels.
-type reach struct{ from, to float64 }
+// interval is a range of the timeline's width, in CSS pixels.
+type interval struct{ from, to float64 }
 
-func (r reach) over(others []reach) bool {
+func (r interval) overlapsAny(others []interval) bool {
 	for _, o := range others {
 		if r.from < o.to && o.from < r.to {
 			return true
@@ -28,22 +28,22 @@ func (r reach) over(others []reach) bool {
 
 // These place the hooks of other branches, in CSS pixels.
 const (
-	hookWide       = 22 // from the hook to its name
-	nameGap        = 8
-	nameLetterWide = 6.3
+	forkMarkerWidth = 22 // from the hook to its name
+	forkNameGap     = 8
+	forkLetterWidth = 6.3
 )
 
-// hook marks where another branch begins. A click on it goes to the end of that branch.
-type hook struct {
+// forkMarker marks where another branch begins. A click on it goes to the end of that branch.
+type forkMarker struct {
 	timeline.Fork
-	x      float64 // relative to the first hook
-	name   string  // empty if there is no room for it
-	before bool    // the name is to the left of the hook
+	x          float64 // relative to the first hook
+	name       string  // empty if there is no room for it
+	nameOnLeft bool    // the name is to the left of the hook
 }
 
-// forks draws the hooks of all branches that begin in the visible part, below the lanes. While the timeline moves, they are moved
+// drawForks draws the hooks of all branches that begin in the visible part, below the lanes. While the timeline moves, they are moved
 // but not redrawn.
-func (b *builder) forks(a axis, pieces []timeline.Piece, taken []reach) {
+func drawForks(b *builder, a axis, pieces []timeline.Piece, taken []interval) {
 	var list []timeline.Fork
 	for _, p := range pieces {
 		list = append(list, p.Forks...)
@@ -52,33 +52,33 @@ func (b *builder) forks(a axis, pieces []timeline.Piece, taken []reach) {
 		return
 	}
 	origin := a.x(list[0].At)
-	hooks := layHooks(a, list, taken)
-	b.stamp = b.stamp[:0]
+	hooks := layOutForkMarkers(a, list, taken)
+	b.stamp.reset()
 	for _, h := range hooks {
-		b.note(uint64(h.To), uint64(h.Events), math.Float64bits(h.x))
-		b.noteBools(h.before)
-		b.stamp = append(b.stamp, h.name...)
+		b.stamp.addNumbers(uint64(h.To), uint64(h.Events), math.Float64bits(h.x))
+		b.stamp.addBools(h.nameOnLeft)
+		b.stamp.addText(h.name)
 	}
-	moving(b, "forks", [2]string{string(b.stamp)}, []Attr{{"transform", translate(point{origin, a.size.Height - laneBottom + 6})}}, func() {
+	addAnimatedGroup(b, "forks", [2]string{string(b.stamp)}, []Attr{{"transform", translate(point{origin, a.size.Height - laneMarginBottom + 6})}}, func() {
 		b.add(RootTracks, "forks", "svg:g")
 		for i := range hooks {
-			b.hook(&hooks[i])
+			drawForkMarker(b, &hooks[i])
 		}
 	})
 }
 
-// layHooks places the names of branches: to the right of the hook if there is room, otherwise to the left. The list is in
+// layOutForkMarkers places the names of branches: to the right of the hook if there is room, otherwise to the left. The list is in
 // timeline order, and branches from the same event are side by side. A name begins with "other run", because what it describes
 // did not happen in this one.
-func layHooks(a axis, list []timeline.Fork, taken []reach) []hook {
+func layOutForkMarkers(a axis, list []timeline.Fork, taken []interval) []forkMarker {
 	// Positions are relative to the first hook, so that they stay the same while the timeline moves.
 	from := func(f timeline.Fork) float64 { return (f.At - list[0].At) * a.scale }
 	origin := a.x(list[0].At)
-	left, right := LaneNames-origin, a.size.Width-origin
+	left, right := LaneMarginLeft-origin, a.size.Width-origin
 	for i := range taken {
-		taken[i] = reach{taken[i].from - origin, taken[i].to - origin}
+		taken[i] = interval{taken[i].from - origin, taken[i].to - origin}
 	}
-	hooks := make([]hook, len(list))
+	hooks := make([]forkMarker, len(list))
 	free := left
 	for i, f := range list {
 		x, edge := from(f), right
@@ -88,23 +88,23 @@ func layHooks(a axis, list []timeline.Fork, taken []reach) []hook {
 		}
 		for _, next := range list[i+1:] {
 			if next.At > f.At {
-				edge = min(edge, from(next)-nameGap)
+				edge = min(edge, from(next)-forkNameGap)
 				break
 			}
-			edge -= hookWide
+			edge -= forkMarkerWidth
 		}
 		name := "other run: " + branchName(f.Branch)
-		wide := nameLetterWide*float64(utf8.RuneCountInString(name)) + nameGap
-		h := hook{Fork: f, x: x}
-		behind, before := reach{x + hookWide, x + hookWide + wide}, reach{x - wide, x}
+		wide := forkLetterWidth*float64(utf8.RuneCountInString(name)) + forkNameGap
+		h := forkMarker{Fork: f, x: x}
+		behind, before := interval{x + forkMarkerWidth, x + forkMarkerWidth + wide}, interval{x - wide, x}
 		switch {
-		case behind.to <= edge && !behind.over(taken):
+		case behind.to <= edge && !behind.overlapsAny(taken):
 			h.name = name
-		case !again && before.from >= max(free, left) && x < right && !before.over(taken):
-			h.name, h.before = name, true
+		case !again && before.from >= max(free, left) && x < right && !before.overlapsAny(taken):
+			h.name, h.nameOnLeft = name, true
 		}
-		free = x + hookWide
-		if h.name != "" && !h.before {
+		free = x + forkMarkerWidth
+		if h.name != "" && !h.nameOnLeft {
 			free = behind.to
 		}
 		hooks[i] = h
@@ -112,15 +112,15 @@ func layHooks(a axis, list []timeline.Fork, taken []reach) []hook {
 	return hooks
 }
 
-func (b *builder) hook(h *hook) {
+func drawForkMarker(b *builder, h *forkMarker) {
 	key := fmt.Sprintf("fork.%d", h.To)
 	about := fmt.Sprintf("other run: %s, from event %d, %d event%s long", branchName(h.Branch), h.Index, h.Events, when(h.Events != 1, "s"))
-	b.spot("forks", key, translate(point{h.x, 0}), "fork", "fork", about, action.GoToBranch, strconv.Itoa(int(h.To)))
+	drawTimelineButton(b, "forks", key, translate(point{h.x, 0}), "fork", "fork", about, action.GoToBranch, strconv.Itoa(int(h.To)))
 	b.text(key, key+".title", "svg:title", about)
-	left, wide := -4.0, hookWide+nameLetterWide*float64(utf8.RuneCountInString(h.name))
-	x, anchor := hookWide-4.0, ""
-	if h.before {
-		left, x, anchor = hookWide-wide-4, -4, "end"
+	left, wide := -4.0, forkMarkerWidth+forkLetterWidth*float64(utf8.RuneCountInString(h.name))
+	x, anchor := forkMarkerWidth-4.0, ""
+	if h.nameOnLeft {
+		left, x, anchor = forkMarkerWidth-wide-4, -4, "end"
 	}
 	b.add(key, key+".hit", "svg:rect", "x", num(left), "y", "-6", "width", num(wide), "height", "18", "class", "hit")
 	b.add(key, key+".line", "svg:path", "d", "M0 0C6 0 4 7 10 7H14")
@@ -136,10 +136,10 @@ func branchName(branch timeline.Branch) string {
 		return "time passes"
 	}
 	if mark.Milestones.Has(history.RoleChanged) && mark.Role == core.Leader {
-		return markText("%v wins term %d", mark.Node.String(), mark.Term)
+		return milestoneText("%v wins term %d", mark.Node.String(), mark.Term)
 	}
 	if request, is := e.(core.Propose); is {
-		return english.Clip("propose "+view.RequestLabel(request.Request), labelLettersMax)
+		return english.Clip("propose "+view.RequestLabel(request.Request), branchNameLengthMax)
 	}
 	switch kind := e.Kind(); {
 	case kind == core.KindAddNodes:
@@ -152,18 +152,18 @@ func branchName(branch timeline.Branch) string {
 		return mark.Node.String() + " stays the leader"
 	case kind == core.KindTick && mark.Role == core.Leader:
 		return mark.Node.String() + " sends heartbeats"
-	case does[kind] != "":
-		return core.NodeOf(e).String() + does[kind]
+	case eventVerbs[kind] != "":
+		return core.NodeOf(e).String() + eventVerbs[kind]
 	}
-	return english.Clip(e.String(), labelLettersMax)
+	return english.Clip(e.String(), branchNameLengthMax)
 }
 
-// does has the words for what a node does in an event, by the event's kind.
-var does = [...]string{
+// eventVerbs has the words for what a node does in an event, by the event's kind.
+var eventVerbs = [...]string{
 	core.KindTick: " campaigns", core.KindCampaign: " campaigns", core.KindReady: " writes and sends",
 	core.KindAppendThread: " writes", core.KindApplyThread: " applies",
 	core.KindCrash: " crashes", core.KindRestart: " restarts", core.KindForceNewCluster: "",
 }
 
-// labelLettersMax limits a request or a command in the label of a branch.
-const labelLettersMax = 24
+// branchNameLengthMax limits a request or a command in the label of a branch.
+const branchNameLengthMax = 24

@@ -33,8 +33,8 @@ func TestWriteGivesTheRunUpToWhereItStands(t *testing.T) {
 	require.Len(t, h.Events(), 2)
 	for _, kind := range []string{"trace", "shiviz", "history"} {
 		var want bytes.Buffer
-		require.NoError(t, forms[kind](&want, h.Config(), h.Events()))
-		got, err := write(kind, script.Save(h))
+		require.NoError(t, exporters[kind](&want, h.Config(), h.Events()))
+		got, err := exportRun(kind, script.Save(h))
 		require.NoError(t, err)
 		require.Equal(t, want.String(), string(got), kind)
 		require.NotEmpty(t, got, kind)
@@ -44,13 +44,13 @@ func TestWriteGivesTheRunUpToWhereItStands(t *testing.T) {
 func TestWriteSaysWhatIsWrong(t *testing.T) {
 	t.Parallel()
 	saved := script.Save(run(t))
-	_, err := write("picture", saved)
+	_, err := exportRun("picture", saved)
 	require.EqualError(t, err, `unknown form "picture"`)
-	_, err = write("trace", saved[:len(saved)-1])
+	_, err = exportRun("trace", saved[:len(saved)-1])
 	require.ErrorIs(t, err, script.ErrDamaged)
-	require.Contains(t, forms, "tla", "this form exists even without the library's build tag")
+	require.Contains(t, exporters, "tla", "this form exists even without the library's build tag")
 	if err := export.TLA(&bytes.Buffer{}, core.Defaults(), nil); err != nil {
-		_, err = write("tla", saved)
+		_, err = exportRun("tla", saved)
 		require.ErrorIs(t, err, core.ErrNoLibraryTrace)
 	}
 }

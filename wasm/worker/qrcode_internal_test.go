@@ -42,7 +42,7 @@ func TestCodeIsTheLibrarysOwn(t *testing.T) {
 	t.Parallel()
 	for _, length := range []int{1, 70, 300, 1000} {
 		text := strings.Repeat("https://example.org/#lesson1.2.", length)[:length]
-		drawn, err := write(formCode, []byte(text))
+		drawn, err := exportRun(formCode, []byte(text))
 		require.NoError(t, err)
 		want, err := qr.Encode(text, qr.L)
 		require.NoError(t, err)
@@ -54,14 +54,14 @@ func TestCodeIsTheLibrarysOwn(t *testing.T) {
 			}
 		}
 	}
-	_, err := write(formCode, []byte(strings.Repeat("x", 5000)))
+	_, err := exportRun(formCode, []byte(strings.Repeat("x", 5000)))
 	require.Error(t, err)
 }
 
 // Readers find a code by three of its corners.
 func TestCodeHasItsFinderPatterns(t *testing.T) {
 	t.Parallel()
-	drawn, err := code("https://example.org/#lesson.first-election.3")
+	drawn, err := encodeQRCode("https://example.org/#lesson.first-election.3")
 	require.NoError(t, err)
 	dark := modulesOf(t, string(drawn))
 	const finder = "#######\n#     #\n# ### #\n# ### #\n# ### #\n#     #\n#######\n"

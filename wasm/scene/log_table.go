@@ -14,45 +14,45 @@ import (
 	"glassraft/wasm/app/panels"
 )
 
-// rowsMany is the number of nodes above which the rows of the logs are lower.
-const rowsMany = 5
+// compactRowsAbove is the number of nodes above which the rows of the logs are lower.
+const compactRowsAbove = 5
 
-// logs draws a table with a row for each node and a column for each visible index.
+// drawLogTable draws a table with a row for each node and a column for each visible index.
 // Consecutive indexes that exist only in snapshots share a column.
-func (b *builder) logs(m *app.Model) {
+func drawLogTable(b *builder, m *app.Model) {
 	columns, table := m.Panels.LogColumns(), panels.NewLogTable(m.Session.Frame)
-	first, last := window(m, table, columns.Count)
+	first, last := visibleColumns(m, table, columns.Count)
 	seen := make([]panels.Column, 0, columns.Count)
 	for number := first; number <= last; number++ {
 		seen = append(seen, table.Column(number))
 	}
-	b.root(RootLogs, "class", "log"+when(columns.Tight, " tight")+when(columns.Narrow, " narrow")+when(columns.Stateless, " stateless")+when(len(m.Session.Frame.Nodes) > rowsMany, " many"))
+	b.setRoot(RootLogs, "class", "log"+when(columns.Tight, " tight")+when(columns.Narrow, " narrow")+when(columns.Stateless, " stateless")+when(len(m.Session.Frame.Nodes) > compactRowsAbove, " many"))
 	step := core.Index(1) // the distance between two numbered columns
 	if columns.Narrow && seen[len(seen)-1].Last >= 1000 {
 		step = 2
 	}
-	b.stamp = b.stamp[:0]
-	b.note(uint64(m.Panels.Selection.Index), uint64(step))
+	b.stamp.reset()
+	b.stamp.addNumbers(uint64(m.Panels.Selection.Index), uint64(step))
 	for _, c := range seen {
-		b.note(uint64(c.First), uint64(c.Last))
+		b.stamp.addNumbers(uint64(c.First), uint64(c.Last))
 	}
-	b.written("log.indexes", func() {
+	b.addGroupWithTextStamp("log.indexes", func() {
 		b.add(RootLogHead, "log.indexes", "tr")
 		b.text("log.indexes", "log.corner", "th", "node", "scope", "col", "class", "corner")
 		for _, c := range seen {
-			b.logHead(m, c, step)
+			drawColumnHeader(b, m, c, step)
 		}
 		b.text("log.indexes", "log.state", "th", "state", "scope", "col", "class", "state", "title", "What the state machine holds")
 	})
 	leader, _ := m.Session.Frame.Leader()
 	for i := range m.Session.Frame.Nodes {
-		b.logRow(m, &m.Session.Frame.Nodes[i], leader, seen, columns)
+		drawLogRow(b, m, &m.Session.Frame.Nodes[i], leader, seen, columns)
 	}
-	b.logPan(table, first, last)
+	drawLogScrollbar(b, table, first, last)
 }
 
-// logHead draws the head of a column.
-func (b *builder) logHead(m *app.Model, c panels.Column, step core.Index) {
+// drawColumnHeader draws the head of a column.
+func drawColumnHeader(b *builder, m *app.Model, c panels.Column, step core.Index) {
 	key := fmt.Sprintf("log.index.%d", c.Last)
 	number, about := when(c.Last%step == 0, fmt.Sprint(c.Last)), fmt.Sprintf("index %d on every node", c.Last)
 	if c.Folds() {
@@ -64,9 +64,9 @@ func (b *builder) logHead(m *app.Model, c panels.Column, step core.Index) {
 		"data-act", string(action.SelectEntry), "data-arg", fmt.Sprint(c.Last), "data-testid", key, "aria-label", about)
 }
 
-// window returns the range of visible columns: the newest, or those that the user has
+// visibleColumns returns the range of visible columns: the newest, or those that the user has
 // scrolled to.
-func window(m *app.Model, table panels.LogTable, shown core.Index) (first, last core.Index) {
+func visibleColumns(m *app.Model, table panels.LogTable, shown core.Index) (first, last core.Index) {
 	last = max(table.Count, shown)
 	if m.Panels.LastIndex > 0 {
 		last = min(max(table.Number(m.Panels.LastIndex), shown), last)
@@ -74,13 +74,13 @@ func window(m *app.Model, table panels.LogTable, shown core.Index) (first, last 
 	return last - shown + 1, last
 }
 
-// logPan draws the slider that scrolls the logs, if there are more columns than are visible.
-func (b *builder) logPan(table panels.LogTable, first, last core.Index) {
+// drawLogScrollbar draws the slider that scrolls the logs, if there are more columns than are visible.
+func drawLogScrollbar(b *builder, table panels.LogTable, first, last core.Index) {
 	shown := last - first + 1
 	if table.Count <= shown {
 		return
 	}
-	b.in("log.pan", nil, func() {
+	b.addGroup("log.pan", nil, func() {
 		b.control(RootLogPan, "log.pan", "input", fmt.Sprint(last), "type", "range",
 			"min", fmt.Sprint(shown), "max", fmt.Sprint(table.Count), "step", "1",
 			"data-input", "pan-logs", "data-testid", "log-pan", "aria-label", "Visible indexes",
@@ -88,67 +88,68 @@ func (b *builder) logPan(table panels.LogTable, first, last core.Index) {
 	})
 }
 
-// seenCell is everything that a cell of the logs shows.
-type seenCell struct {
-	id            core.LogID
-	label, text   string
-	state         string
-	onDisk, clash bool
-	selected      bool
-	named         bool // see saidOf
+// cellState is everything that a cell of the logs shows.
+type cellState struct {
+	id                core.LogID
+	label, text       string
+	state             string
+	onDisk, conflicts bool
+	selected          bool
+	highlighted       bool // see highlightsOn
 }
 
-func (b *builder) logRow(m *app.Model, n, leader *view.Node, seen []panels.Column, columns panels.Columns) {
+func drawLogRow(b *builder, m *app.Model, n, leader *view.Node, seen []panels.Column, columns panels.Columns) {
 	narrow := columns.Narrow
 	key := "log." + strconv.FormatUint(uint64(n.ID), 10)
-	cells := make([]seenCell, 0, len(seen))
+	cells := make([]cellState, 0, len(seen))
 	about := when(leader != nil && leader.ID == n.ID, "leader")
 	// The stamp has every word of the row, so that the row is redrawn if any of them differs.
-	b.stamp = append(b.stamp[:0], about...)
+	b.stamp.reset()
+	b.stamp.addText(about)
 	covered := 0 // columns
 	for covered < len(seen) && seen[covered].First <= n.Log.Compacted.Index {
 		covered++
 	}
 	whole := covered > 0 && seen[0].Folds()
 	for _, c := range seen {
-		b.note(uint64(c.Last))
+		b.stamp.addNumbers(uint64(c.Last))
 	}
-	b.note(uint64(covered), uint64(n.Log.Compacted.Index), uint64(n.Log.Snapshot.ID.Index), uint64(n.Log.Snapshot.ID.Term))
+	b.stamp.addNumbers(uint64(covered), uint64(n.Log.Compacted.Index), uint64(n.Log.Snapshot.ID.Index), uint64(n.Log.Snapshot.ID.Term))
 	before, _ := m.Session.Before.Node(n.ID)
 	discards := before != nil && before.Log.Compacted.Index < n.Log.Compacted.Index // in this event
-	b.noteBools(n.Up, n.Role == "leader", narrow, whole, discards)
+	b.stamp.addBools(n.Up, n.Role == "leader", narrow, whole, discards)
 	clash := core.Index(math.MaxUint64)
-	named, _ := b.layout.saidOf(n)
+	named, _ := b.layout.highlightsOn(n)
 	for _, column := range seen[covered:] {
 		i := column.First
 		e, ok := n.Log.At(i)
 		if !ok {
 			break
 		}
-		if other, has := logAt(leader, i); has && leader.ID != n.ID && other.ID != e.ID && i < clash {
+		if other, has := entryAt(leader, i); has && leader.ID != n.ID && other.ID != e.ID && i < clash {
 			clash = i
 		}
-		c := seenCell{id: e.ID, label: e.Label, text: e.Text, state: entryState(n, e), onDisk: e.OnDisk, clash: i >= clash, selected: m.Panels.Selection.Index == i, named: named == i}
-		if narrow && len(m.Session.Frame.Nodes) > rowsMany {
+		c := cellState{id: e.ID, label: e.Label, text: e.Text, state: entryState(n, e), onDisk: e.OnDisk, conflicts: i >= clash, selected: m.Panels.Selection.Index == i, highlighted: named == i}
+		if narrow && len(m.Session.Frame.Nodes) > compactRowsAbove {
 			c.label = "" // only terms, as in Figure 7 of the Raft paper
 		}
 		cells = append(cells, c)
-		b.note(uint64(c.id.Index), uint64(c.id.Term), uint64(len(c.text)), uint64(len(c.label)))
-		b.stamp = append(append(append(b.stamp, c.text...), c.label...), c.state...)
-		b.noteBools(c.onDisk, c.clash, c.selected, c.named)
+		b.stamp.addNumbers(uint64(c.id.Index), uint64(c.id.Term), uint64(len(c.text)), uint64(len(c.label)))
+		b.stamp.addText(c.text, c.label, c.state)
+		b.stamp.addBools(c.onDisk, c.conflicts, c.selected, c.highlighted)
 	}
 	values := valuesText(n, columns.Tight && m.Lessons.HasLesson()) // A lesson's rows are high enough for a second line.
-	b.stamp = append(b.stamp, values...)
-	b.written(key, func() {
+	b.stamp.addText(values)
+	b.addGroupWithTextStamp(key, func() {
 		b.add(RootLogBody, key, "tr", "class", strings.TrimSpace(when(!n.Up, "down")+when(n.Role == "leader", " leads")), "data-testid", key)
 		head := b.add(key, key+".node", "th", "scope", "row")
 		b.text(head, key+".name", "strong", n.Name)
 		b.text(head, key+".known", "span", about, "class", "known")
 		if covered > 0 {
-			b.logSnapshot(key, &n.Log, covered, narrow && covered == 1 && !whole, discards)
+			drawSnapshotCell(b, key, &n.Log, covered, narrow && covered == 1 && !whole, discards)
 		}
 		for _, c := range cells {
-			b.logCell(key, fmt.Sprintf("%s.%d", key, c.id.Index), c, narrow)
+			drawLogCell(b, key, fmt.Sprintf("%s.%d", key, c.id.Index), c, narrow)
 		}
 		for _, c := range seen[covered+len(cells):] {
 			b.add(key, fmt.Sprintf("%s.%d", key, c.Last), "td", "class", "none")
@@ -157,10 +158,10 @@ func (b *builder) logRow(m *app.Model, n, leader *view.Node, seen []panels.Colum
 	})
 }
 
-// logSnapshot draws one cell for all entries that a node has discarded. Usually its snapshot replaces them, but a driver may
+// drawSnapshotCell draws one cell for all entries that a node has discarded. Usually its snapshot replaces them, but a driver may
 // discard more. The cell shows the snapshot's term if there is room; a sliver has room only for a sign. It folds in the event
 // that discards entries.
-func (b *builder) logSnapshot(row string, log *view.Log, columns int, sliver, folds bool) {
+func drawSnapshotCell(b *builder, row string, log *view.Log, columns int, sliver, folds bool) {
 	const roomy = 4
 	key := row + ".snapshot"
 	last, discarded := log.Snapshot.ID, log.Compacted.Index
@@ -176,41 +177,27 @@ func (b *builder) logSnapshot(row string, log *view.Log, columns int, sliver, fo
 	b.text(key, key+".term", "span", term, "class", when(columns < roomy, "aside"))
 }
 
-// note appends numbers to the stamp.
-func (b *builder) note(numbers ...uint64) {
-	for _, n := range numbers {
-		b.stamp = append(strconv.AppendUint(b.stamp, n, 36), ' ')
-	}
-}
-
-func (b *builder) noteBools(flags ...bool) {
-	for _, on := range flags {
-		b.stamp = append(b.stamp, when(on, "+")...)
-		b.stamp = append(b.stamp, '.')
-	}
-}
-
-func logAt(n *view.Node, i core.Index) (view.Entry, bool) {
+func entryAt(n *view.Node, i core.Index) (view.Entry, bool) {
 	if n == nil {
 		return view.Entry{}, false
 	}
 	return n.Log.At(i)
 }
 
-// logCell draws an entry. A narrow one shows only its term and a short value; the rest is in its title.
-func (b *builder) logCell(row, key string, c seenCell, narrow bool) {
+// drawLogCell draws an entry. A narrow one shows only its term and a short value; the rest is in its title.
+func drawLogCell(b *builder, row, key string, c cellState, narrow bool) {
 	class := "entry " + termClass(c.id.Term) + " " + c.state
 	note := c.state
 	if !c.onDisk {
 		class += " unsaved"
 		note += ", not on disk yet"
 	}
-	if c.clash {
+	if c.conflicts {
 		class += " conflict"
 		note += ", contradicts the leader"
 	}
 	about := fmt.Sprintf("%s: %s · %s", c.id, c.text, note)
-	cell := b.add(row, key, "td", "class", class+when(c.named, " named")+when(c.selected, " selected"),
+	cell := b.add(row, key, "td", "class", class+when(c.highlighted, " named")+when(c.selected, " selected"),
 		"title", about, "aria-label", about, "data-act", string(action.SelectEntry), "data-arg", fmt.Sprint(uint64(c.id.Index)), "data-testid", key)
 	b.text(cell, key+".term", "span", fmt.Sprint(c.id.Term), "class", "term")
 	name, value := "", c.label

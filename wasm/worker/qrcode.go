@@ -10,9 +10,9 @@ import (
 // quietZone is how many free modules readers need around a QR code.
 const quietZone = 4
 
-// code draws a text as a QR code for an SVG. It returns the viewBox, a bar (|), and the path of
+// encodeQRCode draws a text as a QR code for an SVG. It returns the viewBox, a bar (|), and the path of
 // the dark modules, each of which is one unit wide.
-func code(text string) ([]byte, error) {
+func encodeQRCode(text string) ([]byte, error) {
 	drawn, err := qr.Encode(text, qr.L) // Screens are clean, so little error correction is enough, and fewer modules are larger ones.
 	if err != nil {
 		return nil, err

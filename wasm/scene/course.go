@@ -9,13 +9,13 @@ import (
 	"glassraft/wasm/app/course"
 )
 
-// lessons draws the list of lessons.
-func (b *builder) lessons(m *app.Model) {
-	b.in("card", nil, func() {
-		b.card("Lessons", "Short guided runs. Leave one whenever you like; it will wait where you left off. ★ marks the short course of about an hour.")
-		b.act("card", m, action.OpenTeachingGuide, "")
-		b.ownLessons(m)
-		b.listState(m)
+// drawLessonsDialog draws the list of lessons.
+func drawLessonsDialog(b *builder, m *app.Model) {
+	b.addGroup("card", nil, func() {
+		drawDialogHeader(b, "Lessons", "Short guided runs. Leave one whenever you like; it will wait where you left off. ★ marks the short course of about an hour.")
+		drawActionButton(b, "card", m, action.OpenTeachingGuide, "")
+		drawOwnLessons(b, m)
+		drawLoadingStatus(b, m)
 		chapter, list := "", ""
 		for _, l := range m.Course.Lessons {
 			if l.Chapter != chapter {
@@ -32,16 +32,16 @@ func (b *builder) lessons(m *app.Model) {
 			}
 			side := fmt.Sprintf("%d min", l.Minutes)
 			if r, ok := m.Course.ProgressIn(l.Name); ok {
-				side = reachedText(r)
+				side = progressText(r)
 			}
 			b.text(key, key+".reached", "span", side, "class", "hint", "data-testid", "reached."+l.Name)
 		}
-		b.ends("")
+		drawDialogFooter(b, "")
 	})
 }
 
-// ownLessons lists the lessons that the user wrote, or opened from a link or file.
-func (b *builder) ownLessons(m *app.Model) {
+// drawOwnLessons lists the lessons that the user wrote, or opened from a link or file.
+func drawOwnLessons(b *builder, m *app.Model) {
 	list := m.Autosave.OwnLessons()
 	if len(list) == 0 {
 		return
@@ -56,8 +56,8 @@ func (b *builder) ownLessons(m *app.Model) {
 	}
 }
 
-// listState says why a list is missing.
-func (b *builder) listState(m *app.Model) {
+// drawLoadingStatus says why a list is missing.
+func drawLoadingStatus(b *builder, m *app.Model) {
 	switch {
 	case m.Course.Error != "":
 		b.text("card", "library.error", "p", "The list could not be loaded: "+m.Course.Error, "class", "error", "role", "alert", "data-testid", "library-error")
@@ -66,18 +66,18 @@ func (b *builder) listState(m *app.Model) {
 	}
 }
 
-// scripts lists etcd/raft's own scripts, and offers to open a file or to write
+// drawScriptsDialog lists etcd/raft's own scripts, and offers to open a file or to write
 // a new script.
-func (b *builder) scripts(m *app.Model) {
-	b.in("card", nil, func() {
-		b.card("Scripts", "A script is a run as text: commands, and what you expect of them.")
+func drawScriptsDialog(b *builder, m *app.Model) {
+	b.addGroup("card", nil, func() {
+		drawDialogHeader(b, "Scripts", "A script is a run as text: commands, and what you expect of them.")
 		row := b.add("card", "library.own", "div", "class", "beside")
 		for _, id := range []action.ID{action.OpenFile, action.NewScript, action.RunToScript} {
-			b.act(row, m, id, "")
+			drawActionButton(b, row, m, id, "")
 		}
 		b.text("card", "library.upstream", "h3", "etcd/raft’s own scripts")
 		b.text("card", "library.upstream.about", "p", "The library’s own interaction tests. They run here unchanged, and the page checks every output against the expected one.", "class", "hint")
-		b.listState(m)
+		drawLoadingStatus(b, m)
 		group, shelf := "", ""
 		for i, s := range m.Course.Scripts {
 			if i == 0 || s.Group != group {
@@ -98,11 +98,11 @@ func (b *builder) scripts(m *app.Model) {
 				b.text(key, key+".about", "span", about, "class", "about")
 			}
 		}
-		b.ends("")
+		drawDialogFooter(b, "")
 	})
 }
 
-func reachedText(r course.Progress) string {
+func progressText(r course.Progress) string {
 	if r.Done {
 		return "✓ finished"
 	}

@@ -12,16 +12,16 @@ import (
 // cutsY is the y coordinate of the network's line, above the lanes.
 const cutsY = 5
 
-// cuts marks where links are cut and where they heal: with a thin line across the lanes
+// drawCuts marks where links are cut and where they heal: with a thin line across the lanes
 // at each change, and one above the lanes while any link is cut.
-func (b *builder) cuts(key string, a axis, p timeline.Piece) {
+func drawCuts(b *builder, key string, a axis, p timeline.Piece) {
 	var quiet strings.Builder
 	for _, apart := range p.Apart {
-		line(&quiet, a.x(apart.From), cutsY, a.x(apart.To), cutsY)
+		writeLine(&quiet, a.x(apart.From), cutsY, a.x(apart.To), cutsY)
 	}
 	for i := range p.Cuts {
 		x := a.x(p.Cuts[i].At)
-		line(&quiet, x, cutsY, x, a.size.Height-laneBottom)
+		writeLine(&quiet, x, cutsY, x, a.size.Height-laneMarginBottom)
 	}
 	if quiet.Len() > 0 {
 		b.add(key, key+".apart", "svg:path", "d", quiet.String(), "class", "apart")
@@ -32,23 +32,23 @@ func (b *builder) cuts(key string, a axis, p timeline.Piece) {
 		if _, heals := c.Event.(core.Heal); heals || c.Whole {
 			class, shape = "heal", "M-7-4H7V4H-7Z"
 		}
-		b.mark(key, key+".cut."+strconv.Itoa(c.Index), point{a.x(c.At), cutsY}, class, "", cutText(c), c.Index, shape)
+		drawEventMarker(b, key, key+".cut."+strconv.Itoa(c.Index), point{a.x(c.At), cutsY}, class, "", cutText(c), c.Index, shape)
 	}
 }
 
 func cutText(c *timeline.Cut) string {
 	switch e := c.Event.(type) {
 	case core.Cut:
-		return linkBetween(e.From, e.To) + " is cut"
+		return linkName(e.From, e.To) + " is cut"
 	case core.Heal:
 		if !c.Whole {
-			return linkBetween(e.From, e.To) + " works again"
+			return linkName(e.From, e.To) + " works again"
 		}
 	case core.Partition:
 		if !c.Whole {
 			parts := make([]string, len(c.Parts))
 			for i, part := range c.Parts {
-				parts[i] = namesOf(part)
+				parts[i] = nodeNames(part)
 			}
 			return "the network is cut: " + strings.Join(parts, " | ")
 		}
@@ -56,12 +56,12 @@ func cutText(c *timeline.Cut) string {
 	return "the network has healed"
 }
 
-func linkBetween(from, to core.NodeID) string {
+func linkName(from, to core.NodeID) string {
 	return "the link from " + from.String() + " to " + to.String()
 }
 
-// namesOf returns the names of the nodes in the set: "S1, S2".
-func namesOf(set history.NodeSet) string {
+// nodeNames returns the names of the nodes in the set: "S1, S2".
+func nodeNames(set history.NodeSet) string {
 	var names []string
 	for id := core.NodeID(1); id <= core.NodesMax; id++ {
 		if set.Has(id) {

@@ -1,0 +1,81 @@
+//go:build js && wasm
+
+package main
+
+import (
+	"strings"
+
+	"honnef.co/go/js/dom/v2"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+)
+
+func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
+	name := keyName(e)
+	if name == "" {
+		return
+	}
+	var msg app.Msg
+	switch tag, pressed := target.TagName(), name == "Enter" || name == " "; {
+	case isTextField(target):
+		switch enter := target.GetAttribute("data-enter"); {
+		case name == "Enter" && enter != "":
+			msg = app.Act{ID: action.ID(enter)}
+		case target.GetAttribute("role") == "combobox" && (name == "ArrowUp" || name == "ArrowDown"), name == "Ctrl+k":
+			msg = app.Key{Key: name}
+		default:
+			return // letters belong to the field
+		}
+	case p.model.Dialogs.IsOpen() && tag == "SELECT" && name == "Enter":
+		msg = app.Submit{} // as in the other fields
+	case p.model.Dialogs.IsOpen():
+		return // the keys of a dialog are the browser's
+	case tag == "SELECT", tag == "INPUT" && (isHorizontalArrow(name) || name == "Home" || name == "End"):
+		return // sliders and selects have keys of their own
+	case (tag == "BUTTON" || tag == "SUMMARY") && pressed:
+		return // the browser turns these into clicks
+	case isHorizontalArrow(name) && overflowsHorizontally(target) && target.HasAttribute("data-root"):
+		return // a region that is wider than its frame scrolls
+	case pressed && target.HasAttribute("data-act"):
+		msg = clickMessage(target)
+	case p.model.Actions.Handles(name):
+		msg = app.Key{Key: name}
+	default:
+		return
+	}
+	e.PreventDefault()
+	p.update(msg)
+}
+
+// keyName returns a key's name as app.Key has it, or "" if the key is the browser's.
+func keyName(e *dom.KeyboardEvent) string {
+	name := e.Key()
+	switch {
+	case e.AltKey(), e.Get("isComposing").Truthy(): // such as the Enter that ends a Japanese word
+		return ""
+	case e.CtrlKey() || e.MetaKey():
+		return map[bool]string{true: "Ctrl+k"}[strings.ToLower(name) == "k"]
+	case e.ShiftKey():
+		return "Shift+" + name
+	}
+	return name
+}
+
+func isTextField(target *element) bool {
+	switch target.TagName() {
+	case "TEXTAREA":
+		return true
+	case "INPUT":
+		kind := asInput(target).Type()
+		return kind != "range" && kind != "checkbox"
+	}
+	return false
+}
+
+// overflowsHorizontally reports whether an element holds more than its frame shows.
+func overflowsHorizontally(e *element) bool {
+	return e.Get("scrollWidth").Int() > e.Get("clientWidth").Int()
+}
+
+func isHorizontalArrow(key string) bool { return key == "ArrowLeft" || key == "ArrowRight" }

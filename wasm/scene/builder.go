@@ -1,0 +1,143 @@
+package scene
+
+import (
+	"strconv"
+
+	"glassraft/core/view"
+)
+
+// builder collects the groups of one picture, and the elements of the group that is being drawn. The draw functions of
+// this package all write to one.
+//
+// A group is cached under its key together with a stamp: a comparable value that holds everything the group is drawn from.
+// As long as the stamp is equal, the cached group is reused and its draw function is not called.
+type builder struct {
+	scene   Scene  // the groups so far
+	current *Group // the group that is being drawn
+
+	cache           map[string]*Group // the groups of the last picture, by key
+	previous        Scene             // the groups that the current part had in the last picture
+	onlyTimeChanged bool              // the model is the same as in the last picture, except for its clock
+	stamp           stampBuffer       // see addGroupWithTextStamp
+
+	// The parts that draw the stage share these. Painter keeps them for as long as only the time changes.
+	layout   layout
+	messages []*view.Message // the messages on the stage, in the order of their groups
+}
+
+// addGroup adds the cached group if its stamp is equal, and otherwise a new one that draw fills. A nil stamp is never equal.
+func (b *builder) addGroup(key string, stamp any, draw func()) {
+	if old := b.cache[key]; old != nil && stamp != nil && old.stamp == stamp {
+		b.reuse(old)
+		return
+	}
+	b.drawGroup(key, stamp, nil, draw)
+}
+
+// addAnimatedGroup is addGroup for groups that are added in every animation frame. The animated attributes may change
+// without a redraw. It is generic so that an equal stamp needs no allocation.
+func addAnimatedGroup[S comparable](b *builder, key string, stamp S, animated []Attr, draw func()) {
+	if old := b.cache[key]; old != nil {
+		if was, ok := old.stamp.(S); ok && was == stamp {
+			b.reuse(old.withAnimated(animated))
+			return
+		}
+	}
+	b.drawGroup(key, stamp, animated, draw)
+}
+
+// addGroupWithTextStamp is addGroup for groups that are drawn from lists, which Go cannot compare. The caller first writes
+// the stamp to b.stamp.
+func (b *builder) addGroupWithTextStamp(key string, draw func()) {
+	if old := b.cache[key]; old != nil {
+		if was, ok := old.stamp.(string); ok && was == string(b.stamp) {
+			b.reuse(old)
+			return
+		}
+	}
+	b.drawGroup(key, string(b.stamp), nil, draw)
+}
+
+// reuse adds groups of an earlier picture.
+func (b *builder) reuse(groups ...*Group) { b.scene = append(b.scene, groups...) }
+
+// drawGroup adds a new group, which draw fills. The first element must have the group's key.
+func (b *builder) drawGroup(key string, stamp any, animated []Attr, draw func()) {
+	b.current = &Group{Animated: animated, stamp: stamp}
+	old := b.cache[key]
+	if old != nil {
+		b.current.Elements = make([]Element, 0, len(old.Elements)*9/8) // with room for a few more
+	}
+	draw()
+	if len(b.current.Elements) == 0 || b.current.Key() != key {
+		panic("invariant: group " + key + " begins with its own element")
+	}
+	if old == nil || !sameElements(old.Elements, b.current.Elements) { // Otherwise the keys are known to be unique.
+		deduplicateKeys(b.current.Elements)
+	}
+	b.scene = append(b.scene, b.current)
+	if b.onlyTimeChanged {
+		b.cache[key] = b.current // Painter.Draw rebuilds the cache only when the model has changed.
+	}
+	b.current = nil
+}
+
+// setRoot sets attributes of a root. An empty value removes the attribute.
+func (b *builder) setRoot(key string, pairs ...string) {
+	b.current = &Group{IsRoot: true}
+	b.add("", key, "", pairs...)
+	b.scene = append(b.scene, b.current)
+	b.current = nil
+}
+
+// add adds an element to the current group; pairs are attribute names and values.
+// It skips empty values, so callers can write conditions inline.
+func (b *builder) add(parent, key, tag string, pairs ...string) string {
+	e := Element{Key: key, Parent: parent, Tag: tag, Attrs: make([]Attr, 0, len(pairs)/2)}
+	for i := 0; i+1 < len(pairs); i += 2 {
+		if pairs[i+1] != "" {
+			e.Attrs = append(e.Attrs, Attr{pairs[i], pairs[i+1]})
+		}
+	}
+	b.current.Elements = append(b.current.Elements, e)
+	return key
+}
+
+// text adds an element that contains only text.
+func (b *builder) text(parent, key, tag, text string, pairs ...string) string {
+	b.add(parent, key, tag, pairs...)
+	b.lastElement().Text = text
+	return key
+}
+
+// control adds a form control with a value.
+func (b *builder) control(parent, key, tag, value string, pairs ...string) string {
+	b.add(parent, key, tag, pairs...)
+	b.lastElement().Value, b.lastElement().HasValue = value, true
+	return key
+}
+
+func (b *builder) lastElement() *Element { return &b.current.Elements[len(b.current.Elements)-1] }
+
+// stampBuffer encodes a stamp as text. It is reused, so that an unchanged group costs no allocation.
+type stampBuffer []byte
+
+func (s *stampBuffer) reset() { *s = (*s)[:0] }
+
+func (s *stampBuffer) addText(texts ...string) {
+	for _, text := range texts {
+		*s = append(*s, text...)
+	}
+}
+
+func (s *stampBuffer) addNumbers(numbers ...uint64) {
+	for _, n := range numbers {
+		*s = append(strconv.AppendUint(*s, n, 36), ' ')
+	}
+}
+
+func (s *stampBuffer) addBools(flags ...bool) {
+	for _, on := range flags {
+		*s = append(append(*s, when(on, "+")...), '.')
+	}
+}

@@ -1,0 +1,142 @@
+package scene
+
+import (
+	"fmt"
+	"strings"
+	"unicode"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+)
+
+// drawActionButton draws an action's button inside the current group.
+func drawActionButton(b *builder, parent string, m *app.Model, id action.ID, label string) {
+	a, _ := m.Actions.ByID(id)
+	if label == "" {
+		label = shortLabels[id]
+	}
+	if label == "" {
+		label = a.Label
+	}
+	b.text(parent, parent+"."+string(id), "button", label, "type", "button", "data-act", string(id), "data-testid", string(id),
+		"title", a.Help+keyHint(a.Key), "aria-disabled", when(!a.Enabled(), "true"))
+}
+
+// shortLabels are for buttons that are next to the thing they are about.
+var shortLabels = map[action.ID]string{
+	action.ScriptBack: "Back", action.ScriptRunToEnd: "To the end", action.ScriptRestart: "Start over",
+	action.EditScript: "Edit", action.CloseScript: "Close", action.LoadDraft: "Load", action.DiscardDraft: "Discard",
+	action.LessonBack: "Back",
+}
+
+// isEnabled reports whether an action is possible.
+func isEnabled(m *app.Model, id action.ID) bool {
+	a, ok := m.Actions.ByID(id)
+	return ok && a.Enabled()
+}
+
+func drawToolButton(b *builder, root string, m *app.Model, a action.Action) {
+	label, icon := a.Label, ""
+	if root == RootToolbar {
+		icon = icons[string(a.ID)]
+	}
+	if a.ID == action.Play && m.Session.Playing {
+		label, icon = "Pause", icons["pause"]
+	}
+	on := ""
+	if a.On != nil {
+		on = fmt.Sprint(a.On())
+	}
+	key := "button." + root + "." + string(a.ID)
+	type stamp struct {
+		label, icon, on string
+		enabled         bool
+	}
+	enabled := a.Enabled()
+	addAnimatedGroup(b, key, stamp{label, icon, on, enabled}, nil, func() {
+		b.add(root, key, "button", "type", "button",
+			"class", strings.TrimSpace(when(a.ID == action.Play, "primary")+when(icon != "" && a.ID != action.Play, " icon")),
+			"data-act", string(a.ID), "data-testid", string(a.ID),
+			"aria-label", accessibleName(a, label, icon),
+			"aria-pressed", on,
+			"title", a.Help+keyHint(a.Key),
+			"aria-disabled", when(!enabled, "true"))
+		if icon != "" {
+			b.add(key, key+".icon", "svg:svg", "viewBox", "0 0 16 16", "class", "icon", "aria-hidden", "true")
+			b.add(key+".icon", key+".path", "svg:path", "d", icon)
+		}
+		if icon == "" || a.ID == action.Play {
+			b.text(key, key+".label", "span", label)
+		}
+	})
+}
+
+// icons are paths in a square of 16 units. They need no translation.
+var icons = map[string]string{
+	"start": "M4 3v10 M13 3.5 6.5 8l6.5 4.5z",
+	"back":  "M11 3 4.5 8l6.5 5z",
+	"play":  "M4.5 2.5 13 8l-8.5 5.5z",
+	"pause": "M5 3v10 M11 3v10",
+	"next":  "M5 3l6.5 5L5 13z",
+	"end":   "M12 3v10 M3 3.5 9.5 8 3 12.5z",
+}
+
+// accessibleName returns the accessible name of a button that shows an icon or a sign instead of a word,
+// and "" for any other button.
+func accessibleName(a action.Action, label, icon string) string {
+	switch {
+	case icon != "":
+		return label
+	case !strings.ContainsFunc(label, unicode.IsLetter):
+		return label + " " + a.Help
+	}
+	return ""
+}
+
+// drawPlayButton draws a button with a word that plays or pauses the run.
+func drawPlayButton(b *builder, m *app.Model, parent, testID string) {
+	a, _ := m.Actions.ByID(action.Play)
+	label := a.Label
+	if m.Session.Playing {
+		label = "Pause"
+	}
+	b.text(parent, "lesson.play", "button", label, "type", "button", "data-act", string(a.ID), "data-testid", testID, "title", a.Help+keyHint(a.Key))
+}
+
+// drawSelect draws a select whose options are the arguments of an action.
+func drawSelect(b *builder, root string, act action.ID, label string, options []action.Option, value string) {
+	id := string(act)
+	key := "choice." + id
+	addAnimatedGroup(b, key, [2]string{id, value}, nil, func() {
+		b.add(root, key, "label", "class", "choice-of")
+		b.text(key, key+".label", "span", label, "class", "aside")
+		b.control(key, key+".select", "select", value, "data-change", id, "data-testid", id)
+		for _, o := range options {
+			b.text(key+".select", key+"."+o.Value, "option", o.Label, "value", o.Value)
+		}
+	})
+}
+
+func keyHint(key string) string {
+	if key == "" {
+		return ""
+	}
+	return " (" + keyName(key) + ")"
+}
+
+var keyNames = strings.NewReplacer("ArrowLeft", "Left", "ArrowRight", "Right", "ArrowUp", "Up", "ArrowDown", "Down", "+", " + ")
+
+func keyName(key string) string {
+	switch key {
+	case " ":
+		return "Space"
+	case "+":
+		return "+"
+	case "Ctrl+k":
+		return "Ctrl + K"
+	}
+	if len(key) == 1 && key >= "A" && key <= "Z" {
+		return "Shift + " + key
+	}
+	return keyNames.Replace(key)
+}

@@ -1,0 +1,137 @@
+package scene
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"unicode/utf8"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+)
+
+// drawHeadline explains the current event at the top of the page. In a lesson, the lesson's text
+// is there, and the explanation is in a panel.
+func drawHeadline(b *builder, m *app.Model) {
+	if m.Lessons.HasLesson() {
+		return
+	}
+	title := ""
+	if m.Lessons.IsOpen() {
+		title = m.Lessons.Player().Title()
+	}
+	b.addGroup("headline.text", [3]any{m.Stamp(false), m.Navigation.OffersTour, title}, func() {
+		b.add(RootHeadline, "headline.text", "div", "class", "words")
+		head := b.add("headline.text", "headline.head", "div", "class", "head")
+		if title != "" {
+			b.text(head, "headline.run", "strong", title, "data-testid", "run")
+		}
+		if m.Logs.IsOpen() {
+			b.text(head, "headline.event", "strong", cmp.Or(m.Logs.Clock(m.Session.WhyAt), "Before the logs"))
+		} else {
+			b.text(head, "headline.event", "strong", fmt.Sprintf("Event %d", m.Session.WhyAt)+when(m.Session.WhyAt != m.Session.Frame.Event, ", the last that matters"))
+		}
+		if m.Session.Why.Source != "" {
+			b.text(head, "headline.source", "span", m.Session.Why.Source)
+		}
+		if m.Appearance.Presenting {
+			drawActionButton(b, head, m, action.TogglePresenting, "Leave (Esc)")
+		}
+		letters := explanationLength(m)
+		said := b.add("headline.text", "headline.said", "div", "class", "said"+when(letters > headlineLengthLong, " long")+when(letters > headlineLengthBroad, " broad"))
+		drawExplanation(b, m, said)
+		if m.Navigation.OffersTour {
+			moves := b.add("headline.text", "headline.moves", "div", "class", "moves")
+			a, _ := m.Actions.ByID(action.StartIntro)
+			b.text(moves, "headline.tour", "button", a.Label, "type", "button", "class", "primary", "data-act", string(a.ID), "data-testid", string(a.ID), "title", a.Help)
+		} else if m.Appearance.Presenting {
+			moves := b.add("headline.text", "headline.moves", "div", "class", "moves")
+			a, _ := m.Actions.ByID(action.Next)
+			b.text(moves, "headline.next", "button", a.Label, "type", "button", "class", "primary", "data-act", string(a.ID), "data-testid", "present-next", "title", a.Help+keyHint(a.Key))
+		}
+	})
+}
+
+// headlineLengthLong is how many letters of the headline fit in the usual size. Longer ones are set in a smaller size, and those
+// above headlineLengthBroad in longer lines, too: in a low window, there is room for three.
+const (
+	headlineLengthLong  = 150
+	headlineLengthBroad = 280
+)
+
+// explanationLength returns the length of what explanation draws.
+func explanationLength(m *app.Model) int {
+	letters := utf8.RuneCountInString(m.Session.Why.Sentence)
+	for _, v := range m.Session.Checks().Violations() {
+		letters += utf8.RuneCountInString(v.Reason)
+	}
+	return letters
+}
+
+// drawExplanation draws the sentence about the current event, and the violations.
+func drawExplanation(b *builder, m *app.Model, parent string) {
+	for i, v := range m.Session.Checks().Violations() { // One event can break a promise more than once.
+		b.text(parent, fmt.Sprintf("%s.violation.%d", parent, i), "p", v.Property.String()+" is violated: "+v.Reason, "class", "error", "data-testid", "violation")
+	}
+	b.text(parent, parent+".sentence", "p", m.Session.Why.Sentence, "class", "sentence", "translate", when(m.Logs.IsOpen(), "no"), "data-testid", "why", "aria-live", when(!m.Session.Playing, "polite"))
+}
+
+// drawWhyPanel shows in detail what the event did.
+func drawWhyPanel(b *builder, m *app.Model) {
+	b.addGroup("why.text", m.Stamp(false), func() {
+		b.add(RootWhy, "why.text", "div")
+		if m.Lessons.HasLesson() {
+			drawExplanation(b, m, "why.text")
+			source := fmt.Sprintf("event %d", m.Session.WhyAt)
+			if m.Session.Why.Source != "" {
+				source += " · " + m.Session.Why.Source
+			}
+			b.text("why.text", "why.source", "p", source, "class", "source")
+		}
+		if len(m.Session.Why.Changes) > 0 {
+			drawChanges(b, m)
+		} else {
+			b.text("why.text", "why.same", "p", "No node changed.", "class", "hint")
+		}
+	})
+	if m.Session.Why.Raw != "" || len(m.Session.Why.Raft) > 0 {
+		lines := m.Session.Why.Raft
+		if m.Session.Why.Raw != "" {
+			lines = append([]string{m.Session.Why.Raw}, lines...)
+		}
+		drawCollapsible(b, "why.raw", map[bool]string{true: "The line in the log", false: "What raft says"}[m.Logs.IsOpen()], strings.Join(lines, "\n"), "raft-lines")
+	}
+	if m.Session.Why.Ready != "" {
+		drawCollapsible(b, "why.ready", "The Ready", strings.TrimSuffix(m.Session.Why.Ready, "\n"), "ready-lines")
+	}
+}
+
+// drawCollapsible shows a text that the user can unfold. It has a group of its own, so that it stays unfolded.
+func drawCollapsible(b *builder, key, summary, text, testID string) {
+	b.addGroup(key, text, func() {
+		b.add(RootWhy, key, "details", "class", "raw")
+		b.text(key, key+".summary", "summary", summary)
+		b.text(key, key+".lines", "pre", text, "data-testid", testID)
+	})
+}
+
+func drawChanges(b *builder, m *app.Model) {
+	const shownMax = 12
+	changes := m.Session.Why.Changes
+	dl := b.add("why.text", "why.changes", "dl", "class", "changes")
+	for i, c := range changes[:min(len(changes), shownMax)] {
+		key := fmt.Sprintf("why.change.%d", i)
+		what := c.What
+		if c.Node != 0 {
+			what = nodeName(m, c.Node) + " " + c.What
+		}
+		b.text(dl, key, "dt", what)
+		dd := b.add(dl, key+".values", "dd")
+		b.text(dd, key+".was", "span", c.Before, "class", "was")
+		b.text(dd, key+".arrow", "span", " → ", "class", "arrow")
+		b.text(dd, key+".now", "span", c.After, "class", "now")
+	}
+	if more := len(changes) - shownMax; more > 0 {
+		b.text("why.text", "why.more", "p", fmt.Sprintf("and %d more changes", more), "class", "source")
+	}
+}

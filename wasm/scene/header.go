@@ -1,0 +1,86 @@
+package scene
+
+import (
+	"fmt"
+	"slices"
+
+	"glassraft/core"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/session"
+)
+
+// drawNavigation draws the buttons next to the page's name: lessons and scripts, for example.
+func drawNavigation(b *builder, m *app.Model) {
+	for _, a := range m.Actions.All() {
+		if a.Where == action.WherePlaces {
+			here := a.ID == action.ListLessons && m.Lessons.HasLesson() || a.ID == action.ListScripts && m.Lessons.IsOpen() && !m.Lessons.HasLesson()
+			b.addGroup("place."+string(a.ID), here, func() {
+				b.text(RootNavigation, "place."+string(a.ID), "button", a.Label, "type", "button", "class", "plain", "data-act", string(a.ID), "data-testid", string(a.ID),
+					"title", a.Help+keyHint(a.Key), "aria-current", when(here, "true"))
+			})
+		}
+	}
+}
+
+// drawToolbar draws the playback controls. They never move.
+func drawToolbar(b *builder, m *app.Model) {
+	for _, a := range m.Actions.All() {
+		if a.Where == action.WhereToolbar {
+			drawToolButton(b, RootToolbar, m, a)
+		}
+	}
+	drawSelect(b, RootToolbar, action.SetSpeed, "Speed", session.SpeedOptions(), fmt.Sprint(m.Session.Speed))
+	sizes := session.StepOptions()
+	for i := range sizes {
+		sizes[i].Label = "step: " + sizes[i].Label
+	}
+	drawSelect(b, RootToolbar, action.SetStepSize, "Step", sizes, session.StepSizes[m.Session.Step].ID)
+}
+
+// drawClock draws the time of the shown moment.
+func drawClock(b *builder, m *app.Model) {
+	type stamp struct {
+		at, unit string
+		hastens  bool
+	}
+	s := stamp{num(float64(m.Session.Clock) / float64(core.Millisecond)), " ms", m.Session.FastForwarding()}
+	if m.Logs.IsOpen() {
+		s.at, s.unit = m.Logs.TimeOfDay(m.Session.Frame.Event), ""
+	}
+	addAnimatedGroup(b, "clock.time", s, nil, func() {
+		b.add(RootClock, "clock.time", "span", "class", "time"+when(s.hastens, " hastens"), "title", when(s.hastens, "Only heartbeats are happening, so we're playing at six times the speed"))
+		b.text("clock.time", "clock.ms", "b", s.at, "data-testid", "time")
+		b.text("clock.time", "clock.unit", "span", s.unit)
+		b.text("clock.time", "clock.hastens", "span", " ×6", "class", "haste", "aria-hidden", when(!s.hastens, "true"))
+	})
+}
+
+// drawEventCounter draws the position in the run.
+func drawEventCounter(b *builder, m *app.Model) {
+	place := [2]int{m.Session.Frame.Event, m.Session.Total()}
+	b.addGroup("clock.event", place, func() {
+		b.text(RootClock, "clock.event", "span", fmt.Sprintf("event %d of %d", place[0], place[1]), "data-testid", "event")
+	})
+}
+
+// drawSafetyBadge draws the badge that says whether Raft's safety properties hold.
+func drawSafetyBadge(b *builder, m *app.Model) {
+	violations, undecided := len(m.Session.Checks().Violations()), slices.ContainsFunc(m.Session.Checks().Properties(), m.Session.Checks().Undecided)
+	unchecked := slices.ContainsFunc(m.Session.Checks().Properties(), m.Session.Checks().Unchecked)
+	b.addGroup("safety.badge", [3]any{violations, undecided, unchecked}, func() {
+		text := fmt.Sprintf("%d properties hold", len(m.Session.Checks().Properties()))
+		switch {
+		case violations > 0:
+			text = fmt.Sprintf("%d violated", violations)
+		case undecided:
+			text = fmt.Sprintf("%d properties hold, 1 undecided", len(m.Session.Checks().Properties())-1)
+		case unchecked:
+			text = fmt.Sprintf("%d properties hold, 1 not checked", len(m.Session.Checks().Properties())-1)
+		}
+		b.add(RootSafety, "safety.badge", "button", "type", "button", "class", "badge"+when(violations > 0, " bad"),
+			"data-act", string(action.ShowSafety), "data-testid", "safety", "title", "What is checked")
+		b.text("safety.badge", "safety.badge.mark", "span", map[bool]string{true: "✗", false: "✓"}[violations > 0], "aria-hidden", "true")
+		b.text("safety.badge", "safety.badge.text", "span", text)
+	})
+}

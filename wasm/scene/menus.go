@@ -1,0 +1,87 @@
+package scene
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+)
+
+// drawMenus draws the menus, the open one with its actions, and the buttons next to them.
+func drawMenus(b *builder, m *app.Model) {
+	for _, menu := range append(slices.Clip(action.Menus), phoneMenu) {
+		open := m.Dialogs.Menu == menu.Name
+		key := "menu." + menu.Name
+		var stamp any
+		if !open {
+			stamp = menu.Name
+		}
+		b.addGroup(key, stamp, func() {
+			b.add(RootMenus, key, "div", "class", "menu of-"+menu.Name+when(open, " open"))
+			b.text(key, key+".button", "button", menu.Name, "type", "button", "class", "plain opens", "aria-expanded", fmt.Sprint(open),
+				"aria-haspopup", "true", "data-act", string(action.ToggleMenu), "data-arg", menu.Name, "data-testid", "menu."+menu.Name)
+			if open {
+				drawOpenMenu(b, m, key, menu)
+			}
+		})
+	}
+	for _, a := range m.Actions.All() {
+		if a.Where == action.WhereBar {
+			drawToolButton(b, RootMenus, m, a)
+		}
+	}
+}
+
+// phoneMenu combines all menus and the buttons next to them. A phone shows only this one.
+var phoneMenu = func() action.Menu {
+	all := action.Menu{Name: "Menu", Columns: [][]action.MenuGroup{{{Items: []action.MenuItem{{ID: action.OpenLogs}, {ID: action.Share}, {ID: action.ShowHelp, Label: "Keys, and what the picture means"}}}}}}
+	for _, menu := range action.Menus {
+		all.Columns = append(all.Columns, menu.Columns...)
+	}
+	return all
+}()
+
+// drawOpenMenu draws the groups of an open menu.
+func drawOpenMenu(b *builder, m *app.Model, key string, menu action.Menu) {
+	list := b.add(key, key+".list", "div", "class", "columns", "data-testid", "menu-list", "role", "group", "aria-label", menu.Name)
+	if n, ok := m.Panels.SelectedNode(); ok && menu.Name != "Run" && menu.Name != "View" {
+		b.text(list, key+".about", "p", "For "+n.Name+", which is selected", "class", "about")
+	}
+	for i, groups := range menu.Columns {
+		column := b.add(list, fmt.Sprintf("%s.column.%d", key, i), "div", "class", "column")
+		for _, group := range groups {
+			name := key + ".group." + group.Name
+			b.add(column, name, "div", "role", "group", "aria-label", group.Name)
+			if group.Name != "" {
+				b.text(name, name+".name", "h3", group.Name, "aria-hidden", "true")
+			}
+			for _, item := range group.Items {
+				drawMenuItem(b, m, name, menu.Name, item)
+			}
+		}
+	}
+}
+
+func drawMenuItem(b *builder, m *app.Model, group, menu string, item action.MenuItem) {
+	a, _ := m.Actions.ByID(item.ID)
+	key := "menu." + menu + "." + string(a.ID)
+	label, on := a.Label, ""
+	if a.On != nil {
+		on = fmt.Sprint(a.On())
+	}
+	if item.Label != "" {
+		label = item.Label
+	}
+	if a.NeedsForm("") && !strings.HasSuffix(label, "…") {
+		label += " …"
+	}
+	b.add(group, key, "button", "type", "button", "data-act", string(a.ID), "data-testid", "menu."+cmp.Or(a.Menu, menu)+"."+string(a.ID), "title", a.Help,
+		"aria-disabled", when(!a.Enabled(), "true"), "aria-pressed", on)
+	b.text(key, key+".label", "span", label)
+	if a.Key != "" {
+		b.text(key, key+".key", "kbd", keyName(a.Key))
+	}
+}

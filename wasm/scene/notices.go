@@ -1,0 +1,45 @@
+package scene
+
+import (
+	"fmt"
+	"slices"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/notice"
+)
+
+// drawBanner shows a message about the page itself, with buttons to respond to it.
+func drawBanner(b *builder, m *app.Model) {
+	if m.Notices.Banner.Text == "" {
+		return
+	}
+	b.addGroup("banner", fmt.Sprint(m.Notices.Banner), func() {
+		b.add(RootNotice, "banner", "p", "class", "banner", "data-testid", "banner")
+		b.text("banner", "banner.text", "span", m.Notices.Banner.Text, "data-testid", "banner-text")
+		buttons := append(slices.Clip(m.Notices.Banner.Buttons), notice.Button{Label: "Close", Act: action.Act{ID: action.DismissBanner}})
+		for i, button := range buttons {
+			b.text("banner", fmt.Sprintf("banner.%d", i), "button", button.Label, "type", "button",
+				"data-act", string(button.Act.ID), "data-arg", button.Act.Arg, "data-testid", "banner-"+string(button.Act.ID))
+		}
+	})
+}
+
+// drawNotice shows a message of the page that is not about the run.
+func drawNotice(b *builder, m *app.Model) {
+	if m.Notices.Output == "" {
+		return
+	}
+	b.addGroup("notice.text", m.Notices.Output, func() {
+		b.text(RootNotice, "notice.text", "p", m.Notices.Output, "data-testid", "notice")
+	})
+}
+
+// drawErrorToast shows why the last action failed. It lies over the page, so that nothing moves.
+func drawErrorToast(b *builder, m *app.Model) {
+	if m.Notices.Error != "" && (m.Notices.Error != m.Commands.RequestError || m.Appearance.Presenting) { // The field for requests shows its own.
+		b.addGroup("error.text", m.Notices.Error, func() {
+			b.text(RootError, "error.text", "p", m.Notices.Error, "class", "error", "role", "alert", "data-testid", "error")
+		})
+	}
+}

@@ -1,0 +1,34 @@
+package scene
+
+import (
+	"strconv"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/panels"
+)
+
+// phoneLogRowsMax is the number of log rows that a phone shows next to a lesson; the user scrolls to the rest.
+const phoneLogRowsMax = 7
+
+// setPageAttributes sets the attributes from which the style sheet knows how the page looks and which panels are shown.
+func setPageAttributes(b *builder, m *app.Model) {
+	b.setRoot(RootPage, "data-theme", m.Appearance.Theme, "data-contrast", when(m.Appearance.HighContrast, "high"),
+		"data-motion", when(m.Appearance.ReducedMotion, "none"), "data-present", when(m.Appearance.Presenting, "yes"), "data-tab", m.Panels.Tab,
+		"data-act", when(m.Appearance.BlackScreen, string(action.BlackScreen)), // A click anywhere brings the page back.
+		"data-lesson", when(m.Lessons.HasLesson(), "yes"), "data-minute", introState(m), "data-writing", when(m.Editor.Open && m.Panels.Tab == panels.TabScript, "yes"),
+		"data-tall", when(isPanelTall(m), "yes"),
+		"data-new", when(m.Navigation.OffersTour, "yes"), "data-logs", when(m.Logs.IsOpen(), "yes"),
+		"data-rows", strconv.Itoa(min(len(m.Session.Frame.Nodes), phoneLogRowsMax)))
+}
+
+// isPanelTall reports whether the panel below the logs has their room, too: if the user asks for it, or if a script has gone wrong.
+func isPanelTall(m *app.Model) bool {
+	return m.Appearance.TallPanel && !m.Lessons.HasLesson() && !m.Appearance.Presenting ||
+		m.Panels.Tab == panels.TabScript && !m.Editor.Open && m.Lessons.IsOpen() && m.Lessons.Player().LooksAtDifference()
+}
+
+// setMainInert makes the page behind an open menu inert until the menu is closed.
+func setMainInert(b *builder, m *app.Model) {
+	b.setRoot(RootMain, "inert", when(m.Dialogs.Menu != "", "inert"))
+}

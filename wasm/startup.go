@@ -1,0 +1,96 @@
+//go:build js && wasm
+
+package main
+
+import (
+	"strconv"
+	"strings"
+	"syscall/js"
+
+	"honnef.co/go/js/dom/v2"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/navigation"
+	"glassraft/wasm/app/settings"
+	"glassraft/web"
+)
+
+// start passes everything that the browser has kept to the model.
+func (p *page) start() {
+	address, _, _ := strings.Cut(p.window.Location().Href(), "#")
+	navigator := js.Global().Get("navigator")
+	window := browser.Window{
+		Address: address,
+		TabID:   newTabID(),
+		Narrow:  matchesMedia("(max-width: 640px)"),
+		Safari:  isSafari(navigator.Get("userAgent").String()),
+		Cores:   navigator.Get("hardwareConcurrency").Int(),
+		Clock:   func() int64 { return int64(js.Global().Get("Date").Call("now").Float()) },
+	}
+	visit := navigation.Visit{
+		Run:           readStorage("sessionStorage", tabKey),
+		Settings:      readStorage("localStorage", settings.Key),
+		ReducedMotion: matchesMedia("(prefers-reduced-motion: reduce)"),
+	}
+	if hash := p.window.Location().Hash(); len(hash) > 1 {
+		visit.Fragment = hash[1:]
+	}
+	if visit.Run != "" {
+		visit.RunLocked = await(func(done func(bool)) { p.tryLock(visit.Run, done) })
+		visit.RunFailed = readStorage("sessionStorage", openingKey) == visit.Run
+		_ = writeStorage("sessionStorage", openingKey, visit.Run)
+	}
+	visit.SavedRuns = await(p.listSavedRuns)
+	draft := browser.SaveDraft{Text: readStorage("sessionStorage", draftKey), Closed: readStorage("sessionStorage", draftClosedKey) != ""}
+	visit.First = visit.Settings == "" && len(visit.SavedRuns) == 0 && draft.Text == "" && js.Global().Get("top").Equal(js.Global())
+	if visit.NeedsLessons() {
+		if f := await(func(done func(app.FileFetched)) { p.fetchFile(browser.FetchFile{Path: web.LessonsIndex}, done) }); f.Path != "" {
+			p.update(f)
+		}
+	}
+	p.update(app.Start{Window: window, Visit: visit})
+	p.releaseSpareLock()
+	removeFromStorage("sessionStorage", openingKey)
+	if draft.Text != "" {
+		p.update(app.RestoreDraft{Draft: draft, Background: visit.Fragment != ""})
+	}
+
+	p.storage.begun = true
+	// A hidden page may never become visible again.
+	p.on(p.document, "visibilitychange", func(dom.Event) {
+		if p.document.Underlying().Get("visibilityState").String() == "hidden" {
+			p.update(app.SaveNow{})
+		}
+	})
+	p.on(p.window, "pagehide", func(dom.Event) { p.update(app.SaveNow{}) })
+}
+
+// openLinkFromURL opens the run in the page's address. If it cannot be read, the page says so.
+func (p *page) openLinkFromURL() {
+	if hash := p.window.Location().Hash(); len(hash) > 1 {
+		p.update(app.OpenLink{Fragment: hash[1:]})
+	}
+}
+
+// matchesMedia reports whether a media query holds.
+func matchesMedia(query string) bool {
+	return js.Global().Call("matchMedia", query).Get("matches").Bool()
+}
+
+// isSafari reports whether a browser is Safari, or any browser on an iPhone or iPad, since these are all
+// built on it. Chromium's browsers have "Safari" in their names, too.
+func isSafari(userAgent string) bool {
+	return strings.Contains(userAgent, "Safari/") && !strings.Contains(userAgent, "Chrome/")
+}
+
+// newTabID returns a random name that no other page has.
+func newTabID() string {
+	words := js.Global().Get("Uint32Array").New(2)
+	js.Global().Get("crypto").Call("getRandomValues", words)
+	text := ""
+	for i := range 2 {
+		text += strconv.FormatUint(uint64(words.Index(i).Float()), 36)
+	}
+	return text
+}
