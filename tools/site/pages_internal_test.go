@@ -101,7 +101,7 @@ func TestScriptTitle(t *testing.T) {
 func TestFillLanguages(t *testing.T) {
 	t.Parallel()
 	parts := Report{Files: []File{
-		{Name: "words.aa.js", Source: "words.js"}, {Name: "words/de.bb.json", Source: "words/de.json"}, {Name: "words/fr.cc.json", Source: "words/fr.json"},
+		{Name: "boot.aa.js", Source: "boot.js"}, {Name: "words/de.bb.json", Source: "words/de.json"}, {Name: "words/fr.cc.json", Source: "words/fr.json"},
 	}}
 	page, err := fillLanguages([]byte(`<script data-languages=""></script>`), parts)
 	require.NoError(t, err)
