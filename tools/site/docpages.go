@@ -31,7 +31,7 @@ func (p docPage) fileName() string { return p.name + ".html" }
 
 var (
 	lessonLink  = regexp.MustCompile(`"\.\./web/lessons/([a-z0-9-]+)\.txt"`)
-	docLink     = regexp.MustCompile(`<a href="[a-z-]+\.md(?:#[^"]*)?">([^<]*)</a>`)
+	docLink     = regexp.MustCompile(`<a href="[a-z-]+\.md(?:#[^"]*)?">((?s).*?)</a>`)
 	htmlComment = regexp.MustCompile(`<!--[^>]*-->\n?`)
 )
 
