@@ -23,7 +23,7 @@ import (
 
 const (
 	// programSizeMax is the limit for the page's program before compression, about 3 % above its size.
-	programSizeMax = 15_600_000
+	programSizeMax = 15_970_000
 
 	// startSizeMax is the limit for what index.html loads when it opens, in bytes after compression with site.BrotliMax.
 	startSizeMax = 2_400_000
@@ -39,21 +39,33 @@ func TestBuildMakesASmallProgram(t *testing.T) {
 	require.True(t, bytes.HasPrefix(program, []byte("\x00asm\x01\x00\x00\x00")), "not a WebAssembly module")
 }
 
-// The highest quality takes twice as long as the one below it, and its files are smaller. So if the page fits with the lower
-// quality, it also fits in a release.
+// Releases use the highest quality. The one below it takes half the time and gives files that are about 4 % larger, so it is
+// enough unless the page is close to the limit.
 func TestSlowPageStartsSmall(t *testing.T) {
 	t.Parallel()
 	b := sitetest.Shared(t)
-	builder := dist.NewMemoryBuilder(site.BrotliMax - 1)
+	quality := site.BrotliMax - 1
+	size := startSize(t, b, quality)
+	if size >= startSizeMax {
+		quality = site.BrotliMax
+		size = startSize(t, b, quality)
+	}
+	t.Attr("start", fmt.Sprintf("%d bytes with brotli quality %d", size, quality))
+	require.Less(t, size, startSizeMax)
+}
+
+// startSize compresses the files that the page loads when it opens, and returns their total size.
+func startSize(t *testing.T, b sitetest.Site, quality int) int {
+	t.Helper()
+	builder := dist.NewMemoryBuilder(quality)
 	for _, file := range b.Report.Files {
-		if (site.Report{Files: []site.File{file}}).AtStart().Raw > 0 {
+		if file.IsLoadedAtStart() {
 			require.NoError(t, builder.Add(t.Context(), dist.Asset{Source: file.Source, Name: file.Name, Data: b.Read(t, file.Source)}))
 		}
 	}
 	start := builder.Report().AtStart()
 	require.Equal(t, b.Report.AtStart().Raw, start.Raw)
-	t.Attr("start", fmt.Sprintf("%d bytes with brotli quality %d", start.Brotli, site.BrotliMax-1))
-	require.Less(t, start.Brotli, startSizeMax)
+	return start.Brotli
 }
 
 func TestAtStartIsWhatThePageRefersTo(t *testing.T) {

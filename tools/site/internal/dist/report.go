@@ -54,11 +54,14 @@ func byName(a, b File) int {
 // startSources are the files that a browser loads when it opens the page.
 var startSources = []string{IndexName, "preload.js", "boot.js", "style.css", "icon.svg", ManifestSource, ProgramSource}
 
+// IsLoadedAtStart reports whether index.html loads the file when it opens.
+func (f File) IsLoadedAtStart() bool { return slices.Contains(startSources, f.Source) }
+
 // AtStart returns the total size of the files that index.html loads when it opens.
 func (r Report) AtStart() File {
 	var sum File
 	for _, f := range r.Files {
-		if slices.Contains(startSources, f.Source) {
+		if f.IsLoadedAtStart() {
 			sum.add(f)
 		}
 	}
@@ -98,6 +101,6 @@ func (f *File) add(other File) {
 	f.Gzip += other.Gzip
 }
 
-func (f *File) print(table io.Writer, name string) {
+func (f File) print(table io.Writer, name string) {
 	fmt.Fprintf(table, "%s\t%d\t%d\t%d\t\n", name, f.Raw, f.Brotli, f.Gzip)
 }
