@@ -295,6 +295,9 @@ func TestPlayNotesConditionsThatCheckNothing(t *testing.T) {
 
 // The scripts in core/testdata/play produce exactly the outputs that they state.
 func TestPlayOfTheKeptScripts(t *testing.T) {
+	if testing.Short() {
+		t.Skip("plays every example script")
+	}
 	t.Parallel()
 	files, err := filepath.Glob(filepath.FromSlash("../../core/testdata/play/play_*.txt"))
 	require.NoError(t, err)

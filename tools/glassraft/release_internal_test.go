@@ -48,6 +48,9 @@ func TestSearchesOfRelease2AreMerged(t *testing.T) {
 }
 
 func TestInterruptedSearchOfRelease2IsResumed(t *testing.T) {
+	if testing.Short() {
+		t.Skip("repeats a search")
+	}
 	t.Parallel()
 	_, _, errs := found(t, "-merge", release2+"interrupted.ndjson", release2+"shard-1.ndjson")
 	require.Contains(t, errs, "term > 1000: not yet")

@@ -122,6 +122,9 @@ func TestEachSetting(t *testing.T) {
 }
 
 func TestSameOptionsSameResult(t *testing.T) {
+	if testing.Short() {
+		t.Skip("repeats several experiments")
+	}
 	t.Parallel()
 	for _, s := range figure16.TimeoutRanges() {
 		t.Run(s.String(), func(t *testing.T) {

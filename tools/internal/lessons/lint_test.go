@@ -30,6 +30,9 @@ func TestLessonsAgreeWithTheirRuns(t *testing.T) {
 
 // The run has every value that a text shows in braces, and no text is too long for its place on the page.
 func TestTextsFit(t *testing.T) {
+	if testing.Short() {
+		t.Skip("plays every lesson again")
+	}
 	t.Parallel()
 	const textMax, questionMax, answerMax = 290, 130, 50
 	for _, l := range web.Lessons() {

@@ -66,6 +66,9 @@ func textOf(a script.Action) string {
 }
 
 func TestTheCourseUsesTheUsualWords(t *testing.T) {
+	if testing.Short() {
+		t.Skip("matches many patterns against the whole course")
+	}
 	t.Parallel()
 	texts := map[string]string{"minute": web.Intro, "template": web.Template}
 	for _, l := range web.Lessons() {
