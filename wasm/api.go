@@ -11,9 +11,8 @@ import (
 	"glassraft/wasm/app/lesson"
 )
 
-// registerAPI adds the calls of the API to globalThis.glassraft, which boot.js has
-// created. A call that cannot do what it was asked changes nothing, and throws
-// an Error with the engine's message.
+// registerAPI adds the methods of the public API to globalThis.glassraft, which boot.js has created. A call that fails
+// changes nothing, and throws an Error with the engine's message.
 func (p *page) registerAPI() {
 	api := js.Global().Get("glassraft")
 	api.Set("version", version)
@@ -56,9 +55,8 @@ func (p *page) registerAPI() {
 	p.registerMethod(api, "on", func(a arguments) (any, error) { return nil, p.subscribe(a) })
 }
 
-// registerMethod adds a call to the API. Go cannot throw exceptions, so
-// throwing in host.js wraps each method and throws the error that it
-// returns.
+// registerMethod adds a method to the API, and runs each call as a transaction. Go cannot throw exceptions, so the
+// method returns its error to a wrapper in host.js, which throws it.
 func (p *page) registerMethod(api js.Value, name string, call func(arguments) (any, error)) {
 	f := js.FuncOf(func(_ js.Value, a []js.Value) any {
 		var result any
@@ -71,7 +69,7 @@ func (p *page) registerMethod(api js.Value, name string, call func(arguments) (a
 		})
 		if err != nil {
 			p.reportIfPanic(err)
-			p.requestFrame() // step keeps what it did before the error
+			p.requestFrame() // A step that fails keeps the events before the error.
 			return map[string]any{"error": fmt.Sprintf("%s: %v", name, err)}
 		}
 		p.guard(func() {
@@ -86,9 +84,10 @@ func (p *page) registerMethod(api js.Value, name string, call func(arguments) (a
 	api.Set(name, host.Call("throwing", f))
 }
 
-// arguments are the arguments of a call.
+// arguments are the JavaScript arguments of an API call.
 type arguments []js.Value
 
+// withText calls do with the only argument, which must be a string.
 func (a arguments) withText(do func(string) error) error {
 	if len(a) != 1 || a[0].Type() != js.TypeString {
 		return fmt.Errorf("takes one text")
@@ -96,19 +95,19 @@ func (a arguments) withText(do func(string) error) error {
 	return do(a[0].String())
 }
 
-// withCount calls do with a whole number. If the number is left out, do gets
-// otherwise; if that is negative, the number is required.
-func (a arguments) withCount(otherwise int, do func(int) error) error {
+// withCount calls do with the only argument, which must be an integer. If it is left out, do gets the fallback; a
+// negative fallback makes it required.
+func (a arguments) withCount(fallback int, do func(int) error) error {
 	switch {
-	case len(a) == 0 && otherwise >= 0:
-		return do(otherwise)
+	case len(a) == 0 && fallback >= 0:
+		return do(fallback)
 	case len(a) != 1 || a[0].Type() != js.TypeNumber || a[0].Float() != float64(int(a[0].Float())):
 		return fmt.Errorf("takes one whole number")
 	}
 	return do(int(a[0].Float()))
 }
 
-// lessonPositionToJS returns a place in a lesson for JavaScript, or null if there is no lesson.
+// lessonPositionToJS converts a position in a lesson into a JavaScript object, or into null if no lesson is open.
 func lessonPositionToJS(at lesson.Position) any {
 	if at == (lesson.Position{}) {
 		return nil
@@ -116,16 +115,16 @@ func lessonPositionToJS(at lesson.Position) any {
 	return map[string]any{"name": at.Name, "title": at.Title, "step": at.Step, "steps": at.Steps, "ended": at.Ended}
 }
 
-// subscribers are the callbacks of the API's on, and what they were told last.
+// subscribers holds the callbacks that were registered with the API's on, and the state that they were last notified
+// of.
 type subscribers struct {
 	change, lesson []js.Value
 	frame          *view.Frame
 	position       lesson.Position
 }
 
-// subscribe adds a callback. on("change", f) calls f with the number of the current
-// event whenever the position in the run changes, and on("lesson", f) with what
-// lesson() returns whenever that changes.
+// subscribe implements the API's on. on("change", f) calls f with the number of the current event whenever the position
+// in the run changes, and on("lesson", f) with the result of lesson() whenever that changes.
 func (p *page) subscribe(a arguments) error {
 	if len(a) != 2 || a[0].Type() != js.TypeString || a[1].Type() != js.TypeFunction {
 		return fmt.Errorf("takes a name and a function")
@@ -141,21 +140,21 @@ func (p *page) subscribe(a arguments) error {
 	return nil
 }
 
-// notifySubscribers calls the watchers of what has changed.
+// notifySubscribers calls the callbacks whose state has changed.
 func (p *page) notifySubscribers() {
-	w := &p.subscribers
-	if p.model.Session.Frame != w.frame {
-		w.frame = p.model.Session.Frame
-		invokeCallbacks(w.change, w.frame.Event)
+	s := &p.subscribers
+	if p.model.Session.Frame != s.frame {
+		s.frame = p.model.Session.Frame
+		invokeCallbacks(s.change, s.frame.Event)
 	}
-	if place := p.model.Lessons.Position(); place != w.position {
-		w.position = place
-		invokeCallbacks(w.lesson, lessonPositionToJS(place))
+	if position := p.model.Lessons.Position(); position != s.position {
+		s.position = position
+		invokeCallbacks(s.lesson, lessonPositionToJS(position))
 	}
 }
 
-// invokeCallbacks calls callbacks. It logs an exception that a callback throws, and stops
-// it there: the fault is not the page's.
+// invokeCallbacks calls each callback. It logs and swallows their exceptions, because those are bugs of the embedding
+// page.
 func invokeCallbacks(callbacks []js.Value, argument any) {
 	for _, callback := range callbacks {
 		func() {

@@ -38,7 +38,7 @@ func (p *page) addFileListeners() {
 	}))
 }
 
-// chooseFile opens the browser's dialog for files.
+// chooseFile opens the browser's file picker.
 func (p *page) chooseFile() {
 	if p.fileInput == nil {
 		p.fileInput = asInput(wrapElement(p.document.Underlying().Call("createElement", "input")))
@@ -50,7 +50,7 @@ func (p *page) chooseFile() {
 	p.fileInput.Click()
 }
 
-// openFiles opens a run, a script or logs. The beginning of a file tells what it is, and several files can only be logs.
+// openFiles opens a run, a script or logs. The first bytes of a file tell its kind, and several files can only be logs.
 func (p *page) openFiles(files js.Value) {
 	switch files.Length() {
 	case 0:
@@ -70,7 +70,7 @@ func (p *page) openFiles(files js.Value) {
 	})
 }
 
-// readFile reads a file and opens it.
+// readFile reads a saved run or a script, and sends it to the model.
 func (p *page) readFile(file js.Value) {
 	name := file.Get("name").String()
 	if file.Get("size").Int() > fileBytesMax {

@@ -11,6 +11,7 @@ import (
 	"glassraft/wasm/app/action"
 )
 
+// onKeyDown sends a key to the model, unless it belongs to the focused control or to the browser.
 func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
 	name := keyName(e)
 	if name == "" {
@@ -30,13 +31,13 @@ func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
 	case p.model.Dialogs.IsOpen() && tag == "SELECT" && name == "Enter":
 		msg = app.Submit{} // as in the other fields
 	case p.model.Dialogs.IsOpen():
-		return // the keys of a dialog are the browser's
+		return // the browser handles the keys in a dialog
 	case tag == "SELECT", tag == "INPUT" && (isHorizontalArrow(name) || name == "Home" || name == "End"):
 		return // sliders and selects have keys of their own
 	case (tag == "BUTTON" || tag == "SUMMARY") && pressed:
 		return // the browser turns these into clicks
 	case isHorizontalArrow(name) && overflowsHorizontally(target) && target.HasAttribute("data-root"):
-		return // a region that is wider than its frame scrolls
+		return // the arrow keys scroll an overflowing region
 	case pressed && target.HasAttribute("data-act"):
 		msg = clickMessage(target)
 	case p.model.Actions.Handles(name):
@@ -48,7 +49,7 @@ func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
 	p.update(msg)
 }
 
-// keyName returns a key's name as app.Key has it, or "" if the key is the browser's.
+// keyName returns the name of a key for app.Key, or "" if the key is left to the browser.
 func keyName(e *dom.KeyboardEvent) string {
 	name := e.Key()
 	switch {
@@ -73,7 +74,7 @@ func isTextField(target *element) bool {
 	return false
 }
 
-// overflowsHorizontally reports whether an element holds more than its frame shows.
+// overflowsHorizontally reports whether an element's content is wider than the element.
 func overflowsHorizontally(e *element) bool {
 	return e.Get("scrollWidth").Int() > e.Get("clientWidth").Int()
 }

@@ -8,62 +8,73 @@ import (
 	"glassraft/wasm/app/autosave"
 )
 
-// claim is a lock and the function that releases it.
-type claim struct {
-	run     string
-	release js.Value
+// Web Locks prevent two tabs from working on the same saved run.
+
+// lockWaitMs is how long a reloaded page waits for the lock that it held before the reload.
+const lockWaitMs = 500
+
+// runLocks are the Web Locks that this tab holds.
+type runLocks struct {
+	current runLock // of the open run
+	spare   runLock // of a run that is being opened
 }
 
-// switchLock makes a run this tab's own. No other tab has its lock: either it was taken when the run was
-// requested, or the run is new.
+// runLock is the Web Lock of a run.
+type runLock struct {
+	run     string
+	release js.Value // the function that releases it; undefined if it is not held
+}
+
+// switchLock makes a run this tab's current run: it releases the lock of the previous run and holds the new one's. No
+// other tab has that lock, because either tryLock has acquired it or the run is new.
 func (p *page) switchLock(id string) {
-	s := &p.storage
-	if s.run == id {
+	held := &p.locks
+	if held.current.run == id {
 		return
 	}
-	if s.release.Truthy() {
-		s.release.Invoke()
+	if held.current.release.Truthy() {
+		held.current.release.Invoke()
 	}
-	s.run, s.release = id, js.Undefined()
+	held.current = runLock{run: id}
 	_ = writeStorage("sessionStorage", tabKey, id)
-	if s.claim.run == id {
-		s.release, s.claim = s.claim.release, claim{}
+	if held.spare.run == id {
+		held.current, held.spare = held.spare, runLock{}
 		return
 	}
 	if locks := js.Global().Get("navigator").Get("locks"); locks.Truthy() {
 		p.requestLock(locks, id, map[string]any{}, func(bool) {
-			if s.claim.run == id && s.run == id {
-				s.release, s.claim = s.claim.release, claim{}
+			if held.spare.run == id && held.current.run == id {
+				held.current, held.spare = held.spare, runLock{}
 			}
 			p.releaseSpareLock()
 		})
 	}
 }
 
-// releaseSpareLock releases a lock that was taken but not used.
+// releaseSpareLock releases a lock that was acquired for a run that did not become the current one.
 func (p *page) releaseSpareLock() {
-	if s := &p.storage; s.claim.release.Truthy() {
-		s.claim.release.Invoke()
-		s.claim = claim{}
+	if held := &p.locks; held.spare.release.Truthy() {
+		held.spare.release.Invoke()
+		held.spare = runLock{}
 	}
 }
 
-// tryLock takes the lock of a run and reports whether it succeeded. In a browser without locks, only a
-// reloaded tab can know that no other tab has its run.
-func (p *page) tryLock(id string, done func(own bool)) {
-	if p.storage.run == id {
+// tryLock tries to acquire the lock of a run as the spare lock, and calls done with the outcome. In a browser without
+// Web Locks, only a reloaded tab can know that no other tab has its run.
+func (p *page) tryLock(id string, done func(locked bool)) {
+	if p.locks.current.run == id {
 		done(true)
 		return
 	}
 	locks := js.Global().Get("navigator").Get("locks")
 	reloaded := navigationType() == "reload"
 	if !locks.Truthy() {
-		done(reloaded && p.storage.run == "")
+		done(reloaded && p.locks.current.run == "")
 		return
 	}
-	p.requestLock(locks, id, map[string]any{"ifAvailable": true}, func(own bool) {
-		if own || !reloaded || p.storage.run != "" {
-			done(own)
+	p.requestLock(locks, id, map[string]any{"ifAvailable": true}, func(locked bool) {
+		if locked || !reloaded || p.locks.current.run != "" {
+			done(locked)
 			return
 		}
 		// The previous page in this tab may not have released the lock yet.
@@ -72,13 +83,14 @@ func (p *page) tryLock(id string, done func(own bool)) {
 	})
 }
 
-// requestLock asks for a lock and holds it until claim.release is called.
-func (p *page) requestLock(locks js.Value, id string, options map[string]any, done func(own bool)) {
+// requestLock requests a run's Web Lock and, if it is granted, stores it as the spare lock. It calls done once, with
+// the outcome.
+func (p *page) requestLock(locks js.Value, id string, options map[string]any, done func(locked bool)) {
 	answered := false
-	answer := func(own bool) {
+	answer := func(locked bool) {
 		if !answered {
 			answered = true
-			done(own)
+			done(locked)
 		}
 	}
 	granted := js.FuncOf(func(_ js.Value, args []js.Value) any {
@@ -90,11 +102,11 @@ func (p *page) requestLock(locks js.Value, id string, options map[string]any, do
 		executor := js.FuncOf(func(_ js.Value, args []js.Value) any { release = args[0]; return nil })
 		held := js.Global().Get("Promise").New(executor)
 		executor.Release()
-		p.storage.claim = claim{id, release}
+		p.locks.spare = runLock{id, release}
 		p.guard(func() { answer(true) })
 		return held
 	})
-	// The promise settles when the lock is released, or could not be had.
+	// The promise settles when the lock is released, or when the request fails.
 	p.whenSettled(locks.Call("request", autosave.KeyPrefix+id, options, granted), func(js.Value, bool) {
 		granted.Release()
 		answer(false)

@@ -12,16 +12,17 @@ import (
 // notesWindow is the connection to the window with the speaker's notes.
 type notesWindow struct {
 	channel js.Value
-	open    bool // the window has said that it is open
+	open    bool // the window has announced itself
 	sent    lesson.Notes
 }
 
-// listenToNotesWindow waits for a window with the speaker's notes, and for the keys that it passes on.
+// listenToNotesWindow listens for the window with the speaker's notes to announce itself, and for the keys that it
+// forwards.
 func (p *page) listenToNotesWindow() {
 	p.notes.channel = js.Global().Get("BroadcastChannel").New("glassraft.notes")
 	p.notes.channel.Call("addEventListener", "message", p.guardedFunc(func(args []js.Value) {
 		switch data := args[0].Get("data"); data.Type() {
-		case js.TypeString: // "here"
+		case js.TypeString: // the window announces itself
 			p.notes.open, p.notes.sent = true, lesson.Notes{}
 			p.sendNotes()
 		case js.TypeObject:
@@ -32,7 +33,7 @@ func (p *page) listenToNotesWindow() {
 	}))
 }
 
-// sendNotes sends the current notes to that window if they have changed.
+// sendNotes sends the speaker's notes to their window if they have changed.
 func (p *page) sendNotes() {
 	if !p.notes.open {
 		return

@@ -7,12 +7,12 @@ import (
 	"time"
 )
 
-// The browser answers at once, by throwing an exception, or later through a promise.
+// This file adapts JavaScript's exceptions and promises to Go.
 
-// awaitTimeout limits how long the page waits for an answer before it continues without one.
+// awaitTimeout is how long await waits for the browser.
 const awaitTimeout = 2 * time.Second
 
-// catchException calls do and returns the exception that it threw, or undefined.
+// catchException calls do and returns the JavaScript exception that it threw, or undefined.
 func catchException(do func()) (thrown js.Value) {
 	defer func() {
 		switch r := recover().(type) {
@@ -31,35 +31,35 @@ func catchException(do func()) (thrown js.Value) {
 
 // whenSettled calls done when a promise is fulfilled or rejected.
 func (p *page) whenSettled(promise js.Value, done func(value js.Value, ok bool)) {
-	var kept, broken js.Func
-	release := func() { kept.Release(); broken.Release() }
+	var onFulfilled, onRejected js.Func
+	release := func() { onFulfilled.Release(); onRejected.Release() }
 	value := func(args []js.Value) js.Value {
 		if len(args) == 0 {
 			return js.Undefined()
 		}
 		return args[0]
 	}
-	kept = p.guardedFunc(func(args []js.Value) { release(); done(value(args), true) })
-	broken = p.guardedFunc(func(args []js.Value) { release(); done(value(args), false) })
-	promise.Call("then", kept, broken)
+	onFulfilled = p.guardedFunc(func(args []js.Value) { release(); done(value(args), true) })
+	onRejected = p.guardedFunc(func(args []js.Value) { release(); done(value(args), false) })
+	promise.Call("then", onFulfilled, onRejected)
 }
 
-// await blocks until ask has an answer, and returns it. After awaitTimeout, it returns the
-// zero value instead. Only the program's first goroutine may wait.
-func await[T any](ask func(done func(T))) (answer T) {
-	answered := make(chan T, 1)
-	ask(func(a T) {
+// await starts an asynchronous operation, blocks until it calls done, and returns the result. After awaitTimeout, it
+// returns the zero value instead. Only the main goroutine may call it: blocking in a callback would deadlock.
+func await[T any](start func(done func(T))) (result T) {
+	results := make(chan T, 1)
+	start(func(value T) {
 		select {
-		case answered <- a:
+		case results <- value:
 		default:
 		}
 	})
-	if len(answered) > 0 { // Browsers compile a function at its first call, and select and timers need many.
-		return <-answered
+	if len(results) > 0 { // Skip the select: browsers compile lazily, and its code would slow down the start.
+		return <-results
 	}
 	select {
-	case answer = <-answered:
+	case result = <-results:
 	case <-time.After(awaitTimeout):
 	}
-	return answer
+	return result
 }

@@ -10,11 +10,10 @@ import (
 	"glassraft/wasm/app/transaction"
 )
 
-// A panic in a callback would end the program, and with it everything on the page. So
-// guard wraps each callback, the model's changes are all or nothing (app.Model.Whole), and
-// scene.Screen looks after the picture.
+// A panic in a callback would end the program and freeze the page. So guard wraps each callback,
+// the model changes in transactions (app.Model.Atomically), and scene.Screen recovers from panics in drawing.
 
-// guardedFunc returns a function for the browser to call. A fault ends only that call.
+// guardedFunc returns a callback for JavaScript. A panic in it ends only that call.
 func (p *page) guardedFunc(do func(args []js.Value)) js.Func {
 	return js.FuncOf(func(_ js.Value, args []js.Value) any {
 		p.guard(func() { do(args) })
@@ -22,16 +21,16 @@ func (p *page) guardedFunc(do func(args []js.Value)) js.Func {
 	})
 }
 
-// guard calls do. If do panics, guard reports that on the console and on the page.
+// guard calls do. If do panics, guard recovers and reports the panic on the console and on the page.
 func (p *page) guard(do func()) {
 	defer func() {
-		fault := transaction.Recovered(recover())
-		if fault == nil {
+		cause := transaction.Recovered(recover())
+		if cause == nil {
 			return
 		}
-		logError(fault)
-		// A fault that every picture causes must not request the next picture.
-		if text := fault.Error(); text != p.lastPanic {
+		logError(cause)
+		// A panic that repeats in every animation frame must not keep requesting frames.
+		if text := cause.Error(); text != p.lastPanic {
 			p.update(app.DrawFailed{})
 			p.lastPanic = text
 		}
@@ -39,18 +38,18 @@ func (p *page) guard(do func()) {
 	do()
 }
 
-// reportIfPanic reports an error of the model if it comes from a panic.
+// reportIfPanic logs an error of the model if it comes from a recovered panic, and redraws the page.
 func (p *page) reportIfPanic(err error) {
-	if fault := (*transaction.Panic)(nil); errors.As(err, &fault) {
-		logError(fault)
+	if cause := (*transaction.Panic)(nil); errors.As(err, &cause) {
+		logError(cause)
 		p.requestFrame()
 	}
 }
 
-// logError writes a fault to the console, for developers.
-func logError(fault error) {
-	text := "glassraft: " + fault.Error()
-	if caught := (*transaction.Panic)(nil); errors.As(fault, &caught) {
+// logError writes an error to the console, with the stack if it comes from a panic.
+func logError(err error) {
+	text := "glassraft: " + err.Error()
+	if caught := (*transaction.Panic)(nil); errors.As(err, &caught) {
 		text += "\n" + caught.Stack
 	}
 	js.Global().Get("console").Call("error", text)

@@ -13,7 +13,14 @@ import (
 	"glassraft/wasm/app/settings"
 )
 
-// runBrowserRequest carries out a request of the model.
+// runBrowserRequests carries out the requests that the model has queued for the browser.
+func (p *page) runBrowserRequests() {
+	for _, e := range p.model.Window.TakeRequests() {
+		p.runBrowserRequest(e)
+	}
+}
+
+// runBrowserRequest carries out one request of the model. Results come back to the model as messages.
 func (p *page) runBrowserRequest(request browser.Request) {
 	switch e := request.(type) {
 	case browser.Copy:
@@ -25,9 +32,9 @@ func (p *page) runBrowserRequest(request browser.Request) {
 	case browser.Export:
 		p.exportRun(e)
 	case browser.DrawQRCode:
-		p.runWorkerTask("qr", bytesToJS([]byte(e.Text)), js.Undefined(), func(answer js.Value, why string) {
-			drawn := app.QRCodeDrawn{Text: e.Text, Error: why}
-			if why == "" {
+		p.runWorkerTask("qr", bytesToJS([]byte(e.Text)), js.Undefined(), func(answer js.Value, errText string) {
+			drawn := app.QRCodeDrawn{Text: e.Text, Error: errText}
+			if errText == "" {
 				drawn.Code = string(bytesFromJS(answer))
 			}
 			p.update(drawn)
@@ -49,7 +56,7 @@ func (p *page) runBrowserRequest(request browser.Request) {
 			}
 		})
 	case browser.FetchFile:
-		p.fetch(e)
+		p.fetchFile(e, func(f app.FileFetched) { p.update(f) })
 	case browser.StartSearch:
 		p.startSearch(e)
 	case browser.StoreRun:
@@ -59,13 +66,13 @@ func (p *page) runBrowserRequest(request browser.Request) {
 	case browser.DeleteRun:
 		removeFromStorage("localStorage", autosave.KeyPrefix+e.ID)
 	case browser.ListRuns:
-		p.listSavedRuns(func(kept []autosave.Entry) { p.update(app.RunsListed{Entries: kept}) })
+		p.listSavedRuns(func(entries []autosave.Entry) { p.update(app.RunsListed{Entries: entries}) })
 	case browser.FetchRun:
 		p.fetchSavedRun(e.ID)
 	case browser.SaveSettings:
 		_ = writeStorage("localStorage", settings.Key, e.Value) // Losing the settings does no harm.
 	case browser.SaveDraft:
-		_ = writeStorage("sessionStorage", draftKey, e.Text) // If the text cannot be kept, it is still on the page.
+		_ = writeStorage("sessionStorage", draftKey, e.Text) // If the draft cannot be stored, it is still on the page.
 		_ = writeStorage("sessionStorage", draftClosedKey, map[bool]string{true: "yes"}[e.Closed])
 	case browser.OpenOffline:
 		host.Call("showOfflineStatus")
@@ -77,7 +84,8 @@ func (p *page) runBrowserRequest(request browser.Request) {
 	}
 }
 
-// copyToClipboard puts a text on the clipboard. A browser may not have one, or not allow it.
+// copyToClipboard copies a text, and tells the model whether that worked. A browser may have no clipboard, or deny
+// access.
 func (p *page) copyToClipboard(text string) {
 	clipboard := js.Global().Get("navigator").Get("clipboard")
 	if !clipboard.Truthy() {
@@ -89,37 +97,34 @@ func (p *page) copyToClipboard(text string) {
 	})
 }
 
-// download offers the user a file to save.
-func (p *page) download(name, kind string, bytes js.Value) {
-	blob := js.Global().Get("Blob").New([]any{bytes}, map[string]any{"type": kind})
+// download lets the user save bytes as a file with a name and a MIME type.
+func (p *page) download(name, mimeType string, bytes js.Value) {
+	blob := js.Global().Get("Blob").New([]any{bytes}, map[string]any{"type": mimeType})
 	host.Call("saveFile", name, blob)
 }
 
-// fetch loads a file of the site. The model gets it as app.FileFetched.
-func (p *page) fetch(e browser.FetchFile) { p.fetchFile(e, func(f app.FileFetched) { p.update(f) }) }
-
-// fetchFile loads a file of the site, and calls done with it or with the reason why that failed.
+// fetchFile fetches a file of the site, and calls done with its content or the error.
 func (p *page) fetchFile(e browser.FetchFile, done func(app.FileFetched)) {
-	back := func(content []byte, why string) {
-		done(app.FileFetched{Path: e.Path, Name: e.Name, Content: content, Error: why})
+	finish := func(content []byte, errText string) {
+		done(app.FileFetched{Path: e.Path, Name: e.Name, Content: content, Error: errText})
 	}
 	p.whenSettled(js.Global().Call("fetch", e.Path), func(response js.Value, ok bool) {
 		switch {
 		case !ok:
-			back(nil, response.Get("message").String())
+			finish(nil, response.Get("message").String())
 			return
 		case !response.Get("ok").Bool():
-			back(nil, fmt.Sprintf("the server answered %d", response.Get("status").Int()))
+			finish(nil, fmt.Sprintf("the server answered %d", response.Get("status").Int()))
 			return
 		}
 		p.whenSettled(response.Call("arrayBuffer"), func(buffer js.Value, ok bool) {
 			switch {
 			case !ok:
-				back(nil, buffer.Get("message").String())
+				finish(nil, buffer.Get("message").String())
 			case buffer.Get("byteLength").Int() > script.BytesMax:
-				back(nil, "it is larger than a script may be")
+				finish(nil, "it is larger than a script may be")
 			default:
-				back(bytesFromJS(buffer), "")
+				finish(bytesFromJS(buffer), "")
 			}
 		})
 	})

@@ -16,7 +16,7 @@ import (
 	"glassraft/web"
 )
 
-// start passes everything that the browser has kept to the model.
+// start reads the URL, the browser's capabilities and everything that is stored, and starts the model with them.
 func (p *page) start() {
 	address, _, _ := strings.Cut(p.window.Location().Href(), "#")
 	navigator := js.Global().Get("navigator")
@@ -56,7 +56,7 @@ func (p *page) start() {
 		p.update(app.RestoreDraft{Draft: draft, Background: visit.Fragment != ""})
 	}
 
-	p.storage.begun = true
+	p.started = true
 	// A hidden page may never become visible again.
 	p.on(p.document, "visibilitychange", func(dom.Event) {
 		if p.document.Underlying().Get("visibilityState").String() == "hidden" {
@@ -66,7 +66,7 @@ func (p *page) start() {
 	p.on(p.window, "pagehide", func(dom.Event) { p.update(app.SaveNow{}) })
 }
 
-// openLinkFromURL opens the run in the page's address. If it cannot be read, the page says so.
+// openLinkFromURL opens the run or lesson in the fragment of the page's URL, if there is one.
 func (p *page) openLinkFromURL() {
 	if hash := p.window.Location().Hash(); len(hash) > 1 {
 		p.update(app.OpenLink{Fragment: hash[1:]})
@@ -84,7 +84,7 @@ func isSafari(userAgent string) bool {
 	return strings.Contains(userAgent, "Safari/") && !strings.Contains(userAgent, "Chrome/")
 }
 
-// newTabID returns a random name that no other page has.
+// newTabID returns a random ID for this tab.
 func newTabID() string {
 	words := js.Global().Get("Uint32Array").New(2)
 	js.Global().Get("crypto").Call("getRandomValues", words)

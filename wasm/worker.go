@@ -9,51 +9,51 @@ import (
 	"glassraft/wasm/app/browser"
 )
 
-// runWorkerTask gives a task to the program wasm/worker, by way of worker-client.js. tell, unless it is undefined, is a
-// function that hears which part of the task is done. signal may be an AbortSignal that ends the task. If the
-// task fails, why is the reason; otherwise it is "".
-func (p *page) runWorkerTask(kind string, input, tell any, done func(answer js.Value, why string), signal ...any) {
-	p.whenSettled(host.Call("runTask", append([]any{kind, input, tell}, signal...)...), func(answer js.Value, ok bool) {
+// runWorkerTask runs a task in wasm/worker, through worker-client.js. onProgress is a function that receives the task's
+// progress, or undefined. signal is an optional AbortSignal that cancels the task. done gets the result, or an error
+// message that is not "".
+func (p *page) runWorkerTask(kind string, input, onProgress any, done func(result js.Value, errText string), signal ...any) {
+	p.whenSettled(host.Call("runTask", append([]any{kind, input, onProgress}, signal...)...), func(result js.Value, ok bool) {
 		if !ok {
-			done(js.Undefined(), answer.Get("message").String())
+			done(js.Undefined(), result.Get("message").String())
 			return
 		}
-		done(answer, "")
+		done(result, "")
 	})
 }
 
-// exportRun lets worker-client.js convert a run into another form, and offers the result as a file.
+// exportRun has the worker convert a run into another format, and downloads the result.
 func (p *page) exportRun(e browser.Export) {
-	p.runWorkerTask(e.Kind, bytesToJS(e.Saved), js.Undefined(), func(answer js.Value, why string) {
-		if why != "" {
-			p.update(app.Failed{Text: why})
+	p.runWorkerTask(e.Kind, bytesToJS(e.Saved), js.Undefined(), func(answer js.Value, errText string) {
+		if errText != "" {
+			p.update(app.Failed{Text: errText})
 			return
 		}
 		p.download(e.Name, e.Type, answer)
 	})
 }
 
-// startSearch ends the workers of the last search, and starts new ones.
-func (p *page) startSearch(work browser.StartSearch) {
+// startSearch cancels the workers of the previous search, and starts one for each task.
+func (p *page) startSearch(request browser.StartSearch) {
 	if p.searchController.Truthy() {
 		p.searchController.Call("abort")
 	}
 	p.searchController = js.Global().Get("AbortController").New()
 	signal := p.searchController.Get("signal")
-	current := func() bool { return !signal.Get("aborted").Bool() } // Messages of an ended worker can still arrive.
-	for i, task := range work.Tasks {
-		tell := p.guardedFunc(func(args []js.Value) {
+	current := func() bool { return !signal.Get("aborted").Bool() } // Messages from a cancelled worker can still arrive.
+	for i, task := range request.Tasks {
+		onProgress := p.guardedFunc(func(args []js.Value) {
 			if current() {
 				p.update(app.SearchProgress{Worker: i, Run: args[0].Int()})
 			}
 		})
-		p.runWorkerTask("find", bytesToJS(task), tell, func(answer js.Value, why string) {
-			tell.Release()
+		p.runWorkerTask("find", bytesToJS(task), onProgress, func(answer js.Value, errText string) {
+			onProgress.Release()
 			if !current() {
 				return
 			}
-			result := app.SearchResult{Worker: i, Error: why}
-			if why == "" {
+			result := app.SearchResult{Worker: i, Error: errText}
+			if errText == "" {
 				result.Answer = string(bytesFromJS(answer))
 			}
 			p.update(result)
@@ -61,12 +61,12 @@ func (p *page) startSearch(work browser.StartSearch) {
 	}
 }
 
-// logsTask is what the program for long tasks is doing with logs. files is an array, and undefined if it is doing nothing.
+// logsTask is the worker's task of reading logs. files is an array of the files, or undefined if no task is running.
+// controller is the task's AbortController.
 type logsTask struct{ files, controller js.Value }
 
-// readLogs lets the program for long tasks read logs. It gets the files and not their content, so that
-// they may be of any size. Further logs are added to those of the open report, and to those that are still
-// being read: then the program starts again with all of them.
+// readLogs has the worker read logs. The worker gets the files rather than their content, so they may be of any size.
+// New logs are added to those of the open report or of the running task, and the worker starts again with all of them.
 func (p *page) readLogs(files js.Value) {
 	all := js.Global().Get("Array").New()
 	switch {
@@ -81,22 +81,22 @@ func (p *page) readLogs(files js.Value) {
 	}
 	p.logsTask.files, p.logsTask.controller = all, js.Global().Get("AbortController").New()
 	signal := p.logsTask.controller.Get("signal")
-	current := func() bool { return !signal.Get("aborted").Bool() } // Messages of an ended worker can still arrive.
+	current := func() bool { return !signal.Get("aborted").Bool() } // Messages from a cancelled worker can still arrive.
 	count := all.Length()
-	tell := p.guardedFunc(func(args []js.Value) {
+	onProgress := p.guardedFunc(func(args []js.Value) {
 		if current() {
 			p.update(app.ReadingLogs{Files: count, Part: args[0].Float()})
 		}
 	})
 	p.update(app.ReadingLogs{Files: count})
-	p.runWorkerTask("logs", all, tell, func(answer js.Value, why string) {
-		tell.Release()
+	p.runWorkerTask("logs", all, onProgress, func(answer js.Value, errText string) {
+		onProgress.Release()
 		if !current() {
 			return
 		}
 		p.logsTask.files = js.Undefined()
-		if why != "" {
-			p.update(app.LogsRead{Error: why})
+		if errText != "" {
+			p.update(app.LogsRead{Error: errText})
 			return
 		}
 		p.logFiles = all

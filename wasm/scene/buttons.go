@@ -9,7 +9,7 @@ import (
 	"glassraft/wasm/app/action"
 )
 
-// drawActionButton draws an action's button inside the current group.
+// drawActionButton draws an action's button inside the current group. An empty label stands for the action's own.
 func drawActionButton(b *builder, parent string, m *app.Model, id action.ID, label string) {
 	a, _ := m.Actions.ByID(id)
 	if label == "" {
@@ -22,19 +22,19 @@ func drawActionButton(b *builder, parent string, m *app.Model, id action.ID, lab
 		"title", a.Help+keyHint(a.Key), "aria-disabled", when(!a.Enabled(), "true"))
 }
 
-// shortLabels are for buttons that are next to the thing they are about.
+// shortLabels replace the labels of actions whose buttons are next to the script or lesson that they act on.
 var shortLabels = map[action.ID]string{
 	action.ScriptBack: "Back", action.ScriptRunToEnd: "To the end", action.ScriptRestart: "Start over",
 	action.EditScript: "Edit", action.CloseScript: "Close", action.LoadDraft: "Load", action.DiscardDraft: "Discard",
 	action.LessonBack: "Back",
 }
 
-// isEnabled reports whether an action is possible.
 func isEnabled(m *app.Model, id action.ID) bool {
 	a, ok := m.Actions.ByID(id)
 	return ok && a.Enabled()
 }
 
+// drawToolButton draws an action's button as a group of its own, directly in a root. In the toolbar, it has an icon.
 func drawToolButton(b *builder, root string, m *app.Model, a action.Action) {
 	label, icon := a.Label, ""
 	if root == RootToolbar {
@@ -71,7 +71,7 @@ func drawToolButton(b *builder, root string, m *app.Model, a action.Action) {
 	})
 }
 
-// icons are paths in a square of 16 units. They need no translation.
+// icons are SVG paths in a 16 by 16 view box, by action ID.
 var icons = map[string]string{
 	"start": "M4 3v10 M13 3.5 6.5 8l6.5 4.5z",
 	"back":  "M11 3 4.5 8l6.5 5z",
@@ -81,8 +81,8 @@ var icons = map[string]string{
 	"end":   "M12 3v10 M3 3.5 9.5 8 3 12.5z",
 }
 
-// accessibleName returns the accessible name of a button that shows an icon or a sign instead of a word,
-// and "" for any other button.
+// accessibleName returns the aria-label of a button that shows an icon or a symbol instead of text, and "" for any
+// other button.
 func accessibleName(a action.Action, label, icon string) string {
 	switch {
 	case icon != "":
@@ -93,7 +93,7 @@ func accessibleName(a action.Action, label, icon string) string {
 	return ""
 }
 
-// drawPlayButton draws a button with a word that plays or pauses the run.
+// drawPlayButton draws a text button that plays or pauses the run.
 func drawPlayButton(b *builder, m *app.Model, parent, testID string) {
 	a, _ := m.Actions.ByID(action.Play)
 	label := a.Label
@@ -103,7 +103,7 @@ func drawPlayButton(b *builder, m *app.Model, parent, testID string) {
 	b.text(parent, "lesson.play", "button", label, "type", "button", "data-act", string(a.ID), "data-testid", testID, "title", a.Help+keyHint(a.Key))
 }
 
-// drawSelect draws a select whose options are the arguments of an action.
+// drawSelect draws a drop-down list whose options are the arguments of an action.
 func drawSelect(b *builder, root string, act action.ID, label string, options []action.Option, value string) {
 	id := string(act)
 	key := "choice." + id
@@ -117,6 +117,7 @@ func drawSelect(b *builder, root string, act action.ID, label string, options []
 	})
 }
 
+// keyHint returns the suffix of a tooltip that names the keyboard shortcut, or "" if there is none.
 func keyHint(key string) string {
 	if key == "" {
 		return ""
@@ -126,6 +127,7 @@ func keyHint(key string) string {
 
 var keyNames = strings.NewReplacer("ArrowLeft", "Left", "ArrowRight", "Right", "ArrowUp", "Up", "ArrowDown", "Down", "+", " + ")
 
+// keyName returns a keyboard shortcut as it is shown to the user.
 func keyName(key string) string {
 	switch key {
 	case " ":

@@ -8,8 +8,8 @@ import (
 	"glassraft/wasm/app/command"
 )
 
-// drawContextBar draws the actions below the stage: a request, and those for the selected node or message. A presentation has
-// only the latter.
+// drawContextBar draws the bar below the stage: the request field, and the actions for the selected node or message. A
+// presentation has no request field.
 func drawContextBar(b *builder, m *app.Model) {
 	where, about, to := action.Where(""), "", "the leader"
 	if v, ok := m.Panels.SelectedMessage(); ok {
@@ -50,7 +50,7 @@ func drawContextBar(b *builder, m *app.Model) {
 	}
 }
 
-// drawRequestField draws the field for a request to a node, and its button.
+// drawRequestField draws the text field for a client request, and the Propose button.
 func drawRequestField(b *builder, m *app.Model, to string) {
 	b.addGroup("request", nil, func() {
 		b.add(RootContext, "request", "label", "class", "field")

@@ -56,7 +56,7 @@ func drawOwnLessons(b *builder, m *app.Model) {
 	}
 }
 
-// drawLoadingStatus says why a list is missing.
+// drawLoadingStatus shows that the list of lessons and scripts is still loading, or why it failed to load.
 func drawLoadingStatus(b *builder, m *app.Model) {
 	switch {
 	case m.Course.Error != "":
@@ -66,8 +66,7 @@ func drawLoadingStatus(b *builder, m *app.Model) {
 	}
 }
 
-// drawScriptsDialog lists etcd/raft's own scripts, and offers to open a file or to write
-// a new script.
+// drawScriptsDialog lists etcd/raft's own scripts, with buttons to open a file or write a new script.
 func drawScriptsDialog(b *builder, m *app.Model) {
 	b.addGroup("card", nil, func() {
 		drawDialogHeader(b, "Scripts", "A script is a run as text: commands, and what you expect of them.")

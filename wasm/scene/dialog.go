@@ -39,7 +39,7 @@ func drawDialog(b *builder, m *app.Model) {
 	}
 }
 
-// drawDialogHeader begins a dialog with its title and a sentence about it.
+// drawDialogHeader begins a dialog with its title and, optionally, a description.
 func drawDialogHeader(b *builder, title, text string) {
 	b.add(RootForm, "card", "div", "class", "card", "data-testid", "dialog")
 	b.text("card", "card.title", "h2", title, "id", "dialog-title")
@@ -48,8 +48,8 @@ func drawDialogHeader(b *builder, title, text string) {
 	}
 }
 
-// drawDialogFooter draws the buttons at the end of a dialog: Close, or Cancel and a button
-// that submits.
+// drawDialogFooter draws a dialog's buttons: Close if submit is "", otherwise Cancel and a submit button with that
+// label.
 func drawDialogFooter(b *builder, submit string) {
 	row := b.add("card", "card.ends", "div", "class", "ends")
 	b.text(row, "card.close", "button", map[bool]string{true: "Close", false: "Cancel"}[submit == ""], "type", "button", "data-act", string(action.CloseDialog), "data-testid", "dialog-close")
@@ -58,7 +58,7 @@ func drawDialogFooter(b *builder, submit string) {
 	}
 }
 
-// drawFormDialog draws the fields of an action.
+// drawFormDialog draws the form that asks for the arguments of an action.
 func drawFormDialog(b *builder, m *app.Model) {
 	d := m.Dialogs.Current
 	b.addGroup("card", nil, func() {
@@ -80,19 +80,20 @@ func drawFormDialog(b *builder, m *app.Model) {
 	})
 }
 
+// drawField draws a field of a form with its label, and its hint or error.
 func drawField(b *builder, m *app.Model, f action.Field) {
 	d := m.Dialogs.Current
 	key := "field." + cmp.Or(f.TestID, f.Name)
 	value := d.Values[f.Name]
-	wrong := d.Error != "" && d.Field == f.Name
-	about := ""
-	if wrong {
-		about = key + "-error"
+	invalid := d.Error != "" && d.Field == f.Name
+	describedBy := ""
+	if invalid {
+		describedBy = key + "-error"
 	} else if f.Hint != "" {
-		about = key + "-hint"
+		describedBy = key + "-hint"
 	}
 	row := b.add("card", key, "label", "class", "row"+when(f.Kind == action.CheckboxField, " check"))
-	common := []string{"data-input", f.Name, "data-testid", key, "aria-describedby", about, "aria-invalid", when(wrong, "true"), "autocomplete", "off", "spellcheck", "false"}
+	common := []string{"data-input", f.Name, "data-testid", key, "aria-describedby", describedBy, "aria-invalid", when(invalid, "true"), "autocomplete", "off", "spellcheck", "false"}
 	input := key + ".input"
 	if f.Kind != action.CheckboxField {
 		b.text(row, key+".label", "span", f.Label, "class", "name")
@@ -112,13 +113,14 @@ func drawField(b *builder, m *app.Model, f action.Field) {
 		b.control(row, input, "input", value, append(common, "type", "text")...)
 	}
 	switch {
-	case wrong:
+	case invalid:
 		b.text("card", key+".error", "p", d.Error, "id", key+"-error", "class", "error", "role", "alert", "data-testid", "dialog-error")
 	case f.Hint != "":
 		b.text("card", key+".hint", "p", f.Hint, "id", key+"-hint", "class", "hint")
 	}
 }
 
+// trimEllipsis removes the " …" from the label of an action that opens a dialog.
 func trimEllipsis(label string) string {
 	for len(label) > 0 && (label[len(label)-1] == ' ' || label[len(label)-1] >= 0x80) {
 		label = label[:len(label)-1]
@@ -126,7 +128,7 @@ func trimEllipsis(label string) string {
 	return label
 }
 
-// drawHelpDialog explains the picture and lists every key.
+// drawHelpDialog draws the legend of the stage and the keyboard shortcuts.
 func drawHelpDialog(b *builder, m *app.Model) {
 	b.addGroup("card", "help", func() {
 		drawDialogHeader(b, "The picture", "")
@@ -148,7 +150,7 @@ func drawHelpDialog(b *builder, m *app.Model) {
 	})
 }
 
-// stageLegend explain what the stage shows.
+// stageLegend explains the shapes and colours on the stage.
 var stageLegend = []string{
 	"Each circle is a node that runs the real library. Its colour and number show its term. A solid disc is the leader, a broken outline a candidate. The ring around it shows what's left of its election timeout or, for a leader, the time to its next heartbeat.",
 	"Boxes carry entries, diamonds are votes, dots are heartbeats, and a box in a box is a snapshot. Solid shapes are requests, hollow ones are responses. A red broken edge is a refusal.",
@@ -156,8 +158,7 @@ var stageLegend = []string{
 	"In the logs, an entry has a broken edge until it's committed and a thick base once it's applied. Hatched entries aren't on disk yet. A red frame marks an entry that conflicts with the leader's log.",
 }
 
-// drawSafetyDialog lists the properties that are checked, what each one means, and where
-// it is violated.
+// drawSafetyDialog lists the checked properties, what each one means, and where it is violated.
 func drawSafetyDialog(b *builder, m *app.Model) {
 	b.addGroup("card", nil, func() {
 		drawDialogHeader(b, "What is checked", "")
@@ -192,7 +193,7 @@ func drawSafetyDialog(b *builder, m *app.Model) {
 	})
 }
 
-// drawPalette finds actions by name and accepts commands.
+// drawPalette draws the command palette, which finds actions by name and accepts commands.
 func drawPalette(b *builder, m *app.Model) {
 	b.addGroup("card", nil, func() {
 		d := m.Dialogs.Current

@@ -47,8 +47,8 @@ func Patch(before, after Scene) []byte {
 	return w.finish()
 }
 
-// diffGroups writes the groups of one root. It places them from last to first, so that the sibling
-// before which a group is inserted already exists.
+// diffGroups writes the operations for the groups of one root. It works from last to first, so that the sibling before
+// which a group is inserted already exists.
 func (w *patchWriter) diffGroups(before, after Scene, family []sibling) {
 	markMoved(family)
 	next := ""
@@ -70,8 +70,7 @@ func (w *patchWriter) diffGroups(before, after Scene, family []sibling) {
 	}
 }
 
-// sameGroups reports whether two scenes have the same groups in the same order, which
-// is the usual case.
+// sameGroups reports whether two scenes have the same groups in the same order, which is the usual case.
 func sameGroups(before, after Scene) bool {
 	if len(before) != len(after) {
 		return false
@@ -90,8 +89,8 @@ func sameElement(a, b *Element) bool { return a.Key == b.Key && a.Parent == b.Pa
 type sibling struct {
 	newIndex int  // its index in the new picture
 	oldIndex int  // its index in the old picture, if it is kept
-	kept     bool // it is on the page already
-	moved    bool // it is kept, but needs another place
+	kept     bool // it is already on the page
+	moved    bool // it is kept, but must move
 }
 
 // markMoved marks the fewest siblings that must move to turn the old order into the new one. The
@@ -136,8 +135,8 @@ func inOrder(family []sibling) bool {
 	return true
 }
 
-// createGroup writes a new group. Its elements are in document order, so each goes to the
-// end of its parent.
+// createGroup writes the operations that create a group. Its elements are in document order, so each is appended to its
+// parent.
 func (w *patchWriter) createGroup(g *Group, before string) {
 	w.createElement(&g.Elements[0], before, g.Animated...)
 	for i := range g.Elements[1:] {
@@ -145,12 +144,12 @@ func (w *patchWriter) createGroup(g *Group, before string) {
 	}
 }
 
-// createElement writes a new element with its text and attributes, which goes before a sibling,
-// or to the end if before is "".
-func (w *patchWriter) createElement(e *Element, before string, moves ...Attr) {
+// createElement writes the operation that creates an element with its text and attributes. The element is inserted
+// before a sibling, or appended if before is "".
+func (w *patchWriter) createElement(e *Element, before string, animated ...Attr) {
 	w.writeInsertOp("c", before, e.Key, e.Parent, e.Tag)
 	w.appendOperands(e.Text)
-	for _, a := range moves {
+	for _, a := range animated {
 		w.appendOperands(a.Name, a.Value)
 	}
 	for _, a := range e.Attrs {
@@ -161,14 +160,14 @@ func (w *patchWriter) createElement(e *Element, before string, moves ...Attr) {
 	}
 }
 
-// diffGroup writes the differences between two drawings of a group.
+// diffGroup writes the differences between two versions of a group.
 func (w *patchWriter) diffGroup(was, is *Group) {
 	if was == is {
 		return
 	}
 	before, after := was.Elements, is.Elements
 	switch {
-	case &before[0] == &after[0]: // They share their elements, so only Moves can differ.
+	case &before[0] == &after[0]: // They share their elements, so only Animated can differ.
 	case sameElements(before, after):
 		for i := 1; i < len(after); i++ {
 			w.diffElement(&before[i], nil, &after[i], nil)
@@ -180,7 +179,7 @@ func (w *patchWriter) diffGroup(was, is *Group) {
 	w.diffElement(&before[0], was.Animated, &after[0], is.Animated)
 }
 
-// sameElements reports whether two drawings of a group have the same elements in the same order.
+// sameElements reports whether two versions of a group have the same elements in the same order.
 func sameElements(before, after []Element) bool {
 	if len(before) != len(after) {
 		return false
@@ -263,8 +262,8 @@ func parentIndexes(elements []Element) []int {
 }
 
 // diffElement writes the differences between two versions of an element: attributes, text and value.
-func (w *patchWriter) diffElement(was *Element, wasMoves []Attr, is *Element, moves []Attr) {
-	w.diffAttributes(is.Key, wasMoves, moves)
+func (w *patchWriter) diffElement(was *Element, wasAnimated []Attr, is *Element, animated []Attr) {
+	w.diffAttributes(is.Key, wasAnimated, animated)
 	if was == is {
 		return
 	}
@@ -296,7 +295,7 @@ func (w *patchWriter) diffAttributes(key string, was, is []Attr) {
 	}
 }
 
-// resetPatch returns a patch that leads to the scene from whatever the page shows.
+// resetPatch returns a patch that empties the page and then builds the scene.
 func resetPatch(s Scene) []byte {
 	w := &patchWriter{out: []byte{'['}}
 	w.writeOp("e")

@@ -1,14 +1,15 @@
-// Package scene draws the page. It turns the page's model into a list of keyed elements, and computes the
-// patch between two such lists. It is pure geometry and text: the browser only ever sees the patches.
+// Package scene draws the page. It is a small virtual DOM: it turns the page's model into a Scene, a list of keyed
+// elements, and computes the patch between two scenes. The browser only ever sees the patches. A picture is what
+// the page shows in one animation frame; the word frame is taken by view.Frame, the state of the cluster.
 //
 // It decides nothing: wasm/app decides what is selected and which actions are possible. It also sets no
 // styles: an element only has a class, and web/src/style.css sets colours, type sizes and spacing.
 //
-// Read scene.go (elements, groups and how they are listed), painter.go (which groups are redrawn, and which
-// are reused), stage.go (the cluster) and diff.go (patches). Every other part of the page has a file that is
-// named after it.
+// Read screen.go first: it leads from the model to the patch, and lists the parts of the page. Each part is a
+// function, such as drawNodes, in a file that is named after it. Then read scene.go (elements and groups),
+// builder.go (how parts add them, and when they are reused) and diff.go (patches).
 //
-// The data- attributes of an element say what it is for. Package wasm (events.go, pointer.go) reads those in
+// The data- attributes of an element say what it is for. Package wasm (events.go and its neighbours) reads those in
 // the first part of this table, patch.js the second, style.css the next two, and the tests the last. Some
 // elements of index.html have them, too.
 //
@@ -36,5 +37,5 @@
 // The scripts in index.html have attributes of their own, such as data-module, which tools/site fills in.
 //
 //	screen := scene.NewScreen(apply) // apply hands a patch to glassraftHost.applyPatch in the page
-//	faults := screen.Show(model)     // whenever the model has changed
+//	errs := screen.Show(model)       // whenever the model has changed
 package scene

@@ -33,7 +33,7 @@ func drawEditor(b *builder, e *editor.Model) {
 			text = e.Error
 		}
 		b.text("script.help", "script.error", "p", text, "id", "script-error", "class", when(e.Error != "", "error")+when(e.Error == "", "hint"), "data-testid", "script-error")
-		// The row is there without words too, so that the editor keeps its height.
+		// The row is drawn even without completions, so that the editor keeps its height.
 		row := b.add("script.help", "script.words", "div", "class", "words", "role", "group", "aria-label", "What you can write here")
 		for _, word := range e.Words {
 			b.text(row, "script.word."+word, "button", word, "type", "button", "data-act", string(action.CompleteWord), "data-arg", word, "translate", "no", "data-testid", "script-word")
@@ -41,6 +41,7 @@ func drawEditor(b *builder, e *editor.Model) {
 	})
 }
 
+// editorState is the stamp of the editor's groups.
 type editorState struct {
 	text, err, words, preview string
 	line, caret, at           int
@@ -50,15 +51,15 @@ func editorStamp(e *editor.Model) editorState {
 	return editorState{e.Text, e.Error, strings.Join(e.Words, " "), fmt.Sprint(e.Preview), e.ErrorLine, e.SetCaret, e.Line()}
 }
 
-// drawLessonPreview shows what the reader of a lesson will see at the caret's position. While
-// the text has an error, it shows what the reader saw before.
-func drawLessonPreview(b *builder, v editor.Preview, wrong bool) {
+// drawLessonPreview shows what the reader of a lesson will see at the caret's position. While the text has an error, it
+// shows the last valid preview.
+func drawLessonPreview(b *builder, v editor.Preview, invalid bool) {
 	if v.Question == "" && len(v.Paragraphs) == 0 {
 		return
 	}
 	b.add("script.help", "script.preview", "div", "class", "preview", "role", "group", "aria-label", "What the reader sees", "data-testid", "script-preview")
 	head := "What the reader sees"
-	if wrong {
+	if invalid {
 		head = "What the reader saw before"
 	}
 	b.text("script.preview", "script.preview.head", "h3", head)

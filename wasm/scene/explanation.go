@@ -10,8 +10,8 @@ import (
 	"glassraft/wasm/app/action"
 )
 
-// drawHeadline explains the current event at the top of the page. In a lesson, the lesson's text
-// is there, and the explanation is in a panel.
+// drawHeadline explains the current event at the top of the page. In a lesson, the lesson's text takes that place, and
+// the explanation is in a panel.
 func drawHeadline(b *builder, m *app.Model) {
 	if m.Lessons.HasLesson() {
 		return
@@ -38,28 +38,28 @@ func drawHeadline(b *builder, m *app.Model) {
 			drawActionButton(b, head, m, action.TogglePresenting, "Leave (Esc)")
 		}
 		letters := explanationLength(m)
-		said := b.add("headline.text", "headline.said", "div", "class", "said"+when(letters > headlineLengthLong, " long")+when(letters > headlineLengthBroad, " broad"))
-		drawExplanation(b, m, said)
+		body := b.add("headline.text", "headline.said", "div", "class", "said"+when(letters > headlineLengthLong, " long")+when(letters > headlineLengthBroad, " broad"))
+		drawExplanation(b, m, body)
 		if m.Navigation.OffersTour {
-			moves := b.add("headline.text", "headline.moves", "div", "class", "moves")
+			buttons := b.add("headline.text", "headline.moves", "div", "class", "moves")
 			a, _ := m.Actions.ByID(action.StartIntro)
-			b.text(moves, "headline.tour", "button", a.Label, "type", "button", "class", "primary", "data-act", string(a.ID), "data-testid", string(a.ID), "title", a.Help)
+			b.text(buttons, "headline.tour", "button", a.Label, "type", "button", "class", "primary", "data-act", string(a.ID), "data-testid", string(a.ID), "title", a.Help)
 		} else if m.Appearance.Presenting {
-			moves := b.add("headline.text", "headline.moves", "div", "class", "moves")
+			buttons := b.add("headline.text", "headline.moves", "div", "class", "moves")
 			a, _ := m.Actions.ByID(action.Next)
-			b.text(moves, "headline.next", "button", a.Label, "type", "button", "class", "primary", "data-act", string(a.ID), "data-testid", "present-next", "title", a.Help+keyHint(a.Key))
+			b.text(buttons, "headline.next", "button", a.Label, "type", "button", "class", "primary", "data-act", string(a.ID), "data-testid", "present-next", "title", a.Help+keyHint(a.Key))
 		}
 	})
 }
 
-// headlineLengthLong is how many letters of the headline fit in the usual size. Longer ones are set in a smaller size, and those
-// above headlineLengthBroad in longer lines, too: in a low window, there is room for three.
+// A headline with more letters than headlineLengthLong gets smaller type. Above headlineLengthBroad it also gets longer
+// lines, because a short window has room for only three.
 const (
 	headlineLengthLong  = 150
 	headlineLengthBroad = 280
 )
 
-// explanationLength returns the length of what explanation draws.
+// explanationLength returns the number of letters that drawExplanation draws.
 func explanationLength(m *app.Model) int {
 	letters := utf8.RuneCountInString(m.Session.Why.Sentence)
 	for _, v := range m.Session.Checks().Violations() {
@@ -70,13 +70,13 @@ func explanationLength(m *app.Model) int {
 
 // drawExplanation draws the sentence about the current event, and the violations.
 func drawExplanation(b *builder, m *app.Model, parent string) {
-	for i, v := range m.Session.Checks().Violations() { // One event can break a promise more than once.
+	for i, v := range m.Session.Checks().Violations() { // One event can violate a property more than once.
 		b.text(parent, fmt.Sprintf("%s.violation.%d", parent, i), "p", v.Property.String()+" is violated: "+v.Reason, "class", "error", "data-testid", "violation")
 	}
 	b.text(parent, parent+".sentence", "p", m.Session.Why.Sentence, "class", "sentence", "translate", when(m.Logs.IsOpen(), "no"), "data-testid", "why", "aria-live", when(!m.Session.Playing, "polite"))
 }
 
-// drawWhyPanel shows in detail what the event did.
+// drawWhyPanel draws the details of the current event: the changes, raft's log lines and the Ready.
 func drawWhyPanel(b *builder, m *app.Model) {
 	b.addGroup("why.text", m.Stamp(false), func() {
 		b.add(RootWhy, "why.text", "div")
@@ -106,7 +106,8 @@ func drawWhyPanel(b *builder, m *app.Model) {
 	}
 }
 
-// drawCollapsible shows a text that the user can unfold. It has a group of its own, so that it stays unfolded.
+// drawCollapsible draws a text that the user can expand. It is a group of its own, so that it stays expanded when the
+// panel is redrawn.
 func drawCollapsible(b *builder, key, summary, text, testID string) {
 	b.addGroup(key, text, func() {
 		b.add(RootWhy, key, "details", "class", "raw")
@@ -115,6 +116,7 @@ func drawCollapsible(b *builder, key, summary, text, testID string) {
 	})
 }
 
+// drawChanges lists the values that the current event changed, before and after.
 func drawChanges(b *builder, m *app.Model) {
 	const shownMax = 12
 	changes := m.Session.Why.Changes

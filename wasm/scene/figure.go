@@ -5,14 +5,14 @@ import (
 	"strings"
 )
 
-// drawFigure shows a picture that was drawn in advance: see web.Figure.
-func drawFigure(b *builder, parent, key, drawn string) {
-	if drawn == "" {
+// drawFigure draws a lesson's figure from its prerendered description: see web.Figure.
+func drawFigure(b *builder, parent, key, description string) {
+	if description == "" {
 		return
 	}
 	b.add(parent, key, "div", "class", "figure", "data-testid", "figure")
 	keys := [3]string{key} // the keys of the enclosing elements, by depth
-	for i, line := range strings.Split(strings.TrimSuffix(drawn, "\n"), "\n") {
+	for i, line := range strings.Split(strings.TrimSuffix(description, "\n"), "\n") {
 		depth := 0
 		for line[depth] == ' ' {
 			depth++

@@ -10,7 +10,7 @@ import (
 	"glassraft/wasm/app/session"
 )
 
-// drawNavigation draws the buttons next to the page's name: lessons and scripts, for example.
+// drawNavigation draws the buttons next to the page's name, such as Lessons and Scripts.
 func drawNavigation(b *builder, m *app.Model) {
 	for _, a := range m.Actions.All() {
 		if a.Where == action.WherePlaces {
@@ -23,7 +23,7 @@ func drawNavigation(b *builder, m *app.Model) {
 	}
 }
 
-// drawToolbar draws the playback controls. They never move.
+// drawToolbar draws the playback controls.
 func drawToolbar(b *builder, m *app.Model) {
 	for _, a := range m.Actions.All() {
 		if a.Where == action.WhereToolbar {
@@ -38,25 +38,25 @@ func drawToolbar(b *builder, m *app.Model) {
 	drawSelect(b, RootToolbar, action.SetStepSize, "Step", sizes, session.StepSizes[m.Session.Step].ID)
 }
 
-// drawClock draws the time of the shown moment.
+// drawClock draws the simulated time or, for the logs of a real cluster, the time of day.
 func drawClock(b *builder, m *app.Model) {
 	type stamp struct {
 		at, unit string
-		hastens  bool
+		fast     bool
 	}
 	s := stamp{num(float64(m.Session.Clock) / float64(core.Millisecond)), " ms", m.Session.FastForwarding()}
 	if m.Logs.IsOpen() {
 		s.at, s.unit = m.Logs.TimeOfDay(m.Session.Frame.Event), ""
 	}
 	addAnimatedGroup(b, "clock.time", s, nil, func() {
-		b.add(RootClock, "clock.time", "span", "class", "time"+when(s.hastens, " hastens"), "title", when(s.hastens, "Only heartbeats are happening, so we're playing at six times the speed"))
+		b.add(RootClock, "clock.time", "span", "class", "time"+when(s.fast, " hastens"), "title", when(s.fast, "Only heartbeats are happening, so we're playing at six times the speed"))
 		b.text("clock.time", "clock.ms", "b", s.at, "data-testid", "time")
 		b.text("clock.time", "clock.unit", "span", s.unit)
-		b.text("clock.time", "clock.hastens", "span", " ×6", "class", "haste", "aria-hidden", when(!s.hastens, "true"))
+		b.text("clock.time", "clock.hastens", "span", " ×6", "class", "haste", "aria-hidden", when(!s.fast, "true"))
 	})
 }
 
-// drawEventCounter draws the position in the run.
+// drawEventCounter draws the position in the run: "event 3 of 12".
 func drawEventCounter(b *builder, m *app.Model) {
 	place := [2]int{m.Session.Frame.Event, m.Session.Total()}
 	b.addGroup("clock.event", place, func() {

@@ -11,9 +11,9 @@ import (
 	"glassraft/wasm/app/player"
 )
 
-// lessonHighlights returns the nodes that the lesson's text is about or that the user can choose from, and the
-// values and messages that the text is about: see player.Reading. In a lesson, nothing is marked while
-// a film plays.
+// lessonHighlights returns what to highlight for the lesson's current text: the nodes that it names or offers as
+// answers, and the values and message types that it mentions (see player.Reading). Outside the intro, nothing is
+// highlighted during playback.
 func lessonHighlights(m *app.Model) (named []core.NodeID, about []string) {
 	if !m.Lessons.HasLesson() || m.Lessons.Playback().On() && !m.Intro.IsOpen() {
 		return nil, nil
@@ -33,8 +33,7 @@ func lessonHighlights(m *app.Model) (named []core.NodeID, about []string) {
 	return named, nil
 }
 
-// highlightsOn returns what the lesson's text is about if it names a node: an entry's index or 0, and whether it
-// is about the node's term.
+// highlightsOn returns what to highlight on a node: the index of an entry or 0, and whether to highlight its term.
 func (l layout) highlightsOn(n *view.Node) (entry core.Index, term bool) {
 	if !slices.Contains(l.highlightedNodes, n.ID) {
 		return 0, false
@@ -45,7 +44,7 @@ func (l layout) highlightsOn(n *view.Node) (entry core.Index, term bool) {
 		case node != n.Name:
 		case value == "term":
 			term = true
-		case entry > 0: // the first one is what they are about
+		case entry > 0: // Only the first entry is highlighted.
 		case value == "last":
 			entry = n.Log.Last().Index
 		case value == "commit":

@@ -35,7 +35,7 @@ func drawInspector(b *builder, m *app.Model) {
 	})
 }
 
-// drawFacts lists names and values, and leaves out empty values.
+// drawFacts draws a definition list from pairs of names and values. It skips empty values.
 func drawFacts(b *builder, key string, pairs ...string) {
 	list := b.add("inspect", key, "dl", "class", "facts")
 	for i := 0; i+1 < len(pairs); i += 2 {
@@ -73,7 +73,7 @@ func drawMessageDetails(b *builder, m *app.Model, v *view.Message) {
 	}
 }
 
-// dueText says when a disk or a state machine will finish an operation.
+// dueText describes when a disk or a state machine will finish an operation.
 func dueText(due core.Time) string {
 	if due == core.Never {
 		return "waits for the disk, which hangs"
@@ -137,7 +137,7 @@ func drawNodeDetails(b *builder, m *app.Model, n *view.Node) {
 	}
 }
 
-// drawMemberDetails shows what logs say about a member of a real cluster.
+// drawMemberDetails shows what the logs of a real cluster say about one of its members.
 func drawMemberDetails(b *builder, m *app.Model, n *view.Node) {
 	b.text("inspect", "inspect.title", "h3", n.Name+when(!n.Up, " is down")+when(n.DownReason != "", ": "+n.DownReason), "data-testid", "inspector-title", "translate", "no")
 	list := b.add("inspect", "member", "dl", "class", "facts")
@@ -172,8 +172,7 @@ func isRequestWaiting(n *view.Node, id string) bool {
 	return false
 }
 
-// drawStateMachine lists the keys and values of the state machine, and marks those that
-// the event changed.
+// drawStateMachine lists the keys and values of a node's state machine, and marks those that the current event changed.
 func drawStateMachine(b *builder, m *app.Model, n *view.Node) {
 	if !n.Up || len(n.Values) == 0 {
 		b.text("inspect", "machine.none", "p", valuesText(n, false), "class", "hint")
@@ -202,7 +201,7 @@ func drawStateMachine(b *builder, m *app.Model, n *view.Node) {
 	}
 }
 
-// drawClientSessions lists the clients that the state machine remembers.
+// drawClientSessions lists the client sessions with which the state machine detects duplicate requests.
 func drawClientSessions(b *builder, n *view.Node) {
 	const shownMax = 12
 	if len(n.Sessions) == 0 {
@@ -235,6 +234,7 @@ func snapshotText(n *view.Node) string {
 	return "none"
 }
 
+// drawProgressTable draws a leader's replication progress for each peer.
 func drawProgressTable(b *builder, n *view.Node) {
 	table := b.add("inspect", "progress", "table", "class", "progress")
 	b.text(table, "progress.caption", "caption", "What "+n.Name+" knows about the others", "class", "aside")
@@ -257,8 +257,7 @@ func drawProgressTable(b *builder, n *view.Node) {
 	}
 }
 
-// pausedText says why a leader sends a peer no more entries, and what will change
-// that (tracker.Progress.IsPaused).
+// pausedText explains why replication to a peer is paused (tracker.Progress.IsPaused), and what resumes it.
 func pausedText(p view.Progress) string {
 	switch {
 	case !p.Paused:
@@ -304,8 +303,8 @@ func drawEntryDetails(b *builder, m *app.Model) {
 	drawFacts(b, "index", "committed", committed, "reply", replyText(m))
 }
 
-// replyText says how the request at the selected index was answered, and to
-// whom. It returns "" if there is no request at that index.
+// replyText describes the reply to the request at the selected index, and who received it. It returns "" if there is no
+// request at that index.
 func replyText(m *app.Model) string {
 	a, ok := m.Session.Checks().Answer(m.Panels.Selection.Index)
 	if !ok {

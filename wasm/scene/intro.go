@@ -11,10 +11,8 @@ import (
 	"glassraft/wasm/app/intro"
 )
 
-// The first minute has actions of its own. There are no logs next to the stage yet, so each node shows
-// the value that it holds.
-
-// introState tells the style sheet about the first minute: "turn" means that it is the user's turn.
+// introState returns the value of data-minute for the style sheet: "turn" while the intro waits for the user, "yes"
+// during the rest of it, and otherwise "".
 func introState(m *app.Model) string {
 	if turn := m.Intro.Turn(); turn == intro.TurnCrash || turn == intro.TurnPredict {
 		return "turn"
@@ -22,7 +20,7 @@ func introState(m *app.Model) string {
 	return when(m.Intro.IsOpen(), "yes")
 }
 
-// drawIntroControls draws the buttons that pause and leave the first minute.
+// drawIntroControls draws the buttons that pause and skip the intro.
 func drawIntroControls(b *builder, m *app.Model, head string) {
 	if m.Intro.Turn() == intro.TurnLeave {
 		return
@@ -33,7 +31,7 @@ func drawIntroControls(b *builder, m *app.Model, head string) {
 	drawActionButton(b, head, m, action.LeaveIntro, "Skip")
 }
 
-// drawIntroButtons draws the buttons for what the user can do next.
+// drawIntroButtons draws the buttons that continue from the current step of the intro.
 func drawIntroButtons(b *builder, m *app.Model) {
 	row := "lesson.moves"
 	primary := func(id action.ID, label string) {
@@ -54,8 +52,8 @@ func drawIntroButtons(b *builder, m *app.Model) {
 	}
 }
 
-// storedValue returns the value that a node holds, and whether the node has applied it. Outside the first
-// minute it returns "".
+// storedValue returns the last value in a node's log, and whether the node has applied it. The intro has no log table
+// and shows this value instead; outside the intro, it returns "".
 func storedValue(m *app.Model, n *view.Node) (text string, applied bool) {
 	if !m.Intro.IsOpen() {
 		return "", false
@@ -68,8 +66,7 @@ func storedValue(m *app.Model, n *view.Node) (text string, applied bool) {
 	return "", false
 }
 
-// drawIntroClient draws the client that asked for the value, with its request on the way to the node or the
-// answer on the way back. It appears only in the first minute.
+// drawIntroClient draws the intro's client, with its request on the way to the node or the reply on the way back.
 func drawIntroClient(b *builder, m *app.Model) {
 	if !m.Intro.IsOpen() {
 		return
@@ -101,8 +98,8 @@ func drawIntroClient(b *builder, m *app.Model) {
 	})
 }
 
-// These place the client, in CSS pixels: its distance to the right of the node that it asks, and its
-// least distance from the edges of the stage.
+// The client's distance to the right of the node that it asks, and its least distance from the edges of the stage, in
+// CSS pixels.
 const (
 	clientDistance = 230
 	clientMargin   = 36

@@ -19,19 +19,19 @@ func deduplicateKeys(elements []Element) {
 		return
 	}
 	clear(taken)
-	given := make(map[string]string, len(elements)) // by the key as drawn: the new key of its latest element
+	newKeys := make(map[string]string, len(elements)) // maps an original key to the key that its latest element got
 	for i := range elements {
 		e := &elements[i]
-		if parent, inside := given[e.Parent]; inside {
+		if parent, inside := newKeys[e.Parent]; inside {
 			e.Parent = parent
 		}
 		key := uniqueKey(taken, e.Key)
-		taken[key], given[e.Key] = true, key
+		taken[key], newKeys[e.Key] = true, key
 		e.Key = key
 	}
 }
 
-// deduplicateGroupKeys makes the keys of groups unique. Other scenes may share a group, so it renames a copy.
+// deduplicateGroupKeys makes the keys of groups unique. It renames copies, because other scenes may share a group.
 func deduplicateGroupKeys(s Scene) {
 	taken := make(map[string]bool, len(s))
 	for i, g := range s {
@@ -55,12 +55,12 @@ func uniqueKey(taken map[string]bool, key string) string {
 }
 
 // withKeySuffix returns a copy of the group with a suffix on each key.
-func (g *Group) withKeySuffix(behind string) *Group {
+func (g *Group) withKeySuffix(suffix string) *Group {
 	elements := make([]Element, len(g.Elements))
 	for i, e := range g.Elements {
-		e.Key += behind
+		e.Key += suffix
 		if i > 0 {
-			e.Parent += behind
+			e.Parent += suffix
 		}
 		elements[i] = e
 	}

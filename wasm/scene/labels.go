@@ -9,9 +9,8 @@ import (
 	"glassraft/wasm/app/stage"
 )
 
-// labelSide says where a label is relative to its message. It is usually on the side of the link
-// on which the message travels, so that it covers neither the link nor the nodes at its ends. If
-// that place is taken, it is on another side.
+// labelSide is the position of a label relative to its message. The preferred one is on the message's side of the link,
+// where the label covers neither the link nor its nodes.
 type labelSide uint8
 
 const (
@@ -25,8 +24,7 @@ const (
 	labelBelowLeft
 )
 
-// These are the distance of a label from the middle of its message, and the approximate width of
-// a letter, in CSS pixels.
+// The distance of a label from the centre of its message, and the approximate width of a letter, in CSS pixels.
 const (
 	labelOffset      = 17
 	labelLetterWidth = 6.2
@@ -34,6 +32,7 @@ const (
 	labelBelowY      = labelOffset + 6
 )
 
+// labelOffsets has the text anchor of a label on each side, relative to the centre of its message.
 var labelOffsets = [...]struct {
 	x, y   float64
 	anchor string
@@ -42,8 +41,8 @@ var labelOffsets = [...]struct {
 	labelAboveRight: {-8, labelAboveY, "start"}, labelAboveLeft: {8, labelAboveY, "end"}, labelBelowRight: {-8, labelBelowY, "start"}, labelBelowLeft: {8, labelBelowY, "end"},
 }
 
-// labelFallbacks lists the other sides to try, best first, if the usual side of a label is taken:
-// first those on the same side of the link.
+// labelFallbacks lists the sides to try, best first, if the preferred side of a label is occupied. Those on the same
+// side of the link come first.
 var labelFallbacks = [...][]labelSide{
 	labelRight: {labelAboveRight, labelBelowRight, labelLeft, labelAboveLeft, labelBelowLeft, labelAbove, labelBelow},
 	labelLeft:  {labelAboveLeft, labelBelowLeft, labelRight, labelAboveRight, labelBelowRight, labelAbove, labelBelow},
@@ -51,8 +50,8 @@ var labelFallbacks = [...][]labelSide{
 	labelBelow: {labelBelowRight, labelBelowLeft, labelAbove, labelAboveRight, labelAboveLeft, labelRight, labelLeft},
 }
 
-// preferredLabelSide returns the preferred side of a label. A label that would leave the stage on the
-// right or left goes on the other side.
+// preferredLabelSide returns the best side for a message's label. A label that would stick out of the stage goes on the
+// opposite side.
 func (l layout) preferredLabelSide(v *view.Message) labelSide {
 	start, end := l.pointOnLink(v.From, v.To, v.ID.Copy, 0), l.pointOnLink(v.From, v.To, v.ID.Copy, 1)
 	dx, dy := end.x-start.x, end.y-start.y
@@ -70,13 +69,14 @@ func (l layout) preferredLabelSide(v *view.Message) labelSide {
 	return labelRight
 }
 
+// textWidth estimates the width of a label, in CSS pixels.
 func textWidth(text string) float64 { return labelLetterWidth * float64(utf8.RuneCountInString(text)) }
 
 // box is a rectangle on the stage.
 type box struct{ left, top, right, bottom float64 }
 
-func centredBox(p point, wide, high float64) box {
-	return box{p.x - wide/2, p.y - high/2, p.x + wide/2, p.y + high/2}
+func centredBox(p point, width, height float64) box {
+	return box{p.x - width/2, p.y - height/2, p.x + width/2, p.y + height/2}
 }
 
 // overlaps reports whether two boxes overlap. A box without width overlaps nothing.
@@ -97,8 +97,8 @@ func labelBox(p point, side labelSide, label string) box {
 	return box{x, p.y + at.y - 10, x + wide, p.y + at.y + 3}
 }
 
-// occupiedBoxes lists what labels may not cover, apart from the nodes: the words next to the nodes, and
-// the marks on the links.
+// occupiedBoxes returns the areas that labels must not cover, besides the nodes: the notes next to the nodes, and the
+// crosses and latencies on the links.
 func (l layout) occupiedBoxes(m *app.Model) (boxes []box) {
 	if l.radius >= stage.RadiusPlain {
 		for i, p := range l.nodes {
@@ -121,27 +121,27 @@ func (l layout) occupiedBoxes(m *app.Model) (boxes []box) {
 		if link.Cut {
 			part, wide = 0.5, 12
 		}
-		boxes = append(boxes, centredBox(l.toward(l.nodePosition(link.From), l.nodePosition(link.To), part), wide, 12))
+		boxes = append(boxes, centredBox(interpolate(l.nodePosition(link.From), l.nodePosition(link.To), part), wide, 12))
 	}
 	return boxes
 }
 
-// findLabelSide returns a side on which a label covers nothing, preferably the usual one. It returns
-// false if there is none.
-func (l layout) findLabelSide(p point, usual labelSide, label string, taken []box) (labelSide, bool) {
-	if l.isFree(labelBox(p, usual, label), taken) {
-		return usual, true
+// findLabelSide returns a side on which a label covers nothing, trying the preferred one first. It returns false if
+// there is none.
+func (l layout) findLabelSide(p point, preferred labelSide, label string, occupied []box) (labelSide, bool) {
+	if l.isFree(labelBox(p, preferred, label), occupied) {
+		return preferred, true
 	}
-	for _, side := range labelFallbacks[usual] {
-		if l.isFree(labelBox(p, side, label), taken) {
+	for _, side := range labelFallbacks[preferred] {
+		if l.isFree(labelBox(p, side, label), occupied) {
 			return side, true
 		}
 	}
-	return usual, false
+	return preferred, false
 }
 
 // isFree reports whether a box is inside the stage and covers nothing.
-func (l layout) isFree(a box, taken []box) bool {
+func (l layout) isFree(a box, occupied []box) bool {
 	if a.left < 2 || a.right > l.size.Width-2 || a.top < 2 || a.bottom > l.size.Height-2 {
 		return false
 	}
@@ -150,7 +150,7 @@ func (l layout) isFree(a box, taken []box) bool {
 			return false
 		}
 	}
-	for _, o := range taken {
+	for _, o := range occupied {
 		if a.overlaps(o) {
 			return false
 		}

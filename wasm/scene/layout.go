@@ -37,13 +37,13 @@ func newLayout(m *app.Model) layout {
 
 func (l layout) nodePosition(id core.NodeID) point { return l.nodes[id-1] }
 
-// hasNotesAbove reports whether a node's words are above it, as in the upper half of the stage.
+// hasNotesAbove reports whether a node's notes are above it, as they are in the upper half of the stage.
 func (l layout) hasNotesAbove(id core.NodeID) bool {
 	return stage.IsAbove(stage.Place{Y: l.nodePosition(id).y / l.size.Height})
 }
 
-// pointOnLink returns the position of a message on its way; progress runs from 0 to 1. Each
-// direction of a link has its own side, and a duplicate travels next to its original.
+// pointOnLink returns the position of a message between two nodes; progress runs from 0 to 1. Each direction has its
+// own side of the link, and a duplicate travels next to its original.
 func (l layout) pointOnLink(from, to core.NodeID, copy uint8, progress float64) point {
 	a, b := l.nodePosition(from), l.nodePosition(to)
 	dx, dy := b.x-a.x, b.y-a.y
@@ -61,8 +61,8 @@ func (l layout) pointOnLink(from, to core.NodeID, copy uint8, progress float64) 
 	}
 }
 
-// clearance returns the distance from a node's centre, in the given direction, at which a
-// message covers neither the node nor its words.
+// clearance returns the distance from a node's centre, in the direction of a unit vector, at which a message covers
+// neither the node nor its notes.
 func (l layout) clearance(ux, uy float64, above bool) float64 {
 	d := l.outerRadius + messageRadius
 	if above {
@@ -71,9 +71,14 @@ func (l layout) clearance(ux, uy float64, above bool) float64 {
 	if uy <= 0 || l.radius < stage.RadiusPlain {
 		return d
 	}
-	const wide, low = 28, 30 // how far the words reach to each side, and below the body
+	const wide, low = 28, 30 // how far the notes extend to each side, and below the body
 	return max(d, min(wide/max(math.Abs(ux), 0.01), (l.radius+low)/uy)+10)
 }
 
-// messageRadius is how far a message reaches from its centre, in CSS pixels.
+// messageRadius is how far the shape of a message extends from its centre, in CSS pixels.
 const messageRadius = 14
+
+// interpolate returns the point that is a fraction of the way from one point to another.
+func interpolate(from, to point, fraction float64) point {
+	return point{from.x + (to.x-from.x)*fraction, from.y + (to.y-from.y)*fraction}
+}

@@ -20,15 +20,15 @@ func drawLesson(b *builder, m *app.Model) {
 		return
 	}
 	type stamp struct {
-		script  any
-		version int
-		next    bool
-		back    bool
-		present bool
-		turn    intro.Turn
-		playing bool
-		film    bool
-		event   int // of the user's own branch
+		script   any
+		version  int
+		next     bool
+		back     bool
+		present  bool
+		turn     intro.Turn
+		playing  bool
+		playback bool
+		event    int // of the user's own branch
 	}
 	now := stamp{p.ID(), p.Version(), isEnabled(m, action.LessonNext), isEnabled(m, action.LessonBack), m.Appearance.Presenting, m.Intro.Turn(), (m.Intro.IsOpen() || p.Left()) && m.Session.Playing, m.Lessons.Playback().On(), 0}
 	if p.Left() {
@@ -66,7 +66,7 @@ func drawLessonHeader(b *builder, m *app.Model, l player.Reading) {
 	b.text(head, "lesson.step", "span", fmt.Sprintf("step %d of %d", l.Step, l.Steps), "data-testid", "lesson-step")
 	if l.Finished {
 		b.text(head, "lesson.end", "span", "finished", "data-testid", "lesson-end")
-		// After a lesson of the short course, the next one of it is often further on than the next lesson.
+		// The short course skips lessons, so its next lesson may differ from the full course's.
 		if next := m.Course.ShortAfter(m.Lessons.Player().Lesson); next.Name != "" && next.Title != l.Next {
 			b.text(head, "lesson.short", "button", "Short course: “"+next.Title+"”", "type", "button", "data-act", string(action.OpenLesson), "data-arg", next.Name, "data-testid", "lesson-short")
 		}
@@ -79,13 +79,13 @@ func drawLessonHeader(b *builder, m *app.Model, l player.Reading) {
 	}
 }
 
-// drawLessonButtons draws the buttons that go through the lesson. They never move. On a branch of the user's own, Play
-// replaces Back: a phone has no other one next to the lesson.
+// drawLessonButtons draws Back and Continue. On the user's own branch, Play replaces Back, because a phone has no other
+// Play button next to the lesson.
 func drawLessonButtons(b *builder, m *app.Model) {
 	row := b.add("lesson.text", "lesson.moves", "div", "class", "moves", "role", "group", "aria-label", "Lesson")
 	next, ids := m.Lessons.ForwardAction(), []action.ID{action.LessonBack}
 	if next == action.LessonNext && m.Lessons.Player().Read().Finished && !m.Lessons.Playback().On() {
-		next = action.ScriptRestart // No lesson follows. The keys stay at the end, as in other slides.
+		next = action.ScriptRestart // No lesson follows. Only the button restarts: the keys stop at the end, as in a slide show.
 	}
 	if m.Lessons.Player().Left() {
 		drawPlayButton(b, m, row, "lesson-play")
@@ -103,56 +103,57 @@ var lessonLabels = map[action.ID]string{
 	action.ScriptRestart: "Start over",
 }
 
-// drawLessonText draws the text or the question. Longer ones are set in a smaller size, so that they fit: see style.css.
+// drawLessonText draws the text or the question of the current step. Long ones get a class for smaller type, so that
+// they fit.
 func drawLessonText(b *builder, m *app.Model, l player.Reading) {
 	if l.Task != "" && !slices.Contains(l.Paragraphs, l.Task) && (l.Left || l.Step <= 1) {
-		l.Paragraphs, l.Question, l.Foretold = []string{l.Task}, "", nil // The user has gone back to do it.
+		l.Paragraphs, l.Question, l.Foretold = []string{l.Task}, "", nil // The user has gone back to do the task.
 	}
 	if l.Left && l.Question != "" { // The answers are about the lesson's run, not about the user's own.
 		letters := explanationLength(m)
-		said := b.add("lesson.text", "lesson.said", "div", "class", "said"+when(letters > headlineLengthLong, " long"))
-		drawExplanation(b, m, said)
-		drawOwnBranchHint(b, said)
+		body := b.add("lesson.text", "lesson.said", "div", "class", "said"+when(letters > headlineLengthLong, " long"))
+		drawExplanation(b, m, body)
+		drawOwnBranchHint(b, body)
 		return
 	}
 	letters := utf8.RuneCountInString(strings.Join(l.Paragraphs, strings.Repeat(" ", 40))) // A paragraph's last line is half empty.
-	most, more := 180, 290                                                                 // letters in the usual size, and in the smaller one
-	if l.Foretold != nil || l.Left {                                                       // takes a line
-		most, more = 100, 190
+	longAbove, longerAbove := 180, 290                                                     // how many letters fit in the normal type size, and in the smaller one
+	if l.Foretold != nil || l.Left {                                                       // The previous answer or the hint takes up a line.
+		longAbove, longerAbove = 100, 190
 	}
 	if m.Appearance.Presenting { // Presented text is larger.
-		most, more = most*4/5, more*4/5
+		longAbove, longerAbove = longAbove*4/5, longerAbove*4/5
 	}
-	asked := utf8.RuneCountInString(l.Question)
-	size := when(letters > most || asked > 72, " long") + when(letters > more || asked > 72 && l.Foretold != nil, " longer")
-	said := b.add("lesson.text", "lesson.said", "div", "class", "said"+size+when(l.Question != "", " asks")+when(m.Lessons.Playback().On() && !m.Intro.NarratesPlayback(), " past"), "aria-live", "polite", "data-in-view", strconv.Itoa(l.Step+1))
+	questionLength := utf8.RuneCountInString(l.Question)
+	size := when(letters > longAbove || questionLength > 72, " long") + when(letters > longerAbove || questionLength > 72 && l.Foretold != nil, " longer")
+	body := b.add("lesson.text", "lesson.said", "div", "class", "said"+size+when(l.Question != "", " asks")+when(m.Lessons.Playback().On() && !m.Intro.NarratesPlayback(), " past"), "aria-live", "polite", "data-in-view", strconv.Itoa(l.Step+1))
 	if f := l.Foretold; f != nil {
-		drawPreviousAnswer(b, said, l.Step, *f)
+		drawPreviousAnswer(b, body, l.Step, *f)
 	}
 	for i, text := range l.Paragraphs {
-		b.text(said, fmt.Sprintf("lesson.said.%d.%d", l.Step, i), "p", text, "class", when(text == l.Task, "task"), "data-testid", "lesson-say")
+		b.text(body, fmt.Sprintf("lesson.said.%d.%d", l.Step, i), "p", text, "class", when(text == l.Task, "task"), "data-testid", "lesson-say")
 	}
 	if l.Question != "" {
-		drawQuestion(b, m, said, l)
+		drawQuestion(b, m, body, l)
 	}
 	if len(l.Paragraphs) == 0 && l.Question == "" && !l.Left {
-		b.text(said, "lesson.silent", "p", "This step has no text. Press Continue.", "class", "hint")
+		b.text(body, "lesson.silent", "p", "This step has no text. Press Continue.", "class", "hint")
 	}
 	if l.Left {
-		drawOwnBranchHint(b, said)
+		drawOwnBranchHint(b, body)
 	}
 	for i, text := range l.Errors {
-		b.text(said, fmt.Sprintf("lesson.error.%d", i), "p", text, "class", "error", "role", "alert", "data-testid", "lesson-error")
+		b.text(body, fmt.Sprintf("lesson.error.%d", i), "p", text, "class", "error", "role", "alert", "data-testid", "lesson-error")
 	}
 }
 
-func drawOwnBranchHint(b *builder, said string) {
-	b.text(said, "lesson.left", "p", "You left the lesson here and are on your own branch.", "class", "hint")
+func drawOwnBranchHint(b *builder, parent string) {
+	b.text(parent, "lesson.left", "p", "You left the lesson here and are on your own branch.", "class", "hint")
 }
 
-// drawPreviousAnswer shows the user's answer to the previous question, and the right one.
-func drawPreviousAnswer(b *builder, said string, step int, f player.Foretold) {
-	key := b.add(said, fmt.Sprintf("lesson.foretold.%d", step), "div", "class", "foretold"+when(f.Correct, " right")+when(f.Chosen != "" && !f.Correct, " wrong"), "data-testid", "lesson-foretold")
+// drawPreviousAnswer shows the user's answer to the previous question, and the correct one.
+func drawPreviousAnswer(b *builder, parent string, step int, f player.Foretold) {
+	key := b.add(parent, fmt.Sprintf("lesson.foretold.%d", step), "div", "class", "foretold"+when(f.Correct, " right")+when(f.Chosen != "" && !f.Correct, " wrong"), "data-testid", "lesson-foretold")
 	line := func(name, class, label, text string) {
 		p := b.add(key, key+"."+name, "p", "class", class)
 		b.text(p, p+".label", "span", label)
@@ -168,15 +169,15 @@ func drawPreviousAnswer(b *builder, said string, step int, f player.Foretold) {
 	line("right", "right", "✓ Correct answer: ", f.Right)
 }
 
-// drawQuestion draws a question and its answers. Words, not only colours, mark the chosen answer and, once the user
-// has seen the outcome, the right one.
-func drawQuestion(b *builder, m *app.Model, said string, l player.Reading) {
-	b.text(said, fmt.Sprintf("lesson.question.%d", l.Step), "p", l.Question, "id", "lesson-question", "class", "question", "data-testid", "lesson-question")
+// drawQuestion draws a question and its choices. The chosen answer and, once the outcome is seen, the correct one are
+// marked with text as well as colour.
+func drawQuestion(b *builder, m *app.Model, parent string, l player.Reading) {
+	b.text(parent, fmt.Sprintf("lesson.question.%d", l.Step), "p", l.Question, "id", "lesson-question", "class", "question", "data-testid", "lesson-question")
 	if m.Lessons.Playback().On() && !l.Answered {
-		return // The film is showing the answer.
+		return // The playback is showing the answer.
 	}
-	list := b.add(said, fmt.Sprintf("lesson.choices.%d", l.Step), "div", "class", "answers", "role", "group", "aria-labelledby", "lesson-question")
-	told := l.Answered && l.Seen
+	list := b.add(parent, fmt.Sprintf("lesson.choices.%d", l.Step), "div", "class", "answers", "role", "group", "aria-labelledby", "lesson-question")
+	revealed := l.Answered && l.Seen
 	verdict := "Continue to find out."
 	if m.Intro.IsOpen() {
 		verdict = "Let's see."
@@ -184,22 +185,22 @@ func drawQuestion(b *builder, m *app.Model, said string, l player.Reading) {
 	for i, c := range l.Choices {
 		mark, class := "", ""
 		switch {
-		case told && c.Right:
+		case revealed && c.Right:
 			mark, class = "✓ ", "right"
 			verdict = map[bool]string{true: "That is right.", false: "Not quite. The correct answer is marked ✓."}[c.Chosen]
-		case told && c.Chosen:
+		case revealed && c.Chosen:
 			mark, class = "✗ ", "wrong"
 		}
 		b.text(list, fmt.Sprintf("%s.%d", list, i), "button", mark+c.Text, "type", "button", "class", class, "data-act", string(action.LessonAnswer), "data-arg", strconv.Itoa(i),
 			"data-testid", "lesson-choice", "data-focus", when(i == 0 && l.Focus > 0 && !l.Answered, strconv.Itoa(l.Focus)),
-			"data-in-view", when(told && c.Right, "right"), "aria-pressed", when(l.Answered, fmt.Sprint(c.Chosen)), "aria-disabled", when(told, "true"))
+			"data-in-view", when(revealed && c.Right, "right"), "aria-pressed", when(l.Answered, fmt.Sprint(c.Chosen)), "aria-disabled", when(revealed, "true"))
 	}
-	if l.Answered && (told || !m.Appearance.Presenting) { // A presenter does not need to be told how to continue.
-		b.text(said, fmt.Sprintf("lesson.verdict.%d", l.Step), "p", verdict, "class", "verdict", "data-testid", "lesson-verdict")
+	if l.Answered && (revealed || !m.Appearance.Presenting) { // A presenter does not need to be told how to continue.
+		b.text(parent, fmt.Sprintf("lesson.verdict.%d", l.Step), "p", verdict, "class", "verdict", "data-testid", "lesson-verdict")
 	}
 }
 
-// drawLessonContents lists the parts of the lesson, its level, and where to read more.
+// drawLessonContents draws the lesson's level, its table of contents and its further reading.
 func drawLessonContents(b *builder, l player.Reading) {
 	b.add(RootLessonContents, "lesson.parts", "div", "class", "contents", "role", "group", "aria-label", "Parts of the lesson")
 	if l.Grade != "" {

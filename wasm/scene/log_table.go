@@ -14,7 +14,7 @@ import (
 	"glassraft/wasm/app/panels"
 )
 
-// compactRowsAbove is the number of nodes above which the rows of the logs are lower.
+// compactRowsAbove is the number of nodes above which the log table has compact rows.
 const compactRowsAbove = 5
 
 // drawLogTable draws a table with a row for each node and a column for each visible index.
@@ -22,36 +22,36 @@ const compactRowsAbove = 5
 func drawLogTable(b *builder, m *app.Model) {
 	columns, table := m.Panels.LogColumns(), panels.NewLogTable(m.Session.Frame)
 	first, last := visibleColumns(m, table, columns.Count)
-	seen := make([]panels.Column, 0, columns.Count)
+	visible := make([]panels.Column, 0, columns.Count)
 	for number := first; number <= last; number++ {
-		seen = append(seen, table.Column(number))
+		visible = append(visible, table.Column(number))
 	}
 	b.setRoot(RootLogs, "class", "log"+when(columns.Tight, " tight")+when(columns.Narrow, " narrow")+when(columns.Stateless, " stateless")+when(len(m.Session.Frame.Nodes) > compactRowsAbove, " many"))
 	step := core.Index(1) // the distance between two numbered columns
-	if columns.Narrow && seen[len(seen)-1].Last >= 1000 {
+	if columns.Narrow && visible[len(visible)-1].Last >= 1000 {
 		step = 2
 	}
 	b.stamp.reset()
 	b.stamp.addNumbers(uint64(m.Panels.Selection.Index), uint64(step))
-	for _, c := range seen {
+	for _, c := range visible {
 		b.stamp.addNumbers(uint64(c.First), uint64(c.Last))
 	}
 	b.addGroupWithTextStamp("log.indexes", func() {
 		b.add(RootLogHead, "log.indexes", "tr")
 		b.text("log.indexes", "log.corner", "th", "node", "scope", "col", "class", "corner")
-		for _, c := range seen {
+		for _, c := range visible {
 			drawColumnHeader(b, m, c, step)
 		}
 		b.text("log.indexes", "log.state", "th", "state", "scope", "col", "class", "state", "title", "What the state machine holds")
 	})
 	leader, _ := m.Session.Frame.Leader()
 	for i := range m.Session.Frame.Nodes {
-		drawLogRow(b, m, &m.Session.Frame.Nodes[i], leader, seen, columns)
+		drawLogRow(b, m, &m.Session.Frame.Nodes[i], leader, visible, columns)
 	}
 	drawLogScrollbar(b, table, first, last)
 }
 
-// drawColumnHeader draws the head of a column.
+// drawColumnHeader draws the index above a column of the log table.
 func drawColumnHeader(b *builder, m *app.Model, c panels.Column, step core.Index) {
 	key := fmt.Sprintf("log.index.%d", c.Last)
 	number, about := when(c.Last%step == 0, fmt.Sprint(c.Last)), fmt.Sprintf("index %d on every node", c.Last)
@@ -74,7 +74,7 @@ func visibleColumns(m *app.Model, table panels.LogTable, shown core.Index) (firs
 	return last - shown + 1, last
 }
 
-// drawLogScrollbar draws the slider that scrolls the logs, if there are more columns than are visible.
+// drawLogScrollbar draws the slider that scrolls the log table, if not all columns are visible.
 func drawLogScrollbar(b *builder, table panels.LogTable, first, last core.Index) {
 	shown := last - first + 1
 	if table.Count <= shown {
@@ -88,7 +88,7 @@ func drawLogScrollbar(b *builder, table panels.LogTable, first, last core.Index)
 	})
 }
 
-// cellState is everything that a cell of the logs shows.
+// cellState holds everything that a cell of the log table shows.
 type cellState struct {
 	id                core.LogID
 	label, text       string
@@ -98,38 +98,39 @@ type cellState struct {
 	highlighted       bool // see highlightsOn
 }
 
-func drawLogRow(b *builder, m *app.Model, n, leader *view.Node, seen []panels.Column, columns panels.Columns) {
+// drawLogRow draws a node's row of the log table: its name, its entries in the visible columns, and its state machine.
+func drawLogRow(b *builder, m *app.Model, n, leader *view.Node, visible []panels.Column, columns panels.Columns) {
 	narrow := columns.Narrow
 	key := "log." + strconv.FormatUint(uint64(n.ID), 10)
-	cells := make([]cellState, 0, len(seen))
+	cells := make([]cellState, 0, len(visible))
 	about := when(leader != nil && leader.ID == n.ID, "leader")
-	// The stamp has every word of the row, so that the row is redrawn if any of them differs.
+	// The stamp holds all text of the row, so that the row is redrawn if any of them differs.
 	b.stamp.reset()
 	b.stamp.addText(about)
-	covered := 0 // columns
-	for covered < len(seen) && seen[covered].First <= n.Log.Compacted.Index {
-		covered++
+	compacted := 0 // the number of visible columns that the node has compacted
+	for compacted < len(visible) && visible[compacted].First <= n.Log.Compacted.Index {
+		compacted++
 	}
-	whole := covered > 0 && seen[0].Folds()
-	for _, c := range seen {
+	folded := compacted > 0 && visible[0].Folds()
+	for _, c := range visible {
 		b.stamp.addNumbers(uint64(c.Last))
 	}
-	b.stamp.addNumbers(uint64(covered), uint64(n.Log.Compacted.Index), uint64(n.Log.Snapshot.ID.Index), uint64(n.Log.Snapshot.ID.Term))
+	b.stamp.addNumbers(uint64(compacted), uint64(n.Log.Compacted.Index), uint64(n.Log.Snapshot.ID.Index), uint64(n.Log.Snapshot.ID.Term))
 	before, _ := m.Session.Before.Node(n.ID)
 	discards := before != nil && before.Log.Compacted.Index < n.Log.Compacted.Index // in this event
-	b.stamp.addBools(n.Up, n.Role == "leader", narrow, whole, discards)
-	clash := core.Index(math.MaxUint64)
-	named, _ := b.layout.highlightsOn(n)
-	for _, column := range seen[covered:] {
+	b.stamp.addBools(n.Up, n.Role == "leader", narrow, folded, discards)
+	firstConflict := core.Index(math.MaxUint64)
+	highlighted, _ := b.layout.highlightsOn(n)
+	for _, column := range visible[compacted:] {
 		i := column.First
 		e, ok := n.Log.At(i)
 		if !ok {
 			break
 		}
-		if other, has := entryAt(leader, i); has && leader.ID != n.ID && other.ID != e.ID && i < clash {
-			clash = i
+		if other, has := entryAt(leader, i); has && leader.ID != n.ID && other.ID != e.ID && i < firstConflict {
+			firstConflict = i
 		}
-		c := cellState{id: e.ID, label: e.Label, text: e.Text, state: entryState(n, e), onDisk: e.OnDisk, conflicts: i >= clash, selected: m.Panels.Selection.Index == i, highlighted: named == i}
+		c := cellState{id: e.ID, label: e.Label, text: e.Text, state: entryState(n, e), onDisk: e.OnDisk, conflicts: i >= firstConflict, selected: m.Panels.Selection.Index == i, highlighted: highlighted == i}
 		if narrow && len(m.Session.Frame.Nodes) > compactRowsAbove {
 			c.label = "" // only terms, as in Figure 7 of the Raft paper
 		}
@@ -145,24 +146,23 @@ func drawLogRow(b *builder, m *app.Model, n, leader *view.Node, seen []panels.Co
 		head := b.add(key, key+".node", "th", "scope", "row")
 		b.text(head, key+".name", "strong", n.Name)
 		b.text(head, key+".known", "span", about, "class", "known")
-		if covered > 0 {
-			drawSnapshotCell(b, key, &n.Log, covered, narrow && covered == 1 && !whole, discards)
+		if compacted > 0 {
+			drawSnapshotCell(b, key, &n.Log, compacted, narrow && compacted == 1 && !folded, discards)
 		}
 		for _, c := range cells {
 			drawLogCell(b, key, fmt.Sprintf("%s.%d", key, c.id.Index), c, narrow)
 		}
-		for _, c := range seen[covered+len(cells):] {
+		for _, c := range visible[compacted+len(cells):] {
 			b.add(key, fmt.Sprintf("%s.%d", key, c.Last), "td", "class", "none")
 		}
 		b.text(key, key+".values", "td", firstLines(values), "class", "values", "title", values, "data-testid", key+".values")
 	})
 }
 
-// drawSnapshotCell draws one cell for all entries that a node has discarded. Usually its snapshot replaces them, but a driver may
-// discard more. The cell shows the snapshot's term if there is room; a sliver has room only for a sign. It folds in the event
-// that discards entries.
-func drawSnapshotCell(b *builder, row string, log *view.Log, columns int, sliver, folds bool) {
-	const roomy = 4
+// drawSnapshotCell draws one cell for all entries that a node has compacted. Usually its snapshot covers them, but a
+// driver may discard more. A narrow cell shows only a symbol. The cell is animated in the event that compacts the log.
+func drawSnapshotCell(b *builder, row string, log *view.Log, columns int, narrow, animate bool) {
+	const termColumnsMin = 4
 	key := row + ".snapshot"
 	last, discarded := log.Snapshot.ID, log.Compacted.Index
 	what, term := fmt.Sprintf("snapshot up to %d", last.Index), fmt.Sprintf(" · term %d", last.Term)
@@ -172,11 +172,12 @@ func drawSnapshotCell(b *builder, row string, log *view.Log, columns int, sliver
 	case discarded > last.Index:
 		what = fmt.Sprintf("discarded up to %d; %s", discarded, what)
 	}
-	b.add(row, key, "td", "class", "snapshot"+when(sliver, " sliver")+when(folds, " folds"), "title", what+term, "colspan", strconv.Itoa(columns), "data-testid", key)
-	b.text(key, key+".what", "span", what, "class", when(sliver, "aside"))
-	b.text(key, key+".term", "span", term, "class", when(columns < roomy, "aside"))
+	b.add(row, key, "td", "class", "snapshot"+when(narrow, " sliver")+when(animate, " folds"), "title", what+term, "colspan", strconv.Itoa(columns), "data-testid", key)
+	b.text(key, key+".what", "span", what, "class", when(narrow, "aside"))
+	b.text(key, key+".term", "span", term, "class", when(columns < termColumnsMin, "aside"))
 }
 
+// entryAt returns the entry at an index of a node's log. The node may be nil.
 func entryAt(n *view.Node, i core.Index) (view.Entry, bool) {
 	if n == nil {
 		return view.Entry{}, false
@@ -184,7 +185,7 @@ func entryAt(n *view.Node, i core.Index) (view.Entry, bool) {
 	return n.Log.At(i)
 }
 
-// drawLogCell draws an entry. A narrow one shows only its term and a short value; the rest is in its title.
+// drawLogCell draws an entry. A narrow cell shows only the term and a short value; the rest is in its tooltip.
 func drawLogCell(b *builder, row, key string, c cellState, narrow bool) {
 	class := "entry " + termClass(c.id.Term) + " " + c.state
 	note := c.state
@@ -216,7 +217,7 @@ func drawLogCell(b *builder, row, key string, c cellState, narrow bool) {
 	}
 }
 
-// entryState returns the state of an entry on a node.
+// entryState returns "applied", "committed" or "uncommitted" for an entry of a node's log.
 func entryState(n *view.Node, e view.Entry) string {
 	switch {
 	case e.ID.Index <= n.Applied:
@@ -227,7 +228,8 @@ func entryState(n *view.Node, e view.Entry) string {
 	return "uncommitted"
 }
 
-// valuesText returns what the state machine holds. If tight is set, a long value is on the line below its key.
+// valuesText returns the contents of a node's state machine, one key per line. If tight is set, a long value gets a
+// line of its own.
 func valuesText(n *view.Node, tight bool) string {
 	switch {
 	case !n.Up && n.DurableMachine:

@@ -35,7 +35,7 @@ func drawMenus(b *builder, m *app.Model) {
 	}
 }
 
-// phoneMenu combines all menus and the buttons next to them. A phone shows only this one.
+// phoneMenu combines all menus and the buttons next to them. It is the only menu on a phone.
 var phoneMenu = func() action.Menu {
 	all := action.Menu{Name: "Menu", Columns: [][]action.MenuGroup{{{Items: []action.MenuItem{{ID: action.OpenLogs}, {ID: action.Share}, {ID: action.ShowHelp, Label: "Keys, and what the picture means"}}}}}}
 	for _, menu := range action.Menus {
@@ -44,7 +44,7 @@ var phoneMenu = func() action.Menu {
 	return all
 }()
 
-// drawOpenMenu draws the groups of an open menu.
+// drawOpenMenu draws the columns and items of an open menu.
 func drawOpenMenu(b *builder, m *app.Model, key string, menu action.Menu) {
 	list := b.add(key, key+".list", "div", "class", "columns", "data-testid", "menu-list", "role", "group", "aria-label", menu.Name)
 	if n, ok := m.Panels.SelectedNode(); ok && menu.Name != "Run" && menu.Name != "View" {

@@ -11,21 +11,20 @@ import (
 	"glassraft/wasm/app/action"
 )
 
-// messagesDrawnMax limits the messages that are drawn. It is more than anyone can tell apart,
-// and few enough to draw in time.
+// messagesDrawnMax limits the messages that are drawn. Viewers cannot tell more apart, and more would not fit into an
+// animation frame.
 const messagesDrawnMax = 300
 
-// labelledMax limits the messages in flight: if there are more, none has a label.
-// Heartbeats do not count and have no labels, because there are many and all say the
-// same.
+// If more than labelledMax messages are in flight, none has a label. Heartbeats do not count and have no labels,
+// because there are many and they are all alike.
 const (
 	labelledMax       = 6
 	labelledNarrowMax = 2 // on a narrow stage
 	narrowWidth       = 480
 )
 
-// messagePosition returns the position of a message at a moment. In a film, a message may arrive
-// before it is due.
+// messagePosition returns the position of a message at a time. During a lesson's playback, a message may arrive before
+// it is due.
 func (l layout) messagePosition(m *app.Model, v *view.Message, at core.Time) point {
 	part, arrives := m.Lessons.Playback().Flown(v)
 	if !arrives {
@@ -34,6 +33,7 @@ func (l layout) messagePosition(m *app.Model, v *view.Message, at core.Time) poi
 	return l.pointOnLink(v.From, v.To, v.ID.Copy, part)
 }
 
+// drawMessages draws the messages in flight and places their labels.
 func drawMessages(b *builder, m *app.Model) {
 	l := b.layout
 	if b.onlyTimeChanged {
@@ -48,23 +48,23 @@ func drawMessages(b *builder, m *app.Model) {
 			labelled++
 		}
 	}
-	most := labelledMax
+	limit := labelledMax
 	if l.size.Width < narrowWidth {
-		most = labelledNarrowMax
+		limit = labelledNarrowMax
 	}
 	shown := m.Session.Frame.Messages[:min(len(m.Session.Frame.Messages), messagesDrawnMax)]
 	// Place the labels for the moment of the event, so that they keep their sides until the next one.
 	now := m.Session.Frame.Now
-	var taken []box
-	if labelled <= most {
-		taken = l.occupiedBoxes(m)
+	var occupied []box
+	if labelled <= limit {
+		occupied = l.occupiedBoxes(m)
 		for i := range shown {
 			if v := &shown[i]; l.isOnStage(v) {
-				taken = append(taken, centredBox(l.messagePosition(m, v, now), 2*messageRadius, 20))
+				occupied = append(occupied, centredBox(l.messagePosition(m, v, now), 2*messageRadius, 20))
 			}
 		}
 	}
-	named := map[[2]core.NodeID]bool{} // links that already have a label
+	hasLabel := map[[2]core.NodeID]bool{} // links that already have a label
 	for i := range shown {
 		v := &shown[i]
 		if !l.isOnStage(v) {
@@ -73,18 +73,18 @@ func drawMessages(b *builder, m *app.Model) {
 		link := [2]core.NodeID{v.From, v.To}
 		side := l.preferredLabelSide(v)
 		label := m.Panels.Selection.Message == v.ID
-		if labelled <= most && wantsLabel(m, v) && !named[link] {
+		if labelled <= limit && wantsLabel(m, v) && !hasLabel[link] {
 			at := l.messagePosition(m, v, now)
-			if free, ok := l.findLabelSide(at, side, v.Label, taken); ok {
+			if free, ok := l.findLabelSide(at, side, v.Label, occupied); ok {
 				side, label = free, true
-				taken = append(taken, labelBox(at, side, v.Label))
+				occupied = append(occupied, labelBox(at, side, v.Label))
 			}
 		}
-		named[link] = named[link] || label
+		hasLabel[link] = hasLabel[link] || label
 		drawMessage(b, m, l, v, side, label, "")
 	}
-	// While the shown moment catches up with the last step, the messages that the step
-	// delivered or lost are still on their way.
+	// While the clock is animated towards the last step, the messages that the step
+	// delivered or lost are still drawn in flight.
 	if m.Session.Gliding() && m.Session.Glide.To > m.Session.Glide.From {
 		for i := range m.Session.Before.Messages[:min(len(m.Session.Before.Messages), messagesDrawnMax)] {
 			v := &m.Session.Before.Messages[i]
@@ -95,12 +95,12 @@ func drawMessages(b *builder, m *app.Model) {
 	}
 }
 
-// wantsLabel reports whether a message deserves a label.
+// wantsLabel reports whether a message should have a label: heartbeats and dimmed messages have none.
 func wantsLabel(m *app.Model, v *view.Message) bool {
 	return messageShape(v) != "beat" && !m.Lessons.Playback().Faint(v.ID)
 }
 
-// messageState is everything that the stage shows of a message, except its position.
+// messageState holds everything that the stage shows of a message, except its position.
 type messageState struct {
 	from, to                  core.NodeID
 	term                      core.Term
@@ -138,7 +138,7 @@ func drawMessage(b *builder, m *app.Model, l layout, v *view.Message, side label
 		b.text(key, key+".title", "svg:title", words+"\n"+s.raw)
 		b.add(key, key+".hit", "svg:circle", "r", "16", "class", "hit")
 		drawMessageShape(b, key, s)
-		at := labelOffsets[s.side] // a quiet label is shown only while its message is pointed at or has the focus
+		at := labelOffsets[s.side] // The class quiet hides a label until its message is hovered or focused.
 		b.text(key, key+".label", "svg:text", s.label, "x", num(at.x), "y", num(at.y), "text-anchor", at.anchor, "class", "label"+when(!labelled, " quiet"))
 	})
 }
@@ -146,7 +146,7 @@ func drawMessage(b *builder, m *app.Model, l layout, v *view.Message, side label
 // drawMessageShape draws the shape of a message: a box for entries, a diamond for a vote, a box
 // in a box for a snapshot, and a dot for the rest.
 func drawMessageShape(b *builder, key string, s messageState) {
-	k := 1.0 // its scale; a transform would cost time in every picture, and not every program draws it
+	k := 1.0 // the scale; an SVG transform would cost time in every picture, and some viewers ignore it
 	if s.small {
 		k = 0.75
 	}
@@ -178,7 +178,7 @@ func entriesPath(entries int, k float64) string {
 	return path
 }
 
-// flightProgress returns how far a message has come, from 0 to 1.
+// flightProgress returns the fraction of its way that a message has travelled at a time, from 0 to 1.
 func flightProgress(v *view.Message, at core.Time) float64 {
 	if v.Due <= v.Sent {
 		return 1
@@ -186,7 +186,7 @@ func flightProgress(v *view.Message, at core.Time) float64 {
 	return min(max(float64(at-v.Sent)/float64(v.Due-v.Sent), 0), 1)
 }
 
-// messageShape returns the kind of a message. Kinds differ in shape, not only in colour.
+// messageShape returns the class of a message's shape. Kinds of messages differ in shape, not only in colour.
 func messageShape(v *view.Message) string {
 	switch v.Type {
 	case "MsgApp", "MsgAppResp", "MsgProp":

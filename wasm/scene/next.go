@@ -10,7 +10,7 @@ import (
 	"glassraft/wasm/app/session"
 )
 
-// choicesMax limits the list of choices. The others happen later, or can be found on the stage.
+// choicesMax limits the list of next events. The rest are due later, or can be selected on the stage.
 const choicesMax = 120
 
 // drawNextEvents lists the events that can happen next.

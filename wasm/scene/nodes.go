@@ -32,7 +32,7 @@ func drawNodes(b *builder, m *app.Model) {
 
 func nodeKey(id core.NodeID) string { return "node." + strconv.FormatUint(uint64(id), 10) }
 
-// nodeState is everything that the stage shows of a node. The node is redrawn only if something in it differs.
+// nodeState holds everything that the stage shows of a node. It is the stamp of the node's group.
 type nodeState struct {
 	at                          point
 	radius                      float64
@@ -45,8 +45,8 @@ type nodeState struct {
 	selected, highlighted       bool
 	termHighlighted             bool
 	value                       string // see storedValue
-	applied                     bool   // the held value was applied
-	notesAbove                  bool   // its words are above it
+	applied                     bool   // the value is applied
+	notesAbove                  bool   // its notes are above it
 }
 
 func drawNode(b *builder, m *app.Model, l layout, n *view.Node) {
@@ -127,7 +127,7 @@ func drawNodeText(b *builder, key string, s nodeState) {
 	drawWriteBars(b, key, key+".write", r, s.writes)
 }
 
-// drawStoredValue draws the value that a node holds. Its frame is dashed while the value is only in the log.
+// drawStoredValue draws the value that a node stores. Its outline is dashed until the value is applied.
 func drawStoredValue(b *builder, key string, s nodeState, y float64) {
 	const width, height = 46, 18
 	b.add(key, key+".held", "svg:rect", "x", num(-width/2), "y", num(y-13), "width", num(width), "height", num(height), "rx", "5",
@@ -135,8 +135,8 @@ func drawStoredValue(b *builder, key string, s nodeState, y float64) {
 	b.text(key, key+".value", "svg:text", s.value, "y", num(y), "class", "value")
 }
 
-// noteBaselines returns the y coordinates of the two lines of words that belong to a node. They are outside the ring, so that no
-// link crosses them, and clear of the votes, which are always above a node.
+// noteBaselines returns the y coordinates of the two lines of notes next to a node. They are outside the timer's ring,
+// so that no link crosses them, and clear of the votes, which are always above a node.
 func (s *nodeState) noteBaselines() (note, detail float64) {
 	if !s.notesAbove {
 		return s.radius + 25, s.radius + 39
@@ -151,14 +151,13 @@ func (s *nodeState) noteBaselines() (note, detail float64) {
 	return up - 14, up
 }
 
-// These are the smallest radii at which a node has room for its role, and for its term.
+// The smallest radii at which a node has room for its role, and for its term.
 const (
 	radiusForRole = 20
 	radiusForTerm = 13
 )
 
-// drawSmallNodeText shows what fits into a small node: its name, its term, because colour alone would not identify it, and
-// if possible its role.
+// drawSmallNodeText draws the text that fits into a small node: first its name, then its term, then its role.
 func drawSmallNodeText(b *builder, key string, s nodeState) {
 	if s.radius < radiusForTerm {
 		b.text(key, key+".name", "svg:text", s.name, "y", "4", "class", "name small")
@@ -212,10 +211,10 @@ func drawTimer(b *builder, m *app.Model, l layout, n *view.Node, longest core.Ti
 	key := "timer." + strconv.FormatUint(uint64(n.ID), 10)
 	at, r := l.nodePosition(n.ID), l.timerRadius()
 	type stamp struct {
-		at   point
-		r    float64
-		term core.Term
-		kind bool
+		at       point
+		r        float64
+		term     core.Term
+		election bool
 	}
 	dash := []Attr{{"stroke-dasharray", strconv.FormatFloat(left, 'f', 4, 64) + " 1"}}
 	addAnimatedGroup(b, key, stamp{at, r, n.Term, n.Timer.Election}, dash, func() {
@@ -247,6 +246,7 @@ func timerLeft(n *view.Node, at, longest core.Time) float64 {
 	return min(max(float64(n.Timer.Due-at)/float64(whole), 0), 1)
 }
 
+// pendingWrites counts the writes that a node's disk has not finished.
 func pendingWrites(n *view.Node) int {
 	count := 0
 	for _, op := range n.Pending {
@@ -257,7 +257,7 @@ func pendingWrites(n *view.Node) int {
 	return count
 }
 
-// nodeLabel returns the accessible name of a node: the words in its picture, in their order, and whether it is a voter.
+// nodeLabel returns the accessible name of a node: its visible text in reading order, and whether it is a voter.
 func nodeLabel(n *view.Node, s *nodeState) string {
 	words := []string{s.name, s.role, s.term, s.note, s.detail}
 	if s.radius < radiusForRole && s.radius >= radiusForTerm {
@@ -269,7 +269,7 @@ func nodeLabel(n *view.Node, s *nodeState) string {
 	return strings.Join(slices.DeleteFunc(words, func(w string) bool { return w == "" }), " ")
 }
 
-// nodeNote returns the first line of words next to a node.
+// nodeNote returns the first line of the notes next to a node, usually its commit index.
 func nodeNote(n *view.Node) string {
 	switch {
 	case !n.Up && n.DownReason != "":
@@ -280,7 +280,7 @@ func nodeNote(n *view.Node) string {
 		return fmt.Sprintf("log to %d on disk", n.Log.Last().Index)
 	case n.Campaign != nil:
 		note := fmt.Sprintf("%d of %d votes", len(n.Campaign.Granted), n.Campaign.Needed)
-		if len(n.Membership.Outgoing) > 0 { // It needs a majority of each configuration.
+		if len(n.Membership.Outgoing) > 0 { // A joint election needs a majority of each configuration.
 			note = english.Count(len(n.Campaign.Granted), "vote")
 		}
 		return note
@@ -295,7 +295,7 @@ func nodeNote(n *view.Node) string {
 	return note
 }
 
-// nodeDetail returns the second line: anything unusual about the node.
+// nodeDetail returns the second line of the notes next to a node, which names anything unusual about it.
 func nodeDetail(m *app.Model, n *view.Node) string {
 	switch {
 	case !n.Up:
@@ -327,7 +327,7 @@ func nodeDetail(m *app.Model, n *view.Node) string {
 	return ""
 }
 
-// drawLostWrites shows the writes that a node loses when it crashes: in that event, their bars fall off the node.
+// drawLostWrites animates the writes that a node loses in a crash: their bars fall off the node.
 func drawLostWrites(b *builder, m *app.Model, l layout) {
 	for i := range m.Session.Before.Nodes {
 		was := &m.Session.Before.Nodes[i]

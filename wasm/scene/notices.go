@@ -9,7 +9,7 @@ import (
 	"glassraft/wasm/app/notice"
 )
 
-// drawBanner shows a message about the page itself, with buttons to respond to it.
+// drawBanner draws a message about the page, with buttons to respond to it.
 func drawBanner(b *builder, m *app.Model) {
 	if m.Notices.Banner.Text == "" {
 		return
@@ -25,7 +25,7 @@ func drawBanner(b *builder, m *app.Model) {
 	})
 }
 
-// drawNotice shows a message of the page that is not about the run.
+// drawNotice draws a status message about the page rather than the run.
 func drawNotice(b *builder, m *app.Model) {
 	if m.Notices.Output == "" {
 		return
@@ -35,9 +35,9 @@ func drawNotice(b *builder, m *app.Model) {
 	})
 }
 
-// drawErrorToast shows why the last action failed. It lies over the page, so that nothing moves.
+// drawErrorToast shows why the last action failed. It overlays the page, so that the layout does not shift.
 func drawErrorToast(b *builder, m *app.Model) {
-	if m.Notices.Error != "" && (m.Notices.Error != m.Commands.RequestError || m.Appearance.Presenting) { // The field for requests shows its own.
+	if m.Notices.Error != "" && (m.Notices.Error != m.Commands.RequestError || m.Appearance.Presenting) { // The request field shows its own errors.
 		b.addGroup("error.text", m.Notices.Error, func() {
 			b.text(RootError, "error.text", "p", m.Notices.Error, "class", "error", "role", "alert", "data-testid", "error")
 		})

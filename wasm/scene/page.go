@@ -11,7 +11,7 @@ import (
 // phoneLogRowsMax is the number of log rows that a phone shows next to a lesson; the user scrolls to the rest.
 const phoneLogRowsMax = 7
 
-// setPageAttributes sets the attributes from which the style sheet knows how the page looks and which panels are shown.
+// setPageAttributes sets the attributes of the body that tell the style sheet the theme and which panels are shown.
 func setPageAttributes(b *builder, m *app.Model) {
 	b.setRoot(RootPage, "data-theme", m.Appearance.Theme, "data-contrast", when(m.Appearance.HighContrast, "high"),
 		"data-motion", when(m.Appearance.ReducedMotion, "none"), "data-present", when(m.Appearance.Presenting, "yes"), "data-tab", m.Panels.Tab,
@@ -22,13 +22,14 @@ func setPageAttributes(b *builder, m *app.Model) {
 		"data-rows", strconv.Itoa(min(len(m.Session.Frame.Nodes), phoneLogRowsMax)))
 }
 
-// isPanelTall reports whether the panel below the logs has their room, too: if the user asks for it, or if a script has gone wrong.
+// isPanelTall reports whether the panel below the logs also takes their space: on the user's request, or to show a
+// script's unexpected output.
 func isPanelTall(m *app.Model) bool {
 	return m.Appearance.TallPanel && !m.Lessons.HasLesson() && !m.Appearance.Presenting ||
 		m.Panels.Tab == panels.TabScript && !m.Editor.Open && m.Lessons.IsOpen() && m.Lessons.Player().LooksAtDifference()
 }
 
-// setMainInert makes the page behind an open menu inert until the menu is closed.
+// setMainInert makes the page behind an open menu ignore input.
 func setMainInert(b *builder, m *app.Model) {
 	b.setRoot(RootMain, "inert", when(m.Dialogs.Menu != "", "inert"))
 }

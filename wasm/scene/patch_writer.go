@@ -5,7 +5,7 @@ import (
 	"unicode/utf8"
 )
 
-// patchWriter writes operations as JSON.
+// patchWriter writes the operations of a patch as JSON.
 type patchWriter struct {
 	out    []byte
 	values []*Element // controls whose values are still to be written
@@ -44,8 +44,8 @@ func (w *patchWriter) writeInsertOp(name, before string, words ...string) {
 	w.out = append(appendJSONString(w.out, before), ']')
 }
 
-// finish writes the values of controls and completes the patch. A select accepts a
-// value only once its options exist.
+// finish writes the values of controls and returns the patch. Values come last, because a select accepts one only once
+// its options exist.
 func (w *patchWriter) finish() []byte {
 	for _, e := range w.values {
 		w.writeOp("v", e.Key, e.Value)

@@ -5,8 +5,7 @@ import (
 	"strings"
 )
 
-// pathSet joins all shapes with the same class into one path, because each element costs time in
-// every picture.
+// pathSet merges all shapes with the same class into one SVG path, because each element costs time in every picture.
 type pathSet []*classPath
 
 type classPath struct {

@@ -34,13 +34,13 @@ func drawReport(b *builder, m *app.Model) {
 	})
 }
 
-// passageClasses has the class of each kind of passage.
+// passageClasses has the CSS class of each kind of passage in a report.
 var passageClasses = [...]string{
 	recording.Summary: "sentence", recording.Section: "section", recording.Incident: "incident",
 	recording.Sentence: "claim", recording.Point: "claim point", recording.Note: "hint",
 }
 
-// drawPassage draws a sentence or a title of the report, and below it the lines that prove it if it is open.
+// drawPassage draws a sentence or a heading of the report and, if it is expanded, the log lines that prove it.
 func drawPassage(b *builder, m *app.Model, number int, p recording.Passage) {
 	key, arg := fmt.Sprintf("report.%d", number), fmt.Sprint(number)
 	class, open := passageClasses[p.Kind]+when(p.Guess, " guess"), m.Logs.Passage == number
@@ -69,7 +69,7 @@ func drawPassage(b *builder, m *app.Model, number int, p recording.Passage) {
 	}
 }
 
-// drawTextWithCode adds an element with a sentence, and shows as code what that quotes from the logs.
+// drawTextWithCode adds an element with text, in which the parts between backticks are set as code.
 func drawTextWithCode(b *builder, parent, key, tag, text string, pairs ...string) {
 	parts := strings.Split(text, "`")
 	if len(parts) == 1 {
@@ -82,7 +82,7 @@ func drawTextWithCode(b *builder, parent, key, tag, text string, pairs ...string
 	}
 }
 
-// drawEvidence shows lines of the logs.
+// drawEvidence quotes the log lines that prove a passage.
 func drawEvidence(b *builder, m *app.Model, key string, lines []recording.Line) {
 	const shownMax = 12
 	list := b.add("report.words", key+".lines", "div", "class", "quotes", "data-testid", "quotes")
@@ -96,7 +96,7 @@ func drawEvidence(b *builder, m *app.Model, key string, lines []recording.Line) 
 	}
 }
 
-// logCommands say how to get the logs of etcd.
+// logCommands are the shell commands that save etcd's logs, for each way of running it.
 var logCommands = []struct{ where, command string }{
 	{"systemd", `journalctl -u etcd --since "1 hour ago" > etcd-1.txt`},
 	{"Kubernetes", "kubectl logs -n kube-system etcd-host1 > etcd-1.txt"},

@@ -37,7 +37,7 @@ func drawRequests(b *builder, m *app.Model) {
 	})
 }
 
-// describeOutcome returns the class and the words for the outcome of a request.
+// describeOutcome returns the CSS class and the text for the outcome of a request.
 func describeOutcome(outcome core.Outcome, answer core.Response) (class, words string) {
 	switch outcome {
 	case core.Answered:

@@ -12,14 +12,14 @@ type Group struct {
 	// Elements begins with the outermost element. Parents come before their children,
 	// and siblings are in order.
 	Elements []Element
-	// Animated are further attributes of the first element that may change while the
+	// Animated holds attributes of the first element that may change while the
 	// rest stays the same. Their names differ from those in its Attrs.
 	Animated []Attr
 	// IsRoot is set if the first element is a root of index.html. It is then the only
 	// element, and only its attributes and text are set.
 	IsRoot bool
 
-	stamp any // what the group was drawn from; nil never equals another stamp
+	stamp any // the inputs that the group was drawn from; see builder
 }
 
 func (g *Group) Key() string { return g.Elements[0].Key }
@@ -49,7 +49,7 @@ func (s Scene) All() []Element {
 	return all
 }
 
-// The roots are the elements of index.html that scenes fill in.
+// The roots are the elements of index.html that scenes fill in, named by their data-root attribute.
 const (
 	RootPage           = "page" // the body; only its attributes are set
 	RootMain           = "main" // everything below the header; only its attributes are set
@@ -57,7 +57,7 @@ const (
 	RootSafety         = "safety"
 	RootToolbar        = "toolbar"
 	RootClock          = "clock"
-	RootLessonTabs     = "tools" // the panels that can be opened in a lesson
+	RootLessonTabs     = "tools" // the tabs below the logs in a lesson
 	RootMenus          = "menus"
 	RootNotice         = "notice"
 	RootError          = "error"
@@ -93,10 +93,10 @@ const (
 	RootForm           = "dialog.form"
 )
 
-// withAnimated returns the group with other Moves.
-func (g *Group) withAnimated(moves []Attr) *Group {
-	if slices.Equal(g.Animated, moves) {
+// withAnimated returns the group with other animated attributes. A copy shares the elements.
+func (g *Group) withAnimated(animated []Attr) *Group {
+	if slices.Equal(g.Animated, animated) {
 		return g
 	}
-	return &Group{Elements: g.Elements, Animated: moves, stamp: g.stamp}
+	return &Group{Elements: g.Elements, Animated: animated, stamp: g.stamp}
 }

@@ -9,19 +9,19 @@ import (
 	"glassraft/wasm/app/transaction"
 )
 
-// Screen keeps the page in step with a model, and survives faults. A part that cannot be
-// drawn stays as it was, and after a failed patch the whole page is filled again.
+// Screen keeps the page up to date with a model, and survives errors. A part that cannot be drawn stays as it was, and
+// after a failed patch the whole page is rebuilt.
 type Screen struct {
 	apply   func(patch []byte) error
 	painter Painter
-	shown   Scene // what the page shows
+	shown   Scene // the scene that is on the page
 	failing []DrawError
 }
 
-// DrawError says why a part of the page could not be drawn.
+// DrawError reports that a part of the page could not be drawn.
 type DrawError struct {
 	Part string // PartDialog or another name in parts, or one of the constants below
-	Err  error  // an *transaction.Panic, or the page's error
+	Err  error  // a *transaction.Panic, or the error of patch.js
 }
 
 const (
@@ -29,54 +29,55 @@ const (
 	partPatch = "patch" // the page refused an operation of a patch
 )
 
-func (f DrawError) Error() string { return fmt.Sprintf("%s is not drawn: %v", f.Part, f.Err) }
+func (e DrawError) Error() string { return fmt.Sprintf("%s is not drawn: %v", e.Part, e.Err) }
 
-func (f DrawError) Unwrap() error { return f.Err }
+func (e DrawError) Unwrap() error { return e.Err }
 
-// NewScreen returns a Screen for the page as index.html has it. apply must apply a patch
-// as patch.js does: an error does not stop it from applying the rest of the patch.
+// NewScreen returns a Screen for the empty page of index.html. Like patch.js, apply must continue with the rest of a
+// patch after an operation fails.
 func NewScreen(apply func(patch []byte) error) *Screen {
 	s := &Screen{apply: apply}
 	s.painter.recoverPanics = true
 	return s
 }
 
-// Show draws the model on the page. It returns the faults that the previous call did not
-// have, so that a part that fails in every picture is reported once.
-func (s *Screen) Show(m *app.Model) (fresh []DrawError) {
-	faults := s.drawAndApply(m)
-	for _, f := range faults {
-		if !slices.ContainsFunc(s.failing, func(old DrawError) bool { return old.Part == f.Part }) {
-			fresh = append(fresh, f)
+// Show draws the model and patches the page. It returns only the errors that the previous call did not have, so that a
+// part that fails in every picture is reported once.
+func (s *Screen) Show(m *app.Model) (newErrors []DrawError) {
+	errs := s.drawAndApply(m)
+	for _, err := range errs {
+		if !slices.ContainsFunc(s.failing, func(old DrawError) bool { return old.Part == err.Part }) {
+			newErrors = append(newErrors, err)
 		}
 	}
-	s.failing = faults
-	return fresh
+	s.failing = errs
+	return newErrors
 }
 
-func (s *Screen) drawAndApply(m *app.Model) (faults []DrawError) {
+// drawAndApply draws the scene, computes the patch from the one on the page, and applies it.
+func (s *Screen) drawAndApply(m *app.Model) (errs []DrawError) {
 	defer func() {
-		if fault := transaction.Recovered(recover()); fault != nil {
+		if cause := transaction.Recovered(recover()); cause != nil {
 			// The page still shows the last picture, and the next patch starts from there.
 			s.painter = Painter{recoverPanics: true}
-			faults = append(faults, DrawError{partPage, fault})
+			errs = append(errs, DrawError{partPage, cause})
 		}
 	}()
-	now := s.painter.Draw(m)
-	faults = s.painter.drawErrors()
-	patch := Patch(s.shown, now)
+	next := s.painter.Draw(m)
+	errs = s.painter.drawErrors()
+	patch := Patch(s.shown, next)
 	if len(patch) > len("[]") {
 		if err := s.apply(patch); err != nil {
-			// What the page shows is unknown.
-			faults = append(faults, DrawError{partPatch, err})
-			_ = s.apply(resetPatch(now)) // It skips what the page refuses.
+			// The state of the page is unknown, so rebuild it.
+			errs = append(errs, DrawError{partPatch, err})
+			_ = s.apply(resetPatch(next)) // patch.js skips the operations that fail again.
 		}
 	}
-	s.shown = now
-	return faults
+	s.shown = next
+	return errs
 }
 
-// Painter draws one picture after another, and reuses the groups that have not changed.
+// Painter draws successive scenes, and reuses the groups that have not changed. The zero value is ready to use.
 type Painter struct {
 	model    *app.Model
 	revision int // the model's revision in the last picture
@@ -87,9 +88,9 @@ type Painter struct {
 	layout     layout
 	messages   []*view.Message // the messages that the last picture shows
 
-	// recoverPanics leaves a part as it was if drawing it panics. Without it, Draw panics.
+	// If recoverPanics is set, a part whose draw function panics keeps its last picture. Otherwise Draw panics.
 	recoverPanics bool
-	panics        [len(parts)]*transaction.Panic // why each part could not be drawn; nil if it could
+	panics        [len(parts)]*transaction.Panic // by part; nil if it was drawn
 }
 
 // Draw draws the whole page. It reuses what has not changed since the last picture.
@@ -108,14 +109,14 @@ func (p *Painter) Draw(m *app.Model) Scene {
 		b.previous = p.scene[min(p.partStarts[i], len(p.scene)):min(p.partStarts[i+1], len(p.scene))]
 		p.partStarts[i] = len(b.scene)
 		switch {
-		case b.onlyTimeChanged && !part.has(animated):
+		case b.onlyTimeChanged && !part.flags.has(animated):
 			b.reuse(b.previous...)
-		case part.has(hiddenInIntro) && m.Intro.IsOpen(): // hidden
+		case part.flags.has(hiddenInIntro) && m.Intro.IsOpen(): // The part has no groups.
 		default:
 			p.drawPart(b, i, m)
 		}
 	}
-	if !sameGroups(p.scene, b.scene) { // Otherwise its keys are as unique as those of the last picture.
+	if !sameGroups(p.scene, b.scene) { // Otherwise the keys are known to be unique.
 		deduplicateGroupKeys(b.scene)
 	}
 	p.partStarts[len(parts)] = len(b.scene)
@@ -129,8 +130,7 @@ func (p *Painter) Draw(m *app.Model) Scene {
 	return b.scene
 }
 
-// drawPart draws one part of the page. If that fails and p.contain is set, the part's last
-// picture stays.
+// drawPart draws one part of the page. If that panics and recoverPanics is set, the part keeps its last picture.
 func (p *Painter) drawPart(b *builder, i int, m *app.Model) {
 	if p.recoverPanics {
 		began := len(b.scene)
@@ -144,7 +144,7 @@ func (p *Painter) drawPart(b *builder, i int, m *app.Model) {
 	parts[i].draw(b, m)
 }
 
-// drawErrors lists the parts that still show an earlier picture because drawing them failed.
+// drawErrors returns an error for each part that still shows an earlier picture because drawing it panicked.
 func (p *Painter) drawErrors() []DrawError {
 	var list []DrawError
 	for i, cause := range p.panics {
@@ -155,14 +155,14 @@ func (p *Painter) drawErrors() []DrawError {
 	return list
 }
 
-// Draw draws the whole page without an earlier picture.
+// Draw draws the whole page from scratch.
 func Draw(m *app.Model) Scene { return (&Painter{}).Draw(m) }
 
-// parts draw the page, in the order of a Scene.
+// parts lists the parts of the page with their draw functions, in the order of a Scene.
 var parts = [...]struct {
-	name string
-	partFlags
-	draw func(*builder, *app.Model)
+	name  string
+	flags partFlags
+	draw  func(*builder, *app.Model)
 }{
 	{"page", 0, setPageAttributes},
 	{"navigation", hiddenInIntro, drawNavigation},
@@ -198,12 +198,12 @@ var parts = [...]struct {
 // PartDialog is the name of the part that draws the open dialog.
 const PartDialog = "dialog"
 
-// partFlags says when a part is drawn.
+// partFlags control when a part of the page is drawn.
 type partFlags uint8
 
 const (
-	animated      partFlags = 1 << iota // for every picture; other parts only when the model's Revision has changed
-	hiddenInIntro                       // not in the first minute, which hides it: the page starts faster without it
+	animated      partFlags = 1 << iota // drawn in every picture; other parts only when the model's Revision has changed
+	hiddenInIntro                       // not drawn during the intro, which hides it; the page starts faster that way
 )
 
-func (h partFlags) has(other partFlags) bool { return h&other != 0 }
+func (f partFlags) has(flag partFlags) bool { return f&flag != 0 }

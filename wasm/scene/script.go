@@ -12,9 +12,8 @@ import (
 	"glassraft/wasm/english"
 )
 
-// A script of thousands of lines is shown through a window of at most scriptWindowLines
-// lines, plus the parts at its ends. The window moves by scriptWindowStep, so that most
-// steps move only the mark of the current line.
+// Only about scriptWindowLines lines of a long script are drawn. This window moves in multiples of scriptWindowStep, so
+// that most steps only move the highlight of the current line.
 const (
 	scriptWindowLines = 300
 	scriptWindowStep  = 100
@@ -41,8 +40,7 @@ func drawScriptPanel(b *builder, m *app.Model) {
 	}
 }
 
-// drawScriptToolbar draws the panel's buttons, always in the same place, and says how far the
-// script has run.
+// drawScriptToolbar draws the buttons of the script panel, and the position in the script.
 func drawScriptToolbar(b *builder, m *app.Model, p *player.Model) {
 	ids := []action.ID{action.NewScript, action.RunToScript, action.OpenFile, action.ListLessons}
 	switch {
@@ -91,7 +89,7 @@ func drawScriptToolbar(b *builder, m *app.Model, p *player.Model) {
 	})
 }
 
-// drawMismatchLinks lists the lines whose output was not as stated.
+// drawMismatchLinks draws a link to each line whose output differs from the expected one.
 func drawMismatchLinks(b *builder, lines []int) {
 	const listedMax = 12
 	p := b.add("script.bar", "script.differing", "p", "class", "error", "data-testid", "script-differing")
@@ -105,7 +103,7 @@ func drawMismatchLinks(b *builder, lines []int) {
 	}
 }
 
-// drawScriptText shows the lines around the current one, or around the line that the user looks at.
+// drawScriptText draws the lines around the current one, or around the line that the user has scrolled to.
 func drawScriptText(b *builder, p *player.Model) {
 	if p.About != "" {
 		b.addGroup("script.about", p.About, func() {
@@ -125,7 +123,7 @@ func drawScriptText(b *builder, p *player.Model) {
 	}
 }
 
-// drawShowMoreButton draws the button that leads to hidden lines.
+// drawShowMoreButton draws the button that scrolls to the lines above or below the window.
 func drawShowMoreButton(b *builder, key, where string, line int) {
 	b.addGroup(key, line, func() {
 		b.text(RootScript, key, "button", "… more "+where, "type", "button", "class", "plain more",
@@ -151,7 +149,7 @@ func drawScriptPart(b *builder, p *player.Model, i int) {
 	type stamp struct {
 		script                any
 		done, current, passed bool
-		inView                int // the version for which it is scrolled into view; 0 if it is not
+		inView                int // the player's version if the part is to be scrolled into view, otherwise 0
 	}
 	part := &p.Parts()[i]
 	isCommand := len(part.Lines) > 0
@@ -202,8 +200,7 @@ func drawScriptLine(b *builder, part string, number int, text, kind, current str
 	b.text(key, key+".text", "code", text)
 }
 
-// drawScriptOutput shows the output of a command: folded if it is as stated, otherwise as
-// a comparison with what was stated.
+// drawScriptOutput draws the output of a command: collapsed if it is as expected, otherwise as a diff.
 func drawScriptOutput(b *builder, part string, out player.Output) {
 	key := part + ".output"
 	if !out.Differs {
@@ -239,8 +236,8 @@ func drawScriptOutput(b *builder, part string, out player.Output) {
 	}
 }
 
-// collapseUnchanged returns a difference with only a few of the equal lines around each change, so that a long output's changes are
-// next to its command.
+// collapseUnchanged keeps only a few lines of context around each change of a diff, so that the changes in a long
+// output stay close to its command.
 func collapseUnchanged(diff []player.DiffLine) []player.DiffLine {
 	const around = 2
 	near := make([]bool, len(diff))
@@ -267,7 +264,7 @@ func collapseUnchanged(diff []player.DiffLine) []player.DiffLine {
 	return list
 }
 
-// clipOutput joins the first outputLinesMax lines of an output, and says how many more there are.
+// clipOutput joins the first outputLinesMax lines of an output, and adds how many more there are.
 func clipOutput(lines []string) string {
 	if more := len(lines) - outputLinesMax; more > 0 {
 		return strings.Join(lines[:outputLinesMax], "\n") + fmt.Sprintf("\n… and %d more lines", more)

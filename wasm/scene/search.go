@@ -8,28 +8,28 @@ import (
 	"glassraft/wasm/app/search"
 )
 
-// drawSearchProgress shows how far a search is, and a button that ends it.
+// drawSearchProgress draws the progress of a running search, and a button that cancels it.
 func drawSearchProgress(b *builder, m *app.Model) {
 	s := &m.Search
-	text, part := "", "" // without a part, the bar only shows that something is happening
+	text, fraction := "", "" // Without a fraction, the progress bar is indeterminate.
 	switch s.Phase {
 	case search.Idle:
 		return
 	case search.Searching:
-		text, part = "Searching for a run in which this holds: "+s.Condition, fmt.Sprintf("%.3f", s.Fraction())
+		text, fraction = "Searching for a run in which this holds: "+s.Condition, fmt.Sprintf("%.3f", s.Fraction())
 	case search.Shortening:
 		text = fmt.Sprintf("Run %d does it. Leaving out everything that is not necessary …", s.Run)
 	case search.Simplifying:
 		text = "Leaving out everything that is not necessary for this event …"
 	}
-	b.addGroup("searching", [2]string{text, part}, func() {
+	b.addGroup("searching", [2]string{text, fraction}, func() {
 		b.add(RootNotice, "searching", "p", "class", "banner", "data-testid", "searching")
 		b.text("searching", "searching.text", "span", text)
-		if s.Phase == search.Searching { // Screen readers have the bar, and would read out each new number.
+		if s.Phase == search.Searching { // Hide the count from screen readers, which would read out each new number.
 			done := fmt.Sprintf("%.0f of %d runs", s.Fraction()*search.RunsMax, search.RunsMax)
 			b.text("searching", "searching.runs", "span", done, "class", "runs", "aria-hidden", "true", "data-testid", "searching-runs")
 		}
-		b.add("searching", "searching.part", "progress", "value", part, "aria-label", "Runs done")
+		b.add("searching", "searching.part", "progress", "value", fraction, "aria-label", "Runs done")
 		drawActionButton(b, "searching", m, action.CancelSearch, "")
 	})
 }

@@ -9,24 +9,24 @@ import (
 	"glassraft/wasm/app/share"
 )
 
-// safeLinkLengthMax is the length up to which links arrive whole wherever people send them.
+// safeLinkLengthMax is the length above which some chat programs cut links off.
 const safeLinkLengthMax = 2000
 
-// drawShareDialog shows the link that the user most likely wants first, and the others below it. It offers a file if a
-// link would be too long.
+// drawShareDialog draws the links to the run or lesson, the most useful one first. It offers a file if a link would be
+// too long.
 func drawShareDialog(b *builder, m *app.Model) {
 	values := m.Dialogs.Current.Values
-	reads := m.Share.SharesLesson()
+	isLesson := m.Share.SharesLesson()
 	first := m.Share.Links()[0]
 	b.addGroup("card", nil, func() {
 		switch {
-		case values[first] == "" && reads:
+		case values[first] == "" && isLesson:
 			drawDialogHeader(b, "Too long for a link", "Send this lesson as a file. People can drop it on this page to open it.")
 		case values[first] == "":
 			drawDialogHeader(b, "Too long for a link", "This run is too long for a link. Send it as a file: people can drop it on this page and see the same.")
-		case reads && m.Lessons.Player().Lesson == "":
+		case isLesson && m.Lessons.Player().Lesson == "":
 			drawDialogHeader(b, "A link to this lesson", "It contains your whole lesson.")
-		case reads:
+		case isLesson:
 			drawDialogHeader(b, "A link to this lesson", "")
 		default:
 			drawDialogHeader(b, "A link to this moment", "It contains the whole run and opens at the event that you see now.")
@@ -51,22 +51,22 @@ func drawShareDialog(b *builder, m *app.Model) {
 		}
 		b.text("card", "share.state", "p", state, "class", "hint", "role", "status", "data-testid", "share-state")
 		drawShareOptions(b, m, len(values[first]))
-		if wrong := m.Dialogs.Current.Error + m.Notices.Error; wrong != "" {
-			b.text("card", "card.error", "p", wrong, "class", "error", "role", "alert", "data-testid", "dialog-error")
+		if problem := m.Dialogs.Current.Error + m.Notices.Error; problem != "" {
+			b.text("card", "card.error", "p", problem, "class", "error", "role", "alert", "data-testid", "dialog-error")
 		}
 		drawShareFooter(b, m, values[first])
 	})
 }
 
-// linkCaption says where a link leads, or returns "" if the head of the dialog says it.
+// linkCaption returns the caption above a link, or "" if the dialog's title is enough.
 func linkCaption(m *app.Model, which string) string {
-	reads := m.Share.SharesLesson()
+	isLesson := m.Share.SharesLesson()
 	switch {
-	case which == share.ValueLink && reads:
+	case which == share.ValueLink && isLesson:
 		return "The run without the lesson:"
 	case which == share.ValueLink:
 		return ""
-	case !reads:
+	case !isLesson:
 		return "A link to this step of the lesson:"
 	case which == share.ValueStart || m.Lessons.Player().Step() <= 1:
 		return "From the start:"
@@ -80,16 +80,16 @@ var copyLabels = map[string]string{
 	share.ValueEmbed: "HTML of the frame",
 }
 
-// drawCopyField shows a text to copy, if there is one, below a sentence about it. first marks the text that
-// the user most likely wants.
-func drawCopyField(b *builder, values action.Values, which, about string, first bool) {
+// drawCopyField draws a read-only field with a Copy button and a caption, unless its text is empty. The first field
+// gets the focus.
+func drawCopyField(b *builder, values action.Values, which, caption string, first bool) {
 	text := values[which]
 	if text == "" {
 		return
 	}
 	key := "share." + which
-	if about != "" {
-		drawShareHint(b, key+".about", about)
+	if caption != "" {
+		drawShareHint(b, key+".about", caption)
 	}
 	row := b.add("card", key+".row", "div", "class", "beside")
 	id := "share-" + which
@@ -105,15 +105,14 @@ func drawCopyField(b *builder, values action.Values, which, about string, first 
 	}
 }
 
-// drawShareButton draws a button for an action. name is its accessible name if the label does not say enough.
-// expanded says whether the button has opened something; it is "" for a button that opens nothing.
+// drawShareButton draws a button of the share dialog. name is its aria-label and expanded its aria-expanded; both may
+// be "".
 func drawShareButton(b *builder, row string, act action.ID, arg, label, name, class, expanded, id string) {
 	b.text(row, row+"."+id, "button", label, "type", "button", "data-act", string(act), "data-arg", arg, "aria-label", name, "class", class, "aria-expanded", expanded, "data-testid", id)
 }
 
-// drawShareOptions draws the other ways to share; letters is the length of the link, or 0 without a link. At
-// most one way is open.
-func drawShareOptions(b *builder, m *app.Model, letters int) {
+// drawShareOptions draws the other ways to share, of which at most one is open. linkLength is 0 if there is no link.
+func drawShareOptions(b *builder, m *app.Model, linkLength int) {
 	values := m.Dialogs.Current.Values
 	open := values[share.ValueWay]
 	row := b.add("card", "share.ways", "div", "class", "beside")
@@ -123,7 +122,7 @@ func drawShareOptions(b *builder, m *app.Model, letters int) {
 	if values[share.ValueEmbed] != "" {
 		way(share.WayEmbed, "Embed")
 	}
-	if letters > 0 && !m.Window.IsFile() {
+	if linkLength > 0 && !m.Window.IsFile() {
 		way(share.WayQRCode, "QR code")
 	}
 	way(share.WayHandout, "Picture")
@@ -131,7 +130,7 @@ func drawShareOptions(b *builder, m *app.Model, letters int) {
 	case share.WayEmbed:
 		drawCopyField(b, values, share.ValueEmbed, "HTML for a web page or slides, which shows this in a frame:", false)
 	case share.WayQRCode:
-		drawQRCode(b, values[share.ValueQRCode], letters)
+		drawQRCode(b, values[share.ValueQRCode], linkLength)
 	case share.WayHandout:
 		drawShareHint(b, "share.handout", "One picture of the nodes, the logs and the sentence, for paper or slides:")
 		row := b.add("card", "share.handout.row", "div", "class", "beside")
@@ -140,28 +139,27 @@ func drawShareOptions(b *builder, m *app.Model, letters int) {
 	}
 }
 
-// drawShareHint draws a sentence in small letters. Its key is also its testid.
+// drawShareHint draws a sentence in small type. Its key is also its data-testid.
 func drawShareHint(b *builder, key, text string) {
 	b.text("card", key, "p", text, "class", "hint", "data-testid", key)
 }
 
-// drawQRCode draws the QR code of a link with that many letters. It is as large as the page, and dark on white
-// in every theme. A click on it leads back to the links; the button below it closes the dialog, as Escape
-// does.
-func drawQRCode(b *builder, drawn string, letters int) {
-	if letters > share.QRCodeLengthMax {
-		drawShareHint(b, "share.code.long", fmt.Sprintf("This link has %d characters, and its code would be too dense for phones at the back of a room: they can read up to %d. Send the link above instead.", letters, share.QRCodeLengthMax))
+// drawQRCode draws the QR code of a link. It fills the page, and is dark on white in every theme. A click on it goes
+// back to the links.
+func drawQRCode(b *builder, code string, linkLength int) {
+	if linkLength > share.QRCodeLengthMax {
+		drawShareHint(b, "share.code.long", fmt.Sprintf("This link has %d characters, and its code would be too dense for phones at the back of a room: they can read up to %d. Send the link above instead.", linkLength, share.QRCodeLengthMax))
 		return
 	}
-	if view, path, is := strings.Cut(drawn, "|"); is {
+	if view, path, is := strings.Cut(code, "|"); is {
 		drawShareButton(b, "card", action.ShareAs, share.WayQRCode, "", "QR code of the link; a click closes it", "", "", "share-code")
 		b.add("card.share-code", "share.code", "svg:svg", "viewBox", view)
 		b.add("share.code", "share.code.dark", "svg:path", "d", path)
 	}
 }
 
-// drawShareFooter draws the buttons at the end. Without a link, or with one that may not arrive, it offers
-// the run as a file.
+// drawShareFooter draws the dialog's last row of buttons. It offers a file if there is no link, or if the link may not
+// work for others.
 func drawShareFooter(b *builder, m *app.Model, link string) {
 	drawDialogFooter(b, "")
 	switch {

@@ -14,10 +14,10 @@ import (
 	"glassraft/wasm/english"
 )
 
-// tightRadius is the radius below which a node's words are smaller.
+// tightRadius is the radius below which a node has smaller type.
 const tightRadius = 34
 
-// drawStage draws what does not move: the links between the nodes, and the summary of the cluster.
+// drawStage draws the static parts of the stage: the links between the nodes, and the summary of the cluster.
 func drawStage(b *builder, m *app.Model) {
 	l := b.layout
 	b.setRoot(RootStage, "viewBox", viewBox(m, l), "class", "stage"+when(l.radius < stage.RadiusPlain, " crowded")+when(l.radius < tightRadius, " tight"))
@@ -43,7 +43,8 @@ func drawStage(b *builder, m *app.Model) {
 	drawLinks(b, m, l)
 }
 
-// drawStageOverlay draws what lies over everything else.
+// drawStageOverlay draws the top layer of the stage: lost writes, the intro's client, and the line with which the user
+// cuts the network.
 func drawStageOverlay(b *builder, m *app.Model) {
 	l := b.layout
 	drawLostWrites(b, m, l)
@@ -69,7 +70,7 @@ func viewBox(m *app.Model, l layout) string {
 	return num(m.Stage.Zoom.X*l.size.Width) + " " + num(m.Stage.Zoom.Y*l.size.Height) + " " + num(w) + " " + num(h)
 }
 
-// clusterSummary says who belongs to the cluster, and how many links are cut.
+// clusterSummary describes the cluster's membership, and how many links are cut.
 func clusterSummary(f *view.Frame) string {
 	leader, ok := f.Leader()
 	if !ok {
@@ -115,7 +116,7 @@ func drawLinks(b *builder, m *app.Model, l layout) {
 	}
 	for _, link := range m.Session.Frame.Links {
 		b.stamp.addNumbers(uint64(link.From), uint64(link.To))
-		b.stamp.addText(link.Text) // It includes the latency.
+		b.stamp.addText(link.Text) // The text includes the latency.
 		b.stamp.addBools(link.Cut)
 	}
 	b.addGroupWithTextStamp("links", func() {
@@ -133,16 +134,16 @@ func drawLinks(b *builder, m *app.Model, l layout) {
 func drawLink(b *builder, m *app.Model, l layout, from, to *view.Node) {
 	there, _ := m.Session.Frame.Link(core.LinkID{From: from.ID, To: to.ID})
 	back, _ := m.Session.Frame.Link(core.LinkID{From: to.ID, To: from.ID})
-	class, words := "link", ""
+	class, tooltip := "link", ""
 	switch {
 	case there.Cut && back.Cut:
-		class, words = "link cut", fmt.Sprintf("%s and %s cannot reach one another", from.Name, to.Name)
+		class, tooltip = "link cut", fmt.Sprintf("%s and %s cannot reach one another", from.Name, to.Name)
 	case there.Cut:
-		class, words = "link half", fmt.Sprintf("%s cannot reach %s", from.Name, to.Name)
+		class, tooltip = "link half", fmt.Sprintf("%s cannot reach %s", from.Name, to.Name)
 	case back.Cut:
-		class, words = "link half", fmt.Sprintf("%s cannot reach %s", to.Name, from.Name)
+		class, tooltip = "link half", fmt.Sprintf("%s cannot reach %s", to.Name, from.Name)
 	case there.Text != "" || back.Text != "":
-		class, words = "link lossy", fmt.Sprintf("%s to %s: %s; back: %s", from.Name, to.Name, orAsUsual(there.Text), orAsUsual(back.Text))
+		class, tooltip = "link lossy", fmt.Sprintf("%s to %s: %s; back: %s", from.Name, to.Name, orAsUsual(there.Text), orAsUsual(back.Text))
 		if (there.Text == "" || there.Latency != "") && (back.Text == "" || back.Latency != "") {
 			class = "link paced"
 		}
@@ -153,16 +154,16 @@ func drawLink(b *builder, m *app.Model, l layout, from, to *view.Node) {
 	key := "link." + strconv.FormatUint(uint64(from.ID), 10) + "." + strconv.FormatUint(uint64(to.ID), 10)
 	b.add("links", key, "svg:g", "class", class, "data-testid", key)
 	b.add(key, key+".line", "svg:line", "x1", num(p.x), "y1", num(p.y), "x2", num(q.x), "y2", num(q.y))
-	if words == "" {
+	if tooltip == "" {
 		return
 	}
-	b.text(key, key+".title", "svg:title", words)
+	b.text(key, key+".title", "svg:title", tooltip)
 	switch class {
 	case "link lossy":
 		return
 	case "link paced":
-		drawLatency(b, key, key+".there", l.toward(p, q, latencyLabelFraction), there.Latency)
-		drawLatency(b, key, key+".back", l.toward(q, p, latencyLabelFraction), back.Latency)
+		drawLatency(b, key, key+".there", interpolate(p, q, latencyLabelFraction), there.Latency)
+		drawLatency(b, key, key+".back", interpolate(q, p, latencyLabelFraction), back.Latency)
 		return
 	}
 	mid := point{(p.x + q.x) / 2, (p.y + q.y) / 2}
@@ -173,24 +174,19 @@ func drawLink(b *builder, m *app.Model, l layout, from, to *view.Node) {
 			end, start = p, q
 		}
 		angle := math.Atan2(end.y-start.y, end.x-start.x) * 180 / math.Pi
-		at := l.toward(start, end, 0.62)
+		at := interpolate(start, end, 0.62)
 		b.add(key, key+".arrow", "svg:path", "d", "M -6 -5 L 4 0 L -6 5", "transform", translate(at)+" rotate("+num(angle)+")", "class", "works")
 	}
 }
 
-// latencyLabelFraction is where the latency of a link is written: closer to the sender.
+// latencyLabelFraction is how far along a link its latency is shown. It is closer to the sender.
 const latencyLabelFraction = 0.38
 
-// drawLatency shows the latency of one direction of a link, if that is all that is unusual
-// about the link.
-func drawLatency(b *builder, link, key string, at point, pace string) {
-	if pace != "" {
-		b.text(link, key, "svg:text", pace, "x", num(at.x), "y", num(at.y+4), "class", "pace")
+// drawLatency labels one direction of a link with its latency, unless that is "".
+func drawLatency(b *builder, link, key string, at point, latency string) {
+	if latency != "" {
+		b.text(link, key, "svg:text", latency, "x", num(at.x), "y", num(at.y+4), "class", "pace")
 	}
-}
-
-func (l layout) toward(from, to point, part float64) point {
-	return point{from.x + (to.x-from.x)*part, from.y + (to.y-from.y)*part}
 }
 
 func orAsUsual(text string) string {

@@ -23,7 +23,7 @@ var tabNames = []struct{ id, label string }{
 	{panels.TabTimeline, "Timeline"},
 }
 
-// tabsInLogView are the tabs that say something about the logs of a real cluster.
+// tabsInLogView are the tabs that are available while the logs of a real cluster are open.
 var tabsInLogView = map[string]bool{panels.TabReport: true, panels.TabWhy: true, panels.TabInspector: true, panels.TabTimeline: true}
 
 func drawTabs(b *builder, m *app.Model) {

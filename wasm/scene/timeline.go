@@ -20,12 +20,12 @@ import (
 // defaultTimelineSize is the size of the timeline until the page reports the real one.
 var defaultTimelineSize = stage.Size{Width: 1200, Height: 150}
 
-// These leave room around the lanes, in CSS pixels.
+// The margins around the lanes of the timeline, in CSS pixels.
 const (
-	LaneMarginLeft   = 40 // to their left
-	LaneMarginRight  = 12 // to their right
+	LaneMarginLeft   = 40 // for the names
+	LaneMarginRight  = 12
 	laneMarginTop    = 10
-	laneMarginBottom = 20 // for other branches
+	laneMarginBottom = 20 // for the fork markers
 )
 
 // axis converts positions on the timeline's axis into pixels.
@@ -54,8 +54,8 @@ func (a axis) laneHeight() float64 {
 	return (a.size.Height - laneMarginTop - laneMarginBottom) / float64(max(a.nodes, 1))
 }
 
-// drawTimeline draws the current branch: a lane for each node, messages as slanted lines,
-// terms as bands, milestones as marks, and hooks where other branches begin.
+// drawTimeline draws the current branch: a lane for each node, messages as slanted lines, terms as bands, and markers
+// for milestones and for the forks of other branches.
 func drawTimeline(b *builder, m *app.Model) {
 	a := newAxis(m)
 	b.setRoot(RootTimeline, "viewBox", "0 0 "+num(a.size.Width)+" "+num(a.size.Height))
@@ -79,7 +79,7 @@ func drawTimeline(b *builder, m *app.Model) {
 	}
 }
 
-// pieceState is everything that determines the picture of a piece, except its position.
+// pieceState holds everything that a piece of the timeline is drawn from, except its position.
 type pieceState struct {
 	run         int
 	first, last int
@@ -92,6 +92,7 @@ type pieceState struct {
 	node        core.NodeID
 }
 
+// drawTimelinePiece draws a range of events as one group, which moves without a redraw while the timeline scrolls.
 func drawTimelinePiece(b *builder, m *app.Model, a axis, p timeline.Piece) {
 	origin := m.Timeline.AxisOf(p.First - 1)
 	key := fmt.Sprintf("piece.%d", p.First)
@@ -150,13 +151,12 @@ func drawMessageArrows(b *builder, m *app.Model, key string, a axis, p timeline.
 	drawPaths(b, key, key+".path.", all)
 }
 
-// milestoneStyles describes the milestones, most important first. Each has a shape, which
-// is drawn on the node's lane, and words, which are the title of that shape.
+// milestoneStyles has the class, the tooltip and the shape of each milestone's marker, most important first.
 var milestoneStyles = []struct {
-	is    history.Milestones
-	class string
-	word  string
-	shape string // as a path around 0,0
+	kind   history.Milestones
+	class  string
+	format string
+	shape  string // as a path around 0,0
 }{
 	{history.Panicked, "panic", "%v is down: its raft panicked", "M-5-5L5 5M-5 5L5-5"},
 	{history.Crashed, "crash", "%v crashes", "M-5-5L5 5M-5 5L5-5"},
@@ -171,8 +171,8 @@ var milestoneStyles = []struct {
 	{history.LogOverwritten, "clash", "%v overwrites entries of its log", "M-5 0L0-6L5 0L0 6Z"},
 }
 
-// drawMilestones draws at most one mark for each node and event, and a tick below the
-// lanes when an entry is committed.
+// drawMilestones draws at most one marker for each node and event, and a tick below the lanes when an entry is
+// committed.
 func drawMilestones(b *builder, m *app.Model, key string, a axis, p timeline.Piece) {
 	for i := range p.Events {
 		e := &p.Events[i]
@@ -180,7 +180,7 @@ func drawMilestones(b *builder, m *app.Model, key string, a axis, p timeline.Pie
 			b.add(key, fmt.Sprintf("%s.commit.%d", key, e.Index), "svg:path", "d", "M0 0V-5", "transform", "translate("+num(a.x(e.At))+","+num(a.size.Height-laneMarginBottom+5)+")", "class", "commit")
 		}
 		for _, w := range milestoneStyles {
-			if !e.Milestones.Has(w.is) {
+			if !e.Milestones.Has(w.kind) {
 				continue
 			}
 			if e.Split > 0 {
@@ -192,7 +192,7 @@ func drawMilestones(b *builder, m *app.Model, key string, a axis, p timeline.Pie
 				if m.Timeline.Node != 0 && m.Timeline.Node != id {
 					continue
 				}
-				drawMilestone(b, m, key, a, e, id, w.class, milestoneText(w.word, nodeName(m, id), e.Term), w.shape)
+				drawMilestone(b, m, key, a, e, id, w.class, milestoneText(w.format, nodeName(m, id), e.Term), w.shape)
 			}
 			break
 		}
@@ -208,14 +208,15 @@ func milestoneNodes(e *timeline.PieceEvent) []core.NodeID {
 	return ids
 }
 
-func milestoneText(word, node string, term core.Term) string {
-	if strings.Contains(word, "term") {
-		return fmt.Sprintf(word, node, term)
+// milestoneText fills the node and, if the format has one, the term into the tooltip of a milestone.
+func milestoneText(format, node string, term core.Term) string {
+	if strings.Contains(format, "term") {
+		return fmt.Sprintf(format, node, term)
 	}
-	return fmt.Sprintf(word, node)
+	return fmt.Sprintf(format, node)
 }
 
-// These are the approximate room that the words of a mark take, in CSS pixels.
+// The approximate size of a marker's label, in CSS pixels.
 const (
 	markerTextWidth   = 112
 	markerTextHeight  = 13
@@ -240,47 +241,47 @@ func drawMilestone(b *builder, m *app.Model, key string, a axis, e *timeline.Pie
 	}
 }
 
-// drawEventMarker draws a mark. A click on it goes to its event.
-func drawEventMarker(b *builder, key, mark string, at point, class, more, text string, index int, shape string) {
+// drawEventMarker draws a marker on the timeline. A click on it goes to its event.
+func drawEventMarker(b *builder, key, mark string, at point, class, extraClass, text string, index int, shape string) {
 	event := strconv.Itoa(index)
-	drawTimelineButton(b, key, mark, translate(at), "mark "+class+more, "mark."+class, text+": go to event "+event, action.GoToEvent, event)
+	drawTimelineButton(b, key, mark, translate(at), "mark "+class+extraClass, "mark."+class, text+": go to event "+event, action.GoToEvent, event)
 	b.text(mark, mark+".title", "svg:title", text+" (event "+event+")")
 	b.add(mark, mark+".shape", "svg:path", "d", shape)
 }
 
-// drawTimelineButton draws a part of the timeline that the user can click.
-func drawTimelineButton(b *builder, parent, key, transform, class, test, about string, act action.ID, arg string) {
-	b.add(parent, key, "svg:g", "transform", transform, "class", class, "data-testid", test,
-		"role", "button", "tabindex", "0", "aria-label", about, "data-act", string(act), "data-arg", arg)
+// drawTimelineButton adds an SVG group that acts as a button.
+func drawTimelineButton(b *builder, parent, key, transform, class, testID, label string, act action.ID, arg string) {
+	b.add(parent, key, "svg:g", "transform", transform, "class", class, "data-testid", testID,
+		"role", "button", "tabindex", "0", "aria-label", label, "data-act", string(act), "data-arg", arg)
 }
 
-// drawViolationMarkers marks where properties were violated. It returns the ranges that have words
-// below the lanes.
-func drawViolationMarkers(b *builder, m *app.Model, a axis) (taken []interval) {
-	words := violationLabels(m, a)
+// drawViolationMarkers marks the events that violated a safety property. It returns the intervals that their labels
+// occupy below the lanes.
+func drawViolationMarkers(b *builder, m *app.Model, a axis) (occupied []interval) {
+	labels := violationLabels(m, a)
 	for i, v := range m.Session.Checks().Violations() {
 		if v.Event < 1 || v.Event > m.Session.Total() || i >= violationMarkersMax {
-			return taken
+			return occupied
 		}
 		key, x := fmt.Sprintf("broken.%d", i), a.x(m.Timeline.AxisOf(v.Event))
-		if words[i] != "" {
-			taken = append(taken, interval{x, x + 10 + markerLetterWidth*float64(len(words[i]))})
+		if labels[i] != "" {
+			occupied = append(occupied, interval{x, x + 10 + markerLetterWidth*float64(len(labels[i]))})
 		}
-		addAnimatedGroup(b, key, [2]string{num(a.size.Height), words[i]}, []Attr{{"transform", "translate(" + num(x) + ",0)"}}, func() {
+		addAnimatedGroup(b, key, [2]string{num(a.size.Height), labels[i]}, []Attr{{"transform", "translate(" + num(x) + ",0)"}}, func() {
 			event := strconv.Itoa(v.Event)
 			drawTimelineButton(b, RootTracks, key, "", "", "mark.broken", v.Property.String()+" is violated: go to event "+event, action.GoToEvent, event)
 			b.text(key, key+".title", "svg:title", v.Property.String()+" is violated: "+v.Reason)
 			b.add(key, key+".line", "svg:line", "x1", "0", "x2", "0", "y1", "0", "y2", num(a.size.Height-laneMarginBottom), "class", "broken")
-			b.text(key, key+".text", "svg:text", words[i], "x", "5", "y", num(a.size.Height-5), "class", "broken-text")
+			b.text(key, key+".text", "svg:text", labels[i], "x", "5", "y", num(a.size.Height-5), "class", "broken-text")
 		})
 	}
-	return taken
+	return occupied
 }
 
-// violationLabels returns the words below the marks of the first violations. A mark above
-// the words of an earlier one has no words of its own: they are appended to those.
+// violationLabels returns the label of each violation's marker. A label that would overlap an earlier one is appended
+// to that one instead.
 func violationLabels(m *app.Model, a axis) []string {
-	words := make([]string, violationMarkersMax)
+	labels := make([]string, violationMarkersMax)
 	first, end := 0, math.Inf(-1)
 	for i, v := range m.Session.Checks().Violations() {
 		if i == violationMarkersMax {
@@ -289,23 +290,23 @@ func violationLabels(m *app.Model, a axis) []string {
 		x, name := a.x(m.Timeline.AxisOf(min(v.Event, m.Session.Total()))), v.Property.String()
 		switch {
 		case x >= end:
-			words[i], first, end = name, i, x+10
-		case strings.Contains(words[first], name):
+			labels[i], first, end = name, i, x+10
+		case strings.Contains(labels[first], name):
 			continue
 		default:
 			name = " · " + name // translate.js splits the text here
-			words[first] += name
+			labels[first] += name
 		}
 		end += markerLetterWidth * float64(len(name))
 	}
-	return words
+	return labels
 }
 
-// violationMarkersMax limits the marks of violations: more of them would say nothing new.
+// violationMarkersMax limits the markers of violations. More would only clutter the timeline.
 const violationMarkersMax = 20
 
-// drawLaneNames draws the names to the left of the lanes. They cover what has scrolled
-// out of the picture there.
+// drawLaneNames draws the lanes and the names to their left. The names cover anything that has scrolled past the left
+// margin.
 func drawLaneNames(b *builder, m *app.Model, a axis) {
 	type stamp struct {
 		size  stage.Size
@@ -323,7 +324,7 @@ func drawLaneNames(b *builder, m *app.Model, a axis) {
 		apart := max(int(math.Ceil(nameHeight/a.laneHeight())), 1) // if the lanes are too low, not every one has room for its name
 		for id := core.NodeID(1); int(id) <= a.nodes; id += core.NodeID(apart) {
 			only, name, x := m.Timeline.Node == id, nodeName(m, id), "14"
-			long := len(name) > len("S25") // of a real cluster
+			long := len(name) > len("S25") // a member of a real cluster
 			if long {
 				x = "1"
 			}
@@ -335,8 +336,8 @@ func drawLaneNames(b *builder, m *app.Model, a axis) {
 	})
 }
 
-// drawCursor draws the shown moment and the messages in flight. To the right of it, the
-// part of this branch that has not happened yet is shaded.
+// drawCursor draws the cursor at the current time, and the messages in flight. The future of the branch, to the right
+// of the cursor, is shaded.
 func drawCursor(b *builder, m *app.Model, a axis) {
 	x := a.x(m.Timeline.Cursor())
 	type stamp struct {
@@ -369,7 +370,8 @@ func drawCursor(b *builder, m *app.Model, a axis) {
 	})
 }
 
-// travelledLine returns the part of its way that a message has already travelled.
+// travelledLine returns the line on the timeline that a message in flight has travelled so far. It returns false if the
+// message is not drawn.
 func travelledLine(a axis, v *view.Message, now core.Time) (x1, y1, x2, y2 float64, ok bool) {
 	if v.Local || v.From == 0 || v.To == 0 || int(v.From) > a.nodes || int(v.To) > a.nodes {
 		return 0, 0, 0, 0, false

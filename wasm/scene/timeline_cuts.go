@@ -9,22 +9,22 @@ import (
 	"glassraft/wasm/app/timeline"
 )
 
-// cutsY is the y coordinate of the network's line, above the lanes.
+// cutsY is the y coordinate of the line above the lanes that shows network faults.
 const cutsY = 5
 
 // drawCuts marks where links are cut and where they heal: with a thin line across the lanes
 // at each change, and one above the lanes while any link is cut.
 func drawCuts(b *builder, key string, a axis, p timeline.Piece) {
-	var quiet strings.Builder
+	var lines strings.Builder
 	for _, apart := range p.Apart {
-		writeLine(&quiet, a.x(apart.From), cutsY, a.x(apart.To), cutsY)
+		writeLine(&lines, a.x(apart.From), cutsY, a.x(apart.To), cutsY)
 	}
 	for i := range p.Cuts {
 		x := a.x(p.Cuts[i].At)
-		writeLine(&quiet, x, cutsY, x, a.size.Height-laneMarginBottom)
+		writeLine(&lines, x, cutsY, x, a.size.Height-laneMarginBottom)
 	}
-	if quiet.Len() > 0 {
-		b.add(key, key+".apart", "svg:path", "d", quiet.String(), "class", "apart")
+	if lines.Len() > 0 {
+		b.add(key, key+".apart", "svg:path", "d", lines.String(), "class", "apart")
 	}
 	for i := range p.Cuts {
 		c := &p.Cuts[i]
@@ -36,6 +36,7 @@ func drawCuts(b *builder, key string, a axis, p timeline.Piece) {
 	}
 }
 
+// cutText returns the tooltip of a marker where links are cut or heal.
 func cutText(c *timeline.Cut) string {
 	switch e := c.Event.(type) {
 	case core.Cut:

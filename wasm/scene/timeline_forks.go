@@ -14,7 +14,7 @@ import (
 	"glassraft/wasm/english"
 )
 
-// interval is a range of the timeline's width, in CSS pixels.
+// interval is a horizontal range on the timeline, in CSS pixels.
 type interval struct{ from, to float64 }
 
 func (r interval) overlapsAny(others []interval) bool {
@@ -26,24 +26,24 @@ func (r interval) overlapsAny(others []interval) bool {
 	return false
 }
 
-// These place the hooks of other branches, in CSS pixels.
+// The sizes of fork markers, in CSS pixels.
 const (
-	forkMarkerWidth = 22 // from the hook to its name
+	forkMarkerWidth = 22 // from the start of the marker to its name
 	forkNameGap     = 8
 	forkLetterWidth = 6.3
 )
 
-// forkMarker marks where another branch begins. A click on it goes to the end of that branch.
+// forkMarker is the hook-shaped marker where another branch begins. A click on it goes to the end of that branch.
 type forkMarker struct {
 	timeline.Fork
-	x          float64 // relative to the first hook
+	x          float64 // relative to the first marker
 	name       string  // empty if there is no room for it
-	nameOnLeft bool    // the name is to the left of the hook
+	nameOnLeft bool
 }
 
-// drawForks draws the hooks of all branches that begin in the visible part, below the lanes. While the timeline moves, they are moved
-// but not redrawn.
-func drawForks(b *builder, a axis, pieces []timeline.Piece, taken []interval) {
+// drawForks draws the markers of all branches that begin in the visible range, below the lanes. While the timeline
+// scrolls, they move without a redraw.
+func drawForks(b *builder, a axis, pieces []timeline.Piece, occupied []interval) {
 	var list []timeline.Fork
 	for _, p := range pieces {
 		list = append(list, p.Forks...)
@@ -52,84 +52,84 @@ func drawForks(b *builder, a axis, pieces []timeline.Piece, taken []interval) {
 		return
 	}
 	origin := a.x(list[0].At)
-	hooks := layOutForkMarkers(a, list, taken)
+	markers := layOutForkMarkers(a, list, occupied)
 	b.stamp.reset()
-	for _, h := range hooks {
-		b.stamp.addNumbers(uint64(h.To), uint64(h.Events), math.Float64bits(h.x))
-		b.stamp.addBools(h.nameOnLeft)
-		b.stamp.addText(h.name)
+	for _, marker := range markers {
+		b.stamp.addNumbers(uint64(marker.To), uint64(marker.Events), math.Float64bits(marker.x))
+		b.stamp.addBools(marker.nameOnLeft)
+		b.stamp.addText(marker.name)
 	}
 	addAnimatedGroup(b, "forks", [2]string{string(b.stamp)}, []Attr{{"transform", translate(point{origin, a.size.Height - laneMarginBottom + 6})}}, func() {
 		b.add(RootTracks, "forks", "svg:g")
-		for i := range hooks {
-			drawForkMarker(b, &hooks[i])
+		for i := range markers {
+			drawForkMarker(b, &markers[i])
 		}
 	})
 }
 
-// layOutForkMarkers places the names of branches: to the right of the hook if there is room, otherwise to the left. The list is in
-// timeline order, and branches from the same event are side by side. A name begins with "other run", because what it describes
-// did not happen in this one.
-func layOutForkMarkers(a axis, list []timeline.Fork, taken []interval) []forkMarker {
-	// Positions are relative to the first hook, so that they stay the same while the timeline moves.
-	from := func(f timeline.Fork) float64 { return (f.At - list[0].At) * a.scale }
+// layOutForkMarkers positions the markers and their names. A name goes to the right of its marker if there is room,
+// otherwise to the left. The list is in timeline order, and branches from the same event are side by side.
+func layOutForkMarkers(a axis, list []timeline.Fork, occupied []interval) []forkMarker {
+	// Positions are relative to the first marker, so that they stay the same while the timeline scrolls.
+	offset := func(f timeline.Fork) float64 { return (f.At - list[0].At) * a.scale }
 	origin := a.x(list[0].At)
 	left, right := LaneMarginLeft-origin, a.size.Width-origin
-	for i := range taken {
-		taken[i] = interval{taken[i].from - origin, taken[i].to - origin}
+	for i := range occupied {
+		occupied[i] = interval{occupied[i].from - origin, occupied[i].to - origin}
 	}
-	hooks := make([]forkMarker, len(list))
+	markers := make([]forkMarker, len(list))
 	free := left
 	for i, f := range list {
-		x, edge := from(f), right
-		again := i > 0 && list[i-1].At == f.At
-		if again {
+		x, edge := offset(f), right
+		sameEvent := i > 0 && list[i-1].At == f.At
+		if sameEvent {
 			x = max(x, free)
 		}
 		for _, next := range list[i+1:] {
 			if next.At > f.At {
-				edge = min(edge, from(next)-forkNameGap)
+				edge = min(edge, offset(next)-forkNameGap)
 				break
 			}
 			edge -= forkMarkerWidth
 		}
+		// The prefix is needed because the event that the name describes did not happen on this branch.
 		name := "other run: " + branchName(f.Branch)
-		wide := forkLetterWidth*float64(utf8.RuneCountInString(name)) + forkNameGap
-		h := forkMarker{Fork: f, x: x}
-		behind, before := interval{x + forkMarkerWidth, x + forkMarkerWidth + wide}, interval{x - wide, x}
+		width := forkLetterWidth*float64(utf8.RuneCountInString(name)) + forkNameGap
+		marker := forkMarker{Fork: f, x: x}
+		onRight, onLeft := interval{x + forkMarkerWidth, x + forkMarkerWidth + width}, interval{x - width, x}
 		switch {
-		case behind.to <= edge && !behind.overlapsAny(taken):
-			h.name = name
-		case !again && before.from >= max(free, left) && x < right && !before.overlapsAny(taken):
-			h.name, h.nameOnLeft = name, true
+		case onRight.to <= edge && !onRight.overlapsAny(occupied):
+			marker.name = name
+		case !sameEvent && onLeft.from >= max(free, left) && x < right && !onLeft.overlapsAny(occupied):
+			marker.name, marker.nameOnLeft = name, true
 		}
 		free = x + forkMarkerWidth
-		if h.name != "" && !h.nameOnLeft {
-			free = behind.to
+		if marker.name != "" && !marker.nameOnLeft {
+			free = onRight.to
 		}
-		hooks[i] = h
+		markers[i] = marker
 	}
-	return hooks
+	return markers
 }
 
-func drawForkMarker(b *builder, h *forkMarker) {
-	key := fmt.Sprintf("fork.%d", h.To)
-	about := fmt.Sprintf("other run: %s, from event %d, %d event%s long", branchName(h.Branch), h.Index, h.Events, when(h.Events != 1, "s"))
-	drawTimelineButton(b, "forks", key, translate(point{h.x, 0}), "fork", "fork", about, action.GoToBranch, strconv.Itoa(int(h.To)))
-	b.text(key, key+".title", "svg:title", about)
-	left, wide := -4.0, forkMarkerWidth+forkLetterWidth*float64(utf8.RuneCountInString(h.name))
+func drawForkMarker(b *builder, marker *forkMarker) {
+	key := fmt.Sprintf("fork.%d", marker.To)
+	tooltip := fmt.Sprintf("other run: %s, from event %d, %d event%s long", branchName(marker.Branch), marker.Index, marker.Events, when(marker.Events != 1, "s"))
+	drawTimelineButton(b, "forks", key, translate(point{marker.x, 0}), "fork", "fork", tooltip, action.GoToBranch, strconv.Itoa(int(marker.To)))
+	b.text(key, key+".title", "svg:title", tooltip)
+	left, width := -4.0, forkMarkerWidth+forkLetterWidth*float64(utf8.RuneCountInString(marker.name))
 	x, anchor := forkMarkerWidth-4.0, ""
-	if h.nameOnLeft {
-		left, x, anchor = forkMarkerWidth-wide-4, -4, "end"
+	if marker.nameOnLeft {
+		left, x, anchor = forkMarkerWidth-width-4, -4, "end"
 	}
-	b.add(key, key+".hit", "svg:rect", "x", num(left), "y", "-6", "width", num(wide), "height", "18", "class", "hit")
+	b.add(key, key+".hit", "svg:rect", "x", num(left), "y", "-6", "width", num(width), "height", "18", "class", "hit")
 	b.add(key, key+".line", "svg:path", "d", "M0 0C6 0 4 7 10 7H14")
-	if h.name != "" {
-		b.text(key, key+".name", "svg:text", h.name, "x", num(x), "y", "10", "text-anchor", anchor)
+	if marker.name != "" {
+		b.text(key, key+".name", "svg:text", marker.name, "x", num(x), "y", "10", "text-anchor", anchor)
 	}
 }
 
-// branchName describes in a few words what happens first on a branch.
+// branchName returns a short description of the first event of a branch.
 func branchName(branch timeline.Branch) string {
 	e, mark := branch.Event, &branch.Mark
 	if e == nil {
@@ -158,12 +158,12 @@ func branchName(branch timeline.Branch) string {
 	return english.Clip(e.String(), branchNameLengthMax)
 }
 
-// eventVerbs has the words for what a node does in an event, by the event's kind.
+// eventVerbs say what a node does in each kind of event.
 var eventVerbs = [...]string{
 	core.KindTick: " campaigns", core.KindCampaign: " campaigns", core.KindReady: " writes and sends",
 	core.KindAppendThread: " writes", core.KindApplyThread: " applies",
 	core.KindCrash: " crashes", core.KindRestart: " restarts", core.KindForceNewCluster: "",
 }
 
-// branchNameLengthMax limits a request or a command in the label of a branch.
+// branchNameLengthMax is the length at which a request or a command is clipped in the name of a branch.
 const branchNameLengthMax = 24

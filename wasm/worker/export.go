@@ -10,7 +10,7 @@ import (
 	"glassraft/core/script"
 )
 
-// exporters are the forms that a run can be converted into, by the names that the page's actions use.
+// exporters write a run in each export format, by the names that the page's actions use.
 var exporters = map[string]func(io.Writer, core.Config, []core.Event) error{
 	"trace":   export.Trace,
 	"shiviz":  export.ShiViz,
@@ -18,24 +18,19 @@ var exporters = map[string]func(io.Writer, core.Config, []core.Event) error{
 	"history": export.Porcupine,
 }
 
-// formCode converts a text, not a run: see code.
-const formCode = "qr"
-
-// exportRun converts a saved run (script.Save), up to its current event. It returns the errors of script.Load and of the form.
-func exportRun(kind string, saved []byte) ([]byte, error) {
-	if kind == formCode {
-		return encodeQRCode(string(saved))
-	}
-	form := exporters[kind]
-	if form == nil {
-		return nil, fmt.Errorf("unknown form %q", kind)
+// exportRun converts a saved run (script.Save), up to its current event, into a format. It returns the errors of
+// script.Load and of the exporter.
+func exportRun(format string, saved []byte) ([]byte, error) {
+	exporter := exporters[format]
+	if exporter == nil {
+		return nil, fmt.Errorf("unknown format %q", format)
 	}
 	run, err := script.Load(saved, nil)
 	if err != nil {
 		return nil, err
 	}
 	var out bytes.Buffer
-	if err := form(&out, run.Config(), run.Events()); err != nil {
+	if err := exporter(&out, run.Config(), run.Events()); err != nil {
 		return nil, err
 	}
 	return out.Bytes(), nil

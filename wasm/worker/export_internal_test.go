@@ -45,10 +45,10 @@ func TestWriteSaysWhatIsWrong(t *testing.T) {
 	t.Parallel()
 	saved := script.Save(run(t))
 	_, err := exportRun("picture", saved)
-	require.EqualError(t, err, `unknown form "picture"`)
+	require.EqualError(t, err, `unknown format "picture"`)
 	_, err = exportRun("trace", saved[:len(saved)-1])
 	require.ErrorIs(t, err, script.ErrDamaged)
-	require.Contains(t, exporters, "tla", "this form exists even without the library's build tag")
+	require.Contains(t, exporters, "tla", "this format exists even without the library's build tag")
 	if err := export.TLA(&bytes.Buffer{}, core.Defaults(), nil); err != nil {
 		_, err = exportRun("tla", saved)
 		require.ErrorIs(t, err, core.ErrNoLibraryTrace)

@@ -12,18 +12,19 @@ import (
 	"glassraft/core/script"
 )
 
-// searchTasks are the tasks of package wasm/app/search. tell hears up to which run a search is done.
-var searchTasks = map[string]func(details string, h *history.History, tell func(run int)) (string, error){
+// searchTasks are the tasks that wasm/app/search sends, by name. onProgress receives the number of the last finished
+// run.
+var searchTasks = map[string]func(args string, h *history.History, onProgress func(run int)) (string, error){
 	"search": searchRuns,
 	"branch": findBranch,
 	"way":    findShortestRun,
 }
 
-// runSearchTask does one of these tasks. The first line of its input has the name of the task and its
-// details. A saved run follows.
-func runSearchTask(input []byte, tell func(run int)) ([]byte, error) {
+// runSearchTask runs one of searchTasks. The first line of its input has the task's name and arguments, and the rest is
+// a saved run.
+func runSearchTask(input []byte, onProgress func(run int)) ([]byte, error) {
 	line, saved, _ := bytes.Cut(input, []byte("\n"))
-	name, details, _ := strings.Cut(string(line), " ")
+	name, args, _ := strings.Cut(string(line), " ")
 	task := searchTasks[name]
 	if task == nil {
 		return nil, fmt.Errorf("unknown task %q", name)
@@ -32,16 +33,16 @@ func runSearchTask(input []byte, tell func(run int)) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	text, err := task(details, h, tell)
+	text, err := task(args, h, onProgress)
 	return []byte(text), err
 }
 
-// searchRuns does a share of the runs that continue from here, until one of them meets a condition. Its
-// details are "shard shards runs condition", and it returns that run as "run events". If there is none, it
-// returns "", or "gap runs reason" if a check was off or undecided in some runs.
-func searchRuns(details string, h *history.History, tell func(run int)) (string, error) {
-	s := find.Search{World: find.Usual().After(h), Workers: 1, Progress: func(r find.Result) { tell(r.Done) }}
-	condition, err := parseArguments(details, &s.Shard, &s.Shards, &s.Runs)
+// searchRuns tries one shard of the random continuations of a run, until one meets a condition. Its arguments are
+// "shard shards runs condition", and it returns the match as "run events". Without a match it returns "", or "gap runs
+// reason" if a check was off or undecided in some runs.
+func searchRuns(args string, h *history.History, onProgress func(run int)) (string, error) {
+	s := find.Search{World: find.Usual().After(h), Workers: 1, Progress: func(r find.Result) { onProgress(r.Done) }}
+	condition, err := parseArguments(args, &s.Shard, &s.Shards, &s.Runs)
 	if err != nil {
 		return "", err
 	}
@@ -52,17 +53,17 @@ func searchRuns(details string, h *history.History, tell func(run int)) (string,
 		return "", err
 	case result.Found[0].Seed != 0:
 		return fmt.Sprint(result.Found[0].Seed, " ", result.Found[0].Events), nil
-	case len(gaps) > 0 && condition.AboutSafety(): // One world has only one kind.
+	case len(gaps) > 0 && condition.AboutSafety(): // All runs of one search have the same kind of gap.
 		return fmt.Sprint("gap ", gaps[0].Runs, " ", gaps[0].Reason), nil
 	}
 	return "", nil
 }
 
-// findBranch returns the simplest events that lead from here to a condition. Its details are "run events
-// condition", with the answer of searchRuns.
-func findBranch(details string, h *history.History, _ func(int)) (string, error) {
+// findBranch returns the simplest events that lead from the current event to a condition. Its arguments are "run events
+// condition", where the two numbers are the result of searchRuns.
+func findBranch(args string, h *history.History, _ func(int)) (string, error) {
 	var found find.Found
-	condition, err := parseArguments(details, &found.Seed, &found.Events)
+	condition, err := parseArguments(args, &found.Seed, &found.Events)
 	if err != nil {
 		return "", err
 	}
@@ -70,22 +71,23 @@ func findBranch(details string, h *history.History, _ func(int)) (string, error)
 	return formatEvents(events), err
 }
 
-// findShortestRun returns the shortest run to what has happened here. It has no details.
+// findShortestRun returns the shortest run that reproduces what happened in the current event. It takes no arguments.
 func findShortestRun(_ string, h *history.History, _ func(int)) (string, error) {
 	events, err := find.Way(h.Config(), h.Events())
 	return formatEvents(events), err
 }
 
-// parseArguments reads numbers, and the condition after them.
-func parseArguments(details string, numbers ...any) (script.Condition, error) {
-	words := strings.SplitN(details, " ", len(numbers)+1)
-	if _, err := fmt.Sscan(details, numbers...); err != nil || len(words) <= len(numbers) {
-		return script.Condition{}, fmt.Errorf("%q (legal: %d numbers and a condition)", details, len(numbers))
+// parseArguments parses the leading numbers of a task's arguments into pointers, and returns the condition that follows
+// them.
+func parseArguments(args string, numbers ...any) (script.Condition, error) {
+	words := strings.SplitN(args, " ", len(numbers)+1)
+	if _, err := fmt.Sscan(args, numbers...); err != nil || len(words) <= len(numbers) {
+		return script.Condition{}, fmt.Errorf("%q (legal: %d numbers and a condition)", args, len(numbers))
 	}
 	return script.ParseCondition(words[len(numbers)])
 }
 
-// formatEvents returns events as commands, one a line.
+// formatEvents returns events as commands, one per line.
 func formatEvents(events []core.Event) string {
 	var b strings.Builder
 	for _, e := range events {

@@ -5,7 +5,7 @@ import (
 	"glassraft/core/logs/recording"
 )
 
-// explainLogs explains the logs of real clusters, in the form that package wasm/app/incident reads.
+// explainLogs analyses the logs of real clusters, and encodes the result for wasm/app/logview.
 func explainLogs(sources []logs.Source) ([]byte, error) {
 	accounts, err := logs.Accounts(sources)
 	if err != nil {

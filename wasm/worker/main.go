@@ -23,13 +23,15 @@ func main() {
 	task.Set("content", bytes)
 }
 
-// runTask does a task. Its input is a list of files for logs, and a Uint8Array for all others.
+// runTask runs a task of the given kind. Its input is a list of files for logs, and a Uint8Array for all others.
 func runTask(kind string, input js.Value) ([]byte, error) {
 	switch kind {
 	case "logs":
 		return explainLogs(logSources(input))
 	case "find":
 		return runSearchTask(bytesFromJS(input), throttledProgress())
+	case "qr":
+		return encodeQRCode(string(bytesFromJS(input)))
 	default:
 		return exportRun(kind, bytesFromJS(input))
 	}
@@ -41,7 +43,7 @@ func bytesFromJS(array js.Value) []byte {
 	return bytes
 }
 
-// throttledProgress returns a function that tells the page a number, but only a few times a second.
+// throttledProgress returns a function that posts a number to the page, at most four times a second.
 func throttledProgress() func(int) {
 	const pause = 250 * time.Millisecond
 	last := time.Now()
@@ -53,7 +55,8 @@ func throttledProgress() func(int) {
 	}
 }
 
-// logSources returns files as logs. The page hears how far they are read. A file that the user has opened twice counts once.
+// logSources returns files as sources that report their progress to the page. A file that the user has opened twice
+// counts once.
 func logSources(files js.Value) (sources []logs.Source) {
 	type identity struct {
 		name          string
@@ -74,7 +77,7 @@ func logSources(files js.Value) (sources []logs.Source) {
 	return sources
 }
 
-// readProgress tells the page which part of all files is read.
+// readProgress posts to the page which fraction of all bytes has been read.
 type readProgress struct{ total, read float64 }
 
 func (p *readProgress) add(bytes int) {
@@ -85,12 +88,12 @@ func (p *readProgress) add(bytes int) {
 // chunkBytes is how much of a file is read at once.
 const chunkBytes = 4 << 20
 
-// fileReader reads a file in pieces, so that it may be larger than the memory.
+// fileReader reads a JavaScript File in chunks, so that the file may be larger than the memory.
 type fileReader struct {
 	file     js.Value
 	progress *readProgress
 	offset   int
-	unread   []byte // what was read and not returned yet
+	unread   []byte // the rest of the last chunk
 }
 
 func (b *fileReader) Read(to []byte) (int, error) {

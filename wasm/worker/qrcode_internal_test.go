@@ -42,7 +42,7 @@ func TestCodeIsTheLibrarysOwn(t *testing.T) {
 	t.Parallel()
 	for _, length := range []int{1, 70, 300, 1000} {
 		text := strings.Repeat("https://example.org/#lesson1.2.", length)[:length]
-		drawn, err := exportRun(formCode, []byte(text))
+		drawn, err := encodeQRCode(text)
 		require.NoError(t, err)
 		want, err := qr.Encode(text, qr.L)
 		require.NoError(t, err)
@@ -54,7 +54,7 @@ func TestCodeIsTheLibrarysOwn(t *testing.T) {
 			}
 		}
 	}
-	_, err := exportRun(formCode, []byte(strings.Repeat("x", 5000)))
+	_, err := encodeQRCode(strings.Repeat("x", 5000))
 	require.Error(t, err)
 }
 
