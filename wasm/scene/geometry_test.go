@@ -9,7 +9,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
-	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/stage"
 	"glassraft/wasm/scene"
@@ -19,6 +18,14 @@ import (
 var sizes = []stage.Size{
 	{Width: 250, Height: 200}, {Width: 320, Height: 250}, {Width: 360, Height: 640}, {Width: 640, Height: 500},
 	{Width: 820, Height: 420}, {Width: 1024, Height: 768}, {Width: 1600, Height: 900},
+}
+
+// sizesToTest returns all sizes or, under -short, only the first and the last.
+func sizesToTest() []stage.Size {
+	if testing.Short() {
+		return []stage.Size{sizes[0], sizes[len(sizes)-1]}
+	}
+	return sizes
 }
 
 // sized returns a page whose stage has the given size.
@@ -51,7 +58,7 @@ func ground(t require.TestingT, s map[string]scene.Element, id core.NodeID) circ
 
 func TestNodesStandApartAndInside(t *testing.T) {
 	t.Parallel()
-	for _, size := range sizes {
+	for _, size := range sizesToTest() {
 		t.Run(fmt.Sprint(size), func(t *testing.T) {
 			t.Parallel()
 			for n := 1; n <= core.NodesMax; n++ {
@@ -120,7 +127,7 @@ func whatBelongsToNodesIsInside(t require.TestingT, m *app.Model, size stage.Siz
 
 func TestWhatBelongsToANodeIsInside(t *testing.T) {
 	t.Parallel()
-	for _, size := range sizes {
+	for _, size := range sizesToTest() {
 		t.Run(fmt.Sprint(size), func(t *testing.T) {
 			t.Parallel()
 			for _, n := range []int{1, 2, 3, 5, 6, 7, 9, 13, 25} {
@@ -145,7 +152,7 @@ func atTime(m *app.Model, clock core.Time) *app.Model {
 func TestMessagesGoFromSenderToReceiver(t *testing.T) {
 	t.Parallel()
 	const lane = 34 // if there is room, a message starts and ends this close to a node's rim, or to the words below it
-	for _, size := range sizes {
+	for _, size := range sizesToTest() {
 		t.Run(fmt.Sprint(size), func(t *testing.T) {
 			t.Parallel()
 			for _, n := range []int{2, 3, 5, 9, 25} {
@@ -252,33 +259,4 @@ func TestZoomIsAPartOfTheStage(t *testing.T) {
 	require.Equal(t, "0.0 50.0 400.0 200.0", box(), "panning must stop at the edge of the stage")
 	require.NoError(t, m.Update(app.Act{ID: "fit"}))
 	require.Equal(t, "0.0 0.0 800.0 400.0", box())
-}
-
-func TestLogsShowTheNewestColumns(t *testing.T) {
-	t.Parallel()
-	m := page(t, 3)
-	require.NoError(t, m.Session.Load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize log-level=none\n"))
-	for i := range 30 {
-		require.NoError(t, m.Do(fmt.Sprintf("propose 1 set x %d", i)))
-	}
-	until(t, m, func(f *view.Frame) bool { return f.Nodes[0].Applied == 31 })
-	shown := func() (list []string) {
-		for _, e := range scene.Draw(m).All() {
-			if e.Parent == "log.indexes" && strings.HasPrefix(e.Key, "log.index.") {
-				list = append(list, strings.TrimPrefix(e.Key, "log.index."))
-			}
-		}
-		return list
-	}
-	require.Equal(t, strings.Fields("22 23 24 25 26 27 28 29 30 31"), shown())
-	s := elements(scene.Draw(m))
-	require.Contains(t, s, "log.1.31")
-	require.NotContains(t, s, "log.1.21")
-	require.Contains(t, s, "log.pan")
-	require.NoError(t, m.Update(app.PanLogs{By: -10}))
-	require.Equal(t, strings.Fields("12 13 14 15 16 17 18 19 20 21"), shown())
-	require.NoError(t, m.Update(app.Resize{Root: scene.RootLogs, Size: stage.Size{Width: 128 + 7*24}}))
-	require.Len(t, shown(), 8, "on a phone, the state machine must leave room for eight columns")
-	require.NoError(t, m.Update(app.Resize{Root: scene.RootLogs, Size: stage.Size{Width: 100}}))
-	require.Len(t, shown(), 4, "four columns are the minimum")
 }

@@ -1,6 +1,7 @@
 package scene_test
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -54,9 +55,9 @@ func attr(e scene.Element, name string) string {
 
 // find returns the element with the key, and reports whether it exists.
 func find(s scene.Scene, key string) (scene.Element, bool) {
-	for _, e := range s.All() {
-		if e.Key == key {
-			return e, true
+	for _, g := range s {
+		if i := slices.IndexFunc(g.Elements, func(e scene.Element) bool { return e.Key == key }); i >= 0 {
+			return scene.Scene{g}.All()[i], true
 		}
 	}
 	return scene.Element{}, false

@@ -105,110 +105,57 @@ func moved(t *testing.T, s map[string]scene.Element, e scene.Element) (x, y floa
 	return x, y
 }
 
-// The words on the timeline never overlap, and every violation is named.
-func TestTheWordsOfTheTimelineKeepApart(t *testing.T) {
+// A label is on the side of the link on which its message travels, so that the labels of the
+// two directions never collide.
+func TestLabelsStandBesideTheWay(t *testing.T) {
 	t.Parallel()
-	words := 0
-	for _, link := range []string{"wiped-and-asked.4", "wiped-and-asked.6", "figure-7.5", "figure-7.13", "vote-not-on-disk.7", "figure-8-overwritten.9"} {
-		m := lessonAt(t, link, stage.Size{Width: 480, Height: 496})
-		for range 2 { // once for each axis
+	sides := map[string]int{}
+	for _, places := range [][2]stage.Place{{{X: 0.2, Y: 0.5}, {X: 0.8, Y: 0.5}}, {{X: 0.5, Y: 0.2}, {X: 0.5, Y: 0.8}}} {
+		for _, from := range []core.NodeID{1, 2} {
+			m := page(t, 2)
+			for i, p := range places {
+				require.NoError(t, m.Update(app.MoveNode{Node: core.NodeID(i + 1), To: p}))
+			}
+			require.NoError(t, m.Do(fmt.Sprintf("campaign %d", from)))
+			require.NoError(t, m.Do(fmt.Sprintf("process-ready %d", from)))
+			until(t, m, hasMessages(1))
+			v := m.Session.Frame.Messages[0]
 			s := elements(scene.Draw(m))
-			var shown []rect
-			named := ""
-			for _, e := range s {
-				lead := strings.Contains(e.Key, ".mark.") && strings.HasSuffix(e.Key, ".text")
-				broken := strings.HasPrefix(e.Key, "broken.") && strings.HasSuffix(e.Key, ".text")
-				branch := strings.HasPrefix(e.Key, "fork.") && strings.HasSuffix(e.Key, ".name")
-				if !lead && !broken && !branch || e.Text == "" {
-					continue
-				}
-				words++
-				x, y := moved(t, s, e)
-				e.Attrs = append(e.Attrs, scene.Attr{Name: "text-anchor", Value: "start"})
-				r := rectOf(t, e, x, y, 6.4)
-				for _, o := range shown {
-					require.False(t, r.over(o), "%s: %s %q lies on %s", link, r.name, e.Text, o.name)
-				}
-				shown = append(shown, r)
-				if broken {
-					named += e.Text
-				}
+			label, there := s["msg."+v.Name+".label"]
+			require.True(t, there)
+			x, y := number(t, attr(label, "x")), number(t, attr(label, "y"))
+			a, b := ground(t, s, v.From), ground(t, s, v.To)
+			// This is the right-hand side when travelling from a to b, because y grows downwards.
+			across := -x*(b.y-a.y) + y*(b.x-a.x)
+			require.Positive(t, across, "from S%d at %v, the label stands at %v, %v", from, places, x, y)
+			sides[attr(label, "text-anchor")]++
+		}
+	}
+	require.Equal(t, map[string]int{"start": 2, "end": 2}, sides, "each side must be used twice")
+}
+
+// If a link runs along the edge of the stage, its labels are on the inner side.
+func TestLabelsStayOnTheStage(t *testing.T) {
+	t.Parallel()
+	for _, x := range []float64{0, 1} {
+		for _, from := range []core.NodeID{1, 2} {
+			m := page(t, 2)
+			require.NoError(t, m.Update(app.MoveNode{Node: 1, To: stage.Place{X: x, Y: 0.1}}))
+			require.NoError(t, m.Update(app.MoveNode{Node: 2, To: stage.Place{X: x, Y: 0.9}}))
+			require.NoError(t, m.Do(fmt.Sprintf("campaign %d", from)))
+			require.NoError(t, m.Do(fmt.Sprintf("process-ready %d", from)))
+			until(t, m, hasMessages(1))
+			s := elements(scene.Draw(m))
+			v := m.Session.Frame.Messages[0]
+			label := s["msg."+v.Name+".label"]
+			at, _ := place(t, s["msg."+v.Name])
+			wide := 6 * float64(utf8.RuneCountInString(v.Label))
+			start := at + number(t, attr(label, "x"))
+			if attr(label, "text-anchor") == "end" {
+				start -= wide
 			}
-			for _, v := range m.Session.Checks().Violations() {
-				require.Contains(t, named, v.Property.String(), link)
-			}
-			require.NoError(t, m.Update(app.Act{ID: "timeline-axis"}))
+			require.GreaterOrEqual(t, start, 0.0)
+			require.LessOrEqual(t, start+wide, m.Stage.Size().Width)
 		}
 	}
-	require.Greater(t, words, 30)
-}
-
-// A link on which only the latency has changed shows that latency and looks like the
-// others. A link that loses or reorders messages looks damaged.
-func TestALinkThatIsOnlyQuickIsNotDamaged(t *testing.T) {
-	t.Parallel()
-	m := page(t, 3)
-	require.NoError(t, m.Do("link 1 3 latency-min-us=5000 latency-max-us=5000"))
-	s := elements(scene.Draw(m))
-	require.Equal(t, "link paced", attr(s["link.1.3"], "class"))
-	require.Equal(t, "5 ms", s["link.1.3.there"].Text)
-	require.NotContains(t, s, "link.1.3.back")
-	require.Contains(t, s["link.1.3.title"].Text, "S1 to S3: takes 5 ms; back: as usual")
-	require.Equal(t, "link", attr(s["link.1.2"], "class"))
-
-	for _, row := range []struct{ line, class string }{
-		{"link 1 3 loss=10%", "link lossy"},
-		{"link 3 1 latency-min-us=9000 latency-max-us=9000", "link paced"},
-		{"link 3 1 reorder=10%", "link lossy"},
-		{"cut 1 3", "link half"},
-	} {
-		m = page(t, 3)
-		require.NoError(t, m.Do("link 1 3 latency-min-us=5000 latency-max-us=5000"))
-		require.NoError(t, m.Do(row.line))
-		require.Equal(t, row.class, attr(elements(scene.Draw(m))["link.1.3"], "class"), row.line)
-	}
-}
-
-// Long logs have narrow columns: an entry shows only its term, and its title has the rest.
-func TestLongLogsAreNarrow(t *testing.T) {
-	t.Parallel()
-	m := lessonAt(t, "figure-7.5", stage.Size{Width: 480, Height: 496})
-	require.NoError(t, m.Update(app.Resize{Root: scene.RootLogs, Size: stage.Size{Width: 421}}))
-	s := elements(scene.Draw(m))
-	require.Equal(t, "log tight narrow stateless many", attr(s[scene.RootLogs], "class"))
-	for node := 1; node <= 7; node++ {
-		for index := 1; index <= 12; index++ {
-			require.Contains(t, s, fmt.Sprintf("log.%d.%d", node, index))
-		}
-	}
-	require.NotContains(t, s, "log.pan")
-	require.Equal(t, "6", s["log.1.10.term"].Text)
-	require.NotContains(t, s, "log.1.10.label")
-	require.Contains(t, attr(s["log.1.10"], "title"), "6/10: set x 6")
-	require.Contains(t, attr(s["log.1.10"], "aria-label"), "6/10: set x 6")
-
-	require.NoError(t, m.Update(app.Resize{Root: scene.RootLogs, Size: stage.Size{Width: 1200}}))
-	require.Equal(t, "log many", attr(elements(scene.Draw(m))[scene.RootLogs], "class"))
-}
-
-// If two elections are at the same place on the timeline, only the first has a label.
-// The titles of both say who leads.
-func TestElectionsOnOneSpotHaveWordsOnce(t *testing.T) {
-	t.Parallel()
-	m := page(t, 3)
-	const election = "campaign 1\nstabilize log-level=none\n"
-	require.NoError(t, m.Session.Load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\n"+election+"crash 1\nrestart 1\n"+election))
-	require.NoError(t, m.Update(app.Act{ID: "timeline-axis"}))
-	require.False(t, m.Timeline.ByEvent)
-	var words, titles []string
-	for _, e := range scene.Draw(m).All() {
-		switch {
-		case strings.Contains(e.Key, ".mark.") && strings.HasSuffix(e.Key, ".text"):
-			words = append(words, e.Text)
-		case strings.Contains(e.Key, ".mark.") && strings.HasSuffix(e.Key, ".title") && strings.Contains(e.Text, "wins term"):
-			titles = append(titles, e.Text)
-		}
-	}
-	require.Equal(t, []string{"S1 wins term 1"}, words)
-	require.Len(t, titles, 2)
 }

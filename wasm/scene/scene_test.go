@@ -4,11 +4,11 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"unicode"
 
 	"github.com/stretchr/testify/require"
-	"pgregory.net/rapid"
 
 	"glassraft/core"
 	"glassraft/wasm/app"
@@ -29,19 +29,6 @@ func TestRootsStandInTheDocument(t *testing.T) {
 		roots = append(roots, m[1])
 	}
 	require.ElementsMatch(t, rootKeys, roots)
-}
-
-func TestScenesAreWellFormed(t *testing.T) {
-	t.Parallel()
-	l := listsOfPatch(t)
-	rapid.Check(t, func(t *rapid.T) {
-		anyPage(t, func(m *app.Model) {
-			s := scene.Draw(m)
-			wellFormed(t, l, s)
-			controlsMeanSomething(t, s)
-			labelsSaySomething(t, s)
-		})
-	})
 }
 
 // wellFormed checks what patch.js and Patch rely on.
@@ -75,9 +62,20 @@ func wellFormed(t require.TestingT, l lists, s scene.Scene) {
 // repeated are the data-testids that several elements may share.
 var repeated = []string{"choice", "message", "violation", "match", "fork", "kept-run", "site-script", "lesson", "lesson-say", "lesson-choice", "lesson-section", "lesson-error", "script-word", "script-differs"}
 
+var knownActions = sync.OnceValue(func() map[action.ID]bool {
+	m, err := app.New(core.Defaults(), 1)
+	if err != nil {
+		panic(err)
+	}
+	known := map[action.ID]bool{}
+	for _, a := range m.Actions.All() {
+		known[a.ID] = true
+	}
+	return known
+})
+
 // controlsMeanSomething checks everything that users can press or fill in.
 func controlsMeanSomething(t require.TestingT, s scene.Scene) {
-	actions := &page(t, 1).Actions
 	testids, ids := map[string]bool{}, map[string]bool{"dialog-title": true}
 	all := s.All()
 	for _, e := range all {
@@ -100,8 +98,7 @@ func controlsMeanSomething(t require.TestingT, s scene.Scene) {
 		presses := e.Tag == "button" || role == "button" || role == "option" || e.Tag == "td"
 		for _, name := range []string{"data-act", "data-change"} {
 			if act := attr(e, name); act != "" {
-				_, ok := actions.ByID(action.ID(act))
-				require.True(t, ok, "%s is for the unknown action %q", e.Key, act)
+				require.True(t, knownActions()[action.ID(act)], "%s is for the unknown action %q", e.Key, act)
 				require.True(t, presses || e.Tag == "select", "%s can only be pressed with the mouse", e.Key)
 			}
 		}
@@ -140,10 +137,13 @@ func labelsSaySomething(t require.TestingT, s scene.Scene) {
 	}
 }
 
-// nodeName returns the accessible name of a control.
+// nameOf returns the accessible name of a control.
 func nameOf(s scene.Scene, e scene.Element) string {
 	if label := attr(e, "aria-label"); label != "" {
 		return label
+	}
+	if e.Tag == "button" && e.Text != "" { // An element with text has no children.
+		return e.Text
 	}
 	of := e.Key
 	if e.Tag == "input" || e.Tag == "select" {
@@ -249,7 +249,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 		"find-end", // search_test.go
 		"close", "select-client", "deselect", "mend",
 		"home",                                                           // index.html
-		"open-kept", "forget-kept", "start-anew", "dismiss", "copy-link", // keep_test.go and links_test.go of wasm/app
+		"open-kept", "forget-kept", "start-anew", "dismiss", "copy-link", // autosave_test.go and links_test.go of wasm/app
 		"logs-again", "logs-close", "logs-copy", "logs-copy-anonymous", "logs-passage", "logs-play", "logs-more", "logs-cluster", // report_test.go
 		"open-script", "lesson-answer", "lesson-onward", "script-return", "script-complete", "script-load", "script-look", "branch", // script_test.go, the walks and tools/e2e
 	}

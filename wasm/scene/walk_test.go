@@ -1,9 +1,12 @@
 package scene_test
 
 import (
+	"slices"
 	"strconv"
 	"strings"
+	"testing"
 
+	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
 	"glassraft/wasm/app"
@@ -12,7 +15,58 @@ import (
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/stage"
+	"glassraft/wasm/scene"
 )
+
+// The properties share each random walk and each drawing from scratch, which are the expensive parts.
+func TestPropertiesOfScenesOnRandomWalks(t *testing.T) {
+	t.Parallel()
+	l := listsOfPatch(t)
+	rapid.Check(t, func(rt *rapid.T) {
+		t := withoutHelper{rt}
+		dom := newTree(l)
+		var painter scene.Painter
+		var painted scene.Scene
+		var static []scene.Element
+		revision := -1
+		anyPage(rt, func(m *app.Model) {
+			fresh := scene.Draw(m)
+
+			// Every scene is well formed.
+			wellFormed(t, l, fresh)
+			controlsMeanSomething(t, fresh)
+			labelsSaySomething(t, fresh)
+
+			// A painter, which reuses groups, draws the same scene, and its patches lead there.
+			next := painter.Draw(m)
+			if m.Session.Playing {
+				requireSame(t, without(fresh, late).All(), without(next, late).All())
+			} else {
+				requireSame(t, fresh.All(), next.All())
+			}
+			follow(t, dom, painted, next)
+			painted = next
+
+			// The model's Revision changes whenever anything but the time does.
+			now := slices.DeleteFunc(fresh.All(), movesWithTime)
+			if m.Revision() == revision {
+				requireSame(t, static, now)
+			}
+			static, revision = now, m.Revision()
+		})
+	})
+}
+
+// withoutHelper hides a test's Helper method. Otherwise testify calls it for each of millions of assertions, and
+// each call walks the stack.
+type withoutHelper struct{ require.TestingT }
+
+// movesWithTime reports whether an element may change while the model's Revision stays the same.
+func movesWithTime(e scene.Element) bool {
+	return slices.ContainsFunc([]string{"clock.ms", "timer.", "msg.", "piece.", "cursor", "broken.", "fork"}, func(prefix string) bool {
+		return strings.HasPrefix(e.Key, prefix)
+	})
+}
 
 // scripts are runs that a walk may load.
 var scripts = []string{

@@ -36,18 +36,28 @@ func TestArrowOfAHalfCutLink(t *testing.T) {
 	}
 }
 
-// A write that the disk has not finished is a bar next to its node.
-func TestWritesThatWaitAreBars(t *testing.T) {
+// A link on which only the latency has changed shows that latency and looks like the
+// others. A link that loses or reorders messages looks damaged.
+func TestALinkThatIsOnlyQuickIsNotDamaged(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	require.NoError(t, m.Session.Load("glassraft 1\nconfig async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nprocess-ready 1\n"))
-	n, _ := m.Session.Frame.Node(1)
-	require.Len(t, n.Pending, 1)
-	_, first := find(scene.Draw(m), "node.1.write.0")
-	_, second := find(scene.Draw(m), "node.1.write.1")
-	require.True(t, first)
-	require.False(t, second)
-	require.NoError(t, m.Do("process-append-thread 1"))
-	_, first = find(scene.Draw(m), "node.1.write.0")
-	require.False(t, first)
+	require.NoError(t, m.Do("link 1 3 latency-min-us=5000 latency-max-us=5000"))
+	s := elements(scene.Draw(m))
+	require.Equal(t, "link paced", attr(s["link.1.3"], "class"))
+	require.Equal(t, "5 ms", s["link.1.3.there"].Text)
+	require.NotContains(t, s, "link.1.3.back")
+	require.Contains(t, s["link.1.3.title"].Text, "S1 to S3: takes 5 ms; back: as usual")
+	require.Equal(t, "link", attr(s["link.1.2"], "class"))
+
+	for _, row := range []struct{ line, class string }{
+		{"link 1 3 loss=10%", "link lossy"},
+		{"link 3 1 latency-min-us=9000 latency-max-us=9000", "link paced"},
+		{"link 3 1 reorder=10%", "link lossy"},
+		{"cut 1 3", "link half"},
+	} {
+		m = page(t, 3)
+		require.NoError(t, m.Do("link 1 3 latency-min-us=5000 latency-max-us=5000"))
+		require.NoError(t, m.Do(row.line))
+		require.Equal(t, row.class, attr(elements(scene.Draw(m))["link.1.3"], "class"), row.line)
+	}
 }

@@ -55,3 +55,53 @@ func TestAWhatIfTakesThePlaceOfTheQuestion(t *testing.T) {
 	require.NoError(t, m.Update(app.Act{ID: "script-return"}))
 	require.Contains(t, words(m, "lesson."), m.Lessons.Player().Read().Question)
 }
+
+func TestTheLessonPanel(t *testing.T) {
+	t.Parallel()
+	m := playing(t, "glassraft 1\ntitle A <i>quiz\nlevel basic\nsee the paper\nsection First\nadd-nodes 1 voters=(1)\nsay One node.\n"+
+		"section Second\nask Who leads?\n  - S2\n  + S1\nrun until leader = S1\nsay S1.\n")
+	require.Equal(t, `div: .words 
+div: .head 
+h2: A <i>quiz
+span: First
+span: step 1 of 3
+button: Try it yourself
+button: Leave the lesson
+div: .said 
+p: One node.
+div: .moves 
+button: aria-disabled=true Back
+button: Continue
+`, outline(m, scene.RootLesson))
+	require.Equal(t, `div: .contents 
+p: A <i>quiz: basic
+button: data-arg=1 aria-current=true First
+button: data-arg=2 Second
+p: .source 
+span: see 
+span: the paper
+`, outline(m, scene.RootLessonContents))
+
+	require.NoError(t, m.Update(app.Act{ID: "lesson-next"}))
+	require.NoError(t, m.Update(app.Act{ID: "lesson-answer", Arg: "0"}))
+	text := outline(m, scene.RootLesson)
+	require.Contains(t, text, "p: Who leads?\n")
+	require.Contains(t, text, "button: data-arg=0 aria-pressed=true S2\n")
+	require.Contains(t, text, "button: data-arg=1 aria-pressed=false S1\n")
+	require.Contains(t, text, "p: Continue to find out.\n", "the right answer has not happened yet")
+	require.NotContains(t, text, "✓")
+	require.NoError(t, m.Update(app.Act{ID: "lesson-next"}))
+	require.Contains(t, outline(m, scene.RootLesson), "p: Continue to find out.\n", "the film is still playing")
+	require.NoError(t, m.Update(app.Act{ID: "lesson-next"}))
+	require.Contains(t, outline(m, scene.RootLesson), "span: ✗ You said: \nspan: S2\np: .right \nspan: ✓ Correct answer: \nspan: S1\np: S1.\n")
+	require.NoError(t, m.Update(app.Act{ID: "lesson-back"}))
+	text = outline(m, scene.RootLesson)
+	require.Contains(t, text, "button: data-arg=0 aria-pressed=true aria-disabled=true ✗ S2\n")
+	require.Contains(t, text, "button: data-arg=1 aria-pressed=false aria-disabled=true ✓ S1\n")
+	require.Contains(t, text, "p: Not quite. The correct answer is marked ✓.\n")
+
+	require.NoError(t, m.Do("crash 1"))
+	require.Contains(t, outline(m, scene.RootLesson), "button: Back to it\n")
+	require.NoError(t, m.Update(app.Act{ID: "lesson-next"}))
+	require.Contains(t, outline(m, scene.RootLesson), "span: finished")
+}

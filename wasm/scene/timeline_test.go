@@ -1,0 +1,88 @@
+package scene_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/stage"
+	"glassraft/wasm/scene"
+)
+
+// A node that lost an election has a mark with the term of that election.
+func TestLostElectionsAreMarked(t *testing.T) {
+	t.Parallel()
+	m := page(t, 3)
+	for _, line := range []string{"partition 1", "campaign 1", "process-ready 1", "campaign 1"} {
+		require.NoError(t, m.Do(line))
+	}
+	var marks []string
+	for _, e := range scene.Draw(m).All() {
+		if attr(e, "data-testid") == "mark.defeat" {
+			marks = append(marks, attr(e, "aria-label"))
+		}
+	}
+	require.Equal(t, []string{"S1 does not win term 1: go to event 5"}, marks)
+}
+
+// The words on the timeline never overlap, and every violation is named.
+func TestTheWordsOfTheTimelineKeepApart(t *testing.T) {
+	t.Parallel()
+	words := 0
+	for _, link := range []string{"wiped-and-asked.4", "wiped-and-asked.6", "figure-7.5", "figure-7.13", "vote-not-on-disk.7", "figure-8-overwritten.9"} {
+		m := lessonAt(t, link, stage.Size{Width: 480, Height: 496})
+		for range 2 { // once for each axis
+			s := elements(scene.Draw(m))
+			var shown []rect
+			named := ""
+			for _, e := range s {
+				lead := strings.Contains(e.Key, ".mark.") && strings.HasSuffix(e.Key, ".text")
+				broken := strings.HasPrefix(e.Key, "broken.") && strings.HasSuffix(e.Key, ".text")
+				branch := strings.HasPrefix(e.Key, "fork.") && strings.HasSuffix(e.Key, ".name")
+				if !lead && !broken && !branch || e.Text == "" {
+					continue
+				}
+				words++
+				x, y := moved(t, s, e)
+				e.Attrs = append(e.Attrs, scene.Attr{Name: "text-anchor", Value: "start"})
+				r := rectOf(t, e, x, y, 6.4)
+				for _, o := range shown {
+					require.False(t, r.over(o), "%s: %s %q lies on %s", link, r.name, e.Text, o.name)
+				}
+				shown = append(shown, r)
+				if broken {
+					named += e.Text
+				}
+			}
+			for _, v := range m.Session.Checks().Violations() {
+				require.Contains(t, named, v.Property.String(), link)
+			}
+			require.NoError(t, m.Update(app.Act{ID: "timeline-axis"}))
+		}
+	}
+	require.Greater(t, words, 30)
+}
+
+// If two elections are at the same place on the timeline, only the first has a label.
+// The titles of both say who leads.
+func TestElectionsOnOneSpotHaveWordsOnce(t *testing.T) {
+	t.Parallel()
+	m := page(t, 3)
+	const election = "campaign 1\nstabilize log-level=none\n"
+	require.NoError(t, m.Session.Load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\n"+election+"crash 1\nrestart 1\n"+election))
+	require.NoError(t, m.Update(app.Act{ID: "timeline-axis"}))
+	require.False(t, m.Timeline.ByEvent)
+	var words, titles []string
+	for _, e := range scene.Draw(m).All() {
+		switch {
+		case strings.Contains(e.Key, ".mark.") && strings.HasSuffix(e.Key, ".text"):
+			words = append(words, e.Text)
+		case strings.Contains(e.Key, ".mark.") && strings.HasSuffix(e.Key, ".title") && strings.Contains(e.Text, "wins term"):
+			titles = append(titles, e.Text)
+		}
+	}
+	require.Equal(t, []string{"S1 wins term 1"}, words)
+	require.Len(t, titles, 2)
+}
