@@ -9,6 +9,7 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
@@ -111,7 +112,7 @@ func TestLinksAndFilesExist(t *testing.T) {
 		for _, match := range source.FindAllStringSubmatch(text, -1) {
 			found, err := filepath.Glob(filepath.Join("../../..", match[1]))
 			require.NoError(t, err)
-			require.NotEmpty(t, found, "%s: there is no %s", file, match[1])
+			assert.NotEmpty(t, found, "%s: there is no %s", file, match[1])
 		}
 	}
 }
