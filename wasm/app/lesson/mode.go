@@ -84,15 +84,16 @@ func (s *Mode) Animate(elapsedMs float64) (bool, error) {
 	return true, s.lessons.continuePlayback(elapsedMs)
 }
 
-// Moved makes the player follow the history. If the user has gone elsewhere during a playback, that ends it.
+// Moved makes the player follow the history, unless a playback has moved it.
 func (s *Mode) Moved() {
-	if s.PlayingBack() && s.playback.Event() != s.player.History().At() {
-		s.cancelPlayback()
-	}
-	if !s.PlayingBack() {
+	if !s.MovedByPlayback() {
+		s.cancelPlayback() // If there is one, the user has gone elsewhere.
 		s.player.Follow()
 	}
 }
+
+// MovedByPlayback reports whether the history is at the event that a playback shows.
+func (s *Mode) MovedByPlayback() bool { return s.PlayingBack() && s.playback.Event() == s.player.History().At() }
 
 // PlayingBack implements session.Mode.
 func (s *Mode) PlayingBack() bool { return s.playback.On() }

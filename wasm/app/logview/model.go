@@ -98,6 +98,7 @@ func (m *Model) coverRun() {
 func (m *Model) UncoverRun() {
 	if mode, open := m.session.Mode().(*Mode); open {
 		m.session.SetMode(mode.coveredMode)
+m.session.Number++
 		m.timeline.View, m.panels.Selection, m.panels.Tab = mode.coveredTimeline, mode.coveredSelection, mode.coveredTab
 	}
 }
@@ -105,7 +106,7 @@ func (m *Model) UncoverRun() {
 // showCluster shows the chosen cluster, at its first trouble.
 func (m *Model) showCluster() error {
 	track, nodes := m.Track()
-	m.session.Number++ // The events of another cluster have the same IDs.
+	m.session.Number++
 	m.timeline.View = timeline.View{ByEvent: true, Chosen: true}.Of(track, nodes)
 	m.timeline.Span = min(float64(m.Total()+1), m.timeline.SpanOf()) // A short log fills the width.
 	m.panels.Selection, m.panels.Tab = panels.Selection{}, panels.TabReport

@@ -94,13 +94,9 @@ func (m *Model) Mode() Mode { return m.mode }
 // In reports whether the page is in a mode.
 func (m *Model) In(name ModeName) bool { return m.mode.Name() == name }
 
-// SetMode changes the mode, and keeps the run. If a Recording appears or disappears, the caller must seek next.
-func (m *Model) SetMode(mode Mode) {
-	if m.mode.Recording() != nil || mode.Recording() != nil {
-		m.Number++
-	}
-	m.mode = mode
-}
+// SetMode changes the mode, and keeps the run. If a Recording appears or disappears, the caller must change Number, and
+// then seek.
+func (m *Model) SetMode(mode Mode) { m.mode = mode }
 
 // showRecorded shows an event of the mode's Recording.
 func (m *Model) showRecorded(event int) {
