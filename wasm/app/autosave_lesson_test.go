@@ -41,7 +41,7 @@ func TestReloadBringsTheLessonBack(t *testing.T) {
 			t.Parallel()
 			x := newBrowser().open(t, "", "lesson."+name+".3", func(b *app.Start) { b.Visit.ReducedMotion = true })
 			row.act(x)
-			l := x.Lessons.Player().Read()
+			l := x.Lessons.Player().Slide()
 			require.Equal(t, row.step, l.Step)
 			hash, event := x.TraceHash(), x.Session.Frame.Event
 			y := x.again()
@@ -50,8 +50,8 @@ func TestReloadBringsTheLessonBack(t *testing.T) {
 			require.Equal(t, "Your run is back, as you left it.", y.Notices.Banner.Text)
 			require.Equal(t, []string{"start-anew"}, buttons(y.Notices.Banner))
 			require.Equal(t, panels.TabLesson, y.Panels.Tab)
-			require.Equal(t, l.Paragraphs, y.Lessons.Player().Read().Paragraphs)
-			require.Equal(t, row.step, y.Lessons.Player().Read().Step)
+			require.Equal(t, l.Paragraphs, y.Lessons.Player().Slide().Paragraphs)
+			require.Equal(t, row.step, y.Lessons.Player().Slide().Step)
 			require.Equal(t, x.run, y.run, "it is the same run")
 		})
 	}
@@ -69,7 +69,7 @@ func TestReloadKnowsTheStepWithoutAnEvent(t *testing.T) {
 			break
 		}
 	}
-	require.Equal(t, x.Lessons.Player().Read().Step, x.again().Lessons.Player().Read().Step)
+	require.Equal(t, x.Lessons.Player().Slide().Step, x.again().Lessons.Player().Slide().Step)
 }
 
 // If the user had left the lesson, a reload brings back their own run, with a button that
@@ -85,7 +85,7 @@ func TestReloadOfABranchOfOnesOwnOffersTheLesson(t *testing.T) {
 	require.Equal(t, []string{"open-lesson", "start-anew"}, buttons(y.Notices.Banner))
 	back := y.Notices.Banner.Buttons[0].Act
 	y.act(string(back.ID), back.Arg)
-	require.Equal(t, 3, y.Lessons.Player().Read().Step)
+	require.Equal(t, 3, y.Lessons.Player().Slide().Step)
 	y.do(app.SaveNow{})
 	require.Contains(t, y.browser.runs, run, "the user's run stays saved")
 	require.NotEqual(t, run, y.run)
@@ -116,7 +116,7 @@ func TestReloadOfALessonWhoseRunHasChanged(t *testing.T) {
 	back := y.Notices.Banner.Buttons[0].Act
 	y.act(string(back.ID), back.Arg)
 	require.Equal(t, "Three leaders at once", y.Lessons.Player().Title())
-	require.Equal(t, 4, y.Lessons.Player().Read().Step)
+	require.Equal(t, 4, y.Lessons.Player().Slide().Step)
 }
 
 func replaceOnce(t *testing.T, text, old, with string) string {
@@ -156,7 +156,7 @@ func TestOwnLessonStaysInTheList(t *testing.T) {
 			require.True(t, drawn)
 			x.act("open-kept", lesson)
 			require.Equal(t, web.Template, x.Lessons.Player().Text())
-			require.Equal(t, 2, x.Lessons.Player().Read().Step)
+			require.Equal(t, 2, x.Lessons.Player().Slide().Step)
 		})
 	}
 }

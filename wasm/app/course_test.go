@@ -61,13 +61,13 @@ func TestLessonGoesOnWhereItWasLeft(t *testing.T) {
 	require.Equal(t, 3, r.Step)
 	require.False(t, r.Done)
 	act(t, m, "open-lesson", second)
-	require.Equal(t, 1, m.Lessons.Player().Read().Step)
+	require.Equal(t, 1, m.Lessons.Player().Slide().Step)
 	kept := settingsOf(m)
 	require.Contains(t, kept, first+":3/")
 
 	m = opening(t, kept, "")
 	act(t, m, "open-lesson", first)
-	require.Equal(t, 3, m.Lessons.Player().Read().Step)
+	require.Equal(t, 3, m.Lessons.Player().Slide().Step)
 	act(t, m, "script-run", "")
 	r, _ = m.Course.ProgressIn(first)
 	require.True(t, r.Done)
@@ -75,7 +75,7 @@ func TestLessonGoesOnWhereItWasLeft(t *testing.T) {
 
 	m = opening(t, settingsOf(m), "")
 	act(t, m, "open-lesson", first)
-	require.Equal(t, 1, m.Lessons.Player().Read().Step)
+	require.Equal(t, 1, m.Lessons.Player().Slide().Step)
 	r, _ = m.Course.ProgressIn(first)
 	require.True(t, r.Done, "a finished lesson stays finished")
 	require.Equal(t, 1, r.Step)
@@ -110,27 +110,27 @@ func TestLinkToAStepOfALesson(t *testing.T) {
 	for _, link := range []string{fragment, fragment + ".", fragment + ")", "lesson.02b-" + name + ".2", "lesson.2b.2", "lesson.02b.2"} {
 		m = opening(t, "", link)
 		require.Empty(t, m.Notices.Banner.Text)
-		require.Equal(t, 2, m.Lessons.Player().Read().Step, link)
+		require.Equal(t, 2, m.Lessons.Player().Slide().Step, link)
 		require.Equal(t, want, m.Trace())
 	}
 	for _, link := range []string{"lesson." + name, "lesson." + name + ")", "lesson.2b", "lesson.02b."} {
 		m = opening(t, "", link)
 		require.Empty(t, m.Notices.Banner.Text, link)
 		require.Equal(t, web.Lessons()[1].Title, m.Lessons.Player().Title(), link)
-		require.Equal(t, 1, m.Lessons.Player().Read().Step, link)
+		require.Equal(t, 1, m.Lessons.Player().Slide().Step, link)
 	}
 	for step, want := range map[string]int{"": 1, "1": 1, "002": 2, "2.5": 2, "2%22": 2} {
 		m = opening(t, "", "lesson."+name+"."+step)
 		require.Empty(t, m.Notices.Banner.Text)
-		require.Equal(t, want, m.Lessons.Player().Read().Step, "step %q", step)
+		require.Equal(t, want, m.Lessons.Player().Slide().Step, "step %q", step)
 	}
 
 	// on a page that is already open
 	m = opening(t, "", "")
 	require.NoError(t, m.Update(app.OpenLink{Fragment: fragment}))
-	require.Equal(t, 2, m.Lessons.Player().Read().Step)
+	require.Equal(t, 2, m.Lessons.Player().Slide().Step)
 	require.True(t, errors.Is(m.Update(app.OpenLink{Fragment: "lesson."}), link.ErrBroken))
-	require.Equal(t, 2, m.Lessons.Player().Read().Step, "a link that cannot be opened changes nothing")
+	require.Equal(t, 2, m.Lessons.Player().Slide().Step, "a link that cannot be opened changes nothing")
 }
 
 // A link to a step that does not exist leads to the nearest step, and the page says so.
@@ -138,7 +138,7 @@ func TestLinkToAStepThatALessonHasNot(t *testing.T) {
 	t.Parallel()
 	name := web.Lessons()[1].Name
 	m := opening(t, "", "lesson."+name)
-	steps := m.Lessons.Player().Read().Steps
+	steps := m.Lessons.Player().Slide().Steps
 	last := fmt.Sprintf(" This is its last one, step %d.", steps)
 	for _, row := range []struct {
 		step string
@@ -158,7 +158,7 @@ func TestLinkToAStepThatALessonHasNot(t *testing.T) {
 	} {
 		m = opening(t, "", "lesson."+name+"."+row.step)
 		require.Equal(t, notice.Banner{Text: row.want}, m.Notices.Banner)
-		require.Equal(t, row.at, m.Lessons.Player().Read().Step, "step %q", row.step)
+		require.Equal(t, row.at, m.Lessons.Player().Slide().Step, "step %q", row.step)
 	}
 
 	// on a page that is already open, and on one that has not loaded the lessons yet
@@ -256,8 +256,8 @@ func TestTheLessonsAreFetched(t *testing.T) {
 		require.True(t, m.Course.IsLoading())
 		require.NoError(t, m.Update(app.FileFetched{Path: web.LessonsIndex, Content: content}))
 		require.Equal(t, row.want, m.Lessons.Player().Title(), what)
-		require.Equal(t, row.step, m.Lessons.Player().Read().Step, what)
-		require.Equal(t, web.Lessons()[1].Title == m.Lessons.Player().Read().Next, what == "the tour")
+		require.Equal(t, row.step, m.Lessons.Player().Slide().Step, what)
+		require.Equal(t, web.Lessons()[1].Title == m.Lessons.Player().Slide().Next, what == "the tour")
 	}
 
 	m := withoutLessons(t, "lesson.nothing.3")

@@ -123,7 +123,7 @@ func TestTemplatePlays(t *testing.T) {
 	require.NoError(t, m.Update(app.Act{ID: "script-load"}))
 	for m.Lessons.Player().At() < m.Lessons.Player().Len() {
 		require.NoError(t, m.Update(app.Act{ID: "lesson-next"}))
-		require.Empty(t, m.Lessons.Player().Read().Errors)
+		require.Empty(t, m.Lessons.Player().Slide().Errors)
 	}
-	require.Equal(t, 4, m.Lessons.Player().Read().Steps)
+	require.Equal(t, 4, m.Lessons.Player().Slide().Steps)
 }

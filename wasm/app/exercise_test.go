@@ -36,7 +36,7 @@ func TestExercisesLeadToWhatTheyPromise(t *testing.T) {
 			name, _, _ := strings.Cut(row.lesson, ".")
 			click(t, m, "open-lesson", "lesson."+name+".1")
 			press(t, m, "script-run")
-			said := strings.Join(m.Lessons.Player().Read().Paragraphs, " ")
+			said := strings.Join(m.Lessons.Player().Slide().Paragraphs, " ")
 			a, _ := m.Actions.ByID(action.ID(row.named))
 			require.Contains(t, said, "Try it yourself: ")
 			require.Contains(t, said, a.Label)

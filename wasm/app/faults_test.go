@@ -229,7 +229,7 @@ func TestNodesAreCutOffOneByOne(t *testing.T) {
 	press(t, m, "heal")
 	m = page(t, 5)
 	require.NoError(t, off("1"))
-	send(t, m, app.DrawLine{From: stage.Place{X: 0, Y: 0.6}, To: stage.Place{X: 1, Y: 0.6}, Done: true})
+	send(t, m, app.DrawLine{From: stage.Point{X: 0, Y: 0.6}, To: stage.Point{X: 1, Y: 0.6}, Done: true})
 	require.Len(t, m.Session.Frame.Links, 16, "S1, then S2 and S5, then S3 and S4")
 }
 

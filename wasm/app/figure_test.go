@@ -28,8 +28,8 @@ say That is all.
 `)
 	figures := func() (list []string) {
 		for {
-			list = append(list, m.Lessons.Player().Read().Figure)
-			if m.Lessons.Player().Read().Finished {
+			list = append(list, m.Lessons.Player().Slide().Figure)
+			if m.Lessons.Player().Slide().Finished {
 				return list
 			}
 			act(t, m, "lesson-next", "")
@@ -37,9 +37,9 @@ say That is all.
 	}
 	require.Equal(t, []string{"", "", web.Figure("16-bottom"), web.Figure("16-top"), ""}, figures())
 	act(t, m, "lesson-to", "3")
-	require.Equal(t, web.Figure("16-bottom"), m.Lessons.Player().Read().Figure)
+	require.Equal(t, web.Figure("16-bottom"), m.Lessons.Player().Slide().Figure)
 	act(t, m, "lesson-back", "")
-	require.Empty(t, m.Lessons.Player().Read().Figure)
+	require.Empty(t, m.Lessons.Player().Slide().Figure)
 }
 
 // The preview in the editor also shows the figure.

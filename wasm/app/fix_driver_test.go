@@ -118,9 +118,9 @@ func TestLessonsThatDoAllAgain(t *testing.T) {
 				return step{m.Trace(), len(m.Session.Checks().Violations()), len(m.Commands.DriverBreaks()) == 0}
 			}
 			steps := []step{is()}
-			for p.Read().Step < p.Read().Steps {
+			for p.Slide().Step < p.Slide().Steps {
 				act(t, m, "lesson-next", "")
-				require.Empty(t, p.Read().Errors)
+				require.Empty(t, p.Slide().Errors)
 				require.False(t, p.Left())
 				steps = append(steps, is())
 			}
@@ -128,7 +128,7 @@ func TestLessonsThatDoAllAgain(t *testing.T) {
 			require.True(t, steps[len(steps)-1].mended)
 			require.Zero(t, steps[len(steps)-1].violations)
 			for i := len(steps) - 1; ; i-- {
-				require.Equal(t, i+1, p.Read().Step)
+				require.Equal(t, i+1, p.Slide().Step)
 				require.Equal(t, steps[i], is())
 				require.False(t, p.Left())
 				if i == 0 {
@@ -174,12 +174,12 @@ func TestAnyWayThroughALessonThatDoesAllAgain(t *testing.T) {
 				_ = m.Update(app.Act{ID: "mend"})
 			}
 			walkScript(t, m, last)
-			require.LessOrEqual(t, p.At(), p.Done())
-			require.LessOrEqual(t, p.Read().Step, p.Read().Steps)
+			require.LessOrEqual(t, p.At(), p.CommandsRun())
+			require.LessOrEqual(t, p.Slide().Step, p.Slide().Steps)
 			if rapid.Bool().Draw(t, "return") && p.Left() {
 				at := p.At()
-				if p.Task() != "" { // The user left the lesson for its exercise.
-					at = p.Done()
+				if p.Exercise() != "" { // The user left the lesson for its exercise.
+					at = p.CommandsRun()
 				}
 				act(t, m, "script-return", "")
 				require.False(t, p.Left())
@@ -191,7 +191,7 @@ func TestAnyWayThroughALessonThatDoesAllAgain(t *testing.T) {
 		require.Equal(t, p.Len(), p.At())
 		require.False(t, p.Left())
 		require.Equal(t, texts[text][p.Len()], m.Trace())
-		require.Empty(t, p.Differing())
+		require.Empty(t, p.DifferingLines())
 		require.Empty(t, m.Session.Checks().Violations())
 	})
 }

@@ -23,7 +23,7 @@ func TestNewWindowIsOfferedTheLesson(t *testing.T) {
 	require.Equal(t, "You were in “The first election”, step 9 of 14.", y.Notices.Banner.Text)
 	require.Equal(t, "Continue", y.Notices.Banner.Buttons[0].Label)
 	y.act(string(y.Notices.Banner.Buttons[0].Act.ID), y.Notices.Banner.Buttons[0].Act.Arg)
-	require.Equal(t, 9, y.Lessons.Player().Read().Step)
+	require.Equal(t, 9, y.Lessons.Player().Slide().Step)
 	require.Empty(t, y.Notices.Banner)
 	y.same(hash, event, total)
 }
@@ -77,10 +77,10 @@ func TestHomeNeedsTheStorage(t *testing.T) {
 func TestLeavingALessonKeepsTheRun(t *testing.T) {
 	t.Parallel()
 	x := newBrowser().open(t, "", "lesson.first-election.5")
-	hash, event, total, step := x.TraceHash(), x.Session.Frame.Event, x.Session.Total(), x.Lessons.Player().Read().Step
+	hash, event, total, step := x.TraceHash(), x.Session.Frame.Event, x.Session.Total(), x.Lessons.Player().Slide().Step
 	x.act("lesson-leave")
 	require.False(t, x.Lessons.IsOpen())
 	x.same(hash, event, total)
 	x.act("open-lesson", "first-election")
-	require.Equal(t, step, x.Lessons.Player().Read().Step)
+	require.Equal(t, step, x.Lessons.Player().Slide().Step)
 }

@@ -29,7 +29,7 @@ func watch(t *testing.T, m *app.Model) (seconds float64, said []string) {
 	t.Helper()
 	const pictureMs = 1000.0 / 60
 	for m.Intro.Turn() == intro.TurnAuto && seconds < 60 {
-		if l := m.Lessons.Player().Read(); len(l.Paragraphs) > 0 && (len(said) == 0 || said[len(said)-1] != l.Paragraphs[0]) {
+		if l := m.Lessons.Player().Slide(); len(l.Paragraphs) > 0 && (len(said) == 0 || said[len(said)-1] != l.Paragraphs[0]) {
 			said = append(said, l.Paragraphs[0])
 		}
 		require.NoError(t, m.Update(app.Animate{ElapsedMs: pictureMs}))
@@ -56,10 +56,10 @@ func TestTheFirstMinute(t *testing.T) {
 	require.Equal(t, intro.TurnPredict, m.Intro.Turn())
 	require.False(t, m.Session.Frame.Nodes[0].Up)
 	require.NoError(t, m.Update(app.Act{ID: "select", Arg: "4"}))
-	require.True(t, m.Lessons.Playback().On(), "the election continues after the answer")
+	require.True(t, m.Lessons.Playback().Active(), "the election continues after the answer")
 	watch(t, m)
 	require.Equal(t, intro.TurnLeave, m.Intro.Turn())
-	require.Empty(t, m.Lessons.Player().Read().Errors)
+	require.Empty(t, m.Lessons.Player().Slide().Errors)
 	leader, ok := m.Session.Frame.Leader()
 	require.True(t, ok)
 	require.Equal(t, "S2", leader.Name)
@@ -97,7 +97,7 @@ func TestTheClusterWaitsForTheVisitor(t *testing.T) {
 		require.NoError(t, m.Update(app.Act{ID: "select", Arg: "2"}))
 		watch(t, m)
 		require.Equal(t, intro.TurnLeave, m.Intro.Turn())
-		require.Empty(t, m.Lessons.Player().Read().Errors)
+		require.Empty(t, m.Lessons.Player().Slide().Errors)
 	}
 }
 
@@ -173,9 +173,9 @@ func TestSpacePausesAndResumesTheMinuteBetweenFilms(t *testing.T) {
 	}
 	press(" ")
 	require.False(t, m.Session.Playing, "before the first film")
-	require.False(t, m.Lessons.Playback().On())
+	require.False(t, m.Lessons.Playback().Active())
 	press(" ")
-	require.True(t, m.Lessons.Playback().On())
+	require.True(t, m.Lessons.Playback().Active())
 
 	watch(t, m)
 	press("ArrowLeft")

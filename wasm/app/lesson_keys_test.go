@@ -23,7 +23,7 @@ func TestKeysOfSlidesGoThroughALesson(t *testing.T) {
 			return m.Lessons.Player().Step()
 		}
 		require.Equal(t, 2, press(keys[0]))
-		require.Zero(t, m.Lessons.Player().Read().Focus, "the same key once more must not answer the question")
+		require.Zero(t, m.Lessons.Player().Slide().Focus, "the same key once more must not answer the question")
 		require.Equal(t, 1, press(keys[1]))
 	}
 }
@@ -36,7 +36,7 @@ func TestAPressTooManyCanBeUndone(t *testing.T) {
 		m := page(t, 3)
 		act(t, m, "open-lesson", lessons[1].Name)
 		require.NotContains(t, enabled(m), action.LessonBack, "the user has opened this lesson")
-		for !m.Lessons.Player().Read().Finished {
+		for !m.Lessons.Player().Slide().Finished {
 			require.NoError(t, m.Update(app.Key{Key: "PageDown"}))
 		}
 		end := m.Lessons.Position()
@@ -53,13 +53,13 @@ func TestKeysOfSlidesWhereTheLessonWasLeft(t *testing.T) {
 	t.Parallel()
 	m := opened(t, quiz)
 	require.NoError(t, m.Do("campaign 1"))
-	require.True(t, m.Lessons.Player().Astray())
+	require.True(t, m.Lessons.Player().OffCommand())
 	require.NoError(t, m.Update(app.Key{Key: " "}))
 	require.True(t, m.Session.Playing)
 	require.NoError(t, m.Update(app.Key{Key: " "}))
 	require.False(t, m.Session.Playing)
 	require.NoError(t, m.Update(app.Key{Key: "PageDown"}))
-	require.False(t, m.Lessons.Player().Astray())
+	require.False(t, m.Lessons.Player().OffCommand())
 	require.Equal(t, 1, m.Lessons.Player().Step())
 }
 

@@ -52,13 +52,13 @@ func TestOwnLessonIsSharedByLink(t *testing.T) {
 	require.Empty(t, y.Notices.Banner.Text)
 	require.Equal(t, "Wer führt? 🙂", y.Lessons.Player().Title())
 	require.Equal(t, text, y.Lessons.Player().Text())
-	require.Equal(t, x.Lessons.Player().Read(), y.Lessons.Player().Read())
-	require.Equal(t, "S1 has the shortest timeout. What will it do?", y.Lessons.Player().Read().Question)
+	require.Equal(t, x.Lessons.Player().Slide(), y.Lessons.Player().Slide())
+	require.Equal(t, "S1 has the shortest timeout. What will it do?", y.Lessons.Player().Slide().Question)
 	require.Equal(t, x.TraceHash(), y.TraceHash())
 	require.Equal(t, panels.TabLesson, y.Panels.Tab)
 	y.act("lesson-answer", "1")
 	y.act("lesson-next")
-	require.True(t, y.Lessons.Player().Read().Foretold.Correct)
+	require.True(t, y.Lessons.Player().Slide().Prediction.Correct)
 
 	y.act("share")
 	require.Equal(t, strings.Replace(shared, "lesson1.2.", "lesson1.3.", 1), y.Dialogs.Current.Values[share.ValueLesson], "the lesson can be shared again")
@@ -72,7 +72,7 @@ func TestOwnLessonIsSharedFromItsStart(t *testing.T) {
 	require.Equal(t, []string{share.ValueLesson, share.ValueLink}, x.Share.Links(), "the first step is the start")
 	x.act("close")
 	x.act("script-run")
-	require.True(t, x.Lessons.Player().Read().Finished)
+	require.True(t, x.Lessons.Player().Slide().Finished)
 	x.act("share")
 	require.Equal(t, []string{share.ValueStart, share.ValueLesson, share.ValueLink}, x.Share.Links())
 	copied := x.clip[len(x.clip)-1].Text
@@ -81,8 +81,8 @@ func TestOwnLessonIsSharedFromItsStart(t *testing.T) {
 
 	_, fragment, _ := strings.Cut(copied, "#")
 	y := newBrowser().open(t, "", fragment, still)
-	require.Equal(t, 1, y.Lessons.Player().Read().Step)
-	require.False(t, y.Lessons.Player().Read().Finished)
+	require.Equal(t, 1, y.Lessons.Player().Slide().Step)
+	require.False(t, y.Lessons.Player().Slide().Finished)
 
 	z := newBrowser().open(t, "", "lesson.first-election.3", still)
 	z.act("share")
@@ -96,7 +96,7 @@ func TestLinkToAnOwnLessonOpensAtItsStep(t *testing.T) {
 	for step, want := range map[int]int{-1: 1, 1: 1, 3: 3, 4: 4, 99: 4} {
 		m := usual(t)
 		require.NoError(t, m.Update(app.OpenLink{Fragment: lessonLink(t, web.Template, step)}))
-		require.Equal(t, want, m.Lessons.Player().Read().Step)
+		require.Equal(t, want, m.Lessons.Player().Slide().Step)
 	}
 }
 
@@ -114,7 +114,7 @@ func TestLinkToAnOwnLessonSurvivesChatAndMail(t *testing.T) {
 		m := usual(t)
 		require.NoError(t, m.Update(app.OpenLink{Fragment: changed}), name)
 		require.Equal(t, web.Template, m.Lessons.Player().Text(), name)
-		require.Equal(t, 3, m.Lessons.Player().Read().Step, name)
+		require.Equal(t, 3, m.Lessons.Player().Slide().Step, name)
 	}
 }
 
@@ -183,7 +183,7 @@ func TestLessonTooLongForALinkIsAFile(t *testing.T) {
 	require.Equal(t, "My lesson.txt", file.Name)
 	y := usual(t)
 	require.NoError(t, y.Update(app.FileOpened{Name: file.Name, Content: file.Bytes}))
-	require.Equal(t, x.Lessons.Player().Read(), y.Lessons.Player().Read())
+	require.Equal(t, x.Lessons.Player().Slide(), y.Lessons.Player().Slide())
 }
 
 // Any system can save the file of a lesson, whatever its title.
@@ -203,7 +203,7 @@ func TestReloadBringsTheOwnLessonBack(t *testing.T) {
 	x.act("lesson-next")
 	y := x.again()
 	require.Equal(t, x.TraceHash(), y.TraceHash())
-	require.Equal(t, x.Lessons.Player().Read(), y.Lessons.Player().Read())
+	require.Equal(t, x.Lessons.Player().Slide(), y.Lessons.Player().Slide())
 	require.Equal(t, panels.TabLesson, y.Panels.Tab)
 	require.Equal(t, x.run, y.run, "it is the same run")
 	require.Equal(t, []string{"start-anew"}, buttons(y.Notices.Banner))
@@ -214,7 +214,7 @@ func TestReloadBringsTheOwnLessonBack(t *testing.T) {
 	require.Equal(t, []string{"open-lesson", "start-anew"}, buttons(z.Notices.Banner))
 	back := z.Notices.Banner.Buttons[0].Act
 	z.act(string(back.ID), back.Arg)
-	require.Equal(t, 3, z.Lessons.Player().Read().Step)
+	require.Equal(t, 3, z.Lessons.Player().Slide().Step)
 	require.Equal(t, web.Template, z.Lessons.Player().Text())
 }
 

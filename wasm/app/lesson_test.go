@@ -43,7 +43,7 @@ crash 1
 func TestAQuestionThatIsReachedByKeyTakesTheFocus(t *testing.T) {
 	t.Parallel()
 	m := opened(t, quiz)
-	focus := func() int { return m.Lessons.Player().Read().Focus }
+	focus := func() int { return m.Lessons.Player().Slide().Focus }
 	act(t, m, "lesson-next", "")
 	require.Zero(t, focus(), "a click leaves the focus")
 	act(t, m, "lesson-back", "")
@@ -63,9 +63,9 @@ func TestAQuestionThatIsReachedByKeyTakesTheFocus(t *testing.T) {
 func TestALessonGoesFromWordsToWords(t *testing.T) {
 	t.Parallel()
 	m := opened(t, quiz)
-	lesson := func() player.Reading { return m.Lessons.Player().Read() }
-	require.Equal(t, player.Reading{
-		Title: "A quiz", Grade: "basic", Section: "First", See: []string{"this part"}, Step: 1, Steps: 4,
+	lesson := func() player.Slide { return m.Lessons.Player().Slide() }
+	require.Equal(t, player.Slide{
+		Title: "A quiz", Grade: "basic", Section: "First", References: []string{"this part"}, Step: 1, Steps: 4,
 		Paragraphs: []string{"One node.", "It waits for its timeout."}, About: []string{},
 		Sections: []player.Section{{Title: "First", Step: 1, Current: true}, {Title: "Second", Step: 2}, {Title: "Third", Step: 4}},
 	}, lesson())
@@ -76,7 +76,7 @@ func TestALessonGoesFromWordsToWords(t *testing.T) {
 	act(t, m, "lesson-next", "")
 	l := lesson()
 	require.Equal(t, "Who leads?", l.Question)
-	require.Equal(t, []string{"all of it"}, l.See)
+	require.Equal(t, []string{"all of it"}, l.References)
 	require.Equal(t, "Second", l.Section)
 	require.False(t, l.Answered)
 	act(t, m, "lesson-answer", "0")
@@ -84,19 +84,19 @@ func TestALessonGoesFromWordsToWords(t *testing.T) {
 	act(t, m, "lesson-answer", "1")
 	require.True(t, lesson().Choices[1].Chosen, "the answer can be changed")
 	act(t, m, "lesson-answer", "0")
-	require.False(t, lesson().Seen)
-	require.Nil(t, lesson().Foretold)
+	require.False(t, lesson().Revealed)
+	require.Nil(t, lesson().Prediction)
 
 	require.NoError(t, m.Update(app.Key{Key: "l"}))
 	require.Equal(t, []string{"S1 leads."}, lesson().Paragraphs)
 	require.Equal(t, 3, lesson().Step)
-	require.Equal(t, &player.Foretold{Chosen: "S2", Right: "S1"}, lesson().Foretold)
+	require.Equal(t, &player.Prediction{Chosen: "S2", Right: "S1"}, lesson().Prediction)
 	require.Empty(t, lesson().Errors)
 	require.Error(t, m.Update(app.Act{ID: "lesson-answer", Arg: "0"}), "this step is not a question")
 
 	require.NoError(t, m.Update(app.Key{Key: "Shift+L"}))
 	require.True(t, lesson().Answered)
-	require.True(t, lesson().Seen)
+	require.True(t, lesson().Revealed)
 	act(t, m, "lesson-answer", "1")
 	require.True(t, lesson().Choices[0].Chosen, "the right answer is revealed, so the choice is final")
 	require.Equal(t, 1, m.Session.Frame.Event)
@@ -140,13 +140,13 @@ func TestEveryLessonGoesOnThePageAsNatively(t *testing.T) {
 			require.NotEmpty(t, m.Session.Frame.Nodes, "there is something to see")
 			p := m.Lessons.Player()
 			for step := 1; ; step++ {
-				l := p.Read()
+				l := p.Slide()
 				require.Equal(t, step, l.Step)
 				require.Empty(t, l.Errors)
 				require.NotEmpty(t, l.Section)
 				if l.Question != "" {
 					act(t, m, "lesson-answer", strconv.Itoa(len(l.Choices)-1))
-					require.True(t, p.Read().Answered)
+					require.True(t, p.Slide().Answered)
 				}
 				if l.Step == l.Steps {
 					break
@@ -156,8 +156,8 @@ func TestEveryLessonGoesOnThePageAsNatively(t *testing.T) {
 			if p.At() < p.Len() {
 				act(t, m, "lesson-next", "")
 			}
-			require.True(t, p.Read().Finished)
-			require.Empty(t, p.Differing())
+			require.True(t, p.Slide().Finished)
+			require.Empty(t, p.DifferingLines())
 			for _, v := range m.Session.Checks().Violations() { // only the violations that the lesson expects
 				require.Contains(t, lesson.Text, fmt.Sprintf("violated(%v) = ", v.Property))
 			}
@@ -179,11 +179,11 @@ func TestSentencesTakeValuesFromTheRun(t *testing.T) {
 	t.Parallel()
 	m := page(t, 1)
 	require.NoError(t, m.Navigation.OpenFile("own.txt", []byte("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\nsay S1 leads term {S1.term}.\nask Is {S2.leader} the leader?\n  + yes\n  - no\n")))
-	l := m.Lessons.Player().Read()
+	l := m.Lessons.Player().Slide()
 	require.Equal(t, []string{"S1 leads term 1."}, l.Paragraphs)
 	require.Equal(t, []core.NodeID{1}, l.Named)
 	press(t, m, "lesson-next")
-	require.Equal(t, "Is S1 the leader?", m.Lessons.Player().Read().Question)
+	require.Equal(t, "Is S1 the leader?", m.Lessons.Player().Slide().Question)
 }
 
 // A press that was meant to end the film but comes just after its end skips no text.
@@ -195,18 +195,18 @@ func TestALatePressSkipsNothing(t *testing.T) {
 	require.NoError(t, m.Update(app.Start{Window: browser.Window{Clock: func() int64 { return now }}}))
 	require.NoError(t, m.Update(app.FileOpened{Name: "own.txt", Content: []byte("glassraft 1\nadd-nodes 3 voters=(1,2,3)\nsay One.\ncampaign 1\nstabilize\nsay Two.\npropose 1 set x 1\nstabilize\nsay Three.\n")}))
 	press(t, m, "lesson-next")
-	require.True(t, m.Lessons.Playback().On())
+	require.True(t, m.Lessons.Playback().Active())
 	for range 600 {
 		require.NoError(t, m.Update(app.Animate{ElapsedMs: 20}))
 	}
-	require.False(t, m.Lessons.Playback().On())
+	require.False(t, m.Lessons.Playback().Active())
 	now += 100
 	press(t, m, "lesson-next")
-	require.False(t, m.Lessons.Playback().On())
+	require.False(t, m.Lessons.Playback().Active())
 	require.Equal(t, 2, m.Lessons.Player().Step())
 	now += 1000
 	press(t, m, "lesson-next")
-	require.True(t, m.Lessons.Playback().On())
+	require.True(t, m.Lessons.Playback().Active())
 }
 
 // If the reader does not answer a question, the right answer still appears.
@@ -214,7 +214,7 @@ func TestAQuestionIsAnsweredWhoeverWasAsked(t *testing.T) {
 	t.Parallel()
 	m := opened(t, quiz)
 	act(t, m, "lesson-next", "")
-	require.NotEmpty(t, m.Lessons.Player().Read().Question)
+	require.NotEmpty(t, m.Lessons.Player().Slide().Question)
 	act(t, m, "lesson-next", "")
-	require.Equal(t, &player.Foretold{Right: "S1"}, m.Lessons.Player().Read().Foretold)
+	require.Equal(t, &player.Prediction{Right: "S1"}, m.Lessons.Player().Slide().Prediction)
 }

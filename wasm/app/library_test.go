@@ -44,9 +44,9 @@ func TestTheLibraryListsTheSitesScripts(t *testing.T) {
 	require.False(t, m.Lessons.IsOpen())
 	require.NoError(t, m.Update(app.FileFetched{Path: fetch.Path, Name: fetch.Name, Content: []byte("log-level none\n----\nok\n\nadd-nodes 3 voters=(1,2,3) index=2\n")}))
 	require.Equal(t, "campaign", m.Lessons.Player().Title())
-	require.Equal(t, "Three nodes.", m.Lessons.Player().About)
+	require.Equal(t, "Three nodes.", m.Lessons.Player().Description)
 	compared := func(same, stated int) {
-		s, n := m.Lessons.Player().Compared()
+		s, n := m.Lessons.Player().CountMatches()
 		require.Equal(t, []int{same, stated}, []int{s, n})
 	}
 	compared(1, 1)

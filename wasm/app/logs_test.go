@@ -149,7 +149,7 @@ func TestNothingCanBeChangedInLogs(t *testing.T) {
 		"a button's dialog": func() error { return m.Update(app.Act{ID: "partition"}) },
 		"a command":         func() error { return m.Do("crash 1") },
 		"a line": func() error {
-			return m.Update(app.DrawLine{From: stage.Place{X: 0, Y: 0.5}, To: stage.Place{X: 1, Y: 0.5}, Done: true})
+			return m.Update(app.DrawLine{From: stage.Point{X: 0, Y: 0.5}, To: stage.Point{X: 1, Y: 0.5}, Done: true})
 		},
 		"sharing": func() error { return m.Update(app.Act{ID: "share"}) },
 	} {
@@ -179,7 +179,7 @@ func TestOpeningSomethingClosesTheLogs(t *testing.T) {
 	m := withLogs(t, "leader-killed/*.gz")
 	require.NoError(t, m.Update(app.FileOpened{Name: "a", Content: []byte("glassraft 1\nadd-nodes 5 voters=(1,2,3,4,5)\n")}))
 	require.False(t, m.Logs.IsOpen())
-	require.False(t, m.Timeline.Chosen, "the axis is the run's again")
+	require.False(t, m.Timeline.AxisChosen, "the axis is the run's again")
 	press(t, m, "script-next")
 }
 

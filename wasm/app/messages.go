@@ -65,20 +65,20 @@ type (
 	// MoveNode moves a node to another place.
 	MoveNode struct {
 		Node core.NodeID
-		To   stage.Place
+		To   stage.Point
 	}
 	// DrawLine draws a line across the stage. When it is done, it separates the nodes on its two sides from each other.
 	DrawLine struct {
-		From, To stage.Place
+		From, To stage.Point
 		Done     bool
 	}
 	// ZoomAt zooms by a factor and keeps a place where it is.
 	ZoomAt struct {
-		At     stage.Place
+		At     stage.Point
 		Factor float64
 	}
 	// PanStage moves the visible part of the stage.
-	PanStage struct{ By stage.Place }
+	PanStage struct{ By stage.Point }
 )
 
 // What the browser reports by itself.

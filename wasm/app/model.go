@@ -109,7 +109,7 @@ func (m *Model) runEnding() {
 }
 
 func (m *Model) runStarted() {
-	m.Stage.Fix(stage.Size{})
+	m.Stage.SetFixedSize(stage.Size{})
 	m.Timeline.Reset()
 	m.Panels.Reset()
 	m.Autosave.StartRun()
@@ -122,7 +122,7 @@ func (m *Model) runStarted() {
 func (m *Model) frameChanged() {
 	m.Timeline.ChooseAxis()
 	m.Timeline.FollowCursor()
-	m.Stage.Hold(len(m.Session.Frame.Nodes))
+	m.Stage.SetNodeCount(len(m.Session.Frame.Nodes))
 	m.Panels.PruneSelection()
 }
 

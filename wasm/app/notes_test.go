@@ -61,9 +61,9 @@ func TestNotesOfTheTemplateAreNone(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
 	require.NoError(t, m.Update(app.FileOpened{Name: "mine.txt", Content: []byte(web.Template)}))
-	require.Equal(t, 1, m.Lessons.Player().Read().Step)
+	require.Equal(t, 1, m.Lessons.Player().Slide().Step)
 	require.Contains(t, web.Template, "\n# This is a template")
-	for step := range m.Lessons.Player().Read().Steps {
+	for step := range m.Lessons.Player().Slide().Steps {
 		for line := range strings.SplitSeq(m.Lessons.Notes().Notes, "\n") {
 			require.Regexp(t, "^$|^Right answer", line, "step %d", step+1)
 		}

@@ -81,7 +81,7 @@ func TestScriptSurvivesAPanic(t *testing.T) {
 	press(t, m, "script-next")
 	press(t, m, "script-next")
 	p := m.Lessons.Player()
-	at, done, trace := p.At(), p.Done(), m.Trace()
+	at, done, trace := p.At(), p.CommandsRun(), m.Trace()
 	survive(t, m, func() error {
 		press(t, m, "script-next")
 		press(t, m, "script-next")
@@ -89,10 +89,10 @@ func TestScriptSurvivesAPanic(t *testing.T) {
 	})
 	require.Equal(t, trace, m.Trace())
 	require.Equal(t, at, p.At())
-	require.Equal(t, done, p.Done())
+	require.Equal(t, done, p.CommandsRun())
 	press(t, m, "script-run")
 	require.Equal(t, p.Len(), p.At())
-	require.Empty(t, p.Differing())
+	require.Empty(t, p.DifferingLines())
 	require.False(t, p.Left())
 }
 

@@ -161,10 +161,10 @@ func TestThePositionFollowsTheHistory(t *testing.T) {
 	act(t, m, "script-run", "")
 	require.Equal(t, p.Len(), p.At())
 	require.Equal(t, total, m.Session.Frame.Event)
-	require.Equal(t, []int{18}, p.Differing())
+	require.Equal(t, []int{18}, p.DifferingLines())
 	act(t, m, "script-restart", "")
 	require.Equal(t, 2, p.At())
-	require.Equal(t, p.Len(), p.Done())
+	require.Equal(t, p.Len(), p.CommandsRun())
 }
 
 func TestOffTheScriptThePlayerWaits(t *testing.T) {
@@ -247,7 +247,7 @@ func TestOutputs(t *testing.T) {
 	require.Len(t, out.Diff, 2)
 	out, _ = p.Output(5)
 	require.Contains(t, out.Error, "leader is none")
-	require.Equal(t, []int{2, 9, 11, 15, 16}, p.Differing())
+	require.Equal(t, []int{2, 9, 11, 15, 16}, p.DifferingLines())
 	m = opened(t, "glassraft 1\nadd-nodes 1 voters=(1)\ncrash 2\n")
 	act(t, m, "script-next", "")
 	require.ErrorIs(t, m.Update(app.Act{ID: "script-next"}), core.ErrNoSuchNode, "a single step reports its error at once")
@@ -298,7 +298,7 @@ func TestAnyWayThroughAScriptLeadsToTheSameEnd(t *testing.T) {
 		require.Equal(t, p.Len(), p.At())
 		require.False(t, p.Left())
 		require.Equal(t, natives[which].trace, m.Trace())
-		require.Equal(t, natives[which].differing, p.Differing())
+		require.Equal(t, natives[which].differing, p.DifferingLines())
 	})
 }
 
@@ -332,15 +332,15 @@ func walkScript(t *rapid.T, m *app.Model, last int) {
 // requireConsistent compares the player with the current place in the history and with the script when
 // it runs by itself.
 func requireConsistent(t require.TestingT, m *app.Model, n native) {
-	if m.Lessons.Playback().On() {
+	if m.Lessons.Playback().Active() {
 		return // the film shows events that the player's text does not mention yet
 	}
 	p := m.Lessons.Player()
-	require.LessOrEqual(t, p.At(), p.Done())
-	require.LessOrEqual(t, p.Done(), p.Len())
+	require.LessOrEqual(t, p.At(), p.CommandsRun())
+	require.LessOrEqual(t, p.CommandsRun(), p.Len())
 	f, err := script.Parse(m.Session.Script())
 	require.NoError(t, err)
-	done := n.events[:n.depths[p.Done()]]
+	done := n.events[:n.depths[p.CommandsRun()]]
 	shared := 0 // events that the run shares with the script so far
 	for _, e := range f.Events() {
 		if shared == len(done) || done[shared] != e.String() {
@@ -350,13 +350,13 @@ func requireConsistent(t require.TestingT, m *app.Model, n native) {
 	}
 	require.Equal(t, shared < m.Session.Frame.Event, p.Left())
 	passed := 0 // commands that end at or before the place where the user left the script
-	for passed < p.Done() && n.depths[passed+1] <= shared {
+	for passed < p.CommandsRun() && n.depths[passed+1] <= shared {
 		passed++
 	}
 	require.LessOrEqual(t, p.At(), passed)
 	require.Equal(t, n.depths[passed], n.depths[p.At()])
 	if p.HasLesson() {
-		require.LessOrEqual(t, p.Read().Step, p.Read().Steps)
+		require.LessOrEqual(t, p.Slide().Step, p.Slide().Steps)
 	}
 }
 
@@ -384,7 +384,7 @@ func TestUpstreamScriptsInThePlayer(t *testing.T) {
 			for p.At() < p.Len() {
 				act(t, m, "script-next", "")
 			}
-			require.Empty(t, p.Differing())
+			require.Empty(t, p.DifferingLines())
 			require.Equal(t, natively(t, string(text)).trace, m.Trace())
 			for i := range p.Len() {
 				if out, ok := p.Output(i); ok {
@@ -461,7 +461,7 @@ func TestPlayPlaysTheScript(t *testing.T) {
 	press(t, m, "play")
 	require.NoError(t, m.Update(app.Animate{ElapsedMs: 1000}))
 	require.True(t, m.Session.Playing)
-	require.False(t, m.Lessons.Playback().On())
+	require.False(t, m.Lessons.Playback().Active())
 	for range 600 {
 		require.NoError(t, m.Update(app.Animate{ElapsedMs: 100}))
 	}
@@ -485,7 +485,7 @@ func TestPlayingAScriptStops(t *testing.T) {
 	require.True(t, m.Session.Playing)
 	click(t, m, "select", "2")
 	act(t, m, "crash", "2")
-	require.False(t, m.Lessons.Playback().On())
+	require.False(t, m.Lessons.Playback().Active())
 }
 
 // The list of scripts has a button for the user's own file. It doesn't stay open over that file.

@@ -24,22 +24,22 @@ func TestLineAcrossTheStageDividesTheCluster(t *testing.T) {
 	t.Parallel()
 	for _, row := range []struct {
 		name     string
-		from, to stage.Place
+		from, to stage.Point
 		want     string // the last event; "" if nothing happens
 	}{
-		{"from top to bottom, right of the first", stage.Place{X: 0.55, Y: 0}, stage.Place{X: 0.55, Y: 1}, "partition 2,3 | 1,4,5"},
-		{"from bottom to top", stage.Place{X: 0.55, Y: 1}, stage.Place{X: 0.55, Y: 0}, "partition 1,4,5 | 2,3"},
-		{"below the first", stage.Place{X: 0, Y: 0.25}, stage.Place{X: 1, Y: 0.25}, "partition 1 | 2,3,4,5"},
-		{"a piece that the others lie beyond", stage.Place{X: 0.4, Y: 0.25}, stage.Place{X: 0.6, Y: 0.25}, "partition 1 | 2,3,4,5"},
-		{"too short to mean something", stage.Place{X: 0.5, Y: 0.5}, stage.Place{X: 0.55, Y: 0.55}, ""},
-		{"with everybody on one side", stage.Place{X: 0, Y: 0.999}, stage.Place{X: 1, Y: 0.999}, ""},
+		{"from top to bottom, right of the first", stage.Point{X: 0.55, Y: 0}, stage.Point{X: 0.55, Y: 1}, "partition 2,3 | 1,4,5"},
+		{"from bottom to top", stage.Point{X: 0.55, Y: 1}, stage.Point{X: 0.55, Y: 0}, "partition 1,4,5 | 2,3"},
+		{"below the first", stage.Point{X: 0, Y: 0.25}, stage.Point{X: 1, Y: 0.25}, "partition 1 | 2,3,4,5"},
+		{"a piece that the others lie beyond", stage.Point{X: 0.4, Y: 0.25}, stage.Point{X: 0.6, Y: 0.25}, "partition 1 | 2,3,4,5"},
+		{"too short to mean something", stage.Point{X: 0.5, Y: 0.5}, stage.Point{X: 0.55, Y: 0.55}, ""},
+		{"with everybody on one side", stage.Point{X: 0, Y: 0.999}, stage.Point{X: 1, Y: 0.999}, ""},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
 			m := page(t, 5)
 			script := m.Session.Script()
 			send(t, m, app.DrawLine{From: row.from, To: row.to})
-			require.Equal(t, &[2]stage.Place{row.from, row.to}, m.Stage.Line, "the line is visible while the user draws it")
+			require.Equal(t, &[2]stage.Point{row.from, row.to}, m.Stage.Line, "the line is visible while the user draws it")
 			require.Equal(t, script, m.Session.Script())
 			_ = m.Update(app.DrawLine{From: row.from, To: row.to, Done: true})
 			require.Equal(t, row.name == "with everybody on one side", strings.HasPrefix(m.Notices.Error, "this line cuts nothing"), m.Notices.Error)
@@ -63,35 +63,35 @@ func swapped(line string) string {
 func TestLineOnAZoomedStageIsWhereItIsSeen(t *testing.T) {
 	t.Parallel()
 	m := page(t, 5)
-	send(t, m, app.ZoomAt{At: stage.Place{X: 0.5, Y: 0}, Factor: 2}) // the upper half, in the middle
-	send(t, m, app.DrawLine{From: stage.Place{X: 0, Y: 0.5}, To: stage.Place{X: 1, Y: 0.5}, Done: true})
+	send(t, m, app.ZoomAt{At: stage.Point{X: 0.5, Y: 0}, Factor: 2}) // the upper half, in the middle
+	send(t, m, app.DrawLine{From: stage.Point{X: 0, Y: 0.5}, To: stage.Point{X: 1, Y: 0.5}, Done: true})
 	require.Contains(t, []string{"partition 1 | 2,3,4,5", "partition 2,3,4,5 | 1"}, lastLine(m))
 }
 
 func TestNodesAreDragged(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	send(t, m, app.MoveNode{Node: 2, To: stage.Place{X: 0.4, Y: 0.6}})
-	require.Equal(t, stage.Place{X: 0.4, Y: 0.6}, m.Stage.PlaceOf(2))
-	for _, to := range []stage.Place{{X: -3, Y: 0.5}, {X: 4, Y: 0.5}, {X: 0.5, Y: -1}, {X: 0.5, Y: 9}} {
+	send(t, m, app.MoveNode{Node: 2, To: stage.Point{X: 0.4, Y: 0.6}})
+	require.Equal(t, stage.Point{X: 0.4, Y: 0.6}, m.Stage.Position(2))
+	for _, to := range []stage.Point{{X: -3, Y: 0.5}, {X: 4, Y: 0.5}, {X: 0.5, Y: -1}, {X: 0.5, Y: 9}} {
 		send(t, m, app.MoveNode{Node: 2, To: to})
-		p, size := m.Stage.PlaceOf(2), m.Stage.Size()
-		reach := stage.NodeReach(m.Stage.Radius())
+		p, size := m.Stage.Position(2), m.Stage.Size()
+		reach := stage.OuterRadius(m.Stage.Radius())
 		require.GreaterOrEqual(t, min(p.X*size.Width, p.Y*size.Height, (1-p.X)*size.Width, (1-p.Y)*size.Height), reach, "the node stays on the stage")
 	}
 	// On a smaller stage the node is still visible, and its place there decides on which
 	// side of a line it is.
-	send(t, m, app.MoveNode{Node: 2, To: stage.Place{X: 1, Y: 1}})
+	send(t, m, app.MoveNode{Node: 2, To: stage.Point{X: 1, Y: 1}})
 	send(t, m, app.Resize{Root: "stage", Size: stage.Size{Width: 250, Height: 200}})
-	p := m.Stage.PlaceOf(2)
-	require.LessOrEqual(t, p.X*250, 250-stage.NodeReach(m.Stage.Radius()))
-	require.LessOrEqual(t, p.Y*200, 200-stage.NodeReach(m.Stage.Radius()))
-	send(t, m, app.MoveNode{Node: 2, To: stage.Place{X: 0.05, Y: 0.5}})
-	send(t, m, app.MoveNode{Node: 3, To: stage.Place{X: 0.9, Y: 0.5}})
-	send(t, m, app.DrawLine{From: stage.Place{X: 0.3, Y: 0}, To: stage.Place{X: 0.3, Y: 1}, Done: true})
+	p := m.Stage.Position(2)
+	require.LessOrEqual(t, p.X*250, 250-stage.OuterRadius(m.Stage.Radius()))
+	require.LessOrEqual(t, p.Y*200, 200-stage.OuterRadius(m.Stage.Radius()))
+	send(t, m, app.MoveNode{Node: 2, To: stage.Point{X: 0.05, Y: 0.5}})
+	send(t, m, app.MoveNode{Node: 3, To: stage.Point{X: 0.9, Y: 0.5}})
+	send(t, m, app.DrawLine{From: stage.Point{X: 0.3, Y: 0}, To: stage.Point{X: 0.3, Y: 1}, Done: true})
 	require.Contains(t, []string{"partition 2 | 1,3", "partition 1,3 | 2"}, lastLine(m))
 	press(t, m, "fit")
-	require.Equal(t, page(t, 3).Stage.PlaceOf(2).X > 0.5, m.Stage.PlaceOf(2).X > 0.5, "it is back on the ring")
+	require.Equal(t, page(t, 3).Stage.Position(2).X > 0.5, m.Stage.Position(2).X > 0.5, "it is back on the ring")
 }
 
 // seenAt returns the edges of the visible part of the stage, as parts of the whole.
@@ -108,9 +108,9 @@ func TestZoomStaysWithinTheStage(t *testing.T) {
 		for range rapid.IntRange(1, 20).Draw(t, "moves") {
 			switch rapid.SampledFrom([]string{"zoom", "pan", "in", "out"}).Draw(t, "kind") {
 			case "zoom":
-				send(t, m, app.ZoomAt{At: stage.Place{X: part.Draw(t, "x"), Y: part.Draw(t, "y")}, Factor: rapid.SampledFrom([]float64{0, 0.5, 1 / 1.15, 1.15, 3, 100}).Draw(t, "factor")})
+				send(t, m, app.ZoomAt{At: stage.Point{X: part.Draw(t, "x"), Y: part.Draw(t, "y")}, Factor: rapid.SampledFrom([]float64{0, 0.5, 1 / 1.15, 1.15, 3, 100}).Draw(t, "factor")})
 			case "pan":
-				send(t, m, app.PanStage{By: stage.Place{X: part.Draw(t, "x")*2 - 1, Y: part.Draw(t, "y")*2 - 1}})
+				send(t, m, app.PanStage{By: stage.Point{X: part.Draw(t, "x")*2 - 1, Y: part.Draw(t, "y")*2 - 1}})
 			case "in":
 				send(t, m, app.Act{ID: "zoom-in"})
 			case "out":
@@ -127,7 +127,7 @@ func TestZoomStaysWithinTheStage(t *testing.T) {
 func TestZoomKeepsWhatIsUnderThePointer(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	at := stage.Place{X: 0.4, Y: 0.6}
+	at := stage.Point{X: 0.4, Y: 0.6}
 	under := func() (x, y float64) {
 		f := max(m.Stage.Zoom.Factor, 1)
 		return m.Stage.Zoom.X + at.X/f, m.Stage.Zoom.Y + at.Y/f
@@ -140,7 +140,7 @@ func TestZoomKeepsWhatIsUnderThePointer(t *testing.T) {
 	}
 	require.Contains(t, enabled(m), action.ZoomOut)
 	left, _, _, _ := seenAt(m.Stage.Zoom)
-	send(t, m, app.PanStage{By: stage.Place{X: -0.1}})
+	send(t, m, app.PanStage{By: stage.Point{X: -0.1}})
 	moved, _, _, _ := seenAt(m.Stage.Zoom)
 	require.InDelta(t, left+0.1/m.Stage.Zoom.Factor, moved, 1e-9, "the picture follows the pointer")
 	press(t, m, "fit")

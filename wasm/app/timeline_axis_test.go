@@ -17,7 +17,7 @@ func TestTheAxisFollowsTheRun(t *testing.T) {
 	require.NoError(t, m.Do("campaign 1"))
 	require.NoError(t, m.Do("process-ready 1"))
 	require.True(t, m.Timeline.ByEvent)
-	require.Less(t, m.Timeline.AxisOf(1), m.Timeline.AxisOf(2))
+	require.Less(t, m.Timeline.Position(1), m.Timeline.Position(2))
 	require.NoError(t, m.Do("tick 2"))
 	require.False(t, m.Timeline.ByEvent)
 	click(t, m, "back", "")
@@ -58,6 +58,6 @@ func TestLessonsWithoutTimeHaveATimeline(t *testing.T) {
 	t.Parallel()
 	for _, name := range []string{"log-repair", "who-may-lead", "leader-completeness", "vote-not-on-disk", "wiped-and-asked"} {
 		m := opening(t, "", "lesson."+name+".99")
-		require.Greater(t, m.Timeline.AxisOf(m.Session.Total()), m.Timeline.AxisOf(1)+12, name)
+		require.Greater(t, m.Timeline.Position(m.Session.Total()), m.Timeline.Position(1)+12, name)
 	}
 }

@@ -18,7 +18,7 @@ func TestTimelineFollowsWhileItPlays(t *testing.T) {
 	moved := false
 	for range 400 {
 		animate(t, m, pictureMs)
-		part := (m.Timeline.Cursor() - m.Timeline.Start) / m.Timeline.SpanOf()
+		part := (m.Timeline.Cursor() - m.Timeline.Start) / m.Timeline.VisibleSpan()
 		require.GreaterOrEqual(t, part, 0.0)
 		require.LessOrEqual(t, part, 0.87)
 		moved = moved || m.Timeline.Start > 0
@@ -33,7 +33,7 @@ func TestScrubbingBetweenEvents(t *testing.T) {
 	require.NoError(t, m.Do("run for 100ms"))
 	between := 0
 	for part := 0.0; part <= 1; part += 0.01 {
-		at := core.Time(m.Timeline.Start + part*m.Timeline.SpanOf())
+		at := core.Time(m.Timeline.Start + part*m.Timeline.VisibleSpan())
 		require.NoError(t, m.Update(app.ScrubAt{Part: part}))
 		require.Positive(t, m.Session.Frame.Event)
 		require.GreaterOrEqual(t, m.Session.Clock, m.Session.Frame.Now)

@@ -29,19 +29,19 @@ func TestTimelineTellsWhenLinksAreCut(t *testing.T) {
 			m := page(t, 3)
 			require.NoError(t, m.Session.Load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\n"+row.script+"\n"))
 			if !m.Timeline.ByEvent {
-				m.Timeline.Turn()
+				m.Timeline.ToggleAxis()
 			}
 			m.Timeline.ShowAll()
 			var cuts, apart []string
 			for _, p := range m.Timeline.Pieces() {
 				for _, c := range p.Cuts {
 					state := "cut"
-					if c.Whole {
+					if c.Healed {
 						state = "whole"
 					}
-					cuts = append(cuts, fmt.Sprintf("%s:%d", state, len(c.Parts)))
+					cuts = append(cuts, fmt.Sprintf("%s:%d", state, len(c.Groups)))
 				}
-				for _, a := range p.Apart {
+				for _, a := range p.Outages {
 					apart = append(apart, fmt.Sprintf("%v-%v", a.From, a.To))
 				}
 			}

@@ -90,9 +90,9 @@ func (m *Model) route(msg Msg) error {
 	case MoveNode:
 		m.Stage.Move(msg.Node, msg.To)
 	case ZoomAt:
-		m.Stage.Zoom = m.Stage.Zoom.By(msg.At, msg.Factor)
+		m.Stage.Zoom = m.Stage.Zoom.ScaledAt(msg.At, msg.Factor)
 	case PanStage:
-		m.Stage.Zoom = m.Stage.Zoom.Moved(msg.By)
+		m.Stage.Zoom = m.Stage.Zoom.Panned(msg.By)
 	case DrawLine:
 		return m.Commands.DrawLine(msg.From, msg.To, msg.Done)
 

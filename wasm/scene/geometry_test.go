@@ -81,7 +81,7 @@ func TestDraggedNodesStayInside(t *testing.T) {
 	t.Parallel()
 	for _, size := range sizes {
 		m := sized(t, 5, size)
-		for i, to := range []stage.Place{{X: -1, Y: -1}, {X: 2, Y: -1}, {X: 2, Y: 2}, {X: -1, Y: 2}, {X: 0.5, Y: 0.5}} {
+		for i, to := range []stage.Point{{X: -1, Y: -1}, {X: 2, Y: -1}, {X: 2, Y: 2}, {X: -1, Y: 2}, {X: 0.5, Y: 0.5}} {
 			require.NoError(t, m.Update(app.MoveNode{Node: core.NodeID(i + 1), To: to}))
 		}
 		whatBelongsToNodesIsInside(t, m, size)
@@ -253,9 +253,9 @@ func TestZoomIsAPartOfTheStage(t *testing.T) {
 	m := sized(t, 3, stage.Size{Width: 800, Height: 400})
 	box := func() string { return attr(elements(scene.Draw(m))[scene.RootStage], "viewBox") }
 	require.Equal(t, "0.0 0.0 800.0 400.0", box())
-	require.NoError(t, m.Update(app.ZoomAt{At: stage.Place{X: 0.5, Y: 0.5}, Factor: 2}))
+	require.NoError(t, m.Update(app.ZoomAt{At: stage.Point{X: 0.5, Y: 0.5}, Factor: 2}))
 	require.Equal(t, "200.0 100.0 400.0 200.0", box())
-	require.NoError(t, m.Update(app.PanStage{By: stage.Place{X: 1, Y: 0.25}}))
+	require.NoError(t, m.Update(app.PanStage{By: stage.Point{X: 1, Y: 0.25}}))
 	require.Equal(t, "0.0 50.0 400.0 200.0", box(), "panning must stop at the edge of the stage")
 	require.NoError(t, m.Update(app.Act{ID: "fit"}))
 	require.Equal(t, "0.0 0.0 800.0 400.0", box())

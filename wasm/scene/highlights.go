@@ -15,10 +15,10 @@ import (
 // answers, and the values and message types that it mentions (see player.Reading). Outside the intro, nothing is
 // highlighted during playback.
 func lessonHighlights(m *app.Model) (named []core.NodeID, about []string) {
-	if !m.Lessons.HasLesson() || m.Lessons.Playback().On() && !m.Intro.IsOpen() {
+	if !m.Lessons.HasLesson() || m.Lessons.Playback().Active() && !m.Intro.IsOpen() {
 		return nil, nil
 	}
-	l := m.Lessons.Player().Read()
+	l := m.Lessons.Player().Slide()
 	if !m.Intro.IsOpen() {
 		return l.Named, l.About
 	}

@@ -31,7 +31,7 @@ func TestWhatASentenceSpeaksOfIsMarked(t *testing.T) {
 			t.Parallel()
 			m := page(t, 1)
 			require.NoError(t, m.Navigation.OpenFile("own.txt", []byte(cluster+"say "+row.say+"\n")))
-			require.Empty(t, m.Lessons.Player().Read().Errors)
+			require.Empty(t, m.Lessons.Player().Slide().Errors)
 			require.Equal(t, row.want, marked(m))
 			require.NoError(t, m.Update(app.Act{ID: "script-close"}))
 			require.Empty(t, marked(m))

@@ -100,7 +100,7 @@ func labelBox(p point, side labelSide, label string) box {
 // occupiedBoxes returns the areas that labels must not cover, besides the nodes: the notes next to the nodes, and the
 // crosses and latencies on the links.
 func (l layout) occupiedBoxes(m *app.Model) (boxes []box) {
-	if l.radius >= stage.RadiusPlain {
+	if l.radius >= stage.RadiusForLabels {
 		for i, p := range l.nodes {
 			n := &m.Session.Frame.Nodes[i]
 			s := nodeState{radius: l.radius, notesAbove: l.hasNotesAbove(n.ID), detail: nodeDetail(m, n)}

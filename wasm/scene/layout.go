@@ -27,9 +27,9 @@ func newLayout(m *app.Model) layout {
 		nodes: make([]point, 0, len(m.Session.Frame.Nodes)),
 	}
 	l.highlightedNodes, l.highlightedTopics = lessonHighlights(m)
-	l.outerRadius = stage.NodeReach(l.radius)
+	l.outerRadius = stage.OuterRadius(l.radius)
 	for i := range m.Session.Frame.Nodes {
-		p := m.Stage.PlaceOf(m.Session.Frame.Nodes[i].ID)
+		p := m.Stage.Position(m.Session.Frame.Nodes[i].ID)
 		l.nodes = append(l.nodes, point{p.X * l.size.Width, p.Y * l.size.Height})
 	}
 	return l
@@ -39,7 +39,7 @@ func (l layout) nodePosition(id core.NodeID) point { return l.nodes[id-1] }
 
 // hasNotesAbove reports whether a node's notes are above it, as they are in the upper half of the stage.
 func (l layout) hasNotesAbove(id core.NodeID) bool {
-	return stage.IsAbove(stage.Place{Y: l.nodePosition(id).y / l.size.Height})
+	return stage.LabelIsAbove(stage.Point{Y: l.nodePosition(id).y / l.size.Height})
 }
 
 // pointOnLink returns the position of a message between two nodes; progress runs from 0 to 1. Each direction has its
@@ -68,7 +68,7 @@ func (l layout) clearance(ux, uy float64, above bool) float64 {
 	if above {
 		uy = -uy
 	}
-	if uy <= 0 || l.radius < stage.RadiusPlain {
+	if uy <= 0 || l.radius < stage.RadiusForLabels {
 		return d
 	}
 	const wide, low = 28, 30 // how far the notes extend to each side, and below the body

@@ -46,14 +46,14 @@ func TestAWhatIfTakesThePlaceOfTheQuestion(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
 	require.NoError(t, m.Update(app.Act{ID: "open-lesson", Arg: "lesson.leader-crash.2"}))
-	require.NotEmpty(t, m.Lessons.Player().Read().Question)
+	require.NotEmpty(t, m.Lessons.Player().Slide().Question)
 	require.NoError(t, m.Do("crash 2"))
 	said := words(m, "lesson.")
 	require.Contains(t, said, m.Session.Why.Sentence)
 	require.Contains(t, said, "You left the lesson here")
-	require.NotContains(t, said, m.Lessons.Player().Read().Question)
+	require.NotContains(t, said, m.Lessons.Player().Slide().Question)
 	require.NoError(t, m.Update(app.Act{ID: "script-return"}))
-	require.Contains(t, words(m, "lesson."), m.Lessons.Player().Read().Question)
+	require.Contains(t, words(m, "lesson."), m.Lessons.Player().Slide().Question)
 }
 
 func TestTheLessonPanel(t *testing.T) {

@@ -26,7 +26,7 @@ const (
 // messagePosition returns the position of a message at a time. During a lesson's playback, a message may arrive before
 // it is due.
 func (l layout) messagePosition(m *app.Model, v *view.Message, at core.Time) point {
-	part, arrives := m.Lessons.Playback().Flown(v)
+	part, arrives := m.Lessons.Playback().FlightProgress(v)
 	if !arrives {
 		part = flightProgress(v, at)
 	}
@@ -97,7 +97,7 @@ func drawMessages(b *builder, m *app.Model) {
 
 // wantsLabel reports whether a message should have a label: heartbeats and dimmed messages have none.
 func wantsLabel(m *app.Model, v *view.Message) bool {
-	return messageShape(v) != "beat" && !m.Lessons.Playback().Faint(v.ID)
+	return messageShape(v) != "beat" && !m.Lessons.Playback().Unimportant(v.ID)
 }
 
 // messageState holds everything that the stage shows of a message, except its position.
@@ -123,7 +123,7 @@ func drawMessage(b *builder, m *app.Model, l layout, v *view.Message, side label
 	s := messageState{
 		from: v.From, to: v.To, term: v.Term, kind: messageShape(v), raw: v.Raw, label: v.Label, entries: v.Entries, labelled: labelled,
 		response: v.Response, reject: v.Reject, held: v.Held, selected: m.Panels.Selection.Message == v.ID && state == "",
-		state: state, side: side, faint: m.Lessons.Playback().Faint(v.ID), small: l.radius < tightRadius, highlighted: slices.Contains(l.highlightedTopics, v.Type),
+		state: state, side: side, faint: m.Lessons.Playback().Unimportant(v.ID), small: l.radius < tightRadius, highlighted: slices.Contains(l.highlightedTopics, v.Type),
 	}
 	key := "msg." + v.Name
 	addAnimatedGroup(b, key, s, []Attr{{"transform", translate(l.messagePosition(m, v, m.Session.Clock))}}, func() {

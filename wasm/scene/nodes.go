@@ -106,7 +106,7 @@ const nodeNameLengthMax = 9
 
 func drawNodeText(b *builder, key string, s nodeState) {
 	r := s.radius
-	if r < stage.RadiusPlain {
+	if r < stage.RadiusForLabels {
 		drawSmallNodeText(b, key, s)
 		return
 	}
@@ -196,7 +196,7 @@ func drawVotes(b *builder, key string, s nodeState) {
 			class = "vote refused"
 		}
 		angle := (float64(i) - float64(s.voteCount-1)/2) * min(0.34, 2.4/float64(s.voteCount))
-		r := stage.NodeReach(s.radius) + 6
+		r := stage.OuterRadius(s.radius) + 6
 		x, y := r*math.Sin(angle), -r*math.Cos(angle)
 		b.add(key, fmt.Sprintf("%s.vote.%d", key, i), "svg:circle", "cx", num(x), "cy", num(y), "r", "4.5", "class", class)
 	}
@@ -319,7 +319,7 @@ func nodeDetail(m *app.Model, n *view.Node) string {
 	case n.Ready:
 		return "ready"
 	case n.Role == core.Follower.String() && n.Vote != 0 && n.Leader == 0:
-		if len(m.Session.Frame.Nodes) >= stage.Many {
+		if len(m.Session.Frame.Nodes) >= stage.ManyNodes {
 			return "vote: " + nodeName(m, n.Vote)
 		}
 		return "voted for " + nodeName(m, n.Vote)

@@ -26,7 +26,7 @@ func setPageAttributes(b *builder, m *app.Model) {
 // script's unexpected output.
 func isPanelTall(m *app.Model) bool {
 	return m.Appearance.TallPanel && !m.Lessons.HasLesson() && !m.Appearance.Presenting ||
-		m.Panels.Tab == panels.TabScript && !m.Editor.Open && m.Lessons.IsOpen() && m.Lessons.Player().LooksAtDifference()
+		m.Panels.Tab == panels.TabScript && !m.Editor.Open && m.Lessons.IsOpen() && m.Lessons.Player().ScrolledToDifference()
 }
 
 // setMainInert makes the page behind an open menu ignore input.

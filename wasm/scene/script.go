@@ -75,10 +75,10 @@ func drawScriptToolbar(b *builder, m *app.Model, p *player.Model) {
 			return
 		}
 		b.text("script.bar", "script.place", "p", s.place, "class", "hint", "data-testid", "script-place")
-		if same, stated := p.Compared(); stated > 0 {
+		if same, stated := p.CountMatches(); stated > 0 {
 			b.text("script.bar", "script.compared", "p", fmt.Sprintf("%d of %d outputs as stated", same, stated), "class", "hint", "data-testid", "script-compared")
 		}
-		if lines := p.Differing(); len(lines) > 0 {
+		if lines := p.DifferingLines(); len(lines) > 0 {
 			drawMismatchLinks(b, lines)
 		}
 		if p.Left() {
@@ -105,9 +105,9 @@ func drawMismatchLinks(b *builder, lines []int) {
 
 // drawScriptText draws the lines around the current one, or around the line that the user has scrolled to.
 func drawScriptText(b *builder, p *player.Model) {
-	if p.About != "" {
-		b.addGroup("script.about", p.About, func() {
-			b.text(RootScript, "script.about", "p", p.About, "class", "about", "data-testid", "script-about")
+	if p.Description != "" {
+		b.addGroup("script.about", p.Description, func() {
+			b.text(RootScript, "script.about", "p", p.Description, "class", "about", "data-testid", "script-about")
 		})
 	}
 	parts := p.Parts()
@@ -134,7 +134,7 @@ func drawShowMoreButton(b *builder, key, where string, line int) {
 // scriptWindow returns the range of the parts that begin in the window.
 func scriptWindow(p *player.Model) (first, last int) {
 	parts := p.Parts()
-	current := p.Looked()
+	current := p.ScrollLine()
 	top := max((current-scriptWindowStep)/scriptWindowStep*scriptWindowStep, 0)
 	for first < len(parts)-1 && parts[first+1].First <= top {
 		first++
@@ -159,11 +159,11 @@ func drawScriptPart(b *builder, p *player.Model, i int) {
 	out, hasOutput := player.Output{}, false
 	s := stamp{script: p.ID()}
 	if isCommand {
-		s.done, s.current, s.passed = i < p.Done(), i == p.At()-1, i < p.At()
+		s.done, s.current, s.passed = i < p.CommandsRun(), i == p.At()-1, i < p.At()
 	}
 	inView := s.current || i == 0 && p.At() == 0
-	if next := i + 1; p.LooksElsewhere() {
-		inView = part.First <= p.Looked() && (next == len(p.Parts()) || p.Looked() < p.Parts()[next].First)
+	if next := i + 1; p.Scrolled() {
+		inView = part.First <= p.ScrollLine() && (next == len(p.Parts()) || p.ScrollLine() < p.Parts()[next].First)
 	}
 	if inView {
 		s.inView = p.Version()

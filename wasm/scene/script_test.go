@@ -257,7 +257,7 @@ func TestTheLibrary(t *testing.T) {
 	require.NoError(t, m.Update(app.Act{ID: "open-lesson", Arg: first.Name}))
 	require.NoError(t, m.Update(app.Act{ID: "lesson-next"}))
 	require.NoError(t, m.Update(app.Act{ID: "lessons"}))
-	require.Contains(t, outline(m, scene.RootForm), fmt.Sprintf("span: step 2 of %d\n", m.Lessons.Player().Read().Steps))
+	require.Contains(t, outline(m, scene.RootForm), fmt.Sprintf("span: step 2 of %d\n", m.Lessons.Player().Slide().Steps))
 	require.NoError(t, m.Update(app.Act{ID: "script-run"}))
 	require.NoError(t, m.Update(app.Act{ID: "lessons"}))
 	require.Contains(t, outline(m, scene.RootForm), "span: ✓ finished\n")

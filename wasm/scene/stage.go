@@ -20,7 +20,7 @@ const tightRadius = 34
 // drawStage draws the static parts of the stage: the links between the nodes, and the summary of the cluster.
 func drawStage(b *builder, m *app.Model) {
 	l := b.layout
-	b.setRoot(RootStage, "viewBox", viewBox(m, l), "class", "stage"+when(l.radius < stage.RadiusPlain, " crowded")+when(l.radius < tightRadius, " tight"))
+	b.setRoot(RootStage, "viewBox", viewBox(m, l), "class", "stage"+when(l.radius < stage.RadiusForLabels, " crowded")+when(l.radius < tightRadius, " tight"))
 	if summary := clusterSummary(m.Session.Frame); summary != "" {
 		b.addGroup("cluster.summary", summary, func() {
 			b.text(RootCluster, "cluster.summary", "span", summary, "data-testid", "cluster-summary")
@@ -51,7 +51,7 @@ func drawStageOverlay(b *builder, m *app.Model) {
 	drawIntroClient(b, m)
 	if line := m.Stage.Line; line != nil {
 		type stamp struct {
-			line [2]stage.Place
+			line [2]stage.Point
 			size stage.Size
 		}
 		b.addGroup("cutting", stamp{*line, l.size}, func() {

@@ -108,7 +108,7 @@ func walk(t *rapid.T, m *app.Model, look func()) {
 		ids, keys = append(ids, string(a.ID)), append(keys, a.Key)
 	}
 	part := func(name string) float64 { return float64(rapid.IntRange(-1, 11).Draw(t, name)) / 10 }
-	place := func(name string) stage.Place { return stage.Place{X: part(name + " x"), Y: part(name + " y")} }
+	place := func(name string) stage.Point { return stage.Point{X: part(name + " x"), Y: part(name + " y")} }
 	switch rapid.SampledFrom(kinds).Draw(t, "kind") {
 	case "next":
 		act("next", "")

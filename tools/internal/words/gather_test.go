@@ -394,7 +394,7 @@ func (g *gatherer) lessonsStepByStep() {
 		g.look(m)
 		next, _ := m.Actions.ByID("lesson-next")
 		for next.Enabled() {
-			if len(m.Lessons.Player().Read().Choices) > 0 {
+			if len(m.Lessons.Player().Slide().Choices) > 0 {
 				g.act(m, "lesson-answer", "0")
 				g.look(m)
 			}
@@ -511,7 +511,7 @@ func (g *gatherer) rare() {
 		require.NoError(g.t, m.Do(line))
 		g.look(m)
 	}
-	require.Error(g.t, m.Update(app.DrawLine{To: stage.Place{X: 1}, Done: true}))
+	require.Error(g.t, m.Update(app.DrawLine{To: stage.Point{X: 1}, Done: true}))
 	g.look(m)
 	g.act(m, "open-lesson", "lesson.figure-8-overwritten.8") // a step that is gone
 	g.act(m, "script-new", "")

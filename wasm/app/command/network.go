@@ -237,10 +237,10 @@ func (m *Model) hasNetworkMessage() bool { v, ok := m.panels.SelectedMessage(); 
 
 // DrawLine shows the line that the user is drawing across the stage. When it is done, it cuts the links between the nodes
 // on its two sides.
-func (m *Model) DrawLine(from, to stage.Place, done bool) error {
+func (m *Model) DrawLine(from, to stage.Point, done bool) error {
 	m.stage.Line = nil
 	if !done {
-		m.stage.Line = &[2]stage.Place{m.stage.Zoom.Whole(from), m.stage.Zoom.Whole(to)}
+		m.stage.Line = &[2]stage.Point{m.stage.Zoom.ToStage(from), m.stage.Zoom.ToStage(to)}
 		return nil
 	}
 	if !m.stage.IsLine(from, to) {

@@ -79,14 +79,14 @@ func matchesOldName(l web.Lesson, at Place) (step string, is bool) {
 	return step, is
 }
 
-// After returns the next lesson, or the zero value after the last one.
-func (m *Model) After(name string) web.Lesson {
+// NextLesson returns the next lesson, or the zero value after the last one.
+func (m *Model) NextLesson(name string) web.Lesson {
 	return m.firstAfter(name, func(web.Lesson) bool { return true })
 }
 
-// ShortAfter returns the next lesson of the short course. It returns the zero value after the last one, and
+// NextInShortCourse returns the next lesson of the short course. It returns the zero value after the last one, and
 // for a lesson that is not in the short course.
-func (m *Model) ShortAfter(name string) web.Lesson {
+func (m *Model) NextInShortCourse(name string) web.Lesson {
 	if i := slices.IndexFunc(m.Lessons, func(l web.Lesson) bool { return l.Name == name }); i < 0 || !m.Lessons[i].IsShort {
 		return web.Lesson{}
 	}

@@ -76,9 +76,9 @@ func (m *Model) Start() error {
 	}
 	mode.AfterStep = m.afterStep
 	m.session.SetMode(&Mode{Mode: mode, intro: m, tabAfter: tab})
-	m.stage.Fix(wideStage)
+	m.stage.SetFixedSize(wideStage)
 	if m.window.Narrow {
-		m.stage.Fix(narrowStage)
+		m.stage.SetFixedSize(narrowStage)
 	}
 	m.session.Autoplay() // Animate makes the first playback, so that the first picture need not wait for it.
 	return nil
@@ -87,7 +87,7 @@ func (m *Model) Start() error {
 // Leave shows the rest of the page around the same run.
 func (m *Model) Leave() {
 	tab := m.TabAfter()
-	m.stage.Fix(stage.Size{})
+	m.stage.SetFixedSize(stage.Size{})
 	m.settings.MarkDirty() // With settings in the storage, the next visit is not the first.
 	m.lessons.Close()
 	m.panels.Tab = tab
@@ -99,10 +99,10 @@ func (m *Model) TabAfter() string { return m.session.Mode().(*Mode).tabAfter }
 
 // Turn returns who acts next. Outside the introduction, it returns TurnAuto.
 func (m *Model) Turn() Turn {
-	if !m.IsOpen() || m.lessons.Playback().On() {
+	if !m.IsOpen() || m.lessons.Playback().Active() {
 		return TurnAuto
 	}
-	switch l := m.lessons.Player().Read(); {
+	switch l := m.lessons.Player().Slide(); {
 	case l.Finished:
 		return TurnLeave
 	case l.Question != "" && !l.Answered:
@@ -115,7 +115,7 @@ func (m *Model) Turn() Turn {
 
 // ContinuesByItself reports whether the introduction needs nothing from the visitor now, unless it is paused.
 func (m *Model) ContinuesByItself() bool {
-	return m.IsOpen() && (m.lessons.Playback().On() || !m.appearance.ReducedMotion && m.Turn() == TurnAuto)
+	return m.IsOpen() && (m.lessons.Playback().Active() || !m.appearance.ReducedMotion && m.Turn() == TurnAuto)
 }
 
 // NarratesPlayback reports whether the text describes the playback, unlike in other lessons, where it comes before it.
@@ -139,7 +139,7 @@ func (m *Model) afterStep() error {
 	case TurnAuto:
 		return m.next()
 	case TurnCrash:
-		m.session.SetPlaying(p.At() == p.Done()) // after going back, the crash has already happened
+		m.session.SetPlaying(p.At() == p.CommandsRun()) // after going back, the crash has already happened
 	}
 	return nil
 }
@@ -148,13 +148,13 @@ func (m *Model) afterStep() error {
 func (m *Model) next() error {
 	const msPerWord, readingMaxMs = 200, 2200
 	words := 0
-	for _, text := range m.lessons.Player().Read().Paragraphs {
+	for _, text := range m.lessons.Player().Slide().Paragraphs {
 		words += len(strings.Fields(text))
 	}
 	if err := m.lessons.Next(); err != nil {
 		return err
 	}
-	m.lessons.Playback().Read(min(float64(words)*msPerWord, readingMaxMs))
+	m.lessons.Playback().AllowReading(min(float64(words)*msPerWord, readingMaxMs))
 	return nil
 }
 
@@ -164,7 +164,7 @@ func (m *Model) clickNode(node string) error {
 	case turn == TurnCrash && name == m.nodeToCrash().String():
 		return m.lessons.Next()
 	case turn == TurnPredict:
-		choices := m.lessons.Player().Read().Choices
+		choices := m.lessons.Player().Slide().Choices
 		if i := slices.IndexFunc(choices, func(c player.Choice) bool { return c.Text == name }); i >= 0 {
 			return m.lessons.Answer(i)
 		}

@@ -48,7 +48,7 @@ func (i *Mode) Animate(elapsedMs float64) (bool, error) {
 // Moved lets the lesson continue after the events that happen while it waits for the visitor.
 func (i *Mode) Moved() {
 	if i.intro.session.Playing && !i.MovedByPlayback() {
-		i.intro.lessons.Player().Prolong()
+		i.intro.lessons.Player().ExtendCommand()
 	}
 	i.Mode.Moved()
 }

@@ -40,7 +40,7 @@ func (m *Model) lessonActions() []action.Action {
 		},
 		{
 			ID: action.LessonBack, Label: "Back one step", Key: "L", Key2: "Shift+L", Help: "Go back one step in the lesson; Left and Page Up do the same",
-			Enabled: func() bool { return m.Player().HasPreviousStop() || m.Player().Before != "" },
+			Enabled: func() bool { return m.Player().HasPreviousStop() || m.Player().PreviousLesson != "" },
 			Do:      action.NoArg(m.back),
 		},
 		{
@@ -65,7 +65,7 @@ func (m *Model) lessonActions() []action.Action {
 		},
 		{
 			ID: action.OpenNextLesson, Label: "Next lesson", Help: "Open the next lesson",
-			Enabled: func() bool { return m.Player().After != "" },
+			Enabled: func() bool { return m.Player().NextTitle != "" },
 			Do:      action.NoArg(m.openNext),
 		},
 	}
@@ -80,7 +80,7 @@ func (m *Model) scriptActions() []action.Action {
 		},
 		{
 			ID: action.ScriptBack, Label: "Previous command", Key: "Shift+ArrowUp", Help: "Undo the last command of the script",
-			Enabled: func() bool { return m.IsOpen() && (m.Player().At() > 0 || m.Player().Astray()) }, Repeatable: true,
+			Enabled: func() bool { return m.IsOpen() && (m.Player().At() > 0 || m.Player().OffCommand()) }, Repeatable: true,
 			Do: func(string) error { return m.GoToCommand(m.Player().Previous()) },
 		},
 		{
@@ -106,7 +106,7 @@ func (m *Model) scriptActions() []action.Action {
 		{
 			ID: action.ScrollScript, Help: "Scroll the script",
 			Enabled: m.IsOpen,
-			Do:      action.IntArg(func(line int) error { m.Player().Look(line); return nil }),
+			Do:      action.IntArg(func(line int) error { m.Player().ScrollTo(line); return nil }),
 		},
 		{
 			ID: action.EditScript, Label: "Edit the script", Help: "Edit the script; it plays from the start when you load it",

@@ -61,14 +61,14 @@ func (s *Mode) answerKey(key string) (choice int, is bool) {
 		return 0, false
 	}
 	choice = int(letter[0]) - 'a'
-	return choice, choice >= 0 && choice < len(s.player.Read().Choices)
+	return choice, choice >= 0 && choice < len(s.player.Slide().Choices)
 }
 
 // Intercept makes Play play the rest of a script, and First event show the first text of a lesson.
 func (s *Mode) Intercept(a *action.Action, _ string) (bool, error) {
 	p, run := &s.player, s.lessons.session
 	switch {
-	case a.ID == action.Play && !p.HasLesson() && !run.Playing && !s.PlayingBack() && !p.Astray() && p.At() < p.Len():
+	case a.ID == action.Play && !p.HasLesson() && !run.Playing && !s.PlayingBack() && !p.OffCommand() && p.At() < p.Len():
 		return true, s.lessons.playScript()
 	case a.ID == action.First && slices.Contains(run.History().Line(), s.Opening()):
 		p.Rewind()
@@ -93,10 +93,12 @@ func (s *Mode) Moved() {
 }
 
 // MovedByPlayback reports whether the history is at the event that a playback shows.
-func (s *Mode) MovedByPlayback() bool { return s.PlayingBack() && s.playback.Event() == s.player.History().At() }
+func (s *Mode) MovedByPlayback() bool {
+	return s.PlayingBack() && s.playback.Event() == s.player.History().At()
+}
 
 // PlayingBack implements session.Mode.
-func (s *Mode) PlayingBack() bool { return s.playback.On() }
+func (s *Mode) PlayingBack() bool { return s.playback.Active() }
 
 func (s *Mode) cancelPlayback() {
 	s.playback, s.afterPlayback, s.playsOn, s.playbackEndedMs = playback.Model{}, player.Model{}, false, 0

@@ -19,13 +19,13 @@ func (m *Model) Notes() Notes {
 	if !m.Player().HasLesson() {
 		return Notes{Where: fmt.Sprintf("event %d of %d", m.session.Frame.Event, m.session.Total()), Now: m.session.Why.Sentence}
 	}
-	l := m.Player().Read()
+	l := m.Player().Slide()
 	n := Notes{Where: fmt.Sprintf("%s: step %d of %d", l.Title, l.Step, l.Steps)}
 	n.Now = l.Question
 	if len(l.Paragraphs) > 0 {
 		n.Now = strings.Join(l.Paragraphs, "\n")
 	}
-	ahead := m.Player().Ahead()
+	ahead := m.Player().Preview()
 	n.Next = ahead.Text
 	var notes []string
 	if ahead.Comments != "" {

@@ -118,7 +118,7 @@ func (m *Model) OpenAt(at course.Place) error {
 	if err != nil {
 		return err
 	}
-	p.Lesson, p.After = lesson.Name, m.course.After(lesson.Name).Title
+	p.Lesson, p.NextTitle = lesson.Name, m.course.NextLesson(lesson.Name).Title
 	m.dialogs.Close()
 	if err := m.start(p); err != nil {
 		return err
@@ -139,10 +139,10 @@ func (m *Model) OpenAt(at course.Place) error {
 // openNext opens the next lesson.
 func (m *Model) openNext() error {
 	from := m.Player().Lesson
-	if err := m.Open(m.course.After(from).Name); err != nil {
+	if err := m.Open(m.course.NextLesson(from).Name); err != nil {
 		return err
 	}
-	m.Player().Before = from
+	m.Player().PreviousLesson = from
 	return nil
 }
 
@@ -175,7 +175,7 @@ func (m *Model) OpenFetched(f course.File) error {
 		return err
 	}
 	s, _ := m.course.Script(f.Path)
-	m.Player().About = s.About
+	m.Player().Description = s.About
 	return nil
 }
 

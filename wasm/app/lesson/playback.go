@@ -17,7 +17,7 @@ func (m *Model) playTo(n int, stopOnError bool) error {
 	to := mode.player.Place()
 	p := playback.New(h, from, to)
 	failed := stopOnError && mode.player.Err() != nil
-	if err == nil && !failed && p.On() && !m.appearance.ReducedMotion {
+	if err == nil && !failed && p.Active() && !m.appearance.ReducedMotion {
 		return m.startPlayback(p, before, h.Len() > knownEvents)
 	}
 
@@ -28,8 +28,8 @@ func (m *Model) playTo(n int, stopOnError bool) error {
 		return transaction.NoRollback(mode.player.Err())
 	case from == to:
 		m.session.Why, m.session.WhyAt = why, whyAt
-	case p.On():
-		return m.session.ExplainEarlier(p.Turn())
+	case p.Active():
+		return m.session.ExplainEarlier(p.Highlight())
 	}
 	return nil
 }
@@ -42,7 +42,7 @@ func (m *Model) startPlayback(p playback.Model, before player.Model, hideEvents 
 		return err
 	}
 	mode.player.Follow()
-	p.Begin(m.session.Clock)
+	p.StartAt(m.session.Clock)
 	mode.player, mode.afterPlayback, mode.playback = before, mode.player, p
 	if err := h.Seek(p.First()); err != nil {
 		return err
@@ -57,7 +57,7 @@ func (m *Model) startPlayback(p playback.Model, before player.Model, hideEvents 
 // continuePlayback lets real time pass in the playback.
 func (m *Model) continuePlayback(elapsedMs float64) error {
 	p := m.Playback()
-	p.Pass(elapsedMs)
+	p.Advance(elapsedMs)
 	if p.Ended() {
 		err := m.finishPlayback()
 		m.current().playbackEndedMs = m.window.Now()
@@ -79,7 +79,7 @@ func (m *Model) finishPlayback() error {
 	if err := m.session.Seek(mode.playback.Event()); err != nil {
 		return err
 	}
-	highlight, playsOn := mode.playback.Turn(), mode.playsOn
+	highlight, playsOn := mode.playback.Highlight(), mode.playsOn
 	mode.player, m.session.Playing = mode.afterPlayback, false
 	mode.cancelPlayback()
 	if err := m.session.ExplainEarlier(highlight); err != nil {

@@ -23,12 +23,12 @@ func (m *Model) advance(n int) (*session.FrameTracker, error) {
 	m.session.Pause()
 	m.CancelPlayback()
 	frames := m.session.TrackFrames()
-	return frames, m.Player().PassTo(n, frames.Capture)
+	return frames, m.Player().RunTo(n, frames.Capture)
 }
 
 // showPlayer shows the place that the player has reached, given the results of advance.
 func (m *Model) showPlayer(frames *session.FrameTracker, stopped error) error {
-	if stopped != nil && !errors.Is(stopped, player.ErrEnough) {
+	if stopped != nil && !errors.Is(stopped, player.ErrLimit) {
 		return stopped
 	}
 	began := m.session.Clock
@@ -52,7 +52,7 @@ func (m *Model) nextCommand() error {
 // that playback, it skips to its end.
 func (m *Model) Next() error {
 	m.panels.Tab = panels.TabLesson
-	if m.Playback().On() {
+	if m.Playback().Active() {
 		return m.finishPlayback()
 	}
 	return m.playTo(m.Player().NextStop(), false)
@@ -72,11 +72,11 @@ func (m *Model) pressNext() error {
 // is there already. From the first text, it returns to the lesson from which the user went on to this one.
 func (m *Model) back() error {
 	m.panels.Tab = panels.TabLesson
-	if m.Playback().On() {
+	if m.Playback().Active() {
 		return m.GoToCommand(m.Player().At())
 	}
 	if !m.Player().HasPreviousStop() {
-		if err := m.Open(m.Player().Before); err != nil {
+		if err := m.Open(m.Player().PreviousLesson); err != nil {
 			return err
 		}
 		return m.GoToCommand(m.Player().Len())
@@ -93,7 +93,7 @@ func (m *Model) goToStep(step int) error {
 
 // Answer picks an answer to the current question.
 func (m *Model) Answer(choice int) error {
-	if m.Playback().On() || !m.Player().Answer(choice) {
+	if m.Playback().Active() || !m.Player().Answer(choice) {
 		return action.ErrGone
 	}
 	return m.afterStep()
@@ -109,8 +109,8 @@ func (m *Model) afterStep() error {
 // returnToScript goes back to where the user left the script.
 func (m *Model) returnToScript() error {
 	n := m.Player().At()
-	if m.Player().Task() != "" {
-		n = m.Player().Done() // The user went back only for the exercise.
+	if m.Player().Exercise() != "" {
+		n = m.Player().CommandsRun() // The user went back only for the exercise.
 	}
 	err := m.GoToCommand(n)
 	if m.panels.Tab == panels.TabNext && m.Player().HasLesson() {
@@ -122,7 +122,7 @@ func (m *Model) returnToScript() error {
 // ForwardAction returns the action that continues the lesson: it goes to the next text, back to the
 // lesson if the user has left it, or to the next lesson.
 func (m *Model) ForwardAction() action.ID {
-	switch l := m.Player().Read(); {
+	switch l := m.Player().Slide(); {
 	case l.Left:
 		return action.ReturnToScript
 	case l.Finished && l.Next != "":
@@ -138,7 +138,7 @@ func (m *Model) SlideAction(key string) action.ID {
 	if !m.Player().HasLesson() {
 		return ""
 	}
-	onTrack := m.Playback().On() || !m.Player().Astray()
+	onTrack := m.Playback().Active() || !m.Player().OffCommand()
 	switch {
 	case key == "PageDown", onTrack && (key == " " || key == "ArrowRight"):
 		return m.ForwardAction()
@@ -152,6 +152,6 @@ func (m *Model) SlideAction(key string) action.ID {
 // answer gets the focus. The keys for slides leave the focus alone, so that Space does not answer by accident.
 func (m *Model) FocusQuestion(key string, id action.ID) {
 	if m.HasLesson() && (id == action.LessonNext || id == action.LessonBack) && strings.EqualFold(strings.TrimPrefix(key, "Shift+"), "l") {
-		m.current().latestPlayer().TakeFocus()
+		m.current().latestPlayer().FocusQuestion()
 	}
 }

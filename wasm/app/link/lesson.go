@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	lessonWord    = "lesson"
+	lessonPrefix  = "lesson"
 	lessonVersion = "1"
 	// lessonBytesMax limits the text of a lesson. It is ten times the longest lesson of the
 	// course, and more than fits into a link.
@@ -37,9 +37,9 @@ func WrapLesson(text string) (Lesson, error) {
 	w, _ := flate.NewWriter(out, flate.BestCompression) // no errors: the level is valid, and a buffer accepts every write
 	_, _ = io.WriteString(w, text)
 	_ = w.Close()
-	packed := measured(out.Bytes())
-	if len(packed) > lettersMax {
-		return Lesson{}, fmt.Errorf("%w (%d characters, legal: %d)", ErrLessonLong, len(packed), lettersMax)
+	packed := encodeWithLength(out.Bytes())
+	if len(packed) > lengthMax {
+		return Lesson{}, fmt.Errorf("%w (%d characters, legal: %d)", ErrLessonLong, len(packed), lengthMax)
 	}
 	return Lesson{packed}, nil
 }
@@ -49,24 +49,24 @@ func (l Lesson) At(step int) string {
 	if l.packed == "" {
 		return ""
 	}
-	return lessonWord + lessonVersion + "." + strconv.Itoa(max(step, 1)) + "." + l.packed
+	return lessonPrefix + lessonVersion + "." + strconv.Itoa(max(step, 1)) + "." + l.packed
 }
 
 // IsLesson reports whether a fragment starts like a link with the text of a lesson.
 func IsLesson(fragment string) bool {
-	made, _ := plain(fragment)
-	version, is := strings.CutPrefix(made, lessonWord)
+	made, _ := normalise(fragment)
+	version, is := strings.CutPrefix(made, lessonPrefix)
 	return is && version != ""
 }
 
 // UnwrapLesson returns the text of the lesson in a fragment, and the link's step. It returns
 // ErrBroken if the link cannot be opened.
 func UnwrapLesson(fragment string) (text string, step int, err error) {
-	if err := short(fragment); err != nil {
+	if err := checkLength(fragment); err != nil {
 		return "", 0, err
 	}
-	made, rest := plain(fragment)
-	if made != lessonWord+lessonVersion {
+	made, rest := normalise(fragment)
+	if made != lessonPrefix+lessonVersion {
 		return "", 0, errVersion
 	}
 	at, rest, _ := strings.Cut(rest, ".")
@@ -74,7 +74,7 @@ func UnwrapLesson(fragment string) (text string, step int, err error) {
 	if err != nil {
 		return "", 0, errDamaged
 	}
-	packed, err := dataIn(rest)
+	packed, err := decodeWithLength(rest)
 	if err != nil {
 		return "", 0, err
 	}

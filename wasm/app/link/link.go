@@ -9,12 +9,12 @@ import (
 )
 
 const (
-	word    = "run"
-	version = "2" // those of version 1 open, too: see docs/formats.md
-	// lettersMax is the longest link that chat and mail programs transmit.
-	lettersMax = 16_000
-	// openMax is the longest fragment that is read, because anyone can make a link.
-	openMax = 100_000
+	runPrefix  = "run"
+	runVersion = "2" // those of version 1 open, too: see docs/formats.md
+	// lengthMax is the longest link that chat and mail programs transmit.
+	lengthMax = 16_000
+	// readLengthMax is the longest fragment that is read, because anyone can make a link.
+	readLengthMax = 100_000
 	// encodingsMax is how many times in a row a link may have been percent-encoded.
 	encodingsMax = 3
 )
@@ -34,16 +34,16 @@ var (
 
 // Wrap returns the fragment of a link to a run in its short form. It returns ErrLong if the run is too long.
 func Wrap(saved []byte) (string, error) {
-	text := word + version + "." + measured(saved)
-	if len(text) > lettersMax {
-		return "", fmt.Errorf("%w (%d characters, legal: %d)", ErrLong, len(text), lettersMax)
+	text := runPrefix + runVersion + "." + encodeWithLength(saved)
+	if len(text) > lengthMax {
+		return "", fmt.Errorf("%w (%d characters, legal: %d)", ErrLong, len(text), lengthMax)
 	}
 	return text, nil
 }
 
-// measured encodes data in the alphabet of URLs, after its number of characters and a full stop.
+// encodeWithLength encodes data in the alphabet of URLs, after its number of characters and a full stop.
 // It may append a zero byte, which the reader of the data must ignore.
-func measured(data []byte) string {
+func encodeWithLength(data []byte) string {
 	text := base64.RawURLEncoding.EncodeToString(data)
 	if strings.HasSuffix(text, "-") || strings.HasSuffix(text, "_") {
 		// A program that looks for links in a text may leave out - and _ at the end of a link.
@@ -55,41 +55,41 @@ func measured(data []byte) string {
 
 // Unwrap returns the run in a fragment. It returns ErrBroken if the link cannot be opened.
 func Unwrap(fragment string) ([]byte, error) {
-	if err := short(fragment); err != nil {
+	if err := checkLength(fragment); err != nil {
 		return nil, err
 	}
-	made, rest := plain(fragment)
-	made, ours := strings.CutPrefix(made, word)
+	made, rest := normalise(fragment)
+	made, ours := strings.CutPrefix(made, runPrefix)
 	switch {
 	case !ours:
 		return nil, fmt.Errorf("%w: it holds no run", ErrBroken)
-	case made != "1" && made != version:
+	case made != "1" && made != runVersion:
 		return nil, errVersion
 	}
-	return dataIn(rest)
+	return decodeWithLength(rest)
 }
 
-// short returns an error if a fragment is longer than openMax.
-func short(fragment string) error {
-	if len(fragment) > openMax {
-		return fmt.Errorf("%w: it has %d characters (legal: up to %d)", ErrBroken, len(fragment), openMax)
+// checkLength returns an error if a fragment is longer than readLengthMax.
+func checkLength(fragment string) error {
+	if len(fragment) > readLengthMax {
+		return fmt.Errorf("%w: it has %d characters (legal: up to %d)", ErrBroken, len(fragment), readLengthMax)
 	}
 	return nil
 }
 
-// plain undoes what chat and mail programs did to a fragment. It returns the word with the
+// normalise undoes what chat and mail programs did to a fragment. It returns the word with the
 // version, and the rest.
-func plain(fragment string) (made, rest string) {
+func normalise(fragment string) (made, rest string) {
 	text := fragment
 	for range encodingsMax {
-		text = decoded(text)
+		text = percentDecode(text)
 	}
-	made, rest, _ = strings.Cut(letters(text), ".")
+	made, rest, _ = strings.Cut(stripForeign(text), ".")
 	return made, rest
 }
 
-// dataIn is the inverse of measured.
-func dataIn(text string) ([]byte, error) {
+// decodeWithLength is the inverse of measured.
+func decodeWithLength(text string) ([]byte, error) {
 	length, data, _ := strings.Cut(text, ".")
 	data = strings.ReplaceAll(data, ".", "")
 	n, err := strconv.ParseUint(length, 10, 31)
@@ -106,8 +106,8 @@ func dataIn(text string) ([]byte, error) {
 	return saved, nil
 }
 
-// decoded undoes one percent-encoding. It keeps a % that does not start a valid code.
-func decoded(text string) string {
+// percentDecode undoes one percent-encoding. It keeps a % that does not start a valid code.
+func percentDecode(text string) string {
 	if !strings.Contains(text, "%") {
 		return text
 	}
@@ -125,8 +125,8 @@ func decoded(text string) string {
 	return b.String()
 }
 
-// letters removes characters that no link contains.
-func letters(text string) string {
+// stripForeign removes characters that no link contains.
+func stripForeign(text string) string {
 	return strings.Map(func(r rune) rune {
 		switch {
 		case r >= 'a' && r <= 'z', r >= 'A' && r <= 'Z', r >= '0' && r <= '9', r == '-', r == '_', r == '.':

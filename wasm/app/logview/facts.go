@@ -37,9 +37,9 @@ func Facts(f *view.Frame, n *view.Node) []Fact {
 	case n.Paused:
 		process = "is frozen"
 	}
-	members := names(f, n.Membership.Voters)
+	members := joinNames(f, n.Membership.Voters)
 	if len(n.Membership.Learners) > 0 {
-		members += "; learners: " + names(f, n.Membership.Learners)
+		members += "; learners: " + joinNames(f, n.Membership.Learners)
 	}
 	return []Fact{
 		{"process", process},
@@ -77,7 +77,7 @@ func Name(f *view.Frame, id core.NodeID) string {
 	return "nobody"
 }
 
-func names(f *view.Frame, ids []core.NodeID) string {
+func joinNames(f *view.Frame, ids []core.NodeID) string {
 	list := make([]string, len(ids))
 	for i, id := range ids {
 		list[i] = Name(f, id)

@@ -98,7 +98,7 @@ func (m *Model) coverRun() {
 func (m *Model) UncoverRun() {
 	if mode, open := m.session.Mode().(*Mode); open {
 		m.session.SetMode(mode.coveredMode)
-m.session.Number++
+		m.session.Number++
 		m.timeline.View, m.panels.Selection, m.panels.Tab = mode.coveredTimeline, mode.coveredSelection, mode.coveredTab
 	}
 }
@@ -107,11 +107,11 @@ m.session.Number++
 func (m *Model) showCluster() error {
 	track, nodes := m.Track()
 	m.session.Number++
-	m.timeline.View = timeline.View{ByEvent: true, Chosen: true}.Of(track, nodes)
-	m.timeline.Span = min(float64(m.Total()+1), m.timeline.SpanOf()) // A short log fills the width.
+	m.timeline.View = timeline.View{ByEvent: true, AxisChosen: true}.ForRun(track, nodes)
+	m.timeline.Span = min(float64(m.Total()+1), m.timeline.VisibleSpan()) // A short log fills the width.
 	m.panels.Selection, m.panels.Tab = panels.Selection{}, panels.TabReport
 	m.dialogs.Current, m.dialogs.Menu = nil, ""
-	return m.session.SeekIndex(m.First())
+	return m.session.SeekIndex(m.FirstTrouble())
 }
 
 func (m *Model) chooseCluster(cluster int) error {

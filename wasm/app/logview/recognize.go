@@ -9,16 +9,16 @@ import (
 // HeadBytes is how much of a file IsLog needs.
 const HeadBytes = 4 << 10
 
-// packed are the beginnings of files that can only be logs: gzip, and the UTF-16 of Windows PowerShell.
-var packed = [][]byte{{0x1f, 0x8b}, {0xff, 0xfe}, {0xfe, 0xff}}
+// logMagicNumbers are the beginnings of files that can only be logs: gzip, and the UTF-16 of Windows PowerShell.
+var logMagicNumbers = [][]byte{{0x1f, 0x8b}, {0xff, 0xfe}, {0xfe, 0xff}}
 
-// signs are texts that logs of etcd have near their beginning, with and without times.
-var signs = [][]byte{[]byte(`"level":`), []byte("etcdserver"), []byte("raft.node: ")}
+// logMarkers are texts that logs of etcd have near their beginning, with and without times.
+var logMarkers = [][]byte{[]byte(`"level":`), []byte("etcdserver"), []byte("raft.node: ")}
 
 // IsLog reports whether a file that begins like this is a log, and neither a saved run nor a script. It
 // only has to tell them apart: core/logs says whether the log is of any use.
 func IsLog(head []byte) bool {
-	for _, magic := range packed {
+	for _, magic := range logMagicNumbers {
 		if bytes.HasPrefix(head, magic) {
 			return true
 		}
@@ -26,16 +26,16 @@ func IsLog(head []byte) bool {
 	if script.IsSaved(head) || bytes.HasPrefix(bytes.TrimLeft(head, "\ufeff \t\r\n"), []byte("glassraft ")) {
 		return false
 	}
-	for _, sign := range signs {
+	for _, sign := range logMarkers {
 		if bytes.Contains(head, sign) {
 			return true
 		}
 	}
-	return hasClock(head)
+	return hasTimeOfDay(head)
 }
 
-// hasClock reports whether a text has a time of day: 16:06:15.
-func hasClock(text []byte) bool {
+// hasTimeOfDay reports whether a text has a time of day: 16:06:15.
+func hasTimeOfDay(text []byte) bool {
 	const pattern = "00:00:00"
 next:
 	for i := 0; i+len(pattern) <= len(text); i++ {

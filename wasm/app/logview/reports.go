@@ -27,15 +27,15 @@ func Decode(answer []byte) (Reports, error) {
 		err = recording.ErrDamaged
 	}
 	m := Reports{accounts: accounts}
-	m.label()
+	m.labelClusters()
 	return m, err
 }
 
-// label names each cluster by the time of its trouble: 16:08, or 18 Dec 16:08 if the days differ.
-func (m *Reports) label() {
+// labelClusters names each cluster by the time of its trouble: 16:08, or 18 Dec 16:08 if the days differ.
+func (m *Reports) labelClusters() {
 	for i := range m.accounts {
 		of := Reports{accounts: m.accounts[i : i+1]}
-		clock := of.Clock(of.First())
+		clock := of.Clock(of.FirstTrouble())
 		if end := strings.LastIndexByte(clock, ':'); end > 0 && !slices.Contains(m.labels, clock[:end]) {
 			clock = clock[:end]
 		}
@@ -162,9 +162,9 @@ func (m *Reports) EventOf(passage int) int {
 	return 0
 }
 
-// First returns the event that the page shows first. That is the one that the summary explains, or else the
+// FirstTrouble returns the event that the page shows first. That is the one that the summary explains, or else the
 // first of all incidents, or the last event if there was no trouble.
-func (m *Reports) First() int {
+func (m *Reports) FirstTrouble() int {
 	report, first := m.Report(), m.Total()
 	headline := slices.IndexFunc(report, func(p recording.Passage) bool { return len(p.Lines) > 0 })
 	for i, p := range report {

@@ -58,7 +58,7 @@ type moment struct {
 func watch(f playback.Model) (seen []moment) {
 	for ms := 0.0; !f.Ended(); ms += shownMs {
 		seen = append(seen, moment{f.Event(), f.Clock(), ms})
-		f.Pass(shownMs)
+		f.Advance(shownMs)
 	}
 	return seen
 }
@@ -69,15 +69,15 @@ func TestAnElectionCanBeFollowed(t *testing.T) {
 	from := h.At()
 	until(t, h, leads)
 	f := playback.New(h, from, h.At())
-	require.True(t, f.On())
-	require.True(t, h.Mark(f.Turn()).IsTurningPoint())
+	require.True(t, f.Active())
+	require.True(t, h.Mark(f.Highlight()).IsTurningPoint())
 
 	flying := map[core.MsgID]float64{}
 	here := h.At()
 	for _, m := range watch(f) {
 		require.NoError(t, h.Seek(m.event))
 		for _, message := range view.Capture(h.Cluster()).Messages {
-			if message.Type == "MsgVote" && !f.Faint(message.ID) {
+			if message.Type == "MsgVote" && !f.Unimportant(message.ID) {
 				flying[message.ID] = flying[message.ID] + shownMs
 			}
 		}
@@ -103,7 +103,7 @@ func TestHeartbeatsStepBack(t *testing.T) {
 			if mark.Kind != core.KindDeliver || mark.From() == mark.To {
 				continue
 			}
-			if f.Faint(mark.Message) {
+			if f.Unimportant(mark.Message) {
 				faint++
 			} else {
 				clear++
@@ -134,9 +134,9 @@ func TestNoFilmLeadsBackOrElsewhere(t *testing.T) {
 	until(t, h, leads)
 	to := h.At()
 	there, back, nowhere := playback.New(h, from, to), playback.New(h, to, from), playback.New(h, to, to)
-	require.True(t, there.On())
-	require.False(t, back.On())
-	require.False(t, nowhere.On())
+	require.True(t, there.Active())
+	require.False(t, back.Active())
+	require.False(t, nowhere.Active())
 }
 
 // Any film shows the events in their order, never goes back in time, and takes a few seconds at most.
@@ -152,7 +152,7 @@ func TestAnyFilmGoesForward(t *testing.T) {
 		}
 		from := history.EventID(rapid.IntRange(1, h.Len()-1).Draw(t, "from"))
 		f := playback.New(h, from, h.At())
-		require.True(t, f.On())
+		require.True(t, f.Active())
 		require.Less(t, f.TotalMs(), 5000.0)
 		before := moment{event: from, clock: h.Time(from)}
 		for _, m := range watch(f) {

@@ -10,7 +10,7 @@
 // their outputs).
 //
 //	p, err := player.New("election.txt", text)
-//	err = p.PassTo(p.NextStop(), func() {})
+//	err = p.RunTo(p.NextStop(), func() {})
 //	err = p.History().Seek(p.Place())
 //	fmt.Println(p.Read().Paragraphs)
 package player

@@ -14,23 +14,23 @@ import (
 	"glassraft/web"
 )
 
-// Reading is what a lesson shows its reader at one of its steps. A step is a text or a question, with the
+// Slide is what a lesson shows its reader at one of its steps. A step is a text or a question, with the
 // results of the commands before it.
-type Reading struct {
+type Slide struct {
 	Title, Grade string
 	Section      string // the title of the current section; "" before the first
-	See          []string
+	References   []string
 	Step, Steps  int // the current step, from 1; 0 before the first
 
 	Paragraphs []string // the text; empty for a question
-	Task       string   // see Model.Task
+	Exercise   string   // see Model.Task
 	Question   string
 	Choices    []Choice
 	Answered   bool
 	// Seen: the events after the question have happened, so the right answer may be shown.
-	Seen bool
-	// Foretold is the answer to the previous step's question; nil if that step was not a question.
-	Foretold *Foretold
+	Revealed bool
+	// Prediction is the answer to the previous step's question; nil if that step was not a question.
+	Prediction *Prediction
 	// Named are the nodes that the step is about: those in the first expectation after its text that has
 	// nodes or messages, or else in the text. It is empty if there are more than two, because highlighting most nodes helps nobody.
 	Named []core.NodeID
@@ -55,8 +55,8 @@ type Choice struct {
 	Right, Chosen bool // show Right only if Reading.Seen is true
 }
 
-// Foretold is a reader's answer to a question, and the right one.
-type Foretold struct {
+// Prediction is a reader's answer to a question, and the right one.
+type Prediction struct {
 	Chosen, Right string // Chosen is "" if the reader did not answer
 	Correct       bool   // the chosen answer is right
 }
@@ -98,9 +98,9 @@ func (p *Model) Stop(step int) int {
 	return n
 }
 
-// Read returns what the lesson shows at the current place.
-func (p *Model) Read() Reading {
-	l := Reading{Title: p.Title(), Focus: p.focus, Step: p.Step(), Steps: len(p.steps), Finished: p.at == p.Len() && !p.left, Left: p.left}
+// Slide returns what the lesson shows at the current place.
+func (p *Model) Slide() Slide {
+	l := Slide{Title: p.Title(), Focus: p.focus, Step: p.Step(), Steps: len(p.steps), Finished: p.at == p.Len() && !p.left, Left: p.left}
 	begin := p.Stop(l.Step - 1) // of the step
 	section := -1
 	var whole []string // references for the whole lesson, which come before its first text
@@ -113,11 +113,11 @@ func (p *Model) Read() Reading {
 			case i < p.steps[0]:
 				whole = append(whole, a.Text)
 			case i >= begin && i < p.at:
-				l.See = append(l.See, a.Text)
+				l.References = append(l.References, a.Text)
 			}
 		case script.Expect:
 			if l.Step > 0 && i > p.steps[l.Step-1] && i < min(p.at, p.Stop(l.Step)) && len(l.About) == 0 {
-				l.Named, l.About = namedIn(a.String())
+				l.Named, l.About = subjectsOf(a.String())
 			}
 		case script.Figure:
 			if i >= begin && i < p.at {
@@ -134,56 +134,56 @@ func (p *Model) Read() Reading {
 			}
 		}
 	}
-	if len(l.See) == 0 {
-		l.See = whole
+	if len(l.References) == 0 {
+		l.References = whole
 	}
 	if section >= 0 {
 		l.Sections[section].Current = true
 		l.Section = l.Sections[section].Title
 	}
 	for i := begin; i < p.at; i++ {
-		if o := p.done[i].outcome; o.Differs && o.Err != nil {
+		if o := p.results[i].outcome; o.Differs && o.Err != nil {
 			l.Errors = append(l.Errors, fmt.Sprintf("line %d: %v", o.Command.Line, o.Err))
 		}
 	}
 	if l.Step > 0 {
-		p.speak(&l, p.steps[l.Step-1])
+		p.fillText(&l, p.steps[l.Step-1])
 		if len(l.About) == 0 { // the values in braces, such as {S2.term}
-			l.Named, l.About = namedIn(strings.Join(script.Named(p.file.Commands[p.steps[l.Step-1]].Action.String()), " "))
+			l.Named, l.About = subjectsOf(strings.Join(script.Named(p.file.Commands[p.steps[l.Step-1]].Action.String()), " "))
 		}
 		if len(l.About) == 0 {
-			l.Named, l.About = namedIn(strings.Map(spaceUnlessWord, l.Question+strings.Join(l.Paragraphs, " ")))
+			l.Named, l.About = subjectsOf(strings.Map(spaceUnlessWord, l.Question+strings.Join(l.Paragraphs, " ")))
 		}
 	}
 	if l.Step > 1 {
-		l.Foretold = p.foretold(p.steps[l.Step-2])
+		l.Prediction = p.prediction(p.steps[l.Step-2])
 	}
-	l.Next, l.Task = p.After, p.Task()
+	l.Next, l.Exercise = p.NextTitle, p.Exercise()
 	return l
 }
 
-// taskBegins marks the exercise at the end of a lesson.
-const taskBegins = "Try it yourself: "
+// exercisePrefix marks the exercise at the end of a lesson.
+const exercisePrefix = "Try it yourself: "
 
-// Task returns the exercise in the lesson's last text. It stays for as long as the user only moves in time or acts, and
+// Exercise returns the exercise in the lesson's last text. It stays for as long as the user only moves in time or acts, and
 // so does not go to another step. Otherwise Task returns "".
-func (p *Model) Task() string {
-	if !p.trying {
+func (p *Model) Exercise() string {
+	if !p.inExercise {
 		return ""
 	}
-	var last Reading
-	p.speak(&last, p.steps[len(p.steps)-1])
+	var last Slide
+	p.fillText(&last, p.steps[len(p.steps)-1])
 	for _, text := range last.Paragraphs {
-		if strings.HasPrefix(text, taskBegins) {
+		if strings.HasPrefix(text, exercisePrefix) {
 			return text
 		}
 	}
 	return ""
 }
 
-// namedIn returns the nodes and messages in a condition: see Reading.Named and Reading.About. If there are
+// subjectsOf returns the nodes and messages in a condition: see Reading.Named and Reading.About. If there are
 // more than two nodes, it returns only the messages.
-func namedIn(condition string) (named []core.NodeID, about []string) {
+func subjectsOf(condition string) (named []core.NodeID, about []string) {
 	about = strings.FieldsFunc(condition, func(r rune) bool { return strings.ContainsRune(" ()", r) })
 	for _, word := range about {
 		node, _, _ := strings.Cut(word, ".")
@@ -207,36 +207,36 @@ func spaceUnlessWord(r rune) rune {
 	return ' '
 }
 
-// speak fills in a command's text or question.
-func (p *Model) speak(l *Reading, command int) {
+// fillText fills in a command's text or question.
+func (p *Model) fillText(l *Slide, command int) {
 	switch a := p.file.Commands[command].Action.(type) {
 	case script.Say:
-		l.Paragraphs = script.Say{Text: p.done[command].outcome.Said}.Paragraphs()
+		l.Paragraphs = script.Say{Text: p.results[command].outcome.Said}.Paragraphs()
 	case script.Ask:
-		l.Question = p.done[command].outcome.Said
+		l.Question = p.results[command].outcome.Said
 		chosen, answered := p.answers[command]
-		l.Answered, l.Seen = answered, p.seen(l.Step)
+		l.Answered, l.Revealed = answered, p.answerRevealed(l.Step)
 		for i, c := range a.Choices {
 			l.Choices = append(l.Choices, Choice{c.Text, c.Right, answered && i == chosen})
 		}
 	}
 }
 
-// seen reports whether the events after a step have happened at least once.
-func (p *Model) seen(step int) bool {
+// answerRevealed reports whether the events after a step have happened at least once.
+func (p *Model) answerRevealed(step int) bool {
 	if step < len(p.steps) {
-		return len(p.done) >= p.steps[step]
+		return len(p.results) >= p.steps[step]
 	}
-	return len(p.done) == p.Len()
+	return len(p.results) == p.Len()
 }
 
-// foretold returns the answer to a command's question, or nil if the command is not a question.
-func (p *Model) foretold(command int) *Foretold {
+// prediction returns the answer to a command's question, or nil if the command is not a question.
+func (p *Model) prediction(command int) *Prediction {
 	ask, is := p.file.Commands[command].Action.(script.Ask)
 	if !is {
 		return nil
 	}
-	f := Foretold{Right: rightOf(ask)}
+	f := Prediction{Right: rightAnswer(ask)}
 	if chosen, answered := p.answers[command]; answered {
 		f.Chosen, f.Correct = ask.Choices[chosen].Text, ask.Choices[chosen].Right
 	}
@@ -255,7 +255,7 @@ func (p *Model) Answer(choice int) bool {
 	if !is || choice < 0 || choice >= len(ask.Choices) {
 		return false
 	}
-	if _, answered := p.answers[command]; !answered || !p.seen(step) {
+	if _, answered := p.answers[command]; !answered || !p.answerRevealed(step) {
 		answers := maps.Clone(p.answers) // copies of the player share the old map
 		if answers == nil {
 			answers = map[int]int{}
@@ -279,7 +279,7 @@ func (p *Model) NextStop() int {
 // appeared or, if the history is there already, to the previous text.
 func (p *Model) PreviousStop() int {
 	step := p.Step()
-	if p.Astray() || p.at > p.Stop(step) {
+	if p.OffCommand() || p.at > p.Stop(step) {
 		return p.Stop(step)
 	}
 	return p.Stop(step - 1)
@@ -288,27 +288,27 @@ func (p *Model) PreviousStop() int {
 // HasPreviousStop reports whether PreviousStop leads anywhere.
 func (p *Model) HasPreviousStop() bool {
 	step := p.Step()
-	return step > 1 || step == 1 && (p.Astray() || p.at > p.Stop(1))
+	return step > 1 || step == 1 && (p.OffCommand() || p.at > p.Stop(1))
 }
 
-// TakeFocus records that the user came to the current step with a key: see Reading.Focus.
-func (p *Model) TakeFocus() {
-	if l := p.Read(); l.Question != "" && !l.Answered {
+// FocusQuestion records that the user came to the current step with a key: see Reading.Focus.
+func (p *Model) FocusQuestion() {
+	if l := p.Slide(); l.Question != "" && !l.Answered {
 		p.version++
 		p.focus = p.version
 	}
 }
 
-// Ahead is what comes next in a lesson, for its presenter.
-type Ahead struct {
+// Preview is what comes next in a lesson, for its presenter.
+type Preview struct {
 	Text     string // the next text or question; "" if there is none
 	Right    string // the right answer, if it is a question
 	Comments string // the script's comments on the commands up to it
 }
 
-// Ahead returns what comes next. Values that are not known before it happens are "…".
-func (p *Model) Ahead() Ahead {
-	var a Ahead
+// Preview returns what comes next. Values that are not known before it happens are "…".
+func (p *Model) Preview() Preview {
+	var a Preview
 	for i, c := range p.file.Commands[p.at:] {
 		for line := range strings.SplitSeq(c.Comment, "\n") {
 			if text := strings.TrimSpace(strings.TrimLeft(line, "#")); text != "" {
@@ -316,35 +316,35 @@ func (p *Model) Ahead() Ahead {
 			}
 		}
 		said := func(text string) string {
-			if p.at+i < len(p.done) {
-				return p.done[p.at+i].outcome.Said
+			if p.at+i < len(p.results) {
+				return p.results[p.at+i].outcome.Said
 			}
-			return withoutValues(text)
+			return maskValues(text)
 		}
 		switch c := c.Action.(type) {
 		case script.Say:
 			a.Text = strings.Join(script.Say{Text: said(c.Text)}.Paragraphs(), "\n")
 			return a
 		case script.Ask:
-			a.Text, a.Right = said(c.Question), rightOf(c)
+			a.Text, a.Right = said(c.Question), rightAnswer(c)
 			return a
 		}
 	}
 	return a
 }
 
-// withoutValues replaces everything in braces with "…".
-func withoutValues(text string) string {
+// maskValues replaces everything in braces with "…".
+func maskValues(text string) string {
 	before, rest, open := strings.Cut(text, "{")
 	_, after, closed := strings.Cut(rest, "}")
 	if !open || !closed {
 		return text
 	}
-	return before + "…" + withoutValues(after)
+	return before + "…" + maskValues(after)
 }
 
-// rightOf returns the right answer to a question.
-func rightOf(ask script.Ask) string {
+// rightAnswer returns the right answer to a question.
+func rightAnswer(ask script.Ask) string {
 	for _, c := range ask.Choices {
 		if c.Right {
 			return c.Text

@@ -19,11 +19,11 @@ import (
 // player then remembers which of them was passed last, for as long as the history stays there. If
 // the user moves along the timeline, all commands that end at or before the new place are passed.
 type Model struct {
-	Name   string // the file's name; "" if it has none
-	Lesson string // the lesson's name in the course; "" if it is not in the course
-	After  string // the title of the next lesson; "" if there is none
-	Before string // the name of the lesson from which the user went on to this one; "" if they opened it themselves
-	About  string // the script's description in the list of scripts; "" if it has none
+	Name           string // the file's name; "" if it has none
+	Lesson         string // the lesson's name in the course; "" if it is not in the course
+	NextTitle      string // the title of the next lesson; "" if there is none
+	PreviousLesson string // the name of the lesson from which the user went on to this one; "" if they opened it themselves
+	Description    string // the script's description in the list of scripts; "" if it has none
 	// Link is a link to a lesson outside the course. It is the zero value if the lesson is too long for a link.
 	Link link.Lesson
 
@@ -33,14 +33,14 @@ type Model struct {
 	steps  []int    // the indexes of the lesson's texts and questions among the commands
 	names  []string // see StepNames
 
-	done []passed
+	results []commandResult
 	// events are the events of the commands that were run, in the script's order. They are on two
 	// branches if a command replays the run (script.Again). order has their positions, from 1.
-	events []history.EventID
-	order  map[history.EventID]int
-	at     int  // see At
-	left   bool // see Left
-	trying bool // see Task
+	events     []history.EventID
+	order      map[history.EventID]int
+	at         int  // see At
+	left       bool // see Left
+	inExercise bool // see Task
 
 	// What Follow found at the last place: the place itself, its depth, and the last place of the
 	// script on the way to it.
@@ -48,25 +48,25 @@ type Model struct {
 	depth  int
 	branch history.EventID
 
-	answers map[int]int // the chosen answers, by the index of the question's command
-	focus   int         // see Reading.Focus
-	looked  int         // the line that the user scrolled to; 0 for the current one
-	version int         // see Version
+	answers    map[int]int // the chosen answers, by the index of the question's command
+	focus      int         // see Reading.Focus
+	scrollLine int         // the line that the user scrolled to; 0 for the current one
+	version    int         // see Version
 }
 
-// eventsMax limits the events of one call of PassTo to about ten seconds in a browser. A single
+// eventsMax limits the events of one call of RunTo to about ten seconds in a browser. A single
 // command has a limit of its own (script.ErrCap).
 const eventsMax = 20_000
 
-// workMax limits the work of one call of PassTo, in events and ticks (history.Work), to about five
+// workMax limits the work of one call of RunTo, in events and ticks (history.Work), to about five
 // seconds in a browser. Without it, a few lines in a link could block the page for an hour.
 const workMax = 5_000_000
 
-// ErrEnough means that PassTo stopped on the way because of these limits.
-var ErrEnough = errors.New("so many events are enough for one step")
+// ErrLimit means that RunTo stopped on the way because of these limits.
+var ErrLimit = errors.New("so many events are enough for one step")
 
-// passed is a command that was run.
-type passed struct {
+// commandResult is a command that was run.
+type commandResult struct {
 	end     history.EventID  // the place where it ended
 	events  int              // the number of the script's events up to there
 	outcome script.Outcome   // its result
@@ -84,7 +84,7 @@ func New(name, text string) (Model, error) {
 	if err != nil {
 		return Model{}, err
 	}
-	p := Model{Name: name, file: f, runner: *r, parts: partsOf(f), names: f.StepNames(), order: map[history.EventID]int{}}
+	p := Model{Name: name, file: f, runner: *r, parts: splitIntoParts(f), names: f.StepNames(), order: map[history.EventID]int{}}
 	for i, c := range f.Commands {
 		if script.Speaks(c.Action) {
 			p.steps = append(p.steps, i)
@@ -119,8 +119,8 @@ func (p *Model) Upcoming() script.Action {
 	return p.file.Commands[p.at].Action
 }
 
-// Done returns the number of commands that were run so far, even if the user has gone back since.
-func (p *Model) Done() int { return len(p.done) }
+// CommandsRun returns the number of commands that were run so far, even if the user has gone back since.
+func (p *Model) CommandsRun() int { return len(p.results) }
 
 // Left reports whether the user has left the script: the current place is on a branch that begins
 // after the current command, or within the next one.
@@ -139,59 +139,59 @@ func (p *Model) Title() string {
 	return p.Name
 }
 
-// Looked returns the number of the line to scroll to: the one that the user scrolled to, or else
+// ScrollLine returns the number of the line to scroll to: the one that the user scrolled to, or else
 // that of the current command.
-func (p *Model) Looked() int {
+func (p *Model) ScrollLine() int {
 	switch {
-	case p.looked > 0:
-		return p.looked
+	case p.scrollLine > 0:
+		return p.scrollLine
 	case p.at > 0:
 		return p.file.Commands[p.at-1].Line
 	}
 	return 1
 }
 
-// LooksElsewhere reports whether the user has scrolled away from the current command.
-func (p *Model) LooksElsewhere() bool { return p.looked > 0 }
+// Scrolled reports whether the user has scrolled away from the current command.
+func (p *Model) Scrolled() bool { return p.scrollLine > 0 }
 
 // end returns the place where the first n commands ended.
 func (p *Model) end(n int) history.EventID {
 	if n == 0 {
 		return history.Start
 	}
-	return p.done[n-1].end
+	return p.results[n-1].end
 }
 
 // Place returns the place where the current command ended.
 func (p *Model) Place() history.EventID { return p.end(p.at) }
 
-// Astray reports whether the history is not at Place. Either the user has left the script (see
+// OffCommand reports whether the history is not at Place. Either the user has left the script (see
 // Left), or has only moved back or forth in time.
-func (p *Model) Astray() bool { return p.place != p.end(p.at) }
+func (p *Model) OffCommand() bool { return p.place != p.end(p.at) }
 
-// PassTo moves the player to the place after the first n commands. It runs those that were not run
+// RunTo moves the player to the place after the first n commands. It runs those that were not run
 // before, starting where the script stopped, and calls look after each event. It can leave the
-// history at another place than Place. It returns ErrEnough if it stopped on the way.
-func (p *Model) PassTo(n int, look func()) error {
+// history at another place than Place. It returns ErrLimit if it stopped on the way.
+func (p *Model) RunTo(n int, look func()) error {
 	n = min(max(n, 0), p.Len())
 	var stopped error
-	if n > len(p.done) {
-		if err := p.History().Seek(p.end(len(p.done))); err != nil {
+	if n > len(p.results) {
+		if err := p.History().Seek(p.end(len(p.results))); err != nil {
 			return err
 		}
 		p.runner.Watch(func(int) error { look(); return nil })
 		defer p.runner.Watch(nil)
 		events, work := 0, p.History().Work()
-		for len(p.done) < n && stopped == nil {
+		for len(p.results) < n && stopped == nil {
 			o := p.step()
 			if events += o.Events; events > eventsMax || p.History().Work()-work > workMax {
-				stopped = fmt.Errorf("%w: line %d is the last that was done", ErrEnough, o.Command.Line)
+				stopped = fmt.Errorf("%w: line %d is the last that was done", ErrLimit, o.Command.Line)
 			}
 		}
-		n = len(p.done)
+		n = len(p.results)
 	}
-	p.at, p.looked, p.focus = n, 0, 0
-	p.trying = p.HasLesson() && p.Step() == p.Steps()
+	p.at, p.scrollLine, p.focus = n, 0, 0
+	p.inExercise = p.HasLesson() && p.Step() == p.Steps()
 	p.version++
 	return stopped
 }
@@ -199,31 +199,31 @@ func (p *Model) PassTo(n int, look func()) error {
 // step runs the next command. The history must be where the last one ended.
 func (p *Model) step() script.Outcome {
 	h := p.History()
-	if h.At() != p.end(len(p.done)) {
+	if h.At() != p.end(len(p.results)) {
 		panic("invariant: a script goes on where it stopped")
 	}
 	o, _ := p.runner.Step()
-	end := p.took()
-	p.done = append(p.done, passed{end, len(p.events), o, p.runner.Weather()})
+	end := p.adoptEvents()
+	p.results = append(p.results, commandResult{end, len(p.events), o, p.runner.Weather()})
 	p.version++
 	return o
 }
 
-// Prolong adds the events since the last command to that command, so that the script continues after
+// ExtendCommand adds the events since the last command to that command, so that the script continues after
 // them. The current command must be the last that was run.
-func (p *Model) Prolong() {
-	before := p.done[: p.at-1 : p.at-1] // a copy of the player keeps the last one as it was
-	last := p.done[p.at-1]
-	last.end = p.took()
+func (p *Model) ExtendCommand() {
+	before := p.results[: p.at-1 : p.at-1] // a copy of the player keeps the last one as it was
+	last := p.results[p.at-1]
+	last.end = p.adoptEvents()
 	last.events = len(p.events)
-	p.done = append(before, last)
+	p.results = append(before, last)
 }
 
-// took adds the events on the way to the current place to those of the script, and returns that place.
-func (p *Model) took() history.EventID {
+// adoptEvents adds the events on the way to the current place to those of the script, and returns that place.
+func (p *Model) adoptEvents() history.EventID {
 	h := p.History()
 	end, known := h.At(), len(p.events)
-	for id := end; id != history.Start && p.number(id) == 0; id = h.Parent(id) {
+	for id := end; id != history.Start && p.eventNumber(id) == 0; id = h.Parent(id) {
 		p.events = append(p.events, id)
 	}
 	slices.Reverse(p.events[known:])
@@ -233,9 +233,9 @@ func (p *Model) took() history.EventID {
 	return end
 }
 
-// number returns the position of an event among those of the script, from 1, or 0 if it is not one
+// eventNumber returns the position of an event among those of the script, from 1, or 0 if it is not one
 // of them. It ignores entries of order for events that were undone (history.Try).
-func (p *Model) number(id history.EventID) int {
+func (p *Model) eventNumber(id history.EventID) int {
 	if n := p.order[id]; n > 0 && n <= len(p.events) && p.events[n-1] == id {
 		return n
 	}
@@ -246,25 +246,25 @@ func (p *Model) number(id history.EventID) int {
 func (p *Model) Follow() {
 	h := p.History()
 	place := h.At()
-	p.branch = p.branchOf(h, place)
+	p.branch = p.lastScriptEvent(h, place)
 	p.place, p.depth = place, h.Depth(place)
 	at := p.at
 	// If the user is on an unrelated branch, the script stays where they left it.
-	if low, high := p.between(p.number(p.branch)); (at < low || at > high) && (p.branch != history.Start || place == history.Start) {
+	if low, high := p.commandRange(p.eventNumber(p.branch)); (at < low || at > high) && (p.branch != history.Start || place == history.Start) {
 		at = high
 	}
 	if left := p.branch != place; at != p.at || left != p.left {
-		p.at, p.left, p.looked, p.focus = at, left, 0, 0
+		p.at, p.left, p.scrollLine, p.focus = at, left, 0, 0
 		p.version++
 	}
 }
 
-// branchOf returns the last place of the script on the way to a place.
-func (p *Model) branchOf(h *history.History, place history.EventID) history.EventID {
+// lastScriptEvent returns the last place of the script on the way to a place.
+func (p *Model) lastScriptEvent(h *history.History, place history.EventID) history.EventID {
 	last := p.place
 	for id := place; ; id = h.Parent(id) {
 		switch {
-		case id == history.Start, p.number(id) > 0:
+		case id == history.Start, p.eventNumber(id) > 0:
 			return id
 		// The rest of the way is known. An event that was undone (history.Try) gives its ID to
 		// another one, but never at the same depth on another way.
@@ -274,13 +274,13 @@ func (p *Model) branchOf(h *history.History, place history.EventID) history.Even
 	}
 }
 
-// between returns the lowest and the highest number of commands that can have been passed after a
+// commandRange returns the lowest and the highest number of commands that can have been passed after a
 // number of the script's events.
-func (p *Model) between(events int) (low, high int) {
-	high = sort.Search(len(p.done), func(i int) bool { return p.done[i].events > events })
+func (p *Model) commandRange(events int) (low, high int) {
+	high = sort.Search(len(p.results), func(i int) bool { return p.results[i].events > events })
 	reached := 0
 	if high > 0 {
-		reached = p.done[high-1].events
+		reached = p.results[high-1].events
 	}
 	switch {
 	case reached < events: // within a command
@@ -288,7 +288,7 @@ func (p *Model) between(events int) (low, high int) {
 	case reached == 0:
 		return 0, high
 	}
-	return 1 + sort.Search(high, func(i int) bool { return p.done[i].events >= reached }), high
+	return 1 + sort.Search(high, func(i int) bool { return p.results[i].events >= reached }), high
 }
 
 // Weather returns the faults that happen by themselves at the current place.
@@ -296,7 +296,7 @@ func (p *Model) Weather() schedule.Options {
 	if p.at == 0 {
 		return schedule.Options{}
 	}
-	return p.done[p.at-1].weather
+	return p.results[p.at-1].weather
 }
 
 // Events returns the number of events that the commands have done so far.
@@ -305,10 +305,10 @@ func (p *Model) Events() int { return len(p.events) }
 // Err returns the current command's error: why it failed, or how its result differs from the script.
 // It returns nil if there is none.
 func (p *Model) Err() error {
-	if p.at == 0 || !p.done[p.at-1].outcome.Differs {
+	if p.at == 0 || !p.results[p.at-1].outcome.Differs {
 		return nil
 	}
-	return p.done[p.at-1].outcome.Err
+	return p.results[p.at-1].outcome.Err
 }
 
 // Opening returns the number of commands to pass when the script is opened. A lesson opens at its
@@ -326,19 +326,19 @@ func (p *Model) Opening() int {
 }
 
 // OpeningPlace returns the place where the commands of Opening ended, or the last of them that were run.
-func (p *Model) OpeningPlace() history.EventID { return p.end(min(p.Opening(), len(p.done))) }
+func (p *Model) OpeningPlace() history.EventID { return p.end(min(p.Opening(), len(p.results))) }
 
 // Rewind selects the first text, because later texts may share its place. The caller moves the history to OpeningPlace.
-// Unlike PassTo, Rewind keeps the Task.
+// Unlike RunTo, Rewind keeps the Task.
 func (p *Model) Rewind() {
-	p.at = min(p.Opening(), len(p.done))
+	p.at = min(p.Opening(), len(p.results))
 	p.version++
 }
 
 // Previous returns the number of commands to pass for one step back: to the end of the current
 // command or, if the history is there already, to the command before it.
 func (p *Model) Previous() int {
-	if p.Astray() {
+	if p.OffCommand() {
 		return p.at
 	}
 	return p.at - 1
@@ -350,8 +350,8 @@ func (p *Model) UpToLine(line int) int {
 	return sort.Search(len(commands), func(i int) bool { return commands[i].Line > line })
 }
 
-// Look scrolls to a line of the script.
-func (p *Model) Look(line int) {
-	p.looked = max(line, 1)
+// ScrollTo scrolls to a line of the script.
+func (p *Model) ScrollTo(line int) {
+	p.scrollLine = max(line, 1)
 	p.version++
 }

@@ -24,7 +24,7 @@ func (p *Part) End() int { return p.Line() + len(p.Lines) }
 // Parts returns the whole text of the script. Each part belongs to the command with the same index.
 func (p *Model) Parts() []Part { return p.parts }
 
-func partsOf(f *script.File) []Part {
+func splitIntoParts(f *script.File) []Part {
 	lines := strings.Split(strings.TrimSuffix(f.Text(), "\n"), "\n")
 	parts := make([]Part, 0, len(f.Commands)+1)
 	at := 0
@@ -54,62 +54,62 @@ type Output struct {
 // Output returns the output to show below the i-th command, or false if there is none.
 func (p *Model) Output(i int) (Output, bool) {
 	expected := p.parts[i].Expected
-	if i >= len(p.done) {
+	if i >= len(p.results) {
 		if expected == nil {
 			return Output{}, false
 		}
-		return Output{Stated: true, Lines: linesOf(*expected)}, true
+		return Output{Stated: true, Lines: splitLines(*expected)}, true
 	}
-	o := p.done[i].outcome
-	out := Output{Done: true, Stated: expected != nil, Differs: o.Differs, Lines: linesOf(o.Output)}
+	o := p.results[i].outcome
+	out := Output{Done: true, Stated: expected != nil, Differs: o.Differs, Lines: splitLines(o.Output)}
 	if o.Err != nil {
 		out.Error = o.Err.Error()
 	}
 	if o.Differs && expected != nil {
-		out.Diff = diffLines(linesOf(*expected), out.Lines)
+		out.Diff = diffLines(splitLines(*expected), out.Lines)
 	}
 	// An empty output or "ok" is shown only if the script states an output.
 	silent := expected == nil && !o.Differs && (o.Output == "" || o.Output == "ok\n")
 	return out, !silent
 }
 
-func linesOf(text string) []string {
+func splitLines(text string) []string {
 	if text == "" {
 		return nil
 	}
 	return strings.Split(strings.TrimSuffix(text, "\n"), "\n")
 }
 
-// Differing returns the lines of the commands whose result differs from the script, among
+// DifferingLines returns the lines of the commands whose result differs from the script, among
 // those that were run.
-func (p *Model) Differing() []int {
+func (p *Model) DifferingLines() []int {
 	var lines []int
-	for i := range p.done {
-		if p.done[i].outcome.Differs {
+	for i := range p.results {
+		if p.results[i].outcome.Differs {
 			lines = append(lines, p.file.Commands[i].Line)
 		}
 	}
 	return lines
 }
 
-// LooksAtDifference reports whether the line to scroll to belongs to a command that failed, or whose
+// ScrolledToDifference reports whether the line to scroll to belongs to a command that failed, or whose
 // output is not as stated.
-func (p *Model) LooksAtDifference() bool {
-	for i := range p.done {
-		if p.Looked() < p.parts[i+1].First {
-			return p.Looked() >= p.parts[i].First && p.done[i].outcome.Differs
+func (p *Model) ScrolledToDifference() bool {
+	for i := range p.results {
+		if p.ScrollLine() < p.parts[i+1].First {
+			return p.ScrollLine() >= p.parts[i].First && p.results[i].outcome.Differs
 		}
 	}
 	return false
 }
 
-// Compared returns how many commands with a stated output were run, and how many of them
+// CountMatches returns how many commands with a stated output were run, and how many of them
 // had that output.
-func (p *Model) Compared() (same, stated int) {
-	for i := range p.done {
+func (p *Model) CountMatches() (same, stated int) {
+	for i := range p.results {
 		if p.parts[i].Expected != nil {
 			stated++
-			if !p.done[i].outcome.Differs {
+			if !p.results[i].outcome.Differs {
 				same++
 			}
 		}

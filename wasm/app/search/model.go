@@ -110,8 +110,8 @@ func (m *Model) openBranch(job Job, events string) error {
 	m.session.MarkGoal(job.Condition)
 	m.announce(job, origin, h.Len() > knownEvents)
 	if h.At() != job.From && m.session.Frame.Now-h.Time(job.From) < core.Millisecond && !m.timeline.ByEvent {
-		m.timeline.Turn() // By time, the whole branch would hide below the cursor.
-		m.timeline.KeepInSight(m.timeline.Cursor(), false)
+		m.timeline.ToggleAxis() // By time, the whole branch would hide below the cursor.
+		m.timeline.ScrollIntoView(m.timeline.Cursor(), false)
 	}
 	return nil
 }

@@ -7,5 +7,5 @@
 //
 //	var m stage.Model
 //	m.Hold(5)
-//	fmt.Println(m.PlaceOf(1)) // at the top, in the middle
+//	fmt.Println(m.Position(1)) // at the top, in the middle
 package stage

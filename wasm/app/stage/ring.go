@@ -6,38 +6,38 @@ import "math"
 const (
 	radiusMax = 46
 	radiusMin = 5
-	// RadiusPlain is the smallest radius at which a node has room for more than its name.
-	RadiusPlain = 25
+	// RadiusForLabels is the smallest radius at which a node has room for more than its name.
+	RadiusForLabels = 25
 )
 
-// NodeReach returns the radius of a node including its timer.
-func NodeReach(radius float64) float64 { return radius + min(10, radius/2) }
+// OuterRadius returns the radius of a node including its timer.
+func OuterRadius(radius float64) float64 { return radius + min(10, radius/2) }
 
-// ringsWide are the ratios of width to height that a ring can have. The first is the
+// aspectRatios are the ratios of width to height that a ring can have. The first is the
 // roundest; the others leave more room for labels.
-var ringsWide = []float64{1.35, 1.8, 2.4}
+var aspectRatios = []float64{1.35, 1.8, 2.4}
 
 // ring is the arrangement of a number of nodes on a stage.
 type ring struct {
-	size   Size
-	count  int
-	radius float64 // of a node
-	wide   float64 // the ratio of width to height
+	size        Size
+	count       int
+	radius      float64 // of a node
+	aspectRatio float64 // the ratio of width to height
 }
 
 // newRing returns the ring with the largest nodes, and prefers one with readable labels.
 func newRing(size Size, count int) ring {
 	around := math.Pi * (size.Width + size.Height) / 2
 	var best ring
-	for _, wide := range ringsWide {
+	for _, wide := range aspectRatios {
 		r := ring{size, count, min(radiusMax, around/float64(max(count, 5))/4.1, min(size.Width, size.Height)/8), wide}
-		for r.radius > radiusMin && !r.apart(gapMin) || r.radius > radiusRoomy && !r.apart(gapRoomy) {
+		for r.radius > radiusMin && !r.hasGap(gapMin) || r.radius > radiusLarge && !r.hasGap(gapOfLarge) {
 			r.radius = max(r.radius-0.5, radiusMin)
 		}
-		for r.radius >= RadiusPlain && !r.readable() {
+		for r.radius >= RadiusForLabels && !r.labelsReadable() {
 			r.radius -= 0.5 // until the nodes are too small for labels
 		}
-		if r.radius > best.radius*1.08 || r.readable() && !best.readable() {
+		if r.radius > best.radius*1.08 || r.labelsReadable() && !best.labelsReadable() {
 			best = r
 		}
 	}
@@ -47,49 +47,49 @@ func newRing(size Size, count int) ring {
 // margins returns how far the centre of a node must be from the edges of the stage. Labels
 // are outside the ring, above or below their nodes, and votes are above them.
 func (r ring) margins() (side, top, bottom float64) {
-	reach := NodeReach(r.radius)
-	if r.radius < RadiusPlain {
+	reach := OuterRadius(r.radius)
+	if r.radius < RadiusForLabels {
 		return reach + 12, reach + 12, reach + 2
 	}
 	return reach + 34, reach + 46, reach + 34
 }
 
-func (r ring) place(i int) Place {
+func (r ring) position(i int) Point {
 	if r.count == 1 {
-		return Place{0.5, 0.5}
+		return Point{0.5, 0.5}
 	}
 	side, top, bottom := r.margins()
 	ry := (r.size.Height - top - bottom) / 2
-	rx := min(r.size.Width/2-side, ry*r.wide) // even on a very wide stage it must look like a ring
+	rx := min(r.size.Width/2-side, ry*r.aspectRatio) // even on a very wide stage it must look like a ring
 	angle := 2 * math.Pi * float64(i) / float64(r.count)
-	return Place{0.5 + rx*math.Sin(angle)/r.size.Width, (top + ry - ry*math.Cos(angle)) / r.size.Height}
+	return Point{0.5 + rx*math.Sin(angle)/r.size.Width, (top + ry - ry*math.Cos(angle)) / r.size.Height}
 }
 
 // The gap between two nodes, in CSS pixels. Large nodes leave room for votes, and for the mark on a link that is cut.
 const (
 	gapMin      = 2
-	gapRoomy    = 14
-	radiusRoomy = 32
+	gapOfLarge  = 14
+	radiusLarge = 32
 )
 
-func (r ring) apart(gap float64) bool {
-	return r.each(func(dx, dy float64) bool { return math.Hypot(dx, dy) >= 2*NodeReach(r.radius)+gap })
+func (r ring) hasGap(gap float64) bool {
+	return r.allPairs(func(dx, dy float64) bool { return math.Hypot(dx, dy) >= 2*OuterRadius(r.radius)+gap })
 }
 
-// readable reports whether no node covers the label of another one.
-func (r ring) readable() bool {
-	return r.radius >= RadiusPlain && r.each(func(dx, dy float64) bool { return !r.covers(dx, dy) })
+// labelsReadable reports whether no node covers the label of another one.
+func (r ring) labelsReadable() bool {
+	return r.radius >= RadiusForLabels && r.allPairs(func(dx, dy float64) bool { return !r.coversLabel(dx, dy) })
 }
 
-// each reports whether every pair of nodes matches the predicate. dx is how far the first
+// allPairs reports whether every pair of nodes matches the predicate. dx is how far the first
 // node is to the right of the second. out is how far it is from the second in the
 // direction of the second's label: up in the upper half, down in the lower.
-func (r ring) each(holds func(dx, out float64) bool) bool {
+func (r ring) allPairs(holds func(dx, out float64) bool) bool {
 	for i := range r.count {
 		for j := range r.count {
-			p, o := r.place(i), r.place(j)
+			p, o := r.position(i), r.position(j)
 			out := (p.Y - o.Y) * r.size.Height
-			if IsAbove(o) {
+			if LabelIsAbove(o) {
 				out = -out
 			}
 			if i != j && !holds((p.X-o.X)*r.size.Width, out) {
@@ -100,34 +100,34 @@ func (r ring) each(holds func(dx, out float64) bool) bool {
 	return true
 }
 
-// IsAbove reports whether the label of a node at this place is above the node.
-func IsAbove(p Place) bool { return p.Y < 0.499 }
+// LabelIsAbove reports whether the label of a node at this place is above the node.
+func LabelIsAbove(p Point) bool { return p.Y < 0.499 }
 
 // The size of a label, in CSS pixels: its width to each side of the node's centre, and its height.
 const (
-	noteWide = 38
-	noteHigh = 43
-	// Many is the number of nodes from which on labels are shorter.
-	Many           = 7
-	noteWideOfMany = 28
+	labelHalfWidth = 38
+	labelHeight    = 43
+	// ManyNodes is the number of nodes from which on labels are shorter.
+	ManyNodes           = 7
+	shortLabelHalfWidth = 28
 )
 
-// covers reports whether a node covers the label of another one, given their distance as in each.
-func (r ring) covers(dx, dy float64) bool {
-	wide := float64(noteWide)
-	if r.count >= Many {
-		wide = noteWideOfMany
+// coversLabel reports whether a node covers the label of another one, given their distance as in each.
+func (r ring) coversLabel(dx, dy float64) bool {
+	wide := float64(labelHalfWidth)
+	if r.count >= ManyNodes {
+		wide = shortLabelHalfWidth
 	}
 	dx = max(math.Abs(dx)-wide, 0)
-	dy -= min(max(dy, r.radius), r.radius+noteHigh)
-	return math.Hypot(dx, dy) < NodeReach(r.radius)
+	dy -= min(max(dy, r.radius), r.radius+labelHeight)
+	return math.Hypot(dx, dy) < OuterRadius(r.radius)
 }
 
-// inside returns the nearest place at which the whole node is inside the stage.
-func (r ring) inside(p Place) Place {
+// clamp returns the nearest place at which the whole node is inside the stage.
+func (r ring) clamp(p Point) Point {
 	_, top, bottom := r.margins()
 	side := top / r.size.Width
-	return Place{
+	return Point{
 		min(max(p.X, side), 1-side),
 		min(max(p.Y, top/r.size.Height), 1-bottom/r.size.Height),
 	}

@@ -9,27 +9,27 @@ type Zoom struct{ X, Y, Factor float64 }
 // ZoomMax is the largest Factor.
 const ZoomMax = 6
 
-// Whole converts a place in the visible part to a place on the whole stage.
-func (z Zoom) Whole(p Place) Place {
+// ToStage converts a place in the visible part to a place on the whole stage.
+func (z Zoom) ToStage(p Point) Point {
 	f := max(z.Factor, 1)
-	return Place{z.X + p.X/f, z.Y + p.Y/f}
+	return Point{z.X + p.X/f, z.Y + p.Y/f}
 }
 
-// By returns the zoom after magnifying by a factor. The given place does not move.
-func (z Zoom) By(at Place, factor float64) Zoom {
-	fixed := z.Whole(at)
+// ScaledAt returns the zoom after magnifying by a factor. The given place does not move.
+func (z Zoom) ScaledAt(at Point, factor float64) Zoom {
+	fixed := z.ToStage(at)
 	f := min(max(max(z.Factor, 1)*factor, 1), ZoomMax)
-	return Zoom{fixed.X - at.X/f, fixed.Y - at.Y/f, f}.bounded()
+	return Zoom{fixed.X - at.X/f, fixed.Y - at.Y/f, f}.clamped()
 }
 
-// Moved returns the zoom after dragging the stage by parts of its visible width and height.
-func (z Zoom) Moved(by Place) Zoom {
+// Panned returns the zoom after dragging the stage by parts of its visible width and height.
+func (z Zoom) Panned(by Point) Zoom {
 	f := max(z.Factor, 1)
-	return Zoom{z.X - by.X/f, z.Y - by.Y/f, z.Factor}.bounded()
+	return Zoom{z.X - by.X/f, z.Y - by.Y/f, z.Factor}.clamped()
 }
 
-// bounded keeps the visible part inside the stage.
-func (z Zoom) bounded() Zoom {
+// clamped keeps the visible part inside the stage.
+func (z Zoom) clamped() Zoom {
 	room := 1 - 1/max(z.Factor, 1)
 	return Zoom{min(max(z.X, 0), room), min(max(z.Y, 0), room), z.Factor}
 }
@@ -41,14 +41,14 @@ func (m *Model) Actions() []action.Action {
 			ID: action.ZoomIn, Label: "Zoom in", Key: "]", Menu: "View", Help: "Zoom in on the nodes",
 			Enabled: func() bool { return m.Zoom.Factor < ZoomMax },
 			Do: action.Simple(func() {
-				m.Zoom = m.Zoom.By(Place{X: 0.5, Y: 0.5}, 1.4)
+				m.Zoom = m.Zoom.ScaledAt(Point{X: 0.5, Y: 0.5}, 1.4)
 			}),
 		},
 		{
 			ID: action.ZoomOut, Label: "Zoom out", Key: "[", Menu: "View", Help: "Zoom out",
 			Enabled: func() bool { return m.Zoom.Factor > 1 },
 			Do: action.Simple(func() {
-				m.Zoom = m.Zoom.By(Place{X: 0.5, Y: 0.5}, 1/1.4)
+				m.Zoom = m.Zoom.ScaledAt(Point{X: 0.5, Y: 0.5}, 1/1.4)
 			}),
 		},
 		{

@@ -7,19 +7,19 @@ import (
 
 // Cut is an event that cut or healed links.
 type Cut struct {
-	Event core.Event // Cut, Partition or Heal
-	At    float64    // on the axis
-	Index int
-	Whole bool // no link is cut after it
-	// Parts are the groups of a partition, in the event's order.
-	Parts []history.NodeSet
+	Event  core.Event // Cut, Partition or Heal
+	At     float64    // on the axis
+	Index  int
+	Healed bool // no link is cut after it
+	// Groups are the groups of a partition, in the event's order.
+	Groups []history.NodeSet
 }
 
-// Apart is a time during which links are cut, on the axis.
-type Apart struct{ From, To float64 }
+// Outage is a time during which links are cut, on the axis.
+type Outage struct{ From, To float64 }
 
-// relink applies an event to the links of the nodes.
-func relink(lanes []lane, e core.Event) {
+// applyToLinks applies an event to the links of the nodes.
+func applyToLinks(lanes []lane, e core.Event) {
 	switch e := e.(type) {
 	case core.Cut:
 		lanes[e.From-1].cut |= 1 << e.To
@@ -33,7 +33,7 @@ func relink(lanes []lane, e core.Event) {
 		}
 	case core.Partition:
 		all := history.NodeSet(2<<len(lanes) - 2)
-		for _, part := range partsOf(e, len(lanes)) {
+		for _, part := range partitionGroups(e, len(lanes)) {
 			for i := range lanes {
 				if part.Has(core.NodeID(i + 1)) {
 					lanes[i].cut = all &^ part
@@ -43,8 +43,8 @@ func relink(lanes []lane, e core.Event) {
 	}
 }
 
-// partsOf returns the groups of a partition. The nodes that it does not name form one more group.
-func partsOf(e core.Partition, nodes int) []history.NodeSet {
+// partitionGroups returns the groups of a partition. The nodes that it does not name form one more group.
+func partitionGroups(e core.Partition, nodes int) []history.NodeSet {
 	rest := history.NodeSet(2<<nodes - 2)
 	var parts []history.NodeSet
 	for _, group := range e.Groups {
@@ -61,8 +61,8 @@ func partsOf(e core.Partition, nodes int) []history.NodeSet {
 	return parts
 }
 
-// whole reports whether no link is cut.
-func whole(lanes []lane) bool {
+// allLinksUp reports whether no link is cut.
+func allLinksUp(lanes []lane) bool {
 	for _, l := range lanes {
 		if l.cut != 0 {
 			return false
@@ -71,14 +71,14 @@ func whole(lanes []lane) bool {
 	return true
 }
 
-// cutBy returns an event's effect on the links, or false if it has none. lanes are the
+// describeCut returns an event's effect on the links, or false if it has none. lanes are the
 // nodes after the event.
-func cutBy(e core.Event, lanes []lane) (Cut, bool) {
-	c := Cut{Event: e, Whole: whole(lanes)}
+func describeCut(e core.Event, lanes []lane) (Cut, bool) {
+	c := Cut{Event: e, Healed: allLinksUp(lanes)}
 	switch e := e.(type) {
 	case core.Cut, core.Heal:
 	case core.Partition:
-		c.Parts = partsOf(e, len(lanes))
+		c.Groups = partitionGroups(e, len(lanes))
 	default:
 		return Cut{}, false
 	}

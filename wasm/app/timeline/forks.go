@@ -23,8 +23,8 @@ type Branch struct {
 	Events int          // the number of events from the fork to its end
 }
 
-// branches caches the descriptions of other branches until one of them may have changed.
-type branches struct {
+// branchCache caches the descriptions of other branches until one of them may have changed.
+type branchCache struct {
 	known map[history.EventID]Branch // by first event
 	size  int                        // of the tree
 	tip   history.EventID            // of the current branch
@@ -50,7 +50,7 @@ func (t *View) forks(first, last int) []Fork {
 		}
 		for _, child := range children {
 			if child != t.line()[index] {
-				list = append(list, Fork{At: t.AxisOf(index), Index: index, To: child, Branch: t.branch(child)})
+				list = append(list, Fork{At: t.Position(index), Index: index, To: child, Branch: t.branch(child)})
 			}
 		}
 	}
@@ -59,10 +59,10 @@ func (t *View) forks(first, last int) []Fork {
 
 // branch describes the branch that begins with an event.
 func (t *View) branch(to history.EventID) Branch {
-	if size, tip := t.run.Len(), t.line()[len(t.line())-1]; t.others.size != size || t.others.tip != tip {
-		t.others = branches{map[history.EventID]Branch{}, size, tip}
+	if size, tip := t.run.Len(), t.line()[len(t.line())-1]; t.branches.size != size || t.branches.tip != tip {
+		t.branches = branchCache{map[history.EventID]Branch{}, size, tip}
 	}
-	b, ok := t.others.known[to]
+	b, ok := t.branches.known[to]
 	if ok {
 		return b
 	}
@@ -72,7 +72,7 @@ func (t *View) branch(to history.EventID) Branch {
 		if t.run.Silent(id) {
 			continue
 		}
-		if first = id; tells(t.run.Mark(id)) {
+		if first = id; isNotable(t.run.Mark(id)) {
 			telling = id
 		}
 	}
@@ -80,12 +80,12 @@ func (t *View) branch(to history.EventID) Branch {
 		first = telling
 	}
 	b.Event, b.Mark = t.run.Event(first), t.run.Mark(first)
-	t.others.known[to] = b
+	t.branches.known[to] = b
 	return b
 }
 
-// tells reports whether an event is more than the engine's routine work.
-func tells(m history.Mark) bool {
+// isNotable reports whether an event is more than the engine's routine work.
+func isNotable(m history.Mark) bool {
 	switch m.Kind {
 	case core.KindTick, core.KindDeliver, core.KindReady, core.KindAppendThread, core.KindApplyThread, core.KindClientAct, core.KindWait:
 		return m.Milestones.Has(history.RoleChanged) && m.Role != core.Follower

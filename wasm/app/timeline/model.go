@@ -30,7 +30,7 @@ func New(session *session.Model, dialogs *dialog.Model, notices *notice.Model) M
 const panStep = 0.5
 
 // Reset shows the session's run from its beginning.
-func (m *Model) Reset() { m.View = m.Of(m.session.History(), 0) }
+func (m *Model) Reset() { m.View = m.ForRun(m.session.History(), 0) }
 
 // Cursor returns the cursor's position on the axis.
 func (m *Model) Cursor() float64 {
@@ -41,12 +41,12 @@ func (m *Model) Cursor() float64 {
 }
 
 // FollowCursor scrolls the timeline so that the cursor is visible.
-func (m *Model) FollowCursor() { m.KeepInSight(m.Cursor(), m.session.Playing) }
+func (m *Model) FollowCursor() { m.ScrollIntoView(m.Cursor(), m.session.Playing) }
 
 // Scrub goes to a point of the timeline, given as a part of its width. Between two events it shows the messages on
 // their way.
 func (m *Model) Scrub(part float64) error {
-	m.Still = true
+	m.Pinned = true
 	at := m.At(part)
 	index := max(m.IndexAt(at), min(m.session.Total(), 1))
 	if index != m.session.Frame.Event {
@@ -62,7 +62,7 @@ func (m *Model) Scrub(part float64) error {
 }
 
 func (m *Model) toggleAxis() {
-	m.Turn()
+	m.ToggleAxis()
 	if m.session.In(session.ModeLogs) && !m.ByEvent {
 		m.ShowAll() // real logs are much longer than the usual part of a run
 	}
@@ -93,8 +93,8 @@ func (m *Model) Actions() []action.Action {
 		},
 		{
 			ID: action.TimelineMilestones, Label: "Only what matters", Where: action.WhereTimeline, Help: "Show only elections, commits, crashes, snapshots and configuration changes",
-			On: func() bool { return m.Few },
-			Do: action.Simple(func() { m.Few = !m.Few }),
+			On: func() bool { return m.MilestonesOnly },
+			Do: action.Simple(func() { m.MilestonesOnly = !m.MilestonesOnly }),
 		},
 		{
 			ID: action.TimelineNode, Help: "Show only one node",

@@ -16,9 +16,9 @@ type Piece struct {
 	First, Last int             // indexes on the branch, from 1, both included
 	Tip         history.EventID // the last event; First and Tip identify the piece
 	Events      []PieceEvent
-	Lanes       []LaneRun // the nodes' terms, by node and then by time
+	Lanes       []LaneSegment // the nodes' terms, by node and then by time
 	Cuts        []Cut
-	Apart       []Apart
+	Outages     []Outage
 	Forks       []Fork
 }
 
@@ -31,19 +31,19 @@ type PieceEvent struct {
 	Split  core.Term // the term without a winner, for history.VotesSplit and ElectionLost
 }
 
-// LaneRun is a time during which a node had the same term and was neither started nor stopped.
-type LaneRun struct {
-	Node     core.NodeID
-	From, To float64 // on the axis
-	Term     core.Term
-	Up, Lead bool
+// LaneSegment is a time during which a node had the same term and was neither started nor stopped.
+type LaneSegment struct {
+	Node       core.NodeID
+	From, To   float64 // on the axis
+	Term       core.Term
+	Up, Leader bool
 }
 
-// LedBefore returns the nodes that became leader shortly before an event. within is the
+// RecentLeaders returns the nodes that became leader shortly before an event. within is the
 // distance on the axis.
-func (t *View) LedBefore(index int, within float64) (led history.NodeSet) {
+func (t *View) RecentLeaders(index int, within float64) (led history.NodeSet) {
 	const eventsMax = 400 // more events are so close together that their labels are unreadable
-	for i := index - 1; i > max(0, index-eventsMax) && t.AxisOf(index)-t.AxisOf(i) < within; i-- {
+	for i := index - 1; i > max(0, index-eventsMax) && t.Position(index)-t.Position(i) < within; i-- {
 		if mark := t.run.Mark(t.line()[i-1]); mark.Milestones.Has(history.BecameLeader) {
 			led |= mark.Nodes
 		}
@@ -54,7 +54,7 @@ func (t *View) LedBefore(index int, within float64) (led history.NodeSet) {
 // Pieces returns the pieces in the visible part of the branch.
 func (t *View) Pieces() []Piece {
 	first := t.IndexAt(t.Start) / pieceEvents
-	last := t.IndexAt(t.Start+t.SpanOf()) / pieceEvents
+	last := t.IndexAt(t.Start+t.VisibleSpan()) / pieceEvents
 	// An arrow can begin long before its end, so include one more piece on the right.
 	last = min(last+1, (len(t.line())-1)/pieceEvents)
 	if last-first > piecesMax {
@@ -72,10 +72,10 @@ const piecesMax = 60
 
 // lane is the state of a node between two events.
 type lane struct {
-	term core.Term
-	up   bool
-	lead bool
-	cut  history.NodeSet // the nodes to which its link is cut
+	term   core.Term
+	up     bool
+	leader bool
+	cut    history.NodeSet // the nodes to which its link is cut
 }
 
 // piece returns a piece. Complete pieces are cached: the last event and the axis
@@ -107,67 +107,67 @@ func (t *View) newPiece(first, last int, lanes []lane) Piece {
 	p := Piece{First: first, Last: last, Tip: t.line()[last-1]}
 	begun := make([]float64, len(lanes)) // since when each node has been in its state
 	for n := range begun {
-		begun[n] = t.AxisOf(first - 1)
+		begun[n] = t.Position(first - 1)
 	}
-	apart := Apart{From: t.AxisOf(first - 1), To: t.AxisOf(last)}
-	isApart := !whole(lanes)
+	apart := Outage{From: t.Position(first - 1), To: t.Position(last)}
+	isApart := !allLinksUp(lanes)
 	for index := first; index <= last; index++ {
 		id := t.line()[index-1]
-		mark, at := t.run.Mark(id), t.AxisOf(index)
+		mark, at := t.run.Mark(id), t.Position(index)
 		if !t.run.Silent(id) {
 			e := PieceEvent{Mark: mark, At: at, SentAt: at, Index: index}
 			if mark.SentDepth > 0 {
-				e.SentAt = t.AxisOf(min(mark.SentDepth, index))
+				e.SentAt = t.Position(min(mark.SentDepth, index))
 			}
 			if mark.Milestones.Has(history.ElectionLost) {
 				e.Split = lanes[mark.Node-1].term
 			}
 			p.Events = append(p.Events, e)
 		}
-		lanes = advance(lanes, t.run.Event(id), mark, func(n int, was lane) {
+		lanes = applyToLanes(lanes, t.run.Event(id), mark, func(n int, was lane) {
 			for len(begun) <= n {
 				begun = append(begun, at)
 			}
-			p.run(n, begun[n], at, was)
+			p.addSegment(n, begun[n], at, was)
 			begun[n] = at
 		})
-		if c, is := cutBy(t.run.Event(id), lanes); is {
+		if c, is := describeCut(t.run.Event(id), lanes); is {
 			c.At, c.Index = at, index
 			p.Cuts = append(p.Cuts, c)
 			if !isApart {
 				apart.From = at
-			} else if c.Whole {
-				p.Apart = append(p.Apart, Apart{apart.From, at})
+			} else if c.Healed {
+				p.Outages = append(p.Outages, Outage{apart.From, at})
 			}
-			isApart = !c.Whole
+			isApart = !c.Healed
 		}
 	}
 	if isApart {
-		p.Apart = append(p.Apart, apart)
+		p.Outages = append(p.Outages, apart)
 	}
 	for n, l := range lanes {
-		p.run(n, begun[n], t.AxisOf(last), l)
+		p.addSegment(n, begun[n], t.Position(last), l)
 	}
 	return p
 }
 
-// run adds a time during which a node was in the same state.
-func (p *Piece) run(n int, from, to float64, l lane) {
+// addSegment adds a time during which a node was in the same state.
+func (p *Piece) addSegment(n int, from, to float64, l lane) {
 	if to > from {
-		p.Lanes = append(p.Lanes, LaneRun{core.NodeID(n + 1), from, to, l.term, l.up, l.lead})
+		p.Lanes = append(p.Lanes, LaneSegment{core.NodeID(n + 1), from, to, l.term, l.up, l.leader})
 	}
 }
 
-// advance applies an event to the nodes' states. It calls changed with the old state of
+// applyToLanes applies an event to the nodes' states. It calls changed with the old state of
 // each node that changes, and also for new nodes.
-func advance(lanes []lane, e core.Event, mark history.Mark, changed func(n int, was lane)) []lane {
+func applyToLanes(lanes []lane, e core.Event, mark history.Mark, changed func(n int, was lane)) []lane {
 	if add, is := e.(core.AddNodes); is {
 		for range add.Count {
 			changed(len(lanes), lane{})
 			lanes = append(lanes, lane{up: true})
 		}
 	}
-	relink(lanes, e)
+	applyToLinks(lanes, e)
 	set := func(id core.NodeID, is lane) {
 		if id == 0 || int(id) > len(lanes) {
 			return
@@ -186,7 +186,7 @@ func advance(lanes []lane, e core.Event, mark history.Mark, changed func(n int, 
 		}
 	}
 	if mark.Node != 0 {
-		set(mark.Node, lane{term: mark.Term, up: mark.Up, lead: mark.Up && mark.Role == core.Leader})
+		set(mark.Node, lane{term: mark.Term, up: mark.Up, leader: mark.Up && mark.Role == core.Leader})
 	}
 	return lanes
 }
@@ -204,7 +204,7 @@ func (t *View) lanesAt(piece int) []lane {
 	}
 	for i := known; i < piece; i++ {
 		for _, id := range t.line()[i*pieceEvents : (i+1)*pieceEvents] {
-			lanes = advance(lanes, t.run.Event(id), t.run.Mark(id), func(int, lane) {})
+			lanes = applyToLanes(lanes, t.run.Event(id), t.run.Mark(id), func(int, lane) {})
 		}
 		t.lanes[t.line()[(i+1)*pieceEvents-1]] = slices.Clone(lanes)
 	}

@@ -23,31 +23,31 @@ type Run interface {
 // View is the visible part of a run. Its axis is virtual time in µs or, with ByEvent, the
 // numbers of the events.
 type View struct {
-	ByEvent bool
-	Chosen  bool        // the user chose the axis, so it stays for other runs, too
-	Start   float64     // the left end, on the axis
-	Span    float64     // the visible length of the axis; 0 for the usual one
-	Still   bool        // the user moved the timeline, so it stays until the cursor leaves it
-	Node    core.NodeID // show only this node; 0 for all
-	Few     bool        // show only milestones, without messages
+	ByEvent        bool
+	AxisChosen     bool        // the user chose the axis, so it stays for other runs, too
+	Start          float64     // the left end, on the axis
+	Span           float64     // the visible length of the axis; 0 for the usual one
+	Pinned         bool        // the user moved the timeline, so it stays until the cursor leaves it
+	Node           core.NodeID // show only this node; 0 for all
+	MilestonesOnly bool        // show only milestones, without messages
 
-	run     Run
-	first   []lane                     // the nodes that exist before the first event
-	lanes   map[history.EventID][]lane // see lanesAt
-	pieces  map[pieceKey]Piece         // see piece
-	growing pieceKey                   // the key of the incomplete piece
-	others  branches
+	run      Run
+	first    []lane                     // the nodes that exist before the first event
+	lanes    map[history.EventID][]lane // see lanesAt
+	pieces   map[pieceKey]Piece         // see piece
+	growing  pieceKey                   // the key of the incomplete piece
+	branches branchCache
 }
 
-// Of returns the timeline of another run, from its beginning. nodes is how many exist before the
+// ForRun returns the timeline of another run, from its beginning. nodes is how many exist before the
 // first event. The user's choice of axis stays.
-func (t View) Of(run Run, nodes int) View {
+func (t View) ForRun(run Run, nodes int) View {
 	first := make([]lane, nodes)
 	for i := range first {
 		first[i].up = true
 	}
 	return View{
-		ByEvent: t.ByEvent, Chosen: t.Chosen,
+		ByEvent: t.ByEvent, AxisChosen: t.AxisChosen,
 		run: run, first: first, lanes: map[history.EventID][]lane{}, pieces: map[pieceKey]Piece{},
 	}
 }
@@ -62,17 +62,17 @@ const (
 
 // The cursor's positions, as parts of the width. While the run plays, the timeline scrolls
 // once the cursor has passed cursorRight. After the user has moved the timeline, the cursor
-// must stay between sightLeft and sightRight.
+// must stay between visibleLeft and visibleRight.
 const (
-	cursorRight = 0.86
-	sightLeft   = 0.02
-	sightRight  = 0.97
+	cursorRight  = 0.86
+	visibleLeft  = 0.02
+	visibleRight = 0.97
 )
 
 func (t *View) line() []history.EventID { return t.run.Line() }
 
-// AxisOf returns the position of an event on the axis. index counts from 1, and 0 is the start.
-func (t *View) AxisOf(index int) float64 {
+// Position returns the position of an event on the axis. index counts from 1, and 0 is the start.
+func (t *View) Position(index int) float64 {
 	switch {
 	case t.ByEvent:
 		return float64(index)
@@ -83,25 +83,25 @@ func (t *View) AxisOf(index int) float64 {
 }
 
 // end returns the position of the branch's last event.
-func (t *View) end() float64 { return t.AxisOf(len(t.line())) }
+func (t *View) end() float64 { return t.Position(len(t.line())) }
 
 // At returns the point on the axis at a part of the width.
-func (t *View) At(part float64) float64 { return max(t.Start+part*t.SpanOf(), 0) }
+func (t *View) At(part float64) float64 { return max(t.Start+part*t.VisibleSpan(), 0) }
 
 // IndexAt returns the last event of the branch at or before a point on the axis.
 func (t *View) IndexAt(at float64) int {
-	return sort.Search(len(t.line()), func(i int) bool { return t.AxisOf(i+1) > at })
+	return sort.Search(len(t.line()), func(i int) bool { return t.Position(i+1) > at })
 }
 
-// SpanOf returns the visible length of the axis.
-func (t *View) SpanOf() float64 {
+// VisibleSpan returns the visible length of the axis.
+func (t *View) VisibleSpan() float64 {
 	if t.Span > 0 {
 		return t.Span
 	}
-	return t.usualSpan()
+	return t.defaultSpan()
 }
 
-func (t *View) usualSpan() float64 {
+func (t *View) defaultSpan() float64 {
 	if t.ByEvent {
 		return spanEvents
 	}
@@ -118,30 +118,30 @@ func (t *View) ChooseAxis() {
 	atOnce := sort.Search(end, func(i int) bool { return t.run.Time(line[i]) > 0 })
 	const few = 20
 	byEvent := end > 1 && atOnce > end/2 && (atOnce == end || atOnce > few)
-	if !t.Chosen && t.ByEvent != byEvent {
-		t.turn()
+	if !t.AxisChosen && t.ByEvent != byEvent {
+		t.switchAxis()
 	}
 }
 
-// Turn switches the axis, as the user's choice.
-func (t *View) Turn() {
-	t.turn()
-	t.Chosen = true
+// ToggleAxis switches the axis, as the user's choice.
+func (t *View) ToggleAxis() {
+	t.switchAxis()
+	t.AxisChosen = true
 }
 
-func (t *View) turn() { t.ByEvent, t.Start, t.Span, t.Still = !t.ByEvent, 0, 0, false }
+func (t *View) switchAxis() { t.ByEvent, t.Start, t.Span, t.Pinned = !t.ByEvent, 0, 0, false }
 
-// KeepInSight scrolls the timeline so that a point on the axis, the cursor, is visible.
+// ScrollIntoView scrolls the timeline so that a point on the axis, the cursor, is visible.
 // plays means that the cursor is moving.
-func (t *View) KeepInSight(at float64, plays bool) {
-	span := t.SpanOf()
+func (t *View) ScrollIntoView(at float64, plays bool) {
+	span := t.VisibleSpan()
 	part := (at - t.Start) / span
 	switch {
-	case part < sightLeft:
-		t.Start, t.Still = at-span/2, false
-	case part > sightRight:
-		t.Start, t.Still = at-span*cursorRight, false
-	case !t.Still && part > cursorRight && plays:
+	case part < visibleLeft:
+		t.Start, t.Pinned = at-span/2, false
+	case part > visibleRight:
+		t.Start, t.Pinned = at-span*cursorRight, false
+	case !t.Pinned && part > cursorRight && plays:
 		t.Start = at - span*cursorRight
 	}
 	t.Start = max(t.Start, 0)
@@ -149,19 +149,19 @@ func (t *View) KeepInSight(at float64, plays bool) {
 
 // Zoom shows more or less of the axis. The point at a part of the width does not move.
 func (t *View) Zoom(part, factor float64) {
-	span := t.SpanOf()
+	span := t.VisibleSpan()
 	least := spanMin
 	if t.ByEvent {
 		least = spanMinEvents
 	}
-	next := min(max(span/factor, least), max(t.end()*1.1, t.usualSpan()))
-	t.Start, t.Span, t.Still = max(t.Start+(span-next)*part, 0), next, true
+	next := min(max(span/factor, least), max(t.end()*1.1, t.defaultSpan()))
+	t.Start, t.Span, t.Pinned = max(t.Start+(span-next)*part, 0), next, true
 }
 
 // Pan scrolls the timeline by a part of its width.
-func (t *View) Pan(by float64) { t.Start, t.Still = t.At(by), true }
+func (t *View) Pan(by float64) { t.Start, t.Pinned = t.At(by), true }
 
 // ShowAll shows the whole branch.
 func (t *View) ShowAll() {
-	t.Start, t.Span, t.Still = 0, max(t.end()*1.02, t.usualSpan()), true
+	t.Start, t.Span, t.Pinned = 0, max(t.end()*1.02, t.defaultSpan()), true
 }
