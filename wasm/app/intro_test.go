@@ -164,7 +164,7 @@ func TestProgramsFindNoFirstMinute(t *testing.T) {
 
 func is[T any](value any) bool { _, ok := value.(T); return ok }
 
-func TestSpacePausesAndResumesTheMinuteBetweenFilms(t *testing.T) {
+func TestSpacePausesAndResumesTheMinuteBetweenPlaybacks(t *testing.T) {
 	t.Parallel()
 	m := firstVisit(t, app.Start{})
 	press := func(key string) {

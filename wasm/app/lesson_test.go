@@ -186,7 +186,7 @@ func TestSentencesTakeValuesFromTheRun(t *testing.T) {
 	require.Equal(t, "Is S1 the leader?", m.Lessons.Player().Slide().Question)
 }
 
-// A press that was meant to end the film but comes just after its end skips no text.
+// A press that was meant to end the playback but comes just after its end skips no text.
 func TestALatePressSkipsNothing(t *testing.T) {
 	t.Parallel()
 	now := int64(1_000_000)

@@ -84,7 +84,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 	m.Intro = intro.New(&m.Lessons, run, &m.Panels, &m.Stage, dialogs, &m.Settings, look, window)
 	m.Share = share.New(run, &m.Lessons, &m.Autosave, dialogs, window)
 	m.Navigation = navigation.New(run, &m.Lessons, &m.Intro, &m.Course, &m.Autosave, &m.Settings, &m.Panels, dialogs, notices, window, m.Atomically)
-	m.Logs = logview.New(run, &m.Lessons, &m.Navigation, &m.Search, &m.Timeline, &m.Panels, dialogs, notices, window)
+	m.Logs = logview.New(run, &m.Panels, &m.Timeline, dialogs, notices, window, logview.Hooks{Opening: m.logsOpening, OpenScript: m.Lessons.OpenScript})
 
 	m.Actions.Register(slices.Concat(
 		run.StepActions(), m.Actions.Actions(), run.PaceActions(), m.Search.Actions(), run.ChoiceActions(),
@@ -100,7 +100,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 	return m, nil
 }
 
-// The next three methods pass the session's hooks on to the parts that depend on it.
+// The next four methods pass the hooks of the session and of the logs on to the parts that they concern.
 
 func (m *Model) runEnding() {
 	m.Logs.UncoverRun()
@@ -124,6 +124,13 @@ func (m *Model) frameChanged() {
 	m.Timeline.FollowCursor()
 	m.Stage.SetNodeCount(len(m.Session.Frame.Nodes))
 	m.Panels.PruneSelection()
+}
+
+func (m *Model) logsOpening() error {
+	m.Navigation.OffersTour = false
+	m.Search.Cancel()
+	m.Lessons.CancelPlayback()
+	return m.Navigation.SkipIntro()
 }
 
 // Moving reports whether the page changes as real time passes. The run does not play while a dialog is open.

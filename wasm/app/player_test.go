@@ -333,7 +333,7 @@ func walkScript(t *rapid.T, m *app.Model, last int) {
 // it runs by itself.
 func requireConsistent(t require.TestingT, m *app.Model, n native) {
 	if m.Lessons.Playback().Active() {
-		return // the film shows events that the player's text does not mention yet
+		return // the playback shows events that the player's text does not mention yet
 	}
 	p := m.Lessons.Player()
 	require.LessOrEqual(t, p.At(), p.CommandsRun())

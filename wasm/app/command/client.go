@@ -89,11 +89,10 @@ func (m *Model) recipient() (core.NodeID, bool) {
 // propose sends the request in the field below the stage.
 func (m *Model) propose(action.Values) ([]script.Action, error) {
 	id, _ := m.recipient()
-	request := m.Request
-	if err := view.CheckRequest(request); err != nil {
+	if err := view.CheckRequest(m.Request); err != nil {
 		return nil, action.FieldError(RequestField, "%w", err)
 	}
-	return action.Events(core.Propose{Node: id, Request: request})
+	return action.Events(core.Propose{Node: id, Request: m.Request})
 }
 
 // burstMax is the largest number of requests at once: more than a viewer can follow, but

@@ -41,7 +41,7 @@ func (m *Model) memberActions() []action.Action {
 				n, ok := m.session.Frame.Leader()
 				return ok && len(n.Membership.Outgoing) > 0
 			},
-			Commands: func(_ action.Values) ([]script.Action, error) {
+			Commands: func(action.Values) ([]script.Action, error) {
 				return action.Events(core.ProposeConfChange{Node: m.leaderID()})
 			},
 		},
@@ -60,7 +60,7 @@ func (m *Model) memberAction(a action.Action, letter string, filter nodeFilter) 
 
 // addNodeCommands returns a Commands function that starts a node and asks the leader to add it.
 func (m *Model) addNodeCommands(letter string) func(action.Values) ([]script.Action, error) {
-	return func(_ action.Values) ([]script.Action, error) {
+	return func(action.Values) ([]script.Action, error) {
 		change := core.ConfChange{Changes: fmt.Sprintf("%s%d", letter, len(m.session.Frame.Nodes)+1)}
 		return action.Events(core.AddNodes{Count: 1}, core.ProposeConfChange{Node: m.leaderID(), Change: change})
 	}

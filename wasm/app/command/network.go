@@ -33,7 +33,7 @@ func (m *Model) networkActions() []action.Action {
 			Enabled: func() bool {
 				return len(m.session.Frame.Nodes) > 1 && (m.panels.Selection.Node != 0 || m.leaderID() != 0)
 			},
-			Commands: func(_ action.Values) ([]script.Action, error) {
+			Commands: func(action.Values) ([]script.Action, error) {
 				var sides [2][]core.NodeID
 				for i := range m.session.Frame.Nodes {
 					side := 1
@@ -223,7 +223,7 @@ func (m *Model) messageActions() []action.Action {
 
 func (m *Model) messageAction(a action.Action, verb string, enabled func() bool) action.Action {
 	a.Where, a.Enabled = action.WhereMessage, enabled
-	a.Commands = func(_ action.Values) ([]script.Action, error) {
+	a.Commands = func(action.Values) ([]script.Action, error) {
 		return action.NewCommand(verb, action.Values{"message": m.panels.Selection.Message.String()})
 	}
 	return a

@@ -30,7 +30,7 @@ func (m *Model) nodeActions() []action.Action {
 		{
 			ID: action.RestartAll, Label: "Restart all nodes", Menu: "Node", Help: "Restart every node that is down",
 			Enabled: func() bool { return len(m.nodeOptions(isDown)) > 0 },
-			Commands: func(_ action.Values) ([]script.Action, error) {
+			Commands: func(action.Values) ([]script.Action, error) {
 				var restarts []core.Event
 				for i := range m.session.Frame.Nodes {
 					if n := &m.session.Frame.Nodes[i]; !n.Up {
@@ -123,7 +123,7 @@ func (m *Model) timeoutTicks() string {
 // election timers run out. Those of rank 0 run out together, at the shortest timeout of
 // the timer that was reset last; each further rank runs out a fifth of that timeout later.
 func (m *Model) staggerTimers(rank func(i int) int) func(action.Values) ([]script.Action, error) {
-	return func(_ action.Values) ([]script.Action, error) {
+	return func(action.Values) ([]script.Action, error) {
 		shortest, tick := m.session.History().Config().Options.ElectionTick, m.session.History().Config().TickInterval
 		var timers []core.SetTimeout // with the number of ticks that have passed
 		least := shortest

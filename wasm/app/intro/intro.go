@@ -70,10 +70,10 @@ func (m *Model) Start() error {
 		tab = panels.TabNext // the tabs of a lesson close with it
 	}
 	m.dialogs.Close()
-	mode, err := m.lessons.Start(p)
-	if err != nil {
+	if err := m.lessons.Start(p); err != nil {
 		return err
 	}
+	mode := m.session.Mode().(*lesson.Mode)
 	mode.AfterStep = m.afterStep
 	m.session.SetMode(&Mode{Mode: mode, intro: m, tabAfter: tab})
 	m.stage.SetFixedSize(wideStage)

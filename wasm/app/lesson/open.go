@@ -23,7 +23,7 @@ func (m *Model) OpenScript(name, text string) error {
 	if err != nil {
 		return err
 	}
-	return m.start(p)
+	return m.Start(p)
 }
 
 // newPlayer prepares a script that is not in the course. If it is a lesson, links can lead to it.
@@ -35,29 +35,23 @@ func newPlayer(name, text string) (player.Model, error) {
 	return p, err
 }
 
-// Start replaces the run with that of a player, and goes to the script's opening. It returns the session's new mode.
-func (m *Model) Start(p player.Model) (*Mode, error) {
+// Start replaces the run with that of a player, and goes to the script's opening.
+func (m *Model) Start(p player.Model) error {
 	// The user's commands have a runner of their own, so that their settings do not change those of the script.
 	if err := m.session.Start(script.NewRunnerIn(p.History(), &script.File{})); err != nil {
-		return nil, err
+		return err
 	}
 	if m.editor.Open && m.editor.Changed {
 		m.notices.Show("The text from your editor is kept.", notice.NewButton("Back to it", action.ResumeDraft, ""))
 	}
 	m.editor.Close()
-	mode := &Mode{lessons: m, player: p}
-	m.session.SetMode(mode)
+	m.session.SetMode(&Mode{lessons: m, player: p})
 	m.panels.Tab = panels.TabScript
 	if p.HasLesson() {
 		m.panels.Tab = panels.TabLesson
 	}
 	err := m.GoToCommand(p.Opening())
 	m.session.Glide = session.Glide{}
-	return mode, err
-}
-
-func (m *Model) start(p player.Model) error {
-	_, err := m.Start(p)
 	return err
 }
 
@@ -87,7 +81,7 @@ func (m *Model) Open(name string) error {
 }
 
 // OpenLinked opens a lesson whose text is in a link, at the link's step. It returns link.ErrBroken if
-// the link is invalid. If the lesson takes too long to run, it stops on the way and returns player.ErrEnough.
+// the link is invalid. If the lesson takes too long to run, it stops on the way and returns player.ErrLimit.
 func (m *Model) OpenLinked(fragment string) error {
 	text, step, err := link.UnwrapLesson(fragment)
 	if err != nil {
@@ -101,7 +95,7 @@ func (m *Model) OpenLinked(fragment string) error {
 		return fmt.Errorf("%w: it holds no lesson", link.ErrBroken)
 	}
 	m.dialogs.Close()
-	if err := m.start(p); err != nil || step == 1 {
+	if err := m.Start(p); err != nil || step == 1 {
 		return err
 	}
 	return m.goToStep(min(step, p.Steps()))
@@ -120,7 +114,7 @@ func (m *Model) OpenAt(at course.Place) error {
 	}
 	p.Lesson, p.NextTitle = lesson.Name, m.course.NextLesson(lesson.Name).Title
 	m.dialogs.Close()
-	if err := m.start(p); err != nil {
+	if err := m.Start(p); err != nil {
 		return err
 	}
 	step, missing := at.StepNumber(p.StepNames())
@@ -186,5 +180,5 @@ func (m *Model) openDraft() error {
 		return core.ArgumentError{Argument: editor.Field, Err: err}
 	}
 	m.editor.Close() // It keeps the text: a run is saved without its script, and a lesson perhaps not at all.
-	return m.start(p)
+	return m.Start(p)
 }

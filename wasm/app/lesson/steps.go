@@ -18,7 +18,7 @@ func (m *Model) GoToCommand(n int) error {
 	return m.showPlayer(frames, err)
 }
 
-// advance moves only the player and the history. It returns player.ErrEnough if the player stopped on the way.
+// advance moves only the player and the history. It returns player.ErrLimit if the player stopped on the way.
 func (m *Model) advance(n int) (*session.FrameTracker, error) {
 	m.session.Pause()
 	m.CancelPlayback()

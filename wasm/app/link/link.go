@@ -88,7 +88,7 @@ func normalise(fragment string) (made, rest string) {
 	return made, rest
 }
 
-// decodeWithLength is the inverse of measured.
+// decodeWithLength is the inverse of encodeWithLength.
 func decodeWithLength(text string) ([]byte, error) {
 	length, data, _ := strings.Cut(text, ".")
 	data = strings.ReplaceAll(data, ".", "")

@@ -9,11 +9,8 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dialog"
-	"glassraft/wasm/app/lesson"
-	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/panels"
-	"glassraft/wasm/app/search"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/timeline"
 	"glassraft/wasm/app/transaction"
@@ -24,26 +21,27 @@ import (
 type Model struct {
 	Reports
 
-	session    *session.Model
-	lessons    *lesson.Model
-	navigation *navigation.Model
-	search     *search.Model
-	timeline   *timeline.Model
-	panels     *panels.Model
-	dialogs    *dialog.Model
-	notices    *notice.Model
-	window     *browser.Window
+	session  *session.Model
+	panels   *panels.Model
+	timeline *timeline.Model
+	dialogs  *dialog.Model
+	notices  *notice.Model
+	window   *browser.Window
+	hooks    Hooks
+}
+
+// Hooks are what the view needs from the rest of the page.
+type Hooks struct {
+	Opening    func() error // logs are about to be shown, so whatever works on the run must stop
+	OpenScript func(name, text string) error
 }
 
 // New returns the model. It keeps the pointers to the other parts of the page.
 func New(
-	session *session.Model, lessons *lesson.Model, navigation *navigation.Model, search *search.Model, timeline *timeline.Model,
-	panels *panels.Model, dialogs *dialog.Model, notices *notice.Model, window *browser.Window,
+	session *session.Model, panels *panels.Model, timeline *timeline.Model, dialogs *dialog.Model, notices *notice.Model,
+	window *browser.Window, hooks Hooks,
 ) Model {
-	return Model{
-		session: session, lessons: lessons, navigation: navigation, search: search, timeline: timeline, panels: panels,
-		dialogs: dialogs, notices: notices, window: window,
-	}
+	return Model{session: session, panels: panels, timeline: timeline, dialogs: dialogs, notices: notices, window: window, hooks: hooks}
 }
 
 // IsOpen reports whether the page shows the logs and not the run.
@@ -67,11 +65,9 @@ func (m *Model) Open(answer []byte, failure string) error {
 	if err != nil {
 		return transaction.NoRollback(err)
 	}
-	m.navigation.OffersTour = false
-	if err := m.navigation.SkipIntro(); err != nil {
+	if err := m.coverRun(); err != nil {
 		return err
 	}
-	m.coverRun()
 	reports.ChooseNew(&m.Reports)
 	m.Reports = reports
 	if m.Clusters() > 1 {
@@ -81,17 +77,19 @@ func (m *Model) Open(answer []byte, failure string) error {
 }
 
 // coverRun changes the mode, unless logs are open already.
-func (m *Model) coverRun() {
+func (m *Model) coverRun() error {
 	if m.IsOpen() {
-		return
+		return nil
+	}
+	if err := m.hooks.Opening(); err != nil {
+		return err
 	}
 	m.session.Pause()
-	m.search.Cancel()
-	m.lessons.CancelPlayback()
 	m.session.SetMode(&Mode{
 		reports:     &m.Reports,
 		coveredMode: m.session.Mode(), coveredTimeline: m.timeline.View, coveredSelection: m.panels.Selection, coveredTab: m.panels.Tab,
 	})
+	return nil
 }
 
 // UncoverRun restores what the logs cover, if they are open. The caller must then seek, or start another run.
@@ -129,7 +127,9 @@ func (m *Model) close() error {
 
 // reopen shows the logs that were closed last.
 func (m *Model) reopen() error {
-	m.coverRun()
+	if err := m.coverRun(); err != nil {
+		return err
+	}
 	m.notices.Dismiss()
 	return m.showCluster()
 }
@@ -171,7 +171,7 @@ func (m *Model) simulateElection(text string) error {
 	if p.Script == "" {
 		return action.ErrGone
 	}
-	if err := m.lessons.OpenScript("An election from your logs", p.Script); err != nil {
+	if err := m.hooks.OpenScript("An election from your logs", p.Script); err != nil {
 		return err
 	}
 	m.notices.Show("This is a simulation: the real library repeats the election of your logs, with S1, S2 and so on in place of your members. At its end, the script says what would have helped.",

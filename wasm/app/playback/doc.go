@@ -1,14 +1,14 @@
-// Package film plays back a stretch of a run that has already happened, in a few seconds that
-// a viewer can follow. The events are known in advance, so the film can give more time to votes
+// Package playback plays back a stretch of a run that has already happened, in a few seconds that
+// a viewer can follow. The events are known in advance, so the playback can give more time to votes
 // and entries, and less to quiet stretches.
 //
 // A Model knows what to show at each moment: the event, the virtual time, and how far messages
-// have travelled. It does not move the history (wasm/app does), draw (wasm/scene does) or explain
+// have travelled. It does not move the history (package lesson does), draw (wasm/scene does) or explain
 // anything (the lesson does).
 //
-// Read film.go (what is shown when), then plan.go (how long each event takes).
+// Read playback.go (what is shown when), then plan.go (how long each event takes).
 //
-//	for f := playback.New(run, before, after); !f.Ended(); f.Pass(elapsedMs) {
-//		show(f.Event(), f.Clock())
+//	for p := playback.New(run, before, after); !p.Ended(); p.Advance(elapsedMs) {
+//		show(p.Event(), p.Clock())
 //	}
 package playback

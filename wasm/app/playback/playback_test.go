@@ -47,14 +47,14 @@ func leads(c *core.Cluster) bool {
 	return false
 }
 
-// moment is what a film shows at one time.
+// moment is what a playback shows at one time.
 type moment struct {
 	event history.EventID
 	clock core.Time
 	ms    float64
 }
 
-// watch returns all that a film shows.
+// watch returns all that a playback shows.
 func watch(f playback.Model) (seen []moment) {
 	for ms := 0.0; !f.Ended(); ms += shownMs {
 		seen = append(seen, moment{f.Event(), f.Clock(), ms})
@@ -127,7 +127,7 @@ func TestHeartbeatsStepBack(t *testing.T) {
 	require.Positive(t, passed)
 }
 
-func TestNoFilmLeadsBackOrElsewhere(t *testing.T) {
+func TestNoPlaybackLeadsBackOrElsewhere(t *testing.T) {
 	t.Parallel()
 	h := newRun(t, 3)
 	from := h.At()
@@ -139,8 +139,8 @@ func TestNoFilmLeadsBackOrElsewhere(t *testing.T) {
 	require.False(t, nowhere.Active())
 }
 
-// Any film shows the events in their order, never goes back in time, and takes a few seconds at most.
-func TestAnyFilmGoesForward(t *testing.T) {
+// Any playback shows the events in their order, never goes back in time, and takes a few seconds at most.
+func TestAnyPlaybackGoesForward(t *testing.T) {
 	t.Parallel()
 	rapid.Check(t, func(t *rapid.T) {
 		h := newRun(t, rapid.IntRange(1, 5).Draw(t, "nodes"))

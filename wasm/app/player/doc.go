@@ -12,5 +12,5 @@
 //	p, err := player.New("election.txt", text)
 //	err = p.RunTo(p.NextStop(), func() {})
 //	err = p.History().Seek(p.Place())
-//	fmt.Println(p.Read().Paragraphs)
+//	fmt.Println(p.Slide().Paragraphs)
 package player

@@ -23,11 +23,11 @@ type Slide struct {
 	Step, Steps  int // the current step, from 1; 0 before the first
 
 	Paragraphs []string // the text; empty for a question
-	Exercise   string   // see Model.Task
+	Exercise   string   // see Model.Exercise
 	Question   string
 	Choices    []Choice
 	Answered   bool
-	// Seen: the events after the question have happened, so the right answer may be shown.
+	// Revealed means that the events after the question have happened, so the right answer may be shown.
 	Revealed bool
 	// Prediction is the answer to the previous step's question; nil if that step was not a question.
 	Prediction *Prediction
@@ -52,7 +52,7 @@ type Slide struct {
 // Choice is an answer to a question.
 type Choice struct {
 	Text          string
-	Right, Chosen bool // show Right only if Reading.Seen is true
+	Right, Chosen bool // show Right only if Slide.Revealed is true
 }
 
 // Prediction is a reader's answer to a question, and the right one.
@@ -166,7 +166,7 @@ func (p *Model) Slide() Slide {
 const exercisePrefix = "Try it yourself: "
 
 // Exercise returns the exercise in the lesson's last text. It stays for as long as the user only moves in time or acts, and
-// so does not go to another step. Otherwise Task returns "".
+// so does not go to another step. Otherwise Exercise returns "".
 func (p *Model) Exercise() string {
 	if !p.inExercise {
 		return ""
@@ -181,7 +181,7 @@ func (p *Model) Exercise() string {
 	return ""
 }
 
-// subjectsOf returns the nodes and messages in a condition: see Reading.Named and Reading.About. If there are
+// subjectsOf returns the nodes and messages in a condition: see Slide.Named and Slide.About. If there are
 // more than two nodes, it returns only the messages.
 func subjectsOf(condition string) (named []core.NodeID, about []string) {
 	about = strings.FieldsFunc(condition, func(r rune) bool { return strings.ContainsRune(" ()", r) })
@@ -291,7 +291,7 @@ func (p *Model) HasPreviousStop() bool {
 	return step > 1 || step == 1 && (p.OffCommand() || p.at > p.Stop(1))
 }
 
-// FocusQuestion records that the user came to the current step with a key: see Reading.Focus.
+// FocusQuestion records that the user came to the current step with a key: see Slide.Focus.
 func (p *Model) FocusQuestion() {
 	if l := p.Slide(); l.Question != "" && !l.Answered {
 		p.version++

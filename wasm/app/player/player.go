@@ -40,7 +40,7 @@ type Model struct {
 	order      map[history.EventID]int
 	at         int  // see At
 	left       bool // see Left
-	inExercise bool // see Task
+	inExercise bool // see Exercise
 
 	// What Follow found at the last place: the place itself, its depth, and the last place of the
 	// script on the way to it.
@@ -49,7 +49,7 @@ type Model struct {
 	branch history.EventID
 
 	answers    map[int]int // the chosen answers, by the index of the question's command
-	focus      int         // see Reading.Focus
+	focus      int         // see Slide.Focus
 	scrollLine int         // the line that the user scrolled to; 0 for the current one
 	version    int         // see Version
 }
@@ -105,7 +105,7 @@ func (p *Model) History() *history.History { return p.runner.History() }
 // Text returns the script's text.
 func (p *Model) Text() string { return p.file.Text() }
 
-// At returns the number of commands that were passed. The last of them is the current one.
+// At returns the number of commands before the player's position. The last of them is the current one.
 func (p *Model) At() int { return p.at }
 
 // Len returns the number of commands in the script.
@@ -329,7 +329,7 @@ func (p *Model) Opening() int {
 func (p *Model) OpeningPlace() history.EventID { return p.end(min(p.Opening(), len(p.results))) }
 
 // Rewind selects the first text, because later texts may share its place. The caller moves the history to OpeningPlace.
-// Unlike RunTo, Rewind keeps the Task.
+// Unlike RunTo, Rewind keeps the Exercise.
 func (p *Model) Rewind() {
 	p.at = min(p.Opening(), len(p.results))
 	p.version++

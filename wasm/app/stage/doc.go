@@ -6,6 +6,6 @@
 // Read stage.go, then ring.go (how large the nodes can be) and zoom.go.
 //
 //	var m stage.Model
-//	m.Hold(5)
+//	m.SetNodeCount(5)
 //	fmt.Println(m.Position(1)) // at the top, in the middle
 package stage

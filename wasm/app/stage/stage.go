@@ -10,7 +10,7 @@ import (
 // Size is the size of a part of the page, in CSS pixels.
 type Size struct{ Width, Height float64 }
 
-// Point is a place on the stage, as parts of its width and height.
+// Point is a point on the stage, as parts of its width and height.
 type Point struct{ X, Y float64 }
 
 // Model is the stage. The zero value is an empty stage that is completely visible.
@@ -20,7 +20,7 @@ type Model struct {
 	Line *[2]Point
 
 	size  Size
-	fixed Size // see Fix
+	fixed Size // see SetFixedSize
 	ring  ring
 	moved map[core.NodeID]Point // nodes that the user has moved
 }
@@ -58,7 +58,7 @@ func (m *Model) Size() Size {
 	return defaultSize
 }
 
-// Position returns the place of a node. That is where the user moved it, or else on a ring:
+// Position returns the point of a node. That is where the user moved it, or else on a ring:
 // the first node at the top, the others clockwise. The whole node is inside the stage.
 func (m *Model) Position(id core.NodeID) Point {
 	if p, ok := m.moved[id]; ok {
@@ -80,7 +80,7 @@ func (m *Model) Move(id core.NodeID, to Point) {
 	m.moved = moved
 }
 
-// Fit shows the whole stage, with every node at its original place.
+// Fit shows the whole stage, with every node at its original point.
 func (m *Model) Fit() { m.Zoom, m.moved = Zoom{}, nil }
 
 // lineMin is the shortest line that counts, as a part of the stage.

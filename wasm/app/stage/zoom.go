@@ -9,13 +9,13 @@ type Zoom struct{ X, Y, Factor float64 }
 // ZoomMax is the largest Factor.
 const ZoomMax = 6
 
-// ToStage converts a place in the visible part to a place on the whole stage.
+// ToStage converts a point in the visible part to a point on the whole stage.
 func (z Zoom) ToStage(p Point) Point {
 	f := max(z.Factor, 1)
 	return Point{z.X + p.X/f, z.Y + p.Y/f}
 }
 
-// ScaledAt returns the zoom after magnifying by a factor. The given place does not move.
+// ScaledAt returns the zoom after magnifying by a factor. The given point does not move.
 func (z Zoom) ScaledAt(at Point, factor float64) Zoom {
 	fixed := z.ToStage(at)
 	f := min(max(max(z.Factor, 1)*factor, 1), ZoomMax)

@@ -6,7 +6,7 @@
 //
 // Read model.go, view.go (the visible part), and then pieces.go (what there is to draw).
 //
-//	v := timeline.View{}.Of(run, 0)
+//	v := timeline.View{}.ForRun(run, 0)
 //	for _, piece := range v.Pieces() {
 //		fmt.Println(piece.First, piece.Last, len(piece.Events))
 //	}

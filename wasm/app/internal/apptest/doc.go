@@ -1,0 +1,7 @@
+// Package apptest sets up the parts that every other part of the page builds on, so that each part can be tested without
+// app.Model.
+//
+//	page := apptest.New(t)
+//	line := timeline.New(page.Session, page.Dialogs, page.Notices)
+//	err := page.Do(t, line.Actions(), action.TimelineZoomIn, "")
+package apptest

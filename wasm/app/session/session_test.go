@@ -1,0 +1,117 @@
+package session_test
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core"
+	"glassraft/wasm/app/appearance"
+	"glassraft/wasm/app/internal/apptest"
+	"glassraft/wasm/app/notice"
+	"glassraft/wasm/app/session"
+)
+
+func TestACommandBecomesAnExplainedFrame(t *testing.T) {
+	t.Parallel()
+	page := apptest.New(t)
+	s, revision := page.Session, page.Session.Revision
+	page.Run(t, "crash 2")
+	require.True(t, s.Before.Nodes[1].Up)
+	require.False(t, s.Frame.Nodes[1].Up)
+	require.Contains(t, s.Why.Sentence, "S2 crashes")
+	require.Equal(t, s.Frame.Event, s.WhyAt)
+	require.NotEqual(t, revision, s.Revision)
+}
+
+func TestActingInThePastBeginsABranch(t *testing.T) {
+	t.Parallel()
+	page := apptest.New(t)
+	s := page.Session
+	page.Run(t, "crash 1", "crash 2")
+	require.NoError(t, s.SeekIndex(1))
+	require.Equal(t, 3, s.Total())
+	page.Run(t, "crash 3")
+	require.Equal(t, 2, s.Total())
+	require.Equal(t, 4, s.History().Len(), "the other branch is still there")
+	require.ErrorContains(t, s.SeekIndex(3), "legal: 0 to 2")
+}
+
+func TestBackUndoesNextForEveryStepSize(t *testing.T) {
+	t.Parallel()
+	for _, size := range []session.StepSize{session.StepEvent, session.StepMessage, session.StepReady, session.StepMilestone} {
+		s := apptest.New(t).Session
+		require.NoError(t, s.Forward(size, 2))
+		frame, why := s.Frame, s.Why
+		require.NoError(t, s.Forward(size, 1))
+		require.Greater(t, s.Frame.Event, frame.Event, size.ID)
+		require.NoError(t, s.Backward(size, 1))
+		require.Equal(t, frame, s.Frame, size.ID)
+		require.Equal(t, why, s.Why, size.ID)
+	}
+}
+
+func TestTimePassesOnlyWhileTheRunPlays(t *testing.T) {
+	t.Parallel()
+	s := apptest.New(t).Session
+	s.Speed = slices.Index(session.Speeds, 1000)
+	require.NoError(t, s.Animate(50, false, nil))
+	require.Zero(t, s.Clock, "paused")
+	s.Play()
+	require.NoError(t, s.Animate(50, true, nil))
+	require.Zero(t, s.Clock, "suspended")
+	require.NoError(t, s.Animate(50, false, nil))
+	require.Equal(t, 50*core.Millisecond, s.Clock)
+	for range 10 {
+		require.NoError(t, s.Animate(50, false, nil))
+	}
+	_, elected := s.Frame.Leader()
+	require.True(t, elected)
+}
+
+func TestARunThatCannotContinueStops(t *testing.T) {
+	t.Parallel()
+	page := apptest.New(t)
+	page.Run(t, "power-cut")
+	page.Session.Play()
+	require.NoError(t, page.Session.Animate(50, false, nil))
+	require.False(t, page.Session.Playing)
+	require.Contains(t, page.Notices.Output, "Restart a node")
+}
+
+// countingMode is all that a new mode needs.
+type countingMode struct {
+	session.FreePlay
+
+	moves int
+}
+
+func (*countingMode) Name() session.ModeName { return "counting" }
+func (c *countingMode) Moved()               { c.moves++ }
+
+func TestAModeSeesEveryMoveAndEndsWithItsRun(t *testing.T) {
+	t.Parallel()
+	page := apptest.New(t)
+	s, mode := page.Session, &countingMode{}
+	s.SetMode(mode)
+	page.Run(t, "crash 1")
+	require.NoError(t, s.SeekIndex(1))
+	require.Equal(t, 2, mode.moves)
+	require.True(t, s.In("counting"))
+
+	require.NoError(t, s.NewCluster(core.Defaults(), session.Voters(5)))
+	require.True(t, s.In(session.ModeFreePlay))
+	require.Equal(t, 2, mode.moves)
+}
+
+func TestHooksComeInOrder(t *testing.T) {
+	t.Parallel()
+	var calls []string
+	hook := func(name string) func() { return func() { calls = append(calls, name) } }
+	s := session.New(&notice.Model{}, &appearance.Model{}, session.Hooks{RunEnding: hook("ending"), RunStarted: hook("started"), FrameChanged: hook("frame")})
+	require.NoError(t, s.NewCluster(core.Defaults(), session.Voters(1)))
+	require.NoError(t, s.NewCluster(core.Defaults(), session.Voters(3)))
+	require.Error(t, s.NewCluster(core.Defaults(), session.Voters(core.NodesMax+1)))
+	require.Equal(t, []string{"started", "frame", "ending", "started", "frame"}, calls)
+}
