@@ -110,7 +110,7 @@ func moved(t *testing.T, s map[string]scene.Element, e scene.Element) (x, y floa
 func TestLabelsStandBesideTheWay(t *testing.T) {
 	t.Parallel()
 	sides := map[string]int{}
-	for _, places := range [][2]stage.Place{{{X: 0.2, Y: 0.5}, {X: 0.8, Y: 0.5}}, {{X: 0.5, Y: 0.2}, {X: 0.5, Y: 0.8}}} {
+	for _, places := range [][2]stage.Point{{{X: 0.2, Y: 0.5}, {X: 0.8, Y: 0.5}}, {{X: 0.5, Y: 0.2}, {X: 0.5, Y: 0.8}}} {
 		for _, from := range []core.NodeID{1, 2} {
 			m := page(t, 2)
 			for i, p := range places {
@@ -140,8 +140,8 @@ func TestLabelsStayOnTheStage(t *testing.T) {
 	for _, x := range []float64{0, 1} {
 		for _, from := range []core.NodeID{1, 2} {
 			m := page(t, 2)
-			require.NoError(t, m.Update(app.MoveNode{Node: 1, To: stage.Place{X: x, Y: 0.1}}))
-			require.NoError(t, m.Update(app.MoveNode{Node: 2, To: stage.Place{X: x, Y: 0.9}}))
+			require.NoError(t, m.Update(app.MoveNode{Node: 1, To: stage.Point{X: x, Y: 0.1}}))
+			require.NoError(t, m.Update(app.MoveNode{Node: 2, To: stage.Point{X: x, Y: 0.9}}))
 			require.NoError(t, m.Do(fmt.Sprintf("campaign %d", from)))
 			require.NoError(t, m.Do(fmt.Sprintf("process-ready %d", from)))
 			until(t, m, hasMessages(1))

@@ -30,12 +30,12 @@ func drawLesson(b *builder, m *app.Model) {
 		playback bool
 		event    int // of the user's own branch
 	}
-	now := stamp{p.ID(), p.Version(), isEnabled(m, action.LessonNext), isEnabled(m, action.LessonBack), m.Appearance.Presenting, m.Intro.Turn(), (m.Intro.IsOpen() || p.Left()) && m.Session.Playing, m.Lessons.Playback().On(), 0}
+	now := stamp{p.ID(), p.Version(), isEnabled(m, action.LessonNext), isEnabled(m, action.LessonBack), m.Appearance.Presenting, m.Intro.Turn(), (m.Intro.IsOpen() || p.Left()) && m.Session.Playing, m.Lessons.Playback().Active(), 0}
 	if p.Left() {
 		now.event = m.Session.WhyAt
 	}
 	b.addGroup("lesson.text", now, func() {
-		l := p.Read()
+		l := p.Slide()
 		b.add(RootLesson, "lesson.text", "div", "class", "words", "data-testid", "lesson")
 		drawLessonHeader(b, m, l)
 		drawLessonText(b, m, l)
@@ -45,14 +45,14 @@ func drawLesson(b *builder, m *app.Model) {
 			drawLessonButtons(b, m)
 		}
 	})
-	b.addGroup("lesson.parts", stamp{script: p.ID(), version: p.Version()}, func() { drawLessonContents(b, p.Read()) })
-	if drawn := p.Read().Figure; drawn != "" {
+	b.addGroup("lesson.parts", stamp{script: p.ID(), version: p.Version()}, func() { drawLessonContents(b, p.Slide()) })
+	if drawn := p.Slide().Figure; drawn != "" {
 		b.addGroup("lesson.figure", drawn, func() { drawFigure(b, RootFigure, "lesson.figure", drawn) })
 	}
 }
 
 // drawLessonHeader shows the title of the lesson and the current step.
-func drawLessonHeader(b *builder, m *app.Model, l player.Reading) {
+func drawLessonHeader(b *builder, m *app.Model, l player.Slide) {
 	head := b.add("lesson.text", "lesson.head", "div", "class", "head")
 	if m.Intro.IsOpen() {
 		b.text(head, "lesson.title", "h2", l.Title, "data-testid", "lesson-title")
@@ -67,7 +67,7 @@ func drawLessonHeader(b *builder, m *app.Model, l player.Reading) {
 	if l.Finished {
 		b.text(head, "lesson.end", "span", "finished", "data-testid", "lesson-end")
 		// The short course skips lessons, so its next lesson may differ from the full course's.
-		if next := m.Course.ShortAfter(m.Lessons.Player().Lesson); next.Name != "" && next.Title != l.Next {
+		if next := m.Course.NextInShortCourse(m.Lessons.Player().Lesson); next.Name != "" && next.Title != l.Next {
 			b.text(head, "lesson.short", "button", "Short course: “"+next.Title+"”", "type", "button", "data-act", string(action.OpenLesson), "data-arg", next.Name, "data-testid", "lesson-short")
 		}
 	}
@@ -84,7 +84,7 @@ func drawLessonHeader(b *builder, m *app.Model, l player.Reading) {
 func drawLessonButtons(b *builder, m *app.Model) {
 	row := b.add("lesson.text", "lesson.moves", "div", "class", "moves", "role", "group", "aria-label", "Lesson")
 	next, ids := m.Lessons.ForwardAction(), []action.ID{action.LessonBack}
-	if next == action.LessonNext && m.Lessons.Player().Read().Finished && !m.Lessons.Playback().On() {
+	if next == action.LessonNext && m.Lessons.Player().Slide().Finished && !m.Lessons.Playback().Active() {
 		next = action.ScriptRestart // No lesson follows. Only the button restarts: the keys stop at the end, as in a slide show.
 	}
 	if m.Lessons.Player().Left() {
@@ -105,9 +105,9 @@ var lessonLabels = map[action.ID]string{
 
 // drawLessonText draws the text or the question of the current step. Long ones get a class for smaller type, so that
 // they fit.
-func drawLessonText(b *builder, m *app.Model, l player.Reading) {
-	if l.Task != "" && !slices.Contains(l.Paragraphs, l.Task) && (l.Left || l.Step <= 1) {
-		l.Paragraphs, l.Question, l.Foretold = []string{l.Task}, "", nil // The user has gone back to do the task.
+func drawLessonText(b *builder, m *app.Model, l player.Slide) {
+	if l.Exercise != "" && !slices.Contains(l.Paragraphs, l.Exercise) && (l.Left || l.Step <= 1) {
+		l.Paragraphs, l.Question, l.Prediction = []string{l.Exercise}, "", nil // The user has gone back to do the task.
 	}
 	if l.Left && l.Question != "" { // The answers are about the lesson's run, not about the user's own.
 		letters := explanationLength(m)
@@ -118,20 +118,20 @@ func drawLessonText(b *builder, m *app.Model, l player.Reading) {
 	}
 	letters := utf8.RuneCountInString(strings.Join(l.Paragraphs, strings.Repeat(" ", 40))) // A paragraph's last line is half empty.
 	longAbove, longerAbove := 180, 290                                                     // how many letters fit in the normal type size, and in the smaller one
-	if l.Foretold != nil || l.Left {                                                       // The previous answer or the hint takes up a line.
+	if l.Prediction != nil || l.Left {                                                     // The previous answer or the hint takes up a line.
 		longAbove, longerAbove = 100, 190
 	}
 	if m.Appearance.Presenting { // Presented text is larger.
 		longAbove, longerAbove = longAbove*4/5, longerAbove*4/5
 	}
 	questionLength := utf8.RuneCountInString(l.Question)
-	size := when(letters > longAbove || questionLength > 72, " long") + when(letters > longerAbove || questionLength > 72 && l.Foretold != nil, " longer")
-	body := b.add("lesson.text", "lesson.said", "div", "class", "said"+size+when(l.Question != "", " asks")+when(m.Lessons.Playback().On() && !m.Intro.NarratesPlayback(), " past"), "aria-live", "polite", "data-in-view", strconv.Itoa(l.Step+1))
-	if f := l.Foretold; f != nil {
+	size := when(letters > longAbove || questionLength > 72, " long") + when(letters > longerAbove || questionLength > 72 && l.Prediction != nil, " longer")
+	body := b.add("lesson.text", "lesson.said", "div", "class", "said"+size+when(l.Question != "", " asks")+when(m.Lessons.Playback().Active() && !m.Intro.NarratesPlayback(), " past"), "aria-live", "polite", "data-in-view", strconv.Itoa(l.Step+1))
+	if f := l.Prediction; f != nil {
 		drawPreviousAnswer(b, body, l.Step, *f)
 	}
 	for i, text := range l.Paragraphs {
-		b.text(body, fmt.Sprintf("lesson.said.%d.%d", l.Step, i), "p", text, "class", when(text == l.Task, "task"), "data-testid", "lesson-say")
+		b.text(body, fmt.Sprintf("lesson.said.%d.%d", l.Step, i), "p", text, "class", when(text == l.Exercise, "task"), "data-testid", "lesson-say")
 	}
 	if l.Question != "" {
 		drawQuestion(b, m, body, l)
@@ -152,7 +152,7 @@ func drawOwnBranchHint(b *builder, parent string) {
 }
 
 // drawPreviousAnswer shows the user's answer to the previous question, and the correct one.
-func drawPreviousAnswer(b *builder, parent string, step int, f player.Foretold) {
+func drawPreviousAnswer(b *builder, parent string, step int, f player.Prediction) {
 	key := b.add(parent, fmt.Sprintf("lesson.foretold.%d", step), "div", "class", "foretold"+when(f.Correct, " right")+when(f.Chosen != "" && !f.Correct, " wrong"), "data-testid", "lesson-foretold")
 	line := func(name, class, label, text string) {
 		p := b.add(key, key+"."+name, "p", "class", class)
@@ -171,13 +171,13 @@ func drawPreviousAnswer(b *builder, parent string, step int, f player.Foretold) 
 
 // drawQuestion draws a question and its choices. The chosen answer and, once the outcome is seen, the correct one are
 // marked with text as well as colour.
-func drawQuestion(b *builder, m *app.Model, parent string, l player.Reading) {
+func drawQuestion(b *builder, m *app.Model, parent string, l player.Slide) {
 	b.text(parent, fmt.Sprintf("lesson.question.%d", l.Step), "p", l.Question, "id", "lesson-question", "class", "question", "data-testid", "lesson-question")
-	if m.Lessons.Playback().On() && !l.Answered {
+	if m.Lessons.Playback().Active() && !l.Answered {
 		return // The playback is showing the answer.
 	}
 	list := b.add(parent, fmt.Sprintf("lesson.choices.%d", l.Step), "div", "class", "answers", "role", "group", "aria-labelledby", "lesson-question")
-	revealed := l.Answered && l.Seen
+	revealed := l.Answered && l.Revealed
 	verdict := "Continue to find out."
 	if m.Intro.IsOpen() {
 		verdict = "Let's see."
@@ -201,7 +201,7 @@ func drawQuestion(b *builder, m *app.Model, parent string, l player.Reading) {
 }
 
 // drawLessonContents draws the lesson's level, its table of contents and its further reading.
-func drawLessonContents(b *builder, l player.Reading) {
+func drawLessonContents(b *builder, l player.Slide) {
 	b.add(RootLessonContents, "lesson.parts", "div", "class", "contents", "role", "group", "aria-label", "Parts of the lesson")
 	if l.Grade != "" {
 		b.text("lesson.parts", "lesson.grade", "p", l.Title+": "+l.Grade, "class", "hint")
@@ -210,7 +210,7 @@ func drawLessonContents(b *builder, l player.Reading) {
 		b.text("lesson.parts", fmt.Sprintf("lesson.parts.%d", i), "button", s.Title, "type", "button", "data-act", string(action.LessonGoTo), "data-arg", strconv.Itoa(s.Step),
 			"data-testid", "lesson-section", "aria-current", when(s.Current, "true"))
 	}
-	for i, text := range l.See {
+	for i, text := range l.References {
 		see := b.add("lesson.parts", fmt.Sprintf("lesson.see.%d", i), "p", "class", "source")
 		b.text(see, see+".label", "span", "see ")
 		b.text(see, see+".text", "span", text)

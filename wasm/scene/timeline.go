@@ -41,7 +41,7 @@ func newAxis(m *app.Model) axis {
 	if !ok || size.Width < 100 || size.Height < 40 {
 		size = defaultTimelineSize
 	}
-	return axis{size, m.Timeline.Start, (size.Width - LaneMarginLeft - LaneMarginRight) / m.Timeline.SpanOf(), len(m.Session.Frame.Nodes)}
+	return axis{size, m.Timeline.Start, (size.Width - LaneMarginLeft - LaneMarginRight) / m.Timeline.VisibleSpan(), len(m.Session.Frame.Nodes)}
 }
 
 func (a axis) x(at float64) float64 { return LaneMarginLeft + (at-a.start)*a.scale }
@@ -94,15 +94,15 @@ type pieceState struct {
 
 // drawTimelinePiece draws a range of events as one group, which moves without a redraw while the timeline scrolls.
 func drawTimelinePiece(b *builder, m *app.Model, a axis, p timeline.Piece) {
-	origin := m.Timeline.AxisOf(p.First - 1)
+	origin := m.Timeline.Position(p.First - 1)
 	key := fmt.Sprintf("piece.%d", p.First)
-	stamp := pieceState{m.Session.Number, p.First, p.Last, p.Tip, a.size, a.scale, a.nodes, m.Timeline.ByEvent, m.Timeline.Few, m.Timeline.Node}
+	stamp := pieceState{m.Session.Number, p.First, p.Last, p.Tip, a.size, a.scale, a.nodes, m.Timeline.ByEvent, m.Timeline.MilestonesOnly, m.Timeline.Node}
 	local := a
 	local.start = origin + LaneMarginLeft/a.scale // so that x counts from the beginning of the piece
 	addAnimatedGroup(b, key, stamp, []Attr{{"transform", "translate(" + num(a.x(origin)) + ",0)"}}, func() {
 		b.add(RootTracks, key, "svg:g")
 		drawTermBands(b, key, local, p)
-		if !m.Timeline.Few {
+		if !m.Timeline.MilestonesOnly {
 			drawMessageArrows(b, m, key, local, p)
 		}
 		drawCuts(b, key, local, p)
@@ -117,7 +117,7 @@ func drawTermBands(b *builder, key string, a axis, p timeline.Piece) {
 	var all pathSet
 	for _, l := range p.Lanes {
 		left, right, top := num(a.x(l.From)), num(a.x(l.To)), a.y(l.Node)-h/2
-		class := "band " + termClass(l.Term) + when(l.Lead, " leads") + when(!l.Up, " gone")
+		class := "band " + termClass(l.Term) + when(l.Leader, " leads") + when(!l.Up, " gone")
 		all.forClass(class).WriteString("M" + left + " " + num(top) + "H" + right + "V" + num(top+h) + "H" + left + "Z")
 	}
 	drawPaths(b, key, key+".band.", all)
@@ -231,7 +231,7 @@ func drawMilestone(b *builder, m *app.Model, key string, a axis, e *timeline.Pie
 	drawEventMarker(b, key, mark, point{a.x(e.At), a.y(id)}, class, " "+termClass(e.Term), text, e.Index, shape)
 	crowded := false
 	if class == "lead" {
-		led := m.Timeline.LedBefore(e.Index, markerTextWidth/a.scale)
+		led := m.Timeline.RecentLeaders(e.Index, markerTextWidth/a.scale)
 		for other := core.NodeID(1); int(other) <= a.nodes; other++ {
 			crowded = crowded || led.Has(other) && math.Abs(a.y(other)-a.y(id)) < markerTextHeight
 		}
@@ -263,7 +263,7 @@ func drawViolationMarkers(b *builder, m *app.Model, a axis) (occupied []interval
 		if v.Event < 1 || v.Event > m.Session.Total() || i >= violationMarkersMax {
 			return occupied
 		}
-		key, x := fmt.Sprintf("broken.%d", i), a.x(m.Timeline.AxisOf(v.Event))
+		key, x := fmt.Sprintf("broken.%d", i), a.x(m.Timeline.Position(v.Event))
 		if labels[i] != "" {
 			occupied = append(occupied, interval{x, x + 10 + markerLetterWidth*float64(len(labels[i]))})
 		}
@@ -287,7 +287,7 @@ func violationLabels(m *app.Model, a axis) []string {
 		if i == violationMarkersMax {
 			break
 		}
-		x, name := a.x(m.Timeline.AxisOf(min(v.Event, m.Session.Total()))), v.Property.String()
+		x, name := a.x(m.Timeline.Position(min(v.Event, m.Session.Total()))), v.Property.String()
 		switch {
 		case x >= end:
 			labels[i], first, end = name, i, x+10
@@ -351,7 +351,7 @@ func drawCursor(b *builder, m *app.Model, a axis) {
 		b.add("cursor", "cursor.line", "svg:line", "x1", "0", "x2", "0", "y1", "2", "y2", num(a.size.Height-laneMarginBottom+6), "class", "now")
 		b.add("cursor", "cursor.knob", "svg:circle", "r", "4.5", "cx", "0", "cy", "5", "class", "knob")
 	})
-	if future || m.Timeline.Few || m.Timeline.ByEvent {
+	if future || m.Timeline.MilestonesOnly || m.Timeline.ByEvent {
 		return
 	}
 	var flying strings.Builder

@@ -16,7 +16,7 @@ const cutsY = 5
 // at each change, and one above the lanes while any link is cut.
 func drawCuts(b *builder, key string, a axis, p timeline.Piece) {
 	var lines strings.Builder
-	for _, apart := range p.Apart {
+	for _, apart := range p.Outages {
 		writeLine(&lines, a.x(apart.From), cutsY, a.x(apart.To), cutsY)
 	}
 	for i := range p.Cuts {
@@ -29,7 +29,7 @@ func drawCuts(b *builder, key string, a axis, p timeline.Piece) {
 	for i := range p.Cuts {
 		c := &p.Cuts[i]
 		class, shape := "cut", "M-7-4H7V4H-7ZM-3-3L3 3M-3 3L3-3"
-		if _, heals := c.Event.(core.Heal); heals || c.Whole {
+		if _, heals := c.Event.(core.Heal); heals || c.Healed {
 			class, shape = "heal", "M-7-4H7V4H-7Z"
 		}
 		drawEventMarker(b, key, key+".cut."+strconv.Itoa(c.Index), point{a.x(c.At), cutsY}, class, "", cutText(c), c.Index, shape)
@@ -42,13 +42,13 @@ func cutText(c *timeline.Cut) string {
 	case core.Cut:
 		return linkName(e.From, e.To) + " is cut"
 	case core.Heal:
-		if !c.Whole {
+		if !c.Healed {
 			return linkName(e.From, e.To) + " works again"
 		}
 	case core.Partition:
-		if !c.Whole {
-			parts := make([]string, len(c.Parts))
-			for i, part := range c.Parts {
+		if !c.Healed {
+			parts := make([]string, len(c.Groups))
+			for i, part := range c.Groups {
 				parts[i] = nodeNames(part)
 			}
 			return "the network is cut: " + strings.Join(parts, " | ")
