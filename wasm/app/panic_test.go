@@ -24,7 +24,7 @@ func requireFault(t *testing.T, m *app.Model, err error) {
 	var fault *transaction.Panic
 	require.ErrorAs(t, err, &fault)
 	require.Equal(t, "a fault", fault.Cause)
-	require.Contains(t, fault.Stack, "fault_test.go")
+	require.Contains(t, fault.Stack, "panic_test.go")
 	require.Equal(t, "Something went wrong inside Glassraft, but your run and your script are safe.", m.Notices.Banner.Text)
 }
 
