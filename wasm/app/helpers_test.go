@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"slices"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -26,11 +28,26 @@ const stepsMax = 5_000
 // three is the line of a script that starts a cluster of three nodes.
 const three = "add-nodes 3 voters=(1,2,3)\n"
 
+// courseLessons parses the course only once.
+var courseLessons = sync.OnceValue(web.Lessons)
+
+// sample returns all rows, or with -short every sixth.
+func sample[T any](rows []T) []T {
+	if !testing.Short() {
+		return rows
+	}
+	var some []T
+	for chunk := range slices.Chunk(rows, 6) {
+		some = append(some, chunk[0])
+	}
+	return some
+}
+
 // page returns a page with a new cluster, without animation.
 func page(t require.TestingT, nodes int) *app.Model {
 	m, err := app.New(core.Defaults(), nodes)
 	require.NoError(t, err)
-	m.Course.Lessons = web.Lessons()
+	m.Course.Lessons = slices.Clone(courseLessons())
 	m.Appearance.ReducedMotion = true
 	return m
 }

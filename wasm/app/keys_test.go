@@ -13,7 +13,7 @@ import (
 
 func TestKeysDoWhatTheirActionsDo(t *testing.T) {
 	t.Parallel()
-	for _, row := range moments {
+	for _, row := range sample(moments) {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
 			for _, a := range page(t, 1).Actions.All() {

@@ -130,6 +130,9 @@ func TestEveryLessonGoesOnThePageAsNatively(t *testing.T) {
 	t.Parallel()
 	require.NotEmpty(t, web.Lessons())
 	for i, lesson := range web.Lessons() {
+		if testing.Short() && i%6 != 0 {
+			continue
+		}
 		t.Run(lesson.Name, func(t *testing.T) {
 			t.Parallel()
 			m := page(t, 3)

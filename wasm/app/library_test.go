@@ -1,6 +1,7 @@
 package app_test
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -9,14 +10,13 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/panels"
-	"glassraft/web"
 )
 
 func TestTheLibraryListsTheSitesScripts(t *testing.T) {
 	t.Parallel()
 	m, err := app.New(core.Defaults(), 3)
 	require.NoError(t, err)
-	m.Course.Lessons = web.Lessons()
+	m.Course.Lessons = slices.Clone(courseLessons())
 	index := "scripts/index.json"
 	act(t, m, "lessons", "")
 	require.Equal(t, []browser.Request{browser.FetchFile{Path: index}}, m.Window.TakeRequests())

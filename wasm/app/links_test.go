@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -19,7 +20,6 @@ import (
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/share"
-	"glassraft/web"
 )
 
 // linked returns a page with some events, and the fragment of its link.
@@ -37,7 +37,7 @@ func usual(t testing.TB) *app.Model {
 	t.Helper()
 	m, err := app.New(core.Defaults(), 3)
 	require.NoError(t, err)
-	m.Course.Lessons = web.Lessons()
+	m.Course.Lessons = slices.Clone(courseLessons())
 	return m
 }
 

@@ -34,11 +34,11 @@ func printed(m *Model) []string {
 // includes the lesson, the open dialog, the editor, the saved runs and the run.
 func TestWhatIsRefusedChangesNothing(t *testing.T) {
 	t.Parallel()
-	late := errors.New("refused at last")
+	late, lessons := errors.New("refused at last"), web.Lessons()
 	rapid.Check(t, func(t *rapid.T) {
 		m, err := New(core.Defaults(), 3)
 		require.NoError(t, err)
-		m.Course.Lessons = web.Lessons()
+		m.Course.Lessons = lessons
 		require.NoError(t, m.Update(Start{Window: browser.Window{Address: "https://example.org/", TabID: "t", Clock: func() int64 { return 1 }}}))
 		lesson := rapid.IntRange(0, len(m.Course.Lessons)-1).Draw(t, "lesson")
 		require.NoError(t, m.Update(Act{"open-lesson", m.Course.Lessons[lesson].Name}))
@@ -94,6 +94,9 @@ func TestALessonDoesNotNoticeWhatIsRefused(t *testing.T) {
 // and must not replay any.
 func TestContinueDoesNotReplayTheRun(t *testing.T) {
 	t.Parallel()
+	if testing.Short() {
+		t.Skip("it plays every lesson")
+	}
 	m, err := New(core.Defaults(), 3)
 	require.NoError(t, err)
 	m.Course.Lessons = web.Lessons()

@@ -2,6 +2,7 @@ package dispatch
 
 import (
 	"fmt"
+	"slices"
 
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/appearance"
@@ -26,6 +27,7 @@ func New(session *session.Model, dialogs *dialog.Model, appearance *appearance.M
 
 // Register adds actions to the table. Their order is that of the palette and the help.
 func (m *Model) Register(actions ...action.Action) {
+	m.table = slices.Grow(m.table, len(actions))
 	for _, a := range actions {
 		if a.Enabled == nil {
 			a.Enabled = func() bool { return true }
