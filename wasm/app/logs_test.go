@@ -18,6 +18,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/panels"
+	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/stage"
 )
 
@@ -271,4 +272,15 @@ func TestLogsThatCannotBeExplained(t *testing.T) {
 	require.Error(t, m.Update(app.LogsRead{}))
 	m.Notices.Error = ""
 	require.Equal(t, before, seen(m), "nothing is being read any more")
+}
+
+// The introduction is the one mode that logs replace instead of covering.
+func TestLogsEndTheIntroduction(t *testing.T) {
+	t.Parallel()
+	m := page(t, 3)
+	press(t, m, "tour")
+	require.NoError(t, m.Update(app.LogsRead{Answer: answer(t, "leader-killed/*.gz")}))
+	require.False(t, m.Navigation.OffersTour)
+	press(t, m, "logs-close")
+	require.True(t, m.Session.In(session.ModeFreePlay))
 }

@@ -127,10 +127,11 @@ func (m *Model) frameChanged() {
 }
 
 func (m *Model) logsOpening() error {
-	m.Navigation.OffersTour = false
 	m.Search.Cancel()
 	m.Lessons.CancelPlayback()
-	return m.Navigation.SkipIntro()
+	err := m.Navigation.SkipIntro()
+	m.Navigation.OffersTour = false
+	return err
 }
 
 // Moving reports whether the page changes as real time passes. The run does not play while a dialog is open.
