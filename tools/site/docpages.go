@@ -25,6 +25,7 @@ var docPages = []docPage{
 	{"teaching", "Teaching with Glassraft"},
 	{"lessons", "Writing lessons for Glassraft"},
 	{"scripts", "Writing scripts for Glassraft"},
+	{"language", "Glassraft's script language"},
 }
 
 func (p docPage) fileName() string { return p.name + ".html" }

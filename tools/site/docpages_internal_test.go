@@ -18,7 +18,7 @@ func TestLinksOfDocPages(t *testing.T) {
 		{"a heading of a rendered page", `<a href="lessons.md#translate">Translate</a>`, `<a href="lessons.html#translate">Translate</a>`},
 		{"a heading in docs", `It is <a href="hosting.md#put-it-on-the-web">on the web</a>.`, `It is on the web.`},
 		{"another file in docs", `See <a href="hosting.md">Hosting</a>.`, `See Hosting.`},
-		{"a link with markup", "<a href=\"language.md#breaks\">the\n<code>break</code> options</a>", "the\n<code>break</code> options"},
+		{"a link with markup", "<a href=\"driver.md#breaks\">the\n<code>break</code> options</a>", "the\n<code>break</code> options"},
 		{"a lesson", `<a href="../web/lessons/first-election.txt">One</a>`, `<a href="index.html#lesson.first-election">One</a>`},
 		{"another site", `<a href="https://raft.github.io">Raft</a>`, `<a href="https://raft.github.io">Raft</a>`},
 	} {
@@ -45,7 +45,7 @@ func TestDocPagesAreComplete(t *testing.T) {
 			found[page.Name+" "+address] = true
 		}
 	}
-	for _, want := range []string{"teaching.html lessons.html", "lessons.html scripts.html", "scripts.html lessons.html"} {
+	for _, want := range []string{"teaching.html lessons.html", "lessons.html scripts.html", "scripts.html lessons.html", "scripts.html language.html"} {
 		require.True(t, found[want], want)
 	}
 }

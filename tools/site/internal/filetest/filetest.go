@@ -1,4 +1,3 @@
-// Package filetest reads, writes and compares the files of a site in tests. Its functions end the test on any error.
 package filetest
 
 import (
