@@ -26,7 +26,7 @@ COVERAGE = .build/coverage.out
 PRINTED = .build/tests.txt
 EVENTS = .build/tests.json
 # The site that all tests share: see tools/site/sitetest.
-SITE = .build/site
+SITE = .build/test-site
 
 GO_TEST = RAPID_SEED=$(SEED) GLASSRAFT_SITE="$(CURDIR)/$(SITE)" \
 	.build/gotestsum --format-hide-empty-pkg --jsonfile $(EVENTS) -- -count=1 -timeout 40m

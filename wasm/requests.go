@@ -52,7 +52,7 @@ func (p *page) runBrowserRequest(request browser.Request) {
 	case browser.SavePicture:
 		p.whenSettled(host.Call("savePicture", e.Root, e.Name, e.PNG), func(answer js.Value, done bool) {
 			if !done {
-				p.update(app.Failed{Text: "The picture could not be made: " + answer.Get("message").String() + ". Please check the connection and reload the page."})
+				p.update(app.Failed{Text: "The picture could not be made: " + answer.Get("message").String() + "."})
 			}
 		})
 	case browser.FetchFile:

@@ -149,12 +149,12 @@ func TestHandout(t *testing.T) {
 	}
 }
 
-func TestPictureThatCannotBeLoaded(t *testing.T) {
+func TestPictureThatCannotBeMade(t *testing.T) {
 	t.Parallel()
-	p := startPageAt(t, e2e.Overrides{"/boot.js": bootWith(t, `glassraftHost.savePicture = () => Promise.reject(new Error("no such file"));`)}, "")
+	p := startPageAt(t, e2e.Overrides{"/boot.js": bootWith(t, `glassraftHost.savePicture = () => Promise.reject(new Error("out of memory"));`)}, "")
 	p.callText("load", threeNodes)
 	p.menu("picture-svg")
-	p.waitText("error", "The picture could not be made: no such file. Please check the connection and reload the page.")
+	p.waitText("error", "The picture could not be made: out of memory.")
 }
 
 // Messages are as large in the picture as on the page, where they shrink if there are many nodes.
