@@ -75,6 +75,7 @@ type ChromiumTab struct {
 	// Context is the tab's chromedp context, for commands that only Chromium has.
 	Context context.Context
 	close   func()
+	media   []*emulation.MediaFeature // All overrides so far, because each command replaces them.
 
 	mu       sync.Mutex
 	messages []Message
@@ -150,9 +151,9 @@ func (tab *ChromiumTab) Resize(width, height int64, phone bool) error {
 }
 
 func (tab *ChromiumTab) Media(feature, value string) error {
-	_, err := chromedp.Call(tab.Context, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{
-		Features: []*emulation.MediaFeature{{Name: feature, Value: value}},
-	})
+	tab.media = slices.DeleteFunc(tab.media, func(f *emulation.MediaFeature) bool { return f.Name == feature })
+	tab.media = append(tab.media, &emulation.MediaFeature{Name: feature, Value: value})
+	_, err := chromedp.Call(tab.Context, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: tab.media})
 	return err
 }
 

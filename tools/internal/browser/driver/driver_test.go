@@ -150,6 +150,8 @@ func TestTab(t *testing.T) {
 			require.NoError(p.t, p.Media(media[0], media[1]))
 			require.Equal(p.t, true, p.value(`matchMedia("(`+media[0]+`: `+media[1]+`)").matches`))
 		}
+		require.NoError(p.t, p.Media("prefers-color-scheme", "dark"))
+		require.Equal(p.t, true, p.value(`matchMedia("(prefers-reduced-motion: reduce)").matches`), "one feature does not reset another")
 	})
 	do("console and requests", func(p testTab) {
 		requests, err := p.Watch()
