@@ -53,7 +53,7 @@ func TestCrashedTabHasTheRunAgain(t *testing.T) {
 	require.Equal(t, was, p.position(), "as it was last saved")
 }
 
-func TestTwoTabsKeepTwoRuns(t *testing.T) {
+func TestSlowTwoTabsKeepTwoRuns(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.callText("load", threeNodes)
@@ -146,7 +146,7 @@ func TestFullStorageIsReportedOnce(t *testing.T) {
 }
 
 // To make room, the page deletes the oldest saved run that is not open in any tab, and says so.
-func TestFullStorageEvictsTheOldestRun(t *testing.T) {
+func TestSlowFullStorageEvictsTheOldestRun(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	// Loading discards the run that was playing by itself, which may already have been saved. The space that it frees
@@ -168,7 +168,7 @@ func TestFullStorageEvictsTheOldestRun(t *testing.T) {
 	require.Contains(t, p.text("banner-text"), "the page deleted your oldest one")
 }
 
-func TestForbiddenStorageIsReportedOnce(t *testing.T) {
+func TestSlowForbiddenStorageIsReportedOnce(t *testing.T) {
 	t.Parallel()
 	for name, forbid := range map[string]string{
 		"throws when named":   `for (const name of ["localStorage", "sessionStorage"]) Object.defineProperty(window, name, { get() { throw new DOMException("no", "SecurityError"); } });`,
@@ -204,7 +204,7 @@ func TestSettingsOutliveTheRun(t *testing.T) {
 }
 
 // Safari deletes saved data after a week without a visit. The page warns about that, but only in Safari.
-func TestSafariUsersAreWarnedAboutDeletion(t *testing.T) {
+func TestSlowSafariUsersAreWarnedAboutDeletion(t *testing.T) {
 	t.Parallel()
 	const warning = "Safari deletes them after a week without a visit"
 	safari := startPage(t, userAgent("Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7) AppleWebKit/605.1.15 (KHTML, like Gecko) Version/26.0 Safari/605.1.15"))

@@ -153,6 +153,7 @@ func TestPageWithoutItsLoader(t *testing.T) {
 	t.Parallel()
 	tab := open(t, e2e.Overrides{"/boot.js": http.NotFound})
 	const visible = `.checkVisibility({ visibilityProperty: true })`
+	e2e.Evaluate[any](t, tab, `document.getAnimations().forEach((animation) => { animation.pause(); animation.currentTime = 5_000; })`)
 	require.False(t, e2e.Evaluate[bool](t, tab, query(testID("late"))+visible))
 	e2e.Evaluate[any](t, tab, `document.getAnimations().forEach((animation) => animation.finish())`) // Skip the wait.
 	require.True(t, e2e.Evaluate[bool](t, tab, query(testID("late"))+visible))

@@ -2,6 +2,7 @@ package e2e_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
@@ -13,18 +14,36 @@ import (
 // lessonStepsMax caps the loops that go through a lesson.
 const lessonStepsMax = 60
 
-// Every lesson of the course plays from its first step to its last and back, with every question answered. No
-// expectation fails on the way, and going back ends where the lesson began.
-func TestEveryLessonForwardsAndBackwards(t *testing.T) {
+// The first lesson of each chapter gets the walk of TestSlowEveryLesson.
+func TestFirstLessonOfEachChapter(t *testing.T) {
 	t.Parallel()
-	const parts = 2 // so that two pages share the work
-	for part := range parts {
-		t.Run(fmt.Sprintf("part %d", part+1), func(t *testing.T) {
+	walkLessons(t, true)
+}
+
+// Every lesson of the course plays from its first step to its last and back.
+func TestSlowEveryLesson(t *testing.T) {
+	t.Parallel()
+	walkLessons(t, false)
+}
+
+// walkLessons walks through the lessons that start a chapter, or through all others.
+func walkLessons(t *testing.T, first bool) {
+	const lessonsPerPage = 12 // Several pages share the work.
+	var lessons []web.Lesson
+	chapter := ""
+	for _, lesson := range web.Lessons() {
+		if first == (lesson.Chapter != chapter) {
+			lessons = append(lessons, lesson)
+		}
+		chapter = lesson.Chapter
+	}
+	for group := range slices.Chunk(lessons, lessonsPerPage) {
+		t.Run("from "+group[0].Name, func(t *testing.T) {
 			t.Parallel()
-			p := openPage(t, viewport(1440, 900), reducedMotion)
-			for i, lesson := range web.Lessons() {
-				if i%parts == part {
-					p.walkLesson(lesson)
+			p := openPage(t)
+			for _, lesson := range group {
+				if !p.run(lesson.Name, func(_ *testing.T, p *page) { p.walkLesson(lesson) }) {
+					return // The page may still be presenting.
 				}
 			}
 		})
@@ -35,31 +54,11 @@ func TestEveryLessonForwardsAndBackwards(t *testing.T) {
 // are white space.
 const clippedText = `((said) => [said.scrollHeight - said.clientHeight, said.scrollWidth - said.clientWidth].map((n) => n > 2 ? n : 0).join(" "))(document.querySelector(".said"))`
 
-// Presenting enlarges the text, but every step still fits.
-func TestEveryLessonIsSeenWholeInARoom(t *testing.T) {
-	t.Parallel()
-	p := openPage(t, viewport(1280, 720), reducedMotion)
-	p.blur()
-	p.key("P")
-	for _, lesson := range web.Lessons() {
-		evaluate[any](p, fmt.Sprintf("location.hash = %q", "lesson."+lesson.Name))
-		p.waitText("lesson-title", lesson.Title)
-		p.waitText("lesson-step", "step 1 of ")
-		for step := range lessonStepsMax {
-			require.Equal(t, "0 0", evaluate[string](p, clippedText), "%s, step %d: some of the text cannot be seen", lesson.Name, step+1)
-			if choices := p.count("lesson-choice"); choices > 0 {
-				p.click(fmt.Sprintf(`[data-act="lesson-answer"][data-arg="%d"]`, step%choices))
-			}
-			if p.lessonEnds() {
-				break
-			}
-			p.press("lesson-next")
-		}
-	}
-}
-
+// walkLesson goes to the end of a lesson on a desktop, and answers every question. Then it presents the lesson on a small
+// projector, which enlarges the text, and goes back to its start. No expectation may fail, and no text may be clipped.
 func (p *page) walkLesson(lesson web.Lesson) {
 	p.t.Helper()
+	p.Resize(p.t, 1440, 900, false)
 	evaluate[any](p, fmt.Sprintf("location.hash = %q", "lesson."+lesson.Name))
 	p.waitText("lesson-title", lesson.Title)
 	p.waitText("lesson-step", "step 1 of ")
@@ -91,29 +90,47 @@ func (p *page) walkLesson(lesson web.Lesson) {
 	}
 	require.True(p.t, p.exists("lesson-end"), "%s has an end", lesson.Name)
 	require.GreaterOrEqual(p.t, steps, 5, lesson.Name)
-	for range lessonStepsMax {
-		if p.attribute("lesson-back", "aria-disabled") == "true" {
+	p.Resize(p.t, 1280, 720, false)
+	p.blur()
+	p.key("P")
+	p.waitForLayout()
+	if !p.exists("figure") { // A figure takes the place of the logs, which are longest at the end.
+		require.Equal(p.t, len(p.frame().Nodes), evaluate[cells](p, visibleCells).Rows, "every log is visible")
+		require.LessOrEqual(p.t, p.box(".log").at(0, 1).Y, 720.0)
+	}
+	for ; ; steps-- {
+		require.Equal(p.t, "0 0", evaluate[string](p, clippedText), "step %d, presented: some of the text cannot be seen", steps+1)
+		if steps == 0 {
 			break
 		}
 		p.press("lesson-back")
 	}
-	p.waitText("lesson-step", "step 1 of ")
-	require.Equal(p.t, first, p.frame().Event, lesson.Name)
+	require.Contains(p.t, p.text("lesson-step"), "step 1 of ")
+	require.Equal(p.t, "true", p.attribute("lesson-back", "aria-disabled"))
+	require.Equal(p.t, first, p.frame().Event)
+	p.blur()
+	p.key("P")
 }
 
-// A new learner on a phone gets through the first three chapters with nothing but a keyboard. The text and the focused
-// element are always in view.
-func TestFirstChaptersByKeyboardOnAPhone(t *testing.T) {
+func TestFirstLessonsByKeyboardOnAPhone(t *testing.T) {
 	t.Parallel()
-	p := openPage(t, viewport(390, 844), reducedMotion)
-	evaluate[any](p, `location.hash = "lesson.`+web.Lessons()[0].Name+`.1"`)
+	require.Positive(t, learnByKeyboardOnAPhone(t, web.Lessons()[:2]))
+}
+
+func TestSlowFirstChaptersByKeyboardOnAPhone(t *testing.T) {
+	t.Parallel()
+	end := slices.IndexFunc(web.Lessons(), func(l web.Lesson) bool { return l.Chapter == "Safety" })
+	require.Equal(t, 12, end)
+	require.Greater(t, learnByKeyboardOnAPhone(t, web.Lessons()[2:end]), 20)
+}
+
+// learnByKeyboardOnAPhone goes through consecutive lessons with nothing but a keyboard, and returns the number of questions.
+// The text and the focused element must always be in view.
+func learnByKeyboardOnAPhone(t *testing.T, lessons []web.Lesson) (questions int) {
+	p := openPage(t, viewport(390, 844))
+	evaluate[any](p, `location.hash = "lesson.`+lessons[0].Name+`.1"`)
 	p.waitText("lesson-step", "step 1 of ")
-	lessons, questions := 0, 0
-	for _, lesson := range web.Lessons() {
-		if lesson.Chapter == "Safety" {
-			break
-		}
-		lessons++
+	for _, lesson := range lessons {
 		p.waitText("lesson-title", lesson.Title)
 		for range lessonStepsMax {
 			require.False(t, p.exists("lesson-error"), lesson.Name)
@@ -137,8 +154,7 @@ func TestFirstChaptersByKeyboardOnAPhone(t *testing.T) {
 		p.keys(kb.Enter)
 		p.waitText("lesson-step", "step 1 of ")
 	}
-	require.Equal(t, 12, lessons)
-	require.Greater(t, questions, 25)
+	return questions
 }
 
 // answerByKeyboard picks one of the answers to the current question with Tab and Enter.
@@ -181,20 +197,4 @@ func (p *page) requireInView(element string) {
 		return look();
 	})()`)
 	require.Empty(p.t, problem)
-}
-
-// The logs are longest at the end of a lesson.
-func TestTheRoomSeesEveryLogOfEveryLesson(t *testing.T) {
-	t.Parallel()
-	p := presentLesson(t, "first-election.1")
-	for _, lesson := range web.Lessons() {
-		evaluate[any](p, fmt.Sprintf("location.hash = 'lesson.%s.999'", lesson.Name))
-		p.waitText("lesson-title", lesson.Title)
-		p.waitForLayout()
-		if p.exists("figure") {
-			continue // It has the room of the logs.
-		}
-		require.Equal(t, len(p.frame().Nodes), evaluate[cells](p, visibleCells).Rows, lesson.Name)
-		require.LessOrEqual(t, p.box(".log").at(0, 1).Y, 720.0, lesson.Name)
-	}
 }

@@ -20,7 +20,7 @@ const violations = `
 
 func TestPolicyIsNeverViolated(t *testing.T) {
 	t.Parallel()
-	p := openPage(t, func(p *page) { p.Preload(t, violations) })
+	p := openAnimatedPage(t, func(p *page) { p.Preload(t, violations) })
 	p.call("step(60)")
 	p.stepUntil(hasLeader)
 	p.clickNode(p.leader().ID)
@@ -56,13 +56,12 @@ func TestPolicyRefuses(t *testing.T) {
 		{"a form", element("form", `e.action = "/x"`) + `e.submit();`, "form-action"},
 		{"another base", `const e = document.createElement("base"); e.href = "http://127.0.0.1:9/"; document.head.append(e);`, "base-uri"},
 	}
+	harness, err := startOnce()
+	require.NoError(t, err)
+	tab := harness.NewTab(t, unstarted(t))
+	tab.Preload(t, violations+"globalThis.ran = false;")
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
-			t.Parallel()
-			harness, err := startOnce()
-			require.NoError(t, err)
-			tab := harness.NewTab(t, unstarted(t))
-			tab.Preload(t, violations+"globalThis.ran = false;")
 			tab.Navigate(t, tab.URL)
 			e2e.Evaluate[any](t, tab, `new Promise((resolve) => setTimeout(() => {
 				try { `+test.attempt+` } catch { } finally { resolve(); }

@@ -72,25 +72,37 @@ func TestBrowserAndNativeRunsAreTheSame(t *testing.T) {
 	}
 }
 
-// TestAnyRunIsTheSameInTheBrowser plays random runs with every kind of event and fault, both natively and in the page.
+// Random runs with faults have the same trace in the page as natively.
 func TestAnyRunIsTheSameInTheBrowser(t *testing.T) {
 	t.Parallel()
-	const runs, perTab = 2000, 200
+	compareRandomRuns(t, 0, quickRuns, map[core.EventKind]int{})
+}
+
+// These runs are enough to contain every kind of event.
+func TestSlowManyRunsAreTheSameInTheBrowser(t *testing.T) {
+	t.Parallel()
+	const runs, perTab = 2000, 380
 	kinds := map[core.EventKind]int{}
-	for first := uint64(0); first < runs; first += perTab {
+	for first := uint64(quickRuns); first < runs; first += perTab {
 		// Each tab has its own time limit.
-		t.Run(fmt.Sprintf("from %d", first), func(t *testing.T) {
-			p := openPage(t)
-			for seed := first; seed < first+perTab; seed += batch {
-				sameInTheBrowser(p, seed, kinds)
-			}
-		})
+		t.Run(fmt.Sprintf("from %d", first), func(t *testing.T) { compareRandomRuns(t, first, perTab, kinds) })
 	}
 	never := []core.EventKind{core.KindWipeDisk, core.KindRestoreDisk, core.KindForceNewCluster, core.KindMend} // see schedule.Chaos
 	for _, kind := range core.EventKinds() {
 		if !slices.Contains(never, kind) {
 			require.Positive(t, kinds[kind], "no run contains a %v", kind)
 		}
+	}
+}
+
+// quickRuns is the number of random runs that make test compares.
+const quickRuns = 100
+
+// compareRandomRuns compares the runs of count seeds, and counts their events by kind.
+func compareRandomRuns(t *testing.T, first, count uint64, kinds map[core.EventKind]int) {
+	p := openPage(t)
+	for seed := first; seed < first+count; seed += batch {
+		sameInTheBrowser(p, seed, kinds)
 	}
 }
 

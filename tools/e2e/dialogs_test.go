@@ -48,7 +48,7 @@ func TestNewClusterWithOptions(t *testing.T) {
 }
 
 // An invalid value gets an error next to its field, and the run does not change.
-func TestWrongInputIsAnsweredBesideItsField(t *testing.T) {
+func TestSlowWrongInputIsAnsweredBesideItsField(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.callText("load", ledCluster)
@@ -158,57 +158,47 @@ func TestPalette(t *testing.T) {
 	p.key(kb.Escape)
 }
 
-func TestHelpListsEveryKey(t *testing.T) {
+func TestDialogContents(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.press("help")
-	keys := evaluate[[]string](p, `[...document.querySelectorAll(".keys dt")].map((k) => k.textContent)`)
-	for _, key := range []string{"Space", "Left", "Right", "Shift + Right", "Shift + Left", ".", "?", "Ctrl + K", "1 to 9", "Shift + P", "w"} {
-		require.Contains(t, keys, key)
-	}
-	require.Equal(t, len(keys), evaluate[int](p, `document.querySelectorAll(".keys dd").length`))
-	require.True(t, evaluate[bool](p, `document.querySelector("dialog").open && document.querySelector("dialog").matches(":modal")`))
-	p.press("dialog-close")
-	require.False(t, p.exists("dialog"))
-}
 
-func TestSafetyListsEveryProperty(t *testing.T) {
-	t.Parallel()
-	p := openPage(t)
-	p.callText("load", threeNodes)
-	require.Contains(t, p.text("safety"), "hold")
-	p.press("safety")
-	names := evaluate[[]string](p, `[...document.querySelectorAll(".safety dt")].map((k) => k.textContent)`)
-	require.Greater(t, len(names), 8)
-	for _, name := range names {
-		require.True(t, strings.HasPrefix(name, "✓ "), name)
-	}
-	for _, meaning := range evaluate[[]string](p, `[...document.querySelectorAll(".safety dd")].map((k) => k.textContent)`) {
-		require.Greater(t, len(meaning), 20, "each has an explanation")
-	}
-	p.key(kb.Escape)
-	require.False(t, p.exists("dialog"))
-}
+	p.run("help lists every key", func(t *testing.T, p *page) {
+		p.press("help")
+		keys := evaluate[[]string](p, `[...document.querySelectorAll(".keys dt")].map((k) => k.textContent)`)
+		for _, key := range []string{"Space", "Left", "Right", "Shift + Right", "Shift + Left", ".", "?", "Ctrl + K", "1 to 9", "Shift + P", "w"} {
+			require.Contains(t, keys, key)
+		}
+		require.Equal(t, len(keys), evaluate[int](p, `document.querySelectorAll(".keys dd").length`))
+		require.True(t, evaluate[bool](p, `document.querySelector("dialog").open && document.querySelector("dialog").matches(":modal")`))
+		p.press("dialog-close")
+		require.False(t, p.exists("dialog"))
+	})
 
-func TestLookAtANodesOwnValue(t *testing.T) {
-	t.Parallel()
-	p := openPage(t)
-	p.callText("load", ledCluster)
-	before := p.traceHash()
-	for _, row := range []struct{ node, key, want string }{
-		{"2", "x", "S2 has 1 for x"},
-		{"3", "y", "S3 has nothing for y"},
-	} {
-		p.menu("read-local")
-		p.submit(field{"node", row.node}, field{"key", row.key})
-		require.Contains(t, p.text("notice"), row.want)
-		require.Contains(t, p.text("notice"), "may be old")
-		require.Equal(t, before, p.traceHash(), "a local read adds no event")
-	}
+	p.run("safety lists every property", func(t *testing.T, p *page) {
+		p.callText("load", threeNodes)
+		require.Contains(t, p.text("safety"), "hold")
+		p.press("safety")
+		names := evaluate[[]string](p, `[...document.querySelectorAll(".safety dt")].map((k) => k.textContent)`)
+		require.Greater(t, len(names), 8)
+		for _, name := range names {
+			require.True(t, strings.HasPrefix(name, "✓ "), name)
+		}
+		for _, meaning := range evaluate[[]string](p, `[...document.querySelectorAll(".safety dd")].map((k) => k.textContent)`) {
+			require.Greater(t, len(meaning), 20, "each has an explanation")
+		}
+		p.key(kb.Escape)
+		require.False(t, p.exists("dialog"))
+	})
+
+	p.run("typing replaces the example of a dialog", func(t *testing.T, p *page) {
+		p.menu("run-until")
+		p.keys("leaders = 2")
+		require.Equal(t, "leaders = 2", evaluate[string](p, query(testID("field.condition"))+".value"))
+	})
 }
 
 // While a run plays, the weather brings faults by itself, and it stops at the time that was set.
-func TestWeather(t *testing.T) {
+func TestSlowWeather(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.callText("load", "glassraft 1\nconfig seed=1\nadd-nodes 5 voters=(1,2,3,4,5)\n")
@@ -242,22 +232,6 @@ func TestLongDialogsOpenAtTheTop(t *testing.T) {
 		}
 		p.key(kb.Escape)
 	}
-}
-
-func TestHelpOpensAtItsTop(t *testing.T) {
-	t.Parallel()
-	p := openPage(t, viewport(1280, 600))
-	p.press("help")
-	require.Equal(t, 0, evaluate[int](p, `document.querySelector("dialog").scrollTop`))
-	require.Greater(t, evaluate[int](p, `document.querySelector("dialog").scrollHeight`), 600)
-}
-
-func TestTypingReplacesTheExampleOfADialog(t *testing.T) {
-	t.Parallel()
-	p := openPage(t)
-	p.menu("run-until")
-	p.keys("leaders = 2")
-	require.Equal(t, "leaders = 2", evaluate[string](p, query(testID("field.condition"))+".value"))
 }
 
 // requireWrong checks that the open dialog shows an error next to a field, and that screen readers get it, too.

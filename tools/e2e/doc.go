@@ -5,6 +5,9 @@
 // for them, never for a fixed time. One site and one browser serve all tests; each test opens its own tab, with storage of
 // its own.
 //
+// Loading the page costs a processor second and a click a few hundredths, so small tests share a page as subtests. Tests
+// named TestSlow... go through every lesson, window size or row of a table; make test leaves them to make test-slow.
+//
 // Tests use the methods of Tab for whatever the browsers do differently. The package tools/internal/browser/driver has the
 // differences, and unsupported_test.go lists what a browser can't do.
 //

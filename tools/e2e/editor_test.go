@@ -18,7 +18,7 @@ func newScriptInput(p *page) (input string) {
 // completions is JavaScript for the words that the editor suggests.
 const completions = `[...document.querySelectorAll('[data-testid="script-word"]')].map((word) => word.textContent)`
 
-func TestConditionsCompleteInTheEditor(t *testing.T) {
+func TestSlowConditionsCompleteInTheEditor(t *testing.T) {
 	t.Parallel()
 	for typed, width := range map[string]int64{"expect ": 1440, "run until ": 390} {
 		t.Run(typed, func(t *testing.T) {
@@ -58,7 +58,7 @@ func TestReloadBringsTheEditorBack(t *testing.T) {
 }
 
 // The editor works even if the browser can't store its text, or if the stored text is damaged.
-func TestEditorWithoutStorage(t *testing.T) {
+func TestSlowEditorWithoutStorage(t *testing.T) {
 	t.Parallel()
 	for name, before := range map[string]string{
 		"forbidden": `Object.defineProperty(window, "sessionStorage", { get() { throw new DOMException("no", "SecurityError"); } });`,
@@ -82,7 +82,7 @@ func TestEditorWithoutStorage(t *testing.T) {
 }
 
 // Even on a small screen, the text field is large enough to write in.
-func TestTheEditorHasRoom(t *testing.T) {
+func TestSlowTheEditorHasRoom(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1280, 720))
 	p.menu("lesson-new")

@@ -9,7 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestHostileTextStaysText(t *testing.T) {
+func TestSlowHostileTextStaysText(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	evaluate[any](p, `(() => {

@@ -23,7 +23,7 @@ func TestTheExerciseStaysInView(t *testing.T) {
 	require.True(t, p.exists("lesson-onward"), "the way back leads to the end of the lesson")
 }
 
-func TestTheExerciseStaysInViewOnAPhone(t *testing.T) {
+func TestSlowTheExerciseStaysInViewOnAPhone(t *testing.T) {
 	t.Parallel()
 	p := lessonAt(t, lastStep, 390, 844, chromedp.EmulateMobile)
 	p.press("lesson-explore")
@@ -35,7 +35,7 @@ func TestTheExerciseStaysInViewOnAPhone(t *testing.T) {
 }
 
 // The exercise of “A split vote” asks for a longer timeout than the present one.
-func TestTheDialogShowsThePresentTimeout(t *testing.T) {
+func TestSlowTheDialogShowsThePresentTimeout(t *testing.T) {
 	t.Parallel()
 	p := lessonAt(t, "split-vote.999", 1280, 720)
 	p.press("start")

@@ -103,7 +103,7 @@ func TestExportsMatchTheEngine(t *testing.T) {
 }
 
 // Even if the host compresses nothing, and whatever the site's path, the page gets the export program compressed.
-func TestExportsOnAPlainHost(t *testing.T) {
+func TestSlowExportsOnAPlainHost(t *testing.T) {
 	t.Parallel()
 	h := newHost(t, nil)
 	p := &page{h.harness.NewTabAt(t, h.url), t}
@@ -120,7 +120,7 @@ func TestExportsOnAPlainHost(t *testing.T) {
 }
 
 // If an export fails, the page says why in one sentence and keeps working.
-func TestExportThatFails(t *testing.T) {
+func TestSlowExportThatFails(t *testing.T) {
 	t.Parallel()
 	const loading = `The export could not be loaded: `
 	saying := func(sentence string) e2e.Overrides {
@@ -276,7 +276,7 @@ func requireSVG(text string) func(t *testing.T, content []byte) {
 }
 
 // Porcupine's page shows the keys and values of a script, which may come from anyone.
-func TestHistoryShowsValuesAsText(t *testing.T) {
+func TestSlowHistoryShowsValuesAsText(t *testing.T) {
 	t.Parallel()
 	first, second := strconv.Quote(`<img src=x onerror=document.title='changed'>`), strconv.Quote(`</script><b>&lt;   &`)
 	const key = "<i>"

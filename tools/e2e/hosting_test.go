@@ -110,7 +110,7 @@ func TestPageOnAPlainHost(t *testing.T) {
 	p.requireHealthy()
 }
 
-func TestUpstreamScriptsOnAPlainHost(t *testing.T) {
+func TestSlowUpstreamScriptsOnAPlainHost(t *testing.T) {
 	t.Parallel()
 	h := newHost(t, nil)
 	p := &page{h.harness.NewTabAt(t, h.url), t}

@@ -28,7 +28,7 @@ func (p *page) stepIntroUntil(button string) {
 // find the rest of the page around the same run.
 func TestIntroOnTheFirstVisit(t *testing.T) {
 	t.Parallel()
-	p := startPage(t, viewport(1280, 720))
+	p := startPage(t, viewport(1280, 720), frameClock(80))
 	hidden := []string{testID("lessons"), testID("logs"), testID("timeline"), testID("play") + ".primary"}
 	said := p.text("lesson-say")
 	require.Contains(t, said, "Five nodes")
@@ -57,9 +57,9 @@ func TestIntroOnTheFirstVisit(t *testing.T) {
 }
 
 // The text above the nodes grows and shrinks, and so could push them around.
-func TestIntroKeepsTheStageInPlaceOnAPhone(t *testing.T) {
+func TestSlowIntroKeepsTheStageInPlaceOnAPhone(t *testing.T) {
 	t.Parallel()
-	p := startPage(t, viewport(390, 844, chromedp.EmulateMobile))
+	p := startPage(t, viewport(390, 844, chromedp.EmulateMobile), frameClock(80))
 	top := p.box(testID("stage")).Y
 	p.stepIntroUntil("lesson-next")
 	require.Equal(t, top, p.box(testID("stage")).Y)
@@ -71,7 +71,7 @@ func TestIntroKeepsTheStageInPlaceOnAPhone(t *testing.T) {
 }
 
 // Pause and Skip work with the mouse, and with the keys that they name.
-func TestIntroIsPausedAndSkipped(t *testing.T) {
+func TestSlowIntroIsPausedAndSkipped(t *testing.T) {
 	t.Parallel()
 	for name, by := range map[string]struct{ pause, skip func(*page) }{
 		"mouse": {
@@ -82,7 +82,7 @@ func TestIntroIsPausedAndSkipped(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			p := startPage(t, viewport(1280, 720))
+			p := startPage(t, viewport(1280, 720), frameClock(10))
 			p.waitText("minute-play", "Pause")
 			by.pause(p)
 			p.waitText("minute-play", "Play")
@@ -101,7 +101,7 @@ func TestIntroIsPausedAndSkipped(t *testing.T) {
 }
 
 // At the start, three buttons suggest what to do next.
-func TestStartButtons(t *testing.T) {
+func TestSlowStartButtons(t *testing.T) {
 	t.Parallel()
 	for door, leads := range map[string]string{
 		"tour":    query(testID("tour-leave")) + " !== null",

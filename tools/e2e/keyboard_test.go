@@ -45,7 +45,7 @@ func TestTabReachesEverything(t *testing.T) {
 
 func TestKeysDoEverything(t *testing.T) {
 	t.Parallel()
-	p := openPage(t)
+	p := openAnimatedPage(t)
 	p.callText("load", threeNodes)
 	p.stepUntil(hasLeader)
 	p.stepUntil(applied(1, 1, 2, 3))
@@ -112,89 +112,100 @@ func TestKeysDoEverything(t *testing.T) {
 	require.Equal(t, usual, speed())
 }
 
-func TestTypingIsNoShortcut(t *testing.T) {
+func TestFocusedElementsGetTheirKeys(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.callText("load", threeNodes)
-	p.stepUntil(hasLeader)
-	p.stepUntil(applied(1, 1, 2, 3))
-	leader := p.leader().ID
-	before := p.frameText()
-	const typed = "set x pxrsmdc?123+-"
-	p.request(typed)
-	for _, key := range []string{kb.ArrowLeft, kb.Home, kb.ArrowRight, kb.End} {
-		p.keys(key)
-	}
-	require.Equal(t, before, p.frameText())
-	require.False(t, p.exists("dialog"))
-	require.Equal(t, typed, evaluate[string](p, query(testID("request"))+".value"))
 
-	p.key(kb.Enter)
-	require.Equal(t, fmt.Sprintf("propose %d %s", leader, typed), p.lastLine())
-	require.Equal(t, "request", evaluate[string](p, "document.activeElement.dataset.testid"), "the focus stays for the next request")
-	p.keys(kb.Backspace)
-	p.WaitUntil(t, query(testID("request"))+".value === "+quoted(t, typed[:len(typed)-1]))
-}
-
-func TestFocusedThingsTakeEnterAndSpace(t *testing.T) {
-	t.Parallel()
-	p := openPage(t)
-	p.callText("load", threeNodes)
-	for _, key := range []string{kb.Enter, " "} {
-		p.focus(testID("node.2"))
-		p.key(key)
-		require.Equal(t, "true", p.attribute("node.2", "aria-pressed"))
-		require.False(t, p.frame().Playing, "space on a node selects it")
-		p.key(key)
-		require.Equal(t, "false", p.attribute("node.2", "aria-pressed"))
-	}
-	for i, key := range []string{kb.Enter, " "} {
-		event := p.frame().Event
-		p.focus(testID("next"))
-		p.key(key)
-		require.Greater(t, p.frame().Event, event, "row %d", i)
-		require.False(t, p.frame().Playing)
-		require.Equal(t, "next", evaluate[string](p, "document.activeElement.dataset.testid"))
-		p.call("back()")
-		require.Equal(t, event, p.frame().Event, "one press is one step")
-	}
-	// The page leaves the browser its own shortcuts.
-	event := p.frame().Event
-	p.keys(kb.ArrowRight, chromedp.KeyModifiers(kb.ModifierCtrl))
-	require.Equal(t, event, p.frame().Event)
-}
-
-func TestSliderMovesByKeysOfItsOwn(t *testing.T) {
-	t.Parallel()
-	p := openPage(t)
-	p.callText("load", threeNodes)
-	p.call("step(10)")
-	end := p.frame().Event
-	p.focus(testID("scrub"))
-	p.key(kb.ArrowLeft)
-	require.Equal(t, end-1, p.frame().Event)
-	p.key(kb.Home)
-	require.Equal(t, 0, p.frame().Event)
-	p.key(kb.End)
-	require.Equal(t, end, p.frame().Event)
-	require.Equal(t, end, evaluate[int](p, "Number("+query(testID("scrub"))+".value)"))
-}
-
-// The Enter that ends a word in a Japanese input method does not send the request.
-func TestInputMethodsKeepTheirKeys(t *testing.T) {
-	t.Parallel()
-	p := openPage(t)
-	p.stepUntil(hasLeader)
-	was := p.frame().Event
-	p.waitForDraw(func() {
-		evaluate[any](p, `{
+	// The Enter that ends a word in a Japanese input method does not send the request.
+	p.run("input methods keep their keys", func(t *testing.T, p *page) {
+		p.stepUntil(hasLeader)
+		was := p.frame().Event
+		p.waitForDraw(func() {
+			evaluate[any](p, `{
 			const field = document.querySelector('[data-input="request"]');
 			for (const isComposing of [true, false]) {
 				field.dispatchEvent(new KeyboardEvent("keydown", { key: "Enter", bubbles: true, isComposing }));
 			}
 		}`)
+		})
+		require.Equal(t, was+1, p.frame().Event)
 	})
-	require.Equal(t, was+1, p.frame().Event)
+
+	p.run("focused things take enter and space", func(t *testing.T, p *page) {
+		p.callText("load", threeNodes)
+		for _, key := range []string{kb.Enter, " "} {
+			p.focus(testID("node.2"))
+			p.key(key)
+			require.Equal(t, "true", p.attribute("node.2", "aria-pressed"))
+			require.False(t, p.frame().Playing, "space on a node selects it")
+			p.key(key)
+			require.Equal(t, "false", p.attribute("node.2", "aria-pressed"))
+		}
+		for i, key := range []string{kb.Enter, " "} {
+			event := p.frame().Event
+			p.focus(testID("next"))
+			p.key(key)
+			require.Greater(t, p.frame().Event, event, "row %d", i)
+			require.False(t, p.frame().Playing)
+			require.Equal(t, "next", evaluate[string](p, "document.activeElement.dataset.testid"))
+			p.call("back()")
+			require.Equal(t, event, p.frame().Event, "one press is one step")
+		}
+		// The page leaves the browser its own shortcuts.
+		event := p.frame().Event
+		p.keys(kb.ArrowRight, chromedp.KeyModifiers(kb.ModifierCtrl))
+		require.Equal(t, event, p.frame().Event)
+	})
+
+	p.run("slider moves by keys of its own", func(t *testing.T, p *page) {
+		p.callText("load", threeNodes)
+		p.call("step(10)")
+		end := p.frame().Event
+		p.focus(testID("scrub"))
+		p.key(kb.ArrowLeft)
+		require.Equal(t, end-1, p.frame().Event)
+		p.key(kb.Home)
+		require.Equal(t, 0, p.frame().Event)
+		p.key(kb.End)
+		require.Equal(t, end, p.frame().Event)
+		require.Equal(t, end, evaluate[int](p, "Number("+query(testID("scrub"))+".value)"))
+	})
+
+	// Tab does not leave an open dialog. When the dialog closes, the focus returns to where it was.
+	p.run("focus comes back from a dialog", func(t *testing.T, p *page) {
+		p.callText("load", ledCluster)
+		p.focus(testID("safety"))
+		p.key(kb.Enter)
+		for range 6 {
+			p.keys(kb.Tab)
+			require.NotContains(t, []string{"next", "play", "back", "request"}, evaluate[string](p, "document.activeElement?.dataset.testid ?? ''"))
+		}
+		p.key(kb.Escape)
+		require.False(t, p.exists("dialog"))
+		require.Equal(t, "safety", evaluate[string](p, "document.activeElement?.dataset.testid ?? ''"))
+	})
+
+	p.run("typing is no shortcut", func(t *testing.T, p *page) {
+		p.callText("load", threeNodes)
+		p.stepUntil(hasLeader)
+		p.stepUntil(applied(1, 1, 2, 3))
+		leader := p.leader().ID
+		before := p.frameText()
+		const typed = "set x pxrsmdc?123+-"
+		p.request(typed)
+		for _, key := range []string{kb.ArrowLeft, kb.Home, kb.ArrowRight, kb.End} {
+			p.keys(key)
+		}
+		require.Equal(t, before, p.frameText())
+		require.False(t, p.exists("dialog"))
+		require.Equal(t, typed, evaluate[string](p, query(testID("request"))+".value"))
+
+		p.key(kb.Enter)
+		require.Equal(t, fmt.Sprintf("propose %d %s", leader, typed), p.lastLine())
+		require.Equal(t, "request", evaluate[string](p, "document.activeElement.dataset.testid"), "the focus stays for the next request")
+		p.keys(kb.Backspace)
+		p.WaitUntil(t, query(testID("request"))+".value === "+quoted(t, typed[:len(typed)-1]))
+	})
 }
 
 // A finger that drags a node causes no click, so the next click, by a key, counts.
@@ -311,20 +322,4 @@ func TestKeyboardAlone(t *testing.T) {
 	require.Equal(t, "crash 2", p.lastLine())
 	require.NotEqual(t, hash, p.traceHash())
 	require.Zero(t, evaluate[int](p, "pointed"), "no mouse was used")
-}
-
-// Tab does not leave an open dialog. When the dialog closes, the focus returns to where it was.
-func TestFocusComesBackFromADialog(t *testing.T) {
-	t.Parallel()
-	p := openPage(t)
-	p.callText("load", ledCluster)
-	p.focus(testID("safety"))
-	p.key(kb.Enter)
-	for range 6 {
-		p.keys(kb.Tab)
-		require.NotContains(t, []string{"next", "play", "back", "request"}, evaluate[string](p, "document.activeElement?.dataset.testid ?? ''"))
-	}
-	p.key(kb.Escape)
-	require.False(t, p.exists("dialog"))
-	require.Equal(t, "safety", evaluate[string](p, "document.activeElement?.dataset.testid ?? ''"))
 }

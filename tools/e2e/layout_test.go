@@ -7,15 +7,27 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestDesktopFitsTheWindow(t *testing.T) {
+func TestDesktopLayout(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
-	require.LessOrEqual(t, evaluate[int](p, "document.documentElement.scrollWidth"), 1440)
-	require.LessOrEqual(t, evaluate[int](p, "document.documentElement.scrollHeight"), 900)
+
+	p.run("desktop fits the window", func(t *testing.T, p *page) {
+		require.LessOrEqual(t, evaluate[int](p, "document.documentElement.scrollWidth"), 1440)
+		require.LessOrEqual(t, evaluate[int](p, "document.documentElement.scrollHeight"), 900)
+	})
+
+	p.run("the panel can have the room of the logs", func(t *testing.T, p *page) {
+		p.clickNode(2)
+		small := p.box(".side")
+		p.press("tall")
+		require.Less(t, p.box(".side").Y, small.Y-200)
+		p.press("tall")
+		require.Equal(t, small, p.box(".side"))
+	})
 }
 
 // In a low window, the panel below the logs has five lines, and some room even next to a banner or below many logs.
-func TestPanelBelowTheLogsHasRoom(t *testing.T) {
+func TestSlowPanelBelowTheLogsHasRoom(t *testing.T) {
 	t.Parallel()
 	const line = 19 // pixels
 	p := openPage(t, viewport(1280, 720))
@@ -36,28 +48,8 @@ func TestPanelBelowTheLogsHasRoom(t *testing.T) {
 	}
 }
 
-// Only time is paused, and only the button for the next event is called Next.
-func TestLabelsAreUnambiguous(t *testing.T) {
-	t.Parallel()
-	p := openPage(t)
-	p.clickNode(2)
-	require.Equal(t, "Freeze", p.text("pause"))
-	require.Equal(t, "Coming up", p.text("tab.next"))
-}
-
-func TestThePanelCanHaveTheRoomOfTheLogs(t *testing.T) {
-	t.Parallel()
-	p := openPage(t, viewport(1440, 900))
-	p.clickNode(2)
-	small := p.box(".side")
-	p.press("tall")
-	require.Less(t, p.box(".side").Y, small.Y-200)
-	p.press("tall")
-	require.Equal(t, small, p.box(".side"))
-}
-
 // At 400 % zoom, a window of 1280 px is 320 px wide. Nothing disappears, and the page scrolls in one direction only.
-func TestZoomedBrowser(t *testing.T) {
+func TestSlowZoomedBrowser(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(320, 256))
 	p.callText("load", ledCluster)

@@ -11,16 +11,19 @@ import (
 // Figure 7 fits on the screen, next to the lesson that builds it.
 func TestFigureSevenIsOnTheScreen(t *testing.T) {
 	t.Parallel()
+	p := openPage(t)
 	for _, size := range [][2]int64{{1280, 720}, {1440, 900}, {1920, 1080}} {
-		p := lessonAt(t, "figure-7.5", size[0], size[1])
+		p.Resize(t, size[0], size[1], false)
+		p.openLesson("figure-7.5")
 		require.Equal(t, cells{12, 7, []string{}}, evaluate[cells](p, visibleCells), "%v", size)
 		require.LessOrEqual(t, evaluate[int](p, "document.documentElement.scrollHeight"), int(size[1]), "%v", size)
 	}
-	p := lessonAt(t, "figure-7.5", 390, 844, chromedp.EmulateMobile, chromedp.EmulateTouch)
-	require.Equal(t, cells{12, 7, []string{}}, evaluate[cells](p, visibleCells))
-
-	p = lessonAt(t, "log-repair.3", 1280, 720)
+	p.Resize(t, 1280, 720, false)
+	p.openLesson("log-repair.3")
 	require.Equal(t, cells{5, 3, []string{}}, evaluate[cells](p, visibleCells), "with words in every entry")
+
+	p = lessonAt(t, "figure-7.5", 390, 844, chromedp.EmulateMobile, chromedp.EmulateTouch)
+	require.Equal(t, cells{12, 7, []string{}}, evaluate[cells](p, visibleCells))
 }
 
 // shapeOf is JavaScript for a function that returns an element's position and size in the window. For shapes on the
@@ -32,8 +35,9 @@ const shapeOf = `((element) => {
 })`
 
 // No two texts on the timeline or on the stage overlap.
-func TestLabelsDoNotOverlap(t *testing.T) {
+func TestSlowLabelsDoNotOverlap(t *testing.T) {
 	t.Parallel()
+	p := openPage(t)
 	const clashes = `(() => {
 		const words = [...document.querySelectorAll(".mark text, .broken-text, .message .label:not(.quiet), .node :is(.note, .detail)")]
 			.filter((e) => e.textContent.trim() !== "").map((e) => [e.textContent, ` + shapeOf + `(e)]);
@@ -42,25 +46,29 @@ func TestLabelsDoNotOverlap(t *testing.T) {
 	})()`
 	for _, link := range []string{"wiped-and-asked.4", "figure-7.5", "figure-8-overwritten.6", "vote-not-on-disk.5", "split-vote.3"} {
 		for _, size := range [][2]int64{{1440, 900}, {390, 844}} {
-			p := lessonAt(t, link, size[0], size[1])
+			p.Resize(t, size[0], size[1], false)
+			p.openLesson(link)
 			require.Empty(t, evaluate[[]string](p, clashes), "%s at %v", link, size)
 		}
 	}
 }
 
 // A lesson's whole text is visible at once, even next to the answer to the previous question and while presenting.
-func TestLessonTextIsNotClipped(t *testing.T) {
+func TestSlowLessonTextIsNotClipped(t *testing.T) {
 	t.Parallel()
+	p := openPage(t)
 	const hidden = `((said) => said.scrollHeight - said.clientHeight)(document.querySelector(".said"))`
 	for _, size := range [][2]int64{{1280, 720}, {1440, 900}, {1920, 1080}} {
 		for _, link := range []string{"02a-first-election.4", "03b-slow-follower.5"} {
-			p := lessonAt(t, link, size[0], size[1])
+			p.Resize(t, size[0], size[1], false)
+			p.openLesson(link)
 			require.LessOrEqual(t, evaluate[int](p, hidden), 2, "%s, %v", link, size)
 			require.Equal(t, "auto", evaluate[string](p, `getComputedStyle(document.querySelector(".said")).columnCount`), "columns would break lines in mid-sentence")
 			p.blur()
 			p.key("P")
 			p.waitForLayout()
 			require.LessOrEqual(t, evaluate[int](p, hidden), 2, "%s, %v, presented", link, size)
+			p.key("P")
 		}
 	}
 }
@@ -73,10 +81,12 @@ const crampedButtons = `[...document.querySelectorAll(".lesson button")].filter(
 }).map((b) => b.textContent)`
 
 // A lesson's buttons have room for their text and, on a phone, for a finger.
-func TestButtonsOfALessonHaveRoom(t *testing.T) {
+func TestSlowButtonsOfALessonHaveRoom(t *testing.T) {
 	t.Parallel()
+	p := openPage(t)
 	for _, size := range [][2]int64{{1280, 720}, {390, 844}} {
-		p := lessonAt(t, "applied-too-high.99", size[0], size[1])
+		p.Resize(t, size[0], size[1], false)
+		p.openLesson("applied-too-high.99")
 		require.True(t, p.exists("lesson-onward"))
 		require.Empty(t, evaluate[[]string](p, crampedButtons), "%v", size)
 		if size[0] < 640 {
@@ -90,15 +100,17 @@ func TestButtonsOfALessonHaveRoom(t *testing.T) {
 
 // However long the text of a lesson is, and the numbers above it, the playback buttons and the lesson's buttons stay
 // where they are.
-func TestButtonsStayWhereTheyAre(t *testing.T) {
+func TestSlowButtonsStayWhereTheyAre(t *testing.T) {
 	t.Parallel()
+	p := openPage(t)
 	const places = `["play", "menu.View", "safety", "lesson-back", "lesson-next"].map((id) => {
 		const b = document.querySelector('[data-testid="' + id + '"]').getBoundingClientRect();
 		return id === "safety" ? id + " " + b.top : id + " " + b.left + " " + b.top + " " + b.width;
 	})`
 	for _, size := range [][2]int64{{1280, 720}, {1440, 900}} {
 		for _, link := range []string{"one-copy.1", "random-timeouts.7", "broken-triangle.1"} {
-			p := lessonAt(t, link, size[0], size[1])
+			p.Resize(t, size[0], size[1], false)
+			p.openLesson(link)
 			first := evaluate[[]string](p, places)
 			steps := 1
 			for ; !p.lessonEnds(); steps++ {
@@ -117,14 +129,15 @@ func TestButtonsStayWhereTheyAre(t *testing.T) {
 }
 
 // From one step to the next, the nodes and the columns and rows of the logs stay where they are.
-func TestNothingMovesBetweenSteps(t *testing.T) {
+func TestSlowNothingMovesBetweenSteps(t *testing.T) {
 	t.Parallel()
+	p := openPage(t, viewport(1280, 720))
 	const places = `[...document.querySelectorAll(".node .body, .log tbody tr, .log .index:nth-child(-n+3)")].map((e) => {
 		const { x, y, width } = ` + shapeOf + `(e);
 		return [x, y, width].map(Math.round).join(" ");
 	})`
 	for _, link := range []string{"a-write.1", "figure-8-overwritten.1"} {
-		p := lessonAt(t, link, 1280, 720)
+		p.openLesson(link)
 		first := evaluate[[]string](p, places)
 		for step := 2; !p.lessonEnds(); step++ {
 			p.press("lesson-next")
@@ -135,7 +148,7 @@ func TestNothingMovesBetweenSteps(t *testing.T) {
 
 // In a low window, such as that of a phone held sideways, the page is taller than the window. That must not make the
 // stage grow with every frame.
-func TestStageOfALessonKeepsItsHeight(t *testing.T) {
+func TestSlowStageOfALessonKeepsItsHeight(t *testing.T) {
 	t.Parallel()
 	p := startPageAt(t, nil, "#lesson.first-election.3", reducedMotion, viewport(780, 437))
 	p.waitText("lesson-step", "step 3 of ")

@@ -55,7 +55,7 @@ func TestHomeLeadsBackToTheLesson(t *testing.T) {
 // A learner goes through a lesson with the keyboard, leaves it to try something else, and returns.
 func TestLessonByKeyboardWithABranch(t *testing.T) {
 	t.Parallel()
-	p := openPage(t, viewport(1440, 900), reducedMotion)
+	p := openPage(t, viewport(1440, 900))
 	lesson := web.Lessons()[1] // This one soon asks a question.
 	right := rightAnswers(t, lesson)
 	evaluate[any](p, `location.hash = "lesson.`+lesson.Name+`"`)
@@ -102,11 +102,20 @@ func TestLessonByKeyboardWithABranch(t *testing.T) {
 // lessonAt opens a step of a lesson in a window of the given size.
 func lessonAt(t *testing.T, link string, width, height int64, options ...chromedp.EmulateViewportOption) *page {
 	t.Helper()
-	p := openPage(t, viewport(width, height, options...), reducedMotion)
-	evaluate[any](p, fmt.Sprintf("location.hash = %q", "lesson."+link))
-	p.waitText("lesson-step", "step ")
-	p.waitForLayout() // until the new sizes have settled
+	p := openPage(t, viewport(width, height, options...))
+	p.openLesson(link)
 	return p
+}
+
+// openLesson opens a step of a lesson, such as "figure-7.5", and waits until the layout has settled.
+func (p *page) openLesson(link string) {
+	p.t.Helper()
+	evaluate[any](p, fmt.Sprintf(`new Promise((handled) => {
+		addEventListener("hashchange", () => handled(), { once: true });
+		location.hash = %q;
+	})`, "lesson."+link))
+	p.waitText("lesson-step", "step ")
+	p.waitForLayout()
 }
 
 // linkedPage opens the link to a step of a lesson in a fresh page.
@@ -118,12 +127,11 @@ func linkedPage(t *testing.T, lesson web.Lesson, step int) *page {
 // Continue plays the events of a step. The old text stays until the playback ends, and a second press ends it at once.
 func TestContinuePlaysTheStep(t *testing.T) {
 	t.Parallel()
-	p := openPage(t, viewport(1280, 720))
+	p := openAnimatedPage(t, viewport(1280, 720), frameClock(20))
 	evaluate[any](p, `location.hash = "lesson.first-election.2"`)
 	p.waitText("lesson-step", "step 2 of")
 	p.clickOnly(testID("lesson-next"))
-	p.WaitUntil(t, "glassraft.frame().playing")
-	require.Contains(t, p.text("lesson-step"), "step 2 of")
+	p.WaitUntil(t, "glassraft.frame().playing && "+query(testID("lesson-step"))+`.textContent.includes("step 2 of")`)
 	p.waitText("lesson-step", "step 3 of") // by itself
 	p.WaitUntil(t, "!glassraft.frame().playing")
 	end := p.frame().Event
@@ -140,7 +148,7 @@ func TestContinuePlaysTheStep(t *testing.T) {
 // The answer to a question appears nowhere before it has happened, neither in Why nor on the timeline.
 func TestTheAnswerIsHiddenUntilItHappens(t *testing.T) {
 	t.Parallel()
-	p := startPageAt(t, nil, "#lesson.first-election.8", viewport(1440, 900))
+	p := startPageAt(t, nil, "#lesson.first-election.8", viewport(1440, 900), frameClock(40))
 	p.waitText("lesson-question", "Who will win?")
 	p.press("lesson-choice")
 	p.press("look.timeline")
@@ -190,7 +198,7 @@ func TestLessonProgressIsSavedAndLinked(t *testing.T) {
 
 // After a reload in the middle of a lesson, the lesson continues at the same step, although the address does not name
 // it.
-func TestReloadInTheMiddleOfALesson(t *testing.T) {
+func TestSlowReloadInTheMiddleOfALesson(t *testing.T) {
 	t.Parallel()
 	lesson := web.Lessons()[1]
 	p := linkedPage(t, lesson, 3)
@@ -221,7 +229,7 @@ func TestReloadInTheMiddleOfALesson(t *testing.T) {
 
 func TestALessonWithoutANextOneEndsWithStartOver(t *testing.T) {
 	t.Parallel()
-	p := openPage(t, reducedMotion)
+	p := openPage(t)
 	p.menu("lesson-new")
 	p.press("share")
 	require.Contains(t, p.text("share.editor"), "not part of this")

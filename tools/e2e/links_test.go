@@ -88,7 +88,7 @@ func TestLinkIsCopiedOnlyWhereItSaysSo(t *testing.T) {
 
 // The page treats the content of a link only as text. If it can't open a link, it says so in one sentence and shows the
 // usual cluster.
-func TestHostileLinksAreAnsweredBySentences(t *testing.T) {
+func TestSlowHostileLinksAreAnsweredBySentences(t *testing.T) {
 	t.Parallel()
 	for name, row := range map[string]struct{ fragment, want string }{
 		"script":       {"run1.<script>globalThis.ran=1</script><img src=x onerror=globalThis.ran=1>", "This link cannot be opened: it was damaged on its way"},
@@ -119,7 +119,7 @@ func TestHostileLinksAreAnsweredBySentences(t *testing.T) {
 
 // A link opens the step that it names. If that step no longer exists, the link opens the nearest one, and the page says
 // so.
-func TestLinkToAStepOutlivesIt(t *testing.T) {
+func TestSlowLinkToAStepOutlivesIt(t *testing.T) {
 	t.Parallel()
 	lesson := web.Lessons()[0]
 	lesson.Text = strings.Replace(web.Template, "\nask ", "\nstep the-bet\nask ", 1)
@@ -143,7 +143,7 @@ func TestLinkToAStepOutlivesIt(t *testing.T) {
 	}
 }
 
-func TestALinkToAStepThatIsGoneSaysSo(t *testing.T) {
+func TestSlowALinkToAStepThatIsGoneSaysSo(t *testing.T) {
 	t.Parallel()
 	p := lessonAt(t, "figure-8-overwritten.8", 1280, 720)
 	p.waitText("banner-text", "This lesson has changed since the link was made. This is its nearest step.")

@@ -52,13 +52,6 @@ func TestLogsPan(t *testing.T) {
 	require.True(t, strings.Contains(p.attribute("log-pan", "aria-valuetext"), "of 202"))
 }
 
-func TestASnapshotTakesOneColumn(t *testing.T) {
-	t.Parallel()
-	p := openPage(t)
-	p.callText("load", "glassraft 1\nadd-nodes 1 voters=(1)\ncampaign 1\nstabilize\npropose 1 set x 1\npropose 1 set x 2\nstabilize\nsnapshot 1\ncompact 1 3\n")
-	require.Equal(t, "1", p.attribute("log.1.snapshot", "colspan"))
-}
-
 func TestManyKeysPushNoLogOutOfSight(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))

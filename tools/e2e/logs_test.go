@@ -68,12 +68,12 @@ func TestLogsAreDropped(t *testing.T) {
 }
 
 // If a report is open, logs of another incident get their own report next to it, which is shown first.
-func TestLogsOfAnotherIncidentAreAdded(t *testing.T) {
+func TestSlowLogsOfAnotherIncidentAreAdded(t *testing.T) {
 	t.Parallel()
 	for name, size := range map[string][2]int64{"desktop": {1280, 800}, "low window": {780, 437}, "phone": {390, 844}} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			p := openPage(t, reducedMotion, viewport(size[0], size[1]))
+			p := openPage(t, viewport(size[0], size[1]))
 			p.dropLogs("slow-disk/*.gz")
 			p.WaitUntil(t, query(testID("report"))+" !== null || "+query(testID("error"))+" !== null")
 			require.Contains(t, p.text("report"), "At least 4 writes through etcd-1 failed between 16:08:26 and 16:08:43.")
@@ -92,7 +92,7 @@ func TestLogsOfAnotherIncidentAreAdded(t *testing.T) {
 // Logs that are dropped while others are still being read belong to the same report.
 func TestLogsAreDroppedOneAfterTheOther(t *testing.T) {
 	t.Parallel()
-	p := openPage(t, reducedMotion)
+	p := openPage(t)
 	for _, member := range []string{"etcd-1", "etcd-2", "etcd-3"} {
 		p.dropLogs("leader-killed/" + member + ".log.gz")
 	}
@@ -104,7 +104,7 @@ func TestLogsAreDroppedOneAfterTheOther(t *testing.T) {
 // The script of an election opens as a lesson, and the page offers a way back to the report.
 func TestElectionOfLogsIsPlayedAgain(t *testing.T) {
 	t.Parallel()
-	p := openPage(t, reducedMotion)
+	p := openPage(t)
 	p.dropLogs("cut-off-no-prevote-3.6/*.gz")
 	p.WaitUntil(t, query(testID("report"))+" !== null || "+query(testID("error"))+" !== null")
 	p.press("logs-play")

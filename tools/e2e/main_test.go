@@ -8,6 +8,8 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"runtime"
+	"strconv"
 	"sync"
 	"testing"
 
@@ -42,6 +44,9 @@ func TestMain(m *testing.M) {
 	if err := skipUnsupported(browser.Name(*browserName)); err != nil {
 		panic(err)
 	}
+	if err := raiseParallelism(); err != nil {
+		panic(err)
+	}
 	status := m.Run()
 	if started != nil {
 		if err := started.Close(); err != nil {
@@ -52,6 +57,17 @@ func TestMain(m *testing.M) {
 		panic(err)
 	}
 	os.Exit(status)
+}
+
+// raiseParallelism runs more tests at once than there are cores, unless -parallel is given: a test spends about half of its
+// time waiting for the next frame.
+func raiseParallelism() error {
+	given := false
+	flag.Visit(func(f *flag.Flag) { given = given || f.Name == "test.parallel" })
+	if given || browser.Name(*browserName) != browser.Chromium {
+		return nil
+	}
+	return flag.Set("test.parallel", strconv.Itoa(runtime.GOMAXPROCS(0)+2))
 }
 
 // open opens the page in its own tab. If the browser is missing, the test fails; it is never skipped.

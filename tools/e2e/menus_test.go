@@ -103,7 +103,7 @@ var menuCases = []menuCase{
 }
 
 // Each row chooses an action from the menus with the mouse, and waits until it has had its effect.
-func TestMenusDoWhatTheySay(t *testing.T) {
+func TestSlowMenusDoWhatTheySay(t *testing.T) {
 	t.Parallel()
 	half := len(menuCases) / 2
 	for name, part := range map[string][]menuCase{"first half": menuCases[:half], "second half": menuCases[half:]} {

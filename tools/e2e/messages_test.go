@@ -7,6 +7,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core"
 	"glassraft/core/view"
 )
 
@@ -22,18 +23,6 @@ func openElection(t *testing.T) *page {
 // messageShape returns a selector for the part of a message on the stage that can be clicked.
 func messageShape(v view.Message) string {
 	return fmt.Sprintf(`[data-act="select-message"][data-arg="%s"] .hit`, v.Name)
-}
-
-func TestNextListDeliversAnyMessage(t *testing.T) {
-	t.Parallel()
-	p := openElection(t)
-	deliveries := evaluate[[]string](p, `[...document.querySelectorAll('[data-testid="choice"]')].map((b) => b.dataset.arg).filter((a) => a.startsWith("deliver"))`)
-	require.Len(t, deliveries, 4)
-	p.click(`[data-act="choose"][data-arg="` + deliveries[1] + `"]`)
-	require.Equal(t, deliveries[1], p.lastLine())
-	left := evaluate[[]string](p, `[...document.querySelectorAll('[data-testid="choice"]')].map((b) => b.dataset.arg)`)
-	require.Contains(t, left, deliveries[0])
-	require.NotContains(t, left, deliveries[1])
 }
 
 func TestMessagesOfTheStageCanBeSelectedAndChanged(t *testing.T) {
@@ -80,4 +69,77 @@ func TestFocusShowsWhatAMessageSays(t *testing.T) {
 	p.blur()
 	p.tabTo("message")
 	require.Equal(t, []string{"heartbeat"}, evaluate[[]string](p, shown))
+}
+
+// deliverable returns the deliveries in the list of next events.
+func (p *page) deliverable() []string {
+	p.t.Helper()
+	return evaluate[[]string](p, `[...document.querySelectorAll('[data-testid="choice"]')].map((b) => b.dataset.arg).filter((a) => a.startsWith("deliver"))`)
+}
+
+func (p *page) message(id string) (view.Message, bool) {
+	p.t.Helper()
+	for _, v := range p.frame().Messages {
+		if v.Name == id {
+			return v, true
+		}
+	}
+	return view.Message{}, false
+}
+
+func TestMessagesInFlight(t *testing.T) {
+	t.Parallel()
+	p := openPage(t)
+
+	p.run("second of three messages", func(t *testing.T, p *page) {
+		p.callText("load", votesInFlight)
+		offered := p.deliverable()
+		require.Len(t, offered, 3)
+		p.click(`[data-act="choose"][data-arg="` + offered[1] + `"]`)
+		require.Equal(t, offered[1], p.lastLine())
+		require.Equal(t, []string{offered[0], offered[2]}, p.deliverable())
+		second := p.frame().Nodes[2]
+		require.Equal(t, core.NodeID(1), second.Vote, "S3 has voted, before S2")
+		require.Zero(t, p.frame().Nodes[1].Vote)
+	})
+
+	// A click on a message offers everything that can happen to it.
+	p.run("actions on one message", func(t *testing.T, p *page) {
+		for _, row := range []struct {
+			button string
+			left   int // of three
+			then   func(t *testing.T, p *page, id string)
+		}{
+			{"deliver", 2, func(t *testing.T, p *page, _ string) { require.Equal(t, core.NodeID(1), p.frame().Nodes[2].Vote) }},
+			{"drop", 2, func(t *testing.T, p *page, _ string) {
+				p.call("step(40)")
+				require.Zero(t, p.frame().Nodes[2].Vote, "it never arrived")
+			}},
+			{"duplicate", 4, nil},
+			{"hold", 3, func(t *testing.T, p *page, id string) {
+				require.Contains(t, evaluate[string](p, query(`[data-act="select-message"][data-arg="`+id+`"]`)+".getAttribute('class')"), "held")
+				p.call("step(100)")
+				v, there := p.message(id)
+				require.True(t, there && v.Held, "a held message does not arrive")
+				require.False(t, p.exists("hold"))
+				p.press("release")
+				require.Equal(t, "release "+id, p.lastLine())
+				p.stepUntil(func(frame) bool { _, there := p.message(id); return !there })
+			}},
+		} {
+			t.Run(row.button, func(t *testing.T) {
+				p := p.in(t)
+				p.callText("load", votesInFlight)
+				id := p.frame().Messages[1].Name
+				p.click(`[data-act="select-message"][data-arg="` + id + `"] .hit`)
+				require.Contains(t, p.text("inspector"), id)
+				p.press(row.button)
+				require.Equal(t, row.button+" "+id, p.lastLine())
+				require.Len(t, p.frame().Messages, row.left)
+				if row.then != nil {
+					row.then(t, p, id)
+				}
+			})
+		}
+	})
 }

@@ -177,7 +177,7 @@ func TestNewBuildIsOffered(t *testing.T) {
 
 // A cache in front of the server may still deliver the old worker after an update. Even then, no page mixes files of two builds:
 // browsers that keep the page show the old build, and others the new one.
-func TestStaleWorkerMixesNoBuilds(t *testing.T) {
+func TestSlowStaleWorkerMixesNoBuilds(t *testing.T) {
 	t.Parallel()
 	s := newChangingHost(t)
 	p := s.openCached(t)

@@ -58,11 +58,31 @@ func startPage(t testing.TB, before ...func(*page)) *page {
 	return startPageAt(t, nil, "", before...)
 }
 
-// reducedMotion asks for reduced motion. A lesson then shows the result of a step at once, without playing it.
+// reducedMotion asks for reduced motion. The page then starts paused, and shows the result of a step at once.
 func reducedMotion(p *page) { p.EmulateMedia(p.t, "prefers-reduced-motion", "reduce") }
 
-// openPage starts the page and pauses it.
+// frameClock makes the time of the page's animations advance by ms per frame, however long the browser takes.
+func frameClock(ms int) func(*page) {
+	return func(p *page) {
+		p.Preload(p.t, fmt.Sprintf(`{
+			const draw = requestAnimationFrame.bind(globalThis);
+			let drawn = 0, now = 0;
+			globalThis.requestAnimationFrame = (callback) => draw((at) => {
+				if (at !== drawn) [drawn, now] = [at, now + %d];
+				callback(now);
+			});
+		}`, ms))
+	}
+}
+
+// openPage starts the page with reduced motion, so that a step draws one frame instead of an animation, and ends the intro.
 func openPage(t testing.TB, before ...func(*page)) *page {
+	t.Helper()
+	return openAnimatedPage(t, append([]func(*page){reducedMotion}, before...)...)
+}
+
+// openAnimatedPage starts the page with its animations, and pauses it.
+func openAnimatedPage(t testing.TB, before ...func(*page)) *page {
 	t.Helper()
 	p := startPage(t, before...)
 	p.call("pause()")
@@ -228,6 +248,12 @@ func viewport(width, height int64, options ...chromedp.EmulateViewportOption) fu
 // in returns the same page for a subtest.
 func (p *page) in(t testing.TB) *page { return &page{p.Tab, t} }
 
+// run runs a subtest on the same page, and reports whether it passed. Subtests that share a page load their own run first,
+// and close the dialogs that they open.
+func (p *page) run(name string, test func(t *testing.T, p *page)) bool {
+	return p.t.(*testing.T).Run(name, func(t *testing.T) { test(t, p.in(t)) })
+}
+
 // count returns the number of elements with a data-testid.
 func (p *page) count(id string) int {
 	p.t.Helper()
@@ -266,6 +292,12 @@ func (p *page) waitForLayout() {
 // reload reloads the page and waits until it is ready.
 func (p *page) reload() {
 	p.t.Helper()
+	// The new page waits a moment for the old one to release the run's lock, and then takes itself for a duplicated tab. On a
+	// busy machine the release can take longer, so the test extends that timeout.
+	p.Preload(p.t, `{
+		const timeout = AbortSignal.timeout.bind(AbortSignal);
+		AbortSignal.timeout = (ms) => timeout(Math.max(ms, 60_000));
+	}`)
 	p.Reload(p.t)
 	p.WaitReady(p.t)
 }

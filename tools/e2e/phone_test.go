@@ -38,7 +38,7 @@ func openPhone(t *testing.T) *page {
 	return p
 }
 
-func TestPhoneShowsEverything(t *testing.T) {
+func TestSlowPhoneShowsEverything(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(390, 844, chromedp.EmulateMobile, chromedp.EmulateTouch))
 	moments := []func(){
@@ -56,66 +56,67 @@ func TestPhoneShowsEverything(t *testing.T) {
 	}
 }
 
-// A tap on a tab shows one panel. The stage and the toolbar stay where they are.
 func TestPhoneTabs(t *testing.T) {
 	t.Parallel()
 	p := openPhone(t)
-	stage, toolbar := p.box(testID("stage")), p.box(".toolbar")
-	require.True(t, p.visible(testID("stage")))
-	for tab := range strings.FieldsSeq(tabsOfPhone) {
-		t.Run(tab, func(t *testing.T) {
-			p := p.in(t)
+
+	// If something else opens a tab, the tab scrolls into view.
+	p.run("shows which tab is open", func(t *testing.T, p *page) {
+		p.callText("load", ledCluster)
+		const tab = `((tab, row) => tab.left >= row.left && tab.right <= row.right)(
+		...['[data-testid="tab.inspector"]', ".tabs"].map((part) => document.querySelector(part).getBoundingClientRect()))`
+		require.False(t, evaluate[bool](p, tab))
+		p.tap(testID("node.1") + " .body")
+		require.True(t, evaluate[bool](p, tab))
+	})
+
+	// A tap on a tab shows one panel. The stage and the toolbar stay where they are.
+	p.run("tabs", func(t *testing.T, p *page) {
+		p.callText("load", ledCluster)
+		stage, toolbar := p.box(testID("stage")), p.box(".toolbar")
+		require.True(t, p.visible(testID("stage")))
+		for tab := range strings.FieldsSeq(tabsOfPhone) {
+			t.Run(tab, func(t *testing.T) {
+				p := p.in(t)
+				if p.attribute("tab."+tab, "aria-current") != "true" {
+					p.tap(testID("tab." + tab))
+				}
+				require.Equal(t, "true", p.attribute("tab."+tab, "aria-current"))
+				for other, panel := range panelOf {
+					require.Equal(t, other == tab, p.visible(panel), other)
+				}
+				require.Equal(t, stage, p.box(testID("stage")))
+				require.Equal(t, toolbar, p.box(".toolbar"))
+				require.LessOrEqual(t, evaluate[int](p, "document.documentElement.scrollWidth"), 390)
+				require.Empty(t, evaluate[[]string](p, smallControls))
+			})
+		}
+	})
+
+	// Errors are visible on every tab.
+	p.run("says what failed", func(t *testing.T, p *page) {
+		p.callText("load", ledCluster)
+		for _, tab := range []string{"next", "inspector", "script", "logs", "why"} {
 			if p.attribute("tab."+tab, "aria-current") != "true" {
 				p.tap(testID("tab." + tab))
 			}
-			require.Equal(t, "true", p.attribute("tab."+tab, "aria-current"))
-			for other, panel := range panelOf {
-				require.Equal(t, other == tab, p.visible(panel), other)
-			}
-			require.Equal(t, stage, p.box(testID("stage")))
-			require.Equal(t, toolbar, p.box(".toolbar"))
-			require.LessOrEqual(t, evaluate[int](p, "document.documentElement.scrollWidth"), 390)
-			require.Empty(t, evaluate[[]string](p, smallControls))
-		})
-	}
-}
-
-// If something else opens a tab, the tab scrolls into view.
-func TestPhoneShowsWhichTabIsOpen(t *testing.T) {
-	t.Parallel()
-	p := openPhone(t)
-	const tab = `((tab, row) => tab.left >= row.left && tab.right <= row.right)(
-		...['[data-testid="tab.inspector"]', ".tabs"].map((part) => document.querySelector(part).getBoundingClientRect()))`
-	require.False(t, evaluate[bool](p, tab))
-	p.tap(testID("node.1") + " .body")
-	require.True(t, evaluate[bool](p, tab))
-}
-
-// Phones have no Escape key, so a button ends presenting.
-func TestPhoneEndsPresenting(t *testing.T) {
-	t.Parallel()
-	p := openPhone(t)
-	p.tap(testID("tab.logs"))
-	p.menu("present")
-	require.False(t, p.visible(`[data-root="menus"]`))
-	p.tap(testID("present"))
-	require.True(t, p.visible(`[data-root="menus"]`))
-}
-
-// Errors are visible on every tab.
-func TestPhoneSaysWhatFailed(t *testing.T) {
-	t.Parallel()
-	p := openPhone(t)
-	for _, tab := range []string{"next", "inspector", "script", "logs", "why"} {
-		if p.attribute("tab."+tab, "aria-current") != "true" {
-			p.tap(testID("tab." + tab))
+			require.False(t, p.exists("error"), tab)
+			p.paste("glassraft 1\nnonsense\n")
+			p.waitText("error", "nonsense")
+			require.True(t, p.visible(testID("error")), tab)
+			require.Equal(t, tab == "why", p.visible(testID("why")), tab)
 		}
-		require.False(t, p.exists("error"), tab)
-		p.paste("glassraft 1\nnonsense\n")
-		p.waitText("error", "nonsense")
-		require.True(t, p.visible(testID("error")), tab)
-		require.Equal(t, tab == "why", p.visible(testID("why")), tab)
-	}
+	})
+
+	// Phones have no Escape key, so a button ends presenting.
+	p.run("ends presenting", func(t *testing.T, p *page) {
+		p.callText("load", ledCluster)
+		p.tap(testID("tab.logs"))
+		p.menu("present")
+		require.False(t, p.visible(`[data-root="menus"]`))
+		p.tap(testID("present"))
+		require.True(t, p.visible(`[data-root="menus"]`))
+	})
 }
 
 // Everything that opens on a phone is large enough for a finger.

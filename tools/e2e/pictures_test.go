@@ -108,7 +108,7 @@ func TestHandout(t *testing.T) {
 	for name, size := range map[string][2]int64{"desk": {1440, 900}, "phone": {390, 844}} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			p := openPage(t, reducedMotion, viewport(size[0], size[1]), func(p *page) { p.EmulateMedia(p.t, "prefers-color-scheme", "dark") })
+			p := openPage(t, viewport(size[0], size[1]), func(p *page) { p.EmulateMedia(p.t, "prefers-color-scheme", "dark") })
 			p.callText("load", "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\npropose 1 set x 7\nprocess-ready 1\n")
 			p.waitForLayout()
 			before := evaluate[string](p, "document.body.outerHTML")

@@ -22,7 +22,7 @@ func TestPagePlaysFromTheStart(t *testing.T) {
 
 func TestReducedMotionStartsPaused(t *testing.T) {
 	t.Parallel()
-	p := startPage(t, func(p *page) { p.EmulateMedia(p.t, "prefers-reduced-motion", "reduce") })
+	p := startPage(t, reducedMotion)
 	require.False(t, p.frame().Playing)
 	require.Equal(t, "Play", p.text("play"))
 	p.waitForLayout()
@@ -32,7 +32,7 @@ func TestReducedMotionStartsPaused(t *testing.T) {
 
 func TestPlayMovesTimeAndPauseStopsIt(t *testing.T) {
 	t.Parallel()
-	p := openPage(t)
+	p := openAnimatedPage(t)
 	p.callText("load", threeNodes)
 	p.speed("real time")
 	p.waitForLayout()
@@ -50,7 +50,7 @@ func TestPlayMovesTimeAndPauseStopsIt(t *testing.T) {
 
 func TestPlayedRunEqualsSteppedRun(t *testing.T) {
 	t.Parallel()
-	p := openPage(t)
+	p := openAnimatedPage(t)
 	p.callText("load", threeNodes)
 	p.speed("real time")
 	p.call("play()")
@@ -64,27 +64,15 @@ func TestPlayedRunEqualsSteppedRun(t *testing.T) {
 }
 
 // While the run plays, Why keeps the last important sentence, however many heartbeats follow.
-func TestWhyKeepsWhatMattersWhileItPlays(t *testing.T) {
+func TestSlowWhyKeepsWhatMattersWhileItPlays(t *testing.T) {
 	t.Parallel()
-	p := openPage(t, viewport(1440, 900))
+	p := openAnimatedPage(t, viewport(1440, 900))
 	p.callText("load", threeNodes)
 	p.speed("real time")
 	p.call("play()")
 	p.waitText("why", "is the leader for term 1")
 	p.WaitUntil(t, fmt.Sprintf("glassraft.frame().event > %d", p.frame().Event+60))
 	require.Contains(t, p.text("why"), "is the leader for term 1")
-}
-
-// evenly makes the page's clock advance by 10 ms per frame, however long the browser takes.
-func evenly(p *page) {
-	p.Preload(p.t, `{
-		const draw = requestAnimationFrame.bind(globalThis);
-		let drawn = 0, now = 0;
-		globalThis.requestAnimationFrame = (callback) => draw((at) => {
-			if (at !== drawn) [drawn, now] = [at, now + 10];
-			callback(now);
-		});
-	}`)
 }
 
 // virtualMsPassed returns how many virtual milliseconds pass in 20 frames.
@@ -103,9 +91,9 @@ func number(t testing.TB, text string) float64 {
 }
 
 // Time passes faster while only heartbeats are in flight.
-func TestHeartbeatsGoByFaster(t *testing.T) {
+func TestSlowHeartbeatsGoByFaster(t *testing.T) {
 	t.Parallel()
-	p := openPage(t, evenly)
+	p := openAnimatedPage(t, frameClock(10))
 	p.callText("load", ledCluster)
 	p.speed("1/50 speed")
 	p.press("play")
@@ -128,7 +116,7 @@ func TestSpacePlaysAfterAClick(t *testing.T) {
 // Crashing a node does not stop playback.
 func TestTimeGoesOnAfterACrash(t *testing.T) {
 	t.Parallel()
-	p := openPage(t, viewport(1440, 900))
+	p := openAnimatedPage(t, viewport(1440, 900))
 	p.callText("load", ledCluster)
 	p.press("play")
 	p.clickNode(p.leader().ID)
@@ -147,9 +135,9 @@ func up(nodes []view.Node) []bool {
 	return list
 }
 
-func TestSpeedsGoFromAnEventASecondToAsFastAsItGoes(t *testing.T) {
+func TestSlowSpeedsGoFromAnEventASecondToAsFastAsItGoes(t *testing.T) {
 	t.Parallel()
-	p := openPage(t)
+	p := openAnimatedPage(t, frameClock(10))
 	names := evaluate[[]string](p, "[..."+query(testID("speed"))+".options].map((o) => o.text)")
 	require.Equal(t, "1 event a second", names[0])
 	require.Len(t, names, 10)
@@ -185,7 +173,7 @@ const distinctTimesAfterNext = `new Promise((resolve) => {
 
 func TestReducedMotionAnimatesNoStep(t *testing.T) {
 	t.Parallel()
-	p := openPage(t, func(p *page) { p.EmulateMedia(p.t, "prefers-reduced-motion", "reduce") })
+	p := openPage(t)
 	p.callText("load", ledCluster)
 	for range 5 {
 		require.Equal(t, 1, evaluate[int](p, distinctTimesAfterNext))
@@ -196,7 +184,7 @@ func TestReducedMotionAnimatesNoStep(t *testing.T) {
 
 func TestStepsAreAnimatedUnlessSwitchedOff(t *testing.T) {
 	t.Parallel()
-	p := openPage(t)
+	p := openAnimatedPage(t, frameClock(20))
 	p.callText("load", ledCluster)
 	most := 0
 	for range 5 {

@@ -6,8 +6,8 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
-	"time"
 
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
@@ -40,11 +40,13 @@ const eventRecorder = `<script>
 // openHostPage opens a page of another site, with the npm package unpacked in the same folder.
 func openHostPage(t *testing.T, body string, others ...string) *page {
 	t.Helper()
-	return openHostPageVia(t, func(files http.Handler) http.Handler { return files }, body, others...)
+	p := newHostPage(t, nil, body, others...)
+	p.Navigate(t, p.URL)
+	return p
 }
 
-// openHostPageVia works like hosted, on a server that may answer in another way.
-func openHostPageVia(t *testing.T, serve func(files http.Handler) http.Handler, body string, others ...string) *page {
+// newHostPage is like openHostPage, but leaves the tab empty. If middleware is not nil, it wraps the file server.
+func newHostPage(t *testing.T, middleware func(files http.Handler) http.Handler, body string, others ...string) *page {
 	t.Helper()
 	harness, err := startOnce()
 	require.NoError(t, err)
@@ -55,11 +57,14 @@ func openHostPageVia(t *testing.T, serve func(files http.Handler) http.Handler, 
 	}
 	text := `<!doctype html><title>A page</title><link rel="icon" href="data:,">` + body
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "page.html"), []byte(text), 0o644))
-	server := httptest.NewServer(serve(http.FileServer(http.Dir(dir))))
+	files := http.FileServer(http.Dir(dir))
+	if middleware != nil {
+		files = middleware(files)
+	}
+	server := httptest.NewServer(files)
 	t.Cleanup(server.Close)
 	p := &page{harness.NewTabAt(t, server.URL+"/page.html"), t}
 	reducedMotion(p)
-	p.Navigate(t, p.URL)
 	return p
 }
 
@@ -77,22 +82,77 @@ func examplesOfPlayer(t *testing.T) (page, slides string) {
 	return strings.TrimPrefix(parts[1], "html\n"), strings.TrimPrefix(parts[3], "html\n")
 }
 
-// The program takes longer to arrive than the player waits for a silent frame. In Chromium, the frame has not loaded before that,
-// so only other browsers need its repeated messages.
+// fakeTimers is JavaScript that stops the timers of a second or more in a page and its frames. They run only when the test
+// calls advance(ms), which returns when the messages that they have posted have arrived.
+const fakeTimers = `{
+	const clock = top.fakeClock ??= { now: 0, lastID: 0, timers: new Map() };
+	for (const [set, clear, repeats] of [["setTimeout", "clearTimeout", false], ["setInterval", "clearInterval", true]]) {
+		const [realSet, realClear] = [globalThis[set].bind(globalThis), globalThis[clear].bind(globalThis)];
+		globalThis[set] = (run, ms, ...rest) => {
+			if (!(ms >= 1000)) return realSet(run, ms, ...rest);
+			clock.timers.set(--clock.lastID, { run, ms, repeats, due: clock.now + ms });
+			return clock.lastID;
+		};
+		globalThis[clear] = (id) => void (clock.timers.delete(id) || realClear(id));
+	}
+	globalThis.advance = async (ms) => {
+		for (const end = clock.now + ms; clock.now < end;) {
+			clock.now += 500;
+			for (const [id, timer] of [...clock.timers].filter(([, { due }]) => due <= clock.now)) {
+				timer.due += timer.ms;
+				if (!timer.repeats) clock.timers.delete(id);
+				timer.run();
+			}
+			await new Promise((arrived) => {
+				addEventListener("message", ({ data }) => data === "flush" && arrived());
+				postMessage("flush", "*");
+			});
+		}
+	};
+}`
+
+// The program takes longer to arrive than the player waits for a silent frame, so the frame must keep saying that it loads.
 func TestPlayerWaitsForASlowConnection(t *testing.T) {
 	t.Parallel()
+	held := make(chan struct{})
+	release := sync.OnceFunc(func() { close(held) })
+	defer release()
 	slow := func(files http.Handler) http.Handler {
 		return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			if strings.Contains(r.URL.Path, ".wasm") {
-				time.Sleep(12 * time.Second)
+				<-held
 			}
 			files.ServeHTTP(w, r)
 		})
 	}
 	example, _ := examplesOfPlayer(t)
-	p := openHostPageVia(t, slow, `<div style="width: 700px; height: 500px">`+example+`</div>`+eventRecorder)
+	p := newHostPage(t, slow, `<div style="width: 700px; height: 500px">`+example+`</div>`+eventRecorder)
+	p.Preload(t, fakeTimers)
+	p.Navigate(t, p.URL)
+	p.WaitUntil(t, `[...fakeClock.timers.values()].some((timer) => timer.repeats)`)
+
+	// The player starts to wait at the frame's load event. Browsers send that at different times, so the test sends its own.
+	evaluate[any](p, `(async () => {
+		player.shadowRoot.addEventListener("load", (event) => event.isTrusted && event.stopPropagation(), true);
+		await advance(5_000);
+		player.shadowRoot.querySelector("iframe").dispatchEvent(new Event("load"));
+		await advance(30_000);
+	})()`)
+	require.Empty(t, evaluate[[]string](p, "heard"))
+	release()
 	p.WaitUntil(t, `heard.length > 0`)
 	require.Equal(t, []string{"ready 1"}, evaluate[[]string](p, "heard"))
+}
+
+func TestPlayerGivesUpOnASilentFrame(t *testing.T) {
+	t.Parallel()
+	p := newHostPage(t, nil, `<script type="module" src="glassraft-player/player.js"></script>
+		<glassraft-player src="glassraft-player/site/notes.html"></glassraft-player>`+eventRecorder)
+	p.Preload(t, fakeTimers)
+	p.Navigate(t, p.URL)
+	p.WaitUntil(t, `fakeClock.timers.size > 0`)
+	require.Empty(t, evaluate[[]string](p, `advance(9_000).then(() => heard)`))
+	require.Regexp(t, "^error no Glassraft answers at ", evaluate[string](p, `advance(1_000).then(() => heard.join())`))
 }
 
 func TestPlayerInAPageOfItsOwn(t *testing.T) {

@@ -60,7 +60,7 @@ func presentLesson(t *testing.T, link string) *page {
 	return p
 }
 
-func TestPresentedLessonShowsTheValuesThatItMentions(t *testing.T) {
+func TestSlowPresentedLessonShowsTheValuesThatItMentions(t *testing.T) {
 	t.Parallel()
 	p := presentLesson(t, "exactly-once.1")
 	for _, row := range []struct{ text, state string }{{"The cart says “teatea”", "cart=\nteatea"}, {"The log does hold the order twice", "cart=tea"}} {
@@ -76,7 +76,7 @@ func TestPresentedLessonShowsTheValuesThatItMentions(t *testing.T) {
 	}
 }
 
-func TestAPresentedQuestionOnAPhoneCoversNothing(t *testing.T) {
+func TestSlowAPresentedQuestionOnAPhoneCoversNothing(t *testing.T) {
 	t.Parallel()
 	p := lessonAt(t, "figure-8-overwritten.9", 390, 844)
 	p.blur()
@@ -106,9 +106,9 @@ func TestLettersChooseTheAnswersOfAPresentation(t *testing.T) {
 }
 
 // The back row can read everything on the stage: on a projector with 1920x1080 pixels, no text is smaller than 16 px.
-func TestPresentedStageHasNoSmallText(t *testing.T) {
+func TestSlowPresentedStageHasNoSmallText(t *testing.T) {
 	t.Parallel()
-	p := openPage(t, viewport(1920, 1080), reducedMotion)
+	p := openPage(t, viewport(1920, 1080))
 	p.callText("load", "glassraft 1\nconfig break=vote-not-persisted\nadd-nodes 9 voters=(1,2,3,4,5,6,7,8,9)\ncampaign 1\nprocess-ready 1\n")
 	p.blur()
 	p.key("P")
@@ -137,7 +137,7 @@ func TestTheKeysOfSlidesGoThroughALesson(t *testing.T) {
 }
 
 // Every node's log is completely visible, both while presenting and in a frame.
-func TestEveryLogIsVisibleWhenPresentedOrEmbedded(t *testing.T) {
+func TestSlowEveryLogIsVisibleWhenPresentedOrEmbedded(t *testing.T) {
 	t.Parallel()
 	const lesson = "figure-8-overwritten.3"
 	room := lessonAt(t, lesson, 1280, 720)

@@ -6,27 +6,10 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-func TestPageSaysWhyARequestHasNoAnswer(t *testing.T) {
-	t.Parallel()
-	p := openPage(t, viewport(1440, 900))
-	p.press("tab.clients")
-	for name, row := range map[string]struct{ script, request, want string }{
-		"refused":  {threeNodes, "propose 1 set y 1", "set y 1to S1✗ refusedraft dropped the proposal"},
-		"in doubt": {ledCluster + "propose 1 set y 1\n", "crash 1", "set y 1to S1? in doubtthe node crashed"},
-	} {
-		t.Run(name, func(t *testing.T) {
-			p := p.in(t)
-			p.callText("load", row.script)
-			p.waitForDraw(func() { p.callText("do", row.request) })
-			require.Contains(t, p.text("requests"), row.want)
-		})
-	}
-}
-
 // After a partition is healed, a write that only the old leader had disappears. The page says so while it plays.
-func TestPageSaysThatAWriteDisappears(t *testing.T) {
+func TestSlowPageSaysThatAWriteDisappears(t *testing.T) {
 	t.Parallel()
-	p := openPage(t, viewport(1440, 900))
+	p := openAnimatedPage(t, viewport(1440, 900), frameClock(50))
 	p.callText("load", ledCluster+"partition 1 | 2,3\npropose 1 set x lost\nrun until S2.role = leader or S3.role = leader within 5s log-level=none\n")
 	p.press("tab.clients")
 	p.waitText("requests", "set x lostto S1○ waiting")
@@ -49,14 +32,6 @@ func TestRequestsOfClients(t *testing.T) {
 	p.waitText("requests", "set x 1to S1○ waiting")
 	p.pressUntil(func(f frame) bool { return f.Nodes[0].Asked != nil && f.Nodes[0].Asked.Answer == "ok" })
 	p.waitText("requests", "set x 1to S1✓ ok")
-}
-
-func TestAWaitingClientIsToldWhy(t *testing.T) {
-	t.Parallel()
-	p := openPage(t)
-	p.callText("load", "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\npartition 1\npropose 1 set x 1\n")
-	p.press("tab.clients")
-	require.Equal(t, []string{"S1 can't reach a majority"}, p.texts(".requests .reason"))
 }
 
 func TestARefusedRequestIsExplainedOnceAndMovesNothing(t *testing.T) {

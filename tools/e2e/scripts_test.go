@@ -177,7 +177,7 @@ func TestTheCurrentLineIsInSight(t *testing.T) {
 // After a script has been loaded, the big Play button plays it.
 func TestPlayDoesTheScript(t *testing.T) {
 	t.Parallel()
-	p := openPage(t, viewport(1440, 900))
+	p := openAnimatedPage(t, viewport(1440, 900), frameClock(50))
 	newScriptInput(p)
 	p.keys("add-nodes 3 voters=(1,2,3)\ncampaign 1\nprocess-ready 1\n")
 	p.press("script-load")

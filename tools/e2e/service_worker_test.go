@@ -65,43 +65,52 @@ func waitForValue(t *testing.T, tab *e2e.Tab, promise, want string) {
 	})()`)
 }
 
-// A broken download never becomes a version, neither at the first visit nor in an update.
-func TestBrokenDownloadIsNoVersion(t *testing.T) {
+func TestDamagedDownloadIsNeverCached(t *testing.T) {
 	t.Parallel()
-	missing := func(w http.ResponseWriter, r *http.Request, _ http.Handler) { http.NotFound(w, r) }
-	another := func(w http.ResponseWriter, r *http.Request, files http.Handler) {
+	requireBrokenDownloadIsDiscarded(t, func(w http.ResponseWriter, r *http.Request, files http.Handler) {
 		text := answer(w, r, files)
 		text[len(text)/2] ^= 1
 		send(w, text, len(text))
-	}
-	for name, spoil := range map[string]responder{"half a file": half, "a broken connection": breakOff, "a damaged file": another, "a missing file": missing} {
+	})
+}
+
+func TestSlowIncompleteDownloadIsNeverCached(t *testing.T) {
+	t.Parallel()
+	missing := func(w http.ResponseWriter, r *http.Request, _ http.Handler) { http.NotFound(w, r) }
+	for name, spoil := range map[string]responder{"half a file": half, "a broken connection": breakOff, "a missing file": missing} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s := newChangingHost(t)
-			script := s.file(t, "boot.js").Name
-			spoiled := func(files responder) responder {
-				return withBare(func(w http.ResponseWriter, r *http.Request, site http.Handler) {
-					if strings.Contains(r.URL.Path, "boot.") {
-						spoil(w, r, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { files(w, r, site) }))
-						return
-					}
-					files(w, r, site)
-				})
-			}
-			tab := s.openBare(t, spoiled(asBuilt))
-			require.Equal(t, "none", e2e.Evaluate[string](t, tab, registered))
-			s.setResponder(withBare(asBuilt))
-			require.Equal(t, "one", e2e.Evaluate[string](t, tab, registered))
-
-			next := nextBuild(t, s.harness)
-			s.setResponder(spoiled(from(next)))
-			require.Equal(t, "one", e2e.Evaluate[string](t, tab, registered))
-			s.setResponder(down)
-			require.Contains(t, e2e.Evaluate[string](t, tab, `fetch("index.html").then((page) => page.text())`), script)
-			s.setResponder(withBare(from(next)))
-			require.Equal(t, "a new one", e2e.Evaluate[string](t, tab, registered), "the new version waits for the user")
+			requireBrokenDownloadIsDiscarded(t, spoil)
 		})
 	}
+}
+
+// requireBrokenDownloadIsDiscarded checks that a build with a spoiled file never becomes a version, neither at the first visit
+// nor in an update.
+func requireBrokenDownloadIsDiscarded(t *testing.T, spoil responder) {
+	s := newChangingHost(t)
+	script := s.file(t, "boot.js").Name
+	spoiled := func(files responder) responder {
+		return withBare(func(w http.ResponseWriter, r *http.Request, site http.Handler) {
+			if strings.Contains(r.URL.Path, "boot.") {
+				spoil(w, r, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { files(w, r, site) }))
+				return
+			}
+			files(w, r, site)
+		})
+	}
+	tab := s.openBare(t, spoiled(asBuilt))
+	require.Equal(t, "none", e2e.Evaluate[string](t, tab, registered))
+	s.setResponder(withBare(asBuilt))
+	require.Equal(t, "one", e2e.Evaluate[string](t, tab, registered))
+
+	next := nextBuild(t, s.harness)
+	s.setResponder(spoiled(from(next)))
+	require.Equal(t, "one", e2e.Evaluate[string](t, tab, registered))
+	s.setResponder(down)
+	require.Contains(t, e2e.Evaluate[string](t, tab, `fetch("index.html").then((page) => page.text())`), script)
+	s.setResponder(withBare(from(next)))
+	require.Equal(t, "a new one", e2e.Evaluate[string](t, tab, registered), "the new version waits for the user")
 }
 
 // If files are missing or damaged in the browser, they are loaded from the network again.

@@ -40,7 +40,7 @@ func (p *page) shareLesson() string {
 func TestTeacherSharesALesson(t *testing.T) {
 	t.Parallel()
 	const title = "Who leads <b>here</b>?"
-	p := openPage(t, reducedMotion, clipboard)
+	p := openPage(t, clipboard)
 	p.writeLesson(title)
 	p.press("lesson-next")
 	p.waitText("lesson-step", "step 2 of 4")
@@ -67,7 +67,7 @@ func TestTeacherSharesALesson(t *testing.T) {
 }
 
 // The embed code shows the lesson in a frame on another page, at the same step.
-func TestTeacherEmbedsALesson(t *testing.T) {
+func TestSlowTeacherEmbedsALesson(t *testing.T) {
 	t.Parallel()
 	code := ""
 	post := func(w http.ResponseWriter, _ *http.Request) {
@@ -121,9 +121,9 @@ func TestQRCodeOfALink(t *testing.T) {
 }
 
 // Some chat programs drop long links, so the page says what to do about that.
-func TestLongLinkComesWithAdvice(t *testing.T) {
+func TestSlowLongLinkComesWithAdvice(t *testing.T) {
 	t.Parallel()
-	p := openPage(t, reducedMotion)
+	p := openPage(t)
 	p.callText("load", threeNodes)
 	require.Less(t, len(p.shareLink()), 2_000)
 	require.False(t, p.exists("share-long"))
@@ -143,7 +143,7 @@ func TestLongLinkComesWithAdvice(t *testing.T) {
 }
 
 // A QR code covers the page, but not the button that closes it. Escape closes it, too.
-func TestQRCodeCanBeClosed(t *testing.T) {
+func TestSlowQRCodeCanBeClosed(t *testing.T) {
 	t.Parallel()
 	p := startPageAt(t, nil, "#lesson.02a-first-election.3", reducedMotion, viewport(1280, 720))
 	for name, closes := range map[string]func(){
@@ -163,9 +163,9 @@ func TestQRCodeCanBeClosed(t *testing.T) {
 }
 
 // If a code would be too dense for phones, the page says so and shows only the link.
-func TestLongLinkHasNoQRCode(t *testing.T) {
+func TestSlowLongLinkHasNoQRCode(t *testing.T) {
 	t.Parallel()
-	p := openPage(t, reducedMotion, clipboard)
+	p := openPage(t, clipboard)
 	p.callText("load", "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n"+strings.Repeat("propose 1 set x "+strings.Repeat("abcdefghijkl-0123456789", 1)+"\nrun for 37ms\ncrash 2\nrestart 2\n", 60))
 	p.press("share")
 	p.press("share-way-code")

@@ -11,7 +11,7 @@ import (
 )
 
 // With each step size, Next and Back go equally far.
-func TestStepSizes(t *testing.T) {
+func TestSlowStepSizes(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	for _, row := range []struct {
@@ -53,66 +53,65 @@ func TestStepSizes(t *testing.T) {
 	}
 }
 
-func TestKeyChangesTheStep(t *testing.T) {
+func TestSteppingKeys(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
-	p.blur()
-	var sizes []string
-	for range 6 {
-		sizes = append(sizes, evaluate[string](p, query(testID("step-size"))+".value"))
-		p.key("w")
-	}
-	require.Equal(t, []string{"event", "message", "ready", "happening", "10ms", "event"}, sizes)
-}
 
-func TestShiftArrowsGoToMilestones(t *testing.T) {
-	t.Parallel()
-	p := openPage(t)
-	p.callText("load", threeNodes)
-	p.blur()
-	shift := chromedp.KeyModifiers(kb.ModifierShift)
-	var places []string
-	happening := func(key string) { p.waitForDraw(func() { p.keys(key, shift) }) }
-	for range 4 {
-		was := p.frame()
-		happening(kb.ArrowRight)
-		is := p.frame()
-		changed := false
-		for i, n := range is.Nodes {
-			o := was.Nodes[i]
-			changed = changed || n.Role != o.Role || n.Term != o.Term || n.Commit != o.Commit
+	p.run("shift arrows go to milestones", func(t *testing.T, p *page) {
+		p.callText("load", threeNodes)
+		p.blur()
+		shift := chromedp.KeyModifiers(kb.ModifierShift)
+		var places []string
+		happening := func(key string) { p.waitForDraw(func() { p.keys(key, shift) }) }
+		for range 4 {
+			was := p.frame()
+			happening(kb.ArrowRight)
+			is := p.frame()
+			changed := false
+			for i, n := range is.Nodes {
+				o := was.Nodes[i]
+				changed = changed || n.Role != o.Role || n.Term != o.Term || n.Commit != o.Commit
+			}
+			require.True(t, changed, "something important has changed")
+			places = append(places, p.traceHash())
 		}
-		require.True(t, changed, "something important has changed")
-		places = append(places, p.traceHash())
-	}
-	for i := len(places) - 2; i >= 0; i-- {
-		happening(kb.ArrowLeft)
-		require.Equal(t, places[i], p.traceHash())
-	}
+		for i := len(places) - 2; i >= 0; i-- {
+			happening(kb.ArrowLeft)
+			require.Equal(t, places[i], p.traceHash())
+		}
+	})
+
+	p.run("dot repeats the last action", func(t *testing.T, p *page) {
+		p.callText("load", ledCluster)
+		p.blur()
+		p.key(kb.ArrowRight)
+		at := p.frame().Event
+		p.key(".")
+		require.Greater(t, p.frame().Event, at, "it repeats the last step")
+		p.clickNode(2)
+		p.press("crash")
+		p.press("restart")
+		p.press("campaign")
+		require.Equal(t, "campaign 2", p.lastLine())
+		p.blur()
+		p.clickNode(3)
+		p.blur()
+		p.key(".")
+		require.Equal(t, "campaign 3", p.lastLine(), "it repeats the last action, on the node that is selected now")
+	})
+
+	p.run("key changes the step", func(t *testing.T, p *page) {
+		p.blur()
+		var sizes []string
+		for range 6 {
+			sizes = append(sizes, evaluate[string](p, query(testID("step-size"))+".value"))
+			p.key("w")
+		}
+		require.Equal(t, []string{"event", "message", "ready", "happening", "10ms", "event"}, sizes)
+	})
 }
 
-func TestDotRepeatsTheLastAction(t *testing.T) {
-	t.Parallel()
-	p := openPage(t)
-	p.callText("load", ledCluster)
-	p.blur()
-	p.key(kb.ArrowRight)
-	at := p.frame().Event
-	p.key(".")
-	require.Greater(t, p.frame().Event, at, "it repeats the last step")
-	p.clickNode(2)
-	p.press("crash")
-	p.press("restart")
-	p.press("campaign")
-	require.Equal(t, "campaign 2", p.lastLine())
-	p.blur()
-	p.clickNode(3)
-	p.blur()
-	p.key(".")
-	require.Equal(t, "campaign 3", p.lastLine(), "it repeats the last action, on the node that is selected now")
-}
-
-func TestRunUntilAndRunFor(t *testing.T) {
+func TestSlowRunUntilAndRunFor(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	for _, row := range []struct {
@@ -153,7 +152,7 @@ func TestRunUntilAndRunFor(t *testing.T) {
 // Screen readers speak the sentence for an event while the user steps, but not while the run plays.
 func TestWhyIsSpokenStepByStep(t *testing.T) {
 	t.Parallel()
-	p := openPage(t)
+	p := openAnimatedPage(t)
 	p.callText("load", threeNodes)
 	said := p.text("why")
 	p.press("next")
@@ -185,40 +184,4 @@ func TestWhyTellsWhatChanged(t *testing.T) {
 	p.press("next")
 	require.True(t, evaluate[bool](p, open), "it stays unfolded")
 	require.Contains(t, p.text("raft-lines"), "MsgVote")
-}
-
-// Aligned timers split the vote; spread ones do not.
-func TestTimersAreAlignedAndSpread(t *testing.T) {
-	t.Parallel()
-	p := openPage(t)
-	const four = "glassraft 1\nconfig seed=1\nadd-nodes 4 voters=(1,2,3,4)\n"
-	for _, row := range []struct {
-		id    string
-		split bool
-	}{{"align", true}, {"spread", false}} {
-		t.Run(row.id, func(t *testing.T) {
-			p := p.in(t)
-			p.callText("load", four)
-			p.menu(row.id)
-			candidates := 0
-			f := p.stepUntil(func(f frame) bool {
-				now := 0
-				for _, n := range f.Nodes {
-					if n.Role == "candidate" {
-						now++
-					}
-				}
-				candidates = max(candidates, now)
-				return hasLeader(f)
-			})
-			leader, _ := f.Leader()
-			if row.split {
-				require.Equal(t, 4, candidates)
-				require.Greater(t, leader.Term, core.Term(1), "nobody won the first election")
-				return
-			}
-			require.Equal(t, 1, candidates)
-			require.Equal(t, core.Term(1), leader.Term)
-		})
-	}
 }

@@ -10,11 +10,11 @@ import (
 
 // The site's style sheet is smaller than its source, but the page looks the same with either. The smaller one has 0
 // where the source has 0%, which means the same.
-func TestStyleSheetDoesWhatItsSourceDoes(t *testing.T) {
+func TestSlowStyleSheetDoesWhatItsSourceDoes(t *testing.T) {
 	t.Parallel()
 	source, err := web.Files.ReadFile("src/style.css")
 	require.NoError(t, err)
-	p := openPage(t, func(p *page) { p.EmulateMedia(p.t, "prefers-reduced-motion", "reduce") })
+	p := openPage(t)
 	p.callText("load", ledCluster)
 	p.clickNode(1)
 	type compared struct {
@@ -49,8 +49,9 @@ func TestThemeAndContrast(t *testing.T) {
 	const brightness = `getComputedStyle(document.body).backgroundColor.match(/[\d.]+/g).slice(0, 3).map(Number).reduce((a, b) => a + b)`
 	bright := func() float64 { return evaluate[float64](p, brightness) }
 	require.Greater(t, bright(), 600.0)
-	p.menu("theme") // light
 	p.EmulateMedia(p.t, "prefers-color-scheme", "dark")
+	require.Less(t, bright(), 150.0, "dark, as the system says")
+	p.menu("theme") // light
 	require.Greater(t, bright(), 600.0, "light, whatever the system says")
 	p.menu("theme")
 	require.Less(t, bright(), 150.0, "dark")
@@ -70,16 +71,4 @@ func TestThemeAndContrast(t *testing.T) {
 	p.press("menu.View.contrast")
 	require.Equal(t, ink, p.style("body", "color"))
 	require.Equal(t, before, p.frameText())
-}
-
-func TestDarkSchemeIsDark(t *testing.T) {
-	t.Parallel()
-	p := openPage(t)
-	const brightness = `getComputedStyle(document.body).backgroundColor.match(/[\d.]+/g).slice(0, 3).map(Number).reduce((a, b) => a + b)`
-	p.EmulateMedia(p.t, "prefers-color-scheme", "light")
-	light := evaluate[float64](p, brightness)
-	p.EmulateMedia(p.t, "prefers-color-scheme", "dark")
-	dark := evaluate[float64](p, brightness)
-	require.Greater(t, light, 600.0)
-	require.Less(t, dark, 150.0)
 }

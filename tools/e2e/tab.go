@@ -20,8 +20,11 @@ import (
 	"glassraft/tools/internal/browser/driver"
 )
 
-// tabTimeout is how long one test may use its tab. It only stops tests that hang.
-const tabTimeout = 8 * time.Minute
+// These timeouts only end tests that hang.
+const (
+	tabTimeout  = 8 * time.Minute // how long one test may use its tab
+	waitTimeout = 2 * time.Minute // how long WaitUntil waits
+)
 
 // Overrides are handlers that replace the site's responses for some paths, to test failures. The paths are those of the
 // sources, such as /boot.js, without the hash that the site has in the name.
@@ -218,10 +221,14 @@ func (tab *Tab) WaitFailure(t testing.TB) string {
 // because the page's Content-Security-Policy forbids that.
 func (tab *Tab) WaitUntil(t testing.TB, condition string) {
 	t.Helper()
-	Evaluate[bool](t, tab, `new Promise((resolve) => {
-		const look = () => (`+condition+`) ? resolve(true) : requestAnimationFrame(look);
-		look();
-	})`)
+	met := Evaluate[bool](t, tab, fmt.Sprintf(`(async (deadline) => {
+		while (!(%s)) {
+			if (performance.now() > deadline) return false;
+			await new Promise(requestAnimationFrame);
+		}
+		return true;
+	})(performance.now() + %d)`, condition, waitTimeout.Milliseconds()))
+	require.True(t, met, "timed out waiting for %s", condition)
 }
 
 // WatchRequests records the address of every request from now on. The returned function lists them.

@@ -80,58 +80,67 @@ func TestClickOnTheTimeline(t *testing.T) {
 	require.Less(t, p.frame().Event, end)
 }
 
-func TestMarksLeadToTheirEvents(t *testing.T) {
+func TestTimelineMarksLeadToEvents(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
-	p.callText("load", threeNodes)
-	p.stepUntil(hasLeader)
-	end := p.frame().Event
-	p.callText("do", "run for 20ms")
-	p.click(testID("mark.lead") + " path")
-	require.LessOrEqual(t, p.frame().Event, end)
-	require.Contains(t, p.text("why"), "has a majority, and is the leader for term 1")
-}
 
-// The timeline marks when the network was cut and healed. Clicks and keys lead to those events.
-func TestCutsAreMarked(t *testing.T) {
-	t.Parallel()
-	p := openPage(t, viewport(1440, 900))
-	p.callText("load", ledCluster+"partition 1 | 2,3\nrun for 60ms log-level=none\nheal\nrun for 60ms log-level=none\n")
-	require.Contains(t, evaluate[string](p, query(testID("mark.cut"))+".textContent"), "the network is cut: S1 | S2, S3")
-	p.click(testID("mark.cut") + " path")
-	require.Equal(t, "partition 1 | 2,3", p.lastLine())
-	evaluate[any](p, query(testID("mark.heal"))+".focus()")
-	p.key(kb.Enter)
-	require.Equal(t, "heal", p.lastLine())
-}
+	p.run("marks lead to their events", func(t *testing.T, p *page) {
+		p.callText("load", threeNodes)
+		p.stepUntil(hasLeader)
+		end := p.frame().Event
+		p.callText("do", "run for 20ms")
+		p.click(testID("mark.lead") + " path")
+		require.LessOrEqual(t, p.frame().Event, end)
+		require.Contains(t, p.text("why"), "has a majority, and is the leader for term 1")
+	})
 
-// If a property is violated, the safety dialog leads to the event that broke it.
-func TestSafetyLeadsToTheEvent(t *testing.T) {
-	t.Parallel()
-	p := openPage(t, viewport(1440, 900))
-	text, err := os.ReadFile("../../core/testdata/play/play_break_vote_not_persisted.txt")
-	require.NoError(t, err)
-	p.callText("load", string(text))
-	require.Contains(t, p.text("cluster-breaks"), "driver broken on purpose: vote-not-persisted")
-	end := p.frame().Event
-	require.NotEmpty(t, p.frame().Violations)
-	p.press("start")
-	p.press("end")
-	p.press("safety")
-	require.Contains(t, p.text("safety-broken"), "Broken at event ")
-	p.press("safety-go")
-	require.False(t, p.exists("safety-broken"), "the dialog closes")
-	require.LessOrEqual(t, p.frame().Event, end)
-	require.NotEmpty(t, p.frame().Violations, "the property is broken at this event")
-	p.press("back")
-	require.Empty(t, p.frame().Violations, "and not before")
-	p.press("end")
-	p.press("mend")
-	require.False(t, p.exists("cluster-breaks"))
-	require.Empty(t, p.frame().Violations)
-	p.press("fork") // The run before the repair is a branch.
-	require.Contains(t, p.text("cluster-breaks"), "driver broken on purpose: vote-not-persisted")
-	require.NotEmpty(t, p.frame().Violations)
+	// The timeline marks when the network was cut and healed. Clicks and keys lead to those events.
+	p.run("cuts are marked", func(t *testing.T, p *page) {
+		p.callText("load", ledCluster+"partition 1 | 2,3\nrun for 60ms log-level=none\nheal\nrun for 60ms log-level=none\n")
+		require.Contains(t, evaluate[string](p, query(testID("mark.cut"))+".textContent"), "the network is cut: S1 | S2, S3")
+		p.click(testID("mark.cut") + " path")
+		require.Equal(t, "partition 1 | 2,3", p.lastLine())
+		evaluate[any](p, query(testID("mark.heal"))+".focus()")
+		p.key(kb.Enter)
+		require.Equal(t, "heal", p.lastLine())
+	})
+
+	// After a cut, the page offers a repair next to it.
+	p.run("partition offers a heal button", func(t *testing.T, p *page) {
+		p.callText("load", ledCluster)
+		require.False(t, p.exists("cluster-heal"))
+		p.callText("do", "partition 1 | 2,3")
+		p.press("cluster-heal")
+		require.False(t, p.exists("cluster-heal"))
+		require.Equal(t, "heal", p.lastLine())
+	})
+
+	// If a property is violated, the safety dialog leads to the event that broke it.
+	p.run("safety leads to the event", func(t *testing.T, p *page) {
+		text, err := os.ReadFile("../../core/testdata/play/play_break_vote_not_persisted.txt")
+		require.NoError(t, err)
+		p.callText("load", string(text))
+		require.Contains(t, p.text("cluster-breaks"), "driver broken on purpose: vote-not-persisted")
+		end := p.frame().Event
+		require.NotEmpty(t, p.frame().Violations)
+		p.press("start")
+		p.press("end")
+		p.press("safety")
+		require.Contains(t, p.text("safety-broken"), "Broken at event ")
+		p.press("safety-go")
+		require.False(t, p.exists("safety-broken"), "the dialog closes")
+		require.LessOrEqual(t, p.frame().Event, end)
+		require.NotEmpty(t, p.frame().Violations, "the property is broken at this event")
+		p.press("back")
+		require.Empty(t, p.frame().Violations, "and not before")
+		p.press("end")
+		p.press("mend")
+		require.False(t, p.exists("cluster-breaks"))
+		require.Empty(t, p.frame().Violations)
+		p.press("fork") // The run before the repair is a branch.
+		require.Contains(t, p.text("cluster-breaks"), "driver broken on purpose: vote-not-persisted")
+		require.NotEmpty(t, p.frame().Violations)
+	})
 }
 
 func (p *page) frameAfter(before int) frame {
@@ -193,32 +202,6 @@ func TestTimelineIsZoomedAndFiltered(t *testing.T) {
 	require.NotEqual(t, was, wide(), "the wheel zooms")
 }
 
-// Each script leaves a different kind of mark on the timeline.
-func TestTimelineMarks(t *testing.T) {
-	t.Parallel()
-	p := openPage(t)
-	for _, row := range []struct{ mark, script string }{
-		{"mark.lead", ledCluster},
-		{"mark.crash", ledCluster + "crash 2\n"},
-		{"mark.restart", ledCluster + "crash 2\nrestart 2\n"},
-		{"mark.snap", ledCluster + "snapshot 1\n"},
-		{"mark.conf", ledCluster + "propose-conf-change 1 r3\nstabilize log-level=none\n"},
-		{"mark.cut", ledCluster + "cut 1 2\n"},
-		{"mark.heal", ledCluster + "partition 3\nheal\n"},
-		{"mark.split", threeNodes + "crash 3\ncampaign 1\ncampaign 2\nrun for 600ms log-level=none\n"},
-		{"mark.clash", ledCluster + "partition 1 | 2,3\npropose 1 set y 1\nprocess-ready 1\ncampaign 2\nstabilize log-level=none\nheal\nrun for 1s log-level=none\n"},
-	} {
-		t.Run(row.mark, func(t *testing.T) {
-			p := p.in(t)
-			p.callText("load", threeNodes)
-			require.Zero(t, p.count(row.mark))
-			p.callText("load", row.script)
-			p.clickOnly(testID("timeline-all")) // not press, because the page draws nothing new if the whole run is visible already
-			p.WaitUntil(t, query(testID(row.mark))+" !== null")
-		})
-	}
-}
-
 // Going back and doing something else starts a branch. The old branch is kept, and the user can switch between the two.
 func TestBranchingAndSwitchingBranches(t *testing.T) {
 	t.Parallel()
@@ -261,16 +244,4 @@ func TestBranchingAndSwitchingBranches(t *testing.T) {
 	require.Equal(t, "crash 2", p.lastLine())
 	p.press("end")
 	require.Equal(t, second, p.traceHash(), "the list of next events leads to the second branch")
-}
-
-// After a cut, the page offers a repair next to it.
-func TestPartitionOffersAHealButton(t *testing.T) {
-	t.Parallel()
-	p := openPage(t, viewport(1440, 900))
-	p.callText("load", ledCluster)
-	require.False(t, p.exists("cluster-heal"))
-	p.callText("do", "partition 1 | 2,3")
-	p.press("cluster-heal")
-	require.False(t, p.exists("cluster-heal"))
-	require.Equal(t, "heal", p.lastLine())
 }

@@ -145,7 +145,7 @@ func TestEverythingIsTranslated(t *testing.T) {
 	require.True(t, p.exists("lesson-end"))
 }
 
-func TestMissingTranslationFallsBackToEnglish(t *testing.T) {
+func TestSlowMissingTranslationFallsBackToEnglish(t *testing.T) {
 	t.Parallel()
 	for name, query := range map[string]string{"the browser’s": "", "another": "?lang=yy", "none": "?lang="} {
 		t.Run(name, func(t *testing.T) {
