@@ -197,6 +197,23 @@ func (h *History) Do(e core.Event) (core.Effects, error) {
 	return h.effects, nil
 }
 
+// step applies one event to the cluster and passes its effects to the observer.
+func (h *History) step(e core.Event) error {
+	fx, err := h.cluster.Do(e)
+	if err != nil {
+		return err
+	}
+	h.effects = fx
+	h.work++
+	if t, isTick := e.(core.Tick); isTick {
+		h.work += t.Count
+	}
+	if h.observer != nil {
+		h.observer.Observe(h.cluster, e, fx)
+	}
+	return nil
+}
+
 // setNext makes child the event that Forward enters at parent.
 func (h *History) setNext(parent, child EventID) {
 	if h.tree[parent].next == child {

@@ -26,23 +26,6 @@ func (h *History) newCluster() (*core.Cluster, error) {
 	return core.NewCluster(h.config)
 }
 
-// step applies one event to the cluster and passes its effects to the observer.
-func (h *History) step(e core.Event) error {
-	fx, err := h.cluster.Do(e)
-	if err != nil {
-		return err
-	}
-	h.effects = fx
-	h.work++
-	if t, isTick := e.(core.Tick); isTick {
-		h.work += t.Count
-	}
-	if h.observer != nil {
-		h.observer.Observe(h.cluster, e, fx)
-	}
-	return nil
-}
-
 // Seek moves to any position in the tree. It replays from the nearest checkpoint before
 // that position, or from the current position if that is nearer. Forward then follows the
 // branch through the new position. It returns ErrNoSuchEvent, and changes nothing, if the
