@@ -4,5 +4,5 @@ package gocommand
 
 import "os/exec"
 
-// endWithChildren does nothing: Windows sends Ctrl-C to every process of the console.
-func endWithChildren(*exec.Cmd) {}
+// killChildrenOnCancel does nothing: Windows sends Ctrl-C to every process of the console.
+func killChildrenOnCancel(*exec.Cmd) {}
