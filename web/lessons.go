@@ -40,10 +40,10 @@ type Lesson struct {
 	Title   string `json:"title"`
 	Goal    string `json:"goal"` // what the reader can do afterwards; continues "You can"
 	Minutes int    `json:"minutes"`
-	IsShort bool   `json:"short"` // it is on the one-hour path
-	// Was lists the lesson's former names, which old links use: "02a-election". NAME=STEP
-	// redirects links to a removed lesson, or to one of its steps, to a step of this one:
-	// "08e-two-nodes=two 08e-two-nodes.7=three".
+	IsShort bool   `json:"short"` // the lesson is part of the one-hour short course
+	// Was lists the lesson's former names, such as "02a-election", so that old links keep working. An entry of the form
+	// NAME=STEP redirects a removed lesson, or one of its steps, to a step of this lesson: "08e-two-nodes=two
+	// 08e-two-nodes.7=three".
 	Was  string `json:"was"`
 	Text string `json:"text"` // the script
 }

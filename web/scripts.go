@@ -8,9 +8,9 @@ const (
 
 // Script is an entry of the list at ScriptsIndex, which tools/site writes and the page reads.
 type Script struct {
-	Name  string `json:"name"`  // campaign_learner_must_vote
+	Name  string `json:"name"`  // the file name without its extension, such as campaign_learner_must_vote
 	File  string `json:"file"`  // its path, relative to the page
-	Title string `json:"title"` // what it is about, in its authors' words, or its name
+	Title string `json:"title"` // the first sentence of the script's own comments, or Name if it has none
 	Group string `json:"group"` // its topic, such as Elections; scripts with the same topic are adjacent
-	About string `json:"about"` // what it shows, and what to look at
+	About string `json:"about"` // a description of the script, from tools/site/scripts.txt
 }

@@ -14,14 +14,14 @@ import (
 type ConditionResult struct {
 	Name                      string
 	ShortEntries, LongEntries int
-	ShortMs, LongMs           float64 // medians
+	ShortMs, LongMs           float64 // median times for the short and the long log, in milliseconds
 	Ratio                     float64 // median of the ratios of all repetitions
 }
 
 // conditionScript is a script that makes the logs of three nodes grow.
 type conditionScript struct {
 	name string
-	// commands returns the commands that follow the first n-1 proposals.
+	// commands returns the commands for the nth proposal.
 	commands func(n int) string
 }
 
@@ -47,7 +47,7 @@ func MeasureConditions() []ConditionResult {
 	for _, s := range conditionScripts {
 		u := ConditionResult{Name: s.name, ShortEntries: entries, LongEntries: 10 * entries}
 		var short, long, ratios []float64
-		s.measureMillis(u.ShortEntries) // warms up
+		s.measureMillis(u.ShortEntries) // The first round is only a warm-up.
 		for range turns {
 			shortMs, longMs := s.measureMillis(u.ShortEntries), s.measureMillis(u.LongEntries)
 			short, long, ratios = append(short, shortMs), append(long, longMs), append(ratios, longMs/shortMs)

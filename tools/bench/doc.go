@@ -1,5 +1,5 @@
 // Package bench measures the engine against the library alone. The same proposals, carried by the same messages, go through
-// core.Cluster.Do and through a loop around raft.RawNode that does only what the library requires. Both take turns in one
+// core.Cluster.Do and through a loop around raft.RawNode that does only what the library requires. The two alternate in one
 // process, so a busy machine slows both down, and their ratio stays meaningful.
 //
 // It also measures virtual time and histories: how much virtual time passes in a second, how long it takes to jump and to

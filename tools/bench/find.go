@@ -16,7 +16,7 @@ import (
 // FindBenchmark measures "glassraft find 'not safe'", which runs all checks after every event.
 type FindBenchmark struct {
 	Program     string // the path of glassraft
-	Runs        int    // in each search
+	Runs        int    // number of runs in each search
 	Repetitions int
 }
 
@@ -31,7 +31,7 @@ type FindSample struct {
 	Events          int
 	OneCoreSeconds  float64
 	TwoCoresSeconds float64
-	// Each of the two programs has one core and half of the runs. They share nothing, so they show
+	// TwoProgramsSeconds is the time for two processes, each with one core and half of the runs. They share nothing, so they show
 	// the best speed-up that the machine allows under its current load.
 	TwoProgramsSeconds float64
 }

@@ -11,7 +11,7 @@ type WorkloadResult struct {
 	Nodes           int
 	EventsPerSecond float64
 	NsPerMessage    float64
-	// Ratio is the time divided by that of the bare loop for the same proposals.
+	// Ratio is the workload's time divided by the time that bareWorkload needs for the same proposals.
 	Ratio float64
 }
 
@@ -20,14 +20,14 @@ type Report struct {
 	Workloads  []WorkloadResult
 	History    HistoryResult
 	Conditions []ConditionResult
-	States     int // see CountStates
+	States     int // number of distinct states that the exhaustive search visits; see CountStates
 }
 
 func MeasureAll() Report {
 	return Report{Workloads: slices.Concat(measureWorkloads(3), measureWorkloads(5)), History: MeasureHistory(), Conditions: MeasureConditions(), States: CountStates()}
 }
 
-// repetitions is how often each workload is measured. The results are medians.
+// repetitions is how many times each workload is measured. The results are medians.
 const repetitions = 61
 
 // measureWorkloads interleaves all workloads on clusters with the given number of nodes.
@@ -44,7 +44,7 @@ func measureWorkloads(nodes int) []WorkloadResult {
 			start := time.Now()
 			done := w.runBatch()
 			if turn == 0 {
-				continue // warms up
+				continue // The first round is only a warm-up.
 			}
 			seconds[i] = append(seconds[i], time.Since(start).Seconds())
 			totals[i].Events += done.Events

@@ -7,7 +7,7 @@ import (
 	"text/tabwriter"
 )
 
-// Platform is a report with the name of the platform: native or wasm.
+// Platform pairs a Report with the name of the platform that it was measured on: native or wasm.
 type Platform struct {
 	Name string
 	Report

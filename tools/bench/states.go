@@ -9,10 +9,10 @@ import (
 	"glassraft/core/find"
 )
 
-// statesDepth is how many events each order has in CountStates.
+// statesDepth is the maximum length of the event sequences that CountStates explores.
 const statesDepth = 10
 
-// CountStates tries every order of the events in a small world, with three nodes that may each begin one election and clients
+// CountStates explores every interleaving of events in a small cluster: three nodes that may each begin one election and clients
 // that may send one request. It returns the number of different states, which must be the same on every platform.
 func CountStates() int {
 	small := find.Small{Config: core.Defaults(), Nodes: 3, Campaigns: 1, Proposals: 1}

@@ -26,7 +26,7 @@ type batchCounts struct {
 	Messages int
 }
 
-// workload is a way to drive a cluster whose first node leads.
+// workload runs batches of proposals on a cluster whose first node is the leader.
 type workload interface {
 	runBatch() batchCounts
 }
@@ -38,7 +38,7 @@ var requestData = []byte(request)
 // engineWorkload drives a core.Cluster.
 type engineWorkload struct {
 	cluster   *core.Cluster
-	checker   *check.Checker // sees every event; may be nil
+	checker   *check.Checker // checks safety after every event; nil if checks are off
 	proposals int
 	counts    batchCounts
 }

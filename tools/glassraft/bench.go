@@ -48,14 +48,14 @@ func benchEngine(ctx context.Context, stdout, stderr io.Writer) error {
 	if err != nil {
 		return err
 	}
-	// Not go run: if that is killed, the program continues.
+	// Build and run in two steps, because killing "go run" would leave its child process running.
 	program := filepath.Join(root, ".build", "bench.exe")
 	if _, err := gocommand.Output(ctx, root, nil, "build", "-o", program, "./tools/bench/run"); err != nil {
 		return err
 	}
 	cmd := exec.CommandContext(ctx, program)
 	cmd.Dir, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = root, stdout, stderr, cleanupTimeout
-	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) } // lets it stop its own child processes
+	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) } // An interrupt, unlike a kill, lets the benchmark stop its own child processes.
 	return cmd.Run()
 }
 

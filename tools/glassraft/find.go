@@ -55,8 +55,8 @@ const (
 type findCommand struct {
 	stdin          io.Reader
 	stdout, stderr io.Writer
-	from           string // file with the run that all runs continue; "" for none
-	config         string // options that override the script's or the defaults
+	from           string // the script or saved run whose final state all runs start from (-from); "" for none
+	config         string // cluster options from -config, which override the defaults and those of the -from script
 	world          find.World
 	conditions     []script.Condition
 	search         find.Search
@@ -213,7 +213,7 @@ func (f *findCommand) prepareWorld(ctx context.Context) error {
 	return nil
 }
 
-// continueFrom lets all runs continue from the end of a script or a saved run.
+// continueFrom makes all runs start from the end of a script or a saved run.
 func (f *findCommand) continueFrom(ctx context.Context, name string) error {
 	file, err := playCommand{stdin: f.stdin, stderr: f.stderr}.readScript(ctx, name)
 	if err != nil {
@@ -309,7 +309,7 @@ func (f *findCommand) find(ctx context.Context) error {
 // finish shrinks, prints and saves the runs that were found, also after an interrupt.
 func (f *findCommand) finish(ctx context.Context, k *checkpointer, bar *progressLine) error {
 	k.results.Finished = ctx.Err() == nil
-	k.saveOrWarn() // because shrinking can take long
+	k.saveOrWarn() // Save before shrinking, which can take a long time.
 	err := f.shrink(ctx, k.results.Found, bar)
 	bar.clear()
 	reportErr := f.report(k.results)

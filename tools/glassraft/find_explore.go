@@ -12,7 +12,7 @@ import (
 
 // exhaustiveFlags holds the flags of the exhaustive search.
 type exhaustiveFlags struct {
-	depth int // 0: no exhaustive search
+	depth int // maximum number of events in a run; 0 turns the exhaustive search off
 	world find.Small
 }
 

@@ -83,7 +83,8 @@ func gapCaveat(gaps bool) string {
 	return ""
 }
 
-// printScript prints a script. A write error leads to exit status 2, because status 1 would mean that a run was delivered.
+// printScript prints a script. A write error leads to exit status 2, because status 1 would tell the caller that a run was found
+// and printed.
 func (f *findCommand) printScript(text string) error {
 	if _, err := fmt.Fprint(f.stdout, text); err != nil {
 		return usageError("the script could not be printed: %v", err)

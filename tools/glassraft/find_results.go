@@ -18,7 +18,7 @@ import (
 
 // shardResults is the saved state of one shard of a search. A file holds one line of JSON for each shard.
 type shardResults struct {
-	Version int `json:"glassraftFind"` // resultsVersion
+	Version int `json:"glassraftFind"` // version of the file format; must equal resultsVersion
 	// These fields identify the search. Results can only be merged if all of them are equal.
 	World      string   `json:"world"`
 	Conditions []string `json:"conditions"`
@@ -33,20 +33,20 @@ type shardResults struct {
 	Events   int            `json:"events"`
 	Seconds  float64        `json:"seconds"`
 	Coverage map[string]int `json:"coverage"` // number of runs in which each situation occurred
-	Found    []foundRun     `json:"found"`    // for each condition
+	Found    []foundRun     `json:"found"`    // the run found for each of the Conditions
 
-	Checksum string `json:"crc32"` // of the line with an empty Checksum
+	Checksum string `json:"crc32"` // CRC-32 of the JSON line, computed with this field empty
 }
 
 const resultsVersion = 1
 
-// resultsBytesMax limits a file of results. A line has a few kilobytes, plus the events of the script after -from.
+// resultsBytesMax is the maximum size of a results file. A line has a few kilobytes, plus the events of the script after -from.
 const resultsBytesMax = 128 << 20
 
 // foundRun is a run in which a condition held.
 type foundRun struct {
-	Seed   uint64 `json:"seed"`             // 0: none was found
-	Events int    `json:"events"`           // until the condition held
+	Seed   uint64 `json:"seed"`             // the run's seed; 0 if no run was found
+	Events int    `json:"events"`           // number of events until the condition held
 	Script string `json:"script,omitempty"` // the shrunk run
 }
 
@@ -128,7 +128,7 @@ func (r shardResults) isConsistent() bool {
 
 // checkpointer saves the results of a running search periodically, so that it can be resumed.
 type checkpointer struct {
-	file    string // "" if nothing is saved
+	file    string // path of the results file; "" if results are not saved
 	results shardResults
 	savedAt time.Time
 	warn    func(error) // tells the user that a save during the search has failed
@@ -208,14 +208,14 @@ func (k *checkpointer) save() error {
 
 // createFile creates a file atomically: it writes a temporary file and renames it.
 func createFile(name string, content []byte) error {
-	// Not os.CreateTemp, because only the owner could read that file.
+	// Avoid os.CreateTemp, whose files only the owner can read.
 	unfinished := filepath.Join(filepath.Dir(name), "."+filepath.Base(name)+"."+rand.Text())
 	err := os.WriteFile(unfinished, content, 0o666)
 	if err == nil {
 		err = os.Rename(unfinished, name)
 	}
 	if err != nil {
-		_ = os.Remove(unfinished) // It may not exist.
+		_ = os.Remove(unfinished) // Ignore the error: the temporary file may not exist.
 		return fmt.Errorf("%s: %w", name, errors.Unwrap(err))
 	}
 	return nil

@@ -44,7 +44,7 @@ func prepareLogs(flags *flag.FlagSet) runFunc {
 			}
 		}
 		reader := logs.NewReader()
-		for _, s := range found.logs {
+		for _, s := range found.sources {
 			if err := runInterruptibly(ctx, s.Name, func() error { reader.ReadAll([]logs.Source{s}); return nil }); err != nil {
 				return err
 			}
@@ -80,14 +80,14 @@ func printMissing(w io.Writer, missing []logs.Claim) {
 
 // logCollector finds the logs that the command line names.
 type logCollector struct {
-	logs []logs.Source
-	seen map[string]bool // files and folders, by their paths without symbolic links
+	sources []logs.Source
+	seen    map[string]bool // files and folders, by their paths without symbolic links
 }
 
 // add adds a file, or all logs in a folder.
 func (f *logCollector) add(name string) error {
 	if name == stdinArgument {
-		f.logs = append(f.logs, logs.Source{Name: "standard input", Open: func() (io.Reader, error) { return io.NopCloser(os.Stdin), nil }})
+		f.sources = append(f.sources, logs.Source{Name: "standard input", Open: func() (io.Reader, error) { return io.NopCloser(os.Stdin), nil }})
 		return nil
 	}
 	info, err := os.Stat(name)
@@ -137,7 +137,7 @@ func (f *logCollector) addFile(name string) {
 		return
 	}
 	f.addLog(target)
-	entries, _ := os.ReadDir(filepath.Dir(target)) // Without permission, the file itself can still be read.
+	entries, _ := os.ReadDir(filepath.Dir(target)) // Ignore the error: the target may be readable even if its folder is not.
 	for _, entry := range entries {
 		part := filepath.Join(filepath.Dir(target), entry.Name())
 		if strings.HasPrefix(part, target+".") && entry.Type().IsRegular() && mayBeLog(part) {
@@ -150,12 +150,12 @@ func (f *logCollector) addLog(name string) {
 	if !f.markSeen(name) {
 		return
 	}
-	f.logs = append(f.logs, logs.Source{Name: name, Open: func() (io.Reader, error) { return os.Open(name) }})
+	f.sources = append(f.sources, logs.Source{Name: name, Open: func() (io.Reader, error) { return os.Open(name) }})
 }
 
 // addUnreadable adds a source that fails with err, so that the report mentions the file.
 func (f *logCollector) addUnreadable(name string, err error) {
-	f.logs = append(f.logs, logs.Source{Name: name, Open: func() (io.Reader, error) { return nil, err }})
+	f.sources = append(f.sources, logs.Source{Name: name, Open: func() (io.Reader, error) { return nil, err }})
 }
 
 // markSeen marks a file or folder as seen, and reports whether it was new. Symbolic links can cause duplicates and cycles.
@@ -180,9 +180,9 @@ func (f *logCollector) markSeen(name string) bool {
 // sniffBytes is how much of a file mayBeLog reads.
 const sniffBytes = 4 << 10
 
-// mayBeLog reports whether a file in a folder is text, also packed with gzip or in UTF-16. Databases, journals and
-// programs have control characters near their beginning. A log may have zeros there: logrotate leaves them if it empties a
-// file that is in use.
+// mayBeLog reports whether a file in a folder looks like text. Files in UTF-16 and gzip files count as text. Databases, journals
+// and programs have control characters near their beginning. A log may start with NUL bytes: logrotate leaves them when it
+// truncates a file that is in use.
 func mayBeLog(name string) bool {
 	file, err := os.Open(name)
 	if err != nil {
@@ -203,7 +203,7 @@ func mayBeLog(name string) bool {
 func writeReports(w io.Writer, reports []*logs.Report) error {
 	for i, report := range reports {
 		for i := range report.Next {
-			report.Next[i].Lesson = "" // Only the page can open it.
+			report.Next[i].Lesson = "" // Omit the suggested lesson, which only the page can open.
 		}
 		if len(reports) > 1 {
 			if i > 0 {

@@ -8,8 +8,8 @@ import (
 	"time"
 )
 
-// stopTimeout is how long a subcommand has after a signal to save its results and clean up. It can't always notice the
-// signal, for example while it waits for a pipe.
+// stopTimeout is how long a subcommand has after a signal to save its results and clean up. The limit is needed because a
+// subcommand can't always notice the signal, for example while it waits for a pipe.
 const stopTimeout = 1800 * time.Millisecond
 
 // cleanupTimeout is the part of stopTimeout that a subcommand may spend on finishing its current work.

@@ -76,9 +76,9 @@ type playCommand struct {
 	stdin          io.Reader
 	stdout, stderr io.Writer
 	why, rewrite   bool
-	textsOnly      bool // -read
+	textsOnly      bool // print only a lesson's texts and questions (-read)
 	words, lesson  bool
-	format         *exportFormat     // nil: print scripts with their outputs
+	format         *exportFormat     // the export format to print; nil prints the scripts with their outputs
 	originals      map[string]string // content of each file when it was read, by name
 }
 
@@ -105,10 +105,10 @@ func (p playCommand) play(ctx context.Context, files []string) error {
 		return usageError("-%s takes one script", p.format.name)
 	}
 	p.originals = make(map[string]string)
-	elsewhere := p.format != nil && p.format.needsBuildTag && !raft.StateTraceDeployed // another program runs the script
+	elsewhere := p.format != nil && p.format.needsBuildTag && !raft.StateTraceDeployed // a rebuilt copy of this program will run the script
 	reader := p
 	if elsewhere {
-		reader.stderr = io.Discard // the other program prints the same notes
+		reader.stderr = io.Discard // the rebuilt program prints the same notes
 	}
 	scripts := make([]*script.File, len(files))
 	for i, name := range files {
@@ -241,7 +241,7 @@ func (p playCommand) printWarnings(name string, parsed *script.File, runner *scr
 	if err := checker.Judged().Undecided; err != nil {
 		fmt.Fprintf(p.stderr, "%s: note: %v\n", name, err)
 	}
-	if !checker.JudgesAnswers() && !parsed.Interaction { // etcd/raft's scripts have no answers.
+	if !checker.JudgesAnswers() && !parsed.Interaction { // etcd/raft's interaction scripts have no client responses to check.
 		fmt.Fprintf(p.stderr, "%s: note: %v is not checked: the state machine is not the key-value store\n", name, check.Linearizability)
 	}
 }

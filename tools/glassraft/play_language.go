@@ -28,7 +28,8 @@ func printLanguage(w io.Writer, topics []string) error {
 	return err
 }
 
-// referenceParagraph is a paragraph of script.Reference. Its topics are its own first word and that of its section's heading.
+// referenceParagraph is a paragraph of script.Reference. It can be looked up by its first word (name) or by the first word of
+// its section's heading (section).
 type referenceParagraph struct{ text, name, section string }
 
 func splitReference(reference string) []referenceParagraph {
@@ -37,7 +38,7 @@ func splitReference(reference string) []referenceParagraph {
 	for text := range strings.SplitSeq(strings.TrimSuffix(reference, "\n"), "\n\n") {
 		name := topicName(strings.TrimSpace(text))
 		if list == nil {
-			name = "config" // The introduction lists its options.
+			name = "config" // The first paragraph lists the options of the config line.
 		}
 		if !strings.HasPrefix(text, " ") {
 			section = name

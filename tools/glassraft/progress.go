@@ -12,9 +12,9 @@ import (
 // progressLine is a status line on a terminal, which each update overwrites.
 type progressLine struct {
 	name     string
-	terminal io.Writer // nil if it is not a terminal
-	shownAt  time.Time // when the line was last written; zero if there is none
-	width    int       // of the line
+	terminal io.Writer // where the line is written; nil if the output is not a terminal
+	shownAt  time.Time // when the line was last written; zero if no line is on screen
+	width    int       // length of the line on screen, which the next update must cover
 }
 
 // newProgressLine returns a status line that prints nothing unless to is a terminal.

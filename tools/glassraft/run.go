@@ -24,8 +24,8 @@ const (
 // subcommand describes a subcommand: its help and how to run it.
 type subcommand struct {
 	name      string
-	arguments string // For the usage line. If it is empty, no arguments may follow the flags.
-	summary   string // one line, without a full stop
+	arguments string // the positional arguments as the usage line shows them; empty if the subcommand takes none
+	summary   string // a one-line description for the help, without a full stop
 	examples  []example
 	flagOrder []string // the flags that the help lists first; the others follow in alphabetical order
 	details   string   // printed below the flags in the subcommand's help; may be empty
@@ -47,7 +47,7 @@ func (s subcommand) statusAfterSignal() int {
 // the returned error after the subcommand's name.
 type runFunc func(ctx context.Context, args []string, stdout, stderr io.Writer) error
 
-// subcommands is in the order of the help.
+// subcommands lists all subcommands, in the order in which the help shows them.
 var subcommands = []subcommand{
 	{
 		name: "serve", summary: "serve the page on this machine", prepare: prepareServe, flagOrder: []string{"open"},

@@ -20,9 +20,9 @@ const (
 	serveFolder = ".build/site"
 
 	// These limit how long a client can hold a connection without using it.
-	readTimeout  = 10 * time.Second // for a whole request, which needs no body
-	writeTimeout = 10 * time.Minute // for a response; enough for the compressed program at 56 kbit/s
-	idleTimeout  = time.Minute      // between two requests
+	readTimeout  = 10 * time.Second // time limit for reading a request
+	writeTimeout = 10 * time.Minute // time limit for writing a response; enough for the compressed program at 56 kbit/s
+	idleTimeout  = time.Minute      // time limit between two requests
 
 	// shutdownTimeout is how long downloads may continue after an interrupt. serve must end within two seconds.
 	shutdownTimeout = 500 * time.Millisecond
@@ -48,7 +48,7 @@ func prepareServe(flags *flag.FlagSet) runFunc {
 type serveCommand struct {
 	address         string
 	explicitAddress bool // the user chose the address
-	open            bool // in a browser
+	open            bool // open the page in the user's browser
 	dir             string
 }
 

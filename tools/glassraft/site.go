@@ -37,7 +37,8 @@ func programName() string {
 	return "go run ./tools/glassraft"
 }
 
-// defaultQuality returns the default brotli quality. For an embedded site it is the site's own, which avoids recompression.
+// defaultQuality returns the default brotli quality. If the site is embedded, that is the quality that it was compressed with,
+// which avoids recompression.
 func defaultQuality() int {
 	if embeddedSite != nil {
 		return embeddedSite.Quality()

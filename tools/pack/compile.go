@@ -21,15 +21,15 @@ import (
 const (
 	commandPackage = "./tools/glassraft"
 
-	// buildTags makes the library able to write its own trace (play -tla).
+	// buildTags enables etcd/raft's state tracing, which play -tla needs.
 	buildTags = "with_tla"
 
 	// embeddedArchive is the file that the command embeds. It is empty in the sources.
 	embeddedArchive = "tools/glassraft/site.zip"
 )
 
-// compiler compiles the command with the page inside. It leaves the sources as they are: an overlay makes the go command read
-// the page where it would read the empty file.
+// compiler compiles the command with the page inside. It doesn't modify the sources: a build overlay substitutes the site's
+// archive for the empty site.zip.
 type compiler struct {
 	root    string // the folder of go.mod
 	siteDir string // the folder of the built site
@@ -66,7 +66,7 @@ func (c *compiler) buildVCSFlag(ctx context.Context) string {
 	return "auto"
 }
 
-// build compiles the program for a platform and returns its file.
+// build compiles the program for a platform and returns the executable's path.
 func (c *compiler) build(ctx context.Context, p platform) (string, error) {
 	file := filepath.Join(c.work, p.os+"-"+p.arch, p.executableName())
 	_, err := c.goCommand(ctx, p, slices.Concat([]string{"build", "-o", file}, c.flags, []string{commandPackage})...)
@@ -121,5 +121,5 @@ func (c *compiler) goCommand(ctx context.Context, p platform, args ...string) (s
 // of the system, so it also runs in an empty container.
 func (p platform) env() []string {
 	return []string{"GOOS=" + p.os, "GOARCH=" + p.arch, "CGO_ENABLED=0", "GOFLAGS=-mod=readonly", "GOWORK=off",
-		"GOAMD64=v1", "GOARM64=v8.0", "GOEXPERIMENT=,", "GOFIPS140=off"} // so that the archives do not depend on this machine's settings
+		"GOAMD64=v1", "GOARM64=v8.0", "GOEXPERIMENT=,", "GOFIPS140=off"} // fixed values, so that the archives don't depend on this machine's settings
 }

@@ -13,5 +13,5 @@ func (c *compiler) licences(ctx context.Context) ([]byte, error) {
 	for _, p := range platforms {
 		programs = append(programs, licences.Program{Package: commandPackage, Tags: buildTags, Env: p.env()})
 	}
-	return licences.Of(ctx, c.root, programs...)
+	return licences.Collect(ctx, c.root, programs...)
 }

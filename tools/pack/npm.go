@@ -13,19 +13,20 @@ import (
 	"glassraft/tools/internal/player"
 )
 
-// npmModTime is the time of all files in the package for npm. npm uses the same, since some programs reject earlier times.
+// npmModTime is the modification time of all files in the npm package. npm itself uses this date, since some programs reject
+// earlier times.
 var npmModTime = time.Date(1985, time.October, 26, 8, 15, 0, 0, time.UTC)
 
-// playerFolder is the folder of all files in the package for npm. npm accepts any name; with this one, the element works in a page
-// next to the unpacked folder.
+// playerFolder is the top-level folder in the npm archive. npm accepts any name; this one lets a page next to the unpacked
+// folder use <glassraft-player> without renaming it.
 const playerFolder = "glassraft-player/"
 
 // npmVersion matches the versions that npm accepts.
 var npmVersion = regexp.MustCompile(`^\d+\.\d+\.\d+([-+][0-9A-Za-z.+-]+)?$`)
 
-// playerPackage returns the package for npm, with the version of the program for a platform.
+// playerPackage returns the file name and contents of the npm package. It takes the version from the executable for platform p.
 func (c *compiler) playerPackage(ctx context.Context, p platform, licences []archiveFile) (name string, text []byte, err error) {
-	program, err := c.build(ctx, p) // It was built before, so this only returns its path.
+	program, err := c.build(ctx, p) // The program is already built, so this only returns its path.
 	if err != nil {
 		return "", nil, err
 	}
@@ -36,7 +37,7 @@ func (c *compiler) playerPackage(ctx context.Context, p platform, licences []arc
 	return playerArchive(os.DirFS(c.siteDir), version, licences)
 }
 
-// playerArchive returns the package for npm with the element for other people's pages, and the name of its file. A version
+// playerArchive returns the file name and contents of the npm package that provides <glassraft-player>. A version
 // that npm does not accept, such as devel, becomes 0.0.0.
 func playerArchive(site fs.FS, version string, licences []archiveFile) (name string, text []byte, err error) {
 	version = strings.TrimPrefix(version, "v")

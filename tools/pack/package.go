@@ -19,7 +19,8 @@ import (
 //go:embed Containerfile
 var containerfile []byte
 
-// windowsLauncher is a script to double-click. The program itself would only show its help, in a window that closes at once.
+// windowsLauncher is a batch file that opens the page on a double-click. Double-clicking the executable would only show its
+// help, in a window that closes at once.
 const windowsLauncher = "@\"%~dp0glassraft.exe\" serve -open\r\n@pause\r\n"
 
 // pack writes the packages for the platforms into dir.
@@ -59,7 +60,7 @@ func (c *compiler) pack(ctx context.Context, platforms []platform, dir string, o
 	)
 }
 
-// archive compiles the program for a platform and returns its archive with the archive's name.
+// archive compiles the program for a platform and returns the file name and contents of its archive.
 func (c *compiler) archive(ctx context.Context, p platform, licences []archiveFile) (name string, text []byte, err error) {
 	path, err := c.build(ctx, p)
 	if err != nil {

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// platform is an operating system and a processor, by Go's names.
+// platform is a build target: a GOOS and a GOARCH.
 type platform struct{ os, arch string }
 
 var platforms = []platform{

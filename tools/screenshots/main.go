@@ -30,7 +30,7 @@ func main() {
 type viewport struct {
 	name          string
 	width, height int64
-	scheme        string // prefers-color-scheme
+	scheme        string // the value of the media feature prefers-color-scheme
 	mobile        bool
 }
 
@@ -58,8 +58,8 @@ type screenshot struct {
 	file     string
 }
 
-// plan returns the pictures of the named scenarios, or of all if there are no names, in every viewport.
-func plan(dir string, names []string) []screenshot {
+// planScreenshots returns the pictures of the named scenarios, or of all if there are no names, in every viewport.
+func planScreenshots(dir string, names []string) []screenshot {
 	var list []screenshot
 	for _, s := range scenarios {
 		if len(names) > 0 && !slices.Contains(names, s.name) {
@@ -72,8 +72,8 @@ func plan(dir string, names []string) []screenshot {
 	return list
 }
 
-// planDocs returns the pictures that the documentation shows.
-func planDocs() []screenshot {
+// planDocsScreenshots returns the pictures that the documentation shows.
+func planDocsScreenshots() []screenshot {
 	var list []screenshot
 	for _, s := range scenarios {
 		if file, shown := docsPictures[s.name]; shown {
@@ -87,9 +87,9 @@ func run() error {
 	out := flag.String("o", filepath.Join(".build", "screenshots"), "folder for the pictures")
 	docs := flag.Bool("docs", false, "replace the pictures of the documentation instead; run this in the module's root")
 	flag.Parse()
-	screenshots := plan(*out, flag.Args())
+	screenshots := planScreenshots(*out, flag.Args())
 	if *docs {
-		screenshots = planDocs()
+		screenshots = planDocsScreenshots()
 	} else if err := os.MkdirAll(*out, 0o755); err != nil {
 		return err
 	}
@@ -149,7 +149,7 @@ func startBrowser(ctx context.Context) (context.Context, func(), error) {
 
 // takeScreenshot opens the page in a new browser context, runs the scenario's script and returns a picture of the window.
 func takeScreenshot(browser context.Context, url string, s scenario, v viewport) ([]byte, error) {
-	tab, stop := chromedp.NewContext(browser, chromedp.WithNewBrowserContext()) // Nothing stored for an earlier picture is left.
+	tab, stop := chromedp.NewContext(browser, chromedp.WithNewBrowserContext()) // A new context has no storage left over from earlier screenshots.
 	defer stop()
 	media := emulation.SetEmulatedMedia
 	params := emulation.SetEmulatedMediaParams{Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: v.scheme}}}

@@ -49,7 +49,7 @@ func buildAssets(ctx context.Context, root string) ([]dist.Asset, error) {
 	}
 	assets := append(scripts, licences, dist.Fixed(web.LessonsIndex, lessons))
 	for _, language := range slices.Sorted(maps.Keys(translations)) {
-		text, err := json.Marshal(translations[language]) // It sorts the keys.
+		text, err := json.Marshal(translations[language]) // Marshal sorts the keys, so the output is reproducible.
 		if err != nil {
 			return nil, fmt.Errorf("site: %w", err)
 		}

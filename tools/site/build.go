@@ -56,14 +56,14 @@ func Single(ctx context.Context, file, root string) (size int, err error) {
 	if err := single.CheckTarget(file); err != nil { // Check this first: compiling can take a minute.
 		return 0, err
 	}
-	builder := dist.NewMemoryBuilder(BrotliQuick + 1) // The file uses only gzip: this is the fastest quality with the best gzip.
+	builder := dist.NewMemoryBuilder(BrotliQuick + 1) // Only the gzip variants are used. This is the lowest brotli quality that selects gzip's best level.
 	if err := addFiles(ctx, builder, root); err != nil {
 		return 0, err
 	}
 	return single.Write(file, builder.Report(), builder.Contents())
 }
 
-// addFiles makes all files of the site, in three rounds: the pages need the names and sizes of the assets, and the service
+// addFiles builds all files of the site, in three rounds: the pages need the names and sizes of the assets, and the service
 // worker lists both.
 func addFiles(ctx context.Context, builder *dist.Builder, root string) error {
 	assets, err := buildAssets(ctx, root)

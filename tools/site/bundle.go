@@ -42,7 +42,7 @@ func bundle(entryPoint string, wasmExec []byte, constants map[string]string) ([]
 		Charset:          api.CharsetUTF8,
 		MinifyWhitespace: true,
 		MinifySyntax:     true,
-		Banner:           map[string]string{"js": `"use strict";`}, // as modules are
+		Banner:           map[string]string{"js": `"use strict";`}, // ES modules run in strict mode, so the bundle must, too
 		Define:           constants,
 		Plugins:          []api.Plugin{{Name: "web", Setup: sources.register}},
 	})

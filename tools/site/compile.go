@@ -28,8 +28,8 @@ var compilerFlags = []string{
 
 // program is a Go program that is compiled for the browser.
 type program struct {
-	name   string // of its file in the site, before the hash is added
-	folder string // of its package
+	name   string // file name in the site, before the hash is added
+	folder string // the folder of its main package
 	tags   string // build tags, separated by commas
 
 	// attribute names the program in index.html: data-module="..." is its address, data-module-bytes and
@@ -60,7 +60,7 @@ func Root(ctx context.Context) (string, error) {
 	return filepath.Dir(file), nil
 }
 
-// compile returns the programs, compiled for js/wasm, in the order of the table.
+// compile returns the programs, compiled for js/wasm, in the order of the variable programs.
 func compile(ctx context.Context, root string) (compiled [][]byte, err error) {
 	work, err := os.MkdirTemp("", "glassraft-build-")
 	if err != nil {

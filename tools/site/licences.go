@@ -29,7 +29,7 @@ func licencesFile(ctx context.Context, root string) (dist.Asset, error) {
 	if err != nil {
 		return dist.Asset{}, fmt.Errorf("site: %w", err)
 	}
-	others, err := licences.Of(ctx, root, Programs()...)
+	others, err := licences.Collect(ctx, root, Programs()...)
 	if err != nil {
 		return dist.Asset{}, fmt.Errorf("site: %w", err)
 	}

@@ -14,15 +14,15 @@ import (
 )
 
 // New visitors see the introduction. The build renders its first frame into index.html, using the
-// program's own code, so that the picture appears before any script has run. preload.js hides it from everybody else. When
-// the program draws its first picture, which looks the same, patch.js removes the one in index.html.
+// program's own code, so that the picture appears before any script has run. preload.js hides that picture from all other
+// visitors. When the program draws its first picture, which looks the same, patch.js removes the one in index.html.
 
 // prerenderedAttribute marks elements that are removed once the program runs.
 const prerenderedAttribute = ` data-early=""`
 
 // prerender renders the first frame into index.html.
 func prerender(index []byte) ([]byte, error) {
-	var stages [2]string // for a wide and a narrow window
+	var stages [2]string // the stage's SVG for a wide and for a narrow window
 	var lesson, page string
 	for i, class := range []string{"wide", "narrow"} {
 		model, err := app.New(app.DefaultCluster())
@@ -101,7 +101,7 @@ func (t sceneTree) innerHTML(key string) string {
 	}
 	text := ""
 	for _, e := range t.children[key] {
-		if t.attribute(e.Key, "class") == "note" { // The introduction shows no notes.
+		if t.attribute(e.Key, "class") == "note" { // The introduction hides the notes on the stage.
 			continue
 		}
 		tag := strings.TrimPrefix(e.Tag, "svg:")

@@ -16,8 +16,8 @@ import (
 	"glassraft/web"
 )
 
-// etcd/raft's interaction scripts are in the testdata of its module. The build copies them from the module cache. So the
-// page shows those of the library version that it runs, and this repository contains none of their text.
+// etcd/raft's interaction scripts are in the testdata of its module. The build copies them from the module cache. That way they
+// always match the library version that the page runs, and this repository needs no copy of them.
 const (
 	raftModule   = "go.etcd.io/raft/v3"
 	scriptSuffix = ".txt"

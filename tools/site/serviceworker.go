@@ -18,7 +18,7 @@ func serviceWorker(all Report) (dist.Asset, error) {
 	for _, file := range all.Files {
 		sums[file.Name] = file.SHA256[:dist.HashLength]
 	}
-	list, err := json.Marshal(sums) // It sorts the keys.
+	list, err := json.Marshal(sums) // Marshal sorts the keys, so the output is reproducible.
 	if err != nil {
 		return dist.Asset{}, fmt.Errorf("site: %w", err)
 	}

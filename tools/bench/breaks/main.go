@@ -26,7 +26,7 @@ var conditionByBreak = map[core.Break]string{
 }
 
 func main() {
-	const gcPercent = 800 // as in glassraft find
+	const gcPercent = 800 // the value that glassraft find uses: the live heap is tiny
 	debug.SetGCPercent(gcPercent)
 	if err := run(context.Background(), os.Args[1:], os.Stdout); err != nil {
 		fmt.Fprintln(os.Stderr, "breaks:", err)
@@ -51,7 +51,8 @@ func run(ctx context.Context, args []string, out io.Writer) error {
 	return searchWithoutBreak(ctx, out)
 }
 
-// searchWithoutBreak searches for a broken guarantee in cruel weather while no driver makes a mistake. There must be none.
+// searchWithoutBreak searches for a safety violation with a correct driver under the most severe fault injection. Finding one is
+// an error.
 func searchWithoutBreak(ctx context.Context, out io.Writer) error {
 	const runs = 20_000
 	c, err := script.ParseCondition("not safe")
@@ -119,7 +120,8 @@ func searchWithBreak(ctx context.Context, out io.Writer, b core.Break) error {
 	return nil
 }
 
-// countEvents plays a script and returns its number of events. A stabilize may do more than the events that it replaces.
+// countEvents plays a script and returns its number of events. That can exceed the length of the shrunk run, because a stabilize
+// command may run more events than it replaced.
 func countEvents(file *script.File) (int, error) {
 	runner, err := script.NewRunner(file)
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 // The size of the pictures, in units of about a pixel in the panel of a lesson.
 const (
 	pictureWidth = 360
-	plotLeft     = 58 // where the curves begin, after the names of the rows
+	plotLeft     = 58 // x coordinate of the plot's left edge, to the right of the row labels
 	plotRight    = 350
 	rowHeight    = 35 // height of a row
 	curveHeight  = 26 // height of a curve, from 0 to 100 %
@@ -38,9 +38,9 @@ func Pictures(curves []Curve) map[string]string {
 	}
 }
 
-// drawPicture draws one graph. The first curve gets the colour of the term with the number colour. exception is added to the
-// number of trials in the credit line.
-func drawPicture(curves []Curve, colour int, exception string) string {
+// drawPicture draws one graph. The curves use the page's term colours, starting with that of term firstColour. creditSuffix is
+// appended to the number of trials in the credit line.
+func drawPicture(curves []Curve, firstColour int, creditSuffix string) string {
 	x := newAxis(curves)
 	foot := rowHeight * len(curves)
 	medians := ""
@@ -64,17 +64,17 @@ func drawPicture(curves []Curve, colour int, exception string) string {
 		middle := base - curveHeight/2
 		// The path consists of the left edge, the curve and a mark for the median. The area between
 		// edge and curve is filled.
-		line(" svg:path||class|curve t%d|d|M%d %dv%d%sM%d %dv8", (colour+i-1)%8+1, plotLeft, base-curveHeight, curveHeight, curvePath(c, x), x.position(c.Median()), middle-4)
+		line(" svg:path||class|curve t%d|d|M%d %dv%d%sM%d %dv8", (firstColour+i-1)%8+1, plotLeft, base-curveHeight, curveHeight, curvePath(c, x), x.position(c.Median()), middle-4)
 		line(" svg:text|%s|y|%d|class|name", c.Range, middle+4)
 		line(" svg:text|%d|x|%d|y|%d", c.Median(), x.position(c.Median())+4, base-1)
 	}
 	line("p|%s|class|source", pictureCaption)
-	line("p|"+pictureCredit+"|class|source", PictureTrials, exception)
+	line("p|"+pictureCredit+"|class|source", PictureTrials, creditSuffix)
 	return b.String()
 }
 
 // curvePath returns the path of a curve: from the left end of the axis along the bottom to the quickest
-// crash, then up to the slowest. Whole units keep the path short and are as precise as a screen.
+// crash, then up to the slowest. Integer coordinates keep the path short and are as precise as a screen.
 func curvePath(c Curve, x axis) string {
 	from := x.position(c.Downtimes[0])
 	d := fmt.Sprintf("h%d", from-plotLeft)

@@ -21,18 +21,17 @@ type experiment struct {
 	options  Options
 	random   *rand.Rand
 	cluster  *core.Cluster
-	// now is the exact time. Cluster.Now is up to a tick behind if a message arrives later than it
-	// is due.
+	// now is the exact time. Cluster.Now can lag by up to a tick, because arrivalTime delays messages beyond their due time.
 	now core.Time
 	// lastIndexMax limits the index of each follower's last entry, from makeLogsUnequal until the crash.
 	lastIndexMax map[core.NodeID]core.Index
-	// firstCandidate is the first node to time out since the last crash. hopeless is true if its log was too
+	// firstCandidate is the first node to time out since the last crash. firstCandidateCannotWin is true if its log was too
 	// short to win the election.
-	firstCandidate core.NodeID
-	hopeless       bool
+	firstCandidate          core.NodeID
+	firstCandidateCannotWin bool
 }
 
-// newExperiment returns a settled cluster with a leader. number selects the random sequence.
+// newExperiment returns a settled cluster with a leader. Each value of number gives a different random sequence.
 func newExperiment(s TimeoutRange, o Options, number uint64) (*experiment, error) {
 	draws := rand.New(rand.NewPCG(o.Seed, uint64(s.Low)<<32^uint64(s.High)<<8^number))
 	config := core.Defaults()
@@ -62,7 +61,7 @@ func (x *experiment) do(events ...core.Event) error {
 		x.now = max(x.now, x.cluster.Now())
 		for _, fx := range effects.Of(core.KindTimerFired) {
 			if fired := fx.(core.TimerFired); fired.Election && x.firstCandidate == 0 {
-				x.firstCandidate, x.hopeless = fired.Node, !x.mayWin(fired.Node)
+				x.firstCandidate, x.firstCandidateCannotWin = fired.Node, !x.mayWin(fired.Node)
 			}
 		}
 		if x.options.Observe != nil {
@@ -88,7 +87,7 @@ func (x *experiment) arrivalTime(m *core.Message) core.Time {
 	return m.Due
 }
 
-// step does the event that schedule.Next would choose if messages were due at the time of their
+// step runs the event that schedule.Next would choose if messages were due at the time of their
 // arrival. It returns false if that event is later than until or if there is none.
 func (x *experiment) step(until core.Time) (bool, error) {
 	for _, n := range x.cluster.Nodes() {
@@ -146,8 +145,8 @@ func (x *experiment) exceedsLogLimit(m *core.Message) bool {
 	return limited && m.Raft.GetType() == raftpb.MsgApp && last > lastMax
 }
 
-// runUntil does events until the predicate is true or the time until has passed, and reports whether the
-// predicate is true. Events that are due exactly at until are still done.
+// runUntil runs events until done returns true or the deadline until has passed, and reports whether done returned true. Events
+// that are due exactly at the deadline still run.
 func (x *experiment) runUntil(until core.Time, done func() bool) (bool, error) {
 	for !done() {
 		if went, err := x.step(until); err != nil || !went {
@@ -191,7 +190,7 @@ func (x *experiment) isSettled() bool {
 }
 
 // mayWin reports whether a node's log is long enough to win: a majority must be up and have no
-// longer logs. It compares only lengths, because all logs end in the same term when it is called.
+// longer logs. It compares only log lengths, because all logs end in the same term when it is called.
 func (x *experiment) mayWin(id core.NodeID) bool {
 	votes := 0
 	for _, n := range x.cluster.Nodes() {

@@ -10,7 +10,7 @@ import (
 type TimeoutRange struct {
 	Low, High core.Time // Timeouts are drawn from Low to High, both included. Invariant: Low <= High.
 	TrialsMax int       // the maximum number of trials
-	Published string    // the paper's result; "" if it only draws a curve
+	Published string    // the result that the paper states for this range; "" if the paper only shows a curve
 }
 
 // String returns the range as the paper writes it: "150-155".
@@ -55,7 +55,7 @@ type Options struct {
 	Tick        core.Time
 	DowntimeMax core.Time // a trial without a new leader ends after this time
 	Broadcast   BroadcastTime
-	EqualLogs   bool // every follower has every entry
+	EqualLogs   bool // give all followers the leader's whole log before the crash
 	// Observe is called with every event; may be nil.
 	Observe func(*core.Cluster, core.Event, core.Effects)
 }

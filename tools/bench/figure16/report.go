@@ -14,7 +14,7 @@ import (
 // variant is an alternative value for a parameter that the paper doesn't specify.
 type variant struct {
 	name   string
-	change func(*Options) // nil: the defaults
+	change func(*Options) // modifies the default options; nil leaves them unchanged
 }
 
 // variants are the rows of the second table, for each range for which the paper gives a number.

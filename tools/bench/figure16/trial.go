@@ -31,10 +31,9 @@ func Downtimes(trials []Trial) []core.Time {
 // either the nodes never agree on a leader, or the leader is deposed before it can be crashed.
 var ErrNoStableLeader = errors.New("no leader lasts")
 
-// Measure crashes one leader after the other in the same cluster. The results depend only on the
-// setting and the options. It returns ErrNoStableLeader if there is no leader to crash, the
-// context's error if it is cancelled, or an error of core; in each case together with the trials so
-// far.
+// Measure crashes one leader after the other in the same cluster. The results depend only on the timeout range and the options.
+// It returns ErrNoStableLeader if there is no leader to crash, the context's error if it is cancelled, or an error of core; in
+// each case together with the trials so far.
 func Measure(ctx context.Context, s TimeoutRange, o Options) ([]Trial, error) {
 	var trials []Trial
 	var x *experiment
@@ -105,12 +104,12 @@ func (x *experiment) runTrial() (Trial, error) {
 	if err := x.do(core.Crash{Node: leader.ID()}); err != nil {
 		return Trial{}, err
 	}
-	x.lastIndexMax, x.firstCandidate, x.hopeless = nil, 0, false
+	x.lastIndexMax, x.firstCandidate, x.firstCandidateCannotWin = nil, 0, false
 	elected, err := x.runUntil(crashAt+x.options.DowntimeMax, func() bool {
 		n := x.leader()
 		return n != nil && n.State().Term > term
 	})
-	t := Trial{Crashed: leader.ID(), Hopeless: x.hopeless, Downtime: x.options.DowntimeMax}
+	t := Trial{Crashed: leader.ID(), Hopeless: x.firstCandidateCannotWin, Downtime: x.options.DowntimeMax}
 	if elected {
 		n := x.leader()
 		t.Elected, t.Terms, t.Downtime = n.ID(), int(n.State().Term-term), x.now-crashAt
@@ -118,8 +117,8 @@ func (x *experiment) runTrial() (Trial, error) {
 	return t, err
 }
 
-// makeLogsUnequal makes the followers' logs different in length: the leader appends entries, and each
-// follower may receive one more than the follower before.
+// makeLogsUnequal gives the followers logs of different lengths: the leader appends three entries, and the followers, in random
+// order, are allowed to receive 0, 1, 2 and 3 of them.
 func (x *experiment) makeLogsUnequal(leader *core.Node) error {
 	x.lastIndexMax = map[core.NodeID]core.Index{}
 	common := lastIndex(leader)

@@ -19,7 +19,7 @@ import (
 	"glassraft/tools/site"
 )
 
-// measureTimeout ends a measurement that hangs.
+// measureTimeout is the time limit for one measurement, in case it hangs.
 const measureTimeout = 3 * time.Minute
 
 type options struct {

@@ -1,7 +1,6 @@
 package main
 
-// measurement is JavaScript that measures something and returns one or more lines of
-// text.
+// measurement is one benchmark of the page. Its script runs in the page and returns the results as lines of text.
 type measurement struct {
 	name   string
 	setup  string // JavaScript that runs before the measurement
@@ -9,7 +8,7 @@ type measurement struct {
 	// If duringLoad is true, the script starts while the page is still loading; otherwise
 	// once its API is ready, with the first cluster paused.
 	duringLoad       bool
-	skipInComparison bool // It duplicates another measurement, or uses a feature that release 1 lacks.
+	skipInComparison bool // omit with -against: the measurement repeats another one, or needs a feature that release 1 lacks
 }
 
 // instrumentationJS runs in the page before its own scripts. It gets access to the program's

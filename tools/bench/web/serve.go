@@ -28,7 +28,7 @@ func serveCheckout(ctx context.Context, checkout string) (*httptest.Server, erro
 	return httptest.NewServer(handler), nil
 }
 
-// serveCommit is like serve, for a commit of the repository in root.
+// serveCommit is like serveCheckout, for a commit of the repository in root.
 func serveCommit(ctx context.Context, root, commit string) (*httptest.Server, error) {
 	checkout, err := os.MkdirTemp("", "glassraft-bench-")
 	if err != nil {

@@ -62,8 +62,8 @@ func incompatibleChanges(dir string, now []*packages.Package) ([]string, error) 
 	return missing, nil
 }
 
-// readExportData returns one package of a release, and adds its source files to sources. The first line of its file is the
-// package's import path.
+// readExportData returns one package of a release, and adds its source files to sources. The file holds the package's import
+// path on the first line, followed by its export data.
 func readExportData(name string, sources *token.FileSet) (_ *types.Package, err error) {
 	file, err := os.Open(name)
 	if err != nil {

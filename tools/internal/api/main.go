@@ -23,7 +23,7 @@ func run(args []string, stdout, stderr io.Writer) (status int) {
 	}
 	var buildFlags []string
 	if *commit != "" {
-		buildFlags = []string{"-trimpath"} // export data names each source file
+		buildFlags = []string{"-trimpath"} // Export data contains source paths, which must not depend on this machine.
 	}
 	now, err := loadPackages(buildFlags, "./memstore", "./fsm", "./core/...")
 	if err == nil && *commit != "" {

@@ -37,8 +37,8 @@ func uncheckedClaims(text string, commands []script.Action) []string {
 }
 
 // anyCommandMentions reports whether one of the commands contains a word. In a condition, only the comparisons that
-// must hold count. Conditions call a node S1 or every; other commands call it 1. A log has as many
-// indexes as terms: [1 1 2] shows index 3.
+// must hold count. Conditions call a node S1 or every; other commands call it 1. A log literal counts as mentioning each of its
+// indexes: [1 1 2] mentions 1, 2 and 3.
 func anyCommandMentions(word string, commands []script.Action) bool {
 	number := strings.TrimPrefix(word, "S")
 	has := func(text, word string) bool {

@@ -25,7 +25,7 @@ func removeMeasuredValues(text string, commands []script.Action) string {
 			for _, c := range figure16.MeasuredCurves() {
 				if c.Range == name {
 					from, to, _ := strings.Cut(name, "-")
-					low, _ := parseNumber(from) // The numbers of a measured range are small.
+					low, _ := parseNumber(from) // The bounds of a measured range always parse.
 					high, _ := parseNumber(to)
 					times = append(times, low, high-low, c.Downtimes[0], c.Median(), c.Downtimes[len(c.Downtimes)-1])
 					return "…"

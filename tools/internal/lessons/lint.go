@@ -57,9 +57,9 @@ func Lint(text string) []string {
 		}
 	}
 	steps, head := splitSteps(file)
-	for _, what := range []string{"title", "level", "see", "section"} {
-		if !slices.ContainsFunc(head, func(a script.Action) bool { return strings.HasPrefix(a.String(), what+" ") }) {
-			fault(1, "no %s before the first step", what)
+	for _, verb := range []string{"title", "level", "see", "section"} {
+		if !slices.ContainsFunc(head, func(a script.Action) bool { return strings.HasPrefix(a.String(), verb+" ") }) {
+			fault(1, "no %s before the first step", verb)
 		}
 	}
 	if len(steps) < stepsMin || len(steps) > stepsMax {
@@ -123,10 +123,10 @@ const (
 type step struct {
 	line          int
 	text          script.Action
-	before, after []script.Action // back to the previous step, and up to the next one
+	before, after []script.Action // the commands since the previous step, and those up to the next step
 }
 
-// splitSteps cuts a lesson into its steps. It also returns the commands before the first one.
+// splitSteps splits a lesson into its steps. It also returns the commands before the first one.
 func splitSteps(file *script.File) (steps []step, head []script.Action) {
 	var between []script.Action
 	end := func() {

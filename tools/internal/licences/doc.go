@@ -3,5 +3,5 @@
 //
 // Read licences.go.
 //
-//	text, err := licences.Of(ctx, root, licences.Program{Package: "./wasm", Env: []string{"GOOS=js", "GOARCH=wasm"}})
+//	text, err := licences.Collect(ctx, root, licences.Program{Package: "./wasm", Env: []string{"GOOS=js", "GOARCH=wasm"}})
 package licences

@@ -16,17 +16,17 @@ import (
 	"glassraft/tools/internal/gocommand"
 )
 
-// Program is a program as it is built.
+// Program identifies a Go program and the settings that it is built with.
 type Program struct {
-	Package string   // as the go command takes it
+	Package string   // the main package, as an argument for the go command
 	Tags    string   // build tags, separated by commas
-	Env     []string // such as GOOS=js
+	Env     []string // additional environment variables, such as GOOS=js
 }
 
 // dependency is a module, or Go itself.
 type dependency struct {
 	dir     string
-	folders map[string]bool // those with packages of the programs, and all above them; relative to dir, with slashes
+	folders map[string]bool // folders of the packages that the programs use, and their parents; slash-separated, relative to dir
 }
 
 const goName = "Go"
@@ -34,10 +34,10 @@ const goName = "Go"
 // licenceFile matches the names of files with licences and notices.
 var licenceFile = regexp.MustCompile(`(?i)^(licen[cs]e|copying|notice|patents)\b`)
 
-// Of returns the licences and notices of everything in the programs except the module in the folder root, each under a
+// Collect returns the licences and notices of everything in the programs except the module in the folder root, each under a
 // heading. It returns an error if a module has no licence.
-func Of(ctx context.Context, root string, programs ...Program) ([]byte, error) {
-	sources := map[string]dependency{} // by name and version
+func Collect(ctx context.Context, root string, programs ...Program) ([]byte, error) {
+	sources := map[string]dependency{} // keyed by module path and version
 	for _, p := range programs {
 		if err := p.addDependencies(ctx, root, sources); err != nil {
 			return nil, err
@@ -56,7 +56,7 @@ func Of(ctx context.Context, root string, programs ...Program) ([]byte, error) {
 	return text.Bytes(), nil
 }
 
-// addDependencies adds the folders of the program's packages.
+// addDependencies adds the program's modules, with the folders of the packages that it uses, to sources.
 func (p Program) addDependencies(ctx context.Context, root string, sources map[string]dependency) error {
 	out, err := gocommand.Output(ctx, root, p.Env, "list", "-deps", "-tags="+p.Tags, "-json=Dir,Root,Module", p.Package)
 	if err != nil {
@@ -93,7 +93,7 @@ func (p Program) addDependencies(ctx context.Context, root string, sources map[s
 	return nil
 }
 
-// writeLicences writes the licences of the source. It writes each text only once.
+// writeLicences writes the dependency's licences and notices. It writes each text only once.
 func (s dependency) writeLicences(text *bytes.Buffer, name string) error {
 	folders := slices.Sorted(maps.Keys(s.folders))
 	if _, err := os.Stat(filepath.Join(s.dir, "LICENSE")); name == goName && err != nil {

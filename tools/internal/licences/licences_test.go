@@ -39,7 +39,7 @@ func module(t *testing.T) string {
 func TestLicencesFollowTheImports(t *testing.T) {
 	t.Parallel()
 	root := module(t)
-	text, err := licences.Of(t.Context(), root, licences.Program{Package: ".", Env: []string{"GOOS=linux", "GOWORK=off"}})
+	text, err := licences.Collect(t.Context(), root, licences.Program{Package: ".", Env: []string{"GOOS=linux", "GOWORK=off"}})
 	require.NoError(t, err)
 	require.Equal(t, []string{
 		"==== example.org/used v1.2.3: LICENSE.md ====\n\nthe module's licence",
@@ -53,6 +53,6 @@ func TestLicencesFollowTheImports(t *testing.T) {
 
 func TestModuleWithoutALicenceIsRefused(t *testing.T) {
 	t.Parallel()
-	_, err := licences.Of(t.Context(), module(t), licences.Program{Package: ".", Env: []string{"GOOS=windows", "GOWORK=off"}})
+	_, err := licences.Collect(t.Context(), module(t), licences.Program{Package: ".", Env: []string{"GOOS=windows", "GOWORK=off"}})
 	require.ErrorContains(t, err, "example.org/bare v1.0.0 has no licence")
 }

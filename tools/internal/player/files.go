@@ -26,7 +26,7 @@ func Files(site fs.FS, version string) ([]File, error) {
 		files  fs.FS
 	}{{"", own}, {"site", site}} {
 		err := fs.WalkDir(part.files, ".", func(name string, entry fs.DirEntry, err error) error {
-			// The brotli forms would be a third of the package. Without them, the page still loads the gzip forms of its programs.
+			// Skip the brotli files, which would be a third of the package. The page can load its programs from the gzip files.
 			if err != nil || entry.IsDir() || path.Ext(name) == ".br" {
 				return err
 			}

@@ -9,10 +9,11 @@ import (
 	"glassraft/core/script"
 )
 
-// translationPrefix begins the line that holds a piece's translation.
+// translationPrefix marks a line as the translation of the line above it.
 const translationPrefix = "= "
 
-// ParseOriginal parses page.words: one piece per line. Empty lines and lines that begin with # are ignored.
+// ParseOriginal parses page.words, which has one translatable text (a piece) per line. Empty lines and lines that begin with #
+// are ignored.
 func ParseOriginal(text string) []string {
 	var pieces []string
 	for line := range strings.SplitSeq(text, "\n") {
@@ -24,7 +25,7 @@ func ParseOriginal(text string) []string {
 }
 
 // ParseTranslation parses a translation of page.words: each piece, and on the next line "= " and its translation, which must
-// contain the same values ({1}, {2}, ...) in any order. Errors name the first line that doesn't fit the original, or a
+// contain the same placeholders ({1}, {2}, ...) in any order. Errors name the first line that doesn't fit the original, or a
 // piece that has no translation.
 func ParseTranslation(original []string, text string) (map[string]string, error) {
 	translations := map[string]string{}
@@ -61,7 +62,7 @@ func ParseTranslation(original []string, text string) (map[string]string, error)
 	return translations, nil
 }
 
-// suggestion returns a hint at the piece that is closest to an unknown line, or "".
+// suggestion returns a "did you mean" hint with the original text that is closest to an unknown line, or "" if none is close.
 func suggestion(line string, original []string) string {
 	if piece, found := script.Nearest(line, original); found {
 		return fmt.Sprintf(" (did you mean %q?)", piece)

@@ -85,8 +85,8 @@ func (a *Archive) Handler() (http.Handler, error) {
 	return served, nil
 }
 
-// Write writes the archived site into a folder, with the same result and the same care for other files as site.Build. It
-// compresses the files again only if the brotli quality differs from that of the archive.
+// Write writes the archived site into a folder, with the same result as site.Build; it also never replaces a file that no build
+// wrote. It compresses the files again only if the brotli quality differs from that of the archive.
 func (a *Archive) Write(ctx context.Context, dir string, quality int) (dist.Report, error) {
 	builder, err := dist.NewBuilder(ctx, dir, quality)
 	if err != nil {

@@ -81,7 +81,7 @@ func newServer(files dist.Contents) (served server, found bool) {
 type resource struct {
 	contentType  string
 	cacheControl string
-	variants     map[string]variant // by content coding; a variant without bytes doesn't exist
+	variants     map[string]variant // keyed by content coding; empty bytes mean that the variant is missing
 }
 
 // variant holds the bytes to send and their ETag.

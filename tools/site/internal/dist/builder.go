@@ -14,7 +14,7 @@ type Builder struct {
 }
 
 // NewBuilder returns a builder for a site in dir, which need not exist, with a brotli quality. It returns an error if a foreign
-// file is in the place of a file that every site has.
+// file (one that no build wrote) has the name of a file that every site needs.
 func NewBuilder(ctx context.Context, dir string, quality int) (*Builder, error) {
 	if quality < 0 || quality > BrotliMax {
 		return nil, fmt.Errorf("site: brotli quality %d: want 0 to %d", quality, BrotliMax)

@@ -32,7 +32,7 @@ var variantSuffixes = []string{"", BrotliSuffix, GzipSuffix}
 // compressedFile is a file with its compressed variants, ready for writing.
 type compressedFile struct {
 	File
-	variants map[string][]byte // by suffix; nil if the folder already holds all three variants
+	variants map[string][]byte // contents by file name suffix; nil if the folder already holds all three variants
 }
 
 // compress compresses a file. Brotli takes seconds for the programs, so it skips a file if the last build compressed the same

@@ -30,11 +30,11 @@ const (
 // folder is the folder of a site and the report of the last build there.
 type folder struct {
 	dir  string
-	last Report // empty if there was none
+	last Report // the report of the previous build; empty if there was none
 }
 
-// openFolder reads the report of the last build in dir, which need not exist. It returns an error if a foreign file is in
-// the place of a file that every build writes.
+// openFolder reads the report of the last build in dir, which need not exist. It returns an error if a file that no build wrote
+// has one of the FixedNames.
 func openFolder(ctx context.Context, dir string) (folder, error) {
 	target := folder{dir: dir}
 	if err := cmp.Or(checkIsFolder(dir), target.readReport()); err != nil {
@@ -84,7 +84,7 @@ func (f folder) update(ctx context.Context, files []compressedFile, next Report)
 	return nil
 }
 
-// checkOwnership returns an error that names the first file that has the name of an expected file but other contents. If
+// checkOwnership returns an error if a file in the folder has the name of an expected file but different contents. If
 // several expected files have the same name, the file must match one of them.
 func (f folder) checkOwnership(ctx context.Context, expected []File) error {
 	sums := make(map[string][]string) // by name
@@ -181,7 +181,7 @@ func checkIsFolder(dir string) error {
 		if err == nil && info.IsDir() {
 			return nil
 		}
-		if _, linkErr := os.Lstat(at); linkErr == nil { // a file, or a link to nothing
+		if _, linkErr := os.Lstat(at); linkErr == nil { // a file or a dangling symbolic link
 			return fmt.Errorf("%s is not a folder: choose another place for the site", at)
 		}
 		if at == filepath.Dir(at) {

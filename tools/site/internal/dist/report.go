@@ -17,9 +17,9 @@ type Report struct {
 
 // File is one file of the site. Sizes are in bytes.
 type File struct {
-	Name   string `json:"name"`   // in the site, with the hash: boot.0123456789ab.js
-	Source string `json:"source"` // without the hash: boot.js
-	SHA256 string `json:"sha256"` // of the uncompressed file, in hexadecimal
+	Name   string `json:"name"`   // the name in the site, with the hash: boot.0123456789ab.js
+	Source string `json:"source"` // the name without the hash: boot.js
+	SHA256 string `json:"sha256"` // hash of the uncompressed file, in hexadecimal
 	Raw    int    `json:"raw"`
 	Brotli int    `json:"br"` // size of NAME.br
 	Gzip   int    `json:"gz"` // size of NAME.gz

@@ -9,7 +9,7 @@ import (
 	"strconv"
 )
 
-// staging is a hidden folder in the site's folder, where new files wait until all of them are written.
+// staging is a hidden folder in the site's folder, which holds the new files until all of them are written.
 type staging struct {
 	site    folder
 	dir     string
@@ -60,7 +60,7 @@ func (s *staging) move() error {
 func (s *staging) remove() error {
 	err := os.RemoveAll(s.dir)
 	if s.created {
-		_ = os.Remove(s.site.dir) // It fails if the site is there.
+		_ = os.Remove(s.site.dir) // This fails, as intended, if the folder is not empty.
 	}
 	return err
 }

@@ -16,7 +16,7 @@ import (
 )
 
 const (
-	// generatorTag shows that a build wrote the file, so that the next one may replace it.
+	// generatorTag marks a file as written by a build, so that the next build may replace it.
 	generatorTag = `<meta name="generator" content="glassraft build -single">`
 
 	// policyFormat is the Content-Security-Policy of the single-file page: nothing leaves the page, and only the scripts and
@@ -63,7 +63,7 @@ type inliner struct {
 	contents dist.Contents
 	deferred strings.Builder   // the script elements for the end of the page
 	inlined  []string          // the names of the files that have replaced the tags that referred to them
-	hashes   map[string]string // of the inline elements, by tag, as the policy lists them
+	hashes   map[string]string // the hashes of the inline elements by tag name, formatted for the Content-Security-Policy
 	err      error
 }
 
@@ -129,8 +129,8 @@ func (in *inliner) inlineLink(parts []string) string {
 	return `<link rel="icon" href="data:image/svg+xml;base64,` + base64.StdEncoding.EncodeToString(in.useFile(name)) + "\">\n"
 }
 
-// inlineScript moves deferred scripts to the end of the page, because a script inside the page cannot be deferred. The others lose
-// their attributes, so that preload.js does not request the program before single-file.js can answer.
+// inlineScript moves deferred scripts to the end of the page, because a script inside the page cannot be deferred. Other scripts
+// lose their attributes, so that preload.js does not request the program before single-file.js is ready to provide it.
 func (in *inliner) inlineScript(parts []string) string {
 	deferred, name, attributes := parts[1] != "", parts[2], parts[3]
 	if !deferred {
