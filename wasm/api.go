@@ -41,7 +41,7 @@ func (p *page) registerAPI() {
 	p.registerMethod(api, "check", func(a arguments) (any, error) {
 		var result any
 		err := a.withText(func(text string) error {
-			checked, err := app.Check(text)
+			checked, err := app.CheckScript(text)
 			if err == nil {
 				result = js.Global().Get("JSON").Call("parse", string(checked))
 			}

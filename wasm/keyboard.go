@@ -40,7 +40,7 @@ func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
 		return // the arrow keys scroll an overflowing region
 	case pressed && target.HasAttribute("data-act"):
 		msg = clickMessage(target)
-	case p.model.Actions.Handles(name):
+	case p.model.Dispatcher.Handles(name):
 		msg = app.Key{Key: name}
 	default:
 		return

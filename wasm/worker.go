@@ -73,7 +73,7 @@ func (p *page) readLogs(files js.Value) {
 	case p.logsTask.files.Truthy():
 		p.logsTask.controller.Call("abort")
 		all = p.logsTask.files.Call("slice")
-	case p.model.Logs.IsOpen():
+	case p.model.LogView.IsOpen():
 		all = p.logFiles.Call("slice")
 	}
 	for i := range files.Length() {

@@ -215,14 +215,14 @@ func (p *page) menu(id string) {
 	p.t.Helper()
 	m, err := app.New(app.DefaultCluster())
 	require.NoError(p.t, err)
-	a, ok := m.Actions.ByID(action.ID(id))
+	a, ok := m.Dispatcher.ByID(action.ID(id))
 	require.True(p.t, ok, id)
 	menu := "menu." + action.MenuOf(a.ID)
 	if !p.visible(testID(menu)) {
 		menu = "menu.Menu"
 	}
 	p.press(menu)
-	p.press("menu." + a.Menu + "." + id)
+	p.press("menu." + a.MenuTestID + "." + id)
 }
 
 // field is a field of a dialog and the text to put into it.

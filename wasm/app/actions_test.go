@@ -21,14 +21,14 @@ func TestActionsHaveTextAndNamesOfTheirOwn(t *testing.T) {
 	t.Parallel()
 	ids, keys := map[string]bool{}, map[string]bool{}
 	wheres := []action.Where{"", action.WhereToolbar, action.WhereCluster, action.WhereNode, action.WhereMessage, action.WhereBar, action.WherePlaces, action.WhereTimeline}
-	for _, a := range page(t, 1).Actions.All() {
+	for _, a := range page(t, 1).Dispatcher.All() {
 		require.NotEmpty(t, a.ID)
 		require.NotEmpty(t, a.Help, a.ID)
 		require.NotNil(t, a.Enabled, a.ID)
 		require.Contains(t, wheres, a.Where, a.ID)
 		require.False(t, ids[string(a.ID)], "id %q is there twice", a.ID)
 		ids[string(a.ID)] = true
-		if a.Where != "" || a.Menu != "" {
+		if a.Where != "" || a.MenuTestID != "" {
 			require.NotEmpty(t, a.Label, a.ID)
 		}
 		for _, key := range []string{a.Key, a.Key2} {
@@ -46,11 +46,11 @@ func TestActionsHaveTextAndNamesOfTheirOwn(t *testing.T) {
 			fields[f.Name] = true
 			require.Equal(t, f.Kind == action.SelectField, f.Options != nil, "%s: %s", a.ID, f.Name)
 		}
-		found, ok := page(t, 1).Actions.ByID(a.ID)
+		found, ok := page(t, 1).Dispatcher.ByID(a.ID)
 		require.True(t, ok)
 		require.Equal(t, a.Help, found.Help)
 	}
-	_, ok := page(t, 1).Actions.ByID("nonsense")
+	_, ok := page(t, 1).Dispatcher.ByID("nonsense")
 	require.False(t, ok)
 }
 
@@ -221,7 +221,7 @@ func TestDisabledActionsChangeNothing(t *testing.T) {
 			t.Parallel()
 			m := row.arrange(t)
 			before := seen(m)
-			for _, a := range m.Actions.All() {
+			for _, a := range m.Dispatcher.All() {
 				if !a.Enabled() {
 					require.NoError(t, m.Update(app.Act{ID: a.ID}), a.ID)
 					require.Equal(t, before, seen(m), a.ID)

@@ -23,7 +23,7 @@ func (m *Model) Command(text string) (output string, err error) {
 	if err != nil {
 		return "", err
 	}
-	m.withdrawTour()
+	m.withdrawIntroOffer()
 	return m.Session.Command(command)
 }
 
@@ -43,7 +43,7 @@ func (m *Model) step(move func(session.StepSize, int) error, n int) error {
 	if n < 0 || n > StepsMax {
 		return fmt.Errorf("%d steps (legal: 0 to %d)", n, StepsMax)
 	}
-	m.withdrawTour()
+	m.withdrawIntroOffer()
 	m.Session.Pause()
 	err := move(session.StepEvent, n)
 	m.Session.Glide, m.Session.Clock = session.Glide{}, m.Session.Frame.Now // no animation for a program
@@ -55,14 +55,14 @@ func (m *Model) Seek(index int) error {
 	if err := m.Session.SeekIndex(index); err != nil {
 		return err
 	}
-	m.withdrawTour()
+	m.withdrawIntroOffer()
 	return nil
 }
 
-// withdrawTour ends the offer of the introduction, because a program drives the page.
-func (m *Model) withdrawTour() {
-	if m.Navigation.OffersTour {
-		m.Navigation.OffersTour = false
+// withdrawIntroOffer ends the offer of the introduction, because a program drives the page.
+func (m *Model) withdrawIntroOffer() {
+	if m.Navigation.OffersIntro {
+		m.Navigation.OffersIntro = false
 		m.revision++
 	}
 }
@@ -118,8 +118,8 @@ type difference struct {
 	Error string `json:"error,omitempty"` // empty if only the output differs
 }
 
-// Check runs a script separately, like the command "glassraft play", and returns the result as JSON.
-func Check(text string) ([]byte, error) {
+// CheckScript runs a script separately, like the command "glassraft play", and returns the result as JSON.
+func CheckScript(text string) ([]byte, error) {
 	f, err := script.Parse(text)
 	if err != nil {
 		return nil, err

@@ -59,7 +59,7 @@ func TestEveryActionIDHasOneActionThatRunsInOneWay(t *testing.T) {
 		return nil
 	})
 	var registered []string
-	for _, a := range page(t, 1).Actions.All() {
+	for _, a := range page(t, 1).Dispatcher.All() {
 		registered = append(registered, string(a.ID))
 		require.ElementsMatch(t, []bool{true, false, false}, []bool{a.Commands != nil, a.Do != nil, a.Submit != nil}, a.ID)
 	}

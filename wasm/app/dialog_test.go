@@ -140,7 +140,7 @@ func TestActionsThatAskDoTheirLine(t *testing.T) {
 			}
 		})
 	}
-	for _, a := range page(t, 1).Actions.All() {
+	for _, a := range page(t, 1).Dispatcher.All() {
 		require.True(t, len(a.Fields) == 0 || tried[string(a.ID)], "no test tries %s", a.ID)
 	}
 }
@@ -306,7 +306,7 @@ func TestWrongInputIsAnsweredBesideItsField(t *testing.T) {
 	t.Parallel()
 	rows, tried := slices.Clone(wrong), map[string]bool{}
 	for _, row := range asking {
-		a, _ := page(t, 1).Actions.ByID(row.action)
+		a, _ := page(t, 1).Dispatcher.ByID(row.action)
 		for _, f := range a.Fields {
 			if f.Kind == action.SelectField { // an option may have disappeared since it was chosen
 				rows = append(rows, wrongInput{a.ID, row.situation, f.Name, "99"})
@@ -340,7 +340,7 @@ func TestWrongInputIsAnsweredBesideItsField(t *testing.T) {
 			require.Nil(t, m.Dialogs.Current)
 		})
 	}
-	for _, a := range page(t, 1).Actions.All() {
+	for _, a := range page(t, 1).Dispatcher.All() {
 		for _, f := range a.Fields {
 			require.True(t, f.Kind == action.CheckboxField || tried[string(a.ID)+" "+f.Name], "%s: no test has an invalid value for %s", a.ID, f.Name)
 		}
@@ -378,7 +378,7 @@ func TestBurstIsDoneAsAWholeOrNotAtAll(t *testing.T) {
 func TestActionsOnANodeAskOnlyForTheNode(t *testing.T) {
 	t.Parallel()
 	for _, row := range asking {
-		a, ok := page(t, 1).Actions.ByID(row.action)
+		a, ok := page(t, 1).Dispatcher.ByID(row.action)
 		require.True(t, ok)
 		if len(a.Fields) != 1 || a.Fields[0].Known == nil {
 			continue
@@ -386,7 +386,7 @@ func TestActionsOnANodeAskOnlyForTheNode(t *testing.T) {
 		t.Run(string(row.action), func(t *testing.T) {
 			t.Parallel()
 			m := row.situation(t)
-			a, _ := m.Actions.ByID(row.action)
+			a, _ := m.Dispatcher.ByID(row.action)
 			legal := values(a.Fields[0].Options())
 			require.NotEmpty(t, legal)
 			last := legal[len(legal)-1]
@@ -417,7 +417,7 @@ func TestArgumentStandsInTheFirstField(t *testing.T) {
 	require.Equal(t, "2", m.Dialogs.Current.Values["node"])
 	require.NoError(t, m.Update(app.Submit{}))
 	require.Equal(t, "clock 2 50%", lastLine(m))
-	for _, a := range m.Actions.All() { // whatever its argument is
+	for _, a := range m.Dispatcher.All() { // whatever its argument is
 		_ = m.Update(app.Act{ID: a.ID, Arg: "99"})
 		_ = m.Update(app.Act{ID: a.ID, Arg: "nonsense"})
 		_ = m.Update(app.Act{ID: "close"})
@@ -435,7 +435,7 @@ func TestDialogsPauseAndTakeTheKeys(t *testing.T) {
 		require.Empty(t, m.Dialogs.Menu)
 		event := m.Session.Frame.Event
 		for _, key := range []string{" ", "ArrowRight", "c", "1", "Escape", "?"} {
-			require.False(t, m.Actions.Handles(key), key)
+			require.False(t, m.Dispatcher.Handles(key), key)
 			require.NoError(t, m.Update(app.Key{Key: key}))
 		}
 		require.Equal(t, event, m.Session.Frame.Event)

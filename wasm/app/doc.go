@@ -2,11 +2,12 @@
 // the page can be tested natively. It does not draw (wasm/scene does) and has no knowledge of Raft (core/view has the words,
 // core/schedule chooses the next event).
 //
-// Model only routes. The state and the behaviour are in its parts, one in each package below this one. A part holds pointers to
+// Model only routes: messages to parts, notifications between parts, and errors to where they are shown. The
+// state and the behaviour are in its parts, one in each package below this one. A part holds pointers to
 // the parts that it uses, which come before it in Model, and none of them knows Model. The centre is package session: the run,
 // and the mode that says what the page is doing.
 //
-// Read model.go (the parts), messages.go, update.go (which part gets a message) and transaction.go (why a refused action changes
+// Read model.go (the parts), messages.go, and update.go (which part gets a message, and why a refused action changes
 // nothing).
 //
 //	m, err := app.New(app.DefaultCluster())

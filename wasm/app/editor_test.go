@@ -122,7 +122,7 @@ func TestTemplatePlays(t *testing.T) {
 	press(t, m, "lesson-new")
 	require.Empty(t, m.Editor.Error)
 	require.NoError(t, m.Update(app.Act{ID: "script-load"}))
-	for m.Lessons.Player().At() < m.Lessons.Player().Len() {
+	for m.Lessons.Player().Cursor() < m.Lessons.Player().Len() {
 		require.NoError(t, m.Update(app.Act{ID: "lesson-next"}))
 		require.Empty(t, m.Lessons.Player().Slide().Errors)
 	}

@@ -37,7 +37,7 @@ func TestExercisesLeadToWhatTheyPromise(t *testing.T) {
 			click(t, m, "open-lesson", "lesson."+name+".1")
 			press(t, m, "script-run")
 			said := strings.Join(m.Lessons.Player().Slide().Paragraphs, " ")
-			a, _ := m.Actions.ByID(action.ID(row.named))
+			a, _ := m.Dispatcher.ByID(action.ID(row.named))
 			require.Contains(t, said, "Try it yourself: ")
 			require.Contains(t, said, a.Label)
 			if !strings.HasSuffix(row.lesson, ".end") {

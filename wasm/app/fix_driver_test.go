@@ -29,13 +29,13 @@ func TestTheDriverIsMended(t *testing.T) {
 			require.NoError(t, err)
 			m := opened(t, string(text))
 			require.NoError(t, m.Update(app.Act{ID: "script-run"}))
-			mend, _ := m.Actions.ByID("mend")
+			mend, _ := m.Dispatcher.ByID("mend")
 			if len(m.Commands.DriverBreaks()) == 0 { // the script about a wiped disk has no driver bug
 				require.False(t, mend.Enabled())
 				return
 			}
 			mended++
-			events, trace, broken, p, at := m.Session.Total(), m.Trace(), len(m.Session.Checks().Violations()), m.Lessons.Player(), m.Lessons.Player().At()
+			events, trace, broken, p, at := m.Session.Total(), m.Trace(), len(m.Session.Checks().Violations()), m.Lessons.Player(), m.Lessons.Player().Cursor()
 			id := p.ID()
 			press(t, m, "mend")
 			require.Empty(t, m.Commands.DriverBreaks())
@@ -50,14 +50,14 @@ func TestTheDriverIsMended(t *testing.T) {
 			require.Contains(t, m.Session.Script(), "\nmend\nadd-nodes ")
 			press(t, m, "start")
 			require.NotEmpty(t, m.Session.Frame.Nodes, "the first visible event")
-			start, _ := m.Actions.ByID("start")
+			start, _ := m.Dispatcher.ByID("start")
 			require.False(t, start.Enabled())
 
 			require.Equal(t, id, p.ID())
-			require.Equal(t, at, p.At(), "the script stays where it was")
-			require.True(t, p.Left())
+			require.Equal(t, at, p.Cursor(), "the script stays where it was")
+			require.True(t, p.LeftScript())
 			press(t, m, "script-return")
-			require.False(t, p.Left())
+			require.False(t, p.LeftScript())
 			require.Equal(t, trace, m.Trace())
 			require.Len(t, m.Session.Checks().Violations(), broken)
 			require.Equal(t, events, m.Session.Total())
@@ -121,7 +121,7 @@ func TestLessonsThatDoAllAgain(t *testing.T) {
 			for p.Slide().Step < p.Slide().Steps {
 				act(t, m, "lesson-next", "")
 				require.Empty(t, p.Slide().Errors)
-				require.False(t, p.Left())
+				require.False(t, p.LeftScript())
 				steps = append(steps, is())
 			}
 			require.False(t, steps[0].mended)
@@ -130,7 +130,7 @@ func TestLessonsThatDoAllAgain(t *testing.T) {
 			for i := len(steps) - 1; ; i-- {
 				require.Equal(t, i+1, p.Slide().Step)
 				require.Equal(t, steps[i], is())
-				require.False(t, p.Left())
+				require.False(t, p.LeftScript())
 				if i == 0 {
 					break
 				}
@@ -174,22 +174,22 @@ func TestAnyWayThroughALessonThatDoesAllAgain(t *testing.T) {
 				_ = m.Update(app.Act{ID: "mend"})
 			}
 			walkScript(t, m, last)
-			require.LessOrEqual(t, p.At(), p.CommandsRun())
+			require.LessOrEqual(t, p.Cursor(), p.CommandsRun())
 			require.LessOrEqual(t, p.Slide().Step, p.Slide().Steps)
-			if rapid.Bool().Draw(t, "return") && p.Left() {
-				at := p.At()
+			if rapid.Bool().Draw(t, "return") && p.LeftScript() {
+				at := p.Cursor()
 				if p.Exercise() != "" { // The user left the lesson for its exercise.
 					at = p.CommandsRun()
 				}
 				act(t, m, "script-return", "")
-				require.False(t, p.Left())
-				require.Equal(t, at, p.At())
+				require.False(t, p.LeftScript())
+				require.Equal(t, at, p.Cursor())
 				require.Equal(t, texts[text][at], m.Trace())
 			}
 		}
 		act(t, m, "script-to", strconv.Itoa(last))
-		require.Equal(t, p.Len(), p.At())
-		require.False(t, p.Left())
+		require.Equal(t, p.Len(), p.Cursor())
+		require.False(t, p.LeftScript())
 		require.Equal(t, texts[text][p.Len()], m.Trace())
 		require.Empty(t, p.DifferingLines())
 		require.Empty(t, m.Session.Checks().Violations())

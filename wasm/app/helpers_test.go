@@ -66,7 +66,7 @@ func click(t require.TestingT, m *app.Model, id action.ID, arg string) {
 // enabled returns the actions that are possible.
 func enabled(m *app.Model) []action.ID {
 	var ids []action.ID
-	for _, a := range m.Actions.All() {
+	for _, a := range m.Dispatcher.All() {
 		if a.Enabled() {
 			ids = append(ids, a.ID)
 		}

@@ -46,7 +46,7 @@ func TestHomeLosesNothing(t *testing.T) {
 			row.do(x)
 			hash, event, total := x.TraceHash(), x.Session.Frame.Event, x.Session.Total()
 			x.act("home")
-			require.True(t, x.Navigation.OffersTour)
+			require.True(t, x.Navigation.OffersIntro)
 			require.False(t, x.Lessons.IsOpen())
 			require.Equal(t, 1, x.Session.Frame.Event)
 			require.Equal(t, cmp.Or(row.want, "A run of "+plural(total)+" from just now is kept."), x.Notices.Banner.Text)

@@ -49,7 +49,7 @@ func TestTheFirstMinute(t *testing.T) {
 	require.NoError(t, m.Update(app.Act{ID: "select", Arg: "3"}))
 	require.Equal(t, intro.TurnCrash, m.Intro.Turn(), "S3 is not the leader")
 
-	require.False(t, m.Actions.Handles("n"), "the page would not show its effect")
+	require.False(t, m.Dispatcher.Handles("n"), "the page would not show its effect")
 
 	require.NoError(t, m.Update(app.Act{ID: "select", Arg: "1"}))
 	watch(t, m)
@@ -86,7 +86,7 @@ func TestTheClusterWaitsForTheVisitor(t *testing.T) {
 		require.Greater(t, m.Session.Clock, began+core.Time(seconds)*5*core.Millisecond, "time stands still")
 		require.Equal(t, intro.TurnCrash, m.Intro.Turn())
 		require.Equal(t, step, m.Lessons.Player().Step())
-		require.False(t, m.Lessons.Player().Left())
+		require.False(t, m.Lessons.Player().LeftScript())
 
 		crashed := m.Session.Clock
 		require.NoError(t, m.Update(app.Act{ID: "select", Arg: "1"}))
@@ -106,7 +106,7 @@ func TestAFileCanBeOpenedInTheFirstMinute(t *testing.T) {
 	t.Parallel()
 	m := firstVisit(t, app.Start{})
 	m.Window.TakeRequests()
-	require.True(t, m.Actions.Handles("o"))
+	require.True(t, m.Dispatcher.Handles("o"))
 	require.NoError(t, m.Update(app.Key{Key: "o"}))
 	require.Contains(t, m.Window.TakeRequests(), browser.Request(browser.ChooseFile{}))
 	require.NoError(t, m.Update(app.FileOpened{Name: "three.txt", Content: []byte("glassraft 1\n" + three)}))
@@ -184,5 +184,5 @@ func TestSpacePausesAndResumesTheMinuteBetweenPlaybacks(t *testing.T) {
 	press(" ")
 	watch(t, m)
 	require.Equal(t, intro.TurnCrash, m.Intro.Turn())
-	require.False(t, m.Lessons.Player().Left())
+	require.False(t, m.Lessons.Player().LeftScript())
 }

@@ -16,13 +16,13 @@ func TestKeysDoWhatTheirActionsDo(t *testing.T) {
 	for _, row := range sample(moments) {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
-			for _, a := range page(t, 1).Actions.All() {
+			for _, a := range page(t, 1).Dispatcher.All() {
 				for _, key := range []string{a.Key, a.Key2} {
 					if key == "" {
 						continue
 					}
 					byKey, byAction := row.arrange(t), row.arrange(t)
-					require.True(t, byKey.Actions.Handles(key))
+					require.True(t, byKey.Dispatcher.Handles(key))
 					require.Equal(t, byAction.Update(app.Act{ID: a.ID}), byKey.Update(app.Key{Key: key}), a.ID)
 					require.Equal(t, seen(byAction), seen(byKey), a.ID)
 				}
@@ -36,7 +36,7 @@ func TestDigitsSelectNodes(t *testing.T) {
 	m := page(t, 5)
 	for i := 1; i <= 9; i++ {
 		m.Panels.Selection.Node = 0
-		require.True(t, m.Actions.Handles(strconv.Itoa(i)))
+		require.True(t, m.Dispatcher.Handles(strconv.Itoa(i)))
 		require.NoError(t, m.Update(app.Key{Key: strconv.Itoa(i)}))
 		want := core.NodeID(i)
 		if i > 5 {
@@ -68,7 +68,7 @@ func TestUnknownKeysDoNothing(t *testing.T) {
 	m.Notices.Error = "an error that nobody has read"
 	before := seen(m)
 	for _, key := range []string{"", "10", "q", "Q", "é", "F5", "Tab", "Shift", "Ctrl+c", "Shift+a"} {
-		require.False(t, m.Actions.Handles(key), "%q", key)
+		require.False(t, m.Dispatcher.Handles(key), "%q", key)
 		require.NoError(t, m.Update(app.Key{Key: key}))
 		require.Equal(t, before, seen(m), "%q", key)
 	}
@@ -86,7 +86,7 @@ func TestABlackScreenWhilePresenting(t *testing.T) {
 		require.True(t, m.Appearance.BlackScreen, key)
 		require.Equal(t, before.Total, m.Session.Total(), key)
 		for _, other := range []string{key, "q", "ArrowRight", "Escape", "1"} {
-			require.True(t, m.Actions.Handles(other), other)
+			require.True(t, m.Dispatcher.Handles(other), other)
 			require.NoError(t, m.Update(app.Key{Key: other}))
 			require.Equal(t, before, seen(m), "%q only brings the page back", other)
 			require.NoError(t, m.Update(app.Key{Key: key}))

@@ -18,7 +18,7 @@ func TestKeysOfSlidesGoThroughALesson(t *testing.T) {
 	for _, keys := range [][2]string{{" ", "ArrowLeft"}, {"ArrowRight", "PageUp"}, {"PageDown", "PageUp"}} {
 		m := opened(t, quiz)
 		press := func(key string) int {
-			require.True(t, m.Actions.Handles(key), key)
+			require.True(t, m.Dispatcher.Handles(key), key)
 			require.NoError(t, m.Update(app.Key{Key: key}))
 			return m.Lessons.Player().Step()
 		}
@@ -53,21 +53,21 @@ func TestKeysOfSlidesWhereTheLessonWasLeft(t *testing.T) {
 	t.Parallel()
 	m := opened(t, quiz)
 	require.NoError(t, m.Do("campaign 1"))
-	require.True(t, m.Lessons.Player().OffCommand())
+	require.True(t, m.Lessons.Player().AwayFromCursor())
 	require.NoError(t, m.Update(app.Key{Key: " "}))
 	require.True(t, m.Session.Playing)
 	require.NoError(t, m.Update(app.Key{Key: " "}))
 	require.False(t, m.Session.Playing)
 	require.NoError(t, m.Update(app.Key{Key: "PageDown"}))
-	require.False(t, m.Lessons.Player().OffCommand())
+	require.False(t, m.Lessons.Player().AwayFromCursor())
 	require.Equal(t, 1, m.Lessons.Player().Step())
 }
 
 func TestPageKeysAreTheBrowsersOutsideOfLessons(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	require.False(t, m.Actions.Handles("PageDown"))
-	require.False(t, m.Actions.Handles("PageUp"))
+	require.False(t, m.Dispatcher.Handles("PageDown"))
+	require.False(t, m.Dispatcher.Handles("PageUp"))
 }
 
 // A presenter's clicker also goes through a run without a lesson.

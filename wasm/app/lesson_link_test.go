@@ -159,7 +159,7 @@ func TestLinkToALessonForEverStops(t *testing.T) {
 	m := usual(t)
 	text := "glassraft 1\nadd-nodes 1 voters=(1)\n" + strings.Repeat("tick 1 count=1000000\n", 1_000) + "say At last.\n"
 	require.ErrorContains(t, m.Update(app.OpenLink{Fragment: lessonLink(t, text, 1)}), "so many events are enough for one step")
-	require.Less(t, m.Lessons.Player().At(), 20)
+	require.Less(t, m.Lessons.Player().Cursor(), 20)
 }
 
 func TestLessonTooLongForALinkIsAFile(t *testing.T) {

@@ -70,7 +70,7 @@ func TestALessonGoesFromWordsToWords(t *testing.T) {
 		Sections: []player.Section{{Title: "First", Step: 1, Current: true}, {Title: "Second", Step: 2}, {Title: "Third", Step: 4}},
 	}, lesson())
 	require.Equal(t, 1, m.Session.Frame.Event, "the node is there")
-	back, _ := m.Actions.ByID("lesson-back")
+	back, _ := m.Dispatcher.ByID("lesson-back")
 	require.False(t, back.Enabled())
 
 	act(t, m, "lesson-next", "")
@@ -156,7 +156,7 @@ func TestEveryLessonGoesOnThePageAsNatively(t *testing.T) {
 				}
 				act(t, m, "lesson-next", "")
 			}
-			if p.At() < p.Len() {
+			if p.Cursor() < p.Len() {
 				act(t, m, "lesson-next", "")
 			}
 			require.True(t, p.Slide().Finished)
@@ -167,7 +167,7 @@ func TestEveryLessonGoesOnThePageAsNatively(t *testing.T) {
 			native := natively(t, lesson.Text)
 			require.Empty(t, native.differing)
 			require.Equal(t, native.trace, m.Trace())
-			onward, _ := m.Actions.ByID("lesson-onward")
+			onward, _ := m.Dispatcher.ByID("lesson-onward")
 			require.Equal(t, i+1 < len(web.Lessons()), onward.Enabled())
 			if onward.Enabled() {
 				act(t, m, "lesson-onward", "")

@@ -54,7 +54,7 @@ func withLogs(t testing.TB, pattern string) *app.Model {
 // passage returns the number of the first passage of the report that contains a text.
 func passage(t testing.TB, m *app.Model, text string) string {
 	t.Helper()
-	for i, p := range m.Logs.Report() {
+	for i, p := range m.LogView.Report() {
 		if strings.Contains(p.Text, text) {
 			return strconv.Itoa(i + 1)
 		}
@@ -134,9 +134,9 @@ func TestSentencesShowTheirLines(t *testing.T) {
 	require.Equal(t, "etcd-1 wins term 3.", m.Session.Why.Sentence)
 	require.Contains(t, m.Session.Why.Raft[0], "became leader at term 3")
 	require.Contains(t, m.Session.Why.Source, "etcd-1.log:")
-	require.Equal(t, won, strconv.Itoa(m.Logs.Passage))
+	require.Equal(t, won, strconv.Itoa(m.LogView.Passage))
 	click(t, m, "logs-passage", won)
-	require.Zero(t, m.Logs.Passage)
+	require.Zero(t, m.LogView.Passage)
 	require.Error(t, m.Update(app.Act{ID: "logs-passage", Arg: "999"}))
 }
 
@@ -164,7 +164,7 @@ func TestPlayingAnElectionOfLogsAgain(t *testing.T) {
 	t.Parallel()
 	m := withLogs(t, "leader-killed/*.gz")
 	click(t, m, "logs-play", passage(t, m, "16:06:15.340 no leader"))
-	require.False(t, m.Logs.IsOpen())
+	require.False(t, m.LogView.IsOpen())
 	require.True(t, m.Lessons.IsOpen())
 	require.Contains(t, m.Lessons.Player().Text(), "title S1 wins, as etcd-1 won term 3")
 	require.Equal(t, action.ReopenLogs, m.Notices.Banner.Buttons[0].Act.ID)
@@ -179,7 +179,7 @@ func TestOpeningSomethingClosesTheLogs(t *testing.T) {
 	t.Parallel()
 	m := withLogs(t, "leader-killed/*.gz")
 	require.NoError(t, m.Update(app.FileOpened{Name: "a", Content: []byte("glassraft 1\nadd-nodes 5 voters=(1,2,3,4,5)\n")}))
-	require.False(t, m.Logs.IsOpen())
+	require.False(t, m.LogView.IsOpen())
 	require.False(t, m.Timeline.AxisChosen, "the axis is the run's again")
 	press(t, m, "script-next")
 }
@@ -195,15 +195,15 @@ func TestTheReportOfAddedLogsIsShown(t *testing.T) {
 	require.NoError(t, m.Update(app.LogsRead{Answer: both}))
 	passage(t, m, "because etcd-2 came back with a higher term")
 	require.Equal(t, "etcd-3 hears of term 12 from etcd-2.", m.Session.Why.Sentence, "the summary is about this")
-	require.Equal(t, "16:12", m.Logs.Label(m.Logs.Cluster()))
+	require.Equal(t, "16:12", m.LogView.Label(m.LogView.Cluster()))
 	require.Equal(t, "This is the report of 16:12. To read another one, press its time above the report.", m.Notices.Output)
 
-	old := 3 - m.Logs.Cluster()
-	require.Equal(t, "16:08", m.Logs.Label(old))
+	old := 3 - m.LogView.Cluster()
+	require.Equal(t, "16:08", m.LogView.Label(old))
 	click(t, m, "logs-cluster", strconv.Itoa(old))
 	passage(t, m, "because a write to the disk of its leader, etcd-1")
 	require.NoError(t, m.Update(app.LogsRead{Answer: both}))
-	require.Equal(t, old, m.Logs.Cluster(), "nothing is new")
+	require.Equal(t, old, m.LogView.Cluster(), "nothing is new")
 }
 
 // The cluster lost its majority after two planned handovers, which nobody should take for the cause.
@@ -211,12 +211,12 @@ func TestReportsOfDifferentDaysNameThem(t *testing.T) {
 	t.Parallel()
 	m, _ := led(t, 3)
 	require.NoError(t, m.Update(app.LogsRead{Answer: answer(t, "restarted-too-fast/*.gz", "two-of-three-down/*.gz")}))
-	require.Equal(t, []string{"18 Dec 16:07", "21 Dec 14:29"}, []string{m.Logs.Label(1), m.Logs.Label(2)}, "by time")
+	require.Equal(t, []string{"18 Dec 16:07", "21 Dec 14:29"}, []string{m.LogView.Label(1), m.LogView.Label(2)}, "by time")
 	require.Contains(t, m.Notices.Output, "This is the report of 18 Dec 16:07.")
 	click(t, m, "logs-cluster", "2")
 	require.Equal(t, "etcd-3 is told to stop.", m.Session.Why.Sentence, "not the handovers before")
-	require.Equal(t, "21 Dec 14:29:49.608", m.Logs.Clock(m.Session.Frame.Event))
-	require.Equal(t, "14:29:49.608", m.Logs.TimeOfDay(m.Session.Frame.Event))
+	require.Equal(t, "21 Dec 14:29:49.608", m.LogView.Clock(m.Session.Frame.Event))
+	require.Equal(t, "14:29:49.608", m.LogView.TimeOfDay(m.Session.Frame.Event))
 	passage(t, m, "No write could succeed for 6.6 s, from 14:29:49,")
 }
 
@@ -226,7 +226,7 @@ func TestClustersOfTheSameMinuteHaveDifferentLabels(t *testing.T) {
 	require.NoError(t, err)
 	m, _ := led(t, 3)
 	require.NoError(t, m.Update(app.LogsRead{Answer: recording.Encode(slices.Repeat(accounts, 3))}))
-	require.Equal(t, []string{"16:06", "16:06:15.340", "Cluster 3"}, []string{m.Logs.Label(1), m.Logs.Label(2), m.Logs.Label(3)})
+	require.Equal(t, []string{"16:06", "16:06:15.340", "Cluster 3"}, []string{m.LogView.Label(1), m.LogView.Label(2), m.LogView.Label(3)})
 }
 
 func TestReportsAreCopied(t *testing.T) {
@@ -280,7 +280,7 @@ func TestLogsEndTheIntroduction(t *testing.T) {
 	m := page(t, 3)
 	press(t, m, "tour")
 	require.NoError(t, m.Update(app.LogsRead{Answer: answer(t, "leader-killed/*.gz")}))
-	require.False(t, m.Navigation.OffersTour)
+	require.False(t, m.Navigation.OffersIntro)
 	press(t, m, "logs-close")
 	require.True(t, m.Session.In(session.ModeFreePlay))
 }

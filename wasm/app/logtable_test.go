@@ -70,7 +70,7 @@ func TestCompactionMakesRoomForValues(t *testing.T) {
 	require.Equal(t, panels.Columns{Count: 8}, m.Panels.LogColumns())
 	send(t, m, app.Resize{Root: "logs", Size: stage.Size{Width: 200, Height: 100}})
 	require.Equal(t, core.Index(4), m.Panels.LogColumns().Count)
-	send(t, m, app.PanLogs{By: -1})
+	send(t, m, app.ScrollLogTable{By: -1})
 	require.Equal(t, core.Index(39), m.Panels.LastIndex)
 	send(t, m, app.Input{Field: "pan-logs", Text: "1"})
 	require.Equal(t, core.Index(36), m.Panels.LastIndex, "the first column")

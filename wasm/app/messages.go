@@ -28,7 +28,7 @@ const (
 // What the user does.
 type (
 	// Act does an action.
-	Act action.Act
+	Act action.Invocation
 	// Key is a key pressed outside text fields: KeyboardEvent.key, with the prefix "Shift+" or "Ctrl+". The command key
 	// counts as Ctrl.
 	Key struct{ Key string }
@@ -56,8 +56,8 @@ type (
 	ZoomTimeline struct{ Part, Factor float64 }
 	// PanTimeline scrolls the timeline by a part of its width.
 	PanTimeline struct{ By float64 }
-	// PanLogs scrolls the nodes' logs by some columns.
-	PanLogs struct{ By int }
+	// ScrollLogTable scrolls the nodes' logs by some columns.
+	ScrollLogTable struct{ By int }
 )
 
 // What the user does on the stage. Places are relative to the visible part of it.
@@ -165,12 +165,12 @@ func (ZoomTimeline) kind() msgKind { return userAction }
 func (PanTimeline) kind() msgKind  { return userAction }
 func (RunFetched) kind() msgKind   { return userAction }
 
-func (Input) kind() msgKind       { return userInput }
-func (PanLogs) kind() msgKind     { return userInput }
-func (MoveNode) kind() msgKind    { return userInput }
-func (ZoomAt) kind() msgKind      { return userInput }
-func (PanStage) kind() msgKind    { return userInput }
-func (QRCodeDrawn) kind() msgKind { return userInput }
+func (Input) kind() msgKind          { return userInput }
+func (ScrollLogTable) kind() msgKind { return userInput }
+func (MoveNode) kind() msgKind       { return userInput }
+func (ZoomAt) kind() msgKind         { return userInput }
+func (PanStage) kind() msgKind       { return userInput }
+func (QRCodeDrawn) kind() msgKind    { return userInput }
 
 func (Start) kind() msgKind        { return browserAction }
 func (Failed) kind() msgKind       { return browserAction }

@@ -38,7 +38,7 @@ type Model struct {
 
 	Session session.Model // the run, the event that is shown, the pace and the mode
 
-	Actions    dispatch.Model   // runs the actions of all parts
+	Dispatcher dispatch.Model   // runs the actions of all parts
 	Panels     panels.Model     // the open tab and the selection
 	Timeline   timeline.Model   // the visible part of the run
 	Commands   command.Model    // the actions that change the cluster
@@ -50,7 +50,7 @@ type Model struct {
 	Intro      intro.Model      // plays the introduction
 	Share      share.Model      // links, files and pictures
 	Navigation navigation.Model // opens other runs
-	Logs       logview.Model    // shows the logs of a real cluster
+	LogView    logview.Model    // shows the logs of a real cluster
 
 	revision int     // see Revision
 	updates  int     // the number of messages so far, without Animate and those of autosave
@@ -72,7 +72,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 	m.Appearance = appearance.New(window)
 	m.Dialogs = dialog.New(window)
 	m.Session = session.New(notices, look, session.Hooks{RunEnding: m.runEnding, RunStarted: m.runStarted, FrameChanged: m.frameChanged})
-	m.Actions = dispatch.New(run, dialogs, look)
+	m.Dispatcher = dispatch.New(run, dialogs, look)
 	m.Panels = panels.New(run, dialogs, notices, look, window)
 	m.Timeline = timeline.New(run, dialogs, notices)
 	m.Commands = command.New(run, &m.Panels, &m.Stage, notices)
@@ -84,15 +84,15 @@ func New(config core.Config, nodes int) (*Model, error) {
 	m.Intro = intro.New(&m.Lessons, run, &m.Panels, &m.Stage, dialogs, &m.Settings, look, window)
 	m.Share = share.New(run, &m.Lessons, &m.Autosave, dialogs, window)
 	m.Navigation = navigation.New(run, &m.Lessons, &m.Intro, &m.Course, &m.Autosave, &m.Settings, &m.Panels, dialogs, notices, window, m.Atomically)
-	m.Logs = logview.New(run, &m.Panels, &m.Timeline, dialogs, notices, window, logview.Hooks{Opening: m.logsOpening, OpenScript: m.Lessons.OpenScript})
+	m.LogView = logview.New(run, &m.Panels, &m.Timeline, dialogs, notices, window, logview.Hooks{BeforeOpen: m.beforeLogs, OpenScript: m.Lessons.OpenScript})
 
-	m.Actions.Register(slices.Concat(
-		run.StepActions(), m.Actions.Actions(), run.PaceActions(), m.Search.Actions(), run.ChoiceActions(),
+	m.Dispatcher.Register(slices.Concat(
+		run.StepActions(), m.Dispatcher.Actions(), run.PaceActions(), m.Search.Actions(), run.ChoiceActions(),
 		m.Commands.Actions(),
 		m.Navigation.NewClusterActions(), m.Share.LinkActions(), m.Navigation.OpenActions(), m.Share.FileActions(), m.Autosave.Actions(),
 		m.Intro.Actions(), m.Lessons.Actions(), m.Editor.Actions(),
 		look.Actions(), m.Stage.Actions(), dialogs.Actions(), m.Panels.Actions(), notices.Actions(),
-		m.Timeline.Actions(), m.Logs.Actions(),
+		m.Timeline.Actions(), m.LogView.Actions(),
 	)...)
 	if err := m.Navigation.SetHome(config, nodes); err != nil {
 		return nil, err
@@ -103,7 +103,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 // The next four methods pass the hooks of the session and of the logs on to the parts that they concern.
 
 func (m *Model) runEnding() {
-	m.Logs.UncoverRun()
+	m.LogView.UncoverRun()
 	m.Autosave.EndRun()
 	m.Search.Cancel()
 }
@@ -113,7 +113,7 @@ func (m *Model) runStarted() {
 	m.Timeline.Reset()
 	m.Panels.Reset()
 	m.Autosave.StartRun()
-	m.Navigation.OffersTour = false
+	m.Navigation.OffersIntro = false
 	if m.Window.Started() {
 		m.Notices.Dismiss()
 	}
@@ -126,11 +126,11 @@ func (m *Model) frameChanged() {
 	m.Panels.PruneSelection()
 }
 
-func (m *Model) logsOpening() error {
+func (m *Model) beforeLogs() error {
 	m.Search.Cancel()
 	m.Lessons.CancelPlayback()
 	err := m.Navigation.SkipIntro()
-	m.Navigation.OffersTour = false
+	m.Navigation.OffersIntro = false
 	return err
 }
 

@@ -23,9 +23,9 @@ func TestPaletteFindsEveryActionByItsLabel(t *testing.T) {
 			t.Parallel()
 			m := row.arrange(t)
 			press(t, m, "palette")
-			for _, a := range m.Actions.All() {
+			for _, a := range m.Dispatcher.All() {
 				typed(t, m, a.Label)
-				found := slices.ContainsFunc(m.Actions.Matches(), func(o dispatch.Match) bool { return o.Action.ID == a.ID })
+				found := slices.ContainsFunc(m.Dispatcher.Matches(), func(o dispatch.Match) bool { return o.Action.ID == a.ID })
 				require.Equal(t, a.Label != "" && a.Enabled(), found, a.ID)
 			}
 		})
@@ -36,13 +36,13 @@ func TestPaletteFindsByWordsInAnyOrderAndCase(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
 	press(t, m, "palette")
-	require.NotEmpty(t, m.Actions.Matches(), "there are offers before the user types")
+	require.NotEmpty(t, m.Dispatcher.Matches(), "there are offers before the user types")
 	typed(t, m, "TIMERS align")
-	require.Equal(t, action.AlignTimers, m.Actions.Matches()[0].Action.ID)
+	require.Equal(t, action.AlignTimers, m.Dispatcher.Matches()[0].Action.ID)
 	typed(t, m, "split vote")
-	require.Equal(t, action.AlignTimers, m.Actions.Matches()[0].Action.ID, "the search includes the help")
+	require.Equal(t, action.AlignTimers, m.Dispatcher.Matches()[0].Action.ID, "the search includes the help")
 	typed(t, m, "qqq")
-	require.Empty(t, m.Actions.Matches())
+	require.Empty(t, m.Dispatcher.Matches())
 }
 
 func TestPaletteDoesWhatIsAtItsCursor(t *testing.T) {
@@ -56,7 +56,7 @@ func TestPaletteDoesWhatIsAtItsCursor(t *testing.T) {
 
 	press(t, m, "palette")
 	typed(t, m, "new cluster")
-	require.Len(t, m.Actions.Matches(), 3)
+	require.Len(t, m.Dispatcher.Matches(), 3)
 	for _, step := range []struct {
 		key  string
 		want int
@@ -85,7 +85,7 @@ func TestPaletteRunsCommands(t *testing.T) {
 	m := page(t, 3)
 	press(t, m, "palette")
 	typed(t, m, "  crash 2 ")
-	require.Equal(t, "crash 2", m.Actions.Matches()[0].Command.String())
+	require.Equal(t, "crash 2", m.Dispatcher.Matches()[0].Command.String())
 	require.NoError(t, m.Update(app.Submit{}))
 	require.Equal(t, "crash 2", lastLine(m))
 	require.Nil(t, m.Dialogs.Current)

@@ -81,19 +81,19 @@ func TestScriptSurvivesAPanic(t *testing.T) {
 	press(t, m, "script-next")
 	press(t, m, "script-next")
 	p := m.Lessons.Player()
-	at, done, trace := p.At(), p.CommandsRun(), m.Trace()
+	at, done, trace := p.Cursor(), p.CommandsRun(), m.Trace()
 	survive(t, m, func() error {
 		press(t, m, "script-next")
 		press(t, m, "script-next")
 		panic("a fault")
 	})
 	require.Equal(t, trace, m.Trace())
-	require.Equal(t, at, p.At())
+	require.Equal(t, at, p.Cursor())
 	require.Equal(t, done, p.CommandsRun())
 	press(t, m, "script-run")
-	require.Equal(t, p.Len(), p.At())
+	require.Equal(t, p.Len(), p.Cursor())
 	require.Empty(t, p.DifferingLines())
-	require.False(t, p.Left())
+	require.False(t, p.LeftScript())
 }
 
 // The editor keeps the text that the user sees, even if the model could not process it.

@@ -54,7 +54,7 @@ func opened(t require.TestingT, text string) *app.Model {
 
 // act does an action, which must be possible.
 func act(t require.TestingT, m *app.Model, id, arg string) {
-	a, ok := m.Actions.ByID(action.ID(id))
+	a, ok := m.Dispatcher.ByID(action.ID(id))
 	require.True(t, ok, id)
 	require.True(t, a.Enabled(), id)
 	require.NoError(t, m.Update(app.Act{ID: action.ID(id), Arg: arg}))
@@ -90,7 +90,7 @@ func natively(t require.TestingT, text string) native {
 func TestAScriptOpensBeforeItsFirstEvent(t *testing.T) {
 	t.Parallel()
 	m := opened(t, "glassraft 1\n# words\nlog-level none\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\n")
-	require.Equal(t, 1, m.Lessons.Player().At())
+	require.Equal(t, 1, m.Lessons.Player().Cursor())
 	require.Zero(t, m.Session.Frame.Event)
 	require.Equal(t, panels.TabScript, m.Panels.Tab)
 	require.False(t, m.Lessons.HasLesson())
@@ -103,7 +103,7 @@ func TestALessonOpensAtItsFirstWords(t *testing.T) {
 	require.True(t, m.Lessons.HasLesson())
 	require.Equal(t, panels.TabLesson, m.Panels.Tab)
 	require.Equal(t, "An election", m.Lessons.Player().Title())
-	require.Equal(t, 2, m.Lessons.Player().At())
+	require.Equal(t, 2, m.Lessons.Player().Cursor())
 	require.Zero(t, m.Session.Frame.Event)
 }
 
@@ -123,11 +123,11 @@ func TestThePositionFollowsTheHistory(t *testing.T) {
 	t.Parallel()
 	m := opened(t, election)
 	p := m.Lessons.Player()
-	for range p.Len() - p.At() {
-		at := p.At()
+	for range p.Len() - p.Cursor() {
+		at := p.Cursor()
 		_ = m.Update(app.Act{ID: "script-next"}) // one of them states a wrong output
-		require.Equal(t, at+1, p.At())
-		require.False(t, p.Left())
+		require.Equal(t, at+1, p.Cursor())
+		require.False(t, p.LeftScript())
 	}
 	total := m.Session.Total()
 	require.Equal(t, total, m.Session.Frame.Event)
@@ -135,35 +135,35 @@ func TestThePositionFollowsTheHistory(t *testing.T) {
 	// Several commands can end at one place. Moving along the timeline passes all of them, and single
 	// steps pass one at a time.
 	require.NoError(t, m.Seek(0))
-	require.Equal(t, 2, p.At(), "title and say")
+	require.Equal(t, 2, p.Cursor(), "title and say")
 	require.NoError(t, m.Seek(1))
-	require.Equal(t, 5, p.At(), "add-nodes, say and section")
+	require.Equal(t, 5, p.Cursor(), "add-nodes, say and section")
 	act(t, m, "script-back", "")
-	require.Equal(t, 4, p.At())
+	require.Equal(t, 4, p.Cursor())
 	require.Equal(t, 1, m.Session.Frame.Event)
 	act(t, m, "script-back", "")
 	act(t, m, "script-back", "")
-	require.Equal(t, 2, p.At())
+	require.Equal(t, 2, p.Cursor())
 	require.Zero(t, m.Session.Frame.Event)
 	act(t, m, "script-to", "1")
-	require.Zero(t, p.At())
+	require.Zero(t, p.Cursor())
 
 	// Within a command, only those before it are passed. A step back leads to the end of the last of them.
 	require.NoError(t, m.Seek(3))
-	require.Equal(t, 6, p.At(), "up to campaign")
+	require.Equal(t, 6, p.Cursor(), "up to campaign")
 	act(t, m, "script-back", "")
-	require.Equal(t, 6, p.At())
+	require.Equal(t, 6, p.Cursor())
 	require.Equal(t, 2, m.Session.Frame.Event)
 	require.NoError(t, m.Seek(3))
 	act(t, m, "script-next", "")
-	require.Equal(t, 7, p.At())
+	require.Equal(t, 7, p.Cursor())
 
 	act(t, m, "script-run", "")
-	require.Equal(t, p.Len(), p.At())
+	require.Equal(t, p.Len(), p.Cursor())
 	require.Equal(t, total, m.Session.Frame.Event)
 	require.Equal(t, []int{18}, p.DifferingLines())
 	act(t, m, "script-restart", "")
-	require.Equal(t, 2, p.At())
+	require.Equal(t, 2, p.Cursor())
 	require.Equal(t, p.Len(), p.CommandsRun())
 }
 
@@ -172,36 +172,36 @@ func TestOffTheScriptThePlayerWaits(t *testing.T) {
 	m := opened(t, election)
 	p := m.Lessons.Player()
 	act(t, m, "script-to", "11") // campaign 1
-	at, place := p.At(), m.Session.Frame.Event
+	at, place := p.Cursor(), m.Session.Frame.Event
 	require.NoError(t, m.Do("crash 2"))
 	require.NoError(t, m.Do("propose 1 set y 1"))
-	require.True(t, p.Left())
-	require.Equal(t, at, p.At())
+	require.True(t, p.LeftScript())
+	require.Equal(t, at, p.Cursor())
 	act(t, m, "back", "")
-	require.True(t, p.Left(), "still on the branch")
+	require.True(t, p.LeftScript(), "still on the branch")
 	act(t, m, "back", "")
-	require.False(t, p.Left())
+	require.False(t, p.LeftScript())
 	act(t, m, "next", "")
-	require.True(t, p.Left(), "back on the branch")
+	require.True(t, p.LeftScript(), "back on the branch")
 	act(t, m, "script-return", "")
-	require.False(t, p.Left())
-	require.Equal(t, at, p.At())
+	require.False(t, p.LeftScript())
+	require.Equal(t, at, p.Cursor())
 	require.Equal(t, place, m.Session.Frame.Event)
 
 	// Continuing the script also leads back to it.
 	require.NoError(t, m.Do("crash 3"))
-	require.True(t, p.Left())
+	require.True(t, p.LeftScript())
 	act(t, m, "script-next", "")
-	require.False(t, p.Left())
-	require.Equal(t, at+1, p.At())
+	require.False(t, p.LeftScript())
+	require.Equal(t, at+1, p.Cursor())
 	n, ok := m.Session.Frame.Node(3)
 	require.True(t, ok && n.Up)
 
 	// An event that the page does by itself can be the next one of the script.
 	act(t, m, "script-to", "11")
 	act(t, m, "next", "")
-	require.False(t, p.Left())
-	require.Equal(t, at, p.At())
+	require.False(t, p.LeftScript())
+	require.Equal(t, at, p.Cursor())
 }
 
 func TestTheScriptSetsTheWeather(t *testing.T) {
@@ -251,7 +251,7 @@ func TestOutputs(t *testing.T) {
 	m = opened(t, "glassraft 1\nadd-nodes 1 voters=(1)\ncrash 2\n")
 	act(t, m, "script-next", "")
 	require.ErrorIs(t, m.Update(app.Act{ID: "script-next"}), core.ErrNoSuchNode, "a single step reports its error at once")
-	require.Equal(t, 2, m.Lessons.Player().At())
+	require.Equal(t, 2, m.Lessons.Player().Cursor())
 }
 
 // The parts contain the whole text, with the right line numbers.
@@ -295,8 +295,8 @@ func TestAnyWayThroughAScriptLeadsToTheSameEnd(t *testing.T) {
 			requireConsistent(t, m, natives[which])
 		}
 		act(t, m, "script-to", strconv.Itoa(last))
-		require.Equal(t, p.Len(), p.At())
-		require.False(t, p.Left())
+		require.Equal(t, p.Len(), p.Cursor())
+		require.False(t, p.LeftScript())
 		require.Equal(t, natives[which].trace, m.Trace())
 		require.Equal(t, natives[which].differing, p.DifferingLines())
 	})
@@ -336,7 +336,7 @@ func requireConsistent(t require.TestingT, m *app.Model, n native) {
 		return // the playback shows events that the player's text does not mention yet
 	}
 	p := m.Lessons.Player()
-	require.LessOrEqual(t, p.At(), p.CommandsRun())
+	require.LessOrEqual(t, p.Cursor(), p.CommandsRun())
 	require.LessOrEqual(t, p.CommandsRun(), p.Len())
 	f, err := script.Parse(m.Session.Script())
 	require.NoError(t, err)
@@ -348,13 +348,13 @@ func requireConsistent(t require.TestingT, m *app.Model, n native) {
 		}
 		shared++
 	}
-	require.Equal(t, shared < m.Session.Frame.Event, p.Left())
+	require.Equal(t, shared < m.Session.Frame.Event, p.LeftScript())
 	passed := 0 // commands that end at or before the place where the user left the script
 	for passed < p.CommandsRun() && n.depths[passed+1] <= shared {
 		passed++
 	}
-	require.LessOrEqual(t, p.At(), passed)
-	require.Equal(t, n.depths[passed], n.depths[p.At()])
+	require.LessOrEqual(t, p.Cursor(), passed)
+	require.Equal(t, n.depths[passed], n.depths[p.Cursor()])
 	if p.HasLesson() {
 		require.LessOrEqual(t, p.Slide().Step, p.Slide().Steps)
 	}
@@ -381,7 +381,7 @@ func TestUpstreamScriptsInThePlayer(t *testing.T) {
 			require.NoError(t, err)
 			m := opened(t, string(text))
 			p := m.Lessons.Player()
-			for p.At() < p.Len() {
+			for p.Cursor() < p.Len() {
 				act(t, m, "script-next", "")
 			}
 			require.Empty(t, p.DifferingLines())
@@ -406,7 +406,7 @@ func TestClosingAScriptKeepsTheRun(t *testing.T) {
 	require.False(t, m.Lessons.HasLesson())
 	require.Equal(t, panels.TabNext, m.Panels.Tab)
 	require.Equal(t, trace, m.Trace())
-	for _, a := range m.Actions.All() {
+	for _, a := range m.Dispatcher.All() {
 		if strings.HasPrefix(string(a.ID), "script-") || strings.HasPrefix(string(a.ID), "lesson-") {
 			require.NoError(t, m.Update(app.Act{ID: a.ID, Arg: "1"}), a.ID)
 		}
@@ -432,11 +432,11 @@ func TestOneActionOfThePlayerIsBounded(t *testing.T) {
 	p := m.Lessons.Player()
 	err := m.Update(app.Act{ID: "script-run"})
 	require.ErrorContains(t, err, "is the last that was done")
-	require.Less(t, p.At(), p.Len())
-	require.False(t, p.Left())
-	at := p.At()
+	require.Less(t, p.Cursor(), p.Len())
+	require.False(t, p.LeftScript())
+	at := p.Cursor()
 	_ = m.Update(app.Act{ID: "script-run"})
-	require.Greater(t, p.At(), at)
+	require.Greater(t, p.Cursor(), at)
 }
 
 // The Play button plays the open script, one command after another, and then lets time pass.
@@ -451,12 +451,12 @@ func TestPlayPlaysTheScript(t *testing.T) {
 		if !m.Session.Playing {
 			break
 		}
-		places[m.Lessons.Player().At()] = true
+		places[m.Lessons.Player().Cursor()] = true
 		require.NoError(t, m.Update(app.Animate{ElapsedMs: 1000.0 / 60}))
 	}
-	require.Equal(t, m.Lessons.Player().Len(), m.Lessons.Player().At())
+	require.Equal(t, m.Lessons.Player().Len(), m.Lessons.Player().Cursor())
 	require.Greater(t, len(places), 3, "it does not jump to the end")
-	require.False(t, m.Lessons.Player().Left())
+	require.False(t, m.Lessons.Player().LeftScript())
 	total := m.Session.Total()
 	press(t, m, "play")
 	require.NoError(t, m.Update(app.Animate{ElapsedMs: 1000}))
@@ -478,9 +478,9 @@ func TestPlayingAScriptStops(t *testing.T) {
 	require.NoError(t, m.Update(app.Animate{ElapsedMs: 100}))
 	press(t, m, "play")
 	require.False(t, m.Session.Playing)
-	at := m.Lessons.Player().At()
+	at := m.Lessons.Player().Cursor()
 	require.NoError(t, m.Update(app.Animate{ElapsedMs: 60_000}))
-	require.Equal(t, at, m.Lessons.Player().At())
+	require.Equal(t, at, m.Lessons.Player().Cursor())
 	press(t, m, "play")
 	require.True(t, m.Session.Playing)
 	click(t, m, "select", "2")

@@ -168,7 +168,7 @@ func TestLogsArePanned(t *testing.T) {
 		by   int
 		want core.Index
 	}{{1, 0}, {-1, 31}, {-6, 25}, {2, 27}, {-100, core.Index(shown)}, {1, core.Index(shown) + 1}, {100, 0}, {-1, 31}, {1, 0}} {
-		send(t, m, app.PanLogs{By: step.by})
+		send(t, m, app.ScrollLogTable{By: step.by})
 		require.Equal(t, step.want, m.Panels.LastIndex, "by %d", step.by)
 	}
 	for _, row := range []struct {

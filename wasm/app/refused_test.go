@@ -101,7 +101,7 @@ func TestActionsDoWhatTheyPrint(t *testing.T) {
 	t.Parallel()
 	done := map[string]bool{}
 	for _, row := range moments {
-		for _, a := range row.arrange(t).Actions.All() {
+		for _, a := range row.arrange(t).Dispatcher.All() {
 			if a.Commands == nil || len(a.Fields) > 0 || !a.Enabled() {
 				continue
 			}
@@ -123,7 +123,7 @@ func TestActionsDoWhatTheyPrint(t *testing.T) {
 			done[string(a.ID)] = true
 		}
 	}
-	for _, a := range page(t, 1).Actions.All() {
+	for _, a := range page(t, 1).Dispatcher.All() {
 		require.True(t, a.Commands == nil || len(a.Fields) > 0 || done[string(a.ID)] || a.ID == "mend", a.ID)
 	}
 }

@@ -54,7 +54,7 @@ func TestRevisionTellsOfEveryChange(t *testing.T) {
 		for range rapid.IntRange(5, 12).Draw(t, "steps") {
 			switch rapid.SampledFrom([]string{"act", "picture", "picture", "picture", "line", "api"}).Draw(t, "kind") {
 			case "act":
-				_ = m.Update(app.Act{ID: rapid.SampledFrom(m.Actions.All()).Draw(t, "action").ID})
+				_ = m.Update(app.Act{ID: rapid.SampledFrom(m.Dispatcher.All()).Draw(t, "action").ID})
 			case "picture":
 				_ = m.Update(app.Animate{ElapsedMs: 40})
 			case "line":

@@ -22,9 +22,9 @@ func TestDoorsStandOpenUntilSomethingIsDone(t *testing.T) {
 		m.Session.Play()
 		require.NoError(t, m.Update(app.Animate{ElapsedMs: 16}))
 		require.NoError(t, m.Update(app.Resize{Root: "stage"}))
-		require.True(t, m.Navigation.OffersTour)
+		require.True(t, m.Navigation.OffersIntro)
 		_ = m.Update(msg)
-		require.False(t, m.Navigation.OffersTour, name)
+		require.False(t, m.Navigation.OffersIntro, name)
 	}
 }
 
@@ -33,7 +33,7 @@ func TestWhatIsRefusedLeavesTheDoors(t *testing.T) {
 	m, err := app.New(core.Defaults(), 3)
 	require.NoError(t, err)
 	require.Error(t, m.Update(app.FileOpened{Name: "empty.txt"}))
-	require.True(t, m.Navigation.OffersTour)
+	require.True(t, m.Navigation.OffersIntro)
 }
 
 func TestTheAPILeavesTheDoors(t *testing.T) {
@@ -58,7 +58,7 @@ func TestTheAPILeavesTheDoors(t *testing.T) {
 			require.NoError(t, err)
 			m.Course.Lessons = slices.Clone(courseLessons())
 			require.Equal(t, row.leaves, row.do(m) == nil)
-			require.Equal(t, row.leaves, !m.Navigation.OffersTour)
+			require.Equal(t, row.leaves, !m.Navigation.OffersIntro)
 		})
 	}
 }

@@ -24,8 +24,8 @@ var caches = regexp.MustCompile(`saver:\S+|order:map\[[^]]*\]`)
 // printed returns everything that the model contains, including maps and slices, one part per line.
 func printed(m *Model) []string {
 	all := *m
-	all.Course.Lessons, all.Actions = nil, dispatch.Model{} // Both are long, and their lists never change.
-	repeat := reflect.ValueOf(m.Actions).FieldByName("last")
+	all.Course.Lessons, all.Dispatcher = nil, dispatch.Model{} // Both are long, and their lists never change.
+	repeat := reflect.ValueOf(m.Dispatcher).FieldByName("last")
 	text := fmt.Sprintf("%+v\n%v\n%+v\n%+v\n%v of %d, %s", all, repeat, m.Session.Mode(), m.Dialogs.Current, m.Session.History().At(), m.Session.History().Len(), m.Trace())
 	return strings.Split(caches.ReplaceAllString(text, ""), "} ")
 }
@@ -71,7 +71,7 @@ func someMessage(m *Model) *rapid.Generator[Msg] {
 		case 3:
 			return EditorInput{"glassraft 1\n" + rapid.SampledFrom([]string{"", "cam", "nonsense 1"}).Draw(t, "line"), 15}
 		}
-		return Act{rapid.SampledFrom(m.Actions.All()).Draw(t, "action").ID, rapid.SampledFrom([]string{"", "1", "2", "9", "x"}).Draw(t, "argument")}
+		return Act{rapid.SampledFrom(m.Dispatcher.All()).Draw(t, "action").ID, rapid.SampledFrom([]string{"", "1", "2", "9", "x"}).Draw(t, "argument")}
 	})
 }
 
@@ -87,7 +87,7 @@ func TestALessonDoesNotNoticeWhatIsRefused(t *testing.T) {
 	}
 	require.ErrorIs(t, m.Update(Submit{}), core.ErrNothingNew)
 	require.NotEmpty(t, m.Dialogs.Current.Error)
-	require.False(t, m.Lessons.Player().Left())
+	require.False(t, m.Lessons.Player().LeftScript())
 }
 
 // Continue costs only as much as the step itself. Most steps of a lesson have no events,
@@ -104,7 +104,7 @@ func TestContinueDoesNotReplayTheRun(t *testing.T) {
 	still := 0
 	for _, lesson := range web.Lessons() {
 		require.NoError(t, m.Update(Act{"open-lesson", lesson.Name}))
-		for m.Lessons.Player().At() < m.Lessons.Player().Len() {
+		for m.Lessons.Player().Cursor() < m.Lessons.Player().Len() {
 			work, at := m.Session.History().Work(), m.Session.History().At()
 			require.NoError(t, m.Update(Act{ID: "lesson-next"}))
 			if m.Session.History().At() == at {

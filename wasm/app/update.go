@@ -10,8 +10,6 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/command"
 	"glassraft/wasm/app/course"
-	"glassraft/wasm/app/editor"
-	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/search"
 	"glassraft/wasm/app/stage"
@@ -25,11 +23,11 @@ func (m *Model) Update(msg Msg) error {
 	case Animate:
 		return m.animate(msg)
 	case Key:
-		if !m.Actions.Handles(msg.Key) {
+		if !m.Dispatcher.Handles(msg.Key) {
 			return nil
 		}
 	case Act:
-		m.Actions.CloseMenu(msg.ID) // even if the action fails
+		m.Dispatcher.CloseMenu(msg.ID) // even if the action fails
 	}
 	kind := msg.kind()
 	m.revision++
@@ -38,7 +36,7 @@ func (m *Model) Update(msg Msg) error {
 	}
 	err := m.Atomically(func() error {
 		if kind == userAction || kind == userInput {
-			m.Navigation.OffersTour = false
+			m.Navigation.OffersIntro = false
 		}
 		return m.route(msg)
 	})
@@ -56,18 +54,50 @@ func (m *Model) Update(msg Msg) error {
 	return err
 }
 
+// Atomically runs do completely or not at all, so that a refused action changes nothing, and a bug in Glassraft costs the
+// user only the action that caused it. After an error it restores the model, unless transaction.NoRollback has marked the
+// error. It does the same after a panic, which it returns as a *transaction.Panic, and the page says that something went wrong.
+func (m *Model) Atomically(do func() error) (err error) {
+	saved, restoreMode := *m, m.Session.Mode().Savepoint()
+	rollBack := func() {
+		saved.Autosave.RolledBack(&m.Autosave)
+		*m = saved
+		restoreMode()
+	}
+	defer func() {
+		if p := transaction.Recovered(recover()); p != nil {
+			if m.Editor.Open {
+				saved.Editor = m.Editor // Keep the text that the user sees.
+			}
+			rollBack()
+			m.showPanic()
+			err = p
+		}
+	}()
+	var reported error
+	err = m.Session.History().Try(func() (err error) {
+		err, reported = transaction.Split(do())
+		return err
+	})
+	if err != nil {
+		rollBack()
+		return err
+	}
+	return reported
+}
+
 // route passes a message to the part that handles it.
 func (m *Model) route(msg Msg) error {
 	switch msg := msg.(type) {
 	case Act:
 		m.Notices.Output = "" // It was about the last action.
-		return m.Actions.Run(action.Act(msg))
+		return m.Dispatcher.Run(action.Invocation(msg))
 	case Key:
-		id, err := m.Actions.Press(msg.Key)
+		id, err := m.Dispatcher.Press(msg.Key)
 		m.Lessons.FocusQuestion(msg.Key, id)
 		return err
 	case Submit:
-		return m.Actions.Submit()
+		return m.Dispatcher.Submit()
 	case Input:
 		m.routeInput(msg)
 	case Resize:
@@ -85,8 +115,8 @@ func (m *Model) route(msg Msg) error {
 		m.Timeline.Zoom(msg.Part, msg.Factor)
 	case PanTimeline:
 		m.Timeline.Pan(msg.By)
-	case PanLogs:
-		m.Panels.ScrollLogs(msg.By)
+	case ScrollLogTable:
+		m.Panels.ScrollLogTable(msg.By)
 	case MoveNode:
 		m.Stage.Move(msg.Node, msg.To)
 	case ZoomAt:
@@ -120,14 +150,14 @@ func (m *Model) route(msg Msg) error {
 	case SearchResult:
 		return m.Search.OnResult(search.Result(msg))
 	case ReadingLogs:
-		m.Logs.ShowProgress(msg.Files, msg.Part)
+		m.LogView.ShowProgress(msg.Files, msg.Part)
 	case LogsRead:
-		return m.Logs.Open(msg.Answer, msg.Error)
+		return m.LogView.Open(msg.Answer, msg.Error)
 	case QRCodeDrawn:
 		m.Share.ShowQRCode(msg.Text, msg.Code, msg.Error)
 	case Copied:
 		m.Share.Copied(msg.Text, msg.Done)
-		m.Logs.Copied(msg.Done)
+		m.LogView.Copied(msg.Done)
 
 	case Failed:
 		return errors.New(msg.Text)
@@ -147,7 +177,7 @@ func (m *Model) routeInput(msg Input) {
 	column, err := strconv.ParseUint(msg.Text, 10, 64)
 	switch {
 	case msg.Field == panels.LogScrollField && err == nil:
-		m.Panels.ScrollLogsTo(core.Index(column))
+		m.Panels.ScrollLogTableTo(core.Index(column))
 	case m.Dialogs.IsOpen():
 		m.Dialogs.Input(msg.Field, msg.Text)
 	case msg.Field == command.RequestField:
@@ -182,29 +212,4 @@ func (m *Model) animate(msg Animate) error {
 func (m *Model) saveSettings() {
 	m.Lessons.RecordProgress()
 	m.Settings.Save()
-}
-
-// showError passes the error of a refused message to the part that shows it.
-func (m *Model) showError(msg Msg, err error) {
-	_, panicked := errors.AsType[*transaction.Panic](err)
-	about, _ := errors.AsType[core.ArgumentError](err)
-	switch {
-	case panicked, errors.Is(err, link.ErrBroken):
-		return // A banner already says so.
-	case m.Dialogs.IsOpen() && submitsDialog(msg):
-		m.Dialogs.ShowError(err)
-		return
-	case about.Argument == command.RequestField:
-		m.Commands.RequestError = err.Error()
-	case about.Argument == editor.Field:
-		m.Editor.ShowError(about.Err)
-	}
-	m.Notices.Error = err.Error()
-}
-
-// submitsDialog reports whether a message answers the open dialog.
-func submitsDialog(msg Msg) bool {
-	act, _ := msg.(Act)
-	_, is := msg.(Submit)
-	return is || act.ID == action.PickMatch || act.ID == action.Find
 }

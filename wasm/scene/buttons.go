@@ -11,7 +11,7 @@ import (
 
 // drawActionButton draws an action's button inside the current group. An empty label stands for the action's own.
 func drawActionButton(b *builder, parent string, m *app.Model, id action.ID, label string) {
-	a, _ := m.Actions.ByID(id)
+	a, _ := m.Dispatcher.ByID(id)
 	if label == "" {
 		label = shortLabels[id]
 	}
@@ -30,7 +30,7 @@ var shortLabels = map[action.ID]string{
 }
 
 func isEnabled(m *app.Model, id action.ID) bool {
-	a, ok := m.Actions.ByID(id)
+	a, ok := m.Dispatcher.ByID(id)
 	return ok && a.Enabled()
 }
 
@@ -95,7 +95,7 @@ func accessibleName(a action.Action, label, icon string) string {
 
 // drawPlayButton draws a text button that plays or pauses the run.
 func drawPlayButton(b *builder, m *app.Model, parent, testID string) {
-	a, _ := m.Actions.ByID(action.Play)
+	a, _ := m.Dispatcher.ByID(action.Play)
 	label := a.Label
 	if m.Session.Playing {
 		label = "Pause"

@@ -32,13 +32,13 @@ func drawContextBar(b *builder, m *app.Model) {
 			b.text(RootContext, "context.hint", "p", "Click a node to see what you can do to it. Draw a line to cut the network.", "class", "hint")
 		})
 	}
-	propose, _ := m.Actions.ByID(action.Propose)
+	propose, _ := m.Dispatcher.ByID(action.Propose)
 	if request := m.Commands.Request; m.Appearance.Presenting && where == action.WhereNode && propose.Enabled() {
 		b.addGroup("context.propose", request, func() {
 			b.text(RootContext, "context.propose", "button", "Propose "+request, "type", "button", "data-act", string(propose.ID), "data-testid", string(propose.ID))
 		})
 	}
-	for _, a := range m.Actions.All() {
+	for _, a := range m.Dispatcher.All() {
 		if a.Where != "" && a.Where == where && a.Enabled() {
 			drawToolButton(b, RootContext, m, a)
 		}
@@ -62,6 +62,6 @@ func drawRequestField(b *builder, m *app.Model, to string) {
 			b.text("request", "request.error", "span", "Write it like this: set x 5. "+m.Commands.RequestError, "class", "error", "role", "alert", "id", "request-error", "data-testid", "request-error")
 		}
 	})
-	a, _ := m.Actions.ByID(action.Propose)
+	a, _ := m.Dispatcher.ByID(action.Propose)
 	drawToolButton(b, RootContext, m, a)
 }

@@ -73,7 +73,7 @@ func drawFormDialog(b *builder, m *app.Model) {
 			b.text("card", "card.line", "code", cmp.Or(d.Preview(), "…"), "class", "line", "data-testid", "dialog-line", "title", "The command of the script language that this stands for")
 		}
 		drawDialogFooter(b, trimEllipsis(d.Action.Label))
-		if a, is := m.Actions.ByID(d.Action.Alternative); is {
+		if a, is := m.Dispatcher.ByID(d.Action.Alternative); is {
 			b.text("card.ends", "card.instead", "button", trimEllipsis(a.Label), "type", "button", "title", a.Help,
 				"data-act", string(a.ID), "data-arg", d.Values[d.Action.Fields[0].Name], "data-testid", "dialog-instead")
 		}
@@ -137,7 +137,7 @@ func drawHelpDialog(b *builder, m *app.Model) {
 		}
 		b.text("card", "help.keys.title", "h3", "Keys")
 		keys := b.add("card", "help.keys", "dl", "class", "keys")
-		for _, a := range m.Actions.All() {
+		for _, a := range m.Dispatcher.All() {
 			if a.Key == "" {
 				continue
 			}
@@ -199,7 +199,7 @@ func drawPalette(b *builder, m *app.Model) {
 		d := m.Dialogs.Current
 		b.add(RootForm, "card", "div", "class", "card", "data-testid", "palette")
 		b.text("card", "card.title", "h2", "Find an action", "id", "dialog-title", "class", "aside")
-		list := m.Actions.Matches()
+		list := m.Dispatcher.Matches()
 		b.control("card", "palette.query", "input", d.Values[dialog.QueryField], "type", "text", "data-input", dialog.QueryField,
 			"data-testid", "palette-query", "role", "combobox", "aria-expanded", "true", "aria-controls", "palette-list", "aria-label", "Find an action, or type a command",
 			"aria-activedescendant", when(len(list) > 0, fmt.Sprintf("palette-%d", d.Cursor)),

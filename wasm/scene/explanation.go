@@ -20,14 +20,14 @@ func drawHeadline(b *builder, m *app.Model) {
 	if m.Lessons.IsOpen() {
 		title = m.Lessons.Player().Title()
 	}
-	b.addGroup("headline.text", [3]any{m.Stamp(false), m.Navigation.OffersTour, title}, func() {
+	b.addGroup("headline.text", [3]any{m.Stamp(false), m.Navigation.OffersIntro, title}, func() {
 		b.add(RootHeadline, "headline.text", "div", "class", "words")
 		head := b.add("headline.text", "headline.head", "div", "class", "head")
 		if title != "" {
 			b.text(head, "headline.run", "strong", title, "data-testid", "run")
 		}
-		if m.Logs.IsOpen() {
-			b.text(head, "headline.event", "strong", cmp.Or(m.Logs.Clock(m.Session.WhyAt), "Before the logs"))
+		if m.LogView.IsOpen() {
+			b.text(head, "headline.event", "strong", cmp.Or(m.LogView.Clock(m.Session.WhyAt), "Before the logs"))
 		} else {
 			b.text(head, "headline.event", "strong", fmt.Sprintf("Event %d", m.Session.WhyAt)+when(m.Session.WhyAt != m.Session.Frame.Event, ", the last that matters"))
 		}
@@ -40,13 +40,13 @@ func drawHeadline(b *builder, m *app.Model) {
 		letters := explanationLength(m)
 		body := b.add("headline.text", "headline.said", "div", "class", "said"+when(letters > headlineLengthLong, " long")+when(letters > headlineLengthBroad, " broad"))
 		drawExplanation(b, m, body)
-		if m.Navigation.OffersTour {
+		if m.Navigation.OffersIntro {
 			buttons := b.add("headline.text", "headline.moves", "div", "class", "moves")
-			a, _ := m.Actions.ByID(action.StartIntro)
+			a, _ := m.Dispatcher.ByID(action.StartIntro)
 			b.text(buttons, "headline.tour", "button", a.Label, "type", "button", "class", "primary", "data-act", string(a.ID), "data-testid", string(a.ID), "title", a.Help)
 		} else if m.Appearance.Presenting {
 			buttons := b.add("headline.text", "headline.moves", "div", "class", "moves")
-			a, _ := m.Actions.ByID(action.Next)
+			a, _ := m.Dispatcher.ByID(action.Next)
 			b.text(buttons, "headline.next", "button", a.Label, "type", "button", "class", "primary", "data-act", string(a.ID), "data-testid", "present-next", "title", a.Help+keyHint(a.Key))
 		}
 	})
@@ -73,7 +73,7 @@ func drawExplanation(b *builder, m *app.Model, parent string) {
 	for i, v := range m.Session.Checks().Violations() { // One event can violate a property more than once.
 		b.text(parent, fmt.Sprintf("%s.violation.%d", parent, i), "p", v.Property.String()+" is violated: "+v.Reason, "class", "error", "data-testid", "violation")
 	}
-	b.text(parent, parent+".sentence", "p", m.Session.Why.Sentence, "class", "sentence", "translate", when(m.Logs.IsOpen(), "no"), "data-testid", "why", "aria-live", when(!m.Session.Playing, "polite"))
+	b.text(parent, parent+".sentence", "p", m.Session.Why.Sentence, "class", "sentence", "translate", when(m.LogView.IsOpen(), "no"), "data-testid", "why", "aria-live", when(!m.Session.Playing, "polite"))
 }
 
 // drawWhyPanel draws the details of the current event: the changes, raft's log lines and the Ready.
@@ -99,7 +99,7 @@ func drawWhyPanel(b *builder, m *app.Model) {
 		if m.Session.Why.Raw != "" {
 			lines = append([]string{m.Session.Why.Raw}, lines...)
 		}
-		drawCollapsible(b, "why.raw", map[bool]string{true: "The line in the log", false: "What raft says"}[m.Logs.IsOpen()], strings.Join(lines, "\n"), "raft-lines")
+		drawCollapsible(b, "why.raw", map[bool]string{true: "The line in the log", false: "What raft says"}[m.LogView.IsOpen()], strings.Join(lines, "\n"), "raft-lines")
 	}
 	if m.Session.Why.Ready != "" {
 		drawCollapsible(b, "why.ready", "The Ready", strings.TrimSuffix(m.Session.Why.Ready, "\n"), "ready-lines")

@@ -12,7 +12,7 @@ import (
 
 // drawNavigation draws the buttons next to the page's name, such as Lessons and Scripts.
 func drawNavigation(b *builder, m *app.Model) {
-	for _, a := range m.Actions.All() {
+	for _, a := range m.Dispatcher.All() {
 		if a.Where == action.WherePlaces {
 			here := a.ID == action.ListLessons && m.Lessons.HasLesson() || a.ID == action.ListScripts && m.Lessons.IsOpen() && !m.Lessons.HasLesson()
 			b.addGroup("place."+string(a.ID), here, func() {
@@ -25,7 +25,7 @@ func drawNavigation(b *builder, m *app.Model) {
 
 // drawToolbar draws the playback controls.
 func drawToolbar(b *builder, m *app.Model) {
-	for _, a := range m.Actions.All() {
+	for _, a := range m.Dispatcher.All() {
 		if a.Where == action.WhereToolbar {
 			drawToolButton(b, RootToolbar, m, a)
 		}
@@ -45,8 +45,8 @@ func drawClock(b *builder, m *app.Model) {
 		fast     bool
 	}
 	s := stamp{num(float64(m.Session.Clock) / float64(core.Millisecond)), " ms", m.Session.FastForwarding()}
-	if m.Logs.IsOpen() {
-		s.at, s.unit = m.Logs.TimeOfDay(m.Session.Frame.Event), ""
+	if m.LogView.IsOpen() {
+		s.at, s.unit = m.LogView.TimeOfDay(m.Session.Frame.Event), ""
 	}
 	addAnimatedGroup(b, "clock.time", s, nil, func() {
 		b.add(RootClock, "clock.time", "span", "class", "time"+when(s.fast, " hastens"), "title", when(s.fast, "Only heartbeats are happening, so we're playing at six times the speed"))

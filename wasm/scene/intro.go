@@ -36,7 +36,7 @@ func drawIntroButtons(b *builder, m *app.Model) {
 	row := "lesson.moves"
 	primary := func(id action.ID, label string) {
 		b.add("lesson.text", row, "div", "class", "moves", "role", "group", "aria-label", "What comes next")
-		a, _ := m.Actions.ByID(id)
+		a, _ := m.Dispatcher.ByID(id)
 		b.text(row, "lesson.moves."+string(id), "button", label, "type", "button", "class", "primary", "data-act", string(id), "data-testid", string(id), "title", a.Help)
 	}
 	switch m.Intro.Turn() {

@@ -30,8 +30,8 @@ func drawLesson(b *builder, m *app.Model) {
 		playback bool
 		event    int // of the user's own branch
 	}
-	now := stamp{p.ID(), p.Version(), isEnabled(m, action.LessonNext), isEnabled(m, action.LessonBack), m.Appearance.Presenting, m.Intro.Turn(), (m.Intro.IsOpen() || p.Left()) && m.Session.Playing, m.Lessons.Playback().Active(), 0}
-	if p.Left() {
+	now := stamp{p.ID(), p.Version(), isEnabled(m, action.LessonNext), isEnabled(m, action.LessonBack), m.Appearance.Presenting, m.Intro.Turn(), (m.Intro.IsOpen() || p.LeftScript()) && m.Session.Playing, m.Lessons.Playback().Active(), 0}
+	if p.LeftScript() {
 		now.event = m.Session.WhyAt
 	}
 	b.addGroup("lesson.text", now, func() {
@@ -87,12 +87,12 @@ func drawLessonButtons(b *builder, m *app.Model) {
 	if next == action.LessonNext && m.Lessons.Player().Slide().Finished && !m.Lessons.Playback().Active() {
 		next = action.ScriptRestart // No lesson follows. Only the button restarts: the keys stop at the end, as in a slide show.
 	}
-	if m.Lessons.Player().Left() {
+	if m.Lessons.Player().LeftScript() {
 		drawPlayButton(b, m, row, "lesson-play")
 		ids = nil
 	}
 	for _, id := range append(ids, next) {
-		a, _ := m.Actions.ByID(id)
+		a, _ := m.Dispatcher.ByID(id)
 		b.text(row, "lesson.moves."+string(id), "button", lessonLabels[id], "type", "button", "class", when(id == next, "primary"), "data-act", string(id), "data-testid", strings.Replace(string(id), string(action.ScriptRestart), "lesson-restart", 1),
 			"title", a.Help+keyHint(a.Key), "aria-disabled", when(!a.Enabled(), "true"), "aria-keyshortcuts", a.Key)
 	}

@@ -75,7 +75,7 @@ func TestLogsShowTheNewestColumns(t *testing.T) {
 	require.Contains(t, s, "log.1.31")
 	require.NotContains(t, s, "log.1.21")
 	require.Contains(t, s, "log.pan")
-	require.NoError(t, m.Update(app.PanLogs{By: -10}))
+	require.NoError(t, m.Update(app.ScrollLogTable{By: -10}))
 	require.Equal(t, strings.Fields("12 13 14 15 16 17 18 19 20 21"), shown())
 	require.NoError(t, m.Update(app.Resize{Root: scene.RootLogs, Size: stage.Size{Width: 128 + 7*24}}))
 	require.Len(t, shown(), 8, "on a phone, the state machine must leave room for eight columns")

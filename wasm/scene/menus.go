@@ -28,7 +28,7 @@ func drawMenus(b *builder, m *app.Model) {
 			}
 		})
 	}
-	for _, a := range m.Actions.All() {
+	for _, a := range m.Dispatcher.All() {
 		if a.Where == action.WhereBar {
 			drawToolButton(b, RootMenus, m, a)
 		}
@@ -66,7 +66,7 @@ func drawOpenMenu(b *builder, m *app.Model, key string, menu action.Menu) {
 }
 
 func drawMenuItem(b *builder, m *app.Model, group, menu string, item action.MenuItem) {
-	a, _ := m.Actions.ByID(item.ID)
+	a, _ := m.Dispatcher.ByID(item.ID)
 	key := "menu." + menu + "." + string(a.ID)
 	label, on := a.Label, ""
 	if a.On != nil {
@@ -78,7 +78,7 @@ func drawMenuItem(b *builder, m *app.Model, group, menu string, item action.Menu
 	if a.NeedsForm("") && !strings.HasSuffix(label, "…") {
 		label += " …"
 	}
-	b.add(group, key, "button", "type", "button", "data-act", string(a.ID), "data-testid", "menu."+cmp.Or(a.Menu, menu)+"."+string(a.ID), "title", a.Help,
+	b.add(group, key, "button", "type", "button", "data-act", string(a.ID), "data-testid", "menu."+cmp.Or(a.MenuTestID, menu)+"."+string(a.ID), "title", a.Help,
 		"aria-disabled", when(!a.Enabled(), "true"), "aria-pressed", on)
 	b.text(key, key+".label", "span", label)
 	if a.Key != "" {

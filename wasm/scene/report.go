@@ -11,24 +11,24 @@ import (
 
 // drawReport draws the report about a real cluster. A click on a sentence shows the lines that prove it.
 func drawReport(b *builder, m *app.Model) {
-	if !m.Logs.IsOpen() {
+	if !m.LogView.IsOpen() {
 		return
 	}
-	b.addGroup("report.all", [3]int{m.Session.Number, m.Logs.Cluster(), m.Logs.Passage}, func() {
+	b.addGroup("report.all", [3]int{m.Session.Generation, m.LogView.Cluster(), m.LogView.Passage}, func() {
 		b.add(RootReport, "report.all", "div")
-		bar := b.add("report.all", "report.bar", "div", "class", "bar", "data-in-view", fmt.Sprint(m.Session.Number)) // A new report begins at its top.
+		bar := b.add("report.all", "report.bar", "div", "class", "bar", "data-in-view", fmt.Sprint(m.Session.Generation)) // A new report begins at its top.
 		for _, id := range []action.ID{action.CopyReport, action.CopyAnonymousReport, action.CloseLogs} {
 			drawActionButton(b, bar, m, id, "")
 		}
-		if of := m.Logs.Clusters(); of > 1 {
+		if of := m.LogView.Clusters(); of > 1 {
 			for i := range of {
-				b.text(bar, fmt.Sprintf("report.cluster.%d", i+1), "button", m.Logs.Label(i+1), "type", "button",
-					"title", "The report of this time", "data-act", string(action.ShowCluster), "data-arg", fmt.Sprint(i+1), "aria-pressed", fmt.Sprint(m.Logs.Cluster() == i+1))
+				b.text(bar, fmt.Sprintf("report.cluster.%d", i+1), "button", m.LogView.Label(i+1), "type", "button",
+					"title", "The report of this time", "data-act", string(action.ShowCluster), "data-arg", fmt.Sprint(i+1), "aria-pressed", fmt.Sprint(m.LogView.Cluster() == i+1))
 			}
 		}
 		b.text("report.all", "report.hint", "p", "Click a sentence to see the lines that prove it; a grey one follows from others. Nothing has left this browser. Drop more logs to add them.", "class", "hint")
 		b.add("report.all", "report.words", "div", "translate", "no", "data-testid", "report")
-		for i, p := range m.Logs.Report() {
+		for i, p := range m.LogView.Report() {
 			drawPassage(b, m, i+1, p)
 		}
 	})
@@ -43,7 +43,7 @@ var passageClasses = [...]string{
 // drawPassage draws a sentence or a heading of the report and, if it is expanded, the log lines that prove it.
 func drawPassage(b *builder, m *app.Model, number int, p recording.Passage) {
 	key, arg := fmt.Sprintf("report.%d", number), fmt.Sprint(number)
-	class, open := passageClasses[p.Kind]+when(p.Guess, " guess"), m.Logs.Passage == number
+	class, open := passageClasses[p.Kind]+when(p.Guess, " guess"), m.LogView.Passage == number
 	switch {
 	case p.Kind == recording.Section:
 		b.text("report.words", key, "h3", p.Text)
@@ -89,7 +89,7 @@ func drawEvidence(b *builder, m *app.Model, key string, lines []recording.Line) 
 	for i, l := range lines[:min(len(lines), shownMax)] {
 		line := fmt.Sprintf("%s.line.%d", key, i)
 		b.text(list, line+".place", "p", l.String(), "class", "hint")
-		b.text(list, line, "pre", m.Logs.Quote(l))
+		b.text(list, line, "pre", m.LogView.Quote(l))
 	}
 	if more := len(lines) - shownMax; more > 0 {
 		b.text(list, key+".rest", "p", fmt.Sprintf("and %d more lines", more), "class", "hint")
@@ -110,7 +110,7 @@ func drawOpenLogsDialog(b *builder, m *app.Model) {
 		drawDialogHeader(b, "What happened in your etcd cluster?", "Drop the logs of its members anywhere on this page, or paste them. One log is often enough; several explain more. This browser reads them, and nothing leaves it.")
 		row := b.add("card", "logs.ways", "div", "class", "beside")
 		drawActionButton(b, row, m, action.OpenFile, "Choose the logs …")
-		if a, _ := m.Actions.ByID(action.ReopenLogs); a.Enabled() {
+		if a, _ := m.Dispatcher.ByID(action.ReopenLogs); a.Enabled() {
 			drawActionButton(b, row, m, a.ID, "")
 		}
 		b.text("card", "logs.how", "h3", "How to get them, from a few minutes before the trouble")

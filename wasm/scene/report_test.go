@@ -51,7 +51,7 @@ func TestReportShowsTheLinesOfASentence(t *testing.T) {
 	s := scene.Draw(m)
 	require.Contains(t, textsOf(s, "passage"), "16:06:15.340 no leader for 1.4 s")
 	require.Empty(t, textsOf(s, "quotes"))
-	for i, p := range m.Logs.Report() {
+	for i, p := range m.LogView.Report() {
 		if strings.Contains(p.Text, "won term 3") {
 			require.NoError(t, m.Update(app.Act{ID: "logs-passage", Arg: strconv.Itoa(i + 1)}))
 		}
@@ -139,7 +139,7 @@ func TestReportShowsTextFromLogsAsCode(t *testing.T) {
 		}
 	}
 	require.Equal(t, []string{`<b>\x60\u202e index.html#a`}, code)
-	require.Contains(t, m.Logs.Text(false, "https://example.org/"), "`"+code[0]+"`", "only the report's own links lead to the page")
+	require.Contains(t, m.LogView.Text(false, "https://example.org/"), "`"+code[0]+"`", "only the report's own links lead to the page")
 }
 
 // Warnings need not name any member.
@@ -151,14 +151,14 @@ func TestReportWithoutMembers(t *testing.T) {
 	m := page(t, 3)
 	require.NoError(t, m.Update(app.LogsRead{Answer: recording.Encode(accounts)}))
 	scene.Draw(m)
-	for i := range m.Logs.Report() {
+	for i := range m.LogView.Report() {
 		require.NoError(t, m.Update(app.Act{ID: "logs-passage", Arg: strconv.Itoa(i + 1)}))
-		if m.Logs.Report()[i].Lines != nil {
+		if m.LogView.Report()[i].Lines != nil {
 			require.Len(t, textsOf(scene.Draw(m), "quotes"), 1)
 		}
 	}
-	require.Contains(t, m.Logs.Text(false, ""), "- One warning: `rejected connection` [a.log:1]")
-	for _, a := range m.Actions.All() {
+	require.Contains(t, m.LogView.Text(false, ""), "- One warning: `rejected connection` [a.log:1]")
+	for _, a := range m.Dispatcher.All() {
 		if a.Enabled() {
 			require.NotPanics(t, func() { _ = m.Update(app.Act{ID: a.ID}); scene.Draw(m) }, a.ID)
 			require.NoError(t, m.Update(app.LogsRead{Answer: recording.Encode(accounts)}))

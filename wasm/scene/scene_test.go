@@ -68,7 +68,7 @@ var knownActions = sync.OnceValue(func() map[action.ID]bool {
 		panic(err)
 	}
 	known := map[action.ID]bool{}
-	for _, a := range m.Actions.All() {
+	for _, a := range m.Dispatcher.All() {
 		known[a.ID] = true
 	}
 	return known
@@ -198,7 +198,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 	look := func(m *app.Model) {
 		for _, e := range scene.Draw(m).All() {
 			id := action.ID(attr(e, "data-act") + attr(e, "data-change"))
-			a, ok := m.Actions.ByID(id)
+			a, ok := m.Dispatcher.ByID(id)
 			if !ok {
 				continue
 			}
@@ -217,12 +217,12 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 	for _, menu := range action.Menus {
 		require.NoError(t, m.Update(app.Act{ID: "menu", Arg: menu.Name}))
 		look(m)
-		for _, a := range m.Actions.All() {
+		for _, a := range m.Dispatcher.All() {
 			if action.MenuOf(a.ID) == menu.Name {
 				e, ok := find(scene.Draw(m), "menu."+menu.Name+"."+string(a.ID))
 				require.True(t, ok, "%s is not in its menu", a.ID)
-				if a.Menu != "" {
-					require.Equal(t, "menu."+a.Menu+"."+string(a.ID), attr(e, "data-testid"))
+				if a.MenuTestID != "" {
+					require.Equal(t, "menu."+a.MenuTestID+"."+string(a.ID), attr(e, "data-testid"))
 				}
 			}
 		}
@@ -253,7 +253,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 		"logs-again", "logs-close", "logs-copy", "logs-copy-anonymous", "logs-passage", "logs-play", "logs-more", "logs-cluster", // report_test.go
 		"open-script", "lesson-answer", "lesson-onward", "script-return", "script-complete", "script-load", "script-look", "branch", // script_test.go, the walks and tools/e2e
 	}
-	for _, a := range m.Actions.All() {
+	for _, a := range m.Dispatcher.All() {
 		require.True(t, reached[a.ID] || a.Key != "" && a.Label != "" || slices.Contains(elsewhere, a.ID), "%s cannot be reached", a.ID)
 		if a.Where != "" && a.Where != action.WhereMessage && a.Where != action.WhereNode {
 			e, ok := find(s, map[action.Where]string{

@@ -63,7 +63,7 @@ func drawScriptToolbar(b *builder, m *app.Model, p *player.Model) {
 		s.enabled += fmt.Sprint(isEnabled(m, id))
 	}
 	if p.IsOpen() && !m.Editor.Open {
-		s.place, s.left, s.version = fmt.Sprintf("command %d of %d", p.At(), p.Len()), p.Left(), p.Version()
+		s.place, s.left, s.version = fmt.Sprintf("command %d of %d", p.Cursor(), p.Len()), p.LeftScript(), p.Version()
 	}
 	b.addGroup("script.bar", s, func() {
 		b.add(RootScript, "script.bar", "div", "class", "bar")
@@ -81,7 +81,7 @@ func drawScriptToolbar(b *builder, m *app.Model, p *player.Model) {
 		if lines := p.DifferingLines(); len(lines) > 0 {
 			drawMismatchLinks(b, lines)
 		}
-		if p.Left() {
+		if p.LeftScript() {
 			note := b.add("script.bar", "script.left", "p", "class", "left")
 			b.text(note, "script.left.text", "span", "You left the script here.")
 			drawActionButton(b, note, m, action.ReturnToScript, "Back to it")
@@ -159,9 +159,9 @@ func drawScriptPart(b *builder, p *player.Model, i int) {
 	out, hasOutput := player.Output{}, false
 	s := stamp{script: p.ID()}
 	if isCommand {
-		s.done, s.current, s.passed = i < p.CommandsRun(), i == p.At()-1, i < p.At()
+		s.done, s.current, s.passed = i < p.CommandsRun(), i == p.Cursor()-1, i < p.Cursor()
 	}
-	inView := s.current || i == 0 && p.At() == 0
+	inView := s.current || i == 0 && p.Cursor() == 0
 	if next := i + 1; p.Scrolled() {
 		inView = part.First <= p.ScrollLine() && (next == len(p.Parts()) || p.ScrollLine() < p.Parts()[next].First)
 	}

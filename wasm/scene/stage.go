@@ -29,7 +29,7 @@ func drawStage(b *builder, m *app.Model) {
 	if countCutLinks(m.Session.Frame) > 0 && !m.Lessons.HasLesson() && !m.Appearance.Presenting {
 		b.addGroup("cluster.heal", nil, func() {
 			b.add(RootCluster, "cluster.heal", "span")
-			a, _ := m.Actions.ByID(action.Heal)
+			a, _ := m.Dispatcher.ByID(action.Heal)
 			b.text("cluster.heal", "cluster.heal.button", "button", "Heal the network", "type", "button", "data-act", string(a.ID), "data-testid", "cluster-heal", "title", a.Help+keyHint(a.Key))
 		})
 	}

@@ -29,7 +29,7 @@ var tabsInLogView = map[string]bool{panels.TabReport: true, panels.TabWhy: true,
 func drawTabs(b *builder, m *app.Model) {
 	lesson := m.Lessons.HasLesson()
 	for _, t := range tabNames {
-		if !lesson && (t.id == panels.TabLesson || t.id == panels.TabParts) || !m.Logs.IsOpen() && t.id == panels.TabReport || m.Logs.IsOpen() && !tabsInLogView[t.id] {
+		if !lesson && (t.id == panels.TabLesson || t.id == panels.TabParts) || !m.LogView.IsOpen() && t.id == panels.TabReport || m.LogView.IsOpen() && !tabsInLogView[t.id] {
 			continue
 		}
 		on := m.Panels.Tab == t.id
@@ -42,9 +42,9 @@ func drawTabs(b *builder, m *app.Model) {
 			drawTab(b, RootLessonTabs, "look.", t.id, t.label, on)
 		}
 	}
-	if !lesson && !m.Logs.IsOpen() {
+	if !lesson && !m.LogView.IsOpen() {
 		b.addGroup("tab.tall", m.Appearance.TallPanel, func() {
-			a, _ := m.Actions.ByID(action.ToggleTallPanel)
+			a, _ := m.Dispatcher.ByID(action.ToggleTallPanel)
 			b.text(RootTabs, "tab.tall", "button", map[bool]string{true: "↓", false: "↑"}[m.Appearance.TallPanel], "type", "button", "class", "tab tall",
 				"data-act", string(a.ID), "data-testid", string(a.ID), "title", a.Help, "aria-label", a.Label, "aria-pressed", fmt.Sprint(m.Appearance.TallPanel))
 		})

@@ -72,7 +72,7 @@ func drawTimeline(b *builder, m *app.Model) {
 			"data-input", "scrub", "data-testid", "scrub", "aria-label", "Event",
 			"aria-valuetext", fmt.Sprintf("event %d of %d", m.Session.Frame.Event, m.Session.Total()))
 	})
-	for _, act := range m.Actions.All() {
+	for _, act := range m.Dispatcher.All() {
 		if act.Where == action.WhereTimeline {
 			drawToolButton(b, RootTimelineTools, m, act)
 		}
@@ -96,7 +96,7 @@ type pieceState struct {
 func drawTimelinePiece(b *builder, m *app.Model, a axis, p timeline.Piece) {
 	origin := m.Timeline.Position(p.First - 1)
 	key := fmt.Sprintf("piece.%d", p.First)
-	stamp := pieceState{m.Session.Number, p.First, p.Last, p.Tip, a.size, a.scale, a.nodes, m.Timeline.ByEvent, m.Timeline.MilestonesOnly, m.Timeline.Node}
+	stamp := pieceState{m.Session.Generation, p.First, p.Last, p.Tip, a.size, a.scale, a.nodes, m.Timeline.ByEvent, m.Timeline.MilestonesOnly, m.Timeline.Node}
 	local := a
 	local.start = origin + LaneMarginLeft/a.scale // so that x counts from the beginning of the piece
 	addAnimatedGroup(b, key, stamp, []Attr{{"transform", "translate(" + num(a.x(origin)) + ",0)"}}, func() {
@@ -314,7 +314,7 @@ func drawLaneNames(b *builder, m *app.Model, a axis) {
 		only  core.NodeID
 		run   int
 	}
-	b.addGroup("lanes", stamp{a.size, a.nodes, m.Timeline.Node, m.Session.Number}, func() {
+	b.addGroup("lanes", stamp{a.size, a.nodes, m.Timeline.Node, m.Session.Generation}, func() {
 		b.add(RootLanes, "lanes", "svg:g")
 		for id := core.NodeID(1); int(id) <= a.nodes; id++ {
 			b.add("lanes", fmt.Sprintf("lane.%d", id), "svg:line", "x1", num(LaneMarginLeft), "x2", num(a.size.Width), "y1", num(a.y(id)), "y2", num(a.y(id)), "class", "lane")

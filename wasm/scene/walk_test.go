@@ -104,7 +104,7 @@ var kinds = []string{
 func walk(t *rapid.T, m *app.Model, look func()) {
 	act := func(id, arg string) { _ = m.Update(app.Act{ID: action.ID(id), Arg: arg}) }
 	var ids, keys []string
-	for _, a := range m.Actions.All() {
+	for _, a := range m.Dispatcher.All() {
 		ids, keys = append(ids, string(a.ID)), append(keys, a.Key)
 	}
 	part := func(name string) float64 { return float64(rapid.IntRange(-1, 11).Draw(t, name)) / 10 }
@@ -185,7 +185,7 @@ func walk(t *rapid.T, m *app.Model, look func()) {
 		_ = m.Update(app.ZoomAt{At: place("at"), Factor: rapid.SampledFrom([]float64{0.5, 1.15, 3}).Draw(t, "factor")})
 		_ = m.Update(app.PanStage{By: place("by")})
 	case "pan":
-		_ = m.Update(app.PanLogs{By: rapid.IntRange(-5, 5).Draw(t, "by")})
+		_ = m.Update(app.ScrollLogTable{By: rapid.IntRange(-5, 5).Draw(t, "by")})
 	case "menu":
 		act("menu", rapid.SampledFrom(action.Menus).Draw(t, "menu").Name)
 	}

@@ -68,7 +68,7 @@ func TestLessonsNameOneAnother(t *testing.T) {
 	}
 	m, err := app.New(app.DefaultCluster())
 	require.NoError(t, err)
-	for _, a := range m.Actions.All() {
+	for _, a := range m.Dispatcher.All() {
 		titles[a.Label] = true
 	}
 	for _, l := range web.Lessons() {

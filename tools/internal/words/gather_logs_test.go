@@ -45,7 +45,7 @@ func (g *gatherer) logs() {
 			g.look(m)
 		}
 	}
-	for i := range m.Logs.Report() {
+	for i := range m.LogView.Report() {
 		g.act(m, "logs-passage", strconv.Itoa(i+1))
 		g.look(m)
 	}
@@ -55,7 +55,7 @@ func (g *gatherer) logs() {
 		require.NoError(g.t, m.Update(app.Copied{Done: done}))
 		g.look(m)
 	}
-	playable := slices.IndexFunc(m.Logs.Report(), func(p recording.Passage) bool { return p.Script != "" })
+	playable := slices.IndexFunc(m.LogView.Report(), func(p recording.Passage) bool { return p.Script != "" })
 	g.act(m, "logs-play", strconv.Itoa(playable+1))
 	g.look(m)
 	g.act(m, "etcd-logs", "")

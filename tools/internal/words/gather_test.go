@@ -392,7 +392,7 @@ func (g *gatherer) lessonsStepByStep() {
 		g.act(m, "still", "") // each step is done at once
 		g.act(m, "open-lesson", l.Name)
 		g.look(m)
-		next, _ := m.Actions.ByID("lesson-next")
+		next, _ := m.Dispatcher.ByID("lesson-next")
 		for next.Enabled() {
 			if len(m.Lessons.Player().Slide().Choices) > 0 {
 				g.act(m, "lesson-answer", "0")
@@ -426,7 +426,7 @@ func (g *gatherer) plays() {
 		if m.Seek(0) == nil && end < 1000 {
 			g.through(m, end)
 		}
-		if mend, _ := m.Actions.ByID("mend"); mend.Enabled() {
+		if mend, _ := m.Dispatcher.ByID("mend"); mend.Enabled() {
 			g.act(m, "script-run", "")
 			g.act(m, string(mend.ID), "")
 			g.look(m)
@@ -440,7 +440,7 @@ func (g *gatherer) plays() {
 func (g *gatherer) dialogs() {
 	const three = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\n"
 	for _, text := range []string{three, three + "campaign 1\nstabilize log-level=none\npropose 1 set x 1\nstabilize log-level=none\n"} {
-		for _, a := range g.page().Actions.All() {
+		for _, a := range g.page().Dispatcher.All() {
 			m := g.page()
 			require.NoError(g.t, m.Session.Load(text))
 			g.text(a.Label, string(a.ID))

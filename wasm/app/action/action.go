@@ -11,13 +11,13 @@ import (
 
 // Action is something the user can do on the page.
 type Action struct {
-	ID    ID
-	Label string // on its button and in the palette
-	Key   string // its shortcut, as in app.Key; "" if it has none
-	Key2  string // a second shortcut
-	Help  string // what it does, for the help and as its tooltip
-	Menu  string // part of its data-testid, menu.<Menu>.<ID>, and so never changed; Menus has the real menu
-	Where Where
+	ID         ID
+	Label      string // on its button and in the palette
+	Key        string // its shortcut, as in app.Key; "" if it has none
+	Key2       string // a second shortcut
+	Help       string // what it does, for the help and as its tooltip
+	MenuTestID string // its menu item has the data-testid menu.<MenuTestID>.<ID>, which stays the same if the item moves; see Menus
+	Where      Where
 
 	// Enabled reports whether the action is possible now. If it is left out, the action is always possible.
 	Enabled func() bool
@@ -43,8 +43,8 @@ type Action struct {
 	Submit func(Values) error
 }
 
-// Act is one use of an action. Arg is the item to which it applies, if it needs one.
-type Act struct {
+// Invocation is one use of an action. Arg is the item to which it applies, if it needs one.
+type Invocation struct {
 	ID  ID
 	Arg string
 }

@@ -29,13 +29,13 @@ func New(window *browser.Window) Model { return Model{window: window} }
 func (m *Model) Actions() []action.Action {
 	return []action.Action{
 		{
-			ID: action.CycleTheme, Label: "Light or dark", Menu: "View", Help: "Follow the system, light or dark",
+			ID: action.CycleTheme, Label: "Light or dark", MenuTestID: "View", Help: "Follow the system, light or dark",
 			Do: action.Simple(func() {
 				m.Theme = Themes[(slices.Index(Themes, m.Theme)+1)%len(Themes)]
 			}),
 		},
 		{
-			ID: action.ToggleContrast, Label: "High contrast", Menu: "View", Help: "Use stronger lines and text",
+			ID: action.ToggleContrast, Label: "High contrast", MenuTestID: "View", Help: "Use stronger lines and text",
 			On: func() bool { return m.HighContrast },
 			Do: action.Simple(func() { m.HighContrast = !m.HighContrast }),
 		},
@@ -45,12 +45,12 @@ func (m *Model) Actions() []action.Action {
 			Do: action.Simple(func() { m.TallPanel = !m.TallPanel }),
 		},
 		{
-			ID: action.ToggleMotion, Label: "No motion", Menu: "View", Help: "Show each step at once, without animation",
+			ID: action.ToggleMotion, Label: "No motion", MenuTestID: "View", Help: "Show each step at once, without animation",
 			On: func() bool { return m.ReducedMotion },
 			Do: action.Simple(func() { m.ReducedMotion = !m.ReducedMotion }),
 		},
 		{
-			ID: action.TogglePresenting, Label: "Present", Key: "P", Key2: "Shift+P", Menu: "View", Help: "Show only the cluster and one sentence, in large type, for a projector",
+			ID: action.TogglePresenting, Label: "Present", Key: "P", Key2: "Shift+P", MenuTestID: "View", Help: "Show only the cluster and one sentence, in large type, for a projector",
 			On: func() bool { return m.Presenting },
 			Do: action.Simple(func() { m.Presenting = !m.Presenting }),
 		},
@@ -60,21 +60,21 @@ func (m *Model) Actions() []action.Action {
 			Do:      action.Simple(func() { m.BlackScreen = true }),
 		},
 		{
-			ID: action.OpenSpeakerNotes, Label: "Speaker's notes …", Menu: "View", Help: "A second window for the presenter: the current text, your notes and the next step",
+			ID: action.OpenSpeakerNotes, Label: "Speaker's notes …", MenuTestID: "View", Help: "A second window for the presenter: the current text, your notes and the next step",
 			Enabled: m.window.HasSite,
 			Do:      action.Simple(func() { m.window.Send(browser.OpenNotes{}) }),
 		},
 		{
-			ID: action.OpenTeachingGuide, Label: "For teachers", Menu: "View", Help: "Goals and minutes for each lesson, questions to ask, and how to present and share",
+			ID: action.OpenTeachingGuide, Label: "For teachers", MenuTestID: "View", Help: "Goals and minutes for each lesson, questions to ask, and how to present and share",
 			Enabled: m.window.HasSite,
 			Do:      action.Simple(func() { m.window.Send(browser.OpenGuide{Name: "teaching"}) }),
 		},
 		{
-			ID: action.OpenLicences, Label: "Licences", Menu: "View", Help: "The licences of Glassraft and of the software that it contains",
+			ID: action.OpenLicences, Label: "Licences", MenuTestID: "View", Help: "The licences of Glassraft and of the software that it contains",
 			Do: action.Simple(func() { m.window.Send(browser.OpenLicences{}) }),
 		},
 		{
-			ID: action.OpenOfflineSettings, Label: "Without a network …", Menu: "View", Help: "Choose whether this browser keeps the page, so that it also opens without a network",
+			ID: action.OpenOfflineSettings, Label: "Without a network …", MenuTestID: "View", Help: "Choose whether this browser keeps the page, so that it also opens without a network",
 			Enabled: m.window.HasSite,
 			Do:      action.Simple(func() { m.window.Send(browser.OpenOffline{}) }),
 		},

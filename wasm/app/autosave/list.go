@@ -166,7 +166,7 @@ func (m *Model) deleteRun(id string) error {
 		return errors.New("that run is open in another tab")
 	}
 	m.remove(id)
-	m.notices.DismissIf(func(a action.Act) bool { return a.Arg == id })
+	m.notices.DismissIf(func(a action.Invocation) bool { return a.Arg == id })
 	return nil
 }
 
@@ -189,7 +189,7 @@ func (m *Model) Ago(ms int64) string {
 func (m *Model) Actions() []action.Action {
 	return []action.Action{
 		{
-			ID: action.ListSavedRuns, Label: "Saved runs …", Menu: "Run", Help: "Open or delete the runs that this browser has saved",
+			ID: action.ListSavedRuns, Label: "Saved runs …", MenuTestID: "Run", Help: "Open or delete the runs that this browser has saved",
 			Do: action.Simple(func() { m.dialogs.Open(dialog.SavedRuns); m.window.Send(browser.ListRuns{}) }),
 		},
 		{

@@ -21,7 +21,7 @@ func (m *Model) hasNodeUp() bool { return len(m.nodeOptions(isUp)) > 0 }
 
 // nodeAction completes an action on one node: the selected one, or one that the user chooses in a form.
 func (m *Model) nodeAction(a action.Action, applies nodeFilter, commands func(action.Values) ([]script.Action, error)) action.Action {
-	a.Menu, a.Repeatable = "Node", true
+	a.MenuTestID, a.Repeatable = "Node", true
 	a.Enabled = func() bool {
 		if n, selected := m.panels.SelectedNode(); selected {
 			return applies(n)

@@ -20,7 +20,7 @@ import (
 func (m *Model) networkActions() []action.Action {
 	return []action.Action{
 		{
-			ID: action.Partition, Label: "Partition …", Key: "k", Menu: "Network", Help: "Cut every link between groups of nodes",
+			ID: action.Partition, Label: "Partition …", Key: "k", MenuTestID: "Network", Help: "Cut every link between groups of nodes",
 			Enabled: func() bool { return len(m.session.Frame.Nodes) > 1 },
 			Fields: []action.Field{{
 				Name: "group", TestID: "groups", Label: "Groups", Default: m.defaultPartition,
@@ -29,7 +29,7 @@ func (m *Model) networkActions() []action.Action {
 			Commands: action.Command("partition"),
 		},
 		{
-			ID: action.Isolate, Label: "Cut it off", Menu: "Network", Help: "Cut every link of the selected node, or of the leader",
+			ID: action.Isolate, Label: "Cut it off", MenuTestID: "Network", Help: "Cut every link of the selected node, or of the leader",
 			Enabled: func() bool {
 				return len(m.session.Frame.Nodes) > 1 && (m.panels.Selection.Node != 0 || m.leaderID() != 0)
 			},
@@ -46,29 +46,29 @@ func (m *Model) networkActions() []action.Action {
 			},
 		},
 		{
-			ID: action.Heal, Label: "Heal", Key: "h", Menu: "Network", Help: "Repair every link",
+			ID: action.Heal, Label: "Heal", Key: "h", MenuTestID: "Network", Help: "Repair every link",
 			Enabled:  func() bool { return len(m.session.Frame.Links) > 0 },
 			Commands: action.Command("heal"),
 		},
 		{
-			ID: action.CutLink, Label: "Cut a link …", Menu: "Network", Help: "Cut the link from one node to another, one way or both",
+			ID: action.CutLink, Label: "Cut a link …", MenuTestID: "Network", Help: "Cut the link from one node to another, one way or both",
 			Enabled:  func() bool { return len(m.session.Frame.Nodes) > 1 },
 			Fields:   []action.Field{m.fromField(), m.toField(), directionField},
 			Commands: linkCommands("cut"),
 		},
 		{
-			ID: action.SetLinkQuality, Label: "A link's quality …", Menu: "Network", Help: "Set latency, loss, duplicates and reordering between two nodes, one way or both",
+			ID: action.SetLinkQuality, Label: "A link's quality …", MenuTestID: "Network", Help: "Set latency, loss, duplicates and reordering between two nodes, one way or both",
 			Enabled:  func() bool { return len(m.session.Frame.Nodes) > 1 },
 			Fields:   append([]action.Field{m.fromField(), m.toField(), directionField}, linkFields...),
 			Commands: linkCommands("link"),
 		},
 		{
-			ID: action.SetNetworkQuality, Label: "Every link's quality …", Menu: "Network", Help: "Set latency, loss, duplicates and reordering for the whole network",
+			ID: action.SetNetworkQuality, Label: "Every link's quality …", MenuTestID: "Network", Help: "Set latency, loss, duplicates and reordering for the whole network",
 			Fields:   linkFields,
 			Commands: action.Command("link"),
 		},
 		{
-			ID: action.SetWeather, Label: "Weather …", Menu: "Network", Help: "Let faults happen while the run plays: lost messages, crashes, partitions, torn writes, wrong clocks",
+			ID: action.SetWeather, Label: "Weather …", MenuTestID: "Network", Help: "Let faults happen while the run plays: lost messages, crashes, partitions, torn writes, wrong clocks",
 			Fields: []action.Field{
 				{Name: "hostility", TestID: "level", Label: "Weather", Kind: action.SelectField, Options: action.FixedOptions("calm", "calm: nothing", "lossy", "lossy: lost, duplicated and late messages", "rough", "rough: also crashes and cut links", "cruel", "cruel: also torn writes, frozen nodes, wrong clocks and power cuts")},
 				{Name: "for", Label: "For", Default: action.Fixed("5s"), Hint: "Virtual time. Then all faults stop and everything is repaired"},

@@ -28,7 +28,7 @@ func (m *Model) nodeActions() []action.Action {
 			action.Command("crash", "how", "torn", "keep", "1")),
 		m.nodeAction(action.Action{ID: action.Restart, Label: "Restart", Key: "r", Where: action.WhereNode, Help: "Restart the node from its disk"}, isDown, action.Command("restart")),
 		{
-			ID: action.RestartAll, Label: "Restart all nodes", Menu: "Node", Help: "Restart every node that is down",
+			ID: action.RestartAll, Label: "Restart all nodes", MenuTestID: "Node", Help: "Restart every node that is down",
 			Enabled: func() bool { return len(m.nodeOptions(isDown)) > 0 },
 			Commands: func(action.Values) ([]script.Action, error) {
 				var restarts []core.Event
@@ -41,7 +41,7 @@ func (m *Model) nodeActions() []action.Action {
 			},
 		},
 		{
-			ID: action.PowerCut, Label: "Cut the power", Menu: "Node", Help: "Crash all nodes at once",
+			ID: action.PowerCut, Label: "Cut the power", MenuTestID: "Node", Help: "Crash all nodes at once",
 			Enabled:  func() bool { return len(m.nodeOptions(isUp)) > 0 },
 			Commands: action.Command("power-cut"),
 		},
@@ -75,30 +75,30 @@ func (m *Model) nodeActions() []action.Action {
 			return action.Events(core.Compact{Node: id, Index: covered})
 		}),
 		{
-			ID: action.SetClockSpeed, Label: "Clock speed …", Menu: "Node", Help: "Set how fast the node's clock runs",
+			ID: action.SetClockSpeed, Label: "Clock speed …", MenuTestID: "Node", Help: "Set how fast the node's clock runs",
 			Enabled:  m.hasNode,
 			Fields:   []action.Field{m.anyNodeField(), {Name: "speed", Label: "Speed", Default: action.Fixed("50%"), Hint: "100% is the normal speed; 1% to 1000%"}},
 			Commands: action.Command("clock"),
 		},
 		{
-			ID: action.SetDiskSpeed, Label: "Disk speed …", Menu: "Node", Help: "Set how fast the node writes and applies (with asynchronous storage writes)",
+			ID: action.SetDiskSpeed, Label: "Disk speed …", MenuTestID: "Node", Help: "Set how fast the node writes and applies (with asynchronous storage writes)",
 			Enabled:  m.hasNode,
 			Fields:   []action.Field{m.anyNodeField(), {Name: "speed", Label: "Speed", Default: action.Fixed("10%"), Hint: "100% is the usual speed; 1% to 1000%, or hang"}},
 			Commands: action.Command("disk"),
 		},
 		{
-			ID: action.SetElectionTimeout, Label: "Election timeout …", Menu: "Node", Help: "Set how many ticks the node waits without a leader before it starts an election; lasts until it draws a new timeout",
+			ID: action.SetElectionTimeout, Label: "Election timeout …", MenuTestID: "Node", Help: "Set how many ticks the node waits without a leader before it starts an election; lasts until it draws a new timeout",
 			Enabled:  m.hasNode,
 			Fields:   []action.Field{m.anyNodeField(), {Name: "timeout", TestID: "ticks", Label: "Ticks", Kind: action.NumberField, Default: m.timeoutTicks, Hint: "One tick is a millisecond, unless the run has another tick length"}},
 			Commands: action.Command("set-randomized-election-timeout"),
 		},
 		{
-			ID: action.AlignTimers, Label: "Align the timers", Key: "a", Menu: "Node", Help: "Let all followers time out together, which forces a split vote",
+			ID: action.AlignTimers, Label: "Align the timers", Key: "a", MenuTestID: "Node", Help: "Let all followers time out together, which forces a split vote",
 			Enabled:  m.hasNodeUp,
 			Commands: m.staggerTimers(func(int) int { return 0 }),
 		},
 		{
-			ID: action.SpreadTimers, Label: "Spread the timers", Key: "t", Menu: "Node", Help: "Let one node time out long before the others, which avoids a split vote",
+			ID: action.SpreadTimers, Label: "Spread the timers", Key: "t", MenuTestID: "Node", Help: "Let one node time out long before the others, which avoids a split vote",
 			Enabled:  m.hasNodeUp,
 			Commands: m.staggerTimers(func(i int) int { return i }),
 		},

@@ -13,7 +13,7 @@ import (
 // Model is the table of all actions.
 type Model struct {
 	table []action.Action
-	last  action.Act // the last action that can be repeated
+	last  action.Invocation // the last action that can be repeated
 
 	session    *session.Model
 	dialogs    *dialog.Model
@@ -50,7 +50,7 @@ func (m *Model) ByID(id action.ID) (action.Action, bool) {
 }
 
 // Run does an action, or opens its form if it needs values. An action that is not possible now does nothing.
-func (m *Model) Run(act action.Act) error {
+func (m *Model) Run(act action.Invocation) error {
 	a, ok := m.ByID(act.ID)
 	switch {
 	case !ok:
@@ -115,7 +115,7 @@ func (m *Model) Submit() error {
 
 // CloseMenu closes the open menu if an action belongs to a menu.
 func (m *Model) CloseMenu(id action.ID) {
-	if a, ok := m.ByID(id); ok && a.Menu != "" {
+	if action.MenuOf(id) != "" {
 		m.dialogs.Menu = ""
 	}
 }

@@ -30,21 +30,21 @@ func table(t *testing.T) (*apptest.Page, *dispatch.Model, *[]string) {
 func TestOnlyPossibleActionsRun(t *testing.T) {
 	t.Parallel()
 	page, m, calls := table(t)
-	require.NoError(t, m.Run(action.Act{ID: action.Heal}))
-	require.ErrorContains(t, m.Run(action.Act{ID: "nonsense"}), "unknown action")
+	require.NoError(t, m.Run(action.Invocation{ID: action.Heal}))
+	require.ErrorContains(t, m.Run(action.Invocation{ID: "nonsense"}), "unknown action")
 	page.Appearance.BlackScreen = true
-	require.NoError(t, m.Run(action.Act{ID: action.Next, Arg: "unseen"}))
+	require.NoError(t, m.Run(action.Invocation{ID: action.Next, Arg: "unseen"}))
 	require.False(t, page.Appearance.BlackScreen)
-	require.NoError(t, m.Run(action.Act{ID: action.Next, Arg: "7"}))
-	require.NoError(t, m.Run(action.Act{ID: action.Back}))
-	require.NoError(t, m.Run(action.Act{ID: action.Repeat}))
+	require.NoError(t, m.Run(action.Invocation{ID: action.Next, Arg: "7"}))
+	require.NoError(t, m.Run(action.Invocation{ID: action.Back}))
+	require.NoError(t, m.Run(action.Invocation{ID: action.Repeat}))
 	require.Equal(t, []string{"7", "7"}, *calls)
 }
 
 func TestAFormAsksForMissingValues(t *testing.T) {
 	t.Parallel()
 	page, m, _ := table(t)
-	require.NoError(t, m.Run(action.Act{ID: action.Crash}))
+	require.NoError(t, m.Run(action.Invocation{ID: action.Crash}))
 	require.True(t, page.Dialogs.Shows(dialog.Form))
 	require.False(t, m.Handles("n"), "keys belong to the form")
 	page.Dialogs.Input("node", "2")
@@ -56,7 +56,9 @@ func TestAFormAsksForMissingValues(t *testing.T) {
 // strictMode takes the key n for itself, and refuses commands.
 type strictMode struct{ session.FreePlay }
 
-func (strictMode) Key(key string) (action.Act, bool) { return action.Act{ID: action.Back}, key == "n" }
+func (strictMode) Key(key string) (action.Invocation, bool) {
+	return action.Invocation{ID: action.Back}, key == "n"
+}
 
 func (strictMode) Intercept(a *action.Action, _ string) (bool, error) {
 	if a.Commands != nil {
@@ -73,7 +75,7 @@ func TestTheModeComesFirst(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, action.Back, id)
 	require.Empty(t, *calls)
-	require.EqualError(t, m.Run(action.Act{ID: action.Crash, Arg: "1"}), "not in this mode")
+	require.EqualError(t, m.Run(action.Invocation{ID: action.Crash, Arg: "1"}), "not in this mode")
 }
 
 func TestThePalettePrefersCommandsAndNames(t *testing.T) {

@@ -29,31 +29,31 @@ func (m *Model) Press(key string) (action.ID, error) {
 }
 
 // actionFor returns the action of a key outside dialogs, or the zero value.
-func (m *Model) actionFor(key string) action.Act {
+func (m *Model) actionFor(key string) action.Invocation {
 	key = withoutShift(key)
 	presenting := m.appearance.Presenting
 	switch {
 	// Many presenters' clickers send "." for a black screen, and the window with the speaker's notes sends "Blank".
 	case m.appearance.BlackScreen, presenting && (key == "." || key == "Blank"):
-		return action.Act{ID: action.BlackScreen}
+		return action.Invocation{ID: action.BlackScreen}
 	case len(key) == 1 && key[0] >= '1' && key[0] <= '9':
-		return action.Act{ID: action.SelectNode, Arg: key}
+		return action.Invocation{ID: action.SelectNode, Arg: key}
 	}
 	if act, handled := m.session.Mode().Key(key); handled {
 		return act
 	}
 	switch {
 	case presenting && key == "PageDown":
-		return action.Act{ID: action.Next}
+		return action.Invocation{ID: action.Next}
 	case presenting && key == "PageUp":
-		return action.Act{ID: action.Back}
+		return action.Invocation{ID: action.Back}
 	}
 	for _, a := range m.table {
 		if key != "" && (a.Key == key || a.Key2 == key) {
-			return action.Act{ID: a.ID}
+			return action.Invocation{ID: a.ID}
 		}
 	}
-	return action.Act{}
+	return action.Invocation{}
 }
 
 // withoutShift returns a key without Shift if the user only needs Shift to type its character: French keyboards

@@ -78,5 +78,5 @@ func (m *Model) runMatch(index int) error {
 		return m.session.Execute(command)
 	}
 	m.dialogs.Close()
-	return m.Run(action.Act{ID: matches[index].Action.ID})
+	return m.Run(action.Invocation{ID: matches[index].Action.ID})
 }

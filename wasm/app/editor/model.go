@@ -97,7 +97,7 @@ func (m *Model) Actions() []action.Action {
 			Do:      action.Simple(func() { m.Buffer = Buffer{} }),
 		},
 		{
-			ID: action.ResumeDraft, Label: "Back to your text", Menu: "Run", Help: "Show the text again that you last wrote in the editor",
+			ID: action.ResumeDraft, Label: "Back to your text", MenuTestID: "Run", Help: "Show the text again that you last wrote in the editor",
 			Enabled: func() bool { return m.HasHiddenDraft() },
 			Do:      action.Simple(func() { m.show(Reopen(m.Text)) }),
 		},
@@ -107,24 +107,24 @@ func (m *Model) Actions() []action.Action {
 			Do:      m.complete,
 		},
 		{
-			ID: action.NewScript, Label: "New script", Menu: "Run", Help: "Start an empty script with this run's configuration",
+			ID: action.NewScript, Label: "New script", MenuTestID: "Run", Help: "Start an empty script with this run's configuration",
 			Enabled:  func() bool { return !m.Open },
 			Do:       action.Simple(m.newScript),
 			NeedsRun: true,
 		},
 		{
-			ID: action.NewLesson, Label: "New lesson", Menu: "Run", Help: "Start your own lesson from a template",
+			ID: action.NewLesson, Label: "New lesson", MenuTestID: "Run", Help: "Start your own lesson from a template",
 			Enabled:  func() bool { return !m.Open },
 			Do:       func(string) error { return m.Edit(web.Template) },
 			NeedsRun: true,
 		},
 		{
-			ID: action.OpenLessonGuide, Label: "How to write lessons", Menu: "Run", Help: "A page about the texts, questions and commands of a lesson",
+			ID: action.OpenLessonGuide, Label: "How to write lessons", MenuTestID: "Run", Help: "A page about the texts, questions and commands of a lesson",
 			Enabled: m.window.HasSite,
 			Do:      action.Simple(func() { m.window.Send(browser.OpenGuide{Name: "lessons"}) }),
 		},
 		{
-			ID: action.RunToScript, Label: "Turn the run into a script", Menu: "Run", Help: "Turn the events up to here into a script that you can edit",
+			ID: action.RunToScript, Label: "Turn the run into a script", MenuTestID: "Run", Help: "Turn the events up to here into a script that you can edit",
 			Enabled:  func() bool { return !m.Open },
 			Do:       func(string) error { return m.Edit(m.session.CheckedScript()) },
 			NeedsRun: true,

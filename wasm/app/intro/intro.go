@@ -73,9 +73,9 @@ func (m *Model) Start() error {
 	if err := m.lessons.Start(p); err != nil {
 		return err
 	}
-	mode := m.session.Mode().(*lesson.Mode)
+	mode := m.lessons.Mode()
 	mode.AfterStep = m.afterStep
-	m.session.SetMode(&Mode{Mode: mode, intro: m, tabAfter: tab})
+	m.session.SetMode(&Mode{Mode: mode, intro: m, tabOnExit: tab})
 	m.stage.SetFixedSize(wideStage)
 	if m.window.Narrow {
 		m.stage.SetFixedSize(narrowStage)
@@ -86,7 +86,7 @@ func (m *Model) Start() error {
 
 // Leave shows the rest of the page around the same run.
 func (m *Model) Leave() {
-	tab := m.TabAfter()
+	tab := m.TabOnExit()
 	m.stage.SetFixedSize(stage.Size{})
 	m.settings.MarkDirty() // With settings in the storage, the next visit is not the first.
 	m.lessons.Close()
@@ -94,8 +94,8 @@ func (m *Model) Leave() {
 	m.session.Autoplay()
 }
 
-// TabAfter returns the tab to show after the introduction, which must be open.
-func (m *Model) TabAfter() string { return m.session.Mode().(*Mode).tabAfter }
+// TabOnExit returns the tab to show after the introduction, which must be open.
+func (m *Model) TabOnExit() string { return m.session.Mode().(*Mode).tabOnExit }
 
 // Turn returns who acts next. Outside the introduction, it returns TurnAuto.
 func (m *Model) Turn() Turn {
@@ -139,7 +139,7 @@ func (m *Model) afterStep() error {
 	case TurnAuto:
 		return m.next()
 	case TurnCrash:
-		m.session.SetPlaying(p.At() == p.CommandsRun()) // after going back, the crash has already happened
+		m.session.SetPlaying(p.Cursor() == p.CommandsRun()) // after going back, the crash has already happened
 	}
 	return nil
 }
@@ -176,7 +176,7 @@ func (m *Model) clickNode(node string) error {
 func (m *Model) Actions() []action.Action {
 	return []action.Action{
 		{
-			ID: action.StartIntro, Label: "Take the tour", Menu: "View", Help: "Play the first minute again: a leader, a value and a crash",
+			ID: action.StartIntro, Label: "Take the tour", MenuTestID: "View", Help: "Play the first minute again: a leader, a value and a crash",
 			Do: action.NoArg(m.Start),
 		},
 		{

@@ -10,20 +10,20 @@ import (
 type Mode struct {
 	*lesson.Mode
 
-	intro    *Model
-	tabAfter string // see Model.TabAfter
+	intro     *Model
+	tabOnExit string // see Model.TabOnExit
 }
 
 // Name implements session.Mode.
 func (*Mode) Name() session.ModeName { return session.ModeIntro }
 
 // Key switches off the usual shortcuts, except for the one that opens a file.
-func (i *Mode) Key(key string) (action.Act, bool) {
+func (i *Mode) Key(key string) (action.Invocation, bool) {
 	switch {
 	case key == "Escape":
-		return action.Act{ID: action.LeaveIntro}, true
+		return action.Invocation{ID: action.LeaveIntro}, true
 	case key == " " && i.intro.ContinuesByItself():
-		return action.Act{ID: action.Play}, true
+		return action.Invocation{ID: action.Play}, true
 	}
 	act, handled := i.Mode.Key(key)
 	return act, handled || key != "o"

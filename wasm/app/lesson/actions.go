@@ -35,12 +35,12 @@ func (m *Model) lessonActions() []action.Action {
 		},
 		{
 			ID: action.LessonNext, Label: "Continue", Key: "l", Help: "Go to the next step, and play the events on the way; Space, Right and Page Down do the same",
-			Enabled: func() bool { return m.HasLesson() && m.Player().At() < m.Player().Len() },
+			Enabled: func() bool { return m.HasLesson() && m.Player().Cursor() < m.Player().Len() },
 			Do:      action.NoArg(m.pressNext),
 		},
 		{
 			ID: action.LessonBack, Label: "Back one step", Key: "L", Key2: "Shift+L", Help: "Go back one step in the lesson; Left and Page Up do the same",
-			Enabled: func() bool { return m.Player().HasPreviousStop() || m.Player().PreviousLesson != "" },
+			Enabled: func() bool { return m.Player().HasPreviousStep() || m.Player().PreviousLesson != "" },
 			Do:      action.NoArg(m.back),
 		},
 		{
@@ -75,32 +75,32 @@ func (m *Model) scriptActions() []action.Action {
 	return []action.Action{
 		{
 			ID: action.ScriptNext, Label: "One command", Key: "Shift+ArrowDown", Help: "Run the next command of the script",
-			Enabled: func() bool { return m.IsOpen() && m.Player().At() < m.Player().Len() }, Repeatable: true,
+			Enabled: func() bool { return m.IsOpen() && m.Player().Cursor() < m.Player().Len() }, Repeatable: true,
 			Do: action.NoArg(m.nextCommand),
 		},
 		{
 			ID: action.ScriptBack, Label: "Previous command", Key: "Shift+ArrowUp", Help: "Undo the last command of the script",
-			Enabled: func() bool { return m.IsOpen() && (m.Player().At() > 0 || m.Player().OffCommand()) }, Repeatable: true,
-			Do: func(string) error { return m.GoToCommand(m.Player().Previous()) },
+			Enabled: func() bool { return m.IsOpen() && (m.Player().Cursor() > 0 || m.Player().AwayFromCursor()) }, Repeatable: true,
+			Do: func(string) error { return m.GoToCommand(m.Player().PreviousCursor()) },
 		},
 		{
 			ID: action.ScriptGoTo, Help: "Run to this line of the script, or go back to it",
 			Enabled: m.IsOpen,
-			Do:      action.IntArg(func(line int) error { return m.GoToCommand(m.Player().UpToLine(line)) }),
+			Do:      action.IntArg(func(line int) error { return m.GoToCommand(m.Player().CursorAfterLine(line)) }),
 		},
 		{
 			ID: action.ScriptRunToEnd, Label: "Run the script to its end", Help: "Run all remaining commands",
-			Enabled: func() bool { return m.IsOpen() && m.Player().At() < m.Player().Len() },
+			Enabled: func() bool { return m.IsOpen() && m.Player().Cursor() < m.Player().Len() },
 			Do:      func(string) error { return m.GoToCommand(m.Player().Len()) },
 		},
 		{
 			ID: action.ScriptRestart, Label: "Back to the script's beginning", Help: "Go back to where you opened the script; your changes stay on their own branch",
 			Enabled: m.IsOpen,
-			Do:      func(string) error { return m.GoToCommand(m.Player().Opening()) },
+			Do:      func(string) error { return m.GoToCommand(m.Player().InitialCursor()) },
 		},
 		{
 			ID: action.ReturnToScript, Label: "Return to the script", Help: "Go back to where you left the script; your own branch stays",
-			Enabled: func() bool { return m.Player().Left() },
+			Enabled: func() bool { return m.Player().LeftScript() },
 			Do:      action.NoArg(m.returnToScript),
 		},
 		{

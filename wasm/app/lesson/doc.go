@@ -8,5 +8,5 @@
 //
 //	err := lessons.Open("first-election")
 //	err = lessons.Next()
-//	fmt.Println(lessons.Player().Read().Paragraphs)
+//	fmt.Println(lessons.Player().Slide().Paragraphs)
 package lesson

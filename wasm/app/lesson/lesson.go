@@ -40,8 +40,8 @@ func New(
 	}
 }
 
-// current returns the mode of the open script, or an empty one.
-func (m *Model) current() *Mode {
+// Mode returns the mode of the open script, or an empty one.
+func (m *Model) Mode() *Mode {
 	if mode, ok := m.session.Mode().(interface{ scriptMode() *Mode }); ok {
 		return mode.scriptMode()
 	}
@@ -49,10 +49,10 @@ func (m *Model) current() *Mode {
 }
 
 // Player returns the player of the open script, or an empty one. During a playback, it is still at the step before.
-func (m *Model) Player() *player.Model { return &m.current().player }
+func (m *Model) Player() *player.Model { return &m.Mode().player }
 
 // Playback returns the current playback, which may be empty.
-func (m *Model) Playback() *playback.Model { return &m.current().playback }
+func (m *Model) Playback() *playback.Model { return &m.Mode().playback }
 
 // IsOpen reports whether a script or a lesson is open.
 func (m *Model) IsOpen() bool { return m.Player().IsOpen() }
@@ -75,8 +75,8 @@ func linkTo(p *player.Model, step int) string {
 
 // RecordProgress records how far the reader is in a lesson of the course.
 func (m *Model) RecordProgress() {
-	if p := m.Player(); p.Lesson != "" && !p.Left() {
-		m.course.Record(p.Lesson, course.Progress{Step: max(p.Step(), 1), Steps: p.Steps(), Done: p.At() == p.Len()})
+	if p := m.Player(); p.Lesson != "" && !p.LeftScript() {
+		m.course.Record(p.Lesson, course.Progress{Step: max(p.Step(), 1), Steps: p.Steps(), Done: p.Cursor() == p.Len()})
 	}
 }
 
@@ -94,5 +94,5 @@ func (m *Model) Position() Position {
 	if !p.HasLesson() {
 		return Position{Name: m.course.PendingName()}
 	}
-	return Position{Name: p.Lesson, Title: p.Title(), Step: p.Step(), Steps: p.Steps(), Ended: p.At() == p.Len() && !p.Left()}
+	return Position{Name: p.Lesson, Title: p.Title(), Step: p.Step(), Steps: p.Steps(), Ended: p.Cursor() == p.Len() && !p.LeftScript()}
 }

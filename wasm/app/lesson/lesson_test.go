@@ -67,7 +67,7 @@ func TestActingDuringAPlaybackLeavesTheLesson(t *testing.T) {
 	require.NoError(t, m.Next())
 	page.Run(t, "crash 2")
 	require.False(t, m.Playback().Active())
-	require.True(t, m.Player().Left())
+	require.True(t, m.Player().LeftScript())
 	require.Equal(t, action.ReturnToScript, m.ForwardAction())
 	require.NoError(t, page.Do(t, m.Actions(), action.ReturnToScript, ""))
 	require.True(t, page.Session.Frame.Nodes[1].Up)
@@ -81,13 +81,13 @@ func TestPlayStopsAScriptAtAFailure(t *testing.T) {
 		err = page.Session.Animate(100, false, nil)
 	}
 	require.ErrorContains(t, err, "leaders is 0, not 2")
-	require.Equal(t, 2, m.Player().At())
+	require.Equal(t, 2, m.Player().Cursor())
 }
 
-func TestASnapshotRestoresThePlayer(t *testing.T) {
+func TestASavepointRestoresThePlayer(t *testing.T) {
 	t.Parallel()
 	page, m := opened(t, text)
-	restore := page.Session.Mode().Snapshot()
+	restore := page.Session.Mode().Savepoint()
 	require.NoError(t, m.GoToCommand(m.Player().Len()))
 	restore()
 	require.Equal(t, 1, m.Player().Step())

@@ -39,25 +39,25 @@ func (s *Mode) Name() session.ModeName {
 	return session.ModeScript
 }
 
-// Snapshot implements session.Mode.
-func (s *Mode) Snapshot() func() {
+// Savepoint implements session.Mode.
+func (s *Mode) Savepoint() func() {
 	saved := *s
 	return func() { *s = saved }
 }
 
 // Key gives the keys for slides their meaning in a lesson. In a presentation, letters answer the question.
-func (s *Mode) Key(key string) (action.Act, bool) {
+func (s *Mode) Key(key string) (action.Invocation, bool) {
 	if choice, is := s.answerKey(key); is {
-		return action.Act{ID: action.LessonAnswer, Arg: strconv.Itoa(choice)}, true
+		return action.Invocation{ID: action.LessonAnswer, Arg: strconv.Itoa(choice)}, true
 	}
 	id := s.lessons.SlideAction(key)
-	return action.Act{ID: id}, id != ""
+	return action.Invocation{ID: id}, id != ""
 }
 
 // answerKey returns the answer that a letter stands for. Only a presentation shows these letters.
 func (s *Mode) answerKey(key string) (choice int, is bool) {
 	letter := strings.ToLower(strings.TrimPrefix(key, "Shift+"))
-	if !s.lessons.appearance.Presenting || !s.player.HasLesson() || s.player.Left() || s.PlayingBack() || len(letter) != 1 {
+	if !s.lessons.appearance.Presenting || !s.player.HasLesson() || s.player.LeftScript() || s.PlayingBack() || len(letter) != 1 {
 		return 0, false
 	}
 	choice = int(letter[0]) - 'a'
@@ -67,10 +67,12 @@ func (s *Mode) answerKey(key string) (choice int, is bool) {
 // Intercept makes Play play the rest of a script, and First event show the first text of a lesson.
 func (s *Mode) Intercept(a *action.Action, _ string) (bool, error) {
 	p, run := &s.player, s.lessons.session
+	paused := !run.Playing && !s.PlayingBack()
+	scriptContinuesHere := !p.HasLesson() && !p.AwayFromCursor() && p.Cursor() < p.Len()
 	switch {
-	case a.ID == action.Play && !p.HasLesson() && !run.Playing && !s.PlayingBack() && !p.OffCommand() && p.At() < p.Len():
+	case a.ID == action.Play && paused && scriptContinuesHere:
 		return true, s.lessons.playScript()
-	case a.ID == action.First && slices.Contains(run.History().Line(), s.Opening()):
+	case a.ID == action.First && slices.Contains(run.History().Line(), s.FirstEvent()):
 		p.Rewind()
 	}
 	return false, nil
@@ -97,6 +99,9 @@ func (s *Mode) MovedByPlayback() bool {
 	return s.PlayingBack() && s.playback.Event() == s.player.History().At()
 }
 
+// HasLesson implements session.Mode.
+func (s *Mode) HasLesson() bool { return s.player.HasLesson() }
+
 // PlayingBack implements session.Mode.
 func (s *Mode) PlayingBack() bool { return s.playback.Active() }
 
@@ -107,12 +112,12 @@ func (s *Mode) cancelPlayback() {
 // Weather returns the script's weather at the current place.
 func (s *Mode) Weather() schedule.Options { return s.player.Weather() }
 
-// Opening returns the place of a lesson's first text: the events before it only set the scene.
-func (s *Mode) Opening() history.EventID {
+// FirstEvent returns the place of a lesson's first text: the events before it only set the scene.
+func (s *Mode) FirstEvent() history.EventID {
 	if !s.player.HasLesson() {
 		return history.Start
 	}
-	return s.player.OpeningPlace()
+	return s.player.InitialEvent()
 }
 
 // Bookmark implements session.Mode.

@@ -50,7 +50,7 @@ func (m *Model) Start(p player.Model) error {
 	if p.HasLesson() {
 		m.panels.Tab = panels.TabLesson
 	}
-	err := m.GoToCommand(p.Opening())
+	err := m.GoToCommand(p.InitialCursor())
 	m.session.Glide = session.Glide{}
 	return err
 }

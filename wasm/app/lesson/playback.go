@@ -9,12 +9,12 @@ import (
 // playTo runs the script up to the place after the first n commands, and plays back the events on the way. Without a
 // playback, the page shows that place at once. With stopOnError, so it does if the last command fails.
 func (m *Model) playTo(n int, stopOnError bool) error {
-	mode, h := m.current(), m.session.History()
+	mode, h := m.Mode(), m.session.History()
 	m.session.Pause()
 	before, from, knownEvents := mode.player, h.At(), h.Len()
 	why, whyAt := m.session.Why, m.session.WhyAt
 	frames, err := m.advance(n)
-	to := mode.player.Place()
+	to := mode.player.CursorEvent()
 	p := playback.New(h, from, to)
 	failed := stopOnError && mode.player.Err() != nil
 	if err == nil && !failed && p.Active() && !m.appearance.ReducedMotion {
@@ -37,7 +37,7 @@ func (m *Model) playTo(n int, stopOnError bool) error {
 // startPlayback returns the history and the player to where they were before the step, and starts its playback. With
 // hideEvents, the timeline does not show the events until they are played back.
 func (m *Model) startPlayback(p playback.Model, before player.Model, hideEvents bool) error {
-	mode, h, to := m.current(), m.session.History(), m.Player().Place()
+	mode, h, to := m.Mode(), m.session.History(), m.Player().CursorEvent()
 	if err := h.Seek(to); err != nil {
 		return err
 	}
@@ -60,7 +60,7 @@ func (m *Model) continuePlayback(elapsedMs float64) error {
 	p.Advance(elapsedMs)
 	if p.Ended() {
 		err := m.finishPlayback()
-		m.current().playbackEndedMs = m.window.Now()
+		m.Mode().playbackEndedMs = m.window.Now()
 		return err
 	}
 	if place := p.Event(); place != m.session.History().At() {
@@ -74,7 +74,7 @@ func (m *Model) continuePlayback(elapsedMs float64) error {
 
 // finishPlayback shows the end of the playback with the new text, and explains its most important event.
 func (m *Model) finishPlayback() error {
-	mode := m.current()
+	mode := m.Mode()
 	mode.playback.End()
 	if err := m.session.Seek(mode.playback.Event()); err != nil {
 		return err
@@ -92,15 +92,15 @@ func (m *Model) finishPlayback() error {
 }
 
 // CancelPlayback drops the playback, if there is one, and leaves the run at the event that is shown.
-func (m *Model) CancelPlayback() { m.current().cancelPlayback() }
+func (m *Model) CancelPlayback() { m.Mode().cancelPlayback() }
 
 // playScript plays back the remaining commands of the script, one after the other. It stops at a command that fails.
 // With less motion, it stops after each command that does an event.
 func (m *Model) playScript() error {
-	mode, h := m.current(), m.session.History()
-	for mode.player.At() < mode.player.Len() {
+	mode, h := m.Mode(), m.session.History()
+	for mode.player.Cursor() < mode.player.Len() {
 		from := h.At()
-		if err := m.playTo(mode.player.At()+1, true); err != nil {
+		if err := m.playTo(mode.player.Cursor()+1, true); err != nil {
 			return err
 		}
 		if mode.PlayingBack() {

@@ -32,7 +32,7 @@ func (m *Model) showPlayer(frames *session.FrameTracker, stopped error) error {
 		return stopped
 	}
 	began := m.session.Clock
-	if err := m.session.SeekTracked(frames, m.Player().Place()); err != nil {
+	if err := m.session.SeekTracked(frames, m.Player().CursorEvent()); err != nil {
 		return err
 	}
 	m.session.GlideFrom(began)
@@ -42,7 +42,7 @@ func (m *Model) showPlayer(frames *session.FrameTracker, stopped error) error {
 // nextCommand runs the next command. It returns the command's error but counts it as done, as a script that runs by
 // itself does.
 func (m *Model) nextCommand() error {
-	if err := m.GoToCommand(m.Player().At() + 1); err != nil {
+	if err := m.GoToCommand(m.Player().Cursor() + 1); err != nil {
 		return err
 	}
 	return transaction.NoRollback(m.Player().Err())
@@ -55,14 +55,14 @@ func (m *Model) Next() error {
 	if m.Playback().Active() {
 		return m.finishPlayback()
 	}
-	return m.playTo(m.Player().NextStop(), false)
+	return m.playTo(m.Player().CursorAtNextStep(), false)
 }
 
 // pressNext is Next for a press by the user. It ignores a press just after the end of a playback: that was meant to end
 // the playback, and would skip a text that the user has not read.
 func (m *Model) pressNext() error {
 	const lateMs = 400
-	if ended := m.current().playbackEndedMs; ended > 0 && m.window.Now()-ended < lateMs {
+	if ended := m.Mode().playbackEndedMs; ended > 0 && m.window.Now()-ended < lateMs {
 		return nil
 	}
 	return m.Next()
@@ -73,22 +73,22 @@ func (m *Model) pressNext() error {
 func (m *Model) back() error {
 	m.panels.Tab = panels.TabLesson
 	if m.Playback().Active() {
-		return m.GoToCommand(m.Player().At())
+		return m.GoToCommand(m.Player().Cursor())
 	}
-	if !m.Player().HasPreviousStop() {
+	if !m.Player().HasPreviousStep() {
 		if err := m.Open(m.Player().PreviousLesson); err != nil {
 			return err
 		}
 		return m.GoToCommand(m.Player().Len())
 	}
-	return m.GoToCommand(m.Player().PreviousStop())
+	return m.GoToCommand(m.Player().CursorAtPreviousStep())
 }
 
 func (m *Model) goToStep(step int) error {
 	if step < 1 || step > m.Player().Steps() {
 		return action.ErrGone
 	}
-	return m.GoToCommand(m.Player().Stop(step))
+	return m.GoToCommand(m.Player().CursorAtStep(step))
 }
 
 // Answer picks an answer to the current question.
@@ -100,7 +100,7 @@ func (m *Model) Answer(choice int) error {
 }
 
 func (m *Model) afterStep() error {
-	if hook := m.current().AfterStep; hook != nil {
+	if hook := m.Mode().AfterStep; hook != nil {
 		return hook()
 	}
 	return nil
@@ -108,7 +108,7 @@ func (m *Model) afterStep() error {
 
 // returnToScript goes back to where the user left the script.
 func (m *Model) returnToScript() error {
-	n := m.Player().At()
+	n := m.Player().Cursor()
 	if m.Player().Exercise() != "" {
 		n = m.Player().CommandsRun() // The user went back only for the exercise.
 	}
@@ -138,7 +138,7 @@ func (m *Model) SlideAction(key string) action.ID {
 	if !m.Player().HasLesson() {
 		return ""
 	}
-	onTrack := m.Playback().Active() || !m.Player().OffCommand()
+	onTrack := m.Playback().Active() || !m.Player().AwayFromCursor()
 	switch {
 	case key == "PageDown", onTrack && (key == " " || key == "ArrowRight"):
 		return m.ForwardAction()
@@ -152,6 +152,6 @@ func (m *Model) SlideAction(key string) action.ID {
 // answer gets the focus. The keys for slides leave the focus alone, so that Space does not answer by accident.
 func (m *Model) FocusQuestion(key string, id action.ID) {
 	if m.HasLesson() && (id == action.LessonNext || id == action.LessonBack) && strings.EqualFold(strings.TrimPrefix(key, "Shift+"), "l") {
-		m.current().latestPlayer().FocusQuestion()
+		m.Mode().latestPlayer().FocusQuestion()
 	}
 }

@@ -7,6 +7,6 @@
 // Read model.go (opening and closing), mode.go, reports.go (the moments and the report), facts.go (what is known of a node),
 // track.go (the moments as the timeline reads them) and recognize.go (which files are logs).
 //
-//	err := logs.Open(answer)
+//	err := logs.Open(answer, "")
 //	fmt.Println(logs.Report(), logs.Explain(1).Sentence)
 package logview

@@ -22,8 +22,8 @@ type Mode struct {
 // Name implements session.Mode.
 func (*Mode) Name() session.ModeName { return session.ModeLogs }
 
-// Snapshot takes one of the covered mode, which can change once the logs are closed. Mode itself never changes.
-func (l *Mode) Snapshot() func() { return l.coveredMode.Snapshot() }
+// Savepoint saves the covered mode, which can change once the logs are closed. The fields of Mode never change.
+func (l *Mode) Savepoint() func() { return l.coveredMode.Savepoint() }
 
 // Intercept refuses the actions that need a simulated cluster.
 func (*Mode) Intercept(a *action.Action, _ string) (bool, error) {

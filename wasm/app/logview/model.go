@@ -32,7 +32,7 @@ type Model struct {
 
 // Hooks are what the view needs from the rest of the page.
 type Hooks struct {
-	Opening    func() error // logs are about to be shown, so whatever works on the run must stop
+	BeforeOpen func() error // logs are about to be shown, so whatever works on the run must stop
 	OpenScript func(name, text string) error
 }
 
@@ -65,9 +65,6 @@ func (m *Model) Open(answer []byte, failure string) error {
 	if err != nil {
 		return transaction.NoRollback(err)
 	}
-	if err := m.coverRun(); err != nil {
-		return err
-	}
 	reports.ChooseNew(&m.Reports)
 	m.Reports = reports
 	if m.Clusters() > 1 {
@@ -76,35 +73,29 @@ func (m *Model) Open(answer []byte, failure string) error {
 	return m.showCluster()
 }
 
-// coverRun changes the mode, unless logs are open already.
-func (m *Model) coverRun() error {
-	if m.IsOpen() {
-		return nil
-	}
-	if err := m.hooks.Opening(); err != nil {
-		return err
-	}
-	m.session.Pause()
-	m.session.SetMode(&Mode{
-		reports:     &m.Reports,
-		coveredMode: m.session.Mode(), coveredTimeline: m.timeline.View, coveredSelection: m.panels.Selection, coveredTab: m.panels.Tab,
-	})
-	return nil
-}
-
 // UncoverRun restores what the logs cover, if they are open. The caller must then seek, or start another run.
 func (m *Model) UncoverRun() {
 	if mode, open := m.session.Mode().(*Mode); open {
 		m.session.SetMode(mode.coveredMode)
-		m.session.Number++
 		m.timeline.View, m.panels.Selection, m.panels.Tab = mode.coveredTimeline, mode.coveredSelection, mode.coveredTab
 	}
 }
 
-// showCluster shows the chosen cluster, at its first trouble.
+// showCluster shows the chosen cluster, at its first trouble. If no logs are open yet, it covers the run.
 func (m *Model) showCluster() error {
+	mode, open := m.session.Mode().(*Mode)
+	if !open {
+		if err := m.hooks.BeforeOpen(); err != nil {
+			return err
+		}
+		m.session.Pause()
+		mode = &Mode{
+			reports:     &m.Reports,
+			coveredMode: m.session.Mode(), coveredTimeline: m.timeline.View, coveredSelection: m.panels.Selection, coveredTab: m.panels.Tab,
+		}
+	}
+	m.session.SetMode(mode)
 	track, nodes := m.Track()
-	m.session.Number++
 	m.timeline.View = timeline.View{ByEvent: true, AxisChosen: true}.ForRun(track, nodes)
 	m.timeline.Span = min(float64(m.Total()+1), m.timeline.VisibleSpan()) // A short log fills the width.
 	m.panels.Selection, m.panels.Tab = panels.Selection{}, panels.TabReport
@@ -127,9 +118,6 @@ func (m *Model) close() error {
 
 // reopen shows the logs that were closed last.
 func (m *Model) reopen() error {
-	if err := m.coverRun(); err != nil {
-		return err
-	}
 	m.notices.Dismiss()
 	return m.showCluster()
 }

@@ -28,7 +28,7 @@ func withLogs(t *testing.T) (*apptest.Page, *logview.Model) {
 	line := timeline.New(page.Session, page.Dialogs, page.Notices)
 	line.Reset()
 	m := logview.New(page.Session, page.Panels, &line, page.Dialogs, page.Notices, page.Window, logview.Hooks{
-		Opening:    func() error { return nil },
+		BeforeOpen: func() error { return nil },
 		OpenScript: func(string, string) error { return nil },
 	})
 	log, err := os.ReadFile("../../../core/logs/testdata/leader-killed/etcd-1.log.gz")

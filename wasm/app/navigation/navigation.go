@@ -18,8 +18,8 @@ import (
 
 // Model opens runs.
 type Model struct {
-	// OffersTour means that the page offers the introduction, because the user has not done anything yet.
-	OffersTour bool
+	// OffersIntro means that the page offers the introduction, because the user has not done anything yet.
+	OffersIntro bool
 
 	home          cluster // the one that the page starts with
 	runBeforeLink string  // the ID of the run before a link whose lesson is still being loaded; "" if there was none
@@ -59,7 +59,7 @@ type cluster struct {
 func (m *Model) SetHome(config core.Config, nodes int) error {
 	m.home = cluster{config, nodes}
 	err := m.newHomeCluster()
-	m.OffersTour = true
+	m.OffersIntro = true
 	return err
 }
 
@@ -73,11 +73,11 @@ func (m *Model) SkipIntro() error {
 	if !m.intro.IsOpen() {
 		return nil
 	}
-	tab := m.intro.TabAfter()
+	tab := m.intro.TabOnExit()
 	if err := m.newHomeCluster(); err != nil {
 		return err
 	}
-	m.panels.Tab, m.OffersTour = tab, true
+	m.panels.Tab, m.OffersIntro = tab, true
 	m.session.Autoplay()
 	return nil
 }
@@ -101,7 +101,7 @@ func (m *Model) goHome() error {
 	}
 	m.dialogs.Close()
 	m.panels.ShowDefaultTab()
-	m.OffersTour = true
+	m.OffersIntro = true
 	if left.ID != "" {
 		m.offerRun(left)
 	}
@@ -112,15 +112,15 @@ func (m *Model) goHome() error {
 func (m *Model) NewClusterActions() []action.Action {
 	return []action.Action{
 		{
-			ID: action.NewClusterOf3, Label: "New cluster of 3", Menu: "Run", Help: "Start over with three nodes",
+			ID: action.NewClusterOf3, Label: "New cluster of 3", MenuTestID: "Run", Help: "Start over with three nodes",
 			Do: func(string) error { return m.session.NewCluster(m.session.History().Config(), session.Voters(3)) },
 		},
 		{
-			ID: action.NewClusterOf5, Label: "New cluster of 5", Menu: "Run", Help: "Start over with five nodes",
+			ID: action.NewClusterOf5, Label: "New cluster of 5", MenuTestID: "Run", Help: "Start over with five nodes",
 			Do: func(string) error { return m.session.NewCluster(m.session.History().Config(), session.Voters(5)) },
 		},
 		{
-			ID: action.NewCluster, Label: "New cluster …", Key: "n", Menu: "Run", Help: "Start over with other options, another seed or more nodes",
+			ID: action.NewCluster, Label: "New cluster …", Key: "n", MenuTestID: "Run", Help: "Start over with other options, another seed or more nodes",
 			Fields: m.newClusterFields(),
 			Submit: m.newCluster,
 		},
@@ -131,7 +131,7 @@ func (m *Model) NewClusterActions() []action.Action {
 func (m *Model) OpenActions() []action.Action {
 	return []action.Action{
 		{
-			ID: action.OpenFile, Label: "Open a file …", Key: "o", Menu: "Run", Help: "Open a saved run, a script, or the logs of an etcd cluster; you can also drop the files on the page",
+			ID: action.OpenFile, Label: "Open a file …", Key: "o", MenuTestID: "Run", Help: "Open a saved run, a script, or the logs of an etcd cluster; you can also drop the files on the page",
 			Do: action.Simple(func() { m.window.Send(browser.ChooseFile{}) }),
 		},
 		{ID: action.StartOver, Help: "Start over with the usual first cluster; this run stays saved", Do: action.NoArg(m.startOver)},

@@ -107,7 +107,7 @@ func (m *Model) reopenLesson(run autosave.Record) error {
 		return err
 	}
 	if run.Event > m.session.Total() { // the event is between this step and the next, or the end
-		if err := m.lessons.GoToCommand(m.lessons.Player().NextStop()); err != nil {
+		if err := m.lessons.GoToCommand(m.lessons.Player().CursorAtNextStep()); err != nil {
 			return err
 		}
 	}

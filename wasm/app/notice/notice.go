@@ -24,12 +24,12 @@ type Banner struct {
 // Button does an action under a label of its own.
 type Button struct {
 	Label string
-	Act   action.Act
+	Act   action.Invocation
 }
 
 // NewButton returns a button. arg is "" if the action needs no argument.
 func NewButton(label string, id action.ID, arg string) Button {
-	return Button{label, action.Act{ID: id, Arg: arg}}
+	return Button{label, action.Invocation{ID: id, Arg: arg}}
 }
 
 // Show replaces the banner.
@@ -45,7 +45,7 @@ func (m *Model) ShowError(err error, buttons ...Button) {
 func (m *Model) Dismiss() { m.Banner = Banner{} }
 
 // DismissIf removes the banner if one of its buttons matches the predicate.
-func (m *Model) DismissIf(matches func(action.Act) bool) {
+func (m *Model) DismissIf(matches func(action.Invocation) bool) {
 	if slices.ContainsFunc(m.Banner.Buttons, func(b Button) bool { return matches(b.Act) }) {
 		m.Dismiss()
 	}

@@ -56,7 +56,7 @@ func (m *Model) LogColumns() Columns {
 		return Columns{Count: n, Tight: true}
 	}
 	rounded := (longest + columnsStep - 1) / columnsStep * columnsStep
-	if n := fit(marginTight, columnNarrow); max(longest, columnsMin) <= n && m.inLesson() { // A lesson's texts refer to the values.
+	if n := fit(marginTight, columnNarrow); max(longest, columnsMin) <= n && m.session.Mode().HasLesson() { // A lesson's texts refer to the values.
 		return Columns{Count: max(min(rounded, n), columnsMin), Tight: true, Narrow: true}
 	}
 	margin, column := marginNarrow, columnNarrow
@@ -69,19 +69,19 @@ func (m *Model) LogColumns() Columns {
 	return Columns{Count: max(min(rounded, fit(margin, column)), columnsMin), Tight: true, Narrow: true, Stateless: true}
 }
 
-// ScrollLogs scrolls the logs by some columns.
-func (m *Model) ScrollLogs(by int) {
+// ScrollLogTable scrolls the logs by some columns.
+func (m *Model) ScrollLogTable(by int) {
 	table := NewLogTable(m.session.Frame)
 	at := table.Count
 	if m.LastIndex > 0 {
 		at = table.Number(m.LastIndex)
 	}
-	m.ScrollLogsTo(core.Index(max(int(at)+by, int(m.LogColumns().Count)))) // the first columns are visible then
+	m.ScrollLogTableTo(core.Index(max(int(at)+by, int(m.LogColumns().Count)))) // the first columns are visible then
 }
 
-// ScrollLogsTo scrolls the logs so that a column is the last visible one. At the end, they
+// ScrollLogTableTo scrolls the logs so that a column is the last visible one. At the end, they
 // follow the newest entry.
-func (m *Model) ScrollLogsTo(number core.Index) {
+func (m *Model) ScrollLogTableTo(number core.Index) {
 	table := NewLogTable(m.session.Frame)
 	m.LastIndex = 0
 	if number < table.Count {

@@ -77,15 +77,11 @@ func (m *Model) Reset() {
 
 // showTab opens a tab. In a lesson, a click on the open tab goes back to the lesson.
 func (m *Model) showTab(tab string) error {
-	if m.Tab == tab && m.inLesson() {
+	if m.Tab == tab && m.session.Mode().HasLesson() {
 		tab = TabLesson
 	}
 	m.Tab = tab
 	return nil
-}
-
-func (m *Model) inLesson() bool {
-	return m.session.In(session.ModeLesson) || m.session.In(session.ModeIntro)
 }
 
 // Actions returns the actions that choose what the panels show.

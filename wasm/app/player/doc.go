@@ -3,14 +3,14 @@
 // ended, so going back and forth is only seeking.
 //
 // A Model is a value: a copy of it, together with history.History.Try, undoes later changes. It
-// moves the history while it runs commands. Afterwards the caller must seek Place, the end of the
+// moves the history while it runs commands. Afterwards the caller must seek CursorEvent, the end of the
 // current command. It knows nothing of the page.
 //
 // Read player.go first, then lesson.go (what a lesson says) and text.go (the script's lines and
 // their outputs).
 //
 //	p, err := player.New("election.txt", text)
-//	err = p.RunTo(p.NextStop(), func() {})
-//	err = p.History().Seek(p.Place())
+//	err = p.RunTo(p.CursorAtNextStep(), func() {})
+//	err = p.History().Seek(p.CursorEvent())
 //	fmt.Println(p.Slide().Paragraphs)
 package player

@@ -45,7 +45,7 @@ type Slide struct {
 	Errors   []string
 	Sections []Section
 	Finished bool   // all commands were run
-	Left     bool   // the user has left the script: see Model.Left
+	Left     bool   // the user has left the script: see Model.LeftScript
 	Next     string // the title of the next lesson; "" if there is none
 }
 
@@ -72,7 +72,7 @@ type Section struct {
 func (p *Model) HasLesson() bool { return len(p.steps) > 0 }
 
 // Step returns the number of the current step; 0 before the first.
-func (p *Model) Step() int { return sort.SearchInts(p.steps, p.at) }
+func (p *Model) Step() int { return sort.SearchInts(p.steps, p.cursor) }
 
 // Steps returns the number of steps in the lesson.
 func (p *Model) Steps() int { return len(p.steps) }
@@ -80,9 +80,9 @@ func (p *Model) Steps() int { return len(p.steps) }
 // StepNames returns the steps' names in links.
 func (p *Model) StepNames() []string { return p.names }
 
-// Stop returns the number of commands to pass for a step: up to its text, and the expectations and references
+// CursorAtStep returns the number of commands to pass for a step: up to its text, and the expectations and references
 // directly after it.
-func (p *Model) Stop(step int) int {
+func (p *Model) CursorAtStep(step int) int {
 	if step <= 0 {
 		return 0
 	}
@@ -100,8 +100,8 @@ func (p *Model) Stop(step int) int {
 
 // Slide returns what the lesson shows at the current place.
 func (p *Model) Slide() Slide {
-	l := Slide{Title: p.Title(), Focus: p.focus, Step: p.Step(), Steps: len(p.steps), Finished: p.at == p.Len() && !p.left, Left: p.left}
-	begin := p.Stop(l.Step - 1) // of the step
+	l := Slide{Title: p.Title(), Focus: p.focus, Step: p.Step(), Steps: len(p.steps), Finished: p.cursor == p.Len() && !p.left, Left: p.left}
+	begin := p.CursorAtStep(l.Step - 1) // of the step
 	section := -1
 	var whole []string // references for the whole lesson, which come before its first text
 	for i, c := range p.file.Commands {
@@ -112,15 +112,15 @@ func (p *Model) Slide() Slide {
 			switch {
 			case i < p.steps[0]:
 				whole = append(whole, a.Text)
-			case i >= begin && i < p.at:
+			case i >= begin && i < p.cursor:
 				l.References = append(l.References, a.Text)
 			}
 		case script.Expect:
-			if l.Step > 0 && i > p.steps[l.Step-1] && i < min(p.at, p.Stop(l.Step)) && len(l.About) == 0 {
+			if l.Step > 0 && i > p.steps[l.Step-1] && i < min(p.cursor, p.CursorAtStep(l.Step)) && len(l.About) == 0 {
 				l.Named, l.About = subjectsOf(a.String())
 			}
 		case script.Figure:
-			if i >= begin && i < p.at {
+			if i >= begin && i < p.cursor {
 				l.Figure = web.Figure(a.Name)
 			}
 		case script.Section:
@@ -141,7 +141,7 @@ func (p *Model) Slide() Slide {
 		l.Sections[section].Current = true
 		l.Section = l.Sections[section].Title
 	}
-	for i := begin; i < p.at; i++ {
+	for i := begin; i < p.cursor; i++ {
 		if o := p.results[i].outcome; o.Differs && o.Err != nil {
 			l.Errors = append(l.Errors, fmt.Sprintf("line %d: %v", o.Command.Line, o.Err))
 		}
@@ -267,28 +267,28 @@ func (p *Model) Answer(choice int) bool {
 	return true
 }
 
-// NextStop returns the number of commands to pass for the next text or question, or for the end of the script.
-func (p *Model) NextStop() int {
+// CursorAtNextStep returns the number of commands to pass for the next text or question, or for the end of the script.
+func (p *Model) CursorAtNextStep() int {
 	if step := p.Step(); step < len(p.steps) {
-		return p.Stop(step + 1)
+		return p.CursorAtStep(step + 1)
 	}
 	return p.Len()
 }
 
-// PreviousStop returns the number of commands to pass for one step back: to where the current text first
+// CursorAtPreviousStep returns the number of commands to pass for one step back: to where the current text first
 // appeared or, if the history is there already, to the previous text.
-func (p *Model) PreviousStop() int {
+func (p *Model) CursorAtPreviousStep() int {
 	step := p.Step()
-	if p.OffCommand() || p.at > p.Stop(step) {
-		return p.Stop(step)
+	if p.AwayFromCursor() || p.cursor > p.CursorAtStep(step) {
+		return p.CursorAtStep(step)
 	}
-	return p.Stop(step - 1)
+	return p.CursorAtStep(step - 1)
 }
 
-// HasPreviousStop reports whether PreviousStop leads anywhere.
-func (p *Model) HasPreviousStop() bool {
+// HasPreviousStep reports whether CursorAtPreviousStep leads anywhere.
+func (p *Model) HasPreviousStep() bool {
 	step := p.Step()
-	return step > 1 || step == 1 && (p.OffCommand() || p.at > p.Stop(1))
+	return step > 1 || step == 1 && (p.AwayFromCursor() || p.cursor > p.CursorAtStep(1))
 }
 
 // FocusQuestion records that the user came to the current step with a key: see Slide.Focus.
@@ -309,15 +309,15 @@ type Preview struct {
 // Preview returns what comes next. Values that are not known before it happens are "…".
 func (p *Model) Preview() Preview {
 	var a Preview
-	for i, c := range p.file.Commands[p.at:] {
+	for i, c := range p.file.Commands[p.cursor:] {
 		for line := range strings.SplitSeq(c.Comment, "\n") {
 			if text := strings.TrimSpace(strings.TrimLeft(line, "#")); text != "" {
 				a.Comments = strings.TrimSpace(a.Comments + " " + text)
 			}
 		}
 		said := func(text string) string {
-			if p.at+i < len(p.results) {
-				return p.results[p.at+i].outcome.Said
+			if p.cursor+i < len(p.results) {
+				return p.results[p.cursor+i].outcome.Said
 			}
 			return maskValues(text)
 		}

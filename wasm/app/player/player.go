@@ -38,8 +38,8 @@ type Model struct {
 	// branches if a command replays the run (script.Again). order has their positions, from 1.
 	events     []history.EventID
 	order      map[history.EventID]int
-	at         int  // see At
-	left       bool // see Left
+	cursor     int  // see Cursor
+	left       bool // see LeftScript
 	inExercise bool // see Exercise
 
 	// What Follow found at the last place: the place itself, its depth, and the last place of the
@@ -105,26 +105,26 @@ func (p *Model) History() *history.History { return p.runner.History() }
 // Text returns the script's text.
 func (p *Model) Text() string { return p.file.Text() }
 
-// At returns the number of commands before the player's position. The last of them is the current one.
-func (p *Model) At() int { return p.at }
+// Cursor returns the number of commands before the player's position. The last of them is the current one.
+func (p *Model) Cursor() int { return p.cursor }
 
 // Len returns the number of commands in the script.
 func (p *Model) Len() int { return len(p.file.Commands) }
 
 // Upcoming returns the action of the next command, or nil at the end.
 func (p *Model) Upcoming() script.Action {
-	if p.at == p.Len() {
+	if p.cursor == p.Len() {
 		return nil
 	}
-	return p.file.Commands[p.at].Action
+	return p.file.Commands[p.cursor].Action
 }
 
 // CommandsRun returns the number of commands that were run so far, even if the user has gone back since.
 func (p *Model) CommandsRun() int { return len(p.results) }
 
-// Left reports whether the user has left the script: the current place is on a branch that begins
+// LeftScript reports whether the user has left the script: the current place is on a branch that begins
 // after the current command, or within the next one.
-func (p *Model) Left() bool { return p.left }
+func (p *Model) LeftScript() bool { return p.left }
 
 // Version changes whenever the player may look different.
 func (p *Model) Version() int { return p.version }
@@ -145,8 +145,8 @@ func (p *Model) ScrollLine() int {
 	switch {
 	case p.scrollLine > 0:
 		return p.scrollLine
-	case p.at > 0:
-		return p.file.Commands[p.at-1].Line
+	case p.cursor > 0:
+		return p.file.Commands[p.cursor-1].Line
 	}
 	return 1
 }
@@ -154,29 +154,29 @@ func (p *Model) ScrollLine() int {
 // Scrolled reports whether the user has scrolled away from the current command.
 func (p *Model) Scrolled() bool { return p.scrollLine > 0 }
 
-// end returns the place where the first n commands ended.
-func (p *Model) end(n int) history.EventID {
+// endEvent returns the place where the first n commands ended.
+func (p *Model) endEvent(n int) history.EventID {
 	if n == 0 {
 		return history.Start
 	}
 	return p.results[n-1].end
 }
 
-// Place returns the place where the current command ended.
-func (p *Model) Place() history.EventID { return p.end(p.at) }
+// CursorEvent returns the place where the current command ended.
+func (p *Model) CursorEvent() history.EventID { return p.endEvent(p.cursor) }
 
-// OffCommand reports whether the history is not at Place. Either the user has left the script (see
+// AwayFromCursor reports whether the history is not at CursorEvent. Either the user has left the script (see
 // Left), or has only moved back or forth in time.
-func (p *Model) OffCommand() bool { return p.place != p.end(p.at) }
+func (p *Model) AwayFromCursor() bool { return p.place != p.endEvent(p.cursor) }
 
 // RunTo moves the player to the place after the first n commands. It runs those that were not run
 // before, starting where the script stopped, and calls look after each event. It can leave the
-// history at another place than Place. It returns ErrLimit if it stopped on the way.
+// history at another place than CursorEvent. It returns ErrLimit if it stopped on the way.
 func (p *Model) RunTo(n int, look func()) error {
 	n = min(max(n, 0), p.Len())
 	var stopped error
 	if n > len(p.results) {
-		if err := p.History().Seek(p.end(len(p.results))); err != nil {
+		if err := p.History().Seek(p.endEvent(len(p.results))); err != nil {
 			return err
 		}
 		p.runner.Watch(func(int) error { look(); return nil })
@@ -190,7 +190,7 @@ func (p *Model) RunTo(n int, look func()) error {
 		}
 		n = len(p.results)
 	}
-	p.at, p.scrollLine, p.focus = n, 0, 0
+	p.cursor, p.scrollLine, p.focus = n, 0, 0
 	p.inExercise = p.HasLesson() && p.Step() == p.Steps()
 	p.version++
 	return stopped
@@ -199,7 +199,7 @@ func (p *Model) RunTo(n int, look func()) error {
 // step runs the next command. The history must be where the last one ended.
 func (p *Model) step() script.Outcome {
 	h := p.History()
-	if h.At() != p.end(len(p.results)) {
+	if h.At() != p.endEvent(len(p.results)) {
 		panic("invariant: a script goes on where it stopped")
 	}
 	o, _ := p.runner.Step()
@@ -212,8 +212,8 @@ func (p *Model) step() script.Outcome {
 // ExtendCommand adds the events since the last command to that command, so that the script continues after
 // them. The current command must be the last that was run.
 func (p *Model) ExtendCommand() {
-	before := p.results[: p.at-1 : p.at-1] // a copy of the player keeps the last one as it was
-	last := p.results[p.at-1]
+	before := p.results[: p.cursor-1 : p.cursor-1] // a copy of the player keeps the last one as it was
+	last := p.results[p.cursor-1]
 	last.end = p.adoptEvents()
 	last.events = len(p.events)
 	p.results = append(before, last)
@@ -248,13 +248,13 @@ func (p *Model) Follow() {
 	place := h.At()
 	p.branch = p.lastScriptEvent(h, place)
 	p.place, p.depth = place, h.Depth(place)
-	at := p.at
+	at := p.cursor
 	// If the user is on an unrelated branch, the script stays where they left it.
 	if low, high := p.commandRange(p.eventNumber(p.branch)); (at < low || at > high) && (p.branch != history.Start || place == history.Start) {
 		at = high
 	}
-	if left := p.branch != place; at != p.at || left != p.left {
-		p.at, p.left, p.scrollLine, p.focus = at, left, 0, 0
+	if left := p.branch != place; at != p.cursor || left != p.left {
+		p.cursor, p.left, p.scrollLine, p.focus = at, left, 0, 0
 		p.version++
 	}
 }
@@ -293,10 +293,10 @@ func (p *Model) commandRange(events int) (low, high int) {
 
 // Weather returns the faults that happen by themselves at the current place.
 func (p *Model) Weather() schedule.Options {
-	if p.at == 0 {
+	if p.cursor == 0 {
 		return schedule.Options{}
 	}
-	return p.results[p.at-1].weather
+	return p.results[p.cursor-1].weather
 }
 
 // Events returns the number of events that the commands have done so far.
@@ -305,17 +305,17 @@ func (p *Model) Events() int { return len(p.events) }
 // Err returns the current command's error: why it failed, or how its result differs from the script.
 // It returns nil if there is none.
 func (p *Model) Err() error {
-	if p.at == 0 || !p.results[p.at-1].outcome.Differs {
+	if p.cursor == 0 || !p.results[p.cursor-1].outcome.Differs {
 		return nil
 	}
-	return p.results[p.at-1].outcome.Err
+	return p.results[p.cursor-1].outcome.Err
 }
 
-// Opening returns the number of commands to pass when the script is opened. A lesson opens at its
+// InitialCursor returns the number of commands to pass when the script is opened. A lesson opens at its
 // first text, and any other script before its first event.
-func (p *Model) Opening() int {
+func (p *Model) InitialCursor() int {
 	if p.HasLesson() {
-		return p.Stop(1)
+		return p.CursorAtStep(1)
 	}
 	for i, c := range p.file.Commands {
 		if !script.Eventless(c.Action) {
@@ -325,27 +325,29 @@ func (p *Model) Opening() int {
 	return p.Len()
 }
 
-// OpeningPlace returns the place where the commands of Opening ended, or the last of them that were run.
-func (p *Model) OpeningPlace() history.EventID { return p.end(min(p.Opening(), len(p.results))) }
+// InitialEvent returns the place where the commands of InitialCursor ended, or the last of them that were run.
+func (p *Model) InitialEvent() history.EventID {
+	return p.endEvent(min(p.InitialCursor(), len(p.results)))
+}
 
-// Rewind selects the first text, because later texts may share its place. The caller moves the history to OpeningPlace.
+// Rewind selects the first text, because later texts may share its place. The caller moves the history to InitialEvent.
 // Unlike RunTo, Rewind keeps the Exercise.
 func (p *Model) Rewind() {
-	p.at = min(p.Opening(), len(p.results))
+	p.cursor = min(p.InitialCursor(), len(p.results))
 	p.version++
 }
 
-// Previous returns the number of commands to pass for one step back: to the end of the current
+// PreviousCursor returns the number of commands to pass for one step back: to the end of the current
 // command or, if the history is there already, to the command before it.
-func (p *Model) Previous() int {
-	if p.OffCommand() {
-		return p.at
+func (p *Model) PreviousCursor() int {
+	if p.AwayFromCursor() {
+		return p.cursor
 	}
-	return p.at - 1
+	return p.cursor - 1
 }
 
-// UpToLine returns the number of commands that begin at or before a line.
-func (p *Model) UpToLine(line int) int {
+// CursorAfterLine returns the number of commands that begin at or before a line.
+func (p *Model) CursorAfterLine(line int) int {
 	commands := p.file.Commands
 	return sort.Search(len(commands), func(i int) bool { return commands[i].Line > line })
 }

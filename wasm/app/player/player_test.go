@@ -31,12 +31,12 @@ func TestThePlayerFollowsTheHistory(t *testing.T) {
 	require.NoError(t, h.Back())
 	p.Follow()
 	require.Equal(t, []string{"S1 is the leader for term 1."}, p.Slide().Paragraphs)
-	require.False(t, p.Left())
+	require.False(t, p.LeftScript())
 
 	_, err = h.Do(core.Crash{Node: 2})
 	require.NoError(t, err)
 	p.Follow()
-	require.True(t, p.Left())
+	require.True(t, p.LeftScript())
 	require.Equal(t, 2, p.Step())
 }
 
@@ -48,7 +48,7 @@ func TestCommandsRunOnlyOnce(t *testing.T) {
 	work := p.History().Work()
 	for _, n := range []int{1, p.Len()} {
 		require.NoError(t, p.RunTo(n, func() {}))
-		require.Equal(t, n, p.At())
+		require.Equal(t, n, p.Cursor())
 	}
 	require.Equal(t, work, p.History().Work())
 }

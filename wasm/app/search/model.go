@@ -137,14 +137,14 @@ func (m *Model) announce(job Job, origin history.EventID, grew bool) {
 func (m *Model) Actions() []action.Action {
 	return []action.Action{
 		{
-			ID: action.Find, Label: "Find …", Key: "f", Menu: "Run", Help: "Search thousands of runs that continue from here for one in which a condition holds",
+			ID: action.Find, Label: "Find …", Key: "f", MenuTestID: "Run", Help: "Search thousands of runs that continue from here for one in which a condition holds",
 			Fields:   []action.Field{action.ConditionField("leaders = 2")},
 			Enabled:  func() bool { return m.session.Frame.Event > 0 && len(m.session.Frame.Nodes) > 0 },
 			Do:       m.find,
 			NeedsRun: true,
 		},
 		{
-			ID: action.FindShortest, Label: "The shortest way here", Menu: "Run", Help: "Leave out everything that is not necessary for this event",
+			ID: action.FindShortest, Label: "The shortest way here", MenuTestID: "Run", Help: "Leave out everything that is not necessary for this event",
 			Enabled:  func() bool { return m.session.Frame.Event > 0 },
 			Do:       action.Simple(func() { m.start(m.Simplify(m.autosave.Bytes())) }),
 			NeedsRun: true,

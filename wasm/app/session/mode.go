@@ -17,11 +17,12 @@ import (
 type Mode interface {
 	Name() ModeName
 
-	// Snapshot returns a function that restores the mode's current state, for a rollback.
-	Snapshot() (restore func())
+	// Savepoint returns a function that restores the mode's current state, for a rollback. A mode with state of its own
+	// must override it.
+	Savepoint() (rollBack func())
 
 	// Key returns the action of a key if the mode gives it a meaning of its own. A handled key without an action does nothing.
-	Key(key string) (act action.Act, handled bool)
+	Key(key string) (act action.Invocation, handled bool)
 	// Intercept is called before each action. If it handles the action or returns an error, the action does not run.
 	Intercept(a *action.Action, arg string) (handled bool, err error)
 	// Animate lets real time pass while the run plays. If the mode does not handle it, the scheduler does the next events.
@@ -29,12 +30,14 @@ type Mode interface {
 	// Moved is called whenever the history has moved to another event.
 	Moved()
 
+	// HasLesson reports whether the page shows the texts of a lesson.
+	HasLesson() bool
 	// PlayingBack reports whether the mode is showing events that have already happened.
 	PlayingBack() bool
 	// Weather returns the faults that happen by themselves, unless the user has chosen others.
 	Weather() schedule.Options
-	// Opening returns the place that the button First event leads to, or history.Start for the usual one.
-	Opening() history.EventID
+	// FirstEvent returns the place that the button First event leads to, or history.Start for the usual one.
+	FirstEvent() history.EventID
 	// Bookmark returns the place in a lesson, which is saved with the run.
 	Bookmark() Bookmark
 	// Recording returns what the page shows instead of the run, or nil.
@@ -77,14 +80,15 @@ var ErrRecorded = errors.New("these are the logs of a real cluster, and nothing 
 type FreePlay struct{}
 
 func (FreePlay) Name() ModeName                                 { return ModeFreePlay }
-func (FreePlay) Snapshot() func()                               { return func() {} }
-func (FreePlay) Key(string) (action.Act, bool)                  { return action.Act{}, false }
+func (FreePlay) Savepoint() func()                              { return func() {} }
+func (FreePlay) Key(string) (action.Invocation, bool)           { return action.Invocation{}, false }
 func (FreePlay) Intercept(*action.Action, string) (bool, error) { return false, nil }
 func (FreePlay) Animate(float64) (bool, error)                  { return false, nil }
 func (FreePlay) Moved()                                         {}
+func (FreePlay) HasLesson() bool                                { return false }
 func (FreePlay) PlayingBack() bool                              { return false }
 func (FreePlay) Weather() schedule.Options                      { return schedule.Options{} }
-func (FreePlay) Opening() history.EventID                       { return history.Start }
+func (FreePlay) FirstEvent() history.EventID                    { return history.Start }
 func (FreePlay) Bookmark() Bookmark                             { return Bookmark{} }
 func (FreePlay) Recording() Recording                           { return nil }
 
@@ -94,9 +98,13 @@ func (m *Model) Mode() Mode { return m.mode }
 // In reports whether the page is in a mode.
 func (m *Model) In(name ModeName) bool { return m.mode.Name() == name }
 
-// SetMode changes the mode, and keeps the run. If a Recording appears or disappears, the caller must change Number, and
-// then seek.
-func (m *Model) SetMode(mode Mode) { m.mode = mode }
+// SetMode changes the mode, and keeps the run. If a Recording appears or disappears, the caller must seek next.
+func (m *Model) SetMode(mode Mode) {
+	if m.mode.Recording() != nil || mode.Recording() != nil {
+		m.Generation++
+	}
+	m.mode = mode
+}
 
 // showRecorded shows an event of the mode's Recording.
 func (m *Model) showRecorded(event int) {

@@ -42,14 +42,14 @@ func (m *Model) SetClock(at core.Time) {
 	}
 }
 
-// firstIndex returns the index of the first event that is worth showing: the mode's opening, or else the first one
+// firstIndex returns the index of the first event that is worth showing: the one that the mode chooses, or else the first one
 // that is not a core.Mend, which can come before any node exists.
 func (m *Model) firstIndex() int {
 	if m.mode.Recording() != nil {
 		return 1
 	}
 	line := m.history.Line()
-	if opening := m.mode.Opening(); opening != history.Start {
+	if opening := m.mode.FirstEvent(); opening != history.Start {
 		if i := slices.Index(line, opening); i >= 0 {
 			return i + 1
 		}

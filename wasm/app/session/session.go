@@ -15,7 +15,10 @@ import (
 
 // Model is the run on the page and the event of it that is shown.
 type Model struct {
-	Number int         // differs for each run, because EventIDs are valid only within one
+	// Generation changes whenever another run or recording is shown. Caches need it, because the same EventID then means
+	// another event.
+	Generation int
+
 	Frame  *view.Frame // after the current event
 	Before *view.Frame // before the current event; at the start, the same as Frame
 
@@ -85,7 +88,7 @@ func (m *Model) Start(r *script.Runner) error {
 	if m.history != nil {
 		m.hooks.RunEnding()
 	}
-	m.Number++
+	m.Generation++
 	m.history, m.runner, m.mode, m.goal, m.Playing = h, *r, FreePlay{}, goal{}, false
 	m.hooks.RunStarted()
 	m.showEvent(before)

@@ -17,13 +17,13 @@ func (m *Model) FileActions() []action.Action {
 			Do:      action.Simple(m.saveLesson),
 		},
 		{
-			ID: action.SaveRun, Label: "Save the run", Menu: "Run", Help: "Save the run and all its branches as a file",
+			ID: action.SaveRun, Label: "Save the run", MenuTestID: "Run", Help: "Save the run and all its branches as a file",
 			Do: action.Simple(func() {
 				m.window.Send(browser.Download{Name: "run.graft", Type: "application/octet-stream", Bytes: m.autosave.Bytes()})
 			}),
 		},
 		{
-			ID: action.SaveScript, Label: "Save as a script", Menu: "Run", Help: "Save the events up to here as a script for the command line",
+			ID: action.SaveScript, Label: "Save as a script", MenuTestID: "Run", Help: "Save the events up to here as a script for the command line",
 			NeedsRun: true,
 			Do: action.Simple(func() {
 				m.window.Send(browser.Download{Name: "run.txt", Type: "text/plain", Bytes: []byte(m.session.CheckedScript())})
@@ -47,7 +47,7 @@ const handoutHelp = "Save one picture of the nodes, the logs and the text, for p
 // exportAction returns an action that saves the run up to the current event in a format of core/export. The worker
 // writes it, because all the formats together would make the page a tenth larger.
 func (m *Model) exportAction(id action.ID, kind, label, help, file, mediaType string) action.Action {
-	return action.Action{ID: id, Label: label, Help: help, Menu: "Run", NeedsRun: true, Do: action.Simple(func() {
+	return action.Action{ID: id, Label: label, Help: help, MenuTestID: "Run", NeedsRun: true, Do: action.Simple(func() {
 		m.window.Send(browser.Export{Kind: kind, Name: file, Type: mediaType, Saved: m.autosave.Bytes()})
 	})}
 }
@@ -55,7 +55,7 @@ func (m *Model) exportAction(id action.ID, kind, label, help, file, mediaType st
 // pictureAction returns an action that saves a picture. The file's name says of which part of the page, and in which format.
 func (m *Model) pictureAction(id action.ID, menu, label, help, file string) action.Action {
 	root, format, _ := strings.Cut(file, ".")
-	return action.Action{ID: id, Label: label, Help: help, Menu: menu, Do: action.Simple(func() {
+	return action.Action{ID: id, Label: label, Help: help, MenuTestID: menu, Do: action.Simple(func() {
 		m.window.Send(browser.SavePicture{Root: root, Name: file, PNG: format == "png"})
 	})}
 }

@@ -58,7 +58,7 @@ const QRCodeLengthMax = 1_000
 // SharesLesson reports whether to share the lesson rather than the run: there is a lesson, and the user has
 // not left it for a run of their own.
 func (m *Model) SharesLesson() bool {
-	return m.lessons.Player().HasLesson() && !m.lessons.Player().Left()
+	return m.lessons.Player().HasLesson() && !m.lessons.Player().LeftScript()
 }
 
 // Links returns the names of the values with links, beginning with the one that the user most likely wants. Authors

@@ -76,7 +76,7 @@ func (m *Model) goToBranch(text string) error {
 		return fmt.Errorf("branch %q: %w", text, action.ErrGone)
 	}
 	m.session.Pause()
-	m.notices.DismissIf(func(a action.Act) bool { return a.ID == action.GoToBranch }) // It is about the branch that the user leaves.
+	m.notices.DismissIf(func(a action.Invocation) bool { return a.ID == action.GoToBranch }) // It is about the branch that the user leaves.
 	if err := m.session.Seek(history.EventID(id)); err != nil {
 		return err
 	}

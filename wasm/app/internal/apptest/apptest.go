@@ -60,7 +60,7 @@ func (p *Page) Do(t testing.TB, actions []action.Action, id action.ID, arg strin
 	table.Register(actions...)
 	a, exists := table.ByID(id)
 	require.True(t, exists && a.Enabled(), "%s is not possible", id)
-	return table.Run(action.Act{ID: id, Arg: arg})
+	return table.Run(action.Invocation{ID: id, Arg: arg})
 }
 
 // Requests empties the window's queue, and returns the requests of one type.

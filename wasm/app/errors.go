@@ -1,0 +1,49 @@
+package app
+
+import (
+	"errors"
+
+	"glassraft/core"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/command"
+	"glassraft/wasm/app/editor"
+	"glassraft/wasm/app/link"
+	"glassraft/wasm/app/notice"
+	"glassraft/wasm/app/transaction"
+)
+
+// showError passes the error of a refused message to the part that shows it.
+func (m *Model) showError(msg Msg, err error) {
+	_, panicked := errors.AsType[*transaction.Panic](err)
+	about, _ := errors.AsType[core.ArgumentError](err)
+	switch {
+	case panicked, errors.Is(err, link.ErrBroken):
+		return // A banner already says so.
+	case m.Dialogs.IsOpen() && submitsDialog(msg):
+		m.Dialogs.ShowError(err)
+		return
+	case about.Argument == command.RequestField:
+		m.Commands.RequestError = err.Error()
+	case about.Argument == editor.Field:
+		m.Editor.ShowError(about.Err)
+	}
+	m.Notices.Error = err.Error()
+}
+
+// submitsDialog reports whether a message answers the open dialog.
+func submitsDialog(msg Msg) bool {
+	act, _ := msg.(Act)
+	_, is := msg.(Submit)
+	return is || act.ID == action.PickMatch || act.ID == action.Find
+}
+
+// showPanic tells the user about a bug in Glassraft.
+func (m *Model) showPanic() {
+	const text = "Something went wrong inside Glassraft, but your run and your script are safe."
+	m.revision++
+	m.Dialogs.Menu = ""
+	m.Notices.Show(text, notice.NewButton("Save the run as a file", action.SaveRun, ""))
+	if m.Dialogs.IsOpen() { // The dialog covers the banner.
+		m.Dialogs.ShowError(errors.New(text))
+	}
+}
