@@ -27,7 +27,7 @@ func Accounts(sources []Source) ([]*recording.Account, error) {
 		}
 	}
 	if len(all) == 0 {
-		return nil, errors.Join(append(r.readErrors[:min(len(r.readErrors), missingMax)], ErrNoRaft)...)
+		return nil, errors.Join(append(r.readErrors[:min(len(r.readErrors), listedReadErrorsMax)], ErrNoRaft)...)
 	}
 	addQuotes(all, sources)
 	return all, nil
@@ -40,7 +40,7 @@ func withUniqueNames(sources []Source) []Source {
 	taken, twins := map[string]bool{}, map[string]int{}
 	for i, s := range sources {
 		base := path.Base(quote.Escape(s.Name))
-		for strings.HasSuffix(base, ".gz") { // A log may be compressed twice.
+		for strings.HasSuffix(base, ".gz") { // A log may have been compressed twice.
 			base = strings.TrimSuffix(base, ".gz")
 		}
 		s.Name = base
@@ -62,18 +62,19 @@ func (an *analysis) account() *recording.Account {
 		Report:    an.report(Options{}).passages(play),
 		Anonymous: an.report(Options{Anonymous: true}).String(),
 	}
-	if first := an.gapBefore(0); len(an.gaps) == 0 && first != nil { // There was no trouble, but an election can be shown.
+	if first := an.gapEndedByTerm(0); len(an.gaps) == 0 && first != nil { // No leader was lost, so offer a script of the first election instead.
 		a.Report[0].Script = play(first)
 	}
 	a.Text = a.Report.String()
 	return a
 }
 
-// momentsMax limits the moments of an account: a page cannot show more of them in any useful way.
+// momentsMax limits the number of moments in an account's timeline, because the page cannot usefully show
+// more.
 const momentsMax = 50_000
 
-// truncateRecording keeps the last count moments of a recording. Before them it keeps each node's last
-// earlier moment, which has the node's state.
+// truncateRecording shortens a recording to its last count moments. It also keeps each node's latest moment
+// before those, so that the node's state is still known.
 func truncateRecording(r *recording.Recording, count int) *recording.Recording {
 	skip := len(r.Moments) - count
 	if skip <= 0 {
@@ -109,7 +110,8 @@ const (
 	quoteBytesMax = 2_000
 )
 
-// addQuotes adds the text of the lines that accounts cite, those of the reports first.
+// addQuotes reads the logs again and adds the text of each cited line to the accounts. If an account cites
+// more than quotesMax lines, those in its report take priority over those in its timeline.
 func addQuotes(accounts []*recording.Account, sources []Source) {
 	cited := map[recording.Line][]*recording.Account{}
 	for _, a := range accounts {
@@ -130,7 +132,7 @@ func addQuotes(accounts []*recording.Account, sources []Source) {
 		}
 	}
 	for _, s := range sources[:min(len(sources), filesMax)] {
-		_ = s.read(func(from io.Reader) error { // If this fails, the report says so.
+		_ = s.read(func(from io.Reader) error { // The report already mentions logs that cannot be read.
 			record.Lines(from, func(number int, text []byte) bool {
 				line := Line{File: s.Name, Number: number}
 				for _, a := range cited[line] {

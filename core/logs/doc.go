@@ -18,6 +18,8 @@
 // and internal/fact knows etcd's messages.
 //
 //	r := logs.NewReader()
-//	err := r.Read("etcd-1.log", file)
+//	if err := r.Read("etcd-1.log", file); err != nil {
+//		log.Fatal(err)
+//	}
 //	fmt.Println(r.Explain(logs.Options{}))
 package logs

@@ -11,42 +11,42 @@ import (
 // analysis holds the facts of one cluster and everything that is inferred from them.
 type analysis struct {
 	reader    *Reader
-	members   []*member // by name
+	members   []*member // sorted by name
 	byID      map[fact.ID]*member
-	facts     []*fact.Fact // by time
-	secondary []*fact.Fact // in the order of reading
-	sources   map[int]bool // the indexes of the files that the facts are from
+	facts     []*fact.Fact // sorted by time
+	secondary []*fact.Fact // facts that are harmless or only symptoms of others, in the order they were read
+	sources   map[int]bool // the set of files that the facts came from, as indexes in Reader.files
 	start     record.Time  // the time of the first fact
 	end       record.Time  // the time of the last line
 
 	zone  record.Time // the offset of the logs' times from UTC
-	zoned bool        // the logs state their zone
+	zoned bool        // the logs state their time zone
 
-	electionTimeout record.Time         // the election timeout that a log named last, else etcd's default
-	elections       []*election         // by term
-	leaderships     []*leadership       // by term
-	absences        []*absence          // by time
-	leaderless      []*leaderlessPeriod // by time
-	memberships     []membership        // by time
-	margins         []quorumMargin      // by time
-	gaps            []*leaderGap        // by time
-	outages         []*outage           // by time
+	electionTimeout record.Time         // the election timeout that the logs state last, or else etcd's default
+	elections       []*election         // sorted by term
+	leaderships     []*leadership       // sorted by term
+	absences        []*absence          // sorted by time
+	leaderless      []*leaderlessPeriod // sorted by time
+	memberships     []membership        // sorted by time
+	margins         []quorumMargin      // sorted by time
+	gaps            []*leaderGap        // sorted by time
+	outages         []*outage           // sorted by time
 
-	unexplained  unexplainedLines
-	onlyWarnings bool // it is reported only because the logs have warnings
+	unexplained     unexplainedLines
+	hasOnlyWarnings bool // the cluster gets a report only because its logs contain warnings
 }
 
-// member is a member of the cluster, even if its own log is missing.
+// member holds what the logs show about one etcd member, whose own log may be missing.
 type member struct {
 	id        fact.ID
 	name      string
-	facts     []*fact.Fact // the facts of its own log, by time
-	processes []process    // its processes, if its log shows them
-	hasLog    bool         // its own log was read
+	facts     []*fact.Fact // the facts from the member's own log, sorted by time
+	processes []process    // the member's etcd processes, as far as its log shows them
+	hasLog    bool         // the member's own log is among those that were read
 
-	peerReports []*fact.Fact // the other members' facts about their connections to it, by time
+	peerReports []*fact.Fact // the facts that other members logged about their connections to this one, sorted by time
 
-	clockOffset record.Time // how far its clock was ahead of the others
+	clockOffset record.Time // how far the member's clock was ahead of the other members' clocks
 	clockError  record.Time // the uncertainty of clockOffset
 }
 
@@ -60,7 +60,7 @@ func (r *Reader) analyse() []*analysis {
 		return r.analyses
 	}
 	r.alignYears()
-	r.alignParts()
+	r.alignRotatedFiles()
 	r.assignWriters()
 	all := r.groupByCluster()
 	r.analyses = all
@@ -108,15 +108,15 @@ func (r *Reader) groupByCluster() []*analysis {
 		if f.Kind.IsSecondary() {
 			continue
 		}
-		anyone := cmp.Or(f.Member, f.Peer)
-		join(anyone, f.Peer)
+		anchor := cmp.Or(f.Member, f.Peer)
+		join(anchor, f.Peer)
 		for _, id := range f.Voters {
-			join(anyone, id)
+			join(anchor, id)
 		}
 		for _, id := range f.Learners {
-			join(anyone, id)
+			join(anchor, id)
 		}
-		ofStream[f.Stream] = cmp.Or(ofStream[f.Stream], anyone)
+		ofStream[f.Stream] = cmp.Or(ofStream[f.Stream], anchor)
 	}
 	var all []*analysis
 	byRoot := map[fact.ID]*analysis{}
@@ -138,7 +138,7 @@ func (r *Reader) groupByCluster() []*analysis {
 	for _, f := range secondary {
 		if s := byRoot[root(cmp.Or(f.Member, f.Peer, ofStream[f.Stream]))]; s != nil {
 			s.secondary = append(s.secondary, f)
-		} else { // nothing says which cluster the line belongs to
+		} else { // the line cannot be attributed to any cluster
 			r.orphans = append(r.orphans, f)
 		}
 	}
@@ -177,7 +177,7 @@ func (an *analysis) add(f *fact.Fact) {
 	}
 }
 
-// member returns a member by its id, nil for 0.
+// member returns the member with the given id, and creates it if it is new. It returns nil for id 0.
 func (an *analysis) member(id fact.ID) *member {
 	if id == 0 {
 		return nil
@@ -191,13 +191,12 @@ func (an *analysis) member(id fact.ID) *member {
 	return m
 }
 
-// factsBetween returns the facts from one time to another, both included. They must be sorted. It uses
-// binary search, because logs can be long.
+// factsBetween returns the facts whose times are in [from, to]. facts must be sorted by time.
 func factsBetween(facts []*fact.Fact, from, to record.Time) []*fact.Fact {
 	return sliceBetween(facts, from, to, func(f *fact.Fact) record.Time { return f.At })
 }
 
-// sliceBetween returns the part of a list from one time to another, both included. The list must be
+// sliceBetween returns the elements whose times are in [from, to], using binary search. The list must be
 // sorted by time.
 func sliceBetween[E any](all []E, from, to record.Time, timeOf func(E) record.Time) []E {
 	byTime := func(e E, at record.Time) int { return cmp.Compare(timeOf(e), at) }
@@ -206,7 +205,7 @@ func sliceBetween[E any](all []E, from, to record.Time, timeOf func(E) record.Ti
 	return all[first:max(first, last)]
 }
 
-// sort puts everything in order of time, after the clocks have been aligned.
+// sort sorts the facts and processes by time, and sets start and end. The clocks must have been aligned.
 func (an *analysis) sort() {
 	order := an.reader.fileOrder()
 	byTime := func(a, b *fact.Fact) int {

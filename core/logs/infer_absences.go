@@ -12,19 +12,19 @@ import (
 type absence struct {
 	member   *member
 	from, to record.Time
-	returned bool // it came back before the logs end
+	returned bool // the member came back before the end of the logs
 
-	signal     *fact.Fact // the signal of a planned stop
-	fatal      *fact.Fact // its fatal error
-	disconnect *fact.Fact // the first connection that broke
+	signal     *fact.Fact // the line about the stop signal, if the stop was planned
+	fatal      *fact.Fact // the fatal error that ended the process, if any
+	disconnect *fact.Fact // the first line in which a peer reports a broken connection to the member
 	fault      *fact.Fact // the line that best shows the kind of failure
-	last       *fact.Fact // the last fact of its own log; nil: its log does not show the end
-	contact    *fact.Fact // the line in which another member hears from it again
-	timedOut   bool       // its connections only timed out: it may have been cut off, frozen or without power
+	last       *fact.Fact // the last fact in the member's own log; nil if that log does not cover the stop
+	contact    *fact.Fact // the line in which a peer hears from the member again
+	timedOut   bool       // connections only timed out, so the member may have been cut off, frozen or powered off
 }
 
-// hasUnknownStart reports whether no log shows when the process ended. It did so after the last line of
-// its own log.
+// hasUnknownStart reports whether the start of the absence is unknown. The logs then only show that the
+// process ended some time after its last line.
 func (a *absence) hasUnknownStart() bool {
 	return a.disconnect == nil && a.signal == nil && a.fatal == nil
 }
@@ -50,7 +50,8 @@ func (an *analysis) collectPeerReports() {
 	}
 }
 
-// isContact reports whether a member could be reached again: a connection or a message proves it.
+// isContact reports whether a fact proves that its peer was reachable: a connection was established or a
+// message arrived.
 func isContact(f *fact.Fact) bool {
 	switch f.Kind {
 	case fact.PeerActive, fact.Connected, fact.GotVote, fact.GotRefusal, fact.Voted, fact.RefusedVote, fact.IgnoredVoteRequest, fact.HeardHigherTerm, fact.IgnoredLowerTerm:
@@ -59,9 +60,9 @@ func isContact(f *fact.Fact) bool {
 	return false
 }
 
-// isLostToAllPeers reports whether every log that overlaps an absence reports a lost connection to the
-// member. A member that is itself cut off reports all others, so at least one of them must still reach
-// another peer.
+// isLostToAllPeers reports whether all peers whose logs overlap an absence lost their connection to the
+// absent member. At least one of these peers must still reach some other member, because a peer that is
+// itself cut off reports everyone as lost.
 func (an *analysis) isLostToAllPeers(a *absence) bool {
 	reaches := false
 	for _, m := range an.members {
@@ -86,8 +87,9 @@ func (an *analysis) isLostToAllPeers(a *absence) bool {
 	return reaches
 }
 
-// findAbsences finds the processes that ended: between two processes in a log, after its end, or
-// without any log.
+// findAbsences finds the periods in which members were down or unreachable. It looks at the gaps between
+// the processes in each member's own log, and uses the peers' reports for the periods that this log does
+// not cover.
 func (an *analysis) findAbsences() {
 	an.collectPeerReports()
 	for _, m := range an.members {
@@ -96,7 +98,7 @@ func (an *analysis) findAbsences() {
 			an.findAbsencesFromPeers(m, an.start, an.end+1)
 			continue
 		}
-		if first := m.processes[0]; an.ranBefore(m) {
+		if first := m.processes[0]; an.logBeginsWithRestart(m) {
 			an.findAbsencesFromPeers(m, an.start, first.from)
 		}
 		for i, r := range m.processes {
@@ -113,8 +115,9 @@ func (an *analysis) findAbsences() {
 	slices.SortStableFunc(an.absences, func(a, b *absence) int { return cmp.Compare(a.from, b.from) })
 }
 
-// ranBefore reports whether the first process in a log continues an earlier one.
-func (an *analysis) ranBefore(m *member) bool {
+// logBeginsWithRestart reports whether a member's log begins with a restart, as opposed to the member's very first
+// start.
+func (an *analysis) logBeginsWithRestart(m *member) bool {
 	for _, f := range m.facts {
 		if f.Kind == fact.Started {
 			return f.Term > 0 && f.At-m.processes[0].from < record.Minute
@@ -123,8 +126,8 @@ func (an *analysis) ranBefore(m *member) bool {
 	return false
 }
 
-// collectEvidence finds the lines about the end of a process, in the member's own log and in the
-// others.
+// collectEvidence finds the lines that show how a process ended, in the member's own log and in those of
+// its peers.
 func (a *absence) collectEvidence(r process) {
 	for _, f := range factsBetween(a.member.facts, r.from, r.to) {
 		a.last = f
@@ -138,7 +141,7 @@ func (a *absence) collectEvidence(r process) {
 	if a.signal != nil {
 		return
 	}
-	for _, f := range factsBetween(a.member.peerReports, r.to-clockNoise, a.to) { // a process that still writes lines has not ended
+	for _, f := range factsBetween(a.member.peerReports, r.to-clockNoise, a.to) { // the process was still running until its last line
 		if isContact(f) {
 			continue
 		}
@@ -189,8 +192,8 @@ func (an *analysis) findAbsencesFromPeers(m *member, from, to record.Time) {
 	end(min(to, an.end), to <= an.end, nil)
 }
 
-// lastFactBefore returns a member's last fact before it went away. It returns nil if there is none, or if the
-// member may then have got a stop signal: in merged logs, that line doesn't name the member.
+// lastFactBefore returns a member's last fact before the given time. It returns nil if there is none, or if
+// the member may then have got a stop signal: in merged logs, that line doesn't name the member.
 func (an *analysis) lastFactBefore(m *member, at record.Time) *fact.Fact {
 	own := factsBetween(m.facts, an.start, at)
 	stray := func(f *fact.Fact) bool { return f.Kind == fact.Signal && f.Member == 0 }
@@ -200,20 +203,21 @@ func (an *analysis) lastFactBefore(m *member, at record.Time) *fact.Fact {
 	return own[len(own)-1]
 }
 
-// hostWasUp reports whether the host still refused connections when the process was gone.
+// hostWasUp reports whether the member's host stayed up after the process ended, which refused connections
+// prove.
 func (a *absence) hostWasUp() bool {
 	return a.fault != nil && a.fault.Fault == fact.FaultRefused && a.disconnect.Fault != fact.FaultTimeout
 }
 
 // leaderlessPeriod is a period in which a running member knew no leader.
 type leaderlessPeriod struct {
-	member   *member
-	from, to record.Time
-	lost     *fact.Fact
-	found    *fact.Fact // the line in which it found a leader; nil if its log ends before
+	member    *member
+	from, to  record.Time
+	lostLine  *fact.Fact
+	foundLine *fact.Fact // the line in which the member learned of a leader again; nil if there is none
 
-	// firstContact is when it first heard from another member again. Until then it cannot know
-	// whether the others had a leader.
+	// firstContact is when the member first heard from a peer again. Until then, its log cannot show
+	// whether the peers had a leader.
 	firstContact record.Time
 }
 
@@ -231,13 +235,13 @@ func (an *analysis) findLeaderlessPeriods() {
 			switch f.Kind {
 			case fact.LostLeader:
 				if l == nil {
-					l = &leaderlessPeriod{member: m, from: f.At, lost: f, to: an.end, firstContact: an.end}
+					l = &leaderlessPeriod{member: m, from: f.At, lostLine: f, to: an.end, firstContact: an.end}
 					an.leaderless = append(an.leaderless, l)
 				}
 				continue
 			case fact.LearnedLeader, fact.ChangedLeader, fact.BecameLeader, fact.Started:
 				if l != nil {
-					l.to, l.found, l.firstContact = f.At, f, min(l.firstContact, f.At)
+					l.to, l.foundLine, l.firstContact = f.At, f, min(l.firstContact, f.At)
 				}
 				l = nil
 			case fact.Voted, fact.RefusedVote, fact.IgnoredVoteRequest, fact.GotVote, fact.GotRefusal, fact.HeardHigherTerm, fact.IgnoredLowerTerm:

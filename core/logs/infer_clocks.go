@@ -5,8 +5,8 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// unbounded is larger than any offset between two clocks.
-const unbounded = 1000 * 365 * record.Day
+// infiniteOffset is larger than any offset between two clocks.
+const infiniteOffset = 1000 * 365 * record.Day
 
 // clockNoise is the largest clock offset that needs no correction.
 const clockNoise = 5 * record.Millisecond
@@ -14,7 +14,7 @@ const clockNoise = 5 * record.Millisecond
 // offsetBounds is the range of possible offsets between two clocks.
 type offsetBounds struct{ low, high record.Time }
 
-var unknownOffset = offsetBounds{-unbounded, unbounded}
+var unknownOffset = offsetBounds{-infiniteOffset, infiniteOffset}
 
 func (b offsetBounds) includesZero() bool { return b.low <= clockNoise && b.high >= -clockNoise }
 
@@ -23,9 +23,9 @@ func (b offsetBounds) estimate() (by, within record.Time) {
 	switch {
 	case b.includesZero():
 		return 0, 0
-	case b.low <= -unbounded/2:
+	case b.low <= -infiniteOffset/2:
 		return b.high, 0
-	case b.high >= unbounded/2:
+	case b.high >= infiniteOffset/2:
 		return b.low, 0
 	}
 	return (b.low + b.high) / 2, (b.high - b.low).Abs() / 2
@@ -50,7 +50,7 @@ func (an *analysis) alignClocks() {
 				zeros++
 			}
 		}
-		if m.hasLog && zeros > agreeing { // the clock that most others agree with is the right one
+		if m.hasLog && zeros > agreeing { // the reference clock is the one that agrees with the most others
 			root, agreeing = i, zeros
 		}
 	}
@@ -67,16 +67,16 @@ func (an *analysis) alignClocks() {
 	an.sort()
 }
 
-// clockBounds returns the bounds of each member's clock offset (second index) from each other's (first
-// index). Each message gives a bound for two members, and Floyd-Warshall combines them.
+// clockBounds returns a matrix whose element [i][j] bounds how far member j's clock is ahead of member i's.
+// Each message gives a bound for one pair of members, and the Floyd-Warshall algorithm combines these.
 func (an *analysis) clockBounds() [][]offsetBounds {
-	most := an.transitTimes()
+	maxAhead := an.transitTimes()
 	n := len(an.members)
 	if n <= transitiveMembersMax {
 		for via := range n {
 			for i := range n {
 				for j := range n {
-					most[i][j] = min(most[i][j], most[i][via]+most[via][j])
+					maxAhead[i][j] = min(maxAhead[i][j], maxAhead[i][via]+maxAhead[via][j])
 				}
 			}
 		}
@@ -85,14 +85,14 @@ func (an *analysis) clockBounds() [][]offsetBounds {
 	for i := range n {
 		all[i] = make([]offsetBounds, n)
 		for j := range n {
-			all[i][j] = offsetBounds{-most[j][i], most[i][j]}
+			all[i][j] = offsetBounds{-maxAhead[j][i], maxAhead[i][j]}
 		}
 	}
 	return all
 }
 
-// transitiveMembersMax limits the size of a cluster for which bounds are combined, which takes cubic
-// time.
+// transitiveMembersMax is the size of the largest cluster for which clockBounds runs Floyd-Warshall, which
+// takes cubic time.
 const transitiveMembersMax = 50
 
 // transitTimes returns the shortest apparent latency from each member to each other: the real latency
@@ -105,14 +105,14 @@ func (an *analysis) transitTimes() [][]record.Time {
 		}
 	}
 	index := map[fact.ID]int{}
-	most := make([][]record.Time, len(an.members))
+	maxAhead := make([][]record.Time, len(an.members))
 	for i, m := range an.members {
 		index[m.id] = i
-		most[i] = make([]record.Time, len(an.members))
-		for j := range most[i] {
-			most[i][j] = unbounded
+		maxAhead[i] = make([]record.Time, len(an.members))
+		for j := range maxAhead[i] {
+			maxAhead[i][j] = infiniteOffset
 		}
-		most[i][i] = 0
+		maxAhead[i][i] = 0
 	}
 	type arrival struct {
 		messageKey
@@ -131,9 +131,9 @@ func (an *analysis) transitTimes() [][]record.Time {
 			took += record.Second
 		}
 		from, to := index[f.Peer], index[f.Member]
-		most[from][to] = min(most[from][to], took)
+		maxAhead[from][to] = min(maxAhead[from][to], took)
 	}
-	return most
+	return maxAhead
 }
 
 // sentMessage returns the message that a fact shows being sent. It ignores pre-votes, because several
@@ -144,7 +144,7 @@ func sentMessage(f *fact.Fact) (messageKey, bool) {
 	case fact.AskedForVote, fact.Voted, fact.RefusedVote:
 		return m, !f.PreVote && f.Peer != f.Member && f.Member != 0
 	case fact.BecameLeader:
-		m.to = 0 // a broadcast
+		m.to = 0 // a new leader announces itself to all members
 		return m, f.Member != 0
 	}
 	return messageKey{}, false

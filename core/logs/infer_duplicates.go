@@ -9,14 +9,14 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// span is the period that a stream covers for a member.
-type span struct {
+// streamSpan is the period for which a stream has lines of one member.
+type streamSpan struct {
 	stream   int
 	from, to record.Time
 }
 
-// dropDuplicates drops the facts that another stream has, too: people pass the same log twice, or a part
-// of it and the whole.
+// dropDuplicates removes facts that occur in more than one stream. Users sometimes pass the same log twice,
+// or both a log and an excerpt of it.
 func (an *analysis) dropDuplicates() {
 	overlapping := an.overlappingMembers()
 	type place struct {
@@ -25,7 +25,7 @@ func (an *analysis) dropDuplicates() {
 	}
 	kept, seen, drop := map[string]int{}, map[place]int{}, map[*fact.Fact]bool{}
 	for _, f := range an.facts {
-		if !overlapping[f.Member] || f.Member == 0 && f.Coarse { // two members can write the same within a second
+		if !overlapping[f.Member] || f.Member == 0 && f.Coarse { // different members can log identical lines in the same second
 			continue
 		}
 		same := *f
@@ -50,18 +50,18 @@ func (an *analysis) dropDuplicates() {
 
 // overlappingMembers returns the members for which several streams cover the same period.
 func (an *analysis) overlappingMembers() map[fact.ID]bool {
-	spans := map[fact.ID][]span{}
+	spans := map[fact.ID][]streamSpan{}
 	for _, f := range an.facts {
 		of := spans[f.Member]
 		if last := len(of) - 1; last >= 0 && of[last].stream == f.Stream {
 			of[last].from, of[last].to = min(of[last].from, f.At), max(of[last].to, f.At)
 			continue
 		}
-		spans[f.Member] = append(of, span{f.Stream, f.At, f.At})
+		spans[f.Member] = append(of, streamSpan{f.Stream, f.At, f.At})
 	}
 	overlapping := map[fact.ID]bool{}
 	for id, of := range spans {
-		slices.SortFunc(of, func(a, b span) int { return cmp.Compare(a.from, b.from) })
+		slices.SortFunc(of, func(a, b streamSpan) int { return cmp.Compare(a.from, b.from) })
 		end := of[0].to
 		for _, next := range of[1:] {
 			overlapping[id] = overlapping[id] || next.from < end

@@ -11,7 +11,7 @@ import (
 // election holds the known candidacies of one term.
 type election struct {
 	term        uint64
-	candidacies []*candidacy // by time
+	candidacies []*candidacy // sorted by time
 }
 
 // candidacy is one member's attempt to be elected.
@@ -19,15 +19,15 @@ type candidacy struct {
 	candidate *member
 	term      uint64
 	at        record.Time
-	began     *fact.Fact // the candidate's line, or that of the first member that heard from it
-	confirmed bool       // the candidate's own log shows it
+	began     *fact.Fact // the candidate's own line or, without it, the first line of a peer about the candidacy
+	confirmed bool       // the candidacy appears in the candidate's own log
 	transfer  *fact.Fact // the MsgTimeoutNow of a leadership transfer, or nil
-	votes     []vote     // the votes that it got, including its own
+	votes     []vote     // the votes that the candidate received, including its own
 	refusals  []vote
 	won       bool
 }
 
-// vote is an answer to a candidate.
+// vote records a member's response to a vote request, whether granted or refused.
 type vote struct {
 	voter *member
 	proof *fact.Fact
@@ -89,8 +89,8 @@ func (c *candidacy) addVote(by *member, proof *fact.Fact) {
 	}
 }
 
-// addRefusal adds a refusal. The refusing member's own line is the better proof, because it has
-// the reason.
+// addRefusal records that a member refused its vote. It prefers that member's own line as proof, because
+// the line gives the reason.
 func (c *candidacy) addRefusal(by *member, proof *fact.Fact) {
 	i := slices.IndexFunc(c.refusals, func(v vote) bool { return v.voter == by })
 	switch {
@@ -113,13 +113,13 @@ func (c *candidacy) supporters() (others []vote) {
 
 // leadership is the period in which a member led a term.
 type leadership struct {
-	term         uint64 // 0: unknown, an earlier term than the next
+	term         uint64 // 0 if the term is unknown, which can happen with predatesLogs
 	leader       *member
 	from         record.Time
-	confirmed    bool // the leader's own log says when it began
+	confirmed    bool // the start time comes from the leader's own log
 	began        *fact.Fact
-	ended        *fact.Fact // the leader's own line; nil: its log does not show the end
-	predatesLogs bool       // it began before the logs
+	ended        *fact.Fact // the line in which the leader stepped down; nil if its log has none
+	predatesLogs bool       // the leadership began before the start of the logs
 }
 
 // findLeaderships finds the leader of each term, and when each leader stepped down.
@@ -128,7 +128,7 @@ func (an *analysis) findLeaderships() {
 		term uint64
 		id   fact.ID
 	}
-	known := map[key]*leadership{} // the key with term 0 has a member's first leadership
+	known := map[key]*leadership{} // a member's first leadership is also stored under term 0
 	add := func(r *leadership) *leadership {
 		an.leaderships = append(an.leaderships, r)
 		known[key{r.term, r.leader.id}] = r
@@ -137,7 +137,7 @@ func (an *analysis) findLeaderships() {
 		}
 		return r
 	}
-	old := map[fact.ID]uint64{} // the term of each member before its current one
+	old := map[fact.ID]uint64{} // each member's term before its latest term change
 	for _, f := range an.facts {
 		switch f.Kind {
 		case fact.StartedElection, fact.HeardHigherTerm:
@@ -167,14 +167,14 @@ func (an *analysis) findLeaderships() {
 	an.findStepDowns()
 }
 
-// findStepDowns finds the lines in which leaders stepped down. It reads each member's facts once and keeps a list of its open
-// leaderships, because a search for each would take quadratic time in logs with thousands of terms.
+// findStepDowns finds the lines in which leaders stepped down. It makes one pass over each member's facts,
+// because a separate search for each leadership would take quadratic time in logs with thousands of terms.
 func (an *analysis) findStepDowns() {
-	began := map[*fact.Fact]*leadership{} // by the leader's own line
+	began := map[*fact.Fact]*leadership{} // keyed by the line in which the leader reports its own election
 	others := map[*member][]*leadership{}
 	for _, r := range an.leaderships {
 		if r.began.Member == r.leader.id && began[r.began] == nil && r.began.At == r.from {
-			began[r.began] = r // times can be equal, so the place in the log counts
+			began[r.began] = r // timestamps can be equal, so go by the order of the lines
 		} else {
 			others[r.leader] = append(others[r.leader], r)
 		}
@@ -182,7 +182,7 @@ func (an *analysis) findStepDowns() {
 	for _, m := range an.members {
 		coming := others[m]
 		slices.SortStableFunc(coming, func(a, b *leadership) int { return cmp.Compare(a.from, b.from) })
-		var open []*leadership // by term
+		var open []*leadership // the leaderships that have begun but not ended, sorted by term
 		begin := func(r *leadership) {
 			i, _ := slices.BinarySearchFunc(open, r, func(a, b *leadership) int { return cmp.Compare(a.term, b.term) })
 			open = slices.Insert(open, i, r)

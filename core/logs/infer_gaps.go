@@ -8,20 +8,20 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// leaderGap is a period without a working leader: between two leaders, or while a leader could do
-// nothing.
+// leaderGap is a period without a working leader: either there was none, or the leader could not make
+// progress.
 type leaderGap struct {
 	before, after *leadership // after is nil if no leader follows in the logs
 	from, to      record.Time
 	cause         gapCause
 	disruptor     *member      // the member whose higher term deposed the leader, or probably did
-	missedBy      *member      // the member that missed the change of leader, if no other log shows it; may be the old leader
-	absences      []*absence   // the absence of the leader, or those of the members that the majority lacked
+	missedBy      *member      // the member whose log is the only evidence of the leader change, which it missed; may be the old leader
+	absences      []*absence   // the leader's absence, or the absences that cost it the majority
 	evidence      []*fact.Fact // the lines that show the cause
 	stall         record.Time  // how long the leader's disk or process froze
 	failed        []*candidacy // the candidacies that failed
-	coarse        bool         // from or to is only known to the second
-	beganEarlier  bool         // it began before from, at an unknown time
+	coarse        bool         // from or to has a resolution of only one second
+	beganEarlier  bool         // the gap began at some unknown time before from
 }
 
 // length returns how long there was no leader.
@@ -40,8 +40,8 @@ func (g *leaderGap) likelyCause() gapCause {
 	return g.cause
 }
 
-// missingNoun returns what the cluster lacked, for a sentence. A leader that has lost its majority or is frozen
-// keeps its role for a while.
+// missingNoun returns the noun that completes "the cluster had no ...". It is not always "leader", because
+// a leader that is frozen or has lost its majority keeps its role for a while.
 func (g *leaderGap) missingNoun() string {
 	switch g.cause {
 	case causeNoQuorum:
@@ -52,7 +52,8 @@ func (g *leaderGap) missingNoun() string {
 	return "leader"
 }
 
-// gapCause is why a leader was lost. commonReason, causeClause and explainCause put it into words.
+// gapCause is the reason why a leader was lost. Its wordings are in commonReason, causeClause and
+// explainCause.
 type gapCause uint8
 
 const (
@@ -66,7 +67,7 @@ const (
 	causeUnreachable          // the leader's messages did not arrive
 )
 
-// findGaps finds the times without a leader and their causes.
+// findGaps finds the periods without a working leader, and their causes.
 func (an *analysis) findGaps() {
 	for i, r := range an.leaderships {
 		var next *leadership
@@ -77,8 +78,8 @@ func (an *analysis) findGaps() {
 		if next != nil {
 			g.to = next.from
 			g.coarse = next.began.Coarse
-		} else if r.ended == nil && an.absenceAt(r.leader, an.end) == nil && !an.lostByAll(r) {
-			continue // it is still the leader when the logs end
+		} else if r.ended == nil && an.absenceAt(r.leader, an.end) == nil && !an.isLostByAllFollowers(r) {
+			continue // this leadership lasts until the end of the logs
 		}
 		an.findCause(g)
 		g.coarse = g.coarse || len(g.evidence) > 0 && g.evidence[0].Coarse
@@ -96,7 +97,7 @@ func (an *analysis) findGaps() {
 	}
 }
 
-// electionsFrom returns the elections from a term on.
+// electionsFrom returns the elections of the given term and all later ones.
 func (an *analysis) electionsFrom(term uint64) []*election {
 	i, _ := slices.BinarySearchFunc(an.elections, term, func(e *election, term uint64) int { return cmp.Compare(e.term, term) })
 	return an.elections[i:]
@@ -111,11 +112,12 @@ func (an *analysis) absencesStartingIn(from, to record.Time) []*absence {
 	return sliceBetween(an.absences, from, to, func(a *absence) record.Time { return a.from })
 }
 
-// lostByAll reports whether every other member that has a log lost this leader and found none.
-func (an *analysis) lostByAll(r *leadership) bool {
+// isLostByAllFollowers reports whether the leader has no log of its own, and every member that has one lost this
+// leader and never found another.
+func (an *analysis) isLostByAllFollowers(r *leadership) bool {
 	lost := 0
 	for _, l := range an.leaderless {
-		if l.found == nil && l.lost.Peer == r.leader.id && l.from > r.from {
+		if l.foundLine == nil && l.lostLine.Peer == r.leader.id && l.from > r.from {
 			lost++
 		}
 	}
@@ -138,14 +140,14 @@ func (an *analysis) absenceAt(m *member, at record.Time) *absence {
 	return nil
 }
 
-// findCause finds out why the leader was lost and since when it could not do its work. The order
-// matters: the most reliable signs come first.
+// findCause determines why the leader was lost, and when it stopped working. It tries the detectors in
+// order, the most reliable first.
 func (an *analysis) findCause(g *leaderGap) {
 	r, leader := g.before, g.before.leader
 	noticed := g.to // when the first member noticed that the leader was gone
 	for _, l := range an.leaderlessStartingIn(r.from, g.to) {
-		if l.lost.Peer == leader.id {
-			noticed = min(noticed, an.noticedLeaderLoss(l))
+		if l.lostLine.Peer == leader.id {
+			noticed = min(noticed, an.leaderLossTime(l))
 		}
 	}
 	if r.ended != nil {
@@ -162,17 +164,17 @@ func (an *analysis) findCause(g *leaderGap) {
 		return
 	}
 	for _, l := range an.leaderlessStartingIn(r.from, g.to) {
-		if an.noticedLeaderLoss(l) != noticed || l.lost.Peer != leader.id {
+		if an.leaderLossTime(l) != noticed || l.lostLine.Peer != leader.id {
 			continue
 		}
-		g.evidence = append(g.evidence, l.lost)
+		g.evidence = append(g.evidence, l.lostLine)
 		switch {
 		case l.member == leader || g.beganEarlier:
-		case l.wasIsolated(an.electionTimeout) && l.found != nil && l.found.At == l.firstContact:
+		case l.wasIsolated(an.electionTimeout) && l.foundLine != nil && l.foundLine.At == l.firstContact:
 			g.beganEarlier, g.missedBy = true, l.member
 		case l.wasIsolated(an.electionTimeout):
 			g.beganEarlier, g.disruptor = true, l.member
-		default: // a follower gives its leader up after one election timeout
+		default: // the follower had already waited one election timeout before it reported the loss
 			g.from, g.beganEarlier = max(noticed-an.electionTimeout, r.from), true
 		}
 	}
@@ -183,27 +185,28 @@ func (an *analysis) findCause(g *leaderGap) {
 	case len(g.evidence) > 0:
 	case r.ended != nil:
 		g.evidence = append(g.evidence, r.ended)
-		if g.heardOfSuccessor() {
+		if g.learnedOfSuccessorLate() {
 			g.missedBy = leader
 		}
-	case g.after != nil && g.after.began.Kind == fact.ChangedLeader: // here, too, the follower waited for one election timeout
+	case g.after != nil && g.after.began.Kind == fact.ChangedLeader: // the follower had already waited one election timeout
 		g.evidence, g.from, g.beganEarlier = []*fact.Fact{g.after.began}, max(g.to-an.electionTimeout, r.from), true
 	case g.after != nil:
 		g.evidence, g.missedBy = []*fact.Fact{g.after.began}, an.byID[g.after.began.Member]
 	}
 }
 
-// heardOfSuccessor reports whether only the old leader's log shows the next one, which led already.
-func (g *leaderGap) heardOfSuccessor() bool {
+// learnedOfSuccessorLate reports whether the first evidence of the next leader is in the old leader's log, which
+// learned of it only after the election.
+func (g *leaderGap) learnedOfSuccessorLate() bool {
 	old, next := g.before, g.after
 	return next != nil && next.leader != old.leader && next.began.Member == old.leader.id &&
 		old.ended.Kind == fact.BecameFollower && old.ended.Term == next.term
 }
 
-// delayedVoteRequests returns the line about a burst of vote requests shortly before a time, or nil.
-// Their sender was cut off and campaigned again and again.
+// delayedVoteRequests returns the line about a burst of ignored vote requests shortly before the given
+// time, or nil. Such a burst shows that the sender had been cut off and had campaigned repeatedly.
 func (an *analysis) delayedVoteRequests(before record.Time) *fact.Fact {
-	attempts := 1 + uint32(record.Second/an.electionTimeout) // the elections that a member can start in a second
+	attempts := 1 + uint32(record.Second/an.electionTimeout) // the most elections that a member can start in one second
 	for _, f := range factsBetween(an.facts, before-2*an.electionTimeout, before) {
 		if f.Kind == fact.IgnoredVoteRequest && !f.PreVote && f.Count > attempts {
 			return f
@@ -212,9 +215,9 @@ func (an *analysis) delayedVoteRequests(before record.Time) *fact.Fact {
 	return nil
 }
 
-// noticedLeaderLoss returns the time from which a leaderless member knows that the others have no
-// leader either.
-func (an *analysis) noticedLeaderLoss(l *leaderlessPeriod) record.Time {
+// leaderLossTime returns the earliest time at which a leaderless period is evidence that the whole
+// cluster had no leader. For an isolated member, that is when it reached its peers again.
+func (an *analysis) leaderLossTime(l *leaderlessPeriod) record.Time {
 	if l.wasIsolated(an.electionTimeout) {
 		return l.firstContact
 	}
@@ -241,7 +244,7 @@ func (an *analysis) detectStop(g *leaderGap, noticed record.Time) bool {
 	for _, a := range an.absencesStartingIn(g.before.from, noticed) {
 		if a.member == g.before.leader && !a.timedOut {
 			g.cause, g.from, g.absences = causeStopped, a.from, []*absence{a}
-			if a.hasUnknownStart() && len(an.lostLeaderFacts(g)) > 0 { // Others heard it until one election timeout before.
+			if a.hasUnknownStart() && len(an.lostLeaderFacts(g)) > 0 { // The peers received heartbeats until one election timeout before they noticed.
 				g.from, g.beganEarlier = max(a.from, noticed-an.electionTimeout), true
 			}
 			return true
@@ -253,8 +256,8 @@ func (an *analysis) detectStop(g *leaderGap, noticed record.Time) bool {
 // lostLeaderFacts returns the lines in which the other members gave up on the leader.
 func (an *analysis) lostLeaderFacts(g *leaderGap) (lost []*fact.Fact) {
 	for _, l := range an.leaderlessStartingIn(g.before.from, g.to) {
-		if l.member != g.before.leader && l.lost.Peer == g.before.leader.id {
-			lost = append(lost, l.lost)
+		if l.member != g.before.leader && l.lostLine.Peer == g.before.leader.id {
+			lost = append(lost, l.lostLine)
 		}
 	}
 	return lost
@@ -266,13 +269,13 @@ func (an *analysis) detectQuorumLoss(g *leaderGap, _ record.Time) bool {
 			continue
 		}
 		g.cause, g.evidence = causeNoQuorum, []*fact.Fact{f}
-		g.from, g.beganEarlier = max(f.At-an.electionTimeout, g.before.from), true // it has heard no majority for an election timeout
+		g.from, g.beganEarlier = max(f.At-an.electionTimeout, g.before.from), true // the leader had already gone one election timeout without a quorum
 		if an.spareVotersAt(f.At) >= 0 {
 			return true // no log shows that the majority was down
 		}
 		g.absences = an.absentVoters(f.At)
 		for _, a := range g.absences {
-			if an.spareVotersAt(a.from) < 0 && !a.hasUnknownStart() { // this absence cost the majority
+			if an.spareVotersAt(a.from) < 0 && !a.hasUnknownStart() { // this absence left the cluster without a majority
 				g.from, g.beganEarlier = min(g.from, a.from), false
 				break
 			}
@@ -288,24 +291,24 @@ func (an *analysis) detectHigherTerm(g *leaderGap, _ record.Time) bool {
 			continue
 		}
 		if g.after != nil && g.after.term == f.PeerTerm {
-			return false // the next leader was elected without it
+			return false // the higher term is just that of the next leader, so it is not the cause
 		}
 		g.cause, g.from, g.disruptor, g.evidence = causeHigherTerm, f.At, an.byID[f.Peer], []*fact.Fact{f}
-		return !an.detectStall(g, f.At) // a slow leader also hears of higher terms
+		return !an.detectStall(g, f.At) // the higher term may only be a consequence of a stall
 	}
 	return false
 }
 
-// stallMax is the longest pause that is looked for.
+// stallMax is the longest disk write or process pause that the analysis looks for.
 const stallMax = record.Hour
 
-// detectStall finds a disk write or a pause of the leader that was in progress when the others lost it.
-// etcd reports both when they end, so their length has to be subtracted.
+// detectStall looks for a slow disk write or a process pause on the leader that was in progress when its
+// peers lost it. etcd logs both only when they end, so the start is the line's time minus the duration.
 func (an *analysis) detectStall(g *leaderGap, noticed record.Time) bool {
 	for _, f := range factsBetween(g.before.leader.facts, noticed-an.electionTimeout, noticed+stallMax) {
 		took := f.Took
 		if f.Kind == fact.LateHeartbeat {
-			took += an.electionTimeout / 10 // etcd counts from the second heartbeat that is missing
+			took += an.electionTimeout / 10 // etcd reports only the delay beyond two heartbeat intervals, so add one interval
 		}
 		if f.Took < an.electionTimeout/2 || f.At-took > noticed {
 			continue

@@ -8,10 +8,10 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// period is a time in which some kinds of warnings are to be expected.
+// period is an interval of time, including both ends.
 type period struct{ from, to record.Time }
 
-// periods may overlap until they are merged.
+// periods is a list of intervals, which may overlap unless the list comes from merged.
 type periods []period
 
 func (p periods) merged() (all periods) {
@@ -32,8 +32,8 @@ func (p periods) contain(at record.Time) bool {
 	return i < len(p) && p[i].from <= at
 }
 
-// knownCauses are the periods in which the analysis found something that causes warnings. Member 0 stands
-// for the whole cluster.
+// knownCauses maps each known cause of warnings to the periods in which it applied. Causes that affect the
+// whole cluster have member 0.
 type knownCauses map[knownCause]periods
 
 type knownCause struct {
@@ -44,44 +44,45 @@ type knownCause struct {
 type knownCauseKind uint8
 
 const (
-	knownAbsence      knownCauseKind = iota // down, frozen or cut off
-	knownMemberChange                       // about to start for the first time, or just removed
-	knownShutdown                           // shutting down on purpose
-	knownSlowDisk                           // in the middle of a slow write
+	knownAbsence      knownCauseKind = iota // the member is down, frozen or cut off
+	knownMemberChange                       // the member is about to start for the first time, or has just been removed
+	knownShutdown                           // the member is shutting down after a stop signal
+	knownSlowDisk                           // the member is waiting for a slow disk write
 	knownLeaderless                         // the whole cluster has no leader
-	knownQuorumLoss                         // the moment in which a leader steps down
+	knownQuorumLoss                         // the member steps down as leader because it has lost its quorum
 	knownOutage                             // clients' requests fail
 )
 
-// startDelayMax is how much later than the others a new member may start without that being trouble.
+// startDelayMax is how much later than its peers a new member may start before the warnings about it count
+// as a problem.
 const startDelayMax = record.Minute
 
 // knownCauses collects the known causes of warnings. Probes and timeouts report late, so most periods are
 // extended a little.
 func (an *analysis) knownCauses() knownCauses {
 	all := knownCauses{}
-	add := func(what knownCauseKind, who fact.ID, from, to record.Time) {
-		all[knownCause{what, who}] = append(all[knownCause{what, who}], period{from, to})
+	add := func(kind knownCauseKind, id fact.ID, from, to record.Time) {
+		all[knownCause{kind, id}] = append(all[knownCause{kind, id}], period{from, to})
 	}
-	soon := an.gracePeriod()
+	grace := an.gracePeriod()
 	for _, a := range an.absences {
-		add(knownAbsence, a.member.id, a.from-soon, a.to+soon)
+		add(knownAbsence, a.member.id, a.from-grace, a.to+grace)
 		if a.signal != nil {
 			add(knownShutdown, a.member.id, a.signal.At, a.from)
 		}
 	}
 	for _, l := range an.leaderless {
 		if an.isolationEnd(l)-l.from > an.electionTimeout {
-			add(knownAbsence, l.member.id, l.from-soon, l.to+soon)
+			add(knownAbsence, l.member.id, l.from-grace, l.to+grace)
 		}
 	}
 	for _, g := range an.gaps {
-		add(knownLeaderless, 0, g.from-an.electionTimeout, g.to+soon)
+		add(knownLeaderless, 0, g.from-an.electionTimeout, g.to+grace)
 		switch g.cause {
 		case causeNoQuorum:
 			add(knownQuorumLoss, g.before.leader.id, g.evidence[0].At, g.evidence[0].At)
 		case causePause, causeUnreachable:
-			add(knownAbsence, g.before.leader.id, g.from-soon, max(g.to, g.from+g.stall)+soon)
+			add(knownAbsence, g.before.leader.id, g.from-grace, max(g.to, g.from+g.stall)+grace)
 		}
 	}
 	for _, o := range an.outages {
@@ -89,15 +90,15 @@ func (an *analysis) knownCauses() knownCauses {
 	}
 	for _, m := range an.members {
 		if at, is := an.firstStart(m); is {
-			add(knownMemberChange, m.id, at-startDelayMax, at+soon)
+			add(knownMemberChange, m.id, at-startDelayMax, at+grace)
 		}
 	}
 	for _, f := range an.facts {
 		switch {
 		case f.Kind == fact.SlowDisk && f.Member != 0 && f.At > f.Took:
-			add(knownSlowDisk, f.Member, f.At-f.Took, f.At+soon)
+			add(knownSlowDisk, f.Member, f.At-f.Took, f.At+grace)
 		case f.Kind == fact.RemovedMember && f.Peer != 0 && an.wasRemoved(an.byID[f.Peer]):
-			add(knownMemberChange, f.Peer, f.At-soon, f.At+soon)
+			add(knownMemberChange, f.Peer, f.At-grace, f.At+grace)
 		}
 	}
 	for key, p := range all {
@@ -106,7 +107,8 @@ func (an *analysis) knownCauses() knownCauses {
 	return all
 }
 
-// firstStart returns when a new member started, if it then found the others.
+// firstStart returns when a new member first started. It returns false unless the logs show that the member
+// then joined its peers.
 func (an *analysis) firstStart(m *member) (at record.Time, is bool) {
 	if i := slices.IndexFunc(m.facts, isFirstStart); i >= 0 {
 		return m.facts[i].At, an.firstLeaderFact(m, m.facts[i].At) != nil
@@ -123,7 +125,7 @@ func isFirstStart(f *fact.Fact) bool { return f.Kind == fact.Started && f.Term =
 
 // explain reports whether a known cause accounts for a line that was written at the given time.
 func (r knownCauses) explain(f *fact.Fact, at record.Time) bool {
-	is := func(what knownCauseKind, who fact.ID) bool { return r[knownCause{what, who}].contain(at) }
+	is := func(kind knownCauseKind, id fact.ID) bool { return r[knownCause{kind, id}].contain(at) }
 	switch f.Kind {
 	case fact.Disconnected, fact.PeerInactive, fact.Unreachable, fact.PeerSymptom:
 		return is(knownAbsence, f.Peer) || is(knownAbsence, f.Member) || is(knownMemberChange, f.Peer)
@@ -138,17 +140,18 @@ func (r knownCauses) explain(f *fact.Fact, at record.Time) bool {
 	case fact.LostQuorum:
 		return is(knownQuorumLoss, f.Member)
 	case fact.ClockDiffers:
-		return f.Member != 0 && f.Peer != 0 // The summary mentions it.
+		return f.Member != 0 && f.Peer != 0 // The report's summary covers these clock differences.
 	}
 	return f.Kind == fact.Alarm
 }
 
-// minorWarningBurstMax is how many slightly slow requests, and how many slightly late heartbeats, are harmless in one burst:
-// every cluster has some. Each minute allows one more.
+// minorWarningBurstMax is the largest burst of slightly slow requests, or of slightly late heartbeats, that
+// still counts as harmless. It is the capacity of the leaky bucket in isBelowRateLimit, which drains by one
+// warning a minute.
 const minorWarningBurstMax = 10
 
-// isBelowRateLimit reports whether minor warnings stay below a harmless rate throughout. It is a leaky bucket,
-// because an average would let a quiet day hide a burst.
+// isBelowRateLimit reports whether minor warnings stay below a harmless rate throughout. It uses a leaky
+// bucket, because an average would let a quiet day hide a burst.
 func isBelowRateLimit(warnings []*fact.Fact) bool {
 	slices.SortStableFunc(warnings, func(a, b *fact.Fact) int { return cmp.Compare(a.At, b.At) })
 	var backlog, last record.Time // Each warning adds a minute to the backlog, which drains as time passes.

@@ -8,18 +8,18 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// quorumMargin is how many more voters the cluster could have lost from a given time on. Below 0, it had
-// no majority.
+// quorumMargin records how many more voters the cluster could have lost, from a given time on. A negative
+// number means that it had no majority.
 type quorumMargin struct {
 	from  record.Time
 	spare int
 }
 
-// findQuorumMargins finds the times at which the margin changes.
+// findQuorumMargins computes the quorum margin over time, from the absences and the membership changes.
 func (an *analysis) findQuorumMargins() {
 	type change struct {
 		at   record.Time
-		who  fact.ID // 0: the membership changes
+		who  fact.ID // the member that goes down or comes back; 0 for a membership change
 		down int
 	}
 	var changes []change
@@ -33,7 +33,7 @@ func (an *analysis) findQuorumMargins() {
 		}
 	}
 	slices.SortFunc(changes, func(a, b change) int { return cmp.Compare(a.at, b.at) })
-	an.margins = []quorumMargin{{-unbounded, len(an.memberships[0].voters) - an.memberships[0].quorum()}}
+	an.margins = []quorumMargin{{-infiniteOffset, len(an.memberships[0].voters) - an.memberships[0].quorum()}}
 	down := map[fact.ID]int{}
 	for i, c := range changes {
 		if down[c.who] += c.down; i+1 < len(changes) && changes[i+1].at == c.at {
@@ -50,7 +50,7 @@ func (an *analysis) findQuorumMargins() {
 	}
 }
 
-// marginsFrom returns the margin at a moment, and all later ones.
+// marginsFrom returns the margin in effect at the given time, followed by all later ones.
 func (an *analysis) marginsFrom(at record.Time) []quorumMargin {
 	next, _ := slices.BinarySearchFunc(an.margins, at+1, func(m quorumMargin, at record.Time) int { return cmp.Compare(m.from, at) })
 	return an.margins[max(next-1, 0):]
@@ -58,8 +58,8 @@ func (an *analysis) marginsFrom(at record.Time) []quorumMargin {
 
 func (an *analysis) spareVotersAt(at record.Time) int { return an.marginsFrom(at)[0].spare }
 
-// zeroMarginEnd returns the time until which the margin was zero after an absence began. It returns 0 if
-// the margin was not zero.
+// zeroMarginEnd returns the end of the period in which an absence left the cluster without a spare voter.
+// It returns 0 if the margin was not zero when the absence began.
 func (an *analysis) zeroMarginEnd(a *absence) record.Time {
 	switch all := an.marginsFrom(a.from); {
 	case all[0].spare != 0:

@@ -21,12 +21,12 @@ func (m membership) equal(o membership) bool {
 	return slices.Equal(m.voters, o.voters) && slices.Equal(m.learners, o.learners)
 }
 
-// findMemberships finds the changes of the membership. A starting process replays old changes with new
-// timestamps until it has published itself. These are not real changes, but the last one before the
-// first real change is the initial membership.
+// findMemberships finds the membership changes. A starting process logs its old changes again, with new
+// timestamps, until it logs "published local member". These replayed changes are ignored, except that the
+// last one gives the initial membership.
 func (an *analysis) findMemberships() {
-	replaying := an.startingAtLogBegin() // the members that are replaying their log
-	seen := map[fact.ID]int{}            // the number of changes that each member has reported
+	replaying := an.membersMidStartup() // the members that are replaying their log
+	seen := map[fact.ID]int{}           // for each member, how many of an.memberships it has reported so far
 	var replayed *membership
 	for _, f := range an.facts {
 		switch f.Kind {
@@ -45,7 +45,7 @@ func (an *analysis) findMemberships() {
 			default:
 				from := seen[f.Member]
 				if i := slices.IndexFunc(an.memberships[from:], now.equal); i >= 0 {
-					seen[f.Member] = from + i + 1 // another member reported it first
+					seen[f.Member] = from + i + 1 // another member has already reported this change
 					continue
 				}
 				an.memberships = append(an.memberships, now)
@@ -62,9 +62,9 @@ func (an *analysis) findMemberships() {
 	}
 }
 
-// startingAtLogBegin returns the members whose logs begin in the middle of a start: they publish themselves without
-// an earlier newRaft line.
-func (an *analysis) startingAtLogBegin() map[fact.ID]bool {
+// membersMidStartup returns the members whose logs begin in the middle of a process start: a "published"
+// line comes without a newRaft line before it.
+func (an *analysis) membersMidStartup() map[fact.ID]bool {
 	all, known := map[fact.ID]bool{}, map[fact.ID]bool{}
 	for _, f := range an.facts {
 		if (f.Kind == fact.Started || f.Kind == fact.Published) && !known[f.Member] {
@@ -74,13 +74,13 @@ func (an *analysis) startingAtLogBegin() map[fact.ID]bool {
 	return all
 }
 
-// membershipsFromServerLines finds the changes of the membership without raft's lines, which etcd only
-// writes from 3.4 on. The server's own lines name one member each. Every member repeats them, and no id is
-// ever reused.
+// membershipsFromServerLines finds the membership changes in logs before etcd 3.4, which lack raft's
+// "switched to configuration" lines. It uses the server's lines about added, promoted and removed members.
+// Every member logs each change, but repeats are easy to recognise, because ids are never reused.
 func (an *analysis) membershipsFromServerLines() {
-	replaying := an.startingAtLogBegin()
+	replaying := an.membersMidStartup()
 	known := map[fact.ID]bool{}        // the members that earlier lines mention
-	changed := map[fact.ID]fact.Kind{} // the last change of a member: it is added, promoted and removed
+	changed := map[fact.ID]fact.Kind{} // each member's latest change; the kinds are ordered added < promoted < removed
 	var changes []*fact.Fact
 	now := an.membershipFromElections()
 	for _, f := range an.facts {
@@ -94,7 +94,7 @@ func (an *analysis) membershipsFromServerLines() {
 			if f.Peer == 0 || replaying[f.Member] || changed[f.Peer] >= f.Kind || first && f.Kind == fact.AddedMember && known[f.Peer] {
 				continue
 			}
-			if first { // The first change shows its role at the start of the logs.
+			if first { // A member's first change implies which role it had at the start of the logs.
 				now = now.without(f.Peer)
 				switch f.Kind {
 				case fact.PromotedMember:

@@ -10,11 +10,11 @@ import (
 	"glassraft/core/logs/internal/quote"
 )
 
-// nameMembers gives every member a name: its own in etcd, else that of its host or pod, else S1,
-// S2, and so on as in the rest of Glassraft. A replaced member and the new one often have the same
-// name in etcd, so the first digits of their ids follow: etcd-2-1548.
+// nameMembers gives every member a name: its etcd name, or else that of its host or pod, or else S1, S2 and
+// so on. A replacement often has the same etcd name as the member that it replaces, so duplicate names get
+// the first digits of the id as a suffix: etcd-2-1548.
 func (an *analysis) nameMembers() {
-	hosts := map[string]string{} // name by URL
+	hosts := map[string]string{} // member names, keyed by peer URL
 	urls := map[fact.ID]string{}
 	for _, f := range an.facts {
 		switch f.Kind {
@@ -74,7 +74,7 @@ func (an *analysis) countNames() map[string]int {
 	return used
 }
 
-// nameBytesMax limits a name, so that a damaged line cannot fill the report.
+// nameBytesMax limits the length of a member's name, so that a damaged line cannot fill the report.
 const nameBytesMax = 60
 
 // setName sets the name of a member. It ignores "default", which is etcd's name for unnamed members.

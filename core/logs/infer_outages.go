@@ -7,19 +7,19 @@ import (
 
 // outage is a period in which clients' requests failed. Other requests may have succeeded in it.
 type outage struct {
-	from, to record.Time
-	failed   []*fact.Fact // by time
-	written  []*fact.Fact // lines that show that a failed write was applied after all
+	from, to      record.Time
+	failed        []*fact.Fact // the lines about the failed requests, sorted by time
+	appliedAnyway []*fact.Fact // lines that show that a failed write was applied after all
 }
 
-// failedWaitMin is how long a failed request must have waited. Others fail for reasons of their own, such
-// as a missing permission; etcd reports them, too, with --log-level=debug.
-const failedWaitMin = 300 * record.Millisecond
+// outageWaitMin is how long a failed request must have waited to count as part of an outage. Faster
+// failures, which etcd logs with --log-level=debug, have unrelated causes such as a missing permission.
+const outageWaitMin = 300 * record.Millisecond
 
-// findOutages finds the times in which requests failed.
+// findOutages finds the periods in which clients' requests failed.
 func (an *analysis) findOutages() {
 	applied := map[string][]*fact.Fact{}
-	reported := map[fact.ID]bool{} // members that report each failed request
+	reported := map[fact.ID]bool{} // the members that log failed requests explicitly, so that a SlowFailedRead is a duplicate
 	for _, f := range an.facts {
 		switch {
 		case f.Kind == fact.SlowRequest && f.Text != "":
@@ -31,7 +31,7 @@ func (an *analysis) findOutages() {
 	var o *outage
 	for _, f := range an.facts {
 		again := f.Kind == fact.SlowFailedRead && reported[f.Member]
-		if !isFailure(f) && f.Kind != fact.SlowFailedRead || again || f.Took > 0 && f.Took < failedWaitMin {
+		if !isFailure(f) && f.Kind != fact.SlowFailedRead || again || f.Took > 0 && f.Took < outageWaitMin {
 			continue
 		}
 		sent := f.At - f.Took
@@ -43,7 +43,7 @@ func (an *analysis) findOutages() {
 		o.failed = append(o.failed, f)
 		for i, a := range applied[f.Text] {
 			if a.At >= sent && a.At-a.Took <= f.At+an.gracePeriod() {
-				o.written = append(o.written, a)
+				o.appliedAnyway = append(o.appliedAnyway, a)
 				applied[f.Text] = applied[f.Text][i+1:]
 				break
 			}
@@ -55,5 +55,6 @@ func isFailure(f *fact.Fact) bool {
 	return f.Kind == fact.FailedRequest || f.Kind == fact.FailedRead || f.Kind == fact.FailedWrite
 }
 
-// gracePeriod returns the time within which a lasting problem would show in the logs again.
+// gracePeriod returns how soon a persistent problem would appear in the logs again. Lines that are closer
+// together than this are treated as related.
 func (an *analysis) gracePeriod() record.Time { return 10 * an.electionTimeout }

@@ -11,11 +11,11 @@ import (
 // unexplainedLines are the warnings that an analysis does not account for.
 type unexplainedLines struct {
 	byTemplate map[string]*templateCount
-	dropped    int                  // lines whose text was not kept
-	kinds      [fact.KindCount]bool // the kinds of their facts
+	dropped    int                  // the number of lines that were only counted, because their templates were evicted
+	kinds      [fact.KindCount]bool // the kinds of facts that occur among the unexplained lines
 }
 
-// any reports whether the logs may show trouble that the analysis has missed.
+// any reports whether there is at least one unexplained line.
 func (u *unexplainedLines) any() bool { return len(u.byTemplate) > 0 || u.dropped > 0 }
 
 func (u *unexplainedLines) add(r *template, count int, places ...position) {
@@ -33,7 +33,7 @@ func (u *unexplainedLines) add(r *template, count int, places ...position) {
 	t.positions = append(t.positions, places[:min(len(places), positionsMax-len(t.positions))]...)
 }
 
-// sorted returns the counts, the most important first.
+// sorted returns the templates with their counts, the most important first.
 func (u *unexplainedLines) sorted() []*templateCount {
 	return slices.SortedFunc(maps.Values(u.byTemplate), (*templateCount).compare)
 }
@@ -117,11 +117,11 @@ func (r *Reader) ensureWarningsReported(ofEtcd []bool) {
 		s.findQuorumMargins()
 		r.analyses = []*analysis{s}
 	}
-	r.analyses[0].onlyWarnings = true
+	r.analyses[0].hasOnlyWarnings = true
 }
 
-// analysesByOrigin returns a function that finds the analyses to which a line may belong: those of its
-// stream, else those of its log, else all.
+// analysesByOrigin returns a function that finds the analyses to which a line may belong: those with facts
+// from the same stream, or else from the same rotated log, or else all analyses.
 func (r *Reader) analysesByOrigin() func(origin) []*analysis {
 	var all []*analysis
 	ofStream, ofGroup := map[int][]*analysis{}, map[string][]*analysis{}

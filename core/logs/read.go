@@ -14,18 +14,19 @@ import (
 // ErrNoRaft is returned if no file has a line about raft.
 var ErrNoRaft = errors.New("no line of etcd about raft (expected lines such as \"8e9e05c52164694d became leader at term 2\", in a log of etcd 2.2 or later)")
 
-// unmergedWritesMax limits the slow writes that are kept one by one, instead of being merged.
+// unmergedWritesMax is how many facts about slow writes are stored individually. Any further ones are
+// merged; see Reader.merge.
 const unmergedWritesMax = 200_000
 
 // Reader reads logs and keeps what they say about raft, disks and members.
 type Reader struct {
 	files          []file
 	streams        []*stream
-	pages          [][]fact.Fact // all facts; see store
+	pages          [][]fact.Fact // all facts, in chunks of factsPerPage
 	unmergedWrites int           // the number of slow writes that were not merged
 	budget         budget
 	fact           fact.Fact // the fact of the current record
-	partial        bool      // Read has left out a part of a log
+	partial        bool      // a call of Read failed before the end of its log
 	readErrors     []error   // the errors of ReadAll
 	warnings       warningStore
 	orphans        []*fact.Fact // the facts that belong to no known cluster
@@ -34,15 +35,15 @@ type Reader struct {
 
 // file holds the name and the statistics of a log file.
 type file struct {
-	name        string
-	lines       int
-	foreign     int // lines that etcd did not write
-	facts       int
-	hasWarnings bool // it has a line that is not known to be harmless
-	fromEtcd    bool // such a line shows that etcd wrote it
+	name         string
+	lines        int
+	foreignLines int // the number of lines that are not etcd's records
+	facts        int
+	hasWarnings  bool // the file has a line that is not known to be harmless
+	fromEtcd     bool // at least one of the file's warnings was clearly written by etcd
 }
 
-// NewReader returns a reader without any logs. Read all of them before you ask for a report.
+// NewReader returns an empty reader. Read all logs before you ask for a report.
 func NewReader() *Reader { return &Reader{} }
 
 // Source is a log that can be opened. If Open returns an io.Closer, it is closed after reading.
@@ -73,8 +74,9 @@ func (r *Reader) ReadAll(sources []Source) {
 	}
 }
 
-// missingMax limits the logs that Missing names. A folder may have many that the user is not allowed to read.
-const missingMax = 10
+// listedReadErrorsMax is the maximum number of read errors that Missing lists. A folder may have many logs that the
+// user is not allowed to read.
+const listedReadErrorsMax = 10
 
 // Missing returns claims about the logs that ReadAll could not read to their end. The reports of
 // Explain include them.
@@ -82,11 +84,11 @@ func (r *Reader) Missing(o Options) []Claim {
 	if len(r.readErrors) == 0 {
 		return nil
 	}
-	if o.Anonymous { // The errors name files.
+	if o.Anonymous { // The errors contain file names, so give only their number.
 		return []Claim{{Text: fmt.Sprintf("A part of %s is missing here, because reading it failed.", english.CountInProse(len(r.readErrors), "log"))}}
 	}
 	var all []Claim
-	for _, err := range r.readErrors[:min(len(r.readErrors), missingMax)] {
+	for _, err := range r.readErrors[:min(len(r.readErrors), listedReadErrorsMax)] {
 		all = append(all, Claim{Text: "A part of the logs is missing here, because reading it failed: " + o.quote(err.Error())})
 	}
 	if more := len(r.readErrors) - len(all); more > 0 {
@@ -115,7 +117,7 @@ func (r *Reader) Read(name string, from io.Reader) (err error) {
 		r.noteWarning(rec, &r.fact, origin{index, noStream})
 	}
 	writers := map[string]*stream{}
-	defer func() { file.lines, file.foreign = records.Lines, records.Foreign }()
+	defer func() { file.lines, file.foreignLines = records.Lines, records.Foreign }()
 	for records.Next() {
 		if err := r.addRecord(&records.Record, writers); err != nil {
 			return fmt.Errorf("%s: line %d: %w", name, records.Record.Line, err)
@@ -127,8 +129,8 @@ func (r *Reader) Read(name string, from io.Reader) (err error) {
 	return nil
 }
 
-// addRecord stores the fact of a record in the current file. writers are the latest streams of that file, by
-// writer. It returns an error if the record exceeds a limit.
+// addRecord stores the fact of a record from the current file. writers maps each writer in that file to its
+// latest stream. It returns an error if the record exceeds a limit.
 func (r *Reader) addRecord(rec *record.Record, writers map[string]*stream) error {
 	index, f := len(r.files)-1, &r.fact
 	is := fact.Match(rec, f)
@@ -157,8 +159,8 @@ func (r *Reader) addRecord(rec *record.Record, writers map[string]*stream) error
 	return nil
 }
 
-// factsPerPage is the number of facts in a page. Pages never move, so that a long log needs no
-// copying, and pointers stay valid.
+// factsPerPage is the number of facts in each of Reader.pages. Pages are never reallocated, so pointers to
+// facts stay valid and long logs need no copying.
 const factsPerPage = 4096
 
 func (r *Reader) store(s *stream, f fact.Fact) {
@@ -183,12 +185,12 @@ func (r *Reader) facts(yield func(*fact.Fact) bool) {
 	}
 }
 
-// merge adds a fact to an equal one within the same second. Busy servers write some of these
-// lines thousands of times.
+// merge tries to count f as a repeat of an equal fact from less than a second before, and reports whether
+// it did. Busy servers log some lines thousands of times.
 func (r *Reader) merge(s *stream, f *fact.Fact) bool {
 	if f.Kind == fact.SlowRequest && f.Text != "" && r.unmergedWrites < unmergedWritesMax {
 		r.unmergedWrites++
-		return false // If the write failed for its client, its key shows that it was applied after all.
+		return false // Keep the key: it may show that a write that failed for its client was applied after all.
 	}
 	switch f.Kind {
 	case fact.SlowRequest, fact.LateHeartbeat, fact.Disconnected, fact.Unreachable, fact.IgnoredVoteRequest, fact.PeerSymptom, fact.LeaderlessSymptom, fact.SlowResponse:

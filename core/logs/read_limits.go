@@ -10,22 +10,22 @@ import (
 const (
 	filesMax           = 10_000
 	factsMax           = 2_000_000
-	factBytesMax       = 128 << 20 // of their texts and lists of members
-	processesMax       = 100_000   // each stream has at least one
-	termsWithLeaderMax = 100_000   // terms with a leader
-	idsMax             = 500       // the clocks of all members are compared in pairs
+	factBytesMax       = 128 << 20 // the total size of the facts' texts and member lists
+	processesMax       = 100_000   // also limits the streams, because each has at least one process
+	termsWithLeaderMax = 100_000
+	memberIDsMax       = 500 // the number of members; aligning their clocks takes quadratic time
 )
 
-// limitError returns the error for a limit.
-func limitError(limit int, what string) error {
-	return fmt.Errorf("more than %d %s (give fewer logs, or only the hours around the trouble)", limit, what)
+// limitError returns the error for an exceeded limit. noun names the things that are counted.
+func limitError(limit int, noun string) error {
+	return fmt.Errorf("more than %d %s (give fewer logs, or only the hours around the trouble)", limit, noun)
 }
 
 // budget tracks a reader's use of these limits.
 type budget struct {
 	facts, bytes, processes int
 	ids                     map[fact.ID]bool
-	elected                 map[uint64]bool // by term
+	elected                 map[uint64]bool // the set of terms that had a leader
 }
 
 // spend counts a fact, and returns an error if that exceeds a limit.
@@ -47,18 +47,18 @@ func (b *budget) spend(f *fact.Fact) error {
 	case b.bytes > factBytesMax:
 		return limitError(factBytesMax>>20, "MiB of names, keys and errors")
 	case !b.admit(f.Member, f.Peer, f.Other) || !b.admit(f.Voters...) || !b.admit(f.Learners...):
-		return limitError(idsMax, "members")
+		return limitError(memberIDsMax, "members")
 	}
 	return nil
 }
 
-// admit counts members' ids, and reports whether they are within the limit.
+// admit adds member ids to the set of known ones. It returns false if that would exceed memberIDsMax.
 func (b *budget) admit(ids ...fact.ID) bool {
 	for _, id := range ids {
 		if id == 0 || b.ids[id] {
 			continue
 		}
-		if len(b.ids) == idsMax {
+		if len(b.ids) == memberIDsMax {
 			return false
 		}
 		b.ids[id] = true

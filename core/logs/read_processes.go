@@ -5,26 +5,26 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// process is the lifetime of one etcd process, as far as a part of a log shows it.
+// process describes one etcd process, or the part of its lifetime that one stream shows.
 type process struct {
 	stream    int
 	from, to  record.Time
-	firstLine int // the number of its first line
+	firstLine int // the number of the process's first line in the file
 	member    fact.ID
 
-	hasFact  bool // at least one of its lines has a fact
-	hasStart bool // it begins with the start of the process
-	starting bool // the process has not logged newRaft yet
-	ended    bool // its last fact is a signal or a fatal error
+	hasFact  bool // at least one of the process's lines has a fact
+	hasStart bool // the log shows the process starting
+	starting bool // the process is still starting up: it has not logged newRaft yet
+	ended    bool // the process's last fact is a stop signal or a fatal error
 }
 
-// startLine is a line that may be the first of a process.
+// startLine describes a line that may turn out to be the first of a new process.
 type startLine struct {
-	kind      fact.Kind // None: there is no such line
+	kind      fact.Kind // the kind of the line's fact; None if it has none
 	at        record.Time
 	before    record.Time // the time of the previous line
 	line      int
-	afterFact bool // a line before it has a fact of the same process
+	afterFact bool // the current process already has a fact in an earlier line
 }
 
 // trackProcess adds a line to the current process, or to a new one if a process starts.
@@ -43,7 +43,7 @@ func (s *stream) trackProcess(o startLine) {
 		}
 		last = s.beginProcess(s.pendingStart)
 	case o.kind == fact.SwitchedConfig, o.kind == fact.BecameFollower && s.pendingStart.kind != fact.SwitchedConfig:
-		s.pendingStart = o // raft writes these lines before newRaft, too
+		s.pendingStart = o // a new process logs these lines just before newRaft, so they may mark a start
 	case o.kind != fact.None && o.kind != fact.BecameFollower:
 		s.pendingStart = startLine{}
 	}
@@ -58,8 +58,8 @@ func isLaunchLine(kind fact.Kind) bool {
 	return kind == fact.Launched || kind == fact.Named || kind == fact.ElectionTimeout || kind == fact.InitialCluster
 }
 
-// beginProcess starts a new process at one of its first lines. Lines without a fact that came just
-// before belong to it, too.
+// beginProcess records that a process starts at the line o. If the current process has no facts and its
+// last line was just before, those lines are taken as part of the same start.
 func (s *stream) beginProcess(o startLine) *process {
 	last := &s.processes[len(s.processes)-1]
 	if o.afterFact || o.before >= last.from && o.at > o.before+record.Second {
@@ -71,8 +71,9 @@ func (s *stream) beginProcess(o startLine) *process {
 	return last
 }
 
-// mergeProcesses merges the parts of each process, because logs are rotated, cut and copied. Only a
-// start, or a host that refused connections in between, shows that the next part is from another process.
+// mergeProcesses joins the parts of each process that rotated, cut or copied logs have split up. Two parts
+// stay separate only if the second begins with a process start, or the host refused connections between
+// them.
 func (m *member) mergeProcesses() {
 	var all []process
 	for _, next := range m.processes {
@@ -81,7 +82,7 @@ func (m *member) mergeProcesses() {
 			continue
 		}
 		last := &all[len(all)-1]
-		if len(all) == 1 && !last.hasFact && next.hasStart { // unrelated lines before a process starts
+		if len(all) == 1 && !last.hasFact && next.hasStart { // the first part has only irrelevant lines from before the process started
 			next.from = min(last.from, next.from)
 			all[0] = next
 			continue

@@ -27,10 +27,11 @@ func rotationGroup(name string) string {
 	return stem
 }
 
-// alignParts corrects the first times of a log's later parts if they have only whole seconds: no line is
-// older than the one before it. Within a file, advance does the same.
-func (r *Reader) alignParts() {
-	files := r.sortedParts()
+// alignRotatedFiles keeps times monotonic across the files of a rotated log. A timestamp with whole seconds at the
+// start of one file can seem earlier than the end of the previous file, and is moved up to it.
+// stream.advance does the same within a file.
+func (r *Reader) alignRotatedFiles() {
+	files := r.sortedRotatedFiles()
 	least := make([]record.Time, len(r.files)) // the earliest possible time in each file
 	for i := 1; i < len(files); i++ {
 		before, part := files[i-1], files[i]
@@ -53,38 +54,38 @@ func (r *Reader) alignParts() {
 	}
 }
 
-// fileOrder returns the position of each file in the order of reading, but with the parts of a rotated log by
-// time.
+// fileOrder returns the sort position of each file. Files keep the order in which they were read, except
+// that the parts of a rotated log are grouped and sorted by time.
 func (r *Reader) fileOrder() []int {
 	order := make([]int, len(r.files))
-	for place, part := range r.sortedParts() {
+	for place, part := range r.sortedRotatedFiles() {
 		order[part.file] = place
 	}
 	return order
 }
 
-// logPart is a file that may be a part of a rotated log.
-type logPart struct {
+// rotatedFile is a file that may be a part of a rotated log.
+type rotatedFile struct {
 	file       int
-	group      int // the first file of the same log
+	group      int // identifies the rotated log: the index of the first of its files that was read
 	begin, end record.Time
 }
 
-// sortedParts returns the files with the parts of each log together, by time.
-func (r *Reader) sortedParts() []logPart {
+// sortedRotatedFiles returns the files grouped by rotated log, and sorted by time within each group.
+func (r *Reader) sortedRotatedFiles() []rotatedFile {
 	first := map[string]int{}
-	files := make([]logPart, len(r.files))
+	files := make([]rotatedFile, len(r.files))
 	for i, f := range r.files {
 		if _, known := first[rotationGroup(f.name)]; !known {
 			first[rotationGroup(f.name)] = i
 		}
-		files[i] = logPart{file: i, group: first[rotationGroup(f.name)]}
+		files[i] = rotatedFile{file: i, group: first[rotationGroup(f.name)]}
 	}
 	for _, s := range slices.Backward(r.streams) {
 		f := &files[s.file]
 		f.begin, f.end = s.processes[0].from, max(f.end, s.now)
 	}
-	slices.SortStableFunc(files, func(a, b logPart) int {
+	slices.SortStableFunc(files, func(a, b rotatedFile) int {
 		return cmp.Or(cmp.Compare(a.group, b.group), cmp.Compare(a.end, b.end), cmp.Compare(a.begin, b.begin))
 	})
 	return files

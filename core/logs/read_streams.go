@@ -13,14 +13,14 @@ import (
 type stream struct {
 	file      int
 	index     int
-	writer    string // host, pod or container; empty: unknown
+	writer    string // the host, pod or container named in the lines' prefix; empty if unknown
 	processes []process
-	mixed     bool // several members wrote it, so lines without an id have no known writer
+	mixed     bool // several members wrote the stream, so lines without a member id cannot be attributed
 
 	now          record.Time                // the time of the last record
-	zone         record.Time                // its offset from UTC
-	zoned        bool                       // its lines state their zone
-	noYear       bool                       // its times have no year
+	zone         record.Time                // the offset of the stream's time zone from UTC
+	zoned        bool                       // the lines state their time zone
+	noYear       bool                       // the timestamps have no year
 	pendingStart startLine                  // the first line of a process that may be starting
 	latest       [fact.KindCount]*fact.Fact // the last fact of each kind
 }
@@ -29,7 +29,8 @@ type stream struct {
 // whole seconds are mixed with exact ones.
 const backwardJumpMax = 2 * record.Second
 
-// jumpsBack reports whether a record must belong to another log that was appended.
+// jumpsBack reports whether a record is so much older than the stream's last one that it must belong to
+// another log, concatenated into the same file.
 func (s *stream) jumpsBack(r *record.Record) bool {
 	return r.At != 0 && !r.NoYear && s.recordTime(r) < s.now-backwardJumpMax
 }
@@ -64,7 +65,7 @@ func (s *stream) advance(r *record.Record, kind fact.Kind) {
 	case r.At == 0:
 		at = s.now
 	case at < s.now && r.Coarse:
-		at = s.now // its fraction is unknown, but its place in the file is not
+		at = s.now // the timestamp lacks a fraction, and the line cannot be older than the previous one
 	}
 	s.noYear = s.noYear || r.NoYear && before == 0
 	s.now = at
@@ -76,8 +77,8 @@ func (s *stream) advance(r *record.Record, kind fact.Kind) {
 
 // assignWriters infers the member that wrote each line that does not name its writer.
 func (r *Reader) assignWriters() {
-	writers := make([]map[fact.ID]bool, 0, len(r.streams)) // of each process, in the order of the streams
-	first := make([]int, len(r.streams))                   // the first process of a stream in writers
+	writers := make([]map[fact.ID]bool, 0, len(r.streams)) // for each process of each stream, the members that wrote lines in it
+	first := make([]int, len(r.streams))                   // for each stream, the index in writers of its first process
 	ofFile := make([]map[fact.ID]bool, len(r.files))
 	ofGroup := make([]map[fact.ID]bool, len(r.files)) // the writers of each file's rotation group
 	for i, s := range r.streams {

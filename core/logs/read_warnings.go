@@ -14,10 +14,10 @@ import (
 
 // template is the pattern of warnings that differ only in numbers, ids, addresses, paths and quoted text.
 type template struct {
-	key      string // identifies the template: its severity and its constant words
+	key      string // identifies the template by its severity and constant words
 	severity severity
 	message  []string // the words of the message, with wildcard for those that differ
-	cause    []string // the same for the field "error"
+	cause    []string // the words of the "error" field, also with wildcards
 }
 
 // severity ranks lines, the worst first.
@@ -27,7 +27,7 @@ const (
 	severityFatal severity = iota
 	severityError
 	severityWarning
-	severityInfo    // see fact.Classify
+	severityInfo    // an info line that indicates a problem; see fact.Classify
 	severityUnknown // the line has no level
 	severityTrace   // a line of a stack trace
 )
@@ -40,7 +40,7 @@ type templateCount struct {
 	template
 
 	count     int
-	positions []position // the positions of the first lines
+	positions []position // the positions of the first positionsMax matching lines
 }
 
 type position struct{ file, line int }
@@ -58,23 +58,23 @@ type countKey struct {
 
 // warningStore groups the warnings of all logs by template, in bounded memory.
 type warningStore struct {
-	templates []*template // the templates of facts; fact.Fact.Template numbers them from 1
+	templates []*template // the templates that facts refer to; fact.Fact.Template is the index plus 1
 	numbers   map[string]uint16
-	counts    map[countKey]*templateCount // the lines that no known cause can explain
-	dropped   map[origin]int              // the number of such lines whose rare templates were evicted
-	kinds     [fact.KindCount]bool        // the kinds of those lines' facts
+	counts    map[countKey]*templateCount // the counts of lines that no known cause can explain
+	dropped   map[origin]int              // the number of lines whose entries were evicted from counts
+	kinds     [fact.KindCount]bool        // the kinds of facts that occur among the counted lines
 
-	key            []byte // the key of the current line
+	key            []byte // the template key of the current line; see setCurrent
 	message, cause [][]byte
 }
 
 // Limits for templates. Real logs have a few dozen kinds of warnings.
 const (
-	templatesMax = 2000
-	countsMax    = 4000
-	wordsMax     = 40
-	wordBytesMax = 80
-	positionsMax = 12 // as many as the page shows
+	templatesMax      = 2000
+	templateCountsMax = 4000
+	wordsMax          = 40
+	wordBytesMax      = 80
+	positionsMax      = 12 // the page shows at most this many lines for a claim
 )
 
 // noteWarning classifies a record, and stores it if it may be a sign of trouble. It may turn f into a
@@ -134,7 +134,8 @@ func recordSeverity(rec *record.Record) severity {
 	return severityUnknown
 }
 
-// splitWords appends the words of a text. Quoted text is one word, and so is all that follows the first wordsMax.
+// splitWords splits a text into words and appends them to words. Quoted text counts as one word, and so
+// does everything after the first wordsMax words.
 func splitWords(words [][]byte, text []byte) [][]byte {
 	for text = bytes.TrimSpace(text); len(text) > 0; text = bytes.TrimSpace(text) {
 		end, quoted := 0, false
@@ -161,7 +162,8 @@ func (ws *warningStore) currentTemplate(w severity) template {
 	return template{string(ws.key), w, keep(ws.message), keep(ws.cause)}
 }
 
-// generalise puts a wildcard in place of the words in which another line of the same template differs.
+// generalise replaces each of a template's words with wildcard if another line has a different word in that
+// position.
 func generalise[Word string | []byte](words []string, other []Word) {
 	for i, word := range words {
 		if word != wildcard && word != string(other[i]) && word != english.ClipMiddle(string(other[i]), wordBytesMax) {
@@ -211,10 +213,10 @@ func (ws *warningStore) evict() {
 	if ws.counts == nil {
 		ws.counts, ws.dropped = map[countKey]*templateCount{}, map[origin]int{}
 	}
-	if len(ws.counts) < countsMax {
+	if len(ws.counts) < templateCountsMax {
 		return
 	}
-	for _, key := range ws.sorted()[countsMax/2:] {
+	for _, key := range ws.sorted()[templateCountsMax/2:] {
 		ws.dropped[key.origin] += ws.counts[key].count
 		delete(ws.counts, key)
 	}
@@ -225,7 +227,8 @@ func (ws *warningStore) sorted() []countKey {
 	return slices.SortedFunc(maps.Keys(ws.counts), func(a, b countKey) int { return ws.counts[a].compare(ws.counts[b]) })
 }
 
-// compare puts fatal errors first, then warnings and errors, then the rest; among these, the most frequent.
+// compare orders templates by importance: fatal errors first, then warnings and errors, then the rest.
+// Within each group, more frequent templates come first.
 func (t *templateCount) compare(o *templateCount) int {
 	rank := func(w severity) severity {
 		if w == severityError {

@@ -6,9 +6,9 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// alignYears finds the year of logs whose times have none, as in the journal's short form: the one that
-// brings them closest to another log. Without it, a log that begins on 1 January would come a year
-// before one that begins on 31 December.
+// alignYears infers the year for logs whose timestamps have none, as in the journal's short format. It
+// picks the year that brings each log closest to a reference log. Otherwise, a log that begins on 1 January
+// would come a year before one that begins on 31 December.
 func (r *Reader) alignYears() {
 	var near *stream
 	for _, s := range r.streams {
@@ -43,7 +43,7 @@ func (s *stream) yearsTo(near *stream) (years int) {
 	from, to := cmp.Or(near.processes[0].from, near.now), near.now
 	own, _, _, _ := s.now.Civil()
 	other, _, _, _ := to.Civil()
-	least := record.Time(unbounded)
+	least := record.Time(infiniteOffset)
 	for _, year := range []int{other, other - 1, other + 1} {
 		begin, end := addYears(cmp.Or(s.processes[0].from, s.now), year-own), addYears(s.now, year-own)
 		if apart := max(begin-to, from-end, 0); apart < least {
@@ -53,7 +53,7 @@ func (s *stream) yearsTo(near *stream) (years int) {
 	return years
 }
 
-// addYears keeps the month, the day and the time of day. An unknown time stays unknown.
+// addYears shifts a time by whole years. The zero time, which means unknown, stays zero.
 func addYears(t record.Time, years int) record.Time {
 	if t == 0 || years == 0 {
 		return t

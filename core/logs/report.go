@@ -16,14 +16,14 @@ type Options struct {
 
 // Report explains what happened in one cluster.
 type Report struct {
-	Date      string     // of the first line, with the zone: "18 December 2026, UTC"; empty: unknown
+	Date      string     // the date of the first line, with its time zone: "18 December 2026, UTC"; empty if unknown
 	Summary   []Claim    // the main points in a few sentences
-	Incidents []Incident // by time
-	Omitted   int        // less harmful incidents that are not in Incidents
+	Incidents []Incident // sorted by time
+	Omitted   int        // the number of less harmful incidents that were left out of Incidents
 	// Unexplained are the warnings, errors and unreadable lines that the report does not account for: fatal
 	// errors first, then the most frequent.
 	Unexplained []Claim
-	Leaders     []Claim  // the leader of each term, by term
+	Leaders     []Claim  // the leader of each term, sorted by term
 	Harmless    []Claim  // lines that look worse than they are
 	Next        []Advice // what to look at next
 	Unknown     []Claim  // what the logs cannot show
@@ -32,17 +32,17 @@ type Report struct {
 
 // Incident is one occurrence in the report, such as a lost leader, with its explanation.
 type Incident struct {
-	When   string // "16:06:15.340", in the time of the logs
+	When   string // the time as the logs show it, such as "16:06:15.340"
 	Title  string
 	Claims []Claim
 
-	gap *leaderGap // the time without a leader that this is about; nil if it is about something else
+	gap *leaderGap // the period without a leader that the incident describes; nil for other incidents
 }
 
 // Claim is a sentence with the lines that prove it.
 type Claim struct {
-	Text  string // text from the logs is between backticks, and has neither backticks nor control characters
-	Guess bool   // likely, but the lines do not prove it
+	Text  string // any text quoted from the logs is between backticks, and has no backticks or control characters
+	Guess bool   // the sentence is likely true, but the lines do not prove it
 	Lines []Line
 }
 
@@ -53,11 +53,11 @@ type Line = recording.Line
 type Advice struct {
 	Text   string
 	Link   string // a page of etcd's documentation; may be empty
-	Lesson string // the lesson that shows the same thing, as in a link to the page: "lesson.prevote"; may be empty
+	Lesson string // the URL fragment of a related lesson, such as "lesson.prevote"; may be empty
 }
 
-// Explain returns a report for each cluster in the logs, by time. It returns ErrNoRaft if they say
-// nothing about raft and have no warning of etcd.
+// Explain returns a report for each cluster in the logs, by time. It returns ErrNoRaft if they say nothing
+// about raft and contain no warnings from etcd.
 func (r *Reader) Explain(o Options) ([]*Report, error) {
 	var all []*Report
 	for _, s := range r.analyse() {
@@ -74,14 +74,14 @@ func (r *Reader) Explain(o Options) ([]*Report, error) {
 // isReportable reports whether there is anything to report. A member's name in another program's log is
 // not enough.
 func (an *analysis) isReportable() bool {
-	return len(an.leaderships) > 0 || len(an.elections) > 0 || len(an.absences) > 0 || len(an.facts) > 3 || an.onlyWarnings
+	return len(an.leaderships) > 0 || len(an.elections) > 0 || len(an.absences) > 0 || len(an.facts) > 3 || an.hasOnlyWarnings
 }
 
 // reportWriter writes the report of an analysis.
 type reportWriter struct {
 	*analysis
 	options Options
-	files   []string // how the report names the files
+	files   []string // the name of each file in the report
 	out     *Report
 }
 
@@ -91,7 +91,7 @@ func (an *analysis) report(o Options) *Report {
 	if an.start > 0 {
 		w.out.Date = fmt.Sprintf("%s, %s", formatDate(an.start+an.zone), an.zoneName())
 	}
-	w.writeIncidents() // before the summary, which may list them
+	w.writeIncidents() // must come first, because the summary may list the incidents
 	w.writeSummary()
 	w.writeUnexplained()
 	w.writeLeaders()
@@ -158,8 +158,8 @@ func (c Claim) String() string { return c.passage(recording.Sentence).String() }
 // String returns the advice with its links.
 func (a Advice) String() string { return a.passage().String() }
 
-// passages returns the report in display order. script, unless it is nil, returns a script for the
-// election that ended an incident.
+// passages returns the report's passages in display order. script is optional: it generates the script that
+// reproduces the election at the end of a gap.
 func (r *Report) passages(script func(*leaderGap) string) recording.Report {
 	var all recording.Report
 	add := func(p recording.Passage) { all = append(all, p) }

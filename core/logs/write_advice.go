@@ -10,7 +10,7 @@ import (
 
 const etcdDocs = "https://etcd.io/docs/latest/"
 
-// adviceByCause says how to prevent the loss of a leader.
+// adviceByCause holds the advice for each cause of a lost leader.
 var adviceByCause = map[gapCause][]Advice{
 	causeStopped: {
 		{Text: "A majority replaces a lost leader after one election timeout. --election-timeout sets how long that is.", Link: etcdDocs + "tuning/", Lesson: "lesson.leader-crash"},
@@ -41,8 +41,8 @@ var adviceByCause = map[gapCause][]Advice{
 	},
 }
 
-// prevention returns advice on how to avoid another gap with the same cause.
-func (g *leaderGap) prevention() []Advice {
+// preventionAdvice returns advice on how to avoid another gap with the same cause.
+func (g *leaderGap) preventionAdvice() []Advice {
 	switch {
 	case g.cause == causeUnknown && g.disruptor != nil:
 		return append(slices.Clone(adviceByCause[causeHigherTerm]), adviceByCause[causeUnknown][0])
@@ -54,7 +54,8 @@ func (g *leaderGap) prevention() []Advice {
 	return adviceByCause[g.likelyCause()]
 }
 
-// writeAdvice lists the next steps: first what is left to repair, then the causes and how to prevent them.
+// writeAdvice lists the next steps: first repairs that are still needed, then ways to find and prevent the
+// causes.
 func (w *reportWriter) writeAdvice() {
 	add := func(a Advice) {
 		if !slices.Contains(w.out.Next, a) {
@@ -66,8 +67,8 @@ func (w *reportWriter) writeAdvice() {
 	}
 	unclear := func(g *leaderGap) bool { return g.hasUnknownStart() || g.missedBy != nil }
 	if others := w.membersWithoutLog(); len(others) > 0 && slices.ContainsFunc(w.gaps, unclear) {
-		what, who := english.Choose(len(others), "log", "logs"), english.Choose(len(others), "it shows", "they show")
-		add(Advice{Text: fmt.Sprintf("Add the %s of %s from the same minutes: %s how long the cluster had no leader.", what, english.List(others), who)})
+		noun, verb := english.Choose(len(others), "log", "logs"), english.Choose(len(others), "it shows", "they show")
+		add(Advice{Text: fmt.Sprintf("Add the %s of %s from the same minutes: %s how long the cluster had no leader.", noun, english.List(others), verb)})
 	}
 	var sudden []string
 	for _, a := range w.absences {
@@ -79,10 +80,10 @@ func (w *reportWriter) writeAdvice() {
 		add(Advice{Text: fmt.Sprintf("Find out why %s stopped: journalctl -u etcd, the kernel's log (dmesg, \"Out of memory\") or, under Kubernetes, kubectl describe pod (\"Last State\").", english.List(sudden))})
 	}
 	for _, g := range w.gaps {
-		if g.cause == causeTransfer && (len(w.gaps) > 1 || !w.isComplete()) {
+		if g.cause == causeTransfer && (len(w.gaps) > 1 || !w.allowsAllClear()) {
 			continue
 		}
-		for _, a := range g.prevention() {
+		for _, a := range g.preventionAdvice() {
 			add(a)
 		}
 	}
@@ -142,7 +143,7 @@ func (w *reportWriter) repairAdvice() (all []Advice) {
 			text += " Until then, no other member may fail."
 		}
 		all = append(all, Advice{Text: text, Link: etcdDocs + "op-guide/runtime-configuration/", Lesson: "lesson.add-a-node"})
-	case len(back) > 0 && led && len(all) == 0 && w.isComplete() && !w.hasAlarm():
+	case len(back) > 0 && led && len(all) == 0 && w.allowsAllClear() && !w.hasAlarm():
 		all = append(all, Advice{Text: fmt.Sprintf("These logs show nothing left to repair: when they end, %s leads, and %s %s back.", w.leaderships[len(w.leaderships)-1].leader.name, english.List(back), english.Choose(len(back), "is", "are"))})
 	}
 	return all
@@ -162,7 +163,7 @@ func (w *reportWriter) remainingProblem(m *member) string {
 		return "its disk may still be slow"
 	}
 	if slices.ContainsFunc(w.leaderless, func(l *leaderlessPeriod) bool {
-		return l.member == m && l.found == nil && w.isolationEnd(l)-l.from > w.electionTimeout
+		return l.member == m && l.foundLine == nil && w.isolationEnd(l)-l.from > w.electionTimeout
 	}) {
 		return "it hears from no leader"
 	}

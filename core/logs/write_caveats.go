@@ -37,11 +37,11 @@ func (w *reportWriter) writeHarmless() {
 	}
 	doubted := w.unexplained.kinds
 	if requests > 0 && slowest < record.Second && !doubted[fact.SlowRequest] && !doubted[fact.SlowResponse] {
-		add(w.claim(nil, "\"Took too long\", %s: no request took longer than %s. etcd reports everything above 100 ms.", formatTimes(requests), formatDuration(slowest)))
+		add(w.claim(nil, "\"Took too long\", %s: no request took longer than %s. etcd reports everything above 100 ms.", formatOccurrences(requests), formatDuration(slowest)))
 	}
 	if len(late) > 0 && !doubted[fact.LateHeartbeat] {
 		which := ""
-		if lateLines < allLate { // The others were written when a leader was lost.
+		if lateLines < allLate { // The remaining lines coincide with a lost leader, so they are not harmless.
 			which = fmt.Sprintf(", %d of %d lines", lateLines, allLate)
 		}
 		add(w.claim(late, "\"Failed to send out heartbeat on time\"%s: at most %s late, and no member lost its leader over it. The line blames a slow disk, whatever the reason.", which, formatDuration(longest)))
@@ -63,7 +63,8 @@ func (an *analysis) isLateRefusal(f *fact.Fact) bool {
 	return r != nil && r.term >= f.Term && f.At > r.from
 }
 
-// memberSeconds is a set of the seconds in which members wrote certain lines.
+// memberSeconds is a set of (member, second) pairs, each of which says that the member logged a line in
+// that second.
 type memberSeconds map[memberSecond]bool
 
 type memberSecond struct {
@@ -83,8 +84,8 @@ func (an *analysis) gapEvidenceSeconds() memberSeconds {
 	return all
 }
 
-// near reports whether a fact is within a second of one of these lines. etcd repeats such a line for
-// each peer.
+// near reports whether the set has the fact's member with the same or an adjacent second. This catches the
+// copies of a line that etcd logs once for each peer.
 func (m memberSeconds) near(f *fact.Fact) bool {
 	second := f.At / record.Second
 	return m[memberSecond{f.Member, second}] || m[memberSecond{f.Member, second - 1}] || m[memberSecond{f.Member, second + 1}]
@@ -147,8 +148,8 @@ func (w *reportWriter) membersWithoutLog() (names []string) {
 	return names
 }
 
-// openQuestion says what is not known about the end of a process, with %s for the member. It returns ""
-// if everything is known.
+// openQuestion returns a format string that says what the logs leave unknown about a stopped process, with
+// %s for the member's name. It returns "" if there is nothing to say.
 func (a *absence) openQuestion() string {
 	switch {
 	case a.fatal != nil || a.timedOut:

@@ -31,8 +31,8 @@ func (an *analysis) fileNames(o Options) []string {
 	return uniqueSuffixes(names)
 }
 
-// uniqueSuffixes returns the shortest suffix of each path that no other path has, in whole elements and
-// without ".gz". Files in one folder get suffixes of the same depth: etcd/0.log and etcd/1.log.
+// uniqueSuffixes shortens each path to the fewest trailing elements that make it unique, and drops ".gz".
+// Files in the same folder keep the same number of elements, as in etcd/0.log and etcd/1.log.
 func uniqueSuffixes(paths []string) []string {
 	same := map[string]int{}
 	for _, p := range paths {
@@ -49,7 +49,7 @@ func uniqueSuffixes(paths []string) []string {
 		}
 	}
 	folder := func(p string) string { return p[:strings.LastIndexByte(p, '/')+1] }
-	depth := map[string]int{} // the index of the suffix to use for each folder
+	depth := map[string]int{} // for each folder, the index in pathSuffixes of the suffix that its files use
 	for _, p := range unpacked {
 		all := pathSuffixes(p)
 		unique := slices.IndexFunc(all, func(end string) bool { return count[end] == 1 })

@@ -9,7 +9,7 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// unknownTime stands for the times of logs that have none.
+// unknownTime is printed in place of a time if the logs have no timestamps.
 const unknownTime = "an unknown time"
 
 // formatTime formats a time of day as the logs do: 16:06:15.340, or 16:06:15 if it is coarse. If the
@@ -79,7 +79,7 @@ func formatDuration(t record.Time) string {
 	return fmt.Sprintf("%s %d h", english.Count(int(t/record.Day), "day"), t%record.Day/record.Hour)
 }
 
-// listedTermsMax limits the terms that a text names.
+// listedTermsMax is the maximum number of Raft terms that a report or an error lists individually.
 const listedTermsMax = 10
 
 // elideTerms leaves out the middle of a long list of terms.
@@ -90,8 +90,8 @@ func elideTerms(terms []string) []string {
 	return slices.Concat(terms[:listedTermsMax/2], []string{"..."}, terms[len(terms)-listedTermsMax/2:])
 }
 
-// formatTimes returns "once", "twice", "3 times" and so on.
-func formatTimes(n int) string {
+// formatOccurrences returns "once", "twice", "3 times" and so on.
+func formatOccurrences(n int) string {
 	switch n {
 	case 1:
 		return "once"

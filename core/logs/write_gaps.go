@@ -11,7 +11,7 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// gapIncident explains a period without a leader.
+// gapIncident returns the incident that explains a period without a leader.
 func (w *reportWriter) gapIncident(g *leaderGap) Incident {
 	title := fmt.Sprintf("no %s for %s", g.missingNoun(), w.gapLength(g))
 	switch {
@@ -95,7 +95,7 @@ func (w *reportWriter) explainCause(g *leaderGap) []Claim {
 	return []Claim{w.claim(g.evidence, "The others heard nothing more from %s. These logs do not say why.", strings.TrimSuffix(leader, ","))}
 }
 
-// stopPhrase returns a few words on how a process ended.
+// stopPhrase returns a verb phrase that says how a process ended, such as "was told to stop".
 func (a *absence) stopPhrase() string {
 	switch {
 	case a.signal != nil:
@@ -111,23 +111,23 @@ func (a *absence) stopPhrase() string {
 }
 
 // explainStop explains how a process ended.
-func (w *reportWriter) explainStop(a *absence, who string) []Claim {
+func (w *reportWriter) explainStop(a *absence, subject string) []Claim {
 	switch {
 	case a.fatal != nil:
-		return []Claim{w.claim([]*fact.Fact{a.fatal}, "%s ended with an error: %s.", who, w.options.quote(a.fatal.Text))}
+		return []Claim{w.claim([]*fact.Fact{a.fatal}, "%s ended with an error: %s.", subject, w.options.quote(a.fatal.Text))}
 	case a.signal != nil:
-		return []Claim{w.claim([]*fact.Fact{a.signal}, "%s was told to stop at %s by the signal %s.", who, w.formatTime(a.signal.At, a.signal.Coarse), w.options.quote(a.signal.Text))}
+		return []Claim{w.claim([]*fact.Fact{a.signal}, "%s was told to stop at %s by the signal %s.", subject, w.formatTime(a.signal.At, a.signal.Coarse), w.options.quote(a.signal.Text))}
 	case a.timedOut:
-		return []Claim{w.claim([]*fact.Fact{a.disconnect}, "Connections to %s got no answer. These logs cannot tell whether it was cut off, frozen or switched off.", who)}
+		return []Claim{w.claim([]*fact.Fact{a.disconnect}, "Connections to %s got no answer. These logs cannot tell whether it was cut off, frozen or switched off.", subject)}
 	}
 	if a.hasUnknownStart() {
-		return []Claim{w.claim([]*fact.Fact{a.last}, "%s stopped suddenly between %s and %s: its log ends without a word.", who, w.formatTime(a.from, false), w.formatTime(a.to, false))}
+		return []Claim{w.claim([]*fact.Fact{a.last}, "%s stopped suddenly between %s and %s: its log ends without a word.", subject, w.formatTime(a.from, false), w.formatTime(a.to, false))}
 	}
 	sign := "its connections broke"
 	if a.last != nil {
 		sign = "its log ends without a word"
 	}
-	claims := []Claim{w.claim([]*fact.Fact{a.last, a.disconnect}, "%s %s at %s: %s.", who, a.stopPhrase(), w.formatTime(a.from, a.disconnect != nil && a.disconnect.Coarse), sign)}
+	claims := []Claim{w.claim([]*fact.Fact{a.last, a.disconnect}, "%s %s at %s: %s.", subject, a.stopPhrase(), w.formatTime(a.from, a.disconnect != nil && a.disconnect.Coarse), sign)}
 	if a.hostWasUp() {
 		claims = append(claims, w.claim([]*fact.Fact{a.fault}, "Its host still answered, but refused connections: the process was gone, not the network."))
 	}
@@ -158,7 +158,8 @@ func (an *analysis) rejoinFact(a *absence) *fact.Fact {
 	return cmp.Or(an.firstLeaderFact(a.member, a.to), a.contact)
 }
 
-// firstLeaderFact returns the first line after a time in which a member knows a leader, or nil.
+// firstLeaderFact returns the first line after the given time in which a member becomes leader or learns of
+// one, or nil.
 func (an *analysis) firstLeaderFact(m *member, after record.Time) *fact.Fact {
 	for _, f := range factsBetween(m.facts, after, an.end) {
 		if f.Kind == fact.LearnedLeader || f.Kind == fact.BecameLeader || f.Kind == fact.ChangedLeader {
@@ -168,7 +169,7 @@ func (an *analysis) firstLeaderFact(m *member, after record.Time) *fact.Fact {
 	return nil
 }
 
-// rolePhrase returns "led" or "followed NAME" for a line of firstLeaderFact.
+// rolePhrase returns "led" or "followed NAME" for a fact that firstLeaderFact returned.
 func (an *analysis) rolePhrase(f *fact.Fact) string {
 	if f.Kind == fact.BecameLeader || f.Peer == f.Member {
 		return "led"
@@ -213,7 +214,7 @@ func (w *reportWriter) explainStepDown(g *leaderGap, leader string) []Claim {
 	claims := []Claim{w.claim(g.evidence, "%s had to step down, because %s answered it with the higher term %d.", leader, g.disruptor.name, f.PeerTerm)}
 	for _, l := range w.leaderless {
 		if l.member == g.disruptor && l.from < g.from && l.to >= g.from {
-			claims = append(claims, w.claim([]*fact.Fact{l.lost}, "%s had heard from no leader since %s and had raised its term with every attempt to be elected.", g.disruptor.name, w.formatTime(l.from, l.lost.Coarse)))
+			claims = append(claims, w.claim([]*fact.Fact{l.lostLine}, "%s had heard from no leader since %s and had raised its term with every attempt to be elected.", g.disruptor.name, w.formatTime(l.from, l.lostLine.Coarse)))
 		}
 	}
 	return claims
@@ -246,8 +247,8 @@ func (w *reportWriter) explainElection(r *leadership) Claim {
 	return w.claim(proofs, "%s won term %d at %s. It had its own vote and %s of %s.", r.leader.name, r.term, w.formatTime(r.from, r.began.Coarse), english.Choose(len(names), "that", "those"), english.List(names))
 }
 
-// formatStart formats the start of a leadership. A member that comes back only shows that it began by
-// then.
+// formatStart formats the start time of a leadership. It adds "at the latest" if the only evidence comes
+// from a member that had just returned, and so may have learned of the leader late.
 func (w *reportWriter) formatStart(r *leadership) string {
 	text := w.formatTime(r.from, r.began.Coarse)
 	if t := w.winningCandidacy(r); r.confirmed || t != nil && len(t.votes) > 0 || len(w.leaderships) > 0 && r == w.leaderships[0] {
@@ -258,7 +259,7 @@ func (w *reportWriter) formatStart(r *leadership) string {
 		return a.member == m && a.returned && a.to <= r.from && a.to > r.from-w.gracePeriod()
 	}) ||
 		slices.ContainsFunc(w.leaderless, func(l *leaderlessPeriod) bool {
-			return l.member == m && l.found == r.began && l.wasIsolated(w.electionTimeout)
+			return l.member == m && l.foundLine == r.began && l.wasIsolated(w.electionTimeout)
 		})
 	if back {
 		text += " at the latest"
@@ -348,7 +349,7 @@ func (w *reportWriter) explainCandidacies(m *member, candidacies []*candidacy) [
 func (an *analysis) refusalReason(t *candidacy, v vote) string {
 	f := v.proof
 	if f.Kind != fact.RefusedVote {
-		for _, later := range factsBetween(t.candidate.facts, f.At, f.At+10*an.electionTimeout) { // a later line may show the end of both logs
+		for _, later := range factsBetween(t.candidate.facts, f.At, f.At+10*an.electionTimeout) { // a later line may show the last entries of both Raft logs
 			if later.Peer == v.voter.id && later.PeerLast.Newer(later.Last) && (later.Kind == fact.Voted || later.Kind == fact.RefusedVote) {
 				f = &fact.Fact{Last: later.PeerLast, PeerLast: later.Last}
 				break

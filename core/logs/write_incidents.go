@@ -10,18 +10,18 @@ import (
 	"glassraft/core/logs/internal/record"
 )
 
-// incidentsMax limits the incidents that a report explains. A cluster can lose its leader
-// thousands of times, and the worst times say the most.
+// incidentsMax is the maximum number of incidents in a report. A cluster can lose its leader thousands of
+// times, so the report keeps only the most harmful ones.
 const incidentsMax = 25
 
 // pendingIncident is an incident whose text has not been written yet.
 type pendingIncident struct {
 	at      record.Time
-	harm    record.Time // ranks incidents: how long it harmed the cluster, plus an allowance for its kind
+	harm    record.Time // the sort key: how long the incident harmed the cluster, plus a weight for its kind
 	explain func() Incident
 }
 
-// writeIncidents explains the most harmful incidents, by time.
+// writeIncidents adds the most harmful incidents to the report, in chronological order.
 func (w *reportWriter) writeIncidents() {
 	all := w.pendingIncidents()
 	slices.SortStableFunc(all, func(a, b pendingIncident) int { return cmp.Compare(b.harm, a.harm) })
@@ -66,7 +66,7 @@ func (w *reportWriter) pendingIncidents() (all []pendingIncident) {
 		if incident, at := w.slowDiskIncident(m); at > 0 {
 			add(at, record.Hour, func() Incident { return incident })
 		}
-		if len(m.processes) > 0 && w.ranBefore(m) && !slices.ContainsFunc(w.absences, func(a *absence) bool { return a.member == m }) {
+		if len(m.processes) > 0 && w.logBeginsWithRestart(m) && !slices.ContainsFunc(w.absences, func(a *absence) bool { return a.member == m }) {
 			add(m.processes[0].from, record.Second, func() Incident { return w.restartIncident(m) })
 		}
 	}
@@ -77,7 +77,7 @@ func (w *reportWriter) pendingIncidents() (all []pendingIncident) {
 			add(f.At, record.Second, func() Incident { return w.snapshotIncident(f, w.byID[f.Member].name) })
 		case f.Kind == fact.SnapshotSent && f.Peer != 0 && !w.byID[f.Peer].hasLog:
 			add(f.At, record.Second, func() Incident { return w.snapshotIncident(f, w.byID[f.Peer].name) })
-		case f.Kind == fact.Alarm && !alarms[f.Text]: // every member repeats it
+		case f.Kind == fact.Alarm && !alarms[f.Text]: // every member logs the alarm, so report it only once
 			alarms[f.Text] = true
 			add(f.At, record.Day, func() Incident { return w.alarmIncident(f) })
 		}
@@ -134,7 +134,8 @@ func (w *reportWriter) restartIncident(m *member) Incident {
 		w.claim([]*fact.Fact{start}, "It had run before, in term %d. The log of that time is missing; under Kubernetes, kubectl logs --previous shows it.", start.Term)}}
 }
 
-// isolationEnd returns the time until which a running member had no leader while the others had one.
+// isolationEnd returns the end of the part of a leaderless period in which the other members still had a
+// leader. It returns l.from if there is no such part.
 func (an *analysis) isolationEnd(l *leaderlessPeriod) record.Time {
 	until := l.to
 	for _, g := range an.gapsFrom(l.from) {
@@ -142,7 +143,7 @@ func (an *analysis) isolationEnd(l *leaderlessPeriod) record.Time {
 			break
 		}
 		if g.from <= l.from && (l.from <= g.to || g.before.leader == l.member) {
-			return l.from // the others had none either
+			return l.from // the other members had no leader either
 		}
 		until = min(until, max(g.from, l.from))
 	}
@@ -152,7 +153,7 @@ func (an *analysis) isolationEnd(l *leaderlessPeriod) record.Time {
 	return until
 }
 
-// gapsFrom returns the gaps from the last one that began at or before a time.
+// gapsFrom returns the last gap that began at or before the given time, followed by all later ones.
 func (an *analysis) gapsFrom(at record.Time) []*leaderGap {
 	next, _ := slices.BinarySearchFunc(an.gaps, at+1, func(g *leaderGap, at record.Time) int { return cmp.Compare(g.from, at) })
 	return an.gaps[max(next-1, 0):]
@@ -160,34 +161,34 @@ func (an *analysis) gapsFrom(at record.Time) []*leaderGap {
 
 // leaderStayed reports whether a leader kept its role while another member had lost it.
 func (an *analysis) leaderStayed(r *leadership, l *leaderlessPeriod) bool {
-	return r.leader.hasLog || l.found != nil && l.found.Term == r.term
+	return r.leader.hasLog || l.foundLine != nil && l.foundLine.Term == r.term
 }
 
 // isolationIncident explains a period in which one member had no leader while the others had one.
 func (w *reportWriter) isolationIncident(l *leaderlessPeriod, until record.Time) Incident {
 	name := l.member.name
-	i := Incident{When: w.formatTime(l.from, l.lost.Coarse), Title: fmt.Sprintf("%s heard from no leader for %s", name, formatDuration(until-l.from))}
+	i := Incident{When: w.formatTime(l.from, l.lostLine.Coarse), Title: fmt.Sprintf("%s heard from no leader for %s", name, formatDuration(until-l.from))}
 	add := func(c Claim) { i.Claims = append(i.Claims, c) }
 	if r := w.leaderAt(l.from); w.leaderStayed(r, l) {
 		working := ""
-		if w.isComplete() {
+		if w.allowsAllClear() {
 			working = ", and they kept working"
 		}
-		add(w.claim([]*fact.Fact{l.lost, l.found}, "Meanwhile %s went on leading the others%s. Clients of %s could not write.", r.leader.name, working, name))
+		add(w.claim([]*fact.Fact{l.lostLine, l.foundLine}, "Meanwhile %s went on leading the others%s. Clients of %s could not write.", r.leader.name, working, name))
 	} else {
-		add(w.claim([]*fact.Fact{l.lost}, "Clients of %s could not write. Nobody answered it, so its log cannot tell whether the others had a leader.", name))
+		add(w.claim([]*fact.Fact{l.lostLine}, "Clients of %s could not write. Nobody answered it, so its log cannot tell whether the others had a leader.", name))
 	}
 	if f := w.firstTimeout(l, until); f != nil {
 		add(w.claim([]*fact.Fact{f}, "It was cut off: connections between %s and %s got no answer.", w.byID[f.Member].name, w.byID[f.Peer].name))
 	} else {
-		add(w.guess([]*fact.Fact{l.lost}, "Probably %s was cut off from them.", name))
+		add(w.guess([]*fact.Fact{l.lostLine}, "Probably %s was cut off from them.", name))
 	}
-	questions, attempts := 0, 0
+	preVotes, attempts := 0, 0
 	var first *fact.Fact
 	for _, f := range factsBetween(l.member.facts, l.from-record.Second, until) {
 		switch f.Kind {
 		case fact.BecamePreCandidate:
-			questions++
+			preVotes++
 		case fact.BecameCandidate:
 			attempts++
 		default:
@@ -199,9 +200,9 @@ func (w *reportWriter) isolationIncident(l *leaderlessPeriod, until record.Time)
 	}
 	switch {
 	case attempts > 0:
-		add(w.claim([]*fact.Fact{first}, "It stood for election %s, alone, and raised its term each time. That harms the others only when it comes back.", formatTimes(attempts)))
-	case questions > 0:
-		add(w.claim([]*fact.Fact{first}, "It asked %s whether it could win an election and got no answer. Thanks to pre-vote its term stayed the same, so its return disturbed nobody.", formatTimes(questions)))
+		add(w.claim([]*fact.Fact{first}, "It stood for election %s, alone, and raised its term each time. That harms the others only when it comes back.", formatOccurrences(attempts)))
+	case preVotes > 0:
+		add(w.claim([]*fact.Fact{first}, "It asked %s whether it could win an election and got no answer. Thanks to pre-vote its term stayed the same, so its return disturbed nobody.", formatOccurrences(preVotes)))
 	}
 	return i
 }
@@ -243,8 +244,8 @@ func (w *reportWriter) membershipIncident(before, after membership) Incident {
 	return Incident{When: w.formatTime(after.at, after.proof.Coarse), Title: english.List(parts), Claims: []Claim{w.claim([]*fact.Fact{after.proof}, "%s", text)}}
 }
 
-// slowDiskIncident explains a member's slow writes, and returns when they began. It returns time 0 if
-// there is none, or only the one that cost the leader its role.
+// slowDiskIncident returns the incident for a member's slow disk writes, and the time when they began. The
+// time is 0 if there were none, or if the only one is already reported as the cause of a lost leader.
 func (w *reportWriter) slowDiskIncident(m *member) (Incident, record.Time) {
 	var slow []*fact.Fact
 	longest := record.Time(0)

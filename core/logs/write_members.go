@@ -45,7 +45,8 @@ func (w *reportWriter) otherCandidates(r *leadership) (names []string) {
 	return names
 }
 
-// listedFilesMax limits the files that a sentence names. The folders of a Kubernetes node have dozens.
+// listedFilesMax is the maximum number of file names in a sentence. The log folders of a Kubernetes node
+// can hold dozens of files.
 const listedFilesMax = 3
 
 // listFiles lists the first few files, and counts the rest.
@@ -76,7 +77,7 @@ func (w *reportWriter) writeMembers() {
 		w.out.Members = append(w.out.Members, w.claim(nil, "%s", text))
 	}
 	lines, foreign, files := 0, 0, 0
-	hasFacts := map[string]bool{} // by rotation group
+	hasFacts := map[string]bool{} // keyed by rotationGroup
 	for _, f := range w.reader.files {
 		hasFacts[rotationGroup(f.name)] = hasFacts[rotationGroup(f.name)] || f.facts > 0
 	}
@@ -87,9 +88,9 @@ func (w *reportWriter) writeMembers() {
 	}
 	for i, f := range w.reader.files {
 		if !w.sources[i] && ofAny[i] {
-			continue // it is about another cluster
+			continue // the file belongs to another cluster
 		}
-		lines, foreign, files = lines+f.lines, foreign+f.foreign, files+1
+		lines, foreign, files = lines+f.lines, foreign+f.foreignLines, files+1
 		if !hasFacts[rotationGroup(f.name)] {
 			silent = append(silent, quote.File(w.files[i]))
 		}
@@ -101,7 +102,7 @@ func (w *reportWriter) writeMembers() {
 	if foreign > 0 {
 		text += fmt.Sprintf("; %d of them are not etcd's", foreign)
 	}
-	if w.reader.partial && len(w.reader.readErrors) == 0 { // else Missing says so
+	if w.reader.partial && len(w.reader.readErrors) == 0 { // with readErrors, Missing already reports this
 		text += "; a part of the logs could not be read"
 	}
 	w.out.Members = append(w.out.Members, w.claim(nil, "%s", text))

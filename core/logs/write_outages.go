@@ -13,7 +13,7 @@ import (
 
 // summariseOutages says which requests failed, and whether they were applied after all.
 func (w *reportWriter) summariseOutages() (claims []Claim) {
-	if len(w.outages) == 0 && !w.isComplete() { // The other lines may be about failed requests.
+	if len(w.outages) == 0 && !w.allowsAllClear() { // Unexplained or unread lines may be about failed requests.
 		return nil
 	}
 	if len(w.outages) == 0 {
@@ -27,18 +27,18 @@ func (w *reportWriter) summariseOutages() (claims []Claim) {
 	if w.end > 0 {
 		when = fmt.Sprintf(" between %s and %s", w.formatTime(worst.from, true), w.formatTime(worst.to, true))
 	}
-	what, through := w.describeFailures(worst)
-	claims = append(claims, w.claim(worst.failed, "%s %s failed%s%s.", begin, what, when, through))
-	if n := len(worst.written); n > 0 {
-		claims = append(claims, w.claim(worst.written, "%s.", appliedWritesPhrase(n)))
+	requests, through := w.describeFailures(worst)
+	claims = append(claims, w.claim(worst.failed, "%s %s failed%s%s.", begin, requests, when, through))
+	if n := len(worst.appliedAnyway); n > 0 {
+		claims = append(claims, w.claim(worst.appliedAnyway, "%s.", appliedWritesPhrase(n)))
 	}
 	return claims
 }
 
 // outageIncident explains which requests failed, and what happened to them.
 func (w *reportWriter) outageIncident(o *outage) Incident {
-	what, _ := w.describeFailures(o)
-	i := Incident{When: w.formatTime(o.from, o.failed[0].Coarse), Title: fmt.Sprintf("at least %s failed", what)}
+	requests, _ := w.describeFailures(o)
+	i := Incident{When: w.formatTime(o.from, o.failed[0].Coarse), Title: fmt.Sprintf("at least %s failed", requests)}
 	add := func(c ...Claim) { i.Claims = append(i.Claims, c...) }
 	them := "any of them took effect after all. Check before you repeat one."
 	if len(o.failed) == 1 {
@@ -51,8 +51,8 @@ func (w *reportWriter) outageIncident(o *outage) Incident {
 		add(w.explainFailures(by, len(all) == 1))
 	}
 	switch {
-	case len(o.written) > 0:
-		add(w.claim(o.written, "%s, so a write that fails may still take effect.", appliedWritesPhrase(len(o.written))))
+	case len(o.appliedAnyway) > 0:
+		add(w.claim(o.appliedAnyway, "%s, so a write that fails may still take effect.", appliedWritesPhrase(len(o.appliedAnyway))))
 	case requestNoun(o.failed) != "read":
 		add(w.claim(nil, "These logs do not show whether %s", them))
 	}
@@ -92,20 +92,21 @@ func (w *reportWriter) failuresByMember(o *outage) (all [][]*fact.Fact) {
 	return all
 }
 
-// describeFailures returns "4 writes through etcd-1" or, if they went through several members, "5
-// writes" and ": 4 through etcd-1 and one through etcd-2".
-func (w *reportWriter) describeFailures(o *outage) (what, through string) {
+// describeFailures returns a phrase for the failed requests, such as "4 writes through etcd-1". If they
+// went through several members, it returns the total ("5 writes") and a breakdown (": 4 through etcd-1 and
+// one through etcd-2").
+func (w *reportWriter) describeFailures(o *outage) (requests, through string) {
 	all := w.failuresByMember(o)
-	what = english.CountInProse(len(o.failed), requestNoun(o.failed))
+	requests = english.CountInProse(len(o.failed), requestNoun(o.failed))
 	if len(all) == 1 {
-		return what + w.throughPhrase(all[0][0]), ""
+		return requests + w.throughPhrase(all[0][0]), ""
 	}
 	var parts []string
 	for _, by := range all {
 		number := english.Choose(len(by), "one", strconv.Itoa(len(by)))
 		parts = append(parts, number+w.throughPhrase(by[0]))
 	}
-	return what, ": " + english.List(parts)
+	return requests, ": " + english.List(parts)
 }
 
 func (w *reportWriter) throughPhrase(f *fact.Fact) string {
@@ -115,8 +116,8 @@ func (w *reportWriter) throughPhrase(f *fact.Fact) string {
 	return ""
 }
 
-// explainFailures says how long the clients of one member waited without an answer. With titled, the
-// incident's title has already named the requests.
+// explainFailures says how long the clients of one member waited without an answer. If titled is set, the
+// incident's title already names the requests, and the sentence uses a pronoun.
 func (w *reportWriter) explainFailures(failed []*fact.Fact, titled bool) Claim {
 	first, last := failed[0], failed[len(failed)-1]
 	shortest, longest := first.Took, first.Took
@@ -158,10 +159,10 @@ func requestNoun(requests []*fact.Fact) string {
 	return "request"
 }
 
-// explainRecurrence says whether a problem may continue that the log of a member (nil: any log) last showed at the
-// time last. noun names one occurrence. Another one needs some time to show, so a log that ends before then proves
-// nothing.
-func (w *reportWriter) explainRecurrence(m *member, last, needs record.Time, noun, doubt string) []Claim {
+// explainRecurrence says whether a problem may have continued after its last occurrence, at the time last.
+// That is possible if m's log (all logs if m is nil) ends less than minQuiet later. noun names one
+// occurrence, such as "slow write", and doubt is the clause that says that the problem may continue.
+func (w *reportWriter) explainRecurrence(m *member, last, minQuiet record.Time, noun, doubt string) []Claim {
 	if w.end == 0 {
 		return nil
 	}
@@ -171,7 +172,7 @@ func (w *reportWriter) explainRecurrence(m *member, last, needs record.Time, nou
 		shows, its = fmt.Sprintf("The log of %s shows", m.name), "its"
 	}
 	switch rest := end - last; {
-	case rest >= needs:
+	case rest >= minQuiet:
 		return []Claim{w.claim(nil, "%s no other %s in %s last %s.", shows, noun, its, formatDuration(rest))}
 	case rest < record.Millisecond:
 		return []Claim{w.claim(nil, "%s there, so %s.", english.Capitalise(log), doubt)}

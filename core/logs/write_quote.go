@@ -11,7 +11,7 @@ import (
 // redacted replaces a text that an anonymous report may not show.
 const redacted = "(text left out)"
 
-// quotedBytesMax limits a quotation, so that a damaged line cannot fill the report.
+// quotedBytesMax limits the length of a quotation, so that a damaged line cannot fill the report.
 const quotedBytesMax = 300
 
 // quote returns text from a log for use in a sentence. All such text must pass through it, apart from

@@ -22,46 +22,47 @@ func (r *Reader) Recordings(o Options) []*recording.Recording {
 	return all
 }
 
-// timelineEvent is a fact, or the beginning or the end of an absence or a stall.
+// timelineEvent is one event on a member's timeline: a fact, the start or end of an absence, or the start
+// of a stall.
 type timelineEvent struct {
-	at         record.Time
-	member     *member
-	fact       *fact.Fact
-	begins     *absence   // a process stops
-	ends       *absence   // a process is back
-	stalls     *fact.Fact // a write or a pause begins; the fact is its end
-	peerReport *fact.Fact // another member's fact about this one, whose own log is missing
+	at           record.Time
+	member       *member
+	fact         *fact.Fact
+	absenceStart *absence   // the absence that begins with this event
+	absenceEnd   *absence   // the absence that ends with this event
+	stallStart   *fact.Fact // the fact that reports the slow write or pause that begins with this event
+	peerReport   *fact.Fact // a peer's fact about this member, whose own log is missing
 }
 
 // recorder turns timeline events into the moments of a recording.
 type recorder struct {
 	*analysis
-	options   Options
-	files     []string
-	out       *recording.Recording
-	first     record.Time // the time of the first moment
-	states    []recording.State
-	replaying map[*member]bool          // the members that are replaying old changes after a start
-	asked     map[[2]core.NodeID]int    // the index in Requests of the latest request from one node to another
-	numbers   map[fact.ID]core.NodeID   // the node number of each member
-	led       map[core.NodeID]core.Term // the term that each node led last
+	options       Options
+	files         []string
+	out           *recording.Recording
+	first         record.Time // the time of the first moment
+	states        []recording.State
+	replaying     map[*member]bool          // the members that are replaying old changes after a start
+	latestRequest map[[2]core.NodeID]int    // the index in Requests of the latest request from one node to another
+	nodeIDs       map[fact.ID]core.NodeID   // the node number of each member
+	lastLedTerm   map[core.NodeID]core.Term // the term that each node led last
 }
 
 func (an *analysis) newRecording(o Options) *recording.Recording {
 	defer an.anonymise(o)()
 	r := &recorder{
 		analysis: an, options: o, files: an.fileNames(o), out: &recording.Recording{}, replaying: map[*member]bool{},
-		asked: map[[2]core.NodeID]int{}, numbers: map[fact.ID]core.NodeID{}, led: map[core.NodeID]core.Term{},
+		latestRequest: map[[2]core.NodeID]int{}, nodeIDs: map[fact.ID]core.NodeID{}, lastLedTerm: map[core.NodeID]core.Term{},
 	}
 	for _, m := range an.members {
 		if len(r.states) < core.NodesMax {
 			r.out.Names = append(r.out.Names, m.name)
 			r.states = append(r.states, recording.State{Up: true})
-			r.numbers[m.id] = core.NodeID(len(r.states))
+			r.nodeIDs[m.id] = core.NodeID(len(r.states))
 		}
 	}
 	for _, h := range an.timelineEvents() {
-		if n := r.numbers[h.member.id]; n > 0 {
+		if n := r.nodeIDs[h.member.id]; n > 0 {
 			r.add(n, h)
 		}
 	}
@@ -73,7 +74,7 @@ func (an *analysis) newRecording(o Options) *recording.Recording {
 	return r.out
 }
 
-// timelineEvents returns all events of the timeline, by time.
+// timelineEvents returns all events of the timeline, sorted by time.
 func (an *analysis) timelineEvents() (all []timelineEvent) {
 	for _, f := range an.facts {
 		m := an.byID[f.Member]
@@ -85,21 +86,21 @@ func (an *analysis) timelineEvents() (all []timelineEvent) {
 		}
 		all = append(all, timelineEvent{at: f.At, member: m, fact: f})
 		if f.Took >= an.electionTimeout/2 && (f.Kind == fact.SlowDisk || f.Kind == fact.LateHeartbeat) {
-			all = append(all, timelineEvent{at: f.At - f.Took, member: m, stalls: f})
+			all = append(all, timelineEvent{at: f.At - f.Took, member: m, stallStart: f})
 		}
 	}
 	for _, a := range an.absences {
-		all = append(all, timelineEvent{at: a.from, member: a.member, begins: a})
+		all = append(all, timelineEvent{at: a.from, member: a.member, absenceStart: a})
 		if a.returned {
-			all = append(all, timelineEvent{at: a.to, member: a.member, ends: a})
+			all = append(all, timelineEvent{at: a.to, member: a.member, absenceEnd: a})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b timelineEvent) int { return cmp.Compare(a.at, b.at) })
 	return all
 }
 
-// isStartupFollowerLine reports whether a member becomes a follower only because its process starts, as
-// the next line shows.
+// isStartupFollowerLine reports whether a "became follower" line is only part of a process start, which is
+// the case if the newRaft line follows it.
 func (an *analysis) isStartupFollowerLine(m *member, f *fact.Fact) bool {
 	i, _ := slices.BinarySearchFunc(m.facts, f.At, func(a *fact.Fact, at record.Time) int { return cmp.Compare(a.At, at) })
 	for ; i < len(m.facts) && m.facts[i].At <= f.At+10*record.Millisecond; i++ {
@@ -122,10 +123,10 @@ func (r *recorder) add(n core.NodeID, h timelineEvent) {
 	if len(r.out.Moments) == 0 {
 		r.first = h.at
 	}
-	f := cmp.Or(h.fact, h.stalls, h.peerReport)
+	f := cmp.Or(h.fact, h.stallStart, h.peerReport)
 	m := recording.Moment{At: core.Time(h.at - r.first), Clock: r.formatTimeAmong(r.reader.analyses, h.at, f != nil && f.Coarse), Sentence: sentence, Mark: r.mark(n, before, now), State: now}
-	if h.begins != nil {
-		f = h.begins.disconnect
+	if h.absenceStart != nil {
+		f = h.absenceStart.disconnect
 	}
 	if f != nil {
 		m.Lines = []Line{r.lineOf(r.files, f)}
@@ -145,9 +146,9 @@ func (r *recorder) mark(n core.NodeID, before, now recording.State) history.Mark
 	if before.Term != now.Term {
 		m.Milestones |= history.TermChanged
 	}
-	if now.Role == core.Leader && now.Up && r.led[n] != now.Term {
+	if now.Role == core.Leader && now.Up && r.lastLedTerm[n] != now.Term {
 		m.Milestones |= history.BecameLeader
-		r.led[n] = now.Term
+		r.lastLedTerm[n] = now.Term
 	}
 	if before.KnowsRole && before.Role == core.Candidate && now.Role != core.Leader && (now.Role != before.Role || now.Term != before.Term) {
 		m.Milestones |= history.ElectionLost
@@ -169,23 +170,23 @@ func (r *recorder) mark(n core.NodeID, before, now recording.State) history.Mark
 func (r *recorder) trackVoteRequests(n core.NodeID, f *fact.Fact) {
 	moment := len(r.out.Moments)
 	if f.Kind == fact.BecameFollower || f.Kind == fact.BecameCandidate || f.Kind == fact.BecameLeader {
-		for link := range r.asked { // its earlier requests are obsolete
+		for link := range r.latestRequest { // a node that changes its role abandons its outstanding requests
 			if link[0] == n {
 				r.markArrived(link[0], link[1], moment)
 			}
 		}
 	}
-	peer := r.numbers[f.Peer]
+	peer := r.nodeIDs[f.Peer]
 	if peer == 0 || peer == n {
 		return
 	}
 	from, to := n, peer
 	switch f.Kind {
 	case fact.AskedForVote:
-		if i, open := r.asked[[2]core.NodeID{from, to}]; open && r.out.Requests[i].Arrived < 0 {
-			r.out.Requests[i].Arrived = moment // replaced by the new one
+		if i, open := r.latestRequest[[2]core.NodeID{from, to}]; open && r.out.Requests[i].Arrived < 0 {
+			r.out.Requests[i].Arrived = moment // the new request supersedes the outstanding one
 		}
-		r.asked[[2]core.NodeID{from, to}] = len(r.out.Requests)
+		r.latestRequest[[2]core.NodeID{from, to}] = len(r.out.Requests)
 		r.out.Requests = append(r.out.Requests, recording.Request{
 			From: from, To: to, Pre: f.PreVote, Term: core.Term(f.Term), Last: core.Index(f.Last.Index), Sent: moment, Arrived: -1,
 		})
@@ -197,7 +198,7 @@ func (r *recorder) trackVoteRequests(n core.NodeID, f *fact.Fact) {
 }
 
 func (r *recorder) markArrived(from, to core.NodeID, moment int) {
-	if i, open := r.asked[[2]core.NodeID{from, to}]; open && r.out.Requests[i].Arrived < 0 {
+	if i, open := r.latestRequest[[2]core.NodeID{from, to}]; open && r.out.Requests[i].Arrived < 0 {
 		r.out.Requests[i].Arrived = moment
 	}
 }

@@ -17,23 +17,23 @@ func (r *recorder) apply(s *recording.State, n core.NodeID, h timelineEvent) str
 	switch {
 	case h.peerReport != nil:
 		return r.applyPeerReport(s, n, name, h.peerReport)
-	case h.begins != nil && h.begins.timedOut:
+	case h.absenceStart != nil && h.absenceStart.timedOut:
 		return fmt.Sprintf("%s can no longer be reached.", name)
-	case h.begins != nil:
-		r.applyStop(s, h.begins)
+	case h.absenceStart != nil:
+		r.applyStop(s, h.absenceStart)
 		return fmt.Sprintf("%s stops.", name)
-	case h.ends != nil && h.ends.timedOut:
+	case h.absenceEnd != nil && h.absenceEnd.timedOut:
 		return fmt.Sprintf("%s can be reached again.", name)
-	case h.ends != nil:
+	case h.absenceEnd != nil:
 		s.Up, s.Why = true, ""
 		r.replaying[h.member] = true
 		return fmt.Sprintf("%s starts again.", name)
-	case h.stalls != nil && h.stalls.Kind == fact.SlowDisk:
+	case h.stallStart != nil && h.stallStart.Kind == fact.SlowDisk:
 		s.DiskHangs = true
-		return fmt.Sprintf("A write to the disk of %s begins that takes %s.", name, formatDuration(h.stalls.Took))
-	case h.stalls != nil:
+		return fmt.Sprintf("A write to the disk of %s begins that takes %s.", name, formatDuration(h.stallStart.Took))
+	case h.stallStart != nil:
 		s.Paused = true
-		return fmt.Sprintf("%s is frozen for %s.", name, formatDuration(h.stalls.Took))
+		return fmt.Sprintf("%s is frozen for %s.", name, formatDuration(h.stallStart.Took))
 	}
 	f := h.fact
 	if text := r.applyRoleFact(s, name, f); text != "" {
@@ -42,7 +42,7 @@ func (r *recorder) apply(s *recording.State, n core.NodeID, h timelineEvent) str
 	if text := r.applyVoteFact(s, n, name, f); text != "" {
 		return text
 	}
-	return r.applyOtherFact(s, name, f)
+	return r.applyClusterFact(s, name, f)
 }
 
 // applyPeerReport updates a node whose log is missing, from another member's fact about it.
@@ -63,7 +63,7 @@ func (r *recorder) applyPeerReport(s *recording.State, n core.NodeID, name strin
 	case f.PreVote:
 	case f.Kind == fact.GotVote:
 		enter(f.Term, core.Follower)
-		s.KnowsVote, s.Vote = true, r.numbers[f.Member]
+		s.KnowsVote, s.Vote = true, r.nodeIDs[f.Member]
 		text = fmt.Sprintf("%s has voted for %s.", name, r.byID[f.Member].name)
 	case f.Kind == fact.Voted || f.Kind == fact.RefusedVote && core.Term(f.Term) > s.Term:
 		enter(f.Term, core.Candidate)
@@ -119,7 +119,7 @@ func (r *recorder) applyRoleFact(s *recording.State, name string, f *fact.Fact) 
 		return fmt.Sprintf("%s stands for election in term %d.", name, f.Term)
 	case fact.BecameLeader:
 		become(core.Leader)
-		s.KnowsLeader, s.Leader = true, r.numbers[f.Member]
+		s.KnowsLeader, s.Leader = true, r.nodeIDs[f.Member]
 		return fmt.Sprintf("%s wins term %d.", name, f.Term)
 	case fact.StartedElection:
 		return fmt.Sprintf("%s has heard from no leader for an election timeout.", name)
@@ -143,7 +143,7 @@ func (r *recorder) applyVoteFact(s *recording.State, n core.NodeID, name string,
 	case fact.AskedForVote:
 		return fmt.Sprintf("%s asks %s for its vote%s.", name, peer.name, preVoteSuffix(f))
 	case fact.GotVote:
-		s.Granted |= history.NodeSet(1) << r.numbers[f.Peer]
+		s.Granted |= history.NodeSet(1) << r.nodeIDs[f.Peer]
 		if own && !f.PreVote {
 			s.KnowsVote, s.Vote = true, n
 		}
@@ -152,11 +152,11 @@ func (r *recorder) applyVoteFact(s *recording.State, n core.NodeID, name string,
 		}
 		return fmt.Sprintf("%s gets the vote of %s%s.", name, peer.name, preVoteSuffix(f))
 	case fact.GotRefusal:
-		s.Refused |= history.NodeSet(1) << r.numbers[f.Peer]
+		s.Refused |= history.NodeSet(1) << r.nodeIDs[f.Peer]
 		return fmt.Sprintf("%s hears that %s refuses its vote%s.", name, peer.name, preVoteSuffix(f))
 	case fact.Voted:
 		if !f.PreVote {
-			s.KnowsVote, s.Vote = true, r.numbers[f.Peer]
+			s.KnowsVote, s.Vote = true, r.nodeIDs[f.Peer]
 		}
 		return fmt.Sprintf("%s votes for %s%s.", name, peer.name, preVoteSuffix(f))
 	case fact.RefusedVote:
@@ -175,15 +175,16 @@ func preVoteSuffix(f *fact.Fact) string {
 	return ""
 }
 
-// applyOtherFact handles the facts about leaders, members, disks and connections.
-func (r *recorder) applyOtherFact(s *recording.State, name string, f *fact.Fact) string {
+// applyClusterFact handles the facts that are not about the node's own role or a vote: those about its
+// leader, the membership, disks, requests, connections and stop signals.
+func (r *recorder) applyClusterFact(s *recording.State, name string, f *fact.Fact) string {
 	peer := "another member"
 	if m := r.byID[f.Peer]; m != nil {
 		peer = m.name
 	}
 	switch f.Kind {
 	case fact.LearnedLeader, fact.ChangedLeader:
-		s.KnowsLeader, s.Leader = true, r.numbers[f.Peer]
+		s.KnowsLeader, s.Leader = true, r.nodeIDs[f.Peer]
 		if f.Peer == f.Member {
 			return ""
 		}
@@ -236,7 +237,7 @@ func (r *recorder) applyOtherFact(s *recording.State, name string, f *fact.Fact)
 
 func (r *recorder) nodeSet(members []fact.ID) (set history.NodeSet) {
 	for _, id := range members {
-		if n := r.numbers[id]; n > 0 {
+		if n := r.nodeIDs[id]; n > 0 {
 			set |= 1 << n
 		}
 	}

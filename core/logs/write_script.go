@@ -16,9 +16,9 @@ import (
 // ErrNoElection is returned if the logs do not show who won a term.
 var ErrNoElection = errors.New("no won election")
 
-// Script returns a script that reproduces an election of the logs with the real library: the same
-// members time out, vote and win in the same order. Term 0 stands for the election after the longest
-// time without a leader. The script's comments name the times of the logs.
+// Script returns a script that reproduces an election of the logs with the real library: the same members
+// time out, vote and win in the same order. Term 0 selects the election that ended the longest period
+// without a leader. The script's comments give the time of each step in the logs.
 func (r *Reader) Script(term uint64, o Options) (string, error) {
 	var known []string
 	var of *analysis
@@ -29,7 +29,7 @@ func (r *Reader) Script(term uint64, o Options) (string, error) {
 				known = append(known, fmt.Sprint(led.term))
 			}
 		}
-		g := s.gapBefore(term)
+		g := s.gapEndedByTerm(term)
 		if g != nil && term > 0 {
 			return s.script(g, o), nil
 		}
@@ -46,9 +46,10 @@ func (r *Reader) Script(term uint64, o Options) (string, error) {
 	return "", fmt.Errorf("%w in term %d (the logs have terms %s)", ErrNoElection, term, strings.Join(elideTerms(known), ", "))
 }
 
-// gapBefore returns the gap that the winner of a term ended, or the longest gap for term 0. Before the
-// first leader there is a gap without a cause.
-func (an *analysis) gapBefore(term uint64) *leaderGap {
+// gapEndedByTerm returns the gap that ended with the election for a term, or the longest gap if term is 0. For
+// the first leader it returns an empty gap without a previous leader. It returns nil if the logs show no
+// such election.
+func (an *analysis) gapEndedByTerm(term uint64) *leaderGap {
 	var longest *leaderGap
 	for _, g := range an.gaps {
 		if g.after == nil {
@@ -74,17 +75,17 @@ func (an *analysis) gapBefore(term uint64) *leaderGap {
 
 // Settings of the simulated cluster.
 const (
-	shortTimeoutTicks  = 200    // the timeout of the next candidate; it exceeds the others' lease
-	longTimeoutTicks   = 60_000 // the timeout of all other members
+	shortTimeoutTicks  = 200    // the election timeout of the next candidate; longer than the other nodes' leader lease
+	longTimeoutTicks   = 60_000 // the election timeout of all other nodes
 	isolatedTerm       = 4      // the term that a member reaches while it is cut off
-	failedElectionsMax = 5      // lost elections in a row that a script repeats
+	failedElectionsMax = 5      // the maximum number of failed elections that a script reproduces
 )
 
 // scriptWriter writes the script that reproduces an election.
 type scriptWriter struct {
 	*analysis
 	strings.Builder
-	nodes []*member // S1 is the first
+	nodes []*member // the member that each simulated node stands for, starting with S1
 	down  map[*member]bool
 	term  int // the highest term in the simulated cluster
 }
@@ -147,7 +148,7 @@ func (sw *scriptWriter) label(m *member) string {
 	return fmt.Sprintf("%s (%s)", sw.node(m), m.name)
 }
 
-// say writes a text for the reader, with the time of the logs.
+// say writes a say command, preceded by a comment with the corresponding time in the logs.
 func (sw *scriptWriter) say(at record.Time, coarse bool, format string, args ...any) {
 	sw.line("\n# %s in the logs", sw.formatTime(at, coarse))
 	sw.line("say "+format, args...)
@@ -251,8 +252,8 @@ func (sw *scriptWriter) writeTimeouts(m *member) {
 	}
 }
 
-// writeFailedElections reproduces the elections that failed. It can only do so for a member that was
-// cut off, whose log is too short to win in the script, too.
+// writeFailedElections reproduces the failed elections of a member that had been cut off: its Raft log is
+// too short to win in the simulation as well. Other failed elections only get a comment.
 func (sw *scriptWriter) writeFailedElections(g *leaderGap) {
 	var candidacies []*candidacy
 	if g.cause != causeHigherTerm {
@@ -280,7 +281,7 @@ func (sw *scriptWriter) writeFailedElections(g *leaderGap) {
 	}
 }
 
-// writeElection elects the next leader.
+// writeElection writes the commands that elect the next leader.
 func (sw *scriptWriter) writeElection(g *leaderGap) {
 	winner := sw.node(g.after.leader)
 	if g.cause != causeTransfer {
@@ -302,7 +303,7 @@ func (sw *scriptWriter) writeElection(g *leaderGap) {
 	sw.line("expect leader = %s and safe", winner)
 }
 
-// writeOldLeaderReturn brings the old leader back.
+// writeOldLeaderReturn writes the commands that bring the old leader back.
 func (sw *scriptWriter) writeOldLeaderReturn(g *leaderGap) {
 	if g.before == nil || !sw.down[g.before.leader] {
 		return

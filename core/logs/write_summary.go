@@ -23,13 +23,13 @@ func (w *reportWriter) writeSummary() {
 		}
 	}
 	if len(failures) == 0 {
-		w.summariseStable(add)
+		w.summariseStableCluster(add)
 	} else {
 		worst := slices.MaxFunc(failures, func(a, b *leaderGap) int { return cmp.Compare(a.length(), b.length()) })
 		if len(failures) > 1 {
-			add(w.claim(nil, "The cluster lost its leader %s and was without a working one for %s altogether.", formatTimes(len(failures)), formatDuration(total)))
+			add(w.claim(nil, "The cluster lost its leader %s and was without a working one for %s altogether.", formatOccurrences(len(failures)), formatDuration(total)))
 			if reason, n := commonReason(failures); n > 2 {
-				add(w.claim(nil, "The most common reason, %s: %s.", formatTimes(n), reason))
+				add(w.claim(nil, "The most common reason, %s: %s.", formatOccurrences(n), reason))
 			}
 		}
 		add(w.summariseGap(worst, len(failures) > 1))
@@ -66,7 +66,8 @@ func (w *reportWriter) writeSummary() {
 	}
 }
 
-// commonReason returns the cause that most gaps share.
+// commonReason returns the most frequent cause of the gaps as a clause, and the number of gaps with that
+// cause.
 func commonReason(gaps []*leaderGap) (reason string, n int) {
 	counts := map[string]int{}
 	for _, g := range gaps {
@@ -166,7 +167,7 @@ func (g *leaderGap) causeClause() string {
 	return fmt.Sprintf("; these logs do not say why %s was lost.", leader)
 }
 
-// gapTime formats the length and the start of a gap, with commas around the start.
+// gapTime formats the length and the start of a gap, such as "1.4 s, from 16:06:15,".
 func (w *reportWriter) gapTime(g *leaderGap) string {
 	from := "from"
 	if g.hasUnknownStart() {
@@ -209,7 +210,7 @@ func (w *reportWriter) summariseRecovery(g *leaderGap) (claims []Claim) {
 	return claims
 }
 
-// logEndClause ends a sentence about the last leader with the time at which the logs end.
+// logEndClause returns the clause "; the logs end at TIME", or "" if the logs have no timestamps.
 func (w *reportWriter) logEndClause() string {
 	if w.end == 0 {
 		return ""
@@ -217,10 +218,10 @@ func (w *reportWriter) logEndClause() string {
 	return "; the logs end at " + w.formatTime(w.end, true)
 }
 
-// summariseStable summarises logs in which the cluster never lost a leader.
-func (w *reportWriter) summariseStable(add func(Claim)) {
+// summariseStableCluster summarises logs in which the cluster never lost a leader.
+func (w *reportWriter) summariseStableCluster(add func(Claim)) {
 	begins := slices.ContainsFunc(w.facts, isFirstStart)
-	complete := begins && w.isComplete()
+	complete := begins && w.allowsAllClear()
 	if len(w.leaderships) == 0 {
 		add(w.claim(nil, "These logs do not show a leader."))
 	} else {
@@ -246,11 +247,12 @@ func (w *reportWriter) summariseStable(add func(Claim)) {
 
 // Limits for the summary of a cluster that never lost a leader.
 const (
-	repeatsMin         = 3  // the number of a member's absences from which one sentence covers them all
-	listedIncidentsMax = 10 // incidents with a sentence of their own
+	groupedAbsencesMin = 3  // this many or more similar absences are summarised in one sentence
+	listedIncidentsMax = 10 // the maximum number of incidents that the summary lists individually
 )
 
-// listIncidents names each incident. A member that goes away again and again gets one sentence.
+// listIncidents adds a sentence to the summary for each incident. Repeated absences of one member share a
+// sentence.
 func (w *reportWriter) listIncidents(add func(Claim)) {
 	byTitle := map[string][]*absence{}
 	for _, a := range w.absences {
@@ -258,15 +260,15 @@ func (w *reportWriter) listIncidents(add func(Claim)) {
 	}
 	rest := len(w.out.Incidents) + w.out.Omitted
 	for _, a := range w.absences {
-		if same := byTitle[a.title()]; len(same) >= repeatsMin && same[0] == a {
+		if same := byTitle[a.title()]; len(same) >= groupedAbsencesMin && same[0] == a {
 			last := same[len(same)-1]
-			add(w.claim([]*fact.Fact{a.stopEvidence(), last.stopEvidence()}, "%s %s between %s and %s.", a.title(), formatTimes(len(same)), w.formatTime(a.from, true), w.formatTime(last.from, true)))
+			add(w.claim([]*fact.Fact{a.stopEvidence(), last.stopEvidence()}, "%s %s between %s and %s.", a.title(), formatOccurrences(len(same)), w.formatTime(a.from, true), w.formatTime(last.from, true)))
 			rest -= len(same)
 		}
 	}
 	listed := 0
 	for _, i := range w.out.Incidents {
-		if len(byTitle[i.Title]) < repeatsMin && listed < listedIncidentsMax {
+		if len(byTitle[i.Title]) < groupedAbsencesMin && listed < listedIncidentsMax {
 			add(Claim{Text: fmt.Sprintf("%s: %s.", i.When, i.Title), Lines: i.Claims[0].Lines})
 			listed++
 		}
@@ -286,7 +288,7 @@ func (w *reportWriter) summariseZeroMargins(add func(Claim)) {
 			total, end = total+until-max(a.from, end), until
 		}
 	}
-	if len(periods) >= repeatsMin {
+	if len(periods) >= groupedAbsencesMin {
 		periods = []string{fmt.Sprintf("For %s altogether", formatDuration(total))}
 	}
 	for _, period := range periods {
@@ -300,7 +302,7 @@ func (w *reportWriter) explainClockOffset(m *member) Claim {
 	if m.clockOffset < 0 {
 		direction = "behind"
 	}
-	const quarter = 15 * record.Minute // every zone is a multiple of it
+	const quarter = 15 * record.Minute // all time zone offsets are multiples of this
 	if off := (m.clockOffset+quarter/2+100*record.Day)%quarter - quarter/2; m.clockOffset.Abs() > quarter && off.Abs() < record.Minute {
 		return w.claim(nil, "The log of %s is in another time zone, %s %s the others; this report corrects its times.", m.name, formatDuration(m.clockOffset.Abs()), direction)
 	}

@@ -12,8 +12,8 @@ import (
 
 // Limits for the list of unexplained lines.
 const (
-	unexplainedMax = 10
-	fatalMax       = 5 // the fatal errors among them, so that the most frequent lines have room
+	listedUnexplainedMax = 10
+	listedFatalErrorsMax = 5 // the maximum number of fatal errors in the list, to leave room for frequent warnings
 )
 
 // writeUnexplained lists the warnings that the report does not account for.
@@ -23,7 +23,7 @@ func (w *reportWriter) writeUnexplained() {
 		if t.severity == severityFatal {
 			fatal++
 		}
-		if len(w.out.Unexplained) == unexplainedMax || t.severity == severityFatal && fatal > fatalMax {
+		if len(w.out.Unexplained) == listedUnexplainedMax || t.severity == severityFatal && fatal > listedFatalErrorsMax {
 			rest += t.count
 			continue
 		}
@@ -99,16 +99,16 @@ func (w *reportWriter) mentionUnexplained(add func(Claim)) {
 	add(Claim{Text: text})
 }
 
-// isComplete reports whether the report may say that all is well: all logs were read, there was a
+// allowsAllClear reports whether the report may say that all is well: all logs were read, there was a
 // leader, and every warning is explained.
-func (an *analysis) isComplete() bool {
+func (an *analysis) allowsAllClear() bool {
 	return len(an.reader.readErrors) == 0 && !an.reader.partial && len(an.leaderships) > 0 && !an.unexplained.any()
 }
 
 // writeAllClear says that there was no trouble, unless something leaves room for doubt.
 func (w *reportWriter) writeAllClear(add func(Claim)) {
 	drifts := slices.ContainsFunc(w.facts, func(f *fact.Fact) bool { return f.Kind == fact.ClockDiffers })
-	if !w.isComplete() || len(w.out.Incidents) > 0 || drifts {
+	if !w.allowsAllClear() || len(w.out.Incidents) > 0 || drifts {
 		return
 	}
 	var skipped []string
@@ -120,7 +120,7 @@ func (w *reportWriter) writeAllClear(add func(Claim)) {
 	switch n := len(skipped); {
 	case n == 0:
 		add(w.claim(nil, "There was no trouble."))
-	case len(w.membersWithoutLog()) > 0: // It may be the missing log, in a format that we cannot read.
+	case len(w.membersWithoutLog()) > 0: // A skipped file may be a missing member's log in an unknown format.
 		add(w.claim(nil, "This report cannot read %s, so it may miss something.", listFiles(skipped)))
 	default:
 		add(w.claim(nil, "There was no trouble in the logs that this report can read. It skipped %s.", listFiles(skipped)))

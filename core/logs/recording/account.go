@@ -6,11 +6,11 @@ type Account struct {
 	Recording *Recording
 	Report    Report
 	Text      string  // the report as text
-	Anonymous string  // the same without the names of members, hosts and files
+	Anonymous string  // the report as text, without the names of members, hosts and files
 	Quotes    []Quote // the lines that the report and the moments cite
 }
 
-// Quote is the text of a line.
+// Quote holds the position and the text of a cited log line.
 type Quote struct {
 	Line
 
@@ -27,8 +27,8 @@ func (a *Account) Quote(line Line) string {
 	return ""
 }
 
-// MomentOf returns the moment that a sentence with these lines is about. That is the moment that cites
-// one of the lines, or else the last one before the first line in the same file. It returns -1 if
+// MomentOf returns the index of the moment that best matches the lines cited by a passage: a moment that
+// cites one of them, or else the last moment before the first line in the same file. It returns -1 if
 // neither exists.
 func (r *Recording) MomentOf(lines []Line) int {
 	before, number := -1, 0

@@ -34,14 +34,14 @@ func Decode(bytes []byte) ([]*Account, error) {
 	return accounts, nil
 }
 
-// codec writes values or, if reads is set, reads them. Each method does both, so that the
-// order of the values is written down only once.
+// codec encodes values or, if decoding is set, decodes them. Each method handles both directions, so that
+// the order of the values is written down only once.
 type codec struct {
-	bytes    []byte // written so far, or still to be read
+	bytes    []byte // the output so far or, when decoding, the remaining input
 	decoding bool
 	damaged  bool
-	numbers  map[string]uint64 // the numbers of the texts written so far; a repeated text is only a number
-	texts    []string          // the texts read so far, by number
+	numbers  map[string]uint64 // encoding: the number of each string written so far, which stands in for it if it repeats
+	texts    []string          // decoding: the strings read so far, in order
 }
 
 func (c *codec) account(a **Account) {
@@ -174,7 +174,8 @@ func (c *codec) flags(all ...*bool) {
 	}
 }
 
-// text writes or reads a text: its number if it came before, or else 0, its length and its bytes.
+// text encodes or decodes a string. A repeated string is stored as its number, and a new one as 0, its
+// length and its bytes.
 func (c *codec) text(text *string) {
 	if !c.decoding {
 		n := c.numbers[*text]

@@ -12,45 +12,45 @@ import (
 // Recording is the timeline of one cluster, as far as its logs show it.
 type Recording struct {
 	Names    []string  // the nodes' names in the logs; S1 is the first
-	Moments  []Moment  // by time
-	Requests []Request // by Sent
+	Moments  []Moment  // sorted by time
+	Requests []Request // sorted by Sent
 
 	momentsByNode [][]int // the indexes of each node's moments, computed on first use
 }
 
 // Moment is one event on one node.
 type Moment struct {
-	At       core.Time // since the first moment
+	At       core.Time // the time since the first moment
 	Clock    string    // the time in the logs: "16:06:15.340"
 	Sentence string
 	Lines    []Line
-	Mark     history.Mark // Mark.Node is the node
-	State    State        // that node's state after the moment
+	Mark     history.Mark // the summary for the timeline; Mark.Node is the node where the event happened
+	State    State        // the state of Mark.Node after the moment
 }
 
 // Line is the position of a line in a log file.
 type Line struct {
 	File   string
-	Number int // from 1
+	Number int // the line number, from 1
 }
 
 // State is a node's state, as far as the logs show it. A zero value means unknown, unless a Knows field
 // says otherwise.
 type State struct {
 	Up, Paused, DiskHangs bool
-	Why                   string // why it is down, if the logs say so
+	Why                   string // why the node is down, if the logs say so
 
 	KnowsRole bool
 	Role      core.Role
 	Term      core.Term
 
 	KnowsVote   bool
-	Vote        core.NodeID // 0: none
+	Vote        core.NodeID // 0 if the node has not voted in this term
 	KnowsLeader bool
-	Leader      core.NodeID // 0: none
+	Leader      core.NodeID // 0 if the node has no leader
 
-	Last             core.LogID      // the end of its log
-	Granted, Refused history.NodeSet // the answers that a candidate got
+	Last             core.LogID      // the last entry in the node's Raft log
+	Granted, Refused history.NodeSet // the nodes that granted and refused this candidate their votes
 	Needed           int             // votes needed to win
 
 	Voters, Learners history.NodeSet
@@ -61,9 +61,9 @@ type Request struct {
 	From, To core.NodeID
 	Pre      bool
 	Term     core.Term
-	Last     core.Index // the end of the sender's log
-	Sent     int        // index of the moment
-	Arrived  int        // index of the moment; len(Moments) if it never arrived
+	Last     core.Index // the index of the last entry in the sender's Raft log
+	Sent     int        // the index of the moment at which the request was sent
+	Arrived  int        // the index of the moment at which it arrived; len(Moments) if it never did
 }
 
 // Frame returns the state of the cluster after a moment. With -1, it returns the state before the
@@ -99,7 +99,7 @@ func (r *Recording) Frame(moment int) *view.Frame {
 	return f
 }
 
-// node returns the state as the page shows it.
+// node converts the state into the view.Node that the page shows.
 func (s State) node(id core.NodeID, name string) view.Node {
 	n := view.Node{
 		ID: id, Name: name, Up: s.Up, DownReason: s.Why, Paused: s.Paused, DiskHangs: s.DiskHangs,

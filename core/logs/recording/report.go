@@ -13,11 +13,11 @@ type Report []Passage
 // Passage is a sentence of a report, or a title.
 type Passage struct {
 	Kind   Kind
-	Text   string // text from the logs is between backticks, and contains none
-	Guess  bool   // likely, but the lines do not prove it
-	Lines  []Line // the lines that prove it
+	Text   string // any text quoted from the logs is between backticks, and contains no backticks itself
+	Guess  bool   // the sentence is likely true, but the lines do not prove it
+	Lines  []Line // the log lines that support the sentence
 	Link   string // a page of etcd's documentation; may be empty
-	Lesson string // the lesson that shows the same thing, as in a link to the page; may be empty
+	Lesson string // the URL fragment of a related lesson, such as "lesson.prevote"; may be empty
 	Script string // a script that reproduces the election that the passage is about; may be empty
 }
 

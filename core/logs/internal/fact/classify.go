@@ -12,7 +12,7 @@ type Verdict uint8
 const (
 	Harmless    Verdict = iota
 	NeedsCause          // harmless only if the report describes its cause
-	Unexplained         // trouble that the report never explains
+	Unexplained         // a sign of trouble that the report always lists as unexplained
 )
 
 var (
@@ -30,8 +30,8 @@ func compileEach[E any](all []E, rowOf func(E) row) (patterns []pattern) {
 	return patterns
 }
 
-// Classify returns the verdict on a record, whose fact Match has put into f. If Match found none and
-// the record is a secondary message, Classify fills in f.
+// Classify returns the verdict on a record. f must be the result of Match for that record. If Match found
+// no fact and the record is one of secondaryMessages or the routine messages, Classify fills in f.
 func Classify(r *record.Record, f *Fact) Verdict {
 	if f.Kind == FatalError {
 		return Unexplained
@@ -53,8 +53,8 @@ func Classify(r *record.Record, f *Fact) Verdict {
 	return verdict
 }
 
-// isTroubleAtInfoLevel reports whether a line of the level info is about trouble. raft logs the requests that it drops at that level,
-// and so does etcd with rejected connections in its text formats.
+// isTroubleAtInfoLevel reports whether a line indicates a problem although its level is info. raft logs
+// dropped requests at that level, and etcd's text formats use it for rejected connections.
 func isTroubleAtInfoLevel(r *record.Record) bool {
 	return containsAny(r.Message, "; dropping ") || !r.JSON && containsAny(r.Message, `(error "`, "x509: ", "tls: ")
 }
@@ -71,7 +71,7 @@ func (f *Fact) verdict(level byte, cause []byte) Verdict {
 		return Unexplained
 	case Routine:
 		return Harmless
-	case Connected, Launched: // Some releases write these as warnings.
+	case Connected, Launched: // Some releases log these routine messages as warnings.
 		return onlyIf(len(cause) == 0 && (level == 0 || level == 'W'), Harmless)
 	case Disconnected, PeerInactive, Unreachable, PeerSymptom, StopSymptom:
 		return onlyIf(len(cause) == 0 || isDisconnect(cause), NeedsCause)
@@ -83,8 +83,8 @@ func (f *Fact) verdict(level byte, cause []byte) Verdict {
 	return onlyIf(len(cause) == 0 && level == 0, Harmless)
 }
 
-// isDisconnect reports whether an error only says that one end of a connection has gone. A failed DNS
-// lookup or a bad certificate is a cause of its own.
+// isDisconnect reports whether an error only says that one end of a connection has gone away. DNS and TLS
+// errors don't count, because they point to a separate problem.
 func isDisconnect(cause []byte) bool {
 	return !containsAny(cause, "lookup ", "x509", "tls:", "TLS") && (classifyFault(cause) != FaultOther ||
 		containsAny(cause, "context canceled", "use of closed network connection", "failed to find local node", "Server closed", "server closed"))
@@ -104,7 +104,7 @@ func (f *Fact) matchSecondary(r *record.Record, cause []byte) {
 		fits := a.kind != Routine || (a.cause == "") == (len(cause) == 0) && containsAny(cause, a.cause)
 		if fits && matchAny(secondaryPatterns[i:i+1], r.Message, f, base) {
 			for name, value := range r.Fields.All {
-				if s := fieldSlots[string(name)]; s == slotMe || s == slotPeer || s == slotTook {
+				if s := fieldSlots[string(name)]; s == slotSelf || s == slotPeer || s == slotTook {
 					f.setSlot(s, value)
 				}
 			}

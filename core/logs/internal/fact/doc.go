@@ -6,7 +6,7 @@
 // a sign of trouble, with the rows in secondary.go.
 //
 //	var f fact.Fact
-//	if fact.Match(&record, &f) && f.Kind == fact.BecameLeader {
+//	if fact.Match(&reader.Record, &f) && f.Kind == fact.BecameLeader {
 //		fmt.Printf("%x leads term %d\n", f.Member, f.Term)
 //	}
 package fact

@@ -5,11 +5,10 @@ import "glassraft/core/logs/internal/record"
 // ID is a member's id.
 type ID uint64
 
-// Entry identifies a log entry.
+// Entry identifies an entry of the Raft log by its term and index.
 type Entry struct{ Term, Index uint64 }
 
-// Newer reports whether a log that ends with e is more up to date than one that ends with f, so that
-// its owner refuses to vote for the other.
+// Newer reports whether a Raft log that ends with e is more up to date than one that ends with f.
 func (e Entry) Newer(f Entry) bool {
 	return e.Term > f.Term || e.Term == f.Term && e.Index > f.Index
 }
@@ -21,34 +20,34 @@ type Fact struct {
 	Learner  bool   // Peer is a learner
 	Joint    bool   // Voters and Learners come from a joint configuration
 	Fault    Fault  // why a connection failed
-	Template uint16 // the number of the line's warning template, from 1; 0 if it is not a warning
+	Template uint16 // the 1-based number of the line's warning template in package logs; 0 if it has none
 	Count    uint32 // the number of equal facts within a second that were merged into this one
 
 	Member ID // the member that logged the record; 0 if the record does not say
-	Peer   ID // the other member
+	Peer   ID // the other member that the record is about, such as a message's sender or recipient
 	Other  ID // a third member: the previous leader or the previous vote
 
 	Term     uint64
 	PeerTerm uint64 // the peer's term
-	Last     Entry  // the end of the writer's log
-	PeerLast Entry  // the end of the peer's log
+	Last     Entry  // the last entry in Member's Raft log
+	PeerLast Entry  // the last entry in Peer's Raft log
 	Took     record.Time
 
 	Voters, Learners []ID
 	Text             string // a name, addresses or a message, depending on the kind
 
-	At     record.Time // as the log shows it
+	At     record.Time // the record's timestamp
 	Coarse bool        // At has only whole seconds
 	Line   int
-	Stream int // set by the caller
+	Stream int // the index of the log stream that the record came from; set by package logs
 }
 
-// Fault is a class of errors of a connection.
+// Fault classifies the error of a failed connection.
 type Fault uint8
 
 const (
 	FaultNone    Fault = iota
-	FaultClosed        // the other side closed the connection, as the end of a process does
+	FaultClosed        // the other side closed the connection, as happens when its process ends
 	FaultRefused       // the host answers, but nothing listens there
 	FaultTimeout       // no answer at all
 	FaultOther
@@ -60,13 +59,13 @@ type Kind uint8
 const (
 	None Kind = iota
 
-	// Messages of the raft library.
-	Started            // the line newRaft; if Term is above 0, the member has run before
-	BecameFollower     // also at every start and with every higher term
-	BecameCandidate    // a real election
+	// Messages of the raft library. In the comments below, the subject is the member that logged the line.
+	Started            // logged newRaft at startup; if Term is above 0, the member has run before
+	BecameFollower     // became a follower; also logged at startup and on seeing a higher term
+	BecameCandidate    // campaigns in a real election, as opposed to a pre-vote
 	BecamePreCandidate // starts a pre-vote
-	BecameLeader       // the most reliable sign of a leader
-	StartedElection    // starts a new election at Term, its old term
+	BecameLeader       // won the election for Term
+	StartedElection    // starts an election; Term is the term before it is incremented
 	AskedForVote       // requests Peer's vote
 	GotVote            // got Peer's vote
 	GotRefusal         // got a refusal from Peer
@@ -75,7 +74,7 @@ const (
 	IgnoredVoteRequest // ignores Peer's vote request, because it still hears from a leader
 	HeardHigherTerm    // got a message from Peer with the higher term PeerTerm
 	IgnoredLowerTerm   // ignored a message from Peer with the lower term PeerTerm
-	LostQuorum         // a leader steps down because it hears no majority
+	LostQuorum         // steps down as leader because it has not heard from a majority
 	LearnedLeader      // knows that Peer leads
 	ChangedLeader      // saw the leader change from Other to Peer
 	LostLeader         // has lost the leader Peer; Term is the writer's current term
@@ -86,12 +85,12 @@ const (
 
 	// Messages of the etcd server.
 	LateHeartbeat  // a heartbeat was late by Took, for any reason
-	SlowDisk       // a write to the WAL took Took
-	SlowRequest    // took Took to be applied; Text is what it wrote, if that was a single key
+	SlowDisk       // a write to the WAL was slow; Took is its duration
+	SlowRequest    // a request was slow to apply; Took is the duration, and Text the key and size if it was a put
 	FailedRequest  // a client's request failed after Took; it may have been a read or a write
 	FailedRead     // like FailedRequest, for a read
 	FailedWrite    // like FailedRequest, for a write; Text is its key and size
-	SlowFailedRead // a slow-request line about a failed read; from 3.5, there is a FailedRead as well
+	SlowFailedRead // a slow-request warning about a read that failed; etcd 3.5 and later also log a FailedRead
 	Disconnected   // lost its connection to Peer
 	Connected      // established a connection to Peer
 	PeerActive
@@ -99,10 +98,10 @@ const (
 	Unreachable // cannot reach Peer's address
 	ClockDiffers
 	SnapshotSent
-	Signal          // a planned stop; Text is the signal
+	Signal          // received a signal to shut down; Text is the signal's name
 	Published       // has published its attributes, and so has applied all entries from before its start
-	Launched        // one of the first lines of a process
-	Named           // Text is the writer's name; Took is its election timeout
+	Launched        // logged one of the first lines of a new process
+	Named           // logged its settings at startup; Text is its name and Took its election timeout
 	ElectionTimeout // Took is the election timeout
 	InitialCluster  // the initial cluster; Text is name=URL,name=URL
 	AddedMember     // added Peer as a voter or a learner
@@ -112,11 +111,11 @@ const (
 	FatalError      // a fatal error; Text is the message
 
 	// Secondary messages, which only Classify finds.
-	Routine           // harmless
-	PeerSymptom       // a symptom of the absence of Peer or of the writer
+	Routine           // a message that is known to be harmless
+	PeerSymptom       // a symptom of Peer or Member being down or unreachable
 	StopSymptom       // a symptom of a planned stop
 	LeaderlessSymptom // a symptom of a missing leader
-	SlowResponse      // a request was answered after Took
+	SlowResponse      // a request succeeded, but slowly; Took is its duration
 
 	KindCount // the number of kinds
 )

@@ -31,7 +31,7 @@ func kindsByJSONMessage(rows []row) map[string]Kind {
 	return kinds
 }
 
-// textMax limits the text that a fact keeps of a fatal error.
+// textMax is the maximum length of a fatal error's message or a written key in Fact.Text, in bytes.
 const textMax = 300
 
 // Match extracts the fact from a record. It returns false if the record says nothing about raft, disks
@@ -43,7 +43,7 @@ func Match(r *record.Record, f *Fact) bool {
 		if matchAny(raftPatterns, r.Message, f, base) {
 			return true
 		}
-		// A terminal or a chat may have wrapped the line.
+		// The line may have been wrapped when it was copied from a terminal or a chat.
 		if len(r.More) > 0 && matchAny(raftPatterns, append(r.Message[:len(r.Message):len(r.Message)], r.More...), f, base) {
 			return true
 		}
@@ -81,15 +81,15 @@ func matchAny(patterns []pattern, message []byte, f *Fact, base Fact) bool {
 	return false
 }
 
-// readFields reads the fields of a JSON record of the server. It returns false if they show that the
-// record is not a fact.
+// readFields fills in f from the fields of one of the etcd server's JSON records. It returns false if the
+// record turns out to be the statistics of a successful request.
 func (f *Fact) readFields(details record.Fields) bool {
 	reads := false
 	for name, value := range details.All {
 		reads = reads || string(name) == "prefix" && bytes.HasPrefix(value, []byte("read-only"))
 		switch s, known := fieldSlots[string(name)]; {
 		case !known:
-		case s == slotCluster: // in the same record as the name
+		case s == slotCluster: // the record also has the member's name, so append to Text
 			f.Text += "\n" + string(value)
 		default:
 			if !f.setSlot(s, value) && s == slotResponse {

@@ -12,9 +12,9 @@ import (
 type slot uint8
 
 const (
-	slotEnd slot = iota // nothing may follow
+	slotEnd slot = iota // the end of the message
 	slotAny
-	slotMe
+	slotSelf
 	slotPeer
 	slotOther
 	slotTerm
@@ -29,18 +29,18 @@ const (
 	slotFault
 	slotText
 
-	slotAttributes // only in JSON: {Name:etcd-1 ClientURLs:[...]}
-	slotCluster    // only in JSON
-	slotLearner    // only in JSON
+	slotAttributes // a JSON field with a member's attributes: {Name:etcd-1 ClientURLs:[...]}
+	slotCluster    // the JSON field "initial-cluster"
+	slotLearner    // the JSON field "added-peer-is-learner"
 
 	slotMethod   // a request's gRPC method: /etcdserverpb.KV/Put
 	slotResponse // the size of the response; 0 means that the request failed
-	slotWritten  // key:"x" value_size:64
-	slotApplied  // header:<ID:1 > put:<key:"x" value_size:64 >
+	slotWritten  // the content of a write request, such as key:"x" value_size:64
+	slotApplied  // an applied request, such as header:<ID:1 > put:<key:"x" value_size:64 >
 )
 
 var slots = map[string]slot{
-	"*": slotAny, "me": slotMe, "peer": slotPeer, "other": slotOther, "term": slotTerm, "theirs": slotPeerTerm,
+	"*": slotAny, "me": slotSelf, "peer": slotPeer, "other": slotOther, "term": slotTerm, "theirs": slotPeerTerm,
 	"logterm": slotLogTerm, "index": slotIndex, "peerlogterm": slotPeerLogTerm, "peerindex": slotPeerIndex,
 	"took": slotTook, "vote": slotVote, "voters": slotVoters,
 	"fault": slotFault, "text": slotText,
@@ -52,7 +52,7 @@ type segment struct {
 	slot    slot
 }
 
-// pattern is a compiled row.
+// pattern is the text of a row, split into segments for matching.
 type pattern struct {
 	kind     Kind
 	segments []segment
@@ -114,14 +114,14 @@ func (f *Fact) setSlot(s slot, text []byte) (ok bool) {
 	switch s {
 	case slotAny:
 		return true
-	case slotMe:
+	case slotSelf:
 		f.Member, ok = parseID(text)
 		return ok && f.Member != 0
 	case slotPeer:
 		f.Peer, ok = parseID(text)
 		return ok && f.Peer != 0
 	case slotOther:
-		f.Other, ok = parseID(text) // 0: it has not voted
+		f.Other, ok = parseID(text) // 0 is valid here: it means no vote
 	case slotTerm:
 		f.Term, ok = parseNumber(text)
 	case slotPeerTerm:
@@ -242,8 +242,8 @@ func parseDuration(text []byte) (record.Time, bool) {
 	return record.Time(total), total < 1e15
 }
 
-// durationUnits are the units of a duration in microseconds. The last two are the micro sign and
-// the Greek letter.
+// durationUnits are the units of a duration in microseconds. "µs" appears twice: with the micro sign and
+// with the Greek letter mu.
 var durationUnits = map[string]float64{"h": 3600e6, "m": 60e6, "s": 1e6, "ms": 1e3, "ns": 1e-3, "us": 1, "\u00b5s": 1, "\u03bcs": 1}
 
 // classifyFault classifies a network error.
@@ -260,7 +260,7 @@ func classifyFault(text []byte) Fault {
 	return FaultOther
 }
 
-// membersMax limits the members of a configuration.
+// membersMax is the maximum number of ids that parseIDs accepts in one list.
 const membersMax = 100
 
 // parseVoters parses what raft prints after "voters=": (1 2 3)&&(1 2 4) learners=(5)
@@ -280,7 +280,7 @@ func (f *Fact) parseVoters(text []byte) bool {
 	return ok
 }
 
-// parseIDs parses (1 2 3).
+// parseIDs parses a list of decimal ids in parentheses, such as (1 2 3).
 func parseIDs(text []byte) (ids []ID, ok bool) {
 	if len(text) < 2 || text[0] != '(' || text[len(text)-1] != ')' {
 		return nil, false

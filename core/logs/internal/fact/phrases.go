@@ -31,12 +31,12 @@ var phrases = []string{
 	"slow fdatasync", "no space left on device", "no space", "database space exceeded", "exceeded backend quota", "NOSPACE", "CORRUPT", "corrupt cluster",
 	"crc mismatch", "failed to recover v3 backend from snapshot", "snapshot file doesn't exist", "permission denied", "read-only file system",
 	"no such file or directory", "too many open files", "input/output error", "file already locked",
-	// the process
+	// startup failures and crashes
 	"discovery failed", "bootstrap failed", "failed to start etcd", "server error", "server stopped", "panic:", "fatal error:", "runtime error",
 	"nil pointer dereference", "out of memory", "Main process exited",
 }
 
-// Phrases returns the known phrases in a text, in their order there and each only once.
+// Phrases returns the known phrases that occur in a text, in order of appearance and without duplicates.
 func Phrases(text string) (found []string) {
 	seen := map[string]bool{}
 	for i := 0; i < len(text); i++ {

@@ -1,16 +1,16 @@
 package fact
 
-// secondaryMessage is a warning that adds nothing to a report: it is harmless, or it is a symptom of something that
-// other lines show.
+// secondaryMessage describes a warning that adds nothing to a report, because it is harmless or only a
+// symptom of a problem that other lines show.
 type secondaryMessage struct {
 	kind    Kind
 	message string // a pattern as in table.go, for every log format
 	cause   string // a substring of the field "error" of a Routine message; empty if it has no such field
 }
 
-// secondaryMessages are the warnings and errors that need no sentence of their own.
+// secondaryMessages are the warnings and errors that a report does not describe individually.
 var secondaryMessages = []secondaryMessage{
-	// Warnings about the configuration, at each start.
+	// Warnings about the configuration, which etcd repeats at each start.
 	{Routine, "simple token is not cryptographically signed", ""},
 	{Routine, "Running http and grpc server on single port. This is not recommended for production.", ""},
 	{Routine, "Deprecated '--logger=capnslog' flag is set; <*>", ""},
@@ -19,17 +19,17 @@ var secondaryMessages = []secondaryMessage{
 	{Routine, "no data-dir provided, using default data-dir <*>", ""},
 	{Routine, "check file permission", "The recommended permission is"},
 	{Routine, "check file permission: directory <*> The recommended permission is <*>", ""},
-	// A new member of 3.6 tries again once it has stored a term.
+	// In etcd 3.6, a new member logs these until it has stored its first term.
 	{Routine, "Failed to detect schema version", "missing term information"},
 	{Routine, "failed to update storage version", "missing term information"},
-	// A client asks for a compaction that is done already, or a member repeats one after its start.
+	// The compaction has already been done: a client repeated it, or a member replayed it after a restart.
 	{Routine, "failed to apply request", "mvcc: required revision has been compacted"},
 	{Routine, "failed to apply request <*> to execute, err is mvcc: required revision has been compacted", ""},
 	// A client disconnected abruptly, as etcdctl does.
 	{Routine, "transport: http2Server.HandleStreams failed to read frame: read tcp <*>: read: connection reset by peer", ""},
-	// This follows the line about a late heartbeat.
+	// etcd logs this after each warning about a late heartbeat.
 	{Routine, "server is likely overloaded", ""},
-	// The member itself ends a stream. If one breaks, other lines say so.
+	// The member closed a connection on purpose. Broken connections have different messages.
 	{Routine, "closed TCP streaming connection with remote peer", ""},
 	{Routine, "stopped TCP streaming connection with remote peer", ""},
 	{Routine, "closed an existing TCP streaming connection with peer <*>", ""},
@@ -53,10 +53,11 @@ var secondaryMessages = []secondaryMessage{
 	{LeaderlessSymptom, "<me> no leader at term <*>; dropping <*>", ""},
 	{LeaderlessSymptom, "<me> [term <*>] transfer leadership to <*> is in progress; dropping proposal", ""},
 
-	{SlowResponse, "request stats", ""}, // if it has a response
+	{SlowResponse, "request stats", ""}, // a successful request; failed ones are matched in table.go
 }
 
-// routineMessages have the level info. They matter where lines have no level, as in the journal up to 3.4.
+// routineMessages are harmless messages that etcd logs at info level. They must be listed because some
+// lines have no level, such as those of etcd 3.4 and older in the systemd journal.
 var routineMessages = []string{
 	"Git SHA: <*>", "Go Version: <*>", "Go OS/Arch: <*>", "setting maximum number of CPUs to <*>", "recognized and used environment variable <*>",
 	"data dir = <*>", "member dir = <*>", "dedicated WAL dir = <*>", "heartbeat = <*>", "snapshot count = <*>", "advertise client URLs = <*>",

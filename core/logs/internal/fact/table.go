@@ -3,10 +3,10 @@ package fact
 // row describes a message of etcd. Its pattern has placeholders in <> for the variable parts; see slots
 // in pattern.go. <*> matches any text.
 type row struct {
-	since string // the first release that has it
+	since string // the first etcd release with this message
 	kind  Kind
-	text  string // the message up to 3.3, and in 3.4's text logs; messages of raft are the same in JSON
-	json  string // the field msg of the other releases; details are in fields of their own
+	text  string // the pattern for text logs (etcd 3.4 and older); raft's own messages also use it in JSON logs
+	json  string // the exact "msg" field in JSON logs, where the variable parts are separate fields
 }
 
 // raftRows are the messages of the raft library. <me> is the member that writes the line.
@@ -44,7 +44,7 @@ var raftRows = []row{
 	{"2.2", RestoredSnapshot, "<me> [commit: <*>] restored snapshot [index: <index>, term: <logterm>]", ""},
 }
 
-// serverRows are the messages of the server around raft.
+// serverRows are the messages of the etcd server itself, as opposed to those of the raft library.
 var serverRows = []row{
 	{"2.2", LateHeartbeat, "failed to send out heartbeat on time (deadline exceeded for <took>)", ""},
 	{"2.3", LateHeartbeat, "failed to send out heartbeat on time (exceeded the <*> timeout for <took>)", "failed to send out heartbeat on time; took too long, server is overloaded likely from slow disk"},
@@ -55,7 +55,7 @@ var serverRows = []row{
 	{"3.2", SlowRequest, "<*> took too long (<took>) to execute", ""},
 	{"2.2", FailedRequest, "got unexpected response error (etcdserver: request timed out<*>", ""},
 	{"2.3", FailedRequest, "etcdserver: request timed out, possibly due to <*>", ""},
-	{"3.5", FailedRequest, "", "request stats"}, // only without a response, see slotResponse
+	{"3.5", FailedRequest, "", "request stats"}, // matches only if the response size is 0; see slotResponse
 
 	{"2.2", Disconnected, "lost the TCP streaming connection with peer <peer> (<*>)", "lost TCP streaming connection with remote peer"},
 	{"2.2", Disconnected, "failed to read <peer> on stream <*> (<fault>)", ""},
@@ -88,7 +88,7 @@ var serverRows = []row{
 
 // fieldSlots maps the field names of JSON records to slots.
 var fieldSlots = map[string]slot{
-	"local-member-id":         slotMe,
+	"local-member-id":         slotSelf,
 	"remote-peer-id":          slotPeer,
 	"remote-member-id":        slotPeer,
 	"remote-peer-id-from":     slotPeer,
@@ -106,7 +106,7 @@ var fieldSlots = map[string]slot{
 	"request":                 slotApplied,
 	"exceeded-duration":       slotTook,
 	"clock-drift":             slotTook,
-	"election-timeout":        slotTook, // in the same record as the name
+	"election-timeout":        slotTook, // part of the record "starting an etcd server"
 	"snapshot-index":          slotIndex,
 	"error":                   slotFault,
 	"signal":                  slotText,

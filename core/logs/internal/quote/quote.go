@@ -30,12 +30,12 @@ func Escape(text string) string {
 	return b.String()
 }
 
-// Code returns a text as a code span of Markdown. Backslashes would not do: they don't stop sites such
-// as GitHub from making links of addresses, @names and #numbers.
+// Code returns a text as a Markdown code span. Escaping with backslashes would not be enough, because sites
+// such as GitHub would still turn URLs, @names and #numbers into links.
 func Code(text string) string {
 	text = strings.TrimSpace(strings.ReplaceAll(Escape(text), "`", `\x60`))
 	if text == "" {
-		text = `""` // Markdown has no empty span.
+		text = `""` // Markdown cannot represent an empty code span.
 	}
 	return "`" + text + "`"
 }
@@ -58,10 +58,11 @@ func IsWord(text string) bool {
 	return text != "" && isLetter(0) && isLetter(len(text)-1) && !strings.Contains(strings.ToLower(text), "www.")
 }
 
-// File returns the name of a file for a sentence: as it is if it consists of words, else as Code.
+// File formats a file name for use in a sentence. The name stays unchanged if all its parts are plain words
+// (see IsWord), and becomes a code span otherwise.
 func File(name string) string {
 	rest := name
-	if stem, number, is := strings.Cut(name, " ("); is && strings.TrimLeft(number, "0123456789") == ")" { // etcd.log (2)
+	if stem, number, is := strings.Cut(name, " ("); is && strings.TrimLeft(number, "0123456789") == ")" { // a suffix that makes the name unique, as in "etcd.log (2)"
 		rest = stem
 	}
 	for part := range strings.SplitSeq(strings.ReplaceAll(rest, " ", "/"), "/") {

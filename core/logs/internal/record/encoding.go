@@ -49,16 +49,16 @@ func (f errorReader) Read([]byte) (int, error) { return 0, f.err }
 
 // fromUTF16 converts UTF-16 to UTF-8. It removes all byte order marks, because concatenated logs have several.
 func fromUTF16(from io.Reader, order unicode.Endianness) io.Reader {
-	decoder := wholeUnits{unicode.UTF16(order, unicode.IgnoreBOM).NewDecoder()}
+	decoder := oddByteDropper{unicode.UTF16(order, unicode.IgnoreBOM).NewDecoder()}
 	withoutMarks := runes.Remove(runes.Predicate(func(r rune) bool { return r == '\ufeff' }))
 	return transform.NewReader(from, transform.Chain(decoder, withoutMarks))
 }
 
-// wholeUnits drops an odd byte at the end of truncated UTF-16. The decoder would turn it into a
-// replacement character, which a report would then list as an unexplained line.
-type wholeUnits struct{ transform.Transformer }
+// oddByteDropper wraps a UTF-16 decoder to drop an odd byte at the end of a truncated file. The decoder would
+// turn that byte into a replacement character, which a report would then list as an unexplained line.
+type oddByteDropper struct{ transform.Transformer }
 
-func (w wholeUnits) Transform(dst, src []byte, atEOF bool) (written, read int, err error) {
+func (w oddByteDropper) Transform(dst, src []byte, atEOF bool) (written, read int, err error) {
 	if !atEOF {
 		return w.Transformer.Transform(dst, src, false)
 	}

@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 )
 
-// Fields are the members of a JSON object after its message, as text.
+// Fields is the unparsed JSON text of the fields that follow "msg" in a record.
 type Fields []byte
 
 // All calls yield with each field until it returns false. Strings come without quotes and
@@ -22,8 +22,8 @@ func (f Fields) All(yield func(name, value []byte) bool) {
 	}
 }
 
-// cutField splits the first member from the rest of an object. The name and a string value keep their
-// quotes. It also accepts a truncated object, which pasted logs often have.
+// cutField splits the first field from the rest of a JSON object. The name and a string value keep their
+// quotes. It also accepts a truncated object, which is common in pasted logs.
 func cutField(b []byte) (name, value, rest []byte, ok bool) {
 	b = bytes.TrimLeft(b, " \t{,")
 	if len(b) == 0 || b[0] != '"' {

@@ -2,7 +2,8 @@ package record
 
 import "bytes"
 
-// parseLevel returns the level that a word names, or 0.
+// parseLevel converts the name of a log level into its letter, as in Record.Level. It returns 0 for any
+// other word.
 func parseLevel(word []byte) byte {
 	switch string(word) {
 	case "debug", "DEBUG":
@@ -35,7 +36,7 @@ func (rec *Record) Fatal() bool {
 // Cause returns the field "error" of a JSON record, which often says more than its message.
 func (rec *Record) Cause() []byte { return rec.field(`"error"`) }
 
-// field returns a field of a JSON record, before or after its message. The name has its quotes.
+// field returns the value of any field of a JSON record, or nil. The name must include its double quotes.
 func (rec *Record) field(quoted string) []byte {
 	for rest := rec.object; ; {
 		name, value, after, ok := cutField(rest)
@@ -54,7 +55,7 @@ func (rec *Record) field(quoted string) []byte {
 // words.
 func findLevel(text []byte) (level byte, rest []byte) {
 	rest, before := text, byte(' ')
-	for labels := 0; labels <= labelsMax && len(rest) > 0; {
+	for labels := 0; labels <= prefixWordsMax && len(rest) > 0; {
 		if _, n := parseTimestamp(rest); n > 0 {
 			rest = rest[n:]
 			continue
@@ -69,7 +70,7 @@ func findLevel(text []byte) (level byte, rest []byte) {
 			if level = parseLevel(word); level != 0 && (named || word[0] < 'a' || before == '\t' && rest[end] == '\t') {
 				return level, rest[end+1:]
 			}
-			if len(word) == len("I1218") && bytes.IndexByte([]byte("IWEF"), word[0]) >= 0 { // klog: the level, the month and the day
+			if len(word) == len("I1218") && bytes.IndexByte([]byte("IWEF"), word[0]) >= 0 { // klog's header: the level's letter, then the month and the day
 				if _, _, n := parseClock(rest[end+1:]); n > 0 {
 					return word[0], rest[end+1+n:]
 				}
@@ -84,7 +85,7 @@ func findLevel(text []byte) (level byte, rest []byte) {
 // parseUnformatted reads the level and the message of a text that is in none of etcd's formats.
 func (rec *Record) parseUnformatted(text []byte) {
 	rec.Level, rec.Message = findLevel(text)
-	if _, rest, is := bytes.Cut(rec.Message, []byte("\t")); is && rec.Level != 0 { // the caller, the message and the fields
+	if _, rest, is := bytes.Cut(rec.Message, []byte("\t")); is && rec.Level != 0 { // zap's console format: caller, message and fields, separated by tabs
 		rec.Message, rec.object, _ = bytes.Cut(rest, []byte("\t{"))
 	}
 }

@@ -7,9 +7,11 @@ import (
 
 // Limits for one file, so that reading a device, an endless pipe or a gzip bomb comes to an end.
 const (
-	fileBytesMax = 4 << 30 // both compressed and uncompressed
+	fileBytesMax = 4 << 30 // applies both before and after decompression
 	linesMax     = 20_000_000
-	// If logrotate has truncated a file that was in use, its first line begins with as many zero bytes as the file had.
+	// skippedBytesMax limits the length of a line, including the part that is skipped. It is large because,
+	// if logrotate truncates a file that is in use, the first line begins with as many zero bytes as the
+	// file had.
 	skippedBytesMax = 1 << 30
 )
 

@@ -10,8 +10,8 @@ const (
 	formatJSON            // {"level":"info","ts":"...","msg":"..."}: etcd 3.4 to today
 	formatWrapped         // a JSON object of Docker or the journal, with the record inside
 	formatCapnslog        // 2018-03-14 09:26:51.402118 I | raft: ...: etcd 2 to 3.4
-	formatRaft            // raft2026/12/18 16:06:53 INFO: ...: only raft in etcd 3.4
-	formatBare            // nothing but the message, after the journal's or another tool's prefix
+	formatRaft            // raft2026/12/18 16:06:53 INFO: ...: the raft library's lines in etcd 3.4
+	formatBare            // a message without a header, after a prefix from the journal or another tool
 )
 
 // prefixBytesMax limits how far into a line a record may begin.
@@ -73,7 +73,7 @@ func detectJSON(b []byte) format {
 	case "log", "stream", "time", "timestamp", "message", "kubernetes":
 		return formatWrapped
 	default:
-		if len(name) > 0 && (name[0] == '_' || name[0] >= 'A' && name[0] <= 'Z') { // the journal's fields
+		if len(name) > 0 && (name[0] == '_' || name[0] >= 'A' && name[0] <= 'Z') { // the journal's field names, such as MESSAGE or _HOSTNAME
 			return formatWrapped
 		}
 	}
@@ -102,7 +102,8 @@ func findCapnslog(head []byte) int {
 	}
 }
 
-// parseRaftHeader parses "raft2026/12/18 16:06:53 INFO: ".
+// parseRaftHeader parses a header such as "raft2026/12/18 16:06:53 INFO: ". n is its length, or 0 if it is
+// invalid.
 func parseRaftHeader(b []byte) (at timestamp, level []byte, n int) {
 	at, length := parseDateTime(b[len("raft"):])
 	if length == 0 {
@@ -133,7 +134,7 @@ func journalTagEnd(head []byte) (n int, isEtcd bool) {
 	return end + 3, bytes.Contains(program, []byte("etcd"))
 }
 
-// looksLikeRaft reports whether a text without a prefix begins like a line of raft.
+// looksLikeRaft reports whether a text begins like a message of the raft library.
 func looksLikeRaft(b []byte) bool {
 	if bytes.HasPrefix(b, []byte("raft.node: ")) || bytes.HasPrefix(b, []byte("newRaft ")) {
 		return true

@@ -20,7 +20,7 @@ func (r *Reader) parse(l *line) {
 		var time timestamp
 		var host []byte
 		whole := body
-		if body, time, host = unwrap(body); body == nil { // It is some other JSON.
+		if body, time, host = unwrap(body); body == nil { // The JSON object does not wrap a log line.
 			body, f = whole, formatNone
 			break
 		}
@@ -78,7 +78,7 @@ func (rec *Record) parseJSON(b []byte) (at timestamp) {
 	rec.JSON, rec.object = true, b
 	for {
 		name, value, rest, ok := cutField(b)
-		if !ok { // It has no message.
+		if !ok { // The record has no "msg" field, so use the whole object.
 			rec.Message = rec.object
 			return at
 		}
@@ -98,7 +98,8 @@ func (rec *Record) parseJSON(b []byte) (at timestamp) {
 	}
 }
 
-// parseJSONTime parses the time of a record: text or, from etcd 3.3, seconds since 1970.
+// parseJSONTime parses a record's "ts" field: a date and time as a string or, in etcd 3.3's logs, Unix
+// seconds.
 func parseJSONTime(value []byte) timestamp {
 	if len(value) > 2 && value[0] == '"' {
 		at, _ := parseDateTime(value[1:])
@@ -131,14 +132,14 @@ func unwrap(b []byte) (message []byte, at timestamp, host []byte) {
 	return message, at, host
 }
 
-// setTime chooses between the record's own time and that of the prefix. If only the prefix has a zone,
-// their difference gives the record's.
+// setTime sets the record's time from its own timestamp or, without one, from the prefix's (outer). If only
+// the prefix has a time zone, the record's zone is derived from the difference between the two.
 func (rec *Record) setTime(own, outer timestamp) {
 	if own == (timestamp{}) {
 		own = outer
 	}
 	if !own.zoned && outer.zoned {
-		const quarter = 15 * Minute // every zone is a multiple of it
+		const quarter = 15 * Minute // all time zone offsets are multiples of this
 		ahead := own.at - (outer.at - outer.zone)
 		own.zone, own.zoned = (ahead+quarter/2+100*Day)/quarter*quarter-100*Day, true
 		if own.coarse && !outer.coarse {

@@ -2,14 +2,14 @@ package record
 
 import "bytes"
 
-// labelsMax limits the words before a record that has none of etcd's formats. After more words,
-// something that looks like a record is probably part of a sentence.
-const labelsMax = 3
+// prefixWordsMax is the maximum number of words, such as host or pod names, before a message in an unknown
+// format. After more words, text that looks like a record is probably part of a sentence.
+const prefixWordsMax = 3
 
 // prefixEnd returns the length of the timestamps and labels that log viewers put before a bare message.
 func prefixEnd(line []byte) int {
 	end := 0
-	for labels := 0; labels <= labelsMax; {
+	for labels := 0; labels <= prefixWordsMax; {
 		rest := line[end:]
 		if looksLikeRaft(rest) {
 			return end
@@ -74,7 +74,7 @@ func isWriterName(word []byte) bool {
 	case "Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun":
 		return false
 	}
-	if bytes.HasSuffix(word, []byte("]:")) && word[0] != '[' { // etcd[811]:
+	if bytes.HasSuffix(word, []byte("]:")) && word[0] != '[' { // a syslog tag, such as "etcd[811]:"
 		return false
 	}
 	for _, c := range word {

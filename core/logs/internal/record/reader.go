@@ -9,16 +9,16 @@ import (
 
 // Record is one log record of etcd. Its slices are valid until the next call of Next.
 type Record struct {
-	Line   int    // number of its first line, from 1
-	At     Time   // 0: unknown
+	Line   int    // the number of the record's first line, from 1
+	At     Time   // the record's timestamp; 0 if it has none
 	Zone   Time   // the offset from UTC
-	Zoned  bool   // the zone is known
+	Zoned  bool   // Zone is known
 	Coarse bool   // At has only whole seconds
-	NoYear bool   // the timestamp has no year, so At is in the year NoYear
-	Writer string // host, pod or container from the prefix; empty: unknown
+	NoYear bool   // the timestamp has no year, so At uses the placeholder year NoYear
+	Writer string // the host, pod or container named in the line's prefix; empty if unknown
 
-	Level   byte   // D, I, N, W, E, C, P or F; 0: unknown
-	Message []byte // without the package's name
+	Level   byte   // the first letter of the log level: D, I, N, W, E, C, P or F; 0 if unknown
+	Message []byte // the message, without the package name that text logs put before it
 	Fields  Fields // the fields of a JSON record after its message
 	JSON    bool
 	// More is the text of the following lines that are not records. It may be the rest of a message
@@ -29,40 +29,40 @@ type Record struct {
 
 	text       []byte // the whole line
 	object     []byte // the whole JSON object, if there is one
-	etcdFormat bool   // its format or its prefix shows that etcd wrote it
+	etcdFormat bool   // the record's format or prefix shows that etcd wrote it
 }
 
-// Limits for files that are not logs.
+// These limits bound the memory that is used for a file that is not a log.
 const (
 	lineBytesMax    = 1 << 20 // The rest of a longer line is skipped.
 	wrappedLinesMax = 40      // the maximum number of lines of a wrapped record
-	writersMax      = 1000    // different writers in a file
+	writersMax      = 1000    // the maximum number of distinct writers in a file
 	writerBytesMax  = 100
 )
 
 // Reader reads the records of one file.
 type Reader struct {
 	Record  Record
-	Lines   int // lines read so far
-	Foreign int // lines without a record
-	// Stray, unless it is nil, gets the lines without a record that etcd may have written, such as a panic.
-	// Their order among the records is not exact.
+	Lines   int // the number of lines read so far
+	Foreign int // the number of lines that were not part of a record
+	// Stray is an optional callback for lines that are not records but may come from etcd, such as the text
+	// of a panic. It may be called before Next has returned the preceding record.
 	Stray func(*Record)
 
 	from    *bufio.Reader
 	err     error
 	current *line // the record that Next returns
-	next    *line // the record after it
+	next    *line // the following record, which has been read ahead
 	writers map[string]string
 
 	strayRecord Record
-	joined      []joinedLine // lines that were added to the open record
+	joined      []joinedLine // the continuation lines that were appended to current
 }
 
 // joinedLine is the position of a line within the text of a wrapped record.
 type joinedLine struct{ number, from, to int }
 
-// line is a line with a record.
+// line holds the text of an input line, and the format and offset of the record in it.
 type line struct {
 	number int
 	text   []byte
@@ -107,7 +107,7 @@ func Lines(from io.Reader, yield func(number int, text []byte) bool) {
 	}
 }
 
-// Err returns the error that ended the reading, nil at the end of the file.
+// Err returns the error that stopped Next, or nil if Next reached the end of the file.
 func (r *Reader) Err() error {
 	if errors.Is(r.err, io.EOF) {
 		return nil
@@ -115,8 +115,8 @@ func (r *Reader) Err() error {
 	return r.err
 }
 
-// findRecord reads lines until one contains a record. It attaches the lines before that one to open, the
-// previous record.
+// findRecord reads lines into l until one contains a record. It attaches the lines in between to open,
+// which is the previous record or nil.
 func (r *Reader) findRecord(l, open *line) bool {
 	l.format = formatNone
 	for count := 0; ; {
@@ -128,7 +128,7 @@ func (r *Reader) findRecord(l, open *line) bool {
 			l.format, l.start = locate(l.text)
 		}
 		if l.format == formatBare && open != nil && open.isIncomplete() {
-			l.format = formatNone // the rest of a wrapped record can look like anything
+			l.format = formatNone // the line continues a wrapped record, and only looks like a new one
 		}
 		if l.format != formatNone {
 			if hidden := l.trailingLine(); len(hidden) > 0 {
@@ -153,8 +153,8 @@ func (r *Reader) findRecord(l, open *line) bool {
 	}
 }
 
-// trailingLine returns a second line that follows the record in its line, because the newline was lost or is a
-// lone CR.
+// trailingLine returns a second log line that is glued to the end of the record, or nil. That happens if
+// the newline between them was lost or is a lone CR.
 func (l *line) trailingLine() []byte {
 	text := l.text[l.start:]
 	if i := bytes.IndexByte(text, '\r'); i >= 0 {
@@ -183,7 +183,7 @@ func (l *line) isIncomplete() bool {
 	return !bytes.HasSuffix(text, []byte("}"))
 }
 
-// readLine reads one line without its end. It skips the rest of a line that is too long.
+// readLine reads one line, without its line ending. It truncates a line that is too long.
 func (r *Reader) readLine(l *line) bool {
 	l.text, l.more = l.text[:0], l.more[:0]
 	for length := 0; r.err == nil; {
@@ -216,7 +216,8 @@ func (r *Reader) readLine(l *line) bool {
 	return false
 }
 
-// intern returns one string for all equal writers, so that a long log needs only a few.
+// intern returns a shared string for a writer's name, to avoid an allocation for each line. It returns ""
+// if the name is too long or there are too many writers.
 func (r *Reader) intern(writer []byte) string {
 	if len(writer) == 0 || len(writer) > writerBytesMax {
 		return ""

@@ -12,7 +12,7 @@ func (r *Reader) reportStray(number int, text []byte, open *line) {
 	switch string(program) {
 	case "":
 		message = withoutPrefix(text)
-	case "systemd", "kernel": // Their lines say why a process ended.
+	case "systemd", "kernel": // These may log why the etcd process ended.
 		if !bytes.Contains(message, []byte("etcd")) {
 			return
 		}
@@ -66,7 +66,7 @@ func withoutPrefix(text []byte) []byte {
 	return text
 }
 
-// etcdMarkers occur in the callers and fields of etcd's own lines.
+// etcdMarkers are package paths and field names that identify a line as one of etcd's.
 var etcdMarkers = []string{"etcdserver/", "etcdmain/", "etcdhttp/", "rafthttp/", "v3rpc/", "embed/", "mvcc/", "wal/", "local-member-id"}
 
 // FromEtcd reports whether a record shows that etcd wrote it, and not another program with the same log format.

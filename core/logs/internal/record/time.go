@@ -2,7 +2,7 @@ package record
 
 import "time"
 
-// Time is a moment in microseconds since 1970, as the clock of the log's writer showed it.
+// Time is a timestamp in microseconds since 1970, or a duration in microseconds.
 type Time int64
 
 // Units of Time.
@@ -14,8 +14,8 @@ const (
 	Day              = 24 * Hour
 )
 
-// NoYear is the year of a time without one, as in the journal's short form. It is a leap
-// year, so that 29 February exists.
+// NoYear is the placeholder year for timestamps that have none, as in the journal's short format. It is a
+// leap year, so that 29 February is valid.
 const NoYear = 2000
 
 // Abs returns the absolute value of a duration.
@@ -134,12 +134,12 @@ func parseZone(b []byte) (zone Time, n int) {
 	return zone, n + 2
 }
 
-// timestamp is a time as it is written in a line.
+// timestamp is a parsed time, with its zone and precision.
 type timestamp struct {
 	at     Time
 	zone   Time // the offset from UTC
 	zoned  bool // the zone is known
-	coarse bool // whole seconds
+	coarse bool // the time has no fraction of a second
 	noYear bool
 }
 
