@@ -11,8 +11,8 @@ import (
 	"glassraft/core/schedule"
 )
 
-// Action is a command. String returns it as a script writes it; parsing that text
-// returns the same action.
+// Action is a parsed command. String returns it in script syntax; parsing that text returns the same
+// action.
 type Action interface{ String() string }
 
 type (
@@ -21,22 +21,22 @@ type (
 
 	// OfLeader is a command that names the leader instead of a node's id. The leader is
 	// looked up when the command runs, and the recorded events contain its id.
-	OfLeader struct{ Command string } // as written, with its continuation lines
+	OfLeader struct{ Command string } // the command's source text, including its continuation lines
 
 	// ProcessReady processes the Ready of several nodes, in order.
 	ProcessReady struct{ Nodes []core.NodeID }
 
-	// ProcessThread does the next operation of the append threads of several nodes, or
-	// of their apply threads.
+	// ProcessThread performs the next queued operation on each node's append thread or, if Apply is set, on
+	// its apply thread.
 	ProcessThread struct {
 		Nodes []core.NodeID
 		Apply bool
 	}
 
-	// DeliverMsgs delivers or drops all messages to some nodes, including held ones. The nodes take
-	// turns, and each gets the messages that are in flight at its turn.
+	// DeliverMsgs delivers or drops all messages to some nodes, including held ones. The nodes are handled
+	// in order, and each gets the messages that are in flight at that point.
 	DeliverMsgs struct {
-		To   []Recipient         // in the order of delivery
+		To   []Recipient         // the recipients, in delivery order
 		Type *raftpb.MessageType // only messages of this type; nil means every type
 	}
 
@@ -72,9 +72,9 @@ type (
 	// Answer is a command of etcd/raft's scripts that has no effect and prints a fixed text, because
 	// etcd/raft's test driver rejects it or has nothing to do.
 	Answer struct {
-		Command string // as written, with its continuation lines
+		Command string // the command's source text, including its continuation lines
 		Text    string
-		Refused bool // the driver rejects the command, so Text is printed at every log level
+		Refused bool // etcd/raft's driver rejects the command, so Text is printed at every log level
 	}
 
 	// RunFor runs the scheduler for a span of virtual time.
@@ -98,13 +98,12 @@ type (
 		CompactAfter core.Index // see schedule.Options
 	}
 
-	// Again replays the events of a run whose driver breaks its contract on a new branch, with a
-	// correct driver.
+	// Again replays the current run on a new branch, with all breaks (deliberate driver bugs) switched off.
 	Again struct{}
 
-	// Title, Section and Say are texts for the reader. Goal says what the reader can do
-	// after the lesson, Grade how difficult it is, and See where to read more. In a
-	// script, Grade is called level, because Level is already the library's log level.
+	// Title, Section and Say are texts for the reader of a lesson. Goal says what the lesson teaches, Grade
+	// how difficult it is, and See where to read more. Grade's verb is "level"; the type has another name
+	// because Level is the log level.
 	Title   struct{ Text string }
 	Goal    struct{ Text string }
 	Section struct{ Text string }
@@ -112,7 +111,7 @@ type (
 	See     struct{ Text string }
 	Grade   struct{ Name string }
 
-	// Step names the next text or question. Links use this name: see StepNames.
+	// Step gives a name to the next text or question, for use in links; see File.StepNames.
 	Step struct{ Name string }
 
 	// Figure shows a picture with the next text. Name is one of Figures.
@@ -124,7 +123,7 @@ type (
 		Choices  []Choice
 	}
 
-	// Expect is a condition that must hold at this point.
+	// Expect asserts that a condition holds at this point of the script.
 	Expect struct{ Condition Condition }
 )
 
@@ -143,8 +142,8 @@ func Eventless(a Action) bool {
 	return slices.Contains([]Group{GroupSetting, GroupLook, GroupTeaching}, verbGroup(a))
 }
 
-// Paragraphs splits the text into paragraphs. A paragraph ends with a line that ends a
-// sentence, because scripts break long sentences over several lines, too.
+// Paragraphs splits the text into paragraphs. A line break starts a new paragraph only after the end of a
+// sentence, so that scripts can wrap long sentences.
 func (s Say) Paragraphs() []string {
 	var list []string
 	open := false
@@ -169,9 +168,9 @@ type Recipient struct {
 type Choice struct {
 	Text  string
 	Right bool
-	// So is the condition that the answer claims will hold at the end of the question's
-	// step. It must then hold for a right answer and not for a wrong one. The zero
-	// Condition claims nothing.
+	// So is the answer's claim as a condition, which is checked at the end of the question's step. It must
+	// hold for a right answer, and must not hold for a wrong one. It is zero if the answer has no
+	// condition.
 	So Condition
 }
 
@@ -191,7 +190,7 @@ const (
 	LevelNone // hides all other output, too, except errors
 )
 
-// levelNames are the names in etcd/raft's scripts, which ignore case.
+// levelNames are the names of the levels, as in etcd/raft's scripts. They are parsed case-insensitively.
 var levelNames = [...]string{"DEBUG", "INFO", "WARN", "ERROR", "FATAL", "NONE"}
 
 func (l Level) String() string { return levelNames[l] }

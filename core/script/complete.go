@@ -7,9 +7,9 @@ import (
 	"glassraft/core"
 )
 
-// Complete returns the possible completions of the last word of a line, in the
-// order of the tables. from is the offset at which that word starts. If the list
-// is empty, there is nothing to complete, or any text is possible.
+// Complete returns the possible completions of the last word of a line, in the order of Verbs or Subjects.
+// from is the offset at which that word starts. If the list is empty, there is nothing to complete, or any
+// text is possible.
 func Complete(line string) (from int, words []string) {
 	from = strings.LastIndexAny(line, " \t|(") + 1
 	before, typed := strings.TrimSpace(line[:from]), line[from:]
@@ -39,8 +39,8 @@ func withEqualsSign(names []string) []string {
 	return out
 }
 
-// conditionWords returns the possible subjects of a condition. If a node was
-// typed, it replaces NODE.
+// conditionWords returns the subjects that can complete a word in a condition. Subjects of a node are
+// offered only if typed has a node prefix such as "S1.", which they then keep.
 func conditionWords(typed string) []string {
 	node, _, dotted := strings.Cut(typed, ".")
 	var words []string

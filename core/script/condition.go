@@ -12,11 +12,11 @@ import (
 
 // These limits are far above the conditions that people write.
 const (
-	// ConditionBytesMax is the longest condition, as written and as String returns it.
-	// A condition is one line, which people must be able to read.
+	// ConditionBytesMax is the maximum length of a condition in bytes, both as written and as String
+	// formats it.
 	ConditionBytesMax = 1000
-	// ConditionNestingMax limits the depth of parentheses and nots. It also keeps the
-	// parser's stack small.
+	// ConditionNestingMax limits how deeply parentheses and "not" can be nested, which bounds the parser's
+	// recursion.
 	ConditionNestingMax = 20
 )
 
@@ -55,18 +55,17 @@ const (
 // not voted or a key without a value.
 type Condition struct{ root expression }
 
-// Stated reports whether this is not the zero Condition.
+// Stated reports whether the condition is set, that is, whether it differs from the zero Condition.
 func (c Condition) Stated() bool { return c.root.parts != nil || c.root.comparison.left.subject != nil }
 
 // Required is a comparison that must hold, or must not hold, for a condition to hold.
 type Required struct {
-	Comparison string // as Condition.String writes it: S1.term = 2
-	Denied     bool   // it is negated: it must not hold
+	Comparison string // the comparison as Condition.String formats it, such as "S1.term = 2"
+	Denied     bool   // the comparison is negated, so it must not hold
 }
 
-// Required returns the comparisons without which the condition cannot hold, from left
-// to right. It omits the parts of an "or" and of a negated "and", because none of them
-// is necessary by itself.
+// Required returns the comparisons that are necessary for the condition to hold, from left to right. It
+// omits the operands of an "or" and of a negated "and", because none of them is necessary by itself.
 func (c Condition) Required() []Required {
 	if !c.Stated() {
 		return nil
@@ -118,25 +117,25 @@ type Situation struct {
 	// only if the condition depends on it, but perhaps more than once.
 	Look       func() *view.Frame
 	Violations []check.Violation
-	// Linearizable returns whether the answers to requests are linearizable. This is
-	// expensive, so it is called only if the condition depends on it. nil means that
-	// they are.
+	// Linearizable checks whether the answers to requests are linearizable. The check is expensive, so it
+	// is called only if the condition depends on it. If it is nil, the answers count as linearizable.
 	Linearizable func() check.Verdict
-	// Past has the counters of the run so far, such as split votes. nil means that all are zero.
+	// Past is the checker that provides counters of the run so far, such as the number of split votes. If
+	// it is nil, all counters are zero.
 	Past *check.Checker
 
-	cluster *core.Cluster // If it is set, keys are looked up there instead of in the frame.
+	cluster *core.Cluster // if set, value(KEY) reads this cluster's state machines instead of the frame
 }
 
-// connective is the logical operator of an expression. The values are in ascending order of precedence.
-// connectiveNone also stands for the context of the whole condition.
+// connective is the logical operator of an expression. The constants are in ascending order of precedence,
+// except for connectiveNone, which expression.format also uses to mean "no enclosing operator".
 type connective uint8
 
 const (
-	connectiveNone connective = iota // a comparison, without parts
+	connectiveNone connective = iota // the expression is a single comparison
 	connectiveOr
 	connectiveAnd
-	connectiveNot // has exactly one part
+	connectiveNot // the expression negates its only part
 )
 
 // expression is a condition or a part of one.
@@ -164,7 +163,7 @@ type operand struct {
 // nodeSelector selects the nodes that a subject belongs to.
 type nodeSelector struct {
 	kind selectorKind
-	node core.NodeID // for oneNode
+	node core.NodeID // the selected node if kind is oneNode
 }
 
 type selectorKind uint8
@@ -211,8 +210,8 @@ func legalNodeNames() []string { return []string{fmt.Sprintf("S1 to S%d", core.N
 // parentheses. ParseCondition parses it back.
 func (c Condition) String() string { return c.root.format(connectiveNone) }
 
-// format returns the text of an expression inside another one, in parentheses if
-// necessary.
+// format returns the text of an expression, in parentheses if the enclosing operator outer binds more
+// tightly.
 func (e expression) format(outer connective) string {
 	var text string
 	switch e.connective {

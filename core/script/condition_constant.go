@@ -24,7 +24,7 @@ func (e expression) constantWarnings(negated bool) []string {
 	return list
 }
 
-// constancy says how constant the result of a comparison is.
+// constancy classifies a comparison by whether its result can vary.
 type constancy uint8
 
 const (
@@ -34,8 +34,9 @@ const (
 	trueIfAnyUp // false only in a cluster in which no node is up
 )
 
-// describe returns the constancy in words. A negated comparison, as in "not any.up = false", doesn't
-// fail or hold by itself, so it has other words.
+// describe returns the constancy as a phrase for a warning. Under a negation, as in "not any.up = false",
+// it says "always true" or "always false", because "never fails" would seem to refer to the whole
+// condition.
 func (c constancy) describe(negated bool) string {
 	switch {
 	case c == trueIfAnyUp:
@@ -50,16 +51,16 @@ func (c constancy) describe(negated bool) string {
 	return "can never hold"
 }
 
-// constancy returns how constant the comparison is, and why.
+// constancy classifies the comparison, and returns the reason if its result cannot vary.
 func (c comparison) constancy() (constancy, string) {
 	holds, why := c.constantIfDefined()
 	switch {
 	case why == "":
 		return varies, ""
 	case !holds:
-		return neverTrue, why // a missing value makes it false, too
+		return neverTrue, why // false with a missing value as well
 	case c.left.selector.kind == noNode:
-		return alwaysTrue, why // the cluster has a value for each of its subjects
+		return alwaysTrue, why // subjects of the cluster are never missing
 	case c.left.isQuantified() && (c.left.subject.word == "up" || c.left.subject.word == "role"):
 		return trueIfAnyUp, why
 	}

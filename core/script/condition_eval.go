@@ -33,18 +33,18 @@ func (s Situation) frame() *view.Frame {
 	return &view.Frame{}
 }
 
-// result is the value of a condition or a part of one. It has reasons only if the caller asks for an
-// explanation.
+// result is the outcome of evaluating a condition or a part of one. reasons is only complete if the caller
+// asked for an explanation.
 type result struct {
 	holds   bool
 	reasons []string
 }
 
-// combineResults combines n results: either all must hold, or at least one. It keeps the reasons of
-// those that decide the outcome.
+// combineResults evaluates n parts and combines them with "and" if all is set, and with "or" otherwise. It
+// keeps the reasons of the parts that decide the outcome.
 func combineResults(all bool, n int, explain bool, evalPart func(int) result) result {
 	total := result{holds: all}
-	var reasons [2][]string // of the results that are false, and of those that are true
+	var reasons [2][]string // [0] holds the reasons of the false parts, and [1] those of the true ones
 	for i := range n {
 		o := evalPart(i)
 		if o.holds != all {
@@ -81,15 +81,16 @@ func (e expression) eval(s Situation, explain bool) result {
 	return e.comparison.eval(s, explain)
 }
 
-// reasonsMax is enough to list a comparison for every node of a typical cluster.
+// reasonsMax is the maximum number of reasons listed for one comparison: enough for every node of a typical
+// cluster.
 const reasonsMax = 5
 
 func (c comparison) eval(s Situation, explain bool) result {
 	if c.left.subject == nil {
 		return result{false, []string{"there is no condition"}}
 	}
-	o := c.left.evalPerNode(s, explain, func(left scope) result {
-		return c.right.evalPerNode(s, explain, func(right scope) result { return c.evalAt(left, right, explain) })
+	o := c.left.evalForSelectedNodes(s, explain, func(left scope) result {
+		return c.right.evalForSelectedNodes(s, explain, func(right scope) result { return c.evalAt(left, right, explain) })
 	})
 	if more := len(o.reasons) - reasonsMax; more > 0 {
 		o.reasons = append(o.reasons[:reasonsMax:reasonsMax], fmt.Sprintf("and %d more", more))
@@ -97,8 +98,8 @@ func (c comparison) eval(s Situation, explain bool) result {
 	return o
 }
 
-// evalPerNode calls eval for each node that the operand selects, and combines the results.
-func (o operand) evalPerNode(s Situation, explain bool, eval func(scope) result) result {
+// evalForSelectedNodes calls eval for each node that the operand selects, and combines the results.
+func (o operand) evalForSelectedNodes(s Situation, explain bool, eval func(scope) result) result {
 	p := scope{Situation: s, argument: o.argument}
 	switch o.selector.kind {
 	case oneNode:
@@ -243,7 +244,7 @@ func (s scope) outcome() value {
 	if s.node.Asked == nil {
 		return value{word: wordNone}
 	}
-	return value{word: strings.ReplaceAll(s.node.Asked.Outcome, " ", "-")} // in doubt becomes in-doubt
+	return value{word: strings.ReplaceAll(s.node.Asked.Outcome, " ", "-")} // "in doubt" becomes "in-doubt"
 }
 
 func (s scope) answer() value {
@@ -266,7 +267,7 @@ func (s scope) valueOfKey() value {
 }
 
 // machineValue returns the value of a key in a node's state machine. Like a frame, it supports any machine
-// that has the method All of fsm.KV.
+// that has an All method like that of fsm.KV.
 func machineValue(c *core.Cluster, id core.NodeID, key string) value {
 	n, err := c.Node(id)
 	if err != nil {
@@ -288,7 +289,8 @@ func machineValue(c *core.Cluster, id core.NodeID, key string) value {
 	return value{none: true}
 }
 
-// progressField returns a reader for one field of a leader's progress of the node in the argument.
+// progressField returns a subject's read function for one field of the leader's view.Progress. The
+// subject's argument selects the follower.
 func progressField(of func(view.Progress) value) func(scope) value {
 	return func(p scope) value {
 		for _, known := range p.node.Progress {
@@ -346,8 +348,8 @@ func (s scope) counter(of func(*check.Checker) int) value {
 	return numberValue(of(s.Past))
 }
 
-// safe checks linearizability only if no property of Raft is violated, because that
-// is expensive.
+// safe evaluates the subject "safe". It runs the expensive linearizability check only if no other property
+// is violated.
 func (s scope) safe() value {
 	return boolValue(len(s.Violations) == 0 && len(s.linearizability().Violations) == 0)
 }

@@ -42,9 +42,9 @@ func ParseCondition(text string) (Condition, error) {
 
 type token struct {
 	kind  tokenKind
-	text  string // without the quotes
-	start int    // the offset of its first byte
-	end   int    // the offset after its last byte
+	text  string // the token's text; for a quotedToken, without the quotes
+	start int    // the offset of the token's first byte
+	end   int    // the offset after the token's last byte
 }
 
 type tokenKind uint8
@@ -114,8 +114,8 @@ func columnAt(text string, at int) int { return utf8.RuneCountInString(text[:at]
 type conditionParser struct {
 	text   string
 	tokens []token
-	at     int // the next token
-	depth  int // the number of parentheses and nots around it
+	at     int // the index of the next token
+	depth  int // the current nesting depth of parentheses and "not"
 }
 
 func (p *conditionParser) peek() token { return p.tokens[p.at] }
@@ -359,9 +359,9 @@ func (p *conditionParser) parseRightSide(left operand) (operand, error) {
 	return operand{value: v}, nil
 }
 
-// startsSubject reports whether a word on the right side starts a subject
-// rather than a value. If the left side is compared with words, only subjects
-// of nodes count, such as S1.role.
+// startsSubject reports whether a word on the right side starts a subject rather than a value. If the left
+// side holds names or text (k), a bare word is always a value, and only a dotted word such as S1.role is a
+// subject.
 func startsSubject(word string, k valueKind) bool {
 	node, _, dotted := strings.Cut(word, ".")
 	if dotted {

@@ -14,8 +14,8 @@ import (
 
 // Subject describes a variable of conditions, such as S1.term or leader.
 type Subject struct {
-	Name    string // as it is written, with placeholders in capitals: NODE.match(NODE)
-	Meaning string // one sentence
+	Name    string // the subject's syntax, with placeholders in capitals: NODE.match(NODE)
+	Meaning string // a short description
 	Values  string // the possible values: "a whole number"
 	Example string // a valid condition
 }
@@ -31,15 +31,16 @@ func Subjects() []Subject {
 	return list
 }
 
-// subject is a row of the table that the parser, the evaluator and the reference use.
+// subject defines one variable of conditions. It is a row of the table subjects, which the parser, the
+// evaluator and the reference share.
 type subject struct {
 	word             string
-	perNode          bool // it is written after a node: S1.term
+	perNode          bool // the subject takes a node prefix, as in S1.term
 	argument         argumentKind
 	kind             valueKind
 	names            []string // the possible values, for nameKind
 	includesDown     bool     // every and any include nodes that are down
-	matchesSubstring bool     // = also matches a substring
+	matchesSubstring bool     // the operator = also matches a substring of the value
 	meaning          string
 	example          string
 	read             func(scope) value
@@ -54,9 +55,9 @@ type scope struct {
 
 // argument is the argument of a subject, in parentheses.
 type argument struct {
-	text   string // as it is written
-	word   string // a key or a message type
-	number uint64 // a node or a property
+	text   string // the argument as Condition.String formats it
+	word   string // the value of a key or message type argument
+	number uint64 // the value of a node or property argument
 }
 
 type argumentKind uint8
@@ -69,7 +70,7 @@ const (
 	propertyArgument
 )
 
-// placeholders stand for the arguments in the reference and in errors.
+// placeholders are the names of the argument kinds in the reference and in errors.
 var placeholders = [...]string{nodeArgument: "NODE", keyArgument: "KEY", typeArgument: "TYPE", propertyArgument: "PROPERTY"}
 
 func (s *subject) name() string {
@@ -415,7 +416,7 @@ var subjects = []subject{
 	},
 }
 
-// lookUpSubject returns a row of the table, or nil.
+// lookUpSubject returns the matching row of subjects, or nil.
 func lookUpSubject(word string, ofNode, withArgument bool) *subject {
 	i := slices.IndexFunc(subjects, func(s subject) bool {
 		return s.word == word && s.perNode == ofNode && (s.argument != noArgument) == withArgument

@@ -14,8 +14,8 @@ import (
 type value struct {
 	number  uint64   // a number, a time in µs, a node (0 means none), or 1 for true
 	word    string   // a name or a text
-	none    bool     // the text is none
-	list    []uint64 // terms, or ids of nodes
+	none    bool     // the value is the keyword none instead of a text
+	list    []uint64 // a list of terms or node ids
 	missing string   // why the value is missing; empty if it is not
 
 	// runs is the run-length encoding of a log's terms. It is only expanded to compare it with a list
@@ -33,7 +33,7 @@ func (v value) equal(w value) bool {
 	return v.length() == w.length() && slices.Equal(v.items(), w.items())
 }
 
-// length returns the length of the list.
+// length returns the number of items in a list value.
 func (v value) length() int {
 	length := len(v.list)
 	for _, run := range v.runs {
@@ -42,7 +42,7 @@ func (v value) length() int {
 	return length
 }
 
-// items returns the expanded list.
+// items returns the items of a list value, and expands runs if necessary.
 func (v value) items() []uint64 {
 	if len(v.runs) == 0 {
 		return v.list
@@ -82,7 +82,7 @@ const (
 	numberKind valueKind = iota
 	nodeKind
 	boolKind
-	nameKind // one of a few words
+	nameKind // one of the fixed words in subject.names
 	listKind
 	textKind
 	timeKind
@@ -96,7 +96,7 @@ var legalValuesByKind = [...]string{
 	nameKind:   "a name",
 	listKind:   "a list like [1 1 2]",
 	textKind:   `a word, text like "5 apples", none`,
-	timeKind:   legalTime,
+	timeKind:   legalTimeDescription,
 }
 
 var (
@@ -136,8 +136,8 @@ func (k valueKind) format(v value) string {
 
 const wordNone = "none"
 
-// keywords cannot be values without quotes, so that a missing value is reported
-// as such.
+// keywords must be quoted to be used as values. Otherwise "S1.answer = and safe" would not be reported as a
+// missing value.
 var keywords = []string{"and", "or", "not", "is"}
 
 // quoteIfNeeded quotes a text unless it is a plain word that is not a keyword.

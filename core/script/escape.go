@@ -8,10 +8,12 @@ import (
 	"unicode/utf8"
 )
 
-// Escaped returns a text that is safe to print on a terminal. Control characters other than newlines and tabs become escapes
-// such as \x1b, and so do bytes that are not UTF-8. A script may state an output in this form, too.
+// Escaped returns a text that is safe to print on a terminal. Control characters other than newlines and
+// tabs become escapes such as \x1b, and so do bytes that are not UTF-8. A script's expected outputs may use
+// the escaped form, too.
 //
-// The escapes mean the same characters in the quoted strings of a script and, for those that JSON leaves unescaped, in JSON.
+// Quoted strings in a script mean the same after escaping. So does valid JSON, because the control
+// characters that it may contain become \u escapes.
 func Escaped(text string) string {
 	var b strings.Builder
 	b.Grow(len(text))

@@ -22,7 +22,7 @@ import (
 // one of those scripts, and runs as in etcd/raft's tests (see InteractionConfig and parse_upstream.go).
 // Lines of the form "subtest NAME" and "subtest end" may group its commands.
 
-// BytesMax is the maximum size of a script. It is far more than people write.
+// BytesMax is the maximum size of a script. Scripts written by hand are far smaller.
 const BytesMax = 4 << 20
 
 // File is a parsed script.
@@ -34,19 +34,19 @@ type File struct {
 	Commands    []Command
 	Closing     string // the comment after the last command, in the form of Command.Comment
 
-	lines    []string // the text, each line with its own line end
+	lines    []string // the script's lines, each with its original line ending
 	encoding encoding
 }
 
 // Command is one command of a script.
 type Command struct {
-	Line     int    // the number of its first line, from 1
-	Comment  string // the lines before it that start with #, with their newlines
+	Line     int    // the number of the command's first line, from 1
+	Comment  string // the comment lines (#) before the command, with their newlines
 	Action   Action
 	Expected *string // the expected output; nil if the script states none
 
-	// These are indexes in File.lines: the command ends before line end, and its
-	// expected output before line outputEnd.
+	// end and outputEnd are the indexes in File.lines of the line after the command and the line after its
+	// expected output.
 	end, outputEnd int
 }
 
@@ -92,7 +92,7 @@ func InteractionConfig() core.Config {
 // LineError is an error about a line of a script, or about the command that starts
 // there.
 type LineError struct {
-	Line int // from 1
+	Line int // the line number, from 1
 	Err  error
 }
 
@@ -128,9 +128,9 @@ func (f *File) String() string {
 	return b.String() + f.Closing
 }
 
-// WithOutputs returns the script's text with the given outputs, one for each
-// command, in place of the expected ones that differ. It omits outputs that have become
-// empty. Everything else stays as it was written, also the line ends.
+// WithOutputs returns the script's text with the given outputs, one for each command, in place of the
+// expected ones that differ. It omits outputs that have become empty. Everything else is preserved,
+// including the line endings.
 func (f *File) WithOutputs(outputs []string) string {
 	var b strings.Builder
 	at := 0
@@ -157,7 +157,7 @@ func (f *File) WithOutputs(outputs []string) string {
 			b.WriteString(newline)
 		}
 		if strings.HasSuffix(strings.TrimSpace(last), `\`) {
-			b.WriteString(newline) // otherwise the output would continue the line
+			b.WriteString(newline) // otherwise the trailing backslash would join the next line to the command
 		}
 		if hasEmptyLine(output) {
 			output = fmt.Sprintf("%[1]s\n%[1]s\n%[2]s%[1]s\n%[1]s\n", separator, output)

@@ -47,7 +47,7 @@ func parsePlaceholder(text string) (operand, bool) {
 // between the nodes.
 func (o operand) formatValue(s Situation) (text string, found bool) {
 	first := true
-	result := o.evalPerNode(s, false, func(p scope) result {
+	result := o.evalForSelectedNodes(s, false, func(p scope) result {
 		v := o.subject.read(p)
 		if v.missing != "" {
 			return result{}
@@ -55,7 +55,7 @@ func (o operand) formatValue(s Situation) (text string, found bool) {
 		was := text
 		text = o.subject.kind.format(v)
 		if o.subject.kind == textKind && !v.none {
-			text = v.word // without quotes
+			text = v.word // show the text without quotes
 		}
 		same := first || text == was
 		first = false

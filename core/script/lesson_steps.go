@@ -6,10 +6,9 @@ import (
 	"strings"
 )
 
-// A link to a step of a lesson contains the step's name, so it must keep working when the lesson
-// changes. A step without a name has a number as its name. Named steps are not counted, so a step that
-// is inserted later needs a name. If a step is removed, its successor is given its own old number as a
-// name, and the count continues from there.
+// Links identify a step of a lesson by its name, which must stay the same when the lesson changes. Unnamed
+// steps are numbered, skipping the named ones, so a step that is inserted later needs a name. If a step is
+// removed, give the next step its previous number as an explicit name: the numbering continues from there.
 
 const stepNameMax = 40
 
@@ -21,10 +20,10 @@ func IsStepName(word string) bool {
 	return word != "" && len(word) <= stepNameMax && strings.Trim(word, legal) == ""
 }
 
-func (a *args) stepName(what string) string {
-	name := a.word(what)
+func (a *args) stepName(argument string) string {
+	name := a.word(argument)
 	if a.ok() && !IsStepName(name) {
-		a.fail(what, errStepName)
+		a.fail(argument, errStepName)
 	}
 	return name
 }

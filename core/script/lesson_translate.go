@@ -6,10 +6,9 @@ import (
 	"strings"
 )
 
-// The translation of a lesson is in a separate file next to it. That file contains all
-// texts of the lesson in order, as the page shows them, each after a word for its kind,
-// and below it = and the translation. Empty lines and lines that start with # are
-// ignored.
+// The translation of a lesson is in a separate file next to it. That file lists all texts of the lesson in
+// order, as the page shows them. Each text takes two lines: its kind with the original, and then "=" with
+// the translation. Empty lines and lines that start with # are ignored.
 //
 //	say One node waits.
 //	= Ein Knoten wartet.
@@ -19,7 +18,7 @@ const translationPrefix = "= "
 
 // sourceText is a text of a lesson that needs a translation, as one line.
 type sourceText struct {
-	kind string // title, section, see, say or ask; - or + for an answer
+	kind string // title, goal, section, see, say or ask; - or + for an answer
 	text string
 	line int // the line of its command in the lesson
 }
@@ -33,7 +32,7 @@ func (o sourceText) String() string { return o.kind + " " + o.text }
 // text that differs from the first.
 func Translate(lesson *File, words string) (map[string]string, error) {
 	texts := sourceTexts(lesson)
-	said, saidAt := map[string]string{}, map[string]int{}
+	translations, translatedAt := map[string]string{}, map[string]int{}
 	var open *sourceText // the text whose translation comes next
 	for i, line := range strings.Split(strings.TrimPrefix(words, byteOrderMark), "\n") {
 		n := i + 1
@@ -56,10 +55,10 @@ func Translate(lesson *File, words string) (map[string]string, error) {
 			return nil, fmt.Errorf("line %d: nothing stands for %q", n, open)
 		case !slices.Equal(nodesAndNumbers(open.text), nodesAndNumbers(translated)):
 			return nil, fmt.Errorf("line %d: the nodes and numbers %v of %q became %v in %q", n, nodesAndNumbers(open.text), open.text, nodesAndNumbers(translated), translated)
-		case saidAt[open.text] > 0 && said[open.text] != translated:
-			return nil, fmt.Errorf("line %d: %q is %q here, and %q on line %d", n, open.text, translated, said[open.text], saidAt[open.text])
+		case translatedAt[open.text] > 0 && translations[open.text] != translated:
+			return nil, fmt.Errorf("line %d: %q is %q here, and %q on line %d", n, open.text, translated, translations[open.text], translatedAt[open.text])
 		default:
-			said[open.text], saidAt[open.text], open = translated, n, nil
+			translations[open.text], translatedAt[open.text], open = translated, n, nil
 		}
 	}
 	if open == nil && len(texts) > 0 {
@@ -68,7 +67,7 @@ func Translate(lesson *File, words string) (map[string]string, error) {
 	if open != nil {
 		return nil, fmt.Errorf("nothing stands for line %d of the lesson: %q", open.line, open)
 	}
-	return said, nil
+	return translations, nil
 }
 
 // Words returns a template for translators: all texts of a lesson in the format that Translate reads,
@@ -114,13 +113,13 @@ func sourceTexts(lesson *File) []sourceText {
 	return list
 }
 
-// nodesAndNumbers returns the node names (S1) and other numbers in a text, with the letters before
-// them, sorted and without duplicates.
+// nodesAndNumbers returns the node names (S1) and numbers in a text, sorted and without duplicates. Letters
+// before the digits are kept, and letters after them are dropped.
 func nodesAndNumbers(text string) []string {
 	const letters, digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz", "0123456789"
 	words := strings.FieldsFunc(text, func(r rune) bool { return !strings.ContainsRune(letters+digits, r) })
 	for i, word := range words {
-		words[i] = strings.TrimRight(word, letters) // for units (150ms) and genitives (S1s)
+		words[i] = strings.TrimRight(word, letters) // drop units (150ms) and genitive endings (German "S1s")
 	}
 	slices.Sort(words)
 	return slices.DeleteFunc(slices.Compact(words), func(word string) bool { return word == "" })

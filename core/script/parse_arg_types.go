@@ -10,10 +10,10 @@ import (
 	"glassraft/core"
 )
 
-// node reads a node: 1, S1, s1 or leader.
-func (a *args) node(what string) core.NodeID { return a.parseNode(what, a.word(what)) }
+// node reads a node argument, which may be written 1, S1, s1 or leader.
+func (a *args) node(argument string) core.NodeID { return a.parseNode(argument, a.word(argument)) }
 
-func (a *args) parseNode(what, text string) core.NodeID {
+func (a *args) parseNode(argument, text string) core.NodeID {
 	if text == selectorWords[leaderNode] && !a.interaction && !a.literal {
 		a.ofLeader = true
 		return cmp.Or(a.leader, core.NodesMax)
@@ -25,7 +25,7 @@ func (a *args) parseNode(what, text string) core.NodeID {
 	if digits != "" && strings.Trim(digits, "0123456789") == "" {
 		text = digits
 	}
-	return core.NodeID(a.parseNumber(what, text))
+	return core.NodeID(a.parseNumber(argument, text))
 }
 
 func (a *args) namedNode(name string) core.NodeID { return a.parseNode(name, a.firstValue(name)) }
@@ -62,7 +62,7 @@ func (a *args) flag(name string) bool {
 	return text == "true"
 }
 
-// defaultOptions returns the options that nodes have unless the command sets them.
+// defaultOptions returns the node options that apply unless the command overrides them.
 func (a *args) defaultOptions() core.Options {
 	if a.interaction {
 		return InteractionConfig().Options
@@ -70,7 +70,7 @@ func (a *args) defaultOptions() core.Options {
 	return core.BaseConfig().Options
 }
 
-// setOptions sets the options that are given, and returns their number.
+// setOptions calls set for each of the named options that the command has, and returns how many there were.
 func (a *args) setOptions(names []string, set func(name, value string) error) int {
 	given := 0
 	for _, name := range names {
@@ -91,7 +91,7 @@ func (a *args) setOption(name, value string, set func(name, value string) error)
 		if flag, notBool := strconv.ParseBool(value); notBool == nil && set(name, strconv.FormatBool(flag)) == nil {
 			return
 		}
-		if name == readOnly {
+		if name == readOnlyOption {
 			a.refuse(fmt.Sprintf("invalid read-only option %q", value))
 		}
 	}
@@ -111,19 +111,19 @@ func (a *args) namedTime(name string) core.Time {
 	return core.Time(n)
 }
 
-func (a *args) percentage(what string) core.Permille {
-	return parseWith(a, what, a.word(what), core.ParsePermille)
+func (a *args) percentage(argument string) core.Permille {
+	return parseWith(a, argument, a.word(argument), core.ParsePermille)
 }
 
 const wordHang = "hang"
 
-// diskSpeed reads a percentage, or the word for a hanging disk.
-func (a *args) diskSpeed(what string) core.Permille {
-	text := a.word(what)
+// diskSpeed reads a percentage or the word "hang".
+func (a *args) diskSpeed(argument string) core.Permille {
+	text := a.word(argument)
 	if text == wordHang {
 		return core.Hangs
 	}
-	return parseWith(a, what, text, core.ParsePermille)
+	return parseWith(a, argument, text, core.ParsePermille)
 }
 
 const wordNow = "now"
@@ -147,7 +147,7 @@ func (a *args) client() core.ClientID {
 	return core.ClientID(n)
 }
 
-// nodes reads name=(1,2,3).
+// nodes reads all occurrences of a named argument that lists nodes, such as voters=(1,2,3).
 func (a *args) nodes(name string) []core.NodeID {
 	var ids []core.NodeID
 	for _, text := range a.named[name] {
@@ -157,7 +157,7 @@ func (a *args) nodes(name string) []core.NodeID {
 	return ids
 }
 
-// nodeList reads (1,2,3).
+// nodeList parses a list of nodes in optional parentheses, such as (1,2,3).
 func (a *args) nodeList(name, text string) []core.NodeID {
 	inner, open := strings.CutPrefix(text, "(")
 	inner, closed := strings.CutSuffix(inner, ")")
@@ -168,7 +168,7 @@ func (a *args) nodeList(name, text string) []core.NodeID {
 	return a.commaSeparatedNodes(name, inner)
 }
 
-// commaSeparatedNodes reads 1,2,3.
+// commaSeparatedNodes parses a list of nodes such as 1,2,3.
 func (a *args) commaSeparatedNodes(name, text string) []core.NodeID {
 	var ids []core.NodeID
 	for part := range strings.SplitSeq(text, ",") {

@@ -11,34 +11,34 @@ import (
 	"glassraft/core"
 )
 
-// args are the arguments of one command. After the first failure, all values read
-// are zero.
+// args reads the arguments of one command. It records only the first error, so callers can read all
+// arguments and then check it once, with finish.
 type args struct {
 	parser
 	verb         Verb
 	allWords     []argWord           // all words, in order
-	words        []string            // unread words without a name
+	words        []string            // the positional arguments that have not been read yet
 	named        map[string][]string // named arguments: written name=value, or passed to NewAction
-	literal      bool                // the named values are plain text, without quotes
+	literal      bool                // the named values are taken literally, without removing quotes
 	text         string              // free text, which is not split into words
 	continuation []string            // the continuation lines
-	ofLeader     bool                // one of the nodes is "leader"
+	ofLeader     bool                // a node argument is the word "leader"
 	err          error
 	refused      *string // what etcd/raft's driver prints instead of executing the command
 }
 
 // argWord is one word of a command: a value, or name=value.
 type argWord struct {
-	name  string // empty if it has no name
+	name  string // empty for a positional argument
 	value string
 }
 
 func (p parser) newArgs(verb Verb, rest string) *args {
 	a := &args{parser: p, verb: verb, text: strings.TrimSpace(rest)}
 	switch verb.text {
-	case textAll:
+	case textAfterVerb:
 		return a
-	case textNode:
+	case textAfterNode:
 		node, text := firstWord(a.text)
 		a.words, a.text = []string{node}, text
 		return a
@@ -108,7 +108,7 @@ func splitWords(text string) []string {
 		case c == '\\' && quoted:
 			i++
 			if i == len(text) {
-				i-- // a single backslash ends the text
+				i-- // the backslash is the last character, so there is nothing to skip
 			}
 		case c == '"':
 			quoted = !quoted
@@ -157,14 +157,14 @@ func (a *args) finish() error {
 }
 
 // has reports whether there is an unread word, or an argument with this name.
-func (a *args) has(what string) bool { return len(a.words) > 0 || len(a.named[what]) > 0 }
+func (a *args) has(argument string) bool { return len(a.words) > 0 || len(a.named[argument]) > 0 }
 
-func (a *args) word(what string) string {
-	if text, named := a.take(what); named {
+func (a *args) word(argument string) string {
+	if text, named := a.take(argument); named {
 		return text
 	}
 	if len(a.words) == 0 || a.words[0] == "" {
-		a.fail(what, fmt.Errorf("%s is missing", what))
+		a.fail(argument, fmt.Errorf("%s is missing", argument))
 		return ""
 	}
 	w := a.words[0]
@@ -172,36 +172,36 @@ func (a *args) word(what string) string {
 	return w
 }
 
-// connectiveOr reads a word that must be in a list.
-func (a *args) oneOf(what string, legal []string) string {
-	name := a.word(what)
+// oneOf reads a word that must be one of legal.
+func (a *args) oneOf(argument string, legal []string) string {
+	name := a.word(argument)
 	if a.err == nil && !slices.Contains(legal, name) {
-		a.fail(what, fmt.Errorf("%s %s", what, describeUnknown(name, legal)))
+		a.fail(argument, fmt.Errorf("%s %s", argument, describeUnknown(name, legal)))
 	}
 	return name
 }
 
-func (a *args) number(what string) uint64 { return a.parseNumber(what, a.word(what)) }
+func (a *args) number(argument string) uint64 { return a.parseNumber(argument, a.word(argument)) }
 
-func (a *args) parseNumber(what, text string) uint64 {
+func (a *args) parseNumber(argument, text string) uint64 {
 	if !a.ok() {
 		return 0
 	}
 	n, err := strconv.ParseUint(text, 10, 64)
 	if err != nil {
-		a.fail(what, fmt.Errorf("%s %q (legal: a whole number)", what, text))
+		a.fail(argument, fmt.Errorf("%s %q (legal: a whole number)", argument, text))
 	}
 	return n
 }
 
-func (a *args) count(what string) int {
-	return a.toInt(what, a.number(what))
+func (a *args) count(argument string) int {
+	return a.toInt(argument, a.number(argument))
 }
 
-// toInt converts a number that core stores as an int. core checks its range.
-func (a *args) toInt(what string, n uint64) int {
+// toInt converts a number to an int, and fails if it might overflow. Package core checks the actual range.
+func (a *args) toInt(argument string, n uint64) int {
 	if n > math.MaxInt32 {
-		a.fail(what, fmt.Errorf("%s %d (legal: up to %d)", what, n, math.MaxInt32))
+		a.fail(argument, fmt.Errorf("%s %d (legal: up to %d)", argument, n, math.MaxInt32))
 		return 0
 	}
 	return int(n)
@@ -237,18 +237,18 @@ func (a *args) unquote(name, value string) string {
 }
 
 // rest reads the remaining text, which must not be empty.
-func (a *args) rest(what string) string {
-	text := a.optionalRest(what)
+func (a *args) rest(argument string) string {
+	text := a.optionalRest(argument)
 	if text == "" {
-		a.fail(what, fmt.Errorf("%s is missing", what))
+		a.fail(argument, fmt.Errorf("%s is missing", argument))
 	}
 	return text
 }
 
 // optionalRest reads the remaining text: the free text of propose and read, or
 // the remaining words. It removes quotes around the whole text.
-func (a *args) optionalRest(what string) string {
-	if text, named := a.take(what); named {
+func (a *args) optionalRest(argument string) string {
+	if text, named := a.take(argument); named {
 		return text
 	}
 	text := a.text
@@ -265,15 +265,16 @@ func (a *args) optionalRest(what string) string {
 	return text
 }
 
-// oneLine reads text and replaces each run of spaces with one space.
-func (a *args) oneLine(what string) string {
-	text, named := a.take(what)
+// oneLine reads the command's free text, which must not be empty, and collapses each run of white space
+// into one space.
+func (a *args) oneLine(argument string) string {
+	text, named := a.take(argument)
 	if !named {
 		text, a.text = a.text, ""
 	}
 	text = strings.Join(strings.Fields(text), " ")
 	if text == "" {
-		a.fail(what, fmt.Errorf("%s is missing", what))
+		a.fail(argument, fmt.Errorf("%s is missing", argument))
 	}
 	return text
 }
@@ -303,21 +304,21 @@ func (a *args) condition(text string) Condition {
 }
 
 // parseWith parses an argument with the parser for its type, and records any error in a.
-func parseWith[T any](a *args, what, text string, parse func(string) (T, error)) T {
+func parseWith[T any](a *args, argument, text string, parse func(string) (T, error)) T {
 	value, err := parse(text)
 	if err != nil {
-		a.fail(what, withSuggestion(err, what, text, enumerations[what]))
+		a.fail(argument, withSuggestion(err, argument, text, enumerations[argument]))
 	}
 	return value
 }
 
-func (a *args) time(what, text string) core.Time {
+func (a *args) time(argument, text string) core.Time {
 	if !a.ok() {
 		return 0
 	}
 	t, ok := parseTime(text)
 	if !ok || t == 0 {
-		a.fail(what, fmt.Errorf("%s %q (legal: %s, more than nothing)", what, clipForError(text), legalTime))
+		a.fail(argument, fmt.Errorf("%s %q (legal: %s, more than nothing)", argument, clipForError(text), legalTimeDescription))
 	}
 	return t
 }

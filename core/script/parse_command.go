@@ -11,8 +11,8 @@ import (
 	"glassraft/core"
 )
 
-// LineBytesMax is the maximum length of a line: a request of the maximum size in which every byte is
-// escaped (\x00), and the words before it.
+// LineBytesMax is the maximum length of a line. It leaves room for a command with a request of the maximum
+// size in which every byte is escaped, as in \x00.
 const LineBytesMax = 4*core.RequestBytesMax + 64
 
 // ParseCommand parses one command: a line and its continuation lines. Its errors name the offending
@@ -34,10 +34,9 @@ func (p parser) parseText(text string) (Action, error) {
 	return p.parseCommand(verb, lines[0], lines[1:])
 }
 
-// NewAction returns the command for a verb with separate arguments. The arguments have
-// the names that errors use: those of "clock NODE SPEED" are "node" and "speed". Their
-// values are written as in a script, but without quotes. A blank value counts as
-// omitted. An error about one argument is a core.ArgumentError.
+// NewAction builds a command from a verb and a map of its arguments. The keys are the names that errors
+// use: those of "clock NODE SPEED" are "node" and "speed". Their values are written as in a script, but
+// without quotes. A blank value counts as omitted. An error about one argument is a core.ArgumentError.
 func NewAction(verb string, arguments map[string]string) (Action, error) {
 	v, err := lookUpVerb(verb)
 	if err != nil {
@@ -73,7 +72,7 @@ func ParseLine(line string) (core.Event, error) {
 	return nil, fmt.Errorf("%q is not one event", clipForError(line))
 }
 
-// parser parses commands.
+// parser holds the settings that affect how commands are parsed.
 type parser struct {
 	// interaction selects the rules of etcd/raft's scripts: proposals are single words
 	// and never quoted, and options have the defaults of etcd/raft's tests.
@@ -87,7 +86,7 @@ func lookUpVerb(line string) (Verb, error) {
 		return Verb{}, err
 	}
 	name, _ := firstWord(line)
-	first, _ := utf8.DecodeRuneInString(name) // All names in the language are lower case.
+	first, _ := utf8.DecodeRuneInString(name) // Verbs are lower case, so a capital letter suggests stray prose.
 	i, known := verbIndex[name]
 	switch {
 	case known:

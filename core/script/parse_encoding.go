@@ -9,8 +9,8 @@ import (
 	"unicode/utf8"
 )
 
-// Editors and spreadsheets save text in different encodings. This file decodes them, and encodes a
-// rewritten script as its file was.
+// Editors and spreadsheets save text in different encodings. This file decodes them, and restores the
+// original encoding when a script is rewritten.
 
 // ErrBinary is returned for data that is not text.
 var ErrBinary = errors.New("binary data, not text")
@@ -18,10 +18,10 @@ var ErrBinary = errors.New("binary data, not text")
 // byteOrderMark is the character that some editors insert at the beginning of a file.
 const byteOrderMark = "\ufeff"
 
-// encoding is how a file stores its text.
+// encoding describes the text encoding of a file.
 type encoding struct {
-	utf16     bool // otherwise it is UTF-8
-	bigEndian bool // the order of the two bytes in UTF-16
+	utf16     bool // the file is in UTF-16 rather than UTF-8
+	bigEndian bool // the byte order of UTF-16 is big-endian
 	hasBOM    bool // the file begins with a byte order mark
 }
 
@@ -63,8 +63,8 @@ func decode(content string) (string, encoding, error) {
 	return text, as, checkUTF8(text)
 }
 
-// checkUTF8 returns an error about the first byte that is not UTF-8. Such files come from
-// programs that save text in a code page.
+// checkUTF8 returns an error about the first byte that is not UTF-8. Such bytes usually come from a legacy
+// code page, such as Windows-1252.
 func checkUTF8(text string) error {
 	if utf8.ValidString(text) {
 		return nil
@@ -99,8 +99,8 @@ func (as encoding) encode(text string) string {
 	return b.String()
 }
 
-// splitLines splits a text into lines with their line ends: \n, \r\n or, in files of old
-// programs, only \r.
+// splitLines splits a text into lines and keeps their endings: \n, \r\n or, if the text has no \n at all,
+// \r.
 func splitLines(text string) []string {
 	if !strings.Contains(text, "\n") {
 		return strings.SplitAfter(text, "\r")
@@ -108,7 +108,7 @@ func splitLines(text string) []string {
 	return strings.SplitAfter(text, "\n")
 }
 
-// cutLineEnd splits a line before its line end.
+// cutLineEnd splits a line into its text and its line ending.
 func cutLineEnd(line string) (text, end string) {
 	text = strings.TrimRight(line, "\r\n")
 	return text, line[len(text):]
@@ -140,10 +140,10 @@ func normaliseSpaces(line string) string {
 	}, line)
 }
 
-// sameOutput compares two outputs without the spaces at the end of their lines.
+// sameOutput reports whether two outputs are equal, ignoring white space at the ends of lines.
 func sameOutput(a, b string) bool { return a == b || trimLineEnds(a) == trimLineEnds(b) }
 
-// endsWithOutput is like sameOutput, but b may be only the end of a.
+// endsWithOutput reports whether b is a suffix of a, ignoring white space at the ends of lines.
 func endsWithOutput(a, b string) bool {
 	return strings.HasSuffix(trimLineEnds(a), trimLineEnds(b))
 }

@@ -8,18 +8,18 @@ import (
 // The following lists are only for suggestions in errors and for the reference. Package core validates
 // the values.
 
-const readOnly = "read-only"
+const readOnlyOption = "read-only"
 
-// enumerations lists the legal words by argument.
+// enumerations maps the name of an argument to its legal values.
 var enumerations = map[string][]string{
-	"how":        stringsOf(core.CrashLost, core.CrashClean, core.CrashTorn),
-	"transition": stringsOf(core.TransitionAuto, core.TransitionImplicit, core.TransitionExplicit),
-	"machine":    stringsOf(core.MachineKV, core.MachineAppender),
-	readOnly:     {"safe", "lease-based"},
-	"break":      stringsOf(core.AllBreaks()...),
+	"how":          stringsOf(core.CrashLost, core.CrashClean, core.CrashTorn),
+	"transition":   stringsOf(core.TransitionAuto, core.TransitionImplicit, core.TransitionExplicit),
+	"machine":      stringsOf(core.MachineKV, core.MachineAppender),
+	readOnlyOption: {"safe", "lease-based"},
+	"break":        stringsOf(core.AllBreaks()...),
 }
 
-// hostilities are the names of all kinds of weather.
+// hostilities are the names of all values of schedule.Hostility.
 var hostilities = stringsOf(schedule.Calm, schedule.Lossy, schedule.Rough, schedule.Cruel)
 
 func stringsOf[T interface{ String() string }](list ...T) []string {

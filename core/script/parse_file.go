@@ -67,12 +67,12 @@ func IsInteraction(content string) bool {
 type fileParser struct {
 	file       *File
 	lines      []string // the file's lines, with normalised spaces and without line ends
-	at         int      // the next line
+	at         int      // the index of the next line to parse
 	comment    strings.Builder
-	started    bool            // a statement was read
+	started    bool            // at least one statement has been parsed
 	optionsSet map[string]bool // the options that config lines have set
-	subtests   []subtest       // the subtests that have not ended
-	lineReads  int             // calls of line, so that a test can check that looking ahead takes linear time
+	subtests   []subtest       // the stack of open subtests
+	lineReads  int             // counts the calls of the method line, so that a test can check that parsing takes linear time
 }
 
 func newFileParser(text string, as encoding) *fileParser {
@@ -204,9 +204,9 @@ func (p *fileParser) readBody(v Verb) []string {
 	return more
 }
 
-// inputEnd returns where the input of a command ends in one of etcd/raft's
-// scripts: at the line ----. That line is optional here, so the input also ends at
-// a line that starts with a verb; inputEnd then returns 0.
+// inputEnd returns the index of the "----" line that ends a command's input in one of etcd/raft's scripts.
+// That line is optional in Glassraft, so inputEnd returns 0 if it reaches the next command or the end of
+// the file first.
 func (p *fileParser) inputEnd() int {
 	for end := p.at; end < len(p.lines); end++ {
 		line := p.line(end)

@@ -17,9 +17,9 @@ func describeUnknown(name string, legal []string) string {
 }
 
 // withSuggestion replaces an error about a word with a suggestion if a legal word is close.
-func withSuggestion(err error, what, word string, legal []string) error {
+func withSuggestion(err error, argument, word string, legal []string) error {
 	if best, found := Nearest(word, legal); found {
-		return fmt.Errorf("%s %q (did you mean %s?)", what, word, best)
+		return fmt.Errorf("%s %q (did you mean %s?)", argument, word, best)
 	}
 	return err
 }
@@ -27,8 +27,8 @@ func withSuggestion(err error, what, word string, legal []string) error {
 // Nearest returns the legal name closest to a misspelled one, or false if none is close. It ignores
 // case.
 func Nearest(name string, legal []string) (string, bool) {
-	const lettersMax = 2 // the largest edit distance that counts as close
-	best, bestDistance := "", lettersMax+1
+	const distanceMax = 2 // the largest edit distance that counts as close
+	best, bestDistance := "", distanceMax+1
 	for _, l := range legal {
 		if d := editDistance(strings.ToLower(name), strings.ToLower(l)); d < bestDistance {
 			best, bestDistance = l, d
@@ -37,7 +37,7 @@ func Nearest(name string, legal []string) (string, bool) {
 	return best, best != ""
 }
 
-// clipForError shortens an offending text for an error.
+// clipForError shortens user input so that it can be quoted in an error message.
 func clipForError(word string) string {
 	const lettersMax = 40
 	return english.ClipAfter(word, lettersMax)
@@ -49,24 +49,24 @@ func editDistance(a, b string) int {
 	if len(a) > 40 {
 		return len(a)
 	}
-	two, one := make([]int, len(b)+1), make([]int, len(b)+1)
-	for j := range one {
-		one[j] = j
+	twoRowsUp, rowAbove := make([]int, len(b)+1), make([]int, len(b)+1)
+	for j := range rowAbove {
+		rowAbove[j] = j
 	}
 	for i := 1; i <= len(a); i++ {
-		now := make([]int, len(b)+1)
-		now[0] = i
+		row := make([]int, len(b)+1)
+		row[0] = i
 		for j := 1; j <= len(b); j++ {
 			cost := 1
 			if a[i-1] == b[j-1] {
 				cost = 0
 			}
-			now[j] = min(one[j]+1, now[j-1]+1, one[j-1]+cost)
+			row[j] = min(rowAbove[j]+1, row[j-1]+1, rowAbove[j-1]+cost)
 			if i > 1 && j > 1 && a[i-1] == b[j-2] && a[i-2] == b[j-1] {
-				now[j] = min(now[j], two[j-2]+1)
+				row[j] = min(row[j], twoRowsUp[j-2]+1)
 			}
 		}
-		two, one = one, now
+		twoRowsUp, rowAbove = rowAbove, row
 	}
-	return one[len(b)]
+	return rowAbove[len(b)]
 }

@@ -7,15 +7,15 @@ import (
 	"glassraft/core"
 )
 
-// timeUnits are the units of time, with the number of decimal places that make
-// up whole microseconds. A unit must precede the units that are its suffixes.
+// timeUnits lists each unit with the number of decimal places that it needs for microseconds. "s" must come
+// last, because it is a suffix of the others.
 var timeUnits = []struct {
 	name   string
 	places int
 }{{"us", 0}, {"ms", 3}, {"s", 6}}
 
-// legalTime describes what parseTime accepts, for errors.
-const legalTime = "a time like 500ms, 1.5s or 250us"
+// legalTimeDescription describes what parseTime accepts, for errors.
+const legalTimeDescription = "a time like 500ms, 1.5s or 250us"
 
 // parseTime parses a decimal number with a unit. The result must be a whole
 // number of microseconds. It accepts everything that core.Time.String returns.

@@ -60,7 +60,8 @@ func (p *fileParser) diagnoseTypography(start int, err error) error {
 	return err
 }
 
-// tryStatement reports whether lines begin with a statement that is valid here, and where it ends.
+// tryStatement reports whether lines begin with a statement that would be valid in the parser's current
+// state, and how many lines it takes. It leaves the parser unchanged.
 func (p *fileParser) tryStatement(lines []string) (end int, valid bool) {
 	again := fileParser{
 		file:  &File{Config: p.file.Config, Interaction: p.file.Interaction, Commands: p.file.Commands},

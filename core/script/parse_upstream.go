@@ -13,12 +13,12 @@ import (
 	"glassraft/core"
 )
 
-// This file imitates how etcd/raft's own driver of interaction scripts (package
-// rafttest) handles invalid commands. If the driver prints the error as an output, so
-// do its scripts here. If the driver ends the test, the script is not run here.
+// This file imitates how etcd/raft's own driver of interaction scripts (package rafttest) handles invalid
+// commands. An error that the driver prints as output is output in Glassraft, too. An error that fails the
+// driver's test is a parse error in Glassraft.
 
-// upstreamArity is the number of words that the driver reads for each command that isn't strict. It
-// ignores further words and unknown named arguments.
+// upstreamArity is the number of positional arguments that etcd/raft's driver reads for each of these
+// verbs. The driver ignores any further ones, and unknown named arguments.
 var upstreamArity = map[string]int{
 	"add-nodes":                       1,
 	"campaign":                        1,
@@ -43,14 +43,14 @@ var upstreamArity = map[string]int{
 	"_breakpoint":                     0,
 }
 
-// subtest is the beginning of a group of commands.
+// subtest holds the name and the first line of an open "subtest" block.
 type subtest struct {
 	name string
 	line int
 }
 
-// parseSubtest reads the line that begins or ends a subtest. Like the driver, it checks the names:
-// a subtest in the subtest a is called a/b. The commands run as if the line were not there.
+// parseSubtest reads the line that begins or ends a subtest. Like the driver, it checks the names: a
+// subtest nested in "a" must be called "a/NAME". The commands run as if the line were not there.
 func (p *fileParser) parseSubtest(words []string) error {
 	outer := ""
 	if len(p.subtests) > 0 {
@@ -76,8 +76,9 @@ func (p *fileParser) parseSubtest(words []string) error {
 // ErrNoVersion is returned for a Glassraft script that lacks the line "glassraft 1".
 var ErrNoVersion = errors.New("the first line, " + versionVerb + " " + version + ", is missing")
 
-// CheckVersion returns ErrNoVersion if the file is read as one of etcd/raft's scripts, but
-// cannot be one: its driver refuses a command, and the file doesn't state that output.
+// CheckVersion returns ErrNoVersion if the file was parsed as one of etcd/raft's scripts, but is evidently
+// a Glassraft script: it has a command that etcd/raft's driver rejects, and does not list that rejection as
+// the expected output.
 func (f *File) CheckVersion() error {
 	ours := f.hasGlassraftVerbs()
 	for _, c := range f.Commands {
@@ -85,8 +86,8 @@ func (f *File) CheckVersion() error {
 		if !is || !a.Refused || a.Text == "ok" {
 			continue
 		}
-		// Both languages can be mixed, so a wrong output proves nothing unless the script has one of
-		// Glassraft's own verbs.
+		// A mismatched output may just be a mistake in one of etcd/raft's scripts, so it counts only if the
+		// script also uses Glassraft's own verbs.
 		if c.Expected == nil || ours && !sameOutput(*c.Expected, a.Text+"\n") {
 			verb, _ := firstWord(a.Command)
 			return LineError{c.Line, fmt.Errorf("%w: without it, this is one of etcd/raft's own scripts, in which %s does nothing (%s)", ErrNoVersion, verb, a.Text)}
@@ -160,9 +161,9 @@ func (a *args) setUpstreamChangeOption(change *core.ConfChange, name, value stri
 	}
 }
 
-// refuseUpstreamNodes records the driver's output for the cases in which it adds no nodes: their number
+// validateUpstreamAddNodes records the driver's output for the cases in which it adds no nodes: their number
 // is 0, or they would have voters or content but an empty log.
-func (a *args) refuseUpstreamNodes(e core.AddNodes) {
+func (a *args) validateUpstreamAddNodes(e core.AddNodes) {
 	bootstrap := len(e.Voters)+len(e.Learners) > 0 || e.Content != "" || e.Index > 0
 	switch {
 	case e.Count == 0:

@@ -9,7 +9,7 @@ import (
 )
 
 // The reference is made from the tables of verbs, options, subjects and breaks. Reference prints it as
-// plain text. A test writes the same as Markdown, to docs/language.md.
+// plain text. A test generates docs/language.md from the same tables.
 
 const referenceIntro = "A file without that first line is one of etcd/raft's own interaction scripts, and runs as it does in etcd/raft's tests.\n" +
 	"Nodes are written 1 or S1; leader is the node that leads the highest term when the command runs: crash leader.\n" +
@@ -77,8 +77,8 @@ func (v Verb) writeReference(b *strings.Builder) {
 	fmt.Fprintf(b, "      %s\n", strings.ReplaceAll(v.Example, "\n", "\n      "))
 }
 
-// sharedOptions returns the names of the verb's options that one of optionTables describes. The usage
-// doesn't list them.
+// sharedOptions returns the names of the verb's options that its Usage does not list. They are described in
+// optionTables instead.
 func (v Verb) sharedOptions() []string {
 	return slices.DeleteFunc(slices.Clone(v.named), func(name string) bool { return strings.Contains(v.Usage, name+"=") })
 }

@@ -14,9 +14,9 @@ import (
 // optionDoc describes an option, or another argument that has a name.
 type optionDoc struct {
 	name string
-	unit string // or the legal words
-	// byDefault is the value if the option is omitted. It prints as scripts write it, unless it is a
-	// defaultInWords.
+	unit string // the unit of the value, or a list of the legal words
+	// byDefault is the value if the option is omitted. Formatted with %v, it gives the value in script
+	// syntax or, for a defaultInWords, a description.
 	byDefault any
 	meaning   string
 }
@@ -87,9 +87,9 @@ func linkOptions(l core.Link) []optionDoc {
 }
 
 func nodeOptions(o core.Options) []optionDoc {
-	reads := enumerations[readOnly][0]
+	reads := enumerations[readOnlyOption][0]
 	if o.LeaseReads {
-		reads = enumerations[readOnly][1]
+		reads = enumerations[readOnlyOption][1]
 	}
 	return []optionDoc{
 		{"election-tick", unitTicks, o.ElectionTick, "The shortest election timeout. It must be longer than heartbeat-tick."},
@@ -97,7 +97,7 @@ func nodeOptions(o core.Options) []optionDoc {
 		{"heartbeat-tick", unitTicks, o.HeartbeatTick, "The time between a leader's heartbeats."},
 		{"prevote", unitBool, o.PreVote, "Before a node starts an election in a new term, it asks whether a majority would vote for it (raft.Config.PreVote)."},
 		{"checkquorum", unitBool, o.CheckQuorum, "A leader steps down if it has not heard from a majority for election-tick ticks. A node that has heard from its leader within that time ignores requests for votes, except in a leadership transfer (raft.Config.CheckQuorum)."},
-		{readOnly, legalWords(readOnly), reads, "How a leader confirms a read. With safe, it waits until a majority answers a heartbeat. With lease-based, it relies on its lease and so on the clocks; that needs checkquorum (raft.Config.ReadOnlyOption)."},
+		{readOnlyOption, legalWords(readOnlyOption), reads, "How a leader confirms a read. With safe, it waits until a majority answers a heartbeat. With lease-based, it relies on its lease and so on the clocks; that needs checkquorum (raft.Config.ReadOnlyOption)."},
 		{"disable-proposal-forwarding", unitBool, o.DisableProposalForwarding, "A follower drops proposals instead of forwarding them to the leader."},
 		{"step-down-on-removal", unitBool, o.StepDownOnRemoval, "A leader steps down when it is removed from the cluster or becomes a learner."},
 		{"disable-conf-change-validation", unitBool, o.DisableConfChangeValidation, "A leader accepts any configuration change. A change that cannot be applied takes the node down."},
@@ -126,7 +126,8 @@ func clientOptions(o core.ClientOptions) []optionDoc {
 	}
 }
 
-// verbOptions returns the arguments that belong to a single verb, by the verb's name.
+// verbOptions returns the descriptions of the arguments that are specific to one verb, keyed by the verb's
+// name.
 func verbOptions() map[string][]optionDoc {
 	const none defaultInWords = "none"
 	var change core.ConfChange
@@ -177,7 +178,7 @@ func verbOptions() map[string][]optionDoc {
 	}
 }
 
-// legalWords lists the values of an argument in enumerations.
+// legalWords returns an argument's values from enumerations, in the form "a, b or c".
 func legalWords(name string) string { return orList(enumerations[name]) }
 
 // orList returns "a, b or c" for two or more words.

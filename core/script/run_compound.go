@@ -13,9 +13,8 @@ import (
 
 // This file has the compound commands, which cause many events.
 
-// These are the maximum numbers of events in one command. They are necessary
-// because a cluster whose driver broke its contract may exchange messages
-// forever without a tick.
+// These limit the number of events in one run or stabilize command. They are necessary because a cluster
+// whose driver broke its contract may exchange messages forever while no time passes.
 const (
 	runEventsMax       = 200_000
 	stabilizeEventsMax = 20_000
@@ -130,10 +129,10 @@ func (r *Runner) nodesOrAll(ids []core.NodeID) ([]core.NodeID, error) {
 func (r *Runner) stabilizeRound(nodes []core.NodeID) error {
 	node := func(id core.NodeID) *core.Node { return r.cluster().Nodes()[id-1] }
 	phases := []struct {
-		what string
-		left func(core.NodeID) bool
-		do   func(core.NodeID) error
-		all  bool // repeat until nothing is left, instead of doing it once
+		heading string
+		hasWork func(core.NodeID) bool
+		do      func(core.NodeID) error
+		all     bool // repeat the phase while the node has work, instead of doing it once
 	}{
 		{"handling Ready", func(id core.NodeID) bool { return node(id).HasReady() }, r.processReady, false},
 		{"receiving messages", func(id core.NodeID) bool { return !node(id).Frozen() && len(r.messagesTo(id, notHeld)) > 0 },
@@ -143,11 +142,11 @@ func (r *Runner) stabilizeRound(nodes []core.NodeID) error {
 	}
 	for _, phase := range phases {
 		for _, id := range nodes {
-			if !phase.left(id) {
+			if !phase.hasWork(id) {
 				continue
 			}
-			r.printer.printf("> %d %s\n", uint64(id), phase.what)
-			for again := true; again; again = phase.all && phase.left(id) {
+			r.printer.printf("> %d %s\n", uint64(id), phase.heading)
+			for again := true; again; again = phase.all && phase.hasWork(id) {
 				if err := r.printer.indented(func() error { return phase.do(id) }); err != nil {
 					return err
 				}
@@ -159,7 +158,7 @@ func (r *Runner) stabilizeRound(nodes []core.NodeID) error {
 
 func (r *Runner) runFor(a RunFor) error {
 	defer r.overrideLevel(a.Level)()
-	return r.runBriefly(new(false), func(do func(core.Event) error) error {
+	return r.runWithBriefOutput(new(false), func(do func(core.Event) error) error {
 		done, err := r.weather.RunFor(r.cluster(), do, a.Time, runEventsMax)
 		return convertCapError(done, err)
 	})
@@ -170,17 +169,17 @@ func (r *Runner) runUntil(a RunUntil) error {
 	within := cmp.Or(a.Within, WithinUsual)
 	end := r.cluster().Now() + within
 	holds := false
-	err := r.runBriefly(&holds, func(do func(core.Event) error) error {
+	err := r.runWithBriefOutput(&holds, func(do func(core.Event) error) error {
 		done, err := r.weather.Run(r.cluster(), do, func(*core.Cluster) bool {
 			holds = r.conditionReached(a.Condition)
-			return holds || !r.hasEventBy(end)
+			return holds || !r.hasEventDueBy(end)
 		}, runEventsMax)
 		return convertCapError(done, err)
 	})
 	switch {
 	case err != nil:
 		return err
-	case holds || a.Condition.Holds(r.situation()): // including the answers that conditionReached skipped
+	case holds || a.Condition.Holds(r.situation()): // the full check includes the answers that conditionReached skipped
 		r.printUndecided()
 		return nil
 	}
@@ -201,16 +200,16 @@ func convertCapError(done int, err error) error {
 	return err
 }
 
-// hasEventBy reports whether the scheduler has an event that is due by the given time.
-func (r *Runner) hasEventBy(end core.Time) bool {
+// hasEventDueBy reports whether the scheduler has an event that is due by the given time.
+func (r *Runner) hasEventDueBy(end core.Time) bool {
 	e, ok := r.weather.Next(r.cluster())
 	return ok && schedule.Due(r.cluster(), e) <= end
 }
 
-// runBriefly calls run with brief output: only log lines and the effects that etcd/raft's scripts don't
-// have, followed by the number of events. If there were none, *already says whether the condition held
-// from the start.
-func (r *Runner) runBriefly(already *bool, run func(do func(core.Event) error) error) error {
+// runWithBriefOutput calls run with brief output, which omits messages and Readys, and then prints the number of
+// events. If there were no events and run has set *already, it prints that the condition already held
+// instead.
+func (r *Runner) runWithBriefOutput(already *bool, run func(do func(core.Event) error) error) error {
 	r.printer.brief = true
 	defer func() { r.printer.brief = false }()
 	start, from := r.history.Depth(r.history.At()), r.cluster().Now()

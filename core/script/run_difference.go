@@ -5,21 +5,21 @@ import (
 	"strings"
 )
 
-// differenceLinesMax is how many lines of each side Diff returns: enough to see what is wrong.
-// Difference.Output has all of them.
+// differenceLinesMax is the maximum number of expected lines, and of actual lines, that Diff shows.
+// Difference.Output has the full output.
 const differenceLinesMax = 5
 
 // Difference describes a command whose output or error is not what the script expects.
 type Difference struct {
 	Line int
-	Err  error // nil if only its output differs
+	Err  error // the command's error; nil if only the output differs
 	// Output is what the command printed, without explanations.
 	Output string
 
 	expected string // the output that the script states
 }
 
-// String returns the difference as one line, as the command play prints it.
+// String returns the difference as one line, as "glassraft play" prints it.
 func (d Difference) String() string {
 	text := "the output differs"
 	if d.Err != nil {
@@ -28,8 +28,8 @@ func (d Difference) String() string {
 	return fmt.Sprintf("line %d: %s", d.Line, text)
 }
 
-// Diff returns the first lines that differ: the expected ones after "-", the actual ones after
-// "+". It returns "" if Err says what went wrong.
+// Diff returns the first lines that differ: the expected ones after "-", the actual ones after "+". It
+// returns "" if Err is set.
 func (d Difference) Diff() string {
 	if d.Err != nil {
 		return ""

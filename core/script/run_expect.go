@@ -15,15 +15,15 @@ import (
 // ErrExpectation is returned if a condition that a script expects doesn't hold.
 var ErrExpectation = errors.New("expectation does not hold")
 
-// frameCache holds the latest frame of a runner, so that the next one costs only what has
-// changed since. Copies of a runner share the cache: a new frame overwrites the logs of the old
-// one, so no copy may keep that.
+// frameCache holds a runner's latest frame, so that the next capture only has to process what has changed.
+// A capture reuses the previous frame's memory, so copies of a runner must share the cache instead of
+// keeping frames of their own.
 type frameCache struct{ latest *view.Frame }
 
 // recapture returns a frame for a condition. It is valid until the next call.
 func (f *frameCache) recapture(c *core.Cluster) *view.Frame {
 	previous := f.latest
-	f.latest = nil // A panic would leave it half overwritten.
+	f.latest = nil // A panic during the capture would leave the frame half overwritten.
 	f.latest = view.RecaptureWithoutValues(previous, c)
 	return f.latest
 }

@@ -2,8 +2,8 @@ package script
 
 import "glassraft/core"
 
-// prepareExplanation does nothing in the browser. The page explains only the event that it shows, and
-// its program is smaller without the code for whole scripts.
+// prepareExplanation does nothing in the browser. The page explains only the event that it shows, so the
+// code that explains whole scripts is left out to keep the download small.
 func (r *Runner) prepareExplanation() func(core.Event, core.Effects) {
 	return func(core.Event, core.Effects) {}
 }

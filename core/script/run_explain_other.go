@@ -73,7 +73,7 @@ func (r *Runner) classifyHeartbeat(e core.Event, effects core.Effects, before *v
 			if !isHeartbeatType(fx.Message.Raft.GetType()) {
 				return false, false
 			}
-			routine = routine && len(fx.Message.Raft.GetContext()) == 0 // otherwise it confirms reads
+			routine = routine && len(fx.Message.Raft.GetContext()) == 0 // a heartbeat with a context confirms reads
 		case core.MessageLost:
 			if !isHeartbeatType(fx.Message.Raft.GetType()) {
 				return false, false

@@ -18,9 +18,9 @@ type printer struct {
 	text      *strings.Builder
 	explained *strings.Builder // the text including explanations; nil without them
 	level     Level
-	// interaction omits what etcd/raft doesn't print in its own scripts.
+	// interaction is set for etcd/raft's scripts. It omits output that their driver doesn't print.
 	interaction bool
-	// brief omits messages and Readys, during commands with many events.
+	// brief is set during run commands. It omits messages and Readys.
 	brief     bool
 	bytesLeft int  // the number of bytes that may still be printed
 	full      bool // output was omitted because of the limit
@@ -52,32 +52,32 @@ func (p *printer) fits(bytes int) bool {
 }
 
 // take returns the printed text, without and with explanations, and clears it.
-func (p *printer) take() (text, told string) {
+func (p *printer) take() (text, withExplanations string) {
 	text = p.text.String()
 	p.text.Reset()
 	if p.explained != nil {
-		told = p.explained.String()
+		withExplanations = p.explained.String()
 		p.explained.Reset()
 	}
-	return text, told
+	return text, withExplanations
 }
 
 // indented indents everything that print prints by two spaces.
 func (p *printer) indented(print func() error) error {
-	outer, told := p.text, p.explained
+	outer, withExplanations := p.text, p.explained
 	p.text = &strings.Builder{}
-	if told != nil {
+	if withExplanations != nil {
 		p.explained = &strings.Builder{}
 	}
 	err := print()
-	inner, innerTold := p.take()
-	p.text, p.explained = outer, told
+	inner, innerExplained := p.take()
+	p.text, p.explained = outer, withExplanations
 	inner = indent(inner)
 	if spaces := 2 * strings.Count(inner, "\n"); inner != "" && (p.full || p.fits(spaces)) {
 		p.bytesLeft -= spaces
 		outer.WriteString(inner)
 	}
-	p.writeExplained(indent(innerTold))
+	p.writeExplained(indent(innerExplained))
 	return err
 }
 
@@ -89,7 +89,8 @@ func indent(text string) string {
 	return "  " + strings.ReplaceAll(strings.TrimSuffix(text, "\n"), "\n", "\n  ") + "\n"
 }
 
-// printEvent prints an event and its effects. around was computed before the event.
+// printEvent prints an event and its effects. around must be the result of calling describeEvent before the
+// event.
 func (p *printer) printEvent(e core.Event, effects core.Effects, around eventText) {
 	if !p.brief && !hasLostMessage(effects) {
 		p.printf("%s", around.intro)
@@ -103,8 +104,8 @@ func (p *printer) printEvent(e core.Event, effects core.Effects, around eventTex
 	}
 }
 
-// hasLostMessage reports whether the network lost a message. The effect is then more informative than
-// the message itself.
+// hasLostMessage reports whether the network lost a message, other than by a drop command. The loss is then
+// printed instead of the delivery.
 func hasLostMessage(effects core.Effects) bool {
 	return slices.ContainsFunc(effects, func(fx core.Effect) bool {
 		l, is := fx.(core.MessageLost)
@@ -157,8 +158,8 @@ func (p *printer) printEffect(e core.Event, fx core.Effect) {
 	}
 }
 
-// readyBytes returns the total size of all requests in a Ready. It counts each as
-// often as it is printed.
+// readyBytes returns the total size of the entries' data in a Ready. An entry that appears several times,
+// and so is printed several times, counts each time.
 func readyBytes(rd raft.Ready) int {
 	bytes := 0
 	count := func(entries []*raftpb.Entry) {
@@ -174,11 +175,11 @@ func readyBytes(rd raft.Ready) int {
 	return bytes
 }
 
-// effectVisibility says when an effect is printed as in a trace.
+// effectVisibility says in which scripts an effect is printed as a trace line.
 type effectVisibility uint8
 
 const (
-	neverShown             effectVisibility = iota // it is already in the printed Ready or in the library's log
+	neverShown             effectVisibility = iota // the printed Ready or the library's log lines already show the effect
 	alwaysShown                                    // no command of etcd/raft's scripts causes the effect
 	shownUnlessInteraction                         // etcd/raft's scripts don't print the effect
 )
@@ -212,12 +213,12 @@ var effectVisibilities = map[core.EffectKind]effectVisibility{
 	core.KindTimeoutSet:      shownUnlessInteraction,
 }
 
-// eventText is printed before and after the effects of an event. It must be computed before the event,
-// which consumes the message or operation that it describes.
+// eventText holds the texts to print before and after the effects of an event. They must be computed before
+// the event, which consumes the message or operation that they describe.
 type eventText struct{ intro, outro string }
 
-// closingText returns the text after the effects. Responses come from the operation as
-// it was actually done, because a broken driver may have changed them.
+// closingText returns the text to print after the effects. It takes the responses from the completed
+// operation, because a driver with a break may have changed them.
 func (a eventText) closingText(effects core.Effects) string {
 	if done, is := effects.First(core.KindOperationDone).(core.OperationDone); is && a.outro != "" {
 		return responsesText(done.Operation)

@@ -5,8 +5,8 @@ import "strings"
 // Scripts contain expected outputs, so an output must never be reworded. Those in this file differ
 // between release 1 (123a927) and release 2 (ee4381f), and a script may expect either wording.
 
-// outputMatches reports whether an expected output equals the actual one, its escaped form, or its wording in release 1.
-// same compares two texts.
+// outputMatches reports whether an expected output matches the actual one, either as it is, escaped, or in
+// the wording of release 1. same is the comparison function.
 func outputMatches(stated, output string, same func(stated, output string) bool) bool {
 	return same(stated, output) || same(stated, Escaped(output)) || same(stated, toRelease1Wording(output))
 }
@@ -16,17 +16,17 @@ var release1Replacer = strings.NewReplacer(
 	" (no effect: synchronous writes take no time here)\n", "\n",
 	" in doubt: the leader dropped the proposal", " in doubt: it was lost on its way to the leader",
 	" in doubt: a node that knew no leader dropped it on the way", " in doubt: it was lost on its way to the leader",
-	readDropped, " refused: no leader is known",
+	droppedReadOutput, " refused: no leader is known",
 )
 
-const readDropped = " refused: raft knows no leader and silently dropped the read"
+const droppedReadOutput = " refused: raft knows no leader and silently dropped the read"
 
 // toRelease1Wording returns an output as release 1 printed it.
 func toRelease1Wording(output string) string {
 	var lines []string
 	for line := range strings.Lines(output) {
 		// Release 1 refused such a read without asking raft, so raft logged nothing.
-		if last := len(lines) - 1; last >= 0 && strings.Contains(line, readDropped) && strings.HasSuffix(lines[last], "; dropping index reading msg\n") {
+		if last := len(lines) - 1; last >= 0 && strings.Contains(line, droppedReadOutput) && strings.HasSuffix(lines[last], "; dropping index reading msg\n") {
 			lines = lines[:last]
 		}
 		if rest, is := strings.CutPrefix(line, "error: too many events: "); is {

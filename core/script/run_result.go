@@ -6,8 +6,8 @@ type Result struct {
 	// explanations if Runner.Explain was called. It has Unix newlines, and arguments
 	// with control characters are quoted.
 	Text string
-	// Content is the same with the commands as they were written, in the encoding and with
-	// the line ends of the file.
+	// Content is like Text, but keeps the commands exactly as they were written, and the file's encoding
+	// and line endings.
 	Content string
 	// Differences lists the commands whose output or error is not what the script expects.
 	Differences []Difference
@@ -22,8 +22,8 @@ func Run(f *File) (Result, error) {
 	return r.Run(), nil
 }
 
-// Run runs the remaining commands. In the result, the outputs of earlier ones are those that
-// the script states.
+// Run runs the remaining commands. For commands that have already run, the result has the script's expected
+// outputs.
 func (r *Runner) Run() Result {
 	var result Result
 	var outputs []string
@@ -52,7 +52,7 @@ func (r *Runner) Run() Result {
 		outputs = append(outputs, o.Output)
 	}
 	for len(outputs) < len(r.file.Commands) {
-		outputs = append(outputs, "") // Watch ended the script
+		outputs = append(outputs, "") // the watch function stopped the script before this command
 	}
 	result.Text = withUnixNewlines(splitLines(r.file.withQuotedControls().WithOutputs(outputs)))
 	result.Content = r.file.encoding.encode(r.file.WithOutputs(outputs))

@@ -29,9 +29,9 @@ type Runner struct {
 	printed            int   // the number of bytes that Step has printed
 	frames             *frameCache
 	explainedBytes     int             // the size of the explanations so far; see Explain
-	explanations       []string        // the lines of the current command's Outcome.Explanations
-	heartbeats         int             // the heartbeat events of the current command that were not explained
-	heartbeatSentences map[string]bool // the sentences about heartbeats in the current command
+	explanations       []string        // the lines of Outcome.Explanations for the current command
+	heartbeats         int             // the number of heartbeat events in the current command that were not explained
+	heartbeatSentences map[string]bool // the explanations of heartbeats that the current command has already printed
 	singleEvent        bool            // the current command is a single event
 	// undecided is why the linearizability check of the last condition was abandoned. It is nil if the
 	// check was complete or unnecessary.
@@ -40,13 +40,13 @@ type Runner struct {
 
 // Outcome is the result of one command.
 type Outcome struct {
-	Command *Command // nil if it isn't part of the script
+	Command *Command // the command in the script; nil for Runner.Do
 	// Output is the printed text, with a newline after each line. The texts and questions of a lesson
 	// print nothing.
 	Output string
 	// Explained is Output with the explanations, if Runner.Explain was called.
 	Explained string
-	// Explanations has only the explanations, one in each line.
+	// Explanations holds only the explanations, one per line.
 	Explanations string
 	// Err is the command's error, or a failed expectation. It can also be about an earlier question
 	// whose step ends with this command.
@@ -56,7 +56,7 @@ type Outcome struct {
 	Differs bool
 	// Events is the number of events done.
 	Events int
-	// Said is the text or question with its values filled in.
+	// Said is the text of a say command or the question of an ask command, with its placeholders filled in.
 	Said string
 }
 
@@ -79,8 +79,7 @@ func NewRunnerIn(h *history.History, f *File) *Runner {
 	return &Runner{file: f, history: h, frames: &frameCache{}, printer: printer{text: &strings.Builder{}, interaction: f.Interaction, bytesLeft: OutputBytesMax}}
 }
 
-// Mute stops printing events, which is faster. Of the expected outputs, only
-// errors are still compared.
+// Mute stops printing events, which is faster. Only errors are then compared with the expected outputs.
 func (r *Runner) Mute() { r.muted = true }
 
 // Unmute prints events again.
@@ -106,7 +105,7 @@ func (r *Runner) callWatch() error {
 // History returns the run so far.
 func (r *Runner) History() *history.History { return r.history }
 
-// Weather returns the weather set by the last hostility command.
+// Weather returns the fault injection settings of the last hostility command.
 func (r *Runner) Weather() schedule.Options { return r.weather }
 
 // Next returns the command that Step will execute, or nil after the last one.
@@ -129,12 +128,12 @@ func (r *Runner) Step() (Outcome, bool) {
 	o.Command = command
 	if command.Expected != nil {
 		o.Differs = !outputMatches(*command.Expected, o.Output, sameOutput)
-		if r.muted { // Only the end of the output is printed: the error.
+		if r.muted { // A muted runner prints only the error, which comes last in the output.
 			o.Differs = o.Err != nil && !outputMatches(*command.Expected, o.Output, endsWithOutput)
 		}
 	}
-	// A script may state that a command fails, but not that an expectation
-	// doesn't hold.
+	// An expected output can declare that a command fails, but a failed expectation always counts as a
+	// difference.
 	if _, is := command.Action.(Expect); errors.Is(o.Err, ErrExpectation) && (is || !r.file.Interaction) {
 		o.Differs = true
 	}
@@ -159,7 +158,7 @@ func (r *Runner) Do(action Action) Outcome { return r.execute(OutputBytesMax, ac
 
 // execute executes a command that may print at most limit bytes.
 func (r *Runner) execute(limit int, action Action) Outcome {
-	r.printer.text.Reset() // A command that panicked left its output here.
+	r.printer.text.Reset() // Discard any output left over from a command that panicked.
 	r.printer.bytesLeft, r.printer.full = min(limit, OutputBytesMax), false
 	before := r.events
 	r.said, r.explanations = "", nil
@@ -167,7 +166,7 @@ func (r *Runner) execute(limit int, action Action) Outcome {
 	if err == nil && r.printer.full {
 		err = r.outputLimitError()
 	}
-	text, told := r.printer.take()
+	text, withExplanations := r.printer.take()
 	o := Outcome{
 		Output: r.output(action, text, err),
 		Err:    err,
@@ -179,9 +178,9 @@ func (r *Runner) execute(limit int, action Action) Outcome {
 	switch {
 	case !r.explains():
 	case text == "" && err == nil: // the output is "ok" or empty
-		o.Explained = o.Output + told
+		o.Explained = o.Output + withExplanations
 	default:
-		o.Explained = r.output(action, told, err)
+		o.Explained = r.output(action, withExplanations, err)
 	}
 	if errors.As(err, new(upstreamOutput)) {
 		o.Err = nil
@@ -285,7 +284,7 @@ func (r *Runner) dispatch(action Action) error {
 		}
 		r.printer.printf("%s", a.Text)
 	}
-	return nil // texts, and Breakpoint
+	return nil // the remaining commands, such as Title and Breakpoint, do nothing when they run
 }
 
 // isEvent reports whether a command is a single event, which is explained even
@@ -329,8 +328,8 @@ func (r *Runner) outputLimitError() error {
 
 func (r *Runner) cluster() *core.Cluster { return r.history.Cluster() }
 
-// doEventCommand executes a command that is one event. For some events it also prints what
-// etcd/raft's scripts print if there is nothing to do, or afterwards.
+// doEventCommand executes a command that is a single event. Like etcd/raft's driver, it prints a note if a
+// Ready or a thread has nothing to do, and the node's log after a compaction.
 func (r *Runner) doEventCommand(e core.Event) error {
 	switch e := e.(type) {
 	case core.Ready:
@@ -361,9 +360,9 @@ func (r *Runner) doEventCommand(e core.Event) error {
 }
 
 // forEachNode calls do for each node, and prints the output indented below a line that names the node.
-func (r *Runner) forEachNode(nodes []core.NodeID, what string, do func(core.NodeID) error) error {
+func (r *Runner) forEachNode(nodes []core.NodeID, heading string, do func(core.NodeID) error) error {
 	for _, id := range nodes {
-		r.printer.printf("> %d %s\n", uint64(id), what)
+		r.printer.printf("> %d %s\n", uint64(id), heading)
 		if err := r.printer.indented(func() error { return do(id) }); err != nil {
 			return err
 		}
@@ -383,10 +382,11 @@ func (r *Runner) applyThread(id core.NodeID) error {
 	return r.doEventCommand(core.ApplyThread{Node: id, Now: true})
 }
 
-// doOrPrint does an event. If it fails with the error nothing, doOrPrint prints text instead.
-func (r *Runner) doOrPrint(e core.Event, nothing error, text string) error {
+// doOrPrint does an event. If the event fails with errNoWork, it prints text instead of returning the
+// error.
+func (r *Runner) doOrPrint(e core.Event, errNoWork error, text string) error {
 	err := r.doEvent(e)
-	if errors.Is(err, nothing) {
+	if errors.Is(err, errNoWork) {
 		r.printer.printf("%s", text)
 		return nil
 	}

@@ -14,7 +14,7 @@ import (
 	"glassraft/core/history"
 )
 
-// docs/formats.md describes the format and its versions.
+// These constants define the format of saved histories, which docs/formats.md describes.
 
 const (
 	saveMagic          = "glassraft history"
@@ -66,7 +66,8 @@ func hasFingerprint(id history.EventID) bool {
 	return id%fingerprintInterval == 0 || id < fingerprintInterval && id&(id-1) == 0
 }
 
-// appendSeek appends a seek to the event place. last is the last event that was written.
+// appendSeek appends a line that moves to the event place. It first appends the fingerprint of last, the
+// most recently written event, unless that already has one.
 func appendSeek(text []byte, h *history.History, last, place history.EventID) []byte {
 	if !hasFingerprint(last) {
 		text = appendFingerprint(text, h, last)

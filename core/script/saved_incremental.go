@@ -15,7 +15,7 @@ import (
 // like that of Save.
 type Saver struct {
 	h    *history.History
-	done history.EventID // the last event in flushed or tail
+	done history.EventID // the last event that has been written to flushed or tail
 
 	// flushed is the compressed text so far. It ends at a byte boundary, so that more data can follow.
 	// sum and length are the checksum and length of the uncompressed text.
@@ -24,10 +24,10 @@ type Saver struct {
 	length      int
 	flushWriter *flate.Writer
 
-	// tail is the text after flushed. It is compressed again at each save, with the end of the flushed
-	// text as its dictionary, because a reader has just decompressed that.
+	// tail is the uncompressed text after flushed. Each save compresses it again, using the end of the
+	// flushed text as the dictionary, which a decompressor has in its window at that point.
 	tail       []byte
-	tailWriter *flate.Writer // nil if the dictionary has changed
+	tailWriter *flate.Writer // the compressor for tail; nil if it must be created with a new dictionary
 	dictionary []byte        // the end of the flushed text
 }
 

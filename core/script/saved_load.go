@@ -14,33 +14,32 @@ import (
 // minutes. Every run has an incompressible fingerprint every 32 events. So one byte of a real file
 // stands for at most 7 events, or a few hundred ticks in an idle cluster.
 const (
-	loadWorkBase      = 10_000_000 // ticks and events that any file may take
-	loadWorkPerByte   = 1_000      // more of them for each byte of the file
+	loadWorkBase      = 10_000_000 // the work (ticks and events) allowed for a file of any size
+	loadWorkPerByte   = 1_000      // the additional work allowed for each byte of the file
 	loadEventsBase    = 200_000
 	loadEventsPerByte = 10
-	loadReplayPerByte = 100 // events for moving between branches, besides loadEventsBase
+	loadReplayPerByte = 100 // the events per byte that may be replayed for seeks, in addition to loadEventsBase
 	// loadWorkMax is a hundred times the work of a typical history of 100,000 events.
 	loadWorkMax = 200_000_000
 )
 
-// Divergence is the error that Load returns if an event has other effects than in the release that
-// saved the run. The history that Load returns with it lacks this event and its descendants.
+// Divergence is the error that Load returns if an event has different effects than it had in the release
+// that saved the run. The history that Load returns with it lacks this event and its descendants.
 type Divergence struct {
 	Number int        // the event's position in its branch, from 1
 	Event  core.Event // the first event that may differ
 	Last   int        // the first difference is at one of the positions Number to Last
-	Why    string     // the engine's bug that has been fixed since; "" if unknown
+	Why    string     // describes the engine bug whose fix caused the difference; "" if unknown
 	Err    error
 }
 
 func (d *Divergence) Error() string { return d.Err.Error() }
 func (d *Divergence) Unwrap() error { return d.Err }
 
-// Load reads what Save wrote, and replays all events. newObserver is passed to
-// history.New. It returns ErrDamaged if the data was changed or is invalid. It
-// returns a *Divergence, together with the rest of the history, if events
-// have other effects in this release. It also returns an error if the version is unknown or
-// the data is longer than SaveBytesMax.
+// Load reads what Save wrote, and replays all events. newObserver is passed to history.New. It returns
+// ErrDamaged if the data was changed or is invalid. It returns a *Divergence, together with the rest of the
+// history, if events have different effects in this release. It also returns an error if the version is
+// unknown or the data is longer than SaveBytesMax.
 func Load(saved []byte, newObserver func() core.Observer) (*history.History, error) {
 	if len(saved) > SaveBytesMax {
 		return nil, fmt.Errorf("history of %d bytes (legal: up to %d)", len(saved), SaveBytesMax)
@@ -64,25 +63,25 @@ type loader struct {
 	workMax       int  // the maximum work (history.Work)
 	replayMax     int  // the maximum work for seeking between branches
 	eventsMax     int  // the maximum number of events
-	firstPassWork int  // the work of doing each event once
+	firstPassWork int  // the work of doing each event once, without the replays for seeks
 	overLimit     bool // a limit was exceeded
 
 	rest       string // the remaining lines
 	lineNumber int    // the number of the last line read, from 1
 
-	engine          int              // the engine that saved the history
+	engine          int              // the version of the engine that saved the history; see core.Engine
 	hasFingerprints bool             // the history has fingerprints
-	h               *history.History // nil before the config line
+	h               *history.History // the history being loaded; nil before the config line
 	afterSeek       bool             // the previous line was a seek
 
-	events   []savedEvent // by the id that each event had when it was saved
-	diverged bool         // the following events descend from one that diverged
-	first    *Divergence  // the first divergence, if any
+	events          []savedEvent // indexed by the id that each event had when it was saved
+	diverged        bool         // the following events descend from one that diverged
+	firstDivergence *Divergence  // the first divergence, if any
 }
 
-// savedEvent is the position of a saved event in the loaded history.
+// savedEvent records where a saved event ended up in the loaded history.
 type savedEvent struct {
-	id       history.EventID // if it has diverged, the end of its branch
+	id       history.EventID // the event's new id or, if it has diverged, that of its last loaded ancestor
 	diverged bool            // the event or one of its ancestors has diverged
 }
 
@@ -93,8 +92,8 @@ func (l *loader) load(text string) (*history.History, error) {
 			return nil, l.damagedError(err)
 		}
 	}
-	if l.first != nil {
-		return l.h, l.first
+	if l.firstDivergence != nil {
+		return l.h, l.firstDivergence
 	}
 	return l.h, nil
 }
@@ -103,7 +102,7 @@ func (l *loader) damagedError(err error) error {
 	return fmt.Errorf("%w: line %d: %w", ErrDamaged, l.lineNumber, err)
 }
 
-// nextLine returns the next line.
+// nextLine consumes and returns the next line.
 func (l *loader) nextLine() string {
 	line, rest, _ := strings.Cut(l.rest, "\n")
 	l.rest = rest
@@ -121,13 +120,13 @@ func (l *loader) loadLine(line string) error {
 	if !l.hasFingerprints {
 		return l.loadEvent(line)
 	}
-	// Only the next fingerprint shows whether these events still have the same effects.
+	// Replay the events up to the next fingerprint tentatively, and undo them if it doesn't match.
 	began, at, depth := len(l.events), l.h.At(), l.h.Depth(l.h.At())
 	var first core.Event
 	err := l.h.Try(func() error {
 		for {
-			if print, isPrint := strings.CutPrefix(line, fingerprintKeyword+" "); isPrint {
-				return l.checkFingerprint(print)
+			if fingerprint, isFingerprint := strings.CutPrefix(line, fingerprintKeyword+" "); isFingerprint {
+				return l.checkFingerprint(fingerprint)
 			}
 			if err := l.loadEvent(line); err != nil {
 				return err
@@ -202,7 +201,7 @@ func (l *loader) loadEvent(line string) error {
 	var d *Divergence
 	if errors.As(err, &d) {
 		l.events = append(l.events, savedEvent{l.h.At(), true})
-		if d.Why != "" || !l.hasFingerprints { // otherwise an earlier event may be the cause
+		if d.Why != "" || !l.hasFingerprints { // otherwise an earlier event may be the cause, so loadLine undoes them all
 			l.diverge(d)
 			return nil
 		}
@@ -248,9 +247,9 @@ func (l *loader) replay(e core.Event) error {
 }
 
 // checkFingerprint compares the fingerprint of the run with the saved one.
-func (l *loader) checkFingerprint(print string) error {
-	if got := fingerprintAt(l.h, l.h.At()); !l.diverged && got != print {
-		return &Divergence{Err: fmt.Errorf("line %d: the events above give fingerprint %s (%s when they were saved)", l.lineNumber, got, print)}
+func (l *loader) checkFingerprint(fingerprint string) error {
+	if got := fingerprintAt(l.h, l.h.At()); !l.diverged && got != fingerprint {
+		return &Divergence{Err: fmt.Errorf("line %d: the events above give fingerprint %s (%s when they were saved)", l.lineNumber, got, fingerprint)}
 	}
 	return nil
 }
@@ -258,8 +257,8 @@ func (l *loader) checkFingerprint(print string) error {
 // diverge records a divergence. The following events of the branch are skipped.
 func (l *loader) diverge(d *Divergence) {
 	l.diverged = true
-	if l.first == nil {
-		l.first = d
+	if l.firstDivergence == nil {
+		l.firstDivergence = d
 	}
 }
 

@@ -15,11 +15,10 @@ import (
 	"glassraft/core/history"
 )
 
-// The short form of a saved history is for links, where each character counts. It
-// is half as long as the result of Save. It consists of a four-byte checksum of
-// the script's text and the compressed lines. The most frequent kinds of lines
-// are reduced to one byte for the kind and the node, and a number. All others
-// stay as text.
+// The short form of a saved history is for links, where each character counts. It is half as long as the
+// result of Save. It consists of a four-byte checksum of the history's text, followed by the compressed
+// lines. The most frequent kinds of lines are encoded as one byte for the kind and the node, optionally
+// followed by a number. All others stay as text.
 
 // ErrCostly is returned if replaying a run would take too long.
 var ErrCostly = errors.New("the run takes too long to do again")
@@ -41,13 +40,13 @@ const (
 // These are the kinds of lines, in the lower bits of the first byte. The upper
 // bits hold the node, or a message's sender.
 const (
-	lineText = iota // the line as text, with its newline
-	lineTick        // uvarint: the number of ticks
+	lineText = iota // followed by the line as text, with its newline
+	lineTick        // followed by a uvarint: the number of ticks
 	lineReady
-	lineDeliver // varint: the difference to the last delivered number of this sender
+	lineDeliver // followed by a varint: the sequence number minus that of the sender's last delivered message
 	lineAppend
 	lineApply
-	lineFingerprint // the four bytes of a fingerprint
+	lineFingerprint // followed by the four bytes of a fingerprint
 	lineKindBits    = 3
 	lineNodeMax     = 1<<(8-lineKindBits) - 1
 	lineKindMask    = 1<<lineKindBits - 1
@@ -111,13 +110,13 @@ func encodeShort(text string) []byte {
 	return out
 }
 
-// appendShort appends a line. last holds the number of the last delivered message
-// of each sender.
+// appendShort appends the short form of a line. last holds the sequence number of each sender's last
+// delivered message.
 func appendShort(out []byte, line string, last map[core.NodeID]uint32) []byte {
 	if text, is := strings.CutPrefix(line, fingerprintKeyword+" "); is {
-		print, err := strconv.ParseUint(text, 16, 32)
+		fingerprint, err := strconv.ParseUint(text, 16, 32)
 		mustWrite(err)
-		return binary.BigEndian.AppendUint32(append(out, lineFingerprint), uint32(print))
+		return binary.BigEndian.AppendUint32(append(out, lineFingerprint), uint32(fingerprint))
 	}
 	e, err := ParseLine(line)
 	// Lines that the short form cannot reproduce exactly stay as text.

@@ -7,24 +7,24 @@ import (
 	"glassraft/core"
 )
 
-// Verb is the first word of a command. The parser, its errors, completion and the reference
-// use the table of verbs.
+// Verb defines one kind of command, which is identified by its first word. The parser, its errors,
+// completion and the reference all use the same table of verbs.
 type Verb struct {
 	Name    string
 	Usage   string // the arguments after the name
-	Meaning string // one or a few sentences
+	Meaning string // a description of one or a few sentences
 	Example string // a valid command that works after the commands in Before
-	Before  string // complete lines, or empty
+	Before  string // the commands that set up the cluster for Example, each with its newline; may be empty
 	Group   Group
 
 	named        []string     // the arguments that are written name=value
 	repeated     string       // the named argument that may be given several times
-	words        []string     // other possible arguments, for completion
+	words        []string     // the fixed words that can be arguments, for completion
 	text         freeText     // where free text starts
 	continuation continuation // which of the following lines belong to the command
 	kind         core.EventKind
-	// condition reports whether a line continues with a condition; nil if the verb has
-	// none.
+	// condition reports whether a condition is expected after the given start of a line, for completion. It
+	// is nil if the verb takes no condition.
 	condition func(before string) bool
 	// One of these two parses the arguments: event for a verb that is a single event and is
 	// named after its kind, parse for all others.
@@ -38,12 +38,12 @@ func (v Verb) withSetup(before string) Verb {
 	return v
 }
 
-// Group is the purpose of a verb.
+// Group classifies verbs by their purpose.
 type Group uint8
 
 const (
-	GroupEvent    Group = iota // one event
-	GroupMany                  // many events
+	GroupEvent    Group = iota // causes one event
+	GroupMany                  // causes many events
 	GroupSetting               // applies to later commands
 	GroupLook                  // prints something and changes nothing
 	GroupTeaching              // the texts, questions and expectations of a lesson
@@ -53,9 +53,9 @@ const (
 type freeText uint8
 
 const (
-	textNone freeText = iota
-	textAll           // directly after the verb
-	textNode          // after a node
+	textNone      freeText = iota
+	textAfterVerb          // the free text starts directly after the verb
+	textAfterNode          // the free text starts after a node argument
 )
 
 // continuation says which of the following lines belong to a command.
@@ -75,8 +75,8 @@ func startsWith(words ...string) func(before string) bool {
 	}
 }
 
-// isChange reports whether a word is one configuration change, such as v4.
-func isChange(word string) bool {
+// isConfChangeWord reports whether a word is one configuration change, such as v4.
+func isConfChangeWord(word string) bool {
 	return word != "" && strings.Contains("vlru", word[:1]) && len(word) > 1 && strings.Trim(word[1:], "0123456789") == ""
 }
 
@@ -89,7 +89,7 @@ func (m continuation) accepts(line string) bool {
 	case m == continuationIndented:
 		return line[0] == ' ' || line[0] == '\t'
 	case m == continuationChanges:
-		return !slices.ContainsFunc(words, func(w string) bool { return !isChange(w) })
+		return !slices.ContainsFunc(words, func(w string) bool { return !isConfChangeWord(w) })
 	}
 	return false
 }
@@ -98,7 +98,7 @@ func (m continuation) accepts(line string) bool {
 // the others.
 func Verbs() []Verb { return slices.Clone(verbs) }
 
-var verbs = slices.Concat(withNames(eventVerbs), commandVerbs)
+var verbs = slices.Concat(completeEventVerbs(eventVerbs), commandVerbs)
 
 // verbGroup returns the group of a command's verb.
 func verbGroup(a Action) Group {

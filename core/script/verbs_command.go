@@ -40,7 +40,7 @@ var commandVerbs = []Verb{
 	nodeCommand("tick-heartbeat", GroupMany, "1", "Lets a node's clock tick for one heartbeat interval.",
 		func(id core.NodeID) Action { return TickTimeout{Node: id} }),
 	{
-		Name: "run", Group: GroupMany, text: textAll, words: []string{"for", "until"}, condition: startsWith("run", "until"),
+		Name: "run", Group: GroupMany, text: textAfterVerb, words: []string{"for", "until"}, condition: startsWith("run", "until"),
 		Usage:   "for TIME [log-level=LEVEL] | until CONDITION [within TIME] [log-level=LEVEL]",
 		Meaning: "Runs the cluster for some virtual time, or until a condition holds. The condition must become true within a minute of virtual time, or within the given time.",
 		Before:  setupThreeNodes,
@@ -87,14 +87,14 @@ var commandVerbs = []Verb{
 		parse:   func(*args) Action { return Breakpoint{} },
 	},
 	{
-		Name: "title", Group: GroupTeaching, text: textAll,
+		Name: "title", Group: GroupTeaching, text: textAfterVerb,
 		Usage:   "TEXT",
 		Meaning: "Sets the title of the lesson.",
 		Example: "title Electing a leader",
 		parse:   func(a *args) Action { return Title{a.oneLine("title")} },
 	},
 	{
-		Name: "goal", Group: GroupTeaching, text: textAll,
+		Name: "goal", Group: GroupTeaching, text: textAfterVerb,
 		Usage:   "TEXT",
 		Meaning: "Says what the reader can do after the lesson, in words that continue “You can”.",
 		Example: "goal explain why no term has two leaders",
@@ -108,7 +108,7 @@ var commandVerbs = []Verb{
 		parse:   func(a *args) Action { return Grade{a.oneOf("level", Grades)} },
 	},
 	{
-		Name: "section", Group: GroupTeaching, text: textAll,
+		Name: "section", Group: GroupTeaching, text: textAfterVerb,
 		Usage:   "TEXT",
 		Meaning: "Starts a section of the lesson.",
 		Example: "section The leader crashes",
@@ -122,7 +122,7 @@ var commandVerbs = []Verb{
 		parse:   func(a *args) Action { return Step{a.stepName("name")} },
 	},
 	{
-		Name: "say", Group: GroupTeaching, text: textAll, continuation: continuationIndented,
+		Name: "say", Group: GroupTeaching, text: textAfterVerb, continuation: continuationIndented,
 		Usage:   "TEXT",
 		Meaning: "Shows the reader a text. Lines that start with a space continue it. {S1.term} is replaced with S1's term at that moment. Other subjects of conditions can be used in braces, too.",
 		Example: "say S1 asks every node for its vote.\n  Two of them are enough.",
@@ -138,14 +138,14 @@ var commandVerbs = []Verb{
 		parse:   func(a *args) Action { return Figure{a.oneOf("figure", Figures)} },
 	},
 	{
-		Name: "ask", Group: GroupTeaching, text: textAll, continuation: continuationIndented, condition: inAnswerCondition,
+		Name: "ask", Group: GroupTeaching, text: textAfterVerb, continuation: continuationIndented, condition: isInAnswerCondition,
 		Usage:   "QUESTION, then one line for each answer: - WRONG or + RIGHT, and optionally | CONDITION",
 		Meaning: "Asks the reader a question with a choice of answers. An answer's condition is checked before the next text or question: it must hold for a right answer, and must not hold for a wrong one.",
 		Example: "ask Does S1 lead?\n  - yes | leader = S1\n  + no, nobody asked for votes | leader != S1",
 		parse:   parseAsk,
 	},
 	{
-		Name: "expect", Group: GroupTeaching, text: textAll, condition: startsWith("expect"),
+		Name: "expect", Group: GroupTeaching, text: textAfterVerb, condition: startsWith("expect"),
 		Usage:   "CONDITION",
 		Meaning: "Checks that a condition holds at this point.",
 		Before:  setupElected,
@@ -153,7 +153,7 @@ var commandVerbs = []Verb{
 		parse:   func(a *args) Action { return Expect{a.condition(a.rest("condition"))} },
 	},
 	{
-		Name: "see", Group: GroupTeaching, text: textAll,
+		Name: "see", Group: GroupTeaching, text: textAfterVerb,
 		Usage:   "SOURCE",
 		Meaning: "Names a source where the reader can learn more.",
 		Example: "see Raft paper §5.2",
@@ -170,7 +170,7 @@ func nodeCommand(name string, group Group, example, meaning string, action func(
 	}
 }
 
-// parseDeliverMsgs keeps the order of the arguments, because the messages are
+// parseDeliverMsgs parses the arguments of deliver-msgs. It keeps their order, because messages are
 // delivered and dropped in that order.
 func parseDeliverMsgs(a *args) Action {
 	var d DeliverMsgs
@@ -180,7 +180,7 @@ func parseDeliverMsgs(a *args) Action {
 			d.To = append(d.To, Recipient{Node: a.parseNode("node", word.value)})
 		case "drop":
 			for _, id := range a.nodeList("drop", word.value) {
-				known := !a.ofLeader || a.leader != 0 // otherwise this is checked when the command runs
+				known := !a.ofLeader || a.leader != 0 // with an unresolved "leader", the check is deferred until the command runs
 				if known && slices.ContainsFunc(d.To, func(r Recipient) bool { return r.Node == id }) {
 					a.fail("drop", fmt.Errorf("messages to %d cannot be dropped after others to it (legal: drop=%[1]d before)", uint64(id)))
 				}
@@ -211,8 +211,8 @@ func parseDeliverMsgs(a *args) Action {
 	return d
 }
 
-// nodesPerCommandMax limits the number of nodes in one command, including repeated ones,
-// because for each of them all messages in flight are searched.
+// nodesPerCommandMax limits the number of nodes in one command, including repeated ones, because each of
+// them costs a scan of all messages in flight.
 const nodesPerCommandMax = 4 * core.NodesMax
 
 func errTooManyNodes(n int) error {
@@ -259,7 +259,7 @@ func (a *args) splitRunArguments() {
 		a.named[name] = []string{text} // parsing the condition will report the error
 		return
 	}
-	tokens = tokens[:len(tokens)-1] // without the endToken
+	tokens = tokens[:len(tokens)-1] // drop the endToken
 	is := func(fromEnd int, kind tokenKind, text string) bool {
 		i := len(tokens) - fromEnd
 		return i >= 0 && tokens[i].kind == kind && (text == "" || tokens[i].text == text)
@@ -307,8 +307,9 @@ func parseHostility(a *args) Action {
 	return w
 }
 
-// inAnswerCondition reports whether a line is an answer that has reached its condition.
-func inAnswerCondition(before string) bool {
+// isInAnswerCondition reports whether the given start of a line is an answer of an ask command, up to and
+// including the " | " that precedes its condition.
+func isInAnswerCondition(before string) bool {
 	words, _, is := strings.Cut(before, answerSeparator)
 	mark, text, _ := strings.Cut(strings.TrimSpace(words), " ")
 	return is && strings.TrimSpace(before[:1]) == "" && (mark == "-" || mark == "+") && text != ""

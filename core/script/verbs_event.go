@@ -49,7 +49,7 @@ var eventVerbs = []Verb{
 	nodeVerb(core.KindCampaign, "Makes a node start an election now.",
 		func(id core.NodeID) core.Event { return core.Campaign{Node: id} }),
 	{
-		kind: core.KindPropose, text: textNode,
+		kind: core.KindPropose, text: textAfterNode,
 		Usage:   "NODE REQUEST",
 		Meaning: "Sends a client's request to a node: set x 5, get x, delete x, cas x 5 6 or append x abc. With @CLIENT/SEQUENCE before it, the request takes effect only once, however often it is sent.",
 		Before:  setupElected,
@@ -57,7 +57,7 @@ var eventVerbs = []Verb{
 		event:   func(a *args) core.Event { return core.Propose{Node: a.node("node"), Request: a.rest("request")} },
 	},
 	{
-		kind: core.KindRead, text: textNode,
+		kind: core.KindRead, text: textAfterNode,
 		Usage:   "NODE KEY",
 		Meaning: "Reads a key from a node, with a linearizable read.",
 		Before:  setupElected,
@@ -212,7 +212,7 @@ var eventVerbs = []Verb{
 		Meaning: "Cuts every link between the groups and repairs all other links. Nodes that are not named form another group.",
 		Before:  "add-nodes 5 voters=(1,2,3,4,5)\n",
 		Example: "partition 1,2 | 3,4,5",
-		text:    textAll,
+		text:    textAfterVerb,
 		event: func(a *args) core.Event {
 			var e core.Partition
 			for group := range strings.SplitSeq(a.rest("group"), "|") {
@@ -314,8 +314,8 @@ func nodeVerb(kind core.EventKind, meaning string, event func(core.NodeID) core.
 	}
 }
 
-// messageVerb returns a verb whose only argument is a message. example is a message in
-// flight.
+// messageVerb returns a verb whose only argument is a message. example is the message id in the verb's
+// example.
 func messageVerb(kind core.EventKind, example, meaning string, event func(core.MsgID) core.Event) Verb {
 	return Verb{
 		kind: kind, Usage: "MESSAGE", Meaning: meaning, Before: setupVoting, Example: kind.String() + " " + example,
@@ -389,8 +389,8 @@ func parseLink(a *args) core.Event {
 	return e
 }
 
-// withNames names each verb after its event kind.
-func withNames(table []Verb) []Verb {
+// completeEventVerbs names each verb after its event kind, and derives parse from event where parse is not set.
+func completeEventVerbs(table []Verb) []Verb {
 	for i := range table {
 		v := &table[i]
 		v.Name = v.kind.String()
@@ -416,7 +416,7 @@ func parseAddNodes(a *args) core.Event {
 		e.Options = &options
 	}
 	if a.interaction {
-		a.refuseUpstreamNodes(e)
+		a.validateUpstreamAddNodes(e)
 	}
 	return e
 }

@@ -27,7 +27,7 @@ func (f *File) Notes() []Note {
 		}
 		notes = append(notes, Note{line + 1, text})
 	}
-	stated := func(c Command) bool { return c.Expected != nil } // as always in etcd/raft's scripts
+	stated := func(c Command) bool { return c.Expected != nil } // etcd/raft's own scripts always have expected outputs
 	if f.Interaction && f.hasGlassraftVerbs() && !slices.ContainsFunc(f.Commands, stated) {
 		notes = append(notes, Note{1, WithoutVersion})
 	}
@@ -36,7 +36,7 @@ func (f *File) Notes() []Note {
 	for i := range f.Commands {
 		action := f.Commands[i].Action
 		if a, is := action.(OfLeader); is {
-			action, _ = parser{leader: 1}.parseText(a.Command) // any node will do here
+			action, _ = parser{leader: 1}.parseText(a.Command) // which node leads doesn't matter for the warnings
 		}
 		if do, is := action.(Do); is && !f.Interaction {
 			p, _ := do.Event.(core.Propose)
@@ -85,8 +85,8 @@ func (c *Command) conditions() []Condition {
 	return nil
 }
 
-// Unasked returns the current safety violations, which the script would miss. It returns nil if one of
-// the script's conditions checks for violations.
+// Unasked returns the current safety violations if none of the script's conditions checks for violations,
+// so that they would go unnoticed. Otherwise it returns nil.
 func (r *Runner) Unasked() []check.Violation {
 	for i := range r.file.Commands {
 		for _, c := range r.file.Commands[i].conditions() {
