@@ -13,20 +13,20 @@ import (
 	"glassraft/core"
 )
 
-// Coverage counts the runs of a search that exercised each feature. The keys are "message MsgApp",
+// Coverage counts the runs of a search that exercised each feature. Its keys look like "message MsgApp",
 // "role leader", "transition follower > candidate", "flow StateProbe", "effect Applied" and, for
 // Result.Gaps, "checks complete".
 type Coverage map[string]int
 
 // Add adds the coverage of other runs.
 func (c Coverage) Add(other Coverage) {
-	for what, runs := range other {
-		c[what] += runs
+	for feature, runs := range other {
+		c[feature] += runs
 	}
 }
 
-// categories are the first words of Coverage's keys. all lists the possible second words; nil if they
-// are not known.
+// categories groups Coverage's keys by their first word. The field all lists the possible features of a
+// category, or is nil if they are not known.
 var categories = []struct {
 	word, plural string
 	all          []string
@@ -95,9 +95,9 @@ func (c Coverage) String() string {
 // runCoverage is the coverage of one run. It uses arrays, because it is updated after every event.
 type runCoverage struct {
 	messages       [64]bool
-	transitions    [len(roles)][len(roles)]bool // by core.Role
-	progressStates [len(progressStates)]bool    // by tracker.StateType
-	effects        [64]string                   // by core.EffectKind: the name of its type
+	transitions    [len(roles)][len(roles)]bool // indexed by the old and the new core.Role
+	progressStates [len(progressStates)]bool    // indexed by tracker.StateType
+	effects        [64]string                   // indexed by core.EffectKind: the name of the effect's type, or "" if it has not occurred
 }
 
 // These fail to compile if there are more roles or states than the arrays have room for.
@@ -124,7 +124,8 @@ func (s *runCoverage) observe(r *Run) {
 	}
 }
 
-// observeProgress records the states of a leader's progress of its followers.
+// observeProgress records the progress state (probe, replicate or snapshot) of each follower, if the node
+// is a leader.
 func (s *runCoverage) observeProgress(r *Run, id core.NodeID) {
 	n, err := r.Cluster.Node(id)
 	if err != nil || !n.IsLeader() || s.progressStates == [len(progressStates)]bool{true, true, true} {

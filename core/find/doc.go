@@ -1,9 +1,9 @@
 // Package find searches for runs in which something happens: two leaders, a lost write, a broken
 // guarantee. It makes each run that it finds as short as it can, and writes it as a script.
 //
-// There are two kinds of search. Search does random runs, in parallel, and Small.Explore tries
-// every order of the events in a small world. Neither reads files or knows the time: what they
-// find depends only on their fields, on every machine.
+// There are two kinds of search. Search does random runs, in parallel, and Small.Explore tries every order
+// of the events in a small world. Neither reads files or the clock: the results depend only on the search's
+// settings, and are the same on every machine.
 //
 // Read the files in this order:
 //

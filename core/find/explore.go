@@ -30,19 +30,20 @@ type Small struct {
 type Explored struct {
 	States int  // the number of distinct states, including the first
 	Depth  int  // every order of up to this many events was tried
-	All    bool // the search is complete: no longer run reaches a new state
+	All    bool // the search is complete: runs with more events reach no new state
 	// Witness is the shortest run that reaches the goal, or nil if no run does so within Depth events.
 	Witness *Witness
-	// Gap counts the runs, one to each state, in which a check was off or undecided.
+	// Gap counts the states in which a check was off or undecided.
 	Gap Gap
 }
 
-// statesMax keeps the states of Explore within a few gigabytes. It takes hours to reach.
+// statesMax limits the number of states, to keep Explore within a few gigabytes of memory. Reaching it
+// takes hours.
 const statesMax = 20_000_000
 
 // searchNode is a state of the search tree, with the event that first reached it.
 type searchNode struct {
-	parent int32 // the index of its parent; -1 for the root
+	parent int32 // the index of the parent in explorer.tree; -1 for the root
 	event  core.Event
 }
 
@@ -105,8 +106,8 @@ type transition struct {
 	checks      string // the key of Coverage that says which checks the run had
 }
 
-// expand adds the successors of the states with the indexes from to to-1. It returns the index of the
-// first that reaches the goal, or -1.
+// expand adds the successors of the states in tree[from:to]. It returns the index of the first new state
+// that reaches the goal, or -1.
 func (x *explorer) expand(ctx context.Context, from, to int) int {
 	const batch = 4096 // states that are expanded in parallel before their results are merged
 	results := make([][]transition, batch)
@@ -198,7 +199,7 @@ func (x *explorer) replay(path []core.Event) (*hashedRun, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &hashedRun{Run: r, facts: map[uint64]struct{}{}}
+	p := &hashedRun{Run: r, seenFacts: map[uint64]struct{}{}}
 	for _, e := range slices.Concat(x.initialEvents(), path) {
 		if err := p.do(e); err != nil {
 			return nil, err

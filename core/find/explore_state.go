@@ -3,14 +3,14 @@ package find
 import "glassraft/core"
 
 // hashedRun is a run with a hash of the history that its checker remembers: who led which term, which
-// entries were committed and applied, how requests ended, and how often each limited event has
-// happened. Two runs are in the same state only if their histories are equal, too: otherwise one could
-// still break a guarantee that the other keeps. The same goes for the counters that conditions can
-// read, such as the number of mistakes.
+// entries were committed and applied, how requests ended, and how many campaigns, proposals and crashes
+// there were. Two runs are in the same state only if their histories are equal, too: otherwise one could
+// still break a guarantee that the other keeps. The same goes for the counters that conditions can read,
+// such as the number of mistakes.
 type hashedRun struct {
 	*Run
-	facts map[uint64]struct{}
-	sum   uint64 // the sum of the hashes
+	seenFacts map[uint64]struct{}
+	sum       uint64 // the sum of the facts' hashes, which doesn't depend on their order
 }
 
 // These tags keep the hashes of different kinds of facts apart.
@@ -52,18 +52,19 @@ func (p *hashedRun) do(e core.Event) error {
 	return nil
 }
 
-func (p *hashedRun) addFact(about, a, b uint64) {
-	key := core.Draw(about, a, b, 0)
-	if _, known := p.facts[key]; !known {
-		p.facts[key] = struct{}{}
+func (p *hashedRun) addFact(tag, a, b uint64) {
+	key := core.Draw(tag, a, b, 0)
+	if _, known := p.seenFacts[key]; !known {
+		p.seenFacts[key] = struct{}{}
 		p.sum += key
 	}
 }
 
-// countEvent records one more event of a limited kind.
+// countEvent adds a campaign, proposal or crash to the hash. Small limits their numbers, so these are part
+// of the state.
 func (p *hashedRun) countEvent(kind, node uint64) { p.sum += core.Draw(tagLimitedEvent, kind, node, 0) }
 
-// digest identifies the state.
+// digest returns a hash of the cluster's state together with its history.
 func (p *hashedRun) digest() uint64 {
 	c := p.Checker
 	sum := p.sum + core.Draw(tagCounters, uint64(c.Mistakes()), uint64(c.SplitVotes()), uint64(c.AppliedInDoubt()))

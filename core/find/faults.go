@@ -11,8 +11,8 @@ import (
 // randomFault returns an event that the scheduler would not choose: what World calls a surprise. Half
 // of them are any possible event (schedule.Chaos). The others are those that programs around raft most
 // often handle wrongly, and that Chaos would rarely draw.
-func randomFault(c *core.Cluster, drawn uint64) (core.Event, bool) {
-	draw := newDraw(drawn)
+func randomFault(c *core.Cluster, seed uint64) (core.Event, bool) {
+	draw := newDraw(seed)
 	nodes := c.Nodes()
 	n := nodes[draw(1, uint64(len(nodes)))]
 	if draw(2, 2) == 0 {
@@ -23,13 +23,13 @@ func randomFault(c *core.Cluster, drawn uint64) (core.Event, bool) {
 			return e, true
 		}
 	}
-	return schedule.Chaos(c, drawn, 1)
+	return schedule.Chaos(c, seed, 1)
 }
 
-// newDraw returns a function that draws a number below bound. Draws with different values of what are
-// independent.
-func newDraw(drawn uint64) func(what, bound uint64) uint64 {
-	return func(what, bound uint64) uint64 { return core.Draw(drawn, what, 0, 0) % bound }
+// newDraw returns a function that derives a pseudo-random number below bound from the seed. Different
+// values of stream give independent numbers.
+func newDraw(seed uint64) func(stream, bound uint64) uint64 {
+	return func(stream, bound uint64) uint64 { return core.Draw(seed, stream, 0, 0) % bound }
 }
 
 // electionFault returns an event on a node that can change the result of an election: a voter crashes,
@@ -48,8 +48,8 @@ func electionFault(n *core.Node, nodes []*core.Node) core.Event {
 	return nil
 }
 
-// firstDown returns the first node that is down; 0 if all are up.
-func firstDown(c *core.Cluster) core.NodeID {
+// firstDownNode returns the first node that is down; 0 if all are up.
+func firstDownNode(c *core.Cluster) core.NodeID {
 	for _, n := range c.Nodes() {
 		if !n.Up() {
 			return n.ID()
@@ -59,7 +59,7 @@ func firstDown(c *core.Cluster) core.NodeID {
 }
 
 // targetedFault returns a fault or an administrative event that suits the node's state, or nil.
-func targetedFault(c *core.Cluster, n *core.Node, draw func(what, bound uint64) uint64) core.Event {
+func targetedFault(c *core.Cluster, n *core.Node, draw func(stream, bound uint64) uint64) core.Event {
 	id := n.ID()
 	if !n.Up() {
 		return core.Restart{Node: id}
@@ -108,8 +108,8 @@ func targetedFault(c *core.Cluster, n *core.Node, draw func(what, bound uint64) 
 }
 
 // randomMemberChange returns a change of one node's membership.
-func randomMemberChange(c *core.Cluster, draw func(what, bound uint64) uint64) core.ConfChange {
-	// S1 stays a voter: raft panics when the last one leaves.
+func randomMemberChange(c *core.Cluster, draw func(stream, bound uint64) uint64) core.ConfChange {
+	// Never change S1, because raft panics if the last voter is removed.
 	other := 2 + draw(5, uint64(len(c.Nodes())))
 	return core.ConfChange{Changes: fmt.Sprintf([...]string{"v%d", "r%d", "l%d"}[draw(6, 3)], other)}
 }

@@ -11,11 +11,11 @@ import (
 // and programs around raft often get that wrong. It hardly ever happens by itself. So in some runs with
 // such writes, the state machines are slow, and steerToSnapshotRace steers the run towards that race.
 
-// hasSlowApply reports whether the run with this seed has slow state machines. Steering would be futile
-// in rough weather, which cuts and repairs links itself. Runs that continue from Begin keep their
-// disks.
+// hasSlowApply reports whether the run with this seed has slow state machines. Steering would be futile in
+// rough weather, which cuts and repairs links itself. Runs that continue from Begin keep their disk
+// settings.
 func (w World) hasSlowApply(seed uint64) bool {
-	const nodesMin = 3 // the others must be able to go on without a follower
+	const nodesMin = 3 // the other nodes must form a majority while one follower is cut off
 	return w.options(seed).AsyncStorageWrites && len(w.Begin) == 0 && !w.Steady && w.Nodes >= nodesMin &&
 		core.Draw(seed, drawSlowApply, 0, 0)%2 == 0 && pick(seed, drawWeather, w.Weather) < schedule.Rough && pick(seed, drawSurprises, w.Surprises) > 0
 }
@@ -30,7 +30,7 @@ func withSlowApply(d core.Disk) core.Disk {
 // steerToSnapshotRace returns the next event towards a state in which a follower accepts a snapshot while
 // it still has older entries to apply, or nil if no event helps now. The leader also changes the
 // membership, because such entries do the most harm if they are applied late.
-func steerToSnapshotRace(c *core.Cluster, draw func(what, bound uint64) uint64) core.Event {
+func steerToSnapshotRace(c *core.Cluster, draw func(stream, bound uint64) uint64) core.Event {
 	var leader, behind *core.Node
 	for _, n := range c.Nodes() {
 		_, applies := n.Pending()
@@ -78,7 +78,8 @@ func steerToSnapshotRace(c *core.Cluster, draw func(what, bound uint64) uint64) 
 	return nil
 }
 
-// lastIndex returns the end of a node's log in memory.
+// lastIndex returns the index of the last entry in a node's log, including entries that are not on disk
+// yet.
 func lastIndex(n *core.Node) core.Index {
 	if unsaved := n.Unsaved(); len(unsaved) > 0 {
 		return core.Index(unsaved[len(unsaved)-1].GetIndex())
@@ -89,7 +90,7 @@ func lastIndex(n *core.Node) core.Index {
 
 // proposeMemberChange proposes a membership change. Half of them leave the cluster in a joint configuration
 // until the next one.
-func proposeMemberChange(c *core.Cluster, leader *core.Node, draw func(what, bound uint64) uint64) core.Event {
+func proposeMemberChange(c *core.Cluster, leader *core.Node, draw func(stream, bound uint64) uint64) core.Event {
 	change := randomMemberChange(c, draw)
 	if len(leader.Membership().Outgoing) > 0 {
 		change = core.ConfChange{}

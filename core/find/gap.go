@@ -2,19 +2,20 @@ package find
 
 import "glassraft/core/internal/english"
 
-// Gap says that a check was off or undecided in some runs. They may have broken a guarantee
+// Gap describes a check that was off or undecided in some runs. These runs may have broken a guarantee
 // although the search found nothing.
 type Gap struct {
 	Runs   int
-	Reason string // which check, and why
+	Reason string // which check was incomplete, and why
 }
 
-// String returns "in 3 runs, Linearizability was undecided: ...".
+// String returns a clause such as "in 3 runs, Linearizability was undecided: ...".
 func (g Gap) String() string {
 	return "in " + english.Count(g.Runs, "run") + ", " + g.Reason
 }
 
-// Each run counts under exactly one of these keys of Coverage. Saved searches contain them.
+// Each run counts under exactly one of these keys of Coverage. They appear in saved searches, so they must
+// not change.
 const (
 	checksComplete   = "checks complete"
 	checksOwnMachine = "checks own-machine"
@@ -26,7 +27,8 @@ var gapReasons = map[string]string{
 	checksUndecided:  "Linearizability was undecided: the requests could have happened in too many orders to try them all",
 }
 
-// reasonNotRecorded is the reason for runs in searches that release 2 (ee4381f) saved.
+// reasonNotRecorded is the Reason for runs that count under none of these keys, because their search was
+// saved by release 2 (ee4381f).
 const reasonNotRecorded = "Linearizability may not have been checked: they were done by an earlier release, which didn't record that, " +
 	"and stopped checking once a node saw a single voter"
 

@@ -10,8 +10,8 @@ import (
 	"glassraft/core/script"
 )
 
-// If a state machine can't take a snapshot or restart from one, the engine refuses the event. That ends the search with an
-// error. The run up to that event is shrunk like any other.
+// If a state machine can't take a snapshot or restart from one, the engine refuses the event. That ends the
+// search with an error. The run up to that event can be shrunk like a run that reaches a goal.
 
 // machineFailure returns the state machine's failure that err wraps, or nil.
 func machineFailure(err error) *core.MachineFailure {
@@ -19,8 +19,8 @@ func machineFailure(err error) *core.MachineFailure {
 	return failure
 }
 
-// failingScript returns the shortest script whose last command fails in the same method of the machine as the run with the
-// given seed.
+// failingScript shrinks the run with the given seed, in which a state machine failed. It returns a script
+// whose last command makes the same method of the machine fail.
 func (w World) failingScript(ctx context.Context, seed uint64) (string, error) {
 	events := slices.Clone(w.Begin)
 	var last *Run

@@ -23,8 +23,8 @@ type Run struct {
 	failure *core.MachineFailure
 
 	frame       *view.Frame
-	frameEvents int  // the number of events when frame was captured
-	judged      bool // a goal has asked whether the answers are linearizable
+	frameEvents int  // the cluster's event count when frame was captured
+	judgeCalled bool // a goal has asked whether the answers are linearizable
 }
 
 // Goal is the predicate that a search tries to satisfy. It is called after each event, and must not
@@ -52,8 +52,8 @@ func newRun(config core.Config, machine func() fsm.StateMachine) (*Run, error) {
 	return r, err
 }
 
-// clone returns a run that continues from the same state, but has no latest event yet. Cloning a
-// cluster changes it, so clone must not be called concurrently.
+// clone returns a run that continues from the same state, but has no latest event yet. Cloning a cluster
+// modifies the original, so clone must not be called concurrently.
 func (r *Run) clone() *Run {
 	cluster, err := r.Cluster.Clone()
 	if err != nil {
@@ -62,7 +62,8 @@ func (r *Run) clone() *Run {
 	return &Run{Cluster: cluster, Checker: r.Checker.Clone().(*check.Checker)}
 }
 
-// do does an event. If it is not possible, do returns the error and leaves the cluster as it is.
+// do applies an event to the cluster and the checker. If the event is not possible, do returns the error
+// and leaves the cluster unchanged.
 func (r *Run) do(e core.Event) error {
 	var message *core.Message
 	if deliver, is := e.(core.Deliver); is {
@@ -80,11 +81,11 @@ func (r *Run) do(e core.Event) error {
 	return nil
 }
 
-// situation returns the state for conditions. judge is the checker's method that checks the
-// answers to requests.
+// situation returns the state in which conditions are evaluated. judge is the checker's method that checks
+// linearizability.
 func (r *Run) situation(judge func(*check.Checker) check.Verdict) script.Situation {
 	return script.Situation{Look: r.currentFrame, Violations: r.Checker.Violations(), Past: r.Checker, Linearizable: func() check.Verdict {
-		r.judged = true
+		r.judgeCalled = true
 		return judge(r.Checker)
 	}}
 }
@@ -93,7 +94,7 @@ func (r *Run) situation(judge func(*check.Checker) check.Verdict) script.Situati
 // whether it found a new violation, in which case a goal may hold now.
 func (r *Run) checkSkippedAnswers() bool {
 	known := len(r.Checker.Judged().Violations)
-	return r.judged && len(r.Checker.Judge().Violations) > known
+	return r.judgeCalled && len(r.Checker.Judge().Violations) > known
 }
 
 // currentFrame returns a frame of the cluster. It is cached, because capturing one costs more than an

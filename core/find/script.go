@@ -12,8 +12,8 @@ import (
 	"glassraft/core/script"
 )
 
-// Script returns the run as a script that expects the condition at its end. It is written as a
-// person would write it: an event is a command of its own only where no shorter command does the same.
+// Script returns the run as a script that expects the condition at its end. To keep it readable, events are
+// combined into commands such as stabilize and deliver-msgs wherever the condition still holds.
 func (w Witness) Script(c script.Condition) string {
 	return w.ScriptContext(context.Background(), c)
 }
@@ -60,8 +60,8 @@ func describeFailure(r *Run) string {
 	return ""
 }
 
-// commandLines returns the commands of a run, and the run after them. It names messages by their
-// receivers where that is unambiguous.
+// commandLines converts a witness's events into script commands, and also returns the run after replaying
+// them. Where possible, it uses deliver-msgs instead of message ids.
 func commandLines(w Witness) ([]string, *Run) {
 	r, err := newRun(w.Config, w.machine)
 	if err != nil {
@@ -84,8 +84,8 @@ func commandLines(w Witness) ([]string, *Run) {
 	return lines, r
 }
 
-// batchDeliveries returns one deliver-msgs command for the next events, and their number. The number is
-// 0 if there is no such command.
+// batchDeliveries returns a deliver-msgs command that is equivalent to a prefix of events, and the length
+// of that prefix. The length is 0 if there is no such command.
 func batchDeliveries(c *core.Cluster, events []core.Event) (string, int) {
 	first, err := c.Message(core.MessageOf(events[0]))
 	if err != nil {
@@ -132,9 +132,10 @@ const readableEventsMax = 40
 // condense replaces several commands by one stabilize where the condition still holds at the end.
 // That can add events, but not more than a reader can follow.
 func (w Witness) condense(ctx context.Context, lines []string, c script.Condition) []string {
-	const linesMin = 3 // fewer are as easy to read as a stabilize
+	const linesMin = 3 // replacing fewer commands would not make the script easier to read
 	for from := 0; from < len(lines); from++ {
-		// Each line that stays is at least one event.
+		// Each remaining line is at least one event, so skip candidates with more than readableEventsMax
+		// lines.
 		last := len(lines)
 		for to := last; to >= from+linesMin && from+last-to <= readableEventsMax && ctx.Err() == nil; to-- {
 			shorter := slices.Concat(lines[:from], []string{"stabilize"}, lines[to:])

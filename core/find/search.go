@@ -18,7 +18,7 @@ type Search struct {
 	// it ends as soon as it has found a run for each.
 	Shortest bool
 
-	Runs int // the last seed; the first is 1
+	Runs int // the number of runs; their seeds are 1 to Runs
 	// Shard and Shards split the runs between machines: this search does every run whose number
 	// has the remainder Shard. Shards 0 means 1.
 	Shard, Shards int
@@ -32,7 +32,7 @@ type Search struct {
 // Result is the progress of a search, from which it can be resumed.
 type Result struct {
 	Done     int // all runs up to this seed have been done
-	Runs     int // their number, without those of other shards
+	Runs     int // the number of finished runs, without those of other shards
 	Events   int
 	Coverage Coverage
 	Found    []Found // the best run for each goal
@@ -47,14 +47,14 @@ func (r Result) copyFor(goals int) Result {
 	return r
 }
 
-// Found is the run that a search has found for a goal.
+// Found identifies the run that a search has found for a goal.
 type Found struct {
-	Seed   uint64 // 0: none
+	Seed   uint64 // the run's seed; 0 if no run was found
 	Events int    // the number of events until the run reaches the goal
 }
 
-// Better reports whether a search takes this run rather than another. It takes the shorter one if
-// shortest is set, and otherwise, or if they are equally long, the one with the lower seed.
+// Better reports whether a search prefers this run to another. If shortest is set, the shorter run wins.
+// Otherwise, or if they are equally long, the lower seed wins.
 func (f Found) Better(than Found, shortest bool) bool {
 	switch {
 	case f.Seed == 0 || than.Seed == 0:
@@ -65,7 +65,7 @@ func (f Found) Better(than Found, shortest bool) bool {
 	return f.Seed < than.Seed
 }
 
-// ErrShard is returned if there is no such shard.
+// ErrShard is returned if Search.Shard is out of range.
 var ErrShard = errors.New("no such shard")
 
 // Run searches until it is done or ctx is cancelled, which is not an error. It continues from an
@@ -83,8 +83,8 @@ func (s Search) Run(ctx context.Context, from Result) (Result, error) {
 		return from, nil
 	}
 	ctx, stop := context.WithCancel(ctx)
-	// With a buffer, workers need not wait until gather gets a core. A single worker must wait: in a
-	// browser, gather would not run otherwise, and there would be no progress to show.
+	// The buffer lets workers continue while gather waits for a core. A single worker gets no buffer: in a
+	// browser, gather runs only when the worker blocks, and must run to report progress.
 	const buffered = 16
 	outcomes := make(chan outcome, buffered*max(s.Workers-1, 0))
 	var workers sync.WaitGroup
@@ -96,16 +96,18 @@ func (s Search) Run(ctx context.Context, from Result) (Result, error) {
 	go func() { workers.Wait(); close(outcomes) }()
 	defer func() {
 		stop()
-		for range outcomes { // until all workers have ended
+		for range outcomes { // drain the channel until all workers have ended
 		}
 	}()
 	return s.gather(ctx, from, outcomes)
 }
 
-// work does runs until all are taken. last is the last seed that a worker took.
+// work is a worker's loop: it claims and runs seeds until none is left. last is the highest seed that any
+// worker has claimed.
 func (s Search) work(ctx context.Context, last *atomic.Int64, outcomes chan<- outcome) {
-	// Workers cannot share the state after Begin, because copying a cluster changes it.
-	if begun, err := s.World.withInitialRun(); err == nil { // otherwise Play returns the error
+	// Each worker replays Begin itself, because cloning a cluster modifies the original and so is not safe
+	// for concurrent use.
+	if begun, err := s.World.withInitialRun(); err == nil { // on failure, Play returns the same error later
 		s.World = begun
 	}
 	for seed := int(last.Add(1)); seed <= s.Runs && ctx.Err() == nil; seed = int(last.Add(1)) {
@@ -178,8 +180,8 @@ type outcome struct {
 	seed      int
 	events    int
 	coverage  Coverage
-	reached   []int // for each goal: the number of events until the run reached it; 0: never
-	cancelled bool  // the run did not end
+	reached   []int // for each goal, the number of events until the run reached it; 0 if it never did
+	cancelled bool  // the context was cancelled before the run ended
 	err       error
 }
 

@@ -12,12 +12,12 @@ import (
 
 // shrinker looks for the simplest run that reaches a goal.
 type shrinker struct {
-	ctx           context.Context // once it is cancelled, best stays as it is
+	ctx           context.Context // once ctx is cancelled, best no longer changes
 	goal          Goal
 	machine       func() fsm.StateMachine
 	initial       *Run // the state from which all plans continue; nil means an empty cluster
 	best          plan
-	goalAtEndOnly bool // check the goal only after the last event; see removeMost
+	goalAtEndOnly bool // check the goal only after the last event; see shrinkCoarsely
 	// progress is called with the number of events whenever best has changed. It may be nil.
 	progress func(events int)
 	// needsBreak is set if the goal is only reached because a driver breaks its contract. Shrinking
@@ -29,7 +29,7 @@ type shrinker struct {
 func (s *shrinker) shrink() {
 	// A run that continues from a given state cannot change its nodes or options.
 	s.needsBreak = s.initial == nil && s.dependsOnBreak(s.best)
-	s.removeMost()
+	s.shrinkCoarsely()
 	s.reduce()
 	s.shrinkSettled()
 }
@@ -69,7 +69,8 @@ func (s *shrinker) chooseDirectForm(recorded recording) bool {
 	if s.best, reached = recorded.plan(direct).run(s); reached {
 		return true
 	}
-	// The goal depends on clocks, links or clients. Find out on which of them.
+	// The goal depends on clocks, links or clients. Start from the exact events, and convert one kind of
+	// event at a time.
 	clear(direct)
 	if s.best, reached = recorded.plan(direct).run(s); !reached {
 		return false
@@ -125,14 +126,14 @@ func (p plan) isSimpler(than plan) bool {
 	return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) < 0
 }
 
-// removeMostMin is the minimum number of events for removeMost. Shorter runs shrink in seconds without
-// it.
-const removeMostMin = 600
+// coarseShrinkMin is the number of events below which shrinkCoarsely is skipped. Shorter runs shrink in seconds
+// without it.
+const coarseShrinkMin = 600
 
-// removeMost makes a long run much shorter in little time. It checks the goal only at the end of each
-// attempt, because a check costs more than an event.
-func (s *shrinker) removeMost() {
-	if len(s.best.steps) < removeMostMin {
+// shrinkCoarsely is a fast first pass that removes most events of a long run. It checks the goal only at the
+// end of each attempt, because a check costs more than an event.
+func (s *shrinker) shrinkCoarsely() {
+	if len(s.best.steps) < coarseShrinkMin {
 		return
 	}
 	s.goalAtEndOnly = true
@@ -178,7 +179,7 @@ func (s *shrinker) removeChunks() bool {
 				gone[i] = true
 			}
 			if s.try(s.best.without(gone)) {
-				changed = true // the next part has moved here
+				changed = true // the next chunk now starts at the same index
 			} else {
 				at += size
 			}
@@ -201,7 +202,8 @@ func (s *shrinker) removeWithDependants() bool {
 	return changed
 }
 
-// removePairsMax is the maximum number of events for removePairs, which takes quadratic time.
+// removePairsMax is the number of events above which removePairs is skipped, because it tries a quadratic
+// number of plans.
 const removePairsMax = 60
 
 // removePairs tries to remove any two events at once, together with their consequences.

@@ -5,14 +5,14 @@ import "glassraft/core"
 // causeTracker records the causes of each event of a run, so that the shrinker can remove an event
 // together with all that depend on it.
 type causeTracker struct {
-	inputs    [core.NodesMax + 1][]int // by node: the steps since its last Ready
-	crashedBy [core.NodesMax + 1]int   // by node: the step that crashed it
-	node      core.NodeID              // the node that the next event is about
-	before    int                      // the number of events before the first step; their indexes are negative
+	inputs      [core.NodesMax + 1][]int // for each node, the steps that have affected it since its last Ready
+	crashedBy   [core.NodesMax + 1]int   // for each node, the step that last crashed it
+	node        core.NodeID              // the node that the next event is about
+	priorEvents int                      // the number of events before the plan's first step; these have negative step indexes
 }
 
 func newCauseTracker(before int) causeTracker {
-	t := causeTracker{before: before}
+	t := causeTracker{priorEvents: before}
 	for id := range t.crashedBy {
 		t.crashedBy[id] = -1
 	}
@@ -31,7 +31,7 @@ func (t *causeTracker) causes(c *core.Cluster, e core.Event) []int {
 		if _, arrives := e.(core.Deliver); arrives && m.To() <= core.NodesMax {
 			t.node = m.To()
 		}
-		return []int{m.Origin.Event - 1 - t.before}
+		return []int{m.Origin.Event - 1 - t.priorEvents}
 	case core.Ready, core.AppendThread, core.ApplyThread:
 		return t.inputs[t.node]
 	case core.Restart:

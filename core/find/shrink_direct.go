@@ -2,7 +2,8 @@ package find
 
 import "glassraft/core"
 
-// recording is a run with each event in two forms: as it happened, and in its direct form.
+// recording holds each event of a run in two forms: as it happened, and in the direct form that directStep
+// returns.
 type recording struct {
 	config core.Config
 	events []recordedEvent
@@ -10,15 +11,15 @@ type recording struct {
 
 type recordedEvent struct {
 	exact  step
-	direct []step // see directStep
+	direct []step // the steps that have the same effect without clocks, links or clients
 }
 
-// recordRun does the events in the run r, and records them.
+// recordRun applies the events to r, and records both forms of each.
 func recordRun(r *Run, config core.Config, events []core.Event) (recording, error) {
 	recorded := recording{config: config}
 	for _, e := range events {
 		exact := step{event: e}
-		exact.message, _ = refOf(r.Cluster, core.MessageOf(e), 0)
+		exact.message, _ = newMessageRef(r.Cluster, core.MessageOf(e), 0)
 		if err := r.do(e); err != nil && machineFailure(err) == nil {
 			return recorded, err
 		}
@@ -44,10 +45,10 @@ func (recorded recording) plan(direct map[core.EventKind]bool) plan {
 	return p
 }
 
-// directStep returns an event that directly causes what a step did: a message that a bad link lost is
-// dropped, a timer that fired is a campaign, and a client's step is a proposal or a read. It returns
-// false for an event that only prepares others. Without clocks, links and clients, most events of a run
-// can be removed.
+// directStep returns a step that has the same effect as s without depending on clocks, links or clients. A
+// delivery that the link lost becomes a drop, an election timeout becomes a campaign, and a client's action
+// becomes a proposal or a read. It returns false for events that only set up faults, time or clients. In
+// this direct form, most events of a run can be removed.
 func directStep(r *Run, s step) (step, bool) {
 	switch e := s.event.(type) {
 	case core.Tick:
@@ -86,7 +87,7 @@ func duplicateSteps(r *Run) []step {
 		if sent, is := fx.(core.MessageSent); is && sent.Message.ID.Copy > 0 {
 			original := sent.Message.ID
 			original.Copy = 0
-			about, _ := refOf(r.Cluster, original, 0)
+			about, _ := newMessageRef(r.Cluster, original, 0)
 			list = append(list, step{event: core.Duplicate{Msg: original}, message: about})
 		}
 	}

@@ -15,7 +15,8 @@ import (
 type plan struct {
 	config core.Config
 	steps  []step
-	// settles makes the cluster settle after each step; see shrink_settled.go.
+	// settles is set if all Readys, operations and deliveries are processed after each step; see
+	// shrink_settled.go.
 	settles bool
 }
 
@@ -23,22 +24,22 @@ type step struct {
 	event   core.Event
 	message messageRef // the message that the event is about; zero for other events
 
-	// These are the indexes of steps, as they were when the plan was last run.
-	ahead  []int // the steps that sent the messages that message.nth counts
-	causes []int // the event is impossible once all of these are gone
+	// ahead and causes hold indexes of steps, which are valid for the plan as it was last replayed.
+	ahead  []int // the steps that sent the matching messages that are in flight before this step's message
+	causes []int // the steps that enable this one; it becomes impossible if all of them are removed
 }
 
 // messageRef identifies a message in flight without its id.
 type messageRef struct {
 	from, to core.NodeID
 	kind     raftpb.MessageType
-	nth      int // among the messages in flight with the same sender, receiver and type, from 0
+	nth      int // the 0-based position among in-flight messages with the same sender, receiver and type
 }
 
-// refOf returns the reference to a message in flight, and the steps that sent the messages that its nth
-// counts. before is the number of events before the first step. The reference is zero if there is no
-// message with this id.
-func refOf(c *core.Cluster, id core.MsgID, before int) (a messageRef, ahead []int) {
+// newMessageRef returns the reference to a message in flight, and the steps that sent the earlier messages with the
+// same sender, receiver and type. before is the number of events before the first step. The reference is
+// zero if there is no message with this id.
+func newMessageRef(c *core.Cluster, id core.MsgID, before int) (a messageRef, ahead []int) {
 	m, err := c.Message(id)
 	if err != nil {
 		return messageRef{}, nil
@@ -97,8 +98,8 @@ func (s step) eventFor(c *core.Cluster) (core.Event, bool) {
 	panic(fmt.Sprintf("invariant: %v is about a message", s.event))
 }
 
-// isAllowed reports whether a search may do an event that is possible: only leaders send snapshots, see
-// schedule.Chaos.
+// isAllowed reports whether a plan may contain an event. As in schedule.Chaos, only leaders may send
+// snapshots.
 func isAllowed(c *core.Cluster, e core.Event) bool {
 	if send, is := e.(core.SendSnapshot); is {
 		n, err := c.Node(send.Node)
@@ -111,7 +112,7 @@ func isAllowed(c *core.Cluster, e core.Event) bool {
 // events that were done.
 func (p plan) run(s *shrinker) (done plan, reached bool) { return p.play(s, false) }
 
-// play is like run. With atEnd, it does all events, and the goal counts only after the last.
+// play is like run. If atEnd is set, it does all events and checks the goal only after the last one.
 func (p plan) play(s *shrinker, atEnd bool) (done plan, reached bool) {
 	r, err := s.start(p.config)
 	if err != nil {
@@ -122,11 +123,11 @@ func (p plan) play(s *shrinker, atEnd bool) (done plan, reached bool) {
 		return done, true
 	}
 	t := newCauseTracker(r.Cluster.Events())
-	for e := range p.eventsIn(r.Cluster) {
+	for e := range p.resolvedEvents(r.Cluster) {
 		next := step{event: e, causes: t.causes(r.Cluster, e)}
-		next.message, next.ahead = refOf(r.Cluster, core.MessageOf(e), t.before)
+		next.message, next.ahead = newMessageRef(r.Cluster, core.MessageOf(e), t.priorEvents)
 		err := r.do(e)
-		failsAsWanted := machineFailure(err) != nil && s.goal(r) // see machine_failure.go
+		failsAsWanted := machineFailure(err) != nil && s.goal(r) // the goal can be a state machine's failure; see machine_failure.go
 		if err != nil && !failsAsWanted {
 			continue
 		}
@@ -139,8 +140,9 @@ func (p plan) play(s *shrinker, atEnd bool) (done plan, reached bool) {
 	return done, (r.checkSkippedAnswers() || atEnd) && s.goal(r)
 }
 
-// eventsIn yields the plan's allowed events. The caller must do each in the cluster before it takes the next.
-func (p plan) eventsIn(c *core.Cluster) iter.Seq[core.Event] {
+// resolvedEvents yields the plan's events with their message ids resolved in c, and skips those that are not
+// allowed. The caller must apply each event to c before it takes the next.
+func (p plan) resolvedEvents(c *core.Cluster) iter.Seq[core.Event] {
 	return func(yield func(core.Event) bool) {
 		for _, each := range p.steps {
 			if e, possible := each.eventFor(c); possible && isAllowed(c, e) && !yield(e) {
@@ -155,7 +157,8 @@ func (p plan) eventsIn(c *core.Cluster) iter.Seq[core.Event] {
 	}
 }
 
-// withDependants returns count steps from first on, and all later steps that depend on them.
+// withDependants returns the set of step indexes from first to first+count-1, together with all later steps
+// that depend on them.
 func (p plan) withDependants(first, count int) map[int]bool {
 	gone := map[int]bool{}
 	for i := range count {
@@ -175,8 +178,8 @@ func (p plan) withDependants(first, count int) map[int]bool {
 	return gone
 }
 
-// without returns the plan without some steps. Messages that they sent are not counted in the
-// references to others.
+// without returns the plan without the steps in gone. It adjusts the remaining message references for the
+// messages that those steps sent.
 func (p plan) without(gone map[int]bool) plan {
 	out := plan{config: p.config, steps: make([]step, 0, len(p.steps))}
 	for i, s := range p.steps {
@@ -193,8 +196,8 @@ func (p plan) without(gone map[int]bool) plan {
 	return out
 }
 
-// withoutForwarding returns the plan with proposals to the leaders instead of those that followers
-// forwarded to them.
+// withoutForwarding returns the plan with each forwarded proposal replaced by one that is made directly at
+// the leader.
 func (p plan) withoutForwarding() plan {
 	forwarded := func(s step) bool {
 		_, arrives := s.event.(core.Deliver)
@@ -220,8 +223,7 @@ func (p plan) withoutForwarding() plan {
 	return out
 }
 
-// withoutBreaks returns the plan with drivers that break no rule. It returns false if the plan has no
-// breaks.
+// withoutBreaks returns the plan with all breaks switched off. It returns false if the plan had none.
 func (p plan) withoutBreaks() (plan, bool) {
 	out := plan{config: p.config, steps: slices.Clone(p.steps)}
 	broken := p.config.Options.Breaks != 0

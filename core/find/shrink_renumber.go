@@ -6,8 +6,8 @@ import (
 	"glassraft/core"
 )
 
-// renumbered returns the plan with other numbers for its nodes. Events on a node whose new
-// number is 0 are left out.
+// renumbered returns the plan with each node id mapped through the function to. Nodes that map to 0 are
+// removed, together with their events.
 func (p plan) renumbered(to func(core.NodeID) core.NodeID) plan {
 	out := plan{config: p.config}
 	next := core.NodeID(1) // the old id of the next node that is added
@@ -56,8 +56,8 @@ func renumberIDs(list []core.NodeID, to func(core.NodeID) core.NodeID) []core.No
 	return out
 }
 
-// renumberEvent returns an event with other numbers for its nodes. It returns false if one of them is
-// 0.
+// renumberEvent returns an event with its node ids mapped through the function to. It returns false if one
+// of them maps to 0.
 func renumberEvent(e core.Event, to func(core.NodeID) core.NodeID) (core.Event, bool) {
 	id := to(core.NodeOf(e))
 	peer := core.NodeID(1)

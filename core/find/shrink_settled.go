@@ -2,11 +2,12 @@ package find
 
 import "glassraft/core"
 
-// Removing events can't untangle a run in which each one depends on the order of the others. So the shrinker also keeps
-// only what a person would do, such as campaigns, requests and crashes, and lets the cluster settle after each of these.
+// Removing events does not help if each one depends on the exact order of the others. So the shrinker also
+// tries a "settled" plan. It keeps only external inputs, such as campaigns, requests and crashes, and
+// processes all Readys, operations and deliveries after each of them.
 
-// settledShrinkMin is the minimum number of events for shrinkSettled. Shorter runs are easy to follow as
-// they are.
+// settledShrinkMin is the number of events below which shrinkSettled is skipped. Shorter runs are easy to
+// follow as they are.
 const settledShrinkMin = 20
 
 // shrinkSettled shrinks each settled variant of the run that still reaches the goal, and keeps the
@@ -27,8 +28,8 @@ func (s *shrinker) shrinkSettled() {
 	}
 }
 
-// settledVariants returns the settled plan with its own voters, and with each of them as the only
-// voter.
+// settledVariants returns the settled plan, followed by one variant for each voter in which that node is
+// the only voter.
 func (p plan) settledVariants() []plan {
 	list := []plan{p.settled()}
 	add, _ := p.steps[0].event.(core.AddNodes)
@@ -45,7 +46,8 @@ func (p plan) settledVariants() []plan {
 	return list
 }
 
-// settled returns the plan without the routine work of nodes and network. Instead, the cluster settles after each event.
+// settled returns the plan without its Readys, operations and message events. Instead, the cluster
+// processes all pending work after each remaining step.
 func (p plan) settled() plan {
 	out := plan{config: p.config, settles: true}
 	for _, s := range p.steps {
@@ -60,7 +62,8 @@ func (p plan) settled() plan {
 	return out
 }
 
-// settleEventsMax limits the events in which a cluster settles. A cluster with a broken driver may never do so.
+// settleEventsMax limits the events that are processed after each step of a settled plan. A cluster with a
+// broken driver may never run out of work.
 const settleEventsMax = 200
 
 // nextRoutineEvent returns the next Ready, operation or delivery in a cluster, or nil if it has

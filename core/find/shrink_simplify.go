@@ -8,7 +8,7 @@ import (
 	"glassraft/core"
 )
 
-// simplify tries to make the configuration, the nodes and each event simpler.
+// simplify tries to make the configuration and each event simpler.
 func (s *shrinker) simplify() bool {
 	changed := s.initial == nil && s.simplifyConfig()
 	for i := 0; i < len(s.best.steps); i++ {
@@ -57,7 +57,8 @@ func (s *shrinker) simplifyConfig() bool {
 	return false
 }
 
-// simplifyNodes tries to leave out nodes, most of them first, and to swap their numbers.
+// simplifyNodes tries to remove nodes, starting with the largest subsets, and then to swap the ids of each
+// pair of nodes.
 func (s *shrinker) simplifyNodes() bool {
 	changed := false
 	count := core.NodeID(0)
@@ -66,9 +67,9 @@ func (s *shrinker) simplifyNodes() bool {
 			count += core.NodeID(add.Count)
 		}
 	}
-	const allMax = 6 // with more nodes, leave out only one at a time
+	const subsetNodesMax = 6 // in larger clusters, remove only one node at a time
 	for out := count - 1; out > 0 && !changed; out-- {
-		if out > 1 && count > allMax {
+		if out > 1 && count > subsetNodesMax {
 			continue
 		}
 		for set := uint64(1); set < 1<<count && !changed; set++ {
@@ -123,8 +124,8 @@ func simplerEvents(e core.Event) []core.Event {
 	return nil
 }
 
-// withOneVoter returns the same nodes with only one voter, which needs no votes and no answers. The
-// others are learners.
+// withOneVoter returns one variant of an AddNodes event for each voter, in which that node is the only
+// voter and the others are learners. A single voter needs no messages to win an election or to commit.
 func withOneVoter(e core.AddNodes) []core.Event {
 	if len(e.Voters) < 2 {
 		return nil
@@ -140,8 +141,8 @@ func withOneVoter(e core.AddNodes) []core.Event {
 	return list
 }
 
-// simplerChanges returns the change with a learner instead of a voter, without one of its operations,
-// and without its details.
+// simplerChanges returns simpler variants of a configuration change: with one operation turned into adding
+// a learner, with one operation removed, and with default options.
 func simplerChanges(e core.ProposeConfChange) []core.Event {
 	var list []core.Event
 	operations := strings.Fields(e.Change.Changes)

@@ -30,7 +30,7 @@ func Way(config core.Config, events []core.Event) ([]core.Event, error) {
 			return nil, err
 		}
 	}
-	same, unusual := goalOfChange(latestChanges(r)[0]), findAnomalies(r)
+	same, unusual := goalForChange(latestChanges(r)[0]), findAnomalies(r)
 	s := shrinker{ctx: context.Background(), goal: func(r *Run) bool { return same(r) && findAnomalies(r).includes(unusual) }, initial: w.initial}
 	err = s.minimise(config, events[first:])
 	return slices.Concat(events[:first], s.best.events()), err
@@ -60,15 +60,15 @@ func (r anomalies) includes(other anomalies) bool {
 	return r.extraLeaders >= other.extraLeaders && !slices.ContainsFunc(other.violated, func(p check.Property) bool { return !slices.Contains(r.violated, p) })
 }
 
-// change is one thing that an event did to a node.
+// change describes one effect of an event on a node, in a form that can be compared across runs.
 type change struct {
 	priority int // lower is more important
 	node     core.NodeID
 	to       any
 }
 
-// goalOfChange returns the goal that the latest event made this change.
-func goalOfChange(c change) Goal {
+// goalForChange returns a goal that holds if a run's latest event made the given change.
+func goalForChange(c change) Goal {
 	return func(r *Run) bool { return r.Event != nil && slices.Contains(latestChanges(r), c) }
 }
 

@@ -61,7 +61,7 @@ func (w World) Branch(goal Goal, found Found) ([]core.Event, error) {
 	return s.best.events(), err
 }
 
-// replayEvents returns the events of a run up to where it reaches its goal, without those of Begin.
+// replayEvents replays a run until it reaches its goal, and returns its events without those of Begin.
 func (w World) replayEvents(found Found) ([]core.Event, error) {
 	var events []core.Event
 	err := w.Play(found.Seed, func(r *Run) bool {

@@ -10,11 +10,11 @@ import (
 	"glassraft/fsm"
 )
 
-// World configures random runs: their cluster, their workload and their faults. Each run draws from its
-// seed everything in its cluster, and one value of each list below. Runs with different mixes of faults
-// find more than runs that all have the same mix (swarm testing).
+// World configures random runs: their cluster, their workload and their faults. A run's seed determines all
+// random choices in its cluster, and selects one value from each list below. Runs with different mixes of
+// faults find more than runs that all have the same mix (swarm testing).
 type World struct {
-	Config core.Config // Seed has no effect without Begin
+	Config core.Config // Config.Seed is ignored unless Begin is set
 	// Begin holds the first events of every run, to search from a given state. Clients and Options then
 	// have no effect. If it is empty, runs start with Nodes new nodes and Clients clients.
 	Begin []core.Event
@@ -32,18 +32,19 @@ type World struct {
 	Surprises []uint64
 	// Steady leaves out surprises that change the membership.
 	Steady bool
-	// CompactAfter is as in schedule.Options.
+	// CompactAfter lists values for schedule.Options.CompactAfter.
 	CompactAfter []core.Index
 
 	Events int // the number of events in each run, after those of Begin
 
-	// Options of all nodes; empty: those of Config.
+	// Options lists sets of node options. Each run uses one set for all its nodes; if the list is empty, it
+	// uses Config.Options.
 	Options []core.Options
 
 	// Requests are proposed to the nodes, one in about twenty events. A state machine of your own
 	// may need some, because clients send only the commands of fsm.KV.
 	Requests []string
-	// Machine returns a new, empty state machine; nil: the one that Config names.
+	// Machine returns a new, empty state machine. If it is nil, Config.Machine selects a built-in one.
 	Machine func() fsm.StateMachine
 
 	initial *Run // the run after the events of Begin, which each run clones; nil until withInitialRun
@@ -64,8 +65,8 @@ func Usual() World {
 	}
 }
 
-// After returns the world with runs that continue from the current position of a history. If the
-// history has no clients and the world no Requests, it adds some.
+// After returns a copy of the world whose runs continue from the current position of a history. If the
+// history has no clients and the world has no Requests, it adds a few default requests.
 func (w World) After(h *history.History) World {
 	c := h.Cluster()
 	w.Config, w.Begin, w.Nodes, w.initial = h.Config(), h.Events(), len(c.Nodes()), nil
@@ -75,7 +76,7 @@ func (w World) After(h *history.History) World {
 	return w
 }
 
-// Validate returns an error if no run can begin like this.
+// Validate returns an error if the world's settings are invalid.
 func (w World) Validate() error {
 	switch {
 	case w.Nodes < 1 || w.Nodes > core.NodesMax:
@@ -116,17 +117,18 @@ const (
 	drawSlowApply
 )
 
-// pick draws an item of a list; the zero value if it is empty.
-func pick[T any](seed, what uint64, list []T) (item T) {
+// pick returns a pseudo-random item of a list, or the zero value if the list is empty. stream is one of the
+// draw constants.
+func pick[T any](seed, stream uint64, list []T) (item T) {
 	if len(list) > 0 {
-		item = list[core.Draw(seed, what, 0, 0)%uint64(len(list))]
+		item = list[core.Draw(seed, stream, 0, 0)%uint64(len(list))]
 	}
 	return item
 }
 
-// Play does the run with a seed and calls after for each event, until that returns false. It
-// calls after only once for all events of Begin, without an event. It ends early if nothing can
-// happen any more, or if it reaches a limit of the engine.
+// Play executes the run with the given seed, and calls the function after following each event, until it
+// returns false. The events of Begin get a single call, in which Run.Event is nil. The run ends early if no
+// event is possible, or if it reaches a limit of the engine.
 func (w World) Play(seed uint64, after func(*Run) bool) error {
 	r, goesOn, err := w.start(seed, after)
 	if err != nil || !goesOn {
@@ -140,7 +142,7 @@ func (w World) Play(seed uint64, after func(*Run) bool) error {
 		}
 		err := r.do(e)
 		if errors.Is(err, core.ErrLimit) {
-			return nil // such as too many messages to a node that has been paused for long
+			return nil // for example, too many messages are waiting for a paused node
 		}
 		if err != nil {
 			return err
@@ -152,7 +154,8 @@ func (w World) Play(seed uint64, after func(*Run) bool) error {
 	return nil
 }
 
-// start returns the run with a seed after its first events. It returns false if after has ended it.
+// start creates the run with the given seed and does its initial events. It returns false if the callback
+// after stopped the run.
 func (w World) start(seed uint64, after func(*Run) bool) (*Run, bool, error) {
 	if len(w.Begin) > 0 {
 		w, err := w.withInitialRun()
@@ -255,13 +258,14 @@ func (w World) eventGenerator(seed uint64) func(*core.Cluster) (core.Event, bool
 				return e, ok
 			}
 		}
-		// A node that comes back at once, before the others have moved on, does the most harm.
+		// Restart crashed nodes quickly: that exposes the most bugs, because the others have not moved on
+		// yet.
 		const restartOneIn = 8
-		if id := firstDown(c); id != 0 && oneIn > 0 && core.Draw(seed, drawInjectNow, at, 1)%restartOneIn == 0 {
+		if id := firstDownNode(c); id != 0 && oneIn > 0 && core.Draw(seed, drawInjectNow, at, 1)%restartOneIn == 0 {
 			return core.Restart{Node: id}, true
 		}
-		const overtakeOneIn = 4
-		if slowApply && core.Draw(seed, drawInjectNow, at, 2)%overtakeOneIn == 0 {
+		const steerOneIn = 4
+		if slowApply && core.Draw(seed, drawInjectNow, at, 2)%steerOneIn == 0 {
 			if e := steerToSnapshotRace(c, newDraw(core.Draw(seed, drawFault, at, 1))); e != nil {
 				return e, true
 			}
