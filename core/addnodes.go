@@ -66,7 +66,7 @@ func (c *Cluster) addNodes(e AddNodes) error {
 	return nil
 }
 
-// initialSnapshot returns the snapshot on the disks of nodes that start at an index.
+// initialSnapshot returns the snapshot that new nodes start with if AddNodes.Index is set.
 func (c *Cluster) initialSnapshot(e AddNodes, membership Membership) (*raftpb.Snapshot, error) {
 	machine, method, last := c.newMachine(), MachineApply, LogID{Term: 1, Index: e.Index}
 	var response Response
@@ -108,7 +108,7 @@ func (c *Cluster) validateAddNodes(e AddNodes, options Options) error {
 		}
 		switch {
 		case id == 0 || id > NodesMax:
-			return argumentErrorf(argument, "%w: %v (legal: %s)", ErrNoSuchNode, id, rangeText("S", NodesMax))
+			return argumentErrorf(argument, "%w: %v (legal: %s)", ErrNoSuchNode, id, idRangeText("S", NodesMax))
 		case slices.Contains(named[:i], id):
 			return argumentErrorf(argument, "%w: %v is named twice", ErrMalformed, id)
 		}

@@ -1,8 +1,8 @@
 package core
 
-// Scripts, links and saved runs omit settings that have the values below, and must open as
-// the same run in ten years. So these values never change. A new option gets the value that
-// keeps the engine's earlier behaviour.
+// Scripts, links and saved runs omit settings that have the values below, and every later
+// release must load them as the same run. So these values must never change. A new option
+// gets the value that keeps the engine's earlier behaviour.
 
 // BaseConfig returns the baseline configuration: scripts and saved runs list only the
 // settings that differ from it. Its election timeouts are those of the Raft paper (§5.2,

@@ -31,10 +31,10 @@ const (
 var breakTexts = [breakCount]struct {
 	name   string
 	does   string // what the driver does wrong; completes "the driver ..."
-	traced string // the wording of does in traces and script outputs, which never changes; if empty, does is used
+	traced string // replaces the field does in traces and script outputs, whose text must not change; empty: no replacement
 	rule   string // what the library requires of a driver instead
-	source string // where the library's source says so
-	needs  string // the option without which it has no effect; may be empty
+	source string // where the library's source states the rule
+	needs  string // the option that the break needs to have an effect; may be empty
 }{
 	BreakVoteNotPersisted: {
 		name:   "vote-not-persisted",
@@ -128,7 +128,7 @@ var breakTexts = [breakCount]struct {
 // AllBreaks returns all breaks, in the order of their constants.
 func AllBreaks() []Break { return enumValues(breakCount) }
 
-// String returns the name: "vote-not-persisted".
+// String returns the break's name, such as "vote-not-persisted".
 func (b Break) String() string { return breakTexts[b].name }
 
 // Does returns what the driver does wrong. The text completes a sentence that starts with
@@ -144,7 +144,7 @@ func (b Break) Source() string { return breakTexts[b].source }
 // Breaks is a set of breaks. The zero value is a correct driver.
 type Breaks uint16
 
-// BreaksOf returns the set of these breaks.
+// BreaksOf returns the set that contains the given breaks.
 func BreaksOf(list ...Break) Breaks {
 	var s Breaks
 	for _, b := range list {
@@ -167,12 +167,13 @@ func (s Breaks) List() []Break {
 	return list
 }
 
-const noBreaks = "none"
+const noBreaksText = "none"
 
-// String returns "vote-not-persisted,hard-state-first", or "none".
+// String returns the names separated by commas, such as
+// "vote-not-persisted,hard-state-first", or "none" for the empty set.
 func (s Breaks) String() string {
 	if s == 0 {
-		return noBreaks
+		return noBreaksText
 	}
 	return joinBreaks(s.List(), ",")
 }
@@ -188,7 +189,7 @@ func joinBreaks(list []Break, separator string) string {
 // ParseBreaks is the inverse of Breaks.String, but accepts the names in any order. It
 // returns ErrMalformed if a name is unknown.
 func ParseBreaks(text string) (Breaks, error) {
-	if text == noBreaks {
+	if text == noBreaksText {
 		return 0, nil
 	}
 	var s Breaks
@@ -202,13 +203,13 @@ func ParseBreaks(text string) (Breaks, error) {
 	return s, nil
 }
 
-// breakNames returns the legal names, for errors.
+// breakNames lists the valid names of breaks, for error messages.
 func breakNames() string {
-	return noBreaks + ", or with commas between them " + joinBreaks(AllBreaks(), ", ")
+	return noBreaksText + ", or with commas between them " + joinBreaks(AllBreaks(), ", ")
 }
 
-// validate returns ErrConfig if a break lacks the option without which it has no effect.
-// Otherwise users would wait for a bug that never occurs.
+// validate returns ErrConfig if a break needs an option that is not set. Such a break would
+// have no effect, and users would wait in vain for the bug.
 func (s Breaks) validate(o Options) error {
 	given := map[string]bool{"": true, "async-storage-writes": o.AsyncStorageWrites, "durable-machine": o.DurableMachine}
 	if s >= 1<<breakCount {

@@ -20,7 +20,7 @@ func (n *Node) hasBreak(b Break) bool { return n.config.Options.Breaks.Has(b) }
 // reportBreak records that a deliberate bug has just taken effect.
 func (n *Node) reportBreak(b Break) { n.emit(ContractBroken{Node: n.id, Break: b}) }
 
-// disableBreaks disables the breaks of all drivers. It must come before the first node.
+// disableBreaks disables the breaks of all drivers. It returns an error if the cluster already has nodes.
 func (c *Cluster) disableBreaks() error {
 	switch {
 	case len(c.nodes) > 0:
@@ -48,8 +48,8 @@ func (n *Node) writesHardStateFirst(w diskWrite) bool {
 }
 
 // splitEarlyResponses splits a MsgStorageAppend into the responses that the driver sends before the
-// write is done (BreakAcknowledgedBeforeWrite), and the message with the remaining
-// responses. Even this buggy driver holds back raft's own response to a snapshot, because
+// write is done (BreakAcknowledgedBeforeWrite), and the message with the remaining responses. While
+// a snapshot is being written, even this buggy driver holds back the MsgStorageAppendResp, because
 // raft must not look for a snapshot that is not on disk yet.
 func (n *Node) splitEarlyResponses(m *raftpb.Message) (early []*raftpb.Message, rest *raftpb.Message) {
 	if !n.hasBreak(BreakAcknowledgedBeforeWrite) || writeFromMessage(m).records() == 0 {
@@ -87,7 +87,7 @@ func (n *Node) swapResponses() {
 // that it reports to raft. Without a break, both equal applied. It also sets reapplyUpTo.
 func (n *Node) appliedAtRestart(applied Index) (assumed, reported Index) {
 	first, err := n.store.FirstIndex()
-	must(err)
+	panicOnStorageError(err)
 	n.reapplyUpTo = 0
 	switch {
 	case n.hasBreak(BreakAppliedUnset) && applied >= Index(first):
@@ -104,7 +104,7 @@ func (n *Node) appliedAtRestart(applied Index) (assumed, reported Index) {
 // handleStartPanic turns a panic of the library during a restart into an effect if the node has
 // breaks, because that panic is what users want to see. Otherwise it returns err.
 func (n *Node) handleStartPanic(err error) error {
-	var p startPanic
+	var p startupPanicError
 	if n.config.Options.Breaks == 0 || !errors.As(err, &p) {
 		return err
 	}
@@ -145,14 +145,14 @@ func (n *Node) initialMembership() Membership {
 }
 
 // propagateMutation copies what the receiver's raft wrote into a delivered message to the
-// duplicates that are still in flight. With shared pointers they would be one message.
-// Here each duplicate is replaced instead, so that effects, frames and clones that refer
-// to it do not change. A duplicate that would return to its sender is left alone, because
-// Message.Local gives such messages another meaning.
+// duplicates that are still in flight. This imitates a network whose duplicates share one
+// pointer. Each duplicate is replaced rather than modified, so that effects, frames and
+// clones that refer to it do not change. A duplicate that would be addressed to its own
+// sender is left alone, because it would look like a thread's response (Message.Local).
 //
-// This alone breaks no guarantee of Raft: the duplicates go to another node
-// (raft.stepFollower), or ask for an empty entry instead of a configuration change
-// (raft.stepLeader).
+// The mutation alone violates no guarantee of Raft: a changed duplicate only goes to
+// another node (raft.stepFollower), or proposes an empty entry instead of a configuration
+// change (raft.stepLeader).
 func (c *Cluster) propagateMutation(to *Node, m *Message, stepped *raftpb.Message) {
 	if m.To() == NodeID(stepped.GetTo()) && slices.Equal(m.Raft.GetEntries(), stepped.GetEntries()) {
 		return

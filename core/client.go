@@ -8,11 +8,11 @@ import (
 
 // ClientOptions configure a simulated client.
 type ClientOptions struct {
-	Operations int      // the client stops after this many; 0: never
+	Operations int      // the client stops after this many operations; 0: it never stops
 	Think      Time     // longest pause between two operations, in addition to 1 ms
-	Timeout    Time     // how long it waits for an answer
-	Attempts   int      // how often it tries an operation before it gives up
-	Keys       int      // number of keys that it uses: a, b, ...
+	Timeout    Time     // how long the client waits for an answer
+	Attempts   int      // how often the client tries an operation before it gives up
+	Keys       int      // number of keys that the client uses: a, b, ...
 	Reads      Permille // fraction of operations that are reads through ReadIndex
 }
 
@@ -50,19 +50,19 @@ type Client struct {
 	seed    uint64
 	options ClientOptions
 
-	target NodeID // the node that it sends requests to
-	due    Time   // when it acts next or stops waiting
-	done   bool   // it has finished all operations
+	target NodeID // the node that the client sends requests to
+	due    Time   // when the client takes its next step or times out
+	done   bool   // true once the client has finished all its operations
 
 	// The current operation.
 	op         uint32 // number of the operation, from 1
-	sequence   uint64 // sequence number in its session; reads have none
-	inProgress bool   // an operation is in progress
+	sequence   uint64 // sequence number of the latest write in the client's session; reads do not count
+	inProgress bool   // false between operations
 	read       bool
-	request    string   // a key, or a command with its session
-	attempt    int      // from 1
-	handle     HandleID // of this attempt, while the client waits; Seq is 0 if the node is frozen and did not take the request
-	inDoubt    bool     // an earlier attempt may have taken effect
+	request    string   // the key for a read; otherwise a command with its session prefix
+	attempt    int      // number of the current attempt, from 1
+	handle     HandleID // the request that the client waits for; Seq is 0 if the node is frozen and did not accept it
+	inDoubt    bool     // true if an earlier attempt may have taken effect
 }
 
 func (cl *Client) ID() ClientID { return cl.id }
@@ -80,7 +80,7 @@ func (cl *Client) Operation() (op uint32, request string, read, underWay bool) {
 }
 
 // Waiting returns the request whose answer the client is waiting for; false if there is
-// none. A request to a frozen node has no number, because the node did not take it.
+// none. For a request to a frozen node, Seq is 0, because the node did not accept it.
 func (cl *Client) Waiting() (HandleID, bool) { return cl.handle, cl.isWaiting() }
 
 // Attempt returns the number of attempts at the current operation so far.
@@ -89,40 +89,40 @@ func (cl *Client) Attempt() int { return cl.attempt }
 // isWaiting reports whether the client waits for an answer to the current attempt.
 func (cl *Client) isWaiting() bool { return cl.handle.Node != 0 }
 
-func (cl *Client) randomBelow(what, bound uint64) uint64 {
-	return draw(cl.seed, drawClient, uint64(cl.id), uint64(cl.op), what) % bound
+func (cl *Client) randomBelow(purpose, bound uint64) uint64 {
+	return randomBits(cl.seed, purposeClient, uint64(cl.id), uint64(cl.op), purpose) % bound
 }
 
-// The random choices that a client makes for each operation.
+// These purposes keep the random numbers that a client draws for one operation independent of each other.
 const (
-	drawThink uint64 = iota
-	drawRead
-	drawKey
-	drawCommand
-	drawTarget
+	purposeThinkTime uint64 = iota
+	purposeReadOrWrite
+	purposeKey
+	purposeCommand
+	purposeTarget
 )
 
 // startOperation starts the next operation.
 func (cl *Client) startOperation(nodes int) {
 	cl.op++
 	cl.inProgress, cl.attempt, cl.inDoubt = true, 0, false
-	key := string(rune('a' + cl.randomBelow(drawKey, uint64(cl.options.Keys))))
-	cl.read = cl.randomBelow(drawRead, 1000) < uint64(cl.options.Reads)
+	key := string(rune('a' + cl.randomBelow(purposeKey, uint64(cl.options.Keys))))
+	cl.read = cl.randomBelow(purposeReadOrWrite, 1000) < uint64(cl.options.Reads)
 	cl.request = key
 	if !cl.read {
 		cl.sequence++
 		cl.request = "@" + cl.id.String() + "/" + strconv.FormatUint(cl.sequence, 10) + " " + cl.randomCommand(key)
 	}
-	cl.target = cmp.Or(cl.target, NodeID(cl.randomBelow(drawTarget, uint64(nodes))+1))
+	cl.target = cmp.Or(cl.target, NodeID(cl.randomBelow(purposeTarget, uint64(nodes))+1))
 }
 
-// randomCommand returns the command of a write. Most commands set or append, because that is
-// visible. Values contain the operation's number, so that viewers can see where they come
-// from. cas expects the value that the client may have set just before, so that it
-// sometimes succeeds.
+// randomCommand returns the command of a write. Most commands are a set or an append,
+// because their results are easy to see. Values contain the operation's number, so that
+// viewers can see where they come from. cas expects the value that the client may have set
+// just before, so that it sometimes succeeds.
 func (cl *Client) randomCommand(key string) string {
 	value := cl.id.String() + "." + strconv.FormatUint(uint64(cl.op), 10)
-	switch cl.randomBelow(drawCommand, 8) {
+	switch cl.randomBelow(purposeCommand, 8) {
 	case 0, 1, 2:
 		return "append " + key + " ," + value
 	case 3:
@@ -160,7 +160,7 @@ func (cl *Client) scheduleNextOperation(now Time) {
 	cl.done = cl.options.Operations > 0 && cl.op >= uint32(cl.options.Operations)
 	// Wait at least 1 ms, so that time advances even for a client without think time
 	// whose requests are refused.
-	cl.due = now + Millisecond + Time(cl.randomBelow(drawThink, uint64(cl.options.Think)+1))
+	cl.due = now + Millisecond + Time(cl.randomBelow(purposeThinkTime, uint64(cl.options.Think)+1))
 }
 
 // Clients returns the clients in the order of their ids. The caller must not change them.
@@ -169,7 +169,7 @@ func (c *Cluster) Clients() []*Client { return c.clients }
 // Client returns a client, or ErrNoSuchClient. The caller must not change it.
 func (c *Cluster) Client(id ClientID) (*Client, error) {
 	if id == 0 || int(id) > len(c.clients) {
-		return nil, fmt.Errorf("%w: %v (legal: %s)", ErrNoSuchClient, id, rangeText("c", len(c.clients)))
+		return nil, fmt.Errorf("%w: %v (legal: %s)", ErrNoSuchClient, id, idRangeText("c", len(c.clients)))
 	}
 	return c.clients[id-1], nil
 }
@@ -209,7 +209,7 @@ func (c *Cluster) sendAttempt(cl *Client) {
 	cl.attempt++
 	sent := ClientSent{Client: cl.id, Op: cl.op, Attempt: cl.attempt, Node: cl.target, Read: cl.read, Request: cl.request}
 	n := c.nodes[cl.target-1]
-	// ClientSent comes before the node's effects, which its request causes.
+	// Add the ClientSent effect now, so that it precedes the effects of the request on the node.
 	mark := len(c.effects)
 	c.effects = append(c.effects, sent)
 	var h *Handle
@@ -256,7 +256,7 @@ func (c *Cluster) endAttempt(cl *Client, r Result) {
 	// An unanswered read has no effect, so it is never in doubt.
 	cl.inDoubt = cl.inDoubt || (r.Outcome == InDoubt && !cl.read)
 	if r.Outcome != Answered && cl.attempt < cl.options.Attempts {
-		// about one round trip
+		// The pause after the first attempt is about one round trip.
 		const pause = 20 * Millisecond
 		cl.due = c.now + min(pause*Time(cl.attempt), cl.options.Timeout)
 		return

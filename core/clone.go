@@ -24,8 +24,7 @@ func (c *Cluster) Clone() (*Cluster, error) {
 	if err := raftstate.CheckLayout(); err != nil {
 		return nil, err
 	}
-	// Copy all fields first, so that plain values need no code of their own. Then replace
-	// what must not be shared.
+	// Start with a shallow copy, then replace the fields that must not be shared.
 	c2 := new(Cluster)
 	*c2 = *c
 	c2.effects, c2.trace = nil, nil
@@ -44,8 +43,8 @@ func (c *Cluster) Clone() (*Cluster, error) {
 	return c2, nil
 }
 
-// clone returns a copy that shares the messages, which are immutable. The caller must
-// replace now, events, nodes and out.
+// clone returns a copy that shares the messages, which are immutable. The caller must point
+// the fields now, events, nodes and out to the new cluster.
 func (s *simNetwork) clone() simNetwork {
 	s2 := *s
 	s2.inFlight = slices.Clone(s.inFlight)
@@ -108,9 +107,9 @@ func cloneAll[T any](list []*T) []*T {
 	return copies
 }
 
-// cloneMachine returns a copy of a state machine that has applied the entries up to index:
-// through fsm.Cloner if it has that method for its own type, otherwise through a snapshot.
-// For nil it returns nil.
+// cloneMachine returns a copy of a state machine that has applied the entries up to index,
+// or nil if original is nil. It uses the machine's Clone method (fsm.Cloner) if that
+// returns the same type, and otherwise a snapshot.
 func (n *Node) cloneMachine(original fsm.StateMachine, index Index) (fsm.StateMachine, error) {
 	if original == nil {
 		return nil, nil

@@ -78,14 +78,14 @@ func equalContents(a, b reflect.Value) bool {
 // contentOf returns everything on a disk, as text.
 func contentOf(store *memstore.Store) string {
 	hard, _, err := store.InitialState()
-	must(err)
+	panicOnStorageError(err)
 	snapshot, err := store.Snapshot()
-	must(err)
+	panicOnStorageError(err)
 	purged, last := store.LogState()
 	var entries []*raftpb.Entry
 	if purged != last {
 		entries, err = store.Entries(uint64(purged.Index)+1, uint64(last.Index)+1, math.MaxUint64)
-		must(err)
+		panicOnStorageError(err)
 	}
 	return fmt.Sprint(hard, snapshot, purged, entries)
 }

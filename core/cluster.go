@@ -16,13 +16,13 @@ type Cluster struct {
 	newMachine         func() fsm.StateMachine
 	now                Time
 	events             int
-	nodes              []*Node // by id, from 1
+	nodes              []*Node // the element at index i has the id i+1
 	network            simNetwork
-	clients            []*Client  // by id, from 1
-	diskCopies         []DiskCopy // by number, from 1
+	clients            []*Client  // the element at index i has the id i+1
+	diskCopies         []DiskCopy // the element at index i has the number i+1
 	initialMembership  Membership // the configuration of nodes that start with an empty disk
-	formedFromSnapshot bool       // nodes have started from a snapshot, which holds the configuration
-	breaksDisabled     bool       // a Mend event has disabled all breaks
+	formedFromSnapshot bool       // true if nodes were added with an initial snapshot, which holds the configuration
+	breaksDisabled     bool       // true once a Mend event has disabled all breaks
 	effects            Effects
 	trace              func(event []byte) // receives the library's own trace, see TraceLibrary; nil: no trace
 }
@@ -33,8 +33,8 @@ func NewCluster(config Config) (*Cluster, error) {
 	return NewClusterOf(config, config.Machine.newStateMachine)
 }
 
-// NewClusterOf is like NewCluster, but takes the state machine. machine must return a
-// new, empty one at each call.
+// NewClusterOf is like NewCluster, but for a custom state machine. The function machine
+// must return a new, empty state machine at each call.
 func NewClusterOf(config Config, machine func() fsm.StateMachine) (*Cluster, error) {
 	if err := config.Validate(); err != nil {
 		return nil, err
@@ -60,13 +60,13 @@ func (c *Cluster) Nodes() []*Node { return c.nodes }
 // event, histories and checkers would miss the change.
 func (c *Cluster) Node(id NodeID) (*Node, error) {
 	if id == 0 || id > NodeID(len(c.nodes)) {
-		return nil, fmt.Errorf("%w: %v (legal: %s)", ErrNoSuchNode, id, rangeText("S", len(c.nodes)))
+		return nil, fmt.Errorf("%w: %v (legal: %s)", ErrNoSuchNode, id, idRangeText("S", len(c.nodes)))
 	}
 	return c.nodes[id-1], nil
 }
 
-// rangeText returns the range of existing ids for errors: "S1 to S3", or "none yet".
-func rangeText(letter string, n int) string {
+// idRangeText returns the range of existing ids for errors: "S1 to S3", or "none yet".
+func idRangeText(letter string, n int) string {
 	switch n {
 	case 0:
 		return "none yet"
@@ -86,7 +86,7 @@ func (c *Cluster) Message(id MsgID) (*Message, error) { return c.network.find(id
 // event is not possible, Do returns an error and leaves the cluster unchanged.
 func (c *Cluster) Do(e Event) (Effects, error) {
 	c.effects = c.effects[:0]
-	if err := c.do(e); err != nil {
+	if err := c.dispatch(e); err != nil {
 		c.effects = c.effects[:0]
 		return nil, fmt.Errorf("%s: %w", clipToLine(fmt.Sprint(e)), asArgumentError(e, err))
 	}
@@ -103,7 +103,7 @@ func clipToLine(text string) string {
 	return english.ClipBytes(strings.ReplaceAll(text, "\n", " "), bytesMax)
 }
 
-func (c *Cluster) do(e Event) error {
+func (c *Cluster) dispatch(e Event) error {
 	switch e := e.(type) {
 	case AddNodes:
 		return c.addNodes(e)
@@ -211,8 +211,8 @@ func (c *Cluster) tick(e Tick) error {
 	})
 }
 
-// withPeer calls do with a node and one of its peers. argument is the peer's name in the
-// event, for errors.
+// withPeer calls do with a node and one of its peers. argument is the name of the event's
+// argument that holds the peer, for error messages.
 func (c *Cluster) withPeer(id, peer NodeID, argument string, do func(*Node, NodeID) error) error {
 	if _, err := c.Node(peer); err != nil {
 		return ArgumentError{argument, err}
@@ -242,8 +242,8 @@ func (c *Cluster) sendSnapshot(e SendSnapshot) error {
 	return c.withSender(e.Node, func(n *Node) error { return n.SendSnapshot(e.To) })
 }
 
-// runThread does the next operation of one of the node's threads, either when it is due or
-// now.
+// runThread does the next operation of one of the node's threads, and first advances
+// virtual time to the operation's due time unless now is set.
 func (c *Cluster) runThread(id NodeID, applying, now bool) error {
 	return c.withSender(id, func(n *Node) error {
 		write, apply := n.NextOperations()
@@ -290,8 +290,8 @@ func (c *Cluster) withUpdatedClock(id NodeID, do func(*Node) error) error {
 }
 
 // restart starts a node. It drops the responses of the node's threads that are still in
-// flight, because the new raft never asked for them. After Mend, the options cannot break a
-// driver again.
+// flight, because the new raft never asked for them. After a Mend event, it ignores any
+// breaks in the new options.
 func (c *Cluster) restart(e Restart) error {
 	n, err := c.Node(e.Node)
 	if err != nil {

@@ -9,8 +9,8 @@ import (
 	"glassraft/fsm"
 )
 
-// Config is what a run starts with. A Config and a list of events determine the whole
-// run.
+// Config is the initial configuration of a run. A Config and a list of events determine the
+// whole run.
 type Config struct {
 	Seed         uint64  // seeds the timeouts, latencies, losses, write times and clients' operations
 	TickInterval Time    // length of a tick on an accurate clock; 1 ms by default
@@ -20,6 +20,7 @@ type Config struct {
 	Options      Options // for nodes that are added without their own options
 }
 
+// Machine selects one of the built-in state machines.
 type Machine uint8
 
 const (
@@ -53,7 +54,7 @@ type Disk struct {
 // library's names, and those of its driver and state machine.
 type Options struct {
 	ElectionTick    int // shortest election timeout, in ticks
-	ElectionTickTop int // longest election timeout, in ticks; in the library alone it is 2*ElectionTick-1
+	ElectionTickTop int // longest election timeout, in ticks; the library's own value would be 2*ElectionTick-1
 	HeartbeatTick   int // ticks between a leader's heartbeats
 
 	PreVote                     bool
@@ -64,11 +65,11 @@ type Options struct {
 	DisableConfChangeValidation bool // a leader accepts any change; one that cannot be applied takes the node down
 	AsyncStorageWrites          bool // writes and applies are separate operations: AppendThread, ApplyThread
 
-	MaxSizePerMsg             uint64 // bytes of entries in one MsgApp; 0: one entry per message
-	MaxInflightMsgs           int    // unacknowledged MsgApps to one follower
-	MaxInflightBytes          uint64 // bytes of entries in them; 0: no limit, otherwise at least MaxSizePerMsg
-	MaxUncommittedEntriesSize uint64 // bytes; 0: no limit
-	MaxCommittedSizePerReady  uint64 // bytes; 0: MaxSizePerMsg, which must not be 0 then
+	MaxSizePerMsg             uint64 // maximum bytes of entries in one MsgApp; 0: one entry per message
+	MaxInflightMsgs           int    // maximum number of unacknowledged MsgApps to one follower
+	MaxInflightBytes          uint64 // maximum bytes of entries in unacknowledged MsgApps to one follower; 0: no limit, otherwise at least MaxSizePerMsg
+	MaxUncommittedEntriesSize uint64 // maximum bytes of uncommitted entries in a leader's log; 0: no limit
+	MaxCommittedSizePerReady  uint64 // maximum bytes of committed entries in one Ready; 0: use MaxSizePerMsg, which then must not be 0
 
 	// The next three options can imitate the driver of etcd/raft's own interaction tests.
 	// Their defaults follow the library's documentation.
@@ -95,7 +96,7 @@ type Options struct {
 }
 
 // Defaults returns the default configuration of a new run. A later release may change it,
-// because saved runs omit only values that equal BaseConfig.
+// which is safe because saved runs omit only the values that equal those of BaseConfig.
 func Defaults() Config { return BaseConfig() }
 
 // Validate returns ErrConfig, with the field, its value and the legal values, if the
@@ -116,13 +117,13 @@ func (d Disk) Validate() error {
 }
 
 // validateDelayRange returns ErrConfig unless low and high are a legal range of delays.
-func validateDelayRange(what string, low, high Time) error {
+func validateDelayRange(name string, low, high Time) error {
 	if low < 0 || high < low || high > DelayMax {
-		argument := what + "-max-us"
+		argument := name + "-max-us"
 		if low < 0 || low > DelayMax {
-			argument = what + "-min-us"
+			argument = name + "-min-us"
 		}
-		return argumentErrorf(argument, "%w: %s %v to %v (legal: 0ms up to %v, the shortest first)", ErrConfig, what, low, high, DelayMax)
+		return argumentErrorf(argument, "%w: %s %v to %v (legal: 0ms up to %v, the shortest first)", ErrConfig, name, low, high, DelayMax)
 	}
 	return nil
 }
@@ -134,8 +135,8 @@ func validateTickInterval(t Time) error {
 	return nil
 }
 
-// Validate returns ErrConfig, with the field, its value and the legal values, if an
-// option is invalid. raft never refuses options that pass.
+// Validate returns ErrConfig, with the field, its value and the legal values, if an option
+// is invalid. raft accepts all options that pass this check.
 func (o Options) Validate() error {
 	switch {
 	case o.HeartbeatTick < 1:

@@ -113,7 +113,7 @@ func (m Membership) withChange(change raftpb.ConfChangeI) (Membership, error) {
 	return MembershipOf(changer.Tracker.ConfState()), nil
 }
 
-// Equal reports whether both have the same sets, in any order.
+// Equal reports whether both memberships have the same nodes in each set, in any order, and the same AutoLeave.
 func (m Membership) Equal(o Membership) bool {
 	return m.AutoLeave == o.AutoLeave &&
 		sameSet(m.Voters, o.Voters) && sameSet(m.Outgoing, o.Outgoing) &&
@@ -138,9 +138,9 @@ func convertIDs[To, From ~uint64](ids []From) []To {
 type Transition uint8
 
 const (
-	TransitionAuto     Transition = iota // simple if possible, otherwise as TransitionImplicit
-	TransitionImplicit                   // joint; the leader leaves the joint configuration automatically
-	TransitionExplicit                   // joint until a change without operations is proposed
+	TransitionAuto     Transition = iota // no joint configuration if the change allows that; otherwise like TransitionImplicit
+	TransitionImplicit                   // enter a joint configuration, which the leader leaves automatically
+	TransitionExplicit                   // enter a joint configuration, and stay in it until an empty change is proposed
 )
 
 var transitionNames = [...]string{"auto", "implicit", "explicit"}
@@ -155,12 +155,12 @@ func ParseTransition(s string) (Transition, error) {
 // raftpb.ConfChange, which has exactly one operation.
 type ConfChange struct {
 	Transition Transition
-	// Changes holds operations in raft's own notation, separated by spaces: v4 makes node
-	// 4 a voter, l4 makes it a learner, r4 removes it, and u4 updates it. No operations:
-	// leave the joint configuration.
+	// Changes holds operations in raft's own notation, separated by spaces: v4 makes node 4 a
+	// voter, l4 makes it a learner, r4 removes it, and u4 updates it. An empty string means
+	// "leave the joint configuration".
 	Changes string
 	V1      bool
-	Node    BasicNode // travels as the change's Context
+	Node    BasicNode // the node's metadata, stored in the Context field of raft's message
 }
 
 // Raft returns the change in the library's type. It returns ErrMalformed if the

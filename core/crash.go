@@ -8,13 +8,14 @@ import (
 	"glassraft/memstore"
 )
 
-// How nodes stop and start again: crashes, restarts, pauses and wiped disks.
+// This file implements the ways in which nodes stop and start again: crashes, restarts, pauses and wiped disks.
 
-// Crash stops the node, which loses everything that is not on its disk. how says what
-// happens to pending writes, and keep how many records of a torn write stay (CrashTorn). It
-// returns ErrNothingPending if there is no write to tear. It returns ErrOutOfRange if the
-// write has fewer records than keep or must be kept as a whole. It returns ErrDiskHangs if
-// the crash needs a write (CrashClean, CrashTorn) and the disk hangs.
+// Crash stops the node, which loses everything that is not on its disk. The parameter how
+// says what happens to pending writes. For CrashTorn, keep is the number of records that
+// reach the disk. It returns ErrNothingPending if there is no write to tear. It returns
+// ErrOutOfRange if the write has fewer records than keep or must be kept as a whole. It
+// returns ErrDiskHangs if the crash needs a write (CrashClean, CrashTorn) and the disk
+// hangs.
 func (n *Node) Crash(how CrashKind, keep int) error {
 	if n.rn == nil {
 		return fmt.Errorf("%w: %v", ErrNodeDown, n.id)
@@ -23,7 +24,7 @@ func (n *Node) Crash(how CrashKind, keep int) error {
 		return err
 	}
 	n.emit(NodeCrashed{Node: n.id, How: how})
-	defer n.afterInput() // the disk may refuse a write
+	defer n.afterInput() // recovers if the disk rejects one of the writes below
 	switch how {
 	case CrashClean:
 		n.finishPending()
@@ -134,8 +135,8 @@ func (n *Node) finishPending() {
 	}
 }
 
-// Restart starts the node from its disk. now is the time on its clock. It returns ErrNodeUp
-// if the node is up, and ErrConfig if the library cannot start from this disk.
+// Restart starts the node from its disk. It sets the node's clock to now. It returns
+// ErrNodeUp if the node is up, and ErrConfig if the library cannot start from this disk.
 func (n *Node) Restart(now Time) error { return n.RestartWith(now, OptionChanges{}) }
 
 // RestartWith is like Restart, but changes some options permanently, as a rolling upgrade
@@ -145,12 +146,12 @@ func (n *Node) RestartWith(now Time, changes OptionChanges) error {
 	if n.rn != nil {
 		return fmt.Errorf("%w: %v", ErrNodeUp, n.id)
 	}
-	why, options, durable := n.downReason, n.config.Options, n.durable
+	reason, options, durable := n.downReason, n.config.Options, n.durable
 	if err := n.setOptions(changes); err != nil {
 		return err
 	}
 	if err := n.start(true); err != nil {
-		n.downReason = why
+		n.downReason = reason
 		if err := n.handleStartPanic(err); err != nil {
 			n.config.Options, n.durable = options, durable
 			return err
@@ -158,21 +159,21 @@ func (n *Node) RestartWith(now Time, changes OptionChanges) error {
 		return nil
 	}
 	n.clock = now
-	n.saveCommit()
+	n.saveRaisedCommit()
 	n.emit(NodeRestarted{Node: n.id, Applied: n.applied, Durable: n.durable.machine != nil})
 	n.durable = durableMachine{}
-	n.blockIfDiskHangs() // a state machine on disk may have to catch up
+	n.blockIfDiskHangs() // a durable state machine may have committed entries to apply, which needs the disk
 	return nil
 }
 
-// saveCommit writes the commit index to disk if nodeStorage.InitialState raised it.
-func (n *Node) saveCommit() {
+// saveRaisedCommit writes the commit index to disk if nodeStorage.InitialState raised it.
+func (n *Node) saveRaisedCommit() {
 	if n.state.Commit <= n.saved.Commit {
 		return
 	}
 	before := n.saved
 	n.saved.Commit = n.state.Commit
-	must(n.store.SetHardState(n.saved.Raft()))
+	panicOnStorageError(n.store.SetHardState(n.saved.Raft()))
 	n.emit(HardStateSaved{Node: n.id, Before: before, After: n.saved})
 }
 
@@ -190,7 +191,7 @@ func (n *Node) WipeDisk() error {
 
 // Pause freezes the node. It returns ErrNodePaused if the node is paused already.
 func (n *Node) Pause() error {
-	if err := n.checkUp(); err != nil && !errors.Is(err, ErrDiskHangs) {
+	if err := n.checkAcceptsInput(); err != nil && !errors.Is(err, ErrDiskHangs) {
 		return err
 	}
 	n.freeze(*n.config.Now)

@@ -20,7 +20,7 @@ func (c *Cluster) Digest() uint64 {
 		h = h.AddUint(uint64(n.digest()))
 	}
 	messages := raftstate.Hash(0)
-	for _, m := range c.network.inFlight { // a sum does not depend on the order
+	for _, m := range c.network.inFlight { // add the hashes, so that the order of the messages does not matter
 		messages += raftstate.Hash(0).AddValue(m.Raft).AddBool(m.Held).AddBool(m.Lost())
 	}
 	h = h.AddUint(uint64(messages))
@@ -38,12 +38,12 @@ func (n *Node) digest() raftstate.Hash {
 	h = hashMachine(hashMachine(h, n.machine), n.durable.machine)
 
 	snapshot, err := n.store.Snapshot()
-	must(err)
+	panicOnStorageError(err)
 	purged, last := n.store.LogState()
 	h = h.AddValue(snapshot).AddUint(uint64(purged.Index)).AddUint(uint64(purged.Term))
 	if last.Index > purged.Index {
 		entries, err := n.store.Entries(uint64(purged.Index)+1, uint64(last.Index)+1, ^uint64(0))
-		must(err)
+		panicOnStorageError(err)
 		h = h.AddValue(entries)
 	}
 	for _, op := range slices.Concat(n.appends, n.applies) {
@@ -56,8 +56,9 @@ func (n *Node) digest() raftstate.Hash {
 	return h.AddNode(n.internals)
 }
 
-// hashMachine adds the state of a state machine, which may be nil. If the machine cannot take
-// snapshots, the log was never compacted, so the log determines its state.
+// hashMachine adds the state of a state machine, which may be nil, to the hash. If the
+// machine cannot take snapshots, its state is left out. That loses nothing: the log was then
+// never compacted, so it determines the state.
 func hashMachine(h raftstate.Hash, m fsm.StateMachine) raftstate.Hash {
 	if m == nil {
 		return h.AddUint(0)

@@ -31,7 +31,7 @@ func (n *Node) Frozen() bool { return n.paused || n.stuck }
 
 // checkWritable returns an error if the node cannot write to its disk now.
 func (n *Node) checkWritable() error {
-	if err := n.checkUp(); err != nil {
+	if err := n.checkAcceptsInput(); err != nil {
 		return err
 	}
 	if n.DiskHangs() {
@@ -45,7 +45,7 @@ func (n *Node) blockIfDiskHangs() {
 	if !n.DiskHangs() || n.stuck || n.config.Options.AsyncStorageWrites || !n.mustSync() {
 		return
 	}
-	n.freeze(max(*n.config.Now, n.clock)) // a tick moves the node's clock first
+	n.freeze(max(*n.config.Now, n.clock)) // during a Tick, the node's clock is ahead of the cluster's
 	n.stuck = true
 	n.emit(NodeStuck{Node: n.id})
 }
@@ -78,7 +78,7 @@ func (n *Node) unfreeze(now Time) {
 	n.deferredReports = nil
 	for _, r := range reports {
 		if err := n.ReportSnapshot(r.peer, r.delivered); err != nil {
-			break // the library panicked on an earlier one
+			break // the library panicked on an earlier report
 		}
 	}
 }
@@ -87,7 +87,7 @@ func (n *Node) unfreeze(now Time) {
 // stopped hanging. Operations that do not wait for the disk keep their time.
 func (n *Node) reschedule(thread []*Operation) {
 	for i, op := range thread {
-		due := n.dueAfter(thread[:i], op)
+		due := n.operationDueTime(thread[:i], op)
 		if due == Never || op.Due == Never {
 			rescheduled := *op
 			rescheduled.Due = due
@@ -96,11 +96,12 @@ func (n *Node) reschedule(thread []*Operation) {
 	}
 }
 
-// dueAfter returns when an operation will be done, given the earlier ones of its thread.
-func (n *Node) dueAfter(earlier []*Operation, op *Operation) Time {
+// operationDueTime returns when an operation will be done, given the operations that are ahead of
+// it in its thread's queue.
+func (n *Node) operationDueTime(earlier []*Operation, op *Operation) Time {
 	start := *n.config.Now
 	if n.paused {
-		start = n.frozenAt // Resume postpones it
+		start = n.frozenAt // unfreeze will add the length of the pause
 	}
 	if len(earlier) > 0 {
 		start = max(start, earlier[len(earlier)-1].Due)

@@ -11,7 +11,7 @@ import (
 
 // DiskCopy is a backup of a node's disk. It is immutable.
 type DiskCopy struct {
-	Number   int // its number in the cluster, from 1; 0: no copy
+	Number   int // the copies in a cluster are numbered from 1
 	Node     NodeID
 	Taken    Time
 	Saved    HardState
@@ -21,10 +21,10 @@ type DiskCopy struct {
 	content *diskContent
 }
 
-// diskContent is the content of a copy. It is immutable, so clusters share it.
+// diskContent is the content of a DiskCopy. It is immutable, so clones of a cluster can share it.
 type diskContent struct {
 	store *memstore.Store
-	// machine is the snapshot of a durable state machine; nil: the disk had none.
+	// machine is the snapshot of a durable state machine; nil if the disk had no state machine.
 	machine    []byte
 	applied    Index
 	membership Membership
@@ -36,7 +36,7 @@ func (d DiskCopy) String() string {
 		d.Number, d.Node, d.Taken, d.Saved.Vote.Term, d.Saved.Vote.Node, d.Saved.Commit, d.Last, d.Snapshot)
 }
 
-// DiskCopies returns the copies of disks by number. The caller must not change them.
+// DiskCopies returns the disk backups in the order of their numbers. The caller must not change them.
 func (c *Cluster) DiskCopies() []DiskCopy { return c.diskCopies }
 
 func (c *Cluster) copyDisk(e CopyDisk) error {
@@ -90,7 +90,7 @@ func (c *Cluster) restoreDisk(e RestoreDisk) error {
 }
 
 // findDiskCopy returns the copy to restore: the one with the event's number or, without a
-// number, the latest of the node's own.
+// number, the latest copy of the node's own disk.
 func (c *Cluster) findDiskCopy(e RestoreDisk) (DiskCopy, error) {
 	if e.Copy != 0 {
 		if e.Copy < 0 || e.Copy > len(c.diskCopies) {

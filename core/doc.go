@@ -9,9 +9,9 @@
 // values: core/view describes them in words, core/schedule chooses the next event, and
 // core/history goes back in time.
 //
-// Nodes write to disk in one of the library's two modes. With synchronous writes, one
-// event (Ready) writes, sends and applies. With asynchronous writes, each write and each
-// apply is an operation of its own, and a crash can come before it.
+// Nodes write to disk in one of the library's two modes. With synchronous writes, one event
+// (Ready) writes, sends and applies. With asynchronous writes, each write and each apply is
+// an operation of its own, and the node can crash while it is pending.
 //
 // # Where to start
 //

@@ -135,11 +135,11 @@ type State struct {
 type LossReason uint8
 
 const (
-	LostDropped      LossReason = iota // an event dropped it
-	LostReceiverDown                   // the receiver was down when it arrived
+	LostDropped      LossReason = iota // a Drop event removed the message
+	LostReceiverDown                   // the receiver was down when the message arrived
 	LostNoReceiver                     // the receiver does not exist yet
-	LostLinkCut                        // the link was cut when it was sent or when it arrived
-	LostOnLink                         // the link lost it (Link.Loss)
+	LostLinkCut                        // the link was cut when the message was sent or when it arrived
+	LostOnLink                         // the link lost the message at random (Link.Loss)
 )
 
 var lossNames = [...]string{"dropped", "receiver down", "no such receiver", "link cut", "lost on the link"}
@@ -165,7 +165,7 @@ type (
 	NodeRestarted struct {
 		Node    NodeID
 		Applied Index
-		Durable bool // the state machine kept its state
+		Durable bool // true if the state machine kept its state
 	}
 
 	NodePaused struct{ Node NodeID }
@@ -191,17 +191,17 @@ type (
 		Election bool
 	}
 
-	// TimeoutSet: an event set a node's election timeout.
+	// TimeoutSet: a SetTimeout event changed a node's election timeout.
 	TimeoutSet struct {
 		Node          NodeID
-		Before, After int // ticks
+		Before, After int // the timeout in ticks
 	}
 
 	// ReadyTaken: raft handed out a Ready. The effects that follow show how the node
 	// handled it.
 	ReadyTaken struct {
 		Node  NodeID
-		Ready raft.Ready // immutable
+		Ready raft.Ready // must not be modified
 	}
 
 	// StateChanged: a node's State changed.
@@ -210,6 +210,7 @@ type (
 		Before, After State
 	}
 
+	// MessageSent: a node sent a message, or the network duplicated one.
 	MessageSent struct{ Message *Message }
 
 	// MessageLost: a message left the network without being delivered.
@@ -227,8 +228,8 @@ type (
 	// EntriesAppended: the node wrote entries to its disk.
 	EntriesAppended struct {
 		Node        NodeID
-		Entries     []*raftpb.Entry // by index; immutable
-		Overwritten int             // number of old entries from the first new index on, which are gone
+		Entries     []*raftpb.Entry // in index order; must not be modified
+		Overwritten int             // number of old entries that were removed, from the index of the first new entry on
 		// Replaced is the number of overwritten entries that were really lost, rather than
 		// written again with the same term. Invariant: Replaced <= Overwritten
 		Replaced int
@@ -252,7 +253,7 @@ type (
 	SnapshotTaken struct {
 		Node  NodeID
 		ID    LogID
-		Bytes int // size of the state
+		Bytes int // size of the serialised state
 	}
 
 	// SnapshotProvided: the node's driver provided a snapshot to send to another node
@@ -280,8 +281,8 @@ type (
 	Applied struct {
 		Node     NodeID
 		Entry    *raftpb.Entry
-		Response Response // to a request; zero for no-ops and configuration changes
-		Err      error    // the state machine refused the entry (fsm.ErrAlreadyApplied)
+		Response Response // the machine's response to a request; zero for no-ops and configuration changes
+		Err      error    // non-nil if the state machine refused the entry (fsm.ErrAlreadyApplied)
 	}
 
 	// MembershipChanged: the node applied a committed configuration change.
@@ -318,7 +319,7 @@ type (
 	// MessageReleased: a held message can arrive again.
 	MessageReleased struct{ Message *Message }
 
-	// LinkSet: a link has new settings. If From and To are 0, every link has.
+	// LinkSet: a link has new settings. If From and To are 0, the settings apply to every link.
 	LinkSet struct {
 		From, To NodeID
 		Link     Link
@@ -340,7 +341,7 @@ type (
 	DiskSet struct {
 		Node          NodeID
 		Before, After Permille // the speed Hangs means that the disk hangs
-		NoEffect      bool     // synchronous writes take no time at any speed
+		NoEffect      bool     // true if the new speed does not matter, because the node writes synchronously
 	}
 
 	// NodeStuck: the node has to write before it can continue, but its disk hangs.
@@ -360,10 +361,10 @@ type (
 	ClientSent struct {
 		Client  ClientID
 		Op      uint32 // number of the client's operation, from 1
-		Attempt int    // from 1; a retry repeats the same Request
+		Attempt int    // number of the attempt, from 1; a retry repeats the same Request
 		Node    NodeID
-		Handle  HandleID // zero if the node did not take the request, for example because it was down
-		Read    bool     // Request is a key for a read through ReadIndex
+		Handle  HandleID // zero if the node did not accept the request, for example because it was down
+		Read    bool     // true for a read through ReadIndex; Request then holds the key
 		Request string   // a key, or a command with its session such as "@c1/3 append x 3"
 	}
 
@@ -382,8 +383,8 @@ type (
 		ID     LogID
 	}
 
-	// RequestDropped: raft on Node dropped a request. If the client sent the request to
-	// another node, that node is not told.
+	// RequestDropped: raft on Node dropped a request. If another node forwarded the request,
+	// that node does not learn of the drop.
 	RequestDropped struct {
 		Handle HandleID
 		Node   NodeID
@@ -423,7 +424,7 @@ type (
 	// raft has accepted a snapshot that covers the change.
 	ChangeCovered struct {
 		Node     NodeID
-		ID       LogID // of the change
+		ID       LogID // the entry that holds the change
 		Snapshot LogID // the last entry that the snapshot covers
 	}
 
@@ -439,8 +440,8 @@ type (
 		Copy DiskCopy
 	}
 
-	// ClusterForced: the node is about to become the only member of a new cluster. The
-	// effects that follow show what it writes for that.
+	// ClusterForced: the node is about to become the only member of a new cluster. The effects
+	// that follow show what it writes to its disk.
 	ClusterForced struct {
 		Node       NodeID
 		Membership Membership // the old configuration

@@ -18,17 +18,17 @@ func enumValues[T ~uint8](count T) []T {
 }
 
 // enumName returns the name of a value, or a text such as "crash(9)" if it is out of range.
-func enumName[T ~uint8](what string, value T, names []string) string {
+func enumName[T ~uint8](typeName string, value T, names []string) string {
 	if int(value) < len(names) {
 		return names[value]
 	}
-	return fmt.Sprintf("%s(%d)", what, uint8(value))
+	return fmt.Sprintf("%s(%d)", typeName, uint8(value))
 }
 
 // parseEnum returns the value with this name. It returns ErrMalformed if there is none.
-func parseEnum[T ~uint8](what, text string, names []string) (T, error) {
+func parseEnum[T ~uint8](typeName, text string, names []string) (T, error) {
 	if i := slices.Index(names, text); i >= 0 {
 		return T(i), nil
 	}
-	return 0, fmt.Errorf("%w: %s %q (legal: %s)", ErrMalformed, what, text, strings.Join(names, ", "))
+	return 0, fmt.Errorf("%w: %s %q (legal: %s)", ErrMalformed, typeName, text, strings.Join(names, ", "))
 }

@@ -54,7 +54,7 @@ var (
 // ArgumentError is an error about one argument of an event, or one option of a
 // configuration. Its text is that of Err.
 type ArgumentError struct {
-	Argument string // the name in the script language: "speed", "latency-max-us"
+	Argument string // the argument's name in the script language, such as "speed", "latency-max-us"
 	Err      error
 }
 
@@ -66,8 +66,8 @@ func argumentErrorf(argument, format string, details ...any) error {
 	return ArgumentError{argument, fmt.Errorf(format, details...)}
 }
 
-// asArgumentError wraps an event's error in an ArgumentError, unless it is one already. It blames
-// the event's subject, such as the node that is down or the message that is gone.
+// asArgumentError wraps an event's error in an ArgumentError, unless it is one already. The
+// argument is the one that names the event's node, message or client; see subjectArgument.
 func asArgumentError(e Event, err error) error {
 	if _, known := errors.AsType[ArgumentError](err); known {
 		return err

@@ -115,17 +115,17 @@ type (
 	// Nodes added before the cluster was formed have no configuration, and the cluster
 	// does not know them.
 	//
-	// With an Index, the nodes start with a snapshot that ends at this index, in term 1.
-	// It holds the named configuration and the state after the request Content on an
-	// empty state machine. Nodes added to such a cluster later without an Index start
-	// with no configuration.
+	// With an Index, the nodes start with a snapshot that ends at this index, in term 1. It
+	// holds the named configuration and the state that results from applying the request in
+	// Content to an empty state machine. Nodes added to such a cluster later without an Index
+	// start with no configuration.
 	AddNodes struct {
 		Count    int
 		Voters   []NodeID
 		Learners []NodeID
-		Index    Index    // 0, or at least 2
-		Content  string   // only with an Index
-		Options  *Options // nil: Config.Options
+		Index    Index    // last index of the initial snapshot, at least 2; 0: no snapshot
+		Content  string   // a request that is applied to build the initial snapshot; needs an Index
+		Options  *Options // the options of the new nodes; nil: use Config.Options
 	}
 
 	// Tick advances a node's clock by Count ticks (raft.RawNode.Tick).
@@ -135,8 +135,8 @@ type (
 	}
 
 	// SetTimeout sets how many ticks without a leader the node waits before it starts an
-	// election. This timeout holds until the node's term or role changes. Only becoming a
-	// pre-candidate does not change it.
+	// election. This timeout holds until the node's term or role changes. As an exception, it
+	// also holds when the node becomes a pre-candidate.
 	SetTimeout struct {
 		Node  NodeID
 		Ticks int
@@ -223,8 +223,8 @@ type (
 		Keep int // how many records of a torn write are kept, see CrashTorn
 	}
 
-	// Restart starts a node that is down from its disk. Its options stay the same, except
-	// for those that Options changes.
+	// Restart starts a node that is down, with the state on its disk. Its options stay the
+	// same, except for those that Options changes.
 	Restart struct {
 		Node    NodeID
 		Options OptionChanges
@@ -301,7 +301,7 @@ type (
 	// SetClock sets the speed of a node's clock, from the next tick on.
 	SetClock struct {
 		Node  NodeID
-		Speed Permille // 1000: accurate; legal: SpeedMin to SpeedMax
+		Speed Permille // from SpeedMin to SpeedMax; 1000 is an accurate clock
 	}
 
 	// SetDisk sets how fast a node's disk and state machine do the operations that are
@@ -310,11 +310,11 @@ type (
 	// speed affects them.
 	SetDisk struct {
 		Node  NodeID
-		Speed Permille // 1000: as in Config.Disk; legal: Hangs, or SpeedMin to SpeedMax
+		Speed Permille // Hangs, or from SpeedMin to SpeedMax; 1000 gives the latencies of Config.Disk
 	}
 
-	// Wait advances virtual time to Until, which must not be later than any node's next
-	// timer. Messages and operations that were due before then are late.
+	// Wait advances virtual time to Until, which must not be later than any node's next timer.
+	// Messages and operations that were due earlier stay pending.
 	Wait struct{ Until Time }
 
 	// AddClients adds Count simulated clients.
@@ -341,7 +341,7 @@ type (
 	// it forgets them.
 	RestoreDisk struct {
 		Node NodeID
-		Copy int // DiskCopy.Number, of any node's copy; 0: the latest copy of this node's disk
+		Copy int // the DiskCopy.Number of a copy of any node's disk; 0: the latest copy of this node's disk
 	}
 
 	// ForceNewCluster turns a node that is down into the only voter of a new cluster,

@@ -3,8 +3,8 @@ package core
 import "reflect"
 
 // NodeOf returns the node that an event names in its first field, Node. It returns 0 for
-// events on the network, on clients, on new nodes or on all nodes. For a Deliver, the
-// message knows the receiver.
+// events on the network, on clients, on new nodes or on all nodes. For a Deliver, use
+// MessageOf and look up the message's receiver.
 func NodeOf(e Event) NodeID { return firstField[NodeID](e, "Node") }
 
 // MessageOf returns the message that an event names in its first field, Msg; zero if

@@ -59,7 +59,7 @@ func (e AddNodes) String() string {
 	}
 	if e.Options != nil {
 		text := e.Options.String()
-		if text == "" { // a value is needed here: without options the node would use Config.Options
+		if text == "" { // write at least one option: a command without any would mean Config.Options
 			text = fmt.Sprintf(" heartbeat-tick=%d", e.Options.HeartbeatTick)
 		}
 		s += text

@@ -88,11 +88,11 @@ func (f Fingerprint) mixEffect(fx Effect) Fingerprint {
 	return f
 }
 
-func (f Fingerprint) mixTag(mark uint64, id NodeID) Fingerprint { return f.mix(mark).mix(uint64(id)) }
+func (f Fingerprint) mixTag(tag uint64, id NodeID) Fingerprint { return f.mix(tag).mix(uint64(id)) }
 
-func (f Fingerprint) mixMessage(mark uint64, m *Message) Fingerprint {
+func (f Fingerprint) mixMessage(tag uint64, m *Message) Fingerprint {
 	r := m.Raft
-	f = f.mixTag(mark, m.ID.From).mix(uint64(m.ID.Seq)).mix(uint64(m.ID.Copy)).mix(uint64(r.GetType())).mix(r.GetTo())
+	f = f.mixTag(tag, m.ID.From).mix(uint64(m.ID.Seq)).mix(uint64(m.ID.Copy)).mix(uint64(r.GetType())).mix(r.GetTo())
 	f = f.mix(r.GetTerm()).mix(r.GetLogTerm()).mix(r.GetIndex()).mix(r.GetCommit())
 	if r.GetReject() {
 		f = f.mix(r.GetRejectHint() + 1)

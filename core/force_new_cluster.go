@@ -47,8 +47,8 @@ func (n *Node) ForceNewCluster() error {
 	return nil
 }
 
-// committedOnDisk returns the last index that is known to be committed from the disk, and
-// the last entry of its log. Entries that a snapshot covers or a durable machine has
+// committedOnDisk returns the highest index that the disk proves to be committed, and the
+// last entry of the log on disk. Entries that a snapshot covers or a durable machine has
 // applied were committed.
 func (n *Node) committedOnDisk() (committed Index, last LogID) {
 	_, last = n.store.LogState()
@@ -91,9 +91,9 @@ func (n *Node) membershipAt(index Index) (Membership, error) {
 	return m, nil
 }
 
-// removalEntries returns the entries that leave the node as the only member, starting at first.
-// Each removes one node, because several changes at once would need a majority of the old
-// voters.
+// removalEntries returns the entries that leave the node as the only member. first is the id of
+// the first of these entries. Each removes one node, because several changes at once would need
+// a majority of the old voters.
 func (n *Node) removalEntries(m Membership, first LogID) ([]*raftpb.Entry, error) {
 	var changes []ConfChange
 	if m.Joint() {

@@ -9,15 +9,14 @@ import (
 	"glassraft/fsm"
 )
 
-// Outcome says what is known about the result of a request on the node that it was sent
-// to.
+// Outcome says how a request ended, as far as the node that received it knows.
 type Outcome uint8
 
 const (
-	Pending  Outcome = iota // not known yet
-	Answered                // applied or read; Result.Response is the answer
-	Refused                 // it had no effect and never will
-	InDoubt                 // it may have had an effect, or may still have one
+	Pending  Outcome = iota // the request has not ended yet
+	Answered                // the request was applied, or the read was served; Result.Response is the answer
+	Refused                 // the request had no effect and never will
+	InDoubt                 // the request may have had an effect, or may still have one
 )
 
 var outcomeNames = [...]string{"pending", "answered", "refused", "in doubt"}
@@ -26,24 +25,25 @@ func (o Outcome) String() string { return enumName("outcome", o, outcomeNames[:]
 
 // The possible values of Result.Reason, besides the texts of errors.
 const (
-	reasonDropped          = "raft dropped the proposal"
-	reasonReadDropped      = "raft knows no leader and silently dropped the read"
-	reasonOverwritten      = "another entry was committed in its place"
-	reasonConfChange       = "raft refused the configuration change"
-	reasonCrashed          = "the node crashed"
-	reasonSnapshot         = "a snapshot covers its place in the log"
-	reasonLost             = "it was lost on its way to the leader"
-	reasonDroppedByLeader  = "the leader dropped the proposal"
-	reasonDroppedInTransit = "a node that knew no leader dropped it on the way"
-	reasonTimeout          = "the client waited too long"
-	reasonEarlierAttempt   = "an earlier attempt may have its effect"
-	reasonStopped          = "the node stopped"
+	reasonDropped           = "raft dropped the proposal"
+	reasonReadDropped       = "raft knows no leader and silently dropped the read"
+	reasonOverwritten       = "another entry was committed in its place"
+	reasonConfChangeRefused = "raft refused the configuration change"
+	reasonCrashed           = "the node crashed"
+	reasonCoveredBySnapshot = "a snapshot covers its place in the log"
+	reasonLost              = "it was lost on its way to the leader"
+	reasonDroppedByLeader   = "the leader dropped the proposal"
+	reasonDroppedInTransit  = "a node that knew no leader dropped it on the way"
+	reasonTimeout           = "the client waited too long"
+	reasonEarlierAttempt    = "an earlier attempt may have its effect"
+	reasonStopped           = "the node stopped"
 )
 
+// Result is the outcome of a request, with its response or the reason why there is none.
 type Result struct {
 	Outcome  Outcome
-	Response Response // if Answered
-	Reason   string   // if Refused or InDoubt: why, in a few words
+	Response Response // the state machine's response; set only if Outcome is Answered
+	Reason   string   // why the request was refused or is in doubt, in a few words
 
 	// simulatorOnly reports that only the simulator knows the outcome. Neither the node that
 	// forwarded the request nor its client is told.
@@ -65,14 +65,14 @@ func (r Result) String() string {
 // is applied, or once the request is refused or in doubt.
 type Handle struct {
 	ID      HandleID
-	Request string // the request, the key, or the configuration change
+	Request string // the text of the proposal or configuration change, or the key of a read
 
 	kind       EventKind // KindPropose, KindRead or KindProposeConfChange
-	entry      LogID     // its position in the log; zero until a leader appends it
-	confirmed  bool      // for a read: readIndex is known
-	readIndex  Index     // for a confirmed read: the index that must be applied first
-	forwarded  bool      // it went to another node, so the network may hold copies of it
-	duplicated bool      // the network has duplicated a message that carries it
+	entry      LogID     // the request's position in the log; zero until a leader appends it
+	confirmed  bool      // true once raft has confirmed a read, so that readIndex is valid
+	readIndex  Index     // for a confirmed read: the index that must be applied before the read is served
+	forwarded  bool      // true if the request was forwarded to another node, so the network may hold copies of it
+	duplicated bool      // true if the network has duplicated a message that carries the request
 	result     Result
 }
 
@@ -118,10 +118,10 @@ func (n *Node) resolveRequests(decide func(*Handle) Result) {
 	})
 }
 
-// resolveApplied completes the requests that were appended at the applied entry's index. If
-// the entry is theirs, they are answered. If it is another leader's, a request that this
-// node appended itself is refused, and a forwarded one is in doubt, because a copy of the
-// message may still reach a leader.
+// resolveApplied completes the requests that were appended at the applied entry's index. A
+// request is answered if the applied entry is the one that holds it. If another leader has
+// overwritten that entry, a request that this node appended itself is refused, and a
+// forwarded one is in doubt, because a copy of the message may still reach a leader.
 func (n *Node) resolveApplied(e LogEntry, response Response) {
 	if len(n.waiting) == 0 {
 		return
@@ -137,7 +137,7 @@ func (n *Node) resolveApplied(e LogEntry, response Response) {
 		case h.kind == KindProposeConfChange && e.Kind == EntryNormal:
 			// The leader replaces a change that it may not start now with an empty entry
 			// (raft.stepLeader, MsgProp).
-			return h.refusalResult(reasonConfChange)
+			return h.refusalResult(reasonConfChangeRefused)
 		}
 		return Result{Outcome: Answered, Response: response}
 	})
@@ -167,7 +167,7 @@ func (n *Node) resolveCoveredBySnapshot(upTo Index) {
 		if h.Read() || h.entry.Index == 0 || h.entry.Index > upTo {
 			return Result{}
 		}
-		return Result{Outcome: InDoubt, Reason: reasonSnapshot}
+		return Result{Outcome: InDoubt, Reason: reasonCoveredBySnapshot}
 	})
 }
 
@@ -181,8 +181,8 @@ func (n *Node) resolveOnStop(reason string) {
 	})
 }
 
-// markRequestLost puts a forwarded request in doubt after its message is lost, unless a leader has
-// appended it. The node is not told, and the network may hold a copy.
+// markRequestLost marks a forwarded request as in doubt after its message is lost, unless a leader
+// has appended it. The node is not told, and the network may hold a copy.
 func (n *Node) markRequestLost(id HandleID, reason string) {
 	n.resolveRequests(func(h *Handle) Result {
 		if h.ID != id || h.entry != (LogID{}) {
@@ -202,8 +202,8 @@ func (n *Node) resolveRequest(id HandleID, result Result) {
 	})
 }
 
-// dropRequest records that raft on this node dropped a request. If the request was sent to this
-// node, it is refused.
+// dropRequest records that raft on this node dropped a request. If the client sent the request
+// to this node, the request ends as refused.
 func (n *Node) dropRequest(id HandleID, reason string) {
 	n.emit(RequestDropped{Handle: id, Node: n.id})
 	n.resolveRequests(func(h *Handle) Result {
@@ -233,13 +233,13 @@ func (n *Node) setRequestEntry(id HandleID, entry LogID) {
 
 // readContext returns the text that identifies a read in its confirmation
 // (raft.ReadState.RequestCtx).
-func (id HandleID) readContext() []byte { return fmt.Appendf(nil, readPrefix+"%v", id) }
+func (id HandleID) readContext() []byte { return fmt.Appendf(nil, readContextPrefix+"%v", id) }
 
-const readPrefix = "read "
+const readContextPrefix = "read "
 
 // parseReadContext is the inverse of readContext.
 func parseReadContext(text string) (HandleID, bool) {
-	node, seq, found := strings.Cut(strings.TrimPrefix(text, readPrefix), "#")
+	node, seq, found := strings.Cut(strings.TrimPrefix(text, readContextPrefix), "#")
 	n, errNode := strconv.ParseUint(node, 10, 8)
 	i, errSeq := strconv.ParseUint(seq, 10, 32)
 	return HandleID{Node: NodeID(n), Seq: uint32(i)}, found && errNode == nil && errSeq == nil

@@ -10,7 +10,7 @@ import (
 
 // Tick advances the node's clock by count ticks (raft.RawNode.Tick).
 func (n *Node) Tick(count int) error {
-	if err := n.checkUp(); err != nil {
+	if err := n.checkAcceptsInput(); err != nil {
 		return err
 	}
 	if count < 1 || count > TickCountMax {
@@ -20,15 +20,16 @@ func (n *Node) Tick(count int) error {
 		return argumentErrorf("count", "%w: %d ticks end at %v (legal: up to %v)", ErrOutOfRange, count, end, TimeMax)
 	}
 	if t, hasTimer := n.Timer(); hasTimer && n.peerCount() > 1 {
-		// Each heartbeat or election sends to every peer. A pre-candidate may ask several
-		// times in the same term, with the timeout that was set.
+		// Each heartbeat or election sends to every peer. A pre-candidate may campaign repeatedly
+		// with a timeout from SetTimeout (t.Total), which can be shorter than the configured
+		// ones.
 		rounds := count/min(n.config.Options.HeartbeatTick, n.config.Options.ElectionTick, t.Total) + 1
 		if err := n.checkMessageLimit(rounds * n.peerCount()); err != nil {
 			return err
 		}
 	}
 	defer n.afterInput()
-	for n.rn != nil && !n.stuck && count > 0 { // the library may panic on the way
+	for n.rn != nil && !n.stuck && count > 0 { // a panic in the library sets n.rn to nil
 		if idle := min(n.idleTicks(), count); idle > 0 {
 			n.clock += Time(idle) * n.TickLength()
 			for range idle {
@@ -73,10 +74,10 @@ func (n *Node) tickOnce() {
 }
 
 // SetTimeout sets how many ticks without a leader the node waits before it starts an
-// election. This timeout holds until the node's term or role changes. Only becoming a
-// pre-candidate does not change it.
+// election. This timeout holds until the node's term or role changes. As an exception, it
+// also holds when the node becomes a pre-candidate.
 func (n *Node) SetTimeout(ticks int) error {
-	if err := n.checkUp(); err != nil {
+	if err := n.checkAcceptsInput(); err != nil {
 		return err
 	}
 	if ticks < 1 || ticks > ElectionTickMax {
@@ -97,7 +98,7 @@ func (n *Node) Campaign() error {
 // handleInput calls do, which passes an input to raft, and then emits the resulting effects. It
 // returns an error if the node is down or frozen.
 func (n *Node) handleInput(do func() error) error {
-	if err := n.checkUp(); err != nil {
+	if err := n.checkAcceptsInput(); err != nil {
 		return err
 	}
 	defer n.afterInput()
@@ -135,7 +136,7 @@ func (n *Node) TransferLeader(to NodeID) error {
 
 // SendSnapshot sends a snapshot that raft did not ask for.
 func (n *Node) SendSnapshot(to NodeID) error {
-	if err := n.checkUp(); err != nil {
+	if err := n.checkAcceptsInput(); err != nil {
 		return err
 	}
 	snap, err := nodeStorage{n.store, n}.Snapshot()
@@ -157,7 +158,7 @@ func (n *Node) SendSnapshot(to NodeID) error {
 
 // ReportSnapshot tells raft whether its snapshot to peer arrived.
 func (n *Node) ReportSnapshot(peer NodeID, delivered bool) error {
-	if err := n.checkUp(); err != nil {
+	if err := n.checkAcceptsInput(); err != nil {
 		return err
 	}
 	defer n.afterInput()
@@ -206,7 +207,8 @@ func (n *Node) ForgetLeader() error {
 	return n.handleInput(func() error { return n.rn.ForgetLeader() })
 }
 
-// takeForwarded removes and returns the requests that a message forwards.
+// takeForwarded removes and returns the ids of the requests in a proposal that raft
+// forwards; nil for any other message.
 func (n *Node) takeForwarded(m *raftpb.Message) []HandleID {
 	i := slices.IndexFunc(n.forwarded, func(f forwardedProposal) bool { return f.message == m })
 	if i < 0 {

@@ -27,8 +27,8 @@ func ParsePermille(s string) (Permille, error) {
 	return p, nil
 }
 
-// Link configures one direction between two nodes. Messages arrive in send order, except
-// for those that Reorder affects.
+// Link configures the connection from one node to another, in that direction only. Messages
+// arrive in send order, except for those that Reorder affects.
 type Link struct {
 	LatencyMin Time // shortest time in flight
 	LatencyMax Time // longest time in flight, without LongTail and Reorder; invariant: LatencyMin <= LatencyMax
@@ -46,12 +46,12 @@ func (l Link) Validate() error {
 	if err := validateDelayRange("latency", l.LatencyMin, l.LatencyMax); err != nil {
 		return err
 	}
-	for _, share := range []struct {
+	for _, rate := range []struct {
 		name string
 		of   Permille
 	}{{"loss", l.Loss}, {"duplicate", l.Duplicate}, {"reorder", l.Reorder}} {
-		if share.of < 0 || share.of > 1000 {
-			return argumentErrorf(share.name, "%w: %s=%v (legal: 0%% to 100%%)", ErrConfig, share.name, share.of)
+		if rate.of < 0 || rate.of > 1000 {
+			return argumentErrorf(rate.name, "%w: %s=%v (legal: 0%% to 100%%)", ErrConfig, rate.name, rate.of)
 		}
 	}
 	return nil

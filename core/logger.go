@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
+// LogLevel is the severity of a line that the library logs.
 type LogLevel uint8
 
 const (
@@ -33,8 +34,8 @@ func (l raftLogger) log(level LogLevel, line string) {
 
 func (l raftLogger) logf(level LogLevel, format string, v []any) {
 	for i := range v {
-		// Protobuf deliberately formats messages differently from build to build, but
-		// traces must be equal.
+		// Protobuf deliberately formats messages differently from build to build, but traces must
+		// be the same in every build.
 		if cs, ok := v[i].(*raftpb.ConfState); ok {
 			v[i] = raft.DescribeConfState(cs)
 		}

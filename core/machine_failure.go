@@ -25,7 +25,7 @@ type MachineFailure struct {
 	// part of traces and fingerprints, which are the same on every platform.
 	Stack string
 
-	cause error // nil for a panic
+	cause error // the error that the method returned; nil if it panicked
 }
 
 // MachineMethod is a method of fsm.StateMachine that can fail.
@@ -42,7 +42,8 @@ func (m MachineMethod) String() string {
 	return enumName("MachineMethod", m, []string{"Apply", "Restore", "Snapshot"})
 }
 
-// Error returns the reason with the node and the entry, and below it the stack.
+// Error returns the reason with the node and the entry, followed by the stack trace on
+// further lines, if there is one.
 func (f *MachineFailure) Error() string {
 	about := fmt.Sprintf("snapshot up to entry %v", f.Entry)
 	if f.Method == MachineApply {
@@ -59,14 +60,14 @@ func (f *MachineFailure) Error() string {
 func (f *MachineFailure) Unwrap() error { return f.cause }
 
 func (f *MachineFailure) summary() string {
-	what := "failed"
+	verb := "failed"
 	if f.Stack != "" {
-		what = "panicked"
+		verb = "panicked"
 	}
 	if f.Method != MachineApply {
-		what += " in " + f.Method.String()
+		verb += " in " + f.Method.String()
 	}
-	return "state machine " + what + ": " + f.Reason
+	return "state machine " + verb + ": " + f.Reason
 }
 
 // MachineFailure returns why the node's state machine took it down; nil if it did not,
@@ -172,7 +173,7 @@ func panicStack() string {
 		case f.Function == "runtime.gopanic":
 			panicked = true
 		case !panicked, len(calls) == 0 && strings.HasPrefix(f.Function, "runtime."):
-			// Skip the frames of the recovery, and those with which the runtime raises a panic.
+			// Skip the frames of the deferred function, and the runtime's own frames that raise the panic.
 		case strings.HasPrefix(f.Function, "glassraft/core."):
 			more = false
 		default:

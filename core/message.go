@@ -12,11 +12,11 @@ type Message struct {
 	ID   MsgID
 	Sent Time
 	Due  Time // arrival time, unless an event changes it
-	Held bool // it does not arrive by itself, see Hold
+	Held bool // true if a Hold event keeps the message from arriving
 
 	// The small fields are adjacent to avoid padding: messages are the engine's most frequent allocation.
-	sentOnCutLink bool // its link was cut when it was sent
-	randomlyLost  bool // its link will lose it at random (Link.Loss)
+	sentOnCutLink bool // true if the link was cut when the message was sent
+	randomlyLost  bool // true if the link will lose the message at random (Link.Loss)
 	identity      Identity
 
 	// Origin is the event that sent the message. Duplicates keep the origin of the
@@ -24,8 +24,8 @@ type Message struct {
 	Origin Origin
 	// Raft is the message in the library's type. It must not be modified.
 	Raft *raftpb.Message
-	// Handles are the requests in a MsgProp, one for each entry. The simulator follows
-	// requests with them; raft never sees them.
+	// Handles are the requests in a MsgProp, one for each entry. The simulator uses them to
+	// track requests; raft never sees them.
 	Handles []HandleID
 }
 
@@ -36,7 +36,7 @@ type Origin struct {
 }
 
 // Identity is a token whose address identifies a message or an operation. It has no
-// content, so frames of equal runs that point to it still compare as equal.
+// content, so the frames of two equal runs are deeply equal although their pointers differ.
 type Identity struct{ _ byte }
 
 // Identity returns the message's identity. Hold and Release replace the message, so its
@@ -71,8 +71,9 @@ func (m *Message) ReadOf() (HandleID, bool) {
 func (m *Message) Describe() string { return raft.DescribeMessage(m.Raft, nil) }
 
 // copyIfWritable returns a copy of the message if raft may write to it, and otherwise the message
-// itself. Raft writes to a message when it forwards it or refuses its configuration change. It
-// may also keep a MsgApp's entries and append to them, which would write to their spare capacity.
+// itself. Raft writes to a message when it forwards the message, or refuses a configuration
+// change in it. It may also keep a MsgApp's entries and append to them, which would write to
+// their spare capacity.
 func copyIfWritable(m *raftpb.Message) *raftpb.Message {
 	t := m.GetType()
 	if t == raftpb.MsgProp || t == raftpb.MsgTransferLeader || t == raftpb.MsgReadIndex || cap(m.GetEntries()) > len(m.GetEntries()) {

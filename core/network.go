@@ -9,27 +9,27 @@ import (
 // Network transports the messages that a node sends. It must not change them. Raft writes to
 // some messages when it steps them, so these need a copy, which Node.Step makes.
 //
-// from is the node that sends m, which m.From may not name: a forwarded MsgTransferLeader
-// names the transferee there. handles are the requests in a forwarded proposal.
+// from is the node that sends m. It may differ from m.From, which in a forwarded
+// MsgTransferLeader holds the transferee. handles are the requests in a forwarded proposal.
 type Network interface {
 	Send(from NodeID, m *raftpb.Message, handles []HandleID)
 }
 
-// messageTypes is the number of message types in the library.
-const messageTypes = int(raftpb.MsgForgetLeader) + 1
+// messageTypeCount is the number of message types in the library.
+const messageTypeCount = int(raftpb.MsgForgetLeader) + 1
 
-// StubNetwork logs and counts every message but delivers none. It is for single nodes. It
-// is safe for concurrent use.
+// StubNetwork logs and counts every message but delivers none. It is meant for a Node
+// without a cluster. It is safe for concurrent use.
 type StubNetwork struct {
-	// Debug logs each message. It can be a method such as (*slog.Logger).Debug. nil:
-	// slog.Debug.
+	// Debug logs each message. It can be a method such as (*slog.Logger).Debug. If it is nil,
+	// slog.Debug is used.
 	Debug  func(text string, args ...any)
-	counts [messageTypes]atomic.Uint64
+	counts [messageTypeCount]atomic.Uint64
 }
 
 // Send counts and logs the message, then discards it.
 func (s *StubNetwork) Send(_ NodeID, m *raftpb.Message, _ []HandleID) {
-	if t := int(m.GetType()); t >= 0 && t < messageTypes {
+	if t := int(m.GetType()); t >= 0 && t < messageTypeCount {
 		s.counts[t].Add(1)
 	}
 	debug := s.Debug
@@ -42,7 +42,7 @@ func (s *StubNetwork) Send(_ NodeID, m *raftpb.Message, _ []HandleID) {
 
 // Count returns how many messages of a type were sent; 0 for an unknown type.
 func (s *StubNetwork) Count(t raftpb.MessageType) uint64 {
-	if t < 0 || int(t) >= messageTypes {
+	if t < 0 || int(t) >= messageTypeCount {
 		return 0
 	}
 	return s.counts[t].Load()

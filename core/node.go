@@ -17,19 +17,19 @@ import (
 type NodeConfig struct {
 	ID           NodeID
 	Seed         uint64
-	TickInterval Time       // 0: Millisecond
-	Disk         Disk       // how long operations take
-	Options      Options    // zero: Defaults().Options
+	TickInterval Time       // length of a tick; 0 means Millisecond
+	Disk         Disk       // the latencies of writes and applies
+	Options      Options    // the zero value means Defaults().Options
 	Membership   Membership // the configuration that the cluster was formed with; empty if Snapshot holds it
-	// Snapshot is on the node's first disk; nil: that disk is empty. A disk that was
-	// wiped does not have it.
+	// Snapshot is the snapshot that the node starts with; if it is nil, the disk starts empty.
+	// WipeDisk does not put it back.
 	Snapshot *raftpb.Snapshot
-	Network  Network // nil: a StubNetwork
-	// Machine must return a new, empty state machine at each call. nil: fsm.NewKV.
+	Network  Network // nil means a StubNetwork
+	// Machine must return a new, empty state machine at each call. If it is nil, fsm.NewKV is used.
 	Machine func() fsm.StateMachine
-	// Now is the virtual time, for scheduling operations. nil: always 0.
+	// Now points to the virtual time, which is used to schedule operations. If it is nil, the time is always 0.
 	Now *Time
-	// Effects receives the node's effects. nil: the node has a list of its own, see
+	// Effects receives the node's effects. If it is nil, the node keeps its own list; see
 	// TakeEffects.
 	Effects *Effects
 	// Trace receives the library's own trace; nil: no trace. It needs a program built
@@ -42,29 +42,29 @@ type NodeConfig struct {
 type Node struct {
 	id          NodeID
 	config      NodeConfig
-	store       *memstore.Store // survives crashes
+	store       *memstore.Store // the node's disk, which survives crashes
 	saved       HardState       // the hard state in the store
-	clock       Time            // time of its last tick
+	clock       Time            // time of the node's last tick
 	clockSpeed  Permille
 	diskSpeed   Permille
 	paused      bool
-	stuck       bool            // waits in a write because its disk hangs
-	frozenAt    Time            // when it was paused or got stuck
-	out         *Effects        // receives its effects; the nodes of a cluster share one list
+	stuck       bool            // true while the node is blocked in a synchronous write because its disk hangs
+	frozenAt    Time            // when the node was paused or got stuck
+	out         *Effects        // receives the node's effects; the nodes of a cluster share one list
 	waiting     []*Handle       // requests without a result, oldest first
 	lastRequest *Handle         // the latest request; nil: none yet
-	downReason  string          // the panic that took it down; "" after a plain crash
-	failure     *MachineFailure // the failure of its machine that took it down; nil: none
+	downReason  string          // message of the panic that took the node down; "" after a plain crash
+	failure     *MachineFailure // the state machine failure that took the node down, or nil
 
 	handleSeq   uint32
 	opSeq       uint32
 	durable     durableMachine // the state machine that survives a crash; zero unless Options.DurableMachine
 	reapplyUpTo Index          // entries up to this index are applied a second time; 0 unless BreakAppliedUnset
 
-	// The rest is in memory, and a crash loses it.
+	// The remaining fields are volatile: a crash loses them.
 	rn              *raft.RawNode      // nil while the node is down
-	internals       raftstate.Accessor // rn's unexported fields
-	state           State              // after the last input
+	internals       raftstate.Accessor // gives access to rn's unexported fields
+	state           State              // raft's state after the last input
 	timeout         int                // election timeout in ticks
 	timeoutKey      timeoutKey
 	machine         fsm.StateMachine
@@ -73,12 +73,13 @@ type Node struct {
 	forwarded       []forwardedProposal // proposals that raft will forward with the next Ready
 	appends         []*Operation        // pending writes, in order
 	applies         []*Operation        // pending applies, in order
-	deferredReports []snapshotReport    // the transport's reports, for when the node resumes
-	transferee      NodeID              // the node that it is transferring leadership to, after the last input; 0: none
+	deferredReports []snapshotReport    // snapshot reports that arrived while the node was frozen
+	transferee      NodeID              // the target of a leadership transfer in progress, as of the last input; 0: none
 }
 
+// durableMachine is a state machine on disk, with the index and the configuration that it has applied.
 type durableMachine struct {
-	machine    fsm.StateMachine // nil: none, start from the snapshot
+	machine    fsm.StateMachine // nil if no machine is on disk, so that the node starts from its snapshot
 	applied    Index
 	membership Membership
 }
@@ -99,9 +100,9 @@ func (n *Node) TakeEffects() Effects {
 	return fx
 }
 
-// checkUp returns ErrNodeDown, ErrNodePaused or ErrDiskHangs if the node takes no input.
+// checkAcceptsInput returns ErrNodeDown, ErrNodePaused or ErrDiskHangs if the node takes no input.
 // Every input to raft calls it first.
-func (n *Node) checkUp() error {
+func (n *Node) checkAcceptsInput() error {
 	switch {
 	case n.rn == nil:
 		return fmt.Errorf("%w: %v", ErrNodeDown, n.id)
@@ -126,11 +127,11 @@ func (n *Node) unsentMessages() int {
 	return unsent
 }
 
-// checkMessageLimit returns ErrLimit if, with more new messages, raft would hold more than the
-// network can carry.
-func (n *Node) checkMessageLimit(more int) error {
-	if unsent := n.unsentMessages(); unsent+more > InFlightMax {
-		return fmt.Errorf("%w: %v holds %d unsent messages and might add %d (legal: %d in all; process-ready sends them)", ErrLimit, n.id, unsent, more, InFlightMax)
+// checkMessageLimit returns ErrLimit if raft's unsent messages plus the given number of
+// additional ones would exceed InFlightMax.
+func (n *Node) checkMessageLimit(additional int) error {
+	if unsent := n.unsentMessages(); unsent+additional > InFlightMax {
+		return fmt.Errorf("%w: %v holds %d unsent messages and might add %d (legal: %d in all; process-ready sends them)", ErrLimit, n.id, unsent, additional, InFlightMax)
 	}
 	return nil
 }
@@ -171,10 +172,10 @@ func newState(role raft.StateType, term, vote, leader, commit uint64) State {
 // trackTransfer emits TransferAborted when a leadership transfer was given up, which
 // raft does not log (raft.abortLeaderTransfer). before is the term before the input.
 func (n *Node) trackTransfer(before Term) {
-	was := n.transferee
+	previous := n.transferee
 	n.transferee = NodeID(n.internals.Transferee())
-	if was != 0 && was != n.transferee && n.state.Role == Leader && n.state.Term == before {
-		n.emit(TransferAborted{Node: n.id, To: was})
+	if previous != 0 && previous != n.transferee && n.state.Role == Leader && n.state.Term == before {
+		n.emit(TransferAborted{Node: n.id, To: previous})
 	}
 }
 
@@ -186,7 +187,7 @@ func (n *Node) handlePanic(r any) {
 		panic(r)
 	}
 	_, driver := r.(storageError)
-	failure, machine := r.(*MachineFailure) // raft panics with an error of nodeStorage.Snapshot
+	failure, machine := r.(*MachineFailure) // from the driver, or from raft, which panics with the error of nodeStorage.Snapshot
 	if machine {
 		reason, driver = "the "+failure.summary(), true
 	}

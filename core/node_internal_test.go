@@ -60,16 +60,16 @@ func TestDrawsForDifferentThingsDiffer(t *testing.T) {
 	t.Parallel()
 	seen := map[uint64]bool{}
 	note := func(seed uint64, p randomPurpose, a, b, c uint64) {
-		d := draw(seed, p, a, b, c)
+		d := randomBits(seed, p, a, b, c)
 		require.False(t, seen[d], "seed %d purpose %d for %d %d %d", seed, p, a, b, c)
 		seen[d] = true
 	}
 	for a := range uint64(6) {
 		for b := range uint64(6) {
 			for c := range uint64(6) {
-				note(1, drawElectionTimeout, a, b, c)
-				note(1, drawLatency, a, b, c)
-				note(7, drawElectionTimeout, a, b, c)
+				note(1, purposeElectionTimeout, a, b, c)
+				note(1, purposeLatency, a, b, c)
+				note(7, purposeElectionTimeout, a, b, c)
 			}
 		}
 	}

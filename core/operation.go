@@ -7,19 +7,20 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 )
 
-// Operation is a write to disk or an apply of committed entries that a thread of a node with
-// asynchronous storage writes has yet to do (raft.Config.AsyncStorageWrites). It is
-// immutable. Each thread does its operations one at a time, in order.
+// Operation is a pending write to disk, or a pending apply of committed entries. Operations
+// exist only with asynchronous storage writes (raft.Config.AsyncStorageWrites), where a node
+// has an append thread and an apply thread. It is immutable. Each thread does its operations
+// one at a time, in order.
 type Operation struct {
 	ID     OpID
-	Apply  bool // for the apply thread; otherwise for the append thread
+	Apply  bool // true for the apply thread, false for the append thread
 	Queued Time
-	Due    Time // when it is done, unless an event changes that; Never while it waits for a disk that hangs
+	Due    Time // when the operation will be done, unless an event changes that; Never while it waits for a disk that hangs
 
-	Entries   []*raftpb.Entry // to write or to apply
-	message   *raftpb.Message // MsgStorageAppend or MsgStorageApply
-	write     diskWrite       // what it writes to disk; empty for an apply
-	needsSync bool            // it needs the disk, so it waits while the disk hangs
+	Entries   []*raftpb.Entry // the entries to write or to apply
+	message   *raftpb.Message // raft's request: a MsgStorageAppend or a MsgStorageApply
+	write     diskWrite       // what the operation writes to disk; empty for an apply
+	needsSync bool            // true if the operation needs the disk, so that it waits while the disk hangs
 
 	identity Identity
 }
@@ -84,9 +85,9 @@ func (op *Operation) String() string {
 // diskWrite is a batch that a node writes to disk. Each entry is a record, and so are the
 // snapshot and the hard state.
 type diskWrite struct {
-	snapshot *raftpb.Snapshot // nil: none
+	snapshot *raftpb.Snapshot // nil if the write has no snapshot
 	entries  []*raftpb.Entry
-	hard     *raftpb.HardState // nil: unchanged
+	hard     *raftpb.HardState // nil if the hard state does not change
 }
 
 func (w diskWrite) records() int {
@@ -106,7 +107,7 @@ func writeFromMessage(m *raftpb.Message) diskWrite {
 	if !raft.IsEmptySnap(m.GetSnapshot()) {
 		w.snapshot = m.GetSnapshot()
 	}
-	// Either all three are set or none (raft's newStorageAppendMsg).
+	// Term, Vote and Commit are either all set or all nil (see raft's newStorageAppendMsg).
 	if m.Commit != nil {
 		w.hard = &raftpb.HardState{Term: m.Term, Vote: m.Vote, Commit: m.Commit}
 	}
@@ -133,7 +134,7 @@ func (n *Node) queueOperation(m *raftpb.Message) {
 		op.write = writeFromMessage(m)
 	}
 	op.needsSync = n.needsSync(op)
-	op.Due = n.dueAfter(*thread, op)
+	op.Due = n.operationDueTime(*thread, op)
 	*thread = append(*thread, op)
 	n.emit(OperationQueued{Operation: op})
 	n.sendResponses(early)
@@ -216,7 +217,7 @@ func (n *Node) ApplyThread() error {
 
 // checkThread returns an error if the thread cannot do its first operation.
 func (n *Node) checkThread(queue []*Operation, name string) error {
-	if err := n.checkUp(); err != nil {
+	if err := n.checkAcceptsInput(); err != nil {
 		return err
 	}
 	if len(queue) == 0 {

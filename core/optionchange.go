@@ -34,7 +34,7 @@ func (c OptionChanges) String() string {
 	return text
 }
 
-// Of returns o with the changes applied.
+// Of returns a copy of the options o with the changes applied.
 func (c OptionChanges) Of(o Options) Options {
 	for i, each := range optionSettings {
 		if c.changedMask&(1<<i) == 0 {

@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// The names of all settings in scripts. Options have the same names as in etcd/raft's
-// interaction tests, where those have them.
+// This file defines the names that settings have in scripts. An option that also exists in
+// etcd/raft's interaction tests has the same name as there.
 
 var optionSettings = settings[Options]{
 	intSetting("election-tick", func(o *Options) *int { return &o.ElectionTick }),

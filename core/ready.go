@@ -15,7 +15,7 @@ import (
 // queues the rest for the node's two threads. It returns ErrNothingReady if there is
 // nothing to do.
 func (n *Node) Ready() error {
-	if err := n.checkUp(); err != nil {
+	if err := n.checkAcceptsInput(); err != nil {
 		return err
 	}
 	if !n.HasReady() {
@@ -40,7 +40,7 @@ func (n *Node) Ready() error {
 		case raft.LocalAppendThread, raft.LocalApplyThread:
 			n.queueOperation(m)
 		case raft.None:
-			n.takeForwarded(m) // recycleMessage has reset it, so there is nothing to send
+			n.takeForwarded(m) // recycleMessage has reset this message, so there is nothing to send
 		default:
 			n.config.Network.Send(n.id, m, n.takeForwarded(m))
 		}
@@ -63,7 +63,7 @@ func (n *Node) Ready() error {
 // The state machine restores a snapshot immediately.
 func (n *Node) persist(w diskWrite) {
 	if w.snapshot != nil {
-		must(n.store.ApplySnapshot(w.snapshot))
+		panicOnStorageError(n.store.ApplySnapshot(w.snapshot))
 		meta := w.snapshot.GetMetadata()
 		n.emit(SnapshotInstalled{
 			Node:       n.id,
@@ -81,13 +81,13 @@ func (n *Node) persist(w diskWrite) {
 	}
 	if len(w.entries) > 0 {
 		last, err := n.store.LastIndex()
-		must(err)
+		panicOnStorageError(err)
 		overwritten := 0
 		if first := w.entries[0].GetIndex(); last >= first {
 			overwritten = int(last - first + 1)
 		}
 		replaced := overwritten - n.countAlreadyStored(w.entries, last)
-		must(n.store.Append(w.entries))
+		panicOnStorageError(n.store.Append(w.entries))
 		n.emit(EntriesAppended{Node: n.id, Entries: w.entries, Overwritten: overwritten, Replaced: replaced})
 	}
 	if w.hard != nil {
@@ -97,7 +97,7 @@ func (n *Node) persist(w diskWrite) {
 
 func (n *Node) persistHardState(hard *raftpb.HardState) {
 	hard = n.hardStateToSave(hard)
-	must(n.store.SetHardState(hard))
+	panicOnStorageError(n.store.SetHardState(hard))
 	saved := HardStateOf(hard)
 	n.emit(HardStateSaved{Node: n.id, Before: n.saved, After: saved})
 	n.saved = saved
@@ -121,9 +121,9 @@ func (n *Node) countAlreadyStored(entries []*raftpb.Entry, last uint64) int {
 // storageError is the panic value when a node's own disk rejects a request from raft.
 type storageError struct{ error }
 
-// must panics if the node's disk refuses what raft asks for, which takes the node down.
+// panicOnStorageError panics if the node's disk refuses what raft asks for, which takes the node down.
 // Raft's guarantees would not hold if the node continued.
-func must(err error) {
+func panicOnStorageError(err error) {
 	if err != nil {
 		panic(storageError{err})
 	}
@@ -141,13 +141,13 @@ func (n *Node) applyAll(entries []*raftpb.Entry) {
 
 func (n *Node) apply(raw *raftpb.Entry) {
 	e, err := LogEntryOf(raw)
-	must(err)
+	panicOnStorageError(err)
 	fx := Applied{Node: n.id, Entry: raw}
 	answer := Response{Status: fsm.StatusOK} // response to a configuration change
 	switch {
 	case e.Kind != EntryNormal:
 		cc, err := decodeConfChange(e)
-		must(err)
+		panicOnStorageError(err)
 		if n.hasBreak(BreakConfChangeNotApplied) {
 			n.emit(fx)
 			n.reportBreak(BreakConfChangeNotApplied)
@@ -181,7 +181,7 @@ func (n *Node) applyConfChange(id LogID, change raftpb.ConfChangeI) Effect {
 	}
 	if late {
 		changed, err := n.membership.withChange(change)
-		must(err)
+		panicOnStorageError(err)
 		n.membership = changed
 		return ChangeCovered{Node: n.id, ID: id, Snapshot: accepted}
 	}
@@ -189,14 +189,14 @@ func (n *Node) applyConfChange(id LogID, change raftpb.ConfChangeI) Effect {
 	return MembershipChanged{Node: n.id, ID: id, Membership: n.membership}
 }
 
-// unstableSnapshotID returns the last entry of the snapshot that raft has accepted but, as far as
-// raft knows, is not on disk yet; zero if there is none.
+// unstableSnapshotID returns the id of the last entry in raft's unstable snapshot: a snapshot
+// that raft has accepted, but does not know to be on disk. It returns zero if there is none.
 func (n *Node) unstableSnapshotID() LogID {
 	meta := n.internals.UnstableSnapshot().GetMetadata()
 	return LogID{Term: Term(meta.GetTerm()), Index: Index(meta.GetIndex())}
 }
 
-// confirmRead records the index from which a read can be answered.
+// confirmRead records the index that the node must apply before it can answer a read.
 func (n *Node) confirmRead(rs raft.ReadState) {
 	for _, h := range n.waiting {
 		if h.Read() && string(h.ID.readContext()) == string(rs.RequestCtx) {
@@ -254,7 +254,8 @@ func (n *Node) CheckSnapshot() error {
 //
 // The library must also know that the entries are applied (raft.MemoryStorage.Compact),
 // because a node that campaigns searches its log for configuration changes from there on.
-// With Options.QueueResponses it learns this later.
+// With Options.QueueResponses, the library learns of an apply only when the thread's
+// response is delivered.
 func (n *Node) Compactable() Index {
 	if n.rn == nil {
 		return 0

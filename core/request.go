@@ -44,7 +44,7 @@ func (n *Node) ProposeConfChange(change ConfChange) (*Handle, error) {
 }
 
 func (n *Node) checkRequestLimits() error {
-	if err := n.checkUp(); err != nil {
+	if err := n.checkAcceptsInput(); err != nil {
 		return err
 	}
 	if len(n.waiting) >= PendingMax {
@@ -66,13 +66,13 @@ type proposalBuffer struct {
 
 // proposeEntry proposes an entry and returns its handle. entryType is nil for a normal entry.
 func (n *Node) proposeEntry(kind EventKind, request string, entryType *raftpb.EntryType, data []byte) (h *Handle) {
-	defer n.afterInput() // return h even if the library panics
+	defer n.afterInput() // h is a named result, so it is returned even if the library panics
 	h = n.newHandle(kind, request)
 	p := &proposalBuffer{from: uint64(n.id), messageType: raftpb.MsgProp}
 	p.entry.Type, p.entry.Data = entryType, data
 	p.entries[0], p.handles[0] = &p.entry, h.ID
 	p.message.Type, p.message.From, p.message.Entries = &p.messageType, &p.from, p.entries[:]
-	_ = n.propose(&p.message, p.handles[:]) // The handle reports dropped proposals.
+	_ = n.propose(&p.message, p.handles[:]) // the error can be ignored, because the handle reports a dropped proposal
 	return h
 }
 
@@ -122,7 +122,7 @@ func (n *Node) Read(key string) (h *Handle, err error) {
 	if err := n.checkRequestLimits(); err != nil {
 		return nil, err
 	}
-	defer n.afterInput() // return h even if the library panics
+	defer n.afterInput() // h is a named result, so it is returned even if the library panics
 	h = n.newHandle(KindRead, key)
 	leaderless := n.state.Leader == 0
 	n.rn.ReadIndex(h.ID.readContext())

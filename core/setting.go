@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// setting is a field of T that scripts write as name=value.
+// setting formats and parses one field of T, which scripts write as name=value.
 type setting[T any] struct {
 	name string
 	text func(*T) string
@@ -79,18 +79,18 @@ func boolSetting[T any](name string, field func(*T) *bool) setting[T] {
 	})
 }
 
-const noLimit = "no-limit"
+const noLimitText = "no-limit"
 
 func sizeSetting[T any](name string, field func(*T) *uint64) setting[T] {
-	return newSetting(name, "bytes, or "+noLimit, field,
+	return newSetting(name, "bytes, or "+noLimitText, field,
 		func(v uint64) string {
 			if v == math.MaxUint64 {
-				return noLimit
+				return noLimitText
 			}
 			return strconv.FormatUint(v, 10)
 		},
 		func(s string) (uint64, error) {
-			if s == noLimit {
+			if s == noLimitText {
 				return math.MaxUint64, nil
 			}
 			return strconv.ParseUint(s, 10, 64)

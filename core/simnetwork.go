@@ -17,16 +17,16 @@ type simNetwork struct {
 	nodes           *[]*Node
 	out             *Effects
 	inFlight        []*Message                // in send order
-	sent            []uint32                  // messages sent so far, by sender, at NodeID-1
-	duplicateCounts map[MsgID]uint8           // duplicates made so far, by the original's id, while one of them is in flight
-	links           [][NodesMax + 1]linkState // by sender, at NodeID-1, then by receiver
+	sent            []uint32                  // number of messages that each node has sent; the index is NodeID-1
+	duplicateCounts map[MsgID]uint8           // number of duplicates of each message, kept while any copy is in flight
+	links           [][NodesMax + 1]linkState // indexed by the sender's NodeID-1, then by the receiver's NodeID
 	spareMessages   []Message                 // preallocated messages; see newMessage
 }
 
 // linkState is the state of one direction between two nodes.
 type linkState struct {
 	Link
-	custom  bool // use Link instead of simNetwork.defaultLink
+	custom  bool // true if the embedded Link overrides simNetwork.defaultLink
 	cut     bool
 	lastDue Time // due time of the last message that was not reordered
 }
@@ -47,7 +47,7 @@ func (s *simNetwork) Send(from NodeID, m *raftpb.Message, handles []HandleID) {
 	if sent.Local() {
 		return
 	}
-	if share := s.linkSettings(from, sent.To()).Duplicate; share > 0 && faultOccurs(s.seed, drawDuplicate, sent.ID, share) {
+	if probability := s.linkSettings(from, sent.To()).Duplicate; probability > 0 && faultOccurs(s.seed, purposeDuplicate, sent.ID, probability) {
 		if err := s.duplicate(sent); err != nil {
 			panic("invariant: a message that was never copied has too many copies: " + err.Error())
 		}
@@ -87,7 +87,7 @@ func (s *simNetwork) duplicate(m *Message) error {
 	return nil
 }
 
-// hasDuplicates reports whether a message in flight is or was one of several copies.
+// hasDuplicates reports whether the network has ever duplicated a message in flight, or its original.
 func (s *simNetwork) hasDuplicates(m *Message) bool {
 	return len(s.duplicateCounts) > 0 && s.duplicateCounts[MsgID{From: m.ID.From, Seq: m.ID.Seq}] > 0
 }
@@ -105,8 +105,8 @@ func (s *simNetwork) add(m *Message) {
 	}
 	l := s.linkSettings(m.From(), m.To())
 	m.Due = m.Sent + messageLatency(s.seed, l, m.ID)
-	m.randomlyLost = l.Loss > 0 && faultOccurs(s.seed, drawLoss, m.ID, l.Loss)
-	reordered := l.Reorder > 0 && faultOccurs(s.seed, drawReorder, m.ID, l.Reorder)
+	m.randomlyLost = l.Loss > 0 && faultOccurs(s.seed, purposeLoss, m.ID, l.Loss)
+	reordered := l.Reorder > 0 && faultOccurs(s.seed, purposeReorder, m.ID, l.Reorder)
 	if to := m.To(); to <= NodesMax {
 		link := &s.links[m.From()-1][to]
 		m.sentOnCutLink = link.cut

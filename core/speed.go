@@ -39,7 +39,7 @@ func (n *Node) SetDisk(speed Permille) error {
 	n.reschedule(n.applies)
 	if n.stuck && speed != Hangs {
 		n.stuck = false
-		n.unfreeze(max(*n.config.Now, n.frozenAt)) // without a cluster, Now may stand still
+		n.unfreeze(max(*n.config.Now, n.frozenAt)) // on a node without a cluster, Now may never advance
 	}
 	n.blockIfDiskHangs()
 	return nil

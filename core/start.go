@@ -67,7 +67,7 @@ func (n *Node) start(restart bool) (err error) {
 	defer func() {
 		if r := recover(); r != nil {
 			n.rn = nil
-			err = startPanic{fmt.Sprint(r)}
+			err = startupPanicError{fmt.Sprint(r)}
 		}
 		if err != nil {
 			n.applied, n.membership = 0, Membership{}
@@ -77,7 +77,7 @@ func (n *Node) start(restart bool) (err error) {
 	if err != nil {
 		return err
 	}
-	// raft asks its storage for the configuration at Applied.
+	// Set these fields first, because raft.NewRawNode reads them through nodeStorage.InitialState.
 	n.applied, n.membership = m.applied, m.membership
 	reported := m.applied
 	if restart {
@@ -99,16 +99,16 @@ func (n *Node) start(restart bool) (err error) {
 	}
 	n.rn, n.internals, n.machine, n.downReason, n.failure = rn, in, m.machine, "", nil
 	n.state = newState(n.internals.Status())
-	n.timeout = 0 // setElectionTimeout draws a new one
+	n.timeout = 0 // makes setElectionTimeout draw a new timeout
 	n.setElectionTimeout()
 	return nil
 }
 
-// startPanic is the error for a panic of the library in raft.NewRawNode.
-type startPanic struct{ reason string }
+// startupPanicError is the error for a panic of the library in raft.NewRawNode.
+type startupPanicError struct{ reason string }
 
-func (p startPanic) Error() string { return ErrConfig.Error() + ": " + p.reason }
-func (p startPanic) Unwrap() error { return ErrConfig }
+func (p startupPanicError) Error() string { return ErrConfig.Error() + ": " + p.reason }
+func (p startupPanicError) Unwrap() error { return ErrConfig }
 
 // storedMachine returns the state machine that the node starts with: the durable one, or
 // a new one restored from the snapshot on disk.
@@ -159,10 +159,10 @@ func (d nodeStorage) Entries(lo, hi, maxSizeBytes uint64) ([]*raftpb.Entry, erro
 }
 
 // Snapshot returns what raft sends to a follower that needs entries that are no longer in
-// the log. That is the snapshot on disk, unless the configuration has changed since it
-// was taken. Then a new node would refuse it, because it does not name the node
-// (raft.restore), and could never join; so Snapshot captures the current state. With
-// Options.FreshSnapshots, it does so whenever entries were applied since.
+// the log. That is the snapshot on disk, unless the configuration has changed since it was
+// taken. A new node would refuse that snapshot, whose configuration does not include it
+// (raft.restore), and could never join. So in that case Snapshot captures the current
+// state. With Options.FreshSnapshots, it does so whenever entries were applied since.
 func (d nodeStorage) Snapshot() (*raftpb.Snapshot, error) {
 	snap, err := d.Store.Snapshot()
 	membership := d.node.snapshotMembership()
@@ -173,8 +173,8 @@ func (d nodeStorage) Snapshot() (*raftpb.Snapshot, error) {
 	if d.node.config.Options.FreshSnapshots {
 		upToDate, reconfigured = covered >= d.node.applied, false
 	}
-	// With fresh snapshots, the log may start after the end of the snapshot on disk. If a
-	// restart turned them off, raft still needs a new snapshot.
+	// With fresh snapshots, the log may start after the end of the snapshot on disk. raft then
+	// needs a new snapshot, even if a restart has turned the option off.
 	if purged, _ := d.LogState(); purged.Index > covered && !d.node.hasBreak(BreakCompactedPastSnapshot) {
 		upToDate = false
 	}
@@ -194,7 +194,7 @@ func (d nodeStorage) Snapshot() (*raftpb.Snapshot, error) {
 	}
 	data, err := d.node.snapshotOwnMachine()
 	if errors.Is(err, raft.ErrSnapshotTemporarilyUnavailable) {
-		return nil, raft.ErrSnapshotTemporarilyUnavailable // raft compares it with ==
+		return nil, raft.ErrSnapshotTemporarilyUnavailable // return the error unwrapped, because raft compares errors with ==
 	}
 	if err != nil {
 		return nil, err

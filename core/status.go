@@ -149,22 +149,22 @@ func (n *Node) RaftStatus() raft.Status {
 // must not change it.
 func (n *Node) Progress() iter.Seq2[NodeID, *tracker.Progress] {
 	if !n.IsLeader() {
-		return byID[*tracker.Progress](nil)
+		return iterateByID[*tracker.Progress](nil)
 	}
-	return byID(n.internals.Tracker().Progress)
+	return iterateByID(n.internals.Tracker().Progress)
 }
 
 // Votes returns the votes in the node's current campaign, by voter: true if granted. A
 // candidate's own vote counts once it is on disk.
 func (n *Node) Votes() iter.Seq2[NodeID, bool] {
 	if n.rn == nil {
-		return byID[bool](nil)
+		return iterateByID[bool](nil)
 	}
-	return byID(n.internals.Tracker().Votes)
+	return iterateByID(n.internals.Tracker().Votes)
 }
 
-// byID iterates over one of raft's maps in the order of the node ids.
-func byID[V any](values map[uint64]V) iter.Seq2[NodeID, V] {
+// iterateByID iterates over one of raft's maps in the order of the node ids.
+func iterateByID[V any](values map[uint64]V) iter.Seq2[NodeID, V] {
 	return func(yield func(NodeID, V) bool) {
 		for _, id := range slices.Sorted(maps.Keys(values)) {
 			if !yield(NodeID(id), values[id]) {
@@ -179,11 +179,11 @@ func (n *Node) Clock() Time { return n.clock }
 
 // Timer is a node's next timer. Only ticks of the node's clock bring it closer.
 type Timer struct {
-	Ticks int  // until it fires; at least 1
-	Due   Time // when the last of these ticks happens
+	Ticks int  // number of ticks until the timer fires; at least 1
+	Due   Time // virtual time at which the timer fires
 	// Total is the timer's full length in ticks, from which views compute the remaining fraction.
 	Total    int
-	Election bool // an election; otherwise a leader's heartbeat or quorum check
+	Election bool // true for the election timer; false for a leader's heartbeat or quorum check
 }
 
 // Timer returns the node's next timer. It returns false if the node is down or frozen, or
@@ -210,8 +210,8 @@ func (n *Node) Timer() (Timer, bool) {
 	return t, true
 }
 
-// Behind returns how many ticks the node's clock is behind now, at most as many as one
-// Tick event allows.
+// Behind returns by how many ticks the node's clock lags behind the time now, but at most
+// TickCountMax.
 func (n *Node) Behind(now Time) int {
 	if n.rn == nil || n.Frozen() || now <= n.clock {
 		return 0

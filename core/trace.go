@@ -171,11 +171,11 @@ func (fx MessageReleased) AppendTrace(b []byte) []byte {
 }
 
 func (fx LinkSet) AppendTrace(b []byte) []byte {
-	what := "every link"
+	subject := "every link"
 	if fx.From != 0 {
-		what = LinkID{fx.From, fx.To}.String()
+		subject = LinkID{fx.From, fx.To}.String()
 	}
-	return fmt.Appendf(b, "%s:%v", what, fx.Link)
+	return fmt.Appendf(b, "%s:%v", subject, fx.Link)
 }
 
 func (fx LinksCut) AppendTrace(b []byte) []byte { return fmt.Appendf(b, "cut %v", fx.Links) }
@@ -187,14 +187,14 @@ func (fx ClockSet) AppendTrace(b []byte) []byte {
 }
 
 func (fx DiskSet) AppendTrace(b []byte) []byte {
-	b = fmt.Appendf(b, "%v disk: %s -> %s", fx.Node, diskText(fx.Before), diskText(fx.After))
+	b = fmt.Appendf(b, "%v disk: %s -> %s", fx.Node, diskSpeedText(fx.Before), diskSpeedText(fx.After))
 	if fx.NoEffect {
 		b = append(b, " (no effect: synchronous writes take no time here)"...)
 	}
 	return b
 }
 
-func diskText(speed Permille) string {
+func diskSpeedText(speed Permille) string {
 	if speed == Hangs {
 		return "hangs"
 	}
@@ -214,15 +214,15 @@ func (fx ClientAdded) AppendTrace(b []byte) []byte {
 }
 
 func (fx ClientSent) AppendTrace(b []byte) []byte {
-	what := "request"
+	subject := "request"
 	if fx.Read {
-		what = "read"
+		subject = "read"
 	}
 	b = fmt.Appendf(b, "%v operation %d attempt %d to %v", fx.Client, fx.Op, fx.Attempt, fx.Node)
 	if fx.Handle != (HandleID{}) {
 		b = fmt.Appendf(b, " as %v", fx.Handle)
 	}
-	return fmt.Appendf(b, ": %s %s", what, fx.Request)
+	return fmt.Appendf(b, ": %s %s", subject, fx.Request)
 }
 
 func (fx ClientDone) AppendTrace(b []byte) []byte {

@@ -15,7 +15,7 @@ func (c *Cluster) deliver(id MsgID, now bool) error {
 	}
 	to, errReceiver := c.Node(m.To())
 	if errReceiver == nil && to.Frozen() {
-		return fmt.Errorf("%w; the message waits", to.checkUp())
+		return fmt.Errorf("%w; the message waits", to.checkAcceptsInput())
 	}
 	duplicated := c.network.hasDuplicates(m)
 	c.network.remove(m)
@@ -37,13 +37,13 @@ func (c *Cluster) deliver(id MsgID, now bool) error {
 		return nil
 	}
 	mark := len(c.effects)
-	own := copyIfWritable(m.Raft)
-	if err := to.step(own, m.Handles); err != nil {
+	stepped := copyIfWritable(m.Raft)
+	if err := to.step(stepped, m.Handles); err != nil {
 		c.effects = append(c.effects, MessageRefused{Message: m, Err: err})
 	}
 	if to.hasBreak(BreakMessagesShared) {
-		c.propagateMutation(to, m, own)
-		c.recycleMessage(to, m, own, duplicated)
+		c.propagateMutation(to, m, stepped)
+		c.recycleMessage(to, m, stepped, duplicated)
 	}
 	if len(m.Handles) > 0 {
 		c.recordForwardedRequests(c.effects[mark:])
@@ -52,7 +52,7 @@ func (c *Cluster) deliver(id MsgID, now bool) error {
 	return nil
 }
 
-// markRequestsLost puts forwarded requests in doubt after they were lost or dropped.
+// markRequestsLost marks forwarded requests as in doubt after they were lost or dropped.
 func (c *Cluster) markRequestsLost(handles []HandleID, reason string) {
 	for _, id := range handles {
 		c.nodes[id.Node-1].markRequestLost(id, reason)
@@ -188,8 +188,8 @@ func (c *Cluster) LinksApart() []LinkID {
 // UsualLink returns the default link settings, which apply to all links that have none of their own.
 func (c *Cluster) UsualLink() Link { return c.network.defaultLink }
 
-// checkLink returns an error if the link does not exist. from and to are the names of its
-// ends in the event, for errors.
+// checkLink returns an error if the link does not exist. from and to are the names of the
+// event's arguments that hold the two ends, for error messages.
 func (c *Cluster) checkLink(id LinkID, from, to string) error {
 	if _, err := c.Node(id.From); err != nil {
 		return ArgumentError{from, err}
@@ -242,7 +242,7 @@ func (c *Cluster) cutLink(e Cut) error {
 
 // partition cuts the links between the groups and repairs those within them.
 func (c *Cluster) partition(e Partition) error {
-	group := make([]int, len(c.nodes)+1) // by node; 0: not named
+	group := make([]int, len(c.nodes)+1) // group number by NodeID; 0 for nodes that no group names
 	for i, ids := range e.Groups {
 		if len(ids) == 0 {
 			return argumentErrorf("group", "%w: group %d has no node", ErrMalformed, i+1)

@@ -26,7 +26,7 @@ type (
 // Time is the virtual time since the start of the run, in microseconds.
 type Time int64
 
-// Millisecond is also the default length of a tick.
+// Millisecond is one millisecond of virtual time. It is also the default length of a tick.
 const Millisecond Time = 1000
 
 // String returns the time in milliseconds: "12.5ms".
@@ -34,7 +34,7 @@ func (t Time) String() string {
 	return strconv.FormatFloat(float64(t)/float64(Millisecond), 'f', -1, 64) + "ms"
 }
 
-// BasicNode is a node's metadata: its address. It travels in the Context of the
+// BasicNode is a node's metadata: its address. It is stored in the Context field of the
 // configuration change that adds the node.
 type BasicNode struct {
 	Addr string // the node's address: any UTF-8 text, may be empty
@@ -61,6 +61,7 @@ const (
 	EntryConfChangeV2
 )
 
+// LogEntry is an entry of a Raft log (raftpb.Entry).
 type LogEntry struct {
 	ID   LogID
 	Kind EntryKind
@@ -73,9 +74,9 @@ type LogEntry struct {
 type Membership struct {
 	Voters       []NodeID
 	Outgoing     []NodeID // voters of the old configuration
-	Learners     []NodeID // receive the log but have no vote
-	LearnersNext []NodeID // become learners when the cluster leaves the joint configuration
-	AutoLeave    bool     // the leader leaves the joint configuration by itself
+	Learners     []NodeID // nodes that receive the log but have no vote
+	LearnersNext []NodeID // outgoing voters that become learners when the cluster leaves the joint configuration
+	AutoLeave    bool     // true if the leader leaves the joint configuration by itself
 }
 
 // Joint reports whether decisions need two majorities.
@@ -145,7 +146,7 @@ func ParseMsgID(s string) (MsgID, error) {
 // LinkID identifies one direction between two nodes.
 type LinkID struct{ From, To NodeID }
 
-// String returns "S1>S2".
+// String returns the sender and the receiver, such as "S1>S2".
 func (id LinkID) String() string { return id.From.String() + ">" + id.To.String() }
 
 // OpID identifies an operation of a node with asynchronous storage writes. Seq counts the
@@ -155,7 +156,7 @@ type OpID struct {
 	Seq  uint32
 }
 
-// String returns "1:4".
+// String returns the node and the sequence number, such as "1:4".
 func (id OpID) String() string {
 	return strconv.FormatUint(uint64(id.Node), 10) + ":" + strconv.FormatUint(uint64(id.Seq), 10)
 }
@@ -163,7 +164,7 @@ func (id OpID) String() string {
 // ClientID identifies a simulated client, from 1.
 type ClientID uint16
 
-// String returns "c1".
+// String returns the client's name, such as "c1".
 func (id ClientID) String() string { return "c" + strconv.FormatUint(uint64(id), 10) }
 
 // HandleID identifies a request. Seq counts the requests to the node from 1.
@@ -172,7 +173,7 @@ type HandleID struct {
 	Seq  uint32
 }
 
-// String returns "1#4".
+// String returns the node and the sequence number, such as "1#4".
 func (id HandleID) String() string {
 	return strconv.FormatUint(uint64(id.Node), 10) + "#" + strconv.FormatUint(uint64(id.Seq), 10)
 }

@@ -30,7 +30,7 @@ func Corrected(engine int, effects Effects) string {
 			}
 		case RequestDone:
 			answered = answered || fx.Result.Outcome == Answered
-			if engine < 3 && fx.Result.Outcome == InDoubt && (fx.Result.Reason == reasonDropped || fx.Result.Reason == reasonConfChange) {
+			if engine < 3 && fx.Result.Outcome == InDoubt && (fx.Result.Reason == reasonDropped || fx.Result.Reason == reasonConfChangeRefused) {
 				return fmt.Sprintf("a request to %v counted as refused although a copy of it could still have its effect", fx.Handle.Node)
 			}
 		}

@@ -36,7 +36,8 @@ func (a *Appender) Snapshot() ([]byte, error) {
 	return append(strconv.AppendUint(nil, a.lastApplied, 10), append([]byte{'\n'}, a.state...)...), nil
 }
 
-// Restore replaces the state with that of a snapshot. It returns ErrBadSnapshot if Snapshot cannot have written it.
+// Restore replaces the state with that of a snapshot. It returns ErrBadSnapshot if the bytes are not in the format
+// that Snapshot writes.
 func (a *Appender) Restore(snapshot []byte) error {
 	head, state, found := bytes.Cut(snapshot, []byte{'\n'})
 	last, err := strconv.ParseUint(string(head), 10, 64)

@@ -24,8 +24,8 @@ type syntax struct {
 	usage      string
 }
 
-// syntaxes is the command grammar. Errors list the verbs in this order.
-var syntaxes = []syntax{
+// verbSyntaxes is the command grammar. Errors list the verbs in this order.
+var verbSyntaxes = []syntax{
 	{verb: Append, value: true, usage: "append KEY VALUE"},
 	{verb: CAS, old: true, value: true, usage: "cas KEY OLD NEW"},
 	{verb: Delete, usage: "delete KEY"},
@@ -65,14 +65,14 @@ func ParseCommand(line string) (Command, error) {
 		return Command{}, err
 	}
 	if !found {
-		return Command{}, fmt.Errorf("column %d: empty command: legal verbs are %s", column(line, words.offset), legalVerbs())
+		return Command{}, fmt.Errorf("column %d: empty command: legal verbs are %s", columnAt(line, words.offset), legalVerbs())
 	}
 	rule, found := syntaxOf(Verb(verb))
 	if !found {
 		// Only spaces can precede the verb.
 		begin := len(line) - len(strings.TrimLeft(line, " "))
 		return Command{}, fmt.Errorf("column %d: unknown verb %s%s: legal verbs are %s",
-			column(line, begin), excerpt(verb), suggestVerb(verb), legalVerbs())
+			columnAt(line, begin), excerpt(verb), suggestVerb(verb), legalVerbs())
 	}
 	return rule.parseOperands(&words)
 }
@@ -96,7 +96,7 @@ func (rule *syntax) parseOperands(words *scanner) (Command, error) {
 	rest := strings.TrimLeft(words.line[words.offset:], " ")
 	if rest != "" {
 		return Command{}, fmt.Errorf("column %d: unexpected %s: legal is %s",
-			column(words.line, len(words.line)-len(rest)), excerpt(rest), rule.usage)
+			columnAt(words.line, len(words.line)-len(rest)), excerpt(rest), rule.usage)
 	}
 	return c, nil
 }
@@ -109,7 +109,7 @@ func (rule *syntax) parseOperand(words *scanner, operand *string) error {
 	}
 	if !found {
 		return fmt.Errorf("column %d: command %s ends too early: legal is %s",
-			column(words.line, words.offset), excerpt(words.line), rule.usage)
+			columnAt(words.line, words.offset), excerpt(words.line), rule.usage)
 	}
 	*operand = word
 	return nil
@@ -140,32 +140,33 @@ func (c Command) appendText(b []byte) []byte {
 
 // syntaxOf returns the grammar of a verb.
 func syntaxOf(verb Verb) (*syntax, bool) {
-	for i := range syntaxes {
-		if rule := &syntaxes[i]; rule.verb == verb {
+	for i := range verbSyntaxes {
+		if rule := &verbSyntaxes[i]; rule.verb == verb {
 			return rule, true
 		}
 	}
 	return &syntax{}, false
 }
 
-// legalVerbs returns the list of verbs for errors.
+// legalVerbs lists the valid verbs, for error messages.
 func legalVerbs() string {
 	var verbs []string
-	for _, rule := range syntaxes {
+	for _, rule := range verbSyntaxes {
 		verbs = append(verbs, string(rule.verb))
 	}
 	return strings.Join(verbs, ", ")
 }
 
-// abbreviationBytesMin is the shortest abbreviation for which an error suggests a verb: del, but not de or g.
+// abbreviationBytesMin is the length of the shortest abbreviation for which an error message suggests a verb:
+// it does for "del", but not for "de".
 const abbreviationBytesMin = 3
 
 // suggestVerb returns a "did you mean" for a misspelled verb, or "" if no verb is close.
 func suggestVerb(word string) string {
 	lower := strings.ToLower(word)
 	meant, found := syntaxOf(Verb(lower))
-	for i := 0; i < len(syntaxes) && !found; i++ {
-		meant = &syntaxes[i]
+	for i := 0; i < len(verbSyntaxes) && !found; i++ {
+		meant = &verbSyntaxes[i]
 		verb := string(meant.verb)
 		abbreviated := len(lower) >= abbreviationBytesMin && strings.HasPrefix(verb, lower)
 		found = abbreviated || isOneEditAway(lower, verb)

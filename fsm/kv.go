@@ -7,8 +7,9 @@ import (
 	"slices"
 )
 
-// ValueBytesMax is the longest value, in bytes. Without a limit, append could grow a value forever, and every
-// snapshot contains all values. It is room for sixteen commands of the maximum length.
+// ValueBytesMax is the maximum length of a value, in bytes. Without a limit, append could grow a value
+// forever, and every snapshot contains all values. The limit leaves room for sixteen commands of the
+// maximum length.
 const ValueBytesMax = 1 << 20
 
 // KV is the key-value StateMachine. Command describes its commands and Response lists its responses. Create it with
@@ -33,9 +34,10 @@ func NewKV() *KV {
 }
 
 // Apply executes the request in the log entry at index. A request that ParseRequest or ParseCommand rejects leaves
-// the keys unchanged, and the response says what is wrong. LastApplied advances in any case, and the session only if
-// ParseRequest accepts the request: the client can send a rejected one again, corrected, under the same sequence number.
-// Apply returns an error only if the index is at or below LastApplied: ErrAlreadyApplied.
+// the keys unchanged, and the response says what is wrong. LastApplied advances in any case. The session advances
+// only if ParseRequest accepts the request, so a client can correct a request that ParseRequest rejected and resend
+// it with the same sequence number. Apply returns an error only if the index is at or below LastApplied:
+// ErrAlreadyApplied.
 func (kv *KV) Apply(index uint64, request []byte) (Response, error) {
 	if index <= kv.lastApplied {
 		return Response{}, fmt.Errorf("index %d: %w: last applied is %d", index, ErrAlreadyApplied, kv.lastApplied)

@@ -27,8 +27,8 @@ type StateMachine interface {
 	// wraps raft.ErrSnapshotTemporarilyUnavailable, raft tries again later instead.
 	Snapshot() ([]byte, error)
 
-	// Restore replaces the whole state with that of a snapshot. If Snapshot cannot have written the bytes, it returns
-	// an error that wraps ErrBadSnapshot and changes nothing. The machine must not keep the slice. If a leader's
+	// Restore replaces the whole state with that of a snapshot. If the bytes are not a valid snapshot, it returns an
+	// error that wraps ErrBadSnapshot and changes nothing. The machine must not keep the slice. If a leader's
 	// snapshot cannot be restored, the node goes down.
 	Restore(snapshot []byte) error
 
@@ -51,7 +51,7 @@ var (
 	// ErrAlreadyApplied is returned by Apply if the index is at or below LastApplied.
 	ErrAlreadyApplied = errors.New("already applied")
 
-	// ErrBadSnapshot is returned by Restore for bytes that Snapshot cannot have written.
+	// ErrBadSnapshot is returned by Restore for bytes that are not a valid snapshot.
 	ErrBadSnapshot = errors.New("bad snapshot")
 )
 
@@ -73,8 +73,8 @@ const (
 	StatusError
 )
 
-// statuses maps each Status to the phrase that its text begins with, and whether a value always follows.
-var statuses = [...]struct {
+// statusTexts maps each Status to the phrase that its text begins with, and whether a value always follows.
+var statusTexts = [...]struct {
 	phrase    string
 	withValue bool
 }{
@@ -87,14 +87,14 @@ var statuses = [...]struct {
 }
 
 // isValid reports whether s is one of the constants.
-func (s Status) isValid() bool { return int(s) < len(statuses) }
+func (s Status) isValid() bool { return int(s) < len(statusTexts) }
 
 // String returns the phrase for the status, such as "not found".
 func (s Status) String() string {
 	if !s.isValid() {
 		return "unknown status " + strconv.Itoa(int(s))
 	}
-	return statuses[s].phrase
+	return statusTexts[s].phrase
 }
 
 // Response is the result of a request. Responses can be compared with ==. KV returns
@@ -131,13 +131,13 @@ func (r Response) String() string {
 // appendText appends the text of the response. parseResponse is its inverse for every known Status.
 func (r Response) appendText(b []byte) []byte {
 	if r.Status == StatusValue {
-		if r.Value == statuses[StatusOK].phrase {
+		if r.Value == statusTexts[StatusOK].phrase {
 			return strconv.AppendQuote(b, r.Value)
 		}
 		return appendWord(b, r.Value)
 	}
 	b = append(b, r.Status.String()...)
-	if r.Value == "" && (!r.Status.isValid() || !statuses[r.Status].withValue) {
+	if r.Value == "" && (!r.Status.isValid() || !statusTexts[r.Status].withValue) {
 		return b
 	}
 	b = append(b, ": "...)
@@ -154,7 +154,7 @@ func isPlainErrorText(text string) bool {
 
 // parseResponse parses the text of a response. It also accepts some texts that appendText would write differently.
 func parseResponse(text string) (Response, error) {
-	for status, description := range statuses {
+	for status, description := range statusTexts {
 		if Status(status) == StatusValue {
 			continue
 		}

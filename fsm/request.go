@@ -9,13 +9,13 @@ import (
 )
 
 const (
-	// CommandBytesMax is the longest command, in bytes. A request is the data of one log entry: it travels in
-	// messages and is shown on one line. 64 KiB is far more than fits on a line, and enough to try out
-	// raft.Config.MaxSizePerMsg.
+	// CommandBytesMax is the maximum length of a command, in bytes. A request is the data of one log entry:
+	// it travels in messages and is shown on one line. 64 KiB is far more than fits on a line, and enough to
+	// try out raft.Config.MaxSizePerMsg.
 	CommandBytesMax = 64 << 10
 
-	// ClientBytesMax is the longest client name, in bytes. Names appear in the log, in the sessions and on the
-	// screen.
+	// ClientBytesMax is the maximum length of a client's name, in bytes. Names appear in the log, in the
+	// sessions and on the screen.
 	ClientBytesMax = 32
 )
 
@@ -29,7 +29,7 @@ type Request struct {
 	// Invariant: (Sequence == 0) == (Client == "")
 	Sequence uint64
 	// Command is the machine's command: one line of printable text, at most CommandBytesMax bytes, not blank, and not
-	// beginning with @. Only the machine interprets it. Command describes those of KV.
+	// beginning with @. Only the machine interprets it. The type Command describes the commands of KV.
 	Command string
 }
 

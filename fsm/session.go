@@ -53,7 +53,7 @@ func (s *Sessions) Once(request Request, apply func(command string) Response) Re
 	case !known && len(s.byClient) >= SessionsMax:
 		return errorResponse(fmt.Errorf("client %q: no room for its session: at most %d are kept", request.Client, SessionsMax))
 	case !known:
-		// Cloned because the name may be a substring of a large request, which would stay in memory with it.
+		// Copy the name: it may be a substring of a large request, which it would otherwise keep in memory.
 		session.Client = strings.Clone(request.Client)
 	case request.Sequence == session.Sequence:
 		return session.Response
@@ -99,8 +99,8 @@ func (s *Sessions) AppendText(b []byte) ([]byte, error) {
 	return b, nil
 }
 
-// UnmarshalText replaces all sessions with those in text. If AppendText cannot have written it, UnmarshalText returns
-// an error that wraps ErrBadSnapshot and names the line, and changes nothing.
+// UnmarshalText replaces all sessions with those in text. If the text is not in the format that AppendText writes,
+// UnmarshalText returns an error that wraps ErrBadSnapshot and names the line, and changes nothing.
 func (s *Sessions) UnmarshalText(text []byte) error {
 	var lines []string
 	if len(text) > 0 {

@@ -8,9 +8,9 @@ import (
 )
 
 const (
-	// snapshotFormat is the first line without the version number.
-	snapshotFormat  = "glassraft kv version "
-	snapshotVersion = 1
+	// snapshotHeaderPrefix is the first line of a snapshot without the version number.
+	snapshotHeaderPrefix = "glassraft kv version "
+	snapshotVersion      = 1
 
 	appliedPrefix  = "applied "
 	setPrefix      = "set "
@@ -28,7 +28,7 @@ const (
 //
 // Keys and clients are sorted. The last line is the CRC-32 (IEEE) of everything before it.
 func (kv *KV) Snapshot() ([]byte, error) {
-	b := fmt.Appendf(nil, "%s%d\n%s%d\n", snapshotFormat, snapshotVersion, appliedPrefix, kv.lastApplied)
+	b := fmt.Appendf(nil, "%s%d\n%s%d\n", snapshotHeaderPrefix, snapshotVersion, appliedPrefix, kv.lastApplied)
 	for key, value := range kv.All() {
 		b = append(Command{Verb: Set, Key: key, Value: value}.appendText(b), '\n')
 	}
@@ -50,8 +50,9 @@ func (kv *KV) Restore(snapshot []byte) error {
 	return nil
 }
 
-// parseSnapshot checks the format first, because another version may use another checksum. It then checks the
-// checksum, because damage explains most errors in the lines.
+// parseSnapshot returns the machine that a snapshot describes. It checks the format first, because another
+// version may use another checksum. It then checks the checksum, so that corruption is reported as such and
+// not as a syntax error.
 func parseSnapshot(text string) (*KV, error) {
 	if err := checkFormat(text); err != nil {
 		return nil, err
@@ -86,12 +87,12 @@ func parseSnapshot(text string) (*KV, error) {
 	return kv, err
 }
 
-// checkFormat checks the first line.
+// checkFormat checks that the first line of a snapshot names the right format and version.
 func checkFormat(text string) error {
 	line, _, _ := strings.Cut(text, "\n")
-	version, found := strings.CutPrefix(line, snapshotFormat)
+	version, found := strings.CutPrefix(line, snapshotHeaderPrefix)
 	if !found {
-		return fmt.Errorf("line 1: foreign format %s: legal is %s%d", excerpt(line), snapshotFormat, snapshotVersion)
+		return fmt.Errorf("line 1: foreign format %s: legal is %s%d", excerpt(line), snapshotHeaderPrefix, snapshotVersion)
 	}
 	if version != strconv.Itoa(snapshotVersion) {
 		return fmt.Errorf("line 1: version %s: legal is %d", excerpt(version), snapshotVersion)

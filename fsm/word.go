@@ -7,15 +7,16 @@ import (
 	"unicode/utf8"
 )
 
-// quotes must not appear in a bare word, so that a forgotten or wrong quote is an error instead of part of a value.
-const quotes = "\"'`"
+// quoteChars are the characters that must not appear in an unquoted word, so that a forgotten or wrong quote is an
+// error instead of part of a value.
+const quoteChars = "\"'`"
 
 // excerptRunesMax is how many characters of an offending text an error quotes, because errors are shown on one line.
 const excerptRunesMax = 32
 
 // appendWord appends a word for scanner.next to read back, quoted only if necessary.
 func appendWord(b []byte, word string) []byte {
-	if word == "" || strings.ContainsAny(word, " "+quotes) || indexUnprintable(word) >= 0 {
+	if word == "" || strings.ContainsAny(word, " "+quoteChars) || indexUnprintable(word) >= 0 {
 		return strconv.AppendQuote(b, word)
 	}
 	return append(b, word...)
@@ -59,7 +60,7 @@ func (s *scanner) scanBare() (string, error) {
 	}
 	if quote >= 0 {
 		return "", fmt.Errorf("column %d: quote in word %s: legal is a word wholly in double quotes, written as in Go",
-			column(s.line, s.offset+quote), excerpt(word))
+			columnAt(s.line, s.offset+quote), excerpt(word))
 	}
 	s.offset += len(word)
 	return word, nil
@@ -71,11 +72,11 @@ func (s *scanner) scanQuoted() (string, error) {
 	prefix, err := strconv.QuotedPrefix(rest)
 	if err != nil {
 		return "", fmt.Errorf("column %d: bad quoted word %s: legal is a word in double quotes with the escapes of Go",
-			column(s.line, s.offset), excerpt(rest))
+			columnAt(s.line, s.offset), excerpt(rest))
 	}
 	if len(prefix) < len(rest) && rest[len(prefix)] != ' ' {
 		return "", fmt.Errorf("column %d: %s follows a closing quote: legal is a space",
-			column(s.line, s.offset+len(prefix)), excerpt(rest[len(prefix):]))
+			columnAt(s.line, s.offset+len(prefix)), excerpt(rest[len(prefix):]))
 	}
 	s.offset += len(prefix)
 	return strconv.Unquote(prefix)
@@ -106,11 +107,11 @@ func checkPrintable(line string) error {
 	}
 	_, sizeBytes := utf8.DecodeRuneInString(line[at:])
 	return fmt.Errorf("column %d: unprintable character %q: legal is printable text, all else inside a Go-quoted word",
-		column(line, at), line[at:at+sizeBytes])
+		columnAt(line, at), line[at:at+sizeBytes])
 }
 
-// column converts an offset into a column: in characters, from 1.
-func column(line string, at int) int {
+// columnAt converts an offset into a column: in characters, from 1.
+func columnAt(line string, at int) int {
 	return utf8.RuneCountInString(line[:at]) + 1
 }
 

@@ -15,7 +15,7 @@
 //     are passed in and out. And SharedEntries returns a part of the log itself.
 //   - Every method is safe for concurrent use.
 //
-// The other methods come in addition to raft's. They describe the disk, copy it,
+// Store also has methods that raft.MemoryStorage lacks. They describe the disk, copy it,
 // and drop either end of its log, which tests of damaged disks need.
 //
 // The package is not a database: nothing is written to a file, and a write is
@@ -28,8 +28,10 @@
 // entries, purge.go and snapshot.go.
 //
 //	disk := memstore.New(&raftpb.ConfState{Voters: []uint64{1, 2, 3}})
-//	node, err := raft.NewRawNode(&raft.Config{ID: 1, Storage: disk, ...})
-//	...
+//	node, err := raft.NewRawNode(&raft.Config{
+//		ID: 1, Storage: disk, ElectionTick: 10, HeartbeatTick: 1, MaxInflightMsgs: 256, MaxSizePerMsg: 1 << 20,
+//	})
+//	err = node.Campaign()
 //	ready := node.Ready()
 //	err = disk.Append(ready.Entries)
 package memstore

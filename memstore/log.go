@@ -65,7 +65,7 @@ func (s *Store) Term(index uint64) (uint64, error) {
 func (s *Store) Entries(lo, hi, maxSizeBytes uint64) ([]*raftpb.Entry, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	wanted, err := s.slice(lo, hi, maxSizeBytes)
+	wanted, err := s.entryRange(lo, hi, maxSizeBytes)
 	if err != nil {
 		return nil, err
 	}
@@ -77,7 +77,7 @@ func (s *Store) Entries(lo, hi, maxSizeBytes uint64) ([]*raftpb.Entry, error) {
 func (s *Store) SharedEntries(lo, hi, maxSizeBytes uint64) ([]*raftpb.Entry, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	wanted, err := s.slice(lo, hi, maxSizeBytes)
+	wanted, err := s.entryRange(lo, hi, maxSizeBytes)
 	if err != nil {
 		return nil, err
 	}
@@ -85,9 +85,9 @@ func (s *Store) SharedEntries(lo, hi, maxSizeBytes uint64) ([]*raftpb.Entry, err
 	return slices.Clip(wanted), nil
 }
 
-// slice returns the part of the log that Entries describes. The caller holds
+// entryRange returns the part of the log that Entries describes. The caller holds
 // the lock.
-func (s *Store) slice(lo, hi, maxSizeBytes uint64) ([]*raftpb.Entry, error) {
+func (s *Store) entryRange(lo, hi, maxSizeBytes uint64) ([]*raftpb.Entry, error) {
 	switch {
 	case Index(lo) <= s.purged.Index:
 		return nil, raft.ErrCompacted
@@ -97,12 +97,12 @@ func (s *Store) slice(lo, hi, maxSizeBytes uint64) ([]*raftpb.Entry, error) {
 		return nil, fmt.Errorf("memstore: entries [%d,%d): %w: the first index must not exceed the second", lo, hi, ErrInverted)
 	}
 	offset := uint64(s.purged.Index) + 1
-	return prefixWithin(s.entries[lo-offset:hi-offset], maxSizeBytes), nil
+	return limitBySize(s.entries[lo-offset:hi-offset], maxSizeBytes), nil
 }
 
-// prefixWithin returns the longest prefix of entries that fits into
+// limitBySize returns the longest prefix of entries that fits into
 // maxSizeBytes when encoded, but at least one entry if there are any.
-func prefixWithin(entries []*raftpb.Entry, maxSizeBytes uint64) []*raftpb.Entry {
+func limitBySize(entries []*raftpb.Entry, maxSizeBytes uint64) []*raftpb.Entry {
 	// Measuring entries is slow, so skip it if it can't change the result.
 	// math.MaxUint64 is how raft asks for "no limit".
 	if len(entries) == 1 || maxSizeBytes == math.MaxUint64 {
@@ -149,7 +149,7 @@ func (s *Store) Append(entries []*raftpb.Entry) error {
 	}
 	s.truncateFrom(first)
 	if len(s.entries)+len(entries) > cap(s.entries) {
-		// A clone of this disk may continue the old array differently.
+		// append will reallocate. A clone may append other entries after the shared ones, so start a new lineage.
 		s.lineage = new(Lineage)
 	}
 	s.entries = append(s.entries, entries...)
@@ -189,7 +189,7 @@ func (s *Store) TruncateFrom(index Index) error {
 
 // The callers of the methods below hold the lock.
 
-// truncateFrom expects an index that has not been purged.
+// truncateFrom drops the entry at index and all later ones. The index must not have been purged.
 func (s *Store) truncateFrom(index Index) {
 	keep := uint64(index - s.purged.Index - 1)
 	if keep >= uint64(len(s.entries)) {
@@ -219,7 +219,7 @@ func (s *Store) publishBounds() {
 
 func (s *Store) lastIndex() Index { return s.purged.Index + Index(len(s.entries)) }
 
-// term expects the index of the last purged entry or of an entry in the log.
+// term returns the term at an index, which must be that of the last purged entry or of an entry in the log.
 func (s *Store) term(index Index) Term {
 	if index == s.purged.Index {
 		return s.purged.Term

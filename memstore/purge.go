@@ -58,8 +58,8 @@ func (s *Store) PurgeTo(id LogID) error {
 	return nil
 }
 
-// purge expects the caller to hold the lock, and an id that is not before the
-// last purged entry.
+// purge drops the entry id and all earlier ones. The caller must hold the lock, and id must
+// not be before the last purged entry.
 func (s *Store) purge(id LogID) {
 	dropped := min(uint64(id.Index-s.purged.Index), uint64(len(s.entries)))
 	// Copy the rest to a new array: a slice of the old one would keep all of it

@@ -69,11 +69,10 @@ func (s *Store) CreateSnapshot(index uint64, confState *raftpb.ConfState, data [
 	return proto.CloneOf(s.snapshot), nil
 }
 
-// ApplySnapshot replaces the newest snapshot and empties the log, which
-// continues after the snapshot. It drops even entries that the snapshot doesn't
-// cover. In this etcd/raft differs from the Raft paper (§7, figure 13), which
-// keeps them. The HardState doesn't change. A nil snapshot counts as empty. It
-// is a method of raft.MemoryStorage.
+// ApplySnapshot replaces the newest snapshot and empties the log, which continues after the
+// snapshot. It drops even entries that the snapshot doesn't cover. Here etcd/raft differs
+// from the Raft paper (§7, figure 13), which keeps them. The HardState doesn't change. A
+// nil snapshot counts as empty. It is a method of raft.MemoryStorage.
 //
 // It returns raft.ErrSnapOutOfDate, and changes nothing, if the snapshot is not
 // newer than the current one. If there is none yet, it accepts any snapshot,

@@ -11,10 +11,9 @@ import (
 	"google.golang.org/protobuf/proto"
 )
 
-// These errors report mistakes of the caller. The methods wrap them and add the
-// numbers, so test for them with errors.Is. But where raft.MemoryStorage
-// returns one of raft's own errors, so does Store, unwrapped, because raft
-// compares errors with ==.
+// These errors report mistakes of the caller. The methods wrap them and add the offending
+// indexes or terms, so test for them with errors.Is. But where raft.MemoryStorage returns
+// one of raft's own errors, so does Store, unwrapped, because raft compares errors with ==.
 var (
 	// ErrGap means that the new entries start more than one index after the
 	// last entry.
@@ -36,9 +35,9 @@ var (
 type Store struct {
 	mu sync.Mutex
 
-	// hardState is the last saved HardState, if hasHardState. Nodes save one
-	// with almost every entry, and copying plain values takes a fifth of the
-	// time of cloning the message.
+	// hardState is the last saved HardState; it is valid only if hasHardState is true. It
+	// holds plain values because nodes save one with almost every entry, and copying values
+	// takes a fifth of the time of cloning a protobuf message.
 	hardState    hardState
 	hasHardState bool
 	// snapshot and its metadata are never nil. Its index is 0 until there is a

@@ -5,8 +5,8 @@ import (
 	"strconv"
 )
 
-// NodeID identifies a node of a cluster. It is never 0, which means "no node"
-// in etcd/raft (raft.None). The page calls node 1 S1.
+// NodeID identifies a node of a cluster. It is never 0, which means "no node" in etcd/raft
+// (raft.None). Node 1 is displayed as "S1".
 type NodeID uint64
 
 // String returns the node's name as the Raft paper writes it, such as "S1", or

@@ -8,17 +8,17 @@ type Answer struct {
 	Handle   core.HandleID
 	Client   core.ClientID // zero for manual requests (the events Propose and Read)
 	Outcome  core.Outcome  // Pending: no result yet
-	Response core.Response // if Outcome is Answered
-	Event    int           // the event that ended it, from 1; 0 while Pending
+	Response core.Response // the state machine's response; set only if Outcome is Answered
+	Event    int           // number of the event that ended the request, from 1; 0 while Pending
 
-	firstIndex core.Index // index at which a leader first appended it; only that entry can answer it
-	entry      core.LogID // entry in which a leader last appended it; zero: none yet
+	firstIndex core.Index // index at which a leader first appended the request; only that entry can answer it
+	entry      core.LogID // the latest log entry that a leader created for the request; zero if there is none yet
 }
 
 // answerIndex maps log entries to the results of their requests. A request may end before a
 // leader appends it, and still take effect.
 type answerIndex struct {
-	byIndex  pagedArray[core.HandleID] // the request that was answered at each log index, or else appended there last
+	byIndex  pagedArray[core.HandleID] // for each log index, the request that was answered there or, failing that, the last one appended there
 	byHandle []pagedArray[Answer]      // indexed by core.HandleID.Node, then by Seq
 }
 
@@ -46,8 +46,8 @@ func (a *answerIndex) lookup(handle core.HandleID) *Answer {
 	return answer
 }
 
-// recordAppend records which request is at an index. A later leader may replace it,
-// unless it was answered.
+// recordAppend records which request is at an index. It replaces an earlier request at that
+// index, unless that request was answered.
 func (a *answerIndex) recordAppend(fx core.RequestAppended) {
 	answer := a.lookup(fx.Handle)
 	if answer.entry = fx.ID; answer.firstIndex == 0 {
@@ -74,9 +74,9 @@ func (a *answerIndex) recordResult(fx core.RequestDone, event int) {
 }
 
 func (a *answerIndex) clone() answerIndex {
-	ends := make([]pagedArray[Answer], len(a.byHandle))
+	copies := make([]pagedArray[Answer], len(a.byHandle))
 	for i := range a.byHandle {
-		ends[i] = a.byHandle[i].clone()
+		copies[i] = a.byHandle[i].clone()
 	}
-	return answerIndex{a.byIndex.clone(), ends}
+	return answerIndex{a.byIndex.clone(), copies}
 }

@@ -13,10 +13,10 @@ import (
 type callHistory struct {
 	operations    pagedArray[operation]
 	count         int        // number of operations
-	open          []openCall // oldest first
+	open          []openCall // the operations that have not ended, oldest first
 	clock         int64      // logical time of the last call or return, from 1
-	hasManual     bool       // there are manual requests
-	customMachine bool       // the state machines are not fsm.KV
+	hasManual     bool       // true if the history contains a manual request
+	customMachine bool       // true if the state machines are not fsm.KV
 	answered      int        // number of answered operations
 	refused       int        // number of refused operations
 }
@@ -29,23 +29,23 @@ type operationID struct {
 	number uint32
 }
 
-// openCall is an operation that has not ended.
+// openCall refers to an operation that has not ended.
 type openCall struct {
 	id operationID
-	at uint64 // its index in callHistory.operations
+	at uint64 // the operation's index in callHistory.operations
 }
 
 // operation is an operation of a simulated client, with all its attempts, or a manual request.
 type operation struct {
 	id             operationID
-	node           core.NodeID // receiver of the last attempt
-	read           bool        // request is a key
+	node           core.NodeID // the node that received the last attempt
+	read           bool        // true for a read; request then holds the key
 	request        string
 	call, returned int64 // logical times; invariant: call < returned, or returned is 0 while it is pending
-	event          int   // the event that ended it
+	event          int   // number of the event that ended the operation
 	outcome        core.Outcome
 	response       core.Response
-	reason         string // why it was refused or is in doubt
+	reason         string // why the operation was refused or is in doubt
 }
 
 // recordInitialContent records the initial content of the state machines (core.AddNodes.Content) as a request
@@ -62,7 +62,7 @@ func (h *callHistory) recordInitialContent(request string, event int) {
 	h.clock += 2
 }
 
-// recordAttempt records an attempt of a client.
+// recordAttempt records that a simulated client sent a request. The first attempt starts a new operation.
 func (h *callHistory) recordAttempt(fx core.ClientSent) {
 	id := operationID{client: fx.Client, number: fx.Op}
 	if i := h.findOpen(id); i >= 0 { // a retry of the same request
@@ -83,8 +83,8 @@ func (h *callHistory) recordCall(o *operation) {
 }
 
 // findOpen returns the index of an operation in open, or -1. A list is faster than a map here:
-// usually it is short, and the oldest operation ends first. A node searches its waiting requests
-// in the same way, and core.PendingMax limits both.
+// usually it is short, and the oldest operation ends first. core.PendingMax limits the number of
+// open requests at each node.
 func (h *callHistory) findOpen(id operationID) int {
 	return slices.IndexFunc(h.open, func(o openCall) bool { return o.id == id })
 }
@@ -110,15 +110,15 @@ func (h *callHistory) recordReturn(id operationID, result core.Result, event int
 // (the events Propose and Read).
 type Operation struct {
 	Client core.ClientID // 0 for a manual request
-	Number uint32        // from 1
-	Node   core.NodeID   // receiver of the last attempt
-	Read   bool          // Request is a key
+	Number uint32        // sequence number at the client or, for a manual request, at the node; from 1
+	Node   core.NodeID   // the node that received the last attempt
+	Read   bool          // true for a read; Request then holds the key
 	// Request is the text of the request, including its session.
 	Request string
-	Outcome core.Outcome  // core.Pending: it has not ended
-	Answer  core.Response // if Outcome is core.Answered
-	Reason  string        // why it was refused or is in doubt, in a few words
-	Event   int           // the event that ended it, from 1; 0: it has not ended
+	Outcome core.Outcome  // core.Pending until the operation ends
+	Answer  core.Response // the state machine's response; set only if Outcome is core.Answered
+	Reason  string        // why the operation was refused or is in doubt, in a few words
+	Event   int           // number of the event that ended the operation, from 1; 0 until then
 }
 
 // Operations returns the latest operations of a client, the newest first, at most limit of them.
@@ -146,28 +146,29 @@ func (c *Checker) latestOperations(limit int, wanted func(operationID) bool) []O
 	return list
 }
 
-// keyOperation is an operation with its parsed command, as the sequential specification of a key needs it.
+// keyOperation is an operation with its parsed command. It is the input of the sequential specification
+// (see register).
 type keyOperation struct {
 	*operation
-	command fsm.Command // a read is a get
-	session sessionKey  // zero: no session, so no answer can be an error of the session
+	command fsm.Command // a read through ReadIndex counts as a get command
+	session sessionKey  // zero if the request has no session
 }
 
 // groupByKey groups the operations by key. Each key can be checked on its own: a history is
 // linearizable if the history of every key is (Herlihy and Wing 1990, theorem 1). It omits
-// operations that had no effect and saw nothing: refused ones, ones that the machine cannot
-// parse, and reads without an answer.
+// operations that neither changed nor observed a value: refused requests, requests that the
+// machine cannot parse, and reads without an answer.
 func (h *callHistory) groupByKey() [][]keyOperation {
 	var keys [][]keyOperation
-	place := map[string]int{}
+	keyIndex := map[string]int{}
 	for _, a := range h.keyOperations() {
 		if a.command.Verb == fsm.Get && a.outcome != core.Answered {
 			continue
 		}
-		at, known := place[a.command.Key]
+		at, known := keyIndex[a.command.Key]
 		if !known {
 			at = len(keys)
-			place[a.command.Key] = at
+			keyIndex[a.command.Key] = at
 			keys = append(keys, nil)
 		}
 		keys[at] = append(keys[at], a)

@@ -15,15 +15,15 @@ type Checker struct {
 	nodes        []*nodeModel // by NodeID; nil if the node is unknown
 	slots        pagedArray[logSlot]
 	leaders      map[core.Term]core.NodeID
-	committed    []commitRecord // one for each term in which a commit index moved, oldest first
+	committed    []commitRecord // one record for each term in which the highest commit index advanced, oldest first
 	newestConfig appliedConfig
-	sessions     map[string]*session
+	sessions     map[string]*sessionRecord
 	history      callHistory
 	verdictCache verdictCache
 	answers      answerIndex
 	elections    electionTracker
-	breakCount   int          // see Mistakes
-	backups      []diskBackup // disk backups; number n is at index n-1
+	breakCount   int          // how often deliberate driver bugs have taken effect
+	backups      []diskBackup // the disk backup with number n is at index n-1
 
 	violations []Violation
 }
@@ -32,29 +32,29 @@ type Checker struct {
 type nodeModel struct {
 	id         core.NodeID
 	disk       diskModel
-	saved      core.HardState // on disk
-	leadership leaderLog      // zero if it does not lead
+	saved      core.HardState // the hard state on the node's disk
+	leadership leaderLog      // zero unless the node is a leader
 	machine    machineProgress
-	membership core.Membership // the configuration that it uses
-	// earlierConfigs lists the configurations that the node used earlier during the event earlierConfigsEvent.
-	// It is stale in any other event.
+	membership core.Membership // the configuration that the node uses
+	// earlierConfigs lists the configurations that the node used before membership, within one event.
+	// earlierConfigsEvent is the number of that event; the list is invalid during any other event.
 	earlierConfigs      []core.Membership
 	earlierConfigsEvent int
 }
 
-// logSlot is what the checker knows about one index of the log, across all nodes.
-// It stays for the whole run, because the duplicate of an old message can bring
-// back an entry that every log has compacted.
+// logSlot is what the checker knows about one index of the log, across all nodes. It is
+// kept for the whole run, because the duplicate of an old message can bring back an entry
+// that every log has compacted.
 type logSlot struct {
-	written writtenEntry // head of a list: the first entry that was written at this index, then those of other terms
-	applied appliedEntry // the first entry that a state machine applied
+	written writtenEntry // head of a linked list with one element for each term that was written at this index
+	applied appliedEntry // the first entry that any state machine applied at this index
 }
 
 // New returns a checker for a new run.
 func New() *Checker {
 	return &Checker{
 		leaders:  map[core.Term]core.NodeID{},
-		sessions: map[string]*session{},
+		sessions: map[string]*sessionRecord{},
 	}
 }
 
@@ -100,7 +100,7 @@ var _ core.Observer = (*Checker)(nil)
 func (c *Checker) Observe(cluster *core.Cluster, e core.Event, effects core.Effects) {
 	c.cluster, c.event = cluster, cluster.Events()
 	c.recordRequest(e)
-	c.elections.countSplit(cluster, effects)
+	c.elections.countSplitVote(cluster, effects)
 	for _, fx := range effects {
 		switch fx := fx.(type) {
 		case core.StateChanged:
@@ -116,7 +116,7 @@ func (c *Checker) Observe(cluster *core.Cluster, e core.Event, effects core.Effe
 			c.answers.recordAppend(fx)
 		case core.RequestDone:
 			c.answers.recordResult(fx, c.event)
-			c.history.recordReturn(manualID(fx.Handle), fx.Result, c.event)
+			c.history.recordReturn(manualOperationID(fx.Handle), fx.Result, c.event)
 		case core.SnapshotInstalled:
 			c.onSnapshotInstalled(fx)
 		case core.MembershipChanged:
@@ -194,7 +194,7 @@ func (c *Checker) onNodeAdded(fx core.NodeAdded) {
 	}
 	c.history.customMachine = c.history.customMachine || c.hasCustomMachine(fx.Node)
 	if covered, _ := actual.Disk().LogState(); covered.Index > 0 {
-		n.disk.install(covered)
+		n.disk.installSnapshot(covered)
 		n.machine = machineProgress{applied: covered.Index, inState: covered.Index}
 		n.saved.Commit = covered.Index
 		if len(c.committed) == 0 {
@@ -203,7 +203,7 @@ func (c *Checker) onNodeAdded(fx core.NodeAdded) {
 	}
 }
 
-// onNodeRestarted checks what a node knows after it started from its disk.
+// onNodeRestarted resets the model of a restarted node, and checks the node's state against what it had saved.
 func (c *Checker) onNodeRestarted(fx core.NodeRestarted) {
 	n := c.node(fx.Node)
 	n.leadership = leaderLog{}
@@ -223,7 +223,7 @@ func (c *Checker) onNodeRestarted(fx core.NodeRestarted) {
 // machine.
 func (c *Checker) onSnapshotInstalled(fx core.SnapshotInstalled) {
 	n := c.node(fx.Node)
-	n.disk.install(fx.ID)
+	n.disk.installSnapshot(fx.ID)
 	n.machine = machineProgress{applied: fx.ID.Index, inState: fx.ID.Index}
 	n.membership = fx.Membership
 	if first := &c.slots.at(uint64(fx.ID.Index)).applied; first.node != 0 && first.id.Term != fx.ID.Term {

@@ -8,12 +8,13 @@ import (
 	"glassraft/core/internal/english"
 )
 
-// commitRecord is the last entry that is known to be committed in a term. That is the term of
-// the leader that committed it, which may be later than the entry's own.
+// commitRecord identifies the last entry that is known to be committed in a term. The field
+// term is that of the leader that committed the entry, which may be later than the entry's
+// own.
 type commitRecord struct {
 	term core.Term
 	id   core.LogID
-	node core.NodeID // the first node whose commit index reached it
+	node core.NodeID // the first node whose commit index reached the entry
 }
 
 // highestCommit returns the highest commit index that any node has reached.
@@ -25,11 +26,10 @@ func (c *Checker) highestCommit() core.Index {
 }
 
 // checkNewCommit checks Durable Commit when a node raises the highest commit index of the cluster.
-// That node is the leader, because followers learn about commits from it. By Log Matching,
-// a disk with the last committed entry has all of them. The voters are those of the node's
-// own configuration: etcd/raft switches to a configuration when it applies the entry, while
-// the Raft paper does so when it appends it (§6). durability.go checks entries that disks
-// lose later.
+// That node is the leader, because followers learn about commits from it. By Log Matching, a disk
+// that has the last committed entry also has all earlier ones. The voters are those of the node's
+// own configuration: etcd/raft switches to a configuration when it applies the entry, while the
+// Raft paper does so when it appends it (§6). durability.go checks entries that disks lose later.
 func (c *Checker) checkNewCommit(n *nodeModel, after *core.State) {
 	id := core.LogID{Index: after.Commit}
 	var found bool
@@ -38,11 +38,11 @@ func (c *Checker) checkNewCommit(n *nodeModel, after *core.State) {
 			"%v treats index %d as committed, but its log has no entry there.", n.id, after.Commit)
 		return
 	}
-	now := commitRecord{term: after.Term, id: id, node: n.id}
-	if last := len(c.committed) - 1; last >= 0 && c.committed[last].term == now.term {
-		c.committed[last] = now
+	record := commitRecord{term: after.Term, id: id, node: n.id}
+	if last := len(c.committed) - 1; last >= 0 && c.committed[last].term == record.term {
+		c.committed[last] = record
 	} else {
-		c.committed = append(c.committed, now)
+		c.committed = append(c.committed, record)
 	}
 	have, durable := c.isDurable(&n.membership, id)
 	for i := 0; !durable && n.earlierConfigsEvent == c.event && i < len(n.earlierConfigs); i++ {
@@ -58,16 +58,16 @@ func (c *Checker) checkNewCommit(n *nodeModel, after *core.State) {
 // isDurable reports whether a majority of each set of voters has an entry on disk. If not, it
 // also returns the set that lacks a majority, and which of its voters have the entry.
 func (c *Checker) isDurable(m *core.Membership, id core.LogID) (replicaSet, bool) {
-	if !c.majorityHas(m.Voters, id) {
+	if !c.majorityHasEntry(m.Voters, id) {
 		return c.findReplicas("voters", m.Voters, id), false
 	}
-	if m.Joint() && !c.majorityHas(m.Outgoing, id) {
+	if m.Joint() && !c.majorityHasEntry(m.Outgoing, id) {
 		return c.findReplicas("outgoing voters", m.Outgoing, id), false
 	}
 	return replicaSet{}, true
 }
 
-func (c *Checker) majorityHas(voters []core.NodeID, id core.LogID) bool {
+func (c *Checker) majorityHasEntry(voters []core.NodeID, id core.LogID) bool {
 	count := 0
 	for _, v := range voters {
 		if c.node(v).disk.hasEntry(id) {
@@ -94,7 +94,7 @@ func filterNodes(ids []core.NodeID, keep func(core.NodeID) bool) []core.NodeID {
 	return slices.DeleteFunc(slices.Clone(ids), func(id core.NodeID) bool { return !keep(id) })
 }
 
-// String returns "only S1 of the voters S1, S2 and S3 has it".
+// String returns a phrase such as "only S1 of the voters S1, S2 and S3 has it".
 func (h replicaSet) String() string {
 	switch len(h.have) {
 	case 0:

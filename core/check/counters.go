@@ -35,34 +35,34 @@ func (c *Checker) AppliedInDoubt() int {
 
 // electionTracker tracks the elections since the last one that was won.
 type electionTracker struct {
-	open       []election // one for each term
+	open       []election // one element for each term in which a node has campaigned
 	splitVotes int
 }
 
 type election struct {
 	term      core.Term
 	first     core.NodeID // the first candidate
-	contested bool        // there was more than one candidate
-	counted   bool        // already counted as a split vote
+	contested bool        // true if there was more than one candidate
+	counted   bool        // true once the election has been counted as a split vote
 }
 
-// countSplit counts a split vote if the event caused one. Call it before recordStateChange
-// gets the event's changes.
-func (e *electionTracker) countSplit(cluster *core.Cluster, effects core.Effects) {
+// countSplitVote counts a split vote if the event caused one. It must be called before
+// recordStateChange is called for the same event.
+func (e *electionTracker) countSplitVote(cluster *core.Cluster, effects core.Effects) {
 	if len(e.open) == 0 {
 		return
 	}
-	if id, term := votes.Split(cluster, effects, e.isContested); id != 0 {
+	if id, term := votes.DetectSplit(cluster, effects, e.isContested); id != 0 {
 		e.splitVotes++
 		e.find(term).counted = true
 	}
 }
 
 // recordStateChange records that a node has a new role or term.
-func (e *electionTracker) recordStateChange(id core.NodeID, now *core.State) {
-	switch now.Role {
+func (e *electionTracker) recordStateChange(id core.NodeID, state *core.State) {
+	switch state.Role {
 	case core.Candidate:
-		e.recordCampaign(id, now.Term)
+		e.recordCampaign(id, state.Term)
 	case core.Leader:
 		*e = electionTracker{}
 	}

@@ -1,13 +1,12 @@
-// Package check observes a run and reports broken guarantees: the properties of
-// Raft, the rules that disks and state machines must follow for them, and the
-// linearizability of the clients' requests. It only reads effects and never changes
-// a cluster. The work for an event depends on what the event changed, not on the
-// length of the logs.
+// Package check observes a run and reports violations: of Raft's safety properties, of the
+// rules for disks and state machines on which those rely, and of the linearizability of the
+// clients' requests. It only reads effects and never changes a cluster. The work for an
+// event depends on what the event changed, not on the length of the logs.
 //
 // It does not trust what a node believes. It looks only at the entries on disks, the
 // entries that state machines applied, and the nodes that acted as leaders. The one thing
 // that it reads from a node's memory is the part of raft's log that is not on disk yet,
-// because a leader cannot be judged without it.
+// which the checks on leaders need.
 //
 // Read property.go first (the guarantees), then check.go (the Checker). leader.go
 // is a good example of how guarantees are checked: it has Election Safety, Leader
@@ -17,6 +16,8 @@
 //	checker := check.New()
 //	fx, err := cluster.Do(event)
 //	checker.Observe(cluster, event, fx)
-//	for _, v := range checker.Violations() { ... }
-//	for _, v := range checker.Judge().Violations { ... } // wrong answers to requests
+//	for _, v := range checker.Violations() {
+//		fmt.Println(v.Property, v.Reason)
+//	}
+//	linearizable := len(checker.Judge().Violations) == 0
 package check

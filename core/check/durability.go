@@ -9,9 +9,9 @@ import (
 
 // This file checks the second half of Durable Commit: a committed entry has to stay on
 // disk. When an entry is committed a majority has it, so every majority of the voters
-// includes a disk with it, and no node can be elected without it. A change of membership
-// keeps that true, since the old majority commits it. A crash leaves the disk as it is, and
-// a snapshot that covers the entry replaces it.
+// includes a disk with it, and no node can be elected without it. A membership change
+// preserves this, because a majority of the old voters must commit the change. A crash
+// leaves the disk as it is, and a snapshot that covers the entry replaces it.
 //
 // So the disks are checked only when one of them loses entries. By Log Matching it is
 // enough to look for the last committed entry.
@@ -39,16 +39,16 @@ func (c *Checker) onClusterForced(fx core.ClusterForced) {
 }
 
 // logGap is a range of entries that a disk discarded although no snapshot covers them.
-type logGap struct{ first, last core.Index } // zero: no gap
+type logGap struct{ first, last core.Index } // the zero value means that there is no gap
 
 // hasPrefixUpTo reports whether the entry and all earlier ones survive a crash of the node.
 func (d *diskModel) hasPrefixUpTo(id core.LogID) bool {
 	return d.hasEntry(id) && (d.gap == logGap{} || id.Index < d.gap.first)
 }
 
-// onCompacted looks for a gap between the snapshot and the rest of the log. There is none
-// if the state machine is also on disk, because it has the result of the discarded
-// entries.
+// onCompacted looks for a gap between the snapshot and the rest of the log. There is no gap
+// if the state machine is also on disk, because the machine holds the result of the
+// discarded entries.
 func (c *Checker) onCompacted(fx core.Compacted) {
 	actual, err := c.cluster.Node(fx.Node)
 	if err != nil || actual.Options().DurableMachine {
@@ -86,42 +86,42 @@ func (c *Checker) onDiskCopied(fx core.DiskCopied) {
 // onDiskRestored replaces a node's disk with a backup. The node forgets everything that it saved
 // since, which may break a guarantee.
 func (c *Checker) onDiskRestored(fx core.DiskRestored) {
-	n, held := c.node(fx.Node), c.backups[fx.Copy.Number-1]
-	c.checkEntryLoss(n, func() { n.disk = held.disk.clone() })
-	n.saved = held.saved
+	n, backup := c.node(fx.Node), c.backups[fx.Copy.Number-1]
+	c.checkEntryLoss(n, func() { n.disk = backup.disk.clone() })
+	n.saved = backup.saved
 }
 
-// checkEntryLoss calls do, which may remove entries from a node's disk. It reports a violation
-// if a majority then lacks a committed entry.
-func (c *Checker) checkEntryLoss(n *nodeModel, do func()) {
+// checkEntryLoss calls modify, which may remove entries from a node's disk. It reports a
+// violation if a majority then lacks a committed entry.
+func (c *Checker) checkEntryLoss(n *nodeModel, modify func()) {
 	if len(c.committed) == 0 {
-		do()
+		modify()
 		return
 	}
 	id := c.committed[len(c.committed)-1].id
-	had, lackedBefore := n.disk.hasPrefixUpTo(id), c.majorityWithout(id)
-	do()
+	had, lackedBefore := n.disk.hasPrefixUpTo(id), c.majorityLackingEntry(id)
+	modify()
 	if !had || n.disk.hasPrefixUpTo(id) || lackedBefore != nil {
 		return
 	}
-	if without := c.majorityWithout(id); without != nil {
+	if without := c.majorityLackingEntry(id); without != nil {
 		others := filterNodes(without, func(v core.NodeID) bool { return v != n.id })
 		c.reportViolation(DurableCommit, append([]core.NodeID{n.id}, others...),
 			"%v loses entry %v, which is committed, and now a majority of the voters (%s) does not have it on disk.", n.id, id, english.ListValues(without))
 	}
 }
 
-// majorityWithout returns the voters that do not have a committed entry on disk if
-// they can elect a leader on their own, and nil otherwise. In a joint configuration
-// that takes a majority of both sets.
-func (c *Checker) majorityWithout(id core.LogID) []core.NodeID {
+// majorityLackingEntry returns the voters that do not have a committed entry on disk, provided
+// that they are enough to elect a leader. Otherwise it returns nil. In a joint
+// configuration that takes a majority of both sets.
+func (c *Checker) majorityLackingEntry(id core.LogID) []core.NodeID {
 	m := c.newestConfig.membership
-	without := c.votersWithout(m.Voters, id)
+	without := c.votersLackingEntry(m.Voters, id)
 	if len(without) <= len(m.Voters)/2 {
 		return nil
 	}
 	if m.Joint() {
-		outgoing := c.votersWithout(m.Outgoing, id)
+		outgoing := c.votersLackingEntry(m.Outgoing, id)
 		if len(outgoing) <= len(m.Outgoing)/2 {
 			return nil
 		}
@@ -132,6 +132,6 @@ func (c *Checker) majorityWithout(id core.LogID) []core.NodeID {
 	return without
 }
 
-func (c *Checker) votersWithout(voters []core.NodeID, id core.LogID) []core.NodeID {
+func (c *Checker) votersLackingEntry(voters []core.NodeID, id core.LogID) []core.NodeID {
 	return filterNodes(voters, func(v core.NodeID) bool { return !c.node(v).disk.hasPrefixUpTo(id) })
 }

@@ -6,11 +6,11 @@ import (
 	"glassraft/core"
 )
 
-// Leader Append-Only is about raft's own log, not about the disk. With
-// asynchronous storage writes, a node can win an election while writes from its
-// time as a follower are still queued. When those finish, the leader's disk
-// loses entries that its log had already lost. So neither a truncated disk nor
-// a leader that writes old entries is a violation. These are:
+// Leader Append-Only is about raft's own log, not about the disk. With asynchronous storage
+// writes, a node can win an election while writes from its time as a follower are still
+// queued. When those finish, the leader's disk loses entries that its log had already lost.
+// So neither a truncated disk nor a leader that writes old entries is a violation. The
+// following are violations:
 //
 //   - raft's own log, which is the disk followed by Unsaved, gets shorter while
 //     the node leads;
@@ -27,12 +27,12 @@ import (
 
 // leaderLog describes a leader's log during its term.
 type leaderLog struct {
-	term core.Term  // 0: it does not lead
-	base core.Index // last index of its log before its own first entry
-	last core.Index // highest index that its log is known to have reached
+	term core.Term  // the term that the node leads; 0 if it is not a leader
+	base core.Index // last index of the log before the first entry of this term
+	last core.Index // highest index that the log is known to have reached
 }
 
-// checkNewLeader checks a node that becomes leader.
+// checkNewLeader checks Election Safety and Leader Completeness when a node becomes leader.
 func (c *Checker) checkNewLeader(n *nodeModel, term core.Term) {
 	other, known := c.leaders[term]
 	if known && other != n.id {
@@ -44,7 +44,7 @@ func (c *Checker) checkNewLeader(n *nodeModel, term core.Term) {
 	n.leadership = leaderLog{term: term, last: n.lastIndex(unsaved)}
 	n.leadership.base = n.leadership.last
 	for i := len(unsaved) - 1; i >= 0 && core.Term(unsaved[i].GetTerm()) == term; i-- {
-		n.leadership.base-- // the no-op, which raft appends at once
+		n.leadership.base-- // exclude the no-op entry, which raft appends as soon as the node is elected
 	}
 	c.checkLeaderCompleteness(n, term, unsaved)
 }
@@ -66,7 +66,7 @@ func (c *Checker) checkLeaderCompleteness(n *nodeModel, term core.Term, unsaved 
 	}
 }
 
-// onRequestAppended checks the index at which a leader appended a request.
+// onRequestAppended checks that a leader appended a request after the end of its log (Leader Append-Only).
 func (c *Checker) onRequestAppended(fx core.RequestAppended) {
 	n := c.node(fx.Leader)
 	if n.leadership.term == 0 {
@@ -100,8 +100,8 @@ func (c *Checker) checkLeaderWrite(n *nodeModel, entries []*raftpb.Entry) {
 	}
 }
 
-// checkLeaderLogLength checks the length of a leader's log. It skips nodes that the
-// event took down: raft's log is gone then, and the write was torn.
+// checkLeaderLogLength checks that a leader's log has not become shorter. It skips nodes
+// that the event took down: raft's log is gone then, and the write was torn.
 func (c *Checker) checkLeaderLogLength(n *nodeModel) {
 	if actual, err := c.cluster.Node(n.id); err != nil || !actual.Up() {
 		return

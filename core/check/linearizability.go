@@ -13,30 +13,31 @@ import (
 // linearizable. The problem is NP-complete (Gibbons and Korach 1997).
 var ErrUndecided = errors.New("linearizability not decided")
 
-// StepsUsual is a default for the stepsMax of Linearizable: enough for a run of ordinary
-// length, and about a second of work.
+// StepsUsual is a default for the parameter stepsMax of Linearizable: enough for a run of
+// ordinary length, and about a second of work.
 const StepsUsual = 250_000
 
 // alternativesMax is the maximum number of alternative answers that a violation lists.
 const alternativesMax = 3
 
-// Linearizable looks for an order of the operations on each key, both of simulated clients and
-// manual, that explains the answers so far. It returns a violation for each key without such an
-// order, sorted by the events that broke them, and does not add them to Violations. Refused
+// Linearizable checks, for each key, whether some order of the operations explains the answers
+// so far. It covers simulated clients and manual requests. It returns a violation for each key
+// without such an order, sorted by event, and does not add them to Violations. Refused
 // operations must have no effect. Operations that are pending or in doubt may take effect at any
 // time after their call, or never.
 //
 // stepsMax limits the work for each key: how often the search tries an operation at a position in
 // an order. It counts work and not time, so the same run always has the same result. Linearizable
-// returns an ErrUndecided for each key that needs more steps, joined, and still judges the others.
+// joins an ErrUndecided into its error for each key that needs more steps, and still checks the
+// other keys.
 //
 // porcupine searches in a goroutine of its own. Linearizable waits for it, one key at a time, so
 // that nothing runs concurrently.
 func (c *Checker) Linearizable(stepsMax int) ([]Violation, error) {
 	var found []Violation
 	var undecided []error
-	for _, accesses := range c.history.groupByKey() {
-		violation, err := c.history.checkKey(accesses, stepsMax)
+	for _, operations := range c.history.groupByKey() {
+		violation, err := c.history.checkKey(operations, stepsMax)
 		if violation != nil {
 			found = append(found, *violation)
 		}
@@ -48,27 +49,27 @@ func (c *Checker) Linearizable(stepsMax int) ([]Violation, error) {
 
 // checkKey checks the operations on one key for linearizability. It returns a violation if no order
 // explains them, and an ErrUndecided if the search needs more than stepsMax.
-func (h *callHistory) checkKey(accesses []keyOperation, stepsMax int) (*Violation, error) {
-	ok, decided := newRegister(accesses, h.clock, stepsMax).isLinearizable(accesses, h.clock)
+func (h *callHistory) checkKey(operations []keyOperation, stepsMax int) (*Violation, error) {
+	ok, decided := newRegister(operations, h.clock, stepsMax).isLinearizable(operations, h.clock)
 	switch {
 	case !decided:
-		return nil, undecidedError(accesses, stepsMax)
+		return nil, undecidedError(operations, stepsMax)
 	case !ok:
-		return new(firstViolation(accesses, stepsMax)), nil
+		return new(firstViolation(operations, stepsMax)), nil
 	}
 	return nil, nil
 }
 
 // undecidedError returns the ErrUndecided for one key.
-func undecidedError(accesses []keyOperation, stepsMax int) error {
+func undecidedError(operations []keyOperation, stepsMax int) error {
 	return fmt.Errorf("%w: key %q: %d operations, %d of them in doubt, need more than %d steps",
-		ErrUndecided, accesses[0].command.Key, len(accesses), countInDoubt(accesses), stepsMax)
+		ErrUndecided, operations[0].command.Key, len(operations), countInDoubt(operations), stepsMax)
 }
 
-func countInDoubt(accesses []keyOperation) int {
+func countInDoubt(operations []keyOperation) int {
 	doubts := 0
-	for i := range accesses {
-		if accesses[i].outcome != core.Answered {
+	for i := range operations {
+		if operations[i].outcome != core.Answered {
 			doubts++
 		}
 	}
@@ -77,10 +78,10 @@ func countInDoubt(accesses []keyOperation) int {
 
 // firstViolation returns the violation for the first answer that no order explains. It can use a
 // binary search: if no order explains the answers up to some time, none explains them later.
-func firstViolation(accesses []keyOperation, stepsMax int) Violation {
+func firstViolation(operations []keyOperation, stepsMax int) Violation {
 	var answered []*keyOperation
-	for i := range accesses {
-		if a := &accesses[i]; a.outcome == core.Answered {
+	for i := range operations {
+		if a := &operations[i]; a.outcome == core.Answered {
 			answered = append(answered, a)
 		}
 	}
@@ -89,7 +90,7 @@ func firstViolation(accesses []keyOperation, stepsMax int) Violation {
 	for low < high {
 		middle := (low + high) / 2
 		moment := answered[middle].returned
-		if ok, decided := newRegister(accesses, moment, stepsMax).isLinearizable(accesses, moment); ok || !decided {
+		if ok, decided := newRegister(operations, moment, stepsMax).isLinearizable(operations, moment); ok || !decided {
 			low = middle + 1
 		} else {
 			high = middle
@@ -97,7 +98,7 @@ func firstViolation(accesses []keyOperation, stepsMax int) Violation {
 	}
 	first := answered[high]
 	reason := fmt.Sprintf("%s returned %v, but no order of the operations on %s explains that", first, first.response, first.command.Key)
-	if possible := possibleAnswers(accesses, first, stepsMax); len(possible) > 0 {
+	if possible := possibleAnswers(operations, first, stepsMax); len(possible) > 0 {
 		reason += ": it could only return " + strings.Join(possible, " or ")
 	}
 	return Violation{Property: Linearizability, Event: first.event, Nodes: []core.NodeID{first.node}, Reason: reason + "."}
@@ -119,12 +120,12 @@ func (a *keyOperation) String() string {
 
 // possibleAnswers returns the answers that an operation could have had instead; nil if there are
 // too many to list, or if the search takes too long.
-func possibleAnswers(accesses []keyOperation, a *keyOperation, stepsMax int) []string {
+func possibleAnswers(operations []keyOperation, a *keyOperation, stepsMax int) []string {
 	var words []string
-	r := newRegister(accesses, a.returned, stepsMax)
+	r := newRegister(operations, a.returned, stepsMax)
 	r.wildcard = a
 	for {
-		ok, decided := r.isLinearizable(accesses, a.returned)
+		ok, decided := r.isLinearizable(operations, a.returned)
 		switch {
 		case !decided || ok && len(words) == alternativesMax:
 			return nil

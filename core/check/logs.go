@@ -13,7 +13,7 @@ import (
 type diskModel struct {
 	snapshotIndex core.Index // the last index that an installed snapshot covers
 	last          core.Index
-	runs          []termRun // in the order of their indexes
+	runs          []termRun // the terms of the entries, in index order
 	gap           logGap
 }
 
@@ -53,27 +53,27 @@ func (d *diskModel) truncate(last core.Index) {
 	}
 }
 
-// push appends the entry at index.
-func (d *diskModel) push(index core.Index, term core.Term) {
+// appendEntry appends the entry at index.
+func (d *diskModel) appendEntry(index core.Index, term core.Term) {
 	d.last = index
 	if len(d.runs) == 0 || d.runs[len(d.runs)-1].term != term {
 		d.runs = append(d.runs, termRun{first: index, term: term})
 	}
 }
 
-// install replaces the log by a snapshot (memstore.Store.ApplySnapshot).
-func (d *diskModel) install(id core.LogID) {
+// installSnapshot replaces the log by a snapshot (memstore.Store.ApplySnapshot).
+func (d *diskModel) installSnapshot(id core.LogID) {
 	d.snapshotIndex, d.last, d.gap = id.Index, id.Index, logGap{}
 	d.runs = append(d.runs[:0], termRun{first: id.Index, term: id.Term})
 }
 
-// writtenEntry is an entry that reached a disk.
+// writtenEntry describes a log entry that was written to a disk.
 type writtenEntry struct {
-	node         core.NodeID // the first node that wrote it; 0: no entry
+	node         core.NodeID // the first node that wrote the entry; 0 if there is no entry
 	term         core.Term
 	previousTerm core.Term // term of the previous entry
 	kind         raftpb.EntryType
-	data         []byte        // immutable, and shared with the log
+	data         []byte        // the entry's payload; shared with the log, so it must not be modified
 	next         *writtenEntry // next entry at the same index; clones share the whole list except its head
 }
 
@@ -104,33 +104,33 @@ func (c *Checker) writeEntries(n *nodeModel, entries []*raftpb.Entry) {
 	d.truncate(first - 1)
 	before, _ := d.term(first - 1)
 	for _, e := range entries {
-		now := &writtenEntry{
+		entry := &writtenEntry{
 			node: n.id, term: core.Term(e.GetTerm()), previousTerm: before, kind: e.GetType(), data: e.GetData(),
 		}
-		c.checkLogMatching(core.Index(e.GetIndex()), now)
-		d.push(core.Index(e.GetIndex()), now.term)
-		before = now.term
+		c.checkLogMatching(core.Index(e.GetIndex()), entry)
+		d.appendEntry(core.Index(e.GetIndex()), entry.term)
+		before = entry.term
 	}
 }
 
 // checkLogMatching checks Log Matching: it compares an entry with the first one that was written
 // with the same index and term. It also compares the terms of their previous entries. If
 // those agree for every entry, all logs with an entry also agree on everything before it.
-func (c *Checker) checkLogMatching(index core.Index, now *writtenEntry) {
+func (c *Checker) checkLogMatching(index core.Index, entry *writtenEntry) {
 	p := c.slots.at(uint64(index))
-	first := p.findTerm(now.term)
+	first := p.findTerm(entry.term)
 	if first == nil {
-		p.add(now)
+		p.add(entry)
 		return
 	}
-	id := core.LogID{Term: now.term, Index: index}
+	id := core.LogID{Term: entry.term, Index: index}
 	switch {
-	case first.kind != now.kind || !bytes.Equal(first.data, now.data):
-		c.reportViolation(LogMatching, distinctNodes(first.node, now.node),
-			"%v writes entry %v, which differs from the entry %v that %v wrote.", now.node, id, id, first.node)
-	case first.previousTerm != now.previousTerm:
-		c.reportViolation(LogMatching, distinctNodes(first.node, now.node),
-			"%v writes entry %v after an entry of term %d; on %v it follows one of term %d.", now.node, id, now.previousTerm, first.node, first.previousTerm)
+	case first.kind != entry.kind || !bytes.Equal(first.data, entry.data):
+		c.reportViolation(LogMatching, distinctNodes(first.node, entry.node),
+			"%v writes entry %v, which differs from the entry %v that %v wrote.", entry.node, id, id, first.node)
+	case first.previousTerm != entry.previousTerm:
+		c.reportViolation(LogMatching, distinctNodes(first.node, entry.node),
+			"%v writes entry %v after an entry of term %d; on %v it follows one of term %d.", entry.node, id, entry.previousTerm, first.node, first.previousTerm)
 	}
 }
 

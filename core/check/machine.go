@@ -17,46 +17,46 @@ type machineProgress struct {
 	inState core.Index // last entry whose request is reflected in the state; at least applied, unless the node restarted with too low an index
 }
 
-// appliedEntry is the first entry that any state machine applied at an index. Until one does, it
-// is the first entry that a machine refused.
+// appliedEntry describes the first entry that any state machine applied at an index. Until a
+// machine applies one, it describes the first entry that a machine refused.
 type appliedEntry struct {
-	node     core.NodeID // 0: no entry
+	node     core.NodeID // the node that applied the entry; 0 if there is no entry
 	id       core.LogID
 	kind     raftpb.EntryType
-	answered bool // a machine applied it and returned response
+	answered bool // true if the machine applied the entry, so that response is valid
 	data     []byte
 	response core.Response
 }
 
-// onApplied checks State Machine Safety and Exactly Once. If the machine refused an
-// entry, it did not apply it: the node had passed it the same entry before.
+// onApplied checks State Machine Safety and Exactly Once. An entry that the machine refused
+// as a repetition does not count as applied.
 func (c *Checker) onApplied(fx *core.Applied) {
 	n := c.node(fx.Node)
-	now := &appliedEntry{
+	entry := &appliedEntry{
 		node: n.id,
 		id:   core.LogID{Term: core.Term(fx.Entry.GetTerm()), Index: core.Index(fx.Entry.GetIndex())},
 		kind: fx.Entry.GetType(),
 		data: fx.Entry.GetData(), response: fx.Response, answered: fx.Err == nil,
 	}
-	if now.answered {
-		c.checkAppliedOnce(n, now)
+	if entry.answered {
+		c.checkAppliedOnce(n, entry)
 	}
-	first := &c.slots.at(uint64(now.id.Index)).applied
+	first := &c.slots.at(uint64(entry.id.Index)).applied
 	switch {
 	case first.node == 0:
-		*first = *now
-		if now.answered {
-			c.checkRepeatedRequest(now)
+		*first = *entry
+		if entry.answered {
+			c.checkRepeatedRequest(entry)
 		}
-	case first.id != now.id || first.kind != now.kind || !bytes.Equal(first.data, now.data):
+	case first.id != entry.id || first.kind != entry.kind || !bytes.Equal(first.data, entry.data):
 		c.reportViolation(StateMachineSafety, distinctNodes(first.node, n.id),
-			"%v applies entry %v at index %d, where %v applied %v.", n.id, now.id, now.id.Index, first.node, describeOtherEntry(first.id, now.id))
-	case now.answered && !first.answered:
-		*first = *now
-		c.checkRepeatedRequest(now)
-	case now.answered && first.response != now.response:
+			"%v applies entry %v at index %d, where %v applied %v.", n.id, entry.id, entry.id.Index, first.node, describeOtherEntry(first.id, entry.id))
+	case entry.answered && !first.answered:
+		*first = *entry
+		c.checkRepeatedRequest(entry)
+	case entry.answered && first.response != entry.response:
 		c.reportViolation(ExactlyOnce, distinctNodes(first.node, n.id),
-			"%v answers entry %v with %q; %v answered it with %q.", n.id, now.id, now.response, first.node, first.response)
+			"%v answers entry %v with %q; %v answered it with %q.", n.id, entry.id, entry.response, first.node, first.response)
 	}
 }
 
@@ -67,36 +67,37 @@ func (c *Checker) onNodePanicked(fx core.NodePanicked) {
 	if f == nil || f.Method == core.MachineSnapshot {
 		return
 	}
-	what := "apply entry"
+	action := "apply entry"
 	if f.Method == core.MachineRestore {
-		what = "restore the snapshot up to entry"
+		action = "restore the snapshot up to entry"
 	}
 	before := len(c.violations)
-	c.reportViolation(ExactlyOnce, []core.NodeID{fx.Node}, "%v cannot %s %v: %s.", fx.Node, what, f.Entry, fx.Reason)
+	c.reportViolation(ExactlyOnce, []core.NodeID{fx.Node}, "%v cannot %s %v: %s.", fx.Node, action, f.Entry, fx.Reason)
 	if len(c.violations) > before {
 		c.violations[before].Stack = f.Stack
 	}
 }
 
-// describeOtherEntry names the entry first in a violation, in contrast to the entry now.
-func describeOtherEntry(first, now core.LogID) string {
-	if first == now {
+// describeOtherEntry names, for the text of a violation, the entry that was applied first
+// at an index. It says "another entry" if the current entry has the same id.
+func describeOtherEntry(first, current core.LogID) string {
+	if first == current {
 		return "another entry " + first.String()
 	}
 	return "entry " + first.String()
 }
 
 // checkAppliedOnce checks that a machine applies every index once and in order.
-func (c *Checker) checkAppliedOnce(n *nodeModel, now *appliedEntry) {
-	index := now.id.Index
-	request := now.kind == raftpb.EntryNormal && len(now.data) > 0
+func (c *Checker) checkAppliedOnce(n *nodeModel, entry *appliedEntry) {
+	index := entry.id.Index
+	request := entry.kind == raftpb.EntryNormal && len(entry.data) > 0
 	switch {
 	case index <= n.machine.applied || request && index <= n.machine.inState:
 		c.reportViolation(ExactlyOnce, []core.NodeID{n.id},
-			"%v applies entry %v, though its state machine has already applied everything up to index %d.", n.id, now.id, max(n.machine.applied, n.machine.inState))
+			"%v applies entry %v, though its state machine has already applied everything up to index %d.", n.id, entry.id, max(n.machine.applied, n.machine.inState))
 	case index > n.machine.applied+1:
 		c.reportViolation(ExactlyOnce, []core.NodeID{n.id},
-			"%v applies entry %v, though its state machine has only applied entries up to index %d.", n.id, now.id, n.machine.applied)
+			"%v applies entry %v, though its state machine has only applied entries up to index %d.", n.id, entry.id, n.machine.applied)
 	}
 	n.machine.applied = max(n.machine.applied, index)
 	if request {
@@ -104,42 +105,42 @@ func (c *Checker) checkAppliedOnce(n *nodeModel, now *appliedEntry) {
 	}
 }
 
-// session is a client's request with the highest sequence number, and its first
-// answer.
-type session struct {
+// sessionRecord holds a client's request with the highest sequence number, and the first answer
+// to it.
+type sessionRecord struct {
 	sequence uint64
 	id       core.LogID
 	response core.Response
 }
 
 // checkRepeatedRequest checks the answers to repeated requests. fsm.Sessions remembers a client's last
-// sequence number and its answer: a repetition of that request gets the same answer, and an
-// older request an error. It is called when the first machine answers an index, so it gets
-// the indexes in order.
-func (c *Checker) checkRepeatedRequest(now *appliedEntry) {
-	if now.kind != raftpb.EntryNormal || len(now.data) == 0 || now.data[0] != '@' || c.hasCustomMachine(now.node) {
+// sequence number and its answer: a repetition of that request gets the same answer, and an older
+// request an error. checkRepeatedRequest is called only for the first machine that applies each index,
+// so it sees the indexes in order.
+func (c *Checker) checkRepeatedRequest(entry *appliedEntry) {
+	if entry.kind != raftpb.EntryNormal || len(entry.data) == 0 || entry.data[0] != '@' || c.hasCustomMachine(entry.node) {
 		return
 	}
-	client, sequence, ok := cutSession(now.data)
-	if !ok || now.response.Status == fsm.StatusError && !validRequest(now.data) {
-		return // the state machine cannot parse its session either
+	client, sequence, ok := cutSession(entry.data)
+	if !ok || entry.response.Status == fsm.StatusError && !isValidRequest(entry.data) {
+		return // the request is malformed, so the state machine has not recorded it in a session
 	}
 	s := c.sessions[string(client)]
 	if s == nil {
-		s = &session{}
+		s = &sessionRecord{}
 		c.sessions[string(client)] = s
 	}
 	switch {
 	case sequence > s.sequence:
-		*s = session{sequence: sequence, id: now.id, response: now.response}
-	case sequence == s.sequence && now.response != s.response:
-		c.reportViolation(ExactlyOnce, []core.NodeID{now.node},
+		*s = sessionRecord{sequence: sequence, id: entry.id, response: entry.response}
+	case sequence == s.sequence && entry.response != s.response:
+		c.reportViolation(ExactlyOnce, []core.NodeID{entry.node},
 			"%v answers entry %v, which is @%s/%d again, with %q; as entry %v it was answered with %q.",
-			now.node, now.id, client, sequence, now.response, s.id, s.response)
-	case sequence < s.sequence && now.response.Status != fsm.StatusError:
-		c.reportViolation(ExactlyOnce, []core.NodeID{now.node},
+			entry.node, entry.id, client, sequence, entry.response, s.id, s.response)
+	case sequence < s.sequence && entry.response.Status != fsm.StatusError:
+		c.reportViolation(ExactlyOnce, []core.NodeID{entry.node},
 			"%v answers entry %v, which is the stale @%s/%d, with %q, though entry %v was @%s/%d.",
-			now.node, now.id, client, sequence, now.response, s.id, client, s.sequence)
+			entry.node, entry.id, client, sequence, entry.response, s.id, client, s.sequence)
 	}
 }
 
@@ -150,8 +151,8 @@ func (c *Checker) hasCustomMachine(id core.NodeID) bool {
 	if err != nil || n.Machine() == nil {
 		return false
 	}
-	_, ours := n.Machine().(*fsm.KV)
-	return !ours
+	_, isKV := n.Machine().(*fsm.KV)
+	return !isKV
 }
 
 // cutSession parses "@client/7 ..." without allocating.
@@ -165,7 +166,7 @@ func cutSession(data []byte) (client []byte, sequence uint64, ok bool) {
 	return client, sequence, err == nil
 }
 
-func validRequest(data []byte) bool {
+func isValidRequest(data []byte) bool {
 	_, err := fsm.ParseRequest(data)
 	return err == nil
 }

@@ -10,8 +10,8 @@ import (
 // is a request with the same client and sequence number as an earlier one: it counts as
 // another attempt, like the retries of a simulated client.
 
-// manualID returns the id of a manual request's operation.
-func manualID(handle core.HandleID) operationID {
+// manualOperationID returns the id of a manual request's operation.
+func manualOperationID(handle core.HandleID) operationID {
 	return operationID{node: handle.Node, number: handle.Seq}
 }
 
@@ -37,7 +37,7 @@ func (c *Checker) recordManualRequest(o *operation) {
 	if err != nil || n.Asked() == nil || c.history.customMachine {
 		return
 	}
-	o.id = manualID(n.Asked().ID)
+	o.id = manualOperationID(n.Asked().ID)
 	c.history.hasManual = true
 	c.history.recordCall(o)
 }
@@ -52,7 +52,7 @@ type sessionKey struct {
 // machine applies the first one that it gets, and gives the others the same answer
 // (fsm.Sessions).
 func mergeRetries(list []keyOperation) []keyOperation {
-	first := map[sessionKey]int{} // index in kept
+	first := map[sessionKey]int{} // maps each session key to the index of its first operation in kept
 	kept := list[:0]
 	for _, a := range list {
 		at, repeats := first[a.session]
@@ -64,7 +64,7 @@ func mergeRetries(list []keyOperation) []keyOperation {
 			kept[at].mergeRetry(a)
 			continue
 		case kept[at].answeredBy(a.call):
-			continue // the machine never applies it
+			continue // a different command with this session key was answered earlier, so this one is never applied
 		default:
 			// The machine applies one of the two, but the answers do not show which.
 			kept[at].operation, a.operation = kept[at].copyInDoubt(), a.copyInDoubt()
@@ -76,16 +76,16 @@ func mergeRetries(list []keyOperation) []keyOperation {
 
 // mergeRetry merges a retry's answer into the operation. It ignores errors: they only mean
 // that the session has moved on to a later request.
-func (a *keyOperation) mergeRetry(again keyOperation) {
-	if again.outcome != core.Answered || again.response.Status == fsm.StatusError || a.answeredBy(again.returned) {
+func (a *keyOperation) mergeRetry(retry keyOperation) {
+	if retry.outcome != core.Answered || retry.response.Status == fsm.StatusError || a.answeredBy(retry.returned) {
 		return
 	}
 	o := *a.operation
-	o.node, o.returned, o.event, o.outcome, o.response = again.node, again.returned, again.event, core.Answered, again.response
+	o.node, o.returned, o.event, o.outcome, o.response = retry.node, retry.returned, retry.event, core.Answered, retry.response
 	a.operation = &o
 }
 
-// copyInDoubt returns a copy of the operation that may or may not have taken effect.
+// copyInDoubt returns a copy of the operation with the outcome core.InDoubt and no response.
 func (o *operation) copyInDoubt() *operation {
 	doubtful := *o
 	doubtful.outcome, doubtful.response = core.InDoubt, core.Response{}

@@ -22,8 +22,8 @@ func (c *Checker) checkMonotonic(n *nodeModel, before, after *core.State) {
 	}
 }
 
-// onHardStateSaved compares a hard state with the one that it replaces on disk. It uses
-// the last one that the checker saw there, not the one that the node remembers.
+// onHardStateSaved compares a hard state with the one that it replaces on disk. The old
+// hard state comes from the checker's own model of the disk, not from the node.
 func (c *Checker) onHardStateSaved(fx *core.HardStateSaved) {
 	n := c.node(fx.Node)
 	before, after := n.saved, fx.After
@@ -43,17 +43,17 @@ func (c *Checker) onHardStateSaved(fx *core.HardStateSaved) {
 }
 
 // checkRestartState compares the state of a restarted node with the one that it saved.
-func (c *Checker) checkRestartState(n *nodeModel, now core.State) {
+func (c *Checker) checkRestartState(n *nodeModel, state core.State) {
 	switch saved := n.saved.Vote; {
-	case now.Term < saved.Term:
+	case state.Term < saved.Term:
 		c.reportViolation(MonotonicTerm, []core.NodeID{n.id},
-			"%v restarts in term %d, though it saved term %d.", n.id, now.Term, saved.Term)
-	case now.Term == saved.Term && saved.Node != 0 && now.Vote != saved.Node:
+			"%v restarts in term %d, though it saved term %d.", n.id, state.Term, saved.Term)
+	case state.Term == saved.Term && saved.Node != 0 && state.Vote != saved.Node:
 		c.reportViolation(MonotonicTerm, []core.NodeID{n.id},
-			"%v restarts with a vote for %v in term %d, though it saved one for %v.", n.id, now.Vote, now.Term, saved.Node)
+			"%v restarts with a vote for %v in term %d, though it saved one for %v.", n.id, state.Vote, state.Term, saved.Node)
 	}
-	if now.Commit < n.saved.Commit {
+	if state.Commit < n.saved.Commit {
 		c.reportViolation(MonotonicCommit, []core.NodeID{n.id},
-			"%v restarts with commit index %d, though it saved %d.", n.id, now.Commit, n.saved.Commit)
+			"%v restarts with commit index %d, though it saved %d.", n.id, state.Commit, n.saved.Commit)
 	}
 }

@@ -2,8 +2,8 @@ package check
 
 import "slices"
 
-// pageSize is the number of elements of a page. Searches do thousands of short runs,
-// and each run needs the first page of every table.
+// pageSize is the number of elements in a page. It is small because searches do thousands
+// of short runs, and each run allocates the first page of every pagedArray.
 const pageSize = 64
 
 // pagedArray is a copy-on-write array that grows on demand; new elements are zero. It grows by
@@ -12,7 +12,7 @@ const pageSize = 64
 type pagedArray[T any] struct{ pages []page[T] }
 
 type page[T any] struct {
-	elements *[pageSize]T // nil: all are zero
+	elements *[pageSize]T // nil if all elements are zero
 	shared   bool
 }
 
@@ -31,8 +31,7 @@ func (t *pagedArray[T]) at(i uint64) *T {
 	return &p.elements[i%pageSize]
 }
 
-// get returns an element, zero if it does not exist yet. It never grows the
-// table.
+// get returns an element, zero if it does not exist yet. It never grows the array.
 func (t *pagedArray[T]) get(i uint64) (element T) {
 	if i/pageSize < uint64(len(t.pages)) && t.pages[i/pageSize].elements != nil {
 		element = t.pages[i/pageSize].elements[i%pageSize]
@@ -40,8 +39,8 @@ func (t *pagedArray[T]) get(i uint64) (element T) {
 	return element
 }
 
-// clone returns an independent table with the same elements. It copies them by
-// assignment.
+// clone returns an independent array with the same elements. The elements are copied
+// shallowly.
 func (t *pagedArray[T]) clone() pagedArray[T] {
 	for i := range t.pages {
 		t.pages[i].shared = true

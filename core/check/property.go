@@ -20,7 +20,7 @@ const (
 	ExactlyOnce
 	MonotonicCommit
 	MonotonicTerm
-	Linearizability // must be the last: see Watched
+	Linearizability // must be the last property, because Watched returns all earlier ones
 	propertyCount   // number of properties
 )
 
@@ -53,13 +53,13 @@ func Properties() []Property {
 // String returns the property's name: "Election Safety".
 func (p Property) String() string { return propertyTexts[p].name }
 
-// Meaning says what the property guarantees, and where that is written.
+// Meaning says what the property guarantees, and which part of the Raft paper or dissertation states it.
 func (p Property) Meaning() string { return propertyTexts[p].meaning }
 
 // Violation records that an event broke a safety property.
 type Violation struct {
 	Property Property
-	Event    int // number of the event that broke it, from 1
+	Event    int // number of the event that violated the property, from 1
 	Nodes    []core.NodeID
 	Reason   string // what happened, as a sentence
 	Stack    string // the stack trace if a state machine panicked; otherwise ""

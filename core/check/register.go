@@ -22,27 +22,27 @@ import (
 // an answer. That loses nothing: any order that explains the answers still does so if the useless
 // operations move behind the marker. An operation is useless if
 //
-//   - it changes nothing, or if no answer shows its value and no cas asks for it, not
-//     even as the beginning of a value that appends made from it;
-//   - a set follows before anything has read its value, or another operation in doubt
-//     that does not read the value.
+//   - it changes nothing, or if its value appears in no answer and no cas expects it, not
+//     even as the prefix of a value that appends have extended;
+//   - before anything has read its value, it is followed by a set, or by another
+//     operation in doubt that does not read the value.
 //
-// For the same reason, all values that neither an answer shows nor a shown value begins with count
-// as the same value (registerValue.unseen). Otherwise, porcupine would try ten overlapping requests in each
-// of their 3,628,800 orders, although the order makes no difference.
+// For the same reason, all values that appear in no answer, not even as a prefix, count as the same value
+// (registerValue.unseen). Otherwise, porcupine would try ten overlapping requests in each of their
+// 3,628,800 orders, although the order makes no difference.
 type register struct {
-	shown     []string // values that an answer shows or a cas expects, sorted
-	absent    bool     // an answer shows that the key is absent
-	deleted   bool     // a successful delete shows that the key existed
-	appended  bool     // there are appends, so a value can start again after a delete
-	tooLong   bool     // an append was refused, which shows the length of a value
+	observed  []string // values that appear in an answer or that a cas expects, sorted
+	absent    bool     // true if some answer is "not found"
+	deleted   bool     // true if a delete succeeded, which proves that the key existed
+	appended  bool     // true if there are appends, whose results may depend on an earlier delete
+	tooLong   bool     // true if an append failed because the value was too long, so the lengths of values matter
 	lengthMax int      // length of the longest value that all writes together could make
-	exact     bool     // keep the text of values that no answer shows
+	exact     bool     // track values exactly, even those that appear in no answer
 
 	stepsLeft int
-	// wildcard is a wildcard: an operation that may have any answer except those in excluded.
-	// If the search finds an order, wildcardAnswer is the operation's answer in that order.
-	// nil: there is no wildcard.
+	// wildcard is an operation that may have any answer except those in excluded. If the
+	// search finds an order, wildcardAnswer is the operation's answer in that order. wildcard
+	// is nil except in possibleAnswers.
 	wildcard       *keyOperation
 	excluded       []core.Response
 	wildcardAnswer core.Response
@@ -52,9 +52,9 @@ type register struct {
 type registerValue struct {
 	text    string
 	found   bool
-	unread  bool // an operation in doubt wrote it, and nothing has read it since
-	pastEnd bool // endMarker has been applied
-	// unseen: no answer shows the value, or a value that appends could make from it. text is empty.
+	unread  bool // true if an operation in doubt wrote the value, and nothing has read it since
+	pastEnd bool // true once endMarker has been applied
+	// unseen is true if the value appears in no answer, not even as a prefix. text is then empty.
 	unseen   bool
 	lastCall int64 // call time of the last operation that only replaced one unseen value by another; see tryStep
 }
@@ -69,21 +69,21 @@ func (v registerValue) hash() uint64 {
 type endMarker struct{}
 
 // newRegister returns the register for checking the operations against their answers up to a logical time.
-func newRegister(accesses []keyOperation, moment int64, stepsMax int) *register {
+func newRegister(keyOps []keyOperation, until int64, stepsMax int) *register {
 	r := &register{stepsLeft: stepsMax}
-	for i := range accesses {
-		a := &accesses[i]
+	for i := range keyOps {
+		a := &keyOps[i]
 		r.appended = r.appended || a.command.Verb == fsm.Append
 		r.lengthMax += len(a.command.Value)
-		if a.command.Verb == fsm.CAS { // its effect shows whether the old value was there
-			r.shown = append(r.shown, a.command.Old)
+		if a.command.Verb == fsm.CAS { // the outcome of a cas reveals whether the key had the expected value
+			r.observed = append(r.observed, a.command.Old)
 		}
-		if !a.answeredBy(moment) {
+		if !a.answeredBy(until) {
 			continue
 		}
 		switch a.response.Status {
 		case fsm.StatusValue, fsm.StatusDiffers:
-			r.shown = append(r.shown, a.response.Value)
+			r.observed = append(r.observed, a.response.Value)
 		case fsm.StatusNotFound:
 			r.absent = true
 		case fsm.StatusError:
@@ -92,56 +92,56 @@ func newRegister(accesses []keyOperation, moment int64, stepsMax int) *register 
 			r.deleted = r.deleted || a.command.Verb == fsm.Delete
 		}
 	}
-	r.tooLong = r.tooLong && r.lengthMax > fsm.ValueBytesMax // otherwise the session refused the append
-	slices.Sort(r.shown)
+	r.tooLong = r.tooLong && r.lengthMax > fsm.ValueBytesMax // if no value can be that long, the error came from the session check
+	slices.Sort(r.observed)
 	return r
 }
 
 // answeredBy reports whether the operation had been answered at a logical time.
-func (a *keyOperation) answeredBy(moment int64) bool {
-	return a.outcome == core.Answered && a.returned <= moment
+func (a *keyOperation) answeredBy(until int64) bool {
+	return a.outcome == core.Answered && a.returned <= until
 }
 
 // isLinearizable reports whether the history up to a logical time is linearizable. decided is false if
 // the search ran out of steps.
-func (r *register) isLinearizable(accesses []keyOperation, moment int64) (ok, decided bool) {
+func (r *register) isLinearizable(keyOps []keyOperation, until int64) (ok, decided bool) {
 	ok = porcupine.CheckOperations(porcupine.Model{
 		Init: func() any { return registerValue{} },
 		Step: r.step,
-		// Without a hash, porcupine searches all orders of the same operations one by one.
+		// Without a hash, porcupine's cache does a linear search through all states for the same set of operations.
 		Hash: func(state any) uint64 { return state.(registerValue).hash() },
-	}, r.operations(accesses, moment))
+	}, r.operations(keyOps, until))
 	return ok, ok || r.stepsLeft > 0
 }
 
 // operations returns the history up to a logical time in porcupine's form, without the
 // operations that cannot matter.
-func (r *register) operations(accesses []keyOperation, moment int64) []porcupine.Operation {
+func (r *register) operations(keyOps []keyOperation, until int64) []porcupine.Operation {
 	var operations []porcupine.Operation
-	doubts := false
-	for i := range accesses {
-		a := &accesses[i]
+	hasInDoubt := false
+	for i := range keyOps {
+		a := &keyOps[i]
 		switch {
-		case a.call > moment:
-		case a.answeredBy(moment):
+		case a.call > until:
+		case a.answeredBy(until):
 			operations = append(operations, porcupine.Operation{
 				ClientId: int(a.id.client), Input: a, Call: a.call, Output: a.response, Return: a.returned,
 			})
-		case a.command.Verb != fsm.Get && r.mayMatter(a.command):
-			doubts = true
+		case a.command.Verb != fsm.Get && r.mayExplainAnswer(a.command):
+			hasInDoubt = true
 			operations = append(operations, porcupine.Operation{
-				ClientId: int(a.id.client), Input: a, Call: a.call, Output: nil, Return: moment + 3 + int64(i),
+				ClientId: int(a.id.client), Input: a, Call: a.call, Output: nil, Return: until + 3 + int64(i),
 			})
 		}
 	}
-	if doubts {
-		operations = append(operations, porcupine.Operation{Input: endMarker{}, Call: moment + 1, Return: moment + 2})
+	if hasInDoubt {
+		operations = append(operations, porcupine.Operation{Input: endMarker{}, Call: until + 1, Return: until + 2})
 	}
 	return operations
 }
 
-// mayMatter reports whether a write in doubt could help to explain any answer.
-func (r *register) mayMatter(c fsm.Command) bool {
+// mayExplainAnswer reports whether a write in doubt could help to explain any answer.
+func (r *register) mayExplainAnswer(c fsm.Command) bool {
 	switch c.Verb {
 	case fsm.Set:
 		return r.isUseful(registerValue{}, registerValue{found: true, text: c.Value})
@@ -172,7 +172,7 @@ func (r *register) tryStep(v registerValue, input, output any) (bool, registerVa
 	ok, next := r.apply(v, input, output)
 	next = r.normalise(next)
 	next.lastCall = 0
-	if a, isAccess := input.(*keyOperation); isAccess && v.unseen && next.unseen && !v.pastEnd {
+	if a, isOperation := input.(*keyOperation); isOperation && v.unseen && next.unseen && !v.pastEnd {
 		ok = ok && a.call > v.lastCall
 		next.lastCall = a.call
 	}
@@ -181,24 +181,24 @@ func (r *register) tryStep(v registerValue, input, output any) (bool, registerVa
 
 // normalise drops the value's text if no answer depends on it, so that equivalent states compare as equal.
 func (r *register) normalise(v registerValue) registerValue {
-	if !v.found || r.exact || r.wildcard != nil || r.tooLong || r.lengthMax > fsm.ValueBytesMax || r.isShown(v.text) {
+	if !v.found || r.exact || r.wildcard != nil || r.tooLong || r.lengthMax > fsm.ValueBytesMax || r.isObserved(v.text) {
 		return v
 	}
 	return registerValue{found: true, unread: v.unread, pastEnd: v.pastEnd, unseen: true}
 }
 
-// isShown reports whether an answer shows the text, or a value that begins with it.
-func (r *register) isShown(text string) bool {
-	at := sort.SearchStrings(r.shown, text)
-	return at < len(r.shown) && strings.HasPrefix(r.shown[at], text)
+// isObserved reports whether the text is a prefix of a value that appears in an answer or that a cas expects.
+func (r *register) isObserved(text string) bool {
+	at := sort.SearchStrings(r.observed, text)
+	return at < len(r.observed) && strings.HasPrefix(r.observed[at], text)
 }
 
-// apply applies an operation to a value, and reports whether its answer fits. See tryStep for the
-// rules on the order of operations.
+// apply applies an operation to a value, and reports whether the operation's recorded answer is
+// possible for that value. See tryStep for the rules on the order of operations.
 func (r *register) apply(v registerValue, input, output any) (bool, registerValue) {
-	a, isAccess := input.(*keyOperation)
+	a, isOperation := input.(*keyOperation)
 	switch {
-	case !isAccess:
+	case !isOperation:
 		v.unread, v.pastEnd = false, true
 		return true, v
 	case output == nil:
@@ -206,7 +206,7 @@ func (r *register) apply(v registerValue, input, output any) (bool, registerValu
 	}
 	answer, next := v.execute(a.command)
 	next.unread = v.unread && a.command.Verb == fsm.Append && answer.Status == fsm.StatusOK
-	given := output.(core.Response)
+	recorded := output.(core.Response)
 	switch {
 	case a == r.wildcard:
 		if slices.Contains(r.excluded, answer) {
@@ -214,18 +214,18 @@ func (r *register) apply(v registerValue, input, output any) (bool, registerValu
 		}
 		r.wildcardAnswer = answer
 		return true, next
-	case given.Status == fsm.StatusError: // the command or its session failed
+	case recorded.Status == fsm.StatusError: // the error may come from the command or from the session check
 		v.unread = false
 		return answer.Status == fsm.StatusError || a.session != sessionKey{}, v
 	case v.unseen && (a.command.Verb == fsm.Get || a.command.Verb == fsm.CAS):
-		return false, v // the answer would show the value
+		return false, v // the answer would contain the value, but an unseen value appears in no answer
 	case v.unread && a.command.Verb == fsm.Set:
 		return false, v
 	}
-	return answer == given, next
+	return answer == recorded, next
 }
 
-// applyInDoubt applies an operation without an answer to a value.
+// applyInDoubt is like apply, for an operation that has no answer.
 func (r *register) applyInDoubt(v registerValue, c fsm.Command) (bool, registerValue) {
 	if v.pastEnd {
 		return true, v
@@ -241,8 +241,8 @@ func (r *register) applyInDoubt(v registerValue, c fsm.Command) (bool, registerV
 	return true, next
 }
 
-// isUseful reports whether an answer may depend on an operation in doubt that changes before to
-// after.
+// isUseful reports whether an answer may depend on an operation in doubt that changes the
+// register from the value before to the value after.
 func (r *register) isUseful(before, after registerValue) bool {
 	switch {
 	case r.wildcard != nil || r.tooLong:
@@ -252,7 +252,7 @@ func (r *register) isUseful(before, after registerValue) bool {
 	case !before.found && r.deleted:
 		return true
 	}
-	return r.isShown(after.text)
+	return r.isObserved(after.text)
 }
 
 // execute does what fsm.KV does to one key. Errors have no text here, because only their status is

@@ -7,17 +7,17 @@ import (
 	"glassraft/core"
 )
 
-// StepsAsked is the step limit for each key with which Judge checks linearizability. It is
-// enough for a few thousand operations, and a browser uses it up in less than a second.
+// StepsAsked is the number of search steps that Judge allows for each key. It is enough for
+// a few thousand operations, and takes a browser less than a second.
 const StepsAsked = 20_000
 
 // Verdict is the result of a linearizability check.
 type Verdict struct {
-	// Violations has one element for each key whose history is not linearizable, in the
-	// order of the events that broke them.
+	// Violations has one element for each key whose history is not linearizable, sorted by
+	// event.
 	Violations []Violation
-	// Undecided is an ErrUndecided for each key that needs more than StepsAsked; nil
-	// if there is none. Such a key counts as linearizable.
+	// Undecided joins one ErrUndecided for each key that needs more than StepsAsked steps; it
+	// is nil if no key does. Such a key counts as linearizable.
 	Undecided error
 }
 
@@ -25,11 +25,11 @@ type Verdict struct {
 // it.
 type verdictCache struct {
 	verdict           Verdict
-	answered, refused int // number of answered and of refused operations at that time
+	answered, refused int // number of answered and of refused operations when the verdict was computed
 	keys              map[string]keyVerdict
 }
 
-// keyVerdict is the last result for one key.
+// keyVerdict is the cached result of the linearizability check for one key.
 type keyVerdict struct {
 	lastAnswer int64 // logical time of the last answer
 	violation  *Violation
@@ -41,21 +41,21 @@ type keyVerdict struct {
 // and does nothing if there are none. It finds no violations if the machines are not
 // fsm.KV: see JudgesAnswers.
 func (c *Checker) Judge() Verdict {
-	now, last := &c.history, &c.verdictCache
-	if now.customMachine || last.answered == now.answered && last.refused == now.refused {
+	history, last := &c.history, &c.verdictCache
+	if history.customMachine || last.answered == history.answered && last.refused == history.refused {
 		return last.verdict
 	}
-	next := verdictCache{answered: now.answered, refused: now.refused, keys: map[string]keyVerdict{}}
+	next := verdictCache{answered: history.answered, refused: history.refused, keys: map[string]keyVerdict{}}
 	var undecided []error
-	for _, accesses := range now.groupByKey() {
-		key := accesses[0].command.Key
-		found := keyVerdict{lastAnswer: lastAnswerTime(accesses)}
-		// A refusal says that an operation never had an effect, which may contradict
-		// an older answer.
-		if before, known := last.keys[key]; known && last.refused == now.refused && (before.lastAnswer == found.lastAnswer || before.violation != nil) {
+	for _, operations := range history.groupByKey() {
+		key := operations[0].command.Key
+		found := keyVerdict{lastAnswer: lastAnswerTime(operations)}
+		// Check again after a new refusal: it proves that an operation had no effect, which may
+		// contradict an earlier answer.
+		if before, known := last.keys[key]; known && last.refused == history.refused && (before.lastAnswer == found.lastAnswer || before.violation != nil) {
 			found = before
 		} else {
-			found.violation, found.undecided = now.checkKey(accesses, StepsAsked)
+			found.violation, found.undecided = history.checkKey(operations, StepsAsked)
 		}
 		next.keys[key] = found
 		if found.violation != nil {
@@ -65,7 +65,7 @@ func (c *Checker) Judge() Verdict {
 			undecided = append(undecided, found.undecided)
 		}
 	}
-	violations := next.verdict.Violations // sort.SliceStable is in the page's program already
+	violations := next.verdict.Violations // sorted with package sort, because package slices would enlarge the WebAssembly binary
 	sort.SliceStable(violations, func(i, j int) bool { return violations[i].Event < violations[j].Event })
 	next.verdict.Undecided = errors.Join(undecided...)
 	c.verdictCache = next
@@ -81,7 +81,7 @@ func (c *Checker) JudgesAnswers() bool { return !c.history.customMachine }
 // the newest answers.
 func (c *Checker) Judged() Verdict { return c.verdictCache.verdict }
 
-// throttleThreshold is roughly the number of answers from which JudgeOften starts to skip checks.
+// throttleThreshold is roughly the number of answers after which JudgeOften starts to skip checks.
 const throttleThreshold = 1000
 
 // JudgeOften is a throttled Judge, for callers that ask after every event. Judge looks at
@@ -95,11 +95,11 @@ func (c *Checker) JudgeOften() Verdict {
 	return c.Judge()
 }
 
-func lastAnswerTime(accesses []keyOperation) int64 {
+func lastAnswerTime(operations []keyOperation) int64 {
 	last := int64(0)
-	for i := range accesses {
-		if accesses[i].outcome == core.Answered {
-			last = max(last, accesses[i].returned)
+	for i := range operations {
+		if operations[i].outcome == core.Answered {
+			last = max(last, operations[i].returned)
 		}
 	}
 	return last

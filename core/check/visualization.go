@@ -14,13 +14,14 @@ import (
 
 // History returns the operations that Linearizable checks, and their sequential
 // specification, in the form that porcupine's visualizer needs. porcupine repeats the
-// search without a limit, so History first checks each key within stepsMax. It returns an
-// ErrUndecided for each key that needs more steps, joined.
+// search without a limit, so History first checks each key within stepsMax. Its error joins
+// one ErrUndecided for each key that needs more steps.
 //
-// Answered operations are in the row of their client (ClientId). The next rows are for
-// answered manual requests, as many as overlap. At the end, each operation without an
-// answer has its own row: it may take effect at any later time, while its client continues.
-// Row 0 holds a marker after the last answer, which such operations need.
+// Answered operations are in the row of their client (ClientId). Answered manual requests
+// follow, in as many rows as are needed to keep them from overlapping. At the end, each
+// operation without an answer has its own row: it may take effect at any later time, while
+// its client continues. Row 0 holds a marker after the last answer; unanswered operations
+// that are ordered after it had no effect.
 //
 // The model describes operations in plain text and states in HTML, because that is how
 // the visualizer shows them.
@@ -29,18 +30,18 @@ func (c *Checker) History(stepsMax int) (porcupine.Model, []porcupine.Operation,
 	var undecided []error
 	keys := c.history.groupByKey()
 	rows, row := assignManualRows(keys, maxClientID(&c.history))
-	for _, accesses := range keys {
-		r, decided := c.history.visualizableRegister(accesses, stepsMax)
+	for _, keyOps := range keys {
+		r, decided := c.history.visualizableRegister(keyOps, stepsMax)
 		if !decided {
-			undecided = append(undecided, undecidedError(accesses, stepsMax))
+			undecided = append(undecided, undecidedError(keyOps, stepsMax))
 			continue
 		}
-		for _, o := range r.operations(accesses, c.history.clock) {
-			switch a, isAccess := o.Input.(*keyOperation); {
-			case isAccess && o.Output == nil:
+		for _, o := range r.operations(keyOps, c.history.clock) {
+			switch a, isOperation := o.Input.(*keyOperation); {
+			case isOperation && o.Output == nil:
 				row++
 				o.ClientId = row
-			case isAccess && a.id.node != 0:
+			case isOperation && a.id.node != 0:
 				o.ClientId = rows[a.id]
 			}
 			o.Input = keyedInput{r, o.Input}
@@ -63,13 +64,13 @@ func (c *Checker) History(stepsMax int) (porcupine.Model, []porcupine.Operation,
 
 // visualizableRegister returns a register with which a key can be checked within stepsMax. It prefers
 // one that keeps the text of every value, for the visualization.
-func (h *callHistory) visualizableRegister(accesses []keyOperation, stepsMax int) (r *register, decided bool) {
+func (h *callHistory) visualizableRegister(keyOps []keyOperation, stepsMax int) (r *register, decided bool) {
 	for _, exact := range []bool{true, false} {
-		r = newRegister(accesses, h.clock, stepsMax)
+		r = newRegister(keyOps, h.clock, stepsMax)
 		if r.exact = exact; exact {
 			r.stepsLeft = min(stepsMax, StepsAsked/4) // give up early, and fall back to the inexact register
 		}
-		if _, decided = r.isLinearizable(accesses, h.clock); decided {
+		if _, decided = r.isLinearizable(keyOps, h.clock); decided {
 			r.stepsLeft = stepsMax
 			return r, true
 		}
@@ -90,8 +91,8 @@ func maxClientID(h *callHistory) int {
 // requests in one row do not overlap. It also returns the last row that it used.
 func assignManualRows(keys [][]keyOperation, last int) (map[operationID]int, int) {
 	var list []*operation
-	for _, accesses := range keys {
-		for _, a := range accesses {
+	for _, keyOps := range keys {
+		for _, a := range keyOps {
 			if a.id.node != 0 && a.outcome == core.Answered {
 				list = append(list, a.operation)
 			}
@@ -115,7 +116,7 @@ func assignManualRows(keys [][]keyOperation, last int) (map[operationID]int, int
 // keyedInput is an operation's input together with the register of its key, so that one model can serve all keys.
 type keyedInput struct {
 	register *register
-	input    any // from register.operations
+	input    any // the original input, as register.operations returns it
 }
 
 // step is register.step without a limit on the steps. It must always return the same
@@ -126,8 +127,8 @@ func (d keyedInput) step(v registerValue, output any) (bool, any) {
 
 // describe returns "c1 at S2: append x 3 -> ok", or "by hand at S2: ...".
 func (d keyedInput) describe(output any) string {
-	a, isAccess := d.input.(*keyOperation)
-	if !isAccess {
+	a, isOperation := d.input.(*keyOperation)
+	if !isOperation {
 		return "after the last answer"
 	}
 	who, answer := a.id.client.String(), "no answer"
@@ -153,12 +154,13 @@ func (v registerValue) describe() string {
 // preserveSpaces keeps a browser from collapsing consecutive spaces.
 func preserveSpaces(text string) string { return strings.ReplaceAll(text, "  ", " \u00a0") }
 
-// escapeHTML escapes a text for use between tags. Package html would add its table of entities to the page's program.
+// escapeHTML escapes a text for use between tags. Package html would add its table of entities to the WebAssembly
+// binary.
 func escapeHTML(text string) string {
 	return strings.ReplaceAll(strings.ReplaceAll(text, "&", "&amp;"), "<", "&lt;")
 }
 
-// partitionByKey splits the operations by key. Those of a key are consecutive.
+// partitionByKey splits the operations by key. The operations on each key must be consecutive.
 func partitionByKey(operations []porcupine.Operation) [][]porcupine.Operation {
 	var parts [][]porcupine.Operation
 	var last *register

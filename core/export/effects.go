@@ -8,7 +8,7 @@ import (
 
 // effectInfo describes one kind of effect for the exports.
 type effectInfo struct {
-	name string // must not change: programs rely on it
+	name string // the kind's name in exported traces; it must not change, because other programs rely on it
 	// nodes returns the nodes that an effect concerns; nil if this kind concerns
 	// none.
 	nodes func(core.Effect) []core.NodeID

@@ -52,6 +52,7 @@ func writeVisualization(w io.Writer, config core.Config, events []core.Event, st
 	return err
 }
 
-// porcupineCredit ends the page, because the page contains Porcupine's script and style.
+// porcupineCredit is the licence notice at the end of the page, which contains Porcupine's
+// script and style sheet.
 const porcupineCredit = `<footer><small>Drawn by Porcupine. Copyright (c) Anish Athalye, ` +
 	`<a href="https://github.com/anishathalye/porcupine/blob/master/LICENSE.md">MIT licence</a>.</small></footer>` + "\n"

@@ -50,7 +50,7 @@ func ShiViz(w io.Writer, config core.Config, events []core.Event) error {
 		sent:           map[core.MsgID]stampedMessage{},
 		clientRequests: map[core.HandleID]core.ClientID{},
 	}
-	_, _ = d.out.WriteString("\n\n") // Flush returns the error
+	_, _ = d.out.WriteString("\n\n") // Flush reports write errors
 	err = replay(c, events, func(_ int, e core.Event, effects core.Effects) error {
 		d.writeEvent(e, effects)
 		return nil
@@ -60,12 +60,12 @@ func ShiViz(w io.Writer, config core.Config, events []core.Event) error {
 
 // shivizWriter holds the state needed while a ShiViz log is written.
 type shivizWriter struct {
-	out            *bufio.Writer // keeps its first error
+	out            *bufio.Writer // remembers the first write error, which Flush returns
 	clocks         [hostCount]vectorClock
-	sent           map[core.MsgID]stampedMessage   // every message so far: the network can duplicate any that is in flight
-	clientRequests map[core.HandleID]core.ClientID // unfinished requests of clients
-	active         [core.NodesMax + 1]bool         // nodes that did something in this event so far
-	fallbackHost   host                            // the host of a RequestDone whose node did nothing in this event
+	sent           map[core.MsgID]stampedMessage   // all messages sent so far; none is removed, because a duplicate needs the original's clock
+	clientRequests map[core.HandleID]core.ClientID // the client of each unfinished request
+	active         [core.NodesMax + 1]bool         // true for each node that has a log entry in the current event
+	fallbackHost   host                            // the host that logs a RequestDone if the request's node is not active in the current event
 }
 
 // stampedMessage is a message with its sender's vector clock at the time of sending.
@@ -85,7 +85,7 @@ func (d *shivizWriter) writeEntry(h host, text string) {
 	b = append(b, ' ')
 	b = c.append(b)
 	b = append(b, '\n')
-	_, _ = d.out.Write(b) // Flush returns the error
+	_, _ = d.out.Write(b) // Flush reports write errors
 }
 
 // writeNodeEntry writes a log entry for a node, and marks the node as active in this event.
@@ -188,18 +188,18 @@ func (d *shivizWriter) writeClientSent(fx core.ClientSent, text string) {
 	d.writeNodeEntry(fx.Node, fmt.Sprintf("took request %v of %v: %s", fx.Handle, fx.Client, fx.Request))
 }
 
-// writeRequestDone writes the end of a request and, if a client made it, the answer
-// at that client. A request can also end without its node: the client gives up,
-// or the simulator knows that the request's message is lost.
+// writeRequestDone writes the end of a request and, if a client made it, the answer at that
+// client. A request can also end without any action of its node: the client gives up, or
+// the simulator knows that the request's message is lost.
 func (d *shivizWriter) writeRequestDone(fx core.RequestDone, text string) {
-	client, isClients := d.clientRequests[fx.Handle]
+	client, fromClient := d.clientRequests[fx.Handle]
 	delete(d.clientRequests, fx.Handle)
 	if !d.active[fx.Handle.Node] {
 		d.writeEntry(d.fallbackHost, text)
 		return
 	}
 	d.writeNodeEntry(fx.Handle.Node, text)
-	if isClients {
+	if fromClient {
 		h := clientHost(client)
 		d.clocks[h].merge(d.clocks[nodeHost(fx.Handle.Node)])
 		d.writeEntry(h, "told: "+text)

@@ -8,10 +8,9 @@ import (
 	"glassraft/core"
 )
 
-// tlaEpoch is the first timestamp, in seconds. etcd/raft's validate.sh sorts the
-// lines by timestamp as text, so all timestamps must have the same number of
-// digits. They have for every run, because a run lasts at most a year
-// (core.TimeMax).
+// tlaEpoch is the first timestamp, in seconds. etcd/raft's validate.sh sorts the lines by
+// timestamp as text, so all timestamps must have the same number of digits. With this epoch
+// they always do, because a run lasts at most a year (core.TimeMax).
 const tlaEpoch = 1_000_000_000
 
 // TLA writes the run in the format of etcd/raft's TLA+ trace checker
@@ -42,7 +41,7 @@ func TLA(w io.Writer, config core.Config, events []core.Event) error {
 	if err != nil {
 		return err
 	}
-	out := bufio.NewWriter(w) // keeps its first error, which Flush returns
+	out := bufio.NewWriter(w) // remembers the first write error, which Flush returns
 	last := core.Time(-1)
 	if err := c.TraceLibrary(func(event []byte) {
 		last = max(c.Now(), last+1)

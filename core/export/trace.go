@@ -8,27 +8,27 @@ import (
 	"glassraft/core"
 )
 
-// These are the fields of a line, in the order in which they are written.
-// Programs rely on their names.
+// These types define the JSON of one line of a trace. Other programs rely on the field
+// names.
 type (
 	traceLine struct {
-		Event   int           `json:"event"`   // counted from 1
+		Event   int           `json:"event"`   // number of the event, from 1
 		Time    core.Time     `json:"time_us"` // virtual time after the event, in microseconds
 		Script  string        `json:"script"`  // the event as a script command
 		Kind    string        `json:"kind"`    // the command's verb
-		Effects []traceEffect `json:"effects"` // in the order in which they happened
+		Effects []traceEffect `json:"effects"` // the event's effects, in the order in which they happened
 	}
 
 	traceEffect struct {
 		Kind    string        `json:"kind"`
-		Nodes   []string      `json:"nodes,omitempty"`  // S1, S2, ...
-		Client  string        `json:"client,omitempty"` // c1, c2, ...
+		Nodes   []string      `json:"nodes,omitempty"`  // the nodes that the effect concerns, such as "S1"
+		Client  string        `json:"client,omitempty"` // the client that the effect concerns, such as "c1"
 		Message *traceMessage `json:"message,omitempty"`
 		Text    string        `json:"text"` // the effect's line in a core trace
 	}
 
 	traceMessage struct {
-		ID   string `json:"id"` // 1.17, or 1.17+1 for its first duplicate
+		ID   string `json:"id"` // such as "1.17", or "1.17+1" for the first duplicate of that message
 		From string `json:"from"`
 		To   string `json:"to"`
 		Type string `json:"type"` // the name of the raftpb.MessageType
@@ -65,8 +65,8 @@ func Trace(w io.Writer, config core.Config, events []core.Event) error {
 	return flush(out, err)
 }
 
-// flush flushes out even if the run ended with err, and returns the first
-// error.
+// flush flushes the writer, even if the run failed with err. It returns err or, if that is
+// nil, the error of flushing.
 func flush(out *bufio.Writer, err error) error {
 	if flushErr := out.Flush(); err == nil {
 		err = flushErr

@@ -30,8 +30,8 @@ func (h host) String() string {
 	return core.NodeID(h).String()
 }
 
-// vectorClock is a vector clock: for each host, the number of its events that can
-// have influenced this one (Mattern 1989).
+// vectorClock holds, for each host, the number of that host's events that can have
+// influenced an event (Mattern 1989).
 type vectorClock [hostCount]uint32
 
 // merge sets c to the element-wise maximum of both clocks.

@@ -14,9 +14,9 @@ const (
 	// strideMin is the smallest number of events between two checkpoints. A
 	// copy costs about as much as a hundred events.
 	strideMin = 512
-	// checkpointsMax limits the memory for checkpoints. Beyond it, those on
-	// other branches are dropped. If that is not enough, the stride doubles and
-	// every other checkpoint is dropped.
+	// checkpointsMax limits the memory for checkpoints. When there are more, the checkpoints
+	// on other branches are dropped. If that is not enough, the stride doubles and every other
+	// checkpoint is dropped.
 	checkpointsMax = 40
 )
 

@@ -28,7 +28,7 @@ const EventsMax = 1_000_000
 // the current position in that tree.
 type History struct {
 	config      core.Config
-	machine     func() fsm.StateMachine // see NewOf; nil: the one that config names
+	machine     func() fsm.StateMachine // creates the state machines (see NewOf); nil: use the one that config names
 	newObserver func() core.Observer
 
 	tree  []treeNode // indexed by EventID; tree[0] is Start
@@ -43,28 +43,28 @@ type History struct {
 	// none at Start, and the depth of each is a multiple of stride.
 	checkpoints map[EventID]checkpoint
 	stride      int
-	work        int // see Work
+	work        int // the counter that Work returns
 
 	tryDepth int          // the number of nested calls of Try in progress
-	undoLog  []undoRecord // the changes to next during these calls, oldest first
+	undoLog  []undoRecord // the changes to treeNode.next during calls of Try, oldest first
 
 	// Invariant: cluster and observer are the result of replaying the events from
 	// Start to at on a new cluster and a new observer.
 	cluster  *core.Cluster
 	observer core.Observer
-	effects  core.Effects // of the current event
+	effects  core.Effects // the effects of the current event
 }
 
 // treeNode is one event and its links in the tree.
 type treeNode struct {
 	event       core.Event // nil at Start
 	parent      EventID
-	children    []EventID        // in the order in which they were first done
+	children    []EventID        // the events that follow this one, in the order in which they were first done
 	next        EventID          // the child that Forward enters; Start if there is none
 	depth       int              // the number of events from Start to here, including this one
 	now         core.Time        // virtual time after the event
-	fingerprint core.Fingerprint // of everything done from Start to here
-	silent      bool             // see core.Silent
+	fingerprint core.Fingerprint // hash of everything that the cluster did from Start to here
+	silent      bool             // true if the event only let time pass (core.Silent)
 }
 
 // New returns an empty history. newObserver creates the observers that watch the
@@ -73,7 +73,7 @@ func New(config core.Config, newObserver func() core.Observer) (*History, error)
 	return NewOf(config, nil, newObserver)
 }
 
-// NewOf is like New, but takes the state machine, as core.NewClusterOf does.
+// NewOf is like New, but for a custom state machine, as with core.NewClusterOf.
 func NewOf(config core.Config, machine func() fsm.StateMachine, newObserver func() core.Observer) (*History, error) {
 	h := &History{config: config, machine: machine, newObserver: newObserver, tree: make([]treeNode, 1), stride: strideMin, checkpoints: map[EventID]checkpoint{}, elections: map[core.Term][]EventID{}}
 	if err := h.reset(); err != nil {
@@ -254,7 +254,7 @@ type undoRecord struct{ at, next EventID }
 // changes to the history; a panic then continues. The cost depends on do, not on the size
 // of the tree.
 func (h *History) Try(do func() error) error {
-	at, size, line, changed := h.at, len(h.tree), h.line, len(h.undoLog)
+	at, size, line, undoLength := h.at, len(h.tree), h.line, len(h.undoLog)
 	h.tryDepth++
 	ended := false
 	defer func() {
@@ -263,7 +263,7 @@ func (h *History) Try(do func() error) error {
 			if err := h.reset(); err != nil {
 				panic("invariant: a run can begin again: " + err.Error())
 			}
-			h.rollBack(at, size, line, changed)
+			h.rollBack(at, size, line, undoLength)
 		}
 		h.tryDepth--
 		if h.tryDepth == 0 {
@@ -273,26 +273,27 @@ func (h *History) Try(do func() error) error {
 	err := do()
 	ended = true
 	if err != nil {
-		h.rollBack(at, size, line, changed)
+		h.rollBack(at, size, line, undoLength)
 	}
 	return err
 }
 
 // rollBack returns to the position at and undoes all changes since the tree had size nodes.
-func (h *History) rollBack(at EventID, size int, line []EventID, changed int) {
-	if back := h.Seek(at); back != nil {
-		panic("invariant: a place cannot be returned to: " + back.Error())
+func (h *History) rollBack(at EventID, size int, line []EventID, undoLength int) {
+	if err := h.Seek(at); err != nil {
+		panic("invariant: a place cannot be returned to: " + err.Error())
 	}
-	h.restoreTree(size, changed)
+	h.restoreTree(size, undoLength)
 	h.line = line
 }
 
-// restoreTree restores the tree to when it had size nodes and the undo log had changed records.
-func (h *History) restoreTree(size, changed int) {
-	for _, c := range slices.Backward(h.undoLog[changed:]) {
+// restoreTree restores the tree to an earlier state, in which it had size nodes and the undo
+// log had the length undoLength.
+func (h *History) restoreTree(size, undoLength int) {
+	for _, c := range slices.Backward(h.undoLog[undoLength:]) {
 		h.tree[c.at].next = c.next
 	}
-	h.undoLog = h.undoLog[:changed]
+	h.undoLog = h.undoLog[:undoLength]
 	// New children are last in their parents' lists, so each can be cut off from
 	// the end.
 	for id := len(h.tree) - 1; id >= size; id-- {

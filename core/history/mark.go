@@ -17,8 +17,8 @@ type Mark struct {
 	// node that a client's step sent a request to. It is 0 if the event concerns the
 	// network or the whole cluster, or if the message was lost.
 	Node core.NodeID
-	// Term and Role are the node's after the event. If the node is down, Term is the
-	// one on its disk, and Role has no meaning. Both are zero if Node is 0.
+	// Term and Role are the node's term and role after the event. If the node is down, Term is
+	// the one on its disk, and Role has no meaning. Both are zero if Node is 0.
 	Term core.Term
 	// Commit is the highest commit index that any node has reached in the run so far,
 	// including this event. Invariant: it never decreases along a branch.
@@ -28,8 +28,8 @@ type Mark struct {
 	// Duplicate, Hold and Release, and so are To, MsgTerm, SentDepth, MsgType, Response
 	// and Lost. For a Duplicate they describe the original.
 	Message core.MsgID
-	To      core.NodeID // the receiver, which may not exist
-	MsgTerm core.Term   // 0 for messages without a term
+	To      core.NodeID // the message's receiver, which may not exist
+	MsgTerm core.Term   // the message's term; 0 if it has none
 	// SentDepth is the depth of the event that sent the message, where the timeline's arrow
 	// starts. For a duplicate it is the original's.
 	SentDepth int
@@ -39,10 +39,10 @@ type Mark struct {
 	Nodes      NodeSet // the nodes on which the milestones happened
 
 	Kind     core.EventKind
-	Role     core.Role // see Term
-	Up       bool      // the node is running or paused after the event; false if Node is 0
-	Response bool      // the message is a response (raft.IsResponseMsg)
-	Lost     bool      // the message was dropped or lost on arrival, so no node handled it
+	Role     core.Role // the node's role after the event; see Term
+	Up       bool      // true if the node is running or paused after the event; false if Node is 0
+	Response bool      // true if the message is a response (raft.IsResponseMsg)
+	Lost     bool      // true if the message was dropped or lost on arrival, so no node handled it
 }
 
 // From returns the sender of the message, or 0 if the event is not about a message.
@@ -55,23 +55,23 @@ const (
 	RoleChanged Milestones = 1 << iota
 	BecameLeader
 	TermChanged
-	CommitAdvanced          // of any node
-	CommitAdvancedInCluster // beyond every node's commit index so far in the run
-	Crashed                 // also by a power cut
+	CommitAdvanced          // the commit index of some node advanced
+	CommitAdvancedInCluster // a commit index advanced beyond the highest one that any node had reached
+	Crashed                 // the node crashed, alone or in a power cut
 	Restarted
 	Panicked // the node went down because the library panicked, or its disk or machine failed
 	SnapshotTaken
-	SnapshotInstalled    // sent by a leader; it may change the configuration
+	SnapshotInstalled    // the node installed a leader's snapshot, which may change the configuration
 	ConfigurationChanged // a new configuration took effect
 	DiskWiped
 	LogOverwritten // entries on a disk were replaced or removed
-	DiskRestored   // from a copy
-	RequestDone    // the client or caller of a node learned how its request ended
+	DiskRestored   // the node's disk was replaced with a backup
+	RequestDone    // a request was answered, refused or left in doubt
 	// VotesSplit: a split vote. The node was the last candidate of its previous term and
 	// gave up. Other nodes had campaigned in that term, too, and none won.
 	VotesSplit
-	// ElectionLost: the node was a candidate in the term in which it was before the event, and did
-	// not win it. Another node may have won it.
+	// ElectionLost: the node was a candidate before the event, and its campaign ended without a
+	// win. Another node may have won that term.
 	ElectionLost
 	TransferAborted // the leader gave up a leadership transfer, and is still the leader
 )
@@ -185,14 +185,14 @@ func (m *Mark) recordMessage(message *core.Message) {
 	m.Response = raft.IsResponseMsg(m.MsgType)
 }
 
-// recordEffect records an effect.
+// recordEffect updates the mark with one effect of its event.
 func (m *Mark) recordEffect(fx core.Effect, c *core.Cluster) {
 	switch fx := fx.(type) {
 	case core.StateChanged:
 		m.recordStateChange(fx)
 	case core.HardStateSaved:
-		// The node had applied these entries, so they were committed, even if the new
-		// commit index was not saved. The restart only catches up with that.
+		// A restart raises the saved commit index to the applied index, and emits no StateChanged
+		// for that.
 		if m.Kind == core.KindRestart && fx.After.Commit > fx.Before.Commit {
 			m.addMilestone(fx.Node, CommitAdvanced)
 		}
@@ -234,8 +234,8 @@ func (m *Mark) recordEffect(fx core.Effect, c *core.Cluster) {
 }
 
 // addMilestone records that a milestone happened on a node.
-func (m *Mark) addMilestone(id core.NodeID, what Milestones) {
-	m.Milestones |= what
+func (m *Mark) addMilestone(id core.NodeID, milestone Milestones) {
+	m.Milestones |= milestone
 	m.Nodes |= 1 << id
 }
 

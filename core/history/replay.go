@@ -43,9 +43,9 @@ func (h *History) Seek(id EventID) error {
 	if id == h.at {
 		return nil
 	}
-	// Always repeat the event itself, to get its effects.
+	// Replay at least the event id itself, because checkpoints hold no effects.
 	begin := id
-	var path []EventID // from the last event to the first
+	var path []EventID // the events to replay, in reverse order
 	for begin != Start {
 		path = append(path, begin)
 		begin = h.tree[begin].parent
@@ -67,8 +67,8 @@ func (h *History) Seek(id EventID) error {
 	return nil
 }
 
-// Unvisit removes the events between the current position and another one from Line, as if
-// they had never been visited. They stay in the tree.
+// Unvisit removes from Line the events after the current position, up to and including id,
+// as if they had never been visited. They stay in the tree.
 func (h *History) Unvisit(id EventID) {
 	for ; h.Depth(id) > h.Depth(h.at); id = h.tree[id].parent {
 		h.setNext(h.tree[id].parent, Start)
@@ -115,7 +115,8 @@ func TraceOf(config core.Config, events []core.Event) []byte {
 	return replayTrace(c, err, events)
 }
 
-// replayTrace returns the trace of a run in a new cluster, or the error of creating one.
+// replayTrace returns the trace of a run on the new cluster c. err is the error of creating
+// c; if it is not nil, the trace consists of that error.
 func replayTrace(c *core.Cluster, err error, events []core.Event) []byte {
 	if err != nil {
 		return fmt.Appendf(nil, "error: %v\n", err)

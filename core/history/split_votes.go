@@ -17,7 +17,7 @@ type splitVote struct {
 // votes were split. It is called when the cluster has done the event, but h.at is still the
 // position before it.
 func (h *History) detectSplitVote(event EventID, mark *Mark) {
-	if id, term := votes.Split(h.cluster, h.effects, h.isContested); id != 0 {
+	if id, term := votes.DetectSplit(h.cluster, h.effects, h.isContested); id != 0 {
 		mark.addMilestone(id, VotesSplit)
 		h.splitVotes = append(h.splitVotes, splitVote{event, term})
 	}
@@ -35,7 +35,7 @@ func (h *History) isContested(term core.Term) bool {
 	if slices.ContainsFunc(h.splitVotes, func(s splitVote) bool { return s.term == term && h.isInPast(s.event) }) {
 		return false
 	}
-	first, others := core.NodeID(0), false
+	previous, contested := core.NodeID(0), false
 	for _, id := range h.elections[term] {
 		if !h.isInPast(id) {
 			continue
@@ -44,10 +44,10 @@ func (h *History) isContested(term core.Term) bool {
 		if mark.Role == core.Leader {
 			return false
 		}
-		others = others || first != 0 && first != mark.Node
-		first = mark.Node
+		contested = contested || previous != 0 && previous != mark.Node
+		previous = mark.Node
 	}
-	return others
+	return contested
 }
 
 // isElectionStep reports whether the node started to campaign or to lead.

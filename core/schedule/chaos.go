@@ -8,23 +8,23 @@ import (
 )
 
 // Chaos returns a random event that is possible now, whether it makes sense or not:
-// messages out of order, requests, membership changes, and faults of every kind. One event
-// in oneIn is chosen like that; the others come from Next. If oneIn is 1, a cluster rarely
-// elects a leader; with 50 it has one most of the time. random selects the event: the same
-// number selects the same event in the same cluster. Chaos returns false if no event is
-// possible.
+// messages out of order, requests, membership changes, and faults of every kind. It makes
+// such a choice with probability 1/oneIn, and otherwise returns the result of Next. If
+// oneIn is 1, a cluster rarely elects a leader; with 50 it has one most of the time. random
+// selects the event: the same number selects the same event in the same cluster. Chaos
+// returns false if no event is possible.
 //
 // It never draws WipeDisk, RestoreDisk or ForceNewCluster, because Raft guarantees
 // nothing after them. Only leaders send a snapshot: the receiver considers the sender
 // its leader, and if that is wrong, the library may panic (core,
 // TestSnapshotOfAFollowerMisleadsItsReceiver).
 func Chaos(c *core.Cluster, random, oneIn uint64) (core.Event, bool) {
-	if core.Draw(random, drawChaosOrNext, 0, 0)%oneIn != 0 {
+	if core.Draw(random, purposeChaosOrNext, 0, 0)%oneIn != 0 {
 		if e, ok := Next(c); ok {
 			return e, true
 		}
 	}
-	const typicalCount = 96 // enough for three nodes
+	const typicalCount = 96 // initial capacity, enough for the events of three nodes
 	l := &eventLottery{c: c, events: make([]weightedEvent, 0, typicalCount)}
 	l.offerScheduled()
 	l.offerMessages()
@@ -34,32 +34,32 @@ func Chaos(c *core.Cluster, random, oneIn uint64) (core.Event, bool) {
 	l.offerLinkFaults(random)
 	l.offerClients()
 	l.offerPowerCut(random)
-	return l.pick(core.Draw(random, drawTicket, uint64(c.Events()), 0))
+	return l.pick(core.Draw(random, purposeTicket, uint64(c.Events()), 0))
 }
 
 // These purposes keep the random numbers of Chaos independent of each other (see core.Draw).
 const (
-	drawChaosOrNext uint64 = iota + 100
-	drawTicket
-	drawLink
-	drawPower
+	purposeChaosOrNext uint64 = iota + 100
+	purposeTicket
+	purposeLink
+	purposeChaosPowerCut
 )
 
-// setTimeoutOneIn limits SetTimeout to every eighth event. If it were more frequent,
+// setTimeoutPeriod limits SetTimeout to every eighth event. If it were more frequent,
 // followers would rarely wait long enough for a leader.
-const setTimeoutOneIn = 8
+const setTimeoutPeriod = 8
 
 // eventLottery collects events for a weighted random choice. An event's weight is its number of
 // tickets.
 type eventLottery struct {
 	c       *core.Cluster
 	events  []weightedEvent
-	tickets uint64 // of all entrants
+	tickets uint64 // total number of tickets of all events
 }
 
 type weightedEvent struct {
 	event      core.Event
-	ticketsEnd uint64 // cumulative: its own tickets and those of all earlier events
+	ticketsEnd uint64 // cumulative weight: the tickets of this event and all earlier ones
 }
 
 func (l *eventLottery) add(tickets uint64, e core.Event) {
@@ -81,7 +81,7 @@ func (l *eventLottery) offerScheduled() {
 	if e, ok := Next(l.c); ok {
 		l.add(12, e)
 	}
-	_, timer, has := firstTimer(l.c)
+	_, timer, has := earliestTimer(l.c)
 	if until := l.c.Now() + 7*core.Millisecond; !has || timer.Due >= until {
 		l.add(1, core.Wait{Until: until})
 	}
@@ -90,18 +90,18 @@ func (l *eventLottery) offerScheduled() {
 	}
 }
 
-// offerPowerCut offers a power cut, but rarely: otherwise there would be no time for anything
-// else.
+// offerPowerCut offers a power cut, but only rarely. Otherwise the nodes would be down most
+// of the time.
 func (l *eventLottery) offerPowerCut(random uint64) {
 	const oneIn = 8
 	up := slices.ContainsFunc(l.c.Nodes(), (*core.Node).Up)
-	if up && core.Draw(random, drawPower, 0, 0)%oneIn == 0 {
+	if up && core.Draw(random, purposeChaosPowerCut, 0, 0)%oneIn == 0 {
 		l.add(1, core.PowerCut{})
 	}
 }
 
-// offerMessages offers only the oldest messages in flight, because all of them would
-// outnumber the other events.
+// offerMessages offers events for the oldest messages in flight. Offering them for all
+// messages would crowd out the other kinds of events.
 func (l *eventLottery) offerMessages() {
 	const oldest = 12
 	for i, m := range l.c.InFlight() {
@@ -162,7 +162,7 @@ func (l *eventLottery) offerNodeEvents(n *core.Node) {
 	l.add(1, core.Tick{Node: id, Count: 1})
 	l.add(1, core.Campaign{Node: id})
 	l.add(1, core.ForgetLeader{Node: id})
-	if events := l.c.Events(); events%setTimeoutOneIn == 0 {
+	if events := l.c.Events(); events%setTimeoutPeriod == 0 {
 		l.add(1, core.SetTimeout{Node: id, Ticks: 1 + events%400})
 	}
 	l.offerSnapshots(n)
@@ -183,8 +183,8 @@ func (l *eventLottery) offerOptionChange(n *core.Node) {
 	}
 }
 
-// offerDiskSpeed offers to change the speed of a node's disk. If the disk hangs, it mostly offers
-// to let it continue.
+// offerDiskSpeed offers to change the speed of a node's disk. If the disk hangs, it offers, with
+// a high weight, to make it work again.
 func (l *eventLottery) offerDiskSpeed(n *core.Node) {
 	speeds := [...]core.Permille{100, 1000, core.Hangs}
 	if !n.DiskHangs() {
@@ -269,7 +269,7 @@ func (l *eventLottery) offerLinkFaults(random uint64) {
 	if nodes < 2 {
 		return
 	}
-	from := core.NodeID(core.Draw(random, drawLink, 0, 0)%uint64(nodes)) + 1
+	from := core.NodeID(core.Draw(random, purposeLink, 0, 0)%uint64(nodes)) + 1
 	to := from%core.NodeID(nodes) + 1
 	_, cut, err := l.c.Link(core.LinkID{From: from, To: to})
 	if err != nil {

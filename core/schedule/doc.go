@@ -9,10 +9,9 @@
 // The package doesn't do events itself. The caller does them, with Cluster.Do or a
 // history; Run and RunFor are loops for that.
 //
-// Choose the weather with care: in cruel weather a cluster rarely has a leader, and
-// a test can pass because no request was ever answered. The example Leaders measures
-// how often there is a leader in each kind of weather, and the example
-// OwnStateMachine counts the answers.
+// Choose the weather with care: in cruel weather a cluster rarely has a leader, and a test
+// can pass because no request was ever answered. Example_leaders measures how often there
+// is a leader in each kind of weather, and Example_ownStateMachine counts the answers.
 //
 // Read schedule.go (the next event, and the loops), weather.go (faults), enabled.go
 // (all events that can happen by themselves) and chaos.go (all events that are
@@ -23,7 +22,8 @@
 //		if !ok {
 //			break
 //		}
-//		_, err := cluster.Do(event)
-//		...
+//		if _, err := cluster.Do(event); err != nil {
+//			return err
+//		}
 //	}
 package schedule

@@ -45,14 +45,14 @@ func Enabled(c *core.Cluster) []Choice {
 		}
 	}
 	for _, group := range [...][]Choice{operations, messages, clients, timers} {
-		// Package slices would add a sort function for each type, 8 kB in the
-		// page's program.
+		// Use package sort: the generic sort of package slices would add 8 kB to the WebAssembly
+		// binary.
 		sort.SliceStable(group, func(i, j int) bool { return group[i].Due < group[j].Due })
 	}
 	return slices.Concat(ready, operations, messages, clients, timers)
 }
 
-func firstDue(queue []*core.Operation) core.Time {
+func firstDueTime(queue []*core.Operation) core.Time {
 	if len(queue) == 0 {
 		return 0
 	}
@@ -75,12 +75,12 @@ func Due(c *core.Cluster, e core.Event) core.Time {
 	case core.AppendThread:
 		if n, err := c.Node(e.Node); err == nil {
 			appends, _ := n.Pending()
-			due = firstDue(appends)
+			due = firstDueTime(appends)
 		}
 	case core.ApplyThread:
 		if n, err := c.Node(e.Node); err == nil {
 			_, applies := n.Pending()
-			due = firstDue(applies)
+			due = firstDueTime(applies)
 		}
 	case core.ClientAct:
 		if cl, err := c.Client(e.Client); err == nil {

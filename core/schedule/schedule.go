@@ -95,13 +95,13 @@ type dueEvent struct {
 	node  core.NodeID
 }
 
-// earliestEvent returns the event that is due first, without looking for Ready. Its
-// event is nil if nothing is due.
+// earliestEvent returns the event that is due first, ignoring Ready events. The result's
+// event field is nil if nothing is due.
 func earliestEvent(c *core.Cluster) dueEvent {
-	id, timer, hasTimer := firstTimer(c)
-	op := firstOperation(c)
-	cl, clientDue := firstClient(c)
-	m := firstMessage(c)
+	id, timer, hasTimer := earliestTimer(c)
+	op := earliestOperation(c)
+	cl, clientDue := earliestClient(c)
+	m := earliestMessage(c)
 
 	// Create only the event that is first, because each one costs an allocation.
 	due, found := timer.Due, hasTimer
@@ -130,9 +130,9 @@ func earliestEvent(c *core.Cluster) dueEvent {
 	return dueEvent{}
 }
 
-// firstTimer returns the timer that is due first. If there are several, it is
-// that of the lowest node.
-func firstTimer(c *core.Cluster) (id core.NodeID, first core.Timer, found bool) {
+// earliestTimer returns the timer that is due first. If there are several, it returns the
+// timer of the node with the lowest id.
+func earliestTimer(c *core.Cluster) (id core.NodeID, first core.Timer, found bool) {
 	for _, n := range c.Nodes() {
 		if t, ok := n.Timer(); ok && (!found || t.Due < first.Due) {
 			id, first, found = n.ID(), t, true
@@ -141,9 +141,9 @@ func firstTimer(c *core.Cluster) (id core.NodeID, first core.Timer, found bool) 
 	return id, first, found
 }
 
-// firstOperation returns the operation that is due first. If there are several,
-// the lowest node comes first, and its writes before its applies.
-func firstOperation(c *core.Cluster) *core.Operation {
+// earliestOperation returns the operation that is due first. If there are several, the node
+// with the lowest id comes first, and a write comes before an apply.
+func earliestOperation(c *core.Cluster) *core.Operation {
 	var first *core.Operation
 	for _, n := range c.Nodes() {
 		write, apply := n.NextOperations()
@@ -156,9 +156,9 @@ func firstOperation(c *core.Cluster) *core.Operation {
 	return first
 }
 
-// firstClient returns the client that acts first. If there are several, it is the
-// lowest.
-func firstClient(c *core.Cluster) (first *core.Client, due core.Time) {
+// earliestClient returns the client that acts first. If there are several, it returns the one
+// with the lowest id.
+func earliestClient(c *core.Cluster) (first *core.Client, due core.Time) {
 	for _, cl := range c.Clients() {
 		if at, ok := cl.Due(); ok && (first == nil || at < due) {
 			first, due = cl, at
@@ -167,9 +167,9 @@ func firstClient(c *core.Cluster) (first *core.Client, due core.Time) {
 	return first, due
 }
 
-// firstMessage returns the message that arrives first. If there are several, it
-// is the one sent first.
-func firstMessage(c *core.Cluster) *core.Message {
+// earliestMessage returns the message that arrives first. If there are several, it returns the
+// one that was sent first.
+func earliestMessage(c *core.Cluster) *core.Message {
 	var first *core.Message
 	for _, m := range c.InFlight() {
 		if (first == nil || m.Due < first.Due) && isDeliverable(c, m) {
@@ -200,15 +200,15 @@ func (o Options) nextCompaction(c *core.Cluster) core.Event {
 		}
 		purged, _ := n.Disk().LogState()
 		snapshot := n.Disk().SnapshotIndex()
-		var old core.Index // the log may be compacted up to here
+		var compactUpTo core.Index // the highest index that may be compacted
 		if snapshot > o.CompactAfter {
-			old = min(snapshot-o.CompactAfter, n.Compactable())
+			compactUpTo = min(snapshot-o.CompactAfter, n.Compactable())
 		}
 		switch {
 		case n.Applied() >= snapshot+o.CompactAfter && n.CheckSnapshot() == nil:
 			return core.TakeSnapshot{Node: n.ID()}
-		case old > purged.Index:
-			return core.Compact{Node: n.ID(), Index: old}
+		case compactUpTo > purged.Index:
+			return core.Compact{Node: n.ID(), Index: compactUpTo}
 		}
 	}
 	return nil
@@ -218,7 +218,7 @@ func (o Options) nextCompaction(c *core.Cluster) core.Event {
 // or if Run's condition can never be met.
 var ErrCap = errors.New("condition not met")
 
-// Run calls Options.Run without injecting faults.
+// Run is Options.Run with zero options, so it injects no faults.
 func Run(c *core.Cluster, do func(core.Event) error, until func(*core.Cluster) bool, eventsMax int) (int, error) {
 	return Options{}.Run(c, do, until, eventsMax)
 }

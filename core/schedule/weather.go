@@ -40,10 +40,10 @@ func ParseHostility(s string) (Hostility, error) {
 // one event at a time. This depends only on the seed and the virtual time. So the weather
 // has no state, and all branches of a run have the same weather.
 //
-// Until the time Until there are faults, and the cluster must stay safe. From
-// then on everything that the weather can break is repaired and stays so, and the
-// cluster must also make progress. Calm weather changes nothing, neither before
-// Until nor after.
+// Before the time in the field Until, there are faults, and the cluster must stay safe.
+// From then on everything that the weather can break is repaired and stays so, and the
+// cluster must also make progress. Calm weather changes nothing, neither before Until nor
+// after.
 //
 // Rough and cruel weather override what the user does: if the user crashes a node
 // that should be up, it restarts. The same goes for cuts, pauses and speeds.
@@ -51,7 +51,7 @@ func ParseHostility(s string) (Hostility, error) {
 type Weather struct {
 	Hostility Hostility
 	Seed      uint64    // seeds the faults; everything else depends on the cluster's seed
-	Until     core.Time // the end of the faults
+	Until     core.Time // the virtual time at which the faults end
 }
 
 // faultInterval is the length of the intervals in which the weather is constant. It is about as
@@ -78,7 +78,7 @@ const (
 )
 
 // linkSettings returns the settings of all links: base, with the weather's message faults added. In
-// lossy weather they are rarely noticeable; in cruel weather hardly any election succeeds
+// lossy weather these faults are rarely noticeable; in cruel weather hardly any election succeeds
 // at once.
 func (w Weather) linkSettings(base core.Link) core.Link {
 	const percent = 10 // in core.Permille
@@ -102,28 +102,28 @@ func raiseFaultRates(l *core.Link, loss, duplicate, reorder core.Permille) {
 
 // These purposes keep the weather's random numbers independent of each other (see core.Draw).
 const (
-	drawState uint64 = iota + 1
-	drawCrashKind
-	drawClock
-	drawDisk
-	drawPartition
-	drawSide
-	drawTornRecords
-	drawPowerCut
+	purposeNodeState uint64 = iota + 1
+	purposeCrashKind
+	purposeClockSpeed
+	purposeDiskSpeed
+	purposePartition
+	purposePartitionSide
+	purposeTornRecords
+	purposePowerCut
 )
 
-func (w Weather) randomBelow(what, interval uint64, id core.NodeID, bound uint64) uint64 {
-	return core.Draw(w.Seed, what, interval, uint64(id)) % bound
+func (w Weather) randomBelow(purpose, interval uint64, id core.NodeID, bound uint64) uint64 {
+	return core.Draw(w.Seed, purpose, interval, uint64(id)) % bound
 }
 
 // These are the lengths of faults, in intervals. A partition lasts long enough for an
 // election on each side, a crash long enough for the node to fall behind, and a wrong speed
 // long enough to matter.
 const (
-	partitionIntervals = 4
-	crashIntervals     = 3
-	cruelIntervals     = 2 // for crashes, pauses and power cuts in cruel weather
-	speedIntervals     = 10
+	partitionIntervals  = 4
+	crashIntervals      = 3
+	cruelFaultIntervals = 2 // for crashes, pauses and power cuts in cruel weather
+	speedIntervals      = 10
 )
 
 // partitionSide returns a node's side of the partition during an interval. Nodes on different sides
@@ -138,10 +138,10 @@ func (w Weather) partitionSide(interval uint64, id core.NodeID) bool {
 	case Cruel:
 		oneIn = 2
 	}
-	if oneIn == 0 || w.randomBelow(drawPartition, interval, 0, oneIn) != 0 {
+	if oneIn == 0 || w.randomBelow(purposePartition, interval, 0, oneIn) != 0 {
 		return false
 	}
-	return w.randomBelow(drawSide, interval, id, 2) == 0
+	return w.randomBelow(purposePartitionSide, interval, id, 2) == 0
 }
 
 // nodeFaults returns a node's state during an interval.
@@ -150,26 +150,26 @@ func (w Weather) nodeFaults(interval uint64, id core.NodeID) nodeFaults {
 	switch w.Hostility {
 	case Rough:
 		const crashOneIn = 8
-		if w.randomBelow(drawState, interval/crashIntervals, id, crashOneIn) == 0 {
+		if w.randomBelow(purposeNodeState, interval/crashIntervals, id, crashOneIn) == 0 {
 			f.state = nodeDown
 		}
 	case Cruel:
 		const oneIn, powerOneIn = 8, 10
-		period := interval / cruelIntervals
-		switch w.randomBelow(drawState, period, id, oneIn) {
+		period := interval / cruelFaultIntervals
+		switch w.randomBelow(purposeNodeState, period, id, oneIn) {
 		case 0, 1:
 			f.state = nodeDown
-			f.crashKind = core.CrashKind(w.randomBelow(drawCrashKind, period, id, 3))
+			f.crashKind = core.CrashKind(w.randomBelow(purposeCrashKind, period, id, 3))
 		case 2:
 			f.state = nodePaused
 		}
-		if w.randomBelow(drawPowerCut, period, 0, powerOneIn) == 0 {
+		if w.randomBelow(purposePowerCut, period, 0, powerOneIn) == 0 {
 			f = nodeFaults{state: nodeDown, crashKind: core.CrashLost}
 		}
 		clocks := [...]core.Permille{1000, 1000, 500, 950, 1050, 2000}
 		disks := [...]core.Permille{1000, 1000, 100, 20}
-		f.clockSpeed = clocks[w.randomBelow(drawClock, interval/speedIntervals, id, uint64(len(clocks)))]
-		f.diskSpeed = disks[w.randomBelow(drawDisk, interval/speedIntervals, id, uint64(len(disks)))]
+		f.clockSpeed = clocks[w.randomBelow(purposeClockSpeed, interval/speedIntervals, id, uint64(len(clocks)))]
+		f.diskSpeed = disks[w.randomBelow(purposeDiskSpeed, interval/speedIntervals, id, uint64(len(disks)))]
 	}
 	return f
 }
@@ -202,28 +202,28 @@ func (w Weather) reconcile(c *core.Cluster, t core.Time) core.Event {
 	if w.Hostility == Calm {
 		return nil
 	}
-	now, interval := w, uint64(t/faultInterval)
+	effective, interval := w, uint64(t/faultInterval)
 	if t >= w.Until {
-		now.Hostility = Calm
+		effective.Hostility = Calm
 	}
-	if link := now.linkSettings(c.Config().Link); c.UsualLink() != link {
+	if link := effective.linkSettings(c.Config().Link); c.UsualLink() != link {
 		return core.SetLink{Link: link}
 	}
 	if w.Hostility < Rough {
 		return nil // this weather doesn't control crashes and cuts
 	}
-	if e := reconcilePartition(c, func(id core.NodeID) bool { return now.partitionSide(interval, id) }); e != nil {
+	if e := reconcilePartition(c, func(id core.NodeID) bool { return effective.partitionSide(interval, id) }); e != nil {
 		return e
 	}
 	for _, n := range c.Nodes() {
-		f := now.nodeFaults(interval, n.ID())
+		f := effective.nodeFaults(interval, n.ID())
 		switch {
 		case f.state == nodeDown && n.Up():
 			return w.crashEvent(n, f.crashKind, t)
 		case f.state == nodeDown:
-			continue // its clock and disk don't matter
+			continue // the node is already down, so its clock and disk speeds don't matter
 		case n.DownReason() != "" && n.Options().Breaks != 0:
-			continue // with a broken driver it may crash again at each restart, without time passing
+			continue // leave the node down: with a buggy driver it could panic at every restart, and time would never advance
 		case !n.Up():
 			return core.Restart{Node: n.ID()}
 		case f.state == nodePaused && !n.Paused():
@@ -242,7 +242,7 @@ func (w Weather) reconcile(c *core.Cluster, t core.Time) core.Event {
 // reconcilePartition returns an event that cuts exactly the links between the two sides, or nil if
 // exactly those are cut already.
 func reconcilePartition(c *core.Cluster, side func(core.NodeID) bool) core.Event {
-	differs, any := false, false
+	differs, anyCut := false, false
 	var members []core.NodeID
 	for _, n := range c.Nodes() {
 		if side(n.ID()) {
@@ -259,13 +259,13 @@ func reconcilePartition(c *core.Cluster, side func(core.NodeID) bool) core.Event
 				panic("invariant: two nodes have a link: " + err.Error())
 			}
 			want := slices.Contains(members, from.ID()) != slices.Contains(members, to.ID())
-			differs, any = differs || cut != want, any || want
+			differs, anyCut = differs || cut != want, anyCut || want
 		}
 	}
 	switch {
 	case !differs:
 		return nil
-	case !any:
+	case !anyCut:
 		return core.Heal{}
 	}
 	return core.Partition{Groups: [][]core.NodeID{members}}
@@ -286,7 +286,7 @@ func (w Weather) crashEvent(n *core.Node, how core.CrashKind, t core.Time) core.
 	}
 	keep := 0
 	if !whole {
-		keep = int(w.randomBelow(drawTornRecords, uint64(t), n.ID(), uint64(records+1)))
+		keep = int(w.randomBelow(purposeTornRecords, uint64(t), n.ID(), uint64(records+1)))
 	}
 	return core.Crash{Node: n.ID(), How: how, Keep: keep}
 }

@@ -19,8 +19,9 @@ func CaptureAfter(previous *Frame, c *core.Cluster) *Frame { return capture(prev
 
 // Recapture is CaptureAfter for callers that own previous and no longer need it. The new
 // frame takes over its logs and changes them in place, so the caller must not read previous
-// afterwards, or any frame that shares a log with it. Use it to look at a cluster after
-// every event: it never copies a log just because a disk write has finished.
+// afterwards, or any frame that shares a log with it. It suits callers that capture a frame
+// after every event, because it avoids the copy of a log that CaptureAfter makes when a
+// disk write has finished.
 func Recapture(previous *Frame, c *core.Cluster) *Frame { return capture(previous, c, true, true) }
 
 // RecaptureWithoutValues is Recapture, but leaves every node's Values and Sessions empty.
@@ -29,19 +30,19 @@ func RecaptureWithoutValues(previous *Frame, c *core.Cluster) *Frame {
 	return capture(previous, c, true, false)
 }
 
-func capture(previous *Frame, c *core.Cluster, reuse, values bool) *Frame {
+func capture(previous *Frame, c *core.Cluster, inPlace, withValues bool) *Frame {
 	if previous == nil {
 		previous = &Frame{}
 	}
 	f := &Frame{Event: c.Events(), Now: c.Now(), Nodes: make([]Node, 0, len(c.Nodes()))}
 	for i, n := range c.Nodes() {
-		was := &Node{}
+		previousNode := &Node{}
 		if i < len(previous.Nodes) {
-			was = &previous.Nodes[i]
+			previousNode = &previous.Nodes[i]
 		}
-		f.Nodes = append(f.Nodes, captureNode(n, was, reuse))
-		if values && n.Up() {
-			f.Nodes[i].captureValues(n, was)
+		f.Nodes = append(f.Nodes, captureNode(n, previousNode, inPlace))
+		if withValues && n.Up() {
+			f.Nodes[i].captureValues(n, previousNode)
 		}
 	}
 	f.Messages = captureMessages(c.InFlight(), previous.Messages)
@@ -52,7 +53,7 @@ func capture(previous *Frame, c *core.Cluster, reuse, values bool) *Frame {
 	for _, cl := range c.Clients() {
 		f.Clients = append(f.Clients, captureClient(cl))
 	}
-	f.DiskCopies = captureCopies(c.DiskCopies(), previous.DiskCopies)
+	f.DiskCopies = captureDiskCopies(c.DiskCopies(), previous.DiskCopies)
 	return f
 }
 
@@ -62,40 +63,40 @@ const searchWindow = 16
 
 // captureMessages captures the messages in flight, and reuses those of the previous
 // frame. Both lists are in the order of sending.
-func captureMessages(inFlight []*core.Message, was []Message) []Message {
+func captureMessages(inFlight []*core.Message, previous []Message) []Message {
 	same := 0
-	for same < min(len(inFlight), len(was)) && was[same].identity == inFlight[same].Identity() {
+	for same < min(len(inFlight), len(previous)) && previous[same].identity == inFlight[same].Identity() {
 		same++
 	}
 	if same == len(inFlight) && same > 0 {
-		return was[:same:same]
+		return previous[:same:same]
 	}
 	messages := make([]Message, 0, len(inFlight))
 	for _, m := range inFlight {
-		known := slices.IndexFunc(was[:min(len(was), searchWindow)], func(v Message) bool { return v.identity == m.Identity() })
+		known := slices.IndexFunc(previous[:min(len(previous), searchWindow)], func(v Message) bool { return v.identity == m.Identity() })
 		if known < 0 {
 			messages = append(messages, captureMessage(m))
 			continue
 		}
-		messages = append(messages, was[known])
-		was = was[known+1:]
+		messages = append(messages, previous[known])
+		previous = previous[known+1:]
 	}
 	return messages
 }
 
-// captureCopies captures the copies of disks. Frames share the list until it changes.
-func captureCopies(copies []core.DiskCopy, was []DiskCopy) []DiskCopy {
-	if slices.EqualFunc(was, copies, func(v DiskCopy, d core.DiskCopy) bool { return v == captureCopy(d) }) {
-		return was
+// captureDiskCopies captures the disk backups. Frames share the list until it changes.
+func captureDiskCopies(copies []core.DiskCopy, previous []DiskCopy) []DiskCopy {
+	if slices.EqualFunc(previous, copies, func(v DiskCopy, d core.DiskCopy) bool { return v == captureDiskCopy(d) }) {
+		return previous
 	}
 	var list []DiskCopy
 	for _, d := range copies {
-		list = append(list, captureCopy(d))
+		list = append(list, captureDiskCopy(d))
 	}
 	return list
 }
 
-func captureCopy(d core.DiskCopy) DiskCopy {
+func captureDiskCopy(d core.DiskCopy) DiskCopy {
 	return DiskCopy{Number: d.Number, Node: d.Node, Taken: d.Taken, Saved: captureHardState(d.Saved), Last: d.Last, Snapshot: d.Snapshot}
 }
 
@@ -156,9 +157,9 @@ func When(predicate func(*Frame) bool) func(*core.Cluster) bool {
 	}
 }
 
-// captureNode captures one node. It reuses parts of was, which may be a node of any
-// other frame.
-func captureNode(n *core.Node, was *Node, reuse bool) Node {
+// captureNode captures one node. It reuses unchanged parts of previous, which may be a node
+// of any other frame.
+func captureNode(n *core.Node, previous *Node, inPlace bool) Node {
 	options := n.Options()
 	v := Node{
 		ID:             n.ID(),
@@ -173,7 +174,7 @@ func captureNode(n *core.Node, was *Node, reuse bool) Node {
 		LeaseReads:     options.LeaseReads,
 		Async:          options.AsyncStorageWrites,
 		DurableMachine: options.DurableMachine,
-		Log:            captureLog(n, &was.Log, reuse),
+		Log:            captureLog(n, &previous.Log, inPlace),
 		Values:         []Pair{},
 	}
 	for _, b := range options.Breaks.List() {
@@ -190,7 +191,7 @@ func captureNode(n *core.Node, was *Node, reuse bool) Node {
 	}
 	v.Saved = captureHardState(n.Saved())
 	if h := n.Asked(); h != nil {
-		v.Asked = captureAsked(h)
+		v.Asked = captureLastRequest(h)
 	}
 	if !n.Up() {
 		v.Term, v.Vote, v.Commit = v.Saved.Term, v.Saved.Vote, v.Saved.Commit
@@ -201,11 +202,11 @@ func captureNode(n *core.Node, was *Node, reuse bool) Node {
 		v.setMembership(core.MembershipOf(conf))
 		return v
 	}
-	v.captureMemory(n, was)
+	v.captureVolatileState(n, previous)
 	return v
 }
 
-func captureAsked(h *core.Handle) *Asked {
+func captureLastRequest(h *core.Handle) *Asked {
 	result := h.Result()
 	v := &Asked{ID: h.ID.String(), Text: h.Request, Outcome: result.Outcome.String(), Reason: result.Reason}
 	if result.Outcome == core.Answered {
@@ -217,8 +218,8 @@ func captureAsked(h *core.Handle) *Asked {
 	return v
 }
 
-// captureMemory adds the state that a node has only in memory.
-func (v *Node) captureMemory(n *core.Node, was *Node) {
+// captureVolatileState adds the state that a node has only in memory.
+func (v *Node) captureVolatileState(n *core.Node, previous *Node) {
 	s := n.State()
 	v.Role, v.Term, v.Vote, v.Leader = s.Role.String(), s.Term, s.Vote, s.Leader
 	v.Commit, v.Applied = s.Commit, n.Applied()
@@ -238,31 +239,31 @@ func (v *Node) captureMemory(n *core.Node, was *Node) {
 		entry, _ := h.Entry()
 		v.Waiting = append(v.Waiting, Request{ID: h.ID.String(), Text: h.Request, Entry: entry, Read: h.Read()})
 	}
-	v.capturePending(n, was.Pending)
+	v.capturePending(n, previous.Pending)
 }
 
 // capturePending captures the pending operations. It reuses those of the previous
 // frame, because labels are expensive.
-func (v *Node) capturePending(n *core.Node, was []Operation) {
+func (v *Node) capturePending(n *core.Node, previous []Operation) {
 	appends, applies := n.Pending()
 	for _, op := range slices.Concat(appends, applies) {
-		known := slices.IndexFunc(was[:min(len(was), searchWindow)], func(o Operation) bool { return o.identity == op.Identity() })
+		known := slices.IndexFunc(previous[:min(len(previous), searchWindow)], func(o Operation) bool { return o.identity == op.Identity() })
 		if known < 0 {
 			v.Pending = append(v.Pending, captureOperation(op))
 			continue
 		}
-		v.Pending = append(v.Pending, was[known])
-		was = was[known+1:]
+		v.Pending = append(v.Pending, previous[known])
+		previous = previous[known+1:]
 	}
 }
 
 // captureValues captures the keys, values and sessions of the state machine, if it has
 // any.
-func (v *Node) captureValues(n *core.Node, was *Node) {
+func (v *Node) captureValues(n *core.Node, previous *Node) {
 	if kv, ok := n.Machine().(*fsm.KV); ok {
 		v.version = kv.Version()
-		if v.version == was.version {
-			v.Values, v.Sessions = was.Values, was.Sessions
+		if v.version == previous.version {
+			v.Values, v.Sessions = previous.Values, previous.Sessions
 			return
 		}
 		for s := range kv.Sessions() {

@@ -13,10 +13,10 @@ import (
 // entries of the previous frame. Entries on the same disk need no comparison while the
 // log there only grows (memstore.Lineage). All others are compared one by one.
 
-// captureLog captures a node's log. was may be a log of any other frame, because
-// captureLog checks which of its entries are still the same. With reuse, the new log
-// may change the entries of was in place, so was must not be read afterwards.
-func captureLog(n *core.Node, was *Log, reuse bool) Log {
+// captureLog captures a node's log. previous may be a log of any other frame, because
+// captureLog checks which of its entries are unchanged. If inPlace is set, the new log may
+// overwrite the entries of previous, which must not be read afterwards.
+func captureLog(n *core.Node, previous *Log, inPlace bool) Log {
 	disk := n.Disk()
 	purged, last := disk.LogState()
 	log := Log{Compacted: purged, lineage: disk.Lineage()}
@@ -34,21 +34,21 @@ func captureLog(n *core.Node, was *Log, reuse bool) Log {
 	end = max(end, purged.Index+1)
 	log.fromDisk = end - 1
 
-	same := 0 // number of leading entries of was that are unchanged
-	if was.lineage == log.lineage && was.Compacted == purged {
-		same = int(min(was.fromDisk, log.fromDisk) - purged.Index)
+	unchanged := 0 // number of leading entries of previous that are unchanged
+	if previous.lineage == log.lineage && previous.Compacted == purged {
+		unchanged = int(min(previous.fromDisk, log.fromDisk) - purged.Index)
 	}
-	runs := was.runs
-	list := newEntryBuilder(was, purged.Index, same, int(log.fromDisk-purged.Index)+len(unsaved))
-	list.exclusive = list.exclusive || reuse
-	for _, e := range readEntries(disk, purged.Index+core.Index(same)+1, end) {
+	runs := previous.runs
+	list := newEntryBuilder(previous, purged.Index, unchanged, int(log.fromDisk-purged.Index)+len(unsaved))
+	list.exclusive = list.exclusive || inPlace
+	for _, e := range readEntries(disk, purged.Index+core.Index(unchanged)+1, end) {
 		list.add(e, true)
 	}
 	for _, e := range unsaved {
 		list.add(e, isOnDisk(disk, entryID(e)))
 	}
 	log.Entries = list.result()
-	log.runs = extendTermRuns(runs, same, log.Entries)
+	log.runs = extendTermRuns(runs, unchanged, log.Entries)
 	return log
 }
 
@@ -70,19 +70,20 @@ func readEntries(disk *memstore.Store, first, end core.Index) []*raftpb.Entry {
 type entryBuilder struct {
 	previous  []Entry // the other frame's entries
 	entries   []Entry
-	exclusive bool // no frame shares the array of entries, so it may be overwritten
+	exclusive bool // true if no other frame shares the array of entries, so it may be overwritten
 	total     int  // the final number of entries
 }
 
-// newEntryBuilder returns a builder for the entries after an index. It reuses the first same of
-// those entries from the other frame's log.
-func newEntryBuilder(was *Log, index core.Index, same, total int) *entryBuilder {
+// newEntryBuilder returns a builder for the entries after an index. unchanged is the number of
+// leading entries that can be taken from the other frame's log, and total is the final number
+// of entries.
+func newEntryBuilder(previous *Log, index core.Index, unchanged, total int) *entryBuilder {
 	l := &entryBuilder{total: total}
-	if gone := index - was.Compacted.Index; index >= was.Compacted.Index && gone <= core.Index(len(was.Entries)) {
-		l.previous = was.Entries[gone:]
-		l.entries = l.previous[:same]
+	if compacted := index - previous.Compacted.Index; index >= previous.Compacted.Index && compacted <= core.Index(len(previous.Entries)) {
+		l.previous = previous.Entries[compacted:]
+		l.entries = l.previous[:unchanged]
 	}
-	if index != was.Compacted.Index {
+	if index != previous.Compacted.Index {
 		l.reallocate() // otherwise the shared array would keep compacted entries in memory
 	}
 	return l
@@ -115,8 +116,8 @@ func (l *entryBuilder) add(raw *raftpb.Entry, onDisk bool) {
 	l.entries = append(l.entries, v)
 }
 
-// nextIsUnused reports whether no frame uses the array's next element. A used element has an index
-// above 0.
+// nextIsUnused reports whether no frame uses the array's next element. Unused elements are zero,
+// while every real entry has a log index above 0.
 func (l *entryBuilder) nextIsUnused() bool {
 	at := len(l.entries)
 	return cap(l.entries) > at && l.entries[:at+1][at].ID.Index == 0

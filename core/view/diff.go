@@ -12,9 +12,9 @@ import (
 	"glassraft/core/internal/english"
 )
 
-// Change is one value that an event changed, as text.
+// Change describes, as text, one value that an event changed.
 type Change struct {
-	Node   core.NodeID `json:"node"` // 0: not on a node; What then names the link or the client
+	Node   core.NodeID `json:"node"` // the node that the value belongs to; 0 if What names a client or all links
 	What   string      `json:"what"` // the name of the value, such as "commit"
 	Before string      `json:"before"`
 	After  string      `json:"after"`
@@ -30,16 +30,15 @@ func Diff(before, after *Frame) []Change {
 		if !ok {
 			continue
 		}
-		add := func(what, a, b string) {
+		add := func(name, a, b string) {
 			if a != b {
-				changes = append(changes, Change{now.ID, what, a, b})
+				changes = append(changes, Change{now.ID, name, a, b})
 			}
 		}
-		// differ formats only values that changed: between two frames those are
-		// few.
-		differ := func(what string, a, b any) {
+		// addValues formats its arguments only if they differ, which is rare between two frames.
+		addValues := func(name string, a, b any) {
 			if a != b {
-				add(what, fmt.Sprint(a), fmt.Sprint(b))
+				add(name, fmt.Sprint(a), fmt.Sprint(b))
 			}
 		}
 		add("role", was.Role, now.Role)
@@ -51,25 +50,25 @@ func Diff(before, after *Frame) []Change {
 			add("disk", was.DiskText(), now.DiskText())
 		}
 		add("stuck in a write", yesOrNo(was.Stuck), yesOrNo(now.Stuck))
-		differ("term", was.Term, now.Term)
-		differ("vote", was.Vote, now.Vote)
-		differ("leader", was.Leader, now.Leader)
+		addValues("term", was.Term, now.Term)
+		addValues("vote", was.Vote, now.Vote)
+		addValues("leader", was.Leader, now.Leader)
 		if was.Campaign != nil || now.Campaign != nil {
 			add("votes", votesText(was.Campaign), votesText(now.Campaign))
 		}
-		differ("last entry", was.Log.Last(), now.Log.Last())
-		differ("on disk up to", was.Log.lastOnDisk(), now.Log.lastOnDisk())
+		addValues("last entry", was.Log.Last(), now.Log.Last())
+		addValues("on disk up to", was.Log.lastOnDisk(), now.Log.lastOnDisk())
 		if now.Async {
 			if was.Saved != now.Saved {
 				add("vote on disk", voteText(was.Saved), voteText(now.Saved))
 			}
-			differ("queued writes", was.countQueued(ThreadAppend), now.countQueued(ThreadAppend))
-			differ("queued applies", was.countQueued(ThreadApply), now.countQueued(ThreadApply))
+			addValues("queued writes", was.countQueued(ThreadAppend), now.countQueued(ThreadAppend))
+			addValues("queued applies", was.countQueued(ThreadApply), now.countQueued(ThreadApply))
 		}
-		differ("commit", was.Commit, now.Commit)
-		differ("applied", was.Applied, now.Applied)
-		differ("snapshot", was.Log.Snapshot.ID, now.Log.Snapshot.ID)
-		differ("log starts after", was.Log.Compacted, now.Log.Compacted)
+		addValues("commit", was.Commit, now.Commit)
+		addValues("applied", was.Applied, now.Applied)
+		addValues("snapshot", was.Log.Snapshot.ID, now.Log.Snapshot.ID)
+		addValues("log starts after", was.Log.Compacted, now.Log.Compacted)
 		if !was.Membership.equal(now.Membership) {
 			add("configuration", core.Membership(was.Membership).String(), core.Membership(now.Membership).String())
 		}
@@ -128,7 +127,7 @@ func (m Membership) equal(o Membership) bool {
 // changed.
 func networkChanges(before, after *Frame) []Change {
 	var changes []Change
-	next := 0 // where to look first: both frames list messages in the order of sending
+	next := 0 // the index in before.Messages to try first: both frames list messages in the order of sending
 	for i := range after.Messages {
 		m := &after.Messages[i]
 		at := next

@@ -21,7 +21,7 @@ type Explanation struct {
 	Changes  []Change `json:"changes"`
 	Raft     []string `json:"raft"`  // the library's own log lines
 	Raw      string   `json:"raw"`   // the message, as raft.DescribeMessage prints it; may be empty
-	Ready    string   `json:"ready"` // the raft.Ready, as raft.DescribeReady prints it, with long requests cut; may be empty
+	Ready    string   `json:"ready"` // the raft.Ready, as raft.DescribeReady prints it, with long requests truncated; may be empty
 }
 
 // explainer holds an event, its effects and the frames around it. Its explain methods return
@@ -39,7 +39,7 @@ func Explain(e core.Event, effects core.Effects, before, after *Frame) Explanati
 	s := &explainer{event: e, effects: effects, before: before, after: after}
 	x := Explanation{Changes: Diff(before, after), Raft: []string{}}
 	x.Sentence, x.Source = s.explainEvent()
-	x.Sentence += s.describeOldConfiguration() + s.describeAbortedTransfer() + s.describeDriverActions() + s.describeStuckNode() + s.describeDuplicates() + s.describeClientResults() + s.describeDriverBugs()
+	x.Sentence += s.describeStaleConfiguration() + s.describeAbortedTransfer() + s.describeDriverActions() + s.describeStuckNode() + s.describeDuplicates() + s.describeClientResults() + s.describeDriverBugs()
 	x.Sentence = strings.TrimPrefix(x.Sentence, " ")
 	for _, fx := range effects {
 		switch fx := fx.(type) {
@@ -174,7 +174,7 @@ func (m *Message) shortName() string {
 	switch {
 	case m.Type == raftpb.MsgTransferLeader.String():
 		return fmt.Sprintf("%v’s request to hand leadership to %v", m.From, m.Transferee)
-	case m.Type == raftpb.MsgAppResp.String() && m.Index > 0 && !m.Reject: // raft acknowledges snapshots in this way as well
+	case m.Type == raftpb.MsgAppResp.String() && m.Index > 0 && !m.Reject: // this may acknowledge an append request or a snapshot
 		return fmt.Sprintf("%v’s acknowledgement of index %d", m.From, m.Index)
 	}
 	return fmt.Sprintf("%v’s %s", m.From, cmp.Or(m.responseName(), messageNouns[m.Type], m.Type))
@@ -236,18 +236,18 @@ func (s *explainer) raftLogged(id core.NodeID, format string, args ...any) bool 
 
 // explainPanic explains an event that took its node down before the event was complete.
 func (s *explainer) explainPanic(p core.NodePanicked) string {
-	var lead string
+	var intro string
 	switch s.event.(type) {
 	case core.Deliver:
-		lead = fmt.Sprintf("%v receives %s. ", s.message().To, s.message().shortName())
+		intro = fmt.Sprintf("%v receives %s. ", s.message().To, s.message().shortName())
 		if m := s.message(); m.Local {
-			lead = m.threadResponseText() + ". "
+			intro = m.threadResponseText() + ". "
 		}
 	case core.Restart:
-		lead = fmt.Sprintf("%v starts from its disk. ", p.Node)
+		intro = fmt.Sprintf("%v starts from its disk. ", p.Node)
 	case core.Ready, core.AppendThread, core.ApplyThread:
 		if done := s.describeWork(); done != "" {
-			lead = fmt.Sprintf("%v %s. ", p.Node, done)
+			intro = fmt.Sprintf("%v %s. ", p.Node, done)
 		}
 	}
 	if f := p.Machine; f != nil {
@@ -258,16 +258,16 @@ func (s *explainer) explainPanic(p core.NodePanicked) string {
 		case core.MachineSnapshot:
 			at = fmt.Sprintf("to make a snapshot up to index %d", f.Entry.Index)
 		}
-		return fmt.Sprintf("%s%v’s state machine fails %s: “%s”. So %v is down.%s", lead, p.Node, at, f.Reason, p.Node, s.describeRequestResults())
+		return fmt.Sprintf("%s%v’s state machine fails %s: “%s”. So %v is down.%s", intro, p.Node, at, f.Reason, p.Node, s.describeRequestResults())
 	}
 	if p.Driver {
-		return fmt.Sprintf("%s%v’s own disk refuses a request from raft: “%s”. So %v is down.%s", lead, p.Node, p.Reason, p.Node, s.describeRequestResults())
+		return fmt.Sprintf("%s%v’s own disk refuses a request from raft: “%s”. So %v is down.%s", intro, p.Node, p.Reason, p.Node, s.describeRequestResults())
 	}
-	return fmt.Sprintf("%s%v’s raft panics: “%s”. So %v is down.%s", lead, p.Node, p.Reason, p.Node, s.describeRequestResults())
+	return fmt.Sprintf("%s%v’s raft panics: “%s”. So %v is down.%s", intro, p.Node, p.Reason, p.Node, s.describeRequestResults())
 }
 
-// chooseForNodes returns the form of a verb or noun that agrees with the nodes.
-func chooseForNodes(ids []core.NodeID, one, several string) string {
+// inflectForNodes returns the form of a verb or noun that agrees with the nodes.
+func inflectForNodes(ids []core.NodeID, one, several string) string {
 	return english.Choose(len(ids), one, several)
 }
 
@@ -322,8 +322,9 @@ func (s *explainer) explainSendSnapshot() string {
 	return fmt.Sprintf("%v is told to send %v a snapshot up to index %d. It does, although its raft didn’t ask for one.", m.From, m.To, m.Index)
 }
 
-// explainCompact says what now holds the effects of the discarded entries. With
-// core.Options.FreshSnapshots that may be the state machine alone.
+// explainCompact explains a compaction, and says where the result of the discarded entries
+// is kept: in the snapshot or, with core.Options.FreshSnapshots, perhaps only in the
+// durable state machine.
 func (s *explainer) explainCompact(e core.Compact) string {
 	n, _ := s.after.Node(e.Node)
 	index := n.Log.Compacted.Index

@@ -20,7 +20,7 @@ func (d deliveryExplainer) explainAppend() (string, string) {
 		request, arrives = "The request", ""
 	}
 	commit := d.describeNewCommit()
-	added, gone := d.appendedEntries(), d.countOverwritten()
+	added, deleted := d.appendedEntries(), d.countOverwritten()
 	switch {
 	case d.raftLogged(m.To, "rejected MsgApp"):
 		return fmt.Sprintf("%s continues after index %d, but %s. So %v refuses it, and hints at where the logs may match.", request, m.Index, d.describeMismatch(), m.To), source
@@ -28,13 +28,13 @@ func (d deliveryExplainer) explainAppend() (string, string) {
 		return fmt.Sprintf("%s continues after index %d, but %v has already committed index %d. It ignores the request, and only reports its own commit index.", request, m.Index, m.To, d.was.Commit), source
 	case d.now.Commit > d.now.Log.Last().Index:
 		return fmt.Sprintf("%s continues after the snapshot that %v still has to install.", request, m.To), source
-	case gone > 0:
+	case deleted > 0:
 		return fmt.Sprintf("%s conflicts with %v’s log. So %v deletes %s that %v doesn’t have, and appends %s, for now only in memory.%s",
-			request, m.To, m.To, english.Count(gone, "entry"), m.From, entryRangeText(added[0], added[len(added)-1]), alsoLearnsText(m.To, commit)), source
+			request, m.To, m.To, english.Count(deleted, "entry"), m.From, entryRangeText(added[0], added[len(added)-1]), newCommitSentence(m.To, commit)), source
 	case len(added) > 0:
-		return fmt.Sprintf("%s%v appends %s, for now only in memory.%s", arrives, m.To, entryRangeText(added[0], added[len(added)-1]), alsoLearnsText(m.To, commit)), source
+		return fmt.Sprintf("%s%v appends %s, for now only in memory.%s", arrives, m.To, entryRangeText(added[0], added[len(added)-1]), newCommitSentence(m.To, commit)), source
 	case m.Entries > 0:
-		return fmt.Sprintf("%s brings nothing new: %v already has these entries.%s", request, m.To, alsoLearnsText(m.To, commit)), source
+		return fmt.Sprintf("%s brings nothing new: %v already has these entries.%s", request, m.To, newCommitSentence(m.To, commit)), source
 	case commit != "":
 		return fmt.Sprintf("%v hears from %v %s", m.To, m.From, commit), source
 	}
@@ -86,8 +86,8 @@ func entryRangeText(first, last Entry) string {
 // logIDText formats an entry's index and term: "2 (term 1)".
 func logIDText(id core.LogID) string { return fmt.Sprintf("%d (term %d)", id.Index, id.Term) }
 
-// describeNewCommit ends a sentence that begins with "S2 hears"; "" if the receiver's
-// commit index did not move.
+// describeNewCommit returns a clause about the receiver's new commit index, to follow "S2
+// learns"; "" if the receiver's commit index did not move.
 func (d deliveryExplainer) describeNewCommit() string {
 	if d.now.Commit <= d.was.Commit {
 		return ""
@@ -99,8 +99,8 @@ func (d deliveryExplainer) describeNewCommit() string {
 	return commit + " and can be applied."
 }
 
-// alsoLearnsText turns the result of describeNewCommit into a sentence.
-func alsoLearnsText(id core.NodeID, commit string) string {
+// newCommitSentence turns the result of describeNewCommit into a sentence.
+func newCommitSentence(id core.NodeID, commit string) string {
 	if commit == "" {
 		return ""
 	}
@@ -109,8 +109,8 @@ func alsoLearnsText(id core.NodeID, commit string) string {
 
 func (d deliveryExplainer) explainAppendResponse() (string, string) {
 	m, source := d.m, "Raft paper §5.3"
-	if outside := d.explainResponseToNonLeader(); outside != "" {
-		return outside, source
+	if notLeader := d.explainResponseToNonLeader(); notLeader != "" {
+		return notLeader, source
 	}
 	was, now := d.was.progressOf(m.From), d.now.progressOf(m.From)
 	switch {
@@ -136,9 +136,9 @@ func (d deliveryExplainer) explainAppendResponse() (string, string) {
 	return fmt.Sprintf("%v’s acknowledgement of index %d arrives. %v already knew that.%s", m.From, m.Index, m.To, d.describeTransferProgress()), source
 }
 
-// explainIgnoredRejection explains a refusal after which the leader does not go back
-// (tracker.Progress.MaybeDecrTo). A node that lost entries is right to refuse, but
-// raft cannot distinguish its refusal from one that arrives late.
+// explainIgnoredRejection explains a refusal after which the leader does not lower the
+// follower's next index (tracker.Progress.MaybeDecrTo). A node that lost entries is right
+// to refuse, but raft cannot distinguish its refusal from one that arrives late.
 func (d deliveryExplainer) explainIgnoredRejection(now Progress) string {
 	m := d.m
 	switch {
@@ -158,17 +158,17 @@ func (d deliveryExplainer) explainCommit(acknowledged core.Index) string {
 	missing := slices.DeleteFunc(slices.Clone(holders), func(id core.NodeID) bool { return d.hasEntryOnDisk(id, commit) })
 	if len(missing) > 0 {
 		return fmt.Sprintf("%s %v counts a %s (%s) for index %d, so everything up to there is committed. But %s %s have that entry on disk.",
-			arrives, d.m.To, quorum, listNodes(holders), commit, listNodes(missing), chooseForNodes(missing, "doesn’t", "don’t"))
+			arrives, d.m.To, quorum, listNodes(holders), commit, listNodes(missing), inflectForNodes(missing, "doesn’t", "don’t"))
 	}
 	if d.commitsEarlierTerms() {
 		return fmt.Sprintf("%s A %s (%s) now has index %d on disk. That entry is from %v’s own term, so it’s committed, and so is everything before it.",
 			arrives, quorum, listNodes(holders), commit, d.m.To)
 	}
-	what := "it’s"
+	subject := "it’s"
 	if commit > d.was.Commit+1 {
-		what = "everything up to there is"
+		subject = "everything up to there is"
 	}
-	return fmt.Sprintf("%s A %s (%s) now has index %d on disk, so %s committed.", arrives, quorum, listNodes(holders), commit, what)
+	return fmt.Sprintf("%s A %s (%s) now has index %d on disk, so %s committed.", arrives, quorum, listNodes(holders), commit, subject)
 }
 
 // commitsEarlierTerms reports whether entries from earlier terms are committed along with
@@ -186,8 +186,8 @@ func (d deliveryExplainer) hasEntryOnDisk(id core.NodeID, i core.Index) bool {
 	return d.after.hasEntryOnDisk(id, d.m.To, i)
 }
 
-// hasEntryOnDisk reports whether node id has on disk the entry that node reference has at index
-// i.
+// hasEntryOnDisk reports whether the disk of the node id holds the same entry at index i as the
+// log of the node reference, or a snapshot that covers it.
 func (f *Frame) hasEntryOnDisk(id, reference core.NodeID, i core.Index) bool {
 	n, there := f.Node(id)
 	if !there {
@@ -231,8 +231,8 @@ func (n *Node) votersWithIndex(i core.Index) []core.NodeID {
 	return ids
 }
 
-// progressOf returns what a leader knows about a node, which may be itself; zero if
-// nothing.
+// progressOf returns a leader's replication progress for a node, which may be the leader
+// itself; zero if there is none.
 func (n *Node) progressOf(id core.NodeID) Progress {
 	if i := slices.IndexFunc(n.Progress, func(p Progress) bool { return p.Node == id }); i >= 0 {
 		return n.Progress[i]
@@ -248,7 +248,7 @@ func (d deliveryExplainer) explainHeartbeat() (string, string) {
 	case d.now.Timer != nil:
 		text = fmt.Sprintf("%s arrives, so %v restarts its election timer", d.m.shortName(), d.m.To)
 	}
-	text += "." + alsoLearnsText(d.m.To, d.describeNewCommit())
+	text += "." + newCommitSentence(d.m.To, d.describeNewCommit())
 	if d.m.LastRead > 0 {
 		return text + fmt.Sprintf(" The heartbeat is for %s, and %v’s response will say so.", readsUpToText(d.m.LastRead), d.m.To), "Raft dissertation §6.4"
 	}
@@ -257,8 +257,8 @@ func (d deliveryExplainer) explainHeartbeat() (string, string) {
 
 func (d deliveryExplainer) explainHeartbeatResponse() (string, string) {
 	source := "Raft paper §5.2"
-	if outside := d.explainResponseToNonLeader(); outside != "" {
-		return outside, source
+	if notLeader := d.explainResponseToNonLeader(); notLeader != "" {
+		return notLeader, source
 	}
 	text := fmt.Sprintf("%s arrives.", d.m.shortName()) + d.describeConfirmedReads()
 	if d.m.LastRead > 0 || d.now.unconfirmedReads > 0 {

@@ -19,11 +19,11 @@ func (s *explainer) describeQueuedOperations() []string {
 	for _, fx := range s.effects.Of(core.KindOperationQueued) {
 		op := fx.(core.OperationQueued).Operation
 		n, _ := s.before.Node(op.ID.Node)
-		switch what := s.writeText(n, op, 0); {
+		switch written := s.unwrittenPartsText(n, op, 0); {
 		case op.Apply:
 			parts = append(parts, "queues "+entriesText(op.Entries)+" for its state machine")
-		case what != "":
-			parts = append(parts, "queues the write of "+what)
+		case written != "":
+			parts = append(parts, "queues the write of "+written)
 		case len(remoteResponses(op)) > 0:
 			parts = append(parts, "queues a response")
 		}
@@ -31,8 +31,8 @@ func (s *explainer) describeQueuedOperations() []string {
 	return parts
 }
 
-// describeWaitingResponses names the responses that must wait, and the votes and copies that don't
-// count yet, until the queued writes are on disk.
+// describeWaitingResponses names the responses that must wait, and the node's own vote or log
+// entries that don't count yet, until the queued writes are on disk.
 func (s *explainer) describeWaitingResponses() string {
 	var b strings.Builder
 	for _, fx := range s.effects.Of(core.KindOperationQueued) {
@@ -41,16 +41,16 @@ func (s *explainer) describeWaitingResponses() string {
 		if op.Records() == 0 {
 			first, also = "Its earlier writes must", "They must also"
 		}
-		waiting := describeMessageGroups(remoteResponses(op), sendText)
+		waiting := describeMessageGroups(remoteResponses(op), sendingPhrase)
 		for i := range waiting {
 			waiting[i] = fmt.Sprintf("%v %s", op.ID.Node, waiting[i])
 		}
-		if own := ownResponse(op); own != "" {
+		if own := selfAcknowledgementName(op); own != "" {
 			waiting = append(waiting, fmt.Sprintf("%v’s own %s counts", op.ID.Node, own))
 		}
-		// Each gets its own sentence, so that there are few to translate.
-		for _, what := range waiting {
-			fmt.Fprintf(&b, " %s finish before %s.", first, what)
+		// Write one sentence for each item: combining them would multiply the sentence patterns to translate.
+		for _, item := range waiting {
+			fmt.Fprintf(&b, " %s finish before %s.", first, item)
 			first = also
 		}
 	}
@@ -64,10 +64,10 @@ func remoteResponses(op *core.Operation) []*raftpb.Message {
 	})
 }
 
-// ownResponse names what the node itself waits for: a candidate waits for its own
+// selfAcknowledgementName names what the node itself waits for: a candidate waits for its own
 // vote, a leader for its own copy of an entry. It returns "" if the node waits for
 // neither.
-func ownResponse(op *core.Operation) string {
+func selfAcknowledgementName(op *core.Operation) string {
 	for _, m := range op.Responses() {
 		if core.NodeID(m.GetTo()) != op.ID.Node {
 			continue
@@ -82,29 +82,29 @@ func ownResponse(op *core.Operation) string {
 	return ""
 }
 
-// writeText names what a write still has to put on disk after its first kept
-// records; "" if nothing is left. n is the node before the event.
-func (s *explainer) writeText(n *Node, op *core.Operation, kept int) string {
+// unwrittenPartsText names the parts of a write that are not on disk yet; "" if there are none. kept
+// is the number of its records that are on disk. n is the node before the event.
+func (s *explainer) unwrittenPartsText(n *Node, op *core.Operation, kept int) string {
 	if op.Apply {
 		return ""
 	}
-	var what []string
+	var parts []string
 	if id, ok := op.Snapshot(); ok {
 		if kept > 0 {
 			return "" // a write with a snapshot is kept completely or not at all
 		}
-		what = append(what, fmt.Sprintf("a snapshot up to index %d", id.Index))
+		parts = append(parts, fmt.Sprintf("a snapshot up to index %d", id.Index))
 	}
 	if kept < len(op.Entries) {
-		what = append(what, entriesText(op.Entries[kept:]))
+		parts = append(parts, entriesText(op.Entries[kept:]))
 	}
 	if h, ok := op.HardState(); ok && kept <= len(op.Entries) {
-		what = append(what, hardStateChanges(n.ID, n.hardStateBefore(op.ID), h)...)
+		parts = append(parts, hardStateChanges(n.ID, n.hardStateBefore(op.ID), h)...)
 	}
-	if len(what) == 0 {
+	if len(parts) == 0 {
 		return ""
 	}
-	return listOrNobody(what)
+	return listPhrases(parts)
 }
 
 // hardStateBefore returns the hard state that the disk will hold when the
@@ -125,21 +125,21 @@ func (s *explainer) explainAppendThread(e core.AppendThread) string {
 	text := ""
 	switch {
 	case len(written) > 0 && len(sent) > 0:
-		text = fmt.Sprintf("%v has written %s to disk. Now it %s.", e.Node, listOrNobody(written), strings.Join(sent, ", then "))
+		text = fmt.Sprintf("%v has written %s to disk. Now it %s.", e.Node, listPhrases(written), strings.Join(sent, ", then "))
 	case len(written) > 0:
-		text = fmt.Sprintf("%v has written %s to disk.", e.Node, listOrNobody(written))
+		text = fmt.Sprintf("%v has written %s to disk.", e.Node, listPhrases(written))
 	case len(sent) > 0:
 		text = fmt.Sprintf("%v’s earlier writes are done. Now it %s.", e.Node, strings.Join(sent, ", then "))
 	}
 	text += s.describeIgnoredWrite(e.Node) + s.describeSelfAcknowledgement(e.Node) + s.describeRequestResults() + s.describeConsequences(e.Node)
-	unheard := s.describeUndeliveredResponse()
+	undelivered := s.describeUndeliveredResponse()
 	switch {
-	case text == "" && unheard == "":
+	case text == "" && undelivered == "":
 		return fmt.Sprintf("%v’s earlier writes are done. Nothing else happens.", e.Node)
 	case text == "":
-		return fmt.Sprintf("%v’s earlier writes are done.%s", e.Node, unheard)
+		return fmt.Sprintf("%v’s earlier writes are done.%s", e.Node, undelivered)
 	}
-	return strings.TrimPrefix(text, " ") + unheard
+	return strings.TrimPrefix(text, " ") + undelivered
 }
 
 // describeIgnoredWrite explains an acknowledgement that raft ignores, because the node's term
@@ -151,9 +151,9 @@ func (s *explainer) describeIgnoredWrite(id core.NodeID) string {
 	return fmt.Sprintf(" %v’s term has changed in the meantime, so raft waits for a later write to confirm that its entries are on disk.", id)
 }
 
-// describeSelfAcknowledgement says that a candidate's own vote or a leader's own copy begins to count; "" if
-// none does, or if it decides the election or the commit: describeConsequences explains
-// that.
+// describeSelfAcknowledgement says that a candidate's own vote, or a leader's own copy of an entry, now
+// counts towards a majority. It returns "" if neither does, or if that completes the majority, which
+// describeConsequences explains.
 func (s *explainer) describeSelfAcknowledgement(id core.NodeID) string {
 	was, _ := s.before.Node(id)
 	now, _ := s.after.Node(id)

@@ -17,7 +17,7 @@ func (s *explainer) explainAddClients(e core.AddClients) string {
 	}
 	o := e.Options
 	text := fmt.Sprintf("%s %s %s using the cluster, one operation at a time. %v of the operations are reads, and %s up on one after %s of %s%s.",
-		english.Choose(len(ids), "Client", "Clients"), listOrNobody(ids), english.Choose(len(ids), "starts", "start"), o.Reads, english.Choose(len(ids), "it gives", "they give"),
+		english.Choose(len(ids), "Client", "Clients"), listPhrases(ids), english.Choose(len(ids), "starts", "start"), o.Reads, english.Choose(len(ids), "it gives", "they give"),
 		english.Count(o.Attempts, "attempt"), formatMillis(o.Timeout), english.Choose(o.Attempts, "", " each"))
 	if o.Operations > 0 {
 		text += fmt.Sprintf(" %s after %s.", english.Capitalise(english.Choose(len(ids), "it stops", "each stops")), english.Count(o.Operations, "operation"))
@@ -49,11 +49,11 @@ func (s *explainer) explainClientAttempt(sent core.ClientSent) string {
 		text = fmt.Sprintf("Client %v tries operation %d again (attempt %d)", sent.Client, sent.Op, sent.Attempt)
 	}
 	n, _ := s.after.Node(sent.Node)
-	asked, became := "to “"+clipUserText(sent.Request)+"”", s.describeProposalHandling
+	requestText, describeHandling := "to “"+clipUserText(sent.Request)+"”", s.describeProposalHandling
 	if sent.Read {
-		asked, became = "for "+clipUserText(sent.Request), s.describeReadHandling
+		requestText, describeHandling = "for "+clipUserText(sent.Request), s.describeReadHandling
 	}
-	text += fmt.Sprintf(": it asks %v %s.", sent.Node, asked)
+	text += fmt.Sprintf(": it asks %v %s.", sent.Node, requestText)
 	switch {
 	case n.Paused:
 		text += fmt.Sprintf(" But %v is frozen.", sent.Node)
@@ -64,7 +64,7 @@ func (s *explainer) explainClientAttempt(sent core.ClientSent) string {
 	case sent.Handle == core.HandleID{}:
 		text += fmt.Sprintf(" But %v refuses.", sent.Node)
 	default:
-		text += " " + became(sent.Node)
+		text += " " + describeHandling(sent.Node)
 	}
 	if now, _ := s.after.Client(sent.Client); sent.Attempt > 1 && !sent.Read && now.Handle != "" && n.version != nil {
 		text += " The request has the same sequence number as before, so it takes effect at most once."

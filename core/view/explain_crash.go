@@ -15,7 +15,7 @@ import (
 
 func (s *explainer) explainCrash(e core.Crash) string {
 	n, _ := s.before.Node(e.Node)
-	return s.describeShutdown(e, n) + s.describeLostMemory(n) + s.describeLostWork(n) + s.describeRequestResults()
+	return s.describeShutdown(e, n) + s.describeLostVolatileState(n) + s.describeLostWork(n) + s.describeRequestResults()
 }
 
 // describeShutdown says how a node stops, and what still reached its disk.
@@ -33,9 +33,9 @@ func (s *explainer) describeShutdown(e core.Crash, n *Node) string {
 		case len(written) == 0:
 			return fmt.Sprintf("%v crashes during a write, before anything reaches the disk.", e.Node)
 		case s.tornWriteCompleted(n):
-			return fmt.Sprintf("%v crashes just after writing %s to disk, so nobody hears about it.", e.Node, listOrNobody(written))
+			return fmt.Sprintf("%v crashes just after writing %s to disk, so nobody hears about it.", e.Node, listPhrases(written))
 		}
-		return fmt.Sprintf("%v crashes during a write. Only %s reached the disk.", e.Node, listOrNobody(written))
+		return fmt.Sprintf("%v crashes during a write. Only %s reached the disk.", e.Node, listPhrases(written))
 	}
 	return fmt.Sprintf("%v crashes.", e.Node)
 }
@@ -66,14 +66,14 @@ func (s *explainer) tornWriteCompleted(n *Node) bool {
 	return now.Saved == HardState{n.Term, n.Vote, n.Commit} && len(s.lostEntries(n)) == 0
 }
 
-// describeLostMemory says what a node loses when it stops, and what its disk keeps.
-func (s *explainer) describeLostMemory(n *Node) string {
+// describeLostVolatileState says what a node loses when it stops, and what its disk keeps.
+func (s *explainer) describeLostVolatileState(n *Node) string {
 	text := " Its role, its timers and its state machine were only in memory, so they’re gone. Its disk keeps "
 	if n.DurableMachine {
 		text = " Its role and its timers were only in memory, so they’re gone. Its disk keeps the state machine, "
 	}
 	now, _ := s.after.Node(n.ID)
-	return text + diskText(now.Term, now.Vote, now.Log.Last()) + "."
+	return text + diskContentsText(now.Term, now.Vote, now.Log.Last()) + "."
 }
 
 // describeLostWork names the operations that a crash prevented, and the entries that were
@@ -89,9 +89,9 @@ func (s *explainer) describeLostWork(n *Node) string {
 		for _, e := range fx.Operation.Entries {
 			delete(lost, entryID(e))
 		}
-		if what := s.describeLostOperation(n, fx); what != "" {
+		if sentence := s.describeLostOperation(n, fx); sentence != "" {
 			if named++; named <= namedMax {
-				text += what
+				text += sentence
 			}
 		}
 	}
@@ -142,8 +142,8 @@ func (s *explainer) describeLostOperation(n *Node, fx core.OperationLost) string
 	if op.Apply {
 		return fmt.Sprintf(" %v hadn’t applied %s yet, but %s committed and on disk.", n.ID, entriesText(op.Entries), english.Choose(len(op.Entries), "that’s", "they’re"))
 	}
-	if what := s.writeText(n, op, fx.Kept); what != "" {
-		return fmt.Sprintf(" %v hadn’t written %s yet, so that’s lost.", n.ID, what)
+	if unwritten := s.unwrittenPartsText(n, op, fx.Kept); unwritten != "" {
+		return fmt.Sprintf(" %v hadn’t written %s yet, so that’s lost.", n.ID, unwritten)
 	}
 	return ""
 }
@@ -161,7 +161,7 @@ func (s *explainer) explainPowerCut() string {
 			}
 		}
 	}
-	text := fmt.Sprintf("The power fails, and %s %s at once. Everything in memory is gone, but everything on disk survives.", listNodes(ids), chooseForNodes(ids, "stops", "stop"))
+	text := fmt.Sprintf("The power fails, and %s %s at once. Everything in memory is gone, but everything on disk survives.", listNodes(ids), inflectForNodes(ids, "stops", "stop"))
 	if writes > 0 {
 		text += fmt.Sprintf(" %s %s never done.", spellLeadingOne(english.Count(writes, "queued write")), english.Choose(writes, "was", "were"))
 	}
@@ -190,8 +190,8 @@ func (s *explainer) explainRestart(e core.Restart) string {
 	return text
 }
 
-// describeRaisedCommit explains a driver that starts raft with a higher commit index than its disk
-// held, because raft would panic otherwise; "" if it does not.
+// describeRaisedCommit explains that a driver raised the commit index at a restart, because raft
+// would panic if it were below the applied index; "" if the driver did not.
 func (s *explainer) describeRaisedCommit() string {
 	fx, ok := s.effects.First(core.KindHardStateSaved).(core.HardStateSaved)
 	if !ok {

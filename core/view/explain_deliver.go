@@ -16,10 +16,10 @@ import (
 type deliveryExplainer struct {
 	*explainer
 	m            *Message
-	was, now     *Node             // the receiver before and after
-	change       core.StateChanged // how the receiver's state changed, if stateChanged
+	was, now     *Node             // the receiver before and after the delivery
+	change       core.StateChanged // how the receiver's state changed; valid only if stateChanged is true
 	stateChanged bool
-	preface      string // a first sentence, without its full stop, on the message's term or sender; may be empty
+	preface      string // an opening sentence about a new term or leader, without its full stop; may be empty
 }
 
 // explainDeliver explains what a message did at its receiver.
@@ -37,7 +37,7 @@ func (s *explainer) explainDeliver() (string, string) {
 			return s.explainLostMessage(fx), "Raft dissertation §3.7"
 		case core.MessageRefused:
 			if errors.Is(fx.Err, raft.ErrProposalDropped) {
-				continue // explainProposal handles it
+				continue // explainProposal explains dropped proposals
 			}
 			if errors.Is(fx.Err, raft.ErrStepPeerNotFound) {
 				return fmt.Sprintf("%v ignores %s, because %v isn’t in its configuration.", m.To, m.shortName(), m.From), "raft.RawNode.Step"
@@ -244,12 +244,12 @@ func (d deliveryExplainer) explainVoteResponse() (string, string) {
 // configuration needs two majorities, so it names the voters instead.
 func (n *Node) voteCountText() string {
 	c := n.Campaign
-	what := "vote"
+	noun := "vote"
 	if n.Role == core.PreCandidate.String() {
-		what = "pre-vote"
+		noun = "pre-vote"
 	}
 	if len(n.Membership.Outgoing) > 0 {
-		return fmt.Sprintf("%v has %s so far, of %s; it needs a majority of each of the two configurations", n.ID, english.Count(len(c.Granted), what), listNodes(c.Granted))
+		return fmt.Sprintf("%v has %s so far, of %s; it needs a majority of each of the two configurations", n.ID, english.Count(len(c.Granted), noun), listNodes(c.Granted))
 	}
-	return fmt.Sprintf("%v has %d of the %s it needs", n.ID, len(c.Granted), english.Count(c.Needed, what))
+	return fmt.Sprintf("%v has %d of the %s it needs", n.ID, len(c.Granted), english.Count(c.Needed, noun))
 }

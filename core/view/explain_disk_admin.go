@@ -29,12 +29,12 @@ func (s *explainer) explainCopyDisk(e core.CopyDisk) string {
 
 // diskCopyText names what a copy of a disk holds.
 func diskCopyText(d core.DiskCopy) string {
-	return diskText(d.Saved.Vote.Term, d.Saved.Vote.Node, d.Last)
+	return diskContentsText(d.Saved.Vote.Term, d.Saved.Vote.Node, d.Last)
 }
 
-// diskText names what a disk holds: "term 2, a vote for S1 and the log up to
+// diskContentsText names what a disk holds: "term 2, a vote for S1 and the log up to
 // index 3".
-func diskText(term core.Term, vote core.NodeID, last core.LogID) string {
+func diskContentsText(term core.Term, vote core.NodeID, last core.LogID) string {
 	given := "no vote"
 	if vote != 0 {
 		given = fmt.Sprintf("a vote for %v", vote)

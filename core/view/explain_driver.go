@@ -11,7 +11,8 @@ import (
 )
 
 // This file explains what a node's driver does on its own, and its deliberate bugs. Both
-// can occur in many kinds of events, so Explain adds these sentences to all of them.
+// can occur in many kinds of events, so Explain appends these sentences to the explanation
+// of any event.
 
 // describeDriverActions says what drivers did on their own in this event, and why.
 func (s *explainer) describeDriverActions() string {
@@ -149,7 +150,8 @@ func (s *explainer) driverBugText(fx core.ContractBroken) string {
 	if !ok || provided.Fresh {
 		return fx.Break.Does()
 	}
-	// The driver puts nothing into a snapshot here. The one on disk may even be correct, and only too old.
+	// The driver sends the snapshot on disk instead of taking a new one, so the text of the break does not
+	// apply. That snapshot may have been correct when it was taken.
 	n, _ := s.after.Node(fx.Node)
 	if provided.Membership.Equal(core.Membership(n.Membership)) {
 		return ""

@@ -17,7 +17,7 @@ func (d deliveryExplainer) explainProposal() (string, string) {
 	for _, fx := range d.effects {
 		switch fx := fx.(type) {
 		case core.RequestAppended:
-			return fmt.Sprintf("%s arrives. %v is the leader, so it appends the request to its log as entry %s, for now only in memory.%s", d.m.shortName(), fx.Leader, logIDText(fx.ID), d.describeFullInflights(fx)), source
+			return fmt.Sprintf("%s arrives. %v is the leader, so it appends the request to its log as entry %s, for now only in memory.%s", d.m.shortName(), fx.Leader, logIDText(fx.ID), d.describeThrottledFollowers(fx)), source
 		case core.RequestDropped:
 			why := d.dropReason(d.m.To, "raft does not say why")
 			if fx.Handle.Node == d.m.To {

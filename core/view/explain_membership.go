@@ -11,9 +11,9 @@ import (
 // change takes effect on a node when the node applies it, and for that the node must know
 // that it is committed.
 
-// describeOldConfiguration explains that a node campaigns, or refuses to, with an outdated
+// describeStaleConfiguration explains that a node campaigns, or refuses to, with an outdated
 // configuration; "" if no node does.
-func (s *explainer) describeOldConfiguration() string {
+func (s *explainer) describeStaleConfiguration() string {
 	for i := range s.after.Nodes {
 		n := &s.after.Nodes[i]
 		if s.raftLogged(n.ID, "is starting a new election at term") || s.raftLogged(n.ID, "is unpromotable and can not campaign") {
@@ -29,7 +29,7 @@ func (f *Frame) describeMissedChange(n *Node) string {
 	case !n.Up || n.awaitsSnapshot() || len(n.Membership.Voters) == 0:
 		return ""
 	case slices.Contains(n.Breaks, core.BreakAppliedUnset.String()):
-		return "" // its configuration may be ahead of its commit index
+		return "" // with this break, the node's configuration may be newer than its commit index suggests
 	}
 	uses := membershipText(core.Membership(n.Membership))
 	own, has := n.Log.firstConfChangeAfter(n.Commit)

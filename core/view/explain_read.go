@@ -44,7 +44,7 @@ func describeLeaderRead(n *Node) string {
 	case n.LeaseReads:
 		return fmt.Sprintf("%v is the leader and trusts its lease, so it can reply without asking anybody.", n.ID)
 	}
-	return fmt.Sprintf("%v is the leader, but before it replies, it checks with the others that it still is. This is read %d of its term.", n.ID, n.lastRead())
+	return fmt.Sprintf("%v is the leader, but before it replies, it checks with the others that it still is. This is read %d of its term.", n.ID, n.lastReadNumber())
 }
 
 // committedTerm returns the term of the last committed entry; 0 if there is none.
@@ -55,11 +55,11 @@ func (n *Node) committedTerm() core.Term {
 	return n.Log.Compacted.Term
 }
 
-// lastRead returns the number of a leader's latest read.
-func (n *Node) lastRead() int { return n.confirmedReads + n.unconfirmedReads }
+// lastReadNumber returns the number of a leader's latest read.
+func (n *Node) lastReadNumber() int { return n.confirmedReads + n.unconfirmedReads }
 
-// readsText names consecutive reads: "read 1", "reads 2 and 3", "reads 2 to 4".
-func readsText(first, last int) string {
+// readRangeText names consecutive reads: "read 1", "reads 2 and 3", "reads 2 to 4".
+func readRangeText(first, last int) string {
 	switch last - first {
 	case 0:
 		return fmt.Sprintf("read %d", first)
@@ -87,7 +87,7 @@ func (d deliveryExplainer) describeConfirmedReads() string {
 	was, now := d.was.confirmedReads, d.now.confirmedReads
 	switch {
 	case now > was:
-		text += fmt.Sprintf(" A %s has now confirmed that %v is still the leader, so %s can be served.", d.now.quorumText(), m.To, readsText(was+1, now))
+		text += fmt.Sprintf(" A %s has now confirmed that %v is still the leader, so %s can be served.", d.now.quorumText(), m.To, readRangeText(was+1, now))
 	case m.LastRead == 0:
 	case m.LastRead <= now:
 		text += fmt.Sprintf(" A majority has already confirmed %s.", english.Choose(m.LastRead, "it", "them"))
@@ -96,14 +96,15 @@ func (d deliveryExplainer) describeConfirmedReads() string {
 	default:
 		text += fmt.Sprintf(" The response counts, but read %d still needs a %s.", now+1, d.now.quorumText())
 	}
-	first, last := max(m.LastRead, now)+1, d.now.lastRead()
+	first, last := max(m.LastRead, now)+1, d.now.lastReadNumber()
 	if first > last {
 		return text
 	}
-	// A new leader numbers the reads that have arrived only once it has committed an entry.
+	// The text says "began to check" because a read may have arrived earlier: a new leader
+	// starts to confirm reads only after it has committed an entry.
 	them := english.Choose(last-first+1, "that read", "those reads")
 	return text + fmt.Sprintf(" The response can’t confirm %s, because %v created the heartbeat before it began to check %s. For all raft knows, a new leader was elected in between.",
-		readsText(first, last), m.To, them)
+		readRangeText(first, last), m.To, them)
 }
 
 // quorumText returns the kind of majority that a node needs, as a phrase that follows "a".

@@ -31,7 +31,7 @@ func (s *explainer) explainReady(e core.Ready) string {
 func (s *explainer) describeWork() string {
 	var parts []string
 	if written := s.describeWrites(); len(written) > 0 {
-		parts = append(parts, "writes "+listOrNobody(written)+" to disk")
+		parts = append(parts, "writes "+listPhrases(written)+" to disk")
 	}
 	parts = append(parts, s.describeSends()...)
 	parts = append(parts, s.describeQueuedOperations()...)
@@ -43,22 +43,22 @@ func (s *explainer) describeWork() string {
 
 // describeWrites names everything that reached the disk.
 func (s *explainer) describeWrites() []string {
-	var what []string
+	var parts []string
 	for _, fx := range s.effects {
 		switch fx := fx.(type) {
 		case core.SnapshotInstalled:
-			what = append(what, fmt.Sprintf("a snapshot up to index %d, which replaces its log,", fx.ID.Index))
+			parts = append(parts, fmt.Sprintf("a snapshot up to index %d, which replaces its log,", fx.ID.Index))
 		case core.EntriesAppended:
 			text := entriesText(fx.Entries)
 			if fx.Overwritten > 0 {
 				text += ", in place of " + english.Choose(fx.Overwritten, "an old one", fmt.Sprintf("%d old ones", fx.Overwritten)) + ","
 			}
-			what = append(what, text)
+			parts = append(parts, text)
 		case core.HardStateSaved:
-			what = append(what, hardStateChanges(fx.Node, fx.Before, fx.After)...)
+			parts = append(parts, hardStateChanges(fx.Node, fx.Before, fx.After)...)
 		}
 	}
-	return what
+	return parts
 }
 
 func entriesText(entries []*raftpb.Entry) string {
@@ -67,24 +67,24 @@ func entriesText(entries []*raftpb.Entry) string {
 
 // hardStateChanges names the parts of the hard state that changed.
 func hardStateChanges(id core.NodeID, before, after core.HardState) []string {
-	var what []string
+	var parts []string
 	if after.Vote.Term != before.Vote.Term {
-		what = append(what, fmt.Sprintf("term %d", after.Vote.Term))
+		parts = append(parts, fmt.Sprintf("term %d", after.Vote.Term))
 	}
 	if after.Vote.Node != 0 && after.Vote != before.Vote {
 		whom := after.Vote.Node.String()
 		if after.Vote.Node == id {
 			whom = "itself"
 		}
-		what = append(what, "its vote for "+whom)
+		parts = append(parts, "its vote for "+whom)
 	}
 	if after.Commit != before.Commit {
-		what = append(what, fmt.Sprintf("commit index %d", after.Commit))
+		parts = append(parts, fmt.Sprintf("commit index %d", after.Commit))
 	}
-	if len(what) == 0 {
-		what = append(what, "its term, vote and commit index, which haven’t changed,")
+	if len(parts) == 0 {
+		parts = append(parts, "its term, vote and commit index, which haven’t changed,")
 	}
-	return what
+	return parts
 }
 
 // describeSends says which messages the node sent. It leaves out duplicates made by a link, which
@@ -99,15 +99,15 @@ func (s *explainer) describeSends() []string {
 	}
 	return describeMessageGroups(sent, func(m *raftpb.Message, to string) string {
 		if s.isProbe(m) {
-			return probeText(m, to)
+			return probePhrase(m, to)
 		}
-		return sendText(m, to)
+		return sendingPhrase(m, to)
 	})
 }
 
 // isProbe reports whether a message that is being sent is a probe: an append request with which
-// a leader finds out whether a follower's log matches its own. A request that begins the log
-// always matches.
+// a leader finds out whether a follower's log matches its own. A request that starts at the
+// first entry of the log is not a probe, because it always matches.
 func (s *explainer) isProbe(m *raftpb.Message) bool {
 	if m.GetType() != raftpb.MsgApp || m.GetIndex() == 0 {
 		return false
@@ -126,13 +126,13 @@ func (s *explainer) isProbe(m *raftpb.Message) bool {
 	return p.State == tracker.StateReplicate.String() && empty && after > p.Match && raft.IsEmptyHardState(taken.Ready.HardState)
 }
 
-// probeText describes sending a probe to these receivers.
-func probeText(m *raftpb.Message, to string) string {
-	what := "an empty append request"
+// probePhrase describes sending a probe to these receivers.
+func probePhrase(m *raftpb.Message, to string) string {
+	payload := "an empty append request"
 	if len(m.GetEntries()) > 0 {
-		what = entriesText(m.GetEntries())
+		payload = entriesText(m.GetEntries())
 	}
-	return fmt.Sprintf("sends %s %s as a probe, to check whether the logs match up to index %d", to, what, m.GetIndex())
+	return fmt.Sprintf("sends %s %s as a probe, to check whether the logs match up to index %d", to, payload, m.GetIndex())
 }
 
 // describeMessageGroups returns one phrase for each group of messages that differ only in their receiver.
@@ -159,8 +159,8 @@ func describeMessageGroups(messages []*raftpb.Message, describe func(m *raftpb.M
 	return texts
 }
 
-// sendText describes sending a message to these receivers.
-func sendText(m *raftpb.Message, to string) string {
+// sendingPhrase describes sending a message to these receivers.
+func sendingPhrase(m *raftpb.Message, to string) string {
 	switch m.GetType() {
 	case raftpb.MsgVote:
 		return "asks " + to + " for a vote"
@@ -188,19 +188,19 @@ func sendText(m *raftpb.Message, to string) string {
 		switch {
 		case m.GetReject():
 			return "sends " + to + " its refusal"
-		case m.Index == nil: // to a leader of an earlier term
+		case m.Index == nil: // a response to a leader of an earlier term has no index
 			return fmt.Sprintf("tells %s that it’s in term %d", to, m.GetTerm())
 		case m.GetIndex() == 0:
 			return fmt.Sprintf("responds to %s without acknowledging any entry", to)
 		}
 		return fmt.Sprintf("acknowledges index %d to %s", m.GetIndex(), to)
 	case raftpb.MsgHeartbeat:
-		if last := lastRead(m); last > 0 {
+		if last := heartbeatReadNumber(m); last > 0 {
 			return "sends " + to + " a heartbeat for " + readsUpToText(last)
 		}
 		return "sends " + to + " a heartbeat"
 	case raftpb.MsgHeartbeatResp:
-		if last := lastRead(m); last > 0 {
+		if last := heartbeatReadNumber(m); last > 0 {
 			return "responds to " + to + "’s heartbeat for " + readsUpToText(last)
 		}
 		return "responds to " + to + "’s heartbeat"
@@ -238,7 +238,7 @@ func (s *explainer) describeApplied() string {
 	case len(labels) > namedMax:
 		return fmt.Sprintf("applies %d entries", len(labels))
 	}
-	return "applies " + listOrNobody(labels)
+	return "applies " + listPhrases(labels)
 }
 
 // describeRequestResults says how the clients' requests ended.
@@ -246,14 +246,14 @@ func (s *explainer) describeRequestResults() string {
 	var b strings.Builder
 	for _, fx := range s.effects.Of(core.KindRequestDone) {
 		done := fx.(core.RequestDone)
-		what := s.requestName(done.Handle)
+		request := s.requestName(done.Handle)
 		switch {
 		case done.Result.Outcome != core.Answered:
-			fmt.Fprintf(&b, " %s is %v: %s.", english.Capitalise(what), done.Result.Outcome, done.Result.Reason)
-		case done.Result.Response == core.Response{}: // a configuration change
-			fmt.Fprintf(&b, " %s is done.", english.Capitalise(what))
+			fmt.Fprintf(&b, " %s is %v: %s.", english.Capitalise(request), done.Result.Outcome, done.Result.Reason)
+		case done.Result.Response == core.Response{}: // an empty response, as for a configuration change
+			fmt.Fprintf(&b, " %s is done.", english.Capitalise(request))
 		default:
-			fmt.Fprintf(&b, " %v replies to %s: %s.", done.Handle.Node, what, clipUserText(done.Result.Response.String()))
+			fmt.Fprintf(&b, " %v replies to %s: %s.", done.Handle.Node, request, clipUserText(done.Result.Response.String()))
 		}
 	}
 	return b.String()
@@ -275,8 +275,8 @@ func (s *explainer) requestName(id core.HandleID) string {
 	return "a request"
 }
 
-// describeConsequences says what raft concluded once its own writes were done, and once it
-// applied a configuration change.
+// describeConsequences describes the changes of a node's configuration, role and commit
+// index that result from its own writes and applies.
 func (s *explainer) describeConsequences(id core.NodeID) string {
 	var b strings.Builder
 	wrote, reconfigured := false, false
@@ -342,12 +342,12 @@ func membershipText(m core.Membership) string {
 		{"learner", "learners", m.Learners},
 	} {
 		if len(set.ids) > 0 {
-			parts = append(parts, chooseForNodes(set.ids, set.one, set.several)+" "+listNodes(set.ids))
+			parts = append(parts, inflectForNodes(set.ids, set.one, set.several)+" "+listNodes(set.ids))
 		}
 	}
 	if len(m.LearnersNext) > 0 {
 		parts = append(parts, fmt.Sprintf("%s %s when the outgoing voters leave",
-			listNodes(m.LearnersNext), chooseForNodes(m.LearnersNext, "becomes a learner", "become learners")))
+			listNodes(m.LearnersNext), inflectForNodes(m.LearnersNext, "becomes a learner", "become learners")))
 	}
 	return strings.Join(parts, "; ")
 }

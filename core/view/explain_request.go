@@ -22,17 +22,17 @@ func (s *explainer) describeProposalHandling(id core.NodeID) string {
 		case core.RequestDone:
 			return fmt.Sprintf("%v refuses: %s.", id, s.dropReason(id, fx.Result.Reason))
 		case core.RequestAppended:
-			return fmt.Sprintf("%v is the leader, so it appends the request to its log as entry %s, for now only in memory.%s", id, logIDText(fx.ID), s.describeFullInflights(fx))
+			return fmt.Sprintf("%v is the leader, so it appends the request to its log as entry %s, for now only in memory.%s", id, logIDText(fx.ID), s.describeThrottledFollowers(fx))
 		}
 	}
 	n, _ := s.after.Node(id)
 	return fmt.Sprintf("%v isn’t the leader, so it will forward the request to %v.", id, n.Leader)
 }
 
-// describeFullInflights names the followers to which the leader may not send the new entry yet;
+// describeThrottledFollowers names the followers to which the leader may not send the new entry yet;
 // "" if there are none. raft stops sending append requests to a follower while too many
 // of them are unacknowledged (core.Options.MaxInflightMsgs and MaxInflightBytes).
-func (s *explainer) describeFullInflights(fx core.RequestAppended) string {
+func (s *explainer) describeThrottledFollowers(fx core.RequestAppended) string {
 	n, _ := s.after.Node(fx.Leader)
 	var full []core.NodeID
 	for _, p := range n.Progress {

@@ -23,20 +23,20 @@ func (m *Message) threadName() string {
 
 // threadResponseText describes a thread's response: "S1’s append thread tells raft that ...".
 func (m *Message) threadResponseText() string {
-	var what string
+	var clause string
 	switch m.Type {
 	case raftpb.MsgStorageAppendResp.String():
-		what = "that " + m.confirmedWriteText()
+		clause = "that " + m.confirmedWriteText()
 	case raftpb.MsgStorageApplyResp.String():
-		what = fmt.Sprintf("that everything up to index %d is applied", m.Index)
+		clause = fmt.Sprintf("that everything up to index %d is applied", m.Index)
 	case raftpb.MsgAppResp.String():
-		what = fmt.Sprintf("that %v’s own copy of index %d is on disk", m.To, m.Index)
+		clause = fmt.Sprintf("that %v’s own copy of index %d is on disk", m.To, m.Index)
 	case raftpb.MsgVoteResp.String():
-		what = fmt.Sprintf("that %v’s vote for itself is on disk", m.To)
+		clause = fmt.Sprintf("that %v’s vote for itself is on disk", m.To)
 	case raftpb.MsgPreVoteResp.String():
-		what = fmt.Sprintf("that %v would vote for itself", m.To)
+		clause = fmt.Sprintf("that %v would vote for itself", m.To)
 	}
-	return fmt.Sprintf("%s tells raft %s", m.threadName(), what)
+	return fmt.Sprintf("%s tells raft %s", m.threadName(), clause)
 }
 
 // confirmedWriteText says what a MsgStorageAppendResp confirms. The library never sends one

@@ -21,7 +21,7 @@ func (s *explainer) explainTick(e core.Tick) (string, string) {
 		return s.describeQuorumLoss(e.Node), "Raft dissertation §6.2"
 	case len(fired) == 0 && s.describeAbortedTransfer() != "":
 		return "", "Raft dissertation §3.10" // Explain adds the sentence from describeAbortedTransfer
-	case len(fired) == 0 && s.quorumChecked(e.Node):
+	case len(fired) == 0 && s.passedQuorumCheck(e.Node):
 		return fmt.Sprintf("%v has heard from a majority within an election timeout, so it stays the leader (CheckQuorum).", e.Node), "Raft dissertation §6.2"
 	case len(fired) == 0:
 		return fmt.Sprintf("%s %s on %v’s clock. Nothing else happens.", english.Count(e.Count, "tick"), english.Choose(e.Count, "passes", "pass"), e.Node), ""
@@ -36,8 +36,8 @@ func (s *explainer) explainTick(e core.Tick) (string, string) {
 	reason := fmt.Sprintf("%v hasn’t heard from a leader%s", e.Node, waited)
 	switch {
 	case n.Role == core.PreCandidate.String():
-		// The timer may have started before the node began to ask, because being told
-		// to campaign does not restart it. So this gives no duration.
+		// The timer may have started before the node became a pre-candidate, because a Campaign
+		// event does not restart it. So this sentence mentions no duration.
 		reason = fmt.Sprintf("%v times out before a majority agrees to vote for it", e.Node)
 	case changed && c.Before.Role == core.Candidate:
 		reason = fmt.Sprintf("%v has campaigned%s without winning a majority", e.Node, waited)
@@ -58,7 +58,7 @@ func (s *explainer) describeClockCatchUp(id core.NodeID) string {
 	return ""
 }
 
-// describeTimers summarises the timers that fired on a node, and says what the node is now.
+// describeTimers summarises the timers that fired on a node, and names the node's role and term afterwards.
 func (s *explainer) describeTimers(id core.NodeID, fired core.Effects) string {
 	elections := 0
 	for _, fx := range fired {
@@ -66,15 +66,15 @@ func (s *explainer) describeTimers(id core.NodeID, fired core.Effects) string {
 			elections++
 		}
 	}
-	var what []string
+	var parts []string
 	if n := len(fired) - elections; n > 0 {
-		what = append(what, "its heartbeat timer fires "+timesText(n))
+		parts = append(parts, "its heartbeat timer fires "+repeatCountText(n))
 	}
 	if elections > 0 {
-		what = append(what, "its election timeout expires "+timesText(elections))
+		parts = append(parts, "its election timeout expires "+repeatCountText(elections))
 	}
 	n, _ := s.after.Node(id)
-	text := listOrNobody(what) + ". "
+	text := listPhrases(parts) + ". "
 	if s.quorumLost(id) {
 		text += s.describeQuorumLoss(id) + " "
 	}
@@ -90,7 +90,7 @@ func (s *explainer) describeQuorumLoss(id core.NodeID) string {
 	return fmt.Sprintf("%v hasn’t heard from a majority for an election timeout, so it steps down (CheckQuorum).", id)
 }
 
-func timesText(n int) string {
+func repeatCountText(n int) string {
 	if n == 1 {
 		return "once"
 	}
@@ -113,9 +113,9 @@ func (s *explainer) explainHeartbeatTimer(id core.NodeID) string {
 	return fmt.Sprintf("%v’s heartbeat timer fires: time to tell the others that it’s still the leader.", id)
 }
 
-// quorumChecked reports whether a leader found a majority active and reset its followers'
+// passedQuorumCheck reports whether a leader found a majority active and reset its followers'
 // activity flags (raft.stepLeader, MsgCheckQuorum).
-func (s *explainer) quorumChecked(id core.NodeID) bool {
+func (s *explainer) passedQuorumCheck(id core.NodeID) bool {
 	was, _ := s.before.Node(id)
 	now, _ := s.after.Node(id)
 	active := func(p Progress) bool { return p.Node != id && p.Active }

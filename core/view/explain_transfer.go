@@ -60,7 +60,7 @@ func (s *explainer) describeAbortedTransfer() string {
 		return s.describeInterruptedTransfer()
 	}
 	switch s.event.(type) {
-	case core.Tick, core.Pause, core.SetClock: // the last two let the clock catch up
+	case core.Tick, core.Pause, core.SetClock: // Pause and SetClock also tick, to bring the node's clock up to date
 		return fmt.Sprintf(" %v hasn’t taken over within an election timeout, so %v gives up on the hand-over and takes proposals again.", fx.To, fx.Node)
 	}
 	if n, _ := s.after.Node(fx.Node); !n.isVoter(fx.To) {
@@ -70,7 +70,7 @@ func (s *explainer) describeAbortedTransfer() string {
 }
 
 // describeInterruptedTransfer explains a leader that steps down during a leadership transfer; "" if none does.
-// The transfer continues if the transferee is about to lead.
+// It also returns "" if the transfer is succeeding: the transferee is already campaigning or leading.
 func (s *explainer) describeInterruptedTransfer() string {
 	for _, was := range s.before.Nodes {
 		if was.Transferee == 0 {

@@ -10,24 +10,24 @@ import (
 // returns its JSON form.
 type Frame struct {
 	Event    int       `json:"event"` // number of events so far
-	Now      core.Time `json:"now"`   // virtual time, µs
-	Nodes    []Node    `json:"nodes"` // by id
+	Now      core.Time `json:"now"`   // virtual time in microseconds
+	Nodes    []Node    `json:"nodes"` // sorted by id
 	Messages []Message `json:"messages"`
 
-	Links     []Link   `json:"links,omitempty"`     // only those that are cut or have their own settings; by sender, then receiver
-	UsualLink string   `json:"usualLink,omitempty"` // what all other links do, in words; empty: as configured
-	Clients   []Client `json:"clients,omitempty"`   // by id
+	Links     []Link   `json:"links,omitempty"`     // only the links that are cut or have their own settings; sorted by sender, then receiver
+	UsualLink string   `json:"usualLink,omitempty"` // the default link settings in words; empty if they are those of core.Config
+	Clients   []Client `json:"clients,omitempty"`   // sorted by id
 
-	DiskCopies []DiskCopy `json:"diskCopies,omitempty"` // by number
+	DiskCopies []DiskCopy `json:"diskCopies,omitempty"` // sorted by number
 }
 
 // DiskCopy is a backup of a node's disk (core.DiskCopy).
 type DiskCopy struct {
-	Number   int         `json:"number"` // from 1
+	Number   int         `json:"number"` // the copies in a cluster are numbered from 1
 	Node     core.NodeID `json:"node"`
 	Taken    core.Time   `json:"taken"`
 	Saved    HardState   `json:"saved"`
-	Last     core.LogID  `json:"last"`     // the end of the log
+	Last     core.LogID  `json:"last"`     // the last entry of the log
 	Snapshot core.Index  `json:"snapshot"` // the last index that the snapshot covers; 0: no snapshot
 }
 
@@ -36,31 +36,31 @@ type DiskCopy struct {
 // come from its disk.
 type Node struct {
 	ID         core.NodeID `json:"id"`
-	Name       string      `json:"name"` // "S1"
+	Name       string      `json:"name"` // the id as text, such as "S1"
 	Up         bool        `json:"up"`
-	DownReason string      `json:"downReason,omitempty"` // the library's panic, its disk's refusal or its state machine's failure that took it down; empty after a crash
+	DownReason string      `json:"downReason,omitempty"` // the panic, storage error or state machine failure that took the node down; empty after a plain crash
 
 	// DownStack is the stack trace of a state machine that panicked and took the node
 	// down.
 	DownStack string `json:"downStack,omitempty"`
 
-	Role    string      `json:"role"` // follower, pre-candidate, candidate, leader; down
+	Role    string      `json:"role"` // "follower", "pre-candidate", "candidate", "leader" or "down"
 	Term    core.Term   `json:"term"`
-	Vote    core.NodeID `json:"vote"`   // 0: none in this term
+	Vote    core.NodeID `json:"vote"`   // the candidate that the node voted for in Term; 0: none
 	Leader  core.NodeID `json:"leader"` // the leader as the node knows it; 0: none
 	Commit  core.Index  `json:"commit"`
 	Applied core.Index  `json:"applied"` // Invariant: Applied <= Commit
-	Ready   bool        `json:"ready"`   // raft has something to write, send or apply
+	Ready   bool        `json:"ready"`   // true if raft has something to write, send or apply
 
-	Paused     bool          `json:"paused,omitempty"`     // the node is frozen
-	ClockSpeed core.Permille `json:"clockSpeed,omitempty"` // 0: normal speed
-	DiskSpeed  core.Permille `json:"diskSpeed,omitempty"`  // 0: the normal speed, or DiskHangs
-	DiskHangs  bool          `json:"diskHangs,omitempty"`  // the disk writes nothing
-	Stuck      bool          `json:"stuck,omitempty"`      // the node does nothing, because it waits in a synchronous write for a disk that hangs
+	Paused     bool          `json:"paused,omitempty"`     // true if a Pause event has frozen the node
+	ClockSpeed core.Permille `json:"clockSpeed,omitempty"` // 0 if the clock runs at normal speed
+	DiskSpeed  core.Permille `json:"diskSpeed,omitempty"`  // 0 if the disk has its normal speed, or if it hangs (see DiskHangs)
+	DiskHangs  bool          `json:"diskHangs,omitempty"`  // true if the disk completes no writes
+	Stuck      bool          `json:"stuck,omitempty"`      // true if the node is blocked in a synchronous write because its disk hangs
 
-	LeaseReads     bool `json:"leaseReads,omitempty"`     // core.Options.LeaseReads
-	Async          bool `json:"async,omitempty"`          // core.Options.AsyncStorageWrites
-	DurableMachine bool `json:"durableMachine,omitempty"` // core.Options.DurableMachine
+	LeaseReads     bool `json:"leaseReads,omitempty"`     // the value of core.Options.LeaseReads
+	Async          bool `json:"async,omitempty"`          // the value of core.Options.AsyncStorageWrites
+	DurableMachine bool `json:"durableMachine,omitempty"` // the value of core.Options.DurableMachine
 
 	// Unknown marks the fields whose values are not known. It is nil unless the frame comes
 	// from the logs of a real cluster.
@@ -69,20 +69,20 @@ type Node struct {
 	// Breaks names the driver's deliberate bugs (core.Options.Breaks).
 	Breaks []string `json:"breaks,omitempty"`
 
-	Campaign *Campaign `json:"campaign,omitempty"` // of a candidate or pre-candidate
+	Campaign *Campaign `json:"campaign,omitempty"` // nil unless the node is a candidate or pre-candidate
 	Timer    *Timer    `json:"timer,omitempty"`
 
-	Standing   string     `json:"standing"` // voter, learner, outside
+	Standing   string     `json:"standing"` // StandingVoter, StandingLearner or StandingOutside
 	Membership Membership `json:"membership"`
 
 	Log      Log        `json:"log"`
-	Saved    HardState  `json:"saved"`              // term, vote and commit on its disk
-	Progress []Progress `json:"progress,omitempty"` // on a leader: one for each node
+	Saved    HardState  `json:"saved"`              // the term, vote and commit index on the node's disk
+	Progress []Progress `json:"progress,omitempty"` // replication progress of each member; empty unless the node is a leader
 	// Transferee is the node to which a leader is handing leadership; 0: none.
 	Transferee core.NodeID `json:"transferee,omitempty"`
 
-	Values   []Pair    `json:"values"`             // of the key-value machine, by key
-	Sessions []Session `json:"sessions,omitempty"` // of the key-value machine, by client
+	Values   []Pair    `json:"values"`             // the contents of the key-value machine, sorted by key
+	Sessions []Session `json:"sessions,omitempty"` // the sessions of the key-value machine, sorted by client
 	Waiting  []Request `json:"waiting,omitempty"`  // clients' requests to this node that have no result yet
 
 	// Asked is the last request from a client to this node; nil: none. It survives a
@@ -93,10 +93,10 @@ type Node struct {
 	// applies, each in order.
 	Pending []Operation `json:"pending,omitempty"`
 
-	confirmedReads   int // core.Node.ConfirmedReads
-	unconfirmedReads int // core.Node.UnconfirmedReads
+	confirmedReads   int // the result of core.Node.ConfirmedReads
+	unconfirmedReads int // the result of core.Node.UnconfirmedReads
 
-	version *fsm.Version // of Values and Sessions; nil if the machine is not an fsm.KV, or the node is down
+	version *fsm.Version // changes whenever Values or Sessions change; nil if the machine is not an fsm.KV, or the node is down
 }
 
 // Unknown marks the fields of a Node that cannot be inferred from a real cluster's logs.
@@ -106,10 +106,10 @@ type Unknown struct {
 	Term     bool `json:"term,omitempty"`
 	Vote     bool `json:"vote,omitempty"`
 	Leader   bool `json:"leader,omitempty"`
-	Commit   bool `json:"commit,omitempty"`   // also covers Applied
-	Log      bool `json:"log,omitempty"`      // all fields of the log
-	Entries  bool `json:"entries,omitempty"`  // only the end of the log is known; it is in Log.Compacted
-	Standing bool `json:"standing,omitempty"` // also covers Membership
+	Commit   bool `json:"commit,omitempty"`   // Commit and Applied are unknown
+	Log      bool `json:"log,omitempty"`      // all fields of Log are unknown
+	Entries  bool `json:"entries,omitempty"`  // the entries are unknown; Log.Compacted then holds the ID of the last entry
+	Standing bool `json:"standing,omitempty"` // Standing and Membership are unknown
 }
 
 // The values of Node.Standing: a node's kind of membership in its own configuration.
@@ -123,14 +123,14 @@ const (
 type Campaign struct {
 	Granted []core.NodeID `json:"granted"`
 	Refused []core.NodeID `json:"refused"`
-	Needed  int           `json:"needed"` // votes needed to win; in a joint configuration, from the new voters
+	Needed  int           `json:"needed"` // votes needed to win; in a joint configuration, this counts only the incoming voters
 }
 
 // Timer is the timer of a node that fires next.
 type Timer struct {
-	Due      core.Time `json:"due"`      // when it fires, unless it is reset
-	Total    core.Time `json:"total"`    // its full duration
-	Election bool      `json:"election"` // the election timer, not the heartbeat timer
+	Due      core.Time `json:"due"`      // when the timer fires, unless it is reset
+	Total    core.Time `json:"total"`    // the timer's full duration
+	Election bool      `json:"election"` // true for the election timer, false for the heartbeat timer
 }
 
 // Membership is core.Membership in a form for JSON.
@@ -145,18 +145,18 @@ type Membership struct {
 // Log is a node's log as raft sees it: the entries on disk, followed by those that are
 // not on disk yet.
 type Log struct {
-	Snapshot Snapshot `json:"snapshot"` // Index 0: none
+	Snapshot Snapshot `json:"snapshot"` // its ID is zero if there is no snapshot
 	// Compacted is the last entry that was removed by compaction.
 	Compacted core.LogID `json:"compacted"`
-	Entries   []Entry    `json:"entries"` // by index, from Compacted.Index+1; frames share the array, so never append to it
+	Entries   []Entry    `json:"entries"` // in index order, from Compacted.Index+1; frames share the array, so never append to it
 
 	lineage  *memstore.Lineage // identifies the log on disk that the entries were read from
-	fromDisk core.Index        // the last entry that was read from disk
+	fromDisk core.Index        // index of the last entry that was read from disk
 
-	runs []TermRun // see TermRuns
+	runs []TermRun // the cached result of TermRuns
 }
 
-// Snapshot is the snapshot on a node's disk.
+// Snapshot describes the snapshot on a node's disk.
 type Snapshot struct {
 	ID    core.LogID `json:"id"`
 	Bytes int        `json:"bytes"`
@@ -182,8 +182,8 @@ func (l Log) At(i core.Index) (Entry, bool) {
 // Entry is one entry of a log.
 type Entry struct {
 	ID     core.LogID `json:"id"`
-	Kind   string     `json:"kind"`  // request, no-op, configuration
-	Label  string     `json:"label"` // a few characters: x=5
+	Kind   string     `json:"kind"`  // KindRequest, KindNoOp or KindConfiguration
+	Label  string     `json:"label"` // an abbreviation for display, such as "x=5"
 	Text   string     `json:"text"`  // the whole request or configuration change
 	OnDisk bool       `json:"onDisk"`
 }
@@ -191,37 +191,37 @@ type Entry struct {
 // Progress is what a leader knows of a follower (tracker.Progress).
 type Progress struct {
 	Node     core.NodeID `json:"node"`
-	State    string      `json:"state"` // StateProbe, StateReplicate, StateSnapshot
+	State    string      `json:"state"` // "StateProbe", "StateReplicate" or "StateSnapshot"
 	Match    core.Index  `json:"match"`
 	Next     core.Index  `json:"next"`
-	Inflight int         `json:"inflight"` // unacknowledged MsgApps
-	Paused   bool        `json:"paused"`   // the leader may not send it entries now
-	Active   bool        `json:"active"`   // the leader has heard from it since the last quorum check
+	Inflight int         `json:"inflight"` // number of unacknowledged MsgApps
+	Paused   bool        `json:"paused"`   // true if the leader may not send entries to the follower now
+	Active   bool        `json:"active"`   // true if the leader has heard from the follower since the last quorum check
 	Learner  bool        `json:"learner"`
-	Pending  core.Index  `json:"pending,omitempty"` // index of the snapshot on its way
+	Pending  core.Index  `json:"pending,omitempty"` // index of the snapshot that is being sent to the follower; 0: none
 }
 
 // HardState is the state that a disk holds, or that a write saves, in addition to the
 // log.
 type HardState struct {
 	Term   core.Term   `json:"term"`
-	Vote   core.NodeID `json:"vote"` // 0: none in this term
+	Vote   core.NodeID `json:"vote"` // the candidate that the node voted for in Term; 0: none
 	Commit core.Index  `json:"commit"`
 }
 
 // Operation is work that a thread of a node still has to do.
 type Operation struct {
 	ID     core.OpID `json:"-"`
-	Name   string    `json:"id"`     // "1:4"
-	Thread string    `json:"thread"` // append, apply
-	Label  string    `json:"label"`  // a few words: write x=5
+	Name   string    `json:"id"`     // the id as text, such as "1:4"
+	Thread string    `json:"thread"` // ThreadAppend or ThreadApply
+	Label  string    `json:"label"`  // a short description, such as "write x=5"
 	Queued core.Time `json:"queued"`
-	Due    core.Time `json:"due"` // when it will be done; core.Never while the disk hangs
+	Due    core.Time `json:"due"` // when the operation will be done; core.Never while the disk hangs
 
-	Entries   []core.LogID `json:"entries,omitempty"` // to write, or to apply
+	Entries   []core.LogID `json:"entries,omitempty"` // the entries to write or to apply
 	HardState *HardState   `json:"hardState,omitempty"`
-	Snapshot  *core.LogID  `json:"snapshot,omitempty"`  // the last entry that it covers
-	Responses int          `json:"responses,omitempty"` // messages that wait until it is done, including those to the node itself
+	Snapshot  *core.LogID  `json:"snapshot,omitempty"`  // the last entry that the write's snapshot covers; nil if it has no snapshot
+	Responses int          `json:"responses,omitempty"` // number of messages that are sent when the operation is done, including those to the node itself
 
 	identity *core.Identity // identifies the core.Operation, so that the next frame can reuse this value
 }
@@ -242,8 +242,8 @@ type Pair struct {
 // takes effect only once (Raft dissertation §6.3).
 type Session struct {
 	Client   string `json:"client"`
-	Sequence uint64 `json:"sequence"` // of the last request that was applied
-	Answer   string `json:"answer"`   // the response to that request
+	Sequence uint64 `json:"sequence"` // sequence number of the client's last applied request
+	Answer   string `json:"answer"`   // the response to the client's last applied request
 }
 
 // Request is a client's request that has no result yet.
@@ -251,26 +251,26 @@ type Request struct {
 	ID    string     `json:"id"`
 	Text  string     `json:"text"`
 	Entry core.LogID `json:"entry"`          // zero until the request is in a log
-	Read  bool       `json:"read,omitempty"` // Text is a key; reads are never in a log
+	Read  bool       `json:"read,omitempty"` // true for a read; Text then holds the key, and Entry stays zero
 }
 
 // Asked is the latest request to a node, with its outcome, which may be pending.
 type Asked struct {
 	ID      string `json:"id"`
 	Text    string `json:"text"`
-	Outcome string `json:"outcome"`          // core.Outcome.String
-	Answer  string `json:"answer,omitempty"` // ok, or a value
-	Reason  string `json:"reason,omitempty"` // why it was refused or is in doubt
+	Outcome string `json:"outcome"`          // "pending", "answered", "refused" or "in doubt"
+	Answer  string `json:"answer,omitempty"` // the response as text, such as "ok", or the value that was read
+	Reason  string `json:"reason,omitempty"` // why the request was refused or is in doubt
 }
 
 // Message is a message in flight.
 type Message struct {
 	ID       core.MsgID  `json:"-"`
-	Name     string      `json:"id"` // "1.17"
+	Name     string      `json:"id"` // the id as text, such as "1.17"
 	From     core.NodeID `json:"from"`
 	To       core.NodeID `json:"to"`
-	Type     string      `json:"type"` // MsgApp
-	Term     core.Term   `json:"term"` // 0 for messages without one
+	Type     string      `json:"type"` // raft's name for the type, such as "MsgApp"
+	Term     core.Term   `json:"term"` // 0 for messages without a term
 	Label    string      `json:"label"`
 	Response bool        `json:"response"`
 	Reject   bool        `json:"reject,omitempty"`
@@ -287,40 +287,40 @@ type Message struct {
 	LastRead int       `json:"lastRead,omitempty"`
 	Sent     core.Time `json:"sent"`
 	Due      core.Time `json:"due"`
-	Held     bool      `json:"held,omitempty"`  // the network holds it back until it is released
-	Local    bool      `json:"local,omitempty"` // a thread's response to its own node
-	Raw      string    `json:"raw"`             // raft.DescribeMessage
+	Held     bool      `json:"held,omitempty"`  // true if the network holds the message back until it is released
+	Local    bool      `json:"local,omitempty"` // true for a thread's response to its own node
+	Raw      string    `json:"raw"`             // the message as raft.DescribeMessage prints it
 
 	identity  *core.Identity // identifies the core.Message, so that the next frame can reuse this value
 	requestID string         // the Request.ID that a MsgReadIndexResp answers
 }
 
-// Link is one direction between two nodes.
+// Link describes the connection from one node to another, in that direction only.
 type Link struct {
 	From core.NodeID `json:"from"`
 	To   core.NodeID `json:"to"`
 	Cut  bool        `json:"cut,omitempty"`
-	Text string      `json:"text,omitempty"` // what it does to messages, in words; empty: the usual settings
-	// Latency is how long messages take, in words. It is empty if the link has the usual
+	Text string      `json:"text,omitempty"` // the link's latency and faults in words; empty if it has the default settings
+	// Latency is how long messages take, in words. It is empty if the link has the default
 	// settings, or if it also loses, duplicates or reorders messages.
 	Latency string `json:"-"`
 }
 
-// Pace is a synonym for the field Latency.
+// Pace returns the field Latency.
 func (l Link) Pace() string { return l.Latency }
 
 // Client is a simulated client. Request, Read and Attempt are zero between operations.
 type Client struct {
 	ID        core.ClientID `json:"-"`
-	Name      string        `json:"name"`      // "c1"
+	Name      string        `json:"name"`      // the id as text, such as "c1"
 	Operation uint32        `json:"operation"` // number of the current or last operation, from 1
 	Request   string        `json:"request,omitempty"`
-	Read      bool          `json:"read,omitempty"` // Request is a key
+	Read      bool          `json:"read,omitempty"` // true for a read; Request then holds the key
 	Attempt   int           `json:"attempt,omitempty"`
-	Waiting   core.NodeID   `json:"waiting,omitempty"` // the node from which it expects a reply; 0: none
-	Handle    string        `json:"handle,omitempty"`  // the Request.ID there; empty: the node did not take the request
-	Due       core.Time     `json:"due,omitempty"`     // when it acts, or stops waiting
-	Done      bool          `json:"done,omitempty"`    // it will never act again
+	Waiting   core.NodeID   `json:"waiting,omitempty"` // the node from which the client expects a reply; 0: none
+	Handle    string        `json:"handle,omitempty"`  // the Request.ID on the node in Waiting; empty if that node did not accept the request
+	Due       core.Time     `json:"due,omitempty"`     // when the client takes its next step or times out
+	Done      bool          `json:"done,omitempty"`    // true once the client has finished all its operations
 }
 
 // Node returns a node by its id; false if there is none.
@@ -341,7 +341,7 @@ func (f *Frame) Message(id core.MsgID) (*Message, bool) {
 	return nil, false
 }
 
-// Link returns a link by its id; false if it works and has the usual settings.
+// Link returns a link by its id; false if it is not cut and has the default settings.
 func (f *Frame) Link(id core.LinkID) (Link, bool) {
 	for _, l := range f.Links {
 		if l.From == id.From && l.To == id.To {

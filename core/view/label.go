@@ -119,7 +119,7 @@ func captureMessage(m *core.Message) Message {
 		Index:    messageIndex(r),
 		Entries:  len(r.GetEntries()),
 		Snapshot: !raft.IsEmptySnap(r.GetSnapshot()),
-		LastRead: lastRead(r),
+		LastRead: heartbeatReadNumber(r),
 		Sent:     m.Sent,
 		Due:      m.Due,
 		Held:     m.Held,
@@ -139,19 +139,20 @@ func captureMessage(m *core.Message) Message {
 	return v
 }
 
-// messageIndex returns the index that Message.Index describes.
+// messageIndex returns the value for Message.Index, which depends on the message's type.
 func messageIndex(m *raftpb.Message) core.Index {
 	switch entries := m.GetEntries(); {
 	case m.GetType() == raftpb.MsgStorageApplyResp && len(entries) > 0:
 		return core.Index(entries[len(entries)-1].GetIndex())
-	case m.GetIndex() == 0: // a snapshot, or a response about nothing but a snapshot
+	case m.GetIndex() == 0: // a MsgSnap, or a thread's response that confirms only a snapshot
 		return core.Index(m.GetSnapshot().GetMetadata().GetIndex())
 	}
 	return core.Index(m.GetIndex())
 }
 
-// lastRead returns the number that Message.LastRead describes (raft.readOnly.heartbeatCtx).
-func lastRead(m *raftpb.Message) int {
+// heartbeatReadNumber returns the value for Message.LastRead, decoded from a heartbeat's context
+// (raft.readOnly.heartbeatCtx).
+func heartbeatReadNumber(m *raftpb.Message) int {
 	if t := m.GetType(); t != raftpb.MsgHeartbeat && t != raftpb.MsgHeartbeatResp || len(m.GetContext()) != 8 {
 		return 0
 	}
@@ -160,7 +161,7 @@ func lastRead(m *raftpb.Message) int {
 
 // readLabelSuffix returns the suffix for the label of a heartbeat, or of its response, that confirms reads.
 func readLabelSuffix(m *raftpb.Message) string {
-	if last := lastRead(m); last > 0 {
+	if last := heartbeatReadNumber(m); last > 0 {
 		return fmt.Sprintf(" for read %d", last)
 	}
 	return ""
@@ -192,7 +193,7 @@ func messageLabel(m *raftpb.Message) string {
 		switch {
 		case m.GetReject():
 			return fmt.Sprintf("no match at %d", m.GetIndex())
-		case m.Index == nil: // to a leader of an earlier term
+		case m.Index == nil: // a response to a leader of an earlier term has no index
 			return fmt.Sprintf("term %d", m.GetTerm())
 		}
 		return fmt.Sprintf("ack %d", m.GetIndex())
@@ -229,7 +230,8 @@ func entriesLabel(entries []*raftpb.Entry) string {
 	return fmt.Sprintf("%d to %d", first, last)
 }
 
-// operationLabel names an operation in a few words, by its largest part.
+// operationLabel names an operation in a few words. For a write it names only the most
+// important part: the snapshot, else the entries, else the hard state.
 func operationLabel(op *core.Operation) string {
 	snapshot, hasSnapshot := op.Snapshot()
 	h, hasHard := op.HardState()
@@ -274,19 +276,19 @@ func linkLatency(l core.Link) string {
 
 // linkFaults names the faults of a link: "loses 5% and duplicates 1%"; "" if it has none.
 func linkFaults(l core.Link) string {
-	var shares []string
-	for _, share := range []struct {
+	var phrases []string
+	for _, fault := range []struct {
 		verb string
 		of   core.Permille
 	}{{"loses", l.Loss}, {"duplicates", l.Duplicate}, {"reorders", l.Reorder}} {
-		if share.of > 0 {
-			shares = append(shares, fmt.Sprintf("%s %v", share.verb, share.of))
+		if fault.of > 0 {
+			phrases = append(phrases, fmt.Sprintf("%s %v", fault.verb, fault.of))
 		}
 	}
-	if len(shares) == 0 {
+	if len(phrases) == 0 {
 		return ""
 	}
-	return listOrNobody(shares)
+	return listPhrases(phrases)
 }
 
 // listNodes lists nodes for a sentence: "S1", "S1 and S2", "S1, S2 and S3".
@@ -294,7 +296,8 @@ func listNodes(ids []core.NodeID) string {
 	return cmp.Or(english.ListValues(ids), "nobody")
 }
 
-func listOrNobody(texts []string) string {
+// listPhrases joins phrases for a sentence: "a, b and c". It returns "nobody" for an empty list.
+func listPhrases(texts []string) string {
 	return cmp.Or(english.List(texts), "nobody")
 }
 
@@ -304,7 +307,8 @@ func clipUserText(s string) string {
 	return english.Clip(s, runesMax)
 }
 
-// formatMillis formats a duration in milliseconds. From 10 ms on it rounds to whole ones.
+// formatMillis formats a duration in milliseconds. Durations of 10 ms and more are rounded
+// to whole milliseconds.
 func formatMillis(t core.Time) string {
 	if t < 10*core.Millisecond {
 		return strconv.FormatFloat(float64(t)/float64(core.Millisecond), 'f', -1, 64) + " ms"

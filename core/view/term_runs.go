@@ -22,20 +22,20 @@ func (l Log) TermRuns() []TermRun {
 	return l.runs
 }
 
-// extendTermRuns returns the term runs of entries. The terms of the first same entries are taken
-// from known, so only the other entries are read.
-func extendTermRuns(known []TermRun, same int, entries []Entry) []TermRun {
-	if same > 0 && same == len(entries) && same == countEntries(known) {
+// extendTermRuns returns the term runs of entries. unchanged is the number of leading entries
+// whose terms can be taken from the runs in known, so that only the other entries are read.
+func extendTermRuns(known []TermRun, unchanged int, entries []Entry) []TermRun {
+	if unchanged > 0 && unchanged == len(entries) && unchanged == countEntries(known) {
 		return known
 	}
 	var runs []TermRun
-	for left := same; left > 0; {
+	for left := unchanged; left > 0; {
 		run := known[len(runs)]
 		run.Count = min(run.Count, left)
 		left -= run.Count
 		runs = append(runs, run)
 	}
-	for _, e := range entries[same:] {
+	for _, e := range entries[unchanged:] {
 		if last := len(runs) - 1; last >= 0 && runs[last].Term == e.ID.Term {
 			runs[last].Count++
 			continue

@@ -2,8 +2,8 @@
 // possible, elects leaders, sends requests, delivers messages until nothing is left to do, and records all events and
 // effects.
 //
-// It does not judge a run: tests say what they expect. Helpers that only one package needs stay in that package's tests.
-// Start with world.go.
+// It checks no safety properties: each test makes its own assertions. Helpers that only one package needs stay in
+// that package's tests. Start with world.go.
 //
 //	w := coretest.New(t, core.Defaults())
 //	w.AddVoters(3)

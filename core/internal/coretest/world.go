@@ -71,7 +71,7 @@ func (w *World) Try(e core.Event) (core.Effects, error) {
 	w.Events = append(w.Events, e)
 	first := len(w.Effects)
 	w.Effects = append(w.Effects, effects...)
-	effects = slices.Clip(w.Effects[first:]) // The cluster reuses its own list.
+	effects = slices.Clip(w.Effects[first:]) // return our copy, because the cluster reuses its slice
 	for _, done := range Of[core.RequestDone](effects) {
 		_, twice := w.Results[done.Handle]
 		require.False(w.T, twice, "%v ended twice", done.Handle)
@@ -148,17 +148,17 @@ func (w *World) Settle() {
 }
 
 // Finish does all pending work of the named nodes, or of all nodes if none is named. It returns false if there was none.
-func (w *World) Finish(ids ...core.NodeID) (any bool) {
+func (w *World) Finish(ids ...core.NodeID) (worked bool) {
 	if len(ids) == 0 {
 		ids = IDs(len(w.C.Nodes()))
 	}
 	for _, id := range ids {
 		for e := nextWork(w.Node(id)); e != nil; e = nextWork(w.Node(id)) {
 			w.Do(e)
-			any = true
+			worked = true
 		}
 	}
-	return any
+	return worked
 }
 
 // nextWork returns the next event for a node that has work to do, or nil.

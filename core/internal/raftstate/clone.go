@@ -23,7 +23,7 @@ func Clone(rn *raft.RawNode, storage raft.Storage, logger raft.Logger, cloneMess
 		return nil, errLayout
 	}
 	from := mirrorOf(rn)
-	blank, err := blankRawNode(from.raft.state == raft.StateLeader, logger)
+	blank, err := newBlankRawNode(from.raft.state == raft.StateLeader, logger)
 	if err != nil {
 		return nil, err
 	}
@@ -31,7 +31,8 @@ func Clone(rn *raft.RawNode, storage raft.Storage, logger raft.Logger, cloneMess
 	if reflect.ValueOf(to.raft.tick).Pointer() != reflect.ValueOf(from.raft.tick).Pointer() {
 		return nil, fmt.Errorf("%w: raft.tick of a %v is not what it was", ErrLibraryChanged, from.raft.state)
 	}
-	// Fill the blank node's own objects, because its tick is bound to its own raft.
+	// Copy into the structs of the blank node instead of allocating new ones, because its tick
+	// function is bound to them.
 	r := to.raft
 	log, reads, tick := r.raftLog, r.readOnly, r.tick
 	*to = *from
@@ -63,7 +64,8 @@ func Clone(rn *raft.RawNode, storage raft.Storage, logger raft.Logger, cloneMess
 	return blank, nil
 }
 
-// cloneMessages keeps a nil list nil, because raft distinguishes it from an empty one.
+// cloneMessages copies a list of messages with clone. A nil list stays nil, because raft
+// distinguishes it from an empty one.
 func cloneMessages(list []*raftpb.Message, clone func(*raftpb.Message) *raftpb.Message) []*raftpb.Message {
 	copies := slices.Clone(list)
 	for i, m := range list {
@@ -90,12 +92,12 @@ func copyTracker(trk *tracker.ProgressTracker) {
 	trk.Progress = progress
 }
 
-// blankRawNode returns a RawNode from which only raft.tick is kept. tick is a method
-// value, tickHeartbeat for leaders and tickElection for all others, and cannot be bound
-// to another raft from outside. So this node reaches its role in the ordinary way, as the
-// only voter of its own cluster. The alternatives would be to build the closure by hand
-// or to link to an unexported method.
-func blankRawNode(leads bool, logger raft.Logger) (*raft.RawNode, error) {
+// newBlankRawNode returns a new leader or follower for Clone to overwrite. Clone keeps only
+// its raft.tick, a method value (tickHeartbeat for leaders, tickElection for all others)
+// that cannot be rebound to another raft from outside the library. So a leader is made in
+// the ordinary way, by winning an election as the only voter. The alternatives would be to
+// build the closure by hand or to link to an unexported method.
+func newBlankRawNode(leads bool, logger raft.Logger) (*raft.RawNode, error) {
 	const id = 1
 	var confState *raftpb.ConfState
 	if leads {
@@ -115,7 +117,7 @@ func blankRawNode(leads bool, logger raft.Logger) (*raft.RawNode, error) {
 	if err := rn.Campaign(); err != nil {
 		return nil, err
 	}
-	rn.Advance(rn.Ready()) // its own vote elects it
+	rn.Advance(rn.Ready()) // this delivers the node's own vote, which makes it the leader
 	return rn, nil
 }
 

@@ -26,7 +26,7 @@ func (h Hash) AddBool(b bool) Hash {
 	return h.AddUint(0)
 }
 
-// AddBytes adds the bytes and their number.
+// AddBytes adds the length of the slice and its bytes.
 func (h Hash) AddBytes(b []byte) Hash {
 	h = h.AddUint(uint64(len(b)))
 	for chunk := range slices.Chunk(b, 8) {
@@ -46,7 +46,7 @@ func (h Hash) AddNode(a Accessor) Hash { return h.AddValue(a.node) }
 // protobuf's internal fields. The value must have no cycles.
 func (h Hash) AddValue(value any) Hash { return h.walk(reflect.ValueOf(value)) }
 
-// walk uses reflection, so that it cannot miss a field that the library adds.
+// walk adds a value recursively. It uses reflection, so that it cannot miss a field that the library adds.
 func (h Hash) walk(v reflect.Value) Hash {
 	switch v.Kind() {
 	case reflect.Bool:
@@ -71,7 +71,7 @@ func (h Hash) walk(v reflect.Value) Hash {
 			h = h.walk(v.Index(i))
 		}
 	case reflect.Map:
-		sum := Hash(0) // A sum does not depend on the order of iteration.
+		sum := Hash(0) // add the hashes, so that the order of iteration does not matter
 		for entries := v.MapRange(); entries.Next(); {
 			sum += Hash(0).walk(entries.Key()).walk(entries.Value())
 		}
@@ -126,7 +126,7 @@ func findSkippedFields(masks map[reflect.Type]uint64, t reflect.Type) map[reflec
 		}
 		masks[t] = 0
 		names := protobufFields
-		if t == reflect.TypeFor[raftState]() { // Its field "state" is the node's role.
+		if t == reflect.TypeFor[raftState]() { // here the field "state" is the node's role, not protobuf's, and must be hashed
 			names = timerFields
 		}
 		for i := range t.NumField() {

@@ -17,9 +17,9 @@ import (
 // ErrLibraryChanged means that raft's fields differ from those of the pinned version.
 var ErrLibraryChanged = errors.New("raft's internals changed")
 
-// These types mirror the library's structs, with the same field names, types and offsets, so that a pointer to the one can
-// be cast to a pointer to the other. Reflection alone would need no mirrors, but it would be slow, and Clone would have to
-// guess how to copy each field.
+// These types mirror the library's structs, with the same field names, types and offsets, so that a pointer to a
+// library struct can be cast to a pointer to its mirror. Reflection alone would need no mirrors, but it would be
+// slow, and Clone would have to guess how to copy each field.
 type (
 	// rawNode mirrors raft.RawNode.
 	rawNode struct {
@@ -110,13 +110,13 @@ func CheckLayout() error { return errLayout }
 // errLayout is computed once, because types cannot change at run time.
 var errLayout = errors.Join(
 	compareLayout(reflect.TypeFor[raft.RawNode](), reflect.TypeFor[rawNode](), "RawNode"),
-	// The exported types need no mirror, but must not have more references than the copy
-	// follows.
+	// The exported types need no mirror, but Clone must know all their pointers, slices and
+	// maps.
 	checkReferences[raft.SoftState](),
 	checkReferences[raft.ReadState]("RequestCtx"),
 	checkReferences[tracker.ProgressTracker]("Config", "Progress", "Votes"),
 	checkReferences[tracker.Config]("Voters", "Learners", "LearnersNext"),
-	checkReferences[tracker.Progress]("Inflights"), // it has a Clone method
+	checkReferences[tracker.Progress]("Inflights"), // Inflights is copied with its own Clone method
 )
 
 // compareLayout returns ErrLibraryChanged, with the field's path, if a type of the library differs from its mirror. A basic
@@ -136,7 +136,7 @@ func compareLayout(library, mirror reflect.Type, path string) error {
 	case reflect.Array, reflect.Map, reflect.Interface, reflect.Chan, reflect.UnsafePointer:
 		return fmt.Errorf("%w: %s is a %v, was a %v", ErrLibraryChanged, path, library, mirror)
 	}
-	return nil // numbers and functions, whose signatures do not affect the layout
+	return nil // for numbers and functions, equal kinds mean equal layouts
 }
 
 func compareFields(library, mirror reflect.Type, path string) error {
@@ -147,17 +147,17 @@ func compareFields(library, mirror reflect.Type, path string) error {
 		case i == mirror.NumField():
 			return fmt.Errorf("%w: %s.%s is new", ErrLibraryChanged, path, library.Field(i).Name)
 		}
-		is, was := library.Field(i), mirror.Field(i)
-		if _, known := mirror.FieldByName(is.Name); !known && library.NumField() > mirror.NumField() {
-			return fmt.Errorf("%w: %s.%s is new", ErrLibraryChanged, path, is.Name)
+		actual, expected := library.Field(i), mirror.Field(i)
+		if _, known := mirror.FieldByName(actual.Name); !known && library.NumField() > mirror.NumField() {
+			return fmt.Errorf("%w: %s.%s is new", ErrLibraryChanged, path, actual.Name)
 		}
-		if _, kept := library.FieldByName(was.Name); !kept && library.NumField() < mirror.NumField() {
-			return fmt.Errorf("%w: %s.%s is missing", ErrLibraryChanged, path, was.Name)
+		if _, kept := library.FieldByName(expected.Name); !kept && library.NumField() < mirror.NumField() {
+			return fmt.Errorf("%w: %s.%s is missing", ErrLibraryChanged, path, expected.Name)
 		}
-		if is.Name != was.Name || is.Offset != was.Offset {
-			return fmt.Errorf("%w: %s.%s at %d was .%s at %d", ErrLibraryChanged, path, is.Name, is.Offset, was.Name, was.Offset)
+		if actual.Name != expected.Name || actual.Offset != expected.Offset {
+			return fmt.Errorf("%w: %s.%s at %d was .%s at %d", ErrLibraryChanged, path, actual.Name, actual.Offset, expected.Name, expected.Offset)
 		}
-		if err := compareLayout(is.Type, was.Type, path+"."+is.Name); err != nil {
+		if err := compareLayout(actual.Type, expected.Type, path+"."+actual.Name); err != nil {
 			return err
 		}
 	}

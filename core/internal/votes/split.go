@@ -2,12 +2,12 @@ package votes
 
 import "glassraft/core"
 
-// Split detects a split vote in an event. It returns the last candidate of the term, which
+// DetectSplit detects a split vote in an event. It returns the last candidate of the term, which
 // gave up in this event, and the term; or 0 if there was no split vote.
 //
 // contested reports whether at least two nodes campaigned in a term, none won, and no split
 // vote was reported for it yet: a node that is behind can still campaign in such a term.
-func Split(c *core.Cluster, effects core.Effects, contested func(core.Term) bool) (core.NodeID, core.Term) {
+func DetectSplit(c *core.Cluster, effects core.Effects, contested func(core.Term) bool) (core.NodeID, core.Term) {
 	for _, fx := range effects {
 		changed, is := fx.(core.StateChanged)
 		if !is || changed.Before.Role != core.Candidate {
