@@ -250,7 +250,7 @@ func (s *explainer) describeRequestResults() string {
 		switch {
 		case done.Result.Outcome != core.Answered:
 			fmt.Fprintf(&b, " %s is %v: %s.", english.Capitalise(request), done.Result.Outcome, done.Result.Reason)
-		case done.Result.Response == core.Response{}: // an empty response, as for a configuration change
+		case done.Result.Response == core.Response{}: // only a custom state machine returns an empty response
 			fmt.Fprintf(&b, " %s is done.", english.Capitalise(request))
 		default:
 			fmt.Fprintf(&b, " %v replies to %s: %s.", done.Handle.Node, request, clipUserText(done.Result.Response.String()))
