@@ -115,7 +115,7 @@ func lessonPositionToJS(at lesson.Position) any {
 	return map[string]any{"name": at.Name, "title": at.Title, "step": at.Step, "steps": at.Steps, "ended": at.Ended}
 }
 
-// subscribers holds the callbacks that were registered with the API's on, and the state that they were last notified
+// subscribers holds the callbacks that were registered with glassraft.on, and the state that they were last notified
 // of.
 type subscribers struct {
 	change, lesson []js.Value
@@ -123,7 +123,7 @@ type subscribers struct {
 	position       lesson.Position
 }
 
-// subscribe implements the API's on. on("change", f) calls f with the number of the current event whenever the position
+// subscribe implements glassraft.on. on("change", f) calls f with the number of the current event whenever the position
 // in the run changes, and on("lesson", f) with the result of lesson() whenever that changes.
 func (p *page) subscribe(a arguments) error {
 	if len(a) != 2 || a[0].Type() != js.TypeString || a[1].Type() != js.TypeFunction {

@@ -46,7 +46,7 @@ func (p *page) chooseFile() {
 		p.fileInput.Set("multiple", true)
 		p.on(p.fileInput, "change", func(dom.Event) { p.openFiles(p.fileInput.Get("files")) })
 	}
-	p.fileInput.SetValue("") // The same file may be chosen again.
+	p.fileInput.SetValue("") // Otherwise choosing the same file again would fire no change event.
 	p.fileInput.Click()
 }
 

@@ -26,10 +26,10 @@ func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
 		case target.GetAttribute("role") == "combobox" && (name == "ArrowUp" || name == "ArrowDown"), name == "Ctrl+k":
 			msg = app.Key{Key: name}
 		default:
-			return // letters belong to the field
+			return // All other keys go to the text field.
 		}
 	case p.model.Dialogs.IsOpen() && tag == "SELECT" && name == "Enter":
-		msg = app.Submit{} // as in the other fields
+		msg = app.Submit{} // Enter submits the form, as it does in text fields.
 	case p.model.Dialogs.IsOpen():
 		return // the browser handles the keys in a dialog
 	case tag == "SELECT", tag == "INPUT" && (isHorizontalArrow(name) || name == "Home" || name == "End"):
@@ -53,7 +53,7 @@ func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
 func keyName(e *dom.KeyboardEvent) string {
 	name := e.Key()
 	switch {
-	case e.AltKey(), e.Get("isComposing").Truthy(): // such as the Enter that ends a Japanese word
+	case e.AltKey(), e.Get("isComposing").Truthy(): // Leave input method keys alone, such as the Enter that confirms a Japanese word.
 		return ""
 	case e.CtrlKey() || e.MetaKey():
 		return map[bool]string{true: "Ctrl+k"}[strings.ToLower(name) == "k"]

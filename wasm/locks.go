@@ -15,14 +15,14 @@ const lockWaitMs = 500
 
 // runLocks are the Web Locks that this tab holds.
 type runLocks struct {
-	current runLock // of the open run
-	spare   runLock // of a run that is being opened
+	current runLock // the lock of the open run
+	spare   runLock // the lock of a run that is being opened
 }
 
 // runLock is the Web Lock of a run.
 type runLock struct {
 	run     string
-	release js.Value // the function that releases it; undefined if it is not held
+	release js.Value // the function that releases the lock; undefined if the lock is not held
 }
 
 // switchLock makes a run this tab's current run: it releases the lock of the previous run and holds the new one's. No

@@ -12,7 +12,7 @@ import (
 // notesWindow is the connection to the window with the speaker's notes.
 type notesWindow struct {
 	channel js.Value
-	open    bool // the window has announced itself
+	open    bool // the notes window has sent its greeting, so it is open
 	sent    lesson.Notes
 }
 
@@ -22,7 +22,7 @@ func (p *page) listenToNotesWindow() {
 	p.notes.channel = js.Global().Get("BroadcastChannel").New("glassraft.notes")
 	p.notes.channel.Call("addEventListener", "message", p.guardedFunc(func(args []js.Value) {
 		switch data := args[0].Get("data"); data.Type() {
-		case js.TypeString: // the window announces itself
+		case js.TypeString: // The notes window sends a string when it opens.
 			p.notes.open, p.notes.sent = true, lesson.Notes{}
 			p.sendNotes()
 		case js.TypeObject:

@@ -19,7 +19,7 @@ func catchException(do func()) (thrown js.Value) {
 		case nil:
 		case js.Error:
 			thrown = r.Value
-		case *js.ValueError: // the browser does not have this storage at all
+		case *js.ValueError: // The API, such as localStorage, doesn't exist in this browser.
 			thrown = js.Global().Get("Error").New(r.Error())
 		default:
 			panic(r)

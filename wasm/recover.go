@@ -13,7 +13,7 @@ import (
 // A panic in a callback would end the program and freeze the page. So guard wraps each callback,
 // the model changes in transactions (app.Model.Atomically), and scene.Screen recovers from panics in drawing.
 
-// guardedFunc returns a callback for JavaScript. A panic in it ends only that call.
+// guardedFunc returns a callback for JavaScript that recovers and reports any panic.
 func (p *page) guardedFunc(do func(args []js.Value)) js.Func {
 	return js.FuncOf(func(_ js.Value, args []js.Value) any {
 		p.guard(func() { do(args) })

@@ -57,7 +57,7 @@ func (p *page) start() {
 	}
 
 	p.started = true
-	// A hidden page may never become visible again.
+	// Save when the page is hidden, because it may never become visible again.
 	p.on(p.document, "visibilitychange", func(dom.Event) {
 		if p.document.Underlying().Get("visibilityState").String() == "hidden" {
 			p.update(app.SaveNow{})
@@ -79,7 +79,7 @@ func matchesMedia(query string) bool {
 }
 
 // isSafari reports whether a browser is Safari, or any browser on an iPhone or iPad, since these are all
-// built on it. Chromium's browsers have "Safari" in their names, too.
+// built on it. The user agent of Chromium-based browsers contains "Safari", too.
 func isSafari(userAgent string) bool {
 	return strings.Contains(userAgent, "Safari/") && !strings.Contains(userAgent, "Chrome/")
 }

@@ -61,7 +61,7 @@ func (p *page) startSearch(request browser.StartSearch) {
 	}
 }
 
-// logsTask is the worker's task of reading logs. files is an array of the files, or undefined if no task is running.
+// logsTask tracks the worker while it reads logs. files is an array of the files, or undefined if no task is running.
 // controller is the task's AbortController.
 type logsTask struct{ files, controller js.Value }
 
@@ -85,7 +85,7 @@ func (p *page) readLogs(files js.Value) {
 	count := all.Length()
 	onProgress := p.guardedFunc(func(args []js.Value) {
 		if current() {
-			p.update(app.ReadingLogs{Files: count, Part: args[0].Float()})
+			p.update(app.ReadingLogs{Files: count, Fraction: args[0].Float()})
 		}
 	})
 	p.update(app.ReadingLogs{Files: count})

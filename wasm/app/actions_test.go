@@ -31,7 +31,7 @@ func TestActionsHaveTextAndNamesOfTheirOwn(t *testing.T) {
 		if a.Where != "" || a.MenuTestID != "" {
 			require.NotEmpty(t, a.Label, a.ID)
 		}
-		for _, key := range []string{a.Key, a.Key2} {
+		for _, key := range []string{a.Key, a.AltKey} {
 			if key == "" {
 				continue
 			}
@@ -443,7 +443,7 @@ func TestListOffersWhatCanHappen(t *testing.T) {
 	groups := []string{}
 	auto := 0
 	for _, c := range m.Session.Choices() {
-		require.NotEmpty(t, c.What)
+		require.NotEmpty(t, c.Description)
 		require.GreaterOrEqual(t, c.Wait, core.Time(0))
 		if !slices.Contains(groups, c.Group) {
 			groups = append(groups, c.Group)
@@ -455,7 +455,7 @@ func TestListOffersWhatCanHappen(t *testing.T) {
 	require.Equal(t, []string{"S1", "S2", "S3"}, groups)
 	for _, g := range groups {
 		last := slices.IndexFunc(m.Session.Choices(), func(c session.Choice) bool { return c.Group == g && c.Fault })
-		require.Equal(t, "click to crash it", m.Session.Choices()[last].What, "faults come last")
+		require.Equal(t, "click to crash it", m.Session.Choices()[last].Description, "faults come last")
 	}
 	require.Equal(t, 1, auto, "one of them would happen by itself")
 }

@@ -12,7 +12,7 @@ import (
 	"glassraft/wasm/app/session"
 )
 
-// The page's API (globalThis.glassraft). Package wasm calls each of these in a transaction.
+// This file implements the page's API (globalThis.glassraft). Package wasm runs each call in a transaction.
 
 // StepsMax is the largest number of steps in one call of Forward or Back.
 const StepsMax = 100_000
@@ -46,7 +46,7 @@ func (m *Model) step(move func(session.StepSize, int) error, n int) error {
 	m.withdrawIntroOffer()
 	m.Session.Pause()
 	err := move(session.StepEvent, n)
-	m.Session.Glide, m.Session.Clock = session.Glide{}, m.Session.Frame.Now // no animation for a program
+	m.Session.Glide, m.Session.Clock = session.Glide{}, m.Session.Frame.Now // Steps made through the API are not animated.
 	return err
 }
 
@@ -59,7 +59,7 @@ func (m *Model) Seek(index int) error {
 	return nil
 }
 
-// withdrawIntroOffer ends the offer of the introduction, because a program drives the page.
+// withdrawIntroOffer stops offering the introduction, which is of no use when a program drives the page through the API.
 func (m *Model) withdrawIntroOffer() {
 	if m.Navigation.OffersIntro {
 		m.Navigation.OffersIntro = false
@@ -94,7 +94,7 @@ func (m *Model) FrameJSON() ([]byte, error) {
 		Sentence   string   `json:"sentence"`
 		Playing    bool     `json:"playing"`
 		Violations []string `json:"violations"`
-	}{m.Session.Frame, m.Session.Total(), m.Session.Why.Sentence, m.Session.Playing, violations})
+	}{m.Session.Frame, m.Session.Total(), m.Session.Explanation.Sentence, m.Session.Playing, violations})
 }
 
 // Trace returns the run up to the current event as text.
@@ -106,13 +106,13 @@ func (m *Model) TraceHash() string {
 	return hex.EncodeToString(sum[:])
 }
 
-// checkResult is the result of Check.
+// checkResult is the result of CheckScript.
 type checkResult struct {
 	Text        string       `json:"text"` // the script with its actual outputs
 	Differences []difference `json:"differences"`
 }
 
-// difference is a command whose result differs from what the script states.
+// difference describes a command whose result differs from what the script states.
 type difference struct {
 	Line  int    `json:"line"`
 	Error string `json:"error,omitempty"` // empty if only the output differs

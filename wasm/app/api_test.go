@@ -61,7 +61,7 @@ func TestLoadReplacesTheRunAndGoesToItsEnd(t *testing.T) {
 	require.Equal(t, uint64(3), m.Session.History().Config().Seed)
 	require.True(t, m.Session.History().Config().Options.CheckQuorum)
 	require.Len(t, m.Session.Frame.Messages, 2)
-	require.Contains(t, m.Session.Why.Sentence, "S2")
+	require.Contains(t, m.Session.Explanation.Sentence, "S2")
 }
 
 func TestBadScriptsChangeNothing(t *testing.T) {
@@ -94,7 +94,7 @@ func TestDoDoesALine(t *testing.T) {
 	require.NoError(t, m.Do("campaign 3"))
 	require.Equal(t, "campaign 3", lastLine(m))
 	require.Equal(t, core.Candidate.String(), m.Session.Frame.Nodes[2].Role)
-	require.Contains(t, m.Session.Why.Sentence, "S3")
+	require.Contains(t, m.Session.Explanation.Sentence, "S3")
 	for _, row := range []struct{ line, want string }{
 		{"", `unknown verb ""`},
 		{"campaing 3", `unknown verb "campaing" (did you mean campaign?)`},
@@ -169,7 +169,7 @@ func TestFrameJSONHoldsTheFrameAndWhereItStands(t *testing.T) {
 	require.InEpsilon(t, float64(m.Session.Frame.Now), frame["now"], 0)
 	require.InEpsilon(t, float64(m.Session.Total()), frame["total"], 0)
 	require.Greater(t, m.Session.Total(), m.Session.Frame.Event)
-	require.Equal(t, m.Session.Why.Sentence, frame["sentence"])
+	require.Equal(t, m.Session.Explanation.Sentence, frame["sentence"])
 	require.Equal(t, true, frame["playing"])
 	require.Equal(t, []any{}, frame["violations"])
 	nodes, ok := frame["nodes"].([]any)
@@ -228,7 +228,7 @@ func TestScriptOfARunIsTheRun(t *testing.T) {
 		require.Equal(t, m.TraceHash(), again.TraceHash())
 		require.Equal(t, m.Session.Script(), again.Session.Script())
 		require.Equal(t, m.Session.Frame, again.Session.Frame)
-		require.Equal(t, m.Session.Why, again.Session.Why)
+		require.Equal(t, m.Session.Explanation, again.Session.Explanation)
 	}
 }
 

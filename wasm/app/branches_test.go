@@ -62,15 +62,15 @@ func TestPausingShowsTheSentenceOfTheCurrentEvent(t *testing.T) {
 	m.Session.Play()
 	for range 400 {
 		require.NoError(t, m.Update(app.Animate{ElapsedMs: 50}))
-		if m.Session.WhyAt != m.Session.Frame.Event {
+		if m.Session.ExplainedEvent != m.Session.Frame.Event {
 			break
 		}
 	}
-	require.NotEqual(t, m.Session.Frame.Event, m.Session.WhyAt, "an important explanation stays while the run plays")
+	require.NotEqual(t, m.Session.Frame.Event, m.Session.ExplainedEvent, "an important explanation stays while the run plays")
 	m.Session.Pause()
-	require.Equal(t, m.Session.Frame.Event, m.Session.WhyAt)
-	paused := m.Session.Why
+	require.Equal(t, m.Session.Frame.Event, m.Session.ExplainedEvent)
+	paused := m.Session.Explanation
 	require.NoError(t, m.Back(1))
 	require.NoError(t, m.Forward(1))
-	require.Equal(t, paused, m.Session.Why)
+	require.Equal(t, paused, m.Session.Explanation)
 }

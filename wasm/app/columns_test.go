@@ -57,14 +57,14 @@ func TestFigureSevenFitsBesideALesson(t *testing.T) {
 	}{
 		{509, 4, panels.Columns{Count: 5}},
 		{509, 7, panels.Columns{Count: 7, Tight: true}},
-		{509, 12, panels.Columns{Count: 12, Tight: true, Narrow: true, Stateless: true}},
-		{503, 12, panels.Columns{Count: 12, Tight: true, Narrow: true, Stateless: true}},
-		{503, 40, panels.Columns{Count: 16, Tight: true, Narrow: true, Stateless: true}},
+		{509, 12, panels.Columns{Count: 12, Tight: true, Narrow: true, HideStateMachine: true}},
+		{503, 12, panels.Columns{Count: 12, Tight: true, Narrow: true, HideStateMachine: true}},
+		{503, 40, panels.Columns{Count: 16, Tight: true, Narrow: true, HideStateMachine: true}},
 		{674, 8, panels.Columns{Count: 8}},
 		{674, 11, panels.Columns{Count: 11, Tight: true}},
-		{674, 12, panels.Columns{Count: 12, Tight: true, Narrow: true, Stateless: true}},
+		{674, 12, panels.Columns{Count: 12, Tight: true, Narrow: true, HideStateMachine: true}},
 		{374, 4, panels.Columns{Count: 4, Tight: true}},
-		{374, 12, panels.Columns{Count: 11, Tight: true, Narrow: true, Stateless: true}},
+		{374, 12, panels.Columns{Count: 11, Tight: true, Narrow: true, HideStateMachine: true}},
 	} {
 		m := filled(t, row.entries)
 		send(t, m, app.Resize{Root: "logs", Size: stage.Size{Width: row.width, Height: 100}})

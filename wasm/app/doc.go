@@ -1,6 +1,6 @@
 // Package app is the page's model. It takes messages and changes its state, but does not touch the browser, so every decision of
-// the page can be tested natively. It does not draw (wasm/scene does) and has no knowledge of Raft (core/view has the words,
-// core/schedule chooses the next event).
+// the page can be tested natively. It does not draw (wasm/scene does) and has no knowledge of Raft (core/view words the
+// explanations, core/schedule chooses the next event).
 //
 // Model only routes: messages to parts, notifications between parts, and errors to where they are shown. The
 // state and the behaviour are in its parts, one in each package below this one. A part holds pointers to
@@ -12,5 +12,5 @@
 //
 //	m, err := app.New(app.DefaultCluster())
 //	err = m.Update(app.Act{ID: action.Next})
-//	fmt.Println(m.Session.Why.Sentence)
+//	fmt.Println(m.Session.Explanation.Sentence)
 package app

@@ -28,7 +28,7 @@ func TestTheEditorTakesAllOrNothing(t *testing.T) {
 	require.NoError(t, m.Update(app.EditorInput{Text: text, Caret: len(text)}))
 	require.Contains(t, m.Editor.Error, `unknown verb "camp"`)
 	require.Equal(t, 3, m.Editor.ErrorLine)
-	require.Equal(t, []string{"campaign"}, m.Editor.Words)
+	require.Equal(t, []string{"campaign"}, m.Editor.Completions)
 	require.Error(t, m.Update(app.Act{ID: "script-load"}))
 	require.Equal(t, trace, m.Trace())
 	require.False(t, m.Lessons.IsOpen())
@@ -78,7 +78,7 @@ func TestCompletionStandsAtTheCaret(t *testing.T) {
 			}
 		}
 		require.NoError(t, m.Update(app.EditorInput{Text: before + after, Caret: units}))
-		require.Equal(t, words, m.Editor.Words, text)
+		require.Equal(t, words, m.Editor.Completions, text)
 	}
 	require.NoError(t, m.Update(app.EditorInput{Text: "x", Caret: 99})) // a caret outside the text
 }

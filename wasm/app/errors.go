@@ -18,7 +18,7 @@ func (m *Model) showError(msg Msg, err error) {
 	about, _ := errors.AsType[core.ArgumentError](err)
 	switch {
 	case panicked, errors.Is(err, link.ErrBroken):
-		return // A banner already says so.
+		return // A banner already shows this error.
 	case m.Dialogs.IsOpen() && submitsDialog(msg):
 		m.Dialogs.ShowError(err)
 		return

@@ -52,7 +52,7 @@ func TestStepGlidesToItsMoment(t *testing.T) {
 			from := still.Session.Clock
 			row.do(t, still)
 			require.Equal(t, still.Session.Frame, m.Session.Frame, "the glide delays nothing")
-			require.Equal(t, still.Session.Why, m.Session.Why)
+			require.Equal(t, still.Session.Explanation, m.Session.Explanation)
 			require.Equal(t, still.Session.Frame.Now, still.Session.Clock, "without animation the clock jumps")
 			require.False(t, still.Moving())
 
@@ -136,7 +136,7 @@ func TestOneEventASecond(t *testing.T) {
 		require.True(t, m.Session.Playing)
 		require.NoError(t, stepped.Forward(seconds))
 		require.Equal(t, stepped.Session.Frame, m.Session.Frame, "as many events as seconds have passed")
-		require.Equal(t, stepped.Session.Why, m.Session.Why)
+		require.Equal(t, stepped.Session.Explanation, m.Session.Explanation)
 	}
 	m := page(t, 1)
 	require.NoError(t, m.Do("crash 1"))

@@ -130,7 +130,7 @@ type visibleState struct {
 func seen(m *app.Model) visibleState {
 	s, p, a := &m.Session, &m.Panels, &m.Appearance
 	v := visibleState{
-		Frame: s.Frame, Before: s.Before, Why: s.Why, WhyAt: s.WhyAt,
+		Frame: s.Frame, Before: s.Before, Why: s.Explanation, WhyAt: s.ExplainedEvent,
 		Pace:    session.Pace{Playing: s.Playing, Speed: s.Speed, Step: s.Step, Clock: s.Clock},
 		Choices: s.Choices(), Cursor: s.Cursor(), Weather: s.Weather(), Total: s.Total(), Trace: m.Trace(),
 		Tab: p.Tab, Menu: m.Dialogs.Menu, Request: m.Commands.Request, Selection: p.Selection, LastIndex: p.LastIndex, Sizes: p.Sizes,

@@ -17,7 +17,7 @@ func TestKeysDoWhatTheirActionsDo(t *testing.T) {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
 			for _, a := range page(t, 1).Dispatcher.All() {
-				for _, key := range []string{a.Key, a.Key2} {
+				for _, key := range []string{a.Key, a.AltKey} {
 					if key == "" {
 						continue
 					}

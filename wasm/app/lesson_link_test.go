@@ -172,7 +172,7 @@ func TestLessonTooLongForALinkIsAFile(t *testing.T) {
 		fmt.Fprintf(&b, "# %x%x\n", random, random*2_654_435_761)
 	}
 	_, err := link.WrapLesson(b.String())
-	require.ErrorIs(t, err, link.ErrLessonLong)
+	require.ErrorIs(t, err, link.ErrLessonTooLong)
 	x := written(t, b.String())
 	x.act("share")
 	require.Empty(t, x.Dialogs.Current.Values[share.ValueLesson])

@@ -66,7 +66,7 @@ func TestALessonGoesFromWordsToWords(t *testing.T) {
 	lesson := func() player.Slide { return m.Lessons.Player().Slide() }
 	require.Equal(t, player.Slide{
 		Title: "A quiz", Grade: "basic", Section: "First", References: []string{"this part"}, Step: 1, Steps: 4,
-		Paragraphs: []string{"One node.", "It waits for its timeout."}, About: []string{},
+		Paragraphs: []string{"One node.", "It waits for its timeout."}, Subjects: []string{},
 		Sections: []player.Section{{Title: "First", Step: 1, Current: true}, {Title: "Second", Step: 2}, {Title: "Third", Step: 4}},
 	}, lesson())
 	require.Equal(t, 1, m.Session.Frame.Event, "the node is there")
@@ -104,10 +104,10 @@ func TestALessonGoesFromWordsToWords(t *testing.T) {
 	act(t, m, "lesson-explore", "")
 	require.Equal(t, panels.TabNext, m.Panels.Tab)
 	require.NoError(t, m.Do("crash 1"))
-	require.True(t, lesson().Left)
+	require.True(t, lesson().LeftScript)
 	act(t, m, "script-return", "")
 	require.Equal(t, panels.TabLesson, m.Panels.Tab)
-	require.False(t, lesson().Left)
+	require.False(t, lesson().LeftScript)
 	require.Equal(t, 3, lesson().Step)
 
 	act(t, m, "lesson-next", "")
@@ -184,7 +184,7 @@ func TestSentencesTakeValuesFromTheRun(t *testing.T) {
 	require.NoError(t, m.Navigation.OpenFile("own.txt", []byte("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\nsay S1 leads term {S1.term}.\nask Is {S2.leader} the leader?\n  + yes\n  - no\n")))
 	l := m.Lessons.Player().Slide()
 	require.Equal(t, []string{"S1 leads term 1."}, l.Paragraphs)
-	require.Equal(t, []core.NodeID{1}, l.Named)
+	require.Equal(t, []core.NodeID{1}, l.HighlightedNodes)
 	press(t, m, "lesson-next")
 	require.Equal(t, "Is S1 the leader?", m.Lessons.Player().Slide().Question)
 }

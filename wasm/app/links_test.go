@@ -193,7 +193,7 @@ func TestRunTooLongForALinkIsAFile(t *testing.T) {
 	}
 	require.NoError(t, x.Session.Load(b.String()))
 	_, err := x.Share.Fragment()
-	require.ErrorIs(t, err, link.ErrLong)
+	require.ErrorIs(t, err, link.ErrRunTooLong)
 	x.act("share")
 	require.Equal(t, dialog.Share, x.Dialogs.Current.Kind)
 	require.Empty(t, x.Dialogs.Current.Values[share.ValueLink])
@@ -232,7 +232,7 @@ func FuzzFragment(f *testing.F) {
 		}
 		again, err := m.Share.Fragment()
 		if err != nil {
-			require.ErrorIs(t, err, link.ErrLong)
+			require.ErrorIs(t, err, link.ErrRunTooLong)
 			return
 		}
 		back := usual(t)

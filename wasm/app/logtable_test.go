@@ -47,7 +47,7 @@ func TestSnapshotsFoldTheLogs(t *testing.T) {
 			for i := c.First; i <= c.Last; i++ {
 				require.Equal(t, number, table.Number(i), "%s: index %d", row.name, i)
 			}
-			if c.Folds() {
+			if c.IsFolded() {
 				got = append(got, fmt.Sprintf("%d-%d", c.First, c.Last))
 			} else {
 				got = append(got, fmt.Sprint(c.First))

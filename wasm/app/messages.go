@@ -11,23 +11,23 @@ import (
 	"glassraft/wasm/app/stage"
 )
 
-// Msg is something that happened on the page. The types in this file are all there are.
+// Msg is something that happened on the page. All implementations are in this file.
 type Msg interface{ kind() msgKind }
 
-// msgKind says which side effects a message has, besides its own.
+// msgKind classifies a message. It selects the bookkeeping that Update does in addition to handling the message.
 type msgKind uint8
 
 const (
-	userAction    msgKind = iota // ends the offer of the introduction, and clears the last error if it succeeds
-	userInput                    // ends the offer of the introduction, but leaves the last error for the user to read
-	browserAction                // clears the last error if it succeeds
-	browserInput                 // has neither effect
-	background                   // does not even count as an update of the page's texts
+	userAction    msgKind = iota // stops offering the introduction, and clears the last error on success
+	userInput                    // stops offering the introduction, but leaves the last error on screen
+	browserAction                // clears the last error on success
+	browserInput                 // leaves the offer of the introduction and the last error unchanged
+	background                   // like browserInput, but also doesn't save settings or force a redraw of text panels
 )
 
-// What the user does.
+// Messages about user input.
 type (
-	// Act does an action.
+	// Act runs an action.
 	Act action.Invocation
 	// Key is a key pressed outside text fields: KeyboardEvent.key, with the prefix "Shift+" or "Ctrl+". The command key
 	// counts as Ctrl.
@@ -39,7 +39,7 @@ type (
 	// EditorInput is the new text of the editor.
 	EditorInput struct {
 		Text  string
-		Caret int // Like browsers, it counts UTF-16 code units.
+		Caret int // the caret's offset in UTF-16 code units, as browsers count it
 	}
 	// FileOpened is the content of a file that was chosen, dropped or pasted.
 	FileOpened struct {
@@ -50,29 +50,29 @@ type (
 	OpenLink struct{ Fragment string }
 	// Scrub goes to an event of the branch, counted from 1.
 	Scrub struct{ Index int }
-	// ScrubAt goes to a point on the timeline, given as a part of its width.
-	ScrubAt struct{ Part float64 }
-	// ZoomTimeline zooms the timeline by a factor, around a point given as a part of its width.
-	ZoomTimeline struct{ Part, Factor float64 }
-	// PanTimeline scrolls the timeline by a part of its width.
+	// ScrubAt goes to a point on the timeline, given as a fraction of its width.
+	ScrubAt struct{ Fraction float64 }
+	// ZoomTimeline zooms the timeline by a factor, around a point given as a fraction of its width.
+	ZoomTimeline struct{ Fraction, Factor float64 }
+	// PanTimeline scrolls the timeline by a fraction of its width.
 	PanTimeline struct{ By float64 }
-	// ScrollLogTable scrolls the nodes' logs by some columns.
+	// ScrollLogTable scrolls the nodes' logs by a number of columns.
 	ScrollLogTable struct{ By int }
 )
 
-// What the user does on the stage. Places are relative to the visible part of it.
+// Messages about user input on the stage. Their points are relative to the visible part of the stage.
 type (
-	// MoveNode moves a node to another place.
+	// MoveNode drags a node to another point on the stage.
 	MoveNode struct {
 		Node core.NodeID
 		To   stage.Point
 	}
-	// DrawLine draws a line across the stage. When it is done, it separates the nodes on its two sides from each other.
+	// DrawLine draws a line across the stage. Once Done is set, the links between the nodes on opposite sides of the line are cut.
 	DrawLine struct {
 		From, To stage.Point
 		Done     bool
 	}
-	// ZoomAt zooms by a factor and keeps a place where it is.
+	// ZoomAt zooms the stage by Factor around the point At.
 	ZoomAt struct {
 		At     stage.Point
 		Factor float64
@@ -81,7 +81,7 @@ type (
 	PanStage struct{ By stage.Point }
 )
 
-// What the browser reports by itself.
+// Messages that the browser sends without a request or user input.
 type (
 	// Start is the first message of a page in a browser.
 	Start struct {
@@ -91,10 +91,10 @@ type (
 	// RestoreDraft brings back the text that was in the editor when the user left the page.
 	RestoreDraft struct {
 		Draft      browser.SaveDraft
-		Background bool // the page was opened for something else, so the editor stays behind that
+		Background bool // the page was opened for something else, so don't switch to the editor's tab
 	}
-	// Animate lets real time pass. Late may be nil. Otherwise it reports whether the events have used up their share of
-	// the time for one picture; the rest of them wait for the next.
+	// Animate advances the page by ElapsedMs of real time. Late, which may be nil, reports whether the time budget of this
+	// animation frame is used up; the remaining events then wait for the next frame.
 	Animate struct {
 		ElapsedMs float64
 		Late      func() bool
@@ -104,26 +104,26 @@ type (
 		Root string
 		Size stage.Size
 	}
-	// SaveNow asks to save the run if it has changed: it is time, or the page is being hidden.
+	// SaveNow saves the run if it has changed. It is sent when the autosave timer fires or the page is being hidden.
 	SaveNow struct{}
 	// DrawFailed reports that a panic prevented the drawing of a part of the page.
 	DrawFailed struct {
-		Dialog bool // the part was the open dialog, which closes because the user cannot see it
+		Dialog bool // the failed part is the open dialog, which must close because the user cannot see it
 	}
 )
 
 // The browser's answers to the requests of package browser.
 type (
-	// Failed is the error of a request that has no answer of its own.
+	// Failed reports the error of a request that has no dedicated answer type.
 	Failed struct{ Text string }
 	// Copied reports whether a text was copied to the clipboard.
 	Copied struct {
 		Text string
 		Done bool
 	}
-	// QRCodeDrawn is a text as a QR code, or the error that prevented it. Code is the viewBox of an SVG, a |, and its path.
+	// QRCodeDrawn carries the QR code for Text, or an error. Code holds an SVG viewBox and path data, separated by "|".
 	QRCodeDrawn struct{ Text, Code, Error string }
-	// FileFetched is a file of the site.
+	// FileFetched carries a file of the site that browser.FetchFile requested.
 	FileFetched course.File
 	// RunStored is the result of writing a run.
 	RunStored struct {
@@ -132,21 +132,21 @@ type (
 	}
 	// RunsListed holds all saved runs.
 	RunsListed struct{ Entries []autosave.Entry }
-	// RunFetched is a saved run.
+	// RunFetched carries the saved run that browser.FetchRun requested.
 	RunFetched struct {
 		Entry  autosave.Entry
-		Locked bool // this tab holds its lock; otherwise the run is open in another tab
+		Locked bool // this tab holds the run's lock; otherwise the run is open in another tab
 	}
 	// SearchProgress is the progress of a search's worker.
 	SearchProgress search.Progress
 	// SearchResult is the result of a search's worker.
 	SearchResult search.Result
-	// ReadingLogs reports how much of the logs the worker has read. Part is from 0 to 1.
+	// ReadingLogs reports how much of the logs the worker has read. Fraction is from 0 to 1.
 	ReadingLogs struct {
-		Files int
-		Part  float64
+		Files    int
+		Fraction float64
 	}
-	// LogsRead is what the worker has found in logs, or the error that prevented it.
+	// LogsRead carries the worker's analysis of log files, or an error.
 	LogsRead struct {
 		Answer []byte
 		Error  string

@@ -26,8 +26,8 @@ import (
 	"glassraft/wasm/app/timeline"
 )
 
-// Model is the state of the page. Its parts are values, so a copy of it undoes whatever was done since (see Atomically).
-// They point to each other, so such a copy is good for nothing else.
+// Model is the state of the page. Its parts are values, so restoring an earlier copy rolls back all changes (see Atomically).
+// The parts point into the original Model, so a copy can't be used in any other way.
 type Model struct {
 	Window     browser.Window   // the browser, and the requests to it
 	Notices    notice.Model     // the banner, the last error and the last output
@@ -53,8 +53,8 @@ type Model struct {
 	LogView    logview.Model    // shows the logs of a real cluster
 
 	revision int     // see Revision
-	updates  int     // the number of messages so far, without Animate and those of autosave
-	movingMs float64 // for how long the page has been in motion, in real milliseconds
+	updates  int     // the number of messages handled so far, except those of kind background
+	movingMs float64 // total real time that the page has been animating, in milliseconds
 }
 
 // DefaultCluster returns the arguments of New for the cluster of the start page.
@@ -100,7 +100,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 	return m, nil
 }
 
-// The next four methods pass the hooks of the session and of the logs on to the parts that they concern.
+// The next four methods implement session.Hooks and logview.Hooks by notifying the affected parts.
 
 func (m *Model) runEnding() {
 	m.LogView.UncoverRun()
@@ -138,7 +138,7 @@ func (m *Model) beforeLogs() error {
 func (m *Model) Moving() bool { return m.Session.Playing && !m.Dialogs.IsOpen() || m.Session.Gliding() }
 
 // Revision returns a number that changes whenever anything but the session's clock changes. A painter that has already
-// drawn the current revision only has to move things.
+// drawn the current revision only has to update positions.
 func (m *Model) Revision() int { return m.revision + m.Session.Revision }
 
 // textIntervalMs is how often panels of text are redrawn while the run plays, in real milliseconds.

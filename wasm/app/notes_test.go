@@ -14,7 +14,7 @@ import (
 func TestNotesOfALesson(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	require.Equal(t, lesson.Notes{Where: "event 1 of 1", Now: m.Session.Why.Sentence}, m.Lessons.Notes())
+	require.Equal(t, lesson.Notes{Where: "event 1 of 1", Now: m.Session.Explanation.Sentence}, m.Lessons.Notes())
 	require.NoError(t, m.Update(app.FileOpened{Name: "talk.txt", Content: []byte(`glassraft 1
 title A talk
 add-nodes 3 voters=(1,2,3)

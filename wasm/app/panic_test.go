@@ -39,7 +39,9 @@ func TestModelSurvivesAPanic(t *testing.T) {
 		event, total int
 		sentence     string
 	}
-	look := func() seen { return seen{m.Trace(), m.Session.Frame.Event, m.Session.Total(), m.Session.Why.Sentence} }
+	look := func() seen {
+		return seen{m.Trace(), m.Session.Frame.Event, m.Session.Total(), m.Session.Explanation.Sentence}
+	}
 	was, revision := look(), m.Revision()
 	for name, do := range map[string]func(){
 		"at once":           func() {},

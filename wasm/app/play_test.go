@@ -190,8 +190,8 @@ func TestTurningPointsAreExplainedWhileItPlays(t *testing.T) {
 	listen := func(seconds int) {
 		for range seconds * 1000 / pictureMs {
 			animate(t, m, pictureMs)
-			if len(told) == 0 || told[len(told)-1] != m.Session.Why.Sentence {
-				told = append(told, m.Session.Why.Sentence)
+			if len(told) == 0 || told[len(told)-1] != m.Session.Explanation.Sentence {
+				told = append(told, m.Session.Explanation.Sentence)
 			}
 		}
 	}
@@ -202,11 +202,11 @@ func TestTurningPointsAreExplainedWhileItPlays(t *testing.T) {
 	for i, what := range []string{"start with empty logs", "becomes a candidate", "has a majority, and is the leader", "A client asks", "replies to the request “set x 1”: ok"} {
 		require.Contains(t, told[i], what)
 	}
-	require.Less(t, m.Session.WhyAt, m.Session.Frame.Event)
+	require.Less(t, m.Session.ExplainedEvent, m.Session.Frame.Event)
 	press(t, m, "play")
-	require.Equal(t, m.Session.Frame.Event, m.Session.WhyAt, "after a pause, the page explains the current event")
+	require.Equal(t, m.Session.Frame.Event, m.Session.ExplainedEvent, "after a pause, the page explains the current event")
 	press(t, m, "next")
-	require.Equal(t, m.Session.Frame.Event, m.Session.WhyAt)
+	require.Equal(t, m.Session.Frame.Event, m.Session.ExplainedEvent)
 }
 
 // When a leader gives up a transfer, only heartbeats are in flight, and nothing else shows it.
@@ -234,7 +234,7 @@ func TestAnAbortedTransferIsNotSkipped(t *testing.T) {
 				require.NoError(t, m.Do(line))
 			}
 			goOn(t, m)
-			require.Contains(t, m.Session.Why.Sentence, aborted)
+			require.Contains(t, m.Session.Explanation.Sentence, aborted)
 		})
 	}
 }

@@ -27,7 +27,7 @@ func TestNextLeavesOutWhatNobodySees(t *testing.T) {
 		event, before := m.Session.Frame.Event, m.Session.Frame
 		press(t, m, "next")
 		silent += m.Session.Frame.Event - event - 1
-		require.NotEmpty(t, m.Session.Why.Sentence)
+		require.NotEmpty(t, m.Session.Explanation.Sentence)
 		if isTick(lastLine(m)) {
 			require.NotEqual(t, before.Nodes, m.Session.Frame.Nodes, "Next stops only at ticks with an effect")
 		}
@@ -104,12 +104,12 @@ func TestNextAndBackAreInverse(t *testing.T) {
 	for range 100 {
 		before := m.Session.Frame
 		press(t, m, "next")
-		after, sentence := m.Session.Frame, m.Session.Why
+		after, sentence := m.Session.Frame, m.Session.Explanation
 		press(t, m, "back")
 		require.Equal(t, before, m.Session.Frame)
 		press(t, m, "next")
 		require.Equal(t, after, m.Session.Frame)
-		require.Equal(t, sentence, m.Session.Why)
+		require.Equal(t, sentence, m.Session.Explanation)
 	}
 }
 
@@ -191,7 +191,7 @@ func TestScrubGoesToAnyEvent(t *testing.T) {
 	}
 	require.NoError(t, m.Update(app.Scrub{Index: 0}))
 	require.Empty(t, m.Notices.Error)
-	require.Equal(t, "Nothing has happened yet.", m.Session.Why.Sentence)
+	require.Equal(t, "Nothing has happened yet.", m.Session.Explanation.Sentence)
 	require.Empty(t, m.Session.Frame.Nodes)
 	require.NotContains(t, enabled(m), action.Back)
 }

@@ -153,7 +153,7 @@ func TestHappeningsAreNotSteppedOver(t *testing.T) {
 	var matter []int
 	for i := 1; i <= total; i++ {
 		require.NoError(t, m.Seek(i))
-		if matters(m.Session.Why) || slices.Contains([]string{"crash 2", "restart 2"}, lastLine(m)) {
+		if matters(m.Session.Explanation) || slices.Contains([]string{"crash 2", "restart 2"}, lastLine(m)) {
 			matter = append(matter, i)
 		}
 	}

@@ -34,7 +34,7 @@ func TestScrubbingBetweenEvents(t *testing.T) {
 	between := 0
 	for part := 0.0; part <= 1; part += 0.01 {
 		at := core.Time(m.Timeline.Start + part*m.Timeline.VisibleSpan())
-		require.NoError(t, m.Update(app.ScrubAt{Part: part}))
+		require.NoError(t, m.Update(app.ScrubAt{Fraction: part}))
 		require.Positive(t, m.Session.Frame.Event)
 		require.GreaterOrEqual(t, m.Session.Clock, m.Session.Frame.Now)
 		if m.Session.Frame.Event < m.Session.Total() && at >= m.Session.Frame.Now {
@@ -67,7 +67,7 @@ func TestActingBetweenEventsKeepsTheMoment(t *testing.T) {
 	m.Appearance.ReducedMotion = false
 	for part := 0.0; m.Session.Clock <= m.Session.Frame.Now; part += 0.01 {
 		require.Less(t, part, 1.0)
-		require.NoError(t, m.Update(app.ScrubAt{Part: part}))
+		require.NoError(t, m.Update(app.ScrubAt{Fraction: part}))
 	}
 	at := m.Session.Clock
 	press(t, m, "power-cut")

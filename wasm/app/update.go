@@ -27,7 +27,7 @@ func (m *Model) Update(msg Msg) error {
 			return nil
 		}
 	case Act:
-		m.Dispatcher.CloseMenu(msg.ID) // even if the action fails
+		m.Dispatcher.CloseMenu(msg.ID) // outside the transaction, so that the menu also closes if the action fails
 	}
 	kind := msg.kind()
 	m.revision++
@@ -60,7 +60,7 @@ func (m *Model) Update(msg Msg) error {
 func (m *Model) Atomically(do func() error) (err error) {
 	saved, restoreMode := *m, m.Session.Mode().Savepoint()
 	rollBack := func() {
-		saved.Autosave.RolledBack(&m.Autosave)
+		saved.Autosave.OnRollback(&m.Autosave)
 		*m = saved
 		restoreMode()
 	}
@@ -90,7 +90,7 @@ func (m *Model) Atomically(do func() error) (err error) {
 func (m *Model) route(msg Msg) error {
 	switch msg := msg.(type) {
 	case Act:
-		m.Notices.Output = "" // It was about the last action.
+		m.Notices.Output = "" // The output belongs to the previous action.
 		return m.Dispatcher.Run(action.Invocation(msg))
 	case Key:
 		id, err := m.Dispatcher.Press(msg.Key)
@@ -110,9 +110,9 @@ func (m *Model) route(msg Msg) error {
 	case Scrub:
 		return m.Session.SeekIndex(msg.Index)
 	case ScrubAt:
-		return m.Timeline.Scrub(msg.Part)
+		return m.Timeline.Scrub(msg.Fraction)
 	case ZoomTimeline:
-		m.Timeline.Zoom(msg.Part, msg.Factor)
+		m.Timeline.Zoom(msg.Fraction, msg.Factor)
 	case PanTimeline:
 		m.Timeline.Pan(msg.By)
 	case ScrollLogTable:
@@ -141,23 +141,23 @@ func (m *Model) route(msg Msg) error {
 	case SaveNow:
 		m.Autosave.Flush()
 	case RunStored:
-		m.Autosave.Stored(msg.ID, msg.Problem)
+		m.Autosave.OnStored(msg.ID, msg.Problem)
 	case RunsListed:
-		m.Autosave.Listed(msg.Entries)
+		m.Autosave.OnListed(msg.Entries)
 
 	case SearchProgress:
 		m.Search.OnProgress(search.Progress(msg))
 	case SearchResult:
 		return m.Search.OnResult(search.Result(msg))
 	case ReadingLogs:
-		m.LogView.ShowProgress(msg.Files, msg.Part)
+		m.LogView.ShowProgress(msg.Files, msg.Fraction)
 	case LogsRead:
 		return m.LogView.Open(msg.Answer, msg.Error)
 	case QRCodeDrawn:
 		m.Share.ShowQRCode(msg.Text, msg.Code, msg.Error)
 	case Copied:
-		m.Share.Copied(msg.Text, msg.Done)
-		m.LogView.Copied(msg.Done)
+		m.Share.OnCopied(msg.Text, msg.Done)
+		m.LogView.OnCopied(msg.Done)
 
 	case Failed:
 		return errors.New(msg.Text)
@@ -194,7 +194,7 @@ func (m *Model) routeResize(msg Resize) {
 	m.Panels.Resize(msg.Root, msg.Size)
 }
 
-// animate lets real time pass. An error pauses the run.
+// animate handles one animation frame. An error pauses the run.
 func (m *Model) animate(msg Animate) error {
 	from := m.Autosave.State()
 	m.movingMs += msg.ElapsedMs
@@ -204,7 +204,7 @@ func (m *Model) animate(msg Animate) error {
 		m.Notices.Error = err.Error()
 	}
 	m.Timeline.FollowCursor()
-	m.Autosave.PlayedOn(from)
+	m.Autosave.RecordUnattendedPlay(from)
 	m.saveSettings() // A playback may have reached the lesson's next step.
 	return err
 }

@@ -6,8 +6,8 @@ import (
 	"glassraft/core/view"
 )
 
-// builder collects the groups of one picture, and the elements of the group that is being drawn. The draw functions of
-// this package all write to one.
+// builder collects the groups of one picture, and the elements of the group that is being drawn. Every draw function of this
+// package writes to a builder.
 //
 // A group is cached under its key together with a stamp: a comparable value that holds everything the group is drawn from.
 // As long as the stamp is equal, the cached group is reused and its draw function is not called.
@@ -18,7 +18,7 @@ type builder struct {
 	cache           map[string]*Group // the groups of the last picture, by key
 	previous        Scene             // the groups that the current part had in the last picture
 	onlyTimeChanged bool              // the model is the same as in the last picture, except for its clock
-	stamp           stampBuffer       // see addGroupWithTextStamp
+	stamp           stampBuffer       // scratch space in which callers of addGroupWithTextStamp write their stamp
 
 	// The parts that draw the stage share these. Painter keeps them for as long as only the time changes.
 	layout   layout
@@ -66,7 +66,7 @@ func (b *builder) drawGroup(key string, stamp any, animated []Attr, draw func())
 	b.current = &Group{Animated: animated, stamp: stamp}
 	old := b.cache[key]
 	if old != nil {
-		b.current.Elements = make([]Element, 0, len(old.Elements)*9/8) // with room for a few more
+		b.current.Elements = make([]Element, 0, len(old.Elements)*9/8) // Leave room for a few more elements.
 	}
 	draw()
 	if len(b.current.Elements) == 0 || b.current.Key() != key {

@@ -9,7 +9,7 @@ import (
 	"glassraft/wasm/app/action"
 )
 
-// drawActionButton draws an action's button inside the current group. An empty label stands for the action's own.
+// drawActionButton draws an action's button inside the current group. If label is empty, the action's label is used.
 func drawActionButton(b *builder, parent string, m *app.Model, id action.ID, label string) {
 	a, _ := m.Dispatcher.ByID(id)
 	if label == "" {

@@ -52,7 +52,7 @@ func drawOwnLessons(b *builder, m *app.Model) {
 		key := "library.yours." + r.ID
 		b.add("library.yours.list", key, "button", "type", "button", "data-act", string(action.OpenSavedRun), "data-arg", r.ID, "data-testid", "own-lesson")
 		b.text(key, key+".name", "span", cmp.Or(r.Title, "lesson"), "class", "told")
-		b.text(key, key+".written", "span", m.Autosave.Ago(r.Written), "class", "hint")
+		b.text(key, key+".written", "span", m.Autosave.FormatAge(r.Written), "class", "hint")
 	}
 }
 

@@ -18,7 +18,7 @@ func Patch(before, after Scene) []byte {
 	}
 	kept := make([]bool, len(before))
 	var roots []string
-	var families [][]sibling // by root
+	var families [][]sibling // the groups in each root, parallel to roots
 	for i, g := range after {
 		first := &g.Elements[0]
 		was, known := old[first.Key]
@@ -87,10 +87,10 @@ func sameElement(a, b *Element) bool { return a.Key == b.Key && a.Parent == b.Pa
 
 // sibling is a group or an element among those with the same parent.
 type sibling struct {
-	newIndex int  // its index in the new picture
-	oldIndex int  // its index in the old picture, if it is kept
-	kept     bool // it is already on the page
-	moved    bool // it is kept, but must move
+	newIndex int  // the sibling's index in the new picture
+	oldIndex int  // the sibling's index in the old picture; valid only if kept is true
+	kept     bool // the sibling is already in the DOM
+	moved    bool // the sibling is kept, but must be moved
 }
 
 // markMoved marks the fewest siblings that must move to turn the old order into the new one. The
@@ -198,7 +198,7 @@ func (w *patchWriter) diffElements(was, is *Group) {
 	before, after := was.Elements, is.Elements
 	families, kept := matchElements(before, after)
 	for i, parent := range parentIndexes(before) {
-		if !kept[i] && kept[parent] { // The others are removed with their parents.
+		if !kept[i] && kept[parent] { // Remove only the topmost elements: their descendants go with them.
 			w.writeOp("r", before[i].Key)
 		}
 	}
@@ -278,7 +278,7 @@ func (w *patchWriter) diffElement(was *Element, wasAnimated []Attr, is *Element,
 
 func (w *patchWriter) diffAttributes(key string, was, is []Attr) {
 	for i, a := range is {
-		if i < len(was) && was[i] == a { // the usual case
+		if i < len(was) && was[i] == a { // fast path: the same attribute at the same position
 			continue
 		}
 		if !slices.Contains(was, a) {

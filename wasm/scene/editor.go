@@ -20,7 +20,7 @@ func drawEditor(b *builder, e *editor.Model) {
 		b.control("script.edit", "script.input", "textarea", e.Text, "data-input", editor.Field, "data-testid", "script-input",
 			"rows", strconv.Itoa(e.Lines()+1), "wrap", "off", "spellcheck", "false", "autocomplete", "off", "autocapitalize", "off",
 			"aria-label", "The script", "aria-invalid", when(e.Error != "", "true"), "aria-describedby", "script-error",
-			"data-caret", strconv.Itoa(e.SetCaret))
+			"data-caret", strconv.Itoa(e.CaretTarget))
 	})
 	b.addGroup("script.help", editorStamp(e), func() {
 		b.add(RootScript, "script.help", "div", "class", "typing")
@@ -35,7 +35,7 @@ func drawEditor(b *builder, e *editor.Model) {
 		b.text("script.help", "script.error", "p", text, "id", "script-error", "class", when(e.Error != "", "error")+when(e.Error == "", "hint"), "data-testid", "script-error")
 		// The row is drawn even without completions, so that the editor keeps its height.
 		row := b.add("script.help", "script.words", "div", "class", "words", "role", "group", "aria-label", "What you can write here")
-		for _, word := range e.Words {
+		for _, word := range e.Completions {
 			b.text(row, "script.word."+word, "button", word, "type", "button", "data-act", string(action.CompleteWord), "data-arg", word, "translate", "no", "data-testid", "script-word")
 		}
 	})
@@ -48,7 +48,7 @@ type editorState struct {
 }
 
 func editorStamp(e *editor.Model) editorState {
-	return editorState{e.Text, e.Error, strings.Join(e.Words, " "), fmt.Sprint(e.Preview), e.ErrorLine, e.SetCaret, e.Line()}
+	return editorState{e.Text, e.Error, strings.Join(e.Completions, " "), fmt.Sprint(e.Preview), e.ErrorLine, e.CaretTarget, e.Line()}
 }
 
 // drawLessonPreview shows what the reader of a lesson will see at the caret's position. While the text has an error, it

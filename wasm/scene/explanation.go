@@ -27,12 +27,12 @@ func drawHeadline(b *builder, m *app.Model) {
 			b.text(head, "headline.run", "strong", title, "data-testid", "run")
 		}
 		if m.LogView.IsOpen() {
-			b.text(head, "headline.event", "strong", cmp.Or(m.LogView.Clock(m.Session.WhyAt), "Before the logs"))
+			b.text(head, "headline.event", "strong", cmp.Or(m.LogView.Clock(m.Session.ExplainedEvent), "Before the logs"))
 		} else {
-			b.text(head, "headline.event", "strong", fmt.Sprintf("Event %d", m.Session.WhyAt)+when(m.Session.WhyAt != m.Session.Frame.Event, ", the last that matters"))
+			b.text(head, "headline.event", "strong", fmt.Sprintf("Event %d", m.Session.ExplainedEvent)+when(m.Session.ExplainedEvent != m.Session.Frame.Event, ", the last that matters"))
 		}
-		if m.Session.Why.Source != "" {
-			b.text(head, "headline.source", "span", m.Session.Why.Source)
+		if m.Session.Explanation.Source != "" {
+			b.text(head, "headline.source", "span", m.Session.Explanation.Source)
 		}
 		if m.Appearance.Presenting {
 			drawActionButton(b, head, m, action.TogglePresenting, "Leave (Esc)")
@@ -61,7 +61,7 @@ const (
 
 // explanationLength returns the number of letters that drawExplanation draws.
 func explanationLength(m *app.Model) int {
-	letters := utf8.RuneCountInString(m.Session.Why.Sentence)
+	letters := utf8.RuneCountInString(m.Session.Explanation.Sentence)
 	for _, v := range m.Session.Checks().Violations() {
 		letters += utf8.RuneCountInString(v.Reason)
 	}
@@ -73,7 +73,7 @@ func drawExplanation(b *builder, m *app.Model, parent string) {
 	for i, v := range m.Session.Checks().Violations() { // One event can violate a property more than once.
 		b.text(parent, fmt.Sprintf("%s.violation.%d", parent, i), "p", v.Property.String()+" is violated: "+v.Reason, "class", "error", "data-testid", "violation")
 	}
-	b.text(parent, parent+".sentence", "p", m.Session.Why.Sentence, "class", "sentence", "translate", when(m.LogView.IsOpen(), "no"), "data-testid", "why", "aria-live", when(!m.Session.Playing, "polite"))
+	b.text(parent, parent+".sentence", "p", m.Session.Explanation.Sentence, "class", "sentence", "translate", when(m.LogView.IsOpen(), "no"), "data-testid", "why", "aria-live", when(!m.Session.Playing, "polite"))
 }
 
 // drawWhyPanel draws the details of the current event: the changes, raft's log lines and the Ready.
@@ -82,27 +82,27 @@ func drawWhyPanel(b *builder, m *app.Model) {
 		b.add(RootWhy, "why.text", "div")
 		if m.Lessons.HasLesson() {
 			drawExplanation(b, m, "why.text")
-			source := fmt.Sprintf("event %d", m.Session.WhyAt)
-			if m.Session.Why.Source != "" {
-				source += " · " + m.Session.Why.Source
+			source := fmt.Sprintf("event %d", m.Session.ExplainedEvent)
+			if m.Session.Explanation.Source != "" {
+				source += " · " + m.Session.Explanation.Source
 			}
 			b.text("why.text", "why.source", "p", source, "class", "source")
 		}
-		if len(m.Session.Why.Changes) > 0 {
+		if len(m.Session.Explanation.Changes) > 0 {
 			drawChanges(b, m)
 		} else {
 			b.text("why.text", "why.same", "p", "No node changed.", "class", "hint")
 		}
 	})
-	if m.Session.Why.Raw != "" || len(m.Session.Why.Raft) > 0 {
-		lines := m.Session.Why.Raft
-		if m.Session.Why.Raw != "" {
-			lines = append([]string{m.Session.Why.Raw}, lines...)
+	if m.Session.Explanation.Raw != "" || len(m.Session.Explanation.Raft) > 0 {
+		lines := m.Session.Explanation.Raft
+		if m.Session.Explanation.Raw != "" {
+			lines = append([]string{m.Session.Explanation.Raw}, lines...)
 		}
 		drawCollapsible(b, "why.raw", map[bool]string{true: "The line in the log", false: "What raft says"}[m.LogView.IsOpen()], strings.Join(lines, "\n"), "raft-lines")
 	}
-	if m.Session.Why.Ready != "" {
-		drawCollapsible(b, "why.ready", "The Ready", strings.TrimSuffix(m.Session.Why.Ready, "\n"), "ready-lines")
+	if m.Session.Explanation.Ready != "" {
+		drawCollapsible(b, "why.ready", "The Ready", strings.TrimSuffix(m.Session.Explanation.Ready, "\n"), "ready-lines")
 	}
 }
 
@@ -119,7 +119,7 @@ func drawCollapsible(b *builder, key, summary, text, testID string) {
 // drawChanges lists the values that the current event changed, before and after.
 func drawChanges(b *builder, m *app.Model) {
 	const shownMax = 12
-	changes := m.Session.Why.Changes
+	changes := m.Session.Explanation.Changes
 	dl := b.add("why.text", "why.changes", "dl", "class", "changes")
 	for i, c := range changes[:min(len(changes), shownMax)] {
 		key := fmt.Sprintf("why.change.%d", i)

@@ -17,7 +17,7 @@ func TestLongExplanationsAreSmaller(t *testing.T) {
 	said, _ := find(scene.Draw(m), "headline.said")
 	require.Equal(t, "said", attr(said, "class"))
 	require.NoError(t, m.Do("crash 1"))
-	require.Greater(t, len(m.Session.Why.Sentence), 200)
+	require.Greater(t, len(m.Session.Explanation.Sentence), 200)
 	said, _ = find(scene.Draw(m), "headline.said")
 	require.Equal(t, "said long", attr(said, "class"))
 }
@@ -26,7 +26,7 @@ func TestLongExplanationsAreSmaller(t *testing.T) {
 func TestVeryLongExplanationsAreBroader(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	m.Session.Why.Sentence = strings.Repeat("A word. ", 40)
+	m.Session.Explanation.Sentence = strings.Repeat("A word. ", 40)
 	said, _ := find(scene.Draw(m), "headline.said")
 	require.Equal(t, "said long broad", attr(said, "class"))
 }

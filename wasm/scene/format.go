@@ -17,14 +17,14 @@ func when(condition bool, value string) string {
 	return ""
 }
 
-// num formats a coordinate with one decimal, which is finer than any screen.
-func num(f float64) string {
+// formatCoord formats a coordinate with one decimal, which is finer than any screen.
+func formatCoord(f float64) string {
 	var room [24]byte
-	return string(appendNum(room[:0], f))
+	return string(appendCoord(room[:0], f))
 }
 
-// appendNum avoids strconv's float formatting, because a picture needs hundreds of numbers.
-func appendNum(out []byte, f float64) []byte {
+// appendCoord avoids strconv's float formatting, because a picture needs hundreds of numbers.
+func appendCoord(out []byte, f float64) []byte {
 	tenths := int64(math.Round(f * 10))
 	if tenths < 0 {
 		out = append(out, '-')
@@ -36,8 +36,8 @@ func appendNum(out []byte, f float64) []byte {
 
 func translate(p point) string {
 	var room [48]byte
-	out := appendNum(append(room[:0], "translate("...), p.x)
-	out = appendNum(append(out, ','), p.y)
+	out := appendCoord(append(room[:0], "translate("...), p.x)
+	out = appendCoord(append(out, ','), p.y)
 	return string(append(out, ')'))
 }
 

@@ -44,7 +44,7 @@ func drawClock(b *builder, m *app.Model) {
 		at, unit string
 		fast     bool
 	}
-	s := stamp{num(float64(m.Session.Clock) / float64(core.Millisecond)), " ms", m.Session.FastForwarding()}
+	s := stamp{formatCoord(float64(m.Session.Clock) / float64(core.Millisecond)), " ms", m.Session.FastForwarding()}
 	if m.LogView.IsOpen() {
 		s.at, s.unit = m.LogView.TimeOfDay(m.Session.Frame.Event), ""
 	}

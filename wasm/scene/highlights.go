@@ -12,7 +12,7 @@ import (
 )
 
 // lessonHighlights returns what to highlight for the lesson's current text: the nodes that it names or offers as
-// answers, and the values and message types that it mentions (see player.Reading). Outside the intro, nothing is
+// answers, and the values and message types that it mentions (see player.Slide). Outside the intro, nothing is
 // highlighted during playback.
 func lessonHighlights(m *app.Model) (named []core.NodeID, about []string) {
 	if !m.Lessons.HasLesson() || m.Lessons.Playback().Active() && !m.Intro.IsOpen() {
@@ -20,10 +20,10 @@ func lessonHighlights(m *app.Model) (named []core.NodeID, about []string) {
 	}
 	l := m.Lessons.Player().Slide()
 	if !m.Intro.IsOpen() {
-		return l.Named, l.About
+		return l.HighlightedNodes, l.Subjects
 	}
 	if m.Intro.Turn() != intro.TurnPredict {
-		return l.Named, nil
+		return l.HighlightedNodes, nil
 	}
 	for i := range m.Session.Frame.Nodes {
 		if n := &m.Session.Frame.Nodes[i]; slices.ContainsFunc(l.Choices, func(c player.Choice) bool { return c.Text == n.Name }) {

@@ -186,7 +186,7 @@ func drawStateMachine(b *builder, m *app.Model, n *view.Node) {
 	}
 	list := b.add("inspect", "machine", "dl", "class", "facts")
 	for i, p := range n.Values {
-		key := fmt.Sprintf("machine.%d", i) // not p.Key, which could equal the key of another element
+		key := fmt.Sprintf("machine.%d", i) // Use the index, because p.Key could collide with the key of another element.
 		b.text(list, key, "dt", p.Key)
 		before, had := was[p.Key]
 		switch {

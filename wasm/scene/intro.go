@@ -25,7 +25,7 @@ func drawIntroControls(b *builder, m *app.Model, head string) {
 	if m.Intro.Turn() == intro.TurnLeave {
 		return
 	}
-	if m.Intro.ContinuesByItself() || m.Intro.Turn() == intro.TurnCrash && !m.Appearance.ReducedMotion {
+	if m.Intro.AdvancesAutomatically() || m.Intro.Turn() == intro.TurnCrash && !m.Appearance.ReducedMotion {
 		drawPlayButton(b, m, head, "minute-play")
 	}
 	drawActionButton(b, head, m, action.LeaveIntro, "Skip")
@@ -60,7 +60,7 @@ func storedValue(m *app.Model, n *view.Node) (text string, applied bool) {
 	}
 	for _, e := range slices.Backward(n.Log.Entries) {
 		if e.Kind == view.KindRequest {
-			return e.Label, max(n.Applied, n.Saved.Commit) >= e.ID.Index // a node that is down has only its disk
+			return e.Label, max(n.Applied, n.Saved.Commit) >= e.ID.Index // If the node is down, use the commit index on its disk.
 		}
 	}
 	return "", false
@@ -93,7 +93,7 @@ func drawIntroClient(b *builder, m *app.Model) {
 	b.addGroup("client."+class, [2]any{says, at}, func() {
 		key := b.add(RootOverlay, "client."+class, "svg:g", "class", "speech "+class, "transform", translate(half))
 		wide := 16 + 8*float64(len(says))
-		b.add(key, key+".ground", "svg:rect", "x", num(-wide/2), "y", "-11", "width", num(wide), "height", "22", "rx", "5")
+		b.add(key, key+".ground", "svg:rect", "x", formatCoord(-wide/2), "y", "-11", "width", formatCoord(wide), "height", "22", "rx", "5")
 		b.text(key, key+".text", "svg:text", says, "y", "5")
 	})
 }

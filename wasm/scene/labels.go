@@ -32,7 +32,7 @@ const (
 	labelBelowY      = labelOffset + 6
 )
 
-// labelOffsets has the text anchor of a label on each side, relative to the centre of its message.
+// labelOffsets holds the text anchor of a label on each side, relative to the centre of its message.
 var labelOffsets = [...]struct {
 	x, y   float64
 	anchor string
@@ -55,7 +55,7 @@ var labelFallbacks = [...][]labelSide{
 func (l layout) preferredLabelSide(v *view.Message) labelSide {
 	start, end := l.pointOnLink(v.From, v.To, v.ID.Copy, 0), l.pointOnLink(v.From, v.To, v.ID.Copy, 1)
 	dx, dy := end.x-start.x, end.y-start.y
-	if math.Abs(dx) > 1.6*math.Abs(dy) { // so flat that a label at the side would cover the link
+	if math.Abs(dx) > 1.6*math.Abs(dy) { // The link is nearly horizontal, so a label at the side would cover it.
 		if dx > 0 {
 			return labelBelow
 		}

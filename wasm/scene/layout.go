@@ -10,14 +10,14 @@ import (
 
 type point struct{ x, y float64 }
 
-// layout has the positions and sizes of the nodes, in CSS pixels.
+// layout holds the positions and sizes of the nodes, in CSS pixels.
 type layout struct {
 	nodeCount         int
 	size              stage.Size
-	radius            float64 // of a node
-	outerRadius       float64 // of a node with its timer
+	radius            float64 // the radius of a node
+	outerRadius       float64 // the radius of a node including its timer
 	nodes             []point
-	highlightedNodes  []core.NodeID // see lessonHighlights
+	highlightedNodes  []core.NodeID // the nodes that the lesson's text is about; see lessonHighlights
 	highlightedTopics []string
 }
 

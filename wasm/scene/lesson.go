@@ -28,11 +28,11 @@ func drawLesson(b *builder, m *app.Model) {
 		turn     intro.Turn
 		playing  bool
 		playback bool
-		event    int // of the user's own branch
+		event    int // the explained event while the user is on their own branch; otherwise 0
 	}
 	now := stamp{p.ID(), p.Version(), isEnabled(m, action.LessonNext), isEnabled(m, action.LessonBack), m.Appearance.Presenting, m.Intro.Turn(), (m.Intro.IsOpen() || p.LeftScript()) && m.Session.Playing, m.Lessons.Playback().Active(), 0}
 	if p.LeftScript() {
-		now.event = m.Session.WhyAt
+		now.event = m.Session.ExplainedEvent
 	}
 	b.addGroup("lesson.text", now, func() {
 		l := p.Slide()
@@ -106,19 +106,19 @@ var lessonLabels = map[action.ID]string{
 // drawLessonText draws the text or the question of the current step. Long ones get a class for smaller type, so that
 // they fit.
 func drawLessonText(b *builder, m *app.Model, l player.Slide) {
-	if l.Exercise != "" && !slices.Contains(l.Paragraphs, l.Exercise) && (l.Left || l.Step <= 1) {
+	if l.Exercise != "" && !slices.Contains(l.Paragraphs, l.Exercise) && (l.LeftScript || l.Step <= 1) {
 		l.Paragraphs, l.Question, l.Prediction = []string{l.Exercise}, "", nil // The user has gone back to do the task.
 	}
-	if l.Left && l.Question != "" { // The answers are about the lesson's run, not about the user's own.
+	if l.LeftScript && l.Question != "" { // Hide the question: it is about the lesson's run, not the user's branch.
 		letters := explanationLength(m)
 		body := b.add("lesson.text", "lesson.said", "div", "class", "said"+when(letters > headlineLengthLong, " long"))
 		drawExplanation(b, m, body)
 		drawOwnBranchHint(b, body)
 		return
 	}
-	letters := utf8.RuneCountInString(strings.Join(l.Paragraphs, strings.Repeat(" ", 40))) // A paragraph's last line is half empty.
+	letters := utf8.RuneCountInString(strings.Join(l.Paragraphs, strings.Repeat(" ", 40))) // Count 40 letters for each paragraph break.
 	longAbove, longerAbove := 180, 290                                                     // how many letters fit in the normal type size, and in the smaller one
-	if l.Prediction != nil || l.Left {                                                     // The previous answer or the hint takes up a line.
+	if l.Prediction != nil || l.LeftScript {                                               // The previous answer or the hint takes up a line.
 		longAbove, longerAbove = 100, 190
 	}
 	if m.Appearance.Presenting { // Presented text is larger.
@@ -136,10 +136,10 @@ func drawLessonText(b *builder, m *app.Model, l player.Slide) {
 	if l.Question != "" {
 		drawQuestion(b, m, body, l)
 	}
-	if len(l.Paragraphs) == 0 && l.Question == "" && !l.Left {
+	if len(l.Paragraphs) == 0 && l.Question == "" && !l.LeftScript {
 		b.text(body, "lesson.silent", "p", "This step has no text. Press Continue.", "class", "hint")
 	}
-	if l.Left {
+	if l.LeftScript {
 		drawOwnBranchHint(b, body)
 	}
 	for i, text := range l.Errors {

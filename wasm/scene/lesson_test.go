@@ -49,7 +49,7 @@ func TestAWhatIfTakesThePlaceOfTheQuestion(t *testing.T) {
 	require.NotEmpty(t, m.Lessons.Player().Slide().Question)
 	require.NoError(t, m.Do("crash 2"))
 	said := words(m, "lesson.")
-	require.Contains(t, said, m.Session.Why.Sentence)
+	require.Contains(t, said, m.Session.Explanation.Sentence)
 	require.Contains(t, said, "You left the lesson here")
 	require.NotContains(t, said, m.Lessons.Player().Slide().Question)
 	require.NoError(t, m.Update(app.Act{ID: "script-return"}))

@@ -26,7 +26,7 @@ func drawLogTable(b *builder, m *app.Model) {
 	for number := first; number <= last; number++ {
 		visible = append(visible, table.Column(number))
 	}
-	b.setRoot(RootLogs, "class", "log"+when(columns.Tight, " tight")+when(columns.Narrow, " narrow")+when(columns.Stateless, " stateless")+when(len(m.Session.Frame.Nodes) > compactRowsAbove, " many"))
+	b.setRoot(RootLogs, "class", "log"+when(columns.Tight, " tight")+when(columns.Narrow, " narrow")+when(columns.HideStateMachine, " stateless")+when(len(m.Session.Frame.Nodes) > compactRowsAbove, " many"))
 	step := core.Index(1) // the distance between two numbered columns
 	if columns.Narrow && visible[len(visible)-1].Last >= 1000 {
 		step = 2
@@ -55,11 +55,11 @@ func drawLogTable(b *builder, m *app.Model) {
 func drawColumnHeader(b *builder, m *app.Model, c panels.Column, step core.Index) {
 	key := fmt.Sprintf("log.index.%d", c.Last)
 	number, about := when(c.Last%step == 0, fmt.Sprint(c.Last)), fmt.Sprintf("index %d on every node", c.Last)
-	if c.Folds() {
+	if c.IsFolded() {
 		number = fmt.Sprintf("%d–%d", c.First, c.Last)
 		about = "indexes " + number + ", in snapshots only"
 	}
-	head := b.add("log.indexes", key, "th", "scope", "col", "class", "index"+when(c.Folds(), " fold")+when(c.First <= m.Panels.Selection.Index && m.Panels.Selection.Index <= c.Last, " selected"), "data-index", number)
+	head := b.add("log.indexes", key, "th", "scope", "col", "class", "index"+when(c.IsFolded(), " fold")+when(c.First <= m.Panels.Selection.Index && m.Panels.Selection.Index <= c.Last, " selected"), "data-index", number)
 	b.text(head, key+".button", "button", number, "type", "button",
 		"data-act", string(action.SelectEntry), "data-arg", fmt.Sprint(c.Last), "data-testid", key, "aria-label", about)
 }
@@ -95,7 +95,7 @@ type cellState struct {
 	state             string
 	onDisk, conflicts bool
 	selected          bool
-	highlighted       bool // see highlightsOn
+	highlighted       bool // the lesson's text refers to this entry; see highlightsOn
 }
 
 // drawLogRow draws a node's row of the log table: its name, its entries in the visible columns, and its state machine.
@@ -111,13 +111,13 @@ func drawLogRow(b *builder, m *app.Model, n, leader *view.Node, visible []panels
 	for compacted < len(visible) && visible[compacted].First <= n.Log.Compacted.Index {
 		compacted++
 	}
-	folded := compacted > 0 && visible[0].Folds()
+	folded := compacted > 0 && visible[0].IsFolded()
 	for _, c := range visible {
 		b.stamp.addNumbers(uint64(c.Last))
 	}
 	b.stamp.addNumbers(uint64(compacted), uint64(n.Log.Compacted.Index), uint64(n.Log.Snapshot.ID.Index), uint64(n.Log.Snapshot.ID.Term))
 	before, _ := m.Session.Before.Node(n.ID)
-	discards := before != nil && before.Log.Compacted.Index < n.Log.Compacted.Index // in this event
+	discards := before != nil && before.Log.Compacted.Index < n.Log.Compacted.Index // the current event compacted the log
 	b.stamp.addBools(n.Up, n.Role == "leader", narrow, folded, discards)
 	firstConflict := core.Index(math.MaxUint64)
 	highlighted, _ := b.layout.highlightsOn(n)
@@ -132,7 +132,7 @@ func drawLogRow(b *builder, m *app.Model, n, leader *view.Node, visible []panels
 		}
 		c := cellState{id: e.ID, label: e.Label, text: e.Text, state: entryState(n, e), onDisk: e.OnDisk, conflicts: i >= firstConflict, selected: m.Panels.Selection.Index == i, highlighted: highlighted == i}
 		if narrow && len(m.Session.Frame.Nodes) > compactRowsAbove {
-			c.label = "" // only terms, as in Figure 7 of the Raft paper
+			c.label = "" // Show only terms, as in Figure 7 of the Raft paper
 		}
 		cells = append(cells, c)
 		b.stamp.addNumbers(uint64(c.id.Index), uint64(c.id.Term), uint64(len(c.text)), uint64(len(c.label)))
@@ -205,7 +205,7 @@ func drawLogCell(b *builder, row, key string, c cellState, narrow bool) {
 	if i := strings.IndexAny(c.label, "=+"); i > 0 { // x=5, or cart+tea for an append
 		name, value = c.label[:i+1], c.label[i+1:]
 	}
-	const narrowMax = 3 // letters
+	const narrowMax = 3 // the most letters that fit into a narrow cell
 	if narrow && utf8.RuneCountInString(c.label) <= narrowMax {
 		value = c.label
 	}
@@ -245,7 +245,7 @@ func valuesText(n *view.Node, tight bool) string {
 		if i > 0 {
 			text.WriteString("\n")
 		}
-		const tightMax = 7 // letters of key and value
+		const tightMax = 7 // the longest key and value, in letters, that share a line
 		text.WriteString(p.Key + "=" + when(tight && len(p.Key)+len(p.Value) > tightMax, "\n") + p.Value)
 	}
 	return text.String()

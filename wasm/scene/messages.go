@@ -11,15 +11,15 @@ import (
 	"glassraft/wasm/app/action"
 )
 
-// messagesDrawnMax limits the messages that are drawn. Viewers cannot tell more apart, and more would not fit into an
-// animation frame.
+// messagesDrawnMax limits the messages that are drawn. Viewers cannot tell more apart, and drawing more would take longer than
+// an animation frame.
 const messagesDrawnMax = 300
 
 // If more than labelledMax messages are in flight, none has a label. Heartbeats do not count and have no labels,
 // because there are many and they are all alike.
 const (
 	labelledMax       = 6
-	labelledNarrowMax = 2 // on a narrow stage
+	labelledNarrowMax = 2 // replaces labelledMax on a stage that is narrower than narrowWidth
 	narrowWidth       = 480
 )
 
@@ -123,7 +123,7 @@ func drawMessage(b *builder, m *app.Model, l layout, v *view.Message, side label
 	s := messageState{
 		from: v.From, to: v.To, term: v.Term, kind: messageShape(v), raw: v.Raw, label: v.Label, entries: v.Entries, labelled: labelled,
 		response: v.Response, reject: v.Reject, held: v.Held, selected: m.Panels.Selection.Message == v.ID && state == "",
-		state: state, side: side, faint: m.Lessons.Playback().Unimportant(v.ID), small: l.radius < tightRadius, highlighted: slices.Contains(l.highlightedTopics, v.Type),
+		state: state, side: side, faint: m.Lessons.Playback().Unimportant(v.ID), small: l.radius < smallTypeRadius, highlighted: slices.Contains(l.highlightedTopics, v.Type),
 	}
 	key := "msg." + v.Name
 	addAnimatedGroup(b, key, s, []Attr{{"transform", translate(l.messagePosition(m, v, m.Session.Clock))}}, func() {
@@ -139,7 +139,7 @@ func drawMessage(b *builder, m *app.Model, l layout, v *view.Message, side label
 		b.add(key, key+".hit", "svg:circle", "r", "16", "class", "hit")
 		drawMessageShape(b, key, s)
 		at := labelOffsets[s.side] // The class quiet hides a label until its message is hovered or focused.
-		b.text(key, key+".label", "svg:text", s.label, "x", num(at.x), "y", num(at.y), "text-anchor", at.anchor, "class", "label"+when(!labelled, " quiet"))
+		b.text(key, key+".label", "svg:text", s.label, "x", formatCoord(at.x), "y", formatCoord(at.y), "text-anchor", at.anchor, "class", "label"+when(!labelled, " quiet"))
 	})
 }
 
@@ -151,7 +151,7 @@ func drawMessageShape(b *builder, key string, s messageState) {
 		k = 0.75
 	}
 	box := func(name, class string, wide, high, round float64) {
-		b.add(key, key+name, "svg:rect", "x", num(-wide/2*k), "y", num(-high/2*k), "width", num(wide*k), "height", num(high*k), "rx", num(round*k), "class", class)
+		b.add(key, key+name, "svg:rect", "x", formatCoord(-wide/2*k), "y", formatCoord(-high/2*k), "width", formatCoord(wide*k), "height", formatCoord(high*k), "rx", formatCoord(round*k), "class", class)
 	}
 	switch s.kind {
 	case "append":
@@ -161,10 +161,10 @@ func drawMessageShape(b *builder, key string, s messageState) {
 		box(".box", "outer", 28, 20, 3)
 		box(".inside", "inner", 16, 10, 1)
 	case "ballot":
-		r := num(10 * k)
+		r := formatCoord(10 * k)
 		b.add(key, key+".box", "svg:polygon", "points", "0,-"+r+" "+r+",0 0,"+r+" -"+r+",0", "class", "outer")
 	default:
-		b.add(key, key+".dot", "svg:circle", "r", num(6*k), "class", "outer")
+		b.add(key, key+".dot", "svg:circle", "r", formatCoord(6*k), "class", "outer")
 	}
 }
 
@@ -173,7 +173,7 @@ func drawMessageShape(b *builder, key string, s messageState) {
 func entriesPath(entries int, k float64) string {
 	path := ""
 	for i := range min(max(entries, 1), 3) {
-		path += "M" + num(float64(6*i-8)*k) + "," + num(-4*k) + "h" + num(4.5*k) + "v" + num(8*k) + "h" + num(-4.5*k) + "z"
+		path += "M" + formatCoord(float64(6*i-8)*k) + "," + formatCoord(-4*k) + "h" + formatCoord(4.5*k) + "v" + formatCoord(8*k) + "h" + formatCoord(-4.5*k) + "z"
 	}
 	return path
 }

@@ -35,10 +35,10 @@ func drawNextEvents(b *builder, m *app.Model) {
 				"data-in-view", when(i == chosen && !m.Session.Playing, moment+event),
 				"data-act", string(action.ChooseEvent), "data-arg", event, "data-testid", "choice",
 				"title", when(c.Auto, "happens next unless you choose something else"))
-			if c.Who != "" {
-				b.text(key, "who."+key, "span", c.Who, "class", "who")
+			if c.Participants != "" {
+				b.text(key, "who."+key, "span", c.Participants, "class", "who")
 			}
-			b.text(key, "what."+key, "span", c.What+when(c.Done && c.Group != session.GroupBefore, " · happened here before"), "class", "what")
+			b.text(key, "what."+key, "span", c.Description+when(c.Done && c.Group != session.GroupBefore, " · happened here before"), "class", "what")
 			if !c.Fault {
 				b.text(key, "wait."+key, "span", waitText(c.Wait), "class", "wait")
 			}

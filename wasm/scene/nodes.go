@@ -44,9 +44,9 @@ type nodeState struct {
 	writes                      int
 	selected, highlighted       bool
 	termHighlighted             bool
-	value                       string // see storedValue
+	value                       string // the last value in the node's log, which the introduction shows
 	applied                     bool   // the value is applied
-	notesAbove                  bool   // its notes are above it
+	notesAbove                  bool   // the notes are drawn above the node
 }
 
 func drawNode(b *builder, m *app.Model, l layout, n *view.Node) {
@@ -87,14 +87,14 @@ func drawNode(b *builder, m *app.Model, l layout, n *view.Node) {
 			"role", "button", "tabindex", "0", "aria-pressed", strconv.FormatBool(s.selected),
 			"aria-label", s.label, "data-act", string(action.SelectNode), "data-arg", strconv.FormatUint(uint64(n.ID), 10),
 			"data-drag", "node", "data-testid", key)
-		b.add(key, key+".ground", "svg:circle", "r", num(l.outerRadius), "class", "ground")
-		b.add(key, key+".track", "svg:circle", "r", num(l.timerRadius()), "class", "track")
-		b.add(key, key+".body", "svg:circle", "r", num(r), "class", "body")
+		b.add(key, key+".ground", "svg:circle", "r", formatCoord(l.outerRadius), "class", "ground")
+		b.add(key, key+".track", "svg:circle", "r", formatCoord(l.timerRadius()), "class", "track")
+		b.add(key, key+".body", "svg:circle", "r", formatCoord(r), "class", "body")
 		if len(n.Membership.Outgoing) > 0 {
-			b.add(key, key+".joint", "svg:circle", "r", num(r-4), "class", "inner")
+			b.add(key, key+".joint", "svg:circle", "r", formatCoord(r-4), "class", "inner")
 		}
 		if s.highlighted {
-			b.add(key, key+".halo", "svg:circle", "r", num(l.outerRadius+4), "class", "halo")
+			b.add(key, key+".halo", "svg:circle", "r", formatCoord(l.outerRadius+4), "class", "halo")
 		}
 		drawNodeText(b, key, s)
 		drawVotes(b, key, s)
@@ -111,18 +111,18 @@ func drawNodeText(b *builder, key string, s nodeState) {
 		return
 	}
 	// Each part ends with a space, which keeps the words apart when the text is read without its layout.
-	k := min(r/tightRadius, 1) // a smaller node has its lines closer together
-	b.text(key, key+".name", "svg:text", s.name+" ", "y", num(-6*k), "class", "name")
-	b.text(key, key+".role", "svg:text", s.role+" ", "y", num(10*k), "class", "role")
+	k := min(r/smallTypeRadius, 1) // a smaller node has its lines closer together
+	b.text(key, key+".name", "svg:text", s.name+" ", "y", formatCoord(-6*k), "class", "name")
+	b.text(key, key+".role", "svg:text", s.role+" ", "y", formatCoord(10*k), "class", "role")
 	if s.value != "" {
 		drawStoredValue(b, key, s, 28*k)
 		return
 	}
-	b.text(key, key+".term", "svg:text", s.term+" ", "y", num(24*k), "class", "term"+when(s.termHighlighted, " named"))
+	b.text(key, key+".term", "svg:text", s.term+" ", "y", formatCoord(24*k), "class", "term"+when(s.termHighlighted, " named"))
 	note, detail := s.noteBaselines()
-	b.text(key, key+".note", "svg:text", s.note+" ", "y", num(note), "class", "note")
+	b.text(key, key+".note", "svg:text", s.note+" ", "y", formatCoord(note), "class", "note")
 	if s.detail != "" {
-		b.text(key, key+".detail", "svg:text", s.detail, "y", num(detail), "class", "note detail")
+		b.text(key, key+".detail", "svg:text", s.detail, "y", formatCoord(detail), "class", "note detail")
 	}
 	drawWriteBars(b, key, key+".write", r, s.writes)
 }
@@ -130,9 +130,9 @@ func drawNodeText(b *builder, key string, s nodeState) {
 // drawStoredValue draws the value that a node stores. Its outline is dashed until the value is applied.
 func drawStoredValue(b *builder, key string, s nodeState, y float64) {
 	const width, height = 46, 18
-	b.add(key, key+".held", "svg:rect", "x", num(-width/2), "y", num(y-13), "width", num(width), "height", num(height), "rx", "5",
+	b.add(key, key+".held", "svg:rect", "x", formatCoord(-width/2), "y", formatCoord(y-13), "width", formatCoord(width), "height", formatCoord(height), "rx", "5",
 		"class", "held"+when(!s.applied, " planned"))
-	b.text(key, key+".value", "svg:text", s.value, "y", num(y), "class", "value")
+	b.text(key, key+".value", "svg:text", s.value, "y", formatCoord(y), "class", "value")
 }
 
 // noteBaselines returns the y coordinates of the two lines of notes next to a node. They are outside the timer's ring,
@@ -178,7 +178,7 @@ func drawSmallNodeText(b *builder, key string, s nodeState) {
 func drawWriteBars(b *builder, parent, prefix string, radius float64, writes int) {
 	for i := range min(writes, 4) {
 		b.add(parent, fmt.Sprintf("%s.%d", prefix, i), "svg:rect",
-			"x", num(radius+12), "y", num(-14+float64(i)*9), "width", "13", "height", "6.5", "rx", "1.5", "class", "write")
+			"x", formatCoord(radius+12), "y", formatCoord(-14+float64(i)*9), "width", "13", "height", "6.5", "rx", "1.5", "class", "write")
 	}
 }
 
@@ -198,7 +198,7 @@ func drawVotes(b *builder, key string, s nodeState) {
 		angle := (float64(i) - float64(s.voteCount-1)/2) * min(0.34, 2.4/float64(s.voteCount))
 		r := stage.OuterRadius(s.radius) + 6
 		x, y := r*math.Sin(angle), -r*math.Cos(angle)
-		b.add(key, fmt.Sprintf("%s.vote.%d", key, i), "svg:circle", "cx", num(x), "cy", num(y), "r", "4.5", "class", class)
+		b.add(key, fmt.Sprintf("%s.vote.%d", key, i), "svg:circle", "cx", formatCoord(x), "cy", formatCoord(y), "r", "4.5", "class", class)
 	}
 }
 
@@ -218,7 +218,7 @@ func drawTimer(b *builder, m *app.Model, l layout, n *view.Node, longest core.Ti
 	}
 	dash := []Attr{{"stroke-dasharray", strconv.FormatFloat(left, 'f', 4, 64) + " 1"}}
 	addAnimatedGroup(b, key, stamp{at, r, n.Term, n.Timer.Election}, dash, func() {
-		b.add(RootNodes, key, "svg:circle", "r", num(r), "pathLength", "1", "class", "timer "+termClass(n.Term)+when(!n.Timer.Election, " beat"),
+		b.add(RootNodes, key, "svg:circle", "r", formatCoord(r), "pathLength", "1", "class", "timer "+termClass(n.Term)+when(!n.Timer.Election, " beat"),
 			"transform", translate(at)+" rotate(-90)", "data-testid", key)
 	})
 }
@@ -233,7 +233,7 @@ func longestTimeout(f *view.Frame) (longest core.Time) {
 	return longest
 }
 
-// timerLeft returns the remaining part of a node's timer, from 0 to 1. All election timeouts have the same scale, so
+// timerLeft returns the remaining fraction of a node's timer. All election timeouts have the same scale, so
 // that the shortest arc runs out first.
 func timerLeft(n *view.Node, at, longest core.Time) float64 {
 	if n.Timer == nil || n.Timer.Total <= 0 {
@@ -302,7 +302,7 @@ func nodeDetail(m *app.Model, n *view.Node) string {
 		return ""
 	case n.Campaign != nil && len(n.Campaign.Refused) > 0: // On the first line, this would cover the next node.
 		return fmt.Sprintf("%d refused", len(n.Campaign.Refused))
-	case n.Standing != view.StandingVoter && n.Standing != "": // "" is unknown
+	case n.Standing != view.StandingVoter && n.Standing != "": // An empty Standing means that it is unknown.
 		return n.Standing
 	case len(n.Membership.Outgoing) > 0:
 		return "joint configuration"

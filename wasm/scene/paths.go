@@ -34,13 +34,15 @@ func drawPaths(b *builder, parent, prefix string, all pathSet) {
 
 func writeLine(d *strings.Builder, x1, y1, x2, y2 float64) {
 	var room [64]byte
-	out := appendNum(append(room[:0], 'M'), x1)
-	out = appendNum(append(out, ' '), y1)
-	out = appendNum(append(out, 'L'), x2)
-	d.Write(appendNum(append(out, ' '), y2))
+	out := appendCoord(append(room[:0], 'M'), x1)
+	out = appendCoord(append(out, ' '), y1)
+	out = appendCoord(append(out, 'L'), x2)
+	d.Write(appendCoord(append(out, ' '), y2))
 }
 
-func writeDot(d *strings.Builder, x, y float64) { d.WriteString("M" + num(x) + " " + num(y) + "h0") }
+func writeDot(d *strings.Builder, x, y float64) {
+	d.WriteString("M" + formatCoord(x) + " " + formatCoord(y) + "h0")
+}
 
 func writeCross(d *strings.Builder, x, y float64) {
 	writeLine(d, x-3, y-3, x+3, y+3)

@@ -16,7 +16,7 @@ func drawReport(b *builder, m *app.Model) {
 	}
 	b.addGroup("report.all", [3]int{m.Session.Generation, m.LogView.Cluster(), m.LogView.Passage}, func() {
 		b.add(RootReport, "report.all", "div")
-		bar := b.add("report.all", "report.bar", "div", "class", "bar", "data-in-view", fmt.Sprint(m.Session.Generation)) // A new report begins at its top.
+		bar := b.add("report.all", "report.bar", "div", "class", "bar", "data-in-view", fmt.Sprint(m.Session.Generation)) // Scroll to the top when another report opens.
 		for _, id := range []action.ID{action.CopyReport, action.CopyAnonymousReport, action.CloseLogs} {
 			drawActionButton(b, bar, m, id, "")
 		}
@@ -34,7 +34,7 @@ func drawReport(b *builder, m *app.Model) {
 	})
 }
 
-// passageClasses has the CSS class of each kind of passage in a report.
+// passageClasses holds the CSS class of each kind of passage in a report.
 var passageClasses = [...]string{
 	recording.Summary: "sentence", recording.Section: "section", recording.Incident: "incident",
 	recording.Sentence: "claim", recording.Point: "claim point", recording.Note: "hint",

@@ -39,7 +39,7 @@ func drawSavedRun(b *builder, m *app.Model, r autosave.Summary) {
 	if title == "" {
 		title = "run"
 	}
-	about := fmt.Sprintf("event %d of %d, %s", r.Event, r.Total, m.Autosave.Ago(r.Written))
+	about := fmt.Sprintf("event %d of %d, %s", r.Event, r.Total, m.Autosave.FormatAge(r.Written))
 	switch {
 	case r.Current:
 		about += ", this run"

@@ -27,12 +27,12 @@ func (g *Group) Key() string { return g.Elements[0].Key }
 // Element is one element of the page. Its key is unique and never changes.
 type Element struct {
 	Key    string
-	Parent string // a key, or a root of index.html
-	Tag    string // "svg:circle" for an SVG element
+	Parent string // the key of the parent element, or a Root constant
+	Tag    string // the tag name, with the prefix "svg:" for SVG elements
 	Attrs  []Attr // in the order in which they were added; names are unique
-	Text   string // only for an element without children
-	Value  string // of a control that the user can change; see HasValue
-	// HasValue reports whether Value applies: it may be empty.
+	Text   string // the text content; only for an element without children
+	Value  string // the value of a form control; see HasValue
+	// HasValue is true if the element is a form control, whose Value is written even if it is empty.
 	HasValue bool
 }
 
@@ -93,7 +93,7 @@ const (
 	RootForm           = "dialog.form"
 )
 
-// withAnimated returns the group with other animated attributes. A copy shares the elements.
+// withAnimated returns g if it has these animated attributes, and otherwise a copy that has them and shares g's elements.
 func (g *Group) withAnimated(animated []Attr) *Group {
 	if slices.Equal(g.Animated, animated) {
 		return g

@@ -25,7 +25,7 @@ type DrawError struct {
 }
 
 const (
-	partPage  = "page"  // nothing could be drawn
+	partPage  = "page"  // the whole page could not be drawn
 	partPatch = "patch" // the page refused an operation of a patch
 )
 
@@ -82,7 +82,7 @@ type Painter struct {
 	model    *app.Model
 	revision int // the model's revision in the last picture
 
-	cache      map[string]*Group // by key
+	cache      map[string]*Group // the groups of the last picture, by key
 	scene      Scene             // the last picture
 	partStarts []int             // the index in scene at which each part begins, and the end of the last one
 	layout     layout
@@ -90,7 +90,7 @@ type Painter struct {
 
 	// If recoverPanics is set, a part whose draw function panics keeps its last picture. Otherwise Draw panics.
 	recoverPanics bool
-	panics        [len(parts)]*transaction.Panic // by part; nil if it was drawn
+	panics        [len(parts)]*transaction.Panic // the panic from drawing each part; nil if the part was drawn
 }
 
 // Draw draws the whole page. It reuses what has not changed since the last picture.
@@ -111,7 +111,7 @@ func (p *Painter) Draw(m *app.Model) Scene {
 		switch {
 		case b.onlyTimeChanged && !part.flags.has(animated):
 			b.reuse(b.previous...)
-		case part.flags.has(hiddenInIntro) && m.Intro.IsOpen(): // The part has no groups.
+		case part.flags.has(hiddenInIntro) && m.Intro.IsOpen(): // Draw nothing for this part.
 		default:
 			p.drawPart(b, i, m)
 		}

@@ -130,7 +130,7 @@ func TestSiblingsWithTheSameKey(t *testing.T) {
 	m, s := page(t, 3), newScreened(t)
 	m.Panels.Tab = panels.TabScript
 	for _, words := range [][]string{{"a", "b"}, {"a", "b", "a", "a"}, {"a", "a", "b"}, {"b"}, {"a", "a"}, nil} {
-		m.Editor.Buffer = editor.Buffer{Open: true, Text: "expect ", Words: words}
+		m.Editor.Buffer = editor.Buffer{Open: true, Text: "expect ", Completions: words}
 		m.Session.Revision++
 		require.Empty(t, s.Show(m))
 		s.requireShows(t, m)

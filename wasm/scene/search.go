@@ -17,7 +17,7 @@ func drawSearchProgress(b *builder, m *app.Model) {
 		return
 	case search.Searching:
 		text, fraction = "Searching for a run in which this holds: "+s.Condition, fmt.Sprintf("%.3f", s.Fraction())
-	case search.Shortening:
+	case search.Shrinking:
 		text = fmt.Sprintf("Run %d does it. Leaving out everything that is not necessary …", s.Run)
 	case search.Simplifying:
 		text = "Leaving out everything that is not necessary for this event …"

@@ -14,13 +14,13 @@ import (
 	"glassraft/wasm/english"
 )
 
-// tightRadius is the radius below which a node has smaller type.
-const tightRadius = 34
+// smallTypeRadius is the radius below which a node has smaller type.
+const smallTypeRadius = 34
 
 // drawStage draws the static parts of the stage: the links between the nodes, and the summary of the cluster.
 func drawStage(b *builder, m *app.Model) {
 	l := b.layout
-	b.setRoot(RootStage, "viewBox", viewBox(m, l), "class", "stage"+when(l.radius < stage.RadiusForLabels, " crowded")+when(l.radius < tightRadius, " tight"))
+	b.setRoot(RootStage, "viewBox", viewBox(m, l), "class", "stage"+when(l.radius < stage.RadiusForLabels, " crowded")+when(l.radius < smallTypeRadius, " tight"))
 	if summary := clusterSummary(m.Session.Frame); summary != "" {
 		b.addGroup("cluster.summary", summary, func() {
 			b.text(RootCluster, "cluster.summary", "span", summary, "data-testid", "cluster-summary")
@@ -56,8 +56,8 @@ func drawStageOverlay(b *builder, m *app.Model) {
 		}
 		b.addGroup("cutting", stamp{*line, l.size}, func() {
 			b.add(RootOverlay, "cutting", "svg:line", "class", "cutting",
-				"x1", num(line[0].X*l.size.Width), "y1", num(line[0].Y*l.size.Height),
-				"x2", num(line[1].X*l.size.Width), "y2", num(line[1].Y*l.size.Height))
+				"x1", formatCoord(line[0].X*l.size.Width), "y1", formatCoord(line[0].Y*l.size.Height),
+				"x2", formatCoord(line[1].X*l.size.Width), "y2", formatCoord(line[1].Y*l.size.Height))
 		})
 	}
 }
@@ -67,7 +67,7 @@ func drawStageOverlay(b *builder, m *app.Model) {
 func viewBox(m *app.Model, l layout) string {
 	z := max(m.Stage.Zoom.Factor, 1)
 	w, h := l.size.Width/z, l.size.Height/z
-	return num(m.Stage.Zoom.X*l.size.Width) + " " + num(m.Stage.Zoom.Y*l.size.Height) + " " + num(w) + " " + num(h)
+	return formatCoord(m.Stage.Zoom.X*l.size.Width) + " " + formatCoord(m.Stage.Zoom.Y*l.size.Height) + " " + formatCoord(w) + " " + formatCoord(h)
 }
 
 // clusterSummary describes the cluster's membership, and how many links are cut.
@@ -143,7 +143,7 @@ func drawLink(b *builder, m *app.Model, l layout, from, to *view.Node) {
 	case back.Cut:
 		class, tooltip = "link half", fmt.Sprintf("%s cannot reach %s", to.Name, from.Name)
 	case there.Text != "" || back.Text != "":
-		class, tooltip = "link lossy", fmt.Sprintf("%s to %s: %s; back: %s", from.Name, to.Name, orAsUsual(there.Text), orAsUsual(back.Text))
+		class, tooltip = "link lossy", fmt.Sprintf("%s to %s: %s; back: %s", from.Name, to.Name, linkTextOrDefault(there.Text), linkTextOrDefault(back.Text))
 		if (there.Text == "" || there.Latency != "") && (back.Text == "" || back.Latency != "") {
 			class = "link paced"
 		}
@@ -153,7 +153,7 @@ func drawLink(b *builder, m *app.Model, l layout, from, to *view.Node) {
 	p, q := l.nodePosition(from.ID), l.nodePosition(to.ID)
 	key := "link." + strconv.FormatUint(uint64(from.ID), 10) + "." + strconv.FormatUint(uint64(to.ID), 10)
 	b.add("links", key, "svg:g", "class", class, "data-testid", key)
-	b.add(key, key+".line", "svg:line", "x1", num(p.x), "y1", num(p.y), "x2", num(q.x), "y2", num(q.y))
+	b.add(key, key+".line", "svg:line", "x1", formatCoord(p.x), "y1", formatCoord(p.y), "x2", formatCoord(q.x), "y2", formatCoord(q.y))
 	if tooltip == "" {
 		return
 	}
@@ -175,7 +175,7 @@ func drawLink(b *builder, m *app.Model, l layout, from, to *view.Node) {
 		}
 		angle := math.Atan2(end.y-start.y, end.x-start.x) * 180 / math.Pi
 		at := interpolate(start, end, 0.62)
-		b.add(key, key+".arrow", "svg:path", "d", "M -6 -5 L 4 0 L -6 5", "transform", translate(at)+" rotate("+num(angle)+")", "class", "works")
+		b.add(key, key+".arrow", "svg:path", "d", "M -6 -5 L 4 0 L -6 5", "transform", translate(at)+" rotate("+formatCoord(angle)+")", "class", "works")
 	}
 }
 
@@ -185,11 +185,11 @@ const latencyLabelFraction = 0.38
 // drawLatency labels one direction of a link with its latency, unless that is "".
 func drawLatency(b *builder, link, key string, at point, latency string) {
 	if latency != "" {
-		b.text(link, key, "svg:text", latency, "x", num(at.x), "y", num(at.y+4), "class", "pace")
+		b.text(link, key, "svg:text", latency, "x", formatCoord(at.x), "y", formatCoord(at.y+4), "class", "pace")
 	}
 }
 
-func orAsUsual(text string) string {
+func linkTextOrDefault(text string) string {
 	if text == "" {
 		return "as usual"
 	}

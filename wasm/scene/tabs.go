@@ -8,7 +8,7 @@ import (
 	"glassraft/wasm/app/panels"
 )
 
-// tabNames are the tabs in their order. On a phone the lesson, the logs and the timeline are
+// tabNames lists the tabs and their labels in display order. On a phone the lesson, the logs and the timeline are
 // tabs, too; on wider screens they have places of their own.
 var tabNames = []struct{ id, label string }{
 	{panels.TabReport, "Report"},

@@ -22,10 +22,10 @@ var defaultTimelineSize = stage.Size{Width: 1200, Height: 150}
 
 // The margins around the lanes of the timeline, in CSS pixels.
 const (
-	LaneMarginLeft   = 40 // for the names
+	LaneMarginLeft   = 40 // room for the nodes' names
 	LaneMarginRight  = 12
 	laneMarginTop    = 10
-	laneMarginBottom = 20 // for the fork markers
+	laneMarginBottom = 20 // room for the fork markers
 )
 
 // axis converts positions on the timeline's axis into pixels.
@@ -58,7 +58,7 @@ func (a axis) laneHeight() float64 {
 // for milestones and for the forks of other branches.
 func drawTimeline(b *builder, m *app.Model) {
 	a := newAxis(m)
-	b.setRoot(RootTimeline, "viewBox", "0 0 "+num(a.size.Width)+" "+num(a.size.Height))
+	b.setRoot(RootTimeline, "viewBox", "0 0 "+formatCoord(a.size.Width)+" "+formatCoord(a.size.Height))
 	pieces := m.Timeline.Pieces()
 	for _, p := range pieces {
 		drawTimelinePiece(b, m, a, p)
@@ -81,15 +81,15 @@ func drawTimeline(b *builder, m *app.Model) {
 
 // pieceState holds everything that a piece of the timeline is drawn from, except its position.
 type pieceState struct {
-	run         int
-	first, last int
-	tip         history.EventID
-	size        stage.Size
-	scale       float64
-	nodes       int
-	byEvent     bool
-	few         bool
-	node        core.NodeID
+	generation     int
+	first, last    int
+	tip            history.EventID
+	size           stage.Size
+	scale          float64
+	nodes          int
+	byEvent        bool
+	milestonesOnly bool
+	node           core.NodeID
 }
 
 // drawTimelinePiece draws a range of events as one group, which moves without a redraw while the timeline scrolls.
@@ -98,8 +98,8 @@ func drawTimelinePiece(b *builder, m *app.Model, a axis, p timeline.Piece) {
 	key := fmt.Sprintf("piece.%d", p.First)
 	stamp := pieceState{m.Session.Generation, p.First, p.Last, p.Tip, a.size, a.scale, a.nodes, m.Timeline.ByEvent, m.Timeline.MilestonesOnly, m.Timeline.Node}
 	local := a
-	local.start = origin + LaneMarginLeft/a.scale // so that x counts from the beginning of the piece
-	addAnimatedGroup(b, key, stamp, []Attr{{"transform", "translate(" + num(a.x(origin)) + ",0)"}}, func() {
+	local.start = origin + LaneMarginLeft/a.scale // Make local.x relative to the beginning of the piece.
+	addAnimatedGroup(b, key, stamp, []Attr{{"transform", "translate(" + formatCoord(a.x(origin)) + ",0)"}}, func() {
 		b.add(RootTracks, key, "svg:g")
 		drawTermBands(b, key, local, p)
 		if !m.Timeline.MilestonesOnly {
@@ -116,9 +116,9 @@ func drawTermBands(b *builder, key string, a axis, p timeline.Piece) {
 	h := a.laneHeight()
 	var all pathSet
 	for _, l := range p.Lanes {
-		left, right, top := num(a.x(l.From)), num(a.x(l.To)), a.y(l.Node)-h/2
+		left, right, top := formatCoord(a.x(l.From)), formatCoord(a.x(l.To)), a.y(l.Node)-h/2
 		class := "band " + termClass(l.Term) + when(l.Leader, " leads") + when(!l.Up, " gone")
-		all.forClass(class).WriteString("M" + left + " " + num(top) + "H" + right + "V" + num(top+h) + "H" + left + "Z")
+		all.forClass(class).WriteString("M" + left + " " + formatCoord(top) + "H" + right + "V" + formatCoord(top+h) + "H" + left + "Z")
 	}
 	drawPaths(b, key, key+".band.", all)
 }
@@ -151,12 +151,12 @@ func drawMessageArrows(b *builder, m *app.Model, key string, a axis, p timeline.
 	drawPaths(b, key, key+".path.", all)
 }
 
-// milestoneStyles has the class, the tooltip and the shape of each milestone's marker, most important first.
+// milestoneStyles holds the class, the tooltip and the shape of each milestone's marker, most important first.
 var milestoneStyles = []struct {
 	kind   history.Milestones
 	class  string
 	format string
-	shape  string // as a path around 0,0
+	shape  string // SVG path data, centred on the origin
 }{
 	{history.Panicked, "panic", "%v is down: its raft panicked", "M-5-5L5 5M-5 5L5-5"},
 	{history.Crashed, "crash", "%v crashes", "M-5-5L5 5M-5 5L5-5"},
@@ -177,7 +177,7 @@ func drawMilestones(b *builder, m *app.Model, key string, a axis, p timeline.Pie
 	for i := range p.Events {
 		e := &p.Events[i]
 		if e.Milestones.Has(history.CommitAdvancedInCluster) {
-			b.add(key, fmt.Sprintf("%s.commit.%d", key, e.Index), "svg:path", "d", "M0 0V-5", "transform", "translate("+num(a.x(e.At))+","+num(a.size.Height-laneMarginBottom+5)+")", "class", "commit")
+			b.add(key, fmt.Sprintf("%s.commit.%d", key, e.Index), "svg:path", "d", "M0 0V-5", "transform", "translate("+formatCoord(a.x(e.At))+","+formatCoord(a.size.Height-laneMarginBottom+5)+")", "class", "commit")
 		}
 		for _, w := range milestoneStyles {
 			if !e.Milestones.Has(w.kind) {
@@ -267,12 +267,12 @@ func drawViolationMarkers(b *builder, m *app.Model, a axis) (occupied []interval
 		if labels[i] != "" {
 			occupied = append(occupied, interval{x, x + 10 + markerLetterWidth*float64(len(labels[i]))})
 		}
-		addAnimatedGroup(b, key, [2]string{num(a.size.Height), labels[i]}, []Attr{{"transform", "translate(" + num(x) + ",0)"}}, func() {
+		addAnimatedGroup(b, key, [2]string{formatCoord(a.size.Height), labels[i]}, []Attr{{"transform", "translate(" + formatCoord(x) + ",0)"}}, func() {
 			event := strconv.Itoa(v.Event)
 			drawTimelineButton(b, RootTracks, key, "", "", "mark.broken", v.Property.String()+" is violated: go to event "+event, action.GoToEvent, event)
 			b.text(key, key+".title", "svg:title", v.Property.String()+" is violated: "+v.Reason)
-			b.add(key, key+".line", "svg:line", "x1", "0", "x2", "0", "y1", "0", "y2", num(a.size.Height-laneMarginBottom), "class", "broken")
-			b.text(key, key+".text", "svg:text", labels[i], "x", "5", "y", num(a.size.Height-5), "class", "broken-text")
+			b.add(key, key+".line", "svg:line", "x1", "0", "x2", "0", "y1", "0", "y2", formatCoord(a.size.Height-laneMarginBottom), "class", "broken")
+			b.text(key, key+".text", "svg:text", labels[i], "x", "5", "y", formatCoord(a.size.Height-5), "class", "broken-text")
 		})
 	}
 	return occupied
@@ -317,18 +317,18 @@ func drawLaneNames(b *builder, m *app.Model, a axis) {
 	b.addGroup("lanes", stamp{a.size, a.nodes, m.Timeline.Node, m.Session.Generation}, func() {
 		b.add(RootLanes, "lanes", "svg:g")
 		for id := core.NodeID(1); int(id) <= a.nodes; id++ {
-			b.add("lanes", fmt.Sprintf("lane.%d", id), "svg:line", "x1", num(LaneMarginLeft), "x2", num(a.size.Width), "y1", num(a.y(id)), "y2", num(a.y(id)), "class", "lane")
+			b.add("lanes", fmt.Sprintf("lane.%d", id), "svg:line", "x1", formatCoord(LaneMarginLeft), "x2", formatCoord(a.size.Width), "y1", formatCoord(a.y(id)), "y2", formatCoord(a.y(id)), "class", "lane")
 		}
-		b.add("lanes", "lanes.ground", "svg:rect", "x", "0", "y", "0", "width", num(LaneMarginLeft-4), "height", num(a.size.Height), "class", "ground")
+		b.add("lanes", "lanes.ground", "svg:rect", "x", "0", "y", "0", "width", formatCoord(LaneMarginLeft-4), "height", formatCoord(a.size.Height), "class", "ground")
 		const nameHeight = 10.5
-		apart := max(int(math.Ceil(nameHeight/a.laneHeight())), 1) // if the lanes are too low, not every one has room for its name
+		apart := max(int(math.Ceil(nameHeight/a.laneHeight())), 1) // If the lanes are too thin for their names, label only every nth lane.
 		for id := core.NodeID(1); int(id) <= a.nodes; id += core.NodeID(apart) {
 			only, name, x := m.Timeline.Node == id, nodeName(m, id), "14"
-			long := len(name) > len("S25") // a member of a real cluster
+			long := len(name) > len("S25") // Only members of real clusters have longer names.
 			if long {
 				x = "1"
 			}
-			b.text("lanes", fmt.Sprintf("lane.%d.name", id), "svg:text", english.ClipStart(name, 7), "x", x, "y", num(a.y(id)+4),
+			b.text("lanes", fmt.Sprintf("lane.%d.name", id), "svg:text", english.ClipStart(name, 7), "x", x, "y", formatCoord(a.y(id)+4),
 				"class", "name"+when(long, " long")+when(only, " only"), "role", "button", "tabindex", "0", "aria-pressed", strconv.FormatBool(only),
 				"aria-label", "Show only "+name+"’s events", "data-act", string(action.TimelineNode), "data-arg", strconv.FormatUint(uint64(id), 10),
 				"data-testid", fmt.Sprintf("lane.%d", id))
@@ -345,10 +345,10 @@ func drawCursor(b *builder, m *app.Model, a axis) {
 		future bool
 	}
 	future := m.Session.Frame.Event < m.Session.Total()
-	addAnimatedGroup(b, "cursor", stamp{a.size, future}, []Attr{{"transform", "translate(" + num(x) + ",0)"}}, func() {
+	addAnimatedGroup(b, "cursor", stamp{a.size, future}, []Attr{{"transform", "translate(" + formatCoord(x) + ",0)"}}, func() {
 		b.add(RootCursor, "cursor", "svg:g", "data-testid", "timeline-cursor")
-		b.add("cursor", "cursor.future", "svg:rect", "visibility", when(!future, "hidden"), "x", "0", "y", "0", "width", num(a.size.Width), "height", num(a.size.Height-laneMarginBottom), "class", "future")
-		b.add("cursor", "cursor.line", "svg:line", "x1", "0", "x2", "0", "y1", "2", "y2", num(a.size.Height-laneMarginBottom+6), "class", "now")
+		b.add("cursor", "cursor.future", "svg:rect", "visibility", when(!future, "hidden"), "x", "0", "y", "0", "width", formatCoord(a.size.Width), "height", formatCoord(a.size.Height-laneMarginBottom), "class", "future")
+		b.add("cursor", "cursor.line", "svg:line", "x1", "0", "x2", "0", "y1", "2", "y2", formatCoord(a.size.Height-laneMarginBottom+6), "class", "now")
 		b.add("cursor", "cursor.knob", "svg:circle", "r", "4.5", "cx", "0", "cy", "5", "class", "knob")
 	})
 	if future || m.Timeline.MilestonesOnly || m.Timeline.ByEvent {

@@ -36,8 +36,8 @@ const (
 // forkMarker is the hook-shaped marker where another branch begins. A click on it goes to the end of that branch.
 type forkMarker struct {
 	timeline.Fork
-	x          float64 // relative to the first marker
-	name       string  // empty if there is no room for it
+	x          float64 // position in CSS pixels, relative to the first marker
+	name       string  // the branch's label; empty if there is no room for it
 	nameOnLeft bool
 }
 
@@ -122,10 +122,10 @@ func drawForkMarker(b *builder, marker *forkMarker) {
 	if marker.nameOnLeft {
 		left, x, anchor = forkMarkerWidth-width-4, -4, "end"
 	}
-	b.add(key, key+".hit", "svg:rect", "x", num(left), "y", "-6", "width", num(width), "height", "18", "class", "hit")
+	b.add(key, key+".hit", "svg:rect", "x", formatCoord(left), "y", "-6", "width", formatCoord(width), "height", "18", "class", "hit")
 	b.add(key, key+".line", "svg:path", "d", "M0 0C6 0 4 7 10 7H14")
 	if marker.name != "" {
-		b.text(key, key+".name", "svg:text", marker.name, "x", num(x), "y", "10", "text-anchor", anchor)
+		b.text(key, key+".name", "svg:text", marker.name, "x", formatCoord(x), "y", "10", "text-anchor", anchor)
 	}
 }
 

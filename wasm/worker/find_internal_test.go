@@ -71,7 +71,7 @@ func TestPageFindsTheShortestWay(t *testing.T) {
 	require.NoError(t, m.Do("run for 2s"))
 	require.NoError(t, m.Do("crash leader"))
 	require.NoError(t, m.Do("run until leader != none"))
-	before, leader := m.Session.Frame.Event, m.Session.Why.Sentence
+	before, leader := m.Session.Frame.Event, m.Session.Explanation.Sentence
 	require.NoError(t, m.Update(app.Act{ID: "way"}))
 	serve(t, m)
 	require.Less(t, m.Session.Frame.Event, 10)

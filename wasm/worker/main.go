@@ -10,7 +10,8 @@ import (
 	"glassraft/core/logs"
 )
 
-// main does the task that worker/task.js has set: { kind, input }. It adds either content, a Uint8Array, or error, a text.
+// main runs the task that worker/task.js has stored in globalThis.glassraftTask as { kind, input }. It answers by setting either
+// the property content (a Uint8Array) or error (a string).
 func main() {
 	task := js.Global().Get("glassraftTask")
 	content, err := runTask(task.Get("kind").String(), task.Get("input"))

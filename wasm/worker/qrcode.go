@@ -21,7 +21,7 @@ func encodeQRCode(text string) ([]byte, error) {
 	for y := range drawn.Size {
 		for x := 0; x < drawn.Size; x++ {
 			begin := x
-			for drawn.Black(x, y) { // false beyond the end of a row
+			for drawn.Black(x, y) { // Black returns false beyond the end of a row.
 				x++
 			}
 			if x > begin {

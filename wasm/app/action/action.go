@@ -12,25 +12,25 @@ import (
 // Action is something the user can do on the page.
 type Action struct {
 	ID         ID
-	Label      string // on its button and in the palette
-	Key        string // its shortcut, as in app.Key; "" if it has none
-	Key2       string // a second shortcut
-	Help       string // what it does, for the help and as its tooltip
-	MenuTestID string // its menu item has the data-testid menu.<MenuTestID>.<ID>, which stays the same if the item moves; see Menus
+	Label      string // the text on the action's button and in the command palette
+	Key        string // the keyboard shortcut, in the format of app.Key; "" if there is none
+	AltKey     string // an alternative keyboard shortcut; "" if there is none
+	Help       string // a description for the help dialog and the tooltip
+	MenuTestID string // part of the menu item's data-testid, menu.<MenuTestID>.<ID>; unaffected by the item's position in Menus
 	Where      Where
 
-	// Enabled reports whether the action is possible now. If it is left out, the action is always possible.
+	// Enabled reports whether the action is possible now. If it is nil, the action is always possible.
 	Enabled func() bool
 	// On reports whether a toggle is on. It is nil for other actions.
 	On func() bool
-	// Repeatable means that the action Repeat does it again.
+	// Repeatable means that the user can run this action again with the Repeat action.
 	Repeatable bool
-	// NeedsRun means that it has no Commands but still makes sense only for a simulated run, not for real logs.
+	// NeedsRun marks an action that needs a simulated run, and so is refused while real logs are open. Commands implies it.
 	NeedsRun bool
 
-	// Fields are its arguments. If all of them are known, no form opens.
+	// Fields are the action's arguments. A form asks for them unless all their values are known (see Field.Known).
 	Fields []Field
-	// Alternative is another action that its form offers for the value of the first field.
+	// Alternative is a second action that the form offers, with the value of the first field as its argument.
 	Alternative ID
 
 	// An action has exactly one of the following three functions.
@@ -49,7 +49,7 @@ type Invocation struct {
 	Arg string
 }
 
-// Where is the place of an action's button outside the menus. The zero value means that it has none.
+// Where is the area of the page that shows an action's button, apart from the menus. The zero value means no button.
 type Where string
 
 const (
@@ -107,7 +107,7 @@ func IntArg(do func(int) error) func(string) error {
 	}
 }
 
-// Command returns a Commands function for a single command whose arguments are the fields. more holds further
+// Command returns a Commands function for a single command whose arguments are the fields. The parameter more adds fixed
 // arguments, as pairs of name and value.
 func Command(verb string, more ...string) func(Values) ([]script.Action, error) {
 	return func(v Values) ([]script.Action, error) {
@@ -118,13 +118,13 @@ func Command(verb string, more ...string) func(Values) ([]script.Action, error) 
 	}
 }
 
-// NewCommand returns one command as the result of a Commands function.
+// NewCommand builds a script command, and returns it in the form that an Action's Commands function returns.
 func NewCommand(verb string, arguments Values) ([]script.Action, error) {
 	c, err := script.NewAction(verb, arguments)
 	return []script.Action{c}, err
 }
 
-// Events returns events as the result of a Commands function.
+// Events wraps events in script commands, and returns them in the form that an Action's Commands function returns.
 func Events(events ...core.Event) ([]script.Action, error) {
 	commands := make([]script.Action, len(events))
 	for i, e := range events {

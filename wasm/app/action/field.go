@@ -12,18 +12,18 @@ import (
 
 // Field is an argument of an action.
 type Field struct {
-	Name   string // its key in Values and its data-input on the page: the name of the command's argument
-	TestID string // its name in the page's data-testid, which never changes; "" if it is the same as Name
+	Name   string // the name of the command's argument; also the key in Values and the control's data-input attribute
+	TestID string // the stable name in the control's data-testid; "" if it is the same as Name
 	Label  string
 	Kind   FieldKind
-	Hint   string // shown below the field
+	Hint   string // help text shown below the field
 
-	Required bool // it cannot be empty
-	CatchAll bool // it shows errors about arguments that have no field of their own
+	Required bool // the value must not be empty
+	CatchAll bool // errors about arguments that have no field of their own are shown next to this field
 
 	// Options returns the options of a SelectField. It is nil for other kinds.
 	Options func() []Option
-	// Known returns the value if there is no need to ask for it. It may be nil.
+	// Known returns the value and true if the user need not be asked, for example because a node is selected. It may be nil.
 	Known func() (string, bool)
 	// Default returns the initial value. If it is nil, the field is empty at first.
 	Default func() string
@@ -36,7 +36,7 @@ const (
 	TextField FieldKind = iota
 	NumberField
 	SelectField
-	CheckboxField // "true" or ""
+	CheckboxField // its value is "true" if it is ticked, and otherwise ""
 )
 
 // Option is an option of a SelectField.
@@ -53,7 +53,7 @@ func (v Values) With(name, value string) Values {
 	return changed
 }
 
-// Validate returns an error if the field cannot have a value.
+// Validate returns an error if value is not valid for the field.
 func (f *Field) Validate(value string) error {
 	switch {
 	case f.Kind == SelectField && !f.hasOption(value):

@@ -15,7 +15,7 @@ type MenuGroup struct {
 // MenuItem is an action in a menu.
 type MenuItem struct {
 	ID    ID
-	Label string // shorter than the action's own, which would repeat the group's name; "" if it has none
+	Label string // a shorter label that doesn't repeat the group's name; "" to use the action's label
 }
 
 // Menus are the menus in display order.
@@ -68,7 +68,7 @@ var Menus = []Menu{
 	}},
 }
 
-// MenuOf returns the menu with an action, or "" if there is none.
+// MenuOf returns the name of the menu that contains an action, or "" if there is none.
 func MenuOf(id ID) string {
 	for _, menu := range Menus {
 		for _, column := range menu.Columns {

@@ -11,10 +11,10 @@ import (
 type Model struct {
 	Theme         string // one of Themes
 	HighContrast  bool
-	ReducedMotion bool // no animation
+	ReducedMotion bool // show each step at once, without animation
 	Presenting    bool // for a projector: only the stage, logs, explanation and timeline, in larger type
-	BlackScreen   bool // until the next action
-	TallPanel     bool // outside lessons, the panel below the logs has their room, too
+	BlackScreen   bool // the screen is blanked during a presentation, until the next action
+	TallPanel     bool // hide the nodes' logs to enlarge the panel below them; ignored in lessons
 
 	window *browser.Window
 }
@@ -50,7 +50,7 @@ func (m *Model) Actions() []action.Action {
 			Do: action.Simple(func() { m.ReducedMotion = !m.ReducedMotion }),
 		},
 		{
-			ID: action.TogglePresenting, Label: "Present", Key: "P", Key2: "Shift+P", MenuTestID: "View", Help: "Show only the cluster and one sentence, in large type, for a projector",
+			ID: action.TogglePresenting, Label: "Present", Key: "P", AltKey: "Shift+P", MenuTestID: "View", Help: "Show only the cluster and one sentence, in large type, for a projector",
 			On: func() bool { return m.Presenting },
 			Do: action.Simple(func() { m.Presenting = !m.Presenting }),
 		},

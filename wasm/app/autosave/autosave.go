@@ -15,27 +15,27 @@ import (
 
 // Model saves the current run. Until the page has started in a browser, it saves nothing.
 type Model struct {
-	id     string // of the current run
-	ids    int    // the number of IDs that this tab has used
-	title  string // the name of the file that the run came from; "" if there is none
-	locked bool   // this tab holds the run's lock. A run that was never written has no lock
+	id      string // the ID of the current run
+	idCount int    // the number of run IDs that this tab has generated
+	title   string // the name of the file that the run came from; "" if there is none
+	locked  bool   // this tab holds the run's lock, which it takes at the first write
 
-	saver *script.Saver // for the current history; nil before the first save
-	saves int           // the number of calls of Bytes
+	saver *script.Saver // serialises the current history incrementally; nil before the first save
+	saves int           // the number of calls of Bytes, so that OnRollback can detect a stale saver
 
 	saved      State // the state that was last written
-	unattended State // the state that the run reached without the user
+	unattended State // the latest state that the run reached without user input
 	untouched  bool
 
 	savedMs      int64 // when the run was last written, or when it began
 	writeStartMs int64 // when the last write began
-	writeTookMs  int64 // how long it took
+	writeTookMs  int64 // how long the last successful write took
 
-	needsRoom bool    // the storage is full, so an older run must be deleted first
-	size      int     // of the value that was last written
-	freed     int     // the size of the runs that were deleted since the last successful write
-	problem   Problem // why the storage refuses this run; it is not asked again
-	warned    bool    // the user has been told about a problem
+	needsRoom  bool    // the storage is full, so an older run must be deleted first
+	size       int     // size in bytes of the value that was last written
+	freedBytes int     // the size of the runs that were deleted since the last successful write
+	problem    Problem // why the storage refused this run; once set, the run is not written again
+	warned     bool    // the user has been told about a problem
 
 	list []Summary // the saved runs, newest first, as last seen
 
@@ -45,13 +45,13 @@ type Model struct {
 	dialogs *dialog.Model
 }
 
-// New returns the model. It keeps the pointers to the other parts of the page.
+// New returns a Model that works with the given parts of the page.
 func New(session *session.Model, window *browser.Window, notices *notice.Model, dialogs *dialog.Model) Model {
 	return Model{session: session, window: window, notices: notices, dialogs: dialogs}
 }
 
-// A run that grows is written every intervalMinMs at most. Writing may take timeShareMax of the time: if it takes
-// 200 ms, the run is written every 4 s.
+// A growing run is written at most once per intervalMinMs. Writing may use at most the fraction timeShareMax of real time: if a
+// write takes 200 ms, the run is written every 4 s.
 const (
 	intervalMinMs = 2_000
 	timeShareMax  = 0.05
@@ -61,7 +61,7 @@ const (
 type State struct {
 	events int
 	at     history.EventID
-	step   int // of the lesson
+	step   int // the current step of the lesson
 }
 
 // State returns the current state of the run.
@@ -94,9 +94,9 @@ func (m *Model) StartRun() {
 	if !m.window.Started() {
 		return
 	}
-	m.ids++
-	m.id = fmt.Sprintf("%s-%d", m.window.TabID, m.ids)
-	m.locked, m.needsRoom, m.freed, m.problem = false, false, 0, ProblemNone
+	m.idCount++
+	m.id = fmt.Sprintf("%s-%d", m.window.TabID, m.idCount)
+	m.locked, m.needsRoom, m.freedBytes, m.problem = false, false, 0, ProblemNone
 	m.savedMs, m.writeTookMs = m.window.Now(), 0
 }
 
@@ -127,8 +127,8 @@ func (m *Model) Resume(id string, record Record, sameID bool) {
 	m.window.Send(browser.LockRun{ID: id})
 }
 
-// PlayedOn records that the run continued from a state without the user.
-func (m *Model) PlayedOn(from State) {
+// RecordUnattendedPlay records that the run advanced from the given state by playing, which doesn't count as user input.
+func (m *Model) RecordUnattendedPlay(from State) {
 	if m.unattended == from {
 		m.unattended = m.State()
 	}
@@ -146,7 +146,7 @@ func (m *Model) isDirty() bool { return m.CanSave() && !m.needsRoom && m.saved !
 // DueIn returns the real time until Flush should be called, in milliseconds. It returns false if there is nothing to
 // save. That includes the introduction, which the user can replay.
 func (m *Model) DueIn() (ms int64, dirty bool) {
-	if m.session.In(session.ModeIntro) || !m.isDirty() {
+	if m.session.InMode(session.ModeIntro) || !m.isDirty() {
 		return 0, false
 	}
 	interval := max(intervalMinMs, int64(float64(m.writeTookMs)/timeShareMax))
@@ -189,7 +189,7 @@ func (m *Model) Save() {
 	}
 	if !m.locked {
 		m.window.Send(browser.LockRun{ID: m.id})
-		m.window.Send(browser.ListRuns{}) // for Listed: there may be too many runs
+		m.window.Send(browser.ListRuns{}) // OnListed deletes old runs if there are too many.
 		m.locked = true
 	}
 	m.size = len(value)
@@ -197,17 +197,17 @@ func (m *Model) Save() {
 	m.saved, m.savedMs = m.State(), m.writeStartMs
 }
 
-// Stored handles the result of a write.
-func (m *Model) Stored(id string, problem Problem) {
+// OnStored handles the result of a write.
+func (m *Model) OnStored(id string, problem Problem) {
 	switch {
 	case id != m.id:
 	case problem == ProblemNone:
-		m.needsRoom, m.freed = false, 0
+		m.needsRoom, m.freedBytes = false, 0
 		m.savedMs = m.window.Now()
 		m.writeTookMs = m.savedMs - m.writeStartMs
 	case problem == ProblemFull && m.problem == ProblemNone:
 		m.needsRoom = true
-		m.window.Send(browser.ListRuns{}) // for Listed, which deletes the oldest run
+		m.window.Send(browser.ListRuns{}) // OnListed deletes the oldest run to make room.
 	default:
 		m.giveUp(problem)
 	}
@@ -216,7 +216,7 @@ func (m *Model) Stored(id string, problem Problem) {
 // giveUp stops saving this run.
 func (m *Model) giveUp(problem Problem) { m.problem, m.needsRoom, m.saved = problem, false, State{} }
 
-// WarnIfUnsaved says once that the run cannot be saved, as soon as the user has done anything in it.
+// WarnIfUnsaved shows a one-time warning if the run cannot be saved and the user has worked on it.
 func (m *Model) WarnIfUnsaved() {
 	if m.warned || m.problem == ProblemNone || m.isUntouched() {
 		return
@@ -231,9 +231,9 @@ func (m *Model) WarnIfUnsaved() {
 
 var saveAsFile = notice.NewButton("Save as a file", action.SaveRun, "")
 
-// RolledBack is called on the earlier copy of the model that a rollback restores. If the run was saved since, the saver
+// OnRollback is called on the earlier copy of the model that a rollback restores. If the run was saved since, the saver
 // may contain events that were undone, so the next save starts from the beginning.
-func (m *Model) RolledBack(from *Model) {
+func (m *Model) OnRollback(from *Model) {
 	if from.saves != m.saves {
 		m.saver = nil
 	}

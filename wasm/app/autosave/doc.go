@@ -11,7 +11,7 @@
 //	a.StartRun()          // a new run
 //	a.MarkUntouched()     // or Resume for a saved one
 //	if _, dirty := a.DueIn(); dirty {
-//		a.Save() // the answers go to Stored and Listed
+//		a.Save() // the browser's answers go to OnStored and OnListed
 //	}
 //	a.EndRun() // before the next StartRun
 package autosave

@@ -17,7 +17,7 @@ import (
 const (
 	// runsMax is the number of saved runs. If there are more, the oldest are deleted.
 	runsMax = 8
-	// lessonsMax is the number of the user's own lessons that are saved besides them.
+	// lessonsMax is the number of the user's own lessons that are kept in addition to those runs.
 	lessonsMax = 24
 )
 
@@ -25,15 +25,15 @@ const (
 type Summary struct {
 	ID        string
 	Title     string
-	Written   int64  // ms since 1970
-	Event     int    // the current one
-	Total     int    // the length of the branch
-	Lesson    string // see Record.Lesson
-	Untouched bool   // the user has not done anything in it
-	Open      bool   // in another tab
-	Current   bool   // it is the run on this page
+	Written   int64  // when the run was last saved, in Unix milliseconds
+	Event     int    // the number of the current event, from 1
+	Total     int    // the number of events on the current branch
+	Lesson    string // a link to the lesson's current step; "" if the run has no lesson
+	Untouched bool   // the user has not done anything in the run
+	Open      bool   // the run is open in another tab
+	Current   bool   // the run is the one that this page shows
 
-	size int // of its value in the storage
+	size int // size in bytes of the run's value in the storage
 }
 
 // Runs returns the saved runs, newest first.
@@ -73,27 +73,25 @@ func (m *Model) OwnLessons() []Summary {
 	return slices.DeleteFunc(m.Runs(), func(r Summary) bool { return !r.HasOwnLesson() })
 }
 
-// Listed takes the list of saved runs from the browser, and deletes old ones if necessary.
-func (m *Model) Listed(entries []Entry) {
+// OnListed handles the browser's list of saved runs, and deletes old ones if necessary.
+func (m *Model) OnListed(entries []Entry) {
 	m.SetEntries(entries)
 	if r := m.makeRoom(); r != nil {
-		m.notices.Show("This browser's storage is full. To save this run, the page deleted your oldest one, from "+m.Ago(r.Written)+".",
+		m.notices.Show("This browser's storage is full. To save this run, the page deleted your oldest one, from "+m.FormatAge(r.Written)+".",
 			saveAsFile, notice.NewButton("Saved runs", action.ListSavedRuns, ""))
 	}
 }
 
-// makeRoom deletes the oldest saved runs if there are more than
-// runsMax, or more than lessonsMax own lessons. Runs that the user has not touched go first,
-// and runs that are open in a tab never go. If the current run is waiting for room, at least
-// one old run goes, and the current one is written again. But if it is larger than all old runs
-// together, they stay, and it is not saved. makeRoom returns the run that had to go for the current
-// one, or nil if there was none, or if the user had not touched it.
+// makeRoom deletes the oldest saved runs if there are more than runsMax, or more than lessonsMax of the user's own lessons.
+// Untouched runs are deleted first, and runs that are open in a tab never are. If the current run didn't fit into the storage,
+// makeRoom deletes at least one old run and retries the write, unless deleting all of them would not be enough. It returns the
+// run that it deleted for that purpose, or nil if there was none or that run was untouched.
 func (m *Model) makeRoom() (evicted *Summary) {
 	runs, lessons := m.evictionOrder()
-	doomed := append(surplus(runs, runsMax-1), surplus(lessons, lessonsMax)...)
+	doomed := append(runsOverLimit(runs, runsMax-1), runsOverLimit(lessons, lessonsMax)...)
 	if m.needsRoom && len(doomed) == 0 {
-		spare := surplus(append(runs, lessons...), 0)
-		room := m.freed
+		spare := runsOverLimit(append(runs, lessons...), 0)
+		room := m.freedBytes
 		for _, r := range m.list {
 			if m.isCurrent(r.ID) {
 				room += r.size
@@ -107,7 +105,7 @@ func (m *Model) makeRoom() (evicted *Summary) {
 			return nil
 		}
 		doomed = spare[:1]
-		m.freed += doomed[0].size
+		m.freedBytes += doomed[0].size
 		if !doomed[0].Untouched {
 			evicted = &doomed[0]
 		}
@@ -126,7 +124,7 @@ func (m *Model) makeRoom() (evicted *Summary) {
 // the latest run of each own lesson. Earlier runs with the same title are usually drafts, so
 // they are among the other runs.
 func (m *Model) evictionOrder() (runs, lessons []Summary) {
-	latest := map[string]string{} // the IDs by title
+	latest := map[string]string{} // the ID of each lesson's latest run, by title
 	for _, r := range slices.Backward(m.list) {
 		if r.HasOwnLesson() {
 			latest[r.Title] = r.ID
@@ -146,8 +144,8 @@ func (m *Model) evictionOrder() (runs, lessons []Summary) {
 	return runs, lessons
 }
 
-// surplus returns the runs to delete so that at most limit remain. It leaves out those that are open in a tab.
-func surplus(runs []Summary, limit int) []Summary {
+// runsOverLimit returns the runs to delete so that at most limit remain. It leaves out those that are open in a tab.
+func runsOverLimit(runs []Summary, limit int) []Summary {
 	closed := slices.DeleteFunc(slices.Clone(runs), func(r Summary) bool { return r.Open })
 	return closed[:min(max(len(runs)-limit, 0), len(closed))]
 }
@@ -170,8 +168,8 @@ func (m *Model) deleteRun(id string) error {
 	return nil
 }
 
-// Ago describes how long ago a moment was, such as "2 hours ago". ms is in ms since 1970.
-func (m *Model) Ago(ms int64) string {
+// FormatAge describes how long ago a moment was, such as "2 hours ago". The moment is given in Unix milliseconds.
+func (m *Model) FormatAge(ms int64) string {
 	age := time.Duration(m.window.Now()-ms) * time.Millisecond
 	const day = 24 * time.Hour
 	switch {

@@ -21,24 +21,24 @@ const (
 // Entry is a saved run as it is in the storage.
 type Entry struct {
 	ID    string
-	Value string // see Record; "" if the run does not exist
-	Open  bool   // in another tab
+	Value string // a Record as JSON; "" if the run does not exist
+	Open  bool   // the run is open in another tab
 }
 
 // Record is the value of a saved run, as JSON. The page's loader also reads it, after this program has crashed.
 type Record struct {
 	Version int    `json:"version"`
-	Written int64  `json:"written"` // ms since 1970
-	Event   int    `json:"event"`   // the current one, counted from 1
-	Total   int    `json:"total"`   // the length of the branch
-	Title   string `json:"title"`   // "" if it has none
+	Written int64  `json:"written"` // when the run was last saved, in Unix milliseconds
+	Event   int    `json:"event"`   // the number of the current event, from 1
+	Total   int    `json:"total"`   // the number of events on the current branch
+	Title   string `json:"title"`   // the name of the run's file or lesson; "" if it has none
 	// Untouched means that the user has not done anything in the run.
 	Untouched bool `json:"untouched,omitempty"`
 	// Lesson is a link to the lesson's current step; "" if there was no lesson. OwnEvents means
 	// that the run also has events that are not from the lesson.
 	Lesson    string `json:"lesson,omitempty"`
 	OwnEvents bool   `json:"own,omitempty"`
-	Run       []byte `json:"saved"` // as script.Save returns it
+	Run       []byte `json:"saved"` // the run, serialised by script.Save
 }
 
 const recordVersion = 1

@@ -1,6 +1,6 @@
 package browser
 
-// Request is something that only the browser can do for the page. The types in this file are all there are.
+// Request is something that only the browser can do for the page. All implementations are in this file.
 type Request interface{ isRequest() }
 
 // Files, the clipboard and other pages.
@@ -14,11 +14,11 @@ type (
 		Name, Type string // Type is the media type
 		Bytes      []byte
 	}
-	// SavePicture saves a part of the page as a picture. The root "handout" is the stage above the logs, with the
-	// explanation below them.
+	// SavePicture saves a part of the page as a picture. Root names the part; "handout" combines the stage, the logs and the
+	// explanation, from top to bottom.
 	SavePicture struct {
 		Root, Name string
-		PNG        bool // otherwise SVG
+		PNG        bool // save a PNG instead of an SVG
 	}
 	// ChooseFile lets the user choose a file, or several logs. The answer is app.FileOpened or app.LogsRead.
 	ChooseFile struct{}
@@ -45,7 +45,7 @@ type (
 	// answer is app.Failed.
 	Export struct {
 		Kind, Name, Type string // Type is the media type
-		Saved            []byte // as script.Save returns it
+		Saved            []byte // the run, serialised by script.Save
 	}
 	// DrawQRCode draws a text as a QR code. The answer is app.QRCodeDrawn.
 	DrawQRCode struct{ Text string }
@@ -68,10 +68,10 @@ type (
 	FetchRun struct{ ID string }
 	// SaveSettings saves the user's settings.
 	SaveSettings struct{ Value string }
-	// SaveDraft saves the editor's text for this tab; "" if it has none.
+	// SaveDraft saves the editor's text for this tab. Text is "" if there is no draft.
 	SaveDraft struct {
 		Text   string
-		Closed bool // the editor is closed and keeps the text
+		Closed bool // the editor is closed, but the user can still return to the text
 	}
 )
 

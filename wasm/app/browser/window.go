@@ -4,17 +4,17 @@ import "strings"
 
 // Window describes the browser window, and queues requests to it. In the zero value, the page has not started yet.
 type Window struct {
-	Address string       // of the page, without the fragment
-	TabID   string       // a name that no other tab has, and that this tab has not had before
-	Narrow  bool         // at the start, it was so narrow that the panels next to the stage are tabs
+	Address string       // the page's URL, without the fragment
+	TabID   string       // a unique ID for this page load
+	Narrow  bool         // at start-up, the window was so narrow that the side panels become tabs
 	Safari  bool         // the browser is Safari, which clears the storage after a week without a visit
-	Cores   int          // of the machine; 0 if unknown
-	Clock   func() int64 // returns the real time, in ms since 1970
+	Cores   int          // the number of processor cores; 0 if unknown
+	Clock   func() int64 // returns the real time, in Unix milliseconds
 
 	requests []Request
 }
 
-// Attach takes the description of the real window, and keeps the queued requests.
+// Attach replaces w with the description of the actual browser window, but keeps the queued requests.
 func (w *Window) Attach(real Window) {
 	real.requests = w.requests
 	*w = real
@@ -23,7 +23,7 @@ func (w *Window) Attach(real Window) {
 // Started reports whether the page runs in a browser. Until then, nothing is saved.
 func (w *Window) Started() bool { return w.Clock != nil }
 
-// Now returns the real time in ms since 1970, or 0 before the page has started.
+// Now returns the real time in Unix milliseconds, or 0 before the page has started.
 func (w *Window) Now() int64 {
 	if !w.Started() {
 		return 0

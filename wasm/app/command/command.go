@@ -10,7 +10,7 @@ import (
 	"glassraft/wasm/app/stage"
 )
 
-// Model holds the request that the user is writing below the stage.
+// Model provides the actions that change the cluster, and holds the client request that the user types below the stage.
 type Model struct {
 	Request      string
 	RequestError string // why Request was refused; "" if it was not
@@ -21,7 +21,7 @@ type Model struct {
 	notices *notice.Model
 }
 
-// New returns the model. It keeps the pointers to the other parts of the page.
+// New returns a Model that works with the given parts of the page.
 func New(session *session.Model, panels *panels.Model, stage *stage.Model, notices *notice.Model) Model {
 	return Model{Request: "set x 1", session: session, panels: panels, stage: stage, notices: notices}
 }
@@ -29,7 +29,7 @@ func New(session *session.Model, panels *panels.Model, stage *stage.Model, notic
 // RequestField is the name of the text field for Request.
 const RequestField = "request"
 
-// SetRequest takes the new text of the field.
+// SetRequest sets the text of the request field, and clears its error.
 func (m *Model) SetRequest(text string) { m.Request, m.RequestError = text, "" }
 
 // Actions returns the actions that change the cluster.

@@ -19,7 +19,8 @@ func isDown(n *view.Node) bool { return !n.Up }
 func (m *Model) hasNode() bool   { return len(m.session.Frame.Nodes) > 0 }
 func (m *Model) hasNodeUp() bool { return len(m.nodeOptions(isUp)) > 0 }
 
-// nodeAction completes an action on one node: the selected one, or one that the user chooses in a form.
+// nodeAction fills in the remaining fields of an action that applies to one node: the selected node, or one that the user
+// chooses in a form.
 func (m *Model) nodeAction(a action.Action, applies nodeFilter, commands func(action.Values) ([]script.Action, error)) action.Action {
 	a.MenuTestID, a.Repeatable = "Node", true
 	a.Enabled = func() bool {

@@ -9,7 +9,7 @@ import (
 	"glassraft/wasm/app/action"
 )
 
-// memberActions change the membership. They are requests to the leader; a new node must be started first.
+// memberActions returns the actions that ask the leader for a membership change. Those that add a node also start it.
 func (m *Model) memberActions() []action.Action {
 	return []action.Action{
 		{

@@ -77,7 +77,7 @@ func (m *Model) networkActions() []action.Action {
 			},
 			Commands: func(v action.Values) ([]script.Action, error) {
 				if v["hostility"] == schedule.Calm.String() {
-					v = action.Values{"hostility": v["hostility"], "compact-after": v["compact-after"]} // calm has no end
+					v = action.Values{"hostility": v["hostility"], "compact-after": v["compact-after"]} // The level calm takes no duration or seed.
 				}
 				return action.NewCommand("hostility", v)
 			},
@@ -104,10 +104,10 @@ func (m *Model) partitionEvents(sides [2][]core.NodeID) []core.Event {
 	if groups, ok := partitionGroups(slices.Concat(sides[:]...), func(from, to core.NodeID) bool {
 		return cut(from, to) || slices.Contains(sides[0], from) != slices.Contains(sides[0], to)
 	}); ok {
-		return []core.Event{core.Partition{Groups: groups}} // refused if nothing is left to cut
+		return []core.Event{core.Partition{Groups: groups}} // The engine refuses this if nothing is left to cut.
 	}
 	if len(cuts) == 0 {
-		return []core.Event{core.Cut{From: sides[0][0], To: sides[1][0]}} // refused, too
+		return []core.Event{core.Cut{From: sides[0][0], To: sides[1][0]}} // Nothing is left to cut, so let the engine refuse this.
 	}
 	return cuts
 }
@@ -178,7 +178,7 @@ var linkFields = []action.Field{
 	{Name: "reorder", Label: "Out of order", Default: action.Fixed("0%")},
 }
 
-// defaultPartition returns the default partition: the leader in a minority, and all other nodes.
+// defaultPartition returns the groups that the partition form suggests: the leader in a minority, and all other nodes.
 func (m *Model) defaultPartition() string {
 	leader := m.leaderValue()
 	if leader == "" {
@@ -199,7 +199,7 @@ func (m *Model) defaultPartition() string {
 	return strings.Join(minority, ",") + " | " + strings.Join(rest, ",")
 }
 
-// messageActions apply to the selected message.
+// messageActions returns the actions that apply to the selected message.
 func (m *Model) messageActions() []action.Action {
 	return []action.Action{
 		m.messageAction(action.Action{ID: action.DeliverMessage, Label: "Deliver now", Key: "d", Help: "Deliver this message now"}, "deliver", m.hasMessage),
@@ -235,8 +235,8 @@ func (m *Model) hasMessage() bool { _, ok := m.panels.SelectedMessage(); return 
 // from a node's own threads cannot be held, dropped or duplicated.
 func (m *Model) hasNetworkMessage() bool { v, ok := m.panels.SelectedMessage(); return ok && !v.Local }
 
-// DrawLine shows the line that the user is drawing across the stage. When it is done, it cuts the links between the nodes
-// on its two sides.
+// DrawLine shows the line that the user is drawing across the stage. Once done is true, it cuts the links between the nodes on
+// opposite sides of the line.
 func (m *Model) DrawLine(from, to stage.Point, done bool) error {
 	m.stage.Line = nil
 	if !done {

@@ -125,7 +125,7 @@ func (m *Model) timeoutTicks() string {
 func (m *Model) staggerTimers(rank func(i int) int) func(action.Values) ([]script.Action, error) {
 	return func(action.Values) ([]script.Action, error) {
 		shortest, tick := m.session.History().Config().Options.ElectionTick, m.session.History().Config().TickInterval
-		var timers []core.SetTimeout // with the number of ticks that have passed
+		var timers []core.SetTimeout // at first, Ticks holds each timer's elapsed ticks
 		least := shortest
 		for i := range m.session.Frame.Nodes {
 			if n := &m.session.Frame.Nodes[i]; n.Up && n.Timer != nil && n.Timer.Election {

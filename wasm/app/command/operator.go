@@ -10,7 +10,7 @@ import (
 	"glassraft/wasm/app/action"
 )
 
-// operatorActions are an operator's actions on a node's disk, options and driver.
+// operatorActions returns an operator's actions on a node's disk, options and driver.
 func (m *Model) operatorActions() []action.Action {
 	return []action.Action{
 		{

@@ -23,13 +23,13 @@ type Model struct {
 
 	pending *Place // the lesson to open once the lessons are loaded; nil if there is none
 
-	progress map[string]Progress // by lesson name
-	encoded  string              // see EncodeProgress
+	progress map[string]Progress // the reader's progress, by lesson name
+	encoded  string              // cached result of EncodeProgress
 }
 
-// File is a file of the site that the browser has loaded, or the reason why it could not.
+// File is the result of a browser.FetchFile request: the file's content or an error.
 type File struct {
-	Path, Name string // as in browser.FetchFile
+	Path, Name string // copied from the browser.FetchFile request
 	Content    []byte
 	Error      string // why the file could not be loaded; "" if it could
 }
@@ -58,7 +58,7 @@ func (m *Model) FetchLessons(window *browser.Window) {
 	}
 }
 
-// Store stores a list that has been loaded. It returns false if the file is not a list.
+// Store parses and stores a fetched index of lessons or scripts. It returns false if the file is neither.
 func (m *Model) Store(f File) bool {
 	var err error
 	switch f.Path {
@@ -92,7 +92,7 @@ func parseList[T any](f File) (items []T, err error) {
 	return items, nil
 }
 
-// TakePending returns the lesson that the user asked for before the lessons were loaded, once. It
+// TakePending returns and clears the lesson that the user asked for before the lessons were loaded. It
 // returns nil if there is none or the lessons are still being loaded, and an error if they
 // could not be loaded.
 func (m *Model) TakePending() (*Place, error) {

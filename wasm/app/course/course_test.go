@@ -37,6 +37,6 @@ func TestAFinishedLessonStaysFinished(t *testing.T) {
 	t.Parallel()
 	var m course.Model
 	m.DecodeProgress("a:9/9* nonsense b:5/3")
-	m.Record("a", course.Progress{Step: 1, Steps: 9})
+	m.RecordProgress("a", course.Progress{Step: 1, Steps: 9})
 	require.Equal(t, "a:1/9*", m.EncodeProgress())
 }

@@ -12,15 +12,15 @@ import (
 	"glassraft/web"
 )
 
-// Place is a step of a lesson.
+// Place identifies a step of a lesson.
 type Place struct {
 	Name string // the lesson's name; "" for the first lesson
 	Step string // the step's name (see script.StepNames); "" for where the reader left the lesson, or its first step
 	Link bool   // the place comes from a link
 }
 
-// A link to a step of a lesson contains only their names: "lesson.first-election.7". Numbers of steps do not
-// change when steps are added (see script.StepNames).
+// linkPrefix begins a link to a step of a lesson, such as "lesson.first-election.7". The link contains only the names of the
+// lesson and the step, which stay valid when steps are added (see script.StepNames).
 const linkPrefix = "lesson"
 
 // Link returns the fragment of a link to a step of a lesson.
@@ -29,7 +29,7 @@ func Link(name, step string) string { return linkPrefix + "." + name + "." + ste
 // IsLink reports whether a fragment is a link to a lesson of the course.
 func IsLink(fragment string) bool { return strings.HasPrefix(fragment, linkPrefix+".") }
 
-// ParseLink parses the fragment of such a link.
+// ParseLink parses the fragment of a link to a lesson of the course.
 func ParseLink(fragment string) Place {
 	fragment = strings.TrimRight(fragment, ".,;:!?)]}>'\"") // a chat program may have added punctuation
 	name, step, _ := strings.Cut(strings.TrimPrefix(strings.TrimPrefix(fragment, linkPrefix), "."), ".")
@@ -122,11 +122,11 @@ func (at Place) StepNumber(names []string) (step int, missing string) {
 		}
 	}
 	missing = "This lesson has no such step."
-	if script.IsStepName(at.Step) { // anyone can make a link, so only valid names from it appear on the page
+	if script.IsStepName(at.Step) { // anyone can make a link, so quote the name only if it is well-formed
 		missing = fmt.Sprintf("This lesson has no step “%s”.", at.Step)
 	}
 	switch step {
-	case wanted: // The step that had this number is gone, and another one is in its place.
+	case wanted: // The linked step was removed, and another step has its position.
 		return step, "This lesson has changed since the link was made. This is its nearest step."
 	case 1:
 		return step, missing + " This is its first one."
@@ -136,13 +136,13 @@ func (at Place) StepNumber(names []string) (step int, missing string) {
 	return step, missing + fmt.Sprintf(" This is the nearest one, step %d.", step)
 }
 
-// unknownLessonError returns the error for a link to a lesson that does not exist. It is link.ErrBroken, and suggests a
+// unknownLessonError returns the error for a link to a lesson that does not exist. It wraps link.ErrBroken, and suggests a
 // lesson with a similar name.
 func unknownLessonError(name string, lessons []web.Lesson) error {
 	if name == "" {
 		return fmt.Errorf("%w: it names no lesson", link.ErrBroken)
 	}
-	if !script.IsStepName(name) { // anyone can make a link, so only valid names from it appear on the page
+	if !script.IsStepName(name) { // anyone can make a link, so quote the name only if it is well-formed
 		return fmt.Errorf("%w: there is no lesson of this name here", link.ErrBroken)
 	}
 	var names []string
@@ -150,7 +150,7 @@ func unknownLessonError(name string, lessons []web.Lesson) error {
 		names = append(names, l.Name)
 	}
 	words := name
-	if _, rest, numbered := strings.Cut(name, "-"); numbered && name[0] <= '9' { // a name from an earlier course
+	if _, rest, numbered := strings.Cut(name, "-"); numbered && name[0] <= '9' { // Old lesson names begin with a number.
 		words = rest
 	}
 	near, found := script.Nearest(words, names)

@@ -21,26 +21,26 @@ func (m *Model) ProgressIn(name string) (Progress, bool) {
 	return r, ok
 }
 
-// Record records the progress in a lesson. A finished lesson stays finished.
-func (m *Model) Record(name string, r Progress) {
+// RecordProgress records the progress in a lesson. A finished lesson stays finished.
+func (m *Model) RecordProgress(name string, r Progress) {
 	was := m.progress[name]
 	r.Done = r.Done || was.Done
 	if r == was {
 		return
 	}
-	m.progress = maps.Clone(m.progress) // copies of the model share the old map
+	m.progress = maps.Clone(m.progress) // Copy on write: a rollback may restore a model that shares the old map.
 	if m.progress == nil {
 		m.progress = map[string]Progress{}
 	}
 	m.progress[name] = r
-	m.encoded = encode(m.progress)
+	m.encoded = encodeProgress(m.progress)
 }
 
 // EncodeProgress returns the progress in all lessons as text for the settings: for each lesson,
 // name:step/steps, with a star if it is finished.
 func (m *Model) EncodeProgress() string { return m.encoded }
 
-func encode(progress map[string]Progress) string {
+func encodeProgress(progress map[string]Progress) string {
 	var words []string
 	for _, name := range slices.Sorted(maps.Keys(progress)) {
 		r := progress[name]
@@ -62,14 +62,14 @@ func (m *Model) DecodeProgress(text string) {
 		step, err1 := strconv.Atoi(first)
 		steps, err2 := strconv.Atoi(second)
 		if name != "" && err1 == nil && err2 == nil && step >= 1 && step <= steps {
-			m.Record(name, Progress{step, steps, done})
+			m.RecordProgress(name, Progress{step, steps, done})
 		}
 	}
 }
 
 // migrateProgress moves the progress in lessons of an earlier version of the course to their current names.
 func (m *Model) migrateProgress() {
-	progress := maps.Clone(m.progress) // copies of the model share the old map
+	progress := maps.Clone(m.progress) // Copy on write: a rollback may restore a model that shares the old map.
 	for _, l := range m.Lessons {
 		for old := range strings.FieldsSeq(l.Was) {
 			if r, ok := progress[old]; ok {
@@ -78,5 +78,5 @@ func (m *Model) migrateProgress() {
 			}
 		}
 	}
-	m.progress, m.encoded = progress, encode(progress)
+	m.progress, m.encoded = progress, encodeProgress(progress)
 }

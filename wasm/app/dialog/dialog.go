@@ -10,9 +10,9 @@ import (
 	"glassraft/wasm/app/browser"
 )
 
-// Model holds what covers the page.
+// Model holds the open dialog and the open menu.
 type Model struct {
-	Current *Dialog // nil if no dialog is open. Replace it, never change it: see package transaction
+	Current *Dialog // the open dialog, or nil; replace it instead of modifying it, so that rollbacks work
 	Menu    string  // the name of the open menu; "" if none is open
 
 	window *browser.Window
@@ -21,11 +21,11 @@ type Model struct {
 // Dialog is an open dialog.
 type Dialog struct {
 	Kind   Kind
-	Action action.Action // of a Form: the action that needs the values
+	Action action.Action // for a Form: the action whose arguments it asks for
 	Values action.Values
 	Error  string // why the input was refused
 	Field  string // the field that Error is about; "" if none
-	Cursor int    // of the Palette: the index of the match that Enter chooses
+	Cursor int    // for the Palette: the index of the match that Enter chooses
 }
 
 // Kind is the purpose of a dialog.
@@ -33,9 +33,9 @@ type Kind uint8
 
 const (
 	Form      Kind = iota // the fields of an action
-	Help                  // the keys, and what the picture means
+	Help                  // keyboard shortcuts and a legend
 	Safety                // the checked properties
-	Palette               // all actions by name
+	Palette               // the command palette, which finds any action by name
 	Share                 // links to the lesson or the run
 	Lessons               // lessons to open
 	Scripts               // scripts to open
@@ -43,7 +43,7 @@ const (
 	Logs                  // how to open the logs of a real cluster
 )
 
-// QueryField is the text field of the Palette.
+// QueryField is the name of the text field of the Palette.
 const QueryField = "query"
 
 // New returns a model in which nothing is open.
@@ -110,7 +110,7 @@ func (d *Dialog) Validate() error {
 	return nil
 }
 
-// Preview returns the form's commands in the script language, one a line. It returns "" while a value is invalid.
+// Preview returns the form's commands in the script language, one per line. It returns "" while a value is invalid.
 func (d *Dialog) Preview() string {
 	commands, err := d.Action.Commands(d.Values)
 	if err != nil {

@@ -10,17 +10,17 @@ import (
 	"glassraft/wasm/app/session"
 )
 
-// Model is the table of all actions.
+// Model holds the table of all actions, and runs them.
 type Model struct {
 	table []action.Action
-	last  action.Invocation // the last action that can be repeated
+	last  action.Invocation // the most recent repeatable action, which action.Repeat runs again
 
 	session    *session.Model
 	dialogs    *dialog.Model
 	appearance *appearance.Model
 }
 
-// New returns the model. It keeps the pointers to the other parts of the page.
+// New returns a Model that works with the given parts of the page.
 func New(session *session.Model, dialogs *dialog.Model, appearance *appearance.Model) Model {
 	return Model{session: session, dialogs: dialogs, appearance: appearance}
 }
@@ -49,13 +49,13 @@ func (m *Model) ByID(id action.ID) (action.Action, bool) {
 	return action.Action{}, false
 }
 
-// Run does an action, or opens its form if it needs values. An action that is not possible now does nothing.
+// Run runs an action, or opens its form if it needs values. An action that is not possible now does nothing.
 func (m *Model) Run(act action.Invocation) error {
 	a, ok := m.ByID(act.ID)
 	switch {
 	case !ok:
 		return fmt.Errorf("unknown action %q", act.ID)
-	case m.appearance.BlackScreen: // The user cannot see what else the action would do.
+	case m.appearance.BlackScreen: // While the screen is black, any action only restores it.
 		m.appearance.BlackScreen = false
 		return nil
 	case !a.Enabled():
@@ -77,7 +77,7 @@ func (m *Model) Run(act action.Invocation) error {
 	return m.runWith(a, a.InitialValues(act.Arg))
 }
 
-// runWith does an action with the values of its fields.
+// runWith runs an action with the values of its fields.
 func (m *Model) runWith(a action.Action, values action.Values) error {
 	switch {
 	case a.Submit != nil:
@@ -92,7 +92,7 @@ func (m *Model) runWith(a action.Action, values action.Values) error {
 	return m.session.Execute(commands...)
 }
 
-// Submit does what the open dialog is for, and closes it.
+// Submit runs the open form's action or the palette's chosen match, and closes the dialog.
 func (m *Model) Submit() error {
 	d := m.dialogs.Current
 	if d == nil {
@@ -107,7 +107,7 @@ func (m *Model) Submit() error {
 	case dialog.Palette:
 		err = m.runMatch(d.Cursor)
 	}
-	if m.dialogs.Current == d { // Otherwise the action has opened another one.
+	if m.dialogs.Current == d { // Otherwise the action has opened another dialog.
 		m.dialogs.Close()
 	}
 	return err

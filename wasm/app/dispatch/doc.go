@@ -6,5 +6,5 @@
 // Read dispatch.go, then keys.go and palette.go.
 //
 //	actions.Register(commands.Actions()...)
-//	err := actions.Run(action.Act{ID: action.Crash, Arg: "2"})
+//	err := actions.Run(action.Invocation{ID: action.Crash, Arg: "2"})
 package dispatch

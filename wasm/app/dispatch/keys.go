@@ -15,7 +15,7 @@ func (m *Model) Handles(key string) bool {
 	return m.actionFor(key).ID != ""
 }
 
-// Press does what a key means now, and returns the ID of its action; "" if it has none.
+// Press runs the action that a key is currently bound to, and returns its ID, or "" if there is none.
 func (m *Model) Press(key string) (action.ID, error) {
 	switch {
 	case !m.Handles(key):
@@ -49,7 +49,7 @@ func (m *Model) actionFor(key string) action.Invocation {
 		return action.Invocation{ID: action.Back}
 	}
 	for _, a := range m.table {
-		if key != "" && (a.Key == key || a.Key2 == key) {
+		if key != "" && (a.Key == key || a.AltKey == key) {
 			return action.Invocation{ID: a.ID}
 		}
 	}

@@ -67,7 +67,7 @@ func (m *Model) pickMatch(index int) error {
 	return m.Submit()
 }
 
-// runMatch runs a match. If there is none, it returns why the query is not a command.
+// runMatch runs a match. If there is none, it returns the error from parsing the query as a command.
 func (m *Model) runMatch(index int) error {
 	matches := m.Matches()
 	if index >= len(matches) {

@@ -15,31 +15,31 @@ import (
 // Buffer is a script that is being edited. The zero value is a closed editor.
 type Buffer struct {
 	Open      bool
-	Text      string // a closed editor may still have a text: see Closed
+	Text      string // the script; a closed editor keeps it if the user has changed it
 	Changed   bool   // the text has changes that the user made
 	Error     string // why the text is invalid; "" if it is valid, or too long to check
-	ErrorLine int    // the line that Error is about, from 1; 0 if it is about none
+	ErrorLine int    // the line that Error is about, from 1; 0 if the error has no line
 
-	// Words are the completions of Word, the word before the caret.
-	Words []string
-	Word  string
+	// Completions are the completions of PartialWord, the word before the caret.
+	Completions []string
+	PartialWord string
 
 	// Preview is what the reader of the lesson sees at the caret.
 	Preview Preview
 
-	// SetCaret is where to put the caret after the page, and not the user, has changed the
-	// text. Like browsers, it counts UTF-16 code units.
-	SetCaret int
+	// CaretTarget is where to put the caret after the program, rather than the user, has changed the text. It is an offset in
+	// UTF-16 code units, as browsers count them.
+	CaretTarget int
 
-	caret int // in bytes
+	caret int // the caret's offset in Text, in bytes
 }
 
-// Preview is a text or question of a lesson. It is zero if the script is not a lesson.
+// Preview holds the lesson's text or question at the caret. It is the zero value if the script is not a lesson.
 type Preview struct {
 	Paragraphs []string
 	Question   string
 	Choices    []script.Choice
-	Figure     string // see web.Figure
+	Figure     string // a chart in the format of web.Figure; "" if there is none
 }
 
 const (
@@ -47,8 +47,8 @@ const (
 	editBytesMax = 1 << 20
 	// parseBytesMax is the length up to which the text is parsed after each change.
 	parseBytesMax = 100_000
-	// wordsMax is the largest number of completions: nobody reads a longer list.
-	wordsMax = 12
+	// completionsMax is the largest number of completions: nobody reads a longer list.
+	completionsMax = 12
 )
 
 // Open opens a text with the caret at its beginning. It returns an error if the text is too long to edit.
@@ -61,8 +61,9 @@ func Open(text string) (Buffer, error) {
 	return e, nil
 }
 
-// Closed returns the closed editor. It keeps a text that the user has changed, so that Reopen can show it again.
-func (e *Buffer) Closed() Buffer {
+// AfterClose returns the buffer as it is after closing the editor. It keeps a text that the user has changed, so that Reopen can
+// show it again.
+func (e *Buffer) AfterClose() Buffer {
 	if !e.Changed {
 		return Buffer{}
 	}
@@ -81,15 +82,15 @@ func Reopen(text string) Buffer {
 
 // OpenAtEnd opens a text with the caret at its end. It accepts texts of any length.
 func OpenAtEnd(text string) Buffer {
-	e := Buffer{Open: true, Text: text, SetCaret: utf16Len(text), caret: len(text)}
+	e := Buffer{Open: true, Text: text, CaretTarget: utf16Len(text), caret: len(text)}
 	e.parse()
 	return e
 }
 
-// Type records a change by the user. caret counts like SetCaret.
+// Type records a change by the user. caret is an offset in UTF-16 code units.
 func (e *Buffer) Type(text string, caret int) {
 	e.Text, e.caret, e.Changed = text, byteOffset(text, caret), true
-	e.Words, e.Word = nil, "" // they belong to the text before the change
+	e.Completions, e.PartialWord = nil, "" // The completions are for the old text.
 	e.parse()
 	e.findCompletions()
 }
@@ -101,20 +102,20 @@ func (e *Buffer) parse() {
 		f, err := script.Parse(e.Text)
 		e.ShowError(err)
 		if err == nil {
-			e.preview(f)
+			e.updatePreview(f)
 		}
 	}
 }
 
-// preview finds the text or question at the caret, or else the last one before it. While
+// updatePreview finds the text or question at the caret, or else the last one before it. While
 // the script is invalid, the previous preview stays.
-func (e *Buffer) preview(f *script.File) {
+func (e *Buffer) updatePreview(f *script.File) {
 	e.Preview = Preview{}
 	line := e.Line()
 	figure := ""
 	for _, c := range f.Commands {
 		if c.Line > line && (e.Preview.Question != "" || len(e.Preview.Paragraphs) > 0) {
-			return // a caret before the first text shows that one
+			return // This is past the caret. If the caret is before the first text, that text is the preview.
 		}
 		switch a := c.Action.(type) {
 		case script.Figure:
@@ -147,28 +148,28 @@ func (e *Buffer) typedLine() string {
 
 // findCompletions finds completions. There are none in a comment or with the caret inside a word.
 func (e *Buffer) findCompletions() {
-	e.Words, e.Word = nil, ""
+	e.Completions, e.PartialWord = nil, ""
 	line := e.typedLine()
 	rest := e.Text[e.caret:]
 	if strings.HasPrefix(line, "#") || rest != "" && !strings.ContainsAny(rest[:1], " \t\n\r)|") {
 		return
 	}
 	from, words := script.Complete(line)
-	e.Word, e.Words = line[from:], words[:min(len(words), wordsMax)]
+	e.PartialWord, e.Completions = line[from:], words[:min(len(words), completionsMax)]
 }
 
-// Complete inserts one of Words, and reports whether it was one of them.
+// Complete replaces the word before the caret with a completion. It returns false if word is not in Completions.
 func (e *Buffer) Complete(word string) bool {
-	if !slices.Contains(e.Words, word) {
+	if !slices.Contains(e.Completions, word) {
 		return false
 	}
-	before := e.Text[:e.caret-len(e.Word)] + word
+	before := e.Text[:e.caret-len(e.PartialWord)] + word
 	if !strings.HasSuffix(word, "=") && !strings.HasSuffix(word, ".") {
 		before += " "
 	}
 	e.Text, e.Changed = before+e.Text[e.caret:], true
 	e.caret = len(before)
-	e.SetCaret = utf16Len(before)
+	e.CaretTarget = utf16Len(before)
 	e.parse()
 	e.findCompletions()
 	return true

@@ -8,5 +8,5 @@
 //
 //	e, err := editor.Open("glassraft 1\n")
 //	e.Type("glassraft 1\ncam", 15)
-//	fmt.Println(e.Words) // campaign
+//	fmt.Println(e.Completions) // campaign
 package editor

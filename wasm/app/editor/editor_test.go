@@ -22,7 +22,7 @@ func TestErrorsAndCompletionsFollowTheText(t *testing.T) {
 	require.False(t, b.Complete("crash"))
 	require.True(t, b.Complete("campaign"))
 	require.Equal(t, "glassraft 1\n# 🙂\ncampaign ", b.Text)
-	require.Equal(t, len(utf16.Encode([]rune(b.Text))), b.SetCaret)
+	require.Equal(t, len(utf16.Encode([]rune(b.Text))), b.CaretTarget)
 }
 
 func TestOnlyAChangedTextSurvivesClosing(t *testing.T) {

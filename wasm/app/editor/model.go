@@ -13,14 +13,14 @@ import (
 type Model struct {
 	Buffer
 
-	saved browser.SaveDraft // as last written to the storage
+	saved browser.SaveDraft // the draft as last written to the storage
 
 	session *session.Model
 	panels  *panels.Model
 	window  *browser.Window
 }
 
-// New returns the model. It keeps the pointers to the other parts of the page.
+// New returns a Model that works with the given parts of the page.
 func New(session *session.Model, panels *panels.Model, window *browser.Window) Model {
 	return Model{session: session, panels: panels, window: window}
 }
@@ -38,9 +38,9 @@ func (m *Model) Edit(text string) error {
 }
 
 // Close closes the editor, but keeps a text that the user has changed.
-func (m *Model) Close() { m.Buffer = m.Closed() }
+func (m *Model) Close() { m.Buffer = m.AfterClose() }
 
-// Input takes the user's new text, if the editor is open.
+// Input applies the user's edit, if the editor is open.
 func (m *Model) Input(text string, caret int) {
 	if m.Open {
 		m.Type(text, caret)
@@ -55,8 +55,7 @@ func (m *Model) SaveDraft() {
 	}
 }
 
-// RestoreDraft brings back a saved text, even if it is not a script. With background, an open editor stays behind
-// what the page shows.
+// RestoreDraft brings back a saved text, even if it is not a script. If background is true, it doesn't switch to the editor's tab.
 func (m *Model) RestoreDraft(draft browser.SaveDraft, background bool) {
 	if draft.Text == "" {
 		return

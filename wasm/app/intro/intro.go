@@ -31,7 +31,7 @@ type Model struct {
 	window     *browser.Window
 }
 
-// New returns the model. It keeps the pointers to the other parts of the page.
+// New returns a Model that works with the given parts of the page.
 func New(
 	lessons *lesson.Model, session *session.Model, panels *panels.Model, stage *stage.Model, dialogs *dialog.Model,
 	settings *settings.Model, appearance *appearance.Model, window *browser.Window,
@@ -42,14 +42,14 @@ func New(
 	}
 }
 
-// Turn is who acts next in the introduction.
+// Turn says what the introduction is waiting for.
 type Turn int
 
 const (
-	TurnAuto    Turn = iota // the page: the lesson continues by itself
-	TurnCrash               // the visitor, by crashing the leader
-	TurnPredict             // the visitor, by answering the question
-	TurnLeave               // the visitor, by choosing where to go at the end
+	TurnAuto    Turn = iota // the lesson continues automatically
+	TurnCrash               // the visitor must crash the leader
+	TurnPredict             // the visitor must answer the question
+	TurnLeave               // the introduction has ended, and the visitor chooses where to go
 )
 
 // The sizes of the stage, for wide and for narrow windows. They are fixed so that the first picture is the same in every
@@ -57,7 +57,7 @@ const (
 var wideStage, narrowStage = stage.Size{Width: 960, Height: 480}, stage.Size{Width: 420, Height: 440}
 
 // IsOpen reports whether the page shows the introduction.
-func (m *Model) IsOpen() bool { return m.session.In(session.ModeIntro) }
+func (m *Model) IsOpen() bool { return m.session.InMode(session.ModeIntro) }
 
 // Start starts the introduction.
 func (m *Model) Start() error {
@@ -80,15 +80,15 @@ func (m *Model) Start() error {
 	if m.window.Narrow {
 		m.stage.SetFixedSize(narrowStage)
 	}
-	m.session.Autoplay() // Animate makes the first playback, so that the first picture need not wait for it.
+	m.session.Autoplay() // The first playback is computed later, in Animate, so that it doesn't delay the first picture.
 	return nil
 }
 
-// Leave shows the rest of the page around the same run.
+// Leave ends the introduction and reveals the rest of the page. The run continues.
 func (m *Model) Leave() {
 	tab := m.TabOnExit()
 	m.stage.SetFixedSize(stage.Size{})
-	m.settings.MarkDirty() // With settings in the storage, the next visit is not the first.
+	m.settings.MarkDirty() // Stored settings mark the visitor as returning, so the introduction won't start again.
 	m.lessons.Close()
 	m.panels.Tab = tab
 	m.session.Autoplay()
@@ -97,7 +97,7 @@ func (m *Model) Leave() {
 // TabOnExit returns the tab to show after the introduction, which must be open.
 func (m *Model) TabOnExit() string { return m.session.Mode().(*Mode).tabOnExit }
 
-// Turn returns who acts next. Outside the introduction, it returns TurnAuto.
+// Turn returns what the introduction is waiting for. Outside the introduction, it returns TurnAuto.
 func (m *Model) Turn() Turn {
 	if !m.IsOpen() || m.lessons.Playback().Active() {
 		return TurnAuto
@@ -113,13 +113,13 @@ func (m *Model) Turn() Turn {
 	return TurnAuto
 }
 
-// ContinuesByItself reports whether the introduction needs nothing from the visitor now, unless it is paused.
-func (m *Model) ContinuesByItself() bool {
+// AdvancesAutomatically reports whether the introduction, while playing, advances without input from the visitor.
+func (m *Model) AdvancesAutomatically() bool {
 	return m.IsOpen() && (m.lessons.Playback().Active() || !m.appearance.ReducedMotion && m.Turn() == TurnAuto)
 }
 
-// NarratesPlayback reports whether the text describes the playback, unlike in other lessons, where it comes before it.
-// The exception is the text that asks the visitor to crash the leader.
+// NarratesPlayback reports whether the current text describes the events being played back. In other lessons, a text describes
+// the state before the playback. The exception is the text that asks the visitor to crash the leader.
 func (m *Model) NarratesPlayback() bool { return m.IsOpen() && m.nodeToCrash() == 0 }
 
 // nodeToCrash returns the node that the next command crashes, or 0 if that command is not a crash.
@@ -130,7 +130,7 @@ func (m *Model) nodeToCrash() core.NodeID {
 }
 
 // afterStep continues with the next sentence unless it is the visitor's turn. The cluster keeps running until the visitor
-// crashes the leader. With less motion, the visitor continues by hand.
+// crashes the leader. With reduced motion, the visitor advances manually.
 func (m *Model) afterStep() error {
 	if m.appearance.ReducedMotion {
 		return nil

@@ -11,7 +11,7 @@ type Mode struct {
 	*lesson.Mode
 
 	intro     *Model
-	tabOnExit string // see Model.TabOnExit
+	tabOnExit string // the tab to show when the introduction ends
 }
 
 // Name implements session.Mode.
@@ -22,14 +22,14 @@ func (i *Mode) Key(key string) (action.Invocation, bool) {
 	switch {
 	case key == "Escape":
 		return action.Invocation{ID: action.LeaveIntro}, true
-	case key == " " && i.intro.ContinuesByItself():
+	case key == " " && i.intro.AdvancesAutomatically():
 		return action.Invocation{ID: action.Play}, true
 	}
 	act, handled := i.Mode.Key(key)
 	return act, handled || key != "o"
 }
 
-// Intercept makes a click on a node the visitor's move.
+// Intercept treats a click on a node as the visitor's crash or prediction, instead of selecting the node.
 func (i *Mode) Intercept(a *action.Action, arg string) (bool, error) {
 	if a.ID == action.SelectNode {
 		return true, i.intro.clickNode(arg)
@@ -39,13 +39,14 @@ func (i *Mode) Intercept(a *action.Action, arg string) (bool, error) {
 
 // Animate starts the next playback if none is running: at the start, or after the visitor went back.
 func (i *Mode) Animate(elapsedMs float64) (bool, error) {
-	if !i.PlayingBack() && i.intro.ContinuesByItself() {
+	if !i.PlayingBack() && i.intro.AdvancesAutomatically() {
 		return true, i.intro.next()
 	}
 	return i.Mode.Animate(elapsedMs)
 }
 
-// Moved lets the lesson continue after the events that happen while it waits for the visitor.
+// Moved adds events that happen while the introduction waits for the visitor to the current command, so that they don't count as
+// leaving the script.
 func (i *Mode) Moved() {
 	if i.intro.session.Playing && !i.MovedByPlayback() {
 		i.intro.lessons.Player().ExtendCommand()

@@ -39,7 +39,7 @@ func (m *Model) lessonActions() []action.Action {
 			Do:      action.NoArg(m.pressNext),
 		},
 		{
-			ID: action.LessonBack, Label: "Back one step", Key: "L", Key2: "Shift+L", Help: "Go back one step in the lesson; Left and Page Up do the same",
+			ID: action.LessonBack, Label: "Back one step", Key: "L", AltKey: "Shift+L", Help: "Go back one step in the lesson; Left and Page Up do the same",
 			Enabled: func() bool { return m.Player().HasPreviousStep() || m.Player().PreviousLesson != "" },
 			Do:      action.NoArg(m.back),
 		},

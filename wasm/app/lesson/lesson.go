@@ -16,7 +16,7 @@ import (
 
 // Model opens scripts and lessons, and moves through the open one. Its state is in the session's Mode.
 type Model struct {
-	closed Mode // stands in while no script is open; it never changes
+	emptyMode Mode // the empty mode that Mode returns while no script is open; never modified
 
 	session    *session.Model
 	course     *course.Model
@@ -29,7 +29,7 @@ type Model struct {
 	window     *browser.Window
 }
 
-// New returns the model. It keeps the pointers to the other parts of the page.
+// New returns a Model that works with the given parts of the page.
 func New(
 	session *session.Model, course *course.Model, editor *editor.Model, autosave *autosave.Model, panels *panels.Model,
 	dialogs *dialog.Model, notices *notice.Model, appearance *appearance.Model, window *browser.Window,
@@ -45,10 +45,11 @@ func (m *Model) Mode() *Mode {
 	if mode, ok := m.session.Mode().(interface{ scriptMode() *Mode }); ok {
 		return mode.scriptMode()
 	}
-	return &m.closed
+	return &m.emptyMode
 }
 
-// Player returns the player of the open script, or an empty one. During a playback, it is still at the step before.
+// Player returns the player of the open script, or an empty one. During a playback, it is still at the step where the playback
+// began.
 func (m *Model) Player() *player.Model { return &m.Mode().player }
 
 // Playback returns the current playback, which may be empty.
@@ -76,19 +77,19 @@ func linkTo(p *player.Model, step int) string {
 // RecordProgress records how far the reader is in a lesson of the course.
 func (m *Model) RecordProgress() {
 	if p := m.Player(); p.Lesson != "" && !p.LeftScript() {
-		m.course.Record(p.Lesson, course.Progress{Step: max(p.Step(), 1), Steps: p.Steps(), Done: p.Cursor() == p.Len()})
+		m.course.RecordProgress(p.Lesson, course.Progress{Step: max(p.Step(), 1), Steps: p.Steps(), Done: p.Cursor() == p.Len()})
 	}
 }
 
-// Position is where the page is in a lesson. Its zero value means that there is no lesson.
+// Position describes the reader's position in a lesson. Its zero value means that there is no lesson.
 type Position struct {
-	Name        string // in the course; "" if the lesson is not part of it
+	Name        string // the lesson's name in the course; "" if it is not part of the course
 	Title       string
-	Step, Steps int  // 0 while the lesson is loading
+	Step, Steps int  // the current step and the number of steps; 0 while the lesson is loading
 	Ended       bool // the last step is reached
 }
 
-// Position returns where the page is in the lesson. During a playback, that is the step before it.
+// Position returns the reader's position in the lesson. During a playback, that is the step where the playback began.
 func (m *Model) Position() Position {
 	p := m.Player()
 	if !p.HasLesson() {

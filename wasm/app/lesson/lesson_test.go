@@ -37,11 +37,11 @@ func opened(t *testing.T, script string) (*apptest.Page, *lesson.Model) {
 func TestTheModeSaysWhatIsOpen(t *testing.T) {
 	t.Parallel()
 	page, m := opened(t, text)
-	require.True(t, page.Session.In(session.ModeLesson))
+	require.True(t, page.Session.InMode(session.ModeLesson))
 	require.NoError(t, m.OpenScript("", "glassraft 1\nadd-nodes 1 voters=(1)\n"))
-	require.True(t, page.Session.In(session.ModeScript))
+	require.True(t, page.Session.InMode(session.ModeScript))
 	m.Close()
-	require.True(t, page.Session.In(session.ModeFreePlay))
+	require.True(t, page.Session.InMode(session.ModeFreePlay))
 	require.False(t, m.IsOpen())
 }
 
@@ -58,7 +58,7 @@ func TestAPlaybackRevealsNothingEarly(t *testing.T) {
 		require.NoError(t, s.Animate(100, false, nil))
 	}
 	require.Equal(t, []string{"S1 is the leader for term 1."}, m.Player().Slide().Paragraphs)
-	require.Less(t, s.WhyAt, s.Frame.Event, "the election is explained, not the last event")
+	require.Less(t, s.ExplainedEvent, s.Frame.Event, "the election is explained, not the last event")
 }
 
 func TestActingDuringAPlaybackLeavesTheLesson(t *testing.T) {

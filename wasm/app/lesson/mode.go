@@ -24,8 +24,8 @@ type Mode struct {
 	player  player.Model
 
 	playback        playback.Model
-	afterPlayback   player.Model // the player at the end of playback
-	playsOn         bool         // after playback, the script's next command is played
+	afterPlayback   player.Model // the state that player gets when the playback ends
+	continueScript  bool         // when the playback ends, continue with the script's next command
 	playbackEndedMs int64        // when the last playback ended by itself, in real time
 }
 
@@ -45,7 +45,7 @@ func (s *Mode) Savepoint() func() {
 	return func() { *s = saved }
 }
 
-// Key gives the keys for slides their meaning in a lesson. In a presentation, letters answer the question.
+// Key maps the usual slideshow keys to the lesson's actions. In a presentation, letters answer the question.
 func (s *Mode) Key(key string) (action.Invocation, bool) {
 	if choice, is := s.answerKey(key); is {
 		return action.Invocation{ID: action.LessonAnswer, Arg: strconv.Itoa(choice)}, true
@@ -64,7 +64,7 @@ func (s *Mode) answerKey(key string) (choice int, is bool) {
 	return choice, choice >= 0 && choice < len(s.player.Slide().Choices)
 }
 
-// Intercept makes Play play the rest of a script, and First event show the first text of a lesson.
+// Intercept changes two actions: action.Play plays the rest of a script, and action.First shows a lesson's first text.
 func (s *Mode) Intercept(a *action.Action, _ string) (bool, error) {
 	p, run := &s.player, s.lessons.session
 	paused := !run.Playing && !s.PlayingBack()
@@ -89,8 +89,8 @@ func (s *Mode) Animate(elapsedMs float64) (bool, error) {
 // Moved makes the player follow the history, unless a playback has moved it.
 func (s *Mode) Moved() {
 	if !s.MovedByPlayback() {
-		s.cancelPlayback() // If there is one, the user has gone elsewhere.
-		s.player.Follow()
+		s.cancelPlayback() // The user has moved elsewhere, which ends any playback.
+		s.player.SyncWithHistory()
 	}
 }
 
@@ -106,13 +106,13 @@ func (s *Mode) HasLesson() bool { return s.player.HasLesson() }
 func (s *Mode) PlayingBack() bool { return s.playback.Active() }
 
 func (s *Mode) cancelPlayback() {
-	s.playback, s.afterPlayback, s.playsOn, s.playbackEndedMs = playback.Model{}, player.Model{}, false, 0
+	s.playback, s.afterPlayback, s.continueScript, s.playbackEndedMs = playback.Model{}, player.Model{}, false, 0
 }
 
 // Weather returns the script's weather at the current place.
 func (s *Mode) Weather() schedule.Options { return s.player.Weather() }
 
-// FirstEvent returns the place of a lesson's first text: the events before it only set the scene.
+// FirstEvent returns the place of a lesson's first text: the events before it are only set-up.
 func (s *Mode) FirstEvent() history.EventID {
 	if !s.player.HasLesson() {
 		return history.Start
@@ -130,7 +130,7 @@ func (s *Mode) Bookmark() session.Bookmark {
 	return b
 }
 
-// latestPlayer returns the player where the lesson has arrived. During a playback, the page still shows the text before that.
+// latestPlayer returns the player's most advanced state. During a playback, that is ahead of the text that the page shows.
 func (s *Mode) latestPlayer() *player.Model {
 	if s.PlayingBack() {
 		return &s.afterPlayback

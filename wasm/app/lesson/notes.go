@@ -5,9 +5,9 @@ import (
 	"strings"
 )
 
-// Notes is the text of the presenter's window, while the page itself is on the projector.
+// Notes holds the content of the speaker's notes window.
 type Notes struct {
-	Where string // such as "step 3 of 12" or "event 214 of 861"
+	Where string // the current position, such as "step 3 of 12" or "event 214 of 861"
 	Now   string // the current text of the lesson, or the explanation of the event
 	Notes string // the script's comments on the commands up to Next, and the right answers to the questions in Now and Next
 	Next  string // the next text of the lesson; "" if there is none
@@ -17,7 +17,7 @@ type Notes struct {
 // readers do not see them.
 func (m *Model) Notes() Notes {
 	if !m.Player().HasLesson() {
-		return Notes{Where: fmt.Sprintf("event %d of %d", m.session.Frame.Event, m.session.Total()), Now: m.session.Why.Sentence}
+		return Notes{Where: fmt.Sprintf("event %d of %d", m.session.Frame.Event, m.session.Total()), Now: m.session.Explanation.Sentence}
 	}
 	l := m.Player().Slide()
 	n := Notes{Where: fmt.Sprintf("%s: step %d of %d", l.Title, l.Step, l.Steps)}

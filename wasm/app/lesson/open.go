@@ -26,16 +26,16 @@ func (m *Model) OpenScript(name, text string) error {
 	return m.Start(p)
 }
 
-// newPlayer prepares a script that is not in the course. If it is a lesson, links can lead to it.
+// newPlayer returns a player for a script that is not in the course. If the script is a lesson, it also packs it into a link.
 func newPlayer(name, text string) (player.Model, error) {
 	p, err := player.New(name, text)
 	if err == nil && p.HasLesson() {
-		p.Link, _ = link.WrapLesson(p.Text()) // if it is too long for a link, it is shared as a file
+		p.Link, _ = link.WrapLesson(p.Text()) // Ignore the error: a lesson that is too long for a link is shared as a file.
 	}
 	return p, err
 }
 
-// Start replaces the run with that of a player, and goes to the script's opening.
+// Start replaces the run with that of a player, and goes to the script's initial position.
 func (m *Model) Start(p player.Model) error {
 	// The user's commands have a runner of their own, so that their settings do not change those of the script.
 	if err := m.session.Start(script.NewRunnerIn(p.History(), &script.File{})); err != nil {
@@ -55,8 +55,8 @@ func (m *Model) Start(p player.Model) error {
 	return err
 }
 
-// Close returns to free play and keeps the run. A lesson outside the course exists only in its saved run, so autosave
-// continues with a new one.
+// Close returns to free play and keeps the run. A lesson outside the course exists only in its saved run, so that run is
+// preserved, and autosave continues under a new ID.
 func (m *Model) Close() {
 	m.CancelPlayback()
 	if link.IsLesson(m.Link()) {
@@ -145,7 +145,7 @@ func (m *Model) showList(kind dialog.Kind) {
 	m.dialogs.Open(kind)
 	m.course.FetchAll(m.window)
 	if m.window.Started() {
-		m.window.Send(browser.ListRuns{}) // for the user's own lessons
+		m.window.Send(browser.ListRuns{}) // The dialog also lists the user's own lessons, which are in saved runs.
 	}
 }
 
@@ -179,6 +179,6 @@ func (m *Model) openDraft() error {
 	if err != nil {
 		return core.ArgumentError{Argument: editor.Field, Err: err}
 	}
-	m.editor.Close() // It keeps the text: a run is saved without its script, and a lesson perhaps not at all.
+	m.editor.Close() // Close keeps the text, which autosave might not: a saved run doesn't include its script.
 	return m.Start(p)
 }

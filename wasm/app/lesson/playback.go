@@ -6,13 +6,13 @@ import (
 	"glassraft/wasm/app/transaction"
 )
 
-// playTo runs the script up to the place after the first n commands, and plays back the events on the way. Without a
-// playback, the page shows that place at once. With stopOnError, so it does if the last command fails.
+// playTo runs the script up to the place after the first n commands, and plays back the events on the way. It jumps there at
+// once if there is nothing to play back, if motion is reduced, or if stopOnError is set and the last command fails.
 func (m *Model) playTo(n int, stopOnError bool) error {
 	mode, h := m.Mode(), m.session.History()
 	m.session.Pause()
 	before, from, knownEvents := mode.player, h.At(), h.Len()
-	why, whyAt := m.session.Why, m.session.WhyAt
+	why, whyAt := m.session.Explanation, m.session.ExplainedEvent
 	frames, err := m.advance(n)
 	to := mode.player.CursorEvent()
 	p := playback.New(h, from, to)
@@ -27,7 +27,7 @@ func (m *Model) playTo(n int, stopOnError bool) error {
 	case failed:
 		return transaction.NoRollback(mode.player.Err())
 	case from == to:
-		m.session.Why, m.session.WhyAt = why, whyAt
+		m.session.Explanation, m.session.ExplainedEvent = why, whyAt
 	case p.Active():
 		return m.session.ExplainEarlier(p.Highlight())
 	}
@@ -41,7 +41,7 @@ func (m *Model) startPlayback(p playback.Model, before player.Model, hideEvents 
 	if err := h.Seek(to); err != nil {
 		return err
 	}
-	mode.player.Follow()
+	mode.player.SyncWithHistory()
 	p.StartAt(m.session.Clock)
 	mode.player, mode.afterPlayback, mode.playback = before, mode.player, p
 	if err := h.Seek(p.First()); err != nil {
@@ -54,7 +54,7 @@ func (m *Model) startPlayback(p playback.Model, before player.Model, hideEvents 
 	return nil
 }
 
-// continuePlayback lets real time pass in the playback.
+// continuePlayback advances the playback by elapsedMs of real time.
 func (m *Model) continuePlayback(elapsedMs float64) error {
 	p := m.Playback()
 	p.Advance(elapsedMs)
@@ -79,7 +79,7 @@ func (m *Model) finishPlayback() error {
 	if err := m.session.Seek(mode.playback.Event()); err != nil {
 		return err
 	}
-	highlight, playsOn := mode.playback.Highlight(), mode.playsOn
+	highlight, playsOn := mode.playback.Highlight(), mode.continueScript
 	mode.player, m.session.Playing = mode.afterPlayback, false
 	mode.cancelPlayback()
 	if err := m.session.ExplainEarlier(highlight); err != nil {
@@ -95,7 +95,7 @@ func (m *Model) finishPlayback() error {
 func (m *Model) CancelPlayback() { m.Mode().cancelPlayback() }
 
 // playScript plays back the remaining commands of the script, one after the other. It stops at a command that fails.
-// With less motion, it stops after each command that does an event.
+// With reduced motion, it stops after each command that causes an event.
 func (m *Model) playScript() error {
 	mode, h := m.Mode(), m.session.History()
 	for mode.player.Cursor() < mode.player.Len() {
@@ -104,7 +104,7 @@ func (m *Model) playScript() error {
 			return err
 		}
 		if mode.PlayingBack() {
-			mode.playsOn = true
+			mode.continueScript = true
 			return nil
 		}
 		if m.appearance.ReducedMotion && h.At() != from {

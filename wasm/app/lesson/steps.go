@@ -18,7 +18,8 @@ func (m *Model) GoToCommand(n int) error {
 	return m.showPlayer(frames, err)
 }
 
-// advance moves only the player and the history. It returns player.ErrLimit if the player stopped on the way.
+// advance moves the player and the history past the first n commands, without updating what the session shows. It returns
+// player.ErrLimit if the player stopped on the way.
 func (m *Model) advance(n int) (*session.FrameTracker, error) {
 	m.session.Pause()
 	m.CancelPlayback()
@@ -39,8 +40,7 @@ func (m *Model) showPlayer(frames *session.FrameTracker, stopped error) error {
 	return transaction.NoRollback(stopped)
 }
 
-// nextCommand runs the next command. It returns the command's error but counts it as done, as a script that runs by
-// itself does.
+// nextCommand runs the next command. It returns the command's error but still moves past the command, as "glassraft play" does.
 func (m *Model) nextCommand() error {
 	if err := m.GoToCommand(m.Player().Cursor() + 1); err != nil {
 		return err
@@ -58,8 +58,8 @@ func (m *Model) Next() error {
 	return m.playTo(m.Player().CursorAtNextStep(), false)
 }
 
-// pressNext is Next for a press by the user. It ignores a press just after the end of a playback: that was meant to end
-// the playback, and would skip a text that the user has not read.
+// pressNext handles the Continue button. It ignores a press just after a playback has ended: the user meant to cut the playback
+// short, and would skip a text that the user has not read.
 func (m *Model) pressNext() error {
 	const lateMs = 400
 	if ended := m.Mode().playbackEndedMs; ended > 0 && m.window.Now()-ended < lateMs {
@@ -123,7 +123,7 @@ func (m *Model) returnToScript() error {
 // lesson if the user has left it, or to the next lesson.
 func (m *Model) ForwardAction() action.ID {
 	switch l := m.Player().Slide(); {
-	case l.Left:
+	case l.LeftScript:
 		return action.ReturnToScript
 	case l.Finished && l.Next != "":
 		return action.OpenNextLesson
@@ -131,9 +131,8 @@ func (m *Model) ForwardAction() action.ID {
 	return action.LessonNext
 }
 
-// SlideAction returns the action of a key in a lesson. The keys for slides, which presenters' clickers
-// send, move through the lesson. After the user has gone elsewhere in the run, Space and the arrow
-// keys have their usual meaning.
+// SlideAction returns the action of a key in a lesson. The usual slideshow keys, which presentation remotes send, move through
+// the lesson. After the user has gone elsewhere in the run, Space and the arrow keys have their usual meaning.
 func (m *Model) SlideAction(key string) action.ID {
 	if !m.Player().HasLesson() {
 		return ""
@@ -148,8 +147,8 @@ func (m *Model) SlideAction(key string) action.ID {
 	return ""
 }
 
-// FocusQuestion is called after a key has done an action. If the action's own shortcut has led to a question, its first
-// answer gets the focus. The keys for slides leave the focus alone, so that Space does not answer by accident.
+// FocusQuestion is called after a key has triggered an action. If the key L has led to a question, the first answer gets the
+// focus. The slideshow keys leave the focus alone, so that Space does not answer by accident.
 func (m *Model) FocusQuestion(key string, id action.ID) {
 	if m.HasLesson() && (id == action.LessonNext || id == action.LessonBack) && strings.EqualFold(strings.TrimPrefix(key, "Shift+"), "l") {
 		m.Mode().latestPlayer().FocusQuestion()

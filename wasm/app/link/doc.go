@@ -1,9 +1,8 @@
 // Package link packs a saved run or the text of a lesson into the fragment of a link, the part
 // after the #, and unpacks it. It does not interpret what it packs.
 //
-// A link to a run is "run2.", the number of characters that follow, a full stop, and the run in
-// the alphabet of URLs. The run is in its short form (script.SaveShort), which contains a
-// checksum and the current event.
+// A link to a run is "run2.", the number of characters that follow, a full stop, and the run in URL-safe base64. The run is in
+// its short form (script.SaveShort), which contains a checksum and the current event.
 //
 // A link to a lesson outside the course is "lesson1.", the step, a full stop, and the lesson's
 // text: compressed, after a checksum, and with the number of its characters, as in a link to a run.

@@ -22,16 +22,16 @@ const (
 	checksumBytes  = 4
 )
 
-// ErrLessonLong means that a lesson is too long for a link.
-var ErrLessonLong = errors.New("the lesson is too long for a link; it can be saved as a file")
+// ErrLessonTooLong means that a lesson is too long for a link.
+var ErrLessonTooLong = errors.New("the lesson is too long for a link; it can be saved as a file")
 
 // Lesson is the packed text of a lesson, for links to all its steps. The zero value holds no lesson.
 type Lesson struct{ packed string }
 
-// WrapLesson packs the text of a lesson. It returns ErrLessonLong if the text is too long.
+// WrapLesson packs the text of a lesson. It returns ErrLessonTooLong if the text is too long.
 func WrapLesson(text string) (Lesson, error) {
 	if len(text) > lessonBytesMax {
-		return Lesson{}, fmt.Errorf("%w (%d bytes, legal: %d)", ErrLessonLong, len(text), lessonBytesMax)
+		return Lesson{}, fmt.Errorf("%w (%d bytes, legal: %d)", ErrLessonTooLong, len(text), lessonBytesMax)
 	}
 	out := bytes.NewBuffer(binary.BigEndian.AppendUint32(nil, crc32.ChecksumIEEE([]byte(text))))
 	w, _ := flate.NewWriter(out, flate.BestCompression) // no errors: the level is valid, and a buffer accepts every write
@@ -39,7 +39,7 @@ func WrapLesson(text string) (Lesson, error) {
 	_ = w.Close()
 	packed := encodeWithLength(out.Bytes())
 	if len(packed) > lengthMax {
-		return Lesson{}, fmt.Errorf("%w (%d characters, legal: %d)", ErrLessonLong, len(packed), lengthMax)
+		return Lesson{}, fmt.Errorf("%w (%d characters, legal: %d)", ErrLessonTooLong, len(packed), lengthMax)
 	}
 	return Lesson{packed}, nil
 }
@@ -54,8 +54,8 @@ func (l Lesson) At(step int) string {
 
 // IsLesson reports whether a fragment starts like a link with the text of a lesson.
 func IsLesson(fragment string) bool {
-	made, _ := normalise(fragment)
-	version, is := strings.CutPrefix(made, lessonPrefix)
+	prefix, _ := normalise(fragment)
+	version, is := strings.CutPrefix(prefix, lessonPrefix)
 	return is && version != ""
 }
 
@@ -65,8 +65,8 @@ func UnwrapLesson(fragment string) (text string, step int, err error) {
 	if err := checkLength(fragment); err != nil {
 		return "", 0, err
 	}
-	made, rest := normalise(fragment)
-	if made != lessonPrefix+lessonVersion {
+	prefix, rest := normalise(fragment)
+	if prefix != lessonPrefix+lessonVersion {
 		return "", 0, errVersion
 	}
 	at, rest, _ := strings.Cut(rest, ".")

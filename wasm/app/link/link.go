@@ -10,18 +10,18 @@ import (
 
 const (
 	runPrefix  = "run"
-	runVersion = "2" // those of version 1 open, too: see docs/formats.md
-	// lengthMax is the longest link that chat and mail programs transmit.
+	runVersion = "2" // Links of version 1 can still be opened: see docs/formats.md
+	// lengthMax is the longest link that chat and mail programs pass on intact.
 	lengthMax = 16_000
-	// readLengthMax is the longest fragment that is read, because anyone can make a link.
+	// readLengthMax is the longest fragment that is parsed. Links are untrusted input.
 	readLengthMax = 100_000
 	// encodingsMax is how many times in a row a link may have been percent-encoded.
 	encodingsMax = 3
 )
 
 var (
-	// ErrLong means that a run is too long for a link.
-	ErrLong = errors.New("the run is too long for a link; it can be saved as a file")
+	// ErrRunTooLong means that a run is too long for a link.
+	ErrRunTooLong = errors.New("the run is too long for a link; it can be saved as a file")
 	// ErrBroken means that a link holds no run or lesson that can be opened.
 	ErrBroken = errors.New("this link cannot be opened")
 )
@@ -32,16 +32,16 @@ var (
 	errDamaged = fmt.Errorf("%w: it was damaged on its way; ask for it again, or for a file", ErrBroken)
 )
 
-// Wrap returns the fragment of a link to a run in its short form. It returns ErrLong if the run is too long.
+// Wrap returns the fragment of a link to a run in its short form. It returns ErrRunTooLong if the run is too long.
 func Wrap(saved []byte) (string, error) {
 	text := runPrefix + runVersion + "." + encodeWithLength(saved)
 	if len(text) > lengthMax {
-		return "", fmt.Errorf("%w (%d characters, legal: %d)", ErrLong, len(text), lengthMax)
+		return "", fmt.Errorf("%w (%d characters, legal: %d)", ErrRunTooLong, len(text), lengthMax)
 	}
 	return text, nil
 }
 
-// encodeWithLength encodes data in the alphabet of URLs, after its number of characters and a full stop.
+// encodeWithLength encodes data as URL-safe base64, prefixed with the encoded length and a full stop.
 // It may append a zero byte, which the reader of the data must ignore.
 func encodeWithLength(data []byte) string {
 	text := base64.RawURLEncoding.EncodeToString(data)
@@ -58,12 +58,12 @@ func Unwrap(fragment string) ([]byte, error) {
 	if err := checkLength(fragment); err != nil {
 		return nil, err
 	}
-	made, rest := normalise(fragment)
-	made, ours := strings.CutPrefix(made, runPrefix)
+	prefix, rest := normalise(fragment)
+	prefix, ours := strings.CutPrefix(prefix, runPrefix)
 	switch {
 	case !ours:
 		return nil, fmt.Errorf("%w: it holds no run", ErrBroken)
-	case made != "1" && made != runVersion:
+	case prefix != "1" && prefix != runVersion:
 		return nil, errVersion
 	}
 	return decodeWithLength(rest)
@@ -77,15 +77,15 @@ func checkLength(fragment string) error {
 	return nil
 }
 
-// normalise undoes what chat and mail programs did to a fragment. It returns the word with the
-// version, and the rest.
-func normalise(fragment string) (made, rest string) {
+// normalise undoes what chat and mail programs did to a fragment. It returns the versioned prefix, such as "run2", and the text
+// after the first full stop.
+func normalise(fragment string) (prefix, rest string) {
 	text := fragment
 	for range encodingsMax {
 		text = percentDecode(text)
 	}
-	made, rest, _ = strings.Cut(stripForeign(text), ".")
-	return made, rest
+	prefix, rest, _ = strings.Cut(stripInvalidChars(text), ".")
+	return prefix, rest
 }
 
 // decodeWithLength is the inverse of encodeWithLength.
@@ -125,8 +125,8 @@ func percentDecode(text string) string {
 	return b.String()
 }
 
-// stripForeign removes characters that no link contains.
-func stripForeign(text string) string {
+// stripInvalidChars removes characters that no link contains.
+func stripInvalidChars(text string) string {
 	return strings.Map(func(r rune) rune {
 		switch {
 		case r >= 'a' && r <= 'z', r >= 'A' && r <= 'Z', r >= '0' && r <= '9', r == '-', r == '_', r == '.':

@@ -11,7 +11,7 @@ import (
 // unknown stands for a value that the logs do not show. It differs from a vote for nobody.
 const unknown = "?"
 
-// Fact is a value of a node, in words.
+// Fact is one property of a node, such as its role, formatted for display.
 type Fact struct{ Name, Value string }
 
 // Facts returns what is known of a node, always in the same order.
@@ -45,8 +45,8 @@ func Facts(f *view.Frame, n *view.Node) []Fact {
 		{"process", process},
 		{"role", known(u.Role, n.Role)},
 		{"term", known(u.Term, fmt.Sprint(n.Term))},
-		{"vote", known(u.Vote, Name(f, n.Vote))},
-		{"leader", known(u.Leader, Name(f, n.Leader))},
+		{"vote", known(u.Vote, NodeName(f, n.Vote))},
+		{"leader", known(u.Leader, NodeName(f, n.Leader))},
 		{"votes", votes},
 		{"last entry", known(u.Log, n.Log.Last().String()+" or later")},
 		{"commit", known(u.Commit, fmt.Sprint(n.Commit))},
@@ -69,8 +69,8 @@ func Changes(before, after *view.Frame) []view.Change {
 	return changes
 }
 
-// Name returns the name of a node; 0 is nobody.
-func Name(f *view.Frame, id core.NodeID) string {
+// NodeName returns the name of a node, or "nobody" if the frame has no such node.
+func NodeName(f *view.Frame, id core.NodeID) string {
 	if n, ok := f.Node(id); ok {
 		return n.Name
 	}
@@ -80,7 +80,7 @@ func Name(f *view.Frame, id core.NodeID) string {
 func joinNames(f *view.Frame, ids []core.NodeID) string {
 	list := make([]string, len(ids))
 	for i, id := range ids {
-		list[i] = Name(f, id)
+		list[i] = NodeName(f, id)
 	}
 	return strings.Join(list, ", ")
 }

@@ -7,7 +7,8 @@ import (
 	"glassraft/wasm/app/timeline"
 )
 
-// Mode is the session's mode while logs are open. It holds what they cover.
+// Mode is the session's mode while logs are open. It saves the state of the run's view, which the logs cover, so that closing
+// them restores it.
 type Mode struct {
 	session.FreePlay
 
@@ -33,7 +34,7 @@ func (*Mode) Intercept(a *action.Action, _ string) (bool, error) {
 	return false, nil
 }
 
-// Bookmark returns that of the covered run, which is the one that autosave saves.
+// Bookmark returns the bookmark of the run behind the logs, because autosave keeps saving that run.
 func (l *Mode) Bookmark() session.Bookmark { return l.coveredMode.Bookmark() }
 
 // Recording returns the chosen cluster.

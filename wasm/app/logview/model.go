@@ -30,13 +30,13 @@ type Model struct {
 	hooks    Hooks
 }
 
-// Hooks are what the view needs from the rest of the page.
+// Hooks are the callbacks through which the log view reaches the rest of the page.
 type Hooks struct {
-	BeforeOpen func() error // logs are about to be shown, so whatever works on the run must stop
+	BeforeOpen func() error // called before logs are shown; must stop any search or playback
 	OpenScript func(name, text string) error
 }
 
-// New returns the model. It keeps the pointers to the other parts of the page.
+// New returns a Model that works with the given parts of the page.
 func New(
 	session *session.Model, panels *panels.Model, timeline *timeline.Model, dialogs *dialog.Model, notices *notice.Model,
 	window *browser.Window, hooks Hooks,
@@ -45,9 +45,9 @@ func New(
 }
 
 // IsOpen reports whether the page shows the logs and not the run.
-func (m *Model) IsOpen() bool { return m.session.In(session.ModeLogs) }
+func (m *Model) IsOpen() bool { return m.session.InMode(session.ModeLogs) }
 
-// ShowProgress says how much of the files the worker has read, from 0 to 1.
+// ShowProgress displays the fraction of the log files that the worker has read.
 func (m *Model) ShowProgress(files int, fraction float64) {
 	if fraction == 0 {
 		m.dialogs.Close() // The user may have chosen the files in the dialog about logs.
@@ -55,7 +55,7 @@ func (m *Model) ShowProgress(files int, fraction float64) {
 	m.notices.Output = fmt.Sprintf("Reading %s: %.0f %%. Nothing leaves this browser.", english.Count(files, "file"), fraction*100)
 }
 
-// Open shows the logs in an answer of the worker. failure is the reason if there is no answer.
+// Open shows the worker's analysis of the logs. If the worker failed, failure holds its error message.
 func (m *Model) Open(answer []byte, failure string) error {
 	m.notices.Output = ""
 	if failure != "" {
@@ -65,7 +65,7 @@ func (m *Model) Open(answer []byte, failure string) error {
 	if err != nil {
 		return transaction.NoRollback(err)
 	}
-	reports.ChooseNew(&m.Reports)
+	reports.ChooseChangedCluster(&m.Reports)
 	m.Reports = reports
 	if m.Clusters() > 1 {
 		m.notices.Output = fmt.Sprintf("This is the report of %s. To read another one, press its time above the report.", m.Label(m.Cluster()))
@@ -73,7 +73,8 @@ func (m *Model) Open(answer []byte, failure string) error {
 	return m.showCluster()
 }
 
-// UncoverRun restores what the logs cover, if they are open. The caller must then seek, or start another run.
+// UncoverRun closes the logs, if they are open, and restores the run's mode, timeline, selection and tab. The caller must then
+// seek, or start another run.
 func (m *Model) UncoverRun() {
 	if mode, open := m.session.Mode().(*Mode); open {
 		m.session.SetMode(mode.coveredMode)
@@ -81,7 +82,7 @@ func (m *Model) UncoverRun() {
 	}
 }
 
-// showCluster shows the chosen cluster, at its first trouble. If no logs are open yet, it covers the run.
+// showCluster shows the chosen cluster, at its first incident. If no logs are open yet, it first saves the state of the run's view.
 func (m *Model) showCluster() error {
 	mode, open := m.session.Mode().(*Mode)
 	if !open {
@@ -100,7 +101,7 @@ func (m *Model) showCluster() error {
 	m.timeline.Span = min(float64(m.Total()+1), m.timeline.VisibleSpan()) // A short log fills the width.
 	m.panels.Selection, m.panels.Tab = panels.Selection{}, panels.TabReport
 	m.dialogs.Current, m.dialogs.Menu = nil, ""
-	return m.session.SeekIndex(m.FirstTrouble())
+	return m.session.SeekIndex(m.FirstIncident())
 }
 
 func (m *Model) chooseCluster(cluster int) error {
@@ -184,8 +185,9 @@ func (m *Model) readMore(text string) error {
 	return nil
 }
 
-// Copied says whether the report is on the clipboard. If a dialog is open, the text came from there.
-func (m *Model) Copied(done bool) {
+// OnCopied tells the user whether the report was copied to the clipboard. It does nothing while a dialog is open, because then the
+// copied text came from the dialog.
+func (m *Model) OnCopied(done bool) {
 	if !m.IsOpen() || m.dialogs.IsOpen() {
 		return
 	}

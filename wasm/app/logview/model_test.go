@@ -43,11 +43,11 @@ func TestTheSessionStepsThroughLogsButCannotChangeThem(t *testing.T) {
 	t.Parallel()
 	page, m := withLogs(t)
 	s := page.Session
-	require.True(t, s.In(session.ModeLogs))
+	require.True(t, s.InMode(session.ModeLogs))
 	require.Equal(t, m.Total(), s.Total())
 	require.NoError(t, s.SeekIndex(2))
 	require.NoError(t, s.Backward(session.StepEvent, 1))
-	require.Equal(t, "etcd-1 starts for the first time.", s.Why.Sentence)
+	require.Equal(t, "etcd-1 starts for the first time.", s.Explanation.Sentence)
 	require.ErrorIs(t, s.Execute(script.Do{Event: core.Crash{Node: 1}}), session.ErrRecorded)
 	require.Empty(t, s.Choices())
 }
@@ -57,7 +57,7 @@ func TestClosingLogsBringsTheRunBack(t *testing.T) {
 	page, m := withLogs(t)
 	require.Zero(t, page.Panels.Selection)
 	require.NoError(t, page.Do(t, m.Actions(), action.CloseLogs, ""))
-	require.True(t, page.Session.In(session.ModeFreePlay))
+	require.True(t, page.Session.InMode(session.ModeFreePlay))
 	require.Equal(t, panels.Selection{Node: 2}, page.Panels.Selection)
 	require.Equal(t, panels.TabInspector, page.Panels.Tab)
 	_, elected := page.Session.Frame.Leader()

@@ -16,7 +16,7 @@ type Reports struct {
 	Passage int // the passage of the report whose lines are shown, from 1; 0 if none is
 
 	accounts []*recording.Account
-	labels   []string // of the clusters
+	labels   []string // a display name for each cluster
 	chosen   int      // index of the cluster that is shown
 }
 
@@ -31,11 +31,11 @@ func Decode(answer []byte) (Reports, error) {
 	return m, err
 }
 
-// labelClusters names each cluster by the time of its trouble: 16:08, or 18 Dec 16:08 if the days differ.
+// labelClusters names each cluster by the time of its first incident: 16:08, or 18 Dec 16:08 if the days differ.
 func (m *Reports) labelClusters() {
 	for i := range m.accounts {
 		of := Reports{accounts: m.accounts[i : i+1]}
-		clock := of.Clock(of.FirstTrouble())
+		clock := of.Clock(of.FirstIncident())
 		if end := strings.LastIndexByte(clock, ':'); end > 0 && !slices.Contains(m.labels, clock[:end]) {
 			clock = clock[:end]
 		}
@@ -46,9 +46,9 @@ func (m *Reports) labelClusters() {
 	}
 }
 
-// ChooseNew shows the first cluster that earlier reports do not have, or of which they know less. The
-// user has just added its logs. If there is none, the cluster stays the same.
-func (m *Reports) ChooseNew(before *Reports) {
+// ChooseChangedCluster selects the first cluster that is new or has changed compared with before, since the user has just added its logs.
+// If there is none, the selection stays the same.
+func (m *Reports) ChooseChangedCluster(before *Reports) {
 	same := func(a, b *recording.Account) bool {
 		x, y := a.Recording.Moments, b.Recording.Moments
 		return len(x) == len(y) && (len(x) == 0 || slices.Equal(x[0].Lines, y[0].Lines))
@@ -68,7 +68,7 @@ func (m *Reports) Clusters() int { return len(m.accounts) }
 // Cluster returns the number of the cluster that is shown, from 1.
 func (m *Reports) Cluster() int { return m.chosen + 1 }
 
-// Label names a cluster, from 1, by its time.
+// Label returns a cluster's display name, which is usually the time of its first incident. Clusters count from 1.
 func (m *Reports) Label(cluster int) string { return m.labels[cluster-1] }
 
 // Choose shows another cluster. It returns false if that does not exist.
@@ -85,15 +85,15 @@ func (m *Reports) account() *recording.Account { return m.accounts[m.chosen] }
 // Report returns the report about the cluster.
 func (m *Reports) Report() recording.Report { return m.account().Report }
 
-// Text returns the report as text, if wanted without the names of members, hosts and files. Its links to
-// lessons lead to the page with this address.
+// Text returns the report as text. If anonymous is set, it omits the names of members, hosts and files. Links to lessons use the
+// URL page.
 func (m *Reports) Text(anonymous bool, page string) string {
 	text := m.account().Text
 	if anonymous {
 		text = m.account().Anonymous
 	}
 	parts := strings.Split(text, "`")
-	for i := 0; i < len(parts); i += 2 { // The other parts quote the logs.
+	for i := 0; i < len(parts); i += 2 { // The odd parts are quotations from the logs, which must not change.
 		parts[i] = strings.ReplaceAll(parts[i], recording.Page+"#", page+"#")
 	}
 	return strings.Join(parts, "`")
@@ -123,7 +123,7 @@ func (m *Reports) TimeOfDay(event int) string {
 	return clock[max(strings.IndexByte(clock, ':')-len("16"), 0):]
 }
 
-// Explain explains an event, with the lines of the logs that say so.
+// Explain explains an event, with the log lines that are the evidence for it.
 func (m *Reports) Explain(event int) view.Explanation {
 	if event == 0 {
 		return view.Explanation{Sentence: "The logs begin after this."}
@@ -137,7 +137,7 @@ func (m *Reports) Explain(event int) view.Explanation {
 	return x
 }
 
-// Step returns the event that is some events after another or, if by is negative, before it. With
+// Step returns the event at offset by from the event from; by may be negative. With
 // toMilestone, the step continues to an event that changed a role, a term or the members.
 func (m *Reports) Step(from, by int, toMilestone bool) int {
 	to := from + by
@@ -162,9 +162,9 @@ func (m *Reports) EventOf(passage int) int {
 	return 0
 }
 
-// FirstTrouble returns the event that the page shows first. That is the one that the summary explains, or else the
+// FirstIncident returns the event that the page shows first. That is the one that the summary explains, or else the
 // first of all incidents, or the last event if there was no trouble.
-func (m *Reports) FirstTrouble() int {
+func (m *Reports) FirstIncident() int {
 	report, first := m.Report(), m.Total()
 	headline := slices.IndexFunc(report, func(p recording.Passage) bool { return len(p.Lines) > 0 })
 	for i, p := range report {

@@ -6,12 +6,11 @@ import (
 	"glassraft/core/logs/recording"
 )
 
-// Track gives the timeline the moments of a recording as if they were the events of a history that has
-// a single branch. It is a timeline.Run.
+// Track adapts a recording to timeline.Run: it presents the moments as the events of a history with a single branch.
 type Track struct {
 	recording *recording.Recording
 	line      []history.EventID
-	arrived   map[int]*recording.Request // by the moment in which the answer is given
+	arrived   map[int]*recording.Request // vote requests, by the index of the moment in which the receiver answers
 }
 
 // Track returns the events of the cluster for the timeline, and its number of nodes.
@@ -38,8 +37,7 @@ func (t *Track) Len() int { return len(t.line) }
 // Event returns nil: logs show what an event did, but not the event itself.
 func (t *Track) Event(history.EventID) core.Event { return nil }
 
-// Mark returns the summary of an event. If a node answers a request for its vote, that is the message
-// that arrives.
+// Mark returns the summary of an event. A node's answer to a vote request is shown as the delivery of that request.
 func (t *Track) Mark(id history.EventID) history.Mark {
 	mark := t.recording.Moments[id-1].Mark
 	if q := t.arrived[int(id-1)]; q != nil {
@@ -48,7 +46,7 @@ func (t *Track) Mark(id history.EventID) history.Mark {
 	return mark
 }
 
-// Time returns when an event happened, since the first.
+// Time returns the time of an event, relative to the first event.
 func (t *Track) Time(id history.EventID) core.Time {
 	if id == history.Start {
 		return 0
@@ -59,10 +57,10 @@ func (t *Track) Time(id history.EventID) core.Time {
 // Silent returns false: every event has something to show.
 func (t *Track) Silent(history.EventID) bool { return false }
 
-// Parent returns the event before another.
+// Parent returns the previous event.
 func (t *Track) Parent(id history.EventID) history.EventID { return id - 1 }
 
-// Children returns the event after another.
+// Children returns the next event, if there is one.
 func (t *Track) Children(id history.EventID) []history.EventID {
 	if int(id) >= len(t.line) {
 		return nil

@@ -21,8 +21,8 @@ type Model struct {
 	// OffersIntro means that the page offers the introduction, because the user has not done anything yet.
 	OffersIntro bool
 
-	home          cluster // the one that the page starts with
-	runBeforeLink string  // the ID of the run before a link whose lesson is still being loaded; "" if there was none
+	home          cluster // the cluster of the start page
+	runBeforeLink string  // while a linked lesson is loading: the ID of the run that was open before; "" if none
 
 	session    *session.Model
 	lessons    *lesson.Model
@@ -37,7 +37,7 @@ type Model struct {
 	atomically transaction.Runner
 }
 
-// New returns the model. It keeps the pointers to the other parts of the page.
+// New returns a Model that works with the given parts of the page.
 func New(
 	session *session.Model, lessons *lesson.Model, intro *intro.Model, course *course.Model, autosave *autosave.Model,
 	settings *settings.Model, panels *panels.Model, dialogs *dialog.Model, notices *notice.Model, window *browser.Window,

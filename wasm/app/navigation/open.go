@@ -34,7 +34,7 @@ func (m *Model) OpenFile(name string, content []byte) error {
 		return err
 	}
 	m.autosave.SetTitle(name)
-	m.dialogs.Close() // such as the list of scripts, which has a button for files
+	m.dialogs.Close() // The user may have chosen the file in a dialog, such as the list of scripts.
 	return nil
 }
 
@@ -42,12 +42,12 @@ func (m *Model) OpenFile(name string, content []byte) error {
 func (m *Model) OpenLink(fragment string) error {
 	err := m.openLink(fragment, m.autosave.SaveIfTouched())
 	if err != nil {
-		m.notices.Banner.Buttons = nil // the run is still open
+		m.notices.Banner.Buttons = nil // No button needs to lead back: the previous run is still open.
 	}
 	return transaction.NoRollback(err)
 }
 
-// openLink opens the run or the lesson of a link. previous is the ID of the run before it; "" if there was none.
+// openLink opens the run or the lesson of a link. previous is the ID of the run that was open before; "" if there was none.
 func (m *Model) openLink(fragment, previous string) error {
 	if m.window.Started() {
 		m.window.Send(browser.DropFragment{})
@@ -65,7 +65,7 @@ func (m *Model) openLink(fragment, previous string) error {
 	case err != nil:
 		m.notices.ShowError(err, openButton("Open the last run", previous))
 	case m.course.PendingName() != "":
-		m.runBeforeLink = previous // see openPendingLesson
+		m.runBeforeLink = previous // openPendingLesson calls finishLink once the lessons have loaded.
 	default:
 		m.finishLink(previous)
 	}
@@ -82,7 +82,8 @@ func (m *Model) finishLink(previous string) {
 	m.autosave.Save()
 }
 
-// OpenFetched handles a file of the site: a script to open, or a list, for which a lesson may be waiting.
+// OpenFetched handles a file of the site: a script to open, or an index. Once the index of lessons is there, it opens any
+// pending lesson.
 func (m *Model) OpenFetched(f course.File) error {
 	if m.course.Store(f) {
 		return transaction.NoRollback(m.openPendingLesson())
@@ -122,7 +123,7 @@ func (m *Model) LoadFragment(fragment string) error {
 	switch {
 	case err == nil:
 		return nil
-	case errors.Is(err, errDivergesAtOnce):
+	case errors.Is(err, errDivergesAtFirstEvent):
 		return fmt.Errorf("%w: %w", link.ErrBroken, err)
 	case errors.Is(err, script.ErrCostly):
 		return fmt.Errorf("%w: its run would take too long to do again", link.ErrBroken)
@@ -130,8 +131,8 @@ func (m *Model) LoadFragment(fragment string) error {
 	return fmt.Errorf("%w: it was damaged on its way, or isn't a Glassraft link; ask for it again, or for the run as a file", link.ErrBroken)
 }
 
-// errDivergesAtOnce means that this release of Glassraft already differs at the first event of a saved run.
-var errDivergesAtOnce = errors.New("from its first event on, this release of Glassraft behaves differently")
+// errDivergesAtFirstEvent means that this release of Glassraft already differs at the first event of a saved run.
+var errDivergesAtFirstEvent = errors.New("from its first event on, this release of Glassraft behaves differently")
 
 // showLoaded shows a saved run. If this release behaves differently from some event on, the page
 // shows the run up to there and says so.
@@ -139,7 +140,7 @@ func (m *Model) showLoaded(h *history.History, err error) (*script.Divergence, e
 	var d *script.Divergence
 	switch {
 	case errors.As(err, &d) && h.Len() == 0 && !errors.Is(err, script.ErrDamaged):
-		return nil, errDivergesAtOnce
+		return nil, errDivergesAtFirstEvent
 	case d != nil && h.Len() == 0:
 		return nil, err
 	case d == nil && err != nil:

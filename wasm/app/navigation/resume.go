@@ -35,7 +35,7 @@ func (m *Model) offerLatestRun() {
 // it requests them.
 func (m *Model) offerRun(r autosave.Summary) {
 	if r.Lesson == "" {
-		text := "A run of " + english.Count(r.Total, "event") + " from " + m.autosave.Ago(r.Written) + " is kept."
+		text := "A run of " + english.Count(r.Total, "event") + " from " + m.autosave.FormatAge(r.Written) + " is kept."
 		m.notices.Show(text, openButton("Open it", r.ID), deleteButton(r.ID))
 		return
 	}
@@ -47,7 +47,7 @@ func (m *Model) offerRun(r autosave.Summary) {
 	m.notices.Show("You were in “"+r.Title+"”"+step+".", openButton("Continue", r.ID))
 }
 
-// OpenSaved opens a run from the browser's storage. locked means that this tab holds its lock.
+// OpenSaved opens a run from the browser's storage. locked means that this tab holds the run's lock.
 func (m *Model) OpenSaved(e autosave.Entry, locked bool) error {
 	if e.Value == "" {
 		return errors.New("that run is not kept any more")
@@ -58,7 +58,7 @@ func (m *Model) OpenSaved(e autosave.Entry, locked bool) error {
 	}
 	m.resume(e, locked)
 	if e.ID == m.autosave.ID() && m.lessons.HasLesson() {
-		m.notices.Dismiss() // the lesson itself shows that it is back
+		m.notices.Dismiss() // The reopened lesson is obvious without a banner.
 	}
 	return nil
 }
@@ -106,7 +106,7 @@ func (m *Model) reopenLesson(run autosave.Record) error {
 	if err := m.lessons.Open(run.Lesson); err != nil {
 		return err
 	}
-	if run.Event > m.session.Total() { // the event is between this step and the next, or the end
+	if run.Event > m.session.Total() { // The saved event comes after this step, so run the lesson up to the next one.
 		if err := m.lessons.GoToCommand(m.lessons.Player().CursorAtNextStep()); err != nil {
 			return err
 		}
@@ -116,7 +116,7 @@ func (m *Model) reopenLesson(run autosave.Record) error {
 			return err
 		}
 	}
-	saved, err := script.Load(run.Run, nil) // If it can't be opened whole, the lesson is the better place to continue.
+	saved, err := script.Load(run.Run, nil) // If the run doesn't load completely, stay in the lesson.
 	if err == nil && saved.Fingerprint(saved.At()) != m.session.History().Fingerprint(m.session.History().At()) {
 		return errors.New("the lesson has other events now")
 	}

@@ -5,18 +5,18 @@ import (
 	"glassraft/wasm/app/course"
 )
 
-// Visit is how the user came to the page, and what the browser has stored.
+// Visit describes how the user came to the page, and what the browser has stored.
 type Visit struct {
-	Fragment string // of the page's address; "" if it has none
+	Fragment string // the fragment of the page's URL; "" if it has none
 	First    bool   // this is the visitor's first time here, and the page is not embedded in another one
 
-	Run       string // the ID of the run that this tab had; "" if it had none
+	Run       string // the ID of the run that this tab showed before a reload; "" if there was none
 	RunLocked bool   // this tab holds the lock of that run; otherwise the run is open in another tab
 	RunFailed bool   // the page did not finish opening that run last time
 
 	SavedRuns     []autosave.Entry
-	Settings      string // as package settings has saved them; "" if there are none
-	ReducedMotion bool   // the system asks for less motion
+	Settings      string // the stored settings, in the format of package settings; "" if there are none
+	ReducedMotion bool   // the system prefers reduced motion
 }
 
 // NeedsLessons reports whether the page starts in a lesson of the course. If so, it is best to load the lessons first.

@@ -10,7 +10,7 @@ import (
 // Model holds the messages that are shown. The zero value shows none.
 type Model struct {
 	Error  string // why the last action failed; "" if it succeeded
-	Output string // of the last action; "" if it had none
+	Output string // the output of the last action; "" if it had none
 	Banner Banner
 }
 
@@ -21,7 +21,7 @@ type Banner struct {
 	Buttons []Button
 }
 
-// Button does an action under a label of its own.
+// Button is a button in the banner. It runs an action, but has its own label.
 type Button struct {
 	Label string
 	Act   action.Invocation

@@ -6,24 +6,24 @@ import "glassraft/core"
 const LogScrollField = "pan-logs"
 
 // Columns is the layout of the logs: how many columns of a LogTable are visible, and how
-// much room each entry has. The longest log decides.
+// much room each entry has. It depends on the length of the longest log.
 type Columns struct {
 	Count core.Index
 	// Tight columns have room for an entry's label, but little for the state machine.
 	// Narrow ones have room only for the entry's term and three letters.
-	Tight, Narrow bool
-	Stateless     bool // there is no room for the state machine
+	Tight, Narrow    bool
+	HideStateMachine bool // there is no room for the state machine
 }
 
 // The widths of a column and of everything next to the columns (the margin), in CSS pixels, as in
-// style.css. The head of a narrow column is a button, and has the smallest width that a
+// style.css. The header of a narrow column is a button, and has the smallest width that a
 // button may have.
 const (
 	columnWide, marginWide     = 57, 174
 	columnTight, marginTight   = 47, 144
 	columnNarrow, marginNarrow = 26, 80
 	// On a phone there is no room for the state machine. In the strip next to a lesson,
-	// the heads of the columns are not buttons, so they can be narrower.
+	// the column headers are not buttons, so they can be narrower.
 	phoneWidth, marginOnPhone = 400, 84
 	columnOnStrip             = 22
 	columnsMin                = 4
@@ -56,7 +56,7 @@ func (m *Model) LogColumns() Columns {
 		return Columns{Count: n, Tight: true}
 	}
 	rounded := (longest + columnsStep - 1) / columnsStep * columnsStep
-	if n := fit(marginTight, columnNarrow); max(longest, columnsMin) <= n && m.session.Mode().HasLesson() { // A lesson's texts refer to the values.
+	if n := fit(marginTight, columnNarrow); max(longest, columnsMin) <= n && m.session.Mode().HasLesson() { // Keep the state machine's values, which a lesson's texts refer to.
 		return Columns{Count: max(min(rounded, n), columnsMin), Tight: true, Narrow: true}
 	}
 	margin, column := marginNarrow, columnNarrow
@@ -66,17 +66,17 @@ func (m *Model) LogColumns() Columns {
 			column = columnOnStrip
 		}
 	}
-	return Columns{Count: max(min(rounded, fit(margin, column)), columnsMin), Tight: true, Narrow: true, Stateless: true}
+	return Columns{Count: max(min(rounded, fit(margin, column)), columnsMin), Tight: true, Narrow: true, HideStateMachine: true}
 }
 
-// ScrollLogTable scrolls the logs by some columns.
+// ScrollLogTable scrolls the logs by a number of columns.
 func (m *Model) ScrollLogTable(by int) {
 	table := NewLogTable(m.session.Frame)
 	at := table.Count
 	if m.LastIndex > 0 {
 		at = table.Number(m.LastIndex)
 	}
-	m.ScrollLogTableTo(core.Index(max(int(at)+by, int(m.LogColumns().Count)))) // the first columns are visible then
+	m.ScrollLogTableTo(core.Index(max(int(at)+by, int(m.LogColumns().Count)))) // Don't scroll past the first column.
 }
 
 // ScrollLogTableTo scrolls the logs so that a column is the last visible one. At the end, they

@@ -5,12 +5,12 @@ import (
 	"glassraft/core/view"
 )
 
-// Column is a column of the logs. It shows one index, or folds several in a row that only
-// snapshots cover.
+// Column is a column of the log table. It shows one index, or folds a range of indexes that no log holds any more because of
+// compaction.
 type Column struct{ First, Last core.Index }
 
-// Folds reports whether the column stands for several indexes.
-func (c Column) Folds() bool { return c.First < c.Last }
+// IsFolded reports whether the column stands for several indexes.
+func (c Column) IsFolded() bool { return c.First < c.Last }
 
 // LogTable holds the columns of all logs. They are numbered from 1 and continue after the last entry.
 type LogTable struct {
@@ -32,7 +32,7 @@ func NewLogTable(f *view.Frame) LogTable {
 				next = Column{first, last}
 			}
 		}
-		if gone := (Column{from, next.First - 1}); gone.Folds() {
+		if gone := (Column{from, next.First - 1}); gone.IsFolded() {
 			t.folds = append(t.folds, gone)
 			t.Count -= gone.Last - gone.First
 		}

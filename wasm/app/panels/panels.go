@@ -19,12 +19,12 @@ const (
 	TabNext      = "next"
 	TabInspector = "inspector"
 	TabLesson    = "lesson"
-	TabParts     = "parts" // the parts of the lesson
+	TabParts     = "parts" // the lesson's table of contents
 	TabScript    = "script"
 	TabWhy       = "why"
 	TabLogs      = "logs"
 	TabTimeline  = "timeline"
-	TabReport    = "report" // about the open logs
+	TabReport    = "report" // the report on the open etcd logs
 )
 
 // Model is the state of the panels.
@@ -33,7 +33,7 @@ type Model struct {
 	Selection Selection
 	// LastIndex is the last index that the logs show, or 0 if they follow the newest entry.
 	LastIndex core.Index
-	Sizes     map[string]stage.Size // of the page's regions, without the stage
+	Sizes     map[string]stage.Size // the sizes of the page's regions by name, except the stage
 
 	session    *session.Model
 	dialogs    *dialog.Model
@@ -42,7 +42,7 @@ type Model struct {
 	window     *browser.Window
 }
 
-// New returns the model. It keeps the pointers to the other parts of the page.
+// New returns a Model that works with the given parts of the page.
 func New(
 	session *session.Model, dialogs *dialog.Model, notices *notice.Model, appearance *appearance.Model, window *browser.Window,
 ) Model {
@@ -62,7 +62,7 @@ func (m *Model) ShowDefaultTab() {
 // Resize records the size of a region of the page.
 func (m *Model) Resize(region string, size stage.Size) {
 	sizes := map[string]stage.Size{}
-	maps.Copy(sizes, m.Sizes) // copies of the model share the old map
+	maps.Copy(sizes, m.Sizes) // Copy on write: a rollback may restore a model that shares the old map.
 	sizes[region] = size
 	m.Sizes = sizes
 }

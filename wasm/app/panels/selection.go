@@ -10,9 +10,9 @@ import (
 
 // Selection is the node, message, entry or client that the user has selected.
 type Selection struct {
-	Node    core.NodeID // 0 if none is selected
-	Message core.MsgID  // the zero value if none is selected
-	Index   core.Index  // an entry's index; 0 if none is selected
+	Node    core.NodeID // the selected node; 0 if there is none
+	Message core.MsgID  // the selected message; the zero value if there is none
+	Index   core.Index  // the index of the selected log entry; 0 if there is none
 	Client  core.ClientID
 }
 
@@ -35,7 +35,7 @@ func (m *Model) Select(s Selection) {
 	}
 }
 
-// toggle selects something, or clears the selection if it is selected already.
+// toggle selects s, or clears the selection if s is already selected.
 func (m *Model) toggle(s Selection) {
 	if m.Selection == s {
 		s = Selection{}
@@ -98,7 +98,7 @@ func (m *Model) selectClient(name string) error {
 	return nil
 }
 
-// SelectMessage toggles the selection of the message with an ID. Without one, it selects the message that arrives next.
+// SelectMessage toggles the selection of the message with an ID. If text is empty, it selects the message that arrives next.
 func (m *Model) SelectMessage(text string) error {
 	if text == "" {
 		if id, ok := nextToArrive(m.session.Frame); ok {

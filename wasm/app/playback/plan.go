@@ -8,12 +8,12 @@ import (
 	"glassraft/core/history"
 )
 
-// Durations, in ms of the playback.
+// Durations in milliseconds of playback time.
 const (
-	flightMs       = 800 // the shortest flight of an important message, whatever its virtual time
-	arrivalGapMs   = 150 // between the arrivals of two important messages
-	writeMs        = 150 // a write to disk
-	turningPointMs = 450 // a turning point, until the next event
+	flightMs       = 800 // minimum flight time of an important message, whatever its virtual latency
+	arrivalGapMs   = 150 // minimum time between the arrivals of two important messages
+	writeMs        = 150 // minimum duration of a disk write
+	turningPointMs = 450 // minimum time from a turning point to the next event
 	finalPauseMs   = 600 // the pause at the end
 
 	// Everything before the final pause takes between lengthMinMs and lengthMaxMs. But a very short playback is stretched at most by
@@ -47,9 +47,9 @@ func New(run *history.History, from, to history.EventID) Model {
 }
 
 // mostImportant returns the most important event, or the last of them if there are several.
-func mostImportant(run *history.History, scenes []keyframe) (turn history.EventID) {
+func mostImportant(run *history.History, keyframes []keyframe) (turn history.EventID) {
 	most := 0
-	for _, s := range scenes {
+	for _, s := range keyframes {
 		rank, mark := 0, run.Mark(s.event)
 		switch {
 		case mark.IsTurningPoint():
@@ -68,16 +68,16 @@ func mostImportant(run *history.History, scenes []keyframe) (turn history.EventI
 	return turn
 }
 
-// gap is the shortest time between the beginnings of two keyframes.
+// gap requires a minimum time between the starts of two keyframes, which are given by index.
 type gap struct {
 	from, to int
 	ms       float64
 }
 
-// eventClass is the same for events that look alike.
+// eventClass groups events that look alike: messages of one type on one link, or the disk writes of one node.
 type eventClass struct {
 	message  string
-	from, to core.NodeID // both are the same node for its writes to disk
+	from, to core.NodeID // sender and receiver; for a disk write, both are the writing node
 }
 
 // findGaps finds the important messages, and the gaps that give them and other events enough time. Only the
@@ -86,7 +86,7 @@ type eventClass struct {
 func (p *Model) findGaps(run *history.History) (gaps []gap) {
 	p.flights = map[core.MsgID]flight{}
 	marks := make([]history.Mark, len(p.keyframes))
-	onlyHeartbeats := true // only heartbeats arrive
+	onlyHeartbeats := true // no message other than a heartbeat or its response arrives
 	for i := range p.keyframes[1:] {
 		marks[i+1] = run.Mark(p.keyframes[i+1].event)
 		onlyHeartbeats = onlyHeartbeats && (!isNetworkDelivery(marks[i+1]) || isHeartbeat(marks[i+1]))

@@ -8,22 +8,22 @@ import (
 	"glassraft/core/view"
 )
 
-// Model is a playback that is playing. The zero value is an empty playback. A copy plays independently.
+// Model is the state of a playback. The zero value is an empty playback. A copy plays independently.
 type Model struct {
-	keyframes []keyframe // in order; the first one shows the place before the playback
+	keyframes []keyframe // in chronological order; the first shows the state from which the playback starts
 	flights   map[core.MsgID]flight
 	highlight history.EventID
 
 	playedMs  float64
-	readingMs float64 // see AllowReading
+	readingMs float64 // remaining reading time, during which the playback is slow; see AllowReading
 	narrated  bool    // the viewer has read about the events before they happen
 }
 
-// keyframe is the run after an event, until the next event happens.
+// keyframe says when the playback starts to show an event. It lasts until the next keyframe.
 type keyframe struct {
 	event history.EventID
 	now   core.Time
-	atMs  float64 // when it begins in the playback
+	atMs  float64 // when the keyframe starts, in playback time
 }
 
 // flight describes a message that arrives during the playback.
@@ -41,12 +41,11 @@ func (p *Model) Ended() bool { return p.playedMs >= p.TotalMs() }
 // TotalMs returns the length of the playback.
 func (p *Model) TotalMs() float64 { return p.keyframes[len(p.keyframes)-1].atMs + finalPauseMs }
 
-// AllowReading gives the viewer time to read about the events. Meanwhile the playback moves very slowly, so
-// that the picture is alive but the viewer misses nothing. Afterwards it plays faster, because the
-// viewer knows what to expect.
+// AllowReading gives the viewer time to read about the events. Meanwhile the playback moves very slowly, so that the picture
+// doesn't freeze but the viewer misses nothing. Afterwards it plays faster, because the viewer knows what to expect.
 func (p *Model) AllowReading(ms float64) { p.readingMs, p.narrated = ms, true }
 
-// Advance lets real time pass.
+// Advance moves the playback forward by ms of real time.
 func (p *Model) Advance(ms float64) {
 	const readingSpeed, narratedSpeed = 0.125, 1.5
 	slow := min(ms, p.readingMs)
@@ -58,7 +57,7 @@ func (p *Model) Advance(ms float64) {
 	p.playedMs += slow*readingSpeed + ms
 }
 
-// StartAt starts the playback at a time between two events. The page shows that time already, and must not go back.
+// StartAt starts the playback at a time between two events. The page's clock already shows that time, and must not jump backwards.
 func (p *Model) StartAt(at core.Time) {
 	for i := range p.keyframes {
 		p.keyframes[i].now = max(p.keyframes[i].now, at)
@@ -95,17 +94,18 @@ func (p *Model) Clock() core.Time {
 
 // FlightProgress returns how far a message has travelled, from 0 to 1. It returns false for a message that
 // does not arrive during the playback: that one moves with virtual time.
-func (p *Model) FlightProgress(m *view.Message) (part float64, arrives bool) {
+func (p *Model) FlightProgress(m *view.Message) (fraction float64, arrives bool) {
 	trip, arrives := p.flights[m.ID]
 	if !arrives {
 		return 0, false
 	}
 	leaves, arrival := p.keyframes[trip.sent].atMs, p.keyframes[trip.arrived].atMs
 	if began := p.keyframes[0].now; m.Sent < began && began < m.Due {
-		part = float64(began-m.Sent) / float64(m.Due-m.Sent)
+		fraction = float64(began-m.Sent) / float64(m.Due-m.Sent)
 	}
-	return min(part+(1-part)*(p.playedMs-leaves)/max(arrival-leaves, 1), 1), true
+	return min(fraction+(1-fraction)*(p.playedMs-leaves)/max(arrival-leaves, 1), 1), true
 }
 
-// Unimportant reports whether a message is unimportant in the playback.
+// Unimportant reports whether a message deserves no attention in the playback: it repeats an earlier one, or is a heartbeat
+// among other messages.
 func (p *Model) Unimportant(id core.MsgID) bool { return p.flights[id].unimportant }

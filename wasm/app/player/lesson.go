@@ -23,7 +23,7 @@ type Slide struct {
 	Step, Steps  int // the current step, from 1; 0 before the first
 
 	Paragraphs []string // the text; empty for a question
-	Exercise   string   // see Model.Exercise
+	Exercise   string   // the exercise in the lesson's last text, or ""; see Model.Exercise
 	Question   string
 	Choices    []Choice
 	Answered   bool
@@ -31,31 +31,32 @@ type Slide struct {
 	Revealed bool
 	// Prediction is the answer to the previous step's question; nil if that step was not a question.
 	Prediction *Prediction
-	// Named are the nodes that the step is about: those in the first expectation after its text that has
-	// nodes or messages, or else in the text. It is empty if there are more than two, because highlighting most nodes helps nobody.
-	Named []core.NodeID
-	// About says what the step is about, in the words of conditions: S1.term, MsgVote.
-	About  []string
-	Figure string // the picture next to the text, in the format of web.Figure; "" if there is none
+	// HighlightedNodes lists the nodes to highlight. They come from the first expect command after the text that mentions nodes or
+	// messages, or else from the text itself. It is empty if there are more than two, because highlighting most nodes helps
+	// nobody.
+	HighlightedNodes []core.NodeID
+	// Subjects lists the values and message types to highlight, as the condition language writes them: S1.term, MsgVote.
+	Subjects []string
+	Figure   string // the picture next to the text, in the format of web.Figure; "" if there is none
 	// Focus changes whenever the user reaches a question with a key: the page then focuses its first answer.
 	// It is 0 after a click, which leaves the focus where it is.
 	Focus int
 
 	// Errors are the step's failed expectations and commands: mistakes in the lesson or in Glassraft.
-	Errors   []string
-	Sections []Section
-	Finished bool   // all commands were run
-	Left     bool   // the user has left the script: see Model.LeftScript
-	Next     string // the title of the next lesson; "" if there is none
+	Errors     []string
+	Sections   []Section
+	Finished   bool   // all commands were run
+	LeftScript bool   // the user has left the script: see Model.LeftScript
+	Next       string // the title of the next lesson; "" if there is none
 }
 
 // Choice is an answer to a question.
 type Choice struct {
 	Text          string
-	Right, Chosen bool // show Right only if Slide.Revealed is true
+	Right, Chosen bool // correct, and picked by the reader; don't display Right until Slide.Revealed
 }
 
-// Prediction is a reader's answer to a question, and the right one.
+// Prediction holds a reader's answer to a question, and the right answer.
 type Prediction struct {
 	Chosen, Right string // Chosen is "" if the reader did not answer
 	Correct       bool   // the chosen answer is right
@@ -64,7 +65,7 @@ type Prediction struct {
 // Section is a section of a lesson.
 type Section struct {
 	Title   string
-	Step    int // its first step
+	Step    int // the number of the section's first step
 	Current bool
 }
 
@@ -80,8 +81,8 @@ func (p *Model) Steps() int { return len(p.steps) }
 // StepNames returns the steps' names in links.
 func (p *Model) StepNames() []string { return p.names }
 
-// CursorAtStep returns the number of commands to pass for a step: up to its text, and the expectations and references
-// directly after it.
+// CursorAtStep returns the cursor position for a step: after its text, and after any expect and see commands that directly
+// follow the text.
 func (p *Model) CursorAtStep(step int) int {
 	if step <= 0 {
 		return 0
@@ -100,8 +101,8 @@ func (p *Model) CursorAtStep(step int) int {
 
 // Slide returns what the lesson shows at the current place.
 func (p *Model) Slide() Slide {
-	l := Slide{Title: p.Title(), Focus: p.focus, Step: p.Step(), Steps: len(p.steps), Finished: p.cursor == p.Len() && !p.left, Left: p.left}
-	begin := p.CursorAtStep(l.Step - 1) // of the step
+	l := Slide{Title: p.Title(), Focus: p.focus, Step: p.Step(), Steps: len(p.steps), Finished: p.cursor == p.Len() && !p.left, LeftScript: p.left}
+	begin := p.CursorAtStep(l.Step - 1) // index of the step's first command
 	section := -1
 	var whole []string // references for the whole lesson, which come before its first text
 	for i, c := range p.file.Commands {
@@ -116,8 +117,8 @@ func (p *Model) Slide() Slide {
 				l.References = append(l.References, a.Text)
 			}
 		case script.Expect:
-			if l.Step > 0 && i > p.steps[l.Step-1] && i < min(p.cursor, p.CursorAtStep(l.Step)) && len(l.About) == 0 {
-				l.Named, l.About = subjectsOf(a.String())
+			if l.Step > 0 && i > p.steps[l.Step-1] && i < min(p.cursor, p.CursorAtStep(l.Step)) && len(l.Subjects) == 0 {
+				l.HighlightedNodes, l.Subjects = subjectsOf(a.String())
 			}
 		case script.Figure:
 			if i >= begin && i < p.cursor {
@@ -148,11 +149,11 @@ func (p *Model) Slide() Slide {
 	}
 	if l.Step > 0 {
 		p.fillText(&l, p.steps[l.Step-1])
-		if len(l.About) == 0 { // the values in braces, such as {S2.term}
-			l.Named, l.About = subjectsOf(strings.Join(script.Named(p.file.Commands[p.steps[l.Step-1]].Action.String()), " "))
+		if len(l.Subjects) == 0 { // Fall back to the text's placeholders, such as {S2.term}.
+			l.HighlightedNodes, l.Subjects = subjectsOf(strings.Join(script.Named(p.file.Commands[p.steps[l.Step-1]].Action.String()), " "))
 		}
-		if len(l.About) == 0 {
-			l.Named, l.About = subjectsOf(strings.Map(spaceUnlessWord, l.Question+strings.Join(l.Paragraphs, " ")))
+		if len(l.Subjects) == 0 {
+			l.HighlightedNodes, l.Subjects = subjectsOf(strings.Map(spaceUnlessWord, l.Question+strings.Join(l.Paragraphs, " ")))
 		}
 	}
 	if l.Step > 1 {
@@ -165,8 +166,8 @@ func (p *Model) Slide() Slide {
 // exercisePrefix marks the exercise at the end of a lesson.
 const exercisePrefix = "Try it yourself: "
 
-// Exercise returns the exercise in the lesson's last text. It stays for as long as the user only moves in time or acts, and
-// so does not go to another step. Otherwise Exercise returns "".
+// Exercise returns the exercise in the lesson's last text. The exercise stays visible while the user experiments or moves along
+// the timeline. Exercise returns "" before the last step, and once the user goes to another step.
 func (p *Model) Exercise() string {
 	if !p.inExercise {
 		return ""
@@ -181,7 +182,7 @@ func (p *Model) Exercise() string {
 	return ""
 }
 
-// subjectsOf returns the nodes and messages in a condition: see Slide.Named and Slide.About. If there are
+// subjectsOf returns the nodes and messages in a condition: see Slide.HighlightedNodes and Slide.Subjects. If there are
 // more than two nodes, it returns only the messages.
 func subjectsOf(condition string) (named []core.NodeID, about []string) {
 	about = strings.FieldsFunc(condition, func(r rune) bool { return strings.ContainsRune(" ()", r) })
@@ -256,7 +257,7 @@ func (p *Model) Answer(choice int) bool {
 		return false
 	}
 	if _, answered := p.answers[command]; !answered || !p.answerRevealed(step) {
-		answers := maps.Clone(p.answers) // copies of the player share the old map
+		answers := maps.Clone(p.answers) // Copy on write: copies of the player share the old map.
 		if answers == nil {
 			answers = map[int]int{}
 		}
@@ -267,7 +268,7 @@ func (p *Model) Answer(choice int) bool {
 	return true
 }
 
-// CursorAtNextStep returns the number of commands to pass for the next text or question, or for the end of the script.
+// CursorAtNextStep returns the cursor position for the next text or question, or for the end of the script.
 func (p *Model) CursorAtNextStep() int {
 	if step := p.Step(); step < len(p.steps) {
 		return p.CursorAtStep(step + 1)
@@ -275,7 +276,7 @@ func (p *Model) CursorAtNextStep() int {
 	return p.Len()
 }
 
-// CursorAtPreviousStep returns the number of commands to pass for one step back: to where the current text first
+// CursorAtPreviousStep returns the cursor position for going back one step: to where the current text first
 // appeared or, if the history is there already, to the previous text.
 func (p *Model) CursorAtPreviousStep() int {
 	step := p.Step()
@@ -299,14 +300,14 @@ func (p *Model) FocusQuestion() {
 	}
 }
 
-// Preview is what comes next in a lesson, for its presenter.
+// Preview describes the next step of a lesson, for the speaker's notes.
 type Preview struct {
 	Text     string // the next text or question; "" if there is none
-	Right    string // the right answer, if it is a question
-	Comments string // the script's comments on the commands up to it
+	Right    string // the right answer, if Text is a question
+	Comments string // the script's comments on the commands up to that text or question
 }
 
-// Preview returns what comes next. Values that are not known before it happens are "…".
+// Preview describes the next step. Placeholders whose values are not known yet appear as "…".
 func (p *Model) Preview() Preview {
 	var a Preview
 	for i, c := range p.file.Commands[p.cursor:] {

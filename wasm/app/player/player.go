@@ -12,7 +12,7 @@ import (
 	"glassraft/wasm/app/link"
 )
 
-// Model is a script that is being played. The zero value has no script.
+// Model plays a script. The zero value has no script.
 //
 // The script runs once, from its beginning. The current command follows from the history's current
 // place. Several commands can end at the same place, because texts and settings cause no events. The
@@ -31,27 +31,26 @@ type Model struct {
 	runner script.Runner
 	parts  []Part
 	steps  []int    // the indexes of the lesson's texts and questions among the commands
-	names  []string // see StepNames
+	names  []string // the steps' names in links
 
 	results []commandResult
 	// events are the events of the commands that were run, in the script's order. They are on two
-	// branches if a command replays the run (script.Again). order has their positions, from 1.
+	// branches if a command replays the run (script.Again). The map order gives each event's position in events, from 1.
 	events     []history.EventID
 	order      map[history.EventID]int
-	cursor     int  // see Cursor
-	left       bool // see LeftScript
-	inExercise bool // see Exercise
+	cursor     int  // the number of commands before the player's position
+	left       bool // the user is on a branch that is not part of the script
+	inExercise bool // the lesson's final exercise is shown; see Exercise
 
-	// What Follow found at the last place: the place itself, its depth, and the last place of the
-	// script on the way to it.
+	// Cached by SyncWithHistory: the history's current place, its depth, and its nearest ancestor that belongs to the script.
 	place  history.EventID
 	depth  int
 	branch history.EventID
 
 	answers    map[int]int // the chosen answers, by the index of the question's command
-	focus      int         // see Slide.Focus
+	focus      int         // changes when a question's first answer should get the focus; see Slide.Focus
 	scrollLine int         // the line that the user scrolled to; 0 for the current one
-	version    int         // see Version
+	version    int         // incremented whenever the player may look different
 }
 
 // eventsMax limits the events of one call of RunTo to about ten seconds in a browser. A single
@@ -62,15 +61,15 @@ const eventsMax = 20_000
 // seconds in a browser. Without it, a few lines in a link could block the page for an hour.
 const workMax = 5_000_000
 
-// ErrLimit means that RunTo stopped on the way because of these limits.
+// ErrLimit means that RunTo stopped on the way because it reached eventsMax or workMax.
 var ErrLimit = errors.New("so many events are enough for one step")
 
-// commandResult is a command that was run.
+// commandResult records the result of running one command.
 type commandResult struct {
-	end     history.EventID  // the place where it ended
-	events  int              // the number of the script's events up to there
-	outcome script.Outcome   // its result
-	weather schedule.Options // the faults that happen by themselves after it
+	end     history.EventID  // the place in the history where the command ended
+	events  int              // the number of the script's events up to that place
+	outcome script.Outcome   // the command's output and error
+	weather schedule.Options // the fault injection settings in effect after the command
 }
 
 // New prepares a script to be played in a history of its own. Its errors are those of script.Parse
@@ -96,7 +95,7 @@ func New(name, text string) (Model, error) {
 // IsOpen reports whether there is a script.
 func (p *Model) IsOpen() bool { return p.file != nil }
 
-// ID differs for each script that was opened.
+// ID returns a comparable value that is different for each opened script.
 func (p *Model) ID() any { return p.file }
 
 // History returns the history in which the script runs.
@@ -165,21 +164,21 @@ func (p *Model) endEvent(n int) history.EventID {
 // CursorEvent returns the place where the current command ended.
 func (p *Model) CursorEvent() history.EventID { return p.endEvent(p.cursor) }
 
-// AwayFromCursor reports whether the history is not at CursorEvent. Either the user has left the script (see
-// Left), or has only moved back or forth in time.
+// AwayFromCursor reports whether the history is not at CursorEvent. Either the user has left the script (see LeftScript), or has
+// only moved back or forth in time.
 func (p *Model) AwayFromCursor() bool { return p.place != p.endEvent(p.cursor) }
 
 // RunTo moves the player to the place after the first n commands. It runs those that were not run
-// before, starting where the script stopped, and calls look after each event. It can leave the
+// before, starting where the script stopped, and calls afterEvent after each event. It can leave the
 // history at another place than CursorEvent. It returns ErrLimit if it stopped on the way.
-func (p *Model) RunTo(n int, look func()) error {
+func (p *Model) RunTo(n int, afterEvent func()) error {
 	n = min(max(n, 0), p.Len())
 	var stopped error
 	if n > len(p.results) {
 		if err := p.History().Seek(p.endEvent(len(p.results))); err != nil {
 			return err
 		}
-		p.runner.Watch(func(int) error { look(); return nil })
+		p.runner.Watch(func(int) error { afterEvent(); return nil })
 		defer p.runner.Watch(nil)
 		events, work := 0, p.History().Work()
 		for len(p.results) < n && stopped == nil {
@@ -212,7 +211,7 @@ func (p *Model) step() script.Outcome {
 // ExtendCommand adds the events since the last command to that command, so that the script continues after
 // them. The current command must be the last that was run.
 func (p *Model) ExtendCommand() {
-	before := p.results[: p.cursor-1 : p.cursor-1] // a copy of the player keeps the last one as it was
+	before := p.results[: p.cursor-1 : p.cursor-1] // Cap the slice, so that append doesn't overwrite a result that copies of the player share.
 	last := p.results[p.cursor-1]
 	last.end = p.adoptEvents()
 	last.events = len(p.events)
@@ -242,8 +241,8 @@ func (p *Model) eventNumber(id history.EventID) int {
 	return 0
 }
 
-// Follow updates the player after the history has moved.
-func (p *Model) Follow() {
+// SyncWithHistory updates the player after the history has moved.
+func (p *Model) SyncWithHistory() {
 	h := p.History()
 	place := h.At()
 	p.branch = p.lastScriptEvent(h, place)
@@ -259,23 +258,23 @@ func (p *Model) Follow() {
 	}
 }
 
-// lastScriptEvent returns the last place of the script on the way to a place.
+// lastScriptEvent returns the nearest ancestor of place, or place itself, that belongs to the script.
 func (p *Model) lastScriptEvent(h *history.History, place history.EventID) history.EventID {
 	last := p.place
 	for id := place; ; id = h.Parent(id) {
 		switch {
 		case id == history.Start, p.eventNumber(id) > 0:
 			return id
-		// The rest of the way is known. An event that was undone (history.Try) gives its ID to
-		// another one, but never at the same depth on another way.
+		// SyncWithHistory has cached the answer for this place. Compare the depth too, because the ID of an event that
+		// history.Try undid can be reused.
 		case id == last && h.Depth(id) == p.depth:
 			return p.branch
 		}
 	}
 }
 
-// commandRange returns the lowest and the highest number of commands that can have been passed after a
-// number of the script's events.
+// commandRange returns the range of cursor positions that are possible after the given number of the script's events. There can
+// be several, because some commands cause no events.
 func (p *Model) commandRange(events int) (low, high int) {
 	high = sort.Search(len(p.results), func(i int) bool { return p.results[i].events > events })
 	reached := 0
@@ -291,7 +290,7 @@ func (p *Model) commandRange(events int) (low, high int) {
 	return 1 + sort.Search(high, func(i int) bool { return p.results[i].events >= reached }), high
 }
 
-// Weather returns the faults that happen by themselves at the current place.
+// Weather returns the script's fault injection settings at the current place.
 func (p *Model) Weather() schedule.Options {
 	if p.cursor == 0 {
 		return schedule.Options{}
@@ -299,7 +298,7 @@ func (p *Model) Weather() schedule.Options {
 	return p.results[p.cursor-1].weather
 }
 
-// Events returns the number of events that the commands have done so far.
+// Events returns the number of events that the commands have caused so far.
 func (p *Model) Events() int { return len(p.events) }
 
 // Err returns the current command's error: why it failed, or how its result differs from the script.
@@ -311,7 +310,7 @@ func (p *Model) Err() error {
 	return p.results[p.cursor-1].outcome.Err
 }
 
-// InitialCursor returns the number of commands to pass when the script is opened. A lesson opens at its
+// InitialCursor returns the cursor position at which the script opens. A lesson opens at its
 // first text, and any other script before its first event.
 func (p *Model) InitialCursor() int {
 	if p.HasLesson() {
@@ -330,14 +329,14 @@ func (p *Model) InitialEvent() history.EventID {
 	return p.endEvent(min(p.InitialCursor(), len(p.results)))
 }
 
-// Rewind selects the first text, because later texts may share its place. The caller moves the history to InitialEvent.
-// Unlike RunTo, Rewind keeps the Exercise.
+// Rewind moves the cursor to the lesson's first text. Seeking alone is not enough, because later texts may be at the same event.
+// The caller moves the history to InitialEvent. Unlike RunTo, Rewind keeps the Exercise.
 func (p *Model) Rewind() {
 	p.cursor = min(p.InitialCursor(), len(p.results))
 	p.version++
 }
 
-// PreviousCursor returns the number of commands to pass for one step back: to the end of the current
+// PreviousCursor returns the cursor position for going back one step: to the end of the current
 // command or, if the history is there already, to the command before it.
 func (p *Model) PreviousCursor() int {
 	if p.AwayFromCursor() {

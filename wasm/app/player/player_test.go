@@ -25,17 +25,17 @@ func TestThePlayerFollowsTheHistory(t *testing.T) {
 	require.NoError(t, err)
 	h := p.History()
 	require.NoError(t, p.RunTo(p.Len(), func() {}))
-	p.Follow()
+	p.SyncWithHistory()
 	require.True(t, p.Slide().Finished)
 
 	require.NoError(t, h.Back())
-	p.Follow()
+	p.SyncWithHistory()
 	require.Equal(t, []string{"S1 is the leader for term 1."}, p.Slide().Paragraphs)
 	require.False(t, p.LeftScript())
 
 	_, err = h.Do(core.Crash{Node: 2})
 	require.NoError(t, err)
-	p.Follow()
+	p.SyncWithHistory()
 	require.True(t, p.LeftScript())
 	require.Equal(t, 2, p.Step())
 }

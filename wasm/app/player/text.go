@@ -6,13 +6,13 @@ import (
 	"glassraft/core/script"
 )
 
-// Part is a part of a script's text: the lines before a command, the command itself, and
+// Part is the text that belongs to one command of a script: the lines before a command, the command itself, and
 // the output that the script states for it. The last part is the text after the last command.
 type Part struct {
 	First    int      // the number of its first line, from 1
-	Before   []string // comments, empty lines and the script's head
+	Before   []string // comments, empty lines and the script's header
 	Lines    []string // the command; none in the last part
-	Expected *string  // nil if the script states no output
+	Expected *string  // the output that the script states; nil if it states none
 }
 
 // Line returns the number of the command's first line.
@@ -32,7 +32,7 @@ func splitIntoParts(f *script.File) []Part {
 		first, end, outputEnd := f.Span(i)
 		own := lines[first:min(end, len(lines))]
 		for len(own) > 1 && strings.TrimSpace(own[len(own)-1]) == "" {
-			own = own[:len(own)-1] // without the empty lines before the output
+			own = own[:len(own)-1] // Drop the empty lines before the output.
 		}
 		parts = append(parts, Part{First: at + 1, Before: lines[at:first], Lines: own, Expected: c.Expected})
 		at = min(outputEnd, len(lines))
@@ -117,17 +117,17 @@ func (p *Model) CountMatches() (same, stated int) {
 	return same, stated
 }
 
-// DiffLine is a line of a difference.
+// DiffLine is one line of a diff between the stated and the actual output.
 type DiffLine struct {
 	Mark byte // ' ' in both, '-' only in the stated output, '+' only in the actual one
 	Text string
 }
 
-// diffCellsMax limits the work of a comparison. If two texts need more, all their lines
+// diffCellsMax limits the size of the table that lcsTable builds. Beyond it, all lines between the common prefix and suffix
 // count as different.
 const diffCellsMax = 4_000_000
 
-// diffLines returns the shortest difference between two texts, line by line.
+// diffLines returns a minimal line diff of two texts.
 func diffLines(was, is []string) []DiffLine {
 	var diff []DiffLine
 	for len(was) > 0 && len(is) > 0 && was[0] == is[0] {
@@ -139,7 +139,7 @@ func diffLines(was, is []string) []DiffLine {
 		tail = append([]DiffLine{{' ', was[len(was)-1]}}, tail...)
 		was, is = was[:len(was)-1], is[:len(is)-1]
 	}
-	common := commonLengths(was, is)
+	common := lcsTable(was, is)
 	for i, j := 0, 0; i < len(was) || j < len(is); {
 		switch {
 		case common != nil && i < len(was) && j < len(is) && was[i] == is[j]:
@@ -156,9 +156,9 @@ func diffLines(was, is []string) []DiffLine {
 	return append(diff, tail...)
 }
 
-// commonLengths returns a table: the cell i, j is the length of the longest common
+// lcsTable returns a table: the cell i, j is the length of the longest common
 // subsequence of a[i:] and b[j:]. It returns nil if that would be too much work.
-func commonLengths(a, b []string) [][]int {
+func lcsTable(a, b []string) [][]int {
 	if len(a)*len(b) > diffCellsMax {
 		return nil
 	}

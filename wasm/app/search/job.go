@@ -13,9 +13,9 @@ import (
 )
 
 type (
-	// Progress is the last run that a worker has finished.
+	// Progress reports the number of the last run that a worker has finished.
 	Progress struct{ Worker, Run int }
-	// Result is a worker's answer, or the error that prevented it.
+	// Result is a worker's answer, or its error.
 	Result struct {
 		Worker int
 		Answer string
@@ -26,35 +26,35 @@ type (
 // RunsMax is the number of runs in a search.
 const RunsMax = 5000
 
-// Phase is what a search does now.
+// Phase is the stage that a search is in.
 type Phase uint8
 
 const (
 	Idle        Phase = iota
-	Searching         // doing runs, until one of them meets the condition
-	Shortening        // removing every unnecessary event from that run
-	Simplifying       // doing the same to the run on the page
+	Searching         // trying random runs until one meets the condition
+	Shrinking         // removing unnecessary events from the run that was found
+	Simplifying       // removing unnecessary events from the run on the page
 )
 
-// Job is a search. The zero value means that none is going on.
+// Job holds the state of a search. The zero value means that no search is running.
 type Job struct {
 	Phase     Phase
-	Condition string // "" while Simplifying
-	Run       int    // the run that was found; 0 before that
-	// From is the place where the events begin that the search returns.
+	Condition string // the condition to search for; "" while Simplifying
+	Run       int    // the number of the run that was found; 0 until then
+	// From is the place in the history from which the events of the result continue.
 	From history.EventID
 
-	saved  []byte // the run on the page
+	saved  []byte // the run on the page, serialised for the workers
 	shards []shard
 
 	unchecked int    // the number of runs in which a check was off or undecided
-	reason    string // which check, and why
+	reason    string // which check was off or undecided, and why
 }
 
-// shard is what one worker does while Searching.
+// shard is the progress of one worker while Searching.
 type shard struct {
-	done  int    // all runs up to this one are done
-	found string // the run that it has found, and its number of events; "" if none
+	done  int    // the worker has finished all its runs up to this number
+	found string // the number and length of the run that the worker found, as "RUN EVENTS"; "" if none
 }
 
 // Find starts a search for a run that continues from the current place of a saved run.
@@ -78,7 +78,7 @@ func (m *Job) task(format string, details ...any) []byte {
 	return append(fmt.Appendf(nil, format+"\n", details...), m.saved...)
 }
 
-// Fraction returns which part of the runs is done, from 0 to 1.
+// Fraction returns the fraction of the runs that is done, from 0 to 1.
 func (m *Job) Fraction() float64 {
 	sum := 0
 	for _, s := range m.shards {
@@ -87,7 +87,7 @@ func (m *Job) Fraction() float64 {
 	return float64(sum) / float64(RunsMax*max(len(m.shards), 1))
 }
 
-// Update records a worker's progress. It returns nil unless that ends the phase.
+// Update records a worker's progress. It returns the request for the next phase if this one has ended, and otherwise nil.
 func (m *Job) Update(msg Progress) *browser.StartSearch {
 	if m.Phase != Searching {
 		return nil
@@ -96,8 +96,8 @@ func (m *Job) Update(msg Progress) *browser.StartSearch {
 	return m.advance()
 }
 
-// Finish takes a worker's answer. At the end of the search, found has the events that lead to
-// the goal, one a line, and the search is over. It is over, too, after an error.
+// Finish handles a worker's answer, and returns the next request for the workers, if any. When the search succeeds, found holds
+// the events that lead to the goal, one per line. Success or an error ends the search.
 func (m *Job) Finish(msg Result) (work *browser.StartSearch, found *string, err error) {
 	switch {
 	case msg.Error != "":
@@ -128,20 +128,20 @@ func (m *Job) Finish(msg Result) (work *browser.StartSearch, found *string, err 
 	return work, found, err
 }
 
-// addGap adds the runs of a worker in which a check was off or undecided: "runs reason".
+// addGap records a worker's runs in which a check was off or undecided. gap holds their number, a space and the reason.
 func (m *Job) addGap(gap string) {
 	number, reason, _ := strings.Cut(gap, " ")
 	runs, _ := strconv.Atoi(number)
 	m.unchecked, m.reason = m.unchecked+runs, reason
 }
 
-// setShard replaces the list of shards, because the page may restore an earlier model.
+// setShard updates one worker's progress. It copies the slice first, because a rollback may restore the old one.
 func (m *Job) setShard(worker int, s shard) {
 	m.shards = slices.Clone(m.shards)
 	m.shards[worker] = s
 }
 
-// advance moves on to Shortening as soon as no worker can find a run with a lower number.
+// advance moves on to Shrinking as soon as no worker can find a run with a lower number.
 func (m *Job) advance() *browser.StartSearch {
 	best := ""
 	for _, s := range m.shards {
@@ -152,7 +152,7 @@ func (m *Job) advance() *browser.StartSearch {
 	if best == "" || slices.ContainsFunc(m.shards, func(s shard) bool { return s.done < runNumber(best) }) {
 		return nil
 	}
-	m.Phase, m.Run, m.shards = Shortening, runNumber(best), nil
+	m.Phase, m.Run, m.shards = Shrinking, runNumber(best), nil
 	return &browser.StartSearch{Tasks: [][]byte{m.task("branch %s %s", best, m.Condition)}}
 }
 

@@ -30,7 +30,7 @@ type Model struct {
 	window   *browser.Window
 }
 
-// New returns the model. It keeps the pointers to the other parts of the page.
+// New returns a Model that works with the given parts of the page.
 func New(
 	session *session.Model, autosave *autosave.Model, timeline *timeline.Model, dialogs *dialog.Model, notices *notice.Model,
 	window *browser.Window,
@@ -68,14 +68,14 @@ func (m *Model) start(request browser.StartSearch) {
 	m.window.Send(request)
 }
 
-// OnProgress takes a worker's progress.
+// OnProgress handles a worker's progress.
 func (m *Model) OnProgress(p Progress) {
 	if next := m.Update(p); next != nil {
 		m.window.Send(*next)
 	}
 }
 
-// OnResult takes a worker's result. After an error, the search stays over.
+// OnResult handles a worker's result. Its errors cause no rollback, which would revive the finished search.
 func (m *Model) OnResult(r Result) error {
 	job := m.Job
 	next, events, err := m.Finish(r)
@@ -88,7 +88,7 @@ func (m *Model) OnResult(r Result) error {
 	return transaction.NoRollback(err)
 }
 
-// openBranch opens the events that a search has found, one a line, as a branch.
+// openBranch opens the events that a search has found, one per line, as a branch.
 func (m *Model) openBranch(job Job, events string) error {
 	h := m.session.History()
 	origin, knownEvents := h.At(), h.Len()
@@ -110,13 +110,14 @@ func (m *Model) openBranch(job Job, events string) error {
 	m.session.MarkGoal(job.Condition)
 	m.announce(job, origin, h.Len() > knownEvents)
 	if h.At() != job.From && m.session.Frame.Now-h.Time(job.From) < core.Millisecond && !m.timeline.ByEvent {
-		m.timeline.ToggleAxis() // By time, the whole branch would hide below the cursor.
+		m.timeline.ToggleAxis() // On a time axis, the branch would be so short that the cursor would hide it.
 		m.timeline.ScrollIntoView(m.timeline.Cursor(), false)
 	}
 	return nil
 }
 
-// announce says what a search has found. origin was the current place before, and grew means that it has added events.
+// announce shows a search's result in the banner. origin is the place that was current before, and grew means that the search
+// added events to the history.
 func (m *Model) announce(job Job, origin history.EventID, grew bool) {
 	h := m.session.History()
 	switch count := h.Depth(h.At()) - h.Depth(job.From); {

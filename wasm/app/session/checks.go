@@ -8,7 +8,7 @@ import (
 	"glassraft/core/check"
 )
 
-// Checks is what the checker has found up to the current event. It checks most properties after every event. The replies
+// Checks gives access to the checker's findings up to the current event. It checks most properties after every event. The replies
 // to requests take more work, so they are judged only when the run pauses. While it plays, the last verdict stays.
 type Checks struct {
 	session *Model
@@ -18,7 +18,7 @@ type Checks struct {
 // Checks returns what the checker has found. The result is valid until the session changes.
 func (m *Model) Checks() Checks { return Checks{m, m.history.Observer().(*check.Checker)} }
 
-// verdict reports whether the answers to requests are linearizable.
+// verdict returns the result of the linearizability check. While the run plays, that is the last cached result.
 func (c Checks) verdict() check.Verdict {
 	if c.session.Playing {
 		return c.checker.Judged()
@@ -64,7 +64,7 @@ func (c Checks) Unchecked(p check.Property) bool {
 // Properties returns the checked properties.
 func (c Checks) Properties() []check.Property { return check.Properties() }
 
-// operationsMax is the number of listed operations.
+// operationsMax is the maximum number of client operations in a list.
 const operationsMax = 20
 
 // CommittedAt returns the event in which a node first committed an index, counted from 1

@@ -12,20 +12,20 @@ import (
 // choiceList is the list of events that could happen next.
 type choiceList struct {
 	choices []Choice
-	valid   bool // the choices belong to the current place
-	cursor  int  // the index of the choice that Enter does; -1 until the user moves it
+	valid   bool // choices is up to date for the current place
+	cursor  int  // the index of the choice that Enter runs; -1 until the user moves it
 }
 
 // Choice is an event in the list of what could happen next.
 type Choice struct {
-	Event core.Event
-	Group string // the node on which it happens, such as S1, or one of GroupClients and the others
-	Who   string // of a message: S1 → S2; of a client: c1
-	What  string
-	Wait  core.Time // from now
-	Auto  bool      // it happens if the user chooses nothing
-	Fault bool      // a fault, which never happens by itself
-	Done  bool      // it was done here before, so a branch already begins with it
+	Event        core.Event
+	Group        string // the node on which the event happens, such as S1, or one of the Group constants
+	Participants string // a message's sender and receiver (S1 → S2) or a client's name (c1); otherwise ""
+	Description  string
+	Wait         core.Time // virtual time until the event is due
+	Auto         bool      // the scheduler picks this event unless the user chooses another
+	Fault        bool      // the event is a crash or a restart, which the user can inject
+	Done         bool      // the event has been run from this place before, so a branch already begins with it
 }
 
 // Groups of choices that belong to no node.
@@ -60,21 +60,21 @@ func (m *Model) listChoices() []Choice {
 			Wait:  max(enabled.Due-m.Frame.Now, 0),
 			Auto:  enabled.Event.String() == auto,
 		}
-		choice.Group, choice.Who, choice.What = describeEvent(enabled.Event, m.Frame)
+		choice.Group, choice.Participants, choice.Description = describeEvent(enabled.Event, m.Frame)
 		list = append(list, choice)
 	}
 	for i := range m.Frame.Nodes {
 		n := &m.Frame.Nodes[i]
-		choice := Choice{Event: core.Crash{Node: n.ID}, Group: n.Name, What: "click to crash it", Fault: true}
+		choice := Choice{Event: core.Crash{Node: n.ID}, Group: n.Name, Description: "click to crash it", Fault: true}
 		if !n.Up {
-			choice.Event, choice.What = core.Restart{Node: n.ID}, "start again"
+			choice.Event, choice.Description = core.Restart{Node: n.ID}, "start again"
 		}
 		choice.Auto = choice.Event.String() == auto
 		list = append(list, choice)
 	}
 	list = sortByGroup(list, m.Frame)
 	if m.mode.PlayingBack() {
-		return list // the events done here before are those that the playback is about to show
+		return list // Listing the events that were run here before would give away the playback.
 	}
 	for _, id := range m.history.Children(m.history.At()) {
 		text := m.history.Event(id).String()
@@ -85,7 +85,7 @@ func (m *Model) listChoices() []Choice {
 			list[i].Done = true
 			continue
 		}
-		list = append(list, Choice{Event: m.history.Event(id), Group: GroupBefore, What: text, Auto: text == auto, Done: true})
+		list = append(list, Choice{Event: m.history.Event(id), Group: GroupBefore, Description: text, Auto: text == auto, Done: true})
 	}
 	return list
 }
@@ -107,7 +107,7 @@ func sortByGroup(list []Choice, f *view.Frame) []Choice {
 	return sorted
 }
 
-// Chosen returns the index of the choice that Enter does: the one that the user moved to,
+// Chosen returns the index of the choice that Enter runs: the one that the user moved to,
 // or else the one that would happen by itself, or else the first. It returns false if the list is empty.
 func (m *Model) Chosen() (int, bool) {
 	list := m.Choices()
@@ -124,8 +124,7 @@ func (m *Model) moveCursor(by int) {
 	}
 }
 
-// choose does the event of the list with this text in the script language. Without a
-// text, it does the one at the cursor.
+// choose runs the listed event that the script language writes as text. If text is empty, it runs the event at the cursor.
 func (m *Model) choose(text string) error {
 	at, ok := m.Chosen()
 	if text != "" {
@@ -157,7 +156,7 @@ func (m *Model) nextVisible() core.Event {
 	}
 	if e, ok := m.Weather().Next(m.history.Cluster()); ok {
 		if _, isTick := e.(core.Tick); !isTick {
-			return e // possibly a fault
+			return e // This may be an injected fault.
 		}
 	}
 	return schedule.NextVisible(m.history.Cluster())

@@ -9,5 +9,5 @@
 //	s := session.New(notices, appearance, hooks)
 //	err := s.NewCluster(core.Defaults(), session.Voters(3))
 //	err = s.Forward(session.StepMilestone, 1)
-//	fmt.Println(s.Why.Sentence)
+//	fmt.Println(s.Explanation.Sentence)
 package session

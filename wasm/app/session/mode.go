@@ -9,8 +9,9 @@ import (
 	"glassraft/wasm/app/action"
 )
 
-// Mode is what the page is doing. A session has exactly one, and the mode holds the state that exists only in it. So
-// a lesson cannot be open in free play, and the introduction cannot run without its lesson.
+// Mode defines how the page behaves: in free play, in a lesson, in the introduction or with logs open. A session has exactly
+// one, and the mode holds the state that exists only in it. So a lesson cannot be open in free play, and the introduction cannot
+// run without its lesson.
 //
 // To add a mode, give it a ModeName, embed FreePlay or another mode, override the methods that differ, and pass it
 // to SetMode. Starting another run always returns to free play.
@@ -25,7 +26,8 @@ type Mode interface {
 	Key(key string) (act action.Invocation, handled bool)
 	// Intercept is called before each action. If it handles the action or returns an error, the action does not run.
 	Intercept(a *action.Action, arg string) (handled bool, err error)
-	// Animate lets real time pass while the run plays. If the mode does not handle it, the scheduler does the next events.
+	// Animate is called for each animation frame while the run plays. If the mode does not handle it, the scheduler runs the
+	// next events.
 	Animate(elapsedMs float64) (handled bool, err error)
 	// Moved is called whenever the history has moved to another event.
 	Moved()
@@ -34,7 +36,7 @@ type Mode interface {
 	HasLesson() bool
 	// PlayingBack reports whether the mode is showing events that have already happened.
 	PlayingBack() bool
-	// Weather returns the faults that happen by themselves, unless the user has chosen others.
+	// Weather returns the mode's fault injection settings, which apply unless the user has chosen their own.
 	Weather() schedule.Options
 	// FirstEvent returns the place that the button First event leads to, or history.Start for the usual one.
 	FirstEvent() history.EventID
@@ -57,23 +59,23 @@ const (
 
 // Bookmark is a place in a lesson. The zero value means that there is no lesson.
 type Bookmark struct {
-	Step      int    // two steps can be at the same event
+	Step      int    // the lesson's step, which the event alone doesn't determine
 	Link      string // the fragment of a link to that step; "" if the lesson has no link, and then the fields below are empty
 	Title     string
 	OwnEvents bool // the run also has events that are not from the lesson
 }
 
-// Recording is what happened in a real cluster. The user can move through it, but not change it. Its events count from
-// 1, and 0 is the time before the first.
+// Recording is the sequence of events that was reconstructed from the logs of a real cluster. The user can move through it, but
+// not change it. Its events count from 1, and 0 is the time before the first.
 type Recording interface {
 	Total() int
 	Frame(event int) *view.Frame
 	Explain(event int) view.Explanation
-	// Step returns the event that is by events after from. With toMilestone, it continues to the next milestone.
+	// Step returns the event at offset by from the event from. With toMilestone, it continues to the next milestone.
 	Step(from, by int, toMilestone bool) int
 }
 
-// ErrRecorded refuses an action that needs a simulated cluster while a Recording is shown.
+// ErrRecorded is returned for an action that needs a simulated cluster while a Recording is shown.
 var ErrRecorded = errors.New("these are the logs of a real cluster, and nothing can be changed in them: press “Try it in a simulation” in the report, or close the logs")
 
 // FreePlay is the mode in which the user is in control. Other modes embed it for its defaults.
@@ -95,8 +97,8 @@ func (FreePlay) Recording() Recording                           { return nil }
 // Mode returns the current mode.
 func (m *Model) Mode() Mode { return m.mode }
 
-// In reports whether the page is in a mode.
-func (m *Model) In(name ModeName) bool { return m.mode.Name() == name }
+// InMode reports whether the page is in a mode.
+func (m *Model) InMode(name ModeName) bool { return m.mode.Name() == name }
 
 // SetMode changes the mode, and keeps the run. If a Recording appears or disappears, the caller must seek next.
 func (m *Model) SetMode(mode Mode) {

@@ -9,7 +9,7 @@ import (
 	"glassraft/wasm/app/action"
 )
 
-// Pace is how time passes on the page.
+// Pace holds the state of the play controls and of the displayed clock.
 type Pace struct {
 	Playing bool
 	Speed   int       // index into Speeds
@@ -18,7 +18,7 @@ type Pace struct {
 	Glide   Glide     // the animation of Clock after a single step
 
 	eventAgeMs float64 // how long the current event has been shown, at one event a second
-	streaming  bool    // playTime is doing events
+	streaming  bool    // playTime is running events, too quickly to explain each one
 }
 
 const defaultSpeed = 2
@@ -38,10 +38,10 @@ const (
 // Speeds are in virtual milliseconds per real second. 0 is one event a second.
 var Speeds = []int{0, 5, 10, 20, 50, 100, 250, 1000, 10_000, speedMax}
 
-// speedMax is faster than any machine: as fast as possible.
+// speedMax is higher than any machine can reach, so it means "as fast as possible".
 const speedMax = 10_000_000
 
-// SpeedOptions returns the speeds for a select. Their values are indexes into Speeds.
+// SpeedOptions returns the speeds for a select element. Their values are indexes into Speeds.
 func SpeedOptions() []action.Option {
 	list := make([]action.Option, len(Speeds))
 	for i, s := range Speeds {
@@ -94,7 +94,7 @@ func (m *Model) Play() { m.SetPlaying(true) }
 // Pause stops the run, and explains the current event.
 func (m *Model) Pause() { m.SetPlaying(false) }
 
-// Autoplay starts playing the run, unless the user wants less motion.
+// Autoplay starts playing the run, unless the user prefers reduced motion.
 func (m *Model) Autoplay() { m.SetPlaying(!m.appearance.ReducedMotion) }
 
 // SetPlaying plays or pauses the run.
@@ -107,14 +107,14 @@ func (m *Model) SetPlaying(on bool) {
 	if on {
 		return
 	}
-	if m.WhyAt != m.Frame.Event {
+	if m.ExplainedEvent != m.Frame.Event {
 		m.explain()
 	}
 	m.Clock = max(m.Clock, m.Frame.Now)
 }
 
-// Animate lets real time pass. With suspended, only a glide continues. late, if it is not nil, reports whether it is
-// too late for another event before the next picture.
+// Animate advances the run by elapsedMs of real time. If suspended is true, only a glide continues. The function late, which may
+// be nil, reports whether the time budget of this animation frame is used up.
 func (m *Model) Animate(elapsedMs float64, suspended bool, late func() bool) error {
 	elapsedMs = min(elapsedMs, elapsedMaxMs)
 	if m.Gliding() {
@@ -140,11 +140,11 @@ func (m *Model) continueGlide(elapsedMs float64) {
 	g.remainingMs = max(g.remainingMs-elapsedMs, 0)
 	m.Clock = g.To - core.Time(float64(g.To-g.From)*g.remainingMs/glideMs)
 	if g.remainingMs == 0 {
-		m.Revision++ // redraw without what is visible only during a glide
+		m.Revision++ // Redraw, to remove the elements that are visible only during a glide.
 	}
 }
 
-// playEvents does one event a second.
+// playEvents runs one event per second.
 func (m *Model) playEvents(elapsedMs float64) error {
 	m.eventAgeMs += elapsedMs
 	if m.eventAgeMs < eventMs {
@@ -166,7 +166,7 @@ func (m *Model) stopAtEnd() {
 	}
 }
 
-// playTime advances Clock at the chosen speed, and does the events that become due.
+// playTime advances Clock at the chosen speed, and runs the events that become due.
 func (m *Model) playTime(elapsedMs float64, late func() bool) error {
 	speed := float64(Speeds[m.Speed])
 	if m.FastForwarding() {
@@ -191,7 +191,7 @@ func (m *Model) playTime(elapsedMs float64, late func() bool) error {
 		}
 		m.Clock = max(clock, m.Frame.Now)
 		if late != nil && late() {
-			break // after at least one event, so that the run always advances
+			break // Check only after an event, so that the run always advances.
 		}
 	}
 	if _, due, ok := m.peek(); ok {

@@ -8,8 +8,8 @@ import (
 	"glassraft/core/view"
 )
 
-// Requests returns the latest requests of all clients and of the user, newest first. Those that still wait have a
-// Reason, too.
+// Requests returns the latest requests of all clients and of the user, newest first. It also fills in the Reason of pending
+// requests.
 func (c Checks) Requests() []check.Operation {
 	list := c.checker.Requests(operationsMax)
 	for i := range list {

@@ -8,7 +8,7 @@ import (
 	"glassraft/core/script"
 )
 
-// goal is a place to which a search has led, and the condition that holds there.
+// goal records the place that a search has led to, and the condition that holds there.
 type goal struct {
 	at        history.EventID
 	condition string // "" if there was no search, or it was for the shortest run

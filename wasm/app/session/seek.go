@@ -71,10 +71,10 @@ func frameBefore(h *history.History, id history.EventID, previous *view.Frame) (
 // last event.
 type FrameTracker struct {
 	history   *history.History
-	at        history.EventID // the last place that it captured
+	at        history.EventID // the place of the last captured frame
 	before    *view.Frame     // the frame before the event at that place; nil if unknown
 	frame     *view.Frame     // the frame at that place
-	remaining int             // the number of frames that it may still capture
+	remaining int             // how many more frames may be captured
 }
 
 // trackedFramesMax limits the frames that a tracker captures. After more events, seeking back by one is cheap, thanks

@@ -13,18 +13,18 @@ import (
 	"glassraft/wasm/app/notice"
 )
 
-// Model is the run on the page and the event of it that is shown.
+// Model holds the run on the page, and its current event.
 type Model struct {
 	// Generation changes whenever another run or recording is shown. Caches need it, because the same EventID then means
 	// another event.
 	Generation int
 
-	Frame  *view.Frame // after the current event
-	Before *view.Frame // before the current event; at the start, the same as Frame
+	Frame  *view.Frame // the cluster's state after the current event
+	Before *view.Frame // the cluster's state before the current event; at the start, the same as Frame
 
-	// Why explains the current event. While the run plays, it explains the last turning point or the user's last action.
-	Why   view.Explanation
-	WhyAt int // the event that Why explains, counted from 1; 0 at the start
+	// Explanation explains the current event. While the run plays, it explains the last turning point or the user's last action.
+	Explanation    view.Explanation
+	ExplainedEvent int // the event that Explanation is about, counted from 1; 0 at the start
 
 	// Revision changes whenever anything but Clock changes.
 	Revision int
@@ -44,8 +44,8 @@ type Model struct {
 
 // Hooks tell the rest of the page what happens in the session.
 type Hooks struct {
-	RunEnding    func() // another run is about to replace the current one
-	RunStarted   func() // it has; FrameChanged follows
+	RunEnding    func() // called before another run replaces the current one
+	RunStarted   func() // called after the run has been replaced, before FrameChanged
 	FrameChanged func()
 }
 
@@ -106,7 +106,8 @@ func (m *Model) Total() int {
 	return len(m.history.Line())
 }
 
-// Execute runs commands for the user, and shows the last line of their output. The panel What changed has the library's log.
+// Execute runs commands for the user, and shows the last line of their output. The library's log lines appear in the panel "What
+// changed" instead.
 func (m *Model) Execute(commands ...script.Action) error {
 	began, printed := m.Clock, ""
 	for _, c := range commands {
@@ -127,9 +128,9 @@ func (m *Model) Execute(commands ...script.Action) error {
 	return nil
 }
 
-// Command runs one command of the script language, completely or not at all, and returns its output. A single event has
-// none: the page shows what it did. Settings for later commands (the log level, the weather) belong to the page, not to a
-// place in the history.
+// Command runs one command of the script language, completely or not at all, and returns its output. A command that is a single
+// event has no output, because the page shows its effects. Settings for later commands (the log level, the weather) belong to
+// the page, not to a place in the history.
 func (m *Model) Command(command script.Action) (output string, err error) {
 	if m.mode.Recording() != nil {
 		return "", ErrRecorded
@@ -145,14 +146,14 @@ func (m *Model) Command(command script.Action) (output string, err error) {
 		return "", err
 	}
 	if o.Events == 0 {
-		m.Revision++ // other weather changes the events that could happen next
+		m.Revision++ // The command may have changed the weather, and so the possible next events.
 		m.next.valid = false
 		return o.Output, nil
 	}
 	return o.Output, m.SeekTracked(frames, m.history.At())
 }
 
-// doEvent does an event at the current place. In the past, that begins a branch.
+// doEvent runs an event at the current place. If that place is in the past, this starts a new branch.
 func (m *Model) doEvent(e core.Event) error {
 	if _, err := m.history.Do(e); err != nil {
 		return err
@@ -183,12 +184,12 @@ func (m *Model) showFrames(before, after *view.Frame) {
 
 // explain explains the current event.
 func (m *Model) explain() {
-	m.WhyAt = m.Frame.Event
+	m.ExplainedEvent = m.Frame.Event
 	if r := m.mode.Recording(); r != nil {
-		m.Why = r.Explain(m.Frame.Event)
+		m.Explanation = r.Explain(m.Frame.Event)
 		return
 	}
-	m.Why = explainEvent(m.history, m.Before, m.Frame)
+	m.Explanation = explainEvent(m.history, m.Before, m.Frame)
 }
 
 // explainEvent explains the current event of a history, given the frames around it.
@@ -200,21 +201,21 @@ func explainEvent(h *history.History, before, after *view.Frame) view.Explanatio
 	return view.Explain(e, h.Effects(), before, after)
 }
 
-// ExplainEarlier makes Why explain an event on the way to the current one.
+// ExplainEarlier sets Explanation to that of an earlier event of the branch. The current place doesn't change.
 func (m *Model) ExplainEarlier(event history.EventID) error {
 	h, at := m.history, m.history.At()
-	if m.WhyAt == h.Depth(event) {
+	if m.ExplainedEvent == h.Depth(event) {
 		return nil
 	}
 	before, err := frameBefore(h, event, m.Frame)
 	if err != nil {
 		return err
 	}
-	m.Why, m.WhyAt = explainEvent(h, before, view.CaptureAfter(before, h.Cluster())), h.Depth(event)
+	m.Explanation, m.ExplainedEvent = explainEvent(h, before, view.CaptureAfter(before, h.Cluster())), h.Depth(event)
 	return h.Seek(at)
 }
 
-// Weather returns the faults that happen by themselves: those that the user chose, or else those of the mode.
+// Weather returns the fault injection settings in effect: those that the user chose, or else those of the mode.
 func (m *Model) Weather() schedule.Options {
 	if own := m.runner.Weather(); own != (schedule.Options{}) {
 		return own

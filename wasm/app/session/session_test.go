@@ -20,8 +20,8 @@ func TestACommandBecomesAnExplainedFrame(t *testing.T) {
 	page.Run(t, "crash 2")
 	require.True(t, s.Before.Nodes[1].Up)
 	require.False(t, s.Frame.Nodes[1].Up)
-	require.Contains(t, s.Why.Sentence, "S2 crashes")
-	require.Equal(t, s.Frame.Event, s.WhyAt)
+	require.Contains(t, s.Explanation.Sentence, "S2 crashes")
+	require.Equal(t, s.Frame.Event, s.ExplainedEvent)
 	require.NotEqual(t, revision, s.Revision)
 }
 
@@ -43,12 +43,12 @@ func TestBackUndoesNextForEveryStepSize(t *testing.T) {
 	for _, size := range []session.StepSize{session.StepEvent, session.StepMessage, session.StepReady, session.StepMilestone} {
 		s := apptest.New(t).Session
 		require.NoError(t, s.Forward(size, 2))
-		frame, why := s.Frame, s.Why
+		frame, why := s.Frame, s.Explanation
 		require.NoError(t, s.Forward(size, 1))
 		require.Greater(t, s.Frame.Event, frame.Event, size.ID)
 		require.NoError(t, s.Backward(size, 1))
 		require.Equal(t, frame, s.Frame, size.ID)
-		require.Equal(t, why, s.Why, size.ID)
+		require.Equal(t, why, s.Explanation, size.ID)
 	}
 }
 
@@ -98,10 +98,10 @@ func TestAModeSeesEveryMoveAndEndsWithItsRun(t *testing.T) {
 	page.Run(t, "crash 1")
 	require.NoError(t, s.SeekIndex(1))
 	require.Equal(t, 2, mode.moves)
-	require.True(t, s.In("counting"))
+	require.True(t, s.InMode("counting"))
 
 	require.NoError(t, s.NewCluster(core.Defaults(), session.Voters(5)))
-	require.True(t, s.In(session.ModeFreePlay))
+	require.True(t, s.InMode(session.ModeFreePlay))
 	require.Equal(t, 2, mode.moves)
 }
 

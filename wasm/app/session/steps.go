@@ -47,7 +47,7 @@ func deliversMessage(h *history.History, _, event history.EventID) bool {
 }
 
 // completesReady reports whether nothing of a node's Ready is left after an event, except for operations on a hanging
-// disk. Only the cluster at that event knows this, so it moves the history there.
+// disk. It seeks to the event, because it has to inspect the cluster there.
 func completesReady(h *history.History, _, event history.EventID) bool {
 	var id core.NodeID
 	switch e := h.Event(event).(type) {
@@ -80,7 +80,7 @@ func (m *Model) hasNext() bool {
 	return ok
 }
 
-// peek returns the next event and its time: that of the branch or, at its end, that of the scheduler.
+// peek returns the next event and its time. The event comes from the branch or, at the end of the branch, from the scheduler.
 func (m *Model) peek() (core.Event, core.Time, bool) {
 	if line, at := m.history.Line(), m.history.Depth(m.history.At()); at < len(line) {
 		id := line[at]
@@ -124,7 +124,7 @@ func (m *Model) Forward(size StepSize, steps int) error {
 	return transaction.NoRollback(failed)
 }
 
-// doStep does the events of a step, and calls afterEvent after each. A silent tick never ends a step, because there is
+// doStep runs the events of a step, and calls afterEvent after each. A silent tick never ends a step, because there is
 // nothing to see.
 func (m *Model) doStep(size StepSize, afterEvent func()) error {
 	h, from := m.history, m.history.At()
@@ -171,7 +171,7 @@ func (s StepSize) previous(h *history.History, from history.EventID) history.Eve
 	return at
 }
 
-// StepOptions returns the step sizes for a select.
+// StepOptions returns the step sizes for a select element.
 func StepOptions() []action.Option {
 	list := make([]action.Option, len(StepSizes))
 	for i, s := range StepSizes {

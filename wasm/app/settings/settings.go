@@ -13,12 +13,12 @@ import (
 // Key is the key of the settings in the browser's storage.
 const Key = "glassraft.settings"
 
-// stored is the format of the settings, as JSON.
-type stored struct {
+// storedSettings is the format of the settings, as JSON.
+type storedSettings struct {
 	Version  int    `json:"version"`
-	Theme    string `json:"theme"` // see appearance.Themes
+	Theme    string `json:"theme"` // one of appearance.Themes
 	Contrast bool   `json:"contrast"`
-	Motion   string `json:"motion"`  // "" as in the system's settings, on or off
+	Motion   string `json:"motion"`  // "on", "off", or "" to follow the system's preference
 	Speed    int    `json:"speed"`   // one of session.Speeds
 	Step     string `json:"step"`    // the ID of one of session.StepSizes
 	Lessons  string `json:"lessons"` // the progress in each lesson: see course.Model.EncodeProgress
@@ -28,8 +28,8 @@ const version = 1
 
 // Model keeps the settings in the storage up to date.
 type Model struct {
-	saved               stored // as last written to the storage
-	systemReducedMotion bool   // the system asks for less motion
+	saved               storedSettings // the settings as last written to the storage
+	systemReducedMotion bool           // the system prefers reduced motion
 
 	window     *browser.Window
 	appearance *appearance.Model
@@ -37,7 +37,7 @@ type Model struct {
 	course     *course.Model
 }
 
-// New returns the model. It keeps the pointers to the other parts of the page.
+// New returns a Model that works with the given parts of the page.
 func New(window *browser.Window, appearance *appearance.Model, session *session.Model, course *course.Model) Model {
 	return Model{window: window, appearance: appearance, session: session, course: course}
 }
@@ -45,7 +45,7 @@ func New(window *browser.Window, appearance *appearance.Model, session *session.
 // Load applies the text from the storage, and ignores invalid values.
 func (m *Model) Load(text string, systemReducedMotion bool) {
 	m.systemReducedMotion, m.appearance.ReducedMotion = systemReducedMotion, systemReducedMotion
-	var s stored
+	var s storedSettings
 	if err := json.Unmarshal([]byte(text), &s); err == nil && s.Version == version {
 		if slices.Contains(appearance.Themes, s.Theme) {
 			m.appearance.Theme = s.Theme
@@ -78,10 +78,10 @@ func (m *Model) Save() {
 }
 
 // MarkDirty makes the next Save write the settings even without a change.
-func (m *Model) MarkDirty() { m.saved = stored{} }
+func (m *Model) MarkDirty() { m.saved = storedSettings{} }
 
-func (m *Model) current() stored {
-	s := stored{
+func (m *Model) current() storedSettings {
+	s := storedSettings{
 		Version: version, Theme: m.appearance.Theme, Contrast: m.appearance.HighContrast,
 		Speed: session.Speeds[m.session.Speed], Step: session.StepSizes[m.session.Step].ID, Lessons: m.course.EncodeProgress(),
 	}

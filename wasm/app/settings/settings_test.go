@@ -20,7 +20,7 @@ func TestChoicesComeBackAtTheNextVisit(t *testing.T) {
 	m.Save()
 	require.Empty(t, page.Window.TakeRequests(), "nothing has changed")
 	page.Appearance.Theme, page.Appearance.ReducedMotion, page.Session.Speed = "dark", true, 5
-	lessons.Record("a-write", course.Progress{Step: 2, Steps: 9})
+	lessons.RecordProgress("a-write", course.Progress{Step: 2, Steps: 9})
 	m.Save()
 	saved := apptest.Requests[browser.SaveSettings](page)
 	require.Len(t, saved, 1)

@@ -52,7 +52,7 @@ func (m *Model) exportAction(id action.ID, kind, label, help, file, mediaType st
 	})}
 }
 
-// pictureAction returns an action that saves a picture. The file's name says of which part of the page, and in which format.
+// pictureAction returns an action that saves a picture. The file name selects the part of the page and the format, as in stage.png.
 func (m *Model) pictureAction(id action.ID, menu, label, help, file string) action.Action {
 	root, format, _ := strings.Cut(file, ".")
 	return action.Action{ID: id, Label: label, Help: help, MenuTestID: menu, Do: action.Simple(func() {

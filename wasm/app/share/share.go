@@ -24,7 +24,7 @@ type Model struct {
 	window   *browser.Window
 }
 
-// New returns the model. It keeps the pointers to the other parts of the page.
+// New returns a Model that works with the given parts of the page.
 func New(
 	session *session.Model, lessons *lesson.Model, autosave *autosave.Model, dialogs *dialog.Model, window *browser.Window,
 ) Model {
@@ -33,22 +33,22 @@ func New(
 	}
 }
 
-// The values of the dialog.
+// The keys of the share dialog's Values.
 const (
 	ValueLink   = "link"   // a link to the run; "" if the run is too long for a link
 	ValueLesson = "lesson" // a link to the lesson's current step; "" if there is no lesson or it is too long for a link
 	ValueStart  = "start"  // a link to the lesson's first step; "" if ValueLesson leads there or has no link
-	ValueEmbed  = "embed"  // the HTML of a frame that shows the link's target in another page; "" if there is none
+	ValueEmbed  = "embed"  // the HTML of an iframe that shows the link's target in another page; "" if there is none
 	ValueCopied = "copied" // which of these values is on the clipboard; "no" if the browser refused; "" before its answer
 	ValueQRCode = "code"   // the link as a QR code, in the format of app.QRCodeDrawn; "" if it is not drawn yet
-	ValueWay    = "way"    // the open way to share, one of those below; "" if none is open
+	ValueWay    = "way"    // the expanded sharing option: one of the Way constants, or "" for none
 )
 
-// Other ways to share.
+// The sharing options besides a link, as values of ValueWay.
 const (
-	WayEmbed   = "embed"   // a frame in another page
+	WayEmbed   = "embed"   // an iframe for another page
 	WayQRCode  = "code"    // a QR code that fills the page
-	WayHandout = "handout" // a picture
+	WayHandout = "handout" // a picture for paper or slides
 )
 
 // QRCodeLengthMax is the length of the longest link that gets a QR code. Its code has 105 modules on each
@@ -61,7 +61,7 @@ func (m *Model) SharesLesson() bool {
 	return m.lessons.Player().HasLesson() && !m.lessons.Player().LeftScript()
 }
 
-// Links returns the names of the values with links, beginning with the one that the user most likely wants. Authors
+// Links returns the dialog's keys that hold links, beginning with the one that the user most likely wants. Authors
 // share a lesson of their own from its start: they have just played it to the end, where it shows the answers.
 func (m *Model) Links() []string {
 	switch {
@@ -75,7 +75,7 @@ func (m *Model) Links() []string {
 	return []string{ValueLesson, ValueStart, ValueLink}
 }
 
-// preferredLink returns the name of the value with the link to share.
+// preferredLink returns the dialog's key for the link that the user most likely wants.
 func (m *Model) preferredLink() string { return m.Links()[0] }
 
 // embedCode returns the HTML that shows a link's target in another page. It returns "" if other pages cannot
@@ -100,7 +100,7 @@ func (m *Model) Fragment() (string, error) { return link.Wrap(script.SaveShort(m
 // open opens the dialog and copies the link.
 func (m *Model) open() error {
 	fragment, err := m.Fragment()
-	if err != nil && !errors.Is(err, link.ErrLong) {
+	if err != nil && !errors.Is(err, link.ErrRunTooLong) {
 		return err
 	}
 	m.dialogs.Open(dialog.Share)
@@ -130,7 +130,7 @@ func (m *Model) value(name string) string {
 	return m.dialogs.Current.Values[name]
 }
 
-// copyLink copies a link of the dialog, or with ValueEmbed the HTML of its frame. "" is the link to the run.
+// copyLink copies the dialog's value with the given key to the clipboard. An empty key means ValueLink.
 func (m *Model) copyLink(name string) error {
 	text := m.value(cmp.Or(name, ValueLink))
 	if text == "" {
@@ -141,8 +141,8 @@ func (m *Model) copyLink(name string) error {
 	return nil
 }
 
-// Copied shows whether a text of the dialog is on the clipboard.
-func (m *Model) Copied(text string, done bool) {
+// OnCopied shows in the dialog whether one of its texts was copied to the clipboard.
+func (m *Model) OnCopied(text string, done bool) {
 	if !m.dialogs.Shows(dialog.Share) {
 		return
 	}
@@ -157,7 +157,7 @@ func (m *Model) Copied(text string, done bool) {
 	}
 }
 
-// toggleWay opens another way to share, or closes it if it is open.
+// toggleWay expands or collapses one of the dialog's sharing options.
 func (m *Model) toggleWay(way string) error {
 	if !m.dialogs.Shows(dialog.Share) {
 		return action.ErrGone

@@ -21,7 +21,7 @@ var aspectRatios = []float64{1.35, 1.8, 2.4}
 type ring struct {
 	size        Size
 	count       int
-	radius      float64 // of a node
+	radius      float64 // the radius of each node
 	aspectRatio float64 // the ratio of width to height
 }
 
@@ -31,11 +31,11 @@ func newRing(size Size, count int) ring {
 	var best ring
 	for _, wide := range aspectRatios {
 		r := ring{size, count, min(radiusMax, around/float64(max(count, 5))/4.1, min(size.Width, size.Height)/8), wide}
-		for r.radius > radiusMin && !r.hasGap(gapMin) || r.radius > radiusLarge && !r.hasGap(gapOfLarge) {
+		for r.radius > radiusMin && !r.hasGap(gapMin) || r.radius > radiusLarge && !r.hasGap(gapLarge) {
 			r.radius = max(r.radius-0.5, radiusMin)
 		}
 		for r.radius >= RadiusForLabels && !r.labelsReadable() {
-			r.radius -= 0.5 // until the nodes are too small for labels
+			r.radius -= 0.5 // Shrink until the labels are readable or the nodes are too small to have any.
 		}
 		if r.radius > best.radius*1.08 || r.labelsReadable() && !best.labelsReadable() {
 			best = r
@@ -68,7 +68,7 @@ func (r ring) position(i int) Point {
 // The gap between two nodes, in CSS pixels. Large nodes leave room for votes, and for the mark on a link that is cut.
 const (
 	gapMin      = 2
-	gapOfLarge  = 14
+	gapLarge    = 14
 	radiusLarge = 32
 )
 
@@ -107,12 +107,12 @@ func LabelIsAbove(p Point) bool { return p.Y < 0.499 }
 const (
 	labelHalfWidth = 38
 	labelHeight    = 43
-	// ManyNodes is the number of nodes from which on labels are shorter.
+	// ManyNodes is the smallest cluster size that gets short labels.
 	ManyNodes           = 7
 	shortLabelHalfWidth = 28
 )
 
-// coversLabel reports whether a node covers the label of another one, given their distance as in each.
+// coversLabel reports whether a node covers the label of another one, given the offsets that allPairs passes to its predicate.
 func (r ring) coversLabel(dx, dy float64) bool {
 	wide := float64(labelHalfWidth)
 	if r.count >= ManyNodes {

@@ -10,7 +10,7 @@ import (
 // Size is the size of a part of the page, in CSS pixels.
 type Size struct{ Width, Height float64 }
 
-// Point is a point on the stage, as parts of its width and height.
+// Point is a point on the stage, as fractions of its width and height.
 type Point struct{ X, Y float64 }
 
 // Model is the stage. The zero value is an empty stage that is completely visible.
@@ -20,9 +20,9 @@ type Model struct {
 	Line *[2]Point
 
 	size  Size
-	fixed Size // see SetFixedSize
+	fixed Size // overrides size unless it is zero; see SetFixedSize
 	ring  ring
-	moved map[core.NodeID]Point // nodes that the user has moved
+	moved map[core.NodeID]Point // the positions of the nodes that the user has dragged
 }
 
 // Resize sets the size of the stage.
@@ -31,7 +31,7 @@ func (m *Model) Resize(size Size) {
 	m.ring = newRing(m.Size(), m.ring.count)
 }
 
-// SetFixedSize makes the stage use a fixed size, and the page scales the picture. The zero size ends that.
+// SetFixedSize lays the stage out at a fixed size, which the page then scales to fit. The zero Size restores the actual size.
 func (m *Model) SetFixedSize(size Size) {
 	m.fixed = size
 	m.ring = newRing(m.Size(), m.ring.count)
@@ -72,7 +72,7 @@ func (m *Model) Radius() float64 { return m.ring.radius }
 
 // Move moves a node. to is relative to the visible part of the stage.
 func (m *Model) Move(id core.NodeID, to Point) {
-	moved := maps.Clone(m.moved) // copies of the model share the old map
+	moved := maps.Clone(m.moved) // Copy on write: a rollback may restore a model that shares the old map.
 	if moved == nil {
 		moved = map[core.NodeID]Point{}
 	}
@@ -83,7 +83,7 @@ func (m *Model) Move(id core.NodeID, to Point) {
 // Fit shows the whole stage, with every node at its original point.
 func (m *Model) Fit() { m.Zoom, m.moved = Zoom{}, nil }
 
-// lineMin is the shortest line that counts, as a part of the stage.
+// lineMin is the shortest drag that counts as a line, as a fraction of the stage's size.
 const lineMin = 0.15
 
 // IsLine reports whether a drag is long enough to be meant as a line.

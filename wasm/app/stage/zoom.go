@@ -2,7 +2,7 @@ package stage
 
 import "glassraft/wasm/app/action"
 
-// Zoom is the visible part of the stage: its upper left corner, as parts of the whole
+// Zoom is the visible part of the stage: its upper left corner, as fractions of the whole
 // stage, and the magnification. The zero value shows everything.
 type Zoom struct{ X, Y, Factor float64 }
 
@@ -22,7 +22,7 @@ func (z Zoom) ScaledAt(at Point, factor float64) Zoom {
 	return Zoom{fixed.X - at.X/f, fixed.Y - at.Y/f, f}.clamped()
 }
 
-// Panned returns the zoom after dragging the stage by parts of its visible width and height.
+// Panned returns the zoom after dragging the stage by fractions of its visible width and height.
 func (z Zoom) Panned(by Point) Zoom {
 	f := max(z.Factor, 1)
 	return Zoom{z.X - by.X/f, z.Y - by.Y/f, z.Factor}.clamped()

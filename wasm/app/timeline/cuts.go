@@ -5,17 +5,17 @@ import (
 	"glassraft/core/history"
 )
 
-// Cut is an event that cut or healed links.
+// Cut describes an event that cut or healed links.
 type Cut struct {
 	Event  core.Event // Cut, Partition or Heal
-	At     float64    // on the axis
+	At     float64    // position on the axis
 	Index  int
 	Healed bool // no link is cut after it
 	// Groups are the groups of a partition, in the event's order.
 	Groups []history.NodeSet
 }
 
-// Outage is a time during which links are cut, on the axis.
+// Outage is an interval of the axis during which some links are cut.
 type Outage struct{ From, To float64 }
 
 // applyToLinks applies an event to the links of the nodes.
@@ -71,8 +71,7 @@ func allLinksUp(lanes []lane) bool {
 	return true
 }
 
-// describeCut returns an event's effect on the links, or false if it has none. lanes are the
-// nodes after the event.
+// describeCut returns an event's effect on the links, or false if it has none. lanes holds the nodes' states after the event.
 func describeCut(e core.Event, lanes []lane) (Cut, bool) {
 	c := Cut{Event: e, Healed: allLinksUp(lanes)}
 	switch e := e.(type) {

@@ -1,4 +1,4 @@
-// Package timeline is the picture of a run over time: the visible part of the branch, the position of each event on the axis,
+// Package timeline models the picture of a run over time: the visible part of the branch, the position of each event on the axis,
 // the terms of the nodes, and where other branches begin.
 //
 // A View only reads the run. Model adds what the user does with it: zooming, scrubbing and going to another branch. Neither

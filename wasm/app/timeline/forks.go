@@ -8,8 +8,8 @@ import (
 // Fork is another branch that begins after an event of the current one.
 type Fork struct {
 	At    float64
-	Index int             // the event after which it begins
-	To    history.EventID // its first event
+	Index int             // the index of the event after which the other branch begins
+	To    history.EventID // the first event of the other branch
 	Branch
 }
 
@@ -25,9 +25,9 @@ type Branch struct {
 
 // branchCache caches the descriptions of other branches until one of them may have changed.
 type branchCache struct {
-	known map[history.EventID]Branch // by first event
-	size  int                        // of the tree
-	tip   history.EventID            // of the current branch
+	known map[history.EventID]Branch // keyed by the branch's first event
+	size  int                        // the number of events in the history when the cache was filled
+	tip   history.EventID            // the last event of the current branch when the cache was filled
 }
 
 // forks returns the other branches that begin after events first to last, or at the start.

@@ -21,12 +21,12 @@ type Model struct {
 	notices *notice.Model
 }
 
-// New returns the model. It keeps the pointers to the other parts of the page.
+// New returns a Model that works with the given parts of the page.
 func New(session *session.Model, dialogs *dialog.Model, notices *notice.Model) Model {
 	return Model{session: session, dialogs: dialogs, notices: notices}
 }
 
-// panStep is how far a button moves the timeline, as a part of its width.
+// panStep is how far a button moves the timeline, as a fraction of its width.
 const panStep = 0.5
 
 // Reset shows the session's run from its beginning.
@@ -43,11 +43,11 @@ func (m *Model) Cursor() float64 {
 // FollowCursor scrolls the timeline so that the cursor is visible.
 func (m *Model) FollowCursor() { m.ScrollIntoView(m.Cursor(), m.session.Playing) }
 
-// Scrub goes to a point of the timeline, given as a part of its width. Between two events it shows the messages on
+// Scrub goes to a point of the timeline, given as a fraction of its width. Between two events it shows the messages on
 // their way.
-func (m *Model) Scrub(part float64) error {
+func (m *Model) Scrub(fraction float64) error {
 	m.Pinned = true
-	at := m.At(part)
+	at := m.At(fraction)
 	index := max(m.IndexAt(at), min(m.session.Total(), 1))
 	if index != m.session.Frame.Event {
 		if err := m.session.SeekIndex(index); err != nil {
@@ -63,8 +63,8 @@ func (m *Model) Scrub(part float64) error {
 
 func (m *Model) toggleAxis() {
 	m.ToggleAxis()
-	if m.session.In(session.ModeLogs) && !m.ByEvent {
-		m.ShowAll() // real logs are much longer than the usual part of a run
+	if m.session.InMode(session.ModeLogs) && !m.ByEvent {
+		m.ShowAll() // Real logs cover much more time than the default span.
 	}
 	m.FollowCursor()
 }
@@ -76,7 +76,7 @@ func (m *Model) goToBranch(text string) error {
 		return fmt.Errorf("branch %q: %w", text, action.ErrGone)
 	}
 	m.session.Pause()
-	m.notices.DismissIf(func(a action.Invocation) bool { return a.ID == action.GoToBranch }) // It is about the branch that the user leaves.
+	m.notices.DismissIf(func(a action.Invocation) bool { return a.ID == action.GoToBranch }) // That banner refers to the branch being left.
 	if err := m.session.Seek(history.EventID(id)); err != nil {
 		return err
 	}

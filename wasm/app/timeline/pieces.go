@@ -11,7 +11,7 @@ import (
 // that only those that have changed must be redrawn.
 const pieceEvents = 48
 
-// Piece is a part of the branch: a number of consecutive events.
+// Piece holds the drawing data for up to pieceEvents consecutive events of the branch.
 type Piece struct {
 	First, Last int             // indexes on the branch, from 1, both included
 	Tip         history.EventID // the last event; First and Tip identify the piece
@@ -25,22 +25,21 @@ type Piece struct {
 // PieceEvent is an event and its position.
 type PieceEvent struct {
 	history.Mark
-	At     float64 // on the axis
-	SentAt float64 // of a delivery: where its message was sent
+	At     float64 // position on the axis
+	SentAt float64 // for a delivery: the position on the axis at which the message was sent
 	Index  int
 	Split  core.Term // the term without a winner, for history.VotesSplit and ElectionLost
 }
 
-// LaneSegment is a time during which a node had the same term and was neither started nor stopped.
+// LaneSegment is an interval in which a node had the same term and was neither started nor stopped.
 type LaneSegment struct {
 	Node       core.NodeID
-	From, To   float64 // on the axis
+	From, To   float64 // position on the axis
 	Term       core.Term
 	Up, Leader bool
 }
 
-// RecentLeaders returns the nodes that became leader shortly before an event. within is the
-// distance on the axis.
+// RecentLeaders returns the nodes that became leader shortly before an event. within is the maximum distance on the axis.
 func (t *View) RecentLeaders(index int, within float64) (led history.NodeSet) {
 	const eventsMax = 400 // more events are so close together that their labels are unreadable
 	for i := index - 1; i > max(0, index-eventsMax) && t.Position(index)-t.Position(i) < within; i-- {
@@ -75,11 +74,11 @@ type lane struct {
 	term   core.Term
 	up     bool
 	leader bool
-	cut    history.NodeSet // the nodes to which its link is cut
+	cut    history.NodeSet // the nodes to which this node's outgoing links are cut
 }
 
-// piece returns a piece. Complete pieces are cached: the last event and the axis
-// determine them. So is the last piece, which still grows.
+// piece returns the ith piece of the branch. Pieces are cached by their last event and the axis. Of the last piece, which still
+// grows, only the newest version is kept.
 func (t *View) piece(i int) Piece {
 	first, last := i*pieceEvents+1, min((i+1)*pieceEvents, len(t.line()))
 	key := pieceKey{t.line()[last-1], first, t.ByEvent}
@@ -105,7 +104,7 @@ type pieceKey struct {
 
 func (t *View) newPiece(first, last int, lanes []lane) Piece {
 	p := Piece{First: first, Last: last, Tip: t.line()[last-1]}
-	begun := make([]float64, len(lanes)) // since when each node has been in its state
+	begun := make([]float64, len(lanes)) // the position at which each node's current state began
 	for n := range begun {
 		begun[n] = t.Position(first - 1)
 	}
@@ -151,7 +150,7 @@ func (t *View) newPiece(first, last int, lanes []lane) Piece {
 	return p
 }
 
-// addSegment adds a time during which a node was in the same state.
+// addSegment adds an interval in which a node was in the same state.
 func (p *Piece) addSegment(n int, from, to float64, l lane) {
 	if to > from {
 		p.Lanes = append(p.Lanes, LaneSegment{core.NodeID(n + 1), from, to, l.term, l.up, l.leader})
@@ -198,7 +197,7 @@ func (t *View) lanesAt(piece int) []lane {
 	for known > 0 && t.lanes[t.line()[known*pieceEvents-1]] == nil {
 		known--
 	}
-	lanes := slices.Clone(t.first)
+	lanes := slices.Clone(t.initialLanes)
 	if known > 0 {
 		lanes = slices.Clone(t.lanes[t.line()[known*pieceEvents-1]])
 	}

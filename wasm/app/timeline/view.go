@@ -26,17 +26,17 @@ type View struct {
 	ByEvent        bool
 	AxisChosen     bool        // the user chose the axis, so it stays for other runs, too
 	Start          float64     // the left end, on the axis
-	Span           float64     // the visible length of the axis; 0 for the usual one
+	Span           float64     // the visible length of the axis; 0 for the default
 	Pinned         bool        // the user moved the timeline, so it stays until the cursor leaves it
 	Node           core.NodeID // show only this node; 0 for all
 	MilestonesOnly bool        // show only milestones, without messages
 
-	run      Run
-	first    []lane                     // the nodes that exist before the first event
-	lanes    map[history.EventID][]lane // see lanesAt
-	pieces   map[pieceKey]Piece         // see piece
-	growing  pieceKey                   // the key of the incomplete piece
-	branches branchCache
+	run          Run
+	initialLanes []lane                     // the nodes that exist before the first event
+	lanes        map[history.EventID][]lane // caches the nodes' states before each piece; see lanesAt
+	pieces       map[pieceKey]Piece         // caches the pieces; see piece
+	growing      pieceKey                   // the key of the incomplete piece
+	branches     branchCache
 }
 
 // ForRun returns the timeline of another run, from its beginning. nodes is how many exist before the
@@ -48,11 +48,11 @@ func (t View) ForRun(run Run, nodes int) View {
 	}
 	return View{
 		ByEvent: t.ByEvent, AxisChosen: t.AxisChosen,
-		run: run, first: first, lanes: map[history.EventID][]lane{}, pieces: map[pieceKey]Piece{},
+		run: run, initialLanes: first, lanes: map[history.EventID][]lane{}, pieces: map[pieceKey]Piece{},
 	}
 }
 
-// The usual spans: a few rounds of heartbeats, or of messages.
+// The default and minimum spans. The defaults cover a few rounds of heartbeats, or of messages.
 const (
 	spanTime      = float64(240 * core.Millisecond)
 	spanEvents    = 120.0
@@ -60,7 +60,7 @@ const (
 	spanMinEvents = 8.0
 )
 
-// The cursor's positions, as parts of the width. While the run plays, the timeline scrolls
+// The cursor's positions, as fractions of the width. While the run plays, the timeline scrolls
 // once the cursor has passed cursorRight. After the user has moved the timeline, the cursor
 // must stay between visibleLeft and visibleRight.
 const (
@@ -85,8 +85,8 @@ func (t *View) Position(index int) float64 {
 // end returns the position of the branch's last event.
 func (t *View) end() float64 { return t.Position(len(t.line())) }
 
-// At returns the point on the axis at a part of the width.
-func (t *View) At(part float64) float64 { return max(t.Start+part*t.VisibleSpan(), 0) }
+// At returns the point on the axis at the given fraction of the width.
+func (t *View) At(fraction float64) float64 { return max(t.Start+fraction*t.VisibleSpan(), 0) }
 
 // IndexAt returns the last event of the branch at or before a point on the axis.
 func (t *View) IndexAt(at float64) int {
@@ -110,7 +110,7 @@ func (t *View) defaultSpan() float64 {
 
 // ChooseAxis chooses the axis, unless the user has. If most of the branch happened before
 // any virtual time passed, as in a script that does everything by hand, it spaces events
-// evenly: by time, they would all be in one spot. Once time has passed, a few events in one
+// evenly: by time, they would all be at the same position. Once time has passed, a few events in one
 // spot do no harm.
 func (t *View) ChooseAxis() {
 	line := t.line()
@@ -132,33 +132,33 @@ func (t *View) ToggleAxis() {
 func (t *View) switchAxis() { t.ByEvent, t.Start, t.Span, t.Pinned = !t.ByEvent, 0, 0, false }
 
 // ScrollIntoView scrolls the timeline so that a point on the axis, the cursor, is visible.
-// plays means that the cursor is moving.
-func (t *View) ScrollIntoView(at float64, plays bool) {
+// playing means that the run is playing.
+func (t *View) ScrollIntoView(at float64, playing bool) {
 	span := t.VisibleSpan()
-	part := (at - t.Start) / span
+	fraction := (at - t.Start) / span
 	switch {
-	case part < visibleLeft:
+	case fraction < visibleLeft:
 		t.Start, t.Pinned = at-span/2, false
-	case part > visibleRight:
+	case fraction > visibleRight:
 		t.Start, t.Pinned = at-span*cursorRight, false
-	case !t.Pinned && part > cursorRight && plays:
+	case !t.Pinned && fraction > cursorRight && playing:
 		t.Start = at - span*cursorRight
 	}
 	t.Start = max(t.Start, 0)
 }
 
-// Zoom shows more or less of the axis. The point at a part of the width does not move.
-func (t *View) Zoom(part, factor float64) {
+// Zoom shows more or less of the axis. The point at the given fraction of the width does not move.
+func (t *View) Zoom(fraction, factor float64) {
 	span := t.VisibleSpan()
 	least := spanMin
 	if t.ByEvent {
 		least = spanMinEvents
 	}
 	next := min(max(span/factor, least), max(t.end()*1.1, t.defaultSpan()))
-	t.Start, t.Span, t.Pinned = max(t.Start+(span-next)*part, 0), next, true
+	t.Start, t.Span, t.Pinned = max(t.Start+(span-next)*fraction, 0), next, true
 }
 
-// Pan scrolls the timeline by a part of its width.
+// Pan scrolls the timeline by a fraction of its width.
 func (t *View) Pan(by float64) { t.Start, t.Pinned = t.At(by), true }
 
 // ShowAll shows the whole branch.

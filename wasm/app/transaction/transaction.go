@@ -9,8 +9,8 @@ import (
 // Runner runs a function completely or not at all. Transactions can be nested.
 type Runner func(do func() error) error
 
-// NoRollback marks an error that undoes nothing, because a part of the action was done or the page already explains it.
-// It returns nil for nil.
+// NoRollback marks an error so that it is reported without a rollback. Use it if the work done so far should stay, or if the
+// page already explains the error. It returns nil for nil.
 func NoRollback(err error) error {
 	if err == nil {
 		return nil
@@ -33,7 +33,7 @@ func (e noRollbackError) Unwrap() error { return e.error }
 // Panic is a recovered panic: a bug in Glassraft.
 type Panic struct {
 	Cause any
-	Stack string // where it happened
+	Stack string // the stack trace of the panic
 }
 
 // Recovered turns the value returned by recover into a Panic, or returns nil if there was no panic.

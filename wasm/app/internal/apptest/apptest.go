@@ -26,7 +26,7 @@ type Page struct {
 	Session    *session.Model
 	Panels     *panels.Model
 
-	NowMs int64 // the window's clock
+	NowMs int64 // the time that the window's clock returns, in Unix milliseconds
 }
 
 // New returns a page on which nothing has happened yet.
