@@ -94,7 +94,7 @@ func embedCode(address string) string {
 	return `<iframe src="` + source + `" title="Glassraft" width="100%" height="640" style="border: 0" loading="lazy"></iframe>`
 }
 
-// Fragment returns the fragment of a link to the run. It returns link.ErrLong if the run is too long.
+// Fragment returns the fragment of a link to the run. It returns link.ErrRunTooLong if the run is too long.
 func (m *Model) Fragment() (string, error) { return link.Wrap(script.SaveShort(m.session.History())) }
 
 // open opens the dialog and copies the link.

@@ -34,7 +34,7 @@ type PieceEvent struct {
 // LaneSegment is an interval in which a node had the same term and was neither started nor stopped.
 type LaneSegment struct {
 	Node       core.NodeID
-	From, To   float64 // position on the axis
+	From, To   float64 // positions on the axis
 	Term       core.Term
 	Up, Leader bool
 }
