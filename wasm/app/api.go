@@ -46,7 +46,7 @@ func (m *Model) step(move func(session.StepSize, int) error, n int) error {
 	m.withdrawIntroOffer()
 	m.Session.Pause()
 	err := move(session.StepEvent, n)
-	m.Session.Glide, m.Session.Clock = session.Glide{}, m.Session.Frame.Now // Steps made through the API are not animated.
+	m.Session.EndGlide() // Steps made through the API are not animated.
 	return err
 }
 

@@ -67,7 +67,7 @@ func (b *fakeBrowser) open(t testing.TB, run, fragment string, change ...func(*a
 		c(&begin)
 	}
 	_ = m.Update(begin)
-	x.errands()
+	x.runRequests()
 	return x
 }
 
@@ -97,11 +97,11 @@ func (b *fakeBrowser) storedRuns(x *tab) []autosave.Entry {
 	return list
 }
 
-// do sends a message to the page and does its errands.
+// do sends a message to the page and runs its requests.
 func (x *tab) do(msg app.Msg) {
 	x.t.Helper()
 	_ = x.Update(msg)
-	x.errands()
+	x.runRequests()
 }
 
 func (x *tab) act(id string, arg ...string) {
@@ -110,7 +110,7 @@ func (x *tab) act(id string, arg ...string) {
 	require.Empty(x.t, x.Notices.Error, id)
 }
 
-func (x *tab) errands() {
+func (x *tab) runRequests() {
 	b := x.browser
 	for _, e := range x.Window.TakeRequests() {
 		switch e := e.(type) {
@@ -599,7 +599,7 @@ func TestRunsOfAMomentAreNotKept(t *testing.T) {
 	x := newBrowser().open(t, "", "")
 	for range 50 {
 		require.NoError(t, x.Session.Load("glassraft 1\nadd-nodes 1 voters=(1)\n"))
-		x.errands()
+		x.runRequests()
 	}
 	require.Empty(t, x.browser.runs)
 	x.pass(2_000)

@@ -11,7 +11,7 @@ import (
 	"glassraft/wasm/app/panels"
 )
 
-// draftOf returns the draft in the storage after the model's errands. was is the draft before them.
+// draftOf returns the draft in the storage after the model's requests. was is the draft before them.
 func draftOf(m *app.Model, was string) string {
 	for _, e := range m.Window.TakeRequests() {
 		if d, is := e.(browser.SaveDraft); is {

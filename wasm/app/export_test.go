@@ -25,9 +25,9 @@ func TestExportsAreLeftToTheirProgram(t *testing.T) {
 		"save-history": {Kind: "history", Name: "history.html", Type: "text/html"},
 	} {
 		press(t, m, action.ID(id))
-		errands := m.Window.TakeRequests()
-		require.Len(t, errands, 1, id)
-		got := errands[0].(browser.Export)
+		requests := m.Window.TakeRequests()
+		require.Len(t, requests, 1, id)
+		got := requests[0].(browser.Export)
 		h, err := script.Load(got.Saved, nil)
 		require.NoError(t, err)
 		require.Equal(t, m.Session.Script(), script.Format(h.Config(), h.Events()))
@@ -49,8 +49,8 @@ func TestASavedScriptChecksItsOutcome(t *testing.T) {
 			m := page(t, 3)
 			require.NoError(t, m.Session.Load("glassraft 1\n"+row.lines))
 			press(t, m, "save-script")
-			errands := m.Window.TakeRequests()
-			saved := string(errands[len(errands)-1].(browser.Download).Bytes)
+			requests := m.Window.TakeRequests()
+			saved := string(requests[len(requests)-1].(browser.Download).Bytes)
 			require.True(t, strings.HasSuffix(saved, row.want), saved)
 			f, err := script.Parse(saved)
 			require.NoError(t, err)

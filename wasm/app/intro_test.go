@@ -135,13 +135,13 @@ func TestTheFirstMinuteIsSeenOnce(t *testing.T) {
 	_, due := m.Autosave.DueIn()
 	require.False(t, due)
 	require.NoError(t, m.Update(app.SaveNow{}))
-	for _, errand := range m.Window.TakeRequests() {
-		require.False(t, is[browser.StoreRun](errand), "%v", errand)
+	for _, request := range m.Window.TakeRequests() {
+		require.False(t, is[browser.StoreRun](request), "%v", request)
 	}
 	require.NoError(t, m.Update(app.Key{Key: "Escape"}))
 	var kept []string
-	for _, errand := range m.Window.TakeRequests() {
-		if k, is := errand.(browser.SaveSettings); is {
+	for _, request := range m.Window.TakeRequests() {
+		if k, is := request.(browser.SaveSettings); is {
 			kept = append(kept, k.Value)
 		}
 	}
@@ -172,7 +172,7 @@ func TestSpacePausesAndResumesTheMinuteBetweenPlaybacks(t *testing.T) {
 		require.NoError(t, m.Update(app.Animate{ElapsedMs: 16}))
 	}
 	press(" ")
-	require.False(t, m.Session.Playing, "before the first film")
+	require.False(t, m.Session.Playing, "before the first playback")
 	require.False(t, m.Lessons.Playback().Active())
 	press(" ")
 	require.True(t, m.Lessons.Playback().Active())

@@ -177,9 +177,9 @@ func TestLessonTooLongForALinkIsAFile(t *testing.T) {
 	x.act("share")
 	require.Empty(t, x.Dialogs.Current.Values[share.ValueLesson])
 	require.NoError(t, x.Update(app.Act{ID: "save-lesson"}))
-	errands := x.Window.TakeRequests()
-	require.Len(t, errands, 1)
-	file := errands[0].(browser.Download)
+	requests := x.Window.TakeRequests()
+	require.Len(t, requests, 1)
+	file := requests[0].(browser.Download)
 	require.Equal(t, "My lesson.txt", file.Name)
 	y := usual(t)
 	require.NoError(t, y.Update(app.FileOpened{Name: file.Name, Content: file.Bytes}))
@@ -191,8 +191,8 @@ func TestFileNameOfALesson(t *testing.T) {
 	t.Parallel()
 	x := written(t, strings.Replace(web.Template, "title My lesson", `title Read/write: who "wins"?`, 1))
 	require.NoError(t, x.Update(app.Act{ID: "save-lesson"}))
-	errands := x.Window.TakeRequests()
-	require.Equal(t, "Read_write_ who _wins__.txt", errands[len(errands)-1].(browser.Download).Name)
+	requests := x.Window.TakeRequests()
+	require.Equal(t, "Read_write_ who _wins__.txt", requests[len(requests)-1].(browser.Download).Name)
 }
 
 // A reload brings back a lesson outside the course like one of the course.

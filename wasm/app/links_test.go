@@ -199,10 +199,10 @@ func TestRunTooLongForALinkIsAFile(t *testing.T) {
 	require.Empty(t, x.Dialogs.Current.Values[share.ValueLink])
 	require.Empty(t, x.clip)
 	require.NoError(t, x.Update(app.Act{ID: "save"}))
-	errands := x.Window.TakeRequests()
-	require.Len(t, errands, 1)
+	requests := x.Window.TakeRequests()
+	require.Len(t, requests, 1)
 	back := usual(t)
-	require.NoError(t, back.Navigation.OpenFile("run.graft", errands[0].(browser.Download).Bytes))
+	require.NoError(t, back.Navigation.OpenFile("run.graft", requests[0].(browser.Download).Bytes))
 	require.Equal(t, x.TraceHash(), back.TraceHash())
 }
 

@@ -236,13 +236,13 @@ func TestReportsAreCopied(t *testing.T) {
 	m.Window.TakeRequests()
 	press(t, m, "logs-copy")
 	press(t, m, "logs-copy-anonymous")
-	errands := m.Window.TakeRequests()
-	require.Len(t, errands, 2)
-	require.Contains(t, errands[0].(browser.Copy).Text, "because its leader, etcd-2, stopped suddenly")
-	require.Contains(t, errands[1].(browser.Copy).Text, "because its leader, S2, stopped suddenly")
-	require.NotContains(t, errands[1].(browser.Copy).Text, "etcd-2")
-	require.Contains(t, errands[1].(browser.Copy).Text, "It had its own vote and that of S3. [S1:97 S3:85]")
-	for _, e := range errands {
+	requests := m.Window.TakeRequests()
+	require.Len(t, requests, 2)
+	require.Contains(t, requests[0].(browser.Copy).Text, "because its leader, etcd-2, stopped suddenly")
+	require.Contains(t, requests[1].(browser.Copy).Text, "because its leader, S2, stopped suddenly")
+	require.NotContains(t, requests[1].(browser.Copy).Text, "etcd-2")
+	require.Contains(t, requests[1].(browser.Copy).Text, "It had its own vote and that of S3. [S1:97 S3:85]")
+	for _, e := range requests {
 		require.Contains(t, e.(browser.Copy).Text, "https://example.org/raft/#lesson.leader-crash", "the link works outside the page")
 		require.NotContains(t, e.(browser.Copy).Text, "index.html")
 	}

@@ -26,7 +26,7 @@ func TestStampTellsOfChanges(t *testing.T) {
 	require.NotEqual(t, revision, m.Revision())
 }
 
-func TestSlowStampKeepsABeatWhileItPlays(t *testing.T) {
+func TestAThrottledStampChangesRarelyWhileItPlays(t *testing.T) {
 	t.Parallel()
 	m := page(t, 5)
 	m.Session.Speed = len(session.Speeds) - 2

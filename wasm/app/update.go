@@ -120,9 +120,9 @@ func (m *Model) route(msg Msg) error {
 	case MoveNode:
 		m.Stage.Move(msg.Node, msg.To)
 	case ZoomAt:
-		m.Stage.Zoom = m.Stage.Zoom.ScaledAt(msg.At, msg.Factor)
+		m.Stage.ZoomAt(msg.At, msg.Factor)
 	case PanStage:
-		m.Stage.Zoom = m.Stage.Zoom.Panned(msg.By)
+		m.Stage.Pan(msg.By)
 	case DrawLine:
 		return m.Commands.DrawLine(msg.From, msg.To, msg.Done)
 

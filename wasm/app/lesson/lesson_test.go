@@ -92,3 +92,13 @@ func TestASavepointRestoresThePlayer(t *testing.T) {
 	restore()
 	require.Equal(t, 1, m.Player().Step())
 }
+
+func TestCommandsWithoutEventsKeepTheLastExplanation(t *testing.T) {
+	t.Parallel()
+	page, _ := opened(t, "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\nexpect leaders = 1\n")
+	require.NoError(t, page.Do(t, page.Session.StepActions(), action.Play, ""))
+	for page.Session.Playing {
+		require.NoError(t, page.Session.Animate(100, false, nil))
+	}
+	require.Less(t, page.Session.WhyAt, page.Session.Frame.Event, "the election is explained, not the last event")
+}

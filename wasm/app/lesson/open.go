@@ -51,7 +51,7 @@ func (m *Model) Start(p player.Model) error {
 		m.panels.Tab = panels.TabLesson
 	}
 	err := m.GoToCommand(p.InitialCursor())
-	m.session.Glide = session.Glide{}
+	m.session.EndGlide()
 	return err
 }
 

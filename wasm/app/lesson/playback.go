@@ -10,14 +10,14 @@ import (
 // once if there is nothing to play back, if motion is reduced, or if stopOnError is set and the last command fails.
 func (m *Model) playTo(n int, stopOnError bool) error {
 	mode, h := m.Mode(), m.session.History()
-	m.session.Pause()
 	before, from, knownEvents := mode.player, h.At(), h.Len()
-	why, whyAt := m.session.Explanation, m.session.ExplainedEvent
+	restoreExplanation := m.session.SaveExplanation() // It may be about the highlight of the last playback.
 	frames, err := m.advance(n)
 	to := mode.player.CursorEvent()
 	p := playback.New(h, from, to)
 	failed := stopOnError && mode.player.Err() != nil
 	if err == nil && !failed && p.Active() && !m.appearance.ReducedMotion {
+		restoreExplanation()
 		return m.startPlayback(p, before, h.Len() > knownEvents)
 	}
 
@@ -27,7 +27,7 @@ func (m *Model) playTo(n int, stopOnError bool) error {
 	case failed:
 		return transaction.NoRollback(mode.player.Err())
 	case from == to:
-		m.session.Explanation, m.session.ExplainedEvent = why, whyAt
+		restoreExplanation()
 	case p.Active():
 		return m.session.ExplainEarlier(p.Highlight())
 	}
@@ -68,7 +68,7 @@ func (m *Model) continuePlayback(elapsedMs float64) error {
 			return err
 		}
 	}
-	m.session.Clock = p.Clock()
+	m.session.SetPlaybackClock(p.Clock())
 	return nil
 }
 
@@ -80,7 +80,8 @@ func (m *Model) finishPlayback() error {
 		return err
 	}
 	highlight, playsOn := mode.playback.Highlight(), mode.continueScript
-	mode.player, m.session.Playing = mode.afterPlayback, false
+	mode.player = mode.afterPlayback
+	m.session.Pause()
 	mode.cancelPlayback()
 	if err := m.session.ExplainEarlier(highlight); err != nil {
 		return err

@@ -55,6 +55,7 @@ func (m *Model) Next() error {
 	if m.Playback().Active() {
 		return m.finishPlayback()
 	}
+	m.session.Pause()
 	return m.playTo(m.Player().CursorAtNextStep(), false)
 }
 

@@ -88,6 +88,12 @@ func (m *Model) GlideFrom(from core.Time) {
 	m.Clock = from
 }
 
+// EndGlide sets Clock to the time of the current event at once.
+func (m *Model) EndGlide() { m.Glide, m.Clock = Glide{}, m.Frame.Now }
+
+// SetPlaybackClock sets Clock for a mode that decides by itself how time passes.
+func (m *Model) SetPlaybackClock(at core.Time) { m.Clock = at }
+
 // Play starts playing the run.
 func (m *Model) Play() { m.SetPlaying(true) }
 

@@ -215,6 +215,12 @@ func (m *Model) ExplainEarlier(event history.EventID) error {
 	return h.Seek(at)
 }
 
+// SaveExplanation returns a function that brings the current explanation back.
+func (m *Model) SaveExplanation() (restore func()) {
+	text, event := m.Explanation, m.ExplainedEvent
+	return func() { m.Explanation, m.ExplainedEvent = text, event }
+}
+
 // Weather returns the fault injection settings in effect: those that the user chose, or else those of the mode.
 func (m *Model) Weather() schedule.Options {
 	if own := m.runner.Weather(); own != (schedule.Options{}) {

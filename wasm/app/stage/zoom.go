@@ -34,22 +34,24 @@ func (z Zoom) clamped() Zoom {
 	return Zoom{min(max(z.X, 0), room), min(max(z.Y, 0), room), z.Factor}
 }
 
+// ZoomAt magnifies the stage by a factor. The given point does not move.
+func (m *Model) ZoomAt(at Point, factor float64) { m.Zoom = m.Zoom.ScaledAt(at, factor) }
+
+// Pan drags the stage by a fraction of its visible width and height.
+func (m *Model) Pan(by Point) { m.Zoom = m.Zoom.Panned(by) }
+
 // Actions returns the actions that zoom the stage.
 func (m *Model) Actions() []action.Action {
 	return []action.Action{
 		{
 			ID: action.ZoomIn, Label: "Zoom in", Key: "]", MenuTestID: "View", Help: "Zoom in on the nodes",
 			Enabled: func() bool { return m.Zoom.Factor < ZoomMax },
-			Do: action.Simple(func() {
-				m.Zoom = m.Zoom.ScaledAt(Point{X: 0.5, Y: 0.5}, 1.4)
-			}),
+			Do:      action.Simple(func() { m.ZoomAt(Point{X: 0.5, Y: 0.5}, 1.4) }),
 		},
 		{
 			ID: action.ZoomOut, Label: "Zoom out", Key: "[", MenuTestID: "View", Help: "Zoom out",
 			Enabled: func() bool { return m.Zoom.Factor > 1 },
-			Do: action.Simple(func() {
-				m.Zoom = m.Zoom.ScaledAt(Point{X: 0.5, Y: 0.5}, 1/1.4)
-			}),
+			Do:      action.Simple(func() { m.ZoomAt(Point{X: 0.5, Y: 0.5}, 1/1.4) }),
 		},
 		{
 			ID: action.FitStage, Label: "Fit the stage", Key: "0", MenuTestID: "View", Help: "Show all nodes, each in its original place",

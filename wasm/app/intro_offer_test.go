@@ -13,7 +13,7 @@ import (
 func TestDoorsStandOpenUntilSomethingIsDone(t *testing.T) {
 	t.Parallel()
 	for name, msg := range map[string]app.Msg{
-		"a door": app.Act{ID: "tour"}, "an action": app.Act{ID: "next"}, "a key": app.Key{Key: "ArrowRight"}, "a link": app.OpenLink{Fragment: "lesson.1a.1"},
+		"the offer itself": app.Act{ID: "tour"}, "an action": app.Act{ID: "next"}, "a key": app.Key{Key: "ArrowRight"}, "a link": app.OpenLink{Fragment: "lesson.1a.1"},
 		"a file": app.FileOpened{Content: []byte("glassraft 1\n")}, "the timeline": app.Scrub{Index: 0},
 	} {
 		m, err := app.New(core.Defaults(), 3)
@@ -28,7 +28,7 @@ func TestDoorsStandOpenUntilSomethingIsDone(t *testing.T) {
 	}
 }
 
-func TestWhatIsRefusedLeavesTheDoors(t *testing.T) {
+func TestWhatIsRefusedKeepsTheOffer(t *testing.T) {
 	t.Parallel()
 	m, err := app.New(core.Defaults(), 3)
 	require.NoError(t, err)
@@ -36,7 +36,7 @@ func TestWhatIsRefusedLeavesTheDoors(t *testing.T) {
 	require.True(t, m.Navigation.OffersIntro)
 }
 
-func TestTheAPILeavesTheDoors(t *testing.T) {
+func TestTheAPIEndsTheOffer(t *testing.T) {
 	t.Parallel()
 	for _, row := range []struct {
 		name   string
