@@ -225,7 +225,7 @@ func TestWrongClocks(t *testing.T) {
 	require.Equal(t, core.Permille(500), w.Node(1).ClockSpeed())
 }
 
-func TestSlowDisk(t *testing.T) {
+func TestASlowDisk(t *testing.T) {
 	t.Parallel()
 	due := func(speed core.Permille) core.Time {
 		w := asyncWorld(t, 1)

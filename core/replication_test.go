@@ -110,7 +110,7 @@ func TestCommitNeedsAMajority(t *testing.T) {
 	w.requireValue("x", "-", 4, 5)
 }
 
-func TestSlowFollowerCatchesUp(t *testing.T) {
+func TestASlowFollowerCatchesUp(t *testing.T) {
 	t.Parallel()
 	for _, row := range []struct {
 		name    string

@@ -9,7 +9,7 @@
 //	lessons/builtin/  the introduction and the template for new lessons, which are part of the Go program
 //	lessons/figures/  the charts in some lessons, which are part of it, too
 //	player/           the element <glassraft-player> for other people's pages, an npm package
-//	page.words        every text that the page can show, for translators
+//	page.words        the page's texts that a test has seen, for translators
 //
 // Read these files in src first:
 //

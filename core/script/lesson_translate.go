@@ -25,7 +25,7 @@ type sourceText struct {
 
 func (o sourceText) String() string { return o.kind + " " + o.text }
 
-// Translate returns the translation of each text of a lesson: titles, sections, sources,
+// Translate returns the translation of each text of a lesson: titles, goals, sections, sources,
 // paragraphs, questions and answers. Its errors name the first line that doesn't match
 // the lesson: a text that the lesson doesn't have at this point, a missing translation, a
 // translation with different numbers or node names, or a second translation of the same

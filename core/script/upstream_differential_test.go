@@ -2,21 +2,19 @@ package script_test
 
 import (
 	"fmt"
-	"reflect"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
-	"unsafe"
 
 	"github.com/cockroachdb/datadriven"
 	"github.com/stretchr/testify/require"
-
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
 	"go.etcd.io/raft/v3/rafttest"
 
 	"glassraft/core"
+	"glassraft/core/internal/raftstate"
 	"glassraft/core/script"
 )
 
@@ -43,8 +41,11 @@ func newPair(t *testing.T, seed uint64) *pair {
 
 // setTimeout sets an unexported field of the library, as its tests do.
 func setTimeout(rn *raft.RawNode, ticks int) {
-	f := reflect.ValueOf(rn).Elem().FieldByName("raft").Elem().FieldByName("randomizedElectionTimeout")
-	*(*int)(unsafe.Pointer(f.UnsafeAddr())) = ticks
+	state, err := raftstate.NewAccessor(rn)
+	if err != nil {
+		panic(err)
+	}
+	state.SetElectionTimeout(ticks)
 }
 
 // n draws a number below limit.

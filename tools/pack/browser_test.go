@@ -64,7 +64,7 @@ func requirePlayerWorks(t *testing.T, stage *e2e.Harness, archive string) {
 	t.Cleanup(server.Close)
 	tab := stage.NewTabAt(t, server.URL)
 	failures := tab.WatchFailures(t)
-	tab.EmulateMedia(t, "prefers-reduced-motion", "reduce") // so that the lesson plays no films
+	tab.EmulateMedia(t, "prefers-reduced-motion", "reduce") // so that the lesson plays no playbacks
 	tab.Navigate(t, tab.URL)
 	const inPlayer = `player.shadowRoot.querySelector("iframe").contentWindow.glassraft`
 	e2e.Evaluate[any](t, tab, "ready.then(() => null)")

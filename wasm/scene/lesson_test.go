@@ -91,7 +91,7 @@ span: the paper
 	require.Contains(t, text, "p: Continue to find out.\n", "the right answer has not happened yet")
 	require.NotContains(t, text, "✓")
 	require.NoError(t, m.Update(app.Act{ID: "lesson-next"}))
-	require.Contains(t, outline(m, scene.RootLesson), "p: Continue to find out.\n", "the film is still playing")
+	require.Contains(t, outline(m, scene.RootLesson), "p: Continue to find out.\n", "the playback is still playing")
 	require.NoError(t, m.Update(app.Act{ID: "lesson-next"}))
 	require.Contains(t, outline(m, scene.RootLesson), "span: ✗ You said: \nspan: S2\np: .right \nspan: ✓ Correct answer: \nspan: S1\np: S1.\n")
 	require.NoError(t, m.Update(app.Act{ID: "lesson-back"}))

@@ -114,7 +114,7 @@ func layOutForkMarkers(a axis, list []timeline.Fork, occupied []interval) []fork
 
 func drawForkMarker(b *builder, marker *forkMarker) {
 	key := fmt.Sprintf("fork.%d", marker.To)
-	tooltip := fmt.Sprintf("other run: %s, from event %d, %d event%s long", branchName(marker.Branch), marker.Index, marker.Events, when(marker.Events != 1, "s"))
+	tooltip := fmt.Sprintf("other run: %s, from event %d, %s long", branchName(marker.Branch), marker.Index, english.Count(marker.Events, "event"))
 	drawTimelineButton(b, "forks", key, translate(point{marker.x, 0}), "fork", "fork", tooltip, action.GoToBranch, strconv.Itoa(int(marker.To)))
 	b.text(key, key+".title", "svg:title", tooltip)
 	left, width := -4.0, forkMarkerWidth+forkLetterWidth*float64(utf8.RuneCountInString(marker.name))

@@ -33,12 +33,17 @@ func plural(noun string) string {
 }
 
 // List joins the items for a sentence: "a", "a and b", "a, b and c". It returns "" for an empty list.
-func List(items []string) string {
+func List(items []string) string { return join(items, " and ") }
+
+// Alternatives is like [List], with "or".
+func Alternatives(items []string) string { return join(items, " or ") }
+
+func join(items []string, conjunction string) string {
 	last := len(items) - 1
 	if last < 1 {
 		return strings.Join(items, "")
 	}
-	return strings.Join(items[:last], ", ") + " and " + items[last]
+	return strings.Join(items[:last], ", ") + conjunction + items[last]
 }
 
 // ListValues is like [List], for values with a String method.

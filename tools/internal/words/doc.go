@@ -1,6 +1,6 @@
 // Package words loads the translations of the page and its lessons, and checks them against the English originals.
 //
-// Translations are kept apart from the program. web/page.words lists every piece of text that the page can show. A
+// Translations are kept apart from the program. web/page.words lists the pieces of text that a test has seen on the page. A
 // translation into German (de) is in web/page.de.words: each piece, with its translation on the line below. The texts of a
 // lesson are translated in the same way in web/lessons/NAME.de.words, which core/script reads. Because a translation
 // repeats the original, editing the original makes the check fail until the translation is updated. tools/site joins the

@@ -306,8 +306,8 @@ func (g *gatherer) browser() {
 	require.NoError(g.t, m.Session.Load(three))
 	update(app.SaveNow{})
 	var kept browser.StoreRun
-	for _, errand := range m.Window.TakeRequests() {
-		if keep, is := errand.(browser.StoreRun); is {
+	for _, request := range m.Window.TakeRequests() {
+		if keep, is := request.(browser.StoreRun); is {
 			kept = keep
 		}
 	}
