@@ -34,7 +34,7 @@ func started(t *testing.T) (*apptest.Page, *intro.Model) {
 func TestTheIntroductionPlaysUntilItIsTheVisitorsTurn(t *testing.T) {
 	t.Parallel()
 	page, m := started(t)
-	for m.ContinuesByItself() {
+	for m.AdvancesAutomatically() {
 		require.NoError(t, page.Session.Animate(100, false, nil))
 	}
 	require.Equal(t, intro.TurnCrash, m.Turn())
@@ -53,7 +53,7 @@ func TestLeavingKeepsTheRunAndRestoresTheTab(t *testing.T) {
 	require.True(t, handled)
 	require.Zero(t, crash, "the usual shortcuts are off")
 	m.Leave()
-	require.True(t, page.Session.In(session.ModeFreePlay))
+	require.True(t, page.Session.InMode(session.ModeFreePlay))
 	require.Same(t, run, page.Session.History())
 	require.Equal(t, panels.TabClients, page.Panels.Tab)
 }

@@ -100,5 +100,5 @@ func TestCommandsWithoutEventsKeepTheLastExplanation(t *testing.T) {
 	for page.Session.Playing {
 		require.NoError(t, page.Session.Animate(100, false, nil))
 	}
-	require.Less(t, page.Session.WhyAt, page.Session.Frame.Event, "the election is explained, not the last event")
+	require.Less(t, page.Session.ExplainedEvent, page.Session.Frame.Event, "the election is explained, not the last event")
 }

@@ -63,8 +63,8 @@ func TestFilesAreRecognisedByTheirContent(t *testing.T) {
 	page, m := navigator(t)
 	require.EqualError(t, m.OpenFile("a.txt", []byte(" \n")), "a.txt is empty")
 	require.NoError(t, m.OpenFile("a.graft", []byte("glassraft 1\nadd-nodes 1 voters=(1)\n")))
-	require.True(t, page.Session.In(session.ModeScript))
+	require.True(t, page.Session.InMode(session.ModeScript))
 	require.NoError(t, m.OpenFile("a.txt", script.Save(apptest.New(t).Session.History())))
-	require.True(t, page.Session.In(session.ModeFreePlay))
+	require.True(t, page.Session.InMode(session.ModeFreePlay))
 	require.Len(t, page.Session.Frame.Nodes, 3)
 }
