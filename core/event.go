@@ -108,12 +108,13 @@ func EventKinds() []EventKind { return enumValues(eventKindCount) }
 func (k EventKind) String() string { return enumName("event", k, eventVerbs[:]) }
 
 type (
-	// AddNodes adds Count nodes with the next free ids. The first AddNodes that names
-	// Voters forms the cluster; it may name nodes that are added later, for example with
-	// other options. Any other later node starts with an empty log and the configuration
-	// that the cluster was formed with, and joins when a configuration change adds it.
-	// Nodes added before the cluster was formed have no configuration, and the cluster
-	// does not know them.
+	// AddNodes adds Count nodes with the next free ids. Their configuration depends on when they are added:
+	//
+	//   - Before any AddNodes has named Voters, they have none and are not members.
+	//   - The first AddNodes that names Voters forms the cluster. It may name nodes that are added later, for example
+	//     with other options.
+	//   - A later node that it has not named starts with an empty log and the cluster's initial configuration. It joins
+	//     when a configuration change adds it.
 	//
 	// With an Index, the nodes start with a snapshot that ends at this index, in term 1. It
 	// holds the named configuration and the state that results from applying the request in

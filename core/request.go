@@ -64,7 +64,8 @@ type proposalBuffer struct {
 	messageType raftpb.MessageType
 }
 
-// proposeEntry proposes an entry and returns its handle. entryType is nil for a normal entry.
+// proposeEntry proposes an entry and returns its handle. It builds the MsgProp that RawNode.Propose would, because
+// the driver must recognise that message if a follower forwards it. entryType is nil for a normal entry.
 func (n *Node) proposeEntry(kind EventKind, request string, entryType *raftpb.EntryType, data []byte) (h *Handle) {
 	defer n.afterInput() // h is a named result, so it is returned even if the library panics
 	h = n.newHandle(kind, request)

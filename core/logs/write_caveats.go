@@ -31,7 +31,7 @@ func (w *reportWriter) writeHarmless() {
 			if !proofs.near(f) {
 				late, lateLines, longest = append(late, f), lateLines+int(f.Count), max(longest, f.Took)
 			}
-		case f.Kind == fact.IgnoredVoteRequest && !explains[f], f.Kind == fact.RefusedVote && w.isLateRefusal(f):
+		case f.Kind == fact.IgnoredVoteRequest && !explains[f], f.Kind == fact.RefusedVote && w.isLateVoteRejection(f):
 			old = append(old, f)
 		}
 	}
@@ -57,8 +57,8 @@ func (w *reportWriter) writeHarmless() {
 	}
 }
 
-// isLateRefusal reports whether a refusal answers the request of a candidate that has already won.
-func (an *analysis) isLateRefusal(f *fact.Fact) bool {
+// isLateVoteRejection reports whether a refusal answers the request of a candidate that has already won.
+func (an *analysis) isLateVoteRejection(f *fact.Fact) bool {
 	r := an.leaderAt(f.At - record.Millisecond)
 	return r != nil && r.term >= f.Term && f.At > r.from
 }

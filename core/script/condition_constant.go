@@ -58,7 +58,7 @@ func (c comparison) constancy() (constancy, string) {
 	case why == "":
 		return varies, ""
 	case !holds:
-		return neverTrue, why // false with a missing value as well
+		return neverTrue, why // A comparison with a missing value is false, too, so this one can never hold.
 	case c.left.selector.kind == noNode:
 		return alwaysTrue, why // subjects of the cluster are never missing
 	case c.left.isQuantified() && (c.left.subject.word == "up" || c.left.subject.word == "role"):

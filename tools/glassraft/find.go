@@ -116,7 +116,7 @@ func prepareFind(flags *flag.FlagSet) runFunc {
 		}
 		err := do(ctx)
 		if err != nil && !errors.Is(err, errReported) && !errors.Is(err, errInterrupted) {
-			err = usageError("%v", err) // status 1 means that a run was found
+			err = usageError("%v", err) // Exit with status 2, because status 1 is reserved for a run that was found.
 		}
 		return err
 	}

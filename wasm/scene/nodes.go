@@ -153,8 +153,8 @@ func (s *nodeState) noteBaselines() (note, detail float64) {
 
 // The smallest radii at which a node has room for its role, and for its term.
 const (
-	radiusForRole = 20
-	radiusForTerm = 13
+	roleLabelRadiusMin = 20
+	radiusForTerm      = 13
 )
 
 // drawSmallNodeText draws the text that fits into a small node: first its name, then its term, then its role.
@@ -163,7 +163,7 @@ func drawSmallNodeText(b *builder, key string, s nodeState) {
 		b.text(key, key+".name", "svg:text", s.name, "y", "4", "class", "name small")
 		return
 	}
-	if s.radius >= radiusForRole {
+	if s.radius >= roleLabelRadiusMin {
 		b.text(key, key+".name", "svg:text", s.name+" ", "y", "-5", "class", "name small")
 		b.text(key, key+".role", "svg:text", s.role+" ", "y", "5", "class", "role small")
 		b.text(key, key+".term", "svg:text", s.term, "y", "14", "class", "term small")
@@ -260,7 +260,7 @@ func pendingWrites(n *view.Node) int {
 // nodeLabel returns the accessible name of a node: its visible text in reading order, and whether it is a voter.
 func nodeLabel(n *view.Node, s *nodeState) string {
 	words := []string{s.name, s.role, s.term, s.note, s.detail}
-	if s.radius < radiusForRole && s.radius >= radiusForTerm {
+	if s.radius < roleLabelRadiusMin && s.radius >= radiusForTerm {
 		words[1], words[2] = words[2], words[1]
 	}
 	if n.Up && n.Standing == view.StandingVoter {
