@@ -3,15 +3,11 @@
 package a11y_test
 
 import (
-	"context"
 	"fmt"
 	"os"
 	"strings"
 	"testing"
 
-	"github.com/chromedp/cdproto/cdp"
-	"github.com/chromedp/cdproto/emulation"
-	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 
 	"glassraft/tools/e2e"
@@ -33,45 +29,43 @@ var screens = []screen{
 	{"phone", 390, 844, true},
 }
 
-// TestViewsMeetWCAG checks every view.
+// TestViewsMeetWCAG checks every view, light and dark.
 func TestViewsMeetWCAG(t *testing.T) {
-	axe, harness := begin(t)
+	t.Parallel()
 	for _, screen := range screens {
-		for _, scheme := range []string{"light", "dark"} {
-			t.Run(screen.name+"/"+scheme, func(t *testing.T) {
-				t.Parallel()
-				tab := open(t, harness, screen, scheme)
-				for i, v := range views {
-					t.Run(v.name, func(t *testing.T) {
-						if i > 0 && (v.path != "" || views[i-1].path != "") {
-							// The page saves its state when it is left, so clear the
-							// storage at an address where the page doesn't run.
-							tab.DoChromedp(t, chromedp.Navigate(tab.URL+"scripts/index.json"))
-							e2e.Evaluate[any](t, tab, "localStorage.clear(), sessionStorage.clear()")
-							tab.DoChromedp(t, chromedp.Navigate(tab.URL+strings.TrimPrefix(v.path, fresh)))
-						}
-						e2e.Evaluate[bool](t, tab, inPage(v.seen()))
-						judge(t, tab, axe)
-					})
-				}
-			})
-		}
+		t.Run(screen.name, func(t *testing.T) {
+			t.Parallel()
+			tab := openPage(t, screen, "light")
+			for i, v := range views {
+				t.Run(v.name, func(t *testing.T) {
+					if i > 0 && (v.path != "" || views[i-1].path != "") {
+						// The page saves its state when it is left, so clear the
+						// storage at an address where the page doesn't run.
+						tab.Navigate(t, tab.URL+"scripts/index.json")
+						e2e.Evaluate[any](t, tab, "localStorage.clear(), sessionStorage.clear()")
+						tab.Navigate(t, tab.URL+strings.TrimPrefix(v.path, fresh))
+					}
+					e2e.Evaluate[bool](t, tab, inPage(v.script()))
+					auditBothSchemes(t, tab)
+				})
+			}
+		})
 	}
 }
 
 // TestLessonsMeetWCAG checks a step near the beginning of every lesson, in a wide light
 // window and on a dark phone.
 func TestLessonsMeetWCAG(t *testing.T) {
-	axe, harness := begin(t)
+	t.Parallel()
 	for i, scheme := range []string{"light", "dark"} {
 		t.Run(screens[i].name+"/"+scheme, func(t *testing.T) {
 			t.Parallel()
-			tab := open(t, harness, screens[i], scheme)
+			tab := openPage(t, screens[i], scheme)
 			for _, lesson := range web.Lessons() {
 				t.Run(lesson.Name, func(t *testing.T) {
 					e2e.Evaluate[bool](t, tab, inPage(fmt.Sprintf(
 						`location.hash = "lesson.%s.3"; await seen("lesson-title", %q); await seen("lesson-step", "step ");`, lesson.Name, lesson.Title)))
-					judge(t, tab, axe)
+					audit(t, tab, allRules)
 				})
 			}
 		})
@@ -81,70 +75,77 @@ func TestLessonsMeetWCAG(t *testing.T) {
 // TestSpeakerNotesMeetWCAG checks the window with the speaker's notes while
 // another window shows the lesson.
 func TestSpeakerNotesMeetWCAG(t *testing.T) {
-	axe, harness := begin(t)
+	t.Parallel()
+	projector := openPage(t, screens[0], "light")
+	e2e.Evaluate[bool](t, projector, inPage(`location.hash = "lesson.one-copy.3"; await seen("lesson-step", "step 3 of ");`))
 	for _, screen := range screens {
-		for _, scheme := range []string{"light", "dark"} {
-			t.Run(screen.name+"/"+scheme, func(t *testing.T) {
-				t.Parallel()
-				projector := open(t, harness, screen, scheme)
-				e2e.Evaluate[bool](t, projector, inPage(`location.hash = "lesson.one-copy.3"; await seen("lesson-step", "step 3 of ");`))
-				notes := projector.NewSibling(t)
-				appear(t, notes, screen, scheme)
-				notes.DoChromedp(t, chromedp.Navigate(notes.URL+"notes.html"))
-				notes.WaitUntil(t, `document.querySelector('[data-testid="notes-where"]').textContent.includes("step 3 of ")`)
-				judge(t, notes, axe)
-			})
-		}
+		t.Run(screen.name, func(t *testing.T) {
+			notes := projector.NewSibling(t)
+			emulate(t, notes, screen, "light")
+			notes.Navigate(t, notes.URL+"notes.html")
+			notes.WaitUntil(t, `document.querySelector('[data-testid="notes-where"]').textContent.includes("step 3 of ")`)
+			auditBothSchemes(t, notes)
+		})
 	}
 }
 
-// begin returns the source of axe-core and a running harness.
-func begin(t *testing.T) (axe string, harness *e2e.Harness) {
-	t.Helper()
-	text, err := os.ReadFile(axePath)
-	require.NoError(t, err, "run make test-a11y, which installs it")
-	harness, err = e2e.Start(context.Background())
-	require.NoError(t, err)
-	t.Cleanup(func() { require.NoError(t, harness.Close()) })
-	return string(text), harness
-}
-
-// open opens the page in a new tab.
-func open(t *testing.T, harness *e2e.Harness, on screen, scheme string) *e2e.Tab {
+// openPage opens the page in a new tab.
+func openPage(t *testing.T, on screen, scheme string) *e2e.Tab {
 	t.Helper()
 	tab := harness.NewTab(t, nil)
-	appear(t, tab, on, scheme)
-	tab.DoChromedp(t, chromedp.Navigate(tab.URL))
+	emulate(t, tab, on, scheme)
+	tab.Navigate(t, tab.URL)
 	return tab
 }
 
-// appear sets a tab's size and colour scheme.
-func appear(t *testing.T, tab *e2e.Tab, on screen, scheme string) {
+// emulate sets a tab's size and colour scheme, and asks for reduced motion.
+func emulate(t *testing.T, tab *e2e.Tab, on screen, scheme string) {
 	t.Helper()
-	tab.DoChromedp(t, chromedp.Func(func(ctx context.Context, target *chromedp.Target) error {
-		_, err := cdp.Call(ctx, target, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{
-			Features: []*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: scheme}, {Name: "prefers-reduced-motion", Value: "reduce"}},
-		})
-		return err
-	}))
-	options := []chromedp.EmulateViewportOption{}
-	if on.mobile {
-		options = append(options, chromedp.EmulateMobile, chromedp.EmulateTouch)
-	}
-	tab.DoChromedp(t, chromedp.EmulateViewport(on.width, on.height, options...))
+	tab.EmulateMedia(t, "prefers-color-scheme", scheme)
+	tab.EmulateMedia(t, "prefers-reduced-motion", "reduce")
+	tab.Resize(t, on.width, on.height, on.mobile)
 }
 
-// judge requires that axe-core checked something and found no violations.
-func judge(t *testing.T, tab *e2e.Tab, axe string) {
+// ruleSet is a selection of axe-core's rules.
+type ruleSet struct {
+	runOnly   string // axe-core's option, as JavaScript
+	passesMin int    // With fewer rules that apply and pass, axe-core has not checked the page.
+}
+
+var (
+	// Only 6 rules apply to the speaker's notes, which are plain text.
+	allRules    = ruleSet{`{ type: "tag", values: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"] }`, 6}
+	colourRules = ruleSet{`{ type: "rule", values: ["color-contrast", "link-in-text-block"] }`, 1}
+)
+
+// auditBothSchemes checks a light page with all rules. The dark scheme changes nothing but colours, so it only gets the rules
+// that look at them.
+func auditBothSchemes(t *testing.T, tab *e2e.Tab) {
 	t.Helper()
+	audit(t, tab, allRules)
+	tab.EmulateMedia(t, "prefers-color-scheme", "dark")
+	defer tab.EmulateMedia(t, "prefers-color-scheme", "light")
+	tab.WaitUntil(t, `matchMedia("(prefers-color-scheme: dark)").matches && !document.getAnimations().some((a) => a.playState === "running")`)
+	audit(t, tab, colourRules)
+}
+
+// audit requires that axe-core checks something and finds no violations.
+func audit(t *testing.T, tab *e2e.Tab, rules ruleSet) {
+	t.Helper()
+	if !e2e.Evaluate[bool](t, tab, `"axe" in globalThis`) {
+		source, err := os.ReadFile(axePath)
+		require.NoError(t, err, "run make test-a11y, which installs it")
+		e2e.Evaluate[bool](t, tab, string(source)+";true")
+	}
+	// With resultTypes, axe-core does not compute a selector for every element that passes.
 	found := e2e.Evaluate[struct {
 		Passes     int      `json:"passes"`
 		Violations []string `json:"violations"`
-	}](t, tab, axe+`;(async () => {
-		const result = await axe.run(document, { runOnly: { type: "tag", values: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"] } });
-		const told = (v) => v.nodes.map((n) => v.id + ": " + n.html.slice(0, 160) + " " + n.failureSummary.replaceAll("\n", " "));
-		return { passes: result.passes.length, violations: result.violations.flatMap(told) };
+	}](t, tab, `(async () => {
+		const result = await axe.run(document, { runOnly: `+rules.runOnly+`, resultTypes: ["violations"] });
+		const describe = (v) => v.nodes.map((n) => v.id + ": " + n.html.slice(0, 160) + " " + n.failureSummary.replaceAll("\n", " "));
+		return { passes: result.passes.length, violations: result.violations.flatMap(describe) };
 	})()`)
-	require.Greater(t, found.Passes, 5, "axe-core has checked nothing") // Only 6 rules apply to the speaker's notes, which are plain text.
+	require.GreaterOrEqual(t, found.Passes, rules.passesMin, "axe-core has checked nothing")
 	require.Empty(t, found.Violations, strings.Join(found.Violations, "\n"))
 }

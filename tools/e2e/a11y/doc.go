@@ -6,7 +6,7 @@
 //
 //	make test-a11y
 //
-// Lighthouse also judges the page, in lighthouse_test.go:
+// Lighthouse also audits the page, in lighthouse_test.go:
 //
 //	make test-lighthouse
 //

@@ -3,7 +3,6 @@
 package a11y_test
 
 import (
-	"context"
 	"encoding/json"
 	"os"
 	"os/exec"
@@ -11,7 +10,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"glassraft/tools/e2e"
 	"glassraft/tools/internal/browser"
 )
 
@@ -20,9 +18,6 @@ const lighthouse = "lighthouse@13.5.0"
 
 // TestLighthouse requires the full score for accessibility and best practices.
 func TestLighthouse(t *testing.T) {
-	harness, err := e2e.Start(context.Background())
-	require.NoError(t, err)
-	t.Cleanup(func() { require.NoError(t, harness.Close()) })
 	chromium, err := browser.Path(browser.Chromium)
 	require.NoError(t, err)
 	page := harness.NewTab(t, nil).URL

@@ -3,12 +3,19 @@
 package a11y_test
 
 import (
+	"context"
+	"errors"
 	"flag"
 	"fmt"
+	"os"
 	"testing"
 
+	"glassraft/tools/e2e"
 	"glassraft/tools/site/sitetest"
 )
+
+// harness holds the site and the browser that all tests share.
+var harness *e2e.Harness
 
 func TestMain(m *testing.M) {
 	flag.Parse()
@@ -16,5 +23,13 @@ func TestMain(m *testing.M) {
 		fmt.Println("skipped: every test needs a browser")
 		return
 	}
-	sitetest.Main(m)
+	var err error
+	if harness, err = e2e.Start(context.Background()); err != nil {
+		panic(err)
+	}
+	status := m.Run()
+	if err := errors.Join(harness.Close(), sitetest.Cleanup()); err != nil {
+		panic(err)
+	}
+	os.Exit(status)
 }

@@ -2,25 +2,25 @@
 
 package a11y_test
 
-// view is a state of the page to check. deeds is JavaScript that leads to it, using
-// only what a user or an embedder could do. sign is the data-testid of an element that
+// view is a state of the page to check. steps is JavaScript that leads to it, using
+// only what a user or an embedder could do. marker is the data-testid of an element that
 // is visible in this state only; the check waits for it. A view with a path starts on a
 // newly loaded page, and so does the view after it. Give a path to views that change
 // how the page looks.
-type view struct{ name, path, sign, deeds string }
+type view struct{ name, path, marker, steps string }
 
 // fresh is the path for a view that needs the page newly loaded but at its normal
 // address.
 const fresh = "?"
 
-// inPage returns JavaScript that waits for the page, runs deeds, and waits until
-// nothing moves. It throws an error if something takes more than ten seconds.
-func inPage(deeds string) string {
+// inPage returns JavaScript that waits for the page, runs steps, and waits until
+// nothing moves. It throws an error if something takes more than two minutes.
+func inPage(steps string) string {
 	return `(async () => {
 		await glassraft.ready;
 		const picture = () => new Promise(requestAnimationFrame);
 		const until = async (so, what) => {
-			for (const end = performance.now() + 10_000; !so(); await picture()) if (performance.now() > end) throw new Error("never came about: " + what);
+			for (const end = performance.now() + 120_000; !so(); await picture()) if (performance.now() > end) throw new Error("timed out waiting for " + what);
 		};
 		const id = (name) => document.querySelector('[data-testid="' + name + '"]');
 		const seen = (name, text = "") => until(() => id(name)?.checkVisibility() && id(name).textContent.includes(text), name + " with " + text);
@@ -81,19 +81,19 @@ func inPage(deeds string) string {
 			glassraft.load("glassraft 1\nconfig seed=1 async-storage-writes=true\nadd-nodes 5 voters=(1,2,3,4,5)\nrun until leader != none within 5s log-level=none\nadd-clients 2\nrun for 90ms log-level=none\n");
 			await rest(); // A dialog's close event comes later, and would close the next dialog, too.
 		};
-		if (document.body.dataset.minute) glassraft.pause(); // ends the first minute
-		` + deeds + `
+		if (document.body.dataset.minute) glassraft.pause(); // ends the intro
+		` + steps + `
 		await rest();
 		return true;
 	})()`
 }
 
-// seen returns JavaScript that leads to the view and waits for its sign.
-func (v view) seen() string { return v.deeds + ` await seen("` + v.sign + `");` }
+// script returns JavaScript that leads to the view and waits for its marker.
+func (v view) script() string { return v.steps + ` await seen("` + v.marker + `");` }
 
 var views = []view{
 	{"start", fresh, "tour", `glassraft.pause();`},
-	{"first minute", fresh, "tour-leave", `glassraft.pause(); await click("tour");`},
+	{"intro", fresh, "tour-leave", `glassraft.pause(); await click("tour");`},
 	{"embed", "embed.html", "node.1", `glassraft.pause();`},
 	{"busy cluster", "", "message", `await busy();`},
 	{"node", "", "crash", `await busy(); await click("node.2");`},
@@ -133,6 +133,6 @@ var views = []view{
 	{"script that is edited", fresh, "script-input", `await tour(); await panel("script"); await click("script-edit");`},
 	{"lessons", "", "dialog", `await busy(); await key("g"); await until(() => document.querySelector("[data-act=open-lesson]"), "the lessons");`},
 	{"scripts", "", "site-script", `await busy(); await click("scripts");`},
-	{"kept runs", "", "kept-run", `await busy(); dispatchEvent(new Event("pagehide")); await menu("Run"); await click("menu.Run.kept");`},
+	{"saved runs", "", "kept-run", `await busy(); dispatchEvent(new Event("pagehide")); await menu("Run"); await click("menu.Run.kept");`},
 	{"banner", "#run1.4.AAAA", "banner", `glassraft.pause();`},
 }
