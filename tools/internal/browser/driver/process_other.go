@@ -7,6 +7,6 @@ import (
 	"os/exec"
 )
 
-func group(*exec.Cmd) {}
+func setProcessGroup(*exec.Cmd) {}
 
-func endGroup(p *os.Process) { _ = p.Kill() } // It may have ended by itself.
+func killProcessGroup(p *os.Process) { _ = p.Kill() } // It may have ended by itself.
