@@ -54,11 +54,13 @@ func walkLessons(t *testing.T, first bool) {
 // are white space.
 const clippedText = `((said) => [said.scrollHeight - said.clientHeight, said.scrollWidth - said.clientWidth].map((n) => n > 2 ? n : 0).join(" "))(document.querySelector(".said"))`
 
-// walkLesson goes to the end of a lesson on a desktop, and answers every question. Then it presents the lesson on a small
-// projector, which enlarges the text, and goes back to its start. No expectation may fail, and no text may be clipped.
+// walkLesson presents a lesson on a small projector, which enlarges the text, goes to its end and answers every question.
+// Then it goes back to the start on a desktop. No expectation may fail, and no text may be clipped.
 func (p *page) walkLesson(lesson web.Lesson) {
 	p.t.Helper()
-	p.Resize(p.t, 1440, 900, false)
+	p.Resize(p.t, 1280, 720, false)
+	p.blur()
+	p.key("P")
 	evaluate[any](p, fmt.Sprintf("location.hash = %q", "lesson."+lesson.Name))
 	p.waitText("lesson-title", lesson.Title)
 	p.waitText("lesson-step", "step 1 of ")
@@ -67,7 +69,7 @@ func (p *page) walkLesson(lesson web.Lesson) {
 	steps, foretold := 0, ""
 	for range lessonStepsMax {
 		require.False(p.t, p.exists("lesson-error"), lesson.Name)
-		require.Equal(p.t, "0 0", evaluate[string](p, clippedText), "%s, step %d: some of the text cannot be seen", lesson.Name, steps+1)
+		require.Equal(p.t, "0 0", evaluate[string](p, clippedText), "%s, step %d, presented: some of the text cannot be seen", lesson.Name, steps+1)
 		if foretold != "" {
 			require.Contains(p.t, p.text("lesson-foretold"), foretold, lesson.Name)
 		}
@@ -78,7 +80,8 @@ func (p *page) walkLesson(lesson web.Lesson) {
 			if right[p.text("lesson-question")] == chosen {
 				foretold = "You were right: "
 			}
-			p.answer(chosen)
+			p.click(fmt.Sprintf(`[data-act="lesson-answer"][data-arg="%d"]`, chosen))
+			require.False(p.t, p.exists("lesson-verdict"), "the right answer is not revealed yet")
 		} else {
 			require.NotEmpty(p.t, p.text("lesson-say"), lesson.Name)
 		}
@@ -90,16 +93,18 @@ func (p *page) walkLesson(lesson web.Lesson) {
 	}
 	require.True(p.t, p.exists("lesson-end"), "%s has an end", lesson.Name)
 	require.GreaterOrEqual(p.t, steps, 5, lesson.Name)
-	p.Resize(p.t, 1280, 720, false)
-	p.blur()
-	p.key("P")
 	p.waitForLayout()
 	if !p.exists("figure") { // A figure takes the place of the logs, which are longest at the end.
 		require.Equal(p.t, len(p.frame().Nodes), evaluate[cells](p, visibleCells).Rows, "every log is visible")
 		require.LessOrEqual(p.t, p.box(".log").at(0, 1).Y, 720.0)
 	}
+
+	p.blur()
+	p.key("P")
+	p.Resize(p.t, 1440, 900, false)
+	p.waitForLayout()
 	for ; ; steps-- {
-		require.Equal(p.t, "0 0", evaluate[string](p, clippedText), "step %d, presented: some of the text cannot be seen", steps+1)
+		require.Equal(p.t, "0 0", evaluate[string](p, clippedText), "step %d: some of the text cannot be seen", steps+1)
 		if steps == 0 {
 			break
 		}
@@ -108,8 +113,6 @@ func (p *page) walkLesson(lesson web.Lesson) {
 	require.Contains(p.t, p.text("lesson-step"), "step 1 of ")
 	require.Equal(p.t, "true", p.attribute("lesson-back", "aria-disabled"))
 	require.Equal(p.t, first, p.frame().Event)
-	p.blur()
-	p.key("P")
 }
 
 func TestFirstLessonsByKeyboardOnAPhone(t *testing.T) {

@@ -62,8 +62,12 @@ func TestPageRecoversFromAPanic(t *testing.T) {
 	p := openFaulty(t)
 	p.callText("load", threeNodes)
 	was := p.position()
-	evaluate[any](p, `void (globalThis.now = Date.now, Date.now = () => { throw new Error("no clock"); })`)
-	p.menu("new3") // This reads the clock, to record when the run began.
+	p.press("menu.Run")
+	// The clock breaks only with the click: autosave reads it, too, and its failure would move the menu.
+	evaluate[any](p, `(globalThis.now = Date.now, addEventListener("click", () => {
+		Date.now = () => { throw new Error("no clock"); };
+	}, { capture: true, once: true }))`)
+	p.press("menu.Run.new3") // This reads the clock, to record when the run began.
 	p.waitText("banner-text", sentenceFault)
 	require.Equal(t, was, p.position(), "the run is unchanged")
 	require.Contains(t, evaluate[string](p, `(() => { try { glassraft.load(`+quoted(t, threeNodes)+`); } catch (error) { return error.message; } })()`),
