@@ -26,7 +26,7 @@ type Harness struct {
 }
 
 // Start starts Chromium and loads the shared site of [sitetest], which TestMain must clean up. It returns
-// [browser.ErrNone] if Chromium is not installed.
+// [browser.ErrNotInstalled] if Chromium is not installed.
 func Start(ctx context.Context) (*Harness, error) { return StartIn(ctx, browser.Chromium) }
 
 // StartIn is like Start, but with the given browser.

@@ -103,16 +103,16 @@ func TestSlowIntroIsPausedAndSkipped(t *testing.T) {
 // At the start, three buttons suggest what to do next.
 func TestSlowStartButtons(t *testing.T) {
 	t.Parallel()
-	for door, leads := range map[string]string{
+	for button, leads := range map[string]string{
 		"tour":    query(testID("tour-leave")) + " !== null",
 		"lessons": query(testID("dialog")) + "?.textContent.includes(" + quoted(t, web.Lessons()[0].Title) + ")",
 		"scripts": query(testID("dialog")) + `?.textContent.includes("campaign")`,
 	} {
-		t.Run(door, func(t *testing.T) {
+		t.Run(button, func(t *testing.T) {
 			t.Parallel()
 			p := openPage(t)
 			require.Len(t, p.frame().Nodes, 5)
-			p.clickOnly(testID(door))
+			p.clickOnly(testID(button))
 			p.WaitUntil(t, leads)
 		})
 	}

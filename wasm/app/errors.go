@@ -44,6 +44,6 @@ func (m *Model) showPanic() {
 	m.Dialogs.Menu = ""
 	m.Notices.Show(text, notice.NewButton("Save the run as a file", action.SaveRun, ""))
 	if m.Dialogs.IsOpen() { // The dialog covers the banner.
-		m.Dialogs.ShowError(errors.New(text))
+		m.Dialogs.ShowMessage(text)
 	}
 }

@@ -100,6 +100,12 @@ func (m *Model) ShowError(err error) {
 	}
 }
 
+// ShowMessage shows an error message that is about none of the open dialog's fields.
+func (m *Model) ShowMessage(text string) {
+	d := m.edit()
+	d.Error, d.Field = text, ""
+}
+
 // Validate returns the error of the first field whose value is invalid.
 func (d *Dialog) Validate() error {
 	for _, f := range d.Action.Fields {

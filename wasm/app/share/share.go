@@ -179,7 +179,7 @@ func (m *Model) ShowQRCode(text, code, failure string) {
 	}
 	m.dialogs.Input(ValueQRCode, code)
 	if failure != "" {
-		m.dialogs.ShowError(errors.New(failure))
+		m.dialogs.ShowMessage(failure)
 	}
 }
 

@@ -75,7 +75,7 @@ type Request struct {
 	Failure string // Why it failed, or "". A request that the page cancelled has not failed.
 }
 
-// Start starts a browser. It returns browser.ErrNone if that browser is not installed.
+// Start starts a browser. It returns browser.ErrNotInstalled if that browser is not installed.
 func Start(ctx context.Context, name browser.Name) (Browser, error) {
 	switch name {
 	case browser.Firefox:
