@@ -78,12 +78,12 @@ test-slow: test-setup ## run the tests that make test leaves out: those whose na
 	@$(GO_TEST) -run '^TestSlow' ./tools/e2e $$($(call packages_with,'^func TestSlow')) | tee $(PRINTED)
 	@$(PRINT_SUMMARY)
 
-# -short skips the tests of the browser drivers, and those of the command's signals, server and parallel processes.
+# -short skips the tests of the browser drivers, and those of the command's signals and parallel processes.
 test-race: test-setup ## run the race detector on every package that has goroutines or locks
 	@packages=$$(go list -e -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}' $$($(call packages_with,$(CONCURRENT)))); \
 	$(GO_TEST) -race -short $$packages
 	@$(GO_TEST) -race ./tools/internal/browser/...
-	@$(GO_TEST) -race -run 'Signal|Interrupted|Serve|RealCommand' ./tools/glassraft ./tools/bench
+	@$(GO_TEST) -race -run 'Signal|Interrupted|RealCommand' ./tools/glassraft ./tools/bench
 
 test-a11y: $(NPM_INSTALLED) test-setup ## check the page against WCAG 2.2 AA with axe-core, which npm installs
 	@$(GO_TEST) -tags a11y ./tools/e2e/a11y

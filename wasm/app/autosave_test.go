@@ -55,7 +55,7 @@ func (b *fakeBrowser) open(t testing.TB, run, fragment string, change ...func(*a
 	t.Helper()
 	m, err := app.New(core.Defaults(), 3)
 	require.NoError(t, err)
-	m.Course.Lessons = slices.Clone(courseLessons())
+	m.Course.Lessons = slices.Clone(courseLessons)
 	b.tabs++
 	x := &tab{Model: m, t: t, browser: b, run: run, fragment: fragment}
 	own := run != "" && b.locks[run] == nil

@@ -27,7 +27,7 @@ func opening(t *testing.T, settings, fragment string) *app.Model {
 	t.Helper()
 	m, err := app.New(core.Defaults(), 3)
 	require.NoError(t, err)
-	m.Course.Lessons = slices.Clone(courseLessons())
+	m.Course.Lessons = slices.Clone(courseLessons)
 	m.Appearance.ReducedMotion = true
 	require.NoError(t, m.Update(app.Start{
 		Window: browser.Window{Address: "https://example.org/", TabID: "t", Clock: func() int64 { return 1 }},

@@ -19,7 +19,7 @@ func TestTheEditorTakesAllOrNothing(t *testing.T) {
 	t.Parallel()
 	m, err := app.New(core.Defaults(), 3)
 	require.NoError(t, err)
-	m.Course.Lessons = slices.Clone(courseLessons())
+	m.Course.Lessons = slices.Clone(courseLessons)
 	trace := m.Trace()
 	act(t, m, "script-new", "")
 	require.Contains(t, m.Editor.Text, "glassraft 1\nconfig")
@@ -60,7 +60,7 @@ func TestCompletionStandsAtTheCaret(t *testing.T) {
 	t.Parallel()
 	m, err := app.New(core.Defaults(), 3)
 	require.NoError(t, err)
-	m.Course.Lessons = slices.Clone(courseLessons())
+	m.Course.Lessons = slices.Clone(courseLessons)
 	act(t, m, "script-new", "")
 	for text, words := range map[string][]string{
 		"glassraft 1\nsay 🙂é\nheart|\n":   nil,

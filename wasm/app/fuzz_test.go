@@ -64,7 +64,7 @@ func FuzzBegin(f *testing.F) {
 	f.Fuzz(func(t *testing.T, run, settings, draft string) {
 		m, err := app.New(core.Defaults(), 3)
 		require.NoError(t, err)
-		m.Course.Lessons = slices.Clone(courseLessons())
+		m.Course.Lessons = slices.Clone(courseLessons)
 		requireWhole(t, m.Update(app.Start{
 			Window: browser.Window{Address: "https://example.org/", TabID: "t", Clock: func() int64 { return 1 }},
 			Visit:  navigation.Visit{Run: "old-1", RunLocked: true, Settings: settings, SavedRuns: []autosave.Entry{{ID: "old-1", Value: run}}},

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -28,8 +27,8 @@ const stepsMax = 5_000
 // three is the line of a script that starts a cluster of three nodes.
 const three = "add-nodes 3 voters=(1,2,3)\n"
 
-// courseLessons parses the course only once.
-var courseLessons = sync.OnceValue(web.Lessons)
+// courseLessons is parsed only once.
+var courseLessons = web.Lessons()
 
 // sample returns all rows, or with -short every sixth.
 func sample[T any](rows []T) []T {
@@ -47,7 +46,7 @@ func sample[T any](rows []T) []T {
 func page(t require.TestingT, nodes int) *app.Model {
 	m, err := app.New(core.Defaults(), nodes)
 	require.NoError(t, err)
-	m.Course.Lessons = slices.Clone(courseLessons())
+	m.Course.Lessons = slices.Clone(courseLessons)
 	m.Appearance.ReducedMotion = true
 	return m
 }

@@ -18,7 +18,7 @@ func TestDoorsStandOpenUntilSomethingIsDone(t *testing.T) {
 	} {
 		m, err := app.New(core.Defaults(), 3)
 		require.NoError(t, err)
-		m.Course.Lessons = slices.Clone(courseLessons())
+		m.Course.Lessons = slices.Clone(courseLessons)
 		m.Session.Play()
 		require.NoError(t, m.Update(app.Animate{ElapsedMs: 16}))
 		require.NoError(t, m.Update(app.Resize{Root: "stage"}))
@@ -56,7 +56,7 @@ func TestTheAPIEndsTheOffer(t *testing.T) {
 			t.Parallel()
 			m, err := app.New(core.Defaults(), 3)
 			require.NoError(t, err)
-			m.Course.Lessons = slices.Clone(courseLessons())
+			m.Course.Lessons = slices.Clone(courseLessons)
 			require.Equal(t, row.leaves, row.do(m) == nil)
 			require.Equal(t, row.leaves, !m.Navigation.OffersIntro)
 		})

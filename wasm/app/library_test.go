@@ -16,7 +16,7 @@ func TestTheLibraryListsTheSitesScripts(t *testing.T) {
 	t.Parallel()
 	m, err := app.New(core.Defaults(), 3)
 	require.NoError(t, err)
-	m.Course.Lessons = slices.Clone(courseLessons())
+	m.Course.Lessons = slices.Clone(courseLessons)
 	index := "scripts/index.json"
 	act(t, m, "lessons", "")
 	require.Equal(t, []browser.Request{browser.FetchFile{Path: index}}, m.Window.TakeRequests())

@@ -37,7 +37,7 @@ func usual(t testing.TB) *app.Model {
 	t.Helper()
 	m, err := app.New(core.Defaults(), 3)
 	require.NoError(t, err)
-	m.Course.Lessons = slices.Clone(courseLessons())
+	m.Course.Lessons = slices.Clone(courseLessons)
 	return m
 }
 
