@@ -157,6 +157,27 @@ func TestPatchSetsAValueOnlyIfItDiffers(t *testing.T) {
 	require.Equal(t, 1, e2e.Evaluate[int](t, tab, input+".selectionStart"), "the caret has moved")
 }
 
+func TestPatchScrollsAnElementIntoView(t *testing.T) {
+	t.Parallel()
+	tab := openPatchable(t)
+	apply(t, tab, operation{"c", "list", "why", "div", nil}, operation{"a", "list", "class", "scroll"})
+	rows := []string{"first", "second", "third", "fourth"}
+	for _, row := range rows {
+		apply(t, tab, operation{"c", row, "list", "p", nil}, operation{"a", row, "id", row})
+	}
+	e2e.Evaluate[any](t, tab, `{
+		const list = document.getElementById("first").parentElement;
+		document.body.append(list);
+		list.style.cssText = "position: fixed; top: 0; display: block; height: 90px; overflow-y: auto";
+		for (const row of list.children) row.style.cssText = "height: 20px; margin: 100px 0";
+	}`)
+	for _, row := range []string{"fourth", "second"} { // down, then up
+		apply(t, tab, operation{"a", row, "data-in-view", "1"})
+		top := e2e.Evaluate[float64](t, tab, `document.getElementById("`+row+`").getBoundingClientRect().top`)
+		require.InDelta(t, 35, top, 35, "the %s row is outside its frame", row)
+	}
+}
+
 func TestPatchCountsFrames(t *testing.T) {
 	t.Parallel()
 	tab := openPatchable(t)

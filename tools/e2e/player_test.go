@@ -174,6 +174,8 @@ func TestPlayerInAPageOfItsOwn(t *testing.T) {
 	p.WaitUntil(t, `heard.at(-1).startsWith("end ")`)
 	require.True(t, evaluate[bool](p, `player.next().then((place) => place.ended && place.step === place.steps && place.lesson === "first-election")`),
 		"the next lesson does not begin by itself")
+	require.False(t, evaluate[bool](p, `player.back().then((place) => place.ended)`))
+	require.True(t, evaluate[bool](p, `player.next().then((place) => place.step === place.steps)`), "next reaches the last step")
 	require.Equal(t, entries, evaluate[int](p, "history.length"), "the browser's Back button leaves the page")
 
 	for theme, compared := range map[string]string{"dark": "<", "light": ">"} {
