@@ -165,12 +165,12 @@ func TestPatchScrollsAnElementIntoView(t *testing.T) {
 	for _, row := range rows {
 		apply(t, tab, operation{"c", row, "list", "p", nil}, operation{"a", row, "id", row})
 	}
-	e2e.Evaluate[any](t, tab, `{
+	e2e.Evaluate[any](t, tab, `(() => {
 		const list = document.getElementById("first").parentElement;
 		document.body.append(list);
 		list.style.cssText = "position: fixed; top: 0; display: block; height: 90px; overflow-y: auto";
 		for (const row of list.children) row.style.cssText = "height: 20px; margin: 100px 0";
-	}`)
+	})()`)
 	for _, row := range []string{"fourth", "second"} { // down, then up
 		apply(t, tab, operation{"a", row, "data-in-view", "1"})
 		top := e2e.Evaluate[float64](t, tab, `document.getElementById("`+row+`").getBoundingClientRect().top`)
