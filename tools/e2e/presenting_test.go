@@ -6,6 +6,8 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
+
+	"glassraft/tools/e2e"
 )
 
 func TestPresentingHidesAndEnlarges(t *testing.T) {
@@ -173,4 +175,14 @@ func TestTheSpeakersWindowPassesTheKeysOfSlidesOn(t *testing.T) {
 		notes.SendKeys(t, press.key, 0)
 		at(press.step)
 	}
+
+	e2e.Evaluate[any](t, notes, `(() => {
+		globalThis.sent = [];
+		globalThis.listener = new BroadcastChannel("glassraft.notes");
+		listener.onmessage = ({ data }) => data.key && sent.push(data.key);
+	})()`)
+	notes.SendKeys(t, ".", 0)
+	notes.SendKeys(t, "b", 0)
+	notes.WaitUntil(t, "sent.length === 2")
+	require.Equal(t, []string{"Blank", "Blank"}, e2e.Evaluate[[]string](t, notes, "sent"), "a clicker's keys for a black screen")
 }

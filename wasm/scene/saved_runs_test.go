@@ -33,4 +33,9 @@ func TestASavedRunIsOfferedAndListed(t *testing.T) {
 	about, ok := find(scene.Draw(m), "kept.old-1.about")
 	require.True(t, ok)
 	require.Equal(t, "event 3 of 8, 2 hours ago", about.Text)
+	require.Equal(t, []string{"Open"}, textsOf(scene.Draw(m), "open-kept"))
+
+	require.NoError(t, m.Update(app.RunsListed{Entries: []autosave.Entry{{ID: "old-1", Value: string(value), Open: true}}}))
+	require.Equal(t, []string{"Open a copy"}, textsOf(scene.Draw(m), "open-kept"))
+	require.Empty(t, textsOf(scene.Draw(m), "forget-kept"))
 }

@@ -22,8 +22,10 @@ func TestSearchIsShownUntilItEnds(t *testing.T) {
 	require.NoError(t, m.Update(app.Act{ID: action.ID(attr(instead, "data-act")), Arg: attr(instead, "data-arg")}))
 	require.Nil(t, m.Dialogs.Current)
 
+	var painter scene.Painter // It must not reuse the bar that it draws first.
+	painter.Draw(m)
 	require.NoError(t, m.Update(app.SearchProgress{Run: search.RunsMax / 4}))
-	s := scene.Draw(m)
+	s := painter.Draw(m)
 	text, ok := find(s, "searching.text")
 	require.True(t, ok)
 	require.Equal(t, "Searching for a run in which this holds: leaders = 3", text.Text)

@@ -2,6 +2,7 @@ package autosave_test
 
 import (
 	"encoding/json"
+	"strconv"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -92,4 +93,17 @@ func TestADeniedStorageIsReportedOnce(t *testing.T) {
 	m.WarnIfUnsaved()
 	require.Empty(t, page.Notices.Banner.Text)
 	require.False(t, m.CanSave())
+}
+
+func TestTheOldestDraftsOfALessonAreDeletedFirst(t *testing.T) {
+	t.Parallel()
+	page, m := started(t)
+	var drafts []autosave.Entry
+	for i := range 9 { // the latest one, and one more than there is room for next to the current run
+		value, err := json.Marshal(autosave.Record{Version: 1, Written: int64(i), Title: "Mine", Lesson: "lesson1.1.0."})
+		require.NoError(t, err)
+		drafts = append(drafts, autosave.Entry{ID: strconv.Itoa(i), Value: string(value)})
+	}
+	m.OnListed(drafts)
+	require.Equal(t, []browser.DeleteRun{{ID: "0"}}, apptest.Requests[browser.DeleteRun](page))
 }
