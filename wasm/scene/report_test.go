@@ -19,6 +19,13 @@ import (
 // withLogs returns a page with the logs in a folder.
 func withLogs(t *testing.T, pattern string) *app.Model {
 	t.Helper()
+	m := page(t, 3)
+	openLogs(t, m, pattern)
+	return m
+}
+
+func openLogs(t *testing.T, m *app.Model, pattern string) {
+	t.Helper()
 	names, err := filepath.Glob(filepath.Join("../../core/logs/testdata", pattern))
 	require.NoError(t, err)
 	var sources []logs.Source
@@ -30,9 +37,7 @@ func withLogs(t *testing.T, pattern string) *app.Model {
 	}
 	accounts, err := logs.Accounts(sources)
 	require.NoError(t, err)
-	m := page(t, 3)
 	require.NoError(t, m.Update(app.LogsRead{Answer: recording.Encode(accounts)}))
-	return m
 }
 
 // textsOf returns the texts of the elements with a data-testid.
