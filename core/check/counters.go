@@ -52,7 +52,7 @@ func (e *electionTracker) countSplitVote(cluster *core.Cluster, effects core.Eff
 	if len(e.open) == 0 {
 		return
 	}
-	if id, term := votes.DetectSplit(cluster, effects, e.isContested); id != 0 {
+	if id, term := votes.DetectSplit(cluster, effects, e.isNewlyContested); id != 0 {
 		e.splitVotes++
 		e.find(term).counted = true
 	}
@@ -76,7 +76,8 @@ func (e *electionTracker) recordCampaign(id core.NodeID, term core.Term) {
 	e.open = append(e.open, election{term: term, first: id})
 }
 
-func (e *electionTracker) isContested(term core.Term) bool {
+// isNewlyContested reports whether the election of a term is contested and has not been counted yet.
+func (e *electionTracker) isNewlyContested(term core.Term) bool {
 	found := e.find(term)
 	return found != nil && found.contested && !found.counted
 }

@@ -252,8 +252,8 @@ func (sw *scriptWriter) writeTimeouts(m *member) {
 	}
 }
 
-// writeFailedElections reproduces the failed elections of a member that had been cut off: its Raft log is
-// too short to win in the simulation as well. Other failed elections only get a comment.
+// writeFailedElections replays the elections that a member lost after it had been cut off. It loses them in the
+// simulation too, because its log is behind. For other failed elections, it only writes a comment into the script.
 func (sw *scriptWriter) writeFailedElections(g *leaderGap) {
 	var candidacies []*candidacy
 	if g.cause != causeHigherTerm {

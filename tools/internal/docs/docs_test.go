@@ -143,3 +143,22 @@ func hasHeading(page, name string) bool {
 	}
 	return false
 }
+
+// The guide quotes one line of each file that a click passes through. A search for it must find that line and no other.
+func TestTheClickIsQuotedCorrectly(t *testing.T) {
+	t.Parallel()
+	guide, err := os.ReadFile("../../../docs/contributing.md")
+	require.NoError(t, err)
+	files := map[string]string{}
+	rows := regexp.MustCompile("(?m)^\\|(?: (\\d+) \\| `(.+?)`| \\| back in (\\d+)) \\| `(.+?)` \\|").FindAllStringSubmatch(string(guide), -1)
+	for _, row := range rows {
+		if row[1] != "" {
+			files[row[1]] = row[2]
+		}
+		name := files[row[1]+row[3]]
+		source, err := os.ReadFile(filepath.Join("../../..", name))
+		require.NoError(t, err)
+		assert.Equal(t, 1, strings.Count(string(source), row[4]), "%s in %s", row[4], name)
+	}
+	require.Len(t, files, 12)
+}

@@ -15,7 +15,7 @@ import (
 // Place identifies a step of a lesson.
 type Place struct {
 	Name string // the lesson's name; "" for the first lesson
-	Step string // the step's name (see script.StepNames); "" for where the reader left the lesson, or its first step
+	Step string // the step's name (see script.StepNames); if empty, resume where the reader left off, or start at the first step
 	Link bool   // the place comes from a link
 }
 

@@ -43,7 +43,7 @@ func (m *Model) toggle(s Selection) {
 	m.Select(s)
 }
 
-// PruneSelection deselects whatever the current frame lacks.
+// PruneSelection deselects items that do not exist in the current frame.
 func (m *Model) PruneSelection() {
 	f, s := m.session.Frame, &m.Selection
 	if _, ok := f.Message(s.Message); !ok {
