@@ -191,7 +191,8 @@ const saveRegion = (key) => {
 const restoreRegions = () => {
   for (const [key, { attributes, text }] of initialRegions) {
     const region = elementByKey(key);
-    for (const name of region.getAttributeNames().filter((name) => !attributes.has(name))) {
+    // Only close() may remove "open": without it, a dialog would be hidden but still modal, and block the page.
+    for (const name of region.getAttributeNames().filter((name) => !attributes.has(name) && name !== "open")) {
       region.removeAttribute(name);
     }
     for (const [name, value] of attributes) {
