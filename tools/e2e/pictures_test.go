@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/xml"
 	"fmt"
+	"image/png"
 	"io"
 	"regexp"
 	"strconv"
@@ -142,7 +143,10 @@ func TestHandout(t *testing.T) {
 			at = p.box(testID("handout-png")).at(0.5, 0.5)
 			file, content = p.Download(t, func() { p.Click(t, at.X, at.Y) })
 			require.Equal(t, "handout.png", file)
-			require.True(t, bytes.HasPrefix(content, []byte("\x89PNG\r\n\x1a\n")))
+			pixels, err := png.DecodeConfig(bytes.NewReader(content))
+			require.NoError(t, err)
+			require.InDelta(t, 2*shapes[0].number(t, "width"), pixels.Width, 1.5)
+			require.InDelta(t, 2*shapes[0].number(t, "height"), pixels.Height, 1.5)
 			p.press("dialog-close")
 			require.Equal(t, before, evaluate[string](p, "document.body.outerHTML"), "the page is unchanged")
 		})
