@@ -110,6 +110,9 @@ func (r *Reader) groupByCluster() []*analysis {
 		}
 		anchor := cmp.Or(f.Member, f.Peer)
 		join(anchor, f.Peer)
+		if f.Kind == fact.ChangedLeader {
+			join(anchor, f.Other)
+		}
 		for _, id := range f.Voters {
 			join(anchor, id)
 		}
@@ -166,6 +169,9 @@ func (an *analysis) add(f *fact.Fact) {
 		m.facts, m.hasLog = append(m.facts, f), true
 	}
 	an.member(f.Peer)
+	if f.Kind == fact.ChangedLeader {
+		an.member(f.Other) // the old leader, which no other line may name
+	}
 	for _, id := range f.Voters {
 		an.member(id)
 	}

@@ -17,6 +17,7 @@ type leaderGap struct {
 	disruptor     *member      // the member whose higher term deposed the leader, or probably did
 	missedBy      *member      // the member whose log is the only evidence of the leader change, which it missed; may be the old leader
 	absences      []*absence   // the leader's absence, or the absences that cost it the majority
+	decisive      []*absence   // for a lost majority, the first of absences, up to the one that was one too many
 	evidence      []*fact.Fact // the lines that show the cause
 	stall         record.Time  // how long the leader's disk or process froze
 	failed        []*candidacy // the candidacies that failed
@@ -274,6 +275,8 @@ func (an *analysis) detectQuorumLoss(g *leaderGap, _ record.Time) bool {
 			return true // no log shows that the majority was down
 		}
 		g.absences = an.absentVoters(f.At)
+		members := an.membershipAt(f.At)
+		g.decisive = g.absences[:min(len(g.absences), len(members.voters)-members.quorum()+1)]
 		for _, a := range g.absences {
 			if an.spareVotersAt(a.from) < 0 && !a.hasUnknownStart() { // this absence left the cluster without a majority
 				g.from, g.beganEarlier = min(g.from, a.from), false

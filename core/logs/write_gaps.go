@@ -197,6 +197,8 @@ func (w *reportWriter) explainQuorumLoss(g *leaderGap, leader string) []Claim {
 	var ends []*fact.Fact
 	for _, a := range g.absences {
 		claims = append(claims, w.explainStop(a, a.member.name)...)
+	}
+	for _, a := range g.decisive {
 		names, ends = append(names, a.member.name), append(ends, a.stopEvidence())
 	}
 	if last := len(names) - 1; last >= 0 {

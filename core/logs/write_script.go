@@ -106,8 +106,13 @@ func (an *analysis) script(g *leaderGap, o Options) string {
 		p.writeLeaderLoss(g)
 	}
 	p.writeFailedElections(g)
+	if g.before != nil && g.before.leader == g.after.leader { // it has to be back before it can win again
+		p.writeOldLeaderReturn(g)
+	}
 	p.writeElection(g)
-	p.writeOldLeaderReturn(g)
+	if p.writeOldLeaderReturn(g) {
+		p.line("run until %s.leader = %s within 5s", p.node(g.before.leader), p.node(g.after.leader))
+	}
 	p.writeRemedy(g)
 	return p.String()
 }
@@ -239,7 +244,7 @@ func (sw *scriptWriter) writeRestarts(g *leaderGap) {
 	}
 }
 
-// writeTimeouts sets the election timeouts so that m times out next.
+// writeTimeouts sets the election timeouts so that m times out next, or nobody if m is nil.
 func (sw *scriptWriter) writeTimeouts(m *member) {
 	for _, other := range sw.nodes {
 		if !sw.down[other] {
@@ -294,7 +299,13 @@ func (sw *scriptWriter) writeElection(g *leaderGap) {
 	if t := sw.winningCandidacy(g.after); t != nil {
 		voters := t.supporters()
 		slices.SortFunc(voters, func(a, b vote) int { return cmp.Compare(sw.number(a.voter), sw.number(b.voter)) })
+		// A winner that has not heard of the disruptor's term wins no later than in that term, in which the
+		// disruptor has voted for itself.
+		unaware := g.cause == causeHigherTerm && sw.term == isolatedTerm && g.after.leader != g.before.leader
 		for _, v := range voters {
+			if unaware && v.voter == g.disruptor {
+				continue
+			}
 			if sw.number(v.voter) > 0 && !sw.down[v.voter] && v.proof.Kind != fact.None {
 				sw.line("run until %s.vote = %s within 1s", sw.node(v.voter), winner)
 			}
@@ -303,10 +314,11 @@ func (sw *scriptWriter) writeElection(g *leaderGap) {
 	sw.line("expect leader = %s and safe", winner)
 }
 
-// writeOldLeaderReturn writes the commands that bring the old leader back.
-func (sw *scriptWriter) writeOldLeaderReturn(g *leaderGap) {
+// writeOldLeaderReturn writes the commands that bring the old leader back, and reports whether there
+// are any.
+func (sw *scriptWriter) writeOldLeaderReturn(g *leaderGap) bool {
 	if g.before == nil || !sw.down[g.before.leader] {
-		return
+		return false
 	}
 	old := g.before.leader
 	n := sw.number(old)
@@ -315,15 +327,20 @@ func (sw *scriptWriter) writeOldLeaderReturn(g *leaderGap) {
 		sw.line("\nsay The disk of %s works again.\ndisk %d 100%%", sw.label(old), n)
 	case g.cause == causePause:
 		sw.line("\nsay %s goes on, and hears that it no longer leads.\nresume %d", sw.label(old), n)
-	case g.cause == causeStopped && !g.absences[0].returned:
-		return
+	case g.cause == causeStopped && !g.absences[0].returned && old != g.after.leader:
+		return false
 	case g.cause == causeStopped:
 		sw.say(g.absences[0].to, false, "%s starts again.", sw.label(old))
 		sw.line("restart %d", n)
 	default:
+		if old == g.after.leader {
+			sw.writeTimeouts(nil)
+			sw.line("run until %s.role != leader within 5s", sw.node(old))
+		}
 		sw.line("\nsay %s can be reached again.\nheal", sw.label(old))
 	}
-	sw.line("run until %s.leader = %s within 5s", sw.node(old), sw.node(g.after.leader))
+	delete(sw.down, old)
+	return true
 }
 
 // writeRemedy suggests a change that would have helped, unless the cluster has it already.

@@ -12,6 +12,20 @@ import (
 	"glassraft/core/view"
 )
 
+// play runs a script, which must succeed, and returns its cluster.
+func play(t *testing.T, text string) *core.Cluster {
+	t.Helper()
+	file, err := script.Parse(text)
+	require.NoError(t, err, text)
+	require.NoError(t, file.CheckVersion())
+	runner, err := script.NewRunner(file)
+	require.NoError(t, err)
+	for outcome, more := runner.Step(); more; outcome, more = runner.Step() {
+		require.NoError(t, outcome.Err, text)
+	}
+	return runner.History().Cluster()
+}
+
 // The scripts bring about the elections of the logs: the same winner, with the same votes.
 // Their own conditions check who had to stand before and lost.
 func TestScriptsRepeatTheElections(t *testing.T) {
@@ -38,15 +52,7 @@ func TestScriptsRepeatTheElections(t *testing.T) {
 			t.Parallel()
 			text, err := read(t, sample(t, row.logs)).Script(row.term, logs.Options{})
 			require.NoError(t, err)
-			file, err := script.Parse(text)
-			require.NoError(t, err, text)
-			require.NoError(t, file.CheckVersion())
-			runner, err := script.NewRunner(file)
-			require.NoError(t, err)
-			for outcome, more := runner.Step(); more; outcome, more = runner.Step() {
-				require.NoError(t, outcome.Err, text)
-			}
-			frame := view.Capture(runner.History().Cluster())
+			frame := view.Capture(play(t, text))
 			leader, leads := frame.Leader()
 			require.True(t, leads)
 			require.Equal(t, row.winner, leader.Name, text)

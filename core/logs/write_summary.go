@@ -135,17 +135,17 @@ func (g *leaderGap) causeClause() string {
 	case causeStopped:
 		return fmt.Sprintf(" because its leader, %s, %s.", leader, g.absences[0].stopPhrase())
 	case causeNoQuorum:
-		last := len(g.absences) - 1
+		last := len(g.decisive) - 1
 		if last < 0 {
 			return fmt.Sprintf(" because %s could not reach a majority.", leader)
 		}
-		text := fmt.Sprintf(" because %s %s", g.absences[last].member.name, g.absences[last].stopPhrase())
+		text := fmt.Sprintf(" because %s %s", g.decisive[last].member.name, g.decisive[last].stopPhrase())
 		if last == 0 {
 			return text + "."
 		}
 		var down []string
 		state := "down"
-		for _, a := range g.absences[:last] {
+		for _, a := range g.decisive[:last] {
 			down = append(down, a.member.name)
 			if a.timedOut {
 				state = "out of reach"
