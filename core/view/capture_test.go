@@ -349,3 +349,22 @@ func TestJSONNamesEveryFieldInCamelCase(t *testing.T) {
 	visit(reflect.TypeFor[view.Explanation]())
 	require.Greater(t, len(seen), 10)
 }
+
+func TestFrameOfAnAnswerAndOfSessions(t *testing.T) {
+	t.Parallel()
+	s := led(t, 1, "")
+	s.lines("propose 1 @alice/4 set x 5", "settle")
+	require.Equal(t, "ok", s.node(1).Asked.Answer)
+	s.lines("read 1 x", "settle")
+	require.Equal(t, "5", s.node(1).Asked.Answer)
+	require.Equal(t, []view.Session{{Client: "alice", Sequence: 4, Answer: "ok"}}, s.node(1).Sessions)
+
+	bare := view.RecaptureWithoutValues(nil, s.C).Nodes[0]
+	require.Empty(t, bare.Values)
+	require.Empty(t, bare.Sessions)
+}
+
+func TestFrameNamesTheBreaksOfADriver(t *testing.T) {
+	t.Parallel()
+	require.Equal(t, []string{"vote-not-persisted"}, led(t, 1, "break=vote-not-persisted").node(1).Breaks)
+}

@@ -158,3 +158,28 @@ func TestDiffNeedsNoOrderOfTime(t *testing.T) {
 	}
 	require.Equal(t, core.NodeID(2), there[0].Node)
 }
+
+func TestDiffSeesEachPartOfAConfiguration(t *testing.T) {
+	t.Parallel()
+	two := []core.NodeID{2}
+	frame := func(m view.Membership) *view.Frame { return &view.Frame{Nodes: []view.Node{{ID: 1, Membership: m}}} }
+	for name, m := range map[string]view.Membership{
+		"voters": {Voters: two}, "outgoing voters": {Outgoing: two}, "learners": {Learners: two},
+	} {
+		want := []view.Change{{Node: 1, What: "configuration", Before: core.Membership{}.String(), After: core.Membership(m).String()}}
+		require.Equal(t, want, view.Diff(frame(view.Membership{}), frame(m)), name)
+	}
+}
+
+func TestDiffSortsLinksAndNamesEachOnce(t *testing.T) {
+	t.Parallel()
+	s := led(t, 3, "")
+	s.lines("cut 2 1", "cut 1 3", "cut 3 1")
+	before := s.frame()
+	s.lines("heal", "cut 1 2", "cut 3 1", "link 1 3 loss=5%")
+	var got []string
+	for _, c := range view.Diff(before, s.frame()) {
+		got = append(got, c.Node.String()+" "+c.What)
+	}
+	require.Equal(t, []string{"S1 link to S2", "S1 link to S3", "S2 link to S1"}, got)
+}

@@ -252,6 +252,7 @@ func TestSentences(t *testing.T) {
 		{"another election", three, []string{"campaign 2", "tick 2 count=299"}, "S2 has campaigned for 169 ms without winning a majority, so it tries again in term 3, and votes for itself."},
 		{"a leader told to campaign", three, []string{"campaign 1"}, "S1 is told to campaign, but it’s already the leader, so nothing happens."},
 		{"a change to apply first", three, []string{"propose-conf-change 1 v4", "process-ready 1", "arrive MsgApp 1 2", "process-ready 2", "tick 1 count=50", "arrive MsgAppResp 2 1", "process-ready 1", "arrive MsgApp 1 2", "campaign 2"}, "S2 is told to campaign, but it has to apply a committed configuration change first."},
+		{"a timeout of a voter that has a snapshot to install", behind, []string{"arrive MsgSnap 1 3", "set-randomized-election-timeout 3 timeout=5"}, "S3’s election timeout is set to 5 ticks, but S3 has to install a snapshot first."},
 		{"a snapshot to install first", behind, []string{"arrive MsgSnap 1 3", "campaign 3"}, "S3 is told to campaign, but it has to install a snapshot first."},
 		{"an election won alone", empty, []string{"add-nodes 1 voters=(1)", "campaign 1", "process-ready 1"}, "S1 writes term 1 and its vote for itself to disk. With its own vote, S1 has a majority, and is the leader for term 1. Like every new leader, it starts with an empty entry."},
 		{"a pre-vote won alone", empty, []string{"add-nodes 1 voters=(1) prevote=true", "campaign 1", "process-ready 1"}, "S1 would win with its own vote, so it becomes a candidate in term 1 and votes for itself."},
@@ -403,4 +404,21 @@ func TestExplanationCarriesTheLibrarysWords(t *testing.T) {
 	require.Empty(t, s.last.Raw)
 	require.Equal(t, []string{}, s.last.Raft)
 	require.Equal(t, []view.Change{}, s.last.Changes)
+}
+
+func TestAFailureSaysWhatFailed(t *testing.T) {
+	t.Parallel()
+	machine := func(method core.MachineMethod) core.NodePanicked {
+		return core.NodePanicked{Node: 2, Machine: &core.MachineFailure{Method: method, Entry: core.LogID{Term: 3, Index: 7}, Request: "x=1", Reason: "boom"}}
+	}
+	for want, panicked := range map[string]core.NodePanicked{
+		"S2’s raft panics: “boom”.":                                               {Node: 2, Reason: "boom"},
+		"S2’s own disk refuses a request from raft: “boom”.":                      {Node: 2, Reason: "boom", Driver: true},
+		"S2’s state machine fails at entry 7 (x=1): “boom”.":                      machine(core.MachineApply),
+		"S2’s state machine fails to restore the snapshot up to index 7: “boom”.": machine(core.MachineRestore),
+		"S2’s state machine fails to make a snapshot up to index 7: “boom”.":      machine(core.MachineSnapshot),
+	} {
+		got := explained(led(t, 3, ""), core.Restart{Node: 2}, panicked).Sentence
+		require.Equal(t, "S2 starts from its disk. "+want+" So S2 is down.", got)
+	}
 }

@@ -151,6 +151,10 @@ func (s *explainer) explainSetTimeout(e core.SetTimeout) string {
 	switch {
 	case n.Role == core.Leader.String():
 		return fmt.Sprintf("%v’s election timeout is set to %s, but %v is the leader, so nothing changes.", e.Node, after, e.Node)
+	case n.Timer == nil && n.awaitsSnapshot():
+		return fmt.Sprintf("%v’s election timeout is set to %s, but %v has to install a snapshot first.", e.Node, after, e.Node)
+	case n.Timer == nil && n.Standing == StandingVoter:
+		return fmt.Sprintf("%v’s election timeout is set to %s, but %v first has to hear that its snapshot is on disk.", e.Node, after, e.Node)
 	case n.Timer == nil:
 		return fmt.Sprintf("%v’s election timeout is set to %s, but %v isn’t a voter, so it may not campaign.", e.Node, after, e.Node)
 	}
