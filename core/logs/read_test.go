@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -84,4 +85,11 @@ func TestFailedWriteThatWasApplied(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestNoLogIsReadAfterTheFirstReport(t *testing.T) {
+	t.Parallel()
+	r := read(t, sample(t, "made-up/five-members.log"))
+	explain(t, r, logs.Options{})
+	require.EqualError(t, r.Read("late.log", strings.NewReader("")), "late.log: read all logs before the first report")
 }

@@ -1,0 +1,44 @@
+package logs
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core/logs/internal/record"
+)
+
+func TestLongerDurationsAreRoundedMore(t *testing.T) {
+	t.Parallel()
+	const ms, s = record.Millisecond, record.Second
+	for want, duration := range map[string]record.Time{
+		"2 ms": 3 * ms / 2, "999 ms": 999 * ms, "1.0 s": s, "19.9 s": 19_940 * ms, "20 s": 20 * s, "21 s": 20_500 * ms,
+		"1 min 0 s": record.Minute, "2 min 0 s": 119_500 * ms, "1 h 0 min": record.Hour, "23 h 59 min": record.Day - s,
+		"1 day 0 h": record.Day, "2 days 3 h": 51 * record.Hour,
+	} {
+		require.Equal(t, want, formatDuration(duration))
+	}
+}
+
+func TestNamesOfTimeZones(t *testing.T) {
+	t.Parallel()
+	for want, an := range map[string]*analysis{
+		"local time": {}, "UTC": {zoned: true},
+		"UTC+05:45": {zoned: true, zone: 345 * record.Minute}, "UTC-03:30": {zoned: true, zone: -210 * record.Minute},
+	} {
+		require.Equal(t, want, an.zoneName())
+	}
+}
+
+func TestElevenTermsAreListedAndTwelveAreNot(t *testing.T) {
+	t.Parallel()
+	terms := strings.Fields("1 2 3 4 5 6 7 8 9 10 11 12")
+	require.Equal(t, terms[:11], elideTerms(terms[:11]))
+	require.Equal(t, strings.Fields("1 2 3 4 5 ... 8 9 10 11 12"), elideTerms(terms))
+}
+
+func TestNumbersAreSpelledUpToNine(t *testing.T) {
+	t.Parallel()
+	require.Equal(t, []string{"no", "nine", "10"}, []string{spellNumber(0), spellNumber(9), spellNumber(10)})
+}
