@@ -1,6 +1,7 @@
 package history_test
 
 import (
+	"errors"
 	"fmt"
 	"testing"
 
@@ -126,4 +127,29 @@ func TestElectionsAreLost(t *testing.T) {
 			require.Equal(t, row.want, lost)
 		})
 	}
+}
+
+// A failed try must forget its candidates and its split, because later events get the same ids.
+func TestAFailedTryLeavesNoElectionBehind(t *testing.T) {
+	t.Parallel()
+	h, err := history.New(core.Defaults(), nil)
+	require.NoError(t, err)
+	isSplitAfter := func(lines ...string) bool {
+		for _, line := range lines {
+			e, err := script.ParseLine(line)
+			require.NoError(t, err)
+			_, err = h.Do(e)
+			require.NoError(t, err)
+		}
+		return h.Mark(h.At()).Milestones.Has(history.VotesSplit)
+	}
+	isSplitAfter("add-nodes 3 voters=(1,2,3)")
+	failed := errors.New("failed")
+	for range 2 {
+		require.ErrorIs(t, h.Try(func() error {
+			require.True(t, isSplitAfter("campaign 1", "campaign 2", "campaign 1", "campaign 2"))
+			return failed
+		}), failed)
+	}
+	require.False(t, isSplitAfter("campaign 1", "tick 2 count=1", "campaign 1"), "S1 was the only candidate")
 }
