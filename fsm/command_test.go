@@ -83,16 +83,18 @@ func TestParseCommandErrorsSayWhereWhatAndWhatIsLegal(t *testing.T) {
 func TestParseCommandSuggestsOnlyACloseVerb(t *testing.T) {
 	t.Parallel()
 	for name, row := range map[string]struct{ word, want string }{
-		"superfluous letter": {"sett", "(did you mean set?)"},
-		"missing letter":     {"apend", "(did you mean append?)"},
-		"wrong letter":       {"gat", "(did you mean get?)"},
-		"swapped letters":    {"csa", "(did you mean cas?)"},
-		"upper case":         {"SET", "(did you mean set?)"},
-		"abbreviation":       {"del", "(did you mean delete?)"},
-		"two letters":        {"de", ""},
-		"two mistakes":       {"dalate", ""},
-		"far away":           {"put", ""},
-		"swapped and wrong":  {"ets", ""},
+		"superfluous letter":    {"sett", "(did you mean set?)"},
+		"missing letter":        {"apend", "(did you mean append?)"},
+		"wrong letter":          {"gat", "(did you mean get?)"},
+		"swapped letters":       {"csa", "(did you mean cas?)"},
+		"upper case":            {"SET", "(did you mean set?)"},
+		"abbreviation":          {"del", "(did you mean delete?)"},
+		"two letters":           {"de", ""},
+		"two mistakes":          {"dalate", ""},
+		"far away":              {"put", ""},
+		"swapped and wrong":     {"ets", ""},
+		"moved left and wrong":  {"csx", ""},
+		"moved right and wrong": {"cxa", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

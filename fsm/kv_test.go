@@ -351,3 +351,35 @@ func commands(word *rapid.Generator[string]) *rapid.Generator[fsm.Command] {
 		return c
 	})
 }
+
+func TestTheVersionChangesWithValuesAndSessions(t *testing.T) {
+	t.Parallel()
+	for request, changes := range map[string]bool{
+		"set x 2": true, "append x a": true, "cas x 1 2": true, "delete x": true, "@alice/1 get x": true,
+		"get x": false, "cas x 7 2": false, "delete y": false, "nonsense": false,
+	} {
+		t.Run(request, func(t *testing.T) {
+			t.Parallel()
+			kv := fsm.NewKV()
+			_, err := kv.Apply(1, []byte("set x 1"))
+			require.NoError(t, err)
+			before := kv.Version()
+			_, err = kv.Apply(2, []byte(request))
+			require.NoError(t, err)
+			require.Equal(t, changes, kv.Version() != before)
+		})
+	}
+}
+
+func TestTheVersionSurvivesACloneButNotARestore(t *testing.T) {
+	t.Parallel()
+	kv := fsm.NewKV()
+	empty, err := kv.Snapshot()
+	require.NoError(t, err)
+	_, err = kv.Apply(1, []byte("set x 1"))
+	require.NoError(t, err)
+	before := kv.Version()
+	require.Same(t, before, kv.Clone().(*fsm.KV).Version())
+	require.NoError(t, kv.Restore(empty))
+	require.NotSame(t, before, kv.Version())
+}

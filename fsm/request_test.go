@@ -17,9 +17,10 @@ func TestParseRequestReadsCommandsWithAndWithoutSession(t *testing.T) {
 		data string
 		want fsm.Request
 	}{
-		"without a session":       {"set x 5", fsm.Request{Command: "set x 5"}},
-		"with a session":          {"@alice/3 set x 5", fsm.Request{Client: "alice", Sequence: 3, Command: "set x 5"}},
-		"all kinds of characters": {"@aZ-_09/1 get x", fsm.Request{Client: "aZ-_09", Sequence: 1, Command: "get x"}},
+		"without a session":        {"set x 5", fsm.Request{Command: "set x 5"}},
+		"with a session":           {"@alice/3 set x 5", fsm.Request{Client: "alice", Sequence: 3, Command: "set x 5"}},
+		"all kinds of characters":  {"@aZ-_09/1 get x", fsm.Request{Client: "aZ-_09", Sequence: 1, Command: "get x"}},
+		"the ends of the alphabet": {"@azAZ/1 get x", fsm.Request{Client: "azAZ", Sequence: 1, Command: "get x"}},
 		"highest sequence": {
 			"@a/18446744073709551615 get x", fsm.Request{Client: "a", Sequence: math.MaxUint64, Command: "get x"},
 		},
