@@ -269,3 +269,40 @@ func TestEveryOperationEndsOnce(t *testing.T) {
 		}
 	})
 }
+
+func TestClientOptionsAllowTheirLimitsAndNoMore(t *testing.T) {
+	t.Parallel()
+	for name, row := range map[string]struct {
+		set       func(*core.ClientOptions, int)
+		low, high int
+	}{
+		"operations": {func(o *core.ClientOptions, v int) { o.Operations = v }, 0, core.OperationsMax},
+		"think":      {func(o *core.ClientOptions, v int) { o.Think = core.Time(v) }, 0, int(core.DelayMax)},
+		"timeout":    {func(o *core.ClientOptions, v int) { o.Timeout = core.Time(v) }, int(core.Millisecond), int(core.DelayMax)},
+		"attempts":   {func(o *core.ClientOptions, v int) { o.Attempts = v }, 1, core.AttemptsMax},
+		"keys":       {func(o *core.ClientOptions, v int) { o.Keys = v }, 1, core.ClientKeysMax},
+		"reads":      {func(o *core.ClientOptions, v int) { o.Reads = core.Permille(v) }, 0, 1000},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			validate := func(v int) error {
+				o := core.DefaultClient()
+				row.set(&o, v)
+				return o.Validate()
+			}
+			require.NoError(t, validate(row.low))
+			require.NoError(t, validate(row.high))
+			require.ErrorContains(t, validate(row.low-1), name)
+			require.ErrorContains(t, validate(row.high+1), name)
+		})
+	}
+}
+
+func TestAllClientsTogetherHaveALimit(t *testing.T) {
+	t.Parallel()
+	w := led3(t)
+	w.Do(core.AddClients{Count: 1, Options: core.DefaultClient()})
+	_, err := w.C.Do(core.AddClients{Count: core.ClientsMax, Options: core.DefaultClient()})
+	require.ErrorIs(t, err, core.ErrLimit)
+	w.Do(core.AddClients{Count: core.ClientsMax - 1, Options: core.DefaultClient()})
+}

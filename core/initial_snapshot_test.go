@@ -190,3 +190,18 @@ func TestClusterCanBeFormedAfterNodesCouldNotStartFromASnapshot(t *testing.T) {
 	w.AddVoters(3)
 	w.Elect(1)
 }
+
+func TestTheContentOfASnapshotMustBeACommand(t *testing.T) {
+	t.Parallel()
+	_, err := emptyWorld(t).C.Do(core.AddNodes{Count: 1, Voters: []core.NodeID{1}, Index: 10, Content: "nonsense"})
+	require.ErrorIs(t, err, core.ErrMalformed)
+}
+
+func TestAClusterRemembersThatItWasFormedFromASnapshot(t *testing.T) {
+	t.Parallel()
+	w := emptyWorld(t)
+	w.Do(core.AddNodes{Count: 1, Voters: []core.NodeID{1}, Index: core.IndexStartMax})
+	w.Do(core.AddNodes{Count: 1})
+	_, err := w.C.Do(core.AddNodes{Count: 1, Voters: []core.NodeID{3}})
+	require.ErrorContains(t, err, "the cluster was formed from a snapshot")
+}

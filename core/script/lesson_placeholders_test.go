@@ -49,3 +49,8 @@ func said(t *testing.T, f *script.File) string {
 	}
 	return text
 }
+
+func TestNamedListsOnlyPlaceholders(t *testing.T) {
+	t.Parallel()
+	require.Equal(t, []string{"S1.term", "leader"}, script.Named("{S1.term} {no such thing} {leader} {S2.term"))
+}

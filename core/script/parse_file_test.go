@@ -239,3 +239,15 @@ func TestTrailingSpacesDoNotCount(t *testing.T) {
 	require.Equal(t, 8, result.Differences[0].Line)
 	require.Equal(t, strings.Replace(text, "----\nok\n", "----\r\nerror: crash 2: no such node: S2 (legal: S1)\r\n", 1), result.Content)
 }
+
+func TestOnlyTheFirstCommandTellsAnInteractionScript(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]bool{
+		"glassraft 1\n":                    false,
+		"# a comment\n\n  glassraft 1\n":   false,
+		"add-nodes 1\n----\nglassraft 1\n": true,
+		"# glassraft 1\n":                  true,
+	} {
+		require.Equal(t, want, script.IsInteraction(text), text)
+	}
+}

@@ -57,3 +57,15 @@ func TestNotesAboutWhatIsProbablyMeant(t *testing.T) {
 		})
 	}
 }
+
+func TestAScriptStatesSomethingWithAnOutputOrACondition(t *testing.T) {
+	t.Parallel()
+	for last, want := range map[string]bool{
+		"campaign 1": false, "run for 1s": false,
+		"campaign 1\n----\nok": true, "expect leader = S1": true, "run until leader = S1": true,
+	} {
+		file, err := script.Parse("glassraft 1\nadd-nodes 1 voters=(1)\n" + last + "\n")
+		require.NoError(t, err)
+		require.Equal(t, want, file.States(), last)
+	}
+}
