@@ -245,3 +245,21 @@ func TestFramesStayAsTheyAre(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, string(before), string(after))
 }
+
+func TestCheckScriptListsTheDifferences(t *testing.T) {
+	t.Parallel()
+	result, err := app.CheckScript("glassraft 1\nlog-level none\nadd-nodes 1\nexpect leaders = 2\n")
+	require.NoError(t, err)
+	require.Contains(t, string(result), `"differences":[{"line":4,"error":"expectation does not hold: leaders is 0, not 2"}]`)
+}
+
+func TestAStepOfTheAPIPausesAndDoesNotGlide(t *testing.T) {
+	t.Parallel()
+	m := page(t, 3)
+	m.Appearance.ReducedMotion = false
+	m.Session.Play()
+	require.NoError(t, m.Forward(1))
+	require.False(t, m.Moving())
+	require.Positive(t, m.Session.Clock)
+	require.NoError(t, m.Back(app.StepsMax))
+}

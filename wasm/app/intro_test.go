@@ -7,10 +7,12 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/intro"
 	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/app/panels"
+	"glassraft/wasm/app/stage"
 )
 
 // firstVisit returns the page of a visitor who has never been here.
@@ -185,4 +187,26 @@ func TestSpacePausesAndResumesTheMinuteBetweenPlaybacks(t *testing.T) {
 	watch(t, m)
 	require.Equal(t, intro.TurnCrash, m.Intro.Turn())
 	require.False(t, m.Lessons.Player().LeftScript())
+}
+
+func TestTheIntroductionHasAStageOfItsOwn(t *testing.T) {
+	t.Parallel()
+	usual := stage.Size{Width: 640, Height: 500}
+	for narrow, want := range map[bool]stage.Size{false: {Width: 960, Height: 480}, true: {Width: 420, Height: 440}} {
+		for _, leave := range []action.ID{action.LeaveIntro, action.NewClusterOf3} {
+			m := opened(t, "glassraft 1\nsay Hello.\n")
+			m.Window.Narrow = narrow
+			press(t, m, action.ShowHelp)
+			press(t, m, action.StartIntro)
+			require.False(t, m.Dialogs.IsOpen())
+			require.Equal(t, want, m.Stage.Size())
+			require.True(t, m.Intro.NarratesPlayback())
+			press(t, m, leave)
+			require.Equal(t, usual, m.Stage.Size())
+			require.Equal(t, panels.TabNext, m.Panels.Tab)
+		}
+	}
+	m := opened(t, "glassraft 1\nsay Hello.\n")
+	m.Appearance.ReducedMotion = false
+	require.False(t, m.Intro.NarratesPlayback() || m.Intro.AdvancesAutomatically(), "another lesson is open")
 }

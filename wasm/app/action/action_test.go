@@ -36,3 +36,23 @@ func TestCommandLeavesTheFormsValuesAlone(t *testing.T) {
 	require.Equal(t, "crash 2 how=clean", commands[0].String())
 	require.Equal(t, action.Values{"node": "2"}, values)
 }
+
+func TestAnArgumentFillsOnlyTheFirstField(t *testing.T) {
+	t.Parallel()
+	a := action.Action{Fields: []action.Field{
+		{Name: "first", Default: action.Fixed("1")},
+		{Name: "chosen", Kind: action.SelectField, Options: action.FixedOptions("a", "A", "b", "B"), Default: action.Fixed("b")},
+		{Name: "no options", Kind: action.SelectField, Options: action.FixedOptions(), Default: action.Fixed("c")},
+	}}
+	require.Equal(t, action.Values{"first": "7", "chosen": "b", "no options": "c"}, a.InitialValues("7"))
+	require.True(t, a.NeedsForm("7"))
+}
+
+func TestInvalidArgumentsAreRefused(t *testing.T) {
+	t.Parallel()
+	require.ErrorIs(t, action.IntArg(func(int) error { return nil })("x"), action.ErrGone)
+	_, err := action.ParseNode("S1")
+	require.Equal(t, action.FieldError("node", `"S1" is not a node`), err)
+	_, err = action.ParseAssignments("a=1 b")
+	require.Equal(t, action.FieldError("b", `"b" (legal: name=value)`), err)
+}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core"
 	"glassraft/core/script"
 	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/browser"
@@ -106,4 +107,57 @@ func TestTheOldestDraftsOfALessonAreDeletedFirst(t *testing.T) {
 	}
 	m.OnListed(drafts)
 	require.Equal(t, []browser.DeleteRun{{ID: "0"}}, apptest.Requests[browser.DeleteRun](page))
+}
+
+func TestEachRunHasItsOwnIDLockAndTitle(t *testing.T) {
+	t.Parallel()
+	page, m := started(t)
+	m.SetTitle("first")
+	page.Run(t, "crash 1")
+	m.Save()
+	m.Save()
+	require.Equal(t, "lock tab-1, list, store tab-1", requests(page))
+	page.Run(t, "crash 2")
+	m.EndRun()
+	require.Equal(t, "store tab-1", requests(page))
+
+	require.NoError(t, page.Session.NewCluster(core.Defaults(), session.Voters(5)))
+	m.StartRun()
+	page.Run(t, "crash 1", "crash 2")
+	require.NoError(t, page.Session.SeekIndex(2))
+	m.EndRun()
+	require.Empty(t, requests(page), "it was never written")
+	require.Equal(t, "tab-2", m.SaveIfTouched())
+	record, err := autosave.Entry{Value: apptest.Requests[browser.StoreRun](page)[0].Value}.Read()
+	require.NoError(t, err)
+	require.Equal(t, autosave.Record{Version: 1, Written: page.NowMs, Event: 2, Total: 3, Run: script.Save(page.Session.History())}, record)
+}
+
+func TestSlowWritesAreRarer(t *testing.T) {
+	t.Parallel()
+	page, m := started(t)
+	page.Run(t, "crash 1")
+	m.Save()
+	page.NowMs += 200
+	m.OnStored("another run", autosave.ProblemDenied)
+	m.OnStored(m.ID(), autosave.ProblemNone)
+	page.Run(t, "crash 2")
+	ms, _ := m.DueIn()
+	require.EqualValues(t, 4000, ms)
+}
+
+func TestNothingIsSavedWithoutABrowserOrItsPermission(t *testing.T) {
+	t.Parallel()
+	page, m := started(t)
+	m.OnStored(m.ID(), autosave.ProblemDenied)
+	m.OnStored(m.ID(), autosave.ProblemFull)
+	page.Run(t, "crash 1")
+	m.Save()
+
+	page.Window.Clock = nil
+	*m = autosave.New(page.Session, page.Window, page.Notices, page.Dialogs)
+	m.StartRun()
+	require.Empty(t, m.ID())
+	require.False(t, m.CanSave())
+	require.Empty(t, requests(page))
 }

@@ -1,6 +1,8 @@
 package command_test
 
 import (
+	"maps"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -8,6 +10,7 @@ import (
 	"glassraft/core"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/command"
+	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/internal/apptest"
 	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/stage"
@@ -53,4 +56,122 @@ func TestIsolatingANodeKeepsEarlierCuts(t *testing.T) {
 	page.Run(t, "cut 2 3")
 	require.NoError(t, page.Do(t, m.Actions(), action.Isolate, ""))
 	require.Len(t, page.Session.Frame.Links, 5, "four links of the leader, and the one from S2 to S3")
+}
+
+func TestWhichActionsApplyToTheSelectedNode(t *testing.T) {
+	t.Parallel()
+	const always = "propose propose-key read read-local add-clients power-cut clock disk timeout align spread deselect copy-disk " +
+		"partition isolate cut link links hostility add-node add-learner change-members"
+	const up = " campaign crash crash-clean crash-torn"
+	const down = " restart restart-all wipe upgrade force-new-cluster"
+	for name, row := range map[string]struct {
+		lines    []string
+		selected core.NodeID
+		want     string
+	}{
+		"the leader":         {nil, 1, up + " pause disk-hang snapshot demote remove"},
+		"a follower":         {nil, 2, up + " transfer forget-leader pause disk-hang snapshot demote remove"},
+		"with a snapshot":    {[]string{"snapshot 1"}, 1, up + " pause disk-hang compact demote remove"},
+		"compacted":          {[]string{"snapshot 1", "compact 1 1"}, 1, up + " pause disk-hang demote remove"},
+		"frozen, disk hangs": {[]string{"disk 1 hang", "pause 1"}, 1, up + " resume disk-work snapshot demote remove"},
+		"outside":            {[]string{"add-nodes 1", "copy-disk 1"}, 4, up + " transfer pause disk-hang promote demote"},
+		"a learner":          {[]string{"propose-conf-change 1 l3", "stabilize"}, 3, up + " transfer forget-leader pause disk-hang snapshot promote remove"},
+		"down":               {[]string{"crash 2"}, 2, down + " transfer demote remove"},
+		"down, with a copy":  {[]string{"copy-disk 2", "crash 2"}, 2, down + " transfer demote remove restore-disk"},
+	} {
+		page, m := commands(t)
+		page.Run(t, row.lines...)
+		page.Panels.Selection.Node = row.selected
+		require.ElementsMatch(t, ids(always+row.want), apptest.Enabled(m.Actions()), name)
+	}
+}
+
+func ids(text string) (list []action.ID) {
+	for word := range strings.FieldsSeq(text) {
+		list = append(list, action.ID(word))
+	}
+	return list
+}
+
+func TestActionsNeedALeaderNodesOrRoom(t *testing.T) {
+	t.Parallel()
+	for name, row := range map[string]struct {
+		lines                []string
+		possible, impossible string
+	}{
+		"no leader":    {[]string{"crash 1"}, "partition", "propose isolate transfer add-node add-learner demote remove change-members"},
+		"all are down": {[]string{"power-cut"}, "clock", "propose-key read read-local power-cut align spread"},
+		"room for one": {[]string{"add-nodes 21"}, "add-node add-learner", ""},
+		"no room":      {[]string{"add-nodes 22"}, "", "add-node add-learner"},
+		"a cut":        {[]string{"cut 1 2"}, "heal", ""},
+		"a message":    {[]string{"propose 1 set x 1", "process-ready 1"}, "select-message", "deliver hold release drop duplicate"},
+	} {
+		page, m := commands(t)
+		page.Run(t, row.lines...)
+		require.Subset(t, apptest.Enabled(m.Actions()), ids(row.possible), name)
+		for _, id := range ids(row.impossible) {
+			require.NotContains(t, apptest.Enabled(m.Actions()), id, name)
+		}
+	}
+}
+
+func TestFormsSuggestCommandsThatFitTheSituation(t *testing.T) {
+	t.Parallel()
+	for name, row := range map[string]struct {
+		lines    []string
+		selected core.NodeID
+		id       action.ID
+		typed    action.Values
+		want     string
+	}{
+		"the selected node":              {nil, 3, action.Read, nil, "read 3 x"},
+		"a selected node that is down":   {[]string{"crash 3"}, 3, action.Campaign, nil, "campaign 1"},
+		"a link from the selected node":  {nil, 3, action.CutLink, action.Values{"ways": "both"}, "cut 3 1\ncut 1 3"},
+		"the leader in a minority":       {[]string{"add-nodes 2", "transfer-leadership from=1 to=3", "stabilize"}, 0, action.Partition, nil, "partition 3,1 | 2,4,5"},
+		"no leader":                      {[]string{"crash 1"}, 0, action.Partition, nil, "partition 1 | 2,3"},
+		"a slow link isn't cut":          {[]string{"link 2 3 loss=5%"}, 0, action.Isolate, nil, "partition 1 | 2,3"},
+		"calm weather":                   {nil, 0, action.SetWeather, nil, "hostility calm"},
+		"a leader has no election timer": {nil, 1, action.SetElectionTimeout, nil, "set-randomized-election-timeout 1 timeout=150"},
+		"words count up":                 {nil, 0, action.ProposeValue, action.Values{"value": " a ", "times": " 2"}, "propose 1 set x a\npropose 1 set x a2"},
+	} {
+		page, m := commands(t)
+		page.Run(t, row.lines...)
+		page.Panels.Selection.Node = row.selected
+		a := apptest.Action(t, m.Actions(), row.id)
+		form := dialog.Dialog{Action: a, Values: a.InitialValues("")}
+		maps.Copy(form.Values, row.typed)
+		require.Equal(t, row.want, form.Preview(), name)
+	}
+}
+
+func TestOnlyElectionTimersAreAligned(t *testing.T) {
+	t.Parallel()
+	page, m := commands(t)
+	page.Run(t, "crash 2")
+	events := page.Session.Total()
+	require.NoError(t, page.Do(t, m.Actions(), action.AlignTimers, ""))
+	require.Equal(t, events+1, page.Session.Total())
+	require.Equal(t, "set-randomized-election-timeout 3 timeout=150", lastEvent(page))
+}
+
+func TestOnlyARunningNodeShowsItsValues(t *testing.T) {
+	t.Parallel()
+	page, m := commands(t)
+	page.Run(t, "propose 1 set x 5", "propose 1 set y 6", "stabilize", "crash 3")
+	look := apptest.Action(t, m.Actions(), action.ReadLocal).Submit
+	require.NoError(t, look(action.Values{"node": "2", "key": "x"}))
+	require.Equal(t, "S2 has 5 for x, as of index 3. Nobody else was asked, so it may be old.", page.Notices.Output)
+	for _, node := range []string{"3", "4"} {
+		require.ErrorIs(t, look(action.Values{"node": node, "key": "x"}), core.ErrNodeDown)
+	}
+}
+
+func TestABurstHasALimit(t *testing.T) {
+	t.Parallel()
+	_, m := commands(t)
+	for times, want := range map[string]int{"0": 0, "1": 1, "200": 200, "201": 0} {
+		list, err := apptest.Action(t, m.Actions(), action.ProposeValue).Commands(action.Values{"node": "1", "key": "x", "value": "1", "times": times})
+		require.Len(t, list, want)
+		require.Equal(t, want == 0, err != nil, times)
+	}
 }

@@ -9,6 +9,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/internal/apptest"
 )
 
 var form = action.Action{
@@ -59,4 +60,36 @@ func TestChangesReplaceTheDialog(t *testing.T) {
 	m.SetCursor(2)
 	m.ShowError(errors.New("wrong"))
 	require.Equal(t, &dialog.Dialog{Kind: dialog.Palette, Values: action.Values{}}, before)
+}
+
+func TestTypingClearsAGeneralErrorAndResetsTheCursor(t *testing.T) {
+	t.Parallel()
+	m := dialog.New(&browser.Window{})
+	m.OpenForm(form, "y")
+	m.ShowError(action.FieldError("key", "wrong"))
+	m.ShowMessage("broken")
+	require.Equal(t, [2]string{"broken", ""}, [2]string{m.Current.Error, m.Current.Field})
+	m.SetCursor(2)
+	m.Input("node", "x")
+	require.Empty(t, m.Current.Error)
+	require.Zero(t, m.Current.Cursor)
+	require.Empty(t, m.Current.Preview(), "x is not a node")
+}
+
+func TestOnlyATextFieldIsSelected(t *testing.T) {
+	t.Parallel()
+	var window browser.Window
+	m := dialog.New(&window)
+	m.OpenForm(action.Action{Fields: []action.Field{{Name: "count", Kind: action.NumberField}}}, "")
+	m.OpenForm(action.Action{Fields: []action.Field{{Name: "group", TestID: "groups"}}}, "")
+	require.Equal(t, []browser.Request{browser.SelectText{TestID: "field.groups"}}, window.TakeRequests())
+}
+
+func TestADialogReplacesTheMenu(t *testing.T) {
+	t.Parallel()
+	for id, kind := range map[action.ID]dialog.Kind{action.OpenPalette: dialog.Palette, action.ShowSafety: dialog.Safety, action.ShowHelp: dialog.Help} {
+		m := dialog.Model{Menu: "Run"}
+		require.NoError(t, apptest.Action(t, m.Actions(), id).Do(""))
+		require.Equal(t, dialog.Model{Current: &dialog.Dialog{Kind: kind, Values: action.Values{}}}, m, id)
+	}
 }

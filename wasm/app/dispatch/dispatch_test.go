@@ -98,3 +98,45 @@ func TestThePalettePrefersCommandsAndNames(t *testing.T) {
 	require.NoError(t, m.Submit())
 	require.False(t, page.Session.Frame.Nodes[2].Up)
 }
+
+func TestThePalettesCursorStaysOnAMatch(t *testing.T) {
+	t.Parallel()
+	page, m, calls := table(t)
+	for range 20 {
+		m.Register(action.Action{ID: action.Faster, Label: "Faster"})
+	}
+	require.NoError(t, m.Submit(), "no dialog is open")
+	require.ErrorIs(t, m.Run(action.Invocation{ID: action.PickMatch, Arg: "0"}), action.ErrGone)
+	page.Dialogs.Open(dialog.Palette)
+	require.Len(t, m.Matches(), 12)
+	require.False(t, m.Handles("n"))
+	for i, key := range []string{"ArrowUp", "ArrowDown", "ArrowDown", "ArrowUp"} {
+		_, err := m.Press(key)
+		require.NoError(t, err)
+		require.Equal(t, []int{0, 1, 2, 1}[i], page.Dialogs.Current.Cursor)
+	}
+	for _, index := range []string{"-1", "12"} {
+		require.ErrorIs(t, m.Run(action.Invocation{ID: action.PickMatch, Arg: index}), action.ErrGone)
+	}
+	require.NoError(t, m.Run(action.Invocation{ID: action.PickMatch, Arg: "0"}))
+	require.Len(t, *calls, 1)
+	require.False(t, page.Dialogs.IsOpen())
+
+	page.Dialogs.Open(dialog.Help)
+	require.False(t, m.Handles("ArrowDown"), "the browser scrolls other dialogs")
+}
+
+func TestKeysWithAndWithoutShift(t *testing.T) {
+	t.Parallel()
+	page, m, _ := table(t)
+	m.Register(page.Panels.Actions()...)
+	m.Register(action.Action{ID: action.Play, Key: " ", AltKey: "Shift+P", Do: action.Simple(func() {})})
+	for key, want := range map[string]action.ID{
+		"1": action.SelectNode, "9": action.SelectNode, "Shift+9": action.SelectNode, "0": "", ":": "", "10": "", "": "",
+		"n": action.Next, "Shift+n": "", " ": action.Play, "Shift+ ": "", "Shift+P": action.Play, "PageDown": "", "PageUp": "", "Blank": "",
+	} {
+		id, err := m.Press(key)
+		require.NoError(t, err)
+		require.Equal(t, want, id, "%q", key)
+	}
+}

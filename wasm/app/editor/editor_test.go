@@ -10,6 +10,7 @@ import (
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/editor"
 	"glassraft/wasm/app/internal/apptest"
+	"glassraft/wasm/app/panels"
 )
 
 func TestErrorsAndCompletionsFollowTheText(t *testing.T) {
@@ -42,4 +43,38 @@ func TestOnlyAChangedTextSurvivesClosing(t *testing.T) {
 	require.NoError(t, page.Do(t, m.Actions(), action.ResumeDraft, ""))
 	require.True(t, m.Open)
 	require.Equal(t, "mine", m.Text)
+}
+
+func TestARestoredDraftPausesTheRunOnlyIfItIsShown(t *testing.T) {
+	t.Parallel()
+	for name, row := range map[string]struct {
+		draft                   browser.SaveDraft
+		background, open, shown bool
+	}{
+		"none":          {browser.SaveDraft{}, false, false, false},
+		"closed":        {browser.SaveDraft{Text: "mine", Closed: true}, false, false, false},
+		"behind a link": {browser.SaveDraft{Text: "mine"}, true, true, false},
+		"open":          {browser.SaveDraft{Text: "mine"}, false, true, true},
+	} {
+		page := apptest.New(t)
+		page.Session.Play()
+		m := editor.New(page.Session, page.Panels, page.Window)
+		m.RestoreDraft(row.draft, row.background)
+		require.Equal(t, row.draft.Text, m.Text, name)
+		require.Equal(t, []bool{row.open, row.shown, row.shown}, []bool{m.Open, page.Panels.Tab == panels.TabScript, !page.Session.Playing}, name)
+	}
+}
+
+func TestTheEditorsActionsDependOnWhetherItIsOpen(t *testing.T) {
+	t.Parallel()
+	page := apptest.New(t)
+	m := editor.New(page.Session, page.Panels, page.Window)
+	m.Input("late", 0)
+	require.Equal(t, []action.ID{action.NewScript, action.NewLesson, action.OpenLessonGuide, action.RunToScript}, apptest.Enabled(m.Actions()))
+	require.NoError(t, page.Do(t, m.Actions(), action.NewScript, ""))
+	require.Equal(t, []action.ID{action.DiscardDraft, action.CompleteWord, action.OpenLessonGuide}, apptest.Enabled(m.Actions()))
+	require.Equal(t, len(m.Text), m.CaretTarget)
+	require.ErrorIs(t, page.Do(t, m.Actions(), action.CompleteWord, "nonsense"), action.ErrGone)
+	require.NoError(t, page.Do(t, m.Actions(), action.OpenLessonGuide, ""))
+	require.Equal(t, []browser.Request{browser.OpenGuide{Name: "lessons"}}, page.Window.TakeRequests())
 }

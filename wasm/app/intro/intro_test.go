@@ -57,3 +57,36 @@ func TestLeavingKeepsTheRunAndRestoresTheTab(t *testing.T) {
 	require.Same(t, run, page.Session.History())
 	require.Equal(t, panels.TabClients, page.Panels.Tab)
 }
+
+func TestTheClusterRunsOnWhileTheVisitorHesitates(t *testing.T) {
+	t.Parallel()
+	page, m := started(t)
+	s, pictures := page.Session, 0
+	for ; m.AdvancesAutomatically(); pictures++ {
+		require.NoError(t, page.Do(t, page.Panels.Actions(), action.SelectNode, "1"), "too early")
+		require.NoError(t, s.Animate(100, false, nil))
+	}
+	require.InDelta(t, 227, pictures, 15, "there is time to read")
+	require.True(t, s.Playing)
+	require.False(t, m.NarratesPlayback())
+
+	act, handled := s.Mode().Key("PageDown")
+	require.True(t, handled)
+	require.Equal(t, action.LessonNext, act.ID)
+	s.Pause()
+	require.NoError(t, s.SeekIndex(1))
+	require.NoError(t, s.SeekIndex(s.Total()))
+	require.Equal(t, intro.TurnCrash, m.Turn(), "moving along the timeline does not change the script")
+}
+
+func TestWithoutMotionEachStepWaitsForTheVisitor(t *testing.T) {
+	t.Parallel()
+	page, m := started(t)
+	require.NoError(t, page.Session.Animate(100, false, nil))
+	page.Appearance.ReducedMotion = true
+	require.True(t, m.AdvancesAutomatically(), "a playback that has begun plays to its end")
+	for page.Session.Playing {
+		require.NoError(t, page.Session.Animate(100, false, nil))
+	}
+	require.Equal(t, 2, page.Session.Mode().Bookmark().Step)
+}

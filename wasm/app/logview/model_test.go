@@ -13,6 +13,8 @@ import (
 	"glassraft/core/logs/recording"
 	"glassraft/core/script"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/internal/apptest"
 	"glassraft/wasm/app/logview"
 	"glassraft/wasm/app/panels"
@@ -65,4 +67,47 @@ func TestClosingLogsBringsTheRunBack(t *testing.T) {
 
 	require.NoError(t, page.Do(t, m.Actions(), action.ReopenLogs, ""))
 	require.Equal(t, "etcd-1", page.Session.Frame.Nodes[0].Name)
+}
+
+func TestOpeningAndClosingLogsPausesAndClearsTheView(t *testing.T) {
+	t.Parallel()
+	page := apptest.New(t)
+	line := timeline.New(page.Session, page.Dialogs, page.Notices)
+	m := logview.New(page.Session, page.Panels, &line, page.Dialogs, page.Notices, page.Window, logview.Hooks{BeforeOpen: func() error { return nil }})
+	require.Equal(t, []action.ID{action.OpenLogs}, apptest.Enabled(m.Actions()))
+	for fraction, open := range map[float64]bool{0: false, 0.5: true} {
+		require.NoError(t, page.Do(t, m.Actions(), action.OpenLogs, ""))
+		m.ShowProgress(2, fraction)
+		require.Equal(t, open, page.Dialogs.Shows(dialog.Logs))
+	}
+
+	page.Dialogs.Open(dialog.Help)
+	require.NoError(t, m.Open(recording.Encode([]*recording.Account{account(nil, "", "", "")}), ""))
+	require.False(t, page.Dialogs.IsOpen())
+	require.Equal(t, []any{true, 4.0, 3}, []any{line.ByEvent, line.Span, line.IndexAt(99)})
+	require.NotContains(t, apptest.Enabled(m.Actions()), action.ReopenLogs)
+
+	page.Session.Play()
+	require.NoError(t, page.Do(t, m.Actions(), action.CloseLogs, ""))
+	require.False(t, page.Session.Playing)
+	m.OnCopied(true)
+	require.Empty(t, page.Notices.Output)
+}
+
+func TestClicksInAReportNeedTheirTarget(t *testing.T) {
+	t.Parallel()
+	page, m := withLogs(t)
+	require.NoError(t, m.Open(recording.Encode([]*recording.Account{account(recording.Report{{Lesson: "lesson.prevote"}}, "")}), ""))
+	for _, click := range []action.Invocation{
+		{ID: action.ShowCluster, Arg: "2"}, {ID: action.ShowEvidence, Arg: "0"}, {ID: action.ReadMore, Arg: "2"}, {ID: action.SimulateElection, Arg: "1"},
+	} {
+		require.ErrorIs(t, page.Do(t, m.Actions(), click.ID, click.Arg), action.ErrGone, click.ID)
+	}
+	require.NoError(t, page.Do(t, m.Actions(), action.ReadMore, "1"))
+	require.Equal(t, []browser.Request{browser.OpenPage{Address: "https://example.org/#lesson.prevote"}}, page.Window.TakeRequests())
+
+	m.OnCopied(false)
+	page.Dialogs.Open(dialog.Share)
+	m.OnCopied(true)
+	require.Equal(t, "The browser did not allow this page to copy the report. Select its text and copy it yourself.", page.Notices.Output)
 }

@@ -1,23 +1,31 @@
 package navigation_test
 
 import (
+	"encoding/json"
+	"errors"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
 	"glassraft/core/script"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/autosave"
+	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/course"
+	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/editor"
 	"glassraft/wasm/app/internal/apptest"
 	"glassraft/wasm/app/intro"
 	"glassraft/wasm/app/lesson"
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/navigation"
+	"glassraft/wasm/app/notice"
+	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/settings"
 	"glassraft/wasm/app/stage"
+	"glassraft/web"
 )
 
 func navigator(t *testing.T) (*apptest.Page, *navigation.Model) {
@@ -67,4 +75,131 @@ func TestFilesAreRecognisedByTheirContent(t *testing.T) {
 	require.NoError(t, m.OpenFile("a.txt", script.Save(apptest.New(t).Session.History())))
 	require.True(t, page.Session.InMode(session.ModeFreePlay))
 	require.Len(t, page.Session.Frame.Nodes, 3)
+}
+
+// savedRun returns an entry of the storage with a run of seven nodes.
+func savedRun(t *testing.T, r autosave.Record) autosave.Entry {
+	other := apptest.New(t)
+	require.NoError(t, other.Session.NewCluster(core.Defaults(), session.Voters(7)))
+	r.Version, r.Run = 1, script.Save(other.Session.History())
+	value, err := json.Marshal(r)
+	require.NoError(t, err)
+	return autosave.Entry{ID: "old", Value: string(value)}
+}
+
+func reload(e autosave.Entry) navigation.Visit {
+	return navigation.Visit{Run: e.ID, RunLocked: true, SavedRuns: []autosave.Entry{{ID: "other"}, e}}
+}
+
+func TestLessonsAreNeededOnlyToStartInOne(t *testing.T) {
+	t.Parallel()
+	for name, row := range map[string]struct {
+		visit navigation.Visit
+		want  bool
+	}{
+		"a link to a lesson":   {navigation.Visit{Fragment: "lesson.a.1"}, true},
+		"a reload of a lesson": {reload(savedRun(t, autosave.Record{Lesson: "lesson.a.1"})), true},
+		"with own events":      {reload(savedRun(t, autosave.Record{Lesson: "lesson.a.1", OwnEvents: true})), false},
+		"a reload of a run":    {reload(savedRun(t, autosave.Record{})), false},
+		"another version":      {reload(autosave.Entry{ID: "old", Value: `{"lesson":"lesson.a.1"}`}), false},
+	} {
+		require.Equal(t, row.want, row.visit.NeedsLessons(), name)
+	}
+}
+
+func TestABannerLeadsBackOnlyToWhatIsWorthIt(t *testing.T) {
+	t.Parallel()
+	own, err := link.WrapLesson("glassraft 1\nadd-nodes 7 voters=(1,2,3,4,5,6,7)\nsay Hello.\n")
+	require.NoError(t, err)
+	linked := func(e autosave.Entry) navigation.Visit { v := reload(e); v.Fragment = own.At(1); return v }
+	back := func(lesson string) notice.Banner {
+		return notice.Banner{Text: "Your run is back, as you left it.", Buttons: []notice.Button{
+			notice.NewButton("Back to the lesson", action.OpenLesson, lesson), notice.NewButton("Start over", action.StartOver, ""),
+		}}
+	}
+	for name, row := range map[string]struct {
+		visit navigation.Visit
+		want  notice.Banner
+	}{
+		"a link over an untouched run": {linked(savedRun(t, autosave.Record{Untouched: true})), notice.Banner{}},
+		"a link over a damaged run":    {linked(autosave.Entry{ID: "old", Value: "{"}), notice.Banner{}},
+		"a failed run that is gone":    {navigation.Visit{Run: "old", RunFailed: true}, notice.Banner{}},
+		"a lesson with own events":     {reload(savedRun(t, autosave.Record{Event: 1, Lesson: own.At(1), OwnEvents: true})), back(own.At(1))},
+		"a lesson that is not loaded":  {reload(savedRun(t, autosave.Record{Event: 1, Lesson: "lesson.a.1"})), back("lesson.a.1")},
+	} {
+		page, m := navigator(t)
+		require.NoError(t, m.Start(row.visit), name)
+		require.Equal(t, row.want, page.Notices.Banner, name)
+		require.Empty(t, apptest.Requests[browser.FetchFile](page), name)
+	}
+
+	page, m := navigator(t)
+	require.NoError(t, m.Start(navigation.Visit{SavedRuns: []autosave.Entry{savedRun(t, autosave.Record{Title: "A", Lesson: "lesson.a.1"})}}))
+	require.Equal(t, "You were in “A”.", page.Notices.Banner.Text)
+	require.Equal(t, []browser.FetchFile{{Path: web.LessonsIndex}}, apptest.Requests[browser.FetchFile](page))
+}
+
+func TestOpeningTheCurrentRunChangesNothing(t *testing.T) {
+	t.Parallel()
+	page, m := navigator(t)
+	e := savedRun(t, autosave.Record{})
+	require.NoError(t, m.OpenSaved(e, true))
+	require.Equal(t, "Your run is back, as you left it.", page.Notices.Banner.Text)
+	page.Run(t, "crash 1")
+	require.NoError(t, m.OpenSaved(e, false))
+	require.Equal(t, 2, page.Session.Total())
+
+	require.Error(t, m.OpenLink("nonsense"))
+	require.Equal(t, notice.Banner{Text: "This link cannot be opened: it holds no run."}, page.Notices.Banner)
+	require.NoError(t, m.OpenLink("lesson.a.1"))
+	require.Zero(t, page.Notices.Banner)
+}
+
+func TestTheStartPagePlaysAndOffersTheIntroduction(t *testing.T) {
+	t.Parallel()
+	page, m := navigator(t)
+	require.True(t, m.OffersIntro)
+	page.Window.Narrow = true
+	require.NoError(t, m.Start(navigation.Visit{First: true}))
+	require.NotContains(t, apptest.Enabled(m.OpenActions()), action.GoHome)
+	requireStartPage := func() {
+		t.Helper()
+		require.Equal(t, []any{true, true, false, panels.TabWhy}, []any{m.OffersIntro, page.Session.Playing, page.Dialogs.IsOpen(), page.Panels.Tab})
+		m.OffersIntro, page.Panels.Tab = false, panels.TabLogs
+		page.Dialogs.Open(dialog.Help)
+	}
+	m.OffersIntro = false
+	require.NoError(t, m.SkipIntro())
+	requireStartPage()
+	page.Run(t, "crash 1")
+	require.NoError(t, page.Do(t, m.OpenActions(), action.GoHome, ""))
+	requireStartPage()
+
+	page.Notices.Dismiss()
+	require.NoError(t, page.Do(t, m.OpenActions(), action.GoHome, ""))
+	require.Zero(t, page.Notices.Banner, "nothing was done in that run")
+	page.Window.Clock = nil
+	require.NotContains(t, apptest.Enabled(m.OpenActions()), action.GoHome)
+}
+
+func TestTheFormOfANewClusterHasExactLimits(t *testing.T) {
+	t.Parallel()
+	page, m := navigator(t)
+	form := apptest.Action(t, m.NewClusterActions(), action.NewCluster)
+	for _, row := range []struct{ voters, learners, wrong string }{
+		{"1", "0", ""}, {"25", "0", ""}, {"23", "2", ""}, {"0", "0", "nodes"}, {"26", "0", "nodes"}, {"3", "-1", "learners"}, {"23", "3", "learners"},
+	} {
+		about, _ := errors.AsType[core.ArgumentError](form.Submit(form.InitialValues(row.voters).With("learners", row.learners)))
+		require.Equal(t, row.wrong, about.Argument, "%+v", row)
+	}
+	require.Equal(t, []core.NodeID{24, 25}, page.Session.Frame.Nodes[0].Membership.Learners)
+
+	for _, option := range []string{"async-storage-writes", "prevote", "checkquorum", "step-down-on-removal"} {
+		before, want := form.InitialValues(""), core.Defaults()
+		require.NoError(t, want.SetOption(option, "true"))
+		require.NoError(t, form.Submit(before.With(option, "true")))
+		require.Equal(t, want, page.Session.History().Config())
+		require.Equal(t, before.With(option, "true"), form.InitialValues(""))
+		require.NoError(t, form.Submit(before))
+	}
 }

@@ -1,6 +1,7 @@
 package settings_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -32,4 +33,29 @@ func TestChoicesComeBackAtTheNextVisit(t *testing.T) {
 	require.True(t, next.Appearance.ReducedMotion)
 	require.Equal(t, 5, next.Session.Speed)
 	require.Equal(t, "a-write:2/9", nextLessons.EncodeProgress())
+}
+
+func TestOnlyValidSettingsApplyAndAreWrittenBack(t *testing.T) {
+	t.Parallel()
+	const defaults = `{"version":1,"theme":"","contrast":false,"motion":"","speed":10,"step":"event","lessons":""}`
+	const chosen = `{"version":1,"theme":"light","contrast":true,"motion":"on","speed":0,"step":"message","lessons":"a:1/2"}`
+	for name, row := range map[string]struct {
+		stored, want  string
+		reducedMotion bool
+	}{
+		"all differ":           {chosen, chosen, false},
+		"all are the defaults": {defaults, defaults, true},
+		"another version":      {strings.Replace(chosen, "1", "2", 1), defaults, true},
+		"a wrong type":         {`{"version":1,"theme":"dark","speed":"fast"}`, defaults, true},
+		"unknown values":       {`{"version":1,"theme":"pink","speed":7,"step":"leap"}`, defaults, true},
+	} {
+		page := apptest.New(t)
+		m := settings.New(page.Window, page.Appearance, page.Session, &course.Model{})
+		m.Load(row.stored, true)
+		require.Equal(t, row.reducedMotion, page.Appearance.ReducedMotion, name)
+		m.MarkDirty()
+		m.Save()
+		m.Save()
+		require.Equal(t, []browser.Request{browser.SaveSettings{Value: row.want}}, page.Window.TakeRequests(), name)
+	}
 }

@@ -1,12 +1,15 @@
 package stage_test
 
 import (
+	"fmt"
 	"math"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/internal/apptest"
 	"glassraft/wasm/app/stage"
 )
 
@@ -31,4 +34,69 @@ func TestALineSeparatesTheNodesOnItsSides(t *testing.T) {
 	m.SetNodeCount(3)
 	require.Equal(t, [2][]core.NodeID{{1}, {2, 3}}, m.Sides(stage.Point{X: 0, Y: 0.5}, stage.Point{X: 1, Y: 0.5}))
 	require.Zero(t, m.Sides(stage.Point{X: 0.5, Y: 0.5}, stage.Point{X: 0.51, Y: 0.5}), "too short")
+}
+
+func TestTheRingFitsTheStage(t *testing.T) {
+	t.Parallel()
+	for _, row := range []struct {
+		width, height float64
+		nodes         int
+		want          string // the radius, and the place of the last node in pixels
+	}{
+		{640, 500, 1, "46.0 at 320, 250"}, {640, 500, 3, "46.0 at 140, 333"}, {640, 500, 9, "38.5 at 180, 132"}, {640, 500, 25, "17.5 at 250, 45"},
+		{960, 480, 5, "46.0 at 295, 202"}, {1200, 300, 5, "31.0 at 511, 135"}, {1200, 330, 6, "30.8 at 502, 129"}, {1200, 330, 7, "29.8 at 440, 118"}, {800, 400, 12, "24.8 at 293, 68"},
+		{420, 440, 5, "46.0 at 96, 188"}, {380, 300, 7, "24.7 at 78, 87"}, {300, 200, 3, "24.5 at 82, 134"}, {100, 100, 25, "3.1 at 42, 18"}, {300, 900, 6, "37.5 at 91, 275"},
+	} {
+		var m stage.Model
+		m.SetNodeCount(row.nodes)
+		m.Resize(stage.Size{Width: row.width, Height: row.height})
+		p := m.Position(core.NodeID(row.nodes))
+		require.Equal(t, row.want, fmt.Sprintf("%.1f at %.0f, %.0f", m.Radius(), p.X*row.width, p.Y*row.height), "%v", row)
+	}
+}
+
+func TestAFixedSizeOverridesTheReportedOne(t *testing.T) {
+	t.Parallel()
+	var m, plain stage.Model
+	for _, tiny := range []stage.Size{{Width: 99, Height: 300}, {Width: 300, Height: 99}} {
+		m.Resize(tiny)
+		require.Equal(t, stage.Size{Width: 640, Height: 500}, m.Size())
+	}
+	fixed := stage.Size{Width: 300, Height: 200}
+	plain.Resize(fixed)
+	m.SetFixedSize(fixed)
+	require.Equal(t, fixed, m.Size())
+	require.Equal(t, plain.Radius(), m.Radius())
+}
+
+func TestADraggedNodeStaysOnTheStage(t *testing.T) {
+	t.Parallel()
+	var m stage.Model
+	m.SetNodeCount(3)
+	home := m.Position(2)
+	m.Move(1, stage.Point{X: -1, Y: 2})
+	before := m
+	m.Move(2, stage.Point{X: 2, Y: -1})
+	require.Equal(t, home, before.Position(2), "a rollback restores the place")
+	p, q := m.Position(1), m.Position(2)
+	require.InDeltaSlice(t, []float64{102, 410, 538, 102}, []float64{p.X * 640, p.Y * 500, q.X * 640, q.Y * 500}, 1e-9)
+}
+
+func TestZoomAndPanTreatTheAxesSeparately(t *testing.T) {
+	t.Parallel()
+	var m stage.Model
+	require.Equal(t, []action.ID{action.ZoomIn, action.FitStage}, apptest.Enabled(m.Actions()))
+	m.ZoomAt(stage.Point{X: 0.25, Y: 0.75}, 2)
+	require.Equal(t, stage.Zoom{X: 0.125, Y: 0.375, Factor: 2}, m.Zoom)
+	m.Pan(stage.Point{X: -0.25, Y: 0.5})
+	require.Equal(t, stage.Zoom{X: 0.25, Y: 0.125, Factor: 2}, m.Zoom)
+	require.Equal(t, stage.Point{X: 0.75, Y: 0.375}, m.Zoom.ToStage(stage.Point{X: 1, Y: 0.5}))
+	require.False(t, m.IsLine(stage.Point{}, stage.Point{X: 0.29}))
+	require.True(t, m.IsLine(stage.Point{}, stage.Point{Y: 0.3}))
+	m.Pan(stage.Point{X: -9, Y: 9})
+	require.Equal(t, stage.Zoom{X: 0.5, Factor: 2}, m.Zoom)
+	require.NoError(t, apptest.Action(t, m.Actions(), action.ZoomOut).Do(""))
+	require.InDelta(t, 2/1.4, m.Zoom.Factor, 1e-9)
+	m.ZoomAt(stage.Point{}, 100)
+	require.Equal(t, []action.ID{action.ZoomOut, action.FitStage}, apptest.Enabled(m.Actions()))
 }

@@ -8,7 +8,9 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/internal/apptest"
+	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/timeline"
 )
 
@@ -65,4 +67,58 @@ func TestAForkLeadsToTheEndOfItsBranch(t *testing.T) {
 	require.NoError(t, page.Do(t, m.Actions(), action.GoToBranch, fmt.Sprint(int(forks[0].To))))
 	require.Equal(t, end, page.Session.Frame.Event)
 	require.ErrorIs(t, page.Do(t, m.Actions(), action.GoToBranch, "99999"), action.ErrGone)
+}
+
+func TestEachButtonChangesTheView(t *testing.T) {
+	t.Parallel()
+	page, m := played(t)
+	m.Start, m.Span = 80_000, 40_000
+	for _, row := range []struct {
+		id   action.ID
+		want window
+	}{
+		{action.TimelineZoomIn, window{90_000, 20_000, true}},
+		{action.TimelineLater, window{100_000, 20_000, true}},
+		{action.TimelineZoomOut, window{90_000, 40_000, true}},
+		{action.TimelineEarlier, window{70_000, 40_000, true}},
+		{action.TimelineAxis, window{float64(page.Session.Frame.Event) - 120*0.86, 120, false}},
+	} {
+		require.NoError(t, page.Do(t, m.Actions(), row.id, ""))
+		require.InDelta(t, row.want.start, m.Start, 1e-6, row.id)
+		require.Equal(t, row.want, window{row.want.start, m.VisibleSpan(), m.Pinned}, row.id)
+	}
+	for i, node := range []string{"2", "3", "3"} {
+		require.NoError(t, page.Do(t, m.Actions(), action.TimelineNode, node))
+		require.Equal(t, []core.NodeID{2, 3, 0}[i], m.Node)
+		require.NoError(t, page.Do(t, m.Actions(), action.TimelineMilestones, ""))
+		require.Equal(t, i != 1, m.MilestonesOnly)
+	}
+}
+
+func TestGoingElsewherePausesAndClearsTheWay(t *testing.T) {
+	t.Parallel()
+	page := apptest.New(t)
+	page.Run(t, "crash 1", "crash 2")
+	s, m := page.Session, timeline.New(page.Session, page.Dialogs, page.Notices)
+	m.Reset()
+	m.ToggleAxis()
+	page.Dialogs.Open(dialog.Safety)
+	require.NoError(t, page.Do(t, m.Actions(), action.GoToEvent, "2"))
+	require.False(t, page.Dialogs.IsOpen())
+	require.Equal(t, 2, s.Frame.Event)
+
+	for _, id := range []string{"0", "4", "x"} {
+		require.ErrorIs(t, page.Do(t, m.Actions(), action.GoToBranch, id), action.ErrGone)
+	}
+	page.Notices.Show("Another branch.", notice.NewButton("Back", action.GoToBranch, "3"))
+	require.NoError(t, page.Do(t, m.Actions(), action.GoToBranch, "3"))
+	require.Zero(t, page.Notices.Banner)
+
+	for range 2 { // to another event, and then to the same one
+		s.Play()
+		require.NoError(t, m.Scrub(0))
+		require.Equal(t, 1, s.Frame.Event)
+		require.False(t, s.Playing)
+		require.True(t, m.Pinned)
+	}
 }

@@ -1,6 +1,7 @@
 package apptest
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -61,6 +62,25 @@ func (p *Page) Do(t testing.TB, actions []action.Action, id action.ID, arg strin
 	a, exists := table.ByID(id)
 	require.True(t, exists && a.Enabled(), "%s is not possible", id)
 	return table.Run(action.Invocation{ID: id, Arg: arg})
+}
+
+// Action returns one of a part's actions.
+func Action(t testing.TB, actions []action.Action, id action.ID) action.Action {
+	t.Helper()
+	i := slices.IndexFunc(actions, func(a action.Action) bool { return a.ID == id })
+	require.NotEqual(t, -1, i, "there is no action %s", id)
+	return actions[i]
+}
+
+// Enabled returns the IDs of the actions that are possible.
+func Enabled(actions []action.Action) []action.ID {
+	var ids []action.ID
+	for _, a := range actions {
+		if a.Enabled == nil || a.Enabled() {
+			ids = append(ids, a.ID)
+		}
+	}
+	return ids
 }
 
 // Requests empties the window's queue, and returns the requests of one type.
