@@ -2,11 +2,13 @@ package session_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/appearance"
 	"glassraft/wasm/app/internal/apptest"
 	"glassraft/wasm/app/notice"
@@ -114,4 +116,45 @@ func TestHooksComeInOrder(t *testing.T) {
 	require.NoError(t, s.NewCluster(core.Defaults(), session.Voters(3)))
 	require.Error(t, s.NewCluster(core.Defaults(), session.Voters(core.NodesMax+1)))
 	require.Equal(t, []string{"started", "frame", "ending", "started", "frame"}, calls)
+}
+
+func TestASavedScriptExpectsItsGoalOrTheHighestValues(t *testing.T) {
+	t.Parallel()
+	page := apptest.New(t)
+	s := page.Session
+	expectation := func() string { return strings.TrimPrefix(s.CheckedScript(), s.Script()) }
+	page.Run(t, "crash 3", "campaign 2", "stabilize", "campaign 1")
+	const state = "expect leader = S2 and term = 2 and commit = 1\n"
+	s.MarkGoal("")
+	require.Equal(t, state, expectation())
+	s.MarkGoal("up = 2")
+	require.Equal(t, "expect up = 2\n", expectation())
+	require.NoError(t, s.SeekIndex(1))
+	require.Equal(t, "expect leader = none and term = 0 and commit = 0\n", expectation())
+	require.NoError(t, s.SeekIndex(0))
+	require.Empty(t, expectation())
+}
+
+func TestWhichStepsArePossible(t *testing.T) {
+	t.Parallel()
+	page := apptest.New(t)
+	page.Run(t, "power-cut")
+	for event, want := range [][]action.ID{
+		{action.Play, action.Next, action.Last, action.NextMilestone},
+		{action.Back, action.Play, action.Next, action.Last, action.PreviousMilestone, action.NextMilestone},
+		{action.First, action.Back, action.Play, action.PreviousMilestone},
+	} {
+		require.NoError(t, page.Session.SeekIndex(event))
+		require.Equal(t, want, apptest.Enabled(page.Session.StepActions()), "event %d", event)
+	}
+}
+
+func TestEveryStepPausesTheRun(t *testing.T) {
+	t.Parallel()
+	page := apptest.New(t)
+	for _, id := range []action.ID{action.NextMilestone, action.Next, action.Back, action.PreviousMilestone, action.Last, action.First} {
+		page.Session.Play()
+		require.NoError(t, page.Do(t, page.Session.StepActions(), id, ""))
+		require.False(t, page.Session.Playing, id)
+	}
 }

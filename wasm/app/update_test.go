@@ -1,0 +1,137 @@
+package app_test
+
+import (
+	"errors"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core/logs/recording"
+	"glassraft/core/script"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/editor"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/app/stage"
+	"glassraft/web"
+)
+
+func TestAMessagesKindDecidesWhatElseChanges(t *testing.T) {
+	t.Parallel()
+	line := app.DrawLine{From: stage.Point{X: 0.5}, To: stage.Point{X: 0.51}}
+	done := line
+	done.Done = true
+	type effects struct{ withdrawsOffer, clearsError, redrawsText bool }
+	for want, messages := range map[effects][]app.Msg{
+		{true, true, true}:    {app.Act{ID: action.Faster}, app.Key{Key: "+"}, app.Submit{}, app.EditorInput{}, app.PanTimeline{}, app.ZoomTimeline{Factor: 1}, done},
+		{true, false, true}:   {app.Input{}, app.ScrollLogTable{}, app.MoveNode{Node: 1}, app.ZoomAt{Factor: 1}, app.PanStage{}, line},
+		{false, true, true}:   {app.FileFetched{Path: web.ScriptsIndex}},
+		{false, false, true}:  {app.RestoreDraft{}, app.Resize{}, app.Copied{}, app.SearchProgress{}, app.ReadingLogs{}},
+		{false, false, false}: {app.SaveNow{}, app.RunStored{}, app.RunsListed{}, app.Animate{}, app.Key{Key: "F13"}},
+	} {
+		for _, msg := range messages {
+			m := page(t, 1)
+			m.Session.Play()
+			m.Notices.Error = "earlier"
+			stamp := m.Stamp(true)
+			send(t, m, msg)
+			require.Equal(t, want, effects{!m.Navigation.OffersIntro, m.Notices.Error == "", m.Stamp(true) != stamp}, "%#v", msg)
+		}
+	}
+}
+
+func TestGesturesReachTheTimeline(t *testing.T) {
+	t.Parallel()
+	m := page(t, 3)
+	send(t, m, app.ZoomTimeline{Fraction: 0.25, Factor: 4})
+	send(t, m, app.PanTimeline{By: 0.5})
+	require.Equal(t, []float64{75_000, 60_000}, []float64{m.Timeline.Start, m.Timeline.Span})
+	press(t, m, action.Campaign)
+	send(t, m, app.Submit{})
+	require.Zero(t, m.Timeline.Start, "an event brings the cursor back")
+}
+
+func TestErrorsAppearWhereTheyBelong(t *testing.T) {
+	t.Parallel()
+	m := page(t, 3)
+	for _, msg := range []app.Act{{ID: action.PickMatch, Arg: "99"}, {ID: action.Find, Arg: "nonsense"}} {
+		m.Dialogs.Open(dialog.Palette)
+		require.Error(t, m.Update(msg))
+		require.NotEmpty(t, m.Dialogs.Current.Error, msg.ID)
+		require.Empty(t, m.Notices.Error, msg.ID)
+	}
+
+	m.Dialogs.Close()
+	m.Editor.Buffer = editor.OpenAtEnd("glassraft 1\nnonsense\n#" + strings.Repeat("a", 100_000)) // too long to check while typing
+	require.Error(t, m.Update(app.Act{ID: action.LoadDraft}))
+	require.Equal(t, 2, m.Editor.ErrorLine)
+
+	m.Dialogs.Menu, m.Notices.Output = "Run", "earlier"
+	send(t, m, app.DrawFailed{})
+	require.Empty(t, m.Dialogs.Menu, "it would cover the banner")
+	press(t, m, action.DismissBanner)
+	require.Zero(t, m.Notices)
+}
+
+// failingMode cannot play.
+type failingMode struct{ session.FreePlay }
+
+func (failingMode) Animate(float64) (bool, error) { return true, errors.New("it failed") }
+
+func TestAnErrorWhilePlayingPauses(t *testing.T) {
+	t.Parallel()
+	m := page(t, 3)
+	m.Session.SetMode(failingMode{})
+	m.Session.Play()
+	require.True(t, m.Moving())
+	m.Dialogs.Open(dialog.Help)
+	require.False(t, m.Moving())
+	m.Dialogs.Close()
+	require.Error(t, m.Update(app.Animate{}))
+	require.False(t, m.Moving())
+	require.Equal(t, "it failed", m.Notices.Error)
+}
+
+func TestOtherRunsAndLogsEndSearchesAndPlaybacks(t *testing.T) {
+	t.Parallel()
+	logs := app.LogsRead{Answer: recording.Encode([]*recording.Account{{Recording: &recording.Recording{}}})}
+	for _, msg := range []app.Msg{app.Act{ID: action.NewClusterOf5}, logs} {
+		m := opened(t, "glassraft 1\n"+three+"say One.\ncampaign 1\nsay Two.\n")
+		m.Appearance.ReducedMotion = false
+		press(t, m, action.FindShortest)
+		press(t, m, action.LessonNext)
+		send(t, m, msg)
+		require.False(t, m.Search.Running())
+		m.LogView.UncoverRun()
+		require.False(t, m.Lessons.Playback().Active())
+	}
+}
+
+func TestARollbackLeavesNoTraceInTheSavedRun(t *testing.T) {
+	t.Parallel()
+	m := page(t, 3)
+	m.Autosave.Bytes()
+	require.Error(t, m.Atomically(func() error {
+		require.NoError(t, m.Do("crash 1"))
+		m.Autosave.Bytes()
+		return errors.New("refused")
+	}))
+	require.NoError(t, m.Do("crash 2"))
+	require.Equal(t, script.Save(m.Session.History()), m.Autosave.Bytes())
+}
+
+func TestAPlaybackThatEndsSavesTheProgress(t *testing.T) {
+	t.Parallel()
+	m := begun(t)
+	m.Course.Lessons = []web.Lesson{{Name: "a", Text: "glassraft 1\n" + three + "say One.\ncampaign 1\nsay Two.\n"}}
+	m.Appearance.ReducedMotion = false
+	click(t, m, action.OpenLesson, "a")
+	require.Contains(t, settingsOf(m), "a:1/2")
+	press(t, m, action.LessonNext)
+	for m.Session.Playing {
+		animate(t, m, 100)
+	}
+	require.Contains(t, settingsOf(m), "a:2/2*")
+}
