@@ -90,7 +90,9 @@ const fakeTimers = `{
 		const [realSet, realClear] = [globalThis[set].bind(globalThis), globalThis[clear].bind(globalThis)];
 		globalThis[set] = (run, ms, ...rest) => {
 			if (!(ms >= 1000)) return realSet(run, ms, ...rest);
-			clock.timers.set(--clock.lastID, { run, ms, repeats, due: clock.now + ms });
+			// A real timer runs it, because WebKit takes the caller's window as the source of the messages that it posts.
+			const fire = () => new Promise((done) => realSet(() => { run(); done(); }));
+			clock.timers.set(--clock.lastID, { fire, ms, repeats, due: clock.now + ms });
 			return clock.lastID;
 		};
 		globalThis[clear] = (id) => void (clock.timers.delete(id) || realClear(id));
@@ -101,7 +103,7 @@ const fakeTimers = `{
 			for (const [id, timer] of [...clock.timers].filter(([, { due }]) => due <= clock.now)) {
 				timer.due += timer.ms;
 				if (!timer.repeats) clock.timers.delete(id);
-				timer.run();
+				await timer.fire();
 			}
 			await new Promise((arrived) => {
 				addEventListener("message", ({ data }) => data === "flush" && arrived());
@@ -150,7 +152,7 @@ func TestPlayerGivesUpOnASilentFrame(t *testing.T) {
 		<glassraft-player src="glassraft-player/site/notes.html"></glassraft-player>`+eventRecorder)
 	p.Preload(t, fakeTimers)
 	p.Navigate(t, p.URL)
-	p.WaitUntil(t, `fakeClock.timers.size > 0`)
+	p.WaitUntil(t, `[...fakeClock.timers.values()].some((timer) => timer.ms === 10_000)`) // WebKit's driver sets timers, too.
 	require.Empty(t, evaluate[[]string](p, `advance(9_000).then(() => heard)`))
 	require.Regexp(t, "^error no Glassraft answers at ", evaluate[string](p, `advance(1_000).then(() => heard.join())`))
 }
