@@ -18,11 +18,12 @@ import (
 // stage is a cluster for a test, together with the explanations of its events.
 type stage struct {
 	*coretest.World
-	before *view.Frame // the frame before the next event
-	said   strings.Builder
-	done   core.Event // the last event
-	last   view.Explanation
-	count  int // number of events that were not silent
+	before  *view.Frame // the frame before the next event
+	said    strings.Builder
+	done    core.Event // the last event
+	last    view.Explanation
+	sources bool // said includes the sources
+	count   int  // number of events that were not silent
 }
 
 func newStage(t require.TestingT, config core.Config) *stage {
@@ -50,6 +51,9 @@ func (s *stage) explain(e core.Event, effects core.Effects) {
 	if !core.Silent(e, effects) {
 		s.count++
 		fmt.Fprintf(&s.said, "%v\n  %s\n", e, s.last.Sentence)
+		if s.sources && s.last.Source != "" {
+			fmt.Fprintf(&s.said, "  (%s)\n", s.last.Source)
+		}
 	}
 }
 
@@ -146,7 +150,8 @@ func TestLessons(t *testing.T) {
 			case "before": // the lines before the lesson, which are not explained
 				s.lines(strings.Split(d.Input, "\n")...)
 				return "ok\n"
-			case "show":
+			case "show": // with the argument "sources", each sentence is followed by its source
+				s.sources = d.HasArg("sources")
 				s.lines(strings.Split(d.Input, "\n")...)
 				return s.said.String()
 			}
