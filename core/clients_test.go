@@ -306,3 +306,18 @@ func TestAllClientsTogetherHaveALimit(t *testing.T) {
 	require.ErrorIs(t, err, core.ErrLimit)
 	w.Do(core.AddClients{Count: core.ClientsMax - 1, Options: core.DefaultClient()})
 }
+
+// An unanswered read has no effect, so only a write is in doubt.
+func TestWhatAClientConcludesFromATimeout(t *testing.T) {
+	t.Parallel()
+	for reads, want := range map[core.Permille]core.Outcome{0: core.InDoubt, 1000: core.Refused} {
+		w := ledWorld(t, 3)
+		options := core.DefaultClient()
+		options.Attempts, options.Reads, options.Timeout = 1, reads, core.Millisecond
+		w.Do(core.AddClients{Count: 1, Options: options})
+		w.Do(core.ClientAct{Client: 1})
+		done := coretest.Of[core.ClientDone](w.Do(core.ClientAct{Client: 1}))
+		require.Len(t, done, 1)
+		require.Equal(t, want, done[0].Result.Outcome)
+	}
+}

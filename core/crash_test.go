@@ -197,3 +197,35 @@ func TestWholeClusterSurvivesACrashOfAll(t *testing.T) {
 	w.RunFor(200 * core.Millisecond)
 	w.requireValue("x", "5", 1, 2, 3)
 }
+
+func TestASynchronousWriteEndsWithTheHardState(t *testing.T) {
+	t.Parallel()
+	w := ledWorld(t, 3)
+	records := func() int { n, _ := w.Node(1).NextWrite(); return n }
+	require.Equal(t, 0, records())
+	w.Propose(1, "set x 1")
+	require.Equal(t, 1, records())
+	w.Do(core.Campaign{Node: 2})
+	w.Do(core.Ready{Node: 2})
+	w.Do(core.Deliver{Msg: w.Message(func(m *core.Message) bool { return m.To() == 1 }).ID})
+	require.Equal(t, 2, records())
+	w.Do(core.Crash{Node: 1, How: core.CrashTorn, Keep: 2})
+	require.Equal(t, core.Term(2), w.Node(1).Saved().Vote.Term)
+	require.Equal(t, 0, records())
+}
+
+// A durable machine can be ahead of the commit index on disk, which is written lazily.
+func TestARestartSavesTheCommitIndexOfADurableMachine(t *testing.T) {
+	t.Parallel()
+	w := ledWorld(t, 1, with(async), with(durable))
+	w.Propose(1, "set x 1")
+	for _, e := range []core.Event{core.Ready{Node: 1}, core.AppendThread{Node: 1}, core.Ready{Node: 1}, core.ApplyThread{Node: 1}, core.Crash{Node: 1}} {
+		w.Do(e)
+	}
+	require.Equal(t, core.Index(1), w.Node(1).Saved().Commit)
+	w.Do(core.Restart{Node: 1})
+	require.Equal(t, core.Index(2), w.Node(1).Saved().Commit)
+	hard, _, err := w.Node(1).Disk().InitialState()
+	require.NoError(t, err)
+	require.Equal(t, uint64(2), hard.GetCommit())
+}

@@ -93,3 +93,18 @@ func TestANewClusterDiscardsWhatMayNotBeCommitted(t *testing.T) {
 	w.Elect(1)
 	w.requireValue("x", "-", 1)
 }
+
+// The change is then neither in the log nor in a snapshot.
+func TestAForcedClusterRemovesMembersThatOnlyADurableMachineKnows(t *testing.T) {
+	t.Parallel()
+	w := ledWorld(t, 3, with(fresh))
+	w.Do(core.AddNodes{Count: 1})
+	w.Do(changeOf("v4"))
+	w.Settle()
+	w.Do(core.Compact{Node: 1, Index: w.Node(1).Applied()})
+	w.Do(core.PowerCut{})
+	w.Do(core.ForceNewCluster{Node: 1})
+	w.Do(core.Restart{Node: 1})
+	w.Settle()
+	require.Equal(t, core.Membership{Voters: []core.NodeID{1}}, w.Node(1).Membership())
+}

@@ -279,3 +279,19 @@ func TestTheFirstWriteThatHoldsAnythingIsTorn(t *testing.T) {
 	require.Len(t, lost, 2)
 	require.Equal(t, []int{1, 0}, []int{lost[0].Kept, lost[1].Kept})
 }
+
+func TestAPausePostponesWritesAndApplies(t *testing.T) {
+	t.Parallel()
+	w := ledWorld(t, 1, with(async))
+	w.Propose(1, "set x 1")
+	w.Do(core.Ready{Node: 1})
+	w.Do(core.AppendThread{Node: 1})
+	w.Do(core.Ready{Node: 1})
+	write, apply := w.Node(1).NextOperations()
+	want := []core.Time{write.Due + 7*core.Millisecond, apply.Due + 7*core.Millisecond}
+	w.Do(core.Pause{Node: 1})
+	w.Do(core.Wait{Until: w.C.Now() + 7*core.Millisecond})
+	w.Do(core.Resume{Node: 1})
+	write, apply = w.Node(1).NextOperations()
+	require.Equal(t, want, []core.Time{write.Due, apply.Due})
+}
