@@ -20,8 +20,6 @@ type candidacy struct {
 	term      uint64
 	at        record.Time
 	began     *fact.Fact // the candidate's own line or, without it, the first line of a peer about the candidacy
-	confirmed bool       // the candidacy appears in the candidate's own log
-	transfer  *fact.Fact // the MsgTimeoutNow of a leadership transfer, or nil
 	votes     []vote     // the votes that the candidate received, including its own
 	refusals  []vote
 	won       bool
@@ -36,7 +34,6 @@ type vote struct {
 // findElections collects the candidates of each term and the answers that they got.
 func (an *analysis) findElections() {
 	byTerm := map[uint64]*election{}
-	transfers := map[*member]*fact.Fact{}
 	candidacyOf := func(id fact.ID, f *fact.Fact) *candidacy {
 		e := byTerm[f.Term]
 		if e == nil {
@@ -59,13 +56,9 @@ func (an *analysis) findElections() {
 			continue
 		}
 		switch f.Kind {
-		case fact.GotTimeoutNow:
-			transfers[an.byID[f.Member]] = f
 		case fact.BecameCandidate:
 			t := candidacyOf(f.Member, f)
-			t.at, t.began, t.confirmed = f.At, f, true
-			t.transfer = transfers[t.candidate]
-			delete(transfers, t.candidate)
+			t.at, t.began = f.At, f
 		case fact.AskedForVote:
 			candidacyOf(f.Member, f)
 		case fact.BecameLeader:
