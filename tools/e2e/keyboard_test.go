@@ -121,12 +121,12 @@ func TestFocusedElementsGetTheirKeys(t *testing.T) {
 		p.stepUntil(hasLeader)
 		was := p.frame().Event
 		p.waitForDraw(func() {
-			evaluate[any](p, `{
+			evaluate[any](p, `(() => {
 			const field = document.querySelector('[data-input="request"]');
 			for (const isComposing of [true, false]) {
 				field.dispatchEvent(new KeyboardEvent("keydown", { key: "Enter", bubbles: true, isComposing }));
 			}
-		}`)
+		})()`)
 		})
 		require.Equal(t, was+1, p.frame().Event)
 	})
@@ -213,13 +213,13 @@ func TestKeysWorkAfterADrag(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
 	p.waitForDraw(func() {
-		evaluate[any](p, `{
+		evaluate[any](p, `(() => {
 			const node = document.querySelector('[data-drag="node"]');
 			const {x, y} = node.getBoundingClientRect();
 			for (const [type, by] of [["pointerdown", 0], ["pointermove", 40], ["pointerup", 40]]) {
 				node.dispatchEvent(new PointerEvent(type, {bubbles: true, clientX: x + by, clientY: y + by, pointerType: "touch"}));
 			}
-		}`)
+		})()`)
 	})
 	was := p.frame().Event
 	p.focus(testID("next"))
