@@ -157,3 +157,16 @@ func TestThePreviewKnowsOnlyValuesThatHaveBeenReached(t *testing.T) {
 		require.Equal(t, player.Preview{Text: row.want}, p.Preview())
 	}
 }
+
+func TestTheExerciseStaysWhileTheUserMovesAlongTheTimeline(t *testing.T) {
+	t.Parallel()
+	const exercise = "Try it yourself: crash S1, then restart S1 or Some other node."
+	p := open(t, text+"say "+exercise+"\n", 7)
+	require.Empty(t, p.Exercise())
+	goTo(t, p, 8)
+	require.Equal(t, []core.NodeID{1}, p.Slide().HighlightedNodes)
+	seek(t, p, 1)
+	require.Equal(t, exercise, p.Slide().Exercise)
+	goTo(t, p, 2)
+	require.Empty(t, p.Exercise())
+}

@@ -1,6 +1,7 @@
 package player_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -51,4 +52,58 @@ func TestCommandsRunOnlyOnce(t *testing.T) {
 		require.Equal(t, n, p.Cursor())
 	}
 	require.Equal(t, work, p.History().Work())
+}
+
+func TestEveryChangeOfThePlayerHasAVersion(t *testing.T) {
+	t.Parallel()
+	p := open(t, quiz, 0)
+	goTo(t, p, p.CursorAtStep(2))
+	for name, change := range map[string]func(){
+		"going back": func() { require.NoError(t, p.RunTo(p.Cursor()-1, nil)) }, "rewinding": p.Rewind, "focusing": p.FocusQuestion,
+	} {
+		goTo(t, p, p.CursorAtStep(2))
+		version := p.Version()
+		change()
+		require.NotEqual(t, version, p.Version(), name)
+	}
+}
+
+func TestTheCursorStaysWithinTheScript(t *testing.T) {
+	t.Parallel()
+	p := open(t, text, -1)
+	require.Zero(t, p.Cursor())
+	require.NoError(t, p.Err())
+	seen := map[int]bool{}
+	require.NoError(t, p.RunTo(99, func() { seen[p.History().Len()] = true }))
+	require.Equal(t, []int{7, p.History().Len()}, []int{p.Cursor(), len(seen)})
+	require.Nil(t, p.Upcoming())
+
+	_, err := p.History().Do(core.Crash{Node: 2})
+	require.NoError(t, err)
+	p.SyncWithHistory()
+	require.False(t, p.Slide().Finished, "the user has left the script")
+}
+
+func TestAnErrorThatTheScriptStatesIsNoMistake(t *testing.T) {
+	t.Parallel()
+	const start = "glassraft 1\nadd-nodes 1\ncrash 2\n"
+	failed := open(t, start, 2)
+	require.Error(t, failed.Err())
+	output, _ := failed.Output(1)
+	p := open(t, start+"----\n"+strings.Join(output.Lines, "\n")+"\n\nsay Fine.\n", 2)
+	require.NoError(t, p.Err())
+	goTo(t, p, 3)
+	require.Empty(t, p.Slide().Errors)
+}
+
+func TestAnExtendedCommandOwnsItsNewEvents(t *testing.T) {
+	t.Parallel()
+	p := open(t, text, 1)
+	_, err := p.History().Do(core.Crash{Node: 3})
+	require.NoError(t, err)
+	p.ExtendCommand()
+	p.SyncWithHistory()
+	require.False(t, p.AwayFromCursor())
+	seek(t, p, 1)
+	require.Zero(t, p.Cursor(), "this is within the command")
 }

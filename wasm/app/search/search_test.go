@@ -87,3 +87,19 @@ func TestSearchSaysWhatWasNotChecked(t *testing.T) {
 	_, _, err := m.Finish(search.Result{Worker: 2})
 	require.EqualError(t, err, "not safe: none of 5000 runs that continue from here gets there; but in 15 of them, a check was undecided")
 }
+
+func TestTheLowestOfSeveralFoundRunsWins(t *testing.T) {
+	t.Parallel()
+	var m search.Job
+	m.Find("up = 1", 7, []byte("the run"), 3)
+	require.Nil(t, answered(t, &m, 0, "9 80"))
+	before := m
+	require.Nil(t, answered(t, &m, 2, "11 70"))
+	require.InDelta(t, 20.0/15_000, m.Fraction(), 1e-9)
+	require.InDelta(t, 9.0/15_000, before.Fraction(), 1e-9, "a rollback restores the progress")
+	require.Equal(t, []string{"branch 9 80 up = 1 of the run"}, answered(t, &m, 1, ""))
+
+	work := m.Simplify([]byte("another run"))
+	require.Equal(t, []string{"way of another run"}, tasks(&work))
+	require.Equal(t, search.Simplifying, m.Phase)
+}

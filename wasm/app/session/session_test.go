@@ -8,6 +8,9 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/history"
+	"glassraft/core/view"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/appearance"
 	"glassraft/wasm/app/internal/apptest"
@@ -157,4 +160,117 @@ func TestEveryStepPausesTheRun(t *testing.T) {
 		require.NoError(t, page.Do(t, page.Session.StepActions(), id, ""))
 		require.False(t, page.Session.Playing, id)
 	}
+}
+
+// recorded shows a recording of three events instead of the run.
+type recorded struct{ session.FreePlay }
+
+func (r recorded) Recording() session.Recording { return r }
+func (recorded) Total() int                     { return 3 }
+func (recorded) Frame(event int) *view.Frame    { return &view.Frame{Event: event} }
+func (recorded) Explain(int) view.Explanation   { return view.Explanation{} }
+func (recorded) Step(from, by int, _ bool) int  { return from + by }
+
+// openingAt has its first event at another place.
+type openingAt struct {
+	session.FreePlay
+	event history.EventID
+}
+
+func (o openingAt) FirstEvent() history.EventID { return o.event }
+
+func TestARecordingHidesTheRunBehindIt(t *testing.T) {
+	t.Parallel()
+	s := apptest.New(t).Session
+	// The node answers a read with an old value, and later loses its disk.
+	require.NoError(t, s.Load(`glassraft 1
+config async-storage-writes=true
+add-nodes 1 voters=(1)
+run for 5ms
+campaign 1
+stabilize
+propose 1 set x 1
+process-ready 1
+process-append-thread 1
+process-ready 1
+process-apply-thread 1
+crash 1
+restart 1
+campaign 1
+process-ready 1
+process-append-thread 1
+read 1 x
+process-ready 1
+process-apply-thread 1
+crash 1
+wipe-disk 1
+restart 1
+`))
+	violations := s.Checks().Violations()
+	require.Greater(t, len(violations), 1)
+	require.Equal(t, check.Linearizability, violations[0].Property, "they are in the order of their events")
+
+	generation, events := s.Generation, s.Total()
+	s.SetMode(recorded{})
+	s.Frame = &view.Frame{Event: events}
+	_, _, committed := s.Checks().CommittedAt(1)
+	require.False(t, committed)
+	require.Empty(t, s.Checks().Violations())
+	require.NoError(t, s.SeekIndex(2))
+	s.SetClock(1)
+	require.Zero(t, s.Clock)
+	s.Play()
+	require.False(t, s.FastForwarding())
+
+	s.SetMode(session.FreePlay{})
+	require.NoError(t, s.NewCluster(core.Defaults(), session.Voters(1)))
+	require.Equal(t, generation+3, s.Generation)
+}
+
+func TestTheModeChoosesTheFirstEventIfItIsOnTheBranch(t *testing.T) {
+	t.Parallel()
+	page := apptest.New(t)
+	page.Run(t, "crash 1", "crash 2")
+	for event, want := range map[history.EventID]int{history.Start: 1, 2: 2, 99: 1} {
+		page.Session.SetMode(openingAt{event: event})
+		require.NoError(t, page.Session.SeekIndex(3))
+		require.NoError(t, page.Do(t, page.Session.StepActions(), action.First, ""))
+		require.Equal(t, want, page.Session.Frame.Event)
+	}
+}
+
+func TestATrackerNeverShowsTheWrongFrames(t *testing.T) {
+	t.Parallel()
+	for _, captured := range [][2]bool{{true, true}, {true, false}, {false, true}, {false, false}} {
+		for _, target := range []history.EventID{2, 3} {
+			s := apptest.New(t).Session
+			frames := s.TrackFrames()
+			for i, capture := range captured {
+				_, err := s.History().Do(core.Crash{Node: core.NodeID(i + 1)})
+				require.NoError(t, err)
+				if capture {
+					frames.Capture()
+				}
+			}
+			require.NoError(t, s.SeekTracked(frames, target))
+			require.Equal(t, []int{int(target) - 1, int(target)}, []int{s.Before.Event, s.Frame.Event}, "%v", captured)
+		}
+	}
+}
+
+func TestStepsEndExactlyAtTheirSize(t *testing.T) {
+	t.Parallel()
+	page := apptest.New(t)
+	s := page.Session
+	page.Run(t, "power-cut", "wait until-us=9999", "copy-disk 1", "wait until-us=10000", "copy-disk 1", "wait until-us=10001", "copy-disk 1")
+	require.NoError(t, s.SeekIndex(0))
+	require.Equal(t, "Nothing has happened yet.", s.Explanation.Sentence)
+	page.Notices.Error = "earlier"
+	require.NoError(t, s.Forward(session.StepTime, 1))
+	require.EqualValues(t, 10_000, s.Frame.Now)
+	require.Empty(t, page.Notices.Error)
+
+	require.NoError(t, s.Load("glassraft 1\nconfig async-storage-writes=true\nadd-nodes 1 voters=(1)\ncampaign 1\n"))
+	require.NoError(t, s.Forward(session.StepReady, 1))
+	require.Equal(t, []any{"leader", core.Index(1)}, []any{s.Frame.Nodes[0].Role, s.Frame.Nodes[0].Applied}, "one Ready leads to the next")
 }

@@ -34,6 +34,8 @@ func TestALineSeparatesTheNodesOnItsSides(t *testing.T) {
 	m.SetNodeCount(3)
 	require.Equal(t, [2][]core.NodeID{{1}, {2, 3}}, m.Sides(stage.Point{X: 0, Y: 0.5}, stage.Point{X: 1, Y: 0.5}))
 	require.Zero(t, m.Sides(stage.Point{X: 0.5, Y: 0.5}, stage.Point{X: 0.51, Y: 0.5}), "too short")
+	require.Zero(t, m.Sides(stage.Point{}, stage.Point{X: 1}), "above all nodes")
+	require.Zero(t, m.Sides(stage.Point{X: 1}, stage.Point{}), "the same line, drawn backwards")
 }
 
 func TestTheRingFitsTheStage(t *testing.T) {
@@ -97,6 +99,10 @@ func TestZoomAndPanTreatTheAxesSeparately(t *testing.T) {
 	require.Equal(t, stage.Zoom{X: 0.5, Factor: 2}, m.Zoom)
 	require.NoError(t, apptest.Action(t, m.Actions(), action.ZoomOut).Do(""))
 	require.InDelta(t, 2/1.4, m.Zoom.Factor, 1e-9)
+	m.ZoomAt(stage.Point{}, 0.1)
+	require.NotContains(t, apptest.Enabled(m.Actions()), action.ZoomOut)
+	require.NoError(t, apptest.Action(t, m.Actions(), action.ZoomIn).Do(""))
+	require.InDeltaSlice(t, []float64{1.0 / 7, 1.0 / 7, 1.4}, []float64{m.Zoom.X, m.Zoom.Y, m.Zoom.Factor}, 1e-9)
 	m.ZoomAt(stage.Point{}, 100)
 	require.Equal(t, []action.ID{action.ZoomOut, action.FitStage}, apptest.Enabled(m.Actions()))
 }

@@ -11,6 +11,7 @@ import (
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/internal/apptest"
 	"glassraft/wasm/app/notice"
+	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/timeline"
 )
 
@@ -120,5 +121,21 @@ func TestGoingElsewherePausesAndClearsTheWay(t *testing.T) {
 		require.Equal(t, 1, s.Frame.Event)
 		require.False(t, s.Playing)
 		require.True(t, m.Pinned)
+	}
+}
+
+type logsMode struct{ session.FreePlay }
+
+func (logsMode) Name() session.ModeName { return session.ModeLogs }
+
+func TestOnlyTheTimeAxisOfLogsShowsEverything(t *testing.T) {
+	t.Parallel()
+	for _, mode := range []session.Mode{session.FreePlay{}, logsMode{}} {
+		page, m := played(t)
+		page.Session.SetMode(mode)
+		for range 2 {
+			require.NoError(t, page.Do(t, m.Actions(), action.TimelineAxis, ""))
+			require.Equal(t, mode == logsMode{} && !m.ByEvent, m.Span > m.Cursor())
+		}
 	}
 }

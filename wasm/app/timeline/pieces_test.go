@@ -124,3 +124,21 @@ func TestAForkNamesTheFirstNotableEventOfItsBranch(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyARunningLeaderLeadsItsLane(t *testing.T) {
+	t.Parallel()
+	down := state(2, 1, core.Leader, 0)
+	down.mark.Up = false
+	v := viewOf(true, state(1, 1, core.Candidate, 0), down, state(3, 1, core.Leader, 0), state(4, 1, core.Leader, 0))
+	require.Subset(t, describeLanes(v.Pieces()[0]),
+		[]string{"S1 1-4 term=1 up=true leader=false", "S2 2-4 term=1 up=false leader=false", "S3 3-4 term=1 up=true leader=true"})
+}
+
+func TestAForkFollowsItsBranchAsThatGrows(t *testing.T) {
+	t.Parallel()
+	run := new(tree).branch(history.Start, event{}).branch(history.Start, event{})
+	v := timeline.View{}.ForRun(run, 3)
+	require.Equal(t, 1, v.Pieces()[0].Forks[0].Events)
+	run.events = append(run.events, event{parent: 1})
+	require.Equal(t, 2, v.Pieces()[0].Forks[0].Events)
+}
