@@ -7,10 +7,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core"
 	"glassraft/core/logs/recording"
 	"glassraft/core/script"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/editor"
 	"glassraft/wasm/app/session"
@@ -134,4 +136,67 @@ func TestAPlaybackThatEndsSavesTheProgress(t *testing.T) {
 		animate(t, m, 100)
 	}
 	require.Contains(t, settingsOf(m), "a:2/2*")
+}
+
+func TestANewRunEndsTheOldOneAndItsOffer(t *testing.T) {
+	t.Parallel()
+	m := begun(t)
+	require.NoError(t, m.Session.Execute(script.Do{Event: core.Crash{Node: 1}}))
+	send(t, m, app.SaveNow{})
+	require.NoError(t, m.Session.Execute(script.Do{Event: core.Crash{Node: 2}}))
+	old := m.Autosave.ID()
+	m.Window.TakeRequests()
+	require.NoError(t, m.Session.NewCluster(core.Defaults(), session.Voters(1)))
+	require.Equal(t, old, m.Window.TakeRequests()[0].(browser.StoreRun).ID)
+	require.NotEqual(t, old, m.Autosave.ID())
+	require.False(t, m.Navigation.OffersIntro)
+}
+
+func TestTextIsRedrawnSoonWhilePlayingAndAtOnceOtherwise(t *testing.T) {
+	t.Parallel()
+	m := page(t, 1)
+	stamp := m.Stamp(true)
+	require.NoError(t, m.Do("log-level none"))
+	require.NotEqual(t, stamp, m.Stamp(true))
+
+	m.Navigation.OffersIntro = true
+	revision := m.Revision()
+	require.NoError(t, m.Do("log-level none"))
+	require.Equal(t, revision+2, m.Revision(), "the command, and the end of the offer")
+
+	m.Session.Play()
+	require.NotEqual(t, revision+2, m.Revision())
+	stamp = m.Stamp(true)
+	animate(t, m, 149)
+	require.Equal(t, stamp, m.Stamp(true))
+	animate(t, m, 1)
+	require.NotEqual(t, stamp, m.Stamp(true))
+}
+
+func TestAnOutputLastsUntilTheNextActionOrEscape(t *testing.T) {
+	t.Parallel()
+	m := page(t, 1)
+	for _, msg := range []app.Msg{app.Act{ID: action.Faster}, app.Key{Key: "Escape"}} {
+		m.Notices.Output = "earlier"
+		send(t, m, msg)
+		require.Empty(t, m.Notices.Output)
+	}
+	m.Editor.Buffer = editor.Reopen("mine")
+	send(t, m, app.Submit{})
+	require.Empty(t, m.Window.TakeRequests(), "nothing is saved before the page has started")
+}
+
+func TestWhichActionsRepeatAndWhichNeedARun(t *testing.T) {
+	t.Parallel()
+	var repeatable, needRun []string
+	for _, a := range page(t, 1).Dispatcher.All() {
+		if a.Repeatable && a.Fields == nil {
+			repeatable = append(repeatable, string(a.ID))
+		}
+		if a.NeedsRun {
+			needRun = append(needRun, string(a.ID))
+		}
+	}
+	require.Equal(t, words("back next last-happening next-happening propose script-next script-back"), repeatable)
+	require.Equal(t, words("find way share save-script save-trace save-shiviz save-tla save-history script-new lesson-new script-take"), needRun)
 }

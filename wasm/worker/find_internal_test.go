@@ -91,6 +91,7 @@ func TestFindRunSaysWhatIsWrong(t *testing.T) {
 	for _, row := range []struct{ name, input, want string }{
 		{"an unknown task", "dance 1\n" + saved, `unknown task "dance"`},
 		{"a number is missing", "search 0 leaders = 2\n" + saved, `"0 leaders = 2" (legal: 3 numbers and a condition)`},
+		{"no condition", "search 0 1 2\n" + saved, `"0 1 2" (legal: 3 numbers and a condition)`},
 		{"no such shard", "search 3 2 5000 leaders = 2\n" + saved, "no such shard: 3/2 (legal: 0/2 to 1/2)"},
 	} {
 		t.Run(row.name, func(t *testing.T) {
@@ -110,4 +111,19 @@ func TestSearchAnswersWithItsGap(t *testing.T) {
 	answer, err := runSearchTask([]byte("search 0 1 2 not safe\n"+string(m.Autosave.Bytes())), func(int) {})
 	require.NoError(t, err)
 	require.Regexp(t, `^gap 2 Linearizability .* not checked`, string(answer))
+}
+
+func TestASearchThatFindsNothingReportsOnlyItsProgress(t *testing.T) {
+	t.Parallel()
+	for machine, condition := range map[core.Machine]string{core.Defaults().Machine: "not safe", core.MachineAppender: "up = 2"} {
+		config := core.Defaults()
+		config.Machine = machine
+		m, err := app.New(config, 1)
+		require.NoError(t, err)
+		done := 0
+		answer, err := runSearchTask([]byte("search 0 1 2 "+condition+"\n"+string(m.Autosave.Bytes())), func(run int) { done = run })
+		require.NoError(t, err)
+		require.Empty(t, answer, condition)
+		require.Equal(t, 2, done, condition)
+	}
 }

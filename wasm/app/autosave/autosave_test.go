@@ -133,7 +133,7 @@ func TestEachRunHasItsOwnIDLockAndTitle(t *testing.T) {
 	require.Equal(t, autosave.Record{Version: 1, Written: page.NowMs, Event: 2, Total: 3, Run: script.Save(page.Session.History())}, record)
 }
 
-func TestSlowWritesAreRarer(t *testing.T) {
+func TestTheLongerAWriteTakesTheLaterComesTheNext(t *testing.T) {
 	t.Parallel()
 	page, m := started(t)
 	page.Run(t, "crash 1")

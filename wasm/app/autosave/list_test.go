@@ -133,3 +133,17 @@ func TestAgesAreRoundedDown(t *testing.T) {
 		require.Equal(t, want, m.FormatAge(page.NowMs-age.Milliseconds()))
 	}
 }
+
+func TestASuccessfulWriteForgetsTheFreedRoom(t *testing.T) {
+	t.Parallel()
+	page, m := started(t)
+	page.Run(t, "crash 1")
+	m.Save()
+	m.OnStored(m.ID(), autosave.ProblemFull)
+	m.OnListed([]autosave.Entry{entry(t, "large", 1, 5000)})
+	m.OnStored(m.ID(), autosave.ProblemNone)
+	m.OnStored(m.ID(), autosave.ProblemFull)
+	m.OnListed([]autosave.Entry{entry(t, "tiny", 1, 0)})
+	require.False(t, m.CanSave())
+	require.NotContains(t, requests(page), "delete tiny")
+}

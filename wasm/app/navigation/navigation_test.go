@@ -3,6 +3,7 @@ package navigation_test
 import (
 	"encoding/json"
 	"errors"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -202,4 +203,30 @@ func TestTheFormOfANewClusterHasExactLimits(t *testing.T) {
 		require.Equal(t, before.With(option, "true"), form.InitialValues(""))
 		require.NoError(t, form.Submit(before))
 	}
+}
+
+func TestTheStartPagePlaysOnlyBehindABrokenLink(t *testing.T) {
+	t.Parallel()
+	for fragment, playing := range map[string]bool{"nonsense": true, "lesson.a.1": false} {
+		page, m := navigator(t)
+		require.NoError(t, m.Start(navigation.Visit{Fragment: fragment}))
+		require.Equal(t, playing, page.Session.Playing, fragment)
+	}
+}
+
+func TestASavedLessonOpensAsACopyOrNotAtAll(t *testing.T) {
+	t.Parallel()
+	page, m := navigator(t)
+	own, err := link.WrapLesson("glassraft 1\nadd-nodes 7 voters=(1,2,3,4,5,6,7)\nsay Hello.\n")
+	require.NoError(t, err)
+	require.NoError(t, m.OpenSaved(savedRun(t, autosave.Record{Event: 1, Lesson: own.At(1)}), false))
+	require.True(t, page.Session.InMode(session.ModeLesson))
+	require.Contains(t, page.Notices.Banner.Text, "This is a copy")
+
+	future := savedRun(t, autosave.Record{Lesson: own.At(1)})
+	future.Value = strings.Replace(future.Value, `"version":1`, `"version":2`, 1)
+	run := page.Session.History()
+	require.NoError(t, m.OpenSaved(future, true))
+	require.Equal(t, "A run that was kept cannot be opened again: it was saved by another version of Glassraft.", page.Notices.Banner.Text)
+	require.Same(t, run, page.Session.History())
 }

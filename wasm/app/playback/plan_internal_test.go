@@ -51,6 +51,10 @@ func TestOnlyTheFirstEventOfAKindGetsTime(t *testing.T) {
 			"2-3 deliver 1.4 now: 800", "0-3 deliver 1.4 now: 150", "4-5 deliver 2.4 now: 800", "3-5 deliver 2.4 now: 150",
 			"6-7 deliver 1.5 now: 450",
 		}},
+		"a turning point before the playback": {leading + "crash 2\n", "cut 1 2\ncut 2 1", nil},
+		"writes of two nodes": {"config async-storage-writes=true\nadd-nodes 2 voters=(1,2)\ncampaign 1\ncampaign 2\nprocess-ready 1 2\n",
+			"process-append-thread 1\nprocess-append-thread 2", []string{"0-1 process-append-thread 1: 150", "1-2 process-append-thread 2: 150"}},
+		"a dropped message": {leading + "tick-heartbeat 1\nprocess-ready 1\n", "drop 1.4", nil},
 		"disk writes": {"config async-storage-writes=true\nadd-nodes 1 voters=(1)\n", "campaign 1\nstabilize", []string{
 			"1-2 process-ready 1: 450", "2-3 process-append-thread 1 now: 150", "3-4 process-ready 1: 450",
 		}},

@@ -1,6 +1,7 @@
 package player_test
 
 import (
+	"errors"
 	"strings"
 	"testing"
 
@@ -75,7 +76,10 @@ func TestTheCursorStaysWithinTheScript(t *testing.T) {
 	require.NoError(t, p.Err())
 	seen := map[int]bool{}
 	require.NoError(t, p.RunTo(99, func() { seen[p.History().Len()] = true }))
-	require.Equal(t, []int{7, p.History().Len()}, []int{p.Cursor(), len(seen)})
+	require.Equal(t, 7, p.Cursor())
+	for events := 1; events <= p.History().Len(); events++ {
+		require.True(t, seen[events], "no call after event %d", events)
+	}
 	require.Nil(t, p.Upcoming())
 
 	_, err := p.History().Do(core.Crash{Node: 2})
@@ -106,4 +110,16 @@ func TestAnExtendedCommandOwnsItsNewEvents(t *testing.T) {
 	require.False(t, p.AwayFromCursor())
 	seek(t, p, 1)
 	require.Zero(t, p.Cursor(), "this is within the command")
+}
+
+func TestAnUndoneEventIsNotTakenForTheScripts(t *testing.T) {
+	t.Parallel()
+	p := open(t, text, 2)
+	before, h := *p, p.History()
+	require.Error(t, h.Try(func() error { goTo(t, p, 3); return errors.New("refused") }))
+	*p = before
+	_, err := h.Do(core.Crash{Node: 2}) // It gets the ID of the undone event.
+	require.NoError(t, err)
+	p.SyncWithHistory()
+	require.True(t, p.LeftScript())
 }

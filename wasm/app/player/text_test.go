@@ -72,3 +72,9 @@ func TestScrollingLastsUntilThePlayerMoves(t *testing.T) {
 	require.Equal(t, 3, p.ScrollLine())
 	require.NotEqual(t, version, p.Version())
 }
+
+func TestAPartHasAllLinesOfItsCommand(t *testing.T) {
+	t.Parallel()
+	p := open(t, "glassraft 1\nsay One\n  and two.\n", 0)
+	require.Equal(t, []string{"say One", "  and two."}, p.Parts()[0].Lines)
+}

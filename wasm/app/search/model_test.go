@@ -105,3 +105,16 @@ func TestAFailedResultEndsTheSearchAndAddsNothing(t *testing.T) {
 		require.Equal(t, 3, page.Session.History().Len())
 	}
 }
+
+func TestTheShortestWayIsLeftToAWorker(t *testing.T) {
+	t.Parallel()
+	page, line, m := searching(t)
+	require.NoError(t, page.Do(t, m.Actions(), action.FindShortest, ""))
+	require.Equal(t, []string{"way of " + string(script.Save(page.Session.History()))}, tasks(&apptest.Requests[browser.StartSearch](page)[0]))
+	require.NoError(t, m.OnResult(search.Result{Answer: "add-nodes 1\n" + strings.Repeat("campaign 1\n", 150)}))
+	require.Less(t, line.Cursor(), line.At(1))
+
+	m.Job = search.Job{Phase: search.Simplifying}
+	require.NoError(t, m.OnResult(search.Result{Answer: "add-nodes 1\n"}))
+	require.True(t, line.ByEvent, "the axis does not switch back")
+}

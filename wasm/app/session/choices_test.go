@@ -86,3 +86,13 @@ func TestAChoicePausesOnlyIfTimePasses(t *testing.T) {
 	require.NoError(t, page.Do(t, s.ChoiceActions(), action.ChooseEvent, ""))
 	require.Equal(t, []any{false, s.Frame.Now}, []any{s.Playing, s.Clock})
 }
+
+func TestTheMarkedChoiceFollowsTheWeather(t *testing.T) {
+	t.Parallel()
+	page := apptest.New(t)
+	marked := func() string { at, _ := page.Session.Chosen(); return page.Session.Choices()[at].Event.String() }
+	page.Run(t, "crash 2", "hostility rough for=1ms", "wait until-us=1000")
+	require.Equal(t, "restart 2", marked(), "the weather ends with repairs")
+	page.Run(t, "hostility calm")
+	require.NotEqual(t, "restart 2", marked())
+}

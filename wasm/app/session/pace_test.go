@@ -95,3 +95,34 @@ func TestTheClockStaysBetweenTwoEvents(t *testing.T) {
 		require.Equal(t, want, s.Clock)
 	}
 }
+
+func TestAPlaybackExplainsItsEventOnlyAtAPause(t *testing.T) {
+	t.Parallel()
+	page := apptest.New(t)
+	s := page.Session
+	page.Appearance.ReducedMotion = false
+	s.GlideFrom(s.Frame.Now)
+	require.False(t, s.Gliding())
+	s.Play()
+	page.Run(t, "cut 1 2")
+	require.True(t, s.Playing, "no time has passed")
+
+	s.SetMode(playingBack{})
+	page.Run(t, "cut 1 3")
+	s.Play()
+	require.Equal(t, 2, s.ExplainedEvent)
+	s.Pause()
+	require.Equal(t, 3, s.ExplainedEvent)
+}
+
+func TestAnEventHappensAsSoonAsItIsDue(t *testing.T) {
+	t.Parallel()
+	page := apptest.New(t)
+	s := page.Session
+	page.Run(t, "wait until-us=1000", "crash 1", "wait until-us=2000")
+	require.NoError(t, s.SeekIndex(1))
+	s.Speed = slices.Index(session.Speeds, 1000)
+	s.Play()
+	require.NoError(t, s.Animate(1, false, nil))
+	require.False(t, s.Frame.Nodes[0].Up)
+}

@@ -274,3 +274,13 @@ func TestStepsEndExactlyAtTheirSize(t *testing.T) {
 	require.NoError(t, s.Forward(session.StepReady, 1))
 	require.Equal(t, []any{"leader", core.Index(1)}, []any{s.Frame.Nodes[0].Role, s.Frame.Nodes[0].Applied}, "one Ready leads to the next")
 }
+
+func TestOnlyLinearizabilityDependsOnTheStateMachine(t *testing.T) {
+	t.Parallel()
+	s, config := apptest.New(t).Session, core.Defaults()
+	config.Machine = core.MachineAppender
+	require.NoError(t, s.NewCluster(config, session.Voters(1)))
+	for _, p := range s.Checks().Properties() {
+		require.Equal(t, p == check.Linearizability, s.Checks().Unchecked(p), p)
+	}
+}
