@@ -77,7 +77,7 @@ func withIDs(message string) string {
 
 // storyLogs expands lines such as "S1 1m2.5s S1 became leader at term 2" into one log for each member. A line
 // has its writer, the time after noon, and a message of etcd with names for the ids. The message may
-// begin with a level ("W | "), or be the fields of a JSON record.
+// begin with a level ("W | "). If it begins with a quote, it is the rest of a JSON record.
 func storyLogs(t *testing.T, story string) (all []log) {
 	t.Helper()
 	noon := time.Date(2026, time.March, 14, 12, 0, 0, 0, time.UTC)
@@ -91,8 +91,9 @@ func storyLogs(t *testing.T, story string) (all []log) {
 			level, rest = "I", message
 		}
 		text := fmt.Sprintf("%s %s | etcdserver: %s\n", at.Format("2006-01-02 15:04:05.000000"), level, rest)
-		if strings.HasPrefix(message, `"`) {
-			text = fmt.Sprintf(`{"level":"warn","ts":%q,"msg":%s}`+"\n", at.Format("2006-01-02T15:04:05.000000Z"), message)
+		if strings.HasPrefix(rest, `"`) {
+			level = map[string]string{"I": "info", "W": "warn"}[level]
+			text = fmt.Sprintf(`{"level":%q,"ts":%q,"msg":%s}`+"\n", level, at.Format("2006-01-02T15:04:05.000000Z"), rest)
 		}
 		i := slices.IndexFunc(all, func(l log) bool { return l.name == words[0] })
 		if i < 0 {
