@@ -50,9 +50,8 @@ func TestGesturesReachTheTimeline(t *testing.T) {
 	send(t, m, app.ZoomTimeline{Fraction: 0.25, Factor: 4})
 	send(t, m, app.PanTimeline{By: 0.5})
 	require.Equal(t, []float64{75_000, 60_000}, []float64{m.Timeline.Start, m.Timeline.Span})
-	press(t, m, action.Campaign)
-	send(t, m, app.Submit{})
-	require.Zero(t, m.Timeline.Start, "an event brings the cursor back")
+	send(t, m, app.Scrub{Index: 1})
+	require.Zero(t, m.Timeline.Start, "going to an event brings the cursor back")
 }
 
 func TestErrorsAppearWhereTheyBelong(t *testing.T) {

@@ -230,3 +230,13 @@ func TestASavedLessonOpensAsACopyOrNotAtAll(t *testing.T) {
 	require.Equal(t, "A run that was kept cannot be opened again: it was saved by another version of Glassraft.", page.Notices.Banner.Text)
 	require.Same(t, run, page.Session.History())
 }
+
+func TestTheLineOfOptionsWinsOverACheckbox(t *testing.T) {
+	t.Parallel()
+	page, m := navigator(t)
+	form := apptest.Action(t, m.NewClusterActions(), action.NewCluster)
+	require.NoError(t, form.Submit(form.InitialValues("").With("more", "prevote=true")))
+	require.True(t, page.Session.History().Config().Options.PreVote)
+	require.NoError(t, form.Submit(form.InitialValues("").With("prevote", "")))
+	require.False(t, page.Session.History().Config().Options.PreVote)
+}

@@ -284,3 +284,19 @@ func TestOnlyLinearizabilityDependsOnTheStateMachine(t *testing.T) {
 		require.Equal(t, p == check.Linearizability, s.Checks().Unchecked(p), p)
 	}
 }
+
+func TestTheModeMayChangeTheWeatherBetweenSteps(t *testing.T) {
+	t.Parallel()
+	s, mode := apptest.New(t).Session, &countingMode{}
+	s.SetMode(mode)
+	require.NoError(t, s.Forward(session.StepEvent, 3))
+	require.Equal(t, 3+1, mode.moves, "after each step, and when the result is shown")
+}
+
+func TestAStepBackSkipsAnUnfinishedReady(t *testing.T) {
+	t.Parallel()
+	s := apptest.New(t).Session
+	require.NoError(t, s.Load("glassraft 1\nconfig async-storage-writes=true\nadd-nodes 1 voters=(1)\ncampaign 1\nstabilize\n"))
+	require.NoError(t, s.Backward(session.StepReady, 1))
+	require.Zero(t, s.Frame.Event)
+}
