@@ -274,7 +274,7 @@ func (sw *scriptWriter) writeFailedElections(g *leaderGap) {
 	}
 	for i, t := range candidacies {
 		if i == failedElectionsMax {
-			sw.line("\n# The logs have %d more such elections.", len(candidacies)-i)
+			sw.line("\n# The logs have %s.", english.Count(len(candidacies)-i, "more such election"))
 			break
 		}
 		by := sw.node(t.candidate)

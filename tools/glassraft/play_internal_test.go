@@ -294,7 +294,7 @@ func TestPlayNotesConditionsThatCheckNothing(t *testing.T) {
 }
 
 // The scripts in core/testdata/play produce exactly the outputs that they state.
-func TestPlayOfTheKeptScripts(t *testing.T) {
+func TestPlayOfTheReleasedScripts(t *testing.T) {
 	if testing.Short() {
 		t.Skip("plays every example script")
 	}

@@ -3,6 +3,8 @@ package app_test
 import (
 	"testing"
 
+	"glassraft/wasm/app/action"
+
 	"github.com/stretchr/testify/require"
 )
 
@@ -18,9 +20,9 @@ func TestRestoreOffersTheLatestCopy(t *testing.T) {
 			t.Parallel()
 			m := after(formed, copied...)(t)
 			if row.selected != "" {
-				click(t, m, "select", row.selected)
+				click(t, m, action.SelectNode, row.selected)
 			}
-			press(t, m, "restore-disk")
+			press(t, m, action.RestoreDisk)
 			require.Equal(t, row.want, m.Dialogs.Current.Values["copy"])
 		})
 	}

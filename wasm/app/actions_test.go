@@ -108,25 +108,25 @@ var moments = []struct {
 	}, slices.Concat(cluster, words("start end"))},
 	{"a node selected without a leader", func(t testing.TB) *app.Model {
 		m := page(t, 3)
-		click(t, m, "select", "2")
+		click(t, m, action.SelectNode, "2")
 		return m
 	}, slices.Concat(cluster, words("propose isolate"))},
 	{"a leader", leading, slices.Concat(cluster, withLeader, words("start snapshot"))},
 	{"a node selected that has applied something", func(t testing.TB) *app.Model {
 		m := leading(t)
-		click(t, m, "select", "3")
+		click(t, m, action.SelectNode, "3")
 		return m
 	}, slices.Concat(cluster, withLeader, words("start snapshot"))},
 	{"a node selected that is down", func(t testing.TB) *app.Model {
 		m := leading(t)
-		click(t, m, "select", "1")
-		press(t, m, "crash")
+		click(t, m, action.SelectNode, "1")
+		press(t, m, action.Crash)
 		return m
 	}, slices.Concat(without(cluster, "campaign", "crash", "crash-clean", "crash-torn", "pause", "disk-hang"), words("start again restart restart-all upgrade force-new-cluster wipe isolate"))},
 	{"a message selected", func(t testing.TB) *app.Model {
 		m := page(t, 3)
 		until(t, m, hasMessages(2))
-		press(t, m, "select-message")
+		press(t, m, action.SelectMessage)
 		return m
 	}, slices.Concat(cluster, words("start again deliver hold drop duplicate select-message"))},
 	{"a thread’s answer selected", func(t testing.TB) *app.Model {
@@ -136,20 +136,20 @@ var moments = []struct {
 		require.NoError(t, err)
 		local := func(v view.Message) bool { return v.Local }
 		until(t, m, func(f *view.Frame) bool { return slices.ContainsFunc(f.Messages, local) })
-		click(t, m, "select-message", m.Session.Frame.Messages[slices.IndexFunc(m.Session.Frame.Messages, local)].Name)
+		click(t, m, action.SelectMessage, m.Session.Frame.Messages[slices.IndexFunc(m.Session.Frame.Messages, local)].Name)
 		return m
 	}, slices.Concat(cluster, words("start again deliver select-message"))},
 	{"the slowest", func(t testing.TB) *app.Model {
 		m := page(t, 3)
 		for m.Session.Speed > 0 {
-			press(t, m, "slower")
+			press(t, m, action.Slower)
 		}
 		return m
 	}, without(cluster, "slower")},
 	{"the fastest", func(t testing.TB) *app.Model {
 		m := page(t, 3)
 		for m.Session.Speed < len(session.Speeds)-1 {
-			press(t, m, "faster")
+			press(t, m, action.Faster)
 		}
 		return m
 	}, without(cluster, "faster")},
@@ -166,26 +166,26 @@ var moments = []struct {
 	{"a node that stands still is selected", func(t testing.TB) *app.Model {
 		m := page(t, 3)
 		require.NoError(t, m.Do("pause 2"))
-		click(t, m, "select", "2")
+		click(t, m, action.SelectNode, "2")
 		return m
 	}, slices.Concat(without(cluster, "pause"), words("start propose isolate resume"))},
 	{"a node whose disk hangs is selected", func(t testing.TB) *app.Model {
 		m := page(t, 3)
 		require.NoError(t, m.Do("disk 2 hang"))
-		click(t, m, "select", "2")
+		click(t, m, action.SelectNode, "2")
 		return m
 	}, slices.Concat(without(cluster, "disk-hang"), words("start propose isolate disk-work"))},
 	{"a message that is held is selected", func(t testing.TB) *app.Model {
 		m := page(t, 3)
 		until(t, m, hasMessages(2))
-		press(t, m, "select-message")
-		press(t, m, "hold")
+		press(t, m, action.SelectMessage)
+		press(t, m, action.HoldMessage)
 		return m
 	}, slices.Concat(cluster, words("start again deliver release drop duplicate select-message"))},
 	{"a learner is selected", func(t testing.TB) *app.Model {
 		m := page(t, 3)
 		require.NoError(t, m.Session.Load("glassraft 1\nadd-nodes 3 voters=(1,2) learners=(3)\ncampaign 1\nstabilize log-level=none\n"))
-		click(t, m, "select", "3")
+		click(t, m, action.SelectNode, "3")
 		return m
 	}, slices.Concat(without(cluster, "propose-key"), without(withLeader, "demote"), words("propose-key start snapshot promote"))},
 	{"a joint configuration", func(t testing.TB) *app.Model {
@@ -249,19 +249,19 @@ func TestNodeActionsDoTheirEvents(t *testing.T) {
 	m, n := led(t, 3)
 	require.NoError(t, m.Forward(60))
 	id := strconv.Itoa(int(n.ID))
-	click(t, m, "select", id)
+	click(t, m, action.SelectNode, id)
 
 	m.Commands.Request = "set k 7"
-	press(t, m, "propose")
+	press(t, m, action.Propose)
 	require.Equal(t, "propose "+id+" set k 7", lastLine(m))
 	require.NoError(t, m.Forward(30))
-	press(t, m, "campaign")
+	press(t, m, action.Campaign)
 	require.Equal(t, "campaign "+id, lastLine(m))
 
 	applied := leader(t, m).Applied
-	press(t, m, "snapshot")
+	press(t, m, action.Snapshot)
 	require.Equal(t, "snapshot "+id, lastLine(m))
-	press(t, m, "compact")
+	press(t, m, action.Compact)
 	require.Equal(t, "compact "+id+" "+strconv.Itoa(int(applied)), lastLine(m))
 	now := leader(t, m)
 	require.Equal(t, applied, now.Log.Snapshot.ID.Index)
@@ -269,12 +269,12 @@ func TestNodeActionsDoTheirEvents(t *testing.T) {
 	require.NotContains(t, enabled(m), action.Snapshot, "there is nothing new to write")
 	require.NotContains(t, enabled(m), action.Compact, "there is nothing left to discard")
 
-	press(t, m, "crash")
+	press(t, m, action.Crash)
 	require.Equal(t, "crash "+id, lastLine(m))
 	selected, ok := m.Panels.SelectedNode()
 	require.True(t, ok, "a crashed node stays selected")
 	require.False(t, selected.Up)
-	press(t, m, "restart")
+	press(t, m, action.Restart)
 	require.Equal(t, "restart "+id, lastLine(m))
 	selected, _ = m.Panels.SelectedNode()
 	require.True(t, selected.Up)
@@ -297,7 +297,7 @@ func TestMessageActionsDoTheirEvents(t *testing.T) {
 			until(t, m, hasMessages(2))
 			require.Len(t, m.Session.Frame.Messages, 2)
 			second := m.Session.Frame.Messages[1]
-			click(t, m, "select-message", second.Name)
+			click(t, m, action.SelectMessage, second.Name)
 			require.Equal(t, second.ID, m.Panels.Selection.Message)
 			press(t, m, action.ID(row.action))
 			require.Equal(t, row.verb+" "+second.Name, lastLine(m))
@@ -315,76 +315,76 @@ func TestSelectionFollowsClicks(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
 	until(t, m, hasMessages(2))
-	click(t, m, "select", "2")
+	click(t, m, action.SelectNode, "2")
 	require.Equal(t, core.NodeID(2), m.Panels.Selection.Node)
-	click(t, m, "select", "3")
+	click(t, m, action.SelectNode, "3")
 	require.Equal(t, core.NodeID(3), m.Panels.Selection.Node)
-	click(t, m, "select", "3")
+	click(t, m, action.SelectNode, "3")
 	require.Zero(t, m.Panels.Selection.Node, "a second click takes the selection back")
-	click(t, m, "select", "4")
+	click(t, m, action.SelectNode, "4")
 	require.Zero(t, m.Panels.Selection.Node, "there is no fourth node")
 
 	first, second := m.Session.Frame.Messages[0], m.Session.Frame.Messages[1]
-	click(t, m, "select-message", second.Name)
+	click(t, m, action.SelectMessage, second.Name)
 	require.Equal(t, second.ID, m.Panels.Selection.Message)
-	click(t, m, "select-message", second.Name)
+	click(t, m, action.SelectMessage, second.Name)
 	require.Zero(t, m.Panels.Selection.Message)
-	press(t, m, "select-message")
+	press(t, m, action.SelectMessage)
 	earliest := first
 	if second.Due < first.Due {
 		earliest = second
 	}
 	require.Equal(t, earliest.ID, m.Panels.Selection.Message, "m is for the message that arrives next")
 
-	click(t, m, "select", "1")
-	press(t, m, "help")
+	click(t, m, action.SelectNode, "1")
+	press(t, m, action.ShowHelp)
 	require.Equal(t, dialog.Help, m.Dialogs.Current.Kind)
-	press(t, m, "close")
+	press(t, m, action.CloseDialog)
 	require.Nil(t, m.Dialogs.Current)
-	click(t, m, "menu", "Run")
-	press(t, m, "deselect")
+	click(t, m, action.ToggleMenu, "Run")
+	press(t, m, action.Deselect)
 	require.Empty(t, m.Dialogs.Menu, "Escape first closes the menu")
 	require.Equal(t, core.NodeID(1), m.Panels.Selection.Node)
-	press(t, m, "deselect")
+	press(t, m, action.Deselect)
 	require.Zero(t, m.Panels.Selection.Node)
 	require.Zero(t, m.Panels.Selection.Message)
 
-	require.Error(t, m.Update(app.Act{ID: "select", Arg: "first"}))
-	require.Error(t, m.Update(app.Act{ID: "select-message", Arg: "first"}))
+	require.Error(t, m.Update(app.Act{ID: action.SelectNode, Arg: "first"}))
+	require.Error(t, m.Update(app.Act{ID: action.SelectMessage, Arg: "first"}))
 }
 
 func TestSelectionEndsWithWhatWasSelected(t *testing.T) {
 	t.Parallel()
 	m := page(t, 5)
 	until(t, m, hasMessages(2))
-	press(t, m, "select-message")
+	press(t, m, action.SelectMessage)
 	until(t, m, func(f *view.Frame) bool {
 		_, ok := f.Message(m.Panels.Selection.Message)
 		return !ok || m.Panels.Selection.Message == core.MsgID{}
 	})
 	require.Zero(t, m.Panels.Selection.Message, "it has been delivered")
 
-	click(t, m, "select", "5")
-	press(t, m, "new3")
+	click(t, m, action.SelectNode, "5")
+	press(t, m, action.NewClusterOf3)
 	require.Zero(t, m.Panels.Selection.Node, "there is no fifth node any more")
 }
 
 func TestProposeGoesToTheSelectedNodeOrTheLeader(t *testing.T) {
 	t.Parallel()
 	m, n := led(t, 3)
-	press(t, m, "propose")
+	press(t, m, action.Propose)
 	require.Equal(t, "propose "+strconv.Itoa(int(n.ID))+" set x 1", lastLine(m), "without a selection, the leader gets the request")
 	other := strconv.Itoa(int(n.ID)%3 + 1)
-	click(t, m, "select", other)
+	click(t, m, action.SelectNode, other)
 	require.NoError(t, m.Update(app.Input{Field: command.RequestField, Text: "append x  é"}))
-	press(t, m, "propose")
+	press(t, m, action.Propose)
 	require.Equal(t, "propose "+other+" append x  é", lastLine(m))
 
-	press(t, m, "crash")
-	press(t, m, "propose")
+	press(t, m, action.Crash)
+	press(t, m, action.Propose)
 	require.Equal(t, "propose "+strconv.Itoa(int(n.ID))+" append x  é", lastLine(m), "the selected node is down, so the leader gets the request")
-	click(t, m, "select", strconv.Itoa(int(n.ID)))
-	press(t, m, "crash")
+	click(t, m, action.SelectNode, strconv.Itoa(int(n.ID)))
+	press(t, m, action.Crash)
 	require.NotContains(t, enabled(m), action.Propose, "nobody leads")
 }
 
@@ -393,14 +393,14 @@ func TestErrorShowsUntilSomethingIsDone(t *testing.T) {
 	m, _ := led(t, 3)
 	require.NoError(t, m.Update(app.Input{Field: command.RequestField, Text: "put x 1"}))
 	before := seen(m)
-	err := m.Update(app.Act{ID: "propose"})
+	err := m.Update(app.Act{ID: action.Propose})
 	require.ErrorContains(t, err, `unknown verb "put"`)
 	require.Equal(t, err.Error(), m.Notices.Error)
 	before.Error = m.Notices.Error
 	require.Equal(t, before, seen(m))
 	require.NoError(t, m.Update(app.Input{Field: command.RequestField, Text: "set x 1"}))
 	require.Equal(t, err.Error(), m.Notices.Error, "typing does not remove the error")
-	press(t, m, "propose")
+	press(t, m, action.Propose)
 	require.Empty(t, m.Notices.Error)
 }
 
@@ -412,8 +412,8 @@ func TestNewClustersKeepTheConfiguration(t *testing.T) {
 		action action.ID
 		nodes  int
 	}{{"new5", 5}, {"new3", 3}} {
-		press(t, m, "play")
-		click(t, m, "select", "1")
+		press(t, m, action.Play)
+		click(t, m, action.SelectNode, "1")
 		press(t, m, row.action)
 		require.Len(t, m.Session.Frame.Nodes, row.nodes)
 		require.Equal(t, 1, m.Session.Frame.Event)
@@ -429,10 +429,10 @@ func TestSpeedStaysInItsTable(t *testing.T) {
 	m := page(t, 3)
 	require.True(t, slices.IsSorted(session.Speeds))
 	usual := m.Session.Speed
-	press(t, m, "faster")
+	press(t, m, action.Faster)
 	require.Equal(t, usual+1, m.Session.Speed)
-	press(t, m, "slower")
-	press(t, m, "slower")
+	press(t, m, action.Slower)
+	press(t, m, action.Slower)
 	require.Equal(t, usual-1, m.Session.Speed)
 }
 
@@ -473,8 +473,8 @@ func TestChooseTheSecondOfThreeMessages(t *testing.T) {
 	require.Len(t, offered, 3)
 	_, ok := marked(m)
 	require.True(t, ok)
-	press(t, m, "play")
-	click(t, m, "choose", offered[1].Event.String())
+	press(t, m, action.Play)
+	click(t, m, action.ChooseEvent, offered[1].Event.String())
 	require.Equal(t, offered[1].Event.String(), lastLine(m))
 	require.False(t, m.Session.Playing, "choosing an event pauses the run")
 	require.Len(t, m.Session.Frame.Messages, 2)
@@ -489,9 +489,9 @@ func TestChooseWhatIsGone(t *testing.T) {
 			t.Parallel()
 			m := page(t, 3)
 			until(t, m, hasMessages(2))
-			press(t, m, "play")
+			press(t, m, action.Play)
 			before := seen(m)
-			require.EqualError(t, m.Update(app.Act{ID: "choose", Arg: arg}), "that cannot happen any more")
+			require.EqualError(t, m.Update(app.Act{ID: action.ChooseEvent, Arg: arg}), "that cannot happen any more")
 			require.Equal(t, "that cannot happen any more", m.Notices.Error)
 			before.Error = m.Notices.Error
 			require.Equal(t, before, seen(m))

@@ -61,8 +61,8 @@ func (m *Model) Seek(index int) error {
 
 // withdrawIntroOffer stops offering the introduction, which is of no use when a program drives the page through the API.
 func (m *Model) withdrawIntroOffer() {
-	if m.Navigation.OffersIntro {
-		m.Navigation.OffersIntro = false
+	if m.Navigation.OffersIntro() {
+		m.Navigation.WithdrawOffer()
 		m.revision++
 	}
 }

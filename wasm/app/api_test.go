@@ -14,6 +14,7 @@ import (
 	"glassraft/core/history"
 	"glassraft/core/script"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/command"
 )
 
@@ -50,8 +51,8 @@ func TestTheFirstClusterElectsAPlainLeader(t *testing.T) {
 func TestLoadReplacesTheRunAndGoesToItsEnd(t *testing.T) {
 	t.Parallel()
 	m, _ := led(t, 5)
-	click(t, m, "select", "5")
-	press(t, m, "play")
+	click(t, m, action.SelectNode, "5")
+	press(t, m, action.Play)
 	require.NoError(t, m.Session.Load("glassraft 1\nconfig seed=3 checkquorum=true\n"+three+"campaign 2\n# a remark\nprocess-ready 2\n"))
 	require.Len(t, m.Session.Frame.Nodes, 3)
 	require.Equal(t, 3, m.Session.Frame.Event)
@@ -80,7 +81,7 @@ func TestBadScriptsChangeNothing(t *testing.T) {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
 			m, _ := led(t, 3)
-			press(t, m, "play")
+			press(t, m, action.Play)
 			before := seen(m)
 			require.ErrorContains(t, m.Session.Load(row.text), row.want)
 			require.Equal(t, before, seen(m))
@@ -116,12 +117,12 @@ func TestStepAndBackAreNextAndBack(t *testing.T) {
 	m, byHand := page(t, 5), page(t, 5)
 	require.NoError(t, m.Forward(40))
 	for range 40 {
-		press(t, byHand, "next")
+		press(t, byHand, action.Next)
 	}
 	require.Equal(t, seen(byHand), seen(m))
 	require.NoError(t, m.Back(15))
 	for range 15 {
-		press(t, byHand, "back")
+		press(t, byHand, action.Back)
 	}
 	require.Equal(t, seen(byHand), seen(m))
 	require.NoError(t, m.Forward(0))
@@ -134,7 +135,7 @@ func TestStepAndBackAreNextAndBack(t *testing.T) {
 func TestStepsHaveABound(t *testing.T) {
 	t.Parallel()
 	m, _ := led(t, 3)
-	press(t, m, "play")
+	press(t, m, action.Play)
 	before := seen(m)
 	for _, n := range []int{-1, app.StepsMax + 1} {
 		require.ErrorContains(t, m.Forward(n), "(legal: 0 to 100000)")
@@ -161,8 +162,8 @@ func TestSeekHasARange(t *testing.T) {
 func TestFrameJSONHoldsTheFrameAndWhereItStands(t *testing.T) {
 	t.Parallel()
 	m, _ := led(t, 3)
-	press(t, m, "back")
-	press(t, m, "play")
+	press(t, m, action.Back)
+	press(t, m, action.Play)
 	frame := frameOf(t, m)
 	require.ElementsMatch(t, []string{"event", "now", "nodes", "messages", "total", "sentence", "playing", "violations"}, keysOf(frame))
 	require.InEpsilon(t, float64(m.Session.Frame.Event), frame["event"], 0)
@@ -218,9 +219,9 @@ func TestScriptOfARunIsTheRun(t *testing.T) {
 		require.NoError(t, m.Session.Load("glassraft 1\n"+head+three))
 		until(t, m, hasLeader)
 		require.NoError(t, m.Update(app.Input{Field: command.RequestField, Text: `set x "<b> é` + "\t"}))
-		_ = m.Update(app.Act{ID: "propose"}) // the engine may refuse it
-		click(t, m, "select", "1")
-		press(t, m, "crash")
+		_ = m.Update(app.Act{ID: action.Propose}) // the engine may refuse it
+		click(t, m, action.SelectNode, "1")
+		press(t, m, action.Crash)
 		require.NoError(t, m.Forward(30))
 
 		again := page(t, 5)

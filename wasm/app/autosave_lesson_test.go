@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/panels"
 	"glassraft/wasm/scene"
 	"glassraft/web"
@@ -25,17 +26,17 @@ func TestReloadBringsTheLessonBack(t *testing.T) {
 		{"at a step", func(*tab) {}, 3},
 		{"on and back", func(x *tab) {
 			for _, id := range []string{"lesson-next", "lesson-next", "lesson-next", "lesson-back"} {
-				x.act(id)
+				x.act(action.ID(id))
 			}
 		}, 5},
 		{"in the midst of a step", func(x *tab) {
-			x.act("lesson-next")
-			x.act("lesson-next")
-			x.act("lesson-back")
-			x.act("next")
-			x.act("next")
+			x.act(action.LessonNext)
+			x.act(action.LessonNext)
+			x.act(action.LessonBack)
+			x.act(action.Next)
+			x.act(action.Next)
 		}, 4},
-		{"at the end", func(x *tab) { x.act("script-run") }, last},
+		{"at the end", func(x *tab) { x.act(action.ScriptRunToEnd) }, last},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
@@ -64,7 +65,7 @@ func TestReloadKnowsTheStepWithoutAnEvent(t *testing.T) {
 	for {
 		event := x.Session.Frame.Event
 		x.do(app.SaveNow{})
-		x.act("lesson-next")
+		x.act(action.LessonNext)
 		if x.Session.Frame.Event == event {
 			break
 		}
@@ -84,7 +85,7 @@ func TestReloadOfABranchOfOnesOwnOffersTheLesson(t *testing.T) {
 	require.False(t, y.Lessons.IsOpen())
 	require.Equal(t, []string{"open-lesson", "start-anew"}, buttons(y.Notices.Banner))
 	back := y.Notices.Banner.Buttons[0].Act
-	y.act(string(back.ID), back.Arg)
+	y.act(back.ID, back.Arg)
 	require.Equal(t, 3, y.Lessons.Player().Slide().Step)
 	y.do(app.SaveNow{})
 	require.Contains(t, y.browser.runs, run, "the user's run stays saved")
@@ -114,7 +115,7 @@ func TestReloadOfALessonWhoseRunHasChanged(t *testing.T) {
 	y := x.browser.open(t, x.run, "")
 	y.same(hash, event, total)
 	back := y.Notices.Banner.Buttons[0].Act
-	y.act(string(back.ID), back.Arg)
+	y.act(back.ID, back.Arg)
 	require.Equal(t, "Three leaders at once", y.Lessons.Player().Title())
 	require.Equal(t, 4, y.Lessons.Player().Slide().Step)
 }
@@ -133,19 +134,19 @@ func TestOwnLessonStaysInTheList(t *testing.T) {
 		t.Run(way, func(t *testing.T) {
 			t.Parallel()
 			x := written(t, web.Template)
-			x.act("lesson-next")
+			x.act(action.LessonNext)
 			x.do(app.SaveNow{})
 			lesson := x.run
-			x.act(way)
+			x.act(action.ID(way))
 			for range 10 {
 				require.NoError(t, x.Do("crash 1"))
 				x.do(app.SaveNow{})
-				x.act("new3")
+				x.act(action.NewClusterOf3)
 			}
 			require.Contains(t, x.browser.runs, lesson)
 			require.Len(t, x.browser.runs, 9, "the lesson and eight runs")
 
-			x.act("lessons")
+			x.act(action.ListLessons)
 			list := x.Autosave.OwnLessons()
 			require.Len(t, list, 1)
 			require.Equal(t, "My lesson", list[0].Title)
@@ -154,7 +155,7 @@ func TestOwnLessonStaysInTheList(t *testing.T) {
 				drawn = drawn || e.Key == "library.yours."+lesson
 			}
 			require.True(t, drawn)
-			x.act("open-kept", lesson)
+			x.act(action.OpenSavedRun, lesson)
 			require.Equal(t, web.Template, x.Lessons.Player().Text())
 			require.Equal(t, 2, x.Lessons.Player().Slide().Step)
 		})

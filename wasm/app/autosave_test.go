@@ -104,9 +104,9 @@ func (x *tab) do(msg app.Msg) {
 	x.runRequests()
 }
 
-func (x *tab) act(id string, arg ...string) {
+func (x *tab) act(id action.ID, arg ...string) {
 	x.t.Helper()
-	x.do(app.Act{ID: action.ID(id), Arg: strings.Join(arg, "")})
+	x.do(app.Act{ID: id, Arg: strings.Join(arg, "")})
 	require.Empty(x.t, x.Notices.Error, id)
 }
 
@@ -203,11 +203,11 @@ func TestRunIsThereAgainAfterAReload(t *testing.T) {
 	require.False(t, due, "nothing has changed")
 
 	kept := x.run
-	x.act("start-anew")
+	x.act(action.StartOver)
 	require.Equal(t, 1, x.Session.Frame.Event)
 	require.Empty(t, x.Notices.Banner)
 	require.Contains(t, x.browser.runs, kept, "the previous run is saved")
-	x.act("open-kept", kept)
+	x.act(action.OpenSavedRun, kept)
 	x.same(hash, event, total)
 }
 
@@ -245,7 +245,7 @@ func TestRunIsWrittenNowAndThen(t *testing.T) {
 }
 
 // boot.js reads these names after the program has crashed.
-func TestKeptValue(t *testing.T) {
+func TestFormatOfASavedRun(t *testing.T) {
 	t.Parallel()
 	x := newBrowser().open(t, "", "")
 	require.NoError(t, x.Forward(9))
@@ -301,12 +301,12 @@ func TestNewWindowIsOfferedTheLastRun(t *testing.T) {
 	require.Equal(t, "A run of "+plural(total)+" from 3 minutes ago is kept.", z.Notices.Banner.Text, "the newer run is open in a tab")
 	require.Equal(t, []string{"open-kept", "forget-kept"}, buttons(z.Notices.Banner))
 	require.Equal(t, 1, z.Session.Frame.Event, "the saved run does not open by itself")
-	z.act("open-kept", z.Notices.Banner.Buttons[0].Act.Arg)
+	z.act(action.OpenSavedRun, z.Notices.Banner.Buttons[0].Act.Arg)
 	z.same(hash, event, total)
 	z.close()
 
 	z = b.open(t, "", "")
-	z.act("forget-kept", z.Notices.Banner.Buttons[1].Act.Arg)
+	z.act(action.DeleteSavedRun, z.Notices.Banner.Buttons[1].Act.Arg)
 	require.Empty(t, z.Notices.Banner)
 	require.Len(t, b.runs, 1)
 	require.Empty(t, b.open(t, "", "").Notices.Banner)
@@ -335,14 +335,14 @@ func TestUntouchedRunIsNotOffered(t *testing.T) {
 	x.close()
 	require.Empty(t, b.open(t, "", "").Notices.Banner)
 	x = b.open(t, x.run, "")
-	x.act("new3")
+	x.act(action.NewClusterOf3)
 	x.do(app.SaveNow{})
 	require.Len(t, b.runs, 1, "the previous run was deleted")
 	x.close()
 	require.Equal(t, []string{"open-kept", "forget-kept"}, buttons(b.open(t, "", "").Notices.Banner), "a cluster that the user asked for counts as touched")
 }
 
-func TestLastEightAreKept(t *testing.T) {
+func TestLastEightRunsAreSaved(t *testing.T) {
 	t.Parallel()
 	b := newBrowser()
 	first := b.open(t, "", "")
@@ -424,7 +424,7 @@ func TestFullStorageCostsTheOldest(t *testing.T) {
 	require.Contains(t, b.runs, x.run)
 	require.Contains(t, b.runs, runs[2])
 	require.Contains(t, x.Notices.Banner.Text, "deleted your oldest one, from just now")
-	x.act("dismiss")
+	x.act(action.DismissBanner)
 
 	b.room = 10
 	b.nowMs += 10_000
@@ -432,11 +432,11 @@ func TestFullStorageCostsTheOldest(t *testing.T) {
 	x.pass(10_000)
 	require.Contains(t, x.Notices.Banner.Text, "storage is full")
 	require.Equal(t, []string{"save"}, buttons(x.Notices.Banner))
-	x.act("dismiss")
+	x.act(action.DismissBanner)
 	require.NoError(t, x.Forward(5))
 	x.pass(10_000)
 	require.Empty(t, x.Notices.Banner, "the message appears only once")
-	x.do(app.Act{ID: "next"})
+	x.do(app.Act{ID: action.Next})
 	require.Empty(t, x.Notices.Error, "the page still works")
 }
 
@@ -451,10 +451,10 @@ func TestForbiddenStorageIsSaidOnce(t *testing.T) {
 		x.pass(50)
 	}
 	require.Empty(t, x.Notices.Banner, "the user has not done anything yet")
-	x.do(app.Act{ID: "next"})
+	x.do(app.Act{ID: action.Next})
 	require.Contains(t, x.Notices.Banner.Text, "doesn't let the page save")
-	x.act("dismiss")
-	x.act("new5")
+	x.act(action.DismissBanner)
+	x.act(action.NewClusterOf5)
 	x.pass(10_000)
 	require.Empty(t, x.Notices.Banner)
 	require.Empty(t, b.runs)
@@ -476,7 +476,7 @@ func TestLinkDoesNotDestroyTheRun(t *testing.T) {
 	x.do(app.OpenLink{Fragment: fragment}) // less than two seconds later
 	require.Equal(t, linkHash, x.TraceHash())
 	require.Equal(t, []string{"open-kept"}, buttons(x.Notices.Banner))
-	x.act("open-kept", x.Notices.Banner.Buttons[0].Act.Arg)
+	x.act(action.OpenSavedRun, x.Notices.Banner.Buttons[0].Act.Arg)
 	x.same(hash, event, total)
 
 	x.close()
@@ -489,7 +489,7 @@ func TestLinkDoesNotDestroyTheRun(t *testing.T) {
 	after := x.TraceHash()
 	x = x.again()
 	require.Equal(t, after, x.TraceHash(), "the reload brings back the later run, not the link's")
-	x.act("open-kept", kept)
+	x.act(action.OpenSavedRun, kept)
 	x.same(hash, event, total)
 }
 
@@ -523,7 +523,7 @@ func TestRunThatDoesNotOpenIsNotTriedAgain(t *testing.T) {
 	require.Equal(t, []string{"open-kept", "forget-kept"}, buttons(y.Notices.Banner))
 }
 
-func TestDamagedKeptRunsDoNoHarm(t *testing.T) {
+func TestDamagedSavedRunsDoNoHarm(t *testing.T) {
 	t.Parallel()
 	for _, value := range []string{"{", "null", `{"version":2}`, `{"version":1,"saved":"AAAA"}`, `{"version":1,"saved":7}`, "<b>", `{"version":1,"saved":"!"}`} {
 		b := newBrowser()
@@ -531,21 +531,21 @@ func TestDamagedKeptRunsDoNoHarm(t *testing.T) {
 		x := b.open(t, "old", "")
 		require.Contains(t, x.Notices.Banner.Text, "cannot be opened again", value)
 		require.Equal(t, 1, x.Session.Frame.Event)
-		x.act("forget-kept", "old")
+		x.act(action.DeleteSavedRun, "old")
 		require.Empty(t, b.runs)
 	}
 }
 
-func TestListOfKeptRuns(t *testing.T) {
+func TestListOfSavedRuns(t *testing.T) {
 	t.Parallel()
 	b := newBrowser()
 	x, y := b.open(t, "", ""), b.open(t, "", "")
 	y.do(app.FileOpened{Name: "split.txt", Content: []byte("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\n")})
-	y.act("script-run")
+	y.act(action.ScriptRunToEnd)
 	y.do(app.SaveNow{})
 	require.NoError(t, x.Forward(5))
 	x.do(app.SaveNow{})
-	x.act("kept")
+	x.act(action.ListSavedRuns)
 	require.Equal(t, dialog.SavedRuns, x.Dialogs.Current.Kind)
 	list := x.Autosave.Runs()
 	require.Len(t, list, 2)
@@ -553,36 +553,36 @@ func TestListOfKeptRuns(t *testing.T) {
 	require.True(t, list[at].Open)
 	require.Equal(t, 2, list[at].Total)
 	require.True(t, list[1-at].Current)
-	x.do(app.Act{ID: "forget-kept", Arg: y.run})
+	x.do(app.Act{ID: action.DeleteSavedRun, Arg: y.run})
 	require.Contains(t, x.Notices.Error, "open in another tab")
-	x.act("open-kept", y.run)
+	x.act(action.OpenSavedRun, y.run)
 	require.Nil(t, x.Dialogs.Current)
 	require.Equal(t, y.TraceHash(), x.TraceHash())
 	require.NotEqual(t, y.run, x.run, "the copy has an ID of its own")
-	x.do(app.Act{ID: "open-kept", Arg: "gone"})
+	x.do(app.Act{ID: action.OpenSavedRun, Arg: "gone"})
 	require.Contains(t, x.Notices.Error, "not kept any more")
 }
 
-func TestSettingsAreKept(t *testing.T) {
+func TestSettingsAreSaved(t *testing.T) {
 	t.Parallel()
 	b := newBrowser()
 	x := b.open(t, "", "")
 	require.Empty(t, b.settings, "the user has not changed any settings")
-	x.act("theme")
-	x.act("contrast")
-	x.act("still")
-	x.act("faster")
-	x.act("step-size", "message")
+	x.act(action.CycleTheme)
+	x.act(action.ToggleContrast)
+	x.act(action.ToggleMotion)
+	x.act(action.Faster)
+	x.act(action.SetStepSize, "message")
 	y := b.open(t, "", "")
 	require.Equal(t, seen(x.Model).Appearance, seen(y.Model).Appearance)
 	require.True(t, y.Appearance.ReducedMotion)
 	require.Equal(t, x.Session.Speed, y.Session.Speed)
 	require.Equal(t, x.Session.Step, y.Session.Step)
-	y.act("still")
+	y.act(action.ToggleMotion)
 	require.False(t, b.open(t, "", "").Appearance.ReducedMotion)
 	less := b.open(t, "", "", func(b *app.Start) { b.Visit.ReducedMotion = true })
 	require.True(t, less.Appearance.ReducedMotion, "without a choice by the user, the system's setting counts")
-	less.act("still")
+	less.act(action.ToggleMotion)
 	require.False(t, b.open(t, "", "", func(b *app.Start) { b.Visit.ReducedMotion = true }).Appearance.ReducedMotion)
 
 	for _, hostile := range []string{"{", "7", `{"version":1,"theme":"<b>","speed":-4,"step":"x"}`, `{"version":9,"theme":"dark"}`} {
@@ -594,7 +594,7 @@ func TestSettingsAreKept(t *testing.T) {
 }
 
 // A program that loads one run after another leaves no saved runs behind.
-func TestRunsOfAMomentAreNotKept(t *testing.T) {
+func TestUntouchedRunsAreNotSaved(t *testing.T) {
 	t.Parallel()
 	x := newBrowser().open(t, "", "")
 	for range 50 {
@@ -615,7 +615,7 @@ func TestANarrowPageBeginsWithTheSentence(t *testing.T) {
 	require.Equal(t, panels.TabNext, b.open(t, "", "").Panels.Tab)
 	x := b.open(t, "", "", narrow)
 	require.Equal(t, panels.TabWhy, x.Panels.Tab)
-	x.act("next")
+	x.act(action.Next)
 	x.close()
 	again := b.open(t, x.run, "", narrow)
 	require.Contains(t, again.Notices.Banner.Text, "Your run is back")

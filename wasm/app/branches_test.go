@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
 )
 
@@ -36,7 +37,7 @@ func TestWhatWasDoneHereBeforeCanBeChosenAgain(t *testing.T) {
 	require.True(t, choice("crash 2").Done)
 	require.False(t, choice("crash 1").Done)
 	require.False(t, choice("crash 2").Auto, "the other branch is the current one")
-	require.NoError(t, m.Update(app.Act{ID: "choose", Arg: "crash 2"}))
+	require.NoError(t, m.Update(app.Act{ID: action.ChooseEvent, Arg: "crash 2"}))
 	n, _ := m.Session.Frame.Node(2)
 	require.False(t, n.Up)
 	require.Equal(t, 2, m.Session.Total(), "the same branch, not a new one")

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 )
 
 // Load returns an error if an expectation does not hold, or if a command fails and the script
@@ -65,7 +66,7 @@ func TestCommandsGiveWhatTheyPrint(t *testing.T) {
 func TestRunUntilNoticesOnlyTheNumberOfEvents(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	press(t, m, "run-until")
+	press(t, m, action.RunUntil)
 	require.NoError(t, m.Update(app.Submit{}))
 	require.Regexp(t, `^\d+ events, 0ms to [0-9.]+ms$`, m.Notices.Output)
 	output, err := page(t, 3).Command("run until leader != none")

@@ -13,6 +13,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/course"
 	"glassraft/wasm/app/link"
@@ -54,28 +55,28 @@ func TestLessonGoesOnWhereItWasLeft(t *testing.T) {
 	m := opening(t, "", "")
 	_, ok := m.Course.ProgressIn(first)
 	require.False(t, ok)
-	act(t, m, "open-lesson", first)
-	act(t, m, "lesson-next", "")
-	act(t, m, "lesson-next", "")
+	act(t, m, action.OpenLesson, first)
+	act(t, m, action.LessonNext, "")
+	act(t, m, action.LessonNext, "")
 	r, ok := m.Course.ProgressIn(first)
 	require.True(t, ok)
 	require.Equal(t, 3, r.Step)
 	require.False(t, r.Done)
-	act(t, m, "open-lesson", second)
+	act(t, m, action.OpenLesson, second)
 	require.Equal(t, 1, m.Lessons.Player().Slide().Step)
 	kept := settingsOf(m)
 	require.Contains(t, kept, first+":3/")
 
 	m = opening(t, kept, "")
-	act(t, m, "open-lesson", first)
+	act(t, m, action.OpenLesson, first)
 	require.Equal(t, 3, m.Lessons.Player().Slide().Step)
-	act(t, m, "script-run", "")
+	act(t, m, action.ScriptRunToEnd, "")
 	r, _ = m.Course.ProgressIn(first)
 	require.True(t, r.Done)
 	require.Equal(t, r.Steps, r.Step)
 
 	m = opening(t, settingsOf(m), "")
-	act(t, m, "open-lesson", first)
+	act(t, m, action.OpenLesson, first)
 	require.Equal(t, 1, m.Lessons.Player().Slide().Step)
 	r, _ = m.Course.ProgressIn(first)
 	require.True(t, r.Done, "a finished lesson stays finished")
@@ -102,8 +103,8 @@ func TestLinkToAStepOfALesson(t *testing.T) {
 	name := web.Lessons()[1].Name
 	m := opening(t, "", "")
 	require.Empty(t, m.Lessons.Link())
-	act(t, m, "open-lesson", name)
-	act(t, m, "lesson-next", "")
+	act(t, m, action.OpenLesson, name)
+	act(t, m, action.LessonNext, "")
 	fragment := m.Lessons.Link()
 	require.Equal(t, "lesson."+name+".2", fragment)
 	want := m.Trace()
@@ -171,7 +172,7 @@ func TestLinkToAStepThatALessonHasNot(t *testing.T) {
 	content, err := json.Marshal(web.Lessons())
 	require.NoError(t, err)
 	m = withoutLessons(t, "")
-	require.NoError(t, m.Update(app.Act{ID: "next"}))
+	require.NoError(t, m.Update(app.Act{ID: action.Next}))
 	require.Error(t, m.Update(app.OpenLink{Fragment: "nothing"}))
 	require.NoError(t, m.Update(app.OpenLink{Fragment: "lesson." + name + ".999"}))
 	require.Empty(t, m.Notices.Banner, "the earlier message is gone, and the lesson is not there yet")
@@ -244,13 +245,13 @@ func TestTheLessonsAreFetched(t *testing.T) {
 		step int
 		want string
 	}{
-		"the tour": {withoutLessons(t, ""), app.Act{ID: "first-lesson"}, 1, web.Lessons()[0].Title},
-		"a lesson": {withoutLessons(t, ""), app.Act{ID: "open-lesson", Arg: name}, 1, web.Lessons()[3].Title},
+		"the tour": {withoutLessons(t, ""), app.Act{ID: action.OpenFirstLesson}, 1, web.Lessons()[0].Title},
+		"a lesson": {withoutLessons(t, ""), app.Act{ID: action.OpenLesson, Arg: name}, 1, web.Lessons()[3].Title},
 		"a link":   {withoutLessons(t, "lesson."+name+".3"), app.Act{}, 3, web.Lessons()[3].Title},
 	} {
 		m := row.m
 		if row.act.ID != "" {
-			act(t, m, string(row.act.ID), row.act.Arg)
+			act(t, m, row.act.ID, row.act.Arg)
 		}
 		require.Contains(t, m.Window.TakeRequests(), fetch, what)
 		require.False(t, m.Lessons.IsOpen(), what)
@@ -267,14 +268,14 @@ func TestTheLessonsAreFetched(t *testing.T) {
 	require.Contains(t, m.Notices.Banner.Text, "there is no lesson “nothing” here")
 
 	m = withoutLessons(t, "")
-	act(t, m, "first-lesson", "")
+	act(t, m, action.OpenFirstLesson, "")
 	require.ErrorContains(t, m.Update(app.FileFetched{Path: web.LessonsIndex, Error: "offline"}), "the lessons could not be loaded: offline")
 	require.False(t, m.Lessons.IsOpen())
-	act(t, m, "first-lesson", "") // requests the list again
+	act(t, m, action.OpenFirstLesson, "") // requests the list again
 	require.NoError(t, m.Update(app.FileFetched{Path: web.LessonsIndex, Content: content}))
 	require.True(t, m.Lessons.IsOpen())
 	m.Window.TakeRequests()
-	act(t, m, "lessons", "")
+	act(t, m, action.ListLessons, "")
 	require.NotContains(t, m.Window.TakeRequests(), fetch, "the lessons are already loaded")
 }
 
@@ -282,16 +283,16 @@ func TestTheLessonsAreFetched(t *testing.T) {
 func TestShareOffersTheLinkToTheLesson(t *testing.T) {
 	t.Parallel()
 	m := opening(t, "", "")
-	act(t, m, "share", "")
+	act(t, m, action.Share, "")
 	require.Empty(t, m.Dialogs.Current.Values[share.ValueLesson])
-	require.Error(t, m.Update(app.Act{ID: "copy-link", Arg: share.ValueLesson}))
-	act(t, m, "close", "")
-	act(t, m, "open-lesson", web.Lessons()[0].Name)
-	act(t, m, "share", "")
+	require.Error(t, m.Update(app.Act{ID: action.CopyLink, Arg: share.ValueLesson}))
+	act(t, m, action.CloseDialog, "")
+	act(t, m, action.OpenLesson, web.Lessons()[0].Name)
+	act(t, m, action.Share, "")
 	link := m.Dialogs.Current.Values[share.ValueLesson]
 	require.Equal(t, "https://example.org/#lesson."+web.Lessons()[0].Name+".1", link)
 	m.Window.TakeRequests()
-	act(t, m, "copy-link", share.ValueLesson)
+	act(t, m, action.CopyLink, share.ValueLesson)
 	require.Contains(t, m.Window.TakeRequests(), browser.Request(browser.Copy{Text: link}))
 	require.NoError(t, m.Update(app.Copied{Text: link, Done: true}))
 	require.Equal(t, share.ValueLesson, m.Dialogs.Current.Values[share.ValueCopied])

@@ -160,39 +160,39 @@ func lineCount(m *app.Model) int {
 func TestWhatActionsDoThatAreNoEvent(t *testing.T) {
 	t.Parallel()
 	m := leading(t)
-	press(t, m, "read-local")
+	press(t, m, action.ReadLocal)
 	require.NoError(t, m.Update(app.Submit{}))
 	require.Equal(t, "S1 has 1 for x, as of index 2. Nobody else was asked, so it may be old.", m.Notices.Output)
 
-	press(t, m, "speed")
+	press(t, m, action.SetSpeed)
 	require.NoError(t, m.Update(app.Input{Field: "speed", Text: "7"}))
 	require.NoError(t, m.Update(app.Submit{}))
 	require.Equal(t, 7, m.Session.Speed)
-	press(t, m, "step-size")
+	press(t, m, action.SetStepSize)
 	require.NoError(t, m.Update(app.Input{Field: "step", Text: "happening"}))
 	require.NoError(t, m.Update(app.Submit{}))
 	require.Equal(t, "happening", session.StepSizes[m.Session.Step].ID)
 
-	press(t, m, "hostility")
+	press(t, m, action.SetWeather)
 	require.NoError(t, m.Update(app.Input{Field: "hostility", Text: "rough"}))
 	require.NoError(t, m.Update(app.Submit{}))
 	require.Equal(t, m.Session.Frame.Now+5_000_000, m.Session.Weather().Weather.Until)
-	press(t, m, "hostility")
+	press(t, m, action.SetWeather)
 	require.NoError(t, m.Update(app.Submit{}))
 	require.Zero(t, m.Session.Weather().Weather.Hostility, "calm again")
 
 	now := m.Session.Frame.Now
-	press(t, m, "run-for")
+	press(t, m, action.RunFor)
 	require.NoError(t, m.Update(app.Submit{}))
 	require.Equal(t, now+100_000, m.Session.Frame.Now)
 
 	m = formed(t)
-	press(t, m, "run-until")
+	press(t, m, action.RunUntil)
 	require.NoError(t, m.Update(app.Submit{}))
 	require.True(t, hasLeader(m.Session.Frame))
 	require.NotEmpty(t, m.Notices.Output)
 
-	press(t, m, "new")
+	press(t, m, action.NewCluster)
 	for field, text := range map[string]string{"nodes": "4", "learners": "2", "seed": "77", "prevote": "true", "checkquorum": "true", "read-only": "lease-based", "inflight": "3", "more": "election-tick=200 loss=5%"} {
 		require.NoError(t, m.Update(app.Input{Field: field, Text: text}))
 	}
@@ -216,7 +216,7 @@ func TestBurstOfRequests(t *testing.T) {
 			t.Parallel()
 			m := leading(t)
 			lines := lineCount(m)
-			press(t, m, "propose-key")
+			press(t, m, action.ProposeValue)
 			require.NoError(t, m.Update(app.Input{Field: "value", Text: row.value}))
 			require.NoError(t, m.Update(app.Input{Field: "times", Text: "3"}))
 			require.NoError(t, m.Update(app.Submit{}))
@@ -336,7 +336,7 @@ func TestWrongInputIsAnsweredBesideItsField(t *testing.T) {
 
 			require.NoError(t, m.Update(app.Input{Field: row.field, Text: "something else"}))
 			require.Empty(t, m.Dialogs.Current.Error, "typing removes the error")
-			press(t, m, "close")
+			press(t, m, action.CloseDialog)
 			require.Nil(t, m.Dialogs.Current)
 		})
 	}
@@ -350,7 +350,7 @@ func TestWrongInputIsAnsweredBesideItsField(t *testing.T) {
 func TestAnswerStaysWhileAnotherFieldIsTyped(t *testing.T) {
 	t.Parallel()
 	m := formed(t)
-	press(t, m, "clock")
+	press(t, m, action.SetClockSpeed)
 	require.NoError(t, m.Update(app.Input{Field: "speed", Text: "x"}))
 	require.Error(t, m.Update(app.Submit{}))
 	require.NoError(t, m.Update(app.Input{Field: "node", Text: "2"}))
@@ -362,7 +362,7 @@ func TestAnswerStaysWhileAnotherFieldIsTyped(t *testing.T) {
 func TestBurstIsDoneAsAWholeOrNotAtAll(t *testing.T) {
 	t.Parallel()
 	m := leading(t)
-	press(t, m, "propose-key")
+	press(t, m, action.ProposeValue)
 	// The first request has the greatest length that is allowed, and the second is one digit longer.
 	require.NoError(t, m.Update(app.Input{Field: "value", Text: strings.Repeat("a", core.RequestBytesMax-len("set x "))}))
 	require.NoError(t, m.Update(app.Input{Field: "times", Text: "3"}))
@@ -393,7 +393,7 @@ func TestActionsOnANodeAskOnlyForTheNode(t *testing.T) {
 			if row.action == "crash-torn" {
 				last = "1" // the node that is writing
 			}
-			click(t, m, "select", last)
+			click(t, m, action.SelectNode, last)
 			lines := lineCount(m)
 			press(t, m, row.action)
 			require.Nil(t, m.Dialogs.Current)
@@ -413,14 +413,14 @@ func TestActionsOnANodeAskOnlyForTheNode(t *testing.T) {
 func TestArgumentStandsInTheFirstField(t *testing.T) {
 	t.Parallel()
 	m := formed(t)
-	click(t, m, "clock", "2")
+	click(t, m, action.SetClockSpeed, "2")
 	require.Equal(t, "2", m.Dialogs.Current.Values["node"])
 	require.NoError(t, m.Update(app.Submit{}))
 	require.Equal(t, "clock 2 50%", lastLine(m))
 	for _, a := range m.Dispatcher.All() { // whatever its argument is
 		_ = m.Update(app.Act{ID: a.ID, Arg: "99"})
 		_ = m.Update(app.Act{ID: a.ID, Arg: "nonsense"})
-		_ = m.Update(app.Act{ID: "close"})
+		_ = m.Update(app.Act{ID: action.CloseDialog})
 	}
 }
 
@@ -428,8 +428,8 @@ func TestDialogsPauseAndTakeTheKeys(t *testing.T) {
 	t.Parallel()
 	for _, id := range []string{"help", "safety", "share", "palette", "new"} {
 		m := page(t, 3)
-		press(t, m, "play")
-		click(t, m, "menu", "Run")
+		press(t, m, action.Play)
+		click(t, m, action.ToggleMenu, "Run")
 		press(t, m, action.ID(id))
 		require.False(t, m.Moving())
 		require.Empty(t, m.Dialogs.Menu)
@@ -452,14 +452,14 @@ func TestDialogsPauseAndTakeTheKeys(t *testing.T) {
 func TestMenusOpenOneAtATime(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	click(t, m, "menu", "Node")
+	click(t, m, action.ToggleMenu, "Node")
 	require.Equal(t, "Node", m.Dialogs.Menu)
-	click(t, m, "menu", "Run")
+	click(t, m, action.ToggleMenu, "Run")
 	require.Equal(t, "Run", m.Dialogs.Menu)
-	click(t, m, "menu", "Run")
+	click(t, m, action.ToggleMenu, "Run")
 	require.Empty(t, m.Dialogs.Menu)
-	click(t, m, "menu", "View")
-	press(t, m, "contrast")
+	click(t, m, action.ToggleMenu, "View")
+	press(t, m, action.ToggleContrast)
 	require.Empty(t, m.Dialogs.Menu, "an action from the menu closes it")
 	require.True(t, m.Appearance.HighContrast)
 }

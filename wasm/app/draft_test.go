@@ -34,14 +34,14 @@ func TestDraftFollowsTheEditor(t *testing.T) {
 	m := begun(t)
 	kept := draftOf(m, "")
 	require.Empty(t, kept)
-	press(t, m, "script-new")
+	press(t, m, action.NewScript)
 	kept = draftOf(m, kept)
 	require.Equal(t, m.Editor.Text, kept)
 	text := "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncamp 🙂"
 	require.NoError(t, m.Update(app.EditorInput{Text: text, Caret: 3}))
 	kept = draftOf(m, kept)
 	require.Equal(t, text, kept)
-	require.NoError(t, m.Update(app.Act{ID: "tab", Arg: panels.TabNext}))
+	require.NoError(t, m.Update(app.Act{ID: action.ShowTab, Arg: panels.TabNext}))
 	require.Equal(t, text, draftOf(m, kept))
 
 	again := begun(t)
@@ -50,7 +50,7 @@ func TestDraftFollowsTheEditor(t *testing.T) {
 	require.Equal(t, panels.TabScript, again.Panels.Tab)
 	require.False(t, again.Session.Playing)
 	require.Equal(t, 3, again.Editor.ErrorLine)
-	press(t, again, "script-cancel")
+	press(t, again, action.DiscardDraft)
 	require.Empty(t, draftOf(again, kept))
 }
 
@@ -71,7 +71,7 @@ func TestDamagedDraftIsAText(t *testing.T) {
 	require.False(t, m.Editor.Open)
 	require.NoError(t, m.Update(app.RestoreDraft{Draft: browser.SaveDraft{Text: "\x00\xff{"}}))
 	require.NotEmpty(t, m.Editor.Error)
-	press(t, m, "script-cancel")
+	press(t, m, action.DiscardDraft)
 }
 
 // Opening something else closes the editor, but the user's text is still there, even after a reload.
@@ -82,25 +82,25 @@ func TestOpeningSomethingElseKeepsTheText(t *testing.T) {
 		name string
 		open app.Msg
 	}{
-		{"a lesson", app.Act{ID: "open-lesson", Arg: "first-election"}},
+		{"a lesson", app.Act{ID: action.OpenLesson, Arg: "first-election"}},
 		{"a link to a lesson", app.OpenLink{Fragment: "lesson.first-election.2"}},
 		{"a script", app.FileOpened{Name: "other.txt", Content: []byte("glassraft 1\n" + three)}},
-		{"the tour", app.Act{ID: "tour"}},
+		{"the tour", app.Act{ID: action.StartIntro}},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
 			t.Parallel()
 			m := begun(t)
-			press(t, m, "script-new")
+			press(t, m, action.NewScript)
 			require.NoError(t, m.Update(app.EditorInput{Text: text, Caret: 3}))
 			require.NoError(t, m.Update(tt.open))
 			require.False(t, m.Editor.Open)
 			require.NotEmpty(t, m.Notices.Banner.Text)
 			require.Equal(t, text, draftOf(m, ""))
-			press(t, m, "script-resume")
+			press(t, m, action.ResumeDraft)
 			require.Equal(t, text, m.Editor.Text)
 			require.Equal(t, panels.TabScript, m.Panels.Tab)
-			press(t, m, "script-cancel")
+			press(t, m, action.DiscardDraft)
 			require.Empty(t, draftOf(m, text))
 			require.NotContains(t, enabled(m), action.ResumeDraft)
 		})
@@ -112,9 +112,9 @@ func TestLoadedTextSurvivesAReload(t *testing.T) {
 	t.Parallel()
 	const text = "glassraft 1\n" + three
 	m := begun(t)
-	press(t, m, "script-new")
+	press(t, m, action.NewScript)
 	require.NoError(t, m.Update(app.EditorInput{Text: text, Caret: 3}))
-	press(t, m, "script-load")
+	press(t, m, action.LoadDraft)
 	require.Equal(t, text, draftOf(m, ""))
 
 	// After a reload, the text waits behind the run.
@@ -123,24 +123,24 @@ func TestLoadedTextSurvivesAReload(t *testing.T) {
 	require.NoError(t, again.Update(app.RestoreDraft{Draft: browser.SaveDraft{Text: text, Closed: true}}))
 	require.False(t, again.Editor.Open)
 	require.Equal(t, tab, again.Panels.Tab)
-	press(t, again, "script-resume")
+	press(t, again, action.ResumeDraft)
 	require.Equal(t, text, again.Editor.Text)
 
-	press(t, m, "script-close")
-	press(t, m, "script-resume")
+	press(t, m, action.CloseScript)
+	press(t, m, action.ResumeDraft)
 	require.Equal(t, text, m.Editor.Text)
 
 	require.NoError(t, m.Update(app.EditorInput{Text: quiz, Caret: 3}))
-	press(t, m, "script-load")
-	click(t, m, "open-lesson", "first-election") // too soon for the run to be saved
+	press(t, m, action.LoadDraft)
+	click(t, m, action.OpenLesson, "first-election") // too soon for the run to be saved
 	require.Equal(t, quiz, draftOf(m, ""))
 }
 
 func TestUnchangedTextIsNoDraft(t *testing.T) {
 	t.Parallel()
 	m := begun(t)
-	press(t, m, "script-new")
-	click(t, m, "open-lesson", "first-election")
+	press(t, m, action.NewScript)
+	click(t, m, action.OpenLesson, "first-election")
 	require.Empty(t, draftOf(m, "was"))
 	require.Empty(t, m.Notices.Banner.Text)
 }

@@ -10,6 +10,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/script"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/editor"
 	"glassraft/wasm/app/panels"
 	"glassraft/web"
@@ -21,7 +22,7 @@ func TestTheEditorTakesAllOrNothing(t *testing.T) {
 	require.NoError(t, err)
 	m.Course.Lessons = slices.Clone(courseLessons)
 	trace := m.Trace()
-	act(t, m, "script-new", "")
+	act(t, m, action.NewScript, "")
 	require.Contains(t, m.Editor.Text, "glassraft 1\nconfig")
 	require.Empty(t, m.Editor.Error)
 	text := "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncamp"
@@ -29,27 +30,27 @@ func TestTheEditorTakesAllOrNothing(t *testing.T) {
 	require.Contains(t, m.Editor.Error, `unknown verb "camp"`)
 	require.Equal(t, 3, m.Editor.ErrorLine)
 	require.Equal(t, []string{"campaign"}, m.Editor.Completions)
-	require.Error(t, m.Update(app.Act{ID: "script-load"}))
+	require.Error(t, m.Update(app.Act{ID: action.LoadDraft}))
 	require.Equal(t, trace, m.Trace())
 	require.False(t, m.Lessons.IsOpen())
 	require.True(t, m.Editor.Open)
 
-	act(t, m, "script-complete", "campaign")
+	act(t, m, action.CompleteWord, "campaign")
 	require.Equal(t, "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign ", m.Editor.Text)
-	require.Error(t, m.Update(app.Act{ID: "script-complete", Arg: "campaign"})) // the caret is after another word
+	require.Error(t, m.Update(app.Act{ID: action.CompleteWord, Arg: "campaign"})) // the caret is after another word
 	text = m.Editor.Text + "1\n"
 	require.NoError(t, m.Update(app.EditorInput{Text: text, Caret: len(text)}))
 	require.Empty(t, m.Editor.Error)
-	act(t, m, "script-load", "")
+	act(t, m, action.LoadDraft, "")
 	require.False(t, m.Editor.Open)
 	require.Equal(t, 2, m.Lessons.Player().Len())
 	require.Zero(t, m.Session.Frame.Event)
 
-	act(t, m, "script-edit", "")
+	act(t, m, action.EditScript, "")
 	require.Equal(t, text, m.Editor.Text)
-	act(t, m, "script-cancel", "")
-	act(t, m, "script-run", "")
-	act(t, m, "script-take", "")
+	act(t, m, action.DiscardDraft, "")
+	act(t, m, action.ScriptRunToEnd, "")
+	act(t, m, action.RunToScript, "")
 	f, err := script.Parse(m.Editor.Text)
 	require.NoError(t, err)
 	require.Len(t, f.Commands, 3)
@@ -61,7 +62,7 @@ func TestCompletionStandsAtTheCaret(t *testing.T) {
 	m, err := app.New(core.Defaults(), 3)
 	require.NoError(t, err)
 	m.Course.Lessons = slices.Clone(courseLessons)
-	act(t, m, "script-new", "")
+	act(t, m, action.NewScript, "")
 	for text, words := range map[string][]string{
 		"glassraft 1\nsay 🙂é\nheart|\n":   nil,
 		"glassraft 1\nsay 🙂é\nhea|\ntick": {"heal"},
@@ -87,7 +88,7 @@ func TestCompletionStandsAtTheCaret(t *testing.T) {
 func TestPreviewFollowsTheCaret(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	press(t, m, "lesson-new")
+	press(t, m, action.NewLesson)
 	text := m.Editor.Text
 	require.Equal(t, web.Template, text)
 	require.Equal(t, panels.TabScript, m.Panels.Tab)
@@ -119,11 +120,11 @@ func TestPreviewFollowsTheCaret(t *testing.T) {
 func TestTemplatePlays(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	press(t, m, "lesson-new")
+	press(t, m, action.NewLesson)
 	require.Empty(t, m.Editor.Error)
-	require.NoError(t, m.Update(app.Act{ID: "script-load"}))
+	require.NoError(t, m.Update(app.Act{ID: action.LoadDraft}))
 	for m.Lessons.Player().Cursor() < m.Lessons.Player().Len() {
-		require.NoError(t, m.Update(app.Act{ID: "lesson-next"}))
+		require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
 		require.Empty(t, m.Lessons.Player().Slide().Errors)
 	}
 	require.Equal(t, 4, m.Lessons.Player().Slide().Steps)

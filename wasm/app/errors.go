@@ -27,7 +27,7 @@ func (m *Model) showError(msg Msg, err error) {
 	case about.Argument == editor.Field:
 		m.Editor.ShowError(about.Err)
 	}
-	m.Notices.Error = err.Error()
+	m.Notices.Fail(err)
 }
 
 // submitsDialog reports whether a message answers the open dialog.
@@ -41,7 +41,7 @@ func submitsDialog(msg Msg) bool {
 func (m *Model) showPanic() {
 	const text = "Something went wrong inside Glassraft, but your run and your script are safe."
 	m.revision++
-	m.Dialogs.Menu = ""
+	m.Dialogs.CloseMenu()
 	m.Notices.Show(text, notice.NewButton("Save the run as a file", action.SaveRun, ""))
 	if m.Dialogs.IsOpen() { // The dialog covers the banner.
 		m.Dialogs.ShowMessage(text)

@@ -34,14 +34,14 @@ func TestExercisesLeadToWhatTheyPromise(t *testing.T) {
 			t.Parallel()
 			m := page(t, 3)
 			name, _, _ := strings.Cut(row.lesson, ".")
-			click(t, m, "open-lesson", "lesson."+name+".1")
-			press(t, m, "script-run")
+			click(t, m, action.OpenLesson, "lesson."+name+".1")
+			press(t, m, action.ScriptRunToEnd)
 			said := strings.Join(m.Lessons.Player().Slide().Paragraphs, " ")
 			a, _ := m.Dispatcher.ByID(action.ID(row.named))
 			require.Contains(t, said, "Try it yourself: ")
 			require.Contains(t, said, a.Label)
 			if !strings.HasSuffix(row.lesson, ".end") {
-				click(t, m, "open-lesson", "lesson."+row.lesson)
+				click(t, m, action.OpenLesson, "lesson."+row.lesson)
 			}
 			for act := range strings.SplitSeq(row.do, "; ") {
 				try(t, m, act)

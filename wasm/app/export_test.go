@@ -48,7 +48,7 @@ func TestASavedScriptChecksItsOutcome(t *testing.T) {
 			t.Parallel()
 			m := page(t, 3)
 			require.NoError(t, m.Session.Load("glassraft 1\n"+row.lines))
-			press(t, m, "save-script")
+			press(t, m, action.SaveScript)
 			requests := m.Window.TakeRequests()
 			saved := string(requests[len(requests)-1].(browser.Download).Bytes)
 			require.True(t, strings.HasSuffix(saved, row.want), saved)
@@ -65,9 +65,9 @@ func TestASavedScriptChecksItsOutcome(t *testing.T) {
 func TestExportThatFailed(t *testing.T) {
 	t.Parallel()
 	m, _ := led(t, 3)
-	require.NoError(t, m.Update(app.Act{ID: "save-trace"}))
+	require.NoError(t, m.Update(app.Act{ID: action.ExportTrace}))
 	require.Error(t, m.Update(app.Failed{Text: "The export could not be loaded: the server cannot be reached."}))
 	require.Equal(t, "The export could not be loaded: the server cannot be reached.", m.Notices.Error)
-	press(t, m, "back")
+	press(t, m, action.Back)
 	require.Empty(t, m.Notices.Error)
 }

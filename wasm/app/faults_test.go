@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
-	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/panels"
@@ -73,7 +72,7 @@ func TestAlignedTimersRunOutTogether(t *testing.T) {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
 			m := row.arrange(t)
-			press(t, m, "align")
+			press(t, m, action.AlignTimers)
 			withoutLeader(t, m, row.alone)
 			began := campaigns(t, m, row.count)
 			first, last := core.Time(1<<62), core.Time(0)
@@ -91,7 +90,7 @@ func TestSpreadTimersRunOutOneByOne(t *testing.T) {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
 			m := row.arrange(t)
-			press(t, m, "spread")
+			press(t, m, action.SpreadTimers)
 			withoutLeader(t, m, row.alone)
 			campaigns(t, m, 1)
 			require.NoError(t, m.Do("run until leader != none within 500ms"), "no other node interrupts the election")
@@ -106,66 +105,16 @@ func TestSpreadTimersRunOutOneByOne(t *testing.T) {
 	}
 }
 
-// The result of each membership change, after all messages have arrived.
-func TestMembersChange(t *testing.T) {
-	t.Parallel()
-	for _, row := range []struct {
-		name    string
-		arrange func(testing.TB) *app.Model
-		do      func(testing.TB, *app.Model)
-		want    view.Membership
-	}{
-		{"add a voter", leading, func(t testing.TB, m *app.Model) { press(t, m, "add-node") }, view.Membership{Voters: ids(1, 2, 3, 4)}},
-		{"add a learner", leading, func(t testing.TB, m *app.Model) { press(t, m, "add-learner") }, view.Membership{Voters: ids(1, 2, 3), Learners: ids(4)}},
-		{"promote", withLearner, on("3", "promote"), view.Membership{Voters: ids(1, 2, 3)}},
-		{"demote", leading, on("2", "demote"), view.Membership{Voters: ids(1, 3), Learners: ids(2)}},
-		{"remove", leading, on("3", "remove"), view.Membership{Voters: ids(1, 2)}},
-		{"several", after(leading, "add-nodes 1"), func(t testing.TB, m *app.Model) {
-			press(t, m, "change-members")
-			require.NoError(t, m.Update(app.Input{Field: "changes", Text: "r3 v4"}))
-			require.NoError(t, m.Update(app.Submit{}))
-		}, view.Membership{Voters: ids(1, 2, 4)}},
-		{"leave a joint configuration", after(leading, "propose-conf-change 1 l3 transition=explicit", "stabilize log-level=none"), func(t testing.TB, m *app.Model) {
-			press(t, m, "leave-joint")
-		}, view.Membership{Voters: ids(1, 2), Learners: ids(3)}},
-	} {
-		t.Run(row.name, func(t *testing.T) {
-			t.Parallel()
-			m := row.arrange(t)
-			row.do(t, m)
-			require.NoError(t, m.Do("run for 2s"))
-			l := leader(t, m)
-			require.Equal(t, row.want.Voters, l.Membership.Voters)
-			require.Empty(t, l.Membership.Outgoing)
-			require.ElementsMatch(t, row.want.Learners, l.Membership.Learners)
-			for _, id := range row.want.Voters {
-				n, ok := m.Session.Frame.Node(id)
-				require.True(t, ok)
-				require.Equal(t, l.Applied, n.Applied, "%v has come up to date", id)
-			}
-		})
-	}
-}
-
-func ids(list ...core.NodeID) []core.NodeID { return list }
-
-func on(node, action action.ID) func(testing.TB, *app.Model) {
-	return func(t testing.TB, m *app.Model) {
-		click(t, m, "select", string(node))
-		press(t, m, action)
-	}
-}
-
 func TestWeatherBringsFaultsWhileItPlays(t *testing.T) {
 	t.Parallel()
 	m := page(t, 5)
-	press(t, m, "hostility")
+	press(t, m, action.SetWeather)
 	for field, text := range map[string]string{"hostility": "cruel", "for": "20s", "seed": "3", "compact-after": "5"} {
 		require.NoError(t, m.Update(app.Input{Field: field, Text: text}))
 	}
 	require.NoError(t, m.Update(app.Submit{}))
 	m.Session.Speed = len(session.Speeds) - 1
-	press(t, m, "play")
+	press(t, m, action.Play)
 	for range stepsMax {
 		animate(t, m, 100)
 		if !m.Session.Playing || strings.Contains(m.Session.Script(), "\ncrash ") || strings.Contains(m.Session.Script(), "\npower-cut") {
@@ -177,7 +126,7 @@ func TestWeatherBringsFaultsWhileItPlays(t *testing.T) {
 
 	calm := page(t, 5)
 	calm.Session.Speed = len(session.Speeds) - 1
-	press(t, calm, "play")
+	press(t, calm, action.Play)
 	for range 50 {
 		animate(t, calm, 100)
 	}
@@ -187,21 +136,21 @@ func TestWeatherBringsFaultsWhileItPlays(t *testing.T) {
 func TestRestartAllAndIsolate(t *testing.T) {
 	t.Parallel()
 	m := leading(t)
-	press(t, m, "power-cut")
+	press(t, m, action.PowerCut)
 	require.Equal(t, "power-cut", lastLine(m))
-	press(t, m, "restart-all")
+	press(t, m, action.RestartAll)
 	for i := range m.Session.Frame.Nodes {
 		require.True(t, m.Session.Frame.Nodes[i].Up)
 	}
 
 	m = leading(t)
-	press(t, m, "isolate")
+	press(t, m, action.Isolate)
 	require.Equal(t, "partition 1 | 2,3", lastLine(m), "without a selection, the leader is cut off")
-	press(t, m, "heal")
+	press(t, m, action.Heal)
 	require.Equal(t, "heal", lastLine(m))
 	require.Empty(t, m.Session.Frame.Links)
-	click(t, m, "select", "2")
-	press(t, m, "isolate")
+	click(t, m, action.SelectNode, "2")
+	press(t, m, action.Isolate)
 	require.Equal(t, "partition 2 | 1,3", lastLine(m))
 }
 
@@ -211,8 +160,8 @@ func TestNodesAreCutOffOneByOne(t *testing.T) {
 	m := page(t, 5)
 	off := func(node string) error {
 		m.Panels.Selection = panels.Selection{}
-		click(t, m, "select", node)
-		return m.Update(app.Act{ID: "isolate"})
+		click(t, m, action.SelectNode, node)
+		return m.Update(app.Act{ID: action.Isolate})
 	}
 	require.NoError(t, off("1"))
 	require.NoError(t, off("2"))
@@ -220,13 +169,13 @@ func TestNodesAreCutOffOneByOne(t *testing.T) {
 	require.Len(t, m.Session.Frame.Links, 14)
 	require.ErrorIs(t, off("1"), core.ErrNothingNew)
 
-	press(t, m, "heal")
+	press(t, m, action.Heal)
 	require.NoError(t, m.Do("cut 3 4"))
 	require.NoError(t, off("1"))
 	require.Len(t, m.Session.Frame.Links, 9, "the link from S3 to S4, which no partition can cut alone, and those of S1")
 	require.ErrorIs(t, off("1"), core.ErrNothingNew)
 
-	press(t, m, "heal")
+	press(t, m, action.Heal)
 	m = page(t, 5)
 	require.NoError(t, off("1"))
 	send(t, m, app.DrawLine{From: stage.Point{X: 0, Y: 0.6}, To: stage.Point{X: 1, Y: 0.6}, Done: true})
@@ -238,16 +187,16 @@ func TestHeldMessagesDoNotArriveNext(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
 	until(t, m, hasMessages(2))
-	press(t, m, "select-message")
+	press(t, m, action.SelectMessage)
 	held := m.Panels.Selection.Message
-	press(t, m, "hold")
-	press(t, m, "select-message")
+	press(t, m, action.HoldMessage)
+	press(t, m, action.SelectMessage)
 	require.NotEqual(t, held, m.Panels.Selection.Message)
-	press(t, m, "hold")
+	press(t, m, action.HoldMessage)
 	for range len(m.Session.Frame.Messages) - 2 {
-		press(t, m, "select-message")
-		press(t, m, "hold")
+		press(t, m, action.SelectMessage)
+		press(t, m, action.HoldMessage)
 	}
-	press(t, m, "select-message")
+	press(t, m, action.SelectMessage)
 	require.Equal(t, held, m.Panels.Selection.Message, "if all are held, the user can still select one")
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/editor"
 	"glassraft/web"
 )
@@ -32,13 +33,13 @@ say That is all.
 			if m.Lessons.Player().Slide().Finished {
 				return list
 			}
-			act(t, m, "lesson-next", "")
+			act(t, m, action.LessonNext, "")
 		}
 	}
 	require.Equal(t, []string{"", "", web.Figure("16-bottom"), web.Figure("16-top"), ""}, figures())
-	act(t, m, "lesson-to", "3")
+	act(t, m, action.LessonGoTo, "3")
 	require.Equal(t, web.Figure("16-bottom"), m.Lessons.Player().Slide().Figure)
-	act(t, m, "lesson-back", "")
+	act(t, m, action.LessonBack, "")
 	require.Empty(t, m.Lessons.Player().Slide().Figure)
 }
 
@@ -46,7 +47,7 @@ say That is all.
 func TestPreviewHasTheFigure(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	press(t, m, "lesson-new")
+	press(t, m, action.NewLesson)
 	text := "glassraft 1\nfigure 16-top\nsay Chance.\nsay More."
 	require.NoError(t, m.Update(app.EditorInput{Text: text, Caret: len(text) - 10}))
 	require.Equal(t, []string{"Chance."}, m.Editor.Preview.Paragraphs)

@@ -13,6 +13,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/script"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/web"
 )
 
@@ -28,7 +29,7 @@ func TestTheDriverIsMended(t *testing.T) {
 			text, err := os.ReadFile(play)
 			require.NoError(t, err)
 			m := opened(t, string(text))
-			require.NoError(t, m.Update(app.Act{ID: "script-run"}))
+			require.NoError(t, m.Update(app.Act{ID: action.ScriptRunToEnd}))
 			mend, _ := m.Dispatcher.ByID("mend")
 			if len(m.Commands.DriverBreaks()) == 0 { // the script about a wiped disk has no driver bug
 				require.False(t, mend.Enabled())
@@ -37,7 +38,7 @@ func TestTheDriverIsMended(t *testing.T) {
 			mended++
 			events, trace, broken, p, at := m.Session.Total(), m.Trace(), len(m.Session.Checks().Violations()), m.Lessons.Player(), m.Lessons.Player().Cursor()
 			id := p.ID()
-			press(t, m, "mend")
+			press(t, m, action.FixDriver)
 			require.Empty(t, m.Commands.DriverBreaks())
 			require.False(t, mend.Enabled())
 			require.Empty(t, m.Session.Checks().Violations())
@@ -48,7 +49,7 @@ func TestTheDriverIsMended(t *testing.T) {
 			require.Greater(t, m.Session.Total(), events*8/10)
 			require.Equal(t, m.Session.Total() < events+1, strings.Contains(m.Notices.Output, "passed over"), m.Notices.Output)
 			require.Contains(t, m.Session.Script(), "\nmend\nadd-nodes ")
-			press(t, m, "start")
+			press(t, m, action.First)
 			require.NotEmpty(t, m.Session.Frame.Nodes, "the first visible event")
 			start, _ := m.Dispatcher.ByID("start")
 			require.False(t, start.Enabled())
@@ -56,7 +57,7 @@ func TestTheDriverIsMended(t *testing.T) {
 			require.Equal(t, id, p.ID())
 			require.Equal(t, at, p.Cursor(), "the script stays where it was")
 			require.True(t, p.LeftScript())
-			press(t, m, "script-return")
+			press(t, m, action.ReturnToScript)
 			require.False(t, p.LeftScript())
 			require.Equal(t, trace, m.Trace())
 			require.Len(t, m.Session.Checks().Violations(), broken)
@@ -80,18 +81,18 @@ func TestARunWithoutAScriptIsMended(t *testing.T) {
 	require.NoError(t, m.Do("campaign 1"))
 	require.NoError(t, m.Do("stabilize"))
 	trace := m.Trace()
-	press(t, m, "mend")
+	press(t, m, action.FixDriver)
 	require.Equal(t, "The same "+strconv.Itoa(m.Session.Total()-1)+" events, with a driver that keeps its contract.", m.Notices.Output)
 	require.Empty(t, m.Commands.DriverBreaks())
 	forks := m.Timeline.Pieces()[0].Forks
 	require.Len(t, forks, 1, "the run so far is on the timeline")
 	require.Zero(t, forks[0].Index)
 	require.NoError(t, m.Seek(0))
-	require.NoError(t, m.Update(app.Act{ID: "choose", Arg: "add-nodes 3 voters=(1,2,3)"}))
-	require.NoError(t, m.Update(app.Act{ID: "end"}))
+	require.NoError(t, m.Update(app.Act{ID: action.ChooseEvent, Arg: "add-nodes 3 voters=(1,2,3)"}))
+	require.NoError(t, m.Update(app.Act{ID: action.Last}))
 	require.Equal(t, trace, m.Trace())
-	press(t, m, "mend")
-	act(t, m, "branch", strconv.Itoa(int(forks[0].To)))
+	press(t, m, action.FixDriver)
+	act(t, m, action.GoToBranch, strconv.Itoa(int(forks[0].To)))
 	require.Equal(t, trace, m.Trace())
 }
 
@@ -119,7 +120,7 @@ func TestLessonsThatDoAllAgain(t *testing.T) {
 			}
 			steps := []step{is()}
 			for p.Slide().Step < p.Slide().Steps {
-				act(t, m, "lesson-next", "")
+				act(t, m, action.LessonNext, "")
 				require.Empty(t, p.Slide().Errors)
 				require.False(t, p.LeftScript())
 				steps = append(steps, is())
@@ -134,9 +135,9 @@ func TestLessonsThatDoAllAgain(t *testing.T) {
 				if i == 0 {
 					break
 				}
-				act(t, m, "lesson-back", "")
+				act(t, m, action.LessonBack, "")
 			}
-			act(t, m, "lesson-to", strconv.Itoa(len(steps)))
+			act(t, m, action.LessonGoTo, strconv.Itoa(len(steps)))
 			require.Equal(t, steps[len(steps)-1], is())
 		})
 	}
@@ -171,7 +172,7 @@ func TestAnyWayThroughALessonThatDoesAllAgain(t *testing.T) {
 		last := strings.Count(text, "\n")
 		for range rapid.IntRange(0, 25).Draw(t, "moves") {
 			if rapid.IntRange(0, 9).Draw(t, "mend") == 0 {
-				_ = m.Update(app.Act{ID: "mend"})
+				_ = m.Update(app.Act{ID: action.FixDriver})
 			}
 			walkScript(t, m, last)
 			require.LessOrEqual(t, p.Cursor(), p.CommandsRun())
@@ -181,13 +182,13 @@ func TestAnyWayThroughALessonThatDoesAllAgain(t *testing.T) {
 				if p.Exercise() != "" { // The user left the lesson for its exercise.
 					at = p.CommandsRun()
 				}
-				act(t, m, "script-return", "")
+				act(t, m, action.ReturnToScript, "")
 				require.False(t, p.LeftScript())
 				require.Equal(t, at, p.Cursor())
 				require.Equal(t, texts[text][at], m.Trace())
 			}
 		}
-		act(t, m, "script-to", strconv.Itoa(last))
+		act(t, m, action.ScriptGoTo, strconv.Itoa(last))
 		require.Equal(t, p.Len(), p.Cursor())
 		require.False(t, p.LeftScript())
 		require.Equal(t, texts[text][p.Len()], m.Trace())

@@ -10,6 +10,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/navigation"
@@ -17,8 +18,8 @@ import (
 	"glassraft/web"
 )
 
-// requireWhole fails the test if an error is a panic that the model has caught.
-func requireWhole(t *testing.T, err error) {
+// requireNoPanic fails the test if an error is a panic that the model has caught.
+func requireNoPanic(t *testing.T, err error) {
 	var fault *transaction.Panic
 	if errors.As(err, &fault) {
 		t.Fatalf("%v\n%s", fault.Cause, fault.Stack)
@@ -38,12 +39,12 @@ func FuzzOpened(f *testing.F) {
 		m := usual(t)
 		hash := m.TraceHash()
 		if err := m.Update(app.FileOpened{Name: "<b>a file</b>", Content: content}); err != nil {
-			requireWhole(t, err)
+			requireNoPanic(t, err)
 			require.Equal(t, hash, m.TraceHash())
 			return
 		}
 		for range min(m.Lessons.Player().Steps(), 5) {
-			requireWhole(t, m.Update(app.Act{ID: "lesson-next"}))
+			requireNoPanic(t, m.Update(app.Act{ID: action.LessonNext}))
 		}
 		_, err := m.FrameJSON()
 		require.NoError(t, err)
@@ -65,12 +66,12 @@ func FuzzBegin(f *testing.F) {
 		m, err := app.New(core.Defaults(), 3)
 		require.NoError(t, err)
 		m.Course.Lessons = slices.Clone(courseLessons)
-		requireWhole(t, m.Update(app.Start{
+		requireNoPanic(t, m.Update(app.Start{
 			Window: browser.Window{Address: "https://example.org/", TabID: "t", Clock: func() int64 { return 1 }},
 			Visit:  navigation.Visit{Run: "old-1", RunLocked: true, Settings: settings, SavedRuns: []autosave.Entry{{ID: "old-1", Value: run}}},
 		}))
-		requireWhole(t, m.Update(app.RestoreDraft{Draft: browser.SaveDraft{Text: draft}}))
-		requireWhole(t, m.Update(app.Act{ID: "open-kept", Arg: "old-1"}))
+		requireNoPanic(t, m.Update(app.RestoreDraft{Draft: browser.SaveDraft{Text: draft}}))
+		requireNoPanic(t, m.Update(app.Act{ID: action.OpenSavedRun, Arg: "old-1"}))
 		_, err = m.FrameJSON()
 		require.NoError(t, err)
 	})

@@ -7,6 +7,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
 )
 
@@ -24,11 +25,11 @@ func TestStepGlidesToItsMoment(t *testing.T) {
 		name string
 		do   func(t require.TestingT, m *app.Model)
 	}{
-		{"on", func(t require.TestingT, m *app.Model) { press(t, m, "next") }},
-		{"back", func(t require.TestingT, m *app.Model) { press(t, m, "back") }},
-		{"to the next happening", func(t require.TestingT, m *app.Model) { press(t, m, "next-happening") }},
+		{"on", func(t require.TestingT, m *app.Model) { press(t, m, action.Next) }},
+		{"back", func(t require.TestingT, m *app.Model) { press(t, m, action.Back) }},
+		{"to the next happening", func(t require.TestingT, m *app.Model) { press(t, m, action.NextMilestone) }},
 		{"by a command", func(t require.TestingT, m *app.Model) {
-			press(t, m, "run-for")
+			press(t, m, action.RunFor)
 			require.NoError(t, m.Update(app.Submit{}))
 		}},
 	} {
@@ -85,16 +86,16 @@ func TestWhatIsDoneMeanwhileEndsAGlide(t *testing.T) {
 		name string
 		do   func(*app.Model) error
 	}{
-		{"choosing", func(m *app.Model) error { return m.Update(app.Act{ID: "choose"}) }},
+		{"choosing", func(m *app.Model) error { return m.Update(app.Act{ID: action.ChooseEvent}) }},
 		{"a command of the API", func(m *app.Model) error { return m.Do("crash 3") }},
 		{"scrubbing", func(m *app.Model) error { return m.Update(app.Scrub{Index: 2}) }},
-		{"another run", func(m *app.Model) error { return m.Update(app.Act{ID: "new3"}) }},
+		{"another run", func(m *app.Model) error { return m.Update(app.Act{ID: action.NewClusterOf3}) }},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
 			m := gliding(t)
 			for !m.Session.Gliding() {
-				press(t, m, "next")
+				press(t, m, action.Next)
 			}
 			animate(t, m, 50)
 			require.NoError(t, row.do(m))
@@ -112,10 +113,10 @@ func TestPlayingFromAGlideBack(t *testing.T) {
 	m := gliding(t)
 	require.NoError(t, m.Do("run for 50ms"))
 	stepOf(t, m, "10ms")
-	press(t, m, "back")
+	press(t, m, action.Back)
 	require.True(t, m.Session.Gliding())
 	require.Greater(t, m.Session.Clock, m.Session.Frame.Now)
-	press(t, m, "play")
+	press(t, m, action.Play)
 	require.Equal(t, m.Session.Frame.Now, m.Session.Clock)
 	require.LessOrEqual(t, m.Session.Clock, dueNext(m))
 }
@@ -125,10 +126,10 @@ func TestOneEventASecond(t *testing.T) {
 	for _, still := range []bool{true, false} {
 		m := page(t, 5)
 		m.Appearance.ReducedMotion = still
-		click(t, m, "speed", "0")
+		click(t, m, action.SetSpeed, "0")
 		require.Zero(t, session.Speeds[m.Session.Speed])
 		stepped := page(t, 5)
-		press(t, m, "play")
+		press(t, m, action.Play)
 		const seconds = 20
 		for range seconds * 1000 / 10 {
 			animate(t, m, 10)
@@ -140,8 +141,8 @@ func TestOneEventASecond(t *testing.T) {
 	}
 	m := page(t, 1)
 	require.NoError(t, m.Do("crash 1"))
-	click(t, m, "speed", "0")
-	press(t, m, "play")
+	click(t, m, action.SetSpeed, "0")
+	press(t, m, action.Play)
 	for range 110 {
 		animate(t, m, 10)
 	}
@@ -153,7 +154,7 @@ func TestSpeedIsChosenByItsIndex(t *testing.T) {
 	m := page(t, 3)
 	for _, arg := range []string{"-1", "99", "fast"} {
 		before := m.Session.Speed
-		require.Error(t, m.Update(app.Act{ID: "speed", Arg: arg}))
+		require.Error(t, m.Update(app.Act{ID: action.SetSpeed, Arg: arg}))
 		require.Equal(t, before, m.Session.Speed)
 	}
 }

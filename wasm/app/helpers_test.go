@@ -79,7 +79,7 @@ func until(t require.TestingT, m *app.Model, holds func(*view.Frame) bool) {
 		if holds(m.Session.Frame) {
 			return
 		}
-		press(t, m, "next")
+		press(t, m, action.Next)
 	}
 	require.Fail(t, "the condition did not become true", "within %d events", stepsMax)
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 )
 
 // After closing the tab in the middle of a lesson, the start page leads back to the same step.
@@ -15,14 +16,14 @@ func TestNewWindowIsOfferedTheLesson(t *testing.T) {
 	b := newBrowser()
 	x := b.open(t, "", "lesson.first-election.1", func(b *app.Start) { b.Visit.ReducedMotion = true })
 	for range 8 {
-		x.act("lesson-next")
+		x.act(action.LessonNext)
 	}
 	hash, event, total := x.TraceHash(), x.Session.Frame.Event, x.Session.Total()
 	x.close()
 	y := b.open(t, "", "")
 	require.Equal(t, "You were in “The first election”, step 9 of 14.", y.Notices.Banner.Text)
 	require.Equal(t, "Continue", y.Notices.Banner.Buttons[0].Label)
-	y.act(string(y.Notices.Banner.Buttons[0].Act.ID), y.Notices.Banner.Buttons[0].Act.Arg)
+	y.act(y.Notices.Banner.Buttons[0].Act.ID, y.Notices.Banner.Buttons[0].Act.Arg)
 	require.Equal(t, 9, y.Lessons.Player().Slide().Step)
 	require.Empty(t, y.Notices.Banner)
 	y.same(hash, event, total)
@@ -36,8 +37,8 @@ func TestHomeLosesNothing(t *testing.T) {
 		do   func(x *tab)
 		want string
 	}{
-		"a lesson": {"lesson.first-election.3", func(x *tab) { x.act("lesson-next") }, "You were in “The first election”, step 4 of 14."},
-		"a branch": {"lesson.first-election.3", func(x *tab) { x.act("crash", "1") }, "You were in “The first election”, step 3 of 14."},
+		"a lesson": {"lesson.first-election.3", func(x *tab) { x.act(action.LessonNext) }, "You were in “The first election”, step 4 of 14."},
+		"a branch": {"lesson.first-election.3", func(x *tab) { x.act(action.Crash, "1") }, "You were in “The first election”, step 3 of 14."},
 		"a run":    {"", func(x *tab) { require.NoError(t, x.Forward(30)) }, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -45,18 +46,18 @@ func TestHomeLosesNothing(t *testing.T) {
 			x := newBrowser().open(t, "", row.link, func(b *app.Start) { b.Visit.ReducedMotion = true })
 			row.do(x)
 			hash, event, total := x.TraceHash(), x.Session.Frame.Event, x.Session.Total()
-			x.act("home")
-			require.True(t, x.Navigation.OffersIntro)
+			x.act(action.GoHome)
+			require.True(t, x.Navigation.OffersIntro())
 			require.False(t, x.Lessons.IsOpen())
 			require.Equal(t, 1, x.Session.Frame.Event)
 			require.Equal(t, cmp.Or(row.want, "A run of "+plural(total)+" from just now is kept."), x.Notices.Banner.Text)
 			back := x.Notices.Banner.Buttons[0].Act
-			x.act(string(back.ID), back.Arg)
+			x.act(back.ID, back.Arg)
 			x.same(hash, event, total)
 		})
 	}
 	x := newBrowser().open(t, "", "")
-	x.act("home")
+	x.act(action.GoHome)
 	require.Empty(t, x.Notices.Banner, "there is nothing to go back to")
 }
 
@@ -69,7 +70,7 @@ func TestHomeNeedsTheStorage(t *testing.T) {
 	require.NoError(t, x.Forward(30))
 	x.do(app.SaveNow{})
 	event := x.Session.Frame.Event
-	x.act("home")
+	x.act(action.GoHome)
 	require.Equal(t, event, x.Session.Frame.Event)
 }
 
@@ -78,9 +79,9 @@ func TestLeavingALessonKeepsTheRun(t *testing.T) {
 	t.Parallel()
 	x := newBrowser().open(t, "", "lesson.first-election.5")
 	hash, event, total, step := x.TraceHash(), x.Session.Frame.Event, x.Session.Total(), x.Lessons.Player().Slide().Step
-	x.act("lesson-leave")
+	x.act(action.LeaveLesson)
 	require.False(t, x.Lessons.IsOpen())
 	x.same(hash, event, total)
-	x.act("open-lesson", "first-election")
+	x.act(action.OpenLesson, "first-election")
 	require.Equal(t, step, x.Lessons.Player().Slide().Step)
 }

@@ -8,6 +8,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 )
 
 // An index is committed in the first event after which some node's commit index reaches
@@ -27,7 +28,7 @@ func TestCommittedAtIsTheFirstFrameWithTheCommit(t *testing.T) {
 	times := map[core.Index]core.Time{}
 	var top core.Index
 	for range 400 {
-		press(t, m, "next")
+		press(t, m, action.Next)
 		for commit := highest(m.Session.Frame); top < commit; {
 			top++
 			first[top], times[top] = m.Session.Frame.Event, m.Session.Frame.Now
@@ -67,7 +68,7 @@ func TestAnswerOfAnEntry(t *testing.T) {
 	require.Equal(t, m.Session.Frame.Event, a.Event)
 	require.Equal(t, leader.ID, a.Handle.Node)
 	require.Zero(t, a.Client)
-	press(t, m, "back")
+	press(t, m, action.Back)
 	a, _ = m.Session.Checks().Answer(index)
 	require.Equal(t, core.Pending, a.Outcome, "at this event the answer is not known yet")
 	_, ok = m.Session.Checks().Answer(index - 1)

@@ -8,12 +8,13 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 )
 
-func TestDoorsStandOpenUntilSomethingIsDone(t *testing.T) {
+func TestTheIntroIsOfferedUntilTheUserActs(t *testing.T) {
 	t.Parallel()
 	for name, msg := range map[string]app.Msg{
-		"the offer itself": app.Act{ID: "tour"}, "an action": app.Act{ID: "next"}, "a key": app.Key{Key: "ArrowRight"}, "a link": app.OpenLink{Fragment: "lesson.1a.1"},
+		"the offer itself": app.Act{ID: action.StartIntro}, "an action": app.Act{ID: action.Next}, "a key": app.Key{Key: "ArrowRight"}, "a link": app.OpenLink{Fragment: "lesson.1a.1"},
 		"a file": app.FileOpened{Content: []byte("glassraft 1\n")}, "the timeline": app.Scrub{Index: 0},
 	} {
 		m, err := app.New(core.Defaults(), 3)
@@ -22,9 +23,9 @@ func TestDoorsStandOpenUntilSomethingIsDone(t *testing.T) {
 		m.Session.Play()
 		require.NoError(t, m.Update(app.Animate{ElapsedMs: 16}))
 		require.NoError(t, m.Update(app.Resize{Root: "stage"}))
-		require.True(t, m.Navigation.OffersIntro)
+		require.True(t, m.Navigation.OffersIntro())
 		_ = m.Update(msg)
-		require.False(t, m.Navigation.OffersIntro, name)
+		require.False(t, m.Navigation.OffersIntro(), name)
 	}
 }
 
@@ -33,7 +34,7 @@ func TestWhatIsRefusedKeepsTheOffer(t *testing.T) {
 	m, err := app.New(core.Defaults(), 3)
 	require.NoError(t, err)
 	require.Error(t, m.Update(app.FileOpened{Name: "empty.txt"}))
-	require.True(t, m.Navigation.OffersIntro)
+	require.True(t, m.Navigation.OffersIntro())
 }
 
 func TestTheAPIEndsTheOffer(t *testing.T) {
@@ -58,7 +59,7 @@ func TestTheAPIEndsTheOffer(t *testing.T) {
 			require.NoError(t, err)
 			m.Course.Lessons = slices.Clone(courseLessons)
 			require.Equal(t, row.leaves, row.do(m) == nil)
-			require.Equal(t, row.leaves, !m.Navigation.OffersIntro)
+			require.Equal(t, row.leaves, !m.Navigation.OffersIntro())
 		})
 	}
 }

@@ -40,7 +40,7 @@ func watch(t *testing.T, m *app.Model) (seconds float64, said []string) {
 	return seconds, said
 }
 
-func TestTheFirstMinute(t *testing.T) {
+func TestTheIntro(t *testing.T) {
 	t.Parallel()
 	m := firstVisit(t, app.Start{})
 	require.True(t, m.Intro.IsOpen())
@@ -48,16 +48,16 @@ func TestTheFirstMinute(t *testing.T) {
 	require.Equal(t, intro.TurnCrash, m.Intro.Turn())
 	require.Len(t, said, 5, "then it is the visitor's turn")
 	require.InDelta(t, 21.4, seconds, 3, "as in the storyboard")
-	require.NoError(t, m.Update(app.Act{ID: "select", Arg: "3"}))
+	require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: "3"}))
 	require.Equal(t, intro.TurnCrash, m.Intro.Turn(), "S3 is not the leader")
 
 	require.False(t, m.Dispatcher.Handles("n"), "the page would not show its effect")
 
-	require.NoError(t, m.Update(app.Act{ID: "select", Arg: "1"}))
+	require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: "1"}))
 	watch(t, m)
 	require.Equal(t, intro.TurnPredict, m.Intro.Turn())
 	require.False(t, m.Session.Frame.Nodes[0].Up)
-	require.NoError(t, m.Update(app.Act{ID: "select", Arg: "4"}))
+	require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: "4"}))
 	require.True(t, m.Lessons.Playback().Active(), "the election continues after the answer")
 	watch(t, m)
 	require.Equal(t, intro.TurnLeave, m.Intro.Turn())
@@ -67,7 +67,7 @@ func TestTheFirstMinute(t *testing.T) {
 	require.Equal(t, "S2", leader.Name)
 
 	event := m.Session.Frame.Event
-	require.NoError(t, m.Update(app.Act{ID: "tour-leave"}))
+	require.NoError(t, m.Update(app.Act{ID: action.LeaveIntro}))
 	require.False(t, m.Intro.IsOpen())
 	require.False(t, m.Lessons.IsOpen())
 	require.Equal(t, event, m.Session.Frame.Event, "the run stays the same")
@@ -91,12 +91,12 @@ func TestTheClusterWaitsForTheVisitor(t *testing.T) {
 		require.False(t, m.Lessons.Player().LeftScript())
 
 		crashed := m.Session.Clock
-		require.NoError(t, m.Update(app.Act{ID: "select", Arg: "1"}))
+		require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: "1"}))
 		require.NoError(t, m.Update(app.Animate{ElapsedMs: 1}))
 		require.GreaterOrEqual(t, m.Session.Clock, crashed, "time went back")
 		watch(t, m)
 		require.Equal(t, intro.TurnPredict, m.Intro.Turn())
-		require.NoError(t, m.Update(app.Act{ID: "select", Arg: "2"}))
+		require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: "2"}))
 		watch(t, m)
 		require.Equal(t, intro.TurnLeave, m.Intro.Turn())
 		require.Empty(t, m.Lessons.Player().Slide().Errors)
@@ -104,7 +104,7 @@ func TestTheClusterWaitsForTheVisitor(t *testing.T) {
 }
 
 // A visitor who wants to open a file can do so without watching the first minute.
-func TestAFileCanBeOpenedInTheFirstMinute(t *testing.T) {
+func TestAFileCanBeOpenedInTheIntro(t *testing.T) {
 	t.Parallel()
 	m := firstVisit(t, app.Start{})
 	m.Window.TakeRequests()
@@ -116,7 +116,7 @@ func TestAFileCanBeOpenedInTheFirstMinute(t *testing.T) {
 }
 
 // Without animation, the visitor continues by hand, from one still picture to the next.
-func TestTheFirstMinuteWithoutMotion(t *testing.T) {
+func TestTheIntroWithoutMotion(t *testing.T) {
 	t.Parallel()
 	m := firstVisit(t, app.Start{Visit: navigation.Visit{ReducedMotion: true}})
 	for step := 1; step <= 5; step++ {
@@ -130,7 +130,7 @@ func TestTheFirstMinuteWithoutMotion(t *testing.T) {
 
 // The first minute appears only once, even if the visitor changes no settings. Until it is over, no run is
 // saved.
-func TestTheFirstMinuteIsSeenOnce(t *testing.T) {
+func TestTheIntroIsSeenOnce(t *testing.T) {
 	t.Parallel()
 	m := firstVisit(t, app.Start{Window: browser.Window{TabID: "t", Narrow: true}})
 	watch(t, m)
@@ -152,7 +152,7 @@ func TestTheFirstMinuteIsSeenOnce(t *testing.T) {
 }
 
 // A program that drives the page gets the usual first run.
-func TestProgramsFindNoFirstMinute(t *testing.T) {
+func TestProgramsFindNoIntro(t *testing.T) {
 	t.Parallel()
 	m, usual := firstVisit(t, app.Start{}), firstVisit(t, app.Start{})
 	watch(t, m)
@@ -166,7 +166,7 @@ func TestProgramsFindNoFirstMinute(t *testing.T) {
 
 func is[T any](value any) bool { _, ok := value.(T); return ok }
 
-func TestSpacePausesAndResumesTheMinuteBetweenPlaybacks(t *testing.T) {
+func TestSpacePausesAndResumesTheIntroBetweenPlaybacks(t *testing.T) {
 	t.Parallel()
 	m := firstVisit(t, app.Start{})
 	press := func(key string) {

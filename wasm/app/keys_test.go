@@ -8,6 +8,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/dialog"
 )
 
@@ -52,7 +53,7 @@ func TestShiftMayBeNeededToTypeACharacter(t *testing.T) {
 	m := page(t, 3)
 	require.NoError(t, m.Update(app.Key{Key: "Shift+2"}))
 	require.Equal(t, core.NodeID(2), m.Panels.Selection.Node)
-	press(t, m, "next")
+	press(t, m, action.Next)
 	require.NoError(t, m.Update(app.Key{Key: "Shift+."}))
 	require.Equal(t, 3, m.Session.Frame.Event)
 	speed := m.Session.Speed
@@ -79,8 +80,8 @@ func TestABlackScreenWhilePresenting(t *testing.T) {
 	t.Parallel()
 	for _, key := range []string{".", "b", "Blank"} {
 		m := page(t, 3)
-		press(t, m, "next")
-		press(t, m, "present")
+		press(t, m, action.Next)
+		press(t, m, action.TogglePresenting)
 		before := seen(m)
 		require.NoError(t, m.Update(app.Key{Key: key}))
 		require.True(t, m.Appearance.BlackScreen, key)
@@ -91,9 +92,9 @@ func TestABlackScreenWhilePresenting(t *testing.T) {
 			require.Equal(t, before, seen(m), "%q only brings the page back", other)
 			require.NoError(t, m.Update(app.Key{Key: key}))
 		}
-		click(t, m, "present", "")
+		click(t, m, action.TogglePresenting, "")
 		require.Equal(t, before, seen(m), "so does a click")
-		press(t, m, "present")
+		press(t, m, action.TogglePresenting)
 		require.NoError(t, m.Update(app.Key{Key: "."}))
 		require.Equal(t, before.Total+1, m.Session.Total())
 	}

@@ -34,7 +34,7 @@ func TestAPressTooManyCanBeUndone(t *testing.T) {
 	lessons := web.Lessons()
 	for _, key := range []string{"PageUp", "ArrowLeft"} {
 		m := page(t, 3)
-		act(t, m, "open-lesson", lessons[1].Name)
+		act(t, m, action.OpenLesson, lessons[1].Name)
 		require.NotContains(t, enabled(m), action.LessonBack, "the user has opened this lesson")
 		for !m.Lessons.Player().Slide().Finished {
 			require.NoError(t, m.Update(app.Key{Key: "PageDown"}))

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/panels"
@@ -22,9 +23,9 @@ func still(b *app.Start) { b.Visit.ReducedMotion = true }
 func written(t *testing.T, text string) *tab {
 	t.Helper()
 	x := newBrowser().open(t, "", "", still)
-	x.act("lesson-new")
+	x.act(action.NewLesson)
 	x.do(app.EditorInput{Text: text})
-	x.act("script-load")
+	x.act(action.LoadDraft)
 	require.Equal(t, panels.TabLesson, x.Panels.Tab)
 	return x
 }
@@ -41,8 +42,8 @@ func TestOwnLessonIsSharedByLink(t *testing.T) {
 	t.Parallel()
 	text := strings.Replace(web.Template, "My lesson", "Wer führt? 🙂", 1)
 	x := written(t, text)
-	x.act("lesson-next")
-	x.act("share")
+	x.act(action.LessonNext)
+	x.act(action.Share)
 	shared := x.Dialogs.Current.Values[share.ValueLesson]
 	address, fragment, _ := strings.Cut(shared, "#")
 	require.Equal(t, "https://example.org/", address)
@@ -56,11 +57,11 @@ func TestOwnLessonIsSharedByLink(t *testing.T) {
 	require.Equal(t, "S1 has the shortest timeout. What will it do?", y.Lessons.Player().Slide().Question)
 	require.Equal(t, x.TraceHash(), y.TraceHash())
 	require.Equal(t, panels.TabLesson, y.Panels.Tab)
-	y.act("lesson-answer", "1")
-	y.act("lesson-next")
+	y.act(action.LessonAnswer, "1")
+	y.act(action.LessonNext)
 	require.True(t, y.Lessons.Player().Slide().Prediction.Correct)
 
-	y.act("share")
+	y.act(action.Share)
 	require.Equal(t, strings.Replace(shared, "lesson1.2.", "lesson1.3.", 1), y.Dialogs.Current.Values[share.ValueLesson], "the lesson can be shared again")
 }
 
@@ -68,12 +69,12 @@ func TestOwnLessonIsSharedByLink(t *testing.T) {
 func TestOwnLessonIsSharedFromItsStart(t *testing.T) {
 	t.Parallel()
 	x := written(t, web.Template)
-	x.act("share")
+	x.act(action.Share)
 	require.Equal(t, []string{share.ValueLesson, share.ValueLink}, x.Share.Links(), "the first step is the start")
-	x.act("close")
-	x.act("script-run")
+	x.act(action.CloseDialog)
+	x.act(action.ScriptRunToEnd)
 	require.True(t, x.Lessons.Player().Slide().Finished)
-	x.act("share")
+	x.act(action.Share)
 	require.Equal(t, []string{share.ValueStart, share.ValueLesson, share.ValueLink}, x.Share.Links())
 	copied := x.clip[len(x.clip)-1].Text
 	require.Equal(t, x.Dialogs.Current.Values[share.ValueStart], copied)
@@ -85,7 +86,7 @@ func TestOwnLessonIsSharedFromItsStart(t *testing.T) {
 	require.False(t, y.Lessons.Player().Slide().Finished)
 
 	z := newBrowser().open(t, "", "lesson.first-election.3", still)
-	z.act("share")
+	z.act(action.Share)
 	require.Equal(t, []string{share.ValueLesson, share.ValueStart, share.ValueLink}, z.Share.Links(), "a lesson of the course is shared at its step")
 	require.Equal(t, "https://example.org/#lesson.first-election.1", z.Dialogs.Current.Values[share.ValueStart])
 }
@@ -174,9 +175,9 @@ func TestLessonTooLongForALinkIsAFile(t *testing.T) {
 	_, err := link.WrapLesson(b.String())
 	require.ErrorIs(t, err, link.ErrLessonTooLong)
 	x := written(t, b.String())
-	x.act("share")
+	x.act(action.Share)
 	require.Empty(t, x.Dialogs.Current.Values[share.ValueLesson])
-	require.NoError(t, x.Update(app.Act{ID: "save-lesson"}))
+	require.NoError(t, x.Update(app.Act{ID: action.SaveLesson}))
 	requests := x.Window.TakeRequests()
 	require.Len(t, requests, 1)
 	file := requests[0].(browser.Download)
@@ -190,7 +191,7 @@ func TestLessonTooLongForALinkIsAFile(t *testing.T) {
 func TestFileNameOfALesson(t *testing.T) {
 	t.Parallel()
 	x := written(t, strings.Replace(web.Template, "title My lesson", `title Read/write: who "wins"?`, 1))
-	require.NoError(t, x.Update(app.Act{ID: "save-lesson"}))
+	require.NoError(t, x.Update(app.Act{ID: action.SaveLesson}))
 	requests := x.Window.TakeRequests()
 	require.Equal(t, "Read_write_ who _wins__.txt", requests[len(requests)-1].(browser.Download).Name)
 }
@@ -199,8 +200,8 @@ func TestFileNameOfALesson(t *testing.T) {
 func TestReloadBringsTheOwnLessonBack(t *testing.T) {
 	t.Parallel()
 	x := written(t, web.Template)
-	x.act("lesson-next")
-	x.act("lesson-next")
+	x.act(action.LessonNext)
+	x.act(action.LessonNext)
 	y := x.again()
 	require.Equal(t, x.TraceHash(), y.TraceHash())
 	require.Equal(t, x.Lessons.Player().Slide(), y.Lessons.Player().Slide())
@@ -213,7 +214,7 @@ func TestReloadBringsTheOwnLessonBack(t *testing.T) {
 	require.Equal(t, y.TraceHash(), z.TraceHash())
 	require.Equal(t, []string{"open-lesson", "start-anew"}, buttons(z.Notices.Banner))
 	back := z.Notices.Banner.Buttons[0].Act
-	z.act(string(back.ID), back.Arg)
+	z.act(back.ID, back.Arg)
 	require.Equal(t, 3, z.Lessons.Player().Slide().Step)
 	require.Equal(t, web.Template, z.Lessons.Player().Text())
 }
@@ -226,26 +227,26 @@ func TestFrameShowsWhatTheLinkLeadsTo(t *testing.T) {
 		"http://127.0.0.1:8080/embed.html?a=1&copy": "http://127.0.0.1:8080/embed.html?a=1&amp;copy",
 	} {
 		x := newBrowser().open(t, "", "lesson.2a.3", still, func(b *app.Start) { b.Window.Address = page })
-		x.act("share")
+		x.act(action.Share)
 		frame := x.Dialogs.Current.Values[share.ValueEmbed]
 		require.Contains(t, frame, `<iframe src="`+want+`#lesson.`+x.Lessons.Player().Lesson+`.3" title="Glassraft" `)
-		x.act("copy-link", share.ValueEmbed)
+		x.act(action.CopyLink, share.ValueEmbed)
 		require.Equal(t, frame, x.clip[len(x.clip)-1].Text)
 		x.do(app.Copied{Text: frame, Done: true})
 		require.Equal(t, share.ValueEmbed, x.Dialogs.Current.Values[share.ValueCopied])
 	}
 	x := newBrowser().open(t, "", "", still, func(b *app.Start) { b.Window.Address = "file:///home/me/index.html" })
-	x.act("share")
+	x.act(action.Share)
 	require.Empty(t, x.Dialogs.Current.Values[share.ValueEmbed], "no other page could load it")
 }
 
 func TestCodeIsDrawnWhereTheLinkFits(t *testing.T) {
 	t.Parallel()
 	x := newBrowser().open(t, "", "lesson.2a.3", still)
-	x.act("share")
+	x.act(action.Share)
 	shared := x.Dialogs.Current.Values[share.ValueLesson]
 	x.Window.TakeRequests()
-	require.NoError(t, x.Update(app.Act{ID: "share-way", Arg: share.WayQRCode}))
+	require.NoError(t, x.Update(app.Act{ID: action.ShareAs, Arg: share.WayQRCode}))
 	require.Equal(t, []browser.Request{browser.DrawQRCode{Text: shared}}, x.Window.TakeRequests(), "the code has the short link")
 	x.do(app.QRCodeDrawn{Text: "another", Code: "-4 -4 29 29|M0 0h1v1H0z"})
 	require.Empty(t, x.Dialogs.Current.Values[share.ValueQRCode])
@@ -253,14 +254,14 @@ func TestCodeIsDrawnWhereTheLinkFits(t *testing.T) {
 	require.Equal(t, "The export could not be loaded.", x.Dialogs.Current.Error)
 	x.do(app.QRCodeDrawn{Text: shared, Code: "-4 -4 29 29|M0 0h1v1H0z"})
 	require.Empty(t, x.Dialogs.Current.Error)
-	require.NoError(t, x.Update(app.Act{ID: "share-way", Arg: share.WayQRCode}))
+	require.NoError(t, x.Update(app.Act{ID: action.ShareAs, Arg: share.WayQRCode}))
 	require.Empty(t, x.Dialogs.Current.Values[share.ValueWay], "a second click closes it")
-	x.act("close")
+	x.act(action.CloseDialog)
 
 	require.NoError(t, x.Session.Load("glassraft 1\n"+three+"campaign 1\nstabilize\n"+strings.Repeat("propose 1 set x 1\nstabilize\n", 200)))
-	x.act("share")
+	x.act(action.Share)
 	require.Greater(t, len(x.Dialogs.Current.Values[share.ValueLink]), share.QRCodeLengthMax)
 	x.Window.TakeRequests()
-	require.NoError(t, x.Update(app.Act{ID: "share-way", Arg: share.WayQRCode}))
+	require.NoError(t, x.Update(app.Act{ID: action.ShareAs, Arg: share.WayQRCode}))
 	require.Empty(t, x.Window.TakeRequests(), "the link is too long for a phone to read its code")
 }

@@ -9,6 +9,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/player"
@@ -44,9 +45,9 @@ func TestAQuestionThatIsReachedByKeyTakesTheFocus(t *testing.T) {
 	t.Parallel()
 	m := opened(t, quiz)
 	focus := func() int { return m.Lessons.Player().Slide().Focus }
-	act(t, m, "lesson-next", "")
+	act(t, m, action.LessonNext, "")
 	require.Zero(t, focus(), "a click leaves the focus")
-	act(t, m, "lesson-back", "")
+	act(t, m, action.LessonBack, "")
 	require.NoError(t, m.Update(app.Key{Key: "l"}))
 	first := focus()
 	require.NotZero(t, first)
@@ -54,7 +55,7 @@ func TestAQuestionThatIsReachedByKeyTakesTheFocus(t *testing.T) {
 	require.Zero(t, focus(), "this step is not a question")
 	require.NoError(t, m.Update(app.Key{Key: "Shift+L"}))
 	require.Greater(t, focus(), first)
-	act(t, m, "lesson-answer", "1")
+	act(t, m, action.LessonAnswer, "1")
 	require.NoError(t, m.Update(app.Key{Key: "l"}))
 	require.NoError(t, m.Update(app.Key{Key: "Shift+L"}))
 	require.Zero(t, focus(), "the question is already answered")
@@ -73,17 +74,17 @@ func TestALessonGoesFromWordsToWords(t *testing.T) {
 	back, _ := m.Dispatcher.ByID("lesson-back")
 	require.False(t, back.Enabled())
 
-	act(t, m, "lesson-next", "")
+	act(t, m, action.LessonNext, "")
 	l := lesson()
 	require.Equal(t, "Who leads?", l.Question)
 	require.Equal(t, []string{"all of it"}, l.References)
 	require.Equal(t, "Second", l.Section)
 	require.False(t, l.Answered)
-	act(t, m, "lesson-answer", "0")
+	act(t, m, action.LessonAnswer, "0")
 	require.Equal(t, []player.Choice{{Text: "S2", Chosen: true}, {Text: "S1", Right: true}}, lesson().Choices)
-	act(t, m, "lesson-answer", "1")
+	act(t, m, action.LessonAnswer, "1")
 	require.True(t, lesson().Choices[1].Chosen, "the answer can be changed")
-	act(t, m, "lesson-answer", "0")
+	act(t, m, action.LessonAnswer, "0")
 	require.False(t, lesson().Revealed)
 	require.Nil(t, lesson().Prediction)
 
@@ -92,37 +93,37 @@ func TestALessonGoesFromWordsToWords(t *testing.T) {
 	require.Equal(t, 3, lesson().Step)
 	require.Equal(t, &player.Prediction{Chosen: "S2", Right: "S1"}, lesson().Prediction)
 	require.Empty(t, lesson().Errors)
-	require.Error(t, m.Update(app.Act{ID: "lesson-answer", Arg: "0"}), "this step is not a question")
+	require.Error(t, m.Update(app.Act{ID: action.LessonAnswer, Arg: "0"}), "this step is not a question")
 
 	require.NoError(t, m.Update(app.Key{Key: "Shift+L"}))
 	require.True(t, lesson().Answered)
 	require.True(t, lesson().Revealed)
-	act(t, m, "lesson-answer", "1")
+	act(t, m, action.LessonAnswer, "1")
 	require.True(t, lesson().Choices[0].Chosen, "the right answer is revealed, so the choice is final")
 	require.Equal(t, 1, m.Session.Frame.Event)
-	act(t, m, "lesson-next", "")
-	act(t, m, "lesson-explore", "")
+	act(t, m, action.LessonNext, "")
+	act(t, m, action.LessonExplore, "")
 	require.Equal(t, panels.TabNext, m.Panels.Tab)
 	require.NoError(t, m.Do("crash 1"))
 	require.True(t, lesson().LeftScript)
-	act(t, m, "script-return", "")
+	act(t, m, action.ReturnToScript, "")
 	require.Equal(t, panels.TabLesson, m.Panels.Tab)
 	require.False(t, lesson().LeftScript)
 	require.Equal(t, 3, lesson().Step)
 
-	act(t, m, "lesson-next", "")
+	act(t, m, action.LessonNext, "")
 	require.Equal(t, []string{"line 20: expectation does not hold: leader is S1, not none"}, lesson().Errors)
 	require.False(t, lesson().Finished)
-	act(t, m, "lesson-next", "")
+	act(t, m, action.LessonNext, "")
 	require.True(t, lesson().Finished)
 	require.Equal(t, 4, lesson().Step)
-	act(t, m, "lesson-back", "")
+	act(t, m, action.LessonBack, "")
 	require.Equal(t, 4, lesson().Step)
 	require.False(t, lesson().Finished)
 
-	act(t, m, "lesson-to", "2")
+	act(t, m, action.LessonGoTo, "2")
 	require.Equal(t, "Who leads?", lesson().Question)
-	require.Error(t, m.Update(app.Act{ID: "lesson-to", Arg: "5"}))
+	require.Error(t, m.Update(app.Act{ID: action.LessonGoTo, Arg: "5"}))
 }
 
 // The lessons of the course run on the page as they do natively, and each leads to the next.
@@ -136,7 +137,7 @@ func TestEveryLessonGoesOnThePageAsNatively(t *testing.T) {
 		t.Run(lesson.Name, func(t *testing.T) {
 			t.Parallel()
 			m := page(t, 3)
-			act(t, m, "open-lesson", lesson.Name)
+			act(t, m, action.OpenLesson, lesson.Name)
 			require.NotEmpty(t, lesson.Title)
 			require.Equal(t, lesson.Title, m.Lessons.Player().Title())
 			require.Equal(t, panels.TabLesson, m.Panels.Tab)
@@ -148,16 +149,16 @@ func TestEveryLessonGoesOnThePageAsNatively(t *testing.T) {
 				require.Empty(t, l.Errors)
 				require.NotEmpty(t, l.Section)
 				if l.Question != "" {
-					act(t, m, "lesson-answer", strconv.Itoa(len(l.Choices)-1))
+					act(t, m, action.LessonAnswer, strconv.Itoa(len(l.Choices)-1))
 					require.True(t, p.Slide().Answered)
 				}
 				if l.Step == l.Steps {
 					break
 				}
-				act(t, m, "lesson-next", "")
+				act(t, m, action.LessonNext, "")
 			}
 			if p.Cursor() < p.Len() {
-				act(t, m, "lesson-next", "")
+				act(t, m, action.LessonNext, "")
 			}
 			require.True(t, p.Slide().Finished)
 			require.Empty(t, p.DifferingLines())
@@ -170,7 +171,7 @@ func TestEveryLessonGoesOnThePageAsNatively(t *testing.T) {
 			onward, _ := m.Dispatcher.ByID("lesson-onward")
 			require.Equal(t, i+1 < len(web.Lessons()), onward.Enabled())
 			if onward.Enabled() {
-				act(t, m, "lesson-onward", "")
+				act(t, m, action.OpenNextLesson, "")
 				require.Equal(t, web.Lessons()[i+1].Title, m.Lessons.Player().Title())
 			}
 		})
@@ -185,7 +186,7 @@ func TestSentencesTakeValuesFromTheRun(t *testing.T) {
 	l := m.Lessons.Player().Slide()
 	require.Equal(t, []string{"S1 leads term 1."}, l.Paragraphs)
 	require.Equal(t, []core.NodeID{1}, l.HighlightedNodes)
-	press(t, m, "lesson-next")
+	press(t, m, action.LessonNext)
 	require.Equal(t, "Is S1 the leader?", m.Lessons.Player().Slide().Question)
 }
 
@@ -197,18 +198,18 @@ func TestALatePressSkipsNothing(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, m.Update(app.Start{Window: browser.Window{Clock: func() int64 { return now }}}))
 	require.NoError(t, m.Update(app.FileOpened{Name: "own.txt", Content: []byte("glassraft 1\nadd-nodes 3 voters=(1,2,3)\nsay One.\ncampaign 1\nstabilize\nsay Two.\npropose 1 set x 1\nstabilize\nsay Three.\n")}))
-	press(t, m, "lesson-next")
+	press(t, m, action.LessonNext)
 	require.True(t, m.Lessons.Playback().Active())
 	for range 600 {
 		require.NoError(t, m.Update(app.Animate{ElapsedMs: 20}))
 	}
 	require.False(t, m.Lessons.Playback().Active())
 	now += 100
-	press(t, m, "lesson-next")
+	press(t, m, action.LessonNext)
 	require.False(t, m.Lessons.Playback().Active())
 	require.Equal(t, 2, m.Lessons.Player().Step())
 	now += 1000
-	press(t, m, "lesson-next")
+	press(t, m, action.LessonNext)
 	require.True(t, m.Lessons.Playback().Active())
 }
 
@@ -216,8 +217,8 @@ func TestALatePressSkipsNothing(t *testing.T) {
 func TestAQuestionIsAnsweredWhoeverWasAsked(t *testing.T) {
 	t.Parallel()
 	m := opened(t, quiz)
-	act(t, m, "lesson-next", "")
+	act(t, m, action.LessonNext, "")
 	require.NotEmpty(t, m.Lessons.Player().Slide().Question)
-	act(t, m, "lesson-next", "")
+	act(t, m, action.LessonNext, "")
 	require.Equal(t, &player.Prediction{Right: "S1"}, m.Lessons.Player().Slide().Prediction)
 }

@@ -8,6 +8,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/panels"
 )
@@ -18,25 +19,25 @@ func TestTheLibraryListsTheSitesScripts(t *testing.T) {
 	require.NoError(t, err)
 	m.Course.Lessons = slices.Clone(courseLessons)
 	index := "scripts/index.json"
-	act(t, m, "lessons", "")
+	act(t, m, action.ListLessons, "")
 	require.Equal(t, []browser.Request{browser.FetchFile{Path: index}}, m.Window.TakeRequests())
 	require.True(t, m.Course.IsLoading())
 	require.NoError(t, m.Update(app.FileFetched{Path: index, Error: "the server answered 404"}))
 	require.Equal(t, "the server answered 404", m.Course.Error)
-	act(t, m, "lessons", "")
+	act(t, m, action.ListLessons, "")
 	require.Len(t, m.Window.TakeRequests(), 1)
 	require.NoError(t, m.Update(app.FileFetched{Path: index, Content: []byte("<html>")}))
 	require.NotEmpty(t, m.Course.Error)
 
-	act(t, m, "lessons", "") // requests the list again
+	act(t, m, action.ListLessons, "") // requests the list again
 	require.Len(t, m.Window.TakeRequests(), 1)
 	require.NoError(t, m.Update(app.FileFetched{Path: index, Content: []byte(`[{"name":"campaign","file":"scripts/campaign.txt","title":"An election","about":"Three nodes."},{"name":"x","file":"scripts/../x"}]`)}))
 	require.Len(t, m.Course.Scripts, 2)
-	act(t, m, "lessons", "")
+	act(t, m, action.ListLessons, "")
 	require.Empty(t, m.Window.TakeRequests(), "the list is already loaded")
-	require.Error(t, m.Update(app.Act{ID: "open-script", Arg: "other.txt"}))
-	require.Error(t, m.Update(app.Act{ID: "open-script", Arg: "scripts/../x"}))
-	act(t, m, "open-script", "scripts/campaign.txt")
+	require.Error(t, m.Update(app.Act{ID: action.OpenScript, Arg: "other.txt"}))
+	require.Error(t, m.Update(app.Act{ID: action.OpenScript, Arg: "scripts/../x"}))
+	act(t, m, action.OpenScript, "scripts/campaign.txt")
 	fetch := browser.FetchFile{Path: "scripts/campaign.txt", Name: "campaign"}
 	require.Equal(t, []browser.Request{fetch}, m.Window.TakeRequests())
 	require.Nil(t, m.Dialogs.Current)
@@ -52,7 +53,7 @@ func TestTheLibraryListsTheSitesScripts(t *testing.T) {
 	compared(1, 1)
 	out, _ := m.Lessons.Player().Output(0)
 	require.True(t, out.Stated)
-	act(t, m, "script-next", "")
+	act(t, m, action.ScriptNext, "")
 	compared(1, 1)
 	require.Equal(t, panels.TabScript, m.Panels.Tab)
 }

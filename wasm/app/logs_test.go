@@ -67,7 +67,7 @@ func TestLogsLieOverTheRun(t *testing.T) {
 	t.Parallel()
 	m, _ := led(t, 3)
 	m.Panels.Tab = panels.TabInspector
-	click(t, m, "select", "1")
+	click(t, m, action.SelectNode, "1")
 	before, saved := seen(m), m.Autosave.Bytes()
 	require.NoError(t, m.Update(app.LogsRead{Answer: answer(t, "leader-killed/*.gz")}))
 	require.Equal(t, panels.TabReport, m.Panels.Tab)
@@ -76,30 +76,30 @@ func TestLogsLieOverTheRun(t *testing.T) {
 	require.False(t, m.Session.Frame.Nodes[1].Up)
 	require.Equal(t, saved, m.Autosave.Bytes(), "the run is still there")
 
-	press(t, m, "logs-close")
+	press(t, m, action.CloseLogs)
 	require.Equal(t, before, seen(m))
-	press(t, m, "next")
+	press(t, m, action.Next)
 }
 
 func TestSteppingThroughLogs(t *testing.T) {
 	t.Parallel()
 	m := withLogs(t, "leader-killed/*.gz")
 	crash := m.Session.Frame.Event
-	press(t, m, "next")
+	press(t, m, action.Next)
 	require.Equal(t, crash+1, m.Session.Frame.Event)
 	require.Equal(t, crash, m.Session.Before.Event)
-	press(t, m, "back")
-	press(t, m, "start")
+	press(t, m, action.Back)
+	press(t, m, action.First)
 	require.Equal(t, 1, m.Session.Frame.Event)
 	require.Equal(t, "etcd-1 starts for the first time.", m.Session.Explanation.Sentence)
-	press(t, m, "back")
+	press(t, m, action.Back)
 	require.NotContains(t, enabled(m), action.Back)
-	press(t, m, "end")
+	press(t, m, action.Last)
 	require.Equal(t, m.Session.Total(), m.Session.Frame.Event)
 	require.NotContains(t, enabled(m), action.Next)
 	for range m.Session.Total() {
 		if m.Session.Frame.Event > crash {
-			press(t, m, "last-happening")
+			press(t, m, action.PreviousMilestone)
 		}
 	}
 	require.Equal(t, crash, m.Session.Frame.Event, "a crash is a milestone")
@@ -110,7 +110,7 @@ func TestSteppingThroughLogs(t *testing.T) {
 	require.NoError(t, m.Forward(4))
 	require.Equal(t, 5, m.Session.Frame.Event)
 
-	press(t, m, "play")
+	press(t, m, action.Play)
 	for range 25 {
 		require.NoError(t, m.Update(app.Animate{ElapsedMs: 100}))
 	}
@@ -130,14 +130,14 @@ func TestSentencesShowTheirLines(t *testing.T) {
 	t.Parallel()
 	m := withLogs(t, "leader-killed/*.gz")
 	won := passage(t, m, "etcd-1 won term 3")
-	click(t, m, "logs-passage", won)
+	click(t, m, action.ShowEvidence, won)
 	require.Equal(t, "etcd-1 wins term 3.", m.Session.Explanation.Sentence)
 	require.Contains(t, m.Session.Explanation.Raft[0], "became leader at term 3")
 	require.Contains(t, m.Session.Explanation.Source, "etcd-1.log:")
 	require.Equal(t, won, strconv.Itoa(m.LogView.Passage))
-	click(t, m, "logs-passage", won)
+	click(t, m, action.ShowEvidence, won)
 	require.Zero(t, m.LogView.Passage)
-	require.Error(t, m.Update(app.Act{ID: "logs-passage", Arg: "999"}))
+	require.Error(t, m.Update(app.Act{ID: action.ShowEvidence, Arg: "999"}))
 }
 
 func TestNothingCanBeChangedInLogs(t *testing.T) {
@@ -146,13 +146,13 @@ func TestNothingCanBeChangedInLogs(t *testing.T) {
 	run := m.Trace()
 	const why = "nothing can be changed in them"
 	for name, do := range map[string]func() error{
-		"a button":          func() error { return m.Update(app.Act{ID: "crash"}) },
-		"a button's dialog": func() error { return m.Update(app.Act{ID: "partition"}) },
+		"a button":          func() error { return m.Update(app.Act{ID: action.Crash}) },
+		"a button's dialog": func() error { return m.Update(app.Act{ID: action.Partition}) },
 		"a command":         func() error { return m.Do("crash 1") },
 		"a line": func() error {
 			return m.Update(app.DrawLine{From: stage.Point{X: 0, Y: 0.5}, To: stage.Point{X: 1, Y: 0.5}, Done: true})
 		},
-		"sharing": func() error { return m.Update(app.Act{ID: "share"}) },
+		"sharing": func() error { return m.Update(app.Act{ID: action.Share}) },
 	} {
 		require.ErrorContains(t, do(), why, name)
 		require.Nil(t, m.Dialogs.Current, name)
@@ -163,15 +163,15 @@ func TestNothingCanBeChangedInLogs(t *testing.T) {
 func TestPlayingAnElectionOfLogsAgain(t *testing.T) {
 	t.Parallel()
 	m := withLogs(t, "leader-killed/*.gz")
-	click(t, m, "logs-play", passage(t, m, "16:06:15.340 no leader"))
+	click(t, m, action.SimulateElection, passage(t, m, "16:06:15.340 no leader"))
 	require.False(t, m.LogView.IsOpen())
 	require.True(t, m.Lessons.IsOpen())
 	require.Contains(t, m.Lessons.Player().Text(), "title S1 wins, as etcd-1 won term 3")
 	require.Equal(t, action.ReopenLogs, m.Notices.Banner.Buttons[0].Act.ID)
-	press(t, m, "logs-again")
+	press(t, m, action.ReopenLogs)
 	require.Equal(t, "etcd-2 stops.", m.Session.Explanation.Sentence)
 	require.Empty(t, m.Notices.Banner.Text)
-	press(t, m, "logs-close")
+	press(t, m, action.CloseLogs)
 	require.True(t, m.Lessons.IsOpen(), "the script is still there")
 }
 
@@ -181,7 +181,7 @@ func TestOpeningSomethingClosesTheLogs(t *testing.T) {
 	require.NoError(t, m.Update(app.FileOpened{Name: "a", Content: []byte("glassraft 1\nadd-nodes 5 voters=(1,2,3,4,5)\n")}))
 	require.False(t, m.LogView.IsOpen())
 	require.False(t, m.Timeline.AxisChosen, "the axis is the run's again")
-	press(t, m, "script-next")
+	press(t, m, action.ScriptNext)
 }
 
 // Logs of another incident are added while the report of the first one is open. The page shows the new one.
@@ -200,7 +200,7 @@ func TestTheReportOfAddedLogsIsShown(t *testing.T) {
 
 	old := 3 - m.LogView.Cluster()
 	require.Equal(t, "16:08", m.LogView.Label(old))
-	click(t, m, "logs-cluster", strconv.Itoa(old))
+	click(t, m, action.ShowCluster, strconv.Itoa(old))
 	passage(t, m, "because a write to the disk of its leader, etcd-1")
 	require.NoError(t, m.Update(app.LogsRead{Answer: both}))
 	require.Equal(t, old, m.LogView.Cluster(), "nothing is new")
@@ -213,7 +213,7 @@ func TestReportsOfDifferentDaysNameThem(t *testing.T) {
 	require.NoError(t, m.Update(app.LogsRead{Answer: answer(t, "restarted-too-fast/*.gz", "two-of-three-down/*.gz")}))
 	require.Equal(t, []string{"18 Dec 16:07", "21 Dec 14:29"}, []string{m.LogView.Label(1), m.LogView.Label(2)}, "by time")
 	require.Contains(t, m.Notices.Output, "This is the report of 18 Dec 16:07.")
-	click(t, m, "logs-cluster", "2")
+	click(t, m, action.ShowCluster, "2")
 	require.Equal(t, "etcd-3 is told to stop.", m.Session.Explanation.Sentence, "not the handovers before")
 	require.Equal(t, "21 Dec 14:29:49.608", m.LogView.Clock(m.Session.Frame.Event))
 	require.Equal(t, "14:29:49.608", m.LogView.TimeOfDay(m.Session.Frame.Event))
@@ -234,8 +234,8 @@ func TestReportsAreCopied(t *testing.T) {
 	m := withLogs(t, "leader-killed/*.gz")
 	m.Window.Address = "https://example.org/raft/"
 	m.Window.TakeRequests()
-	press(t, m, "logs-copy")
-	press(t, m, "logs-copy-anonymous")
+	press(t, m, action.CopyReport)
+	press(t, m, action.CopyAnonymousReport)
 	requests := m.Window.TakeRequests()
 	require.Len(t, requests, 2)
 	require.Contains(t, requests[0].(browser.Copy).Text, "because its leader, etcd-2, stopped suddenly")
@@ -256,9 +256,9 @@ func TestReportsLeadToMore(t *testing.T) {
 	m := withLogs(t, "leader-killed/*.gz")
 	m.Window.Address = "https://example.org/"
 	m.Window.TakeRequests()
-	click(t, m, "logs-more", passage(t, m, "--election-timeout sets how long"))
+	click(t, m, action.ReadMore, passage(t, m, "--election-timeout sets how long"))
 	require.Equal(t, []browser.Request{browser.OpenPage{Address: "https://etcd.io/docs/latest/tuning/"}}, m.Window.TakeRequests())
-	require.Error(t, m.Update(app.Act{ID: "logs-more", Arg: "1"}))
+	require.Error(t, m.Update(app.Act{ID: action.ReadMore, Arg: "1"}))
 }
 
 func TestLogsThatCannotBeExplained(t *testing.T) {
@@ -278,9 +278,9 @@ func TestLogsThatCannotBeExplained(t *testing.T) {
 func TestLogsEndTheIntroduction(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	press(t, m, "tour")
+	press(t, m, action.StartIntro)
 	require.NoError(t, m.Update(app.LogsRead{Answer: answer(t, "leader-killed/*.gz")}))
-	require.False(t, m.Navigation.OffersIntro)
-	press(t, m, "logs-close")
+	require.False(t, m.Navigation.OffersIntro())
+	press(t, m, action.CloseLogs)
 	require.True(t, m.Session.InMode(session.ModeFreePlay))
 }

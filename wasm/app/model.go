@@ -113,7 +113,6 @@ func (m *Model) runStarted() {
 	m.Timeline.Reset()
 	m.Panels.Reset()
 	m.Autosave.StartRun()
-	m.Navigation.OffersIntro = false
 	if m.Window.Started() {
 		m.Notices.Dismiss()
 	}
@@ -130,7 +129,7 @@ func (m *Model) beforeLogs() error {
 	m.Search.Cancel()
 	m.Lessons.CancelPlayback()
 	err := m.Navigation.SkipIntro()
-	m.Navigation.OffersIntro = false
+	m.Navigation.WithdrawOffer()
 	return err
 }
 

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/lesson"
 	"glassraft/web"
 )
@@ -33,7 +34,7 @@ say Thank you.
 		Where: "A talk: step 1 of 3", Now: "Welcome.",
 		Notes: "Ask the audience who will be first. Wait for an answer.\nRight answer to the next question: S2", Next: "Who asks for votes?",
 	}, m.Lessons.Notes())
-	require.NoError(t, m.Update(app.Act{ID: "lesson-next"}))
+	require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
 	require.Equal(t, lesson.Notes{Where: "A talk: step 2 of 3", Now: "Who asks for votes?", Notes: "Right answer: S2", Next: "Thank you."}, m.Lessons.Notes())
 }
 
@@ -50,9 +51,9 @@ say S2 leads term {S2.term}, and
   Good.
 `)
 	require.Equal(t, "S2 leads term …, and … has their votes.\nGood.", m.Lessons.Notes().Next)
-	act(t, m, "lesson-next", "")
+	act(t, m, action.LessonNext, "")
 	require.Empty(t, m.Lessons.Notes().Next)
-	act(t, m, "lesson-back", "")
+	act(t, m, action.LessonBack, "")
 	require.Equal(t, "S2 leads term 1, and S2 has their votes.\nGood.", m.Lessons.Notes().Next)
 }
 
@@ -67,6 +68,6 @@ func TestNotesOfTheTemplateAreNone(t *testing.T) {
 		for line := range strings.SplitSeq(m.Lessons.Notes().Notes, "\n") {
 			require.Regexp(t, "^$|^Right answer", line, "step %d", step+1)
 		}
-		require.NoError(t, m.Update(app.Act{ID: "lesson-next"}))
+		require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
 	}
 }

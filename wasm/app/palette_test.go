@@ -22,7 +22,7 @@ func TestPaletteFindsEveryActionByItsLabel(t *testing.T) {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
 			m := row.arrange(t)
-			press(t, m, "palette")
+			press(t, m, action.OpenPalette)
 			for _, a := range m.Dispatcher.All() {
 				typed(t, m, a.Label)
 				found := slices.ContainsFunc(m.Dispatcher.Matches(), func(o dispatch.Match) bool { return o.Action.ID == a.ID })
@@ -35,7 +35,7 @@ func TestPaletteFindsEveryActionByItsLabel(t *testing.T) {
 func TestPaletteFindsByWordsInAnyOrderAndCase(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	press(t, m, "palette")
+	press(t, m, action.OpenPalette)
 	require.NotEmpty(t, m.Dispatcher.Matches(), "there are offers before the user types")
 	typed(t, m, "TIMERS align")
 	require.Equal(t, action.AlignTimers, m.Dispatcher.Matches()[0].Action.ID)
@@ -48,13 +48,13 @@ func TestPaletteFindsByWordsInAnyOrderAndCase(t *testing.T) {
 func TestPaletteDoesWhatIsAtItsCursor(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	press(t, m, "palette")
+	press(t, m, action.OpenPalette)
 	typed(t, m, "contrast")
 	require.NoError(t, m.Update(app.Submit{}))
 	require.Nil(t, m.Dialogs.Current)
 	require.True(t, m.Appearance.HighContrast)
 
-	press(t, m, "palette")
+	press(t, m, action.OpenPalette)
 	typed(t, m, "new cluster")
 	require.Len(t, m.Dispatcher.Matches(), 3)
 	for _, step := range []struct {
@@ -67,13 +67,13 @@ func TestPaletteDoesWhatIsAtItsCursor(t *testing.T) {
 	require.NoError(t, m.Update(app.Submit{}))
 	require.Len(t, m.Session.Frame.Nodes, 5, "the second offer")
 
-	press(t, m, "palette")
+	press(t, m, action.OpenPalette)
 	typed(t, m, "new cluster")
-	click(t, m, "pick", "0")
+	click(t, m, action.PickMatch, "0")
 	require.Len(t, m.Session.Frame.Nodes, 3, "the clicked offer")
-	require.Error(t, m.Update(app.Act{ID: "pick", Arg: "0"}), "the palette is closed")
+	require.Error(t, m.Update(app.Act{ID: action.PickMatch, Arg: "0"}), "the palette is closed")
 
-	press(t, m, "palette")
+	press(t, m, action.OpenPalette)
 	typed(t, m, "clock speed")
 	require.NoError(t, m.Update(app.Submit{}))
 	require.Equal(t, dialog.Form, m.Dialogs.Current.Kind, "a form replaces the palette")
@@ -83,7 +83,7 @@ func TestPaletteDoesWhatIsAtItsCursor(t *testing.T) {
 func TestPaletteRunsCommands(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	press(t, m, "palette")
+	press(t, m, action.OpenPalette)
 	typed(t, m, "  crash 2 ")
 	require.Equal(t, "crash 2", m.Dispatcher.Matches()[0].Command.String())
 	require.NoError(t, m.Update(app.Submit{}))
@@ -96,7 +96,7 @@ func TestPaletteRunsCommands(t *testing.T) {
 		{"camapign 1", `unknown verb "camapign" (did you mean campaign?)`},
 		{"campaign x", `node "x"`},
 	} {
-		press(t, m, "palette")
+		press(t, m, action.OpenPalette)
 		typed(t, m, row.text)
 		before := seen(m)
 		require.ErrorContains(t, m.Update(app.Submit{}), row.want)
@@ -104,6 +104,6 @@ func TestPaletteRunsCommands(t *testing.T) {
 		after := seen(m)
 		after.Dialog.Error = ""
 		require.Equal(t, before, after)
-		press(t, m, "close")
+		press(t, m, action.CloseDialog)
 	}
 }

@@ -48,7 +48,7 @@ func TestModelSurvivesAPanic(t *testing.T) {
 		"after a branch":    func() { require.NoError(t, m.Do("crash 1")); require.NoError(t, m.Do("crash 2")) },
 		"after going back":  func() { require.NoError(t, m.Back(3)) },
 		"after another run": func() { require.NoError(t, m.Session.Load("glassraft 1\nadd-nodes 1 voters=(1)\n")) },
-		"while it tries":    func() { require.NoError(t, m.Update(app.Act{ID: "crash", Arg: "1"})) },
+		"while it tries":    func() { require.NoError(t, m.Update(app.Act{ID: action.Crash, Arg: "1"})) },
 	} {
 		survive(t, m, func() error { do(); panic("a fault") })
 		require.Equal(t, was, look(), name)
@@ -70,7 +70,7 @@ func TestFaultOfADialog(t *testing.T) {
 	requireFault(t, m, m.Update(app.Submit{}))
 	require.Equal(t, m.Notices.Banner.Text, m.Dialogs.Current.Error)
 	require.Equal(t, "typed", m.Dialogs.Current.Values["x"])
-	require.NoError(t, m.Update(app.Act{ID: "close"}))
+	require.NoError(t, m.Update(app.Act{ID: action.CloseDialog}))
 	require.Nil(t, m.Dialogs.Current)
 }
 
@@ -80,19 +80,19 @@ func TestScriptSurvivesAPanic(t *testing.T) {
 	m := page(t, 3)
 	text := []byte("glassraft 1\n" + three + "campaign 1\nstabilize\npropose 1 set x 5\nstabilize\nexpect every.value(x) = 5\n")
 	require.NoError(t, m.Update(app.FileOpened{Name: "x.txt", Content: text}))
-	press(t, m, "script-next")
-	press(t, m, "script-next")
+	press(t, m, action.ScriptNext)
+	press(t, m, action.ScriptNext)
 	p := m.Lessons.Player()
 	at, done, trace := p.Cursor(), p.CommandsRun(), m.Trace()
 	survive(t, m, func() error {
-		press(t, m, "script-next")
-		press(t, m, "script-next")
+		press(t, m, action.ScriptNext)
+		press(t, m, action.ScriptNext)
 		panic("a fault")
 	})
 	require.Equal(t, trace, m.Trace())
 	require.Equal(t, at, p.Cursor())
 	require.Equal(t, done, p.CommandsRun())
-	press(t, m, "script-run")
+	press(t, m, action.ScriptRunToEnd)
 	require.Equal(t, p.Len(), p.Cursor())
 	require.Empty(t, p.DifferingLines())
 	require.False(t, p.LeftScript())
@@ -102,13 +102,13 @@ func TestScriptSurvivesAPanic(t *testing.T) {
 func TestEditorSurvivesAPanic(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	press(t, m, "script-new")
+	press(t, m, action.NewScript)
 	survive(t, m, func() error {
 		require.NoError(t, m.Update(app.EditorInput{Text: "glassraft 1\ncam", Caret: 15}))
 		panic("a fault")
 	})
 	require.Equal(t, "glassraft 1\ncam", m.Editor.Text)
 	require.NoError(t, m.Update(app.EditorInput{Text: "glassraft 1\ncampa", Caret: 17}))
-	click(t, m, "script-complete", "campaign")
+	click(t, m, action.CompleteWord, "campaign")
 	require.Equal(t, "glassraft 1\ncampaign ", m.Editor.Text)
 }

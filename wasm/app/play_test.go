@@ -36,7 +36,7 @@ func TestPlayingDoesEventsWhenTheyAreDue(t *testing.T) {
 	for speed := 1; speed < len(session.Speeds); speed++ { // speed 0 is one event a second
 		m := page(t, 5)
 		m.Session.Speed = speed
-		press(t, m, "play")
+		press(t, m, action.Play)
 		for range stepsMax {
 			clock := m.Session.Clock
 			animate(t, m, pictureMs)
@@ -57,13 +57,13 @@ func TestPlayedRunIsTheSteppedRun(t *testing.T) {
 	t.Parallel()
 	played, stepped := page(t, 5), page(t, 5)
 	played.Session.Speed = len(session.Speeds) - 1
-	press(t, played, "play")
+	press(t, played, action.Play)
 	for range 100 {
 		animate(t, played, pictureMs)
 	}
 	require.Greater(t, played.Session.Frame.Event, 100)
 	for stepped.Session.Frame.Event < played.Session.Frame.Event {
-		press(t, stepped, "next")
+		press(t, stepped, action.Next)
 	}
 	require.NoError(t, stepped.Seek(played.Session.Frame.Event))
 	require.Equal(t, played.TraceHash(), stepped.TraceHash())
@@ -77,7 +77,7 @@ func TestPlayingInThePastFollowsTheBranch(t *testing.T) {
 	require.NoError(t, m.Forward(10))
 	total, hash := m.Session.Total(), m.TraceHash()
 	require.NoError(t, m.Seek(1))
-	press(t, m, "play")
+	press(t, m, action.Play)
 	for m.Session.Frame.Event < total {
 		animate(t, m, pictureMs)
 	}
@@ -94,7 +94,7 @@ func TestSpeedsAreVirtualMillisecondsPerSecond(t *testing.T) {
 		m := page(t, 3)
 		until(t, m, hasMessages(2))
 		m.Session.Speed = speed
-		press(t, m, "play")
+		press(t, m, action.Play)
 		elapsedMs := min(0.5, 5000/float64(msPerSecond)) // short enough that no message arrives
 		clock := m.Session.Clock
 		animate(t, m, elapsedMs)
@@ -107,7 +107,7 @@ func TestQuietTimeRunsFaster(t *testing.T) {
 	m := page(t, 3)
 	until(t, m, func(f *view.Frame) bool { return !f.Nodes[0].Ready && !f.Nodes[1].Ready && !f.Nodes[2].Ready })
 	require.Empty(t, m.Session.Frame.Messages)
-	press(t, m, "play")
+	press(t, m, action.Play)
 	clock := m.Session.Clock
 	animate(t, m, 10)
 	require.True(t, m.Session.FastForwarding())
@@ -118,7 +118,7 @@ func TestQuietTimeRunsFaster(t *testing.T) {
 	clock = m.Session.Clock
 	animate(t, m, 10)
 	require.Equal(t, 10*core.Time(1000), m.Session.Clock-clock)
-	press(t, m, "play")
+	press(t, m, action.Play)
 	m.Session.Speed = 2
 	require.False(t, m.Session.FastForwarding(), "nothing runs while it is paused")
 }
@@ -126,8 +126,8 @@ func TestQuietTimeRunsFaster(t *testing.T) {
 func TestHiddenTabDoesNotRaceOn(t *testing.T) {
 	t.Parallel()
 	m, same := page(t, 3), page(t, 3)
-	press(t, m, "play")
-	press(t, same, "play")
+	press(t, m, action.Play)
+	press(t, same, action.Play)
 	animate(t, m, 1e9)
 	animate(t, same, 100)
 	require.Equal(t, same.Session.Clock, m.Session.Clock)
@@ -140,7 +140,7 @@ func TestOnePictureCatchesUpOnSoMuch(t *testing.T) {
 	m := page(t, 9)
 	until(t, m, hasLeader)
 	m.Session.Speed = len(session.Speeds) - 1
-	press(t, m, "play")
+	press(t, m, action.Play)
 	most := 0
 	for range 30 {
 		event := m.Session.Frame.Event
@@ -156,7 +156,7 @@ func TestPlayingPausesWhereNothingIsLeft(t *testing.T) {
 	t.Parallel()
 	m := page(t, 1)
 	require.NoError(t, m.Do("crash 1"))
-	press(t, m, "play")
+	press(t, m, action.Play)
 	require.True(t, m.Session.Playing)
 	clock := m.Session.Clock
 	animate(t, m, pictureMs)
@@ -175,8 +175,8 @@ func TestPausedPageStandsStill(t *testing.T) {
 		animate(t, m, 100)
 	}
 	require.Equal(t, before, seen(m))
-	press(t, m, "play")
-	press(t, m, "play")
+	press(t, m, action.Play)
+	press(t, m, action.Play)
 	animate(t, m, 100)
 	require.Equal(t, before, seen(m))
 }
@@ -185,7 +185,7 @@ func TestTurningPointsAreExplainedWhileItPlays(t *testing.T) {
 	t.Parallel()
 	m, err := app.New(app.DefaultCluster())
 	require.NoError(t, err)
-	press(t, m, "play")
+	press(t, m, action.Play)
 	var told []string
 	listen := func(seconds int) {
 		for range seconds * 1000 / pictureMs {
@@ -196,16 +196,16 @@ func TestTurningPointsAreExplainedWhileItPlays(t *testing.T) {
 		}
 	}
 	listen(30)
-	press(t, m, "propose")
+	press(t, m, action.Propose)
 	listen(10)
 	require.Len(t, told, 5)
 	for i, what := range []string{"start with empty logs", "becomes a candidate", "has a majority, and is the leader", "A client asks", "replies to the request “set x 1”: ok"} {
 		require.Contains(t, told[i], what)
 	}
 	require.Less(t, m.Session.ExplainedEvent, m.Session.Frame.Event)
-	press(t, m, "play")
+	press(t, m, action.Play)
 	require.Equal(t, m.Session.Frame.Event, m.Session.ExplainedEvent, "after a pause, the page explains the current event")
-	press(t, m, "next")
+	press(t, m, action.Next)
 	require.Equal(t, m.Session.Frame.Event, m.Session.ExplainedEvent)
 }
 
@@ -215,16 +215,16 @@ func TestAnAbortedTransferIsNotSkipped(t *testing.T) {
 	const aborted = "S2 hasn’t taken over within an election timeout, so S1 gives up on the hand-over"
 	for name, goOn := range map[string]func(*testing.T, *app.Model){
 		"while it plays": func(t *testing.T, m *app.Model) {
-			press(t, m, "play")
+			press(t, m, action.Play)
 			for end := m.Session.Frame.Now + 200*core.Millisecond; m.Session.Frame.Now < end; {
 				animate(t, m, pictureMs)
 			}
 		},
 		"by a step to the next milestone": func(t *testing.T, m *app.Model) {
 			for session.StepSizes[m.Session.Step].ID != "happening" {
-				press(t, m, "step-cycle")
+				press(t, m, action.CycleStepSize)
 			}
-			press(t, m, "next")
+			press(t, m, action.Next)
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -247,16 +247,16 @@ func TestWhatIsDoneMeanwhileDoesNotEndThePlaying(t *testing.T) {
 		msg  app.Msg
 		ends bool
 	}{
-		{"a request", "", app.Act{ID: "propose"}, false},
-		{"a crash", "", app.Act{ID: "crash", Arg: "2"}, false},
-		{"a crash from the list", "", app.Act{ID: "choose", Arg: "crash 2"}, false},
-		{"a dialog that is closed", "run-for", app.Act{ID: "close"}, false},
+		{"a request", "", app.Act{ID: action.Propose}, false},
+		{"a crash", "", app.Act{ID: action.Crash, Arg: "2"}, false},
+		{"a crash from the list", "", app.Act{ID: action.ChooseEvent, Arg: "crash 2"}, false},
+		{"a dialog that is closed", "run-for", app.Act{ID: action.CloseDialog}, false},
 		{"time that passes at once", "run-for", app.Submit{}, true},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			t.Parallel()
 			m, _ := led(t, 3)
-			press(t, m, "play")
+			press(t, m, action.Play)
 			animate(t, m, pictureMs)
 			if row.asks != "" {
 				press(t, m, action.ID(row.asks))
@@ -280,7 +280,7 @@ func TestWhatIsDoneMeanwhileDoesNotEndThePlaying(t *testing.T) {
 func TestHeartbeatsAreNothingToWaitFor(t *testing.T) {
 	t.Parallel()
 	m, _ := led(t, 3)
-	press(t, m, "play")
+	press(t, m, action.Play)
 	until := func(hastens bool, kind string) {
 		for range stepsMax {
 			animate(t, m, pictureMs)
@@ -292,6 +292,6 @@ func TestHeartbeatsAreNothingToWaitFor(t *testing.T) {
 	}
 	until(false, "MsgApp")
 	until(true, "MsgHeartbeat")
-	press(t, m, "propose")
+	press(t, m, action.Propose)
 	until(false, "MsgApp")
 }

@@ -53,11 +53,11 @@ func opened(t require.TestingT, text string) *app.Model {
 }
 
 // act does an action, which must be possible.
-func act(t require.TestingT, m *app.Model, id, arg string) {
+func act(t require.TestingT, m *app.Model, id action.ID, arg string) {
 	a, ok := m.Dispatcher.ByID(action.ID(id))
 	require.True(t, ok, id)
 	require.True(t, a.Enabled(), id)
-	require.NoError(t, m.Update(app.Act{ID: action.ID(id), Arg: arg}))
+	require.NoError(t, m.Update(app.Act{ID: id, Arg: arg}))
 }
 
 // native is the result of a script that runs by itself, as with the command "glassraft play".
@@ -125,7 +125,7 @@ func TestThePositionFollowsTheHistory(t *testing.T) {
 	p := m.Lessons.Player()
 	for range p.Len() - p.Cursor() {
 		at := p.Cursor()
-		_ = m.Update(app.Act{ID: "script-next"}) // one of them states a wrong output
+		_ = m.Update(app.Act{ID: action.ScriptNext}) // one of them states a wrong output
 		require.Equal(t, at+1, p.Cursor())
 		require.False(t, p.LeftScript())
 	}
@@ -138,31 +138,31 @@ func TestThePositionFollowsTheHistory(t *testing.T) {
 	require.Equal(t, 2, p.Cursor(), "title and say")
 	require.NoError(t, m.Seek(1))
 	require.Equal(t, 5, p.Cursor(), "add-nodes, say and section")
-	act(t, m, "script-back", "")
+	act(t, m, action.ScriptBack, "")
 	require.Equal(t, 4, p.Cursor())
 	require.Equal(t, 1, m.Session.Frame.Event)
-	act(t, m, "script-back", "")
-	act(t, m, "script-back", "")
+	act(t, m, action.ScriptBack, "")
+	act(t, m, action.ScriptBack, "")
 	require.Equal(t, 2, p.Cursor())
 	require.Zero(t, m.Session.Frame.Event)
-	act(t, m, "script-to", "1")
+	act(t, m, action.ScriptGoTo, "1")
 	require.Zero(t, p.Cursor())
 
 	// Within a command, only those before it are passed. A step back leads to the end of the last of them.
 	require.NoError(t, m.Seek(3))
 	require.Equal(t, 6, p.Cursor(), "up to campaign")
-	act(t, m, "script-back", "")
+	act(t, m, action.ScriptBack, "")
 	require.Equal(t, 6, p.Cursor())
 	require.Equal(t, 2, m.Session.Frame.Event)
 	require.NoError(t, m.Seek(3))
-	act(t, m, "script-next", "")
+	act(t, m, action.ScriptNext, "")
 	require.Equal(t, 7, p.Cursor())
 
-	act(t, m, "script-run", "")
+	act(t, m, action.ScriptRunToEnd, "")
 	require.Equal(t, p.Len(), p.Cursor())
 	require.Equal(t, total, m.Session.Frame.Event)
 	require.Equal(t, []int{18}, p.DifferingLines())
-	act(t, m, "script-restart", "")
+	act(t, m, action.ScriptRestart, "")
 	require.Equal(t, 2, p.Cursor())
 	require.Equal(t, p.Len(), p.CommandsRun())
 }
@@ -171,19 +171,19 @@ func TestOffTheScriptThePlayerWaits(t *testing.T) {
 	t.Parallel()
 	m := opened(t, election)
 	p := m.Lessons.Player()
-	act(t, m, "script-to", "11") // campaign 1
+	act(t, m, action.ScriptGoTo, "11") // campaign 1
 	at, place := p.Cursor(), m.Session.Frame.Event
 	require.NoError(t, m.Do("crash 2"))
 	require.NoError(t, m.Do("propose 1 set y 1"))
 	require.True(t, p.LeftScript())
 	require.Equal(t, at, p.Cursor())
-	act(t, m, "back", "")
+	act(t, m, action.Back, "")
 	require.True(t, p.LeftScript(), "still on the branch")
-	act(t, m, "back", "")
+	act(t, m, action.Back, "")
 	require.False(t, p.LeftScript())
-	act(t, m, "next", "")
+	act(t, m, action.Next, "")
 	require.True(t, p.LeftScript(), "back on the branch")
-	act(t, m, "script-return", "")
+	act(t, m, action.ReturnToScript, "")
 	require.False(t, p.LeftScript())
 	require.Equal(t, at, p.Cursor())
 	require.Equal(t, place, m.Session.Frame.Event)
@@ -191,15 +191,15 @@ func TestOffTheScriptThePlayerWaits(t *testing.T) {
 	// Continuing the script also leads back to it.
 	require.NoError(t, m.Do("crash 3"))
 	require.True(t, p.LeftScript())
-	act(t, m, "script-next", "")
+	act(t, m, action.ScriptNext, "")
 	require.False(t, p.LeftScript())
 	require.Equal(t, at+1, p.Cursor())
 	n, ok := m.Session.Frame.Node(3)
 	require.True(t, ok && n.Up)
 
 	// An event that the page does by itself can be the next one of the script.
-	act(t, m, "script-to", "11")
-	act(t, m, "next", "")
+	act(t, m, action.ScriptGoTo, "11")
+	act(t, m, action.Next, "")
 	require.False(t, p.LeftScript())
 	require.Equal(t, at, p.Cursor())
 }
@@ -208,13 +208,13 @@ func TestTheScriptSetsTheWeather(t *testing.T) {
 	t.Parallel()
 	m := opened(t, "glassraft 1\nadd-nodes 3 voters=(1,2,3)\nhostility cruel\nrun for 1s\nhostility calm\n")
 	calm := m.Session.Weather()
-	act(t, m, "script-to", "3")
+	act(t, m, action.ScriptGoTo, "3")
 	require.NotEqual(t, calm, m.Session.Weather())
-	act(t, m, "script-back", "")
+	act(t, m, action.ScriptBack, "")
 	require.Equal(t, calm, m.Session.Weather())
 	require.NoError(t, m.Do("hostility rough"))
 	rough := m.Session.Weather()
-	act(t, m, "script-run", "")
+	act(t, m, action.ScriptRunToEnd, "")
 	require.Equal(t, rough, m.Session.Weather(), "the user's setting wins")
 }
 
@@ -229,8 +229,8 @@ func TestOutputs(t *testing.T) {
 	require.Len(t, out.Lines, 2)
 	_, ok = p.Output(1)
 	require.False(t, ok)
-	require.Error(t, m.Update(app.Act{ID: "script-to", Arg: "nonsense"}))
-	act(t, m, "script-run", "")
+	require.Error(t, m.Update(app.Act{ID: action.ScriptGoTo, Arg: "nonsense"}))
+	act(t, m, action.ScriptRunToEnd, "")
 	out, _ = p.Output(0)
 	require.True(t, out.Differs)
 	require.Empty(t, out.Error)
@@ -249,8 +249,8 @@ func TestOutputs(t *testing.T) {
 	require.Contains(t, out.Error, "leader is none")
 	require.Equal(t, []int{2, 9, 11, 15, 16}, p.DifferingLines())
 	m = opened(t, "glassraft 1\nadd-nodes 1 voters=(1)\ncrash 2\n")
-	act(t, m, "script-next", "")
-	require.ErrorIs(t, m.Update(app.Act{ID: "script-next"}), core.ErrNoSuchNode, "a single step reports its error at once")
+	act(t, m, action.ScriptNext, "")
+	require.ErrorIs(t, m.Update(app.Act{ID: action.ScriptNext}), core.ErrNoSuchNode, "a single step reports its error at once")
 	require.Equal(t, 2, m.Lessons.Player().Cursor())
 }
 
@@ -294,7 +294,7 @@ func TestAnyWayThroughAScriptLeadsToTheSameEnd(t *testing.T) {
 			walkScript(t, m, last)
 			requireConsistent(t, m, natives[which])
 		}
-		act(t, m, "script-to", strconv.Itoa(last))
+		act(t, m, action.ScriptGoTo, strconv.Itoa(last))
 		require.Equal(t, p.Len(), p.Cursor())
 		require.False(t, p.LeftScript())
 		require.Equal(t, natives[which].trace, m.Trace())
@@ -310,9 +310,9 @@ func walkScript(t *rapid.T, m *app.Model, last int) {
 	}
 	switch kind := rapid.SampledFrom(append(moves, "to", "lesson-to", "scrub", "do", "animate", "answer")).Draw(t, "kind"); kind {
 	case "to":
-		_ = m.Update(app.Act{ID: "script-to", Arg: strconv.Itoa(rapid.IntRange(-1, last+2).Draw(t, "line"))})
+		_ = m.Update(app.Act{ID: action.ScriptGoTo, Arg: strconv.Itoa(rapid.IntRange(-1, last+2).Draw(t, "line"))})
 	case "lesson-to":
-		_ = m.Update(app.Act{ID: "lesson-to", Arg: strconv.Itoa(rapid.IntRange(0, 9).Draw(t, "step"))})
+		_ = m.Update(app.Act{ID: action.LessonGoTo, Arg: strconv.Itoa(rapid.IntRange(0, 9).Draw(t, "step"))})
 	case "scrub":
 		_ = m.Update(app.Scrub{Index: rapid.IntRange(0, m.Session.Total()).Draw(t, "index")})
 	case "do":
@@ -323,7 +323,7 @@ func walkScript(t *rapid.T, m *app.Model, last int) {
 			_ = m.Update(app.Animate{ElapsedMs: 100})
 		}
 	case "answer":
-		_ = m.Update(app.Act{ID: "lesson-answer", Arg: "1"})
+		_ = m.Update(app.Act{ID: action.LessonAnswer, Arg: "1"})
 	default:
 		_ = m.Update(app.Act{ID: action.ID(kind)})
 	}
@@ -382,7 +382,7 @@ func TestUpstreamScriptsInThePlayer(t *testing.T) {
 			m := opened(t, string(text))
 			p := m.Lessons.Player()
 			for p.Cursor() < p.Len() {
-				act(t, m, "script-next", "")
+				act(t, m, action.ScriptNext, "")
 			}
 			require.Empty(t, p.DifferingLines())
 			require.Equal(t, natively(t, string(text)).trace, m.Trace())
@@ -399,9 +399,9 @@ func TestUpstreamScriptsInThePlayer(t *testing.T) {
 func TestClosingAScriptKeepsTheRun(t *testing.T) {
 	t.Parallel()
 	m := opened(t, election)
-	act(t, m, "script-run", "")
+	act(t, m, action.ScriptRunToEnd, "")
 	trace := m.Trace()
-	act(t, m, "script-close", "")
+	act(t, m, action.CloseScript, "")
 	require.False(t, m.Lessons.IsOpen())
 	require.False(t, m.Lessons.HasLesson())
 	require.Equal(t, panels.TabNext, m.Panels.Tab)
@@ -416,7 +416,7 @@ func TestClosingAScriptKeepsTheRun(t *testing.T) {
 func TestAnotherRunTakesTheScriptAway(t *testing.T) {
 	t.Parallel()
 	m := opened(t, election)
-	act(t, m, "new3", "")
+	act(t, m, action.NewClusterOf3, "")
 	require.False(t, m.Lessons.IsOpen())
 	require.Equal(t, panels.TabNext, m.Panels.Tab)
 }
@@ -430,12 +430,12 @@ func TestOneActionOfThePlayerIsBounded(t *testing.T) {
 	}
 	m := opened(t, text.String())
 	p := m.Lessons.Player()
-	err := m.Update(app.Act{ID: "script-run"})
+	err := m.Update(app.Act{ID: action.ScriptRunToEnd})
 	require.ErrorContains(t, err, "is the last that was done")
 	require.Less(t, p.Cursor(), p.Len())
 	require.False(t, p.LeftScript())
 	at := p.Cursor()
-	_ = m.Update(app.Act{ID: "script-run"})
+	_ = m.Update(app.Act{ID: action.ScriptRunToEnd})
 	require.Greater(t, p.Cursor(), at)
 }
 
@@ -446,7 +446,7 @@ func TestPlayPlaysTheScript(t *testing.T) {
 	m.Appearance.ReducedMotion = false
 	require.NoError(t, m.Navigation.OpenFile("votes.txt", []byte("glassraft 1\n"+three+"campaign 1\nlog-level none\nprocess-ready 1\ndeliver-msgs 2 3\nprocess-ready 2\n")))
 	places := map[int]bool{}
-	press(t, m, "play")
+	press(t, m, action.Play)
 	for range 60 * 60 {
 		if !m.Session.Playing {
 			break
@@ -458,7 +458,7 @@ func TestPlayPlaysTheScript(t *testing.T) {
 	require.Greater(t, len(places), 3, "it does not jump to the end")
 	require.False(t, m.Lessons.Player().LeftScript())
 	total := m.Session.Total()
-	press(t, m, "play")
+	press(t, m, action.Play)
 	require.NoError(t, m.Update(app.Animate{ElapsedMs: 1000}))
 	require.True(t, m.Session.Playing)
 	require.False(t, m.Lessons.Playback().Active())
@@ -474,17 +474,17 @@ func TestPlayingAScriptStops(t *testing.T) {
 	m := page(t, 3)
 	m.Appearance.ReducedMotion = false
 	require.NoError(t, m.Navigation.OpenFile("votes.txt", []byte("glassraft 1\n"+three+"campaign 1\nprocess-ready 1\ndeliver-msgs 2 3\n")))
-	press(t, m, "play")
+	press(t, m, action.Play)
 	require.NoError(t, m.Update(app.Animate{ElapsedMs: 100}))
-	press(t, m, "play")
+	press(t, m, action.Play)
 	require.False(t, m.Session.Playing)
 	at := m.Lessons.Player().Cursor()
 	require.NoError(t, m.Update(app.Animate{ElapsedMs: 60_000}))
 	require.Equal(t, at, m.Lessons.Player().Cursor())
-	press(t, m, "play")
+	press(t, m, action.Play)
 	require.True(t, m.Session.Playing)
-	click(t, m, "select", "2")
-	act(t, m, "crash", "2")
+	click(t, m, action.SelectNode, "2")
+	act(t, m, action.Crash, "2")
 	require.False(t, m.Lessons.Playback().Active())
 }
 
@@ -492,7 +492,7 @@ func TestPlayingAScriptStops(t *testing.T) {
 func TestAnOpenedFileClosesTheListOfScripts(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	press(t, m, "scripts")
+	press(t, m, action.ListScripts)
 	require.Error(t, m.Update(app.FileOpened{Name: "broken.txt", Content: []byte("glassraft 1\nnonsense")}))
 	require.NotNil(t, m.Dialogs.Current, "the user can choose another file")
 	require.NoError(t, m.Update(app.FileOpened{Name: "own.txt", Content: []byte("glassraft 1\n" + three)}))

@@ -90,7 +90,7 @@ func TestNodesAreDragged(t *testing.T) {
 	send(t, m, app.MoveNode{Node: 3, To: stage.Point{X: 0.9, Y: 0.5}})
 	send(t, m, app.DrawLine{From: stage.Point{X: 0.3, Y: 0}, To: stage.Point{X: 0.3, Y: 1}, Done: true})
 	require.Contains(t, []string{"partition 2 | 1,3", "partition 1,3 | 2"}, lastLine(m))
-	press(t, m, "fit")
+	press(t, m, action.FitStage)
 	require.Equal(t, page(t, 3).Stage.Position(2).X > 0.5, m.Stage.Position(2).X > 0.5, "it is back on the ring")
 }
 
@@ -112,9 +112,9 @@ func TestZoomStaysWithinTheStage(t *testing.T) {
 			case "pan":
 				send(t, m, app.PanStage{By: stage.Point{X: part.Draw(t, "x")*2 - 1, Y: part.Draw(t, "y")*2 - 1}})
 			case "in":
-				send(t, m, app.Act{ID: "zoom-in"})
+				send(t, m, app.Act{ID: action.ZoomIn})
 			case "out":
-				send(t, m, app.Act{ID: "zoom-out"})
+				send(t, m, app.Act{ID: action.ZoomOut})
 			}
 			left, top, right, bottom := seenAt(m.Stage.Zoom)
 			require.GreaterOrEqual(t, min(left, top), 0.0)
@@ -143,7 +143,7 @@ func TestZoomKeepsWhatIsUnderThePointer(t *testing.T) {
 	send(t, m, app.PanStage{By: stage.Point{X: -0.1}})
 	moved, _, _, _ := seenAt(m.Stage.Zoom)
 	require.InDelta(t, left+0.1/m.Stage.Zoom.Factor, moved, 1e-9, "the picture follows the pointer")
-	press(t, m, "fit")
+	press(t, m, action.FitStage)
 	require.Equal(t, stage.Zoom{}, m.Stage.Zoom)
 	require.NotContains(t, enabled(m), action.ZoomOut)
 }
@@ -178,6 +178,6 @@ func TestLogsArePanned(t *testing.T) {
 		send(t, m, app.Input{Field: "pan-logs", Text: row.text})
 		require.Equal(t, row.want, m.Panels.LastIndex, row.text)
 	}
-	press(t, m, "new3")
+	press(t, m, action.NewClusterOf3)
 	require.Zero(t, m.Panels.LastIndex, "another run is followed from its start")
 }

@@ -15,11 +15,11 @@ func TestRequestIsRefusedBesideItsField(t *testing.T) {
 	t.Parallel()
 	m, _ := led(t, 3)
 	require.NoError(t, m.Update(app.Input{Field: command.RequestField, Text: "bogus nonsense"}))
-	require.Error(t, m.Update(app.Act{ID: "propose"}))
+	require.Error(t, m.Update(app.Act{ID: action.Propose}))
 	require.Contains(t, m.Commands.RequestError, "bogus")
 	require.NoError(t, m.Update(app.Input{Field: command.RequestField, Text: "set x 2"}))
 	require.Empty(t, m.Commands.RequestError)
-	require.NoError(t, m.Update(app.Act{ID: "propose"}))
+	require.NoError(t, m.Update(app.Act{ID: action.Propose}))
 	require.Empty(t, m.Commands.RequestError)
 }
 

@@ -32,7 +32,7 @@ func reopened(t *testing.T, name string) *tab {
 	return b.open(t, "old-1", "")
 }
 
-func TestWhatEachReleaseKeptIsHereAgain(t *testing.T) {
+func TestWhatEachReleaseSavedIsRestored(t *testing.T) {
 	t.Parallel()
 	for name, want := range map[string]struct {
 		event, total int
@@ -126,7 +126,7 @@ func TestLinksToTheCourseOfRelease2FindTheirSteps(t *testing.T) {
 
 // If a saved run opens only in part, the storage keeps the whole run, and the open part
 // becomes another run.
-func TestKeptRunThatDiffersIsNotOverwritten(t *testing.T) {
+func TestSavedRunThatDiffersIsNotOverwritten(t *testing.T) {
 	t.Parallel()
 	var run map[string]any
 	require.NoError(t, json.Unmarshal([]byte(frozen(t, "release1/kept.json")), &run))

@@ -9,6 +9,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/scene"
 )
 
@@ -48,9 +49,9 @@ func TestTheBadgeKnowsOfWrongAnswers(t *testing.T) {
 	require.True(t, broken)
 	require.Equal(t, m.Session.Frame.Event, v.Event)
 	require.Equal(t, []any{"Linearizability: " + v.Reason}, frameOf(t, m)["violations"])
-	press(t, m, "back")
+	press(t, m, action.Back)
 	require.Equal(t, "badge: 10 properties hold", badge(m), "nothing is violated before the answer")
-	press(t, m, "next")
+	press(t, m, action.Next)
 	require.Equal(t, "badge bad: 1 violated", badge(m))
 }
 
@@ -58,14 +59,14 @@ func TestTheBadgeKnowsOfWrongAnswers(t *testing.T) {
 func TestAnswersAreJudgedAtAPause(t *testing.T) {
 	t.Parallel()
 	m := forgetful(t, "propose 1 set x 1")
-	press(t, m, "play")
+	press(t, m, action.Play)
 	require.NoError(t, m.Do("process-apply-thread 1"))
 	require.True(t, m.Session.Playing)
 	require.Equal(t, "badge: 10 properties hold", badge(m))
-	press(t, m, "play")
+	press(t, m, action.Play)
 	require.False(t, m.Session.Playing)
 	require.Equal(t, "badge bad: 1 violated", badge(m))
-	press(t, m, "play")
+	press(t, m, action.Play)
 	require.Equal(t, "badge bad: 1 violated", badge(m), "the verdict stays while the run plays")
 }
 
@@ -81,7 +82,7 @@ func TestTheBadgeSaysWhatIsUndecided(t *testing.T) {
 	require.Equal(t, "badge: 9 properties hold, 1 undecided", badge(m))
 	require.True(t, m.Session.Checks().Undecided(check.Linearizability))
 	require.False(t, m.Session.Checks().Undecided(check.LogMatching))
-	press(t, m, "safety")
+	press(t, m, action.ShowSafety)
 	var words strings.Builder
 	for _, e := range scene.Draw(m).All() {
 		words.WriteString(e.Text + "\n")

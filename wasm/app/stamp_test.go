@@ -7,6 +7,7 @@ import (
 	"pgregory.net/rapid"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
 )
 
@@ -17,7 +18,7 @@ func TestStampTellsOfChanges(t *testing.T) {
 	for _, slow := range []bool{false, true} {
 		stamp := m.Stamp(slow)
 		require.Equal(t, stamp, m.Stamp(slow))
-		press(t, m, "next")
+		press(t, m, action.Next)
 		require.NotEqual(t, stamp, m.Stamp(slow))
 	}
 	// Other weather changes the list of next events, even though nothing has happened yet.
@@ -30,7 +31,7 @@ func TestAThrottledStampChangesRarelyWhileItPlays(t *testing.T) {
 	t.Parallel()
 	m := page(t, 5)
 	m.Session.Speed = len(session.Speeds) - 2
-	press(t, m, "play")
+	press(t, m, action.Play)
 	const pictures = 300
 	quick, slow := map[any]bool{}, map[any]bool{}
 	for range pictures {
@@ -40,7 +41,7 @@ func TestAThrottledStampChangesRarelyWhileItPlays(t *testing.T) {
 	require.Greater(t, len(quick), 100)
 	require.InDelta(t, pictures*pictureMs/150, len(slow), 2)
 	stamp := m.Stamp(true)
-	click(t, m, "select", "1")
+	click(t, m, action.SelectNode, "1")
 	require.NotEqual(t, stamp, m.Stamp(true), "the user sees the effect of an action at once")
 }
 

@@ -25,7 +25,7 @@ func TestNextLeavesOutWhatNobodySees(t *testing.T) {
 	silent := 0
 	for range 100 {
 		event, before := m.Session.Frame.Event, m.Session.Frame
-		press(t, m, "next")
+		press(t, m, action.Next)
 		silent += m.Session.Frame.Event - event - 1
 		require.NotEmpty(t, m.Session.Explanation.Sentence)
 		if isTick(lastLine(m)) {
@@ -56,7 +56,7 @@ func TestBackIsExact(t *testing.T) {
 		}
 		for i := len(places) - 2; i >= 0; i-- {
 			for range places[i+1].backs {
-				press(t, m, "back")
+				press(t, m, action.Back)
 			}
 			require.Equal(t, places[i].frame, m.Session.Frame)
 			require.Equal(t, places[i].trace, m.TraceHash())
@@ -64,13 +64,13 @@ func TestBackIsExact(t *testing.T) {
 		}
 		last := places[len(places)-1]
 		for m.Session.Frame.Event < last.frame.Event {
-			press(t, m, "next")
+			press(t, m, action.Next)
 		}
 		require.Equal(t, last.frame, m.Session.Frame)
 		require.Equal(t, last.trace, m.TraceHash())
-		click(t, m, "start", "")
+		click(t, m, action.First, "")
 		require.Equal(t, 1, m.Session.Frame.Event)
-		click(t, m, "end", "")
+		click(t, m, action.Last, "")
 		require.Equal(t, last.frame, m.Session.Frame)
 		require.Equal(t, last.trace, m.TraceHash())
 	})
@@ -79,7 +79,7 @@ func TestBackIsExact(t *testing.T) {
 // walk does a random action, and returns how many times Back must be pressed to undo it.
 func walk(t *rapid.T, m *app.Model) (backs int) {
 	event := m.Session.Frame.Event
-	click(t, m, "select", rapid.SampledFrom([]string{"1", "2", "3"}).Draw(t, "node"))
+	click(t, m, action.SelectNode, rapid.SampledFrom([]string{"1", "2", "3"}).Draw(t, "node"))
 	id := rapid.SampledFrom([]action.ID{
 		"next", "next", "next", "next", "choose", "propose", "crash", "restart", "snapshot", "compact", "campaign", "select-message", "drop", "duplicate",
 	}).Draw(t, "action")
@@ -103,11 +103,11 @@ func TestNextAndBackAreInverse(t *testing.T) {
 	m, _ := led(t, 5)
 	for range 100 {
 		before := m.Session.Frame
-		press(t, m, "next")
+		press(t, m, action.Next)
 		after, sentence := m.Session.Frame, m.Session.Explanation
-		press(t, m, "back")
+		press(t, m, action.Back)
 		require.Equal(t, before, m.Session.Frame)
-		press(t, m, "next")
+		press(t, m, action.Next)
 		require.Equal(t, after, m.Session.Frame)
 		require.Equal(t, sentence, m.Session.Explanation)
 	}
@@ -119,10 +119,10 @@ func TestStepsPause(t *testing.T) {
 		name string
 		msg  app.Msg
 	}{
-		{"back", app.Act{ID: "back"}},
-		{"next", app.Act{ID: "next"}},
-		{"start", app.Act{ID: "start"}},
-		{"end", app.Act{ID: "end"}},
+		{"back", app.Act{ID: action.Back}},
+		{"next", app.Act{ID: action.Next}},
+		{"start", app.Act{ID: action.First}},
+		{"end", app.Act{ID: action.Last}},
 		{"scrub", app.Scrub{Index: 3}},
 	} {
 		t.Run(row.name, func(t *testing.T) {
@@ -130,7 +130,7 @@ func TestStepsPause(t *testing.T) {
 			m := page(t, 3)
 			require.NoError(t, m.Forward(8))
 			require.NoError(t, m.Seek(5))
-			press(t, m, "play")
+			press(t, m, action.Play)
 			require.NoError(t, m.Update(row.msg))
 			require.False(t, m.Session.Playing)
 		})
@@ -148,8 +148,8 @@ func TestActingInThePastBranches(t *testing.T) {
 	require.NoError(t, m.Seek(4))
 	atFork := m.Session.Frame
 
-	click(t, m, "select", "1")
-	press(t, m, "crash")
+	click(t, m, action.SelectNode, "1")
+	press(t, m, action.Crash)
 	require.Equal(t, 5, m.Session.Total(), "the branch ends here")
 	require.NotContains(t, enabled(m), action.Last)
 	require.NoError(t, m.Forward(3))
@@ -202,7 +202,7 @@ func TestAStepThatLeadsNowhereDoesNothing(t *testing.T) {
 	m, _ := led(t, 3)
 	require.NoError(t, m.Do("run for 300ms"))
 	before := seen(m)
-	err := m.Update(app.Act{ID: "next-happening"})
+	err := m.Update(app.Act{ID: action.NextMilestone})
 	require.ErrorContains(t, err, "nothing of that kind happens within the next ")
 	require.Equal(t, err.Error(), m.Notices.Error)
 	m.Notices.Error = ""
@@ -214,6 +214,6 @@ func TestAStepThatLeadsNowhereDoesNothing(t *testing.T) {
 	require.NoError(t, m.Do("crash 1"))
 	total := m.Session.Total()
 	require.NoError(t, m.Seek(before.Frame.Event))
-	press(t, m, "next-happening")
+	press(t, m, action.NextMilestone)
 	require.Equal(t, total, m.Session.Frame.Event)
 }

@@ -16,7 +16,7 @@ import (
 )
 
 func stepOf(t require.TestingT, m *app.Model, id string) {
-	require.NoError(t, m.Update(app.Act{ID: "step-size", Arg: id}))
+	require.NoError(t, m.Update(app.Act{ID: action.SetStepSize, Arg: id}))
 	require.Equal(t, id, session.StepSizes[m.Session.Step].ID)
 }
 
@@ -52,7 +52,7 @@ func TestStepsForwardAndBackAreInverse(t *testing.T) {
 				places := []int{0}
 				for m.Session.Frame.Event < total {
 					before := m.Session.Frame.Event
-					if err := m.Update(app.Act{ID: "next"}); err != nil { // there are no more events of this kind
+					if err := m.Update(app.Act{ID: action.Next}); err != nil { // there are no more events of this kind
 						require.ErrorContains(t, err, "nothing of that kind")
 						require.Equal(t, before, m.Session.Frame.Event)
 						break
@@ -64,11 +64,11 @@ func TestStepsForwardAndBackAreInverse(t *testing.T) {
 					require.NoError(t, m.Seek(places[last-1]))
 				}
 				for _, place := range slices.Backward(places[:len(places)-1]) {
-					press(t, m, "back")
+					press(t, m, action.Back)
 					require.Equal(t, place, m.Session.Frame.Event)
 				}
 				for _, place := range places[1:] {
-					press(t, m, "next")
+					press(t, m, action.Next)
 					require.Equal(t, place, m.Session.Frame.Event)
 				}
 			})
@@ -87,16 +87,16 @@ func TestStepsOfTime(t *testing.T) {
 		from := rapid.IntRange(0, m.Session.Total()).Draw(t, "from")
 		require.NoError(t, m.Seek(from))
 		began := m.Session.Frame.Now
-		require.NoError(t, m.Update(app.Act{ID: "next"}))
+		require.NoError(t, m.Update(app.Act{ID: action.Next}))
 		if m.Session.Frame.Now < began+10*core.Millisecond {
 			require.NotContains(t, enabled(m), action.Next, "nothing happens any more")
 			return
 		}
 		reached, at := m.Session.Frame.Now, m.Session.Frame.Event
-		press(t, m, "back")
+		press(t, m, action.Back)
 		require.LessOrEqual(t, m.Session.Frame.Now, reached-10*core.Millisecond)
 		back := m.Session.Frame.Now
-		press(t, m, "next")
+		press(t, m, action.Next)
 		require.LessOrEqual(t, m.Session.Frame.Event, at)
 		require.GreaterOrEqual(t, m.Session.Frame.Now, back+10*core.Millisecond)
 	})
@@ -107,25 +107,25 @@ func TestStepsStopAtWhatTheyAreNamedAfter(t *testing.T) {
 	m := page(t, 3)
 	stepOf(t, m, "message")
 	for range 10 {
-		press(t, m, "next")
+		press(t, m, action.Next)
 		require.Regexp(t, "^deliver ", lastLine(m))
 	}
 	stepOf(t, m, "ready")
 	for range 10 {
-		press(t, m, "next")
+		press(t, m, action.Next)
 		require.Regexp(t, "^process-ready ", lastLine(m))
 		var id int
 		_, err := fmt.Sscanf(lastLine(m), "process-ready %d", &id)
 		require.NoError(t, err)
 		require.False(t, m.Session.Frame.Nodes[id-1].Ready, "the Ready is complete")
 	}
-	press(t, m, "back")
+	press(t, m, action.Back)
 	require.Regexp(t, "^process-ready ", lastLine(m))
 
 	m = scripted(t, "config async-storage-writes=true\n"+three)
 	stepOf(t, m, "ready")
 	for range 20 {
-		press(t, m, "next")
+		press(t, m, action.Next)
 		require.Regexp(t, "^process-(ready|append-thread|apply-thread) ", lastLine(m))
 		var id int
 		for _, verb := range []string{"process-ready %d", "process-append-thread %d", "process-apply-thread %d"} {
@@ -161,14 +161,14 @@ func TestHappeningsAreNotSteppedOver(t *testing.T) {
 	require.NoError(t, m.Seek(0))
 	var stops []int
 	for m.Session.Frame.Event < total {
-		press(t, m, "next-happening")
+		press(t, m, action.NextMilestone)
 		stops = append(stops, m.Session.Frame.Event)
 	}
 	for _, i := range matter {
 		require.Contains(t, stops, i)
 	}
 	for _, i := range slices.Backward(stops[:len(stops)-1]) {
-		press(t, m, "last-happening")
+		press(t, m, action.PreviousMilestone)
 		require.Equal(t, i, m.Session.Frame.Event)
 	}
 }
@@ -178,10 +178,10 @@ func TestStepSizesGoRound(t *testing.T) {
 	m := page(t, 3)
 	for i := range session.StepSizes {
 		require.Equal(t, i, m.Session.Step)
-		press(t, m, "step-cycle")
+		press(t, m, action.CycleStepSize)
 	}
 	require.Zero(t, m.Session.Step)
-	require.Error(t, m.Update(app.Act{ID: "step-size", Arg: "mile"}))
+	require.Error(t, m.Update(app.Act{ID: action.SetStepSize, Arg: "mile"}))
 	require.Zero(t, m.Session.Step)
 }
 
@@ -189,23 +189,23 @@ func TestAgainRepeatsTheLastStepOrDeed(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
 	require.NotContains(t, enabled(m), action.Repeat, "there is nothing to repeat")
-	press(t, m, "next")
+	press(t, m, action.Next)
 	event := m.Session.Frame.Event
 	require.NoError(t, m.Update(app.Key{Key: "."}))
 	require.Greater(t, m.Session.Frame.Event, event)
-	press(t, m, "back")
+	press(t, m, action.Back)
 	require.NoError(t, m.Update(app.Key{Key: "."}))
 	require.Less(t, m.Session.Frame.Event, event+1)
 
 	m = page(t, 3)
-	click(t, m, "select", "2")
-	press(t, m, "campaign")
+	click(t, m, action.SelectNode, "2")
+	press(t, m, action.Campaign)
 	require.Equal(t, "campaign 2", lastLine(m))
-	click(t, m, "select", "3")
-	press(t, m, "contrast") // this action does not count for Repeat
+	click(t, m, action.SelectNode, "3")
+	press(t, m, action.ToggleContrast) // this action does not count for Repeat
 	require.NoError(t, m.Update(app.Key{Key: "."}))
 	require.Equal(t, "campaign 3", lastLine(m), "on the node that is selected now")
-	click(t, m, "select", "3")
+	click(t, m, action.SelectNode, "3")
 	require.NoError(t, m.Update(app.Key{Key: "."}))
 	require.Equal(t, action.Campaign, m.Dialogs.Current.Action.ID, "a dialog opens if nothing is selected")
 }

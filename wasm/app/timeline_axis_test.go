@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/view"
+	"glassraft/wasm/app/action"
 )
 
 // If most of a run happened at the same time, its events are spaced evenly; otherwise
@@ -20,9 +21,9 @@ func TestTheAxisFollowsTheRun(t *testing.T) {
 	require.Less(t, m.Timeline.Position(1), m.Timeline.Position(2))
 	require.NoError(t, m.Do("tick 2"))
 	require.False(t, m.Timeline.ByEvent)
-	click(t, m, "back", "")
+	click(t, m, action.Back, "")
 	require.False(t, m.Timeline.ByEvent, "later events count, too")
-	click(t, m, "go-to", "2")
+	click(t, m, action.GoToEvent, "2")
 	require.NoError(t, m.Do("crash 3"))
 	require.True(t, m.Timeline.ByEvent, "no time passes on the new branch")
 	for range 9 {
@@ -40,15 +41,15 @@ func TestTheAxisThatAPersonChoseStays(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
 	require.NoError(t, m.Do("campaign 1"))
-	click(t, m, "timeline-node", "2")
-	click(t, m, "timeline-axis", "")
+	click(t, m, action.TimelineNode, "2")
+	click(t, m, action.TimelineAxis, "")
 	require.False(t, m.Timeline.ByEvent)
 	require.NoError(t, m.Do("process-ready 1"))
 	require.False(t, m.Timeline.ByEvent)
-	press(t, m, "new3")
+	press(t, m, action.NewClusterOf3)
 	require.NoError(t, m.Do("campaign 1"))
 	require.False(t, m.Timeline.ByEvent, "the user's choice stays in another run")
-	click(t, m, "timeline-axis", "")
+	click(t, m, action.TimelineAxis, "")
 	until(t, m, func(f *view.Frame) bool { return f.Now > 0 })
 	require.True(t, m.Timeline.ByEvent)
 }

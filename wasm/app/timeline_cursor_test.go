@@ -7,6 +7,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 )
 
 // While the run plays, the timeline scrolls with the cursor, which stays visible.
@@ -14,7 +15,7 @@ func TestTimelineFollowsWhileItPlays(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
 	m.Session.Speed = 5
-	press(t, m, "play")
+	press(t, m, action.Play)
 	moved := false
 	for range 400 {
 		animate(t, m, pictureMs)
@@ -53,7 +54,7 @@ func TestTimelineDrawsABoundedPart(t *testing.T) {
 	m := page(t, 3)
 	require.NoError(t, m.Do("run for 20s"))
 	require.Greater(t, m.Session.Total(), 4_000)
-	press(t, m, "timeline-all")
+	press(t, m, action.TimelineShowAll)
 	most := len(m.Timeline.Pieces())
 	require.LessOrEqual(t, most, 62)
 	require.Greater(t, most, 30)
@@ -70,7 +71,7 @@ func TestActingBetweenEventsKeepsTheMoment(t *testing.T) {
 		require.NoError(t, m.Update(app.ScrubAt{Fraction: part}))
 	}
 	at := m.Session.Clock
-	press(t, m, "power-cut")
+	press(t, m, action.PowerCut)
 	require.Equal(t, at, m.Session.Clock)
 	require.False(t, m.Moving())
 }

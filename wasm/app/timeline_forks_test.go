@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/timeline"
 )
 
@@ -31,10 +32,10 @@ func TestWhatABranchIsAbout(t *testing.T) {
 	require.Greater(t, length, 5)
 	require.NotNil(t, fork().Event, "a branch with only routine events has a description, too")
 
-	act(t, m, "branch", strconv.Itoa(int(first)))
+	act(t, m, action.GoToBranch, strconv.Itoa(int(first)))
 	require.Equal(t, core.Pause{Node: 1}, fork().Event)
 	require.NoError(t, m.Do("crash 2"))
-	act(t, m, "branch", strconv.Itoa(int(fork().To)))
+	act(t, m, action.GoToBranch, strconv.Itoa(int(fork().To)))
 	require.Equal(t, first, fork().To)
 	require.Equal(t, core.Crash{Node: 2}, fork().Event)
 	require.Equal(t, length+1, fork().Events)

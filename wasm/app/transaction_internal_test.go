@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"glassraft/core"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dispatch"
 	"glassraft/web"
@@ -81,7 +82,7 @@ func TestALessonDoesNotNoticeWhatIsRefused(t *testing.T) {
 	m, err := New(core.Defaults(), 3)
 	require.NoError(t, err)
 	require.NoError(t, m.Update(FileOpened{"x", []byte("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncut 2 1\nsay One way.\n")}))
-	require.NoError(t, m.Update(Act{ID: "cut"}))
+	require.NoError(t, m.Update(Act{ID: action.CutLink}))
 	for field, text := range map[string]string{"from": "1", "to": "2", "ways": "both"} {
 		require.NoError(t, m.Update(Input{field, text}))
 	}
@@ -106,7 +107,7 @@ func TestContinueDoesNotReplayTheRun(t *testing.T) {
 		require.NoError(t, m.Update(Act{"open-lesson", lesson.Name}))
 		for m.Lessons.Player().Cursor() < m.Lessons.Player().Len() {
 			work, at := m.Session.History().Work(), m.Session.History().At()
-			require.NoError(t, m.Update(Act{ID: "lesson-next"}))
+			require.NoError(t, m.Update(Act{ID: action.LessonNext}))
 			if m.Session.History().At() == at {
 				require.Equal(t, work, m.Session.History().Work(), "%s, step %d", lesson.Name, m.Lessons.Player().Step())
 				still++

@@ -36,7 +36,7 @@ func (m *Model) Update(msg Msg) error {
 	}
 	err := m.Atomically(func() error {
 		if kind == userAction || kind == userInput {
-			m.Navigation.OffersIntro = false
+			m.Navigation.WithdrawOffer()
 		}
 		return m.route(msg)
 	})
@@ -44,7 +44,7 @@ func (m *Model) Update(msg Msg) error {
 	case err != nil:
 		m.showError(msg, err)
 	case kind == userAction || kind == browserAction:
-		m.Notices.Error = ""
+		m.Notices.ClearError()
 	}
 	if kind != background {
 		m.saveSettings()
@@ -90,7 +90,7 @@ func (m *Model) Atomically(do func() error) (err error) {
 func (m *Model) route(msg Msg) error {
 	switch msg := msg.(type) {
 	case Act:
-		m.Notices.Output = "" // The output belongs to the previous action.
+		m.Notices.ClearOutput() // The output belongs to the previous action.
 		return m.Dispatcher.Run(action.Invocation(msg))
 	case Key:
 		id, err := m.Dispatcher.Press(msg.Key)
@@ -201,7 +201,7 @@ func (m *Model) animate(msg Animate) error {
 	err := m.Atomically(func() error { return m.Session.Animate(msg.ElapsedMs, m.Dialogs.IsOpen(), msg.Late) })
 	if err != nil {
 		m.Session.Pause()
-		m.Notices.Error = err.Error()
+		m.Notices.Fail(err)
 	}
 	m.Timeline.FollowCursor()
 	m.Autosave.RecordUnattendedPlay(from)

@@ -39,7 +39,7 @@ func TestAMessagesKindDecidesWhatElseChanges(t *testing.T) {
 			m.Notices.Error = "earlier"
 			stamp := m.Stamp(true)
 			send(t, m, msg)
-			require.Equal(t, want, effects{!m.Navigation.OffersIntro, m.Notices.Error == "", m.Stamp(true) != stamp}, "%#v", msg)
+			require.Equal(t, want, effects{!m.Navigation.OffersIntro(), m.Notices.Error == "", m.Stamp(true) != stamp}, "%#v", msg)
 		}
 	}
 }
@@ -148,7 +148,7 @@ func TestANewRunEndsTheOldOneAndItsOffer(t *testing.T) {
 	require.NoError(t, m.Session.NewCluster(core.Defaults(), session.Voters(1)))
 	require.Equal(t, old, m.Window.TakeRequests()[0].(browser.StoreRun).ID)
 	require.NotEqual(t, old, m.Autosave.ID())
-	require.False(t, m.Navigation.OffersIntro)
+	require.False(t, m.Navigation.OffersIntro())
 }
 
 func TestTextIsRedrawnSoonWhilePlayingAndAtOnceOtherwise(t *testing.T) {
@@ -158,7 +158,7 @@ func TestTextIsRedrawnSoonWhilePlayingAndAtOnceOtherwise(t *testing.T) {
 	require.NoError(t, m.Do("log-level none"))
 	require.NotEqual(t, stamp, m.Stamp(true))
 
-	m.Navigation.OffersIntro = true
+	require.NoError(t, m.Navigation.SetHome(app.DefaultCluster()))
 	revision := m.Revision()
 	require.NoError(t, m.Do("log-level none"))
 	require.Equal(t, revision+2, m.Revision(), "the command, and the end of the offer")

@@ -21,8 +21,8 @@ func TestRequestsAfterACrash(t *testing.T) {
 		{strconv.Itoa(int(leader.ID)%3 + 1), "Request to the leader", ""},
 		{strconv.Itoa(int(leader.ID)), "Request to the leader", leader.Name + " is down, and there is no leader yet."},
 	} {
-		require.NoError(t, m.Update(app.Act{ID: "select", Arg: row.node}))
-		require.NoError(t, m.Update(app.Act{ID: "crash"}))
+		require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: row.node}))
+		require.NoError(t, m.Update(app.Act{ID: action.Crash}))
 		s := scene.Draw(m)
 		label, _ := find(s, "request.name")
 		require.Equal(t, row.label, label.Text)
@@ -38,7 +38,7 @@ func TestAPresentationHasTheActionsOfTheSelectedNode(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
 	m.Appearance.Presenting = true
-	require.NoError(t, m.Update(app.Act{ID: "select", Arg: "2"}))
+	require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: "2"}))
 	s := scene.Draw(m)
 	for key, want := range map[string]bool{"context.about": true, "button.context.crash": true, "button.context.pause": true, "request": false, "context.propose": true} {
 		_, found := find(s, key)

@@ -20,7 +20,7 @@ func drawHeadline(b *builder, m *app.Model) {
 	if m.Lessons.IsOpen() {
 		title = m.Lessons.Player().Title()
 	}
-	b.addGroup("headline.text", [3]any{m.Stamp(false), m.Navigation.OffersIntro, title}, func() {
+	b.addGroup("headline.text", [3]any{m.Stamp(false), m.Navigation.OffersIntro(), title}, func() {
 		b.add(RootHeadline, "headline.text", "div", "class", "words")
 		head := b.add("headline.text", "headline.head", "div", "class", "head")
 		if title != "" {
@@ -40,7 +40,7 @@ func drawHeadline(b *builder, m *app.Model) {
 		letters := explanationLength(m)
 		body := b.add("headline.text", "headline.said", "div", "class", "said"+when(letters > headlineLengthLong, " long")+when(letters > headlineLengthBroad, " broad"))
 		drawExplanation(b, m, body)
-		if m.Navigation.OffersIntro {
+		if m.Navigation.OffersIntro() {
 			buttons := b.add("headline.text", "headline.moves", "div", "class", "moves")
 			a, _ := m.Dispatcher.ByID(action.StartIntro)
 			b.text(buttons, "headline.tour", "button", a.Label, "type", "button", "class", "primary", "data-act", string(a.ID), "data-testid", string(a.ID), "title", a.Help)

@@ -8,6 +8,7 @@ import (
 
 	"glassraft/core/script"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/scene"
 	"glassraft/web"
 )
@@ -37,7 +38,7 @@ func TestAFigure(t *testing.T) {
 			picture := elements[1]
 			require.Equal(t, "img", attr(picture, "role"))
 			require.Contains(t, attr(picture, "aria-label"), "Medians by range of election timeouts, in ms: 150-")
-			require.NoError(t, m.Update(app.Act{ID: "lesson-next"}))
+			require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
 			require.Empty(t, drawn(scene.Draw(m), "lesson.figure"))
 		})
 	}

@@ -10,6 +10,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/stage"
 	"glassraft/wasm/scene"
 )
@@ -257,6 +258,6 @@ func TestZoomIsAPartOfTheStage(t *testing.T) {
 	require.Equal(t, "200.0 100.0 400.0 200.0", box())
 	require.NoError(t, m.Update(app.PanStage{By: stage.Point{X: 1, Y: 0.25}}))
 	require.Equal(t, "0.0 50.0 400.0 200.0", box(), "panning must stop at the edge of the stage")
-	require.NoError(t, m.Update(app.Act{ID: "fit"}))
+	require.NoError(t, m.Update(app.Act{ID: action.FitStage}))
 	require.Equal(t, "0.0 0.0 800.0 400.0", box())
 }

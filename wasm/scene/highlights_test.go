@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/scene"
 )
 
@@ -33,7 +34,7 @@ func TestWhatASentenceSpeaksOfIsMarked(t *testing.T) {
 			require.NoError(t, m.Navigation.OpenFile("own.txt", []byte(cluster+"say "+row.say+"\n")))
 			require.Empty(t, m.Lessons.Player().Slide().Errors)
 			require.Equal(t, row.want, marked(m))
-			require.NoError(t, m.Update(app.Act{ID: "script-close"}))
+			require.NoError(t, m.Update(app.Act{ID: action.CloseScript}))
 			require.Empty(t, marked(m))
 		})
 	}

@@ -8,6 +8,7 @@ import (
 
 	"glassraft/core/view"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/scene"
 )
 
@@ -26,7 +27,7 @@ func TestInspectorOfAnEntryAClientAndItsSession(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
 	until(t, m, hasLeader)
-	require.NoError(t, m.Update(app.Act{ID: "select-entry", Arg: "2"}))
+	require.NoError(t, m.Update(app.Act{ID: action.SelectEntry, Arg: "2"}))
 	require.Contains(t, words(m, "index"), "committed | not yet")
 	require.NotContains(t, words(m, "index"), "reply")
 
@@ -38,16 +39,16 @@ func TestInspectorOfAnEntryAClientAndItsSession(t *testing.T) {
 	require.Contains(t, words(m, "index"), "reply | ok, to whoever asked "+leader.Name+", at event ")
 
 	require.NoError(t, m.Do("add-clients 1"))
-	require.NoError(t, m.Update(app.Act{ID: "deselect"}))
-	require.NoError(t, m.Update(app.Act{ID: "select-client", Arg: "c1"}))
+	require.NoError(t, m.Update(app.Act{ID: action.Deselect}))
+	require.NoError(t, m.Update(app.Act{ID: action.SelectClient, Arg: "c1"}))
 	until(t, m, func(*view.Frame) bool { return len(m.Session.Checks().Operations(1)) == 1 })
 	require.Contains(t, words(m, "operation"), "waits")
 	until(t, m, func(*view.Frame) bool { return len(m.Session.Checks().Operations(1)) > 3 })
 	require.Regexp(t, `\| (ok|"[^"]*"|not found|[a-z ]+), event \d+`, words(m, "operation"))
 	until(t, m, func(f *view.Frame) bool { n, _ := f.Leader(); return n != nil && len(n.Sessions) == 1 })
 	leader, _ = m.Session.Frame.Leader()
-	require.NoError(t, m.Update(app.Act{ID: "deselect"}))
-	require.NoError(t, m.Update(app.Act{ID: "select", Arg: leader.Name[1:]}))
+	require.NoError(t, m.Update(app.Act{ID: action.Deselect}))
+	require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: leader.Name[1:]}))
 	require.Regexp(t, `c1 \| last request [1-9] · reply: `, words(m, "session"))
 }
 

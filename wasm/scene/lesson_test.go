@@ -14,17 +14,17 @@ import (
 func TestABranchOfOnesOwnCanBePlayedNextToTheLesson(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	require.NoError(t, m.Update(app.Act{ID: "open-lesson", Arg: "lesson.first-election.3"}))
+	require.NoError(t, m.Update(app.Act{ID: action.OpenLesson, Arg: "lesson.first-election.3"}))
 	_, found := find(scene.Draw(m), "lesson.play")
 	require.False(t, found, "Continue plays the lesson")
-	require.NoError(t, m.Update(app.Act{ID: "crash", Arg: "1"}))
+	require.NoError(t, m.Update(app.Act{ID: action.Crash, Arg: "1"}))
 	for _, label := range []string{"Play", "Pause"} {
 		button, _ := find(scene.Draw(m), "lesson.play")
 		require.Equal(t, label, button.Text)
 		require.Equal(t, "lesson.moves", button.Parent)
 		require.NoError(t, m.Update(app.Act{ID: action.ID(attr(button, "data-act"))}))
 	}
-	require.NoError(t, m.Update(app.Act{ID: "script-return"}))
+	require.NoError(t, m.Update(app.Act{ID: action.ReturnToScript}))
 	_, found = find(scene.Draw(m), "lesson.moves.lesson-back")
 	require.True(t, found)
 }
@@ -33,7 +33,7 @@ func TestABranchOfOnesOwnCanBePlayedNextToTheLesson(t *testing.T) {
 func TestALessonCanBeLeft(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	require.NoError(t, m.Update(app.Act{ID: "open-lesson", Arg: "lesson.first-election.3"}))
+	require.NoError(t, m.Update(app.Act{ID: action.OpenLesson, Arg: "lesson.first-election.3"}))
 	button, _ := find(scene.Draw(m), "lesson.head.lesson-leave")
 	require.Equal(t, "Leave the lesson", button.Text)
 	require.NoError(t, m.Update(app.Act{ID: action.ID(attr(button, "data-act"))}))
@@ -45,14 +45,14 @@ func TestALessonCanBeLeft(t *testing.T) {
 func TestAWhatIfTakesThePlaceOfTheQuestion(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	require.NoError(t, m.Update(app.Act{ID: "open-lesson", Arg: "lesson.leader-crash.2"}))
+	require.NoError(t, m.Update(app.Act{ID: action.OpenLesson, Arg: "lesson.leader-crash.2"}))
 	require.NotEmpty(t, m.Lessons.Player().Slide().Question)
 	require.NoError(t, m.Do("crash 2"))
 	said := words(m, "lesson.")
 	require.Contains(t, said, m.Session.Explanation.Sentence)
 	require.Contains(t, said, "You left the lesson here")
 	require.NotContains(t, said, m.Lessons.Player().Slide().Question)
-	require.NoError(t, m.Update(app.Act{ID: "script-return"}))
+	require.NoError(t, m.Update(app.Act{ID: action.ReturnToScript}))
 	require.Contains(t, words(m, "lesson."), m.Lessons.Player().Slide().Question)
 }
 
@@ -82,19 +82,19 @@ span: see
 span: the paper
 `, outline(m, scene.RootLessonContents))
 
-	require.NoError(t, m.Update(app.Act{ID: "lesson-next"}))
-	require.NoError(t, m.Update(app.Act{ID: "lesson-answer", Arg: "0"}))
+	require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
+	require.NoError(t, m.Update(app.Act{ID: action.LessonAnswer, Arg: "0"}))
 	text := outline(m, scene.RootLesson)
 	require.Contains(t, text, "p: Who leads?\n")
 	require.Contains(t, text, "button: data-arg=0 aria-pressed=true S2\n")
 	require.Contains(t, text, "button: data-arg=1 aria-pressed=false S1\n")
 	require.Contains(t, text, "p: Continue to find out.\n", "the right answer has not happened yet")
 	require.NotContains(t, text, "✓")
-	require.NoError(t, m.Update(app.Act{ID: "lesson-next"}))
+	require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
 	require.Contains(t, outline(m, scene.RootLesson), "p: Continue to find out.\n", "the playback is still playing")
-	require.NoError(t, m.Update(app.Act{ID: "lesson-next"}))
+	require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
 	require.Contains(t, outline(m, scene.RootLesson), "span: ✗ You said: \nspan: S2\np: .right \nspan: ✓ Correct answer: \nspan: S1\np: S1.\n")
-	require.NoError(t, m.Update(app.Act{ID: "lesson-back"}))
+	require.NoError(t, m.Update(app.Act{ID: action.LessonBack}))
 	text = outline(m, scene.RootLesson)
 	require.Contains(t, text, "button: data-arg=0 aria-pressed=true aria-disabled=true ✗ S2\n")
 	require.Contains(t, text, "button: data-arg=1 aria-pressed=false aria-disabled=true ✓ S1\n")
@@ -102,6 +102,6 @@ span: the paper
 
 	require.NoError(t, m.Do("crash 1"))
 	require.Contains(t, outline(m, scene.RootLesson), "button: Back to it\n")
-	require.NoError(t, m.Update(app.Act{ID: "lesson-next"}))
+	require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
 	require.Contains(t, outline(m, scene.RootLesson), "span: finished")
 }

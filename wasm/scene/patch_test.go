@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/scene"
 )
 
@@ -42,8 +43,8 @@ func TestWhatIsReadFollowsWhileItPlays(t *testing.T) {
 	t.Parallel()
 	const beatMs = 150
 	m := page(t, 5)
-	require.NoError(t, m.Update(app.Act{ID: "select", Arg: "1"}))
-	require.NoError(t, m.Update(app.Act{ID: "play"}))
+	require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: "1"}))
+	require.NoError(t, m.Update(app.Act{ID: action.Play}))
 	var painter scene.Painter
 	stood := map[string]float64{} // how long each group has been out of date, in ms
 	pictures := 500
@@ -227,7 +228,7 @@ func TestTextIsWrittenAsJSON(t *testing.T) {
 func TestValuesComeLast(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	require.NoError(t, m.Update(app.Act{ID: "new"}))
+	require.NoError(t, m.Update(app.Act{ID: action.NewCluster}))
 	var operations [][]any
 	require.NoError(t, json.Unmarshal(scene.Patch(nil, scene.Draw(m)), &operations))
 	values := 0

@@ -7,6 +7,7 @@ import (
 	"glassraft/core/logs/recording"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/english"
 )
 
 // drawReport draws the report about a real cluster. A click on a sentence shows the lines that prove it.
@@ -92,7 +93,7 @@ func drawEvidence(b *builder, m *app.Model, key string, lines []recording.Line) 
 		b.text(list, line, "pre", m.LogView.Quote(l))
 	}
 	if more := len(lines) - shownMax; more > 0 {
-		b.text(list, key+".rest", "p", fmt.Sprintf("and %d more lines", more), "class", "hint")
+		b.text(list, key+".rest", "p", "and "+english.Count(more, "more line"), "class", "hint")
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"glassraft/core/logs"
 	"glassraft/core/logs/recording"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/scene"
 )
 
@@ -58,7 +59,7 @@ func TestReportShowsTheLinesOfASentence(t *testing.T) {
 	require.Empty(t, textsOf(s, "quotes"))
 	for i, p := range m.LogView.Report() {
 		if strings.Contains(p.Text, "won term 3") {
-			require.NoError(t, m.Update(app.Act{ID: "logs-passage", Arg: strconv.Itoa(i + 1)}))
+			require.NoError(t, m.Update(app.Act{ID: action.ShowEvidence, Arg: strconv.Itoa(i + 1)}))
 		}
 	}
 	s = scene.Draw(m)
@@ -83,10 +84,10 @@ func TestNewReportsBeginAtTheirTop(t *testing.T) {
 		return attr(bar, "data-in-view")
 	}
 	first := top()
-	require.NoError(t, m.Update(app.Act{ID: "logs-passage", Arg: "1"}))
+	require.NoError(t, m.Update(app.Act{ID: action.ShowEvidence, Arg: "1"}))
 	require.Equal(t, first, top())
-	require.NoError(t, m.Update(app.Act{ID: "logs-close"}))
-	require.NoError(t, m.Update(app.Act{ID: "logs-again"}))
+	require.NoError(t, m.Update(app.Act{ID: action.CloseLogs}))
+	require.NoError(t, m.Update(app.Act{ID: action.ReopenLogs}))
 	require.NotEqual(t, first, top())
 }
 
@@ -106,10 +107,10 @@ func TestUnknownValuesHaveAQuestionMark(t *testing.T) {
 	lane, _ := find(s, "lane.1.name")
 	require.Equal(t, "etcd-1", lane.Text)
 	for _, a := range []string{"logs", "why", "inspector"} {
-		require.NoError(t, m.Update(app.Act{ID: "tab", Arg: a}))
+		require.NoError(t, m.Update(app.Act{ID: action.ShowTab, Arg: a}))
 		scene.Draw(m)
 	}
-	require.NoError(t, m.Update(app.Act{ID: "select", Arg: "3"}))
+	require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: "3"}))
 	_, ok = find(scene.Draw(m), "member.vote.value")
 	require.True(t, ok)
 }
@@ -118,7 +119,7 @@ func TestUnknownValuesHaveAQuestionMark(t *testing.T) {
 func TestLogsComeFirstInThePhonesMenu(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	require.NoError(t, m.Update(app.Act{ID: "menu", Arg: "Menu"}))
+	require.NoError(t, m.Update(app.Act{ID: action.ToggleMenu, Arg: "Menu"}))
 	for _, e := range scene.Draw(m).All() {
 		if strings.HasPrefix(attr(e, "data-testid"), "menu.Menu.") {
 			require.Equal(t, "menu.Menu.etcd-logs", attr(e, "data-testid"))
@@ -157,7 +158,7 @@ func TestReportWithoutMembers(t *testing.T) {
 	require.NoError(t, m.Update(app.LogsRead{Answer: recording.Encode(accounts)}))
 	scene.Draw(m)
 	for i := range m.LogView.Report() {
-		require.NoError(t, m.Update(app.Act{ID: "logs-passage", Arg: strconv.Itoa(i + 1)}))
+		require.NoError(t, m.Update(app.Act{ID: action.ShowEvidence, Arg: strconv.Itoa(i + 1)}))
 		if m.LogView.Report()[i].Lines != nil {
 			require.Len(t, textsOf(scene.Draw(m), "quotes"), 1)
 		}

@@ -7,6 +7,7 @@ import (
 
 	"glassraft/core/view"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/panels"
 	"glassraft/wasm/scene"
 )
@@ -16,7 +17,7 @@ import (
 func TestRequestsAndWhatBecameOfThem(t *testing.T) {
 	t.Parallel()
 	m := page(t, 5)
-	require.NoError(t, m.Update(app.Act{ID: "tab", Arg: panels.TabClients}))
+	require.NoError(t, m.Update(app.Act{ID: action.ShowTab, Arg: panels.TabClients}))
 	require.Contains(t, outline(m, scene.RootRequests), "No client has asked for anything yet.")
 	require.NoError(t, m.Session.Load(`glassraft 1
 add-nodes 5 voters=(1,2,3,4,5)
@@ -75,7 +76,7 @@ func TestWhyARequestWaits(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
 	require.NoError(t, m.Session.Load("glassraft 1\nconfig async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n"))
-	require.NoError(t, m.Update(app.Act{ID: "tab", Arg: panels.TabClients}))
+	require.NoError(t, m.Update(app.Act{ID: action.ShowTab, Arg: panels.TabClients}))
 	for _, row := range [][2]string{
 		{"propose 2 set x 1", "not in S2's log yet"},
 		{"run until S2.last = 2", "in S2's log, but not committed yet"},

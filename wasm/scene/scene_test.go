@@ -215,7 +215,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 	until(t, m, hasLeader)
 	until(t, m, hasMessages(2))
 	for _, menu := range action.Menus {
-		require.NoError(t, m.Update(app.Act{ID: "menu", Arg: menu.Name}))
+		require.NoError(t, m.Update(app.Act{ID: action.ToggleMenu, Arg: menu.Name}))
 		look(m)
 		for _, a := range m.Dispatcher.All() {
 			if action.MenuOf(a.ID) == menu.Name {
@@ -227,23 +227,23 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 			}
 		}
 	}
-	require.NoError(t, m.Update(app.Act{ID: "menu", Arg: "View"})) // closes it
+	require.NoError(t, m.Update(app.Act{ID: action.ToggleMenu, Arg: "View"})) // closes it
 	for _, act := range []app.Act{{ID: "select", Arg: "1"}, {ID: "crash"}, {ID: "restart"}, {ID: "pause"}, {ID: "resume"}, {ID: "deselect"}, {ID: "select-message"}, {ID: "hold"}, {ID: "deselect"}, {ID: "palette"}} {
 		require.NoError(t, m.Update(act))
 		look(m)
 	}
-	require.NoError(t, m.Update(app.Act{ID: "close"}))
-	require.NoError(t, m.Update(app.Act{ID: "tour"}))
+	require.NoError(t, m.Update(app.Act{ID: action.CloseDialog}))
+	require.NoError(t, m.Update(app.Act{ID: action.StartIntro}))
 	for m.Intro.Turn() != intro.TurnLeave {
 		look(m)
-		require.NoError(t, m.Update(app.Act{ID: "lesson-next"}))
+		require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
 	}
 	look(m)
 	for _, act := range []app.Act{{ID: "share"}, {ID: "share-way", Arg: share.WayQRCode}, {ID: "share-way", Arg: share.WayHandout}, {ID: "close"}, {ID: "lessons"}, {ID: "close"}, {ID: "scripts"}, {ID: "close"}, {ID: "first-lesson"}, {ID: "lesson-next"}, {ID: "lesson-next"}, {ID: "tab", Arg: "script"}, {ID: "script-next"}, {ID: "crash", Arg: "1"}, {ID: "tab", Arg: "lesson"}, {ID: "tab", Arg: "script"}, {ID: "script-edit"}, {ID: "script-cancel"}, {ID: "script-close"}} {
 		_ = m.Update(act) // The page must also be right after an action that is impossible.
 		look(m)
 	}
-	require.NoError(t, m.Update(app.Act{ID: "help"}))
+	require.NoError(t, m.Update(app.Act{ID: action.ShowHelp}))
 	s := scene.Draw(m)
 	elsewhere := []action.ID{
 		"find-end", // search_test.go
@@ -305,7 +305,7 @@ func TestKeysStayApartWhateverIsWritten(t *testing.T) {
 		require.NoError(t, m.Do("propose 1 set "+name+" 1"))
 	}
 	require.NoError(t, m.Do("stabilize log-level=none"))
-	require.NoError(t, m.Update(app.Act{ID: "select", Arg: "1"}))
+	require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: "1"}))
 	require.Len(t, m.Session.Frame.Nodes[0].Values, len(names))
 	wellFormed(t, l, scene.Draw(m))
 }

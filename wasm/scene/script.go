@@ -267,7 +267,7 @@ func collapseUnchanged(diff []player.DiffLine) []player.DiffLine {
 // clipOutput joins the first outputLinesMax lines of an output, and adds how many more there are.
 func clipOutput(lines []string) string {
 	if more := len(lines) - outputLinesMax; more > 0 {
-		return strings.Join(lines[:outputLinesMax], "\n") + fmt.Sprintf("\n… and %d more lines", more)
+		return strings.Join(lines[:outputLinesMax], "\n") + "\n… and " + english.Count(more, "more line")
 	}
 	return strings.Join(lines, "\n")
 }

@@ -109,14 +109,14 @@ code: restart 1
 func TestADifferenceIsShownBesideItsCommand(t *testing.T) {
 	t.Parallel()
 	m := playing(t, "glassraft 1\nadd-nodes 1 voters=(1)\n----\nINFO 2\n\ncrash 2\nraft-state\n")
-	require.NoError(t, m.Update(app.Act{ID: "script-run"}))
+	require.NoError(t, m.Update(app.Act{ID: action.ScriptRunToEnd}))
 	text := outline(m, scene.RootScript)
 	require.Contains(t, text, "code: − INFO 2\n")
 	require.Contains(t, text, "code: + INFO 1 switched to configuration voters=(1)\n")
 	require.Contains(t, text, "p: crash 2: no such node")
 	require.Contains(t, text, "span: Not as expected: line \n")
 	require.Contains(t, text, "summary: output, 1 line\n")
-	require.NoError(t, m.Update(app.Act{ID: "script-to", Arg: "2"}))
+	require.NoError(t, m.Update(app.Act{ID: action.ScriptGoTo, Arg: "2"}))
 	require.NoError(t, m.Do("campaign 1"))
 	require.Contains(t, outline(m, scene.RootScript), "You left the script here.")
 }
@@ -127,13 +127,13 @@ func TestADifferenceHasRoom(t *testing.T) {
 	t.Parallel()
 	m := playing(t, "glassraft 1\nadd-nodes 9 voters=(1,2,3,4,5,6,7,8,9)\ncampaign 1\nraft-state\n----\n"+
 		strings.ReplaceAll("1: StateCandidate (Voter) Term:1 Lead:0\n2*3*4*5*6*7: StateLeader (Voter) Term:0 Lead:0\n8*9*", "*", ": StateFollower (Voter) Term:0 Lead:0\n")+"\ntick 1\n")
-	require.NoError(t, m.Update(app.Act{ID: "script-run"}))
+	require.NoError(t, m.Update(app.Act{ID: action.ScriptRunToEnd}))
 	differs := func() string {
 		page, _ := find(scene.Draw(m), scene.RootPage)
 		return attr(page, "data-tall")
 	}
 	require.Empty(t, differs(), "the last command is in view")
-	require.NoError(t, m.Update(app.Act{ID: "script-look", Arg: "4"}))
+	require.NoError(t, m.Update(app.Act{ID: action.ScrollScript, Arg: "4"}))
 	require.Equal(t, "yes", differs())
 	require.Contains(t, outline(m, scene.RootScript), "code:   … 4 lines as expected\ncode:   5: StateFollower (Voter) Term:0 Lead:0\ncode:   6: StateFollower (Voter) Term:0 Lead:0\n"+
 		"code: − 7: StateLeader (Voter) Term:0 Lead:0\ncode: + 7: StateFollower (Voter) Term:0 Lead:0\ncode:   8: StateFollower (Voter) Term:0 Lead:0\ncode:   9: StateFollower (Voter) Term:0 Lead:0\n")
@@ -151,14 +151,14 @@ func TestALongScriptIsAWindow(t *testing.T) {
 	m := playing(t, text.String())
 	var painter scene.Painter
 	for _, line := range []int{2, 150, 151, 2000, 4003} {
-		require.NoError(t, m.Update(app.Act{ID: "script-to", Arg: fmt.Sprint(line)}))
+		require.NoError(t, m.Update(app.Act{ID: action.ScriptGoTo, Arg: fmt.Sprint(line)}))
 		lines := drawn(painter.Draw(m), "script.line.")
 		require.LessOrEqual(t, len(lines), 3*301)
 		require.GreaterOrEqual(t, len(lines), 3*100)
 		require.True(t, slices.ContainsFunc(lines, func(e scene.Element) bool { return e.Key == fmt.Sprintf("script.line.%d", line) }))
 	}
 	before := painter.Draw(m)
-	require.NoError(t, m.Update(app.Act{ID: "script-back"}))
+	require.NoError(t, m.Update(app.Act{ID: action.ScriptBack}))
 	after := painter.Draw(m)
 	changed := 0
 	for _, g := range after {
@@ -168,16 +168,16 @@ func TestALongScriptIsAWindow(t *testing.T) {
 	}
 	require.Equal(t, 3, changed, "only the bar and two lines must change")
 
-	require.NoError(t, m.Update(app.Act{ID: "script-look", Arg: "3"}))
+	require.NoError(t, m.Update(app.Act{ID: action.ScrollScript, Arg: "3"}))
 	require.NotEmpty(t, drawn(painter.Draw(m), "script.line.3"))
-	require.NoError(t, m.Update(app.Act{ID: "script-next"}))
+	require.NoError(t, m.Update(app.Act{ID: action.ScriptNext}))
 	require.NotEmpty(t, drawn(painter.Draw(m), "script.line.4003"))
 }
 
 func TestTheEditorMarksTheLine(t *testing.T) {
 	t.Parallel()
 	m := playing(t, "glassraft 1\nadd-nodes 1 voters=(1)\n")
-	require.NoError(t, m.Update(app.Act{ID: "script-edit"}))
+	require.NoError(t, m.Update(app.Act{ID: action.EditScript}))
 	text := "glassraft 1\nadd-nodes 1 voters=(1)\nheart\nhea"
 	require.NoError(t, m.Update(app.EditorInput{Text: text, Caret: len(text)}))
 	s := outline(m, scene.RootScript)
@@ -193,7 +193,7 @@ func TestTheEditorMarksTheLine(t *testing.T) {
 func TestTheEditorShowsTheLineOfTheCaret(t *testing.T) {
 	t.Parallel()
 	m := playing(t, "glassraft 1\nadd-nodes 1 voters=(1)\n")
-	require.NoError(t, m.Update(app.Act{ID: "script-edit"}))
+	require.NoError(t, m.Update(app.Act{ID: action.EditScript}))
 	text := "glassraft 1\nadd-nodes 1 voters=(1)\n" + strings.Repeat("tick 1\n", 20)
 	seen := map[string]bool{}
 	for _, line := range []int{15, 15, 3, 22} {
@@ -228,10 +228,10 @@ func TestTheHeaderMarksWhatIsOpen(t *testing.T) {
 	}
 	require.Empty(t, lessons())
 	require.NotEmpty(t, drawn(scene.Draw(m), "headline.tour"))
-	require.NoError(t, m.Update(app.Act{ID: "first-lesson"}))
+	require.NoError(t, m.Update(app.Act{ID: action.OpenFirstLesson}))
 	require.Equal(t, "true", lessons())
 	require.Empty(t, drawn(scene.Draw(m), "headline.tour"))
-	require.NoError(t, m.Update(app.Act{ID: "script-close"}))
+	require.NoError(t, m.Update(app.Act{ID: action.CloseScript}))
 	require.Empty(t, lessons())
 }
 
@@ -240,7 +240,7 @@ func TestTheLibrary(t *testing.T) {
 	m, err := app.New(core.Defaults(), 3)
 	require.NoError(t, err)
 	m.Course.Lessons = web.Lessons()
-	require.NoError(t, m.Update(app.Act{ID: "lessons"}))
+	require.NoError(t, m.Update(app.Act{ID: action.ListLessons}))
 	text := outline(m, scene.RootForm)
 	first := web.Lessons()[0]
 	require.Contains(t, text, "h3: "+first.Chapter+"\n")
@@ -251,15 +251,15 @@ func TestTheLibrary(t *testing.T) {
 	require.Contains(t, text, "Loading the list")
 	require.NoError(t, m.Update(app.FileFetched{Path: "scripts/index.json", Content: []byte(`[{"name":"campaign","file":"scripts/campaign.txt","title":"An <b>election"}]`)}))
 	require.NotContains(t, outline(m, scene.RootForm), "Loading")
-	require.NoError(t, m.Update(app.Act{ID: "scripts"}))
+	require.NoError(t, m.Update(app.Act{ID: action.ListScripts}))
 	require.Contains(t, outline(m, scene.RootForm), "span: An <b>election\n")
 
-	require.NoError(t, m.Update(app.Act{ID: "open-lesson", Arg: first.Name}))
-	require.NoError(t, m.Update(app.Act{ID: "lesson-next"}))
-	require.NoError(t, m.Update(app.Act{ID: "lessons"}))
+	require.NoError(t, m.Update(app.Act{ID: action.OpenLesson, Arg: first.Name}))
+	require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
+	require.NoError(t, m.Update(app.Act{ID: action.ListLessons}))
 	require.Contains(t, outline(m, scene.RootForm), fmt.Sprintf("span: step 2 of %d\n", m.Lessons.Player().Slide().Steps))
-	require.NoError(t, m.Update(app.Act{ID: "script-run"}))
-	require.NoError(t, m.Update(app.Act{ID: "lessons"}))
+	require.NoError(t, m.Update(app.Act{ID: action.ScriptRunToEnd}))
+	require.NoError(t, m.Update(app.Act{ID: action.ListLessons}))
 	require.Contains(t, outline(m, scene.RootForm), "span: ✓ finished\n")
 }
 

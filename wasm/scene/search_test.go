@@ -15,7 +15,7 @@ import (
 func TestSearchIsShownUntilItEnds(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	require.NoError(t, m.Update(app.Act{ID: "run-until"}))
+	require.NoError(t, m.Update(app.Act{ID: action.RunUntil}))
 	require.NoError(t, m.Update(app.Input{Field: "condition", Text: "leaders = 3"}))
 	instead, ok := find(scene.Draw(m), "card.instead")
 	require.True(t, ok)
@@ -35,7 +35,7 @@ func TestSearchIsShownUntilItEnds(t *testing.T) {
 
 	require.Len(t, textsOf(s, "find-end"), 1)
 	m.Window.TakeRequests()
-	require.NoError(t, m.Update(app.Act{ID: "find-end"}))
+	require.NoError(t, m.Update(app.Act{ID: action.CancelSearch}))
 	require.Equal(t, []browser.Request{browser.StartSearch{}}, m.Window.TakeRequests(), "the workers must end")
 	require.Empty(t, textsOf(scene.Draw(m), "searching"))
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/stage"
 	"glassraft/wasm/scene"
 )
@@ -59,7 +60,7 @@ func TestTheWordsOfTheTimelineKeepApart(t *testing.T) {
 			for _, v := range m.Session.Checks().Violations() {
 				require.Contains(t, named, v.Property.String(), link)
 			}
-			require.NoError(t, m.Update(app.Act{ID: "timeline-axis"}))
+			require.NoError(t, m.Update(app.Act{ID: action.TimelineAxis}))
 		}
 	}
 	require.Greater(t, words, 30)
@@ -72,7 +73,7 @@ func TestElectionsOnOneSpotHaveWordsOnce(t *testing.T) {
 	m := page(t, 3)
 	const election = "campaign 1\nstabilize log-level=none\n"
 	require.NoError(t, m.Session.Load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\n"+election+"crash 1\nrestart 1\n"+election))
-	require.NoError(t, m.Update(app.Act{ID: "timeline-axis"}))
+	require.NoError(t, m.Update(app.Act{ID: action.TimelineAxis}))
 	require.False(t, m.Timeline.ByEvent)
 	var words, titles []string
 	for _, e := range scene.Draw(m).All() {

@@ -102,16 +102,17 @@ var kinds = []string{
 // walk does something that a user, an embedding page or time could do. Errors
 // are expected: the page shows them.
 func walk(t *rapid.T, m *app.Model, look func()) {
-	act := func(id, arg string) { _ = m.Update(app.Act{ID: action.ID(id), Arg: arg}) }
-	var ids, keys []string
+	act := func(id action.ID, arg string) { _ = m.Update(app.Act{ID: id, Arg: arg}) }
+	var ids []action.ID
+	var keys []string
 	for _, a := range m.Dispatcher.All() {
-		ids, keys = append(ids, string(a.ID)), append(keys, a.Key)
+		ids, keys = append(ids, a.ID), append(keys, a.Key)
 	}
 	part := func(name string) float64 { return float64(rapid.IntRange(-1, 11).Draw(t, name)) / 10 }
 	place := func(name string) stage.Point { return stage.Point{X: part(name + " x"), Y: part(name + " y")} }
 	switch rapid.SampledFrom(kinds).Draw(t, "kind") {
 	case "next":
-		act("next", "")
+		act(action.Next, "")
 	case "act":
 		act(rapid.SampledFrom(ids).Draw(t, "id"), "")
 	case "ask":
@@ -119,16 +120,16 @@ func walk(t *rapid.T, m *app.Model, look func()) {
 	case "key":
 		_ = m.Update(app.Key{Key: rapid.SampledFrom(keys).Draw(t, "key")})
 	case "select":
-		act("select", strconv.Itoa(rapid.IntRange(1, 9).Draw(t, "node")))
+		act(action.SelectNode, strconv.Itoa(rapid.IntRange(1, 9).Draw(t, "node")))
 	case "entry":
-		act("select-entry", strconv.Itoa(rapid.IntRange(0, 9).Draw(t, "entry")))
+		act(action.SelectEntry, strconv.Itoa(rapid.IntRange(0, 9).Draw(t, "entry")))
 	case "message":
 		if len(m.Session.Frame.Messages) > 0 {
-			act("select-message", rapid.SampledFrom(m.Session.Frame.Messages).Draw(t, "message").Name)
+			act(action.SelectMessage, rapid.SampledFrom(m.Session.Frame.Messages).Draw(t, "message").Name)
 		}
 	case "choose":
 		if len(m.Session.Choices()) > 0 {
-			act("choose", rapid.SampledFrom(m.Session.Choices()).Draw(t, "choice").Event.String())
+			act(action.ChooseEvent, rapid.SampledFrom(m.Session.Choices()).Draw(t, "choice").Event.String())
 		}
 	case "scrub":
 		_ = m.Update(app.Scrub{Index: rapid.IntRange(-1, m.Session.Total()+1).Draw(t, "index")})
@@ -137,21 +138,21 @@ func walk(t *rapid.T, m *app.Model, look func()) {
 	case "submit":
 		_ = m.Update(app.Submit{})
 	case "play":
-		act("close", "")
-		act("speed", strconv.Itoa(rapid.IntRange(0, len(session.Speeds)-1).Draw(t, "speed")))
+		act(action.CloseDialog, "")
+		act(action.SetSpeed, strconv.Itoa(rapid.IntRange(0, len(session.Speeds)-1).Draw(t, "speed")))
 		if !m.Session.Playing {
-			act("play", "")
+			act(action.Play, "")
 		}
 		for range rapid.IntRange(1, 10).Draw(t, "pictures") {
 			_ = m.Update(app.Animate{ElapsedMs: rapid.SampledFrom([]float64{1, 16, 100}).Draw(t, "ms")})
 			look()
 		}
 	case "glide":
-		act("close", "")
+		act(action.CloseDialog, "")
 		if m.Appearance.ReducedMotion {
-			act("still", "")
+			act(action.ToggleMotion, "")
 		}
-		act(rapid.SampledFrom([]string{"next", "back", "next-happening"}).Draw(t, "step"), "")
+		act(rapid.SampledFrom([]action.ID{action.Next, action.Back, action.NextMilestone}).Draw(t, "step"), "")
 		for range rapid.IntRange(0, 12).Draw(t, "pictures") {
 			look()
 			_ = m.Update(app.Animate{ElapsedMs: 30})
@@ -187,7 +188,7 @@ func walk(t *rapid.T, m *app.Model, look func()) {
 	case "pan":
 		_ = m.Update(app.ScrollLogTable{By: rapid.IntRange(-5, 5).Draw(t, "by")})
 	case "menu":
-		act("menu", rapid.SampledFrom(action.Menus).Draw(t, "menu").Name)
+		act(action.ToggleMenu, rapid.SampledFrom(action.Menus).Draw(t, "menu").Name)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/search"
 )
@@ -46,7 +47,7 @@ func TestPageFindsABranch(t *testing.T) {
 	require.NoError(t, m.Do("run for 100ms"))
 	length := m.Session.Total()
 	require.NoError(t, m.Seek(from))
-	require.NoError(t, m.Update(app.Act{ID: "find", Arg: "leaders = 2"}))
+	require.NoError(t, m.Update(app.Act{ID: action.Find, Arg: "leaders = 2"}))
 	serve(t, m)
 	require.Empty(t, m.Notices.Error)
 	require.NoError(t, m.Do("expect leaders = 2"))
@@ -59,7 +60,7 @@ func TestPageFindsABranch(t *testing.T) {
 	require.Equal(t, trace, m.Trace())
 	require.Less(t, m.Session.Total(), length)
 
-	require.NoError(t, m.Update(app.Act{ID: "find", Arg: "leaders = 1"}))
+	require.NoError(t, m.Update(app.Act{ID: action.Find, Arg: "leaders = 1"}))
 	serve(t, m)
 	require.Equal(t, from, m.Session.Frame.Event)
 	require.Equal(t, "This holds here already: leaders = 1.", m.Notices.Banner.Text)
@@ -72,16 +73,16 @@ func TestPageFindsTheShortestWay(t *testing.T) {
 	require.NoError(t, m.Do("crash leader"))
 	require.NoError(t, m.Do("run until leader != none"))
 	before, leader := m.Session.Frame.Event, m.Session.Explanation.Sentence
-	require.NoError(t, m.Update(app.Act{ID: "way"}))
+	require.NoError(t, m.Update(app.Act{ID: action.FindShortest}))
 	serve(t, m)
 	require.Less(t, m.Session.Frame.Event, 10)
 	require.Contains(t, leader, "leader")
 	require.Contains(t, m.Notices.Banner.Text, "The same happens here after only")
 
-	require.NoError(t, m.Update(app.Act{ID: "way"}))
+	require.NoError(t, m.Update(app.Act{ID: action.FindShortest}))
 	serve(t, m)
 	require.Equal(t, "No shorter way leads here.", m.Notices.Banner.Text)
-	require.NoError(t, m.Update(app.Act{ID: "go-to", Arg: "1"}))
+	require.NoError(t, m.Update(app.Act{ID: action.GoToEvent, Arg: "1"}))
 	require.Greater(t, before, m.Session.Total())
 }
 

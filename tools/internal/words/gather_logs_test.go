@@ -14,12 +14,13 @@ import (
 	"glassraft/core/logs"
 	"glassraft/core/logs/recording"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 )
 
 // logs collects what the page says around the logs of a real cluster. The report itself stays in English.
 func (g *gatherer) logs() {
 	m := g.page()
-	g.act(m, "etcd-logs", "")
+	g.act(m, action.OpenLogs, "")
 	g.look(m)
 	for _, folder := range []string{"healthy-start", "member-replaced", "leader-paused", "leader-killed"} {
 		names, err := filepath.Glob(filepath.Join("../../../core/logs/testdata", folder, "*.gz"))
@@ -41,23 +42,23 @@ func (g *gatherer) logs() {
 		g.look(m)
 		for event := range m.Session.Total() {
 			require.NoError(g.t, m.Seek(event))
-			g.act(m, "select", "2")
+			g.act(m, action.SelectNode, "2")
 			g.look(m)
 		}
 	}
 	for i := range m.LogView.Report() {
-		g.act(m, "logs-passage", strconv.Itoa(i+1))
+		g.act(m, action.ShowEvidence, strconv.Itoa(i+1))
 		g.look(m)
 	}
-	g.act(m, "crash", "")
+	g.act(m, action.Crash, "")
 	g.look(m)
 	for _, done := range []bool{true, false} {
 		require.NoError(g.t, m.Update(app.Copied{Done: done}))
 		g.look(m)
 	}
 	playable := slices.IndexFunc(m.LogView.Report(), func(p recording.Passage) bool { return p.Script != "" })
-	g.act(m, "logs-play", strconv.Itoa(playable+1))
+	g.act(m, action.SimulateElection, strconv.Itoa(playable+1))
 	g.look(m)
-	g.act(m, "etcd-logs", "")
+	g.act(m, action.OpenLogs, "")
 	g.look(m)
 }

@@ -203,7 +203,7 @@ func (g *gatherer) page() *app.Model {
 	return m
 }
 
-func (g *gatherer) act(m *app.Model, id, arg string) {
+func (g *gatherer) act(m *app.Model, id action.ID, arg string) {
 	_ = m.Update(app.Act{ID: action.ID(id), Arg: arg}) // The page shows the error.
 }
 
@@ -212,7 +212,7 @@ func (g *gatherer) through(m *app.Model, to int) {
 	for m.Session.Frame.Event < to {
 		require.NoError(g.t, m.Forward(1))
 		if m.Session.Frame.Event%3 == 0 && len(m.Session.Frame.Nodes) > 0 {
-			g.act(m, "select", strconv.FormatUint(uint64(m.Session.Frame.Nodes[m.Session.Frame.Event/3%len(m.Session.Frame.Nodes)].ID), 10))
+			g.act(m, action.SelectNode, strconv.FormatUint(uint64(m.Session.Frame.Nodes[m.Session.Frame.Event/3%len(m.Session.Frame.Nodes)].ID), 10))
 		}
 		g.look(m)
 	}
@@ -317,27 +317,27 @@ func (g *gatherer) browser() {
 	}
 	for _, age := range []int64{0, 90_000, 2 * 3_600_000, 50 * 3_600_000} {
 		now = age
-		update(app.Act{ID: "kept"}, app.RunsListed{Entries: []autosave.Entry{{ID: kept.ID, Value: kept.Value}, {ID: "b", Value: kept.Value, Open: true}}}, app.Act{ID: "close"})
+		update(app.Act{ID: action.ListSavedRuns}, app.RunsListed{Entries: []autosave.Entry{{ID: kept.ID, Value: kept.Value}, {ID: "b", Value: kept.Value, Open: true}}}, app.Act{ID: action.CloseDialog})
 	}
-	update(app.Act{ID: "kept"}, app.RunsListed{}, app.Act{ID: "close"})
-	update(app.Act{ID: "share"})
-	update(app.Copied{Text: m.Dialogs.Current.Values[share.ValueLink], Done: true}, app.Copied{Text: m.Dialogs.Current.Values[share.ValueLink]}, app.Act{ID: "close"})
-	update(app.Act{ID: "open-lesson", Arg: web.Lessons()[0].Name}, app.Act{ID: "lesson-next"}, app.Act{ID: "share"}, app.Act{ID: "close"})
-	update(app.Act{ID: "home"}, app.Act{ID: "next"}, app.Act{ID: "next"}, app.Act{ID: "home"}) // banners lead back to the lesson and to the run
-	update(app.Act{ID: "script-new"}, app.EditorInput{Text: "glassraft 1\n"}, app.Act{ID: "open-lesson", Arg: web.Lessons()[0].Name})
-	update(app.OpenLink{Fragment: lessonOf(g.t, web.Lessons()[0].Text)}, app.Act{ID: "share"})
+	update(app.Act{ID: action.ListSavedRuns}, app.RunsListed{}, app.Act{ID: action.CloseDialog})
+	update(app.Act{ID: action.Share})
+	update(app.Copied{Text: m.Dialogs.Current.Values[share.ValueLink], Done: true}, app.Copied{Text: m.Dialogs.Current.Values[share.ValueLink]}, app.Act{ID: action.CloseDialog})
+	update(app.Act{ID: action.OpenLesson, Arg: web.Lessons()[0].Name}, app.Act{ID: action.LessonNext}, app.Act{ID: action.Share}, app.Act{ID: action.CloseDialog})
+	update(app.Act{ID: action.GoHome}, app.Act{ID: action.Next}, app.Act{ID: action.Next}, app.Act{ID: action.GoHome}) // banners lead back to the lesson and to the run
+	update(app.Act{ID: action.NewScript}, app.EditorInput{Text: "glassraft 1\n"}, app.Act{ID: action.OpenLesson, Arg: web.Lessons()[0].Name})
+	update(app.OpenLink{Fragment: lessonOf(g.t, web.Lessons()[0].Text)}, app.Act{ID: action.Share})
 	for _, way := range []string{share.WayEmbed, share.WayQRCode, share.WayHandout} {
-		update(app.Act{ID: "share-way", Arg: way})
+		update(app.Act{ID: action.ShareAs, Arg: way})
 	}
 	m.Dialogs.Current.Values[share.ValueLesson] += strings.Repeat("x", share.QRCodeLengthMax)
-	update(app.Act{ID: "share-way", Arg: share.WayQRCode})
+	update(app.Act{ID: action.ShareAs, Arg: share.WayQRCode})
 	m.Dialogs.Current.Values[share.ValueLesson] = ""
-	update(app.Resize{}, app.Act{ID: "close"})
+	update(app.Resize{}, app.Act{ID: action.CloseDialog})
 	for _, fragment := range []string{"run1.broken", "run9.new", "lesson1.1.broken", lessonOf(g.t, "nonsense"), lessonOf(g.t, "glassraft 1\n"), "lesson.none.1", "anything", "lesson.", "lesson.a%20b", "lesson.01a", "lesson.01a.x", "lesson.01a.999", "lesson.01a.a%20b", "lesson.one-cpoy"} {
-		update(app.OpenLink{Fragment: fragment}, app.Act{ID: "dismiss"})
+		update(app.OpenLink{Fragment: fragment}, app.Act{ID: action.DismissBanner})
 	}
 	for _, content := range []string{"", "\x00\x01", "no script", "glassraft 1\nnonsense", "glassraft 2\n"} {
-		update(app.FileOpened{Name: "file.txt", Content: []byte(content)}, app.Act{ID: "dismiss"})
+		update(app.FileOpened{Name: "file.txt", Content: []byte(content)}, app.Act{ID: action.DismissBanner})
 	}
 	// These runs open only in part, or not at all.
 	faulty, err := filepath.Glob("../../../core/script/testdata/release1/fault-*.run")
@@ -347,12 +347,12 @@ func (g *gatherer) browser() {
 	for _, file := range append(faulty, others...) {
 		content, err := os.ReadFile(file)
 		require.NoError(g.t, err)
-		update(app.FileOpened{Name: file, Content: content}, app.Act{ID: "dismiss"})
+		update(app.FileOpened{Name: file, Content: content}, app.Act{ID: action.DismissBanner})
 	}
-	update(app.Act{ID: "lessons"}, app.FileFetched{Path: web.ScriptsIndex, Error: "the server answered 404"}, app.Act{ID: "close"})
+	update(app.Act{ID: action.ListLessons}, app.FileFetched{Path: web.ScriptsIndex, Error: "the server answered 404"}, app.Act{ID: action.CloseDialog})
 	for _, page := range []string{"file:///glassraft.html", "http://127.0.0.1:8080/"} {
 		m.Window.Address = page
-		update(app.Act{ID: "share"}, app.Act{ID: "close"})
+		update(app.Act{ID: action.Share}, app.Act{ID: action.CloseDialog})
 	}
 }
 
@@ -381,7 +381,7 @@ func (g *gatherer) scripts() {
 	content, err := json.Marshal(list)
 	require.NoError(g.t, err)
 	m := g.page()
-	g.act(m, "scripts", "")
+	g.act(m, action.ListScripts, "")
 	require.NoError(g.t, m.Update(app.FileFetched{Path: web.ScriptsIndex, Content: content}))
 	g.look(m)
 }
@@ -389,17 +389,17 @@ func (g *gatherer) scripts() {
 func (g *gatherer) lessonsStepByStep() {
 	for _, l := range web.Lessons() {
 		m := g.page()
-		g.act(m, "still", "") // each step is done at once
-		g.act(m, "open-lesson", l.Name)
+		g.act(m, action.ToggleMotion, "") // each step is done at once
+		g.act(m, action.OpenLesson, l.Name)
 		g.look(m)
 		next, _ := m.Dispatcher.ByID("lesson-next")
 		for next.Enabled() {
 			if len(m.Lessons.Player().Slide().Choices) > 0 {
-				g.act(m, "lesson-answer", "0")
+				g.act(m, action.LessonAnswer, "0")
 				g.look(m)
 			}
 			from := m.Session.Frame.Event
-			g.act(m, "lesson-next", "")
+			g.act(m, action.LessonNext, "")
 			if to := m.Session.Frame.Event; to > from {
 				require.NoError(g.t, m.Seek(from))
 				g.through(m, to)
@@ -427,7 +427,7 @@ func (g *gatherer) plays() {
 			g.through(m, end)
 		}
 		if mend, _ := m.Dispatcher.ByID("mend"); mend.Enabled() {
-			g.act(m, "script-run", "")
+			g.act(m, action.ScriptRunToEnd, "")
 			g.act(m, string(mend.ID), "")
 			g.look(m)
 			require.NoError(g.t, m.Seek(1))
@@ -453,7 +453,7 @@ func (g *gatherer) dialogs() {
 	}
 	for _, menu := range action.Menus {
 		m := g.page()
-		g.act(m, "menu", menu.Name)
+		g.act(m, action.ToggleMenu, menu.Name)
 		g.look(m)
 	}
 }
@@ -479,7 +479,7 @@ func (g *gatherer) anythingAtAll() {
 			if len(chosen) == 0 {
 				chosen = list
 			}
-			g.act(m, "choose", chosen[random.IntN(len(chosen))].Event.String())
+			g.act(m, action.ChooseEvent, chosen[random.IntN(len(chosen))].Event.String())
 			g.look(m)
 		}
 	}
@@ -492,7 +492,7 @@ func (g *gatherer) rare() {
 	g.look(m) // The clock jumps past the time at which messages were due.
 	for _, options := range []string{"", "config async-storage-writes=true\n"} {
 		require.NoError(g.t, m.Session.Load("glassraft 1\n"+options+"add-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize log-level=none\n"))
-		g.act(m, "select", "1")
+		g.act(m, action.SelectNode, "1")
 		for _, line := range []string{"disk 1 hang", "propose 1 set x 1", "stabilize log-level=none", "disk 1 100%"} {
 			require.NoError(g.t, m.Do(line))
 			g.look(m)
@@ -506,19 +506,19 @@ func (g *gatherer) rare() {
 
 	m = g.page()
 	require.NoError(g.t, m.Session.Load("glassraft 1\nconfig async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n"))
-	g.act(m, "tab", panels.TabClients)
+	g.act(m, action.ShowTab, panels.TabClients)
 	for _, line := range []string{"propose 2 set x 1", "run until S2.last = 2", "run until S2.commit = 2", "read 3 x", "partition 3"} { // why requests wait
 		require.NoError(g.t, m.Do(line))
 		g.look(m)
 	}
 	require.Error(g.t, m.Update(app.DrawLine{To: stage.Point{X: 1}, Done: true}))
 	g.look(m)
-	g.act(m, "open-lesson", "lesson.figure-8-overwritten.8") // a step that is gone
-	g.act(m, "script-new", "")
+	g.act(m, action.OpenLesson, "lesson.figure-8-overwritten.8") // a step that is gone
+	g.act(m, action.NewScript, "")
 	const says = "glassraft 1\nsay {leader}\n"
 	require.NoError(g.t, m.Update(app.EditorInput{Text: says, Caret: len(says)}))
 	g.look(m)
-	g.act(m, "share", "")
+	g.act(m, action.Share, "")
 	g.look(m)
 
 	const three = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize log-level=none\npropose 1 set x 1\nstabilize log-level=none\n"

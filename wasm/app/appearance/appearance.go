@@ -80,3 +80,9 @@ func (m *Model) Actions() []action.Action {
 		},
 	}
 }
+
+// StopPresenting leaves the view for a projector.
+func (m *Model) StopPresenting() { m.Presenting = false }
+
+// EndBlackScreen shows the page again.
+func (m *Model) EndBlackScreen() { m.BlackScreen = false }

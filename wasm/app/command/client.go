@@ -143,6 +143,6 @@ func (m *Model) readLocal(node, key string) error {
 			held = p.Value
 		}
 	}
-	m.notices.Output = fmt.Sprintf("%s has %s for %s, as of index %d. Nobody else was asked, so it may be old.", n.Name, held, key, n.Applied)
+	m.notices.Print(fmt.Sprintf("%s has %s for %s, as of index %d. Nobody else was asked, so it may be old.", n.Name, held, key, n.Applied))
 	return nil
 }

@@ -238,9 +238,9 @@ func (m *Model) hasNetworkMessage() bool { v, ok := m.panels.SelectedMessage(); 
 // DrawLine shows the line that the user is drawing across the stage. Once done is true, it cuts the links between the nodes on
 // opposite sides of the line.
 func (m *Model) DrawLine(from, to stage.Point, done bool) error {
-	m.stage.Line = nil
+	m.stage.ClearLine()
 	if !done {
-		m.stage.Line = &[2]stage.Point{m.stage.Zoom.ToStage(from), m.stage.Zoom.ToStage(to)}
+		m.stage.ShowLine(from, to)
 		return nil
 	}
 	if !m.stage.IsLine(from, to) {

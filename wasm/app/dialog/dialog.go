@@ -69,6 +69,9 @@ func (m *Model) OpenForm(a action.Action, arg string) {
 // Close closes the dialog.
 func (m *Model) Close() { m.Current = nil }
 
+// CloseMenu closes the open menu, if there is one.
+func (m *Model) CloseMenu() { m.Menu = "" }
+
 // edit replaces the open dialog with a copy, and returns that copy for the caller to change.
 func (m *Model) edit() *Dialog {
 	d := *m.Current

@@ -56,7 +56,7 @@ func (m *Model) Run(act action.Invocation) error {
 	case !ok:
 		return fmt.Errorf("unknown action %q", act.ID)
 	case m.appearance.BlackScreen: // While the screen is black, any action only restores it.
-		m.appearance.BlackScreen = false
+		m.appearance.EndBlackScreen()
 		return nil
 	case !a.Enabled():
 		return nil
@@ -116,7 +116,7 @@ func (m *Model) Submit() error {
 // CloseMenu closes the open menu if an action belongs to a menu.
 func (m *Model) CloseMenu(id action.ID) {
 	if action.MenuOf(id) != "" {
-		m.dialogs.Menu = ""
+		m.dialogs.CloseMenu()
 	}
 }
 

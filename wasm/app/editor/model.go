@@ -72,7 +72,8 @@ func (m *Model) RestoreDraft(draft browser.SaveDraft, background bool) {
 // show pauses the run and shows a text.
 func (m *Model) show(b Buffer) {
 	m.session.Pause()
-	m.panels.Tab, m.Buffer = panels.TabScript, b
+	m.Buffer = b
+	m.panels.Open(panels.TabScript)
 }
 
 // newScript opens a script with this run's configuration and no commands.

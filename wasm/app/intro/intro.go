@@ -90,7 +90,7 @@ func (m *Model) Leave() {
 	m.stage.SetFixedSize(stage.Size{})
 	m.settings.MarkDirty() // Stored settings mark the visitor as returning, so the introduction won't start again.
 	m.lessons.Close()
-	m.panels.Tab = tab
+	m.panels.Open(tab)
 	m.session.Autoplay()
 }
 

@@ -56,7 +56,7 @@ func (m *Model) lessonActions() []action.Action {
 		{
 			ID: action.LessonExplore, Label: "Try it yourself", Help: "Try anything you like. The lesson will wait for you here",
 			Enabled: m.HasLesson,
-			Do:      action.Simple(func() { m.panels.Tab = panels.TabNext }),
+			Do:      action.Simple(func() { m.panels.Open(panels.TabNext) }),
 		},
 		{
 			ID: action.LeaveLesson, Label: "Leave the lesson", Help: "Close the lesson and keep the run. Lessons remembers your step",

@@ -46,9 +46,9 @@ func (m *Model) Start(p player.Model) error {
 	}
 	m.editor.Close()
 	m.session.SetMode(&Mode{lessons: m, player: p})
-	m.panels.Tab = panels.TabScript
+	m.panels.Open(panels.TabScript)
 	if p.HasLesson() {
-		m.panels.Tab = panels.TabLesson
+		m.panels.Open(panels.TabLesson)
 	}
 	err := m.GoToCommand(p.InitialCursor())
 	m.session.EndGlide()

@@ -51,7 +51,7 @@ func (m *Model) nextCommand() error {
 // Next goes to the next text or question, or to the end after the last one. It plays back what happens on the way. During
 // that playback, it skips to its end.
 func (m *Model) Next() error {
-	m.panels.Tab = panels.TabLesson
+	m.panels.Open(panels.TabLesson)
 	if m.Playback().Active() {
 		return m.finishPlayback()
 	}
@@ -72,7 +72,7 @@ func (m *Model) pressNext() error {
 // back goes back to where the current text first appeared, or to the previous text if the page
 // is there already. From the first text, it returns to the lesson from which the user went on to this one.
 func (m *Model) back() error {
-	m.panels.Tab = panels.TabLesson
+	m.panels.Open(panels.TabLesson)
 	if m.Playback().Active() {
 		return m.GoToCommand(m.Player().Cursor())
 	}
@@ -115,7 +115,7 @@ func (m *Model) returnToScript() error {
 	}
 	err := m.GoToCommand(n)
 	if m.panels.Tab == panels.TabNext && m.Player().HasLesson() {
-		m.panels.Tab = panels.TabLesson
+		m.panels.Open(panels.TabLesson)
 	}
 	return err
 }

@@ -52,12 +52,12 @@ func (m *Model) ShowProgress(files int, fraction float64) {
 	if fraction == 0 {
 		m.dialogs.Close() // The user may have chosen the files in the dialog about logs.
 	}
-	m.notices.Output = fmt.Sprintf("Reading %s: %.0f %%. Nothing leaves this browser.", english.Count(files, "file"), fraction*100)
+	m.notices.Print(fmt.Sprintf("Reading %s: %.0f %%. Nothing leaves this browser.", english.Count(files, "file"), fraction*100))
 }
 
 // Open shows the worker's analysis of the logs. If the worker failed, failure holds its error message.
 func (m *Model) Open(answer []byte, failure string) error {
-	m.notices.Output = ""
+	m.notices.ClearOutput()
 	if failure != "" {
 		return transaction.NoRollback(errors.New(failure))
 	}
@@ -68,7 +68,7 @@ func (m *Model) Open(answer []byte, failure string) error {
 	reports.ChooseChangedCluster(&m.Reports)
 	m.Reports = reports
 	if m.Clusters() > 1 {
-		m.notices.Output = fmt.Sprintf("This is the report of %s. To read another one, press its time above the report.", m.Label(m.Cluster()))
+		m.notices.Print(fmt.Sprintf("This is the report of %s. To read another one, press its time above the report.", m.Label(m.Cluster())))
 	}
 	return m.showCluster()
 }
@@ -78,7 +78,8 @@ func (m *Model) Open(answer []byte, failure string) error {
 func (m *Model) UncoverRun() {
 	if mode, open := m.session.Mode().(*Mode); open {
 		m.session.SetMode(mode.coveredMode)
-		m.timeline.View, m.panels.Selection, m.panels.Tab = mode.coveredTimeline, mode.coveredSelection, mode.coveredTab
+		m.timeline.Restore(mode.coveredTimeline)
+		m.panels.Restore(mode.coveredTab, mode.coveredSelection)
 	}
 }
 
@@ -97,10 +98,10 @@ func (m *Model) showCluster() error {
 	}
 	m.session.SetMode(mode)
 	track, nodes := m.Track()
-	m.timeline.View = timeline.View{ByEvent: true, AxisChosen: true}.ForRun(track, nodes)
-	m.timeline.Span = min(float64(m.Total()+1), m.timeline.VisibleSpan()) // A short log fills the width.
-	m.panels.Selection, m.panels.Tab = panels.Selection{}, panels.TabReport
-	m.dialogs.Current, m.dialogs.Menu = nil, ""
+	m.timeline.ShowRecording(track, nodes, m.Total())
+	m.panels.Restore(panels.TabReport, panels.Selection{})
+	m.dialogs.Close()
+	m.dialogs.CloseMenu()
 	return m.session.SeekIndex(m.FirstIncident())
 }
 
@@ -191,8 +192,8 @@ func (m *Model) OnCopied(done bool) {
 	if !m.IsOpen() || m.dialogs.IsOpen() {
 		return
 	}
-	m.notices.Output = "The report is on the clipboard."
+	m.notices.Print("The report is on the clipboard.")
 	if !done {
-		m.notices.Output = "The browser did not allow this page to copy the report. Select its text and copy it yourself."
+		m.notices.Print("The browser did not allow this page to copy the report. Select its text and copy it yourself.")
 	}
 }

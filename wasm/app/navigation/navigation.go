@@ -18,9 +18,6 @@ import (
 
 // Model opens runs.
 type Model struct {
-	// OffersIntro means that the page offers the introduction, because the user has not done anything yet.
-	OffersIntro bool
-
 	home          cluster // the cluster of the start page
 	runBeforeLink string  // while a linked lesson is loading: the ID of the run that was open before; "" if none
 
@@ -59,7 +56,7 @@ type cluster struct {
 func (m *Model) SetHome(config core.Config, nodes int) error {
 	m.home = cluster{config, nodes}
 	err := m.newHomeCluster()
-	m.OffersIntro = true
+	m.session.SetMode(startPage{})
 	return err
 }
 
@@ -77,7 +74,8 @@ func (m *Model) SkipIntro() error {
 	if err := m.newHomeCluster(); err != nil {
 		return err
 	}
-	m.panels.Tab, m.OffersIntro = tab, true
+	m.panels.Open(tab)
+	m.session.SetMode(startPage{})
 	m.session.Autoplay()
 	return nil
 }
@@ -101,7 +99,7 @@ func (m *Model) goHome() error {
 	}
 	m.dialogs.Close()
 	m.panels.ShowDefaultTab()
-	m.OffersIntro = true
+	m.session.SetMode(startPage{})
 	if left.ID != "" {
 		m.offerRun(left)
 	}

@@ -159,17 +159,18 @@ func TestOpeningTheCurrentRunChangesNothing(t *testing.T) {
 func TestTheStartPagePlaysAndOffersTheIntroduction(t *testing.T) {
 	t.Parallel()
 	page, m := navigator(t)
-	require.True(t, m.OffersIntro)
+	require.True(t, m.OffersIntro())
 	page.Window.Narrow = true
 	require.NoError(t, m.Start(navigation.Visit{First: true}))
 	require.NotContains(t, apptest.Enabled(m.OpenActions()), action.GoHome)
 	requireStartPage := func() {
 		t.Helper()
-		require.Equal(t, []any{true, true, false, panels.TabWhy}, []any{m.OffersIntro, page.Session.Playing, page.Dialogs.IsOpen(), page.Panels.Tab})
-		m.OffersIntro, page.Panels.Tab = false, panels.TabLogs
+		require.Equal(t, []any{true, true, false, panels.TabWhy}, []any{m.OffersIntro(), page.Session.Playing, page.Dialogs.IsOpen(), page.Panels.Tab})
+		m.WithdrawOffer()
+		page.Panels.Open(panels.TabLogs)
 		page.Dialogs.Open(dialog.Help)
 	}
-	m.OffersIntro = false
+	m.WithdrawOffer()
 	require.NoError(t, m.SkipIntro())
 	requireStartPage()
 	page.Run(t, "crash 1")

@@ -42,7 +42,7 @@ func (m *Model) OpenFile(name string, content []byte) error {
 func (m *Model) OpenLink(fragment string) error {
 	err := m.openLink(fragment, m.autosave.SaveIfTouched())
 	if err != nil {
-		m.notices.Banner.Buttons = nil // No button needs to lead back: the previous run is still open.
+		m.notices.RemoveButtons() // No button needs to lead back: the previous run is still open.
 	}
 	return transaction.NoRollback(err)
 }

@@ -32,6 +32,21 @@ func NewButton(label string, id action.ID, arg string) Button {
 	return Button{label, action.Invocation{ID: id, Arg: arg}}
 }
 
+// Print shows the output of an action.
+func (m *Model) Print(output string) { m.Output = output }
+
+// ClearOutput removes the output.
+func (m *Model) ClearOutput() { m.Output = "" }
+
+// Fail shows why an action failed.
+func (m *Model) Fail(err error) { m.Error = err.Error() }
+
+// ClearError removes the error.
+func (m *Model) ClearError() { m.Error = "" }
+
+// RemoveButtons removes the banner's buttons, and leaves its text.
+func (m *Model) RemoveButtons() { m.Banner.Buttons = nil }
+
 // Show replaces the banner.
 func (m *Model) Show(text string, buttons ...Button) { m.Banner = Banner{text, buttons} }
 

@@ -51,6 +51,12 @@ func New(
 	}
 }
 
+// Open opens a tab.
+func (m *Model) Open(tab string) { m.Tab = tab }
+
+// Restore opens a tab, and replaces the selection.
+func (m *Model) Restore(tab string, selection Selection) { m.Tab, m.Selection = tab, selection }
+
 // ShowDefaultTab opens the tab that is open at first. On a narrow screen, that is the explanation.
 func (m *Model) ShowDefaultTab() {
 	m.Tab = TabNext

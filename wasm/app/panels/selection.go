@@ -64,12 +64,12 @@ func (m *Model) PruneSelection() {
 func (m *Model) Escape() {
 	switch {
 	case m.dialogs.Menu != "":
-		m.dialogs.Menu = ""
+		m.dialogs.CloseMenu()
 	case m.appearance.Presenting:
-		m.appearance.Presenting = false
+		m.appearance.StopPresenting()
 	default:
 		m.Select(Selection{})
-		m.notices.Output = ""
+		m.notices.ClearOutput()
 	}
 }
 

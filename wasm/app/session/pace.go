@@ -168,7 +168,7 @@ func (m *Model) playEvents(elapsedMs float64) error {
 func (m *Model) stopAtEnd() {
 	m.Pause()
 	if m.mode.Recording() == nil {
-		m.notices.Output = "Nothing more will happen on its own. Restart a node."
+		m.notices.Print("Nothing more will happen on its own. Restart a node.")
 	}
 }
 

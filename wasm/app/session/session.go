@@ -118,7 +118,7 @@ func (m *Model) Execute(commands ...script.Action) error {
 		printed += output
 	}
 	printed = strings.TrimSpace(printed)
-	m.notices.Output = printed[strings.LastIndexByte(printed, '\n')+1:]
+	m.notices.Print(printed[strings.LastIndexByte(printed, '\n')+1:])
 	if m.Frame.Now <= began {
 		m.Clock = began // No time has passed, so the run keeps playing.
 		return nil
@@ -174,7 +174,7 @@ func (m *Model) showFrames(before, after *view.Frame) {
 	m.Before, m.Frame = before, after
 	m.Clock, m.Glide = after.Now, Glide{}
 	m.next = choiceList{cursor: -1}
-	m.notices.Error = ""
+	m.notices.ClearError()
 	// When events pass too quickly to read about each, only turning points are explained.
 	if !m.streaming && !m.mode.PlayingBack() || m.history.Mark(m.history.At()).IsTurningPoint() {
 		m.explain()

@@ -83,6 +83,14 @@ func (m *Model) Move(id core.NodeID, to Point) {
 // Fit shows the whole stage, with every node at its original point.
 func (m *Model) Fit() { m.Zoom, m.moved = Zoom{}, nil }
 
+// ShowLine shows the line that the user is drawing. Its ends are relative to the visible part of the stage.
+func (m *Model) ShowLine(from, to Point) {
+	m.Line = &[2]Point{m.Zoom.ToStage(from), m.Zoom.ToStage(to)}
+}
+
+// ClearLine removes that line.
+func (m *Model) ClearLine() { m.Line = nil }
+
 // lineMin is the shortest drag that counts as a line, as a fraction of the stage's size.
 const lineMin = 0.15
 

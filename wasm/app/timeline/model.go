@@ -32,6 +32,15 @@ const panStep = 0.5
 // Reset shows the session's run from its beginning.
 func (m *Model) Reset() { m.View = m.ForRun(m.session.History(), 0) }
 
+// ShowRecording shows the events of a real cluster's logs, evenly spaced. A short recording fills the width.
+func (m *Model) ShowRecording(track Run, nodes, events int) {
+	m.View = View{ByEvent: true, AxisChosen: true}.ForRun(track, nodes)
+	m.Span = min(float64(events+1), m.VisibleSpan())
+}
+
+// Restore returns to an earlier view.
+func (m *Model) Restore(v View) { m.View = v }
+
 // Cursor returns the cursor's position on the axis.
 func (m *Model) Cursor() float64 {
 	if m.ByEvent {
