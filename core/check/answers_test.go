@@ -133,3 +133,27 @@ func TestSecondEntryOfARequestHasNoAnswer(t *testing.T) {
 	_, ok = checker.Answer(places[1])
 	require.False(t, ok)
 }
+
+func TestAnIndexBelongsToTheRequestThatWasAnsweredThere(t *testing.T) {
+	t.Parallel()
+	ended := func(node core.NodeID, o core.Outcome) core.Effect {
+		return core.RequestDone{Handle: core.HandleID{Node: node, Seq: 1}, Result: core.Result{Outcome: o}}
+	}
+	for name, row := range map[string]struct {
+		effects core.Effects
+		want    core.NodeID // the node that received the request at index 5; 0 if there is none
+	}{
+		"replaced":               {core.Effects{placed(1, 1, 5), placed(2, 2, 5)}, 2},
+		"replaced, then doubted": {core.Effects{placed(1, 1, 5), placed(2, 2, 5), ended(1, core.InDoubt)}, 2},
+		"answered late":          {core.Effects{placed(1, 2, 5), placed(2, 1, 5), ended(1, core.Answered)}, 1},
+		"answered early":         {core.Effects{placed(1, 2, 5), ended(1, core.Answered), placed(2, 1, 5)}, 1},
+		"a pending duplicate":    {core.Effects{placed(1, 1, 4), placed(1, 1, 5)}, 1},
+		"an answered duplicate":  {core.Effects{placed(1, 1, 4), placed(1, 1, 5), ended(1, core.Answered)}, 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			answer, found := observed(t, row.effects).Answer(5)
+			require.Equal(t, row.want != 0, found)
+			require.Equal(t, row.want, answer.Handle.Node)
+		})
+	}
+}

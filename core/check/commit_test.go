@@ -153,3 +153,37 @@ func TestMonotonicTerm(t *testing.T) {
 		{name: "a vote that a crash forgot before it was saved", events: []core.Effects{{state(2, core.State{Term: 3}, core.State{Term: 3, Vote: 1})}, {core.NodeCrashed{Node: 2}}, {core.NodeRestarted{Node: 2}}, {state(2, core.State{Term: 3}, core.State{Term: 3, Vote: 3})}}},
 	})
 }
+
+func TestTheCheckerFollowsDisksAndConfigurations(t *testing.T) {
+	t.Parallel()
+	voters := func(ids ...core.NodeID) core.Effect { return reconfigured(1, core.Membership{Voters: ids}) }
+	a := entry(2, 1, "a")
+	requireRows(t, []row{
+		{
+			"no configuration of the event has a majority",
+			[]core.Effects{{wrote(1, a)}, {voters(1, 2), commits(1, 2, 1)}},
+			check.DurableCommit, 3, []core.NodeID{1, 2},
+			"S1 treats entry 2/1 as committed, but only S1 of the voters S1 and S2 has it on disk.",
+		},
+		{
+			"a disk that was wiped before the first commit",
+			[]core.Effects{{wrote(1, a), wrote(2, a)}, {core.DiskWiped{Node: 2}}, {commits(1, 2, 1)}},
+			check.DurableCommit, 4, []core.NodeID{1, 2, 3},
+			"S1 treats entry 2/1 as committed, but only S1 of the voters S1, S2 and S3 has it on disk.",
+		},
+		{
+			"a voter of both sets is named once",
+			[]core.Effects{
+				{wrote(1, a), wrote(2, a)}, {commits(1, 2, 1)},
+				{core.MembershipChanged{Node: 1, ID: core.LogID{Term: 2, Index: 1}, Membership: core.Membership{Voters: []core.NodeID{1, 3, 4}, Outgoing: []core.NodeID{1, 2, 3}}}},
+				{core.DiskWiped{Node: 2}},
+			},
+			check.DurableCommit, 5, []core.NodeID{2, 3, 4},
+			"S2 loses entry 2/1, which is committed, and now a majority of the voters (S2, S3 and S4) does not have it on disk.",
+		},
+		{name: "the newest configuration of the event has a majority", events: []core.Effects{{wrote(1, a)}, {voters(1), commits(1, 2, 1)}}},
+		{name: "a restart brings back the node's own configuration", events: []core.Effects{{voters(4, 5)}, {core.NodeRestarted{Node: 1}}, {wrote(1, a), wrote(2, a)}, {commits(1, 2, 1)}}},
+		{name: "a wiped disk has no hard state", events: []core.Effects{{saved(2, 3, 1, 0)}, {core.DiskWiped{Node: 2}}, {core.NodeRestarted{Node: 2}}}},
+		{name: "the same leader again", events: []core.Effects{{elected(1, 2)}, {elected(1, 2)}}},
+	})
+}
