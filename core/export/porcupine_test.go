@@ -98,3 +98,9 @@ func written(t *testing.T, request string) run {
 	require.Empty(t, runner.Run().Differences)
 	return run{file.Config, runner.History().Events()}
 }
+
+func TestPorcupinePageEndsWithItsCredit(t *testing.T) {
+	t.Parallel()
+	r := run{config: core.Defaults(), events: []core.Event{core.AddNodes{Count: 1, Voters: []core.NodeID{1}}}}
+	require.Regexp(t, `Copyright \(c\) Anish Athalye, .*MIT licence</a>.</small></footer>\n$`, string(r.bytes(t, export.Porcupine)))
+}
