@@ -148,3 +148,47 @@ func TestExactlyOnceOnAMachineThatOutlivesACrash(t *testing.T) {
 	b.shows(applied(1, entry(1, 2, "set x 5")))
 	require.Equal(t, []string{"Exactly Once: S1 applies entry 1/2, though its state machine has already applied everything up to index 2."}, b.firsts())
 }
+
+func TestAMachineThatFailsBreaksExactlyOnce(t *testing.T) {
+	t.Parallel()
+	for method, reason := range map[core.MachineMethod]string{
+		core.MachineApply:    "S2 cannot apply entry 3/5: full.",
+		core.MachineRestore:  "S2 cannot restore the snapshot up to entry 3/5: full.",
+		core.MachineSnapshot: "",
+	} {
+		var want []check.Violation
+		if reason != "" {
+			want = []check.Violation{{Property: check.ExactlyOnce, Event: 2, Nodes: []core.NodeID{2}, Reason: reason, Stack: "main.go:7"}}
+		}
+		failure := &core.MachineFailure{Method: method, Entry: core.LogID{Term: 3, Index: 5}, Stack: "main.go:7"}
+		require.Equal(t, want, observed(t, core.Effects{core.NodePanicked{Node: 2, Reason: "full", Machine: failure}}).Violations())
+	}
+}
+
+func TestEntriesAndSessionsAreComparedExactly(t *testing.T) {
+	t.Parallel()
+	refusal := core.Response{Status: fsm.StatusError}
+	requireRows(t, []row{
+		{
+			"an entry of another type",
+			[]core.Effects{{applied(1, entry(1, 1, "x")), applied(2, change(1, 1))}},
+			check.StateMachineSafety, 2, []core.NodeID{1, 2},
+			"S2 applies entry 1/1 at index 1, where S1 applied another entry 1/1.",
+		},
+		{
+			"an empty entry twice",
+			[]core.Effects{{applied(1, entry(1, 1, "")), applied(1, entry(1, 1, ""))}},
+			check.ExactlyOnce, 2, []core.NodeID{1},
+			"S1 applies entry 1/1, though its state machine has already applied everything up to index 1.",
+		},
+		{
+			"the second of three terms at an index",
+			[]core.Effects{{wrote(1, entry(1, 1, "a")), wrote(2, entry(2, 1, "b")), wrote(3, entry(3, 1, "c")), wrote(4, entry(2, 1, "d"))}},
+			check.LogMatching, 2, []core.NodeID{2, 4},
+			"S4 writes entry 2/1, which differs from the entry 2/1 that S2 wrote.",
+		},
+		{name: "a request that only looks like a session", events: []core.Effects{{answered(1, entry(1, 1, "xa/1 get x"), five), answered(1, entry(1, 2, "xa/1 get x"), none)}}},
+		{name: "a session without a number", events: []core.Effects{{answered(1, entry(1, 1, "@a get x"), five)}}},
+		{name: "a malformed request uses no number", events: []core.Effects{{answered(1, entry(1, 1, "@a/1 "), refusal), answered(1, entry(1, 2, "@a/1 get x"), five)}}},
+	})
+}

@@ -2,6 +2,7 @@ package check
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -61,4 +62,22 @@ func TestUnseenValuesNeedNoText(t *testing.T) {
 	})
 	require.Greater(t, explained, all/10)
 	require.Less(t, explained, all*9/10)
+}
+
+func TestAnAppendMayFillAValueExactly(t *testing.T) {
+	v := registerValue{found: true, text: strings.Repeat("a", fsm.ValueBytesMax-1)}
+	for value, want := range map[string]fsm.Status{"b": fsm.StatusOK, "bc": fsm.StatusError} {
+		answer, _ := v.execute(fsm.Command{Verb: fsm.Append, Value: value})
+		require.Equal(t, want, answer.Status, value)
+	}
+}
+
+// The other orders would give the same answers, and trying them takes factorial time.
+func TestUnseenValuesAreWrittenOnlyInTheOrderOfTheirCalls(t *testing.T) {
+	set := &keyOperation{operation: &operation{call: 5}, command: fsm.Command{Verb: fsm.Set, Value: "a"}}
+	for lastCall, want := range map[int64]bool{4: true, 6: false} {
+		ok, next := new(register).tryStep(registerValue{found: true, unseen: true, lastCall: lastCall}, set, core.Response{Status: fsm.StatusOK})
+		require.Equal(t, want, ok)
+		require.Equal(t, registerValue{found: true, unseen: true, lastCall: 5}, next)
+	}
 }

@@ -74,3 +74,12 @@ func TestJudgeOften(t *testing.T) {
 		})
 	}
 }
+
+func TestJudgeListsViolationsInTheOrderOfTheirEvents(t *testing.T) {
+	t.Parallel()
+	var events []int
+	for _, v := range observed(t, told(reads(1, 1, "x"), reads(2, 1, "y"), ends(2, 1, is("b")), ends(1, 1, is("a")))...).Judge().Violations {
+		events = append(events, v.Event)
+	}
+	require.Equal(t, []int{4, 5}, events)
+}
