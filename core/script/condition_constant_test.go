@@ -84,3 +84,13 @@ func TestLastNode(t *testing.T) {
 		require.Equal(t, want, parseCondition(t, text).LastNode(), text)
 	}
 }
+
+func TestWarningsNeedTheSameSubjectOrTheNumberZero(t *testing.T) {
+	t.Parallel()
+	for text, warnings := range map[string]int{
+		"violated <= violated": 1, "S1.term > S2.term": 0, "S1.match(S2) > S1.match(S3)": 0, "any.term > any.term": 0,
+		"any.value(x) = down": 0, "leader.term = 3": 0, "violated >= 1": 0, "S1.term < 1": 0,
+	} {
+		require.Len(t, parseCondition(t, text).Fixed(), warnings, text)
+	}
+}

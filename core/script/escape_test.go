@@ -19,3 +19,14 @@ func TestEscapedTextHasNoControlCharacters(t *testing.T) {
 		require.Equal(t, row.want, script.Escaped(row.text), name)
 	}
 }
+
+func TestResultQuotesControlCharactersOnlyInItsText(t *testing.T) {
+	t.Parallel()
+	const text = "glassraft 1\nadd-nodes 1 voters=(1)\npropose 1 set x a\x1bb\n"
+	f, err := script.Parse(text)
+	require.NoError(t, err)
+	result, err := script.Run(f)
+	require.NoError(t, err)
+	require.Contains(t, result.Text, `propose 1 "set x a\x1bb"`+"\n")
+	require.Contains(t, result.Content, "propose 1 set x a\x1bb\n")
+}

@@ -54,3 +54,10 @@ func TestNamedListsOnlyPlaceholders(t *testing.T) {
 	t.Parallel()
 	require.Equal(t, []string{"S1.term", "leader"}, script.Named("{S1.term} {no such thing} {leader} {S2.term"))
 }
+
+func TestTextsShowValuesWithoutQuotes(t *testing.T) {
+	t.Parallel()
+	f, err := script.Parse("glassraft 1\nadd-nodes 1 voters=(1)\ncampaign 1\nstabilize\npropose 1 set x a:b\nstabilize\nsay {S1.value(x)} and {S1.value(y)}\n")
+	require.NoError(t, err)
+	require.Equal(t, "a:b and none", said(t, f))
+}

@@ -35,3 +35,9 @@ func TestNamesOfStepsThatNoLinkCanHold(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, []script.Note{{Line: 4, Text: `another step is called "1", too: links lead to the first one`}}, f.Notes())
 }
+
+func TestStepNamesHaveOneToFortyCharacters(t *testing.T) {
+	t.Parallel()
+	require.False(t, script.IsStepName(""))
+	require.True(t, script.IsStepName("a234567890B234567890-234567890d234567890"))
+}

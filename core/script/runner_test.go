@@ -325,3 +325,17 @@ func TestRunContinuesAfterSteps(t *testing.T) {
 	runner.Do(script.SetLevel{Level: script.LevelInfo})
 	require.Equal(t, text+"----\nS2 crashed\n", runner.Run().Text)
 }
+
+func TestAMutedRunnerComparesOnlyErrors(t *testing.T) {
+	t.Parallel()
+	f, err := script.Parse("glassraft 1\nadd-nodes 1 voters=(1)\n----\nwrong\n\nrestart 1\n----\nwrong\n\ncampaign 1\n----\nwrong\n")
+	require.NoError(t, err)
+	r, err := script.NewRunner(f)
+	require.NoError(t, err)
+	differs := func() bool { o, _ := r.Step(); return o.Differs }
+	r.Mute()
+	require.False(t, differs(), "an output")
+	require.True(t, differs(), "an error")
+	r.Unmute()
+	require.True(t, differs(), "an output that is printed")
+}
