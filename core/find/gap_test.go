@@ -103,3 +103,11 @@ func TestSearchJudgesTheLastAnswerOfALongRun(t *testing.T) {
 	require.NoError(t, err)
 	require.NotEmpty(t, branch)
 }
+
+func TestRunsWithoutARecordOfTheirChecksAreAGap(t *testing.T) {
+	t.Parallel()
+	gaps := find.Result{Runs: 7, Coverage: find.Coverage{"checks complete": 4, "checks undecided": 2}}.Gaps()
+	require.Len(t, gaps, 2)
+	require.Contains(t, gaps[0].String(), "in 2 runs, Linearizability was undecided")
+	require.Contains(t, gaps[1].String(), "in 1 run, Linearizability may not have been checked")
+}

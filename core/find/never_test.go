@@ -56,3 +56,22 @@ func TestNeverLogsPanics(t *testing.T) {
 	require.Contains(t, test.logs, "a node panicked in ")
 	require.Empty(t, test.errors)
 }
+
+func TestNeverReportsWhatWentWrong(t *testing.T) {
+	t.Parallel()
+	for name, row := range map[string]struct {
+		nodes           int
+		condition, want string
+	}{
+		"the condition holds":  {1, "S1.role = leader", "S1.role = leader in run 1. The same, as short as possible:\n\nglassraft 1\n"},
+		"an invalid condition": {1, "S1.term =", "S1.term =: "},
+		"an invalid world":     {0, "not safe", "seed 1: "},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w, l := find.Usual(), &listener{T: t}
+			w.Nodes, w.Events = row.nodes, 60
+			find.Never(l, w, 1, row.condition)
+			require.Contains(t, l.errors, row.want)
+		})
+	}
+}
