@@ -100,7 +100,7 @@ func TestPlayerElementControlsItsFrame(t *testing.T) {
 			"ready 1 | send 1 next | error: the player opens something else | null | ready 1",
 		},
 		{
-			"removal ends the calls and the wait", `show(); fire(frame(), "load"); logOutcome(player.next()); player.remove(); ready(); log(timers.size)`,
+			"removal ends the calls and the wait", `show(); fire(frame(), "load"); const call = player.next(); call.catch(() => {}); player.remove(); ready(); log(timers.size); logOutcome(call)`,
 			"0 | error: the player was removed from the page",
 		},
 		{"a failure of the frame", `show(); logOutcome(player.next()); hear({ event: "error", error: "why" })`, "error why | error: why"},

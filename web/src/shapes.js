@@ -280,7 +280,8 @@ const lineBoxes = (node) => {
   for (let i = 0; i < node.data.length; i++) {
     range.setStart(node, i);
     range.setEnd(node, i + 1);
-    const [rect] = range.getClientRects();
+    const rects = [...range.getClientRects()]; // WebKit gives the first letter of a line an empty box on the line before, too.
+    const rect = rects.find((r) => r.width > 0) ?? rects[0];
     const line = lines.at(-1);
     if (rect === undefined || node.data[i] === "\n") {
       continue;

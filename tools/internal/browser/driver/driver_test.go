@@ -9,6 +9,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -215,7 +216,7 @@ func TestTab(t *testing.T) {
 
 func contains(messages []driver.Message, isError bool, text string) bool {
 	for _, m := range messages {
-		if m.IsError == isError && len(m.Text) >= len(text) && m.Text[len(m.Text)-len(text):] == text {
+		if m.IsError == isError && strings.Contains(m.Text, text) { // Firefox adds the place in the script.
 			return true
 		}
 	}
