@@ -204,7 +204,7 @@ func (g *gatherer) page() *app.Model {
 }
 
 func (g *gatherer) act(m *app.Model, id action.ID, arg string) {
-	_ = m.Update(app.Act{ID: action.ID(id), Arg: arg}) // The page shows the error.
+	_ = m.Update(app.Act{ID: id, Arg: arg}) // The page shows the error.
 }
 
 // through steps from the current event to a later one and looks at the page after each.
@@ -428,7 +428,7 @@ func (g *gatherer) plays() {
 		}
 		if mend, _ := m.Dispatcher.ByID("mend"); mend.Enabled() {
 			g.act(m, action.ScriptRunToEnd, "")
-			g.act(m, string(mend.ID), "")
+			g.act(m, mend.ID, "")
 			g.look(m)
 			require.NoError(g.t, m.Seek(1))
 			g.look(m)
@@ -445,7 +445,7 @@ func (g *gatherer) dialogs() {
 			require.NoError(g.t, m.Session.Load(text))
 			g.text(a.Label, string(a.ID))
 			g.text(a.Help, string(a.ID))
-			g.act(m, string(a.ID), "")
+			g.act(m, a.ID, "")
 			g.look(m)
 			_ = m.Update(app.Submit{})
 			g.look(m)
