@@ -1,6 +1,7 @@
 package e2e_test
 
 import (
+	"regexp"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -12,8 +13,14 @@ import (
 // where the source has 0%, which means the same.
 func TestSlowStyleSheetDoesWhatItsSourceDoes(t *testing.T) {
 	t.Parallel()
-	source, err := web.Files.ReadFile("src/style.css")
+	index, err := web.Files.ReadFile("src/style.css")
 	require.NoError(t, err)
+	var source []byte
+	for _, imported := range regexp.MustCompile(`@import "\./(.*)"`).FindAllSubmatch(index, -1) {
+		part, err := web.Files.ReadFile("src/" + string(imported[1]))
+		require.NoError(t, err)
+		source = append(source, part...)
+	}
 	p := openPage(t)
 	p.callText("load", ledCluster)
 	p.clickNode(1)

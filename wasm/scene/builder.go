@@ -22,6 +22,7 @@ type builder struct {
 
 	// The parts that draw the stage share these. Painter keeps them for as long as only the time changes.
 	layout   layout
+	marks    marks
 	messages []*view.Message // the messages on the stage, in the order of their groups
 }
 

@@ -86,6 +86,7 @@ type Painter struct {
 	scene      Scene             // the last picture
 	partStarts []int             // the index in scene at which each part begins, and the end of the last one
 	layout     layout
+	marks      marks
 	messages   []*view.Message // the messages that the last picture shows
 
 	// If recoverPanics is set, a part whose draw function panics keeps its last picture. Otherwise Draw panics.
@@ -97,10 +98,10 @@ type Painter struct {
 func (p *Painter) Draw(m *app.Model) Scene {
 	b := &builder{
 		cache: p.cache, onlyTimeChanged: p.model == m && p.revision == m.Revision(),
-		scene: make(Scene, 0, len(p.scene)+16), layout: p.layout, messages: p.messages,
+		scene: make(Scene, 0, len(p.scene)+16), layout: p.layout, marks: p.marks, messages: p.messages,
 	}
 	if !b.onlyTimeChanged {
-		b.layout, b.messages = newLayout(m), nil
+		b.layout, b.marks, b.messages = newLayout(m), newMarks(m), nil
 	}
 	if p.partStarts == nil {
 		p.partStarts = make([]int, len(parts)+1)
@@ -121,6 +122,7 @@ func (p *Painter) Draw(m *app.Model) Scene {
 	}
 	p.partStarts[len(parts)] = len(b.scene)
 	p.model, p.revision, p.scene, p.layout, p.messages = m, m.Revision(), b.scene, b.layout, b.messages
+	p.marks = b.marks
 	if !b.onlyTimeChanged {
 		p.cache = make(map[string]*Group, len(b.scene))
 		for _, g := range b.scene {
