@@ -25,7 +25,7 @@ func TestPuzzlingRunsAreExplained(t *testing.T) {
 	t.Parallel()
 	for file, sentences := range map[string][]string{
 		"play_promotion_not_known.txt": {
-			"The configuration change in entry 2 (v3) is committed, but S2 doesn’t know that. So it still uses the old configuration: voters S1 and S2; learner S3.",
+			"The configuration change in entry 2 (add S3) is committed, but S2 doesn’t know that. So it still uses the old configuration: voters S1 and S2; learner S3.",
 		},
 		"play_read_asked_twice.txt": {
 			"S1 sends S2 and S3 a heartbeat for read 1.",
@@ -37,7 +37,7 @@ func TestPuzzlingRunsAreExplained(t *testing.T) {
 			"S2 hasn’t taken over within an election timeout, so S1 gives up on the hand-over and takes proposals again.",
 		},
 		"play_snapshot_older_than_a_member.txt": {
-			"it doesn’t notice that the snapshot on disk is older than the configuration change in entry 3 (l2), so it doesn’t take a fresh one.",
+			"it doesn’t notice that the snapshot on disk is older than the configuration change in entry 3 (learner S2), so it doesn’t take a fresh one.",
 			"S1’s driver takes a fresh snapshot just to send it, because the configuration has changed since the one on disk, which ends at index 2.",
 		},
 	} {

@@ -34,7 +34,7 @@ func TestSentencesOfSnapshotsWithAnOldConfiguration(t *testing.T) {
 	after := func(lines ...string) []string { return slices.Concat(change, lines, []string{"send-snapshot 1 2"}) }
 	requireSentences(t, []sentenceRow{
 		{"correct, but too old", with(old), slices.Concat([]string{"snapshot 1"}, after()),
-			"S1 is told to send S2 a snapshot up to index 1. It does, although its raft didn’t ask for one." + bug + "doesn’t notice that the snapshot on disk is older than the configuration change in entry 2 (l4), so it doesn’t take a fresh one."},
+			"S1 is told to send S2 a snapshot up to index 1. It does, although its raft didn’t ask for one." + bug + "doesn’t notice that the snapshot on disk is older than the configuration change in entry 2 (learner S4), so it doesn’t take a fresh one."},
 		{"wrong when it was taken", with(old), after("snapshot 1"), told + bug + "uses the snapshot on disk, although the configuration in it isn’t the current one."},
 		{"fresh and wrong", with(old + " fresh-snapshots=true"), after(), told + " S1’s driver takes a fresh snapshot just to send it, because it has no snapshot on disk." + puts},
 		{"a correct one is replaced", three, after("snapshot 1", "crash 1", "restart 1 "+old), told + " S1’s driver takes a fresh snapshot just to send it, because it thinks that the one on disk has the wrong configuration." + puts},

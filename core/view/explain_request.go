@@ -66,7 +66,7 @@ func (s *explainer) dropReason(id core.NodeID, otherwise string) string {
 }
 
 func (s *explainer) explainProposeConfChange(e core.ProposeConfChange) string {
-	asked := fmt.Sprintf("for a new configuration (%s)", e.Change)
+	asked := fmt.Sprintf("for a new configuration (%s)", ChangeWords(e.Change.String()))
 	if e.Change.Changes == "" {
 		asked = "to leave the joint configuration"
 	}

@@ -45,7 +45,7 @@ func captureEntry(raw *raftpb.Entry) Entry {
 		v.Text = change.String()
 		v.Label = change.Changes
 		if change.Changes == "" {
-			v.Label, v.Text = "leave", "leave the joint configuration"
+			v.Label, v.Text = leaveLabel, "leave the joint configuration"
 		}
 	case len(e.Data) == 0:
 		v.Kind, v.Label, v.Text = KindNoOp, "no-op", "no-op"
@@ -224,7 +224,11 @@ func messageLabel(m *raftpb.Message) string {
 // entriesLabel names a single entry by its label, and several by their range.
 func entriesLabel(entries []*raftpb.Entry) string {
 	if len(entries) == 1 {
-		return captureEntry(entries[0]).Label
+		e := captureEntry(entries[0])
+		if e.Kind == KindConfiguration {
+			return "“" + e.Words() + "”"
+		}
+		return e.Label
 	}
 	first, last := entries[0].GetIndex(), entries[len(entries)-1].GetIndex()
 	return fmt.Sprintf("%d to %d", first, last)

@@ -129,10 +129,10 @@ func drawNodeDetails(b *builder, m *app.Model, n *view.Node) {
 		drawInspectorHeading(b, "requests", "Its requests")
 		list := b.add("inspect", "requests", "ul")
 		for _, r := range n.Waiting {
-			b.text(list, "request."+r.ID, "li", fmt.Sprintf("%s: %s · waiting", r.ID, r.Text))
+			b.text(list, "request."+r.ID, "li", fmt.Sprintf("%s: %s · waiting", r.ID, view.ChangeWords(r.Text)))
 		}
 		if a := n.Asked; a != nil && !isRequestWaiting(n, a.ID) {
-			b.text(list, "request."+string(a.ID), "li", fmt.Sprintf("%s: %s · %s", a.ID, a.Text, strings.TrimRight(a.Outcome+": "+a.Answer+a.Reason, ": ")))
+			b.text(list, "request."+string(a.ID), "li", fmt.Sprintf("%s: %s · %s", a.ID, view.ChangeWords(a.Text), strings.TrimRight(a.Outcome+": "+a.Answer+a.Reason, ": ")))
 		}
 	}
 }
@@ -292,7 +292,7 @@ func drawEntryDetails(b *builder, m *app.Model) {
 			b.text(row, key+".text", "td", "not there", "colspan", "3")
 		default:
 			b.text(row, key+".term", "td", fmt.Sprint(e.ID.Term))
-			b.text(row, key+".text", "td", e.Text)
+			b.text(row, key+".text", "td", entryText(e))
 			b.text(row, key+".state", "td", entryState(n, e)+when(!e.OnDisk, ", not on disk yet"))
 		}
 	}

@@ -260,3 +260,14 @@ func firstLines(values string) string {
 	}
 	return strings.Join(lines[:linesMax], "\n") + " …"
 }
+
+// entryText returns all that an entry holds, in words.
+func entryText(e view.Entry) string {
+	switch e.Kind {
+	case view.KindNoOp:
+		return "empty"
+	case view.KindConfiguration:
+		return view.ChangeWords(e.Text)
+	}
+	return e.Text
+}

@@ -1,0 +1,36 @@
+package view_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core/view"
+)
+
+func TestMembershipChangesReadAsWords(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]string{
+		"v6":                        "add S6",
+		"l4 v1=true":                "learner S4",
+		"r2 u3 transition=explicit": "remove S2, update S3",
+		"del v6":                    "del v6",
+		"v":                         "v",
+		"v1=true":                   "v1=true",
+		"":                          "",
+	} {
+		require.Equal(t, want, view.ChangeWords(text), text)
+	}
+}
+
+func TestEntriesReadAsWords(t *testing.T) {
+	t.Parallel()
+	for want, e := range map[string]view.Entry{
+		"":            {Kind: view.KindNoOp, Label: "no-op"},
+		"v6":          {Kind: view.KindRequest, Label: "v6"},
+		"add S6":      {Kind: view.KindConfiguration, Label: "v6"},
+		"leave joint": {Kind: view.KindConfiguration, Label: "leave"},
+	} {
+		require.Equal(t, want, e.Words())
+	}
+}
