@@ -4,6 +4,7 @@ import (
 	"maps"
 
 	"glassraft/core"
+	"glassraft/core/story"
 )
 
 // Going back in time replays events. To keep every replay short, the history stores
@@ -20,10 +21,11 @@ const (
 	checkpointsMax = 40
 )
 
-// checkpoint is an immutable copy of a cluster and its observer.
+// checkpoint is an immutable copy of a cluster, its observer and its narrator.
 type checkpoint struct {
 	cluster  *core.Cluster
 	observer core.Observer
+	narrator *story.Narrator
 }
 
 // restore moves to a position that has a checkpoint, to Start, or to the current position.
@@ -35,20 +37,22 @@ func (h *History) restore(id EventID) error {
 	case !found:
 		return h.reset()
 	}
-	h.cluster, h.observer = kept.copy()
+	kept = kept.copy()
+	h.cluster, h.observer, h.narrator = kept.cluster, kept.observer, kept.narrator
 	h.at, h.effects = id, nil
 	return nil
 }
 
-func (c checkpoint) copy() (*core.Cluster, core.Observer) {
+func (c checkpoint) copy() checkpoint {
 	cluster, err := c.cluster.Clone()
 	if err != nil {
 		panic("invariant: the pinned library can be copied: " + err.Error())
 	}
-	if c.observer == nil {
-		return cluster, nil
+	copied := checkpoint{cluster: cluster, narrator: c.narrator.Clone()}
+	if c.observer != nil {
+		copied.observer = c.observer.Clone()
 	}
-	return cluster, c.observer.Clone()
+	return copied
 }
 
 // checkpointIfDue stores a checkpoint at the current position if one is due.
@@ -59,8 +63,7 @@ func (h *History) checkpointIfDue() {
 	if _, kept := h.checkpoints[h.at]; kept {
 		return
 	}
-	cluster, observer := checkpoint{h.cluster, h.observer}.copy()
-	h.checkpoints[h.at] = checkpoint{cluster, observer}
+	h.checkpoints[h.at] = checkpoint{h.cluster, h.observer, h.narrator}.copy()
 	if len(h.checkpoints) > checkpointsMax {
 		line := h.Line()
 		maps.DeleteFunc(h.checkpoints, func(id EventID, _ checkpoint) bool { return !h.isOnBranch(line, id) })

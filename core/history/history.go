@@ -7,6 +7,8 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/story"
 	"glassraft/fsm"
 )
 
@@ -48,10 +50,11 @@ type History struct {
 	tryDepth int          // the number of nested calls of Try in progress
 	undoLog  []undoRecord // the changes to treeNode.next during calls of Try, oldest first
 
-	// Invariant: cluster and observer are the result of replaying the events from
-	// Start to at on a new cluster and a new observer.
+	// Invariant: cluster, observer and narrator are the result of replaying the
+	// events from Start to at on new ones.
 	cluster  *core.Cluster
 	observer core.Observer
+	narrator *story.Narrator
 	effects  core.Effects // the effects of the current event
 }
 
@@ -64,6 +67,7 @@ type treeNode struct {
 	depth       int              // the number of events from Start to here, including this one
 	now         core.Time        // virtual time after the event
 	fingerprint core.Fingerprint // hash of everything that the cluster did from Start to here
+	story       story.Story      // what mattered from Start to here
 	silent      bool             // true if the event only let time pass (core.Silent)
 }
 
@@ -120,6 +124,10 @@ func (h *History) Time(id EventID) core.Time { return h.node(id).now }
 // Fingerprint returns a hash of everything that the cluster did from Start to a position;
 // it is 0 at Start.
 func (h *History) Fingerprint(id EventID) core.Fingerprint { return h.node(id).fingerprint }
+
+// Story returns what mattered from Start to a position, without a replay. It includes broken guarantees if the observer is a
+// *check.Checker.
+func (h *History) Story(id EventID) story.Story { return h.node(id).story }
 
 // Silent reports whether an event only let time pass.
 func (h *History) Silent(id EventID) bool { return h.node(id).silent }
@@ -182,6 +190,7 @@ func (h *History) Do(e core.Event) (core.Effects, error) {
 			depth:       parent.depth + 1,
 			now:         h.cluster.Now(),
 			fingerprint: parent.fingerprint.Add(h.cluster.Now(), h.effects),
+			story:       h.narrator.Story(),
 			silent:      core.Silent(e, h.effects),
 		})
 		mark := newMark(h.Mark(h.at).Commit, e, message, h.effects, h.cluster)
@@ -211,6 +220,8 @@ func (h *History) step(e core.Event) error {
 	if h.observer != nil {
 		h.observer.Observe(h.cluster, e, fx)
 	}
+	checker, _ := h.observer.(*check.Checker)
+	h.narrator.Observe(h.cluster, e, fx, checker)
 	return nil
 }
 

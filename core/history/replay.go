@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"glassraft/core"
+	"glassraft/core/story"
 )
 
 // reset returns to Start with a new cluster.
@@ -13,6 +14,7 @@ func (h *History) reset() error {
 		return err
 	}
 	h.cluster, h.at, h.effects, h.observer = c, Start, nil, nil
+	h.narrator = new(story.Narrator)
 	if h.newObserver != nil {
 		h.observer = h.newObserver()
 	}

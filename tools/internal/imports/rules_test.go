@@ -47,7 +47,8 @@ var rules = []rule{
 	{packages: "core/internal/votes", inside: []string{"core"}, pure: true},
 	{packages: "core/check", inside: []string{"fsm", "core", "core/internal/english", "core/internal/votes"}, outside: append([]string{porcupine}, raftPackages...), pure: true},
 	{packages: "core/schedule", inside: []string{"core"}, outside: raftPackages, pure: true},
-	{packages: "core/history", inside: []string{"fsm", "core", "core/internal/votes"}, outside: raftPackages, pure: true},
+	{packages: "core/story", inside: []string{"fsm", "core", "core/check", "core/internal/english", "core/internal/votes"}, outside: raftPackages, pure: true},
+	{packages: "core/history", inside: []string{"fsm", "core", "core/check", "core/story", "core/internal/votes"}, outside: raftPackages, pure: true},
 	{packages: "core/internal/coretest", inside: []string{"core", "core/schedule"}, outside: []string{testify}}, // only for tests
 	{packages: "core/paper", pure: true}, // only tests
 	{
@@ -86,7 +87,7 @@ var rules = []rule{
 	{packages: "wasm/app/internal/apptest", inside: []string{"core/...", "wasm/app/..."}, outside: []string{testify}},
 	// The parts cannot import wasm/app, which imports all of them.
 	{packages: "wasm/app/...", inside: []string{"core/...", "web", "wasm/english", "wasm/app/..."}},
-	{packages: "wasm/scene", inside: []string{"core", "core/view", "core/history", "core/logs/recording", "wasm/english", "wasm/app/..."}}, // From the packages of core it needs only types.
+	{packages: "wasm/scene", inside: []string{"core", "core/view", "core/history", "core/story", "core/logs/recording", "wasm/english", "wasm/app/..."}}, // From the packages of core it needs only types.
 	{packages: "wasm/english", pure: true},
 	{packages: "wasm/worker", inside: []string{"core/..."}, outside: []string{"rsc.io/qr"}, browser: true},
 	{

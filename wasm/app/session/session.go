@@ -36,6 +36,7 @@ type Model struct {
 	mode    Mode
 	next    choiceList
 	goal    goal
+	own     *ownEvents
 
 	notices    *notice.Model
 	appearance *appearance.Model
@@ -90,6 +91,7 @@ func (m *Model) Start(r *script.Runner) error {
 	}
 	m.Generation++
 	m.history, m.runner, m.mode, m.goal, m.Playing = h, *r, FreePlay{}, goal{}, false
+	m.own = nil
 	m.hooks.RunStarted()
 	m.showEvent(before)
 	return nil
@@ -136,7 +138,11 @@ func (m *Model) Command(command script.Action) (output string, err error) {
 		return "", ErrRecorded
 	}
 	if do, isEvent := command.(script.Do); isEvent {
-		return "", m.doEvent(do.Event)
+		if err := m.doEvent(do.Event); err != nil {
+			return "", err
+		}
+		m.claimEvent(m.history.At())
+		return "", nil
 	}
 	var o script.Outcome
 	frames := m.TrackFrames()

@@ -1,0 +1,97 @@
+package story
+
+import (
+	"fmt"
+	"strings"
+	"unicode/utf8"
+
+	"glassraft/core"
+	"glassraft/core/check"
+)
+
+// Story is what mattered in a run up to some event. It is an immutable value, and the zero value is the empty story. If
+// two stories are ==, they have the same content, so a story can be the key of a cache.
+type Story struct {
+	items   *list[Item]
+	leaders *list[Span]
+	cuts    *list[Span]
+}
+
+// Item is one line of a story.
+type Item struct {
+	Kind  Kind
+	Event int       // the event at which it happened first, counted from 1
+	Time  core.Time // the time of that event
+	Text  string    // what happened: "S3 won term 2"
+	Cause string    // why, or the detail that matters most; may be empty
+	// Deed is Text for a caller who knows who did Event, without the subject: "cut the network". It is empty if nobody can
+	// do such a thing, and if the item stands for several events.
+	Deed string
+	Term core.Term // the term that Text names as "term 2"; otherwise 0
+}
+
+// Kind is the subject of an Item.
+type Kind uint8
+
+const (
+	Action     Kind = iota // a fault, a repair or a command, from outside the nodes
+	Election               // a node won, lost or gave up leadership
+	Request                // the fate of writes or reads
+	Snapshot               // a snapshot or a compaction
+	Membership             // a change of the configuration
+	Stuck                  // something can't continue
+	Broken                 // a broken guarantee, a driver's bug or a panic
+)
+
+// Span is a period in which a node acted as leader, or in which links were cut.
+type Span struct {
+	Node core.NodeID // the leader; 0 for a cut
+	Term core.Term   // the leader's term; 0 for a cut
+	// FromEvent and ToEvent are the events that began and ended the period, counted from 1. ToEvent and To are 0 if it
+	// lasts to the end of the story.
+	FromEvent, ToEvent int
+	From, To           core.Time
+}
+
+// Len returns the number of items.
+func (s Story) Len() int { return s.items.len() }
+
+// Item returns the item with an index from 0 to Len()-1, in logarithmic time. Items are in the order of their events.
+func (s Story) Item(i int) Item { return s.items.at(i) }
+
+// Leaders returns a new slice of the periods in which a node acted as leader, in the order of their beginnings. They
+// overlap while an old leader has not heard of a new one.
+func (s Story) Leaders() []Span { return s.leaders.slice() }
+
+// Cuts returns a new slice of the periods in which at least one link was cut, in order. They don't overlap.
+func (s Story) Cuts() []Span { return s.cuts.slice() }
+
+// With returns the story with an item for a violation whose event happened at the given time. It is meant for the
+// violations of Linearizability, which a checker finds only on demand (check.Checker.Judge).
+func (s Story) With(v check.Violation, at core.Time) Story {
+	i := s.Len()
+	for l := s.items; l != nil && l.last.Event > v.Event; l = l.rest {
+		i--
+	}
+	item := violationItem(v)
+	item.Event, item.Time = v.Event, at
+	s.items = s.items.splice(i, 0, item)
+	return s
+}
+
+// textWidthMax limits the width of the column of texts in String, so that one long text does not move all causes.
+const textWidthMax = 44
+
+// String returns a line for each item, with its time, text and cause in columns.
+func (s Story) String() string {
+	items, width := s.items.slice(), 0
+	for _, item := range items {
+		width = max(width, min(utf8.RuneCountInString(item.Text), textWidthMax))
+	}
+	var b strings.Builder
+	for _, item := range items {
+		line := fmt.Sprintf("%6d ms  %-*s  %s", item.Time/core.Millisecond, width, item.Text, item.Cause)
+		b.WriteString(strings.TrimRight(line, " ") + "\n")
+	}
+	return b.String()
+}
