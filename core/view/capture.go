@@ -294,6 +294,7 @@ func captureOperation(op *core.Operation) Operation {
 		Responses: len(op.Responses()),
 		identity:  op.Identity(),
 	}
+	v.description = describeChange(v.Label, op.Entries)
 	if op.Apply {
 		v.Thread = ThreadApply
 	}

@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"strings"
 
 	"go.etcd.io/raft/v3/raftpb"
@@ -19,6 +20,25 @@ func (e Entry) Words() string {
 		return ChangeWords(e.Label)
 	}
 	return e.Label
+}
+
+// Description returns Label, with a membership change in words: append “add S6”.
+func (m Message) Description() string { return cmp.Or(m.description, m.Label) }
+
+// Description returns Label, with a membership change in words: write “add S6”.
+func (op Operation) Description() string { return cmp.Or(op.description, op.Label) }
+
+// describeChange puts the end of a label into words if it names a single entry that changes the membership. Otherwise it
+// returns "".
+func describeChange(label string, entries []*raftpb.Entry) string {
+	if len(entries) != 1 || entries[0].GetType() == raftpb.EntryNormal {
+		return ""
+	}
+	e := captureEntry(entries[0])
+	if verb, ok := strings.CutSuffix(label, e.Label); ok {
+		return verb + "“" + e.Words() + "”"
+	}
+	return ""
 }
 
 // leaveLabel is the label of the entry that leaves a joint configuration.

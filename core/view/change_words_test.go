@@ -34,3 +34,14 @@ func TestEntriesReadAsWords(t *testing.T) {
 		require.Equal(t, want, e.Words())
 	}
 }
+
+func TestWritesAndMessagesDescribeAMembershipChange(t *testing.T) {
+	t.Parallel()
+	s := led(t, 3, "async-storage-writes=true")
+	s.line("propose-conf-change 1 r2")
+	s.line("process-ready 1")
+	f := s.frame()
+	write, message := f.Nodes[0].Pending[0], f.Messages[0]
+	require.Equal(t, []string{"write r2", "write “remove S2”"}, []string{write.Label, write.Description()})
+	require.Equal(t, []string{"append r2", "append “remove S2”"}, []string{message.Label, message.Description()})
+}

@@ -223,7 +223,8 @@ type Operation struct {
 	Snapshot  *core.LogID  `json:"snapshot,omitempty"`  // the last entry that the write's snapshot covers; nil if it has no snapshot
 	Responses int          `json:"responses,omitempty"` // number of messages that are sent when the operation is done, including those to the node itself
 
-	identity *core.Identity // identifies the core.Operation, so that the next frame can reuse this value
+	description string         // replaces Label in Description, if it is not empty
+	identity    *core.Identity // identifies the core.Operation, so that the next frame can reuse this value
 }
 
 // The values of Operation.Thread.
@@ -291,8 +292,9 @@ type Message struct {
 	Local    bool      `json:"local,omitempty"` // true for a thread's response to its own node
 	Raw      string    `json:"raw"`             // the message as raft.DescribeMessage prints it
 
-	identity  *core.Identity // identifies the core.Message, so that the next frame can reuse this value
-	requestID string         // the Request.ID that a MsgReadIndexResp answers
+	description string         // replaces Label in Description, if it is not empty
+	identity    *core.Identity // identifies the core.Message, so that the next frame can reuse this value
+	requestID   string         // the Request.ID that a MsgReadIndexResp answers
 }
 
 // Link describes the connection from one node to another, in that direction only.

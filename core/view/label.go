@@ -127,6 +127,7 @@ func captureMessage(m *core.Message) Message {
 		Raw:      m.Describe(),
 		identity: m.Identity(),
 	}
+	v.description = describeChange(v.Label, r.GetEntries())
 	switch r.GetType() {
 	case raftpb.MsgTransferLeader:
 		// The library sets From to the transferee.
@@ -224,11 +225,7 @@ func messageLabel(m *raftpb.Message) string {
 // entriesLabel names a single entry by its label, and several by their range.
 func entriesLabel(entries []*raftpb.Entry) string {
 	if len(entries) == 1 {
-		e := captureEntry(entries[0])
-		if e.Kind == KindConfiguration {
-			return "“" + e.Words() + "”"
-		}
-		return e.Label
+		return captureEntry(entries[0]).Label
 	}
 	first, last := entries[0].GetIndex(), entries[len(entries)-1].GetIndex()
 	return fmt.Sprintf("%d to %d", first, last)

@@ -58,7 +58,7 @@ func drawMessageDetails(b *builder, m *app.Model, v *view.Message) {
 		index = fmt.Sprint(v.Index)
 	}
 	drawFacts(b, "message",
-		"says", v.Label,
+		"says", v.Description(),
 		"name", v.Name,
 		"term", when(v.Term > 0, fmt.Sprint(v.Term)),
 		"index", index,
@@ -119,7 +119,7 @@ func drawNodeDetails(b *builder, m *app.Model, n *view.Node) {
 		drawInspectorHeading(b, "pending", "What its disk and state machine still have to do")
 		list := b.add("inspect", "pending", "ul")
 		for _, op := range n.Pending {
-			b.text(list, "pending."+op.Name, "li", op.Label+" · "+dueText(op.Due))
+			b.text(list, "pending."+op.Name, "li", op.Description()+" · "+dueText(op.Due))
 		}
 	}
 	drawInspectorHeading(b, "machine", "Its state machine")

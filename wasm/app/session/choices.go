@@ -176,9 +176,9 @@ func describeEvent(e core.Event, f *view.Frame) (group, who, what string) {
 	case core.Deliver:
 		if m, ok := f.Message(e.Msg); ok {
 			if _, there := f.Node(m.To); there {
-				return m.To.String(), m.From.String() + " → " + m.To.String(), m.Label
+				return m.To.String(), m.From.String() + " → " + m.To.String(), m.Description()
 			}
-			return GroupElsewhere, m.From.String() + " → " + m.To.String(), m.Label
+			return GroupElsewhere, m.From.String() + " → " + m.To.String(), m.Description()
 		}
 	case core.Tick:
 		if n, ok := f.Node(e.Node); ok && n.Timer != nil && !n.Timer.Election {
@@ -194,7 +194,7 @@ func nextOperation(f *view.Frame, id core.NodeID, thread string) string {
 	if n, ok := f.Node(id); ok {
 		for _, op := range n.Pending {
 			if op.Thread == thread {
-				return op.Label
+				return op.Description()
 			}
 		}
 	}
