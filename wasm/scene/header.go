@@ -4,10 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"glassraft/core"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/session"
 )
 
 // drawNavigation draws the buttons next to the page's name, such as Lessons and Scripts.
@@ -21,47 +19,6 @@ func drawNavigation(b *builder, m *app.Model) {
 			})
 		}
 	}
-}
-
-// drawToolbar draws the playback controls.
-func drawToolbar(b *builder, m *app.Model) {
-	for _, a := range m.Dispatcher.All() {
-		if a.Where == action.WhereToolbar {
-			drawToolButton(b, RootToolbar, m, a)
-		}
-	}
-	drawSelect(b, RootToolbar, action.SetSpeed, "Speed", session.SpeedOptions(), fmt.Sprint(m.Session.Speed))
-	sizes := session.StepOptions()
-	for i := range sizes {
-		sizes[i].Label = "step: " + sizes[i].Label
-	}
-	drawSelect(b, RootToolbar, action.SetStepSize, "Step", sizes, session.StepSizes[m.Session.Step].ID)
-}
-
-// drawClock draws the simulated time or, for the logs of a real cluster, the time of day.
-func drawClock(b *builder, m *app.Model) {
-	type stamp struct {
-		at, unit string
-		fast     bool
-	}
-	s := stamp{formatCoord(float64(m.Session.Clock) / float64(core.Millisecond)), " ms", m.Session.FastForwarding()}
-	if m.LogView.IsOpen() {
-		s.at, s.unit = m.LogView.TimeOfDay(m.Session.Frame.Event), ""
-	}
-	addAnimatedGroup(b, "clock.time", s, nil, func() {
-		b.add(RootClock, "clock.time", "span", "class", "time"+when(s.fast, " hastens"), "title", when(s.fast, "Only heartbeats are happening, so we're playing at six times the speed"))
-		b.text("clock.time", "clock.ms", "b", s.at, "data-testid", "time")
-		b.text("clock.time", "clock.unit", "span", s.unit)
-		b.text("clock.time", "clock.hastens", "span", " ×6", "class", "haste", "aria-hidden", when(!s.fast, "true"))
-	})
-}
-
-// drawEventCounter draws the position in the run: "event 3 of 12".
-func drawEventCounter(b *builder, m *app.Model) {
-	place := [2]int{m.Session.Frame.Event, m.Session.Total()}
-	b.addGroup("clock.event", place, func() {
-		b.text(RootClock, "clock.event", "span", fmt.Sprintf("event %d of %d", place[0], place[1]), "data-testid", "event")
-	})
 }
 
 // drawSafetyBadge draws the badge that says whether Raft's safety properties hold.
