@@ -16,9 +16,22 @@ const fileBytesMax = 64 << 20
 
 // addFileListeners opens files that are dropped on the page, and text that is pasted into it.
 func (p *page) addFileListeners() {
-	p.on(p.document, "dragover", func(e dom.Event) { e.PreventDefault() })
+	// The drop zone is a popover, so that it also covers an open dialog. A drag without a next target has left the page.
+	zone := p.querySelector("#drop-zone").Underlying()
+	p.on(p.document, "dragover", func(e dom.Event) {
+		e.PreventDefault()
+		if e.Underlying().Get("dataTransfer").Get("types").Call("includes", "Files").Bool() && !zone.Call("matches", ":popover-open").Bool() {
+			zone.Call("showPopover")
+		}
+	})
+	p.on(p.document, "dragleave", func(e dom.Event) {
+		if e.Underlying().Get("relatedTarget").IsNull() {
+			zone.Call("togglePopover", false)
+		}
+	})
 	p.on(p.document, "drop", func(e dom.Event) {
 		e.PreventDefault()
+		zone.Call("togglePopover", false)
 		p.openFiles(e.Underlying().Get("dataTransfer").Get("files"))
 	})
 	p.on(p.document, "paste", typedListener(func(e *dom.ClipboardEvent, target *element) {

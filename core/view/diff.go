@@ -58,10 +58,10 @@ func Diff(before, after *Frame) []Change {
 		}
 		addValues("last entry", was.Log.Last(), now.Log.Last())
 		addValues("on disk up to", was.Log.lastOnDisk(), now.Log.lastOnDisk())
+		if was.Saved != now.Saved {
+			add("vote on disk", voteText(was.Saved), voteText(now.Saved))
+		}
 		if now.Async {
-			if was.Saved != now.Saved {
-				add("vote on disk", voteText(was.Saved), voteText(now.Saved))
-			}
 			addValues("queued writes", was.countQueued(ThreadAppend), now.countQueued(ThreadAppend))
 			addValues("queued applies", was.countQueued(ThreadApply), now.countQueued(ThreadApply))
 		}

@@ -41,6 +41,7 @@ func TestDiffOfEveryKindOfChange(t *testing.T) {
 		}},
 		{"a vote that counts", three, []string{"campaign 2", "process-ready 2"}, []view.Change{
 			{Node: 2, What: "votes", Before: "0 of 2 needed", After: "1 of 2 needed"},
+			{Node: 2, What: "vote on disk", Before: "S1 in term 1", After: "S2 in term 2"},
 		}},
 		{"an entry appended", three, []string{"propose 1 set x 5"}, []view.Change{
 			{Node: 1, What: "last entry", Before: "1/1", After: "1/2"},

@@ -50,7 +50,7 @@ func TestReloadBringsTheEditorBack(t *testing.T) {
 	require.Equal(t, was+"aign 1", evaluate[string](p, query(input)+".value"), "typing continues where it stopped")
 
 	p.press("script-load")
-	p.waitText("script-place", "command 0 of 2")
+	p.waitText("script-place", "command 1 of 2")
 	p.reload()
 	require.False(t, p.exists("script-input"), "a loaded script is no longer a draft")
 	p.menu("script-resume")
@@ -86,7 +86,10 @@ func TestSlowTheEditorHasRoom(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1280, 720))
 	p.menu("lesson-new")
-	require.Greater(t, p.box(testID("script-input")).Height, 200.0)
+	panel := p.box(`[data-root="script"]`)
+	require.Greater(t, panel.Height, 550.0)
+	require.Greater(t, panel.Width, 600.0)
+	require.Less(t, p.box(testID("script-preview")).at(1, 0).X, panel.X+1, "the step is next to the text")
 	p.press("script-cancel")
 	require.True(t, p.visible(testID("logs")))
 }

@@ -2,6 +2,7 @@ package e2e_test
 
 import (
 	"cmp"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/cdproto/input"
@@ -217,12 +218,24 @@ func (p *page) menu(id string) {
 	require.NoError(p.t, err)
 	a, ok := m.Dispatcher.ByID(action.ID(id))
 	require.True(p.t, ok, id)
-	menu := "menu." + action.MenuOf(a.ID)
+	menu := "menu." + cmp.Or(action.MenuOf(a.ID), action.ClusterMenu)
 	if !p.visible(testID(menu)) {
 		menu = "menu.Menu"
 	}
 	p.press(menu)
-	p.press("menu." + a.MenuTestID + "." + id)
+	if item := "menu." + a.MenuTestID + "." + id; p.exists(item) {
+		p.press(item)
+		return
+	}
+	require.Contains(p.t, []string{"", action.ClusterMenu}, action.MenuOf(a.ID), "only the cluster's menu leaves actions to the palette")
+	p.press("menu.View.palette")
+	p.WaitUntil(p.t, `document.activeElement?.dataset.testid === "palette-query"`)
+	label := strings.TrimSuffix(a.Label, " …")
+	p.keys(label)
+	match := `[...document.querySelectorAll('[data-testid="match"]')].find((m) => m.firstChild.textContent === ` + quoted(p.t, a.Label) + `)`
+	p.WaitUntil(p.t, query(testID("palette-query"))+".value === "+quoted(p.t, label)+" && "+match+" !== undefined")
+	p.waitForLayout()
+	p.waitForDraw(func() { evaluate[any](p, match+".click()") })
 }
 
 // field is a field of a dialog and the text to put into it.

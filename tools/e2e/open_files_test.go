@@ -84,3 +84,22 @@ func TestNonsenseIsPasted(t *testing.T) {
 	require.NotEmpty(t, p.text("error"))
 	require.Equal(t, before, p.traceHash())
 }
+
+func TestADraggedFileHasAPlaceToDrop(t *testing.T) {
+	t.Parallel()
+	p := openPage(t)
+	drag := func(event, item string) bool {
+		evaluate[any](p, `(() => {
+			const dataTransfer = new DataTransfer();
+			dataTransfer.items.add(`+item+`);
+			document.body.dispatchEvent(new DragEvent("`+event+`", { dataTransfer, bubbles: true, cancelable: true }));
+		})()`)
+		return p.visible(testID("drop-zone"))
+	}
+	const file = `new File(["glassraft 1\nadd-nodes 2"], "a.txt")`
+	require.False(t, drag("dragover", `"words", "text/plain"`))
+	require.True(t, drag("dragover", file))
+	require.False(t, drag("dragleave", file))
+	require.True(t, drag("dragover", file))
+	require.False(t, drag("drop", file))
+}

@@ -50,8 +50,7 @@ func TestPageRecoversFromAFailedPatch(t *testing.T) {
 	p.press("banner-dismiss")
 	require.False(t, p.exists("banner"))
 	p.press("script-load")
-	p.waitText("script-place", "command 0 of 1")
-	p.press("script-next")
+	p.waitText("script-place", "command 1 of 1")
 	require.Len(t, p.frame().Nodes, 3)
 	require.Len(t, p.ConsoleErrors(), 1, "the console has the error for developers")
 }

@@ -100,7 +100,7 @@ func TestAScriptOfTheSite(t *testing.T) {
 	p.press("scripts")
 	p.waitText("site-script", "<b>An</b> election")
 	p.press("site-script")
-	p.waitText("script-place", "command 1 of 4")
+	p.waitText("script-place", "command 2 of 4")
 	p.waitText("run", "campaign")
 	p.press("script-run")
 	p.waitText("script-place", "command 4 of 4")
@@ -141,7 +141,7 @@ func TestAScriptIsWritten(t *testing.T) {
 	p.waitForDraw(func() { p.keys("campaign 1") })
 	p.waitText("script-error", "Readable.")
 	p.press("script-load")
-	p.waitText("script-place", "command 0 of 2")
+	p.waitText("script-place", "command 1 of 2")
 	p.press("line-5")
 	p.waitText("script-place", "command 2 of 2")
 	require.Equal(t, "campaign 1", p.lastLine())
@@ -157,7 +157,7 @@ func TestTheCurrentLineIsInSight(t *testing.T) {
 		script.WriteString("tick 1\n")
 	}
 	p.waitForDraw(func() { p.paste(script.String()) })
-	p.waitText("script-place", "command 0 of 1001")
+	p.waitText("script-place", "command 1 of 1001")
 	for _, line := range []int{50, 90, 102} {
 		p.press(fmt.Sprintf("line-%d", line))
 		p.waitText("script-place", fmt.Sprintf("command %d of 1001", line-1))
@@ -171,7 +171,7 @@ func TestTheCurrentLineIsInSight(t *testing.T) {
 	p.waitText("script-place", "command 1001 of 1001")
 	p.press("script-above")
 	p.press("script-restart")
-	p.waitText("script-place", "command 0 of 1001")
+	p.waitText("script-place", "command 1 of 1001")
 }
 
 // After a script has been loaded, the big Play button plays it.

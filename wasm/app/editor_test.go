@@ -11,8 +11,10 @@ import (
 	"glassraft/core/script"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/command"
 	"glassraft/wasm/app/editor"
 	"glassraft/wasm/app/panels"
+	"glassraft/wasm/app/session"
 	"glassraft/web"
 )
 
@@ -44,7 +46,7 @@ func TestTheEditorTakesAllOrNothing(t *testing.T) {
 	act(t, m, action.LoadDraft, "")
 	require.False(t, m.Editor.Open)
 	require.Equal(t, 2, m.Lessons.Player().Len())
-	require.Zero(t, m.Session.Frame.Event)
+	require.Equal(t, 1, m.Session.Frame.Event)
 
 	act(t, m, action.EditScript, "")
 	require.Equal(t, text, m.Editor.Text)
@@ -128,4 +130,51 @@ func TestTemplatePlays(t *testing.T) {
 		require.Empty(t, m.Lessons.Player().Slide().Errors)
 	}
 	require.Equal(t, 4, m.Lessons.Player().Slide().Steps)
+}
+
+func TestTheStepAtTheCaretIsShownInsteadOfTheRun(t *testing.T) {
+	t.Parallel()
+	m := opened(t, "glassraft 1\nadd-nodes 5 voters=(1,2,3,4,5)\nsay Old.\n")
+	trace := m.Trace()
+	moveTo := func(words string) {
+		require.NoError(t, m.Update(app.EditorInput{Text: m.Editor.Text, Caret: strings.Index(m.Editor.Text, words) + 5}))
+	}
+	requireRun := func() {
+		t.Helper()
+		require.Equal(t, session.ModeLesson, m.Session.Mode().Name())
+		require.Len(t, m.Session.Frame.Nodes, 5)
+		require.Equal(t, trace, m.Trace())
+	}
+	press(t, m, action.NewLesson)
+	require.Len(t, m.Session.Frame.Nodes, 3)
+	for words, role := range map[string]string{"say Three nodes": "follower", "say S1 asks first": "candidate", "say S1 is the leader": "leader"} {
+		moveTo(words)
+		require.Equal(t, role, m.Session.Frame.Nodes[0].Role, words)
+	}
+	require.ErrorContains(t, m.Update(app.Act{ID: action.PowerCut}), "press Load")
+
+	press(t, m, action.Share) // It is about the run.
+	requireRun()
+	press(t, m, action.CloseDialog)
+	require.True(t, m.Preview.IsOpen())
+	click(t, m, action.ShowTab, panels.TabInspector)
+	requireRun()
+	click(t, m, action.ShowTab, panels.TabScript)
+	press(t, m, action.DiscardDraft)
+	requireRun()
+
+	press(t, m, action.NewLesson)
+	press(t, m, action.LoadDraft)
+	require.Equal(t, "My lesson", m.Lessons.Player().Title())
+}
+
+func TestARefusedRequestIsForgottenWithTheNextAction(t *testing.T) {
+	t.Parallel()
+	m := opened(t, "glassraft 1\nadd-nodes 1 voters=(1)\n")
+	click(t, m, action.SelectNode, "1")
+	require.NoError(t, m.Update(app.Input{Field: command.RequestField, Text: "hello"}))
+	require.Error(t, m.Update(app.Act{ID: action.Propose}))
+	require.NotEmpty(t, m.Commands.RequestError)
+	press(t, m, action.Campaign)
+	require.Empty(t, m.Commands.RequestError)
 }

@@ -23,7 +23,7 @@ func (m *Model) showError(msg Msg, err error) {
 		m.Dialogs.ShowError(err)
 		return
 	case about.Argument == command.RequestField:
-		m.Commands.RequestError = err.Error()
+		m.Commands.ShowRequestError(err)
 	case about.Argument == editor.Field:
 		m.Editor.ShowError(about.Err)
 	}

@@ -53,7 +53,5 @@ func TestTheLibraryListsTheSitesScripts(t *testing.T) {
 	compared(1, 1)
 	out, _ := m.Lessons.Player().Output(0)
 	require.True(t, out.Stated)
-	act(t, m, action.ScriptNext, "")
-	compared(1, 1)
 	require.Equal(t, panels.TabScript, m.Panels.Tab)
 }

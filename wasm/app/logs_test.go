@@ -178,7 +178,7 @@ func TestPlayingAnElectionOfLogsAgain(t *testing.T) {
 func TestOpeningSomethingClosesTheLogs(t *testing.T) {
 	t.Parallel()
 	m := withLogs(t, "leader-killed/*.gz")
-	require.NoError(t, m.Update(app.FileOpened{Name: "a", Content: []byte("glassraft 1\nadd-nodes 5 voters=(1,2,3,4,5)\n")}))
+	require.NoError(t, m.Update(app.FileOpened{Name: "a", Content: []byte("glassraft 1\nadd-nodes 5 voters=(1,2,3,4,5)\ncampaign 1\n")}))
 	require.False(t, m.LogView.IsOpen())
 	require.False(t, m.Timeline.AxisChosen, "the axis is the run's again")
 	press(t, m, action.ScriptNext)

@@ -18,6 +18,7 @@ import (
 	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/panels"
+	"glassraft/wasm/app/preview"
 	"glassraft/wasm/app/search"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/settings"
@@ -43,6 +44,7 @@ type Model struct {
 	Timeline   timeline.Model   // the visible part of the run
 	Commands   command.Model    // the actions that change the cluster
 	Editor     editor.Model     // the script being edited
+	Preview    preview.Model    // shows the step of the lesson that is being edited
 	Settings   settings.Model   // saves the user's choices
 	Autosave   autosave.Model   // saves the run
 	Search     search.Model     // searches for a run
@@ -77,6 +79,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 	m.Timeline = timeline.New(run, dialogs, notices)
 	m.Commands = command.New(run, &m.Panels, &m.Stage, notices)
 	m.Editor = editor.New(run, &m.Panels, window)
+	m.Preview = preview.New(run, &m.Editor, &m.Panels, dialogs)
 	m.Settings = settings.New(window, look, run, &m.Course)
 	m.Autosave = autosave.New(run, window, notices, dialogs)
 	m.Search = search.New(run, &m.Autosave, &m.Timeline, dialogs, notices, window)
@@ -104,6 +107,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 
 func (m *Model) runEnding() {
 	m.LogView.UncoverRun()
+	m.Preview.UncoverRun()
 	m.Autosave.EndRun()
 	m.Search.Cancel()
 }
@@ -126,6 +130,9 @@ func (m *Model) frameChanged() {
 }
 
 func (m *Model) beforeLogs() error {
+	if err := m.Preview.Close(); err != nil {
+		return err
+	}
 	m.Search.Cancel()
 	m.Lessons.CancelPlayback()
 	err := m.Navigation.SkipIntro()

@@ -87,11 +87,11 @@ func natively(t require.TestingT, text string) native {
 	return n
 }
 
-func TestAScriptOpensBeforeItsFirstEvent(t *testing.T) {
+func TestAScriptOpensWithItsFirstNodes(t *testing.T) {
 	t.Parallel()
 	m := opened(t, "glassraft 1\n# words\nlog-level none\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\n")
-	require.Equal(t, 1, m.Lessons.Player().Cursor())
-	require.Zero(t, m.Session.Frame.Event)
+	require.Equal(t, 2, m.Lessons.Player().Cursor())
+	require.Len(t, m.Session.Frame.Nodes, 3)
 	require.Equal(t, panels.TabScript, m.Panels.Tab)
 	require.False(t, m.Lessons.HasLesson())
 	require.Equal(t, "a file", m.Lessons.Player().Title())
@@ -218,15 +218,28 @@ func TestTheScriptSetsTheWeather(t *testing.T) {
 	require.Equal(t, rough, m.Session.Weather(), "the user's setting wins")
 }
 
+func TestNextStepsThroughTheEventsOfAScript(t *testing.T) {
+	t.Parallel()
+	const text = "add-nodes 3 voters=(1,2,3) index=2\n\nlog-level info\n\ncampaign 2\n\nraft-state\n\nstabilize\n"
+	whole, m := opened(t, text), opened(t, text)
+	press(t, whole, action.ScriptRunToEnd)
+	for event := m.Session.Frame.Event + 1; event <= whole.Session.Total(); event++ {
+		require.NoError(t, m.Update(app.Key{Key: "ArrowRight"}))
+		require.Equal(t, event, m.Session.Frame.Event)
+		require.False(t, m.Lessons.Player().LeftScript())
+	}
+	require.Equal(t, whole.Trace(), m.Trace())
+}
+
 func TestOutputs(t *testing.T) {
 	t.Parallel()
 	m := opened(t, "glassraft 1\nadd-nodes 1 voters=(1)\n----\nINFO 1 switched to configuration voters=(2)\nINFO 1 became follower at term 0\n\n"+
 		"crash 1\n\ncrash 1\n\ncrash 1\n----\nerror: something else\n\nexpect S1.up\nexpect leader = S1\n")
 	p := m.Lessons.Player()
-	out, ok := p.Output(0)
+	out, ok := p.Output(3)
 	require.True(t, ok)
 	require.False(t, out.Done)
-	require.Len(t, out.Lines, 2)
+	require.Len(t, out.Lines, 1)
 	_, ok = p.Output(1)
 	require.False(t, ok)
 	require.Error(t, m.Update(app.Act{ID: action.ScriptGoTo, Arg: "nonsense"}))
@@ -249,7 +262,6 @@ func TestOutputs(t *testing.T) {
 	require.Contains(t, out.Error, "leader is none")
 	require.Equal(t, []int{2, 9, 11, 15, 16}, p.DifferingLines())
 	m = opened(t, "glassraft 1\nadd-nodes 1 voters=(1)\ncrash 2\n")
-	act(t, m, action.ScriptNext, "")
 	require.ErrorIs(t, m.Update(app.Act{ID: action.ScriptNext}), core.ErrNoSuchNode, "a single step reports its error at once")
 	require.Equal(t, 2, m.Lessons.Player().Cursor())
 }

@@ -45,8 +45,10 @@ func (m *Model) Update(msg Msg) error {
 		m.showError(msg, err)
 	case kind == userAction || kind == browserAction:
 		m.Notices.ClearError()
+		m.Commands.ClearRequestError()
 	}
 	if kind != background {
+		m.updatePreview()
 		m.saveSettings()
 		m.Editor.SaveDraft()
 	}
@@ -207,6 +209,13 @@ func (m *Model) animate(msg Animate) error {
 	m.Autosave.RecordUnattendedPlay(from)
 	m.saveSettings() // A playback may have reached the lesson's next step.
 	return err
+}
+
+// updatePreview shows the step of the lesson that the user is writing, or else the run.
+func (m *Model) updatePreview() {
+	if m.Preview.IsStale() {
+		_ = m.Atomically(m.Preview.Update) // After an error, the page keeps showing what it did.
+	}
 }
 
 func (m *Model) saveSettings() {

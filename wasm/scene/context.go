@@ -8,8 +8,7 @@ import (
 	"glassraft/wasm/app/command"
 )
 
-// drawContextBar draws the bar below the stage: the request field, and the actions for the selected node or message. A
-// presentation has no request field.
+// drawContextBar draws the bar below the stage: the request field, Heal, and the actions for the selected node or message.
 func drawContextBar(b *builder, m *app.Model) {
 	where, about, to := action.Where(""), "", "the leader"
 	if v, ok := m.Panels.SelectedMessage(); ok {
@@ -20,22 +19,22 @@ func drawContextBar(b *builder, m *app.Model) {
 			to = n.Name
 		}
 	}
-	if !m.Appearance.Presenting {
-		drawRequestField(b, m, to)
+	// In a lesson, the script makes the requests, until the reader selects something or goes their own way.
+	b.setRoot(RootContext, "class", "context"+when(m.Lessons.HasLesson() && about == "" && !m.Lessons.Player().LeftScript(), " unused"))
+	drawRequestField(b, m, to)
+	if heal, _ := m.Dispatcher.ByID(action.Heal); heal.Enabled() {
+		label := heal.Label + when(about == "", " the network") // The actions for the selection need the room.
+		b.addGroup("context.heal", label, func() {
+			b.text(RootContext, "context.heal", "button", label, "type", "button", "data-act", string(heal.ID), "data-testid", "cluster-heal", "title", heal.Help+keyHint(heal.Key))
+		})
 	}
 	if about != "" {
 		b.addGroup("context.about", about, func() {
 			b.text(RootContext, "context.about", "strong", about, "class", "about")
 		})
 	} else if !m.Lessons.IsOpen() {
-		b.addGroup("context.hint", nil, func() {
-			b.text(RootContext, "context.hint", "p", "Click a node to see what you can do to it. Draw a line to cut the network.", "class", "hint")
-		})
-	}
-	propose, _ := m.Dispatcher.ByID(action.Propose)
-	if request := m.Commands.Request; m.Appearance.Presenting && where == action.WhereNode && propose.Enabled() {
-		b.addGroup("context.propose", request, func() {
-			b.text(RootContext, "context.propose", "button", "Propose "+request, "type", "button", "data-act", string(propose.ID), "data-testid", string(propose.ID))
+		b.addGroup("context.hint", true, func() {
+			b.text(RootContext, "context.hint", "p", "Click a node to write to it or crash it, or draw a wall.", "class", "hint")
 		})
 	}
 	for _, a := range m.Dispatcher.All() {
@@ -43,7 +42,7 @@ func drawContextBar(b *builder, m *app.Model) {
 			drawToolButton(b, RootContext, m, a)
 		}
 	}
-	if where == action.WhereNode && !m.Appearance.Presenting && !propose.Enabled() {
+	if where == action.WhereNode && !isEnabled(m, action.Propose) {
 		b.addGroup("context.down", about, func() {
 			b.text(RootContext, "context.down", "p", about+" is down, and there is no leader yet.", "class", "hint", "data-testid", "nobody-to-ask")
 		})
@@ -52,14 +51,15 @@ func drawContextBar(b *builder, m *app.Model) {
 
 // drawRequestField draws the text field for a client request, and the Propose button.
 func drawRequestField(b *builder, m *app.Model, to string) {
-	b.addGroup("request", nil, func() {
+	problem := m.Commands.RequestError
+	b.addGroup("request", [3]string{to, m.Commands.Request, problem}, func() {
 		b.add(RootContext, "request", "label", "class", "field")
 		b.text("request", "request.name", "span", "Request to "+to, "class", "aside")
 		b.control("request", "request.input", "input", m.Commands.Request,
 			"type", "text", "data-input", command.RequestField, "data-enter", string(action.Propose), "data-testid", "request", "spellcheck", "false", "autocomplete", "off",
-			"aria-invalid", when(m.Commands.RequestError != "", "true"), "aria-describedby", when(m.Commands.RequestError != "", "request-error"))
-		if m.Commands.RequestError != "" {
-			b.text("request", "request.error", "span", "Write it like this: set x 5. "+m.Commands.RequestError, "class", "error", "role", "alert", "id", "request-error", "data-testid", "request-error")
+			"aria-invalid", when(problem != "", "true"), "aria-describedby", when(problem != "", "request-error"))
+		if problem != "" {
+			b.text("request", "request.error", "span", "Write it like this: x=5, get x or del x. "+problem, "class", "error", "role", "alert", "id", "request-error", "data-testid", "request-error", "title", problem)
 		}
 	})
 	a, _ := m.Dispatcher.ByID(action.Propose)

@@ -33,21 +33,6 @@ func TestRequestsAfterACrash(t *testing.T) {
 	}
 }
 
-// A presenter can crash the node that they click, and send it a request with one click.
-func TestAPresentationHasTheActionsOfTheSelectedNode(t *testing.T) {
-	t.Parallel()
-	m := page(t, 3)
-	m.Appearance.Presenting = true
-	require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: "2"}))
-	s := scene.Draw(m)
-	for key, want := range map[string]bool{"context.about": true, "button.context.crash": true, "button.context.pause": true, "request": false, "context.propose": true} {
-		_, found := find(s, key)
-		require.Equal(t, want, found, key)
-	}
-	propose, _ := find(s, "context.propose")
-	require.Equal(t, "Propose set x 1", propose.Text)
-}
-
 // The user can write a request whatever is selected.
 func TestTheRequestStaysInSight(t *testing.T) {
 	t.Parallel()
@@ -68,5 +53,15 @@ func TestTheRequestStaysInSight(t *testing.T) {
 		require.Equal(t, row.label, label.Text)
 		_, found = find(s, "button.context.propose")
 		require.True(t, found, row.id)
+	}
+}
+
+func TestAPresenterCanWriteHealAndCrash(t *testing.T) {
+	t.Parallel()
+	m := afterScript(t, ledCluster+"partition 1\n", app.Act{ID: action.TogglePresenting}, app.Act{ID: action.SelectNode, Arg: "2"})
+	s := scene.Draw(m)
+	for _, key := range []string{"request.input", "button.context.propose", "context.heal", "button.context.crash"} {
+		_, found := find(s, key)
+		require.True(t, found, key)
 	}
 }

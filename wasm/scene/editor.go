@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/editor"
 )
@@ -24,7 +25,6 @@ func drawEditor(b *builder, e *editor.Model) {
 	})
 	b.addGroup("script.help", editorStamp(e), func() {
 		b.add(RootScript, "script.help", "div", "class", "typing")
-		drawLessonPreview(b, e.Preview, e.Error != "")
 		text := "Readable."
 		switch {
 		case e.ErrorLine > 0:
@@ -51,13 +51,16 @@ func editorStamp(e *editor.Model) editorState {
 	return editorState{e.Text, e.Error, strings.Join(e.Completions, " "), fmt.Sprint(e.Preview), e.ErrorLine, e.CaretTarget, e.Line()}
 }
 
-// drawLessonPreview shows what the reader of a lesson will see at the caret's position. While the text has an error, it
-// shows the last valid preview.
-func drawLessonPreview(b *builder, v editor.Preview, invalid bool) {
-	if v.Question == "" && len(v.Paragraphs) == 0 {
-		return
+// drawPreview shows what the reader of a lesson will see at the caret's position, in place of the headline. While the text has
+// an error, it shows the last valid preview.
+func drawPreview(b *builder, m *app.Model) {
+	if e := &m.Editor; m.Preview.IsOpen() {
+		b.addGroup("script.preview", editorStamp(e), func() { drawPreviewText(b, e.Preview, e.Error != "") })
 	}
-	b.add("script.help", "script.preview", "div", "class", "preview", "role", "group", "aria-label", "What the reader sees", "data-testid", "script-preview")
+}
+
+func drawPreviewText(b *builder, v editor.Preview, invalid bool) {
+	b.add(RootHeadline, "script.preview", "div", "class", "preview", "role", "group", "aria-label", "What the reader sees", "data-testid", "script-preview")
 	head := "What the reader sees"
 	if invalid {
 		head = "What the reader saw before"

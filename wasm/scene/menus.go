@@ -47,20 +47,35 @@ var phoneMenu = func() action.Menu {
 // drawOpenMenu draws the columns and items of an open menu.
 func drawOpenMenu(b *builder, m *app.Model, key string, menu action.Menu) {
 	list := b.add(key, key+".list", "div", "class", "columns", "data-testid", "menu-list", "role", "group", "aria-label", menu.Name)
-	if n, ok := m.Panels.SelectedNode(); ok && menu.Name != "Run" && menu.Name != "View" {
+	changesCluster := menu.Name == action.ClusterMenu || menu.Name == phoneMenu.Name
+	n, selected := m.Panels.SelectedNode()
+	switch {
+	case changesCluster && selected:
 		b.text(list, key+".about", "p", "For "+n.Name+", which is selected", "class", "about")
+	case changesCluster:
+		b.text(list, key+".about", "p", "Select a node to see what you can do to it", "class", "about")
+	}
+	isLeftOut := func(item action.MenuItem) bool {
+		return action.MenuOf(item.ID) == action.ClusterMenu && !(isEnabled(m, item.ID) && action.FitsSelection(item.ID, selected))
 	}
 	for i, groups := range menu.Columns {
 		column := b.add(list, fmt.Sprintf("%s.column.%d", key, i), "div", "class", "column")
 		for _, group := range groups {
+			items := slices.DeleteFunc(slices.Clone(group.Items), isLeftOut)
+			if len(items) == 0 {
+				continue
+			}
 			name := key + ".group." + group.Name
 			b.add(column, name, "div", "role", "group", "aria-label", group.Name)
 			if group.Name != "" {
 				b.text(name, name+".name", "h3", group.Name, "aria-hidden", "true")
 			}
-			for _, item := range group.Items {
+			for _, item := range items {
 				drawMenuItem(b, m, name, menu.Name, item)
 			}
+		}
+		if menu.Name == action.ClusterMenu && i == len(menu.Columns)-1 {
+			drawMenuItem(b, m, b.add(column, key+".more", "div"), menu.Name, action.MenuItem{ID: action.OpenPalette, Label: "All other actions …"})
 		}
 	}
 }

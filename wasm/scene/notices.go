@@ -37,7 +37,7 @@ func drawNotice(b *builder, m *app.Model) {
 
 // drawErrorToast shows why the last action failed. It overlays the page, so that the layout does not shift.
 func drawErrorToast(b *builder, m *app.Model) {
-	if m.Notices.Error != "" && (m.Notices.Error != m.Commands.RequestError || m.Appearance.Presenting) { // The request field shows its own errors.
+	if m.Notices.Error != "" && m.Notices.Error != m.Commands.RequestError { // The request field shows its own errors.
 		b.addGroup("error.text", m.Notices.Error, func() {
 			b.text(RootError, "error.text", "p", m.Notices.Error, "class", "error", "role", "alert", "data-testid", "error")
 		})

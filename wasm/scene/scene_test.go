@@ -13,6 +13,8 @@ import (
 	"glassraft/core"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/dispatch"
 	"glassraft/wasm/app/intro"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/share"
@@ -218,7 +220,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 		require.NoError(t, m.Update(app.Act{ID: action.ToggleMenu, Arg: menu.Name}))
 		look(m)
 		for _, a := range m.Dispatcher.All() {
-			if action.MenuOf(a.ID) == menu.Name {
+			if action.MenuOf(a.ID) == menu.Name && menu.Name != action.ClusterMenu { // menus_test.go has that menu.
 				e, ok := find(scene.Draw(m), "menu."+menu.Name+"."+string(a.ID))
 				require.True(t, ok, "%s is not in its menu", a.ID)
 				if a.MenuTestID != "" {
@@ -231,6 +233,13 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 	for _, act := range []app.Act{{ID: "select", Arg: "1"}, {ID: "crash"}, {ID: "restart"}, {ID: "pause"}, {ID: "resume"}, {ID: "deselect"}, {ID: "select-message"}, {ID: "hold"}, {ID: "deselect"}, {ID: "palette"}} {
 		require.NoError(t, m.Update(act))
 		look(m)
+	}
+	for _, a := range m.Dispatcher.All() { // The palette offers each action of the cluster by its label, whenever it is possible.
+		if slices.ContainsFunc(m.Commands.Actions(), func(c action.Action) bool { return c.ID == a.ID }) && a.Label != "" {
+			require.NoError(t, m.Update(app.Input{Field: dialog.QueryField, Text: a.Label}))
+			reached[a.ID] = true
+			require.Equal(t, a.Enabled(), slices.ContainsFunc(m.Dispatcher.Matches(), func(o dispatch.Match) bool { return o.Action.ID == a.ID }), a.ID)
+		}
 	}
 	require.NoError(t, m.Update(app.Act{ID: action.CloseDialog}))
 	require.NoError(t, m.Update(app.Act{ID: action.StartIntro}))

@@ -112,7 +112,7 @@ func (p *Painter) Draw(m *app.Model) Scene {
 		switch {
 		case b.onlyTimeChanged && !part.flags.has(animated):
 			b.reuse(b.previous...)
-		case part.flags.has(hiddenInIntro) && m.Intro.IsOpen(): // Draw nothing for this part.
+		case part.flags.has(hiddenInIntro) && m.Intro.IsOpen(), part.flags.has(hiddenInPreview) && m.Preview.IsOpen(): // Draw nothing for this part.
 		default:
 			p.drawPart(b, i, m)
 		}
@@ -178,7 +178,8 @@ var parts = [...]struct {
 	{"notice", 0, drawNotice},
 	{"searching", 0, drawSearchProgress},
 	{"error", 0, drawErrorToast},
-	{"headline", 0, drawHeadline},
+	{"preview", 0, drawPreview},
+	{"headline", hiddenInPreview, drawHeadline},
 	{"stage", 0, drawStage},
 	{"nodes", animated, drawNodes},
 	{"messages", animated, drawMessages},
@@ -193,7 +194,7 @@ var parts = [...]struct {
 	{"report", hiddenInIntro, drawReport},
 	{"lesson", 0, drawLesson},
 	{"script", hiddenInIntro, drawScriptPanel},
-	{"timeline", animated | hiddenInIntro, drawTimeline},
+	{"timeline", animated | hiddenInIntro | hiddenInPreview, drawTimeline},
 	{PartDialog, 0, drawDialog},
 }
 
@@ -204,8 +205,9 @@ const PartDialog = "dialog"
 type partFlags uint8
 
 const (
-	animated      partFlags = 1 << iota // drawn in every picture; other parts only when the model's Revision has changed
-	hiddenInIntro                       // not drawn during the intro, which hides it; the page starts faster that way
+	animated        partFlags = 1 << iota // drawn in every picture; other parts only when the model's Revision has changed
+	hiddenInIntro                         // not drawn during the intro, which hides it; the page starts faster that way
+	hiddenInPreview                       // not drawn while the page shows a step of the lesson that is being written
 )
 
 func (f partFlags) has(flag partFlags) bool { return f&flag != 0 }

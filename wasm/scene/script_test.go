@@ -66,7 +66,7 @@ func outline(m *app.Model, root string) string {
 
 func TestTheScriptPanel(t *testing.T) {
 	t.Parallel()
-	m := playing(t, "glassraft 1\n# one <b>node</b>\nlog-level none\nadd-nodes 1 voters=(1)\n----\nINFO 2\n\ncrash 1\nrestart 1\n")
+	m := playing(t, "glassraft 1\n# one <b>node</b>\nlog-level none\nadd-nodes 1 voters=(1)\ncrash 1\n----\nINFO 2\n\nrestart 1\n")
 	require.Equal(t, `div: .bar 
 div: .buttons 
 button: Back
@@ -75,7 +75,7 @@ button: To the end
 button: Start over
 button: Edit
 button: Close
-p: command 1 of 4
+p: command 2 of 4
 div: .part passed 
 div: .line aside-line 
 button: data-arg=1 1
@@ -83,23 +83,23 @@ code: glassraft 1
 div: .line aside-line 
 button: data-arg=2 2
 code: # one <b>node</b>
-div: .line command current aria-current=step 
+div: .line command 
 button: data-arg=3 3
 code: log-level none
-div: .part 
-div: .line command 
+div: .part passed 
+div: .line command current aria-current=step 
 button: data-arg=4 4
 code: add-nodes 1 voters=(1)
+div: .part 
+div: .line command 
+button: data-arg=5 5
+code: crash 1
 details: .output 
 summary: stated output, 1 line
 pre: INFO 2
 div: .part 
 div: .line aside-line 
-button: data-arg=7 7
-div: .line command 
 button: data-arg=8 8
-code: crash 1
-div: .part 
 div: .line command 
 button: data-arg=9 9
 code: restart 1

@@ -26,13 +26,6 @@ func drawStage(b *builder, m *app.Model) {
 			b.text(RootCluster, "cluster.summary", "span", summary, "data-testid", "cluster-summary")
 		})
 	}
-	if countCutLinks(m.Session.Frame) > 0 && !m.Lessons.HasLesson() && !m.Appearance.Presenting {
-		b.addGroup("cluster.heal", nil, func() {
-			b.add(RootCluster, "cluster.heal", "span")
-			a, _ := m.Dispatcher.ByID(action.Heal)
-			b.text("cluster.heal", "cluster.heal.button", "button", "Heal the network", "type", "button", "data-act", string(a.ID), "data-testid", "cluster-heal", "title", a.Help+keyHint(a.Key))
-		})
-	}
 	if breaks := strings.Join(m.Commands.DriverBreaks(), ", "); breaks != "" {
 		b.addGroup("cluster.breaks", breaks, func() {
 			broken := b.add(RootCluster, "cluster.breaks", "span", "class", "error")

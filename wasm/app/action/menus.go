@@ -18,27 +18,34 @@ type MenuItem struct {
 	Label string // a shorter label that doesn't repeat the group's name; "" to use the action's label
 }
 
+// ClusterMenu is the name of the menu that changes the cluster. It offers only what is possible and fits the selection. The
+// palette has the rest.
+const ClusterMenu = "Cluster"
+
+// FitsSelection reports whether the cluster's menu offers an action while a node is selected, or while none is.
+func FitsSelection(id ID, nodeSelected bool) bool {
+	switch id {
+	case ProposeValue, Read, CutLink, Heal, LeaveJoint:
+		return true
+	case AddClients, AddVoter, AddLearner, Partition, SetWeather, PowerCut, RestartAll, AlignTimers:
+		return !nodeSelected
+	}
+	return nodeSelected
+}
+
 // Menus are the menus in display order.
 var Menus = []Menu{
-	{"Cluster", [][]MenuGroup{
+	{ClusterMenu, [][]MenuGroup{
 		{
 			{"Clients", []MenuItem{{ID: ProposeValue}, {ID: Read}, {ID: ReadLocal}, {ID: AddClients}}},
-			{"Leader", []MenuItem{{ID: Campaign}, {ID: TransferLeadership}, {ID: ForgetLeader}}},
-			{"Members", []MenuItem{{ID: AddVoter}, {ID: AddLearner}, {ID: Promote}, {ID: Demote}, {ID: RemoveNode}, {ID: ChangeMembers}, {ID: LeaveJoint, Label: "Leave the joint configuration"}}},
+			{"Leader", []MenuItem{{ID: Campaign}, {ID: TransferLeadership}}},
+			{"Members", []MenuItem{{ID: AddVoter}, {ID: AddLearner}, {ID: Promote}, {ID: Demote}, {ID: RemoveNode}, {ID: LeaveJoint}}},
+			{"Network", []MenuItem{{ID: Partition}, {ID: Isolate}, {ID: CutLink}, {ID: Heal}, {ID: SetWeather}}},
 		},
 		{
-			{"Stop and start", []MenuItem{
-				{ID: Crash}, {ID: CrashClean}, {ID: CrashTorn}, {ID: PowerCut}, {ID: Restart}, {ID: RestartAll}, {ID: RestartWithOptions},
-				{ID: FreezeNode}, {ID: UnfreezeNode},
-			}},
-			{"Network", []MenuItem{{ID: Partition}, {ID: Isolate}, {ID: CutLink}, {ID: Heal}, {ID: SetLinkQuality}, {ID: SetNetworkQuality}, {ID: SetWeather}}},
-		},
-		{
-			{"Disk", []MenuItem{
-				{ID: Snapshot}, {ID: Compact}, {ID: SetDiskSpeed}, {ID: HangDisk}, {ID: ResumeDisk}, {ID: CopyDisk}, {ID: RestoreDisk},
-				{ID: WipeDisk}, {ID: ForceNewCluster},
-			}},
-			{"Clock", []MenuItem{{ID: SetClockSpeed}, {ID: SetElectionTimeout}, {ID: AlignTimers}, {ID: SpreadTimers}}},
+			{"Stop and start", []MenuItem{{ID: Crash}, {ID: CrashTorn}, {ID: PowerCut}, {ID: Restart}, {ID: RestartAll}, {ID: FreezeNode}, {ID: UnfreezeNode}}},
+			{"Disk", []MenuItem{{ID: Snapshot}, {ID: Compact}, {ID: HangDisk}, {ID: ResumeDisk}, {ID: WipeDisk}}},
+			{"Clock", []MenuItem{{ID: SetClockSpeed}, {ID: SetElectionTimeout}, {ID: AlignTimers}}},
 		},
 	}},
 	{"Run", [][]MenuGroup{

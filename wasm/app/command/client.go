@@ -89,10 +89,11 @@ func (m *Model) recipient() (core.NodeID, bool) {
 // propose sends the request in the field below the stage.
 func (m *Model) propose(action.Values) ([]script.Action, error) {
 	id, _ := m.recipient()
-	if err := view.CheckRequest(m.Request); err != nil {
+	request, err := parseRequest(m.Request)
+	if err != nil {
 		return nil, action.FieldError(RequestField, "%w", err)
 	}
-	return action.Events(core.Propose{Node: id, Request: m.Request})
+	return action.Events(core.Propose{Node: id, Request: request})
 }
 
 // burstMax is the largest number of requests at once: more than a viewer can follow, but

@@ -23,7 +23,7 @@ type Model struct {
 
 // New returns a Model that works with the given parts of the page.
 func New(session *session.Model, panels *panels.Model, stage *stage.Model, notices *notice.Model) Model {
-	return Model{Request: "set x 1", session: session, panels: panels, stage: stage, notices: notices}
+	return Model{Request: "x=1", session: session, panels: panels, stage: stage, notices: notices}
 }
 
 // RequestField is the name of the text field for Request.
@@ -31,6 +31,12 @@ const RequestField = "request"
 
 // SetRequest sets the text of the request field, and clears its error.
 func (m *Model) SetRequest(text string) { m.Request, m.RequestError = text, "" }
+
+// ShowRequestError shows why the request was refused.
+func (m *Model) ShowRequestError(err error) { m.RequestError = err.Error() }
+
+// ClearRequestError removes that error.
+func (m *Model) ClearRequestError() { m.RequestError = "" }
 
 // Actions returns the actions that change the cluster.
 func (m *Model) Actions() []action.Action {

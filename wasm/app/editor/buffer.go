@@ -27,6 +27,9 @@ type Buffer struct {
 	// Preview is what the reader of the lesson sees at the caret.
 	Preview Preview
 
+	// Setup is a script with the commands that lead to the step in Preview. It is "" if there is no such step.
+	Setup string
+
 	// CaretTarget is where to put the caret after the program, rather than the user, has changed the text. It is an offset in
 	// UTF-16 code units, as browsers count them.
 	CaretTarget int
@@ -110,9 +113,11 @@ func (e *Buffer) parse() {
 // updatePreview finds the text or question at the caret, or else the last one before it. While
 // the script is invalid, the previous preview stays.
 func (e *Buffer) updatePreview(f *script.File) {
-	e.Preview = Preview{}
+	e.Preview, e.Setup = Preview{}, ""
 	line := e.Line()
 	figure := ""
+	var setup strings.Builder
+	setup.WriteString(script.Format(f.Config, nil))
 	for _, c := range f.Commands {
 		if c.Line > line && (e.Preview.Question != "" || len(e.Preview.Paragraphs) > 0) {
 			return // This is past the caret. If the caret is before the first text, that text is the preview.
@@ -121,11 +126,13 @@ func (e *Buffer) updatePreview(f *script.File) {
 		case script.Figure:
 			figure = web.Figure(a.Name)
 		case script.Say:
-			e.Preview = Preview{Paragraphs: a.Paragraphs(), Figure: figure}
+			e.Preview, e.Setup = Preview{Paragraphs: a.Paragraphs(), Figure: figure}, setup.String()
 			figure = ""
 		case script.Ask:
-			e.Preview = Preview{Question: a.Question, Choices: a.Choices, Figure: figure}
+			e.Preview, e.Setup = Preview{Question: a.Question, Choices: a.Choices, Figure: figure}, setup.String()
 			figure = ""
+		default:
+			setup.WriteString(a.String() + "\n")
 		}
 	}
 }

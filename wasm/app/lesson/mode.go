@@ -64,7 +64,7 @@ func (s *Mode) answerKey(key string) (choice int, is bool) {
 	return choice, choice >= 0 && choice < len(s.player.Slide().Choices)
 }
 
-// Intercept changes two actions: action.Play plays the rest of a script, and action.First shows a lesson's first text.
+// Intercept makes action.Play play the rest of a script and action.Next step through it, and action.First show a lesson's first text.
 func (s *Mode) Intercept(a *action.Action, _ string) (bool, error) {
 	p, run := &s.player, s.lessons.session
 	paused := !run.Playing && !s.PlayingBack()
@@ -72,6 +72,8 @@ func (s *Mode) Intercept(a *action.Action, _ string) (bool, error) {
 	switch {
 	case a.ID == action.Play && paused && scriptContinuesHere:
 		return true, s.lessons.playScript()
+	case a.ID == action.Next && paused && scriptContinuesHere && run.Frame.Event == run.Total():
+		return false, s.lessons.runAhead()
 	case a.ID == action.First && slices.Contains(run.History().Line(), s.FirstEvent()):
 		p.Rewind()
 	}

@@ -40,6 +40,18 @@ func (m *Model) showPlayer(frames *session.FrameTracker, stopped error) error {
 	return transaction.NoRollback(stopped)
 }
 
+// runAhead runs the script up to the next command that has events, and stays where it is. The user can then step through
+// these events.
+func (m *Model) runAhead() error {
+	p, from := m.Player(), m.session.History().At()
+	for p.Cursor() < p.Len() && p.CursorEvent() == from {
+		if err := m.GoToCommand(p.Cursor() + 1); err != nil {
+			return err
+		}
+	}
+	return m.session.Seek(from)
+}
+
 // nextCommand runs the next command. It returns the command's error but still moves past the command, as "glassraft play" does.
 func (m *Model) nextCommand() error {
 	if err := m.GoToCommand(m.Player().Cursor() + 1); err != nil {

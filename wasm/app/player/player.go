@@ -6,6 +6,7 @@ import (
 	"slices"
 	"sort"
 
+	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/core/schedule"
 	"glassraft/core/script"
@@ -311,12 +312,15 @@ func (p *Model) Err() error {
 }
 
 // InitialCursor returns the cursor position at which the script opens. A lesson opens at its
-// first text, and any other script before its first event.
+// first text, and any other script once its first nodes are there.
 func (p *Model) InitialCursor() int {
 	if p.HasLesson() {
 		return p.CursorAtStep(1)
 	}
 	for i, c := range p.file.Commands {
+		if do, ok := c.Action.(script.Do); ok && do.Event.Kind() == core.KindAddNodes {
+			return i + 1
+		}
 		if !script.Eventless(c.Action) {
 			return i
 		}

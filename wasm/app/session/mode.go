@@ -54,6 +54,7 @@ const (
 	ModeIntro    ModeName = "introduction" // intro.Mode
 	ModeLesson   ModeName = "lesson"       // lesson.Mode
 	ModeScript   ModeName = "script"       // lesson.Mode, for a script without texts or questions
+	ModePreview  ModeName = "preview"      // package preview, while a lesson is being written
 	ModeLogs     ModeName = "logs"         // logview.Mode
 )
 
@@ -65,8 +66,8 @@ type Bookmark struct {
 	OwnEvents bool // the run also has events that are not from the lesson
 }
 
-// Recording is the sequence of events that was reconstructed from the logs of a real cluster. The user can move through it, but
-// not change it. Its events count from 1, and 0 is the time before the first.
+// Recording is a sequence of events that is not the run, such as those reconstructed from the logs of a real cluster. The user can
+// move through it, but not change it. Its events count from 1, and 0 is the time before the first.
 type Recording interface {
 	Total() int
 	Frame(event int) *view.Frame

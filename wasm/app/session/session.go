@@ -181,11 +181,15 @@ func (m *Model) showFrames(before, after *view.Frame) {
 	m.Clock, m.Glide = after.Now, Glide{}
 	m.next = choiceList{cursor: -1}
 	m.notices.ClearError()
-	// When events pass too quickly to read about each, only turning points are explained.
-	if !m.streaming && !m.mode.PlayingBack() || m.history.Mark(m.history.At()).IsTurningPoint() {
+	// When events pass too quickly to read about each, only the important ones are explained.
+	if !m.streaming && !m.mode.PlayingBack() || isWorthExplaining(m.history.Mark(m.history.At())) {
 		m.explain()
 	}
 	m.hooks.FrameChanged()
+}
+
+func isWorthExplaining(mark history.Mark) bool {
+	return mark.IsTurningPoint() || mark.Milestones&(history.SnapshotTaken|history.SnapshotInstalled|history.LogOverwritten) != 0
 }
 
 // explain explains the current event.

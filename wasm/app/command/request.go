@@ -1,0 +1,42 @@
+package command
+
+import (
+	"strings"
+
+	"glassraft/core/view"
+	"glassraft/fsm"
+)
+
+// parseRequest returns the request that the user has typed: a command of the key-value machine, or its short form as the
+// page shows it in an entry.
+func parseRequest(text string) (string, error) {
+	err := view.CheckRequest(text)
+	if err == nil {
+		return text, nil
+	}
+	if command, ok := parseShortForm(strings.TrimSpace(text)); ok && view.CheckRequest(command.String()) == nil {
+		return command.String(), nil
+	}
+	return "", err
+}
+
+// parseShortForm reads x=5, x+abc, x:5→6 and del x. It is the inverse of view.RequestLabel for keys without spaces or operators.
+func parseShortForm(text string) (fsm.Command, bool) {
+	at := strings.IndexAny(text, "=+:")
+	if at < 0 {
+		key, deletes := strings.CutPrefix(text, "del ")
+		key = strings.TrimSpace(key)
+		return fsm.Command{Verb: fsm.Delete, Key: key}, deletes && isWord(key)
+	}
+	c := fsm.Command{Verb: fsm.Set, Key: strings.TrimSpace(text[:at]), Value: strings.TrimSpace(text[at+1:])}
+	switch text[at] {
+	case '+':
+		c.Verb = fsm.Append
+	case ':':
+		old, value, _ := strings.Cut(c.Value, "→")
+		c.Verb, c.Old, c.Value = fsm.CAS, strings.TrimSpace(old), strings.TrimSpace(value)
+	}
+	return c, isWord(c.Key) && c.Value != "" && c.Value[0] != '='
+}
+
+func isWord(text string) bool { return len(strings.Fields(text)) == 1 }

@@ -1,0 +1,33 @@
+package command
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core/view"
+)
+
+func TestRequestsCanBeTypedAsThePageShowsThem(t *testing.T) {
+	t.Parallel()
+	for typed, want := range map[string]string{
+		"set x 5": "set x 5", "x=5": "set x 5", " x = 5 ": "set x 5", "x=a b": `set x "a b"`, "x=a=b": "set x a=b",
+		"cart+tea": "append cart tea", "x:5→6": "cas x 5 6", "del x": "delete x", "get x": "get x",
+		"x": "", "x=": "", "=5": "", "x==5": "", "x+=5": "", "a b=5": "", "x:5": "", "del a b": "", "": "",
+	} {
+		got, err := parseRequest(typed)
+		require.Equal(t, want, got, typed)
+		require.Equal(t, want == "", err != nil, typed)
+	}
+}
+
+func FuzzParseRequest(f *testing.F) {
+	for _, text := range []string{"x=5", "x:1→2", "del x", `a"+b`, "set x 1"} {
+		f.Add(text)
+	}
+	f.Fuzz(func(t *testing.T, text string) {
+		if request, err := parseRequest(text); err == nil {
+			require.NoError(t, view.CheckRequest(request))
+		}
+	})
+}
