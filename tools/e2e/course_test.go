@@ -153,7 +153,11 @@ func learnByKeyboardOnAPhone(t *testing.T, lessons []web.Lesson) (questions int)
 		}
 		require.True(t, p.exists("lesson-end"), lesson.Name)
 		p.blur()
-		p.tabTo("lesson-onward")
+		if p.exists("lesson-skipped") { // The big button follows the one-hour path.
+			p.tabTo("lesson-skipped")
+		} else {
+			p.tabTo("lesson-onward")
+		}
 		p.keys(kb.Enter)
 		p.waitText("lesson-step", "step 1 of ")
 	}

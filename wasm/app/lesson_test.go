@@ -172,7 +172,7 @@ func TestEveryLessonGoesOnThePageAsNatively(t *testing.T) {
 			require.Equal(t, i+1 < len(web.Lessons()), onward.Enabled())
 			if onward.Enabled() {
 				act(t, m, action.OpenNextLesson, "")
-				require.Equal(t, web.Lessons()[i+1].Title, m.Lessons.Player().Title())
+				require.Equal(t, m.Course.NextLesson(lesson.Name).Title, m.Lessons.Player().Title())
 			}
 		})
 	}

@@ -66,9 +66,8 @@ func drawLessonHeader(b *builder, m *app.Model, l player.Slide) {
 	b.text(head, "lesson.step", "span", fmt.Sprintf("step %d of %d", l.Step, l.Steps), "data-testid", "lesson-step")
 	if l.Finished {
 		b.text(head, "lesson.end", "span", "finished", "data-testid", "lesson-end")
-		// The short course skips lessons, so its next lesson may differ from the full course's.
-		if next := m.Course.NextInShortCourse(m.Lessons.Player().Lesson); next.Name != "" && next.Title != l.Next {
-			b.text(head, "lesson.short", "button", "Short course: “"+next.Title+"”", "type", "button", "data-act", string(action.OpenLesson), "data-arg", next.Name, "data-testid", "lesson-short")
+		if next := m.Course.SkippedLesson(m.Lessons.Player().Lesson); next.Name != "" {
+			b.text(head, "lesson.skipped", "button", "Next in this chapter: “"+next.Title+"”", "type", "button", "data-act", string(action.OpenLesson), "data-arg", next.Name, "data-testid", "lesson-skipped")
 		}
 	}
 	if m.Appearance.Presenting {

@@ -79,31 +79,6 @@ func matchesOldName(l web.Lesson, at Place) (step string, is bool) {
 	return step, is
 }
 
-// NextLesson returns the next lesson, or the zero value after the last one.
-func (m *Model) NextLesson(name string) web.Lesson {
-	return m.firstAfter(name, func(web.Lesson) bool { return true })
-}
-
-// NextInShortCourse returns the next lesson of the short course. It returns the zero value after the last one, and
-// for a lesson that is not in the short course.
-func (m *Model) NextInShortCourse(name string) web.Lesson {
-	if i := slices.IndexFunc(m.Lessons, func(l web.Lesson) bool { return l.Name == name }); i < 0 || !m.Lessons[i].IsShort {
-		return web.Lesson{}
-	}
-	return m.firstAfter(name, func(l web.Lesson) bool { return l.IsShort })
-}
-
-func (m *Model) firstAfter(name string, fits func(web.Lesson) bool) web.Lesson {
-	passed := false
-	for _, l := range m.Lessons {
-		if passed && fits(l) {
-			return l
-		}
-		passed = passed || l.Name == name
-	}
-	return web.Lesson{}
-}
-
 // StepNumber returns the number of the place's step, from 1, given the names of the lesson's steps. If no step has
 // the place's name, it returns the step with the nearest lower number, and a message that says so.
 func (at Place) StepNumber(names []string) (step int, missing string) {

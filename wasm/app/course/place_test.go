@@ -44,14 +44,6 @@ func TestOldNamesLeadToTheirLessons(t *testing.T) {
 	require.ErrorIs(t, err, course.ErrGone)
 }
 
-func TestTheShortCourseSkipsLessons(t *testing.T) {
-	t.Parallel()
-	m := course.Model{Lessons: three}
-	for name, want := range map[string][2]string{"election": {"quorum", "snapshot"}, "quorum": {"snapshot", ""}, "snapshot": {}, "gone": {}} {
-		require.Equal(t, want, [2]string{m.NextLesson(name).Name, m.NextInShortCourse(name).Name}, name)
-	}
-}
-
 func TestAMissingStepLeadsToTheNearestOne(t *testing.T) {
 	t.Parallel()
 	for name, want := range map[string]struct {
