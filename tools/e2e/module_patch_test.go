@@ -28,6 +28,11 @@ func TestPatchSetsTextsValuesAndTheFocus(t *testing.T) {
 			$("#b").append("y"); patch(["t", "b", "z"]); log($("#b").textContent); patch(["t", "b", ""]); log($("#b").firstChild)`, "X | Z | null",
 		},
 		{
+			"names are marked in the translated text", `patch(["c", "k", "a", "p", null, "s1 or s10, s2", "data-names", "S1=who,S2=t2"]); log($("#a p").innerHTML);
+			patch(["t", "k", "s2"]); log($("#a p").innerHTML); patch(["d", "k", "data-names"], ["t", "k", "s1"]); log($("#a p").innerHTML)`,
+			`<span><b class="who">S1</b> OR S10, <b class="t2">S2</b></span> | <span><b class="t2">S2</b></span> | <span>S1</span>`,
+		},
+		{
 			"a refused attribute stays refused", `for (const name of ["action", "srcdoc", "srcset", "srcset"]) try { patch(["a", "b", name, ""]); } catch { log(name); }`,
 			"action | srcdoc | srcset | srcset",
 		},

@@ -67,8 +67,8 @@ func TestALessonGoesFromWordsToWords(t *testing.T) {
 	lesson := func() player.Slide { return m.Lessons.Player().Slide() }
 	require.Equal(t, player.Slide{
 		Title: "A quiz", Grade: "basic", Section: "First", References: []string{"this part"}, Step: 1, Steps: 4,
-		Paragraphs: []string{"One node.", "It waits for its timeout."}, Subjects: []string{},
-		Sections: []player.Section{{Title: "First", Step: 1, Current: true}, {Title: "Second", Step: 2}, {Title: "Third", Step: 4}},
+		Paragraphs: []string{"One node.", "It waits for its timeout."},
+		Sections:   []player.Section{{Title: "First", Step: 1, Current: true}, {Title: "Second", Step: 2}, {Title: "Third", Step: 4}},
 	}, lesson())
 	require.Equal(t, 1, m.Session.Frame.Event, "the node is there")
 	back, _ := m.Dispatcher.ByID("lesson-back")
@@ -178,14 +178,13 @@ func TestEveryLessonGoesOnThePageAsNatively(t *testing.T) {
 	}
 }
 
-// A text takes its numbers from the run, and the nodes that it names are highlighted.
+// A text takes its numbers from the run.
 func TestSentencesTakeValuesFromTheRun(t *testing.T) {
 	t.Parallel()
 	m := page(t, 1)
 	require.NoError(t, m.Navigation.OpenFile("own.txt", []byte("glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\nsay S1 leads term {S1.term}.\nask Is {S2.leader} the leader?\n  + yes\n  - no\n")))
 	l := m.Lessons.Player().Slide()
 	require.Equal(t, []string{"S1 leads term 1."}, l.Paragraphs)
-	require.Equal(t, []core.NodeID{1}, l.HighlightedNodes)
 	press(t, m, action.LessonNext)
 	require.Equal(t, "Is S1 the leader?", m.Lessons.Player().Slide().Question)
 }

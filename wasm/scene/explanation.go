@@ -73,7 +73,11 @@ func drawExplanation(b *builder, m *app.Model, parent string) {
 	for i, v := range m.Session.Checks().Violations() { // One event can violate a property more than once.
 		b.text(parent, fmt.Sprintf("%s.violation.%d", parent, i), "p", v.Property.String()+" is violated: "+v.Reason, "class", "error", "data-testid", "violation")
 	}
-	b.text(parent, parent+".sentence", "p", m.Session.Explanation.Sentence, "class", "sentence", "translate", when(m.LogView.IsOpen(), "no"), "data-testid", "why", "aria-live", when(!m.Session.Playing, "polite"))
+	sentence, names := m.Session.Explanation.Sentence, ""
+	if parent != "why.text" && marksExplanation(m) { // Next to the Why panel, the picture marks what the lesson's text names.
+		names = namesIn(m, sentence)
+	}
+	b.text(parent, parent+".sentence", "p", sentence, "class", "sentence", "data-names", names, "translate", when(m.LogView.IsOpen(), "no"), "data-testid", "why", "aria-live", when(!m.Session.Playing, "polite"))
 }
 
 // drawWhyPanel draws the details of the current event: the changes, raft's log lines and the Ready.

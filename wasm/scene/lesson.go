@@ -28,11 +28,12 @@ func drawLesson(b *builder, m *app.Model) {
 		turn     intro.Turn
 		playing  bool
 		playback bool
-		event    int // the explained event while the user is on their own branch; otherwise 0
+		nodes    int
+		branch   any // the model's stamp while the user is on their own branch; otherwise nil
 	}
-	now := stamp{p.ID(), p.Version(), isEnabled(m, action.LessonNext), isEnabled(m, action.LessonBack), m.Appearance.Presenting, m.Intro.Turn(), (m.Intro.IsOpen() || p.LeftScript()) && m.Session.Playing, m.Lessons.Playback().Active(), 0}
+	now := stamp{p.ID(), p.Version(), isEnabled(m, action.LessonNext), isEnabled(m, action.LessonBack), m.Appearance.Presenting, m.Intro.Turn(), (m.Intro.IsOpen() || p.LeftScript()) && m.Session.Playing, m.Lessons.Playback().Active(), len(m.Session.Frame.Nodes), nil}
 	if p.LeftScript() {
-		now.event = m.Session.ExplainedEvent
+		now.branch = m.Stamp(false)
 	}
 	b.addGroup("lesson.text", now, func() {
 		l := p.Slide()
@@ -60,7 +61,9 @@ func drawLessonHeader(b *builder, m *app.Model, l player.Slide) {
 		return
 	}
 	b.text(head, "lesson.title", "h2", l.Title, "data-testid", "lesson-title")
-	if l.Section != "" {
+	if l.LeftScript {
+		b.text(head, "lesson.left", "span", "You left the lesson here and are on your own branch.", "class", "left")
+	} else if l.Section != "" {
 		b.text(head, "lesson.section", "span", l.Section, "class", "part")
 	}
 	b.text(head, "lesson.step", "span", fmt.Sprintf("step %d of %d", l.Step, l.Steps), "data-testid", "lesson-step")
@@ -105,19 +108,16 @@ var lessonLabels = map[action.ID]string{
 // drawLessonText draws the text or the question of the current step. Long ones get a class for smaller type, so that
 // they fit.
 func drawLessonText(b *builder, m *app.Model, l player.Slide) {
-	if l.Exercise != "" && !slices.Contains(l.Paragraphs, l.Exercise) && (l.LeftScript || l.Step <= 1) {
-		l.Paragraphs, l.Question, l.Prediction = []string{l.Exercise}, "", nil // The user has gone back to do the task.
-	}
-	if l.LeftScript && l.Question != "" { // Hide the question: it is about the lesson's run, not the user's branch.
-		letters := explanationLength(m)
-		body := b.add("lesson.text", "lesson.said", "div", "class", "said"+when(letters > headlineLengthLong, " long"))
-		drawExplanation(b, m, body)
-		drawOwnBranchHint(b, body)
+	if l.LeftScript {
+		drawOwnBranch(b, m, l)
 		return
+	}
+	if showsOnlyExercise(l) {
+		l.Paragraphs, l.Question, l.Prediction = shownParagraphs(l), "", nil
 	}
 	letters := utf8.RuneCountInString(strings.Join(l.Paragraphs, strings.Repeat(" ", 40))) // Count 40 letters for each paragraph break.
 	longAbove, longerAbove := 180, 290                                                     // how many letters fit in the normal type size, and in the smaller one
-	if l.Prediction != nil || l.LeftScript {                                               // The previous answer or the hint takes up a line.
+	if l.Prediction != nil {                                                               // The previous answer takes up a line.
 		longAbove, longerAbove = 100, 190
 	}
 	if m.Appearance.Presenting { // Presented text is larger.
@@ -125,29 +125,38 @@ func drawLessonText(b *builder, m *app.Model, l player.Slide) {
 	}
 	questionLength := utf8.RuneCountInString(l.Question)
 	size := when(letters > longAbove || questionLength > 72, " long") + when(letters > longerAbove || questionLength > 72 && l.Prediction != nil, " longer")
+	if m.Appearance.Presenting && l.Question != "" { // The question has the whole width, and two lines.
+		size = when(questionLength > 112 || questionLength > 56 && l.Prediction != nil, " long")
+	}
 	body := b.add("lesson.text", "lesson.said", "div", "class", "said"+size+when(l.Question != "", " asks")+when(m.Lessons.Playback().Active() && !m.Intro.NarratesPlayback(), " past"), "aria-live", "polite", "data-in-view", strconv.Itoa(l.Step+1))
 	if f := l.Prediction; f != nil {
 		drawPreviousAnswer(b, body, l.Step, *f)
 	}
 	for i, text := range l.Paragraphs {
-		b.text(body, fmt.Sprintf("lesson.said.%d.%d", l.Step, i), "p", text, "class", when(text == l.Exercise, "task"), "data-testid", "lesson-say")
+		b.text(body, fmt.Sprintf("lesson.said.%d.%d", l.Step, i), "p", text, "class", when(text == l.Exercise, "task"), "data-names", namesIn(m, text), "data-testid", "lesson-say")
 	}
 	if l.Question != "" {
 		drawQuestion(b, m, body, l)
 	}
-	if len(l.Paragraphs) == 0 && l.Question == "" && !l.LeftScript {
+	if len(l.Paragraphs) == 0 && l.Question == "" {
 		b.text(body, "lesson.silent", "p", "This step has no text. Press Continue.", "class", "hint")
-	}
-	if l.LeftScript {
-		drawOwnBranchHint(b, body)
 	}
 	for i, text := range l.Errors {
 		b.text(body, fmt.Sprintf("lesson.error.%d", i), "p", text, "class", "error", "role", "alert", "data-testid", "lesson-error")
 	}
 }
 
-func drawOwnBranchHint(b *builder, parent string) {
-	b.text(parent, "lesson.left", "p", "You left the lesson here and are on your own branch.", "class", "hint")
+// showsOnlyExercise reports whether the reader has gone back to the start to do the lesson's exercise.
+func showsOnlyExercise(l player.Slide) bool {
+	return l.Exercise != "" && l.Step <= 1 && !slices.Contains(l.Paragraphs, l.Exercise)
+}
+
+// shownParagraphs returns the text of a step, or the exercise that takes its place.
+func shownParagraphs(l player.Slide) []string {
+	if showsOnlyExercise(l) {
+		return []string{l.Exercise}
+	}
+	return l.Paragraphs
 }
 
 // drawPreviousAnswer shows the user's answer to the previous question, and the correct one.
@@ -168,14 +177,21 @@ func drawPreviousAnswer(b *builder, parent string, step int, f player.Prediction
 	line("right", "right", "✓ Correct answer: ", f.Right)
 }
 
+// answersLengthLong is the number of letters in all answers to a question above which a presentation uses smaller type.
+const answersLengthLong = 66
+
 // drawQuestion draws a question and its choices. The chosen answer and, once the outcome is seen, the correct one are
 // marked with text as well as colour.
 func drawQuestion(b *builder, m *app.Model, parent string, l player.Slide) {
-	b.text(parent, fmt.Sprintf("lesson.question.%d", l.Step), "p", l.Question, "id", "lesson-question", "class", "question", "data-testid", "lesson-question")
+	b.text(parent, fmt.Sprintf("lesson.question.%d", l.Step), "p", l.Question, "id", "lesson-question", "class", "question", "data-names", namesIn(m, l.Question), "data-testid", "lesson-question")
 	if m.Lessons.Playback().Active() && !l.Answered {
 		return // The playback is showing the answer.
 	}
-	list := b.add(parent, fmt.Sprintf("lesson.choices.%d", l.Step), "div", "class", "answers", "role", "group", "aria-labelledby", "lesson-question")
+	letters := 0
+	for _, c := range l.Choices {
+		letters += utf8.RuneCountInString(c.Text)
+	}
+	list := b.add(parent, fmt.Sprintf("lesson.choices.%d", l.Step), "div", "class", "answers"+when(letters > answersLengthLong, " long"), "role", "group", "aria-labelledby", "lesson-question")
 	revealed := l.Answered && l.Revealed
 	verdict := "Continue to find out."
 	if m.Intro.IsOpen() {

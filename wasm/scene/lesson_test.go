@@ -56,6 +56,38 @@ func TestAWhatIfTakesThePlaceOfTheQuestion(t *testing.T) {
 	require.Contains(t, words(m, "lesson."), m.Lessons.Player().Slide().Question)
 }
 
+// A lesson's text and the previous answer are about the lesson's run, so they would be wrong on the reader's branch.
+func TestTheStoryTakesOverOnTheReadersBranch(t *testing.T) {
+	t.Parallel()
+	for _, presenting := range []bool{false, true} {
+		m := page(t, 3)
+		require.NoError(t, m.Update(app.Act{ID: action.OpenLesson, Arg: "lesson.a-write.9"}))
+		m.Appearance.Presenting = presenting
+		text := m.Lessons.Player().Slide().Paragraphs[0]
+		require.Contains(t, words(m, "lesson."), "Correct answer")
+		require.NoError(t, m.Do("crash 2"))
+		said := words(m, "lesson.")
+		require.NotContains(t, said, text)
+		require.NotContains(t, said, "Correct answer")
+		require.Contains(t, said, "Back to it")
+		require.Contains(t, words(m, "lesson.story"), "You crashed S2")
+		require.NotContains(t, words(m, "lesson.story"), "term 1", "that happened before the reader left")
+		require.NoError(t, m.Update(app.Act{ID: action.ReturnToScript}))
+		require.Contains(t, words(m, "lesson."), text)
+	}
+}
+
+func TestAnExerciseStaysNextToTheStory(t *testing.T) {
+	t.Parallel()
+	m := page(t, 3)
+	require.NoError(t, m.Update(app.Act{ID: action.OpenLesson, Arg: "lesson.a-write.13"}))
+	require.NoError(t, m.Do("crash 2"))
+	said := words(m, "lesson.")
+	require.Contains(t, said, "Try it yourself: propose a write")
+	require.Contains(t, said, "You crashed S2")
+	require.NotContains(t, said, "the whole journey")
+}
+
 func TestTheLessonPanel(t *testing.T) {
 	t.Parallel()
 	m := playing(t, "glassraft 1\ntitle A <i>quiz\nlevel basic\nsee the paper\nsection First\nadd-nodes 1 voters=(1)\nsay One node.\n"+

@@ -4,6 +4,7 @@
 // wasm/scene/doc.go has a table of all data- attributes. Text is only ever set as text, and everything that could run or load
 // something is refused. So no text from a link or a file becomes code, whatever the Go program does with it.
 
+import { hasMarkedNames, markNames } from "./names.js";
 import { removePrerendered } from "./prerender.js";
 import { translate, translatedAttributes } from "./translate.js";
 
@@ -174,6 +175,19 @@ const flushDialogs = () => {
   }
 };
 
+// The names in a text are marked after the whole patch, which may change both the text and its data-names.
+/** @type {Set<Element>} */
+const pendingNames = new Set();
+/**
+ * @param {Element} element
+ * @param {string} name
+ */
+const queueNames = (element, name) => {
+  if (name === "data-names") {
+    pendingNames.add(element);
+  }
+};
+
 // The original attributes and text of each region of index.html that a patch has changed, by key.
 /** @type {Map<string, {attributes: Map<string, string>, text: string | null}>} */
 const initialRegions = new Map();
@@ -230,6 +244,7 @@ const setAttribute = (element, name, value) => {
   checkAttribute(name);
   element.setAttribute(name, translatedAttributes.has(name) ? translate(value) : value);
   queueDialog(element, name);
+  queueNames(element, name);
   queueScrollAndFocus(element, name);
 };
 
@@ -284,6 +299,7 @@ const operations = new Map(Object.entries({
     saveRegion(key);
     elementByKey(key).removeAttribute(name);
     queueDialog(elementByKey(key), name);
+    queueNames(elementByKey(key), name);
   },
   /**
    * Sets the text of an element that contains no elements.
@@ -291,11 +307,14 @@ const operations = new Map(Object.entries({
    */
   t(key, text) {
     const element = elementByKey(key);
-    if (element.firstElementChild !== null) {
+    if (element.firstElementChild !== null && !hasMarkedNames(element)) {
       throw new Error(`${JSON.stringify(key)} holds elements, which text would wipe out`);
     }
     saveRegion(key);
     setText(element, text);
+    if (element.hasAttribute("data-names")) {
+      pendingNames.add(element);
+    }
   },
   /**
    * Sets a control's value, if it differs, so that the caret stays. A checkbox is checked by "true".
@@ -375,6 +394,8 @@ export const applyPatch = (text) => {
       firstError ??= new Error(`patch: operation ${index} ${JSON.stringify(operation)}: ${/** @type {Error} */ (error).message}`, { cause: error });
     }
   }
+  pendingNames.forEach(markNames);
+  pendingNames.clear();
   flushScrollAndFocus();
   flushDialogs();
   restoreCaret();

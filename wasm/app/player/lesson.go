@@ -3,14 +3,11 @@ package player
 import (
 	"fmt"
 	"maps"
-	"slices"
 	"sort"
-	"strconv"
 	"strings"
-	"unicode"
 
-	"glassraft/core"
 	"glassraft/core/script"
+	"glassraft/wasm/app/mention"
 	"glassraft/web"
 )
 
@@ -31,13 +28,7 @@ type Slide struct {
 	Revealed bool
 	// Prediction is the answer to the previous step's question; nil if that step was not a question.
 	Prediction *Prediction
-	// HighlightedNodes lists the nodes to highlight. They come from the first expect command after the text that mentions nodes or
-	// messages, or else from the text itself. It is empty if there are more than two, because highlighting most nodes helps
-	// nobody.
-	HighlightedNodes []core.NodeID
-	// Subjects lists the values and message types to highlight, as the condition language writes them: S1.term, MsgVote.
-	Subjects []string
-	Figure   string // the picture next to the text, in the format of web.Figure; "" if there is none
+	Figure     string // the picture next to the text, in the format of web.Figure; "" if there is none
 	// Focus changes whenever the user reaches a question with a key: the page then focuses its first answer.
 	// It is 0 after a click, which leaves the focus where it is.
 	Focus int
@@ -99,6 +90,32 @@ func (p *Model) CursorAtStep(step int) int {
 	return n
 }
 
+// Topics returns what the lesson talks about, in any of its steps.
+func (p *Model) Topics() mention.Topics { return p.topics }
+
+// topicsOf returns the topics of a script's texts. A lesson is about clients only if its run has some.
+func topicsOf(f *script.File) mention.Topics {
+	var texts strings.Builder
+	requests := false
+	for _, c := range f.Commands {
+		switch a := c.Action.(type) {
+		case script.Say:
+			texts.WriteString(a.Text + "\n")
+		case script.Ask:
+			texts.WriteString(a.Question + "\n")
+			for _, choice := range a.Choices {
+				texts.WriteString(choice.Text + "\n")
+			}
+		default:
+			verb, _, _ := strings.Cut(a.String(), " ")
+			requests = requests || verb == "propose" || verb == "read" || verb == "add-clients"
+		}
+	}
+	topics := mention.TopicsOf(texts.String())
+	topics.Clients = topics.Clients && requests
+	return topics
+}
+
 // Slide returns what the lesson shows at the current place.
 func (p *Model) Slide() Slide {
 	l := Slide{Title: p.Title(), Focus: p.focus, Step: p.Step(), Steps: len(p.steps), Finished: p.cursor == p.Len() && !p.left, LeftScript: p.left}
@@ -115,10 +132,6 @@ func (p *Model) Slide() Slide {
 				whole = append(whole, a.Text)
 			case i >= begin && i < p.cursor:
 				l.References = append(l.References, a.Text)
-			}
-		case script.Expect:
-			if l.Step > 0 && i > p.steps[l.Step-1] && i < min(p.cursor, p.CursorAtStep(l.Step)) && len(l.Subjects) == 0 {
-				l.HighlightedNodes, l.Subjects = subjectsOf(a.String())
 			}
 		case script.Figure:
 			if i >= begin && i < p.cursor {
@@ -149,12 +162,6 @@ func (p *Model) Slide() Slide {
 	}
 	if l.Step > 0 {
 		p.fillText(&l, p.steps[l.Step-1])
-		if len(l.Subjects) == 0 { // Fall back to the text's placeholders, such as {S2.term}.
-			l.HighlightedNodes, l.Subjects = subjectsOf(strings.Join(script.Named(p.file.Commands[p.steps[l.Step-1]].Action.String()), " "))
-		}
-		if len(l.Subjects) == 0 {
-			l.HighlightedNodes, l.Subjects = subjectsOf(strings.Map(spaceUnlessWord, l.Question+strings.Join(l.Paragraphs, " ")))
-		}
 	}
 	if l.Step > 1 {
 		l.Prediction = p.prediction(p.steps[l.Step-2])
@@ -180,32 +187,6 @@ func (p *Model) Exercise() string {
 		}
 	}
 	return ""
-}
-
-// subjectsOf returns the nodes and messages in a condition: see Slide.HighlightedNodes and Slide.Subjects. If there are
-// more than two nodes, it returns only the messages.
-func subjectsOf(condition string) (named []core.NodeID, about []string) {
-	about = strings.FieldsFunc(condition, func(r rune) bool { return strings.ContainsRune(" ()", r) })
-	for _, word := range about {
-		node, _, _ := strings.Cut(word, ".")
-		number, is := strings.CutPrefix(node, "S")
-		n, err := strconv.ParseUint(number, 10, 64)
-		if id := core.NodeID(n); is && err == nil && !slices.Contains(named, id) {
-			named = append(named, id)
-		}
-	}
-	if len(named) == 0 || len(named) > 2 {
-		return nil, slices.DeleteFunc(about, func(word string) bool { return !strings.HasPrefix(word, "Msg") })
-	}
-	return named, about
-}
-
-// spaceUnlessWord turns punctuation into spaces, so that “S1's” names S1.
-func spaceUnlessWord(r rune) rune {
-	if unicode.IsLetter(r) || unicode.IsDigit(r) {
-		return r
-	}
-	return ' '
 }
 
 // fillText fills in a command's text or question.

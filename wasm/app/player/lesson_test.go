@@ -60,13 +60,12 @@ func TestEachSlideHasOnlyItsOwnParts(t *testing.T) {
 	p := open(t, quiz, 0)
 	for step, want := range []player.Slide{
 		{},
-		{Paragraphs: []string{"Look at S2's log."}, HighlightedNodes: []core.NodeID{2}, Subjects: []string{"Look", "at", "S2", "s", "log"}},
+		{Paragraphs: []string{"Look at S2's log."}},
 		{Question: "Who will lead?", Choices: []player.Choice{{Text: "S2"}, {Text: "S1", Right: true}}, Figure: web.Figure("16-bottom"),
-			References: []string{"Elections"}, Subjects: []string{}},
-		{Paragraphs: []string{"S3 follows in term 1."}, Prediction: &player.Prediction{Right: "S1"},
-			HighlightedNodes: []core.NodeID{1, 2}, Subjects: []string{"expect", "S1.term", "=", "1", "and", "S2.term", "=", "1"}},
-		{Paragraphs: []string{"S1, S2 and S3 sent a MsgApp in term 1."}, Subjects: []string{"MsgApp"}, Errors: []string{"line 21: expectation does not hold: leaders is 1, not 2"}},
-		{Paragraphs: []string{"S3 has term 1."}, HighlightedNodes: []core.NodeID{2}, Subjects: []string{"S2.term"}},
+			References: []string{"Elections"}},
+		{Paragraphs: []string{"S3 follows in term 1."}, Prediction: &player.Prediction{Right: "S1"}},
+		{Paragraphs: []string{"S1, S2 and S3 sent a MsgApp in term 1."}, Errors: []string{"line 21: expectation does not hold: leaders is 1, not 2"}},
+		{Paragraphs: []string{"S3 has term 1."}},
 	} {
 		want.Title, want.Step, want.Steps, want.Section = "Quiz", step, 5, "Before"
 		want.Sections = []player.Section{{Title: "Before", Step: 1, Current: step < 3}, {Title: "After", Step: 3, Current: step >= 3}}
@@ -164,7 +163,6 @@ func TestTheExerciseStaysWhileTheUserMovesAlongTheTimeline(t *testing.T) {
 	p := open(t, text+"say "+exercise+"\n", 7)
 	require.Empty(t, p.Exercise())
 	goTo(t, p, 8)
-	require.Equal(t, []core.NodeID{1}, p.Slide().HighlightedNodes)
 	seek(t, p, 1)
 	require.Equal(t, exercise, p.Slide().Exercise)
 	goTo(t, p, 2)

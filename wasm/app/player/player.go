@@ -11,6 +11,7 @@ import (
 	"glassraft/core/schedule"
 	"glassraft/core/script"
 	"glassraft/wasm/app/link"
+	"glassraft/wasm/app/mention"
 )
 
 // Model plays a script. The zero value has no script.
@@ -33,6 +34,7 @@ type Model struct {
 	parts  []Part
 	steps  []int    // the indexes of the lesson's texts and questions among the commands
 	names  []string // the steps' names in links
+	topics mention.Topics
 
 	results []commandResult
 	// events are the events of the commands that were run, in the script's order. They are on two
@@ -90,6 +92,9 @@ func New(name, text string) (Model, error) {
 			p.steps = append(p.steps, i)
 		}
 	}
+	if p.HasLesson() {
+		p.topics = topicsOf(f)
+	}
 	return p, nil
 }
 
@@ -125,6 +130,9 @@ func (p *Model) CommandsRun() int { return len(p.results) }
 // LeftScript reports whether the user has left the script: the current place is on a branch that begins
 // after the current command, or within the next one.
 func (p *Model) LeftScript() bool { return p.left }
+
+// EventsBeforeLeaving returns the number of events on the current branch before the user left the script.
+func (p *Model) EventsBeforeLeaving() int { return p.History().Depth(p.branch) }
 
 // Version changes whenever the player may look different.
 func (p *Model) Version() int { return p.version }

@@ -1,0 +1,29 @@
+package mention
+
+// Topics says what a lesson talks about.
+type Topics struct {
+	Logs          bool
+	StateMachines bool // implies Logs
+	Clients       bool
+}
+
+// TopicsOf returns the topics of all texts of a lesson, whose placeholders are not filled in. A lesson that does not seem to be
+// in English has all topics.
+func TopicsOf(text string) Topics {
+	w := split(text)
+	if !w.has("the") {
+		return Topics{true, true, true}
+	}
+	var t Topics
+	t.Clients = w.has("client", "clients", "customer", "ok", "reply", "replies")
+	t.StateMachines = w.has("apply", "applies", "applied", "applying", "tray", "trays", "value", "values")
+	writes := false
+	for i := range w {
+		writes = writes || w.is(i, "write") && w.is(i-1, "a", "the", "this")
+		isKey := w.is(i, "x", "y", "z")
+		t.StateMachines = t.StateMachines || w.is(i, "state") && w.is(i+1, "machine", "machines") || isKey && (w.is(i-1, "is") || w.is(i+1, "is", "be"))
+	}
+	t.Logs = t.StateMachines || writes ||
+		w.has("log", "logs", "append", "entry", "entries", "index", "indexes", "commit", "commits", "committed", "snapshot", "snapshots")
+	return t
+}
