@@ -137,7 +137,7 @@ func TestTheStepAtTheCaretIsShownInsteadOfTheRun(t *testing.T) {
 	m := opened(t, "glassraft 1\nadd-nodes 5 voters=(1,2,3,4,5)\nsay Old.\n")
 	trace := m.Trace()
 	moveTo := func(words string) {
-		require.NoError(t, m.Update(app.EditorInput{Text: m.Editor.Text, Caret: strings.Index(m.Editor.Text, words) + 5}))
+		require.NoError(t, m.Update(app.EditorCaret{Caret: strings.Index(m.Editor.Text, words) + 5}))
 	}
 	requireRun := func() {
 		t.Helper()

@@ -41,6 +41,8 @@ type (
 		Text  string
 		Caret int // the caret's offset in UTF-16 code units, as browsers count it
 	}
+	// EditorCaret is the new offset of the caret in the editor, in UTF-16 code units.
+	EditorCaret struct{ Caret int }
 	// FileOpened is the content of a file that was chosen, dropped or pasted.
 	FileOpened struct {
 		Name    string
@@ -167,6 +169,7 @@ func (RunFetched) kind() msgKind   { return userAction }
 
 func (Input) kind() msgKind          { return userInput }
 func (ScrollLogTable) kind() msgKind { return userInput }
+func (EditorCaret) kind() msgKind    { return userInput }
 func (MoveNode) kind() msgKind       { return userInput }
 func (ZoomAt) kind() msgKind         { return userInput }
 func (PanStage) kind() msgKind       { return userInput }

@@ -106,6 +106,8 @@ func (m *Model) route(msg Msg) error {
 		m.routeResize(msg)
 	case EditorInput:
 		m.Editor.Input(msg.Text, msg.Caret)
+	case EditorCaret:
+		m.Editor.MoveCaret(msg.Caret)
 	case RestoreDraft:
 		m.Editor.RestoreDraft(msg.Draft, msg.Background)
 

@@ -98,6 +98,14 @@ func (e *Buffer) Type(text string, caret int) {
 	e.findCompletions()
 }
 
+// MoveCaret records that the user has moved the caret, to an offset in UTF-16 code units.
+func (e *Buffer) MoveCaret(caret int) {
+	if at := byteOffset(e.Text, caret); e.Open && at != e.caret {
+		e.caret, e.Completions, e.PartialWord = at, nil, ""
+		e.parse()
+	}
+}
+
 // parse parses the text, and updates the error and the preview.
 func (e *Buffer) parse() {
 	e.Error, e.ErrorLine = "", 0
