@@ -38,6 +38,10 @@ func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
 		return // the browser turns these into clicks
 	case isHorizontalArrow(name) && overflowsHorizontally(target) && target.HasAttribute("data-root"):
 		return // the arrow keys scroll an overflowing region
+	case name == "ArrowUp" && target.HasAttribute("data-up"):
+		msg = app.Act{ID: action.ID(target.GetAttribute("data-up"))}
+	case name == "ArrowDown" && target.HasAttribute("data-down"):
+		msg = app.Act{ID: action.ID(target.GetAttribute("data-down"))}
 	case pressed && target.HasAttribute("data-act"):
 		msg = clickMessage(target)
 	case p.model.Dispatcher.Handles(name):

@@ -11,6 +11,7 @@ import (
 	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/settings"
+	"glassraft/wasm/scene"
 )
 
 // runBrowserRequests carries out the requests that the model has queued for the browser.
@@ -50,6 +51,9 @@ func (p *page) runBrowserRequest(request browser.Request) {
 	case browser.OpenNotes:
 		p.window.Open("notes.html", "glassraft-notes", "width=560,height=720")
 	case browser.SavePicture:
+		if e.Root == scene.RootTimeline && p.timeline.GetBoundingClientRect().Width() == 0 {
+			e.Root = scene.RootStrip // The lanes are closed.
+		}
 		p.whenSettled(host.Call("savePicture", e.Root, e.Name, e.PNG), func(answer js.Value, done bool) {
 			if !done {
 				p.update(app.Failed{Text: "The picture could not be made: " + answer.Get("message").String() + "."})

@@ -52,8 +52,10 @@ type (
 	OpenLink struct{ Fragment string }
 	// Scrub goes to an event of the branch, counted from 1.
 	Scrub struct{ Index int }
-	// ScrubAt goes to a point on the timeline, given as a fraction of its width.
+	// ScrubAt goes to a point on the timeline's lanes, given as a fraction of their width.
 	ScrubAt struct{ Fraction float64 }
+	// ScrubStrip goes to a point on the strip in the footer, given as a fraction of its width.
+	ScrubStrip struct{ Fraction float64 }
 	// ZoomTimeline zooms the timeline by a factor, around a point given as a fraction of its width.
 	ZoomTimeline struct{ Fraction, Factor float64 }
 	// PanTimeline scrolls the timeline by a fraction of its width.
@@ -163,6 +165,7 @@ func (FileOpened) kind() msgKind   { return userAction }
 func (OpenLink) kind() msgKind     { return userAction }
 func (Scrub) kind() msgKind        { return userAction }
 func (ScrubAt) kind() msgKind      { return userAction }
+func (ScrubStrip) kind() msgKind   { return userAction }
 func (ZoomTimeline) kind() msgKind { return userAction }
 func (PanTimeline) kind() msgKind  { return userAction }
 func (RunFetched) kind() msgKind   { return userAction }

@@ -93,10 +93,12 @@ func (m *Model) route(msg Msg) error {
 	switch msg := msg.(type) {
 	case Act:
 		m.Notices.ClearOutput() // The output belongs to the previous action.
+		m.followAction(msg.ID)
 		return m.Dispatcher.Run(action.Invocation(msg))
 	case Key:
 		id, err := m.Dispatcher.Press(msg.Key)
 		m.Lessons.FocusQuestion(msg.Key, id)
+		m.followAction(id)
 		return err
 	case Submit:
 		return m.Dispatcher.Submit()
@@ -115,6 +117,8 @@ func (m *Model) route(msg Msg) error {
 		return m.Session.SeekIndex(msg.Index)
 	case ScrubAt:
 		return m.Timeline.Scrub(msg.Fraction)
+	case ScrubStrip:
+		return m.Timeline.ScrubStrip(msg.Fraction)
 	case ZoomTimeline:
 		m.Timeline.Zoom(msg.Fraction, msg.Factor)
 	case PanTimeline:
@@ -174,6 +178,13 @@ func (m *Model) route(msg Msg) error {
 		panic(fmt.Sprintf("invariant: no part handles the message %T", msg))
 	}
 	return nil
+}
+
+// followAction opens the panel that shows what an action does.
+func (m *Model) followAction(id action.ID) {
+	if a, ok := m.Dispatcher.ByID(id); ok {
+		m.Panels.FollowAction(&a)
+	}
 }
 
 // routeInput passes the text of a field to the part that owns the field.

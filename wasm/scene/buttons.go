@@ -37,7 +37,7 @@ func isEnabled(m *app.Model, id action.ID) bool {
 // drawToolButton draws an action's button as a group of its own, directly in a root. In the toolbar, it has an icon.
 func drawToolButton(b *builder, root string, m *app.Model, a action.Action) {
 	label, icon := a.Label, ""
-	if root == RootToolbar {
+	if root == RootToolbar || root == RootStripFirst || root == RootStripLast {
 		icon = icons[string(a.ID)]
 	}
 	if a.ID == action.Play && m.Session.Playing {
@@ -73,12 +73,12 @@ func drawToolButton(b *builder, root string, m *app.Model, a action.Action) {
 
 // icons are SVG paths in a 16 by 16 view box, by action ID.
 var icons = map[string]string{
-	"start": "M4 3v10 M13 3.5 6.5 8l6.5 4.5z",
-	"back":  "M11 3 4.5 8l6.5 5z",
+	"start": "M4 3.5v9 M12 3.5 7.5 8l4.5 4.5",
+	"back":  "M10 3.5 5.5 8l4.5 4.5",
 	"play":  "M4.5 2.5 13 8l-8.5 5.5z",
 	"pause": "M5 3v10 M11 3v10",
-	"next":  "M5 3l6.5 5L5 13z",
-	"end":   "M12 3v10 M3 3.5 9.5 8 3 12.5z",
+	"next":  "M6 3.5 10.5 8 6 12.5",
+	"end":   "M12 3.5v9 M4 3.5 8.5 8 4 12.5",
 }
 
 // accessibleName returns the aria-label of a button that shows an icon or a symbol instead of text, and "" for any

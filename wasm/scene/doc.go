@@ -16,6 +16,7 @@
 //	data-act       a click, Enter or Space on the element runs the action with this ID (app.Act)
 //	data-arg       the action's argument (Act.Arg)
 //	data-enter     of a field: Enter in it runs this action
+//	data-up        of a list: the Up key in it runs this action; likewise data-down
 //	data-change    of a select: choosing an option runs this action, with the option as its argument
 //	data-input     of a control: the field of the model or the dialog that it fills in (app.Input)
 //	data-measure   of a region: its size is reported to the model (app.Resize) under this name
@@ -28,7 +29,7 @@
 //	data-names     of a text: phrases in it and their classes, as in "S1=who,term 2=t2"; each is wrapped in a b element
 //	data-caret     of a field whose text was set: the caret's position, counted from 0
 //
-//	data-theme, data-contrast, data-motion, data-present, data-lesson, data-minute, data-writing, data-tall, data-wide, data-new, data-logs, data-tab, data-rows
+//	data-theme, data-contrast, data-motion, data-present, data-lesson, data-minute, data-writing, data-tall, data-wide, data-new, data-logs, data-lanes, data-tab, data-rows
 //	               of the body: how the page looks, which of its panels are shown, and how many rows the logs have
 //
 //	data-index     of a column's head in the logs: its text, where style.css hides the button

@@ -9,19 +9,22 @@ import (
 	"glassraft/wasm/app/session"
 )
 
-// drawToolbar draws the playback controls.
+// drawToolbar draws the buttons of the footer and the speed. The buttons for the first and the last event stand at the ends
+// of the strip.
 func drawToolbar(b *builder, m *app.Model) {
 	for _, a := range m.Dispatcher.All() {
-		if a.Where == action.WhereToolbar {
+		switch {
+		case a.ID == action.First:
+			drawToolButton(b, RootStripFirst, m, a)
+		case a.ID == action.Last:
+			drawToolButton(b, RootStripLast, m, a)
+		case a.ID == action.TimelineLanes:
+			drawToolButton(b, RootLanesButton, m, a)
+		case a.Where == action.WhereToolbar:
 			drawToolButton(b, RootToolbar, m, a)
 		}
 	}
 	drawSelect(b, RootToolbar, action.SetSpeed, "Speed", session.SpeedOptions(), fmt.Sprint(m.Session.Speed))
-	sizes := session.StepOptions()
-	for i := range sizes {
-		sizes[i].Label = "step: " + sizes[i].Label
-	}
-	drawSelect(b, RootToolbar, action.SetStepSize, "Step", sizes, session.StepSizes[m.Session.Step].ID)
 }
 
 // drawClock draws the simulated time or, for the logs of a real cluster, the time of day.

@@ -31,6 +31,7 @@ func drawInspector(b *builder, m *app.Model) {
 		default:
 			b.text("inspect", "inspect.hint", "p", "Click a node, a message or a log entry to see its details. Keys 1 to 9 select a node, m selects the message that arrives next.", "class", "hint")
 			drawClientList(b, m)
+			drawRequests(b, m)
 		}
 	})
 }

@@ -48,3 +48,8 @@ func writeCross(d *strings.Builder, x, y float64) {
 	writeLine(d, x-3, y-3, x+3, y+3)
 	writeLine(d, x-3, y+3, x+3, y-3)
 }
+
+func writeBox(d *strings.Builder, left, top, right, bottom float64) {
+	x := formatCoord(left)
+	d.WriteString("M" + x + " " + formatCoord(top) + "H" + formatCoord(right) + "V" + formatCoord(bottom) + "H" + x + "Z")
+}

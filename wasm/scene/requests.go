@@ -8,33 +8,32 @@ import (
 	"glassraft/wasm/app/panels"
 )
 
-// drawRequests lists all requests, newest first, with their outcomes and the reasons.
+// drawRequests lists the requests in the inspector, newest first, with their outcomes and the reasons.
 func drawRequests(b *builder, m *app.Model) {
-	if m.Panels.Tab != panels.TabClients {
+	if m.Panels.Tab != panels.TabInspector || m.LogView.IsOpen() {
 		return
 	}
-	b.addGroup("clients.list", m.Stamp(true), func() {
-		list := m.Session.Checks().Requests()
-		if len(list) == 0 {
-			b.text(RootRequests, "clients.list", "p", "No client has asked for anything yet. Propose a value, or add simulated clients (menu Cluster).", "class", "hint")
-			return
+	drawInspectorHeading(b, "requests", "Requests")
+	list := m.Session.Checks().Requests()
+	if len(list) == 0 {
+		b.text("inspect", "requests.none", "p", "No client has asked for anything yet. Write a value, or add simulated clients.", "class", "hint")
+		return
+	}
+	b.add("inspect", "requests", "table", "class", "requests", "data-testid", "requests")
+	body := b.add("requests", "requests.body", "tbody")
+	for _, o := range list {
+		who, from := o.Node.String(), "to "+o.Node.String()
+		if o.Client != 0 {
+			who, from = o.Client.String(), o.Client.String()+" "+from
 		}
-		b.add(RootRequests, "clients.list", "table", "class", "requests", "data-testid", "requests")
-		body := b.add("clients.list", "clients.body", "tbody")
-		for _, o := range list {
-			who, from := o.Node.String(), "to "+o.Node.String()
-			if o.Client != 0 {
-				who, from = o.Client.String(), o.Client.String()+" "+from
-			}
-			key := fmt.Sprintf("client.%s.%d", who, o.Number)
-			class, outcome := describeOutcome(o.Outcome, o.Answer)
-			b.add(body, key, "tr", "class", class)
-			b.text(key, key+".request", "td", when(o.Read, "read ")+o.Request, "class", "request", "translate", "no")
-			b.text(key, key+".node", "td", from)
-			b.text(key, key+".outcome", "td", outcome, "class", "outcome")
-			b.text(key, key+".reason", "td", o.Reason, "class", "reason")
-		}
-	})
+		key := fmt.Sprintf("requests.%s.%d", who, o.Number)
+		class, outcome := describeOutcome(o.Outcome, o.Answer)
+		b.add(body, key, "tr", "class", class)
+		b.text(key, key+".request", "td", when(o.Read, "read ")+o.Request, "class", "request", "translate", "no")
+		b.text(key, key+".node", "td", from)
+		b.text(key, key+".outcome", "td", outcome, "class", "outcome")
+		b.text(key, key+".reason", "td", o.Reason, "class", "reason")
+	}
 }
 
 // describeOutcome returns the CSS class and the text for the outcome of a request.

@@ -77,18 +77,25 @@ const (
 	RootLessonContents = "parts"
 	RootWhy            = "why"
 	RootTabs           = "tabs"
-	RootRequests       = "asked"
+	RootStory          = "story" // the list of the story's items
+	RootStoryEarlier   = "story.earlier"
+	RootStoryLater     = "story.later"
 	RootNext           = "next"
 	RootInspector      = "inspector"
 	RootScript         = "script"
 	RootLesson         = "lesson"
 	RootReport         = "report"
+	RootStrip          = "strip" // the SVG of the timeline in the footer
+	RootStripFirst     = "strip.first"
+	RootStripLast      = "strip.last"
+	RootLanesButton    = "lanes.button"
 	RootTimeline       = "timeline" // the SVG; only its attributes are set
 	RootLanes          = "timeline.lanes"
 	RootTracks         = "timeline.tracks"
 	RootCursor         = "timeline.cursor"
 	RootScrub          = "timeline.scrub"
 	RootTimelineTools  = "timeline.tools"
+	RootTimelineNote   = "timeline.note"
 	RootDialog         = "dialog" // a dialog element; only its attributes are set
 	RootForm           = "dialog.form"
 )

@@ -14,13 +14,13 @@ var tabNames = []struct{ id, label string }{
 	{panels.TabReport, "Report"},
 	{panels.TabLesson, "Lesson"},
 	{panels.TabParts, "Parts"},
-	{panels.TabClients, "Clients"},
-	{panels.TabWhy, "Why"},
+	{panels.TabStory, "Story"},
 	{panels.TabLogs, "Logs"},
 	{panels.TabNext, "Coming up"},
 	{panels.TabInspector, "Inspector"},
+	{panels.TabWhy, "Why"},
 	{panels.TabScript, "Script"},
-	{panels.TabTimeline, "Timeline"},
+	{panels.TabTimeline, "Messages"},
 }
 
 // tabsInLogView are the tabs that are available while the logs of a real cluster are open.
@@ -35,6 +35,9 @@ func drawTabs(b *builder, m *app.Model) {
 		on := m.Panels.Tab == t.id
 		if !lesson && t.id == panels.TabWhy { // The explanation is above the cluster.
 			t.label = "What changed"
+		}
+		if m.LogView.IsOpen() && t.id == panels.TabTimeline { // Logs show few messages.
+			t.label = "Timeline"
 		}
 		drawTab(b, RootTabs, "tab.", t.id, t.label, on)
 		// A lesson has room for one panel below the logs. It is empty until the user opens one.

@@ -27,6 +27,9 @@ func drawCuts(b *builder, key string, a axis, p timeline.Piece) {
 		b.add(key, key+".apart", "svg:path", "d", lines.String(), "class", "apart")
 	}
 	for i := range p.Cuts {
+		if p.Thinning > 1 && i == thinnedMarkersMax {
+			break // The lines show the rest.
+		}
 		c := &p.Cuts[i]
 		class, shape := "cut", "M-7-4H7V4H-7ZM-3-3L3 3M-3 3L3-3"
 		if _, heals := c.Event.(core.Heal); heals || c.Healed {

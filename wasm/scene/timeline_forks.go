@@ -114,7 +114,7 @@ func layOutForkMarkers(a axis, list []timeline.Fork, occupied []interval) []fork
 
 func drawForkMarker(b *builder, marker *forkMarker) {
 	key := fmt.Sprintf("fork.%d", marker.To)
-	tooltip := fmt.Sprintf("other run: %s, from event %d, %s long", branchName(marker.Branch), marker.Index, english.Count(marker.Events, "event"))
+	tooltip := forkTooltip(&marker.Fork)
 	drawTimelineButton(b, "forks", key, translate(point{marker.x, 0}), "fork", "fork", tooltip, action.GoToBranch, strconv.Itoa(int(marker.To)))
 	b.text(key, key+".title", "svg:title", tooltip)
 	left, width := -4.0, forkMarkerWidth+forkLetterWidth*float64(utf8.RuneCountInString(marker.name))
@@ -127,6 +127,10 @@ func drawForkMarker(b *builder, marker *forkMarker) {
 	if marker.name != "" {
 		b.text(key, key+".name", "svg:text", marker.name, "x", formatCoord(x), "y", "10", "text-anchor", anchor)
 	}
+}
+
+func forkTooltip(f *timeline.Fork) string {
+	return fmt.Sprintf("other run: %s, from event %d, %s long", branchName(f.Branch), f.Index, english.Count(f.Events, "event"))
 }
 
 // branchName returns a short description of the first event of a branch.

@@ -210,6 +210,7 @@ const (
 
 // The timeline.
 const (
+	TimelineLanes      ID = "timeline-lanes"
 	TimelineAxis       ID = "timeline-axis"
 	TimelineMilestones ID = "timeline-few"
 	TimelineNode       ID = "timeline-node"
@@ -218,6 +219,8 @@ const (
 	TimelineShowAll    ID = "timeline-all"
 	TimelineEarlier    ID = "timeline-earlier"
 	TimelineLater      ID = "timeline-later"
+	StoryPrevious      ID = "story-previous"
+	StoryNext          ID = "story-next"
 	GoToEvent          ID = "go-to"
 	GoToBranch         ID = "branch"
 )

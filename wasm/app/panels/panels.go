@@ -15,7 +15,7 @@ import (
 
 // The tabs of the side panel. On narrow screens, the panels next to it are tabs, too.
 const (
-	TabClients   = "clients"
+	TabStory     = "story"
 	TabNext      = "next"
 	TabInspector = "inspector"
 	TabLesson    = "lesson"
@@ -27,6 +27,9 @@ const (
 	TabReport    = "report" // the report on the open etcd logs
 )
 
+// tabClients is another name for the inspector without a selection, which lists the requests.
+const tabClients = "clients"
+
 // Model is the state of the panels.
 type Model struct {
 	Tab       string // the open tab of the side panel
@@ -34,6 +37,8 @@ type Model struct {
 	// LastIndex is the last index that the logs show, or 0 if they follow the newest entry.
 	LastIndex core.Index
 	Sizes     map[string]stage.Size // the sizes of the page's regions by name, except the stage
+
+	covered string // the tab in whose place a selection has opened the inspector; "" if the user opened it
 
 	session    *session.Model
 	dialogs    *dialog.Model
@@ -47,21 +52,32 @@ func New(
 	session *session.Model, dialogs *dialog.Model, notices *notice.Model, appearance *appearance.Model, window *browser.Window,
 ) Model {
 	return Model{
-		Tab: TabNext, session: session, dialogs: dialogs, notices: notices, appearance: appearance, window: window,
+		Tab: TabStory, session: session, dialogs: dialogs, notices: notices, appearance: appearance, window: window,
 	}
 }
 
 // Open opens a tab.
-func (m *Model) Open(tab string) { m.Tab = tab }
+func (m *Model) Open(tab string) { m.Tab, m.covered = tab, "" }
 
 // Restore opens a tab, and replaces the selection.
-func (m *Model) Restore(tab string, selection Selection) { m.Tab, m.Selection = tab, selection }
+func (m *Model) Restore(tab string, selection Selection) {
+	m.Open(tab)
+	m.Selection = selection
+}
 
-// ShowDefaultTab opens the tab that is open at first. On a narrow screen, that is the explanation.
-func (m *Model) ShowDefaultTab() {
-	m.Tab = TabNext
-	if m.window.Narrow {
-		m.Tab = TabWhy
+// ShowDefaultTab opens the tab that is open at first.
+func (m *Model) ShowDefaultTab() { m.Open(TabStory) }
+
+// FollowAction opens the panel that shows what an action does. The keys that choose the next event open its list. An
+// action on the cluster brings the story back if it was only the selection that covered it.
+func (m *Model) FollowAction(a *action.Action) {
+	choosing := a.ID == action.ChoiceUp || a.ID == action.ChoiceDown
+	changesCluster := a.Commands != nil || a.Where == action.WhereCluster || a.Where == action.WhereNode
+	switch {
+	case choosing && m.Tab == TabStory:
+		m.Open(TabNext)
+	case changesCluster && m.Tab == TabInspector && m.covered == TabStory:
+		m.Open(TabStory)
 	}
 }
 
@@ -76,17 +92,21 @@ func (m *Model) Resize(region string, size stage.Size) {
 // Reset prepares the panels for another run.
 func (m *Model) Reset() {
 	m.Selection, m.LastIndex = Selection{}, 0
-	if m.Tab == TabLesson {
-		m.Tab = TabNext
+	if m.Tab == TabLesson || m.Tab == TabInspector {
+		m.Open(TabStory)
 	}
 }
 
 // showTab opens a tab. In a lesson, a click on the open tab goes back to the lesson.
 func (m *Model) showTab(tab string) error {
-	if m.Tab == tab && m.session.Mode().HasLesson() {
-		tab = TabLesson
+	switch {
+	case tab == tabClients:
+		m.Restore(TabInspector, Selection{})
+	case m.Tab == tab && m.session.Mode().HasLesson():
+		m.Open(TabLesson)
+	default:
+		m.Open(tab)
 	}
-	m.Tab = tab
 	return nil
 }
 

@@ -6,6 +6,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/session"
 )
 
 // Selection is the node, message, entry or client that the user has selected.
@@ -29,10 +30,21 @@ func (m *Model) Select(s Selection) {
 	m.Selection = s
 	switch {
 	case s == Selection{} && m.Tab == TabInspector:
-		m.Tab = TabNext
-	case s != Selection{} && m.Tab != TabScript && m.Tab != TabLesson:
-		m.Tab = TabInspector
+		m.Open(m.coveredTab())
+	case s != Selection{} && m.Tab != TabScript && m.Tab != TabLesson && m.Tab != TabInspector:
+		m.Tab, m.covered = TabInspector, m.Tab
 	}
+}
+
+// coveredTab returns the tab that opens when the inspector closes.
+func (m *Model) coveredTab() string {
+	switch {
+	case m.covered != "":
+		return m.covered
+	case m.session.InMode(session.ModeLogs):
+		return TabReport
+	}
+	return TabStory
 }
 
 // toggle selects s, or clears the selection if s is already selected.
@@ -46,6 +58,9 @@ func (m *Model) toggle(s Selection) {
 // PruneSelection deselects items that do not exist in the current frame.
 func (m *Model) PruneSelection() {
 	f, s := m.session.Frame, &m.Selection
+	if *s == (Selection{}) {
+		return // The inspector stays open: it lists the requests.
+	}
 	if _, ok := f.Message(s.Message); !ok {
 		s.Message = core.MsgID{}
 	}

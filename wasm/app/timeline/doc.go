@@ -4,7 +4,8 @@
 // A View only reads the run. Model adds what the user does with it: zooming, scrubbing and going to another branch. Neither
 // draws (wasm/scene does).
 //
-// Read model.go, view.go (the visible part), and then pieces.go (what there is to draw).
+// Read model.go, view.go (the visible part of the lanes), and then pieces.go (what there is to draw in them). strip.go has the
+// axis of the strip in the footer, which draws the story instead.
 //
 //	v := timeline.View{}.ForRun(run, 0)
 //	for _, piece := range v.Pieces() {

@@ -1,6 +1,9 @@
 package timeline
 
 import (
+	"slices"
+	"sort"
+
 	"glassraft/core"
 	"glassraft/core/history"
 )
@@ -23,49 +26,50 @@ type Branch struct {
 	Events int          // the number of events from the fork to its end
 }
 
-// branchCache caches the descriptions of other branches until one of them may have changed.
-type branchCache struct {
-	known map[history.EventID]Branch // keyed by the branch's first event
-	size  int                        // the number of events in the history when the cache was filled
-	tip   history.EventID            // the last event of the current branch when the cache was filled
+// forkCache holds the forks of a branch. It stays valid while only that branch grows.
+type forkCache struct {
+	list    []Fork
+	length  int             // the number of events of the branch that have been searched
+	tip     history.EventID // the last of them
+	others  int             // the number of events on other branches
+	byEvent bool
 }
 
-// forks returns the other branches that begin after events first to last, or at the start.
-func (t *View) forks(first, last int) []Fork {
-	var list []Fork
-	if t.run.Len() == len(t.line()) {
-		return nil // there is only one branch
+// Forks returns the other branches that begin on the current one, in its order. The caller must not change the result.
+func (t *View) Forks() []Fork {
+	line, c := t.line(), &t.forks
+	others := t.run.Len() - len(line)
+	if others == 0 || len(line) == 0 {
+		return nil
 	}
-	from, behind := first, history.Start
-	if first == 1 {
-		from = 0
+	if c.length == 0 || c.length > len(line) || line[c.length-1] != c.tip || c.others != others || c.byEvent != t.ByEvent {
+		*c = forkCache{others: others, byEvent: t.ByEvent}
 	}
-	for index := from; index <= min(last, len(t.line())-1); index++ {
-		if index > 0 {
-			behind = t.line()[index-1]
-		}
-		children := t.run.Children(behind)
-		if len(children) < 2 {
-			continue
-		}
-		for _, child := range children {
-			if child != t.line()[index] {
-				list = append(list, Fork{At: t.Position(index), Index: index, To: child, Branch: t.branch(child)})
+	for ; c.length < len(line); c.length++ {
+		for _, child := range t.run.Children(c.tip) {
+			if child != line[c.length] {
+				// Clip makes append copy the list, which a saved View may share.
+				c.list = append(slices.Clip(c.list), Fork{At: t.Position(c.length), Index: c.length, To: child, Branch: t.branch(child)})
 			}
 		}
+		c.tip = line[c.length]
 	}
-	return list
+	return c.list
+}
+
+// forksIn returns the other branches that begin after events first to last, or at the start.
+func (t *View) forksIn(first, last int) []Fork {
+	if first == 1 {
+		first = 0
+	}
+	list := t.Forks()
+	before := func(index int) int { return sort.Search(len(list), func(i int) bool { return list[i].Index >= index }) }
+	return list[before(first):before(last+1)]
 }
 
 // branch describes the branch that begins with an event.
 func (t *View) branch(to history.EventID) Branch {
-	if size, tip := t.run.Len(), t.line()[len(t.line())-1]; t.branches.size != size || t.branches.tip != tip {
-		t.branches = branchCache{map[history.EventID]Branch{}, size, tip}
-	}
-	b, ok := t.branches.known[to]
-	if ok {
-		return b
-	}
+	var b Branch
 	first, telling := history.Start, history.Start
 	for id, before := t.run.End(to), t.run.Parent(to); id != before; id = t.run.Parent(id) {
 		b.Events++
@@ -80,7 +84,6 @@ func (t *View) branch(to history.EventID) Branch {
 		first = telling
 	}
 	b.Event, b.Mark = t.run.Event(first), t.run.Mark(first)
-	t.branches.known[to] = b
 	return b
 }
 

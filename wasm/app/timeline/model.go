@@ -15,6 +15,7 @@ import (
 // Model is the timeline of the session.
 type Model struct {
 	View
+	LanesOpen bool // the user has opened the lanes below the strip
 
 	session *session.Model
 	dialogs *dialog.Model
@@ -52,11 +53,14 @@ func (m *Model) Cursor() float64 {
 // FollowCursor scrolls the timeline so that the cursor is visible.
 func (m *Model) FollowCursor() { m.ScrollIntoView(m.Cursor(), m.session.Playing) }
 
-// Scrub goes to a point of the timeline, given as a fraction of its width. Between two events it shows the messages on
-// their way.
+// Scrub goes to a point of the lanes, given as a fraction of their width.
 func (m *Model) Scrub(fraction float64) error {
 	m.Pinned = true
-	at := m.At(fraction)
+	return m.goTo(m.At(fraction))
+}
+
+// goTo goes to a point of the axis. Between two events it shows the messages on their way.
+func (m *Model) goTo(at float64) error {
 	index := max(m.IndexAt(at), min(m.session.Total(), 1))
 	if index != m.session.Frame.Event {
 		if err := m.session.SeekIndex(index); err != nil {
@@ -95,6 +99,13 @@ func (m *Model) goToBranch(text string) error {
 // Actions returns the timeline's actions.
 func (m *Model) Actions() []action.Action {
 	return []action.Action{
+		{
+			ID: action.TimelineLanes, Label: "Messages", Help: "Show or hide the lanes, with a line for each message",
+			On: func() bool { return m.LanesOpen },
+			Do: action.Simple(func() { m.LanesOpen = !m.LanesOpen }),
+		},
+		{ID: action.StoryPrevious, Label: "Previous item of the story", Help: "Go to the previous item of the story", Do: action.NoArg(m.previousItem), Repeatable: true},
+		{ID: action.StoryNext, Label: "Next item of the story", Help: "Go to the next item of the story", Do: action.NoArg(m.nextItem), Repeatable: true},
 		{
 			ID: action.TimelineAxis, Label: "Space events evenly", Where: action.WhereTimeline, Help: "Space events evenly instead of by time, for runs in which no time passes",
 			On: func() bool { return m.ByEvent },

@@ -11,12 +11,13 @@ import (
 // that only those that have changed must be redrawn.
 const pieceEvents = 48
 
-// Piece holds the drawing data for up to pieceEvents consecutive events of the branch.
+// Piece holds the drawing data for up to pieceEvents × Thinning consecutive events of the branch.
 type Piece struct {
 	First, Last int             // indexes on the branch, from 1, both included
 	Tip         history.EventID // the last event; First and Tip identify the piece
-	Events      []PieceEvent
-	Lanes       []LaneSegment // the nodes' terms, by node and then by time
+	Thinning    int             // the piece has the message of about one in this many events; 1 if it has all
+	Events      []PieceEvent    // the events that have a milestone, and those whose message is drawn
+	Lanes       []LaneSegment   // the nodes' terms, by node and then by time
 	Cuts        []Cut
 	Outages     []Outage
 	Forks       []Fork
@@ -29,6 +30,8 @@ type PieceEvent struct {
 	SentAt float64 // for a delivery: the position on the axis at which the message was sent
 	Index  int
 	Split  core.Term // the term without a winner, for history.VotesSplit and ElectionLost
+	// Thinned is set if the event is in the piece only for its milestones, and its message is left out.
+	Thinned bool
 }
 
 // LaneSegment is an interval in which a node had the same term and was neither started nor stopped.
@@ -50,24 +53,36 @@ func (t *View) RecentLeaders(index int, within float64) (led history.NodeSet) {
 	return led
 }
 
+// piecesMax limits the number of pieces drawn at once. With more, an event is less than a pixel wide.
+const piecesMax = 60
+
+// Thinning returns 1 if the visible part has room for every message. Otherwise it returns a power of two: the pieces
+// are that many times as long, and keep only their share of the messages. They keep everything else.
+func (t *View) Thinning() int {
+	events, thinning := t.IndexAt(t.Start+t.VisibleSpan())-t.IndexAt(t.Start), 1
+	for events > piecesMax*pieceEvents*thinning {
+		thinning *= 2
+	}
+	return thinning
+}
+
 // Pieces returns the pieces in the visible part of the branch.
 func (t *View) Pieces() []Piece {
-	first := t.IndexAt(t.Start) / pieceEvents
-	last := t.IndexAt(t.Start+t.VisibleSpan()) / pieceEvents
+	thinning := t.Thinning()
+	length := pieceEvents * thinning
+	first := t.IndexAt(t.Start) / length
 	// An arrow can begin long before its end, so include one more piece on the right.
-	last = min(last+1, (len(t.line())-1)/pieceEvents)
-	if last-first > piecesMax {
-		first = last - piecesMax
-	}
+	last := min(t.IndexAt(t.Start+t.VisibleSpan())/length+1, (len(t.line())-1)/length)
 	var list []Piece
 	for i := first; i <= last && len(t.line()) > 0; i++ {
-		list = append(list, t.piece(i))
+		list = append(list, t.piece(i, thinning))
 	}
 	return list
 }
 
-// piecesMax limits the number of pieces drawn at once. With more, an event is less than a pixel wide.
-const piecesMax = 60
+// isSampled reports whether a thinned piece keeps the message of an event. It hashes the index, because a regular sample
+// could fall into step with the heartbeats, and show only one node's.
+func isSampled(index, thinning int) bool { return int(uint32(index)*2654435761>>16)%thinning == 0 }
 
 // lane is the state of a node between two events.
 type lane struct {
@@ -79,31 +94,36 @@ type lane struct {
 
 // piece returns the ith piece of the branch. Pieces are cached by their last event and the axis. Of the last piece, which still
 // grows, only the newest version is kept.
-func (t *View) piece(i int) Piece {
-	first, last := i*pieceEvents+1, min((i+1)*pieceEvents, len(t.line()))
-	key := pieceKey{t.line()[last-1], first, t.ByEvent}
+func (t *View) piece(i, thinning int) Piece {
+	length := pieceEvents * thinning
+	first, last := i*length+1, min((i+1)*length, len(t.line()))
+	key := pieceKey{t.line()[last-1], first, thinning, t.ByEvent}
 	p, ok := t.pieces[key]
 	if !ok {
-		p = t.newPiece(first, last, slices.Clone(t.lanesAt(i)))
-		if last-first+1 == pieceEvents {
+		p = t.newPiece(first, last, thinning, slices.Clone(t.lanesAt(i*thinning)))
+		if last-first+1 == length {
 			t.pieces[key] = p
 		} else {
 			delete(t.pieces, t.growing) // replace the cached piece that has grown
 			t.pieces[key], t.growing = p, key
 		}
 	}
-	p.Forks = t.forks(first, last)
+	p.Forks = t.forksIn(first, last)
 	return p
 }
 
 type pieceKey struct {
-	tip     history.EventID
-	first   int
-	byEvent bool
+	tip      history.EventID
+	first    int
+	thinning int
+	byEvent  bool
 }
 
-func (t *View) newPiece(first, last int, lanes []lane) Piece {
-	p := Piece{First: first, Last: last, Tip: t.line()[last-1]}
+// routineMilestones are frequent, and have no marker.
+const routineMilestones = history.CommitAdvanced | history.RequestDone
+
+func (t *View) newPiece(first, last, thinning int, lanes []lane) Piece {
+	p := Piece{First: first, Last: last, Tip: t.line()[last-1], Thinning: thinning}
 	begun := make([]float64, len(lanes)) // the position at which each node's current state began
 	for n := range begun {
 		begun[n] = t.Position(first - 1)
@@ -113,8 +133,8 @@ func (t *View) newPiece(first, last int, lanes []lane) Piece {
 	for index := first; index <= last; index++ {
 		id := t.line()[index-1]
 		mark, at := t.run.Mark(id), t.Position(index)
-		if !t.run.Silent(id) {
-			e := PieceEvent{Mark: mark, At: at, SentAt: at, Index: index}
+		if sampled := isSampled(index, thinning); !t.run.Silent(id) && (sampled || mark.Milestones&^routineMilestones != 0) {
+			e := PieceEvent{Mark: mark, At: at, SentAt: at, Index: index, Thinned: !sampled}
 			if mark.SentDepth > 0 {
 				e.SentAt = t.Position(min(mark.SentDepth, index))
 			}
@@ -190,7 +210,7 @@ func applyToLanes(lanes []lane, e core.Event, mark history.Mark, changed func(n 
 	return lanes
 }
 
-// lanesAt returns the nodes' states before a piece. It caches them by the event before
+// lanesAt returns the nodes' states before a piece of pieceEvents events. It caches them by the event before
 // the piece, which determines them, so the caller must not change them.
 func (t *View) lanesAt(piece int) []lane {
 	known := piece

@@ -31,12 +31,13 @@ type View struct {
 	Node           core.NodeID // show only this node; 0 for all
 	MilestonesOnly bool        // show only milestones, without messages
 
+	showsAll     bool // the view grows with the branch instead of scrolling
 	run          Run
 	initialLanes []lane                     // the nodes that exist before the first event
 	lanes        map[history.EventID][]lane // caches the nodes' states before each piece; see lanesAt
 	pieces       map[pieceKey]Piece         // caches the pieces; see piece
 	growing      pieceKey                   // the key of the incomplete piece
-	branches     branchCache
+	forks        forkCache
 }
 
 // ForRun returns the timeline of another run, from its beginning. nodes is how many exist before the
@@ -129,14 +130,19 @@ func (t *View) ToggleAxis() {
 	t.AxisChosen = true
 }
 
-func (t *View) switchAxis() { t.ByEvent, t.Start, t.Span, t.Pinned = !t.ByEvent, 0, 0, false }
+func (t *View) switchAxis() {
+	t.ByEvent, t.Start, t.Span, t.Pinned, t.showsAll = !t.ByEvent, 0, 0, false, false
+}
 
 // ScrollIntoView scrolls the timeline so that a point on the axis, the cursor, is visible.
 // playing means that the run is playing.
 func (t *View) ScrollIntoView(at float64, playing bool) {
 	span := t.VisibleSpan()
 	fraction := (at - t.Start) / span
-	switch {
+	switch end := max(at, t.end()); {
+	case t.showsAll && end > span*visibleRight:
+		t.Span = end / cursorRight
+	case t.showsAll:
 	case fraction < visibleLeft:
 		t.Start, t.Pinned = at-span/2, false
 	case fraction > visibleRight:
@@ -155,13 +161,13 @@ func (t *View) Zoom(fraction, factor float64) {
 		least = spanMinEvents
 	}
 	next := min(max(span/factor, least), max(t.end()*1.1, t.defaultSpan()))
-	t.Start, t.Span, t.Pinned = max(t.Start+(span-next)*fraction, 0), next, true
+	t.Start, t.Span, t.Pinned, t.showsAll = max(t.Start+(span-next)*fraction, 0), next, true, false
 }
 
 // Pan scrolls the timeline by a fraction of its width.
-func (t *View) Pan(by float64) { t.Start, t.Pinned = t.At(by), true }
+func (t *View) Pan(by float64) { t.Start, t.Pinned, t.showsAll = t.At(by), true, false }
 
-// ShowAll shows the whole branch.
+// ShowAll shows the whole branch, also as it grows, until the user zooms or pans.
 func (t *View) ShowAll() {
-	t.Start, t.Span, t.Pinned = 0, max(t.end()*1.02, t.defaultSpan()), true
+	t.Start, t.Span, t.Pinned, t.showsAll = 0, max(t.end()*1.05, t.defaultSpan()), true, true
 }

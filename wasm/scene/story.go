@@ -1,0 +1,170 @@
+package scene
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/story"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/panels"
+	"glassraft/wasm/english"
+)
+
+// The panel draws a window of the story around the current item. The window moves in steps, so that most rows stay.
+const (
+	storyWindow     = 60
+	storyWindowStep = 10
+)
+
+// storyPlace says where an item is, seen from the current event.
+type storyPlace uint8
+
+const (
+	itemPast storyPlace = iota
+	itemNow             // the latest item that has happened, or another one of its event
+	itemLater
+)
+
+var storyPlaceClasses = [...]string{itemPast: "", itemNow: " now", itemLater: " later"}
+
+// placeOf returns the place of an item. current is the event of the latest item that has happened, or 0.
+func placeOf(item *story.Item, current int) storyPlace {
+	switch {
+	case item.Event > current:
+		return itemLater
+	case item.Event == current:
+		return itemNow
+	}
+	return itemPast
+}
+
+// storyPosition returns the number of items that have happened, and the event of the latest one, or 0.
+func storyPosition(m *app.Model) (happened, current int) {
+	s := m.Session.Story()
+	if happened = s.CountUpTo(m.Session.Frame.Event); happened > 0 {
+		current = s.Item(happened - 1).Event
+	}
+	return happened, current
+}
+
+// drawStory draws the story of the branch as a list. A click on an item goes to its event, and so do Up and Down.
+func drawStory(b *builder, m *app.Model) {
+	if m.Panels.Tab == panels.TabLesson || m.LogView.IsOpen() {
+		b.setRoot(RootStory)
+		return
+	}
+	s := m.Session.Story()
+	if s.Len() == 0 {
+		b.setRoot(RootStory)
+		b.addGroup("story.empty", true, func() {
+			b.text(RootStoryLater, "story.empty", "p", "Nothing has happened yet. Press Play, write a value, or draw a wall between the nodes. What matters is listed here, with its cause.",
+				"class", "hint", "data-testid", "story-empty")
+		})
+		return
+	}
+	happened, current := storyPosition(m)
+	b.setRoot(RootStory, "role", "listbox", "tabindex", "0", "aria-label", "What mattered in this run",
+		"aria-activedescendant", when(happened > 0, "story-"+strconv.Itoa(happened)),
+		"data-up", string(action.StoryPrevious), "data-down", string(action.StoryNext))
+	from := max(min((happened-storyWindow/2)/storyWindowStep*storyWindowStep, s.Len()-storyWindow), 0)
+	to := min(from+storyWindow, s.Len())
+	if from > 0 {
+		drawStoryMore(b, RootStoryEarlier, english.Count(from, "earlier item"), s.Item(from-1).Event)
+	}
+	for i := from; i < to; i++ {
+		item := s.Item(i)
+		row := storyRow{item: item, number: i + 1, place: placeOf(&item, current), byEvent: m.Timeline.ByEvent}
+		row.selected = row.number == happened
+		// A hidden panel can't scroll, so the row asks for it when the tab opens.
+		row.inView = row.number == max(happened, 1) && m.Panels.Tab == panels.TabStory
+		key := "story." + strconv.Itoa(row.number)
+		addAnimatedGroup(b, key, row, nil, func() {
+			b.add(RootStory, key, "div", "class", row.class(), "role", "option", "id", "story-"+strconv.Itoa(row.number),
+				"aria-selected", strconv.FormatBool(row.selected), "data-in-view", when(row.inView, strconv.Itoa(item.Event)),
+				"data-act", string(action.GoToEvent), "data-arg", strconv.Itoa(item.Event), "data-testid", "story-item")
+			row.drawCells(b, key)
+		})
+	}
+	if to < s.Len() {
+		drawStoryMore(b, RootStoryLater, english.Count(s.Len()-to, "later item"), s.Item(to).Event)
+	}
+}
+
+// drawStoryMore draws the button that leads to the items beyond one end of the window.
+func drawStoryMore(b *builder, root, label string, event int) {
+	key := root + ".button"
+	b.addGroup(key, [2]any{label, event}, func() {
+		b.text(root, key, "button", label, "type", "button", "class", "plain", "data-act", string(action.GoToEvent), "data-arg", strconv.Itoa(event), "data-testid", root)
+	})
+}
+
+// drawStoryTail draws the last items that have happened, at most count, inside the current group. That group's stamp must
+// change with m.Session.Story() and the current event. It reports whether there were any items.
+func drawStoryTail(b *builder, m *app.Model, parent string, count int) bool {
+	happened, current := storyPosition(m)
+	if happened == 0 {
+		return false
+	}
+	list := b.add(parent, parent+".story", "ul", "class", "story tail", "data-testid", "story-tail")
+	for i := max(happened-count, 0); i < happened; i++ {
+		item := m.Session.Story().Item(i)
+		row := storyRow{item: item, number: i + 1, place: placeOf(&item, current), byEvent: m.Timeline.ByEvent}
+		row.drawCells(b, b.add(list, list+"."+strconv.Itoa(row.number), "li", "class", row.class()))
+	}
+	return true
+}
+
+// storyRow holds everything that a row of the story is drawn from.
+type storyRow struct {
+	item             story.Item
+	number           int
+	place            storyPlace
+	byEvent          bool // hardly any time passes in the run, so the row names its event instead
+	selected, inView bool
+}
+
+func (r *storyRow) class() string {
+	return "item" + storyPlaceClasses[r.place] + when(r.item.Kind == story.Broken, " bad")
+}
+
+// drawCells draws the number, text, cause and time of a row.
+func (r *storyRow) drawCells(b *builder, key string) {
+	b.text(key, key+".number", "span", strconv.Itoa(r.number), "class", "n")
+	drawStoryText(b, b.add(key, key+".text", "span", "class", "text"), &r.item)
+	b.text(key, key+".cause", "span", r.item.Cause, "class", "cause")
+	at := storyTime(r.item.Time)
+	if r.byEvent {
+		at = "event " + strconv.Itoa(r.item.Event)
+	}
+	b.text(key, key+".time", "span", when(r.place == itemLater, "later · ")+at, "class", "when")
+}
+
+// drawStoryText draws the text of an item, with the user in bold and the term in its colour.
+func drawStoryText(b *builder, key string, item *story.Item) {
+	rest := item.Text
+	if item.Deed != "" && rest == "You "+item.Deed {
+		b.text(key, key+".you", "b", "You")
+		rest = " " + item.Deed
+	}
+	term := "term " + strconv.FormatUint(uint64(item.Term), 10)
+	if before, after, found := strings.Cut(rest, term); found && item.Term > 0 {
+		b.text(key, key+".before", "span", before)
+		b.text(key, key+".term", "b", term, "class", "term "+termClass(item.Term))
+		rest = after
+	}
+	if rest != "" {
+		b.text(key, key+".rest", "span", rest)
+	}
+}
+
+// storyTime formats the time of an item: "190 ms", or "12.35 s" late in a run.
+func storyTime(t core.Time) string {
+	ms := int64(t / core.Millisecond)
+	if ms < 10_000 {
+		return strconv.FormatInt(ms, 10) + " ms"
+	}
+	return fmt.Sprintf("%d.%02d s", ms/1000, ms%1000/10)
+}

@@ -1,0 +1,198 @@
+package scene
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/timeline"
+)
+
+// milestoneStyles holds the class, the tooltip and the shape of each milestone's marker, most important first.
+var milestoneStyles = []struct {
+	kind   history.Milestones
+	class  string
+	format string
+	shape  string // SVG path data, centred on the origin
+}{
+	{history.Panicked, "panic", "%v is down: its raft panicked", "M-5-5L5 5M-5 5L5-5"},
+	{history.Crashed, "crash", "%v crashes", "M-5-5L5 5M-5 5L5-5"},
+	{history.BecameLeader, "lead", "%v wins term %d", "M0-6.5A6.5 6.5 0 1 1-.1-6.5Z"},
+	{history.VotesSplit, "split", "term %[2]d: the votes were split, nobody won", "M-2-6A6 6 0 0 0-2 6ZM2-6A6 6 0 0 1 2 6Z"},
+	{history.ElectionLost, "defeat", "%v does not win term %d", "M0-6A6 6 0 1 1-.1-6Z"},
+	{history.Restarted, "restart", "%v restarts", "M-4-5L5 0L-4 5Z"},
+	{history.SnapshotInstalled, "snap", "%v installs a snapshot", "M-6-5H6V5H-6Z M-3-2H3V2H-3Z"},
+	{history.SnapshotTaken, "snap", "%v takes a snapshot", "M-6-5H6V5H-6Z"},
+	{history.ConfigurationChanged, "conf", "%v switches to a new configuration", "M0-6L6 0L0 6L-6 0Z"},
+	{history.TransferAborted, "abort", "%v gives up on handing over leadership", "M-6-5H6L0 6Z"},
+	{history.LogOverwritten, "clash", "%v overwrites entries of its log", "M-5 0L0-6L5 0L0 6Z"},
+}
+
+// drawMilestones draws at most one marker for each node and event, and a tick below the lanes when an entry is
+// committed.
+func drawMilestones(b *builder, m *app.Model, key string, a axis, p timeline.Piece) {
+	var plain pathSet
+	markers, lastCommit := 0, math.Inf(-1)
+	for i := range p.Events {
+		e := &p.Events[i]
+		if x, y := a.x(e.At), a.size.Height-laneMarginBottom; e.Milestones.Has(history.CommitAdvancedInCluster) && x >= lastCommit+1 {
+			writeLine(plain.forClass("commit"), x, y, x, y+5)
+			lastCommit = x
+		}
+		for _, w := range milestoneStyles {
+			if !e.Milestones.Has(w.kind) {
+				continue
+			}
+			if e.Split > 0 {
+				split := *e
+				split.Term = e.Split
+				e = &split
+			}
+			for _, id := range milestoneNodes(e) {
+				if m.Timeline.Node != 0 && m.Timeline.Node != id {
+					continue
+				}
+				if markers++; p.Thinning > 1 && markers > thinnedMarkersMax {
+					writePlainMarker(&plain, w.class, e.Term, a.x(e.At), a.y(id))
+					continue
+				}
+				drawMilestone(b, m, key, a, e, id, w.class, milestoneText(w.format, nodeName(m, id), e.Term), w.shape)
+			}
+			break
+		}
+	}
+	drawPaths(b, key, key+".plain.", plain)
+}
+
+// thinnedMarkersMax limits the markers that are buttons in a thinned piece, which is about as wide as that many markers.
+// The others are only shapes.
+const thinnedMarkersMax = 4
+
+// writePlainMarker adds the shape of a milestone to the paths of its piece.
+func writePlainMarker(all *pathSet, class string, term core.Term, x, y float64) {
+	switch class {
+	case "crash", "panic":
+		writeCross(all.forClass("plain crash"), x, y)
+	case "lead":
+		writeDot(all.forClass("plain lead "+termClass(term)), x, y)
+	default:
+		writeLine(all.forClass("plain "+termClass(term)), x, y-4, x, y+4)
+	}
+}
+
+// milestoneNodes returns the nodes on which a milestone happened, in order.
+func milestoneNodes(e *timeline.PieceEvent) []core.NodeID {
+	ids := slices.Collect(e.Nodes.All())
+	if len(ids) == 0 && e.Node != 0 {
+		ids = append(ids, e.Node)
+	}
+	return ids
+}
+
+// milestoneText fills the node and, if the format has one, the term into the tooltip of a milestone.
+func milestoneText(format, node string, term core.Term) string {
+	if strings.Contains(format, "term") {
+		return fmt.Sprintf(format, node, term)
+	}
+	return fmt.Sprintf(format, node)
+}
+
+// The approximate size of a marker's label, in CSS pixels.
+const (
+	markerTextWidth   = 112
+	markerTextHeight  = 13
+	markerLetterWidth = 7
+)
+
+func drawMilestone(b *builder, m *app.Model, key string, a axis, e *timeline.PieceEvent, id core.NodeID, class, text, shape string) {
+	if int(id) > a.nodes {
+		return
+	}
+	mark := fmt.Sprintf("%s.mark.%d.%d", key, e.Index, id)
+	drawEventMarker(b, key, mark, point{a.x(e.At), a.y(id)}, class, " "+termClass(e.Term), text, e.Index, shape)
+	crowded := m.Timeline.Thinning() > 1 // RecentLeaders does not look back far enough for so many events.
+	if class == "lead" && !crowded {
+		led := m.Timeline.RecentLeaders(e.Index, markerTextWidth/a.scale)
+		for other := core.NodeID(1); int(other) <= a.nodes; other++ {
+			crowded = crowded || led.Has(other) && math.Abs(a.y(other)-a.y(id)) < markerTextHeight
+		}
+	}
+	if class == "lead" && !crowded {
+		b.text(mark, mark+".text", "svg:text", fmt.Sprintf("%s wins term %d", nodeName(m, id), e.Term), "x", "10", "y", "-5")
+	}
+}
+
+// drawEventMarker draws a marker on the timeline. A click on it goes to its event.
+func drawEventMarker(b *builder, key, mark string, at point, class, extraClass, text string, index int, shape string) {
+	event := strconv.Itoa(index)
+	drawTimelineButton(b, key, mark, translate(at), "mark "+class+extraClass, "mark."+class, text+": go to event "+event, action.GoToEvent, event)
+	b.text(mark, mark+".title", "svg:title", text+" (event "+event+")")
+	b.add(mark, mark+".shape", "svg:path", "d", shape)
+}
+
+// drawTimelineButton adds an SVG group that acts as a button.
+func drawTimelineButton(b *builder, parent, key, transform, class, testID, label string, act action.ID, arg string) {
+	b.add(parent, key, "svg:g", "transform", transform, "class", class, "data-testid", testID,
+		"role", "button", "tabindex", "0", "aria-label", label, "data-act", string(act), "data-arg", arg)
+}
+
+// drawViolationMarkers marks the events that violated a safety property. It returns the intervals that their labels
+// occupy below the lanes.
+func drawViolationMarkers(b *builder, m *app.Model, a axis) (occupied []interval) {
+	type stamp struct {
+		height                  float64
+		label, reason, property string
+		event                   int
+	}
+	labels := violationLabels(m, a)
+	for i, v := range m.Session.Checks().Violations() {
+		if v.Event < 1 || v.Event > m.Session.Total() || i >= violationMarkersMax {
+			return occupied
+		}
+		key, x := fmt.Sprintf("broken.%d", i), a.x(m.Timeline.Position(v.Event))
+		if labels[i] != "" {
+			occupied = append(occupied, interval{x, x + 10 + markerLetterWidth*float64(len(labels[i]))})
+		}
+		addAnimatedGroup(b, key, stamp{a.size.Height, labels[i], v.Reason, v.Property.String(), v.Event}, []Attr{{"transform", "translate(" + formatCoord(x) + ",0)"}}, func() {
+			event := strconv.Itoa(v.Event)
+			drawTimelineButton(b, RootTracks, key, "", "", "mark.broken", v.Property.String()+" is violated: go to event "+event, action.GoToEvent, event)
+			b.text(key, key+".title", "svg:title", v.Property.String()+" is violated: "+v.Reason)
+			b.add(key, key+".line", "svg:line", "x1", "0", "x2", "0", "y1", "0", "y2", formatCoord(a.size.Height-laneMarginBottom), "class", "broken")
+			b.text(key, key+".text", "svg:text", labels[i], "x", "5", "y", formatCoord(a.size.Height-5), "class", "broken-text")
+		})
+	}
+	return occupied
+}
+
+// violationLabels returns the label of each violation's marker. A label that would overlap an earlier one is appended
+// to that one instead.
+func violationLabels(m *app.Model, a axis) []string {
+	labels := make([]string, violationMarkersMax)
+	first, end := 0, math.Inf(-1)
+	for i, v := range m.Session.Checks().Violations() {
+		if i == violationMarkersMax {
+			break
+		}
+		x, name := a.x(m.Timeline.Position(min(v.Event, m.Session.Total()))), v.Property.String()
+		switch {
+		case x >= end:
+			labels[i], first, end = name, i, x+10
+		case strings.Contains(labels[first], name):
+			continue
+		default:
+			name = " · " + name // translate.js splits the text here
+			labels[first] += name
+		}
+		end += markerLetterWidth * float64(len(name))
+	}
+	return labels
+}
+
+// violationMarkersMax limits the markers of violations. More would only clutter the timeline.
+const violationMarkersMax = 20
