@@ -17,8 +17,8 @@ import (
 func TestRequestsAndWhatBecameOfThem(t *testing.T) {
 	t.Parallel()
 	m := page(t, 5)
-	require.NoError(t, m.Update(app.Act{ID: action.ShowTab, Arg: panels.TabClients}))
-	require.Contains(t, outline(m, scene.RootRequests), "No client has asked for anything yet.")
+	require.NoError(t, m.Update(app.Act{ID: action.ShowTab, Arg: panels.TabInspector}))
+	require.Contains(t, outline(m, scene.RootInspector), "No client has asked for anything yet.")
 	require.NoError(t, m.Session.Load(`glassraft 1
 add-nodes 5 voters=(1,2,3,4,5)
 propose 2 get x
@@ -61,14 +61,14 @@ td: get x
 td: to S2
 td: ✗ refused
 td: raft dropped the proposal
-`, outline(m, scene.RootRequests))
+`, outline(m, "requests"))
 	require.NoError(t, m.Do("heal"))
 	require.NoError(t, m.Do("run for 500ms log-level=none"))
-	require.Contains(t, outline(m, scene.RootRequests), "td: set x 2\ntd: to S1\ntd: ✗ refused\ntd: another entry was committed in its place\n")
+	require.Contains(t, outline(m, "requests"), "td: set x 2\ntd: to S1\ntd: ✗ refused\ntd: another entry was committed in its place\n")
 
 	require.NoError(t, m.Do("add-clients 1"))
 	until(t, m, func(*view.Frame) bool { return m.Session.Checks().Requests()[0].Client != 0 })
-	require.Contains(t, outline(m, scene.RootRequests), "td: c1 to S")
+	require.Contains(t, outline(m, "requests"), "td: c1 to S")
 }
 
 // A write waits for something else at each stage of its way.
@@ -76,7 +76,7 @@ func TestWhyARequestWaits(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
 	require.NoError(t, m.Session.Load("glassraft 1\nconfig async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n"))
-	require.NoError(t, m.Update(app.Act{ID: action.ShowTab, Arg: panels.TabClients}))
+	require.NoError(t, m.Update(app.Act{ID: action.ShowTab, Arg: panels.TabInspector}))
 	for _, row := range [][2]string{
 		{"propose 2 set x 1", "not in S2's log yet"},
 		{"run until S2.last = 2", "in S2's log, but not committed yet"},
@@ -84,6 +84,6 @@ func TestWhyARequestWaits(t *testing.T) {
 		{"read 3 x", "S3 must first make sure that it is up to date"},
 	} {
 		require.NoError(t, m.Do(row[0]))
-		require.Contains(t, outline(m, scene.RootRequests), "td: ○ waiting\ntd: "+row[1]+"\n")
+		require.Contains(t, outline(m, "requests"), "td: ○ waiting\ntd: "+row[1]+"\n")
 	}
 }

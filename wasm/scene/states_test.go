@@ -121,7 +121,7 @@ func TestInspectorSaysWhatAPausedPeerWaitsFor(t *testing.T) {
 
 func TestRequestToACrashedNodeIsInDoubt(t *testing.T) {
 	t.Parallel()
-	m := afterScript(t, ledCluster+"propose 1 set y 1\ncrash 1\n", app.Act{ID: action.ShowTab, Arg: panels.TabClients})
+	m := afterScript(t, ledCluster+"propose 1 set y 1\ncrash 1\n", app.Act{ID: action.ShowTab, Arg: panels.TabInspector})
 	_, text := requireTestID(t, m, "requests")
 	require.Contains(t, text, "set y 1to S1? in doubtthe node crashed")
 }

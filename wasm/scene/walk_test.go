@@ -63,7 +63,7 @@ type withoutHelper struct{ require.TestingT }
 
 // movesWithTime reports whether an element may change while the model's Revision stays the same.
 func movesWithTime(e scene.Element) bool {
-	return slices.ContainsFunc([]string{"clock.ms", "timer.", "msg.", "piece.", "cursor", "broken.", "fork"}, func(prefix string) bool {
+	return slices.ContainsFunc([]string{"clock.ms", "timer.", "msg.", "piece.", "cursor", "broken.", "fork", "strip."}, func(prefix string) bool {
 		return strings.HasPrefix(e.Key, prefix)
 	})
 }

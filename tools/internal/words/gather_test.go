@@ -506,7 +506,7 @@ func (g *gatherer) rare() {
 
 	m = g.page()
 	require.NoError(g.t, m.Session.Load("glassraft 1\nconfig async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n"))
-	g.act(m, action.ShowTab, panels.TabClients)
+	g.act(m, action.ShowTab, panels.TabInspector)
 	for _, line := range []string{"propose 2 set x 1", "run until S2.last = 2", "run until S2.commit = 2", "read 3 x", "partition 3"} { // why requests wait
 		require.NoError(g.t, m.Do(line))
 		g.look(m)

@@ -26,7 +26,7 @@ func started(t *testing.T) (*apptest.Page, *intro.Model) {
 	choices := settings.New(page.Window, page.Appearance, page.Session, &course.Model{})
 	lessons := lesson.New(page.Session, &course.Model{}, &drafts, &saver, page.Panels, page.Dialogs, page.Notices, page.Appearance, page.Window)
 	m := intro.New(&lessons, page.Session, page.Panels, &stage.Model{}, page.Dialogs, &choices, page.Appearance, page.Window)
-	page.Panels.Tab = panels.TabClients
+	page.Panels.Tab = panels.TabScript
 	require.NoError(t, m.Start())
 	return page, &m
 }
@@ -55,7 +55,7 @@ func TestLeavingKeepsTheRunAndRestoresTheTab(t *testing.T) {
 	m.Leave()
 	require.True(t, page.Session.InMode(session.ModeFreePlay))
 	require.Same(t, run, page.Session.History())
-	require.Equal(t, panels.TabClients, page.Panels.Tab)
+	require.Equal(t, panels.TabScript, page.Panels.Tab)
 }
 
 func TestTheClusterRunsOnWhileTheVisitorHesitates(t *testing.T) {

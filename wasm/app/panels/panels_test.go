@@ -45,7 +45,7 @@ func TestSelectingLeavesScriptsAndLessonsInView(t *testing.T) {
 	t.Parallel()
 	m := apptest.New(t).Panels
 	for tab, want := range map[string][2]string{ // the tabs after selecting and after deselecting
-		panels.TabClients:   {panels.TabInspector, panels.TabClients},
+		panels.TabStory:     {panels.TabInspector, panels.TabStory},
 		panels.TabInspector: {panels.TabInspector, panels.TabNext},
 		panels.TabScript:    {panels.TabScript, panels.TabScript},
 		panels.TabLesson:    {panels.TabLesson, panels.TabLesson},
