@@ -25,6 +25,8 @@ func (p *page) onKeyDown(e *dom.KeyboardEvent, target *element) {
 			msg = app.Act{ID: action.ID(enter)}
 		case target.GetAttribute("role") == "combobox" && (name == "ArrowUp" || name == "ArrowDown"), name == "Ctrl+k":
 			msg = app.Key{Key: name}
+		case name == "Escape" && target.GetAttribute("role") == "searchbox":
+			msg = app.Key{Key: name}
 		default:
 			return // All other keys go to the text field.
 		}

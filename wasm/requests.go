@@ -83,6 +83,8 @@ func (p *page) runBrowserRequest(request browser.Request) {
 	case browser.DropFragment:
 		location := p.window.Location()
 		js.Global().Get("history").Call("replaceState", js.Null(), "", location.Pathname()+location.Search())
+	case browser.SetFragment:
+		js.Global().Get("history").Call("replaceState", js.Null(), "", "#"+e.Fragment)
 	default:
 		panic(fmt.Sprintf("invariant: the browser cannot carry out %T", request))
 	}

@@ -37,10 +37,11 @@ type Lesson struct {
 	Name    string `json:"name"`    // its file's name, without the extension
 	Number  int    `json:"number"`  // its position in the course, from 1
 	Chapter string `json:"chapter"` // the chapter's title
+	Topics  string `json:"topics"`  // what the chapter is about, in one short line
 	Title   string `json:"title"`
 	Goal    string `json:"goal"` // what the reader can do afterwards; continues "You can"
 	Minutes int    `json:"minutes"`
-	IsShort bool   `json:"short"` // the lesson is part of the one-hour short course
+	IsShort bool   `json:"short"` // the lesson is on the one-hour path
 	// Was lists the lesson's former names, such as "02a-election", so that old links keep working. An entry of the form
 	// NAME=STEP redirects a removed lesson, or one of its steps, to a step of this lesson: "08e-two-nodes=two
 	// 08e-two-nodes.7=three".
@@ -69,7 +70,7 @@ func parseCourse(course string, files fs.FS) (list []Lesson, first error) {
 			first = fmt.Errorf("web/course.txt: "+format, a...)
 		}
 	}
-	chapter := ""
+	chapter, topics := "", ""
 	for line := range strings.Lines(course) {
 		words := strings.Fields(line)
 		switch {
@@ -78,7 +79,7 @@ func parseCourse(course string, files fs.FS) (list []Lesson, first error) {
 			l := &list[len(list)-1]
 			l.Was = strings.TrimSpace(l.Was + " " + strings.Join(words, " "))
 		case words[0] == "chapter":
-			chapter = strings.Join(words[1:], " ")
+			chapter, topics, _ = strings.Cut(strings.Join(words[1:], " "), ": ")
 		case len(words) > 1 && (words[0] == "lesson" || words[0] == "short"):
 			text, err := fs.ReadFile(files, "lessons/"+words[1]+".txt")
 			if err != nil {
@@ -87,7 +88,8 @@ func parseCourse(course string, files fs.FS) (list []Lesson, first error) {
 			}
 			script := string(text)
 			list = append(list, Lesson{
-				Name: words[1], Number: len(list) + 1, Chapter: chapter, Title: headerValue(script, "title"), Goal: headerValue(script, "goal"),
+				Name: words[1], Number: len(list) + 1, Chapter: chapter, Topics: topics,
+				Title: headerValue(script, "title"), Goal: headerValue(script, "goal"),
 				Minutes: estimateMinutes(script), IsShort: words[0] == "short", Was: strings.Join(words[2:], " "), Text: script,
 			})
 		default:

@@ -12,17 +12,20 @@ func TestTheCourseListsEveryLesson(t *testing.T) {
 	require.NoError(t, CheckCourse())
 	first := Lessons()[0]
 	require.Equal(t, []any{"first-election", 1, "Electing a leader", "The first election"}, []any{first.Name, first.Number, first.Chapter, first.Title})
+	for _, l := range Lessons() {
+		require.NotEmpty(t, l.Topics, l.Chapter)
+	}
 }
 
 func TestCourse(t *testing.T) {
 	t.Parallel()
 	one := "glassraft 1\ntitle One\ngoal count to one\nsay 1\nsay 2\nask 3?\nsay 4\n"
 	files := fstest.MapFS{"lessons/one.txt": {Data: []byte(one)}, "lessons/two.txt": {}, "lessons/README.md": {}}
-	list, err := parseCourse("# A comment.\nchapter The first numbers\nshort one 01a-one\n\nlesson two\n  02a-three.4=end 02b\n", files)
+	list, err := parseCourse("# A comment.\nchapter The first numbers: One, two\nshort one 01a-one\n\nlesson two\n  02a-three.4=end 02b\n", files)
 	require.NoError(t, err)
 	require.Equal(t, []Lesson{
-		{Name: "one", Number: 1, Chapter: "The first numbers", Title: "One", Goal: "count to one", Minutes: 2, IsShort: true, Was: "01a-one", Text: one},
-		{Name: "two", Number: 2, Chapter: "The first numbers", Was: "02a-three.4=end 02b"},
+		{Name: "one", Number: 1, Chapter: "The first numbers", Topics: "One, two", Title: "One", Goal: "count to one", Minutes: 2, IsShort: true, Was: "01a-one", Text: one},
+		{Name: "two", Number: 2, Chapter: "The first numbers", Topics: "One, two", Was: "02a-three.4=end 02b"},
 	}, list)
 
 	for course, want := range map[string]string{

@@ -29,11 +29,14 @@ func (p *page) stepIntroUntil(button string) {
 func TestIntroOnTheFirstVisit(t *testing.T) {
 	t.Parallel()
 	p := startPage(t, viewport(1280, 720), frameClock(80))
-	hidden := []string{testID("lessons"), testID("logs"), testID("timeline"), testID("play") + ".primary"}
+	hidden := []string{testID("menu.Run"), testID("logs"), testID("timeline"), testID("play") + ".primary"}
 	said := p.text("lesson-say")
 	require.Contains(t, said, "Five nodes")
 	for _, part := range hidden {
 		require.False(t, evaluate[bool](p, query(part)+"?.checkVisibility() ?? false"), part)
+	}
+	for _, way := range []string{".tagline", testID("lessons"), testID("free-play"), testID("etcd-logs")} {
+		require.True(t, evaluate[bool](p, query(way)+".checkVisibility()"), way)
 	}
 	p.WaitUntil(t, query(testID("lesson-say"))+`?.textContent.startsWith("S1 timed out first")`) // by itself
 	p.stepIntroUntil("lesson-next")
@@ -46,7 +49,7 @@ func TestIntroOnTheFirstVisit(t *testing.T) {
 	require.Empty(t, evaluate[[]string](p, crampedButtons))
 	p.clickOnly(testID("tour-leave"))
 	p.WaitUntil(t, query(testID("logs"))+".checkVisibility()")
-	for _, part := range []string{testID("lessons"), testID("timeline"), testID("play") + ".primary"} {
+	for _, part := range []string{testID("menu.Run"), testID("timeline"), testID("play") + ".primary"} {
 		require.True(t, p.visible(part), part)
 	}
 	require.Contains(t, p.attribute("node.2", "aria-label"), "leader")
@@ -59,8 +62,9 @@ func TestIntroOnTheFirstVisit(t *testing.T) {
 // The text above the nodes grows and shrinks, and so could push them around.
 func TestSlowIntroKeepsTheStageInPlaceOnAPhone(t *testing.T) {
 	t.Parallel()
-	p := startPage(t, viewport(390, 844, chromedp.EmulateMobile), frameClock(80))
+	p := startPage(t, viewport(390, 664, chromedp.EmulateMobile), frameClock(80)) // what a phone's browser leaves of the screen
 	top := p.box(testID("stage")).Y
+	require.LessOrEqual(t, p.box(testID("stage")).at(0, 1).Y, 664.0-60, "the nodes are above the bar of buttons")
 	p.stepIntroUntil("lesson-next")
 	require.Equal(t, top, p.box(testID("stage")).Y)
 	p.clickOnly(testID("lesson-next"))
@@ -104,9 +108,9 @@ func TestSlowIntroIsPausedAndSkipped(t *testing.T) {
 func TestSlowStartButtons(t *testing.T) {
 	t.Parallel()
 	for button, leads := range map[string]string{
-		"tour":    query(testID("tour-leave")) + " !== null",
-		"lessons": query(testID("dialog")) + "?.textContent.includes(" + quoted(t, web.Lessons()[0].Title) + ")",
-		"scripts": query(testID("dialog")) + `?.textContent.includes("campaign")`,
+		"tour":      query(testID("tour-leave")) + " !== null",
+		"lessons":   query(testID("course")) + "?.textContent.includes(" + quoted(t, web.Lessons()[0].Title) + ")",
+		"etcd-logs": query(testID("dialog")) + `?.textContent.includes("etcd cluster")`,
 	} {
 		t.Run(button, func(t *testing.T) {
 			t.Parallel()

@@ -133,7 +133,7 @@ func TestPageWorksWithoutANetwork(t *testing.T) {
 	p.callText("load", threeNodes)
 	saved := evaluate[string](p, `glassraftHost.savePicture("stage", "stage.svg", false).then(() => "saved", (error) => error.message)`)
 	require.Equal(t, "saved", saved)
-	p.press("scripts")
+	p.menu("scripts")
 	p.waitText("dialog", "campaign")
 	p.press("dialog-close")
 	name, trace := p.Download(t, func() { p.menu("save-trace") })

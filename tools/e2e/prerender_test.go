@@ -5,13 +5,14 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 
 	"glassraft/tools/e2e"
 )
 
-// stagePositions is JavaScript that lists what is on the stage and in the lesson's text, with positions in the window.
-const stagePositions = `[...document.querySelectorAll(".stage .body, .stage .name, .link line, .lesson h2, .lesson p")]
+// stagePositions is JavaScript that lists what is in the header, on the stage and in the lesson's text, with positions in the window.
+const stagePositions = `[...document.querySelectorAll(".tagline, .places button, .stage .body, .stage .name, .link line, .lesson h2, .lesson p")]
 	.filter((element) => element.checkVisibility())
 	.map((element) => { const { x, y, width } = element.getBoundingClientRect(); return [element.textContent, x, y, width].map((v) => Math.round(v) || v).join(" "); })`
 
@@ -37,6 +38,21 @@ func TestPrerenderedPageMatchesTheFirstFrame(t *testing.T) {
 			require.Empty(t, evaluate[[]string](p, stagePositions))
 		})
 	}
+}
+
+// Learn can be clicked before the program has loaded. The course page then keeps its place in the address, and hands on the focus.
+func TestAnEarlyClickOpensTheCoursePage(t *testing.T) {
+	t.Parallel()
+	p, release := openWithDelayedProgram(t, viewport(1440, 900))
+	evaluate[any](p, `for (const way of ["etcd-logs", "lessons"]) document.querySelector("[data-early=" + way + "]").click()`)
+	release()
+	p.WaitReady(t)
+	p.waitText("course-next", "Start: ")
+	require.False(t, p.exists("dialog"), "only the last click counts")
+	require.Equal(t, "#course Raft in one hour", evaluate[string](p, `location.hash + " " + document.activeElement.textContent`))
+	p.keys(kb.Tab + kb.Enter)
+	p.waitText("lesson-step", "step 1 of ")
+	require.Equal(t, "MAIN", evaluate[string](p, `location.hash + document.activeElement.tagName`))
 }
 
 // openWithDelayedProgram opens the page, but holds back its program until release is called.

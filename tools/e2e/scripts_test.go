@@ -97,7 +97,7 @@ func TestAScriptOfTheSite(t *testing.T) {
 		"/scripts/campaign.txt": answer(script),
 	}, "")
 	p.call("pause()")
-	p.press("scripts")
+	p.menu("scripts")
 	p.waitText("site-script", "<b>An</b> election")
 	p.press("site-script")
 	p.waitText("script-place", "command 2 of 4")
@@ -115,7 +115,7 @@ func TestAListOfScriptsThatIsNotThere(t *testing.T) {
 	p := &page{open(t, e2e.Overrides{"/scripts/index.json": http.NotFound}), t} // not openPage, because the browser logs the 404 as an error
 	p.WaitReady(t)
 	p.call("pause()")
-	p.press("scripts")
+	p.menu("scripts")
 	p.waitText("library-error", "the server answered 404")
 }
 

@@ -65,7 +65,7 @@ func TestSingleFile(t *testing.T) {
 	p.call("step(20)")
 	was := p.position()
 
-	p.press("scripts")
+	p.menu("scripts")
 	p.waitText("dialog", "campaign")
 	p.press("dialog-close")
 	name, trace := p.Download(t, func() { p.menu("save-trace") })

@@ -23,7 +23,7 @@ const prerenderedAttribute = ` data-early=""`
 // prerender renders the first frame into index.html.
 func prerender(index []byte) ([]byte, error) {
 	var stages [2]string // the stage's SVG for a wide and for a narrow window
-	var lesson, page string
+	var lesson, page, ways string
 	for i, class := range []string{"wide", "narrow"} {
 		model, err := app.New(app.DefaultCluster())
 		if err != nil {
@@ -41,6 +41,7 @@ func prerender(index []byte) ([]byte, error) {
 			tree.innerHTML(scene.RootLinks) + tree.innerHTML(scene.RootNodes) + `</svg>`
 		if i == 0 {
 			lesson = strings.Replace(tree.innerHTML(scene.RootLesson), ">", prerenderedAttribute+">", 1)
+			ways = tree.waysHTML()
 			page = tree.attributes(scene.RootPage, func(name string) bool {
 				return strings.HasPrefix(name, "data-") && name != "data-tab" && name != "data-rows"
 			})
@@ -48,6 +49,7 @@ func prerender(index []byte) ([]byte, error) {
 	}
 	for _, change := range [][2]string{
 		{`<body data-root="page"`, `<body data-root="page" data-opening=""` + page},
+		{`aria-label="What to open">`, `aria-label="What to open">` + ways},
 		{`data-root="lesson">`, `data-root="lesson">` + lesson},
 		{`<g class="links" data-root="stage.links">`, stages[0] + stages[1] + `<g class="links" data-root="stage.links">`},
 	} {
@@ -106,6 +108,16 @@ func (t sceneTree) innerHTML(key string) string {
 		}
 		tag := strings.TrimPrefix(e.Tag, "svg:")
 		text += "<" + tag + t.attributes(e.Key, isVisual) + ">" + html.EscapeString(e.Text) + t.innerHTML(e.Key) + "</" + tag + ">"
+	}
+	return text
+}
+
+// waysHTML returns the buttons of the ways into the page. Each names its action, so that prerender.js can pass a click on to the
+// program.
+func (t sceneTree) waysHTML() string {
+	text := ""
+	for _, e := range t.children[scene.RootNavigation] {
+		text += `<button type="button" data-early="` + t.attribute(e.Key, "data-act") + `">` + t.innerHTML(e.Key) + `</button>`
 	}
 	return text
 }

@@ -152,7 +152,7 @@ func TestOwnLessonStaysInTheList(t *testing.T) {
 			require.Equal(t, "My lesson", list[0].Title)
 			drawing, drawn := scene.Draw(x.Model), false
 			for _, e := range drawing.All() {
-				drawn = drawn || e.Key == "library.yours."+lesson
+				drawn = drawn || e.Key == "course.yours."+lesson
 			}
 			require.True(t, drawn)
 			x.act(action.OpenSavedRun, lesson)

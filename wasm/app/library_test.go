@@ -19,21 +19,21 @@ func TestTheLibraryListsTheSitesScripts(t *testing.T) {
 	require.NoError(t, err)
 	m.Course.Lessons = slices.Clone(courseLessons)
 	index := "scripts/index.json"
-	act(t, m, action.ListLessons, "")
+	act(t, m, action.ListScripts, "")
 	require.Equal(t, []browser.Request{browser.FetchFile{Path: index}}, m.Window.TakeRequests())
 	require.True(t, m.Course.IsLoading())
 	require.NoError(t, m.Update(app.FileFetched{Path: index, Error: "the server answered 404"}))
 	require.Equal(t, "the server answered 404", m.Course.Error)
-	act(t, m, action.ListLessons, "")
+	act(t, m, action.ListScripts, "")
 	require.Len(t, m.Window.TakeRequests(), 1)
 	require.NoError(t, m.Update(app.FileFetched{Path: index, Content: []byte("<html>")}))
 	require.NotEmpty(t, m.Course.Error)
 
-	act(t, m, action.ListLessons, "") // requests the list again
+	act(t, m, action.ListScripts, "") // requests the list again
 	require.Len(t, m.Window.TakeRequests(), 1)
 	require.NoError(t, m.Update(app.FileFetched{Path: index, Content: []byte(`[{"name":"campaign","file":"scripts/campaign.txt","title":"An election","about":"Three nodes."},{"name":"x","file":"scripts/../x"}]`)}))
 	require.Len(t, m.Course.Scripts, 2)
-	act(t, m, action.ListLessons, "")
+	act(t, m, action.ListScripts, "")
 	require.Empty(t, m.Window.TakeRequests(), "the list is already loaded")
 	require.Error(t, m.Update(app.Act{ID: action.OpenScript, Arg: "other.txt"}))
 	require.Error(t, m.Update(app.Act{ID: action.OpenScript, Arg: "scripts/../x"}))

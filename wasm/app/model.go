@@ -86,14 +86,14 @@ func New(config core.Config, nodes int) (*Model, error) {
 	m.Lessons = lesson.New(run, &m.Course, &m.Editor, &m.Autosave, &m.Panels, dialogs, notices, look, window)
 	m.Intro = intro.New(&m.Lessons, run, &m.Panels, &m.Stage, dialogs, &m.Settings, look, window)
 	m.Share = share.New(run, &m.Lessons, &m.Autosave, dialogs, window)
-	m.Navigation = navigation.New(run, &m.Lessons, &m.Intro, &m.Course, &m.Autosave, &m.Settings, &m.Panels, dialogs, notices, window, m.Atomically)
+	m.Navigation = navigation.New(run, &m.Lessons, &m.Intro, &m.LogView, &m.Course, &m.Autosave, &m.Settings, &m.Panels, dialogs, notices, window, m.Atomically)
 	m.LogView = logview.New(run, &m.Panels, &m.Timeline, dialogs, notices, window, logview.Hooks{BeforeOpen: m.beforeLogs, OpenScript: m.Lessons.OpenScript})
 
 	m.Dispatcher.Register(slices.Concat(
 		run.StepActions(), m.Dispatcher.Actions(), run.PaceActions(), m.Search.Actions(), run.ChoiceActions(),
 		m.Commands.Actions(),
 		m.Navigation.NewClusterActions(), m.Share.LinkActions(), m.Navigation.OpenActions(), m.Share.FileActions(), m.Autosave.Actions(),
-		m.Intro.Actions(), m.Lessons.Actions(), m.Editor.Actions(),
+		m.Intro.Actions(), m.Navigation.WayActions(), m.Lessons.Actions(), m.Editor.Actions(),
 		look.Actions(), m.Stage.Actions(), dialogs.Actions(), m.Panels.Actions(), notices.Actions(),
 		m.Timeline.Actions(), m.LogView.Actions(),
 	)...)
@@ -106,6 +106,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 // The next four methods implement session.Hooks and logview.Hooks by notifying the affected parts.
 
 func (m *Model) runEnding() {
+	m.Navigation.CloseCourse()
 	m.LogView.UncoverRun()
 	m.Preview.UncoverRun()
 	m.Autosave.EndRun()
@@ -140,8 +141,11 @@ func (m *Model) beforeLogs() error {
 	return err
 }
 
-// Moving reports whether the page changes as real time passes. The run does not play while a dialog is open.
-func (m *Model) Moving() bool { return m.Session.Playing && !m.Dialogs.IsOpen() || m.Session.Gliding() }
+// Moving reports whether the page changes as real time passes.
+func (m *Model) Moving() bool { return m.Session.Playing && !m.runIsCovered() || m.Session.Gliding() }
+
+// runIsCovered reports whether a dialog or the course page is in front of the run, which then does not play.
+func (m *Model) runIsCovered() bool { return m.Dialogs.IsOpen() || m.Navigation.ShowsCourse() }
 
 // Revision returns a number that changes whenever anything but the session's clock changes. A painter that has already
 // drawn the current revision only has to update positions.

@@ -160,6 +160,7 @@ func (m *Model) route(msg Msg) error {
 	case ReadingLogs:
 		m.LogView.ShowProgress(msg.Files, msg.Fraction)
 	case LogsRead:
+		m.Navigation.CloseCourse()
 		return m.LogView.Open(msg.Answer, msg.Error)
 	case QRCodeDrawn:
 		m.Share.ShowQRCode(msg.Text, msg.Code, msg.Error)
@@ -195,12 +196,17 @@ func (m *Model) routeInput(msg Input) {
 		m.Panels.ScrollLogTableTo(core.Index(column))
 	case m.Dialogs.IsOpen():
 		m.Dialogs.Input(msg.Field, msg.Text)
+	case msg.Field == course.QueryField:
+		m.Course.SetQuery(msg.Text)
 	case msg.Field == command.RequestField:
 		m.Commands.SetRequest(msg.Text)
 	}
 }
 
 func (m *Model) routeResize(msg Resize) {
+	if m.Navigation.ShowsCourse() { // The hidden panels have no size. The browser reports their sizes again when they reappear.
+		return
+	}
 	if msg.Root == "stage" {
 		// The height and width vary by fractions of a pixel.
 		m.Stage.Resize(stage.Size{Width: math.Floor(msg.Size.Width), Height: math.Floor(msg.Size.Height)})
@@ -213,7 +219,7 @@ func (m *Model) routeResize(msg Resize) {
 func (m *Model) animate(msg Animate) error {
 	from := m.Autosave.State()
 	m.movingMs += msg.ElapsedMs
-	err := m.Atomically(func() error { return m.Session.Animate(msg.ElapsedMs, m.Dialogs.IsOpen(), msg.Late) })
+	err := m.Atomically(func() error { return m.Session.Animate(msg.ElapsedMs, m.runIsCovered(), msg.Late) })
 	if err != nil {
 		m.Session.Pause()
 		m.Notices.Fail(err)

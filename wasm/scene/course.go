@@ -3,107 +3,243 @@ package scene
 import (
 	"cmp"
 	"fmt"
+	"strconv"
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/course"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/english"
 )
 
-// drawLessonsDialog draws the list of lessons.
-func drawLessonsDialog(b *builder, m *app.Model) {
-	b.addGroup("card", nil, func() {
-		drawDialogHeader(b, "Lessons", "Short guided runs. Leave one whenever you like; it will wait where you left off. ★ marks the short course of about an hour.")
-		drawActionButton(b, "card", m, action.OpenTeachingGuide, "")
-		drawOwnLessons(b, m)
-		drawLoadingStatus(b, m)
-		chapter, list := "", ""
-		for _, l := range m.Course.Lessons {
-			if l.Chapter != chapter {
-				chapter = l.Chapter
-				b.text("card", "library.chapter."+l.Name, "h3", chapter)
-				list = b.add("card", "library.lessons."+l.Name, "div", "class", "shelf")
-			}
-			key := "library." + l.Name
-			b.add(list, key, "button", "type", "button", "data-act", string(action.OpenLesson), "data-arg", l.Name, "data-testid", "lesson."+l.Name)
-			words := b.add(key, key+".words", "span", "class", "told")
-			b.text(words, key+".name", "span", fmt.Sprintf("%d · %s", l.Number, l.Title)+when(l.IsShort, " ★"))
-			if l.Goal != "" {
-				b.text(words, key+".goal", "span", l.Goal, "class", "about")
-			}
-			side := fmt.Sprintf("%d min", l.Minutes)
-			if r, ok := m.Course.ProgressIn(l.Name); ok {
-				side = progressText(r)
-			}
-			b.text(key, key+".reached", "span", side, "class", "hint", "data-testid", "reached."+l.Name)
+// drawCoursePage draws the course: the one-hour path, the chapters, and what teachers and authors need.
+func drawCoursePage(b *builder, m *app.Model) {
+	if !m.Navigation.ShowsCourse() {
+		return
+	}
+	b.addGroup("course.page", nil, func() {
+		page := b.add(RootCourse, "course.page", "div", "class", "course-page", "data-page", "course", "data-testid", "course")
+		path := m.Course.Path()
+		drawCourseHead(b, m, page, path)
+		if len(m.Course.Lessons) > 0 {
+			drawPath(b, page, path)
+			drawContents(b, m, page)
 		}
-		drawDialogFooter(b, "")
+		drawOwnLessons(b, m, page)
+		drawCourseLinks(b, m, page)
 	})
+}
+
+// drawCourseHead draws the title, the reader's progress or why there are no lessons, and the big button.
+func drawCourseHead(b *builder, m *app.Model, page string, path course.Path) {
+	head := b.add(page, "course.head", "div", "class", "course-head")
+	words := b.add(head, "course.words", "div")
+	b.text(words, "course.title", "h2", "Raft in one hour", "tabindex", "-1", "data-focus", "title")
+	failed := len(m.Course.Lessons) == 0 && !m.Course.IsLoading()
+	switch {
+	case failed:
+		b.text(words, "course.error", "p", "The lessons could not be loaded: "+m.Course.Error, "class", "error", "role", "alert", "data-testid", "library-error")
+	case len(m.Course.Lessons) == 0:
+		b.text(words, "course.status", "p", "Loading the lessons …", "role", "status", "data-testid", "course-status")
+	default:
+		b.text(words, "course.status", "p", describePath(path), "role", "status", "data-testid", "course-status")
+	}
+
+	covered := m.Navigation.CoveredMode()
+	b.text(head, "course.back", "button", cmp.Or(backLabels[covered], "Back to the run"), "type", "button", "class", "back"+when(covered == session.ModeFreePlay, " to-play"),
+		"data-act", string(action.CloseCourse), "data-testid", string(action.CloseCourse), "aria-keyshortcuts", "Escape")
+	switch {
+	case failed:
+		b.text(head, "course.retry", "button", "Try again", "type", "button", "class", "primary", "data-act", string(action.ListLessons), "data-testid", "course-retry")
+	case path.Next.Name != "":
+		label := "Start: " + path.Next.Title
+		if path.Started {
+			label = "Continue: " + path.Next.Title
+		}
+		button := addLessonButton(b, head, "course.next", path.Next, "course-next", "class", "primary")
+		b.text(button, button+".label", "span", label)
+		drawLineIcon(b, button, iconArrow)
+	}
+}
+
+// backLabels name what the course page covers.
+var backLabels = map[session.ModeName]string{
+	session.ModeLesson: "Back to the lesson", session.ModeScript: "Back to the script", session.ModeLogs: "Back to the report",
+}
+
+func describePath(p course.Path) string {
+	count := len(p.Lessons)
+	switch {
+	case count == 0:
+		return "Choose a lesson below."
+	case p.Done == count:
+		return fmt.Sprintf("You have finished all %d lessons of the path. The chapters below go deeper.", count)
+	}
+	text := fmt.Sprintf("%d lessons of about %d minutes.", count, (p.Minutes+count/2)/count)
+	if p.Done == 0 {
+		return text + " Leave one whenever you like; it will wait where you left off."
+	}
+	return text + fmt.Sprintf(" You have done %d, with about %s to go.", p.Done, english.Count(p.MinutesLeft, "minute"))
+}
+
+// addLessonButton adds an empty button that opens a lesson.
+func addLessonButton(b *builder, parent, key string, l course.Item, testID string, pairs ...string) string {
+	return b.add(parent, key, "button", append(pairs, "type", "button", "data-act", string(action.OpenLesson), "data-arg", l.Name, "data-testid", testID)...)
+}
+
+// drawPath draws the lessons of the one-hour path as stops on a line.
+func drawPath(b *builder, page string, path course.Path) {
+	list := b.add(page, "course.path", "ul", "class", "course-path", "aria-label", "The one-hour path")
+	for i, l := range path.Lessons {
+		stop := b.add(list, "course.path."+l.Name, "li", "class", when(l.Done, "done"))
+		button := addLessonButton(b, stop, stop+".button", l, "path."+l.Name, "aria-current", when(l.Name == path.Next.Name, "step"))
+		drawLessonMark(b, button, l, strconv.Itoa(i+1))
+		b.text(button, stop+".title", "span", l.Title)
+		if l.Started() {
+			b.text(button, stop+".reached", "span", progressText(l), "class", "aside")
+		}
+	}
+}
+
+// drawLessonMark draws a circle with a tick if the lesson is finished, and otherwise with a number, which may be "".
+func drawLessonMark(b *builder, parent string, l course.Item, number string) {
+	class := "lesson-mark" + when(l.Done, " done") + when(l.Started() && !l.Done, " started")
+	mark := b.add(parent, parent+".mark", "span", "class", class, "aria-hidden", when(l.Done || number == "", "true"))
+	if l.Done {
+		drawLineIcon(b, mark, iconCheck)
+	} else if number != "" {
+		b.text(mark, mark+".number", "span", number)
+	}
+}
+
+// drawContents draws the field that finds a lesson, and below it the matches or, without a query, the chapters.
+func drawContents(b *builder, m *app.Model, page string) {
+	contents := b.add(page, "course.contents", "div")
+	bar := b.add(contents, "course.bar", "div", "class", "course-bar")
+	b.text(bar, "course.bar.title", "h2", "Chapters")
+	var matches []course.Item
+	count := "All " + english.Count(len(m.Course.Lessons), "lesson")
+	if m.Course.HasQuery() {
+		matches = m.Course.Matches()
+		count = english.Count(len(matches), "lesson") + " found"
+	}
+	b.text(bar, "course.count", "p", count, "role", "status", "data-testid", "course-count")
+	b.control(bar, "course.query", "input", m.Course.Query, "type", "text", "role", "searchbox", "data-input", course.QueryField, "data-testid", course.QueryField,
+		"aria-label", "Find a lesson", "placeholder", "Find a lesson", "autocomplete", "off", "spellcheck", "false")
+	switch {
+	case !m.Course.HasQuery():
+		chapters := b.add(contents, "course.chapters", "div", "class", "course-chapters")
+		for i, c := range m.Course.Chapters() {
+			drawChapter(b, chapters, i+1, c)
+		}
+	case len(matches) > 0:
+		list := b.add(contents, "course.matches", "ul", "class", "course-lessons", "aria-label", "Matching lessons")
+		for _, l := range matches {
+			drawLessonItem(b, list, l)
+		}
+	default:
+		none := b.add(contents, "course.none", "div", "class", "course-none")
+		b.text(none, none+".text", "p", "No lesson has all of these words. Try fewer, such as “snapshot” or “vote”.")
+		b.text(none, none+".clear", "button", "Show all chapters", "type", "button", "data-act", string(action.ClearLessonQuery), "data-testid", string(action.ClearLessonQuery))
+	}
+}
+
+// drawChapter draws a chapter's button and, if the chapter is open, its lessons. They follow the button in reading order, and the
+// style sheet puts them below the button's row.
+func drawChapter(b *builder, parent string, number int, c course.Chapter) {
+	key := b.add(parent, fmt.Sprintf("course.chapter.%d", number), "h3")
+	button := b.add(key, key+".button", "button", "type", "button", "aria-expanded", strconv.FormatBool(c.Open),
+		"data-act", string(action.ToggleChapter), "data-arg", c.Title, "data-testid", fmt.Sprintf("chapter.%d", number))
+	drawLineIcon(b, button, iconChevron)
+	title := b.add(button, key+".title", "span", "class", "name")
+	b.text(title, title+".number", "span", fmt.Sprintf("%d. ", number))
+	b.text(title, title+".text", "span", c.Title)
+	count := english.Count(len(c.Lessons), "lesson")
+	if c.Done > 0 {
+		count = fmt.Sprintf("%d of %d done", c.Done, len(c.Lessons))
+	}
+	b.text(button, key+".count", "span", count, "class", "count"+when(c.Done > 0, " done"))
+	b.text(button, key+".topics", "span", c.Topics, "class", "about")
+	if !c.Open {
+		return
+	}
+	list := b.add(parent, key+".lessons", "ul", "class", "course-lessons", "aria-label", c.Title)
+	for _, l := range c.Lessons {
+		drawLessonItem(b, list, l)
+	}
+}
+
+// drawLessonItem draws a lesson in a list, with its goal, its minutes and the reader's progress.
+func drawLessonItem(b *builder, list string, l course.Item) {
+	key := b.add(list, list+"."+l.Name, "li")
+	button := addLessonButton(b, key, key+".button", l, "lesson."+l.Name)
+	drawLessonMark(b, button, l, "")
+	b.text(button, key+".title", "span", l.Title, "class", "name")
+	if l.Goal != "" {
+		b.text(button, key+".goal", "span", l.Goal, "class", "goal")
+	}
+	facts := b.add(button, key+".facts", "span", "class", "lesson-facts")
+	b.text(facts, key+".minutes", "span", fmt.Sprintf("%d min", l.Minutes))
+	if l.IsShort {
+		b.text(facts, key+".path", "span", "on the path")
+	}
+	if l.Started() {
+		b.text(facts, key+".reached", "span", progressText(l), "class", "reached", "data-testid", "reached."+l.Name)
+	}
+}
+
+func progressText(l course.Item) string {
+	if l.Done {
+		return "finished"
+	}
+	return fmt.Sprintf("step %d of %d", l.Step, l.Steps)
 }
 
 // drawOwnLessons lists the lessons that the user wrote, or opened from a link or file.
-func drawOwnLessons(b *builder, m *app.Model) {
-	list := m.Autosave.OwnLessons()
-	if len(list) == 0 {
+func drawOwnLessons(b *builder, m *app.Model, page string) {
+	own := m.Autosave.OwnLessons()
+	if len(own) == 0 {
 		return
 	}
-	b.text("card", "library.yours", "h3", "Your lessons")
-	b.add("card", "library.yours.list", "div", "class", "shelf")
-	for _, r := range list {
-		key := "library.yours." + r.ID
-		b.add("library.yours.list", key, "button", "type", "button", "data-act", string(action.OpenSavedRun), "data-arg", r.ID, "data-testid", "own-lesson")
-		b.text(key, key+".name", "span", cmp.Or(r.Title, "lesson"), "class", "told")
-		b.text(key, key+".written", "span", m.Autosave.FormatAge(r.Written), "class", "hint")
+	section := b.add(page, "course.yours", "div")
+	drawCourseHeading(b, section, "Your lessons", "Saved only in this browser")
+	list := b.add(section, "course.yours.list", "ul", "class", "course-cards")
+	for _, r := range own {
+		drawCourseCard(b, list, "course.yours."+r.ID, cmp.Or(r.Title, "lesson"), m.Autosave.FormatAge(r.Written),
+			"data-act", string(action.OpenSavedRun), "data-arg", r.ID, "data-testid", "own-lesson")
 	}
 }
 
-// drawLoadingStatus shows that the list of lessons and scripts is still loading, or why it failed to load.
-func drawLoadingStatus(b *builder, m *app.Model) {
-	switch {
-	case m.Course.Error != "":
-		b.text("card", "library.error", "p", "The list could not be loaded: "+m.Course.Error, "class", "error", "role", "alert", "data-testid", "library-error")
-	case m.Course.IsLoading():
-		b.text("card", "library.loading", "p", "Loading the list …", "class", "hint")
-	}
+// courseLinks are the cards at the end of the course page.
+var courseLinks = []struct {
+	action      action.ID
+	name, about string
+}{
+	{action.OpenTeachingGuide, "For teachers", "Goals, questions to ask, and how to present"},
+	{action.NewLesson, "Write a lesson", "Your own words on a run, shared as a link"},
+	{action.ListScripts, "Scripts", "Step through etcd/raft’s own tests, or write one"},
 }
 
-// drawScriptsDialog lists etcd/raft's own scripts, with buttons to open a file or write a new script.
-func drawScriptsDialog(b *builder, m *app.Model) {
-	b.addGroup("card", nil, func() {
-		drawDialogHeader(b, "Scripts", "A script is a run as text: commands, and what you expect of them.")
-		row := b.add("card", "library.own", "div", "class", "beside")
-		for _, id := range []action.ID{action.OpenFile, action.NewScript, action.RunToScript} {
-			drawActionButton(b, row, m, id, "")
+func drawCourseLinks(b *builder, m *app.Model, page string) {
+	section := b.add(page, "course.more", "div")
+	drawCourseHeading(b, section, "Go further", "Teach with Glassraft, or write your own runs")
+	list := b.add(section, "course.more.list", "ul", "class", "course-cards")
+	for _, link := range courseLinks {
+		if id := string(link.action); isEnabled(m, link.action) { // The single file has no guide for teachers.
+			drawCourseCard(b, list, "course.more."+id, link.name, link.about, "data-act", id, "data-testid", id)
 		}
-		b.text("card", "library.upstream", "h3", "etcd/raft’s own scripts")
-		b.text("card", "library.upstream.about", "p", "The library’s own interaction tests. They run here unchanged, and the page checks every output against the expected one.", "class", "hint")
-		drawLoadingStatus(b, m)
-		group, shelf := "", ""
-		for i, s := range m.Course.Scripts {
-			if i == 0 || s.Group != group {
-				group = s.Group
-				if group != "" {
-					b.text("card", fmt.Sprintf("library.scripts.%d.group", i), "h3", group)
-				}
-				shelf = b.add("card", fmt.Sprintf("library.scripts.%d", i), "div", "class", "shelf")
-			}
-			key := "library.script." + s.File
-			about := s.About
-			if about == "" && s.Title != s.Name {
-				about = s.Title
-			}
-			b.add(shelf, key, "button", "type", "button", "class", "told", "data-act", string(action.OpenScript), "data-arg", s.File, "data-testid", "site-script")
-			b.text(key, key+".name", "span", s.Name)
-			if about != "" {
-				b.text(key, key+".about", "span", about, "class", "about")
-			}
-		}
-		drawDialogFooter(b, "")
-	})
+	}
 }
 
-func progressText(r course.Progress) string {
-	if r.Done {
-		return "✓ finished"
-	}
-	return fmt.Sprintf("step %d of %d", r.Step, r.Steps)
+func drawCourseHeading(b *builder, section, title, about string) {
+	bar := b.add(section, section+".bar", "div", "class", "course-bar")
+	b.text(bar, bar+".title", "h2", title)
+	b.text(bar, bar+".about", "p", about)
+}
+
+func drawCourseCard(b *builder, list, key, name, about string, pairs ...string) {
+	b.add(list, key, "li")
+	button := b.add(key, key+".button", "button", append(pairs, "type", "button")...)
+	b.text(button, key+".name", "span", name, "class", "name")
+	b.text(button, key+".about", "span", about, "class", "about")
 }

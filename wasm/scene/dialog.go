@@ -26,8 +26,6 @@ func drawDialog(b *builder, m *app.Model) {
 		drawPalette(b, m)
 	case dialog.Share:
 		drawShareDialog(b, m)
-	case dialog.Lessons:
-		drawLessonsDialog(b, m)
 	case dialog.Scripts:
 		drawScriptsDialog(b, m)
 	case dialog.SavedRuns:

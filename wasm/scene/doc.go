@@ -27,9 +27,10 @@
 //	data-in-view   when this value changes, the element is scrolled into view inside its scrolling frame
 //	data-focus     when this value changes, the element gets the focus and is scrolled into view
 //	data-names     of a text: phrases in it and their classes, as in "S1=who,term 2=t2"; each is wrapped in a b element
+//	data-page      the element is a page of its own: the window scrolls to the top when it comes and when it goes
 //	data-caret     of a field whose text was set: the caret's position, counted from 0
 //
-//	data-theme, data-contrast, data-motion, data-present, data-lesson, data-minute, data-writing, data-tall, data-wide, data-new, data-logs, data-lanes, data-tab, data-rows
+//	data-theme, data-contrast, data-motion, data-present, data-lesson, data-minute, data-writing, data-tall, data-wide, data-new, data-logs, data-course, data-lanes, data-tab, data-rows
 //	               of the body: how the page looks, which of its panels are shown, and how many rows the logs have
 //
 //	data-index     of a column's head in the logs: its text, where style.css hides the button

@@ -6,19 +6,50 @@ import (
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/session"
 )
 
-// drawNavigation draws the buttons next to the page's name, such as Lessons and Scripts.
+// ways are the ways into the page. The introduction shows them as cards, and all other screens as the header's navigation.
+var ways = []struct {
+	action      action.ID
+	name, about string
+	modes       []session.ModeName // the modes in which this way is the current one
+}{
+	{action.ListLessons, "Learn", "Raft in one hour, step by step", []session.ModeName{session.ModeCourse, session.ModeLesson}},
+	{action.GoToFreePlay, "Play", "Crash nodes and cut the network", []session.ModeName{session.ModeFreePlay}},
+	{action.OpenLogs, "Read etcd logs", "Find out what happened to your cluster", []session.ModeName{session.ModeLogs}},
+}
+
+// drawNavigation draws the ways into the page.
 func drawNavigation(b *builder, m *app.Model) {
-	for _, a := range m.Dispatcher.All() {
-		if a.Where == action.WherePlaces {
-			here := a.ID == action.ListLessons && m.Lessons.HasLesson() || a.ID == action.ListScripts && m.Lessons.IsOpen() && !m.Lessons.HasLesson()
-			b.addGroup("place."+string(a.ID), here, func() {
-				b.text(RootNavigation, "place."+string(a.ID), "button", a.Label, "type", "button", "class", "plain", "data-act", string(a.ID), "data-testid", string(a.ID),
-					"title", a.Help+keyHint(a.Key), "aria-current", when(here, "true"))
-			})
-		}
+	mode := m.Session.Mode().Name()
+	for _, way := range ways {
+		id := string(way.action)
+		key := "place." + id
+		b.addGroup(key, mode, func() {
+			a, _ := m.Dispatcher.ByID(way.action)
+			b.add(RootNavigation, key, "button", "type", "button", "data-act", id, "data-testid", id,
+				"title", when(mode != session.ModeIntro, a.Help+keyHint(a.Key)), "aria-current", when(slices.Contains(way.modes, mode), "true"))
+			b.text(key, key+".name", "span", way.name, "class", "name")
+			if mode == session.ModeIntro {
+				drawLineIcon(b, key, iconArrow)
+				b.text(key, key+".about", "span", way.about, "class", "about")
+			}
+		})
 	}
+}
+
+// SVG paths in a 16 by 16 view box, for drawLineIcon.
+const (
+	iconArrow   = "M2 8h12 M9 3l5 5-5 5"
+	iconChevron = "M6 3l5 5-5 5"
+	iconCheck   = "M3 8.5 6.5 12 13 4.5"
+)
+
+// drawLineIcon draws an unfilled icon as the next child of an element.
+func drawLineIcon(b *builder, parent, path string) {
+	icon := b.add(parent, parent+".icon", "svg:svg", "viewBox", "0 0 16 16", "class", "line-icon", "aria-hidden", "true")
+	b.add(icon, icon+".path", "svg:path", "d", path)
 }
 
 // drawSafetyBadge draws the badge that says whether Raft's safety properties hold.

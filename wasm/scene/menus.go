@@ -21,7 +21,7 @@ func drawMenus(b *builder, m *app.Model) {
 		}
 		b.addGroup(key, stamp, func() {
 			b.add(RootMenus, key, "div", "class", "menu of-"+menu.Name+when(open, " open"))
-			b.text(key, key+".button", "button", menu.Name, "type", "button", "class", "plain opens", "aria-expanded", fmt.Sprint(open),
+			b.text(key, key+".button", "button", menu.Name, "type", "button", "class", "plain", "aria-expanded", fmt.Sprint(open),
 				"aria-haspopup", "true", "data-act", string(action.ToggleMenu), "data-arg", menu.Name, "data-testid", "menu."+menu.Name)
 			if open {
 				drawOpenMenu(b, m, key, menu)

@@ -18,6 +18,7 @@ func setPageAttributes(b *builder, m *app.Model) {
 		"data-act", when(m.Appearance.BlackScreen, string(action.BlackScreen)), // A click anywhere brings the page back.
 		"data-lesson", when(m.Lessons.HasLesson(), "yes"), "data-minute", introState(m), "data-writing", when(m.Editor.Open && m.Panels.Tab == panels.TabScript, "yes"),
 		"data-tall", when(isPanelTall(m), "yes"), "data-wide", when(!partsToShow(m).logs && !m.Intro.IsOpen(), "yes"),
+		"data-course", when(m.Navigation.ShowsCourse(), "yes"),
 		"data-new", when(m.Navigation.OffersIntro(), "yes"), "data-logs", when(m.LogView.IsOpen(), "yes"), "data-lanes", when(hasLanesBelow(m), "yes"),
 		"data-rows", strconv.Itoa(min(len(m.Session.Frame.Nodes), phoneLogRowsMax)))
 }

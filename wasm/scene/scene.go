@@ -61,6 +61,7 @@ const (
 	RootMenus          = "menus"
 	RootNotice         = "notice"
 	RootError          = "error"
+	RootCourse         = "course"
 	RootHeadline       = "headline"
 	RootCluster        = "cluster"
 	RootStage          = "stage" // the SVG; only its attributes are set

@@ -248,14 +248,15 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 		require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
 	}
 	look(m)
-	for _, act := range []app.Act{{ID: "share"}, {ID: "share-way", Arg: share.WayQRCode}, {ID: "share-way", Arg: share.WayHandout}, {ID: "close"}, {ID: "lessons"}, {ID: "close"}, {ID: "scripts"}, {ID: "close"}, {ID: "first-lesson"}, {ID: "lesson-next"}, {ID: "lesson-next"}, {ID: "tab", Arg: "script"}, {ID: "script-next"}, {ID: "crash", Arg: "1"}, {ID: "tab", Arg: "lesson"}, {ID: "tab", Arg: "script"}, {ID: "script-edit"}, {ID: "script-cancel"}, {ID: "script-close"}} {
+	for _, act := range []app.Act{{ID: "share"}, {ID: "share-way", Arg: share.WayQRCode}, {ID: "share-way", Arg: share.WayHandout}, {ID: "close"}, {ID: "lessons"}, {ID: "course-close"}, {ID: "scripts"}, {ID: "close"}, {ID: "first-lesson"}, {ID: "lesson-next"}, {ID: "lesson-next"}, {ID: "tab", Arg: "script"}, {ID: "script-next"}, {ID: "crash", Arg: "1"}, {ID: "tab", Arg: "lesson"}, {ID: "tab", Arg: "script"}, {ID: "script-edit"}, {ID: "script-cancel"}, {ID: "script-close"}} {
 		_ = m.Update(act) // The page must also be right after an action that is impossible.
 		look(m)
 	}
 	require.NoError(t, m.Update(app.Act{ID: action.ShowHelp}))
 	s := scene.Draw(m)
 	elsewhere := []action.ID{
-		"find-end", // search_test.go
+		"find-end",     // search_test.go
+		"course-clear", // course_test.go
 		"close", "select-client", "deselect", "mend",
 		"home",                                                           // index.html
 		"open-kept", "forget-kept", "start-anew", "dismiss", "copy-link", // autosave_test.go and links_test.go of wasm/app
@@ -266,7 +267,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 		require.True(t, reached[a.ID] || a.Key != "" && a.Label != "" || slices.Contains(elsewhere, a.ID), "%s cannot be reached", a.ID)
 		if a.Where != "" && a.Where != action.WhereMessage && a.Where != action.WhereNode {
 			e, ok := find(s, map[action.Where]string{
-				action.WhereToolbar: "button.toolbar.", action.WhereBar: "button.menus.", action.WherePlaces: "place.", action.WhereCluster: "button.context.", action.WhereTimeline: "button.timeline.tools.",
+				action.WhereToolbar: "button.toolbar.", action.WhereBar: "button.menus.", action.WhereCluster: "button.context.", action.WhereTimeline: "button.timeline.tools.",
 			}[a.Where]+string(a.ID))
 			require.True(t, ok, a.ID)
 			require.Equal(t, string(a.ID), attr(e, "data-testid"))

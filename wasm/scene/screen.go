@@ -113,6 +113,7 @@ func (p *Painter) Draw(m *app.Model) Scene {
 		case b.onlyTimeChanged && !part.flags.has(animated):
 			b.reuse(b.previous...)
 		case part.flags.has(hiddenInIntro) && m.Intro.IsOpen(), part.flags.has(hiddenInPreview) && m.Preview.IsOpen(): // Draw nothing for this part.
+		case !part.flags.has(onCoursePage) && m.Navigation.ShowsCourse():
 		default:
 			p.drawPart(b, i, m)
 		}
@@ -166,18 +167,19 @@ var parts = [...]struct {
 	flags partFlags
 	draw  func(*builder, *app.Model)
 }{
-	{"page", 0, setPageAttributes},
-	{"navigation", hiddenInIntro, drawNavigation},
+	{"page", onCoursePage, setPageAttributes},
+	{"navigation", onCoursePage, drawNavigation},
 	{"safety", hiddenInIntro, drawSafetyBadge},
 	{"toolbar", hiddenInIntro, drawToolbar},
 	{"clock", animated | hiddenInIntro, drawClock},
 	{"event counter", hiddenInIntro, drawEventCounter},
-	{"menus", hiddenInIntro, drawMenus},
-	{"inert", 0, setMainInert},
-	{"banner", 0, drawBanner},
-	{"notice", 0, drawNotice},
-	{"searching", 0, drawSearchProgress},
-	{"error", 0, drawErrorToast},
+	{"menus", hiddenInIntro | onCoursePage, drawMenus},
+	{"inert", onCoursePage, setMainInert},
+	{"banner", onCoursePage, drawBanner},
+	{"notice", onCoursePage, drawNotice},
+	{"searching", onCoursePage, drawSearchProgress},
+	{"error", onCoursePage, drawErrorToast},
+	{"course", onCoursePage, drawCoursePage},
 	{"preview", 0, drawPreview},
 	{"headline", hiddenInPreview, drawHeadline},
 	{"stage", 0, drawStage},
@@ -197,7 +199,7 @@ var parts = [...]struct {
 	{"strip", animated | hiddenInIntro, drawStrip},
 	{"timeline tools", hiddenInIntro, drawTimelineTools},
 	{"timeline", animated | hiddenInIntro | hiddenInPreview, drawTimeline},
-	{PartDialog, 0, drawDialog},
+	{PartDialog, onCoursePage, drawDialog},
 }
 
 // PartDialog is the name of the part that draws the open dialog.
@@ -209,6 +211,7 @@ type partFlags uint8
 const (
 	animated        partFlags = 1 << iota // drawn in every picture; other parts only when the model's Revision has changed
 	hiddenInIntro                         // not drawn during the intro, which hides it; the page starts faster that way
+	onCoursePage                          // also drawn while the course page covers the run; other parts are not
 	hiddenInPreview                       // not drawn while the page shows a step of the lesson that is being written
 )
 

@@ -235,34 +235,6 @@ func TestTheHeaderMarksWhatIsOpen(t *testing.T) {
 	require.Empty(t, lessons())
 }
 
-func TestTheLibrary(t *testing.T) {
-	t.Parallel()
-	m, err := app.New(core.Defaults(), 3)
-	require.NoError(t, err)
-	m.Course.Lessons = web.Lessons()
-	require.NoError(t, m.Update(app.Act{ID: action.ListLessons}))
-	text := outline(m, scene.RootForm)
-	first := web.Lessons()[0]
-	require.Contains(t, text, "h3: "+first.Chapter+"\n")
-	require.Less(t, strings.Index(text, "For teachers"), strings.Index(text, first.Chapter), "teachers need not scroll past the lessons")
-	require.Equal(t, "View", action.MenuOf("teaching"))
-	require.Contains(t, text, fmt.Sprintf("span: %d · %s ★\n", first.Number, first.Title))
-	require.NotContains(t, text, "step ")
-	require.Contains(t, text, "Loading the list")
-	require.NoError(t, m.Update(app.FileFetched{Path: "scripts/index.json", Content: []byte(`[{"name":"campaign","file":"scripts/campaign.txt","title":"An <b>election"}]`)}))
-	require.NotContains(t, outline(m, scene.RootForm), "Loading")
-	require.NoError(t, m.Update(app.Act{ID: action.ListScripts}))
-	require.Contains(t, outline(m, scene.RootForm), "span: An <b>election\n")
-
-	require.NoError(t, m.Update(app.Act{ID: action.OpenLesson, Arg: first.Name}))
-	require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
-	require.NoError(t, m.Update(app.Act{ID: action.ListLessons}))
-	require.Contains(t, outline(m, scene.RootForm), fmt.Sprintf("span: step 2 of %d\n", m.Lessons.Player().Slide().Steps))
-	require.NoError(t, m.Update(app.Act{ID: action.ScriptRunToEnd}))
-	require.NoError(t, m.Update(app.Act{ID: action.ListLessons}))
-	require.Contains(t, outline(m, scene.RootForm), "span: ✓ finished\n")
-}
-
 // Some chat programs drop long links, so the page says what to do then.
 func TestALongLinkComesWithAdvice(t *testing.T) {
 	t.Parallel()

@@ -18,7 +18,7 @@ import (
 // rootKeys are the elements of index.html that scenes fill in.
 var rootKeys = []string{
 	scene.RootPage, scene.RootMain, scene.RootNavigation, scene.RootSafety, scene.RootMenus, scene.RootNotice, scene.RootError,
-	scene.RootHeadline, scene.RootFigure, scene.RootLessonContents, scene.RootToolbar, scene.RootClock, scene.RootLessonTabs, scene.RootCluster,
+	scene.RootCourse, scene.RootHeadline, scene.RootFigure, scene.RootLessonContents, scene.RootToolbar, scene.RootClock, scene.RootLessonTabs, scene.RootCluster,
 	scene.RootStage, scene.RootLinks, scene.RootNodes, scene.RootMessages, scene.RootOverlay, scene.RootContext,
 	scene.RootLogs, scene.RootLogHead, scene.RootLogBody, scene.RootLogPan, scene.RootWhy, scene.RootTabs, scene.RootNext, scene.RootInspector,
 	scene.RootScript, scene.RootLesson, scene.RootReport, scene.RootTimeline, scene.RootLanes, scene.RootTracks, scene.RootCursor, scene.RootScrub,

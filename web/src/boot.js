@@ -6,6 +6,7 @@ import { config } from "./config.js";
 import { downloadProgram } from "./download.js";
 import { createHost } from "./host.js";
 import { startOfflineClient } from "./offline-client.js";
+import { resumeEarlyInput } from "./prerender.js";
 import { fetchInline, isSingleFile } from "./single-file.js";
 import { hideProgress, showFailure, showProgress } from "./status.js";
 import { loadTranslation } from "./translate.js";
@@ -94,6 +95,7 @@ const enableInstallation = async () => {
 globalThis.glassraft = /** @type {Glassraft} */ ({ ready }); // Go adds the rest before it calls started.
 globalThis.glassraftHost = createHost(() => {
   hideProgress();
+  queueMicrotask(resumeEarlyInput); // The program is calling this function, and handles the click afterwards.
   resolveReady();
 });
 

@@ -97,6 +97,7 @@ const checkAttribute = (name) => {
 const pendingScrolls = new Set();
 /** @type {HTMLElement | null} */
 let pendingFocus = null;
+let pageChanged = false; // an element with data-page has come or gone
 /**
  * @param {Element} element
  * @param {string} name
@@ -106,6 +107,23 @@ const queueScrollAndFocus = (element, name) => {
     pendingScrolls.add(element);
   } else if (name === "data-focus") {
     pendingFocus = /** @type {HTMLElement} */ (element);
+  } else if (name === "data-page") {
+    pageChanged = true;
+  }
+};
+// Another page starts at its top. If the focus went away with the old page, the main region gets it, so that the keyboard and a
+// screen reader continue there.
+const flushPageChange = () => {
+  if (!pageChanged) {
+    return;
+  }
+  pageChanged = false;
+  scrollTo(0, 0);
+  const main = document.querySelector("main");
+  if (main !== null && document.activeElement === document.body) {
+    main.tabIndex = -1;
+    main.addEventListener("blur", () => main.removeAttribute("tabindex"), { once: true });
+    main.focus({ preventScroll: true });
   }
 };
 const flushScrollAndFocus = () => {
@@ -345,6 +363,7 @@ const operations = new Map(Object.entries({
    */
   r(key) {
     const element = movableElement(key);
+    pageChanged ||= element.hasAttribute("data-page");
     for (const gone of [element, ...element.querySelectorAll("*")]) {
       elements.delete(/** @type {string} */ (keys.get(gone)));
     }
@@ -396,6 +415,7 @@ export const applyPatch = (text) => {
   }
   pendingNames.forEach(markNames);
   pendingNames.clear();
+  flushPageChange();
   flushScrollAndFocus();
   flushDialogs();
   restoreCaret();

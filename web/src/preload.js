@@ -3,7 +3,7 @@
 
 import { config } from "./config.js";
 import { requestProgram } from "./download.js";
-import { hidePrerendered } from "./prerender.js";
+import { hidePrerendered, listenForEarlyClicks } from "./prerender.js";
 
 const isReturningVisitor = () => {
   try {
@@ -22,4 +22,6 @@ if (config.preload !== undefined && location.protocol !== "file:" && typeof WebA
 
 if (top !== self || location.hash.length > 1 || isReturningVisitor()) {
   hidePrerendered();
+} else {
+  listenForEarlyClicks();
 }

@@ -69,7 +69,7 @@ func inPage(steps string) string {
 		};
 		const tour = async () => {
 			await click("lessons");
-			const second = () => document.querySelectorAll("[data-act=open-lesson]")[1]; // It soon asks a question.
+			const second = () => id("path.leader-crash"); // It soon asks a question.
 			await until(second, "the lessons");
 			await click(second().dataset.testid);
 			await seen("lesson-step", "step 1 of ");
@@ -131,7 +131,7 @@ var views = []view{
 	{"figure of a lesson", "#lesson.random-timeouts.10", "figure", ``},
 	{"script of a lesson", fresh, "script-current", `await tour(); await panel("script"); await click("script-next");`},
 	{"script that is edited", fresh, "script-input", `await tour(); await panel("script"); await click("script-edit");`},
-	{"lessons", "", "dialog", `await busy(); await key("g"); await until(() => document.querySelector("[data-act=open-lesson]"), "the lessons");`},
+	{"course", "", "course", `await busy(); await key("g"); await until(() => document.querySelector("[data-act=open-lesson]"), "the lessons");`},
 	{"scripts", "", "site-script", `await busy(); await click("scripts");`},
 	{"saved runs", "", "kept-run", `await busy(); dispatchEvent(new Event("pagehide")); await menu("Run"); await click("menu.Run.kept");`},
 	{"banner", "#run1.4.AAAA", "banner", `glassraft.pause();`},

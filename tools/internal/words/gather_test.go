@@ -55,6 +55,7 @@ func TestSlowPageWordsIsComplete(t *testing.T) {
 	g.beginning()
 	g.browser()
 	g.scripts()
+	g.coursePage()
 	g.lessonsStepByStep()
 	g.plays()
 	g.dialogs()
@@ -349,7 +350,7 @@ func (g *gatherer) browser() {
 		require.NoError(g.t, err)
 		update(app.FileOpened{Name: file, Content: content}, app.Act{ID: action.DismissBanner})
 	}
-	update(app.Act{ID: action.ListLessons}, app.FileFetched{Path: web.ScriptsIndex, Error: "the server answered 404"}, app.Act{ID: action.CloseDialog})
+	update(app.Act{ID: action.ListScripts}, app.FileFetched{Path: web.ScriptsIndex, Error: "the server answered 404"}, app.Act{ID: action.CloseDialog})
 	for _, page := range []string{"file:///glassraft.html", "http://127.0.0.1:8080/"} {
 		m.Window.Address = page
 		update(app.Act{ID: action.Share}, app.Act{ID: action.CloseDialog})

@@ -58,7 +58,6 @@ const (
 	WhereNode     Where = "node"     // next to the stage, while a node is selected
 	WhereMessage  Where = "message"  // next to the stage, while a message is selected
 	WhereBar      Where = "bar"      // at the right end of the header
-	WherePlaces   Where = "places"   // at the left end of the header
 	WhereTimeline Where = "timeline" // above the timeline
 )
 

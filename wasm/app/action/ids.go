@@ -115,6 +115,7 @@ const (
 	OpenFile       ID = "open"
 	StartOver      ID = "start-anew"
 	GoHome         ID = "home"
+	GoToFreePlay   ID = "free-play"
 	ListSavedRuns  ID = "kept"
 	OpenSavedRun   ID = "open-kept"
 	DeleteSavedRun ID = "forget-kept"
@@ -142,18 +143,21 @@ const (
 
 // The introduction and lessons.
 const (
-	StartIntro      ID = "tour"
-	LeaveIntro      ID = "tour-leave"
-	OpenFirstLesson ID = "first-lesson"
-	ListLessons     ID = "lessons"
-	OpenLesson      ID = "open-lesson"
-	LessonNext      ID = "lesson-next"
-	LessonBack      ID = "lesson-back"
-	LessonGoTo      ID = "lesson-to"
-	LessonAnswer    ID = "lesson-answer"
-	LessonExplore   ID = "lesson-explore"
-	LeaveLesson     ID = "lesson-leave"
-	OpenNextLesson  ID = "lesson-onward"
+	StartIntro       ID = "tour"
+	LeaveIntro       ID = "tour-leave"
+	OpenFirstLesson  ID = "first-lesson"
+	ListLessons      ID = "lessons"
+	CloseCourse      ID = "course-close"
+	ToggleChapter    ID = "course-chapter"
+	ClearLessonQuery ID = "course-clear"
+	OpenLesson       ID = "open-lesson"
+	LessonNext       ID = "lesson-next"
+	LessonBack       ID = "lesson-back"
+	LessonGoTo       ID = "lesson-to"
+	LessonAnswer     ID = "lesson-answer"
+	LessonExplore    ID = "lesson-explore"
+	LeaveLesson      ID = "lesson-leave"
+	OpenNextLesson   ID = "lesson-onward"
 )
 
 // Scripts and their editor.

@@ -37,6 +37,8 @@ type (
 	// DropFragment removes the fragment from the page's address. Otherwise a reload would open the link again and not
 	// the user's run.
 	DropFragment struct{}
+	// SetFragment puts a fragment into the page's address, so that a reload leads there. It does not open the link.
+	SetFragment struct{ Fragment string }
 )
 
 // Tasks for the program wasm/worker.
@@ -87,6 +89,7 @@ func (OpenNotes) isRequest()    {}
 func (OpenLicences) isRequest() {}
 func (OpenOffline) isRequest()  {}
 func (DropFragment) isRequest() {}
+func (SetFragment) isRequest()  {}
 func (Export) isRequest()       {}
 func (DrawQRCode) isRequest()   {}
 func (StartSearch) isRequest()  {}

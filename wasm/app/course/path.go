@@ -36,3 +36,45 @@ func (m *Model) startingAt(name string) []web.Lesson {
 	}
 	return nil
 }
+
+// Path is the one-hour path, and how far the reader has come on it.
+type Path struct {
+	Lessons     []Item
+	Done        int  // the number of finished lessons
+	Started     bool // the reader has opened at least one of the lessons
+	Minutes     int  // for all lessons together
+	MinutesLeft int
+	// Next is the lesson to take now. Once the path is finished, it is another lesson of the course, and once those are
+	// finished too, it is the zero value.
+	Next Item
+}
+
+// Path returns the one-hour path. It is empty until the lessons are loaded.
+func (m *Model) Path() Path {
+	var p Path
+	all, lastDone := m.items(), 0
+	for _, l := range all {
+		if !l.IsShort {
+			continue
+		}
+		p.Minutes += l.Minutes
+		p.Started = p.Started || l.Started()
+		switch {
+		case l.Done:
+			p.Done, lastDone = p.Done+1, len(p.Lessons)
+		case l.Started():
+			p.MinutesLeft += l.Minutes - l.Minutes*(l.Step-1)/l.Steps
+		default:
+			p.MinutesLeft += l.Minutes
+		}
+		p.Lessons = append(p.Lessons, l)
+	}
+	// Lessons that the reader has skipped come after the rest of the path.
+	for _, l := range slices.Concat(p.Lessons[lastDone:], p.Lessons, all) {
+		if !l.Done {
+			p.Next = l
+			break
+		}
+	}
+	return p
+}

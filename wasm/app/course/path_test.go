@@ -27,3 +27,29 @@ func TestThePathSkipsLessonsButOffersThem(t *testing.T) {
 		require.Equal(t, want, [2]string{m.NextLesson(name).Name, m.SkippedLesson(name).Name}, name)
 	}
 }
+
+func TestThePathKnowsWhatIsNextAndHowLongTheRestTakes(t *testing.T) {
+	t.Parallel()
+	type summary struct {
+		next              string
+		done, minutesLeft int
+		started           bool
+	}
+	for progress, want := range map[string]summary{
+		"":                                {"vote", 0, 15, false},
+		"split:1/2":                       {"vote", 0, 15, false},
+		"vote:6/10":                       {"vote", 0, 13, true},
+		"vote:1/10* write:1/9":            {"crash", 1, 11, true},
+		"crash:2/2*":                      {"write", 1, 9, true},
+		"write:2/2*":                      {"vote", 1, 10, true},
+		"vote:1/1* crash:1/1* write:1/1*": {"split", 3, 0, true},
+		"vote:1/1* crash:1/1* write:1/1* split:1/1* repair:1/1* quiz:1/1*": {"", 3, 0, true},
+	} {
+		m := course.Model{Lessons: twoChapters}
+		m.DecodeProgress(progress)
+		p := m.Path()
+		require.Equal(t, want, summary{p.Next.Name, p.Done, p.MinutesLeft, p.Started}, progress)
+		require.Equal(t, []int{3, 15}, []int{len(p.Lessons), p.Minutes})
+	}
+	require.Zero(t, new(course.Model).Path())
+}

@@ -31,10 +31,12 @@ func IsLink(fragment string) bool { return strings.HasPrefix(fragment, linkPrefi
 
 // ParseLink parses the fragment of a link to a lesson of the course.
 func ParseLink(fragment string) Place {
-	fragment = strings.TrimRight(fragment, ".,;:!?)]}>'\"") // a chat program may have added punctuation
-	name, step, _ := strings.Cut(strings.TrimPrefix(strings.TrimPrefix(fragment, linkPrefix), "."), ".")
+	name, step, _ := strings.Cut(strings.TrimPrefix(strings.TrimPrefix(trimPunctuation(fragment), linkPrefix), "."), ".")
 	return Place{Name: name, Step: step, Link: true}
 }
+
+// trimPunctuation removes what a chat program may have added to the end of a link.
+func trimPunctuation(fragment string) string { return strings.TrimRight(fragment, ".,;:!?)]}>'\"") }
 
 // Find returns the lesson at a place, and the place with its current names. If the lessons are not loaded
 // yet, it requests them and returns nil without an error; once they are loaded, TakePending returns the place. It

@@ -37,7 +37,6 @@ const (
 	Safety                // the checked properties
 	Palette               // the command palette, which finds any action by name
 	Share                 // links to the lesson or the run
-	Lessons               // lessons to open
 	Scripts               // scripts to open
 	SavedRuns             // runs in the browser's storage
 	Logs                  // how to open the logs of a real cluster

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"glassraft/wasm/app/action"
-	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/panels"
 )
 
@@ -18,12 +17,8 @@ func (m *Model) lessonActions() []action.Action {
 			Do: func(string) error { return m.Open("") },
 		},
 		{
-			ID: action.ListLessons, Label: "Lessons", Key: "g", Where: action.WherePlaces, Help: "Short guided runs, from the first election to famous failures",
-			Do: action.Simple(func() { m.showList(dialog.Lessons) }),
-		},
-		{
-			ID: action.ListScripts, Label: "Scripts", Where: action.WherePlaces, Help: "etcd/raft's own scripts, your own file, or a new one",
-			Do: action.Simple(func() { m.showList(dialog.Scripts) }),
+			ID: action.ListScripts, Label: "Scripts", MenuTestID: "Run", Help: "etcd/raft's own scripts, your own file, or a new one",
+			Do: action.Simple(m.listScripts),
 		},
 		{
 			ID: action.OpenLesson, Help: "Open this lesson",
@@ -59,7 +54,7 @@ func (m *Model) lessonActions() []action.Action {
 			Do:      action.Simple(func() { m.panels.Open(panels.TabNext) }),
 		},
 		{
-			ID: action.LeaveLesson, Label: "Leave the lesson", Help: "Close the lesson and keep the run. Lessons remembers your step",
+			ID: action.LeaveLesson, Label: "Leave the lesson", Help: "Close the lesson and keep the run. The course remembers your step",
 			Enabled: m.HasLesson,
 			Do:      action.Simple(m.Close),
 		},

@@ -140,13 +140,10 @@ func (m *Model) openNext() error {
 	return nil
 }
 
-// showList opens a dialog with lessons or scripts, and loads the lists if they are missing.
-func (m *Model) showList(kind dialog.Kind) {
-	m.dialogs.Open(kind)
+// listScripts opens the dialog with the scripts, and loads their list if it is missing.
+func (m *Model) listScripts() {
+	m.dialogs.Open(dialog.Scripts)
 	m.course.FetchAll(m.window)
-	if m.window.Started() {
-		m.window.Send(browser.ListRuns{}) // The dialog also lists the user's own lessons, which are in saved runs.
-	}
 }
 
 // fetchScript loads a script of the site.

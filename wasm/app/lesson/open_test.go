@@ -49,8 +49,8 @@ func TestALessonOpensAtItsLinksStepOrWhereItWasLeft(t *testing.T) {
 	} {
 		p := withCourse(t)
 		p.course.DecodeProgress(row.progress)
-		require.NoError(t, p.Do(t, p.lessons.Actions(), action.ListLessons, ""))
-		require.Equal(t, []browser.Request{browser.FetchFile{Path: web.ScriptsIndex}, browser.ListRuns{}}, p.Window.TakeRequests())
+		require.NoError(t, p.Do(t, p.lessons.Actions(), action.ListScripts, ""))
+		require.Equal(t, []browser.Request{browser.FetchFile{Path: web.ScriptsIndex}}, p.Window.TakeRequests())
 		require.NoError(t, p.lessons.Open(row.name))
 		require.Equal(t, []any{row.step, row.banner, false}, []any{p.lessons.Player().Step(), p.Notices.Banner.Text, p.Dialogs.IsOpen()}, "%+v", row)
 	}

@@ -64,7 +64,7 @@ func TestOnlyTheLessonsOwnKeyFocusesAQuestion(t *testing.T) {
 
 func TestWhichActionsArePossibleWhereInALesson(t *testing.T) {
 	t.Parallel()
-	const always = "first-lesson lessons scripts open-lesson open-script lesson-to lesson-answer lesson-explore lesson-leave " +
+	const always = "first-lesson scripts open-lesson open-script lesson-to lesson-answer lesson-explore lesson-leave " +
 		"script-to script-restart script-look script-close "
 	const forward = "lesson-next script-next script-run "
 	for name, row := range map[string]struct {

@@ -10,7 +10,7 @@ import (
 func (m *Model) Actions() []action.Action {
 	return []action.Action{
 		{
-			ID: action.OpenLogs, Label: "etcd logs", Where: action.WherePlaces, Help: "Find out from its logs what happened in a real etcd cluster",
+			ID: action.OpenLogs, Label: "Read etcd logs", Help: "Find out from its logs what happened in a real etcd cluster",
 			Do: action.Simple(func() { m.dialogs.Open(dialog.Logs) }),
 		},
 		{
@@ -21,7 +21,7 @@ func (m *Model) Actions() []action.Action {
 		{
 			ID: action.CloseLogs, Label: "Close the logs", Help: "Go back to the simulated cluster",
 			Enabled: m.IsOpen,
-			Do:      action.NoArg(m.close),
+			Do:      action.NoArg(m.Close),
 		},
 		{
 			ID: action.CopyReport, Label: "Copy the report", Help: "Copy the report as text, for an issue or a postmortem",

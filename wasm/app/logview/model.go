@@ -112,7 +112,8 @@ func (m *Model) chooseCluster(cluster int) error {
 	return m.showCluster()
 }
 
-func (m *Model) close() error {
+// Close closes the logs, and shows the run that they covered.
+func (m *Model) Close() error {
 	m.session.Pause()
 	m.UncoverRun()
 	return m.session.Seek(m.session.History().At())

@@ -1,7 +1,8 @@
 // Package navigation decides which run the page shows. It opens new clusters, files, links and saved runs, and offers the way
-// back to what the user did before.
+// back to what the user did before. It also opens the course page, which covers the run.
 //
 // Read start.go (what a page starts with), then open.go (files and links), resume.go (saved runs) and new.go (new clusters).
+// ways.go has the actions Learn and Play of the header, and course_page.go the mode of the course page.
 //
 //	err := n.OpenFile("run.graft", content)
 package navigation

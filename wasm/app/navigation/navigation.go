@@ -9,6 +9,7 @@ import (
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/intro"
 	"glassraft/wasm/app/lesson"
+	"glassraft/wasm/app/logview"
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/session"
@@ -20,10 +21,12 @@ import (
 type Model struct {
 	home          cluster // the cluster of the start page
 	runBeforeLink string  // while a linked lesson is loading: the ID of the run that was open before; "" if none
+	freeRun       string  // the ID of the run that the user left for the course page; "" if none
 
 	session    *session.Model
 	lessons    *lesson.Model
 	intro      *intro.Model
+	logs       *logview.Model
 	course     *course.Model
 	autosave   *autosave.Model
 	settings   *settings.Model
@@ -36,13 +39,13 @@ type Model struct {
 
 // New returns a Model that works with the given parts of the page.
 func New(
-	session *session.Model, lessons *lesson.Model, intro *intro.Model, course *course.Model, autosave *autosave.Model,
-	settings *settings.Model, panels *panels.Model, dialogs *dialog.Model, notices *notice.Model, window *browser.Window,
-	atomically transaction.Runner,
+	session *session.Model, lessons *lesson.Model, intro *intro.Model, logs *logview.Model, course *course.Model,
+	autosave *autosave.Model, settings *settings.Model, panels *panels.Model, dialogs *dialog.Model, notices *notice.Model,
+	window *browser.Window, atomically transaction.Runner,
 ) Model {
 	return Model{
-		session: session, lessons: lessons, intro: intro, course: course, autosave: autosave, settings: settings, panels: panels,
-		dialogs: dialogs, notices: notices, window: window, atomically: atomically,
+		session: session, lessons: lessons, intro: intro, logs: logs, course: course, autosave: autosave, settings: settings,
+		panels: panels, dialogs: dialogs, notices: notices, window: window, atomically: atomically,
 	}
 }
 

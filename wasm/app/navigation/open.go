@@ -38,8 +38,13 @@ func (m *Model) OpenFile(name string, content []byte) error {
 	return nil
 }
 
-// OpenLink saves the current run, and opens the run or the lesson of a link.
+// OpenLink saves the current run, and opens the run or the lesson of a link, or the course page.
 func (m *Model) OpenLink(fragment string) error {
+	if course.IsPageLink(fragment) {
+		m.openCourse()
+		return nil
+	}
+	m.CloseCourse()
 	err := m.openLink(fragment, m.autosave.SaveIfTouched())
 	if err != nil {
 		m.notices.RemoveButtons() // No button needs to lead back: the previous run is still open.

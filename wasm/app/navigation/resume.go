@@ -53,6 +53,7 @@ func (m *Model) OpenSaved(e autosave.Entry, locked bool) error {
 		return errors.New("that run is not kept any more")
 	}
 	m.dialogs.Close()
+	m.CloseCourse()
 	if e.ID == m.autosave.ID() {
 		return nil
 	}

@@ -19,9 +19,10 @@ type Visit struct {
 	ReducedMotion bool   // the system prefers reduced motion
 }
 
-// NeedsLessons reports whether the page starts in a lesson of the course. If so, it is best to load the lessons first.
+// NeedsLessons reports whether the page starts on the course page or in one of its lessons. If so, it is best to load the
+// lessons first.
 func (v Visit) NeedsLessons() bool {
-	if course.IsLink(v.Fragment) {
+	if course.IsLink(v.Fragment) || course.IsPageLink(v.Fragment) {
 		return true
 	}
 	record, err := v.lastRun().Read()
@@ -39,8 +40,24 @@ func (v Visit) lastRun() autosave.Entry {
 }
 
 // Start opens the run of the link, or the run that this tab had, or the introduction, or else plays the cluster of the
-// start page. If a link cannot be opened, it returns no error: a banner says so, which is visible on every screen.
+// start page. If a link cannot be opened, it returns no error: a banner says so, which is visible on every screen. The link
+// to the course page opens that page in front of the run.
 func (m *Model) Start(v Visit) error {
+	if !course.IsPageLink(v.Fragment) {
+		return m.startRun(v)
+	}
+	v.Fragment, v.First = "", false
+	if err := m.startRun(v); err != nil {
+		return err
+	}
+	if m.autosave.ID() == v.Run {
+		m.notices.Dismiss() // The banner says that the run is back, but the run is out of sight.
+	}
+	m.openCourse()
+	return nil
+}
+
+func (m *Model) startRun(v Visit) error {
 	m.panels.ShowDefaultTab()
 	m.settings.Load(v.Settings, v.ReducedMotion)
 	m.autosave.SetEntries(v.SavedRuns)

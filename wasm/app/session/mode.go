@@ -9,8 +9,8 @@ import (
 	"glassraft/wasm/app/action"
 )
 
-// Mode defines how the page behaves: in free play, in a lesson, in the introduction or with logs open. A session has exactly
-// one, and the mode holds the state that exists only in it. So a lesson cannot be open in free play, and the introduction cannot
+// Mode defines how the page behaves: in free play, in a lesson, in the introduction, with logs open or on the course page.
+// A session has exactly one, and the mode holds the state that exists only in it. So a lesson cannot be open in free play, and the introduction cannot
 // run without its lesson.
 //
 // To add a mode, give it a ModeName, embed FreePlay or another mode, override the methods that differ, and pass it
@@ -56,6 +56,7 @@ const (
 	ModeScript   ModeName = "script"       // lesson.Mode, for a script without texts or questions
 	ModePreview  ModeName = "preview"      // package preview, while a lesson is being written
 	ModeLogs     ModeName = "logs"         // logview.Mode
+	ModeCourse   ModeName = "course"       // the course page of package navigation
 )
 
 // Bookmark is a place in a lesson. The zero value means that there is no lesson.

@@ -1,0 +1,111 @@
+package course
+
+import (
+	"slices"
+	"strings"
+
+	"glassraft/web"
+)
+
+// PageLink is the fragment of the link to the course page.
+const PageLink = "course"
+
+// IsPageLink reports whether a fragment is the link to the course page.
+func IsPageLink(fragment string) bool { return trimPunctuation(fragment) == PageLink }
+
+// QueryField is the name of the field that finds a lesson.
+const QueryField = "lesson-query"
+
+// Item is a lesson with the reader's progress in it.
+type Item struct {
+	web.Lesson
+	Progress
+}
+
+// Started reports whether the reader has ever opened the lesson.
+func (l Item) Started() bool { return l.Steps > 0 }
+
+func (m *Model) items() []Item {
+	items := make([]Item, len(m.Lessons))
+	for i, l := range m.Lessons {
+		items[i] = Item{l, m.progress[l.Name]}
+	}
+	return items
+}
+
+// Chapter is a chapter of the course.
+type Chapter struct {
+	Title, Topics string
+	Lessons       []Item
+	Done          int  // the number of finished lessons
+	Open          bool // the course page lists its lessons
+}
+
+// Chapters returns the chapters in order. At most one of them is open.
+func (m *Model) Chapters() []Chapter {
+	var chapters []Chapter
+	open := m.shownChapter()
+	for _, l := range m.items() {
+		if len(chapters) == 0 || chapters[len(chapters)-1].Title != l.Chapter {
+			chapters = append(chapters, Chapter{Title: l.Chapter, Topics: l.Topics, Open: l.Chapter == open})
+		}
+		c := &chapters[len(chapters)-1]
+		c.Lessons = append(c.Lessons, l)
+		if l.Done {
+			c.Done++
+		}
+	}
+	return chapters
+}
+
+// shownChapter returns the title of the open chapter. Until the reader chooses one, that is the chapter of the lesson that
+// they came from, or else of the lesson to take next.
+func (m *Model) shownChapter() string {
+	if m.chapterChosen {
+		return m.openChapter
+	}
+	if from := m.startingAt(m.lastLesson); from != nil {
+		return from[0].Chapter
+	}
+	return m.Path().Next.Chapter
+}
+
+// ToggleChapter opens a chapter in place of the open one, or closes it if it is open.
+func (m *Model) ToggleChapter(title string) {
+	if title == m.shownChapter() {
+		title = ""
+	}
+	m.openChapter, m.chapterChosen = title, true
+}
+
+// ResetPage clears the query and the reader's choice of a chapter. lastLesson is the name of the lesson from which the reader
+// comes to the course page, or "".
+func (m *Model) ResetPage(lastLesson string) {
+	m.Query, m.openChapter, m.chapterChosen, m.lastLesson = "", "", false, lastLesson
+}
+
+// SetQuery sets the text in the field that finds a lesson.
+func (m *Model) SetQuery(text string) { m.Query = text }
+
+// HasQuery reports whether the reader is looking for a lesson.
+func (m *Model) HasQuery() bool { return strings.TrimSpace(m.Query) != "" }
+
+// Matches returns the lessons that contain every word of the query: first those that have the words in their name, title,
+// goal or chapter, and then those that have them anywhere in their script.
+func (m *Model) Matches() []Item {
+	words := strings.Fields(strings.ToLower(m.Query))
+	hasAll := func(texts ...string) bool {
+		text := strings.ToLower(strings.Join(texts, " "))
+		return !slices.ContainsFunc(words, func(w string) bool { return !strings.Contains(text, w) })
+	}
+	var first, rest []Item
+	for _, l := range m.items() {
+		switch {
+		case hasAll(l.Name, l.Title, l.Goal, l.Chapter):
+			first = append(first, l)
+		case hasAll(l.Text):
+			rest = append(rest, l)
+		}
+	}
+	return append(first, rest...)
+}

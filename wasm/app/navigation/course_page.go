@@ -1,0 +1,101 @@
+package navigation
+
+import (
+	"slices"
+
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/course"
+	"glassraft/wasm/app/session"
+)
+
+// coursePage is the session's mode while the course page covers the run. It embeds the covered mode, so the run is still saved
+// with its lesson, and closing the page restores that mode as it was.
+type coursePage struct {
+	session.Mode
+
+	navigation *Model
+}
+
+// Name implements session.Mode.
+func (*coursePage) Name() session.ModeName { return session.ModeCourse }
+
+// Key leaves the keys of the run to the browser, which scrolls the page with some of them.
+func (p *coursePage) Key(key string) (action.Invocation, bool) {
+	m := p.navigation
+	switch {
+	case key != "Escape":
+		return action.Invocation{}, key != "?" && key != "o" && key != "Ctrl+k"
+	case m.dialogs.Menu != "":
+		return action.Invocation{ID: action.ToggleMenu, Arg: m.dialogs.Menu}, true
+	case m.course.Query != "":
+		return action.Invocation{ID: action.ClearLessonQuery}, true
+	}
+	return action.Invocation{ID: action.CloseCourse}, true
+}
+
+// courseActions are the actions that leave the course page open. Some of them open another run later, which closes it.
+var courseActions = []action.ID{
+	action.ListLessons, action.ToggleChapter, action.ClearLessonQuery, action.OpenLesson, action.OpenFirstLesson,
+	action.ListScripts, action.OpenScript, action.OpenFile, action.OpenLogs,
+	action.ListSavedRuns, action.OpenSavedRun, action.DeleteSavedRun,
+	action.ToggleMenu, action.OpenPalette, action.PickMatch, action.CloseDialog, action.DismissBanner, action.ShowHelp,
+	action.CycleTheme, action.ToggleContrast, action.ToggleMotion, action.BlackScreen,
+	action.OpenTeachingGuide, action.OpenLessonGuide, action.OpenLicences, action.OpenOfflineSettings,
+}
+
+// Intercept shows the run before an action that is about the run, so that nothing happens out of sight.
+func (p *coursePage) Intercept(a *action.Action, arg string) (bool, error) {
+	switch {
+	case a.ID == action.SelectNode: // The digit keys bypass Key.
+		return true, nil
+	case slices.Contains(courseActions, a.ID):
+		return false, nil
+	}
+	p.navigation.CloseCourse()
+	return p.Mode.Intercept(a, arg)
+}
+
+// Moved shows the run when something other than an action has moved it: a typed command, a search or the page's API.
+func (p *coursePage) Moved() {
+	p.navigation.CloseCourse()
+	p.Mode.Moved()
+}
+
+// ShowsCourse reports whether the course page covers the run.
+func (m *Model) ShowsCourse() bool { return m.session.InMode(session.ModeCourse) }
+
+// CoveredMode returns the name of the mode that the course page covers. The page must be open.
+func (m *Model) CoveredMode() session.ModeName { return m.session.Mode().(*coursePage).Mode.Name() }
+
+// openCourse shows the course page, and loads the lessons if they are missing.
+func (m *Model) openCourse() {
+	m.rememberFreeRun()
+	if m.intro.IsOpen() {
+		m.intro.Leave()
+	}
+	if !m.ShowsCourse() {
+		m.course.ResetPage(m.lessons.Position().Name)
+		m.session.EndGlide()
+		m.session.SetMode(&coursePage{m.session.Mode(), m})
+	}
+	m.dialogs.Close()
+	m.dialogs.CloseMenu()
+	m.course.FetchAll(m.window)
+	if m.window.Started() {
+		m.window.Send(browser.SetFragment{Fragment: course.PageLink})
+		m.window.Send(browser.ListRuns{}) // The page also lists the user's own lessons, which are in saved runs.
+	}
+}
+
+// CloseCourse closes the course page, if it is open, and shows the run as it was.
+func (m *Model) CloseCourse() {
+	page, open := m.session.Mode().(*coursePage)
+	if !open {
+		return
+	}
+	m.session.SetMode(page.Mode)
+	if m.window.Started() {
+		m.window.Send(browser.DropFragment{})
+	}
+}

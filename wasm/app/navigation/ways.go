@@ -1,0 +1,55 @@
+package navigation
+
+import (
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/session"
+)
+
+// WayActions returns the actions that lead to the course page and to free play, and those of the course page.
+func (m *Model) WayActions() []action.Action {
+	return []action.Action{
+		{
+			ID: action.ListLessons, Label: "Lessons", Key: "g", Help: "Learn Raft in short guided runs, from the first election to famous failures",
+			Do: action.Simple(m.openCourse),
+		},
+		{ID: action.GoToFreePlay, Label: "Free play", Help: "Do what you like with this cluster", Do: action.NoArg(m.goToFreePlay)},
+		{ID: action.CloseCourse, Help: "Go back to where you were", Enabled: m.ShowsCourse, Do: action.Simple(m.CloseCourse)},
+		{
+			ID: action.ToggleChapter, Help: "Show or hide the lessons of this chapter",
+			Enabled: m.ShowsCourse,
+			Do:      func(title string) error { m.course.ToggleChapter(title); return nil },
+		},
+		{
+			ID: action.ClearLessonQuery, Help: "Clear the search, and show all chapters",
+			Enabled: m.ShowsCourse,
+			Do:      action.Simple(func() { m.course.SetQuery("") }),
+		},
+	}
+}
+
+// rememberFreeRun saves the run if it is one of free play, so that goToFreePlay can offer it once a lesson has replaced it.
+func (m *Model) rememberFreeRun() {
+	if m.session.InMode(session.ModeFreePlay) {
+		m.freeRun = m.autosave.SaveIfTouched()
+	}
+}
+
+// goToFreePlay closes the logs, the introduction, the lesson or the script, and keeps the run.
+func (m *Model) goToFreePlay() error {
+	if m.logs.IsOpen() {
+		if err := m.logs.Close(); err != nil {
+			return err
+		}
+	}
+	switch {
+	case m.intro.IsOpen():
+		m.intro.Leave()
+	case m.lessons.IsOpen():
+		m.lessons.Close()
+		if m.freeRun != "" && m.freeRun != m.autosave.ID() {
+			m.notices.Show("You can do what you like with this cluster. Your earlier run is saved.", openButton("Open that one", m.freeRun))
+		}
+	}
+	m.freeRun = ""
+	return nil
+}

@@ -1,0 +1,78 @@
+package scene_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/course"
+	"glassraft/wasm/scene"
+	"glassraft/web"
+)
+
+func TestTheCoursePageShowsThePathFirstAndTheReadersProgress(t *testing.T) {
+	t.Parallel()
+	m := page(t, 3)
+	m.Course.Lessons = web.Lessons()
+	first, second := m.Course.Lessons[0], m.Course.Lessons[1]
+	after := func(acts ...app.Act) string {
+		for _, act := range append(acts, app.Act{ID: action.ListLessons}) {
+			require.NoError(t, m.Update(act))
+		}
+		return outline(m, scene.RootCourse)
+	}
+	text := after()
+	require.Contains(t, text, "span: Start: "+first.Title+"\n")
+	require.Less(t, strings.Index(text, "Installing a snapshot"), strings.Index(text, first.Chapter))
+	for _, want := range []string{first.Topics, first.Goal, "For teachers", "Scripts"} {
+		require.Contains(t, text, "span: "+want+"\n")
+	}
+	require.NotContains(t, text, "span: step ")
+	require.Empty(t, drawn(scene.Draw(m), "node.1"), "the run is not drawn behind the page")
+
+	m.Appearance.ReducedMotion = true
+	text = after(app.Act{ID: action.OpenLesson, Arg: first.Name}, app.Act{ID: action.LessonNext})
+	progress, _ := m.Course.ProgressIn(first.Name)
+	require.Contains(t, text, fmt.Sprintf("span: step 2 of %d\n", progress.Steps))
+	require.Contains(t, text, "span: Continue: "+first.Title+"\n")
+
+	text = after(app.Act{ID: action.CloseCourse}, app.Act{ID: action.ScriptRunToEnd})
+	for _, want := range []string{"finished", "1 of 4 done", "Continue: " + second.Title} {
+		require.Contains(t, text, "span: "+want+"\n")
+	}
+
+	require.NoError(t, m.Update(app.Input{Field: course.QueryField, Text: "byzantine generals"}))
+	button, _ := find(scene.Draw(m), "course.none.clear")
+	require.Equal(t, string(action.ClearLessonQuery), attr(button, "data-act"))
+}
+
+func TestTheHeaderMarksTheCurrentWay(t *testing.T) {
+	t.Parallel()
+	m := page(t, 3)
+	m.Course.Lessons = web.Lessons()
+	current := func() (ids string) {
+		for _, e := range scene.Draw(m).All() {
+			if e.Parent == scene.RootNavigation && attr(e, "aria-current") != "" {
+				ids += attr(e, "data-act")
+			}
+		}
+		return ids
+	}
+	then := func(id action.ID, want string) {
+		require.NoError(t, m.Update(app.Act{ID: id}))
+		require.Equal(t, want, current(), id)
+	}
+	then(action.StartIntro, "")
+	then(action.ListLessons, "lessons")
+	then(action.OpenFirstLesson, "lessons")
+	openLogs(t, m, "leader-killed/*.gz")
+	require.Equal(t, "etcd-logs", current())
+	then(action.ListLessons, "lessons")
+	then(action.CloseCourse, "etcd-logs")
+	then(action.ListLessons, "lessons")
+	then(action.GoToFreePlay, "free-play")
+}

@@ -1,0 +1,53 @@
+package scene
+
+import (
+	"fmt"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+)
+
+// drawScriptsDialog lists etcd/raft's own scripts, with buttons to open a file or write a new script.
+func drawScriptsDialog(b *builder, m *app.Model) {
+	b.addGroup("card", nil, func() {
+		drawDialogHeader(b, "Scripts", "A script is a run as text: commands, and what you expect of them.")
+		row := b.add("card", "library.own", "div", "class", "beside")
+		for _, id := range []action.ID{action.OpenFile, action.NewScript, action.RunToScript} {
+			drawActionButton(b, row, m, id, "")
+		}
+		b.text("card", "library.upstream", "h3", "etcd/raft’s own scripts")
+		b.text("card", "library.upstream.about", "p", "The library’s own interaction tests. They run here unchanged, and the page checks every output against the expected one.", "class", "hint")
+		drawLoadingStatus(b, m)
+		group, shelf := "", ""
+		for i, s := range m.Course.Scripts {
+			if i == 0 || s.Group != group {
+				group = s.Group
+				if group != "" {
+					b.text("card", fmt.Sprintf("library.scripts.%d.group", i), "h3", group)
+				}
+				shelf = b.add("card", fmt.Sprintf("library.scripts.%d", i), "div", "class", "shelf")
+			}
+			key := "library.script." + s.File
+			about := s.About
+			if about == "" && s.Title != s.Name {
+				about = s.Title
+			}
+			b.add(shelf, key, "button", "type", "button", "class", "told", "data-act", string(action.OpenScript), "data-arg", s.File, "data-testid", "site-script")
+			b.text(key, key+".name", "span", s.Name)
+			if about != "" {
+				b.text(key, key+".about", "span", about, "class", "about")
+			}
+		}
+		drawDialogFooter(b, "")
+	})
+}
+
+// drawLoadingStatus shows that the list of scripts is still loading, or why it failed to load.
+func drawLoadingStatus(b *builder, m *app.Model) {
+	switch {
+	case m.Course.Error != "":
+		b.text("card", "library.error", "p", "The list could not be loaded: "+m.Course.Error, "class", "error", "role", "alert", "data-testid", "library-error")
+	case m.Course.IsLoading():
+		b.text("card", "library.loading", "p", "Loading the list …", "class", "hint")
+	}
+}
