@@ -56,7 +56,7 @@ func TestSVGBecomesStandaloneShapes(t *testing.T) {
 func TestHTMLBecomesShapes(t *testing.T) {
 	runModuleTests(t, pictureTools+`
 		const draw = (style, html = "", origin = { left: 0, top: 0, zoom: 1 }) => {
-			show('<div data-index="7" style="' + style + '">' + html + "</div>");
+			show('<div style="' + style + '">' + html + "</div>");
 			shapes.drawHTML($("div"), sheet, origin);
 			logShapes(sheet.children);
 		};
@@ -75,18 +75,8 @@ func TestHTMLBecomesShapes(t *testing.T) {
 		{"dashes", `draw("border: 4px dashed blue")`, "rect x=12 y=22 width=36 height=26 rx=0 fill=none stroke=rgb(0,0,255) stroke-width=4 stroke-dasharray=10 8"},
 		{"dots", `draw("border: 2px dotted blue")`, "rect x=11 y=21 width=38 height=28 rx=0 fill=none stroke=rgb(0,0,255) stroke-width=2 stroke-dasharray=2 2.4"},
 		{"an outline", `draw("outline: 2px solid blue; outline-offset: 3px")`, "rect x=6 y=16 width=48 height=38 rx=4 fill=none stroke=rgb(0,0,255) stroke-width=2"},
-		{"a gradient over the background", `draw("background: linear-gradient(blue, blue) red")`,
-			"rect x=10 y=20 width=40 height=30 rx=0 fill=rgb(255,0,0) | rect x=10 y=20 width=40 height=30 rx=0 fill=rgb(0,0,255)"},
-		{"a gradient without a width", `draw("background: linear-gradient(blue, blue) 0 0 / 0% 100%")`, ""},
-		{"hatching inside the border", `draw("width: 22px; height: 12px; border: 1px solid transparent; background: repeating-linear-gradient(transparent 0 4px, red 4px 6px)")`,
-			"path d=M11 26.75L15.25 31M13.75 21L23.75 31M22.25 21L31 29.75M30.75 21L31 21.25 fill=none stroke=rgb(255,0,0) stroke-width=2 | " +
-				"rect x=10.5 y=20.5 width=21 height=11 rx=0 fill=none stroke=none stroke-width=1"},
-		{"a bar inside the border", `draw("border: 1px solid transparent; border-radius: 5px; box-shadow: inset 0 -3px red")`,
-			"path d=M11 45a4 4 0 0 0 4 4H45a4 4 0 0 0 4 -4v-3a4 4 0 0 1 -4 4H15a4 4 0 0 1 -4 -4Z fill=rgb(255,0,0) | " +
-				"rect x=10.5 y=20.5 width=39 height=29 rx=4.5 fill=none stroke=none stroke-width=1"},
-		{"no other shadow or outline", `draw("box-shadow: 0 -3px red; outline: 1px dashed")`, ""},
-		{"the index of a column", `draw("font-weight: 600", '<style>[data-index]::before { content: ""; color: red }</style>')`,
-			"text x=10 y=40 font-weight=600 fill=rgb(255,0,0) xml:space=preserve '7'"},
+		{"a translucent background", `draw("background: rgb(0 0 255 / 0.5)")`, "rect x=10 y=20 width=40 height=30 rx=0 fill=rgb(0,0,255) fill-opacity=0.5"},
+		{"no shadow, and no other outline", `draw("box-shadow: 0 -3px red; outline: 1px dashed")`, ""},
 		{"wrapped lines", `logLines("width: 1px", "<div></div>  <div></div>ab cd")`, "10 45 start ab | 10 85 start cd"},
 		{"line breaks", `logLines("white-space: pre", " a b \n \nc")`, "10 45 start  a b | 10 125 start c"},
 		{"centred text", `logLines("text-align: center", "a")`, "30 45 middle a"},

@@ -128,6 +128,7 @@ func (m *Model) frameChanged() {
 	m.Timeline.FollowCursor()
 	m.Stage.SetNodeCount(len(m.Session.Frame.Nodes))
 	m.Panels.PruneSelection()
+	m.Panels.TrackLogs()
 }
 
 func (m *Model) beforeLogs() error {

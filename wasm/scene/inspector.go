@@ -176,7 +176,7 @@ func isRequestWaiting(n *view.Node, id string) bool {
 // drawStateMachine lists the keys and values of a node's state machine, and marks those that the current event changed.
 func drawStateMachine(b *builder, m *app.Model, n *view.Node) {
 	if !n.Up || len(n.Values) == 0 {
-		b.text("inspect", "machine.none", "p", valuesText(n, false), "class", "hint")
+		b.text("inspect", "machine.none", "p", emptyMachineText(n), "class", "hint")
 		return
 	}
 	was := map[string]string{}

@@ -2,66 +2,182 @@ package scene
 
 import (
 	"fmt"
-	"math"
+	"slices"
 	"strconv"
-	"strings"
-	"unicode/utf8"
 
 	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/panels"
+	"glassraft/wasm/app/stage"
 )
 
-// compactRowsAbove is the number of nodes above which the log table has compact rows.
-const compactRowsAbove = 5
+// logLayout holds what all rows of the table of logs have in common.
+type logLayout struct {
+	panels.Columns
+	visible  []panels.Column
+	trays    bool
+	selected core.Index
+	leader   *view.Node // the leader of the highest term; nil if there is none
+}
+
+// span returns the width of some visible columns, in multiples of Width.
+func (l *logLayout) span(from, to int) (span int) {
+	for _, c := range l.visible[from:to] {
+		span += l.Span(c)
+	}
+	return span
+}
+
+// columnsUpTo returns the number of visible columns that begin at or before an index.
+func (l *logLayout) columnsUpTo(index core.Index) (count int) {
+	for count < len(l.visible) && l.visible[count].First <= index {
+		count++
+	}
+	return count
+}
+
+// spanClass returns the class that gives logs.css a number of columns, as the variable --n.
+func spanClass(span int) string { return "n" + strconv.Itoa(span) }
 
 // drawLogTable draws a table with a row for each node and a column for each visible index.
 // Consecutive indexes that exist only in snapshots share a column.
 func drawLogTable(b *builder, m *app.Model) {
-	columns, table := m.Panels.LogColumns(), panels.NewLogTable(m.Session.Frame)
-	first, last := visibleColumns(m, table, columns.Count)
-	visible := make([]panels.Column, 0, columns.Count)
+	shown, frame := partsToShow(m), m.Session.Frame
+	if !shown.logs {
+		b.setRoot(RootLogs, "class", "log absent")
+		return
+	}
+	table := panels.NewLogTable(frame)
+	l := &logLayout{Columns: m.Panels.LogColumns(shown.trays), trays: shown.trays, selected: m.Panels.Selection.Index}
+	l.leader, _ = frame.Leader()
+	first, last := visibleColumns(m, table, l.Count)
 	for number := first; number <= last; number++ {
-		visible = append(visible, table.Column(number))
+		l.visible = append(l.visible, table.Column(number))
 	}
-	b.setRoot(RootLogs, "class", "log"+when(columns.Tight, " tight")+when(columns.Narrow, " narrow")+when(columns.HideStateMachine, " stateless")+when(len(m.Session.Frame.Nodes) > compactRowsAbove, " many"))
-	step := core.Index(1) // the distance between two numbered columns
-	if columns.Narrow && visible[len(visible)-1].Last >= 1000 {
-		step = 2
+	// An empty place gets a column only if the sentence names it.
+	for end := last; end > max(table.Count, first) && !b.marks.hasColumn(table.Column(end).First); end-- {
+		l.visible = l.visible[:len(l.visible)-1]
 	}
-	b.stamp.reset()
-	b.stamp.addNumbers(uint64(m.Panels.Selection.Index), uint64(step))
-	for _, c := range visible {
-		b.stamp.addNumbers(uint64(c.First), uint64(c.Last))
+
+	drawIndexes(b, l)
+	if l.Size == panels.EntriesStrips {
+		drawTermRuns(b, l, frame)
 	}
-	b.addGroupWithTextStamp("log.indexes", func() {
-		b.add(RootLogHead, "log.indexes", "tr")
-		b.text("log.indexes", "log.corner", "th", "node", "scope", "col", "class", "corner")
-		for _, c := range visible {
-			drawColumnHeader(b, m, c, step)
+	var groupOf [core.NodesMax + 1]int
+	if len(frame.Links) > 0 {
+		for i, group := range stage.Groups(frame) {
+			for _, id := range group {
+				groupOf[id] = i
+			}
 		}
-		b.text("log.indexes", "log.state", "th", "state", "scope", "col", "class", "state", "title", "What the state machine holds")
-	})
-	leader, _ := m.Session.Frame.Leader()
-	for i := range m.Session.Frame.Nodes {
-		drawLogRow(b, m, &m.Session.Frame.Nodes[i], leader, visible, columns)
 	}
+	var unsaved, conflicts, snapshots bool // what the legend must explain
+	row := logRow{cells: make([]logCell, 0, len(l.visible))}
+	for i := range frame.Nodes {
+		n := &frame.Nodes[i]
+		row.fill(b.marks, m, l, n)
+		if i > 0 && groupOf[n.ID] != groupOf[n.ID-1] {
+			row.cutOffFrom = frame.Nodes[i-1].Name
+		}
+		row.draw(b, l)
+		// With asynchronous writes, every entry is unsaved for a moment. The legend should not blink.
+		unsaved = unsaved || n.Async || slices.ContainsFunc(row.cells, func(c logCell) bool { return !c.OnDisk })
+		conflicts = conflicts || slices.ContainsFunc(row.cells, func(c logCell) bool { return c.conflicts })
+		snapshots = snapshots || row.compacted > 0 || row.covered > 0
+	}
+	b.setRoot(RootLogs, "class", "log "+string(l.Size)+when(l.Width < tightBelow, " tight")+when(l.trays, " trays")+when(l.StateWidth == 0, " stateless")+
+		when(first > 1, " scrolled")+when(m.Panels.LogMotion.Animated && m.Panels.LastIndex == 0, " moving")+when(table.Count == 0, " blank")+
+		when(unsaved, " has-unsaved")+when(conflicts, " has-conflict")+when(snapshots, " has-snapshot"),
+		"data-column", strconv.Itoa(l.Width))
 	drawLogScrollbar(b, table, first, last)
 }
 
-// drawColumnHeader draws the index above a column of the log table.
-func drawColumnHeader(b *builder, m *app.Model, c panels.Column, step core.Index) {
-	key := fmt.Sprintf("log.index.%d", c.Last)
-	number, about := when(c.Last%step == 0, fmt.Sprint(c.Last)), fmt.Sprintf("index %d on every node", c.Last)
-	if c.IsFolded() {
+// tightBelow is the width below which columns have smaller gaps and letters.
+const tightBelow = 70
+
+// drawIndexes draws the heads of the columns, and the band behind each column that the sentence names.
+func drawIndexes(b *builder, l *logLayout) {
+	b.stamp.reset()
+	b.stamp.addNumbers(uint64(l.selected), uint64(l.Width), uint64(l.StateWidth))
+	b.stamp.addBools(l.trays)
+	for _, c := range l.visible {
+		b.stamp.addNumbers(uint64(c.First), uint64(c.Last))
+		b.stamp.addBools(b.marks.hasColumn(c.Last))
+	}
+	b.addGroupWithTextStamp("log.indexes", func() {
+		row := b.add(RootLogHead, "log.indexes", "tr")
+		b.text(b.add(row, "log.corner", "th", "scope", "col", "class", "corner"), "log.corner.text", "span", "node", "class", "aside")
+		if l.trays {
+			const roomForBothWords = 100
+			title := "state machine"
+			if 0 < l.StateWidth && l.StateWidth < roomForBothWords {
+				title = "state"
+			}
+			head := b.add(row, "log.state", "th", "scope", "col", "class", "state", "title", "What the state machine holds")
+			b.text(head, "log.state.text", "span", title, "class", when(l.StateWidth == 0, "aside"))
+		}
+		for i, c := range l.visible {
+			drawIndex(b, l, c, i == 0 || !l.trays && l.Width >= tightBelow)
+		}
+	})
+}
+
+// drawIndex draws the head of a column. With spelled, it says "index 3" if there is room.
+func drawIndex(b *builder, l *logLayout, c panels.Column, spelled bool) {
+	const digitWidth = 7
+	key, marked := fmt.Sprintf("log.index.%d", c.Last), b.marks.hasColumn(c.Last)
+	number, about := fmt.Sprint(c.Last), fmt.Sprintf("index %d on every node", c.Last)
+	room := l.Span(c) * l.Width
+	switch {
+	case c.IsFolded():
 		number = fmt.Sprintf("%d–%d", c.First, c.Last)
 		about = "indexes " + number + ", in snapshots only"
+	case (spelled || marked) && (len("index ")+len(number))*digitWidth <= room:
+		number = "index " + number
+	case len(number)*digitWidth >= room && c.Last%2 == 1:
+		number = "" // Its neighbours need the room.
 	}
-	head := b.add("log.indexes", key, "th", "scope", "col", "class", "index"+when(c.IsFolded(), " fold")+when(c.First <= m.Panels.Selection.Index && m.Panels.Selection.Index <= c.Last, " selected"), "data-index", number)
+	head := b.add("log.indexes", key, "th", "scope", "col",
+		"class", "index "+spanClass(l.Span(c))+when(marked, " named")+when(c.First <= l.selected && l.selected <= c.Last, " selected"))
+	if marked {
+		b.add(head, key+".band", "span", "class", "band")
+	}
 	b.text(head, key+".button", "button", number, "type", "button",
 		"data-act", string(action.SelectEntry), "data-arg", fmt.Sprint(c.Last), "data-testid", key, "aria-label", about)
+}
+
+// drawTermRuns names the terms of the most up-to-date log above the strips, which have no room for numbers.
+func drawTermRuns(b *builder, l *logLayout, frame *view.Frame) {
+	newest := &frame.Nodes[0].Log
+	for i := range frame.Nodes {
+		log := &frame.Nodes[i].Log
+		if a, b := log.Last(), newest.Last(); a.Term > b.Term || a.Term == b.Term && a.Index > b.Index {
+			newest = log
+		}
+	}
+	var runs []view.TermRun
+	b.stamp.reset()
+	b.stamp.addNumbers(uint64(l.Width), uint64(l.visible[0].First))
+	b.stamp.addBools(l.trays)
+	for _, c := range l.visible {
+		e, _ := newest.At(c.First)
+		if len(runs) == 0 || runs[len(runs)-1].Term != e.ID.Term {
+			runs = append(runs, view.TermRun{Term: e.ID.Term})
+		}
+		runs[len(runs)-1].Count++
+		b.stamp.addNumbers(uint64(e.ID.Term))
+	}
+	b.addGroupWithTextStamp("log.terms", func() {
+		const roomForWord = 50
+		row := b.add(RootLogHead, "log.terms", "tr", "class", "terms")
+		b.add(row, "log.terms.corner", "td", "colspan", when(l.trays, "2"))
+		for i, run := range runs {
+			b.text(row, "log.terms."+strconv.Itoa(i), "td", when(run.Term > 0, when(run.Count*l.Width >= roomForWord, "term ")+fmt.Sprint(run.Term)),
+				"class", termClass(run.Term), "colspan", strconv.Itoa(run.Count))
+		}
+	})
 }
 
 // visibleColumns returns the range of visible columns: the newest, or those that the user has
@@ -86,188 +202,4 @@ func drawLogScrollbar(b *builder, table panels.LogTable, first, last core.Index)
 			"data-input", "pan-logs", "data-testid", "log-pan", "aria-label", "Visible indexes",
 			"aria-valuetext", fmt.Sprintf("indexes %d to %d of %d", table.Column(first).First, table.Column(last).Last, table.Column(table.Count).Last))
 	})
-}
-
-// cellState holds everything that a cell of the log table shows.
-type cellState struct {
-	id                core.LogID
-	label, text       string
-	state             string
-	onDisk, conflicts bool
-	selected          bool
-	highlighted       bool // the lesson's text refers to this entry; see highlightsOn
-}
-
-// drawLogRow draws a node's row of the log table: its name, its entries in the visible columns, and its state machine.
-func drawLogRow(b *builder, m *app.Model, n, leader *view.Node, visible []panels.Column, columns panels.Columns) {
-	narrow := columns.Narrow
-	key := "log." + strconv.FormatUint(uint64(n.ID), 10)
-	cells := make([]cellState, 0, len(visible))
-	about := when(leader != nil && leader.ID == n.ID, "leader")
-	// The stamp holds all text of the row, so that the row is redrawn if any of them differs.
-	b.stamp.reset()
-	b.stamp.addText(about)
-	compacted := 0 // the number of visible columns that the node has compacted
-	for compacted < len(visible) && visible[compacted].First <= n.Log.Compacted.Index {
-		compacted++
-	}
-	folded := compacted > 0 && visible[0].IsFolded()
-	for _, c := range visible {
-		b.stamp.addNumbers(uint64(c.Last))
-	}
-	b.stamp.addNumbers(uint64(compacted), uint64(n.Log.Compacted.Index), uint64(n.Log.Snapshot.ID.Index), uint64(n.Log.Snapshot.ID.Term))
-	before, _ := m.Session.Before.Node(n.ID)
-	discards := before != nil && before.Log.Compacted.Index < n.Log.Compacted.Index // the current event compacted the log
-	b.stamp.addBools(n.Up, n.Role == "leader", narrow, folded, discards)
-	firstConflict := core.Index(math.MaxUint64)
-	highlighted, _ := b.layout.highlightsOn(n)
-	for _, column := range visible[compacted:] {
-		i := column.First
-		e, ok := n.Log.At(i)
-		if !ok {
-			break
-		}
-		if other, has := entryAt(leader, i); has && leader.ID != n.ID && other.ID != e.ID && i < firstConflict {
-			firstConflict = i
-		}
-		c := cellState{id: e.ID, label: e.Label, text: e.Text, state: entryState(n, e), onDisk: e.OnDisk, conflicts: i >= firstConflict, selected: m.Panels.Selection.Index == i, highlighted: highlighted == i}
-		if narrow && len(m.Session.Frame.Nodes) > compactRowsAbove {
-			c.label = "" // Show only terms, as in Figure 7 of the Raft paper
-		}
-		cells = append(cells, c)
-		b.stamp.addNumbers(uint64(c.id.Index), uint64(c.id.Term), uint64(len(c.text)), uint64(len(c.label)))
-		b.stamp.addText(c.text, c.label, c.state)
-		b.stamp.addBools(c.onDisk, c.conflicts, c.selected, c.highlighted)
-	}
-	values := valuesText(n, columns.Tight && m.Lessons.HasLesson()) // A lesson's rows are high enough for a second line.
-	b.stamp.addText(values)
-	b.addGroupWithTextStamp(key, func() {
-		b.add(RootLogBody, key, "tr", "class", strings.TrimSpace(when(!n.Up, "down")+when(n.Role == "leader", " leads")), "data-testid", key)
-		head := b.add(key, key+".node", "th", "scope", "row")
-		b.text(head, key+".name", "strong", n.Name)
-		b.text(head, key+".known", "span", about, "class", "known")
-		if compacted > 0 {
-			drawSnapshotCell(b, key, &n.Log, compacted, narrow && compacted == 1 && !folded, discards)
-		}
-		for _, c := range cells {
-			drawLogCell(b, key, fmt.Sprintf("%s.%d", key, c.id.Index), c, narrow)
-		}
-		for _, c := range visible[compacted+len(cells):] {
-			b.add(key, fmt.Sprintf("%s.%d", key, c.Last), "td", "class", "none")
-		}
-		b.text(key, key+".values", "td", firstLines(values), "class", "values", "title", values, "data-testid", key+".values")
-	})
-}
-
-// drawSnapshotCell draws one cell for all entries that a node has compacted. Usually its snapshot covers them, but a
-// driver may discard more. A narrow cell shows only a symbol. The cell is animated in the event that compacts the log.
-func drawSnapshotCell(b *builder, row string, log *view.Log, columns int, narrow, animate bool) {
-	const termColumnsMin = 4
-	key := row + ".snapshot"
-	last, discarded := log.Snapshot.ID, log.Compacted.Index
-	what, term := fmt.Sprintf("snapshot up to %d", last.Index), fmt.Sprintf(" · term %d", last.Term)
-	switch {
-	case last.Index == 0:
-		what, term = fmt.Sprintf("discarded up to %d", discarded), ""
-	case discarded > last.Index:
-		what = fmt.Sprintf("discarded up to %d; %s", discarded, what)
-	}
-	b.add(row, key, "td", "class", "snapshot"+when(narrow, " sliver")+when(animate, " folds"), "title", what+term, "colspan", strconv.Itoa(columns), "data-testid", key)
-	b.text(key, key+".what", "span", what, "class", when(narrow, "aside"))
-	b.text(key, key+".term", "span", term, "class", when(columns < termColumnsMin, "aside"))
-}
-
-// entryAt returns the entry at an index of a node's log. The node may be nil.
-func entryAt(n *view.Node, i core.Index) (view.Entry, bool) {
-	if n == nil {
-		return view.Entry{}, false
-	}
-	return n.Log.At(i)
-}
-
-// drawLogCell draws an entry. A narrow cell shows only the term and a short value; the rest is in its tooltip.
-func drawLogCell(b *builder, row, key string, c cellState, narrow bool) {
-	class := "entry " + termClass(c.id.Term) + " " + c.state
-	note := c.state
-	if !c.onDisk {
-		class += " unsaved"
-		note += ", not on disk yet"
-	}
-	if c.conflicts {
-		class += " conflict"
-		note += ", contradicts the leader"
-	}
-	about := fmt.Sprintf("%s: %s · %s", c.id, c.text, note)
-	cell := b.add(row, key, "td", "class", class+when(c.highlighted, " named")+when(c.selected, " selected"),
-		"title", about, "aria-label", about, "data-act", string(action.SelectEntry), "data-arg", fmt.Sprint(uint64(c.id.Index)), "data-testid", key)
-	b.text(cell, key+".term", "span", fmt.Sprint(c.id.Term), "class", "term")
-	name, value := "", c.label
-	if i := strings.IndexAny(c.label, "=+"); i > 0 { // x=5, or cart+tea for an append
-		name, value = c.label[:i+1], c.label[i+1:]
-	}
-	const narrowMax = 3 // the most letters that fit into a narrow cell
-	if narrow && utf8.RuneCountInString(c.label) <= narrowMax {
-		value = c.label
-	}
-	if name != "" && !narrow {
-		b.text(cell, key+".key", "span", name, "class", "key")
-	}
-	if !narrow || name != "" && utf8.RuneCountInString(value) <= narrowMax {
-		b.text(cell, key+".label", "span", value, "class", "label", "translate", when(name != "", "no"))
-	}
-}
-
-// entryState returns "applied", "committed" or "uncommitted" for an entry of a node's log.
-func entryState(n *view.Node, e view.Entry) string {
-	switch {
-	case e.ID.Index <= n.Applied:
-		return "applied"
-	case e.ID.Index <= n.Commit:
-		return "committed"
-	}
-	return "uncommitted"
-}
-
-// valuesText returns the contents of a node's state machine, one key per line. If tight is set, a long value gets a
-// line of its own.
-func valuesText(n *view.Node, tight bool) string {
-	switch {
-	case !n.Up && n.DurableMachine:
-		return "on disk"
-	case !n.Up:
-		return "lost"
-	}
-	if len(n.Values) == 0 {
-		return "empty"
-	}
-	var text strings.Builder
-	for i, p := range n.Values {
-		if i > 0 {
-			text.WriteString("\n")
-		}
-		const tightMax = 7 // the longest key and value, in letters, that share a line
-		text.WriteString(p.Key + "=" + when(tight && len(p.Key)+len(p.Value) > tightMax, "\n") + p.Value)
-	}
-	return text.String()
-}
-
-// firstLines shortens the values of a state machine, so that they don't push the other nodes' rows out of sight.
-func firstLines(values string) string {
-	const linesMax = 3
-	lines := strings.SplitN(values, "\n", linesMax+1)
-	if len(lines) <= linesMax {
-		return values
-	}
-	return strings.Join(lines[:linesMax], "\n") + " …"
-}
-
-// entryText returns all that an entry holds, in words.
-func entryText(e view.Entry) string {
-	switch e.Kind {
-	case view.KindNoOp:
-		return "empty"
-	case view.KindConfiguration:
-		return view.ChangeWords(e.Text)
-	}
-	return e.Text
 }

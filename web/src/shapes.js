@@ -167,39 +167,7 @@ export const drawSVG = (element, parent, toPicture) => {
 // --- HTML on the page ----------------------------------------------------------------------------------------------------
 
 /**
- * Hatches a box, from upper left to lower right. This marks entries that are not on disk yet.
- * @param {Element} parent
- * @param {Box} box
- * @param {Attributes} colour
- */
-const drawHatching = (parent, { x, y, width, height }, colour) => {
-  const step = 8.5;
-  let d = "";
-  for (let c = step / 2 - height; c < width; c += step) { // Each line goes through (c, 0) and (c + height, height).
-    const [left, right] = [Math.max(0, c), Math.min(c + height, width)];
-    d += `M${round(x + left)} ${round(y + left - c)}L${round(x + right)} ${round(y + right - c)}`;
-  }
-  addElement(parent, "path", { d, fill: "none", ...colour, "stroke-width": 2 });
-};
-
-/**
- * Draws a bar along the bottom of a box with round corners.
- * @param {Element} parent
- * @param {Box & { rx: number }} box
- * @param {number} thickness
- * @param {Attributes} colour
- */
-const drawBottomBar = (parent, { x, y, width, height, rx }, thickness, colour) => {
-  const [right, bottom] = [x + width, y + height - rx];
-  const points = [
-    `M${round(x)} ${round(bottom)}`, `a${rx} ${rx} 0 0 0 ${rx} ${rx}`, `H${round(right - rx)}`, `a${rx} ${rx} 0 0 0 ${rx} ${-rx}`, `v${-thickness}`,
-    `a${rx} ${rx} 0 0 1 ${-rx} ${rx}`, `H${round(x + rx)}`, `a${rx} ${rx} 0 0 1 ${-rx} ${-rx}`, "Z",
-  ];
-  addElement(parent, "path", { d: points.join(""), ...colour });
-};
-
-/**
- * Draws the background, border, bottom bar and outline of an element, as far as the page uses them.
+ * Draws the background, border and outline of an element, as far as the page uses them.
  * @param {Element} parent
  * @param {CSSStyleDeclaration} style
  * @param {Box} box
@@ -210,20 +178,9 @@ const drawBox = (parent, style, box) => {
   const radius = parseFloat(style.borderTopLeftRadius);
   /** @param {number} by */
   const inside = (by) => ({ x: x + by, y: y + by, width: width - 2 * by, height: height - 2 * by, rx: Math.max(0, radius - by) });
-  const image = style.backgroundImage;
-  const colour = image.match(/(?:rgba?|color)\([^)]*\)/g)?.at(-1) ?? ""; // The colours before the last one are the gaps of a hatching.
-  for (const css of [style.backgroundColor, image.startsWith("linear") && !style.backgroundSize.startsWith("0%") ? colour : ""]) {
-    const fill = colourAttributes("fill", css);
-    if (fill.fill !== "none") {
-      addElement(parent, "rect", { ...inside(border / 2), ...fill });
-    }
-  }
-  if (image.startsWith("repeating")) {
-    drawHatching(parent, inside(border), colourAttributes("stroke", colour));
-  }
-  const shadow = /^(.*\)) 0px -(\d+)px .*inset$/.exec(style.boxShadow);
-  if (shadow !== null) {
-    drawBottomBar(parent, inside(border), Number(shadow[2]), colourAttributes("fill", shadow[1]));
+  const fill = colourAttributes("fill", style.backgroundColor);
+  if (fill.fill !== "none") {
+    addElement(parent, "rect", { ...inside(border / 2), ...fill });
   }
   if (border > 0) {
     const dashes = { dashed: `${border * 2.5} ${border * 2}`, dotted: `${border} ${border * 1.2}` }[style.borderTopStyle];
@@ -322,19 +279,15 @@ export const drawHTML = (element, parent, origin) => {
    * @param {string} text
    * @param {Box} place
    */
-  const write = (text, place, fill = colour) => {
+  const write = (text, place) => {
     const right = box.x + box.width - parseFloat(style.paddingRight) - parseFloat(style.borderRightWidth);
     const seen = style.overflowX === "hidden" ? truncate(style, text, right - place.x) : text;
     const centred = style.textAlign === "center" && style.display !== "inline";
     addElement(parent, "text", {
       x: centred ? box.x + box.width / 2 : place.x, y: place.y + (place.height - ascent - descent) / 2 + ascent,
-      ...font, ...fill, ...(centred && { "text-anchor": "middle" }), "xml:space": "preserve",
+      ...font, ...colour, ...(centred && { "text-anchor": "middle" }), "xml:space": "preserve",
     }, seen);
   };
-  const before = getComputedStyle(element, "::before");
-  if (before.content !== "none" && element instanceof HTMLElement && element.dataset.index) { // the index of a column whose head is not a button
-    write(element.dataset.index, box, colourAttributes("fill", before.color));
-  }
   for (const child of element.childNodes) {
     if (child instanceof SVGSVGElement) {
       drawSVG(child, parent, new DOMMatrix().scale(1 / origin.zoom).translate(-origin.left, -origin.top));

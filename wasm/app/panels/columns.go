@@ -5,68 +5,116 @@ import "glassraft/core"
 // LogScrollField is the name of the slider that scrolls the logs.
 const LogScrollField = "pan-logs"
 
-// Columns is the layout of the logs: how many columns of a LogTable are visible, and how
-// much room each entry has. It depends on the length of the longest log.
-type Columns struct {
-	Count core.Index
-	// Tight columns have room for an entry's label, but little for the state machine.
-	// Narrow ones have room only for the entry's term and three letters.
-	Tight, Narrow    bool
-	HideStateMachine bool // there is no room for the state machine
-}
+// EntrySize says how much the table of logs shows of an entry. The values are classes in logs.css.
+type EntrySize string
 
-// The widths of a column and of everything next to the columns (the margin), in CSS pixels, as in
-// style.css. The header of a narrow column is a button, and has the smallest width that a
-// button may have.
 const (
-	columnWide, marginWide     = 57, 174
-	columnTight, marginTight   = 47, 144
-	columnNarrow, marginNarrow = 26, 80
-	// On a phone there is no room for the state machine. In the strip next to a lesson,
-	// the column headers are not buttons, so they can be narrower.
-	phoneWidth, marginOnPhone = 400, 84
-	columnOnStrip             = 22
-	columnsMin                = 4
-	labelledMin               = 3  // columns have labels only if at least this many fit
-	foldWidthMin              = 64 // the smallest width of a folded column (see Column)
-	// The number of narrow columns is rounded up to a multiple of columnsStep, so that
-	// their width does not change with each entry.
-	columnsStep = 4
-	// columnsDefault is the number of columns until the page has reported its size.
-	columnsDefault = 10
+	EntriesLarge  EntrySize = "large"  // the term and the write
+	EntriesSmall  EntrySize = "small"  // only the term
+	EntriesStrips EntrySize = "strips" // one strip for each run of similar entries
 )
 
-// LogColumns returns the widest layout that shows the longest log completely, or the
-// narrow one if none does.
-func (m *Model) LogColumns() Columns {
-	size, ok := m.Sizes["logs"]
-	if !ok {
-		return Columns{Count: columnsDefault}
+// Columns is the layout of the logs. Widths are in CSS pixels.
+type Columns struct {
+	Size       EntrySize
+	Count      core.Index // how many columns of a LogTable fit
+	Width      int        // of a column, with the gap between two entries
+	NameWidth  int        // of a row's head
+	StateWidth int        // of the state machine's values; 0 if they are not shown
+}
+
+// columnWidths lists the widths that logs.css has rules for. The head of a column is a button, so it cannot be narrower.
+var columnWidths = [...]int{124, 112, 100, 94, 82, 76, 70, 64, 56, 52, 44, 38, 32, 26}
+
+const (
+	// These widths are also in logs.css.
+	nameWidth, nameWidthOnPhone   = 56, 40
+	stateWidth, stateWidthOnPhone = 104, 72
+
+	largeWidthMax, smallWidthMax = 94, 52
+	largeNodesMax, smallNodesMax = 5, 9
+	columnsMin, columnsMax       = 3, 32 // logs.css can measure up to columnsMax columns
+	// regionWidthDefault is the width of the logs until the page has reported it.
+	regionWidthDefault = 640
+)
+
+// Span returns how many times Width a column is wide. A folded one has room for the words on a snapshot.
+func (c Columns) Span(column Column) int {
+	switch {
+	case !column.IsFolded():
+		return 1
+	case c.Width < smallWidthMax:
+		return 3
 	}
+	return 2
+}
+
+// LogColumns returns the layout with the widest columns that shows the longest log completely. If there is none, the logs
+// scroll. trays says whether the state machines are drawn.
+func (m *Model) LogColumns(trays bool) Columns {
+	region := regionWidthDefault
+	if size, ok := m.Sizes["logs"]; ok {
+		region = int(size.Width)
+	}
+	c := Columns{Size: EntriesLarge, NameWidth: nameWidth, StateWidth: stateWidth}
+	if m.window.Narrow {
+		c = Columns{Size: EntriesSmall, NameWidth: nameWidthOnPhone, StateWidth: stateWidthOnPhone}
+	}
+	switch nodes := len(m.session.Frame.Nodes); {
+	case nodes > smallNodesMax:
+		c.Size = EntriesStrips
+	case nodes > largeNodesMax:
+		c.Size = EntriesSmall
+	}
+
+	// Short logs get room for a few more entries, so that the columns don't change with each one. A lesson talks about
+	// single entries, so it squeezes them harder before it leaves out their writes or scrolls.
+	reserved, widest, largeMin, narrowest := core.Index(5), largeWidthMax, 44, 32
+	lesson := m.session.Mode().HasLesson()
+	if lesson {
+		reserved, largeMin = 4, 38
+	}
+	if lesson || m.window.Narrow {
+		narrowest = 26
+	}
+	if !trays {
+		c.StateWidth, reserved, widest = 0, columnsMin, columnWidths[0]
+	}
+	if c.Size != EntriesLarge {
+		widest = smallWidthMax
+	}
+
 	table := NewLogTable(m.session.Frame)
-	fit := func(margin, column int) core.Index {
-		margin += len(table.folds) * max(foldWidthMin-column, 0)
-		return core.Index(max((int(size.Width)-margin)/column, 0))
-	}
-	longest := table.Count
-	if n := fit(marginWide, columnWide); max(longest, labelledMin) <= n {
-		return Columns{Count: n}
-	}
-	if n := fit(marginTight, columnTight); max(longest, labelledMin) <= n {
-		return Columns{Count: n, Tight: true}
-	}
-	rounded := (longest + columnsStep - 1) / columnsStep * columnsStep
-	if n := fit(marginTight, columnNarrow); max(longest, columnsMin) <= n && m.session.Mode().HasLesson() { // Keep the state machine's values, which a lesson's texts refer to.
-		return Columns{Count: max(min(rounded, n), columnsMin), Tight: true, Narrow: true}
-	}
-	margin, column := marginNarrow, columnNarrow
-	if size.Width < phoneWidth {
-		margin = marginOnPhone
-		if m.Tab == TabLesson {
-			column = columnOnStrip
+	fitted := c.fit(table, region, max(table.Count, reserved), widest, narrowest)
+	if lesson && fitted.Count < table.Count { // The whole log matters more than the values.
+		c.StateWidth = 0
+		if bare := c.fit(table, region, table.Count, widest, narrowest); bare.Count >= table.Count {
+			fitted = bare
 		}
 	}
-	return Columns{Count: max(min(rounded, fit(margin, column)), columnsMin), Tight: true, Narrow: true, HideStateMachine: true}
+	if fitted.Size == EntriesLarge && fitted.Width < largeMin {
+		fitted.Size = EntriesSmall
+	}
+	return fitted
+}
+
+// fit sets Width to the largest of a range at which the wanted columns fit into the region, or else to the smallest.
+func (c Columns) fit(table LogTable, region int, wanted core.Index, widest, narrowest int) Columns {
+	for _, width := range columnWidths {
+		if width > widest || width < narrowest {
+			continue
+		}
+		c.Width = width
+		count := min((region-c.NameWidth-c.StateWidth)/width, columnsMax)
+		for _, fold := range table.folds {
+			count -= c.Span(fold) - 1
+		}
+		c.Count = core.Index(max(count, columnsMin))
+		if count >= int(wanted) {
+			break
+		}
+	}
+	return c
 }
 
 // ScrollLogTable scrolls the logs by a number of columns.
@@ -76,7 +124,7 @@ func (m *Model) ScrollLogTable(by int) {
 	if m.LastIndex > 0 {
 		at = table.Number(m.LastIndex)
 	}
-	m.ScrollLogTableTo(core.Index(max(int(at)+by, int(m.LogColumns().Count)))) // Don't scroll past the first column.
+	m.ScrollLogTableTo(core.Index(max(int(at)+by, int(m.LogColumns(true).Count)))) // Don't scroll past the first column.
 }
 
 // ScrollLogTableTo scrolls the logs so that a column is the last visible one. At the end, they

@@ -36,6 +36,7 @@ type Model struct {
 	Selection Selection
 	// LastIndex is the last index that the logs show, or 0 if they follow the newest entry.
 	LastIndex core.Index
+	LogMotion LogMotion
 	Sizes     map[string]stage.Size // the sizes of the page's regions by name, except the stage
 
 	covered string // the tab in whose place a selection has opened the inspector; "" if the user opened it
@@ -91,7 +92,7 @@ func (m *Model) Resize(region string, size stage.Size) {
 
 // Reset prepares the panels for another run.
 func (m *Model) Reset() {
-	m.Selection, m.LastIndex = Selection{}, 0
+	m.Selection, m.LastIndex, m.LogMotion = Selection{}, 0, LogMotion{}
 	if m.Tab == TabLesson || m.Tab == TabInspector {
 		m.Open(TabStory)
 	}

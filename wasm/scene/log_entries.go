@@ -1,0 +1,152 @@
+package scene
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"glassraft/core"
+	"glassraft/core/view"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/panels"
+	"glassraft/wasm/english"
+)
+
+// logCell is an entry in the table of logs, or a strip that begins with that entry.
+type logCell struct {
+	view.Entry
+	look
+	columns int
+}
+
+// look holds what a cell shows apart from its entry.
+type look struct {
+	state     string // see entryState
+	covered   bool   // the node's snapshot covers the entry
+	conflicts bool
+	selected  bool
+	named     bool // the sentence names this entry of this node
+}
+
+// looksLike reports whether two cells can be one strip.
+func (c *logCell) looksLike(other logCell) bool {
+	return c.look == other.look && c.ID.Term == other.ID.Term && c.OnDisk == other.OnDisk
+}
+
+// conflictsWithLeader reports whether a leader, which may be nil, has another entry in the place of a node's entry or
+// before it.
+func conflictsWithLeader(n *view.Node, e view.Entry, leader *view.Node) bool {
+	if leader == nil || e.ID.Term > leader.Term { // A later leader has come and gone.
+		return false
+	}
+	index := min(e.ID.Index, leader.Log.Last().Index)
+	own, theirs := termAt(&n.Log, index), termAt(&leader.Log, index)
+	return own != 0 && theirs != 0 && own != theirs
+}
+
+// termAt returns the term at an index of a log, or 0 if the log doesn't know it.
+func termAt(log *view.Log, index core.Index) core.Term {
+	if index == log.Compacted.Index {
+		return log.Compacted.Term
+	}
+	e, _ := log.At(index)
+	return e.ID.Term
+}
+
+// drawLogCell draws an entry or a strip, and returns the key of its cell. What doesn't fit is in its tooltip.
+func drawLogCell(b *builder, l *logLayout, row string, c *logCell) string {
+	index := strconv.FormatUint(uint64(c.ID.Index), 10)
+	key := row + "." + index
+	about := c.ID.String() + ": " + entryText(c.Entry)
+	if c.columns > 1 {
+		about = fmt.Sprintf("entries %d to %d, term %d", c.ID.Index, int(c.ID.Index)+c.columns-1, c.ID.Term)
+	}
+	about += " · " + c.state + when(!c.OnDisk, ", not on disk yet") + when(c.covered, ", in the snapshot") + when(c.conflicts, ", conflicts with the leader")
+	class := "entry " + c.state + when(!c.OnDisk, " unsaved") + when(c.covered, " covered") + when(c.conflicts, " conflict") +
+		when(c.named, " named") + when(c.selected, " selected")
+	b.add(row, key, "td", "class", class, "colspan", when(c.columns > 1, strconv.Itoa(c.columns)),
+		"title", about, "aria-label", about, "data-act", string(action.SelectEntry), "data-arg", index, "data-testid", key)
+	// The box's key has the term, so that an entry that overwrites another slides in.
+	drawEntryBox(b, l, key, key+"."+strconv.FormatUint(uint64(c.ID.Term), 10), key, c.Entry)
+	if c.conflicts {
+		b.text(key, key+".conflict", "span", "≠", "class", "differs")
+	}
+	return key
+}
+
+// drawEntryBox draws the box with an entry's term and write. The keys of these two begin with prefix.
+func drawEntryBox(b *builder, l *logLayout, parent, key, prefix string, e view.Entry) {
+	term, write, class := strconv.FormatUint(uint64(e.ID.Term), 10), "", "box "+termClass(e.ID.Term)
+	if l.Size == panels.EntriesLarge {
+		var wraps bool
+		write, wraps = fitWrite(e, l.Width)
+		class += when(write != "", " writes") + when(wraps, " wraps")
+	}
+	b.add(parent, key, "span", "class", class+when(len(term) == 2, " tens")+when(len(term) > 2, " hundreds"))
+	if l.Size == panels.EntriesStrips {
+		return
+	}
+	b.text(key, prefix+".term", "span", term, "class", "term")
+	if write != "" {
+		change := e.Kind == view.KindConfiguration
+		b.text(key, prefix+".label", "span", write, "class", "label"+when(change, " change"), "translate", when(!change, "no"))
+	}
+}
+
+// fitWrite shortens an entry's write for a column. A membership change may take two lines instead.
+func fitWrite(e view.Entry, width int) (text string, wraps bool) {
+	letters := (width - 16) * 10 / 78 // The gap and the borders take 16 pixels, and a letter 7.8.
+	if width < tightBelow {
+		letters = (width - 8) * 10 / 73
+	}
+	text = e.Words()
+	if e.Kind == view.KindConfiguration { // Its font is narrower.
+		return english.Clip(text, 3*letters), utf8.RuneCountInString(text) > letters*9/8
+	}
+	if i := strings.IndexAny(text, "=+"); i > 0 && utf8.RuneCountInString(text) > letters && utf8.RuneCountInString(text[i:]) <= letters {
+		return text[i:], false // The value tells writes apart better than the first letters of the key do.
+	}
+	return english.Clip(text, letters), false
+}
+
+// drawLostEntries draws the entries that have just left a log in their old places, from which they fade. Those that were
+// not compacted also drop.
+func drawLostEntries(b *builder, l *logLayout, head string, loss panels.Change, log *view.Log) {
+	if loss.Before == nil {
+		return
+	}
+	for i, c := range l.visible {
+		e, ok := loss.Before.Log.At(c.First)
+		if kept, _ := log.At(c.First); !ok || kept.ID == e.ID {
+			continue
+		}
+		compacted := e.ID.Index <= log.Compacted.Index && !isReplaced(&loss.Before.Log, log)
+		key := fmt.Sprintf("%s.lost.%d.%d", head, loss.Event, e.ID.Index)
+		b.add(head, key, "span", "aria-hidden", "true",
+			"class", "gone "+entryState(loss.Before, e)+" "+spanClass(l.span(0, i))+when(!e.OnDisk, " unsaved")+when(compacted, " covered"))
+		drawEntryBox(b, l, key, key+".box", key, e)
+	}
+}
+
+// entryState returns "applied", "committed" or "uncommitted" for an entry of a node's log.
+func entryState(n *view.Node, e view.Entry) string {
+	switch {
+	case e.ID.Index <= n.Applied:
+		return "applied"
+	case e.ID.Index <= n.Commit:
+		return "committed"
+	}
+	return "uncommitted"
+}
+
+// entryText returns all that an entry holds, in words.
+func entryText(e view.Entry) string {
+	switch e.Kind {
+	case view.KindNoOp:
+		return "empty"
+	case view.KindConfiguration:
+		return view.ChangeWords(e.Text)
+	}
+	return e.Text
+}

@@ -1,0 +1,136 @@
+package scene
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/panels"
+)
+
+// logRow holds everything that a node's row of the table of logs shows.
+type logRow struct {
+	node       *view.Node
+	named      bool
+	cutOffFrom string // the name of the node in the row above, if a wall runs between the two
+
+	// Numbers of visible columns. The slab comes first, then the cells, of which the lid covers the first ones.
+	compacted, covered int
+	cells              []logCell
+
+	tray     tray
+	contents string        // what the snapshot holds; "" if that is unknown, or if there is no room for it
+	loss     panels.Change // the latest change in which entries left the log
+}
+
+// fill sets the row to that of a node. It reuses the array of cells.
+func (r *logRow) fill(k marks, m *app.Model, l *logLayout, n *view.Node) {
+	changes := m.Panels.LogMotion.Row(n.ID)
+	*r = logRow{node: n, named: k.hasNode(n.ID), compacted: l.columnsUpTo(n.Log.Compacted.Index), cells: r.cells[:0], loss: changes.Loss}
+	for _, column := range l.visible[r.compacted:] {
+		e, ok := n.Log.At(column.First)
+		if !ok {
+			break
+		}
+		c := logCell{Entry: e, columns: 1, look: look{
+			state: entryState(n, e), covered: e.ID.Index <= n.Log.Snapshot.ID.Index, conflicts: conflictsWithLeader(n, e, l.leader),
+			selected: e.ID.Index == l.selected, named: k.hasEntry(n.ID, e.ID.Index),
+		}}
+		if c.covered {
+			r.covered++
+		}
+		if last := len(r.cells) - 1; l.Size == panels.EntriesStrips && last >= 0 && r.cells[last].looksLike(c) {
+			r.cells[last].columns++
+			continue
+		}
+		r.cells = append(r.cells, c)
+	}
+	if l.trays {
+		r.tray = newTray(l, n, changes.Apply)
+	}
+	if r.compacted > 0 && l.Size == panels.EntriesLarge {
+		r.contents = joinValues(m.Panels.SnapshotValues(n), " ")
+	}
+}
+
+// role returns the word below a node's name. Followers and candidates have none.
+func (r *logRow) role() string {
+	switch n := r.node; {
+	case !n.Up:
+		return "down"
+	case n.Role == "leader":
+		return n.Role
+	}
+	return when(r.node.Standing == view.StandingLearner, view.StandingLearner)
+}
+
+// writeStamp writes everything that the row is drawn from.
+func (r *logRow) writeStamp(s *stampBuffer, l *logLayout) {
+	n := r.node
+	s.reset()
+	s.addText(string(l.Size), n.Name, r.role(), r.cutOffFrom, r.contents)
+	s.addBools(r.named, l.trays)
+	s.addNumbers(uint64(l.Width), uint64(l.NameWidth), uint64(l.StateWidth), uint64(l.Count), uint64(r.compacted), uint64(r.loss.Event),
+		uint64(n.Log.Compacted.Index), uint64(n.Log.Snapshot.ID.Index), uint64(n.Log.Snapshot.ID.Term), uint64(n.Log.Last().Index))
+	if n.Role == "leader" {
+		s.addNumbers(uint64(n.Term))
+	}
+	for _, c := range l.visible {
+		s.addNumbers(uint64(c.First), uint64(c.Last))
+	}
+	for i := range r.cells {
+		c := &r.cells[i]
+		s.addNumbers(uint64(c.ID.Term), uint64(c.columns), uint64(len(c.Text)))
+		s.addText(c.Text, c.Kind, c.state)
+		s.addBools(c.OnDisk, c.conflicts, c.selected, c.named)
+	}
+	r.tray.writeStamp(s)
+}
+
+// draw draws the row: the node's name, its state machine, its snapshot and its entries.
+func (r *logRow) draw(b *builder, l *logLayout) {
+	n := r.node
+	key := "log." + strconv.FormatUint(uint64(n.ID), 10)
+	r.writeStamp(&b.stamp, l)
+	b.addGroupWithTextStamp(key, func() {
+		leads := n.Role == "leader"
+		b.add(RootLogBody, key, "tr", "class", strings.TrimSpace(when(!n.Up, "down")+when(leads, "leads")+when(r.cutOffFrom != "", " walled")), "data-testid", key)
+		head := b.add(key, key+".node", "th", "scope", "row", "class", when(leads, termClass(n.Term)))
+		b.text(head, key+".name", "strong", n.Name, "class", when(r.named, "named"))
+		if role := r.role(); role != "" {
+			b.text(head, key+".role", "span", role, "class", "standing"+when(l.Size == panels.EntriesStrips, " aside"))
+		}
+		if r.cutOffFrom != "" {
+			drawRowWall(b, l, head, r.cutOffFrom)
+		}
+		drawLostEntries(b, l, head, r.loss, &n.Log)
+		if l.trays {
+			r.tray.draw(b, key)
+		}
+		if r.compacted > 0 {
+			drawSlab(b, l, key, r)
+		}
+		used := r.compacted
+		for i := range r.cells {
+			cell := drawLogCell(b, l, key, &r.cells[i])
+			if i == 0 && r.covered > 0 {
+				drawLid(b, l, cell, r)
+			}
+			used += r.cells[i].columns
+		}
+		if rest := len(l.visible) - used; rest > 0 {
+			// A log that has scrolled out of sight must not look empty.
+			last := n.Log.Last().Index
+			b.text(key, key+".rest", "td", when(used == 0 && last > 0, fmt.Sprintf("← ends at index %d", last)), "class", "none", "colspan", strconv.Itoa(rest))
+		}
+	})
+}
+
+// drawRowWall draws the wall above a row, as two courses of bricks.
+func drawRowWall(b *builder, l *logLayout, head, above string) {
+	width := l.NameWidth + l.StateWidth + (int(l.Count)+l.span(0, len(l.visible))-len(l.visible))*l.Width
+	wall := b.add(head, head+".wall", "svg:svg", "class", "bricks", "width", strconv.Itoa(width), "height", "7", "role", "img", "aria-label", "cut off from "+above)
+	b.add(wall, wall+".path", "svg:path", "d", fmt.Sprintf("M0 1.5H%dM0 5.5h5.5M7 5.5H%[1]d", width))
+}
