@@ -94,7 +94,7 @@ func (p *page) walkLesson(lesson web.Lesson) {
 	require.True(p.t, p.exists("lesson-end"), "%s has an end", lesson.Name)
 	require.GreaterOrEqual(p.t, steps, 5, lesson.Name)
 	p.waitForLayout()
-	if !p.exists("figure") { // A figure takes the place of the logs, which are longest at the end.
+	if !p.exists("figure") && !evaluate[bool](p, `"wide" in document.body.dataset`) { // The logs, if the lesson shows them, are longest at the end.
 		require.Equal(p.t, len(p.frame().Nodes), evaluate[cells](p, visibleCells).Rows, "every log is visible")
 		require.LessOrEqual(p.t, p.box(".log").at(0, 1).Y, 720.0)
 	}

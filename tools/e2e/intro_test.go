@@ -38,7 +38,7 @@ func TestIntroOnTheFirstVisit(t *testing.T) {
 	for _, way := range []string{".tagline", testID("lessons"), testID("free-play"), testID("etcd-logs")} {
 		require.True(t, evaluate[bool](p, query(way)+".checkVisibility()"), way)
 	}
-	p.WaitUntil(t, query(testID("lesson-say"))+`?.textContent.startsWith("S1 timed out first")`) // by itself
+	p.WaitUntil(t, query(testID("lesson-say"))+`?.textContent.startsWith("S1's ring ran out first")`) // by itself
 	p.stepIntroUntil("lesson-next")
 	p.clickOnly(testID("node.1") + " .body")
 	p.WaitUntil(t, query(testID("lesson-choice"))+" !== null")

@@ -26,6 +26,18 @@ func TestFigureSevenIsOnTheScreen(t *testing.T) {
 	require.Equal(t, cells{12, 7, []string{}}, evaluate[cells](p, visibleCells))
 }
 
+// On a phone, a question is in view together with the logs that it is about.
+func TestSlowAQuestionIsInViewWithItsLogsOnAPhone(t *testing.T) {
+	t.Parallel()
+	p := lessonAt(t, "figure-8-overwritten.3", 390, 844, chromedp.EmulateMobile)
+	for _, link := range []string{"figure-8-overwritten.3", "log-repair.7"} {
+		evaluate[any](p, `location.hash = "lesson.`+link+`"`)
+		p.waitForLayout()
+		require.GreaterOrEqual(t, p.box(".log").Y, 0.0, link)
+		p.requireInView(`document.querySelector(".said > p")`)
+	}
+}
+
 // shapeOf is JavaScript for a function that returns an element's position and size in the window. For shapes on the
 // stage, it does not use getBoundingClientRect, because Firefox would add the width of their outlines.
 const shapeOf = `((element) => {

@@ -84,7 +84,7 @@ func TestSlowAPresentedQuestionOnAPhoneCoversNothing(t *testing.T) {
 	p.blur()
 	p.key("P")
 	p.waitForLayout()
-	require.LessOrEqual(t, p.box(".answers").at(0, 1).Y, p.box(".log").Y)
+	require.LessOrEqual(t, p.box(".log").at(0, 1).Y, p.box(".question").Y)
 }
 
 func TestPresentedLessonHighlightsTheNodeThatItMentions(t *testing.T) {

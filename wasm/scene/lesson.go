@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
@@ -115,18 +114,9 @@ func drawLessonText(b *builder, m *app.Model, l player.Slide) {
 	if showsOnlyExercise(l) {
 		l.Paragraphs, l.Question, l.Prediction = shownParagraphs(l), "", nil
 	}
-	letters := utf8.RuneCountInString(strings.Join(l.Paragraphs, strings.Repeat(" ", 40))) // Count 40 letters for each paragraph break.
-	longAbove, longerAbove := 180, 290                                                     // how many letters fit in the normal type size, and in the smaller one
-	if l.Prediction != nil {                                                               // The previous answer takes up a line.
-		longAbove, longerAbove = 100, 190
-	}
-	if m.Appearance.Presenting { // Presented text is larger.
-		longAbove, longerAbove = longAbove*4/5, longerAbove*4/5
-	}
-	questionLength := utf8.RuneCountInString(l.Question)
-	size := when(letters > longAbove || questionLength > 72, " long") + when(letters > longerAbove || questionLength > 72 && l.Prediction != nil, " longer")
-	if m.Appearance.Presenting && l.Question != "" { // The question has the whole width, and two lines.
-		size = when(questionLength > 112 || questionLength > 56 && l.Prediction != nil, " long")
+	size := sizeClass(l)
+	if m.Appearance.Presenting {
+		size = presentedSizeClass(l)
 	}
 	body := b.add("lesson.text", "lesson.said", "div", "class", "said"+size+when(l.Question != "", " asks")+when(m.Lessons.Playback().Active() && !m.Intro.NarratesPlayback(), " past"), "aria-live", "polite", "data-in-view", strconv.Itoa(l.Step+1))
 	if f := l.Prediction; f != nil {
@@ -177,8 +167,6 @@ func drawPreviousAnswer(b *builder, parent string, step int, f player.Prediction
 	line("right", "right", "✓ Correct answer: ", f.Right)
 }
 
-// answersLengthLong is the number of letters in all answers to a question above which a presentation uses smaller type.
-const answersLengthLong = 66
 
 // drawQuestion draws a question and its choices. The chosen answer and, once the outcome is seen, the correct one are
 // marked with text as well as colour.
@@ -187,11 +175,7 @@ func drawQuestion(b *builder, m *app.Model, parent string, l player.Slide) {
 	if m.Lessons.Playback().Active() && !l.Answered {
 		return // The playback is showing the answer.
 	}
-	letters := 0
-	for _, c := range l.Choices {
-		letters += utf8.RuneCountInString(c.Text)
-	}
-	list := b.add(parent, fmt.Sprintf("lesson.choices.%d", l.Step), "div", "class", "answers"+when(letters > answersLengthLong, " long"), "role", "group", "aria-labelledby", "lesson-question")
+	list := b.add(parent, fmt.Sprintf("lesson.choices.%d", l.Step), "div", "class", "answers"+answersSizeClass(l), "role", "group", "aria-labelledby", "lesson-question")
 	revealed := l.Answered && l.Revealed
 	verdict := "Continue to find out."
 	if m.Intro.IsOpen() {

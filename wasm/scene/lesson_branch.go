@@ -1,7 +1,6 @@
 package scene
 
 import (
-	"strconv"
 	"unicode/utf8"
 
 	"glassraft/wasm/app"
@@ -21,20 +20,8 @@ func drawOwnBranch(b *builder, m *app.Model, l player.Slide) {
 	}
 	drawExplanation(b, m, body)
 
-	story := m.Session.Story()
-	end := story.CountUpTo(m.Session.Frame.Event)
-	first := max(story.CountUpTo(m.Lessons.Player().EventsBeforeLeaving()), end-branchItemsMax)
-	if first >= end {
-		return
-	}
-	list := b.add(body, "lesson.story", "ul", "class", "since", "aria-label", "Story", "data-testid", "lesson-story")
-	for i := first; i < end; i++ {
-		item := story.Item(i)
-		key := b.add(list, "lesson.story."+strconv.Itoa(i), "li")
-		b.text(key, key+".number", "span", strconv.Itoa(i+1), "class", "count")
-		b.text(key, key+".text", "span", item.Text, "class", "what")
-		if item.Cause != "" {
-			b.text(key, key+".cause", "span", item.Cause, "class", "cause")
-		}
+	happened, _ := storyPosition(m)
+	if own := happened - m.Session.Story().CountUpTo(m.Lessons.Player().EventsBeforeLeaving()); own > 0 {
+		drawStoryTail(b, m, body, min(own, branchItemsMax))
 	}
 }

@@ -70,8 +70,8 @@ func TestTheStoryTakesOverOnTheReadersBranch(t *testing.T) {
 		require.NotContains(t, said, text)
 		require.NotContains(t, said, "Correct answer")
 		require.Contains(t, said, "Back to it")
-		require.Contains(t, words(m, "lesson.story"), "You crashed S2")
-		require.NotContains(t, words(m, "lesson.story"), "term 1", "that happened before the reader left")
+		require.Contains(t, words(m, "lesson.own.story"), "crashed S2")
+		require.NotContains(t, words(m, "lesson.own.story"), "term 1", "that happened before the reader left")
 		require.NoError(t, m.Update(app.Act{ID: action.ReturnToScript}))
 		require.Contains(t, words(m, "lesson."), text)
 	}
@@ -84,7 +84,7 @@ func TestAnExerciseStaysNextToTheStory(t *testing.T) {
 	require.NoError(t, m.Do("crash 2"))
 	said := words(m, "lesson.")
 	require.Contains(t, said, "Try it yourself: propose a write")
-	require.Contains(t, said, "You crashed S2")
+	require.Contains(t, said, "crashed S2")
 	require.NotContains(t, said, "the whole journey")
 }
 

@@ -1,0 +1,56 @@
+package scene
+
+import (
+	"strings"
+	"unicode/utf8"
+
+	"glassraft/wasm/app/player"
+)
+
+// A lesson's text has the same room in every step, so a long one gets a class for smaller type: "long" or "longer". The
+// numbers of letters are those that fit in DejaVu Sans, the widest of the page's fonts.
+
+func sizeClass(l player.Slide) string {
+	letters := utf8.RuneCountInString(strings.Join(l.Paragraphs, strings.Repeat(" ", 40))) // Count 40 letters for each paragraph break.
+	longAbove, longerAbove := 180, 290
+	if l.Prediction != nil { // The previous answer takes up a line.
+		longAbove, longerAbove = 100, 190
+	}
+	longQuestion := utf8.RuneCountInString(l.Question) > 72
+	return when(letters > longAbove || longQuestion, " long") + when(letters > longerAbove || longQuestion && l.Prediction != nil, " longer")
+}
+
+// presentedSizeClass is sizeClass for a presentation, where a question has the whole width and two lines.
+func presentedSizeClass(l player.Slide) string {
+	answer := 0 // the lines of the previous answer
+	if l.Prediction != nil {
+		answer = 1
+	}
+	switch {
+	case l.Question != "":
+		return when(countLines([]string{l.Question}, 56)+answer > 2, " long")
+	case countLines(l.Paragraphs, 66)+answer <= 4:
+		return ""
+	case countLines(l.Paragraphs, 80)+answer <= 4:
+		return " long"
+	}
+	return " long longer"
+}
+
+// answersSizeClass returns the class of answers that need smaller type to fit in one row of a presentation.
+func answersSizeClass(l player.Slide) string {
+	letters := 0
+	for _, c := range l.Choices {
+		letters += utf8.RuneCountInString(c.Text) + 6 // An answer's own letter and margins are as wide as six more.
+	}
+	return when(letters > 84, " long")
+}
+
+// countLines estimates how many lines some paragraphs take.
+func countLines(paragraphs []string, lettersPerLine int) int {
+	lines := 0
+	for _, text := range paragraphs {
+		lines += (utf8.RuneCountInString(text) + lettersPerLine - 1) / lettersPerLine
+	}
+	return lines
+}
