@@ -20,7 +20,7 @@ import (
 func TestActionsHaveTextAndNamesOfTheirOwn(t *testing.T) {
 	t.Parallel()
 	ids, keys := map[string]bool{}, map[string]bool{}
-	wheres := []action.Where{"", action.WhereToolbar, action.WhereCluster, action.WhereNode, action.WhereMessage, action.WhereBar, action.WherePlaces, action.WhereTimeline}
+	wheres := []action.Where{"", action.WhereToolbar, action.WhereCluster, action.WhereNode, action.WhereMessage, action.WhereBar, action.WhereTimeline}
 	for _, a := range page(t, 1).Dispatcher.All() {
 		require.NotEmpty(t, a.ID)
 		require.NotEmpty(t, a.Help, a.ID)

@@ -12,7 +12,7 @@ import (
 	"glassraft/wasm/english"
 )
 
-// drawCoursePage draws the course: the one-hour path, the chapters, and what teachers and authors need.
+// drawCoursePage draws the course: the one-hour path, the chapters, the user's own lessons, and the ways to scripts.
 func drawCoursePage(b *builder, m *app.Model) {
 	if !m.Navigation.ShowsCourse() {
 		return
@@ -26,7 +26,7 @@ func drawCoursePage(b *builder, m *app.Model) {
 			drawContents(b, m, page)
 		}
 		drawOwnLessons(b, m, page)
-		drawCourseLinks(b, m, page)
+		drawScriptCards(b, page)
 	})
 }
 
@@ -34,8 +34,9 @@ func drawCoursePage(b *builder, m *app.Model) {
 func drawCourseHead(b *builder, m *app.Model, page string, path course.Path) {
 	head := b.add(page, "course.head", "div", "class", "course-head")
 	words := b.add(head, "course.words", "div")
-	b.text(words, "course.title", "h2", "Raft in one hour", "tabindex", "-1", "data-focus", "title")
 	failed := len(m.Course.Lessons) == 0 && !m.Course.IsLoading()
+	// The title has the focus at first, and gets it back when the button for another try disappears.
+	b.text(words, "course.title", "h2", "Raft in one hour", "tabindex", "-1", "data-focus", strconv.FormatBool(failed))
 	switch {
 	case failed:
 		b.text(words, "course.error", "p", "The lessons could not be loaded: "+m.Course.Error, "class", "error", "role", "alert", "data-testid", "library-error")
@@ -124,7 +125,11 @@ func drawContents(b *builder, m *app.Model, page string) {
 		count = english.Count(len(matches), "lesson") + " found"
 	}
 	b.text(bar, "course.count", "p", count, "role", "status", "data-testid", "course-count")
+	if isEnabled(m, action.OpenTeachingGuide) { // The single file has no guide.
+		drawActionButton(b, bar, m, action.OpenTeachingGuide, "")
+	}
 	b.control(bar, "course.query", "input", m.Course.Query, "type", "text", "role", "searchbox", "data-input", course.QueryField, "data-testid", course.QueryField,
+		"data-focus", when(m.Course.QueryClears > 0, strconv.Itoa(m.Course.QueryClears)),
 		"aria-label", "Find a lesson", "placeholder", "Find a lesson", "autocomplete", "off", "spellcheck", "false")
 	switch {
 	case !m.Course.HasQuery():
@@ -148,7 +153,7 @@ func drawContents(b *builder, m *app.Model, page string) {
 // style sheet puts them below the button's row.
 func drawChapter(b *builder, parent string, number int, c course.Chapter) {
 	key := b.add(parent, fmt.Sprintf("course.chapter.%d", number), "h3")
-	button := b.add(key, key+".button", "button", "type", "button", "aria-expanded", strconv.FormatBool(c.Open),
+	button := b.add(key, key+".button", "button", "type", "button", "aria-expanded", strconv.FormatBool(c.Open), "data-in-view", when(c.JustOpened, "yes"),
 		"data-act", string(action.ToggleChapter), "data-arg", c.Title, "data-testid", fmt.Sprintf("chapter.%d", number))
 	drawLineIcon(b, button, iconChevron)
 	title := b.add(button, key+".title", "span", "class", "name")
@@ -210,24 +215,23 @@ func drawOwnLessons(b *builder, m *app.Model, page string) {
 	}
 }
 
-// courseLinks are the cards at the end of the course page.
-var courseLinks = []struct {
+// scriptCards lead from the end of the course page to scripts.
+var scriptCards = []struct {
 	action      action.ID
 	name, about string
 }{
-	{action.OpenTeachingGuide, "For teachers", "Goals, questions to ask, and how to present"},
 	{action.NewLesson, "Write a lesson", "Your own words on a run, shared as a link"},
-	{action.ListScripts, "Scripts", "Step through etcd/raft’s own tests, or write one"},
+	{action.NewScript, "Write a script", "Commands, and what you expect of them"},
+	{action.ListScripts, "etcd/raft’s own scripts", "The library’s tests, one command at a time"},
 }
 
-func drawCourseLinks(b *builder, m *app.Model, page string) {
+func drawScriptCards(b *builder, page string) {
 	section := b.add(page, "course.more", "div")
-	drawCourseHeading(b, section, "Go further", "Teach with Glassraft, or write your own runs")
+	drawCourseHeading(b, section, "Scripts", "Every lesson is a script: a run written as text")
 	list := b.add(section, "course.more.list", "ul", "class", "course-cards")
-	for _, link := range courseLinks {
-		if id := string(link.action); isEnabled(m, link.action) { // The single file has no guide for teachers.
-			drawCourseCard(b, list, "course.more."+id, link.name, link.about, "data-act", id, "data-testid", id)
-		}
+	for _, card := range scriptCards {
+		id := string(card.action)
+		drawCourseCard(b, list, "course.more."+id, card.name, card.about, "data-act", id, "data-testid", id)
 	}
 }
 

@@ -28,9 +28,10 @@ func TestTheCoursePageShowsThePathFirstAndTheReadersProgress(t *testing.T) {
 	text := after()
 	require.Contains(t, text, "span: Start: "+first.Title+"\n")
 	require.Less(t, strings.Index(text, "Installing a snapshot"), strings.Index(text, first.Chapter))
-	for _, want := range []string{first.Topics, first.Goal, "For teachers", "Scripts"} {
+	for _, want := range []string{first.Topics, first.Goal, "etcd/raft’s own scripts"} {
 		require.Contains(t, text, "span: "+want+"\n")
 	}
+	require.Contains(t, text[:strings.Index(text, first.Chapter)], "For teachers", "teachers need not scroll past the chapters")
 	require.NotContains(t, text, "span: step ")
 	require.Empty(t, drawn(scene.Draw(m), "node.1"), "the run is not drawn behind the page")
 
@@ -48,6 +49,9 @@ func TestTheCoursePageShowsThePathFirstAndTheReadersProgress(t *testing.T) {
 	require.NoError(t, m.Update(app.Input{Field: course.QueryField, Text: "byzantine generals"}))
 	button, _ := find(scene.Draw(m), "course.none.clear")
 	require.Equal(t, string(action.ClearLessonQuery), attr(button, "data-act"))
+	require.NoError(t, m.Update(app.Act{ID: action.ClearLessonQuery}))
+	field, _ := find(scene.Draw(m), "course.query")
+	require.Equal(t, []string{"", "1"}, []string{field.Value, attr(field, "data-focus")}, "the field takes the focus from the button")
 }
 
 func TestTheHeaderMarksTheCurrentWay(t *testing.T) {

@@ -20,8 +20,11 @@ func introState(m *app.Model) string {
 	return when(m.Intro.IsOpen(), "yes")
 }
 
-// drawIntroControls draws the buttons that pause and skip the intro.
+// drawIntroControls draws the name of the intro's current part, and the buttons that pause and skip the intro.
 func drawIntroControls(b *builder, m *app.Model, head string) {
+	if section := m.Lessons.Player().Slide().Section; section != "" {
+		b.text(head, "lesson.section", "span", section, "class", "part")
+	}
 	if m.Intro.Turn() == intro.TurnLeave {
 		return
 	}

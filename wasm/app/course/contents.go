@@ -16,6 +16,17 @@ func IsPageLink(fragment string) bool { return trimPunctuation(fragment) == Page
 // QueryField is the name of the field that finds a lesson.
 const QueryField = "lesson-query"
 
+// page is the state of the course page.
+type page struct {
+	Query       string // the text in the field that finds a lesson
+	QueryClears int    // the number of calls of ClearQuery; the field gets the focus after each
+
+	openChapter   string // the title of the chapter that the reader has opened; "" if they have closed it
+	chapterChosen bool   // the reader has opened or closed a chapter, so openChapter applies
+	justToggled   bool   // they have not changed the query since
+	lastLesson    string // the lesson from which the reader came to the course page; "" if there is none
+}
+
 // Item is a lesson with the reader's progress in it.
 type Item struct {
 	web.Lesson
@@ -39,6 +50,7 @@ type Chapter struct {
 	Lessons       []Item
 	Done          int  // the number of finished lessons
 	Open          bool // the course page lists its lessons
+	JustOpened    bool // the reader's last action on the page opened it
 }
 
 // Chapters returns the chapters in order. At most one of them is open.
@@ -47,7 +59,7 @@ func (m *Model) Chapters() []Chapter {
 	open := m.shownChapter()
 	for _, l := range m.items() {
 		if len(chapters) == 0 || chapters[len(chapters)-1].Title != l.Chapter {
-			chapters = append(chapters, Chapter{Title: l.Chapter, Topics: l.Topics, Open: l.Chapter == open})
+			chapters = append(chapters, Chapter{Title: l.Chapter, Topics: l.Topics, Open: l.Chapter == open, JustOpened: l.Chapter == open && m.justToggled})
 		}
 		c := &chapters[len(chapters)-1]
 		c.Lessons = append(c.Lessons, l)
@@ -75,23 +87,29 @@ func (m *Model) ToggleChapter(title string) {
 	if title == m.shownChapter() {
 		title = ""
 	}
-	m.openChapter, m.chapterChosen = title, true
+	m.openChapter, m.chapterChosen, m.justToggled = title, true, true
 }
 
 // ResetPage clears the query and the reader's choice of a chapter. lastLesson is the name of the lesson from which the reader
 // comes to the course page, or "".
 func (m *Model) ResetPage(lastLesson string) {
-	m.Query, m.openChapter, m.chapterChosen, m.lastLesson = "", "", false, lastLesson
+	m.page = page{lastLesson: lastLesson}
 }
 
 // SetQuery sets the text in the field that finds a lesson.
-func (m *Model) SetQuery(text string) { m.Query = text }
+func (m *Model) SetQuery(text string) { m.Query, m.justToggled = text, false }
+
+// ClearQuery empties the field that finds a lesson.
+func (m *Model) ClearQuery() {
+	m.SetQuery("")
+	m.QueryClears++
+}
 
 // HasQuery reports whether the reader is looking for a lesson.
 func (m *Model) HasQuery() bool { return strings.TrimSpace(m.Query) != "" }
 
-// Matches returns the lessons that contain every word of the query: first those that have the words in their name, title,
-// goal or chapter, and then those that have them anywhere in their script.
+// Matches returns the lessons that contain every word of the query: first those that have the words in their title or
+// goal, and then those that have them in their name, chapter or script.
 func (m *Model) Matches() []Item {
 	words := strings.Fields(strings.ToLower(m.Query))
 	hasAll := func(texts ...string) bool {
@@ -101,9 +119,9 @@ func (m *Model) Matches() []Item {
 	var first, rest []Item
 	for _, l := range m.items() {
 		switch {
-		case hasAll(l.Name, l.Title, l.Goal, l.Chapter):
+		case hasAll(l.Title, l.Goal):
 			first = append(first, l)
-		case hasAll(l.Text):
+		case hasAll(l.Name, l.Chapter, l.Text):
 			rest = append(rest, l)
 		}
 	}

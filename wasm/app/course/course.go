@@ -21,12 +21,7 @@ type Model struct {
 
 	lessonsLoading, scriptsLoading bool
 
-	// Query is the text in the field that finds a lesson.
-	Query string
-
-	openChapter   string // the title of the chapter that the reader has opened; "" if they have closed it
-	chapterChosen bool   // the reader has opened or closed a chapter, so openChapter applies
-	lastLesson    string // the lesson from which the reader came to the course page; "" if there is none
+	page
 
 	pending *Place // the lesson to open once the lessons are loaded; nil if there is none
 

@@ -22,7 +22,7 @@ func (m *Model) WayActions() []action.Action {
 		{
 			ID: action.ClearLessonQuery, Help: "Clear the search, and show all chapters",
 			Enabled: m.ShowsCourse,
-			Do:      action.Simple(func() { m.course.SetQuery("") }),
+			Do:      action.Simple(m.course.ClearQuery),
 		},
 	}
 }
