@@ -73,7 +73,7 @@ func TestEmbedInAFrame(t *testing.T) {
 	for _, shown := range []string{testID("stage"), `[data-root="logs.body"]`, testID("why"), testID("next"), testID("back")} {
 		require.True(t, visible(shown), shown)
 	}
-	for _, hidden := range []string{"h1", `[data-root="context"]`, `[data-root="next"]`, `[data-root="inspector"]`, `[data-root="timeline"]`} {
+	for _, hidden := range []string{"h1", `[data-root="context"]`, testID("story"), `[data-root="inspector"]`, testID("strip")} {
 		require.False(t, visible(hidden), hidden)
 	}
 	before := e2e.Evaluate[int](t, tab, `frames[0].glassraft.pause(), frames[0].glassraft.frame().total`)

@@ -79,7 +79,9 @@ func TestDisks(t *testing.T) {
 		p.pressUntil(func(f frame) bool { return f.Nodes[2].Log.Snapshot.ID.Index == 3 })
 		require.Contains(t, p.text("log.3.snapshot"), "snapshot up to 3")
 		require.Equal(t, "x=1\ny=2", p.text("log.3.values"))
+		p.press("timeline-lanes")
 		require.Positive(t, p.count("mark.snap"))
+		p.press("timeline-lanes")
 	})
 
 	// Wiping a disk can make the cluster break a promise, and the page says so.
@@ -100,7 +102,7 @@ func TestDisks(t *testing.T) {
 		require.NotEqual(t, good, p.style(testID("safety"), "color"))
 		require.Equal(t, property+" is violated: "+reason, p.text("violation"))
 		require.Regexp(t, `S\d`, p.text("violation"), "it names a node")
-		require.Positive(t, p.count("mark.broken"), "the timeline is marked")
+		require.Positive(t, p.count("strip.broken"), "the timeline is marked")
 
 		p.press("safety")
 		broken := evaluate[string](p, `document.querySelector(".safety .error").textContent + ": " + document.querySelector(".safety .error + dd").textContent`)

@@ -213,7 +213,7 @@ func TestExports(t *testing.T) {
 			require.Contains(t, string(content), "c1")
 		}},
 		{"picture-svg", "stage.svg", requireSVG("S1")},
-		{"picture-timeline", "timeline.svg", requireSVG("S3")},
+		{"picture-timeline", "timeline.svg", requireSVG("leads term")},
 		{"picture-png", "stage.png", func(t *testing.T, content []byte) {
 			require.True(t, bytes.HasPrefix(content, []byte("\x89PNG\r\n\x1a\n")))
 			require.Greater(t, len(content), 5_000)

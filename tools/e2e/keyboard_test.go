@@ -27,8 +27,8 @@ func TestTabReachesEverything(t *testing.T) {
 		seen[id] = true
 	}
 	for _, id := range []string{
-		"back", "play", "next", "speed", "step-size", "menu.Cluster", "share", "help", "node.1", "node.2", "node.3", "message", "request",
-		"logs-region", "log.index.1", "choices", "tab.inspector", "scrub",
+		"back", "play", "next", "speed", "timeline-lanes", "menu.Cluster", "share", "help", "node.1", "node.2", "node.3", "message", "request",
+		"logs-region", "log.index.1", "tab.story", "tab.inspector", "scrub",
 	} {
 		require.Contains(t, reached, id)
 	}

@@ -42,7 +42,7 @@ func TestSlowPanelBelowTheLogsHasRoom(t *testing.T) {
 			require.True(t, p.exists("banner"))
 		}
 		p.waitForLayout()
-		panel, controls := p.box(`[data-root="next"]`), p.box(".foot")
+		panel, controls := p.box(testID("story")), p.box(".foot")
 		require.GreaterOrEqual(t, panel.Height, float64(row.lines*line), "%+v", row)
 		require.LessOrEqual(t, panel.Y+panel.Height, controls.Y+1, "%+v", row)
 	}

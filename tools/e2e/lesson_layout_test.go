@@ -60,6 +60,8 @@ func TestSlowLabelsDoNotOverlap(t *testing.T) {
 		for _, size := range [][2]int64{{1440, 900}, {390, 844}} {
 			p.Resize(t, size[0], size[1], false)
 			p.openLesson(link)
+			p.waitForDraw(func() { evaluate[any](p, query(testID("tab.timeline"))+".click()") })
+			p.waitForLayout()
 			require.Empty(t, evaluate[[]string](p, clashes), "%s at %v", link, size)
 		}
 	}

@@ -24,11 +24,11 @@ const smallControls = `[...document.querySelectorAll("button, input, select")].m
 // longWord has no point where a line can break.
 const longWord = "abcdefghijklmnopqrstuvwxyzabcdefghijklmnopqrstuvwxyzabcdefghijklmnopqrstuvwxyz"
 
-const tabsOfPhone = "why logs next inspector timeline"
+const tabsOfPhone = "story why logs next inspector timeline"
 
 // panelOf has the panel that each tab shows on a phone.
 var panelOf = map[string]string{
-	"why": ".panel.say", "logs": ".panel.logs", "next": `[data-root="next"]`, "inspector": `[data-root="inspector"]`, "timeline": ".panel.timeline",
+	"story": `[data-testid="story"]`, "why": `[data-root="why"]`, "logs": ".panel.logs", "next": `[data-root="next"]`, "inspector": `[data-root="inspector"]`, "timeline": ".panel.timeline",
 }
 
 func openPhone(t *testing.T) *page {
@@ -85,6 +85,7 @@ func TestPhoneTabs(t *testing.T) {
 				for other, panel := range panelOf {
 					require.Equal(t, other == tab, p.visible(panel), other)
 				}
+				require.Equal(t, tab == "story" || tab == "why", p.visible(".panel.say"))
 				require.Equal(t, stage, p.box(testID("stage")))
 				require.Equal(t, toolbar, p.box(".toolbar"))
 				require.LessOrEqual(t, evaluate[int](p, "document.documentElement.scrollWidth"), 390)

@@ -93,6 +93,7 @@ func TestPicturesArePlain(t *testing.T) {
 	p := openPage(t, func(p *page) { p.EmulateMedia(p.t, "prefers-color-scheme", "dark") })
 	p.callText("load", threeNodes)
 	p.stepUntil(hasLeader)
+	p.press("timeline-lanes")
 	for _, id := range []string{"picture-svg", "picture-timeline"} {
 		_, content := p.saveFromMenu(id)
 		shapes := shapesOf(t, content)

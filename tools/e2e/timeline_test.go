@@ -18,6 +18,7 @@ func openRun(t *testing.T) *page {
 	t.Helper()
 	p := openPage(t)
 	p.callText("load", threeNodes+"run for 800ms log-level=none\n")
+	p.press("timeline-lanes")
 	p.press("timeline-all")
 	require.Greater(t, p.frame().Total, 100)
 	return p
@@ -73,7 +74,7 @@ func TestClickOnTheTimeline(t *testing.T) {
 		at := p.lanes().at(part, 0.03) // above the lanes, because a click on a mark would lead to its own event
 		before := p.frame().Event
 		p.Click(t, at.X, at.Y)
-		require.InDelta(t, part*1.02*800, float64(p.frameAfter(before).Now)/float64(core.Millisecond), 60)
+		require.InDelta(t, part*1.05*800, float64(p.frameAfter(before).Now)/float64(core.Millisecond), 60)
 		knob := evaluate[float64](p, `document.querySelector('[data-testid="timeline-cursor"] .now').getBoundingClientRect().x`)
 		require.InDelta(t, at.X, knob, 2, "the cursor is where the click was")
 	}
@@ -84,6 +85,32 @@ func TestTimelineMarksLeadToEvents(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
 
+	p.run("the story and the strip lead to their moments", func(t *testing.T, p *page) {
+		p.callText("load", ledCluster+"run for 60ms log-level=none\npartition 1 | 2,3\nrun for 60ms log-level=none\nheal\nrun for 60ms log-level=none\n")
+		end := p.frame().Event
+		p.press("story-item")
+		require.Contains(t, p.text("why"), "is the leader for term 1")
+		won := p.frame().Event
+		p.focus(`[data-root="story"]`)
+		p.key(kb.ArrowDown)
+		require.Equal(t, "partition 1 | 2,3", p.lastLine())
+		p.key(kb.ArrowUp)
+		require.Equal(t, won, p.frame().Event)
+		p.click(testID("strip.number") + ":last-child rect")
+		require.Equal(t, "heal", p.lastLine())
+
+		// A drag may begin on a number.
+		healed, strip := p.frame().Event, p.box(testID("strip"))
+		p.hold(p.box(testID("strip.number")+":last-child rect").at(0.5, 0.5))
+		to := strip.at(0.45, 0.3)
+		p.mouse(input.DispatchMouseEventTypeMouseMoved, to, chromedp.ButtonLeft, pressed)
+		require.Less(t, p.frameAfter(healed).Event, healed)
+		p.release(to)
+		require.InDelta(t, to.X, p.box(testID("strip-cursor")).X, 2, "the cursor is where the pointer is")
+		require.Equal(t, end, p.frame().Total)
+	})
+
+	p.press("timeline-lanes")
 	p.run("marks lead to their events", func(t *testing.T, p *page) {
 		p.callText("load", threeNodes)
 		p.stepUntil(hasLeader)
@@ -216,7 +243,7 @@ func TestBranchingAndSwitchingBranches(t *testing.T) {
 	}
 	at, there := p.frame().Event, p.traceHash()
 	require.Less(t, at, end-19)
-	require.Zero(t, p.count("fork"))
+	require.Zero(t, p.count("strip.fork"))
 	p.clickNode(2)
 	p.press("crash")
 	require.Equal(t, "crash 2", p.lastLine())
@@ -224,11 +251,11 @@ func TestBranchingAndSwitchingBranches(t *testing.T) {
 	p.press("next")
 	second := p.traceHash()
 	require.NotEqual(t, first, second)
-	require.Equal(t, 1, p.count("fork"), "the timeline shows where the other branch begins")
+	require.Equal(t, 1, p.count("strip.fork"), "the timeline shows where the other branch begins")
 
-	require.Contains(t, p.attribute("fork", "aria-label"), " events long")
-	p.click(testID("fork"))
-	require.Contains(t, evaluate[string](p, query(testID("fork"))+".textContent"), "S2 crashes")
+	require.Contains(t, p.attribute("strip.fork", "aria-label"), " events long")
+	p.click(testID("strip.fork"))
+	require.Contains(t, evaluate[string](p, query(testID("strip.fork"))+".textContent"), "S2 crashes")
 	require.Equal(t, first, p.traceHash(), "the fork leads to the end of the first branch")
 	require.Equal(t, end, p.frame().Event)
 	require.True(t, p.frame().Nodes[1].Up)

@@ -30,7 +30,7 @@ var scenarios = []scenario{
 			glassraft.do("propose " + leader(glassraft.frame()).id + " set " + k + " " + v);
 			glassraft.step(9);
 		}
-		click("node." + leader(glassraft.frame()).id); await soon(); click("tab.clients");`},
+		click("node." + leader(glassraft.frame()).id); await soon(); click("tab.story");`},
 	{name: "partition", script: clusterJS + `
 		until(leader);
 		glassraft.do("propose " + leader(glassraft.frame()).id + " set x 1"); glassraft.step(60);

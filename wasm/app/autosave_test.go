@@ -606,18 +606,15 @@ func TestUntouchedRunsAreNotSaved(t *testing.T) {
 	require.Len(t, x.browser.runs, 1)
 }
 
-// On a narrow screen, the explanation is a tab, too. It is the first that is open,
-// however the page starts.
-func TestANarrowPageBeginsWithTheSentence(t *testing.T) {
+// The story is the first tab that is open, however the page starts.
+func TestThePageBeginsWithTheStory(t *testing.T) {
 	t.Parallel()
-	narrow := func(b *app.Start) { b.Window.Narrow = true }
 	b := newBrowser()
-	require.Equal(t, panels.TabNext, b.open(t, "", "").Panels.Tab)
-	x := b.open(t, "", "", narrow)
-	require.Equal(t, panels.TabWhy, x.Panels.Tab)
+	x := b.open(t, "", "")
+	require.Equal(t, panels.TabStory, x.Panels.Tab)
 	x.act(action.Next)
 	x.close()
-	again := b.open(t, x.run, "", narrow)
+	again := b.open(t, x.run, "")
 	require.Contains(t, again.Notices.Banner.Text, "Your run is back")
-	require.Equal(t, panels.TabWhy, again.Panels.Tab)
+	require.Equal(t, panels.TabStory, again.Panels.Tab)
 }

@@ -148,7 +148,7 @@ func TestTheIntroIsSeenOnce(t *testing.T) {
 		}
 	}
 	require.Len(t, kept, 1)
-	require.Equal(t, panels.TabWhy, m.Panels.Tab, "on a phone the explanation is open first")
+	require.Equal(t, panels.TabStory, m.Panels.Tab)
 }
 
 // A program that drives the page gets the usual first run.

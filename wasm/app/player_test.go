@@ -416,7 +416,7 @@ func TestClosingAScriptKeepsTheRun(t *testing.T) {
 	act(t, m, action.CloseScript, "")
 	require.False(t, m.Lessons.IsOpen())
 	require.False(t, m.Lessons.HasLesson())
-	require.Equal(t, panels.TabNext, m.Panels.Tab)
+	require.Equal(t, panels.TabStory, m.Panels.Tab)
 	require.Equal(t, trace, m.Trace())
 	for _, a := range m.Dispatcher.All() {
 		if strings.HasPrefix(string(a.ID), "script-") || strings.HasPrefix(string(a.ID), "lesson-") {
@@ -430,7 +430,7 @@ func TestAnotherRunTakesTheScriptAway(t *testing.T) {
 	m := opened(t, election)
 	act(t, m, action.NewClusterOf3, "")
 	require.False(t, m.Lessons.IsOpen())
-	require.Equal(t, panels.TabNext, m.Panels.Tab)
+	require.Equal(t, panels.TabStory, m.Panels.Tab)
 }
 
 func TestOneActionOfThePlayerIsBounded(t *testing.T) {

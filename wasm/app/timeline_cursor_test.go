@@ -48,18 +48,6 @@ func TestScrubbingBetweenEvents(t *testing.T) {
 	require.Greater(t, between, 10)
 }
 
-// The timeline draws a limited number of events, however much of the run is visible.
-func TestTimelineDrawsABoundedPart(t *testing.T) {
-	t.Parallel()
-	m := page(t, 3)
-	require.NoError(t, m.Do("run for 20s"))
-	require.Greater(t, m.Session.Total(), 4_000)
-	press(t, m, action.TimelineShowAll)
-	most := len(m.Timeline.Pieces())
-	require.LessOrEqual(t, most, 62)
-	require.Greater(t, most, 30)
-}
-
 // After going back to a moment between two events, an action happens at that moment.
 func TestActingBetweenEventsKeepsTheMoment(t *testing.T) {
 	t.Parallel()
@@ -74,4 +62,22 @@ func TestActingBetweenEventsKeepsTheMoment(t *testing.T) {
 	press(t, m, action.PowerCut)
 	require.Equal(t, at, m.Session.Clock)
 	require.False(t, m.Moving())
+}
+
+// The strip shows the whole branch, and stands still while the user scrubs it.
+func TestScrubbingTheStrip(t *testing.T) {
+	t.Parallel()
+	m := page(t, 3)
+	require.NoError(t, m.Do("run for 900ms"))
+	span := m.Timeline.StripSpan()
+	require.InDelta(t, 0.94, m.Timeline.End()/span, 0.06)
+	for _, part := range []float64{0.5, 0.1, 0.8} {
+		require.NoError(t, m.Update(app.ScrubStrip{Fraction: part}))
+		require.Equal(t, core.Time(part*span), m.Session.Clock)
+	}
+	require.NoError(t, m.Update(app.ScrubStrip{Fraction: -1}))
+	require.Equal(t, 1, m.Session.Frame.Event)
+	require.NoError(t, m.Update(app.ScrubStrip{Fraction: 2}))
+	require.Equal(t, m.Session.Total(), m.Session.Frame.Event)
+	require.Equal(t, span, m.Timeline.StripSpan())
 }

@@ -20,6 +20,7 @@
 //	data-change    of a select: choosing an option runs this action, with the option as its argument
 //	data-input     of a control: the field of the model or the dialog that it fills in (app.Input)
 //	data-measure   of a region: its size is reported to the model (app.Resize) under this name
+//	data-snap      of a number on the strip: the event that a press on it goes to (app.Scrub)
 //	data-drag      "node": the element can be dragged; data-arg is the node
 //
 //	data-root      of a region of index.html: its key; see the Root constants

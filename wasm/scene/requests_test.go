@@ -35,8 +35,8 @@ propose 3 set x 3
 stabilize log-level=none
 read 1 x
 `))
-	require.Equal(t, `table: .requests 
-tr: .waiting 
+	require.NoError(t, m.Update(app.Act{ID: action.ShowTab, Arg: panels.TabInspector}))
+	require.Equal(t, `tr: .waiting 
 td: read x
 td: to S1
 td: ○ waiting

@@ -62,7 +62,7 @@ func wellFormed(t require.TestingT, l lists, s scene.Scene) {
 }
 
 // repeated are the data-testids that several elements may share.
-var repeated = []string{"choice", "message", "violation", "match", "fork", "kept-run", "site-script", "lesson", "lesson-say", "lesson-choice", "lesson-section", "lesson-error", "script-word", "script-differs"}
+var repeated = []string{"story-item", "strip.number", "strip.leader", "strip.fork", "choice", "message", "violation", "match", "fork", "kept-run", "site-script", "lesson", "lesson-say", "lesson-choice", "lesson-section", "lesson-error", "script-word", "script-differs"}
 
 var knownActions = sync.OnceValue(func() map[action.ID]bool {
 	m, err := app.New(core.Defaults(), 1)
@@ -199,6 +199,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 	reached := map[action.ID]bool{}
 	look := func(m *app.Model) {
 		for _, e := range scene.Draw(m).All() {
+			reached[action.ID(attr(e, "data-up"))], reached[action.ID(attr(e, "data-down"))] = true, true
 			id := action.ID(attr(e, "data-act") + attr(e, "data-change"))
 			a, ok := m.Dispatcher.ByID(id)
 			if !ok {
@@ -213,6 +214,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 	}
 	m := page(t, 3)
 	look(page(t, 3)) // where the tour begins
+	require.NoError(t, m.Update(app.Act{ID: action.TimelineLanes}))
 	require.NoError(t, m.Do("add-clients 1"))
 	until(t, m, hasLeader)
 	until(t, m, hasMessages(2))
@@ -266,9 +268,13 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 	for _, a := range m.Dispatcher.All() {
 		require.True(t, reached[a.ID] || a.Key != "" && a.Label != "" || slices.Contains(elsewhere, a.ID), "%s cannot be reached", a.ID)
 		if a.Where != "" && a.Where != action.WhereMessage && a.Where != action.WhereNode {
-			e, ok := find(s, map[action.Where]string{
+			key := map[action.Where]string{
 				action.WhereToolbar: "button.toolbar.", action.WhereBar: "button.menus.", action.WhereCluster: "button.context.", action.WhereTimeline: "button.timeline.tools.",
-			}[a.Where]+string(a.ID))
+			}[a.Where]
+			if root, atEnd := map[action.ID]string{action.First: scene.RootStripFirst, action.Last: scene.RootStripLast}[a.ID]; atEnd {
+				key = "button." + root + "."
+			}
+			e, ok := find(s, key+string(a.ID))
 			require.True(t, ok, a.ID)
 			require.Equal(t, string(a.ID), attr(e, "data-testid"))
 		}

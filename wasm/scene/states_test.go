@@ -83,8 +83,8 @@ func TestTimelineHasAMarkForEachMilestone(t *testing.T) {
 		{"mark.clash", ledCluster + "partition 1 | 2,3\npropose 1 set y 1\nprocess-ready 1\ncampaign 2\nstabilize log-level=none\nheal\nrun for 1s log-level=none\n"},
 	} {
 		t.Run(row.mark, func(t *testing.T) {
-			require.Empty(t, textsOf(scene.Draw(afterScript(t, threeNodes)), row.mark))
-			requireTestID(t, afterScript(t, row.script, app.Act{ID: action.TimelineShowAll}), row.mark)
+			require.Empty(t, textsOf(scene.Draw(afterScript(t, threeNodes, app.Act{ID: action.TimelineLanes})), row.mark))
+			requireTestID(t, afterScript(t, row.script, app.Act{ID: action.TimelineLanes}, app.Act{ID: action.TimelineShowAll}), row.mark)
 		})
 	}
 }

@@ -3,13 +3,13 @@ package scene
 import (
 	"fmt"
 	"strconv"
-	"strings"
 
 	"glassraft/core"
 	"glassraft/core/story"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/panels"
+	"glassraft/wasm/app/stage"
 	"glassraft/wasm/english"
 )
 
@@ -78,12 +78,13 @@ func drawStory(b *builder, m *app.Model) {
 		item := s.Item(i)
 		row := storyRow{item: item, number: i + 1, place: placeOf(&item, current), byEvent: m.Timeline.ByEvent}
 		row.selected = row.number == happened
-		// A hidden panel can't scroll, so the row asks for it when the tab opens.
-		row.inView = row.number == max(happened, 1) && m.Panels.Tab == panels.TabStory
+		if row.number == max(happened, 1) {
+			row.frame = m.Panels.Sizes[RootStory]
+		}
 		key := "story." + strconv.Itoa(row.number)
 		addAnimatedGroup(b, key, row, nil, func() {
 			b.add(RootStory, key, "div", "class", row.class(), "role", "option", "id", "story-"+strconv.Itoa(row.number),
-				"aria-selected", strconv.FormatBool(row.selected), "data-in-view", when(row.inView, strconv.Itoa(item.Event)),
+				"aria-selected", strconv.FormatBool(row.selected), "data-in-view", when(row.frame.Height > 0, fmt.Sprint(item.Event, row.frame)),
 				"data-act", string(action.GoToEvent), "data-arg", strconv.Itoa(item.Event), "data-testid", "story-item")
 			row.drawCells(b, key)
 		})
@@ -119,11 +120,13 @@ func drawStoryTail(b *builder, m *app.Model, parent string, count int) bool {
 
 // storyRow holds everything that a row of the story is drawn from.
 type storyRow struct {
-	item             story.Item
-	number           int
-	place            storyPlace
-	byEvent          bool // hardly any time passes in the run, so the row names its event instead
-	selected, inView bool
+	item     story.Item
+	number   int
+	place    storyPlace
+	byEvent  bool // hardly any time passes in the run, so the row names its event instead
+	selected bool
+	// If frame is not zero, the row scrolls into view, and again whenever the panel changes its size.
+	frame stage.Size
 }
 
 func (r *storyRow) class() string {
@@ -134,7 +137,9 @@ func (r *storyRow) class() string {
 func (r *storyRow) drawCells(b *builder, key string) {
 	b.text(key, key+".number", "span", strconv.Itoa(r.number), "class", "n")
 	drawStoryText(b, b.add(key, key+".text", "span", "class", "text"), &r.item)
-	b.text(key, key+".cause", "span", r.item.Cause, "class", "cause")
+	if r.item.Cause != "" {
+		b.text(key, key+".cause", "span", r.item.Cause, "class", "cause")
+	}
 	at := storyTime(r.item.Time)
 	if r.byEvent {
 		at = "event " + strconv.Itoa(r.item.Event)
@@ -149,15 +154,7 @@ func drawStoryText(b *builder, key string, item *story.Item) {
 		b.text(key, key+".you", "b", "You")
 		rest = " " + item.Deed
 	}
-	term := "term " + strconv.FormatUint(uint64(item.Term), 10)
-	if before, after, found := strings.Cut(rest, term); found && item.Term > 0 {
-		b.text(key, key+".before", "span", before)
-		b.text(key, key+".term", "b", term, "class", "term "+termClass(item.Term))
-		rest = after
-	}
-	if rest != "" {
-		b.text(key, key+".rest", "span", rest)
-	}
+	b.text(key, key+".rest", "span", rest, "data-names", when(item.Term > 0, fmt.Sprintf("term %d=term %s", item.Term, termClass(item.Term))))
 }
 
 // storyTime formats the time of an item: "190 ms", or "12.35 s" late in a run.

@@ -32,6 +32,7 @@ func branching(t *testing.T, width float64, others ...aside) *app.Model {
 	}
 	require.NoError(t, m.Seek(101))
 	m.Timeline.ShowAll()
+	m.Timeline.LanesOpen = true
 	return m
 }
 

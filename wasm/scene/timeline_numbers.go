@@ -9,7 +9,6 @@ import (
 
 	"glassraft/core/story"
 	"glassraft/wasm/app"
-	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
 )
 
@@ -74,8 +73,8 @@ func layOutNumbers(count, current int, width float64, x func(i int) float64) []s
 	return slices.DeleteFunc(slices.Insert(list, at, n), func(o stripNumber) bool { return o != n && o.touches(n) })
 }
 
-// drawStripNumbers repeats the numbers of the story on the strip. They are shortcuts for the pointer: the keyboard and
-// screen readers have the story itself.
+// drawStripNumbers repeats the numbers of the story on the strip. They are the notches of its slider: the pointer snaps to
+// them. The keyboard and screen readers have the story itself.
 func drawStripNumbers(b *builder, m *app.Model, a stripAxis) {
 	type stamp struct {
 		axis  stripAxis
@@ -101,7 +100,7 @@ func drawStripNumbers(b *builder, m *app.Model, a stripAxis) {
 			item, number := s.Item(n.number-1), strconv.Itoa(n.number)
 			key := "strip.number." + number
 			b.add("strip.numbers", key, "svg:g", "class", "number"+storyPlaceClasses[placeOf(&item, current)]+when(item.Kind == story.Broken, " bad"),
-				"transform", translate(point{n.x, 0}), "data-act", string(action.GoToEvent), "data-arg", strconv.Itoa(item.Event), "data-testid", "strip.number")
+				"transform", translate(point{n.x, 0}), "data-snap", strconv.Itoa(item.Event), "data-testid", "strip.number")
 			b.text(key, key+".title", "svg:title", item.Text)
 			b.add(key, key+".ring", "svg:rect", "x", formatCoord(-n.halfWidth()), "y", "-10", "width", formatCoord(2*n.halfWidth()), "height", "20", "rx", "10")
 			b.text(key, key+".text", "svg:text", number, "y", "4")

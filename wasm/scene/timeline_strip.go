@@ -90,11 +90,11 @@ func drawStrip(b *builder, m *app.Model) {
 
 // The sizes of the leaders' bars, in CSS pixels.
 const (
-	barTop         = 4
+	barTop         = 3
 	barPitchMax    = 19
 	barPadding     = 7
 	barLetterWidth = 7.4
-	barLabelledMin = 13 // the least height of a bar with a label
+	barLabelledMin = 12 // the least height of a bar with a label
 	barOwnWidthMin = 12 // narrower bars share one path, so that a long run needs few elements
 )
 
@@ -112,7 +112,7 @@ func drawStripLeaders(b *builder, a stripAxis, leaders []story.Span, end float64
 	}
 	room := a.line() - numberRadius - 1 - barTop
 	pitch := min(barPitchMax, room/float64(max(len(ends), 1)))
-	height, top := pitch*0.85, barTop+(room-pitch*float64(len(ends)))/2
+	height, top := pitch*0.88, barTop+(room-pitch*float64(len(ends)))/2
 	var narrow pathSet
 	for i := range leaders {
 		l := &leaders[i]

@@ -8,6 +8,7 @@ import (
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/stage"
 	"glassraft/wasm/scene"
 )
@@ -16,6 +17,7 @@ import (
 func TestLostElectionsAreMarked(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
+	m.Timeline.LanesOpen = true
 	for _, line := range []string{"partition 1", "campaign 1", "process-ready 1", "campaign 1"} {
 		require.NoError(t, m.Do(line))
 	}
@@ -34,6 +36,7 @@ func TestTheWordsOfTheTimelineKeepApart(t *testing.T) {
 	words := 0
 	for _, link := range []string{"wiped-and-asked.4", "wiped-and-asked.6", "figure-7.5", "figure-7.13", "vote-not-on-disk.7", "figure-8-overwritten.9"} {
 		m := lessonAt(t, link, stage.Size{Width: 480, Height: 496})
+		require.NoError(t, m.Update(app.Act{ID: action.ShowTab, Arg: panels.TabTimeline}))
 		for range 2 { // once for each axis
 			s := elements(scene.Draw(m))
 			var shown []rect
@@ -71,6 +74,7 @@ func TestTheWordsOfTheTimelineKeepApart(t *testing.T) {
 func TestElectionsOnOneSpotHaveWordsOnce(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
+	m.Timeline.LanesOpen = true
 	const election = "campaign 1\nstabilize log-level=none\n"
 	require.NoError(t, m.Session.Load("glassraft 1\nadd-nodes 3 voters=(1,2,3)\n"+election+"crash 1\nrestart 1\n"+election))
 	require.NoError(t, m.Update(app.Act{ID: action.TimelineAxis}))
@@ -86,4 +90,37 @@ func TestElectionsOnOneSpotHaveWordsOnce(t *testing.T) {
 	}
 	require.Equal(t, []string{"S1 wins term 1"}, words)
 	require.Len(t, titles, 2)
+}
+
+func TestALostMessageEndsOnTheLaneOfItsReceiver(t *testing.T) {
+	t.Parallel()
+	m := page(t, 5)
+	m.Timeline.LanesOpen = true
+	require.NoError(t, m.Session.Load("glassraft 1\nadd-nodes 5 voters=(1,2,3,4,5)\ncampaign 1\nstabilize log-level=none\ncrash 4\nrun for 120ms log-level=none\n"))
+	s := scene.Draw(m)
+	lane, _ := find(s, "lane.4")
+	crosses := 0
+	for _, e := range s.All() {
+		if attr(e, "class") != "arrow cross" {
+			continue
+		}
+		for _, line := range strings.Split(attr(e, "d"), "M")[1:] {
+			n := strings.Fields(strings.Replace(line, "L", " ", 1))
+			require.InDelta(t, number(t, attr(lane, "y1")), (number(t, n[1])+number(t, n[3]))/2, 0.11)
+			crosses++
+		}
+	}
+	require.Positive(t, crosses)
+}
+
+func TestAllDrawsTheBeginningOfALongRunAndSaysWhatIsLeftOut(t *testing.T) {
+	t.Parallel()
+	m := page(t, 3)
+	require.NoError(t, m.Do("run for 8s log-level=none"))
+	require.Empty(t, outline(m, scene.RootTracks), "closed lanes cost nothing")
+	require.NoError(t, m.Update(app.Act{ID: action.TimelineLanes}))
+	require.Empty(t, outline(m, scene.RootTimelineNote))
+	require.NoError(t, m.Update(app.Act{ID: action.TimelineShowAll}))
+	require.Contains(t, outline(m, scene.RootTracks), " wins term 1 (event ")
+	require.Equal(t, "span: About 1 message in 2 is drawn. Zoom in to see all.\n", outline(m, scene.RootTimelineNote))
 }

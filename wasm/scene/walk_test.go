@@ -97,6 +97,7 @@ var inputs = []app.Input{
 var kinds = []string{
 	"next", "next", "next", "next", "act", "act", "act", "ask", "key", "select", "message", "entry", "choose", "scrub", "input", "play",
 	"play", "load", "do", "do", "step", "propose", "resize", "drag", "line", "zoom", "pan", "menu", "submit", "glide", "branch",
+	"lanes", "lanes", "strip",
 }
 
 // walk does something that a user, an embedding page or time could do. Errors
@@ -133,6 +134,10 @@ func walk(t *rapid.T, m *app.Model, look func()) {
 		}
 	case "scrub":
 		_ = m.Update(app.Scrub{Index: rapid.IntRange(-1, m.Session.Total()+1).Draw(t, "index")})
+	case "lanes":
+		act(action.TimelineLanes, "")
+	case "strip":
+		_ = m.Update(app.ScrubStrip{Fraction: part("strip")})
 	case "input":
 		_ = m.Update(rapid.SampledFrom(inputs).Draw(t, "input"))
 	case "submit":

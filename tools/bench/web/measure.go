@@ -115,7 +115,9 @@ var measurements = []measurement{
 		for (let i = 0; i < 60; i++) steps.push(await painted(() => key("ArrowRight")));
 		return describeTimes("input to picture", jumps) + ", in " + total + " events" + "\n" + describeTimes("a step at their end", steps) + "; " + longTasks();`},
 	{name: "scrubbing", script: `
-		glassraft.load(busy(5) + "add-clients 3 operations=0\n"); await until(3000, 30000); await sleep(500); longTasks();
+		glassraft.load(busy(5) + "add-clients 3 operations=0\n"); await until(3000, 30000);
+		document.querySelector('[data-testid="timeline-lanes"]')?.click(); // Builds without the button always show the lanes.
+		await sleep(500); longTasks();
 		const line = document.querySelector('[data-root="timeline"]'), box = line.getBoundingClientRect();
 		const point = (type, part) => line.dispatchEvent(new PointerEvent(type, { bubbles: true, cancelable: true, button: 0, pointerId: 1, clientX: box.left + 45 + (box.width - 60) * part, clientY: box.top + 40 }));
 		const late = [], gaps = []; let pictures = 0, moves = 0, pending = [], last = 0;

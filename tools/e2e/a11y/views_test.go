@@ -58,6 +58,7 @@ func inPage(steps string) string {
 			for (const tab of [id("tab." + name), id("look." + name)]) {
 				if (tab?.checkVisibility() && tab.ariaCurrent !== "true") await click(tab.dataset.testid);
 			}
+			if (name === "timeline" && id("timeline-lanes").checkVisibility() && id("timeline-lanes").ariaPressed !== "true") await click("timeline-lanes");
 		};
 		const menu = async (name) => { // On a phone, all menus are in one.
 			await click(id("menu." + name).checkVisibility() ? "menu." + name : "menu.Menu");
@@ -77,7 +78,8 @@ func inPage(steps string) string {
 		const busy = async () => {
 			for (let i = 0; i < 3; i++) document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "Escape", bubbles: true }));
 			id("dialog-close")?.click();
-			id("tab.next").click();
+			id("tab.story").click();
+			if (id("timeline-lanes")?.ariaPressed === "true") id("timeline-lanes").click();
 			glassraft.load("glassraft 1\nconfig seed=1 async-storage-writes=true\nadd-nodes 5 voters=(1,2,3,4,5)\nrun until leader != none within 5s log-level=none\nadd-clients 2\nrun for 90ms log-level=none\n");
 			await rest(); // A dialog's close event comes later, and would close the next dialog, too.
 		};
@@ -101,6 +103,7 @@ var views = []view{
 	{"entry", "", "inspector-title", `await busy(); await panel("logs"); await click("log.index.1"); await panel("inspector");`},
 	{"faults", "", "resume", `await busy(); glassraft.do("crash 2"); glassraft.do("partition 1,3 | 4,5"); glassraft.do("clock 3 50%"); glassraft.do("pause 5"); await click("node.5");`},
 	{"joint configuration", "", "inspector-title", `await busy(); glassraft.do("add-nodes 1"); const l = glassraft.frame().nodes.find((n) => n.role === "leader").id; glassraft.do("propose-conf-change " + l + " v6 r" + (l % 5 + 1) + " transition=explicit"); glassraft.do("run for 200ms"); await click("node." + l); await until(() => glassraft.frame().nodes.some((n) => n.membership.outgoing), "a joint configuration"); await panel("inspector");`},
+	{"coming up", "", "choices", `await busy(); await panel("next");`},
 	{"another branch", "", "fork", `await busy(); glassraft.back(20); glassraft.do("crash 1"); glassraft.step(10); glassraft.back(12); await panel("timeline");`},
 	{"events one after the other", fresh, "timeline-axis", `await busy(); await panel("timeline"); await click("timeline-axis"); await click("timeline-few"); await until(() => id("timeline-axis").ariaPressed === "true" && id("timeline-few").ariaPressed === "true", "both");`},
 	{"what raft says", "", "raft-lines", `await busy(); glassraft.do("campaign 1"); await panel("why"); for (const d of document.querySelectorAll("details")) d.open = true;`},

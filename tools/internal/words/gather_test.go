@@ -173,7 +173,14 @@ func (g *gatherer) look(m *app.Model) {
 	if g.model != m {
 		g.model, g.painter, g.looked = m, &scene.Painter{}, map[*scene.Group]bool{}
 	}
-	for _, group := range g.painter.Draw(m) {
+	m.Timeline.LanesOpen = true
+	groups := g.painter.Draw(m)
+	if tab := m.Panels.Tab; m.Lessons.HasLesson() { // In a lesson, the lanes are a tab.
+		m.Panels.Tab = panels.TabTimeline
+		groups = slices.Concat(groups, g.painter.Draw(m))
+		m.Panels.Tab = tab
+	}
+	for _, group := range groups {
 		if !g.looked[group] {
 			g.looked[group] = true
 			g.group(group)
@@ -503,6 +510,17 @@ func (g *gatherer) rare() {
 		"read 2 x\nprocess-ready 2\ndeliver-msgs 1\n"))
 	g.look(m)
 	require.Error(g.t, m.Atomically(func() error { panic("a fault") }))
+	g.look(m)
+
+	m = g.page() // a run that is too long for the story's panel and for the lanes
+	require.NoError(g.t, m.Do("run for 8s log-level=none"))
+	for i := 0; i < 1000 && m.Session.Story().Len() < 100; i++ {
+		require.NoError(g.t, m.Do("crash "+strconv.Itoa(i%3+1)))
+		require.NoError(g.t, m.Do("restart "+strconv.Itoa(i%3+1)))
+	}
+	g.act(m, action.TimelineShowAll, "")
+	g.look(m)
+	g.act(m, action.First, "")
 	g.look(m)
 
 	m = g.page()

@@ -168,7 +168,7 @@ func TestTheStartPagePlaysAndOffersTheIntroduction(t *testing.T) {
 	require.NotContains(t, apptest.Enabled(m.OpenActions()), action.GoHome)
 	requireStartPage := func() {
 		t.Helper()
-		require.Equal(t, []any{true, true, false, panels.TabWhy}, []any{m.OffersIntro(), page.Session.Playing, page.Dialogs.IsOpen(), page.Panels.Tab})
+		require.Equal(t, []any{true, true, false, panels.TabStory}, []any{m.OffersIntro(), page.Session.Playing, page.Dialogs.IsOpen(), page.Panels.Tab})
 		m.WithdrawOffer()
 		page.Panels.Open(panels.TabLogs)
 		page.Dialogs.Open(dialog.Help)

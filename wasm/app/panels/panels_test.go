@@ -22,7 +22,7 @@ func TestSelectingOpensTheInspectorUntilTheSelectionIsGone(t *testing.T) {
 	page.Run(t, "stabilize")
 	m.PruneSelection()
 	require.Zero(t, m.Selection)
-	require.Equal(t, panels.TabNext, m.Tab)
+	require.Equal(t, panels.TabStory, m.Tab)
 }
 
 func TestEscapeUndoesOneThingAtATime(t *testing.T) {
@@ -46,12 +46,15 @@ func TestSelectingLeavesScriptsAndLessonsInView(t *testing.T) {
 	m := apptest.New(t).Panels
 	for tab, want := range map[string][2]string{ // the tabs after selecting and after deselecting
 		panels.TabStory:     {panels.TabInspector, panels.TabStory},
-		panels.TabInspector: {panels.TabInspector, panels.TabNext},
+		panels.TabNext:      {panels.TabInspector, panels.TabNext},
+		panels.TabInspector: {panels.TabInspector, panels.TabStory},
 		panels.TabScript:    {panels.TabScript, panels.TabScript},
 		panels.TabLesson:    {panels.TabLesson, panels.TabLesson},
 	} {
 		for i, s := range []panels.Selection{{Node: 1}, {}} {
-			m.Tab = tab
+			if i == 0 {
+				m.Open(tab)
+			}
 			m.Select(s)
 			require.Equal(t, want[i], m.Tab, tab)
 		}
@@ -121,11 +124,22 @@ func TestTheOpenTabLeadsBackToALesson(t *testing.T) {
 	page.Session.SetMode(lessonMode{})
 	require.Equal(t, []string{panels.TabLesson, panels.TabLogs}, []string{click(), click()})
 
-	for tab, want := range map[string]string{panels.TabLogs: panels.TabLogs, panels.TabLesson: panels.TabNext} {
+	for tab, want := range map[string]string{panels.TabLogs: panels.TabLogs, panels.TabLesson: panels.TabStory} {
 		m.Tab, m.Selection.Index, m.LastIndex = tab, 2, 3
 		m.Reset()
 		require.Equal(t, want, m.Tab)
 		require.Zero(t, m.Selection)
 		require.Zero(t, m.LastIndex)
 	}
+}
+
+func TestTheTabOfTheClientsIsTheInspectorWithoutASelection(t *testing.T) {
+	t.Parallel()
+	page := apptest.New(t)
+	m := page.Panels
+	m.Select(panels.Selection{Node: 1})
+	require.NoError(t, page.Do(t, m.Actions(), action.ShowTab, "clients"))
+	m.PruneSelection()
+	require.Equal(t, panels.TabInspector, m.Tab, "it stays open at the next event")
+	require.Zero(t, m.Selection)
 }

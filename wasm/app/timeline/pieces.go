@@ -54,7 +54,7 @@ func (t *View) RecentLeaders(index int, within float64) (led history.NodeSet) {
 }
 
 // piecesMax limits the number of pieces drawn at once. With more, an event is less than a pixel wide.
-const piecesMax = 60
+const piecesMax = 30
 
 // Thinning returns 1 if the visible part has room for every message. Otherwise it returns a power of two: the pieces
 // are that many times as long, and keep only their share of the messages. They keep everything else.

@@ -142,3 +142,55 @@ func TestAForkFollowsItsBranchAsThatGrows(t *testing.T) {
 	run.events = append(run.events, event{parent: 1})
 	require.Equal(t, 2, v.Pieces()[0].Forks[0].Events)
 }
+
+func TestALongBranchLosesOnlyMessages(t *testing.T) {
+	t.Parallel()
+	const length, period = 50_000, 1_000
+	events := make([]event, length)
+	for i := 0; i < length; i += period {
+		events[i+1] = state(1, core.Term(i+1), core.Leader, history.BecameLeader)
+		events[i+2].do = core.Cut{From: 1, To: 2}
+		events[i+3].mark = history.Mark{Milestones: history.Crashed, Nodes: 1 << 1}
+		events[i+4].do = core.Heal{}
+	}
+	v := viewOf(true, events...)
+	v.ShowAll()
+	pieces, next, count := v.Pieces(), 1, map[string]int{}
+	require.LessOrEqual(t, len(pieces), 32)
+	for _, p := range pieces {
+		require.Equal(t, next, p.First)
+		require.Equal(t, v.Thinning(), p.Thinning)
+		next = p.Last + 1
+		count["outages"] += len(p.Outages)
+		for _, e := range p.Events {
+			count[fmt.Sprint(e.Milestones)]++
+			if !e.Thinned {
+				count["messages"]++
+			}
+		}
+	}
+	require.Equal(t, length+1, next)
+	require.Equal(t, length/period, count[fmt.Sprint(history.BecameLeader)])
+	require.Equal(t, length/period, count[fmt.Sprint(history.Crashed)])
+	require.GreaterOrEqual(t, count["outages"], length/period)
+	require.InEpsilon(t, length/v.Thinning(), count["messages"], 0.2)
+}
+
+func TestForksAppearWhileTheBranchGrows(t *testing.T) {
+	t.Parallel()
+	run := new(tree).branch(history.Start, event{}, event{}).branch(1, event{})
+	v := timeline.View{ByEvent: true}.ForRun(run, 3)
+	ends := func() (list []history.EventID) {
+		for _, f := range v.Forks() {
+			list = append(list, f.To)
+		}
+		return list
+	}
+	require.Equal(t, []history.EventID{2}, ends())
+	run.branch(3, event{}, event{})
+	require.Equal(t, []history.EventID{2}, ends())
+	run.branch(4, event{})
+	require.Equal(t, []history.EventID{2, 5}, ends())
+	run.line = []history.EventID{1, 2}
+	require.Equal(t, []history.EventID{3}, ends())
+}

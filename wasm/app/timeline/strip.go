@@ -2,9 +2,10 @@ package timeline
 
 // The strip is the timeline in the footer. It always shows the whole branch, on the same axis as the lanes.
 
-// The strip's shortest spans, by time and by event, and the factor by which a span grows.
+// The strip's shortest spans, by time and by event, and the factor by which a span grows. Until the story begins, there
+// is room for a first election.
 const (
-	stripSpanTime   = 2 * spanTime
+	stripSpanTime   = spanTime / 24
 	stripSpanEvents = 32.0
 	stripGrowth     = 1.125
 )
@@ -16,8 +17,11 @@ func (m *Model) End() float64 { return max(m.end(), m.Cursor()) }
 // of the time while the run plays.
 func (m *Model) StripSpan() float64 {
 	span := stripSpanTime
-	if m.ByEvent {
+	switch {
+	case m.ByEvent:
 		span = stripSpanEvents
+	case m.session.Story().Len() == 0:
+		span = spanTime
 	}
 	for end := m.End(); span < end; {
 		span *= stripGrowth

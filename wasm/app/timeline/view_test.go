@@ -98,7 +98,7 @@ func TestScrollingAndZooming(t *testing.T) {
 		"zooming out to the limit":     {free, zoom(0.01), window{87.5, 550, true}},
 		"panning":                      {free, func(v *timeline.View) { v.Pan(-0.5) }, window{150, 100, true}},
 		"panning past the start":       {free, func(v *timeline.View) { v.Pan(-3) }, window{0, 100, true}},
-		"showing all":                  {free, (*timeline.View).ShowAll, window{0, 510, true}},
+		"showing all":                  {free, (*timeline.View).ShowAll, window{0, 525, true}},
 		"the other axis":               {pinned, (*timeline.View).ToggleAxis, window{0, 240_000, false}},
 		"the limit of the time axis":   {free, func(v *timeline.View) { v.ToggleAxis(); v.Zoom(0, 1e6) }, window{0, 1000, true}},
 	} {
@@ -119,4 +119,18 @@ func TestEventsAreSpacedEvenlyIfMostHappenAtOnce(t *testing.T) {
 		v.ChooseAxis()
 		require.Equal(t, row.want, v.ByEvent, "%+v", row)
 	}
+}
+
+func TestAllKeepsTheBeginningInView(t *testing.T) {
+	t.Parallel()
+	v := viewOf(true, make([]event, 500)...)
+	v.ShowAll()
+	for _, at := range []float64{500, 0, 480, 520, 5000} {
+		v.ScrollIntoView(at, true)
+		require.Zero(t, v.Start, at)
+		require.Greater(t, v.VisibleSpan(), max(at, 500))
+	}
+	v.Zoom(0, 100)
+	v.ScrollIntoView(500, false)
+	require.Positive(t, v.Start, "after a zoom, the view scrolls again")
 }

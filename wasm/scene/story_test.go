@@ -1,0 +1,68 @@
+package scene_test
+
+import (
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/stage"
+	"glassraft/wasm/scene"
+)
+
+// withTestID returns the elements that have a data-testid.
+func withTestID(s scene.Scene, id string) (list []scene.Element) {
+	for _, e := range s.All() {
+		if attr(e, "data-testid") == id {
+			list = append(list, e)
+		}
+	}
+	return list
+}
+
+// However long the story is, the panel draws a window with the current item, and its buttons lead to every other item.
+func TestALongStoryIsDrawnInWindows(t *testing.T) {
+	t.Parallel()
+	m := page(t, 3)
+	require.NoError(t, m.Update(app.Resize{Root: scene.RootStory, Size: stage.Size{Width: 600, Height: 200}}))
+	for i := 0; m.Session.Story().Len() < 200; i++ {
+		require.Less(t, i, 1000)
+		node := strconv.Itoa(i%3 + 1)
+		require.NoError(t, m.Do("crash "+node))
+		require.NoError(t, m.Do("restart "+node))
+	}
+	for _, button := range []string{scene.RootStoryEarlier, scene.RootStoryLater} {
+		seen := map[string]bool{}
+		for more := true; more; {
+			s := scene.Draw(m)
+			rows, inView := withTestID(s, "story-item"), ""
+			require.Len(t, rows, 60)
+			for _, row := range rows {
+				seen[row.Key] = true
+				require.Equal(t, int(number(t, attr(row, "data-arg"))) > m.Session.Frame.Event, strings.Contains(attr(row, "class"), "later"))
+				if attr(row, "data-in-view") != "" {
+					inView += attr(row, "id") + " " + attr(row, "aria-selected")
+				}
+			}
+			list, _ := find(s, scene.RootStory)
+			require.Equal(t, attr(list, "aria-activedescendant")+" true", inView)
+			found := withTestID(s, button)
+			if more = len(found) > 0; more {
+				require.NoError(t, m.Update(app.Act{ID: action.GoToEvent, Arg: attr(found[0], "data-arg")}))
+			}
+		}
+		require.Len(t, seen, m.Session.Story().Len())
+	}
+}
+
+func TestTheStripShowsViolations(t *testing.T) {
+	t.Parallel()
+	m := page(t, 3)
+	require.Empty(t, withTestID(scene.Draw(m), "strip.broken"))
+	require.NoError(t, m.Update(app.OpenLink{Fragment: "lesson.vote-not-on-disk.7"}))
+	require.NotEmpty(t, m.Session.Checks().Violations())
+	require.Len(t, withTestID(scene.Draw(m), "strip.broken"), 1)
+}
