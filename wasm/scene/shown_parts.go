@@ -24,5 +24,6 @@ func partsToShow(m *app.Model) shownParts {
 
 // looksCloser reports whether a panel is open next to a lesson.
 func looksCloser(m *app.Model) bool {
-	return m.Panels.Tab != panels.TabLesson && m.Panels.Tab != panels.TabTimeline && !m.Appearance.Presenting
+	tab := m.Panels.Tab
+	return tab == panels.TabLogs || tab != panels.TabLesson && tab != panels.TabTimeline && !m.Appearance.Presenting
 }
