@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"glassraft/core/story"
 	"glassraft/wasm/app"
@@ -93,7 +94,7 @@ const (
 	barTop         = 3
 	barPitchMax    = 19
 	barPadding     = 7
-	barLetterWidth = 7.4
+	barLetterWidth = 7.1
 	barLabelledMin = 12 // the least height of a bar with a label
 	barOwnWidthMin = 12 // narrower bars share one path, so that a long run needs few elements
 )
@@ -126,7 +127,9 @@ func drawStripLeaders(b *builder, a stripAxis, leaders []story.Span, end float64
 		b.text(key, key+".title", "svg:title", title)
 		b.add(key, key+".bar", "svg:rect", "class", "bar", "x", formatCoord(r.from), "y", formatCoord(y), "width", formatCoord(r.to-r.from), "height", formatCoord(height), "rx", "4")
 		labels := []string{title, fmt.Sprintf("%v · term %d", l.Node, l.Term), l.Node.String()}
-		fits := func(label string) bool { return barLetterWidth*float64(len(label))+2*barPadding <= r.to-r.from }
+		fits := func(label string) bool {
+			return barLetterWidth*float64(utf8.RuneCountInString(label))+2*barPadding <= r.to-r.from
+		}
 		if n := slices.IndexFunc(labels, fits); n >= 0 && height >= barLabelledMin {
 			b.text(key, key+".label", "svg:text", labels[n], "class", "leads", "x", formatCoord(r.from+barPadding), "y", formatCoord(y+height/2+4))
 		}
