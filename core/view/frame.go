@@ -273,6 +273,7 @@ type Message struct {
 	Type     string      `json:"type"` // raft's name for the type, such as "MsgApp"
 	Term     core.Term   `json:"term"` // 0 for messages without a term
 	Label    string      `json:"label"`
+	Brief    string      `json:"-"` // what the message says, in at most 12 characters: "vote?", "yes", "x=5"
 	Response bool        `json:"response"`
 	Reject   bool        `json:"reject,omitempty"`
 	// Index depends on the type. For a MsgApp it is the index before its entries, for a

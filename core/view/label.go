@@ -114,6 +114,7 @@ func captureMessage(m *core.Message) Message {
 		Type:     r.GetType().String(),
 		Term:     core.Term(r.GetTerm()),
 		Label:    messageLabel(r),
+		Brief:    messageBrief(r),
 		Response: raft.IsResponseMsg(r.GetType()),
 		Reject:   r.GetReject(),
 		Index:    messageIndex(r),

@@ -103,9 +103,6 @@ func (t sceneTree) innerHTML(key string) string {
 	}
 	text := ""
 	for _, e := range t.children[key] {
-		if t.attribute(e.Key, "class") == "note" { // The introduction hides the notes on the stage.
-			continue
-		}
 		tag := strings.TrimPrefix(e.Tag, "svg:")
 		text += "<" + tag + t.attributes(e.Key, isVisual) + ">" + html.EscapeString(e.Text) + t.innerHTML(e.Key) + "</" + tag + ">"
 	}

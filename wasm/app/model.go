@@ -114,7 +114,7 @@ func (m *Model) runEnding() {
 }
 
 func (m *Model) runStarted() {
-	m.Stage.SetFixedSize(stage.Size{})
+	m.Stage.StartRun()
 	m.Timeline.Reset()
 	m.Panels.Reset()
 	m.Autosave.StartRun()
@@ -126,7 +126,7 @@ func (m *Model) runStarted() {
 func (m *Model) frameChanged() {
 	m.Timeline.ChooseAxis()
 	m.Timeline.FollowCursor()
-	m.Stage.SetNodeCount(len(m.Session.Frame.Nodes))
+	m.Stage.Show(m.Session.Frame, m.Session.Effects())
 	m.Panels.PruneSelection()
 	m.Panels.TrackLogs()
 }

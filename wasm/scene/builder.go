@@ -2,8 +2,6 @@ package scene
 
 import (
 	"strconv"
-
-	"glassraft/core/view"
 )
 
 // builder collects the groups of one picture, and the elements of the group that is being drawn. Every draw function of this
@@ -21,9 +19,9 @@ type builder struct {
 	stamp           stampBuffer       // scratch space in which callers of addGroupWithTextStamp write their stamp
 
 	// The parts that draw the stage share these. Painter keeps them for as long as only the time changes.
-	layout   layout
-	marks    marks
-	messages []*view.Message // the messages on the stage, in the order of their groups
+	layout  layout
+	marks   marks
+	flights []flight // the messages on the stage, in the order of their groups
 }
 
 // addGroup adds the cached group if its stamp is equal, and otherwise a new one that draw fills. A nil stamp is never equal.

@@ -34,6 +34,9 @@
 //	data-theme, data-contrast, data-motion, data-present, data-lesson, data-minute, data-writing, data-tall, data-wide, data-new, data-logs, data-course, data-lanes, data-tab, data-rows
 //	               of the body: how the page looks, which of its panels are shown, and how many rows the logs have
 //
+//	data-smooth    of the stage: changes are animated
+//	data-form      of a message: "pill" or "dot"
+//
 //	data-testid    a stable name for tests and for pages that embed this one; a menu item has the same name in every menu
 //
 // The scripts in index.html have attributes of their own, such as data-module, which tools/site fills in.

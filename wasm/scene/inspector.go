@@ -24,8 +24,12 @@ func drawInspector(b *builder, m *app.Model) {
 			drawMessageDetails(b, m, v)
 		case isNode:
 			drawNodeDetails(b, m, n)
+			drawLinkDetails(b, m, n)
 		case m.Panels.Selection.Index != 0:
 			drawEntryDetails(b, m)
+		case m.Panels.Selection.Requests:
+			drawRequests(b, m)
+			drawClientList(b, m)
 		case isClient:
 			drawClientDetails(b, m, c)
 		default:

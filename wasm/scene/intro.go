@@ -2,9 +2,7 @@ package scene
 
 import (
 	"slices"
-	"strings"
 
-	"glassraft/core"
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
@@ -55,55 +53,16 @@ func drawIntroButtons(b *builder, m *app.Model) {
 	}
 }
 
-// storedValue returns the last value in a node's log, and whether the node has applied it. The intro has no log table
+// storedValue returns the last value in a node's log, and whether the node knows that it is committed. The intro has no log table
 // and shows this value instead; outside the intro, it returns "".
-func storedValue(m *app.Model, n *view.Node) (text string, applied bool) {
+func storedValue(m *app.Model, n *view.Node) (text string, committed bool) {
 	if !m.Intro.IsOpen() {
 		return "", false
 	}
 	for _, e := range slices.Backward(n.Log.Entries) {
 		if e.Kind == view.KindRequest {
-			return e.Label, max(n.Applied, n.Saved.Commit) >= e.ID.Index // If the node is down, use the commit index on its disk.
+			return e.Label, n.Commit >= e.ID.Index
 		}
 	}
 	return "", false
 }
-
-// drawIntroClient draws the intro's client, with its request on the way to the node or the reply on the way back.
-func drawIntroClient(b *builder, m *app.Model) {
-	if !m.Intro.IsOpen() {
-		return
-	}
-	requests := m.Session.Checks().Requests()
-	if len(requests) == 0 {
-		return
-	}
-	asked := requests[0]
-	says, class := "ok", "answer"
-	if asked.Outcome != core.Answered {
-		says, class = strings.Replace(strings.TrimPrefix(asked.Request, "set "), " ", "=", 1), "question"
-	}
-	l := b.layout
-	from := l.nodePosition(asked.Node)
-	at := point{min(from.x+clientDistance, l.size.Width-clientMargin), max(from.y-clientDistance/4, clientMargin)}
-	b.addGroup("client", [2]any{says, at}, func() {
-		b.add(RootOverlay, "client", "svg:g", "class", "client", "transform", translate(at))
-		b.add("client", "client.head", "svg:circle", "r", "8", "cy", "-16")
-		b.add("client", "client.body", "svg:path", "d", "M-15 12a15 17 0 0 1 30 0z")
-		b.text("client", "client.name", "svg:text", "client", "y", "27")
-	})
-	half := point{(from.x + l.outerRadius + at.x) / 2, (from.y + at.y) / 2}
-	b.addGroup("client."+class, [2]any{says, at}, func() {
-		key := b.add(RootOverlay, "client."+class, "svg:g", "class", "speech "+class, "transform", translate(half))
-		wide := 16 + 8*float64(len(says))
-		b.add(key, key+".ground", "svg:rect", "x", formatCoord(-wide/2), "y", "-11", "width", formatCoord(wide), "height", "22", "rx", "5")
-		b.text(key, key+".text", "svg:text", says, "y", "5")
-	})
-}
-
-// The client's distance to the right of the node that it asks, and its least distance from the edges of the stage, in
-// CSS pixels.
-const (
-	clientDistance = 230
-	clientMargin   = 36
-)

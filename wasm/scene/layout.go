@@ -2,6 +2,7 @@ package scene
 
 import (
 	"math"
+	"strconv"
 
 	"glassraft/core"
 	"glassraft/wasm/app"
@@ -10,75 +11,55 @@ import (
 
 type point struct{ x, y float64 }
 
-// layout holds the positions and sizes of the nodes, in CSS pixels.
+// layout holds what all parts of the stage are drawn from.
 type layout struct {
-	nodeCount         int
-	size              stage.Size
-	radius            float64 // the radius of a node
-	outerRadius       float64 // the radius of a node including its timer
-	nodes             []point
-	highlightedNodes  []core.NodeID // the nodes that the lesson's text is about; see lessonHighlights
-	highlightedTopics []string
+	*stage.Plan
+	showsClient bool
+	cut         [core.NodesMax + 1]uint32 // for each sender, a bit for each receiver that it can't reach
 }
 
 func newLayout(m *app.Model) layout {
-	l := layout{
-		nodeCount: len(m.Session.Frame.Nodes), size: m.Stage.Size(), radius: m.Stage.Radius(),
-		nodes: make([]point, 0, len(m.Session.Frame.Nodes)),
-	}
-	l.highlightedNodes, l.highlightedTopics = lessonHighlights(m)
-	l.outerRadius = stage.OuterRadius(l.radius)
-	for i := range m.Session.Frame.Nodes {
-		p := m.Stage.Position(m.Session.Frame.Nodes[i].ID)
-		l.nodes = append(l.nodes, point{p.X * l.size.Width, p.Y * l.size.Height})
+	l := layout{Plan: m.Stage.Plan(), showsClient: partsToShow(m).client && m.Stage.Plan().Client.Rows > 0}
+	for _, link := range m.Session.Frame.Links {
+		if link.Cut {
+			l.cut[link.From] |= 1 << link.To
+		}
 	}
 	return l
 }
 
-func (l layout) nodePosition(id core.NodeID) point { return l.nodes[id-1] }
+func (l *layout) nodePosition(id core.NodeID) stage.Pixel { return l.Nodes[id-1] }
 
-// hasNotesAbove reports whether a node's notes are above it, as they are in the upper half of the stage.
-func (l layout) hasNotesAbove(id core.NodeID) bool {
-	return stage.LabelIsAbove(stage.Point{Y: l.nodePosition(id).y / l.size.Height})
+func (l *layout) hasNode(id core.NodeID) bool { return id > 0 && int(id) <= len(l.Nodes) }
+
+func (l *layout) isCut(from, to core.NodeID) bool { return l.cut[from]&(1<<to) != 0 }
+
+// nodeScale returns the size of the nodes as a fraction of their full size.
+func (l *layout) nodeScale() float64 { return l.Radius / stage.RadiusMax }
+
+// moveTo returns the transform that moves a shape to a position.
+func moveTo(p stage.Pixel) string { return translate(point{p.X, p.Y}) }
+
+// scaleBy returns a transform to append to another one.
+func scaleBy(factor float64) string { return " scale(" + strconv.FormatFloat(factor, 'f', 3, 64) + ")" }
+
+// turnTo returns a transform to append to another one. It turns the x axis into a direction.
+func turnTo(direction stage.Pixel) string {
+	return " rotate(" + formatCoord(math.Atan2(direction.Y, direction.X)*180/math.Pi) + ")"
 }
 
-// pointOnLink returns the position of a message between two nodes; progress runs from 0 to 1. Each direction has its
-// own side of the link, and a duplicate travels next to its original.
-func (l layout) pointOnLink(from, to core.NodeID, copy uint8, progress float64) point {
-	a, b := l.nodePosition(from), l.nodePosition(to)
-	dx, dy := b.x-a.x, b.y-a.y
-	length := math.Hypot(dx, dy)
-	if length == 0 {
-		return a
+// pathThrough returns the path data of straight lines through the positions.
+func pathThrough(positions ...stage.Pixel) string {
+	var d []byte
+	for i, p := range positions {
+		d = appendCoord(append(d, "ML"[min(i, 1)]), p.X)
+		d = appendCoord(append(d, ' '), p.Y)
 	}
-	ux, uy := dx/length, dy/length
-	lane := 8 + 12*float64(min(copy, 3))
-	start, end := min(l.clearance(ux, uy, l.hasNotesAbove(from)), length*0.4), min(l.clearance(-ux, -uy, l.hasNotesAbove(to)), length*0.4)
-	d := start + (length-start-end)*progress
-	return point{
-		min(max(a.x+ux*d-uy*lane, messageRadius), l.size.Width-messageRadius),
-		min(max(a.y+uy*d+ux*lane, messageRadius), l.size.Height-messageRadius),
-	}
+	return string(d)
 }
 
-// clearance returns the distance from a node's centre, in the direction of a unit vector, at which a message covers
-// neither the node nor its notes.
-func (l layout) clearance(ux, uy float64, above bool) float64 {
-	d := l.outerRadius + messageRadius
-	if above {
-		uy = -uy
-	}
-	if uy <= 0 || l.radius < stage.RadiusForLabels {
-		return d
-	}
-	const wide, low = 28, 30 // how far the notes extend to each side, and below the body
-	return max(d, min(wide/max(math.Abs(ux), 0.01), (l.radius+low)/uy)+10)
-}
-
-// messageRadius is how far the shape of a message extends from its centre, in CSS pixels.
-const messageRadius = 14
-
-// interpolate returns the point that is a fraction of the way from one point to another.
-func interpolate(from, to point, fraction float64) point {
-	return point{from.x + (to.x-from.x)*fraction, from.y + (to.y-from.y)*fraction}
+// drawRoundedBox draws a rectangle with round corners.
+func drawRoundedBox(b *builder, parent, key, class string, box stage.Box, corner float64) {
+	b.add(parent, key, "svg:rect", "x", formatCoord(box.Left), "y", formatCoord(box.Top), "width", formatCoord(box.Right-box.Left),
+		"height", formatCoord(box.Bottom-box.Top), "rx", formatCoord(corner), "class", class)
 }

@@ -1,200 +1,144 @@
 package scene
 
 import (
-	"fmt"
+	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"glassraft/core"
-	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/stage"
 )
 
-// messagesDrawnMax limits the messages that are drawn. Viewers cannot tell more apart, and drawing more would take longer than
-// an animation frame.
-const messagesDrawnMax = 300
-
-// If more than labelledMax messages are in flight, none has a label. Heartbeats do not count and have no labels,
-// because there are many and they are all alike.
-const (
-	labelledMax       = 6
-	labelledNarrowMax = 2 // replaces labelledMax on a stage that is narrower than narrowWidth
-	narrowWidth       = 480
-)
-
-// messagePosition returns the position of a message at a time. During a lesson's playback, a message may arrive before
-// it is due.
-func (l layout) messagePosition(m *app.Model, v *view.Message, at core.Time) point {
-	part, arrives := m.Lessons.Playback().FlightProgress(v)
-	if !arrives {
-		part = flightProgress(v, at)
+// drawMessages draws the messages in flight, and their arrows. Each message has both a pill and a dot, and its attribute
+// data-form says which one is shown, so that time can pass without a redraw.
+func drawMessages(b *builder, m *app.Model) {
+	if !b.onlyTimeChanged {
+		b.flights = planFlights(b, m)
+		drawArrows(b, m)
+	} else {
+		b.reuse(b.previous[:len(b.previous)-len(b.flights)]...)
 	}
-	return l.pointOnLink(v.From, v.To, v.ID.Copy, part)
+	pills := b.layout.choosePills(m, b.flights)
+	for i := range b.flights {
+		fl, form := &b.flights[i], "dot"
+		if slices.Contains(pills, i) {
+			form = "pill"
+		}
+		animated := []Attr{{"transform", moveTo(fl.position(m))}, {"data-form", form}}
+		if b.onlyTimeChanged {
+			b.reuse(b.previous[len(b.previous)-len(b.flights)+i].withAnimated(animated))
+		} else {
+			drawMessage(b, m, fl, animated)
+		}
+	}
 }
 
-// drawMessages draws the messages in flight and places their labels.
-func drawMessages(b *builder, m *app.Model) {
-	l := b.layout
-	if b.onlyTimeChanged {
-		for i, g := range b.previous {
-			b.reuse(g.withAnimated([]Attr{{"transform", translate(l.messagePosition(m, b.messages[i], m.Session.Clock))}}))
-		}
+// drawArrows draws an arrow for each direction in which a message flies. If a wall is in the way, it is a dotted line
+// that ends there.
+func drawArrows(b *builder, m *app.Model) {
+	l := &b.layout
+	if len(l.Nodes) >= stage.ManyNodes || len(b.flights) == 0 {
 		return
 	}
-	labelled := 0
-	for i := range m.Session.Frame.Messages {
-		if wantsLabel(m, &m.Session.Frame.Messages[i]) {
-			labelled++
-		}
-	}
-	limit := labelledMax
-	if l.size.Width < narrowWidth {
-		limit = labelledNarrowMax
-	}
-	shown := m.Session.Frame.Messages[:min(len(m.Session.Frame.Messages), messagesDrawnMax)]
-	// Place the labels for the moment of the event, so that they keep their sides until the next one.
-	now := m.Session.Frame.Now
-	var occupied []box
-	if labelled <= limit {
-		occupied = l.occupiedBoxes(m)
-		for i := range shown {
-			if v := &shown[i]; l.isOnStage(v) {
-				occupied = append(occupied, centredBox(l.messagePosition(m, v, now), 2*messageRadius, 20))
+	b.addGroup("arrows", nil, func() {
+		var paths pathSet
+		var drawn [stage.ManyNodes][stage.ManyNodes]bool
+		for _, fl := range slices.Backward(b.flights) {
+			v := fl.message
+			if drawn[v.From][v.To] {
+				continue
+			}
+			drawn[v.From][v.To] = true
+			class := "wire " + termClass(v.Term) + when(v.Snapshot, " heavy") + when(isHeartbeat(v) || m.Lessons.Playback().Unimportant(v.ID), " faint")
+			start, along, length := l.lane(v.From, v.To, 0)
+			tail, tip := start.Plus(along, l.Radius+6), start.Plus(along, length-l.Radius-7)
+			switch {
+			case length < 2*l.Radius+24: // The nodes are too close together.
+			case l.isCut(v.From, v.To):
+				paths.forClass(class + " dotted").WriteString(pathThrough(tail, l.wayOfDot(v.From, v.To, 0).To))
+			default:
+				back := tip.Plus(along, -8)
+				paths.forClass(class).WriteString(pathThrough(tail, tip) + pathThrough(back.Plus(along.Right(), -5), tip, back.Plus(along.Right(), 5)))
 			}
 		}
-	}
-	hasLabel := map[[2]core.NodeID]bool{} // links that already have a label
-	for i := range shown {
-		v := &shown[i]
-		if !l.isOnStage(v) {
-			continue
-		}
-		link := [2]core.NodeID{v.From, v.To}
-		side := l.preferredLabelSide(v)
-		label := m.Panels.Selection.Message == v.ID
-		if labelled <= limit && wantsLabel(m, v) && !hasLabel[link] {
-			at := l.messagePosition(m, v, now)
-			if free, ok := l.findLabelSide(at, side, v.Label, occupied); ok {
-				side, label = free, true
-				occupied = append(occupied, labelBox(at, side, v.Label))
-			}
-		}
-		hasLabel[link] = hasLabel[link] || label
-		drawMessage(b, m, l, v, side, label, "")
-	}
-	// While the clock is animated towards the last step, the messages that the step
-	// delivered or lost are still drawn in flight.
-	if m.Session.Gliding() && m.Session.Glide.To > m.Session.Glide.From {
-		for i := range m.Session.Before.Messages[:min(len(m.Session.Before.Messages), messagesDrawnMax)] {
-			v := &m.Session.Before.Messages[i]
-			if _, still := m.Session.Frame.Message(v.ID); !still && l.isOnStage(v) {
-				drawMessage(b, m, l, v, labelRight, false, "arriving")
-			}
-		}
-	}
+		drawPaths(b, b.add(RootMessages, "arrows", "svg:g"), "arrows.", paths)
+	})
 }
 
-// wantsLabel reports whether a message should have a label: heartbeats and dimmed messages have none.
-func wantsLabel(m *app.Model, v *view.Message) bool {
-	return messageShape(v) != "beat" && !m.Lessons.Playback().Unimportant(v.ID)
-}
-
-// messageState holds everything that the stage shows of a message, except its position.
+// messageState holds everything that the stage shows of a message, except its position and its form.
 type messageState struct {
-	from, to                  core.NodeID
-	term                      core.Term
-	kind, label, raw, state   string
-	entries                   int
-	response, reject, held    bool
-	labelled, selected        bool
-	faint, small, highlighted bool
-	side                      labelSide
+	from, to               core.NodeID
+	term                   core.Term
+	label, raw             string
+	pill                   pill
+	response, snapshot     bool
+	held, selected, named  bool
+	faint, small, arriving bool
 }
 
-// isOnStage reports whether a message is drawn on the stage. A message that never leaves
-// its node, or whose receiver does not exist, is only in the list of next events.
-func (l layout) isOnStage(v *view.Message) bool {
-	return !v.Local && v.To > 0 && int(v.To) <= l.nodeCount && v.From > 0 && int(v.From) <= l.nodeCount
-}
-
-func drawMessage(b *builder, m *app.Model, l layout, v *view.Message, side labelSide, labelled bool, state string) {
-	b.messages = append(b.messages, v)
+func drawMessage(b *builder, m *app.Model, fl *flight, animated []Attr) {
+	v := fl.message
 	s := messageState{
-		from: v.From, to: v.To, term: v.Term, kind: messageShape(v), raw: v.Raw, label: v.Label, entries: v.Entries, labelled: labelled,
-		response: v.Response, reject: v.Reject, held: v.Held, selected: m.Panels.Selection.Message == v.ID && state == "",
-		state: state, side: side, faint: m.Lessons.Playback().Unimportant(v.ID), small: l.radius < smallTypeRadius, highlighted: slices.Contains(l.highlightedTopics, v.Type),
+		from: v.From, to: v.To, term: v.Term, label: v.Label, raw: v.Raw, pill: fl.pill, response: v.Response, snapshot: v.Snapshot,
+		held: v.Held, selected: m.Panels.Selection.Message == v.ID && !fl.arriving, named: b.marks.hasMessage(v),
+		faint: m.Lessons.Playback().Unimportant(v.ID) && !v.Snapshot, small: len(b.layout.Nodes) >= stage.ManyNodes, arriving: fl.arriving,
 	}
 	key := "msg." + v.Name
-	addAnimatedGroup(b, key, s, []Attr{{"transform", translate(l.messagePosition(m, v, m.Session.Clock))}}, func() {
-		words := fmt.Sprintf("message from %v to %v: %s", s.from, s.to, s.label) + when(s.held, ", held")
-		pairs := []string{"class", "message " + s.kind + " " + termClass(s.term) + when(s.response, " response") + when(s.reject, " reject") +
-			when(s.selected, " selected") + when(s.held, " held") + when(s.faint, " faint") + when(s.highlighted, " named") + when(state != "", " "+state)}
-		if state == "" {
+	addAnimatedGroup(b, key, s, animated, func() {
+		words := "message from " + s.from.String() + " to " + s.to.String() + ": " + s.label +
+			when(!strings.Contains(s.label, s.pill.words), " ("+s.pill.words+")") + when(s.held, ", held")
+		pairs := []string{"class", "message " + termClass(s.term) + when(s.snapshot, " snapshot") + when(s.response, " response") +
+			when(s.selected, " selected") + when(s.held, " held") + when(s.faint, " faint") + when(s.named, " named") + when(s.arriving, " arriving")}
+		if !s.arriving {
 			pairs = append(pairs, "role", "button", "tabindex", "0", "aria-pressed", strconv.FormatBool(s.selected),
 				"aria-label", words, "data-act", string(action.SelectMessage), "data-arg", v.Name, "data-testid", "message")
 		}
 		b.add(RootMessages, key, "svg:g", pairs...)
 		b.text(key, key+".title", "svg:title", words+"\n"+s.raw)
-		b.add(key, key+".hit", "svg:circle", "r", "16", "class", "hit")
-		drawMessageShape(b, key, s)
-		at := labelOffsets[s.side] // The class quiet hides a label until its message is hovered or focused.
-		b.text(key, key+".label", "svg:text", s.label, "x", formatCoord(at.x), "y", formatCoord(at.y), "text-anchor", at.anchor, "class", "label"+when(!labelled, " quiet"))
+		drawMessageShapes(b, key, s)
 	})
 }
 
-// drawMessageShape draws the shape of a message: a box for entries, a diamond for a vote, a box
-// in a box for a snapshot, and a dot for the rest.
-func drawMessageShape(b *builder, key string, s messageState) {
-	k := 1.0 // the scale; an SVG transform would cost time in every picture, and some viewers ignore it
-	if s.small {
-		k = 0.75
+// drawMessageShapes draws a message's dot and its pill. The dot of a snapshot is a small slab.
+func drawMessageShapes(b *builder, key string, s messageState) {
+	b.add(key, key+".hit", "svg:circle", "r", "12", "class", "hit")
+	if s.snapshot {
+		drawRoundedBox(b, key, key+".dot", "outer bead", stage.BoxAround(stage.Pixel{}, 20, 15), 3)
+	} else {
+		b.add(key, key+".dot", "svg:circle", "r", cmp.Or(when(s.small, "3.5"), "5"), "class", "outer bead")
 	}
-	box := func(name, class string, wide, high, round float64) {
-		b.add(key, key+name, "svg:rect", "x", formatCoord(-wide/2*k), "y", formatCoord(-high/2*k), "width", formatCoord(wide*k), "height", formatCoord(high*k), "rx", formatCoord(round*k), "class", class)
+	p := s.pill
+	if s.selected || s.held {
+		drawRoundedBox(b, key, key+".ring", "ring", stage.BoxAround(stage.Pixel{}, p.width+8, p.height+8), p.corner+4)
 	}
-	switch s.kind {
-	case "append":
-		box(".box", "outer", 24, 16, 4)
-		b.add(key, key+".entries", "svg:path", "d", entriesPath(s.entries, k), "class", "inner")
-	case "snapshot":
-		box(".box", "outer", 28, 20, 3)
-		box(".inside", "inner", 16, 10, 1)
-	case "ballot":
-		r := formatCoord(10 * k)
-		b.add(key, key+".box", "svg:polygon", "points", "0,-"+r+" "+r+",0 0,"+r+" -"+r+",0", "class", "outer")
-	default:
-		b.add(key, key+".dot", "svg:circle", "r", formatCoord(6*k), "class", "outer")
-	}
+	drawRoundedBox(b, key, key+".pill", "outer pill", stage.BoxAround(stage.Pixel{}, p.width, p.height), p.corner)
+	b.text(key, key+".label", "svg:text", p.words, "y", formatCoord(p.typeSize/3), "font-size", formatCoord(p.typeSize), "class", "label")
 }
 
-// entriesPath returns a bar for each entry, up to three, as a single path: there are
-// many messages, and each shape costs time in every picture.
-func entriesPath(entries int, k float64) string {
-	path := ""
-	for i := range min(max(entries, 1), 3) {
-		path += "M" + formatCoord(float64(6*i-8)*k) + "," + formatCoord(-4*k) + "h" + formatCoord(4.5*k) + "v" + formatCoord(8*k) + "h" + formatCoord(-4.5*k) + "z"
+// drawLosses draws a cross where a message was lost: before a wall, before a crashed node, or wherever it was dropped. The
+// cross stays for as long as its event is shown, and then fades.
+func drawLosses(b *builder, m *app.Model) {
+	l := &b.layout
+	if isPlayingFast(m) {
+		return
 	}
-	return path
-}
-
-// flightProgress returns the fraction of its way that a message has travelled at a time, from 0 to 1.
-func flightProgress(v *view.Message, at core.Time) float64 {
-	if v.Due <= v.Sent {
-		return 1
+	for _, loss := range m.Stage.Losses() {
+		isPast := loss.Event != m.Session.Frame.Event
+		if !isPast && m.Session.Gliding() { // The message is still seen in flight.
+			continue
+		}
+		type stamp struct {
+			at     stage.Pixel
+			scale  float64
+			isPast bool
+		}
+		way := l.wayOfDot(loss.From, loss.To, loss.ID.Copy)
+		key, s := "lost."+loss.ID.String(), stamp{way.From.Towards(way.To, loss.Progress), max(l.WallScale, 0.7), isPast}
+		addAnimatedGroup(b, key, s, nil, func() {
+			b.add(RootOverlay, key, "svg:path", "d", "M-5 -5l10 10m0 -10l-10 10", "transform", moveTo(s.at)+scaleBy(s.scale), "class", "lost"+when(isPast, " fading"))
+		})
 	}
-	return min(max(float64(at-v.Sent)/float64(v.Due-v.Sent), 0), 1)
-}
-
-// messageShape returns the class of a message's shape. Kinds of messages differ in shape, not only in colour.
-func messageShape(v *view.Message) string {
-	switch v.Type {
-	case "MsgApp", "MsgAppResp", "MsgProp":
-		return "append"
-	case "MsgSnap":
-		return "snapshot"
-	case "MsgVote", "MsgVoteResp", "MsgPreVote", "MsgPreVoteResp", "MsgTimeoutNow":
-		return "ballot"
-	}
-	return "beat"
 }

@@ -1,11 +1,12 @@
 package scene
 
 import (
-	"fmt"
+	"cmp"
 	"math"
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"glassraft/core"
 	"glassraft/core/view"
@@ -15,18 +16,59 @@ import (
 	"glassraft/wasm/english"
 )
 
+// A node is drawn with a radius of stage.RadiusMax, and then scaled.
+const (
+	nodeRadius       = "48"
+	nodeMarkerRadius = "53.5" // the ring around a node that is selected or has the focus
+)
+
+// nodeDetail says how much of a node fits into its disc.
+type nodeDetail uint8
+
+const (
+	detailFull   nodeDetail = iota // name, role and term
+	detailTerm                     // name and term
+	detailNumber                   // only a number
+)
+
+// The smallest radii at which a node's role, and its term, can be read.
+const (
+	radiusForRole = 38
+	radiusForTerm = 20
+)
+
+func (l *layout) nodeDetail() nodeDetail {
+	switch {
+	case len(l.Nodes) >= stage.ManyNodes || l.Radius < radiusForTerm:
+		return detailNumber
+	case len(l.Nodes) >= stage.SeveralNodes || l.Radius < radiusForRole:
+		return detailTerm
+	}
+	return detailFull
+}
+
 // drawNodes draws the nodes and their timers.
 func drawNodes(b *builder, m *app.Model) {
-	l := b.layout
-	longest := longestTimeout(m.Session.Frame)
-	for i := range m.Session.Frame.Nodes {
-		n := &m.Session.Frame.Nodes[i]
+	nodes := m.Session.Frame.Nodes
+	hasTimers := len(nodes) < stage.ManyNodes
+	if b.onlyTimeChanged && !hasTimers {
+		b.reuse(b.previous...)
+		return
+	}
+	longest, newestTerm := longestTimeout(m.Session.Frame), core.Term(0)
+	for i := range nodes {
+		newestTerm = max(newestTerm, nodes[i].Term)
+	}
+	for i := range nodes {
+		n := &nodes[i]
 		if old := b.cache[nodeKey(n.ID)]; b.onlyTimeChanged && old != nil {
 			b.reuse(old)
 		} else {
-			drawNode(b, m, l, n)
+			drawNode(b, m, n, newestTerm)
 		}
-		drawTimer(b, m, l, n, longest)
+		if hasTimers {
+			drawTimer(b, m, n, longest)
+		}
 	}
 }
 
@@ -34,30 +76,30 @@ func nodeKey(id core.NodeID) string { return "node." + strconv.FormatUint(uint64
 
 // nodeState holds everything that the stage shows of a node. It is the stamp of the node's group.
 type nodeState struct {
-	at                          point
-	radius                      float64
-	name, class, label          string
-	role, term                  string
-	note, detail                string
-	granted, refused, voteCount int
-	needed                      int
-	writes                      int
-	selected, highlighted       bool
-	termHighlighted             bool
-	value                       string // the last value in the node's log, which the introduction shows
-	applied                     bool   // the value is applied
-	notesAbove                  bool   // the notes are drawn above the node
+	at               stage.Pixel
+	scale            float64
+	detail           nodeDetail
+	name, role, term string
+	class            string
+	condition        condition // the most important of the node's conditions
+	unseen           string    // what only screen readers are told
+	votes, needed    int
+	selected, named  bool
+	value            string // the last value in the node's log, which the introduction shows in place of the term
+	committed        bool   // the value is committed
 }
 
-func drawNode(b *builder, m *app.Model, l layout, n *view.Node) {
-	key := nodeKey(n.ID)
+// nodeNameLengthMax is how many letters of a name fit into a node.
+const nodeNameLengthMax = 9
+
+func newNodeState(b *builder, m *app.Model, n *view.Node, newestTerm core.Term) nodeState {
+	l := &b.layout
 	s := nodeState{
-		at: l.nodePosition(n.ID), radius: l.radius, name: english.ClipStart(n.Name, nodeNameLengthMax),
-		role: n.Role, term: "term " + strconv.FormatUint(uint64(n.Term), 10), note: nodeNote(n), detail: nodeDetail(m, n),
-		writes: pendingWrites(n), selected: m.Panels.Selection.Node == n.ID, notesAbove: l.hasNotesAbove(n.ID), highlighted: slices.Contains(l.highlightedNodes, n.ID),
+		at: l.nodePosition(n.ID), scale: l.nodeScale(), detail: l.nodeDetail(),
+		name: english.ClipStart(n.Name, nodeNameLengthMax), role: n.Role, term: "term " + strconv.FormatUint(uint64(n.Term), 10),
+		selected: m.Panels.Selection.Node == n.ID, named: b.marks.hasNode(n.ID),
 	}
-	s.value, s.applied = storedValue(m, n)
-	_, s.termHighlighted = l.highlightsOn(n)
+	s.value, s.committed = storedValue(m, n)
 	role := n.Role
 	if u := n.Unknown; u != nil {
 		if u.Role {
@@ -67,159 +109,159 @@ func drawNode(b *builder, m *app.Model, l layout, n *view.Node) {
 			s.term = "term ?"
 		}
 	}
-	switch {
-	case n.Paused:
-		s.role = "frozen " + n.Role
-	case n.Stuck:
-		s.role = "stuck " + n.Role
+	conditions := conditionsOf(n, !m.Session.Playing && !m.Intro.IsOpen())
+	if len(conditions) > 0 {
+		s.condition = conditions[0]
 	}
-	if c := n.Campaign; c != nil {
-		s.granted, s.refused, s.needed = len(c.Granted), len(c.Refused), c.Needed
-		s.voteCount = max(len(n.Membership.Voters), s.granted+s.refused)
+	s.votes, s.needed = countVotes(n)
+	s.unseen = describeUnseen(n, conditions)
+	s.class = "node " + role + " " + termClass(n.Term) + when(s.detail == detailNumber, " small") + when(s.detail == detailNumber && n.Term < newestTerm, " behind") +
+		when(s.selected, " selected") + when(n.Paused || n.Stuck, " paused")
+	return s
+}
+
+// countVotes returns how many votes a candidate has and how many it needs. A joint election also needs a majority of the
+// outgoing voters, so its last vote is missing for as long as it lasts.
+func countVotes(n *view.Node) (votes, needed int) {
+	c := n.Campaign
+	if c == nil {
+		return 0, 0
 	}
-	s.class = "node " + role + when(len(n.Name) > len("S25"), " long") + " " + termClass(n.Term) + when(s.selected, " selected") +
-		when(n.Standing == view.StandingLearner, " learner") + when(n.Standing == view.StandingOutside, " outside") +
-		when(len(n.Membership.Outgoing) > 0, " joint") + when(n.Paused || n.Stuck, " paused")
-	s.label = nodeLabel(n, &s)
-	r := l.radius
+	if len(n.Membership.Outgoing) == 0 {
+		return min(len(c.Granted), c.Needed), c.Needed
+	}
+	for _, id := range c.Granted {
+		if slices.Contains(n.Membership.Voters, id) {
+			votes++
+		}
+	}
+	return min(votes, c.Needed-1), c.Needed
+}
+
+func drawNode(b *builder, m *app.Model, n *view.Node, newestTerm core.Term) {
+	key, s := nodeKey(n.ID), newNodeState(b, m, n, newestTerm)
 	addAnimatedGroup(b, key, s, nil, func() {
-		b.add(RootNodes, key, "svg:g", "class", s.class, "transform", translate(s.at),
+		lines := s.lines(n.ID)
+		label := s.accessibleName(lines)
+		b.add(RootNodes, key, "svg:g", "class", s.class, "transform", moveTo(s.at)+scaleBy(s.scale),
 			"role", "button", "tabindex", "0", "aria-pressed", strconv.FormatBool(s.selected),
-			"aria-label", s.label, "data-act", string(action.SelectNode), "data-arg", strconv.FormatUint(uint64(n.ID), 10),
+			"aria-label", label, "data-act", string(action.SelectNode), "data-arg", strconv.FormatUint(uint64(n.ID), 10),
 			"data-drag", "node", "data-testid", key)
-		b.add(key, key+".ground", "svg:circle", "r", formatCoord(l.outerRadius), "class", "ground")
-		b.add(key, key+".track", "svg:circle", "r", formatCoord(l.timerRadius()), "class", "track")
-		b.add(key, key+".body", "svg:circle", "r", formatCoord(r), "class", "body")
-		if len(n.Membership.Outgoing) > 0 {
-			b.add(key, key+".joint", "svg:circle", "r", formatCoord(r-4), "class", "inner")
+		if s.detail == detailNumber {
+			b.text(key, key+".title", "svg:title", label)
 		}
-		if s.highlighted {
-			b.add(key, key+".halo", "svg:circle", "r", formatCoord(l.outerRadius+4), "class", "halo")
+		b.add(key, key+".ground", "svg:circle", "r", nodeMarkerRadius, "class", "ground")
+		b.add(key, key+".body", "svg:circle", "r", nodeRadius, "class", "body")
+		for _, line := range lines {
+			if line.part == "value" {
+				drawRoundedBox(b, key, key+".entry", "stored"+when(s.committed, " committed"), stage.BoxAround(stage.Pixel{Y: line.y - 4.5}, 42, 17), 5)
+			}
+			// The space keeps the words apart when the text is read without its layout.
+			b.text(key, key+"."+line.part, "svg:text", line.text+" ", "y", formatCoord(line.y), "font-size", formatCoord(line.size),
+				"class", line.part+when(line.part == "name" && s.named, " named"))
 		}
-		drawNodeText(b, key, s)
+		if s.detail == detailNumber && s.condition.sign != "" {
+			b.add(key, key+".sign", "svg:path", "d", s.condition.sign, "class", "sign")
+		}
 		drawVotes(b, key, s)
 	})
 }
 
-// nodeNameLengthMax is how many letters of a name fit into a node.
-const nodeNameLengthMax = 9
-
-func drawNodeText(b *builder, key string, s nodeState) {
-	r := s.radius
-	if r < stage.RadiusForLabels {
-		drawSmallNodeText(b, key, s)
-		return
-	}
-	// Each part ends with a space, which keeps the words apart when the text is read without its layout.
-	k := min(r/smallTypeRadius, 1) // a smaller node has its lines closer together
-	b.text(key, key+".name", "svg:text", s.name+" ", "y", formatCoord(-6*k), "class", "name")
-	b.text(key, key+".role", "svg:text", s.role+" ", "y", formatCoord(10*k), "class", "role")
-	if s.value != "" {
-		drawStoredValue(b, key, s, 28*k)
-		return
-	}
-	b.text(key, key+".term", "svg:text", s.term+" ", "y", formatCoord(24*k), "class", "term"+when(s.termHighlighted, " named"))
-	note, detail := s.noteBaselines()
-	b.text(key, key+".note", "svg:text", s.note+" ", "y", formatCoord(note), "class", "note")
-	if s.detail != "" {
-		b.text(key, key+".detail", "svg:text", s.detail, "y", formatCoord(detail), "class", "note detail")
-	}
-	drawWriteBars(b, key, key+".write", r, s.writes)
+// nodeLine is a line of text in a node.
+type nodeLine struct {
+	part, text string
+	y, size    float64 // the baseline, and the size of the type
 }
 
-// drawStoredValue draws the value that a node stores. Its outline is dashed until the value is applied.
-func drawStoredValue(b *builder, key string, s nodeState, y float64) {
-	const width, height = 46, 18
-	b.add(key, key+".held", "svg:rect", "x", formatCoord(-width/2), "y", formatCoord(y-13), "width", formatCoord(width), "height", formatCoord(height), "rx", "5",
-		"class", "held"+when(!s.applied, " planned"))
-	b.text(key, key+".value", "svg:text", s.value, "y", formatCoord(y), "class", "value")
-}
-
-// noteBaselines returns the y coordinates of the two lines of notes next to a node. They are outside the timer's ring,
-// so that no link crosses them, and clear of the votes, which are always above a node.
-func (s *nodeState) noteBaselines() (note, detail float64) {
-	if !s.notesAbove {
-		return s.radius + 25, s.radius + 39
-	}
-	up := -s.radius - 16
-	if s.voteCount > 0 {
-		up -= 12
-	}
-	if s.detail == "" {
-		return up, 0
-	}
-	return up - 14, up
-}
-
-// The smallest radii at which a node has room for its role, and for its term.
-const (
-	roleLabelRadiusMin = 20
-	radiusForTerm      = 13
-)
-
-// drawSmallNodeText draws the text that fits into a small node: first its name, then its term, then its role.
-func drawSmallNodeText(b *builder, key string, s nodeState) {
-	if s.radius < radiusForTerm {
-		b.text(key, key+".name", "svg:text", s.name, "y", "4", "class", "name small")
-		return
-	}
-	if s.radius >= roleLabelRadiusMin {
-		b.text(key, key+".name", "svg:text", s.name+" ", "y", "-5", "class", "name small")
-		b.text(key, key+".role", "svg:text", s.role+" ", "y", "5", "class", "role small")
-		b.text(key, key+".term", "svg:text", s.term, "y", "14", "class", "term small")
-		return
-	}
-	b.text(key, key+".name", "svg:text", s.name+" ", "y", "0", "class", "name small")
-	b.text(key, key+".term", "svg:text", s.term, "y", "10", "class", "term small")
-}
-
-// drawWriteBars draws a bar next to a node for each write that its disk has not finished, up to four. The keys of the
-// bars begin with prefix.
-func drawWriteBars(b *builder, parent, prefix string, radius float64, writes int) {
-	for i := range min(writes, 4) {
-		b.add(parent, fmt.Sprintf("%s.%d", prefix, i), "svg:rect",
-			"x", formatCoord(radius+12), "y", formatCoord(-14+float64(i)*9), "width", "13", "height", "6.5", "rx", "1.5", "class", "write")
-	}
-}
-
-// timerRadius returns the radius of the timer's arc.
-func (l layout) timerRadius() float64 { return l.radius + (l.outerRadius-l.radius)*0.6 }
-
-// drawVotes draws dots on a candidate's rim for the granted, refused and missing votes.
-func drawVotes(b *builder, key string, s nodeState) {
-	for i := range s.voteCount {
-		class := "vote wanted"
-		switch {
-		case i < s.granted:
-			class = "vote granted"
-		case i < s.granted+s.refused:
-			class = "vote refused"
+// lines returns the text in a node, from top to bottom.
+func (s *nodeState) lines(id core.NodeID) []nodeLine {
+	note, isCandidate := s.condition.word, s.needed > 0
+	var lines []nodeLine
+	switch {
+	case s.detail == detailNumber:
+		number := nodeLine{"name", cmp.Or(when(s.name == id.String(), s.name[1:]), english.ClipStart(s.name, 3)), 15, 42}
+		if s.condition.sign != "" {
+			number.y, number.size = 4, 38
 		}
-		angle := (float64(i) - float64(s.voteCount-1)/2) * min(0.34, 2.4/float64(s.voteCount))
-		r := stage.OuterRadius(s.radius) + 6
-		x, y := r*math.Sin(angle), -r*math.Cos(angle)
-		b.add(key, fmt.Sprintf("%s.vote.%d", key, i), "svg:circle", "cx", formatCoord(x), "cy", formatCoord(y), "r", "4.5", "class", class)
+		return []nodeLine{number}
+	case s.detail == detailTerm && note == "":
+		lines = []nodeLine{{"name", s.name, -3, 30}, {"term", s.term, 21, 19}}
+	case note == "":
+		lines = []nodeLine{{"name", s.name, -10, 25}, {"role", s.role, 9, 14}, {"term", s.term, 27, 15}}
+	case s.detail == detailTerm || isCandidate: // The dots or the fill still show the role.
+		lines = []nodeLine{{"name", s.name, -11, 25}, {"note", note, 8, 16}, {"term", s.term, 27, 16}}
+	default:
+		lines = []nodeLine{{"name", s.name, -18, 22}, {"role", s.role, -1, 14}, {"note", note, 15, 14}, {"term", s.term, 31, 14}}
+	}
+	if last := &lines[len(lines)-1]; s.value != "" {
+		*last = nodeLine{"value", s.value, last.y + 1, 13}
+	}
+	for i := range lines {
+		line := &lines[i]
+		if isCandidate {
+			line.y -= float64(min(3*len(lines)-3, 6)) // room for the votes
+		}
+		line.size = min(line.size, line.largestSize())
+	}
+	return lines
+}
+
+// largestSize returns the largest size of type at which a line stays inside the node.
+func (line nodeLine) largestSize() float64 {
+	const letterWidth, capitalHeight, innerRadius = 0.59, 0.6, stage.RadiusMax - 3
+	farthest := max(line.y, capitalHeight*line.size-line.y)
+	return 2 * math.Sqrt(innerRadius*innerRadius-farthest*farthest) / (letterWidth * float64(utf8.RuneCountInString(line.text)))
+}
+
+// accessibleName returns the visible text of a node in reading order, and then whatever the node has no room for.
+func (s *nodeState) accessibleName(lines []nodeLine) string {
+	words := make([]string, 0, 8)
+	if s.detail == detailNumber {
+		words = append(words, "node")
+	}
+	for _, line := range lines {
+		words = append(words, line.text)
+	}
+	for _, word := range []string{s.role, s.term} {
+		if !slices.Contains(words, word) {
+			words = append(words, word)
+		}
+	}
+	return strings.Join(words, " ") + s.unseen
+}
+
+// drawVotes draws a dot for each vote that a candidate needs, filled if it has the vote. A small node has no room for
+// dots, so the votes fill its edge.
+func drawVotes(b *builder, key string, s nodeState) {
+	if s.needed > 0 && s.detail == detailNumber {
+		b.add(key, key+".votes", "svg:circle", "r", nodeRadius, "pathLength", strconv.Itoa(s.needed), "stroke-dasharray", strconv.Itoa(s.votes)+" "+strconv.Itoa(s.needed),
+			"transform", "rotate(-90)", "class", "votes")
+		return
+	}
+	pitch := min(13, 56/float64(s.needed))
+	for i := range s.needed {
+		b.add(key, key+".vote."+strconv.Itoa(i), "svg:circle", "cx", formatCoord((float64(i)-float64(s.needed-1)/2)*pitch), "cy", "32", "r", "4.2",
+			"class", "vote"+when(i < s.votes, " granted"))
 	}
 }
 
-// drawTimer draws the remaining part of a node's timer as an arc, clockwise from the top. The arc is a dash that gets shorter.
-func drawTimer(b *builder, m *app.Model, l layout, n *view.Node, longest core.Time) {
+// drawTimer draws the rest of a node's election timeout on its edge, clockwise from the top. The arc is a dash that gets shorter.
+func drawTimer(b *builder, m *app.Model, n *view.Node, longest core.Time) {
 	left := timerLeft(n, m.Session.Clock, longest)
 	if left <= 0 {
 		return
 	}
 	key := "timer." + strconv.FormatUint(uint64(n.ID), 10)
-	at, r := l.nodePosition(n.ID), l.timerRadius()
 	type stamp struct {
-		at       point
-		r        float64
-		term     core.Term
-		election bool
+		at    stage.Pixel
+		scale float64
+		term  core.Term
 	}
-	dash := []Attr{{"stroke-dasharray", strconv.FormatFloat(left, 'f', 4, 64) + " 1"}}
-	addAnimatedGroup(b, key, stamp{at, r, n.Term, n.Timer.Election}, dash, func() {
-		b.add(RootNodes, key, "svg:circle", "r", formatCoord(r), "pathLength", "1", "class", "timer "+termClass(n.Term)+when(!n.Timer.Election, " beat"),
-			"transform", translate(at)+" rotate(-90)", "data-testid", key)
+	s := stamp{b.layout.nodePosition(n.ID), b.layout.nodeScale(), n.Term}
+	dash := []Attr{{"stroke-dasharray", strconv.FormatFloat(left, 'f', 3, 64) + " 1"}}
+	addAnimatedGroup(b, key, s, dash, func() {
+		b.add(RootNodes, key, "svg:circle", "r", nodeRadius, "pathLength", "1", "class", "timer "+termClass(n.Term),
+			"transform", moveTo(s.at)+scaleBy(s.scale)+" rotate(-90)", "data-testid", key)
 	})
 }
 
@@ -233,144 +275,11 @@ func longestTimeout(f *view.Frame) (longest core.Time) {
 	return longest
 }
 
-// timerLeft returns the remaining fraction of a node's timer. All election timeouts have the same scale, so
-// that the shortest arc runs out first.
+// timerLeft returns the remaining fraction of a node's election timeout; 0 for a leader. All timeouts have the same scale,
+// so that the shortest arc runs out first.
 func timerLeft(n *view.Node, at, longest core.Time) float64 {
-	if n.Timer == nil || n.Timer.Total <= 0 {
+	if n.Timer == nil || n.Timer.Total <= 0 || !n.Timer.Election || n.Role == core.Leader.String() {
 		return 0
 	}
-	whole := n.Timer.Total
-	if n.Timer.Election {
-		whole = longest
-	}
-	return min(max(float64(n.Timer.Due-at)/float64(whole), 0), 1)
-}
-
-// pendingWrites counts the writes that a node's disk has not finished.
-func pendingWrites(n *view.Node) int {
-	count := 0
-	for _, op := range n.Pending {
-		if op.Thread == view.ThreadAppend {
-			count++
-		}
-	}
-	return count
-}
-
-// nodeLabel returns the accessible name of a node: its visible text in reading order, and whether it is a voter.
-func nodeLabel(n *view.Node, s *nodeState) string {
-	words := []string{s.name, s.role, s.term, s.note, s.detail}
-	if s.radius < roleLabelRadiusMin && s.radius >= radiusForTerm {
-		words[1], words[2] = words[2], words[1]
-	}
-	if n.Up && n.Standing == view.StandingVoter {
-		words = append(words, n.Standing)
-	}
-	return strings.Join(slices.DeleteFunc(words, func(w string) bool { return w == "" }), " ")
-}
-
-// nodeNote returns the first line of the notes next to a node, usually its commit index.
-func nodeNote(n *view.Node) string {
-	switch {
-	case !n.Up && n.DownReason != "":
-		return "down: see the inspector"
-	case !n.Up && n.Unknown != nil:
-		return ""
-	case !n.Up:
-		return fmt.Sprintf("log to %d on disk", n.Log.Last().Index)
-	case n.Campaign != nil:
-		note := fmt.Sprintf("%d of %d votes", len(n.Campaign.Granted), n.Campaign.Needed)
-		if len(n.Membership.Outgoing) > 0 { // A joint election needs a majority of each configuration.
-			note = english.Count(len(n.Campaign.Granted), "vote")
-		}
-		return note
-	}
-	if n.Unknown != nil {
-		return "" // logs do not say what is committed
-	}
-	note := fmt.Sprintf("commit %d", n.Commit)
-	if n.Applied != n.Commit {
-		note += fmt.Sprintf(", applied %d", n.Applied)
-	}
-	return note
-}
-
-// nodeDetail returns the second line of the notes next to a node, which names anything unusual about it.
-func nodeDetail(m *app.Model, n *view.Node) string {
-	switch {
-	case !n.Up:
-		return ""
-	case n.Campaign != nil && len(n.Campaign.Refused) > 0: // On the first line, this would cover the next node.
-		return fmt.Sprintf("%d refused", len(n.Campaign.Refused))
-	case n.Standing != view.StandingVoter && n.Standing != "": // An empty Standing means that it is unknown.
-		return n.Standing
-	case len(n.Membership.Outgoing) > 0:
-		return "joint configuration"
-	case n.ClockSpeed != 0:
-		return "clock at " + n.ClockSpeed.String()
-	case n.DiskHangs:
-		return "disk " + n.DiskText()
-	case n.DiskSpeed != 0:
-		return "disk at " + n.DiskText()
-	case pendingWrites(n) > 0:
-		return "writing"
-	case len(n.Pending) > 0:
-		return "applying"
-	case n.Ready:
-		return "ready"
-	case n.Role == core.Follower.String() && n.Vote != 0 && n.Leader == 0:
-		if len(m.Session.Frame.Nodes) >= stage.ManyNodes {
-			return "vote: " + nodeName(m, n.Vote)
-		}
-		return "voted for " + nodeName(m, n.Vote)
-	}
-	return ""
-}
-
-// drawLostWrites animates the writes that a node loses in a crash: their bars fall off the node.
-func drawLostWrites(b *builder, m *app.Model, l layout) {
-	for i := range m.Session.Before.Nodes {
-		was := &m.Session.Before.Nodes[i]
-		is, ok := m.Session.Frame.Node(was.ID)
-		if !ok || !was.Up || is.Up || m.Session.Frame.Event != m.Session.Before.Event+1 {
-			continue
-		}
-		writes := countLostWrites(was, is)
-		if writes == 0 {
-			continue
-		}
-		key := fmt.Sprintf("lost.%d.%d", was.ID, m.Session.Frame.Event)
-		at := l.nodePosition(was.ID)
-		type stamp struct {
-			at     point
-			radius float64
-			term   core.Term
-			writes int
-		}
-		b.addGroup(key, stamp{at, l.radius, was.Term, writes}, func() {
-			b.add(RootOverlay, key, "svg:g", "class", "lost "+termClass(was.Term), "transform", translate(at))
-			drawWriteBars(b, key, key, l.radius, writes)
-		})
-	}
-}
-
-// countLostWrites counts the writes that were waiting when a node crashed and are not on its disk. A disk writes in
-// order, so a write that is on it proves that the earlier ones are, too.
-func countLostWrites(was, is *view.Node) int {
-	lost := 0
-	for _, op := range slices.Backward(was.Pending) {
-		if op.Thread != view.ThreadAppend || len(op.Entries) == 0 && op.HardState == nil && op.Snapshot == nil {
-			continue
-		}
-		onDisk := (op.HardState == nil || *op.HardState == is.Saved) && (op.Snapshot == nil || op.Snapshot.Index <= is.Log.Snapshot.ID.Index)
-		for _, id := range op.Entries {
-			e, ok := is.Log.At(id.Index)
-			onDisk = onDisk && (ok && e.ID == id || id.Index <= is.Log.Compacted.Index)
-		}
-		if onDisk {
-			break
-		}
-		lost++
-	}
-	return lost
+	return min(max(float64(n.Timer.Due-at)/float64(longest), 0), 1)
 }

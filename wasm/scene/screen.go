@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/transaction"
 )
@@ -87,7 +86,7 @@ type Painter struct {
 	partStarts []int             // the index in scene at which each part begins, and the end of the last one
 	layout     layout
 	marks      marks
-	messages   []*view.Message // the messages that the last picture shows
+	flights    []flight // the messages that the last picture shows
 
 	// If recoverPanics is set, a part whose draw function panics keeps its last picture. Otherwise Draw panics.
 	recoverPanics bool
@@ -98,10 +97,10 @@ type Painter struct {
 func (p *Painter) Draw(m *app.Model) Scene {
 	b := &builder{
 		cache: p.cache, onlyTimeChanged: p.model == m && p.revision == m.Revision(),
-		scene: make(Scene, 0, len(p.scene)+16), layout: p.layout, marks: p.marks, messages: p.messages,
+		scene: make(Scene, 0, len(p.scene)+16), layout: p.layout, marks: p.marks, flights: p.flights,
 	}
 	if !b.onlyTimeChanged {
-		b.layout, b.marks, b.messages = newLayout(m), newMarks(m), nil
+		b.layout, b.marks, b.flights = newLayout(m), newMarks(m), nil
 	}
 	if p.partStarts == nil {
 		p.partStarts = make([]int, len(parts)+1)
@@ -122,7 +121,7 @@ func (p *Painter) Draw(m *app.Model) Scene {
 		deduplicateGroupKeys(b.scene)
 	}
 	p.partStarts[len(parts)] = len(b.scene)
-	p.model, p.revision, p.scene, p.layout, p.messages = m, m.Revision(), b.scene, b.layout, b.messages
+	p.model, p.revision, p.scene, p.layout, p.flights = m, m.Revision(), b.scene, b.layout, b.flights
 	p.marks = b.marks
 	if !b.onlyTimeChanged {
 		p.cache = make(map[string]*Group, len(b.scene))

@@ -144,10 +144,10 @@ func (r *Recording) message(i int, request Request) view.Message {
 	m := view.Message{
 		ID:   core.MsgID{From: request.From, Seq: uint32(i + 1)},
 		From: request.From, To: request.To, Type: "MsgVote", Label: fmt.Sprintf("vote for me in term %d?", request.Term), Term: request.Term, Index: request.Last,
-		Sent: r.Moments[request.Sent].At, Due: r.Moments[len(r.Moments)-1].At,
+		Brief: "vote?", Sent: r.Moments[request.Sent].At, Due: r.Moments[len(r.Moments)-1].At,
 	}
 	if request.Pre {
-		m.Type, m.Term = "MsgPreVote", request.Term+1
+		m.Type, m.Term, m.Brief = "MsgPreVote", request.Term+1, "pre-vote?"
 		m.Label = fmt.Sprintf("could I win term %d?", m.Term)
 	}
 	if request.Arrived < len(r.Moments) {

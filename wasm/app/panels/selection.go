@@ -15,6 +15,8 @@ type Selection struct {
 	Message core.MsgID  // the selected message; the zero value if there is none
 	Index   core.Index  // the index of the selected log entry; 0 if there is none
 	Client  core.ClientID
+	// Requests is true if the client on the stage is selected, which stands for the requests of all clients.
+	Requests bool
 }
 
 // SelectedNode returns the selected node, or false if none is selected.
@@ -104,7 +106,11 @@ func (m *Model) selectEntry(text string) error {
 	return err
 }
 
+// selectClient selects a simulated client. Without a name, it toggles the selection of the client on the stage.
 func (m *Model) selectClient(name string) error {
+	if name == "" {
+		m.toggle(Selection{Requests: true})
+	}
 	for _, c := range m.session.Frame.Clients {
 		if c.Name == name {
 			m.Select(Selection{Client: c.ID})

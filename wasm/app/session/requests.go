@@ -10,8 +10,11 @@ import (
 
 // Requests returns the latest requests of all clients and of the user, newest first. It also fills in the Reason of pending
 // requests.
-func (c Checks) Requests() []check.Operation {
-	list := c.checker.Requests(operationsMax)
+func (c Checks) Requests() []check.Operation { return c.LatestRequests(operationsMax) }
+
+// LatestRequests is like Requests, but returns at most limit of them.
+func (c Checks) LatestRequests(limit int) []check.Operation {
+	list := c.checker.Requests(limit)
 	for i := range list {
 		list[i].Reason = requestStatus(c.session.Frame, list[i])
 	}

@@ -100,6 +100,14 @@ func (m *Model) Start(r *script.Runner) error {
 // History returns the run's tree of events. After moving in it, the caller must call Seek or move back.
 func (m *Model) History() *history.History { return m.history }
 
+// Effects returns the effects of the current event. The logs of a real cluster have none.
+func (m *Model) Effects() core.Effects {
+	if m.mode.Recording() != nil {
+		return nil
+	}
+	return m.history.Effects()
+}
+
 // Total returns the number of events on the branch, or in the open logs.
 func (m *Model) Total() int {
 	if r := m.mode.Recording(); r != nil {

@@ -1,11 +1,11 @@
-// Package stage places the nodes: on a ring that leaves room for their labels, or where the user
-// moved them. It also knows which part of the stage is visible.
+// Package stage places the nodes, on a ring or where the user moved them, and with them the client and the walls of a
+// divided network. It also knows which part of the stage is visible, and whether a change may be animated.
 //
-// It is pure geometry and does not draw (wasm/scene does).
+// It is geometry and does not draw (wasm/scene does).
 //
-// Read stage.go, then ring.go (how large the nodes can be) and zoom.go.
+// Read stage.go, then ring.go (how large the nodes can be), seats.go (who sits where), walls.go and motion.go.
 //
 //	var m stage.Model
-//	m.SetNodeCount(5)
-//	fmt.Println(m.Position(1)) // at the top, in the middle
+//	m.Show(frame, effects)
+//	fmt.Println(m.Plan().Nodes[0]) // at the top of the ring
 package stage

@@ -2,133 +2,145 @@ package stage
 
 import "math"
 
-// The radius of a node on the stage, in CSS pixels.
+// RadiusMax is the radius of a node that has all the room it needs, in CSS pixels.
+const RadiusMax = 48
+
+const radiusMin = 3
+
+// The numbers of nodes from which the stage shows less of each node and message.
 const (
-	radiusMax = 46
-	radiusMin = 5
-	// RadiusForLabels is the smallest radius at which a node has room for more than its name.
-	RadiusForLabels = 25
+	SeveralNodes = 6
+	ManyNodes    = 10
 )
 
-// OuterRadius returns the radius of a node including its timer.
-func OuterRadius(radius float64) float64 { return radius + min(10, radius/2) }
+// OuterRadius returns the radius of a node including the ring that marks it as selected.
+func OuterRadius(radius float64) float64 { return radius * 1.14 }
 
-// aspectRatios are the ratios of width to height that a ring can have. The first is the
-// roundest; the others leave more room for labels.
-var aspectRatios = []float64{1.35, 1.8, 2.4}
-
-// ring is the arrangement of a number of nodes on a stage.
+// ring is the arrangement of a number of nodes, and of the client, on a stage.
 type ring struct {
-	size        Size
-	count       int
-	radius      float64 // the radius of each node
-	aspectRatio float64 // the ratio of width to height
+	size   Size
+	count  int
+	radius float64 // the radius of each node
+	centre Pixel
+	orbit  float64 // the distance of the nodes from the centre
+	client ClientPlace
 }
 
-// newRing returns the ring with the largest nodes, and prefers one with readable labels.
+// ClientPlace is the room for the client, in the upper left corner.
+type ClientPlace struct {
+	Box
+	Rows    int  // how many requests fit; 0 if there is no room for a client
+	Compact bool // the client has smaller type
+	// The heights of the client's name and of each request, including the gap above it.
+	HeadHeight, RowHeight float64
+}
+
+// clientPlaces are the sizes of the client, from the best to the smallest.
+var clientPlaces = []ClientPlace{
+	{Box{24, 6, 210, 137}, 3, false, 26, 35},
+	{Box{10, 4, 138, 106}, 3, true, 18, 28},
+	{Box{10, 4, 138, 78}, 2, true, 18, 28},
+	{Box{10, 4, 138, 50}, 1, true, 18, 28},
+}
+
+// proportions returns the largest radius of a node, and the least and the greatest orbit as multiples of the radius. The
+// least one leaves room for a wall between neighbours.
+func proportions(count int) (radius, tightest, widest float64) {
+	halfGap := math.Sin(math.Pi / float64(max(count, 2))) // half the distance between neighbours, for an orbit of 1
+	switch {
+	case count <= 1:
+		return RadiusMax, 0, 0
+	case count <= 3:
+		return RadiusMax, 2.7, 3.6
+	case count < SeveralNodes:
+		return RadiusMax, 3.3, 4.2
+	case count < ManyNodes:
+		return 40, max(3.3, 1.45/halfGap), 6
+	}
+	return 20, 1.27 / halfGap, 14
+}
+
+// newRing returns the ring with the largest nodes. It gives up a little of their size if that makes room for the client.
 func newRing(size Size, count int) ring {
-	around := math.Pi * (size.Width + size.Height) / 2
-	var best ring
-	for _, wide := range aspectRatios {
-		r := ring{size, count, min(radiusMax, around/float64(max(count, 5))/4.1, min(size.Width, size.Height)/8), wide}
-		for r.radius > radiusMin && !r.hasGap(gapMin) || r.radius > radiusLarge && !r.hasGap(gapLarge) {
-			r.radius = max(r.radius-0.5, radiusMin)
-		}
-		for r.radius >= RadiusForLabels && !r.labelsReadable() {
-			r.radius -= 0.5 // Shrink until the labels are readable or the nodes are too small to have any.
-		}
-		if r.radius > best.radius*1.08 || r.labelsReadable() && !best.labelsReadable() {
-			best = r
-		}
+	radius, tightest, widest := proportions(count)
+	r := ring{size: size, count: count, radius: radius, orbit: radius * tightest}
+	for r.radius > radiusMin && !r.fits() {
+		r.radius -= 0.5
+		r.orbit = r.radius * tightest
 	}
-	return best
-}
-
-// margins returns how far the centre of a node must be from the edges of the stage. Labels
-// are outside the ring, above or below their nodes, and votes are above them.
-func (r ring) margins() (side, top, bottom float64) {
-	reach := OuterRadius(r.radius)
-	if r.radius < RadiusForLabels {
-		return reach + 12, reach + 12, reach + 2
+	for wider := r; wider.fits() && wider.orbit <= r.radius*widest; wider.orbit += 2 {
+		r.orbit = wider.orbit
 	}
-	return reach + 34, reach + 46, reach + 34
-}
-
-func (r ring) position(i int) Point {
-	if r.count == 1 {
-		return Point{0.5, 0.5}
-	}
-	side, top, bottom := r.margins()
-	ry := (r.size.Height - top - bottom) / 2
-	rx := min(r.size.Width/2-side, ry*r.aspectRatio) // even on a very wide stage it must look like a ring
-	angle := 2 * math.Pi * float64(i) / float64(r.count)
-	return Point{0.5 + rx*math.Sin(angle)/r.size.Width, (top + ry - ry*math.Cos(angle)) / r.size.Height}
-}
-
-// The gap between two nodes, in CSS pixels. Large nodes leave room for votes, and for the mark on a link that is cut.
-const (
-	gapMin      = 2
-	gapLarge    = 14
-	radiusLarge = 32
-)
-
-func (r ring) hasGap(gap float64) bool {
-	return r.allPairs(func(dx, dy float64) bool { return math.Hypot(dx, dy) >= 2*OuterRadius(r.radius)+gap })
-}
-
-// labelsReadable reports whether no node covers the label of another one.
-func (r ring) labelsReadable() bool {
-	return r.radius >= RadiusForLabels && r.allPairs(func(dx, dy float64) bool { return !r.coversLabel(dx, dy) })
-}
-
-// allPairs reports whether every pair of nodes matches the predicate. dx is how far the first
-// node is to the right of the second. out is how far it is from the second in the
-// direction of the second's label: up in the upper half, down in the lower.
-func (r ring) allPairs(holds func(dx, out float64) bool) bool {
-	for i := range r.count {
-		for j := range r.count {
-			p, o := r.position(i), r.position(j)
-			out := (p.Y - o.Y) * r.size.Height
-			if LabelIsAbove(o) {
-				out = -out
-			}
-			if i != j && !holds((p.X-o.X)*r.size.Width, out) {
-				return false
+	for _, client := range clientPlaces {
+		for orbit := r.orbit; orbit >= max(r.orbit*0.9, r.radius*tightest); orbit -= 4 {
+			if placed, ok := (ring{size: size, count: count, radius: r.radius, orbit: orbit}).beside(client); ok {
+				return placed
 			}
 		}
 	}
-	return true
-}
-
-// LabelIsAbove reports whether the label of a node at this place is above the node.
-func LabelIsAbove(p Point) bool { return p.Y < 0.499 }
-
-// The size of a label, in CSS pixels: its width to each side of the node's centre, and its height.
-const (
-	labelHalfWidth = 38
-	labelHeight    = 43
-	// ManyNodes is the smallest cluster size that gets short labels.
-	ManyNodes           = 7
-	shortLabelHalfWidth = 28
-)
-
-// coversLabel reports whether a node covers the label of another one, given the offsets that allPairs passes to its predicate.
-func (r ring) coversLabel(dx, dy float64) bool {
-	wide := float64(labelHalfWidth)
-	if r.count >= ManyNodes {
-		wide = shortLabelHalfWidth
+	for scale := 0.97; scale > 0.7; scale -= 0.03 {
+		smaller := ring{size: size, count: count, radius: r.radius * scale, orbit: r.orbit * scale}
+		if placed, ok := smaller.beside(clientPlaces[len(clientPlaces)-1]); ok {
+			return placed
+		}
 	}
-	dx = max(math.Abs(dx)-wide, 0)
-	dy -= min(max(dy, r.radius), r.radius+labelHeight)
-	return math.Hypot(dx, dy) < OuterRadius(r.radius)
+	r.centre, _ = r.centres()
+	return r
 }
+
+// extent returns how far the nodes and the network's disc reach from the centre.
+func (r ring) extent() (side, above, below float64) {
+	reach := OuterRadius(r.radius) + min(max(r.size.Height-340, 8)/8, 12) // A high stage can afford a margin.
+	side, below = r.orbit, r.orbit
+	for seat := range r.count {
+		p := r.direction(float64(seat))
+		side, below = max(side, p.X*r.orbit+reach), max(below, p.Y*r.orbit+reach)
+	}
+	return side, r.orbit + reach, below
+}
+
+func (r ring) fits() bool {
+	side, above, below := r.extent()
+	return 2*side <= r.size.Width && above+below <= r.size.Height
+}
+
+// centres returns the centre of a ring in the middle of the stage, and of one in its lower right corner.
+func (r ring) centres() (middle, corner Pixel) {
+	side, above, below := r.extent()
+	return Pixel{r.size.Width / 2, (r.size.Height + above - below) / 2}, Pixel{r.size.Width - side, r.size.Height - below}
+}
+
+// beside returns the ring as close to the middle as the client allows, or false if they don't both fit. The ring moves
+// to the right first, and then down.
+func (r ring) beside(client ClientPlace) (ring, bool) {
+	const steps = 16.0
+	middle, corner := r.centres()
+	r.client = client
+	for step := 0.0; step <= 2*steps; step++ {
+		r.centre = Pixel{middle.Towards(corner, min(step/steps, 1)).X, middle.Towards(corner, max(step/steps-1, 0)).Y}
+		free := client.Inside(r.size) && client.Distance(r.centre) >= r.orbit*0.95
+		for seat := 0; free && seat < r.count; seat++ {
+			free = client.Distance(r.position(seat)) >= OuterRadius(r.radius)+2
+		}
+		if free {
+			return r, true
+		}
+	}
+	return r, false
+}
+
+// direction returns the direction from the centre to a seat, or to a place between two. Seat 0 is at the top, and the
+// others follow clockwise.
+func (r ring) direction(seat float64) Pixel {
+	sin, cos := math.Sincos(2 * math.Pi * seat / float64(max(r.count, 1)))
+	return Pixel{sin, -cos}
+}
+
+func (r ring) position(seat int) Pixel { return r.centre.Plus(r.direction(float64(seat)), r.orbit) }
 
 // clamp returns the nearest place at which the whole node is inside the stage.
 func (r ring) clamp(p Point) Point {
-	_, top, bottom := r.margins()
-	side := top / r.size.Width
-	return Point{
-		min(max(p.X, side), 1-side),
-		min(max(p.Y, top/r.size.Height), 1-bottom/r.size.Height),
-	}
+	reach := OuterRadius(r.radius) + 1
+	x, y := reach/r.size.Width, reach/r.size.Height
+	return Point{min(max(p.X, x), 1-x), min(max(p.Y, y), 1-y)}
 }

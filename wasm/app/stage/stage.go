@@ -23,26 +23,44 @@ type Model struct {
 	fixed Size // overrides size unless it is zero; see SetFixedSize
 	ring  ring
 	moved map[core.NodeID]Point // the positions of the nodes that the user has dragged
+
+	division division
+	plan     *Plan
+
+	// These describe the frame that is shown, and how the stage came to it; see Show.
+	event, cuts       int
+	smooth, wallsGrow bool
+	losses            []Loss
 }
 
 // Resize sets the size of the stage.
 func (m *Model) Resize(size Size) {
 	m.size = size
-	m.ring = newRing(m.Size(), m.ring.count)
+	m.arrange(m.ring.count)
 }
 
 // SetFixedSize lays the stage out at a fixed size, which the page then scales to fit. The zero Size restores the actual size.
 func (m *Model) SetFixedSize(size Size) {
 	m.fixed = size
-	m.ring = newRing(m.Size(), m.ring.count)
+	m.arrange(m.ring.count)
 }
 
-// SetNodeCount sets the number of nodes.
-func (m *Model) SetNodeCount(nodes int) {
-	if nodes != m.ring.count || m.ring.radius == 0 {
+// StartRun prepares the stage for another run, whose first frame does not follow from the last one.
+func (m *Model) StartRun() {
+	m.event = 0
+	m.SetFixedSize(Size{})
+}
+
+// arrange makes a new plan for a number of nodes.
+func (m *Model) arrange(nodes int) {
+	if m.ring.size != m.Size() || m.ring.count != nodes {
 		m.ring = newRing(m.Size(), nodes)
 	}
+	m.plan, m.smooth = newPlan(m.ring, m.division, m.moved), false
 }
+
+// Plan returns the positions of everything on the stage. It is nil until Show is called.
+func (m *Model) Plan() *Plan { return m.plan }
 
 // defaultSize is the size of the stage until the page has reported it.
 var defaultSize = Size{Width: 640, Height: 500}
@@ -58,16 +76,17 @@ func (m *Model) Size() Size {
 	return defaultSize
 }
 
-// Position returns the point of a node. That is where the user moved it, or else on a ring:
-// the first node at the top, the others clockwise. The whole node is inside the stage.
+// Position returns the point of a node. That is where the user moved it, or else its seat on the ring. The whole node is
+// inside the stage.
 func (m *Model) Position(id core.NodeID) Point {
 	if p, ok := m.moved[id]; ok {
 		return m.ring.clamp(p)
 	}
-	return m.ring.position(int(id) - 1)
+	p := m.plan.Nodes[id-1]
+	return Point{p.X / m.plan.Size.Width, p.Y / m.plan.Size.Height}
 }
 
-// Radius returns the radius of the nodes. It leaves a gap between them and room for their labels.
+// Radius returns the radius of the nodes.
 func (m *Model) Radius() float64 { return m.ring.radius }
 
 // Move moves a node. to is relative to the visible part of the stage.
@@ -75,13 +94,22 @@ func (m *Model) Move(id core.NodeID, to Point) {
 	moved := maps.Clone(m.moved) // Copy on write: a rollback may restore a model that shares the old map.
 	if moved == nil {
 		moved = map[core.NodeID]Point{}
+		for i, p := range m.plan.Nodes {
+			if other := core.NodeID(i + 1); p != m.ring.position(i) { // It has changed seats, and must not jump back.
+				moved[other] = m.Position(other)
+			}
+		}
 	}
 	moved[id] = m.ring.clamp(m.Zoom.ToStage(to))
 	m.moved = moved
+	m.arrange(m.ring.count)
 }
 
-// Fit shows the whole stage, with every node at its original point.
-func (m *Model) Fit() { m.Zoom, m.moved = Zoom{}, nil }
+// Fit shows the whole stage, with every node on its seat.
+func (m *Model) Fit() {
+	m.Zoom, m.moved = Zoom{}, nil
+	m.arrange(m.ring.count)
+}
 
 // ShowLine shows the line that the user is drawing. Its ends are relative to the visible part of the stage.
 func (m *Model) ShowLine(from, to Point) {

@@ -1,0 +1,101 @@
+package stage
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/view"
+)
+
+// division says how cut links divide the cluster. The zero value is a network that is not divided.
+type division struct {
+	groups   int                      // the number of groups; 0 if the network is not divided
+	groupOf  [core.NodesMax + 1]uint8 // each node's index in Groups
+	majority int                      // the index of the group that can elect a leader, plus 1; 0 if none can
+}
+
+func newDivision(f *view.Frame) (d division) {
+	if len(f.Links) == 0 {
+		return d
+	}
+	groups := Groups(f)
+	if len(groups) < 2 {
+		return d
+	}
+	d.groups = len(groups)
+	for i, group := range groups {
+		for _, id := range group {
+			d.groupOf[id] = uint8(i)
+		}
+		if d.majority == 0 && isMajority(f, group) {
+			d.majority = i + 1
+		}
+	}
+	return d
+}
+
+// isMajority reports whether the running nodes of a group are a majority of the voters. That depends on the
+// configuration, so it asks the node of the group that has applied most.
+func isMajority(f *view.Frame, group []core.NodeID) bool {
+	var newest *view.Node
+	for _, id := range group {
+		if n := &f.Nodes[id-1]; n.Up && (newest == nil || n.Applied > newest.Applied) {
+			newest = n
+		}
+	}
+	holdsMost := func(voters []core.NodeID) bool {
+		count := 0
+		for _, id := range voters {
+			if slices.Contains(group, id) && f.Nodes[id-1].Up {
+				count++
+			}
+		}
+		return 2*count > len(voters)
+	}
+	return newest != nil && holdsMost(newest.Membership.Voters) && (len(newest.Membership.Outgoing) == 0 || holdsMost(newest.Membership.Outgoing))
+}
+
+// sizes returns the number of nodes in each group.
+func (d division) sizes(count int) []int {
+	sizes := make([]int, max(d.groups, 1))
+	for _, group := range d.groupOf[1 : count+1] {
+		sizes[group]++
+	}
+	return sizes
+}
+
+// seating returns the nodes in the order of their seats. That is the order of their ids, unless a group would be
+// scattered. Then each group sits together, and the ring is turned so that as many nodes as possible keep their seats.
+func (d division) seating(count int) []core.NodeID {
+	order := make([]core.NodeID, count)
+	for seat := range order {
+		order[seat] = core.NodeID(seat + 1)
+	}
+	if len(d.borders(order)) <= d.groups {
+		return order
+	}
+	slices.SortStableFunc(order, func(a, b core.NodeID) int { return int(d.groupOf[a]) - int(d.groupOf[b]) })
+	best, mostKept := order, -1
+	for turn := range order {
+		turned, kept := slices.Concat(order[turn:], order[:turn]), 0
+		for seat, id := range turned {
+			if int(id) == seat+1 {
+				kept++
+			}
+		}
+		if kept > mostKept {
+			best, mostKept = turned, kept
+		}
+	}
+	return best
+}
+
+// borders returns the seats at which another group begins, clockwise.
+func (d division) borders(seating []core.NodeID) (seats []int) {
+	for seat, id := range seating {
+		if d.groupOf[id] != d.groupOf[seating[(seat+len(seating)-1)%len(seating)]] {
+			seats = append(seats, seat)
+		}
+	}
+	return seats
+}
