@@ -65,6 +65,7 @@ func TestPhoneTabs(t *testing.T) {
 		p.callText("load", ledCluster)
 		const tab = `((tab, row) => tab.left >= row.left && tab.right <= row.right)(
 		...['[data-testid="tab.inspector"]', ".tabs"].map((part) => document.querySelector(part).getBoundingClientRect()))`
+		p.tap(testID("tab.timeline"))
 		require.False(t, evaluate[bool](p, tab))
 		p.tap(testID("node.1") + " .body")
 		require.True(t, evaluate[bool](p, tab))

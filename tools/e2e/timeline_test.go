@@ -96,7 +96,7 @@ func TestTimelineMarksLeadToEvents(t *testing.T) {
 		require.Equal(t, "partition 1 | 2,3", p.lastLine())
 		p.key(kb.ArrowUp)
 		require.Equal(t, won, p.frame().Event)
-		p.click(testID("strip.number") + ":last-child rect")
+		p.click(testID("strip.number") + ":last-child")
 		require.Equal(t, "heal", p.lastLine())
 
 		// A drag may begin on a number.

@@ -188,7 +188,7 @@ func drawStripForks(b *builder, a stripAxis, forks []timeline.Fork) {
 		addAnimatedGroup(b, key, forkTooltip(f), []Attr{{"transform", translate(point{x, a.line()})}}, func() {
 			drawTimelineButton(b, RootStrip, key, "", "fork", "strip.fork", forkTooltip(f), action.GoToBranch, strconv.Itoa(int(f.To)))
 			b.text(key, key+".title", "svg:title", forkTooltip(f))
-			b.add(key, key+".hit", "svg:rect", "class", "hit", "x", "-6", "y", "-3", "width", "24", "height", "24")
+			b.add(key, key+".hit", "svg:rect", "class", "hit", "x", "-6", "y", "3", "width", "24", "height", "24")
 			b.add(key, key+".line", "svg:path", "d", "M0 0V9Q0 16 7 16H13M10 13l3 3-3 3")
 		})
 	}
