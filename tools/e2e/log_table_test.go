@@ -19,7 +19,7 @@ const visibleCells = `(() => {
 	return {
 		Columns: [...document.querySelectorAll(".log .index")].filter(whole).length,
 		Rows: [...document.querySelectorAll(".log tbody tr")].filter(whole).length,
-		Cut: [...document.querySelectorAll(".log :is(.label, .term, .known, .index button)")].filter((e) => e.checkVisibility() && getComputedStyle(e).position !== "absolute" && e.scrollWidth > e.clientWidth + 1 && e.clientWidth > 0).map((e) => e.textContent),
+		Cut: [...document.querySelectorAll(".log :is(.label, .term, .standing, .what, .index button)")].filter((e) => e.checkVisibility() && getComputedStyle(e).position !== "absolute" && e.scrollWidth > e.clientWidth + 1 && e.clientWidth > 0).map((e) => e.textContent),
 	};
 })()`
 

@@ -78,6 +78,7 @@ func TestHTMLBecomesShapes(t *testing.T) {
 		{"a translucent background", `draw("background: rgb(0 0 255 / 0.5)")`, "rect x=10 y=20 width=40 height=30 rx=0 fill=rgb(0,0,255) fill-opacity=0.5"},
 		{"no shadow, and no other outline", `draw("box-shadow: 0 -3px red; outline: 1px dashed")`, ""},
 		{"wrapped lines", `logLines("width: 1px", "<div></div>  <div></div>ab cd")`, "10 45 start ab | 10 85 start cd"},
+		{"lines below a box that hides them", `logLines("white-space: pre; overflow: hidden", "a\nb")`, "10 45 start a"},
 		{"line breaks", `logLines("white-space: pre", " a b \n \nc")`, "10 45 start  a b | 10 125 start c"},
 		{"centred text", `logLines("text-align: center", "a")`, "30 45 middle a"},
 		{"inline text stays in its place", `logLines("width: 0; text-align: center", "<span>a</span>")`, "10 45 start a"},

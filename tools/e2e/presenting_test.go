@@ -65,16 +65,16 @@ func presentLesson(t *testing.T, link string) *page {
 func TestSlowPresentedLessonShowsTheValuesThatItMentions(t *testing.T) {
 	t.Parallel()
 	p := presentLesson(t, "exactly-once.1")
-	for _, row := range []struct{ text, state string }{{"The cart says “teatea”", "cart=\nteatea"}, {"The log does hold the order twice", "cart=tea"}} {
+	for _, row := range []struct{ text, state string }{{"The cart says “teatea”", "cart=teatea"}, {"The log does hold the order twice", "cart=tea"}} {
 		for !p.exists("lesson-say") || !strings.Contains(p.text("lesson-say"), row.text) {
 			require.False(t, p.lessonEnds(), "no text says %q", row.text)
 			p.key(kb.PageDown)
 		}
 		p.waitForLayout()
-		require.Contains(t, p.texts(".log .values"), row.state)
-		require.Contains(t, p.texts(".log .label"), "tea")
+		require.Contains(t, p.texts(".log .pair"), row.state)
+		require.Regexp(t, `tea\b`, p.texts(".log .label"))
 		require.Empty(t, evaluate[cells](p, visibleCells).Cut)
-		require.True(t, evaluate[bool](p, `[...document.querySelectorAll(".log .values")].every((e) => e.scrollWidth <= e.clientWidth + 1)`))
+		require.True(t, evaluate[bool](p, `[...document.querySelectorAll(".log .pairs")].every((e) => e.scrollWidth <= e.clientWidth + 1)`))
 	}
 }
 

@@ -62,14 +62,14 @@ func TestCompactionMakesRoomForValues(t *testing.T) {
 	t.Parallel()
 	m := filled(t, 40)
 	send(t, m, app.Resize{Root: "logs", Size: stage.Size{Width: 674, Height: 100}})
-	require.True(t, m.Panels.LogColumns().Narrow)
+	require.Equal(t, panels.EntriesSmall, m.Panels.LogColumns(true).Size)
 	for id := 1; id <= 3; id++ {
 		require.NoError(t, m.Do(fmt.Sprintf("snapshot %d", id)))
 		require.NoError(t, m.Do(fmt.Sprintf("compact %d 36", id)))
 	}
-	require.Equal(t, panels.Columns{Count: 8}, m.Panels.LogColumns())
-	send(t, m, app.Resize{Root: "logs", Size: stage.Size{Width: 200, Height: 100}})
-	require.Equal(t, core.Index(4), m.Panels.LogColumns().Count)
+	require.Equal(t, panels.EntriesLarge, m.Panels.LogColumns(true).Size)
+	send(t, m, app.Resize{Root: "logs", Size: stage.Size{Width: 280, Height: 100}})
+	require.Equal(t, core.Index(4), m.Panels.LogColumns(true).Count)
 	send(t, m, app.ScrollLogTable{By: -1})
 	require.Equal(t, core.Index(39), m.Panels.LastIndex)
 	send(t, m, app.Input{Field: "pan-logs", Text: "1"})

@@ -163,7 +163,7 @@ func TestLogsArePanned(t *testing.T) {
 	t.Parallel()
 	m := long(t)
 	require.Zero(t, m.Panels.LastIndex, "the logs follow the newest entry")
-	shown := int(m.Panels.LogColumns().Count)
+	shown := int(m.Panels.LogColumns(true).Count)
 	for _, step := range []struct {
 		by   int
 		want core.Index

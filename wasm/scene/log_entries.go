@@ -96,18 +96,39 @@ func drawEntryBox(b *builder, l *logLayout, parent, key, prefix string, e view.E
 
 // fitWrite shortens an entry's write for a column. A membership change may take two lines instead.
 func fitWrite(e view.Entry, width int) (text string, wraps bool) {
-	letters := (width - 16) * 10 / 78 // The gap and the borders take 16 pixels, and a letter 7.8.
+	letters := (width - 14) / letterWidth // The rest is the gap and the borders.
 	if width < tightBelow {
-		letters = (width - 8) * 10 / 73
+		letters = max((width-8)/(letterWidth-1), 3)
 	}
 	text = e.Words()
-	if e.Kind == view.KindConfiguration { // Its font is narrower.
-		return english.Clip(text, 3*letters), utf8.RuneCountInString(text) > letters*9/8
+	if e.Kind == view.KindConfiguration {
+		return fitChange(text, letters)
 	}
-	if i := strings.IndexAny(text, "=+"); i > 0 && utf8.RuneCountInString(text) > letters && utf8.RuneCountInString(text[i:]) <= letters {
-		return text[i:], false // The value tells writes apart better than the first letters of the key do.
+	fits := func(s string) bool { return utf8.RuneCountInString(s) <= letters }
+	if i := strings.IndexAny(text, "=+"); i > 0 && !fits(text) { // The value tells writes apart better than the key does.
+		for _, end := range []string{text[i:], text[i+1:]} {
+			if fits(end) {
+				return end, false
+			}
+		}
 	}
 	return english.Clip(text, letters), false
+}
+
+// fitChange fits the words of a membership change into one or two lines of a column. Their font is narrower than that of
+// a write, for which the column has room for the given number of letters.
+func fitChange(words string, letters int) (text string, wraps bool) {
+	changes := strings.Count(words, ",") + 1
+	switch {
+	case letters < len("remove"):
+		verb, _, _ := strings.Cut(words, " ")
+		return english.Clip(verb, letters), false
+	case len(words) <= letters+1:
+		return words, false
+	case changes > 2 || changes == 2 && letters < len("remove S2")-1:
+		return fmt.Sprintf("%d changes", changes), true
+	}
+	return words, true
 }
 
 // drawLostEntries draws the entries that have just left a log in their old places, from which they fade. Those that were

@@ -130,7 +130,8 @@ func (r *logRow) draw(b *builder, l *logLayout) {
 
 // drawRowWall draws the wall above a row, as two courses of bricks.
 func drawRowWall(b *builder, l *logLayout, head, above string) {
-	width := l.NameWidth + l.StateWidth + (int(l.Count)+l.span(0, len(l.visible))-len(l.visible))*l.Width
+	const columnsMin = 5 // Short logs leave room for more entries, and the wall runs through that room.
+	width := l.NameWidth + l.StateWidth + max(l.span(0, len(l.visible)), min(int(l.Count), columnsMin))*l.Width
 	wall := b.add(head, head+".wall", "svg:svg", "class", "bricks", "width", strconv.Itoa(width), "height", "7", "role", "img", "aria-label", "cut off from "+above)
 	b.add(wall, wall+".path", "svg:path", "d", fmt.Sprintf("M0 1.5H%dM0 5.5h5.5M7 5.5H%[1]d", width))
 }

@@ -9,20 +9,23 @@ import (
 	"glassraft/wasm/english"
 )
 
-// The approximate widths of a letter on a lid or a slab, in pixels: in its title, and in its contents.
-const titleLetterWidth, contentsLetterWidth = 7, 8
+// letterWidth is the width that a letter takes in the table of logs, in pixels. It is enough for wide fonts.
+const letterWidth = 8
 
 // drawLid draws the lid over the entries that a snapshot covers and that the log still holds.
 func drawLid(b *builder, l *logLayout, cell string, r *logRow) {
 	const word = "Snapshot"
-	fits := l.Size != panels.EntriesStrips && r.covered*l.Width >= (len(word)+1)*titleLetterWidth
+	fits := l.Size != panels.EntriesStrips && r.covered*l.Width >= len(word)*letterWidth
 	key := fmt.Sprintf("log.%d.lid", r.node.ID)
 	b.text(cell, key, "span", when(fits, word), "class", "lid "+spanClass(r.covered), "title", snapshotTitles(&r.node.Log)[0], "data-testid", key)
 }
 
 // drawSlab draws one cell for all entries that a node has compacted.
 func drawSlab(b *builder, l *logLayout, row string, r *logRow) {
-	const margins = 20
+	margins := 18 // the gap and the padding, less what the narrow letters of a title save
+	if l.Width < tightBelow {
+		margins = 4
+	}
 	key, log := row+".snapshot", &r.node.Log
 	room, titles := l.span(0, r.compacted)*l.Width-margins, snapshotTitles(log)
 	about := titles[0] + when(r.contents != "", ": "+r.contents)
@@ -34,12 +37,12 @@ func drawSlab(b *builder, l *logLayout, row string, r *logRow) {
 		return
 	}
 	for _, title := range titles {
-		if len(title)*titleLetterWidth <= room {
+		if len(title)*letterWidth <= room {
 			b.text(slab, key+".what", "span", title, "class", "what")
 			break
 		}
 	}
-	if letters := room / contentsLetterWidth; r.contents != "" && letters >= len("x=1") {
+	if letters := room/letterWidth - 1; r.contents != "" && letters >= len("x=1") {
 		b.text(slab, key+".contents", "span", english.Clip(r.contents, letters), "class", "contents", "translate", "no")
 	}
 }

@@ -87,7 +87,7 @@ func drawLogTable(b *builder, m *app.Model) {
 		conflicts = conflicts || slices.ContainsFunc(row.cells, func(c logCell) bool { return c.conflicts })
 		snapshots = snapshots || row.compacted > 0 || row.covered > 0
 	}
-	b.setRoot(RootLogs, "class", "log "+string(l.Size)+when(l.Width < tightBelow, " tight")+when(l.trays, " trays")+when(l.StateWidth == 0, " stateless")+
+	b.setRoot(RootLogs, "class", "log "+string(l.Size)+when(l.Width < tightBelow, " tight")+when(l.Cramped, " cramped")+when(l.trays, " trays")+when(l.StateWidth == 0, " stateless")+
 		when(first > 1, " scrolled")+when(m.Panels.LogMotion.Animated && m.Panels.LastIndex == 0, " moving")+when(table.Count == 0, " blank")+
 		when(unsaved, " has-unsaved")+when(conflicts, " has-conflict")+when(snapshots, " has-snapshot"),
 		"data-column", strconv.Itoa(l.Width))
@@ -101,7 +101,7 @@ const tightBelow = 70
 func drawIndexes(b *builder, l *logLayout) {
 	b.stamp.reset()
 	b.stamp.addNumbers(uint64(l.selected), uint64(l.Width), uint64(l.StateWidth))
-	b.stamp.addBools(l.trays)
+	b.stamp.addBools(l.trays, l.Cramped)
 	for _, c := range l.visible {
 		b.stamp.addNumbers(uint64(c.First), uint64(c.Last))
 		b.stamp.addBools(b.marks.hasColumn(c.Last))
@@ -110,9 +110,8 @@ func drawIndexes(b *builder, l *logLayout) {
 		row := b.add(RootLogHead, "log.indexes", "tr")
 		b.text(b.add(row, "log.corner", "th", "scope", "col", "class", "corner"), "log.corner.text", "span", "node", "class", "aside")
 		if l.trays {
-			const roomForBothWords = 100
 			title := "state machine"
-			if 0 < l.StateWidth && l.StateWidth < roomForBothWords {
+			if l.Cramped {
 				title = "state"
 			}
 			head := b.add(row, "log.state", "th", "scope", "col", "class", "state", "title", "What the state machine holds")

@@ -41,7 +41,7 @@ func newTray(l *logLayout, n *view.Node, apply panels.Change) tray {
 	if l.StateWidth == 0 {
 		return t
 	}
-	const letterWidth, margins = 8, 8
+	const margins = 8
 	letters, lines := (l.StateWidth-margins)/letterWidth, 2
 	if l.Size == panels.EntriesStrips {
 		lines = 1

@@ -295,8 +295,10 @@ export const drawHTML = (element, parent, origin) => {
       drawHTML(child, parent, origin);
     } else if (child instanceof Text && colour.fill !== "none") {
       for (const { text, rect } of lineBoxes(child)) {
-        if (text.trim() !== "") {
-          write(text.trimEnd(), toBox(rect));
+        const place = toBox(rect);
+        const cutOff = style.overflowY === "hidden" && place.y + place.height / 2 > box.y + box.height;
+        if (text.trim() !== "" && !cutOff) {
+          write(text.trimEnd(), place);
         }
       }
     }

@@ -17,6 +17,7 @@ const (
 // Columns is the layout of the logs. Widths are in CSS pixels.
 type Columns struct {
 	Size       EntrySize
+	Cramped    bool       // the region is narrow, and so are NameWidth and StateWidth
 	Count      core.Index // how many columns of a LogTable fit
 	Width      int        // of a column, with the gap between two entries
 	NameWidth  int        // of a row's head
@@ -28,14 +29,16 @@ var columnWidths = [...]int{124, 112, 100, 94, 82, 76, 70, 64, 56, 52, 44, 38, 3
 
 const (
 	// These widths are also in logs.css.
-	nameWidth, nameWidthOnPhone   = 56, 40
-	stateWidth, stateWidthOnPhone = 104, 72
+	nameWidth, nameWidthCramped   = 56, 44
+	stateWidth, stateWidthCramped = 104, 72
 
-	largeWidthMax, smallWidthMax = 94, 52
+	largeWidthMin, largeWidthMax = 44, 94
+	smallWidthMax                = 52
 	largeNodesMax, smallNodesMax = 5, 9
 	columnsMin, columnsMax       = 3, 32 // logs.css can measure up to columnsMax columns
 	// regionWidthDefault is the width of the logs until the page has reported it.
 	regionWidthDefault = 640
+	crampedBelow       = 370
 )
 
 // Span returns how many times Width a column is wide. A folded one has room for the words on a snapshot.
@@ -57,24 +60,24 @@ func (m *Model) LogColumns(trays bool) Columns {
 		region = int(size.Width)
 	}
 	c := Columns{Size: EntriesLarge, NameWidth: nameWidth, StateWidth: stateWidth}
-	if m.window.Narrow {
-		c = Columns{Size: EntriesSmall, NameWidth: nameWidthOnPhone, StateWidth: stateWidthOnPhone}
+	if region < crampedBelow {
+		c.Cramped, c.NameWidth, c.StateWidth = true, nameWidthCramped, stateWidthCramped
 	}
 	switch nodes := len(m.session.Frame.Nodes); {
 	case nodes > smallNodesMax:
 		c.Size = EntriesStrips
-	case nodes > largeNodesMax:
+	case nodes > largeNodesMax, m.window.Narrow:
 		c.Size = EntriesSmall
 	}
 
 	// Short logs get room for a few more entries, so that the columns don't change with each one. A lesson talks about
-	// single entries, so it squeezes them harder before it leaves out their writes or scrolls.
-	reserved, widest, largeMin, narrowest := core.Index(5), largeWidthMax, 44, 32
+	// single entries, so it keeps their writes, and squeezes them harder before it scrolls.
+	reserved, widest, narrowest := 5, largeWidthMax, 32
 	lesson := m.session.Mode().HasLesson()
 	if lesson {
-		reserved, largeMin = 4, 38
+		reserved = 4
 	}
-	if lesson || m.window.Narrow {
+	if lesson || c.Cramped {
 		narrowest = 26
 	}
 	if !trays {
@@ -85,32 +88,34 @@ func (m *Model) LogColumns(trays bool) Columns {
 	}
 
 	table := NewLogTable(m.session.Frame)
-	fitted := c.fit(table, region, max(table.Count, reserved), widest, narrowest)
+	fitted := c.fit(table, region, reserved, widest, narrowest)
 	if lesson && fitted.Count < table.Count { // The whole log matters more than the values.
 		c.StateWidth = 0
-		if bare := c.fit(table, region, table.Count, widest, narrowest); bare.Count >= table.Count {
+		if bare := c.fit(table, region, reserved, widest, narrowest); bare.Count >= table.Count {
 			fitted = bare
 		}
 	}
-	if fitted.Size == EntriesLarge && fitted.Width < largeMin {
+	if fitted.Size == EntriesLarge && fitted.Width < largeWidthMin && !lesson {
 		fitted.Size = EntriesSmall
 	}
 	return fitted
 }
 
-// fit sets Width to the largest of a range at which the wanted columns fit into the region, or else to the smallest.
-func (c Columns) fit(table LogTable, region int, wanted core.Index, widest, narrowest int) Columns {
+// fit sets Width to the largest of a range at which both the table and a reserved number of columns fit into the
+// region, or else to the smallest.
+func (c Columns) fit(table LogTable, region, reserved, widest, narrowest int) Columns {
 	for _, width := range columnWidths {
 		if width > widest || width < narrowest {
 			continue
 		}
 		c.Width = width
-		count := min((region-c.NameWidth-c.StateWidth)/width, columnsMax)
+		room := min((region-c.NameWidth-c.StateWidth)/width, columnsMax)
+		count := room
 		for _, fold := range table.folds {
 			count -= c.Span(fold) - 1
 		}
 		c.Count = core.Index(max(count, columnsMin))
-		if count >= int(wanted) {
+		if count >= int(table.Count) && room >= reserved {
 			break
 		}
 	}

@@ -1,6 +1,8 @@
 package panels_test
 
 import (
+	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -47,42 +49,50 @@ func TestIndexesThatNoLogHoldsShareAColumn(t *testing.T) {
 
 func TestTheWidestLayoutThatFitsIsChosen(t *testing.T) {
 	t.Parallel()
-	narrow := func(count core.Index, hide bool) panels.Columns {
-		return panels.Columns{Count: count, Tight: true, Narrow: true, HideStateMachine: hide}
+	type place struct {
+		nodes                  int
+		width                  float64
+		lesson, phone, noTrays bool
 	}
 	for name, row := range map[string]struct {
-		held   panels.Column
-		width  float64
-		lesson bool
-		want   panels.Columns
+		held panels.Column
+		place
+		want string // the size, the number and width of the columns, and the width of the values
 	}{
-		"wide columns just fit":          {span(1, 5), 459, false, panels.Columns{Count: 5}},
-		"one pixel less":                 {span(1, 5), 458, false, panels.Columns{Count: 6, Tight: true}},
-		"a fold needs more room":         {span(7, 10), 465, false, panels.Columns{Count: 6, Tight: true}},
-		"a lesson keeps the values":      {span(1, 9), 378, true, narrow(9, false)},
-		"a lesson without room for them": {span(1, 9), 377, true, narrow(12, true)},
-		"free play hides them":           {span(1, 9), 378, false, narrow(11, true)},
-		"the widest phone":               {span(1, 30), 399, true, narrow(14, true)},
-		"just not a phone":               {span(1, 30), 400, true, narrow(12, true)},
-		"a phone has a wider margin":     {span(1, 30), 392, false, narrow(11, true)},
-		"no room at all":                 {span(1, 1), 10, false, narrow(4, true)},
+		"short logs leave room":               {span(1, 1), place{nodes: 5, width: 630}, "large 5×94 104"},
+		"one pixel less":                      {span(1, 1), place{nodes: 5, width: 629}, "large 5×82 104"},
+		"a fold takes two columns":            {span(3, 5), place{nodes: 5, width: 630}, "large 4×94 104"},
+		"the longest log with writes":         {span(1, 10), place{nodes: 5, width: 630}, "large 10×44 104"},
+		"a longer one":                        {span(1, 11), place{nodes: 5, width: 630}, "small 12×38 104"},
+		"one that scrolls":                    {span(1, 300), place{nodes: 5, width: 630}, "small 14×32 104"},
+		"a huge window":                       {span(1, 300), place{nodes: 5, width: 3000}, "small 32×32 104"},
+		"six nodes":                           {span(1, 1), place{nodes: 6, width: 630}, "small 9×52 104"},
+		"nine nodes":                          {span(1, 1), place{nodes: 9, width: 630}, "small 9×52 104"},
+		"ten nodes":                           {span(1, 1), place{nodes: 10, width: 630}, "strips 9×52 104"},
+		"a phone":                             {span(1, 30), place{nodes: 3, width: 356, phone: true}, "small 9×26 72"},
+		"entries grow without trays":          {span(1, 3), place{nodes: 5, width: 384, lesson: true, noTrays: true}, "large 3×100 0"},
+		"a lesson keeps writes and values":    {span(1, 8), place{nodes: 3, width: 384, lesson: true}, "large 8×26 104"},
+		"the whole log matters more":          {span(1, 12), place{nodes: 7, width: 384, lesson: true}, "small 12×26 0"},
+		"Figure 7 on a phone":                 {span(1, 12), place{nodes: 7, width: 356, lesson: true, phone: true}, "small 12×26 0"},
+		"a log that scrolls keeps its values": {span(1, 13), place{nodes: 3, width: 384, lesson: true}, "large 8×26 104"},
+		"no room at all":                      {span(1, 1), place{nodes: 1, width: 10}, "small 3×26 72"},
 	} {
 		page := apptest.New(t)
-		page.Session.Frame = logs(row.held)
+		page.Session.Frame, page.Window.Narrow = logs(slices.Repeat([]panels.Column{row.held}, row.nodes)...), row.phone
 		if row.lesson {
 			page.Session.SetMode(lessonMode{})
-			page.Panels.Tab = panels.TabLesson
 		}
 		page.Panels.Resize("logs", stage.Size{Width: row.width})
-		page.Panels.Resize("timeline", stage.Size{Width: 1})
-		require.Equal(t, row.want, page.Panels.LogColumns(), name)
+		c := page.Panels.LogColumns(!row.noTrays)
+		require.Equal(t, row.want, fmt.Sprintf("%s %d×%d %d", c.Size, c.Count, c.Width, c.StateWidth), name)
 	}
 }
 
 func TestScrollingCountsColumnsAndStopsAtBothEnds(t *testing.T) {
 	t.Parallel()
 	page := apptest.New(t)
-	page.Session.Frame = logs(span(6, 20)) // 16 columns, of which 10 are visible
+	page.Session.Frame = logs(span(6, 20))
+	page.Panels.Resize("logs", stage.Size{Width: 544}) // Of the 16 columns, 10 are visible.
 	for _, row := range []struct {
 		by   int
 		last core.Index
