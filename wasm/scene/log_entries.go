@@ -121,8 +121,15 @@ func fitChange(words string, letters int) (text string, wraps bool) {
 	changes := strings.Count(words, ",") + 1
 	switch {
 	case letters < len("remove"):
-		verb, _, _ := strings.Cut(words, " ")
-		return english.Clip(verb, letters), false
+		switch verb, node, _ := strings.Cut(words, " "); {
+		case changes > 1:
+			return "±", false
+		case verb == "remove":
+			return "−" + node, false
+		case verb == "add" || verb == "learner":
+			return "+" + node, false
+		}
+		return english.Clip(words, letters), false
 	case len(words) <= letters+1:
 		return words, false
 	case changes > 2 || changes == 2 && letters < len("remove S2")-1:

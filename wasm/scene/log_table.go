@@ -174,7 +174,7 @@ func drawTermRuns(b *builder, l *logLayout, frame *view.Frame) {
 		b.add(row, "log.terms.corner", "td", "colspan", when(l.trays, "2"))
 		for i, run := range runs {
 			b.text(row, "log.terms."+strconv.Itoa(i), "td", when(run.Term > 0, when(run.Count*l.Width >= roomForWord, "term ")+fmt.Sprint(run.Term)),
-				"class", termClass(run.Term), "colspan", strconv.Itoa(run.Count))
+				"class", when(run.Term > 0, termClass(run.Term)), "colspan", strconv.Itoa(run.Count))
 		}
 	})
 }

@@ -181,7 +181,8 @@ func wordless(e scene.Element) bool {
 	case "td":
 		return attr(e, "class") == "none" || attr(e, "class") == ""
 	case "span":
-		return slices.Contains([]string{"known", "was", "now", "label"}, attr(e, "class"))
+		shape, _, _ := strings.Cut(attr(e, "class"), " ")
+		return slices.Contains([]string{"was", "now", "band", "tray", "box", "lid", "slab"}, shape)
 	case "div", "dl": // an empty list
 		return attr(e, "role") == "listbox" || e.Key == "why.text" || e.Key == "script.words" || attr(e, "class") == "facts"
 	case "p":

@@ -509,6 +509,15 @@ func (g *gatherer) rare() {
 	require.NoError(g.t, m.Session.Load("glassraft 1\nconfig break=messages-shared\nadd-nodes 2 voters=(1,2)\ncampaign 1\nstabilize log-level=none\n"+
 		"read 2 x\nprocess-ready 2\ndeliver-msgs 1\n"))
 	g.look(m)
+	for _, nodes := range []string{"3 voters=(1,2,3)", "10 voters=(1,2,3)"} { // the table of logs, with entries and with strips
+		require.NoError(g.t, m.Session.Load("glassraft 1\nadd-nodes "+nodes+"\ncampaign 1\nstabilize log-level=none\npartition 1,2 | 3\n"))
+		for _, line := range []string{"propose-conf-change 1 u1 u2 u3", "propose 1 set x 1"} {
+			for range 10 {
+				require.NoError(g.t, m.Do(line))
+				g.look(m)
+			}
+		}
+	}
 	require.Error(g.t, m.Atomically(func() error { panic("a fault") }))
 	g.look(m)
 

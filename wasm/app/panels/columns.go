@@ -17,7 +17,7 @@ const (
 // Columns is the layout of the logs. Widths are in CSS pixels.
 type Columns struct {
 	Size       EntrySize
-	Cramped    bool       // the region is narrow, and so are NameWidth and StateWidth
+	Cramped    bool       // room is short, so NameWidth and StateWidth are smaller
 	Count      core.Index // how many columns of a LogTable fit
 	Width      int        // of a column, with the gap between two entries
 	NameWidth  int        // of a row's head
@@ -61,7 +61,7 @@ func (m *Model) LogColumns(trays bool) Columns {
 	}
 	c := Columns{Size: EntriesLarge, NameWidth: nameWidth, StateWidth: stateWidth}
 	if region < crampedBelow {
-		c.Cramped, c.NameWidth, c.StateWidth = true, nameWidthCramped, stateWidthCramped
+		c = c.cramp()
 	}
 	switch nodes := len(m.session.Frame.Nodes); {
 	case nodes > smallNodesMax:
@@ -89,6 +89,9 @@ func (m *Model) LogColumns(trays bool) Columns {
 
 	table := NewLogTable(m.session.Frame)
 	fitted := c.fit(table, region, reserved, widest, narrowest)
+	if lesson && trays && fitted.Width == narrowest {
+		fitted = c.cramp().fit(table, region, reserved, widest, narrowest)
+	}
 	if lesson && fitted.Count < table.Count { // The whole log matters more than the values.
 		c.StateWidth = 0
 		if bare := c.fit(table, region, reserved, widest, narrowest); bare.Count >= table.Count {
@@ -99,6 +102,11 @@ func (m *Model) LogColumns(trays bool) Columns {
 		fitted.Size = EntriesSmall
 	}
 	return fitted
+}
+
+func (c Columns) cramp() Columns {
+	c.Cramped, c.NameWidth, c.StateWidth = true, nameWidthCramped, stateWidthCramped
+	return c
 }
 
 // fit sets Width to the largest of a range at which both the table and a reserved number of columns fit into the

@@ -71,10 +71,10 @@ func TestTheWidestLayoutThatFitsIsChosen(t *testing.T) {
 		"ten nodes":                           {span(1, 1), place{nodes: 10, width: 630}, "strips 9×52 104"},
 		"a phone":                             {span(1, 30), place{nodes: 3, width: 356, phone: true}, "small 9×26 72"},
 		"entries grow without trays":          {span(1, 3), place{nodes: 5, width: 384, lesson: true, noTrays: true}, "large 3×100 0"},
-		"a lesson keeps writes and values":    {span(1, 8), place{nodes: 3, width: 384, lesson: true}, "large 8×26 104"},
+		"a lesson keeps writes and values":    {span(1, 8), place{nodes: 3, width: 384, lesson: true}, "large 8×32 72"},
 		"the whole log matters more":          {span(1, 12), place{nodes: 7, width: 384, lesson: true}, "small 12×26 0"},
 		"Figure 7 on a phone":                 {span(1, 12), place{nodes: 7, width: 356, lesson: true, phone: true}, "small 12×26 0"},
-		"a log that scrolls keeps its values": {span(1, 13), place{nodes: 3, width: 384, lesson: true}, "large 8×26 104"},
+		"a log that scrolls keeps its values": {span(1, 13), place{nodes: 3, width: 384, lesson: true}, "large 10×26 72"},
 		"no room at all":                      {span(1, 1), place{nodes: 1, width: 10}, "small 3×26 72"},
 	} {
 		page := apptest.New(t)
