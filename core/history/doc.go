@@ -7,6 +7,8 @@
 // state because the engine is deterministic. To keep replays short, the history caches
 // copies of the cluster and its observer along the way. The cache never affects results.
 //
+// It also keeps the story up to each event (core/story).
+//
 // The package doesn't read or write files; core/script saves and loads
 // histories.
 //

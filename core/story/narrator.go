@@ -1,7 +1,9 @@
 package story
 
 import (
-	"fmt"
+	"slices"
+
+	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
 	"glassraft/core/check"
@@ -9,68 +11,149 @@ import (
 
 // Narrator folds the events of a run into a Story. The zero value is ready for a new run.
 type Narrator struct {
-	story   Story
+	story Story
+
+	// These are set only during Observe.
 	cluster *core.Cluster
-	leading [core.NodesMax + 1]int
-	cut     int
+	event   core.Event
+	effects core.Effects
+
+	folds      []fold
+	actions    actionState
+	elections  electionState
+	requests   requestState
+	membership membershipState
+	broken     brokenState
+
+	// recheck reports that a fault, a repair, an election or a membership change may have changed what is stuck.
+	recheck bool
+	halt    string // the text that said that no node reaches a majority, while that is so
 }
 
 // Story returns the story up to the last observed event.
 func (n *Narrator) Story() Story { return n.story }
 
-// Clone returns an independent narrator that has seen the same events.
-func (n *Narrator) Clone() *Narrator { c := *n; return &c }
+// Clone returns an independent narrator that has seen the same events. Its cost doesn't depend on the length of the story.
+func (n *Narrator) Clone() *Narrator {
+	c := *n
+	c.folds = slices.Clone(n.folds)
+	c.requests.open = slices.Clone(n.requests.open)
+	return &c
+}
 
-// Observe must be called after every event of a run, from the first one on.
+// Observe must be called after every event of a run, from the first one on, before the next event happens. The story
+// includes the violations that checker finds, which must have observed the event already. checker may be nil.
 func (n *Narrator) Observe(c *core.Cluster, e core.Event, effects core.Effects, checker *check.Checker) {
-	n.cluster = c
+	n.cluster, n.event, n.effects = c, e, effects
+	acted := n.tellAction()
+	n.followNewRequest()
 	for _, fx := range effects {
-		switch fx := fx.(type) {
-		case core.StateChanged:
-			if fx.After.Role != core.Leader {
-				n.endLeadership(fx.Node)
-			} else if n.leading[fx.Node] == 0 {
-				n.story.leaders = n.story.leaders.append(&Span{Node: fx.Node, Term: fx.After.Term, FromEvent: c.Events(), From: c.Now()})
-				n.leading[fx.Node] = n.story.leaders.len()
-				n.tell(Item{Kind: Election, Text: fmt.Sprintf("%v won term %d", fx.Node, fx.After.Term), Term: fx.After.Term, Cause: "a majority voted for it"})
-			}
-		case core.NodeCrashed:
-			n.endLeadership(fx.Node)
-			n.tell(Item{Text: fx.Node.String() + " crashed", Deed: "crashed " + fx.Node.String()})
-		case core.NodeRestarted:
-			n.tell(Item{Text: fx.Node.String() + " restarted", Deed: "restarted " + fx.Node.String()})
-		case core.LinksCut:
-			if n.cut == 0 && len(fx.Links) > 0 {
-				n.story.cuts = n.story.cuts.append(&Span{FromEvent: c.Events(), From: c.Now()})
-			}
-			n.cut += len(fx.Links)
-			n.tell(Item{Text: "The network was cut", Deed: "cut the network"})
-		case core.LinksMended:
-			if n.cut -= len(fx.Links); n.cut == 0 && len(fx.Links) > 0 {
-				n.story.cuts = n.endSpan(n.story.cuts, n.story.cuts.len()-1)
-				n.tell(Item{Text: "The network was healed", Deed: "healed the network"})
-			}
-		}
+		n.observeEffect(fx)
+	}
+	n.settleRequests()
+	// Faults often come several at a time, and only the state after the last one matters.
+	if !acted {
+		n.tellWhatIsStuck()
+	}
+	if checker != nil {
+		n.tellViolations(checker.Violations())
+	}
+	n.cluster, n.event, n.effects = nil, nil, nil
+}
+
+func (n *Narrator) observeEffect(fx core.Effect) {
+	switch fx := fx.(type) {
+	case core.StateChanged:
+		n.onStateChanged(fx)
+	case core.TimerFired:
+		n.onTimerFired(fx)
+	case core.TransferAborted:
+		n.tellTransferAborted(fx)
+	case core.NodeCrashed:
+		n.onNodeDown(fx.Node)
+	case core.NodePanicked:
+		n.onNodeDown(fx.Node)
+		n.tellPanic(fx)
+	case core.NodeStuck:
+		n.tell(Item{Kind: Stuck, Text: fx.Node.String() + " is stuck", Cause: "it must write, but its disk hangs"})
+	case core.ContractBroken:
+		n.tellDriverBug(fx)
+	case core.MessageSent:
+		n.onMessageSent(fx.Message)
+	case core.MessageLost:
+		n.onRequestMessageLost(fx)
+		n.tellSnapshotLost(fx)
+	case core.ReadyTaken:
+		n.onReadyTaken(fx.Node, fx.Ready.ReadStates)
+	case core.RequestAppended:
+		n.onRequestAppended(fx)
+	case core.RequestDropped:
+		n.onRequestDropped(fx)
+	case core.RequestDone:
+		n.onRequestDone(fx)
+	case core.ClientDone:
+		n.tellClientDone(fx)
+	case core.EntriesAppended:
+		n.tellLogRepair(fx)
+		n.onLogWritten(fx.Node, "log")
+	case core.Applied:
+		n.onApplied(fx)
+	case core.MembershipChanged:
+		n.tellMembership(fx)
+	case core.SnapshotTaken:
+		n.tellSnapshotTaken(fx)
+	case core.Compacted:
+		n.tellCompacted(fx)
+	case core.SnapshotInstalled:
+		n.tellSnapshotInstalled(fx)
+		n.onLogWritten(fx.Node, "snapshot")
+	case core.DiskWiped:
+		n.onDiskReplaced(fx.Node)
+	case core.DiskRestored:
+		n.onDiskReplaced(fx.Node)
+	case core.ClusterForced:
+		n.onDiskReplaced(fx.Node)
+		n.membership = membershipState{index: fx.Committed, latest: fx.Membership}
 	}
 }
 
+func (n *Narrator) onMessageSent(m *core.Message) {
+	if m.ID.Copy > 0 {
+		return // the network made it, not the node
+	}
+	switch m.Raft.GetType() {
+	case raftpb.MsgSnap:
+		n.tellSnapshotSent(m)
+	case raftpb.MsgTimeoutNow:
+		n.elections.handOver = m.ID
+	case raftpb.MsgReadIndex, raftpb.MsgReadIndexResp:
+		n.onReadMessageSent(m)
+	}
+}
+
+// node returns a node, or nil if it does not exist: a configuration may name any id.
+func (n *Narrator) node(id core.NodeID) *core.Node {
+	if nodes := n.cluster.Nodes(); id >= 1 && id <= core.NodeID(len(nodes)) {
+		return nodes[id-1]
+	}
+	return nil
+}
+
+// tell adds an item for the current event.
 func (n *Narrator) tell(item Item) {
-	item.Event, item.Time = n.cluster.Events(), n.cluster.Now()
+	item.Event, item.LastEvent, item.Time = n.cluster.Events(), n.cluster.Events(), n.cluster.Now()
 	n.story.items = n.story.items.append(&item)
 }
 
-func (n *Narrator) endLeadership(id core.NodeID) {
-	if n.leading[id] > 0 {
-		n.story.leaders, n.leading[id] = n.endSpan(n.story.leaders, n.leading[id]-1), 0
-	}
+// beginSpan returns the spans with one more, which begins at the current event.
+func (n *Narrator) beginSpan(spans *list[Span], s Span) *list[Span] {
+	s.FromEvent, s.From = n.cluster.Events(), n.cluster.Now()
+	return spans.append(&s)
 }
 
+// endSpan returns the spans with the one at index i ended by the current event.
 func (n *Narrator) endSpan(spans *list[Span], i int) *list[Span] {
 	s := spans.at(i)
 	s.ToEvent, s.To = n.cluster.Events(), n.cluster.Now()
 	return spans.splice(i, 1, s)
-}
-
-func violationItem(v check.Violation) Item {
-	return Item{Kind: Broken, Text: v.Property.String() + " is broken", Cause: v.Reason}
 }

@@ -22,10 +22,12 @@ type Item struct {
 	Kind  Kind
 	Event int       // the event at which it happened first, counted from 1
 	Time  core.Time // the time of that event
-	Text  string    // what happened: "S3 won term 2"
-	Cause string    // why, or the detail that matters most; may be empty
-	// Deed is Text for a caller who knows who did Event, without the subject: "cut the network". It is empty if nobody can
-	// do such a thing, and if the item stands for several events.
+	// LastEvent is the last of the repetitions that the item stands for. Without any, it equals Event.
+	LastEvent int
+	Text      string // what happened: "S3 won term 2"
+	Cause     string // why, or the detail that matters most; may be empty
+	// Deed is Text for a caller who knows who did all events from Event to LastEvent, without the subject: "cut the
+	// network". It is empty for what the nodes do by themselves.
 	Deed string
 	Term core.Term // the term that Text names as "term 2"; otherwise 0
 }
@@ -36,7 +38,7 @@ type Kind uint8
 const (
 	Action     Kind = iota // a fault, a repair or a command, from outside the nodes
 	Election               // a node won, lost or gave up leadership
-	Request                // the fate of writes or reads
+	Request                // the fate of writes, reads or log entries
 	Snapshot               // a snapshot or a compaction
 	Membership             // a change of the configuration
 	Stuck                  // something can't continue
@@ -74,7 +76,7 @@ func (s Story) With(v check.Violation, at core.Time) Story {
 		i--
 	}
 	item := violationItem(v)
-	item.Event, item.Time = v.Event, at
+	item.Event, item.LastEvent, item.Time = v.Event, v.Event, at
 	s.items = s.items.splice(i, 0, item)
 	return s
 }

@@ -18,6 +18,7 @@ import (
 var playExamples = []example{
 	{"play -why split-vote", "play a lesson of the course, and explain each event"},
 	{"play my-script.txt", "print a script with its outputs, and check those that it states"},
+	{"play -story two-leaders", "list what mattered in a run, and why"},
 	{"play -read my-lesson.txt", "read a lesson with its values filled in"},
 	{"play -language crash", "look up a verb of the script language"},
 }
@@ -43,6 +44,7 @@ func preparePlay(flags *flag.FlagSet) runFunc {
 	lesson := flags.Bool("lesson", false, "check lessons against their own runs and list the mistakes instead of printing the lessons")
 	why := flags.Bool("why", false, "explain each event below its output, in the same words as the page")
 	prose := flags.Bool("read", false, "print only the texts and questions, with their values filled in; with -why, also the explanations")
+	story := flags.Bool("story", false, "instead of the script, print the story of the run: faults, elections, the fate of each request and so on, with their causes")
 	rewrite := flags.Bool("rewrite", false, "write the actual outputs into the files instead of printing them")
 	chosen := make([]*bool, len(exportFormats))
 	for i, form := range exportFormats {
@@ -55,7 +57,7 @@ func preparePlay(flags *flag.FlagSet) runFunc {
 		if *language {
 			return printLanguage(stdout, args)
 		}
-		p := playCommand{stdin: os.Stdin, stdout: stdout, stderr: stderr, why: *why, textsOnly: *prose, rewrite: *rewrite, words: *words, lesson: *lesson}
+		p := playCommand{stdin: os.Stdin, stdout: stdout, stderr: stderr, why: *why, textsOnly: *prose, rewrite: *rewrite, words: *words, lesson: *lesson, story: *story}
 		for i, wanted := range chosen {
 			switch {
 			case *wanted && p.format != nil:
@@ -78,6 +80,7 @@ type playCommand struct {
 	why, rewrite   bool
 	textsOnly      bool // print only a lesson's texts and questions (-read)
 	words, lesson  bool
+	story          bool
 	format         *exportFormat     // the export format to print; nil prints the scripts with their outputs
 	originals      map[string]string // content of each file when it was read, by name
 }
@@ -89,6 +92,8 @@ func (p playCommand) play(ctx context.Context, files []string) error {
 	switch {
 	case len(files) == 0:
 		return usageError("no file: want one or more scripts, or - for standard input")
+	case p.story && (p.rewrite || p.format != nil || p.why || p.words || p.lesson || p.textsOnly):
+		return usageError("-story takes no other flags")
 	case p.format != nil && p.rewrite:
 		return usageError("-rewrite and -%s cannot be combined", p.format.name)
 	case p.words && (p.rewrite || p.format != nil || p.why || len(files) > 1):
@@ -217,6 +222,8 @@ func (p playCommand) playScript(ctx context.Context, name string, parsed *script
 	case p.format != nil:
 		h := runner.History()
 		err = runInterruptibly(ctx, name, func() error { return p.format.write(p.stdout, h.Config(), h.Events()) })
+	case p.story:
+		err = p.printStory(runner.History())
 	case p.rewrite:
 		err = p.rewriteFile(name, result.Content)
 	default:
@@ -228,7 +235,7 @@ func (p playCommand) playScript(ctx context.Context, name string, parsed *script
 // printWarnings prints warnings for a script's author after a run: checks that are missing or undecided, and safety violations
 // that the script doesn't test for.
 func (p playCommand) printWarnings(name string, parsed *script.File, runner *script.Runner) {
-	if !p.rewrite && !p.textsOnly && p.format == nil && !parsed.States() && !script.IsSaved([]byte(p.originals[name])) {
+	if !p.rewrite && !p.textsOnly && !p.story && p.format == nil && !parsed.States() && !script.IsSaved([]byte(p.originals[name])) {
 		fmt.Fprintf(p.stderr, "%s: note: nothing to check: the script has no outputs and no expect (-rewrite adds the outputs)\n", name)
 	}
 	for _, note := range parsed.Notes() {

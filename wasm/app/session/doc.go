@@ -4,7 +4,7 @@
 // tells them about changes through Hooks, and the Mode lets a lesson or a set of logs take control.
 //
 // Read session.go (how a command becomes a new frame) and mode.go first. Then pace.go (playing), steps.go (Next and Back),
-// choices.go (what can happen next) and checks.go (what the checker has found).
+// choices.go (what can happen next), checks.go (what the checker has found) and story.go (what mattered).
 //
 //	s := session.New(notices, appearance, hooks)
 //	err := s.NewCluster(core.Defaults(), session.Voters(3))

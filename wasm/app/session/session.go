@@ -37,6 +37,7 @@ type Model struct {
 	next    choiceList
 	goal    goal
 	own     *ownEvents
+	stale   *staleAnswer
 
 	notices    *notice.Model
 	appearance *appearance.Model
@@ -91,7 +92,7 @@ func (m *Model) Start(r *script.Runner) error {
 	}
 	m.Generation++
 	m.history, m.runner, m.mode, m.goal, m.Playing = h, *r, FreePlay{}, goal{}, false
-	m.own = nil
+	m.own, m.stale = nil, new(staleAnswer)
 	m.hooks.RunStarted()
 	m.showEvent(before)
 	return nil
@@ -121,10 +122,12 @@ func (m *Model) Total() int {
 func (m *Model) Execute(commands ...script.Action) error {
 	began, printed := m.Clock, ""
 	for _, c := range commands {
+		from := m.history.At()
 		output, err := m.Command(c)
 		if err != nil {
 			return err
 		}
+		m.claimEvents(c, from)
 		printed += output
 	}
 	printed = strings.TrimSpace(printed)
@@ -146,11 +149,7 @@ func (m *Model) Command(command script.Action) (output string, err error) {
 		return "", ErrRecorded
 	}
 	if do, isEvent := command.(script.Do); isEvent {
-		if err := m.doEvent(do.Event); err != nil {
-			return "", err
-		}
-		m.claimEvent(m.history.At())
-		return "", nil
+		return "", m.doEvent(do.Event)
 	}
 	var o script.Outcome
 	frames := m.TrackFrames()

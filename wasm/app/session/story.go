@@ -4,12 +4,15 @@ import (
 	"slices"
 	"sort"
 
+	"glassraft/core"
+	"glassraft/core/check"
 	"glassraft/core/history"
+	"glassraft/core/script"
 	"glassraft/core/story"
 )
 
-// Story is the story of the whole current branch, including the events after the current one. It is immutable and
-// comparable: within a Generation, equal stories have the same items and spans.
+// Story is the story of the whole current branch, including the events after the current one. It is comparable: within a
+// Generation, equal stories have the same items and spans. It is valid until the branch changes.
 type Story struct {
 	story.Story
 	own *ownEvents
@@ -21,20 +24,45 @@ type ownEvents struct {
 	ids     []history.EventID
 }
 
-// Story returns the story of the branch, in constant time. It is empty while a Recording is shown.
+// staleAnswer caches a violation of Linearizability. The checker reports it only at later places, but the story keeps it when
+// the user goes back. It is checked against the branch before each use, so a rollback need not restore it.
+type staleAnswer struct {
+	violation     check.Violation
+	fingerprint   core.Fingerprint // of the place at which it was found
+	depth         int              // of that place; 0 if there is no violation
+	without, with story.Story
+}
+
+// Story returns the story of the branch, without a replay. It is empty while a Recording is shown.
 func (m *Model) Story() Story {
 	line := m.history.Line()
 	if m.mode.Recording() != nil || len(line) == 0 {
 		return Story{}
 	}
-	return Story{m.history.Story(line[len(line)-1]), m.own}
+	return Story{m.withStaleAnswer(m.history.Story(line[len(line)-1]), line), m.own}
+}
+
+// withStaleAnswer adds the first violation of Linearizability on the branch, if one is known.
+func (m *Model) withStaleAnswer(s story.Story, line []history.EventID) story.Story {
+	h, a := m.history, m.stale
+	if a.depth == 0 || a.depth > len(line) || h.Fingerprint(line[a.depth-1]) != a.fingerprint {
+		found := m.Checks().verdict().Violations
+		if len(found) == 0 {
+			return s
+		}
+		*a = staleAnswer{violation: found[0], fingerprint: h.Fingerprint(h.At()), depth: h.Depth(h.At())}
+	}
+	if a.without != s || a.with.Len() == 0 {
+		a.without, a.with = s, s.With(a.violation, h.Time(line[a.violation.Event-1]))
+	}
+	return a.with
 }
 
 // Item returns the item with an index from 0 to Len()-1. If the user caused it, its Text starts with "You ". SeekIndex
 // goes to its Event.
 func (s Story) Item(i int) story.Item {
 	item := s.Story.Item(i)
-	if item.Deed != "" && s.own.has(item.Event) {
+	if item.Deed != "" && s.own.covers(item.Event, item.LastEvent) {
 		item.Text = "You " + item.Deed
 	}
 	return item
@@ -45,22 +73,40 @@ func (s Story) CountUpTo(event int) int {
 	return sort.Search(s.Len(), func(i int) bool { return s.Story.Item(i).Event > event })
 }
 
-// has reports whether the user caused an event of the current branch, counted from 1.
-func (o *ownEvents) has(event int) bool {
-	if o == nil || event > len(o.history.Line()) {
+// covers reports whether the user caused all events of the current branch from first to last, counted from 1.
+func (o *ownEvents) covers(first, last int) bool {
+	if o == nil || last > len(o.history.Line()) {
 		return false
 	}
-	_, found := slices.BinarySearch(o.ids, o.history.Line()[event-1])
-	return found
+	for _, id := range o.history.Line()[first-1 : last] {
+		if _, found := slices.BinarySearch(o.ids, id); !found {
+			return false
+		}
+	}
+	return true
 }
 
-// claimEvent records that the user caused an event.
-func (m *Model) claimEvent(id history.EventID) {
+// claimEvents records that the user caused the events of a command, which began at the place from. Commands that let time
+// pass don't count, because their faults come from the weather.
+func (m *Model) claimEvents(command script.Action, from history.EventID) {
+	h := m.history
+	switch command.(type) {
+	case script.Do, script.DeliverMsgs:
+	case script.OfLeader:
+		if h.Parent(h.At()) != from {
+			return
+		}
+	default:
+		return
+	}
 	var ids []history.EventID
 	if m.own != nil {
-		ids = m.own.ids
+		ids = slices.Clone(m.own.ids)
 	}
-	if i, found := slices.BinarySearch(ids, id); !found {
-		m.own = &ownEvents{m.history, slices.Insert(slices.Clip(ids), i, id)}
+	for id := h.At(); h.Depth(id) > h.Depth(from); id = h.Parent(id) {
+		if i, found := slices.BinarySearch(ids, id); !found {
+			ids = slices.Insert(ids, i, id)
+		}
 	}
+	m.own = &ownEvents{h, ids}
 }

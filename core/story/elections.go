@@ -1,0 +1,326 @@
+package story
+
+import (
+	"fmt"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/internal/english"
+	"glassraft/core/internal/votes"
+)
+
+// electionState tracks campaigns and leaders.
+type electionState struct {
+	nodes    [core.NodesMax + 1]contender
+	ballots  [ballotsMax]ballot // the latest terms, at their number modulo ballotsMax
+	leader   core.NodeID        // the node that won last; 0 before the first leader
+	wins     int                // the number of elections won since the last action or request
+	handOver core.MsgID         // the latest MsgTimeoutNow
+}
+
+// contender is what the story knows about a node's role.
+type contender struct {
+	role core.Role
+	term core.Term
+	span int // for a leader: the index of its span
+
+	// These describe a campaign, as things stood when it began.
+	began    int // the event
+	motive   string
+	obstacle obstacle
+	share    string   // for noMajority: "only 2 of 5"
+	toldLoss obstacle // the obstacle of the previous campaign, if the story told its loss
+}
+
+// obstacle is the reason why a campaign can't succeed.
+type obstacle uint8
+
+const (
+	noObstacle obstacle = iota
+	noMajority
+	oldLog
+	leaderAlive
+)
+
+// ballot is the election of one term.
+type ballot struct {
+	term       core.Term
+	candidates nodeSet
+	winner     core.NodeID
+	split      bool
+}
+
+const (
+	ballotsMax = 16
+	// winsMax is the number of elections in a row that are turning points. If leaders keep changing although nobody does
+	// anything, the later ones are repetitions.
+	winsMax = 3
+)
+
+// ballot returns the election of a term. It forgets that of another term if it needs the room.
+func (s *electionState) ballot(term core.Term) *ballot {
+	b := &s.ballots[term%ballotsMax]
+	if b.term != term {
+		*b = ballot{term: term}
+	}
+	return b
+}
+
+func (n *Narrator) onStateChanged(fx core.StateChanged) {
+	if fx.Before.Role == fx.After.Role && fx.Before.Term == fx.After.Term {
+		return
+	}
+	id, after := fx.Node, fx.After
+	c := &n.elections.nodes[id]
+	n.recheck = true
+	switch {
+	case c.role == core.Leader:
+		n.story.leaders = n.endSpan(n.story.leaders, c.span)
+		n.tellSteppedDown(id, c.term, after)
+	case c.role == core.Candidate && after.Role != core.Leader:
+		n.tellElectionLost(id)
+	case c.role == core.PreCandidate && after.Role == core.Follower && c.obstacle != noObstacle:
+		n.tellCampaignFailed(id, "pre-vote")
+	}
+	// A campaign keeps its motive through the pre-vote, and through repetitions.
+	if c.role == core.Follower || c.role == core.Leader || n.event.Kind() == core.KindCampaign {
+		c.motive = ""
+		if after.Role != core.Follower {
+			c.motive = n.whyCampaigning(id)
+		}
+	}
+	c.role, c.term = after.Role, after.Term
+	switch after.Role {
+	case core.Leader:
+		n.tellElectionWon(id)
+	case core.Candidate:
+		b := n.elections.ballot(after.Term)
+		b.candidates = b.candidates.with(id)
+		n.beginCampaign(id)
+	case core.PreCandidate:
+		n.beginCampaign(id)
+	}
+}
+
+// onTimerFired notices a pre-candidate that starts again, which doesn't change its state.
+func (n *Narrator) onTimerFired(fx core.TimerFired) {
+	if fx.Election && n.elections.nodes[fx.Node].role == core.PreCandidate && n.elections.nodes[fx.Node].began < n.cluster.Events() {
+		n.tellCampaignFailed(fx.Node, "pre-vote")
+		n.beginCampaign(fx.Node)
+	}
+}
+
+func (n *Narrator) onNodeDown(id core.NodeID) {
+	if c := n.elections.nodes[id]; c.role == core.Leader {
+		n.story.leaders = n.endSpan(n.story.leaders, c.span)
+	}
+	n.elections.nodes[id], n.recheck = contender{}, true
+}
+
+// beginCampaign records what stands in the way of a campaign.
+func (n *Narrator) beginCampaign(id core.NodeID) {
+	c, node := &n.elections.nodes[id], n.node(id)
+	c.began, c.obstacle, c.share = n.cluster.Events(), noObstacle, ""
+	if !node.Up() {
+		return
+	}
+	r := n.reachOf(node, c.role == core.Candidate)
+	if !r.majority() {
+		c.obstacle, c.share = noMajority, pick(r.cutOff == 0, r.shortage(), r.share())
+		return
+	}
+	var ahead, loyal nodeSet
+	own := lastEntry(node)
+	for peer := range r.able.without(id).all() {
+		voter := n.node(peer)
+		if last := lastEntry(voter); last.Term > own.Term || last.Term == own.Term && last.Index > own.Index {
+			ahead = ahead.with(peer)
+		}
+		if leader := n.node(voter.State().Leader); voter.Options().CheckQuorum && leader != nil && leader.IsLeader() &&
+			!leader.Frozen() && n.actions.links.connected(peer, leader.ID()) {
+			loyal = loyal.with(peer)
+		}
+	}
+	switch {
+	case shortList(r.membership, r.able&^loyal) != nil && !n.isHandOver():
+		c.obstacle = leaderAlive // such voters don't even compare the logs
+	case shortList(r.membership, r.able&^ahead) != nil:
+		c.obstacle = oldLog
+	}
+}
+
+// lastEntry returns the last entry in the log of a node.
+func lastEntry(node *core.Node) core.LogID {
+	if unsaved := node.Unsaved(); len(unsaved) > 0 {
+		return entryID(unsaved[len(unsaved)-1])
+	}
+	_, last := node.Disk().LogState()
+	return last
+}
+
+// isHandOver reports whether the current event delivers a leader's order to campaign.
+func (n *Narrator) isHandOver() bool {
+	d, ok := n.event.(core.Deliver)
+	return ok && d.Msg.From == n.elections.handOver.From && d.Msg.Seq == n.elections.handOver.Seq
+}
+
+// whyCampaigning says why a follower starts to campaign in the current event.
+func (n *Narrator) whyCampaigning(id core.NodeID) string {
+	old := n.node(n.elections.leader)
+	switch {
+	case n.isHandOver():
+		return n.elections.handOver.From.String() + " handed over to it"
+	case old == nil || old.ID() == id || n.effects.First(core.KindTimerFired) == nil:
+		return ""
+	case !old.Up():
+		return "it timed out, because " + old.ID().String() + " was down"
+	case old.Paused():
+		return "it timed out, because " + old.ID().String() + " was paused"
+	case old.Stuck():
+		return "it timed out, because " + old.ID().String() + " was stuck"
+	case old.IsLeader() && n.actions.links.cut[old.ID()].has(id):
+		return "it timed out, because " + old.ID().String() + " couldn’t reach it"
+	}
+	return ""
+}
+
+func (n *Narrator) tellElectionWon(id core.NodeID) {
+	s := &n.elections
+	c := &s.nodes[id]
+	var others, voters nodeSet
+	for _, node := range n.cluster.Nodes() {
+		switch state := node.State(); {
+		case node.ID() == id:
+		case node.IsLeader():
+			others = others.with(node.ID())
+		case state.Term == c.term && state.Vote == id:
+			voters = voters.with(node.ID())
+		}
+	}
+	cause := c.motive
+	switch {
+	case s.leader == 0:
+		cause = "the first leader"
+	case others != 0:
+		cause = others.choose("%s still thinks that it leads", "%s still think that they lead")
+	case cause == "" && voters != 0:
+		cause = voters.String() + " voted for it"
+	case cause == "" && shortList(n.node(id).Membership(), nodeSet(0).with(id)) == nil:
+		cause = "its own vote is a majority"
+	}
+	item := Item{Kind: Election, Text: fmt.Sprintf("%v won term %d", id, c.term), Term: c.term, Cause: cause}
+	if s.wins++; s.wins <= winsMax {
+		n.closeFolds()
+		n.tell(item)
+	} else {
+		f := n.repeat(foldKey{subject: "won"}, id)
+		if f.count > 1 {
+			item = Item{Kind: Election, Text: fmt.Sprintf("%v won %d more elections", f.nodes, f.count), Cause: "the last: " + item.Text}
+		}
+		n.retell(f, item)
+	}
+	c.span, c.toldLoss, s.leader, s.ballot(c.term).winner = n.story.leaders.len(), noObstacle, id, id
+	n.story.leaders = n.beginSpan(n.story.leaders, Span{Node: id, Term: c.term})
+}
+
+func (n *Narrator) tellSteppedDown(id core.NodeID, term core.Term, after core.State) {
+	cause := n.whySteppedDown(id, term, after)
+	if d, delivered := n.event.(core.Deliver); n.elections.wins >= winsMax && delivered && after.Term > term && d.Msg.From != id {
+		f := n.repeat(foldKey{subject: "deposed"}, d.Msg.From)
+		item := Item{Kind: Election, Text: id.String() + " stepped down", Cause: cause}
+		if f.count > 1 {
+			item.Text, item.Cause = fmt.Sprintf("Leaders stepped down %d more times", f.count), "they heard of later terms from "+f.nodes.String()
+		}
+		n.retell(f, item)
+		return
+	}
+	f := n.repeat(foldKey{subject: "stepped down", detail: cause}, id)
+	item := Item{Kind: Election, Text: f.nodes.String() + " stepped down", Cause: cause}
+	if f.count > f.nodes.len() {
+		item.Text += fmt.Sprintf(" %d times", f.count)
+	}
+	if f.nodes.len() > 1 {
+		item.Cause = strings.Replace(cause, "it ", "each ", 1)
+	}
+	n.retell(f, item)
+}
+
+func (n *Narrator) whySteppedDown(id core.NodeID, term core.Term, after core.State) string {
+	d, delivered := n.event.(core.Deliver)
+	switch node := n.node(id); {
+	case after.Term > term && delivered && d.Msg.From != id:
+		return fmt.Sprintf("it heard of term %d from %v", after.Term, d.Msg.From)
+	case after.Term > term || !node.Up():
+		return ""
+	case n.effects.First(core.KindMembershipChanged) != nil && !isVoter(node.Membership(), id):
+		return "it is no longer a voter"
+	case !delivered && node.Options().CheckQuorum:
+		return "it hadn’t heard from a majority (CheckQuorum)"
+	}
+	return ""
+}
+
+func (n *Narrator) tellElectionLost(id core.NodeID) {
+	s := &n.elections
+	c := &s.nodes[id]
+	b := s.ballot(c.term)
+	contested := b.candidates.len() > 1
+	isOpen := func(term core.Term) bool { return term == c.term && contested && b.winner == 0 && !b.split }
+	switch last, _ := votes.DetectSplit(n.cluster, n.effects, isOpen); {
+	case c.obstacle != noObstacle:
+		n.tellCampaignFailed(id, "election")
+	case last != 0:
+		b.split = true
+		f := n.repeat(foldKey{subject: "split"}, 0)
+		f.nodes |= b.candidates
+		item := Item{Kind: Election, Text: fmt.Sprintf("The votes of term %d were split", c.term), Term: c.term, Cause: "between " + f.nodes.String()}
+		if f.count > 1 {
+			item.Text, item.Term = fmt.Sprintf("The votes were split %d times", f.count), 0
+		}
+		n.retell(f, item)
+	case b.winner != 0 && s.wins <= winsMax:
+		f := n.repeat(foldKey{subject: "beaten", detail: fmt.Sprint(c.term)}, id)
+		n.retell(f, Item{Kind: Election, Text: fmt.Sprintf("%v lost term %d", f.nodes, c.term), Term: c.term, Cause: b.winner.String() + " won it"})
+	case !contested: // otherwise another candidate may still win, or the last one reports the split
+		n.tellCampaignFailed(id, "election")
+	}
+}
+
+// tellCampaignFailed tells that a node's campaign, an "election" or a "pre-vote", is over.
+func (n *Narrator) tellCampaignFailed(id core.NodeID, campaign string) {
+	c := &n.elections.nodes[id]
+	if c.obstacle != noObstacle && c.obstacle == c.toldLoss && c.began < n.actions.event {
+		return // the last of a series; after the action, its cause would read as if it still held
+	}
+	c.toldLoss = c.obstacle
+	f := n.repeat(foldKey{subject: campaign, detail: c.share, node: core.NodeID(c.obstacle)}, id)
+	item := Item{Kind: Election, Text: f.nodes.String() + " lost " + english.Count(f.count, campaign)}
+	switch {
+	case f.count > 1:
+	case campaign == "election":
+		item.Text, item.Term = fmt.Sprintf("%v lost term %d", id, c.term), c.term
+	default:
+		item.Text = id.String() + " lost a pre-vote"
+	}
+	switch c.obstacle {
+	case noMajority:
+		item.Cause = f.nodes.choose("it reached ", "each reached ") + c.share
+		if f.count == 1 && c.began < n.actions.event {
+			item.Cause = "when it began, " + item.Cause
+		}
+	case oldLog:
+		item.Cause = f.nodes.choose("its log was", "their logs were") + " not up to date"
+	case leaderAlive:
+		item.Cause = "the others still heard from their leader"
+	}
+	n.retell(f, item)
+}
+
+func (n *Narrator) tellTransferAborted(fx core.TransferAborted) {
+	cause := ""
+	if node := n.node(fx.Node); node.Up() {
+		r := n.reachOf(node, true)
+		cause = r.absences(nodeSet(0).with(fx.To))
+	}
+	n.tell(Item{Kind: Election, Text: fmt.Sprintf("%v gave up handing over to %v", fx.Node, fx.To), Cause: cause})
+}

@@ -1,0 +1,111 @@
+package story
+
+import (
+	"fmt"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/internal/english"
+)
+
+// linkState tracks the links that are cut.
+type linkState struct {
+	cut   [core.NodesMax + 1]nodeSet // by sender: the receivers that it can't reach
+	burst linkBurst
+}
+
+// linkBurst is an item for single links that were cut, or repaired, one after the other: cutting both directions of a link
+// takes two events.
+type linkBurst struct {
+	fold
+	kind   core.EventKind
+	first  core.LinkID
+	twoWay bool // the second link is the reverse of the first
+}
+
+// connected reports whether two nodes can exchange messages in both directions.
+func (l *linkState) connected(a, b core.NodeID) bool { return !l.cut[a].has(b) && !l.cut[b].has(a) }
+
+func (l *linkState) anyCut() bool { return l.cut != [core.NodesMax + 1]nodeSet{} }
+
+// groups returns the parts of the network as "S1 S2 | S3", or "" if the cuts do not divide it cleanly.
+func (l *linkState) groups(nodes int) string {
+	everyone := nodeSet(1)<<(nodes+1) - 2
+	var seen nodeSet
+	var rows []string
+	for id := range everyone.all() {
+		group := everyone &^ l.cut[id]
+		for peer := range group.all() {
+			if l.cut[peer] != l.cut[id] {
+				return ""
+			}
+		}
+		if !seen.has(id) {
+			seen, rows = seen|group, append(rows, group.row())
+		}
+	}
+	return strings.Join(rows, " | ")
+}
+
+// tellLinksChanged tells a Cut, a Partition or a Heal.
+func (n *Narrator) tellLinksChanged() {
+	l := &n.actions.links
+	wasCut := l.anyCut()
+	var changed []core.LinkID
+	for _, fx := range n.effects {
+		switch fx := fx.(type) {
+		case core.LinksCut:
+			for _, id := range fx.Links {
+				l.cut[id.From] = l.cut[id.From].with(id.To)
+			}
+			changed = fx.Links
+		case core.LinksMended:
+			for _, id := range fx.Links {
+				l.cut[id.From] = l.cut[id.From].without(id.To)
+			}
+			changed = fx.Links
+		}
+	}
+	if len(changed) == 0 {
+		return
+	}
+	switch {
+	case !wasCut:
+		n.story.cuts = n.beginSpan(n.story.cuts, Span{})
+	case !l.anyCut():
+		n.story.cuts = n.endSpan(n.story.cuts, n.story.cuts.len()-1)
+	}
+	b, kind := &l.burst, n.event.Kind()
+	if b.count == 0 || b.kind != kind || kind == core.KindPartition || b.item != n.story.Len()-1 {
+		*b = linkBurst{fold: fold{item: -1}, kind: kind, first: changed[0]}
+	}
+	b.count++
+	b.twoWay = b.count == 2 && changed[0] == core.LinkID{From: b.first.To, To: b.first.From}
+	for _, id := range changed {
+		b.nodes = b.nodes.with(id.From).with(id.To)
+	}
+	n.retell(&b.fold, l.describe(len(n.cluster.Nodes())))
+}
+
+// describe returns the item for the burst.
+func (l *linkState) describe(nodes int) Item {
+	b := &l.burst
+	if !l.anyCut() {
+		return Item{Text: "The network was healed", Deed: "healed the network"}
+	}
+	groups := l.groups(nodes)
+	if groups != "" && b.kind != core.KindHeal {
+		return Item{Text: "The network was cut", Deed: "cut the network", Cause: groups}
+	}
+	done := pick(b.kind == core.KindHeal, "repaired", "cut")
+	what, was, cause := fmt.Sprintf("the link from %v to %v", b.first.From, b.first.To), " was ", groups
+	switch {
+	case b.twoWay:
+		what = "the link between " + b.nodes.String()
+	case b.count > 1:
+		what, was, cause = english.Count(b.count, "one-way link"), " were ", "among "+b.nodes.String()
+	case !l.cut[b.first.To].has(b.first.From) && b.kind == core.KindCut:
+		cause = "the other direction still works"
+	}
+	return Item{Text: english.Capitalise(what) + was + done, Deed: done + " " + what, Cause: cause}
+}

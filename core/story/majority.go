@@ -1,0 +1,147 @@
+package story
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"glassraft/core"
+)
+
+// reach says which nodes can do work for one node, and why the others can't.
+type reach struct {
+	membership                    core.Membership
+	able                          nodeSet
+	down, paused, hanging, cutOff nodeSet
+	movedOn                       nodeSet // for a leader: the nodes in a later term, which ignore it
+}
+
+// reachOf returns the reach of a node that is up. If writing is true, the work includes a write to disk, as a vote or an
+// entry does.
+func (n *Narrator) reachOf(node *core.Node, writing bool) reach {
+	r := reach{membership: node.Membership()}
+	for _, peer := range n.cluster.Nodes() {
+		set := &r.able
+		switch {
+		case !peer.Up():
+			set = &r.down
+		case peer.Paused():
+			set = &r.paused
+		case peer.Stuck() || writing && peer.DiskHangs():
+			set = &r.hanging
+		case !n.actions.links.connected(node.ID(), peer.ID()):
+			set = &r.cutOff
+		case node.IsLeader() && peer.State().Term > node.State().Term:
+			set = &r.movedOn
+		}
+		*set = set.with(peer.ID())
+	}
+	return r
+}
+
+// shortList returns the list of voters in which the nodes are no majority, or nil if they are one in every list.
+func shortList(m core.Membership, nodes nodeSet) []core.NodeID {
+	for _, voters := range [][]core.NodeID{m.Voters, m.Outgoing} {
+		if len(voters) > 0 && 2*(setOf(voters)&nodes).len() <= len(voters) {
+			return voters
+		}
+	}
+	return nil
+}
+
+func setOf(ids []core.NodeID) (s nodeSet) {
+	for _, id := range ids {
+		s = s.with(id)
+	}
+	return s
+}
+
+func isVoter(m core.Membership, id core.NodeID) bool {
+	return slices.Contains(m.Voters, id) || slices.Contains(m.Outgoing, id)
+}
+
+func isMember(m core.Membership, id core.NodeID) bool {
+	return isVoter(m, id) || slices.Contains(m.Learners, id)
+}
+
+func (r *reach) majority() bool { return shortList(r.membership, r.able) == nil }
+
+// share returns "only 2 of 5" for a reach without a majority.
+func (r *reach) share() string {
+	voters := shortList(r.membership, r.able)
+	text := fmt.Sprintf("only %d of %d", (setOf(voters) & r.able).len(), len(voters))
+	text = strings.Replace(text, "only 0 ", "none ", 1)
+	if r.membership.Joint() {
+		text += pick(slices.Equal(voters, r.membership.Voters), " new voters", " old voters")
+	}
+	return text
+}
+
+// shortage returns "only 1 of 3: S2 and S3 are down" for a reach without a majority.
+func (r *reach) shortage() string {
+	return strings.TrimSuffix(r.share()+": "+r.absences(setOf(shortList(r.membership, r.able))), ": ")
+}
+
+// absences says why some of the given nodes can't work: "S2 is down, S3 is paused".
+func (r *reach) absences(among nodeSet) string {
+	var parts []string
+	add := func(s nodeSet, singular, plural string) {
+		if s &= among; s != 0 {
+			parts = append(parts, s.choose(singular, plural))
+		}
+	}
+	add(r.down, "%s is down", "%s are down")
+	add(r.paused, "%s is paused", "%s are paused")
+	add(r.hanging, "%s’s disk hangs", "the disks of %s hang")
+	add(r.cutOff, "%s is cut off", "%s are cut off")
+	add(r.movedOn, "%s is in a later term", "%s are in a later term")
+	return strings.Join(parts, ", ")
+}
+
+// tellWhatIsStuck tells what can't continue, if that may have changed.
+func (n *Narrator) tellWhatIsStuck() {
+	if n.recheck {
+		n.tellHalt()
+	}
+	if n.recheck || n.requests.recheck {
+		n.tellStuckRequests()
+	}
+	n.recheck, n.requests.recheck = false, false
+}
+
+// tellHalt tells that no node reaches a majority, once each time that begins.
+func (n *Narrator) tellHalt() {
+	var best *core.Node // the newest leader, or else the voter that reaches the most nodes
+	var bestReach reach
+	for _, node := range n.cluster.Nodes() {
+		if !node.Up() || node.Frozen() || !node.IsLeader() && !isVoter(node.Membership(), node.ID()) {
+			continue
+		}
+		r := n.reachOf(node, true)
+		if r.majority() {
+			n.halt = ""
+			return
+		}
+		if c := n.elections.nodes[node.ID()]; c.role == core.Candidate && (c.obstacle != noMajority || c.began < n.actions.event) {
+			return // the votes that it needs may be on their way
+		}
+		if best == nil || node.IsLeader() && (!best.IsLeader() || node.State().Term > best.State().Term) ||
+			!best.IsLeader() && r.able.len() > bestReach.able.len() {
+			best, bestReach = node, r
+		}
+	}
+	if best == nil {
+		return
+	}
+	item := Item{Kind: Stuck, Text: "No leader can be elected", Cause: "a candidate reaches " + bestReach.shortage()}
+	switch {
+	case best.IsLeader():
+		item.Text, item.Cause = best.ID().String()+" leads without a majority", "it reaches "+bestReach.shortage()
+	case bestReach.cutOff != 0:
+		item.Cause = "no node reaches a majority"
+	}
+	if n.halt != item.Text {
+		n.halt = item.Text
+		n.tell(item)
+	}
+}

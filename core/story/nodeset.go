@@ -1,0 +1,70 @@
+package story
+
+import (
+	"iter"
+	"math/bits"
+	"strconv"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/internal/english"
+)
+
+// nodeSet is a set of nodes that can exist.
+type nodeSet uint32
+
+// This fails to compile if NodesMax exceeds the number of bits.
+const _ = uint(31 - core.NodesMax)
+
+func (s nodeSet) with(id core.NodeID) nodeSet {
+	if id == 0 || id > core.NodesMax {
+		return s
+	}
+	return s | 1<<id
+}
+
+func (s nodeSet) without(id core.NodeID) nodeSet { return s &^ (1 << id) }
+
+func (s nodeSet) has(id core.NodeID) bool { return s&(1<<id) != 0 }
+
+func (s nodeSet) len() int { return bits.OnesCount32(uint32(s)) }
+
+func (s nodeSet) all() iter.Seq[core.NodeID] {
+	return func(yield func(core.NodeID) bool) {
+		for rest := uint32(s); rest != 0 && yield(core.NodeID(bits.TrailingZeros32(rest))); {
+			rest &= rest - 1
+		}
+	}
+}
+
+// namesMax is the number of nodes that a text names. More are only counted.
+const namesMax = 5
+
+// String returns "S1, S2 and S3", or "12 nodes".
+func (s nodeSet) String() string {
+	if s.len() > namesMax {
+		return strconv.Itoa(s.len()) + " nodes"
+	}
+	return english.List(s.names())
+}
+
+// row returns "S1 S2 S3", or "12 nodes".
+func (s nodeSet) row() string {
+	if s.len() > namesMax+3 { // without commas, there is room for more
+		return s.String()
+	}
+	return strings.Join(s.names(), " ")
+}
+
+func (s nodeSet) names() []string {
+	var names []string
+	for id := range s.all() {
+		names = append(names, id.String())
+	}
+	return names
+}
+
+// choose returns singular for a set of one node, and otherwise plural. It replaces %s with the nodes.
+func (s nodeSet) choose(singular, plural string) string {
+	return strings.Replace(english.Choose(s.len(), singular, plural), "%s", s.String(), 1)
+}

@@ -1,0 +1,317 @@
+package story
+
+import (
+	"slices"
+	"strings"
+
+	"go.etcd.io/raft/v3"
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+	"glassraft/core/internal/english"
+	"glassraft/fsm"
+)
+
+// This file gathers the evidence about each request that an event sent to a node. fates.go tells it.
+
+// requestState tracks the requests whose fate is open, and the latest writes that were committed.
+type requestState struct {
+	open      []request // oldest first
+	committed [committedMax]committedWrite
+	commits   int        // number of writes that were ever put into committed
+	applied   core.LogID // the highest entry that any node has applied
+
+	changed bool // the current event brought evidence
+	recheck bool // a request may have got stuck
+}
+
+const (
+	// openMax limits the requests that are followed: the fate of one that is in doubt may stay open forever.
+	openMax = core.PendingMax
+	// committedMax is the number of committed writes that are remembered, in case a broken cluster loses one.
+	committedMax = 16
+)
+
+// request is a write, a read or a membership change.
+type request struct {
+	id   core.HandleID // its Node is the node that was asked
+	kind core.EventKind
+	text string // the proposal, the key of a read, or the operations of a change
+	name string // the subject of its items: "x = 2"
+
+	leader   core.NodeID // the leader that appended it; before that, the one that the asked node knew
+	term     core.Term   // the term of the node that sent it to leader
+	entry    core.LogID  // zero until it is appended
+	vanished bool        // its message was lost, and no copy was in flight
+	copied   bool        // it was appended more than once
+
+	holders   nodeSet // the nodes that have the entry on disk
+	erased    nodeSet // the nodes on whose disk it was overwritten
+	erasedBy  string  // what overwrote it last: "S3’s log"
+	committed bool    // a node has applied the entry; for a read: the leader has confirmed it
+	repeated  bool    // an equal request of the same session was committed before
+
+	result core.Result
+	mishap mishap // what happened to it in the current event
+
+	toldStuck, toldResult, toldFate bool
+}
+
+// mishap is the reason why a request can't get an answer.
+type mishap struct{ fate, cause string }
+
+// committedWrite is a write that a node has applied.
+type committedWrite struct {
+	id         core.HandleID
+	entry      core.LogID
+	text, name string
+	answered   bool
+}
+
+// followNewRequest starts to follow the request that the current event sends, if any.
+func (n *Narrator) followNewRequest() {
+	var r request
+	switch e := n.event.(type) {
+	case core.Propose:
+		r.id.Node, r.text, r.name = e.Node, e.Request, writeName(e.Request)
+	case core.Read:
+		r.id.Node, r.text, r.name = e.Node, e.Key, "A read of "+clip(e.Key)
+	case core.ProposeConfChange:
+		r.id.Node, r.text, r.name = e.Node, strings.TrimSpace(e.Change.Changes), "The request to "+changeWords(e.Change, n.node(e.Node).Membership())
+	default:
+		return
+	}
+	node, s := n.node(r.id.Node), &n.requests
+	r.id, r.kind, r.leader, r.term = node.Asked().ID, n.event.Kind(), node.State().Leader, node.State().Term
+	if len(s.open) == openMax {
+		i := max(slices.IndexFunc(s.open, func(r request) bool { return r.toldResult }), 0)
+		s.open = slices.Delete(s.open, i, i+1)
+	}
+	s.open, s.recheck, n.elections.wins = append(s.open, r), true, 0
+}
+
+// writeName returns "x = 2" for "set x 2", and any other request in quotes.
+func writeName(request string) string {
+	if c, err := fsm.ParseCommand(request); err == nil && c.Verb == fsm.Set && c.Value != "" {
+		return clip(c.Key) + " = " + clip(c.Value)
+	}
+	return "“" + clip(request) + "”"
+}
+
+// clip makes a user's text fit into a line.
+func clip(text string) string {
+	const runesMax = 24
+	return oneLine(english.Clip(text, runesMax))
+}
+
+func oneLine(text string) string {
+	return strings.Map(func(r rune) rune {
+		if r < ' ' || r >= 0x7f && r < 0xa0 {
+			return ' '
+		}
+		return r
+	}, text)
+}
+
+// find returns an open request, or nil. It assumes that the caller has evidence about it.
+func (s *requestState) find(id core.HandleID) *request {
+	for i := len(s.open) - 1; i >= 0; i-- {
+		if s.open[i].id == id {
+			s.changed = true
+			return &s.open[i]
+		}
+	}
+	return nil
+}
+
+func entryID(e *raftpb.Entry) core.LogID {
+	return core.LogID{Term: core.Term(e.GetTerm()), Index: core.Index(e.GetIndex())}
+}
+
+// isOnDisk reports whether a node's disk has the request's entry, in its log or in its snapshot.
+func (r *request) isOnDisk(node *core.Node) bool {
+	if term, err := node.Disk().Term(uint64(r.entry.Index)); err == nil {
+		return core.Term(term) == r.entry.Term
+	}
+	purged, _ := node.Disk().LogState()
+	return r.committed && r.entry.Index <= purged.Index
+}
+
+func (r *request) appended() bool { return r.entry.Index > 0 }
+
+func (r *request) forwarded() bool { return r.leader != r.id.Node }
+
+// isDoomed reports whether the request's entry can never be committed: another entry was applied at its index, or one of a
+// later term before it.
+func (s *requestState) isDoomed(r *request) bool {
+	return r.appended() && !r.committed && !r.copied && (s.applied.Index >= r.entry.Index || s.applied.Term > r.entry.Term)
+}
+
+func (n *Narrator) onRequestAppended(fx core.RequestAppended) {
+	s := &n.requests
+	r := s.find(fx.Handle)
+	switch {
+	case r == nil:
+		if i := slices.IndexFunc(s.committed[:], func(w committedWrite) bool { return w.id == fx.Handle }); i >= 0 {
+			n.tellAppendedAgain(s.committed[i].name)
+		}
+	case r.appended():
+		r.copied = true
+		n.tellAppendedAgain(r.name)
+	default:
+		r.leader, r.entry, s.recheck = fx.Leader, fx.ID, true
+		if r.kind == core.KindProposeConfChange {
+			n.checkChangeAccepted(r)
+		}
+	}
+}
+
+func (n *Narrator) onRequestDropped(fx core.RequestDropped) {
+	r := n.requests.find(fx.Handle)
+	if r == nil {
+		return
+	}
+	node, cause := n.node(fx.Node), ""
+	to, transferring := node.Transferee()
+	switch name := fx.Node.String(); {
+	case !node.Up():
+	case node.State().Leader == 0:
+		cause = name + " knew no leader"
+	case !node.IsLeader():
+		cause = name + " doesn’t lead, and doesn’t forward writes"
+	case !isMember(node.Membership(), fx.Node):
+		cause = name + " is no longer a member"
+	case transferring:
+		cause = name + " was handing over to " + to.String()
+	case node.Options().MaxUncommittedEntriesSize > 0:
+		cause = name + " has too many uncommitted entries"
+	}
+	r.mishap = mishap{"was refused", cause}
+	if fx.Node != r.id.Node {
+		r.mishap = mishap{"was dropped by " + fx.Node.String(), join(cause, nobodyTold)}
+	}
+}
+
+func (n *Narrator) onRequestMessageLost(fx core.MessageLost) {
+	m := fx.Message
+	for _, id := range m.Handles {
+		if r := n.requests.find(id); r != nil {
+			r.mishap = mishap{"was lost on its way to " + m.To().String(), m.From().String() + " forwarded it, but " + lossText(fx) + "; " + nobodyTold}
+			r.vanished = !slices.ContainsFunc(n.cluster.InFlight(), func(o *core.Message) bool { return slices.Contains(o.Handles, id) })
+		}
+	}
+	if id, ok := m.ReadOf(); ok && !n.hasCopyInFlight(m) {
+		if r := n.requests.find(id); r != nil && r.result.Outcome == core.Pending && !r.toldFate {
+			r.toldStuck, r.toldFate = true, true
+			n.tellRequest(r, Stuck, "is stuck at "+id.Node.String(), "a message about it to "+m.To().String()+" was lost, and raft doesn’t retry")
+		}
+	}
+}
+
+func (n *Narrator) hasCopyInFlight(m *core.Message) bool {
+	return slices.ContainsFunc(n.cluster.InFlight(), func(o *core.Message) bool { return o.ID.From == m.ID.From && o.ID.Seq == m.ID.Seq })
+}
+
+func lossText(fx core.MessageLost) string {
+	switch fx.Reason {
+	case core.LostReceiverDown:
+		return fx.Message.To().String() + " was down"
+	case core.LostNoReceiver:
+		return fx.Message.To().String() + " doesn’t exist"
+	case core.LostLinkCut:
+		return "the link was cut"
+	}
+	return "the network dropped it"
+}
+
+func (n *Narrator) onRequestDone(fx core.RequestDone) {
+	if r := n.requests.find(fx.Handle); r != nil {
+		r.result = fx.Result
+	}
+}
+
+func (n *Narrator) onReadyTaken(id core.NodeID, confirmed []raft.ReadState) {
+	s := &n.requests
+	if len(s.open) == 0 {
+		return
+	}
+	s.recheck = s.recheck || n.node(id).IsLeader()
+	for _, read := range confirmed {
+		for i := range s.open {
+			if r := &s.open[i]; r.kind == core.KindRead && r.id.Node == id && strings.HasSuffix(string(read.RequestCtx), " "+r.id.String()) {
+				r.committed = true
+			}
+		}
+	}
+}
+
+// onReadMessageSent follows a read that is forwarded, or confirmed by the leader.
+func (n *Narrator) onReadMessageSent(m *core.Message) {
+	id, _ := m.ReadOf()
+	switch r := n.requests.find(id); {
+	case r == nil:
+	case m.Raft.GetType() == raftpb.MsgReadIndexResp:
+		r.committed = true
+	default:
+		r.leader, r.term = m.To(), n.node(m.From()).State().Term
+	}
+}
+
+// onLogWritten notices which requests a node has written or overwritten, with a leader's "log" or "snapshot".
+func (n *Narrator) onLogWritten(id core.NodeID, source string) {
+	s, node := &n.requests, n.node(id)
+	for i := range s.open {
+		switch r := &s.open[i]; {
+		case !r.appended():
+		case r.isOnDisk(node):
+			r.holders, r.erased = r.holders.with(id), r.erased.without(id)
+		case r.holders.has(id):
+			r.holders, r.erased, r.erasedBy, s.changed = r.holders.without(id), r.erased.with(id), "a newer leader’s "+source, true
+			if leader := n.authorOfLog(node); leader != 0 {
+				r.erasedBy = leader.String() + "’s " + source
+			}
+		}
+	}
+}
+
+// authorOfLog returns the leader that a node follows, if the log on its disk ends with an entry of that leader; otherwise 0.
+// After a slow write, the node may follow another leader than the one that sent the entries.
+func (n *Narrator) authorOfLog(node *core.Node) core.NodeID {
+	if _, last := node.Disk().LogState(); last.Term == node.State().Term {
+		return node.State().Leader
+	}
+	return 0
+}
+
+// onDiskReplaced forgets that a node had entries, so that they don't count as overwritten.
+func (n *Narrator) onDiskReplaced(id core.NodeID) {
+	for i := range n.requests.open {
+		r := &n.requests.open[i]
+		r.holders = r.holders.without(id)
+	}
+}
+
+func (n *Narrator) onApplied(fx core.Applied) {
+	s, id := &n.requests, entryID(fx.Entry)
+	if id.Index > s.applied.Index {
+		s.applied, s.changed = id, true
+	}
+	for i := range min(s.commits, committedMax) {
+		if w := &s.committed[i]; w.entry.Index == id.Index && w.answered && string(fx.Entry.GetData()) != w.text {
+			w.answered = false
+			n.tell(Item{Kind: Broken, Text: w.name + " is lost on " + fx.Node.String(), Cause: "it applied another entry instead, although the client was told “ok”"})
+		}
+	}
+	for i := range s.open {
+		r := &s.open[i]
+		if r.entry != id || r.committed || r.kind == core.KindPropose && string(fx.Entry.GetData()) != r.text {
+			continue
+		}
+		r.committed, s.changed, s.recheck = true, true, true
+		if r.kind == core.KindPropose {
+			r.repeated = strings.HasPrefix(r.text, "@") && slices.ContainsFunc(s.committed[:], func(w committedWrite) bool { return w.text == r.text })
+			s.committed[s.commits%committedMax] = committedWrite{id: r.id, entry: id, text: r.text, name: r.name}
+			s.commits++
+		}
+	}
+}

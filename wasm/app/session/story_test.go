@@ -1,0 +1,77 @@
+package session_test
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core"
+	"glassraft/core/script"
+	"glassraft/wasm/app/internal/apptest"
+	"glassraft/wasm/app/session"
+)
+
+const withLeader = "glassraft 1\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n"
+
+func texts(s session.Story) []string {
+	var list []string
+	for i := range s.Len() {
+		list = append(list, s.Item(i).Text)
+	}
+	return list
+}
+
+func TestTheStorySaysYouOnlyForTheUsersActions(t *testing.T) {
+	t.Parallel()
+	p := apptest.New(t)
+	require.NoError(t, p.Session.Load(withLeader+"pause 2\n"))
+	p.Run(t, "pause 3", "cut 1 2", "cut 2 1", "crash leader")
+	_, err := p.Session.Command(script.Do{Event: core.Heal{}}) // as a program that controls the page does
+	require.NoError(t, err)
+	require.Equal(t, []string{
+		"S1 was told to campaign", "S1 won term 1", "S2 and S3 were paused", "You cut the link between S1 and S2", "You crashed S1", "The network was healed",
+	}, texts(p.Session.Story()))
+
+	p.Run(t, "hostility cruel seed=1", "run for 500ms")
+	for _, text := range texts(p.Session.Story())[6:] {
+		require.NotContains(t, text, "You")
+	}
+
+	require.NoError(t, p.Session.Load(p.Session.Script()))
+	require.Contains(t, texts(p.Session.Story()), "S1 crashed", "a script doesn't say who acted")
+}
+
+func TestTheStoryCoversTheWholeBranch(t *testing.T) {
+	t.Parallel()
+	p := apptest.New(t)
+	s := p.Session
+	require.NoError(t, s.Load(withLeader))
+	p.Run(t, "crash 2", "propose 1 set x 1", "stabilize")
+	whole := s.Story()
+	require.Equal(t, []string{"You crashed S2", "x = 1 is done"}, texts(whole)[2:])
+
+	require.NoError(t, s.SeekIndex(whole.Item(1).Event))
+	require.True(t, whole == s.Story(), "going back changes nothing")
+	require.Equal(t, 2, whole.CountUpTo(s.Frame.Event))
+
+	p.Run(t, "crash 3")
+	require.Equal(t, []string{"You crashed S3"}, texts(s.Story())[2:])
+}
+
+func TestTheStoryKeepsAStaleReadWhenTheUserGoesBack(t *testing.T) {
+	t.Parallel()
+	p := apptest.New(t)
+	s := p.Session
+	require.NoError(t, s.Load("glassraft 1\nconfig checkquorum=true lease-reads=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n"+
+		"pause 1\nrun until leader != S1 and term = 2\nrun for 100ms\npropose leader set x 1\nrun for 100ms\nresume 1\nread 1 x\nprocess-ready 1\n"))
+	const violated = "Linearizability was violated"
+	whole := s.Story()
+	require.Contains(t, texts(whole), violated)
+
+	require.NoError(t, s.SeekIndex(whole.Item(1).Event))
+	require.True(t, whole == s.Story())
+
+	p.Run(t, "crash 3")
+	require.False(t, slices.Contains(texts(s.Story()), violated), "it is on another branch")
+}
