@@ -197,9 +197,11 @@ func (n *Narrator) whyStuck(r *request, known *leaderReach) (core.NodeID, string
 		return 0, ""
 	case r.forwarded() && !r.appended() && n.actions.links.cut[asked.ID()].has(r.leader):
 		return 0, "" // the story will tell that it is lost
+	case r.appended() && leader.State().Commit >= r.entry.Index:
+		return 0, "" // the news may be on its way
 	case leader.Frozen():
 		return r.leader, frozenText(leader)
-	case writing && (!r.appended() || leader.State().Commit >= r.entry.Index), !writing && (leader.Options().LeaseReads || leader.HasReady()):
+	case writing && !r.appended(), !writing && (leader.Options().LeaseReads || leader.HasReady()):
 		return 0, ""
 	}
 	if known.leader != r.leader || known.writing != writing {

@@ -63,7 +63,7 @@ func TestTheStoryKeepsAStaleReadWhenTheUserGoesBack(t *testing.T) {
 	t.Parallel()
 	p := apptest.New(t)
 	s := p.Session
-	require.NoError(t, s.Load("glassraft 1\nconfig checkquorum=true lease-reads=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n"+
+	require.NoError(t, s.Load("glassraft 1\nconfig checkquorum=true read-only=lease-based\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n"+
 		"pause 1\nrun until leader != S1 and term = 2\nrun for 100ms\npropose leader set x 1\nrun for 100ms\nresume 1\nread 1 x\nprocess-ready 1\n"))
 	const violated = "Linearizability was violated"
 	whole := s.Story()
