@@ -86,7 +86,7 @@ func TestTimelineMarksLeadToEvents(t *testing.T) {
 	p := openPage(t, viewport(1440, 900))
 
 	p.run("the story and the strip lead to their moments", func(t *testing.T, p *page) {
-		p.callText("load", ledCluster+"run for 60ms log-level=none\npartition 1 | 2,3\nrun for 60ms log-level=none\nheal\nrun for 60ms log-level=none\n")
+		p.callText("load", ledCluster+"run for 400ms log-level=none\npartition 1 | 2,3\nrun for 60ms log-level=none\nheal\nrun for 60ms log-level=none\n")
 		end := p.frame().Event
 		p.press("story-item")
 		require.Contains(t, p.text("why"), "is the leader for term 1")
