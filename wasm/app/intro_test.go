@@ -203,7 +203,7 @@ func TestTheIntroductionHasAStageOfItsOwn(t *testing.T) {
 			require.True(t, m.Intro.NarratesPlayback())
 			press(t, m, leave)
 			require.Equal(t, usual, m.Stage.Size())
-			require.Equal(t, panels.TabNext, m.Panels.Tab)
+			require.Equal(t, panels.TabStory, m.Panels.Tab)
 		}
 	}
 	m := opened(t, "glassraft 1\nsay Hello.\n")

@@ -86,7 +86,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 	m.Lessons = lesson.New(run, &m.Course, &m.Editor, &m.Autosave, &m.Panels, dialogs, notices, look, window)
 	m.Intro = intro.New(&m.Lessons, run, &m.Panels, &m.Stage, dialogs, &m.Settings, look, window)
 	m.Share = share.New(run, &m.Lessons, &m.Autosave, dialogs, window)
-	m.Navigation = navigation.New(run, &m.Lessons, &m.Intro, &m.LogView, &m.Course, &m.Autosave, &m.Settings, &m.Panels, dialogs, notices, window, m.Atomically)
+	m.Navigation = navigation.New(run, &m.Lessons, &m.Intro, &m.Course, &m.Autosave, &m.Settings, &m.Panels, dialogs, notices, window, m.Atomically, m.showRun)
 	m.LogView = logview.New(run, &m.Panels, &m.Timeline, dialogs, notices, window, logview.Hooks{BeforeOpen: m.beforeLogs, OpenScript: m.Lessons.OpenScript})
 
 	m.Dispatcher.Register(slices.Concat(
@@ -140,6 +140,20 @@ func (m *Model) beforeLogs() error {
 	err := m.Navigation.SkipIntro()
 	m.Navigation.WithdrawOffer()
 	return err
+}
+
+// showRun closes the logs and the editor, which both take the place of the run.
+func (m *Model) showRun() error {
+	if m.LogView.IsOpen() {
+		if err := m.LogView.Close(); err != nil {
+			return err
+		}
+	}
+	if m.Editor.Open {
+		m.Lessons.CloseEditor()
+		m.Panels.ShowDefaultTab()
+	}
+	return m.Preview.Close()
 }
 
 // Moving reports whether the page changes as real time passes.

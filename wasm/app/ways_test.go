@@ -115,3 +115,21 @@ func TestPlayKeepsTheLessonsRunAndOffersTheEarlierOne(t *testing.T) {
 	x.act(back.ID, back.Arg)
 	x.same(hash, event, total)
 }
+
+func TestTheWaysKeepTheLessonThatIsBeingWritten(t *testing.T) {
+	t.Parallel()
+	m := opening(t, "", "")
+	act(t, m, action.NewLesson, "")
+	text := m.Editor.Text + "# mine\n"
+	require.NoError(t, m.Update(app.EditorInput{Text: text}))
+	require.True(t, m.Preview.IsOpen())
+	act(t, m, action.ListLessons, "")
+	require.True(t, m.Navigation.ShowsCourse())
+	act(t, m, action.CloseCourse, "")
+	require.True(t, m.Preview.IsOpen())
+
+	act(t, m, action.GoToFreePlay, "")
+	require.Equal(t, []any{session.ModeFreePlay, false}, []any{m.Session.Mode().Name(), m.Editor.Open})
+	act(t, m, m.Notices.Banner.Buttons[0].Act.ID, "")
+	require.Equal(t, []any{true, text}, []any{m.Editor.Open, m.Editor.Text})
+}

@@ -46,8 +46,11 @@ func drawCourseHead(b *builder, m *app.Model, page string, path course.Path) {
 		b.text(words, "course.status", "p", describePath(path), "role", "status", "data-testid", "course-status")
 	}
 
-	covered := m.Navigation.CoveredMode()
-	b.text(head, "course.back", "button", cmp.Or(backLabels[covered], "Back to the run"), "type", "button", "class", "back"+when(covered == session.ModeFreePlay, " to-play"),
+	back, special := backLabels[m.Navigation.CoveredMode()]
+	if m.Editor.Open {
+		back, special = "Back to the editor", true
+	}
+	b.text(head, "course.back", "button", cmp.Or(back, "Back to the run"), "type", "button", "class", "back"+when(!special, " to-play"),
 		"data-act", string(action.CloseCourse), "data-testid", string(action.CloseCourse), "aria-keyshortcuts", "Escape")
 	switch {
 	case failed:

@@ -67,7 +67,7 @@ func (m *Model) Start() error {
 	}
 	tab := m.panels.Tab
 	if m.lessons.HasLesson() {
-		tab = panels.TabNext // the tabs of a lesson close with it
+		tab = panels.TabStory // the tabs of a lesson close with it
 	}
 	m.dialogs.Close()
 	if err := m.lessons.Start(p); err != nil {

@@ -41,10 +41,7 @@ func (m *Model) Start(p player.Model) error {
 	if err := m.session.Start(script.NewRunnerIn(p.History(), &script.File{})); err != nil {
 		return err
 	}
-	if m.editor.Open && m.editor.Changed {
-		m.notices.Show("The text from your editor is kept.", notice.NewButton("Back to it", action.ResumeDraft, ""))
-	}
-	m.editor.Close()
+	m.CloseEditor()
 	m.session.SetMode(&Mode{lessons: m, player: p})
 	m.panels.Open(panels.TabScript)
 	if p.HasLesson() {
@@ -53,6 +50,14 @@ func (m *Model) Start(p player.Model) error {
 	err := m.GoToCommand(p.InitialCursor())
 	m.session.EndGlide()
 	return err
+}
+
+// CloseEditor closes the editor. If the user has changed its text, a banner leads back to it.
+func (m *Model) CloseEditor() {
+	if m.editor.Open && m.editor.Changed {
+		m.notices.Show("The text from your editor is kept.", notice.NewButton("Back to it", action.ResumeDraft, ""))
+	}
+	m.editor.Close()
 }
 
 // Close returns to free play and keeps the run. A lesson outside the course exists only in its saved run, so that run is

@@ -9,7 +9,6 @@ import (
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/intro"
 	"glassraft/wasm/app/lesson"
-	"glassraft/wasm/app/logview"
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/session"
@@ -26,7 +25,6 @@ type Model struct {
 	session    *session.Model
 	lessons    *lesson.Model
 	intro      *intro.Model
-	logs       *logview.Model
 	course     *course.Model
 	autosave   *autosave.Model
 	settings   *settings.Model
@@ -35,17 +33,18 @@ type Model struct {
 	notices    *notice.Model
 	window     *browser.Window
 	atomically transaction.Runner
+	showRun    func() error // closes the logs and the editor
 }
 
 // New returns a Model that works with the given parts of the page.
 func New(
-	session *session.Model, lessons *lesson.Model, intro *intro.Model, logs *logview.Model, course *course.Model,
+	session *session.Model, lessons *lesson.Model, intro *intro.Model, course *course.Model,
 	autosave *autosave.Model, settings *settings.Model, panels *panels.Model, dialogs *dialog.Model, notices *notice.Model,
-	window *browser.Window, atomically transaction.Runner,
+	window *browser.Window, atomically transaction.Runner, showRun func() error,
 ) Model {
 	return Model{
-		session: session, lessons: lessons, intro: intro, logs: logs, course: course, autosave: autosave, settings: settings,
-		panels: panels, dialogs: dialogs, notices: notices, window: window, atomically: atomically,
+		session: session, lessons: lessons, intro: intro, course: course, autosave: autosave, settings: settings,
+		panels: panels, dialogs: dialogs, notices: notices, window: window, atomically: atomically, showRun: showRun,
 	}
 }
 

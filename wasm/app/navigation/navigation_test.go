@@ -20,7 +20,6 @@ import (
 	"glassraft/wasm/app/intro"
 	"glassraft/wasm/app/lesson"
 	"glassraft/wasm/app/link"
-	"glassraft/wasm/app/logview"
 	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/app/notice"
 	"glassraft/wasm/app/panels"
@@ -37,9 +36,8 @@ func navigator(t *testing.T) (*apptest.Page, *navigation.Model) {
 	choices := settings.New(page.Window, page.Appearance, page.Session, list)
 	lessons := lesson.New(page.Session, list, &drafts, &saver, page.Panels, page.Dialogs, page.Notices, page.Appearance, page.Window)
 	first := intro.New(&lessons, page.Session, page.Panels, &stage.Model{}, page.Dialogs, &choices, page.Appearance, page.Window)
-	logs := logview.New(page.Session, page.Panels, nil, page.Dialogs, page.Notices, page.Window, logview.Hooks{})
-	m := navigation.New(page.Session, &lessons, &first, &logs, list, &saver, &choices, page.Panels, page.Dialogs, page.Notices, page.Window,
-		func(do func() error) error { return do() })
+	m := navigation.New(page.Session, &lessons, &first, list, &saver, &choices, page.Panels, page.Dialogs, page.Notices, page.Window,
+		func(do func() error) error { return do() }, func() error { return nil })
 	require.NoError(t, m.SetHome(core.Defaults(), 3))
 	return page, &m
 }

@@ -34,12 +34,10 @@ func (m *Model) rememberFreeRun() {
 	}
 }
 
-// goToFreePlay closes the logs, the introduction, the lesson or the script, and keeps the run.
+// goToFreePlay closes the logs, the editor, the introduction, the lesson or the script, and keeps the run.
 func (m *Model) goToFreePlay() error {
-	if m.logs.IsOpen() {
-		if err := m.logs.Close(); err != nil {
-			return err
-		}
+	if err := m.showRun(); err != nil {
+		return err
 	}
 	switch {
 	case m.intro.IsOpen():
