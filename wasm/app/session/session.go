@@ -122,12 +122,10 @@ func (m *Model) Total() int {
 func (m *Model) Execute(commands ...script.Action) error {
 	began, printed := m.Clock, ""
 	for _, c := range commands {
-		from := m.history.At()
 		output, err := m.Command(c)
 		if err != nil {
 			return err
 		}
-		m.claimEvents(c, from)
 		printed += output
 	}
 	printed = strings.TrimSpace(printed)
@@ -148,8 +146,13 @@ func (m *Model) Command(command script.Action) (output string, err error) {
 	if m.mode.Recording() != nil {
 		return "", ErrRecorded
 	}
+	from := m.history.At()
 	if do, isEvent := command.(script.Do); isEvent {
-		return "", m.doEvent(do.Event)
+		if err := m.doEvent(do.Event); err != nil {
+			return "", err
+		}
+		m.claimEvents(command, from)
+		return "", nil
 	}
 	var o script.Outcome
 	frames := m.TrackFrames()
@@ -163,6 +166,7 @@ func (m *Model) Command(command script.Action) (output string, err error) {
 		m.next.valid = false
 		return o.Output, nil
 	}
+	m.claimEvents(command, from)
 	return o.Output, m.SeekTracked(frames, m.history.At())
 }
 

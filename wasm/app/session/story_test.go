@@ -6,8 +6,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"glassraft/core"
-	"glassraft/core/script"
 	"glassraft/wasm/app/internal/apptest"
 	"glassraft/wasm/app/session"
 )
@@ -26,11 +24,9 @@ func TestTheStorySaysYouOnlyForTheUsersActions(t *testing.T) {
 	t.Parallel()
 	p := apptest.New(t)
 	require.NoError(t, p.Session.Load(withLeader+"pause 2\n"))
-	p.Run(t, "pause 3", "cut 1 2", "cut 2 1", "crash leader")
-	_, err := p.Session.Command(script.Do{Event: core.Heal{}}) // as a program that controls the page does
-	require.NoError(t, err)
+	p.Run(t, "pause 3", "cut 1 2", "cut 2 1", "crash leader", "heal")
 	require.Equal(t, []string{
-		"S1 was told to campaign", "S1 won term 1", "S2 and S3 were paused", "You cut the link between S1 and S2", "You crashed S1", "The network was healed",
+		"S1 was told to campaign", "S1 won term 1", "S2 and S3 were paused", "You cut the link between S1 and S2", "You crashed S1", "You healed the network",
 	}, texts(p.Session.Story()))
 
 	p.Run(t, "hostility cruel seed=1", "run for 500ms")
