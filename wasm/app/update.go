@@ -183,7 +183,7 @@ func (m *Model) route(msg Msg) error {
 
 // followAction opens the panel that shows what an action does.
 func (m *Model) followAction(id action.ID) {
-	if a, ok := m.Dispatcher.ByID(id); ok {
+	if a, ok := m.Dispatcher.ByID(id); ok && a.Enabled() {
 		m.Panels.FollowAction(&a)
 	}
 }

@@ -104,8 +104,8 @@ func (m *Model) Actions() []action.Action {
 			On: func() bool { return m.LanesOpen },
 			Do: action.Simple(func() { m.LanesOpen = !m.LanesOpen }),
 		},
-		{ID: action.StoryPrevious, Label: "Previous item of the story", Help: "Go to the previous item of the story", Do: action.NoArg(m.previousItem), Repeatable: true},
-		{ID: action.StoryNext, Label: "Next item of the story", Help: "Go to the next item of the story", Do: action.NoArg(m.nextItem), Repeatable: true},
+		{ID: action.StoryPrevious, Label: "Previous item of the story", Help: "Go to the previous item of the story", Do: action.NoArg(m.previousItem)},
+		{ID: action.StoryNext, Label: "Next item of the story", Help: "Go to the next item of the story", Do: action.NoArg(m.nextItem)},
 		{
 			ID: action.TimelineAxis, Label: "Space events evenly", Where: action.WhereTimeline, Help: "Space events evenly instead of by time, for runs in which no time passes",
 			On: func() bool { return m.ByEvent },
