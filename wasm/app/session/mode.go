@@ -10,8 +10,8 @@ import (
 )
 
 // Mode defines how the page behaves: in free play, in a lesson, in the introduction, with logs open or on the course page.
-// A session has exactly one, and the mode holds the state that exists only in it. So a lesson cannot be open in free play, and the introduction cannot
-// run without its lesson.
+// A session has exactly one, and the mode holds the state that exists only in it. So a lesson cannot be open in free play,
+// and the introduction cannot run without its lesson.
 //
 // To add a mode, give it a ModeName, embed FreePlay or another mode, override the methods that differ, and pass it
 // to SetMode. Starting another run always returns to free play.
