@@ -146,7 +146,7 @@ func TestSlowButtonsStayWhereTheyAre(t *testing.T) {
 func TestSlowNothingMovesBetweenSteps(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1280, 720))
-	const places = `[...document.querySelectorAll(".node .body, .log tbody tr, .log .index:nth-child(1 of .index)")].map((e) => {
+	const places = `[...document.querySelectorAll(".node .body, .log tbody th, .log .index:nth-child(1 of .index)")].map((e) => {
 		const { x, y, width } = ` + shapeOf + `(e);
 		return [x, y, width].map(Math.round).join(" ");
 	})`

@@ -131,13 +131,14 @@ func TestHandout(t *testing.T) {
 				}
 			}
 			require.Equal(t, sentence, strings.Join(said, " "))
-			committed := 0
+			boxes := map[string]int{} // by colour
 			for _, s := range shapes {
-				if s.tag == "rect" && s.attributes["stroke"] == "rgb(10,102,166)" && s.attributes["stroke-dasharray"] == "" {
-					committed++
+				if s.tag == "rect" {
+					boxes[s.attributes["fill"]]++
 				}
 			}
-			require.GreaterOrEqual(t, committed, 3, "the first entry of each node")
+			require.Equal(t, 3, boxes["rgb(172,202,222)"], "the committed entry of each node")
+			require.Equal(t, 4, boxes["rgb(120,100,60)"], "the tray of each node, and that in the legend")
 			last := textShape(t, shapes, said[len(said)-1])
 			require.Less(t, last.number(t, "y"), shapes[0].number(t, "height"))
 

@@ -112,6 +112,7 @@ func TestRowsOfTheLogs(t *testing.T) {
 		"a lid covers the snapshot's entries":  {3, "snapshot 2\npropose 1 set x 2\nstabilize\n", 2, "lid", []string{"lid n2 Snapshot"}},
 		"a slab holds the snapshot's values":   {3, "snapshot 2\ncompact 2 2\npropose 1 set x 2\nstabilize\n", 2, "slab", []string{"slab Snapshot to index 2x=1"}},
 		"a lid goes on where the slab ends":    {3, "snapshot 2\ncompact 2 1\n", 2, "lid", []string{"lid n1 Snapshot"}},
+		"a long value gets its own line":       {1, "propose 1 set x 12345678901\nstabilize\n", 1, "pair", []string{"pair fresh x=\n12345678901"}},
 		"a log that is out of sight says so":   {3, long, 3, "none", []string{"none ← ends at index 2"}},
 		"a changed value is shown before more": {1, "propose 1 set a 1234567\npropose 1 set b 1234567\nstabilize\npropose 1 set z 1\nstabilize\n", 1, "pairs", []string{"pairs z=1+3"}},
 	} {

@@ -70,6 +70,9 @@ func (t *tray) fillValues(n *view.Node, from int, apply panels.Change, letters, 
 			v.text = english.Clip(v.text, room)
 		}
 		length := utf8.RuneCountInString(v.text)
+		if key, value, _ := strings.Cut(v.text, "="); length > letters && utf8.RuneCountInString(key) < letters && utf8.RuneCountInString(value) <= room-letters {
+			v.text, length = key+"=\n"+value, letters+utf8.RuneCountInString(value) // It needs two lines, so break it where it reads best.
+		}
 		if column := used % letters; column > 0 && column+1+length > letters {
 			used += letters - column
 		} else if column > 0 {
