@@ -79,16 +79,16 @@ func TestEveryTypeOfMessageHasWords(t *testing.T) {
 	require.Equal(t, "S1 sends S2 MsgHup.", sent(t, &raftpb.Message{Type: raftpb.MsgHup.Enum(), To: new(uint64(2))}))
 }
 
-// label returns the label of the first message in flight of a type.
-func label(t *testing.T, s *stage, kind string) string {
+// firstMessage returns the first message in flight of a type.
+func firstMessage(t *testing.T, s *stage, kind string) view.Message {
 	t.Helper()
 	for _, m := range s.frame().Messages {
 		if m.Type == kind {
-			return m.Label
+			return m
 		}
 	}
 	require.Failf(t, "no such message", kind)
-	return ""
+	return view.Message{}
 }
 
 func TestLabelsOfMessages(t *testing.T) {
@@ -99,33 +99,38 @@ func TestLabelsOfMessages(t *testing.T) {
 		lines []string
 		kind  string
 		want  string
+		brief string
 	}{
-		{"vote request", three, []string{"campaign 2", "process-ready 2"}, "MsgVote", "vote for me in term 2?"},
-		{"vote", three, []string{"campaign 2", "process-ready 2", "arrive MsgVote 2 3", "process-ready 3"}, "MsgVoteResp", "vote"},
-		{"refused vote", three, []string{"campaign 2", "campaign 3", "process-ready 2", "arrive MsgVote 2 3", "process-ready 3"}, "MsgVoteResp", "no vote"},
-		{"pre-vote request", preVote, []string{"campaign 2", "process-ready 2"}, "MsgPreVote", "could I win term 2?"},
-		{"pre-vote", preVote, []string{"crash 3", "restart 3", "campaign 2", "process-ready 2", "arrive MsgPreVote 2 3", "process-ready 3"}, "MsgPreVoteResp", "would vote"},
-		{"refused pre-vote", preVote, []string{"campaign 3", "process-ready 3", "propose 1 set x 5", "arrive MsgPreVote 3 1", "process-ready 1"}, "MsgPreVoteResp", "would not vote"},
-		{"one entry", three, []string{"propose 1 set x 5", "process-ready 1"}, "MsgApp", "append x=5"},
-		{"commit index", three, []string{"propose 1 set x 5", "process-ready 1", "arrive MsgApp 1 2", "arrive MsgApp 1 3", "process-ready 2", "arrive MsgAppResp 2 1", "process-ready 1"}, "MsgApp", "commit 2"},
-		{"answer to a leader of an earlier term", preVote, []string{"tick 1 count=50", "process-ready 1", "isolate 1", "campaign 2", "process-ready 2", "arrive MsgPreVote 2 3", "process-ready 3", "arrive MsgPreVoteResp 3 2", "arrive MsgHeartbeat 1 2", "process-ready 2"}, "MsgAppResp", "term 2"},
-		{"acknowledgement", three, []string{"propose 1 set x 5", "process-ready 1", "arrive MsgApp 1 2", "process-ready 2"}, "MsgAppResp", "ack 2"},
-		{"refused entries", behind, []string{"arrive MsgSnap 1 3", "crash 3", "restart 3", "tick 1 count=50", "settle", "isolate 3", "propose 1 set x 9", "settle", "rejoin 3", "tick 1 count=50", "process-ready 1", "arrive MsgHeartbeat 1 3", "process-ready 3", "arrive MsgHeartbeatResp 3 1", "process-ready 1", "arrive MsgApp 1 3", "process-ready 3"}, "MsgAppResp", "no match at 4"},
-		{"heartbeat", three, []string{"tick 1 count=50", "process-ready 1"}, "MsgHeartbeat", "heartbeat"},
-		{"answer to a heartbeat", three, []string{"tick 1 count=50", "process-ready 1", "arrive MsgHeartbeat 1 2", "process-ready 2"}, "MsgHeartbeatResp", "heartbeat ack"},
-		{"snapshot", behind, nil, "MsgSnap", "snapshot up to 3"},
-		{"proposal", three, []string{"propose 2 set x 5", "process-ready 2"}, "MsgProp", "proposal x=5"},
-		{"order to campaign", three, []string{"transfer-leadership from=1 to=2", "process-ready 1"}, "MsgTimeoutNow", "campaign now"},
-		{"forwarded transfer", three, []string{"transfer-leadership from=2 to=3", "process-ready 2"}, "MsgTransferLeader", "let S3 lead"},
-		{"forwarded read", three, []string{"read 2 x", "process-ready 2"}, "MsgReadIndex", "read index?"},
-		{"confirmed read", three, []string{"read 2 x", "process-ready 2", "arrive MsgReadIndex 2 1", "process-ready 1", "arrive MsgHeartbeat 1 3", "process-ready 3", "arrive MsgHeartbeatResp 3 1", "process-ready 1"}, "MsgReadIndexResp", "read index 1"},
+		{"vote request", three, []string{"campaign 2", "process-ready 2"}, "MsgVote", "vote for me in term 2?", "vote?"},
+		{"vote", three, []string{"campaign 2", "process-ready 2", "arrive MsgVote 2 3", "process-ready 3"}, "MsgVoteResp", "vote", "yes"},
+		{"refused vote", three, []string{"campaign 2", "campaign 3", "process-ready 2", "arrive MsgVote 2 3", "process-ready 3"}, "MsgVoteResp", "no vote", "no"},
+		{"pre-vote request", preVote, []string{"campaign 2", "process-ready 2"}, "MsgPreVote", "could I win term 2?", "pre-vote?"},
+		{"pre-vote", preVote, []string{"crash 3", "restart 3", "campaign 2", "process-ready 2", "arrive MsgPreVote 2 3", "process-ready 3"}, "MsgPreVoteResp", "would vote", "yes"},
+		{"refused pre-vote", preVote, []string{"campaign 3", "process-ready 3", "propose 1 set x 5", "arrive MsgPreVote 3 1", "process-ready 1"}, "MsgPreVoteResp", "would not vote", "no"},
+		{"one entry", three, []string{"propose 1 set x 5", "process-ready 1"}, "MsgApp", "append x=5", "x=5"},
+		{"a long entry", three, []string{"propose 1 set temperature 21", "process-ready 1"}, "MsgApp", "append temperature=21", "temperature…"},
+		{"an empty entry", three, []string{"crash 3", "campaign 2", "process-ready 2", "arrive MsgVote 2 1", "process-ready 1", "arrive MsgVoteResp 1 2", "process-ready 2"}, "MsgApp", "append no-op", "entry 2"},
+		{"commit index", three, []string{"propose 1 set x 5", "process-ready 1", "arrive MsgApp 1 2", "arrive MsgApp 1 3", "process-ready 2", "arrive MsgAppResp 2 1", "process-ready 1"}, "MsgApp", "commit 2", "commit 2"},
+		{"answer to a leader of an earlier term", preVote, []string{"tick 1 count=50", "process-ready 1", "isolate 1", "campaign 2", "process-ready 2", "arrive MsgPreVote 2 3", "process-ready 3", "arrive MsgPreVoteResp 3 2", "arrive MsgHeartbeat 1 2", "process-ready 2"}, "MsgAppResp", "term 2", "term 2"},
+		{"acknowledgement", three, []string{"propose 1 set x 5", "process-ready 1", "arrive MsgApp 1 2", "process-ready 2"}, "MsgAppResp", "ack 2", "have index 2"},
+		{"refused entries", behind, []string{"arrive MsgSnap 1 3", "crash 3", "restart 3", "tick 1 count=50", "settle", "isolate 3", "propose 1 set x 9", "settle", "rejoin 3", "tick 1 count=50", "process-ready 1", "arrive MsgHeartbeat 1 3", "process-ready 3", "arrive MsgHeartbeatResp 3 1", "process-ready 1", "arrive MsgApp 1 3", "process-ready 3"}, "MsgAppResp", "no match at 4", "no match"},
+		{"heartbeat", three, []string{"tick 1 count=50", "process-ready 1"}, "MsgHeartbeat", "heartbeat", "heartbeat"},
+		{"answer to a heartbeat", three, []string{"tick 1 count=50", "process-ready 1", "arrive MsgHeartbeat 1 2", "process-ready 2"}, "MsgHeartbeatResp", "heartbeat ack", "still here"},
+		{"snapshot", behind, nil, "MsgSnap", "snapshot up to 3", "snapshot"},
+		{"proposal", three, []string{"propose 2 set x 5", "process-ready 2"}, "MsgProp", "proposal x=5", "propose x=5"},
+		{"order to campaign", three, []string{"transfer-leadership from=1 to=2", "process-ready 1"}, "MsgTimeoutNow", "campaign now", "campaign now"},
+		{"forwarded transfer", three, []string{"transfer-leadership from=2 to=3", "process-ready 2"}, "MsgTransferLeader", "let S3 lead", "let S3 lead"},
+		{"forwarded read", three, []string{"read 2 x", "process-ready 2"}, "MsgReadIndex", "read index?", "read index?"},
+		{"confirmed read", three, []string{"read 2 x", "process-ready 2", "arrive MsgReadIndex 2 1", "process-ready 1", "arrive MsgHeartbeat 1 3", "process-ready 3", "arrive MsgHeartbeatResp 3 1", "process-ready 1"}, "MsgReadIndexResp", "read index 1", "read index 1"},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
 			s := test.setup(t)
 			s.lines(test.lines...)
-			require.Equal(t, test.want, label(t, s, test.kind))
+			m := firstMessage(t, s, test.kind)
+			require.Equal(t, test.want, m.Label)
+			require.Equal(t, test.brief, m.Brief)
 		})
 	}
 }

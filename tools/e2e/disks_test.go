@@ -25,11 +25,10 @@ func TestDisks(t *testing.T) {
 			do   func(p *page)
 			line string
 			last core.Index // last index of S1's log after the restart; it was 3 before
-			lost bool
 		}{
-			{"losing them", func(p *page) { p.press("crash") }, "crash 1", 1, true},
-			{"tearing one", func(p *page) { p.menu("crash-torn") }, "crash 1 how=torn keep=1", 2, true},
-			{"all done", func(p *page) { p.menu("crash-clean") }, "crash 1 how=clean", 3, false},
+			{"losing them", func(p *page) { p.press("crash") }, "crash 1", 1},
+			{"tearing one", func(p *page) { p.menu("crash-torn") }, "crash 1 how=torn keep=1", 2},
+			{"all done", func(p *page) { p.menu("crash-clean") }, "crash 1 how=clean", 3},
 		} {
 			t.Run(row.name, func(t *testing.T) {
 				p := p.in(t)
@@ -40,7 +39,6 @@ func TestDisks(t *testing.T) {
 				row.do(p)
 				require.Contains(t, p.lastLine(), row.line)
 				require.Contains(t, p.attribute("node.1", "class"), "down")
-				require.Equal(t, row.lost, evaluate[bool](p, `document.querySelector(".lost") !== null`), "the page shows whether writes were lost")
 				p.press("restart")
 				require.Equal(t, "restart 1", p.lastLine())
 				require.Equal(t, row.last, p.frame().Nodes[0].Log.Last().Index)

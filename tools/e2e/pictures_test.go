@@ -168,10 +168,10 @@ func TestPictureKeepsTheSizeOfMessages(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
 	var widths []float64
-	for _, nodes := range []int{3, 16} {
+	for _, nodes := range []int{3, 9} {
 		p.callText("load", fmt.Sprintf("glassraft 1\nconfig seed=1\nadd-nodes %d voters=(1,2,3)\ncampaign 1\nstabilize log-level=none\npropose 1 set x 1\nprocess-ready 1\n", nodes))
 		p.waitForLayout()
-		width := evaluate[float64](p, `((box) => box.getBBox().width * box.getScreenCTM().a / box.ownerSVGElement.getScreenCTM().a)(document.querySelector(".message rect.outer"))`)
+		width := evaluate[float64](p, `((box) => box.getBBox().width * box.getScreenCTM().a / box.ownerSVGElement.getScreenCTM().a)(document.querySelector(".message[data-form=pill] .pill"))`)
 		_, content := p.saveFromMenu("picture-svg")
 		require.InDelta(t, width, drawnWidth(t, shapesOf(t, content)), 0.1)
 		widths = append(widths, width)

@@ -91,7 +91,7 @@ func TestPresentedLessonHighlightsTheNodeThatItMentions(t *testing.T) {
 	t.Parallel()
 	p := presentLesson(t, "figure-7.2")
 	require.Contains(t, p.text("lesson-say"), "This is follower")
-	require.Equal(t, []string{"S7"}, p.texts(".node:has(.halo) .name"))
+	require.Equal(t, []string{"S7"}, p.texts(".node .name.named"))
 }
 
 func TestLettersChooseTheAnswersOfAPresentation(t *testing.T) {
@@ -104,7 +104,9 @@ func TestLettersChooseTheAnswersOfAPresentation(t *testing.T) {
 	}
 	require.Contains(t, p.texts(`.answers [aria-pressed="true"]`)[0], "yes")
 	require.Equal(t, events, p.frame().Total)
-	require.NotContains(t, p.text("stage"), "refused", "the picture shows the election that the question is about")
+	for _, n := range p.frame().Nodes {
+		require.True(t, n.Campaign == nil || len(n.Campaign.Refused) == 0, "the picture shows the election that the question is about")
+	}
 }
 
 // The back row can read everything on the stage: on a projector with 1920x1080 pixels, no text is smaller than 16 px.
@@ -119,7 +121,7 @@ func TestSlowPresentedStageHasNoSmallText(t *testing.T) {
 		const { width } = `+boxOf+`(ground), enlarged = width / ground.getBoundingClientRect().width; // Safari states letters in enlarged pixels, too.
 		const scale = enlarged * width / ground.r.baseVal.value / 2;
 		return [...document.querySelectorAll(".stage text, .summary *")].filter((e) => e.checkVisibility() && e.textContent !== "" &&
-			parseFloat(getComputedStyle(e).fontSize) * (e instanceof SVGElement ? scale : 1) < 16).map((e) => e.textContent);
+			parseFloat(getComputedStyle(e).fontSize) * (e instanceof SVGElement ? scale * e.getScreenCTM().a / ground.getScreenCTM().a : 1) < 16).map((e) => e.textContent);
 	})()`)
 	require.Empty(t, small)
 	require.True(t, p.visible(testID("cluster-breaks")), "one of the texts is on the stage, next to the nodes")

@@ -28,12 +28,11 @@ func TestLineAcrossTheStageDivides(t *testing.T) {
 	line := p.lastLine()
 	require.True(t, line == "partition 1,2,5 | 3,4" || line == "partition 3,4 | 1,2,5", line)
 	require.True(t, cuts(12)(p.frame()))
-	require.Contains(t, p.attribute("link.2.3", "class"), "cut")
-	require.NotContains(t, p.attribute("link.1.2", "class"), "cut")
+	require.Contains(t, p.text("walls"), "3 nodes: a majority")
 	require.Contains(t, p.text("cluster-summary"), "12 links cut")
 	p.menu("heal")
 	require.Equal(t, "heal", p.lastLine())
-	require.NotContains(t, p.attribute("link.1.2", "class"), "cut")
+	require.False(t, p.exists("walls"))
 }
 
 func TestNodeIsDragged(t *testing.T) {

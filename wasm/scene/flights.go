@@ -259,6 +259,8 @@ func (l *layout) wayOfPill(v *view.Message, p pill, aside float64) (stage.Segmen
 		last = max(last-step, first)
 	}
 	switch {
+	case first > 0.55*length || last < 0.45*length && !isCut: // It would seem to have arrived already, or never to leave.
+		return stage.Segment{}, false
 	case len(l.Nodes) <= 2 || v.Snapshot:
 	case v.Response:
 		last = min(last, max((1-l.fanFraction())*length, first))

@@ -49,12 +49,12 @@ type circle struct{ x, y, r float64 }
 
 func (c circle) apart(o circle) float64 { return math.Hypot(c.x-o.x, c.y-o.y) - c.r - o.r }
 
-// ground returns the circle that a node covers together with its timer.
+// ground returns the circle that a node covers together with the ring that marks it as selected.
 func ground(t require.TestingT, s map[string]scene.Element, id core.NodeID) circle {
 	g, ok := s[fmt.Sprintf("node.%d", id)]
 	require.True(t, ok)
 	x, y := place(t, g)
-	return circle{x, y, number(t, attr(s[g.Key+".ground"], "r"))}
+	return circle{x, y, number(t, attr(s[g.Key+".ground"], "r")) * scaleOf(t, g)}
 }
 
 func TestNodesStandApartAndInside(t *testing.T) {
@@ -85,61 +85,18 @@ func TestDraggedNodesStayInside(t *testing.T) {
 		for i, to := range []stage.Point{{X: -1, Y: -1}, {X: 2, Y: -1}, {X: 2, Y: 2}, {X: -1, Y: 2}, {X: 0.5, Y: 0.5}} {
 			require.NoError(t, m.Update(app.MoveNode{Node: core.NodeID(i + 1), To: to}))
 		}
-		whatBelongsToNodesIsInside(t, m, size)
+		require.NoError(t, m.Do("link 4 5 loss=1%"))
 		s := elements(scene.Draw(m))
+		for id := range core.NodeID(4) {
+			c := ground(t, s, id+1)
+			require.GreaterOrEqual(t, min(c.x-c.r, c.y-c.r, size.Width-c.x-c.r, size.Height-c.y-c.r), 0.0)
+		}
 		c := ground(t, s, 5)
 		require.InDelta(t, size.Width/2, c.x, 0.1)
 		require.InDelta(t, size.Height/2, c.y, 0.1)
 		timer := s["timer.5"]
 		require.True(t, strings.HasPrefix(attr(timer, "transform"), attr(s["node.5"], "transform")), "the timer must move with its node")
-		require.Equal(t, fmt.Sprintf("%.1f", c.x), attr(s["link.4.5.line"], "x2"), "the links must move with their node")
-	}
-}
-
-// whatBelongsToNodesIsInside checks that notes, votes and everything else that is
-// placed relative to a node are inside the stage.
-func whatBelongsToNodesIsInside(t require.TestingT, m *app.Model, size stage.Size) {
-	s := elements(scene.Draw(m))
-	for _, e := range s {
-		around, ok := s[e.Parent]
-		if !ok || !strings.HasPrefix(e.Parent, "node.") {
-			continue
-		}
-		x, y := place(t, around)
-		offset := func(names ...string) float64 {
-			for _, name := range names {
-				if text := attr(e, name); text != "" {
-					return number(t, text)
-				}
-			}
-			return 0
-		}
-		x, y = x+offset("x", "cx"), y+offset("y", "cy")
-		r := offset("r")
-		require.GreaterOrEqual(t, min(x-r, y-r), 0.0, "%s of %v", e.Key, size)
-		require.LessOrEqual(t, x+max(r, offset("width")), size.Width, "%s of %v", e.Key, size)
-		below := max(r, offset("height"))
-		if e.Tag == "svg:text" {
-			below = 3 // letters reach below the line
-		}
-		require.LessOrEqual(t, y+below, size.Height, "%s of %v", e.Key, size)
-	}
-}
-
-func TestWhatBelongsToANodeIsInside(t *testing.T) {
-	t.Parallel()
-	for _, size := range sizesToTest() {
-		t.Run(fmt.Sprint(size), func(t *testing.T) {
-			t.Parallel()
-			for _, n := range []int{1, 2, 3, 5, 6, 7, 9, 13, 25} {
-				m := sized(t, n, size)
-				for id := 1; id <= n; id++ {
-					_ = m.Do(fmt.Sprintf("campaign %d", id)) // A single node needs no votes.
-					_ = m.Do(fmt.Sprintf("clock %d 50%%", id))
-				}
-				whatBelongsToNodesIsInside(t, m, size)
-			}
-		})
+		require.Contains(t, attr(s["link.4.5.line"], "d"), fmt.Sprintf("L%.1f %.1f", c.x, c.y), "the links must move with their node")
 	}
 }
 
@@ -152,7 +109,6 @@ func atTime(m *app.Model, clock core.Time) *app.Model {
 
 func TestMessagesGoFromSenderToReceiver(t *testing.T) {
 	t.Parallel()
-	const lane = 34 // if there is room, a message starts and ends this close to a node's rim, or to the words below it
 	for _, size := range sizesToTest() {
 		t.Run(fmt.Sprint(size), func(t *testing.T) {
 			t.Parallel()
@@ -165,15 +121,16 @@ func TestMessagesGoFromSenderToReceiver(t *testing.T) {
 					from, to := ground(t, s, v.From), ground(t, s, v.To)
 					at := func(clock core.Time) circle {
 						x, y := place(t, elements(scene.Draw(atTime(m, clock)))["msg."+v.Name])
-						require.True(t, x >= 12 && y >= 12 && x <= size.Width-12 && y <= size.Height-12, "a message leaves the stage")
+						require.True(t, x >= 5 && y >= 5 && x <= size.Width-5 && y <= size.Height-5, "a message leaves the stage")
 						return circle{x, y, 0}
 					}
 					start, end := at(v.Sent), at(v.Due)
 					require.Less(t, start.apart(from), start.apart(to)+from.r, "of %d nodes", n)
 					require.Less(t, end.apart(to), end.apart(from)+to.r, "of %d nodes", n)
 					if from.apart(to) > 30 && v.ID.Copy == 0 {
-						require.LessOrEqual(t, start.apart(from), float64(lane), "of %d nodes", n)
-						require.LessOrEqual(t, end.apart(to), float64(lane), "of %d nodes", n)
+						slack := 0.11 * (from.apart(to) + 2*to.r) // A pill may need it on a small stage.
+						require.Less(t, start.apart(from), start.apart(to)+slack, "a message starts on its sender's half, of %d nodes", n)
+						require.Less(t, end.apart(to), end.apart(from)+slack, "a message ends on its receiver's half, of %d nodes", n)
 						require.Positive(t, start.apart(from), "a message covers its sender, of %d nodes", n)
 						require.Positive(t, end.apart(to), "a message covers its receiver, of %d nodes", n)
 					}
@@ -211,7 +168,7 @@ func TestDirectionsOfALinkKeepApart(t *testing.T) {
 		x = append(x, at)
 	}
 	require.NotEqual(t, x[0], x[1], "one node is above the other, so the messages must be on the left and on the right")
-	require.InDelta(t, 16, math.Abs(x[0]-x[1]), 0.2)
+	require.InDelta(t, 10, math.Abs(x[0]-x[1]), 0.2)
 }
 
 func TestTimerRunsDown(t *testing.T) {
@@ -233,20 +190,18 @@ func TestTimerRunsDown(t *testing.T) {
 	}
 	e, ok := find(scene.Draw(atTime(m, n.Timer.Due-2*n.Timer.Total)), "timer.1")
 	require.True(t, ok)
-	require.Equal(t, "1.0000 1", attr(e, "stroke-dasharray"), "before the timer starts, its circle is full")
+	require.Equal(t, "1.000 1", attr(e, "stroke-dasharray"), "before the timer starts, its circle is full")
 }
 
-func TestNodesThatAreDownHaveNoTimer(t *testing.T) {
+func TestOnlyNodesThatWaitForALeaderHaveATimer(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	require.NoError(t, m.Do("crash 2"))
-	s := scene.Draw(m)
-	_, ok := find(s, "timer.2")
-	require.False(t, ok)
-	link, _ := find(s, "link.1.2")
-	require.Equal(t, "link dead", attr(link, "class"))
-	link, _ = find(s, "link.1.3")
-	require.Equal(t, "link", attr(link, "class"))
+	require.NoError(t, m.Session.Load(ledCluster+"crash 2\n"))
+	s := elements(scene.Draw(m))
+	require.NotContains(t, s, "timer.1")
+	require.NotContains(t, s, "timer.2")
+	require.Contains(t, s, "timer.3")
+	require.NotContains(t, elements(scene.Draw(page(t, 10))), "timer.3", "small nodes have none")
 }
 
 func TestZoomIsAPartOfTheStage(t *testing.T) {

@@ -74,7 +74,18 @@ func number(t require.TestingT, text string) float64 {
 func place(t require.TestingT, e scene.Element) (x, y float64) {
 	inner, ok := strings.CutPrefix(attr(e, "transform"), "translate(")
 	require.True(t, ok, e.Key)
-	first, second, ok := strings.Cut(strings.TrimSuffix(inner, ")"), ",")
+	inner, _, _ = strings.Cut(inner, ")")
+	first, second, ok := strings.Cut(inner, ",")
 	require.True(t, ok, e.Key)
 	return number(t, first), number(t, second)
+}
+
+// scaleOf returns the factor by which an element is scaled.
+func scaleOf(t require.TestingT, e scene.Element) float64 {
+	_, rest, ok := strings.Cut(attr(e, "transform"), "scale(")
+	if !ok {
+		return 1
+	}
+	factor, _, _ := strings.Cut(rest, ")")
+	return number(t, factor)
 }

@@ -1,7 +1,6 @@
 package scene_test
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -13,7 +12,7 @@ import (
 	"glassraft/wasm/scene"
 )
 
-// In the first minute, the stage shows a client with its request and its answer. Later, the Clients panel shows them.
+// In the first minute, the client appears with its request, and the nodes show the value, because there are no logs.
 func TestTheIntroHasAClient(t *testing.T) {
 	t.Parallel()
 	m, err := app.New(app.DefaultCluster())
@@ -22,17 +21,13 @@ func TestTheIntroHasAClient(t *testing.T) {
 	var seen []string
 	for range 7 {
 		require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
-		says := ""
-		for _, e := range new(scene.Painter).Draw(m).All() {
-			if strings.HasPrefix(e.Key, "client.") && strings.HasSuffix(e.Key, ".text") {
-				says = e.Text
-			}
-		}
-		seen = append(seen, says)
+		s := scene.Draw(m)
+		entry, _ := find(s, "node.3.entry")
+		seen = append(seen, wordsIn(s, "client")+"|"+attr(entry, "class"))
 	}
-	require.Equal(t, []string{"", "", "x=5", "x=5", "ok", "ok", "ok"}, seen)
+	const waiting, done = "Client / x=5 / waiting for S1|", "Client / x=5 / ok from S1|stored committed"
+	require.Equal(t, []string{"|", "|", waiting, waiting + "stored", done, done, done}, seen)
+	require.Equal(t, "S3 / follower / x=5", wordsIn(scene.Draw(m), "node.3"))
 	require.NoError(t, m.Update(app.Act{ID: action.LeaveIntro}))
-	for _, e := range new(scene.Painter).Draw(m).All() {
-		require.NotEqual(t, "client", e.Key)
-	}
+	require.Equal(t, "S3 / follower / term 2", wordsIn(scene.Draw(m), "node.3"))
 }

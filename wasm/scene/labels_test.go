@@ -2,6 +2,8 @@ package scene_test
 
 import (
 	"fmt"
+	"math"
+	"math/rand/v2"
 	"strings"
 	"testing"
 	"unicode/utf8"
@@ -10,8 +12,10 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/stage"
 	"glassraft/wasm/scene"
+	"glassraft/web"
 )
 
 // lessonAt returns a page at a step of a lesson, with a stage of the given size.
@@ -52,47 +56,6 @@ func rectOf(t *testing.T, e scene.Element, x, y float64, letter float64) rect {
 	return rect{e.Key, x, y - 9, x + wide, y + 2}
 }
 
-// The labels of messages cover neither nodes, nor the words next to them, nor the marks
-// of cut links, nor one another.
-func TestLabelsLieOnNothing(t *testing.T) {
-	t.Parallel()
-	labels := 0
-	for _, link := range []string{"split-vote.3", "figure-8-overwritten.6", "vote-not-on-disk.5", "wiped-and-asked.4", "log-repair.3"} {
-		for _, size := range []stage.Size{{Width: 480, Height: 496}, {Width: 424, Height: 306}, {Width: 372, Height: 208}, {Width: 372, Height: 286}} {
-			m := lessonAt(t, link, size)
-			s := elements(scene.Draw(m))
-			var taken, shown []rect
-			for key, e := range s {
-				switch {
-				case strings.HasSuffix(key, ".note") && strings.HasPrefix(key, "node."), strings.HasSuffix(key, ".detail"):
-					x, y := place(t, s[e.Parent])
-					taken = append(taken, rectOf(t, e, x, y, 5.8))
-				case strings.HasSuffix(key, ".cross"):
-					x, y := place(t, e)
-					taken = append(taken, rect{key, x - 5, y - 5, x + 5, y + 5})
-				case attr(e, "class") == "label" && strings.HasPrefix(key, "msg."):
-					x, y := place(t, s[e.Parent])
-					shown = append(shown, rectOf(t, e, x, y, 5.8))
-				}
-			}
-			for i, label := range shown {
-				labels++
-				where := fmt.Sprintf("%s at %v", link, size)
-				require.True(t, label.left >= 0 && label.right <= size.Width && label.top >= 0 && label.bottom <= size.Height, "%s: %s leaves the stage", where, label.name)
-				for _, o := range append(taken, shown[:i]...) {
-					require.False(t, label.over(o), "%s: %s lies on %s", where, label.name, o.name)
-				}
-				for id := range m.Session.Frame.Nodes {
-					c := ground(t, s, core.NodeID(id+1))
-					near := circle{min(max(c.x, label.left), label.right), min(max(c.y, label.top), label.bottom), 0}
-					require.Positive(t, near.apart(c), "%s: %s lies on S%d", where, label.name, id+1)
-				}
-			}
-		}
-	}
-	require.Greater(t, labels, 12)
-}
-
 // moved returns the position of an element's parent, adding up the translations of all
 // its ancestors.
 func moved(t *testing.T, s map[string]scene.Element, e scene.Element) (x, y float64) {
@@ -105,57 +68,158 @@ func moved(t *testing.T, s map[string]scene.Element, e scene.Element) (x, y floa
 	return x, y
 }
 
-// A label is on the side of the link on which its message travels, so that the labels of the
-// two directions never collide.
-func TestLabelsStandBesideTheWay(t *testing.T) {
-	t.Parallel()
-	sides := map[string]int{}
-	for _, places := range [][2]stage.Point{{{X: 0.2, Y: 0.5}, {X: 0.8, Y: 0.5}}, {{X: 0.5, Y: 0.2}, {X: 0.5, Y: 0.8}}} {
-		for _, from := range []core.NodeID{1, 2} {
-			m := page(t, 2)
-			for i, p := range places {
-				require.NoError(t, m.Update(app.MoveNode{Node: core.NodeID(i + 1), To: p}))
-			}
-			require.NoError(t, m.Do(fmt.Sprintf("campaign %d", from)))
-			require.NoError(t, m.Do(fmt.Sprintf("process-ready %d", from)))
-			until(t, m, hasMessages(1))
-			v := m.Session.Frame.Messages[0]
-			s := elements(scene.Draw(m))
-			label, there := s["msg."+v.Name+".label"]
-			require.True(t, there)
-			x, y := number(t, attr(label, "x")), number(t, attr(label, "y"))
-			a, b := ground(t, s, v.From), ground(t, s, v.To)
-			// This is the right-hand side when travelling from a to b, because y grows downwards.
-			across := -x*(b.y-a.y) + y*(b.x-a.x)
-			require.Positive(t, across, "from S%d at %v, the label stands at %v, %v", from, places, x, y)
-			sides[attr(label, "text-anchor")]++
-		}
-	}
-	require.Equal(t, map[string]int{"start": 2, "end": 2}, sides, "each side must be used twice")
+// label is a shape on the stage that holds words: a rectangle whose corners are rounded. A node is one, too.
+type label struct {
+	rect
+	corner float64
 }
 
-// If a link runs along the edge of the stage, its labels are on the inner side.
-func TestLabelsStayOnTheStage(t *testing.T) {
-	t.Parallel()
-	for _, x := range []float64{0, 1} {
-		for _, from := range []core.NodeID{1, 2} {
-			m := page(t, 2)
-			require.NoError(t, m.Update(app.MoveNode{Node: 1, To: stage.Point{X: x, Y: 0.1}}))
-			require.NoError(t, m.Update(app.MoveNode{Node: 2, To: stage.Point{X: x, Y: 0.9}}))
-			require.NoError(t, m.Do(fmt.Sprintf("campaign %d", from)))
-			require.NoError(t, m.Do(fmt.Sprintf("process-ready %d", from)))
-			until(t, m, hasMessages(1))
-			s := elements(scene.Draw(m))
-			v := m.Session.Frame.Messages[0]
-			label := s["msg."+v.Name+".label"]
-			at, _ := place(t, s["msg."+v.Name])
-			wide := 6 * float64(utf8.RuneCountInString(v.Label))
-			start := at + number(t, attr(label, "x"))
-			if attr(label, "text-anchor") == "end" {
-				start -= wide
+// gap returns the distance between two labels; it is negative if they overlap.
+func (a label) gap(b label) float64 {
+	corners := a.corner + b.corner
+	dx, dy := max(a.left-b.right, b.left-a.right)+corners, max(a.top-b.bottom, b.top-a.bottom)+corners
+	if dx < 0 && dy < 0 {
+		return max(dx, dy) - corners
+	}
+	return math.Hypot(max(dx, 0), max(dy, 0)) - corners
+}
+
+// labelsOf returns the labels in a scene: nodes, pills, the captions of walls, and the client with its requests. It
+// also checks that the words of each are inside it.
+func labelsOf(t require.TestingT, s scene.Scene) (labels []label) {
+	// wordsWidth estimates the width of a text in a wide typeface.
+	wordsWidth := func(e scene.Element, size float64) float64 {
+		return 0.58 * size * float64(utf8.RuneCountInString(strings.TrimSpace(e.Text)))
+	}
+	for _, g := range s {
+		key := g.Key()
+		if !strings.HasPrefix(key, "node.") && !strings.HasPrefix(key, "msg.") && key != "walls" && key != "client" {
+			continue
+		}
+		all := scene.Scene{g}.All()
+		if attr(all[0], "data-form") == "dot" {
+			continue
+		}
+		var x, y, scale float64
+		for _, e := range all {
+			if e.Tag == "svg:g" && attr(e, "transform") != "" {
+				x, y = place(t, e)
+				scale = scaleOf(t, e)
 			}
-			require.GreaterOrEqual(t, start, 0.0)
-			require.LessOrEqual(t, start+wide, m.Stage.Size().Width)
+			value := func(name string) float64 { return number(t, attr(e, name)) }
+			switch class := attr(e, "class"); {
+			case class == "body":
+				r := (value("r") + 2.5) * scale // with the timer
+				labels = append(labels, label{rect{key, x - r, y - r, x + r, y + r}, r})
+			case class == "outer pill", class == "box", class == "hit" && key == "client":
+				left, top := x+value("x"), y+value("y")
+				labels = append(labels, label{rect{e.Key, left, top, left + value("width"), top + value("height")}, value("rx")})
+			case e.Tag != "svg:text":
+			case key == "walls":
+				half := wordsWidth(e, 13) / 2
+				labels = append(labels, label{rect{e.Key, x - half, y + value("y") - 11, x + half, y + value("y") + 3}, 0})
+			case class == "label":
+				pill := labels[len(labels)-1]
+				require.LessOrEqual(t, utf8.RuneCountInString(e.Text), 12, e.Text)
+				require.Less(t, wordsWidth(e, value("font-size")), pill.right-pill.left, e.Text)
+			case key != "client":
+				size := value("font-size")
+				require.Less(t, math.Hypot(wordsWidth(e, size)/2, max(value("y"), 0.6*size-value("y"))), 48.0, "%q leaves its node", e.Text)
+			}
 		}
 	}
+	return labels
+}
+
+// requireLabelsApart checks that every label is on the stage and covers no other. It counts the labels by their kind.
+func requireLabelsApart(t require.TestingT, m *app.Model, painter *scene.Painter, where string, counts map[string]int) {
+	const rounding = 0.2
+	labels, size := labelsOf(t, painter.Draw(m)), m.Stage.Size()
+	for i, a := range labels {
+		kind, _, _ := strings.Cut(a.name, ".")
+		counts[kind]++
+		if min(a.left, a.top, size.Width-a.right, size.Height-a.bottom) < -rounding {
+			require.Fail(t, "a label leaves the stage", "%s at %v: %v", where, size, a)
+		}
+		for _, b := range labels[:i] {
+			if a.gap(b) < -rounding {
+				require.Fail(t, "a label covers another", "%s at %v: %v and %v", where, size, a, b)
+			}
+		}
+	}
+}
+
+// The stage of a phone, of a lesson on a projector, and of a desktop.
+var labelSizes = []stage.Size{{Width: 372, Height: 286}, {Width: 430, Height: 340}, {Width: 666, Height: 510}}
+
+func TestNoLabelCoversAnotherInLessons(t *testing.T) {
+	t.Parallel()
+	counts := map[string]int{}
+	for _, lesson := range web.Lessons() {
+		m := lessonAt(t, lesson.Name, labelSizes[0])
+		var painter scene.Painter
+		for step := 1; ; step++ {
+			for _, size := range labelSizes {
+				require.NoError(t, m.Update(app.Resize{Root: scene.RootStage, Size: size}))
+				requireLabelsApart(withoutHelper{t}, m, &painter, fmt.Sprintf("%s, step %d", lesson.Name, step), counts)
+			}
+			if m.Lessons.Player().Slide().Finished {
+				break
+			}
+			require.Less(t, step, 100, lesson.Name)
+			require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
+		}
+	}
+	for _, kind := range []string{"node", "msg", "caption", "client"} {
+		require.Greater(t, counts[kind], 100, kind)
+	}
+}
+
+func TestNoLabelCoversAnotherInRandomRuns(t *testing.T) {
+	t.Parallel()
+	counts := map[string]int{}
+	for run, nodes := range []int{1, 2, 3, 3, 4, 4, 5, 5, 5, 5, 5, 5, 6, 7, 8, 9, 10, 13, 18, 25} {
+		random := rand.New(rand.NewPCG(uint64(run), 0))
+		m := page(t, nodes)
+		var painter scene.Painter
+		for turn := range 30 {
+			node := 1 + random.IntN(nodes)
+			_ = m.Do([]string{ // Some of these are refused, for example because the node is down.
+				randomPartition(random, nodes), fmt.Sprintf("campaign %d", node), fmt.Sprintf("propose %d set x %d", node, turn), "heal",
+				fmt.Sprintf("propose %d set a-long-key %d", node, turn), fmt.Sprintf("read %d x", node), fmt.Sprintf("cut %d 1", node),
+				fmt.Sprintf("clock %d 150%%", node), fmt.Sprintf("campaign %d", node),
+			}[random.IntN(9)])
+			_ = m.Forward(1 + random.IntN(5))
+			if messages := m.Session.Frame.Messages; len(messages) > 0 && turn%3 == 0 {
+				require.NoError(t, m.Update(app.Act{ID: action.SelectMessage, Arg: messages[random.IntN(len(messages))].Name}))
+			}
+			size := stage.Size{Width: float64(300 + random.IntN(600)), Height: float64(240 + random.IntN(400))}
+			if turn%2 == 0 {
+				size = labelSizes[random.IntN(len(labelSizes))]
+			}
+			require.NoError(t, m.Update(app.Resize{Root: scene.RootStage, Size: size}))
+			for _, later := range []core.Time{0, 3, 6, 10} { // The messages move on.
+				m.Session.Clock = m.Session.Frame.Now + later*core.Millisecond
+				requireLabelsApart(withoutHelper{t}, m, &painter, fmt.Sprintf("run %d, turn %d", run, turn), counts)
+			}
+		}
+	}
+	for _, kind := range []string{"node", "msg", "caption", "client"} {
+		require.Greater(t, counts[kind], 100, kind)
+	}
+}
+
+// randomPartition returns a command that divides the nodes into up to four groups.
+func randomPartition(random *rand.Rand, nodes int) string {
+	groups := make([]string, 2+random.IntN(3))
+	for id := 1; id <= nodes; id++ {
+		groups[random.IntN(len(groups))] += fmt.Sprintf(",%d", id)
+	}
+	line := ""
+	for _, group := range groups {
+		if group != "" {
+			line += " | " + group[1:]
+		}
+	}
+	return "partition" + line[2:]
 }

@@ -167,7 +167,6 @@ func drawPreviousAnswer(b *builder, parent string, step int, f player.Prediction
 	line("right", "right", "✓ Correct answer: ", f.Right)
 }
 
-
 // drawQuestion draws a question and its choices. The chosen answer and, once the outcome is seen, the correct one are
 // marked with text as well as colour.
 func drawQuestion(b *builder, m *app.Model, parent string, l player.Slide) {

@@ -2,77 +2,101 @@ package scene_test
 
 import (
 	"fmt"
-	"math"
+	"strings"
 	"testing"
-	"unicode/utf8"
 
 	"github.com/stretchr/testify/require"
 
-	"glassraft/core"
-	"glassraft/wasm/app"
-	"glassraft/wasm/app/stage"
 	"glassraft/wasm/scene"
 )
 
-// No node covers the words of another, on any stage.
-func TestWordsBelowANodeCanBeRead(t *testing.T) {
-	t.Parallel()
-	shown := map[string]int{}
-	for _, size := range append(sizes, stage.Size{Width: 374, Height: 364}, stage.Size{Width: 700, Height: 430}) {
-		for n := 2; n <= 9; n++ {
-			m := sized(t, n, size)
-			voted(t, m)
-			s := elements(scene.Draw(m))
-			for id := 1; id <= n; id++ {
-				for _, line := range []string{"note", "detail"} {
-					words, there := s[fmt.Sprintf("node.%d.%s", id, line)]
-					if !there {
-						continue
-					}
-					shown[words.Text[:4]]++
-					at := ground(t, s, core.NodeID(id))
-					below := number(t, attr(words, "y"))
-					for other := 1; other <= n; other++ {
-						if other == id {
-							continue
-						}
-						o := ground(t, s, core.NodeID(other))
-						dx := max(math.Abs(o.x-at.x)-3*float64(utf8.RuneCountInString(words.Text)), 0)
-						for _, y := range []float64{below, below - 8} { // the baseline of the letters, and their tops
-							require.Greater(t, math.Hypot(dx, o.y-at.y-y), o.r, "%v, %d nodes: S%d lies on “%s” of S%d", size, n, other, words.Text, id)
-						}
-					}
-				}
+// ledBy1 returns the script of a cluster in which S1 leads, and x is 1.
+func ledBy1(nodes int) string {
+	voters := "1"
+	for id := 2; id <= nodes; id++ {
+		voters += fmt.Sprintf(",%d", id)
+	}
+	return fmt.Sprintf("glassraft 1\nconfig seed=1\nadd-nodes %d voters=(%s)\ncampaign 1\nstabilize\npropose 1 set x 1\nstabilize\n", nodes, voters)
+}
+
+// wordsIn returns the visible words of a group on the stage.
+func wordsIn(s scene.Scene, key string) string {
+	var words []string
+	for _, g := range s {
+		for _, e := range g.Elements {
+			if g.Key() == key && e.Tag == "svg:text" {
+				words = append(words, strings.TrimSpace(e.Text))
 			}
 		}
 	}
-	require.Positive(t, shown["comm"])
-	require.Positive(t, shown["vote"])
+	return strings.Join(words, " / ")
 }
 
-// voted lets every node vote for S1, which does not know it yet.
-func voted(t *testing.T, m *app.Model) {
-	t.Helper()
-	require.NoError(t, m.Do("campaign 1"))
-	require.NoError(t, m.Do("process-ready 1"))
-	for id := 2; id <= len(m.Session.Frame.Nodes); id++ {
-		require.NoError(t, m.Do(fmt.Sprintf("deliver-msgs %d", id)))
-		require.NoError(t, m.Do(fmt.Sprintf("process-ready %d", id)))
+func TestANodeShowsWhatFitsIntoIt(t *testing.T) {
+	t.Parallel()
+	for _, row := range []struct {
+		nodes             int
+		line, words, name string
+	}{
+		{5, "", "S2 / follower / term 1", "S2 follower term 1, commit 2"},
+		{5, "pause 2", "S2 / follower / frozen / term 1", "S2 follower frozen term 1, commit 2, frozen"},
+		{5, "crash 2", "S2 / down / term 1", "S2 down term 1"},
+		{5, "clock 2 50%\ncampaign 2", "S2 / clock 50% / term 2", "S2 clock 50% term 2 candidate, 0 of 3 votes, clock at 50%"},
+		{7, "", "S2 / term 1", "S2 term 1 follower, commit 2"},
+		{7, "disk 2 10%", "S2 / disk 10% / term 1", "S2 disk 10% term 1 follower, commit 2, disk at 10%"},
+		{10, "pause 2\nclock 2 50%", "2", "node 2 follower term 1, commit 2, frozen, clock at 50%"},
+	} {
+		s := scene.Draw(afterScript(t, ledBy1(row.nodes)+row.line+"\n"))
+		node, _ := find(s, "node.2")
+		require.Equal(t, row.words, wordsIn(s, "node.2"))
+		require.Equal(t, row.name, attr(node, "aria-label"))
+		_, hasSign := find(s, "node.2.sign")
+		require.Equal(t, row.nodes == 10, hasSign, "a sign stands in for the word")
 	}
 }
 
-// A write that the disk has not finished is a bar next to its node.
-func TestWritesThatWaitAreBars(t *testing.T) {
+func TestAVoteFillsADot(t *testing.T) {
 	t.Parallel()
-	m := page(t, 3)
-	require.NoError(t, m.Session.Load("glassraft 1\nconfig async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nprocess-ready 1\n"))
-	n, _ := m.Session.Frame.Node(1)
-	require.Len(t, n.Pending, 1)
-	_, first := find(scene.Draw(m), "node.1.write.0")
-	_, second := find(scene.Draw(m), "node.1.write.1")
-	require.True(t, first)
-	require.False(t, second)
+	m := afterScript(t, ledBy1(5)+"campaign 2\nprocess-ready 2\n")
+	dots := func() (filled string) {
+		for _, e := range scene.Draw(m).All() {
+			if strings.HasPrefix(e.Key, "node.2.vote.") {
+				filled += map[string]string{"vote": "○", "vote granted": "●"}[attr(e, "class")]
+			}
+		}
+		return filled
+	}
+	vote := func(id int) {
+		for _, line := range []string{fmt.Sprint("deliver-msgs ", id), fmt.Sprint("process-ready ", id), "deliver-msgs 2"} {
+			require.NoError(t, m.Do(line))
+		}
+	}
+	require.Equal(t, "●○○", dots())
+	vote(3)
+	require.Equal(t, "●●○", dots())
+	vote(4)
+	require.Empty(t, dots(), "it leads")
+}
+
+func TestSmallNodesShowVotesAndOldTermsOnTheirEdge(t *testing.T) {
+	t.Parallel()
+	s := elements(scene.Draw(afterScript(t, ledBy1(11)+"campaign 2\nprocess-ready 2\n")))
+	require.Equal(t, "1 6", attr(s["node.2.votes"], "stroke-dasharray"))
+	require.NotContains(t, attr(s["node.2"], "class"), "behind")
+	require.Contains(t, attr(s["node.3"], "class"), "behind")
+}
+
+func TestANodeSaysThatItsVoteIsNotOnDisk(t *testing.T) {
+	t.Parallel()
+	m := afterScript(t, "glassraft 1\nconfig async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nprocess-ready 1\n")
+	require.Equal(t, "S1 / saving vote / term 1", wordsIn(scene.Draw(m), "node.1"))
 	require.NoError(t, m.Do("process-append-thread 1"))
-	_, first = find(scene.Draw(m), "node.1.write.0")
-	require.False(t, first)
+	require.Equal(t, "S1 / candidate / term 1", wordsIn(scene.Draw(m), "node.1"))
+}
+
+func TestTheNodesOfASentenceAreUnderlined(t *testing.T) {
+	t.Parallel()
+	s := elements(scene.Draw(afterScript(t, ledBy1(3)+"pause 2\n")))
+	require.Equal(t, "name named", attr(s["node.2.name"], "class"))
+	require.Equal(t, "name", attr(s["node.3.name"], "class"))
 }

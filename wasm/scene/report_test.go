@@ -102,8 +102,8 @@ func TestUnknownValuesHaveAQuestionMark(t *testing.T) {
 	require.Equal(t, "? ", role.Text)
 	term, _ := find(s, "node.3.term")
 	require.Equal(t, "term ? ", term.Text)
-	note, _ := find(s, "node.3.note")
-	require.NotContains(t, note.Text, "commit")
+	node, _ := find(s, "node.3")
+	require.NotContains(t, attr(node, "aria-label"), "commit")
 	lane, _ := find(s, "lane.1.name")
 	require.Equal(t, "etcd-1", lane.Text)
 	for _, a := range []string{"logs", "why", "inspector"} {

@@ -43,7 +43,7 @@ func requireTestID(t *testing.T, m *app.Model, id string) (scene.Element, string
 	return scene.Element{}, ""
 }
 
-// The text, the label and the class of a node on the stage match its state.
+// The accessible name and the class of a node on the stage match its state.
 func TestStageShowsTheStateOfEachNode(t *testing.T) {
 	t.Parallel()
 	for _, row := range []struct{ name, script, id, want string }{
@@ -56,12 +56,13 @@ func TestStageShowsTheStateOfEachNode(t *testing.T) {
 		{"a joint configuration", ledCluster + "add-nodes 1\npropose-conf-change 1 r3 v4 transition=explicit\nstabilize log-level=none\n", "node.1", "joint configuration"},
 		{"a wrong clock", ledCluster + "clock 2 50%\n", "node.2", "clock at 50%"},
 		{"a slow disk", ledCluster + "disk 2 10%\n", "node.2", "disk at 10%"},
+		{"a hanging disk", ledCluster + "disk 2 hang\n", "node.2", "disk hangs"},
+		{"a node that is not a member", ledCluster + "add-nodes 1\n", "node.4", "outside"},
 		{"a write that waits", "glassraft 1\nconfig seed=1 async-storage-writes=true\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nprocess-ready 1\n", "node.1", "writing"},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			m := afterScript(t, row.script)
-			node, text := requireTestID(t, m, row.id)
-			require.Contains(t, text, row.want)
+			node, _ := requireTestID(t, m, row.id)
 			require.Contains(t, attr(node, "aria-label"), row.want)
 			require.Contains(t, attr(node, "class"), m.Session.Frame.Nodes[row.id[5]-'1'].Role)
 		})

@@ -8,10 +8,26 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core"
+	"glassraft/core/view"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/internal/apptest"
+	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/stage"
 )
+
+// cluster returns a frame with running voters. If groups are given, the links between them are cut.
+func cluster(nodes int, groupOf ...int) *view.Frame {
+	f, voters := &view.Frame{Nodes: make([]view.Node, nodes)}, session.Voters(nodes).Voters
+	for i, id := range voters {
+		f.Nodes[i] = view.Node{ID: id, Up: true, Membership: view.Membership{Voters: voters}}
+		for j := range groupOf {
+			if groupOf[i] != groupOf[j] {
+				f.Links = append(f.Links, view.Link{From: id, To: voters[j], Cut: true})
+			}
+		}
+	}
+	return f
+}
 
 func TestNodesNeverOverlap(t *testing.T) {
 	t.Parallel()
@@ -19,7 +35,7 @@ func TestNodesNeverOverlap(t *testing.T) {
 		for nodes := 2; nodes <= core.NodesMax; nodes++ {
 			var m stage.Model
 			m.Resize(size)
-			m.SetNodeCount(nodes)
+			m.Show(cluster(nodes), nil)
 			for a := 1; a < nodes; a++ {
 				p, q := m.Position(core.NodeID(a)), m.Position(core.NodeID(a+1))
 				require.GreaterOrEqual(t, math.Hypot((p.X-q.X)*size.Width, (p.Y-q.Y)*size.Height), 2*m.Radius(), "%d nodes in %v", nodes, size)
@@ -31,7 +47,7 @@ func TestNodesNeverOverlap(t *testing.T) {
 func TestALineSeparatesTheNodesOnItsSides(t *testing.T) {
 	t.Parallel()
 	var m stage.Model
-	m.SetNodeCount(3)
+	m.Show(cluster(3), nil)
 	require.Equal(t, [2][]core.NodeID{{1}, {2, 3}}, m.Sides(stage.Point{X: 0, Y: 0.5}, stage.Point{X: 1, Y: 0.5}))
 	require.Zero(t, m.Sides(stage.Point{X: 0.5, Y: 0.5}, stage.Point{X: 0.51, Y: 0.5}), "too short")
 	require.Zero(t, m.Sides(stage.Point{}, stage.Point{X: 1}), "above all nodes")
@@ -43,17 +59,19 @@ func TestTheRingFitsTheStage(t *testing.T) {
 	for _, row := range []struct {
 		width, height float64
 		nodes         int
-		want          string // the radius, and the place of the last node in pixels
+		want          string // the radius, the place of the last node in pixels, and the room for the client
 	}{
-		{640, 500, 1, "46.0 at 320, 250"}, {640, 500, 3, "46.0 at 140, 333"}, {640, 500, 9, "38.5 at 180, 132"}, {640, 500, 25, "17.5 at 250, 45"},
-		{960, 480, 5, "46.0 at 295, 202"}, {1200, 300, 5, "31.0 at 511, 135"}, {1200, 330, 6, "30.8 at 502, 129"}, {1200, 330, 7, "29.8 at 440, 118"}, {800, 400, 12, "24.8 at 293, 68"},
-		{420, 440, 5, "46.0 at 96, 188"}, {380, 300, 7, "24.7 at 78, 87"}, {300, 200, 3, "24.5 at 82, 134"}, {100, 100, 25, "3.1 at 42, 18"}, {300, 900, 6, "37.5 at 91, 275"},
+		{640, 500, 1, "48.0 at 320, 250, 3 requests"}, {640, 500, 3, "48.0 at 171, 369, 3 requests"}, {640, 500, 9, "40.0 at 261, 105, 3 requests"},
+		{640, 500, 25, "20.0 at 353, 61, 3 requests"}, {960, 480, 5, "48.0 at 299, 199, 3 requests"}, {1200, 300, 5, "36.0 at 487, 125, 3 requests"},
+		{1200, 330, 6, "36.5 at 496, 105, 3 requests"}, {800, 400, 12, "20.0 at 316, 54, 3 requests"}, {420, 440, 5, "46.0 at 66, 188, 3 requests"},
+		{380, 300, 7, "33.5 at 144, 90, 1 requests"}, {300, 200, 3, "30.0 at 105, 158, 1 requests"}, {100, 100, 25, "4.0 at 39, 9, 0 requests"},
+		{300, 900, 6, "34.5 at 51, 393, 3 requests"},
 	} {
 		var m stage.Model
-		m.SetNodeCount(row.nodes)
+		m.Show(cluster(row.nodes), nil)
 		m.Resize(stage.Size{Width: row.width, Height: row.height})
 		p := m.Position(core.NodeID(row.nodes))
-		require.Equal(t, row.want, fmt.Sprintf("%.1f at %.0f, %.0f", m.Radius(), p.X*row.width, p.Y*row.height), "%v", row)
+		require.Equal(t, row.want, fmt.Sprintf("%.1f at %.0f, %.0f, %d requests", m.Radius(), p.X*row.width, p.Y*row.height, m.Plan().Client.Rows), "%v", row)
 	}
 }
 
@@ -74,14 +92,14 @@ func TestAFixedSizeOverridesTheReportedOne(t *testing.T) {
 func TestADraggedNodeStaysOnTheStage(t *testing.T) {
 	t.Parallel()
 	var m stage.Model
-	m.SetNodeCount(3)
+	m.Show(cluster(3), nil)
 	home := m.Position(2)
 	m.Move(1, stage.Point{X: -1, Y: 2})
 	before := m
 	m.Move(2, stage.Point{X: 2, Y: -1})
 	require.Equal(t, home, before.Position(2), "a rollback restores the place")
 	p, q := m.Position(1), m.Position(2)
-	require.InDeltaSlice(t, []float64{102, 410, 538, 102}, []float64{p.X * 640, p.Y * 500, q.X * 640, q.Y * 500}, 1e-9)
+	require.InDeltaSlice(t, []float64{55.72, 444.28, 584.28, 55.72}, []float64{p.X * 640, p.Y * 500, q.X * 640, q.Y * 500}, 1e-9)
 }
 
 func TestZoomAndPanTreatTheAxesSeparately(t *testing.T) {

@@ -1,0 +1,37 @@
+package scene_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/stage"
+	"glassraft/wasm/scene"
+)
+
+func TestTheClientShowsItsLastThreeRequests(t *testing.T) {
+	t.Parallel()
+	m := afterScript(t, ledBy1(5)+"read 1 x\nstabilize\npropose 1 set y 2\ncrash 1\ncampaign 2\nstabilize\npropose 2 set z 3\n")
+	s := scene.Draw(m)
+	require.Equal(t, "Client / read x / 1 from S1 / y=2 / in doubt / z=3 / waiting for S2", wordsIn(s, "client"))
+	require.Equal(t, "y=2: in doubt, the node crashed ", elements(s)["client.row.1.title"].Text)
+	_, end, _ := strings.Cut(attr(elements(s)["client.lines"], "d"), "L")
+	x, y, _ := strings.Cut(end, " ")
+	require.InDelta(t, 0, circle{number(t, x), number(t, y), 0}.apart(ground(t, elements(s), 2)), 5, "the line leads to S2")
+
+	require.NoError(t, m.Do("stabilize"))
+	require.NotContains(t, elements(scene.Draw(m)), "client.lines")
+
+	require.NoError(t, m.Update(app.Resize{Root: scene.RootStage, Size: stage.Size{Width: 372, Height: 286}}))
+	require.Equal(t, "Client / y=2 / in doubt / z=3 / ok from S2", wordsIn(scene.Draw(m), "client"), "a phone has room for two")
+}
+
+func TestTheClientOpensTheReasons(t *testing.T) {
+	t.Parallel()
+	m := afterScript(t, ledBy1(3)+"propose 1 set y 2\ncrash 1\n", app.Act{ID: action.SelectNode, Arg: "2"}, app.Act{ID: action.SelectClient})
+	require.NoError(t, m.Forward(1))
+	require.Contains(t, textIn(scene.Draw(m), scene.RootInspector), "the node crashed")
+}
