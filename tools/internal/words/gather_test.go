@@ -61,6 +61,7 @@ func TestSlowPageWordsIsComplete(t *testing.T) {
 	g.dialogs()
 	g.anythingAtAll()
 	g.rare()
+	g.stageStates()
 	g.logs()
 	g.searches()
 	pieces := slices.Sorted(maps.Keys(g.found))
