@@ -121,7 +121,9 @@ type visibleState struct {
 	LastIndex          core.Index
 	Sizes              map[string]stage.Size
 	Appearance         string
-	Stage              stage.Model
+	Stage              stage.Plan
+	Zoom               stage.Zoom
+	Line               *[2]stage.Point
 	Error, Output      string
 	Dialog             dialog.Dialog
 }
@@ -134,7 +136,7 @@ func seen(m *app.Model) visibleState {
 		Choices: s.Choices(), Cursor: s.Cursor(), Weather: s.Weather(), Total: s.Total(), Trace: m.Trace(),
 		Tab: p.Tab, Menu: m.Dialogs.Menu, Request: m.Commands.Request, Selection: p.Selection, LastIndex: p.LastIndex, Sizes: p.Sizes,
 		Appearance: fmt.Sprint(a.Theme, a.HighContrast, a.ReducedMotion, a.Presenting, a.BlackScreen, a.TallPanel),
-		Stage:      m.Stage, Error: m.Notices.Error, Output: m.Notices.Output,
+		Stage:      *m.Stage.Plan(), Zoom: m.Stage.Zoom, Line: m.Stage.Line, Error: m.Notices.Error, Output: m.Notices.Output,
 	}
 	if d := m.Dialogs.Current; d != nil {
 		v.Dialog = *d

@@ -173,7 +173,7 @@ func (p *Plan) findCaptionPlace(group int, ends []Pixel, width, height float64) 
 		for distance := 24.0; distance <= 80; distance += 8 {
 			for i := range around.count {
 				at := end.Plus(around.direction(float64(i)), distance)
-				if at.Distance(p.Centre) > p.Orbit && p.isOnSideOf(group, at) && p.hasRoomForCaption(BoxAround(at, width, height)) {
+				if box := BoxAround(at, width, height); at.Distance(p.Centre) > p.Orbit && p.hasRoomForCaption(box) && p.isOnSideOf(group, at, box) {
 					return at, true
 				}
 			}
@@ -182,9 +182,9 @@ func (p *Plan) findCaptionPlace(group int, ends []Pixel, width, height float64) 
 	return Pixel{}, false
 }
 
-// isOnSideOf reports whether a place clearly belongs to a group: the nearest node is one of its own, and no wall would
-// stand between them even if it were longer.
-func (p *Plan) isOnSideOf(group int, at Pixel) bool {
+// isOnSideOf reports whether a box, whose centre is given, clearly belongs to a group: the nearest node is one of its
+// own, and no wall would stand between them or run through the box even if it were longer.
+func (p *Plan) isOnSideOf(group int, at Pixel, box Box) bool {
 	nearest := 0
 	for i, node := range p.Nodes {
 		if node.Distance(at) < p.Nodes[nearest].Distance(at) {
@@ -193,8 +193,9 @@ func (p *Plan) isOnSideOf(group int, at Pixel) bool {
 	}
 	return int(p.division.groupOf[nearest+1]) == group && !slices.ContainsFunc(p.Walls, func(wall Segment) bool {
 		along := wall.From.Direction(wall.To)
-		_, crosses := Segment{at, p.Nodes[nearest]}.Crossing(Segment{wall.From.Plus(along, -80), wall.To.Plus(along, 80)})
-		return crosses
+		longer := Segment{wall.From.Plus(along, -80), wall.To.Plus(along, 80)}
+		_, crosses := Segment{at, p.Nodes[nearest]}.Crossing(longer)
+		return crosses || longer.clipTo(box).length() > 0
 	})
 }
 
