@@ -88,7 +88,7 @@ func TestTimelineMarksLeadToEvents(t *testing.T) {
 	p.run("the story and the strip lead to their moments", func(t *testing.T, p *page) {
 		p.callText("load", ledCluster+"run for 400ms log-level=none\npartition 1 | 2,3\nrun for 60ms log-level=none\nheal\nrun for 60ms log-level=none\n")
 		end := p.frame().Event
-		p.press("story-item")
+		p.click(testID("story-item") + ":has(.term)")
 		require.Contains(t, p.text("why"), "is the leader for term 1")
 		won := p.frame().Event
 		p.focus(`[data-root="story"]`)
