@@ -90,12 +90,14 @@ func TestTimelineMarksLeadToEvents(t *testing.T) {
 		end := p.frame().Event
 		p.click(testID("story-item") + ":has(.term)")
 		require.Contains(t, p.text("why"), "is the leader for term 1")
-		won := p.frame().Event
 		p.focus(`[data-root="story"]`)
+		p.key(kb.ArrowDown)
+		require.Contains(t, p.texts(".story .now .text"), "x = 1 is done")
+		done := p.frame().Event
 		p.key(kb.ArrowDown)
 		require.Equal(t, "partition 1 | 2,3", p.lastLine())
 		p.key(kb.ArrowUp)
-		require.Equal(t, won, p.frame().Event)
+		require.Equal(t, done, p.frame().Event)
 		p.click(testID("strip.number") + ":last-child")
 		require.Equal(t, "heal", p.lastLine())
 
