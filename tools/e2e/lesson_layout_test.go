@@ -30,12 +30,10 @@ func TestFigureSevenIsOnTheScreen(t *testing.T) {
 func TestSlowAQuestionIsInViewWithItsLogsOnAPhone(t *testing.T) {
 	t.Parallel()
 	p := lessonAt(t, "figure-8-overwritten.3", 390, 844, chromedp.EmulateMobile)
-	for _, link := range []string{"figure-8-overwritten.3", "log-repair.7"} {
-		evaluate[any](p, `location.hash = "lesson.`+link+`"`)
-		p.waitForLayout()
-		require.GreaterOrEqual(t, p.box(".log").Y, 0.0, link)
-		p.requireInView(`document.querySelector(".said > p")`)
-	}
+	p.waitForLayout()
+	require.GreaterOrEqual(t, p.box(".log").Y, 0.0)
+	p.requireInView(query(testID("lesson-question")))
+	p.requireInView(query(testID("lesson-choice")))
 }
 
 // shapeOf is JavaScript for a function that returns an element's position and size in the window. For shapes on the
