@@ -28,6 +28,7 @@ func TestSlowTheExerciseStaysInViewOnAPhone(t *testing.T) {
 	p := lessonAt(t, lastStep, 390, 844, chromedp.EmulateMobile)
 	p.press("lesson-explore")
 	require.True(t, p.visible(".task"))
+	p.press("tab.timeline") // On a phone, the button for the start is next to the timeline.
 	p.press("start")
 	p.clickNode(4)
 	require.True(t, p.visible(".task"))
