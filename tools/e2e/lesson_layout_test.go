@@ -29,7 +29,8 @@ func TestFigureSevenIsOnTheScreen(t *testing.T) {
 // On a phone, a question is in view together with the logs that it is about.
 func TestSlowAQuestionIsInViewWithItsLogsOnAPhone(t *testing.T) {
 	t.Parallel()
-	p := lessonAt(t, "figure-8-overwritten.9", 390, 844, chromedp.EmulateMobile)
+	p := startPageAt(t, nil, "#lesson.figure-8-overwritten.9", reducedMotion, viewport(390, 844, chromedp.EmulateMobile))
+	p.waitText("lesson-question", "Does S5 win?")
 	p.waitForLayout()
 	require.GreaterOrEqual(t, p.box(".log").Y, 0.0)
 	p.requireInView(query(testID("lesson-question")))
