@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 	"strings"
-	"unicode/utf8"
+	"unicode"
 
 	"glassraft/core"
 	"glassraft/core/view"
@@ -42,7 +42,14 @@ type pill struct {
 // newPill returns the pill for some words. That of a snapshot is a slab, as in the logs.
 func (l *layout) newPill(words string, isSnapshot bool) pill {
 	k := min(max(l.Radius/42, 0.86), 1)
-	p := pill{words, (7.6*float64(utf8.RuneCountInString(words)) + 20) * k, 26 * k, 13 * k, 13.5 * k}
+	width := 20.0
+	for _, letter := range words {
+		width += 7.6
+		if letter > unicode.MaxASCII || strings.ContainsRune("mwMW", letter) {
+			width += 5
+		}
+	}
+	p := pill{words, width * k, 26 * k, 13 * k, 13.5 * k}
 	if isSnapshot {
 		p.width, p.height, p.corner, p.typeSize = p.width+10*k, 34*k, 6*k, 15*k
 	}
