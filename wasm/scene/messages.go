@@ -88,8 +88,9 @@ func drawMessage(b *builder, m *app.Model, fl *flight, animated []Attr) {
 	}
 	key := "msg." + v.Name
 	addAnimatedGroup(b, key, s, animated, func() {
+		// The accessible name includes the visible words, for those who control the page by voice.
 		words := "message from " + s.from.String() + " to " + s.to.String() + ": " + s.label +
-			when(!strings.Contains(s.label, s.pill.words), " ("+s.pill.words+")") + when(s.held, ", held")
+			when(!strings.HasSuffix(" "+s.label, " "+s.pill.words), ", says “"+s.pill.words+"”") + when(s.held, ", held")
 		pairs := []string{"class", "message " + termClass(s.term) + when(s.snapshot, " snapshot") + when(s.response, " response") +
 			when(s.selected, " selected") + when(s.held, " held") + when(s.faint, " faint") + when(s.named, " named") + when(s.arriving, " arriving")}
 		if !s.arriving {
