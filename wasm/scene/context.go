@@ -34,7 +34,7 @@ func drawContextBar(b *builder, m *app.Model) {
 		})
 	} else if !m.Lessons.IsOpen() {
 		b.addGroup("context.hint", true, func() {
-			b.text(RootContext, "context.hint", "p", "Click a node to write to it or crash it, or draw a wall.", "class", "hint")
+			b.text(RootContext, "context.hint", "p", "Click a node, or draw a wall.", "class", "hint")
 		})
 	}
 	for _, a := range m.Dispatcher.All() {

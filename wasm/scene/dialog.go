@@ -150,10 +150,10 @@ func drawHelpDialog(b *builder, m *app.Model) {
 
 // stageLegend explains the shapes and colours on the stage.
 var stageLegend = []string{
-	"Each circle is a node that runs the real library. Its colour and number show its term. A solid disc is the leader, a broken outline a candidate. The ring around it shows what's left of its election timeout or, for a leader, the time to its next heartbeat.",
-	"Boxes carry entries, diamonds are votes, dots are heartbeats, and a box in a box is a snapshot. Solid shapes are requests, hollow ones are responses. A red broken edge is a refusal.",
-	"Dots on a candidate's edge are its votes. Small bars next to a node are writes that its disk hasn't finished: a crash loses them.",
-	"In the logs, an entry has a broken edge until it's committed and a thick base once it's applied. Hatched entries aren't on disk yet. A red frame marks an entry that conflicts with the leader's log.",
+	"Each disc is a node that runs the real library, and its colour is its term. A solid disc is the leader. The ring shows what's left of a node's election timeout. A candidate has a dot for each vote that it needs.",
+	"Pills are messages: solid for a request, hollow for an answer. Dots are heartbeats, or messages that have no room for their words. No message gets through a wall, and a cross marks one that was lost.",
+	"In the logs, the large number of an entry is its term. A dashed entry isn't on disk yet, an outlined one isn't committed, and a filled one is. ≠ marks a conflict with the newest leader's log.",
+	"The tray is the state machine, and it encloses the entries that are applied. A lid covers the entries in a snapshot, and compaction turns them into one slab.",
 }
 
 // drawSafetyDialog lists the checked properties, what each one means, and where it is violated.
