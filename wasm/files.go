@@ -18,23 +18,23 @@ const fileBytesMax = 64 << 20
 func (p *page) addFileListeners() {
 	// The drop zone is a popover, so that it also covers an open dialog. A drag without a next target has left the page.
 	zone := p.querySelector("#drop-zone").Underlying()
-	p.on(p.document, "dragover", func(e dom.Event) {
+	p.on(p.document, "dragover", func(e *event) {
 		e.PreventDefault()
 		if e.Underlying().Get("dataTransfer").Get("types").Call("includes", "Files").Bool() && !zone.Call("matches", ":popover-open").Bool() {
 			zone.Call("showPopover")
 		}
 	})
-	p.on(p.document, "dragleave", func(e dom.Event) {
+	p.on(p.document, "dragleave", func(e *event) {
 		if e.Underlying().Get("relatedTarget").IsNull() {
 			zone.Call("togglePopover", false)
 		}
 	})
-	p.on(p.document, "drop", func(e dom.Event) {
+	p.on(p.document, "drop", func(e *event) {
 		e.PreventDefault()
 		zone.Call("togglePopover", false)
 		p.openFiles(e.Underlying().Get("dataTransfer").Get("files"))
 	})
-	p.on(p.document, "paste", typedListener(func(e *dom.ClipboardEvent, target *element) {
+	p.on(p.document, "paste", withTarget(asClipboardEvent, func(e *dom.ClipboardEvent, target *element) {
 		if isTextField(target) {
 			return
 		}
@@ -54,10 +54,10 @@ func (p *page) addFileListeners() {
 // chooseFile opens the browser's file picker.
 func (p *page) chooseFile() {
 	if p.fileInput == nil {
-		p.fileInput = asInput(wrapElement(p.document.Underlying().Call("createElement", "input")))
+		p.fileInput = asInput(wrapElement(p.document.Call("createElement", "input")))
 		p.fileInput.SetType("file")
 		p.fileInput.Set("multiple", true)
-		p.on(p.fileInput, "change", func(dom.Event) { p.openFiles(p.fileInput.Get("files")) })
+		p.on(p.fileInput.Underlying(), "change", func(*event) { p.openFiles(p.fileInput.Get("files")) })
 	}
 	p.fileInput.SetValue("") // Otherwise choosing the same file again would fire no change event.
 	p.fileInput.Click()

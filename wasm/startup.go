@@ -7,8 +7,6 @@ import (
 	"strings"
 	"syscall/js"
 
-	"honnef.co/go/js/dom/v2"
-
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/navigation"
@@ -58,12 +56,12 @@ func (p *page) start() {
 
 	p.started = true
 	// Save when the page is hidden, because it may never become visible again.
-	p.on(p.document, "visibilitychange", func(dom.Event) {
-		if p.document.Underlying().Get("visibilityState").String() == "hidden" {
+	p.on(p.document, "visibilitychange", func(*event) {
+		if p.document.Get("visibilityState").String() == "hidden" {
 			p.update(app.SaveNow{})
 		}
 	})
-	p.on(p.window, "pagehide", func(dom.Event) { p.update(app.SaveNow{}) })
+	p.on(js.Global(), "pagehide", func(*event) { p.update(app.SaveNow{}) })
 }
 
 // openLinkFromURL opens the run or lesson in the fragment of the page's URL, if there is one.
