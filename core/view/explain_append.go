@@ -79,7 +79,7 @@ func (d deliveryExplainer) countOverwritten() int {
 // entryRangeText names a range of entries, given the first and the last: "entry 2 (x=5)", "entries 2 to 4".
 func entryRangeText(first, last Entry) string {
 	if first.ID == last.ID {
-		return fmt.Sprintf("entry %d (%s)", first.ID.Index, clipUserText(cmp.Or(first.Words(), first.Label)))
+		return fmt.Sprintf("entry %d (%s)", first.ID.Index, clipUserText(cmp.Or(first.Words(), "empty")))
 	}
 	return fmt.Sprintf("entries %d to %d", first.ID.Index, last.ID.Index)
 }

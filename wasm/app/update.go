@@ -96,9 +96,9 @@ func (m *Model) route(msg Msg) error {
 		m.followAction(msg.ID)
 		return m.Dispatcher.Run(action.Invocation(msg))
 	case Key:
+		m.followAction(m.Dispatcher.ActionFor(msg.Key).ID)
 		id, err := m.Dispatcher.Press(msg.Key)
 		m.Lessons.FocusQuestion(msg.Key, id)
-		m.followAction(id)
 		return err
 	case Submit:
 		return m.Dispatcher.Submit()

@@ -16,7 +16,7 @@ func setPageAttributes(b *builder, m *app.Model) {
 	b.setRoot(RootPage, "data-theme", m.Appearance.Theme, "data-contrast", when(m.Appearance.HighContrast, "high"),
 		"data-motion", when(m.Appearance.ReducedMotion, "none"), "data-present", when(m.Appearance.Presenting, "yes"), "data-tab", m.Panels.Tab,
 		"data-act", when(m.Appearance.BlackScreen, string(action.BlackScreen)), // A click anywhere brings the page back.
-		"data-lesson", when(m.Lessons.HasLesson(), "yes"), "data-minute", introState(m), "data-writing", when(m.Editor.Open && m.Panels.Tab == panels.TabScript, "yes"),
+		"data-lesson", when(m.Lessons.HasLesson(), "yes"), "data-minute", introState(m), "data-writing", writingState(m),
 		"data-tall", when(isPanelTall(m), "yes"), "data-wide", when(!partsToShow(m).logs && !m.Intro.IsOpen(), "yes"),
 		"data-course", when(m.Navigation.ShowsCourse(), "yes"),
 		"data-new", when(m.Navigation.OffersIntro(), "yes"), "data-logs", when(m.LogView.IsOpen(), "yes"), "data-lanes", when(hasLanesBelow(m), "yes"),
@@ -33,4 +33,13 @@ func isPanelTall(m *app.Model) bool {
 // setMainInert makes the page behind an open menu ignore input.
 func setMainInert(b *builder, m *app.Model) {
 	b.setRoot(RootMain, "inert", when(m.Dialogs.Menu != "", "inert"))
+}
+
+// writingState returns the value of data-writing: "lesson" during the preview of a lesson, "yes" while any other text is in
+// the editor, and otherwise "".
+func writingState(m *app.Model) string {
+	if m.Preview.IsOpen() {
+		return "lesson"
+	}
+	return when(m.Editor.Open && m.Panels.Tab == panels.TabScript, "yes")
 }

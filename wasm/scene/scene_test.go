@@ -182,7 +182,7 @@ func wordless(e scene.Element) bool {
 		return attr(e, "class") == "none" || attr(e, "class") == ""
 	case "span":
 		shape, _, _ := strings.Cut(attr(e, "class"), " ")
-		return slices.Contains([]string{"was", "now", "band", "tray", "box", "lid", "slab"}, shape)
+		return slices.Contains([]string{"was", "now", "band", "tray", "box", "lid", "slab", "lesson-mark"}, shape)
 	case "div", "dl": // an empty list
 		return attr(e, "role") == "listbox" || e.Key == "why.text" || e.Key == "script.words" || attr(e, "class") == "facts"
 	case "p":

@@ -89,7 +89,7 @@ const drawHandout = () => {
     drawHTML(part, rows, { left, top, zoom });
   }
   const ends = [...logs.children].map((part) => part.getBoundingClientRect().bottom).filter((end) => end > 0);
-  y += (Math.min(bottom, Math.max(...ends)) - top) / zoom + margin / 2;
+  y += (Math.min(bottom, Math.max(top, ...ends)) - top) / zoom + margin / 2;
   y += drawCaption(picture, y, width) + margin;
 
   picture.setAttribute("viewBox", `0 0 ${round(width)} ${round(y)}`);

@@ -12,7 +12,7 @@ func (m *Model) Handles(key string) bool {
 	if m.dialogs.IsOpen() { // The browser handles a dialog's other keys.
 		return m.dialogs.Shows(dialog.Palette) && (key == "ArrowUp" || key == "ArrowDown")
 	}
-	return m.actionFor(key).ID != ""
+	return m.ActionFor(key).ID != ""
 }
 
 // Press runs the action that a key is currently bound to, and returns its ID, or "" if there is none.
@@ -24,15 +24,17 @@ func (m *Model) Press(key string) (action.ID, error) {
 		m.moveCursor(key == "ArrowDown")
 		return "", nil
 	}
-	act := m.actionFor(key)
+	act := m.ActionFor(key)
 	return act.ID, m.Run(act)
 }
 
-// actionFor returns the action of a key outside dialogs, or the zero value.
-func (m *Model) actionFor(key string) action.Invocation {
+// ActionFor returns the action of a key, or the zero value. In a dialog, keys have no actions.
+func (m *Model) ActionFor(key string) action.Invocation {
 	key = withoutShift(key)
 	presenting := m.appearance.Presenting
 	switch {
+	case m.dialogs.IsOpen():
+		return action.Invocation{}
 	// Many presenters' clickers send "." for a black screen, and the window with the speaker's notes sends "Blank".
 	case m.appearance.BlackScreen, presenting && (key == "." || key == "Blank"):
 		return action.Invocation{ID: action.BlackScreen}
