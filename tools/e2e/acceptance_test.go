@@ -2,6 +2,7 @@ package e2e_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -31,7 +32,7 @@ func TestElectionCrashAndSnapshotByMouse(t *testing.T) {
 		require.Equal(t, "colour", n.Values[0].Key)
 		require.Equal(t, "blue", n.Values[0].Value)
 		p.requireEntry(n.ID, 2, "applied")
-		require.Equal(t, "colour=blue", p.text(fmt.Sprintf("log.%d.values", n.ID)))
+		require.Equal(t, "colour=blue", strings.ReplaceAll(p.text(fmt.Sprintf("log.%d.values", n.ID)), "\n", ""))
 	}
 
 	p.clickNode(first.ID)

@@ -127,7 +127,7 @@ func TestFreePlayGivesHintsAndReplaysTheIntro(t *testing.T) {
 	t.Parallel()
 	p := openPage(t, viewport(1440, 900))
 	p.callText("load", ledCluster)
-	require.Contains(t, evaluate[string](p, `document.querySelector('[data-root="context"]').innerText`), "Click a node to see what you can do to it. Draw a line to cut the network.")
+	require.Contains(t, evaluate[string](p, `document.querySelector('[data-root="context"]').innerText`), "Click a node, or draw a wall.")
 	p.menu("tour")
 	require.Contains(t, p.text("lesson-say"), "Five nodes")
 	p.press("tour-leave")

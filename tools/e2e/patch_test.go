@@ -134,7 +134,7 @@ func TestPatchEmptiesThePage(t *testing.T) {
 	}
 	apply(t, tab, fill...)
 	e2e.Evaluate[any](t, tab, `document.querySelector("dialog").close(), document.querySelector('[data-root="why"] input').focus()`)
-	apply(t, tab, append([]operation{{"e"}}, fill[:2]...)...)
+	apply(t, tab, append([]operation{{"e"}, fill[6]}, fill[:2]...)...) // The field is visible only on its tab.
 	require.Equal(t, "INPUT", e2e.Evaluate[string](t, tab, "document.activeElement.tagName"), "the focus is where it was")
 }
 

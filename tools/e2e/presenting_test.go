@@ -19,7 +19,7 @@ func TestPresentingHidesAndEnlarges(t *testing.T) {
 		return evaluate[float64](p, "parseFloat(getComputedStyle("+query(selector)+").fontSize)")
 	}
 	sentence, label := size(testID("why")), p.box(".log .label").Height
-	hidden := []string{`[data-root="menus"]`, ".panel.side", `[data-root="context"]`}
+	hidden := []string{`[data-root="menus"]`, ".panel.side"}
 	for _, part := range hidden {
 		require.True(t, p.visible(part), part)
 	}
@@ -27,7 +27,7 @@ func TestPresentingHidesAndEnlarges(t *testing.T) {
 	for _, part := range hidden {
 		require.False(t, p.visible(part), part)
 	}
-	for _, part := range []string{testID("stage"), testID("logs"), testID("why")} {
+	for _, part := range []string{testID("stage"), testID("logs"), testID("why"), testID("propose")} {
 		require.True(t, p.visible(part), part)
 	}
 	require.Greater(t, size(testID("why")), sentence)

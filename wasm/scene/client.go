@@ -96,7 +96,7 @@ func (r clientRequest) words() (class, long, short string) {
 	case core.Answered:
 		return "done", r.answer + " from " + r.node.String(), r.answer
 	case core.Refused:
-		return "refused", "refused by " + r.node.String(), "refused"
+		return "refused", "failed at " + r.node.String(), "failed"
 	case core.InDoubt:
 		return "doubt", "in doubt", "in doubt"
 	}

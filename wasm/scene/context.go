@@ -10,18 +10,15 @@ import (
 
 // drawContextBar draws the bar below the stage: the request field, Heal, and the actions for the selected node or message.
 func drawContextBar(b *builder, m *app.Model) {
-	where, about, to := action.Where(""), "", "the leader"
+	where, about := action.Where(""), ""
 	if v, ok := m.Panels.SelectedMessage(); ok {
 		where, about = action.WhereMessage, fmt.Sprintf("%v → %v", v.From, v.To)
 	} else if n, ok := m.Panels.SelectedNode(); ok {
 		where, about = action.WhereNode, n.Name
-		if n.Up {
-			to = n.Name
-		}
 	}
 	// In a lesson, the script makes the requests, until the reader selects something or goes their own way.
 	b.setRoot(RootContext, "class", "context"+when(m.Lessons.HasLesson() && about == "" && !m.Lessons.Player().LeftScript(), " unused"))
-	drawRequestField(b, m, to)
+	drawRequestField(b, m)
 	if heal, _ := m.Dispatcher.ByID(action.Heal); heal.Enabled() {
 		label := heal.Label + when(about == "", " the network") // The actions for the selection need the room.
 		b.addGroup("context.heal", label, func() {
@@ -38,7 +35,8 @@ func drawContextBar(b *builder, m *app.Model) {
 		})
 	}
 	for _, a := range m.Dispatcher.All() {
-		if a.Where != "" && a.Where == where && a.Enabled() {
+		// Compact needs a snapshot. It is shown before that, so that the user knows what comes next.
+		if a.Where != "" && a.Where == where && (a.Enabled() || a.ID == action.Compact && isEnabled(m, action.Snapshot)) {
 			drawToolButton(b, RootContext, m, a)
 		}
 	}
@@ -50,7 +48,13 @@ func drawContextBar(b *builder, m *app.Model) {
 }
 
 // drawRequestField draws the text field for a client request, and the Propose button.
-func drawRequestField(b *builder, m *app.Model, to string) {
+func drawRequestField(b *builder, m *app.Model) {
+	propose, _ := m.Dispatcher.ByID(action.Propose)
+	to := "the leader"
+	if id, ok := m.Commands.Recipient(); ok {
+		to = nodeName(m, id)
+		propose.Label += " to " + to
+	}
 	problem := m.Commands.RequestError
 	b.addGroup("request", [3]string{to, m.Commands.Request, problem}, func() {
 		b.add(RootContext, "request", "label", "class", "field")
@@ -62,6 +66,5 @@ func drawRequestField(b *builder, m *app.Model, to string) {
 			b.text("request", "request.error", "span", "Write it like this: x=5, get x or del x. "+problem, "class", "error", "role", "alert", "id", "request-error", "data-testid", "request-error", "title", problem)
 		}
 	})
-	a, _ := m.Dispatcher.ByID(action.Propose)
-	drawToolButton(b, RootContext, m, a)
+	drawToolButton(b, RootContext, m, propose)
 }

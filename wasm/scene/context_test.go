@@ -18,8 +18,8 @@ func TestRequestsAfterACrash(t *testing.T) {
 	until(t, m, hasLeader)
 	leader, _ := m.Session.Frame.Leader()
 	for _, row := range []struct{ node, label, why string }{
-		{strconv.Itoa(int(leader.ID)%3 + 1), "Request to the leader", ""},
-		{strconv.Itoa(int(leader.ID)), "Request to the leader", leader.Name + " is down, and there is no leader yet."},
+		{strconv.Itoa(int(leader.ID)%3 + 1), "Request to " + leader.Name, ""},
+		{strconv.Itoa(int(leader.ID)), "Request to " + leader.Name, leader.Name + " is down, and there is no leader yet."},
 	} {
 		require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: row.node}))
 		require.NoError(t, m.Update(app.Act{ID: action.Crash}))
@@ -39,10 +39,11 @@ func TestTheRequestStaysInSight(t *testing.T) {
 	m := page(t, 3)
 	until(t, m, hasLeader)
 	until(t, m, hasMessages(1))
+	leader, _ := m.Session.Frame.Leader()
 	for _, row := range []struct{ id, arg, label string }{
-		{"", "", "Request to the leader"},
+		{"", "", "Request to " + leader.Name},
 		{"select", "2", "Request to S2"},
-		{"select-message", m.Session.Frame.Messages[0].Name, "Request to the leader"},
+		{"select-message", m.Session.Frame.Messages[0].Name, "Request to " + leader.Name},
 	} {
 		if row.id != "" {
 			require.NoError(t, m.Update(app.Act{ID: action.ID(row.id), Arg: row.arg}))

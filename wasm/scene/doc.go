@@ -37,6 +37,8 @@
 //	data-smooth    of the stage: changes are animated
 //	data-form      of a message: "pill" or "dot"
 //
+//	data-index     of a column's head in the logs: its text, where the style sheet hides the button
+//
 //	data-testid    a stable name for tests and for pages that embed this one; a menu item has the same name in every menu
 //
 // The scripts in index.html have attributes of their own, such as data-module, which tools/site fills in.

@@ -362,7 +362,7 @@ func clientText(c *view.Client) string {
 
 func drawClientDetails(b *builder, m *app.Model, c *view.Client) {
 	b.text("inspect", "inspect.title", "h3", "Client "+c.Name, "data-testid", "inspector-title")
-	drawFacts(b, "client",
+	drawFacts(b, "inspect.client",
 		"does", clientText(c),
 		"operation", fmt.Sprint(c.Operation),
 		"attempt", when(c.Attempt > 0, fmt.Sprint(c.Attempt)),

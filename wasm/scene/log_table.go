@@ -139,7 +139,7 @@ func drawIndex(b *builder, l *logLayout, c panels.Column, spelled bool) {
 		number = "" // Its neighbours need the room.
 	}
 	head := b.add("log.indexes", key, "th", "scope", "col",
-		"class", "index "+spanClass(l.Span(c))+when(marked, " named")+when(c.First <= l.selected && l.selected <= c.Last, " selected"))
+		"class", "index "+spanClass(l.Span(c))+when(marked, " named")+when(c.First <= l.selected && l.selected <= c.Last, " selected"), "data-index", number)
 	if marked {
 		b.add(head, key+".band", "span", "class", "band")
 	}

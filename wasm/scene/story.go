@@ -60,7 +60,7 @@ func drawStory(b *builder, m *app.Model) {
 	if s.Len() == 0 {
 		b.setRoot(RootStory)
 		b.addGroup("story.empty", true, func() {
-			b.text(RootStoryLater, "story.empty", "p", "Nothing has happened yet. Press Play, write a value, or draw a wall between the nodes. What matters is listed here, with its cause.",
+			b.text(RootStoryLater, "story.empty", "p", "What matters in this run is listed here, with its cause. Let it play, write a value, or draw a wall between the nodes.",
 				"class", "hint", "data-testid", "story-empty")
 		})
 		return

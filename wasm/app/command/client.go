@@ -17,7 +17,7 @@ func (m *Model) clientActions() []action.Action {
 		{
 			ID: action.Propose, Label: "Propose", Where: action.WhereCluster, Repeatable: true,
 			Help:     "Send this request to the selected node, or to the leader",
-			Enabled:  func() bool { _, ok := m.recipient(); return ok },
+			Enabled:  func() bool { _, ok := m.Recipient(); return ok },
 			Commands: m.propose,
 		},
 		{
@@ -66,7 +66,7 @@ func (m *Model) recipientField() action.Field {
 		Name: "node", Label: "To", Kind: action.SelectField,
 		Options: func() []action.Option { return m.nodeOptions(isUp) },
 		Default: func() string {
-			if id, ok := m.recipient(); ok {
+			if id, ok := m.Recipient(); ok {
 				return fmt.Sprint(uint64(id))
 			}
 			return ""
@@ -74,9 +74,9 @@ func (m *Model) recipientField() action.Field {
 	}
 }
 
-// recipient returns the node that gets a client's request: the selected one or, if none is
+// Recipient returns the node that gets a client's request: the selected one or, if none is
 // selected or it is down, the leader. It returns false if there is no leader either.
-func (m *Model) recipient() (core.NodeID, bool) {
+func (m *Model) Recipient() (core.NodeID, bool) {
 	if n, ok := m.panels.SelectedNode(); ok && n.Up {
 		return n.ID, true
 	}
@@ -86,13 +86,14 @@ func (m *Model) recipient() (core.NodeID, bool) {
 	return 0, false
 }
 
-// propose sends the request in the field below the stage.
+// propose sends the request in the field below the stage, and prepares the next one.
 func (m *Model) propose(action.Values) ([]script.Action, error) {
-	id, _ := m.recipient()
+	id, _ := m.Recipient()
 	request, err := parseRequest(m.Request)
 	if err != nil {
 		return nil, action.FieldError(RequestField, "%w", err)
 	}
+	m.Request = nextRequest(m.Request)
 	return action.Events(core.Propose{Node: id, Request: request})
 }
 

@@ -1,6 +1,7 @@
 package command
 
 import (
+	"strconv"
 	"strings"
 
 	"glassraft/core/view"
@@ -40,3 +41,12 @@ func parseShortForm(text string) (fsm.Command, bool) {
 }
 
 func isWord(text string) bool { return len(strings.Fields(text)) == 1 }
+
+// nextRequest returns x=6 after x=5, so that one can tell two writes apart. It leaves any other request as it is.
+func nextRequest(text string) string {
+	c, ok := parseShortForm(strings.TrimSpace(text))
+	if _, err := strconv.Atoi(c.Value); !ok || err != nil || c.Verb != fsm.Set {
+		return text
+	}
+	return c.Key + "=" + burstValue(c.Value, 1)
+}

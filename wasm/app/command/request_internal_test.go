@@ -31,3 +31,10 @@ func FuzzParseRequest(f *testing.F) {
 		}
 	})
 }
+
+func TestOnlyANumberThatIsSetCountsUp(t *testing.T) {
+	t.Parallel()
+	for typed, want := range map[string]string{"x=5": "x=6", "y = -1": "y=0", "x=a": "x=a", "x+5": "x+5", "set x 5": "set x 5", "get x": "get x"} {
+		require.Equal(t, want, nextRequest(typed))
+	}
+}

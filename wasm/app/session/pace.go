@@ -113,7 +113,7 @@ func (m *Model) SetPlaying(on bool) {
 	if on {
 		return
 	}
-	if m.ExplainedEvent != m.Frame.Event {
+	if m.ExplainedEvent != m.Frame.Event && !m.onlyTimePassed() {
 		m.explain()
 	}
 	m.Clock = max(m.Clock, m.Frame.Now)
@@ -226,4 +226,9 @@ func isQuiet(f *view.Frame) bool {
 		}
 	}
 	return true
+}
+
+// onlyTimePassed reports whether the current event is one that nobody needs to read about.
+func (m *Model) onlyTimePassed() bool {
+	return m.mode.Recording() == nil && core.Silent(m.history.Event(m.history.At()), m.history.Effects())
 }

@@ -193,14 +193,17 @@ func (m *Model) showFrames(before, after *view.Frame) {
 	m.next = choiceList{cursor: -1}
 	m.notices.ClearError()
 	// When events pass too quickly to read about each, only the important ones are explained.
-	if !m.streaming && !m.mode.PlayingBack() || isWorthExplaining(m.history.Mark(m.history.At())) {
+	if !m.streaming && !m.mode.PlayingBack() || m.isWorthExplaining() {
 		m.explain()
 	}
 	m.hooks.FrameChanged()
 }
 
-func isWorthExplaining(mark history.Mark) bool {
-	return mark.IsTurningPoint() || mark.Milestones&(history.SnapshotTaken|history.SnapshotInstalled|history.LogOverwritten) != 0
+// isWorthExplaining reports whether the current event is a turning point, overwrites entries or adds an item to the story.
+func (m *Model) isWorthExplaining() bool {
+	h, at := m.history, m.history.At()
+	mark := h.Mark(at)
+	return mark.IsTurningPoint() || mark.Milestones.Has(history.LogOverwritten) || h.Story(at).Len() > h.Story(h.Parent(at)).Len()
 }
 
 // explain explains the current event.
