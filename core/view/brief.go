@@ -33,7 +33,7 @@ func messageBrief(m *raftpb.Message) string {
 			return firstThatFits(strconv.Itoa(len(entries))+" entries", "entries")
 		}
 		if e := captureEntry(entries[0]); e.Kind != KindNoOp && strings.TrimSpace(e.Label) != "" {
-			return firstThatFits(e.Label)
+			return firstThatFits(e.Words())
 		}
 		return firstThatFits("entry "+number(entries[0].GetIndex()), "entry")
 	case raftpb.MsgAppResp:
@@ -51,7 +51,10 @@ func messageBrief(m *raftpb.Message) string {
 	case raftpb.MsgSnap:
 		return "snapshot"
 	case raftpb.MsgProp:
-		return firstThatFits("propose "+entriesLabel(m.GetEntries()), "proposal")
+		if entries := m.GetEntries(); len(entries) == 1 {
+			return firstThatFits("propose "+captureEntry(entries[0]).Words(), "proposal")
+		}
+		return "proposals"
 	case raftpb.MsgReadIndexResp:
 		return firstThatFits("read index "+number(m.GetIndex()), "read at "+number(m.GetIndex()), "read index")
 	case raftpb.MsgStorageAppendResp:

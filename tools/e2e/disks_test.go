@@ -60,7 +60,7 @@ func TestDisks(t *testing.T) {
 		p.clickNode(1)
 		p.press("snapshot")
 		p.press("compact")
-		require.Contains(t, p.text("log.1.snapshot"), "Snapshot to index 3")
+		require.Contains(t, p.text("log.1.snapshot"), "Snapshot to 3")
 		require.False(t, p.exists("log.1.2"))
 		require.True(t, p.exists("log.2.2"), "S2 still has its log")
 		p.menu("restart-all")

@@ -59,7 +59,7 @@ func TestHostileTextIsSeenAsItIs(t *testing.T) {
 	p := openPage(t)
 	p.callText("load", threeNodes+"propose 1 set x <b>bold</b>\n")
 	require.Contains(t, p.text("why"), "<b>bold</b>")
-	require.Zero(t, evaluate[int](p, `document.querySelectorAll("[data-testid=why] b").length`))
+	require.Zero(t, evaluate[int](p, `[...document.querySelectorAll("[data-testid=why] *")].filter((e) => e.textContent === "bold").length`))
 }
 
 func TestPageContactsNoOtherHost(t *testing.T) {

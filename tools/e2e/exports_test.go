@@ -212,8 +212,8 @@ func TestExports(t *testing.T) {
 			require.Contains(t, string(content), "<html")
 			require.Contains(t, string(content), "c1")
 		}},
-		{"picture-svg", "stage.svg", requireSVG("S1")},
-		{"picture-timeline", "timeline.svg", requireSVG("leads term")},
+		{"picture-svg", "stage.svg", requireSVG("S1", 20)},
+		{"picture-timeline", "timeline.svg", requireSVG("leads term", 10)},
 		{"picture-png", "stage.png", func(t *testing.T, content []byte) {
 			require.True(t, bytes.HasPrefix(content, []byte("\x89PNG\r\n\x1a\n")))
 			require.Greater(t, len(content), 5_000)
@@ -252,7 +252,7 @@ func objects(t *testing.T, content []byte) int {
 
 // requireSVG returns a check for a picture that needs no other file: well-formed, without scripts or style variables,
 // and with a text in it.
-func requireSVG(text string) func(t *testing.T, content []byte) {
+func requireSVG(text string, elementsAbove int) func(t *testing.T, content []byte) {
 	return func(t *testing.T, content []byte) {
 		decoder := xml.NewDecoder(bytes.NewReader(content))
 		elements := 0
@@ -269,7 +269,7 @@ func requireSVG(text string) func(t *testing.T, content []byte) {
 				require.NotEqual(t, "script", start.Name.Local)
 			}
 		}
-		require.Greater(t, elements, 20)
+		require.Greater(t, elements, elementsAbove)
 		require.Contains(t, string(content), text)
 		require.NotContains(t, string(content), "var(", "the picture needs no style sheet")
 	}

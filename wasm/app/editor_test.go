@@ -134,7 +134,7 @@ func TestTemplatePlays(t *testing.T) {
 
 func TestTheStepAtTheCaretIsShownInsteadOfTheRun(t *testing.T) {
 	t.Parallel()
-	m := opened(t, "glassraft 1\nadd-nodes 5 voters=(1,2,3,4,5)\nsay Old.\n")
+	m := opened(t, "glassraft 1\nadd-nodes 5 voters=(1,2,3,4,5)\npropose 1 set x 1\nsay Old.\n")
 	trace := m.Trace()
 	moveTo := func(words string) {
 		require.NoError(t, m.Update(app.EditorCaret{Caret: strings.Index(m.Editor.Text, words) + 5}))
@@ -147,6 +147,7 @@ func TestTheStepAtTheCaretIsShownInsteadOfTheRun(t *testing.T) {
 	}
 	press(t, m, action.NewLesson)
 	require.Len(t, m.Session.Frame.Nodes, 3)
+	require.Empty(t, m.Session.Checks().Requests())
 	for words, role := range map[string]string{"say Three nodes": "follower", "say S1 asks first": "candidate", "say S1 is the leader": "leader"} {
 		moveTo(words)
 		require.Equal(t, role, m.Session.Frame.Nodes[0].Role, words)

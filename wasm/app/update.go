@@ -233,7 +233,7 @@ func (m *Model) animate(msg Animate) error {
 // updatePreview shows the step of the lesson that the user is writing, or else the run.
 func (m *Model) updatePreview() {
 	if m.Preview.IsStale() && !m.Navigation.ShowsCourse() {
-		_ = m.Atomically(m.Preview.Update) // After an error, the page keeps showing what it did.
+		_ = m.Atomically(m.Preview.Update) // The editor shows what is wrong with its text.
 	}
 }
 

@@ -19,7 +19,7 @@ func TestRequestsAfterACrash(t *testing.T) {
 	leader, _ := m.Session.Frame.Leader()
 	for _, row := range []struct{ node, label, why string }{
 		{strconv.Itoa(int(leader.ID)%3 + 1), "Request to " + leader.Name, ""},
-		{strconv.Itoa(int(leader.ID)), "Request to " + leader.Name, leader.Name + " is down, and there is no leader yet."},
+		{strconv.Itoa(int(leader.ID)), "Request to the leader", leader.Name + " is down, and there is no leader yet."},
 	} {
 		require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: row.node}))
 		require.NoError(t, m.Update(app.Act{ID: action.Crash}))

@@ -82,7 +82,7 @@ type messageState struct {
 func drawMessage(b *builder, m *app.Model, fl *flight, animated []Attr) {
 	v := fl.message
 	s := messageState{
-		from: v.From, to: v.To, term: v.Term, label: v.Label, raw: v.Raw, pill: fl.pill, response: v.Response, snapshot: v.Snapshot,
+		from: v.From, to: v.To, term: v.Term, label: v.Description(), raw: v.Raw, pill: fl.pill, response: v.Response, snapshot: v.Snapshot,
 		held: v.Held, selected: m.Panels.Selection.Message == v.ID && !fl.arriving, named: b.marks.hasMessage(v),
 		faint: m.Lessons.Playback().Unimportant(v.ID) && !v.Snapshot, small: len(b.layout.Nodes) >= stage.ManyNodes, arriving: fl.arriving,
 	}

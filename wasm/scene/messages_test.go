@@ -91,3 +91,12 @@ func TestALostMessageLeavesACross(t *testing.T) {
 		require.NotContains(t, elements(scene.Draw(m)), "lost."+v.Name, line)
 	}
 }
+
+func TestAPillPutsAMembershipChangeIntoWords(t *testing.T) {
+	t.Parallel()
+	m := afterScript(t, ledCluster+"propose-conf-change 1 r3\nprocess-ready 1\n")
+	pill, text := requireTestID(t, m, "message")
+	require.Contains(t, attr(pill, "aria-label"), "remove S3")
+	require.NotContains(t, attr(pill, "aria-label"), "r3")
+	require.Contains(t, text, "remove S3")
+}

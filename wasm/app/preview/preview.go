@@ -50,19 +50,28 @@ func (m *Model) Update() error {
 	if err := m.Close(); err != nil || m.wanted() == "" {
 		return err
 	}
-	p, err := player.New("", m.wanted())
-	if err != nil {
-		return err
-	}
-	if err := p.RunTo(p.Len(), func() {}); err != nil && !errors.Is(err, player.ErrLimit) {
-		return err
-	}
-	frame := view.Capture(p.History().Cluster())
-	frame.Event = 0 // It is the recording's only frame.
+	frame, err := lastFrame(m.wanted())
+	m.editor.ShowError(err)
 	m.session.Pause()
 	m.session.SetMode(&mode{preview: m, covered: m.session.Mode(), setup: m.wanted(), frame: frame})
 	return m.session.SeekIndex(0)
 }
+
+// lastFrame runs a script, and returns the cluster as far as it got.
+func lastFrame(text string) (*view.Frame, error) {
+	p, err := player.New("", text)
+	if err != nil {
+		return &view.Frame{}, errNotShown
+	}
+	if p.RunTo(p.Len(), func() {}) != nil {
+		err = errNotShown
+	}
+	frame := view.Capture(p.History().Cluster())
+	frame.Event = 0 // It is the recording's only frame.
+	return frame, err
+}
+
+var errNotShown = errors.New("the preview could not run all commands before this step")
 
 // Close shows the run again.
 func (m *Model) Close() error {

@@ -14,6 +14,9 @@ func (c Checks) Requests() []check.Operation { return c.LatestRequests(operation
 
 // LatestRequests is like Requests, but returns at most limit of them.
 func (c Checks) LatestRequests(limit int) []check.Operation {
+	if c.session.mode.Recording() != nil {
+		return nil // The requests belong to the run behind the recording.
+	}
 	list := c.checker.Requests(limit)
 	for i := range list {
 		list[i].Reason = requestStatus(c.session.Frame, list[i])
