@@ -198,7 +198,7 @@ func (n *Narrator) tellClusterAction() {
 		n.tellOn(e.Node, e.Node.String()+" was asked "+asked, "asked "+e.Node.String()+" "+asked, "")
 	case core.ProposeConfChange:
 		asked := "to " + changeWords(e.Change, n.node(e.Node).Membership())
-		n.tell(Item{Kind: Membership, Text: e.Node.String() + " was asked " + asked, Deed: "asked " + e.Node.String() + " " + asked})
+		n.tell(Item{Text: e.Node.String() + " was asked " + asked, Deed: "asked " + e.Node.String() + " " + asked})
 	case core.Mend:
 		n.tell(Item{Text: "The drivers’ bugs were fixed", Deed: "fixed the drivers’ bugs"})
 	case core.AddClients:

@@ -27,18 +27,18 @@ func (n *Narrator) tellViolations(all []check.Violation) {
 }
 
 func violationItem(v check.Violation) Item {
-	return Item{Kind: Broken, Text: v.Property.String() + " was violated", Cause: oneLine(strings.TrimSuffix(v.Reason, "."))}
+	return Item{Broken: true, Text: v.Property.String() + " was violated", Cause: oneLine(strings.TrimSuffix(v.Reason, "."))}
 }
 
 func (n *Narrator) tellDriverBug(fx core.ContractBroken) {
 	if s := &n.broken; s.bugs&(1<<fx.Break) == 0 {
 		s.bugs |= 1 << fx.Break
-		n.tell(Item{Kind: Broken, Text: fx.Node.String() + "’s driver broke a rule", Cause: "it " + fx.Break.Does()})
+		n.tell(Item{Broken: true, Text: fx.Node.String() + "’s driver broke a rule", Cause: "it " + fx.Break.Does()})
 	}
 }
 
 func (n *Narrator) tellPanic(fx core.NodePanicked) {
 	const runesMax = 120
 	n.closeFolds()
-	n.tell(Item{Kind: Broken, Text: fx.Node.String() + " panicked", Cause: oneLine(english.Clip(fx.Reason, runesMax))})
+	n.tell(Item{Broken: true, Text: fx.Node.String() + " panicked", Cause: oneLine(english.Clip(fx.Reason, runesMax))})
 }

@@ -82,8 +82,8 @@ func (n *Narrator) onStateChanged(fx core.StateChanged) {
 	case c.role == core.PreCandidate && after.Role == core.Follower && c.obstacle != noObstacle:
 		n.tellCampaignFailed(id, "pre-vote")
 	}
-	// A campaign keeps its motive through the pre-vote, and through repetitions.
-	if c.role == core.Follower || c.role == core.Leader || n.event.Kind() == core.KindCampaign {
+	// A campaign keeps its motive through the pre-vote. Each timeout has a motive of its own.
+	if c.role == core.Follower || c.role == core.Leader || n.event.Kind() == core.KindCampaign || n.effects.First(core.KindTimerFired) != nil {
 		c.motive = ""
 		if after.Role != core.Follower {
 			c.motive = n.whyCampaigning(id)
@@ -106,6 +106,7 @@ func (n *Narrator) onStateChanged(fx core.StateChanged) {
 func (n *Narrator) onTimerFired(fx core.TimerFired) {
 	if fx.Election && n.elections.nodes[fx.Node].role == core.PreCandidate && n.elections.nodes[fx.Node].began < n.cluster.Events() {
 		n.tellCampaignFailed(fx.Node, "pre-vote")
+		n.elections.nodes[fx.Node].motive = n.whyCampaigning(fx.Node)
 		n.beginCampaign(fx.Node)
 	}
 }
@@ -126,7 +127,7 @@ func (n *Narrator) beginCampaign(id core.NodeID) {
 	}
 	r := n.reachOf(node, c.role == core.Candidate)
 	if !r.majority() {
-		c.obstacle, c.share = noMajority, pick(r.cutOff == 0, r.shortage(), r.share())
+		c.obstacle, c.share = noMajority, pick(r.cutOff|r.lossy == 0, r.shortage(), r.share())
 		return
 	}
 	var ahead, loyal nodeSet
@@ -137,7 +138,7 @@ func (n *Narrator) beginCampaign(id core.NodeID) {
 			ahead = ahead.with(peer)
 		}
 		if leader := n.node(voter.State().Leader); voter.Options().CheckQuorum && leader != nil && leader.IsLeader() &&
-			!leader.Frozen() && n.actions.links.connected(peer, leader.ID()) {
+			!leader.Frozen() && !n.isBlocked(leader.ID(), peer) && !n.isBlocked(peer, leader.ID()) {
 			loyal = loyal.with(peer)
 		}
 	}
@@ -164,7 +165,7 @@ func (n *Narrator) isHandOver() bool {
 	return ok && d.Msg.From == n.elections.handOver.From && d.Msg.Seq == n.elections.handOver.Seq
 }
 
-// whyCampaigning says why a follower starts to campaign in the current event.
+// whyCampaigning says why a node starts to campaign in the current event.
 func (n *Narrator) whyCampaigning(id core.NodeID) string {
 	old := n.node(n.elections.leader)
 	switch {
@@ -178,7 +179,7 @@ func (n *Narrator) whyCampaigning(id core.NodeID) string {
 		return "it timed out, because " + old.ID().String() + " was paused"
 	case old.Stuck():
 		return "it timed out, because " + old.ID().String() + " was stuck"
-	case old.IsLeader() && n.actions.links.cut[old.ID()].has(id):
+	case old.IsLeader() && n.isBlocked(old.ID(), id):
 		return "it timed out, because " + old.ID().String() + " couldn’t reach it"
 	}
 	return ""
@@ -208,14 +209,14 @@ func (n *Narrator) tellElectionWon(id core.NodeID) {
 	case cause == "" && shortList(n.node(id).Membership(), nodeSet(0).with(id)) == nil:
 		cause = "its own vote is a majority"
 	}
-	item := Item{Kind: Election, Text: fmt.Sprintf("%v won term %d", id, c.term), Term: c.term, Cause: cause}
+	item := Item{Text: fmt.Sprintf("%v won term %d", id, c.term), Term: c.term, Cause: cause}
 	if s.wins++; s.wins <= winsMax {
 		n.closeFolds()
 		n.tell(item)
 	} else {
 		f := n.repeat(foldKey{subject: "won"}, id)
 		if f.count > 1 {
-			item = Item{Kind: Election, Text: fmt.Sprintf("%v won %d more elections", f.nodes, f.count), Cause: "the last: " + item.Text}
+			item = Item{Text: fmt.Sprintf("%v won %d more elections", f.nodes, f.count), Cause: "the last: " + item.Text}
 		}
 		n.retell(f, item)
 	}
@@ -227,7 +228,7 @@ func (n *Narrator) tellSteppedDown(id core.NodeID, term core.Term, after core.St
 	cause := n.whySteppedDown(id, term, after)
 	if d, delivered := n.event.(core.Deliver); n.elections.wins >= winsMax && delivered && after.Term > term && d.Msg.From != id {
 		f := n.repeat(foldKey{subject: "deposed"}, d.Msg.From)
-		item := Item{Kind: Election, Text: id.String() + " stepped down", Cause: cause}
+		item := Item{Text: id.String() + " stepped down", Cause: cause}
 		if f.count > 1 {
 			item.Text, item.Cause = fmt.Sprintf("Leaders stepped down %d more times", f.count), "they heard of later terms from "+f.nodes.String()
 		}
@@ -235,7 +236,7 @@ func (n *Narrator) tellSteppedDown(id core.NodeID, term core.Term, after core.St
 		return
 	}
 	f := n.repeat(foldKey{subject: "stepped down", detail: cause}, id)
-	item := Item{Kind: Election, Text: f.nodes.String() + " stepped down", Cause: cause}
+	item := Item{Text: f.nodes.String() + " stepped down", Cause: cause}
 	if f.count > f.nodes.len() {
 		item.Text += fmt.Sprintf(" %d times", f.count)
 	}
@@ -273,14 +274,14 @@ func (n *Narrator) tellElectionLost(id core.NodeID) {
 		b.split = true
 		f := n.repeat(foldKey{subject: "split"}, 0)
 		f.nodes |= b.candidates
-		item := Item{Kind: Election, Text: fmt.Sprintf("The votes of term %d were split", c.term), Term: c.term, Cause: "between " + f.nodes.String()}
+		item := Item{Text: fmt.Sprintf("The votes of term %d were split", c.term), Term: c.term, Cause: "between " + f.nodes.String()}
 		if f.count > 1 {
 			item.Text, item.Term = fmt.Sprintf("The votes were split %d times", f.count), 0
 		}
 		n.retell(f, item)
 	case b.winner != 0 && s.wins <= winsMax:
 		f := n.repeat(foldKey{subject: "beaten", detail: fmt.Sprint(c.term)}, id)
-		n.retell(f, Item{Kind: Election, Text: fmt.Sprintf("%v lost term %d", f.nodes, c.term), Term: c.term, Cause: b.winner.String() + " won it"})
+		n.retell(f, Item{Text: fmt.Sprintf("%v lost term %d", f.nodes, c.term), Term: c.term, Cause: b.winner.String() + " won it"})
 	case !contested: // otherwise another candidate may still win, or the last one reports the split
 		n.tellCampaignFailed(id, "election")
 	}
@@ -294,7 +295,7 @@ func (n *Narrator) tellCampaignFailed(id core.NodeID, campaign string) {
 	}
 	c.toldLoss = c.obstacle
 	f := n.repeat(foldKey{subject: campaign, detail: c.share, node: core.NodeID(c.obstacle)}, id)
-	item := Item{Kind: Election, Text: f.nodes.String() + " lost " + english.Count(f.count, campaign)}
+	item := Item{Text: f.nodes.String() + " lost " + english.Count(f.count, campaign)}
 	switch {
 	case f.count > 1:
 	case campaign == "election":
@@ -322,5 +323,5 @@ func (n *Narrator) tellTransferAborted(fx core.TransferAborted) {
 		r := n.reachOf(node, true)
 		cause = r.absences(nodeSet(0).with(fx.To))
 	}
-	n.tell(Item{Kind: Election, Text: fmt.Sprintf("%v gave up handing over to %v", fx.Node, fx.To), Cause: cause})
+	n.tell(Item{Text: fmt.Sprintf("%v gave up handing over to %v", fx.Node, fx.To), Cause: cause})
 }

@@ -48,7 +48,7 @@ func (n *Narrator) tellAnswer(r *request) {
 	case core.KindProposeConfChange:
 		return // tellMembership has told it
 	case core.KindRead:
-		n.tellRequest(r, Request, "returned "+pick(response.Status == fsm.StatusValue, clip(response.String()), "nothing"), asked+" answered")
+		n.tellRequest(r, "returned "+pick(response.Status == fsm.StatusValue, clip(response.String()), "nothing"), asked+" answered")
 		return
 	}
 	for i := range n.requests.committed {
@@ -59,24 +59,25 @@ func (n *Narrator) tellAnswer(r *request) {
 	cause := pick(r.forwarded(), asked+" forwarded it to "+r.leader.String(), asked+" answered")
 	switch {
 	case r.repeated:
-		n.tellRequest(r, Request, "was answered", "its session shows that it is a retry")
+		n.tellRequest(r, "was answered", "its session shows that it is a retry")
 	case response.Status == fsm.StatusOK && r.toldStuck && n.node(r.id.Node).State().Leader != 0 && n.node(r.id.Node).State().Term > r.entry.Term:
-		n.tellRequest(r, Request, "is done", "it survived in the new leader’s log, so "+asked+" answered")
+		n.tellRequest(r, "is done", "it survived in the new leader’s log, so "+asked+" answered")
 	case response.Status == fsm.StatusOK:
-		n.tellRequest(r, Request, "is done", cause+n.copiesText(r))
+		n.tellRequest(r, "is done", cause+n.copiesText(r))
 	case response.Status == fsm.StatusValue:
-		n.tellRequest(r, Request, "returned "+clip(response.String()), cause)
+		n.tellRequest(r, "returned "+clip(response.String()), cause)
 	case response.Status == fsm.StatusNotFound:
-		n.tellRequest(r, Request, "found nothing", cause)
+		n.tellRequest(r, "found nothing", cause)
 	default:
-		n.tellRequest(r, Request, "changed nothing", "the answer was “"+clip(response.String())+"”")
+		n.tellRequest(r, "changed nothing", "the answer was “"+clip(response.String())+"”")
 	}
 }
 
-// copiesText returns "; it is on 3 of 5".
+// copiesText returns "; it is on 3 of 5". It gives no count for a request with several entries, because only the first is
+// followed.
 func (n *Narrator) copiesText(r *request) string {
 	m := n.node(r.id.Node).Membership()
-	if m.Joint() || len(m.Voters) < 2 {
+	if r.copied || m.Joint() || len(m.Voters) < 2 {
 		return ""
 	}
 	copies := 0
@@ -94,16 +95,16 @@ func (n *Narrator) tellFateOfEntry(r *request) bool {
 	waiting := r.result.Outcome == core.Pending
 	switch doomed := n.requests.isDoomed(r); {
 	case r.committed && !waiting && r.toldResult:
-		n.tellRequest(r, Request, "was committed after all", "but "+nobodyTold)
+		n.tellRequest(r, "was committed after all", "but "+nobodyTold)
 	case r.committed && !waiting:
-		n.tellRequest(r, Request, "was committed", "but "+join(n.whyNoAnswer(r), nobodyTold))
+		n.tellRequest(r, "was committed", "but "+join(n.whyNoAnswer(r), nobodyTold))
 	case !doomed || waiting && !r.erased.has(r.leader) && !r.erased.has(r.id.Node):
 		return false
 	case r.erased != 0:
-		n.tellRequest(r, Request, "was overwritten", r.erasedBy+" replaced it; "+nobodyTold)
+		n.tellRequest(r, "was overwritten", r.erasedBy+" replaced it; "+nobodyTold)
 	default:
 		// A copy of a forwarded request may still get another entry.
-		n.tellRequest(r, Request, pick(r.forwarded(), "lost its place in the log", "is lost"), "a newer leader committed without it; "+nobodyTold)
+		n.tellRequest(r, pick(r.forwarded(), "lost its place in the log", "is lost"), "a newer leader committed without it; "+nobodyTold)
 	}
 	return true
 }
@@ -112,11 +113,11 @@ func (n *Narrator) tellFateOfEntry(r *request) bool {
 func (n *Narrator) tellNoAnswer(r *request) {
 	switch {
 	case r.mishap.fate != "" && (r.result.Outcome == core.Refused || r.mishap.fate != "was refused"):
-		n.tellRequest(r, Request, r.mishap.fate, r.mishap.cause)
+		n.tellRequest(r, r.mishap.fate, r.mishap.cause)
 	case r.result.Outcome == core.InDoubt:
-		n.tellRequest(r, Request, "is in doubt", n.whyNoAnswer(r))
+		n.tellRequest(r, "is in doubt", n.whyNoAnswer(r))
 	default:
-		n.tellRequest(r, Request, pick(r.kind == core.KindRead, "failed", "was refused"), n.whyNoAnswer(r))
+		n.tellRequest(r, pick(r.kind == core.KindRead, "failed", "was refused"), n.whyNoAnswer(r))
 	}
 }
 
@@ -134,7 +135,7 @@ func (n *Narrator) whyNoAnswer(r *request) string {
 func (n *Narrator) tellAppendedAgain(name string) {
 	f := n.repeat(foldKey{subject: "appended again"}, 0)
 	text := pick(f.count == 1, name+" was appended again", fmt.Sprintf("Forwarded requests were appended again %d times", f.count))
-	n.retell(f, Item{Kind: Request, Text: text, Cause: "the network duplicated the forwarded message"})
+	n.retell(f, Item{Text: text, Cause: "the network duplicated the forwarded message"})
 }
 
 // tellStuckRequests tells once for each waiting request that it can't continue.
@@ -147,7 +148,7 @@ func (n *Narrator) tellStuckRequests() {
 		}
 		if n.isAbandonedRead(r) {
 			r.toldFate = true
-			n.tellRequest(r, Request, "got no answer", r.leader.String()+" stopped leading before a majority confirmed it")
+			n.tellRequest(r, "got no answer", r.leader.String()+" stopped leading before a majority confirmed it")
 			continue
 		}
 		if r.toldStuck {
@@ -155,7 +156,7 @@ func (n *Narrator) tellStuckRequests() {
 		}
 		if at, cause := n.whyStuck(r, &known); at != 0 {
 			r.toldStuck = true
-			n.tellRequest(r, Stuck, "is stuck at "+at.String(), cause)
+			n.tellRequest(r, "is stuck at "+at.String(), cause)
 		}
 	}
 }
@@ -195,7 +196,7 @@ func (n *Narrator) whyStuck(r *request, known *leaderReach) (core.NodeID, string
 			return asked.ID(), committed + asked.ID().String() + " is cut off from " + r.leader.String()
 		}
 		return 0, ""
-	case r.forwarded() && !r.appended() && n.actions.links.cut[asked.ID()].has(r.leader):
+	case r.forwarded() && !r.appended() && n.isBlocked(asked.ID(), r.leader):
 		return 0, "" // the story will tell that it is lost
 	case r.appended() && leader.State().Commit >= r.entry.Index:
 		return 0, "" // the news may be on its way
@@ -223,12 +224,15 @@ func (n *Narrator) lateHelpers(r *request, leader *core.Node) (helpers nodeSet) 
 		if m.To() == r.leader && !m.Lost() && !n.actions.links.cut[m.From()].has(r.leader) && (r.kind == core.KindRead || r.holders.has(m.From())) {
 			helpers = helpers.with(m.From())
 		}
+		if m.From() == r.leader && !m.Lost() && n.losesAll(r.leader, m.To()) && !n.isBlocked(m.To(), r.leader) {
+			helpers = helpers.with(m.To()) // it was sent while the link still worked
+		}
 	}
 	for _, node := range n.cluster.Nodes() {
-		// A node in a later term still sends the answers that it has queued.
+		// A node that is in a later term, or hears no more from the leader, still sends the answers that it has queued.
 		writes, _ := node.Pending()
-		if node.State().Term > leader.State().Term && !node.Frozen() && !node.DiskHangs() && (len(writes) > 0 || node.HasReady()) &&
-			!n.actions.links.cut[node.ID()].has(r.leader) {
+		if (node.State().Term > leader.State().Term || n.losesAll(r.leader, node.ID())) && !node.Frozen() && !node.DiskHangs() &&
+			(len(writes) > 0 || node.HasReady()) && !n.isBlocked(node.ID(), r.leader) {
 			helpers = helpers.with(node.ID())
 		}
 	}
@@ -248,7 +252,7 @@ func frozenText(node *core.Node) string {
 const separateMax = 4
 
 // tellRequest tells a fate, such as "is done".
-func (n *Narrator) tellRequest(r *request, kind Kind, fate, cause string) {
+func (n *Narrator) tellRequest(r *request, fate, cause string) {
 	noun, common := "write", fate
 	switch r.kind {
 	case core.KindRead:
@@ -260,7 +264,7 @@ func (n *Narrator) tellRequest(r *request, kind Kind, fate, cause string) {
 		common = "was answered"
 	}
 	f := n.repeat(foldKey{subject: noun, detail: common}, 0)
-	item := Item{Kind: kind, Text: r.name + " " + fate, Cause: cause}
+	item := Item{Text: r.name + " " + fate, Cause: cause}
 	switch more := f.count - separateMax; {
 	case more < 1:
 		if f = n.repeat(foldKey{subject: item.Text, detail: cause}, 0); f.item != n.story.Len()-1 {
@@ -289,7 +293,7 @@ func (n *Narrator) tellClientDone(fx core.ClientDone) {
 	answered := fx.Result.Outcome == core.Answered
 	f := n.repeat(foldKey{subject: "clients", detail: pick(answered, "answered", "failed")}, 0)
 	if answered {
-		n.retell(f, Item{Kind: Request, Text: "The clients got " + english.Count(f.count, "answer")})
+		n.retell(f, Item{Text: "The clients got " + english.Count(f.count, "answer")})
 		return
 	}
 	if fx.Result.Outcome == core.InDoubt {
@@ -302,7 +306,7 @@ func (n *Narrator) tellClientDone(fx core.ClientDone) {
 	if f.count > f.doubts {
 		parts = append(parts, fmt.Sprintf("%d without any effect", f.count-f.doubts))
 	}
-	n.retell(f, Item{Kind: Request, Text: "The clients gave up on " + english.Count(f.count, "request"), Cause: strings.Join(parts, ", ")})
+	n.retell(f, Item{Text: "The clients gave up on " + english.Count(f.count, "request"), Cause: strings.Join(parts, ", ")})
 }
 
 // tellLogRepair tells that a node has replaced entries with a leader's.
@@ -313,7 +317,6 @@ func (n *Narrator) tellLogRepair(fx core.EntriesAppended) {
 	leader := n.authorOfLog(n.node(fx.Node))
 	f := n.repeat(foldKey{subject: "repair", node: leader}, fx.Node)
 	n.retell(f, Item{
-		Kind:  Request,
 		Text:  f.nodes.String() + " discarded " + pick(f.count == 1, english.Count(fx.Replaced, "entry"), "entries"),
 		Cause: "a conflict with " + pick(leader == 0, "the leader", leader.String()) + "’s log",
 	})

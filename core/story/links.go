@@ -26,11 +26,25 @@ type linkBurst struct {
 // connected reports whether two nodes can exchange messages in both directions.
 func (l *linkState) connected(a, b core.NodeID) bool { return !l.cut[a].has(b) && !l.cut[b].has(a) }
 
+// losesAll reports whether a link drops every message that is sent on it. Unlike a cut, that spares those in flight.
+func (n *Narrator) losesAll(from, to core.NodeID) bool {
+	if from == to {
+		return false
+	}
+	link, _, err := n.cluster.Link(core.LinkID{From: from, To: to})
+	return err == nil && link.Loss == 1000
+}
+
+// isBlocked reports whether no message that is sent on a link can arrive.
+func (n *Narrator) isBlocked(from, to core.NodeID) bool {
+	return n.actions.links.cut[from].has(to) || n.losesAll(from, to)
+}
+
 func (l *linkState) anyCut() bool { return l.cut != [core.NodesMax + 1]nodeSet{} }
 
 // groups returns the parts of the network as "S1 S2 | S3", or "" if the cuts do not divide it cleanly.
 func (l *linkState) groups(nodes int) string {
-	everyone := nodeSet(1)<<(nodes+1) - 2
+	everyone := firstNodes(nodes)
 	var seen nodeSet
 	var rows []string
 	for id := range everyone.all() {

@@ -13,6 +13,7 @@ type reach struct {
 	membership                    core.Membership
 	able                          nodeSet
 	down, paused, hanging, cutOff nodeSet
+	lossy                         nodeSet // the nodes whose link drops every message, in at least one direction
 	movedOn                       nodeSet // for a leader: the nodes in a later term, which ignore it
 }
 
@@ -31,6 +32,8 @@ func (n *Narrator) reachOf(node *core.Node, writing bool) reach {
 			set = &r.hanging
 		case !n.actions.links.connected(node.ID(), peer.ID()):
 			set = &r.cutOff
+		case n.losesAll(node.ID(), peer.ID()) || n.losesAll(peer.ID(), node.ID()):
+			set = &r.lossy
 		case node.IsLeader() && peer.State().Term > node.State().Term:
 			set = &r.movedOn
 		}
@@ -94,6 +97,7 @@ func (r *reach) absences(among nodeSet) string {
 	add(r.paused, "%s is paused", "%s are paused")
 	add(r.hanging, "%s’s disk hangs", "the disks of %s hang")
 	add(r.cutOff, "%s is cut off", "%s are cut off")
+	add(r.lossy, "the link with %s loses everything", "the links with %s lose everything")
 	add(r.movedOn, "%s is in a later term", "%s are in a later term")
 	return strings.Join(parts, ", ")
 }
@@ -133,11 +137,11 @@ func (n *Narrator) tellHalt() {
 	if best == nil {
 		return
 	}
-	item := Item{Kind: Stuck, Text: "No leader can be elected", Cause: "a candidate reaches " + bestReach.shortage()}
+	item := Item{Text: "No leader can be elected", Cause: "a candidate reaches " + bestReach.shortage()}
 	switch {
 	case best.IsLeader():
 		item.Text, item.Cause = best.ID().String()+" leads without a majority", "it reaches "+bestReach.shortage()
-	case bestReach.cutOff != 0:
+	case bestReach.cutOff|bestReach.lossy != 0:
 		item.Cause = "no node reaches a majority"
 	}
 	if n.halt != item.Text {

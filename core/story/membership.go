@@ -68,7 +68,7 @@ func (n *Narrator) checkChangeAccepted(r *request) {
 		cause = "the configuration isn’t joint"
 	}
 	r.toldFate = true
-	n.tellRequest(r, Membership, "was refused", cause)
+	n.tellRequest(r, "was refused", cause)
 }
 
 func (n *Narrator) tellMembership(fx core.MembershipChanged) {
@@ -81,7 +81,7 @@ func (n *Narrator) tellMembership(fx core.MembershipChanged) {
 	if len(before.Voters) == 0 {
 		before = n.node(fx.Node).Formed()
 	}
-	item := Item{Kind: Membership, Text: "The membership changed", Cause: votersText(m.Voters)}
+	item := Item{Text: "The membership changed", Cause: votersText(m.Voters)}
 	switch {
 	case m.Joint():
 		item.Text, item.Cause = "A joint configuration began", "it needs a majority of "+setOf(m.Outgoing).row()+" and one of "+setOf(m.Voters).row()

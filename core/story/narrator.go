@@ -75,7 +75,7 @@ func (n *Narrator) observeEffect(fx core.Effect) {
 		n.onNodeDown(fx.Node)
 		n.tellPanic(fx)
 	case core.NodeStuck:
-		n.tell(Item{Kind: Stuck, Text: fx.Node.String() + " is stuck", Cause: "it must write, but its disk hangs"})
+		n.tell(Item{Text: fx.Node.String() + " is stuck", Cause: "it must write, but its disk hangs"})
 	case core.ContractBroken:
 		n.tellDriverBug(fx)
 	case core.MessageSent:
@@ -108,11 +108,13 @@ func (n *Narrator) observeEffect(fx core.Effect) {
 		n.tellSnapshotInstalled(fx)
 		n.onLogWritten(fx.Node, "snapshot")
 	case core.DiskWiped:
+		n.requests.abandoned = n.requests.abandoned.without(fx.Node)
 		n.onDiskReplaced(fx.Node)
 	case core.DiskRestored:
 		n.onDiskReplaced(fx.Node)
 	case core.ClusterForced:
 		n.onDiskReplaced(fx.Node)
+		n.requests.applied, n.requests.abandoned = core.LogID{}, firstNodes(len(n.cluster.Nodes())).without(fx.Node)
 		n.membership = membershipState{index: fx.Committed, latest: fx.Membership}
 	}
 }

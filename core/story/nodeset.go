@@ -16,6 +16,9 @@ type nodeSet uint32
 // This fails to compile if NodesMax exceeds the number of bits.
 const _ = uint(31 - core.NodesMax)
 
+// firstNodes returns the nodes from 1 to count.
+func firstNodes(count int) nodeSet { return 1<<(count+1) - 2 }
+
 func (s nodeSet) with(id core.NodeID) nodeSet {
 	if id == 0 || id > core.NodesMax {
 		return s

@@ -133,7 +133,7 @@ var (
 func (w *witness) checkStuck(item story.Item) {
 	match := writeItem.FindStringSubmatch(item.Text)
 	leaderless := item.Text == "No leader can be elected"
-	if item.Kind != story.Stuck || match == nil && !leaderless {
+	if !leaderless && (match == nil || !strings.HasPrefix(match[2], "is stuck at")) {
 		return
 	}
 	c, err := w.cluster.Clone()

@@ -19,7 +19,8 @@ type requestState struct {
 	open      []request // oldest first
 	committed [committedMax]committedWrite
 	commits   int        // number of writes that were ever put into committed
-	applied   core.LogID // the highest entry that any node has applied
+	applied   core.LogID // the highest entry that any node has applied, except for the abandoned ones
+	abandoned nodeSet    // the nodes that a forced new cluster has left behind: their logs and its log are unrelated
 
 	changed bool // the current event brought evidence
 	recheck bool // a request may have got stuck
@@ -144,7 +145,8 @@ func (r *request) forwarded() bool { return r.leader != r.id.Node }
 // isDoomed reports whether the request's entry can never be committed: another entry was applied at its index, or one of a
 // later term before it.
 func (s *requestState) isDoomed(r *request) bool {
-	return r.appended() && !r.committed && !r.copied && (s.applied.Index >= r.entry.Index || s.applied.Term > r.entry.Term)
+	return r.appended() && !r.committed && !r.copied && !s.abandoned.has(r.leader) &&
+		(s.applied.Index >= r.entry.Index || s.applied.Term > r.entry.Term)
 }
 
 func (n *Narrator) onRequestAppended(fx core.RequestAppended) {
@@ -203,7 +205,7 @@ func (n *Narrator) onRequestMessageLost(fx core.MessageLost) {
 	if id, ok := m.ReadOf(); ok && !n.hasCopyInFlight(m) {
 		if r := n.requests.find(id); r != nil && r.result.Outcome == core.Pending && !r.toldFate {
 			r.toldStuck, r.toldFate = true, true
-			n.tellRequest(r, Stuck, "is stuck at "+id.Node.String(), "a message about it to "+m.To().String()+" was lost, and raft doesn’t retry")
+			n.tellRequest(r, "is stuck at "+id.Node.String(), "a message about it to "+m.To().String()+" was lost, and raft doesn’t retry")
 		}
 	}
 }
@@ -293,13 +295,13 @@ func (n *Narrator) onDiskReplaced(id core.NodeID) {
 
 func (n *Narrator) onApplied(fx core.Applied) {
 	s, id := &n.requests, entryID(fx.Entry)
-	if id.Index > s.applied.Index {
+	if id.Index > s.applied.Index && !s.abandoned.has(fx.Node) {
 		s.applied, s.changed = id, true
 	}
 	for i := range min(s.commits, committedMax) {
 		if w := &s.committed[i]; w.entry.Index == id.Index && w.answered && string(fx.Entry.GetData()) != w.text {
 			w.answered = false
-			n.tell(Item{Kind: Broken, Text: w.name + " is lost on " + fx.Node.String(), Cause: "it applied another entry instead, although the client was told “ok”"})
+			n.tell(Item{Broken: true, Text: w.name + " is lost on " + fx.Node.String(), Cause: "it applied another entry instead, although the client was told “ok”"})
 		}
 	}
 	for i := range s.open {

@@ -11,7 +11,7 @@ import (
 
 func (n *Narrator) tellSnapshotTaken(fx core.SnapshotTaken) {
 	f := n.repeat(foldKey{subject: "snapshot"}, fx.Node)
-	item := Item{Kind: Snapshot, Text: fx.Node.String() + " took a snapshot", Deed: "took a snapshot on " + f.nodes.String(), Cause: fmt.Sprintf("up to index %d", fx.ID.Index)}
+	item := Item{Text: fx.Node.String() + " took a snapshot", Deed: "took a snapshot on " + f.nodes.String(), Cause: fmt.Sprintf("up to index %d", fx.ID.Index)}
 	if f.count > 1 {
 		item.Text, item.Cause = fmt.Sprintf("%v took %d snapshots", f.nodes, f.count), "the last "+item.Cause
 	}
@@ -24,7 +24,6 @@ func (n *Narrator) tellSnapshotTaken(fx core.SnapshotTaken) {
 func (n *Narrator) tellCompacted(fx core.Compacted) {
 	f := n.repeat(foldKey{subject: "compaction"}, fx.Node)
 	n.retell(f, Item{
-		Kind:  Snapshot,
 		Text:  f.nodes.choose("%s compacted its log", "%s compacted their logs"),
 		Deed:  f.nodes.choose("compacted %s’s log", "compacted the logs of %s"),
 		Cause: fmt.Sprintf("%s entries up to index %d are gone", pick(f.nodes.len() == 1, "its", fx.Node.String()+"’s"), fx.ID.Index),
@@ -33,7 +32,7 @@ func (n *Narrator) tellCompacted(fx core.Compacted) {
 
 func (n *Narrator) tellSnapshotSent(m *core.Message) {
 	from, to := m.From().String(), m.To().String()
-	item := Item{Kind: Snapshot, Text: from + " sent " + to + " a snapshot"}
+	item := Item{Text: from + " sent " + to + " a snapshot"}
 	if n.event.Kind() == core.KindSendSnapshot {
 		item.Deed = "made " + from + " send " + to + " a snapshot"
 		n.tell(item)
@@ -66,12 +65,12 @@ func (n *Narrator) tellSnapshotLost(fx core.MessageLost) {
 	}
 	f := n.repeat(foldKey{subject: "snapshot lost", detail: cause, node: m.To()}, 0)
 	text := pick(f.count == 1, fmt.Sprintf("A snapshot for %v was lost", m.To()), fmt.Sprintf("%d snapshots for %v were lost", f.count, m.To()))
-	n.retell(f, Item{Kind: Snapshot, Text: text, Cause: cause})
+	n.retell(f, Item{Text: text, Cause: cause})
 }
 
 func (n *Narrator) tellSnapshotInstalled(fx core.SnapshotInstalled) {
 	f := n.repeat(foldKey{subject: "snapshot installed"}, fx.Node)
-	item := Item{Kind: Snapshot, Text: fx.Node.String() + " installed a snapshot", Cause: fmt.Sprintf("it replaces its log and state, up to index %d", fx.ID.Index)}
+	item := Item{Text: fx.Node.String() + " installed a snapshot", Cause: fmt.Sprintf("it replaces its log and state, up to index %d", fx.ID.Index)}
 	if f.count > 1 {
 		item.Text, item.Cause = fmt.Sprintf("%v installed %d snapshots", f.nodes, f.count), fmt.Sprintf("the last up to index %d", fx.ID.Index)
 	}

@@ -19,7 +19,6 @@ type Story struct {
 
 // Item is one line of a story.
 type Item struct {
-	Kind  Kind
 	Event int       // the event at which it happened first, counted from 1
 	Time  core.Time // the time of that event
 	// LastEvent is the last of the repetitions that the item stands for. Without any, it equals Event.
@@ -30,20 +29,9 @@ type Item struct {
 	// network". It is empty for what the nodes do by themselves.
 	Deed string
 	Term core.Term // the term that Text names as "term 2"; otherwise 0
+	// Broken reports that the item tells of a broken guarantee, a driver's bug or a panic.
+	Broken bool
 }
-
-// Kind is the subject of an Item.
-type Kind uint8
-
-const (
-	Action     Kind = iota // a fault, a repair or a command, from outside the nodes
-	Election               // a node won, lost or gave up leadership
-	Request                // the fate of writes, reads or log entries
-	Snapshot               // a snapshot or a compaction
-	Membership             // a change of the configuration
-	Stuck                  // something can't continue
-	Broken                 // a broken guarantee, a driver's bug or a panic
-)
 
 // Span is a period in which a node acted as leader, or in which links were cut.
 type Span struct {

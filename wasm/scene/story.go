@@ -75,7 +75,7 @@ func drawStory(b *builder, m *app.Model) {
 		drawStoryMore(b, RootStoryEarlier, english.Count(from, "earlier item"), s.Item(from-1).Event)
 	}
 	for i := from; i < to; i++ {
-		item := s.Item(i)
+		item := m.Session.ItemSoFar(s, i)
 		row := storyRow{item: item, number: i + 1, place: placeOf(&item, current), byEvent: m.Timeline.ByEvent}
 		row.selected = row.number == happened
 		if row.number == max(happened, 1) {
@@ -111,7 +111,7 @@ func drawStoryTail(b *builder, m *app.Model, parent string, count int) bool {
 	}
 	list := b.add(parent, parent+".story", "ul", "class", "story tail", "data-testid", "story-tail")
 	for i := max(happened-count, 0); i < happened; i++ {
-		item := m.Session.Story().Item(i)
+		item := m.Session.ItemSoFar(m.Session.Story(), i)
 		row := storyRow{item: item, number: i + 1, place: placeOf(&item, current), byEvent: m.Timeline.ByEvent}
 		row.drawCells(b, b.add(list, list+"."+strconv.Itoa(row.number), "li", "class", row.class()))
 	}
@@ -130,7 +130,7 @@ type storyRow struct {
 }
 
 func (r *storyRow) class() string {
-	return "item" + storyPlaceClasses[r.place] + when(r.item.Kind == story.Broken, " bad")
+	return "item" + storyPlaceClasses[r.place] + when(r.item.Broken, " bad")
 }
 
 // drawCells draws the number, text, cause and time of a row.

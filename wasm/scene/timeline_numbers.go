@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"glassraft/core/story"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/session"
 )
@@ -99,7 +98,7 @@ func drawStripNumbers(b *builder, m *app.Model, a stripAxis) {
 		for _, n := range numbers {
 			item, number := s.Item(n.number-1), strconv.Itoa(n.number)
 			key := "strip.number." + number
-			b.add("strip.numbers", key, "svg:g", "class", "number"+storyPlaceClasses[placeOf(&item, current)]+when(item.Kind == story.Broken, " bad"),
+			b.add("strip.numbers", key, "svg:g", "class", "number"+storyPlaceClasses[placeOf(&item, current)]+when(item.Broken, " bad"),
 				"transform", translate(point{n.x, 0}), "data-snap", strconv.Itoa(item.Event), "data-testid", "strip.number")
 			b.text(key, key+".title", "svg:title", item.Text)
 			b.add(key, key+".ring", "svg:rect", "x", formatCoord(-n.halfWidth()), "y", "-10", "width", formatCoord(2*n.halfWidth()), "height", "20", "rx", "10")

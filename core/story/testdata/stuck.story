@@ -15,6 +15,6 @@
    734 ms  S3 lost 4 elections          it reached none of 3: S1 and S2 are down, S3’s disk hangs
   1300 ms  S3’s disk works again
   1300 ms  S1 and S2 restarted
-  1507 ms  S3 won term 7                it timed out, because S1 was down
+  1507 ms  S3 won term 7                S2 voted for it
   1524 ms  S1 discarded 1 entry         a conflict with S3’s log
   1542 ms  x = 2 was overwritten        S3’s log replaced it; nobody was told “ok”

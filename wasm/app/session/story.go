@@ -61,7 +61,23 @@ func (m *Model) withStaleAnswer(s story.Story, line []history.EventID) story.Sto
 // Item returns the item with an index from 0 to Len()-1. If the user caused it, its Text starts with "You ". SeekIndex
 // goes to its Event.
 func (s Story) Item(i int) story.Item {
-	item := s.Story.Item(i)
+	return s.attribute(s.Story.Item(i))
+}
+
+// ItemSoFar returns an item of the current Story as it read at the current event: one that stands for repetitions leaves out
+// those that come later.
+func (m *Model) ItemSoFar(s Story, i int) story.Item {
+	h, item := m.history, s.Story.Item(i)
+	if now := h.Depth(h.At()); item.Event <= now && now < item.LastEvent {
+		if s.Story == m.stale.with && m.stale.violation.Event < item.Event {
+			i-- // the history's story lacks the stale answer
+		}
+		item = h.Story(h.At()).Item(i)
+	}
+	return s.attribute(item)
+}
+
+func (s Story) attribute(item story.Item) story.Item {
 	if item.Deed != "" && s.own.covers(item.Event, item.LastEvent) {
 		item.Text = "You " + item.Deed
 	}

@@ -71,3 +71,20 @@ func TestTheStoryKeepsAStaleReadWhenTheUserGoesBack(t *testing.T) {
 	p.Run(t, "crash 3")
 	require.False(t, slices.Contains(texts(s.Story()), violated), "it is on another branch")
 }
+
+func TestAnItemDoesNotTellLaterRepetitions(t *testing.T) {
+	t.Parallel()
+	p := apptest.New(t)
+	s := p.Session
+	require.NoError(t, s.Load(withLeader))
+	p.Run(t, "crash 2", "crash 3")
+	whole := s.Story()
+	require.Equal(t, "You crashed S2 and S3", s.ItemSoFar(whole, 2).Text)
+
+	require.NoError(t, s.SeekIndex(whole.Item(2).Event))
+	require.True(t, whole == s.Story())
+	require.Equal(t, "You crashed S2", s.ItemSoFar(whole, 2).Text)
+
+	require.NoError(t, s.SeekIndex(whole.Item(1).Event))
+	require.Equal(t, whole.Item(2), s.ItemSoFar(whole, 2), "an item that is still to come is told in full")
+}
