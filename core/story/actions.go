@@ -22,6 +22,7 @@ type actionState struct {
 
 // burstItem is the item of one verb in the current burst.
 type burstItem struct {
+	_ incomparable
 	fold
 	cause string
 }
@@ -45,7 +46,7 @@ const (
 )
 
 // verbTexts has the texts for one node and for several, and the deed. %s stands for the nodes.
-var verbTexts = [verbCount]struct{ one, several, deed string }{
+var verbTexts = []struct{ one, several, deed string }{
 	verbCrash:      {"%s crashed", "%s crashed", "crashed %s"},
 	verbRestart:    {"%s restarted", "%s restarted", "restarted %s"},
 	verbPause:      {"%s was paused", "%s were paused", "paused %s"},
@@ -70,10 +71,10 @@ func (n *Narrator) tellAction() bool {
 		n.tellMessageAction()
 		return false
 	case core.ReportUnreachable:
-		n.tellReport(e.Node, e.Peer.String()+" is unreachable")
+		n.tellReport(e.Node, nameOf(e.Peer)+" is unreachable")
 		return false
 	case core.ReportSnapshot:
-		n.tellReport(e.Node, "its snapshot for "+e.Peer.String()+pick(e.Delivered, " arrived", " was lost"))
+		n.tellReport(e.Node, "its snapshot for "+nameOf(e.Peer)+pick(e.Delivered, " arrived", " was lost"))
 		return false
 	}
 	a := &n.actions
@@ -93,11 +94,11 @@ func (n *Narrator) tellAction() bool {
 func (n *Narrator) tellNodeAction() bool {
 	switch e := n.event.(type) {
 	case core.Crash:
-		if n.effects.First(core.KindNodeCrashed) != nil {
+		if n.had(core.KindNodeCrashed) {
 			n.tellVerb(verbCrash, e.Node, n.crashDetail(e))
 		}
 	case core.Restart:
-		n.tellVerb(verbRestart, e.Node, pick(n.effects.First(core.KindOptionsChanged) != nil, "with other options", ""))
+		n.tellVerb(verbRestart, e.Node, pick(n.had(core.KindOptionsChanged), "with other options", ""))
 	case core.Pause:
 		if n.node(e.Node).Paused() {
 			n.tellVerb(verbPause, e.Node, "")
@@ -111,7 +112,7 @@ func (n *Narrator) tellNodeAction() bool {
 			n.tellDiskSet(set)
 		}
 	case core.SetClock:
-		if n.effects.First(core.KindClockSet) != nil {
+		if n.had(core.KindClockSet) {
 			n.tellVerb(verbClockSpeed, e.Node, speedText(e.Speed))
 		}
 	case core.SetTimeout:
@@ -131,7 +132,7 @@ func (n *Narrator) tellDiskSet(fx core.DiskSet) {
 	case fx.After == core.Hangs:
 		n.tellVerb(verbHang, fx.Node, "")
 	case fx.Before == core.Hangs:
-		n.tellOn(fx.Node, fx.Node.String()+"’s disk works again", "repaired "+fx.Node.String()+"’s disk", "")
+		n.tellOn(fx.Node, nameOf(fx.Node)+"’s disk works again", "repaired "+nameOf(fx.Node)+"’s disk", "")
 	case !fx.NoEffect:
 		n.tellVerb(verbDiskSpeed, fx.Node, speedText(fx.After))
 	}
@@ -164,7 +165,7 @@ func (n *Narrator) tellVerb(v verb, id core.NodeID, cause string) {
 	b := &a.items[v]
 	again := v == verbCampaign && b.nodes == nodeSet(0).with(id) && a.lastItem[id] == b.item+1
 	if b.nodes == 0 || !again && (a.lastItem[id] > b.item || b.count > b.nodes.len()) || n.story.Len()-b.item > foldReach {
-		*b = burstItem{fold{item: -1}, cause}
+		*b = burstItem{fold: fold{item: -1}, cause: cause}
 	}
 	if b.cause != cause {
 		b.cause = "" // it would not be true of all the nodes
@@ -195,26 +196,26 @@ func (n *Narrator) tellClusterAction() {
 		n.tellLinkSet(e)
 	case core.TransferLeader:
 		asked := fmt.Sprintf("to make %v the leader", e.To)
-		n.tellOn(e.Node, e.Node.String()+" was asked "+asked, "asked "+e.Node.String()+" "+asked, "")
+		n.tellOn(e.Node, nameOf(e.Node)+" was asked "+asked, "asked "+nameOf(e.Node)+" "+asked, "")
 	case core.ProposeConfChange:
 		asked := "to " + changeWords(e.Change, n.node(e.Node).Membership())
-		n.tell(Item{Text: e.Node.String() + " was asked " + asked, Deed: "asked " + e.Node.String() + " " + asked})
+		n.tell(Item{Text: nameOf(e.Node) + " was asked " + asked, Deed: "asked " + nameOf(e.Node) + " " + asked})
 	case core.Mend:
 		n.tell(Item{Text: "The drivers’ bugs were fixed", Deed: "fixed the drivers’ bugs"})
 	case core.AddClients:
 		clients := english.Count(e.Count, "client")
 		n.tell(Item{Text: clients + " started", Deed: "started " + clients})
 	case core.CopyDisk:
-		n.tellOn(e.Node, e.Node.String()+"’s disk was backed up", "backed up "+e.Node.String()+"’s disk", "")
+		n.tellOn(e.Node, nameOf(e.Node)+"’s disk was backed up", "backed up "+nameOf(e.Node)+"’s disk", "")
 	case core.RestoreDisk:
-		restored := e.Node.String() + "’s disk"
+		restored := nameOf(e.Node) + "’s disk"
 		n.tellOn(e.Node, restored+" was restored", "restored "+restored, "it holds only what the backup holds")
 	case core.ForceNewCluster:
 		cause := "it is the only voter"
 		if forced, ok := n.effects.First(core.KindClusterForced).(core.ClusterForced); ok && forced.Discarded > 0 {
 			cause += ", and discards " + english.Count(forced.Discarded, "entry")
 		}
-		n.tellOn(e.Node, e.Node.String()+" was forced into a new cluster", "forced "+e.Node.String()+" into a new cluster", cause)
+		n.tellOn(e.Node, nameOf(e.Node)+" was forced into a new cluster", "forced "+nameOf(e.Node)+" into a new cluster", cause)
 	}
 }
 

@@ -20,6 +20,7 @@ type electionState struct {
 
 // contender is what the story knows about a node's role.
 type contender struct {
+	_    incomparable
 	role core.Role
 	term core.Term
 	span int // for a leader: the index of its span
@@ -83,7 +84,7 @@ func (n *Narrator) onStateChanged(fx core.StateChanged) {
 		n.tellCampaignFailed(id, "pre-vote")
 	}
 	// A campaign keeps its motive through the pre-vote. Each timeout has a motive of its own.
-	if c.role == core.Follower || c.role == core.Leader || n.event.Kind() == core.KindCampaign || n.effects.First(core.KindTimerFired) != nil {
+	if c.role == core.Follower || c.role == core.Leader || n.event.Kind() == core.KindCampaign || n.had(core.KindTimerFired) {
 		c.motive = ""
 		if after.Role != core.Follower {
 			c.motive = n.whyCampaigning(id)
@@ -132,7 +133,7 @@ func (n *Narrator) beginCampaign(id core.NodeID) {
 	}
 	var ahead, loyal nodeSet
 	own := lastEntry(node)
-	for peer := range r.able.without(id).all() {
+	for _, peer := range r.able.without(id).ids() {
 		voter := n.node(peer)
 		if last := lastEntry(voter); last.Term > own.Term || last.Term == own.Term && last.Index > own.Index {
 			ahead = ahead.with(peer)
@@ -170,17 +171,17 @@ func (n *Narrator) whyCampaigning(id core.NodeID) string {
 	old := n.node(n.elections.leader)
 	switch {
 	case n.isHandOver():
-		return n.elections.handOver.From.String() + " handed over to it"
-	case old == nil || old.ID() == id || n.effects.First(core.KindTimerFired) == nil:
+		return nameOf(n.elections.handOver.From) + " handed over to it"
+	case old == nil || old.ID() == id || !n.had(core.KindTimerFired):
 		return ""
 	case !old.Up():
-		return "it timed out, because " + old.ID().String() + " was down"
+		return "it timed out, because " + nameOf(old.ID()) + " was down"
 	case old.Paused():
-		return "it timed out, because " + old.ID().String() + " was paused"
+		return "it timed out, because " + nameOf(old.ID()) + " was paused"
 	case old.Stuck():
-		return "it timed out, because " + old.ID().String() + " was stuck"
+		return "it timed out, because " + nameOf(old.ID()) + " was stuck"
 	case old.IsLeader() && n.isBlocked(old.ID(), id):
-		return "it timed out, because " + old.ID().String() + " couldn’t reach it"
+		return "it timed out, because " + nameOf(old.ID()) + " couldn’t reach it"
 	}
 	return ""
 }
@@ -228,7 +229,7 @@ func (n *Narrator) tellSteppedDown(id core.NodeID, term core.Term, after core.St
 	cause := n.whySteppedDown(id, term, after)
 	if d, delivered := n.event.(core.Deliver); n.elections.wins >= winsMax && delivered && after.Term > term && d.Msg.From != id {
 		f := n.repeat(foldKey{subject: "deposed"}, d.Msg.From)
-		item := Item{Text: id.String() + " stepped down", Cause: cause}
+		item := Item{Text: nameOf(id) + " stepped down", Cause: cause}
 		if f.count > 1 {
 			item.Text, item.Cause = fmt.Sprintf("Leaders stepped down %d more times", f.count), "they heard of later terms from "+f.nodes.String()
 		}
@@ -253,7 +254,7 @@ func (n *Narrator) whySteppedDown(id core.NodeID, term core.Term, after core.Sta
 		return fmt.Sprintf("it heard of term %d from %v", after.Term, d.Msg.From)
 	case after.Term > term || !node.Up():
 		return ""
-	case n.effects.First(core.KindMembershipChanged) != nil && !isVoter(node.Membership(), id):
+	case n.had(core.KindMembershipChanged) && !isVoter(node.Membership(), id):
 		return "it is no longer a voter"
 	case !delivered && node.Options().CheckQuorum:
 		return "it hadn’t heard from a majority (CheckQuorum)"
@@ -281,7 +282,7 @@ func (n *Narrator) tellElectionLost(id core.NodeID) {
 		n.retell(f, item)
 	case b.winner != 0 && s.wins <= winsMax:
 		f := n.repeat(foldKey{subject: "beaten", detail: fmt.Sprint(c.term)}, id)
-		n.retell(f, Item{Text: fmt.Sprintf("%v lost term %d", f.nodes, c.term), Term: c.term, Cause: b.winner.String() + " won it"})
+		n.retell(f, Item{Text: fmt.Sprintf("%v lost term %d", f.nodes, c.term), Term: c.term, Cause: nameOf(b.winner) + " won it"})
 	case !contested: // otherwise another candidate may still win, or the last one reports the split
 		n.tellCampaignFailed(id, "election")
 	}
@@ -301,7 +302,7 @@ func (n *Narrator) tellCampaignFailed(id core.NodeID, campaign string) {
 	case campaign == "election":
 		item.Text, item.Term = fmt.Sprintf("%v lost term %d", id, c.term), c.term
 	default:
-		item.Text = id.String() + " lost a pre-vote"
+		item.Text = nameOf(id) + " lost a pre-vote"
 	}
 	switch c.obstacle {
 	case noMajority:

@@ -24,6 +24,8 @@ type linkBurst struct {
 }
 
 // connected reports whether two nodes can exchange messages in both directions.
+//
+//go:noinline
 func (l *linkState) connected(a, b core.NodeID) bool { return !l.cut[a].has(b) && !l.cut[b].has(a) }
 
 // losesAll reports whether a link drops every message that is sent on it. Unlike a cut, that spares those in flight.
@@ -47,9 +49,9 @@ func (l *linkState) groups(nodes int) string {
 	everyone := firstNodes(nodes)
 	var seen nodeSet
 	var rows []string
-	for id := range everyone.all() {
+	for _, id := range everyone.ids() {
 		group := everyone &^ l.cut[id]
-		for peer := range group.all() {
+		for _, peer := range group.ids() {
 			if l.cut[peer] != l.cut[id] {
 				return ""
 			}

@@ -1,7 +1,5 @@
 package story
 
-import "slices"
-
 // list is an immutable list that shares its beginning with the lists it was made from; nil is the empty list. So a history
 // can keep the story of every event, and a checkpoint copies nothing. Appending takes constant time, and indexing
 // logarithmic time (Myers, "An applicative random-access stack", 1983).
@@ -19,6 +17,7 @@ func (l *list[T]) len() int {
 	return l.length
 }
 
+//go:noinline
 func (l *list[T]) append(v *T) *list[T] {
 	jump := l
 	if l != nil && l.jump != nil && l.length-l.jump.length == l.jump.length-l.jump.jump.len() {
@@ -27,6 +26,7 @@ func (l *list[T]) append(v *T) *list[T] {
 	return &list[T]{last: v, rest: l, jump: jump, length: l.len() + 1}
 }
 
+//go:noinline
 func (l *list[T]) at(i int) T {
 	if i < 0 || i >= l.len() {
 		panic("invariant: an index is within the story")
@@ -50,8 +50,8 @@ func (l *list[T]) splice(i, count int, v T) *list[T] {
 		}
 	}
 	l = l.append(&v)
-	for _, kept := range slices.Backward(later) {
-		l = l.append(kept)
+	for j := len(later) - 1; j >= 0; j-- {
+		l = l.append(later[j])
 	}
 	return l
 }

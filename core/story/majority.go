@@ -52,6 +52,7 @@ func shortList(m core.Membership, nodes nodeSet) []core.NodeID {
 	return nil
 }
 
+//go:noinline
 func setOf(ids []core.NodeID) (s nodeSet) {
 	for _, id := range ids {
 		s = s.with(id)
@@ -59,10 +60,12 @@ func setOf(ids []core.NodeID) (s nodeSet) {
 	return s
 }
 
+//go:noinline
 func isVoter(m core.Membership, id core.NodeID) bool {
 	return slices.Contains(m.Voters, id) || slices.Contains(m.Outgoing, id)
 }
 
+//go:noinline
 func isMember(m core.Membership, id core.NodeID) bool {
 	return isVoter(m, id) || slices.Contains(m.Learners, id)
 }
@@ -87,18 +90,23 @@ func (r *reach) shortage() string {
 
 // absences says why some of the given nodes can't work: "S2 is down, S3 is paused".
 func (r *reach) absences(among nodeSet) string {
+	reasons := []struct {
+		nodes            nodeSet
+		singular, plural string
+	}{
+		{r.down, "%s is down", "%s are down"},
+		{r.paused, "%s is paused", "%s are paused"},
+		{r.hanging, "%s’s disk hangs", "the disks of %s hang"},
+		{r.cutOff, "%s is cut off", "%s are cut off"},
+		{r.lossy, "the link with %s loses everything", "the links with %s lose everything"},
+		{r.movedOn, "%s is in a later term", "%s are in a later term"},
+	}
 	var parts []string
-	add := func(s nodeSet, singular, plural string) {
-		if s &= among; s != 0 {
-			parts = append(parts, s.choose(singular, plural))
+	for i := range reasons {
+		if reason := &reasons[i]; reason.nodes&among != 0 {
+			parts = append(parts, (reason.nodes&among).choose(reason.singular, reason.plural))
 		}
 	}
-	add(r.down, "%s is down", "%s are down")
-	add(r.paused, "%s is paused", "%s are paused")
-	add(r.hanging, "%s’s disk hangs", "the disks of %s hang")
-	add(r.cutOff, "%s is cut off", "%s are cut off")
-	add(r.lossy, "the link with %s loses everything", "the links with %s lose everything")
-	add(r.movedOn, "%s is in a later term", "%s are in a later term")
 	return strings.Join(parts, ", ")
 }
 
@@ -140,7 +148,7 @@ func (n *Narrator) tellHalt() {
 	item := Item{Text: "No leader can be elected", Cause: "a candidate reaches " + bestReach.shortage()}
 	switch {
 	case best.IsLeader():
-		item.Text, item.Cause = best.ID().String()+" leads without a majority", "it reaches "+bestReach.shortage()
+		item.Text, item.Cause = nameOf(best.ID())+" leads without a majority", "it reaches "+bestReach.shortage()
 	case bestReach.cutOff|bestReach.lossy != 0:
 		item.Cause = "no node reaches a majority"
 	}

@@ -1,7 +1,6 @@
 package story
 
 import (
-	"iter"
 	"math/bits"
 	"strconv"
 	"strings"
@@ -32,13 +31,18 @@ func (s nodeSet) has(id core.NodeID) bool { return s&(1<<id) != 0 }
 
 func (s nodeSet) len() int { return bits.OnesCount32(uint32(s)) }
 
-func (s nodeSet) all() iter.Seq[core.NodeID] {
-	return func(yield func(core.NodeID) bool) {
-		for rest := uint32(s); rest != 0 && yield(core.NodeID(bits.TrailingZeros32(rest))); {
-			rest &= rest - 1
-		}
+//go:noinline
+func (s nodeSet) ids() []core.NodeID {
+	ids := make([]core.NodeID, s.len())
+	for i := range ids {
+		ids[i] = core.NodeID(bits.TrailingZeros32(uint32(s)))
+		s &= s - 1
 	}
+	return ids
 }
+
+//go:noinline
+func nameOf(id core.NodeID) string { return id.String() }
 
 // namesMax is the number of nodes that a text names. More are only counted.
 const namesMax = 5
@@ -59,10 +63,11 @@ func (s nodeSet) row() string {
 	return strings.Join(s.names(), " ")
 }
 
+//go:noinline
 func (s nodeSet) names() []string {
 	var names []string
-	for id := range s.all() {
-		names = append(names, id.String())
+	for _, id := range s.ids() {
+		names = append(names, nameOf(id))
 	}
 	return names
 }

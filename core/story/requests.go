@@ -35,6 +35,7 @@ const (
 
 // request is a write, a read or a membership change.
 type request struct {
+	_    incomparable
 	id   core.HandleID // its Node is the node that was asked
 	kind core.EventKind
 	text string // the proposal, the key of a read, or the operations of a change
@@ -63,6 +64,7 @@ type mishap struct{ fate, cause string }
 
 // committedWrite is a write that a node has applied.
 type committedWrite struct {
+	_          incomparable
 	id         core.HandleID
 	entry      core.LogID
 	text, name string
@@ -86,7 +88,7 @@ func (n *Narrator) followNewRequest() {
 	r.id, r.kind, r.leader, r.term = node.Asked().ID, n.event.Kind(), node.State().Leader, node.State().Term
 	if len(s.open) == openMax {
 		i := max(slices.IndexFunc(s.open, func(r request) bool { return r.toldResult }), 0)
-		s.open = slices.Delete(s.open, i, i+1)
+		s.open = append(s.open[:i], s.open[i+1:]...)
 	}
 	s.open, s.recheck, n.elections.wins = append(s.open, r), true, 0
 }
@@ -105,6 +107,7 @@ func clip(text string) string {
 	return oneLine(english.Clip(text, runesMax))
 }
 
+//go:noinline
 func oneLine(text string) string {
 	return strings.Map(func(r rune) rune {
 		if r < ' ' || r >= 0x7f && r < 0xa0 {
@@ -115,6 +118,8 @@ func oneLine(text string) string {
 }
 
 // find returns an open request, or nil. It assumes that the caller has evidence about it.
+//
+//go:noinline
 func (s *requestState) find(id core.HandleID) *request {
 	for i := len(s.open) - 1; i >= 0; i-- {
 		if s.open[i].id == id {
@@ -125,6 +130,7 @@ func (s *requestState) find(id core.HandleID) *request {
 	return nil
 }
 
+//go:noinline
 func entryID(e *raftpb.Entry) core.LogID {
 	return core.LogID{Term: core.Term(e.GetTerm()), Index: core.Index(e.GetIndex())}
 }
@@ -175,7 +181,7 @@ func (n *Narrator) onRequestDropped(fx core.RequestDropped) {
 	}
 	node, cause := n.node(fx.Node), ""
 	to, transferring := node.Transferee()
-	switch name := fx.Node.String(); {
+	switch name := nameOf(fx.Node); {
 	case !node.Up():
 	case node.State().Leader == 0:
 		cause = name + " knew no leader"
@@ -184,13 +190,13 @@ func (n *Narrator) onRequestDropped(fx core.RequestDropped) {
 	case !isMember(node.Membership(), fx.Node):
 		cause = name + " is no longer a member"
 	case transferring:
-		cause = name + " was handing over to " + to.String()
+		cause = name + " was handing over to " + nameOf(to)
 	case node.Options().MaxUncommittedEntriesSize > 0:
 		cause = name + " has too many uncommitted entries"
 	}
 	r.mishap = mishap{"was refused", cause}
 	if fx.Node != r.id.Node {
-		r.mishap = mishap{"was dropped by " + fx.Node.String(), join(cause, nobodyTold)}
+		r.mishap = mishap{"was dropped by " + nameOf(fx.Node), join(cause, nobodyTold)}
 	}
 }
 
@@ -198,14 +204,14 @@ func (n *Narrator) onRequestMessageLost(fx core.MessageLost) {
 	m := fx.Message
 	for _, id := range m.Handles {
 		if r := n.requests.find(id); r != nil {
-			r.mishap = mishap{"was lost on its way to " + m.To().String(), m.From().String() + " forwarded it, but " + lossText(fx) + "; " + nobodyTold}
+			r.mishap = mishap{"was lost on its way to " + nameOf(m.To()), nameOf(m.From()) + " forwarded it, but " + lossText(fx) + "; " + nobodyTold}
 			r.vanished = !slices.ContainsFunc(n.cluster.InFlight(), func(o *core.Message) bool { return slices.Contains(o.Handles, id) })
 		}
 	}
 	if id, ok := m.ReadOf(); ok && !n.hasCopyInFlight(m) {
 		if r := n.requests.find(id); r != nil && r.result.Outcome == core.Pending && !r.toldFate {
 			r.toldStuck, r.toldFate = true, true
-			n.tellRequest(r, "is stuck at "+id.Node.String(), "a message about it to "+m.To().String()+" was lost, and raft doesn’t retry")
+			n.tellRequest(r, "is stuck at "+nameOf(id.Node), "a message about it to "+nameOf(m.To())+" was lost, and raft doesn’t retry")
 		}
 	}
 }
@@ -217,9 +223,9 @@ func (n *Narrator) hasCopyInFlight(m *core.Message) bool {
 func lossText(fx core.MessageLost) string {
 	switch fx.Reason {
 	case core.LostReceiverDown:
-		return fx.Message.To().String() + " was down"
+		return nameOf(fx.Message.To()) + " was down"
 	case core.LostNoReceiver:
-		return fx.Message.To().String() + " doesn’t exist"
+		return nameOf(fx.Message.To()) + " doesn’t exist"
 	case core.LostLinkCut:
 		return "the link was cut"
 	}
@@ -270,7 +276,7 @@ func (n *Narrator) onLogWritten(id core.NodeID, source string) {
 		case r.holders.has(id):
 			r.holders, r.erased, r.erasedBy, s.changed = r.holders.without(id), r.erased.with(id), "a newer leader’s "+source, true
 			if leader := n.authorOfLog(node); leader != 0 {
-				r.erasedBy = leader.String() + "’s " + source
+				r.erasedBy = nameOf(leader) + "’s " + source
 			}
 		}
 	}
@@ -301,7 +307,7 @@ func (n *Narrator) onApplied(fx core.Applied) {
 	for i := range min(s.commits, committedMax) {
 		if w := &s.committed[i]; w.entry.Index == id.Index && w.answered && string(fx.Entry.GetData()) != w.text {
 			w.answered = false
-			n.tell(Item{Broken: true, Text: w.name + " is lost on " + fx.Node.String(), Cause: "it applied another entry instead, although the client was told “ok”"})
+			n.tell(Item{Broken: true, Text: w.name + " is lost on " + nameOf(fx.Node), Cause: "it applied another entry instead, although the client was told “ok”"})
 		}
 	}
 	for i := range s.open {
