@@ -5,7 +5,7 @@ import "glassraft/memstore"
 // OptionChanges are new values for some of a node's options. The others keep their
 // values. The zero value changes nothing.
 type OptionChanges struct {
-	changedMask uint64 // bit i is set if optionSettings[i] changes
+	changedMask uint64 // bit i is set if values.settings()[i] changes
 	values      Options
 }
 
@@ -14,7 +14,7 @@ func (c *OptionChanges) SetOption(name, value string) error {
 	if err := c.values.SetOption(name, value); err != nil {
 		return err
 	}
-	for i, each := range optionSettings {
+	for i, each := range c.values.settings() {
 		if each.name == name {
 			c.changedMask |= 1 << i
 		}
@@ -26,9 +26,9 @@ func (c *OptionChanges) SetOption(name, value string) error {
 // checkquorum=false". SetOption can read them.
 func (c OptionChanges) String() string {
 	text := ""
-	for i, each := range optionSettings {
+	for i, each := range c.values.settings() {
 		if c.changedMask&(1<<i) != 0 {
-			text += " " + each.name + "=" + each.text(&c.values)
+			text += " " + each.name + "=" + each.text()
 		}
 	}
 	return text
@@ -36,15 +36,20 @@ func (c OptionChanges) String() string {
 
 // Of returns a copy of the options o with the changes applied.
 func (c OptionChanges) Of(o Options) Options {
-	for i, each := range optionSettings {
+	if c.changedMask == 0 {
+		return o
+	}
+	changed, values := o, c.values
+	targets := changed.settings()
+	for i, each := range values.settings() {
 		if c.changedMask&(1<<i) == 0 {
 			continue
 		}
-		if err := each.set(&o, each.text(&c.values)); err != nil {
+		if err := targets[i].set(each.text()); err != nil {
 			panic("invariant: an option does not read what it wrote: " + err.Error())
 		}
 	}
-	return o
+	return changed
 }
 
 // setOptions changes the options of a node that is down. It returns ErrConfig if they do

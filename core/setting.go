@@ -1,22 +1,134 @@
 package core
 
 import (
+	"fmt"
 	"math"
 	"slices"
 	"strconv"
 	"strings"
 )
 
-// setting formats and parses one field of T, which scripts write as name=value.
-type setting[T any] struct {
-	name string
-	text func(*T) string
-	set  func(*T, string) error
+// setting formats and parses one field, which scripts write as name=value.
+type setting struct {
+	name  string
+	field any // a pointer, whose type determines how the value is written
 }
 
-type settings[T any] []setting[T]
+// byteLimit is a number of bytes, or math.MaxUint64 for no limit.
+type byteLimit uint64
 
-func (s settings[T]) names() []string {
+const noLimitText = "no-limit"
+
+// leaseReads is Options.LeaseReads, which scripts write as one of readOnlyNames.
+type leaseReads bool
+
+var readOnlyNames = [...]string{"safe", "lease-based"}
+
+// text returns the field's value as scripts write it.
+func (s setting) text() string {
+	switch field := s.field.(type) {
+	case *int:
+		return strconv.Itoa(*field)
+	case *uint64:
+		return strconv.FormatUint(*field, 10)
+	case *bool:
+		return strconv.FormatBool(*field)
+	case *leaseReads:
+		if *field {
+			return readOnlyNames[1]
+		}
+		return readOnlyNames[0]
+	case *byteLimit:
+		if *field == math.MaxUint64 {
+			return noLimitText
+		}
+		return strconv.FormatUint(uint64(*field), 10)
+	case *Time:
+		return strconv.FormatInt(int64(*field), 10)
+	case *Permille:
+		return field.String()
+	case *Breaks:
+		return field.String()
+	case *Machine:
+		return field.String()
+	}
+	panic(fmt.Sprintf("invariant: the setting %s has a known type, not %T", s.name, s.field))
+}
+
+// set parses text into the field. It returns ErrConfig and leaves the field unchanged if the
+// text is invalid.
+func (s setting) set(text string) error {
+	switch field := s.field.(type) {
+	case *int:
+		v, err := strconv.Atoi(text)
+		if err != nil {
+			return s.invalid(text, "a whole number")
+		}
+		*field = v
+	case *uint64:
+		v, err := strconv.ParseUint(text, 10, 64)
+		if err != nil {
+			return s.invalid(text, "a whole number")
+		}
+		*field = v
+	case *bool:
+		if text != "" && text != "true" && text != "false" {
+			return s.invalid(text, "true, false")
+		}
+		*field = text != "false" // a name without a value means true
+	case *leaseReads:
+		i := slices.Index(readOnlyNames[:], text)
+		if i < 0 {
+			return s.invalid(text, strings.Join(readOnlyNames[:], ", "))
+		}
+		*field = i == 1
+	case *byteLimit:
+		v, err := strconv.ParseUint(text, 10, 64)
+		if text == noLimitText {
+			v = math.MaxUint64
+		} else if err != nil {
+			return s.invalid(text, "bytes, or "+noLimitText)
+		}
+		*field = byteLimit(v)
+	case *Time:
+		v, err := strconv.ParseInt(text, 10, 64)
+		if err != nil {
+			return s.invalid(text, "microseconds")
+		}
+		*field = Time(v)
+	case *Permille:
+		v, err := ParsePermille(text)
+		if err != nil {
+			return s.invalid(text, "percent like 5% or 12.5%")
+		}
+		*field = v
+	case *Breaks:
+		v, err := ParseBreaks(text)
+		if err != nil {
+			return s.invalid(text, breakNames())
+		}
+		*field = v
+	case *Machine:
+		v, err := parseEnum[Machine]("machine", text, machineNames[:])
+		if err != nil {
+			return s.invalid(text, strings.Join(machineNames[:], ", "))
+		}
+		*field = v
+	default:
+		panic(fmt.Sprintf("invariant: the setting %s has a known type, not %T", s.name, s.field))
+	}
+	return nil
+}
+
+// invalid returns the error for a text that set cannot parse. legal describes the legal values.
+func (s setting) invalid(text, legal string) error {
+	return argumentErrorf(s.name, "%w: %s=%s (legal: %s)", ErrConfig, s.name, text, legal)
+}
+
+// settings are the fields of one struct.
+type settings []setting
+
+func (s settings) names() []string {
 	names := make([]string, len(s))
 	for i, each := range s {
 		names[i] = each.name
@@ -24,88 +136,25 @@ func (s settings[T]) names() []string {
 	return names
 }
 
-// set sets a field by its name. It returns ErrConfig and leaves *t unchanged if the name
-// is unknown or the value is invalid.
-func (s settings[T]) set(t *T, name, value string) error {
-	i := slices.IndexFunc(s, func(each setting[T]) bool { return each.name == name })
-	if i < 0 {
-		return argumentErrorf(name, "%w: unknown option %q (legal: %s)", ErrConfig, name, strings.Join(s.names(), ", "))
+// set sets a field by its name. It returns ErrConfig and changes nothing if the name is
+// unknown or the value is invalid.
+func (s settings) set(name, value string) error {
+	for _, each := range s {
+		if each.name == name {
+			return each.set(value)
+		}
 	}
-	return s[i].set(t, value)
+	return argumentErrorf(name, "%w: unknown option %q (legal: %s)", ErrConfig, name, strings.Join(s.names(), ", "))
 }
 
-// differences returns the fields of t that differ from base, as name=value, each after a space.
-func (s settings[T]) differences(t, base T) string {
+// differences returns the fields that differ from those of base, as name=value, each after a
+// space. base holds the settings of another struct of the same type.
+func (s settings) differences(base settings) string {
 	var b strings.Builder
-	for _, each := range s {
-		if text := each.text(&t); text != each.text(&base) {
+	for i, each := range s {
+		if text := each.text(); text != base[i].text() {
 			b.WriteString(" " + each.name + "=" + text)
 		}
 	}
 	return b.String()
-}
-
-// newSetting returns a setting whose values are formatted by text and parsed by parse. legal
-// describes the legal values, for errors.
-func newSetting[T, V any](name, legal string, field func(*T) *V, text func(V) string, parse func(string) (V, error)) setting[T] {
-	return setting[T]{
-		name: name,
-		text: func(t *T) string { return text(*field(t)) },
-		set: func(t *T, s string) error {
-			v, err := parse(s)
-			if err != nil {
-				return argumentErrorf(name, "%w: %s=%s (legal: %s)", ErrConfig, name, s, legal)
-			}
-			*field(t) = v
-			return nil
-		},
-	}
-}
-
-func intSetting[T any](name string, field func(*T) *int) setting[T] {
-	return newSetting(name, "a whole number", field, strconv.Itoa, strconv.Atoi)
-}
-
-func boolSetting[T any](name string, field func(*T) *bool) setting[T] {
-	return newSetting(name, "true, false", field, strconv.FormatBool, func(s string) (bool, error) {
-		if s == "" { // a name without a value means true
-			return true, nil
-		}
-		i := slices.Index([]string{"false", "true"}, s)
-		if i < 0 {
-			return false, ErrMalformed
-		}
-		return i == 1, nil
-	})
-}
-
-const noLimitText = "no-limit"
-
-func sizeSetting[T any](name string, field func(*T) *uint64) setting[T] {
-	return newSetting(name, "bytes, or "+noLimitText, field,
-		func(v uint64) string {
-			if v == math.MaxUint64 {
-				return noLimitText
-			}
-			return strconv.FormatUint(v, 10)
-		},
-		func(s string) (uint64, error) {
-			if s == noLimitText {
-				return math.MaxUint64, nil
-			}
-			return strconv.ParseUint(s, 10, 64)
-		})
-}
-
-func timeSetting[T any](name string, field func(*T) *Time) setting[T] {
-	return newSetting(name, "microseconds", field,
-		func(t Time) string { return strconv.FormatInt(int64(t), 10) },
-		func(s string) (Time, error) {
-			us, err := strconv.ParseInt(s, 10, 64)
-			return Time(us), err
-		})
-}
-
-func percentSetting[T any](name string, field func(*T) *Permille) setting[T] {
-	return newSetting(name, "percent like 5% or 12.5%", field, Permille.String, ParsePermille)
 }

@@ -277,4 +277,6 @@ func (fx OptionsChanged) AppendTrace(b []byte) []byte {
 
 // Changes returns the options that differ, with their new values, as scripts write them,
 // each after a space.
-func (fx OptionsChanged) Changes() string { return optionSettings.differences(fx.After, fx.Before) }
+func (fx OptionsChanged) Changes() string {
+	return fx.After.settings().differences(fx.Before.settings())
+}
