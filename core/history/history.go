@@ -301,7 +301,8 @@ func (h *History) rollBack(at EventID, size int, line []EventID, undoLength int)
 // restoreTree restores the tree to an earlier state, in which it had size nodes and the undo
 // log had the length undoLength.
 func (h *History) restoreTree(size, undoLength int) {
-	for _, c := range slices.Backward(h.undoLog[undoLength:]) {
+	for i := len(h.undoLog) - 1; i >= undoLength; i-- {
+		c := h.undoLog[i]
 		h.tree[c.at].next = c.next
 	}
 	h.undoLog = h.undoLog[:undoLength]

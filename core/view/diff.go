@@ -215,8 +215,8 @@ func votesText(c *Campaign) string {
 
 // lastOnDisk returns the index of the last entry that is on disk.
 func (l Log) lastOnDisk() core.Index {
-	for _, e := range slices.Backward(l.Entries) {
-		if e.OnDisk {
+	for i := len(l.Entries) - 1; i >= 0; i-- {
+		if e := &l.Entries[i]; e.OnDisk {
 			return e.ID.Index
 		}
 	}

@@ -216,8 +216,8 @@ func (m *Message) responseName() string {
 // lastStateChange returns a node's last StateChanged in this event; false if its state
 // did not change.
 func (s *explainer) lastStateChange(id core.NodeID) (core.StateChanged, bool) {
-	for _, fx := range slices.Backward(s.effects) {
-		if c, ok := fx.(core.StateChanged); ok && c.Node == id {
+	for i := len(s.effects) - 1; i >= 0; i-- {
+		if c, ok := s.effects[i].(core.StateChanged); ok && c.Node == id {
 			return c, true
 		}
 	}

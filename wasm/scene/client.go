@@ -131,7 +131,8 @@ func drawWaitingLines(b *builder, s clientState) {
 	l := &b.layout
 	var d string
 	var nodes []core.NodeID
-	for row, r := range slices.Backward(s.requests[:s.count]) {
+	for row := s.count - 1; row >= 0; row-- {
+		r := &s.requests[row]
 		if r.outcome != core.Pending || !l.hasNode(r.node) || slices.Contains(nodes, r.node) {
 			continue
 		}

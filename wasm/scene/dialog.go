@@ -50,7 +50,7 @@ func drawDialogHeader(b *builder, title, text string) {
 // label.
 func drawDialogFooter(b *builder, submit string) {
 	row := b.add("card", "card.ends", "div", "class", "ends")
-	b.text(row, "card.close", "button", map[bool]string{true: "Close", false: "Cancel"}[submit == ""], "type", "button", "data-act", string(action.CloseDialog), "data-testid", "dialog-close")
+	b.text(row, "card.close", "button", either(submit == "", "Close", "Cancel"), "type", "button", "data-act", string(action.CloseDialog), "data-testid", "dialog-close")
 	if submit != "" {
 		b.text(row, "card.submit", "button", submit, "type", "submit", "class", "primary", "data-testid", "dialog-submit")
 	}

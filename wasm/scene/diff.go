@@ -1,14 +1,17 @@
 package scene
 
-import "slices"
+import (
+	"slices"
+	"sort"
+)
 
 // Patch returns the operations that turn one scene into another, in the form that
 // patch.js reads: a JSON array of arrays. An empty patch is "[]".
 func Patch(before, after Scene) []byte {
 	w := &patchWriter{out: append(make([]byte, 0, 64*len(after)+2), '[')}
 	if sameGroups(before, after) {
-		for i, g := range slices.Backward(after) {
-			w.diffGroup(before[i], g)
+		for i := len(after) - 1; i >= 0; i-- {
+			w.diffGroup(before[i], after[i])
 		}
 		return w.finish()
 	}
@@ -106,7 +109,7 @@ func markMoved(family []sibling) {
 			continue
 		}
 		family[i].moved = true
-		n, _ := slices.BinarySearchFunc(ends, s.oldIndex, func(end, was int) int { return family[end].oldIndex - was })
+		n := sort.Search(len(ends), func(n int) bool { return family[ends[n]].oldIndex >= s.oldIndex })
 		previous[i] = -1
 		if n > 0 {
 			previous[i] = ends[n-1]

@@ -103,7 +103,7 @@ func drawWhyPanel(b *builder, m *app.Model) {
 		if m.Session.Explanation.Raw != "" {
 			lines = append([]string{m.Session.Explanation.Raw}, lines...)
 		}
-		drawCollapsible(b, "why.raw", map[bool]string{true: "The line in the log", false: "What raft says"}[m.LogView.IsOpen()], strings.Join(lines, "\n"), "raft-lines")
+		drawCollapsible(b, "why.raw", either(m.LogView.IsOpen(), "The line in the log", "What raft says"), strings.Join(lines, "\n"), "raft-lines")
 	}
 	if m.Session.Explanation.Ready != "" {
 		drawCollapsible(b, "why.ready", "The Ready", strings.TrimSuffix(m.Session.Explanation.Ready, "\n"), "ready-lines")

@@ -3,6 +3,7 @@ package scene
 import (
 	"math"
 	"slices"
+	"sort"
 	"strings"
 	"unicode"
 
@@ -93,7 +94,7 @@ func planFlights(b *builder, m *app.Model) []flight {
 			flights = append(flights, flight{message: v})
 		}
 	}
-	slices.SortStableFunc(flights, func(a, b flight) int { return messageLayer(a.message) - messageLayer(b.message) })
+	sort.SliceStable(flights, func(i, j int) bool { return messageLayer(flights[i].message) < messageLayer(flights[j].message) })
 
 	var answers [core.NodesMax + 1]int // by receiver
 	named := 0

@@ -17,6 +17,14 @@ func when(condition bool, value string) string {
 	return ""
 }
 
+// either returns yes if the condition holds, and otherwise no.
+func either(condition bool, yes, no string) string {
+	if condition {
+		return yes
+	}
+	return no
+}
+
 // formatCoord formats a coordinate with one decimal, which is finer than any screen.
 func formatCoord(f float64) string {
 	var room [24]byte

@@ -68,7 +68,7 @@ func drawSafetyBadge(b *builder, m *app.Model) {
 		}
 		b.add(RootSafety, "safety.badge", "button", "type", "button", "class", "badge"+when(violations > 0, " bad"),
 			"data-act", string(action.ShowSafety), "data-testid", "safety", "title", "What is checked")
-		b.text("safety.badge", "safety.badge.mark", "span", map[bool]string{true: "✗", false: "✓"}[violations > 0], "aria-hidden", "true")
+		b.text("safety.badge", "safety.badge.mark", "span", either(violations > 0, "✗", "✓"), "aria-hidden", "true")
 		b.text("safety.badge", "safety.badge.text", "span", text)
 	})
 }

@@ -1,8 +1,6 @@
 package scene
 
 import (
-	"slices"
-
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
@@ -59,8 +57,8 @@ func storedValue(m *app.Model, n *view.Node) (text string, committed bool) {
 	if !m.Intro.IsOpen() {
 		return "", false
 	}
-	for _, e := range slices.Backward(n.Log.Entries) {
-		if e.Kind == view.KindRequest {
+	for i := len(n.Log.Entries) - 1; i >= 0; i-- {
+		if e := &n.Log.Entries[i]; e.Kind == view.KindRequest {
 			return e.Label, n.Commit >= e.ID.Index
 		}
 	}

@@ -185,7 +185,7 @@ func drawQuestion(b *builder, m *app.Model, parent string, l player.Slide) {
 		switch {
 		case revealed && c.Right:
 			mark, class = "✓ ", "right"
-			verdict = map[bool]string{true: "That is right.", false: "Not quite. The correct answer is marked ✓."}[c.Chosen]
+			verdict = either(c.Chosen, "That is right.", "Not quite. The correct answer is marked ✓.")
 		case revealed && c.Chosen:
 			mark, class = "✗ ", "wrong"
 		}

@@ -2,6 +2,7 @@ package scene
 
 import (
 	"slices"
+	"sort"
 	"strconv"
 	"strings"
 	"unicode/utf8"
@@ -91,8 +92,8 @@ func (t *tray) fillValues(n *view.Node, from int, apply panels.Change, letters, 
 
 // hasValue reports whether a node's state machine holds a key with a certain value.
 func hasValue(n *view.Node, p view.Pair) bool {
-	i, ok := slices.BinarySearchFunc(n.Values, p.Key, func(q view.Pair, key string) int { return strings.Compare(q.Key, key) })
-	return ok && n.Values[i].Value == p.Value
+	i := sort.Search(len(n.Values), func(i int) bool { return n.Values[i].Key >= p.Key })
+	return i < len(n.Values) && n.Values[i].Key == p.Key && n.Values[i].Value == p.Value
 }
 
 func (t *tray) writeStamp(s *stampBuffer) {

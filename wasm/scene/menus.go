@@ -61,7 +61,12 @@ func drawOpenMenu(b *builder, m *app.Model, key string, menu action.Menu) {
 	for i, groups := range menu.Columns {
 		column := b.add(list, fmt.Sprintf("%s.column.%d", key, i), "div", "class", "column")
 		for _, group := range groups {
-			items := slices.DeleteFunc(slices.Clone(group.Items), isLeftOut)
+			var items []action.MenuItem
+			for _, item := range group.Items {
+				if !isLeftOut(item) {
+					items = append(items, item)
+				}
+			}
 			if len(items) == 0 {
 				continue
 			}

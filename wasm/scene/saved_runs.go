@@ -53,7 +53,7 @@ func drawSavedRun(b *builder, m *app.Model, r autosave.Summary) {
 	if r.Current {
 		return
 	}
-	open := map[bool]string{true: "Open a copy", false: "Open"}[r.Open]
+	open := either(r.Open, "Open a copy", "Open")
 	b.text(key, key+".open", "button", open, "type", "button", "data-act", string(action.OpenSavedRun), "data-arg", r.ID,
 		"aria-label", open+": "+name, "data-testid", "open-kept")
 	if !r.Open {

@@ -48,7 +48,7 @@ func drawTabs(b *builder, m *app.Model) {
 	if !lesson && !m.LogView.IsOpen() {
 		b.addGroup("tab.tall", m.Appearance.TallPanel, func() {
 			a, _ := m.Dispatcher.ByID(action.ToggleTallPanel)
-			b.text(RootTabs, "tab.tall", "button", map[bool]string{true: "↓", false: "↑"}[m.Appearance.TallPanel], "type", "button", "class", "tab tall",
+			b.text(RootTabs, "tab.tall", "button", either(m.Appearance.TallPanel, "↓", "↑"), "type", "button", "class", "tab tall",
 				"data-act", string(a.ID), "data-testid", string(a.ID), "title", a.Help, "aria-label", a.Label, "aria-pressed", fmt.Sprint(m.Appearance.TallPanel))
 		})
 	}

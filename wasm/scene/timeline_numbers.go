@@ -60,8 +60,8 @@ func layOutNumbers(count, current int, width float64, x func(i int) float64) []s
 		edge = n.x - n.halfWidth() - numberGap
 	}
 	list = slices.DeleteFunc(list, func(n stripNumber) bool { return n.x < n.halfWidth() })
-	at, shown := slices.BinarySearchFunc(list, current, func(n stripNumber, number int) int { return n.number - number })
-	if shown || current == 0 {
+	at := sort.Search(len(list), func(i int) bool { return list[i].number >= current })
+	if shown := at < len(list) && list[at].number == current; shown || current == 0 {
 		return list
 	}
 	n := stripNumber{number: current}

@@ -166,7 +166,10 @@ func compareFields(library, mirror reflect.Type, path string) error {
 
 // checkReferences returns ErrLibraryChanged if T has other reference fields (pointers, slices, maps) than the known ones.
 func checkReferences[T any](known ...string) error {
-	t := reflect.TypeFor[T]()
+	return checkReferencesOf(reflect.TypeFor[T](), known)
+}
+
+func checkReferencesOf(t reflect.Type, known []string) error {
 	var found []string
 	for i := range t.NumField() {
 		if f := t.Field(i); !isValueType(f.Type) {

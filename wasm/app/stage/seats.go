@@ -2,6 +2,7 @@ package stage
 
 import (
 	"slices"
+	"sort"
 
 	"glassraft/core"
 	"glassraft/core/view"
@@ -74,7 +75,7 @@ func (d division) seating(count int) []core.NodeID {
 	if len(d.borders(order)) <= d.groups {
 		return order
 	}
-	slices.SortStableFunc(order, func(a, b core.NodeID) int { return int(d.groupOf[a]) - int(d.groupOf[b]) })
+	sort.SliceStable(order, func(i, j int) bool { return d.groupOf[order[i]] < d.groupOf[order[j]] })
 	best, mostKept := order, -1
 	for turn := range order {
 		turned, kept := slices.Concat(order[turn:], order[:turn]), 0

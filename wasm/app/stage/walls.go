@@ -1,9 +1,9 @@
 package stage
 
 import (
-	"cmp"
 	"math"
 	"slices"
+	"sort"
 
 	"glassraft/core"
 )
@@ -97,7 +97,8 @@ func (p *Plan) wallsOnRing(r ring, seating []core.NodeID) (walls []Segment) {
 		middle := between(borders[0]).Towards(between(borders[1]), 0.5)
 		across := r.direction(float64(borders[0]+borders[1]-1) / 2)
 		if clearance := math.Abs(r.position(borders[0]).Plus(middle, -1).Dot(across)); clearance >= r.radius+(WallWidth/2-1)*p.WallScale {
-			half := math.Sqrt(outside*outside - math.Pow(middle.Distance(r.centre), 2))
+			offCentre := middle.Distance(r.centre)
+			half := math.Sqrt(outside*outside - offCentre*offCentre)
 			return []Segment{{middle.Plus(across.Right(), -half), middle.Plus(across.Right(), half)}}
 		}
 	}
@@ -146,10 +147,13 @@ const captionedGroupsMax = 3
 func (p *Plan) placeCaptions() {
 	var ends []Pixel
 	for _, wall := range p.Walls {
-		ends = append(ends, wall.From, wall.To)
+		for _, end := range []Pixel{wall.From, wall.To} {
+			if end.Distance(p.Centre) >= p.Orbit*0.95 {
+				ends = append(ends, end)
+			}
+		}
 	}
-	ends = slices.DeleteFunc(ends, func(end Pixel) bool { return end.Distance(p.Centre) < p.Orbit*0.95 })
-	slices.SortStableFunc(ends, func(a, b Pixel) int { return cmp.Compare(b.X, a.X) })
+	sort.SliceStable(ends, func(i, j int) bool { return ends[i].X > ends[j].X })
 	for group, size := range p.division.sizes(len(p.Nodes)) {
 		c := Caption{Nodes: size, Majority: group+1 == p.division.majority}
 		width, height := 62.0, 18.0
