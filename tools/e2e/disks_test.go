@@ -75,7 +75,7 @@ func TestDisks(t *testing.T) {
 		require.Zero(t, f.Nodes[2].Log.Snapshot.ID.Index)
 		require.True(t, evaluate[bool](p, `document.querySelector(".message.snapshot") !== null`), "a snapshot has its own shape")
 		p.pressUntil(func(f frame) bool { return f.Nodes[2].Log.Snapshot.ID.Index == 3 })
-		require.Contains(t, p.text("log.3.snapshot"), "Snapshot to index 3")
+		require.Contains(t, p.text("log.3.snapshot"), "Snapshot to 3")
 		require.Equal(t, "x=1\ny=2", p.attribute("log.3.values", "title"))
 		p.press("timeline-lanes")
 		require.Positive(t, p.count("mark.snap"))

@@ -76,7 +76,8 @@ const untranslated = `((unspoken) => {
 	const found = [];
 	const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
 	while (texts.nextNode()) {
-		const {data, parentElement} = texts.currentNode;
+		const {parentElement} = texts.currentNode;
+		const data = parentElement.closest("[data-names]")?.textContent ?? texts.currentNode.data; // names.js splits a sentence
 		if (parentElement.closest(unspoken) === null && bare(data)) {
 			found.push(data);
 		}
