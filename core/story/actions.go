@@ -71,10 +71,10 @@ func (n *Narrator) tellAction() bool {
 		n.tellMessageAction()
 		return false
 	case core.ReportUnreachable:
-		n.tellReport(e.Node, nameOf(e.Peer)+" is unreachable")
+		n.tellReport(e.Node, e.Peer.String()+" is unreachable")
 		return false
 	case core.ReportSnapshot:
-		n.tellReport(e.Node, "its snapshot for "+nameOf(e.Peer)+pick(e.Delivered, " arrived", " was lost"))
+		n.tellReport(e.Node, "its snapshot for "+e.Peer.String()+pick(e.Delivered, " arrived", " was lost"))
 		return false
 	}
 	a := &n.actions
@@ -132,7 +132,7 @@ func (n *Narrator) tellDiskSet(fx core.DiskSet) {
 	case fx.After == core.Hangs:
 		n.tellVerb(verbHang, fx.Node, "")
 	case fx.Before == core.Hangs:
-		n.tellOn(fx.Node, nameOf(fx.Node)+"’s disk works again", "repaired "+nameOf(fx.Node)+"’s disk", "")
+		n.tellOn(fx.Node, fx.Node.String()+"’s disk works again", "repaired "+fx.Node.String()+"’s disk", "")
 	case !fx.NoEffect:
 		n.tellVerb(verbDiskSpeed, fx.Node, speedText(fx.After))
 	}
@@ -196,26 +196,26 @@ func (n *Narrator) tellClusterAction() {
 		n.tellLinkSet(e)
 	case core.TransferLeader:
 		asked := fmt.Sprintf("to make %v the leader", e.To)
-		n.tellOn(e.Node, nameOf(e.Node)+" was asked "+asked, "asked "+nameOf(e.Node)+" "+asked, "")
+		n.tellOn(e.Node, e.Node.String()+" was asked "+asked, "asked "+e.Node.String()+" "+asked, "")
 	case core.ProposeConfChange:
 		asked := "to " + changeWords(e.Change, n.node(e.Node).Membership())
-		n.tell(Item{Text: nameOf(e.Node) + " was asked " + asked, Deed: "asked " + nameOf(e.Node) + " " + asked})
+		n.tell(Item{Text: e.Node.String() + " was asked " + asked, Deed: "asked " + e.Node.String() + " " + asked})
 	case core.Mend:
 		n.tell(Item{Text: "The drivers’ bugs were fixed", Deed: "fixed the drivers’ bugs"})
 	case core.AddClients:
 		clients := english.Count(e.Count, "client")
 		n.tell(Item{Text: clients + " started", Deed: "started " + clients})
 	case core.CopyDisk:
-		n.tellOn(e.Node, nameOf(e.Node)+"’s disk was backed up", "backed up "+nameOf(e.Node)+"’s disk", "")
+		n.tellOn(e.Node, e.Node.String()+"’s disk was backed up", "backed up "+e.Node.String()+"’s disk", "")
 	case core.RestoreDisk:
-		restored := nameOf(e.Node) + "’s disk"
+		restored := e.Node.String() + "’s disk"
 		n.tellOn(e.Node, restored+" was restored", "restored "+restored, "it holds only what the backup holds")
 	case core.ForceNewCluster:
 		cause := "it is the only voter"
 		if forced, ok := n.effects.First(core.KindClusterForced).(core.ClusterForced); ok && forced.Discarded > 0 {
 			cause += ", and discards " + english.Count(forced.Discarded, "entry")
 		}
-		n.tellOn(e.Node, nameOf(e.Node)+" was forced into a new cluster", "forced "+nameOf(e.Node)+" into a new cluster", cause)
+		n.tellOn(e.Node, e.Node.String()+" was forced into a new cluster", "forced "+e.Node.String()+" into a new cluster", cause)
 	}
 }
 

@@ -33,12 +33,12 @@ func violationItem(v check.Violation) Item {
 func (n *Narrator) tellDriverBug(fx core.ContractBroken) {
 	if s := &n.broken; s.bugs&(1<<fx.Break) == 0 {
 		s.bugs |= 1 << fx.Break
-		n.tell(Item{Broken: true, Text: nameOf(fx.Node) + "’s driver broke a rule", Cause: "it " + fx.Break.Does()})
+		n.tell(Item{Broken: true, Text: fx.Node.String() + "’s driver broke a rule", Cause: "it " + fx.Break.Does()})
 	}
 }
 
 func (n *Narrator) tellPanic(fx core.NodePanicked) {
 	const runesMax = 120
 	n.closeFolds()
-	n.tell(Item{Broken: true, Text: nameOf(fx.Node) + " panicked", Cause: oneLine(english.Clip(fx.Reason, runesMax))})
+	n.tell(Item{Broken: true, Text: fx.Node.String() + " panicked", Cause: oneLine(english.Clip(fx.Reason, runesMax))})
 }

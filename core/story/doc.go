@@ -5,8 +5,6 @@
 // It states only what it has seen, and leaves a cause empty rather than guess. It does not know who caused an event, so
 // its texts are neutral; see Item.Deed. It does not explain single events: core/view does that.
 //
-// The package is compiled into the page, where size counts. So small helpers with many callers are marked go:noinline.
-//
 // Read story.go (the result) and narrator.go (the fold) first. Each other file tells one subject. A history.History has
 // a narrator of its own, so most programs only call its Story method. For a bare cluster:
 //

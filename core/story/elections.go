@@ -171,17 +171,17 @@ func (n *Narrator) whyCampaigning(id core.NodeID) string {
 	old := n.node(n.elections.leader)
 	switch {
 	case n.isHandOver():
-		return nameOf(n.elections.handOver.From) + " handed over to it"
+		return n.elections.handOver.From.String() + " handed over to it"
 	case old == nil || old.ID() == id || !n.had(core.KindTimerFired):
 		return ""
 	case !old.Up():
-		return "it timed out, because " + nameOf(old.ID()) + " was down"
+		return "it timed out, because " + old.ID().String() + " was down"
 	case old.Paused():
-		return "it timed out, because " + nameOf(old.ID()) + " was paused"
+		return "it timed out, because " + old.ID().String() + " was paused"
 	case old.Stuck():
-		return "it timed out, because " + nameOf(old.ID()) + " was stuck"
+		return "it timed out, because " + old.ID().String() + " was stuck"
 	case old.IsLeader() && n.isBlocked(old.ID(), id):
-		return "it timed out, because " + nameOf(old.ID()) + " couldn’t reach it"
+		return "it timed out, because " + old.ID().String() + " couldn’t reach it"
 	}
 	return ""
 }
@@ -229,7 +229,7 @@ func (n *Narrator) tellSteppedDown(id core.NodeID, term core.Term, after core.St
 	cause := n.whySteppedDown(id, term, after)
 	if d, delivered := n.event.(core.Deliver); n.elections.wins >= winsMax && delivered && after.Term > term && d.Msg.From != id {
 		f := n.repeat(foldKey{subject: "deposed"}, d.Msg.From)
-		item := Item{Text: nameOf(id) + " stepped down", Cause: cause}
+		item := Item{Text: id.String() + " stepped down", Cause: cause}
 		if f.count > 1 {
 			item.Text, item.Cause = fmt.Sprintf("Leaders stepped down %d more times", f.count), "they heard of later terms from "+f.nodes.String()
 		}
@@ -282,7 +282,7 @@ func (n *Narrator) tellElectionLost(id core.NodeID) {
 		n.retell(f, item)
 	case b.winner != 0 && s.wins <= winsMax:
 		f := n.repeat(foldKey{subject: "beaten", detail: fmt.Sprint(c.term)}, id)
-		n.retell(f, Item{Text: fmt.Sprintf("%v lost term %d", f.nodes, c.term), Term: c.term, Cause: nameOf(b.winner) + " won it"})
+		n.retell(f, Item{Text: fmt.Sprintf("%v lost term %d", f.nodes, c.term), Term: c.term, Cause: b.winner.String() + " won it"})
 	case !contested: // otherwise another candidate may still win, or the last one reports the split
 		n.tellCampaignFailed(id, "election")
 	}
@@ -302,7 +302,7 @@ func (n *Narrator) tellCampaignFailed(id core.NodeID, campaign string) {
 	case campaign == "election":
 		item.Text, item.Term = fmt.Sprintf("%v lost term %d", id, c.term), c.term
 	default:
-		item.Text = nameOf(id) + " lost a pre-vote"
+		item.Text = id.String() + " lost a pre-vote"
 	}
 	switch c.obstacle {
 	case noMajority:

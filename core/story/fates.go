@@ -14,8 +14,6 @@ import (
 const nobodyTold = "nobody was told “ok”"
 
 // join joins two parts of a cause, of which the first may be empty.
-//
-//go:noinline
 func join(first, second string) string { return strings.TrimPrefix(first+"; "+second, "; ") }
 
 // settleRequests tells what the current event has decided, and stops following the requests that have nothing more to tell.
@@ -45,7 +43,7 @@ func (n *Narrator) settleRequests() {
 }
 
 func (n *Narrator) tellAnswer(r *request) {
-	asked, response := nameOf(r.id.Node), r.result.Response
+	asked, response := r.id.Node.String(), r.result.Response
 	switch r.kind {
 	case core.KindProposeConfChange:
 		return // tellMembership has told it
@@ -58,7 +56,7 @@ func (n *Narrator) tellAnswer(r *request) {
 			w.answered = response.Status == fsm.StatusOK
 		}
 	}
-	cause := pick(r.forwarded(), asked+" forwarded it to "+nameOf(r.leader), asked+" answered")
+	cause := pick(r.forwarded(), asked+" forwarded it to "+r.leader.String(), asked+" answered")
 	switch {
 	case r.repeated:
 		n.tellRequest(r, "was answered", "its session shows that it is a retry")
@@ -125,7 +123,7 @@ func (n *Narrator) tellNoAnswer(r *request) {
 
 // whyNoAnswer says why a request has ended without an answer in the current event.
 func (n *Narrator) whyNoAnswer(r *request) string {
-	switch asked := nameOf(r.id.Node); {
+	switch asked := r.id.Node.String(); {
 	case !n.node(r.id.Node).Up():
 		return asked + " went down before it answered"
 	case r.appended() && n.had(core.KindSnapshotInstalled):
@@ -150,7 +148,7 @@ func (n *Narrator) tellStuckRequests() {
 		}
 		if n.isAbandonedRead(r) {
 			r.toldFate = true
-			n.tellRequest(r, "got no answer", nameOf(r.leader)+" stopped leading before a majority confirmed it")
+			n.tellRequest(r, "got no answer", r.leader.String()+" stopped leading before a majority confirmed it")
 			continue
 		}
 		if r.toldStuck {
@@ -158,7 +156,7 @@ func (n *Narrator) tellStuckRequests() {
 		}
 		if at, cause := n.whyStuck(r, &known); at != 0 {
 			r.toldStuck = true
-			n.tellRequest(r, "is stuck at "+nameOf(at), cause)
+			n.tellRequest(r, "is stuck at "+at.String(), cause)
 		}
 	}
 }
@@ -188,14 +186,14 @@ func (n *Narrator) whyStuck(r *request, known *leaderReach) (core.NodeID, string
 	case asked.Frozen():
 		return asked.ID(), committed + frozenText(asked)
 	case asked.DiskHangs() && r.appended() && !r.isOnDisk(asked):
-		return asked.ID(), committed + nameOf(asked.ID()) + "’s disk hangs"
+		return asked.ID(), committed + asked.ID().String() + "’s disk hangs"
 	case leader == nil || !leader.IsLeader() || leader.State().Term != cmp.Or(r.entry.Term, r.term):
 		return 0, ""
 	case r.appended() && asked.State().Term > r.entry.Term:
 		return 0, "" // a newer leader decides
 	case r.committed:
 		if writing && asked.State().Commit < r.entry.Index && n.actions.links.cut[r.leader].has(asked.ID()) {
-			return asked.ID(), committed + nameOf(asked.ID()) + " is cut off from " + nameOf(r.leader)
+			return asked.ID(), committed + asked.ID().String() + " is cut off from " + r.leader.String()
 		}
 		return 0, ""
 	case r.forwarded() && !r.appended() && n.isBlocked(asked.ID(), r.leader):
@@ -216,7 +214,7 @@ func (n *Narrator) whyStuck(r *request, known *leaderReach) (core.NodeID, string
 	if r.forwarded() {
 		return r.leader, fmt.Sprintf("%v forwarded it, but %v reaches %s", asked.ID(), r.leader, known.share())
 	}
-	return r.leader, nameOf(r.leader) + " reaches " + known.shortage()
+	return r.leader, r.leader.String() + " reaches " + known.shortage()
 }
 
 // lateHelpers returns the nodes that may count for a request even if the leader can no longer reach them, because they have
@@ -247,7 +245,7 @@ func (n *Narrator) lateHelpers(r *request, leader *core.Node) (helpers nodeSet) 
 }
 
 func frozenText(node *core.Node) string {
-	return nameOf(node.ID()) + pick(node.Paused(), " is paused", "’s disk hangs")
+	return node.ID().String() + pick(node.Paused(), " is paused", "’s disk hangs")
 }
 
 // separateMax is the number of requests with the same fate that get an item each, between two turning points.
@@ -320,6 +318,6 @@ func (n *Narrator) tellLogRepair(fx core.EntriesAppended) {
 	f := n.repeat(foldKey{subject: "repair", node: leader}, fx.Node)
 	n.retell(f, Item{
 		Text:  f.nodes.String() + " discarded " + pick(f.count == 1, english.Count(fx.Replaced, "entry"), "entries"),
-		Cause: "a conflict with " + pick(leader == 0, "the leader", nameOf(leader)) + "’s log",
+		Cause: "a conflict with " + pick(leader == 0, "the leader", leader.String()) + "’s log",
 	})
 }

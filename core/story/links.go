@@ -24,8 +24,6 @@ type linkBurst struct {
 }
 
 // connected reports whether two nodes can exchange messages in both directions.
-//
-//go:noinline
 func (l *linkState) connected(a, b core.NodeID) bool { return !l.cut[a].has(b) && !l.cut[b].has(a) }
 
 // losesAll reports whether a link drops every message that is sent on it. Unlike a cut, that spares those in flight.

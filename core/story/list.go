@@ -17,7 +17,6 @@ func (l *list[T]) len() int {
 	return l.length
 }
 
-//go:noinline
 func (l *list[T]) append(v *T) *list[T] {
 	jump := l
 	if l != nil && l.jump != nil && l.length-l.jump.length == l.jump.length-l.jump.jump.len() {
@@ -26,7 +25,6 @@ func (l *list[T]) append(v *T) *list[T] {
 	return &list[T]{last: v, rest: l, jump: jump, length: l.len() + 1}
 }
 
-//go:noinline
 func (l *list[T]) at(i int) T {
 	if i < 0 || i >= l.len() {
 		panic("invariant: an index is within the story")

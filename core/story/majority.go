@@ -52,7 +52,6 @@ func shortList(m core.Membership, nodes nodeSet) []core.NodeID {
 	return nil
 }
 
-//go:noinline
 func setOf(ids []core.NodeID) (s nodeSet) {
 	for _, id := range ids {
 		s = s.with(id)
@@ -60,12 +59,10 @@ func setOf(ids []core.NodeID) (s nodeSet) {
 	return s
 }
 
-//go:noinline
 func isVoter(m core.Membership, id core.NodeID) bool {
 	return slices.Contains(m.Voters, id) || slices.Contains(m.Outgoing, id)
 }
 
-//go:noinline
 func isMember(m core.Membership, id core.NodeID) bool {
 	return isVoter(m, id) || slices.Contains(m.Learners, id)
 }
@@ -148,7 +145,7 @@ func (n *Narrator) tellHalt() {
 	item := Item{Text: "No leader can be elected", Cause: "a candidate reaches " + bestReach.shortage()}
 	switch {
 	case best.IsLeader():
-		item.Text, item.Cause = nameOf(best.ID())+" leads without a majority", "it reaches "+bestReach.shortage()
+		item.Text, item.Cause = best.ID().String()+" leads without a majority", "it reaches "+bestReach.shortage()
 	case bestReach.cutOff|bestReach.lossy != 0:
 		item.Cause = "no node reaches a majority"
 	}

@@ -29,7 +29,7 @@ func changeWords(change core.ConfChange, from core.Membership) string {
 	words := make([]string, len(steps))
 	for i, step := range steps {
 		id := core.NodeID(step.GetNodeId())
-		switch name := nameOf(id); step.GetType() {
+		switch name := id.String(); step.GetType() {
 		case raftpb.ConfChangeAddNode:
 			words[i] = pick(slices.Contains(from.Learners, id), "promote ", "add ") + name
 		case raftpb.ConfChangeAddLearnerNode:
@@ -97,7 +97,7 @@ func (n *Narrator) tellMembership(fx core.MembershipChanged) {
 func votersText(voters []core.NodeID) string {
 	switch {
 	case len(voters) == 1:
-		return nameOf(voters[0]) + " is the only voter"
+		return voters[0].String() + " is the only voter"
 	case len(voters) > namesMax+1:
 		return fmt.Sprintf("there are %d voters", len(voters))
 	}
@@ -109,17 +109,17 @@ func differenceText(before, after core.Membership) string {
 	var parts []string
 	for _, id := range append(slices.Clip(before.Voters), before.Learners...) {
 		if !isMember(after, id) {
-			parts = append(parts, nameOf(id)+" was removed")
+			parts = append(parts, id.String()+" was removed")
 		}
 	}
 	for _, id := range after.Voters {
 		if !isVoter(before, id) {
-			parts = append(parts, nameOf(id)+" became a voter")
+			parts = append(parts, id.String()+" became a voter")
 		}
 	}
 	for _, id := range after.Learners {
 		if !slices.Contains(before.Learners, id) {
-			parts = append(parts, nameOf(id)+" became a learner")
+			parts = append(parts, id.String()+" became a learner")
 		}
 	}
 	switch {

@@ -78,7 +78,7 @@ func (n *Narrator) observeEffect(fx core.Effect) {
 		n.onNodeDown(fx.Node)
 		n.tellPanic(fx)
 	case core.NodeStuck:
-		n.tell(Item{Text: nameOf(fx.Node) + " is stuck", Cause: "it must write, but its disk hangs"})
+		n.tell(Item{Text: fx.Node.String() + " is stuck", Cause: "it must write, but its disk hangs"})
 	case core.ContractBroken:
 		n.tellDriverBug(fx)
 	case core.MessageSent:
@@ -137,8 +137,6 @@ func (n *Narrator) onMessageSent(m *core.Message) {
 }
 
 // node returns a node, or nil if it does not exist: a configuration may name any id.
-//
-//go:noinline
 func (n *Narrator) node(id core.NodeID) *core.Node {
 	if nodes := n.cluster.Nodes(); id >= 1 && id <= core.NodeID(len(nodes)) {
 		return nodes[id-1]
@@ -147,8 +145,6 @@ func (n *Narrator) node(id core.NodeID) *core.Node {
 }
 
 // had reports whether the current event has an effect of a kind.
-//
-//go:noinline
 func (n *Narrator) had(kind core.EffectKind) bool { return n.effects.First(kind) != nil }
 
 // tell adds an item for the current event.

@@ -31,7 +31,6 @@ func (s nodeSet) has(id core.NodeID) bool { return s&(1<<id) != 0 }
 
 func (s nodeSet) len() int { return bits.OnesCount32(uint32(s)) }
 
-//go:noinline
 func (s nodeSet) ids() []core.NodeID {
 	ids := make([]core.NodeID, s.len())
 	for i := range ids {
@@ -40,9 +39,6 @@ func (s nodeSet) ids() []core.NodeID {
 	}
 	return ids
 }
-
-//go:noinline
-func nameOf(id core.NodeID) string { return id.String() }
 
 // namesMax is the number of nodes that a text names. More are only counted.
 const namesMax = 5
@@ -63,11 +59,10 @@ func (s nodeSet) row() string {
 	return strings.Join(s.names(), " ")
 }
 
-//go:noinline
 func (s nodeSet) names() []string {
 	var names []string
 	for _, id := range s.ids() {
-		names = append(names, nameOf(id))
+		names = append(names, id.String())
 	}
 	return names
 }

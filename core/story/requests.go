@@ -107,7 +107,6 @@ func clip(text string) string {
 	return oneLine(english.Clip(text, runesMax))
 }
 
-//go:noinline
 func oneLine(text string) string {
 	return strings.Map(func(r rune) rune {
 		if r < ' ' || r >= 0x7f && r < 0xa0 {
@@ -118,8 +117,6 @@ func oneLine(text string) string {
 }
 
 // find returns an open request, or nil. It assumes that the caller has evidence about it.
-//
-//go:noinline
 func (s *requestState) find(id core.HandleID) *request {
 	for i := len(s.open) - 1; i >= 0; i-- {
 		if s.open[i].id == id {
@@ -130,7 +127,6 @@ func (s *requestState) find(id core.HandleID) *request {
 	return nil
 }
 
-//go:noinline
 func entryID(e *raftpb.Entry) core.LogID {
 	return core.LogID{Term: core.Term(e.GetTerm()), Index: core.Index(e.GetIndex())}
 }
@@ -181,7 +177,7 @@ func (n *Narrator) onRequestDropped(fx core.RequestDropped) {
 	}
 	node, cause := n.node(fx.Node), ""
 	to, transferring := node.Transferee()
-	switch name := nameOf(fx.Node); {
+	switch name := fx.Node.String(); {
 	case !node.Up():
 	case node.State().Leader == 0:
 		cause = name + " knew no leader"
@@ -190,13 +186,13 @@ func (n *Narrator) onRequestDropped(fx core.RequestDropped) {
 	case !isMember(node.Membership(), fx.Node):
 		cause = name + " is no longer a member"
 	case transferring:
-		cause = name + " was handing over to " + nameOf(to)
+		cause = name + " was handing over to " + to.String()
 	case node.Options().MaxUncommittedEntriesSize > 0:
 		cause = name + " has too many uncommitted entries"
 	}
 	r.mishap = mishap{"was refused", cause}
 	if fx.Node != r.id.Node {
-		r.mishap = mishap{"was dropped by " + nameOf(fx.Node), join(cause, nobodyTold)}
+		r.mishap = mishap{"was dropped by " + fx.Node.String(), join(cause, nobodyTold)}
 	}
 }
 
@@ -204,14 +200,14 @@ func (n *Narrator) onRequestMessageLost(fx core.MessageLost) {
 	m := fx.Message
 	for _, id := range m.Handles {
 		if r := n.requests.find(id); r != nil {
-			r.mishap = mishap{"was lost on its way to " + nameOf(m.To()), nameOf(m.From()) + " forwarded it, but " + lossText(fx) + "; " + nobodyTold}
+			r.mishap = mishap{"was lost on its way to " + m.To().String(), m.From().String() + " forwarded it, but " + lossText(fx) + "; " + nobodyTold}
 			r.vanished = !slices.ContainsFunc(n.cluster.InFlight(), func(o *core.Message) bool { return slices.Contains(o.Handles, id) })
 		}
 	}
 	if id, ok := m.ReadOf(); ok && !n.hasCopyInFlight(m) {
 		if r := n.requests.find(id); r != nil && r.result.Outcome == core.Pending && !r.toldFate {
 			r.toldStuck, r.toldFate = true, true
-			n.tellRequest(r, "is stuck at "+nameOf(id.Node), "a message about it to "+nameOf(m.To())+" was lost, and raft doesn’t retry")
+			n.tellRequest(r, "is stuck at "+id.Node.String(), "a message about it to "+m.To().String()+" was lost, and raft doesn’t retry")
 		}
 	}
 }
@@ -223,9 +219,9 @@ func (n *Narrator) hasCopyInFlight(m *core.Message) bool {
 func lossText(fx core.MessageLost) string {
 	switch fx.Reason {
 	case core.LostReceiverDown:
-		return nameOf(fx.Message.To()) + " was down"
+		return fx.Message.To().String() + " was down"
 	case core.LostNoReceiver:
-		return nameOf(fx.Message.To()) + " doesn’t exist"
+		return fx.Message.To().String() + " doesn’t exist"
 	case core.LostLinkCut:
 		return "the link was cut"
 	}
@@ -276,7 +272,7 @@ func (n *Narrator) onLogWritten(id core.NodeID, source string) {
 		case r.holders.has(id):
 			r.holders, r.erased, r.erasedBy, s.changed = r.holders.without(id), r.erased.with(id), "a newer leader’s "+source, true
 			if leader := n.authorOfLog(node); leader != 0 {
-				r.erasedBy = nameOf(leader) + "’s " + source
+				r.erasedBy = leader.String() + "’s " + source
 			}
 		}
 	}
@@ -307,7 +303,7 @@ func (n *Narrator) onApplied(fx core.Applied) {
 	for i := range min(s.commits, committedMax) {
 		if w := &s.committed[i]; w.entry.Index == id.Index && w.answered && string(fx.Entry.GetData()) != w.text {
 			w.answered = false
-			n.tell(Item{Broken: true, Text: w.name + " is lost on " + nameOf(fx.Node), Cause: "it applied another entry instead, although the client was told “ok”"})
+			n.tell(Item{Broken: true, Text: w.name + " is lost on " + fx.Node.String(), Cause: "it applied another entry instead, although the client was told “ok”"})
 		}
 	}
 	for i := range s.open {

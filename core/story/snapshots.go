@@ -11,7 +11,7 @@ import (
 
 func (n *Narrator) tellSnapshotTaken(fx core.SnapshotTaken) {
 	f := n.repeat(foldKey{subject: "snapshot"}, fx.Node)
-	item := Item{Text: nameOf(fx.Node) + " took a snapshot", Deed: "took a snapshot on " + f.nodes.String(), Cause: fmt.Sprintf("up to index %d", fx.ID.Index)}
+	item := Item{Text: fx.Node.String() + " took a snapshot", Deed: "took a snapshot on " + f.nodes.String(), Cause: fmt.Sprintf("up to index %d", fx.ID.Index)}
 	if f.count > 1 {
 		item.Text, item.Cause = fmt.Sprintf("%v took %d snapshots", f.nodes, f.count), "the last "+item.Cause
 	}
@@ -26,12 +26,12 @@ func (n *Narrator) tellCompacted(fx core.Compacted) {
 	n.retell(f, Item{
 		Text:  f.nodes.choose("%s compacted its log", "%s compacted their logs"),
 		Deed:  f.nodes.choose("compacted %s’s log", "compacted the logs of %s"),
-		Cause: fmt.Sprintf("%s entries up to index %d are gone", pick(f.nodes.len() == 1, "its", nameOf(fx.Node)+"’s"), fx.ID.Index),
+		Cause: fmt.Sprintf("%s entries up to index %d are gone", pick(f.nodes.len() == 1, "its", fx.Node.String()+"’s"), fx.ID.Index),
 	})
 }
 
 func (n *Narrator) tellSnapshotSent(m *core.Message) {
-	from, to := nameOf(m.From()), nameOf(m.To())
+	from, to := m.From().String(), m.To().String()
 	item := Item{Text: from + " sent " + to + " a snapshot"}
 	if n.event.Kind() == core.KindSendSnapshot {
 		item.Deed = "made " + from + " send " + to + " a snapshot"
@@ -60,7 +60,7 @@ func (n *Narrator) tellSnapshotLost(fx core.MessageLost) {
 	cause := lossText(fx)
 	for id, progress := range n.node(m.From()).Progress() {
 		if id == m.To() && progress.State == tracker.StateSnapshot && !n.hasCopyInFlight(m) {
-			cause += ", and " + nameOf(m.From()) + " doesn’t know"
+			cause += ", and " + m.From().String() + " doesn’t know"
 		}
 	}
 	f := n.repeat(foldKey{subject: "snapshot lost", detail: cause, node: m.To()}, 0)
@@ -70,7 +70,7 @@ func (n *Narrator) tellSnapshotLost(fx core.MessageLost) {
 
 func (n *Narrator) tellSnapshotInstalled(fx core.SnapshotInstalled) {
 	f := n.repeat(foldKey{subject: "snapshot installed"}, fx.Node)
-	item := Item{Text: nameOf(fx.Node) + " installed a snapshot", Cause: fmt.Sprintf("it replaces its log and state, up to index %d", fx.ID.Index)}
+	item := Item{Text: fx.Node.String() + " installed a snapshot", Cause: fmt.Sprintf("it replaces its log and state, up to index %d", fx.ID.Index)}
 	if f.count > 1 {
 		item.Text, item.Cause = fmt.Sprintf("%v installed %d snapshots", f.nodes, f.count), fmt.Sprintf("the last up to index %d", fx.ID.Index)
 	}
