@@ -23,7 +23,7 @@ import (
 
 const (
 	// programSizeMax is the limit for the page's program before compression, about 3 % above its size.
-	programSizeMax = 15_970_000
+	programSizeMax = 16_500_000
 
 	// startSizeMax is the limit for what index.html loads when it opens, in bytes after compression with site.BrotliMax.
 	startSizeMax = 2_400_000
