@@ -25,6 +25,7 @@ func TestInspector(t *testing.T) {
 		t.Run(row.name, func(t *testing.T) {
 			p := p.in(t)
 			p.click(row.select_)
+			p.press("tab.inspector")
 			for _, want := range row.wants {
 				require.Contains(t, p.text("inspector"), want)
 			}

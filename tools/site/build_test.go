@@ -39,18 +39,12 @@ func TestBuildMakesASmallProgram(t *testing.T) {
 	require.True(t, bytes.HasPrefix(program, []byte("\x00asm\x01\x00\x00\x00")), "not a WebAssembly module")
 }
 
-// Releases use the highest quality. The one below it takes half the time and gives files that are about 4 % larger, so it is
-// enough unless the page is close to the limit.
+// Releases use the highest quality.
 func TestSlowPageStartsSmall(t *testing.T) {
 	t.Parallel()
 	b := sitetest.Shared(t)
-	quality := site.BrotliMax - 1
-	size := startSize(t, b, quality)
-	if size >= startSizeMax {
-		quality = site.BrotliMax
-		size = startSize(t, b, quality)
-	}
-	t.Attr("start", fmt.Sprintf("%d bytes with brotli quality %d", size, quality))
+	size := startSize(t, b, site.BrotliMax)
+	t.Attr("start", fmt.Sprintf("%d bytes with brotli", size))
 	require.Less(t, size, startSizeMax)
 }
 

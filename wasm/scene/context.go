@@ -35,8 +35,9 @@ func drawContextBar(b *builder, m *app.Model) {
 		})
 	}
 	for _, a := range m.Dispatcher.All() {
-		// Compact needs a snapshot. It is shown before that, so that the user knows what comes next.
-		if a.Where != "" && a.Where == where && (a.Enabled() || a.ID == action.Compact && isEnabled(m, action.Snapshot)) {
+		// Snapshot and Compact keep their places: each enables the other, and a second click must not discard the log.
+		staysInPlace := (a.ID == action.Snapshot || a.ID == action.Compact) && isEnabled(m, action.Crash)
+		if a.Where != "" && a.Where == where && (a.Enabled() || staysInPlace) {
 			drawToolButton(b, RootContext, m, a)
 		}
 	}

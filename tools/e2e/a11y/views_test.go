@@ -80,6 +80,7 @@ func inPage(steps string) string {
 		const busy = async () => {
 			for (let i = 0; i < 3; i++) document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "Escape", bubbles: true }));
 			id("dialog-close")?.click();
+			await until(() => id("tab.story"), "the tabs"); // The course may have covered them.
 			id("tab.story").click();
 			if (id("timeline-lanes")?.ariaPressed === "true") id("timeline-lanes").click();
 			glassraft.load("glassraft 1\nconfig seed=1 async-storage-writes=true\nadd-nodes 5 voters=(1,2,3,4,5)\nrun until leader != none within 5s log-level=none\nadd-clients 2\nrun for 90ms log-level=none\n");
@@ -139,7 +140,7 @@ var views = []view{
 	{"script of a lesson", fresh, "script-current", `await tour(); await panel("script"); await click("script-next");`},
 	{"script that is edited", fresh, "script-input", `await tour(); await panel("script"); await click("script-edit");`},
 	{"course", "", "course", `await busy(); await key("g"); await until(() => document.querySelector("[data-act=open-lesson]"), "the lessons");`},
-	{"scripts", "", "site-script", `await busy(); await click("scripts");`},
+	{"scripts", "", "site-script", `await busy(); await menu("Run"); await click("menu.Run.scripts");`},
 	{"saved runs", "", "kept-run", `await busy(); dispatchEvent(new Event("pagehide")); await menu("Run"); await click("menu.Run.kept");`},
 	{"banner", "#run1.4.AAAA", "banner", `glassraft.pause();`},
 }

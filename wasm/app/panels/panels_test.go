@@ -51,7 +51,7 @@ func TestSelectingLeavesScriptsAndLessonsInView(t *testing.T) {
 		panels.TabScript:    {panels.TabScript, panels.TabScript},
 		panels.TabLesson:    {panels.TabLesson, panels.TabLesson},
 	} {
-		for i, s := range []panels.Selection{{Node: 1}, {}} {
+		for i, s := range []panels.Selection{{Index: 1}, {}} {
 			if i == 0 {
 				m.Open(tab)
 			}
