@@ -152,7 +152,7 @@ func learnByKeyboardOnAPhone(t *testing.T, lessons []web.Lesson) (questions int)
 			p.key("l")
 		}
 		require.True(t, p.exists("lesson-end"), lesson.Name)
-		p.blur()
+		p.focus(testID("home"))         // From the end of the page, Tab would leave it in Firefox.
 		if p.exists("lesson-skipped") { // The big button follows the one-hour path.
 			p.tabTo("lesson-skipped")
 		} else {
