@@ -25,7 +25,9 @@ func TestInspector(t *testing.T) {
 		t.Run(row.name, func(t *testing.T) {
 			p := p.in(t)
 			p.click(row.select_)
-			p.press("tab.inspector")
+			if !p.visible(testID("inspector")) { // A node leaves the story in view.
+				p.press("tab.inspector")
+			}
 			for _, want := range row.wants {
 				require.Contains(t, p.text("inspector"), want)
 			}

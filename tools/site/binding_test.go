@@ -37,7 +37,8 @@ func TestProgramHoldsNoElementTypes(t *testing.T) {
 	const binding = "honnef.co/go/js/dom/v2."
 	b := sitetest.Shared(t)
 	program := b.Read(t, "glassraft.wasm")
-	require.True(t, bytes.Contains(program, []byte(binding+"wrapEvent")), "the program holds the names of its functions")
+	require.True(t, bytes.Contains(program, []byte(binding+"GetWindow")), "the program holds the names of its functions")
+	require.False(t, bytes.Contains(program, []byte(binding+"wrapEvent")), "add listeners with page.on: those of the binding bring all types of event")
 	if !bytes.Contains(program, []byte(binding+elementTypes)) {
 		return
 	}

@@ -461,9 +461,15 @@ func (g *gatherer) dialogs() {
 		}
 	}
 	for _, menu := range action.Menus {
-		m := g.page()
-		g.act(m, action.ToggleMenu, menu.Name)
-		g.look(m)
+		for _, node := range []string{"", "2"} { // The cluster's menu depends on the selection.
+			m := g.page()
+			require.NoError(g.t, m.Session.Load(three+"campaign 1\nstabilize log-level=none\npropose 1 set x 1\nstabilize log-level=none\n"))
+			if node != "" {
+				g.act(m, action.SelectNode, node)
+			}
+			g.act(m, action.ToggleMenu, menu.Name)
+			g.look(m)
+		}
 	}
 }
 

@@ -61,7 +61,7 @@ func TestClosingLogsBringsTheRunBack(t *testing.T) {
 	require.NoError(t, page.Do(t, m.Actions(), action.CloseLogs, ""))
 	require.True(t, page.Session.InMode(session.ModeFreePlay))
 	require.Equal(t, panels.Selection{Node: 2}, page.Panels.Selection)
-	require.Equal(t, panels.TabInspector, page.Panels.Tab)
+	require.Equal(t, panels.TabStory, page.Panels.Tab)
 	_, elected := page.Session.Frame.Leader()
 	require.True(t, elected)
 

@@ -199,11 +199,12 @@ func (m *Model) showFrames(before, after *view.Frame) {
 	m.hooks.FrameChanged()
 }
 
-// isWorthExplaining reports whether the current event is a turning point, overwrites entries or adds an item to the story.
+// isWorthExplaining reports whether the current event is a turning point or adds an item to the story. The write that
+// replaces entries on a disk is not: the sentence before it, about the conflict, says why.
 func (m *Model) isWorthExplaining() bool {
 	h, at := m.history, m.history.At()
 	mark := h.Mark(at)
-	return mark.IsTurningPoint() || mark.Milestones.Has(history.LogOverwritten) || h.Story(at).Len() > h.Story(h.Parent(at)).Len()
+	return mark.IsTurningPoint() || !mark.Milestones.Has(history.LogOverwritten) && h.Story(at).Len() > h.Story(h.Parent(at)).Len()
 }
 
 // explain explains the current event.
