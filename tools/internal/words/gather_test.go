@@ -130,7 +130,6 @@ var unsaid = []struct {
 	pieces *regexp.Regexp
 }{
 	{"a request in the form of a script, in a log, a list or a message", regexp.MustCompile(`^(\{\d+\} )*(set|append|get|cas) [a-z]\b[^:]*$`)},
-	{"a change of members in the log, with its option", regexp.MustCompile(`transition=`)},
 	{"a value that was appended to, or a key with its value", regexp.MustCompile(`^[a-z]+[=+][a-z]`)},
 	{"a letter: a key, a value or a key of the keyboard", regexp.MustCompile(`^[a-z]$`)},
 	{"a value that a script appends to", regexp.MustCompile(`^(ba|anna)$`)},
