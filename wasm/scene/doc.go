@@ -3,14 +3,14 @@
 // the page shows in one animation frame; the word frame is taken by view.Frame, the state of the cluster.
 //
 // It decides nothing: wasm/app decides what is selected and which actions are possible. It also sets no
-// styles: an element only has a class, and web/src/style.css sets colours, type sizes and spacing.
+// styles: an element only has a class, and the files in web/src/styles set colours, type sizes and spacing.
 //
 // Read screen.go first: it leads from the model to the patch, and lists the parts of the page. Each part is a
 // function, such as drawNodes, in a file that is named after it. Then read scene.go (elements and groups),
 // builder.go (how parts add them, and when they are reused) and diff.go (patches).
 //
 // The data- attributes of an element say what it is for. Package wasm (events.go and its neighbours) reads those in
-// the first part of this table, patch.js the second, style.css the next two, and the tests the last. Some
+// the first part of this table, patch.js the second, the styles the next two, and the tests the last. Some
 // elements of index.html have them, too.
 //
 //	data-act       a click, Enter or Space on the element runs the action with this ID (app.Act)

@@ -1,3 +1,3 @@
 // Package appearance holds how the page looks, whatever it shows: the theme, contrast, motion and the view for a projector.
-// web/src/style.css does the rest, and package settings saves the user's choices.
+// The files in web/src/styles do the rest, and package settings saves the user's choices.
 package appearance
