@@ -142,6 +142,7 @@ func TestHandout(t *testing.T) {
 			last := textShape(t, shapes, said[len(said)-1])
 			require.Less(t, last.number(t, "y"), shapes[0].number(t, "height"))
 
+			p.waitForLayout() // WebKit's bar of downloads has changed the size of the window for a moment.
 			at = p.box(testID("handout-png")).at(0.5, 0.5)
 			file, content = p.Download(t, func() { p.Click(t, at.X, at.Y) })
 			require.Equal(t, "handout.png", file)
