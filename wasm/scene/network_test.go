@@ -20,6 +20,7 @@ func TestAWallSaysWhichSideHasAMajority(t *testing.T) {
 	for lines, want := range map[string]string{
 		"partition 1,2 | 3,4,5":          "2 nodes / 3 nodes: / a majority",
 		"partition 1,2 | 3,4,5\ncrash 4": "2 nodes / 3 nodes",
+		"partition 1,2 | 3,4,5\npause 4": "2 nodes / 3 nodes",
 		"partition 1 | 2 | 3 | 4 | 5":    "",
 	} {
 		s := scene.Draw(afterScript(t, ledBy1(5)+lines+"\n"))

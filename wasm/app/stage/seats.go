@@ -35,8 +35,8 @@ func newDivision(f *view.Frame) (d division) {
 	return d
 }
 
-// isMajority reports whether the running nodes of a group are a majority of the voters. That depends on the
-// configuration, so it asks the node of the group that has applied most.
+// isMajority reports whether the nodes of a group that can vote and write are a majority of the voters. That depends on
+// the configuration, so it asks the node of the group that has applied most.
 func isMajority(f *view.Frame, group []core.NodeID) bool {
 	var newest *view.Node
 	for _, id := range group {
@@ -47,7 +47,7 @@ func isMajority(f *view.Frame, group []core.NodeID) bool {
 	holdsMost := func(voters []core.NodeID) bool {
 		count := 0
 		for _, id := range voters {
-			if slices.Contains(group, id) && f.Nodes[id-1].Up {
+			if slices.Contains(group, id) && canWrite(&f.Nodes[id-1]) {
 				count++
 			}
 		}
@@ -55,6 +55,8 @@ func isMajority(f *view.Frame, group []core.NodeID) bool {
 	}
 	return newest != nil && holdsMost(newest.Membership.Voters) && (len(newest.Membership.Outgoing) == 0 || holdsMost(newest.Membership.Outgoing))
 }
+
+func canWrite(n *view.Node) bool { return n.Up && !n.Paused && !n.DiskHangs }
 
 // sizes returns the number of nodes in each group.
 func (d division) sizes(count int) []int {
