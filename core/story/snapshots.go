@@ -70,7 +70,7 @@ func (n *Narrator) tellSnapshotLost(fx core.MessageLost) {
 
 func (n *Narrator) tellSnapshotInstalled(fx core.SnapshotInstalled) {
 	f := n.repeat(foldKey{subject: "snapshot installed"}, fx.Node)
-	item := Item{Text: fx.Node.String() + " installed a snapshot", Cause: fmt.Sprintf("it replaces its log and state, up to index %d", fx.ID.Index)}
+	item := Item{Text: fx.Node.String() + " installed a snapshot", Cause: fmt.Sprintf("it now has the state as of index %d, without the entries", fx.ID.Index)}
 	if f.count > 1 {
 		item.Text, item.Cause = fmt.Sprintf("%v installed %d snapshots", f.nodes, f.count), fmt.Sprintf("the last up to index %d", fx.ID.Index)
 	}

@@ -29,7 +29,7 @@ func drawHeadline(b *builder, m *app.Model) {
 		if m.LogView.IsOpen() {
 			b.text(head, "headline.event", "strong", cmp.Or(m.LogView.Clock(m.Session.ExplainedEvent), "Before the logs"))
 		} else {
-			b.text(head, "headline.event", "strong", fmt.Sprintf("Event %d", m.Session.ExplainedEvent)+when(m.Session.ExplainedEvent != m.Session.Frame.Event, ", the last that matters"))
+			b.text(head, "headline.event", "strong", fmt.Sprintf("Event %d", m.Session.ExplainedEvent)+when(m.Session.ExplainedEvent != m.Session.Frame.Event, ", the latest change"))
 		}
 		if m.Session.Explanation.Source != "" {
 			b.text(head, "headline.source", "span", m.Session.Explanation.Source)

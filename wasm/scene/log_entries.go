@@ -54,8 +54,9 @@ func termAt(log *view.Log, index core.Index) core.Term {
 	return e.ID.Term
 }
 
-// drawLogCell draws an entry or a strip, and returns the key of its cell. What doesn't fit is in its tooltip.
-func drawLogCell(b *builder, l *logLayout, row string, c *logCell) string {
+// drawLogCell draws an entry or a strip, and returns the key of its cell. What doesn't fit is in its tooltip. The
+// first entry of each term says that its number is a term, which people otherwise take for an index or a value.
+func drawLogCell(b *builder, l *logLayout, row string, c *logCell, firstOfTerm bool) string {
 	index := strconv.FormatUint(uint64(c.ID.Index), 10)
 	key := row + "." + index
 	about := c.ID.String() + ": " + entryText(c.Entry)
@@ -68,12 +69,19 @@ func drawLogCell(b *builder, l *logLayout, row string, c *logCell) string {
 	b.add(row, key, "td", "class", class, "colspan", when(c.columns > 1, strconv.Itoa(c.columns)),
 		"title", about, "aria-label", about, "data-act", string(action.SelectEntry), "data-arg", index, "data-testid", key)
 	// The box's key has the term, so that an entry that overwrites another slides in.
-	drawEntryBox(b, l, key, key+"."+strconv.FormatUint(uint64(c.ID.Term), 10), key, c.Entry)
+	box := key + "." + strconv.FormatUint(uint64(c.ID.Term), 10)
+	drawEntryBox(b, l, key, box, key, c.Entry)
+	if firstOfTerm && l.Size == panels.EntriesLarge && l.Width >= termWordFrom && c.ID.Term < 10 {
+		b.text(box, key+".unit", "span", "term", "class", "unit")
+	}
 	if c.conflicts {
 		b.text(key, key+".conflict", "span", "≠", "class", "differs")
 	}
 	return key
 }
+
+// termWordFrom is the width from which a column has room for the word "term" beside one digit.
+const termWordFrom = 94
 
 // drawEntryBox draws the box with an entry's term and write. The keys of these two begin with prefix.
 func drawEntryBox(b *builder, l *logLayout, parent, key, prefix string, e view.Entry) {

@@ -114,7 +114,7 @@ func (r *logRow) draw(b *builder, l *logLayout) {
 		}
 		used := r.compacted
 		for i := range r.cells {
-			cell := drawLogCell(b, l, key, &r.cells[i])
+			cell := drawLogCell(b, l, key, &r.cells[i], i == 0 || r.cells[i-1].ID.Term != r.cells[i].ID.Term)
 			if i == 0 && r.covered > 0 {
 				drawLid(b, l, cell, r)
 			}
