@@ -172,6 +172,8 @@ type Choice struct {
 	// hold for a right answer, and must not hold for a wrong one. It is zero if the answer has no
 	// condition.
 	So Condition
+	// Why tells a reader who chose this answer what is wrong with it. It may be empty.
+	Why string
 }
 
 // WithinUsual is the default timeout of RunUntil and the default duration of SetWeather, in virtual
@@ -290,23 +292,7 @@ func (a See) String() string     { return "see " + a.Text }
 func (a Grade) String() string   { return "level " + a.Name }
 func (a Figure) String() string  { return "figure " + a.Name }
 
-func (a Ask) String() string {
-	s := "ask " + a.Question
-	for _, c := range a.Choices {
-		mark := "-"
-		if c.Right {
-			mark = "+"
-		}
-		s += "\n  " + mark + " " + c.Text
-		if c.So.Stated() {
-			s += answerSeparator + c.So.String()
-		}
-	}
-	return s
-}
-
-// answerSeparator separates an answer from its condition.
-const answerSeparator = " | "
+func (a Ask) String() string { return "ask " + a.Question + formatChoices(a.Choices) }
 
 func (a Expect) String() string { return "expect " + a.Condition.String() }
 

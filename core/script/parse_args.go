@@ -86,7 +86,7 @@ func unknownArgumentError(verb Verb, name, word string) error {
 // firstWord splits a line after its first word.
 func firstWord(line string) (word, rest string) {
 	line = strings.TrimSpace(line)
-	if i := strings.IndexAny(line, " \t"); i >= 0 {
+	if i := strings.IndexAny(line, " \t\n"); i >= 0 {
 		return line[:i], strings.TrimSpace(line[i:])
 	}
 	return line, ""

@@ -139,9 +139,9 @@ var commandVerbs = []Verb{
 	},
 	{
 		Name: "ask", Group: GroupTeaching, text: textAfterVerb, continuation: continuationIndented, condition: isInAnswerCondition,
-		Usage:   "QUESTION, then one line for each answer: - WRONG or + RIGHT, and optionally | CONDITION",
-		Meaning: "Asks the reader a question with a choice of answers. An answer's condition is checked before the next text or question: it must hold for a right answer, and must not hold for a wrong one.",
-		Example: "ask Does S1 lead?\n  - yes | leader = S1\n  + no, nobody asked for votes | leader != S1",
+		Usage:   "QUESTION, then one line for each answer: - WRONG or + RIGHT, and optionally | CONDITION and a line: why TEXT",
+		Meaning: "Asks the reader a question with a choice of answers. An answer's condition is checked before the next text or question: it must hold for a right answer, and must not hold for a wrong one. A line with why explains the answer above it to a reader who chooses it.",
+		Example: "ask Does S1 lead?\n  - yes | leader = S1\n    why No node has timed out yet.\n  + no, nobody asked for votes | leader != S1",
 		parse:   parseAsk,
 	},
 	{
@@ -305,48 +305,4 @@ func parseHostility(a *args) Action {
 		w.CompactAfter = core.Index(a.parseNumber("compact-after", text))
 	}
 	return w
-}
-
-// isInAnswerCondition reports whether the given start of a line is an answer of an ask command, up to and
-// including the " | " that precedes its condition.
-func isInAnswerCondition(before string) bool {
-	words, _, is := strings.Cut(before, answerSeparator)
-	mark, text, _ := strings.Cut(strings.TrimSpace(words), " ")
-	return is && strings.TrimSpace(before[:1]) == "" && (mark == "-" || mark == "+") && text != ""
-}
-
-func parseAsk(a *args) Action {
-	ask := Ask{Question: a.oneLine("question")}
-	if strings.Contains(ask.Question, answerSeparator) {
-		a.fail("question", fmt.Errorf("question with a condition, which stands behind an answer: %q", clipForError(ask.Question)))
-	}
-	right := 0
-	for _, line := range a.continuationLines() {
-		mark, text, _ := strings.Cut(line, " ")
-		switch {
-		case mark != "-" && mark != "+":
-			a.fail("answer", fmt.Errorf("answer %q (legal: - and a wrong one, or + and a right one)", clipForError(line)))
-		case text == "":
-			a.fail("answer", fmt.Errorf("answer without words"))
-		}
-		if mark == "+" {
-			right++
-		}
-		choice := Choice{Text: text, Right: mark == "+"}
-		if words, condition, is := strings.Cut(text, answerSeparator); is {
-			var err error
-			if choice.So, err = ParseCondition(condition); err != nil {
-				a.fail("answer", err)
-			}
-			choice.Text = strings.TrimSpace(words)
-		}
-		if slices.ContainsFunc(ask.Choices, func(other Choice) bool { return other.Text == choice.Text }) {
-			a.fail("answer", fmt.Errorf("answer %q twice", clipForError(choice.Text)))
-		}
-		ask.Choices = append(ask.Choices, choice)
-	}
-	if len(ask.Choices) < 2 || right == 0 {
-		a.fail("answer", fmt.Errorf("%d answers, %d of them right (legal: two or more, one or more right; their lines begin with a space, and follow without an empty line)", len(ask.Choices), right))
-	}
-	return ask
 }

@@ -73,6 +73,8 @@ func (c *Command) conditions() []Condition {
 	switch a := c.Action.(type) {
 	case Expect:
 		return []Condition{a.Condition}
+	case Reach:
+		return []Condition{a.Condition}
 	case RunUntil:
 		return []Condition{a.Condition}
 	case Ask:

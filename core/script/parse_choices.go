@@ -1,0 +1,94 @@
+package script
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+const (
+	// answerSeparator separates an answer or a goal from its condition.
+	answerSeparator = " | "
+	// whyPrefix starts the line that explains the answer above it.
+	whyPrefix = "why "
+)
+
+// isInAnswerCondition reports whether the given start of a line is an answer of an ask command, up to and
+// including the " | " that precedes its condition.
+func isInAnswerCondition(before string) bool {
+	words, _, is := strings.Cut(before, answerSeparator)
+	mark, text, _ := strings.Cut(strings.TrimSpace(words), " ")
+	return is && strings.TrimSpace(before[:1]) == "" && (mark == "-" || mark == "+") && text != ""
+}
+
+func parseAsk(a *args) Action {
+	ask := Ask{Question: a.oneLine("question")}
+	if strings.Contains(ask.Question, answerSeparator) {
+		a.fail("question", fmt.Errorf("question with a condition, which stands behind an answer: %q", clipForError(ask.Question)))
+	}
+	ask.Choices = parseChoices(a)
+	right := 0
+	for _, c := range ask.Choices {
+		if c.Right {
+			right++
+		}
+	}
+	if len(ask.Choices) < 2 || right == 0 {
+		a.fail("answer", fmt.Errorf("%d answers, %d of them right (legal: two or more, one or more right; their lines begin with a space, and follow without an empty line)", len(ask.Choices), right))
+	}
+	return ask
+}
+
+// parseChoices parses the continuation lines as answers. An answer's explanation runs from a line with whyPrefix to the next
+// answer.
+func parseChoices(a *args) []Choice {
+	var choices []Choice
+	for _, line := range a.continuationLines() {
+		mark, text, _ := strings.Cut(line, " ")
+		isAnswer, last := mark == "-" || mark == "+", len(choices)-1
+		switch {
+		case !isAnswer && last >= 0 && choices[last].Why != "":
+			choices[last].Why += " " + line
+			continue
+		case last >= 0 && strings.HasPrefix(line, whyPrefix):
+			choices[last].Why = text
+			continue
+		case !isAnswer:
+			a.fail("answer", fmt.Errorf("answer %q (legal: - and a wrong one, or + and a right one)", clipForError(line)))
+		case text == "":
+			a.fail("answer", fmt.Errorf("answer without words"))
+		}
+		choice := Choice{Text: text, Right: mark == "+"}
+		if words, condition, is := strings.Cut(text, answerSeparator); is {
+			var err error
+			if choice.So, err = ParseCondition(condition); err != nil {
+				a.fail("answer", err)
+			}
+			choice.Text = strings.TrimSpace(words)
+		}
+		if slices.ContainsFunc(choices, func(other Choice) bool { return other.Text == choice.Text }) {
+			a.fail("answer", fmt.Errorf("answer %q twice", clipForError(choice.Text)))
+		}
+		choices = append(choices, choice)
+	}
+	return choices
+}
+
+// formatChoices returns the lines of answers, each after a newline.
+func formatChoices(choices []Choice) string {
+	s := ""
+	for _, c := range choices {
+		mark := "-"
+		if c.Right {
+			mark = "+"
+		}
+		s += "\n  " + mark + " " + c.Text
+		if c.So.Stated() {
+			s += answerSeparator + c.So.String()
+		}
+		if c.Why != "" {
+			s += "\n    " + whyPrefix + c.Why
+		}
+	}
+	return s
+}
