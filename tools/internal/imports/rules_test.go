@@ -63,6 +63,12 @@ var rules = []rule{
 		outside:  raftPackages,
 		pure:     true,
 	},
+	{
+		packages: "core/challenge",
+		inside:   []string{"core", "core/check", "core/schedule", "core/history", "core/view", "core/script", "core/internal/english"},
+		outside:  raftPackages,
+		pure:     true,
+	},
 	{packages: "core/logs/internal/record", outside: []string{"golang.org/x/text/..."}, pure: true, calendar: true},
 	{packages: "core/logs/...", inside: []string{"core", "core/history", "core/view", "core/internal/english", "core/logs/..."}, pure: true},
 	{

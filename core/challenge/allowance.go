@@ -1,0 +1,119 @@
+package challenge
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+	"glassraft/core/script"
+)
+
+// allowance is a parsed line with allow. It stands for one move, one for each of some nodes, or one for each of some messages.
+type allowance struct {
+	script.Allow
+	verb string
+
+	nodes     []core.NodeID // the nodes that can be the first argument; nil if the pattern is a plain command
+	onlyLeads bool          // the node must consider itself the leader
+	arguments string        // what follows the node
+
+	types []raftpb.MessageType // nil means all
+	links []core.LinkID        // nil means all; 0 stands for any node
+}
+
+func isAboutMessages(verb string) bool {
+	return verb == "deliver" || verb == "drop" || verb == "duplicate"
+}
+
+func parseAllowance(allow script.Allow) (allowance, error) {
+	verb, rest, _ := strings.Cut(allow.Pattern, " ")
+	a := allowance{Allow: allow, verb: verb}
+	if isAboutMessages(verb) {
+		return a, a.parseMessages(strings.Split(rest, " "))
+	}
+	first, arguments, _ := strings.Cut(rest, " ")
+	a.arguments, a.onlyLeads = arguments, first == "leader"
+	if list, is := strings.CutPrefix(first, "("); is {
+		for word := range strings.SplitSeq(strings.TrimSuffix(list, ")"), ",") {
+			id, ok := parseNode(word)
+			if !ok || id == 0 {
+				return a, fmt.Errorf("nodes %q (legal: any, leader, or a list like (1,2) without spaces)", first)
+			}
+			a.nodes = append(a.nodes, id)
+		}
+	} else if first == "any" || a.onlyLeads {
+		for id := range core.NodeID(core.NodesMax) {
+			a.nodes = append(a.nodes, id+1)
+		}
+	}
+	action, err := script.ParseCommand(a.command(1, 1))
+	if err != nil {
+		return a, err
+	}
+	switch action := action.(type) {
+	case script.Do:
+		if kind := action.Event.Kind(); core.MessageOf(action.Event) == (core.MsgID{}) && kind != core.KindMend {
+			return a, nil
+		}
+	case script.TickTimeout, script.Stabilize, script.RunFor:
+		return a, nil
+	}
+	return a, fmt.Errorf("%q is no move (legal: a single event other than hold, release and mend; stabilize, tick-heartbeat, tick-election or run for)", allow.Pattern)
+}
+
+func (a *allowance) parseMessages(words []string) error {
+	for _, word := range words {
+		from, to, isLink := strings.Cut(word, ">")
+		sender, senderOK := parseNode(from)
+		receiver, receiverOK := parseNode(to)
+		number, isType := raftpb.MessageType_value[word]
+		switch {
+		case isLink && senderOK && receiverOK:
+			a.links = append(a.links, core.LinkID{From: sender, To: receiver})
+		case isType:
+			a.types = append(a.types, raftpb.MessageType(number))
+		case word != "any":
+			return fmt.Errorf("messages %q (legal: any, a type like MsgVote, or a link like 1>2 or any>3)", word)
+		}
+	}
+	return nil
+}
+
+// parseNode parses 2 or S2. It returns 0 for any.
+func parseNode(word string) (core.NodeID, bool) {
+	n, err := strconv.Atoi(strings.TrimPrefix(word, "S"))
+	return core.NodeID(n), word == "any" || err == nil && n >= 1 && n <= core.NodesMax
+}
+
+// command returns the allowed command for a node. compact needs no index: it then discards the log up to compactable.
+func (a *allowance) command(id core.NodeID, compactable core.Index) string {
+	switch {
+	case a.nodes == nil:
+		return a.Pattern
+	case a.verb == "compact" && a.arguments == "":
+		return fmt.Sprintf("compact %d %d", uint64(id), uint64(compactable))
+	}
+	return strings.TrimSpace(fmt.Sprintf("%s %d %s", a.verb, uint64(id), a.arguments))
+}
+
+func (a *allowance) fits(m *core.Message) bool {
+	onLink := func(l core.LinkID) bool { return (l.From == 0 || l.From == m.From()) && (l.To == 0 || l.To == m.To()) }
+	return (a.types == nil || slices.Contains(a.types, m.Raft.GetType())) && (a.links == nil || slices.ContainsFunc(a.links, onLink))
+}
+
+// allows reports whether the challenge leaves a step of a node's driver, such as process-ready, to the player.
+func (c *Challenge) allows(kind core.EventKind, id core.NodeID) bool {
+	for i := range c.allowances {
+		if a := &c.allowances[i]; a.verb == kind.String() {
+			named, _ := parseNode(strings.Fields(a.Pattern)[1])
+			if slices.Contains(a.nodes, id) || named == id {
+				return true
+			}
+		}
+	}
+	return false
+}

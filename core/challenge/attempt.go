@@ -1,0 +1,207 @@
+package challenge
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/history"
+	"glassraft/core/internal/english"
+	"glassraft/core/script"
+)
+
+// Attempt is the state of a challenge after some moves. It is immutable: a move returns a new attempt, and Before is the way
+// back. It does not hold the cluster, so its methods take the run, which must be at the attempt's last event.
+type Attempt struct {
+	Challenge *Challenge
+	Before    *Attempt // the attempt before the last move; nil at the start
+	Last      Move     // the last move; zero at the start
+	Count     int      // the number of moves
+	Events    int      // the number of events in the run, including those of the start
+	Goals     Goals
+	// Mistake is the number of the first event of a move in which a driver ignored a rule of Raft or broke its contract, or 0.
+	Mistake int
+}
+
+// Verdict says how an attempt stands.
+type Verdict uint8
+
+const (
+	Open        Verdict = iota // the player can go on
+	Solved                     // the goals are met, or the player has given the right reason why they can't be
+	Broken                     // a goal that must be kept has failed to hold
+	OutOfMoves                 // the budget is spent
+	WrongReason                // the player has called the challenge impossible, and it isn't, or not for that reason
+)
+
+// ErrNotAllowed is returned for a move that the challenge doesn't allow, or that isn't possible now.
+var ErrNotAllowed = errors.New("not a possible move")
+
+// claimVerb starts the move that calls a challenge impossible.
+const claimVerb = "impossible"
+
+// Claim returns the text of the move that calls a challenge impossible, for the reason with this index.
+func Claim(reason int) string { return claimVerb + " " + strconv.Itoa(reason+1) }
+
+// Start does the events of the challenge's start on a run that has the challenge's Config and no nodes yet.
+func (c *Challenge) Start(run Run) (*Attempt, error) {
+	for _, e := range c.start {
+		if _, err := run.Do(e); err != nil {
+			return nil, err
+		}
+	}
+	return &Attempt{Challenge: c, Events: run.Cluster().Events(), Goals: NewGoals(c.Goals).After(run, 0)}, nil
+}
+
+// Replay plays moves in a run of its own. If one fails, it returns the attempt up to there, and an error that names the move.
+func (c *Challenge) Replay(moves []string) (*Attempt, error) {
+	h, err := history.New(c.Config(), func() core.Observer { return check.New() })
+	if err != nil {
+		return nil, err
+	}
+	a, err := c.Start(h)
+	if err != nil {
+		return nil, err
+	}
+	return a.PlayAll(h, moves)
+}
+
+// PlayAll plays several moves, like Challenge.Replay.
+func (a *Attempt) PlayAll(run Run, moves []string) (*Attempt, error) {
+	for _, text := range moves {
+		next, err := a.Play(run, text)
+		if err != nil {
+			return a, fmt.Errorf("move %d: %w", a.Count+1, err)
+		}
+		a = next
+	}
+	return a, nil
+}
+
+// Play makes a move: the Text of one of Moves, or a Claim. It also does the writes, sends and applies that follow, except those
+// that the challenge allows as moves. After ErrNotAllowed the run is unchanged; after other errors it may have further events.
+func (a *Attempt) Play(run Run, text string) (*Attempt, error) {
+	text = canonical(text)
+	next := &Attempt{Challenge: a.Challenge, Before: a, Count: a.Count + 1, Events: a.Events, Goals: a.Goals, Mistake: a.Mistake}
+	for i, reason := range a.Challenge.Reasons {
+		if text == Claim(i) && a.Verdict() != Solved && a.Last.reason == nil {
+			next.Last = Move{Text: text, Label: "Impossible", Words: "Impossible, because " + reason.Text, reason: &reason}
+			return next, nil
+		}
+	}
+	moves := a.Moves(run)
+	i := slices.IndexFunc(moves, func(m Move) bool { return m.Text == text })
+	if i < 0 {
+		return nil, fmt.Errorf("%q is %w: %s", english.Clip(text, 60), ErrNotAllowed, a.describeChoice(moves))
+	}
+	next.Last = moves[i]
+	checker := run.Observer().(*check.Checker)
+	mistakes := checker.Mistakes()
+	p := performer{a.Challenge, run.Cluster(), func(e core.Event) error {
+		if next.Events >= eventsMax {
+			return fmt.Errorf("%w: %d events in one challenge", core.ErrLimit, eventsMax)
+		}
+		if _, err := run.Do(e); err != nil {
+			return err
+		}
+		next.Events, next.Goals = next.Events+1, next.Goals.After(run, next.Count)
+		if next.Mistake == 0 && checker.Mistakes() > mistakes {
+			next.Mistake = next.Events
+		}
+		return nil
+	}}
+	if err := p.perform(next.Last.action); err != nil {
+		return nil, fmt.Errorf("%s: %w", text, err)
+	}
+	return next, nil
+}
+
+// describeChoice says which moves there are, or why there are none.
+func (a *Attempt) describeChoice(moves []Move) string {
+	switch a.Verdict() {
+	case Solved:
+		return "the challenge is solved already"
+	case Broken:
+		return "a goal that must be kept is broken"
+	case OutOfMoves:
+		return "the budget is spent"
+	case WrongReason:
+		return "the player has called the challenge impossible"
+	}
+	texts := make([]string, len(moves))
+	for i, m := range moves {
+		texts[i] = m.Text
+	}
+	return "the choice is " + cmp.Or(english.Clip(strings.Join(texts, "; "), 400), "empty")
+}
+
+// Verdict says how the attempt stands.
+func (a *Attempt) Verdict() Verdict {
+	switch reason := a.Last.reason; {
+	case reason != nil && !reason.Right:
+		return WrongReason
+	case reason != nil, a.Goals.Met():
+		return Solved
+	case a.Goals.Broken():
+		return Broken
+	case a.Count >= cmp.Or(a.Challenge.Budget, movesMax):
+		return OutOfMoves
+	}
+	return Open
+}
+
+// Path returns the attempts after each move, from the first move to this attempt.
+func (a *Attempt) Path() []*Attempt {
+	path := make([]*Attempt, a.Count)
+	for ; a.Before != nil; a = a.Before {
+		path[a.Count-1] = a
+	}
+	return path
+}
+
+// Texts returns the moves so far, for Play.
+func (a *Attempt) Texts() []string {
+	texts := make([]string, a.Count)
+	for i, step := range a.Path() {
+		texts[i] = step.Last.Text
+	}
+	return texts
+}
+
+// nameLengthMax is the longest name of a player in a result, in characters.
+const nameLengthMax = 100
+
+// Result returns the attempt as a script to hand in: the challenge, the player's name and the moves.
+func (a *Attempt) Result(name string) string {
+	words := strings.FieldsFunc(name, func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) || r == '\\' })
+	moves := script.Moves{Verb: "result", Name: english.Clip(strings.Join(words, " "), nameLengthMax), Lines: a.Texts()}
+	return a.Challenge.Text() + moves.String() + "\n"
+}
+
+// Again plays the attempt's moves with every rule switched on and every driver correct, and skips those that are then
+// impossible. The run must have no events. It has one event more than the attempt's run, so the two first differ in its event
+// Mistake+1.
+func (a *Attempt) Again(run Run) (*Attempt, error) {
+	if _, err := run.Do(core.Mend{}); err != nil {
+		return nil, err
+	}
+	again, err := a.Challenge.Start(run)
+	if err != nil {
+		return nil, err
+	}
+	for _, text := range a.Texts() {
+		switch next, err := again.Play(run, text); {
+		case err == nil:
+			again = next
+		case !errors.Is(err, ErrNotAllowed):
+			return nil, err
+		}
+	}
+	return again, nil
+}

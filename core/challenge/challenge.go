@@ -1,0 +1,218 @@
+package challenge
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"slices"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/script"
+)
+
+// A challenge or a result may come from anyone, so these limit the work that it can cause. They are far above what people write.
+const (
+	movesMax      = 200       // in one attempt
+	goalsMax      = 20        // each is checked after each event
+	allowancesMax = 100       // lines with allow
+	eventsMax     = 20_000    // in the start and all moves together
+	workMax       = 5_000_000 // the events and ticks of the start; see history.History.Work
+)
+
+// ErrNoChallenge is returned for a script without the command challenge.
+var ErrNoChallenge = errors.New("the script is not a challenge: it has no line that begins with challenge")
+
+// Challenge is a task for a player: a start, goals, and the moves that are allowed. It must not be modified.
+type Challenge struct {
+	Title, Task, Level string
+	Sources            []string
+	Goals              []script.Reach
+	Allowed            []script.Allow
+	Budget             int // the highest number of moves; 0 if the script sets none
+	Hints              []string
+	// Reasons continue "This is impossible because". Every challenge has some, so that they give nothing away.
+	Reasons   []script.Choice
+	Teaches   string
+	Solution  []string       // the best known moves; nil if the script has none
+	Shortcuts []script.Moves // moves that must not solve it
+	Result    *script.Moves  // a player's moves; nil if the script is not a result
+
+	file       *script.File
+	start      []core.Event
+	allowances []allowance
+	terms      string // everything that decides whether moves solve it
+}
+
+// Is reports whether a script is a challenge or a result.
+func Is(f *script.File) bool {
+	return slices.ContainsFunc(f.Commands, func(c script.Command) bool { _, is := c.Action.(script.Challenge); return is })
+}
+
+// Parse is Of for the content of a file.
+func Parse(content string) (*Challenge, error) {
+	f, err := script.Parse(content)
+	if err != nil {
+		return nil, err
+	}
+	return Of(f)
+}
+
+// Of returns the challenge that a script describes. It runs the script to find the start. An error about a line is a
+// script.LineError.
+func Of(f *script.File) (*Challenge, error) {
+	if !Is(f) {
+		return nil, ErrNoChallenge
+	}
+	c := &Challenge{file: f}
+	given := map[string]bool{}
+	for _, command := range f.Commands {
+		verb := strings.Fields(command.Action.String())[0]
+		err := c.add(command.Action)
+		if given[verb] && slices.Contains([]string{"challenge", "budget", "impossible", "teaches", "solution", "result"}, verb) {
+			err = errors.New("given twice")
+		}
+		if err != nil {
+			return nil, script.LineError{Line: command.Line, Err: fmt.Errorf("%s: %w", verb, err)}
+		}
+		given[verb] = true
+	}
+	switch {
+	case !given["reach"]:
+		return nil, errors.New("the challenge has no goal (legal: one or more lines like reach S1 wins | leader = S1)")
+	case !given["allow"]:
+		return nil, errors.New("the challenge allows no move (legal: one or more lines like allow deliver any)")
+	case c.Reasons == nil:
+		c.Reasons = usualReasons
+	}
+	c.Title = cmp.Or(c.Title, c.Task)
+	if err := c.findStart(); err != nil {
+		return nil, err
+	}
+	c.terms = c.formatTerms()
+	return c, nil
+}
+
+// usualReasons are for a challenge that lists none.
+var usualReasons = []script.Choice{
+	{Text: "a term has at most one leader."},
+	{Text: "logs that share an entry also share all earlier ones."},
+	{Text: "a committed entry is in the log of every later leader."},
+}
+
+// add takes over what a command says about the challenge.
+func (c *Challenge) add(action script.Action) error {
+	switch a := action.(type) {
+	case script.Title:
+		c.Title = a.Text
+	case script.Challenge:
+		c.Task = a.Task
+	case script.Grade:
+		c.Level = a.Name
+	case script.See:
+		c.Sources = append(c.Sources, a.Text)
+	case script.Hint:
+		c.Hints = append(c.Hints, a.Text)
+	case script.Teaches:
+		c.Teaches = a.Text
+	case script.Impossible:
+		c.Reasons = a.Reasons
+	case script.Reach:
+		if c.Goals = append(c.Goals, a); len(c.Goals) > goalsMax {
+			return fmt.Errorf("%d goals (legal: up to %d)", len(c.Goals), goalsMax)
+		}
+	case script.Budget:
+		if c.Budget = a.Moves; a.Moves < 1 || a.Moves > movesMax {
+			return fmt.Errorf("%d moves (legal: 1 to %d)", a.Moves, movesMax)
+		}
+	case script.Allow:
+		allowed, err := parseAllowance(a)
+		c.Allowed = append(c.Allowed, a)
+		if c.allowances = append(c.allowances, allowed); len(c.allowances) > allowancesMax {
+			return fmt.Errorf("%d such lines (legal: up to %d)", len(c.allowances), allowancesMax)
+		}
+		return err
+	case script.Moves:
+		switch a.Verb {
+		case "solution":
+			c.Solution = a.Lines
+		case "shortcut":
+			c.Shortcuts = append(c.Shortcuts, a)
+		default:
+			c.Result = &a
+		}
+	case script.Say, script.Ask:
+		return errors.New("only a lesson has texts and questions (legal in a challenge: hint and teaches)")
+	}
+	return nil
+}
+
+// findStart runs the script, and keeps its events.
+func (c *Challenge) findStart() error {
+	r, err := script.NewRunner(c.file)
+	if err != nil {
+		return err
+	}
+	r.Mute()
+	r.Watch(func(int) error {
+		if h := r.History(); h.Len() > eventsMax/2 || h.Work() > workMax {
+			return fmt.Errorf("%w: the start of the challenge takes too long", core.ErrLimit)
+		}
+		return nil
+	})
+	for o, more := r.Step(); more; o, more = r.Step() {
+		if o.Differs {
+			return script.LineError{Line: o.Command.Line, Err: o.Err}
+		}
+	}
+	if len(r.History().Cluster().Nodes()) == 0 {
+		return errors.New("the challenge has no nodes (legal: a line like add-nodes 3 voters=(1,2,3))")
+	}
+	c.start = r.History().Events()
+	return r.Stopped()
+}
+
+// Config returns the configuration of the run in which the challenge is played.
+func (c *Challenge) Config() core.Config { return c.file.Config }
+
+// IsImpossible reports whether the challenge claims that its goals can't be reached.
+func (c *Challenge) IsImpossible() bool {
+	return slices.ContainsFunc(c.Reasons, func(r script.Choice) bool { return r.Right })
+}
+
+func (c *Challenge) formatTerms() string {
+	var b strings.Builder
+	b.WriteString(script.Format(c.Config(), c.start))
+	for _, g := range c.Goals {
+		fmt.Fprintln(&b, script.Reach{Condition: g.Condition, Keep: g.Keep})
+	}
+	for _, a := range c.allowances {
+		fmt.Fprintln(&b, script.Allow{Pattern: a.Pattern, Times: a.Times})
+	}
+	fmt.Fprintln(&b, script.Budget{Moves: c.Budget})
+	for i, r := range c.Reasons {
+		if r.Right {
+			fmt.Fprintln(&b, claimVerb, i+1)
+		}
+	}
+	return b.String()
+}
+
+// SameAs reports whether the same moves solve two challenges, because they have the same start, goals, allowed moves, budget
+// and right reason. Their words don't matter, so a teacher can correct a hint after handing a challenge out.
+func (c *Challenge) SameAs(other *Challenge) bool { return c.terms == other.terms }
+
+// Code returns eight characters by which people can tell challenges apart. Programs must use SameAs, since a code can be forged.
+func (c *Challenge) Code() string { return fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(c.terms))) }
+
+// Text returns the challenge as a script for players: without comments, solution, shortcuts or result.
+func (c *Challenge) Text() string {
+	f := script.File{Config: c.Config()}
+	for _, command := range c.file.Commands {
+		if _, is := command.Action.(script.Moves); !is {
+			f.Commands = append(f.Commands, script.Command{Action: command.Action})
+		}
+	}
+	return f.String()
+}

@@ -1,0 +1,74 @@
+package challenge
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/script"
+	"glassraft/core/view"
+)
+
+// Run is a cluster whose observer is a *check.Checker. A *history.History is one.
+type Run interface {
+	Cluster() *core.Cluster
+	Observer() core.Observer
+	Do(core.Event) (core.Effects, error)
+}
+
+// Goal is a goal and how far a player has come with it.
+type Goal struct {
+	script.Reach
+	// Decided reports whether the goal was reached or, if it must be kept, broken. Move says in which move; 0 is the start.
+	Decided bool
+	Move    int
+}
+
+// Goals is a player's progress. It is immutable.
+type Goals []Goal
+
+// NewGoals returns goals of which none is decided.
+func NewGoals(list []script.Reach) Goals {
+	goals := make(Goals, len(list))
+	for i, g := range list {
+		goals[i].Reach = g
+	}
+	return goals
+}
+
+// After returns the progress after an event of a move, which the run has just done.
+func (g Goals) After(run Run, move int) Goals {
+	s, blocked := situation(run), false
+	for i := range g {
+		switch goal := g[i]; {
+		case goal.Decided, blocked && !goal.Keep:
+		case goal.Condition.Holds(s) != goal.Keep:
+			g = slices.Clone(g)
+			g[i].Decided, g[i].Move = true, move
+		case !goal.Keep:
+			blocked = true // the later goals must wait for this one
+		}
+	}
+	return g
+}
+
+// Broken reports whether a goal that must be kept has failed to hold.
+func (g Goals) Broken() bool {
+	return slices.ContainsFunc(g, func(goal Goal) bool { return goal.Keep && goal.Decided })
+}
+
+// Met reports whether all goals were reached or kept.
+func (g Goals) Met() bool {
+	return !slices.ContainsFunc(g, func(goal Goal) bool { return goal.Keep == goal.Decided })
+}
+
+func situation(run Run) script.Situation {
+	var frame *view.Frame
+	checker := run.Observer().(*check.Checker)
+	return script.Situation{Violations: checker.Violations(), Past: checker, Linearizable: checker.Judge, Look: func() *view.Frame {
+		if frame == nil {
+			frame = view.Capture(run.Cluster())
+		}
+		return frame
+	}}
+}

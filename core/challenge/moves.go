@@ -1,0 +1,195 @@
+package challenge
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/script"
+)
+
+// Move is something that a player can do.
+type Move struct {
+	Text  string // the move in a script: "deliver 1>2"
+	Label string // the words on a button at its node or message: "Deliver"
+	Words string // the move in a list: "Deliver S1’s vote request to S2"
+	// Node and Message say where the move belongs in the picture. Both are zero if it concerns the whole cluster.
+	Node    core.NodeID
+	Message core.MsgID
+	Left    int // how often the player may still make such a move, including this one; 0 if there is no limit
+
+	action    script.Action
+	allowance int            // its index in Challenge.allowances
+	reason    *script.Choice // for a Claim
+}
+
+// Moves returns the moves that are possible now, in the order of the challenge's lines. There are none unless the attempt is Open.
+func (a *Attempt) Moves(run Run) []Move {
+	if a.Verdict() != Open {
+		return nil
+	}
+	var moves []Move
+	uses := a.Uses()
+	for i := range a.Challenge.allowances {
+		allowed := &a.Challenge.allowances[i]
+		if allowed.Times > 0 && uses[i] >= allowed.Times {
+			continue
+		}
+		for _, m := range allowed.moves(run.Cluster()) {
+			m.allowance, m.Left = i, max(allowed.Times-uses[i], 0)
+			if !slices.ContainsFunc(moves, func(other Move) bool { return other.Text == m.Text }) {
+				moves = append(moves, m)
+			}
+		}
+	}
+	return moves
+}
+
+// Uses returns how often the player has used each line with allow that has a limit. It is 0 for the other lines.
+func (a *Attempt) Uses() []int {
+	uses := make([]int, len(a.Challenge.allowances))
+	for ; a.Before != nil; a = a.Before {
+		if a.Last.reason == nil && a.Last.Left > 0 {
+			uses[a.Last.allowance]++
+		}
+	}
+	return uses
+}
+
+func (a *allowance) moves(c *core.Cluster) []Move {
+	switch {
+	case isAboutMessages(a.verb):
+		return a.messageMoves(c)
+	case a.nodes == nil:
+		return a.commandMove(c, a.Pattern, 0)
+	}
+	var moves []Move
+	for _, n := range c.Nodes() {
+		if slices.Contains(a.nodes, n.ID()) && (!a.onlyLeads || n.IsLeader()) {
+			moves = append(moves, a.commandMove(c, a.command(n.ID(), n.Compactable()), n.ID())...)
+		}
+	}
+	return moves
+}
+
+// messageMoves returns a move for each message that fits. A move names its message by its place on the link and not by its ID, so
+// that people can write moves, and so that moves keep their meaning when Again sends other messages.
+func (a *allowance) messageMoves(c *core.Cluster) []Move {
+	var moves []Move
+	places := map[core.LinkID]int{}
+	for _, m := range c.InFlight() {
+		link := core.LinkID{From: m.From(), To: m.To()}
+		places[link]++
+		var e core.Event
+		switch {
+		case !a.fits(m):
+			continue
+		case a.verb == "drop":
+			e = core.Drop{Msg: m.ID}
+		case a.verb == "duplicate":
+			e = core.Duplicate{Msg: m.ID}
+		case !canReceive(c, m):
+			continue
+		default:
+			e = core.Deliver{Msg: m.ID, Now: true}
+		}
+		text := strings.TrimSuffix(fmt.Sprintf("%s %d>%d:%d", a.verb, uint64(link.From), uint64(link.To), places[link]), ":1")
+		label, words := describeMessageMove(a.verb, m)
+		moves = append(moves, Move{Text: text, Label: cmp.Or(a.Label, label), Words: words, Message: m.ID, action: script.Do{Event: e}})
+	}
+	return moves
+}
+
+// canReceive reports whether a message can arrive. At a node that is down it can, and is lost.
+func canReceive(c *core.Cluster, m *core.Message) bool {
+	n, err := c.Node(m.To())
+	return err != nil || !n.Frozen()
+}
+
+// commandMove returns the move for a command, if it is possible. id is the node that the pattern has chosen, or 0.
+func (a *allowance) commandMove(c *core.Cluster, command string, id core.NodeID) []Move {
+	action, err := script.ParseCommand(command)
+	if err != nil {
+		return nil // it is wrong for this node, as in cut 2 2
+	}
+	switch action := action.(type) {
+	case script.Do:
+		id = cmp.Or(id, core.NodeOf(action.Event))
+	case script.TickTimeout:
+		id = action.Node
+	}
+	if !isPossible(c, action, id) {
+		return nil
+	}
+	label, words := describeMove(action, id)
+	if a.Label != "" {
+		if label, words = a.Label, a.Label; a.nodes != nil {
+			words = id.String() + ": " + a.Label
+		}
+	}
+	return []Move{{Text: action.String(), Label: label, Words: words, Node: id, action: action}}
+}
+
+// isPossible reports whether a command can have an effect, as far as that is plain without trying it.
+func isPossible(c *core.Cluster, action script.Action, id core.NodeID) bool {
+	var e core.Event
+	switch action := action.(type) {
+	case script.Stabilize:
+		return nextMessage(c, action.Nodes) != nil || slices.ContainsFunc(c.Nodes(), func(n *core.Node) bool {
+			return includes(action.Nodes, n.ID()) && len(driverSteps(n)) > 0
+		})
+	case script.Do:
+		e = action.Event
+	}
+	switch e.(type) {
+	case core.Heal:
+		return slices.ContainsFunc(c.LinksApart(), func(l core.LinkID) bool { _, cut, _ := c.Link(l); return cut })
+	case core.Partition, core.Cut, core.SetLink:
+		return true
+	}
+	n, err := c.Node(id)
+	if err != nil {
+		return id == 0
+	}
+	running := n.Up() && !n.Frozen()
+	if tick, is := action.(script.TickTimeout); is {
+		return running && (tick.Election || n.IsLeader())
+	}
+	switch e := e.(type) {
+	case core.Restart, core.WipeDisk, core.ForceNewCluster:
+		return !n.Up()
+	case core.RestoreDisk:
+		return !n.Up() && slices.ContainsFunc(c.DiskCopies(), func(d core.DiskCopy) bool { return d.Number == e.Copy || e.Copy == 0 && d.Node == id })
+	case core.CopyDisk, core.SetDisk, core.SetClock:
+		return true
+	case core.Crash:
+		return n.Up()
+	case core.Resume:
+		return n.Paused()
+	case core.Campaign:
+		m := n.Membership()
+		return running && !n.IsLeader() && (slices.Contains(m.Voters, id) || slices.Contains(m.Outgoing, id))
+	case core.Ready, core.AppendThread, core.ApplyThread:
+		return slices.ContainsFunc(driverSteps(n), func(step core.Event) bool { return step.Kind() == e.Kind() })
+	case core.TakeSnapshot:
+		return running && n.CheckSnapshot() == nil
+	case core.Compact:
+		purged, _ := n.Disk().LogState()
+		return running && uint64(e.Index) > uint64(purged.Index) && e.Index <= n.Compactable()
+	}
+	return running
+}
+
+// canonical returns a move as Move.Text writes it, so that "crash S2" is "crash 2".
+func canonical(text string) string {
+	text = strings.TrimSpace(text)
+	if verb, link, _ := strings.Cut(text, " "); isAboutMessages(verb) {
+		return verb + " " + strings.TrimSuffix(strings.NewReplacer(" ", "", "S", "").Replace(link), ":1")
+	}
+	if action, err := script.ParseCommand(text); err == nil {
+		return action.String()
+	}
+	return text
+}

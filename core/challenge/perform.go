@@ -1,0 +1,120 @@
+package challenge
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/schedule"
+	"glassraft/core/script"
+)
+
+// performer turns a move into events. Its loops end because do fails after eventsMax events.
+type performer struct {
+	challenge *Challenge
+	cluster   *core.Cluster
+	do        func(core.Event) error
+}
+
+// perform does the events of a move, and then those that follow by themselves.
+func (p performer) perform(action script.Action) error {
+	var err error
+	switch a := action.(type) {
+	case script.Do:
+		err = p.do(atOnce(a.Event))
+	case script.TickTimeout:
+		options := p.cluster.Nodes()[a.Node-1].Options()
+		ticks := options.HeartbeatTick
+		if a.Election {
+			ticks = options.ElectionTick
+		}
+		err = p.do(core.Tick{Node: a.Node, Count: ticks})
+	case script.RunFor:
+		_, err = schedule.Options{}.RunFor(p.cluster, p.do, a.Time, eventsMax)
+	case script.Stabilize:
+		err = p.stabilize(a.Nodes)
+	}
+	if err != nil {
+		return err
+	}
+	return p.settle(func(e core.Event) bool { return !p.challenge.allows(e.Kind(), core.NodeOf(e)) })
+}
+
+// atOnce keeps a thread's step from letting time pass.
+func atOnce(e core.Event) core.Event {
+	switch e := e.(type) {
+	case core.AppendThread:
+		return core.AppendThread{Node: e.Node, Now: true}
+	case core.ApplyThread:
+		return core.ApplyThread{Node: e.Node, Now: true}
+	}
+	return e
+}
+
+// stabilize delivers the messages to some nodes, oldest first, and lets these nodes do all their work, until nothing is left.
+func (p performer) stabilize(nodes []core.NodeID) error {
+	for {
+		if err := p.settle(func(e core.Event) bool { return includes(nodes, core.NodeOf(e)) }); err != nil {
+			return err
+		}
+		m := nextMessage(p.cluster, nodes)
+		if m == nil {
+			return nil
+		}
+		if err := p.do(core.Deliver{Msg: m.ID, Now: true}); err != nil {
+			return err
+		}
+	}
+}
+
+// settle does the wanted steps of the drivers until none is left. It also ends the flight of messages about which the player has
+// no choice: those of a node to itself, and those that were sent into a wall.
+func (p performer) settle(wanted func(core.Event) bool) error {
+	for {
+		var steps []core.Event
+		for _, n := range p.cluster.Nodes() {
+			steps = append(steps, slices.DeleteFunc(driverSteps(n), func(e core.Event) bool { return !wanted(e) })...)
+		}
+		for _, m := range p.cluster.InFlight() {
+			if (m.Local() || m.Lost()) && canReceive(p.cluster, m) {
+				steps = append(steps, core.Deliver{Msg: m.ID, Now: true})
+			}
+		}
+		if len(steps) == 0 {
+			return nil
+		}
+		if err := p.do(steps[0]); err != nil {
+			return err
+		}
+	}
+}
+
+// driverSteps returns what a node's driver can do now.
+func driverSteps(n *core.Node) []core.Event {
+	var steps []core.Event
+	if n.HasReady() {
+		steps = append(steps, core.Ready{Node: n.ID()})
+	}
+	write, apply := n.NextOperations()
+	if write != nil {
+		steps = append(steps, core.AppendThread{Node: n.ID(), Now: true})
+	}
+	if apply != nil {
+		steps = append(steps, core.ApplyThread{Node: n.ID(), Now: true})
+	}
+	return steps
+}
+
+// nextMessage returns the oldest message that can arrive at one of the nodes, or nil.
+func nextMessage(c *core.Cluster, nodes []core.NodeID) *core.Message {
+	for _, m := range c.InFlight() {
+		if includes(nodes, m.To()) && !m.Held && canReceive(c, m) {
+			return m
+		}
+	}
+	return nil
+}
+
+// includes reports whether a node is in a list. An empty list stands for all nodes, as in the command stabilize.
+func includes(nodes []core.NodeID, id core.NodeID) bool {
+	return len(nodes) == 0 || slices.Contains(nodes, id)
+}
