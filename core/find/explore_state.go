@@ -11,6 +11,8 @@ type hashedRun struct {
 	*Run
 	seenFacts map[uint64]struct{}
 	sum       uint64 // the sum of the facts' hashes, which doesn't depend on their order
+	// withoutLimits leaves out the numbers of campaigns, proposals and crashes, for a search that counts its own moves.
+	withoutLimits bool
 }
 
 // These tags keep the hashes of different kinds of facts apart.
@@ -62,7 +64,11 @@ func (p *hashedRun) addFact(tag, a, b uint64) {
 
 // countEvent adds a campaign, proposal or crash to the hash. Small limits their numbers, so these are part
 // of the state.
-func (p *hashedRun) countEvent(kind, node uint64) { p.sum += core.Draw(tagLimitedEvent, kind, node, 0) }
+func (p *hashedRun) countEvent(kind, node uint64) {
+	if !p.withoutLimits {
+		p.sum += core.Draw(tagLimitedEvent, kind, node, 0)
+	}
+}
 
 // digest returns a hash of the cluster's state together with its history.
 func (p *hashedRun) digest() uint64 {

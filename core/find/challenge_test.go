@@ -1,0 +1,42 @@
+package find_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core/challenge"
+	"glassraft/core/find"
+)
+
+func TestSolve(t *testing.T) {
+	t.Parallel()
+	const (
+		nodes     = "challenge Try.\nadd-nodes 3 voters=(1,2,3)\nallow deliver MsgVote MsgVoteResp\nallow drop any\n"
+		twoOfTerm = nodes + "reach Two | violated(Election Safety) > 0\nallow once campaign 1\nallow once campaign 3\nallow once crash 2\nallow restart 2\n"
+	)
+	for name, row := range map[string]struct {
+		text  string
+		moves int // of the shortest solution; 0 if there is none
+	}{
+		"an election":      {nodes + "reach Lead | leader = S2\nallow campaign any\n", 3},
+		"a small budget":   {nodes + "reach Lead | leader = S2\nallow campaign any\nbudget 2\n", 0},
+		"a goal to keep":   {nodes + "reach Lead | leader = S2\nkeep Quiet | S1.term = 0 and S3.term = 0\nallow once campaign any\n", 0},
+		"a forgotten vote": {"config break=vote-not-persisted\n" + twoOfTerm, 8},
+		"a saved vote":     {twoOfTerm, 0},
+		"a needed drop":    {nodes + "reach Stand | in-flight = 2\nreach Alone | in-flight = 0 and S1.term = 0 and S3.term = 0\nallow once campaign 2\n", 3},
+		"time that adds up": {
+			nodes + "set-randomized-election-timeout 1 timeout=160\nreach Stand | term = 1\nallow tick 1 count=50\n", 4,
+		},
+	} {
+		c, err := challenge.Parse("glassraft 1\n" + row.text)
+		require.NoError(t, err, name)
+		result, err := find.Solve(t.Context(), c, 30, nil)
+		require.NoError(t, err, name)
+		require.Len(t, result.Solution, row.moves, name)
+		require.Equal(t, row.moves == 0, result.All, name)
+		a, err := c.Replay(result.Solution)
+		require.NoError(t, err, name)
+		require.Equal(t, row.moves > 0, a.Verdict() == challenge.Solved, name)
+	}
+}
