@@ -1,0 +1,75 @@
+package link
+
+import (
+	"bytes"
+	"compress/flate"
+	"encoding/binary"
+	"fmt"
+	"hash/crc32"
+	"io"
+	"strings"
+	"unicode/utf8"
+)
+
+const (
+	// scriptBytesMax limits the text of a lesson or result. It is ten times the longest lesson of
+	// the course, and more than fits into a link.
+	scriptBytesMax = 64 << 10
+	checksumBytes  = 4
+)
+
+// packScript compresses the text of a lesson or result, and encodes it after its checksum. It
+// returns tooLong if the text does not fit into a link.
+func packScript(text string, tooLong error) (string, error) {
+	if len(text) > scriptBytesMax {
+		return "", fmt.Errorf("%w (%d bytes, legal: %d)", tooLong, len(text), scriptBytesMax)
+	}
+	out := bytes.NewBuffer(binary.BigEndian.AppendUint32(nil, crc32.ChecksumIEEE([]byte(text))))
+	w, _ := flate.NewWriter(out, flate.BestCompression) // no errors: the level is valid, and a buffer accepts every write
+	_, _ = io.WriteString(w, text)
+	_ = w.Close()
+	packed := encodeWithLength(out.Bytes())
+	if len(packed) > lengthMax {
+		return "", fmt.Errorf("%w (%d characters, legal: %d)", tooLong, len(packed), lengthMax)
+	}
+	return packed, nil
+}
+
+// unpackScript is the inverse of packScript. kind is the link's prefix, for errors.
+func unpackScript(text, kind string) (string, error) {
+	packed, err := decodeWithLength(text)
+	if err != nil {
+		return "", err
+	}
+	if len(packed) < checksumBytes {
+		return "", errDamaged
+	}
+	// One byte more than the limit is enough to detect a text that is too long.
+	content, err := io.ReadAll(io.LimitReader(flate.NewReader(bytes.NewReader(packed[checksumBytes:])), scriptBytesMax+1))
+	switch {
+	case len(content) > scriptBytesMax:
+		return "", fmt.Errorf("%w: its %s is longer than a link can hold", ErrBroken, kind)
+	case err != nil, crc32.ChecksumIEEE(content) != binary.BigEndian.Uint32(packed), !utf8.Valid(content):
+		return "", errDamaged
+	}
+	return string(content), nil
+}
+
+// hasPrefix reports whether a fragment starts with a prefix and a version, even one that we don't know.
+func hasPrefix(fragment, kind string) bool {
+	prefix, _ := normalise(fragment)
+	version, is := strings.CutPrefix(prefix, kind)
+	return is && version != ""
+}
+
+// cutPrefix returns the normalised text after a fragment's versioned prefix.
+func cutPrefix(fragment, wanted string) (string, error) {
+	if err := checkLength(fragment); err != nil {
+		return "", err
+	}
+	prefix, rest := normalise(fragment)
+	if prefix != wanted {
+		return "", errVersion
+	}
+	return rest, nil
+}
