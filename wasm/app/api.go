@@ -33,6 +33,14 @@ func (m *Model) Do(text string) error {
 	return err
 }
 
+// Load opens a challenge, or else replaces the run with that of a script and goes to its end.
+func (m *Model) Load(text string) error {
+	if is, err := m.Challenges.OpenText(text); is {
+		return err
+	}
+	return m.Session.Load(text)
+}
+
 // Forward takes n steps of one event, like the button Next.
 func (m *Model) Forward(n int) error { return m.step(m.Session.Forward, n) }
 

@@ -7,6 +7,7 @@ import (
 	"glassraft/wasm/app/appearance"
 	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/challenge"
 	"glassraft/wasm/app/command"
 	"glassraft/wasm/app/course"
 	"glassraft/wasm/app/dialog"
@@ -49,6 +50,7 @@ type Model struct {
 	Autosave   autosave.Model   // saves the run
 	Search     search.Model     // searches for a run
 	Lessons    lesson.Model     // plays scripts and lessons
+	Challenges challenge.Model  // plays challenges
 	Intro      intro.Model      // plays the introduction
 	Share      share.Model      // links, files and pictures
 	Navigation navigation.Model // opens other runs
@@ -84,6 +86,8 @@ func New(config core.Config, nodes int) (*Model, error) {
 	m.Autosave = autosave.New(run, window, notices, dialogs)
 	m.Search = search.New(run, &m.Autosave, &m.Timeline, dialogs, notices, window)
 	m.Lessons = lesson.New(run, &m.Course, &m.Editor, &m.Autosave, &m.Panels, dialogs, notices, look, window)
+	m.Challenges = challenge.New(run)
+	m.Lessons.OpenChallenge = m.Challenges.OpenText
 	m.Intro = intro.New(&m.Lessons, run, &m.Panels, &m.Stage, dialogs, &m.Settings, look, window)
 	m.Share = share.New(run, &m.Lessons, &m.Autosave, dialogs, window)
 	m.Navigation = navigation.New(run, &m.Lessons, &m.Intro, &m.Course, &m.Autosave, &m.Settings, &m.Panels, dialogs, notices, window, m.Atomically, m.showRun)

@@ -16,6 +16,9 @@ import (
 
 // Model opens scripts and lessons, and moves through the open one. Its state is in the session's Mode.
 type Model struct {
+	// OpenChallenge opens a script if it is a challenge, and reports whether it is one. Such a script never reaches the player.
+	OpenChallenge func(text string) (is bool, err error)
+
 	emptyMode Mode // the empty mode that Mode returns while no script is open; never modified
 
 	session    *session.Model
@@ -36,7 +39,7 @@ func New(
 ) Model {
 	return Model{
 		session: session, course: course, editor: editor, autosave: autosave, panels: panels, dialogs: dialogs, notices: notices,
-		appearance: appearance, window: window,
+		appearance: appearance, window: window, OpenChallenge: func(string) (bool, error) { return false, nil },
 	}
 }
 

@@ -19,6 +19,9 @@ import (
 
 // OpenScript opens a script in the player, before its first event.
 func (m *Model) OpenScript(name, text string) error {
+	if is, err := m.OpenChallenge(text); is {
+		return err
+	}
 	p, err := newPlayer(name, text)
 	if err != nil {
 		return err
@@ -91,6 +94,12 @@ func (m *Model) OpenLinked(fragment string) error {
 	text, step, err := link.UnwrapLesson(fragment)
 	if err != nil {
 		return err
+	}
+	if is, err := m.OpenChallenge(text); is {
+		if err != nil {
+			return fmt.Errorf("%w: its challenge can't be played: %w", link.ErrBroken, err)
+		}
+		return nil
 	}
 	p, err := newPlayer("", text)
 	switch {
@@ -177,6 +186,13 @@ func (m *Model) OpenFetched(f course.File) error {
 
 // openDraft opens the editor's text. If it is invalid, it stays in the editor.
 func (m *Model) openDraft() error {
+	if is, err := m.OpenChallenge(m.editor.Text); is {
+		if err != nil {
+			return core.ArgumentError{Argument: editor.Field, Err: err}
+		}
+		m.editor.Close()
+		return nil
+	}
 	p, err := newPlayer(m.Player().Name, m.editor.Text)
 	if err != nil {
 		return core.ArgumentError{Argument: editor.Field, Err: err}

@@ -50,13 +50,14 @@ type Mode interface {
 type ModeName string
 
 const (
-	ModeFreePlay ModeName = "free play"
-	ModeIntro    ModeName = "introduction" // intro.Mode
-	ModeLesson   ModeName = "lesson"       // lesson.Mode
-	ModeScript   ModeName = "script"       // lesson.Mode, for a script without texts or questions
-	ModePreview  ModeName = "preview"      // package preview, while a lesson is being written
-	ModeLogs     ModeName = "logs"         // logview.Mode
-	ModeCourse   ModeName = "course"       // the course page of package navigation
+	ModeFreePlay  ModeName = "free play"
+	ModeIntro     ModeName = "introduction" // intro.Mode
+	ModeLesson    ModeName = "lesson"       // lesson.Mode
+	ModeScript    ModeName = "script"       // lesson.Mode, for a script without texts or questions
+	ModePreview   ModeName = "preview"      // package preview, while a lesson is being written
+	ModeLogs      ModeName = "logs"         // logview.Mode
+	ModeChallenge ModeName = "challenge"    // challenge.Mode
+	ModeCourse    ModeName = "course"       // the course page of package navigation
 )
 
 // Bookmark is a place in a lesson. The zero value means that there is no lesson.
