@@ -17,7 +17,7 @@ func (p *page) registerAPI() {
 	api := js.Global().Get("glassraft")
 	api.Set("version", version)
 	m := p.model
-	p.registerMethod(api, "load", func(a arguments) (any, error) { return nil, a.withText(m.Session.Load) })
+	p.registerMethod(api, "load", func(a arguments) (any, error) { return nil, a.withText(m.Load) })
 	p.registerMethod(api, "do", func(a arguments) (any, error) {
 		var output string
 		err := a.withText(func(text string) (err error) { output, err = m.Command(text); return err })
