@@ -96,23 +96,36 @@ func parseCourse(course string, files fs.FS) (list []Lesson, first error) {
 			fail("want chapter TITLE, lesson NAME or short NAME, not %q", strings.TrimSpace(line))
 		}
 	}
-	names, err := fs.Glob(files, "lessons/*.txt")
-	if err != nil {
-		panic("invariant: the pattern is valid: " + err.Error())
-	}
-	for _, file := range names {
-		name := strings.TrimSuffix(strings.TrimPrefix(file, "lessons/"), ".txt")
+	for _, name := range scriptNames(files, "lessons") {
 		if !slices.ContainsFunc(list, func(l Lesson) bool { return l.Name == name }) {
-			fail("%s is missing: add a line “lesson %s” to its chapter", file, name)
+			fail("lessons/%s.txt is missing: add a line “lesson %s” to its chapter", name, name)
 		}
 	}
 	return list, first
 }
 
-// headerValue returns the rest of the first line that begins with the given word.
+// scriptNames returns the names of the scripts in a folder, without their extension.
+func scriptNames(files fs.FS, folder string) []string {
+	names, err := fs.Glob(files, folder+"/*.txt")
+	if err != nil {
+		panic("invariant: the pattern is valid: " + err.Error())
+	}
+	for i, file := range names {
+		names[i] = strings.TrimSuffix(strings.TrimPrefix(file, folder+"/"), ".txt")
+	}
+	return names
+}
+
+// headerValue returns the rest of the first line that begins with the given word, and the indented lines that continue it.
 func headerValue(script, word string) string {
 	_, after, _ := strings.Cut("\n"+script, "\n"+word+" ")
-	text, _, _ := strings.Cut(after, "\n")
+	text, after, _ := strings.Cut(after, "\n")
+	for line := range strings.Lines(after) {
+		if !strings.HasPrefix(line, " ") {
+			break
+		}
+		text += " " + strings.TrimSpace(line)
+	}
 	return strings.TrimSpace(text)
 }
 

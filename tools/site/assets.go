@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 
+	"glassraft/core/challenge"
 	"glassraft/tools/internal/words"
 	"glassraft/tools/site/internal/dist"
 	"glassraft/web"
@@ -43,11 +44,15 @@ func buildAssets(ctx context.Context, root string) ([]dist.Asset, error) {
 	if err != nil {
 		return nil, fmt.Errorf("site: %w", err)
 	}
+	challenges, err := challengesIndex()
+	if err != nil {
+		return nil, fmt.Errorf("site: %w", err)
+	}
 	licences, err := licencesFile(ctx, root)
 	if err != nil {
 		return nil, err
 	}
-	assets := append(scripts, licences, dist.Fixed(web.LessonsIndex, lessons))
+	assets := append(scripts, licences, dist.Fixed(web.LessonsIndex, lessons), dist.Fixed(web.ChallengesIndex, challenges))
 	for _, language := range slices.Sorted(maps.Keys(translations)) {
 		text, err := json.Marshal(translations[language]) // Marshal sorts the keys, so the output is reproducible.
 		if err != nil {
@@ -73,6 +78,20 @@ func buildAssets(ctx context.Context, root string) ([]dist.Asset, error) {
 		assets = append(assets, dist.Hashed(name, text))
 	}
 	return assets, nil
+}
+
+// challengesIndex returns the content of web.ChallengesIndex. It fails if the page could not open one of the challenges.
+func challengesIndex() ([]byte, error) {
+	if err := web.CheckChallenges(); err != nil {
+		return nil, err
+	}
+	list := web.Challenges()
+	for _, c := range list {
+		if _, err := challenge.Parse(c.Text); err != nil {
+			return nil, fmt.Errorf("web/challenges/%s.txt: %w", c.Name, err)
+		}
+	}
+	return json.Marshal(list)
 }
 
 // icons are the sources that the build copies unchanged.

@@ -160,6 +160,12 @@ const (
 	OpenNextLesson   ID = "lesson-onward"
 )
 
+// The ways to challenges.
+const (
+	Challenges    ID = "challenges"
+	OpenChallenge ID = "open-challenge"
+)
+
 // Scripts and their editor.
 const (
 	ListScripts     ID = "scripts"

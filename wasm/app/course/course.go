@@ -14,17 +14,21 @@ import (
 // Model holds the lessons and scripts that can be opened without a file. The zero value has
 // not loaded any.
 type Model struct {
-	Lessons []web.Lesson // in the order of the course
-	Scripts []web.Script
+	Lessons    []web.Lesson // in the order of the course
+	Challenges []web.Challenge
+	Scripts    []web.Script
 	// Error is why a list could not be loaded; "" if there was no error.
 	Error string
 
-	lessonsLoading, scriptsLoading bool
+	lessonsLoading, challengesLoading, scriptsLoading bool
 
 	page
 
 	pending *Place // the lesson to open once the lessons are loaded; nil if there is none
 
+	leadingLesson string // the lesson that led to the open challenge; "" if it was opened in another way
+
+	solved   map[string]int      // the fewest moves in which the reader has solved a challenge, by its name
 	progress map[string]Progress // the reader's progress, by lesson name
 	encoded  string              // cached result of EncodeProgress
 }
@@ -40,7 +44,7 @@ type File struct {
 var ErrGone = errors.New("that cannot be opened any more")
 
 // IsLoading reports whether a list is being loaded.
-func (m *Model) IsLoading() bool { return m.lessonsLoading || m.scriptsLoading }
+func (m *Model) IsLoading() bool { return m.lessonsLoading || m.challengesLoading || m.scriptsLoading }
 
 // FetchAll requests the lists that are not loaded yet.
 func (m *Model) FetchAll(window *browser.Window) {
@@ -60,7 +64,7 @@ func (m *Model) FetchLessons(window *browser.Window) {
 	}
 }
 
-// Store parses and stores a fetched index of lessons or scripts. It returns false if the file is neither.
+// Store parses and stores a fetched index of lessons, challenges or scripts. It returns false for any other file.
 func (m *Model) Store(f File) bool {
 	var err error
 	switch f.Path {
@@ -68,6 +72,9 @@ func (m *Model) Store(f File) bool {
 		m.lessonsLoading = false
 		m.Lessons, err = parseList[web.Lesson](f)
 		m.migrateProgress()
+	case web.ChallengesIndex:
+		m.challengesLoading = false
+		m.Challenges, err = parseList[web.Challenge](f)
 	case web.ScriptsIndex:
 		m.scriptsLoading = false
 		m.Scripts, err = parseList[web.Script](f)

@@ -10,9 +10,10 @@ import (
 
 // Progress is a reader's progress in a lesson.
 type Progress struct {
-	Step  int // the last visited step, from 1
-	Steps int // the number of steps
-	Done  bool
+	Step   int // the last visited step, from 1
+	Steps  int // the number of steps
+	Done   bool
+	Solved bool // the reader has reached the goals of the lesson's task
 }
 
 // ProgressIn returns the progress in a lesson, or false if it was never opened.
@@ -24,7 +25,7 @@ func (m *Model) ProgressIn(name string) (Progress, bool) {
 // RecordProgress records the progress in a lesson. A finished lesson stays finished.
 func (m *Model) RecordProgress(name string, r Progress) {
 	was := m.progress[name]
-	r.Done = r.Done || was.Done
+	r.Done, r.Solved = r.Done || was.Done, r.Solved || was.Solved
 	if r == was {
 		return
 	}
@@ -34,6 +35,14 @@ func (m *Model) RecordProgress(name string, r Progress) {
 	}
 	m.progress[name] = r
 	m.encoded = encodeProgress(m.progress)
+}
+
+// RecordTask records that the reader has reached the goals of the task in a lesson. It ignores a lesson that was never opened.
+func (m *Model) RecordTask(name string) {
+	if r, ok := m.progress[name]; ok {
+		r.Solved = true
+		m.RecordProgress(name, r)
+	}
 }
 
 // EncodeProgress returns the progress in all lessons as text for the settings: for each lesson,
@@ -62,7 +71,7 @@ func (m *Model) DecodeProgress(text string) {
 		step, err1 := strconv.Atoi(first)
 		steps, err2 := strconv.Atoi(second)
 		if name != "" && err1 == nil && err2 == nil && step >= 1 && step <= steps {
-			m.RecordProgress(name, Progress{step, steps, done})
+			m.RecordProgress(name, Progress{Step: step, Steps: steps, Done: done})
 		}
 	}
 }

@@ -27,7 +27,7 @@ const (
 var DocPageNames = []string{"teaching.html", "lessons.html", "scripts.html", "language.html"}
 
 // FixedNames lists all files without a hash in their names. Every site has them.
-var FixedNames = append([]string{IndexName, EmbedName, NotesName, ServiceWorkerName, LicencesName, web.LessonsIndex, web.ScriptsIndex}, DocPageNames...)
+var FixedNames = append([]string{IndexName, EmbedName, NotesName, ServiceWorkerName, LicencesName, web.LessonsIndex, web.ChallengesIndex, web.ScriptsIndex}, DocPageNames...)
 
 // These files get a hash in their names; the constants are the names without it.
 const (
