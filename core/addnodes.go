@@ -17,7 +17,8 @@ func (c *Cluster) addNodes(e AddNodes) error {
 		return err
 	}
 	if c.breaksDisabled {
-		options.Breaks = 0
+		c.restoredRules |= options.Without
+		options = options.Mended()
 	}
 	// membership is the configuration that the new nodes start with. onEmptyDisk is the
 	// configuration that they get if their disk is wiped.

@@ -223,11 +223,18 @@ func (s Breaks) validate(o Options) error {
 	return nil
 }
 
-// IdleBreak returns a warning if one of the breaks is legal with these options but can have
-// no visible effect; "" otherwise.
+// IdleBreak returns a warning if one of the breaks, or switching off one of the rules, is legal with these
+// options but can have no visible effect; "" otherwise.
 func (o Options) IdleBreak() string {
-	if o.Breaks.Has(BreakSnapshotNotReported) && !o.ReportSnapshots {
+	switch {
+	case o.Breaks.Has(BreakSnapshotNotReported) && !o.ReportSnapshots:
 		return "break=snapshot-not-reported changes nothing: with report-snapshots=false no snapshot is ever reported"
+	case o.Without.Has(RuleReadMajority) && o.LeaseReads:
+		return "without=read-majority changes nothing: with read-only=lease-based a leader asks nobody anyway"
+	case o.Without.Has(RuleOneChange) && o.DisableConfChangeValidation:
+		return "without=one-change changes nothing: with disable-conf-change-validation a leader accepts any change anyway"
+	case o.Without.Has(RuleLastTermFirst) && o.Without.Has(RuleVoteLogCheck):
+		return "without=last-term-first changes nothing: without vote-log-check a voter compares no logs"
 	}
 	return ""
 }

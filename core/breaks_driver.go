@@ -102,10 +102,10 @@ func (n *Node) appliedAtRestart(applied Index) (assumed, reported Index) {
 }
 
 // handleStartPanic turns a panic of the library during a restart into an effect if the node has
-// breaks, because that panic is what users want to see. Otherwise it returns err.
+// breaks or lacks rules, because that panic is what users want to see. Otherwise it returns err.
 func (n *Node) handleStartPanic(err error) error {
 	var p startupPanicError
-	if n.config.Options.Breaks == 0 || !errors.As(err, &p) {
+	if o := n.config.Options; o == o.Mended() || !errors.As(err, &p) {
 		return err
 	}
 	n.downReason = p.reason

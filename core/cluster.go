@@ -23,6 +23,7 @@ type Cluster struct {
 	initialMembership  Membership // the configuration of nodes that start with an empty disk
 	formedFromSnapshot bool       // true if nodes were added with an initial snapshot, which holds the configuration
 	breaksDisabled     bool       // true once a Mend event has disabled all breaks
+	restoredRules      Rules      // see RestoredRules
 	effects            Effects
 	trace              func(event []byte) // receives the library's own trace, see TraceLibrary; nil: no trace
 }
@@ -291,14 +292,15 @@ func (c *Cluster) withUpdatedClock(id NodeID, do func(*Node) error) error {
 
 // restart starts a node. It drops the responses of the node's threads that are still in
 // flight, because the new raft never asked for them. After a Mend event, it ignores any
-// breaks in the new options.
+// breaks and switched-off rules in the new options.
 func (c *Cluster) restart(e Restart) error {
 	n, err := c.Node(e.Node)
 	if err != nil {
 		return err
 	}
 	if c.breaksDisabled {
-		e.Options.values.Breaks = 0
+		c.restoredRules |= e.Options.values.Without
+		e.Options.values = e.Options.values.Mended()
 	}
 	if err := n.RestartWith(c.now, e.Options); err != nil {
 		return err

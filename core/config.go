@@ -93,6 +93,8 @@ type Options struct {
 
 	// Breaks are the driver's deliberate bugs.
 	Breaks Breaks
+	// Without are the rules of Raft that the driver switches off.
+	Without Rules
 }
 
 // Defaults returns the default configuration of a new run. A later release may change it,
@@ -154,7 +156,7 @@ func (o Options) Validate() error {
 	case o.MaxSizePerMsg == 0 && o.MaxCommittedSizePerReady == 0:
 		return argumentErrorf("max-size-per-msg", "%w: max-size-per-msg=0 without max-committed-size-per-ready (raft would hand out no committed entry; legal: 1 and more for one of them)", ErrConfig)
 	}
-	return o.Breaks.validate(o)
+	return cmp.Or(o.Breaks.validate(o), o.Without.validate())
 }
 
 // raftConfig returns the options as the library's Config, without id, storage and loggers.

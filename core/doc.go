@@ -28,6 +28,7 @@
 //
 // The driver is the code between the library and a node's disk, network and state machine:
 // the part that every user of etcd/raft has to write. A [Break] is a deliberate bug in it.
+// It can also switch off a [Rule] of Raft itself, to show what the rule is for.
 //
 // In the source, read cluster.go first, then event.go (what can happen), effect.go (what an
 // event did), node.go (a raft.RawNode and its surroundings) and ready.go (how a node handles

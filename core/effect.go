@@ -101,6 +101,7 @@ const (
 	KindDiskRestored
 	KindClusterForced
 	KindSnapshotProvided
+	KindRuleIgnored
 	effectKindCount // number of kinds
 )
 
@@ -414,6 +415,18 @@ type (
 		Emptied bool
 	}
 
+	// RuleIgnored: the node decided otherwise than Raft does, because a rule is switched off
+	// (Options.Without).
+	RuleIgnored struct {
+		Node NodeID
+		Rule Rule
+		// Index is what the decision is about: the new commit index, the entry that was not
+		// checked, the last entry that was kept, the commit index of a read, or the entry with a
+		// configuration change. It is 0 for the rules of elections.
+		Index Index
+		Votes int // applies to RuleMajorityVote: the number of votes with which the node wins
+	}
+
 	// TransferAborted: a leader gave up a leadership transfer and still leads.
 	TransferAborted struct {
 		Node NodeID
@@ -498,6 +511,7 @@ func (ClientSent) Kind() EffectKind          { return KindClientSent }
 func (ClientDone) Kind() EffectKind          { return KindClientDone }
 func (Logged) Kind() EffectKind              { return KindLogged }
 func (ContractBroken) Kind() EffectKind      { return KindContractBroken }
+func (RuleIgnored) Kind() EffectKind         { return KindRuleIgnored }
 func (TransferAborted) Kind() EffectKind     { return KindTransferAborted }
 func (ChangeCovered) Kind() EffectKind       { return KindChangeCovered }
 func (OptionsChanged) Kind() EffectKind      { return KindOptionsChanged }

@@ -328,8 +328,9 @@ type (
 	// try again.
 	ClientAct struct{ Client ClientID }
 
-	// Mend disables the deliberate bugs of all drivers, whatever Options.Breaks says, so
-	// that a run can be replayed with correct drivers. It must come before the first node,
+	// Mend disables the deliberate bugs of all drivers, whatever Options.Breaks says, and
+	// keeps every rule on, whatever Options.Without says, so that a run can be replayed with
+	// correct drivers. It must come before the first node,
 	// because the effects of earlier bugs could not be undone.
 	Mend struct{}
 

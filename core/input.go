@@ -115,7 +115,7 @@ func (n *Node) step(m *raftpb.Message, handles []HandleID) error {
 		if m.GetType() == raftpb.MsgProp {
 			return n.propose(m, handles)
 		}
-		return n.rn.Step(m)
+		return n.stepRaft(m)
 	})
 }
 

@@ -75,6 +75,7 @@ type Node struct {
 	applies         []*Operation        // pending applies, in order
 	deferredReports []snapshotReport    // snapshot reports that arrived while the node was frozen
 	transferee      NodeID              // the target of a leadership transfer in progress, as of the last input; 0: none
+	heldReads       int                 // reads that wait for a commit in the leader's term, as of the last input; counted only without RuleReadMajority
 }
 
 // durableMachine is a state machine on disk, with the index and the configuration that it has applied.
@@ -149,6 +150,9 @@ func (n *Node) afterInput() {
 		n.handlePanic(r)
 		return
 	}
+	if n.config.Options.Without != 0 && n.rn != nil {
+		n.ignoreRulesAfterInput()
+	}
 	if n.rn == nil {
 		return
 	}
@@ -207,7 +211,7 @@ func (n *Node) dropVolatileState(reason string) {
 	n.rn, n.internals, n.machine, n.forwarded = nil, raftstate.Accessor{}, nil, nil
 	n.state, n.applied, n.membership = State{}, 0, Membership{}
 	n.appends, n.applies, n.deferredReports = nil, nil, nil
-	n.paused, n.stuck, n.transferee = false, false, 0
+	n.paused, n.stuck, n.transferee, n.heldReads = false, false, 0, 0
 	n.downReason = reason
 	n.resolveOnStop(reasonCrashed)
 }

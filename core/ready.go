@@ -42,7 +42,7 @@ func (n *Node) Ready() error {
 		case raft.None:
 			n.takeForwarded(m) // recycleMessage has reset this message, so there is nothing to send
 		default:
-			n.config.Network.Send(n.id, m, n.takeForwarded(m))
+			n.config.Network.Send(n.id, n.outgoing(m), n.takeForwarded(m))
 		}
 	}
 	if !async {

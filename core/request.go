@@ -81,7 +81,7 @@ func (n *Node) proposeEntry(kind EventKind, request string, entryType *raftpb.En
 // appended to the log, forwarded to the leader, or dropped (raft.ErrProposalDropped).
 func (n *Node) propose(m *raftpb.Message, handles []HandleID) error {
 	leads := n.state.Role == Leader
-	if err := n.rn.Step(m); err != nil {
+	if err := n.stepRaft(m); err != nil {
 		for _, id := range handles {
 			n.dropRequest(id, reasonDropped)
 		}
@@ -126,7 +126,8 @@ func (n *Node) Read(key string) (h *Handle, err error) {
 	defer n.afterInput() // h is a named result, so it is returned even if the library panics
 	h = n.newHandle(KindRead, key)
 	leaderless := n.state.Leader == 0
-	n.rn.ReadIndex(h.ID.readContext())
+	// This is the message of raft.RawNode.ReadIndex, which ignores the error too.
+	_ = n.stepRaft(&raftpb.Message{Type: raftpb.MsgReadIndex.Enum(), Entries: []*raftpb.Entry{{Data: h.ID.readContext()}}})
 	if leaderless {
 		n.dropRequest(h.ID, reasonReadDropped)
 	}

@@ -49,6 +49,8 @@ func (s setting) text() string {
 		return field.String()
 	case *Breaks:
 		return field.String()
+	case *Rules:
+		return field.String()
 	case *Machine:
 		return field.String()
 	}
@@ -106,6 +108,12 @@ func (s setting) set(text string) error {
 		v, err := ParseBreaks(text)
 		if err != nil {
 			return s.invalid(text, breakNames())
+		}
+		*field = v
+	case *Rules:
+		v, err := ParseRules(text)
+		if err != nil {
+			return s.invalid(text, ruleNames())
 		}
 		*field = v
 	case *Machine:

@@ -253,6 +253,10 @@ func (fx ContractBroken) AppendTrace(b []byte) []byte {
 	return fmt.Appendf(b, "%v breaks the contract on purpose (%v): it %s", fx.Node, fx.Break, does)
 }
 
+func (fx RuleIgnored) AppendTrace(b []byte) []byte {
+	return fmt.Appendf(b, "%v ignores a rule of Raft on purpose (%v)", fx.Node, fx.Rule)
+}
+
 func (fx TransferAborted) AppendTrace(b []byte) []byte {
 	return fmt.Appendf(b, "%v no longer hands leadership to %v", fx.Node, fx.To)
 }

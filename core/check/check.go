@@ -144,7 +144,7 @@ func (c *Checker) Observe(cluster *core.Cluster, e core.Event, effects core.Effe
 			c.onCompacted(fx)
 		case core.SnapshotTaken:
 			c.node(fx.Node).disk.recordSnapshot(fx.ID.Index)
-		case core.ContractBroken:
+		case core.ContractBroken, core.RuleIgnored:
 			c.breakCount++
 		case core.ClientSent:
 			c.history.recordAttempt(fx)

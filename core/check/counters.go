@@ -8,7 +8,8 @@ import (
 // This file counts things other than violations, for the conditions of scripts and searches.
 
 // Mistakes returns how often the drivers' deliberate bugs have taken effect
-// (core.Options.Breaks).
+// (core.Options.Breaks), plus how often a rule that is switched off would have changed a
+// decision (core.Options.Without).
 func (c *Checker) Mistakes() int { return c.breakCount }
 
 // SplitVotes returns the number of split votes since the last leader was elected: terms in

@@ -70,6 +70,7 @@ var effectInfos = [...]effectInfo{
 	core.KindLogged:     {name: "logged", nodes: nodeGetter(func(fx core.Logged) core.NodeID { return fx.Node })},
 
 	core.KindContractBroken:  {name: "contract-broken", nodes: nodeGetter(func(fx core.ContractBroken) core.NodeID { return fx.Node })},
+	core.KindRuleIgnored:     {name: "rule-ignored", nodes: nodeGetter(func(fx core.RuleIgnored) core.NodeID { return fx.Node })},
 	core.KindTransferAborted: {name: "transfer-aborted", nodes: nodeGetter(func(fx core.TransferAborted) core.NodeID { return fx.Node })},
 	core.KindChangeCovered:   {name: "change-covered", nodes: nodeGetter(func(fx core.ChangeCovered) core.NodeID { return fx.Node })},
 	core.KindDiskCopied:      {name: "disk-copied", nodes: nodeGetter(func(fx core.DiskCopied) core.NodeID { return fx.Node })},

@@ -20,7 +20,7 @@ type shrinker struct {
 	goalAtEndOnly bool // check the goal only after the last event; see shrinkCoarsely
 	// progress is called with the number of events whenever best has changed. It may be nil.
 	progress func(events int)
-	// needsBreak is set if the goal is only reached because a driver breaks its contract. Shrinking
+	// needsBreak is set if the goal is only reached because a driver breaks its contract or lacks a rule. Shrinking
 	// must preserve that.
 	needsBreak bool
 }

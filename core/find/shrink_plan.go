@@ -223,16 +223,15 @@ func (p plan) withoutForwarding() plan {
 	return out
 }
 
-// withoutBreaks returns the plan with all breaks switched off. It returns false if the plan had none.
+// withoutBreaks returns the plan with all breaks switched off and all rules on. It returns false if that changes nothing.
 func (p plan) withoutBreaks() (plan, bool) {
 	out := plan{config: p.config, steps: slices.Clone(p.steps)}
-	broken := p.config.Options.Breaks != 0
-	out.config.Options.Breaks = 0
+	out.config.Options = p.config.Options.Mended()
+	broken := out.config.Options != p.config.Options
 	for i, s := range p.steps {
 		if add, is := s.event.(core.AddNodes); is && add.Options != nil {
-			options := *add.Options
-			broken = broken || options.Breaks != 0
-			options.Breaks = 0
+			options := add.Options.Mended()
+			broken = broken || options != *add.Options
 			add.Options = &options
 			out.steps[i].event = add
 		}

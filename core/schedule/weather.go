@@ -222,7 +222,7 @@ func (w Weather) reconcile(c *core.Cluster, t core.Time) core.Event {
 			return w.crashEvent(n, f.crashKind, t)
 		case f.state == nodeDown:
 			continue // the node is already down, so its clock and disk speeds don't matter
-		case n.DownReason() != "" && n.Options().Breaks != 0:
+		case n.DownReason() != "" && n.Options() != n.Options().Mended():
 			continue // leave the node down: with a buggy driver it could panic at every restart, and time would never advance
 		case !n.Up():
 			return core.Restart{Node: n.ID()}

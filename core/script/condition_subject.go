@@ -392,7 +392,7 @@ var subjects = []subject{
 	},
 	{
 		word: "mistakes", kind: numberKind,
-		meaning: "The number of times that a driver has broken its contract on purpose (break=).",
+		meaning: "The number of times that a driver has broken its contract on purpose (break=), or that a node has decided otherwise because a rule is off (without=).",
 		example: "mistakes > 0",
 		read:    func(p scope) value { return p.counter((*check.Checker).Mistakes) },
 	},

@@ -17,6 +17,7 @@ var enumerations = map[string][]string{
 	"machine":      stringsOf(core.MachineKV, core.MachineAppender),
 	readOnlyOption: {"safe", "lease-based"},
 	"break":        stringsOf(core.AllBreaks()...),
+	"without":      stringsOf(core.AllRules()...),
 }
 
 // hostilities are the names of all values of schedule.Hostility.

@@ -8,7 +8,7 @@ import (
 	"glassraft/core"
 )
 
-// The reference is made from the tables of verbs, options, subjects and breaks. Reference prints it as
+// The reference is made from the tables of verbs, options, subjects, breaks and rules. Reference prints it as
 // plain text. A test generates docs/language.md from the same tables.
 
 const referenceIntro = "A file without that first line is one of etcd/raft's own interaction scripts, and runs as it does in etcd/raft's tests.\n" +
@@ -32,8 +32,10 @@ const conditionsIntro = "A condition compares a subject with a value or another 
 
 const breaksHeading = "Breaks: mistakes that the driver makes on purpose, set with break=, separated by commas"
 
+const rulesHeading = "Rules of Raft: switched off with without=, separated by commas"
+
 // Reference returns a description of the language: every verb, every option with its unit and
-// default, every subject of conditions and every break.
+// default, every subject of conditions, every break and every rule.
 //
 // Empty lines separate its paragraphs. Only the first paragraph and the headings are not indented.
 func Reference() string {
@@ -61,6 +63,10 @@ func Reference() string {
 	fmt.Fprintf(&b, "\n%s\n", breaksHeading)
 	for _, each := range core.AllBreaks() {
 		fmt.Fprintf(&b, "\n  %v\n      The driver %s.\n      The rule: %s.\n      %s\n", each, each.Does(), each.Rule(), each.Source())
+	}
+	fmt.Fprintf(&b, "\n%s\n", rulesHeading)
+	for _, r := range core.AllRules() {
+		fmt.Fprintf(&b, "\n  %v\n      The rule: %s.\n      Without it, %s.\n      It protects %s (%s).\n", r, r.Says(), r.Without(), r.Protects(), r.Source())
 	}
 	return b.String()
 }

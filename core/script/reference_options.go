@@ -112,6 +112,7 @@ func nodeOptions(o core.Options) []optionDoc {
 		{"queue-responses", unitBool, o.QueueResponses, "A thread's responses to its own node stay in flight until they are delivered, like messages. Otherwise they arrive at once. It only matters with async-storage-writes."},
 		{"durable-machine", unitBool, o.DurableMachine, "The state machine is on disk: after a restart, it continues from the last applied entry instead of the snapshot."},
 		{"break", "names of breaks, separated by commas", o.Breaks, "The mistakes that the node's driver makes on purpose."},
+		{"without", "names of rules, separated by commas", o.Without, "The rules of Raft that are switched off on the node."},
 	}
 }
 

@@ -3,16 +3,25 @@ package script
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"glassraft/core"
 	"glassraft/core/history"
 )
 
 // replayWithoutBreaks replays the events of the current run from the beginning, on a branch where every
-// driver keeps its contract. It skips events that are impossible there; most of them deliver messages
+// driver keeps its contract and every rule is on. It skips events that are impossible there; most of them deliver messages
 // that only the broken driver sent.
 func (r *Runner) replayWithoutBreaks() error {
-	if !slices.ContainsFunc(r.cluster().Nodes(), func(n *core.Node) bool { return n.Options().Breaks != 0 }) {
+	var restored []string
+	nodes := r.cluster().Nodes()
+	if slices.ContainsFunc(nodes, func(n *core.Node) bool { return n.Options().Breaks != 0 }) {
+		restored = append(restored, "a driver that keeps its contract")
+	}
+	if slices.ContainsFunc(nodes, func(n *core.Node) bool { return n.Options().Without != 0 }) {
+		restored = append(restored, "every rule of Raft switched on")
+	}
+	if restored == nil {
 		return fmt.Errorf("%w: no driver here breaks its contract", core.ErrNothingNew)
 	}
 	events := r.history.Events()
@@ -34,7 +43,7 @@ func (r *Runner) replayWithoutBreaks() error {
 			skipped++
 		}
 	}
-	text := fmt.Sprintf("The same %d events, with a driver that keeps its contract.", len(events))
+	text := fmt.Sprintf("The same %d events, with %s.", len(events), strings.Join(restored, " and "))
 	if skipped > 0 {
 		text += fmt.Sprintf(" %d of them could not happen in this run, and were passed over.", skipped)
 	}

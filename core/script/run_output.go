@@ -204,6 +204,7 @@ var effectVisibilities = map[core.EffectKind]effectVisibility{
 	core.KindClientDone:      alwaysShown,
 	core.KindSnapshotTaken:   alwaysShown,
 	core.KindContractBroken:  alwaysShown,
+	core.KindRuleIgnored:     alwaysShown,
 	core.KindChangeCovered:   alwaysShown,
 	core.KindOptionsChanged:  alwaysShown,
 	core.KindDiskCopied:      alwaysShown,

@@ -57,7 +57,7 @@ var commandVerbs = []Verb{
 	},
 	{
 		Name: "again", Group: GroupMany,
-		Meaning: "Repeats all events from the beginning with a driver that keeps its contract (see mend). It skips events that are impossible in the new run.",
+		Meaning: "Repeats all events from the beginning with a driver that keeps its contract and with every rule on (see mend). It skips events that are impossible in the new run.",
 		Before:  "add-nodes 3 voters=(1,2,3) break=vote-not-persisted\ncampaign 1\n",
 		Example: "again",
 		parse:   func(*args) Action { return Again{} },

@@ -286,7 +286,7 @@ var eventVerbs = []Verb{
 	},
 	{
 		kind:    core.KindMend,
-		Meaning: "Makes every driver keep its contract, whatever break= says. This is only possible before the first node is added; again does it for a run in progress.",
+		Meaning: "Makes every driver keep its contract, whatever break= says, and keeps every rule on, whatever without= says. This is only possible before the first node is added; again does it for a run in progress.",
 		Example: "mend",
 		event:   func(*args) core.Event { return core.Mend{} },
 	},

@@ -180,6 +180,9 @@ func captureNode(n *core.Node, previous *Node, inPlace bool) Node {
 	for _, b := range options.Breaks.List() {
 		v.Breaks = append(v.Breaks, b.String())
 	}
+	for _, r := range options.Without.List() {
+		v.Without = append(v.Without, r.String())
+	}
 	if speed := n.ClockSpeed(); speed != normalSpeed {
 		v.ClockSpeed = speed
 	}

@@ -68,6 +68,8 @@ type Node struct {
 
 	// Breaks names the driver's deliberate bugs (core.Options.Breaks).
 	Breaks []string `json:"breaks,omitempty"`
+	// Without names the rules of Raft that are switched off (core.Options.Without).
+	Without []string `json:"without,omitempty"`
 
 	Campaign *Campaign `json:"campaign,omitempty"` // nil unless the node is a candidate or pre-candidate
 	Timer    *Timer    `json:"timer,omitempty"`
