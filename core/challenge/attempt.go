@@ -27,6 +27,12 @@ type Attempt struct {
 	Goals     Goals
 	// Mistake is the number of the first event of a move in which a driver ignored a rule of Raft or broke its contract, or 0.
 	Mistake int
+
+	// In a quiz, Case is what the next move answers; nil before the seed and after the last round. Right counts the rounds in
+	// which every answer was right.
+	Case  *Case
+	Right int
+	seed  uint64
 }
 
 // Verdict says how an attempt stands.
@@ -51,6 +57,9 @@ func Claim(reason int) string { return claimVerb + " " + strconv.Itoa(reason+1) 
 
 // Start does the events of the challenge's start on a run that has the challenge's Config and no nodes yet.
 func (c *Challenge) Start(run Run) (*Attempt, error) {
+	if c.Quiz != nil {
+		return &Attempt{Challenge: c, Goals: c.quizGoals()}, nil
+	}
 	for _, e := range c.start {
 		if _, err := run.Do(e); err != nil {
 			return nil, err
@@ -87,6 +96,9 @@ func (a *Attempt) PlayAll(run Run, moves []string) (*Attempt, error) {
 // Play makes a move: the Text of one of Moves, or a Claim. It also does the writes, sends and applies that follow, except those
 // that the challenge allows as moves. After ErrNotAllowed the run is unchanged; after other errors it may have further events.
 func (a *Attempt) Play(run Run, text string) (*Attempt, error) {
+	if a.Challenge.Quiz != nil {
+		return a.playQuiz(text)
+	}
 	text = canonical(text)
 	next := &Attempt{Challenge: a.Challenge, Before: a, Count: a.Count + 1, Events: a.Events, Goals: a.Goals, Mistake: a.Mistake}
 	for i, reason := range a.Challenge.Reasons {

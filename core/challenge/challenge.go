@@ -38,6 +38,8 @@ type Challenge struct {
 	Solution  []string       // the best known moves; nil if the script has none
 	Shortcuts []script.Moves // moves that must not solve it
 	Result    *script.Moves  // a player's moves; nil if the script is not a result
+	// Quiz is nil unless the player is a node. Such a challenge has no start, Goals, Allowed or Reasons.
+	Quiz *script.BeANode
 
 	file       *script.File
 	start      []core.Event
@@ -70,13 +72,19 @@ func Of(f *script.File) (*Challenge, error) {
 	for _, command := range f.Commands {
 		verb := strings.Fields(command.Action.String())[0]
 		err := c.add(command.Action)
-		if given[verb] && slices.Contains([]string{"challenge", "budget", "impossible", "teaches", "solution", "result"}, verb) {
+		if given[verb] && slices.Contains([]string{"challenge", "be-a-node", "budget", "impossible", "teaches", "solution", "result"}, verb) {
 			err = errors.New("given twice")
 		}
 		if err != nil {
 			return nil, script.LineError{Line: command.Line, Err: fmt.Errorf("%s: %w", verb, err)}
 		}
 		given[verb] = true
+	}
+	if c.Quiz != nil {
+		if err := c.finishQuiz(); err != nil {
+			return nil, err
+		}
+		return c, nil
 	}
 	switch {
 	case !given["reach"]:
@@ -116,6 +124,8 @@ func (c *Challenge) add(action script.Action) error {
 		c.Hints = append(c.Hints, a.Text)
 	case script.Teaches:
 		c.Teaches = a.Text
+	case script.BeANode:
+		c.Quiz = &a
 	case script.Impossible:
 		c.Reasons = a.Reasons
 	case script.Reach:

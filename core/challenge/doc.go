@@ -4,7 +4,8 @@
 // The package adds nothing to the engine: a move is a few ordinary events. It knows nothing of the page, of files or of links.
 //
 // Start with challenge.go, which reads a challenge from a script, and attempt.go, which plays it. moves.go finds the moves that
-// are possible, and labels.go puts them into words. docs/challenges.md describes the format.
+// are possible, and labels.go puts them into words. quiz.go plays the challenges in which the player is a node, on cases
+// from quiz_draw.go. docs/challenges.md describes the format.
 //
 //	c, err := challenge.Parse(text)
 //	...

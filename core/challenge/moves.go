@@ -19,6 +19,8 @@ type Move struct {
 	Node    core.NodeID
 	Message core.MsgID
 	Left    int // how often the player may still make such a move, including this one; 0 if there is no limit
+	// Answers has the index of a choice for each question of a Case; nil unless the move answers one.
+	Answers []int
 
 	action    script.Action
 	allowance int            // its index in Challenge.allowances
@@ -29,6 +31,9 @@ type Move struct {
 func (a *Attempt) Moves(run Run) []Move {
 	if a.Verdict() != Open {
 		return nil
+	}
+	if a.Challenge.Quiz != nil {
+		return a.quizMoves()
 	}
 	var moves []Move
 	uses := a.Uses()

@@ -98,7 +98,7 @@ func (m continuation) accepts(line string) bool {
 // the others.
 func Verbs() []Verb { return slices.Clone(verbs) }
 
-var verbs = slices.Concat(completeEventVerbs(eventVerbs), commandVerbs, challengeVerbs)
+var verbs = slices.Concat(completeEventVerbs(eventVerbs), commandVerbs, challengeVerbs, quizVerbs)
 
 // verbGroup returns the group of a command's verb.
 func verbGroup(a Action) Group {

@@ -1,0 +1,103 @@
+package challenge
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/internal/english"
+	"glassraft/core/script"
+)
+
+// A quiz is a challenge with the command be-a-node. Its first move is a seed, and each further move answers the questions about
+// one Case. The moves do nothing to the attempt's run, which has no nodes.
+
+// SeedMove returns the text of a quiz's first move, which decides the cases.
+func SeedMove(seed uint64) string { return "seed " + strconv.FormatUint(seed, 10) }
+
+// AnswerMove returns the text of the move that answers a case, with the index of one choice for each of its questions.
+func AnswerMove(choices []int) string {
+	text := "answer"
+	for _, choice := range choices {
+		text += " " + strconv.Itoa(choice+1)
+	}
+	return text
+}
+
+// finishQuiz is the end of Of for a quiz. It refuses the lines that would have no effect.
+func (c *Challenge) finishQuiz() error {
+	for _, command := range c.file.Commands {
+		switch command.Action.(type) {
+		case script.BeANode, script.Challenge, script.Title, script.Grade, script.See, script.Hint, script.Teaches, script.Moves:
+		default:
+			verb := strings.Fields(command.Action.String())[0]
+			return script.LineError{Line: command.Line, Err: fmt.Errorf("%s: be-a-node brings its own runs, goal and moves", verb)}
+		}
+	}
+	plain := core.BaseConfig()
+	if plain.Seed = c.Config().Seed; c.Config() != plain {
+		return errors.New("config: be-a-node brings its own runs (legal: only a seed)")
+	}
+	c.Title, c.Budget, c.terms = cmp.Or(c.Title, c.Task), c.Quiz.Rounds+1, c.Quiz.String()
+	return nil
+}
+
+// quizGoals returns the goal of a quiz. It has no condition, because playQuiz decides it.
+func (c *Challenge) quizGoals() Goals {
+	return Goals{{Reach: script.Reach{Text: fmt.Sprintf("Get %d of %s right", c.Quiz.Right, english.Count(c.Quiz.Rounds, "message"))}}}
+}
+
+// quizMoves returns every combination of answers. At the start it returns one seed, which stands for all of them.
+func (a *Attempt) quizMoves() []Move {
+	if a.Case == nil {
+		return []Move{seedMove(a.Challenge.Config().Seed)}
+	}
+	moves := []Move{{}}
+	for _, q := range a.Case.Questions {
+		var longer []Move
+		for _, m := range moves {
+			for i, choice := range q.Choices {
+				answers, words := append(slices.Clip(m.Answers), i), strings.TrimPrefix(m.Words+"; "+choice, "; ")
+				longer = append(longer, Move{Text: AnswerMove(answers), Label: words, Words: words, Answers: answers})
+			}
+		}
+		moves = longer
+	}
+	return moves
+}
+
+func seedMove(seed uint64) Move {
+	return Move{Text: SeedMove(seed), Label: "Draw the messages", Words: "Draw the messages"}
+}
+
+// playQuiz is Play for a quiz.
+func (a *Attempt) playQuiz(text string) (*Attempt, error) {
+	text = strings.Join(strings.Fields(text), " ")
+	next, quiz := *a, a.Challenge.Quiz
+	next.Before, next.Count, next.Case = a, a.Count+1, nil
+	moves := a.Moves(nil)
+	if seed, err := strconv.ParseUint(strings.TrimPrefix(text, "seed "), 10, 64); err == nil && a.Count == 0 {
+		next.seed, moves = seed, []Move{seedMove(seed)}
+	}
+	i := slices.IndexFunc(moves, func(m Move) bool { return m.Text == text })
+	if i < 0 {
+		return nil, fmt.Errorf("%q is %w: %s", english.Clip(text, 60), ErrNotAllowed, a.describeChoice(moves))
+	}
+	if next.Last = moves[i]; a.Case != nil && slices.Equal(next.Last.Answers, a.Case.rightAnswers()) {
+		next.Right++
+	}
+	var err error
+	if a.Count < quiz.Rounds {
+		next.Case, err = drawCase(next.seed, quiz.Topics, a.Count)
+	} else if next.Right >= quiz.Right {
+		next.Goals = Goals{{Reach: a.Goals[0].Reach, Decided: true, Move: next.Count}}
+	}
+	if err != nil {
+		return nil, err
+	}
+	return &next, nil
+}

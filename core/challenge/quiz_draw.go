@@ -1,0 +1,363 @@
+package challenge
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+)
+
+// A result holds only its seed, so everything in this file that decides which case a seed draws is part of the format of
+// results. See docs/formats.md.
+
+const (
+	caseLogMax  = 6   // the highest index in a case, so that it fits on a phone
+	caseRunsMax = 100 // runs in search of the wanted class; as many again accept any class of the deck
+	runTermsMax = 6   // elections in one run
+
+	purposeDeck = 0x6465636b // for core.Draw
+	purposeWalk = 0x77616c6b
+)
+
+// decks has the classes of each topic. Half of a deck's cases end in a yes, so that no constant answer scores well.
+var decks = map[string][]class{
+	"votes":   {voteLongerOlder, voteShorterNewer, voteShorterNewer, voteTaken, voteRepeated, voteFreed, voteShorter, voteStale},
+	"appends": {appendStale, appendMissing, appendMismatch, appendConflict, appendConflictTail, appendLate, appendLimited, heartbeat},
+	"commits": {ackStale, ackLate, ackMinority, ackOldTerm, ackOldTerm, ackCoversOld, ackCoversOld, ackPartly, ackCommits},
+}
+
+// drawCase returns the case of a round, counted from 0. The topics take turns, and each deals from its shuffled deck.
+func drawCase(seed uint64, topics []string, round int) (*Case, error) {
+	topic, turn := topics[round%len(topics)], round/len(topics)
+	deck := slices.Clone(decks[topic])
+	for i := range deck {
+		j := core.Draw(seed, purposeDeck+uint64(deck[0]), uint64(turn/len(deck)), uint64(i)) % uint64(i+1)
+		deck[i], deck[j] = deck[j], deck[i]
+	}
+	wanted := deck[turn%len(deck):][:1]
+	for run := range 2 * caseRunsMax {
+		if run == caseRunsMax {
+			wanted = deck
+		}
+		w := walk{seed: core.Draw(seed, purposeWalk, uint64(round), uint64(run)), wanted: wanted}
+		if w.run(); w.err != nil || w.found != nil {
+			return w.found, w.err
+		}
+	}
+	return nil, fmt.Errorf("%w: no case within %d runs", core.ErrLimit, 2*caseRunsMax)
+}
+
+// walk is a short random run with many elections and a bad network. It ends as soon as a message of a wanted class is in
+// flight. Messages that it doesn't deliver stay in flight, and so become the late and the stale ones.
+type walk struct {
+	seed, draws uint64
+	wanted      []class
+	logMin      int // the shortest log that the receiver may have
+
+	cluster *core.Cluster
+	events  []core.Event
+	nodes   []Receiver      // by ID, from S1
+	queue   []*core.Message // the messages that have not had their turn yet
+	away    uint64          // the nodes that nothing reaches or leaves, as bits by ID
+	deposed core.NodeID     // the leader before this one
+
+	found *Case
+	err   error
+}
+
+// pick returns a random number below n.
+func (w *walk) pick(n int) int {
+	w.draws++
+	return int(core.Draw(w.seed, purposeWalk, w.draws, 0) % uint64(n))
+}
+
+func (w *walk) pickNode() core.NodeID { return core.NodeID(1 + w.pick(len(w.nodes))) }
+
+func (w *walk) ended() bool { return w.found != nil || w.err != nil }
+
+func (w *walk) run() {
+	// Small messages part an old entry from the new leader's own, and leave a follower behind the leader's commit index.
+	config := core.BaseConfig()
+	config.Options.MaxCommittedSizePerReady = math.MaxUint32
+	config.Options.MaxSizePerMsg = []uint64{0, 0, 30}[w.pick(3)]
+	voters := []core.NodeID{1, 2, 3, 4, 5}
+	if w.wanted[0] < ackMinority {
+		voters = voters[:3] // enough for these classes, and faster
+	}
+	if w.cluster, w.err = core.NewCluster(config); w.err != nil {
+		return
+	}
+	w.nodes, w.logMin = make([]Receiver, len(voters)), 2+w.pick(2)
+	w.do(core.AddNodes{Count: len(voters), Voters: voters})
+	for range runTermsMax {
+		id := w.pickNode()
+		if id == w.deposed {
+			id = w.pickNode()
+		}
+		if w.elect(id) {
+			w.lead(id)
+		}
+	}
+}
+
+// elect lets a node stand for election, at times against a rival, and reports whether it leads afterwards.
+func (w *walk) elect(id core.NodeID) bool {
+	if w.nodes[id-1].Role != core.Leader {
+		w.queue, w.away = nil, 1<<w.pick(2*len(w.nodes))&^(1<<id)
+		w.act(id, core.Campaign{Node: id})
+		if rival := w.pickNode(); w.pick(4) == 0 && rival != id {
+			w.act(rival, core.Campaign{Node: rival})
+		}
+		for len(w.queue) > 0 && w.nodes[id-1].Role != core.Leader {
+			w.deliverNext()
+		}
+	}
+	return w.nodes[id-1].Role == core.Leader && len(w.nodes[id-1].Log) <= caseLogMax
+}
+
+// lead lets a leader take writes and send heartbeats, while other nodes come and go. Often its last writes stay uncommitted.
+func (w *walk) lead(id core.NodeID) {
+	for range 1 + w.pick(2) {
+		if w.pick(3) == 0 || w.deposed == 0 {
+			w.away = 1 << w.pickNode() &^ (1 << id)
+		} else {
+			w.away = 1 << w.deposed &^ (1 << id)
+		}
+		w.write(id, w.pick(5)-2)
+		if w.pick(2) == 0 {
+			w.act(id, core.Tick{Node: id, Count: w.cluster.Config().Options.HeartbeatTick})
+		}
+		w.deliver(w.pick(10 * len(w.nodes)))
+	}
+	if w.wanted[0] < appendStale { // more elections, while the logs differ
+		for _, other := range []core.NodeID{w.deposed, w.pickNode()} {
+			if other != 0 {
+				w.act(other, core.Campaign{Node: other})
+			}
+		}
+	}
+	if w.deposed = id; w.pick(3) > 0 {
+		w.write(id, 1+w.pick(3))
+		w.deliver(w.pick(2) * w.pick(len(w.nodes)+1))
+	}
+}
+
+func (w *walk) write(id core.NodeID, count int) {
+	for n := &w.nodes[id-1]; count > 0 && n.Role == core.Leader && len(n.Log) < caseLogMax-1; count-- {
+		w.act(id, core.Propose{Node: id, Request: fmt.Sprintf("put %c %d", 'x'+w.pick(3), 1+w.pick(9))})
+	}
+}
+
+func (w *walk) deliver(count int) {
+	for ; count > 0 && len(w.queue) > 0; count-- {
+		w.deliverNext()
+	}
+}
+
+// deliverNext gives the oldest message its turn.
+func (w *walk) deliverNext() {
+	m := w.queue[0]
+	if w.queue = w.queue[1:]; w.away&(1<<m.From()|1<<m.To()) != 0 || w.pick(12) == 0 {
+		return
+	}
+	if w.pick(8) == 0 {
+		w.do(core.Duplicate{Msg: m.ID})
+	}
+	w.act(m.To(), core.Deliver{Msg: m.ID, Now: true})
+}
+
+// act does an event at a node, and then looks for a case.
+func (w *walk) act(id core.NodeID, e core.Event) {
+	sent := w.step(id, e)
+	w.queue = append(w.queue, sent...)
+	for _, m := range w.cluster.InFlight() {
+		if w.ended() {
+			return
+		}
+		before := &w.nodes[m.To()-1]
+		if len(before.Log) < w.logMin || !slices.Contains(w.wanted, classify(m.Raft, before)) {
+			continue
+		}
+		c := &Case{Config: w.cluster.Config(), Event: len(w.events) + 1, Message: m.Raft, Before: *before}
+		for _, reply := range w.step(m.To(), core.Deliver{Msg: m.ID, Now: true}) {
+			if reply.To() == m.From() {
+				c.Reply = reply.Raft
+			}
+		}
+		if c.Events, c.After = w.events, w.nodes[m.To()-1]; w.err == nil {
+			c.ask()
+			w.found = c
+		}
+	}
+}
+
+// step does an event at a node, lets the node write and send, and returns what it has sent.
+func (w *walk) step(id core.NodeID, e core.Event) (sent []*core.Message) {
+	if w.do(e); w.ended() {
+		return nil
+	}
+	n := w.cluster.Nodes()[id-1]
+	for n.HasReady() && !w.ended() {
+		for _, fx := range w.do(core.Ready{Node: id}) {
+			if s, is := fx.(core.MessageSent); is {
+				sent = append(sent, s.Message)
+			}
+		}
+	}
+	r := Receiver{State: n.State()}
+	if _, last := n.Disk().LogState(); last.Index > 0 {
+		var err error
+		r.Log, err = n.Disk().Entries(1, uint64(last.Index)+1, math.MaxUint64)
+		w.err = cmp.Or(w.err, err)
+	}
+	for _, progress := range n.Progress() {
+		r.Match = append(r.Match, int(progress.Match))
+	}
+	w.nodes[id-1] = r
+	return sent
+}
+
+// do does an event, unless the walk has ended.
+func (w *walk) do(e core.Event) (effects core.Effects) {
+	if !w.ended() {
+		w.events = append(w.events, e)
+		effects, w.err = w.cluster.Do(e)
+	}
+	return effects
+}
+
+// class is a kind of case that people get wrong.
+type class uint8
+
+const (
+	unclassed class = iota // too easy, too long to draw, or one in which the library and the paper decide differently
+
+	voteStale        // the request is from an earlier term, but its log is good
+	voteTaken        // the log is good, but another candidate has the vote
+	voteRepeated     // the same candidate asks again
+	voteFreed        // another candidate has the vote of an earlier term
+	voteLongerOlder  // the candidate's log is longer, but ends in an older term
+	voteShorterNewer // the candidate's log is shorter, but ends in a newer term
+	voteShorter      // the candidate's log ends in the same term, but is shorter
+
+	appendStale        // the append would fit, but is from an earlier term
+	appendMissing      // the log has no previous entry
+	appendMismatch     // the previous entry has another term
+	appendConflict     // a new entry replaces an old one
+	appendConflictTail // entries beyond the message's last one go as well
+	appendLate         // the log has the entries already, and more
+	appendLimited      // the leader's commit index is beyond the last new entry
+	heartbeat          // it changes the role, or its commit index is not the receiver's
+
+	ackStale     // the acknowledgement is from an earlier term
+	ackLate      // it names a lower index than an earlier one did
+	ackMinority  // it makes no majority; from here on, the runs have five nodes
+	ackOldTerm   // it makes a majority for an entry from an earlier term
+	ackCoversOld // it commits an entry of this term, and older ones with it
+	ackPartly    // it commits less than it acknowledges
+	ackCommits   // it commits what it acknowledges
+)
+
+// classify returns the class of a message, if it arrived now.
+func classify(m *raftpb.Message, r *Receiver) class {
+	if len(r.Log) > caseLogMax || lastNew(m) > caseLogMax {
+		return unclassed
+	}
+	stale := core.Term(m.GetTerm()) < r.Term
+	switch m.GetType() {
+	case raftpb.MsgVote:
+		return classifyVote(m, r, stale)
+	case raftpb.MsgApp:
+		// The library answers an append that starts below its commit index without looking at it.
+		if core.Index(m.GetIndex()) >= r.Commit && m.GetIndex() > 0 {
+			return classifyAppend(m, r, stale)
+		}
+	case raftpb.MsgHeartbeat:
+		if !stale && (r.Role != core.Follower || core.Index(m.GetCommit()) != r.Commit) {
+			return heartbeat
+		}
+	case raftpb.MsgAppResp:
+		if r.Role == core.Leader && !m.GetReject() && core.Term(m.GetTerm()) <= r.Term {
+			return classifyAck(m, r, stale)
+		}
+	}
+	return unclassed
+}
+
+func classifyVote(m *raftpb.Message, r *Receiver, stale bool) class {
+	newer, longer := cmp.Compare(int(m.GetLogTerm()), r.termAt(len(r.Log))), cmp.Compare(int(m.GetIndex()), len(r.Log))
+	good, sameTerm, isOwn := cmp.Or(newer, longer) >= 0, core.Term(m.GetTerm()) == r.Term, r.Vote == core.NodeID(m.GetFrom())
+	switch {
+	case m.GetIndex() == 0:
+	case stale:
+		return when(good, voteStale)
+	case sameTerm && isOwn:
+		return when(good, voteRepeated)
+	case sameTerm && r.Vote != 0:
+		return when(good, voteTaken)
+	case sameTerm && r.Leader != 0: // the library refuses once it knows the term's leader, even if it has not voted
+	case newer < 0:
+		return when(longer > 0, voteLongerOlder)
+	case longer < 0 && newer > 0:
+		return voteShorterNewer
+	case longer < 0:
+		return voteShorter
+	case r.Vote != 0 && !isOwn:
+		return voteFreed
+	}
+	return unclassed
+}
+
+func classifyAppend(m *raftpb.Message, r *Receiver, stale bool) class {
+	previous, conflict := int(m.GetIndex()), r.firstConflict(m)
+	matches := r.termAt(previous) == int(m.GetLogTerm())
+	switch {
+	case stale:
+		return when(matches && len(m.GetEntries()) > 0, appendStale)
+	case previous > len(r.Log):
+		return appendMissing
+	case !matches:
+		return appendMismatch
+	case conflict > 0 && len(r.Log) > lastNew(m):
+		return appendConflictTail
+	case int(m.GetCommit()) > lastNew(m):
+		return appendLimited
+	case conflict > 0:
+		return appendConflict
+	}
+	return when(len(r.Log) > lastNew(m) && len(m.GetEntries()) > 0, appendLate)
+}
+
+func classifyAck(m *raftpb.Message, r *Receiver, stale bool) class {
+	index, match, commit := int(m.GetIndex()), r.Match[m.GetFrom()-1], int(r.Commit)
+	switch {
+	case stale:
+		return when(index > max(match, commit) && index <= len(r.Log), ackStale)
+	case index <= max(match, commit):
+		return when(index < match, ackLate)
+	}
+	matches := slices.Clone(r.Match)
+	matches[m.GetFrom()-1] = index
+	switch held := majorityIndex(matches); {
+	case held <= commit:
+		return ackMinority
+	case r.termAt(held) != int(r.Term):
+		return ackOldTerm
+	case held < index:
+		return ackPartly
+	case r.termAt(commit+1) != int(r.Term):
+		return ackCoversOld
+	}
+	return ackCommits
+}
+
+func when(holds bool, c class) class {
+	if holds {
+		return c
+	}
+	return unclassed
+}

@@ -1,0 +1,51 @@
+package script
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
+
+// BeANode makes a challenge a quiz: the player gets messages, and says what their receiver does.
+type BeANode struct {
+	Topics []string // one or more of votes, appends and commits
+	Rounds int      // the number of messages
+	Right  int      // for how many of them all answers must be right
+}
+
+// quizRoundsMax limits the work of checking a result, since each round needs a few runs of its own.
+const quizRoundsMax = 20
+
+var quizTopics = []string{"votes", "appends", "commits"}
+
+func (a BeANode) String() string {
+	return fmt.Sprintf("be-a-node %s rounds=%d right=%d", strings.Join(a.Topics, " "), a.Rounds, a.Right)
+}
+
+var quizVerbs = []Verb{{
+	Name: "be-a-node", Group: GroupTeaching, named: []string{"rounds", "right"}, words: quizTopics,
+	Usage: "TOPIC... [rounds=N] [right=N]",
+	Meaning: "Makes a challenge a quiz, in place of a start, goals and moves. In each round (8 by default) the player gets a message " +
+		"from a seeded run, and says what its receiver does. The topics are votes, appends and commits. " +
+		"By default, every round must be right.",
+	Example: "be-a-node votes appends rounds=8 right=7",
+	parse:   parseBeANode,
+}}
+
+func parseBeANode(a *args) Action {
+	var quiz BeANode
+	for a.ok() && (len(a.words) > 0 || quiz.Topics == nil) {
+		topic := a.oneOf("topic", quizTopics)
+		if slices.Contains(quiz.Topics, topic) {
+			a.fail("topic", fmt.Errorf("topic %q given twice", topic))
+		}
+		quiz.Topics = append(quiz.Topics, topic)
+	}
+	if quiz.Rounds = a.optionalInt("rounds", 8); quiz.Rounds < 1 || quiz.Rounds > quizRoundsMax {
+		a.fail("rounds", fmt.Errorf("rounds %d (legal: 1 to %d)", quiz.Rounds, quizRoundsMax))
+	}
+	if quiz.Right = a.optionalInt("right", quiz.Rounds); quiz.Right < 1 || quiz.Right > quiz.Rounds {
+		a.fail("right", fmt.Errorf("right %d (legal: 1 to %d, the number of rounds)", quiz.Right, quiz.Rounds))
+	}
+	return quiz
+}
