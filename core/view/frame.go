@@ -284,6 +284,10 @@ type Message struct {
 	Index    core.Index `json:"index,omitempty"`
 	Entries  int        `json:"entries,omitempty"`
 	Snapshot bool       `json:"snapshot,omitempty"`
+	// LogTerm is the term of the entry at Index, in a MsgApp or a vote request.
+	LogTerm core.Term `json:"-"`
+	// Commit is the commit index that a MsgApp or a heartbeat carries.
+	Commit core.Index `json:"-"`
 	// Transferee is the node that should lead, in a MsgTransferLeader.
 	Transferee core.NodeID `json:"transferee,omitempty"`
 	// LastRead is the number of the last read that a heartbeat or its response confirms; 0: none.

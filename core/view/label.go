@@ -118,6 +118,8 @@ func captureMessage(m *core.Message) Message {
 		Response: raft.IsResponseMsg(r.GetType()),
 		Reject:   r.GetReject(),
 		Index:    messageIndex(r),
+		LogTerm:  core.Term(r.GetLogTerm()),
+		Commit:   core.Index(r.GetCommit()),
 		Entries:  len(r.GetEntries()),
 		Snapshot: !raft.IsEmptySnap(r.GetSnapshot()),
 		LastRead: heartbeatReadNumber(r),
