@@ -2,8 +2,8 @@ package web
 
 import "embed"
 
-// figureFiles are charts of measured runs. They are drawn in advance, because they never
-// change: "glassraft bench -pictures" writes them.
+// figureFiles are charts of measured runs, and histories to judge. They are drawn in advance, because they never
+// change: "glassraft bench -pictures" writes the charts, and a test in tools/internal/lessons the histories.
 //
 //go:embed lessons/figures/*.txt
 var figureFiles embed.FS

@@ -201,8 +201,12 @@ func (l Level) String() string { return levelNames[l] }
 var Grades = []string{"basic", "advanced", "expert"}
 
 // Figures are the pictures that a lesson can show: the two graphs of the Raft paper's
-// Figure 16, as measured by tools/bench/figure16.
-var Figures = []string{"16-top", "16-bottom"}
+// Figure 16, as measured by tools/bench/figure16, and histories of clients' operations, with
+// and without the verdict of a linearizability checker.
+var Figures = []string{
+	"16-top", "16-bottom", "history-1-judged", "history-2", "history-2-judged", "history-3", "history-3-judged",
+	"history-4", "history-4-judged", "history-5", "history-5-judged", "history-6", "history-6-judged",
+}
 
 func (a Do) String() string           { return a.Event.String() }
 func (a OfLeader) String() string     { return a.Command }

@@ -221,10 +221,10 @@ func TestFigure(t *testing.T) {
 		require.Equal(t, "figure "+name, a.String())
 	}
 	for text, want := range map[string]string{
-		"figure":              "figure: figure is missing (usage: figure 16-top|16-bottom)",
-		"figure 17":           `figure: figure "17" (legal: 16-top, 16-bottom) (usage: figure 16-top|16-bottom)`,
-		"figure 16-tpo":       `figure: figure "16-tpo" (did you mean 16-top?) (usage: figure 16-top|16-bottom)`,
-		"figure 16-top twice": `figure: unexpected "twice" (usage: figure 16-top|16-bottom)`,
+		"figure":              "figure: figure is missing (usage: figure 16-top|16-bottom|history-N[-judged])",
+		"figure 17":           `figure: figure "17" (legal: ` + strings.Join(script.Figures, ", ") + `) (usage: figure 16-top|16-bottom|history-N[-judged])`,
+		"figure 16-tpo":       `figure: figure "16-tpo" (did you mean 16-top?) (usage: figure 16-top|16-bottom|history-N[-judged])`,
+		"figure 16-top twice": `figure: unexpected "twice" (usage: figure 16-top|16-bottom|history-N[-judged])`,
 	} {
 		_, err := script.ParseCommand(text)
 		require.EqualError(t, err, want)

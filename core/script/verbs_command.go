@@ -132,8 +132,8 @@ var commandVerbs = []Verb{
 	},
 	{
 		Name: "figure", Group: GroupTeaching, words: Figures,
-		Usage:   strings.Join(Figures, "|"),
-		Meaning: "Shows a graph of measured runs with the next text: one of the two in the Raft paper's Figure 16.",
+		Usage:   "16-top|16-bottom|history-N[-judged]",
+		Meaning: "Shows a graph of measured runs with the next text: one of the two in the Raft paper's Figure 16. Or shows one of the course's histories of clients' operations, with or without its verdict.",
 		Example: "figure 16-top",
 		parse:   func(a *args) Action { return Figure{a.oneOf("figure", Figures)} },
 	},

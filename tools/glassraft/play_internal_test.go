@@ -452,7 +452,7 @@ func TestPlayOfLessons(t *testing.T) {
 	t.Parallel()
 	good := "../../web/lessons/one-copy.txt"
 	var out, errs strings.Builder
-	require.Equal(t, statusOK, run(t.Context(), []string{"play", "-lesson", good, "../../web/lessons/three-leaders.txt"}, &out, &errs), errs.String())
+	require.Equal(t, statusOK, run(t.Context(), []string{"play", "-lesson", good, "../../web/lessons/two-leaders.txt"}, &out, &errs), errs.String())
 	require.Equal(t, "nothing wrong\n", out.String())
 
 	text, err := os.ReadFile(good)

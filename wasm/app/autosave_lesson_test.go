@@ -111,12 +111,12 @@ func TestReloadOfALessonWhoseRunHasChanged(t *testing.T) {
 	x := newBrowser().open(t, "", "lesson.two-leaders.4")
 	hash, event, total := x.TraceHash(), x.Session.Frame.Event, x.Session.Total()
 	x.close()
-	x.browser.runs[x.run] = replaceOnce(t, x.browser.runs[x.run], "two-leaders", "three-leaders")
+	x.browser.runs[x.run] = replaceOnce(t, x.browser.runs[x.run], "two-leaders", "late-append")
 	y := x.browser.open(t, x.run, "")
 	y.same(hash, event, total)
 	back := y.Notices.Banner.Buttons[0].Act
 	y.act(back.ID, back.Arg)
-	require.Equal(t, "Three leaders at once", y.Lessons.Player().Title())
+	require.Equal(t, "An old message arrives late", y.Lessons.Player().Title())
 	require.Equal(t, 4, y.Lessons.Player().Slide().Step)
 }
 

@@ -33,11 +33,11 @@ func TestAFigure(t *testing.T) {
 				for _, a := range e.Attrs {
 					require.Contains(t, line, "|"+a.Name+"|"+a.Value)
 				}
-				require.Equal(t, map[string]string{"svg:path": "svg:svg", "svg:text": "svg:svg", "svg:svg": "div", "p": "div"}[e.Tag], tags[e.Parent], line)
+				require.Equal(t, map[string]string{"svg:path": "svg:svg", "svg:text": "svg:svg", "svg:rect": "svg:svg", "svg:circle": "svg:svg", "svg:svg": "div", "p": "div"}[e.Tag], tags[e.Parent], line)
 			}
 			picture := elements[1]
 			require.Equal(t, "img", attr(picture, "role"))
-			require.Contains(t, attr(picture, "aria-label"), "Medians by range of election timeouts, in ms: 150-")
+			require.Regexp(t, "^(Medians by range of election timeouts, in ms: 150-|Alice sets green from time )", attr(picture, "aria-label"))
 			require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
 			require.Empty(t, drawn(scene.Draw(m), "lesson.figure"))
 		})

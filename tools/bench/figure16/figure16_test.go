@@ -289,8 +289,9 @@ func TestPicturesAreMeasured(t *testing.T) {
 		require.True(t, slices.IsSorted(curves[i].Downtimes))
 	}
 	pictures := figure16.Pictures(curves)
-	require.Len(t, pictures, len(script.Figures))
-	for _, name := range script.Figures {
+	require.Len(t, pictures, 2)
+	for name := range pictures {
+		require.Contains(t, script.Figures, name)
 		require.Equal(t, web.Figure(name), pictures[name])
 	}
 }

@@ -28,7 +28,7 @@ type experiment struct {
 }
 
 // If no property is violated and no node panics, the lesson's own expectations check what goes
-// wrong. In wiped-disk, the driver is correct; only the disk is at fault.
+// wrong.
 var experiments = []experiment{
 	{lesson: "vote-not-on-disk", name: "vote-not-persisted", violated: "Election Safety"},
 	{lesson: "acknowledged-too-early", name: "acknowledged-before-write", violated: "Durable Commit"},
@@ -38,7 +38,6 @@ var experiments = []experiment{
 	{lesson: "confchange-not-applied", name: "confchange-not-applied", violated: "Leader Completeness"},
 	{lesson: "snapshot-of-old-membership", name: "snapshot-of-old-membership", violated: "Election Safety"},
 	{lesson: "compacted-past-snapshot", name: "compacted-past-snapshot", panicked: "applied(2) is out of range [prevApplied(4), committed(4)]"},
-	{lesson: "wiped-disk", panicked: "tocommit(2) is out of range [lastIndex(0)]. Was the raft log corrupted, truncated, or lost?"},
 	{lesson: "messages-shared", name: "messages-shared"},
 	{lesson: "snapshot-not-reported", name: "snapshot-not-reported"},
 	{lesson: "responses-out-of-order", name: "responses-out-of-order", panicked: "tocommit(3) is out of range [lastIndex(2)]. Was the raft log corrupted, truncated, or lost?"},
