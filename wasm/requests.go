@@ -75,19 +75,39 @@ func (p *page) runBrowserRequest(request browser.Request) {
 		p.fetchSavedRun(e.ID)
 	case browser.SaveSettings:
 		_ = writeStorage("localStorage", settings.Key, e.Value) // Losing the settings does no harm.
+	case browser.SaveProgress:
+		_ = writeStorage("localStorage", settings.ProgressKey, e.Value) // Autosave warns if the storage doesn't work.
 	case browser.SaveDraft:
 		_ = writeStorage("sessionStorage", draftKey, e.Text) // If the draft cannot be stored, it is still on the page.
 		_ = writeStorage("sessionStorage", draftClosedKey, map[bool]string{true: "yes"}[e.Closed])
 	case browser.OpenOffline:
 		host.Call("showOfflineStatus")
 	case browser.DropFragment:
-		location := p.window.Location()
-		js.Global().Get("history").Call("replaceState", js.Null(), "", location.Pathname()+location.Search())
+		p.setFragment("")
 	case browser.SetFragment:
-		js.Global().Get("history").Call("replaceState", js.Null(), "", "#"+e.Fragment)
+		p.setFragment("#" + e.Fragment)
+	case browser.AllowBack:
+		p.allowBack(e.Fragment)
 	default:
 		panic(fmt.Sprintf("invariant: the browser cannot carry out %T", request))
 	}
+}
+
+// setFragment replaces the fragment of the page's address, which is "" or begins with #.
+func (p *page) setFragment(fragment string) {
+	history, location := js.Global().Get("history"), p.window.Location()
+	history.Call("replaceState", history.Get("state"), "", location.Pathname()+location.Search()+fragment)
+}
+
+// allowBack implements browser.AllowBack. The state of the new entry in the browser's history names the fragment of the one before,
+// so that going to and fro adds no more entries. A frame adds none: its history is that of the page around it.
+func (p *page) allowBack(fragment string) {
+	history := js.Global().Get("history")
+	if js.Global().Get("top").Equal(js.Global()) && !history.Get("state").Equal(js.ValueOf(fragment)) {
+		p.setFragment("#" + fragment)
+		history.Call("pushState", fragment, "")
+	}
+	p.setFragment("")
 }
 
 // copyToClipboard copies a text, and tells the model whether that worked. A browser may have no clipboard, or deny

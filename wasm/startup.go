@@ -8,6 +8,7 @@ import (
 	"syscall/js"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/navigation"
 	"glassraft/wasm/app/settings"
@@ -25,6 +26,7 @@ func (p *page) start() {
 		Safari:  isSafari(navigator.Get("userAgent").String()),
 		Cores:   navigator.Get("hardwareConcurrency").Int(),
 		Clock:   func() int64 { return int64(js.Global().Get("Date").Call("now").Float()) },
+		Stored:  func(key string) string { return readStorage("localStorage", key) },
 	}
 	visit := navigation.Visit{
 		Run:           readStorage("sessionStorage", tabKey),
@@ -41,11 +43,12 @@ func (p *page) start() {
 	}
 	visit.SavedRuns = await(p.listSavedRuns)
 	draft := browser.SaveDraft{Text: readStorage("sessionStorage", draftKey), Closed: readStorage("sessionStorage", draftClosedKey) != ""}
-	visit.First = visit.Settings == "" && len(visit.SavedRuns) == 0 && draft.Text == "" && js.Global().Get("top").Equal(js.Global())
+	visit.First = visit.Settings == "" && window.Read(settings.ProgressKey) == "" && len(visit.SavedRuns) == 0 && draft.Text == "" && js.Global().Get("top").Equal(js.Global())
 	if visit.NeedsLessons() {
-		if f := await(func(done func(app.FileFetched)) { p.fetchFile(browser.FetchFile{Path: web.LessonsIndex}, done) }); f.Path != "" {
-			p.update(f)
-		}
+		p.awaitList(web.LessonsIndex)
+	}
+	if visit.NeedsChallenges() {
+		p.awaitList(web.ChallengesIndex)
 	}
 	p.update(app.Start{Window: window, Visit: visit})
 	p.releaseSpareLock()
@@ -64,10 +67,19 @@ func (p *page) start() {
 	p.on(js.Global(), "pagehide", func(*event) { p.update(app.SaveNow{}) })
 }
 
-// openLinkFromURL opens the run or lesson in the fragment of the page's URL, if there is one.
+// awaitList loads a list of the course before the page starts, unless that takes long.
+func (p *page) awaitList(path string) {
+	if f := await(func(done func(app.FileFetched)) { p.fetchFile(browser.FetchFile{Path: path}, done) }); f.Path != "" {
+		p.update(f)
+	}
+}
+
+// openLinkFromURL opens the link in the fragment of the page's URL. If there is none, the browser's Forward has left the course page.
 func (p *page) openLinkFromURL() {
 	if hash := p.window.Location().Hash(); len(hash) > 1 {
 		p.update(app.OpenLink{Fragment: hash[1:]})
+	} else if p.model.Navigation.ShowsCourse() {
+		p.update(app.Act{ID: action.CloseCourse})
 	}
 }
 

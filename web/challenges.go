@@ -31,7 +31,45 @@ type Challenge struct {
 	Task    string `json:"task"`
 	Level   string `json:"level"` // one of script.Grades, or ""
 	After   string `json:"after"` // the name of the lesson that prepares for it; "" if there is none
-	Text    string `json:"text"`  // the script
+	Kind    string `json:"kind"`  // one of the Kind constants
+	// Best is the number of moves in the best known solution. It is 0 if solving it takes a reason or answers instead of moves.
+	Best int    `json:"best"`
+	Text string `json:"text"` // the script
+}
+
+// The kinds of challenges, for their pictures. None says whether a challenge is possible.
+const (
+	KindVotes = "votes" // it has no writes
+	KindLogs  = "logs"
+	KindRule  = "rule" // a rule of Raft is switched off, or the driver breaks its contract
+	KindNode  = "node" // the player decides for one node
+)
+
+func challengeKind(script string) string {
+	switch config := headerValue(script, "config"); {
+	case !strings.Contains(script, "\nallow "):
+		return KindNode
+	case strings.Contains(config, "without=") || strings.Contains(config, "break="):
+		return KindRule
+	case strings.Contains(script, "\npropose ") || strings.Contains(script, " propose "):
+		return KindLogs
+	}
+	return KindVotes
+}
+
+// countBestMoves returns Challenge.Best for a script.
+func countBestMoves(script string) (moves int) {
+	_, solution, _ := strings.Cut(script, "\nsolution\n")
+	for line := range strings.Lines(solution) {
+		if !strings.HasPrefix(line, " ") {
+			break
+		}
+		if strings.Contains(line, "impossible") || challengeKind(script) == KindNode {
+			return 0
+		}
+		moves++
+	}
+	return moves
 }
 
 // Challenges lists the challenges in their order. The page's program must not call it: that would put every challenge into the
@@ -80,7 +118,7 @@ func parseChallenges(text string, files, lessons fs.FS) (list []Challenge, first
 			}
 			script := string(content)
 			list = append(list, Challenge{
-				Name: name, Number: len(list) + 1, Chapter: chapter, After: after, Text: script,
+				Name: name, Number: len(list) + 1, Chapter: chapter, After: after, Text: script, Kind: challengeKind(script), Best: countBestMoves(script),
 				Title: headerValue(script, "title"), Task: headerValue(script, "challenge"), Level: headerValue(script, "level"),
 			})
 		default:

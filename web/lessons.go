@@ -34,14 +34,16 @@ const LessonsIndex = "lessons/index.json"
 // Lesson is one of the page's own lessons. tools/site writes them all to LessonsIndex, and the
 // page reads that list when the user wants a lesson.
 type Lesson struct {
-	Name    string `json:"name"`    // its file's name, without the extension
-	Number  int    `json:"number"`  // its position in the course, from 1
-	Chapter string `json:"chapter"` // the chapter's title
-	Topics  string `json:"topics"`  // what the chapter is about, in one short line
-	Title   string `json:"title"`
-	Goal    string `json:"goal"` // what the reader can do afterwards; continues "You can"
-	Minutes int    `json:"minutes"`
-	IsShort bool   `json:"short"` // the lesson is on the one-hour path
+	Name      string `json:"name"`    // its file's name, without the extension
+	Number    int    `json:"number"`  // its position in the course, from 1
+	Chapter   string `json:"chapter"` // the chapter's title
+	Topics    string `json:"topics"`  // what the chapter is about, in one short line
+	Title     string `json:"title"`
+	Goal      string `json:"goal"`    // what the reader can do afterwards; continues "You can"
+	Minutes   int    `json:"minutes"` // without its challenge
+	Questions int    `json:"questions"`
+	Challenge string `json:"challenge"` // the name of the challenge in which it ends; "" if there is none
+	IsShort   bool   `json:"short"`     // the lesson is on the one-hour path
 	// Was lists the lesson's former names, such as "02a-election", so that old links keep working. An entry of the form
 	// NAME=STEP redirects a removed lesson, or one of its steps, to a step of this lesson: "08e-two-nodes=two
 	// 08e-two-nodes.7=three".
@@ -53,6 +55,11 @@ type Lesson struct {
 // that would put every lesson into the program.
 func Lessons() []Lesson {
 	list, _ := parseCourse(courseText, lessonFiles)
+	for _, c := range slices.Backward(Challenges()) {
+		if i := slices.IndexFunc(list, func(l Lesson) bool { return l.Name == c.After }); i >= 0 {
+			list[i].Challenge = c.Name
+		}
+	}
 	return list
 }
 
@@ -90,7 +97,8 @@ func parseCourse(course string, files fs.FS) (list []Lesson, first error) {
 			list = append(list, Lesson{
 				Name: words[1], Number: len(list) + 1, Chapter: chapter, Topics: topics,
 				Title: headerValue(script, "title"), Goal: headerValue(script, "goal"),
-				Minutes: estimateMinutes(script), IsShort: words[0] == "short", Was: strings.Join(words[2:], " "), Text: script,
+				Minutes: estimateMinutes(script), Questions: strings.Count(script, "\nask "),
+				IsShort: words[0] == "short", Was: strings.Join(words[2:], " "), Text: script,
 			})
 		default:
 			fail("want chapter TITLE, lesson NAME or short NAME, not %q", strings.TrimSpace(line))

@@ -24,7 +24,7 @@ func TestCourse(t *testing.T) {
 	list, err := parseCourse("# A comment.\nchapter The first numbers: One, two\nshort one 01a-one\n\nlesson two\n  02a-three.4=end 02b\n", files)
 	require.NoError(t, err)
 	require.Equal(t, []Lesson{
-		{Name: "one", Number: 1, Chapter: "The first numbers", Topics: "One, two", Title: "One", Goal: "count to one", Minutes: 2, IsShort: true, Was: "01a-one", Text: one},
+		{Name: "one", Number: 1, Chapter: "The first numbers", Topics: "One, two", Title: "One", Goal: "count to one", Minutes: 2, Questions: 1, IsShort: true, Was: "01a-one", Text: one},
 		{Name: "two", Number: 2, Chapter: "The first numbers", Topics: "One, two", Was: "02a-three.4=end 02b"},
 	}, list)
 

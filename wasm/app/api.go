@@ -9,6 +9,7 @@ import (
 
 	"glassraft/core/script"
 	"glassraft/core/view"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/session"
 )
 
@@ -75,7 +76,7 @@ func (m *Model) withdrawIntroOffer() {
 	}
 }
 
-// LessonNext does what Page Down does in a lesson.
+// LessonNext does what Page Down does in a lesson, but skips the challenge at its end.
 func (m *Model) LessonNext() error { return m.pressSlideKey("PageDown") }
 
 // LessonBack does what Page Up does in a lesson.
@@ -86,6 +87,9 @@ func (m *Model) pressSlideKey(key string) error {
 	id := m.Lessons.SlideAction(key)
 	if id == "" {
 		return errors.New("no lesson is open")
+	}
+	if id == action.OpenChallenge { // A program steps through lessons only.
+		id = action.OpenNextLesson
 	}
 	return m.Update(Act{ID: id})
 }

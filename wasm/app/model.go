@@ -77,6 +77,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 	m.Dialogs = dialog.New(window)
 	m.Session = session.New(notices, look, session.Hooks{RunEnding: m.runEnding, RunStarted: m.runStarted, FrameChanged: m.frameChanged})
 	m.Dispatcher = dispatch.New(run, dialogs, look)
+	m.Dispatcher.Places = m.Navigation.ChallengePlaces
 	m.Panels = panels.New(run, dialogs, notices, look, window)
 	m.Timeline = timeline.New(run, dialogs, notices)
 	m.Commands = command.New(run, &m.Panels, &m.Stage, notices)
@@ -90,7 +91,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 	m.Lessons.OpenChallenge = m.Challenges.OpenText
 	m.Intro = intro.New(&m.Lessons, run, &m.Panels, &m.Stage, dialogs, &m.Settings, look, window)
 	m.Share = share.New(run, &m.Lessons, &m.Autosave, dialogs, window)
-	m.Navigation = navigation.New(run, &m.Lessons, &m.Intro, &m.Course, &m.Autosave, &m.Settings, &m.Panels, dialogs, notices, window, m.Atomically, m.showRun)
+	m.Navigation = navigation.New(run, &m.Lessons, &m.Challenges, &m.Intro, &m.Course, &m.Autosave, &m.Settings, &m.Panels, dialogs, notices, window, m.Atomically, m.showRun)
 	m.LogView = logview.New(run, &m.Panels, &m.Timeline, dialogs, notices, window, logview.Hooks{BeforeOpen: m.beforeLogs, OpenScript: m.Lessons.OpenScript})
 
 	m.Dispatcher.Register(slices.Concat(

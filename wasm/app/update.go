@@ -10,6 +10,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/command"
 	"glassraft/wasm/app/course"
+	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/search"
 	"glassraft/wasm/app/stage"
@@ -196,6 +197,9 @@ func (m *Model) routeInput(msg Input) {
 		m.Panels.ScrollLogTableTo(core.Index(column))
 	case m.Dialogs.IsOpen():
 		m.Dialogs.Input(msg.Field, msg.Text)
+		if m.Dialogs.Shows(dialog.Palette) && m.Course.ChallengesError == "" {
+			m.Course.FetchChallenges(&m.Window) // The palette also finds challenges.
+		}
 	case msg.Field == course.QueryField:
 		m.Course.SetQuery(msg.Text)
 	case msg.Field == command.RequestField:

@@ -12,9 +12,14 @@ import (
 	"glassraft/wasm/english"
 )
 
-// drawCoursePage draws the course: the one-hour path, the chapters, the user's own lessons, and the ways to scripts.
+// drawCoursePage draws the course: the one-hour path, the chapters, some challenges, the user's own lessons, and the ways to
+// scripts. Its other view lists all challenges.
 func drawCoursePage(b *builder, m *app.Model) {
 	if !m.Navigation.ShowsCourse() {
+		return
+	}
+	if m.Navigation.ShowsChallenges() {
+		b.addGroup("challenges.page", nil, func() { drawChallengesPage(b, m) })
 		return
 	}
 	b.addGroup("course.page", nil, func() {
@@ -23,10 +28,12 @@ func drawCoursePage(b *builder, m *app.Model) {
 		drawCourseHead(b, m, page, path)
 		if len(m.Course.Lessons) > 0 {
 			drawPath(b, page, path)
+			drawTotals(b, m, page)
 			drawContents(b, m, page)
 		}
+		drawFeaturedChallenges(b, m, page)
 		drawOwnLessons(b, m, page)
-		drawScriptCards(b, page)
+		drawActionCards(b, page, "Scripts", "Every lesson is a script: a run written as text", scriptCards)
 	})
 }
 
@@ -46,12 +53,7 @@ func drawCourseHead(b *builder, m *app.Model, page string, path course.Path) {
 		b.text(words, "course.status", "p", describePath(path), "role", "status", "data-testid", "course-status")
 	}
 
-	back, special := backLabels[m.Navigation.CoveredMode()]
-	if m.Editor.Open {
-		back, special = "Back to the editor", true
-	}
-	b.text(head, "course.back", "button", cmp.Or(back, "Back to the run"), "type", "button", "class", "back"+when(!special, " to-play"),
-		"data-act", string(action.CloseCourse), "data-testid", string(action.CloseCourse), "aria-keyshortcuts", "Escape")
+	drawCourseBack(b, m, head)
 	switch {
 	case failed:
 		b.text(head, "course.retry", "button", "Try again", "type", "button", "class", "primary", "data-act", string(action.ListLessons), "data-testid", "course-retry")
@@ -66,9 +68,20 @@ func drawCourseHead(b *builder, m *app.Model, page string, path course.Path) {
 	}
 }
 
+// drawCourseBack draws the button that closes the course page.
+func drawCourseBack(b *builder, m *app.Model, head string) {
+	back, special := backLabels[m.Navigation.CoveredMode()]
+	if m.Editor.Open {
+		back, special = "Back to the editor", true
+	}
+	b.text(head, "course.back", "button", cmp.Or(back, "Back to the run"), "type", "button", "class", "back"+when(!special, " to-play"),
+		"data-act", string(action.CloseCourse), "data-testid", string(action.CloseCourse), "aria-keyshortcuts", "Escape")
+}
+
 // backLabels name what the course page covers.
 var backLabels = map[session.ModeName]string{
 	session.ModeLesson: "Back to the lesson", session.ModeScript: "Back to the script", session.ModeLogs: "Back to the report",
+	session.ModeChallenge: "Back to the challenge",
 }
 
 func describePath(p course.Path) string {
@@ -80,6 +93,9 @@ func describePath(p course.Path) string {
 		return fmt.Sprintf("You have finished all %d lessons of the path. The chapters below go deeper.", count)
 	}
 	text := fmt.Sprintf("%d lessons of about %d minutes.", count, (p.Minutes+count/2)/count)
+	if p.Lessons[0].Challenge != "" {
+		text = fmt.Sprintf("%d lessons of about %d minutes, not counting their challenges.", count, (p.Minutes+count/2)/count)
+	}
 	if p.Done == 0 {
 		return text + " Leave one whenever you like; it will wait where you left off."
 	}
@@ -102,12 +118,35 @@ func drawPath(b *builder, page string, path course.Path) {
 		if l.Started() {
 			b.text(button, stop+".reached", "span", progressText(l), "class", "aside")
 		}
+		if l.ChallengeSolved {
+			b.text(button, stop+".solved", "span", "challenge solved", "class", "solved")
+		} else if l.Read && !l.Done {
+			b.text(button, stop+".left", "span", "questions left", "class", "left", "aria-hidden", "true")
+		}
+	}
+}
+
+// drawTotals tells apart what the reader has read, answered and solved, once there is something.
+func drawTotals(b *builder, m *app.Model, page string) {
+	t := m.Course.Totals()
+	if t.Read+t.Answered+t.Challenges == 0 {
+		return
+	}
+	list := b.add(page, "course.totals", "ul", "class", "course-totals", "aria-label", "Your progress", "data-testid", "course-totals")
+	for i, row := range [][2]string{
+		{"Read", fmt.Sprintf("%d of %d lessons, %d finished", t.Read, len(m.Course.Lessons), t.Finished)},
+		{"Answered", fmt.Sprintf("%d of %d questions", t.Answered, t.Questions)},
+		{"Solved", english.Count(t.Challenges, "challenge") + " and " + english.Count(t.Tasks, "task")},
+	} {
+		key := b.add(list, fmt.Sprintf("%s.%d", list, i), "li")
+		b.text(key, key+".name", "span", row[0], "class", "name")
+		b.text(key, key+".count", "span", row[1])
 	}
 }
 
 // drawLessonMark draws a circle with a tick if the lesson is finished, and otherwise with a number, which may be "".
 func drawLessonMark(b *builder, parent string, l course.Item, number string) {
-	class := "lesson-mark" + when(l.Done, " done") + when(l.Started() && !l.Done, " started")
+	class := "lesson-mark" + when(l.Done, " done") + when(l.Started() && !l.Done, " started") + when(l.Read && !l.Done, " read")
 	mark := b.add(parent, parent+".mark", "span", "class", class, "aria-hidden", when(l.Done || number == "", "true"))
 	if l.Done {
 		drawLineIcon(b, mark, iconCheck)
@@ -194,23 +233,32 @@ func drawLessonItem(b *builder, list string, l course.Item) {
 	if l.Started() {
 		b.text(facts, key+".reached", "span", progressText(l), "class", "reached", "data-testid", "reached."+l.Name)
 	}
+	if l.TaskSolved {
+		b.text(facts, key+".task", "span", "task solved", "class", "reached")
+	}
+	if l.Challenge != "" {
+		b.text(facts, key+".challenge", "span", either(l.ChallengeSolved, "challenge solved", "ends in a challenge"), "class", when(l.ChallengeSolved, "reached"))
+	}
 }
 
 func progressText(l course.Item) string {
-	if l.Done {
+	switch {
+	case l.Done:
 		return "finished"
+	case l.Read:
+		return fmt.Sprintf("read, %d of %d answered", l.Answered, l.Questions)
 	}
 	return fmt.Sprintf("step %d of %d", l.Step, l.Steps)
 }
 
-// drawOwnLessons lists the lessons that the user wrote, or opened from a link or file.
+// drawOwnLessons lists the lessons and challenges that the user wrote, or opened from a link or file.
 func drawOwnLessons(b *builder, m *app.Model, page string) {
 	own := m.Autosave.OwnLessons()
 	if len(own) == 0 {
 		return
 	}
 	section := b.add(page, "course.yours", "div")
-	drawCourseHeading(b, section, "Your lessons", "Saved only in this browser")
+	drawCourseHeading(b, section, "Your lessons and challenges", "Saved only in this browser")
 	list := b.add(section, "course.yours.list", "ul", "class", "course-cards")
 	for _, r := range own {
 		drawCourseCard(b, list, "course.yours."+r.ID, cmp.Or(r.Title, "lesson"), m.Autosave.FormatAge(r.Written),
@@ -218,30 +266,35 @@ func drawOwnLessons(b *builder, m *app.Model, page string) {
 	}
 }
 
-// scriptCards lead from the end of the course page to scripts.
-var scriptCards = []struct {
+// actionCard is a card that runs an action.
+type actionCard struct {
 	action      action.ID
 	name, about string
-}{
+}
+
+// scriptCards lead from the end of the course page to scripts.
+var scriptCards = []actionCard{
 	{action.NewLesson, "Write a lesson", "Your own words on a run, shared as a link"},
 	{action.NewScript, "Write a script", "Commands, and what you expect of them"},
 	{action.ListScripts, "etcd/raft’s own scripts", "The library’s tests, one command at a time"},
 }
 
-func drawScriptCards(b *builder, page string) {
+func drawActionCards(b *builder, page, title, about string, cards []actionCard) {
 	section := b.add(page, "course.more", "div")
-	drawCourseHeading(b, section, "Scripts", "Every lesson is a script: a run written as text")
+	drawCourseHeading(b, section, title, about)
 	list := b.add(section, "course.more.list", "ul", "class", "course-cards")
-	for _, card := range scriptCards {
+	for _, card := range cards {
 		id := string(card.action)
 		drawCourseCard(b, list, "course.more."+id, card.name, card.about, "data-act", id, "data-testid", id)
 	}
 }
 
-func drawCourseHeading(b *builder, section, title, about string) {
+// drawCourseHeading draws the heading of a section, and returns its row.
+func drawCourseHeading(b *builder, section, title, about string) string {
 	bar := b.add(section, section+".bar", "div", "class", "course-bar")
 	b.text(bar, bar+".title", "h2", title)
 	b.text(bar, bar+".about", "p", about)
+	return bar
 }
 
 func drawCourseCard(b *builder, list, key, name, about string, pairs ...string) {

@@ -16,6 +16,7 @@ var ways = []struct {
 	modes       []session.ModeName // the modes in which this way is the current one
 }{
 	{action.ListLessons, "Learn", "Raft in one hour, step by step", []session.ModeName{session.ModeCourse, session.ModeLesson}},
+	{action.Challenges, "Challenges", "Try to break it with your own hands", []session.ModeName{session.ModeChallenge}},
 	{action.GoToFreePlay, "Play", "Crash nodes and cut the network", []session.ModeName{session.ModeFreePlay}},
 	{action.OpenLogs, "Read etcd logs", "Find out what happened to your cluster", []session.ModeName{session.ModeLogs}},
 }
@@ -23,6 +24,9 @@ var ways = []struct {
 // drawNavigation draws the ways into the page.
 func drawNavigation(b *builder, m *app.Model) {
 	mode := m.Session.Mode().Name()
+	if m.Navigation.ShowsChallenges() {
+		mode = session.ModeChallenge
+	}
 	for _, way := range ways {
 		id := string(way.action)
 		key := "place." + id

@@ -67,7 +67,7 @@ func drawLessonHeader(b *builder, m *app.Model, l player.Slide) {
 	}
 	b.text(head, "lesson.step", "span", fmt.Sprintf("step %d of %d", l.Step, l.Steps), "data-testid", "lesson-step")
 	if l.Finished {
-		b.text(head, "lesson.end", "span", "finished", "data-testid", "lesson-end")
+		drawLessonEnd(b, m, head)
 		if next := m.Course.SkippedLesson(m.Lessons.Player().Lesson); next.Name != "" {
 			b.text(head, "lesson.skipped", "button", "Next in this chapter: “"+next.Title+"”", "type", "button", "data-act", string(action.OpenLesson), "data-arg", next.Name, "data-testid", "lesson-skipped")
 		}
@@ -92,7 +92,7 @@ func drawLessonButtons(b *builder, m *app.Model) {
 		drawPlayButton(b, m, row, "lesson-play")
 		ids = nil
 	}
-	for _, id := range append(ids, next) {
+	for _, id := range slices.Concat(ids, otherWayOn(m, next), []action.ID{next}) {
 		a, _ := m.Dispatcher.ByID(id)
 		b.text(row, "lesson.moves."+string(id), "button", lessonLabels[id], "type", "button", "class", when(id == next, "primary"), "data-act", string(id), "data-testid", strings.Replace(string(id), string(action.ScriptRestart), "lesson-restart", 1),
 			"title", a.Help+keyHint(a.Key), "aria-disabled", when(!a.Enabled(), "true"), "aria-keyshortcuts", a.Key)
@@ -101,7 +101,7 @@ func drawLessonButtons(b *builder, m *app.Model) {
 
 var lessonLabels = map[action.ID]string{
 	action.LessonBack: "Back", action.LessonNext: "Continue", action.OpenNextLesson: "Next lesson", action.ReturnToScript: "Back to it",
-	action.ScriptRestart: "Start over",
+	action.ScriptRestart: "Start over", action.OpenChallenge: "Challenge",
 }
 
 // drawLessonText draws the text or the question of the current step. Long ones get a class for smaller type, so that

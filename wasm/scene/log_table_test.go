@@ -96,7 +96,7 @@ func TestRowsOfTheLogs(t *testing.T) {
 		class    string
 		want     []string
 	}{
-		"an empty entry has only its term, and only the first of a term says the word":     {3, "", 2, "entry", []string{"entry applied 1term", "entry applied 1x=1"}},
+		"an empty entry has only its term, and only the first of a term says the word": {3, "", 2, "entry", []string{"entry applied 1term", "entry applied 1x=1"}},
 		"a membership change has words":        {3, "propose-conf-change 1 r3\n", 1, "change", []string{"label change remove S3"}},
 		"many changes are counted":             {5, "propose-conf-change 1 r3 r4 l5\n", 1, "change", []string{"label change 3 changes"}},
 		"a long write keeps its value":         {3, "propose 1 set favourite tea\n", 1, "label", []string{"label x=1", "label =tea"}},

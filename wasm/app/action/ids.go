@@ -164,6 +164,7 @@ const (
 const (
 	Challenges    ID = "challenges"
 	OpenChallenge ID = "open-challenge"
+	NewChallenge  ID = "challenge-new"
 )
 
 // Scripts and their editor.

@@ -39,6 +39,8 @@ type (
 	DropFragment struct{}
 	// SetFragment puts a fragment into the page's address, so that a reload leads there. It does not open the link.
 	SetFragment struct{ Fragment string }
+	// AllowBack makes the browser's Back button open the link with this fragment. The page's address has no fragment afterwards.
+	AllowBack struct{ Fragment string }
 )
 
 // Tasks for the program wasm/worker.
@@ -70,6 +72,8 @@ type (
 	FetchRun struct{ ID string }
 	// SaveSettings saves the user's settings.
 	SaveSettings struct{ Value string }
+	// SaveProgress saves what the user has read, answered and solved.
+	SaveProgress struct{ Value string }
 	// SaveDraft saves the editor's text for this tab. Text is "" if there is no draft.
 	SaveDraft struct {
 		Text   string
@@ -89,6 +93,7 @@ func (OpenNotes) isRequest()    {}
 func (OpenLicences) isRequest() {}
 func (OpenOffline) isRequest()  {}
 func (DropFragment) isRequest() {}
+func (AllowBack) isRequest()    {}
 func (SetFragment) isRequest()  {}
 func (Export) isRequest()       {}
 func (DrawQRCode) isRequest()   {}
@@ -99,4 +104,5 @@ func (DeleteRun) isRequest()    {}
 func (ListRuns) isRequest()     {}
 func (FetchRun) isRequest()     {}
 func (SaveSettings) isRequest() {}
+func (SaveProgress) isRequest() {}
 func (SaveDraft) isRequest()    {}

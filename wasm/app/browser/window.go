@@ -10,6 +10,8 @@ type Window struct {
 	Safari  bool         // the browser is Safari, which clears the storage after a week without a visit
 	Cores   int          // the number of processor cores; 0 if unknown
 	Clock   func() int64 // returns the real time, in Unix milliseconds
+	// Stored returns what the browser's storage holds under a key at this moment; another tab may have written it. It may be nil.
+	Stored func(key string) string
 
 	requests []Request
 }
@@ -29,6 +31,14 @@ func (w *Window) Now() int64 {
 		return 0
 	}
 	return w.Clock()
+}
+
+// Read returns the result of Stored, or "" if there is no storage.
+func (w *Window) Read(key string) string {
+	if w.Stored == nil {
+		return ""
+	}
+	return w.Stored(key)
 }
 
 // IsFile reports whether the page is a file on the user's computer.

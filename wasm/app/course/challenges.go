@@ -1,21 +1,72 @@
 package course
 
 import (
-	"maps"
+	"fmt"
 	"slices"
+	"strings"
 
+	"glassraft/core/script"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/link"
 	"glassraft/web"
 )
 
+const challengeLinkPrefix = "challenge."
+
 // ChallengeLink returns the fragment of the link to a challenge of the course.
-func ChallengeLink(name string) string { return "challenge." + name }
+func ChallengeLink(name string) string { return challengeLinkPrefix + name }
+
+// ParseChallengeLink returns the name in a link to a challenge of the course, or false for any other fragment.
+func ParseChallengeLink(fragment string) (name string, is bool) {
+	name, is = strings.CutPrefix(fragment, challengeLinkPrefix)
+	return trimPunctuation(name), is
+}
+
+// ChallengePlace is a challenge that the user has asked for.
+type ChallengePlace struct {
+	Name string
+	Link bool // it comes from a link
+}
+
+// FindChallenge returns a challenge. If the challenges are not loaded yet, it requests them and returns the zero value without an
+// error; once they are loaded, TakePendingChallenge returns the place. It returns link.ErrBroken if a link names no challenge.
+func (m *Model) FindChallenge(at ChallengePlace, window *browser.Window) (web.Challenge, error) {
+	c := m.Challenge(at.Name)
+	switch {
+	case len(m.Challenges) == 0 && at.Name != "":
+		m.pending, m.pendingChallenge = nil, at
+		m.FetchChallenges(window)
+		return c, nil
+	case c.Name != "":
+		return c, nil
+	case !at.Link:
+		return c, ErrGone
+	case !script.IsStepName(at.Name): // anyone can make a link, so quote the name only if it is well-formed
+		return c, fmt.Errorf("%w: there is no challenge of this name here", link.ErrBroken)
+	}
+	return c, fmt.Errorf("%w: there is no challenge “%s” here", link.ErrBroken, at.Name)
+}
+
+// PendingChallenge returns the name of the challenge that TakePendingChallenge will return, or "" if there is none.
+func (m *Model) PendingChallenge() string { return m.pendingChallenge.Name }
+
+// TakePendingChallenge is like TakePending, for a challenge. It returns the zero value if there is none.
+func (m *Model) TakePendingChallenge() (at ChallengePlace, err error) {
+	if m.challengesLoading {
+		return at, nil
+	}
+	at, m.pendingChallenge = m.pendingChallenge, at
+	if len(m.Challenges) == 0 && at.Name != "" {
+		err = fmt.Errorf("the challenges could not be loaded: %s", m.ChallengesError)
+	}
+	return at, err
+}
 
 // FetchChallenges requests the challenges if they are not loaded yet.
 func (m *Model) FetchChallenges(window *browser.Window) {
 	if len(m.Challenges) == 0 && !m.challengesLoading {
-		m.challengesLoading = true
+		m.challengesLoading, m.ChallengesError = true, ""
 		window.Send(browser.FetchFile{Path: web.ChallengesIndex})
 	}
 }
@@ -30,30 +81,12 @@ func (m *Model) Challenge(name string) web.Challenge {
 	return web.Challenge{}
 }
 
-// RecordSolved records that the reader has solved a challenge of the course. The fewest moves are kept. It ignores the name "".
-func (m *Model) RecordSolved(name string, moves int) {
-	if best, solved := m.solved[name]; name == "" || solved && best <= moves {
-		return
-	}
-	m.solved = maps.Clone(m.solved) // Copy on write: a rollback may restore a model that shares the old map.
-	if m.solved == nil {
-		m.solved = map[string]int{}
-	}
-	m.solved[name] = moves
-}
-
-// SolvedIn returns the fewest moves in which the reader has solved a challenge, or false if they never have.
-func (m *Model) SolvedIn(name string) (moves int, solved bool) {
-	moves, solved = m.solved[name]
-	return moves, solved
-}
-
 // NextChallenge returns the first unsolved challenge after a challenge, or else the first unsolved one before it. It returns the
 // zero value if all others are solved, or if the challenge is not of the course.
 func (m *Model) NextChallenge(name string) web.Challenge {
 	if i := slices.IndexFunc(m.Challenges, func(c web.Challenge) bool { return c.Name == name }); i >= 0 {
 		for _, c := range slices.Concat(m.Challenges[i+1:], m.Challenges[:i]) {
-			if _, solved := m.solved[c.Name]; !solved {
+			if _, solved := m.SolvedIn(c.Name); !solved {
 				return c
 			}
 		}
@@ -82,3 +115,40 @@ func (m *Model) Onward(name string) (ways []Way) {
 
 // SetLeadingLesson notes which lesson leads to the challenge that is being opened, for Onward. name is "" if none does.
 func (m *Model) SetLeadingLesson(name string) { m.leadingLesson = name }
+
+// ChallengeItem is a challenge with the reader's progress in it.
+type ChallengeItem struct {
+	*web.Challenge
+	Solved bool
+	Moves  int // the fewest moves in which the reader has solved it
+}
+
+// ChallengeItems returns all challenges in order.
+func (m *Model) ChallengeItems() []ChallengeItem {
+	items := make([]ChallengeItem, len(m.Challenges))
+	for i := range items {
+		items[i].Challenge = &m.Challenges[i]
+		items[i].Moves, items[i].Solved = m.SolvedIn(m.Challenges[i].Name)
+	}
+	return items
+}
+
+// featuredKinds are the kinds of the challenges on the course page, in order.
+var featuredKinds = []string{web.KindVotes, web.KindNode, web.KindLogs, web.KindRule}
+
+// FeaturedChallenges returns the first unsolved challenge of each kind, or its last one if all are solved.
+func (m *Model) FeaturedChallenges() (featured []ChallengeItem) {
+	all := m.ChallengeItems()
+	for _, kind := range featuredKinds {
+		var found ChallengeItem
+		for _, c := range all {
+			if c.Kind == kind && (found.Challenge == nil || found.Solved) {
+				found = c
+			}
+		}
+		if found.Challenge != nil {
+			featured = append(featured, found)
+		}
+	}
+	return featured
+}

@@ -7,17 +7,27 @@ import (
 	"glassraft/web"
 )
 
-// PageLink is the fragment of the link to the course page.
-const PageLink = "course"
+// The fragments of the links to the two views of the course page.
+const (
+	PageLink       = "course"
+	ChallengesLink = "challenges"
+)
 
-// IsPageLink reports whether a fragment is the link to the course page.
-func IsPageLink(fragment string) bool { return trimPunctuation(fragment) == PageLink }
+// IsPageLink reports whether a fragment is a link to the course page, with its lessons or its challenges.
+func IsPageLink(fragment string) bool {
+	return trimPunctuation(fragment) == PageLink || IsChallengesLink(fragment)
+}
+
+// IsChallengesLink reports whether a fragment is the link to the list of challenges.
+func IsChallengesLink(fragment string) bool { return trimPunctuation(fragment) == ChallengesLink }
 
 // QueryField is the name of the field that finds a lesson.
 const QueryField = "lesson-query"
 
 // page is the state of the course page.
 type page struct {
+	ListsChallenges bool // the page lists all challenges instead of the lessons
+
 	Query       string // the text in the field that finds a lesson
 	QueryClears int    // the number of calls of ClearQuery; the field gets the focus after each
 
@@ -31,15 +41,25 @@ type page struct {
 type Item struct {
 	web.Lesson
 	Progress
+	Read            bool // they have reached its end
+	Answered        int  // the number of its questions that they have answered
+	TaskSolved      bool // they have reached the goals of its "Try it yourself"
+	ChallengeSolved bool // they have solved the challenge in which it ends
 }
 
 // Started reports whether the reader has ever opened the lesson.
-func (l Item) Started() bool { return l.Steps > 0 }
+func (l Item) Started() bool { return l.Steps > 0 || l.Read }
 
 func (m *Model) items() []Item {
 	items := make([]Item, len(m.Lessons))
 	for i, l := range m.Lessons {
-		items[i] = Item{l, m.progress[l.Name]}
+		item := &items[i]
+		item.Lesson = l
+		item.Progress, _ = m.ProgressIn(l.Name)
+		item.Read = item.Done || m.hasAchieved(l.Name+readSuffix)
+		item.Answered = min(len(m.achievedWith(l.Name+answeredInfix)), l.Questions)
+		item.TaskSolved = m.hasAchieved(l.Name + taskSuffix)
+		_, item.ChallengeSolved = m.SolvedIn(l.Challenge)
 	}
 	return items
 }
@@ -126,4 +146,30 @@ func (m *Model) Matches() []Item {
 		}
 	}
 	return append(first, rest...)
+}
+
+// Totals counts what the reader has done in the whole course.
+type Totals struct {
+	Read, Finished      int // lessons
+	Answered, Questions int
+	Tasks, Challenges   int // solved ones
+}
+
+// Totals returns what the reader has done in the lessons and challenges that are loaded.
+func (m *Model) Totals() (t Totals) {
+	countIf := func(count *int, is bool) {
+		if is {
+			*count++
+		}
+	}
+	for _, l := range m.items() {
+		t.Answered, t.Questions = t.Answered+l.Answered, t.Questions+l.Questions
+		countIf(&t.Read, l.Read)
+		countIf(&t.Finished, l.Done)
+		countIf(&t.Tasks, l.TaskSolved)
+	}
+	for _, c := range m.ChallengeItems() {
+		countIf(&t.Challenges, c.Solved)
+	}
+	return t
 }

@@ -11,14 +11,15 @@ import (
 	"glassraft/web"
 )
 
-// Model holds the lessons and scripts that can be opened without a file. The zero value has
+// Model holds the lessons, challenges and scripts that can be opened without a file. The zero value has
 // not loaded any.
 type Model struct {
 	Lessons    []web.Lesson // in the order of the course
 	Challenges []web.Challenge
 	Scripts    []web.Script
-	// Error is why a list could not be loaded; "" if there was no error.
-	Error string
+	// Error is why the lessons or the scripts could not be loaded, and ChallengesError why the challenges could not. They are "" if
+	// there was no error.
+	Error, ChallengesError string
 
 	lessonsLoading, challengesLoading, scriptsLoading bool
 
@@ -26,9 +27,13 @@ type Model struct {
 
 	pending *Place // the lesson to open once the lessons are loaded; nil if there is none
 
+	pendingChallenge ChallengePlace // the challenge to open once the challenges are loaded; zero if there is none
+
 	leadingLesson string // the lesson that led to the open challenge; "" if it was opened in another way
 
-	solved   map[string]int      // the fewest moves in which the reader has solved a challenge, by its name
+	achievements        []string // sorted; see achievements.go
+	encodedAchievements string   // cached result of EncodeAchievements
+
 	progress map[string]Progress // the reader's progress, by lesson name
 	encoded  string              // cached result of EncodeProgress
 }
@@ -43,8 +48,8 @@ type File struct {
 // ErrGone means that a chosen lesson or script does not exist any more.
 var ErrGone = errors.New("that cannot be opened any more")
 
-// IsLoading reports whether a list is being loaded.
-func (m *Model) IsLoading() bool { return m.lessonsLoading || m.challengesLoading || m.scriptsLoading }
+// IsLoading reports whether the list of lessons or scripts is being loaded.
+func (m *Model) IsLoading() bool { return m.lessonsLoading || m.scriptsLoading }
 
 // FetchAll requests the lists that are not loaded yet.
 func (m *Model) FetchAll(window *browser.Window) {
@@ -74,7 +79,10 @@ func (m *Model) Store(f File) bool {
 		m.migrateProgress()
 	case web.ChallengesIndex:
 		m.challengesLoading = false
-		m.Challenges, err = parseList[web.Challenge](f)
+		if m.Challenges, err = parseList[web.Challenge](f); err != nil {
+			m.ChallengesError = err.Error()
+		}
+		return true
 	case web.ScriptsIndex:
 		m.scriptsLoading = false
 		m.Scripts, err = parseList[web.Script](f)

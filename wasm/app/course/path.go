@@ -29,6 +29,14 @@ func (m *Model) SkippedLesson(name string) web.Lesson {
 	return from[1]
 }
 
+// Lesson returns the lesson with a name, or the zero value if there is none or the lessons are not loaded.
+func (m *Model) Lesson(name string) web.Lesson {
+	if from := m.startingAt(name); from != nil {
+		return from[0]
+	}
+	return web.Lesson{}
+}
+
 // startingAt returns a lesson and all that follow it, or nil if there is no such lesson.
 func (m *Model) startingAt(name string) []web.Lesson {
 	if i := slices.IndexFunc(m.Lessons, func(l web.Lesson) bool { return l.Name == name }); i >= 0 {
@@ -52,7 +60,7 @@ type Path struct {
 // Path returns the one-hour path. It is empty until the lessons are loaded.
 func (m *Model) Path() Path {
 	var p Path
-	all, lastDone := m.items(), 0
+	all, onward := m.items(), 0
 	for _, l := range all {
 		if !l.IsShort {
 			continue
@@ -61,7 +69,9 @@ func (m *Model) Path() Path {
 		p.Started = p.Started || l.Started()
 		switch {
 		case l.Done:
-			p.Done, lastDone = p.Done+1, len(p.Lessons)
+			p.Done, onward = p.Done+1, len(p.Lessons)+1
+		case l.Read: // Only its questions are left.
+			p.MinutesLeft, onward = p.MinutesLeft+1, len(p.Lessons)+1
 		case l.Started():
 			p.MinutesLeft += l.Minutes - l.Minutes*(l.Step-1)/l.Steps
 		default:
@@ -69,8 +79,8 @@ func (m *Model) Path() Path {
 		}
 		p.Lessons = append(p.Lessons, l)
 	}
-	// Lessons that the reader has skipped come after the rest of the path.
-	for _, l := range slices.Concat(p.Lessons[lastDone:], p.Lessons, all) {
+	// Lessons that the reader has skipped, or whose questions they have, come after the rest of the path.
+	for _, l := range slices.Concat(p.Lessons[onward:], p.Lessons, all) {
 		if !l.Done {
 			p.Next = l
 			break

@@ -43,7 +43,7 @@ func trimPunctuation(fragment string) string { return strings.TrimRight(fragment
 // returns link.ErrBroken if a link names a lesson that does not exist.
 func (m *Model) Find(at Place, window *browser.Window) (*web.Lesson, Place, error) {
 	if len(m.Lessons) == 0 {
-		m.pending = &at
+		m.pending, m.pendingChallenge = &at, ChallengePlace{}
 		m.FetchLessons(window)
 		return nil, at, nil
 	}

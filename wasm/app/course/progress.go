@@ -10,22 +10,22 @@ import (
 
 // Progress is a reader's progress in a lesson.
 type Progress struct {
-	Step   int // the last visited step, from 1
-	Steps  int // the number of steps
-	Done   bool
-	Solved bool // the reader has reached the goals of the lesson's task
+	Step  int  // the last visited step, from 1
+	Steps int  // the number of steps
+	Done  bool // the reader has finished it: they have reached its end, and answered every question
 }
 
 // ProgressIn returns the progress in a lesson, or false if it was never opened.
 func (m *Model) ProgressIn(name string) (Progress, bool) {
 	r, ok := m.progress[name]
+	r.Done = r.Done || m.hasAchieved(name+finishedSuffix)
 	return r, ok
 }
 
 // RecordProgress records the progress in a lesson. A finished lesson stays finished.
 func (m *Model) RecordProgress(name string, r Progress) {
 	was := m.progress[name]
-	r.Done, r.Solved = r.Done || was.Done, r.Solved || was.Solved
+	r.Done = r.Done || was.Done
 	if r == was {
 		return
 	}
@@ -34,15 +34,10 @@ func (m *Model) RecordProgress(name string, r Progress) {
 		m.progress = map[string]Progress{}
 	}
 	m.progress[name] = r
-	m.encoded = encodeProgress(m.progress)
-}
-
-// RecordTask records that the reader has reached the goals of the task in a lesson. It ignores a lesson that was never opened.
-func (m *Model) RecordTask(name string) {
-	if r, ok := m.progress[name]; ok {
-		r.Solved = true
-		m.RecordProgress(name, r)
+	if r.Done {
+		m.achieve(name + finishedSuffix)
 	}
+	m.encoded = encodeProgress(m.progress)
 }
 
 // EncodeProgress returns the progress in all lessons as text for the settings: for each lesson,
@@ -84,6 +79,9 @@ func (m *Model) migrateProgress() {
 			if r, ok := progress[old]; ok {
 				progress[l.Name] = r
 				delete(progress, old)
+			}
+			for _, rest := range m.achievedWith(old + ":") {
+				m.achieve(l.Name + ":" + rest)
 			}
 		}
 	}

@@ -12,6 +12,9 @@ import (
 
 // Model holds the table of all actions, and runs them.
 type Model struct {
+	// Places returns what the palette finds besides the actions, once the user has typed something. It may be nil.
+	Places func() []Match
+
 	table []action.Action
 	last  action.Invocation // the most recent repeatable action, which action.Repeat runs again
 

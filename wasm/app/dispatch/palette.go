@@ -11,13 +11,14 @@ import (
 // Match is an entry of the palette.
 type Match struct {
 	Action  action.Action
+	Arg     string        // the item to which the action applies; may be ""
 	Command script.Action // the command that the user typed; nil for an action
 }
 
 // matchesMax is the largest number of matches: in a longer list, typing another letter is faster than reading.
 const matchesMax = 12
 
-// Matches returns the matches for what the user typed: a command of the script language, and then the actions
+// Matches returns the matches for what the user typed: a command of the script language, and then the actions and places
 // whose name or help contains all of the words. Those that have them in the name come first.
 func (m *Model) Matches() []Match {
 	typed := strings.TrimSpace(m.dialogs.Current.Values[dialog.QueryField])
@@ -26,14 +27,20 @@ func (m *Model) Matches() []Match {
 		list = append(list, Match{Command: command})
 	}
 	words := strings.Fields(strings.ToLower(typed))
+	var offers []Match
+	for _, a := range m.table {
+		if a.Label != "" && a.Enabled() {
+			offers = append(offers, Match{Action: a})
+		}
+	}
+	if typed != "" && m.Places != nil {
+		offers = append(offers, m.Places()...)
+	}
 	for _, inName := range []bool{true, false} {
-		for _, a := range m.table {
-			if a.Label == "" || !a.Enabled() || len(list) == matchesMax {
-				continue
-			}
-			name := strings.ToLower(a.Label)
-			if containsAll(name, words) == inName && (inName || containsAll(name+" "+strings.ToLower(a.Help), words)) {
-				list = append(list, Match{Action: a})
+		for _, offer := range offers {
+			name := strings.ToLower(offer.Action.Label)
+			if len(list) < matchesMax && containsAll(name, words) == inName && (inName || containsAll(name+" "+strings.ToLower(offer.Action.Help), words)) {
+				list = append(list, offer)
 			}
 		}
 	}
@@ -78,5 +85,5 @@ func (m *Model) runMatch(index int) error {
 		return m.session.Execute(command)
 	}
 	m.dialogs.Close()
-	return m.Run(action.Invocation{ID: matches[index].Action.ID})
+	return m.Run(action.Invocation{ID: matches[index].Action.ID, Arg: matches[index].Arg})
 }

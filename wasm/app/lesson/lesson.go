@@ -80,7 +80,10 @@ func linkTo(p *player.Model, step int) string {
 // RecordProgress records how far the reader is in a lesson of the course.
 func (m *Model) RecordProgress() {
 	if p := m.Player(); p.Lesson != "" && !p.LeftScript() {
-		m.course.RecordProgress(p.Lesson, course.Progress{Step: max(p.Step(), 1), Steps: p.Steps(), Done: p.Cursor() == p.Len()})
+		m.course.RecordProgress(p.Lesson, course.Progress{Step: max(p.Step(), 1), Steps: p.Steps()})
+		if p.Cursor() == p.Len() {
+			m.course.RecordRead(p.Lesson)
+		}
 	}
 }
 

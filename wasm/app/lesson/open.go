@@ -135,8 +135,8 @@ func (m *Model) OpenAt(at course.Place) error {
 	if missing != "" {
 		m.notices.Show(missing)
 	}
-	if r, ok := m.course.ProgressIn(lesson.Name); !at.Link && ok && !r.Done {
-		step = min(r.Step, p.Steps())
+	if resumed := m.course.ResumeStep(lesson.Name); !at.Link && resumed > 1 {
+		step = min(resumed, p.Steps())
 	}
 	if step <= 1 {
 		return nil

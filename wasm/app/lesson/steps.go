@@ -109,6 +109,8 @@ func (m *Model) Answer(choice int) error {
 	if m.Playback().Active() || !m.Player().Answer(choice) {
 		return action.ErrGone
 	}
+	p := m.Player()
+	m.course.RecordAnswer(p.Lesson, p.StepNames()[p.Step()-1])
 	return m.afterStep()
 }
 
@@ -133,15 +135,26 @@ func (m *Model) returnToScript() error {
 }
 
 // ForwardAction returns the action that continues the lesson: it goes to the next text, back to the
-// lesson if the user has left it, or to the next lesson.
+// lesson if the user has left it, to the challenge in which the lesson ends, or to the next lesson.
 func (m *Model) ForwardAction() action.ID {
 	switch l := m.Player().Slide(); {
 	case l.LeftScript:
 		return action.ReturnToScript
+	case l.Finished && m.endsInChallenge():
+		return action.OpenChallenge
 	case l.Finished && l.Next != "":
 		return action.OpenNextLesson
 	}
 	return action.LessonNext
+}
+
+// Challenge returns the name of the challenge in which the open lesson ends, or "" if there is none.
+func (m *Model) Challenge() string { return m.course.Lesson(m.Player().Lesson).Challenge }
+
+// endsInChallenge reports whether the lesson's challenge comes next. A presentation skips it, as does a reader who has solved it.
+func (m *Model) endsInChallenge() bool {
+	_, solved := m.course.SolvedIn(m.Challenge())
+	return m.Challenge() != "" && !solved && !m.appearance.Presenting
 }
 
 // SlideAction returns the action of a key in a lesson. The usual slideshow keys, which presentation remotes send, move through

@@ -28,7 +28,7 @@ func (p *coursePage) Key(key string) (action.Invocation, bool) {
 		return action.Invocation{}, key != "?" && key != "o" && key != "Ctrl+k"
 	case m.dialogs.Menu != "":
 		return action.Invocation{ID: action.ToggleMenu, Arg: m.dialogs.Menu}, true
-	case m.course.Query != "":
+	case m.course.Query != "" && !m.course.ListsChallenges:
 		return action.Invocation{ID: action.ClearLessonQuery}, true
 	}
 	return action.Invocation{ID: action.CloseCourse}, true
@@ -37,6 +37,7 @@ func (p *coursePage) Key(key string) (action.Invocation, bool) {
 // courseActions are the actions that leave the course page open. Some of them open another run later, which closes it.
 var courseActions = []action.ID{
 	action.ListLessons, action.ToggleChapter, action.ClearLessonQuery, action.OpenLesson, action.OpenFirstLesson,
+	action.Challenges, action.OpenChallenge,
 	action.ListScripts, action.OpenScript, action.OpenFile, action.OpenLogs,
 	action.ListSavedRuns, action.OpenSavedRun, action.DeleteSavedRun,
 	action.ToggleMenu, action.OpenPalette, action.PickMatch, action.CloseDialog, action.DismissBanner, action.ShowHelp,
@@ -68,8 +69,19 @@ func (m *Model) ShowsCourse() bool { return m.session.InMode(session.ModeCourse)
 // CoveredMode returns the name of the mode that the course page covers. The page must be open.
 func (m *Model) CoveredMode() session.ModeName { return m.session.Mode().(*coursePage).Mode.Name() }
 
-// openCourse shows the course page, and loads the lessons if they are missing.
-func (m *Model) openCourse() {
+// ShowsChallenges reports whether the course page is open, and lists the challenges.
+func (m *Model) ShowsChallenges() bool { return m.ShowsCourse() && m.course.ListsChallenges }
+
+// coursePageLink returns the fragment of the link to what the course page shows.
+func (m *Model) coursePageLink() string {
+	if m.course.ListsChallenges {
+		return course.ChallengesLink
+	}
+	return course.PageLink
+}
+
+// openCourse shows the course page with its lessons or its challenges, and loads the lists that are missing.
+func (m *Model) openCourse(challenges bool) {
 	m.rememberFreeRun()
 	if m.intro.IsOpen() {
 		m.intro.Leave()
@@ -81,9 +93,12 @@ func (m *Model) openCourse() {
 	}
 	m.dialogs.Close()
 	m.dialogs.CloseMenu()
+	m.course.ListsChallenges = challenges
 	m.course.FetchAll(m.window)
+	m.course.FetchChallenges(m.window)
+	m.settings.ReadAchievements()
 	if m.window.Started() {
-		m.window.Send(browser.SetFragment{Fragment: course.PageLink})
+		m.window.Send(browser.SetFragment{Fragment: m.coursePageLink()})
 		m.window.Send(browser.ListRuns{}) // The page also lists the user's own lessons, which are in saved runs.
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/challenge"
 	"glassraft/wasm/app/course"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/intro"
@@ -19,11 +20,12 @@ import (
 // Model opens runs.
 type Model struct {
 	home          cluster // the cluster of the start page
-	runBeforeLink string  // while a linked lesson is loading: the ID of the run that was open before; "" if none
+	runBeforeLink string  // while a linked lesson or challenge is loading: the ID of the run that was open before; "" if none
 	freeRun       string  // the ID of the run that the user left for the course page; "" if none
 
 	session    *session.Model
 	lessons    *lesson.Model
+	challenges *challenge.Model
 	intro      *intro.Model
 	course     *course.Model
 	autosave   *autosave.Model
@@ -38,12 +40,12 @@ type Model struct {
 
 // New returns a Model that works with the given parts of the page.
 func New(
-	session *session.Model, lessons *lesson.Model, intro *intro.Model, course *course.Model,
+	session *session.Model, lessons *lesson.Model, challenges *challenge.Model, intro *intro.Model, course *course.Model,
 	autosave *autosave.Model, settings *settings.Model, panels *panels.Model, dialogs *dialog.Model, notices *notice.Model,
 	window *browser.Window, atomically transaction.Runner, showRun func() error,
 ) Model {
 	return Model{
-		session: session, lessons: lessons, intro: intro, course: course, autosave: autosave, settings: settings,
+		session: session, lessons: lessons, challenges: challenges, intro: intro, course: course, autosave: autosave, settings: settings,
 		panels: panels, dialogs: dialogs, notices: notices, window: window, atomically: atomically, showRun: showRun,
 	}
 }

@@ -2,6 +2,7 @@ package navigation
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"strings"
@@ -41,7 +42,7 @@ func (m *Model) OpenFile(name string, content []byte) error {
 // OpenLink saves the current run, and opens the run or the lesson of a link, or the course page.
 func (m *Model) OpenLink(fragment string) error {
 	if course.IsPageLink(fragment) {
-		m.openCourse()
+		m.openCourse(course.IsChallengesLink(fragment))
 		return nil
 	}
 	m.CloseCourse()
@@ -59,6 +60,10 @@ func (m *Model) openLink(fragment, previous string) error {
 	}
 	m.notices.Dismiss()
 	err := m.atomically(func() error {
+		if name, is := course.ParseChallengeLink(fragment); is {
+			m.course.SetLeadingLesson("")
+			return m.openChallenge(course.ChallengePlace{Name: name, Link: true})
+		}
 		if course.IsLink(fragment) {
 			return m.lessons.Open(fragment)
 		}
@@ -69,8 +74,8 @@ func (m *Model) openLink(fragment, previous string) error {
 		m.notices.ShowError(err)
 	case err != nil:
 		m.notices.ShowError(err, openButton("Open the last run", previous))
-	case m.course.PendingName() != "":
-		m.runBeforeLink = previous // openPendingLesson calls finishLink once the lessons have loaded.
+	case m.course.PendingName() != "" || m.course.PendingChallenge() != "":
+		m.runBeforeLink = previous // finishPending calls finishLink once the list has loaded.
 	default:
 		m.finishLink(previous)
 	}
@@ -87,11 +92,11 @@ func (m *Model) finishLink(previous string) {
 	m.autosave.Save()
 }
 
-// OpenFetched handles a file of the site: a script to open, or an index. Once the index of lessons is there, it opens any
-// pending lesson.
+// OpenFetched handles a file of the site: a script to open, or an index. Once an index is there, it opens any
+// pending lesson or challenge.
 func (m *Model) OpenFetched(f course.File) error {
 	if m.course.Store(f) {
-		return transaction.NoRollback(m.openPendingLesson())
+		return transaction.NoRollback(cmp.Or(m.openPendingLesson(), m.openPendingChallenge()))
 	}
 	return m.lessons.OpenFetched(f)
 }
@@ -105,10 +110,15 @@ func (m *Model) openPendingLesson() error {
 	if err == nil {
 		err = m.atomically(func() error { return m.lessons.OpenAt(*place) })
 	}
+	return m.finishPending(place.Link, err)
+}
+
+// finishPending finishes a link whose lesson or challenge had to wait for its list. It returns err, the result of opening that.
+func (m *Model) finishPending(isLink bool, err error) error {
 	switch {
-	case err != nil && place.Link:
+	case err != nil && isLink:
 		m.notices.ShowError(err)
-	case place.Link:
+	case isLink:
 		m.finishLink(m.runBeforeLink)
 	}
 	return err

@@ -29,6 +29,12 @@ func (v Visit) NeedsLessons() bool {
 	return err == nil && course.IsLink(record.Lesson) && !record.OwnEvents
 }
 
+// NeedsChallenges reports whether the page starts in a challenge of the course, or with the list of them.
+func (v Visit) NeedsChallenges() bool {
+	_, is := course.ParseChallengeLink(v.Fragment)
+	return is || course.IsChallengesLink(v.Fragment)
+}
+
 // lastRun returns the run that this tab had, or the zero value.
 func (v Visit) lastRun() autosave.Entry {
 	for _, e := range v.SavedRuns {
@@ -46,6 +52,7 @@ func (m *Model) Start(v Visit) error {
 	if !course.IsPageLink(v.Fragment) {
 		return m.startRun(v)
 	}
+	challenges := course.IsChallengesLink(v.Fragment)
 	v.Fragment, v.First = "", false
 	if err := m.startRun(v); err != nil {
 		return err
@@ -53,7 +60,7 @@ func (m *Model) Start(v Visit) error {
 	if m.autosave.ID() == v.Run {
 		m.notices.Dismiss() // The banner says that the run is back, but the run is out of sight.
 	}
-	m.openCourse()
+	m.openCourse(challenges)
 	return nil
 }
 

@@ -5,13 +5,18 @@ import (
 	"glassraft/wasm/app/session"
 )
 
-// WayActions returns the actions that lead to the course page and to free play, and those of the course page.
+// WayActions returns the actions that lead to the course page, to challenges and to free play, and those of the course page.
 func (m *Model) WayActions() []action.Action {
 	return []action.Action{
 		{
 			ID: action.ListLessons, Label: "Lessons", Key: "g", Help: "Learn Raft in short guided runs, from the first election to famous failures",
-			Do: action.Simple(m.openCourse),
+			Do: action.Simple(func() { m.openCourse(false) }),
 		},
+		{
+			ID: action.Challenges, Label: "All challenges", Help: "Try to break Raft with your own hands: you make the moves",
+			Do: action.Simple(func() { m.openCourse(true) }),
+		},
+		{ID: action.OpenChallenge, Help: "Try it with your own hands: you make the moves", Do: m.chooseChallenge},
 		{ID: action.GoToFreePlay, Label: "Free play", Help: "Do what you like with this cluster", Do: action.NoArg(m.goToFreePlay)},
 		{ID: action.CloseCourse, Help: "Go back to where you were", Enabled: m.ShowsCourse, Do: action.Simple(m.CloseCourse)},
 		{

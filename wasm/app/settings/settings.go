@@ -3,6 +3,7 @@ package settings
 import (
 	"encoding/json"
 	"slices"
+	"strings"
 
 	"glassraft/wasm/app/appearance"
 	"glassraft/wasm/app/browser"
@@ -12,6 +13,10 @@ import (
 
 // Key is the key of the settings in the browser's storage.
 const Key = "glassraft.settings"
+
+// ProgressKey is the key of what the user has read, answered and solved. It is not part of the settings, because a tab with an
+// earlier release would drop it from there.
+const ProgressKey = "glassraft.progress"
 
 // storedSettings is the format of the settings, as JSON.
 type storedSettings struct {
@@ -28,8 +33,9 @@ const version = 1
 
 // Model keeps the settings in the storage up to date.
 type Model struct {
-	saved               storedSettings // the settings as last written to the storage
-	systemReducedMotion bool           // the system prefers reduced motion
+	saved               storedSettings // this tab's settings when it last read or wrote the storage
+	savedAchievements   string
+	systemReducedMotion bool // the system prefers reduced motion
 
 	window     *browser.Window
 	appearance *appearance.Model
@@ -45,8 +51,7 @@ func New(window *browser.Window, appearance *appearance.Model, session *session.
 // Load applies the text from the storage, and ignores invalid values.
 func (m *Model) Load(text string, systemReducedMotion bool) {
 	m.systemReducedMotion, m.appearance.ReducedMotion = systemReducedMotion, systemReducedMotion
-	var s storedSettings
-	if err := json.Unmarshal([]byte(text), &s); err == nil && s.Version == version {
+	if s, ok := parse(text); ok {
 		if slices.Contains(appearance.Themes, s.Theme) {
 			m.appearance.Theme = s.Theme
 		}
@@ -61,20 +66,72 @@ func (m *Model) Load(text string, systemReducedMotion bool) {
 		_ = m.session.SetStepSize(s.Step)
 	}
 	m.saved = m.current()
+	m.ReadAchievements()
+	m.savedAchievements = m.course.EncodeAchievements()
 }
 
-// Save saves the settings if they have changed.
+func parse(text string) (s storedSettings, ok bool) {
+	err := json.Unmarshal([]byte(text), &s)
+	return s, err == nil && s.Version == version
+}
+
+// ReadAchievements takes over what the user has read, answered and solved in other tabs.
+func (m *Model) ReadAchievements() { m.course.MergeAchievements(m.window.Read(ProgressKey)) }
+
+// Save saves what has changed. It keeps what another tab has stored since.
 func (m *Model) Save() {
-	now := m.current()
-	if !m.window.Started() || now == m.saved {
+	if !m.window.Started() {
 		return
 	}
-	m.saved = now
-	value, err := json.Marshal(now)
+	if m.current() != m.saved {
+		m.saveSettings()
+	}
+	if m.course.EncodeAchievements() != m.savedAchievements {
+		m.ReadAchievements()
+		m.savedAchievements = m.course.EncodeAchievements()
+		m.window.Send(browser.SaveProgress{Value: m.savedAchievements})
+	}
+}
+
+func (m *Model) saveSettings() {
+	s := m.current()
+	if stored, ok := parse(m.window.Read(Key)); ok {
+		s = m.merge(stored)
+	}
+	m.saved = m.current()
+	value, err := json.Marshal(s)
 	if err != nil {
 		panic("invariant: settings are JSON: " + err.Error())
 	}
 	m.window.Send(browser.SaveSettings{Value: string(value)})
+}
+
+// merge returns the stored settings with this tab's changes. It also takes over the other tab's places in lessons.
+func (m *Model) merge(stored storedSettings) storedSettings {
+	was, now := m.saved, m.current()
+	known := strings.Fields(was.Lessons)
+	for word := range strings.FieldsSeq(stored.Lessons + " " + now.Lessons) {
+		if !slices.Contains(known, word) {
+			m.course.DecodeProgress(word)
+		}
+	}
+	stored.Lessons = m.course.EncodeProgress()
+	if now.Theme != was.Theme {
+		stored.Theme = now.Theme
+	}
+	if now.Contrast != was.Contrast {
+		stored.Contrast = now.Contrast
+	}
+	if now.Motion != was.Motion {
+		stored.Motion = now.Motion
+	}
+	if now.Speed != was.Speed {
+		stored.Speed = now.Speed
+	}
+	if now.Step != was.Step {
+		stored.Step = now.Step
+	}
+	return stored
 }
 
 // MarkDirty makes the next Save write the settings even without a change.

@@ -1,0 +1,141 @@
+package course
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"glassraft/core/script"
+)
+
+// An achievement is a word for something that the reader has done, such as first-election:answered:4. It is never taken back, so
+// the achievements of two tabs merge without conflicts. docs/formats.md lists the words.
+const (
+	readSuffix     = ":read"
+	finishedSuffix = ":finished"
+	taskSuffix     = ":task"
+	answeredInfix  = ":answered:" // followed by the name of the question's step
+	solvedInfix    = ":solved:"   // follows the challenge's link, and is followed by the number of moves
+)
+
+// achievementsHeader is the first line of the stored achievements.
+const achievementsHeader = "glassraft progress 1\n"
+
+func (m *Model) hasAchieved(word string) bool {
+	_, found := slices.BinarySearch(m.achievements, word)
+	return found
+}
+
+// achievedWith returns the achievements that begin with a prefix, without that prefix.
+func (m *Model) achievedWith(prefix string) (rests []string) {
+	i, _ := slices.BinarySearch(m.achievements, prefix)
+	for ; i < len(m.achievements) && strings.HasPrefix(m.achievements[i], prefix); i++ {
+		rests = append(rests, m.achievements[i][len(prefix):])
+	}
+	return rests
+}
+
+// achieve adds achievements, and reports whether one of them is new.
+func (m *Model) achieve(words ...string) bool {
+	if !slices.ContainsFunc(words, func(word string) bool { return !m.hasAchieved(word) }) {
+		return false
+	}
+	all := slices.Concat(m.achievements, words) // Copy on write: a rollback may restore a model that shares the old slice.
+	slices.Sort(all)
+	m.achievements = slices.Compact(all)
+	m.encodedAchievements = achievementsHeader + strings.Join(m.achievements, "\n")
+	return true
+}
+
+// EncodeAchievements returns what the reader has read, answered and solved, as text for the browser's storage. It returns "" if
+// there is nothing.
+func (m *Model) EncodeAchievements() string { return m.encodedAchievements }
+
+// MergeAchievements adds the achievements in a text of EncodeAchievements. It keeps words that it doesn't know, and ignores a text
+// in another format.
+func (m *Model) MergeAchievements(text string) {
+	if words, is := strings.CutPrefix(text, achievementsHeader); is {
+		m.achieve(strings.Fields(words)...)
+	}
+}
+
+// RecordRead records that the reader has reached the end of a lesson.
+func (m *Model) RecordRead(lesson string) {
+	if m.achieve(lesson + readSuffix) {
+		m.finishIfComplete(lesson)
+	}
+}
+
+// RecordAnswer records that the reader has answered the question at a step of a lesson, rightly or not. step is the step's name.
+// It ignores the lesson "".
+func (m *Model) RecordAnswer(lesson, step string) {
+	if lesson != "" && m.achieve(lesson+answeredInfix+step) {
+		m.finishIfComplete(lesson)
+	}
+}
+
+// RecordTask records that the reader has reached the goals of a lesson's task. It ignores the lesson "".
+func (m *Model) RecordTask(lesson string) {
+	if lesson != "" {
+		m.achieve(lesson + taskSuffix)
+	}
+}
+
+func (m *Model) finishIfComplete(lesson string) {
+	if r, opened := m.progress[lesson]; opened && m.hasAchieved(lesson+readSuffix) && len(m.Unanswered(lesson)) == 0 {
+		r.Done = true
+		m.RecordProgress(lesson, r)
+	}
+}
+
+// Unanswered returns the numbers of the steps, from 1, whose questions the reader has never answered. It parses the lesson.
+func (m *Model) Unanswered(lesson string) (steps []int) {
+	f, err := script.Parse(m.Lesson(lesson).Text)
+	if err != nil {
+		return nil
+	}
+	names, step := f.StepNames(), 0
+	for _, c := range f.Commands {
+		switch c.Action.(type) {
+		case script.Say:
+			step++
+		case script.Ask:
+			if step++; !m.hasAchieved(lesson + answeredInfix + names[step-1]) {
+				steps = append(steps, step)
+			}
+		}
+	}
+	return steps
+}
+
+// ResumeStep returns the step at which a lesson opens: the first one if it is new or finished, the first skipped question if it
+// is read, and otherwise the step where the reader left it.
+func (m *Model) ResumeStep(lesson string) int {
+	r, opened := m.ProgressIn(lesson)
+	if !opened || r.Done {
+		return 1
+	}
+	if r.Step == r.Steps {
+		if skipped := m.Unanswered(lesson); len(skipped) > 0 {
+			return skipped[0]
+		}
+	}
+	return r.Step
+}
+
+// RecordSolved records that the reader has solved a challenge of the course. The fewest moves count. It ignores the name "".
+func (m *Model) RecordSolved(name string, moves int) {
+	if best, solved := m.SolvedIn(name); name != "" && (!solved || moves < best) {
+		m.achieve(ChallengeLink(name) + solvedInfix + strconv.Itoa(moves))
+	}
+}
+
+// SolvedIn returns the fewest moves in which the reader has solved a challenge, or false if they never have.
+func (m *Model) SolvedIn(name string) (moves int, solved bool) {
+	for _, number := range m.achievedWith(ChallengeLink(name) + solvedInfix) {
+		if n, err := strconv.Atoi(number); err == nil && n >= 0 && (!solved || n < moves) {
+			moves, solved = n, true
+		}
+	}
+	return moves, solved
+}

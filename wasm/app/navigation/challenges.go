@@ -1,0 +1,57 @@
+package navigation
+
+import (
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/challenge"
+	"glassraft/wasm/app/course"
+	"glassraft/wasm/app/dispatch"
+)
+
+// chooseChallenge opens a challenge of the course. The name "" stands for the one in which the open lesson ends. The browser's
+// Back then leads to the list or the lesson from which the user came.
+func (m *Model) chooseChallenge(name string) error {
+	from, leading := "", ""
+	switch {
+	case m.ShowsCourse():
+		from = m.coursePageLink()
+	case m.lessons.Challenge() != "" && (name == "" || name == m.lessons.Challenge()):
+		name, from, leading = m.lessons.Challenge(), m.lessons.Link(), m.lessons.Player().Lesson
+	}
+	m.course.SetLeadingLesson(leading)
+	if from != "" && m.window.Started() {
+		m.window.Send(browser.AllowBack{Fragment: from})
+	}
+	return m.openChallenge(course.ChallengePlace{Name: name})
+}
+
+// openChallenge opens a challenge of the course, or does so as soon as the challenges are loaded.
+func (m *Model) openChallenge(at course.ChallengePlace) error {
+	c, err := m.course.FindChallenge(at, m.window)
+	if c.Name == "" {
+		return err
+	}
+	m.dialogs.Close()
+	return m.challenges.Open(challenge.Source{Text: c.Text, Name: c.Name})
+}
+
+// openPendingChallenge opens the challenge that the user asked for before the challenges were loaded, if there is one.
+func (m *Model) openPendingChallenge() error {
+	at, err := m.course.TakePendingChallenge()
+	if at.Name == "" {
+		return nil
+	}
+	if err == nil {
+		err = m.atomically(func() error { return m.openChallenge(at) })
+	}
+	return m.finishPending(at.Link, err)
+}
+
+// ChallengePlaces returns the challenges that are loaded, for the palette.
+func (m *Model) ChallengePlaces() []dispatch.Match {
+	places := make([]dispatch.Match, len(m.course.Challenges))
+	for i, c := range m.course.Challenges {
+		places[i] = dispatch.Match{Action: action.Action{ID: action.OpenChallenge, Label: "Challenge: " + c.Title, Help: c.Task}, Arg: c.Name}
+	}
+	return places
+}

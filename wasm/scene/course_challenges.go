@@ -1,0 +1,153 @@
+package scene
+
+import (
+	"fmt"
+	"strconv"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/course"
+	"glassraft/wasm/english"
+	"glassraft/web"
+)
+
+const challengesAbout = "You make the moves. Some can’t be done, and you say why."
+
+// drawFeaturedChallenges draws the course page's section with one challenge of each kind.
+func drawFeaturedChallenges(b *builder, m *app.Model, page string) {
+	featured := m.Course.FeaturedChallenges()
+	if len(featured) == 0 {
+		return
+	}
+	section := b.add(page, "course.featured", "div")
+	bar := drawCourseHeading(b, section, "Challenges", challengesAbout)
+	b.text(bar, bar+".all", "button", "All "+english.Count(len(m.Course.Challenges), "challenge"), "type", "button",
+		"data-act", string(action.Challenges), "data-testid", "all-challenges")
+	list := b.add(section, section+".list", "ul", "class", "challenge-cards")
+	for _, c := range featured {
+		drawChallengeCard(b, m, list, c)
+	}
+}
+
+// drawChallengesPage draws all challenges by chapter. Nothing here tells which of the unsolved ones are impossible.
+func drawChallengesPage(b *builder, m *app.Model) {
+	page := b.add(RootCourse, "challenges.page", "div", "class", "course-page", "data-page", "challenges", "data-testid", "challenge-list")
+	all := m.Course.ChallengeItems()
+	drawChallengesHead(b, m, page, all)
+	for len(all) > 0 {
+		count, solved := 0, 0
+		for ; count < len(all) && all[count].Chapter == all[0].Chapter; count++ {
+			if all[count].Solved {
+				solved++
+			}
+		}
+		section := b.add(page, "challenges.chapter."+all[0].Name, "div")
+		drawCourseHeading(b, section, all[0].Chapter, either(solved > 0, fmt.Sprintf("%d of %d solved", solved, count), english.Count(count, "challenge")))
+		list := b.add(section, section+".list", "ul", "class", "challenge-cards")
+		for _, c := range all[:count] {
+			drawChallengeCard(b, m, list, c)
+		}
+		all = all[count:]
+	}
+	drawOwnLessons(b, m, page)
+	drawActionCards(b, page, "For teachers", "A challenge is a script: a start, goals and the moves that are allowed", teacherCards)
+}
+
+var teacherCards = []actionCard{
+	{action.NewChallenge, "Write a challenge", "Change a template, solve it, and share it as a link"},
+	{action.OpenFile, "Open a file", "A challenge, or the results that students have handed in"},
+}
+
+// drawChallengesHead draws the title, the player's progress or why there are no challenges, and the big button.
+func drawChallengesHead(b *builder, m *app.Model, page string, all []course.ChallengeItem) {
+	head := b.add(page, "challenges.head", "div", "class", "course-head")
+	words := b.add(head, "challenges.words", "div")
+	failure, solved := m.Course.ChallengesError, m.Course.Totals().Challenges
+	b.text(words, "challenges.title", "h2", "Challenges", "tabindex", "-1", "data-focus", strconv.FormatBool(failure != ""))
+	status := challengesAbout
+	switch {
+	case len(all) == 0:
+		status = "Loading the challenges …"
+	case solved == len(all):
+		status = fmt.Sprintf("You have solved all %d. Can you do any of them in fewer moves?", solved)
+	case solved > 0:
+		status = fmt.Sprintf("You make the moves. Some can’t be done, and you say why. You have solved %d of %d.", solved, len(all))
+	}
+	drawCourseBack(b, m, head)
+	if failure != "" {
+		b.text(words, "challenges.error", "p", "The challenges could not be loaded: "+failure, "class", "error", "role", "alert", "data-testid", "library-error")
+		b.text(head, "challenges.retry", "button", "Try again", "type", "button", "class", "primary", "data-act", string(action.Challenges), "data-testid", "course-retry")
+		return
+	}
+	b.text(words, "challenges.status", "p", status, "role", "status", "data-testid", "challenges-status")
+	for _, c := range all {
+		if !c.Solved {
+			button := addChallengeButton(b, head, c, "challenges-next", "primary")
+			b.text(button, button+".label", "span", either(solved > 0, "Continue: ", "Start: ")+c.Title)
+			drawLineIcon(b, button, iconArrow)
+			return
+		}
+	}
+}
+
+// addChallengeButton adds an empty button that opens a challenge.
+func addChallengeButton(b *builder, parent string, c course.ChallengeItem, testID, class string) string {
+	return b.add(parent, parent+".button", "button", "type", "button", "class", class, "data-act", string(action.OpenChallenge), "data-arg", c.Name, "data-testid", testID)
+}
+
+func drawChallengeCard(b *builder, m *app.Model, list string, c course.ChallengeItem) {
+	key := b.add(list, list+"."+c.Name, "li")
+	button := addChallengeButton(b, key, c, "challenge."+c.Name, when(c.Solved, "solved"))
+	picture := b.add(button, key+".picture", "svg:svg", "viewBox", "0 0 64 64", "class", "challenge-picture", "aria-hidden", "true")
+	for i, shape := range challengePictures[c.Kind] {
+		b.add(picture, picture+"."+strconv.Itoa(i), "svg:path", "class", shape[0], "d", shape[1])
+	}
+	b.text(button, key+".title", "span", c.Title, "class", "name")
+	b.text(button, key+".task", "span", c.Task, "class", "goal")
+	facts := b.add(button, key+".facts", "span", "class", "lesson-facts")
+	if c.Solved {
+		b.text(facts, key+".solved", "span", describeSolved(c), "class", "solved", "data-testid", "solved."+c.Name)
+	}
+	if c.Level != "" {
+		b.text(facts, key+".level", "span", c.Level)
+	}
+	if after := m.Course.Lesson(c.After).Title; after != "" && !c.Solved {
+		b.text(facts, key+".after", "span", "Best after “"+after+"”")
+	}
+}
+
+// describeSolved compares the player's moves with the best known ones.
+func describeSolved(c course.ChallengeItem) string {
+	text := "Solved in " + english.Count(c.Moves, "move")
+	switch {
+	case c.Best == 0:
+		return "Solved"
+	case c.Moves > c.Best:
+		return text + fmt.Sprintf(", best known %d", c.Best)
+	case c.Moves < c.Best:
+		return text + ", a new record"
+	}
+	return text + ", the best known"
+}
+
+// challengePictures hold the class and the path of each shape, in a view box of 64 by 64.
+var challengePictures = map[string][][2]string{
+	web.KindVotes: {
+		{"t1 solid", "M32 3a8 8 0 1 0 .01 0"},
+		{"t1", "M54 19a8 8 0 1 0 .01 0 M46 45a8 8 0 1 0 .01 0"},
+		{"t0", "M10 19a8 8 0 1 0 .01 0 M18 45a8 8 0 1 0 .01 0"},
+	},
+	web.KindNode: {
+		{"t4 solid", "M17 2h30a7 7 0 0 1 0 14H17a7 7 0 0 1 0-14"},
+		{"t3", "M32 23a19 19 0 1 0 .01 0 M27 37a5 5 0 1 1 8 4q-3 2-3 5 M32 51v.5"},
+	},
+	web.KindLogs: {
+		{"t1 pale", "M5 4h23v14H5z M5 25h23v14H5z M5 46h23v14H5z"},
+		{"t1", "M36 4h23v14H36z M36 25h23v14H36z"},
+		{"t2", "M36 46h23v14H36z"},
+	},
+	web.KindRule: {
+		{"t0", "M29 4 9 11v17q0 22 20 32l2-13-7-11 8-10-5-11z"},
+		{"t6 pale", "M37 4l19 7v17q0 22-20 32l2-13-7-11 8-10-4-11z"},
+	},
+}

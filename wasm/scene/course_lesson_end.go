@@ -1,0 +1,36 @@
+package scene
+
+import (
+	"strconv"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/english"
+)
+
+// drawLessonEnd says that the lesson is finished, or only read: then a button leads to the first question that was skipped.
+func drawLessonEnd(b *builder, m *app.Model, head string) {
+	name := m.Lessons.Player().Lesson
+	var skipped []int
+	if r, _ := m.Course.ProgressIn(name); !r.Done {
+		skipped = m.Course.Unanswered(name)
+	}
+	b.text(head, "lesson.end", "span", either(len(skipped) == 0, "finished", "read"), "data-testid", "lesson-end")
+	if len(skipped) > 0 && !m.Appearance.Presenting {
+		b.text(head, "lesson.unanswered", "button", english.Count(len(skipped), "question")+" to go", "type", "button",
+			"data-act", string(action.LessonGoTo), "data-arg", strconv.Itoa(skipped[0]), "data-testid", "lesson-unanswered",
+			"title", "Answer every question to finish the lesson")
+	}
+}
+
+// otherWayOn returns the action next to the big button, which is main, at the end of a lesson that has a challenge: one of them
+// leads to the challenge, and the other to the next lesson.
+func otherWayOn(m *app.Model, main action.ID) []action.ID {
+	switch {
+	case main == action.OpenChallenge && isEnabled(m, action.OpenNextLesson):
+		return []action.ID{action.OpenNextLesson}
+	case main == action.OpenNextLesson && m.Lessons.Challenge() != "" && !m.Appearance.Presenting:
+		return []action.ID{action.OpenChallenge}
+	}
+	return nil
+}
