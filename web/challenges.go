@@ -18,6 +18,11 @@ var challengeFiles embed.FS
 //go:embed challenges.txt
 var challengesText string
 
+// ChallengeTemplate is the script that a new challenge starts from.
+//
+//go:embed challenges/builtin/template.txt
+var ChallengeTemplate string
+
 // ChallengesIndex is the path of the list of challenges, relative to the page.
 const ChallengesIndex = "challenges/index.json"
 
@@ -47,7 +52,7 @@ const (
 
 func challengeKind(script string) string {
 	switch config := headerValue(script, "config"); {
-	case !strings.Contains(script, "\nallow "):
+	case strings.Contains(script, "\nbe-a-node "):
 		return KindNode
 	case strings.Contains(config, "without=") || strings.Contains(config, "break="):
 		return KindRule

@@ -61,13 +61,17 @@ func drawPreview(b *builder, m *app.Model) {
 
 func drawPreviewText(b *builder, v editor.Preview, invalid bool) {
 	b.add(RootHeadline, "script.preview", "div", "class", "preview", "role", "group", "aria-label", "What the reader sees", "data-testid", "script-preview")
-	head := "What the reader sees"
+	head := either(v.IsChallenge, "What the player sees at the start", "What the reader sees")
 	if invalid {
-		head = "What the reader saw before"
+		head = either(v.IsChallenge, "What the player saw before", "What the reader saw before")
 	}
 	b.text("script.preview", "script.preview.head", "h3", head)
 	for i, text := range v.Paragraphs {
 		b.text("script.preview", fmt.Sprintf("script.preview.%d", i), "p", text)
+	}
+	if v.IsChallenge {
+		drawPreviewGoals(b, v)
+		return
 	}
 	if strings.Contains(v.Question+strings.Join(v.Paragraphs, ""), "{") {
 		b.text("script.preview", "script.preview.values", "p", "The reader sees the run's own values in place of the braces.", "class", "hint")
@@ -81,6 +85,18 @@ func drawPreviewText(b *builder, v editor.Preview, invalid bool) {
 	for i, c := range v.Choices {
 		b.text(list, fmt.Sprintf("%s.%d", list, i), "li", c.Text+when(c.Right, " ✓"))
 	}
+}
+
+// drawPreviewGoals draws a challenge's goals, and whether its solution works.
+func drawPreviewGoals(b *builder, v editor.Preview) {
+	if len(v.Goals) == 0 {
+		return
+	}
+	list := b.add("script.preview", "script.preview.goals", "ul", "class", "preview-goals", "aria-label", "Goals")
+	for i, text := range v.Goals {
+		b.text(list, fmt.Sprintf("%s.%d", list, i), "li", text)
+	}
+	b.text("script.preview", "script.preview.check", "p", v.Check, "class", "hint"+when(v.CheckFailed, " failed"), "role", "status", "data-testid", "challenge-check")
 }
 
 // drawLineNumbers draws the line numbers. It marks the line with the error, and keeps the caret's line in view after each change.

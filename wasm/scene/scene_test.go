@@ -258,8 +258,8 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 	require.NoError(t, m.Update(app.Act{ID: action.ShowHelp}))
 	s := scene.Draw(m)
 	elsewhere := []action.ID{
-		"find-end",     // search_test.go
-		"course-clear", // course_test.go
+		"find-end",                       // search_test.go
+		"course-clear", "open-challenge", // course_test.go
 		"close", "select-client", "deselect", "mend",
 		"home",                                                           // index.html
 		"open-kept", "forget-kept", "start-anew", "dismiss", "copy-link", // autosave_test.go and links_test.go of wasm/app

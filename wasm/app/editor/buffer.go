@@ -8,6 +8,7 @@ import (
 	"unicode/utf16"
 	"unicode/utf8"
 
+	"glassraft/core/challenge"
 	"glassraft/core/script"
 	"glassraft/web"
 )
@@ -37,12 +38,18 @@ type Buffer struct {
 	caret int // the caret's offset in Text, in bytes
 }
 
-// Preview holds the lesson's text or question at the caret. It is the zero value if the script is not a lesson.
+// Preview holds the lesson's text or question at the caret, or a challenge's task. It is the zero value for any other script.
 type Preview struct {
 	Paragraphs []string
 	Question   string
 	Choices    []script.Choice
 	Figure     string // a chart in the format of web.Figure; "" if there is none
+
+	// The rest is about a challenge, whose task is in Paragraphs.
+	IsChallenge bool
+	Goals       []string
+	Check       string // what became of the script's solution and shortcuts, or that there is no solution
+	CheckFailed bool
 }
 
 const (
@@ -102,7 +109,9 @@ func (e *Buffer) Type(text string, caret int) {
 func (e *Buffer) MoveCaret(caret int) {
 	if at := byteOffset(e.Text, caret); e.Open && at != e.caret {
 		e.caret, e.Completions, e.PartialWord = at, nil, ""
-		e.parse()
+		if !e.Preview.IsChallenge { // Its preview is the same everywhere.
+			e.parse()
+		}
 	}
 }
 
@@ -112,7 +121,11 @@ func (e *Buffer) parse() {
 	if len(e.Text) < parseBytesMax {
 		f, err := script.Parse(e.Text)
 		e.ShowError(err)
-		if err == nil {
+		switch {
+		case err != nil:
+		case challenge.Is(f):
+			e.previewChallenge(f)
+		default:
 			e.updatePreview(f)
 		}
 	}
@@ -169,6 +182,7 @@ func (e *Buffer) findCompletions() {
 	if strings.HasPrefix(line, "#") || rest != "" && !strings.ContainsAny(rest[:1], " \t\n\r)|") {
 		return
 	}
+	line = allowedCommand(line)
 	from, words := script.Complete(line)
 	e.PartialWord, e.Completions = line[from:], words[:min(len(words), completionsMax)]
 }

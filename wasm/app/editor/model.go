@@ -119,6 +119,12 @@ func (m *Model) Actions() []action.Action {
 			NeedsRun: true,
 		},
 		{
+			ID: action.NewChallenge, Label: "New challenge", MenuTestID: "Run", Help: "Start your own challenge from a template",
+			Enabled:  func() bool { return !m.Open },
+			Do:       func(string) error { return m.Edit(web.ChallengeTemplate) },
+			NeedsRun: true,
+		},
+		{
 			ID: action.OpenLessonGuide, Label: "How to write lessons", MenuTestID: "Run", Help: "A page about the texts, questions and commands of a lesson",
 			Enabled: m.window.HasSite,
 			Do:      action.Simple(func() { m.window.Send(browser.OpenGuide{Name: "lessons"}) }),

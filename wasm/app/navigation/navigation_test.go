@@ -13,6 +13,7 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/challenge"
 	"glassraft/wasm/app/course"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/editor"
@@ -36,7 +37,7 @@ func navigator(t *testing.T) (*apptest.Page, *navigation.Model) {
 	choices := settings.New(page.Window, page.Appearance, page.Session, list)
 	lessons := lesson.New(page.Session, list, &drafts, &saver, page.Panels, page.Dialogs, page.Notices, page.Appearance, page.Window)
 	first := intro.New(&lessons, page.Session, page.Panels, &stage.Model{}, page.Dialogs, &choices, page.Appearance, page.Window)
-	m := navigation.New(page.Session, &lessons, &first, list, &saver, &choices, page.Panels, page.Dialogs, page.Notices, page.Window,
+	m := navigation.New(page.Session, &lessons, &challenge.Model{}, &first, list, &saver, &choices, page.Panels, page.Dialogs, page.Notices, page.Window,
 		func(do func() error) error { return do() }, func() error { return nil })
 	require.NoError(t, m.SetHome(core.Defaults(), 3))
 	return page, &m

@@ -59,3 +59,47 @@ func TestOnlyValidSettingsApplyAndAreWrittenBack(t *testing.T) {
 		require.Equal(t, []browser.Request{browser.SaveSettings{Value: row.want}}, page.Window.TakeRequests(), name)
 	}
 }
+
+func TestTwoTabsLoseNothing(t *testing.T) {
+	t.Parallel()
+	storage := map[string]string{}
+	open := func() (*apptest.Page, *course.Model, func()) {
+		page, list := apptest.New(t), &course.Model{}
+		page.Window.Stored = func(key string) string { return storage[key] }
+		m := settings.New(page.Window, page.Appearance, page.Session, list)
+		m.Load(storage[settings.Key], false)
+		return page, list, func() {
+			m.Save()
+			for _, request := range page.Window.TakeRequests() {
+				switch r := request.(type) {
+				case browser.SaveSettings:
+					storage[settings.Key] = r.Value
+				case browser.SaveProgress:
+					storage[settings.ProgressKey] = r.Value
+				}
+			}
+		}
+	}
+	storage[settings.Key] = `{"version":1,"speed":10,"step":"event","lessons":"a:1/9 b:1/9"}`
+	one, listOne, saveOne := open()
+	two, listTwo, saveTwo := open()
+	one.Appearance.Theme = "dark"
+	listOne.DecodeProgress("a:9/9*")
+	listOne.RecordSolved("elect", 5)
+	saveOne()
+	two.Appearance.HighContrast = true
+	for _, word := range []string{"b:2/9", "b:3/9"} {
+		listTwo.DecodeProgress(word)
+		listTwo.RecordSolved("elect", 7)
+		saveTwo()
+	}
+
+	next, list, _ := open()
+	moves, _ := list.SolvedIn("elect")
+	require.Equal(t, []any{"dark", true, "a:9/9* b:3/9", 5}, []any{next.Appearance.Theme, next.Appearance.HighContrast, list.EncodeProgress(), moves})
+
+	storage[settings.Key] = `{"version":1,"lessons":"a:1/9"}` // as a tab with an earlier release writes it
+	_, list, _ = open()
+	progress, _ := list.ProgressIn("a")
+	require.True(t, progress.Done)
+}

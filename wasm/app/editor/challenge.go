@@ -1,0 +1,87 @@
+package editor
+
+import (
+	"fmt"
+	"strings"
+
+	"glassraft/core/challenge"
+	"glassraft/core/script"
+	"glassraft/wasm/english"
+)
+
+// previewChallenge makes a challenge's start and goals the preview. If the script is no valid challenge, it shows why, and the
+// previous preview stays.
+func (e *Buffer) previewChallenge(f *script.File) {
+	c, err := challenge.Of(f)
+	if err != nil {
+		e.ShowError(err)
+		return
+	}
+	e.Preview, e.Setup = Preview{IsChallenge: true, Paragraphs: []string{c.Task}}, c.Text()
+	for _, goal := range c.Goals {
+		if goal.Keep {
+			goal.Text += " (all the time)"
+		}
+		e.Preview.Goals = append(e.Preview.Goals, goal.Text)
+	}
+	if c.Quiz == nil {
+		e.Preview.Check, e.Preview.CheckFailed = checkChallenge(c)
+	}
+}
+
+// checkChallenge plays no moves at all, the shortcuts and the solution, and describes the first that ends otherwise than it should.
+func checkChallenge(c *challenge.Challenge) (text string, failed bool) {
+	if a, err := c.Replay(nil); err == nil && a.Verdict() != challenge.Open {
+		return "It is over before the first move: at the start, the goals are met, or one that must be kept is broken.", true
+	}
+	for i, shortcut := range c.Shortcuts {
+		if a, _ := c.Replay(shortcut.Lines); a != nil && a.Verdict() == challenge.Solved {
+			return fmt.Sprintf("Shortcut %d solves it.", i+1), true
+		}
+	}
+	if c.Solution == nil {
+		return "It has no solution yet. Press Load and solve it: one click then puts your moves into the text.", false
+	}
+	switch a, err := c.Replay(c.Solution); {
+	case err != nil:
+		return "The solution fails at " + err.Error(), true
+	case a.Verdict() != challenge.Solved:
+		return "The solution doesn’t solve it.", true
+	}
+	return "The solution solves it in " + english.Count(len(c.Solution), "move") + ". Press Load, and then Share.", false
+}
+
+// allowedCommand returns the part of a line with allow that is a command. It returns any other line as it is.
+func allowedCommand(line string) string {
+	command, is := strings.CutPrefix(line, "allow ")
+	if !is {
+		return line
+	}
+	if _, after, found := strings.Cut(command, " times "); found {
+		return after
+	}
+	return strings.TrimPrefix(command, "once ")
+}
+
+// WithSolution returns a challenge's text with other moves as its solution. All other lines stay as they are.
+func WithSolution(text string, moves []string) string {
+	solution := script.Moves{Verb: "solution", Lines: moves}.String() + "\n"
+	var b strings.Builder
+	inSolution := false
+	for line := range strings.Lines(strings.TrimRight(text, "\r\n") + "\n") {
+		words := strings.Fields(line)
+		switch {
+		case inSolution && len(words) > 0 && (line[0] == ' ' || line[0] == '\t'):
+		case strings.HasPrefix(line, "solution") && words[0] == "solution":
+			b.WriteString(solution)
+			inSolution, solution = true, ""
+		default:
+			b.WriteString(line)
+			inSolution = false
+		}
+	}
+	if solution != "" {
+		b.WriteString("\n" + solution)
+	}
+	return b.String()
+}

@@ -1,0 +1,64 @@
+package editor_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/wasm/app/editor"
+	"glassraft/web"
+)
+
+var templateMoves = []string{"campaign 2", "deliver 2>3", "deliver 3>2"}
+
+func TestAChallengeIsPreviewedAndChecked(t *testing.T) {
+	t.Parallel()
+	b := typed(web.ChallengeTemplate)
+	require.Empty(t, b.Error)
+	require.Equal(t, []string{"S2 stands for election", "S2 wins", "S1 hears nothing of it (all the time)"}, b.Preview.Goals)
+	require.Contains(t, b.Setup, "campaign 1")
+
+	solved := editor.WithSolution(web.ChallengeTemplate, templateMoves)
+	for text, want := range map[string]string{
+		web.ChallengeTemplate: "It has no solution yet.",
+		solved:                "The solution solves it in 3 moves.",
+		editor.WithSolution(solved, templateMoves[:2]):                    "The solution doesn’t solve it.",
+		editor.WithSolution(solved, []string{"crash 1"}):                  "The solution fails at move 1",
+		strings.Replace(solved, "\nsolution\n", "\nshortcut\n", 1):        "Shortcut 1 solves it.",
+		strings.Replace(solved, "| S1.role = leader", "| S1.term = 9", 1): "It is over before the first move",
+	} {
+		p := typed(text).Preview
+		require.Contains(t, p.Check, want)
+		require.Equal(t, text != solved && text != web.ChallengeTemplate, p.CheckFailed, want)
+	}
+}
+
+func TestAChallengesErrorHasItsLine(t *testing.T) {
+	t.Parallel()
+	b := typed("glassraft 1\nchallenge Win.\nbudget 999\n")
+	require.Equal(t, 3, b.ErrorLine)
+	require.Contains(t, b.Error, "budget: 999 moves")
+	require.Contains(t, typed("glassraft 1\nchallenge Win.\n").Error, "has no goal")
+}
+
+func TestAChallengesWordsAreCompleted(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]string{
+		"rea^": "reach", "allow campa^": "campaign", "allow once cra^": "crash", "allow 2 times cra^": "crash", "keep Calm | S1.ro^": "S1.role",
+	} {
+		b := typed(text)
+		require.True(t, b.Complete(want), text)
+		require.True(t, strings.HasSuffix(" "+b.Text, " "+want+" "), b.Text)
+	}
+}
+
+func TestASolutionReplacesOnlyTheOldOne(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]string{
+		"# Mine\nbudget 3": "# Mine\nbudget 3\n\nsolution\n  heal\n",
+		"solution\r\n  crash 1\r\n\tcrash 2\r\n\r\nshortcut\n  crash 3\n": "solution\n  heal\n\r\nshortcut\n  crash 3\n",
+	} {
+		require.Equal(t, want, editor.WithSolution(text, []string{"heal"}))
+	}
+}
