@@ -72,6 +72,14 @@ func TestLessonGoesOnWhereItWasLeft(t *testing.T) {
 	require.Equal(t, 3, m.Lessons.Player().Slide().Step)
 	act(t, m, action.ScriptRunToEnd, "")
 	r, _ = m.Course.ProgressIn(first)
+	require.False(t, r.Done, "its questions were skipped")
+	for _, step := range m.Course.Unanswered(first) {
+		act(t, m, action.OpenLesson, first)
+		require.Equal(t, step, m.Lessons.Player().Step())
+		act(t, m, action.LessonAnswer, "0")
+		act(t, m, action.ScriptRunToEnd, "")
+	}
+	r, _ = m.Course.ProgressIn(first)
 	require.True(t, r.Done)
 	require.Equal(t, r.Steps, r.Step)
 

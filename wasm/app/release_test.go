@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/script"
+	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/course"
 	"glassraft/wasm/app/session"
 	"glassraft/web"
@@ -76,6 +77,12 @@ func TestSettingsOfEachReleaseApply(t *testing.T) {
 	require.Equal(t, course.Progress{Step: 3, Steps: 14}, begun)
 	finished, _ := x.Course.ProgressIn("one-copy")
 	require.True(t, finished.Done)
+
+	x.Course.Lessons = web.Lessons()
+	x.act(action.OpenLesson, "one-copy")
+	x.act(action.ScriptRunToEnd)
+	finished, _ = x.again().Course.ProgressIn("one-copy")
+	require.True(t, finished.Done, "it stays finished, although release 2 did not store the answers")
 }
 
 // The tests of core/script compare these runs event by event.

@@ -197,5 +197,5 @@ func TestWhichActionsRepeatAndWhichNeedARun(t *testing.T) {
 		}
 	}
 	require.Equal(t, words("back next last-happening next-happening propose script-next script-back"), repeatable)
-	require.Equal(t, words("find way share save-script save-trace save-shiviz save-tla save-history script-new lesson-new script-take"), needRun)
+	require.Equal(t, words("find way share save-script save-trace save-shiviz save-tla save-history script-new lesson-new challenge-new script-take"), needRun)
 }
