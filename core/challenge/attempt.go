@@ -100,11 +100,9 @@ func (a *Attempt) Play(run Run, text string) (*Attempt, error) {
 		return a.playQuiz(text)
 	}
 	text = canonical(text)
-	next := &Attempt{Challenge: a.Challenge, Before: a, Count: a.Count + 1, Events: a.Events, Goals: a.Goals, Mistake: a.Mistake}
 	for i, reason := range a.Challenge.Reasons {
 		if text == Claim(i) && a.Verdict() != Solved && a.Last.reason == nil {
-			next.Last = Move{Text: text, Label: "Impossible", Words: "Impossible, because " + reason.Text, reason: &reason}
-			return next, nil
+			return a.after(Move{Text: text, Label: "Impossible", Words: "Impossible, because " + reason.Text, reason: &reason}), nil
 		}
 	}
 	moves := a.Moves(run)
@@ -112,7 +110,16 @@ func (a *Attempt) Play(run Run, text string) (*Attempt, error) {
 	if i < 0 {
 		return nil, fmt.Errorf("%q is %w: %s", english.Clip(text, 60), ErrNotAllowed, a.describeChoice(moves))
 	}
-	next.Last = moves[i]
+	return a.Make(run, moves[i])
+}
+
+func (a *Attempt) after(m Move) *Attempt {
+	return &Attempt{Challenge: a.Challenge, Before: a, Last: m, Count: a.Count + 1, Events: a.Events, Goals: a.Goals, Mistake: a.Mistake}
+}
+
+// Make is Play for a move that Moves has returned for this attempt. A search saves time with it.
+func (a *Attempt) Make(run Run, m Move) (*Attempt, error) {
+	next := a.after(m)
 	checker := run.Observer().(*check.Checker)
 	mistakes := checker.Mistakes()
 	p := performer{a.Challenge, run.Cluster(), func(e core.Event) error {
@@ -129,7 +136,7 @@ func (a *Attempt) Play(run Run, text string) (*Attempt, error) {
 		return nil
 	}}
 	if err := p.perform(next.Last.action); err != nil {
-		return nil, fmt.Errorf("%s: %w", text, err)
+		return nil, fmt.Errorf("%s: %w", m.Text, err)
 	}
 	return next, nil
 }

@@ -38,6 +38,9 @@ func NewGoals(list []script.Reach) Goals {
 
 // After returns the progress after an event of a move, which the run has just done.
 func (g Goals) After(run Run, move int) Goals {
+	if g.Met() {
+		return g // the rest of the move can't break a goal that had to be kept until here
+	}
 	s, blocked := situation(run), false
 	for i := range g {
 		switch goal := g[i]; {

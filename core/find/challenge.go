@@ -1,9 +1,9 @@
 package find
 
 import (
+	"cmp"
 	"context"
-	"fmt"
-	"hash/fnv"
+	"maps"
 	"runtime"
 	"slices"
 	"strings"
@@ -13,65 +13,71 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/challenge"
+	"glassraft/core/internal/raftstate"
 )
+
+// Bounds limit a search for a challenge's solution.
+type Bounds struct {
+	Moves  int // the length of a sequence; 0 leaves that to the challenge's budget
+	States int // the search stops soon after it has seen this many; 0 means three million, which take a few gigabytes
+}
 
 // Searched is the result of Solve.
 type Searched struct {
 	States int  // the number of distinct states, including the start
 	Depth  int  // every sequence of up to this many moves was tried
-	All    bool // the search is complete: the budget is spent, or more moves reach no new state
+	All    bool // the search is complete: there is no solution within the budget
+	Closed bool // in addition, more moves reach no new state, so no budget would be enough
 	// Solution is a shortest sequence of moves that meets the goals, or nil if none has up to Depth moves.
 	Solution []string
 }
 
-// challengeStatesMax limits the states of Solve, which each take about a kilobyte.
-const challengeStatesMax = 3_000_000
+const (
+	challengeStatesMax = 3_000_000
+	batchStates        = 256 // are expanded in parallel, between two checks of the bounds
+)
 
-// Solve tries every sequence of a challenge's moves, up to depthMax moves or its budget. Like Small.Explore, it is a
-// breadth-first search that expands equal states only once. It ends when it finds a solution or ctx is cancelled. progress is
-// called after each depth, and may be nil. It returns core.ErrLimit if there are too many states to remember.
-func Solve(ctx context.Context, c *challenge.Challenge, depthMax int, progress func(Searched)) (Searched, error) {
-	start := &moveRun{challenge: c}
-	if err := start.replay(); err != nil {
-		return Searched{}, err
-	}
-	first, err := c.Start(start)
+// Solve tries every sequence of a challenge's moves. Like Small.Explore, it is a breadth-first search that expands equal states
+// only once. It ends when it finds a solution, reaches a bound, or ctx is cancelled. progress is called after each depth, and may
+// be nil.
+func Solve(ctx context.Context, c *challenge.Challenge, bounds Bounds, progress func(Searched)) (Searched, error) {
+	s, first, err := newSolver(c)
 	if err != nil {
 		return Searched{}, err
 	}
-	s := newSolver(c, start.Cluster())
 	result := Searched{States: 1}
-	if first.Goals.Met() {
+	if first.attempt.Goals.Met() {
 		result.Solution = []string{}
+		return result, nil
 	}
-	visited, level := map[uint64]struct{}{}, []moveState{{attempt: first, events: start.events}}
-	for result.Solution == nil && !result.All && result.Depth < depthMax {
-		var next []moveState
-		for batch := range slices.Chunk(level, 4096) {
+	visited, level := map[uint64]struct{}{first.digest: {}}, []*moveState{first}
+	for !result.All && (bounds.Moves == 0 || result.Depth < bounds.Moves) {
+		var next []*moveState
+		spent := false
+		for batch := range slices.Chunk(level, batchStates) {
+			if len(visited) > cmp.Or(bounds.States, challengeStatesMax) {
+				return result, nil
+			}
 			for _, state := range s.expandAll(ctx, batch) {
 				if _, known := visited[state.digest]; known {
 					continue
 				}
 				visited[state.digest] = struct{}{}
-				switch verdict := state.attempt.Verdict(); {
-				case verdict == challenge.Open:
+				switch state.attempt.Verdict() {
+				case challenge.Open:
 					next = append(next, state)
-				case verdict == challenge.Solved && result.Solution == nil:
-					result.Solution = state.attempt.Texts()
+				case challenge.OutOfMoves:
+					spent = true
+				case challenge.Solved:
+					return Searched{States: len(visited), Depth: result.Depth + 1, Solution: state.attempt.Texts()}, nil
 				}
 			}
-			switch {
-			case ctx.Err() != nil:
+			if ctx.Err() != nil {
 				return result, nil
-			case result.Solution == nil && len(visited) > challengeStatesMax:
-				return result, fmt.Errorf("%w: more than %d states within %d moves", core.ErrLimit, challengeStatesMax, result.Depth+1)
-			}
-			if result.Solution != nil {
-				break
 			}
 		}
-		level, result.States, result.Depth = next, len(visited)+1, result.Depth+1
-		result.All = len(next) == 0 && result.Solution == nil
+		level = next
+		result = Searched{States: len(visited), Depth: result.Depth + 1, All: len(next) == 0, Closed: len(next) == 0 && !spent}
 		if progress != nil {
 			progress(result)
 		}
@@ -79,55 +85,83 @@ func Solve(ctx context.Context, c *challenge.Challenge, depthMax int, progress f
 	return result, nil
 }
 
-// moveState is a state of the search: an attempt and the events of its run.
+// moveState is a state of the search. It holds events instead of a cluster, which would take far more memory.
 type moveState struct {
 	attempt *challenge.Attempt
-	events  []core.Event
+	before  *moveState   // nil at the start
+	events  []core.Event // those of the last move
 	digest  uint64
 }
 
+// solver knows which states of a challenge count as equal. If two that differ did, it could miss a solution. So in doubt, they don't.
 type solver struct {
-	challenge *challenge.Challenge
-	// Cluster.Digest leaves out timers, copies of disks and the order of messages. If a challenge depends on the first two,
-	// no two states count as equal.
-	timed bool
+	start *moveRun
+	// exact is true if the challenge depends on something that Cluster.Digest leaves out: timers, copies of disks, or the random
+	// choices of links. Then no two states count as equal.
+	exact bool
 	// deliversAll is true if a move delivers messages that the player did not choose. Then their order matters, and dropping
 	// a message differs from never delivering it.
 	deliversAll bool
 }
 
-func newSolver(c *challenge.Challenge, start *core.Cluster) solver {
-	s := solver{challenge: c}
-	checksQuorum := slices.ContainsFunc(start.Nodes(), func(n *core.Node) bool { return n.Options().CheckQuorum })
+func newSolver(c *challenge.Challenge) (*solver, *moveState, error) {
+	run, err := newRun(c.Config(), nil)
+	if err != nil {
+		return nil, nil, err
+	}
+	s := &solver{start: &moveRun{run: hashedRun{Run: run, seenFacts: map[uint64]struct{}{}, withoutLimits: true}}}
+	first, err := c.Start(s.start)
+	if err != nil {
+		return nil, nil, err
+	}
+	s.exact = isRandom(c.Config().Link) || slices.ContainsFunc(s.start.events, func(e core.Event) bool {
+		set, is := e.(core.SetLink)
+		return is && isRandom(set.Link)
+	})
+	// A leader's heartbeats also advance its election timer, which ends a transfer of leadership.
+	var beats, transfers bool
+	for _, n := range run.Cluster.Nodes() {
+		s.exact = s.exact || n.Options().CheckQuorum
+	}
+	for _, e := range s.start.events {
+		transfers = transfers || e.Kind() == core.KindTransferLeader
+	}
 	for _, allow := range c.Allowed {
 		switch verb, _, _ := strings.Cut(allow.Pattern, " "); verb {
 		case "run":
-			s.timed, s.deliversAll = true, true
+			s.exact, s.deliversAll = true, true
 		case "wait", "tick", "tick-election", "client", "copy-disk", "link":
-			s.timed = true
+			s.exact = true
 		case "tick-heartbeat":
-			s.timed = s.timed || checksQuorum
+			beats = true
+		case "transfer-leadership":
+			transfers = true
 		case "stabilize":
 			s.deliversAll = true
 		}
+		s.exact = s.exact || strings.Contains(allow.Pattern, "checkquorum")
 	}
+	s.exact = s.exact || beats && transfers
 	for _, goal := range c.Goals {
-		text := goal.Condition.String()
-		s.timed = s.timed || strings.Contains(text, "time") || strings.Contains(text, "events")
-		s.deliversAll = s.deliversAll || strings.Contains(text, "in-flight") || strings.Contains(text, "events")
+		mentions := func(subject string) bool { return strings.Contains(goal.Condition.String(), subject) }
+		s.exact = s.exact || mentions("time") || mentions("events") || mentions("split-votes")
+		s.deliversAll = s.deliversAll || mentions("in-flight") || mentions("events")
 	}
-	return s
+	return s, &moveState{attempt: first, digest: s.digest(s.start, first)}, nil
 }
 
+func isRandom(l core.Link) bool { return l.Loss > 0 || l.Duplicate > 0 }
+
 // expandAll returns the successors of some states, in a fixed order.
-func (s solver) expandAll(ctx context.Context, states []moveState) []moveState {
-	results := make([][]moveState, len(states))
+func (s *solver) expandAll(ctx context.Context, states []*moveState) []*moveState {
+	results := make([][]*moveState, len(states))
 	var workers sync.WaitGroup
-	count := runtime.GOMAXPROCS(0)
+	count := min(runtime.GOMAXPROCS(0), len(states))
 	for worker := range count {
+		start := s.start.clone() // cloning modifies the original, so each worker needs its own
 		workers.Go(func() {
 			for i := worker; i < len(states) && ctx.Err() == nil; i += count {
-				results[i] = s.expand(states[i])
+				results[i] = s.expand(start.clone(), states[i])
 			}
 		})
 	}
@@ -135,23 +169,17 @@ func (s solver) expandAll(ctx context.Context, states []moveState) []moveState {
 	return slices.Concat(results...)
 }
 
-func (s solver) expand(from moveState) []moveState {
-	fresh := func() *moveRun {
-		r := &moveRun{challenge: s.challenge}
-		if err := r.replay(from.events...); err != nil {
-			panic("invariant: a run can be done again: " + err.Error())
-		}
-		return r
-	}
-	var list []moveState
-	first := fresh()
-	for _, move := range from.attempt.Moves(first) {
-		if !s.deliversAll && isSilentDrop(first.Cluster(), move) {
+// expand returns the successors of a state. run is at the start of the challenge.
+func (s *solver) expand(run *moveRun, from *moveState) []*moveState {
+	run.advanceTo(from)
+	var list []*moveState
+	for _, move := range from.attempt.Moves(run) {
+		if !s.deliversAll && isSilentDrop(run.Cluster(), move) {
 			continue
 		}
-		r := fresh()
-		if next, err := from.attempt.Play(r, move.Text); err == nil {
-			list = append(list, moveState{next, r.events, s.digest(r, next)})
+		r := run.clone()
+		if next, err := from.attempt.Make(r, move); err == nil {
+			list = append(list, &moveState{next, from, r.events, s.digest(r, next)})
 		}
 	}
 	return list
@@ -167,43 +195,53 @@ func isSilentDrop(c *core.Cluster, move challenge.Move) bool {
 	return !isRead && m.Raft.GetType() != raftpb.MsgSnap && m.Raft.GetType() != raftpb.MsgProp
 }
 
-func (s solver) digest(r *moveRun, a *challenge.Attempt) uint64 {
-	h := fnv.New64a()
-	fmt.Fprint(h, r.run.digest(), r.requests, a.Uses())
-	for _, g := range a.Goals {
-		fmt.Fprint(h, g.Decided)
+// digest returns a hash of all that decides which moves are possible and which goals they meet.
+func (s *solver) digest(r *moveRun, a *challenge.Attempt) uint64 {
+	if s.exact {
+		return uint64(raftstate.Hash(0).AddValue(a.Texts()))
 	}
-	if s.timed {
-		fmt.Fprint(h, a.Texts())
-	} else if s.deliversAll {
-		for _, m := range r.Cluster().InFlight() {
-			fmt.Fprint(h, m.Describe())
+	h := r.requests.AddUint(r.run.digest()).AddValue(a.Uses())
+	for _, g := range a.Goals {
+		h = h.AddBool(g.Decided)
+	}
+	for _, n := range r.Cluster().Nodes() {
+		h = h.AddValue(n.DownReason())
+		for handle := range n.Waiting() {
+			h = h.AddValue(handle)
 		}
 	}
-	return h.Sum64()
+	if s.deliversAll {
+		for _, m := range r.Cluster().InFlight() {
+			h = h.AddValue(m.Raft)
+		}
+	}
+	return uint64(h)
 }
 
 // moveRun is a challenge.Run that records its events.
 type moveRun struct {
-	challenge *challenge.Challenge
-	run       *hashedRun
-	events    []core.Event
-	requests  string // the requests and their results in order, on which linearizability depends
+	run      hashedRun
+	events   []core.Event   // since it was cloned
+	requests raftstate.Hash // the requests and their results in order, on which linearizability depends
 }
 
-// replay starts the run with some events.
-func (r *moveRun) replay(events ...core.Event) error {
-	run, err := newRun(r.challenge.Config(), nil)
-	if err != nil {
-		return err
+func (r *moveRun) clone() *moveRun {
+	copied := &moveRun{run: r.run, requests: r.requests}
+	copied.run.Run, copied.run.seenFacts = r.run.clone(), maps.Clone(r.run.seenFacts)
+	return copied
+}
+
+// advanceTo does the events from the start of the challenge to a state.
+func (r *moveRun) advanceTo(state *moveState) {
+	if state.before == nil {
+		return
 	}
-	r.run = &hashedRun{Run: run, seenFacts: map[uint64]struct{}{}, withoutLimits: true}
-	for _, e := range events {
+	r.advanceTo(state.before)
+	for _, e := range state.events {
 		if _, err := r.Do(e); err != nil {
-			return err
+			panic("invariant: a run can be done again: " + err.Error())
 		}
 	}
-	return nil
 }
 
 func (r *moveRun) Cluster() *core.Cluster  { return r.run.Cluster }
@@ -214,12 +252,19 @@ func (r *moveRun) Do(e core.Event) (core.Effects, error) {
 		return nil, err
 	}
 	r.events = append(r.events, e)
-	if kind := e.Kind(); kind == core.KindPropose || kind == core.KindRead {
-		r.requests += e.String() + "\n"
+	switch e.(type) {
+	case core.Propose, core.Read, core.ProposeConfChange:
+		r.requests = r.requests.AddValue(e.String())
 	}
 	for _, fx := range r.run.Effects {
-		if done, is := fx.(core.RequestDone); is {
-			r.requests += fmt.Sprintln(done.Handle, done.Result.Outcome, done.Result.Response)
+		switch fx := fx.(type) {
+		case core.RequestDone:
+			r.requests = r.requests.AddValue(fx.Handle).AddValue(fx.Result.Outcome).AddValue(fx.Result.Response)
+		case core.EntriesAppended:
+			// The checker compares an entry with all that were ever written at its index, also with those that are gone.
+			for _, entry := range fx.Entries {
+				r.run.addFact(tagWritten, entry.GetIndex(), uint64(raftstate.Hash(0).AddUint(entry.GetTerm()).AddBytes(entry.GetData())))
+			}
 		}
 	}
 	return r.run.Effects, nil

@@ -31,7 +31,7 @@ func TestSolve(t *testing.T) {
 	} {
 		c, err := challenge.Parse("glassraft 1\n" + row.text)
 		require.NoError(t, err, name)
-		result, err := find.Solve(t.Context(), c, 30, nil)
+		result, err := find.Solve(t.Context(), c, find.Bounds{Moves: 30}, nil)
 		require.NoError(t, err, name)
 		require.Len(t, result.Solution, row.moves, name)
 		require.Equal(t, row.moves == 0, result.All, name)

@@ -24,6 +24,7 @@ const (
 	tagLimitedEvent
 	tagViolation
 	tagCounters
+	tagWritten
 )
 
 func (p *hashedRun) do(e core.Event) error {
