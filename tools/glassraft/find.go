@@ -27,17 +27,20 @@ var findExamples = []example{
 	{"find 'leaders = 2'", "find a run with two leaders at once"},
 	{"find -config 'break=vote-not-persisted' 'not safe'", "see what harm a mistake of the driver does"},
 	{"find -from first-election 'term = 3'", "continue from the end of a lesson or a script"},
+	{"find -challenge elect-s1", "find the shortest solution of a challenge"},
 	{"find -runs 100 -shard 0/2 -save a.ndjson 'not safe'", "do half of the runs here; -merge combines the saved files"},
 }
 
 // findFlagOrder is the order of the flags in the help.
 var findFlagOrder = []string{
 	"config", "from", "nodes", "clients", "runs", "events", "weather", "surprises", "shortest", "page",
-	"depth", "campaigns", "proposals", "crashes", "cores", "shard", "save", "resume", "merge",
+	"challenge", "depth", "campaigns", "proposals", "crashes", "cores", "shard", "save", "resume", "merge",
 }
 
 // findDetails is printed below the flags in the help of find.
 const findDetails = `CONDITION is one that expect and run until take; play -language conditions lists what it can be about. The run that find prints is a script for play and for the page, with the condition at its end. With several conditions, find looks for a run for each.
+
+With -challenge, find takes no condition. It tries every sequence of the challenge's moves, and prints a shortest solution, or says how far it got and whether that was everything.
 
 The runs are numbered, and each is always the same, whatever the number of cores, machines and interruptions. If a check was off or undecided in some runs, a note says so.
 
@@ -84,6 +87,7 @@ func prepareFind(flags *flag.FlagSet) runFunc {
 	flags.BoolVar(&f.resume, "resume", false, "continue from the file that -save names")
 	flags.StringVar(&f.pageAddress, "page", "http://127.0.0.1:8080/", "`address` of the page, for the link to the run")
 	f.exhaustive.register(flags)
+	challenge := flags.String("challenge", "", "solve the challenge in this `file`, or the one of the course with this name; -depth then limits the moves")
 	merge := flags.Bool("merge", false, "merge saved results, which are the arguments; run nothing")
 	return func(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 		f.stdout, f.stderr = stdout, stderr
@@ -94,6 +98,16 @@ func prepareFind(flags *flag.FlagSet) runFunc {
 				return usageError("-merge takes files, and no flag other than -page")
 			}
 			return f.merge(args)
+		}
+		if *challenge != "" {
+			others := len(args) > 0
+			flags.Visit(func(set *flag.Flag) {
+				others = others || !slices.Contains([]string{"challenge", "depth", "config"}, set.Name)
+			})
+			if others {
+				return usageError("-challenge takes no condition, and no flag other than -depth and -config")
+			}
+			return f.solve(ctx, *challenge)
 		}
 		if len(args) == 0 {
 			return usageError("no condition: want one like 'leaders = 2'")

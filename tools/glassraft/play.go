@@ -10,6 +10,7 @@ import (
 
 	"go.etcd.io/raft/v3"
 
+	"glassraft/core/challenge"
 	"glassraft/core/check"
 	"glassraft/core/script"
 	"glassraft/tools/internal/lessons"
@@ -20,11 +21,14 @@ var playExamples = []example{
 	{"play my-script.txt", "print a script with its outputs, and check those that it states"},
 	{"play -story two-leaders", "list what mattered in a run, and why"},
 	{"play -read my-lesson.txt", "read a lesson with its values filled in"},
+	{"play -lesson my-challenge.txt", "check a challenge before you share it"},
 	{"play -language crash", "look up a verb of the script language"},
 }
 
 // playDetails is printed below the flags in the help of play.
-var playDetails = `FILE is a script, the name of a lesson of the course, or a run that was saved on the page (.graft), whose open branch is played to the end.
+var playDetails = `FILE is a script, the name of a lesson or a challenge of the course, or a run that was saved on the page (.graft), whose open branch is played to the end.
+
+For a challenge, play makes the moves of its result or else of its solution, and prints the goals that they reach and the verdict. If they leave it open, it lists the possible moves.
 
 With -why, a line that starts with # explains each event below its output. These lines are not compared. In a file that you play, they would count as outputs; -rewrite removes them.
 
@@ -40,8 +44,8 @@ const stdinArgument = "-"
 
 func preparePlay(flags *flag.FlagSet) runFunc {
 	language := flags.Bool("language", false, "print the reference of the script language, or only the topics that the arguments name: a verb, a word of a condition, a break, config, or a section such as conditions")
-	words := flags.Bool("words", false, "print a lesson's texts as a form for translators to fill in; run nothing")
-	lesson := flags.Bool("lesson", false, "check lessons against their own runs and list the mistakes instead of printing the lessons")
+	words := flags.Bool("words", false, "print the texts of a lesson or a challenge as a form for translators to fill in; run nothing")
+	lesson := flags.Bool("lesson", false, "check lessons and challenges against their own runs and list the mistakes instead of printing them")
 	why := flags.Bool("why", false, "explain each event below its output, in the same words as the page")
 	prose := flags.Bool("read", false, "print only the texts and questions, with their values filled in; with -why, also the explanations")
 	story := flags.Bool("story", false, "instead of the script, print the story of the run: faults, elections, the fate of each request and so on, with their causes")
@@ -142,7 +146,11 @@ func (p playCommand) play(ctx context.Context, files []string) error {
 	differs := false
 	var failed error
 	for i, parsed := range scripts {
-		one, err := p.playScript(ctx, files[i], parsed)
+		play := p.playScript
+		if challenge.Is(parsed) && !p.rewrite && !p.textsOnly {
+			play = p.playChallenge
+		}
+		one, err := play(ctx, files[i], parsed)
 		switch {
 		case p.rewrite && err != nil && !errors.Is(err, errInterrupted):
 			failed = errors.Join(failed, err) // the other files can still be rewritten
@@ -166,7 +174,11 @@ func (p playCommand) lintLessons(ctx context.Context, files []string, parsed []*
 	for i, name := range files {
 		list := []string{"line 1: " + script.WithoutVersion}
 		if !parsed[i].Interaction {
-			if err := runInterruptibly(ctx, name, func() error { list = lessons.Lint(parsed[i].Text()); return nil }); err != nil {
+			lint := func() error { list = lessons.Lint(parsed[i].Text()); return nil }
+			if challenge.Is(parsed[i]) {
+				lint = func() error { list = lessons.LintChallenge(ctx, parsed[i]); return nil }
+			}
+			if err := runInterruptibly(ctx, name, lint); err != nil {
 				return err
 			}
 		}

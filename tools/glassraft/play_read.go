@@ -8,11 +8,16 @@ import (
 	"glassraft/web"
 )
 
-// builtInLesson returns the text of a lesson of the course, or false if none has that name.
+// builtInLesson returns the text of a lesson or a challenge of the course, or false if none has that name.
 func builtInLesson(name string) (text string, found bool) {
 	for _, lesson := range web.Lessons() {
 		if lesson.Name == name {
 			return lesson.Text, true
+		}
+	}
+	for _, c := range web.Challenges() {
+		if c.Name == name {
+			return c.Text, true
 		}
 	}
 	return "", false
@@ -54,6 +59,24 @@ func readerText(o script.Outcome) string {
 		return "Goal: " + a.Text
 	case script.See:
 		return "See: " + a.Text
+	case script.Challenge:
+		return a.Task
+	case script.Reach:
+		return "Goal: " + a.Text
+	case script.Hint:
+		return "Hint: " + a.Text
+	case script.Teaches:
+		return a.Text
+	case script.Impossible:
+		text := "This is impossible because"
+		for _, reason := range a.Reasons {
+			mark := "-"
+			if reason.Right {
+				mark = "+"
+			}
+			text += strings.TrimRight(fmt.Sprintf("\n  %s %s\n    %s", mark, reason.Text, reason.Why), " \n")
+		}
+		return text
 	case script.Say:
 		return strings.Join(script.Say{Text: o.Said}.Paragraphs(), "\n")
 	case script.Ask:

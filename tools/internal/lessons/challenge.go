@@ -1,0 +1,179 @@
+package lessons
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/challenge"
+	"glassraft/core/check"
+	"glassraft/core/find"
+	"glassraft/core/history"
+	"glassraft/core/script"
+)
+
+// searchStatesMax limits the search for a solution to a challenge that claims to be impossible, so that it takes about a second.
+const searchStatesMax = 1000
+
+// LintChallenge returns a message for each violation of these rules in a challenge:
+//
+//   - Its start runs, and neither solves it nor breaks a goal. Some move is possible.
+//   - Each shortcut can be played to its end, and doesn't solve it.
+//   - Each reason why it might be impossible has an explanation, and at most one is right.
+//   - If none is right, it has a solution, which solves it within the budget.
+//   - If one is right, it has no solution, and a short search finds none.
+//   - If a rule is off or a driver has a bug, the start doesn't make use of that, and the solution fails without it.
+func LintChallenge(ctx context.Context, file *script.File) []string {
+	c, err := challenge.Of(file)
+	if err != nil {
+		return []string{err.Error()}
+	}
+	l := &challengeLint{challenge: c, file: file}
+	for _, note := range file.Notes() {
+		l.fault(note.Line, "%s", note.Text)
+	}
+	if !l.checkStart() {
+		return l.faults
+	}
+	for _, command := range file.Commands {
+		switch a := command.Action.(type) {
+		case script.Impossible:
+			l.checkReasons(ctx, command.Line)
+		case script.Moves:
+			l.checkMoves(command.Line, a)
+		}
+	}
+	if c.Solution == nil && !c.IsImpossible() {
+		l.fault(l.lineOf("challenge"), "no solution shows that this can be done: add one (glassraft find -challenge looks for the "+
+			"shortest), or mark the reason why it is impossible with +")
+	}
+	return l.faults
+}
+
+type challengeLint struct {
+	challenge *challenge.Challenge
+	file      *script.File
+	faults    []string
+}
+
+func (l *challengeLint) fault(line int, format string, a ...any) {
+	l.faults = append(l.faults, fmt.Sprintf("line %d: ", line)+fmt.Sprintf(format, a...))
+}
+
+// lineOf returns the line of the first command that starts with some words.
+func (l *challengeLint) lineOf(words string) int {
+	for _, command := range l.file.Commands {
+		if strings.HasPrefix(command.Action.String(), words) {
+			return command.Line
+		}
+	}
+	return 1
+}
+
+func (l *challengeLint) newRun() *history.History {
+	h, err := history.New(l.challenge.Config(), func() core.Observer { return check.New() })
+	if err != nil {
+		panic("invariant: the start of a challenge has run with this configuration: " + err.Error())
+	}
+	return h
+}
+
+// checkStart reports whether a player can make a move at all.
+func (l *challengeLint) checkStart() bool {
+	h := l.newRun()
+	a, err := l.challenge.Start(h)
+	if err != nil {
+		l.fault(1, "%v", err)
+		return false
+	}
+	for _, g := range a.Goals {
+		switch line := l.lineOf(g.Reach.String()); {
+		case g.Decided && g.Keep:
+			l.fault(line, "the goal %q is broken before the first move", g.Text)
+		case g.Decided:
+			l.fault(line, "the goal %q is reached before the first move", g.Text)
+		}
+	}
+	if h.Observer().(*check.Checker).Mistakes() > 0 {
+		l.fault(l.lineOf("challenge"), "the start already relies on a rule that is off or on a driver's bug, so the page can't "+
+			"show the player where Raft would stop them: end the start earlier, and leave that step to the player")
+	}
+	if a.Verdict() == challenge.Open && len(a.Moves(h)) == 0 {
+		l.fault(l.lineOf("allow"), "none of the allowed moves is possible at the start")
+		return false
+	}
+	return a.Verdict() == challenge.Open
+}
+
+func (l *challengeLint) checkReasons(ctx context.Context, line int) {
+	right := 0
+	for _, reason := range l.challenge.Reasons {
+		if reason.Why == "" {
+			l.fault(line, "the reason %q has no explanation: add a line with why below it", reason.Text)
+		}
+		if reason.Right {
+			right++
+		}
+	}
+	if right > 1 {
+		l.fault(line, "%d reasons are right (legal: one if the challenge is impossible, otherwise none)", right)
+	}
+	if right == 0 {
+		return
+	}
+	switch found, err := find.Solve(ctx, l.challenge, find.Bounds{States: searchStatesMax}, nil); {
+	case err != nil:
+		l.fault(line, "%v", err)
+	case found.Solution != nil:
+		l.fault(line, "a reason is marked as right, but these moves solve the challenge: %s", strings.Join(found.Solution, "; "))
+	}
+}
+
+// checkMoves checks a solution or a shortcut.
+func (l *challengeLint) checkMoves(line int, moves script.Moves) {
+	isSolution := moves.Verb == "solution"
+	switch {
+	case moves.Verb == "result":
+		l.fault(line, "this is a player's result: remove it from the challenge, or check it with glassraft grade")
+		return
+	case isSolution && l.challenge.IsImpossible():
+		l.fault(line, "the challenge has a solution, but a reason why it is impossible is marked as right: remove one of the two")
+		return
+	}
+	a, err := l.challenge.Replay(moves.Lines)
+	switch {
+	case err != nil:
+		l.fault(line, "%s: %v", moves.Verb, err)
+	case !isSolution && a.Verdict() == challenge.Solved:
+		l.fault(line, "the shortcut solves the challenge: add a goal that it misses, or allow fewer moves")
+	case isSolution && a.Verdict() != challenge.Solved:
+		l.fault(line, "the solution doesn't solve the challenge: %s", describeMiss(a))
+	case isSolution && l.hasDefect():
+		if again, err := a.Again(l.newRun()); err != nil {
+			l.fault(line, "solution, with every rule on and every driver correct: %v", err)
+		} else if again.Verdict() == challenge.Solved {
+			l.fault(line, "the solution also works with every rule on and every driver correct, so it shows nothing about them")
+		}
+	}
+}
+
+// hasDefect reports whether the script switches a rule off or gives a driver a bug.
+func (l *challengeLint) hasDefect() bool {
+	isDefect := func(option string) bool { return strings.HasPrefix(option, "without=") || strings.HasPrefix(option, "break=") }
+	h := l.newRun()
+	_, _ = l.challenge.Start(h) // checkStart has reported its error
+	return slices.ContainsFunc(strings.Fields(script.Format(h.Config(), h.Events())), isDefect)
+}
+
+// describeMiss says why an attempt is not solved.
+func describeMiss(a *challenge.Attempt) string {
+	for _, g := range a.Goals {
+		if g.Keep && g.Decided {
+			return fmt.Sprintf("move %d breaks the goal %q", g.Move, g.Text)
+		}
+	}
+	i := slices.IndexFunc(a.Goals, func(g challenge.Goal) bool { return !g.Keep && !g.Decided })
+	return fmt.Sprintf("it never reaches the goal %q", a.Goals[i].Text)
+}
