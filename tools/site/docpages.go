@@ -26,6 +26,7 @@ var docPages = []docPage{
 	{"lessons", "Writing lessons for Glassraft"},
 	{"scripts", "Writing scripts for Glassraft"},
 	{"language", "Glassraft's script language"},
+	{"differences", "Where the Raft paper, the library and etcd differ"},
 }
 
 func (p docPage) fileName() string { return p.name + ".html" }

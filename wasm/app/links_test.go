@@ -258,7 +258,7 @@ func TestLinksThatOpenOnlyHere(t *testing.T) {
 func TestPageIsAFile(t *testing.T) {
 	t.Parallel()
 	x := newBrowser().open(t, "", "", func(begin *app.Start) { begin.Window.Address = "file:///home/glassraft.html" })
-	for _, id := range []string{"notes", "teaching", "lesson-help", "offline"} {
+	for _, id := range []string{"notes", "teaching", "differences", "lesson-help", "offline"} {
 		require.NotContains(t, enabled(x.Model), action.ID(id))
 	}
 }

@@ -168,6 +168,7 @@ func drawContents(b *builder, m *app.Model, page string) {
 	}
 	b.text(bar, "course.count", "p", count, "role", "status", "data-testid", "course-count")
 	if isEnabled(m, action.OpenTeachingGuide) { // The single file has no guide.
+		drawActionButton(b, bar, m, action.OpenDifferences, "")
 		drawActionButton(b, bar, m, action.OpenTeachingGuide, "")
 	}
 	b.control(bar, "course.query", "input", m.Course.Query, "type", "text", "role", "searchbox", "data-input", course.QueryField, "data-testid", course.QueryField,

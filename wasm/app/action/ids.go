@@ -199,6 +199,7 @@ const (
 	TogglePresenting    ID = "present"
 	BlackScreen         ID = "blank"
 	OpenSpeakerNotes    ID = "notes"
+	OpenDifferences ID = "differences"
 	OpenTeachingGuide   ID = "teaching"
 	OpenLicences        ID = "licences"
 	OpenOfflineSettings ID = "offline"

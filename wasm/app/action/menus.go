@@ -65,7 +65,7 @@ var Menus = []Menu{
 	}},
 	{"View", [][]MenuGroup{
 		{
-			{"For a room", []MenuItem{{ID: TogglePresenting}, {ID: OpenSpeakerNotes}, {ID: OpenTeachingGuide}, {ID: OpenOfflineSettings}}},
+			{"For a room", []MenuItem{{ID: TogglePresenting}, {ID: OpenSpeakerNotes}, {ID: OpenTeachingGuide}, {ID: OpenDifferences}, {ID: OpenOfflineSettings}}},
 			{"Appearance", []MenuItem{{ID: CycleTheme}, {ID: ToggleContrast}, {ID: ToggleMotion}}},
 		},
 		{

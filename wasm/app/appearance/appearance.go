@@ -70,6 +70,11 @@ func (m *Model) Actions() []action.Action {
 			Do:      action.Simple(func() { m.window.Send(browser.OpenGuide{Name: "teaching"}) }),
 		},
 		{
+			ID: action.OpenDifferences, Label: "Paper, library and etcd", MenuTestID: "View", Help: "A table of where the Raft paper, the library and etcd differ",
+			Enabled: m.window.HasSite,
+			Do:      action.Simple(func() { m.window.Send(browser.OpenGuide{Name: "differences"}) }),
+		},
+		{
 			ID: action.OpenLicences, Label: "Licences", MenuTestID: "View", Help: "The licences of Glassraft and of the software that it contains",
 			Do: action.Simple(func() { m.window.Send(browser.OpenLicences{}) }),
 		},
