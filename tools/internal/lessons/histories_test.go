@@ -111,7 +111,7 @@ func drawHistory(t *testing.T, history []bar, judged bool) string {
 		}
 		spoken = append(spoken, words+".")
 	}
-	return fmt.Sprintf("p|%s|class|title\nsvg:svg||viewBox|0 0 360 150|role|img|aria-label|%s\n%s", title, strings.Join(spoken, " "), &shapes) +
+	return fmt.Sprintf("p|%s|class|title\nsvg:svg||viewBox|0 0 360 150|role|img|aria-label|%s|class|history\n%s", title, strings.Join(spoken, " "), &shapes) +
 		" svg:path||d|M50 134H350\n svg:text|time →|x|316|y|147\n"
 }
 
