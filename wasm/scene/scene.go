@@ -83,6 +83,7 @@ const (
 	RootStoryLater     = "story.later"
 	RootNext           = "next"
 	RootInspector      = "inspector"
+	RootReference = "reference"
 	RootScript         = "script"
 	RootLesson         = "lesson"
 	RootReport         = "report"

@@ -19,6 +19,7 @@ var tabNames = []struct{ id, label string }{
 	{panels.TabNext, "Coming up"},
 	{panels.TabInspector, "Inspector"},
 	{panels.TabWhy, "Why"},
+	{panels.TabReference, "Figure 2"},
 	{panels.TabScript, "Script"},
 	{panels.TabTimeline, "Messages"},
 }

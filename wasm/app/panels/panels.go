@@ -22,6 +22,7 @@ const (
 	TabParts     = "parts" // the lesson's table of contents
 	TabScript    = "script"
 	TabWhy       = "why"
+	TabReference = "figure-2"
 	TabLogs      = "logs"
 	TabTimeline  = "timeline"
 	TabReport    = "report" // the report on the open etcd logs

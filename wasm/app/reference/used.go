@@ -1,0 +1,152 @@
+package reference
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/view"
+)
+
+// Step is an event in the terms of the reference.
+type Step struct {
+	Node    core.NodeID   // the node that acted; 0 if none did
+	Message *view.Message // the message that it received; nil if there is none
+	Rules   []string      // the IDs of the rules that it used, including those that are switched off
+}
+
+// StepOf returns the step of an event, given its effects and the frames around it.
+func StepOf(e core.Event, effects core.Effects, before, after *view.Frame) Step {
+	var s Step
+	if effects.First(core.KindNodePanicked) != nil {
+		return s
+	}
+	if d, is := e.(core.Deliver); is {
+		m, found := before.Message(d.Msg)
+		if !found || m.Local {
+			m = nil
+		}
+		if lost, is := effects.First(core.KindMessageLost).(core.MessageLost); is && lost.Message.ID == d.Msg {
+			return s
+		}
+		if m != nil && effects.First(core.KindMessageRefused) == nil {
+			s.Node, s.Message = m.To, m
+			was, _ := before.Node(m.To)
+			now, _ := after.Node(m.To)
+			s.addReceipt(m, was, now)
+		}
+	}
+	for _, fx := range effects {
+		s.addEffect(fx, effects)
+	}
+	return s
+}
+
+// use records a rule if the node used it.
+func (s *Step) use(node core.NodeID, rule string, used bool) {
+	if !used || s.Node != 0 && s.Node != node {
+		return
+	}
+	s.Node = node
+	if !slices.Contains(s.Rules, rule) {
+		s.Rules = append(s.Rules, rule)
+	}
+}
+
+// addReceipt records the rules that the receiver of a message used. was and now are the receiver before and after.
+func (s *Step) addReceipt(m *view.Message, was, now *view.Node) {
+	id := m.To
+	s.use(id, "lower-term", m.Term != 0 && m.Term < was.Term)
+	if m.Term != now.Term { // The message was ignored, or it is not about the receiver's term.
+		return
+	}
+	s.use(id, "higher-term", m.Term > was.Term && now.Role == core.Follower.String())
+	switch m.Type {
+	case "MsgVote":
+		if m.Term == was.Term && was.Vote == m.From { // The frames don't show how a repeated request was decided.
+			return
+		}
+		granted := now.Vote == m.From
+		s.use(id, "one-vote", now.Vote != 0)
+		s.use(id, "vote-log", granted || now.Vote == 0 && now.Leader == 0)
+		s.use(id, "reset-timer", granted)
+	case "MsgApp", "MsgHeartbeat":
+		if now.Role != core.Follower.String() {
+			return
+		}
+		s.use(id, "yield", was.Role == core.Candidate.String())
+		s.use(id, "reset-timer", true)
+		if m.Type == "MsgApp" && m.Index >= was.Commit {
+			s.addAppend(m, was, now)
+		}
+		s.use(id, "append-commit", now.Commit > was.Commit)
+	case "MsgAppResp":
+		p, q := progressOf(was, m.From), progressOf(now, m.From)
+		if p != nil && q != nil {
+			s.use(id, "acknowledged", q.Match > p.Match)
+			s.use(id, "back-up", m.Reject && q.Next < p.Next)
+		}
+	}
+}
+
+// addAppend records what a follower did with the entries of an append request.
+func (s *Step) addAppend(m *view.Message, was, now *view.Node) {
+	if was.Commit > was.Log.Last().Index { // It has accepted a snapshot that the frame's log doesn't show yet.
+		return
+	}
+	s.use(m.To, "append-check", true)
+	for i := m.Index + 1; i <= m.Index+core.Index(m.Entries); i++ {
+		old, had := was.Log.At(i)
+		entry, has := now.Log.At(i)
+		s.use(m.To, "append-conflict", had && has && old.ID != entry.ID)
+		s.use(m.To, "append-new", has && old.ID != entry.ID)
+	}
+}
+
+// progressOf returns what a leader knows about a follower, or nil.
+func progressOf(leader *view.Node, follower core.NodeID) *view.Progress {
+	for i := range leader.Progress {
+		if leader.Progress[i].Node == follower {
+			return &leader.Progress[i]
+		}
+	}
+	return nil
+}
+
+// addEffect records the rules that one of an event's effects shows.
+func (s *Step) addEffect(fx core.Effect, all core.Effects) {
+	switch fx := fx.(type) {
+	case core.StateChanged:
+		was, now := fx.Before, fx.After
+		timer, fired := all.First(core.KindTimerFired).(core.TimerFired)
+		timedOut := fired && timer.Election && (now.Role == core.Candidate || now.Role == core.PreCandidate)
+		s.use(fx.Node, "timeout", timedOut && was.Role == core.Follower)
+		s.use(fx.Node, "retry", timedOut && was.Role == core.Candidate)
+		s.use(fx.Node, "campaign", now.Role == core.Candidate && now.Term > was.Term)
+		won := now.Role == core.Leader && was.Role != core.Leader
+		s.use(fx.Node, "win", won)
+		s.use(fx.Node, "take-over", won)
+		s.use(fx.Node, "commit", now.Role == core.Leader && now.Commit > was.Commit)
+	case core.TimerFired:
+		s.use(fx.Node, "heartbeat", !fx.Election)
+	case core.RequestAppended:
+		s.use(fx.Leader, "accept", true)
+	case core.MessageSent:
+		m := fx.Message
+		fromNode := all.First(core.KindReadyTaken) != nil // Otherwise the network has duplicated the message.
+		s.use(m.From(), "replicate", fromNode && m.Raft.GetType().String() == "MsgApp" && len(m.Raft.GetEntries()) > 0)
+	case core.HardStateSaved:
+		s.use(fx.Node, "persist", wrote(all) && fx.Before.Vote != fx.After.Vote)
+	case core.EntriesAppended:
+		s.use(fx.Node, "persist", wrote(all))
+	case core.Applied:
+		s.use(fx.Node, "apply", fx.Err == nil)
+	case core.NodeRestarted:
+		s.use(fx.Node, "restart", true)
+	}
+}
+
+// wrote reports whether the event is an orderly write, and not a crash or an operator that changes a disk.
+func wrote(all core.Effects) bool {
+	return all.First(core.KindNodeCrashed) == nil && all.First(core.KindContractBroken) == nil &&
+		(all.First(core.KindReadyTaken) != nil || all.First(core.KindOperationDone) != nil)
+}

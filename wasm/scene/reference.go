@@ -1,0 +1,118 @@
+package scene
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/panels"
+	"glassraft/wasm/app/reference"
+)
+
+// drawReference draws the tab Figure 2: the rules that the current event used, and then the whole reference.
+func drawReference(b *builder, m *app.Model) {
+	if m.Panels.Tab != panels.TabReference || m.LogView.IsOpen() {
+		return
+	}
+	b.addGroup("reference.all", m.Stamp(true), func() {
+		all := b.add(RootReference, "reference.all", "div", "data-testid", "reference")
+		var step reference.Step
+		if h := m.Session.History(); !m.Session.Playing { // While the run plays, marks would only flicker.
+			step = reference.StepOf(h.Event(h.At()), m.Session.Effects(), m.Session.Before, m.Session.Frame)
+		}
+		node, message := referenceSubjects(m, step)
+		sections := reference.Sections()
+		drawUsedRules(b, m, all, sections, step)
+		boxes := b.add(all, "reference.boxes", "div", "class", "boxes")
+		for _, s := range sections {
+			box := b.add(boxes, "reference."+s.Items[0].ID+".box", "div")
+			title := s.Title
+			if strings.HasPrefix(title, "State") && node.ID != 0 {
+				title += ": " + node.Name
+			}
+			b.text(box, box+".title", "h3", title)
+			b.text(box, box+".summary", "p", s.Summary, "class", "summary-of")
+			list := b.add(box, box+".list", "ul")
+			for _, it := range s.Items {
+				marked := node
+				if slices.Contains(step.Rules, it.ID) {
+					marked, _ = m.Session.Frame.Node(step.Node)
+				}
+				value := when(node.ID != 0, reference.Value(it.ID, node, message))
+				drawReferenceItem(b, list, "reference.", it, value, it.SwitchedOff(marked), slices.Contains(step.Rules, it.ID))
+			}
+		}
+		if isEnabled(m, action.OpenDifferences) { // The single file has no such page.
+			drawActionButton(b, all, m, action.OpenDifferences, "Where the paper, the library and etcd differ")
+		}
+	})
+}
+
+// referenceSubjects returns the node and the message whose values the reference shows: the selected ones, or else those of the
+// event. The message may be nil. In a cluster without nodes, the node's ID is 0.
+func referenceSubjects(m *app.Model, step reference.Step) (*view.Node, *view.Message) {
+	f := m.Session.Frame
+	message, isSelected := m.Panels.SelectedMessage()
+	if !isSelected {
+		message = step.Message
+	}
+	if n, ok := m.Panels.SelectedNode(); ok {
+		return n, message
+	}
+	if n, ok := f.Node(step.Node); ok {
+		return n, message
+	}
+	if n, ok := f.Leader(); ok {
+		return n, message
+	}
+	if n, ok := f.Node(1); ok {
+		return n, message
+	}
+	return &view.Node{}, nil
+}
+
+// drawUsedRules repeats the rules of the current event at the top, because the panel shows only a few lines at a time.
+func drawUsedRules(b *builder, m *app.Model, parent string, sections []reference.Section, step reference.Step) {
+	box := b.add(parent, "reference.event", "div", "class", "event", "data-testid", "rules-used")
+	if len(step.Rules) == 0 {
+		b.text(box, box+".title", "h3", either(m.Session.Playing, "Pause the run to see which rules each event uses.", "No rule is marked for this event."))
+		return
+	}
+	node, _ := m.Session.Frame.Node(step.Node)
+	b.text(box, box+".title", "h3", fmt.Sprintf("The rules for %s in event %d", node.Name, m.Session.Frame.Event))
+	list := b.add(box, box+".list", "ul")
+	for _, id := range step.Rules {
+		for _, s := range sections {
+			for _, it := range s.Items {
+				if it.ID == id {
+					it.Library = "" // There is room for it below.
+					drawReferenceItem(b, list, "used.", it, "", it.SwitchedOff(node), true)
+				}
+			}
+		}
+	}
+}
+
+// drawReferenceItem draws a variable or a field with its value, or a rule. off is the result of SwitchedOff.
+func drawReferenceItem(b *builder, list, prefix string, it reference.Item, value string, off []string, used bool) {
+	key := prefix + it.ID + ".item"
+	b.add(list, key, "li", "data-testid", prefix+it.ID, "aria-current", when(used && len(off) == 0, "true"), "class", when(len(off) > 0, "off"))
+	if it.IsRule() {
+		b.text(key, key+".title", "button", it.Title, "type", "button", "data-act", string(action.OpenLesson), "data-arg", it.Lesson, "title", "Open the lesson on this rule")
+	} else {
+		b.text(key, key+".title", "code", it.Title, "translate", "no")
+	}
+	if value != "" {
+		b.text(key, key+".value", "b", value, "translate", "no")
+	}
+	if len(off) > 0 {
+		b.text(key, key+".off", "strong", "Switched off: "+strings.Join(off, "; ")+".")
+	}
+	b.text(key, key+".text", "span", it.Text)
+	if it.Library != "" {
+		b.text(key, key+".library", "p", "Library: "+it.Library)
+	}
+}

@@ -1,0 +1,41 @@
+package scene_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/panels"
+	"glassraft/wasm/scene"
+)
+
+// The tab Figure 2 shows the event's node and message, marks its rules, and follows the selection. Closed, it draws nothing.
+func TestTheReference(t *testing.T) {
+	t.Parallel()
+	m := playing(t, "glassraft 1\nconfig without=one-vote\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nprocess-ready 1\ndeliver-msgs 2\n")
+	require.NoError(t, m.Update(app.Act{ID: action.ScriptRunToEnd}))
+	element := func(key string) scene.Element {
+		for _, e := range scene.Draw(m).All() {
+			if e.Key == key {
+				return e
+			}
+		}
+		return scene.Element{}
+	}
+	require.Empty(t, element("reference.all"))
+	require.NoError(t, m.Update(app.Act{ID: action.ShowTab, Arg: panels.TabReference}))
+	require.Equal(t, "State on disk: S2", element("reference.currentTerm.box.title").Text)
+	require.Equal(t, "S1", element("reference.votedFor.item.value").Text)
+	require.Equal(t, "S1", element("reference.candidateId.item.value").Text)
+	require.Equal(t, "true", attr(element("reference.vote-log.item"), "aria-current"))
+	require.Equal(t, "who-may-lead", attr(element("used.vote-log.item.title"), "data-arg"))
+	require.Empty(t, attr(element("reference.commit.item"), "aria-current"))
+	require.Empty(t, attr(element("reference.one-vote.item"), "aria-current"))
+	require.Equal(t, "Switched off: a node may vote for several candidates in one term.", element("reference.one-vote.item.off").Text)
+
+	require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: "3"}))
+	require.Equal(t, "State on disk: S3", element("reference.currentTerm.box.title").Text)
+	require.Equal(t, "none", element("reference.votedFor.item.value").Text)
+}
