@@ -59,6 +59,8 @@ var scenarios = []scenario{
 	{name: "lesson", link: "lesson.one-copy.6"},
 	{name: "question", link: "lesson.two-leaders.4"},
 	{name: "figure", link: "lesson.random-timeouts.10"},
+	{name: "history", link: "lesson.histories.5"},
+	{name: "figure-2", link: "lesson.a-write.6", script: clickJS + `await soon(); click("look.figure-2");`},
 	{name: "figure-bottom", link: "lesson.random-timeouts.14"},
 	{name: "script", link: "lesson.one-copy.1", script: clickJS + `await soon(); click("look.script"); await soon(); click("script-next"); await soon(); click("script-next");`},
 	{name: "menu", script: clusterJS + `until(leader); glassraft.step(40); click("node.2"); click("menu.Cluster");`},

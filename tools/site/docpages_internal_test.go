@@ -45,7 +45,7 @@ func TestDocPagesAreComplete(t *testing.T) {
 			found[page.Name+" "+address] = true
 		}
 	}
-	for _, want := range []string{"teaching.html lessons.html", "lessons.html scripts.html", "scripts.html lessons.html", "scripts.html language.html"} {
+	for _, want := range []string{"teaching.html lessons.html", "lessons.html scripts.html", "scripts.html lessons.html", "scripts.html language.html", "differences.html language.html"} {
 		require.True(t, found[want], want)
 	}
 }
