@@ -7,6 +7,14 @@ import "strings"
 // conditions that refers to one node, to the cluster, or to every node if all have the same value.
 // If the text in braces is something else, or the value is missing, it stays as it is.
 
+// withValues fills in the placeholders of a text with the run's current values.
+func (r *Runner) withValues(text string) string {
+	if !strings.Contains(text, "{") {
+		return text
+	}
+	return fillPlaceholders(text, r.situation())
+}
+
 // fillPlaceholders replaces the subjects in braces with their values.
 func fillPlaceholders(text string, s Situation) string {
 	var filled strings.Builder

@@ -18,7 +18,7 @@ const translationPrefix = "= "
 
 // sourceText is a text of a lesson that needs a translation, as one line.
 type sourceText struct {
-	kind string // title, goal, section, see, say or ask; - or + for an answer
+	kind string // the first word of its line, such as title, say or why; - or + for an answer
 	text string
 	line int // the line of its command in the lesson
 }
@@ -26,7 +26,7 @@ type sourceText struct {
 func (o sourceText) String() string { return o.kind + " " + o.text }
 
 // Translate returns the translation of each text of a lesson: titles, goals, sections, sources,
-// paragraphs, questions and answers. Its errors name the first line that doesn't match
+// paragraphs, questions, answers with their explanations, and the goals and hints of a task. Its errors name the first line that doesn't match
 // the lesson: a text that the lesson doesn't have at this point, a missing translation, a
 // translation with different numbers or node names, or a second translation of the same
 // text that differs from the first.
@@ -107,7 +107,15 @@ func sourceTexts(lesson *File) []sourceText {
 					mark = "+"
 				}
 				add(mark, choice.Text)
+				if choice.Why != "" {
+					add("why", choice.Why)
+				}
 			}
+		case Reach:
+			kind, _ := firstWord(a.String())
+			add(kind, a.Text)
+		case Hint:
+			add("hint", a.Text)
 		}
 	}
 	return list

@@ -3,7 +3,6 @@ package script
 import (
 	"errors"
 	"fmt"
-	"strings"
 
 	"glassraft/core"
 	"glassraft/core/check"
@@ -68,13 +67,6 @@ func (r *Runner) explainFailure(c Condition) string {
 		text += fmt.Sprintf(" (undecided: %v)", r.undecided)
 	}
 	return text
-}
-
-// say stores a text for Outcome.Said, with its values filled in.
-func (r *Runner) say(text string) {
-	if r.said = text; strings.Contains(text, "{") {
-		r.said = fillPlaceholders(text, r.situation())
-	}
 }
 
 // printUndecided prints a note if a condition holds only because the linearizability check was

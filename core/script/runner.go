@@ -23,6 +23,7 @@ type Runner struct {
 	weather            schedule.Options
 	muted              bool   // events are not printed; see Mute
 	said               string // the current command's Outcome.Said
+	whys               string // the current command's Outcome.Whys
 	events             int    // the number of events done
 	watch              func(events int) error
 	stopped            error // the error with which watch ended the script
@@ -58,6 +59,8 @@ type Outcome struct {
 	Events int
 	// Said is the text of a say command or the question of an ask command, with its placeholders filled in.
 	Said string
+	// Whys has a line for each answer of an ask command: its Choice.Why, with the placeholders filled in.
+	Whys string
 }
 
 // NewRunner returns a runner with a new history, which a check.Checker observes.
@@ -161,7 +164,7 @@ func (r *Runner) execute(limit int, action Action) Outcome {
 	r.printer.text.Reset() // Discard any output left over from a command that panicked.
 	r.printer.bytesLeft, r.printer.full = min(limit, OutputBytesMax), false
 	before := r.events
-	r.said, r.explanations = "", nil
+	r.said, r.whys, r.explanations = "", "", nil
 	err := r.dispatch(action)
 	if err == nil && r.printer.full {
 		err = r.outputLimitError()
@@ -172,6 +175,7 @@ func (r *Runner) execute(limit int, action Action) Outcome {
 		Err:    err,
 		Events: r.events - before,
 		Said:   r.said,
+		Whys:   r.whys,
 
 		Explanations: strings.Join(r.explanations, ""),
 	}
@@ -275,9 +279,12 @@ func (r *Runner) dispatch(action Action) error {
 	case Expect:
 		return r.expect(a.Condition)
 	case Say:
-		r.say(a.Text)
+		r.said = r.withValues(a.Text)
 	case Ask:
-		r.say(a.Question)
+		r.said = r.withValues(a.Question)
+		for _, c := range a.Choices {
+			r.whys += strings.ReplaceAll(r.withValues(c.Why), "\n", " ") + "\n"
+		}
 	case Answer:
 		if a.Refused {
 			return upstreamOutput{errors.New(a.Text)}

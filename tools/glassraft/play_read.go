@@ -81,14 +81,25 @@ func readerText(o script.Outcome) string {
 		return strings.Join(script.Say{Text: o.Said}.Paragraphs(), "\n")
 	case script.Ask:
 		text := strings.ReplaceAll(o.Said, "\n", " ")
-		for _, choice := range a.Choices {
+		whys := strings.Split(o.Whys, "\n")
+		for i, choice := range a.Choices {
 			mark := "-"
 			if choice.Right {
 				mark = "+"
 			}
 			text += fmt.Sprintf("\n  %s %s", mark, choice.Text)
+			if choice.Why != "" {
+				text += "\n    " + whys[i]
+			}
 		}
 		return text
+	case script.Reach:
+		if a.Keep {
+			return "Keep: " + a.Text
+		}
+		return "Reach: " + a.Text
+	case script.Hint:
+		return "Hint: " + a.Text
 	}
 	return ""
 }

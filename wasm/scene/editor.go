@@ -69,8 +69,7 @@ func drawPreviewText(b *builder, v editor.Preview, invalid bool) {
 	for i, text := range v.Paragraphs {
 		b.text("script.preview", fmt.Sprintf("script.preview.%d", i), "p", text)
 	}
-	if v.IsChallenge {
-		drawPreviewGoals(b, v)
+	if drawPreviewGoals(b, v); v.IsChallenge {
 		return
 	}
 	if strings.Contains(v.Question+strings.Join(v.Paragraphs, ""), "{") {
@@ -83,11 +82,15 @@ func drawPreviewText(b *builder, v editor.Preview, invalid bool) {
 	b.text("script.preview", "script.preview.question", "p", v.Question, "class", "question")
 	list := b.add("script.preview", "script.preview.choices", "ul")
 	for i, c := range v.Choices {
-		b.text(list, fmt.Sprintf("%s.%d", list, i), "li", c.Text+when(c.Right, " ✓"))
+		key := fmt.Sprintf("%s.%d", list, i)
+		b.text(list, key, "li", c.Text+when(c.Right, " ✓"))
+		if c.Why != "" {
+			b.text(list, key+".why", "li", c.Why, "class", "because")
+		}
 	}
 }
 
-// drawPreviewGoals draws a challenge's goals, and whether its solution works.
+// drawPreviewGoals draws the goals of a challenge or a task, and whether a challenge's solution works.
 func drawPreviewGoals(b *builder, v editor.Preview) {
 	if len(v.Goals) == 0 {
 		return
@@ -96,7 +99,9 @@ func drawPreviewGoals(b *builder, v editor.Preview) {
 	for i, text := range v.Goals {
 		b.text(list, fmt.Sprintf("%s.%d", list, i), "li", text)
 	}
-	b.text("script.preview", "script.preview.check", "p", v.Check, "class", "hint"+when(v.CheckFailed, " failed"), "role", "status", "data-testid", "challenge-check")
+	if v.IsChallenge {
+		b.text("script.preview", "script.preview.check", "p", v.Check, "class", "hint"+when(v.CheckFailed, " failed"), "role", "status", "data-testid", "challenge-check")
+	}
 }
 
 // drawLineNumbers draws the line numbers. It marks the line with the error, and keeps the caret's line in view after each change.

@@ -28,9 +28,10 @@ func drawLesson(b *builder, m *app.Model) {
 		playing  bool
 		playback bool
 		nodes    int
+		early    bool
 		branch   any // the model's stamp while the user is on their own branch; otherwise nil
 	}
-	now := stamp{p.ID(), p.Version(), isEnabled(m, action.LessonNext), isEnabled(m, action.LessonBack), m.Appearance.Presenting, m.Intro.Turn(), (m.Intro.IsOpen() || p.LeftScript()) && m.Session.Playing, m.Lessons.Playback().Active(), len(m.Session.Frame.Nodes), nil}
+	now := stamp{p.ID(), p.Version(), isEnabled(m, action.LessonNext), isEnabled(m, action.LessonBack), m.Appearance.Presenting, m.Intro.Turn(), (m.Intro.IsOpen() || p.LeftScript()) && m.Session.Playing, m.Lessons.Playback().Active(), len(m.Session.Frame.Nodes), p.Task().TooEarly, nil}
 	if p.LeftScript() {
 		now.branch = m.Stamp(false)
 	}
@@ -113,6 +114,8 @@ func drawLessonText(b *builder, m *app.Model, l player.Slide) {
 	}
 	if showsOnlyExercise(l) {
 		l.Paragraphs, l.Question, l.Prediction = shownParagraphs(l), "", nil
+	} else if !slices.Contains(l.Paragraphs, l.Exercise) {
+		l.Task = player.Task{} // The reader has moved along the timeline to an earlier text.
 	}
 	size := sizeClass(l)
 	if m.Appearance.Presenting {
@@ -125,6 +128,7 @@ func drawLessonText(b *builder, m *app.Model, l player.Slide) {
 	for i, text := range l.Paragraphs {
 		b.text(body, fmt.Sprintf("lesson.said.%d.%d", l.Step, i), "p", text, "class", when(text == l.Exercise, "task"), "data-names", namesIn(m, text), "data-testid", "lesson-say")
 	}
+	drawTask(b, body, l.Task)
 	if l.Question != "" {
 		drawQuestion(b, m, body, l)
 	}
@@ -136,9 +140,10 @@ func drawLessonText(b *builder, m *app.Model, l player.Slide) {
 	}
 }
 
-// showsOnlyExercise reports whether the reader has gone back to the start to do the lesson's exercise.
+// showsOnlyExercise reports whether the lesson's exercise takes the place of the text: the reader has gone back to the start to
+// do it, or needs the room for a hint.
 func showsOnlyExercise(l player.Slide) bool {
-	return l.Exercise != "" && l.Step <= 1 && !slices.Contains(l.Paragraphs, l.Exercise)
+	return l.Exercise != "" && (l.Task.Hint != "" || l.Step <= 1 && !slices.Contains(l.Paragraphs, l.Exercise))
 }
 
 // shownParagraphs returns the text of a step, or the exercise that takes its place.
@@ -149,7 +154,7 @@ func shownParagraphs(l player.Slide) []string {
 	return l.Paragraphs
 }
 
-// drawPreviousAnswer shows the user's answer to the previous question, and the correct one.
+// drawPreviousAnswer shows the user's answer to the previous question, the correct one, and the explanation of the user's.
 func drawPreviousAnswer(b *builder, parent string, step int, f player.Prediction) {
 	key := b.add(parent, fmt.Sprintf("lesson.foretold.%d", step), "div", "class", "foretold"+when(f.Correct, " right")+when(f.Chosen != "" && !f.Correct, " wrong"), "data-testid", "lesson-foretold")
 	line := func(name, class, label, text string) {
@@ -159,12 +164,29 @@ func drawPreviousAnswer(b *builder, parent string, step int, f player.Prediction
 	}
 	if f.Correct {
 		line("right", "right", "✓ You were right: ", f.Right)
-		return
+	} else {
+		if f.Chosen != "" {
+			line("chosen", "", "✗ You said: ", f.Chosen)
+		}
+		line("right", "right", "✓ Correct answer: ", f.Right)
 	}
-	if f.Chosen != "" {
-		line("chosen", "", "✗ You said: ", f.Chosen)
+	drawWhy(b, parent, key+".why", f.Why)
+}
+
+func drawWhy(b *builder, parent, key, why string) {
+	if why != "" {
+		b.text(parent, key, "p", why, "class", "because", "data-testid", "lesson-why")
 	}
-	line("right", "right", "✓ Correct answer: ", f.Right)
+}
+
+// revealedWhy returns the explanation of the reader's answer to the current question, once its outcome is known.
+func revealedWhy(l player.Slide) string {
+	for _, c := range l.Choices {
+		if c.Chosen && l.Revealed {
+			return c.Why
+		}
+	}
+	return ""
 }
 
 // drawQuestion draws a question and its choices. The chosen answer and, once the outcome is seen, the correct one are
@@ -196,6 +218,7 @@ func drawQuestion(b *builder, m *app.Model, parent string, l player.Slide) {
 	if l.Answered && (revealed || !m.Appearance.Presenting) { // A presenter does not need to be told how to continue.
 		b.text(parent, fmt.Sprintf("lesson.verdict.%d", l.Step), "p", verdict, "class", "verdict", "data-testid", "lesson-verdict")
 	}
+	drawWhy(b, parent, fmt.Sprintf("lesson.why.%d", l.Step), revealedWhy(l))
 }
 
 // drawLessonContents draws the lesson's level, its table of contents and its further reading.

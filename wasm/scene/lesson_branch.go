@@ -12,16 +12,21 @@ const branchItemsMax = 3
 
 // drawOwnBranch takes the place of the lesson's text once the reader has left its path, because that text is about another
 // run. It shows the exercise if there is one, the explanation of the current event, and the story since the reader left.
+// The goals of a task take the place of the story.
 func drawOwnBranch(b *builder, m *app.Model, l player.Slide) {
 	letters := explanationLength(m) + utf8.RuneCountInString(l.Exercise)
-	body := b.add("lesson.text", "lesson.own", "div", "class", "said own"+when(letters > headlineLengthLong, " long"))
+	hasGoals := l.Task.Goals != nil
+	body := b.add("lesson.text", "lesson.own", "div", "class", "said own"+when(letters > headlineLengthLong || hasGoals, " long"))
 	if l.Exercise != "" {
 		b.text(body, "lesson.task", "p", l.Exercise, "class", "task", "data-testid", "lesson-say")
 	}
-	drawExplanation(b, m, body)
+	drawTask(b, body, l.Task)
+	if taskNote(l.Task) == "" {
+		drawExplanation(b, m, body)
+	}
 
 	happened, _ := storyPosition(m)
-	if own := happened - m.Session.Story().CountUpTo(m.Lessons.Player().EventsBeforeLeaving()); own > 0 {
+	if own := happened - m.Session.Story().CountUpTo(m.Lessons.Player().EventsBeforeLeaving()); own > 0 && !hasGoals {
 		drawStoryTail(b, m, body, min(own, branchItemsMax))
 	}
 }

@@ -7,10 +7,21 @@ import (
 	"glassraft/wasm/app/player"
 )
 
-// A lesson's text has the same room in every step, so a long one gets a class for smaller type: "long" or "longer". The
-// numbers of letters are those that fit in DejaVu Sans, the widest of the page's fonts.
+// A lesson's text has the same room in every step, so a long one gets a class for smaller type: "long", "longer" or
+// "longest". The numbers of letters are those that fit in DejaVu Sans, the widest of the page's fonts.
 
 func sizeClass(l player.Slide) string {
+	if extra := extraLines(l); extra > 0 {
+		switch {
+		case l.Question != "":
+			return " long longer longest"
+		case countLines(l.Paragraphs, 74)+extra <= 4:
+			return " long"
+		case countLines(l.Paragraphs, 92)+extra <= 5:
+			return " long longer"
+		}
+		return " long longer longest"
+	}
 	letters := utf8.RuneCountInString(strings.Join(l.Paragraphs, strings.Repeat(" ", 40))) // Count 40 letters for each paragraph break.
 	longAbove, longerAbove := 180, 290
 	if l.Prediction != nil { // The previous answer takes up a line.
@@ -20,13 +31,32 @@ func sizeClass(l player.Slide) string {
 	return when(letters > longAbove || longQuestion, " long") + when(letters > longerAbove || longQuestion && l.Prediction != nil, " longer")
 }
 
+// extraLines returns the lines of small type that a step needs if it explains an answer or has goals, and otherwise 0.
+func extraLines(l player.Slide) int {
+	lines := 0
+	if revealedWhy(l) != "" || l.Prediction != nil && l.Prediction.Why != "" {
+		lines += 2
+	}
+	if l.Task.Goals != nil {
+		lines += 1 + countLines([]string{taskNote(l.Task)}, 92)
+		if l.Prediction != nil && l.Prediction.Why == "" {
+			lines++
+		}
+	}
+	return lines
+}
+
 // presentedSizeClass is sizeClass for a presentation, where a question has the whole width and two lines.
 func presentedSizeClass(l player.Slide) string {
 	answer := 0 // the lines of the previous answer
 	if l.Prediction != nil {
 		answer = 1
 	}
-	switch {
+	switch extra := extraLines(l); {
+	case extra > 0 && (l.Question != "" || countLines(l.Paragraphs, 80)+extra > 5):
+		return " long longer longest"
+	case extra > 0:
+		return " long longer"
 	case l.Question != "":
 		return when(countLines([]string{l.Question}, 56)+answer > 2, " long")
 	case countLines(l.Paragraphs, 66)+answer <= 4:

@@ -259,6 +259,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 	s := scene.Draw(m)
 	elsewhere := []action.ID{
 		"find-end",                       // search_test.go
+		"lesson-hint",                    // lesson_test.go
 		"course-clear", "open-challenge", // course_test.go
 		"close", "select-client", "deselect", "mend",
 		"home",                                                           // index.html

@@ -4,7 +4,7 @@
 // It doesn't understand English: it looks for names and numbers, and checks that the commands around a text show them. Whether
 // a sentence means what its conditions say is up to its author.
 //
-// Read lint.go first (all rules), then claims.go (what counts as a check) and figures.go (values from graphs of measured
+// Read lint.go first (all rules), then claims.go (what counts as a check), task.go (goals and their solution) and figures.go (values from graphs of measured
 // runs).
 //
 //	for _, problem := range lessons.Lint(text) {

@@ -4,8 +4,10 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
+	"glassraft/core"
 	"glassraft/core/script"
 )
 
@@ -23,6 +25,8 @@ import (
 //     commands around it: in an expect, a run until, the condition of a right answer, or an event
 //     (crash 1). Values in braces come from the run and need no check. A condition that checks a
 //     text must hold while the text is read, so no event may come between them.
+//   - The explanation of an answer (why) names only nodes that the run has.
+//   - A task has a solution that meets its goals, and they are not met without it: see lintTask.
 //
 // Measured values count as checked if a figure shows them: see removeMeasuredValues. Numbers written as words
 // need no check, and neither do the numbers of figures, chapters and sections. Whether a sentence
@@ -65,7 +69,7 @@ func Lint(text string) []string {
 	if len(steps) < stepsMin || len(steps) > stepsMax {
 		fault(1, "%d steps (legal: %d to %d)", len(steps), stepsMin, stepsMax)
 	}
-	return append(list, LintWithoutRunning(file)...)
+	return slices.Concat(list, LintWithoutRunning(file), lintWhys(file), lintTask(file))
 }
 
 // LintWithoutRunning returns the problems that Lint finds without running the lesson: claims that nothing
@@ -139,7 +143,9 @@ func splitSteps(file *script.File) (steps []step, head []script.Action) {
 	}
 	for _, c := range file.Commands {
 		if !script.Speaks(c.Action) {
-			between = append(between, c.Action)
+			if !isOfTask(c.Action) { // A goal is no evidence for a text.
+				between = append(between, c.Action)
+			}
 			continue
 		}
 		end()
@@ -213,6 +219,31 @@ func (s step) lint() []string {
 	}
 	if !shown && !slices.ContainsFunc(s.after, func(a script.Action) bool { return !script.Eventless(a) }) {
 		list = append(list, "nothing happens after the question")
+	}
+	return list
+}
+
+// lintWhys returns the explanations that name a node which the run never has. An explanation often speaks of what doesn't
+// happen, so no condition can check the rest.
+func lintWhys(file *script.File) []string {
+	nodes := 0
+	for _, c := range file.Commands {
+		if do, is := c.Action.(script.Do); is {
+			if add, is := do.Event.(core.AddNodes); is {
+				nodes += add.Count
+			}
+		}
+	}
+	var list []string
+	for _, c := range file.Commands {
+		ask, _ := c.Action.(script.Ask)
+		for _, choice := range ask.Choices {
+			for _, name := range nodePattern.FindAllString(choice.Why, -1) {
+				if n, err := strconv.Atoi(name[1:]); err != nil || n < 1 || n > nodes {
+					list = append(list, fmt.Sprintf("line %d: the explanation of %q names %s, which the run doesn't have", c.Line, choice.Text, name))
+				}
+			}
+		}
 	}
 	return list
 }

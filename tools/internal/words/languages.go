@@ -134,7 +134,10 @@ func addInterpolated(lesson *script.File, translations map[string]string) (map[s
 			}
 			other.Commands[i].Action = script.Say{Text: strings.Join(paragraphs, "\n")}
 		case script.Ask:
-			a.Question = translations[a.Question]
+			a.Question, a.Choices = translations[a.Question], slices.Clone(a.Choices)
+			for j, choice := range a.Choices {
+				a.Choices[j].Why = translations[choice.Why]
+			}
 			other.Commands[i].Action = a
 		}
 	}
@@ -155,6 +158,12 @@ func addInterpolated(lesson *script.File, translations map[string]string) (map[s
 		switch from.Command.Action.(type) {
 		case script.Ask:
 			translations[from.Said] = to.Said
+			whys := strings.Split(to.Whys, "\n")
+			for i, why := range strings.Split(from.Whys, "\n") {
+				if why != "" {
+					translations[why] = whys[i]
+				}
+			}
 		case script.Say:
 			lines := strings.Split(to.Said, paragraphEnd+"\n")
 			for i, text := range (script.Say{Text: from.Said}).Paragraphs() {

@@ -156,6 +156,7 @@ const (
 	LessonGoTo       ID = "lesson-to"
 	LessonAnswer     ID = "lesson-answer"
 	LessonExplore    ID = "lesson-explore"
+	LessonHint       ID = "lesson-hint"
 	LeaveLesson      ID = "lesson-leave"
 	OpenNextLesson   ID = "lesson-onward"
 )

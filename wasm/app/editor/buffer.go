@@ -43,11 +43,11 @@ type Preview struct {
 	Paragraphs []string
 	Question   string
 	Choices    []script.Choice
-	Figure     string // a chart in the format of web.Figure; "" if there is none
+	Goals      []string // of a challenge, or of the task below a lesson's text
+	Figure     string   // a chart in the format of web.Figure; "" if there is none
 
 	// The rest is about a challenge, whose task is in Paragraphs.
 	IsChallenge bool
-	Goals       []string
 	Check       string // what became of the script's solution and shortcuts, or that there is no solution
 	CheckFailed bool
 }
@@ -140,7 +140,11 @@ func (e *Buffer) updatePreview(f *script.File) {
 	var setup strings.Builder
 	setup.WriteString(script.Format(f.Config, nil))
 	for _, c := range f.Commands {
-		if c.Line > line && (e.Preview.Question != "" || len(e.Preview.Paragraphs) > 0) {
+		if goal, is := c.Action.(script.Reach); is && len(e.Preview.Paragraphs) > 0 {
+			e.Preview.Goals = append(e.Preview.Goals, goal.Text)
+			continue
+		}
+		if c.Line > line && script.Speaks(c.Action) && (e.Preview.Question != "" || len(e.Preview.Paragraphs) > 0) {
 			return // This is past the caret. If the caret is before the first text, that text is the preview.
 		}
 		switch a := c.Action.(type) {

@@ -54,6 +54,11 @@ func (m *Model) lessonActions() []action.Action {
 			Do:      action.Simple(func() { m.panels.Open(panels.TabNext) }),
 		},
 		{
+			ID: action.LessonHint, Label: "Hint for the task", Help: "Show a hint for the task at the end of the lesson, or hide it",
+			Enabled: func() bool { return m.Player().HasHints() },
+			Do:      action.Simple(func() { m.Player().NextHint() }),
+		},
+		{
 			ID: action.LeaveLesson, Label: "Leave the lesson", Help: "Close the lesson and keep the run. The course remembers your step",
 			Enabled: m.HasLesson,
 			Do:      action.Simple(m.Close),

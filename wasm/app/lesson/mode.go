@@ -93,6 +93,9 @@ func (s *Mode) Moved() {
 	if !s.MovedByPlayback() {
 		s.cancelPlayback() // The user has moved elsewhere, which ends any playback.
 		s.player.SyncWithHistory()
+		if s.player.TrackGoals(); s.player.Task().Done() {
+			s.lessons.course.RecordTask(s.player.Lesson)
+		}
 	}
 }
 

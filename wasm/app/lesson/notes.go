@@ -9,7 +9,7 @@ import (
 type Notes struct {
 	Where string // the current position, such as "step 3 of 12" or "event 214 of 861"
 	Now   string // the current text of the lesson, or the explanation of the event
-	Notes string // the script's comments on the commands up to Next, and the right answers to the questions in Now and Next
+	Notes string // the script's comments on the commands up to Next, the right answers to the questions in Now and Next, and why the others in Now are wrong
 	Next  string // the next text of the lesson; "" if there is none
 }
 
@@ -34,6 +34,8 @@ func (m *Model) Notes() Notes {
 	for _, c := range l.Choices {
 		if c.Right {
 			notes = append(notes, "Right answer: "+c.Text)
+		} else if c.Why != "" {
+			notes = append(notes, "✗ "+c.Text, c.Why)
 		}
 	}
 	if ahead.Right != "" {

@@ -21,6 +21,7 @@ type Slide struct {
 
 	Paragraphs []string // the text; empty for a question
 	Exercise   string   // the exercise in the lesson's last text, or ""; see Model.Exercise
+	Task       Task     // the exercise's goals and hints; the zero value if it has no goals
 	Question   string
 	Choices    []Choice
 	Answered   bool
@@ -44,13 +45,15 @@ type Slide struct {
 // Choice is an answer to a question.
 type Choice struct {
 	Text          string
-	Right, Chosen bool // correct, and picked by the reader; don't display Right until Slide.Revealed
+	Why           string // the answer's explanation, or ""; don't display it until Slide.Revealed
+	Right, Chosen bool   // correct, and picked by the reader; don't display Right until Slide.Revealed
 }
 
 // Prediction holds a reader's answer to a question, and the right answer.
 type Prediction struct {
 	Chosen, Right string // Chosen is "" if the reader did not answer
 	Correct       bool   // the chosen answer is right
+	Why           string // the explanation of the chosen answer, or ""
 }
 
 // Section is a section of a lesson.
@@ -72,8 +75,8 @@ func (p *Model) Steps() int { return len(p.steps) }
 // StepNames returns the steps' names in links.
 func (p *Model) StepNames() []string { return p.names }
 
-// CursorAtStep returns the cursor position for a step: after its text, and after any expect and see commands that directly
-// follow the text.
+// CursorAtStep returns the cursor position for a step: after its text, and after the commands directly below it that only
+// describe it, such as expect and see.
 func (p *Model) CursorAtStep(step int) int {
 	if step <= 0 {
 		return 0
@@ -82,7 +85,7 @@ func (p *Model) CursorAtStep(step int) int {
 	n := p.steps[step-1] + 1
 	for ; n < len(commands); n++ {
 		switch commands[n].Action.(type) {
-		case script.Expect, script.See:
+		case script.Expect, script.See, script.Reach, script.Hint, script.Moves:
 			continue
 		}
 		break
@@ -166,27 +169,8 @@ func (p *Model) Slide() Slide {
 	if l.Step > 1 {
 		l.Prediction = p.prediction(p.steps[l.Step-2])
 	}
-	l.Next, l.Exercise = p.NextTitle, p.Exercise()
+	l.Next, l.Exercise, l.Task = p.NextTitle, p.Exercise(), p.Task()
 	return l
-}
-
-// exercisePrefix marks the exercise at the end of a lesson.
-const exercisePrefix = "Try it yourself: "
-
-// Exercise returns the exercise in the lesson's last text. The exercise stays visible while the user experiments or moves along
-// the timeline. Exercise returns "" before the last step, and once the user goes to another step.
-func (p *Model) Exercise() string {
-	if !p.inExercise {
-		return ""
-	}
-	var last Slide
-	p.fillText(&last, p.steps[len(p.steps)-1])
-	for _, text := range last.Paragraphs {
-		if strings.HasPrefix(text, exercisePrefix) {
-			return text
-		}
-	}
-	return ""
 }
 
 // fillText fills in a command's text or question.
@@ -199,9 +183,14 @@ func (p *Model) fillText(l *Slide, command int) {
 		chosen, answered := p.answers[command]
 		l.Answered, l.Revealed = answered, p.answerRevealed(l.Step)
 		for i, c := range a.Choices {
-			l.Choices = append(l.Choices, Choice{c.Text, c.Right, answered && i == chosen})
+			l.Choices = append(l.Choices, Choice{c.Text, p.why(command, i), c.Right, answered && i == chosen})
 		}
 	}
+}
+
+// why returns the explanation of an answer to a command's question, with the values from when it was asked.
+func (p *Model) why(command, choice int) string {
+	return strings.Split(p.results[command].outcome.Whys, "\n")[choice]
 }
 
 // answerRevealed reports whether the events after a step have happened at least once.
@@ -220,7 +209,7 @@ func (p *Model) prediction(command int) *Prediction {
 	}
 	f := Prediction{Right: rightAnswer(ask)}
 	if chosen, answered := p.answers[command]; answered {
-		f.Chosen, f.Correct = ask.Choices[chosen].Text, ask.Choices[chosen].Right
+		f.Chosen, f.Correct, f.Why = ask.Choices[chosen].Text, ask.Choices[chosen].Right, p.why(command, chosen)
 	}
 	return &f
 }

@@ -44,6 +44,7 @@ type Model struct {
 	cursor     int  // the number of commands before the player's position
 	left       bool // the user is on a branch that is not part of the script
 	inExercise bool // the lesson's final exercise is shown; see Exercise
+	task       taskState
 
 	// Cached by SyncWithHistory: the history's current place, its depth, and its nearest ancestor that belongs to the script.
 	place  history.EventID
@@ -93,7 +94,7 @@ func New(name, text string) (Model, error) {
 		}
 	}
 	if p.HasLesson() {
-		p.topics = topicsOf(f)
+		p.topics, p.task = topicsOf(f), newTaskState(f.Commands[p.steps[len(p.steps)-1]:])
 	}
 	return p, nil
 }
@@ -200,6 +201,7 @@ func (p *Model) RunTo(n int, afterEvent func()) error {
 	}
 	p.cursor, p.scrollLine, p.focus = n, 0, 0
 	p.inExercise = p.HasLesson() && p.Step() == p.Steps()
+	p.task.hintsShown = 0
 	p.version++
 	return stopped
 }
