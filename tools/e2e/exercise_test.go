@@ -7,19 +7,24 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// lastStep is the end of the first lesson. Its exercise is to go back to the start and let S4 campaign.
-const lastStep = "first-election.999"
+// lastStep is the end of a lesson whose task is to split a vote.
+const lastStep = "split-vote.999"
 
-func TestTheExerciseStaysInView(t *testing.T) {
+func TestATaskIsTickedOffWhileTheRunPlays(t *testing.T) {
 	t.Parallel()
 	p := lessonAt(t, lastStep, 1280, 720)
-	p.press("start")
-	p.waitText("lesson-step", "step 1 of")
-	require.Contains(t, p.text("lesson-say"), "Try it yourself: go back to the start")
-	p.clickNode(4)
-	p.press("campaign")
-	require.Contains(t, p.text("lesson-say"), "Try it yourself: go back to the start")
+	p.clickNode(2)
+	p.press("crash")
+	for _, node := range []int{1, 3} {
+		p.clickNode(node)
+		p.press("campaign")
+	}
+	require.Contains(t, p.text("lesson-say"), "Try it yourself: split the next vote")
+	require.Empty(t, p.text("lesson-done"))
+	p.press("lesson-play")
+	p.waitText("lesson-done", "Done!")
 	p.press("script-return")
+	require.Empty(t, p.text("lesson-done"))
 	require.True(t, p.exists("lesson-onward"), "the way back leads to the end of the lesson")
 }
 
@@ -28,18 +33,15 @@ func TestSlowTheExerciseStaysInViewOnAPhone(t *testing.T) {
 	p := lessonAt(t, lastStep, 390, 844, chromedp.EmulateMobile)
 	p.press("lesson-explore")
 	require.True(t, p.visible(".task"))
-	p.press("tab.timeline") // On a phone, the button for the start is next to the timeline.
-	p.press("start")
 	p.clickNode(4)
 	require.True(t, p.visible(".task"))
+	require.True(t, p.visible(testID("lesson-goals")))
 	require.True(t, p.visible(testID("campaign")))
 }
 
-// The exercise of “A split vote” asks for a longer timeout than the present one.
 func TestSlowTheDialogShowsThePresentTimeout(t *testing.T) {
 	t.Parallel()
-	p := lessonAt(t, "split-vote.999", 1280, 720)
-	p.press("start")
+	p := lessonAt(t, "split-vote.1", 1280, 720)
 	p.menu("timeout")
 	require.Equal(t, "167", evaluate[string](p, query(testID("field.ticks"))+".value"))
 }

@@ -58,6 +58,8 @@ var scenarios = []scenario{
 	{name: "intro", script: clickJS + `glassraft.pause(); click("tour"); await new Promise((done) => setTimeout(done, 16_000));`},
 	{name: "lesson", link: "lesson.one-copy.6"},
 	{name: "question", link: "lesson.two-leaders.4"},
+	{name: "wrong-answer", link: "lesson.one-copy.2", script: clickJS + `await soon(); click("lesson-choice"); await soon(); click("lesson-next"); await soon();`},
+	{name: "task", link: "lesson.log-repair.999"},
 	{name: "figure", link: "lesson.random-timeouts.10"},
 	{name: "history", link: "lesson.histories.5"},
 	{name: "figure-2", link: "lesson.a-write.6", script: clickJS + `await soon(); click("look.figure-2");`},

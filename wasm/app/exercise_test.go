@@ -10,43 +10,38 @@ import (
 	"glassraft/wasm/app/action"
 )
 
-// Many lessons end with something to try. The controls that they name lead to what they promise.
-func TestExercisesLeadToWhatTheyPromise(t *testing.T) {
+// play -lesson checks a task's solution, which is a script. A reader has only the controls that the task and its hint name.
+func TestTasksCanBeDoneWithThePagesControls(t *testing.T) {
 	t.Parallel()
-	for _, row := range []struct {
-		lesson string // a link to the step where the exercise begins; "end" is the last one
-		named  string // the action that the exercise names
-		do     string // actions with their arguments or fields, and commands after a colon
-		want   string
-	}{
-		{"first-election.1", "campaign", "select 4; campaign; :run until leader != none", "leader = S4 and term = 1"},
-		{"split-vote.1", "timeout", "timeout node=2 timeout=200; :run until leader != none", "leader = S1 and term = 1"},
-		{"random-timeouts.end", "align", "select 2; crash; align; :run until term = 4; :run until in-flight = 0 and not any.ready", "leader = none and S1.vote = S1 and S3.vote = S3"},
-		{"lease.9", "clock", "clock node=1 speed=10%; :run until leader != S1", "leaders = 2"},
-		{"checkquorum.end", "upgrade", "upgrade node=2; :run for 500ms; select 2; isolate; :run for 1s; heal; :run for 500ms", "leader = S3 and every.term = 9"},
-		{"lost-and-torn.end", "crash-torn", "propose-key times=4; :run until S2.pending > 0; select 2; crash-torn", "S2.last = 7 and not S2.up"},
-		{"added-before-removed.1", "demote", "select 4; demote; :run for 500ms; :propose 1 set x 1; :run for 500ms", "S1.voters = [1 2 3] and S1.answer = ok"},
-		{"hand-over.end", "transfer", "select 2; crash; transfer; run-for time=1s; :propose 1 set x 2; :run for 100ms", "S1.answer = ok and S1.value(x) = 2"},
-		{"remove-the-leader.end", "transfer", "select 4; transfer; :run until leader = S4; select 3; remove; :run for 1s", "leader = S4 and S3.standing = outside"},
-		{"one-way-link.end", "cut", "cut from=3 to=2; :run for 1s", "leader = S2"},
+	for lesson, do := range map[string]string{ // actions with their arguments or fields, and commands after a colon
+		"split-vote":            "select 2; crash; select 1; campaign; select 4; campaign; :run for 1s",
+		"random-timeouts":       "select 2; crash; align; :run for 2s",
+		"log-repair":            "select 3; isolate; propose; :run for 1s; heal; :run for 500ms",
+		"one-way-link":          "cut from=3 to=2; :run for 1s",
+		"prevote":               "select 3; isolate; :run for 1s; heal; :run for 500ms",
+		"checkquorum":           "upgrade node=2; :run for 500ms; select 2; isolate; :run for 1s; heal; :run for 500ms",
+		"hand-over":             "select 2; crash; transfer; select 1; propose; run-for time=1s; propose; :run for 100ms",
+		"lease":                 "heal; :run for 300ms; clock node=1 speed=10%; select 1; isolate; :run for 600ms; :propose leader set x 4; :run for 100ms; read node=1 key=x; :run for 10ms",
+		"promise":               "select 3; restart; select 1; " + string(action.HangDisk) + "; propose; :run for 500ms",
+		"remove-the-leader":     "select 4; transfer; :run until leader = S4; select 3; remove; :run for 1s",
+		"added-before-removed":  "select 4; remove; :run for 500ms; " + string(action.AddLearner) + "; :run for 500ms; select 5; promote; :run for 500ms",
+		"the-leader-that-slept": "select 2; " + string(action.FreezeNode) + "; :run for 1s; :propose leader set x 4; :run for 100ms; " + string(action.UnfreezeNode) + "; read node=2 key=x; :run for 100ms",
 	} {
-		t.Run(row.lesson, func(t *testing.T) {
+		t.Run(lesson, func(t *testing.T) {
 			t.Parallel()
 			m := page(t, 3)
-			name, _, _ := strings.Cut(row.lesson, ".")
-			click(t, m, action.OpenLesson, "lesson."+name+".1")
+			click(t, m, action.OpenLesson, "lesson."+lesson+".1")
 			press(t, m, action.ScriptRunToEnd)
-			said := strings.Join(m.Lessons.Player().Slide().Paragraphs, " ")
-			a, _ := m.Dispatcher.ByID(action.ID(row.named))
-			require.Contains(t, said, "Try it yourself: ")
-			require.Contains(t, said, a.Label)
-			if !strings.HasSuffix(row.lesson, ".end") {
-				click(t, m, action.OpenLesson, "lesson."+row.lesson)
-			}
-			for act := range strings.SplitSeq(row.do, "; ") {
+			for act := range strings.SplitSeq(do, "; ") {
+				progress, _ := m.Course.ProgressIn(lesson)
+				require.False(t, progress.Solved, "before %s", act)
 				try(t, m, act)
 			}
-			require.NoError(t, m.Do("expect "+row.want))
+			require.True(t, m.Lessons.Player().Task().Done(), "%v", m.Lessons.Player().Task().Goals)
+			press(t, m, action.ReturnToScript)
+			require.False(t, m.Lessons.Player().Task().Done())
+			progress, _ := m.Course.ProgressIn(lesson)
+			require.True(t, progress.Solved)
 		})
 	}
 }

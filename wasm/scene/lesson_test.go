@@ -79,13 +79,58 @@ func TestTheStoryTakesOverOnTheReadersBranch(t *testing.T) {
 
 func TestAnExerciseStaysNextToTheStory(t *testing.T) {
 	t.Parallel()
-	m := page(t, 3)
-	require.NoError(t, m.Update(app.Act{ID: action.OpenLesson, Arg: "lesson.a-write.13"}))
+	m := playing(t, "glassraft 1\nadd-nodes 3 voters=(1,2,3)\nsay That's the whole journey.\n  Try it yourself: propose a write.\n")
 	require.NoError(t, m.Do("crash 2"))
 	said := words(m, "lesson.")
 	require.Contains(t, said, "Try it yourself: propose a write")
 	require.Contains(t, said, "crashed S2")
 	require.NotContains(t, said, "the whole journey")
+}
+
+func TestATaskShowsItsGoals(t *testing.T) {
+	t.Parallel()
+	m := playing(t, "glassraft 1\nadd-nodes 3 voters=(1,2,3)\nsay The end.\n  Try it yourself: crash S2.\n"+
+		"reach S2 is down | not S2.up\nkeep S3 is up | S3.up\nhint Click it.\n")
+	states := func() (list []string) {
+		for _, parent := range []string{"lesson.said", "lesson.own"} {
+			for _, goal := range []string{"0", "1"} {
+				if mark, found := find(scene.Draw(m), parent+".goals.list."+goal+".mark"); found {
+					list = append(list, attr(mark, "aria-label")+mark.Text)
+				}
+			}
+		}
+		return list
+	}
+	require.Equal(t, []string{"Not yet:", "All the time:"}, states())
+	require.NotContains(t, words(m, "lesson."), "Click it.")
+	require.NoError(t, m.Update(app.Act{ID: action.LessonHint}))
+	require.Contains(t, words(m, "lesson."), "Click it.")
+
+	require.NoError(t, m.Do("crash 3"))
+	require.Equal(t, []string{"Not yet:", "Failed:✗"}, states())
+	require.Contains(t, words(m, "lesson."), "try another way")
+	require.NoError(t, m.Update(app.Act{ID: action.ReturnToScript}))
+	require.NotContains(t, words(m, "lesson."), "Done!")
+	require.NoError(t, m.Do("crash 2"))
+	require.Equal(t, []string{"Reached:✓", "Reached:✓"}, states())
+	require.Contains(t, words(m, "lesson."), "Done!")
+}
+
+// The explanation of an answer would give the right one away, so it waits for the verdict.
+func TestAWrongAnswerIsExplainedWithTheVerdict(t *testing.T) {
+	t.Parallel()
+	m := playing(t, "glassraft 1\nadd-nodes 1 voters=(1)\nask Who leads?\n  - S2\n    why There is no S2.\n  - nobody\n    why Be patient.\n  + S1\n"+
+		"run until leader = S1\nsay S1.\n")
+	require.NoError(t, m.Update(app.Act{ID: action.LessonAnswer, Arg: "0"}))
+	require.Contains(t, m.Lessons.Notes().Notes, "Be patient.")
+	for _, id := range []action.ID{action.LessonNext, action.LessonNext} {
+		require.NotContains(t, words(m, "lesson."), "There is no S2.")
+		require.NoError(t, m.Update(app.Act{ID: id}))
+	}
+	require.Contains(t, words(m, "lesson."), "There is no S2.")
+	require.NoError(t, m.Update(app.Act{ID: action.LessonBack}))
+	require.Contains(t, words(m, "lesson."), "There is no S2.")
+	require.NotContains(t, words(m, "lesson."), "Be patient.")
 }
 
 func TestTheLessonPanel(t *testing.T) {

@@ -34,7 +34,7 @@ func TestTextsFit(t *testing.T) {
 		t.Skip("plays every lesson again")
 	}
 	t.Parallel()
-	const textMax, questionMax, answerMax = 290, 130, 50
+	const textMax, questionMax, answerMax, whyMax, goalMax, hintMax = 290, 130, 50, 120, 45, 160
 	for _, l := range web.Lessons() {
 		require.NotEmpty(t, l.Goal, "%s: no goal", l.Name)
 		file, err := script.Parse(l.Text)
@@ -53,6 +53,14 @@ func TestTextsFit(t *testing.T) {
 				for _, c := range a.Choices {
 					require.LessOrEqual(t, utf8.RuneCountInString(c.Text), answerMax, at)
 				}
+				require.NotContains(t, o.Whys, "{", at)
+				for why := range strings.SplitSeq(o.Whys, "\n") {
+					require.LessOrEqual(t, utf8.RuneCountInString(why), whyMax, "%s: %s", at, why)
+				}
+			case script.Reach:
+				require.LessOrEqual(t, utf8.RuneCountInString(a.Text), goalMax, at)
+			case script.Hint:
+				require.LessOrEqual(t, utf8.RuneCountInString(a.Text), hintMax, at)
 			}
 		}
 	}
@@ -62,7 +70,7 @@ func TestTextsFit(t *testing.T) {
 // begins with a small letter or “I”, ends with a full stop, or is listed here.
 func TestLessonsNameOneAnother(t *testing.T) {
 	t.Parallel()
-	titles := map[string]bool{"There is one leader": true, "Usage with Asynchronous Storage Writes": true, "Not found": true}
+	titles := map[string]bool{"There is one leader": true, "Usage with Asynchronous Storage Writes": true, "Not found": true, "Back to it": true}
 	for _, l := range web.Lessons() {
 		titles[l.Title], titles[l.Chapter] = true, true
 	}
@@ -204,6 +212,7 @@ func TestBadLessonsAreRefused(t *testing.T) {
 		"a wrong answer that is right": {"- S2 | leader = S2", "- S2 | S2.leader = S1", "is right"},
 		"no prediction":                {"+ S1, with two votes of three | leader = S1 and S1.term = 1", "+ S1 is up, with two votes of three | S1.up and S1.term < 5", "holds already when the question is asked"},
 		"an answer that says nothing":  {"- S2 | leader = S2", "- S2", "has no condition"},
+		"a reason about a stranger":    {"- S2 | leader = S2\n", "- S2 | leader = S2\n    why S4 is faster.\n", "names S4, which the run doesn't have"},
 		"what need not be":             {"expect every.value(x) = 5", "expect every.value(x) = 5 or time = 0ms", `"5" is not checked`},
 		"a term beyond all numbers":    {"are at term 0", "are at term 99999999999999999999", `"99999999999999999999" is not checked`},
 	} {

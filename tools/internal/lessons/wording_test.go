@@ -54,13 +54,15 @@ func textOf(a script.Action) string {
 	if ask, is := a.(script.Ask); is {
 		text := ask.Question
 		for _, c := range ask.Choices {
-			text += " / " + c.Text
+			text += " / " + c.Text + " / " + c.Why
 		}
 		return text
 	}
 	switch verb, text, _ := strings.Cut(a.String(), " "); verb {
-	case "say", "title", "goal", "section":
+	case "say", "title", "goal", "section", "hint":
 		return text
+	case "reach", "keep":
+		return a.(script.Reach).Text
 	}
 	return ""
 }
@@ -87,7 +89,8 @@ func TestTheCourseUsesTheUsualWords(t *testing.T) {
 func TestAvoidedWordsAreFound(t *testing.T) {
 	t.Parallel()
 	for _, a := range avoided {
-		for _, form := range []string{"say %s", "title %s", "goal %s", "section %s", "ask %s\n  + a\n  - b", "ask Who?\n  + a\n  - %s"} {
+		for _, form := range []string{"say %s", "title %s", "goal %s", "section %s", "ask %s\n  + a\n  - b", "ask Who?\n  + a\n  - %s",
+			"ask Who?\n  + a\n  - b\n    why %s", "hint %s", "reach %s | safe", "keep %s | safe"} {
 			require.Len(t, wordsToAvoid(t, "glassraft 1\n"+fmt.Sprintf(form, a.example)+"\n"), 1, form, a.example)
 		}
 	}
