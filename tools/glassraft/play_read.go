@@ -93,13 +93,6 @@ func readerText(o script.Outcome) string {
 			}
 		}
 		return text
-	case script.Reach:
-		if a.Keep {
-			return "Keep: " + a.Text
-		}
-		return "Reach: " + a.Text
-	case script.Hint:
-		return "Hint: " + a.Text
 	}
 	return ""
 }
