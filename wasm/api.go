@@ -29,6 +29,7 @@ func (p *page) registerAPI() {
 	p.registerMethod(api, "lesson", func(arguments) (any, error) { return lessonPositionToJS(m.Lessons.Position()), nil })
 	p.registerMethod(api, "lessonNext", func(arguments) (any, error) { return nil, m.LessonNext() })
 	p.registerMethod(api, "lessonBack", func(arguments) (any, error) { return nil, m.LessonBack() })
+	p.registerMethod(api, "challenge", func(arguments) (any, error) { return m.DescribeChallenge(m.ChallengeState()), nil })
 	p.registerMethod(api, "play", func(arguments) (any, error) { m.Session.Play(); return nil, nil })
 	p.registerMethod(api, "pause", func(arguments) (any, error) { m.Session.Pause(); return nil, nil })
 	p.registerMethod(api, "frame", func(arguments) (any, error) {
@@ -118,13 +119,14 @@ func lessonPositionToJS(at lesson.Position) any {
 // subscribers holds the callbacks that were registered with glassraft.on, and the state that they were last notified
 // of.
 type subscribers struct {
-	change, lesson []js.Value
-	frame          *view.Frame
-	position       lesson.Position
+	change, lesson, challenge []js.Value
+	frame                     *view.Frame
+	position                  lesson.Position
+	state                     app.ChallengeState
 }
 
 // subscribe implements glassraft.on. on("change", f) calls f with the number of the current event whenever the position
-// in the run changes, and on("lesson", f) with the result of lesson() whenever that changes.
+// in the run changes, on("lesson", f) with the result of lesson() whenever that changes, and on("challenge", f) likewise.
 func (p *page) subscribe(a arguments) error {
 	if len(a) != 2 || a[0].Type() != js.TypeString || a[1].Type() != js.TypeFunction {
 		return fmt.Errorf("takes a name and a function")
@@ -134,8 +136,10 @@ func (p *page) subscribe(a arguments) error {
 		p.subscribers.change = append(p.subscribers.change, a[1])
 	case "lesson":
 		p.subscribers.lesson = append(p.subscribers.lesson, a[1])
+	case "challenge":
+		p.subscribers.challenge = append(p.subscribers.challenge, a[1])
 	default:
-		return fmt.Errorf("unknown name %q (legal: change, lesson)", name)
+		return fmt.Errorf("unknown name %q (legal: change, lesson, challenge)", name)
 	}
 	return nil
 }
@@ -150,6 +154,10 @@ func (p *page) notifySubscribers() {
 	if position := p.model.Lessons.Position(); position != s.position {
 		s.position = position
 		invokeCallbacks(s.lesson, lessonPositionToJS(position))
+	}
+	if state := p.model.ChallengeState(); state != s.state {
+		s.state = state
+		invokeCallbacks(s.challenge, p.model.DescribeChallenge(state))
 	}
 }
 

@@ -49,7 +49,7 @@ func TestAPI(t *testing.T) {
 			{`seek(null)`, "seek: takes one whole number"},
 			{`on()`, "on: takes a name and a function"},
 			{`on("change", "f")`, "on: takes a name and a function"},
-			{`on("chagne", () => {})`, `on: unknown name "chagne" (legal: change, lesson)`},
+			{`on("chagne", () => {})`, `on: unknown name "chagne" (legal: change, lesson, challenge)`},
 			{`lessonNext()`, "lessonNext: no lesson is open"},
 			{`lessonBack()`, "lessonBack: no lesson is open"},
 		} {

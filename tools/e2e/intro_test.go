@@ -35,7 +35,7 @@ func TestIntroOnTheFirstVisit(t *testing.T) {
 	for _, part := range hidden {
 		require.False(t, evaluate[bool](p, query(part)+"?.checkVisibility() ?? false"), part)
 	}
-	for _, way := range []string{".tagline", testID("lessons"), testID("free-play"), testID("etcd-logs")} {
+	for _, way := range []string{".tagline", testID("lessons"), testID("challenges"), testID("free-play"), testID("etcd-logs")} {
 		require.True(t, evaluate[bool](p, query(way)+".checkVisibility()"), way)
 	}
 	p.WaitUntil(t, query(testID("lesson-say"))+`?.textContent.startsWith("S1's ring ran out first")`) // by itself

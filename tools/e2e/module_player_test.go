@@ -6,12 +6,15 @@ func TestEmbedScriptAnswersAndInformsItsParent(t *testing.T) {
 	t.Parallel()
 	runModuleTests(t, `
 		const [ready, changes, page] = [Promise.withResolvers(), new EventTarget(), document.implementation.createHTMLDocument()];
-		const parent = { postMessage: ({ glassraft, ...message }) => log(...Object.values(message)) };
+		const parent = { postMessage: ({ glassraft, ...message }) => log(...Object.values(message).flatMap((value) => (value instanceof Object ? Object.values(value) : value))) };
+		let challenge = null;
+		const move = (fields) => (challenge = { name: "", title: "C", code: "c", moves: 1, solved: false, result: "r", link: "k", ...fields }, fire(changes, "challenge"));
 		let lesson = { name: "l", title: "T", step: 1, steps: 2, ended: false };
 		const start = (fakes) => (load("embed.js", {
-			parent, document: page, setInterval: () => "timer", clearInterval: spy("stop"),
+			parent, location: { hash: "" }, document: page, setInterval: () => "timer", clearInterval: spy("stop"),
 			glassraft: {
-				ready: ready.promise, lesson: () => lesson, on: (type, listener) => changes.addEventListener(type, listener),
+				ready: ready.promise, lesson: () => lesson, challenge: () => challenge,
+				on: (type, listener) => changes.addEventListener(type, () => listener(type === "lesson" ? lesson : challenge)),
 				...Object.fromEntries(["step", "back", "lessonNext", "lessonBack", "play", "pause"].map((name) => [name, spy(name + "()")])),
 			},
 			...fakes,
@@ -38,6 +41,12 @@ func TestEmbedScriptAnswersAndInformsItsParent(t *testing.T) {
 			"step l T 2 2 false | step l T 2 2 true | end l T 2 2 true",
 		},
 		{"leaving a lesson does not end it", `await started(); lesson = null; fire(changes, "lesson")`, "step   0 0 true"},
+		{"a challenge of the course", `await started(); move({ name: "n" }); move({ name: "n", solved: true }); move({ name: "n", solved: true })`, "solved n C 1 r k"},
+		{"the reader's own challenge", `await started(); move({}); move({ solved: true })`, ""},
+		{
+			"the challenge of the link", `move({}); ready.resolve(); await start({ location: { hash: "#lesson1" } }); entries.length = 0;
+			move({ solved: true }); move({ code: "other" }); move({ code: "other", solved: true })`, "solved  C 1 r k",
+		},
 		{"themes", `await started(); for (const theme of ["dark", ""]) { await send({ theme }); log(page.documentElement.style.colorScheme || "none"); }`, "dark | none"},
 		{
 			"Escape leaves, unless it closes a dialog", `await started(); page.body.innerHTML = "<dialog></dialog>";
@@ -76,6 +85,11 @@ func TestPlayerElementControlsItsFrame(t *testing.T) {
 			"a link before a lesson", `show({ lesson: "l" }); for (const link of ["https://other.test/#abc", "def"]) { set({ link }); log(frame().src); } ready(0)`,
 			embed + "#abc | " + embed + "#def | ready 1",
 		},
+		{
+			"a challenge before a lesson", `show({ lesson: "l", challenge: "c" }); log(frame().src); hear({ event: "ready", step: 0, steps: 0, challenge: "c" })`,
+			embed + "#challenge.c | ready 0",
+		},
+		{"no such challenge", `show({ challenge: "c" }); ready(0)`, `ready 1 | error there is no challenge "c"`},
 		{"another site", `show(); set({ src: "raft/embed.html" }); log(frame().src)`, "https://site.test/blog/raft/embed.html"},
 		{"a step in a running lesson", `show({ lesson: "l" }); ready(); set({ step: 2 }); set({ step: 2 })`, "ready 1 | replace " + embed + "#lesson.l.2"},
 		{"a run needs no steps", `show(); ready(0)`, "ready 1"},

@@ -70,6 +70,8 @@ var scenarios = []scenario{
 	{name: "palette", script: clusterJS + `until(leader); glassraft.step(40); document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "k", ctrlKey: true, bubbles: true }));`},
 	{name: "present", script: clusterJS + `until(leader); glassraft.step(30); document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "P", shiftKey: true, bubbles: true }));`},
 	{name: "present-lesson", link: "lesson.figure-8-overwritten.6", script: clickJS + `await soon(); await soon(); document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "P", shiftKey: true, bubbles: true }));`},
+	{name: "challenges", link: "challenges"},
+	{name: "new-challenge", script: clickJS + `glassraft.pause(); click("challenges"); await soon(); click("challenge-new");`},
 	{name: "lessons", script: clickJS + `glassraft.pause(); click("lessons");`},
 	{name: "help", script: clickJS + `glassraft.pause(); document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "?", bubbles: true }));`},
 	{name: "share", script: clusterJS + `until(leader); click("share");`},

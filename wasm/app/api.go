@@ -6,10 +6,13 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"strings"
 
+	"glassraft/core/challenge"
 	"glassraft/core/script"
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/session"
 )
 
@@ -92,6 +95,41 @@ func (m *Model) pressSlideKey(key string) error {
 		id = action.OpenNextLesson
 	}
 	return m.Update(Act{ID: id})
+}
+
+// ChallengeState is the state of the open challenge. Its zero value means that there is none.
+type ChallengeState struct {
+	Name    string             // its name in the course; "" if it is not part of the course
+	Attempt *challenge.Attempt // nil while the challenge is loading
+}
+
+// ChallengeState returns the state of the open challenge.
+func (m *Model) ChallengeState() ChallengeState {
+	if name := m.Course.PendingChallenge(); name != "" {
+		return ChallengeState{Name: name}
+	}
+	return ChallengeState{m.Challenges.Source().Name, m.Challenges.Attempt()}
+}
+
+// DescribeChallenge returns a state as the fields of a JavaScript object, or nil for the zero value.
+func (m *Model) DescribeChallenge(s ChallengeState) any {
+	if s == (ChallengeState{}) {
+		return nil
+	}
+	fields := map[string]any{"name": s.Name, "title": "", "code": "", "moves": 0, "solved": false, "result": "", "link": ""}
+	a := s.Attempt
+	if a == nil {
+		return fields
+	}
+	fields["title"], fields["code"], fields["moves"] = a.Challenge.Title, a.Challenge.Code(), a.Count
+	if a.Verdict() == challenge.Solved {
+		result := a.Result("")
+		fields["solved"], fields["result"] = true, result
+		if fragment, err := link.WrapResult(result); err == nil {
+			fields["link"] = strings.Replace(m.Window.Link(fragment), "/embed.html", "/", 1) // A result opens in the whole page.
+		}
+	}
+	return fields
 }
 
 // FrameJSON returns the current frame with the length of the branch, the explanation and

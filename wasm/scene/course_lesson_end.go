@@ -17,7 +17,7 @@ func drawLessonEnd(b *builder, m *app.Model, head string) {
 	}
 	b.text(head, "lesson.end", "span", either(len(skipped) == 0, "finished", "read"), "data-testid", "lesson-end")
 	if len(skipped) > 0 && !m.Appearance.Presenting {
-		b.text(head, "lesson.unanswered", "button", english.Count(len(skipped), "question")+" to go", "type", "button",
+		b.text(head, "lesson.unanswered", "button", english.Count(len(skipped), "question")+" to go", "type", "button", "class", "unanswered",
 			"data-act", string(action.LessonGoTo), "data-arg", strconv.Itoa(skipped[0]), "data-testid", "lesson-unanswered",
 			"title", "Answer every question to finish the lesson")
 	}

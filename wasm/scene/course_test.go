@@ -42,6 +42,14 @@ func TestTheCoursePageShowsThePathFirstAndTheReadersProgress(t *testing.T) {
 	require.Contains(t, text, "span: Continue: "+first.Title+"\n")
 
 	text = after(app.Act{ID: action.CloseCourse}, app.Act{ID: action.ScriptRunToEnd})
+	for _, want := range []string{fmt.Sprintf("read, 0 of %d answered", first.Questions), "Continue: " + second.Title} {
+		require.Contains(t, text, "span: "+want+"\n")
+	}
+	require.NotContains(t, text, "span: finished", "skipping the questions doesn't finish a lesson")
+
+	for _, step := range m.Course.Unanswered(first.Name) {
+		text = after(app.Act{ID: action.LessonGoTo, Arg: fmt.Sprint(step)}, app.Act{ID: action.LessonAnswer, Arg: "0"})
+	}
 	for _, want := range []string{"finished", "1 of 4 done", "Continue: " + second.Title} {
 		require.Contains(t, text, "span: "+want+"\n")
 	}
@@ -72,6 +80,7 @@ func TestTheHeaderMarksTheCurrentWay(t *testing.T) {
 	}
 	then(action.StartIntro, "")
 	then(action.ListLessons, "lessons")
+	then(action.Challenges, "challenges")
 	then(action.OpenFirstLesson, "lessons")
 	openLogs(t, m, "leader-killed/*.gz")
 	require.Equal(t, "etcd-logs", current())
@@ -79,4 +88,30 @@ func TestTheHeaderMarksTheCurrentWay(t *testing.T) {
 	then(action.CloseCourse, "etcd-logs")
 	then(action.ListLessons, "lessons")
 	then(action.GoToFreePlay, "free-play")
+}
+
+func TestTheListOfChallengesGivesNothingAway(t *testing.T) {
+	t.Parallel()
+	m := page(t, 3)
+	m.Course.Lessons = web.Lessons()
+	m.Course.Challenges = []web.Challenge{
+		{Name: "a", Title: "A", Chapter: "One", Level: "basic", After: "first-election", Kind: web.KindVotes, Best: 5},
+		{Name: "b", Title: "A", Chapter: "One", Level: "basic", After: "first-election", Kind: web.KindVotes},
+	}
+	list := func() string {
+		require.NoError(t, m.Update(app.Act{ID: action.Challenges}))
+		return outline(m, scene.RootCourse)
+	}
+	card := func(name string) string { return outline(m, "challenges.chapter.a.list."+name) }
+	require.Contains(t, list(), "span: Best after “The first election”\n")
+	require.NotEmpty(t, card("a"))
+	require.Equal(t, card("a"), card("b"), "the impossible one looks like the other")
+	button, _ := find(scene.Draw(m), "challenges.chapter.a.list.b.button")
+	require.Equal(t, []string{string(action.OpenChallenge), "b"}, []string{attr(button, "data-act"), attr(button, "data-arg")})
+
+	m.Course.RecordSolved("a", 7)
+	m.Course.RecordSolved("b", 1)
+	for _, want := range []string{"span: Solved in 7 moves, best known 5\n", "span: Solved\n", "2 of 2 solved"} {
+		require.Contains(t, list(), want)
+	}
 }

@@ -11,11 +11,28 @@ export interface Place {
   ended: boolean;
 }
 
+/** How a reader has solved a challenge. It comes from their browser: check `result` with `glassraft grade` if it counts. */
+export interface Solution {
+  /** The challenge's name in the course; "" if it is not part of it. */
+  challenge: string;
+  title: string;
+  /** The number of moves. */
+  moves: number;
+  /** The challenge and the moves as a script, without a player's name. */
+  result: string;
+  /** A link that shows the result; "" if it is too long for one. */
+  link: string;
+}
+
 /** A message from embed.html: an answer to the call with this id, or an event. */
 export interface Message extends Place {
   glassraft: 1;
   id?: number;
-  event?: "loading" | "ready" | "step" | "end" | "error" | "leave";
+  event?: "loading" | "ready" | "step" | "end" | "solved" | "error" | "leave";
+  /** With the event ready: the name of the open challenge, if it is part of the course. */
+  challenge?: string;
+  /** With the event solved. */
+  solution?: Solution;
   error?: string;
 }
 
@@ -26,16 +43,19 @@ export interface PlayerEvents {
   step: CustomEvent<Place>;
   /** The last step is shown. */
   end: CustomEvent<Place>;
-  /** The page or the lesson failed to load. */
+  /** The reader has solved the challenge. It comes again if they take moves back and solve it again. */
+  solved: CustomEvent<Solution>;
+  /** The page, the lesson or the challenge failed to load. */
   error: ErrorEvent;
 }
 
 /**
- * A lesson of Glassraft. Its attributes are:
+ * A lesson or a challenge of Glassraft. Its attributes are:
  *
  * - lesson: the name of a lesson of the course, such as first-election
  * - step: the number or the name of the step to open
- * - link: in place of these two, a link that Share on the page has made
+ * - challenge: in place of these two, the name of a challenge of the course, such as just-enough-votes
+ * - link: in place of these three, a link that Share on the page has made, such as one to your own challenge
  * - theme: light or dark; without it, that of the surrounding page
  * - title: what screen readers call the player
  * - src: the address of embed.html, if the folder "site" is not next to player.js

@@ -1,4 +1,4 @@
-// player.js defines <glassraft-player>: a lesson in a page of your own, or on a slide. The lesson runs in a frame, from the folder
+// player.js defines <glassraft-player>: a lesson or a challenge in a page of your own, or on a slide. It runs in a frame, from the folder
 // "site" next to this file. The player and the frame exchange messages, which "Embed" in docs/hosting.md describes.
 
 const protocolVersion = 1;
@@ -21,7 +21,7 @@ style.replaceSync(`
 
 /** @implements {PublicMembers} */
 export class GlassraftPlayer extends HTMLElement {
-  static observedAttributes = ["lesson", "link", "step", "src", "theme", "title"];
+  static observedAttributes = ["challenge", "lesson", "link", "step", "src", "theme", "title"];
 
   #frame = document.createElement("iframe");
   #root = this.attachShadow({ mode: "open" });
@@ -87,9 +87,12 @@ export class GlassraftPlayer extends HTMLElement {
   #frameURL() {
     const address = new URL(this.getAttribute("src") ?? new URL("site/embed.html", moduleURL).href, document.baseURI);
     const link = this.getAttribute("link");
+    const challenge = this.getAttribute("challenge");
     const lesson = this.getAttribute("lesson");
     if (link !== null) {
       address.hash = link.slice(link.indexOf("#") + 1);
+    } else if (challenge !== null) {
+      address.hash = `challenge.${challenge}`;
     } else if (lesson !== null) {
       address.hash = `lesson.${lesson}.${this.getAttribute("step") ?? "1"}`;
     }
@@ -179,8 +182,10 @@ export class GlassraftPlayer extends HTMLElement {
     } else if (event === "leave") {
       this.#frame.blur();
       window.focus();
+    } else if (event === "solved") {
+      this.dispatchEvent(new CustomEvent(event, { detail: data.solution }));
     } else if (event === "ready" || event === "step" || event === "end") {
-      this.#onLessonEvent(event, place);
+      this.#onLessonEvent(event, place, data.challenge);
     }
   };
 
@@ -203,17 +208,18 @@ export class GlassraftPlayer extends HTMLElement {
   /**
    * @param {"ready" | "step" | "end"} event
    * @param {Place} place
+   * @param {string | undefined} openChallenge the name of the open challenge of the course
    */
-  #onLessonEvent(event, place) {
+  #onLessonEvent(event, place, openChallenge) {
     this.#place = place;
     this.#applyAttributes();
     this.dispatchEvent(new CustomEvent(event, { detail: place }));
     if (event !== "ready") {
       return;
     }
-    const lesson = this.getAttribute("lesson");
-    if (lesson !== null && place.steps === 0 && !this.hasAttribute("link")) {
-      this.dispatchEvent(new ErrorEvent("error", { message: `there is no lesson "${lesson}"` }));
+    const kind = ["link", "challenge", "lesson"].find((name) => this.hasAttribute(name));
+    if (kind === "challenge" ? openChallenge === undefined : kind === "lesson" && place.steps === 0) {
+      this.dispatchEvent(new ErrorEvent("error", { message: `there is no ${kind} "${this.getAttribute(String(kind))}"` }));
     }
     for (const [id, { call }] of this.#pendingCalls) {
       this.#send(id, call);

@@ -8,7 +8,7 @@ interface Glassraft {
   /** Resolves when the API is complete and the first picture is drawn, and rejects if the page cannot start. */
   ready: Promise<void>;
   version: string;
-  /** Replaces the run with that of a script, and goes to its end. */
+  /** Replaces the run with that of a script, and goes to its end. A challenge opens at its start, and a result after its moves. */
   load(script: string): void;
   /** Runs one command of the script language, and returns its output. */
   do(command: string): string;
@@ -20,10 +20,12 @@ interface Glassraft {
   seek(event: number): void;
   /** Returns where the page is in a lesson, or null if none is open. */
   lesson(): LessonPlace | null;
-  /** Advances the lesson, as Page Down does: to the next step or, from the last one, to the next lesson. */
+  /** Advances the lesson, as Page Down does: to the next step or, from the last one, to the next lesson, never to a challenge. */
   lessonNext(): void;
   /** Goes back one step in the lesson, as Page Up does. */
   lessonBack(): void;
+  /** Returns how the open challenge stands, or null if none is open. */
+  challenge(): ChallengeState | null;
   play(): void;
   pause(): void;
   /** Returns the current state of the cluster and the page. */
@@ -36,8 +38,13 @@ interface Glassraft {
   traceHash(): string;
   /** Returns the run up to here as a script. */
   script(): string;
-  /** Calls back with the number of the current event, or with what lesson() returns, whenever that changes. */
-  on(...watch: ["change", (event: number) => void] | ["lesson", (place: LessonPlace | null) => void]): void;
+  /** Calls back with the number of the current event, or with what lesson() or challenge() returns, whenever that changes. */
+  on(
+    ...watch:
+      | ["change", (event: number) => void]
+      | ["lesson", (place: LessonPlace | null) => void]
+      | ["challenge", (state: ChallengeState | null) => void]
+  ): void;
 }
 
 /** A position in a lesson. While events are played back, it is the step before them. */
@@ -50,6 +57,22 @@ interface LessonPlace {
   steps: number;
   /** The last step is reached. */
   ended: boolean;
+}
+
+/** How a challenge stands. */
+interface ChallengeState {
+  /** The challenge's name in the course; "" if it is not part of it. */
+  name: string;
+  title: string;
+  /** Eight characters that tell challenges apart; "" while the challenge is loading. */
+  code: string;
+  /** The number of moves so far. */
+  moves: number;
+  solved: boolean;
+  /** Once it is solved, the result as a script that `glassraft grade` checks. It has no player's name. */
+  result: string;
+  /** A link to that result; "" if there is no result, or it is too long for a link. */
+  link: string;
 }
 
 /** A frame of core/view, typed by its golden JSON files, with the fields that the page adds. */

@@ -1,10 +1,10 @@
 // embed.js is the entry point of the script that embed.html adds to the page. It lets the parent page control the frame with
-// messages, and reports the lesson's progress to it. docs/hosting.md describes the messages. It uses only the page's public API.
+// messages, and reports the progress in a lesson or a challenge to it. docs/hosting.md describes the messages. It uses only the page's public API.
 
 const version = 1;
 
 // The frame cannot know its parent's origin, so it sends to any. A message must therefore contain none of the reader's data:
-// no run, and a title only if the lesson is part of the course.
+// no run, a title only if the lesson is part of the course, and a result only for a challenge of the course or of the parent's link.
 /** @param {object} message */
 const send = (message) => parent.postMessage({ glassraft: version, ...message }, "*");
 
@@ -12,6 +12,21 @@ const send = (message) => parent.postMessage({ glassraft: version, ...message },
 const lessonState = () => {
   const { name = "", title = "", step = 0, steps = 0, ended = true } = glassraft.lesson() ?? {};
   return { lesson: name, title: name && title, step, steps, ended };
+};
+
+const hasLink = location.hash.length > 1; // The program removes the fragment when it starts.
+
+/** Tells the parent whenever the reader solves a challenge. */
+const reportSolutions = () => {
+  let before = glassraft.challenge();
+  const linkedCode = hasLink ? before?.code : undefined;
+  glassraft.on("challenge", (now) => {
+    if (now?.solved && before?.solved === false && before.code === now.code && (now.name !== "" || now.code === linkedCode)) {
+      const { name, title, moves, result, link } = now;
+      send({ event: "solved", solution: { challenge: name, title, moves, result, link } });
+    }
+    before = now;
+  });
 };
 
 /** @type {Record<string, () => void>} */
@@ -29,14 +44,15 @@ const calls = {
   pause: () => glassraft.pause(),
 };
 
-// Resolves when the lesson has loaded or has failed to load. On a slow connection, the page is ready before that.
+// Resolves when the lesson or challenge has loaded or has failed to load. On a slow connection, the page is ready before that.
 const lessonLoaded = glassraft.ready.then(() => /** @type {Promise<void>} */ (new Promise((resolve) => {
   const resolveIfLoaded = () => {
-    if (glassraft.lesson()?.steps !== 0) {
+    if (glassraft.lesson()?.steps !== 0 && glassraft.challenge()?.code !== "") {
       resolve();
     }
   };
   glassraft.on("lesson", resolveIfLoaded);
+  glassraft.on("challenge", resolveIfLoaded);
   resolveIfLoaded();
 })));
 lessonLoaded.catch(() => {}); // Outside a frame, nothing else waits for it.
@@ -84,7 +100,9 @@ const connectToParent = () => {
   lessonLoaded.then(
     () => {
       clearInterval(keepAlive);
-      send({ event: "ready", ...lessonState() });
+      const challenge = glassraft.challenge()?.name;
+      send({ event: "ready", ...lessonState(), ...(challenge ? { challenge } : {}) });
+      reportSolutions();
       glassraft.on("lesson", () => {
         const now = lessonState();
         send({ event: "step", ...now });

@@ -144,6 +144,8 @@ var views = []view{
 	{"script of a lesson", fresh, "script-current", `await tour(); await panel("script"); await click("script-next");`},
 	{"script that is edited", fresh, "script-input", `await tour(); await panel("script"); await click("script-edit");`},
 	{"course", "", "course", `await busy(); await key("g"); await until(() => document.querySelector("[data-act=open-lesson]"), "the lessons");`},
+	{"list of challenges", "#challenges", "challenges-next", ``},
+	{"challenge that is written", fresh, "challenge-check", `await busy(); await menu("Run"); await click("menu.Run.challenge-new");`},
 	{"scripts", "", "site-script", `await busy(); await menu("Run"); await click("menu.Run.scripts");`},
 	{"saved runs", "", "kept-run", `await busy(); dispatchEvent(new Event("pagehide")); await menu("Run"); await click("menu.Run.kept");`},
 	{"banner", "#run1.4.AAAA", "banner", `glassraft.pause();`},

@@ -40,7 +40,7 @@ func checkChallenge(c *challenge.Challenge) (text string, failed bool) {
 		}
 	}
 	if c.Solution == nil {
-		return "It has no solution yet. Press Load and solve it: one click then puts your moves into the text.", false
+		return "It has no solution yet. Press Load, solve it, and keep your moves.", false
 	}
 	switch a, err := c.Replay(c.Solution); {
 	case err != nil:
