@@ -62,7 +62,13 @@ func keyName(e *dom.KeyboardEvent) string {
 	case e.AltKey(), e.Get("isComposing").Truthy(): // Leave input method keys alone, such as the Enter that confirms a Japanese word.
 		return ""
 	case e.CtrlKey() || e.MetaKey():
-		return map[bool]string{true: "Ctrl+k"}[strings.ToLower(name) == "k"]
+		switch name = strings.ToLower(name); {
+		case name == "z" && e.ShiftKey():
+			return "Ctrl+y"
+		case name == "k", name == "y", name == "z":
+			return "Ctrl+" + name
+		}
+		return ""
 	case e.ShiftKey():
 		return "Shift+" + name
 	}

@@ -21,8 +21,11 @@ import (
 // StepsMax is the largest number of steps in one call of Forward or Back.
 const StepsMax = 100_000
 
-// Command runs one command of the script language, and returns its output.
+// Command runs one command of the script language, and returns its output. In a challenge, it makes a move.
 func (m *Model) Command(text string) (output string, err error) {
+	if m.Challenges.IsOpen() {
+		return "", m.Challenges.Play(text)
+	}
 	command, err := script.ParseCommand(text)
 	if err != nil {
 		return "", err

@@ -81,6 +81,8 @@ type (
 		At     stage.Point
 		Factor float64
 	}
+	// PointAt names the node or message that has the pointer or the focus in a challenge, as in data-point; "" if none has.
+	PointAt struct{ Name string }
 	// PanStage moves the visible part of the stage.
 	PanStage struct{ By stage.Point }
 )
@@ -175,6 +177,7 @@ func (ScrollLogTable) kind() msgKind { return userInput }
 func (EditorCaret) kind() msgKind    { return userInput }
 func (MoveNode) kind() msgKind       { return userInput }
 func (ZoomAt) kind() msgKind         { return userInput }
+func (PointAt) kind() msgKind { return userInput }
 func (PanStage) kind() msgKind       { return userInput }
 func (QRCodeDrawn) kind() msgKind    { return userInput }
 

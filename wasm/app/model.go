@@ -87,7 +87,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 	m.Autosave = autosave.New(run, window, notices, dialogs)
 	m.Search = search.New(run, &m.Autosave, &m.Timeline, dialogs, notices, window)
 	m.Lessons = lesson.New(run, &m.Course, &m.Editor, &m.Autosave, &m.Panels, dialogs, notices, look, window)
-	m.Challenges = challenge.New(run)
+	m.Challenges = challenge.New(run, &m.Course, &m.Lessons, &m.Autosave, &m.Panels, dialogs, notices, look, window)
 	m.Lessons.OpenChallenge = m.Challenges.OpenText
 	m.Intro = intro.New(&m.Lessons, run, &m.Panels, &m.Stage, dialogs, &m.Settings, look, window)
 	m.Share = share.New(run, &m.Lessons, &m.Autosave, dialogs, window)
@@ -98,7 +98,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 		run.StepActions(), m.Dispatcher.Actions(), run.PaceActions(), m.Search.Actions(), run.ChoiceActions(),
 		m.Commands.Actions(),
 		m.Navigation.NewClusterActions(), m.Share.LinkActions(), m.Navigation.OpenActions(), m.Share.FileActions(), m.Autosave.Actions(),
-		m.Intro.Actions(), m.Navigation.WayActions(), m.Lessons.Actions(), m.Editor.Actions(),
+		m.Intro.Actions(), m.Navigation.WayActions(), m.Lessons.Actions(), m.Challenges.Actions(), m.Editor.Actions(),
 		look.Actions(), m.Stage.Actions(), dialogs.Actions(), m.Panels.Actions(), notices.Actions(),
 		m.Timeline.Actions(), m.LogView.Actions(),
 	)...)
@@ -111,6 +111,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 // The next four methods implement session.Hooks and logview.Hooks by notifying the affected parts.
 
 func (m *Model) runEnding() {
+	m.Challenges.Remember()
 	m.Navigation.CloseCourse()
 	m.LogView.UncoverRun()
 	m.Preview.UncoverRun()

@@ -8,6 +8,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/challenge"
 	"glassraft/wasm/app/command"
 	"glassraft/wasm/app/course"
 	"glassraft/wasm/app/dialog"
@@ -132,7 +133,12 @@ func (m *Model) route(msg Msg) error {
 		m.Stage.ZoomAt(msg.At, msg.Factor)
 	case PanStage:
 		m.Stage.Pan(msg.By)
+	case PointAt:
+		m.Challenges.Point(msg.Name)
 	case DrawLine:
+		if m.Challenges.IsOpen() {
+			return nil // Walls are moves there, if the challenge has any.
+		}
 		return m.Commands.DrawLine(msg.From, msg.To, msg.Done)
 
 	case Start:
@@ -143,6 +149,7 @@ func (m *Model) route(msg Msg) error {
 	case OpenLink:
 		return m.Navigation.OpenLink(msg.Fragment)
 	case FileFetched:
+		defer m.Challenges.CompareResult()
 		return m.Navigation.OpenFetched(course.File(msg))
 	case RunFetched:
 		return m.Navigation.OpenSaved(msg.Entry, msg.Locked)
@@ -168,6 +175,7 @@ func (m *Model) route(msg Msg) error {
 	case Copied:
 		m.Share.OnCopied(msg.Text, msg.Done)
 		m.LogView.OnCopied(msg.Done)
+		m.Challenges.OnCopied(msg.Text, msg.Done)
 
 	case Failed:
 		return errors.New(msg.Text)
@@ -195,6 +203,8 @@ func (m *Model) routeInput(msg Input) {
 	switch {
 	case msg.Field == panels.LogScrollField && err == nil:
 		m.Panels.ScrollLogTableTo(core.Index(column))
+	case msg.Field == challenge.PlayerField:
+		m.Challenges.SetPlayer(msg.Text)
 	case m.Dialogs.IsOpen():
 		m.Dialogs.Input(msg.Field, msg.Text)
 		if m.Dialogs.Shows(dialog.Palette) && m.Course.ChallengesError == "" {
@@ -236,6 +246,9 @@ func (m *Model) animate(msg Animate) error {
 
 // updatePreview shows the step of the lesson that the user is writing, or else the run.
 func (m *Model) updatePreview() {
+	if m.Challenges.IsOpen() && m.Editor.Open && m.Panels.Tab == panels.TabScript { // A challenge's screen has no room for the editor.
+		m.Challenges.Close()
+	}
 	if m.Preview.IsStale() && !m.Navigation.ShowsCourse() {
 		_ = m.Atomically(m.Preview.Update) // The editor shows what is wrong with its text.
 	}

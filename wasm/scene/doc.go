@@ -22,6 +22,7 @@
 //	data-measure   of a region: its size is reported to the model (app.Resize) under this name
 //	data-snap      of a number on the strip: the event that a press on it goes to (app.Scrub)
 //	data-drag      "node": the element can be dragged; data-arg is the node
+//	data-point     in a challenge: the node or message whose moves are shown while the element has the pointer or the focus (app.PointAt)
 //
 //	data-root      of a region of index.html: its key; see the Root constants
 //	data-open      of the dialog: it is shown
@@ -31,7 +32,7 @@
 //	data-page      the element is a page of its own: the window scrolls to the top when it comes and when it goes
 //	data-caret     of a field whose text was set: the caret's position, counted from 0
 //
-//	data-theme, data-contrast, data-motion, data-present, data-lesson, data-minute, data-writing, data-tall, data-wide, data-new, data-logs, data-course, data-lanes, data-tab, data-rows
+//	data-theme, data-contrast, data-motion, data-present, data-lesson, data-challenge, data-minute, data-writing, data-tall, data-wide, data-new, data-logs, data-course, data-lanes, data-tab, data-rows
 //	               of the body: how the page looks, which of its panels are shown, and how many rows the logs have
 //
 //	data-smooth    of the stage: changes are animated
@@ -39,6 +40,7 @@
 //
 //	data-index     of a column's head in the logs: its text, where the style sheet hides the button
 //
+//	data-link      of a message in a challenge: its link, as in "1>2"
 //	data-testid    a stable name for tests and for pages that embed this one; a menu item has the same name in every menu
 //
 // The scripts in index.html have attributes of their own, such as data-module, which tools/site fills in.

@@ -32,7 +32,7 @@ func newMarks(m *app.Model) marks {
 
 // marksExplanation reports whether the names in the current event's explanation are marked. While the run plays, they would
 // only flicker.
-func marksExplanation(m *app.Model) bool { return !m.Session.Playing }
+func marksExplanation(m *app.Model) bool { return !m.Session.Playing && !m.Challenges.IsOpen() }
 
 // findInSlide returns what a lesson's text or question names. The intro's question is answered by clicking a node, so there
 // it returns the answers.

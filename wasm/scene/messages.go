@@ -15,6 +15,10 @@ import (
 // drawMessages draws the messages in flight, and their arrows. Each message has both a pill and a dot, and its attribute
 // data-form says which one is shown, so that time can pass without a redraw.
 func drawMessages(b *builder, m *app.Model) {
+	if s := m.Challenges.Mode(); s != nil {
+		drawParkedMessages(b, m, s)
+		return
+	}
 	if !b.onlyTimeChanged {
 		b.flights = planFlights(b, m)
 		drawArrows(b, m)

@@ -12,6 +12,7 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	game "glassraft/wasm/app/challenge"
 	"glassraft/wasm/app/stage"
 	"glassraft/wasm/english"
 )
@@ -50,7 +51,7 @@ func (l *layout) nodeDetail() nodeDetail {
 // drawNodes draws the nodes and their timers.
 func drawNodes(b *builder, m *app.Model) {
 	nodes := m.Session.Frame.Nodes
-	hasTimers := len(nodes) < stage.ManyNodes
+	hasTimers := len(nodes) < stage.ManyNodes && !m.Challenges.IsOpen()
 	if b.onlyTimeChanged && !hasTimers {
 		b.reuse(b.previous...)
 		return
@@ -87,6 +88,7 @@ type nodeState struct {
 	selected, named  bool
 	value            string // the last value in the node's log, which the introduction shows in place of the term
 	committed        bool   // the value is committed
+	point, focus string // in a challenge: the values of data-point and data-focus
 }
 
 // nodeNameLengthMax is how many letters of a name fit into a node.
@@ -112,6 +114,9 @@ func newNodeState(b *builder, m *app.Model, n *view.Node, newestTerm core.Term) 
 	conditions := conditionsOf(n, !m.Session.Playing && !m.Intro.IsOpen())
 	if len(conditions) > 0 {
 		s.condition = conditions[0]
+	}
+	if c := m.Challenges.Mode(); c != nil {
+		s.point, s.focus = strconv.FormatUint(uint64(n.ID), 10), when(c.Focus.Piece.Node == n.ID, focusAt(c, game.FocusPiece))
 	}
 	s.votes, s.needed = countVotes(n)
 	s.unseen = describeUnseen(n, conditions)
@@ -146,7 +151,7 @@ func drawNode(b *builder, m *app.Model, n *view.Node, newestTerm core.Term) {
 		b.add(RootNodes, key, "svg:g", "class", s.class, "transform", moveTo(s.at)+scaleBy(s.scale),
 			"role", "button", "tabindex", "0", "aria-pressed", strconv.FormatBool(s.selected),
 			"aria-label", label, "data-act", string(action.SelectNode), "data-arg", strconv.FormatUint(uint64(n.ID), 10),
-			"data-drag", "node", "data-testid", key)
+			"data-drag", "node", "data-point", s.point, "data-focus", s.focus, "data-testid", key)
 		if s.detail == detailNumber {
 			b.text(key, key+".title", "svg:title", label)
 		}

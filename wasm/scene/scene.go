@@ -63,6 +63,9 @@ const (
 	RootError          = "error"
 	RootCourse         = "course"
 	RootHeadline       = "headline"
+	RootTask = "task"
+	RootQuest = "quest"
+	RootTrail = "trail"
 	RootCluster        = "cluster"
 	RootStage          = "stage" // the SVG; only its attributes are set
 	RootLinks          = "stage.links"

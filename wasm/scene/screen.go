@@ -112,6 +112,7 @@ func (p *Painter) Draw(m *app.Model) Scene {
 		case b.onlyTimeChanged && !part.flags.has(animated):
 			b.reuse(b.previous...)
 		case part.flags.has(hiddenInIntro) && m.Intro.IsOpen(), part.flags.has(hiddenInPreview) && m.Preview.IsOpen(): // Draw nothing for this part.
+		case !part.flags.has(inChallenge|onCoursePage) && m.Challenges.IsOpen():
 		case !part.flags.has(onCoursePage) && m.Navigation.ShowsCourse():
 		default:
 			p.drawPart(b, i, m)
@@ -168,7 +169,7 @@ var parts = [...]struct {
 }{
 	{"page", onCoursePage, setPageAttributes},
 	{"navigation", onCoursePage, drawNavigation},
-	{"safety", hiddenInIntro, drawSafetyBadge},
+	{"safety", hiddenInIntro | inChallenge, drawSafetyBadge},
 	{"toolbar", hiddenInIntro, drawToolbar},
 	{"clock", animated | hiddenInIntro, drawClock},
 	{"event counter", hiddenInIntro, drawEventCounter},
@@ -181,12 +182,13 @@ var parts = [...]struct {
 	{"course", onCoursePage, drawCoursePage},
 	{"preview", 0, drawPreview},
 	{"headline", hiddenInPreview, drawHeadline},
-	{"stage", 0, drawStage},
-	{"nodes", animated, drawNodes},
-	{"messages", animated, drawMessages},
-	{"overlay", 0, drawStageOverlay},
+	{"challenge", inChallenge, drawChallenge},
+	{"stage", inChallenge, drawStage},
+	{"nodes", animated | inChallenge, drawNodes},
+	{"messages", animated | inChallenge, drawMessages},
+	{"overlay", inChallenge, drawStageOverlay},
 	{"context", hiddenInIntro, drawContextBar},
-	{"logs", hiddenInIntro, drawLogTable},
+	{"logs", hiddenInIntro | inChallenge, drawLogTable},
 	{"why", hiddenInIntro, drawWhyPanel},
 	{"tabs", hiddenInIntro, drawTabs},
 	{"story", hiddenInIntro, drawStory},
@@ -213,6 +215,7 @@ const (
 	hiddenInIntro                         // not drawn during the intro, which hides it; the page starts faster that way
 	onCoursePage                          // also drawn while the course page covers the run; other parts are not
 	hiddenInPreview                       // not drawn while the page shows a step of the lesson that is being written
+	inChallenge // also drawn in a challenge, like those with onCoursePage; other parts are not
 )
 
 func (f partFlags) has(flag partFlags) bool { return f&flag != 0 }

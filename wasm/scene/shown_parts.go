@@ -8,11 +8,14 @@ import (
 // shownParts says which optional parts of the picture are drawn.
 type shownParts struct{ logs, trays, client bool }
 
-// partsToShow returns the parts that the open lesson talks about. They are the same in all its steps, so that nothing moves.
+// partsToShow returns the parts that the open lesson or challenge talks about. They are the same in all its steps, so that nothing moves.
 // Free play has all parts, and so has a reader who leaves the lesson's path or opens a panel to look closer.
 func partsToShow(m *app.Model) shownParts {
 	p := m.Lessons.Player()
 	switch {
+	case m.Challenges.IsOpen():
+		topics := m.Challenges.Mode().Topics
+		return shownParts{logs: topics.Logs, trays: topics.StateMachines, client: topics.Clients}
 	case m.Intro.IsOpen():
 		return shownParts{client: true}
 	case !p.HasLesson(), p.LeftScript(), looksCloser(m):

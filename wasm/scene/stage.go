@@ -13,7 +13,7 @@ import (
 
 // drawStage draws what lies below the nodes: the network with its walls. It also draws the summary of the cluster.
 func drawStage(b *builder, m *app.Model) {
-	b.setRoot(RootStage, "viewBox", viewBox(m), "class", "stage", "data-smooth", when(isStageSmooth(m), "yes"))
+	b.setRoot(RootStage, "viewBox", viewBox(m), "class", "stage", "data-act", when(m.Challenges.IsOpen(), string(action.Deselect)), "data-smooth", when(isStageSmooth(m), "yes"))
 	if summary := clusterSummary(m.Session.Frame, m.Stage.CountCuts()); summary != "" {
 		b.addGroup("cluster.summary", summary, func() {
 			b.text(RootCluster, "cluster.summary", "span", summary, "data-testid", "cluster-summary")
@@ -33,7 +33,12 @@ func drawStage(b *builder, m *app.Model) {
 const fastSpeed = 250
 
 // isStageSmooth reports whether changes on the stage are animated.
-func isStageSmooth(m *app.Model) bool { return m.Stage.IsSmooth() && !isPlayingFast(m) }
+func isStageSmooth(m *app.Model) bool {
+	if s := m.Challenges.Mode(); s != nil {
+		return s.Before != nil
+	}
+	return m.Stage.IsSmooth() && !isPlayingFast(m)
+}
 
 func isPlayingFast(m *app.Model) bool {
 	return m.Session.Playing && !m.Lessons.Playback().Active() && session.Speeds[m.Session.Speed] >= fastSpeed
@@ -41,6 +46,11 @@ func isPlayingFast(m *app.Model) bool {
 
 // drawStageOverlay draws the top layer of the stage: lost messages, the client, and the wall that the user is drawing.
 func drawStageOverlay(b *builder, m *app.Model) {
+	if s := m.Challenges.Mode(); s != nil {
+		drawClient(b, m)
+		drawPops(b, m, s)
+		return
+	}
 	drawLosses(b, m)
 	drawClient(b, m)
 	drawPlannedWall(b, m)

@@ -168,6 +168,27 @@ const (
 	NewChallenge  ID = "challenge-new"
 )
 
+// Playing a challenge.
+const (
+	MakeMove ID = "move"
+	UndoMove ID = "move-undo"
+	RedoMove ID = "move-redo"
+	GoToMove ID = "move-to"
+	ToggleMoveList ID = "move-list"
+	RestartChallenge ID = "challenge-restart"
+	ResumeChallenge ID = "challenge-resume"
+	TryChallenge ID = "challenge-try"
+	ShowHint ID = "challenge-hint"
+	ToggleReasons ID = "impossible"
+	ChooseReason ID = "impossible-reason"
+	CheckReason ID = "impossible-check"
+	WatchSolution ID = "replay-best"
+	ReplayWithRules ID = "replay-rules"
+	EndReplay ID = "replay-end"
+	CopyResult ID = "result-copy"
+	SaveResult ID = "result-save"
+)
+
 // Scripts and their editor.
 const (
 	ListScripts     ID = "scripts"

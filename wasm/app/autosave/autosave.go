@@ -178,7 +178,7 @@ func (m *Model) Save() {
 	h, lesson := m.session.History(), m.session.Mode().Bookmark()
 	record := Record{
 		Version: recordVersion, Written: m.writeStartMs, Event: h.Depth(h.At()), Total: len(h.Line()),
-		Title: m.title, Untouched: m.isUntouched(), Lesson: lesson.Link, Run: m.Bytes(),
+		Title: m.title, Untouched: m.isUntouched(), Lesson: lesson.Link, Attempt: lesson.Attempt, Run: m.Bytes(),
 	}
 	if lesson.Link != "" {
 		record.OwnEvents, record.Title = lesson.OwnEvents, lesson.Title

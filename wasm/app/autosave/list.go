@@ -11,6 +11,7 @@ import (
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/notice"
+	"glassraft/wasm/app/session"
 	"glassraft/wasm/english"
 )
 
@@ -32,6 +33,8 @@ type Summary struct {
 	Untouched bool   // the user has not done anything in the run
 	Open      bool   // the run is open in another tab
 	Current   bool   // the run is the one that this page shows
+
+	Attempt *session.SavedAttempt // the challenge that was being played; nil if there was none
 
 	size int // size in bytes of the run's value in the storage
 }
@@ -59,7 +62,7 @@ func (m *Model) SetEntries(entries []Entry) {
 		}
 		m.list = append(m.list, Summary{
 			ID: e.ID, Title: record.Title, Written: record.Written, Event: record.Event, Total: record.Total,
-			Lesson: record.Lesson, Untouched: record.Untouched, Open: e.Open && !m.isCurrent(e.ID), size: len(e.Value),
+			Lesson: record.Lesson, Attempt: record.Attempt, Untouched: record.Untouched, Open: e.Open && !m.isCurrent(e.ID), size: len(e.Value),
 		})
 	}
 	sort.SliceStable(m.list, func(i, j int) bool { return m.list[i].Written > m.list[j].Written })

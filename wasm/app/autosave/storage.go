@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+
+	"glassraft/wasm/app/session"
 )
 
 // KeyPrefix is the beginning of each saved run's key. A run's lock has the same name as its key.
@@ -38,6 +40,8 @@ type Record struct {
 	// that the run also has events that are not from the lesson.
 	Lesson    string `json:"lesson,omitempty"`
 	OwnEvents bool   `json:"own,omitempty"`
+	// Attempt is the challenge that was being played; nil if there was none.
+	Attempt *session.SavedAttempt `json:"attempt,omitempty"`
 	Run       []byte `json:"saved"` // the run, serialised by script.Save
 }
 

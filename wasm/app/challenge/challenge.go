@@ -2,18 +2,44 @@ package challenge
 
 import (
 	"glassraft/core/challenge"
-	"glassraft/core/history"
-	"glassraft/core/script"
+	"glassraft/wasm/app/appearance"
+	"glassraft/wasm/app/autosave"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/course"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/lesson"
+	"glassraft/wasm/app/notice"
+	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/session"
 )
 
-// Model opens challenges, and makes the moves in the open one. Its state is in the session's Mode.
+// Model opens challenges, and makes the moves in the open one. The state of that one is in the session's Mode.
 type Model struct {
-	session *session.Model
+	Player string // the name that the player gives in a result
+
+	left []*session.SavedAttempt // the attempts that the player has left since the page loaded, newest first
+
+	session    *session.Model
+	course     *course.Model
+	lessons    *lesson.Model
+	autosave   *autosave.Model
+	panels     *panels.Model
+	dialogs    *dialog.Model
+	notices    *notice.Model
+	appearance *appearance.Model
+	window     *browser.Window
 }
 
 // New returns a Model that works with the given parts of the page.
-func New(session *session.Model) Model { return Model{session: session} }
+func New(
+	session *session.Model, course *course.Model, lessons *lesson.Model, autosave *autosave.Model, panels *panels.Model,
+	dialogs *dialog.Model, notices *notice.Model, appearance *appearance.Model, window *browser.Window,
+) Model {
+	return Model{
+		session: session, course: course, lessons: lessons, autosave: autosave, panels: panels, dialogs: dialogs, notices: notices,
+		appearance: appearance, window: window,
+	}
+}
 
 // Source is a challenge or a result as a script.
 type Source struct {
@@ -21,64 +47,27 @@ type Source struct {
 	Name string // the challenge's name in the course; "" if it is not part of the course
 }
 
-// Mode is the session's mode while a challenge is open.
-type Mode struct {
-	session.FreePlay
-
-	source  Source
-	attempt *challenge.Attempt
+// Mode returns the state of the challenge that the page shows, or nil.
+func (m *Model) Mode() *Mode {
+	mode, _ := m.session.Mode().(*Mode)
+	return mode
 }
 
-// Name implements session.Mode.
-func (*Mode) Name() session.ModeName { return session.ModeChallenge }
-
 // IsOpen reports whether the page shows a challenge.
-func (m *Model) IsOpen() bool { return m.session.InMode(session.ModeChallenge) }
+func (m *Model) IsOpen() bool { return m.Mode() != nil }
 
-// Attempt returns the player's attempt, or nil if no challenge is open.
+// Attempt returns the player's attempt, also during a replay of other moves. It returns nil if no challenge is open.
 func (m *Model) Attempt() *challenge.Attempt {
-	if mode, ok := m.session.Mode().(*Mode); ok {
-		return mode.attempt
+	if s := m.Mode(); s != nil {
+		return s.own.attempt()
 	}
 	return nil
 }
 
 // Source returns the open challenge's script, or the zero value.
 func (m *Model) Source() Source {
-	if mode, ok := m.session.Mode().(*Mode); ok {
-		return mode.source
+	if s := m.Mode(); s != nil {
+		return s.source
 	}
 	return Source{}
-}
-
-// Open replaces the run with the start of a challenge. A result opens with its moves played and checked again.
-func (m *Model) Open(source Source) error {
-	c, err := challenge.Parse(source.Text)
-	if err != nil {
-		return err
-	}
-	h, err := history.New(c.Config(), session.NewChecker)
-	if err != nil {
-		return err
-	}
-	a, err := c.Start(h)
-	if err != nil {
-		return err
-	}
-	if c.Result != nil {
-		a, _ = a.PlayAll(h, c.Result.Lines)
-	}
-	if err := m.session.Start(script.NewRunnerIn(h, &script.File{})); err != nil {
-		return err
-	}
-	m.session.SetMode(&Mode{source: source, attempt: a})
-	return nil
-}
-
-// OpenText opens a script if it is a challenge or a result, and reports whether it is one.
-func (m *Model) OpenText(text string) (is bool, err error) {
-	if f, err := script.Parse(text); err != nil || !challenge.Is(f) {
-		return false, nil
-	}
-	return true, m.Open(Source{Text: text})
 }

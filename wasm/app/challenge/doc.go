@@ -1,8 +1,10 @@
-// Package challenge plays a challenge on the page. Package core/challenge knows the moves and the goals; this package makes the
-// moves in the session's history, and holds what only the page has: hints, the chosen reason, and the replays after the end.
+// Package challenge plays a challenge on the page. Package core/challenge knows the moves and the goals. This package makes the
+// moves in the session's history, and holds what only the page has: undo, hints, the chosen reason, and the replays after the end.
+// The player's moves, the best solution and the replay with every rule on are branches of that one history.
 //
-// Read mode.go (the state of an open challenge) and open.go first.
+// Read mode.go (the state of an open challenge, and what it locks) first. Then open.go, moves.go, replay.go, result.go and words.go.
 //
 //	err := challenges.Open(challenge.Source{Text: text})
+//	err = challenges.Play("campaign 1")
 //	fmt.Println(challenges.Attempt().Verdict())
 package challenge

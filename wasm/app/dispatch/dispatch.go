@@ -32,9 +32,8 @@ func New(session *session.Model, dialogs *dialog.Model, appearance *appearance.M
 func (m *Model) Register(actions ...action.Action) {
 	m.table = slices.Grow(m.table, len(actions))
 	for _, a := range actions {
-		if a.Enabled == nil {
-			a.Enabled = func() bool { return true }
-		}
+		enabled := a.Enabled
+		a.Enabled = func() bool { return (enabled == nil || enabled()) && m.session.Mode().Offers(&a) }
 		m.table = append(m.table, a)
 	}
 }

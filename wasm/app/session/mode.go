@@ -26,6 +26,10 @@ type Mode interface {
 	Key(key string) (act action.Invocation, handled bool)
 	// Intercept is called before each action. If it handles the action or returns an error, the action does not run.
 	Intercept(a *action.Action, arg string) (handled bool, err error)
+	// Offers reports whether an action exists in this mode. One that doesn't is never enabled.
+	Offers(a *action.Action) bool
+	// Lock returns nil, unless only the mode may change the run or move in it. The session then refuses that with this error.
+	Lock() error
 	// Animate is called for each animation frame while the run plays. If the mode does not handle it, the scheduler runs the
 	// next events.
 	Animate(elapsedMs float64) (handled bool, err error)
@@ -60,12 +64,24 @@ const (
 	ModeCourse    ModeName = "course"       // the course page of package navigation
 )
 
-// Bookmark is a place in a lesson. The zero value means that there is no lesson.
+// Bookmark is a place in a lesson or a challenge. The zero value means that there is neither.
 type Bookmark struct {
 	Step      int    // the lesson's step, which the event alone doesn't determine
 	Link      string // the fragment of a link to that step; "" if the lesson has no link, and then the fields below are empty
 	Title     string
 	OwnEvents bool // the run also has events that are not from the lesson
+
+	Attempt *SavedAttempt // the open challenge, for which Step only counts changes; nil if there is none
+}
+
+// SavedAttempt is all that it takes to go on with a challenge. It is immutable.
+type SavedAttempt struct {
+	Name   string   `json:"name,omitempty"` // the challenge's name in the course
+	Text   string   `json:"text"`           // its script
+	Moves  []string `json:"moves,omitempty"`
+	At     int      `json:"at,omitempty"` // how many of the moves are not undone
+	Hints  int      `json:"hints,omitempty"`
+	Player string   `json:"player,omitempty"`
 }
 
 // Recording is a sequence of events that is not the run, such as those reconstructed from the logs of a real cluster. The user can
@@ -89,6 +105,8 @@ func (FreePlay) Savepoint() func()                              { return func() 
 func (FreePlay) Key(string) (action.Invocation, bool)           { return action.Invocation{}, false }
 func (FreePlay) Intercept(*action.Action, string) (bool, error) { return false, nil }
 func (FreePlay) Animate(float64) (bool, error)                  { return false, nil }
+func (FreePlay) Offers(*action.Action) bool { return true }
+func (FreePlay) Lock() error { return nil }
 func (FreePlay) Moved()                                         {}
 func (FreePlay) HasLesson() bool                                { return false }
 func (FreePlay) PlayingBack() bool                              { return false }

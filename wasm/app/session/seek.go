@@ -21,6 +21,9 @@ func (m *Model) Seek(id history.EventID) error {
 
 // SeekIndex pauses, and goes to an event of the branch, counted from 1; 0 is the start.
 func (m *Model) SeekIndex(index int) error {
+	if err := m.mode.Lock(); err != nil {
+		return err
+	}
 	if index < 0 || index > m.Total() {
 		return fmt.Errorf("event %d (legal: 0 to %d)", index, m.Total())
 	}

@@ -146,6 +146,9 @@ func (m *Model) Command(command script.Action) (output string, err error) {
 	if m.mode.Recording() != nil {
 		return "", ErrRecorded
 	}
+	if err := m.mode.Lock(); err != nil {
+		return "", err
+	}
 	from := m.history.At()
 	if do, isEvent := command.(script.Do); isEvent {
 		if err := m.doEvent(do.Event); err != nil {

@@ -95,6 +95,9 @@ func (m *Model) peek() (core.Event, core.Time, bool) {
 
 // Forward takes steps, and shows only the result. If a step fails, the steps before it stay done.
 func (m *Model) Forward(size StepSize, steps int) error {
+	if err := m.mode.Lock(); err != nil {
+		return err
+	}
 	if r := m.mode.Recording(); r != nil {
 		m.showRecorded(r.Step(m.Frame.Event, steps, size.ID == StepMilestone.ID))
 		return nil
@@ -147,6 +150,9 @@ func (m *Model) doStep(size StepSize, afterEvent func()) error {
 
 // Backward takes steps back.
 func (m *Model) Backward(size StepSize, steps int) error {
+	if err := m.mode.Lock(); err != nil {
+		return err
+	}
 	if r := m.mode.Recording(); r != nil {
 		m.showRecorded(r.Step(m.Frame.Event, -steps, size.ID == StepMilestone.ID))
 		return nil

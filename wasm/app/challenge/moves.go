@@ -1,0 +1,211 @@
+package challenge
+
+import (
+	"errors"
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/challenge"
+	"glassraft/core/view"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/panels"
+)
+
+// Play makes a move for the player: the Text of one of the mode's Moves, or a challenge.Claim.
+func (m *Model) Play(text string) error {
+	s, h := m.Mode(), m.session.History()
+	if !s.IsOwn() {
+		return errors.New("these moves are a replay, and can’t be changed")
+	}
+	own := &s.own
+	if err := h.Seek(own.steps[own.at].event); err != nil {
+		return err
+	}
+	next, err := own.attempt().Play(h, text)
+	if err != nil {
+		return err
+	}
+	if next.Verdict() == challenge.WrongReason {
+		return errors.New("that reason doesn’t settle it")
+	}
+	if own.at+1 == len(own.steps) || own.steps[own.at+1].Last.Text != next.Last.Text { // Otherwise the undone moves can still be redone.
+		own.steps = append(slices.Clone(own.steps[:own.at+1]), Step{next, h.At()})
+	}
+	if next.Verdict() == challenge.Solved {
+		m.course.RecordSolved(s.source.Name, next.Count)
+	}
+	return m.show(own.at + 1)
+}
+
+// playFrom plays a move whose button then disappears, and moves the focus to where the player will probably go on.
+func (m *Model) playFrom(text string) error {
+	s, before, piece := m.Mode(), m.session.Frame, m.panels.Selection
+	if piece == (panels.Selection{}) {
+		piece = s.Pointed
+	}
+	if err := m.Play(text); err != nil {
+		return err
+	}
+	move := s.Shown().Last
+	switch {
+	case s.Shown().Verdict() != challenge.Open:
+		s.focus(FocusOutcome, panels.Selection{})
+	case piece == PieceOf(move) && piece != panels.Selection{}:
+		s.focus(FocusPiece, nextPiece(move, before, m.session.Frame))
+	case s.Listing && len(s.Moves) > 0:
+		s.focus(FocusList, panels.Selection{})
+	case len(s.MovesOf(panels.Selection{})) > 0:
+		s.focus(FocusPanel, panels.Selection{})
+	default:
+		s.focus(FocusPiece, nextPiece(move, before, m.session.Frame))
+	}
+	return nil
+}
+
+// nextPiece returns the first message that a move has sent, or else the node at which it happened.
+func nextPiece(move challenge.Move, before, after *view.Frame) panels.Selection {
+	for _, v := range after.Messages[:min(len(after.Messages), MessagesMax)] {
+		if _, old := before.Message(v.ID); !old && !v.Local && int(v.To) <= len(after.Nodes) {
+			return panels.Selection{Message: v.ID}
+		}
+	}
+	if v, ok := before.Message(move.Message); ok && int(v.To) <= len(after.Nodes) {
+		return panels.Selection{Node: v.To}
+	}
+	return panels.Selection{Node: max(move.Node, 1)}
+}
+
+// MessagesMax limits the messages on the stage. The list of all moves has the others.
+const MessagesMax = 60
+
+// PieceOf returns the node or message at which a move is offered; the zero value if it concerns the whole cluster.
+func PieceOf(move challenge.Move) panels.Selection {
+	return panels.Selection{Node: move.Node, Message: move.Message}
+}
+
+// MovesOf returns the possible moves of a node or a message, or for the zero value those that concern the whole cluster.
+func (s *Mode) MovesOf(piece panels.Selection) (moves []challenge.Move) {
+	for _, move := range s.Moves {
+		if PieceOf(move) == piece {
+			moves = append(moves, move)
+		}
+	}
+	return moves
+}
+
+// show goes to the state after a number of the shown moves.
+func (m *Model) show(count int) error {
+	s := m.Mode()
+	l := s.shown()
+	if count < 0 || count >= len(l.steps) {
+		return action.ErrGone
+	}
+	s.Before = nil
+	if count == l.at+1 {
+		s.Before = m.session.Frame
+	}
+	l.at, s.waitedMs = count, 0
+	m.panels.Restore(m.panels.Tab, panels.Selection{})
+	s.Moves, s.Pointed, s.Claiming, s.Copied = nil, panels.Selection{}, false, ""
+	s.Focus.Place = FocusNowhere
+	if err := m.session.Seek(l.steps[count].event); err != nil {
+		return err
+	}
+	if s.IsOwn() {
+		s.Moves = l.attempt().Moves(m.session.History())
+	}
+	m.save()
+	return m.tell()
+}
+
+// goTo goes to a move for the player. The focus may have been on anything that the other move doesn't have.
+func (m *Model) goTo(count int) error {
+	s := m.Mode()
+	focused, was := s.Focus, s.Shown()
+	hadPiece := s.Pointed != panels.Selection{} || m.panels.Selection != panels.Selection{}
+	m.session.Pause()
+	if err := m.show(count); err != nil {
+		return err
+	}
+	if s.IsOwn() && s.Shown().Verdict() == challenge.Open && (hadPiece || focused.Place == FocusOutcome && was.Verdict() != challenge.Open) {
+		s.focus(FocusPiece, panels.Selection{Node: max(was.Last.Node, 1)})
+	}
+	return nil
+}
+
+// parsePiece returns the message or node with a name such as 1.17 or 2, or the zero value if there is none.
+func (m *Model) parsePiece(name string) panels.Selection {
+	if id, err := core.ParseMsgID(name); err == nil {
+		if _, ok := m.session.Frame.Message(id); ok {
+			return panels.Selection{Message: id}
+		}
+	} else if id, err := action.ParseNode(name); err == nil {
+		if _, ok := m.session.Frame.Node(id); ok {
+			return panels.Selection{Node: id}
+		}
+	}
+	return panels.Selection{}
+}
+
+// Point shows the moves of the node or message with a name for as long as the pointer or the focus is on it. "" stands for none.
+func (m *Model) Point(name string) {
+	if s := m.Mode(); s != nil {
+		s.Pointed = m.parsePiece(name)
+	}
+}
+
+// IsPointed reports whether Point would change nothing.
+func (m *Model) IsPointed(name string) bool {
+	return !m.IsOpen() || m.Mode().Pointed == m.parsePiece(name)
+}
+
+// choosePiece keeps the moves of a node or message open, or closes them again.
+func (m *Model) choosePiece(piece panels.Selection) {
+	s := m.Mode()
+	if s.Pointed = (panels.Selection{}); piece == m.panels.Selection {
+		piece = panels.Selection{}
+	} else if len(s.MovesOf(piece)) > 0 {
+		s.focus(FocusMoves, piece)
+	}
+	m.panels.Restore(m.panels.Tab, piece)
+}
+
+// escape closes the moves beside a node or message, and gives that the focus. Otherwise it closes the reasons.
+func (m *Model) escape() {
+	s, piece := m.Mode(), m.panels.Selection
+	switch {
+	case m.dialogs.Menu != "":
+	case piece.Node != 0 || piece.Message != core.MsgID{}:
+		s.focus(FocusPiece, piece)
+	case s.Claiming:
+		m.toggleReasons()
+	}
+	s.Pointed = panels.Selection{}
+}
+
+// toggleReasons opens or closes the reasons why the challenge is impossible.
+func (m *Model) toggleReasons() {
+	s := m.Mode()
+	s.Claiming, s.Reason, s.Refuted = !s.Claiming, -1, false
+	if s.focus(FocusClaim, panels.Selection{}); s.Claiming {
+		s.Focus.Place = FocusReasons
+	}
+}
+
+func (m *Model) chooseReason(index int) error {
+	s := m.Mode()
+	if index < 0 || index >= len(s.Challenge.Reasons) {
+		return action.ErrGone
+	}
+	s.Reason, s.Refuted = index, false
+	return nil
+}
+
+// checkReason solves the challenge if the chosen reason is right. A wrong one is not a move.
+func (m *Model) checkReason() error {
+	s := m.Mode()
+	if s.Refuted = !s.Challenge.Reasons[s.Reason].Right; s.Refuted {
+		return nil
+	}
+	return m.playFrom(challenge.Claim(s.Reason))
+}

@@ -1,0 +1,127 @@
+package challenge
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"glassraft/core/challenge"
+	"glassraft/core/history"
+	"glassraft/core/script"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/notice"
+	"glassraft/wasm/app/panels"
+	"glassraft/wasm/app/session"
+	"glassraft/wasm/english"
+)
+
+// OpenText opens a script if it is a challenge or a result, and reports whether it is one.
+func (m *Model) OpenText(text string) (is bool, err error) {
+	if f, err := script.Parse(text); err != nil || !challenge.Is(f) {
+		return false, nil
+	}
+	return true, m.Open(Source{Text: text})
+}
+
+// Open replaces the run with a challenge, where the player left it. A result opens with its moves played and checked again.
+func (m *Model) Open(source Source) error {
+	m.Remember()
+	saved := slices.Clone(m.left)
+	for _, run := range m.autosave.Runs() {
+		saved = append(saved, run.Attempt)
+	}
+	for _, s := range saved {
+		if s != nil && s.Text == source.Text {
+			again := *s
+			again.Name = source.Name
+			return m.Resume(&again)
+		}
+	}
+	return m.Resume(&session.SavedAttempt{Name: source.Name, Text: source.Text})
+}
+
+// Resume replaces the run with a saved attempt. It leaves out the moves from the first one that is not possible.
+func (m *Model) Resume(saved *session.SavedAttempt) error {
+	c, err := challenge.Parse(saved.Text)
+	if err != nil {
+		return err
+	}
+	h, err := history.New(c.Config(), session.NewChecker)
+	if err != nil {
+		return err
+	}
+	a, err := c.Start(h)
+	if err != nil {
+		return err
+	}
+	s := &Mode{
+		Challenge: c, Topics: topicsOf(c), Follows: m.IsOpen(), Hints: min(max(saved.Hints, 0), len(c.Hints)), Reason: -1,
+		challenges: m, source: Source{saved.Text, saved.Name},
+	}
+	if c.Result == nil {
+		a, _ = playAll(h, a, saved.Moves)
+		s.own = newLine(h, a)
+		s.own.at = min(max(saved.At, 0), a.Count)
+	} else {
+		s.Result = &Result{Player: c.Result.Name}
+		if a, err = playAll(h, a, c.Result.Lines); err != nil {
+			s.Result.Problem = fmt.Sprintf("Move %d can’t be played, so the replay stops there: %s.", a.Count+1, english.Clip(err.Error(), 300))
+		}
+		s.own = newLine(h, a)
+	}
+	if err := m.session.Start(script.NewRunnerIn(h, &script.File{})); err != nil {
+		return err
+	}
+	m.session.SetMode(s)
+	for i := range m.session.Frame.Nodes {
+		s.RulesOff = append(s.RulesOff, m.session.Frame.Nodes[i].Without...)
+	}
+	m.Player = cmp.Or(m.Player, saved.Player)
+	m.dialogs.Close()
+	m.lessons.CloseEditor()
+	m.panels.ShowDefaultTab()
+	m.autosave.SetTitle(cmp.Or(c.Title, c.Task))
+	m.course.FetchChallenges(m.window) // They give a challenge its number, and a result something to be compared with.
+	m.CompareResult()
+	return m.show(s.own.at)
+}
+
+// playAll plays moves until one fails, and returns the attempt up to there.
+func playAll(h *history.History, a *challenge.Attempt, moves []string) (*challenge.Attempt, error) {
+	for _, text := range moves {
+		var next *challenge.Attempt
+		if err := h.Try(func() (err error) { next, err = a.Play(h, text); return err }); err != nil {
+			return a, err
+		}
+		a = next
+	}
+	return a, nil
+}
+
+// save brings the mode's bookmark up to date.
+func (m *Model) save() {
+	s := m.Mode()
+	s.version++
+	s.saved = &session.SavedAttempt{
+		Name: s.source.Name, Text: s.source.Text, Moves: s.own.steps[len(s.own.steps)-1].Texts(), At: s.own.at, Hints: s.Hints, Player: m.Player,
+	}
+}
+
+// Remember notes the current attempt, if there is one, so that Open can return to it. Call it before another run replaces this one.
+func (m *Model) Remember() {
+	if saved := m.session.Mode().Bookmark().Attempt; saved != nil {
+		others := slices.DeleteFunc(slices.Clone(m.left), func(s *session.SavedAttempt) bool { return s.Text == saved.Text })
+		m.left = slices.Insert(others, 0, saved)
+	}
+}
+
+// Close returns to free play with the cluster as it is. The attempt stays saved, and a banner leads back to it.
+func (m *Model) Close() {
+	m.Remember()
+	m.session.Pause()
+	m.autosave.EndRun()
+	m.autosave.StartRun()
+	m.session.SetMode(session.FreePlay{})
+	m.panels.Restore(m.panels.Tab, panels.Selection{})
+	m.notices.Show("You have left the challenge. Your moves are kept.", notice.NewButton("Back to it", action.ResumeChallenge, ""))
+}

@@ -1,0 +1,93 @@
+package challenge
+
+import (
+	"cmp"
+	"strings"
+	"unicode"
+
+	"glassraft/core/challenge"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/link"
+	"glassraft/wasm/english"
+)
+
+// PlayerField is the name of the text field for the player's name.
+const PlayerField = "player"
+
+// Result is what the page has found out about a result that somebody handed in. It is immutable.
+type Result struct {
+	Player  string // the name that it gives; may be empty
+	Problem string // why its moves could not all be played; "" if they could
+	// Original is the name of the course's challenge with the same title; "" if there is none, or the course is not loaded.
+	// Genuine reports whether the result's copy of the challenge is the same as that one.
+	Original string
+	Genuine  bool
+}
+
+// CompareResult compares the open result, if there is one, with the course's challenge of the same title. Call it again when the
+// course has loaded.
+func (m *Model) CompareResult() {
+	s := m.Mode()
+	if s == nil || s.Result == nil || s.Result.Original != "" {
+		return
+	}
+	for _, listed := range m.course.Challenges {
+		if listed.Title != s.Challenge.Title {
+			continue
+		}
+		if c, err := challenge.Parse(listed.Text); err == nil {
+			s.Result = &Result{s.Result.Player, s.Result.Problem, listed.Name, c.SameAs(s.Challenge)}
+		}
+	}
+}
+
+// tryResultsChallenge opens the challenge of a result for the reader. If the course has one of that title, it is that one.
+func (m *Model) tryResultsChallenge() error {
+	s := m.Mode()
+	if name := s.Result.Original; name != "" {
+		return m.Open(Source{m.course.Challenge(name).Text, name})
+	}
+	return m.Open(Source{Text: s.Challenge.Text()})
+}
+
+// SetPlayer sets the name that the player gives in a result.
+func (m *Model) SetPlayer(name string) {
+	if m.Player = name; m.IsOpen() {
+		m.Mode().Copied = ""
+		m.save()
+	}
+}
+
+// ResultLink returns the link to the player's attempt, or "" if that is too long for a link.
+func (m *Model) ResultLink() string {
+	fragment, err := link.WrapResult(m.Attempt().Result(m.Player))
+	if err != nil {
+		return ""
+	}
+	return m.window.Link(fragment)
+}
+
+func (m *Model) copyResult() {
+	m.Mode().Copied = ""
+	m.window.Send(browser.Copy{Text: m.ResultLink()})
+}
+
+// OnCopied says whether the link to the player's result is on the clipboard.
+func (m *Model) OnCopied(text string, done bool) {
+	switch s := m.Mode(); {
+	case s == nil || text != m.ResultLink():
+	case done:
+		s.Copied = "Copied."
+	default:
+		s.Copied = "Your browser blocked copying. Select the link and copy it yourself."
+	}
+}
+
+// saveResult saves the player's attempt as a file that is named after the challenge and the player.
+func (m *Model) saveResult() {
+	s := m.Mode()
+	words := strings.FieldsFunc(strings.ToLower(cmp.Or(s.source.Name, s.Challenge.Title, "challenge")+" "+cmp.Or(m.Player, "result")),
+		func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+	name := english.Clip(strings.Join(words, "-"), 80) + ".txt"
+	m.window.Send(browser.Download{Name: name, Type: "text/plain", Bytes: []byte(m.Attempt().Result(m.Player))})
+}

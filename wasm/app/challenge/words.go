@@ -1,0 +1,191 @@
+package challenge
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/challenge"
+	"glassraft/wasm/app/mention"
+	"glassraft/wasm/app/panels"
+)
+
+// Told is what a move did, in plain words.
+type Told struct {
+	Sentence string   // the explanation of the event that matters most
+	News     []string // what else came of the move, as the story tells it
+}
+
+// newsMax limits the items of the story that are told about one move. The last ones are the outcome.
+const newsMax = 3
+
+// tell explains the last move. A move that the player aims at a node or a message is told by its first event, since the others
+// only carry it out. One that concerns the whole cluster is told by its last turning point. An ignored rule matters more than both.
+func (m *Model) tell() error {
+	s, h := m.Mode(), m.session.History()
+	a := s.Shown()
+	if s.Told = (Told{}); a.Before == nil || a.Events == a.Before.Events {
+		return nil
+	}
+	events, key := h.Line(), a.Before.Events+1
+	for n := key; n <= a.Events && PieceOf(a.Last) == (panels.Selection{}); n++ {
+		if h.Mark(events[n-1]).IsTurningPoint() {
+			key = n
+		}
+	}
+	if n := cmp.Or(s.Replay.stopEvent, a.Mistake); n > a.Before.Events && n <= a.Events {
+		key = n
+	}
+	story := h.Story(events[a.Events-1])
+	for i := max(h.Story(events[a.Before.Events-1]).Len(), story.Len()-newsMax); i < story.Len(); i++ {
+		if item := story.Item(i); item.Event != key {
+			s.Told.News = append(s.Told.News, item.Text+".")
+		}
+	}
+	err := m.session.ExplainEarlier(events[key-1])
+	s.Told.Sentence = m.session.Explanation.Sentence
+	return err
+}
+
+// topicsOf returns what a challenge's texts, goals and moves are about.
+func topicsOf(c *challenge.Challenge) mention.Topics {
+	texts := append([]string{c.Task, c.Teaches}, c.Hints...)
+	for _, g := range c.Goals {
+		texts = append(texts, g.Text, strings.NewReplacer(".", " ", "-", " ", "(", " ").Replace(g.Condition.String()))
+	}
+	t := mention.TopicsOf("the " + strings.Join(texts, "\n"))
+	for _, allow := range c.Allowed {
+		verb := verbOf(allow.Pattern)
+		t.Clients = t.Clients || verb == "propose" || verb == "read"
+		t.Logs = t.Logs || strings.HasPrefix(verb, "propose") || verb == "compact" || verb == "snapshot"
+	}
+	return t
+}
+
+func verbOf(pattern string) string {
+	verb, _, _ := strings.Cut(pattern, " ")
+	return verb
+}
+
+// nodeDeeds says what the usual moves do to a node.
+var nodeDeeds = [][2]string{
+	{"campaign", "time it out"}, {"crash", "crash it"}, {"restart", "restart it"}, {"propose", "send it a write"}, {"read", "read from it"},
+	{"pause", "pause it"}, {"tick-heartbeat", "let it send heartbeats"},
+}
+
+// Instruction returns a few sentences about the moves that the challenge allows.
+func (s *Mode) Instruction() string {
+	var ofMessages, ofNodes []string
+	text, more := "Time stands still.", false
+	for _, allow := range s.Challenge.Allowed {
+		verb := verbOf(allow.Pattern)
+		i := slices.IndexFunc(nodeDeeds, func(d [2]string) bool { return d[0] == verb })
+		switch {
+		case verb == "deliver" || verb == "drop" || verb == "duplicate":
+			if !slices.Contains(ofMessages, verb) {
+				ofMessages = append(ofMessages, verb)
+			}
+		case verb == "run":
+			text = "Time passes only when you let it."
+		case i >= 0 && !slices.Contains(ofNodes, nodeDeeds[i][1]):
+			ofNodes = append(ofNodes, nodeDeeds[i][1])
+		}
+	}
+	for _, move := range s.Moves {
+		more = more || move.Node != 0 && !slices.ContainsFunc(nodeDeeds, func(d [2]string) bool { return d[0] == verbOf(move.Text) })
+	}
+	if len(ofMessages) > 0 {
+		text += " Pick a message to " + alternatives(ofMessages) + " it."
+	}
+	switch {
+	case more || len(ofNodes) > 3:
+		text += " Pick a node to see its moves."
+	case len(ofNodes) > 0:
+		text += " Pick a node to " + alternatives(ofNodes) + "."
+	}
+	return text
+}
+
+// alternatives returns "a, b or c".
+func alternatives(words []string) string {
+	last := len(words) - 1
+	if last == 0 {
+		return words[0]
+	}
+	return strings.Join(words[:last], ", ") + " or " + words[last]
+}
+
+// Best returns the number of moves in the best known solution, or 0 if there is none or it is kept back. The number tells that
+// the challenge is possible, so only a basic challenge shows it before the player has solved it or has taken all hints.
+func (m *Model) Best() int {
+	s := m.Mode()
+	c := s.Challenge
+	_, solvedBefore := m.course.SolvedIn(s.source.Name)
+	solved := solvedBefore || s.own.steps[len(s.own.steps)-1].Verdict() == challenge.Solved
+	if c.IsImpossible() || !solved && c.Level != "basic" && s.Hints < len(c.Hints) {
+		return 0
+	}
+	return len(c.Solution)
+}
+
+// Details returns a few short lines about a node or a message: what the picture has no room for.
+func (m *Model) Details(piece panels.Selection) []string {
+	if n, ok := m.session.Frame.Node(piece.Node); ok {
+		line := "no vote in this term"
+		if n.Vote != 0 {
+			line = "voted for " + n.Vote.String()
+		}
+		if m.Mode().Topics.Logs {
+			line += fmt.Sprintf(", commit %d", n.Commit)
+		}
+		return []string{line}
+	}
+	for _, message := range m.session.History().Cluster().InFlight() {
+		if message.ID == piece.Message {
+			return describeMessage(message)
+		}
+	}
+	return nil
+}
+
+// entriesListedMax limits the entries of a message whose terms are listed.
+const entriesListedMax = 6
+
+func describeMessage(message *core.Message) []string {
+	r := message.Raft
+	lines := []string{fmt.Sprintf("%v to %v", message.From(), message.To())}
+	if r.GetTerm() > 0 {
+		lines[0] += fmt.Sprintf(", term %d", r.GetTerm())
+	}
+	place := fmt.Sprintf("index %d, term %d", r.GetIndex(), r.GetLogTerm())
+	switch r.GetType().String() {
+	case "MsgVote", "MsgPreVote":
+		if r.GetIndex() == 0 {
+			return append(lines, "its log is empty")
+		}
+		return append(lines, "last entry: "+place)
+	case "MsgHeartbeat":
+		lines[0] += fmt.Sprintf(", commit %d", r.GetCommit())
+	case "MsgApp":
+		lines[0] += fmt.Sprintf(", commit %d", r.GetCommit())
+		entries := r.GetEntries()
+		terms := make([]string, min(len(entries), entriesListedMax))
+		for i := range terms {
+			terms[i] = fmt.Sprint(entries[i].GetTerm())
+		}
+		if len(entries) > len(terms) {
+			terms = append(terms, "…")
+		}
+		carried := "no entries"
+		switch {
+		case len(entries) == 1:
+			carried = fmt.Sprintf("entry %d, of term %s", r.GetIndex()+1, terms[0])
+		case len(entries) > 1:
+			carried = fmt.Sprintf("%d entries, of terms %s", len(entries), strings.Join(terms, ", "))
+		}
+		return append(lines, "previous: "+place, carried)
+	}
+	return lines
+}

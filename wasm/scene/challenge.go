@@ -1,0 +1,107 @@
+package scene
+
+import (
+	"fmt"
+	"strconv"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	game "glassraft/wasm/app/challenge"
+)
+
+// drawChallenge draws what surrounds the stage in a challenge: the task, the panel with the goals, and the moves so far.
+func drawChallenge(b *builder, m *app.Model) {
+	if s := m.Challenges.Mode(); s != nil {
+		drawTask(b, m, s)
+		drawQuest(b, m, s)
+		drawTrail(b, m, s)
+	}
+}
+
+// drawTask draws the challenge's number, chapter and task.
+func drawTask(b *builder, m *app.Model, s *game.Mode) {
+	key := "task." + strconv.Itoa(m.Session.Generation) // Another challenge is another page.
+	b.addGroup(key, nil, func() {
+		b.add(RootTask, key, "div", "data-page", when(s.Follows, "yes"), "data-testid", "challenge")
+		head := b.add(key, key+".head", "p", "class", "head")
+		kind, place := "Challenge", ""
+		switch listed := m.Course.Challenge(m.Challenges.Source().Name); {
+		case s.Result != nil:
+			kind = "Result" + when(s.Result.Player != "", " of "+s.Result.Player)
+		case listed.Name != "":
+			kind, place = fmt.Sprintf("Challenge %d of %d", listed.Number, len(m.Course.Challenges)), listed.Chapter
+		}
+		b.text(head, key+".kind", "strong", kind, "data-testid", "challenge-number")
+		if place != "" {
+			b.text(head, key+".chapter", "span", place, "class", "chapter")
+		}
+		if s.Challenge.Title != "" {
+			b.text(head, key+".title", "span", s.Challenge.Title, "data-testid", "challenge-title")
+		}
+		if m.Appearance.Presenting {
+			drawActionButton(b, head, m, action.TogglePresenting, "Leave (Esc)")
+		} else {
+			b.text(head, key+".all", "button", "All challenges", "type", "button", "data-act", string(action.Challenges), "data-testid", "challenge-all")
+		}
+		b.text(key, key+".text", "h2", s.Challenge.Task, "class", when(len(s.Challenge.Task) > taskLengthLong, "long"), "data-testid", "challenge-task")
+	})
+}
+
+// taskLengthLong is the length above which a task gets smaller type.
+const taskLengthLong = 80
+
+// drawTrail draws the footer: the moves, of which the last few show their words, and the buttons that go back and forth.
+func drawTrail(b *builder, m *app.Model, s *game.Mode) {
+	at, steps := s.Shown().Count, s.Steps()
+	b.addGroup("trail.moves", nil, func() {
+		row := b.add(RootTrail, "trail.moves", "div", "class", "tabs", "role", "group", "aria-label", "Moves")
+		whose := "Your moves"
+		switch {
+		case s.Replay.Kind == game.BestSolution:
+			whose = "Best solution"
+		case s.Result != nil:
+			whose = "Moves"
+		}
+		b.text(row, "trail.whose", "strong", whose)
+		if len(steps) == 1 {
+			b.text(row, "trail.none", "span", "none yet", "class", "hint")
+		}
+		for _, step := range steps[1:] {
+			n := strconv.Itoa(step.Count)
+			key := b.add(row, "trail.move."+n, "button", "type", "button", "class", when(step.Count > at, "later"), "title", step.Last.Words,
+				"data-act", string(action.GoToMove), "data-arg", n, "data-testid", "challenge-step",
+				"aria-current", when(step.Count == at, "step"), "data-in-view", when(step.Count == max(at, 1), "yes"))
+			b.text(key, key+".n", "span", n, "class", "n")
+			b.text(key, key+".words", "span", " "+step.Last.Words, "class", either(step.Count > at-3 && step.Count <= at+1, "words", "aside"))
+		}
+	})
+	b.addGroup("trail.buttons", nil, func() {
+		row := b.add(RootTrail, "trail.buttons", "div", "class", "buttons")
+		drawIconButton(b, row, m, action.UndoMove, either(s.IsOwn(), "Undo", "Back"), iconUndo)
+		drawIconButton(b, row, m, action.RedoMove, either(s.IsOwn(), "Redo", "Next"), iconRedo)
+		drawActionButton(b, row, m, action.RestartChallenge, when(!s.IsOwn(), "To the start"))
+	})
+}
+
+// drawIconButton draws an action's button with an icon before its label.
+func drawIconButton(b *builder, parent string, m *app.Model, id action.ID, label, icon string) {
+	a, _ := m.Dispatcher.ByID(id)
+	key := b.add(parent, parent+"."+string(id), "button", "type", "button", "data-act", string(id), "data-testid", string(id),
+		"title", a.Help, "aria-disabled", when(!a.Enabled(), "true"))
+	drawLineIcon(b, key, icon)
+	b.text(key, key+".label", "span", label)
+}
+
+// SVG paths in a 16 by 16 view box, like iconArrow.
+const (
+	iconUndo  = "M6 2 2.5 5.5 6 9 M3 5.5h7a4 4 0 0 1 0 8H7"
+	iconRedo  = "M10 2l3.5 3.5L10 9 M13 5.5H6a4 4 0 0 0 0 8h3"
+	iconCross = "M4 4l8 8M12 4l-8 8"
+	iconClock = "M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2M8 5v3.5l2 1"
+	iconPower = "M8 2v6M4.5 4a5.5 5.5 0 1 0 7 0"
+)
+
+// focusAt returns the value of data-focus for a place in a challenge.
+func focusAt(s *game.Mode, place game.FocusPlace) string {
+	return when(s.Focus.Place == place, strconv.Itoa(s.Focus.Count))
+}

@@ -1,0 +1,144 @@
+package scene
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"glassraft/core/challenge"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	game "glassraft/wasm/app/challenge"
+	"glassraft/wasm/english"
+)
+
+// drawSolved draws what the challenge teaches, and the ways on from it.
+func drawSolved(b *builder, parent string, m *app.Model, s *game.Mode) {
+	a, c, best := s.Shown(), s.Challenge, m.Challenges.Best()
+	for i, reason := range c.Reasons {
+		if a.Last.Text == challenge.Claim(i) {
+			drawLead(b, parent, "quest.right", "tip", "challenge-right", "It is impossible because "+reason.Text, reason.Why)
+		}
+	}
+	if best > 0 && a.Count <= best {
+		b.text(parent, "quest.praise", "p", either(a.Count < best, "That beats the best known solution.", "Nobody knows a shorter way."), "class", "praise", "data-testid", "challenge-praise")
+	}
+	if c.Teaches != "" {
+		lead, rest := firstSentence(c.Teaches)
+		drawLead(b, parent, "quest.teaches", "box", "challenge-teaches", lead, rest)
+		if len(c.Sources) > 0 {
+			b.text("quest.teaches", "quest.sources", "span", " See "+strings.Join(c.Sources, "; ")+".", "class", "note")
+		}
+	}
+	row := b.add(parent, "quest.onward", "div", "class", "buttons")
+	ways := m.Course.Onward(m.Challenges.Source().Name)
+	switch {
+	case isEnabled(m, action.ReplayWithRules) && !s.SawRules:
+		drawMainButton(b, row, m, s, action.ReplayWithRules, "", replayLabel(s), "")
+	case len(ways) > 0:
+		drawMainButton(b, row, m, s, ways[0].ID, ways[0].Arg, ways[0].Label, "challenge-onward")
+		ways = ways[1:]
+	default:
+		drawMainButton(b, row, m, s, action.CopyResult, "", "", "challenge-hand-in")
+	}
+	for i, way := range ways {
+		b.text(row, "quest.way."+strconv.Itoa(i), "button", way.Label, "type", "button", "data-act", string(way.ID), "data-arg", way.Arg, "title", way.Title, "data-testid", "challenge-onward")
+	}
+	if best > 0 && a.Count > best {
+		b.text(row, "quest.retry", "button", "Try for "+strconv.Itoa(best), "type", "button", "data-act", string(action.RestartChallenge), "data-testid", "challenge-retry")
+	}
+	links := b.add(parent, "quest.links", "div", "class", "buttons links")
+	if isEnabled(m, action.WatchSolution) && !slices.Equal(a.Texts(), c.Solution) {
+		drawActionButton(b, links, m, action.WatchSolution, "")
+	}
+	if s.SawRules && isEnabled(m, action.ReplayWithRules) {
+		drawActionButton(b, links, m, action.ReplayWithRules, replayLabel(s))
+	}
+	b.text(links, "quest.free", "button", "Go on in free play", "type", "button", "data-act", string(action.GoToFreePlay), "data-testid", "challenge-free")
+}
+
+// replayLabel returns the label of action.ReplayWithRules.
+func replayLabel(s *game.Mode) string {
+	return either(len(s.RulesOff) > 0, "Replay with the rule on", "Replay with a correct driver")
+}
+
+// drawReplay draws the buttons of a replay, and how it ends.
+func drawReplay(b *builder, parent string, m *app.Model, s *game.Mode) {
+	a, r, last := s.Shown(), s.Replay, len(s.Steps())-1
+	switch {
+	case a.Count < last && r.Kind == game.BestSolution:
+		drawLead(b, parent, "quest.next", "how", "challenge-next", "Next:", s.Steps()[a.Count+1].Last.Words+".")
+	case a.Count == last && r.Kind == game.WithRules:
+		skipped := when(r.Skipped > 0, fmt.Sprintf("%d of your %d moves can’t even be made.", r.Skipped, r.Skipped+last))
+		drawLead(b, parent, "quest.next", "tip", "challenge-replay-end",
+			either(a.Verdict() == challenge.Solved, "These moves reach the goal in a correct Raft, too.", "In a correct Raft, these moves don’t reach the goal."), skipped)
+	}
+	row := b.add(parent, "quest.replay", "div", "class", "buttons")
+	back := either(s.Result == nil, "Back to your moves", "Back to the result")
+	switch {
+	case a.Count == last:
+		drawMainButton(b, row, m, s, action.EndReplay, "", back, "")
+		return
+	case r.Kind == game.BestSolution:
+		drawMainButton(b, row, m, s, action.RedoMove, "", "Next move", "replay-next")
+	case a.Count < r.Stop:
+		drawMainButton(b, row, m, s, action.GoToMove, strconv.Itoa(r.Stop), "Skip to where it stops you", "replay-next")
+	default:
+		drawMainButton(b, row, m, s, action.GoToMove, strconv.Itoa(last), "See how it ends", "replay-next")
+	}
+	drawActionButton(b, row, m, action.EndReplay, back)
+}
+
+// drawOwnResult draws the fields with which the player hands in the attempt.
+func drawOwnResult(b *builder, parent, key string, m *app.Model) {
+	a, address := m.Challenges.Attempt(), m.Challenges.ResultLink()
+	b.add(parent, key, "div", "class", "handing", "role", "group", "aria-label", "Your result")
+	b.text(key, key+".title", "h3", "Your result"+when(a.Verdict() != challenge.Solved, " so far: "+english.Count(a.Count, "move")+", not solved"))
+	row := b.add(key, key+".who", "div", "class", "pair")
+	name := b.add(row, key+".label", "label")
+	b.text(name, key+".caption", "span", "Your name")
+	b.control(name, key+".name", "input", m.Challenges.Player, "type", "text", "data-input", game.PlayerField, "data-enter", string(action.CopyResult),
+		"autocomplete", "name", "maxlength", "100", "data-testid", "result-name")
+	drawActionButton(b, row, m, action.SaveResult, "Save as a file")
+	note := "It is too long for a link. Hand it in as a file."
+	if address != "" {
+		row = b.add(key, key+".where", "div", "class", "pair")
+		b.control(row, key+".link", "input", address, "type", "text", "readonly", "readonly", "aria-label", "Link to your result", "data-testid", "result-link")
+		drawActionButton(b, row, m, action.CopyResult, "Copy the link")
+		note = either(m.Window.IsLocal(), "This page runs on your computer, so hand in the file, or the link as text.", "Whoever opens it sees your moves, played and checked again.")
+	}
+	b.text(key, key+".note", "p", cmp.Or(m.Challenges.Mode().Copied, note), "class", "how", "role", "status", "data-testid", "result-state")
+}
+
+// drawCheckedResult draws how far somebody's result can be trusted.
+func drawCheckedResult(b *builder, parent string, m *app.Model, s *game.Mode) {
+	r, c := s.Result, s.Challenge
+	if r.Problem != "" {
+		b.text(parent, "quest.problem", "p", r.Problem, "class", "box bad", "data-testid", "result-problem")
+	}
+	if a := s.Shown(); strings.HasPrefix(a.Last.Text, "impossible") {
+		b.text(parent, "quest.claimed", "p", a.Last.Words, "class", "tip", "data-testid", "result-claim")
+	}
+	class, lead, rest := "tip", "The moves were played and checked again.", "The challenge is the same as the one in the course."
+	switch {
+	case r.Original == "":
+		class, lead = "fault", "Not compared with the teacher’s challenge."
+		rest = "The moves were played again, but against the result’s own copy of it, which has the code " + c.Code() + ". To compare the two, drop both files on this page together."
+	case !r.Genuine:
+		class, lead = "box bad", "This is not the course’s challenge “"+c.Title+"”."
+		rest = "Its start, goals, moves or budget differ, and its code is " + c.Code() + ". If a teacher changed it, drop their file and this result on the page together."
+	}
+	drawLead(b, parent, "quest.trust", class, "result-trust", lead, rest)
+	row := b.add(parent, "quest.onward", "div", "class", "buttons")
+	if last := len(s.Steps()) - 1; s.Shown().Count < last {
+		drawMainButton(b, row, m, s, action.RedoMove, "", "Next move", "replay-next")
+	} else if last > 0 {
+		drawMainButton(b, row, m, s, action.RestartChallenge, "", "Step through the moves", "replay-next")
+	}
+	drawActionButton(b, row, m, action.TryChallenge, "")
+	if isEnabled(m, action.ReplayWithRules) {
+		drawActionButton(b, row, m, action.ReplayWithRules, replayLabel(s))
+	}
+}

@@ -1,0 +1,181 @@
+package scene
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	game "glassraft/wasm/app/challenge"
+	"glassraft/wasm/app/panels"
+	"glassraft/wasm/app/stage"
+)
+
+// Time stands still in a challenge, so a message's place can't say when it arrives. Each message is parked at a place of its own,
+// on an arrow of its own if it has to leave its link's lane. The oldest of a link is the nearest to the receiver.
+
+// parked is a message on the stage of a challenge.
+type parked struct {
+	message *view.Message
+	pill    pill
+	isDot   bool
+	at      stage.Pixel
+	target  stage.Box // where a click or a tap reaches it; it overlaps no other, unless the stage is full
+	aside   float64   // its distance from the lane
+}
+
+const (
+	// touchSize and pointerSize are the heights of a target that suits a finger, and of the smallest one.
+	touchSize, pointerSize = 44, 28
+	// parkedPillsMax limits the messages that show their words. The older ones are dots.
+	parkedPillsMax = 18
+)
+
+// parkMessages finds a place for each message of a frame.
+func (l *layout) parkMessages(f *view.Frame) (list []parked) {
+	messages := f.Messages[:min(len(f.Messages), game.MessagesMax)]
+	for i := range messages {
+		v := &messages[i]
+		if !l.isOnStage(v) || v.From == v.To {
+			continue
+		}
+		ahead, behind, opposite := 0.0, 0.0, false
+		for j := range messages {
+			switch other := &messages[j]; {
+			case other.From == v.To && other.To == v.From:
+				opposite = true
+			case other.From != v.From || other.To != v.To:
+			case j < i:
+				ahead++
+			case j > i:
+				behind++
+			}
+		}
+		p := parked{message: v, pill: l.newPill(v.Brief, v.Snapshot)}
+		wanted := (behind + 1) / (ahead + behind + 2)
+		if ahead+behind > 0 { // Spread them out as far as the link allows.
+			wanted = 0.5 + (wanted-0.5)*1.5
+		}
+		mayBePill := len(messages)-i <= parkedPillsMax
+		if !(mayBePill && (l.park(&p, list, wanted, opposite, touchSize, 2) || l.park(&p, list, wanted, opposite, pointerSize, 7))) {
+			p.isDot = true
+			_ = l.park(&p, list, wanted, opposite, 24, 14) || l.park(&p, nil, wanted, opposite, 24, 14)
+		}
+		list = append(list, p)
+	}
+	return list
+}
+
+// park moves a message to the free place that is nearest to a fraction of its link, and reports whether there is one. Its target gets
+// the given height. It leaves the lane by at most detours steps, and keeps to the right if there is opposite traffic.
+func (l *layout) park(p *parked, taken []parked, wanted float64, opposite bool, height float64, detours int) (found bool) {
+	const sideStep, stops = 16, 12
+	start, along, length := l.lane(p.message.From, p.message.To, 0)
+	shape, width := p.pill, max(p.pill.width+4, height)
+	if p.isDot {
+		shape, width = pill{width: 16, height: 16, corner: 8}, height
+	}
+	p.at, p.aside = start.Plus(along, length/2), 0
+	p.target = stage.BoxAround(p.at, width, height)
+	least := math.Inf(1)
+	for side := -detours; side <= detours; side++ {
+		aside := float64(side) * sideStep
+		detour := math.Abs(aside)
+		if opposite {
+			detour = math.Abs(aside-sideStep) + max(-aside, 0)*2
+		}
+		for stop := 1.0; stop < stops; stop++ {
+			open := length - 2*l.Radius
+			cost := detour*1.5 + math.Abs(stop/stops-wanted)*open
+			at := start.Plus(along, l.Radius+open*stop/stops).Plus(along.Right(), aside)
+			box := stage.BoxAround(at, width, height)
+			if cost < least && l.hasRoom(pill{width: shape.width + 10, height: shape.height + 10, corner: shape.corner + 5}, at) &&
+				!slices.ContainsFunc(taken, func(other parked) bool { return other.target.Overlaps(box) }) {
+				least, found, p.at, p.target, p.aside = cost, true, at, box, aside
+			}
+		}
+	}
+	return found
+}
+
+// arrow returns the path of an arrow from a message's sender through its place to its receiver.
+func (l *layout) arrow(p *parked) string {
+	start, along, length := l.lane(p.message.From, p.message.To, 0)
+	end := start.Plus(along, length)
+	tail, tip := start.Plus(start.Direction(p.at), l.Radius+6), end.Plus(end.Direction(p.at), l.Radius+7)
+	bend := min(tail.Distance(p.at), tip.Distance(p.at)) / 2
+	before, after := p.at.Plus(along, -bend), p.at.Plus(along, bend)
+	heading := after.Direction(tip)
+	back := tip.Plus(heading, -8)
+	curve := func(control, to stage.Pixel) string {
+		return "Q" + pathThrough(control)[1:] + " " + pathThrough(to)[1:]
+	}
+	return pathThrough(tail) + curve(before, p.at) + curve(after, tip) + pathThrough(back.Plus(heading.Right(), -5), tip, back.Plus(heading.Right(), 5))
+}
+
+// drawParkedMessages draws the messages of a challenge. One that the last move took away stays for the style sheet, which lets it fly
+// to its receiver or fade, and a new one flies in from its sender.
+func drawParkedMessages(b *builder, m *app.Model, s *game.Mode) {
+	l := &b.layout
+	b.parked = l.parkMessages(m.Session.Frame)
+	isLit := func(p *parked) bool { return s.Pointed.Message == p.message.ID || m.Panels.Selection.Message == p.message.ID }
+	b.addGroup("arrows", nil, func() {
+		b.add(RootMessages, "arrows", "svg:g")
+		for i := range b.parked {
+			p := &b.parked[i]
+			b.add("arrows", "arrow."+p.message.Name, "svg:path", "d", l.arrow(p),
+				"class", "wire "+termClass(p.message.Term)+when(isLit(p), " lit")+when(l.isCut(p.message.From, p.message.To), " dotted"))
+		}
+	})
+	list := b.parked
+	if s.Before != nil && !m.Appearance.ReducedMotion && len(s.Before.Nodes) <= len(l.Nodes) {
+		list = l.parkMessages(s.Before)
+		for i := range list {
+			if j := slices.IndexFunc(b.parked, func(p parked) bool { return p.message.ID == list[i].message.ID }); j >= 0 {
+				list[i] = b.parked[j]
+			}
+		}
+		for _, p := range b.parked {
+			if _, old := s.Before.Message(p.message.ID); !old {
+				list = append(list, p)
+			}
+		}
+	}
+	for i := range list {
+		drawParkedMessage(b, m, s, &list[i])
+	}
+}
+
+func drawParkedMessage(b *builder, m *app.Model, s *game.Mode, p *parked) {
+	v, piece := p.message, panels.Selection{Message: p.message.ID}
+	key, from, at := "parked."+v.Name, b.layout.nodePosition(v.From), p.at
+	_, isHere := m.Session.Frame.Message(v.ID)
+	isNew := false
+	if s.Before != nil {
+		_, old := s.Before.Message(v.ID)
+		isNew = !old
+	}
+	if !isHere && !strings.HasPrefix(s.Shown().Last.Text, "drop") {
+		at = b.layout.nodePosition(v.To)
+	}
+	isChosen := m.Panels.Selection == piece
+	b.addGroup(key, nil, func() {
+		b.add(RootMessages, key, "svg:g", "transform", moveTo(from), "aria-hidden", when(!isHere, "true"))
+		pairs := []string{"transform", moveTo(at.Plus(from, -1)), "data-form", either(p.isDot && !isChosen, "dot", "pill"),
+			"class", "message parked " + termClass(v.Term) + when(v.Snapshot, " snapshot") + when(v.Response, " response") +
+				when(isChosen || s.Pointed == piece, " selected") + when(isNew, " sent") + when(!isHere, " arriving")}
+		if isHere {
+			pairs = append(pairs, "role", "button", "tabindex", "0", "aria-pressed", strconv.FormatBool(isChosen),
+				"aria-label", fmt.Sprintf("%s: %s; %s", p.pill.words, v.Description(), strings.Join(m.Challenges.Details(piece), "; ")),
+				"data-act", string(action.SelectMessage), "data-arg", v.Name, "data-point", v.Name, "data-testid", "message",
+				"data-link", fmt.Sprintf("%d>%d", uint64(v.From), uint64(v.To)), "data-focus", when(s.Focus.Piece == piece, focusAt(s, game.FocusPiece)))
+		}
+		shape := b.add(key, key+".shape", "svg:g", pairs...)
+		drawRoundedBox(b, shape, key+".target", "target", stage.BoxAround(stage.Pixel{}, p.target.Right-p.target.Left, p.target.Bottom-p.target.Top), 8)
+		drawMessageShapes(b, shape, messageState{pill: p.pill, snapshot: v.Snapshot, selected: isChosen || s.Pointed == piece})
+	})
+}

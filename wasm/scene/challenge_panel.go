@@ -1,0 +1,278 @@
+package scene
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/challenge"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	game "glassraft/wasm/app/challenge"
+	"glassraft/wasm/app/panels"
+	"glassraft/wasm/english"
+)
+
+// drawQuest draws the panel beside the stage: the goals, and below them whatever the player can read or do next.
+func drawQuest(b *builder, m *app.Model, s *game.Mode) {
+	b.addGroup("quest.top", nil, func() {
+		top := b.add(RootQuest, "quest.top", "div", "class", "top")
+		drawVerdict(b, top, s)
+		drawGoals(b, top, s)
+		drawFaults(b, top, m, s)
+	})
+	isSolved := s.Replay.Kind == game.NoReplay && s.Shown().Verdict() == challenge.Solved
+	b.addGroup("quest.body", nil, func() {
+		body := b.add(RootQuest, "quest.body", "div", "class", "body")
+		if !s.Claiming {
+			drawMeter(b, body, m, s)
+		}
+		drawTold(b, body, s, isSolved)
+		switch {
+		case s.Replay.Kind != game.NoReplay:
+			drawReplay(b, body, m, s)
+		case s.Result != nil:
+			drawCheckedResult(b, body, m, s)
+		case isSolved:
+			drawSolved(b, body, m, s)
+		case s.Claiming:
+			drawReasons(b, body, m, s)
+		default:
+			drawChoices(b, body, m, s)
+		}
+	})
+	if isSolved && s.IsOwn() && !m.Dialogs.IsOpen() { // The dialog Share has the same fields.
+		b.addGroup("quest.result", [3]any{s.Shown(), m.Challenges.Player, s.Copied}, func() {
+			drawOwnResult(b, RootQuest, "quest.result", m)
+		})
+	}
+}
+
+// drawVerdict draws the heading of the goals, which says how the attempt has ended.
+func drawVerdict(b *builder, parent string, s *game.Mode) {
+	a, text, class := s.Shown(), "Goal"+when(len(s.Challenge.Goals) > 1, "s"), ""
+	switch verdict := a.Verdict(); {
+	case s.Replay.Kind == game.BestSolution:
+		text = "The best known solution"
+	case s.Replay.Kind == game.WithRules:
+		text = "The same moves, with the rule on"
+	case verdict == challenge.Solved:
+		text, class = either(s.Challenge.IsImpossible() && !a.Goals.Met(), "Right: it can’t be done", "Solved"), "won"
+		if s.Result != nil && s.Result.Original != "" && !s.Result.Genuine {
+			text, class = "Doesn’t count", "lost"
+		}
+	case s.Result != nil && a.Count == len(s.Steps())-1:
+		text, class = "Not solved", "lost"
+	}
+	key := b.add(parent, "quest.verdict", "h3", "class", class, "aria-live", "polite", "data-testid", "challenge-verdict")
+	if class != "" {
+		drawTick(b, key, key+"."+class, class)
+	}
+	b.text(key, key+".text", "span", text)
+}
+
+// drawTick draws the mark of a goal: "won", "holds", "lost", or "" for one that is still open.
+func drawTick(b *builder, parent, key, state string) {
+	b.add(parent, key, "span", "class", strings.TrimSpace("tick "+state))
+	if state != "" {
+		drawLineIcon(b, key, either(state == "lost", iconCross, iconCheck))
+	}
+}
+
+// drawGoals draws each goal with its mark, and the move that reached or broke it.
+func drawGoals(b *builder, parent string, s *game.Mode) {
+	a := s.Shown()
+	list := b.add(parent, "quest.goals", "ul", "class", "aims")
+	for i, g := range a.Goals {
+		state, note := "", either(g.Move == 0, "at the start", "move "+strconv.Itoa(g.Move))
+		switch {
+		case g.Keep && g.Decided:
+			state, note = "lost", "broken "+when(g.Move > 0, "in ")+note
+		case g.Keep:
+			state, note = "holds", either(a.Goals.Met(), "kept", "true so far")
+		case g.Decided:
+			state = "won"
+		default:
+			note = "not yet"
+		}
+		key := b.add(list, "quest.goal."+strconv.Itoa(i), "li", "data-testid", "challenge-goal", "data-state", state)
+		drawTick(b, key, key+".tick", state)
+		text := b.add(key, key+".what", "span", "class", "what")
+		b.text(text, key+".text", "span", g.Text+" ")
+		if s.Result != nil && !s.Result.Genuine { // Its words may say anything.
+			b.text(text, key+".condition", "code", g.Condition.String()+" ")
+		}
+		b.text(key, key+".note", "span", note, "class", either(state == "", "aside", "note"))
+	}
+}
+
+// drawFaults says which rules of Raft are off, and whether the driver is broken.
+func drawFaults(b *builder, parent string, m *app.Model, s *game.Mode) {
+	for _, rule := range core.AllRules() {
+		isOff := false
+		for i := range m.Session.Frame.Nodes {
+			isOff = isOff || slices.Contains(m.Session.Frame.Nodes[i].Without, rule.String())
+		}
+		key := "quest.rule." + rule.String()
+		switch {
+		case isOff:
+			drawLead(b, parent, key, "fault", "challenge-rule", "Rule off: "+rule.Title()+".", "Here, "+rule.Without()+".")
+		case s.Replay.Kind == game.WithRules && slices.Contains(s.RulesOff, rule.String()):
+			drawLead(b, parent, key, "fault mended", "challenge-rule", "Rule on: "+rule.Title()+".", "In Raft, "+rule.Says()+".")
+		}
+	}
+	if breaks := m.Commands.DriverBreaks(); len(breaks) > 0 {
+		drawLead(b, parent, "quest.breaks", "fault", "challenge-rule", "The driver is broken on purpose:", strings.Join(breaks, ", ")+".")
+	}
+}
+
+// drawLead draws a paragraph that begins in bold.
+func drawLead(b *builder, parent, key, class, testID, lead, rest string) {
+	b.add(parent, key, "p", "class", class, "data-testid", testID)
+	if lead != "" {
+		b.text(key, key+".lead", "strong", lead+" ")
+	}
+	b.text(key, key+".rest", "span", rest)
+}
+
+// firstSentence splits a text after its first sentence. A long one stays with the rest, as it would be hard to read in bold.
+func firstSentence(text string) (first, rest string) {
+	if first, rest, found := strings.Cut(text, ". "); found && len(first) <= 70 {
+		return first + ".", rest
+	}
+	return "", text
+}
+
+// drawMeter draws the number of moves, against the budget and the best known solution.
+func drawMeter(b *builder, parent string, m *app.Model, s *game.Mode) {
+	count, best, budget := s.Shown().Count, m.Challenges.Best(), s.Challenge.Budget
+	row := b.add(parent, "quest.meter", "p", "class", "meter")
+	b.text(row, "quest.count", "strong", either(budget > 0, fmt.Sprintf("%d of ", count)+english.Count(budget, "move"), english.Count(count, "move"))+" ", "data-testid", "challenge-count")
+	end := float64(cmp.Or(budget, max(count+1, best+best/4+1, 5)))
+	percent := func(n int) string { return formatCoord(min(float64(n)/end, 1)*100) + "%" }
+	bar := b.add(row, "quest.bar", "svg:svg", "aria-hidden", "true")
+	b.add(bar, "quest.bar.all", "svg:rect", "y", "6", "width", "100%", "height", "8", "rx", "4", "class", "all")
+	b.add(bar, "quest.bar.used", "svg:rect", "y", "6", "width", percent(count), "height", "8", "rx", "4", "class", "used")
+	if best > 0 {
+		b.add(bar, "quest.bar.best", "svg:rect", "x", percent(best), "width", "5", "height", "20", "class", "best")
+		b.text(row, "quest.best", "span", "best known: "+strconv.Itoa(best), "class", "note", "data-testid", "challenge-best")
+	}
+}
+
+// drawTold draws what the last move did. The region stays while it is empty, so that screen readers announce its changes.
+func drawTold(b *builder, parent string, s *game.Mode, isSolved bool) {
+	region := b.add(parent, "quest.told", "div", "class", "outcome", "aria-live", "polite")
+	a := s.Shown()
+	if s.Claiming {
+		return
+	}
+	if s.Told.Sentence != "" && !(isSolved && s.IsOwn() && s.Challenge.Teaches != "") {
+		lead, rest := firstSentence(s.Told.Sentence)
+		class := "box"
+		if s.Replay.Kind == game.WithRules && a.Count == s.Replay.Stop {
+			lead, rest, class = "Here the rule stops you.", s.Told.Sentence, "box good"
+		}
+		drawLead(b, region, "quest.said", class, "challenge-told", lead, rest)
+		if len(s.Told.News) > 0 {
+			b.text("quest.said", "quest.news", "strong", " "+strings.Join(s.Told.News, " "), "class", "news")
+		}
+	}
+	if !s.IsOwn() {
+		return
+	}
+	switch verdict := a.Verdict(); {
+	case verdict == challenge.Broken:
+		i := slices.IndexFunc(a.Goals, func(g challenge.Goal) bool { return g.Keep && g.Decided })
+		drawLead(b, region, "quest.stuck", "box bad", "challenge-stuck", "That broke a goal.", "“"+a.Goals[i].Text+"” must stay true.")
+	case verdict == challenge.OutOfMoves:
+		drawLead(b, region, "quest.stuck", "box bad", "challenge-stuck", "You are out of moves.", "Go back, and try another way.")
+	case verdict == challenge.Open && len(s.Moves) == 0:
+		drawLead(b, region, "quest.stuck", "box bad", "challenge-stuck", "No move is left.", "Go back, and try another way.")
+	}
+}
+
+// drawChoices draws what the player can do while the challenge is not solved.
+func drawChoices(b *builder, parent string, m *app.Model, s *game.Mode) {
+	if len(s.Moves) == 0 {
+		row := b.add(parent, "quest.back", "div", "class", "buttons")
+		drawMainButton(b, row, m, s, action.UndoMove, "", "Undo the last move", "challenge-undo")
+		b.text(row, "quest.restart", "button", "Start again", "type", "button", "data-act", string(action.RestartChallenge))
+	} else {
+		if moves := s.MovesOf(panels.Selection{}); len(moves) > 0 && !s.Listing {
+			drawMoveButtons(b, parent, "quest.whole", "buttons whole", "Moves of the whole cluster", moves, focusAt(s, game.FocusPanel), m)
+		}
+		b.text(parent, "quest.how", "p", s.Instruction(), "class", "how", "data-testid", "challenge-instruction")
+	}
+	hints := b.add(parent, "quest.hints", "div", "class", "outcome", "aria-live", "polite", "data-in-view", when(s.Focus.Place == game.FocusHints, strconv.Itoa(s.Hints)))
+	for i, hint := range s.Challenge.Hints[:s.Hints] {
+		key := "quest.hint." + strconv.Itoa(i)
+		drawLead(b, hints, key, "tip", "challenge-hint-text", fmt.Sprintf("Hint %d of %d.", i+1, len(s.Challenge.Hints)), hint)
+	}
+	row := b.add(parent, "quest.help", "div", "class", "buttons help")
+	if len(s.Challenge.Hints) > 0 {
+		drawActionButton(b, row, m, action.ShowHint, when(s.Hints > 0 && s.Hints < len(s.Challenge.Hints), "Next hint"))
+	}
+	a, _ := m.Dispatcher.ByID(action.ToggleReasons)
+	claim := b.add(row, "quest.claim", "button", "type", "button", "data-act", string(a.ID), "data-testid", string(a.ID), "title", a.Help, "data-focus", focusAt(s, game.FocusClaim))
+	b.text(claim, "quest.claim.long", "span", a.Label, "class", "long")
+	b.text(claim, "quest.claim.short", "span", "Impossible …", "class", "short")
+
+	more := b.add(parent, "quest.more", "div", "class", "buttons links")
+	a, _ = m.Dispatcher.ByID(action.ToggleMoveList)
+	b.text(more, "quest.lister", "button", fmt.Sprintf("All moves (%d)", len(s.Moves)), "type", "button", "data-act", string(a.ID), "data-testid", string(a.ID),
+		"title", a.Help, "aria-expanded", strconv.FormatBool(s.Listing))
+	if ways := m.Course.Onward(m.Challenges.Source().Name); len(ways) > 0 && ways[0].ID == action.OpenLesson {
+		b.text(more, "quest.skip", "button", "Skip to the next lesson", "type", "button", "data-act", string(ways[0].ID), "data-arg", ways[0].Arg, "data-testid", "challenge-skip")
+	}
+	if s.Listing && len(s.Moves) > 0 {
+		drawMoveButtons(b, parent, "quest.list", "options", "All possible moves", s.Moves, focusAt(s, game.FocusList), m)
+	}
+}
+
+// drawMoveButtons draws moves as buttons with their whole words. The first one can get the focus.
+func drawMoveButtons(b *builder, parent, key, class, name string, moves []challenge.Move, focus string, m *app.Model) {
+	b.add(parent, key, "div", "class", class, "role", "group", "aria-label", name)
+	for i, move := range moves {
+		words := move.Words
+		if v, ok := m.Session.Frame.Message(move.Message); ok {
+			words += " (" + v.Brief + when(v.Term > 0, fmt.Sprintf(", term %d", v.Term)) + ")"
+		}
+		b.text(key, key+"."+strconv.Itoa(i), "button", words+usesLeft(move), "type", "button", "data-act", string(action.MakeMove), "data-arg", move.Text,
+			"data-testid", "challenge-move", "data-focus", when(i == 0, focus))
+	}
+}
+
+// usesLeft returns the suffix for the label of a move that has a limit.
+func usesLeft(move challenge.Move) string {
+	return when(move.Left > 0, " ("+strconv.Itoa(move.Left)+" left)")
+}
+
+// drawMainButton draws the button that gets the focus when an attempt has ended or a replay begins.
+func drawMainButton(b *builder, parent string, m *app.Model, s *game.Mode, id action.ID, arg, label, testID string) {
+	a, _ := m.Dispatcher.ByID(id)
+	b.text(parent, "quest.main", "button", cmp.Or(label, a.Label), "type", "button", "class", "primary", "data-act", string(id), "data-arg", arg,
+		"data-testid", cmp.Or(testID, string(id)), "title", a.Help, "data-focus", focusAt(s, game.FocusOutcome))
+}
+
+// drawReasons draws the reasons that continue "This is impossible because", and what is wrong with the one that was checked.
+func drawReasons(b *builder, parent string, m *app.Model, s *game.Mode) {
+	b.text(parent, "quest.because", "h3", "This is impossible because …", "id", "because", "class", "because")
+	list := b.add(parent, "quest.reasons", "div", "class", "options reasons", "role", "group", "aria-labelledby", "because")
+	for i, reason := range s.Challenge.Reasons {
+		n := strconv.Itoa(i)
+		b.text(list, "quest.reason."+n, "button", reason.Text, "type", "button", "data-act", string(action.ChooseReason), "data-arg", n, "data-testid", "challenge-reason",
+			"aria-pressed", strconv.FormatBool(i == s.Reason), "data-focus", when(i == 0, focusAt(s, game.FocusReasons)))
+	}
+	answer := b.add(parent, "quest.answer", "div", "class", "outcome", "aria-live", "polite")
+	if s.Refuted { // Without a reply of its own, the reason may be true. The words must not tell whether another one is right.
+		drawLead(b, answer, "quest.refuted", "box bad", "challenge-refuted", "That doesn’t make it impossible.",
+			cmp.Or(s.Challenge.Reasons[s.Reason].Why, "Keep trying, or look for another reason."))
+	}
+	row := b.add(parent, "quest.check", "div", "class", "buttons check")
+	drawActionButton(b, row, m, action.CheckReason, "")
+	drawActionButton(b, row, m, action.ToggleReasons, "Keep trying")
+	b.text(parent, "quest.every", "p", "Every challenge offers this answer, and only some are impossible.", "class", "how")
+}
