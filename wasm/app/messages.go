@@ -177,7 +177,7 @@ func (ScrollLogTable) kind() msgKind { return userInput }
 func (EditorCaret) kind() msgKind    { return userInput }
 func (MoveNode) kind() msgKind       { return userInput }
 func (ZoomAt) kind() msgKind         { return userInput }
-func (PointAt) kind() msgKind { return userInput }
+func (PointAt) kind() msgKind        { return userInput }
 func (PanStage) kind() msgKind       { return userInput }
 func (QRCodeDrawn) kind() msgKind    { return userInput }
 

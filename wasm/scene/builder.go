@@ -22,7 +22,7 @@ type builder struct {
 	layout  layout
 	marks   marks
 	flights []flight // the messages on the stage, in the order of their groups
-	parked []parked // the messages on the stage of a challenge
+	parked  []parked // the messages on the stage of a challenge
 }
 
 // addGroup adds the cached group if its stamp is equal, and otherwise a new one that draw fills. A nil stamp is never equal.

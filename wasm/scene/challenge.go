@@ -12,14 +12,14 @@ import (
 // drawChallenge draws what surrounds the stage in a challenge: the task, the panel with the goals, and the moves so far.
 func drawChallenge(b *builder, m *app.Model) {
 	if s := m.Challenges.Mode(); s != nil {
-		drawTask(b, m, s)
+		drawErrand(b, m, s)
 		drawQuest(b, m, s)
 		drawTrail(b, m, s)
 	}
 }
 
-// drawTask draws the challenge's number, chapter and task.
-func drawTask(b *builder, m *app.Model, s *game.Mode) {
+// drawErrand draws the challenge's number, chapter and task.
+func drawErrand(b *builder, m *app.Model, s *game.Mode) {
 	key := "task." + strconv.Itoa(m.Session.Generation) // Another challenge is another page.
 	b.addGroup(key, nil, func() {
 		b.add(RootTask, key, "div", "data-page", when(s.Follows, "yes"), "data-testid", "challenge")

@@ -11,6 +11,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	game "glassraft/wasm/app/challenge"
+	"glassraft/wasm/app/share"
 	"glassraft/wasm/english"
 )
 
@@ -140,5 +141,17 @@ func drawCheckedResult(b *builder, parent string, m *app.Model, s *game.Mode) {
 	drawActionButton(b, row, m, action.TryChallenge, "")
 	if isEnabled(m, action.ReplayWithRules) {
 		drawActionButton(b, row, m, action.ReplayWithRules, replayLabel(s))
+	}
+}
+
+// drawChallengeShareHeader begins the dialog Share in a challenge.
+func drawChallengeShareHeader(b *builder, m *app.Model) {
+	switch {
+	case m.Dialogs.Current.Values[share.ValueChallenge] == "":
+		drawDialogHeader(b, "Too long for a link", "Send this as a file. People can drop it on this page to open it.")
+	case m.Challenges.Mode().Result != nil:
+		drawDialogHeader(b, "A link to this result", "")
+	default:
+		drawDialogHeader(b, "A link to this challenge", "It opens at the start, without your moves.")
 	}
 }

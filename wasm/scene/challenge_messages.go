@@ -122,7 +122,9 @@ func (l *layout) arrow(p *parked) string {
 func drawParkedMessages(b *builder, m *app.Model, s *game.Mode) {
 	l := &b.layout
 	b.parked = l.parkMessages(m.Session.Frame)
-	isLit := func(p *parked) bool { return s.Pointed.Message == p.message.ID || m.Panels.Selection.Message == p.message.ID }
+	isLit := func(p *parked) bool {
+		return s.Pointed.Message == p.message.ID || m.Panels.Selection.Message == p.message.ID
+	}
 	b.addGroup("arrows", nil, func() {
 		b.add(RootMessages, "arrows", "svg:g")
 		for i := range b.parked {

@@ -88,7 +88,7 @@ type nodeState struct {
 	selected, named  bool
 	value            string // the last value in the node's log, which the introduction shows in place of the term
 	committed        bool   // the value is committed
-	point, focus string // in a challenge: the values of data-point and data-focus
+	point, focus     string // in a challenge: the values of data-point and data-focus
 }
 
 // nodeNameLengthMax is how many letters of a name fit into a node.

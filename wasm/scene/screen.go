@@ -215,7 +215,7 @@ const (
 	hiddenInIntro                         // not drawn during the intro, which hides it; the page starts faster that way
 	onCoursePage                          // also drawn while the course page covers the run; other parts are not
 	hiddenInPreview                       // not drawn while the page shows a step of the lesson that is being written
-	inChallenge // also drawn in a challenge, like those with onCoursePage; other parts are not
+	inChallenge                           // also drawn in a challenge, like those with onCoursePage; other parts are not
 )
 
 func (f partFlags) has(flag partFlags) bool { return f&flag != 0 }

@@ -20,6 +20,8 @@ func drawShareDialog(b *builder, m *app.Model) {
 	first := m.Share.Links()[0]
 	b.addGroup("card", nil, func() {
 		switch {
+		case m.Challenges.IsOpen():
+			drawChallengeShareHeader(b, m)
 		case values[first] == "" && isLesson:
 			drawDialogHeader(b, "Too long for a link", "Send this lesson as a file. People can drop it on this page to open it.")
 		case values[first] == "":
@@ -54,6 +56,9 @@ func drawShareDialog(b *builder, m *app.Model) {
 		if problem := m.Dialogs.Current.Error + m.Notices.Error; problem != "" {
 			b.text("card", "card.error", "p", problem, "class", "error", "role", "alert", "data-testid", "dialog-error")
 		}
+		if isEnabled(m, action.CopyResult) {
+			drawOwnResult(b, "card", "card.result", m)
+		}
 		drawShareFooter(b, m, values[first])
 	})
 }
@@ -62,6 +67,8 @@ func drawShareDialog(b *builder, m *app.Model) {
 func linkCaption(m *app.Model, which string) string {
 	isLesson := m.Share.SharesLesson()
 	switch {
+	case which == share.ValueChallenge:
+		return ""
 	case which == share.ValueLink && isLesson:
 		return "The run without the lesson:"
 	case which == share.ValueLink:
@@ -77,7 +84,7 @@ func linkCaption(m *app.Model, which string) string {
 // copyLabels are the names of the texts that can be copied.
 var copyLabels = map[string]string{
 	share.ValueLink: "Link to the run", share.ValueLesson: "Link to this step of the lesson", share.ValueStart: "Link to the start of the lesson",
-	share.ValueEmbed: "HTML of the frame",
+	share.ValueChallenge: "Link to the challenge", share.ValueEmbed: "HTML of the frame",
 }
 
 // drawCopyField draws a read-only field with a Copy button and a caption, unless its text is empty. The first field
@@ -163,6 +170,8 @@ func drawQRCode(b *builder, code string, linkLength int) {
 func drawShareFooter(b *builder, m *app.Model, link string) {
 	drawDialogFooter(b, "")
 	switch {
+	case m.Challenges.IsOpen():
+		drawActionButton(b, "card.ends", m, action.SaveChallenge, when(m.Challenges.Mode().Result != nil, "Save as a file"))
 	case m.Share.SharesLesson():
 		drawActionButton(b, "card.ends", m, action.SaveLesson, "")
 	case link == "" || len(link) > safeLinkLengthMax || m.Window.IsLocal():

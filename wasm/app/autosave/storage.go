@@ -42,7 +42,7 @@ type Record struct {
 	OwnEvents bool   `json:"own,omitempty"`
 	// Attempt is the challenge that was being played; nil if there was none.
 	Attempt *session.SavedAttempt `json:"attempt,omitempty"`
-	Run       []byte `json:"saved"` // the run, serialised by script.Save
+	Run     []byte                `json:"saved"` // the run, serialised by script.Save
 }
 
 const recordVersion = 1

@@ -1,6 +1,8 @@
 package challenge
 
 import (
+	"cmp"
+
 	"glassraft/core/challenge"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/panels"
@@ -32,12 +34,12 @@ func (m *Model) Actions() []action.Action {
 		{
 			ID: action.ShowHint, Label: "Hint", Help: "Show the next hint (H)",
 			Enabled: func() bool { return isUnsolved() && m.Mode().Hints < len(m.Mode().Challenge.Hints) },
-			Do:      action.Simple(func() {
-s := m.Mode()
-s.Hints, s.Claiming = s.Hints+1, false
-s.focus(FocusHints, panels.Selection{})
-m.save()
-}),
+			Do: action.Simple(func() {
+				s := m.Mode()
+				s.Hints, s.Claiming = s.Hints+1, false
+				s.focus(FocusHints, panels.Selection{})
+				m.save()
+			}),
 		},
 		{
 			ID: action.ToggleMoveList, Label: "All moves", Help: "List every move that is possible now (M)", Enabled: isUnsolved,
@@ -79,7 +81,11 @@ m.save()
 		},
 		{
 			ID: action.SaveResult, Label: "Save your result", Help: "Save your moves as a file that this page can open", Enabled: canHandIn,
-			Do: action.Simple(m.saveResult),
+			Do: action.Simple(func() { m.saveFile(cmp.Or(m.Player, "result"), m.Attempt().Result(m.Player)) }),
+		},
+		{
+			ID: action.SaveChallenge, Label: "Save the challenge", Help: "Save the challenge as a file that this page can open", Enabled: m.IsOpen,
+			Do: action.Simple(func() { m.saveFile("", m.Source().Text) }),
 		},
 		{
 			ID: action.TryChallenge, Label: "Try it yourself", Help: "Play the challenge of this result",

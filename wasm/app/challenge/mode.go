@@ -1,6 +1,7 @@
 package challenge
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strings"
@@ -21,13 +22,13 @@ type Mode struct {
 
 	Challenge *challenge.Challenge
 	Topics    mention.Topics // what its texts and goals are about
-	RulesOff []string // the names of the rules that it switches off
+	RulesOff  []string       // the names of the rules that it switches off
 	Follows   bool           // it was opened from another challenge
 
-	Replay Replay         // what is shown instead of the player's moves
+	Replay Replay           // what is shown instead of the player's moves
 	Moves  []challenge.Move // the moves that the player can make now
-	Told   Told           // what the last move did
-	Before *view.Frame    // the cluster before the last move if the page has just come from there; otherwise nil
+	Told   Told             // what the last move did
+	Before *view.Frame      // the cluster before the last move if the page has just come from there; otherwise nil
 
 	Pointed  panels.Selection // the node or message under the pointer or with the focus
 	Focus    Focus
@@ -69,7 +70,7 @@ const (
 	FocusPanel              // the first move that concerns the whole cluster
 	FocusOutcome            // the main button after the end, or in a replay
 	FocusReasons            // the first reason why it is impossible
-	FocusHints // the hints, which are only scrolled into view
+	FocusHints              // the hints, which are only scrolled into view
 	FocusClaim              // the button that opens the reasons
 )
 
@@ -93,7 +94,9 @@ type Step struct {
 func newLine(h *history.History, last *challenge.Attempt) line {
 	l, events := line{make([]Step, last.Count+1), last.Count}, h.Line()
 	for a := last; a != nil; a = a.Before {
-		l.steps[a.Count] = Step{a, events[a.Events-1]}
+		if l.steps[a.Count] = (Step{a, history.Start}); a.Events > 0 {
+			l.steps[a.Count].event = events[a.Events-1]
+		}
 	}
 	return l
 }
@@ -127,7 +130,9 @@ func (s *Mode) Savepoint() func() {
 }
 
 // Bookmark returns the attempt, so that it is saved with the run.
-func (s *Mode) Bookmark() session.Bookmark { return session.Bookmark{Step: s.version, Attempt: s.saved} }
+func (s *Mode) Bookmark() session.Bookmark {
+	return session.Bookmark{Step: s.version, Title: cmp.Or(s.Challenge.Title, s.Challenge.Task), Attempt: s.saved}
+}
 
 var errLocked = errors.New("only the challenge’s own moves can change this cluster: choose Play to do what you like with it")
 

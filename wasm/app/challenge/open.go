@@ -80,7 +80,7 @@ func (m *Model) Resume(saved *session.SavedAttempt) error {
 	m.dialogs.Close()
 	m.lessons.CloseEditor()
 	m.panels.ShowDefaultTab()
-	m.autosave.SetTitle(cmp.Or(c.Title, c.Task))
+	m.autosave.SetTitle(s.Bookmark().Title)
 	m.course.FetchChallenges(m.window) // They give a challenge its number, and a result something to be compared with.
 	m.CompareResult()
 	return m.show(s.own.at)

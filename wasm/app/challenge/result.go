@@ -7,6 +7,7 @@ import (
 
 	"glassraft/core/challenge"
 	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/course"
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/english"
 )
@@ -83,11 +84,25 @@ func (m *Model) OnCopied(text string, done bool) {
 	}
 }
 
-// saveResult saves the player's attempt as a file that is named after the challenge and the player.
-func (m *Model) saveResult() {
+// Link returns the fragment of a link to the open challenge or result, or "" if that is too long for a link.
+func (m *Model) Link() string {
 	s := m.Mode()
-	words := strings.FieldsFunc(strings.ToLower(cmp.Or(s.source.Name, s.Challenge.Title, "challenge")+" "+cmp.Or(m.Player, "result")),
+	switch {
+	case s.source.Name != "":
+		return course.ChallengeLink(s.source.Name)
+	case s.Result != nil:
+		fragment, _ := link.WrapResult(s.source.Text)
+		return fragment
+	}
+	packed, _ := link.WrapLesson(s.source.Text)
+	return packed.At(1)
+}
+
+// saveFile saves a script as a file that is named after the challenge and, unless it is empty, a suffix.
+func (m *Model) saveFile(suffix, text string) {
+	s := m.Mode()
+	words := strings.FieldsFunc(strings.ToLower(cmp.Or(s.source.Name, s.Challenge.Title, "challenge")+" "+suffix),
 		func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
 	name := english.Clip(strings.Join(words, "-"), 80) + ".txt"
-	m.window.Send(browser.Download{Name: name, Type: "text/plain", Bytes: []byte(m.Attempt().Result(m.Player))})
+	m.window.Send(browser.Download{Name: name, Type: "text/plain", Bytes: []byte(text)})
 }

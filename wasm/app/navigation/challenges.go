@@ -1,11 +1,14 @@
 package navigation
 
 import (
+	"fmt"
+
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/challenge"
 	"glassraft/wasm/app/course"
 	"glassraft/wasm/app/dispatch"
+	"glassraft/wasm/app/link"
 )
 
 // chooseChallenge opens a challenge of the course. The name "" stands for the one in which the open lesson ends. The browser's
@@ -54,4 +57,16 @@ func (m *Model) ChallengePlaces() []dispatch.Match {
 		places[i] = dispatch.Match{Action: action.Action{ID: action.OpenChallenge, Label: "Challenge: " + c.Title, Help: c.Task}, Arg: c.Name}
 	}
 	return places
+}
+
+// openResult opens the result in a link. It returns link.ErrBroken if there is none that can be checked.
+func (m *Model) openResult(fragment string) error {
+	text, err := link.UnwrapResult(fragment)
+	if err != nil {
+		return err
+	}
+	if err := m.challenges.Open(challenge.Source{Text: text}); err != nil {
+		return fmt.Errorf("%w: its challenge can’t be played: %w", link.ErrBroken, err)
+	}
+	return nil
 }

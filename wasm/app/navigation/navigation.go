@@ -98,6 +98,7 @@ func (m *Model) startOver() error {
 func (m *Model) goHome() error {
 	bookmark := m.session.Mode().Bookmark()
 	left := autosave.Summary{ID: m.autosave.SaveIfTouched(), Title: bookmark.Title, Lesson: bookmark.Link, Total: m.session.Total(), Written: m.window.Now()}
+	left.Attempt = bookmark.Attempt
 	if err := m.startOver(); err != nil {
 		return err
 	}

@@ -130,6 +130,9 @@ func (m *Model) LoadFragment(fragment string) error {
 	if link.IsLesson(fragment) {
 		return m.lessons.OpenLinked(fragment)
 	}
+	if link.IsResult(fragment) {
+		return m.openResult(fragment)
+	}
 	saved, err := link.Unwrap(fragment)
 	if err != nil {
 		return err

@@ -34,6 +34,10 @@ func (m *Model) offerLatestRun() {
 // offerRun shows a banner that leads back to a saved run. A lesson can only be continued once the lessons are loaded, so
 // it requests them.
 func (m *Model) offerRun(r autosave.Summary) {
+	if r.Attempt != nil {
+		m.notices.Show("You were in the challenge “"+r.Title+"”.", openButton("Continue", r.ID))
+		return
+	}
 	if r.Lesson == "" {
 		text := "A run of " + english.Count(r.Total, "event") + " from " + m.autosave.FormatAge(r.Written) + " is kept."
 		m.notices.Show(text, openButton("Open it", r.ID), deleteButton(r.ID))
@@ -70,7 +74,9 @@ func (m *Model) resume(e autosave.Entry, locked bool) {
 	record, err := e.Read()
 	inLesson := false
 	var divergence *script.Divergence
-	if err == nil && !record.OwnEvents && m.canReopen(record.Lesson) {
+	if err == nil && record.Attempt != nil {
+		inLesson = m.atomically(func() error { return m.challenges.Resume(record.Attempt) }) == nil
+	} else if err == nil && !record.OwnEvents && m.canReopen(record.Lesson) {
 		inLesson = m.atomically(func() error { return m.reopenLesson(record) }) == nil
 	}
 	if err == nil && !inLesson {
@@ -86,6 +92,7 @@ func (m *Model) resume(e autosave.Entry, locked bool) {
 	case divergence != nil:
 	case !locked:
 		m.notices.Show("This is a copy: the run is also open in another tab. From here on, each tab has its own run.")
+	case m.challenges.IsOpen(): // The moves are in plain view.
 	default:
 		var buttons []notice.Button
 		if !inLesson && record.Lesson != "" {

@@ -105,8 +105,8 @@ func (FreePlay) Savepoint() func()                              { return func() 
 func (FreePlay) Key(string) (action.Invocation, bool)           { return action.Invocation{}, false }
 func (FreePlay) Intercept(*action.Action, string) (bool, error) { return false, nil }
 func (FreePlay) Animate(float64) (bool, error)                  { return false, nil }
-func (FreePlay) Offers(*action.Action) bool { return true }
-func (FreePlay) Lock() error { return nil }
+func (FreePlay) Offers(*action.Action) bool                     { return true }
+func (FreePlay) Lock() error                                    { return nil }
 func (FreePlay) Moved()                                         {}
 func (FreePlay) HasLesson() bool                                { return false }
 func (FreePlay) PlayingBack() bool                              { return false }

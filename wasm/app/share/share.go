@@ -17,6 +17,9 @@ import (
 
 // Model shares the session's run. The open dialog holds its state.
 type Model struct {
+	// ChallengeLink returns the fragment of a link to the open challenge, or "". It is called only while one is open.
+	ChallengeLink func() string
+
 	session  *session.Model
 	lessons  *lesson.Model
 	autosave *autosave.Model
@@ -35,13 +38,14 @@ func New(
 
 // The keys of the share dialog's Values.
 const (
-	ValueLink   = "link"   // a link to the run; "" if the run is too long for a link
-	ValueLesson = "lesson" // a link to the lesson's current step; "" if there is no lesson or it is too long for a link
-	ValueStart  = "start"  // a link to the lesson's first step; "" if ValueLesson leads there or has no link
-	ValueEmbed  = "embed"  // the HTML of an iframe that shows the link's target in another page; "" if there is none
-	ValueCopied = "copied" // which of these values is on the clipboard; "no" if the browser refused; "" before its answer
-	ValueQRCode = "code"   // the link as a QR code, in the format of app.QRCodeDrawn; "" if it is not drawn yet
-	ValueWay    = "way"    // the expanded sharing option: one of the Way constants, or "" for none
+	ValueLink      = "link"      // a link to the run; "" if the run is too long for a link
+	ValueLesson    = "lesson"    // a link to the lesson's current step; "" if there is no lesson or it is too long for a link
+	ValueStart     = "start"     // a link to the lesson's first step; "" if ValueLesson leads there or has no link
+	ValueChallenge = "challenge" // a link to the open challenge; "" if there is none or it is too long for a link
+	ValueEmbed     = "embed"     // the HTML of an iframe that shows the link's target in another page; "" if there is none
+	ValueCopied    = "copied"    // which of these values is on the clipboard; "no" if the browser refused; "" before its answer
+	ValueQRCode    = "code"      // the link as a QR code, in the format of app.QRCodeDrawn; "" if it is not drawn yet
+	ValueWay       = "way"       // the expanded sharing option: one of the Way constants, or "" for none
 )
 
 // The sharing options besides a link, as values of ValueWay.
@@ -65,6 +69,8 @@ func (m *Model) SharesLesson() bool {
 // share a lesson of their own from its start: they have just played it to the end, where it shows the answers.
 func (m *Model) Links() []string {
 	switch {
+	case m.session.InMode(session.ModeChallenge):
+		return []string{ValueChallenge}
 	case !m.SharesLesson():
 		return []string{ValueLink, ValueLesson}
 	case m.lessons.Player().Step() <= 1:
@@ -114,6 +120,13 @@ func (m *Model) open() error {
 		m.dialogs.Input(ValueLink, m.window.Link(fragment))
 	}
 	name := m.preferredLink()
+	if name == ValueChallenge { // It is not copied, because the player may have come for the link to their result.
+		if fragment := m.ChallengeLink(); fragment != "" {
+			m.dialogs.Input(name, m.window.Link(fragment))
+			m.dialogs.Input(ValueEmbed, embedCode(m.value(name)))
+		}
+		return nil
+	}
 	if m.value(name) == "" {
 		return nil // the dialog offers a file instead
 	}
@@ -146,7 +159,7 @@ func (m *Model) OnCopied(text string, done bool) {
 	if !m.dialogs.Shows(dialog.Share) {
 		return
 	}
-	for _, name := range []string{ValueLink, ValueLesson, ValueStart, ValueEmbed} {
+	for _, name := range []string{ValueLink, ValueLesson, ValueStart, ValueChallenge, ValueEmbed} {
 		switch {
 		case m.value(name) != text:
 		case done:
