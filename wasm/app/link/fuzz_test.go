@@ -15,6 +15,9 @@ func FuzzUnwrap(f *testing.F) {
 	require.NoError(f, err)
 	lesson, err := link.WrapLesson("glassraft 1\ntitle Who leads?\nadd-nodes 1 voters=(1)\nsay S1 waits.\n")
 	require.NoError(f, err)
+	result, err := link.WrapResult("glassraft 1\nchallenge Elect S1.\nresult\n  campaign 1\n")
+	require.NoError(f, err)
+	f.Add(result)
 	f.Add(run)
 	f.Add("run1." + run[len("run2."):])
 	f.Add(lesson.At(2))
@@ -28,6 +31,14 @@ func FuzzUnwrap(f *testing.F) {
 			back, err := link.Unwrap(again)
 			require.NoError(t, err)
 			require.Equal(t, saved, back[:len(saved)])
+		}
+		if text, err := link.UnwrapResult(fragment); err != nil {
+			require.ErrorIs(t, err, link.ErrBroken)
+		} else if again, err := link.WrapResult(text); err == nil {
+			require.True(t, link.IsResult(fragment))
+			back, err := link.UnwrapResult(again)
+			require.NoError(t, err)
+			require.Equal(t, text, back)
 		}
 		text, step, err := link.UnwrapLesson(fragment)
 		if err != nil {

@@ -1,0 +1,118 @@
+package grade
+
+import (
+	"html"
+	"iter"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// tag is a tag of HTML or XML, and the text up to the next one. Broken markup gives odd tags, but no error.
+type tag struct {
+	name       string // in lower case and without a namespace; an end tag's begins with a slash
+	attributes string
+	text       string // with its entities
+}
+
+func isMarkup(text string) bool {
+	if strings.HasPrefix(strings.TrimSpace(text), "<") {
+		for t := range tags(text) {
+			return t.name != "" && !strings.ContainsAny(t.name, "#@/") && !strings.Contains(t.attributes, "#"+resultWord) || t.name == "a"
+		}
+	}
+	return false
+}
+
+func tags(markup string) iter.Seq[tag] {
+	return func(yield func(tag) bool) {
+		for _, rest, more := strings.Cut(markup, "<"); more; {
+			var t tag
+			t.name, rest, _ = strings.Cut(rest, ">")
+			t.text, rest, more = strings.Cut(rest, "<")
+			if i := strings.IndexAny(t.name, " \t\r\n"); i >= 0 {
+				t.name, t.attributes = t.name[:i], t.name[i:]
+			}
+			t.name = strings.ToLower(strings.TrimSuffix(t.name, "/"))
+			if prefix, name, has := strings.Cut(t.name, ":"); has {
+				if t.name = name; strings.HasPrefix(prefix, "/") {
+					t.name = "/" + name
+				}
+			}
+			if !yield(t) {
+				return
+			}
+		}
+	}
+}
+
+// attribute returns the value of an attribute, whatever its namespace.
+func (t tag) attribute(name string) string {
+	for _, before := range []string{" ", ":"} {
+		if _, rest, has := strings.Cut(t.attributes, before+name+`="`); has {
+			value, _, _ := strings.Cut(rest, `"`)
+			return html.UnescapeString(value)
+		}
+	}
+	return ""
+}
+
+func (t tag) number(name string, otherwise int) int {
+	if n, err := strconv.Atoi(t.attribute(name)); err == nil && n > 0 && n <= 1<<24 {
+		return n
+	}
+	return otherwise
+}
+
+// content returns the text after a tag, and before it the tag's attributes if they have a link.
+func (t tag) content() string {
+	text := html.UnescapeString(t.text)
+	if attributes := html.UnescapeString(t.attributes); hasLink(attributes, resultWord) || hasLink(attributes, lessonWord) {
+		return " " + attributes + " " + text
+	}
+	if t.name == "p" || t.name == "br" {
+		return "\n" + text
+	}
+	return text
+}
+
+// markupText returns the text and the links of a document.
+func markupText(markup string) string {
+	var b strings.Builder
+	for t := range tags(markup) {
+		b.WriteString(t.content())
+	}
+	return b.String()
+}
+
+// markupRows returns the rows of the tables in HTML or OpenDocument. It returns none if a link is outside of them.
+func markupRows(markup, rowTag string, cellTags ...string) ([]sheetRow, error) {
+	var b sheetBuilder
+	var cell, outside strings.Builder
+	row, nextRow, column, nextColumn, inCell := 0, 1, 0, 0, false
+	for t := range tags(markup + "<" + rowTag + ">") {
+		opensCell := slices.Contains(cellTags, t.name)
+		if opensCell || t.name == rowTag || t.name == "/"+rowTag {
+			if !b.set(row, column, cell.String()) {
+				return nil, errTooManyCells
+			}
+			cell.Reset()
+			inCell = opensCell
+		}
+		switch {
+		case t.name == rowTag:
+			row, nextRow, nextColumn = nextRow, nextRow+t.number("number-rows-repeated", 1), 0
+		case opensCell:
+			column, nextColumn = nextColumn, nextColumn+t.number("number-columns-repeated", t.number("colspan", 1))
+		}
+		if inCell {
+			cell.WriteString(t.content())
+		} else {
+			outside.WriteString(t.content())
+		}
+	}
+	if hasLink(outside.String(), resultWord) {
+		return nil, nil
+	}
+	return b.rows, nil
+}

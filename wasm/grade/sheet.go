@@ -1,0 +1,160 @@
+package grade
+
+import (
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+)
+
+// cellsMax limits a spreadsheet, not counting the empty cells at the end of a row.
+const cellsMax = 1_000_000
+
+var errTooManyCells = fmt.Errorf("it has more than %d cells", cellsMax)
+
+// sheetRow is a row that isn't empty.
+type sheetRow struct {
+	number int // as a spreadsheet program shows it
+	cells  []string
+}
+
+func (r sheetRow) hasResult() bool { return slices.ContainsFunc(r.cells, isResultCell) }
+
+func isResultCell(cell string) bool { return hasLink(cell, resultWord) || isScript(cell) }
+
+// sheetBuilder collects cells, and leaves out empty rows.
+type sheetBuilder struct {
+	rows  []sheetRow
+	cells int
+}
+
+// set puts a text into a cell. Rows must come in order. It reports whether there was room.
+func (b *sheetBuilder) set(row, column int, text string) bool {
+	if text = strings.TrimSpace(text); text == "" {
+		return b.cells <= cellsMax
+	}
+	if len(b.rows) == 0 || b.rows[len(b.rows)-1].number != row {
+		b.rows = append(b.rows, sheetRow{number: row})
+	}
+	r := &b.rows[len(b.rows)-1]
+	missing := max(column+1-len(r.cells), 0)
+	if b.cells += max(missing, 1); b.cells > cellsMax {
+		return false
+	}
+	r.cells = append(r.cells, make([]string, missing)...)
+	r.cells[column] = text
+	return true
+}
+
+// asSheet returns the rows of a text that is a table, and nil for any other.
+func asSheet(name, text string) ([]sheetRow, error) {
+	if !hasLink(text, resultWord) && !strings.Contains(text, "glassraft 1") {
+		return nil, nil
+	}
+	named := slices.Contains([]string{".csv", ".tsv", ".tab"}, strings.ToLower(path.Ext(name)))
+	var rows []sheetRow
+	var err error
+	if isMarkup(text) {
+		rows, err = markupRows(text, "tr", "td", "th")
+		named = false
+	} else {
+		rows, err = delimitedRows(text)
+	}
+	if err != nil || named || looksLikeSheet(rows) {
+		return rows, err
+	}
+	return nil, nil
+}
+
+// looksLikeSheet tells a table from a letter with commas in it: it has a header, or several links in rows of one width.
+func looksLikeSheet(rows []sheetRow) bool {
+	widths := map[int]int{}
+	for _, row := range rows {
+		if len(row.cells) > 1 && row.hasResult() {
+			widths[len(row.cells)]++
+		}
+	}
+	for _, count := range widths {
+		if count > 1 || findHeader(rows) >= 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// delimitedRows parses CSV. Unless a first line like sep=; names the separator, it is the one that gives the most regular table.
+func delimitedRows(text string) ([]sheetRow, error) {
+	first, rest, _ := strings.Cut(text, "\n")
+	if named, is := strings.CutPrefix(strings.ToLower(strings.Trim(first, "\"\r ")), "sep="); is && named != "" {
+		rows, _, err := splitRows(rest, named[0])
+		return rows, err
+	}
+	var best []sheetRow
+	var bestScore int
+	for _, separator := range []byte("\t;,|") { // Names have commas more often than semicolons, so the earlier one wins a tie.
+		rows, score, err := splitRows(text, separator)
+		if err != nil {
+			return nil, err
+		}
+		if best == nil || score > bestScore {
+			best, bestScore = rows, score
+		}
+	}
+	return best, nil
+}
+
+// splitRows parses CSV with one separator. Its score counts the rows of the most common width, less the misplaced quotes.
+func splitRows(text string, separator byte) (rows []sheetRow, score int, err error) {
+	var b sheetBuilder
+	widths, strays := map[int]int{}, 0
+	ends := string([]byte{separator, '\r', '\n'})
+	for row, column := 1, 0; ; {
+		cell, rest, quoted := cutQuoted(text, separator)
+		if !quoted {
+			end := strings.IndexAny(text, ends)
+			if end < 0 {
+				end = len(text)
+			}
+			if cell, rest = text[:end], text[end:]; strings.Contains(cell, `"`) {
+				strays++
+			}
+		}
+		if !b.set(row, column, cell) {
+			return nil, 0, errTooManyCells
+		}
+		if rest != "" && rest[0] == separator {
+			text, column = rest[1:], column+1
+			continue
+		}
+		if column > 0 {
+			widths[column]++
+			score = max(score, 2*widths[column])
+		}
+		if rest == "" {
+			return b.rows, score - min(strays, len(b.rows)), nil
+		}
+		if text, row, column = rest[1:], row+1, 0; rest[0] == '\r' {
+			text = strings.TrimPrefix(text, "\n")
+		}
+	}
+}
+
+// cutQuoted cuts a cell in quotes from the start of a text. A quote that isn't closed at the end of a cell is an ordinary
+// character, so that it can't swallow the rows of other students, as it would with encoding/csv.
+func cutQuoted(text string, separator byte) (cell, rest string, found bool) {
+	text, found = strings.CutPrefix(strings.TrimLeft(text, " "), `"`)
+	for at := 0; found; at += 2 {
+		i := strings.IndexByte(text[at:], '"')
+		if i < 0 {
+			break
+		}
+		if at += i; strings.HasPrefix(text[at:], `""`) {
+			continue
+		}
+		if rest = strings.TrimLeft(text[at+1:], " "); rest == "" || rest[0] == separator || rest[0] == '\r' || rest[0] == '\n' {
+			return strings.ReplaceAll(text[:at], `""`, `"`), rest, true
+		}
+		break
+	}
+	return "", "", false
+}

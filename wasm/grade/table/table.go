@@ -1,0 +1,69 @@
+package table
+
+import "strconv"
+
+// Caution says what the table is good for.
+const Caution = "This suits homework, not exams: solutions can be copied or searched for, " +
+	"the right reason is in the challenge's file, and nobody has verified the names."
+
+// Headings are the names of a row's cells.
+var Headings = [...]string{"who", "challenge", "solved", "moves", "identical", "note", "source"}
+
+// Table is the outcome of grading. Its texts have no control characters, except for the scripts.
+type Table struct {
+	Challenges []Challenge // the teacher's, and those of the course that have results
+	Offered    []Challenge // challenges that were found among the results, and were not used
+	Rows       []Row
+	Unknown    int // the number of results whose challenge is missing
+}
+
+// Challenge describes a challenge, so that the teacher can see what the results were checked against.
+type Challenge struct {
+	Title, Code, Source string // Code is "" for an offered challenge, because it was not run
+	Why                 string // for an offered challenge: why it was not used
+	Script              string // for an offered challenge: its text
+}
+
+// Row is one result, or something that should have been one.
+type Row struct {
+	Who, Challenge string
+	Checked        bool // the moves were played on the teacher's challenge
+	Solved         bool
+	Moves          int
+	Identical      string // names the group of solutions with the same moves; "" if there is no other
+	Note           string
+	Source         string // the file, and the row of a spreadsheet
+	Script         string // the result, for opening it; "" if it can't be read
+}
+
+// Cells returns the row's texts in the order of Headings.
+func (r *Row) Cells() [len(Headings)]string {
+	solved, moves := "no", ""
+	if r.Solved {
+		solved = "yes"
+	}
+	if r.Checked {
+		moves = strconv.Itoa(r.Moves)
+	}
+	return [...]string{r.Who, r.Challenge, solved, moves, r.Identical, r.Note, r.Source}
+}
+
+// Summary counts the rows of each kind.
+func (t *Table) Summary() string {
+	var solved, checked int
+	for i := range t.Rows {
+		if t.Rows[i].Checked {
+			checked++
+		}
+		if t.Rows[i].Solved {
+			solved++
+		}
+	}
+	return strconv.Itoa(solved) + " solved, " + strconv.Itoa(checked-solved) + " not solved, " + strconv.Itoa(len(t.Rows)-checked) + " not counted"
+}
+
+// Answer is what the worker sends to the page, as JSON.
+type Answer struct {
+	Table
+	CSV string
+}
