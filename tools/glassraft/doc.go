@@ -1,5 +1,5 @@
-// Command glassraft serves the page, writes it into a folder, runs scripts without a browser, and explains the logs of real
-// clusters.
+// Command glassraft serves the page, writes it into a folder, runs scripts without a browser, grades homework, and explains the
+// logs of real clusters.
 //
 //	go run ./tools/glassraft serve
 //	go run ./tools/glassraft build -o dist

@@ -66,6 +66,10 @@ var subcommands = []subcommand{
 		examples: findExamples, flagOrder: findFlagOrder, details: findDetails,
 	},
 	{
+		name: "grade", arguments: "RESULT...", summary: "check the results of challenges that students have handed in, and print a table", prepare: prepareGrade,
+		examples: gradeExamples, flagOrder: []string{"challenge", "csv", "o"}, details: gradeDetails,
+	},
+	{
 		name: "logs", arguments: "FILE...", summary: "explain what happened in an etcd cluster, from the logs of its members", prepare: prepareLogs,
 		examples: logsExamples, details: logsDetails,
 	},

@@ -1,0 +1,186 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"glassraft/core/script"
+	"glassraft/wasm/grade"
+	"glassraft/web"
+)
+
+// gradeFiles finds the files that the command line of grade names.
+type gradeFiles struct {
+	grade.Input
+	output    string          // the path of the file that grade writes, or ""
+	handedIn  map[string]bool // the paths of the results
+	hasCourse bool            // the teacher has named a challenge of the course
+	warnings  io.Writer
+}
+
+func gradeInput(challenges, results []string, output string, warnings io.Writer) (grade.Input, error) {
+	g := &gradeFiles{handedIn: map[string]bool{}, warnings: warnings}
+	if output != "" {
+		g.output = resolvePath(output)
+	}
+	for _, name := range slices.Concat(challenges, results) {
+		if output != "" && resolvePath(name) == g.output {
+			return g.Input, usageError("-o would overwrite %s", name)
+		}
+	}
+	for i, name := range results {
+		if err := g.addResults(name, i); err != nil {
+			return g.Input, err
+		}
+	}
+	for _, name := range challenges {
+		if err := g.addChallenges(name); err != nil {
+			return g.Input, err
+		}
+	}
+	if !g.hasCourse {
+		for _, c := range web.Challenges() {
+			g.Course = append(g.Course, c.Text)
+		}
+	}
+	return g.Input, nil
+}
+
+// resolvePath returns the same path for all names of a file.
+func resolvePath(name string) string {
+	if absolute, err := filepath.Abs(name); err == nil {
+		name = absolute
+	}
+	if target, err := filepath.EvalSymlinks(name); err == nil {
+		return target
+	}
+	return name
+}
+
+func gradeFile(name string, size int64) grade.File {
+	return grade.File{Name: filepath.ToSlash(filepath.Clean(name)), Size: size, Read: func() ([]byte, error) {
+		f, err := os.Open(name)
+		if err != nil {
+			return nil, errors.Unwrap(err)
+		}
+		defer f.Close()
+		return readForGrading(f)
+	}}
+}
+
+// readForGrading reads just enough of a pipe to tell that it is too long.
+func readForGrading(r io.Reader) ([]byte, error) {
+	return io.ReadAll(io.LimitReader(r, grade.FileBytesMax+1))
+}
+
+// addResults adds the index-th argument.
+func (g *gradeFiles) addResults(name string, index int) error {
+	info, err := os.Stat(name)
+	switch {
+	case name == stdinArgument:
+		g.Results = append(g.Results, grade.File{Name: "standard input", Read: func() ([]byte, error) { return readForGrading(os.Stdin) }})
+	case err != nil && (strings.Contains(name, "#result") || strings.HasPrefix(name, "result1.") && len(name) > 40):
+		g.Results = append(g.Results, grade.Text(fmt.Sprint("link ", index+1), name))
+	case err != nil:
+		return usageError("open %s: %v", name, errors.Unwrap(err))
+	case info.IsDir():
+		g.addFolder(name)
+	default:
+		g.addResult(name, gradeFile(name, info.Size()))
+	}
+	return nil
+}
+
+func (g *gradeFiles) addResult(name string, f grade.File) {
+	if path := resolvePath(name); !g.handedIn[path] && path != g.output {
+		g.handedIn[path] = true
+		g.Results = append(g.Results, f)
+	}
+}
+
+// addFolder adds all files in and below a folder. It doesn't follow symbolic links or read pipes: an unpacked archive may
+// have a link to the teacher's own files.
+func (g *gradeFiles) addFolder(folder string) {
+	_ = filepath.WalkDir(folder+string(filepath.Separator), func(name string, entry fs.DirEntry, err error) error {
+		var info fs.FileInfo
+		if err == nil {
+			info, err = entry.Info()
+		}
+		switch {
+		case err == nil && entry.IsDir() && entry.Name() == ".git":
+			return fs.SkipDir
+		case err == nil && entry.IsDir():
+			return nil
+		case err == nil && info.Mode().IsRegular():
+			g.addResult(name, gradeFile(name, info.Size()))
+			return nil
+		case err == nil:
+			err = errors.New("it is a symbolic link, a pipe or a device")
+		}
+		f := gradeFile(name, 0)
+		f.Read = func() ([]byte, error) { return nil, err }
+		g.Results = append(g.Results, f)
+		return nil
+	})
+}
+
+func (g *gradeFiles) addChallenges(name string) error {
+	info, err := os.Stat(name)
+	switch {
+	case err == nil && info.IsDir():
+		return g.addChallengeFolder(name)
+	case err == nil:
+		g.Challenges = append(g.Challenges, gradeFile(name, info.Size()))
+		return nil
+	case strings.Contains(name, "lesson1.") && len(name) > 40:
+		g.Challenges = append(g.Challenges, grade.Text("your link", name))
+		return nil
+	}
+	wanted := name
+	if _, after, isLink := strings.Cut(name, "#challenge."); isLink {
+		wanted = after
+	}
+	var names []string
+	for _, c := range web.Challenges() {
+		if names = append(names, c.Name); c.Name == wanted {
+			g.Challenges, g.hasCourse = append(g.Challenges, grade.Text("the course", c.Text)), true
+			return nil
+		}
+	}
+	if nearest, found := script.Nearest(wanted, names); found {
+		return usageError("-challenge %s: no such file, and no such challenge in the course (did you mean %s?)", name, nearest)
+	}
+	return usageError("-challenge %s: no such file, and no such challenge in the course", name)
+}
+
+// addChallengeFolder adds the challenges in a folder, but not those below it, where the results may be.
+func (g *gradeFiles) addChallengeFolder(folder string) error {
+	entries, err := os.ReadDir(folder)
+	if err != nil {
+		return usageError("%v", err)
+	}
+	before := len(g.Challenges)
+	for _, entry := range entries {
+		name := filepath.Join(folder, entry.Name())
+		info, err := os.Stat(name)
+		switch {
+		case err != nil || !info.Mode().IsRegular() || strings.HasPrefix(entry.Name(), "."):
+		case g.handedIn[resolvePath(name)]:
+			return usageError("-challenge %s: the folder also has results, so a student may have put a challenge into it; name your files one by one", folder)
+		case grade.HoldsChallenge(gradeFile(name, info.Size())):
+			g.Challenges = append(g.Challenges, gradeFile(name, info.Size()))
+		default:
+			fmt.Fprintf(g.warnings, "%s is no challenge, and is left out\n", name)
+		}
+	}
+	if len(g.Challenges) == before {
+		return usageError("-challenge %s: the folder has no challenges", folder)
+	}
+	return nil
+}

@@ -1,0 +1,62 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/web"
+)
+
+const homeworkFolder = "../../wasm/grade/testdata/version1/"
+
+func TestGrade(t *testing.T) {
+	t.Parallel()
+	read := func(name string) string {
+		content, err := os.ReadFile(name)
+		require.NoError(t, err)
+		return string(content)
+	}
+	homework, result := homeworkFolder+"challenge.txt", read(homeworkFolder+"result.txt")
+	own, course := t.TempDir(), web.Challenges()
+	results, csv := filepath.Join(own, "results"), filepath.Join(own, "results", "grades.csv")
+	require.NoError(t, os.MkdirAll(filepath.Join(results, "late"), 0o755))
+	easier := strings.NewReplacer("budget 12", "budget 99", "Student A", "Student X")
+	for name, content := range map[string]string{
+		"homework.txt": read(homework), "notes.txt": "Week 3", "results/late/a.txt": result,
+		"results/x.txt": easier.Replace(result), "results/0.txt": easier.Replace(read(homework)),
+	} {
+		require.NoError(t, os.WriteFile(filepath.Join(own, name), []byte(content), 0o644))
+	}
+	const oneSolved = "1 solved, 0 not solved, 2 not counted."
+	for _, test := range []struct {
+		args             []string
+		status           int
+		wantOut, wantErr string
+	}{
+		{[]string{"-challenge", homework, results}, statusOK, "Student A  Homework: a quiet election  yes     6", oneSolved},
+		{[]string{"-challenge", own, results, "-csv"}, statusOK, "\nStudent X,Homework: a quiet election,no,,,The challenge was altered", oneSolved},
+		{[]string{"-challenge", read(homeworkFolder + "challenge-link.txt"), read(homeworkFolder + "result-link.txt")}, statusOK, "link 1\n", "from your link."},
+		{[]string{results}, statusOK, "Unknown challenge", "0.txt. If it is your own, give it with -challenge."},
+		{[]string{"-challenge", course[0].Name, results}, statusOK, "Unknown challenge", "Checked against “" + course[0].Title},
+		{[]string{"-challenge", results, results}, statusUsage, "", "the folder also has results"},
+		{[]string{"-challenge", filepath.Join(results, "x.txt"), results}, statusUsage, "", "x.txt: it is a result"},
+		{[]string{"-challenge", course[0].Name + "x", results}, statusUsage, "", "(did you mean " + course[0].Name + "?)"},
+		{[]string{"-o", csv, csv}, statusUsage, "", "-o would overwrite"},
+		{[]string{"missing"}, statusUsage, "", "open missing: "},
+		{[]string{t.TempDir()}, statusUsage, "", "no results in "},
+		{nil, statusUsage, "", "no results: want"},
+		{[]string{"-h"}, statusOK, "This suits homework, not exams", ""},
+		{[]string{"-challenge", homework, "-o", csv, results}, statusOK, "", oneSolved},
+		{[]string{"-challenge", homework, "-o", csv, results}, statusOK, "", oneSolved}, // Its own output is no result.
+	} {
+		var out, errs strings.Builder
+		require.Equal(t, test.status, run(t.Context(), append([]string{"grade"}, test.args...), &out, &errs), "%v: %s", test.args, &errs)
+		requirePart(t, out.String(), test.wantOut)
+		requirePart(t, errs.String(), test.wantErr)
+	}
+	require.True(t, strings.HasPrefix(read(csv), "\ufeffwho,challenge,solved,moves,identical,note,source\n"))
+}
