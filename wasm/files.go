@@ -3,11 +3,13 @@
 package main
 
 import (
+	"strings"
 	"syscall/js"
 
 	"honnef.co/go/js/dom/v2"
 
 	"glassraft/wasm/app"
+	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/logview"
 )
 
@@ -32,7 +34,7 @@ func (p *page) addFileListeners() {
 	p.on(p.document, "drop", func(e *event) {
 		e.PreventDefault()
 		zone.Call("togglePopover", false)
-		p.openFiles(e.Underlying().Get("dataTransfer").Get("files"))
+		p.openFiles(e.Underlying().Get("dataTransfer"), "")
 	})
 	p.on(p.document, "paste", withTarget(asClipboardEvent, func(e *dom.ClipboardEvent, target *element) {
 		if isTextField(target) {
@@ -43,37 +45,63 @@ func (p *page) addFileListeners() {
 			return
 		}
 		e.PreventDefault()
-		if logview.IsLog([]byte(text[:min(len(text), logview.HeadBytes)])) {
-			p.readLogs(js.ValueOf([]any{js.Global().Get("File").New([]any{text}, "pasted text")}))
-			return
+		switch files := asFiles("pasted text", text); {
+		case strings.Contains(text, "#result1."):
+			p.grade("results", files)
+		case p.model.Grades.IsOpen():
+			p.grade("challenges", files)
+		case logview.IsLog([]byte(text[:min(len(text), logview.HeadBytes)])):
+			p.readLogs(files)
+		default:
+			p.update(app.FileOpened{Name: "pasted", Content: []byte(text)})
 		}
-		p.update(app.FileOpened{Name: "pasted", Content: []byte(text)})
 	}))
 }
 
-// chooseFile opens the browser's file picker.
-func (p *page) chooseFile() {
+// asFiles returns an array with one file.
+func asFiles(name, text string) js.Value {
+	return js.ValueOf([]any{js.Global().Get("File").New([]any{text}, name)})
+}
+
+// chooseFile opens the browser's file picker. kind is that of browser.ChooseFile.
+func (p *page) chooseFile(kind string) {
 	if p.fileInput == nil {
 		p.fileInput = asInput(wrapElement(p.document.Call("createElement", "input")))
 		p.fileInput.SetType("file")
 		p.fileInput.Set("multiple", true)
-		p.on(p.fileInput.Underlying(), "change", func(*event) { p.openFiles(p.fileInput.Get("files")) })
+		p.on(p.fileInput.Underlying(), "change", func(*event) { p.openFiles(p.fileInput.Get("files"), p.choosing) })
 	}
+	p.choosing = kind
+	p.fileInput.Set("webkitdirectory", kind == browser.ChooseFolder)
 	p.fileInput.SetValue("") // Otherwise choosing the same file again would fire no change event.
 	p.fileInput.Click()
 }
 
-// openFiles opens a run, a script or logs. The first bytes of a file tell its kind, and several files can only be logs.
-func (p *page) openFiles(files js.Value) {
-	switch files.Length() {
-	case 0:
-		return
-	case 1:
-	default:
-		p.readLogs(files)
-		return
-	}
-	file := files.Index(0)
+// openFiles opens the files of a drop or of the file picker. chosen is the kind of browser.ChooseFile that asked for them.
+func (p *page) openFiles(source js.Value, chosen string) {
+	p.whenSettled(host.Call("sortFiles", source), func(sorted js.Value, ok bool) {
+		if !ok {
+			p.update(app.Failed{Text: "The folder cannot be read."})
+			return
+		}
+		switch files, kind := sorted.Get("files"), sorted.Get("kind").String(); {
+		case files.Length() == 0:
+		case chosen == browser.ChooseChallenges:
+			p.grade("challenges", files)
+		case kind == "results" || p.model.Grades.IsOpen():
+			p.grade("results", files)
+		case kind == "script":
+			p.readFile(files.Index(0))
+		case files.Length() > 1:
+			p.readLogs(files)
+		default:
+			p.openRunOrLog(files.Index(0))
+		}
+	})
+}
+
+// openRunOrLog opens a file whose first bytes tell its kind.
+func (p *page) openRunOrLog(file js.Value) {
 	p.whenSettled(file.Call("slice", 0, logview.HeadBytes).Call("arrayBuffer"), func(buffer js.Value, ok bool) {
 		if ok && logview.IsLog(bytesFromJS(buffer)) {
 			p.readLogs(js.ValueOf([]any{file}))

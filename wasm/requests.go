@@ -41,7 +41,11 @@ func (p *page) runBrowserRequest(request browser.Request) {
 			p.update(drawn)
 		})
 	case browser.ChooseFile:
-		p.chooseFile()
+		p.chooseFile(e.Kind)
+	case browser.GradeAgainst:
+		p.grade("challenges", asFiles(e.Name, e.Script))
+	case browser.ForgetResults:
+		host.Call("forgetResults", true)
 	case browser.OpenPage:
 		p.window.Open(e.Address, "_blank", "noopener,noreferrer")
 	case browser.OpenGuide:

@@ -61,6 +61,28 @@ func (p *page) startSearch(request browser.StartSearch) {
 	}
 }
 
+// grade has the worker grade results. kind says whether the files are "results" or the teacher's "challenges". While the
+// dialog is open, they are added to the earlier ones.
+func (p *page) grade(kind string, files js.Value) {
+	if !p.model.Grades.IsOpen() {
+		host.Call("forgetResults", false)
+	}
+	p.update(app.Grading{})
+	onProgress := p.guardedFunc(func(args []js.Value) {
+		if fraction := args[0].Float(); fraction > 0 && p.model.Grades.Busy {
+			p.update(app.Grading{Fraction: fraction})
+		}
+	})
+	p.whenSettled(host.Call("gradeFiles", kind, files, onProgress), func(answer js.Value, ok bool) {
+		switch onProgress.Release(); {
+		case !ok:
+			p.update(app.Graded{Error: answer.Get("message").String()})
+		case answer.Truthy():
+			p.update(app.Graded{Answer: bytesFromJS(answer)})
+		}
+	})
+}
+
 // logsTask tracks the worker while it reads logs. files is an array of the files, or undefined if no task is running.
 // controller is the task's AbortController.
 type logsTask struct{ files, controller js.Value }

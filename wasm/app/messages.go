@@ -152,6 +152,13 @@ type (
 		Files    int
 		Fraction float64
 	}
+	// Grading reports which fraction of the results the worker has graded.
+	Grading struct{ Fraction float64 }
+	// Graded carries the worker's table of results, or an error.
+	Graded struct {
+		Answer []byte
+		Error  string
+	}
 	// LogsRead carries the worker's analysis of log files, or an error.
 	LogsRead struct {
 		Answer []byte
@@ -185,6 +192,7 @@ func (Start) kind() msgKind        { return browserAction }
 func (Failed) kind() msgKind       { return browserAction }
 func (FileFetched) kind() msgKind  { return browserAction }
 func (SearchResult) kind() msgKind { return browserAction }
+func (Graded) kind() msgKind       { return browserAction }
 func (LogsRead) kind() msgKind     { return browserAction }
 
 func (RestoreDraft) kind() msgKind   { return browserInput }
@@ -192,6 +200,7 @@ func (Resize) kind() msgKind         { return browserInput }
 func (DrawFailed) kind() msgKind     { return browserInput }
 func (Copied) kind() msgKind         { return browserInput }
 func (SearchProgress) kind() msgKind { return browserInput }
+func (Grading) kind() msgKind        { return browserInput }
 func (ReadingLogs) kind() msgKind    { return browserInput }
 
 func (Animate) kind() msgKind    { return background }

@@ -13,6 +13,7 @@ import (
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/dispatch"
 	"glassraft/wasm/app/editor"
+	"glassraft/wasm/app/grades"
 	"glassraft/wasm/app/intro"
 	"glassraft/wasm/app/lesson"
 	"glassraft/wasm/app/logview"
@@ -55,6 +56,7 @@ type Model struct {
 	Share      share.Model      // links, files and pictures
 	Navigation navigation.Model // opens other runs
 	LogView    logview.Model    // shows the logs of a real cluster
+	Grades     grades.Model     // shows the results of challenges, graded
 
 	revision int     // see Revision
 	updates  int     // the number of messages handled so far, except those of kind background
@@ -94,6 +96,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 	m.Share.ChallengeLink = m.Challenges.Link
 	m.Navigation = navigation.New(run, &m.Lessons, &m.Challenges, &m.Intro, &m.Course, &m.Autosave, &m.Settings, &m.Panels, dialogs, notices, window, m.Atomically, m.showRun)
 	m.LogView = logview.New(run, &m.Panels, &m.Timeline, dialogs, notices, window, logview.Hooks{BeforeOpen: m.beforeLogs, OpenScript: m.Lessons.OpenScript})
+	m.Grades = grades.New(dialogs, window, m.Navigation.OpenFile)
 
 	m.Dispatcher.Register(slices.Concat(
 		run.StepActions(), m.Dispatcher.Actions(), run.PaceActions(), m.Search.Actions(), run.ChoiceActions(),
@@ -101,7 +104,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 		m.Navigation.NewClusterActions(), m.Share.LinkActions(), m.Navigation.OpenActions(), m.Share.FileActions(), m.Autosave.Actions(),
 		m.Intro.Actions(), m.Navigation.WayActions(), m.Lessons.Actions(), m.Challenges.Actions(), m.Editor.Actions(),
 		look.Actions(), m.Stage.Actions(), dialogs.Actions(), m.Panels.Actions(), notices.Actions(),
-		m.Timeline.Actions(), m.LogView.Actions(),
+		m.Timeline.Actions(), m.LogView.Actions(), m.Grades.Actions(),
 	)...)
 	if err := m.Navigation.SetHome(config, nodes); err != nil {
 		return nil, err

@@ -165,6 +165,10 @@ func (m *Model) route(msg Msg) error {
 		m.Search.OnProgress(search.Progress(msg))
 	case SearchResult:
 		return m.Search.OnResult(search.Result(msg))
+	case Grading:
+		m.Grades.ShowProgress(msg.Fraction)
+	case Graded:
+		return m.Grades.Show(msg.Answer, msg.Error)
 	case ReadingLogs:
 		m.LogView.ShowProgress(msg.Files, msg.Fraction)
 	case LogsRead:

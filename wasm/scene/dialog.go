@@ -13,7 +13,7 @@ import (
 // drawDialog draws the open dialog, if there is one.
 func drawDialog(b *builder, m *app.Model) {
 	d := m.Dialogs.Current
-	b.setRoot(RootDialog, "data-open", when(d != nil, "yes"), "class", when(d != nil && d.Kind == dialog.Palette, "palette")+when(d != nil && d.Kind == dialog.Share && d.Values[share.ValueWay] == share.WayQRCode && d.Values[share.ValueQRCode] != "", "code"))
+	b.setRoot(RootDialog, "data-open", when(d != nil, "yes"), "class", when(d != nil && d.Kind == dialog.Palette, "palette")+when(m.Grades.IsOpen(), "grading")+when(d != nil && d.Kind == dialog.Share && d.Values[share.ValueWay] == share.WayQRCode && d.Values[share.ValueQRCode] != "", "code"))
 	if d == nil {
 		return
 	}
@@ -30,6 +30,8 @@ func drawDialog(b *builder, m *app.Model) {
 		drawScriptsDialog(b, m)
 	case dialog.SavedRuns:
 		drawSavedRunsDialog(b, m)
+	case dialog.Grades:
+		drawGradesDialog(b, m)
 	case dialog.Logs:
 		drawOpenLogsDialog(b, m)
 	default:

@@ -3,11 +3,13 @@
 package main
 
 import (
+	"errors"
 	"io"
 	"syscall/js"
 	"time"
 
 	"glassraft/core/logs"
+	"glassraft/wasm/grade"
 )
 
 // main runs the task that worker/task.js has stored in globalThis.glassraftTask as { kind, input }. It answers by setting either
@@ -24,13 +26,15 @@ func main() {
 	task.Set("content", bytes)
 }
 
-// runTask runs a task of the given kind. Its input is a list of files for logs, and a Uint8Array for all others.
+// runTask runs a task of the given kind. Its input is a list of files for logs, two such lists for grade, and a Uint8Array for all others.
 func runTask(kind string, input js.Value) ([]byte, error) {
 	switch kind {
 	case "logs":
 		return explainLogs(logSources(input))
+	case "grade":
+		return gradeFiles(filesToGrade(input.Get("challenges")), filesToGrade(input.Get("results")), throttledProgress[float64]())
 	case "find":
-		return runSearchTask(bytesFromJS(input), throttledProgress())
+		return runSearchTask(bytesFromJS(input), throttledProgress[int]())
 	case "qr":
 		return encodeQRCode(string(bytesFromJS(input)))
 	default:
@@ -45,15 +49,32 @@ func bytesFromJS(array js.Value) []byte {
 }
 
 // throttledProgress returns a function that posts a number to the page, at most four times a second.
-func throttledProgress() func(int) {
+func throttledProgress[N int | float64]() func(N) {
 	const pause = 250 * time.Millisecond
 	last := time.Now()
-	return func(number int) {
+	return func(number N) {
 		if time.Since(last) >= pause {
 			last = time.Now()
 			js.Global().Call("postMessage", number)
 		}
 	}
+}
+
+func filesToGrade(files js.Value) []grade.File {
+	list := make([]grade.File, files.Length())
+	for i := range list {
+		file := files.Index(i)
+		list[i] = grade.File{Name: file.Get("name").String(), Size: int64(file.Get("size").Float()), Read: func() (content []byte, err error) {
+			defer func() {
+				if recover() != nil { // a JavaScript exception
+					err = errors.New("it has been moved or changed, or the browser may not read it")
+				}
+			}()
+			buffer := js.Global().Get("FileReaderSync").New().Call("readAsArrayBuffer", file)
+			return bytesFromJS(js.Global().Get("Uint8Array").New(buffer)), nil
+		}}
+	}
+	return list
 }
 
 // logSources returns files as sources that report their progress to the page. A file that the user has opened twice

@@ -1,5 +1,6 @@
 // host.js defines the object through which the Go program calls JavaScript (wasm/host.go).
 
+import { forgetResults, gradeFiles, sortFiles } from "./files.js";
 import { showOfflineStatus } from "./offline-client.js";
 import { applyPatch, patchCount } from "./patch.js";
 import { drawPicture } from "./picture.js";
@@ -51,11 +52,14 @@ const openLicences = () => {
 /** @param {() => void} started is called once, when the page's API is complete and the first frame is drawn */
 export const createHost = (started) => ({
   applyPatch,
+  forgetResults,
+  gradeFiles,
   openLicences,
   runTask,
   saveFile,
   savePicture,
   showOfflineStatus,
+  sortFiles,
   started,
   throwing,
 

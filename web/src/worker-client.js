@@ -1,5 +1,5 @@
-// worker-client.js runs long tasks in the Go program wasm/worker: exports, QR codes, searches, and reading the logs of real
-// clusters. The program is downloaded when the user first needs it. Each task gets a Web Worker of its own (worker/task.js), so that
+// worker-client.js runs long tasks in the Go program wasm/worker: exports, QR codes, searches, grading, and reading the logs of
+// real clusters. The program is downloaded when the user first needs it. Each task gets a Web Worker of its own (worker/task.js), so that
 // the page stays responsive.
 
 import { config } from "./config.js";
@@ -50,6 +50,7 @@ const sendTask = (worker, task, onProgress, signal) => new Promise((resolve, rej
  */
 const errorTexts = {
   logs: ["The program that reads logs", "These logs can't be explained"],
+  grade: ["The program that grades", "This can't be your challenge"],
   find: ["The program that searches", "The search failed"],
 };
 

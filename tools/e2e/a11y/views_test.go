@@ -100,6 +100,10 @@ var views = []view{
 	{"start", fresh, "tour", `glassraft.pause();`},
 	{"intro", fresh, "tour-leave", `glassraft.pause(); await click("tour");`},
 	{"embed", "embed.html", "node.1", `glassraft.pause();`},
+	{"grades", fresh, "grades-row", `glassraft.pause();
+		const homework = "glassraft 1\ntitle Homework\nchallenge Elect S1.\nadd-nodes 1 voters=(1)\nreach S1 wins | leader = S1\nallow campaign any\n", dataTransfer = new DataTransfer();
+		for (const [name, text] of Object.entries({ homework, a: homework + "result Student A\n  campaign 1\n", b: homework + "result Student B\n", c: "#result1.90.cut" })) dataTransfer.items.add(new File([text], name + ".txt"));
+		document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));`},
 	{"busy cluster", "", "message", `await busy();`},
 	{"node", "", "crash", `await busy(); await click("node.2");`},
 	{"message", "", "drop", `await busy(); await key("m");`},

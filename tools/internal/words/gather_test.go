@@ -63,6 +63,7 @@ func TestSlowPageWordsIsComplete(t *testing.T) {
 	g.rare()
 	g.stageStates()
 	g.logs()
+	g.grades()
 	g.searches()
 	pieces := slices.Sorted(maps.Keys(g.found))
 	if *rewrite {

@@ -260,6 +260,16 @@ const (
 	GoToBranch         ID = "branch"
 )
 
+// Grading.
+const (
+	GradeResults  ID = "grade"
+	ChooseToGrade ID = "grade-choose"
+	GradeAgainst  ID = "grade-against"
+	OpenGraded    ID = "grade-open"
+	SaveGrades    ID = "grade-save"
+	ClearGrades   ID = "grade-clear"
+)
+
 // The logs of a real cluster.
 const (
 	OpenLogs            ID = "etcd-logs"

@@ -55,7 +55,7 @@ var Menus = []Menu{
 			{"Find", []MenuItem{{Find, "A moment …"}, {ID: FindShortest}}},
 		},
 		{
-			{"Open and keep", []MenuItem{{ID: OpenFile}, {ListScripts, "Scripts …"}, {ID: ListSavedRuns}, {ID: SaveRun}}},
+			{"Open and keep", []MenuItem{{ID: OpenFile}, {ListScripts, "Scripts …"}, {ID: ListSavedRuns}, {ID: SaveRun}, {ID: GradeResults}}},
 			{"Write", []MenuItem{{ID: NewScript}, {ID: NewLesson}, {ID: NewChallenge}, {ID: OpenLessonGuide}, {ID: RunToScript}, {ID: ResumeDraft}}},
 		},
 		{

@@ -20,8 +20,8 @@ type (
 		Root, Name string
 		PNG        bool // save a PNG instead of an SVG
 	}
-	// ChooseFile lets the user choose a file, or several logs. The answer is app.FileOpened or app.LogsRead.
-	ChooseFile struct{}
+	// ChooseFile lets the user choose a file, several logs, or results. The answer is app.FileOpened, app.LogsRead or app.Graded.
+	ChooseFile struct{ Kind string } // "", ChooseFolder or ChooseChallenges
 	// FetchFile loads a file of the site. The answer is app.FileFetched.
 	FetchFile struct{ Path, Name string }
 	// OpenPage opens an address in a new tab.
@@ -43,6 +43,12 @@ type (
 	AllowBack struct{ Fragment string }
 )
 
+// The kinds of ChooseFile that are for grading.
+const (
+	ChooseFolder     = "folder"     // a folder of results
+	ChooseChallenges = "challenges" // the teacher's own files
+)
+
 // Tasks for the program wasm/worker.
 type (
 	// Export converts a saved run to the format that the worker calls Kind, and saves it as a file. If that fails, the
@@ -53,6 +59,10 @@ type (
 	}
 	// DrawQRCode draws a text as a QR code. The answer is app.QRCodeDrawn.
 	DrawQRCode struct{ Text string }
+	// GradeAgainst grades the results again, with one more challenge of the teacher. The answer is app.Graded.
+	GradeAgainst struct{ Name, Script string }
+	// ForgetResults stops grading, and forgets the files.
+	ForgetResults struct{}
 	// StartSearch stops the workers of the last search, and starts one for each task. The answers are app.SearchProgress
 	// and app.SearchResult.
 	StartSearch struct{ Tasks [][]byte }
@@ -81,28 +91,30 @@ type (
 	}
 )
 
-func (Copy) isRequest()         {}
-func (SelectText) isRequest()   {}
-func (Download) isRequest()     {}
-func (SavePicture) isRequest()  {}
-func (ChooseFile) isRequest()   {}
-func (FetchFile) isRequest()    {}
-func (OpenPage) isRequest()     {}
-func (OpenGuide) isRequest()    {}
-func (OpenNotes) isRequest()    {}
-func (OpenLicences) isRequest() {}
-func (OpenOffline) isRequest()  {}
-func (DropFragment) isRequest() {}
-func (AllowBack) isRequest()    {}
-func (SetFragment) isRequest()  {}
-func (Export) isRequest()       {}
-func (DrawQRCode) isRequest()   {}
-func (StartSearch) isRequest()  {}
-func (StoreRun) isRequest()     {}
-func (LockRun) isRequest()      {}
-func (DeleteRun) isRequest()    {}
-func (ListRuns) isRequest()     {}
-func (FetchRun) isRequest()     {}
-func (SaveSettings) isRequest() {}
-func (SaveProgress) isRequest() {}
-func (SaveDraft) isRequest()    {}
+func (Copy) isRequest()          {}
+func (SelectText) isRequest()    {}
+func (Download) isRequest()      {}
+func (SavePicture) isRequest()   {}
+func (ChooseFile) isRequest()    {}
+func (FetchFile) isRequest()     {}
+func (OpenPage) isRequest()      {}
+func (OpenGuide) isRequest()     {}
+func (OpenNotes) isRequest()     {}
+func (OpenLicences) isRequest()  {}
+func (OpenOffline) isRequest()   {}
+func (DropFragment) isRequest()  {}
+func (AllowBack) isRequest()     {}
+func (SetFragment) isRequest()   {}
+func (Export) isRequest()        {}
+func (DrawQRCode) isRequest()    {}
+func (GradeAgainst) isRequest()  {}
+func (ForgetResults) isRequest() {}
+func (StartSearch) isRequest()   {}
+func (StoreRun) isRequest()      {}
+func (LockRun) isRequest()       {}
+func (DeleteRun) isRequest()     {}
+func (ListRuns) isRequest()      {}
+func (FetchRun) isRequest()      {}
+func (SaveSettings) isRequest()  {}
+func (SaveProgress) isRequest()  {}
+func (SaveDraft) isRequest()     {}

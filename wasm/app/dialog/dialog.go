@@ -40,6 +40,7 @@ const (
 	Scripts               // scripts to open
 	SavedRuns             // runs in the browser's storage
 	Logs                  // how to open the logs of a real cluster
+	Grades                // the results of challenges, graded
 )
 
 // QueryField is the name of the text field of the Palette.

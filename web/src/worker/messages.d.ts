@@ -4,8 +4,8 @@
 export interface TaskRequest {
   program: WebAssembly.Module;
   kind: string;
-  /** For logs, the files to read. */
-  input: Uint8Array | File[];
+  /** For logs, the files to read; for grading, the teacher's files and the others. */
+  input: Uint8Array | File[] | { challenges: File[]; results: File[] };
 }
 
 /** The worker's last message. Earlier messages are numbers, which report the progress. */

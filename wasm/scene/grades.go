@@ -1,0 +1,98 @@
+package scene
+
+import (
+	"strconv"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/english"
+	"glassraft/wasm/grade/table"
+)
+
+// gradeRowsMax is how many rows the dialog shows. Each has eight elements, so many more would make the page slow.
+const gradeRowsMax = 2000
+
+// drawGradesDialog draws the table of graded results, the challenges that it is based on, and the ways to add files.
+func drawGradesDialog(b *builder, m *app.Model) {
+	g := &m.Grades
+	t, hasRows := g.Table, g.Table != nil && len(g.Table.Rows) > 0
+	b.addGroup("card", [...]any{t, g.Busy, g.Percent, g.Error, m.Notices.Error}, func() {
+		drawDialogHeader(b, "Grade results", when(!hasRows, "Drop what your students have handed in anywhere on this page: files, a folder, a zip archive, "+
+			"or a spreadsheet with their links. If the challenge isn't one of the course, add your file of it, or paste its link. Nothing leaves this browser."))
+		ways := b.add("card", "grades.ways", "div", "class", "beside")
+		drawGradesButton(b, ways, action.ChooseToGrade, "", "Choose results …", "")
+		drawGradesButton(b, ways, action.ChooseToGrade, browser.ChooseFolder, "Choose a folder …", "")
+		drawGradesButton(b, ways, action.ChooseToGrade, browser.ChooseChallenges, "Choose your challenge …", when(hasRows && t.Unknown > 0, "primary"))
+		status := ""
+		if t != nil {
+			drawGradedChallenges(b, t)
+			status = either(hasRows, t.Summary(), "No results yet")
+		}
+		if failure := either(g.Error != "", g.Error, m.Notices.Error); failure != "" {
+			b.text("card", "card.error", "p", failure, "class", "error", "role", "alert", "data-testid", "dialog-error")
+		}
+		b.text("card", "grades.status", "p", either(g.Busy, "Grading … "+strconv.Itoa(g.Percent)+" %", status), "class", "tally", "role", "status", "data-testid", "grades-status")
+		if hasRows {
+			drawGradeRows(b, t.Rows)
+		}
+		b.text("card", "grades.caution", "p", table.Caution, "class", "hint")
+		drawDialogFooter(b, "")
+		if t != nil || g.Busy {
+			drawGradesButton(b, "card.ends", action.ClearGrades, "", "Start over", "")
+		}
+		if hasRows {
+			drawGradesButton(b, "card.ends", action.SaveGrades, "", "Save as CSV", "primary")
+		}
+	})
+}
+
+func drawGradesButton(b *builder, parent string, id action.ID, arg, label, class string) {
+	name := string(id) + when(arg != "", "-"+arg)
+	b.text(parent, name, "button", label, "type", "button", "class", class, "data-act", string(id), "data-arg", arg, "data-testid", name)
+}
+
+// drawGradedChallenges lists the challenges that were used, and asks about those that were not.
+func drawGradedChallenges(b *builder, t *table.Answer) {
+	list := b.add("card", "grades.against", "ul", "class", "against", "aria-label", "Challenges")
+	for i, c := range t.Challenges {
+		key := b.add(list, "grades.used."+strconv.Itoa(i), "li", "data-testid", "grades-challenge")
+		b.text(key, key+".title", "strong", "Checked against “"+c.Title+"”")
+		b.text(key, key+".source", "span", "from "+c.Source)
+		b.text(key, key+".code", "code", "code "+c.Code)
+	}
+	for i, c := range t.Offered {
+		key := b.add(list, "grades.offered."+strconv.Itoa(i), "li", "class", "asks", "data-testid", "grades-offered")
+		b.text(key, key+".text", "span", "“"+c.Title+"” in "+c.Source+" was not used. "+c.Why)
+		drawGradesButton(b, key, action.GradeAgainst, strconv.Itoa(i), "This file is mine: use it", "")
+	}
+	if t.Unknown > 0 && len(t.Offered) == 0 {
+		b.text(list, "grades.missing", "li", "The challenge of "+english.Count(t.Unknown, "result")+" is missing. Choose your file of it, or paste its link.",
+			"class", "asks", "data-testid", "grades-missing")
+	}
+}
+
+func drawGradeRows(b *builder, rows []table.Row) {
+	b.add("card", "grades", "div", "class", "grades", "role", "region", "aria-label", "Results", "tabindex", "0")
+	b.add("grades", "grades.table", "table")
+	b.add(b.add("grades.table", "grades.head", "thead"), "grades.headings", "tr")
+	for _, heading := range table.Headings {
+		b.text("grades.headings", "grades.heading."+heading, "th", heading, "scope", "col")
+	}
+	b.add("grades.table", "grades.body", "tbody")
+	for i := range min(len(rows), gradeRowsMax) {
+		row, number := &rows[i], strconv.Itoa(i)
+		key := b.add("grades.body", "grades."+number, "tr", "class", when(row.Solved, "passed")+when(!row.Checked, "refused"), "data-testid", "grades-row")
+		cells := row.Cells()
+		b.text(key, key+".who", "th", when(row.Script == "", row.Who), "scope", "row")
+		if row.Script != "" {
+			drawGradesButton(b, key+".who", action.OpenGraded, number, row.Who, "")
+		}
+		for column, text := range cells[1:] {
+			b.text(key, key+"."+strconv.Itoa(column), "td", text)
+		}
+	}
+	if len(rows) > gradeRowsMax {
+		b.text("card", "grades.more", "p", "The CSV has "+english.Count(len(rows)-gradeRowsMax, "more row")+".", "class", "hint")
+	}
+}

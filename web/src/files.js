@@ -1,0 +1,123 @@
+// files.js lists the files that the user drops or chooses, tells results of challenges from other files, and remembers what is
+// being graded. The worker reads them (wasm/grade).
+
+import { runTask } from "./worker-client.js";
+
+/**
+ * Returns a file whose name is its path, which a worker would not see otherwise. It copies no content.
+ * @param {File} file
+ * @param {string} path
+ */
+const withPath = (file, path) => (path === "" ? file : new File([file], path, { lastModified: file.lastModified }));
+
+/**
+ * Returns the files in and below a folder.
+ * @param {FileSystemEntry} entry
+ * @returns {Promise<File[]>}
+ */
+const filesOf = async (entry) => {
+  const path = entry.fullPath.slice(1);
+  if (entry.isFile) {
+    // A file that cannot be read counts as empty, so that it still gets a row.
+    return new Promise((resolve) => /** @type {FileSystemFileEntry} */ (entry).file(
+      (file) => resolve([withPath(file, path)]),
+      () => resolve([new File([], path)]),
+    ));
+  }
+  const reader = /** @type {FileSystemDirectoryEntry} */ (entry).createReader();
+  /** @type {File[][]} */
+  const lists = [];
+  while (entry.name !== ".git") {
+    /** @type {FileSystemEntry[]} */
+    const some = await new Promise((resolve, reject) => reader.readEntries(resolve, reject));
+    if (some.length === 0) {
+      break;
+    }
+    lists.push(...await Promise.all(some.map(filesOf)));
+  }
+  return lists.flat();
+};
+
+/**
+ * A drop's items are gone once its event is over, so this takes them all before it waits.
+ * @param {DataTransfer | FileList | File[]} source
+ */
+const listFiles = async (source) => {
+  if (!(source instanceof DataTransfer)) {
+    return Array.from(source, (file) => withPath(file, file.webkitRelativePath));
+  }
+  const lists = Array.from(source.items, (item) => {
+    const entry = item.webkitGetAsEntry();
+    const file = item.getAsFile();
+    return entry?.isDirectory ? filesOf(entry) : Promise.resolve(file ? [file] : []);
+  });
+  return (await Promise.all(lists)).flat();
+};
+
+/** How much of a file is searched for a result, in bytes. */
+const headBytes = 256 << 10;
+
+/**
+ * Returns the start of a file, without the zero bytes of UTF-16.
+ * @param {File} file
+ */
+const headOf = async (file) => (await file.slice(0, headBytes).text().catch(() => "")).replaceAll("\0", "");
+
+const scriptStart = /^[\s\ufffd]*(#[^\r\n]*[\r\n]\s*)*glassraft\s+\d/;
+const challengeLine = /^challenge\s/m;
+const resultLink = /(#|%23)result\d|result\d+\.\d+\.[\w-]{40}/;
+
+/**
+ * Lists files, and says what they are: "results", one "script", or "" for anything else.
+ * @param {DataTransfer | FileList | File[]} source
+ */
+export const sortFiles = async (source) => {
+  const files = await listFiles(source);
+  for (const file of files) {
+    const head = await headOf(file);
+    const isScript = scriptStart.test(head);
+    if (isScript && files.length === 1 && !file.name.includes("/")) {
+      return { files, kind: "script" };
+    }
+    // Zip archives include the files of spreadsheet programs.
+    if (isScript ? challengeLine.test(head) : resultLink.test(head) || head.startsWith("PK\x03\x04") || /\.xls$/i.test(file.name)) {
+      return { files, kind: "results" };
+    }
+  }
+  return { files, kind: "" };
+};
+
+/** @type {{challenges: File[], results: File[]}} */
+let graded = { challenges: [], results: [] };
+
+/** @type {AbortController | undefined} */
+let grading;
+
+/** @param {boolean} all forget the teacher's challenges, too */
+export const forgetResults = (all) => {
+  grading?.abort();
+  graded = { challenges: all ? [] : graded.challenges, results: [] };
+};
+
+/**
+ * Adds files to those that are graded, and grades them all again. It returns nothing if a later call has taken over.
+ * @param {"challenges" | "results"} kind
+ * @param {File[]} files
+ * @param {(fraction: number) => void} onProgress
+ */
+export const gradeFiles = async (kind, files, onProgress) => {
+  grading?.abort();
+  const { signal } = grading = new AbortController();
+  const before = graded;
+  const once = new Map([...before[kind], ...files].map((file) => [`${file.size} ${file.lastModified} ${file.name}`, file]));
+  graded = { ...before, [kind]: [...once.values()] };
+  try {
+    return await runTask("grade", graded, onProgress, signal);
+  } catch (error) {
+    if (signal.aborted) {
+      return undefined;
+    }
+    graded = before; // Otherwise a file that is no challenge would spoil each later attempt.
+    throw error;
+  }
+};
