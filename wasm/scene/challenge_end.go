@@ -24,7 +24,7 @@ func drawSolved(b *builder, parent string, m *app.Model, s *game.Mode) {
 		}
 	}
 	if best > 0 && a.Count <= best {
-		b.text(parent, "quest.praise", "p", either(a.Count < best, "That beats the best known solution.", "Nobody knows a shorter way."), "class", "praise", "data-testid", "challenge-praise")
+		b.text(parent, "quest.praise", "p", either(a.Count < best, "That beats the best known solution.", "That matches the best known solution."), "class", "praise", "data-testid", "challenge-praise")
 	}
 	if c.Teaches != "" {
 		lead, rest := firstSentence(c.Teaches)

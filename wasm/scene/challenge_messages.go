@@ -56,10 +56,7 @@ func (l *layout) parkMessages(f *view.Frame) (list []parked) {
 			}
 		}
 		p := parked{message: v, pill: l.newPill(v.Brief, v.Snapshot)}
-		wanted := (behind + 1) / (ahead + behind + 2)
-		if ahead+behind > 0 { // Spread them out as far as the link allows.
-			wanted = 0.5 + (wanted-0.5)*1.5
-		}
+		wanted := 0.44 + 0.75*(behind-ahead)/(ahead+behind+2) // A little before the middle, so that the arrow's head stays free.
 		mayBePill := len(messages)-i <= parkedPillsMax
 		if !(mayBePill && (l.park(&p, list, wanted, opposite, touchSize, 2) || l.park(&p, list, wanted, opposite, pointerSize, 7))) {
 			p.isDot = true

@@ -29,6 +29,9 @@ func drawQuest(b *builder, m *app.Model, s *game.Mode) {
 		body := b.add(RootQuest, "quest.body", "div", "class", "body")
 		if !s.Claiming {
 			drawMeter(b, body, m, s)
+			if moves := s.MovesOf(panels.Selection{}); len(moves) > 0 { // They come before the texts, so that they stay in place.
+				drawMoveButtons(b, m, body, "quest.whole", "buttons whole", "Moves of the whole cluster", moves, focusAt(s, game.FocusPanel))
+			}
 		}
 		drawTold(b, body, s, isSolved)
 		switch {
@@ -58,7 +61,7 @@ func drawVerdict(b *builder, parent string, s *game.Mode) {
 	case s.Replay.Kind == game.BestSolution:
 		text = "The best known solution"
 	case s.Replay.Kind == game.WithRules:
-		text = "The same moves, with the rule on"
+		text = either(len(s.RulesOff) > 0, "The same moves, with the rule on", "The same moves, with a correct driver")
 	case verdict == challenge.Solved:
 		text, class = either(s.Challenge.IsImpossible() && !a.Goals.Met(), "Right: it can’t be done", "Solved"), "won"
 		if s.Result != nil && s.Result.Original != "" && !s.Result.Genuine {
@@ -67,7 +70,8 @@ func drawVerdict(b *builder, parent string, s *game.Mode) {
 	case s.Result != nil && a.Count == len(s.Steps())-1:
 		text, class = "Not solved", "lost"
 	}
-	key := b.add(parent, "quest.verdict", "h3", "class", class, "aria-live", "polite", "data-testid", "challenge-verdict")
+	key := b.add(parent, "quest.verdict", "h3", "class", class, "aria-live", "polite", "tabindex", "-1",
+		"data-focus", focusAt(s, game.FocusVerdict), "data-testid", "challenge-verdict")
 	if class != "" {
 		drawTick(b, key, key+"."+class, class)
 	}
@@ -85,7 +89,7 @@ func drawTick(b *builder, parent, key, state string) {
 // drawGoals draws each goal with its mark, and the move that reached or broke it.
 func drawGoals(b *builder, parent string, s *game.Mode) {
 	a := s.Shown()
-	list := b.add(parent, "quest.goals", "ul", "class", "aims")
+	list := b.add(parent, "quest.goals", "ul", "class", "wants")
 	for i, g := range a.Goals {
 		state, note := "", either(g.Move == 0, "at the start", "move "+strconv.Itoa(g.Move))
 		switch {
@@ -170,15 +174,11 @@ func drawTold(b *builder, parent string, s *game.Mode, isSolved bool) {
 		return
 	}
 	if s.Told.Sentence != "" && !(isSolved && s.IsOwn() && s.Challenge.Teaches != "") {
-		lead, rest := firstSentence(s.Told.Sentence)
-		class := "box"
+		lead, class := strings.Join(s.Told.News, " "), "box"
 		if s.Replay.Kind == game.WithRules && a.Count == s.Replay.Stop {
-			lead, rest, class = "Here the rule stops you.", s.Told.Sentence, "box good"
+			lead, class = either(len(s.RulesOff) > 0, "Here the rule stops you.", "Here a correct driver differs."), "box good"
 		}
-		drawLead(b, region, "quest.said", class, "challenge-told", lead, rest)
-		if len(s.Told.News) > 0 {
-			b.text("quest.said", "quest.news", "strong", " "+strings.Join(s.Told.News, " "), "class", "news")
-		}
+		drawLead(b, region, "quest.said", class, "challenge-told", lead, s.Told.Sentence)
 	}
 	if !s.IsOwn() {
 		return
@@ -201,9 +201,6 @@ func drawChoices(b *builder, parent string, m *app.Model, s *game.Mode) {
 		drawMainButton(b, row, m, s, action.UndoMove, "", "Undo the last move", "challenge-undo")
 		b.text(row, "quest.restart", "button", "Start again", "type", "button", "data-act", string(action.RestartChallenge))
 	} else {
-		if moves := s.MovesOf(panels.Selection{}); len(moves) > 0 && !s.Listing {
-			drawMoveButtons(b, parent, "quest.whole", "buttons whole", "Moves of the whole cluster", moves, focusAt(s, game.FocusPanel), m)
-		}
 		b.text(parent, "quest.how", "p", s.Instruction(), "class", "how", "data-testid", "challenge-instruction")
 	}
 	hints := b.add(parent, "quest.hints", "div", "class", "outcome", "aria-live", "polite", "data-in-view", when(s.Focus.Place == game.FocusHints, strconv.Itoa(s.Hints)))
@@ -228,12 +225,12 @@ func drawChoices(b *builder, parent string, m *app.Model, s *game.Mode) {
 		b.text(more, "quest.skip", "button", "Skip to the next lesson", "type", "button", "data-act", string(ways[0].ID), "data-arg", ways[0].Arg, "data-testid", "challenge-skip")
 	}
 	if s.Listing && len(s.Moves) > 0 {
-		drawMoveButtons(b, parent, "quest.list", "options", "All possible moves", s.Moves, focusAt(s, game.FocusList), m)
+		drawMoveButtons(b, m, parent, "quest.list", "options", "All possible moves", s.Moves, focusAt(s, game.FocusList))
 	}
 }
 
 // drawMoveButtons draws moves as buttons with their whole words. The first one can get the focus.
-func drawMoveButtons(b *builder, parent, key, class, name string, moves []challenge.Move, focus string, m *app.Model) {
+func drawMoveButtons(b *builder, m *app.Model, parent, key, class, name string, moves []challenge.Move, focus string) {
 	b.add(parent, key, "div", "class", class, "role", "group", "aria-label", name)
 	for i, move := range moves {
 		words := move.Words

@@ -115,13 +115,14 @@ func newNodeState(b *builder, m *app.Model, n *view.Node, newestTerm core.Term) 
 	if len(conditions) > 0 {
 		s.condition = conditions[0]
 	}
-	if c := m.Challenges.Mode(); c != nil {
-		s.point, s.focus = strconv.FormatUint(uint64(n.ID), 10), when(c.Focus.Piece.Node == n.ID, focusAt(c, game.FocusPiece))
-	}
 	s.votes, s.needed = countVotes(n)
 	s.unseen = describeUnseen(n, conditions)
 	s.class = "node " + role + " " + termClass(n.Term) + when(s.detail == detailNumber, " small") + when(s.detail == detailNumber && n.Term < newestTerm, " behind") +
 		when(s.selected, " selected") + when(n.Paused || n.Stuck, " paused")
+	if c := m.Challenges.Mode(); c != nil {
+		s.point, s.focus = strconv.FormatUint(uint64(n.ID), 10), when(c.Focus.Piece.Node == n.ID, focusAt(c, game.FocusPiece))
+		s.class += when(c.Beckons(n.ID), " playable")
+	}
 	return s
 }
 

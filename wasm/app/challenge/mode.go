@@ -68,7 +68,8 @@ const (
 	FocusMoves              // the first move beside a node or a message
 	FocusList               // the first move in the list of all moves
 	FocusPanel              // the first move that concerns the whole cluster
-	FocusOutcome            // the main button after the end, or in a replay
+	FocusVerdict            // the heading that says that the challenge is solved
+	FocusOutcome            // the main button after a failure, or in a replay
 	FocusReasons            // the first reason why it is impossible
 	FocusHints              // the hints, which are only scrolled into view
 	FocusClaim              // the button that opens the reasons

@@ -48,11 +48,13 @@ func (m *Model) playFrom(text string) error {
 	}
 	move := s.Shown().Last
 	switch {
-	case s.Shown().Verdict() != challenge.Open:
+	case s.Shown().Verdict() == challenge.Solved:
+		s.focus(FocusVerdict, panels.Selection{})
+	case len(s.Moves) == 0:
 		s.focus(FocusOutcome, panels.Selection{})
 	case piece == PieceOf(move) && piece != panels.Selection{}:
 		s.focus(FocusPiece, nextPiece(move, before, m.session.Frame))
-	case s.Listing && len(s.Moves) > 0:
+	case s.Listing:
 		s.focus(FocusList, panels.Selection{})
 	case len(s.MovesOf(panels.Selection{})) > 0:
 		s.focus(FocusPanel, panels.Selection{})
@@ -121,13 +123,13 @@ func (m *Model) show(count int) error {
 // goTo goes to a move for the player. The focus may have been on anything that the other move doesn't have.
 func (m *Model) goTo(count int) error {
 	s := m.Mode()
-	focused, was := s.Focus, s.Shown()
+	was, wasOver := s.Shown(), len(s.Moves) == 0
 	hadPiece := s.Pointed != panels.Selection{} || m.panels.Selection != panels.Selection{}
 	m.session.Pause()
 	if err := m.show(count); err != nil {
 		return err
 	}
-	if s.IsOwn() && s.Shown().Verdict() == challenge.Open && (hadPiece || focused.Place == FocusOutcome && was.Verdict() != challenge.Open) {
+	if s.IsOwn() && s.Shown().Verdict() == challenge.Open && (hadPiece || wasOver) {
 		s.focus(FocusPiece, panels.Selection{Node: max(was.Last.Node, 1)})
 	}
 	return nil
@@ -208,4 +210,15 @@ func (m *Model) checkReason() error {
 		return nil
 	}
 	return m.playFrom(challenge.Claim(s.Reason))
+}
+
+// Beckons reports whether a node should draw the player's eye: it has moves, and no message has any.
+func (s *Mode) Beckons(id core.NodeID) (beckons bool) {
+	for _, move := range s.Moves {
+		if move.Message != (core.MsgID{}) {
+			return false
+		}
+		beckons = beckons || move.Node == id
+	}
+	return beckons
 }

@@ -82,7 +82,7 @@ func (m *Model) endReplay() error {
 	m.session.Pause()
 	s.Replay = Replay{}
 	err := m.show(s.own.at)
-	s.focus(FocusOutcome, panels.Selection{})
+	s.focus(FocusVerdict, panels.Selection{})
 	return err
 }
 

@@ -15,7 +15,7 @@ import (
 // Told is what a move did, in plain words.
 type Told struct {
 	Sentence string   // the explanation of the event that matters most
-	News     []string // what else came of the move, as the story tells it
+	News     []string // what came of the move, as the story tells it
 }
 
 // newsMax limits the items of the story that are told about one move. The last ones are the outcome.
@@ -40,7 +40,7 @@ func (m *Model) tell() error {
 	}
 	story := h.Story(events[a.Events-1])
 	for i := max(h.Story(events[a.Before.Events-1]).Len(), story.Len()-newsMax); i < story.Len(); i++ {
-		if item := story.Item(i); item.Event != key {
+		if item := story.Item(i); item.Event != key || item.Deed == "" { // The sentence tells what the player did.
 			s.Told.News = append(s.Told.News, item.Text+".")
 		}
 	}

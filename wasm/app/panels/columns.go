@@ -1,6 +1,9 @@
 package panels
 
-import "glassraft/core"
+import (
+	"glassraft/core"
+	"glassraft/wasm/app/session"
+)
 
 // LogScrollField is the name of the slider that scrolls the logs.
 const LogScrollField = "pan-logs"
@@ -70,10 +73,10 @@ func (m *Model) LogColumns(trays bool) Columns {
 		c.Size = EntriesSmall
 	}
 
-	// Short logs get room for a few more entries, so that the columns don't change with each one. A lesson talks about
-	// single entries, so it keeps their writes, and squeezes them harder before it scrolls.
+	// Short logs get room for a few more entries, so that the columns don't change with each one. A lesson or challenge
+	// is about single entries, so it keeps their writes, and squeezes them harder before it scrolls.
 	reserved, widest, narrowest := 5, largeWidthMax, 32
-	lesson := m.session.Mode().HasLesson()
+	lesson := m.session.Mode().HasLesson() || m.session.InMode(session.ModeChallenge)
 	if lesson {
 		reserved = 4
 	}
