@@ -30,6 +30,7 @@ func (p *page) registerAPI() {
 	p.registerMethod(api, "lessonNext", func(arguments) (any, error) { return nil, m.LessonNext() })
 	p.registerMethod(api, "lessonBack", func(arguments) (any, error) { return nil, m.LessonBack() })
 	p.registerMethod(api, "challenge", func(arguments) (any, error) { return m.DescribeChallenge(m.ChallengeState()), nil })
+	p.registerMethod(api, "move", func(a arguments) (any, error) { return nil, a.withText(m.Move) })
 	p.registerMethod(api, "play", func(arguments) (any, error) { m.Session.Play(); return nil, nil })
 	p.registerMethod(api, "pause", func(arguments) (any, error) { m.Session.Pause(); return nil, nil })
 	p.registerMethod(api, "frame", func(arguments) (any, error) {

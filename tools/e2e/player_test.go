@@ -12,6 +12,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core/challenge"
 	"glassraft/tools/e2e"
 	"glassraft/tools/internal/player"
 	"glassraft/wasm/app/link"
@@ -237,4 +238,32 @@ func TestEmbeddedPageObeysOnlyItsParent(t *testing.T) {
 	evaluate[any](p, `(heard.length = 0, frame.contentWindow.location.replace(frame.src.replace(/#.*/, "#`+own.At(1)+`")))`)
 	p.WaitUntil(t, `heard.some(({ event, steps }) => event === "step" && steps === 2)`)
 	require.NotContains(t, evaluate[string](p, "JSON.stringify(heard)"), "Secret")
+}
+
+func TestPlayerReportsASolvedChallenge(t *testing.T) {
+	t.Parallel()
+	first := web.Challenges()[0]
+	c, err := challenge.Parse(first.Text)
+	require.NoError(t, err)
+	p := openHostPage(t, `<script type="module" src="glassraft-player/player.js"></script>
+		<div style="width: 900px; height: 600px"><glassraft-player challenge="`+first.Name+`"></glassraft-player></div>`+eventRecorder+`
+		<script>const solutions = []; player.addEventListener("solved", ({ detail }) => solutions.push(detail))</script>`)
+	p.WaitUntil(t, `heard.length > 0`)
+	for _, move := range c.Solution {
+		evaluate[any](p, `shown().glassraft.move("`+move+`")`)
+	}
+	p.WaitUntil(t, `solutions.length > 0`)
+	require.Equal(t, []string{"ready 0"}, evaluate[[]string](p, "heard"))
+	require.Equal(t, first.Name, evaluate[string](p, "solutions[0].challenge"))
+	require.Equal(t, first.Best, evaluate[int](p, "solutions[0].moves"))
+
+	address, fragment, _ := strings.Cut(evaluate[string](p, "solutions[0].link"), "#")
+	require.True(t, strings.HasSuffix(address, "/glassraft-player/site/index.html"), address)
+	text, err := link.UnwrapResult(fragment)
+	require.NoError(t, err)
+	require.Equal(t, text, evaluate[string](p, "solutions[0].result"))
+	result, err := challenge.Parse(text)
+	require.NoError(t, err)
+	require.True(t, result.SameAs(c))
+	require.Equal(t, c.Solution, result.Result.Lines)
 }

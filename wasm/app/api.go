@@ -100,6 +100,15 @@ func (m *Model) pressSlideKey(key string) error {
 	return m.Update(Act{ID: id})
 }
 
+// Move makes a move in the open challenge. text is a line as in a solution.
+func (m *Model) Move(text string) error {
+	m.Navigation.CloseCourse()
+	if a, _ := m.Dispatcher.ByID(action.MakeMove); !a.Enabled() {
+		return errors.New("no challenge is waiting for a move")
+	}
+	return m.Update(Act{ID: action.MakeMove, Arg: text})
+}
+
 // ChallengeState is the state of the open challenge. Its zero value means that there is none.
 type ChallengeState struct {
 	Name    string             // its name in the course; "" if it is not part of the course
@@ -129,7 +138,7 @@ func (m *Model) DescribeChallenge(s ChallengeState) any {
 		result := a.Result("")
 		fields["solved"], fields["result"] = true, result
 		if fragment, err := link.WrapResult(result); err == nil {
-			fields["link"] = strings.Replace(m.Window.Link(fragment), "/embed.html", "/", 1) // A result opens in the whole page.
+			fields["link"] = strings.Replace(m.Window.Link(fragment), "/embed.html", "/index.html", 1) // A result opens in the whole page.
 		}
 	}
 	return fields

@@ -5,6 +5,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/wasm/app/appearance"
+	"glassraft/wasm/app/author"
 	"glassraft/wasm/app/autosave"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/challenge"
@@ -52,6 +53,7 @@ type Model struct {
 	Search     search.Model     // searches for a run
 	Lessons    lesson.Model     // plays scripts and lessons
 	Challenges challenge.Model  // plays challenges
+	Author     author.Model     // leads from a challenge back to its text
 	Intro      intro.Model      // plays the introduction
 	Share      share.Model      // links, files and pictures
 	Navigation navigation.Model // opens other runs
@@ -91,6 +93,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 	m.Lessons = lesson.New(run, &m.Course, &m.Editor, &m.Autosave, &m.Panels, dialogs, notices, look, window)
 	m.Challenges = challenge.New(run, &m.Course, &m.Lessons, &m.Autosave, &m.Panels, dialogs, notices, look, window)
 	m.Lessons.OpenChallenge = m.Challenges.OpenText
+	m.Author = author.New(&m.Challenges, &m.Editor, notices)
 	m.Intro = intro.New(&m.Lessons, run, &m.Panels, &m.Stage, dialogs, &m.Settings, look, window)
 	m.Share = share.New(run, &m.Lessons, &m.Autosave, dialogs, window)
 	m.Share.ChallengeLink = m.Challenges.Link
@@ -102,7 +105,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 		run.StepActions(), m.Dispatcher.Actions(), run.PaceActions(), m.Search.Actions(), run.ChoiceActions(),
 		m.Commands.Actions(),
 		m.Navigation.NewClusterActions(), m.Share.LinkActions(), m.Navigation.OpenActions(), m.Share.FileActions(), m.Autosave.Actions(),
-		m.Intro.Actions(), m.Navigation.WayActions(), m.Lessons.Actions(), m.Challenges.Actions(), m.Editor.Actions(),
+		m.Intro.Actions(), m.Navigation.WayActions(), m.Lessons.Actions(), m.Challenges.Actions(), m.Editor.Actions(), m.Author.Actions(),
 		look.Actions(), m.Stage.Actions(), dialogs.Actions(), m.Panels.Actions(), notices.Actions(),
 		m.Timeline.Actions(), m.LogView.Actions(), m.Grades.Actions(),
 	)...)

@@ -151,6 +151,9 @@ func drawChallengeShareHeader(b *builder, m *app.Model) {
 		drawDialogHeader(b, "Too long for a link", "Send this as a file. People can drop it on this page to open it.")
 	case m.Challenges.Mode().Result != nil:
 		drawDialogHeader(b, "A link to this result", "")
+	case m.Challenges.HasPrivateText():
+		drawDialogHeader(b, "A link to this challenge", "The link and the file for players leave out your solution, shortcuts and comments. "+
+			"They contain the hints, and the right reason if it is impossible. Keep your full copy to grade the results.")
 	default:
 		drawDialogHeader(b, "A link to this challenge", "It opens at the start, without your moves.")
 	}

@@ -48,7 +48,7 @@ func TestTheCoursePageShowsThePathFirstAndTheReadersProgress(t *testing.T) {
 	require.NotContains(t, text, "span: finished", "skipping the questions doesn't finish a lesson")
 
 	for _, step := range m.Course.Unanswered(first.Name) {
-		text = after(app.Act{ID: action.LessonGoTo, Arg: fmt.Sprint(step)}, app.Act{ID: action.LessonAnswer, Arg: "0"})
+		text = after(app.Act{ID: action.CloseCourse}, app.Act{ID: action.LessonGoTo, Arg: fmt.Sprint(step)}, app.Act{ID: action.LessonAnswer, Arg: "0"})
 	}
 	for _, want := range []string{"finished", "1 of 4 done", "Continue: " + second.Title} {
 		require.Contains(t, text, "span: "+want+"\n")
@@ -102,7 +102,7 @@ func TestTheListOfChallengesGivesNothingAway(t *testing.T) {
 		require.NoError(t, m.Update(app.Act{ID: action.Challenges}))
 		return outline(m, scene.RootCourse)
 	}
-	card := func(name string) string { return outline(m, "challenges.chapter.a.list."+name) }
+	card := func(name string) string { return outline(m, "challenges.chapter.a.list."+name+".button") }
 	require.Contains(t, list(), "span: Best after “The first election”\n")
 	require.NotEmpty(t, card("a"))
 	require.Equal(t, card("a"), card("b"), "the impossible one looks like the other")
@@ -114,4 +114,25 @@ func TestTheListOfChallengesGivesNothingAway(t *testing.T) {
 	for _, want := range []string{"span: Solved in 7 moves, best known 5\n", "span: Solved\n", "2 of 2 solved"} {
 		require.Contains(t, list(), want)
 	}
+}
+
+func TestAnAuthorSeesTheNextStep(t *testing.T) {
+	t.Parallel()
+	m := page(t, 3)
+	offers := func(id action.ID, arg string) (ids []action.ID) {
+		require.NoError(t, m.Update(app.Act{ID: id, Arg: arg}))
+		for _, e := range scene.Draw(m).All() {
+			if e.Parent == "author" || e.Parent == "card.ends" {
+				ids = append(ids, action.ID(attr(e, "data-act")))
+			}
+		}
+		return ids
+	}
+	require.Empty(t, offers(action.NewChallenge, ""))
+	require.Contains(t, outline(m, scene.RootHeadline), "li: S2 wins\n")
+	require.Equal(t, []action.ID{"", action.EditChallenge, action.Share}, offers(action.LoadDraft, ""))
+	offers(action.MakeMove, "campaign 2")
+	offers(action.MakeMove, "deliver 2>3")
+	require.Contains(t, offers(action.MakeMove, "deliver 3>2"), action.KeepSolution)
+	require.Subset(t, offers(action.Share, ""), []action.ID{action.SaveFullChallenge, action.SaveChallenge})
 }

@@ -258,8 +258,9 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 	require.NoError(t, m.Update(app.Act{ID: action.ShowHelp}))
 	s := scene.Draw(m)
 	elsewhere := []action.ID{
-		"find-end",                       // search_test.go
-		"lesson-hint",                    // lesson_test.go
+		"find-end",                                                         // search_test.go
+		"lesson-hint",                                                      // lesson_test.go
+		"challenge-edit", "challenge-keep-solution", "save-full-challenge", // course_test.go
 		"course-clear", "open-challenge", // course_test.go
 		"close", "select-client", "deselect", "mend",
 		"home",                                                           // index.html

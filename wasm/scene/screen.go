@@ -176,6 +176,7 @@ var parts = [...]struct {
 	{"menus", hiddenInIntro | onCoursePage, drawMenus},
 	{"inert", onCoursePage, setMainInert},
 	{"banner", onCoursePage, drawBanner},
+	{"author", inChallenge, drawAuthorBar},
 	{"notice", onCoursePage, drawNotice},
 	{"searching", onCoursePage, drawSearchProgress},
 	{"error", onCoursePage, drawErrorToast},

@@ -56,7 +56,7 @@ func drawShareDialog(b *builder, m *app.Model) {
 		if problem := m.Dialogs.Current.Error + m.Notices.Error; problem != "" {
 			b.text("card", "card.error", "p", problem, "class", "error", "role", "alert", "data-testid", "dialog-error")
 		}
-		if isEnabled(m, action.CopyResult) {
+		if isEnabled(m, action.CopyResult) && !m.Author.PlaysDraft() {
 			drawOwnResult(b, "card", "card.result", m)
 		}
 		drawShareFooter(b, m, values[first])
@@ -170,6 +170,9 @@ func drawQRCode(b *builder, code string, linkLength int) {
 func drawShareFooter(b *builder, m *app.Model, link string) {
 	drawDialogFooter(b, "")
 	switch {
+	case m.Challenges.HasPrivateText():
+		drawActionButton(b, "card.ends", m, action.SaveFullChallenge, "")
+		drawActionButton(b, "card.ends", m, action.SaveChallenge, "Save for players")
 	case m.Challenges.IsOpen():
 		drawActionButton(b, "card.ends", m, action.SaveChallenge, when(m.Challenges.Mode().Result != nil, "Save as a file"))
 	case m.Share.SharesLesson():

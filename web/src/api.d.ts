@@ -26,6 +26,8 @@ interface Glassraft {
   lessonBack(): void;
   /** Returns how the open challenge stands, or null if none is open. */
   challenge(): ChallengeState | null;
+  /** Makes a move in the open challenge. It is written as in a solution, such as "deliver 1>2". */
+  move(move: string): void;
   play(): void;
   pause(): void;
   /** Returns the current state of the cluster and the page. */

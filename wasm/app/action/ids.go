@@ -163,9 +163,12 @@ const (
 
 // The ways to challenges.
 const (
-	Challenges    ID = "challenges"
-	OpenChallenge ID = "open-challenge"
-	NewChallenge  ID = "challenge-new"
+	Challenges        ID = "challenges"
+	OpenChallenge     ID = "open-challenge"
+	NewChallenge      ID = "challenge-new"
+	EditChallenge     ID = "challenge-edit"
+	KeepSolution      ID = "challenge-keep-solution"
+	SaveFullChallenge ID = "save-full-challenge"
 )
 
 // Playing a challenge.

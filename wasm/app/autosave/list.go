@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 	"sort"
+	"strings"
 	"time"
 
 	"glassraft/wasm/app/action"
@@ -68,10 +69,12 @@ func (m *Model) SetEntries(entries []Entry) {
 	sort.SliceStable(m.list, func(i, j int) bool { return m.list[i].Written > m.list[j].Written })
 }
 
-// HasOwnLesson reports whether the run contains a lesson that is not in the course.
-func (r Summary) HasOwnLesson() bool { return link.IsLesson(r.Lesson) }
+// HasOwnLesson reports whether the run contains a lesson or a challenge that is not in the course. A result is neither.
+func (r Summary) HasOwnLesson() bool {
+	return link.IsLesson(r.Lesson) || r.Attempt != nil && r.Attempt.Name == "" && !strings.Contains(r.Attempt.Text, "\nresult")
+}
 
-// OwnLessons returns the saved runs with lessons that are not in the course, newest first.
+// OwnLessons returns the saved runs with lessons or challenges that are not in the course, newest first.
 func (m *Model) OwnLessons() []Summary {
 	return slices.DeleteFunc(m.Runs(), func(r Summary) bool { return !r.HasOwnLesson() })
 }

@@ -85,7 +85,12 @@ func (m *Model) Actions() []action.Action {
 		},
 		{
 			ID: action.SaveChallenge, Label: "Save the challenge", Help: "Save the challenge as a file that this page can open", Enabled: m.IsOpen,
-			Do: action.Simple(func() { m.saveFile("", m.Source().Text) }),
+			Do: action.Simple(func() { m.saveFile("", m.SharedText()) }),
+		},
+		{
+			ID: action.SaveFullChallenge, Label: "Save your full copy", Help: "Save the challenge with its solution and comments, to edit it later or to grade results",
+			Enabled: m.HasPrivateText,
+			Do:      action.Simple(func() { m.saveFile("full", m.Source().Text) }),
 		},
 		{
 			ID: action.TryChallenge, Label: "Try it yourself", Help: "Play the challenge of this result",

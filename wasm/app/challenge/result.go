@@ -94,8 +94,23 @@ func (m *Model) Link() string {
 		fragment, _ := link.WrapResult(s.source.Text)
 		return fragment
 	}
-	packed, _ := link.WrapLesson(s.source.Text)
+	packed, _ := link.WrapLesson(m.SharedText())
 	return packed.At(1)
+}
+
+// SharedText returns the open challenge for other players: without its solution, shortcuts and comments. A result stays as it is.
+func (m *Model) SharedText() string {
+	if s := m.Mode(); s.Result == nil {
+		return s.Challenge.Text()
+	}
+	return m.Source().Text
+}
+
+// HasPrivateText reports whether the open challenge is not of the course, and SharedText leaves something out of it.
+func (m *Model) HasPrivateText() bool {
+	s := m.Mode()
+	return s != nil && s.source.Name == "" && s.Result == nil &&
+		(s.Challenge.Solution != nil || s.Challenge.Shortcuts != nil || strings.Contains("\n"+s.source.Text, "\n#"))
 }
 
 // saveFile saves a script as a file that is named after the challenge and, unless it is empty, a suffix.

@@ -37,6 +37,12 @@ func (m *Model) Edit(text string) error {
 	return err
 }
 
+// Resume opens a text that is the user's own work, with the caret at its end.
+func (m *Model) Resume(text string) { m.show(Reopen(text)) }
+
+// Keep closes the editor, and keeps a text for ResumeDraft, even if the user has not changed it.
+func (m *Model) Keep(text string) { m.Buffer = Buffer{Text: text, Changed: true} }
+
 // Close closes the editor, but keeps a text that the user has changed.
 func (m *Model) Close() { m.Buffer = m.AfterClose() }
 
@@ -99,7 +105,7 @@ func (m *Model) Actions() []action.Action {
 		{
 			ID: action.ResumeDraft, Label: "Back to your text", MenuTestID: "Run", Help: "Show the text again that you last wrote in the editor",
 			Enabled: func() bool { return m.HasHiddenDraft() },
-			Do:      action.Simple(func() { m.show(Reopen(m.Text)) }),
+			Do:      action.Simple(func() { m.Resume(m.Text) }),
 		},
 		{
 			ID: action.CompleteWord, Help: "Insert this word",

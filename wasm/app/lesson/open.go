@@ -186,14 +186,16 @@ func (m *Model) OpenFetched(f course.File) error {
 
 // openDraft opens the editor's text. If it is invalid, it stays in the editor.
 func (m *Model) openDraft() error {
-	if is, err := m.OpenChallenge(m.editor.Text); is {
+	text := m.editor.Text
+	if is, err := m.OpenChallenge(text); is {
 		if err != nil {
 			return core.ArgumentError{Argument: editor.Field, Err: err}
 		}
-		m.editor.Close()
+		m.editor.Keep(text)
+		m.notices.Dismiss() // The challenge's screen has its own way back to the text.
 		return nil
 	}
-	p, err := newPlayer(m.Player().Name, m.editor.Text)
+	p, err := newPlayer(m.Player().Name, text)
 	if err != nil {
 		return core.ArgumentError{Argument: editor.Field, Err: err}
 	}

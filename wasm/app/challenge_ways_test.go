@@ -1,0 +1,123 @@
+package app_test
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core/challenge"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/link"
+	"glassraft/wasm/app/share"
+	"glassraft/web"
+)
+
+// challengesArrive answers the page's request for the list of challenges.
+func challengesArrive(t *testing.T, m *app.Model) error {
+	content, err := json.Marshal(web.Challenges())
+	require.NoError(t, err)
+	return m.Update(app.FileFetched{Path: web.ChallengesIndex, Content: content})
+}
+
+func TestALessonEndsInItsChallengeAndThePathGoesOn(t *testing.T) {
+	t.Parallel()
+	first, second := web.Lessons()[0], web.Lessons()[1]
+	m := opening(t, "", "lesson."+first.Name)
+	act(t, m, action.ScriptRunToEnd, "")
+	end := m.Lessons.Link()
+	require.NoError(t, m.Update(app.Key{Key: " "}))
+	require.Contains(t, m.Window.TakeRequests(), browser.AllowBack{Fragment: end})
+	require.Equal(t, app.ChallengeState{Name: first.Challenge}, m.ChallengeState(), "it is loading")
+	require.NoError(t, challengesArrive(t, m))
+
+	for _, move := range m.Challenges.Attempt().Challenge.Solution {
+		require.NoError(t, m.Move(move))
+	}
+	require.EqualError(t, m.Move("campaign 1"), "no challenge is waiting for a move")
+	require.Contains(t, m.Window.TakeRequests(), browser.SaveProgress{Value: m.Course.EncodeAchievements()})
+	require.Equal(t, 1, m.Course.Totals().Challenges)
+	state := m.DescribeChallenge(m.ChallengeState()).(map[string]any)
+	require.Equal(t, true, state["solved"])
+	require.Contains(t, state["link"], "https://example.org/#result1.")
+	require.Equal(t, action.Invocation{ID: action.OpenLesson, Arg: second.Name}, m.Course.Onward(first.Challenge)[0].Invocation)
+
+	require.NoError(t, m.Update(app.OpenLink{Fragment: end}))
+	require.Equal(t, action.OpenNextLesson, m.Lessons.ForwardAction(), "the challenge is solved")
+}
+
+func TestTheAPIAndAPresentationSkipALessonsChallenge(t *testing.T) {
+	t.Parallel()
+	m := opening(t, "", "lesson."+web.Lessons()[0].Name)
+	act(t, m, action.ScriptRunToEnd, "")
+	m.Appearance.Presenting = true
+	require.Equal(t, action.OpenNextLesson, m.Lessons.ForwardAction())
+	m.Appearance.Presenting = false
+	require.NoError(t, m.LessonNext())
+	require.Equal(t, web.Lessons()[1].Name, m.Lessons.Position().Name)
+}
+
+func TestLinksAndThePaletteLeadToChallenges(t *testing.T) {
+	t.Parallel()
+	wanted := web.Challenges()[1]
+	m := opening(t, "", "challenge."+wanted.Name+").")
+	require.NoError(t, challengesArrive(t, m))
+	require.Equal(t, wanted.Name, m.Challenges.Source().Name)
+	require.ErrorIs(t, m.Update(app.OpenLink{Fragment: "challenge.gone"}), link.ErrBroken)
+	require.Equal(t, wanted.Name, m.Challenges.Source().Name)
+
+	m = opening(t, "", "challenges")
+	require.True(t, m.Navigation.ShowsChallenges())
+	require.Contains(t, m.Window.TakeRequests(), browser.SetFragment{Fragment: "challenges"})
+
+	m = opening(t, "", "")
+	act(t, m, action.OpenPalette, "")
+	require.NoError(t, m.Update(app.Input{Field: dialog.QueryField, Text: "challenge " + wanted.Title}))
+	require.Contains(t, m.Window.TakeRequests(), browser.FetchFile{Path: web.ChallengesIndex})
+	require.NoError(t, challengesArrive(t, m))
+	act(t, m, action.PickMatch, "1") // The first match is the script's command challenge.
+	require.Equal(t, wanted.Name, m.Challenges.Source().Name)
+}
+
+func TestATeacherWritesSolvesAndSharesAChallenge(t *testing.T) {
+	t.Parallel()
+	b := newBrowser()
+	x := b.open(t, "", "")
+	x.act(action.NewChallenge)
+	x.act(action.LoadDraft)
+	x.act(action.EditChallenge)
+	require.Equal(t, web.ChallengeTemplate, x.Editor.Text)
+	x.act(action.LoadDraft)
+	moves := []string{"campaign 2", "deliver 2>3", "deliver 3>2"}
+	for _, move := range moves {
+		x.act(action.MakeMove, move)
+	}
+	x.act(action.KeepSolution)
+	full := x.Editor.Text
+	require.Equal(t, web.ChallengeTemplate+"\nsolution\n  "+strings.Join(moves, "\n  ")+"\n", full)
+
+	x.act(action.LoadDraft)
+	x.act(action.Share)
+	_, fragment, _ := strings.Cut(x.Dialogs.Current.Values[share.ValueChallenge], "#")
+	student := newBrowser().open(t, "", fragment)
+	shared := student.Challenges.Source().Text
+	require.NotContains(t, shared, "#")
+	require.Nil(t, student.Challenges.Attempt().Challenge.Solution)
+	original, err := challenge.Parse(full)
+	require.NoError(t, err)
+	require.True(t, original.SameAs(student.Challenges.Attempt().Challenge))
+	for id, want := range map[action.ID]string{action.SaveChallenge: shared, action.SaveFullChallenge: full} {
+		act(t, x.Model, id, "")
+		require.Equal(t, want, string(x.Window.TakeRequests()[0].(browser.Download).Bytes))
+	}
+
+	x.close()
+	later := b.open(t, "", "")
+	later.act(action.OpenSavedRun, later.Autosave.OwnLessons()[0].ID)
+	later.act(action.EditChallenge)
+	require.Equal(t, full, later.Editor.Text)
+}
