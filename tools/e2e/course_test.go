@@ -205,3 +205,20 @@ func (p *page) requireInView(element string) {
 	})()`)
 	require.Empty(p.t, problem)
 }
+
+func TestBackLeadsFromAChallengeToItsList(t *testing.T) {
+	t.Parallel()
+	p := openPage(t)
+	p.press("challenges")
+	entries := evaluate[int](p, "history.length")
+	for _, c := range web.Challenges()[:2] {
+		p.WaitUntil(t, `location.hash === "#challenges" && !!document.querySelector('[data-testid="challenges-next"]')`)
+		p.press("challenge." + c.Name)
+		p.WaitUntil(t, fmt.Sprintf(`glassraft.challenge()?.name === %q && location.hash === ""`, c.Name))
+		evaluate[any](p, "history.back()")
+	}
+	p.waitText("course-close", "Back to the challenge")
+	evaluate[any](p, "history.forward()")
+	p.WaitUntil(t, `glassraft.challenge() !== null`)
+	require.Equal(t, entries+1, evaluate[int](p, "history.length"))
+}

@@ -33,15 +33,13 @@ func TestTasksCanBeDoneWithThePagesControls(t *testing.T) {
 			click(t, m, action.OpenLesson, "lesson."+lesson+".1")
 			press(t, m, action.ScriptRunToEnd)
 			for act := range strings.SplitSeq(do, "; ") {
-				progress, _ := m.Course.ProgressIn(lesson)
-				require.False(t, progress.Solved, "before %s", act)
+				require.Zero(t, m.Course.Totals().Tasks, "before %s", act)
 				try(t, m, act)
 			}
 			require.True(t, m.Lessons.Player().Task().Done(), "%v", m.Lessons.Player().Task().Goals)
 			press(t, m, action.ReturnToScript)
 			require.False(t, m.Lessons.Player().Task().Done())
-			progress, _ := m.Course.ProgressIn(lesson)
-			require.True(t, progress.Solved)
+			require.Equal(t, 1, m.Course.Totals().Tasks)
 		})
 	}
 }
