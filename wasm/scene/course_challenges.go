@@ -55,7 +55,8 @@ func drawChallengesPage(b *builder, m *app.Model) {
 
 var teacherCards = []actionCard{
 	{action.NewChallenge, "Write a challenge", "Change a template, solve it, and share it as a link"},
-	{action.OpenFile, "Open a file", "A challenge, or the results that students have handed in"},
+	{action.OpenFile, "Open a challenge", "From a file"},
+	{action.GradeResults, "Grade results", "Check what students have handed in"},
 }
 
 // drawChallengesHead draws the title, the player's progress or why there are no challenges, and the big button.
