@@ -38,6 +38,7 @@ func drawErrand(b *builder, m *app.Model, s *game.Mode) {
 		if s.Challenge.Title != "" {
 			b.text(head, key+".title", "span", s.Challenge.Title, "data-testid", "challenge-title")
 		}
+		drawReferenceToggle(b, m, head)
 		if m.Appearance.Presenting {
 			drawActionButton(b, head, m, action.TogglePresenting, "Leave (Esc)")
 		} else {

@@ -19,18 +19,15 @@ func drawReference(b *builder, m *app.Model) {
 	}
 	b.addGroup("reference.all", m.Stamp(true), func() {
 		all := b.add(RootReference, "reference.all", "div", "data-testid", "reference")
-		var step reference.Step
-		if h := m.Session.History(); !m.Session.Playing { // While the run plays, marks would only flicker.
-			step = reference.StepOf(h.Event(h.At()), m.Session.Effects(), m.Session.Before, m.Session.Frame)
-		}
+		step, event := markedStep(m)
 		node, message := referenceSubjects(m, step)
 		sections := reference.Sections()
-		drawUsedRules(b, m, all, sections, step)
+		drawUsedRules(b, m, all, sections, step, event)
 		boxes := b.add(all, "reference.boxes", "div", "class", "boxes")
 		for _, s := range sections {
 			box := b.add(boxes, "reference."+s.Items[0].ID+".box", "div")
 			title := s.Title
-			if strings.HasPrefix(title, "State") && node.ID != 0 {
+			if strings.HasSuffix(title, " state") && node.ID != 0 {
 				title += ": " + node.Name
 			}
 			b.text(box, box+".title", "h3", title)
@@ -49,6 +46,30 @@ func drawReference(b *builder, m *app.Model) {
 			drawActionButton(b, all, m, action.OpenDifferences, "Where the paper, the library and etcd differ")
 		}
 	})
+}
+
+// markedStep returns the step whose rules are marked, and the number of its event. After a step of a lesson or a move of a
+// challenge, that is the event that the page explains.
+func markedStep(m *app.Model) (step reference.Step, event int) {
+	s := &m.Session
+	switch h := s.History(); {
+	case s.Playing: // Marks would only flicker.
+		return step, 0
+	case m.Challenges.IsOpen() && m.Challenges.Mode().Shown().Count == 0: // The event belongs to the setup.
+		return step, 0
+	case s.EarlierStep != nil && s.ExplainedEvent <= s.Frame.Event:
+		return *s.EarlierStep, s.ExplainedEvent
+	default:
+		return reference.StepOf(h.Event(h.At()), s.Effects(), s.Before, s.Frame), s.Frame.Event
+	}
+}
+
+// drawReferenceToggle draws the button that opens and closes the tab in a challenge, which has no row of tabs.
+func drawReferenceToggle(b *builder, m *app.Model, parent string) {
+	isOpen := m.Panels.Tab == panels.TabReference
+	b.text(parent, parent+".reference", "button", "Figure 2", "type", "button", "class", "of-figure-2", "title", "The state and the rules of Raft",
+		"data-act", string(action.ShowTab), "data-arg", either(isOpen, panels.TabStory, panels.TabReference),
+		"data-testid", "challenge-reference", "aria-expanded", fmt.Sprint(isOpen))
 }
 
 // referenceSubjects returns the node and the message whose values the reference shows: the selected ones, or else those of the
@@ -75,14 +96,18 @@ func referenceSubjects(m *app.Model, step reference.Step) (*view.Node, *view.Mes
 }
 
 // drawUsedRules repeats the rules of the current event at the top, because the panel shows only a few lines at a time.
-func drawUsedRules(b *builder, m *app.Model, parent string, sections []reference.Section, step reference.Step) {
+func drawUsedRules(b *builder, m *app.Model, parent string, sections []reference.Section, step reference.Step, event int) {
 	box := b.add(parent, "reference.event", "div", "class", "event", "data-testid", "rules-used")
 	if len(step.Rules) == 0 {
 		b.text(box, box+".title", "h3", either(m.Session.Playing, "Pause the run to see which rules each event uses.", "No rule is marked for this event."))
 		return
 	}
 	node, _ := m.Session.Frame.Node(step.Node)
-	b.text(box, box+".title", "h3", fmt.Sprintf("The rules for %s in event %d", node.Name, m.Session.Frame.Event))
+	title := fmt.Sprintf("The rules for %s in event %d", node.Name, event)
+	if m.Challenges.IsOpen() { // A challenge shows no numbers of events.
+		title = "The rules for " + node.Name + " in this move"
+	}
+	b.text(box, box+".title", "h3", title)
 	list := b.add(box, box+".list", "ul")
 	for _, id := range step.Rules {
 		for _, s := range sections {

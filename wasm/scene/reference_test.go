@@ -7,6 +7,7 @@ import (
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/challenge"
 	"glassraft/wasm/app/panels"
 	"glassraft/wasm/scene"
 )
@@ -26,7 +27,7 @@ func TestTheReference(t *testing.T) {
 	}
 	require.Empty(t, element("reference.all"))
 	require.NoError(t, m.Update(app.Act{ID: action.ShowTab, Arg: panels.TabReference}))
-	require.Equal(t, "State on disk: S2", element("reference.currentTerm.box.title").Text)
+	require.Equal(t, "Persistent state: S2", element("reference.currentTerm.box.title").Text)
 	require.Equal(t, "S1", element("reference.votedFor.item.value").Text)
 	require.Equal(t, "S1", element("reference.candidateId.item.value").Text)
 	require.Equal(t, "true", attr(element("reference.vote-log.item"), "aria-current"))
@@ -36,6 +37,25 @@ func TestTheReference(t *testing.T) {
 	require.Equal(t, "Switched off: a node may vote for several candidates in one term.", element("reference.one-vote.item.off").Text)
 
 	require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: "3"}))
-	require.Equal(t, "State on disk: S3", element("reference.currentTerm.box.title").Text)
+	require.Equal(t, "Persistent state: S3", element("reference.currentTerm.box.title").Text)
 	require.Equal(t, "none", element("reference.votedFor.item.value").Text)
+}
+
+// In a challenge, the reference marks the rules of the move, and not those of the write that follows it.
+func TestTheReferenceInAChallenge(t *testing.T) {
+	t.Parallel()
+	m := page(t, 3)
+	text := "glassraft 1\nchallenge Elect S1.\nadd-nodes 3 voters=(1,2,3)\nreach S1 leads | leader = S1\nallow campaign any\nresult Ada\n  campaign 1\n"
+	require.NoError(t, m.Challenges.Open(challenge.Source{Text: text}))
+	require.NoError(t, m.Update(app.Act{ID: action.ShowTab, Arg: panels.TabReference}))
+	require.Contains(t, textIn(scene.Draw(m), scene.RootReference), "The rules for S1 in this moveStart an election")
+}
+
+func TestTheReferenceStaysOpenInALesson(t *testing.T) {
+	t.Parallel()
+	m := playing(t, "glassraft 1\nsay One.\nsay Two.\n")
+	require.NoError(t, m.Update(app.Act{ID: action.ShowTab, Arg: panels.TabReference}))
+	require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))
+	require.Equal(t, 2, m.Lessons.Player().Step())
+	require.NotEmpty(t, textIn(scene.Draw(m), scene.RootReference))
 }

@@ -195,7 +195,7 @@ var parts = [...]struct {
 	{"story", hiddenInIntro, drawStory},
 	{"next", animated | hiddenInIntro, drawNextEvents},
 	{"inspector", animated | hiddenInIntro, drawInspector},
-	{"reference", animated | hiddenInIntro, drawReference},
+	{"reference", animated | hiddenInIntro | inChallenge, drawReference},
 	{"report", hiddenInIntro, drawReport},
 	{"lesson", 0, drawLesson},
 	{"script", hiddenInIntro, drawScriptPanel},

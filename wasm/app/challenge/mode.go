@@ -144,7 +144,7 @@ func (*Mode) Lock() error { return errLocked }
 var lockedActions = []action.ID{
 	action.PreviousMilestone, action.NextMilestone, action.Repeat, action.Slower, action.Faster, action.SetSpeed, action.SetStepSize,
 	action.CycleStepSize, action.ChoiceUp, action.ChoiceDown, action.ChooseEvent, action.Find, action.FindShortest, action.FixDriver,
-	action.Propose, action.StoryPrevious, action.StoryNext, action.GoToEvent, action.GoToBranch, action.ShowTab, action.ToggleTallPanel,
+	action.Propose, action.StoryPrevious, action.StoryNext, action.GoToEvent, action.GoToBranch, action.ToggleTallPanel,
 	action.OpenSpeakerNotes,
 }
 

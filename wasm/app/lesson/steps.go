@@ -63,7 +63,7 @@ func (m *Model) nextCommand() error {
 // Next goes to the next text or question, or to the end after the last one. It plays back what happens on the way. During
 // that playback, it skips to its end.
 func (m *Model) Next() error {
-	m.panels.Open(panels.TabLesson)
+	m.closePanel()
 	if m.Playback().Active() {
 		return m.finishPlayback()
 	}
@@ -84,7 +84,7 @@ func (m *Model) pressNext() error {
 // back goes back to where the current text first appeared, or to the previous text if the page
 // is there already. From the first text, it returns to the lesson from which the user went on to this one.
 func (m *Model) back() error {
-	m.panels.Open(panels.TabLesson)
+	m.closePanel()
 	if m.Playback().Active() {
 		return m.GoToCommand(m.Player().Cursor())
 	}
@@ -178,5 +178,12 @@ func (m *Model) SlideAction(key string) action.ID {
 func (m *Model) FocusQuestion(key string, id action.ID) {
 	if m.HasLesson() && (id == action.LessonNext || id == action.LessonBack) && strings.EqualFold(strings.TrimPrefix(key, "Shift+"), "l") {
 		m.Mode().latestPlayer().FocusQuestion()
+	}
+}
+
+// closePanel makes room for the next text. Figure 2 stays open, because it is meant to be read beside the steps.
+func (m *Model) closePanel() {
+	if m.panels.Tab != panels.TabReference {
+		m.panels.Open(panels.TabLesson)
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"glassraft/core/view"
 	"glassraft/wasm/app/appearance"
 	"glassraft/wasm/app/notice"
+	"glassraft/wasm/app/reference"
 )
 
 // Model holds the run on the page, and its current event.
@@ -25,6 +26,8 @@ type Model struct {
 	// Explanation explains the current event. While the run plays, it explains the last turning point or the user's last action.
 	Explanation    view.Explanation
 	ExplainedEvent int // the event that Explanation is about, counted from 1; 0 at the start
+	// EarlierStep has the rules that this event used, if ExplainEarlier chose it. Otherwise it is nil.
+	EarlierStep *reference.Step
 
 	// Revision changes whenever anything but Clock changes.
 	Revision int
@@ -212,7 +215,7 @@ func (m *Model) isWorthExplaining() bool {
 
 // explain explains the current event.
 func (m *Model) explain() {
-	m.ExplainedEvent = m.Frame.Event
+	m.ExplainedEvent, m.EarlierStep = m.Frame.Event, nil
 	if r := m.mode.Recording(); r != nil {
 		m.Explanation = r.Explain(m.Frame.Event)
 		return
@@ -239,14 +242,16 @@ func (m *Model) ExplainEarlier(event history.EventID) error {
 	if err != nil {
 		return err
 	}
-	m.Explanation, m.ExplainedEvent = explainEvent(h, before, view.CaptureAfter(before, h.Cluster())), h.Depth(event)
+	after := view.CaptureAfter(before, h.Cluster())
+	step := reference.StepOf(h.Event(event), h.Effects(), before, after)
+	m.Explanation, m.ExplainedEvent, m.EarlierStep = explainEvent(h, before, after), h.Depth(event), &step
 	return h.Seek(at)
 }
 
 // SaveExplanation returns a function that brings the current explanation back.
 func (m *Model) SaveExplanation() (restore func()) {
-	text, event := m.Explanation, m.ExplainedEvent
-	return func() { m.Explanation, m.ExplainedEvent = text, event }
+	text, event, step := m.Explanation, m.ExplainedEvent, m.EarlierStep
+	return func() { m.Explanation, m.ExplainedEvent, m.EarlierStep = text, event, step }
 }
 
 // Weather returns the fault injection settings in effect: those that the user chose, or else those of the mode.
