@@ -48,6 +48,7 @@ func TestALessonEndsInItsChallengeAndThePathGoesOn(t *testing.T) {
 
 	require.NoError(t, m.Update(app.OpenLink{Fragment: end}))
 	require.Equal(t, action.OpenNextLesson, m.Lessons.ForwardAction(), "the challenge is solved")
+	require.Empty(t, m.Notices.Banner.Text)
 }
 
 func TestTheAPIAndAPresentationSkipALessonsChallenge(t *testing.T) {

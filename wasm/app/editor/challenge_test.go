@@ -62,3 +62,16 @@ func TestASolutionReplacesOnlyTheOldOne(t *testing.T) {
 		require.Equal(t, want, editor.WithSolution(text, []string{"heal"}))
 	}
 }
+
+func TestTheTemplatesSuggestionsWork(t *testing.T) {
+	t.Parallel()
+	for _, suggestion := range []string{"allow once crash any", "allow restart any", "allow once propose leader set x 1", "allow drop MsgVote"} {
+		require.Contains(t, web.ChallengeTemplate, suggestion)
+		require.Empty(t, typed(web.ChallengeTemplate+suggestion).Error)
+	}
+	for _, condition := range []string{"S2.term = 3", "S3.commit >= 2", "leaders = 2"} {
+		require.Contains(t, web.ChallengeTemplate, condition)
+		require.Empty(t, typed(web.ChallengeTemplate+"reach More | "+condition).Error)
+	}
+	require.Empty(t, typed(strings.NewReplacer("# impossible", "impossible", "#   ", "  ").Replace(web.ChallengeTemplate)).Error)
+}

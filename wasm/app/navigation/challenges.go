@@ -23,6 +23,7 @@ func (m *Model) chooseChallenge(name string) error {
 	}
 	m.course.SetLeadingLesson(leading)
 	if from != "" && m.window.Started() {
+		m.backLink = from
 		m.window.Send(browser.AllowBack{Fragment: from})
 	}
 	return m.openChallenge(course.ChallengePlace{Name: name})

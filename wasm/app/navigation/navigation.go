@@ -21,6 +21,7 @@ import (
 type Model struct {
 	home          cluster // the cluster of the start page
 	runBeforeLink string  // while a linked lesson or challenge is loading: the ID of the run that was open before; "" if none
+	backLink      string  // the fragment that the browser's Back opens from a challenge; "" if none
 	freeRun       string  // the ID of the run that the user left for the course page; "" if none
 
 	session    *session.Model

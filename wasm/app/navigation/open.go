@@ -46,7 +46,11 @@ func (m *Model) OpenLink(fragment string) error {
 		return nil
 	}
 	m.CloseCourse()
-	err := m.openLink(fragment, m.autosave.SaveIfTouched())
+	previous := m.autosave.SaveIfTouched()
+	if fragment == m.backLink && m.challenges.IsOpen() { // The lesson has its own button for the challenge.
+		previous = ""
+	}
+	err := m.openLink(fragment, previous)
 	if err != nil {
 		m.notices.RemoveButtons() // No button needs to lead back: the previous run is still open.
 	}
