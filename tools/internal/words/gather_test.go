@@ -548,6 +548,12 @@ func (g *gatherer) rare() {
 	}
 	require.Error(g.t, m.Update(app.DrawLine{To: stage.Point{X: 1}, Done: true}))
 	g.look(m)
+	g.act(m, action.ShowTab, panels.TabReference)
+	g.look(m)
+	require.NoError(g.t, m.Do("campaign 3"))
+	g.look(m)
+	g.act(m, action.Play, "")
+	g.look(m)
 	g.act(m, action.OpenLesson, "lesson.figure-8-overwritten.8") // a step that is gone
 	g.act(m, action.NewScript, "")
 	const says = "glassraft 1\nsay {leader}\n"
