@@ -20,7 +20,7 @@ const hasLink = location.hash.length > 1; // The program removes the fragment wh
 const reportSolutions = () => {
   let before = glassraft.challenge();
   const linkedCode = hasLink ? before?.code : undefined;
-  glassraft.on("challenge", (now) => {
+  glassraft.on("challenge", (/** @type {ChallengeState | null} */ now) => {
     if (now?.solved && before?.solved === false && before.code === now.code && (now.name !== "" || now.code === linkedCode)) {
       const { name, title, moves, result, link } = now;
       send({ event: "solved", solution: { challenge: name, title, moves, result, link } });
