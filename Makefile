@@ -154,7 +154,7 @@ bench: ## measure the engine
 bench-web: ## measure the page in a browser; AGAINST=COMMIT compares it with the page of that commit
 	@go run ./tools/bench/web -against "$(AGAINST)"
 
-find-breaks: ## find a run for each mistake that a driver can make, and shrink it
+find-breaks: ## find a run for each mistake of a driver and each missing rule of Raft, and shrink it
 	@go run ./tools/bench/breaks
 
 screenshots: ## take pictures of the page at interesting moments, light and dark, in four widths

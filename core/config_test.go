@@ -90,6 +90,7 @@ func anyOptions() *rapid.Generator[core.Options] {
 			MaxUncommittedEntriesSize:   number().Draw(t, "uncommitted"),
 			MaxCommittedSizePerReady:    number().Draw(t, "committed"),
 			Breaks:                      core.BreaksOf(rapid.SliceOf(rapid.SampledFrom(core.AllBreaks())).Draw(t, "breaks")...),
+			Without:                     core.RulesOf(rapid.SliceOf(rapid.SampledFrom(core.AllRules())).Draw(t, "rules")...),
 		}
 	})
 }

@@ -386,6 +386,8 @@ func effectLines() map[string]core.Effect {
 		"S4 breaks the contract on purpose (vote-not-persisted): it writes the term and the commit index to disk, but not the vote":                                            core.ContractBroken{Node: 4},
 		"S4 breaks the contract on purpose (messages-shared): it hands raft the network’s own message, and the network empties it to use it again, though raft still holds it": core.ContractBroken{Node: 4, Break: core.BreakMessagesShared, Emptied: true},
 
+		"S4 ignores a rule of Raft on purpose (one-vote)": core.RuleIgnored{Node: 4},
+
 		"S4 read snapshot 3/7 to send it": core.SnapshotProvided{Node: 4, ID: id},
 		"S4 took snapshot 3/7 to send it": core.SnapshotProvided{Node: 4, ID: id, Fresh: true},
 

@@ -259,7 +259,7 @@ func TestSlowAnythingAtAll(t *testing.T) {
 	met := checkRandomRuns(t, 1, 20)
 	for _, kind := range core.EffectKinds() {
 		switch kind {
-		case core.KindNodePanicked, core.KindDiskWiped, core.KindDiskRestored, core.KindClusterForced, core.KindLogged, core.KindContractBroken:
+		case core.KindNodePanicked, core.KindDiskWiped, core.KindDiskRestored, core.KindClusterForced, core.KindLogged, core.KindContractBroken, core.KindRuleIgnored:
 			// These must not happen, cannot happen, or don't have to.
 		case core.KindChangeCovered: // see TestSnapshotsOvertakeQueuedChanges
 		default:
@@ -318,6 +318,7 @@ func checkRandomRuns(t *testing.T, stream, runs int) map[core.EffectKind]int {
 		require.Greater(t, progressed, all*9/10)
 	}
 	require.Zero(t, met[core.KindContractBroken], "no break was configured")
+	require.Zero(t, met[core.KindRuleIgnored], "no rule was switched off")
 	return met
 }
 

@@ -10,6 +10,9 @@
 // core/check observes every event. Most tests run with synchronous and with asynchronous
 // storage writes.
 //
+// A test that is about a rule of Raft must fail if that rule is switched off. rules_test.go
+// lists these tests, and checks that.
+//
 // The package does not test the engine around the library: the tests of core do that.
 //
 // Read world_test.go (how tests create a situation) and assertions_test.go (what they

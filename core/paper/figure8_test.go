@@ -53,20 +53,40 @@ func figure8C(t *testing.T, o core.Options) *world {
 	return w
 }
 
+// matches returns the highest index that each node has acknowledged to a leader.
+func (w *world) matches(leader core.NodeID) []uint64 {
+	var list []uint64
+	for _, p := range w.Node(leader).Progress() {
+		list = append(list, p.Match)
+	}
+	return list
+}
+
 // Raft paper §5.4.2, Figure 8 (c) and (d). An entry from an earlier term is not
 // committed just because a majority has it. Here, an entry from a later term
 // overwrites it, and another majority accepts that.
 //
-// As in the figure, S2 has only the old entry, and S1 doesn't know that it has. The
-// last two tests of this file show that knowing of a majority changes nothing.
+// In the figure, S1 can't know that S2 has the old entry: S2 would acknowledge it only
+// together with the entry from term 4. So here S4 gets the old entry as well. Then S1
+// knows of a majority, and only the rule keeps it from committing.
 //
-// The logs differ from the figure in one way: S5 has an empty entry from term 5
+// The logs differ from the figure in another way: S5 has an empty entry from term 5
 // after the one from term 3, and S1 has one from term 4, which is lost.
 func TestFigure8EntryOfAnEarlierTermOnAMajorityIsOverwritten(t *testing.T) {
 	inBothModes(t, func(t *testing.T, o core.Options) {
 		w := figure8C(t, o)
+		w.Do(core.Tick{Node: 1, Count: o.HeartbeatTick})
+		w.Finish(1)
+		w.deliver(mail{kind: raftpb.MsgHeartbeat, to: 4})
+		w.Finish(4)
+		w.deliver(mail{from: 4})
+		w.Finish(1)
+		w.repair(1, 4)
+		w.drop(mail{})
+		w.requireLogs("1 2 4", "1 2", "1 2", "1 2", "1 3")
+		require.Equal(t, []uint64{3, 0, 2, 2, 0}, w.matches(1))
 		for _, id := range coretest.IDs(4) {
-			require.EqualValues(t, 1, w.state(id).Commit, "the entry of term 2 is on S1, S2 and S3, and not committed")
+			require.EqualValues(t, 1, w.state(id).Commit, "four of five have the entry of term 2, and it is not committed")
 		}
 
 		// (d) S1 crashes. S5 wins term 5 with the votes of S2, S3 and S4.
@@ -81,7 +101,7 @@ func TestFigure8EntryOfAnEarlierTermOnAMajorityIsOverwritten(t *testing.T) {
 			w.repair(5, id)
 		}
 		w.requireLogs("1 2 4", "1 3", "1 3", "1 3", "1 3 5")
-		require.Equal(t, map[core.NodeID]int{2: 1, 3: 1, 4: 0, 5: 0}, w.overwrittenSince(mark))
+		require.Equal(t, map[core.NodeID]int{2: 1, 3: 1, 4: 1, 5: 0}, w.overwrittenSince(mark))
 
 		w.restart(1)
 		w.beat(5)
@@ -98,6 +118,10 @@ func TestFigure8EntryOfAnEarlierTermIsCommittedTogetherWithOneOfTheCurrentTerm(t
 	inBothModes(t, func(t *testing.T, o core.Options) {
 		w := figure8C(t, o)
 		// The leader sends lost entries again after a heartbeat.
+		w.Do(core.Tick{Node: 1, Count: o.HeartbeatTick})
+		w.settleAmong(1, 2)
+		require.Equal(t, []uint64{3, 3, 2, 0, 0}, w.matches(1))
+		require.EqualValues(t, 1, w.state(1).Commit, "three copies of the entry of term 2 are not enough")
 		w.Do(core.Tick{Node: 1, Count: o.HeartbeatTick})
 		w.settleAmong(1, 2, 3)
 		w.requireLogs("1 2 4", "1 2 4", "1 2 4", "1", "1 3")
@@ -120,38 +144,6 @@ func TestFigure8EntryOfAnEarlierTermIsCommittedTogetherWithOneOfTheCurrentTerm(t
 	})
 }
 
-// Raft paper §5.4.2. In the figure, the leader of term 4 can't know that S2 has
-// the entry from term 2. Here it knows a majority without S2 that has the entry,
-// and still does not commit it: it counts replicas only for entries from its own
-// term.
-func TestFigure8LeaderDoesNotCountReplicasOfAnEarlierTerm(t *testing.T) {
-	inBothModes(t, func(t *testing.T, o core.Options) {
-		w := figure8C(t, o)
-		w.Do(core.Tick{Node: 1, Count: o.HeartbeatTick})
-		w.Finish(1)
-		w.deliver(mail{kind: raftpb.MsgHeartbeat, to: 4})
-		w.Finish(4)
-		w.deliver(mail{from: 4})
-		w.Finish(1)
-		w.repair(1, 4)
-		w.drop(mail{})
-		w.requireLogs("1 2 4", "1 2", "1 2", "1 2", "1 3")
-		known := 0
-		for _, p := range w.Node(1).RaftStatus().Progress {
-			if p.Match >= 2 {
-				known++
-			}
-		}
-		require.Equal(t, 3, known, "S1, S3 and S4, as S1 knows")
-		require.EqualValues(t, 1, w.state(1).Commit)
-
-		w.Do(core.Crash{Node: 1})
-		w.restart(5)
-		w.campaign(5, 5)
-		require.True(t, w.campaign(5, 2, 3, 4), "four of five hold the entry of term 2, and S5 still wins")
-	})
-}
-
 // Raft paper §5.4.2. S2 acknowledges the entry from term 4, so the leader counts
 // exactly three copies of the entry from term 2, and does not commit it. S5 then
 // overwrites it without S2's vote.
@@ -161,11 +153,7 @@ func TestFigure8LeaderCountsThreeCopiesAndDoesNotCommit(t *testing.T) {
 		w.Do(core.Tick{Node: 1, Count: o.HeartbeatTick})
 		w.settleAmong(1, 2)
 		w.requireLogs("1 2 4", "1 2 4", "1 2", "1", "1 3")
-		var matches []uint64
-		for _, id := range coretest.IDs(5) {
-			matches = append(matches, w.Node(1).RaftStatus().Progress[uint64(id)].Match)
-		}
-		require.Equal(t, []uint64{3, 3, 2, 0, 0}, matches)
+		require.Equal(t, []uint64{3, 3, 2, 0, 0}, w.matches(1))
 		require.EqualValues(t, 1, w.state(1).Commit)
 
 		w.Do(core.Crash{Node: 1})

@@ -46,6 +46,8 @@ func TestOneRoundOfHeartbeatsConfirmsSeveralReads(t *testing.T) {
 		w.deliver(mail{kind: raftpb.MsgHeartbeat, to: 2})
 		w.Finish(2)
 		require.Len(t, w.find(mail{kind: raftpb.MsgHeartbeatResp}), 1)
+		require.Equal(t, "pending", w.Result(first))
+		require.Equal(t, "pending", w.Result(second))
 		w.deliver(mail{kind: raftpb.MsgHeartbeatResp})
 		w.Finish(1)
 		require.Equal(t, "answered not found", w.Result(first))

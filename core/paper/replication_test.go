@@ -102,11 +102,13 @@ func TestConflictingEntriesAreOverwritten(t *testing.T) {
 		w.Propose(2, "append x kept")
 		w.settleAmong(2, 3)
 		w.requireLogs("1 1 1", "1 2 2", "1 2 2")
+		// The first request of S3 follows on index 3, where S1 has an entry of another term.
+		require.True(t, w.campaign(3, 2))
 		mark := len(w.Effects)
-		w.beat(2)
-		w.requireLogs("1 2 2", "1 2 2", "1 2 2")
-		require.Equal(t, map[core.NodeID]int{1: 2}, w.overwrittenSince(mark))
-		w.beat(2)
+		w.Settle()
+		w.requireLogs("1 2 2 3", "1 2 2 3", "1 2 2 3")
+		require.Equal(t, map[core.NodeID]int{1: 2, 2: 0, 3: 0}, w.overwrittenSince(mark))
+		w.beat(3)
 		w.requireValues("x", "kept", "kept", "kept")
 	})
 }

@@ -46,6 +46,7 @@ func newWorld(t *testing.T, nodes int, o core.Options) *world {
 // add the nodes.
 func newWorldOf(t *testing.T, nodes int, config core.Config) *world {
 	t.Helper()
+	config.Options.Without |= without
 	w := &world{World: coretest.New(t, config), checker: check.New()}
 	w.Observe = func(e core.Event, effects core.Effects) {
 		w.checker.Observe(w.C, e, effects)

@@ -98,7 +98,7 @@ func referenceMarkdown() string {
 	m.paragraph("This page lists every command, option, subject of conditions and break. [Scripts](scripts.md) is the introduction.\n" +
 		"`glassraft play -language` prints the same reference, and `glassraft play -language crash` one topic of it.")
 	m.paragraph("[Events](#events) · [Many events](#many-events) · [Settings](#settings) · [Output](#output) · [Lessons](#lessons) ·\n" +
-		"[Options](#options-of-the-cluster) · [Conditions](#conditions) · [Breaks](#breaks)")
+		"[Options](#options-of-the-cluster) · [Conditions](#conditions) · [Breaks](#breaks) · [Rules of Raft](#rules-of-raft)")
 	m.paragraph(fmt.Sprintf("A script begins with the line `%s %s`, and then may have a line `%s name=value ...`.\n", versionVerb, version, configVerb) +
 		escapeMarkdown(referenceIntro))
 	for group, heading := range groupHeadings {
@@ -125,6 +125,12 @@ func referenceMarkdown() string {
 		breaks = append(breaks, []string{code(b.String()), b.Does(), b.Rule(), b.Source()})
 	}
 	m.table([]string{"break", "the driver", "the rule", "source"}, breaks)
+	m.section(rulesHeading)
+	var rules [][]string
+	for _, r := range core.AllRules() {
+		rules = append(rules, []string{code(r.String()), r.Says(), r.Without(), r.Protects(), r.Source()})
+	}
+	m.table([]string{"rule", "it says", "without it", "it protects", "source"}, rules)
 	return strings.TrimSuffix(m.String(), "\n")
 }
 

@@ -16,7 +16,7 @@ type Note struct {
 	Text string
 }
 
-// Notes returns warnings about constant conditions (see Condition.Fixed), a break that can have no
+// Notes returns warnings about constant conditions (see Condition.Fixed), a break or a switch that can have no
 // effect, duplicate step names, typographic quotes in a request, and a missing version line.
 func (f *File) Notes() []Note {
 	var notes []Note
@@ -43,6 +43,11 @@ func (f *File) Notes() []Note {
 			if at := strings.IndexAny(p.Request, lookalikes['"']); at >= 0 && !strings.Contains(p.Request, `"`) {
 				quote, _ := utf8.DecodeRuneInString(p.Request[at:])
 				notes = append(notes, Note{f.Commands[i].Line, fmt.Sprintf("%c (U+%04X) is a part of the request (a quote is a plain \")", quote, quote)})
+			}
+		}
+		if do, is := action.(Do); is && f.Config.Options.Without != 0 {
+			if add, _ := do.Event.(core.AddNodes); add.Options != nil && add.Options.Without == 0 {
+				notes = append(notes, Note{f.Commands[i].Line, "these nodes have every rule: with options of their own, they ignore without= in the config line"})
 			}
 		}
 		for _, c := range f.Commands[i].conditions() {

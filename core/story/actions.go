@@ -201,7 +201,11 @@ func (n *Narrator) tellClusterAction() {
 		asked := "to " + changeWords(e.Change, n.node(e.Node).Membership())
 		n.tell(Item{Text: e.Node.String() + " was asked " + asked, Deed: "asked " + e.Node.String() + " " + asked})
 	case core.Mend:
-		n.tell(Item{Text: "The drivers’ bugs were fixed", Deed: "fixed the drivers’ bugs"})
+		item := Item{Text: "The drivers’ bugs were fixed", Deed: "fixed the drivers’ bugs"}
+		if n.cluster.Config().Options.Without != 0 {
+			item = Item{Text: "Every rule was switched on", Deed: "switched every rule on"}
+		}
+		n.tell(item)
 	case core.AddClients:
 		clients := english.Count(e.Count, "client")
 		n.tell(Item{Text: clients + " started", Deed: "started " + clients})

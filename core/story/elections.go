@@ -2,6 +2,7 @@ package story
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"glassraft/core"
@@ -41,6 +42,7 @@ const (
 	noMajority
 	oldLog
 	leaderAlive
+	shortLog // like oldLog, if voters lack core.RuleLastTermFirst
 )
 
 // ballot is the election of one term.
@@ -127,7 +129,7 @@ func (n *Narrator) beginCampaign(id core.NodeID) {
 		return
 	}
 	r := n.reachOf(node, c.role == core.Candidate)
-	if !r.majority() {
+	if !r.elects(node, r.able) {
 		c.obstacle, c.share = noMajority, pick(r.cutOff|r.lossy == 0, r.shortage(), r.share())
 		return
 	}
@@ -135,7 +137,7 @@ func (n *Narrator) beginCampaign(id core.NodeID) {
 	own := lastEntry(node)
 	for _, peer := range r.able.without(id).ids() {
 		voter := n.node(peer)
-		if last := lastEntry(voter); last.Term > own.Term || last.Term == own.Term && last.Index > own.Index {
+		if refusesLog(voter, own) {
 			ahead = ahead.with(peer)
 		}
 		if leader := n.node(voter.State().Leader); voter.Options().CheckQuorum && leader != nil && leader.IsLeader() &&
@@ -144,12 +146,29 @@ func (n *Narrator) beginCampaign(id core.NodeID) {
 		}
 	}
 	switch {
-	case shortList(r.membership, r.able&^loyal) != nil && !n.isHandOver():
+	case !r.elects(node, r.able&^loyal) && !n.isHandOver():
 		c.obstacle = leaderAlive // such voters don't even compare the logs
-	case shortList(r.membership, r.able&^ahead) != nil:
+	case !r.elects(node, r.able&^ahead):
 		c.obstacle = oldLog
+		if slices.ContainsFunc(ahead.ids(), func(id core.NodeID) bool { return lacks(n.node(id), core.RuleLastTermFirst) }) {
+			c.obstacle = shortLog
+		}
 	}
 }
+
+// refusesLog reports whether a voter refuses a candidate whose log ends with this entry.
+func refusesLog(voter *core.Node, candidate core.LogID) bool {
+	last := lastEntry(voter)
+	switch {
+	case lacks(voter, core.RuleVoteLogCheck):
+		return false
+	case lacks(voter, core.RuleLastTermFirst), last.Term == candidate.Term:
+		return last.Index > candidate.Index
+	}
+	return last.Term > candidate.Term
+}
+
+func lacks(node *core.Node, r core.Rule) bool { return node.Options().Without.Has(r) }
 
 // lastEntry returns the last entry in the log of a node.
 func lastEntry(node *core.Node) core.LogID {
@@ -312,6 +331,8 @@ func (n *Narrator) tellCampaignFailed(id core.NodeID, campaign string) {
 		}
 	case oldLog:
 		item.Cause = f.nodes.choose("its log was", "their logs were") + " not up to date"
+	case shortLog:
+		item.Cause = f.nodes.choose("its log was", "their logs were") + " too short"
 	case leaderAlive:
 		item.Cause = "the others still heard from their leader"
 	}

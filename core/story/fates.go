@@ -202,7 +202,7 @@ func (n *Narrator) whyStuck(r *request, known *leaderReach) (core.NodeID, string
 		return 0, "" // the news may be on its way
 	case leader.Frozen():
 		return r.leader, frozenText(leader)
-	case writing && !r.appended(), !writing && (leader.Options().LeaseReads || leader.HasReady()):
+	case writing && !r.appended(), !writing && (leader.Options().LeaseReads || lacks(leader, core.RuleReadMajority) || leader.HasReady()):
 		return 0, ""
 	}
 	if known.leader != r.leader || known.writing != writing {
@@ -315,9 +315,13 @@ func (n *Narrator) tellLogRepair(fx core.EntriesAppended) {
 		return
 	}
 	leader := n.authorOfLog(n.node(fx.Node))
-	f := n.repeat(foldKey{subject: "repair", node: leader}, fx.Node)
+	cause := "a conflict with " + pick(leader == 0, "the leader", leader.String()) + "’s log"
+	if lacks(n.node(fx.Node), core.RuleConflictOnlyCut) && fx.Overwritten-fx.Replaced == len(fx.Entries) { // the disk had every entry
+		cause = "nothing conflicted, but an append request ended earlier"
+	}
+	f := n.repeat(foldKey{subject: "repair", node: leader, detail: cause}, fx.Node)
 	n.retell(f, Item{
 		Text:  f.nodes.String() + " discarded " + pick(f.count == 1, english.Count(fx.Replaced, "entry"), "entries"),
-		Cause: "a conflict with " + pick(leader == 0, "the leader", leader.String()) + "’s log",
+		Cause: cause,
 	})
 }

@@ -69,6 +69,15 @@ func isMember(m core.Membership, id core.NodeID) bool {
 
 func (r *reach) majority() bool { return shortList(r.membership, r.able) == nil }
 
+// elects reports whether the votes of these nodes are enough for the node whose reach this is.
+func (r *reach) elects(candidate *core.Node, nodes nodeSet) bool {
+	if !lacks(candidate, core.RuleMajorityVote) {
+		return shortList(r.membership, nodes) == nil
+	}
+	enough := func(voters []core.NodeID) bool { return (setOf(voters) & nodes).len() >= len(voters)/2 }
+	return enough(r.membership.Voters) && enough(r.membership.Outgoing)
+}
+
 // share returns "only 2 of 5" for a reach without a majority.
 func (r *reach) share() string {
 	voters := shortList(r.membership, r.able)
@@ -122,6 +131,7 @@ func (n *Narrator) tellWhatIsStuck() {
 func (n *Narrator) tellHalt() {
 	var best *core.Node // the newest leader, or else the voter that reaches the most nodes
 	var bestReach reach
+	electable := false // a node needs no majority to win
 	for _, node := range n.cluster.Nodes() {
 		if !node.Up() || node.Frozen() || !node.IsLeader() && !isVoter(node.Membership(), node.ID()) {
 			continue
@@ -131,6 +141,7 @@ func (n *Narrator) tellHalt() {
 			n.halt = ""
 			return
 		}
+		electable = electable || r.elects(node, r.able)
 		if c := n.elections.nodes[node.ID()]; c.role == core.Candidate && (c.obstacle != noMajority || c.began < n.actions.event) {
 			return // the votes that it needs may be on their way
 		}
@@ -139,7 +150,7 @@ func (n *Narrator) tellHalt() {
 			best, bestReach = node, r
 		}
 	}
-	if best == nil {
+	if best == nil || electable && !best.IsLeader() {
 		return
 	}
 	item := Item{Text: "No leader can be elected", Cause: "a candidate reaches " + bestReach.shortage()}

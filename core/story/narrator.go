@@ -81,6 +81,8 @@ func (n *Narrator) observeEffect(fx core.Effect) {
 		n.tell(Item{Text: fx.Node.String() + " is stuck", Cause: "it must write, but its disk hangs"})
 	case core.ContractBroken:
 		n.tellDriverBug(fx)
+	case core.RuleIgnored:
+		n.tellRuleIgnored(fx)
 	case core.MessageSent:
 		n.onMessageSent(fx.Message)
 	case core.MessageLost:

@@ -12,6 +12,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
+	"glassraft/core/internal/coretest"
 	"glassraft/core/schedule"
 	"glassraft/core/story"
 )
@@ -279,5 +280,29 @@ func TestTheStoryClaimsOnlyWhatHappened(t *testing.T) {
 	}
 	for _, fate := range []string{"is done", "was refused", "is in doubt", "is stuck at", "was overwritten", "was committed after all", "was lost on its way to"} {
 		require.Positive(t, fates[fate], "no run has a write that %s", fate)
+	}
+}
+
+var ruleSeeds = flag.Uint64("rule-seeds", 2, "the number of random runs without each rule")
+
+func TestTheStoryStaysTrueWithoutARule(t *testing.T) {
+	t.Parallel()
+	for _, r := range core.AllRules() {
+		t.Run(r.String(), func(t *testing.T) {
+			t.Parallel()
+			for seed := range *ruleSeeds {
+				var w *witness
+				start := func(config core.Config) *core.Cluster { w = newWitness(t, config); return w.cluster }
+				coretest.RunWithout(t, "..", r, seed, 600, start, func(e core.Event) { w.do(e) })
+				w.checkStory(map[string]int{})
+				told := fmt.Sprint(w.narrator.Story())
+				if seed == 0 {
+					require.Equal(t, 1, strings.Count(told, "ignored the rule “"+r.Title()+"”"), told)
+				}
+				if r == core.RuleVoteLogCheck || r == core.RuleLastTermFirst {
+					require.NotContains(t, told, "not up to date")
+				}
+			}
+		})
 	}
 }

@@ -29,7 +29,7 @@ type Item struct {
 	// network". It is empty for what the nodes do by themselves.
 	Deed string
 	Term core.Term // the term that Text names as "term 2"; otherwise 0
-	// Broken reports that the item tells of a broken guarantee, a driver's bug or a panic.
+	// Broken reports that the item tells of a broken guarantee, a driver's bug, an ignored rule or a panic.
 	Broken bool
 }
 

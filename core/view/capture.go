@@ -47,7 +47,9 @@ func capture(previous *Frame, c *core.Cluster, inPlace, withValues bool) *Frame 
 	}
 	f.Messages = captureMessages(c.InFlight(), previous.Messages)
 	f.Links = captureLinks(c)
-	if usual := c.UsualLink(); usual != c.Config().Link {
+	config := c.Config()
+	f.configuredWithout, f.restoredRules = config.Options.Without, c.RestoredRules()
+	if usual := c.UsualLink(); usual != config.Link {
 		f.UsualLink = linkText(usual)
 	}
 	for _, cl := range c.Clients() {
@@ -330,6 +332,9 @@ func captureCampaign(n *core.Node) *Campaign {
 		Granted: []core.NodeID{},
 		Refused: []core.NodeID{},
 		Needed:  len(n.Membership().Voters)/2 + 1,
+	}
+	if n.Options().Without.Has(core.RuleMajorityVote) {
+		c.Needed = max(c.Needed-1, 1)
 	}
 	for id, granted := range n.Votes() {
 		if granted {

@@ -40,6 +40,7 @@ func Explain(e core.Event, effects core.Effects, before, after *Frame) Explanati
 	x := Explanation{Changes: Diff(before, after), Raft: []string{}}
 	x.Sentence, x.Source = s.explainEvent()
 	x.Sentence += s.describeStaleConfiguration() + s.describeAbortedTransfer() + s.describeDriverActions() + s.describeStuckNode() + s.describeDuplicates() + s.describeClientResults() + s.describeDriverBugs()
+	x.Sentence += s.describeIgnoredRules() + s.describeRestoredRules()
 	x.Sentence = strings.TrimPrefix(x.Sentence, " ")
 	for _, fx := range effects {
 		switch fx := fx.(type) {
@@ -142,6 +143,9 @@ func (s *explainer) explainEvent() (sentence, source string) {
 	case core.ClientAct:
 		return s.explainClientAct(e)
 	case core.Mend:
+		if s.after.configuredWithout != 0 {
+			return "From here on, every rule of Raft is on and no driver has a bug, whatever the run’s options say.", ""
+		}
 		return "From here on, no driver has a bug, even if the run’s options say so.", ""
 	}
 	return "", ""

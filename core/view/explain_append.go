@@ -20,6 +20,9 @@ func (d deliveryExplainer) explainAppend() (string, string) {
 	if d.preface != "" {
 		request, arrives = "The request", ""
 	}
+	if text := d.explainAppendWithoutRule(request); text != "" {
+		return text, source
+	}
 	commit := d.describeNewCommit()
 	added, deleted := d.appendedEntries(), d.countOverwritten()
 	switch {
@@ -38,6 +41,8 @@ func (d deliveryExplainer) explainAppend() (string, string) {
 		return fmt.Sprintf("%s brings nothing new: %v already has these entries.%s", request, m.To, newCommitSentence(m.To, commit)), source
 	case commit != "":
 		return fmt.Sprintf("%v hears from %v %s", m.To, m.From, commit), source
+	case len(d.now.Without) > 0 && m.Index > 0: // without all rules, earlier entries may differ
+		return fmt.Sprintf("%s brings no entries. The two logs have the same term at index %d.", request, m.Index), source
 	}
 	return fmt.Sprintf("%s brings no entries. The two logs match up to index %d.", request, m.Index), source
 }
@@ -160,6 +165,10 @@ func (d deliveryExplainer) explainCommit(acknowledged core.Index) string {
 	if len(missing) > 0 {
 		return fmt.Sprintf("%s %v counts a %s (%s) for index %d, so everything up to there is committed. But %s %s have that entry on disk.",
 			arrives, d.m.To, quorum, listNodes(holders), commit, listNodes(missing), inflectForNodes(missing, "doesn’t", "don’t"))
+	}
+	if d.ignores(core.RuleOwnTermCommit) {
+		return fmt.Sprintf("%s A %s (%s) now has index %d on disk. That entry is from an earlier term, but %v commits it all the same.",
+			arrives, quorum, listNodes(holders), commit, d.m.To)
 	}
 	if d.commitsEarlierTerms() {
 		return fmt.Sprintf("%s A %s (%s) now has index %d on disk. That entry is from %v’s own term, so it’s committed, and so is everything before it.",

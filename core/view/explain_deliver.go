@@ -175,6 +175,9 @@ func (d deliveryExplainer) explainVoteRequest() (string, string) {
 	if pre {
 		source = "Raft dissertation §9.6"
 	}
+	if text := d.explainVoteWithoutRule(pre); text != "" {
+		return text, source
+	}
 	switch {
 	case d.raftLogged(m.To, "lease is not expired") && d.was.Role == core.Leader.String():
 		return fmt.Sprintf("%v is the leader, so it ignores %s (CheckQuorum).", m.To, m.shortName()), "Raft dissertation §4.2.3"
@@ -195,20 +198,31 @@ func (d deliveryExplainer) explainVoteRequest() (string, string) {
 // voteRejectionReason says why a vote was refused. It checks the rules of raft.Step in the same
 // order.
 func (d deliveryExplainer) voteRejectionReason() string {
-	switch was := d.was; {
-	case d.m.Term < was.Term:
-		return fmt.Sprintf("it’s already in term %d", was.Term)
-	case was.Term == d.m.Term && was.Vote == d.m.To:
-		return "it has already voted for itself"
-	case was.Term == d.m.Term && was.Vote != 0 && was.Vote != d.m.From:
-		return fmt.Sprintf("it has already voted for %v", was.Vote)
-	case was.Term == d.m.Term && was.Vote == 0 && was.Leader != 0:
-		return fmt.Sprintf("%v is already the leader for that term", was.Leader)
-	}
-	if d.was.awaitsSnapshot() {
+	switch spent := d.describeSpentVote(); {
+	case d.m.Term < d.was.Term:
+		return fmt.Sprintf("it’s already in term %d", d.was.Term)
+	case spent != "" && !d.was.Lacks(core.RuleOneVote):
+		return spent
+	case d.was.Lacks(core.RuleLastTermFirst):
+		return "its own log is longer"
+	case d.was.awaitsSnapshot():
 		return "its own log is more up to date, with the snapshot that it still has to install"
 	}
 	return fmt.Sprintf("its own log is more up to date, and ends with entry %s", logIDText(d.was.Log.Last()))
+}
+
+// describeSpentVote says why the receiver of a vote request has no vote left in the request's term; "" if it has one.
+func (d deliveryExplainer) describeSpentVote() string {
+	switch was := d.was; {
+	case was.Term != d.m.Term:
+	case was.Vote == d.m.To:
+		return "it has already voted for itself"
+	case was.Vote != 0 && was.Vote != d.m.From:
+		return fmt.Sprintf("it has already voted for %v", was.Vote)
+	case was.Vote == 0 && was.Leader != 0:
+		return fmt.Sprintf("%v is already the leader for that term", was.Leader)
+	}
+	return ""
 }
 
 func (d deliveryExplainer) explainVoteResponse() (string, string) {
@@ -226,6 +240,8 @@ func (d deliveryExplainer) explainVoteResponse() (string, string) {
 	}
 	asking := d.now.Role == core.Candidate.String() && !pre || d.now.Role == core.PreCandidate.String() && pre
 	switch {
+	case d.ignores(core.RuleMajorityVote):
+		return arrives + "." + d.describeMinorityWin(), source
 	case d.stateChanged && d.change.After.Role == core.Leader:
 		return fmt.Sprintf("%s. Now %v has a majority, and is the leader for term %d. Like every new leader, it starts with an empty entry.", arrives, m.To, d.change.After.Term), source
 	case d.stateChanged && d.change.Before.Role == core.PreCandidate && d.change.After.Role == core.Candidate:
@@ -249,7 +265,11 @@ func (n *Node) voteCountText() string {
 		noun = "pre-vote"
 	}
 	if len(n.Membership.Outgoing) > 0 {
-		return fmt.Sprintf("%v has %s so far, of %s; it needs a majority of each of the two configurations", n.ID, english.Count(len(c.Granted), noun), listNodes(c.Granted))
+		needs := "a majority"
+		if n.Lacks(core.RuleMajorityVote) {
+			needs = "one less than a majority"
+		}
+		return fmt.Sprintf("%v has %s so far, of %s; it needs %s of each of the two configurations", n.ID, english.Count(len(c.Granted), noun), listNodes(c.Granted), needs)
 	}
 	return fmt.Sprintf("%v has %d of the %s it needs", n.ID, len(c.Granted), english.Count(c.Needed, noun))
 }

@@ -39,10 +39,21 @@ func describeLeaderRead(n *Node) string {
 		return fmt.Sprintf("%v is the only voter, so raft lets it reply at once, as of index %d, although it has committed nothing in term %d yet.", n.ID, n.Commit, n.Term)
 	case alone:
 		return fmt.Sprintf("%v is the only voter, so nobody else can lead, and it can reply at once.", n.ID)
-	case !committed:
+	case !committed && !n.Lacks(core.RuleReadAfterCommit):
 		return fmt.Sprintf("%v has committed nothing in term %d yet, so the read has to wait until it does.", n.ID, n.Term)
+	case !committed:
+		return fmt.Sprintf("%v has committed nothing in term %d yet, but takes the read all the same, as of index %d. %s", n.ID, n.Term, n.Commit, describeReadCheck(n))
+	}
+	return describeReadCheck(n)
+}
+
+// describeReadCheck says how a leader of several voters makes sure that it still leads, before it serves a read.
+func describeReadCheck(n *Node) string {
+	switch {
 	case n.LeaseReads:
 		return fmt.Sprintf("%v is the leader and trusts its lease, so it can reply without asking anybody.", n.ID)
+	case n.Lacks(core.RuleReadMajority):
+		return fmt.Sprintf("%v takes it for granted that it’s still the leader, and will reply without asking anybody.", n.ID)
 	}
 	return fmt.Sprintf("%v is the leader, but before it replies, it checks with the others that it still is. This is read %d of its term.", n.ID, n.lastReadNumber())
 }

@@ -297,6 +297,8 @@ func (s *explainer) describeConsequences(id core.NodeID) string {
 		return b.String()
 	}
 	switch {
+	case s.ignores(core.RuleMajorityVote):
+		b.WriteString(s.describeMinorityWin())
 	case c.After.Role == core.Leader && c.Before.Role != core.Leader:
 		fmt.Fprintf(&b, " With its own vote, %v has a majority, and is the leader for term %d. Like every new leader, it starts with an empty entry.", id, c.After.Term)
 	case c.After.Role == core.Candidate && c.Before.Role == core.PreCandidate:

@@ -147,6 +147,7 @@ func TestWordsNameEveryEffectKind(t *testing.T) {
 		{core.ClientDone{}, "describeOperationEnd says how"},
 		{core.Logged{}, "Explanation.Raft"},
 		{core.ContractBroken{}, "describeDriverBugs says what the driver does wrong"},
+		{core.RuleIgnored{}, "describeIgnoredRules says what the rule would have prevented"},
 		{core.ChangeCovered{}, "describeCoveredChanges says which snapshot covers the change"},
 		{core.OptionsChanged{}, "describeOptionChanges names the options"},
 		{core.ClusterForced{}, "explainForceNewCluster says what is lost"},

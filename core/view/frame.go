@@ -19,6 +19,9 @@ type Frame struct {
 	Clients   []Client `json:"clients,omitempty"`   // sorted by id
 
 	DiskCopies []DiskCopy `json:"diskCopies,omitempty"` // sorted by number
+
+	configuredWithout core.Rules // the rules that the run's configuration switches off
+	restoredRules     core.Rules // see core.Cluster.RestoredRules
 }
 
 // DiskCopy is a backup of a node's disk (core.DiskCopy).

@@ -114,6 +114,7 @@ func drawNodeDetails(b *builder, m *app.Model, n *view.Node) {
 		"disk", when(n.DiskSpeed != 0 || n.DiskHangs, n.DiskText())+when(n.Stuck, ", and the node waits for it"),
 		"frozen", when(n.Paused, "yes"),
 		"its driver", when(len(n.Breaks) > 0, "breaks the contract on purpose: "+strings.Join(n.Breaks, ", ")),
+		"rules off", rulesOffText(n),
 		"snapshot", snapshotText(n))
 	drawDiskCopies(b, m, n)
 	if len(n.Progress) > 0 {

@@ -26,6 +26,7 @@ func drawStage(b *builder, m *app.Model) {
 			drawActionButton(b, broken, m, action.FixDriver, "Fix it")
 		})
 	}
+	drawRulesOff(b, m)
 	drawNetwork(b, m)
 }
 

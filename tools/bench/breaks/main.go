@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -25,6 +26,9 @@ var conditionByBreak = map[core.Break]string{
 		"(leader.progress(S1) = snapshot or leader.progress(S2) = snapshot or leader.progress(S3) = snapshot)",
 }
 
+// rareRules are the rules without which random runs hardly ever break a guarantee. Their scripts in core/testdata/rules do.
+var rareRules = core.RulesOf(core.RuleOwnTermCommit, core.RuleReadAfterCommit, core.RuleOneChange)
+
 func main() {
 	const gcPercent = 800 // the value that glassraft find uses: the live heap is tiny
 	debug.SetGCPercent(gcPercent)
@@ -34,7 +38,8 @@ func main() {
 	}
 }
 
-// run searches with each break in args. Without args, it searches with every break, and then with a correct driver.
+// run searches with each break and without each rule in args. Without args, it searches with every break, without every rule
+// that is not in rareRules, and then with a correct driver.
 func run(ctx context.Context, args []string, out io.Writer) error {
 	fmt.Fprintf(out, "%-28s%6s%9s%9s%11s%10s%14s\n", "", "runs", "seconds", "events", "shrunk to", "commands", "their events")
 	for _, b := range core.AllBreaks() {
@@ -43,6 +48,17 @@ func run(ctx context.Context, args []string, out io.Writer) error {
 		}
 		if err := searchWithBreak(ctx, out, b); err != nil {
 			return fmt.Errorf("%v: %w", b, err)
+		}
+	}
+	for _, r := range core.AllRules() {
+		switch {
+		case len(args) > 0 && !slices.Contains(args, r.String()):
+		case len(args) == 0 && rareRules.Has(r):
+			fmt.Fprintf(out, "%-28s  not searched: random runs hardly ever show its harm\n", "without "+r.String())
+		default:
+			if err := searchWithoutRule(ctx, out, r); err != nil {
+				return fmt.Errorf("without %v: %w", r, err)
+			}
 		}
 	}
 	if len(args) > 0 {
@@ -74,15 +90,6 @@ func searchWithoutBreak(ctx context.Context, out io.Writer) error {
 }
 
 func searchWithBreak(ctx context.Context, out io.Writer, b core.Break) error {
-	const runsMax, eventsMax = 5000, 40
-	text := conditionByBreak[b]
-	if text == "" {
-		text = defaultCondition
-	}
-	c, err := script.ParseCondition(text)
-	if err != nil {
-		return err
-	}
 	world := find.Usual()
 	o := &world.Config.Options
 	o.Breaks = core.BreaksOf(b)
@@ -91,6 +98,23 @@ func searchWithBreak(ctx context.Context, out io.Writer, b core.Break) error {
 	}
 	if o.Validate() != nil {
 		o.AsyncStorageWrites, o.DurableMachine = false, true
+	}
+	return search(ctx, out, b.String(), world, cmp.Or(conditionByBreak[b], defaultCondition))
+}
+
+func searchWithoutRule(ctx context.Context, out io.Writer, r core.Rule) error {
+	world := find.Usual()
+	world.Config.Options.Without = core.RulesOf(r)
+	return search(ctx, out, "without "+r.String(), world, "not safe")
+}
+
+// search finds a run in which a condition holds, shrinks it, and prints a row. It returns an error if there is no such run, or if
+// it stays too long.
+func search(ctx context.Context, out io.Writer, name string, world find.World, condition string) error {
+	const runsMax, eventsMax = 5000, 40
+	c, err := script.ParseCondition(condition)
+	if err != nil {
+		return err
 	}
 	start := time.Now()
 	goal := find.When(c)
@@ -113,7 +137,7 @@ func searchWithBreak(ctx context.Context, out io.Writer, b core.Break) error {
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(out, "%-28v%6d%9.1f%9d%11d%10d%14d\n", b, result.Runs, time.Since(start).Seconds(), witness.Before, len(witness.Events), len(shrunk.Commands), played)
+	fmt.Fprintf(out, "%-28v%6d%9.1f%9d%11d%10d%14d\n", name, result.Runs, time.Since(start).Seconds(), witness.Before, len(witness.Events), len(shrunk.Commands), played)
 	if most := max(len(witness.Events), played); most > eventsMax {
 		return fmt.Errorf("shrunk only to %d events (goal: at most %d)", most, eventsMax)
 	}

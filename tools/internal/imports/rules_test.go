@@ -49,7 +49,7 @@ var rules = []rule{
 	{packages: "core/schedule", inside: []string{"core"}, outside: raftPackages, pure: true},
 	{packages: "core/story", inside: []string{"fsm", "core", "core/check", "core/internal/english", "core/internal/votes"}, outside: raftPackages, pure: true},
 	{packages: "core/history", inside: []string{"fsm", "core", "core/check", "core/story", "core/internal/votes"}, outside: raftPackages, pure: true},
-	{packages: "core/internal/coretest", inside: []string{"core", "core/schedule"}, outside: []string{testify}}, // only for tests
+	{packages: "core/internal/coretest", inside: []string{"core", "core/schedule", "core/script"}, outside: []string{testify}}, // only for tests
 	{packages: "core/paper", pure: true}, // only tests
 	{
 		packages: "core/view",

@@ -422,6 +422,9 @@ func (g *gatherer) plays() {
 	files, err := filepath.Glob("../../../core/testdata/play/*.txt")
 	require.NoError(g.t, err)
 	require.NotEmpty(g.t, files)
+	for _, r := range core.AllRules() {
+		files = append(files, "../../../core/testdata/rules/"+r.String()+".txt")
+	}
 	for _, file := range files {
 		text, err := os.ReadFile(file)
 		require.NoError(g.t, err)
@@ -516,6 +519,11 @@ func (g *gatherer) rare() {
 	require.NoError(g.t, m.Session.Load("glassraft 1\nconfig break=messages-shared\nadd-nodes 2 voters=(1,2)\ncampaign 1\nstabilize log-level=none\n"+
 		"read 2 x\nprocess-ready 2\ndeliver-msgs 1\n"))
 	g.look(m)
+	for _, rules := range []string{"one-vote", core.RulesOf(core.AllRules()...).String()} {
+		require.NoError(g.t, m.Session.Load("glassraft 1\nconfig without="+rules+"\nadd-nodes 3 voters=(1,2,3)\n"))
+		g.act(m, action.SelectNode, "1")
+		g.look(m)
+	}
 	for _, nodes := range []string{"3 voters=(1,2,3)", "10 voters=(1,2,3)"} { // the table of logs, with entries and with strips
 		require.NoError(g.t, m.Session.Load("glassraft 1\nadd-nodes "+nodes+"\ncampaign 1\nstabilize log-level=none\npartition 1,2 | 3\n"))
 		for _, line := range []string{"propose-conf-change 1 u1 u2 u3", "propose 1 set x 1"} {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"glassraft/core"
 	"glassraft/core/script"
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
@@ -41,8 +42,8 @@ func (m *Model) operatorActions() []action.Action {
 			Commands: action.Command("restore-disk"),
 		},
 		{
-			ID: action.FixDriver, Label: "Fix the driver", MenuTestID: "Run", Help: "Replay the events up to here with the driver's bug fixed",
-			Enabled:  func() bool { return len(m.DriverBreaks()) > 0 },
+			ID: action.FixDriver, Label: "Fix the driver", MenuTestID: "Run", Help: "Replay the events up to here with the driver's bug fixed and every rule on",
+			Enabled:  func() bool { return len(m.DriverBreaks()) > 0 || m.RulesOff() != 0 },
 			Commands: action.Command("again"),
 		},
 	}
@@ -86,4 +87,19 @@ func (m *Model) DriverBreaks() []string {
 		}
 	}
 	return names
+}
+
+// RulesOff returns the rules of Raft that are switched off on at least one node.
+func (m *Model) RulesOff() core.Rules {
+	var off core.Rules
+	for i := range m.session.Frame.Nodes {
+		if n := &m.session.Frame.Nodes[i]; len(n.Without) > 0 {
+			for _, r := range core.AllRules() {
+				if n.Lacks(r) {
+					off |= core.RulesOf(r)
+				}
+			}
+		}
+	}
+	return off
 }

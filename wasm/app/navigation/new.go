@@ -28,8 +28,18 @@ func (m *Model) newClusterFields() []action.Field {
 		m.optionCheckbox("step-down-on-removal", "Step down when removed", func(c core.Config) bool { return c.Options.StepDownOnRemoval }),
 		{Name: "inflight", Label: "Messages in flight to a follower", Kind: action.NumberField, Hint: "In scripts: inflight. Empty: the default"},
 		{Name: "max-size-per-msg", Label: "Bytes in one message", Kind: action.NumberField, Hint: "In scripts: max-size-per-msg. Empty: the default"},
+		{Name: "without", Label: "Switch off a rule", Kind: action.SelectField, Options: ruleOptions},
 		{Name: "more", Label: "More options", CatchAll: true, Hint: "As in scripts: election-tick=100 loss=5%"},
 	}
+}
+
+// ruleOptions offers each rule of Raft, after none.
+func ruleOptions() []action.Option {
+	options := []action.Option{{Value: core.Rules(0).String(), Label: "none"}}
+	for _, r := range core.AllRules() {
+		options = append(options, action.Option{Value: r.String(), Label: r.Title()})
+	}
+	return options
 }
 
 // newCluster starts the cluster that the form describes.

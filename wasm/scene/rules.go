@@ -1,0 +1,58 @@
+package scene
+
+import (
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/view"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+)
+
+// drawRulesOff says which rules of Raft are switched off, and offers to replay the run with them. A challenge says so itself.
+func drawRulesOff(b *builder, m *app.Model) {
+	rules := m.Commands.RulesOff().List()
+	if rules == nil || m.Challenges.IsOpen() {
+		return
+	}
+	titles := make([]string, len(rules))
+	for i, r := range rules {
+		titles[i] = r.Title() + nodesLacking(m.Session.Frame, r)
+	}
+	heading, replay := "Rule off: ", "Replay with it"
+	if len(rules) > 1 {
+		heading, replay = "Rules off: ", "Replay with them"
+	}
+	text := strings.Join(titles, "; ") + " "
+	hasButton := len(m.Commands.DriverBreaks()) == 0 // otherwise the notice of the breaks has it
+	b.addGroup("cluster.rules", text+when(hasButton, replay), func() {
+		notice := b.add(RootCluster, "cluster.rules", "span", "class", "rules-off", "data-testid", "cluster-rules")
+		b.text(notice, "cluster.rules.off", "span", heading)
+		b.text(notice, "cluster.rules.titles", "strong", text)
+		if hasButton {
+			drawActionButton(b, notice, m, action.FixDriver, replay)
+		}
+	})
+}
+
+// nodesLacking names the nodes that lack a rule, in brackets after a space; "" if all do.
+func nodesLacking(f *view.Frame, r core.Rule) string {
+	var names []string
+	for i := range f.Nodes {
+		if f.Nodes[i].Lacks(r) {
+			names = append(names, f.Nodes[i].Name)
+		}
+	}
+	return when(len(names) < len(f.Nodes), " ("+strings.Join(names, ", ")+")")
+}
+
+// rulesOffText says what a node does without each rule that it lacks.
+func rulesOffText(n *view.Node) string {
+	var texts []string
+	for _, r := range core.AllRules() {
+		if n.Lacks(r) {
+			texts = append(texts, r.String()+": "+r.Without())
+		}
+	}
+	return strings.Join(texts, "; ")
+}
