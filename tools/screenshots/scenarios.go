@@ -70,6 +70,14 @@ var scenarios = []scenario{
 	{name: "palette", script: clusterJS + `until(leader); glassraft.step(40); document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "k", ctrlKey: true, bubbles: true }));`},
 	{name: "present", script: clusterJS + `until(leader); glassraft.step(30); document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "P", shiftKey: true, bubbles: true }));`},
 	{name: "present-lesson", link: "lesson.figure-8-overwritten.6", script: clickJS + `await soon(); await soon(); document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "P", shiftKey: true, bubbles: true }));`},
+	{name: "challenge", link: "challenge.just-enough-votes", script: clickJS + `
+		await soon();
+		for (const move of ["campaign 1", "deliver 1>2", "deliver 2>1"]) glassraft.do(move);
+		click("message");`},
+	{name: "challenge-impossible", link: "challenge.ghost-write", script: clickJS + `await soon(); click("impossible"); await soon(); click("challenge-reason");`},
+	{name: "challenge-solved", link: "challenge.two-timer", script: clickJS + `
+		await soon();
+		for (const move of ["campaign 1", "campaign 3", "deliver 1>2", "deliver 3>2", "deliver 2>1", "deliver 2>3"]) glassraft.do(move);`},
 	{name: "challenges", link: "challenges"},
 	{name: "new-challenge", script: clickJS + `glassraft.pause(); click("challenges"); await soon(); click("challenge-new");`},
 	{name: "lessons", script: clickJS + `glassraft.pause(); click("lessons");`},

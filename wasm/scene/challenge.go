@@ -106,3 +106,14 @@ const (
 func focusAt(s *game.Mode, place game.FocusPlace) string {
 	return when(s.Focus.Place == place, strconv.Itoa(s.Focus.Count))
 }
+
+// drawChallengeKeys adds the keys of game.Mode to the help's list.
+func drawChallengeKeys(b *builder, list string) {
+	for _, row := range [][2]string{
+		{"Tab", "Go to the next node or message"}, {"Enter", "Open its moves, and make one"}, {"Left or z", "Undo"}, {"Right or y", "Redo"},
+		{"Home", "Start again"}, {"m", "List all moves"}, {"h", "Show the next hint"}, {"i", "Say why it is impossible"},
+	} {
+		b.text(list, "help.challenge."+row[0], "dt", row[0])
+		b.text(list, "help.challenge."+row[0]+".text", "dd", row[1])
+	}
+}

@@ -139,7 +139,9 @@ func drawLead(b *builder, parent, key, class, testID, lead, rest string) {
 	if lead != "" {
 		b.text(key, key+".lead", "strong", lead+" ")
 	}
-	b.text(key, key+".rest", "span", rest)
+	if rest != "" {
+		b.text(key, key+".rest", "span", rest)
+	}
 }
 
 // firstSentence splits a text after its first sentence. A long one stays with the rest, as it would be hard to read in bold.
@@ -220,7 +222,7 @@ func drawChoices(b *builder, parent string, m *app.Model, s *game.Mode) {
 	more := b.add(parent, "quest.more", "div", "class", "buttons links")
 	a, _ = m.Dispatcher.ByID(action.ToggleMoveList)
 	b.text(more, "quest.lister", "button", fmt.Sprintf("All moves (%d)", len(s.Moves)), "type", "button", "data-act", string(a.ID), "data-testid", string(a.ID),
-		"title", a.Help, "aria-expanded", strconv.FormatBool(s.Listing))
+		"title", a.Help, "aria-expanded", strconv.FormatBool(s.Listing), "data-focus", focusAt(s, game.FocusLister))
 	if ways := m.Course.Onward(m.Challenges.Source().Name); len(ways) > 0 && ways[0].ID == action.OpenLesson {
 		b.text(more, "quest.skip", "button", "Skip to the next lesson", "type", "button", "data-act", string(ways[0].ID), "data-arg", ways[0].Arg, "data-testid", "challenge-skip")
 	}

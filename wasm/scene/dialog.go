@@ -130,15 +130,18 @@ func trimEllipsis(label string) string {
 
 // drawHelpDialog draws the legend of the stage and the keyboard shortcuts.
 func drawHelpDialog(b *builder, m *app.Model) {
-	b.addGroup("card", "help", func() {
+	b.addGroup("card", "help"+string(m.Session.Mode().Name()), func() {
 		drawDialogHeader(b, "The picture", "")
 		for i, text := range stageLegend {
 			b.text("card", fmt.Sprintf("help.picture.%d", i), "p", text, "class", "about")
 		}
 		b.text("card", "help.keys.title", "h3", "Keys")
 		keys := b.add("card", "help.keys", "dl", "class", "keys")
+		if m.Challenges.IsOpen() {
+			drawChallengeKeys(b, keys)
+		}
 		for _, a := range m.Dispatcher.All() {
-			if a.Key == "" {
+			if a.Key == "" || m.Challenges.IsOpen() && !a.Enabled() {
 				continue
 			}
 			b.text(keys, "help."+string(a.ID), "dt", keyName(a.Key))

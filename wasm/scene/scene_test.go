@@ -62,7 +62,8 @@ func wellFormed(t require.TestingT, l lists, s scene.Scene) {
 }
 
 // repeated are the data-testids that several elements may share.
-var repeated = []string{"story-item", "strip.number", "strip.leader", "strip.fork", "choice", "message", "violation", "match", "fork", "kept-run", "site-script", "lesson", "lesson-say", "lesson-choice", "lesson-section", "lesson-error", "script-word", "script-differs"}
+var repeated = []string{"story-item", "strip.number", "strip.leader", "strip.fork", "choice", "message", "violation", "match", "fork", "kept-run", "site-script", "lesson", "lesson-say", "lesson-choice", "lesson-section", "lesson-error", "script-word", "script-differs",
+	"challenge-goal", "challenge-move", "challenge-step", "challenge-reason", "challenge-rule", "challenge-hint-text", "challenge-onward", "challenge-pop"}
 
 var knownActions = sync.OnceValue(func() map[action.ID]bool {
 	m, err := app.New(core.Defaults(), 1)
@@ -182,9 +183,10 @@ func wordless(e scene.Element) bool {
 		return attr(e, "class") == "none" || attr(e, "class") == ""
 	case "span":
 		shape, _, _ := strings.Cut(attr(e, "class"), " ")
-		return slices.Contains([]string{"was", "now", "band", "tray", "box", "lid", "slab", "lesson-mark"}, shape)
+		return slices.Contains([]string{"was", "now", "band", "tray", "box", "lid", "slab", "lesson-mark", "tick"}, shape)
 	case "div", "dl": // an empty list
-		return attr(e, "role") == "listbox" || e.Key == "why.text" || e.Key == "script.words" || attr(e, "class") == "facts"
+		return attr(e, "role") == "listbox" || e.Key == "why.text" || e.Key == "script.words" || attr(e, "class") == "facts" ||
+			attr(e, "class") == "outcome" // a live region of a challenge
 	case "p":
 		return e.Key == "share.state" // a live region, which is empty at first
 	case "dd", "code", "dt":
@@ -255,6 +257,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 		_ = m.Update(act) // The page must also be right after an action that is impossible.
 		look(m)
 	}
+	visitChallengeScreens(t, look)
 	require.NoError(t, m.Update(app.Act{ID: action.ShowHelp}))
 	s := scene.Draw(m)
 	elsewhere := []action.ID{

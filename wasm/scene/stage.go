@@ -13,7 +13,7 @@ import (
 
 // drawStage draws what lies below the nodes: the network with its walls. It also draws the summary of the cluster.
 func drawStage(b *builder, m *app.Model) {
-	b.setRoot(RootStage, "viewBox", viewBox(m), "class", "stage", "data-act", when(m.Challenges.IsOpen(), string(action.Deselect)), "data-smooth", when(isStageSmooth(m), "yes"))
+	b.setRoot(RootStage, "viewBox", viewBox(m), "class", "stage", "data-smooth", when(isStageSmooth(m), "yes"))
 	if summary := clusterSummary(m.Session.Frame, m.Stage.CountCuts()); summary != "" {
 		b.addGroup("cluster.summary", summary, func() {
 			b.text(RootCluster, "cluster.summary", "span", summary, "data-testid", "cluster-summary")

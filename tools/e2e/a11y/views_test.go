@@ -149,11 +149,19 @@ var views = []view{
 	{"script that is edited", fresh, "script-input", `await tour(); await panel("script"); await click("script-edit");`},
 	{"course", "", "course", `await busy(); await key("g"); await until(() => document.querySelector("[data-act=open-lesson]"), "the lessons");`},
 	{"list of challenges", "#challenges", "challenges-next", ``},
+	{"challenge", "#challenge.just-enough-votes", "challenge-pop", `await seen("challenge"); glassraft.do("campaign 1"); await click("challenge-hint"); await click("move-list"); await click("message");`},
+	{"challenge that is called impossible", "#challenge.ghost-write", "challenge-refuted", `await click("impossible"); await click("challenge-reason"); await click("impossible-check");`},
+	{"solved challenge", "#challenge.two-timer", "result-link", solveTwoTimer},
+	{"replay with a rule on", "#challenge.two-timer", "replay-end", solveTwoTimer + `await click("replay-rules"); await until(() => id("challenge-told")?.matches(".good"), "the stop");`},
 	{"challenge that is written", fresh, "challenge-check", `await busy(); await menu("Run"); await click("menu.Run.challenge-new");`},
 	{"scripts", "", "site-script", `await busy(); await menu("Run"); await click("menu.Run.scripts");`},
 	{"saved runs", "", "kept-run", `await busy(); dispatchEvent(new Event("pagehide")); await menu("Run"); await click("menu.Run.kept");`},
 	{"banner", "#run1.4.AAAA", "banner", `glassraft.pause();`},
 }
+
+// solveTwoTimer solves the challenge two-timer, wherever an earlier view has left it.
+const solveTwoTimer = `await seen("challenge"); if (!id("challenge-restart").ariaDisabled) await key("Home");
+	for (const move of ["campaign 1", "campaign 3", "deliver 1>2", "deliver 3>2", "deliver 2>1", "deliver 2>3"]) glassraft.do(move);`
 
 // splitLogs returns a script that shows logs with a slab, a lid, a wall and a conflict.
 func splitLogs(nodes int) string {

@@ -45,8 +45,9 @@ func (m *Model) Actions() []action.Action {
 			ID: action.ToggleMoveList, Label: "All moves", Help: "List every move that is possible now (M)", Enabled: isUnsolved,
 			Do: action.Simple(func() {
 				s := m.Mode()
-				if s.Listing, s.Claiming = !s.Listing, false; s.Listing {
-					s.focus(FocusList, panels.Selection{})
+				s.focus(FocusLister, panels.Selection{})
+				if s.Listing, s.Claiming = !s.Listing, false; s.Listing && len(s.Moves) > 0 {
+					s.Focus.Place = FocusList
 				}
 			}),
 		},

@@ -72,6 +72,7 @@ const (
 	FocusOutcome            // the main button after a failure, or in a replay
 	FocusReasons            // the first reason why it is impossible
 	FocusHints              // the hints, which are only scrolled into view
+	FocusLister             // the button that opens the list of all moves
 	FocusClaim              // the button that opens the reasons
 )
 

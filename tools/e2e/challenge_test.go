@@ -1,0 +1,55 @@
+package e2e_test
+
+import (
+	"os"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/require"
+)
+
+// The same challenge is solved with the mouse, with the keyboard and by touch, and survives a reload in between.
+func TestAChallengeIsSolvedByMouseKeyboardAndTouch(t *testing.T) {
+	t.Parallel()
+	text, err := os.ReadFile("../../wasm/app/challenge/testdata/two-leaders.txt")
+	require.NoError(t, err)
+	solution := [][2]string{
+		{testID("node.1"), "campaign 1"}, {testID("node.3"), "campaign 3"}, {`[data-link="1>2"]`, "deliver 1>2"},
+		{`[data-link="3>2"]`, "deliver 3>2"}, {`[data-link="2>1"]`, "deliver 2>1"}, {`[data-link="2>3"]`, "deliver 2>3"},
+	}
+	button := func(move string) string { return `.pop [data-arg="` + move + `"]` }
+	p := openPage(t)
+	p.callText("load", string(text))
+
+	for _, step := range solution {
+		p.click(step[0])
+		p.click(button(step[1]))
+	}
+	require.Equal(t, "Solved", p.text("challenge-verdict"))
+
+	p.key(kb.Home)
+	for _, step := range solution {
+		p.focus(step[0])
+		p.key(kb.Enter)
+		require.Equal(t, step[1], evaluate[string](p, "document.activeElement.dataset.arg"))
+		p.key(kb.Enter)
+		require.True(t, evaluate[bool](p, `document.activeElement.matches(".node, .message, .won")`), "the focus after %s", step[1])
+	}
+	require.Equal(t, "Solved", p.text("challenge-verdict"))
+
+	p.Reload(t)
+	p.WaitReady(t)
+	p.waitText("challenge-verdict", "Solved")
+
+	phone := openPage(t, viewport(390, 844, chromedp.EmulateMobile, chromedp.EmulateTouch))
+	phone.callText("load", string(text))
+	for _, step := range solution {
+		phone.tap(step[0])
+		require.GreaterOrEqual(t, evaluate[float64](phone, "document.querySelector(`"+button(step[1])+"`).getBoundingClientRect().height"), 44.0)
+		require.Empty(t, evaluate[[]string](phone, smallControls))
+		phone.tap(button(step[1]))
+	}
+	require.Equal(t, "Solved", phone.text("challenge-verdict"))
+	require.LessOrEqual(t, evaluate[int](phone, "document.documentElement.scrollWidth"), 390)
+}

@@ -1,0 +1,239 @@
+package app_test
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core/challenge"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/autosave"
+	"glassraft/wasm/app/browser"
+	game "glassraft/wasm/app/challenge"
+	"glassraft/wasm/app/dialog"
+	"glassraft/wasm/app/link"
+	"glassraft/wasm/app/navigation"
+	"glassraft/wasm/app/stage"
+	"glassraft/web"
+)
+
+func twoLeaders(t *testing.T) string {
+	text, err := os.ReadFile("challenge/testdata/two-leaders.txt")
+	require.NoError(t, err)
+	return string(text)
+}
+
+// visiting returns a page that has started in a browser, and whose course has the challenge twoLeaders.
+func visiting(t *testing.T, visit navigation.Visit) *app.Model {
+	m := page(t, 3)
+	m.Course.Challenges = []web.Challenge{{Name: "two", Number: 1, Title: "Two leaders", Text: twoLeaders(t)}}
+	window := browser.Window{Address: "https://example.org/", TabID: "tab" + visit.Run, Clock: func() int64 { return 1 }}
+	require.NoError(t, m.Update(app.Start{Window: window, Visit: visit}))
+	return m
+}
+
+func playing(t *testing.T, moves ...string) *app.Model {
+	m := visiting(t, navigation.Visit{Fragment: "challenge.two"})
+	makeMoves(t, m, moves...)
+	return m
+}
+
+func makeMoves(t *testing.T, m *app.Model, moves ...string) {
+	for _, move := range moves {
+		click(t, m, action.MakeMove, move)
+	}
+}
+
+func solvedWithADetour(t *testing.T) *app.Model {
+	return playing(t, "campaign 1", "campaign 3", "drop 1>3", "deliver 1>2", "deliver 3>2", "deliver 2>1", "deliver 2>3")
+}
+
+func TestUndoneMovesCanBeRedoneUntilAnotherIsMade(t *testing.T) {
+	t.Parallel()
+	m := playing(t, "campaign 1", "deliver 1>2", "deliver 2>1")
+	s, end := m.Challenges.Mode(), m.TraceHash()
+	require.Contains(t, s.Told.News, "S1 won term 1.")
+	for _, key := range []string{"ArrowLeft", "Ctrl+z", "y", "Home"} {
+		require.NoError(t, m.Update(app.Key{Key: key}))
+	}
+	require.Zero(t, m.Challenges.Attempt().Count)
+	require.Empty(t, m.Session.Frame.Messages)
+	makeMoves(t, m, "campaign 1")
+	click(t, m, action.GoToMove, "3")
+	require.Equal(t, end, m.TraceHash(), "the same move keeps the later ones")
+	require.Error(t, m.Update(app.Act{ID: action.GoToMove, Arg: "4"}))
+	click(t, m, action.GoToMove, "1")
+	makeMoves(t, m, "drop 1>2")
+	require.Len(t, s.Steps(), 3)
+	require.NotContains(t, enabled(m), action.RedoMove)
+}
+
+func TestOnlyMovesChangeTheRunOfAChallenge(t *testing.T) {
+	t.Parallel()
+	try := func(name string, do func(*app.Model)) {
+		m := playing(t, "campaign 1")
+		before := m.TraceHash()
+		do(m)
+		if m.Dialogs.Shows(dialog.Form) {
+			_ = m.Update(app.Submit{})
+		}
+		_ = m.Update(app.Animate{ElapsedMs: 100})
+		if m.Challenges.IsOpen() && m.Challenges.Attempt().Count == 1 { // Otherwise it has left the challenge, or undone the move.
+			require.Equal(t, before, m.TraceHash(), name)
+			require.False(t, m.Session.Playing, name)
+		}
+	}
+	for _, id := range enabled(playing(t, "campaign 1")) {
+		try(string(id), func(m *app.Model) { _ = m.Update(app.Act{ID: id, Arg: "1"}) })
+	}
+	try("a wall", func(m *app.Model) {
+		_ = m.Update(app.DrawLine{From: stage.Point{X: 0, Y: 0.4}, To: stage.Point{X: 1, Y: 0.4}, Done: true})
+	})
+	try("the timeline", func(m *app.Model) { _, _ = m.Update(app.Scrub{Index: 1}), m.Update(app.ScrubStrip{}) })
+	try("the palette", func(m *app.Model) {
+		press(t, m, action.OpenPalette)
+		require.NoError(t, m.Update(app.Input{Field: dialog.QueryField, Text: "crash 1"}))
+		require.ErrorContains(t, m.Update(app.Submit{}), "only the challenge’s own moves")
+		press(t, m, action.CloseDialog)
+	})
+	try("the API", func(m *app.Model) {
+		require.ErrorIs(t, m.Do("crash 1"), challenge.ErrNotAllowed)
+		require.Error(t, m.Forward(1))
+		require.Error(t, m.Back(1))
+		require.Error(t, m.Seek(0))
+		m.Session.Play()
+	})
+}
+
+func TestAWrongReasonIsNoMove(t *testing.T) {
+	t.Parallel()
+	m := playing(t)
+	press(t, m, action.ToggleReasons)
+	require.NotContains(t, enabled(m), action.CheckReason)
+	click(t, m, action.ChooseReason, "1")
+	press(t, m, action.CheckReason)
+	require.True(t, m.Challenges.Mode().Refuted)
+	require.Error(t, m.Do("impossible 1"))
+	require.Zero(t, m.Challenges.Attempt().Count)
+
+	require.NoError(t, m.Load(strings.Replace(twoLeaders(t), "- S3 is too late", "+ S3 is too late", 1)))
+	require.Zero(t, m.Challenges.Best(), "the number would tell that it is possible")
+	press(t, m, action.ToggleReasons)
+	click(t, m, action.ChooseReason, "1")
+	press(t, m, action.CheckReason)
+	require.Equal(t, challenge.Solved, m.Challenges.Attempt().Verdict())
+}
+
+func TestTheBestKnownNumberIsKeptBackInHarderChallenges(t *testing.T) {
+	t.Parallel()
+	m := playing(t)
+	require.Equal(t, 6, m.Challenges.Best())
+	require.NoError(t, m.Load(strings.Replace(twoLeaders(t), "level basic", "level advanced", 1)))
+	for range 2 {
+		require.Zero(t, m.Challenges.Best())
+		press(t, m, action.ShowHint)
+	}
+	require.Equal(t, 6, m.Challenges.Best())
+	require.NotContains(t, enabled(m), action.ShowHint)
+}
+
+func TestReplaysReturnToThePlayersMoves(t *testing.T) {
+	t.Parallel()
+	m := solvedWithADetour(t)
+	s, own := m.Challenges.Mode(), m.TraceHash()
+	moves, _ := m.Course.SolvedIn("two")
+	require.Equal(t, 7, moves)
+
+	press(t, m, action.WatchSolution)
+	for range 6 {
+		require.Error(t, m.Do("crash 2"))
+		press(t, m, action.RedoMove)
+	}
+	require.Equal(t, challenge.Solved, s.Shown().Verdict())
+	press(t, m, action.EndReplay)
+	require.Equal(t, own, m.TraceHash())
+	moves, _ = m.Course.SolvedIn("two")
+	require.Equal(t, 7, moves, "watching solves nothing")
+
+	m.Appearance.ReducedMotion = false
+	press(t, m, action.ReplayWithRules)
+	require.Zero(t, s.Shown().Count)
+	for range 100 {
+		require.NoError(t, m.Update(app.Animate{ElapsedMs: 100}))
+	}
+	require.False(t, m.Moving())
+	require.Equal(t, "deliver 3>2", s.Shown().Last.Text)
+	require.Contains(t, s.Told.Sentence, "S2 refuses to vote for S3")
+	click(t, m, action.GoToMove, "7")
+	require.Equal(t, challenge.Open, s.Shown().Verdict())
+	press(t, m, action.EndReplay)
+	require.Equal(t, own, m.TraceHash())
+}
+
+func TestAnAttemptSurvivesAReloadAndAnotherRun(t *testing.T) {
+	t.Parallel()
+	m := playing(t, "campaign 1", "deliver 1>2", "deliver 2>1")
+	press(t, m, action.UndoMove)
+	press(t, m, action.ShowHint)
+	require.NoError(t, m.Update(app.Input{Field: game.PlayerField, Text: "Kim"}))
+	require.NoError(t, m.Update(app.SaveNow{}))
+	var stored autosave.Entry
+	for _, request := range m.Window.TakeRequests() {
+		if r, is := request.(browser.StoreRun); is {
+			stored = autosave.Entry{ID: r.ID, Value: r.Value}
+		}
+	}
+	want := m.TraceHash()
+	requireSame := func(m *app.Model) {
+		t.Helper()
+		require.Equal(t, want, m.TraceHash())
+		require.Len(t, m.Challenges.Mode().Steps(), 4)
+		require.Equal(t, []any{"two", 1, "Kim"}, []any{m.Challenges.Source().Name, m.Challenges.Mode().Hints, m.Challenges.Player})
+	}
+	requireSame(visiting(t, navigation.Visit{Run: stored.ID, RunLocked: true, SavedRuns: []autosave.Entry{stored}}))
+	requireSame(visiting(t, navigation.Visit{Fragment: "challenge.two", SavedRuns: []autosave.Entry{stored}}))
+
+	press(t, m, action.GoToFreePlay)
+	require.Equal(t, want, m.TraceHash())
+	require.NoError(t, m.Do("crash 1"))
+	press(t, m, action.ResumeChallenge)
+	requireSame(m)
+	press(t, m, action.NewClusterOf3)
+	click(t, m, action.OpenChallenge, "two")
+	requireSame(m)
+}
+
+func TestAResultIsPlayedAgainAndCompared(t *testing.T) {
+	t.Parallel()
+	result := solvedWithADetour(t).Challenges.Attempt().Result("Kim")
+	for name, row := range map[string]struct {
+		old, new string
+		verdict  challenge.Verdict
+		want     game.Result
+	}{
+		"as handed in":        {"", "", challenge.Solved, game.Result{Original: "two", Genuine: true}},
+		"with a move missing": {"  deliver 2>3\n", "", challenge.Open, game.Result{Original: "two", Genuine: true}},
+		"with an illegal move": {"drop 1>3", "crash 1", challenge.Open, game.Result{
+			Original: "two", Genuine: true, Problem: `Move 3 can’t be played, so the replay stops there: "crash 1" is not a possible move`,
+		}},
+		"with a larger budget": {"budget 8", "budget 9", challenge.Solved, game.Result{Original: "two"}},
+		"with another title":   {"title Two leaders", "title Mine", challenge.Solved, game.Result{}},
+	} {
+		fragment, err := link.WrapResult(strings.Replace(result, row.old, row.new, 1))
+		require.NoError(t, err)
+		m := visiting(t, navigation.Visit{Fragment: fragment})
+		got := *m.Challenges.Mode().Result
+		got.Problem, _, _ = strings.Cut(got.Problem, ": the choice")
+		row.want.Player = "Kim"
+		require.Equal(t, row.want, got, name)
+		require.Equal(t, row.verdict, m.Challenges.Attempt().Verdict(), name)
+		require.NotContains(t, enabled(m), action.MakeMove, name)
+		_, solved := m.Course.SolvedIn("two")
+		require.False(t, solved, "%s: somebody else has solved it", name)
+		press(t, m, action.TryChallenge)
+		require.Zero(t, m.Challenges.Attempt().Count, name)
+	}
+}
