@@ -66,7 +66,8 @@ func TestUndoneMovesCanBeRedoneUntilAnotherIsMade(t *testing.T) {
 	require.Equal(t, end, m.TraceHash(), "the same move keeps the later ones")
 	require.Error(t, m.Update(app.Act{ID: action.GoToMove, Arg: "4"}))
 	click(t, m, action.GoToMove, "1")
-	makeMoves(t, m, "drop 1>2")
+	makeMoves(t, m, "deliver 1>3")
+	require.Regexp(t, "S3 votes for S1.* S3 then writes to its disk.$", s.Told.Sentence)
 	require.Len(t, s.Steps(), 3)
 	require.NotContains(t, enabled(m), action.RedoMove)
 }

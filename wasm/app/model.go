@@ -139,6 +139,8 @@ func (m *Model) runStarted() {
 func (m *Model) frameChanged() {
 	m.Timeline.ChooseAxis()
 	m.Timeline.FollowCursor()
+	open := m.Challenges.Mode()
+	m.Stage.LeaveRoomForClient(open == nil || open.Topics.Clients)
 	m.Stage.Show(m.Session.Frame, m.Session.Effects())
 	m.Panels.PruneSelection()
 	m.Panels.TrackLogs()

@@ -24,14 +24,16 @@ func drawQuest(b *builder, m *app.Model, s *game.Mode) {
 		drawGoals(b, top, s)
 		drawFaults(b, top, m, s)
 	})
+	if moves := s.MovesOf(panels.Selection{}); len(moves) > 0 && !s.Claiming { // They come before the texts, so that they stay in place.
+		b.addGroup("quest.whole", nil, func() {
+			drawMoveButtons(b, m, RootQuest, "quest.whole", "buttons whole", "Moves of the whole cluster", moves, focusAt(s, game.FocusPanel))
+		})
+	}
 	isSolved := s.Replay.Kind == game.NoReplay && s.Shown().Verdict() == challenge.Solved
 	b.addGroup("quest.body", nil, func() {
 		body := b.add(RootQuest, "quest.body", "div", "class", "body")
 		if !s.Claiming {
 			drawMeter(b, body, m, s)
-			if moves := s.MovesOf(panels.Selection{}); len(moves) > 0 { // They come before the texts, so that they stay in place.
-				drawMoveButtons(b, m, body, "quest.whole", "buttons whole", "Moves of the whole cluster", moves, focusAt(s, game.FocusPanel))
-			}
 		}
 		drawTold(b, body, s, isSolved)
 		switch {
@@ -221,7 +223,7 @@ func drawChoices(b *builder, parent string, m *app.Model, s *game.Mode) {
 
 	more := b.add(parent, "quest.more", "div", "class", "buttons links")
 	a, _ = m.Dispatcher.ByID(action.ToggleMoveList)
-	b.text(more, "quest.lister", "button", fmt.Sprintf("All moves (%d)", len(s.Moves)), "type", "button", "data-act", string(a.ID), "data-testid", string(a.ID),
+	b.text(more, "quest.lister", "button", fmt.Sprintf("All possible moves (%d)", len(s.Moves)), "type", "button", "data-act", string(a.ID), "data-testid", string(a.ID),
 		"title", a.Help, "aria-expanded", strconv.FormatBool(s.Listing), "data-focus", focusAt(s, game.FocusLister))
 	if ways := m.Course.Onward(m.Challenges.Source().Name); len(ways) > 0 && ways[0].ID == action.OpenLesson {
 		b.text(more, "quest.skip", "button", "Skip to the next lesson", "type", "button", "data-act", string(ways[0].ID), "data-arg", ways[0].Arg, "data-testid", "challenge-skip")

@@ -144,16 +144,18 @@ func placePop(owner stage.Box, size, room stage.Size, obstacles []stage.Box) (be
 	least := math.Inf(1)
 	for i, side := range []stage.Pixel{{Y: 1}, {Y: -1}, {X: 1}, {X: -1}} {
 		edge := stage.Pixel{X: centre.X + side.X*(owner.Right-centre.X), Y: centre.Y + side.Y*(owner.Bottom-centre.Y)}
-		at := stage.Pixel{X: edge.X + side.X*(popGap+size.Width/2), Y: edge.Y + side.Y*(popGap+size.Height/2)}
-		at.X = max(min(at.X, room.Width-size.Width/2-2), size.Width/2+2)
-		at.Y = max(min(at.Y, room.Height-size.Height/2-2), size.Height/2+2)
-		box := stage.BoxAround(at, size.Width, size.Height)
-		cost := 50*shared(box, owner) + 60*float64(i)
-		for _, other := range obstacles {
-			cost += 3000 * shared(box, other) / shared(other, other)
-		}
-		if cost < least {
-			least, best, tip = cost, box, edge
+		for _, slide := range []float64{0, -1, 1} { // It may also slide along that side, as far as its beak allows.
+			at := stage.Pixel{X: edge.X + side.X*(popGap+size.Width/2) + side.Y*slide*(size.Width/2-24), Y: edge.Y + side.Y*(popGap+size.Height/2) + side.X*slide*max(size.Height/2-24, 0)}
+			at.X = max(min(at.X, room.Width-size.Width/2-2), size.Width/2+2)
+			at.Y = max(min(at.Y, room.Height-size.Height/2-2), size.Height/2+2)
+			box := stage.BoxAround(at, size.Width, size.Height)
+			cost := 50*shared(box, owner) + 60*float64(i) + 200*math.Abs(slide)
+			for _, other := range obstacles {
+				cost += 3000 * shared(box, other) / shared(other, other)
+			}
+			if cost < least {
+				least, best, tip = cost, box, edge
+			}
 		}
 	}
 	return best, tip

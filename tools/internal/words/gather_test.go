@@ -64,6 +64,7 @@ func TestSlowPageWordsIsComplete(t *testing.T) {
 	g.stageStates()
 	g.logs()
 	g.grades()
+	g.challengeScreen()
 	g.searches()
 	pieces := slices.Sorted(maps.Keys(g.found))
 	if *rewrite {

@@ -124,4 +124,6 @@ func (m *Model) Close() {
 	m.session.SetMode(session.FreePlay{})
 	m.panels.Restore(m.panels.Tab, panels.Selection{})
 	m.notices.Show("You have left the challenge. Your moves are kept.", notice.NewButton("Back to it", action.ResumeChallenge, ""))
+	// Free play explains the last event, and has room for a client. The history has been at this place, so the seek can't fail.
+	_ = m.session.Seek(m.session.History().At())
 }

@@ -8,6 +8,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/challenge"
+	"glassraft/core/view"
 	"glassraft/wasm/app/mention"
 	"glassraft/wasm/app/panels"
 )
@@ -44,14 +45,33 @@ func (m *Model) tell() error {
 			s.Told.News = append(s.Told.News, item.Text+".")
 		}
 	}
-	err := m.session.ExplainEarlier(events[key-1])
+	if err := m.session.ExplainEarlier(events[key-1]); err != nil {
+		return err
+	}
 	s.Told.Sentence = m.session.Explanation.Sentence
-	return err
+	mark := h.Mark(events[key-1])
+	if now, ok := m.session.Frame.Node(mark.Node); !ok || !now.Up || hasUnsaved(now) || mark.Kind == core.KindCampaign {
+		return nil
+	}
+	// The explanation may say that something waits for the disk, but the move has gone on.
+	if err := h.Seek(events[key-1]); err != nil {
+		return err
+	}
+	if then, _ := view.Capture(h.Cluster()).Node(mark.Node); hasUnsaved(then) {
+		s.Told.Sentence += " " + then.Name + " then writes to its disk."
+	}
+	return h.Seek(events[a.Events-1])
 }
 
-// topicsOf returns what a challenge's texts, goals and moves are about.
+// hasUnsaved reports whether a node has a vote or an entry that is not on its disk.
+func hasUnsaved(n *view.Node) bool {
+	entries := n.Log.Entries
+	return n.Vote != 0 && (n.Vote != n.Saved.Vote || n.Term != n.Saved.Term) || len(entries) > 0 && !entries[len(entries)-1].OnDisk
+}
+
+// topicsOf returns what a challenge's task, hints, goals and moves are about.
 func topicsOf(c *challenge.Challenge) mention.Topics {
-	texts := append([]string{c.Task, c.Teaches}, c.Hints...)
+	texts := append([]string{c.Task}, c.Hints...)
 	for _, g := range c.Goals {
 		texts = append(texts, g.Text, strings.NewReplacer(".", " ", "-", " ", "(", " ").Replace(g.Condition.String()))
 	}

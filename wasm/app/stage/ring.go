@@ -60,8 +60,8 @@ func proportions(count int) (radius, tightest, widest float64) {
 	return 20, 1.27 / halfGap, 14
 }
 
-// newRing returns the ring with the largest nodes. It gives up a little of their size if that makes room for the client.
-func newRing(size Size, count int) ring {
+// newRing returns the ring with the largest nodes. If there is a client, it gives up a little of their size to make room for it.
+func newRing(size Size, count int, hasClient bool) ring {
 	radius, tightest, widest := proportions(count)
 	r := ring{size: size, count: count, radius: radius, orbit: radius * tightest}
 	for r.radius > radiusMin && !r.fits() {
@@ -70,6 +70,10 @@ func newRing(size Size, count int) ring {
 	}
 	for wider := r; wider.fits() && wider.orbit <= r.radius*widest; wider.orbit += 2 {
 		r.orbit = wider.orbit
+	}
+	if !hasClient {
+		r.centre, _ = r.centres()
+		return r
 	}
 	for _, client := range clientPlaces {
 		for orbit := r.orbit; orbit >= max(r.orbit*0.9, r.radius*tightest); orbit -= 4 {

@@ -19,10 +19,11 @@ type Model struct {
 	// Line is the line that the user is drawing across the stage; nil if there is none.
 	Line *[2]Point
 
-	size  Size
-	fixed Size // overrides size unless it is zero; see SetFixedSize
-	ring  ring
-	moved map[core.NodeID]Point // the positions of the nodes that the user has dragged
+	size       Size
+	fixed      Size // overrides size unless it is zero; see SetFixedSize
+	ring       ring
+	clientless bool                  // the ring leaves no room for the client
+	moved      map[core.NodeID]Point // the positions of the nodes that the user has dragged
 
 	division division
 	plan     *Plan
@@ -45,6 +46,14 @@ func (m *Model) SetFixedSize(size Size) {
 	m.arrange(m.ring.count)
 }
 
+// LeaveRoomForClient says whether the stage has a client. At first it has.
+func (m *Model) LeaveRoomForClient(room bool) {
+	if m.clientless == room {
+		m.clientless, m.ring.size = !room, Size{}
+		m.arrange(m.ring.count)
+	}
+}
+
 // StartRun prepares the stage for another run, whose first frame does not follow from the last one.
 func (m *Model) StartRun() {
 	m.event = 0
@@ -54,7 +63,7 @@ func (m *Model) StartRun() {
 // arrange makes a new plan for a number of nodes.
 func (m *Model) arrange(nodes int) {
 	if m.ring.size != m.Size() || m.ring.count != nodes {
-		m.ring = newRing(m.Size(), nodes)
+		m.ring = newRing(m.Size(), nodes, !m.clientless)
 	}
 	m.plan, m.smooth = newPlan(m.ring, m.division, m.moved), false
 }
