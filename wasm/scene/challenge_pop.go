@@ -75,9 +75,17 @@ func drawPop(b *builder, m *app.Model, s *game.Mode, piece panels.Selection) {
 	box, tip := placePop(owner, size, l.Size, obstacles)
 
 	key := "pop." + name
+	// The pop stays open while the pointer is on any way to it. This area lies below all nodes and messages, so they take over.
+	b.addGroup(key+".reach", nil, func() {
+		b.add(RootLinks, key+".reach", "svg:g", "data-point", name)
+		drawRoundedBox(b, key+".reach", key+".reach.box", "target", stage.Box{
+			Left: min(box.Left, owner.Left) - popGap, Top: min(box.Top, owner.Top) - popGap,
+			Right: max(box.Right, owner.Right) + popGap, Bottom: max(box.Bottom, owner.Bottom) + popGap,
+		}, 0)
+	})
 	b.addGroup(key, nil, func() {
 		b.add(RootOverlay, key, "svg:g", "class", "pop", "role", "group", "aria-label", "Moves: "+title, "data-point", name, "data-testid", "challenge-pop")
-		// The bridge keeps the pop open while the pointer crosses the gap.
+		// In the gap, the bridge also keeps other nodes and messages from taking over.
 		foot := stage.Pixel{X: min(max(tip.X, box.Left), box.Right), Y: min(max(tip.Y, box.Top), box.Bottom)}
 		across := foot.Direction(tip).Right()
 		b.add(key, key+".bridge", "svg:path", "d", pathThrough(foot.Plus(across, -60), tip.Plus(across, -24), tip.Plus(across, 24), foot.Plus(across, 60)), "class", "bridge")
