@@ -129,6 +129,7 @@ func (m *Model) route(msg Msg) error {
 		m.Panels.ScrollLogTable(msg.By)
 	case MoveNode:
 		m.Stage.Move(msg.Node, msg.To)
+		m.Challenges.EndMotion()
 	case ZoomAt:
 		m.Stage.ZoomAt(msg.At, msg.Factor)
 	case PanStage:
@@ -228,6 +229,7 @@ func (m *Model) routeResize(msg Resize) {
 	if msg.Root == "stage" {
 		// The height and width vary by fractions of a pixel.
 		m.Stage.Resize(stage.Size{Width: math.Floor(msg.Size.Width), Height: math.Floor(msg.Size.Height)})
+		m.Challenges.EndMotion()
 		return
 	}
 	m.Panels.Resize(msg.Root, msg.Size)

@@ -113,6 +113,10 @@ func TestEveryChallengeCanBeSolvedOnAPhonesStage(t *testing.T) {
 			require.Len(t, withAttr(scene.Draw(m), "data-focus", ""), 1, "%s: the focus needs a place", name)
 		}
 		require.Equal(t, challenge.Solved, m.Challenges.Attempt().Verdict(), c.Name)
+		if len(s.RulesOff) > 0 {
+			require.NoError(t, m.Update(app.Act{ID: action.ReplayWithRules}), c.Name)
+			require.Contains(t, textIn(scene.Draw(m), "quest.said"), "Here the rule stops you.", c.Name)
+		}
 	}
 }
 

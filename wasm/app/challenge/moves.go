@@ -222,3 +222,10 @@ func (s *Mode) Beckons(id core.NodeID) (beckons bool) {
 	}
 	return beckons
 }
+
+// EndMotion ends the animation of the last move, so that the stage can be rearranged at once.
+func (m *Model) EndMotion() {
+	if s := m.Mode(); s != nil {
+		s.Before = nil
+	}
+}

@@ -8,6 +8,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/challenge"
+	"glassraft/core/history"
 	"glassraft/core/view"
 	"glassraft/wasm/app/mention"
 	"glassraft/wasm/app/panels"
@@ -50,7 +51,7 @@ func (m *Model) tell() error {
 	}
 	s.Told.Sentence = m.session.Explanation.Sentence
 	mark := h.Mark(events[key-1])
-	if now, ok := m.session.Frame.Node(mark.Node); !ok || !now.Up || hasUnsaved(now) || mark.Kind == core.KindCampaign {
+	if now, ok := m.session.Frame.Node(mark.Node); !ok || !now.Up || hasUnsaved(now) || mark.Milestones.Has(history.RoleChanged) && mark.Role != core.Follower {
 		return nil
 	}
 	// The explanation may say that something waits for the disk, but the move has gone on.
