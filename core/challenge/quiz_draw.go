@@ -148,7 +148,7 @@ func (w *walk) lead(id core.NodeID) {
 
 func (w *walk) write(id core.NodeID, count int) {
 	for n := &w.nodes[id-1]; count > 0 && n.Role == core.Leader && len(n.Log) < caseLogMax-1; count-- {
-		w.act(id, core.Propose{Node: id, Request: fmt.Sprintf("put %c %d", 'x'+w.pick(3), 1+w.pick(9))})
+		w.act(id, core.Propose{Node: id, Request: fmt.Sprintf("set %c %d", 'x'+w.pick(3), 1+w.pick(9))})
 	}
 }
 

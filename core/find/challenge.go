@@ -3,6 +3,7 @@ package find
 import (
 	"cmp"
 	"context"
+	"errors"
 	"maps"
 	"runtime"
 	"slices"
@@ -41,6 +42,9 @@ const (
 // only once. It ends when it finds a solution, reaches a bound, or ctx is cancelled. progress is called after each depth, and may
 // be nil.
 func Solve(ctx context.Context, c *challenge.Challenge, bounds Bounds, progress func(Searched)) (Searched, error) {
+	if c.Quiz != nil {
+		return Searched{}, errors.New("be-a-node leaves nothing to search for: the library gives the answers")
+	}
 	s, first, err := newSolver(c)
 	if err != nil {
 		return Searched{}, err

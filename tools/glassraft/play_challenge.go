@@ -67,8 +67,10 @@ func (p playCommand) playChallenge(ctx context.Context, name string, parsed *scr
 			break
 		}
 		a = next
+		printCase(&played, a.Before.Case)
 		fmt.Fprintf(&played, "%3d. %s (%s)\n%s", a.Count, a.Last.Words, a.Last.Text, run.explanations.String())
 		run.explanations.Reset()
+		printMarks(&played, a, p.why)
 		printGoals(&played, a)
 	}
 	fails = fails || stated && a.Verdict() != challenge.Solved
@@ -123,6 +125,9 @@ func printGoals(to io.Writer, a *challenge.Attempt) {
 
 // describeVerdict says how an attempt stands. If it is open, it also lists the possible moves.
 func describeVerdict(a *challenge.Attempt, run challenge.Run) string {
+	if a.Challenge.Quiz != nil {
+		return describeScore(a)
+	}
 	moves := english.Count(a.Count, "move")
 	switch verdict := a.Verdict(); {
 	case verdict == challenge.Solved && !a.Goals.Met():

@@ -78,6 +78,9 @@ var scenarios = []scenario{
 	{name: "challenge-solved", link: "challenge.two-timer", script: clickJS + `
 		await soon();
 		for (const move of ["campaign 1", "campaign 3", "deliver 1>2", "deliver 3>2", "deliver 2>1", "deliver 2>3"]) glassraft.do(move);`},
+	{name: "be-a-node", link: "challenge.be-a-follower", script: clickJS + `
+		await soon();
+		for (const id of ["quiz-choice.0", "quiz-choice.10", "quiz-choice.20", "quiz-ask"]) { click(id); await soon(); }`},
 	{name: "challenges", link: "challenges"},
 	{name: "new-challenge", script: clickJS + `glassraft.pause(); click("challenges"); await soon(); click("challenge-new");`},
 	{name: "lessons", script: clickJS + `glassraft.pause(); click("lessons");`},

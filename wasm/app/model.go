@@ -105,7 +105,8 @@ func New(config core.Config, nodes int) (*Model, error) {
 		run.StepActions(), m.Dispatcher.Actions(), run.PaceActions(), m.Search.Actions(), run.ChoiceActions(),
 		m.Commands.Actions(),
 		m.Navigation.NewClusterActions(), m.Share.LinkActions(), m.Navigation.OpenActions(), m.Share.FileActions(), m.Autosave.Actions(),
-		m.Intro.Actions(), m.Navigation.WayActions(), m.Lessons.Actions(), m.Challenges.Actions(), m.Editor.Actions(), m.Author.Actions(),
+		m.Intro.Actions(), m.Navigation.WayActions(), m.Lessons.Actions(), m.Challenges.Actions(), m.Challenges.QuizActions(),
+		m.Editor.Actions(), m.Author.Actions(),
 		look.Actions(), m.Stage.Actions(), dialogs.Actions(), m.Panels.Actions(), notices.Actions(),
 		m.Timeline.Actions(), m.LogView.Actions(), m.Grades.Actions(),
 	)...)

@@ -13,6 +13,10 @@ import (
 func drawChallenge(b *builder, m *app.Model) {
 	if s := m.Challenges.Mode(); s != nil {
 		drawErrand(b, m, s)
+		if s.Challenge.Quiz != nil {
+			drawQuiz(b, m, s)
+			return
+		}
 		drawQuest(b, m, s)
 		drawTrail(b, m, s)
 	}
@@ -38,13 +42,23 @@ func drawErrand(b *builder, m *app.Model, s *game.Mode) {
 		if s.Challenge.Title != "" {
 			b.text(head, key+".title", "span", s.Challenge.Title, "data-testid", "challenge-title")
 		}
-		drawReferenceToggle(b, m, head)
+		task, who := s.Challenge.Task, ""
+		if s.Challenge.Quiz != nil {
+			task, who = quizTask(s)
+		}
+		if who != "" {
+			b.text(head, key+".who", "span", who, "class", "chapter")
+		}
+		if s.Challenge.Quiz == nil { // A quiz asks for these rules, and has no run to follow.
+			drawReferenceToggle(b, m, head)
+		}
 		if m.Appearance.Presenting {
 			drawActionButton(b, head, m, action.TogglePresenting, "Leave (Esc)")
 		} else {
 			b.text(head, key+".all", "button", "All challenges", "type", "button", "data-act", string(action.Challenges), "data-testid", "challenge-all")
 		}
-		b.text(key, key+".text", "h2", s.Challenge.Task, "class", when(len(s.Challenge.Task) > taskLengthLong, "long"), "data-testid", "challenge-task")
+		b.text(key, key+".text", "h2", task, "class", when(len(task) > taskLengthLong, "long"), "data-testid", "challenge-task",
+			"tabindex", when(s.Challenge.Quiz != nil, "-1"), "data-focus", focusAt(s, game.FocusTask))
 	})
 }
 

@@ -96,7 +96,7 @@ func drawReplay(b *builder, parent string, m *app.Model, s *game.Mode) {
 func drawOwnResult(b *builder, parent, key string, m *app.Model) {
 	a, address := m.Challenges.Attempt(), m.Challenges.ResultLink()
 	b.add(parent, key, "div", "class", "handing", "role", "group", "aria-label", "Your result")
-	b.text(key, key+".title", "h3", "Your result"+when(a.Verdict() != challenge.Solved, " so far: "+english.Count(a.Count, "move")+", not solved"))
+	b.text(key, key+".title", "h3", "Your result"+when(a.Verdict() != challenge.Solved, when(a.Challenge.Quiz == nil, " so far: "+english.Count(a.Count, "move"))+", not solved"))
 	row := b.add(key, key+".who", "div", "class", "pair")
 	name := b.add(row, key+".label", "label")
 	b.text(name, key+".caption", "span", "Your name")
@@ -135,7 +135,7 @@ func drawCheckedResult(b *builder, parent string, m *app.Model, s *game.Mode) {
 	row := b.add(parent, "quest.onward", "div", "class", "buttons")
 	if last := len(s.Steps()) - 1; s.Shown().Count < last {
 		drawMainButton(b, row, m, s, action.RedoMove, "", "Next move", "replay-next")
-	} else if last > 0 {
+	} else if last > 0 && c.Quiz == nil {
 		drawMainButton(b, row, m, s, action.RestartChallenge, "", "Step through the moves", "replay-next")
 	}
 	drawActionButton(b, row, m, action.TryChallenge, "")

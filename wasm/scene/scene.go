@@ -65,6 +65,7 @@ const (
 	RootHeadline       = "headline"
 	RootTask           = "task"
 	RootQuest          = "quest"
+	RootQuiz           = "quiz"
 	RootTrail          = "trail"
 	RootCluster        = "cluster"
 	RootStage          = "stage" // the SVG; only its attributes are set

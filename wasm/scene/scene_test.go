@@ -63,6 +63,7 @@ func wellFormed(t require.TestingT, l lists, s scene.Scene) {
 
 // repeated are the data-testids that several elements may share.
 var repeated = []string{"story-item", "strip.number", "strip.leader", "strip.fork", "choice", "message", "violation", "match", "fork", "kept-run", "site-script", "lesson", "lesson-say", "lesson-choice", "lesson-section", "lesson-error", "script-word", "script-differs",
+	"quiz-question", "quiz-verdict", "quiz-why", "quiz-hint", "quiz-step", "quiz-recap",
 	"challenge-goal", "challenge-move", "challenge-step", "challenge-reason", "challenge-rule", "challenge-hint-text", "challenge-onward", "challenge-pop"}
 
 var knownActions = sync.OnceValue(func() map[action.ID]bool {
@@ -265,6 +266,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 		"lesson-hint",                                                      // lesson_test.go
 		"challenge-edit", "challenge-keep-solution", "save-full-challenge", // course_test.go
 		"course-clear", "open-challenge", // course_test.go
+		"quiz-choose", "quiz-ask", "quiz-next", "quiz-back", "quiz-round", "quiz-again", "quiz-run", // quiz_test.go
 		"close", "select-client", "deselect", "mend",
 		"home",                                                           // index.html
 		"open-kept", "forget-kept", "start-anew", "dismiss", "copy-link", // autosave_test.go and links_test.go of wasm/app

@@ -153,11 +153,18 @@ var views = []view{
 	{"challenge that is called impossible", "#challenge.ghost-write", "challenge-refuted", `await click("impossible"); await click("challenge-reason"); await click("impossible-check");`},
 	{"solved challenge", "#challenge.two-timer", "result-link", solveTwoTimer},
 	{"replay with a rule on", "#challenge.two-timer", "replay-end", solveTwoTimer + `await click("replay-rules"); await until(() => id("challenge-told")?.matches(".good"), "the stop");`},
+	{"quiz", "#challenge.be-a-leader", "quiz-hint", `await click("quiz-choice.0"); if (!id("quiz-hint")) await click("challenge-hint");`},
+	{"quiz that is marked", "#challenge.be-a-follower", "quiz-why", `await seen("challenge"); if (id("quiz-again")) await click("quiz-again");` + answerQuiz},
+	{"score of a quiz", "#challenge.be-a-voter", "quiz-score", `await seen("challenge"); while (!id("quiz-score")) {` + answerQuiz + `await click("quiz-next"); await until(() => !id("quiz-next"), "the next round"); }`},
 	{"challenge that is written", fresh, "challenge-check", `await busy(); await menu("Run"); await click("menu.Run.challenge-new");`},
 	{"scripts", "", "site-script", `await busy(); await menu("Run"); await click("menu.Run.scripts");`},
 	{"saved runs", "", "kept-run", `await busy(); dispatchEvent(new Event("pagehide")); await menu("Run"); await click("menu.Run.kept");`},
 	{"banner", "#run1.4.AAAA", "banner", `glassraft.pause();`},
 }
+
+// answerQuiz takes the first choice of each question in a quiz, whose cases differ from visit to visit.
+const answerQuiz = `for (const n of [0, 10, 20]) await click("quiz-choice." + n);
+	await until(() => !id("quiz-ask").ariaDisabled, "the answers"); await click("quiz-ask"); await seen("quiz-next");`
 
 // solveTwoTimer solves the challenge two-timer, wherever an earlier view has left it.
 const solveTwoTimer = `await seen("challenge"); if (!id("challenge-restart").ariaDisabled) await key("Home");

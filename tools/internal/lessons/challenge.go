@@ -22,7 +22,7 @@ const searchStatesMax = 1000
 //   - Its start runs, and neither solves it nor breaks a goal. Some move is possible.
 //   - Each shortcut can be played to its end, and doesn't solve it.
 //   - Each reason why it might be impossible has an explanation, and at most one is right.
-//   - If none is right, it has a solution, which solves it within the budget.
+//   - If none is right, it has a solution, which solves it within the budget. A quiz needs none.
 //   - If one is right, it has no solution, and a short search finds none.
 //   - If a rule is off or a driver has a bug, the start doesn't make use of that, and the solution fails without it.
 func LintChallenge(ctx context.Context, file *script.File) []string {
@@ -45,7 +45,7 @@ func LintChallenge(ctx context.Context, file *script.File) []string {
 			l.checkMoves(command.Line, a)
 		}
 	}
-	if c.Solution == nil && !c.IsImpossible() {
+	if c.Solution == nil && !c.IsImpossible() && c.Quiz == nil {
 		l.fault(l.lineOf("challenge"), "no solution shows that this can be done: add one (glassraft find -challenge looks for the "+
 			"shortest), or mark the reason why it is impossible with +")
 	}
@@ -89,11 +89,11 @@ func (l *challengeLint) checkStart() bool {
 		return false
 	}
 	for _, g := range a.Goals {
-		switch line := l.lineOf(g.Reach.String()); {
+		switch {
 		case g.Decided && g.Keep:
-			l.fault(line, "the goal %q is broken before the first move", g.Text)
+			l.fault(l.lineOf(g.Reach.String()), "the goal %q is broken before the first move", g.Text)
 		case g.Decided:
-			l.fault(line, "the goal %q is reached before the first move", g.Text)
+			l.fault(l.lineOf(g.Reach.String()), "the goal %q is reached before the first move", g.Text)
 		}
 	}
 	if h.Observer().(*check.Checker).Mistakes() > 0 {

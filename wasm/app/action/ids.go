@@ -171,6 +171,17 @@ const (
 	SaveFullChallenge ID = "save-full-challenge"
 )
 
+// Playing a challenge in which the player is a node.
+const (
+	QuizChoose ID = "quiz-choose"
+	QuizAsk    ID = "quiz-ask"
+	QuizNext   ID = "quiz-next"
+	QuizBack   ID = "quiz-back"
+	QuizRound  ID = "quiz-round"
+	QuizAgain  ID = "quiz-again"
+	QuizRun    ID = "quiz-run"
+)
+
 // Playing a challenge.
 const (
 	MakeMove         ID = "move"

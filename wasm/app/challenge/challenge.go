@@ -17,7 +17,8 @@ import (
 type Model struct {
 	Player string // the name that the player gives in a result
 
-	left []*session.SavedAttempt // the attempts that the player has left since the page loaded, newest first
+	quizzes uint64                  // how many the player has begun since the page loaded; it keeps their seeds apart
+	left    []*session.SavedAttempt // the attempts that the player has left since the page loaded, newest first
 
 	session    *session.Model
 	course     *course.Model

@@ -2,7 +2,7 @@
 // moves in the session's history, and holds what only the page has: undo, hints, the chosen reason, and the replays after the end.
 // The player's moves, the best solution and the replay with every rule on are branches of that one history.
 //
-// Read mode.go (the state of an open challenge, and what it locks) first. Then open.go, moves.go, replay.go, result.go and words.go.
+// Read mode.go (the state of an open challenge, and what it locks) first. quiz.go has the challenges in which the player is a node. Then open.go, moves.go, replay.go, result.go and words.go.
 //
 //	err := challenges.Open(challenge.Source{Text: text})
 //	err = challenges.Play("campaign 1")

@@ -38,6 +38,8 @@ type Mode struct {
 	Reason   int  // the index of the chosen reason; -1 if there is none
 	Refuted  bool // the chosen reason was checked, and is wrong
 
+	Quiz Quiz // only if the player is a node
+
 	SawRules bool // the player has watched the replay with every rule on
 
 	Result *Result // what is known about somebody's result; nil if the moves are the player's own
@@ -73,6 +75,7 @@ const (
 	FocusReasons            // the first reason why it is impossible
 	FocusHints              // the hints, which are only scrolled into view
 	FocusLister             // the button that opens the list of all moves
+	FocusTask               // the heading, in a quiz
 	FocusClaim              // the button that opens the reasons
 )
 
@@ -150,7 +153,10 @@ var lockedActions = []action.ID{
 }
 
 // Offers leaves out the actions that change the cluster or move through time, and those of panels that a challenge doesn't show.
-func (*Mode) Offers(a *action.Action) bool {
+func (s *Mode) Offers(a *action.Action) bool {
+	if s.Challenge.Quiz != nil && slices.Contains(notInQuiz, a.ID) {
+		return false
+	}
 	return a.ID == action.SelectMessage || a.Commands == nil && (a.Where == "" || a.Where == action.WhereBar) &&
 		!slices.Contains(lockedActions, a.ID) && !strings.Contains(string(a.ID), "timeline") && action.MenuOf(a.ID) != action.ClusterMenu
 }
@@ -175,6 +181,9 @@ func (s *Mode) Key(key string) (action.Invocation, bool) {
 	default:
 		return action.Invocation{}, false
 	}
+	if s.Challenge.Quiz != nil {
+		return s.quizKey(id), true
+	}
 	return action.Invocation{ID: id}, true
 }
 
@@ -188,6 +197,9 @@ func (s *Mode) Intercept(a *action.Action, arg string) (bool, error) {
 	case action.Deselect:
 		m.escape()
 	case action.GoToFreePlay:
+		if m.IsQuiz() {
+			return false, m.leaveForRun()
+		}
 		m.Close()
 	}
 	return false, nil

@@ -83,6 +83,11 @@ func (m *Model) Resume(saved *session.SavedAttempt) error {
 	m.autosave.SetTitle(s.Bookmark().Title)
 	m.course.FetchChallenges(m.window) // They give a challenge its number, and a result something to be compared with.
 	m.CompareResult()
+	if c.Quiz != nil {
+		if s.own.at = a.Count; a.Count == 0 && s.IsOwn() {
+			return m.drawMessages()
+		}
+	}
 	return m.show(s.own.at)
 }
 
@@ -123,6 +128,10 @@ func (m *Model) Close() {
 	m.autosave.StartRun()
 	m.session.SetMode(session.FreePlay{})
 	m.panels.Restore(m.panels.Tab, panels.Selection{})
+	m.offerReturn()
+}
+
+func (m *Model) offerReturn() {
 	m.notices.Show("You have left the challenge. Your moves are kept.", notice.NewButton("Back to it", action.ResumeChallenge, ""))
 	// Free play explains the last event, and has room for a client. The history has been at this place, so the seek can't fail.
 	_ = m.session.Seek(m.session.History().At())

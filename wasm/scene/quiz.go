@@ -1,0 +1,185 @@
+package scene
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"glassraft/core/challenge"
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+	game "glassraft/wasm/app/challenge"
+	"glassraft/wasm/english"
+)
+
+// drawQuiz draws a challenge in which the player is a node, apart from its task: a case and its questions, or the score.
+func drawQuiz(b *builder, m *app.Model, s *game.Mode) {
+	c, answers := s.Case()
+	b.addGroup("quiz.left", nil, func() {
+		if left := b.add(RootQuiz, "quiz.left", "div"); c != nil {
+			drawQuizPicture(b, left, c, answers != nil)
+		} else {
+			drawQuizRecap(b, left, s)
+		}
+	})
+	b.addGroup("quiz.right", nil, func() {
+		right := b.add(RootQuest, "quiz.right", "div", "class", "quiz-side")
+		// The region stays from round to round, so that screen readers announce the marks when they appear in it.
+		b.text(right, "quiz.status", "p", describeAnswers(c, answers), "class", "aside", "role", "status", "data-testid", "quiz-status")
+		if c != nil {
+			drawQuizRound(b, right, m, s, c, answers)
+		} else {
+			drawQuizScore(b, right, m, s)
+		}
+	})
+	drawQuizRounds(b, s)
+}
+
+// quizTask returns the heading of a quiz, and who the player is in it.
+func quizTask(s *game.Mode) (task, who string) {
+	c, _ := s.Case()
+	if c == nil {
+		return s.Challenge.Task, ""
+	}
+	return c.Task, fmt.Sprintf("you are S%d, and you see only what S%[1]d sees", c.Message.GetTo())
+}
+
+func describeAnswers(c *challenge.Case, answers []int) (text string) {
+	for i, answer := range answers {
+		if q := c.Questions[i]; answer != q.Right {
+			text += fmt.Sprintf("Wrong: %s The library says: %s. %s ", q.Text, q.Choices[q.Right], q.Why)
+		}
+	}
+	return text + when(text == "" && answers != nil, "All your answers are right.")
+}
+
+func drawQuizRound(b *builder, parent string, m *app.Model, s *game.Mode, c *challenge.Case, answers []int) {
+	for i, q := range c.Questions {
+		if answers == nil {
+			drawQuizQuestion(b, parent, i, q, s.Quiz.Chosen[i]-1, false)
+		} else {
+			drawQuizQuestion(b, parent, i, q, answers[i], true)
+		}
+	}
+	row := b.add(parent, "quiz.buttons", "div", "class", "buttons")
+	if answers != nil {
+		isLast := s.Quiz.Round == len(s.Answered()) && (s.Result != nil || s.Shown().Case == nil)
+		drawMainButton(b, row, m, s, action.QuizNext, "", when(isLast, "See the score"), "")
+		drawActionButton(b, b.add(row, "quiz.links", "span", "class", "links"), m, action.QuizRun, "")
+		return
+	}
+	drawMainButton(b, row, m, s, action.QuizAsk, "", "", "")
+	if !isEnabled(m, action.QuizAsk) {
+		button := b.lastElement()
+		button.Attrs = append(button.Attrs, Attr{"aria-disabled", "true"})
+	}
+	if len(s.Challenge.Hints) > 0 {
+		drawActionButton(b, row, m, action.ShowHint, when(s.Hints > 0, "Another hint"))
+	}
+	hints := b.add(parent, "quiz.hints", "div", "class", "outcome", "aria-live", "polite", "data-in-view", focusAt(s, game.FocusHints))
+	for i, hint := range s.Challenge.Hints[:s.Hints] {
+		b.text(hints, "quiz.hint."+strconv.Itoa(i), "p", hint, "class", "tip", "data-testid", "quiz-hint")
+	}
+}
+
+// drawQuizQuestion draws a question with its choices, of which chosen is pressed. Once marked, it also has its reason.
+func drawQuizQuestion(b *builder, parent string, index int, q challenge.Question, chosen int, marked bool) {
+	n, right := strconv.Itoa(index+1), chosen == q.Right
+	key := b.add(parent, "quiz.question."+n, "div", "class", "quiz-question", "role", "group", "aria-label", q.Text, "data-testid", "quiz-question")
+	drawQuizMark(b, key, n, marked, right)
+	b.text(key, key+".text", "h3", q.Text)
+	row := b.add(key, key+".choices", "div", "class", "choices")
+	for i, choice := range q.Choices {
+		arg := strconv.Itoa(index*game.ChoicesPerQuestion + i)
+		b.text(row, "quiz.choice."+arg, "button", choice, "type", "button", "class", when(marked && i == q.Right && !right, "meant"),
+			"data-act", string(action.QuizChoose), "data-arg", arg, "data-testid", "quiz-choice."+arg,
+			"aria-pressed", strconv.FormatBool(i == chosen), "aria-disabled", when(marked, "true"), "tabindex", when(marked, "-1"))
+	}
+	if marked {
+		b.text(row, key+".verdict", "strong", either(right, "Right", "The library says: "+q.Choices[q.Right]), "class", when(!right, "wrong"), "data-testid", "quiz-verdict")
+		b.text(key, key+".why", "p", q.Why, "class", either(right, "how", "box"), "data-testid", "quiz-why")
+	}
+}
+
+// drawQuizMark draws the number of a question or a round, or whether it was right.
+func drawQuizMark(b *builder, parent, number string, marked, right bool) {
+	if marked {
+		drawTick(b, parent, parent+".mark", either(right, "won", "lost"))
+	} else {
+		b.text(parent, parent+".number", "span", number, "class", "tick", "aria-hidden", "true")
+	}
+}
+
+// drawQuizRecap draws what each round was about, with the rule of the first question that the player got wrong.
+func drawQuizRecap(b *builder, parent string, s *game.Mode) {
+	list := b.add(parent, "quiz.recap", "ul", "class", "quiz-recap", "aria-label", "The messages")
+	for i, a := range s.Answered() {
+		c, n, why := a.Before.Case, strconv.Itoa(i+1), ""
+		for j, q := range c.Questions {
+			if why == "" && a.Last.Answers[j] != q.Right {
+				why = q.Why
+			}
+		}
+		key := b.add(b.add(list, "quiz.recap."+n, "li"), "quiz.recap."+n+".button", "button", "type", "button",
+			"data-act", string(action.QuizRound), "data-arg", n, "data-testid", "quiz-recap")
+		drawQuizMark(b, key, n, true, why == "")
+		b.text(key, key+".verdict", "span", either(why == "", "Right: ", "Wrong: "), "class", "aside")
+		task, _, _ := strings.Cut(c.Task, ".")
+		drawLead(b, key, key+".words", "", "", task+".", why)
+	}
+}
+
+func drawQuizScore(b *builder, parent string, m *app.Model, s *game.Mode) {
+	a, quiz := s.Shown(), s.Challenge.Quiz
+	solved := a.Verdict() == challenge.Solved
+	body := b.add(parent, "quiz.score", "div", "class", "outcome")
+	title := b.add(body, "quiz.points", "h3", "class", either(solved, "won", "lost"), "data-testid", "quiz-score")
+	drawTick(b, title, "quiz.points.mark", either(solved, "won", "lost"))
+	b.text(title, "quiz.points.text", "span", fmt.Sprintf("%s: %d of %d right", either(solved, "Solved", "Not solved"), a.Right, quiz.Rounds))
+	switch {
+	case a.Verdict() == challenge.Open:
+		b.text(body, "quiz.needed", "p", "It stops after "+english.Count(len(s.Answered()), "message")+".")
+	case !solved:
+		b.text(body, "quiz.needed", "p", fmt.Sprintf("It takes %d. Choose a message to look at it again.", quiz.Right))
+	case s.Result == nil && s.Challenge.Teaches != "":
+		lead, rest := firstSentence(s.Challenge.Teaches)
+		drawLead(b, body, "quiz.teaches", "box", "challenge-teaches", lead, rest)
+	}
+	if s.Result != nil {
+		drawCheckedResult(b, body, m, s)
+		return
+	}
+	row := b.add(body, "quiz.onward", "div", "class", "buttons")
+	ways, more := m.Course.Onward(m.Challenges.Source().Name), either(quiz.Rounds == 8, "Eight", strconv.Itoa(quiz.Rounds))+" more"
+	if solved && len(ways) > 0 {
+		drawMainButton(b, row, m, s, ways[0].ID, ways[0].Arg, ways[0].Label, "challenge-onward")
+		drawActionButton(b, row, m, action.QuizAgain, more)
+	} else {
+		drawMainButton(b, row, m, s, action.QuizAgain, "", more, "")
+	}
+	drawOwnResult(b, parent, "quiz.result", m)
+}
+
+// drawQuizRounds draws the footer: a mark for each round. Those that the player has reached lead to their round.
+func drawQuizRounds(b *builder, s *game.Mode) {
+	answered, rounds, at := s.Answered(), s.Challenge.Quiz.Rounds, s.Quiz.Round
+	if c, _ := s.Case(); at == 0 && c != nil {
+		at = len(answered) + 1
+	}
+	b.addGroup("quiz.rounds", nil, func() {
+		row := b.add(RootTrail, "quiz.rounds", "div", "class", "quiz-rounds", "role", "group", "aria-label", "Messages")
+		b.text(row, "quiz.at", "strong", either(at == 0, english.Count(rounds, "message"), fmt.Sprintf("Message %d of %d", at, rounds)), "data-testid", "quiz-round")
+		for i := range rounds {
+			n, marked := strconv.Itoa(i+1), i < len(answered)
+			key, right := "quiz.round."+n, marked && answered[i].Right > answered[i].Before.Right
+			if marked || i == len(answered) && s.Result == nil {
+				b.add(row, key, "button", "type", "button", "data-act", string(action.QuizRound), "data-arg", n, "data-testid", "quiz-step",
+					"aria-label", "Message "+n+when(marked, either(right, ": right", ": wrong")), "aria-current", when(i+1 == at, "step"))
+			} else {
+				key = b.add(row, key+".later", "span")
+			}
+			drawQuizMark(b, key, n, marked, right)
+		}
+		b.text(row, "quiz.about", "p", fmt.Sprintf("The real etcd/raft gets the same message and marks your answers. Get %d right to solve it.", s.Challenge.Quiz.Right))
+	})
+}

@@ -1,0 +1,214 @@
+package scene
+
+import (
+	"cmp"
+	"fmt"
+	"strconv"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+	"glassraft/core/challenge"
+	"glassraft/core/view"
+)
+
+// quizPicture draws a case of a quiz as rows with one slot for each index, so that the message lies over the log.
+type quizPicture struct {
+	*builder
+	*challenge.Case
+	marked  bool // the player has answered, so the picture may give the answers away
+	columns int
+	count   int // of elements, for their keys
+}
+
+const quizPictureKey = "quiz.picture"
+
+func drawQuizPicture(b *builder, parent string, c *challenge.Case, marked bool) {
+	m := c.Message
+	p := &quizPicture{builder: b, Case: c, marked: marked, columns: max(4, len(c.Before.Log), int(m.GetIndex())+len(m.GetEntries()))}
+	b.add(parent, quizPictureKey, "div", "class", "quiz-picture", "role", "img", "data-testid", "quiz-picture",
+		"aria-label", c.Situation+when(marked, " "+c.Outcome))
+	_, slots := p.row("indexes", "")
+	for i, slot := range slots[1:] {
+		p.put(slot, "", when(i == 0, "index ")+strconv.Itoa(i+1))
+	}
+	p.drawMessage()
+	if marked {
+		p.drawComparisons()
+	}
+	p.drawOwnState()
+	if c.Before.Role == core.Leader && m.GetType() == raftpb.MsgAppResp {
+		p.drawMatches()
+	}
+	p.drawOutcome()
+}
+
+// put adds an element, and returns its key.
+func (p *quizPicture) put(parent, class, text string) string {
+	p.count++
+	return p.text(parent, parent+"."+strconv.Itoa(p.count), "div", text, "class", class)
+}
+
+// row adds a row, and returns its label and its slots by index. The label also stands in for index 0.
+func (p *quizPicture) row(class, title string) (label string, slots []string) {
+	return p.rowIn(quizPictureKey, class, title)
+}
+
+func (p *quizPicture) rowIn(parent, class, title string) (label string, slots []string) {
+	row := p.put(parent, "quiz-row "+class, "")
+	label = p.put(row, "label", "")
+	if title != "" {
+		p.put(label, "title", title)
+	}
+	slots = []string{label}
+	for all := p.put(row, "slots", ""); len(slots) <= p.columns; {
+		slots = append(slots, p.put(all, "slot", ""))
+	}
+	return label, slots
+}
+
+func (p *quizPicture) putEntry(slot string, e *raftpb.Entry, committed bool) string {
+	entry := p.put(slot, "cell "+termClass(e.GetTerm())+when(committed, " committed"), "")
+	p.put(entry, "number", fmt.Sprint(e.GetTerm()))
+	if len(e.GetData()) > 0 {
+		p.put(entry, "write", view.RequestLabel(string(e.GetData())))
+	}
+	return entry
+}
+
+func (p *quizPicture) drawMessage() {
+	m := p.Message
+	title, pill, caption, shown := "Append", "append", "term before", fmt.Sprint(m.GetLogTerm())
+	switch m.GetType() {
+	case raftpb.MsgVote:
+		title, pill, caption = "Vote for me?", "vote?", "last entry’s term"
+	case raftpb.MsgHeartbeat:
+		title, pill = "Heartbeat", "heartbeat"
+	case raftpb.MsgAppResp:
+		title, pill, caption, shown = fmt.Sprint("I have index ", m.GetIndex()), "answer", "up to here", "✓"
+	}
+	term := termClass(m.GetTerm())
+	p.put(quizPictureKey, "disc sender", core.NodeID(m.GetFrom()).String())
+	p.put(p.put(quizPictureKey, "arrow "+term, ""), "tag", pill)
+	label, slots := p.row("sent "+term, title)
+	p.put(label, "of-term", fmt.Sprint("term ", m.GetTerm()))
+	if m.GetType() == raftpb.MsgApp || m.GetType() == raftpb.MsgHeartbeat {
+		p.put(label, "", fmt.Sprint("my commit: ", m.GetCommit()))
+	}
+	if m.GetIndex() > 0 {
+		p.put(slots[m.GetIndex()], "ghost "+termClass(m.GetLogTerm()), shown)
+		p.put(slots[m.GetIndex()], "caption", caption)
+	}
+	for _, e := range m.GetEntries() {
+		p.putEntry(slots[e.GetIndex()], e, false)
+		p.put(slots[e.GetIndex()], "caption", "new entry")
+	}
+}
+
+// drawComparisons draws how the message's terms compare with the receiver's.
+func (p *quizPicture) drawComparisons() {
+	m, log := p.Message, p.Before.Log
+	label, slots := p.row("compared", "")
+	age := cmp.Compare(m.GetTerm(), uint64(p.Before.Term))
+	p.put(label, "tag", [...]string{"old term", "same term", "higher term"}[age+1])
+	compare := func(index, term uint64) {
+		words := "missing"
+		if int(index) <= len(log) {
+			words = either(log[index-1].GetTerm() == term, "same", "differs")
+		}
+		p.put(slots[index], "tag", words)
+	}
+	switch {
+	case age < 0:
+	case m.GetType() == raftpb.MsgVote:
+		words := [...]string{"shorter", "same", "longer"}[cmp.Compare(int(m.GetIndex()), len(log))+1]
+		if own := log[len(log)-1].GetTerm(); m.GetLogTerm() != own {
+			words = either(m.GetLogTerm() > own, "newer", "older")
+		}
+		p.put(slots[m.GetIndex()], "tag", words)
+	case m.GetType() == raftpb.MsgApp:
+		compare(m.GetIndex(), m.GetLogTerm())
+		for _, e := range m.GetEntries() {
+			if !p.Reply.GetReject() && int(e.GetIndex()) <= len(log) {
+				compare(e.GetIndex(), e.GetTerm())
+			}
+		}
+	}
+}
+
+func (p *quizPicture) drawOwnState() {
+	r := &p.Before
+	disc := p.put(quizPictureKey, "disc you "+termClass(r.Term)+when(r.Role == core.Leader, " leads"), "")
+	p.put(disc, "title", "You")
+	p.put(disc, "role", r.Role.String())
+	p.put(disc, "of-term", fmt.Sprint("term ", uint64(r.Term)))
+	label, slots := p.row("yours", "Your log")
+	p.put(label, "", fmt.Sprint("commit ", uint64(r.Commit)))
+	if p.Message.GetType() == raftpb.MsgVote {
+		p.put(label, "", p.describeVote(r))
+	}
+	for i, e := range r.Log {
+		entry := p.putEntry(slots[i+1], e, i < int(r.Commit))
+		if p.marked && (i >= len(p.After.Log) || p.After.Log[i].GetTerm() != e.GetTerm()) {
+			p.put(entry, "conflict", "≠")
+		}
+	}
+}
+
+func (p *quizPicture) describeVote(r *challenge.Receiver) string {
+	if r.Vote == 0 {
+		return "no vote yet"
+	}
+	return "voted for " + either(uint64(r.Vote) == p.Message.GetTo(), "yourself", r.Vote.String())
+}
+
+// drawMatches draws a bar for each follower, as long as its match index.
+func (p *quizPicture) drawMatches() {
+	all := p.put(quizPictureKey, "matches "+termClass(p.Before.Term), "")
+	for i, match := range p.Before.Match {
+		if id := core.NodeID(i + 1); uint64(id) != p.Message.GetTo() {
+			reach := match
+			if p.marked {
+				reach = p.After.Match[i]
+			}
+			label, slots := p.rowIn(all, "", id.String())
+			p.put(label, "", fmt.Sprint("match ", match)+when(reach > match, fmt.Sprint(" → ", reach)))
+			for index := 1; index <= reach; index++ {
+				p.put(slots[index], "has"+when(index > match, " gained"), "")
+			}
+		}
+	}
+}
+
+func (p *quizPicture) drawOutcome() {
+	label, slots := p.row("did"+when(!p.marked, " unknown"), "What the library did")
+	if !p.marked {
+		p.put(label, "", "You see it after you answer.")
+		return
+	}
+	r, kind := &p.After, p.Message.GetType()
+	state := fmt.Sprint("commit ", uint64(r.Commit))
+	if kind == raftpb.MsgVote {
+		state = p.describeVote(r)
+	}
+	p.put(label, "", fmt.Sprintf("%v, term %d, %s", r.Role, uint64(r.Term), state))
+	accepted := kind == raftpb.MsgApp && p.Reply != nil && !p.Reply.GetReject()
+	switch {
+	case p.Message.GetTerm() < uint64(r.Term):
+		p.put(label, "", "ignores the message")
+	case accepted:
+		p.put(label, "", fmt.Sprintf("answers “have index %d”", p.Reply.GetIndex()))
+	case kind == raftpb.MsgApp, kind == raftpb.MsgVote:
+		p.put(label, "", "answers "+either(p.Reply.GetReject(), "“no”", "“yes”"))
+	}
+	for i, slot := range slots[1:] {
+		if i < len(r.Log) {
+			p.putEntry(slot, r.Log[i], i < int(r.Commit))
+		} else if i < len(p.Before.Log) {
+			p.put(slot, "caption", "deleted")
+		}
+	}
+	if accepted {
+		p.put(p.put(slots[p.Reply.GetIndex()], "checked", ""), "", "checked up to here")
+	}
+}
