@@ -93,7 +93,8 @@ func drawQuizQuestion(b *builder, parent string, index int, q challenge.Question
 		arg := strconv.Itoa(index*game.ChoicesPerQuestion + i)
 		b.text(row, "quiz.choice."+arg, "button", choice, "type", "button", "class", when(marked && i == q.Right && !right, "meant"),
 			"data-act", string(action.QuizChoose), "data-arg", arg, "data-testid", "quiz-choice."+arg,
-			"aria-pressed", strconv.FormatBool(i == chosen), "aria-disabled", when(marked, "true"), "tabindex", when(marked, "-1"))
+			"aria-label", "Answer: "+choice, "aria-pressed", strconv.FormatBool(i == chosen),
+			"aria-disabled", when(marked, "true"), "tabindex", when(marked, "-1"))
 	}
 	if marked {
 		b.text(row, key+".verdict", "strong", either(right, "Right", "The library says: "+q.Choices[q.Right]), "class", when(!right, "wrong"), "data-testid", "quiz-verdict")
@@ -125,7 +126,11 @@ func drawQuizRecap(b *builder, parent string, s *game.Mode) {
 		drawQuizMark(b, key, n, true, why == "")
 		b.text(key, key+".verdict", "span", either(why == "", "Right: ", "Wrong: "), "class", "aside")
 		task, _, _ := strings.Cut(c.Task, ".")
-		drawLead(b, key, key+".words", "", "", task+".", why)
+		words := b.add(key, key+".words", "span")
+		b.text(words, key+".task", "strong", task+". ")
+		if why != "" {
+			b.text(words, key+".why", "span", why)
+		}
 	}
 }
 

@@ -187,9 +187,10 @@ func wordless(e scene.Element) bool {
 		return slices.Contains([]string{"was", "now", "band", "tray", "box", "lid", "slab", "lesson-mark", "tick"}, shape)
 	case "div", "dl": // an empty list
 		return attr(e, "role") == "listbox" || e.Key == "why.text" || e.Key == "script.words" || attr(e, "class") == "facts" ||
+			strings.HasPrefix(e.Key, "quiz.picture.") || // a shape in an image that has a label
 			attr(e, "class") == "outcome" // a live region of a challenge
 	case "p":
-		return e.Key == "share.state" // a live region, which is empty at first
+		return e.Key == "share.state" || e.Key == "quiz.status" // a live region, which is empty at first
 	case "dd", "code", "dt":
 		return strings.HasPrefix(e.Key, "machine.")
 	}
