@@ -23,9 +23,7 @@ func TestATaskIsTickedOffWhileTheRunPlays(t *testing.T) {
 	require.Empty(t, p.text("lesson-done"))
 	p.press("lesson-play")
 	p.waitText("lesson-done", "Done!")
-	p.press("script-return")
-	require.Empty(t, p.text("lesson-done"))
-	require.True(t, p.exists("lesson-onward"), "the way back leads to the end of the lesson")
+	require.True(t, p.exists("lesson-onward"), "a task that is done leads to the next lesson")
 }
 
 func TestSlowTheExerciseStaysInViewOnAPhone(t *testing.T) {

@@ -89,8 +89,9 @@ campaign 1
 ask Is term {S1.term} its first?
   + yes
   - no
+    why It began in term 0, not {S1.term}.
 `)
-	require.Equal(t, "# One node\n\nS1 is in term 0.\n\nIs term 1 its first?\n  + yes\n  - no\n", printed(t, "play", "-read", name))
+	require.Equal(t, "# One node\n\nS1 is in term 0.\n\nIs term 1 its first?\n  + yes\n  - no\n    It began in term 0, not 1.\n", printed(t, "play", "-read", name))
 	require.Regexp(t, `term 0\.\n\n    S1 .*candidate`, printed(t, "play", "-read", "-why", name))
 	var errs strings.Builder
 	wrong := written(t, "glassraft 1\nadd-nodes 1 voters=(1)\n----\nwrong\n")

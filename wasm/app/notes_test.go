@@ -65,7 +65,11 @@ func TestNotesOfTheTemplateAreNone(t *testing.T) {
 	require.Equal(t, 1, m.Lessons.Player().Slide().Step)
 	require.Contains(t, web.Template, "\n# This is a template")
 	for step := range m.Lessons.Player().Slide().Steps {
-		for line := range strings.SplitSeq(m.Lessons.Notes().Notes, "\n") {
+		notes := m.Lessons.Notes().Notes
+		for _, c := range m.Lessons.Player().Slide().Choices {
+			notes = strings.Replace(notes, "✗ "+c.Text+"\n"+c.Why, "", 1)
+		}
+		for line := range strings.SplitSeq(notes, "\n") {
 			require.Regexp(t, "^$|^Right answer", line, "step %d", step+1)
 		}
 		require.NoError(t, m.Update(app.Act{ID: action.LessonNext}))

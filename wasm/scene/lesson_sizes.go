@@ -14,7 +14,7 @@ func sizeClass(l player.Slide) string {
 	if extra := extraLines(l); extra > 0 {
 		switch {
 		case l.Question != "":
-			return " long longer longest"
+			return " long" + when(l.Prediction != nil || utf8.RuneCountInString(l.Question) > 72, " longer longest")
 		case countLines(l.Paragraphs, 74)+extra <= 4:
 			return " long"
 		case countLines(l.Paragraphs, 92)+extra <= 5:
@@ -38,7 +38,7 @@ func extraLines(l player.Slide) int {
 		lines += 2
 	}
 	if l.Task.Goals != nil {
-		lines += 1 + countLines([]string{taskNote(l.Task)}, 92)
+		lines += 2 + countLines([]string{taskNote(l.Task)}, 92)
 		if l.Prediction != nil && l.Prediction.Why == "" {
 			lines++
 		}

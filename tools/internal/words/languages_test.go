@@ -51,13 +51,16 @@ func TestLanguages(t *testing.T) {
 func TestTranslatedTextsHaveTheValuesOfTheRun(t *testing.T) {
 	t.Parallel()
 	got, err := words.Languages(files(map[string]string{
-		"lessons/one.txt":      "glassraft 1\nadd-nodes 1 voters=(1)\ncampaign 1\nstabilize\nsay S1 leads term {S1.term}.\n  It has {S1.last} entry.\nask Who leads term {S1.term}?\n  + S1 | S1.term = 1\n  - nobody | S1.term = 2\n",
-		"lessons/one.de.words": "say S1 leads term {S1.term}.\n= Amtszeit {S1.term} führt S1\nsay It has {S1.last} entry.\n= Einträge: {S1.last}\nask Who leads term {S1.term}?\n= Wer führt {S1.term}?\n+ S1\n= S1\n- nobody\n= niemand\n",
+		"lessons/one.txt": "glassraft 1\nadd-nodes 1 voters=(1)\ncampaign 1\nstabilize\nsay S1 leads term {S1.term}.\n  It has {S1.last} entry.\nask Who leads term {S1.term}?\n  + S1 | S1.term = 1\n  - nobody | S1.term = 2\n    why {leader} won.\nreach Down | not S1.up\nhint Crash it.\n",
+		"lessons/one.de.words": "say S1 leads term {S1.term}.\n= Amtszeit {S1.term} führt S1\nsay It has {S1.last} entry.\n= Einträge: {S1.last}\nask Who leads term {S1.term}?\n= Wer führt {S1.term}?\n+ S1\n= S1\n- nobody\n= niemand\n" +
+			"why {leader} won.\n= {leader} gewann.\nreach Down\n= Aus\nhint Crash it.\n= Schalte ihn ab.\n",
 	}))
 	require.NoError(t, err)
 	require.Equal(t, "Amtszeit 1 führt S1", got["de"]["S1 leads term 1."])
 	require.Equal(t, "Einträge: 1", got["de"]["It has 1 entry."])
 	require.Equal(t, "Wer führt 1?", got["de"]["Who leads term 1?"])
+	require.Equal(t, "S1 gewann.", got["de"]["S1 won."])
+	require.Equal(t, "Aus", got["de"]["Down"])
 }
 
 func TestLanguagesThatAreNotInStep(t *testing.T) {

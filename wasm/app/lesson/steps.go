@@ -135,9 +135,11 @@ func (m *Model) returnToScript() error {
 }
 
 // ForwardAction returns the action that continues the lesson: it goes to the next text, back to the
-// lesson if the user has left it, to the challenge in which the lesson ends, or to the next lesson.
+// lesson if the user has left it and not done its task, to the challenge in which the lesson ends, or to the next lesson.
 func (m *Model) ForwardAction() action.ID {
 	switch l := m.Player().Slide(); {
+	case l.Task.Done() && l.Next != "":
+		return action.OpenNextLesson
 	case l.LeftScript:
 		return action.ReturnToScript
 	case l.Finished && m.endsInChallenge():
