@@ -16,7 +16,7 @@ func TestEveryOptionCanChange(t *testing.T) {
 	usual := core.BaseConfig().Options
 	for _, name := range core.OptionNames() {
 		changes := 0
-		for _, value := range []string{"true", "false", "77", "lease-based", "messages-shared"} {
+		for _, value := range []string{"true", "false", "77", "lease-based", "messages-shared", "one-vote"} {
 			var c core.OptionChanges
 			if c.SetOption(name, value) != nil {
 				require.Zero(t, c, "%s=%s", name, value)

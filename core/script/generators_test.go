@@ -44,6 +44,7 @@ func setSome(t *rapid.T, set func(name, value string) error) {
 		"max-uncommitted-size":           rapid.SampledFrom([]string{"0", "17", "no-limit"}),
 		"max-committed-size-per-ready":   rapid.SampledFrom([]string{"0", "17", "no-limit"}),
 		"break":                          rapid.SampledFrom([]string{"none", "hard-state-first", "vote-not-persisted,messages-shared"}),
+		"without":                        rapid.SampledFrom([]string{"none", "one-change", "one-vote,majority-vote"}),
 	}
 	for _, name := range core.OptionNames() {
 		g, ok := values[name]

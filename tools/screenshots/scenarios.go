@@ -55,6 +55,8 @@ var scenarios = []scenario{
 			"crash 2", "crash 1", "wipe-disk 1", "run for 60ms log-level=none", "restart 1", // S1 has lost the entry.
 			"run until not safe within 3s log-level=none", "",
 		].join("\n"));`},
+	{name: "rule-off", script: `
+		glassraft.load("glassraft 1\nconfig without=majority-vote\nadd-nodes 5 voters=(1,2,3,4,5)\npartition 1,2 | 3,4,5\ncampaign 1\ncampaign 3\nstabilize\n");`},
 	{name: "intro", script: clickJS + `glassraft.pause(); click("tour"); await new Promise((done) => setTimeout(done, 16_000));`},
 	{name: "lesson", link: "lesson.one-copy.6"},
 	{name: "question", link: "lesson.two-leaders.4"},
