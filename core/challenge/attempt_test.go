@@ -99,7 +99,15 @@ func TestPossibleMoves(t *testing.T) {
 		"a label":                    {ledByS1 + "allow disk (2) hang\n  as Hang the disk", "", "S2: Hang the disk"},
 		"snapshots":                  {ledByS1 + "allow snapshot (1)\nallow compact any", "snapshot 1", "Compact S1’s log"},
 		"a write that is a move":     {threeNodes + "allow once campaign 1\nallow process-ready 1\nallow drop any", "campaign 1", "Let S1 write and send"},
-		"a paused receiver":          {threeNodes + "allow once campaign 1\nallow once pause 2\nallow deliver any", "campaign 1;pause 2", "Deliver S1’s vote request to S3"},
+		"two requests on a link": {
+			threeNodes + "allow 2 times campaign 1\nallow deliver 1>2", "campaign 1;campaign 1",
+			"Deliver S1’s vote request to S2 (term 1); Deliver S1’s vote request to S2 (term 2)",
+		},
+		"two writes on a link": {
+			threeNodes + "campaign 1\nstabilize\nallow 2 times propose 1 set x 1\nallow deliver 1>2", "propose 1 set x 1;propose 1 set x 1",
+			"Deliver S1’s append request to S2 (index 2); Deliver S1’s append request to S2 (index 3)",
+		},
+		"a paused receiver": {threeNodes + "allow once campaign 1\nallow once pause 2\nallow deliver any", "campaign 1;pause 2", "Deliver S1’s vote request to S3"},
 	} {
 		a, h := play(t, row.text+"\n"+never, row.moves)
 		var words []string
@@ -165,4 +173,15 @@ func TestAgainStopsAtTheMistake(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, challenge.Open, again.Verdict())
 	require.Equal(t, "Deliver S2’s refusal to S3", again.Last.Words)
+}
+
+// The request that S3 gets later in the same move does not matter.
+func TestAGoalMustBeKeptOnlyUntilTheOthersAreReached(t *testing.T) {
+	t.Parallel()
+	c, err := challenge.Parse("glassraft 1\nchallenge Try.\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\n" +
+		"reach A | S2.term = 1\nkeep B | S3.term = 0\nallow stabilize\n")
+	require.NoError(t, err)
+	a, err := c.Replay([]string{"stabilize"})
+	require.NoError(t, err)
+	require.Equal(t, challenge.Solved, a.Verdict())
 }

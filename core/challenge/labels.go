@@ -118,3 +118,22 @@ func describeMessageMove(verb string, m *core.Message) (label, words string) {
 	label = english.Capitalise(verb)
 	return label, fmt.Sprintf("%s %v’s %s to %v", label, m.From(), cmp.Or(nouns[0], "message"), m.To())
 }
+
+// tellApart returns the words that distinguish a message from others of its type on its link, or "" if there are none.
+func tellApart(m *core.Message, inFlight []*core.Message) string {
+	r := m.Raft
+	for _, other := range inFlight {
+		if other == m || other.From() != m.From() || other.To() != m.To() || other.Raft.GetType() != r.GetType() {
+			continue
+		}
+		switch {
+		case other.Raft.GetTerm() != r.GetTerm():
+			return fmt.Sprintf(" (term %d)", r.GetTerm())
+		case r.GetType() == raftpb.MsgApp && len(r.Entries) == 0:
+			return fmt.Sprintf(" (commit index %d)", r.GetCommit())
+		case r.GetType() == raftpb.MsgApp, r.GetType() == raftpb.MsgAppResp:
+			return fmt.Sprintf(" (index %d)", r.GetIndex()+uint64(len(r.Entries)))
+		}
+	}
+	return ""
+}

@@ -102,6 +102,7 @@ func (a *allowance) messageMoves(c *core.Cluster) []Move {
 		}
 		text := strings.TrimSuffix(fmt.Sprintf("%s %d>%d:%d", a.verb, uint64(link.From), uint64(link.To), places[link]), ":1")
 		label, words := describeMessageMove(a.verb, m)
+		words += tellApart(m, c.InFlight())
 		moves = append(moves, Move{Text: text, Label: cmp.Or(a.Label, label), Words: words, Message: m.ID, action: script.Do{Event: e}})
 	}
 	return moves
