@@ -26,7 +26,8 @@ type sourceText struct {
 func (o sourceText) String() string { return o.kind + " " + o.text }
 
 // Translate returns the translation of each text of a lesson: titles, goals, sections, sources,
-// paragraphs, questions, answers with their explanations, and the goals and hints of a task. Its errors name the first line that doesn't match
+// paragraphs, questions, answers with their explanations, and all texts of a task or a challenge.
+// Its errors name the first line that doesn't match
 // the lesson: a text that the lesson doesn't have at this point, a missing translation, a
 // translation with different numbers or node names, or a second translation of the same
 // text that differs from the first.
@@ -86,6 +87,7 @@ func sourceTexts(lesson *File) []sourceText {
 	var list []sourceText
 	for _, c := range lesson.Commands {
 		add := func(kind, text string) { list = append(list, sourceText{kind, text, c.Line}) }
+		var choices []Choice
 		switch a := c.Action.(type) {
 		case Title:
 			add("title", a.Text)
@@ -101,21 +103,32 @@ func sourceTexts(lesson *File) []sourceText {
 			}
 		case Ask:
 			add("ask", a.Question)
-			for _, choice := range a.Choices {
-				mark := "-"
-				if choice.Right {
-					mark = "+"
-				}
-				add(mark, choice.Text)
-				if choice.Why != "" {
-					add("why", choice.Why)
-				}
+			choices = a.Choices
+		case Impossible:
+			choices = a.Reasons
+		case Challenge:
+			add("challenge", a.Task)
+		case Teaches:
+			add("teaches", a.Text)
+		case Allow:
+			if a.Label != "" {
+				add("as", a.Label)
 			}
 		case Reach:
 			kind, _ := firstWord(a.String())
 			add(kind, a.Text)
 		case Hint:
 			add("hint", a.Text)
+		}
+		for _, choice := range choices {
+			mark := "-"
+			if choice.Right {
+				mark = "+"
+			}
+			add(mark, choice.Text)
+			if choice.Why != "" {
+				add("why", choice.Why)
+			}
 		}
 	}
 	return list
