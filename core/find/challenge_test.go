@@ -40,3 +40,35 @@ func TestSolve(t *testing.T) {
 		require.Equal(t, row.moves > 0, a.Verdict() == challenge.Solved, name)
 	}
 }
+
+func TestSolveSaysHowFarItGot(t *testing.T) {
+	t.Parallel()
+	const text = "glassraft 1\nchallenge Try.\nadd-nodes 3 voters=(1,2,3)\nreach Lead | leader = S3\nallow deliver MsgVote\n"
+	for name, row := range map[string]struct {
+		lines  string
+		bounds find.Bounds
+		want   find.Searched
+	}{
+		"no new state": {"allow once campaign 1\n", find.Bounds{}, find.Searched{States: 5, Depth: 4, All: true, Closed: true}},
+		"the budget":   {"allow once campaign 1\nbudget 2\n", find.Bounds{}, find.Searched{States: 4, Depth: 2, All: true}},
+		"few moves":    {"allow once campaign 1\n", find.Bounds{Moves: 2}, find.Searched{States: 4, Depth: 2}},
+		"few states":   {"allow campaign 1\n", find.Bounds{States: 3}, find.Searched{States: 5, Depth: 2}},
+	} {
+		c, err := challenge.Parse(text + row.lines)
+		require.NoError(t, err, name)
+		result, err := find.Solve(t.Context(), c, row.bounds, nil)
+		require.NoError(t, err, name)
+		require.Equal(t, row.want, result, name)
+	}
+}
+
+// On a link that loses messages, the second heartbeat can arrive although the first has left the cluster as it was.
+func TestSolveRetriesOnALossyLink(t *testing.T) {
+	t.Parallel()
+	c, err := challenge.Parse("glassraft 1\nchallenge Try.\nadd-nodes 2 voters=(1,2)\ncampaign 1\nstabilize\nforget-leader 2\nlink 1 2 loss=80%\n" +
+		"reach Heard | S2.leader = S1\nallow tick-heartbeat 1\nallow deliver 1>2\n")
+	require.NoError(t, err)
+	result, err := find.Solve(t.Context(), c, find.Bounds{Moves: 30}, nil)
+	require.NoError(t, err)
+	require.Greater(t, len(result.Solution), 2)
+}

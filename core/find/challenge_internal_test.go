@@ -1,0 +1,48 @@
+package find
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core/challenge"
+)
+
+// Solve expands only one of several equal states. That can't hide a solution if equal states have equal successors.
+func TestEqualStatesOfAChallengeHaveEqualSuccessors(t *testing.T) {
+	t.Parallel()
+	const led = "add-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\n"
+	for name, text := range map[string]string{
+		"elections":       "add-nodes 3 voters=(1,2,3)\nallow once campaign 1\nallow once campaign 2\nallow deliver any\nallow once crash 3\nallow restart 3\n",
+		"forwarded reads": led + "allow once read 2 x\nallow once propose 1 set x 1\nallow deliver 1>2 2>1\nallow once duplicate MsgReadIndex\n",
+		"walls":           led + "allow once propose any set x 1\nallow partition any\nallow heal\nallow once campaign 2\nallow stabilize\n",
+		"snapshots": led + "partition 3\npropose 1 set x 1\nstabilize\nheal\n" +
+			"allow snapshot 1\nallow compact (1)\nallow 2 times tick-heartbeat 1\nallow deliver 1>3 3>1\nallow drop MsgSnap\n",
+		"a missing rule": "config without=consistency-check\n" + led +
+			"allow once propose 1 set x 1\nallow 2 times campaign (2,3)\nallow stabilize 2 3\nallow deliver any>1\n",
+	} {
+		c, err := challenge.Parse("glassraft 1\n" + text + "challenge Try.\nreach Never | term = 99\n")
+		require.NoError(t, err, name)
+		s, first, err := newSolver(c)
+		require.NoError(t, err, name)
+		require.False(t, s.exact, name)
+		successors, merged := map[uint64][]uint64{}, 0
+		for queue := []*moveState{first}; len(queue) > 0 && merged < 20; queue = queue[1:] {
+			next := s.expand(s.start.clone(), queue[0])
+			var digests []uint64
+			for _, state := range next {
+				digests = append(digests, state.digest)
+			}
+			slices.Sort(digests)
+			digests = slices.Compact(digests)
+			if known, is := successors[queue[0].digest]; is {
+				require.Equal(t, known, digests, "%s: after %v", name, queue[0].attempt.Texts())
+				merged++
+				continue
+			}
+			successors[queue[0].digest], queue = digests, append(queue, next...)
+		}
+		require.Positive(t, merged, name)
+	}
+}
