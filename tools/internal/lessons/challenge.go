@@ -2,6 +2,7 @@ package lessons
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -14,8 +15,8 @@ import (
 	"glassraft/core/script"
 )
 
-// searchStatesMax limits the search for a solution to a challenge that claims to be impossible, so that it takes about a second.
-const searchStatesMax = 1000
+// searchStatesMax limits the search for a solution to a challenge that claims to be impossible, so that it takes under a second.
+const searchStatesMax = 500
 
 // LintChallenge returns a message for each violation of these rules in a challenge:
 //
@@ -27,6 +28,9 @@ const searchStatesMax = 1000
 //   - If a rule is off or a driver has a bug, the start doesn't make use of that, and the solution fails without it.
 func LintChallenge(ctx context.Context, file *script.File) []string {
 	c, err := challenge.Of(file)
+	if at, is := errors.AsType[script.LineError](err); is {
+		return []string{fmt.Sprintf("line %d: %v", at.Line, at.Err)}
+	}
 	if err != nil {
 		return []string{err.Error()}
 	}
@@ -161,7 +165,9 @@ func (l *challengeLint) checkMoves(line int, moves script.Moves) {
 
 // hasDefect reports whether the script switches a rule off or gives a driver a bug.
 func (l *challengeLint) hasDefect() bool {
-	isDefect := func(option string) bool { return strings.HasPrefix(option, "without=") || strings.HasPrefix(option, "break=") }
+	isDefect := func(option string) bool {
+		return strings.HasPrefix(option, "without=") || strings.HasPrefix(option, "break=")
+	}
 	h := l.newRun()
 	_, _ = l.challenge.Start(h) // checkStart has reported its error
 	return slices.ContainsFunc(strings.Fields(script.Format(h.Config(), h.Events())), isDefect)

@@ -1,0 +1,86 @@
+package main
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+const smallChallenge = `glassraft 1
+title Quietly
+challenge Elect S1.
+add-nodes 3 voters=(1,2,3)
+reach S1 leads | leader = S1
+keep S3 sleeps | S3.term = 0
+allow once campaign 1
+allow deliver MsgVote MsgVoteResp
+`
+
+func TestPlayPlaysAChallenge(t *testing.T) {
+	t.Parallel()
+	const (
+		head    = "# Quietly\nElect S1.\n\n"
+		first   = "  1. Time out S1 (campaign 1)\n"
+		winning = "\n  campaign 1\n  deliver 1>2\n  deliver 2>1\n"
+		won     = first + "  2. Deliver S1’s vote request to S2 (deliver 1>2)\n  3. Deliver S2’s vote to S1 (deliver 2>1)\n     ✓ S1 leads\n\nSolved in 3 moves.\n"
+	)
+	for name, row := range map[string]struct {
+		flag, lines string
+		status      int
+		out, errs   string // a part of each
+	}{
+		"a solution":    {"", "solution" + winning, statusOK, head + won, ""},
+		"a result":      {"", "solution\n  campaign 1\nresult Kim" + winning, statusOK, head + "Result of Kim\n\n" + won, ""},
+		"no moves yet":  {"", "", statusOK, "Still to reach:\n  S1 leads | leader = S1\nPossible moves:\n  campaign 1 ", ""},
+		"too few moves": {"", "solution\n  campaign 1\n", statusFailed, "Not solved after 1 move.", ""},
+		"a wrong move":  {"", "solution\n  campaign 1\n  crash 2\n", statusFailed, "  deliver 1>3 ", `move 2: "crash 2" is not a possible move`},
+		"a broken goal": {"", "solution\n  campaign 1\n  deliver 1>3\n", statusFailed, "     ✗ S3 sleeps\n\nNot solved: a goal", ""},
+		"the budget":    {"", "budget 1\nsolution\n  campaign 1\n", statusFailed, "the budget of 1 move is spent", ""},
+		"a reason":      {"", "impossible\n  - a.\n  + b.\n", statusOK, "Impossible, because b. (impossible 2)\n\nSolved", ""},
+		"a wrong one":   {"", "result\n  impossible 1\n", statusFailed, "not impossible for that reason", ""},
+		"a bad pattern": {"", "allow deliver some\n", statusUsage, "", "script.txt:9: allow: "},
+		"explanations":  {"-why", "solution" + winning, statusOK, first + "     # S1 ", ""},
+		"the story":     {"-story", "solution" + winning, statusOK, "S1", ""},
+		"the texts":     {"-read", "hint Ask S2.\nteaches Two do.\n", statusOK, "Hint: Ask S2.\n\nTwo do.\n", ""},
+		"a check":       {"-lesson", "solution" + winning, statusOK, "nothing wrong\n", ""},
+		"a failed one":  {"-lesson", "", statusFailed, "", "line 3: no solution shows"},
+		"the form": {
+			"-words", "allow heal\n  as Mend it\nimpossible\n  - a.\n    why Not a.\n  - b.\nteaches Two do.\n", statusOK,
+			"\nas Mend it\n= \n\n- a.\n= \n\nwhy Not a.\n= \n\n- b.\n= \n\nteaches Two do.\n= \n", "",
+		},
+	} {
+		var out, errs strings.Builder
+		args := append(strings.Fields("play "+row.flag), written(t, smallChallenge+row.lines))
+		require.Equal(t, row.status, run(t.Context(), args, &out, &errs), "%s: %s", name, &errs)
+		require.Contains(t, out.String(), row.out, name)
+		require.Contains(t, errs.String(), row.errs, name)
+	}
+}
+
+func TestFindSolvesAChallenge(t *testing.T) {
+	t.Parallel()
+	file := written(t, smallChallenge)
+	never := written(t, smallChallenge+"keep S2 sleeps | S2.term = 0\n")
+	for name, row := range map[string]struct {
+		args      []string
+		status    int
+		out, errs string
+	}{
+		"a solution":       {[]string{file}, statusFailed, "solution\n  campaign 1\n  deliver 1>2\n  deliver 2>1\n", "solved in 3 moves, and never in fewer"},
+		"of the course":    {[]string{"elect-s1"}, statusFailed, "solution\n  campaign 1\n  deliver 1>2\n  deliver 2>1\n", "solved in 3 moves"},
+		"too shallow":      {[]string{file, "-depth", "2"}, statusOK, "", "no solution within 2 moves (4 states). The search was not complete"},
+		"none at all":      {[]string{never}, statusOK, "", "no solution with any number of moves. The search was complete"},
+		"none in budget":   {[]string{written(t, smallChallenge+"budget 2\n")}, statusOK, "", "no solution within the budget of 2 moves. The search was complete"},
+		"without a rule":   {[]string{never, "-config", "without=majority-vote"}, statusFailed, "solution\n  campaign 1\n", "solved in 1 move,"},
+		"a lesson":         {[]string{"first-election"}, statusUsage, "", "the script is not a challenge"},
+		"a condition":      {[]string{file, "safe"}, statusUsage, "", "-challenge takes no condition"},
+		"another flag":     {[]string{file, "-runs", "2"}, statusUsage, "", "no flag other than -depth and -config"},
+		"a negative depth": {[]string{file, "-depth", "-1"}, statusUsage, "", "-depth -1 (legal: 0 or more)"},
+	} {
+		status, out, errs := found(t, append([]string{"-challenge"}, row.args...)...)
+		require.Equal(t, row.status, status, "%s: %s", name, errs)
+		require.Equal(t, row.out, out, name)
+		require.Contains(t, errs, row.errs, name)
+	}
+}

@@ -1,0 +1,177 @@
+package lessons_test
+
+import (
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"unicode/utf8"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core"
+	"glassraft/core/challenge"
+	"glassraft/web"
+)
+
+// courseChallenge is a challenge of the course together with its parsed script.
+type courseChallenge struct {
+	web.Challenge
+	parsed *challenge.Challenge
+}
+
+func parseChallenge(t *testing.T, text string) *challenge.Challenge {
+	t.Helper()
+	c, err := challenge.Parse(text)
+	require.NoError(t, err)
+	return c
+}
+
+// challengesWithMoves returns the course's challenges, except those in which the player is a node.
+func challengesWithMoves(t *testing.T) []courseChallenge {
+	t.Helper()
+	var list []courseChallenge
+	for _, c := range web.Challenges() {
+		if parsed := parseChallenge(t, c.Text); parsed.Quiz == nil {
+			list = append(list, courseChallenge{c, parsed})
+		}
+	}
+	require.GreaterOrEqual(t, len(list), 30)
+	return list
+}
+
+// The lint plays the solution and the shortcuts, and searches a little if the challenge claims to be impossible.
+func TestEveryChallengeDoesWhatItSays(t *testing.T) {
+	t.Parallel()
+	require.NoError(t, web.CheckChallenges())
+	for _, c := range web.Challenges() {
+		t.Run(c.Name, func(t *testing.T) {
+			t.Parallel()
+			parsed := parseChallenge(t, c.Text)
+			idle, err := parsed.Replay(nil)
+			require.NoError(t, err)
+			require.Equal(t, challenge.Open, idle.Verdict(), "doing nothing")
+			require.NotEmpty(t, parsed.Shortcuts)
+			if testing.Short() && parsed.IsImpossible() {
+				t.Skip("searches for a solution")
+			}
+			require.Empty(t, lintChallenge(t, c.Text))
+		})
+	}
+}
+
+func TestEveryChallengeHasAllItsParts(t *testing.T) {
+	t.Parallel()
+	titles := map[string]bool{}
+	for _, c := range challengesWithMoves(t) {
+		p := c.parsed
+		require.False(t, titles[p.Title], "%s: the title is taken", c.Name)
+		titles[p.Title] = true
+		require.NotEqual(t, p.Task, p.Title, c.Name)
+		require.LessOrEqual(t, utf8.RuneCountInString(p.Task), 160, c.Name)
+		require.NotEmpty(t, p.Level, c.Name)
+		require.NotEmpty(t, p.Sources, c.Name)
+		require.NotEmpty(t, p.Teaches, c.Name)
+		require.Contains(t, []int{2, 3}, len(p.Hints), "%s: hints", c.Name)
+		require.Len(t, p.Reasons, 3, c.Name)
+		require.NotEmpty(t, p.Reasons[0].Why, "%s: it needs reasons of its own", c.Name)
+		require.Greater(t, p.Budget, len(p.Solution), "%s: the budget must forgive a detour", c.Name)
+		for line := range strings.Lines(c.Text) {
+			require.LessOrEqual(t, utf8.RuneCountInString(strings.TrimSuffix(line, "\n")), 90, "%s: %s", c.Name, line)
+		}
+	}
+}
+
+func TestChallengesUseTheCoursesWordsAndSources(t *testing.T) {
+	if testing.Short() {
+		t.Skip("matches many patterns against all challenges")
+	}
+	t.Parallel()
+	places := regexp.MustCompile(`§[\d.]*\d|Figure \d+`)
+	for _, c := range challengesWithMoves(t) {
+		p := c.parsed
+		texts := []string{p.Title, p.Task, p.Teaches}
+		for _, g := range p.Goals {
+			texts = append(texts, g.Text)
+		}
+		for _, r := range p.Reasons {
+			texts = append(texts, r.Text, r.Why)
+		}
+		require.Empty(t, wordsToAvoid(t, "glassraft 1\nsay "+strings.Join(append(texts, p.Hints...), " / ")+"\n"), c.Name)
+		for _, source := range p.Sources {
+			work := "Raft paper "
+			if strings.Contains(source, "dissertation") {
+				work = "dissertation "
+			}
+			for _, at := range places.FindAllString(source, -1) {
+				require.NotEmpty(t, cited[work+at], "%s cites %s%s", c.Name, work, at)
+			}
+		}
+	}
+}
+
+func TestEachLessonOfThePathEndsInAChallenge(t *testing.T) {
+	t.Parallel()
+	course, err := os.ReadFile("../../../web/course.txt")
+	require.NoError(t, err)
+	path := regexp.MustCompile(`(?m)^short +(\S+)`).FindAllStringSubmatch(string(course), -1)
+	require.NotEmpty(t, path)
+	list := challengesWithMoves(t)
+	for _, lesson := range path {
+		i := slices.IndexFunc(list, func(c courseChallenge) bool { return c.After == lesson[1] })
+		require.GreaterOrEqual(t, i, 0, "no challenge has after=%s", lesson[1])
+		require.LessOrEqual(t, len(list[i].parsed.Solution), 7, "%s must take only a few minutes", list[i].Name)
+	}
+}
+
+func TestEachRuleHasAChallengeThatBreaksRaftWithoutIt(t *testing.T) {
+	t.Parallel()
+	list := challengesWithMoves(t)
+	for _, rule := range core.AllRules() {
+		require.True(t, slices.ContainsFunc(list, func(c courseChallenge) bool {
+			return c.parsed.Config().Options.Without.Has(rule) && !c.parsed.IsImpossible()
+		}), "%v", rule)
+	}
+}
+
+// Neither the form of a challenge nor that of its reasons may tell a player what to claim.
+func TestNobodyCanGuessWhatIsImpossible(t *testing.T) {
+	t.Parallel()
+	type form struct{ hints, budget int }
+	var impossible []courseChallenge
+	possible := map[form]bool{}
+	for _, c := range challengesWithMoves(t) {
+		if c.parsed.IsImpossible() {
+			impossible = append(impossible, c)
+		} else {
+			possible[form{len(c.parsed.Hints), c.parsed.Budget}] = true
+		}
+	}
+	require.GreaterOrEqual(t, len(impossible), 6)
+	scores := map[string]int{}
+	for _, c := range impossible {
+		require.True(t, possible[form{len(c.parsed.Hints), c.parsed.Budget}], "%s: no possible challenge has its budget and as many hints", c.Name)
+		scores[[]string{2: "two hints", 3: "three hints"}[len(c.parsed.Hints)]]++
+		var lengths []int
+		for _, r := range c.parsed.Reasons {
+			lengths = append(lengths, len(r.Text))
+		}
+		for i, r := range c.parsed.Reasons {
+			if !r.Right {
+				continue
+			}
+			scores[[]string{"the first", "the second", "the third"}[i]]++
+			if lengths[i] == slices.Max(lengths) {
+				scores["the longest"]++
+			}
+			if lengths[i] == slices.Min(lengths) {
+				scores["the shortest"]++
+			}
+		}
+	}
+	for _, strategy := range []string{"the first", "the second", "the third", "the longest", "the shortest"} {
+		require.Less(t, 2*scores[strategy], len(impossible), "%s reason is right too often", strategy)
+	}
+	require.GreaterOrEqual(t, 3*min(scores["two hints"], scores["three hints"]), len(impossible), "the number of hints gives them away")
+}
