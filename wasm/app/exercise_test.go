@@ -24,7 +24,7 @@ func TestTasksCanBeDoneWithThePagesControls(t *testing.T) {
 		"lease":                 "heal; :run for 300ms; clock node=1 speed=10%; select 1; isolate; :run for 600ms; :propose leader set x 4; :run for 100ms; read node=1 key=x; :run for 10ms",
 		"promise":               "select 3; restart; select 1; " + string(action.HangDisk) + "; propose; :run for 500ms",
 		"remove-the-leader":     "select 4; transfer; :run until leader = S4; select 3; remove; :run for 1s",
-		"added-before-removed":  "change-members changes=r4; :run for 500ms; " + string(action.AddLearner) + "; :run for 500ms; select 5; promote; :run for 500ms",
+		"added-before-removed":  "select 4; remove; :run for 500ms; " + string(action.AddLearner) + "; :run for 500ms; select 5; promote; :run for 500ms",
 		"the-leader-that-slept": "select 2; " + string(action.FreezeNode) + "; :run for 1s; :propose leader set x 4; :run for 100ms; " + string(action.UnfreezeNode) + "; read node=2 key=x; :run for 100ms",
 	} {
 		t.Run(lesson, func(t *testing.T) {

@@ -2,6 +2,7 @@ package command
 
 import (
 	"fmt"
+	"slices"
 
 	"glassraft/core"
 	"glassraft/core/script"
@@ -24,7 +25,7 @@ func (m *Model) memberActions() []action.Action {
 		},
 		m.memberAction(action.Action{ID: action.Promote, Label: "Make it a voter", Help: "Ask the leader to make this node a voter"}, "v", func(n *view.Node) bool { return n.Standing != view.StandingVoter }),
 		m.memberAction(action.Action{ID: action.Demote, Label: "Make it a learner", Help: "Ask the leader to make this node a learner"}, "l", func(n *view.Node) bool { return n.Standing != view.StandingLearner }),
-		m.memberAction(action.Action{ID: action.RemoveNode, Label: "Remove it", Help: "Ask the leader to remove this node from the cluster"}, "r", func(n *view.Node) bool { return n.Standing != view.StandingOutside }),
+		m.memberAction(action.Action{ID: action.RemoveNode, Label: "Remove it", Help: "Ask the leader to remove this node from the cluster"}, "r", m.isMemberForLeader),
 		{
 			ID: action.ChangeMembers, Label: "Change several …", MenuTestID: "Members", Help: "Change several members at once, through a joint configuration",
 			Enabled: func() bool { return m.leaderID() != 0 },
@@ -46,6 +47,12 @@ func (m *Model) memberActions() []action.Action {
 			},
 		},
 	}
+}
+
+// isMemberForLeader reports whether the leader counts a node as a member. The node itself may never have heard of that.
+func (m *Model) isMemberForLeader(n *view.Node) bool {
+	leader, ok := m.session.Frame.Leader()
+	return ok && (slices.Contains(leader.Membership.Voters, n.ID) || slices.Contains(leader.Membership.Learners, n.ID))
 }
 
 // memberAction returns an action that changes the membership of one node.
