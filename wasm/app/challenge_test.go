@@ -128,11 +128,9 @@ func TestAWrongReasonIsNoMove(t *testing.T) {
 	require.Equal(t, challenge.Solved, m.Challenges.Attempt().Verdict())
 }
 
-func TestTheBestKnownNumberIsKeptBackInHarderChallenges(t *testing.T) {
+func TestTheBestKnownNumberIsKeptBackUntilTheLastHint(t *testing.T) {
 	t.Parallel()
 	m := playing(t)
-	require.Equal(t, 6, m.Challenges.Best())
-	require.NoError(t, m.Load(strings.Replace(twoLeaders(t), "level basic", "level advanced", 1)))
 	for range 2 {
 		require.Zero(t, m.Challenges.Best())
 		press(t, m, action.ShowHint)

@@ -139,13 +139,13 @@ func alternatives(words []string) string {
 }
 
 // Best returns the number of moves in the best known solution, or 0 if there is none or it is kept back. The number tells that
-// the challenge is possible, so only a basic challenge shows it before the player has solved it or has taken all hints.
+// the challenge is possible, so the player sees it only after solving the challenge or taking all hints.
 func (m *Model) Best() int {
 	s := m.Mode()
 	c := s.Challenge
 	_, solvedBefore := m.course.SolvedIn(s.source.Name)
 	solved := solvedBefore || s.own.steps[len(s.own.steps)-1].Verdict() == challenge.Solved
-	if c.IsImpossible() || !solved && c.Level != "basic" && s.Hints < len(c.Hints) {
+	if c.IsImpossible() || !solved && s.Hints < len(c.Hints) {
 		return 0
 	}
 	return len(c.Solution)
