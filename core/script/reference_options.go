@@ -140,6 +140,10 @@ func verbOptions() map[string][]optionDoc {
 			{"index", "a log index", core.AddNodes{}.Index, "The nodes start with a snapshot that ends at this index, which must be at least 2. 0 means no snapshot."},
 			{"content", "a request", none, "The snapshot holds the state after this request. It needs an index."},
 		},
+		"be-a-node": {
+			{"rounds", "a whole number", defaultInWords("8"), "The number of messages that the player decides about."},
+			{"right", "a whole number", defaultInWords("all rounds"), "The number of rounds in which every answer must be right."},
+		},
 		"tick": {{"count", unitTicks, tickCountDefault, "How far the node's clock advances."}},
 		"set-randomized-election-timeout": {
 			{"timeout", unitTicks, noDefault, "The election timeout. It lasts until the node's term or role changes."},
