@@ -8,7 +8,6 @@ import (
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/course"
 	"glassraft/wasm/english"
-	"glassraft/web"
 )
 
 const challengesAbout = "You make the moves. Some can’t be done, and you say why."
@@ -133,21 +132,21 @@ func describeSolved(c course.ChallengeItem) string {
 
 // challengePictures hold the class and the path of each shape, in a view box of 64 by 64.
 var challengePictures = map[string][][2]string{
-	web.KindVotes: {
+	course.KindVotes: {
 		{"t1 solid", "M32 3a8 8 0 1 0 .01 0"},
 		{"t1", "M54 19a8 8 0 1 0 .01 0 M46 45a8 8 0 1 0 .01 0"},
 		{"t0", "M10 19a8 8 0 1 0 .01 0 M18 45a8 8 0 1 0 .01 0"},
 	},
-	web.KindNode: {
+	course.KindNode: {
 		{"t4 solid", "M17 2h30a7 7 0 0 1 0 14H17a7 7 0 0 1 0-14"},
 		{"t3", "M32 23a19 19 0 1 0 .01 0 M27 37a5 5 0 1 1 8 4q-3 2-3 5 M32 51v.5"},
 	},
-	web.KindLogs: {
+	course.KindLogs: {
 		{"t1 pale", "M5 4h23v14H5z M5 25h23v14H5z M5 46h23v14H5z"},
 		{"t1", "M36 4h23v14H36z M36 25h23v14H36z"},
 		{"t2", "M36 46h23v14H36z"},
 	},
-	web.KindRule: {
+	course.KindRule: {
 		{"t0", "M29 4 9 11v17q0 22 20 32l2-13-7-11 8-10-5-11z"},
 		{"t6 pale", "M37 4l19 7v17q0 22-20 32l2-13-7-11 8-10-4-11z"},
 	},

@@ -116,6 +116,14 @@ func (m *Model) Onward(name string) (ways []Way) {
 // SetLeadingLesson notes which lesson leads to the challenge that is being opened, for Onward. name is "" if none does.
 func (m *Model) SetLeadingLesson(name string) { m.leadingLesson = name }
 
+// The values of a challenge's Kind, for the scene, which does not know package web.
+const (
+	KindVotes = web.KindVotes
+	KindLogs  = web.KindLogs
+	KindRule  = web.KindRule
+	KindNode  = web.KindNode
+)
+
 // ChallengeItem is a challenge with the reader's progress in it.
 type ChallengeItem struct {
 	*web.Challenge
