@@ -3,8 +3,12 @@ package e2e_test
 import (
 	"testing"
 
+	"glassraft/core"
+
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
+
+	"glassraft/core"
 )
 
 // lastStep is the end of a lesson whose task is to split a vote.
@@ -15,7 +19,7 @@ func TestATaskIsTickedOffWhileTheRunPlays(t *testing.T) {
 	p := lessonAt(t, lastStep, 1280, 720)
 	p.clickNode(2)
 	p.press("crash")
-	for _, node := range []int{1, 3} {
+	for _, node := range []core.NodeID{1, 3} {
 		p.clickNode(node)
 		p.press("campaign")
 	}

@@ -28,13 +28,14 @@ func TestKeysOfSlidesGoThroughALesson(t *testing.T) {
 	}
 }
 
-// One press too many at the end of a lesson opens the next one. The key for back undoes that.
+// In a presentation, one press too many at the end of a lesson opens the next one. The key for back undoes that.
 func TestAPressTooManyCanBeUndone(t *testing.T) {
 	t.Parallel()
 	lessons := web.Lessons()
 	for _, key := range []string{"PageUp", "ArrowLeft"} {
 		m := page(t, 3)
 		act(t, m, action.OpenLesson, lessons[1].Name)
+		act(t, m, action.TogglePresenting, "")
 		require.NotContains(t, enabled(m), action.LessonBack, "the user has opened this lesson")
 		for !m.Lessons.Player().Slide().Finished {
 			require.NoError(t, m.Update(app.Key{Key: "PageDown"}))

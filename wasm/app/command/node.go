@@ -61,7 +61,7 @@ func (m *Model) nodeActions() []action.Action {
 		m.nodeAction(action.Action{ID: action.Snapshot, Label: "Snapshot", Where: action.WhereNode, Help: "Save a snapshot of the node's state machine to its disk"}, func(n *view.Node) bool {
 			return n.Up && n.Applied > n.Log.Snapshot.ID.Index
 		}, action.Command("snapshot")),
-		m.nodeAction(action.Action{ID: action.Compact, Label: "Compact", Where: action.WhereNode, Help: "Discard the log that the node's snapshot covers"}, func(n *view.Node) bool {
+		m.nodeAction(action.Action{ID: action.Compact, Label: "Compact", Where: action.WhereNode, Help: "Discard the log that the node's snapshot covers; take a snapshot first"}, func(n *view.Node) bool {
 			return n.Up && n.Log.Snapshot.ID.Index > n.Log.Compacted.Index
 		}, func(v action.Values) ([]script.Action, error) {
 			id, err := action.ParseNode(v["node"])
