@@ -27,6 +27,7 @@ var docPages = []docPage{
 	{"scripts", "Writing scripts for Glassraft"},
 	{"language", "Glassraft's script language"},
 	{"differences", "Where the Raft paper, the library and etcd differ"},
+	{"challenges", "Writing challenges for Glassraft"},
 }
 
 func (p docPage) fileName() string { return p.name + ".html" }

@@ -46,8 +46,12 @@ func drawScriptToolbar(b *builder, m *app.Model, p *player.Model) {
 	switch {
 	case m.Editor.Open:
 		ids = []action.ID{action.LoadDraft, action.DiscardDraft}
-		if isEnabled(m, action.OpenLessonGuide) {
-			ids = append(ids, action.OpenLessonGuide)
+		guide := action.OpenLessonGuide
+		if m.Editor.Preview.IsChallenge {
+			guide = action.OpenChallengeGuide
+		}
+		if isEnabled(m, guide) {
+			ids = append(ids, guide)
 		}
 	case p.IsOpen():
 		ids = []action.ID{action.ScriptBack, action.ScriptNext, action.ScriptRunToEnd, action.ScriptRestart, action.EditScript, action.CloseScript}

@@ -56,7 +56,7 @@ var Menus = []Menu{
 		},
 		{
 			{"Open and keep", []MenuItem{{ID: OpenFile}, {ListScripts, "Scripts …"}, {ID: ListSavedRuns}, {ID: SaveRun}, {ID: GradeResults}}},
-			{"Write", []MenuItem{{ID: NewScript}, {ID: NewLesson}, {ID: NewChallenge}, {ID: EditChallenge}, {ID: OpenLessonGuide}, {ID: RunToScript}, {ID: ResumeDraft}}},
+			{"Write", []MenuItem{{ID: NewScript}, {ID: NewLesson}, {ID: NewChallenge}, {ID: EditChallenge}, {ID: OpenLessonGuide}, {ID: OpenChallengeGuide}, {ID: RunToScript}, {ID: ResumeDraft}}},
 		},
 		{
 			{"Save for other tools", []MenuItem{{SaveScript, "Script"}, {ExportTrace, "Trace (lines of JSON)"}, {ExportShiViz, "ShiViz"}, {ExportTLA, "TLA+ trace"}, {ExportHistory, "Clients' history"}}},

@@ -136,6 +136,11 @@ func (m *Model) Actions() []action.Action {
 			Do:      action.Simple(func() { m.window.Send(browser.OpenGuide{Name: "lessons"}) }),
 		},
 		{
+			ID: action.OpenChallengeGuide, Label: "How to write challenges", MenuTestID: "Run", Help: "A page about the goals, moves and hints of a challenge",
+			Enabled: m.window.HasSite,
+			Do:      action.Simple(func() { m.window.Send(browser.OpenGuide{Name: "challenges"}) }),
+		},
+		{
 			ID: action.RunToScript, Label: "Turn the run into a script", MenuTestID: "Run", Help: "Turn the events up to here into a script that you can edit",
 			Enabled:  func() bool { return !m.Open },
 			Do:       func(string) error { return m.Edit(m.session.CheckedScript()) },

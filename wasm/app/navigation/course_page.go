@@ -43,7 +43,8 @@ var courseActions = []action.ID{
 	action.ListSavedRuns, action.OpenSavedRun, action.DeleteSavedRun,
 	action.ToggleMenu, action.OpenPalette, action.PickMatch, action.CloseDialog, action.DismissBanner, action.ShowHelp,
 	action.CycleTheme, action.ToggleContrast, action.ToggleMotion, action.BlackScreen,
-	action.OpenTeachingGuide, action.OpenDifferences, action.OpenLessonGuide, action.OpenLicences, action.OpenOfflineSettings,
+	action.OpenTeachingGuide, action.OpenDifferences, action.OpenLessonGuide, action.OpenChallengeGuide,
+	action.OpenLicences, action.OpenOfflineSettings,
 }
 
 // Intercept shows the run before an action that is about the run, so that nothing happens out of sight.
