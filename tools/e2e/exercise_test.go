@@ -7,8 +7,6 @@ import (
 
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
-
-	"glassraft/core"
 )
 
 // lastStep is the end of a lesson whose task is to split a vote.
