@@ -18,7 +18,7 @@ func TestAChallengeIsSolvedByMouseKeyboardAndTouch(t *testing.T) {
 		{testID("node.1"), "campaign 1"}, {testID("node.3"), "campaign 3"}, {`[data-link="1>2"]`, "deliver 1>2"},
 		{`[data-link="3>2"]`, "deliver 3>2"}, {`[data-link="2>1"]`, "deliver 2>1"}, {`[data-link="2>3"]`, "deliver 2>3"},
 	}
-	button := func(move string) string { return `.pop [data-arg="` + move + `"]` }
+	button := func(move string) string { return `.popover [data-arg="` + move + `"]` }
 	p := openPage(t)
 	p.callText("load", string(text))
 

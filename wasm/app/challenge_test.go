@@ -55,7 +55,7 @@ func TestUndoneMovesCanBeRedoneUntilAnotherIsMade(t *testing.T) {
 	t.Parallel()
 	m := playing(t, "campaign 1", "deliver 1>2", "deliver 2>1")
 	s, end := m.Challenges.Mode(), m.TraceHash()
-	require.Contains(t, s.Told.News, "S1 won term 1.")
+	require.Contains(t, s.Summary.News, "S1 won term 1.")
 	for _, key := range []string{"ArrowLeft", "Ctrl+z", "y", "Home"} {
 		require.NoError(t, m.Update(app.Key{Key: key}))
 	}
@@ -67,7 +67,7 @@ func TestUndoneMovesCanBeRedoneUntilAnotherIsMade(t *testing.T) {
 	require.Error(t, m.Update(app.Act{ID: action.GoToMove, Arg: "4"}))
 	click(t, m, action.GoToMove, "1")
 	makeMoves(t, m, "deliver 1>3")
-	require.Regexp(t, "S3 votes for S1.* S3 then writes to its disk.$", s.Told.Sentence)
+	require.Regexp(t, "S3 votes for S1.* S3 then writes to its disk.$", s.Summary.Sentence)
 	require.Len(t, s.Steps(), 3)
 	require.NotContains(t, enabled(m), action.RedoMove)
 }
@@ -165,7 +165,7 @@ func TestReplaysReturnToThePlayersMoves(t *testing.T) {
 	}
 	require.False(t, m.Moving())
 	require.Equal(t, "deliver 3>2", s.Shown().Last.Text)
-	require.Contains(t, s.Told.Sentence, "S2 refuses to vote for S3")
+	require.Contains(t, s.Summary.Sentence, "S2 refuses to vote for S3")
 	click(t, m, action.GoToMove, "7")
 	require.Equal(t, challenge.Open, s.Shown().Verdict())
 	press(t, m, action.EndReplay)

@@ -44,7 +44,7 @@ func TestALessonEndsInItsChallengeAndThePathGoesOn(t *testing.T) {
 	state := m.DescribeChallenge(m.ChallengeState()).(map[string]any)
 	require.Equal(t, true, state["solved"])
 	require.Contains(t, state["link"], "https://example.org/#result1.")
-	require.Equal(t, action.Invocation{ID: action.OpenLesson, Arg: second.Name}, m.Course.Onward(first.Challenge)[0].Invocation)
+	require.Equal(t, action.Invocation{ID: action.OpenLesson, Arg: second.Name}, m.Course.NextLinks(first.Challenge)[0].Invocation)
 
 	require.NoError(t, m.Update(app.OpenLink{Fragment: end}))
 	require.Equal(t, action.OpenNextLesson, m.Lessons.ForwardAction(), "the challenge is solved")

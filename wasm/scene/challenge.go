@@ -12,18 +12,18 @@ import (
 // drawChallenge draws what surrounds the stage in a challenge: the task, the panel with the goals, and the moves so far.
 func drawChallenge(b *builder, m *app.Model) {
 	if s := m.Challenges.Mode(); s != nil {
-		drawErrand(b, m, s)
+		drawChallengeTask(b, m, s)
 		if s.Challenge.Quiz != nil {
 			drawQuiz(b, m, s)
 			return
 		}
-		drawQuest(b, m, s)
-		drawTrail(b, m, s)
+		drawChallengePanel(b, m, s)
+		drawMoveList(b, m, s)
 	}
 }
 
-// drawErrand draws the challenge's number, chapter and task.
-func drawErrand(b *builder, m *app.Model, s *game.Mode) {
+// drawChallengeTask draws the challenge's number, chapter and task.
+func drawChallengeTask(b *builder, m *app.Model, s *game.Mode) {
 	key := "task." + strconv.Itoa(m.Session.Generation) // Another challenge is another page.
 	b.addGroup(key, nil, func() {
 		b.add(RootTask, key, "div", "data-page", when(s.Follows, "yes"), "data-testid", "challenge")
@@ -65,11 +65,11 @@ func drawErrand(b *builder, m *app.Model, s *game.Mode) {
 // taskLengthLong is the length above which a task gets smaller type.
 const taskLengthLong = 80
 
-// drawTrail draws the footer: the moves, of which the last few show their words, and the buttons that go back and forth.
-func drawTrail(b *builder, m *app.Model, s *game.Mode) {
+// drawMoveList draws the footer: the moves, of which the last few show their words, and the buttons that go back and forth.
+func drawMoveList(b *builder, m *app.Model, s *game.Mode) {
 	at, steps := s.Shown().Count, s.Steps()
-	b.addGroup("trail.moves", nil, func() {
-		row := b.add(RootTrail, "trail.moves", "div", "class", "tabs", "role", "group", "aria-label", "Moves")
+	b.addGroup("move-list.moves", nil, func() {
+		row := b.add(RootMoveList, "move-list.moves", "div", "class", "tabs", "role", "group", "aria-label", "Moves")
 		whose := "Your moves"
 		switch {
 		case s.Replay.Kind == game.BestSolution:
@@ -77,21 +77,21 @@ func drawTrail(b *builder, m *app.Model, s *game.Mode) {
 		case s.Result != nil:
 			whose = "Moves"
 		}
-		b.text(row, "trail.whose", "strong", whose)
+		b.text(row, "move-list.whose", "strong", whose)
 		if len(steps) == 1 {
-			b.text(row, "trail.none", "span", "none yet", "class", "hint")
+			b.text(row, "move-list.none", "span", "none yet", "class", "hint")
 		}
 		for _, step := range steps[1:] {
 			n := strconv.Itoa(step.Count)
-			key := b.add(row, "trail.move."+n, "button", "type", "button", "class", when(step.Count > at, "later"), "title", step.Last.Words,
+			key := b.add(row, "move-list.move."+n, "button", "type", "button", "class", when(step.Count > at, "later"), "title", step.Last.Words,
 				"data-act", string(action.GoToMove), "data-arg", n, "data-testid", "challenge-step",
 				"aria-current", when(step.Count == at, "step"), "data-in-view", when(step.Count == max(at, 1), "yes"))
 			b.text(key, key+".n", "span", n, "class", "n")
 			b.text(key, key+".words", "span", " "+step.Last.Words, "class", either(step.Count > at-3 && step.Count <= at+1, "words", "aside"))
 		}
 	})
-	b.addGroup("trail.buttons", nil, func() {
-		row := b.add(RootTrail, "trail.buttons", "div", "class", "buttons")
+	b.addGroup("move-list.buttons", nil, func() {
+		row := b.add(RootMoveList, "move-list.buttons", "div", "class", "buttons")
 		drawIconButton(b, row, m, action.UndoMove, either(s.IsOwn(), "Undo", "Back"), iconUndo)
 		drawIconButton(b, row, m, action.RedoMove, either(s.IsOwn(), "Redo", "Next"), iconRedo)
 		drawActionButton(b, row, m, action.RestartChallenge, when(!s.IsOwn(), "To the start"))

@@ -15,49 +15,49 @@ import (
 	"glassraft/wasm/english"
 )
 
-// drawSolved draws what the challenge teaches, and the ways on from it.
+// drawSolved draws what the challenge teaches, and the links to what follows it.
 func drawSolved(b *builder, parent string, m *app.Model, s *game.Mode) {
 	a, c, best := s.Shown(), s.Challenge, m.Challenges.Best()
 	for i, reason := range c.Reasons {
 		if a.Last.Text == challenge.Claim(i) {
-			drawLead(b, parent, "quest.right", "tip", "challenge-right", "It is impossible because "+reason.Text, reason.Why)
+			drawLead(b, parent, "challenge.right", "tip", "challenge-right", "It is impossible because "+reason.Text, reason.Why)
 		}
 	}
 	if best > 0 && a.Count <= best {
-		b.text(parent, "quest.praise", "p", either(a.Count < best, "That beats the best known solution.", "That matches the best known solution."), "class", "praise", "data-testid", "challenge-praise")
+		b.text(parent, "challenge.praise", "p", either(a.Count < best, "That beats the best known solution.", "That matches the best known solution."), "class", "praise", "data-testid", "challenge-praise")
 	}
 	if c.Teaches != "" {
 		lead, rest := firstSentence(c.Teaches)
-		drawLead(b, parent, "quest.teaches", "box", "challenge-teaches", lead, rest)
+		drawLead(b, parent, "challenge.teaches", "box", "challenge-teaches", lead, rest)
 		if len(c.Sources) > 0 {
-			b.text("quest.teaches", "quest.sources", "span", " See "+strings.Join(c.Sources, "; ")+".", "class", "note")
+			b.text("challenge.teaches", "challenge.sources", "span", " See "+strings.Join(c.Sources, "; ")+".", "class", "note")
 		}
 	}
-	row := b.add(parent, "quest.onward", "div", "class", "buttons")
-	ways := m.Course.Onward(m.Challenges.Source().Name)
+	row := b.add(parent, "challenge.next-links", "div", "class", "buttons")
+	nextLinks := m.Course.NextLinks(m.Challenges.Source().Name)
 	switch {
 	case isEnabled(m, action.ReplayWithRules) && !s.SawRules:
 		drawMainButton(b, row, m, s, action.ReplayWithRules, "", replayLabel(s), "")
-	case len(ways) > 0:
-		drawMainButton(b, row, m, s, ways[0].ID, ways[0].Arg, ways[0].Label, "challenge-onward")
-		ways = ways[1:]
+	case len(nextLinks) > 0:
+		drawMainButton(b, row, m, s, nextLinks[0].ID, nextLinks[0].Arg, nextLinks[0].Label, "challenge-onward")
+		nextLinks = nextLinks[1:]
 	default:
 		drawMainButton(b, row, m, s, action.CopyResult, "", "", "challenge-hand-in")
 	}
-	for i, way := range ways {
-		b.text(row, "quest.way."+strconv.Itoa(i), "button", way.Label, "type", "button", "data-act", string(way.ID), "data-arg", way.Arg, "title", way.Title, "data-testid", "challenge-onward")
+	for i, next := range nextLinks {
+		b.text(row, "challenge.next-link."+strconv.Itoa(i), "button", next.Label, "type", "button", "data-act", string(next.ID), "data-arg", next.Arg, "title", next.Title, "data-testid", "challenge-onward")
 	}
 	if best > 0 && a.Count > best {
-		b.text(row, "quest.retry", "button", "Try for "+strconv.Itoa(best), "type", "button", "data-act", string(action.RestartChallenge), "data-testid", "challenge-retry")
+		b.text(row, "challenge.retry", "button", "Try for "+strconv.Itoa(best), "type", "button", "data-act", string(action.RestartChallenge), "data-testid", "challenge-retry")
 	}
-	links := b.add(parent, "quest.links", "div", "class", "buttons links")
+	links := b.add(parent, "challenge.links", "div", "class", "buttons links")
 	if isEnabled(m, action.WatchSolution) && !slices.Equal(a.Texts(), c.Solution) {
 		drawActionButton(b, links, m, action.WatchSolution, "")
 	}
 	if s.SawRules && isEnabled(m, action.ReplayWithRules) {
 		drawActionButton(b, links, m, action.ReplayWithRules, replayLabel(s))
 	}
-	b.text(links, "quest.free", "button", "Go on in free play", "type", "button", "data-act", string(action.GoToFreePlay), "data-testid", "challenge-free")
+	b.text(links, "challenge.free", "button", "Go on in free play", "type", "button", "data-act", string(action.GoToFreePlay), "data-testid", "challenge-free")
 }
 
 // replayLabel returns the label of action.ReplayWithRules.
@@ -70,13 +70,13 @@ func drawReplay(b *builder, parent string, m *app.Model, s *game.Mode) {
 	a, r, last := s.Shown(), s.Replay, len(s.Steps())-1
 	switch {
 	case a.Count < last && r.Kind == game.BestSolution:
-		drawLead(b, parent, "quest.next", "how", "challenge-next", "Next:", s.Steps()[a.Count+1].Last.Words+".")
+		drawLead(b, parent, "challenge.next", "how", "challenge-next", "Next:", s.Steps()[a.Count+1].Last.Words+".")
 	case a.Count == last && r.Kind == game.WithRules:
 		skipped := when(r.Skipped > 0, fmt.Sprintf("%d of your %d moves can’t even be made.", r.Skipped, r.Skipped+last))
-		drawLead(b, parent, "quest.next", "tip", "challenge-replay-end",
+		drawLead(b, parent, "challenge.next", "tip", "challenge-replay-end",
 			either(a.Verdict() == challenge.Solved, "These moves reach the goal in a correct Raft, too.", "In a correct Raft, these moves don’t reach the goal."), skipped)
 	}
-	row := b.add(parent, "quest.replay", "div", "class", "buttons")
+	row := b.add(parent, "challenge.replay", "div", "class", "buttons")
 	back := either(s.Result == nil, "Back to your moves", "Back to the result")
 	switch {
 	case a.Count == last:
@@ -117,10 +117,10 @@ func drawOwnResult(b *builder, parent, key string, m *app.Model) {
 func drawCheckedResult(b *builder, parent string, m *app.Model, s *game.Mode) {
 	r, c := s.Result, s.Challenge
 	if r.Problem != "" {
-		b.text(parent, "quest.problem", "p", r.Problem, "class", "box bad", "data-testid", "result-problem")
+		b.text(parent, "challenge.problem", "p", r.Problem, "class", "box bad", "data-testid", "result-problem")
 	}
 	if a := s.Shown(); strings.HasPrefix(a.Last.Text, "impossible") {
-		b.text(parent, "quest.claimed", "p", a.Last.Words, "class", "tip", "data-testid", "result-claim")
+		b.text(parent, "challenge.claimed", "p", a.Last.Words, "class", "tip", "data-testid", "result-claim")
 	}
 	class, lead, rest := "tip", "The moves were played and checked again.", "The challenge is the same as the one in the course."
 	switch {
@@ -131,8 +131,8 @@ func drawCheckedResult(b *builder, parent string, m *app.Model, s *game.Mode) {
 		class, lead = "box bad", "This is not the course’s challenge “"+c.Title+"”."
 		rest = "Its start, goals, moves or budget differ, and its code is " + c.Code() + ". If a teacher changed it, drop their file and this result on the page together."
 	}
-	drawLead(b, parent, "quest.trust", class, "result-trust", lead, rest)
-	row := b.add(parent, "quest.onward", "div", "class", "buttons")
+	drawLead(b, parent, "challenge.trust", class, "result-trust", lead, rest)
+	row := b.add(parent, "challenge.next-links", "div", "class", "buttons")
 	if last := len(s.Steps()) - 1; s.Shown().Count < last {
 		drawMainButton(b, row, m, s, action.RedoMove, "", "Next move", "replay-next")
 	} else if last > 0 && c.Quiz == nil {

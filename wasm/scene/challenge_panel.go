@@ -16,26 +16,26 @@ import (
 	"glassraft/wasm/english"
 )
 
-// drawQuest draws the panel beside the stage: the goals, and below them whatever the player can read or do next.
-func drawQuest(b *builder, m *app.Model, s *game.Mode) {
-	b.addGroup("quest.top", nil, func() {
-		top := b.add(RootQuest, "quest.top", "div", "class", "top")
+// drawChallengePanel draws the panel beside the stage: the goals, and below them whatever the player can read or do next.
+func drawChallengePanel(b *builder, m *app.Model, s *game.Mode) {
+	b.addGroup("challenge.top", nil, func() {
+		top := b.add(RootChallengePanel, "challenge.top", "div", "class", "top")
 		drawVerdict(b, top, s)
 		drawGoals(b, top, s)
 		drawFaults(b, top, m, s)
 	})
 	if moves := s.MovesOf(panels.Selection{}); len(moves) > 0 && !s.Claiming { // They come before the texts, so that they stay in place.
-		b.addGroup("quest.whole", nil, func() {
-			drawMoveButtons(b, m, RootQuest, "quest.whole", "buttons whole", "Moves of the whole cluster", moves, focusAt(s, game.FocusPanel))
+		b.addGroup("challenge.whole", nil, func() {
+			drawMoveButtons(b, m, RootChallengePanel, "challenge.whole", "buttons whole", "Moves of the whole cluster", moves, focusAt(s, game.FocusPanel))
 		})
 	}
 	isSolved := s.Replay.Kind == game.NoReplay && s.Shown().Verdict() == challenge.Solved
-	b.addGroup("quest.body", nil, func() {
-		body := b.add(RootQuest, "quest.body", "div", "class", "body")
+	b.addGroup("challenge.body", nil, func() {
+		body := b.add(RootChallengePanel, "challenge.body", "div", "class", "body")
 		if !s.Claiming {
 			drawMeter(b, body, m, s)
 		}
-		drawTold(b, body, s, isSolved)
+		drawSummary(b, body, s, isSolved)
 		switch {
 		case s.Replay.Kind != game.NoReplay:
 			drawReplay(b, body, m, s)
@@ -50,8 +50,8 @@ func drawQuest(b *builder, m *app.Model, s *game.Mode) {
 		}
 	})
 	if isSolved && s.IsOwn() && !m.Dialogs.IsOpen() { // The dialog Share has the same fields.
-		b.addGroup("quest.result", [3]any{s.Shown(), m.Challenges.Player, s.Copied}, func() {
-			drawOwnResult(b, RootQuest, "quest.result", m)
+		b.addGroup("challenge.result", [3]any{s.Shown(), m.Challenges.Player, s.Copied}, func() {
+			drawOwnResult(b, RootChallengePanel, "challenge.result", m)
 		})
 	}
 }
@@ -72,7 +72,7 @@ func drawVerdict(b *builder, parent string, s *game.Mode) {
 	case s.Result != nil && a.Count == len(s.Steps())-1:
 		text, class = "Not solved", "lost"
 	}
-	key := b.add(parent, "quest.verdict", "h3", "class", class, "aria-live", "polite", "tabindex", "-1",
+	key := b.add(parent, "challenge.verdict", "h3", "class", class, "aria-live", "polite", "tabindex", "-1",
 		"data-focus", focusAt(s, game.FocusVerdict), "data-testid", "challenge-verdict")
 	if class != "" {
 		drawTick(b, key, key+"."+class, class)
@@ -91,7 +91,7 @@ func drawTick(b *builder, parent, key, state string) {
 // drawGoals draws each goal with its mark, and the move that reached or broke it.
 func drawGoals(b *builder, parent string, s *game.Mode) {
 	a := s.Shown()
-	list := b.add(parent, "quest.goals", "ul", "class", "wants")
+	list := b.add(parent, "challenge.goals", "ul", "class", "wants")
 	for i, g := range a.Goals {
 		state, note := "", either(g.Move == 0, "at the start", "move "+strconv.Itoa(g.Move))
 		switch {
@@ -104,7 +104,7 @@ func drawGoals(b *builder, parent string, s *game.Mode) {
 		default:
 			note = "not yet"
 		}
-		key := b.add(list, "quest.goal."+strconv.Itoa(i), "li", "data-testid", "challenge-goal", "data-state", state)
+		key := b.add(list, "challenge.goal."+strconv.Itoa(i), "li", "data-testid", "challenge-goal", "data-state", state)
 		drawTick(b, key, key+".tick", state)
 		text := b.add(key, key+".what", "span", "class", "what")
 		b.text(text, key+".text", "span", g.Text+" ")
@@ -122,7 +122,7 @@ func drawFaults(b *builder, parent string, m *app.Model, s *game.Mode) {
 		for i := range m.Session.Frame.Nodes {
 			isOff = isOff || slices.Contains(m.Session.Frame.Nodes[i].Without, rule.String())
 		}
-		key := "quest.rule." + rule.String()
+		key := "challenge.rule." + rule.String()
 		switch {
 		case isOff:
 			drawLead(b, parent, key, "fault", "challenge-rule", "Rule off: "+rule.Title()+".", "Here, "+rule.Without()+".")
@@ -131,7 +131,7 @@ func drawFaults(b *builder, parent string, m *app.Model, s *game.Mode) {
 		}
 	}
 	if breaks := m.Commands.DriverBreaks(); len(breaks) > 0 {
-		drawLead(b, parent, "quest.breaks", "fault", "challenge-rule", "The driver is broken on purpose:", strings.Join(breaks, ", ")+".")
+		drawLead(b, parent, "challenge.breaks", "fault", "challenge-rule", "The driver is broken on purpose:", strings.Join(breaks, ", ")+".")
 	}
 }
 
@@ -157,32 +157,32 @@ func firstSentence(text string) (first, rest string) {
 // drawMeter draws the number of moves, against the budget and the best known solution.
 func drawMeter(b *builder, parent string, m *app.Model, s *game.Mode) {
 	count, best, budget := s.Shown().Count, m.Challenges.Best(), s.Challenge.Budget
-	row := b.add(parent, "quest.meter", "p", "class", "meter")
-	b.text(row, "quest.count", "strong", either(budget > 0, fmt.Sprintf("%d of ", count)+english.Count(budget, "move"), english.Count(count, "move"))+" ", "data-testid", "challenge-count")
+	row := b.add(parent, "challenge.meter", "p", "class", "meter")
+	b.text(row, "challenge.count", "strong", either(budget > 0, fmt.Sprintf("%d of ", count)+english.Count(budget, "move"), english.Count(count, "move"))+" ", "data-testid", "challenge-count")
 	end := float64(cmp.Or(budget, max(count+1, best+best/4+1, 5)))
 	percent := func(n int) string { return formatCoord(min(float64(n)/end, 1)*100) + "%" }
-	bar := b.add(row, "quest.bar", "svg:svg", "aria-hidden", "true")
-	b.add(bar, "quest.bar.all", "svg:rect", "y", "6", "width", "100%", "height", "8", "rx", "4", "class", "all")
-	b.add(bar, "quest.bar.used", "svg:rect", "y", "6", "width", percent(count), "height", "8", "rx", "4", "class", "used")
+	bar := b.add(row, "challenge.bar", "svg:svg", "aria-hidden", "true")
+	b.add(bar, "challenge.bar.all", "svg:rect", "y", "6", "width", "100%", "height", "8", "rx", "4", "class", "all")
+	b.add(bar, "challenge.bar.used", "svg:rect", "y", "6", "width", percent(count), "height", "8", "rx", "4", "class", "used")
 	if best > 0 {
-		b.add(bar, "quest.bar.best", "svg:rect", "x", percent(best), "width", "5", "height", "20", "class", "best")
-		b.text(row, "quest.best", "span", "best known: "+strconv.Itoa(best), "class", "note", "data-testid", "challenge-best")
+		b.add(bar, "challenge.bar.best", "svg:rect", "x", percent(best), "width", "5", "height", "20", "class", "best")
+		b.text(row, "challenge.best", "span", "best known: "+strconv.Itoa(best), "class", "note", "data-testid", "challenge-best")
 	}
 }
 
-// drawTold draws what the last move did. The region stays while it is empty, so that screen readers announce its changes.
-func drawTold(b *builder, parent string, s *game.Mode, isSolved bool) {
-	region := b.add(parent, "quest.told", "div", "class", "outcome", "aria-live", "polite")
+// drawSummary draws what the last move did. The region stays while it is empty, so that screen readers announce its changes.
+func drawSummary(b *builder, parent string, s *game.Mode, isSolved bool) {
+	region := b.add(parent, "challenge.summary", "div", "class", "outcome", "aria-live", "polite")
 	a := s.Shown()
 	if s.Claiming {
 		return
 	}
-	if s.Told.Sentence != "" && !(isSolved && s.IsOwn() && s.Challenge.Teaches != "") {
-		lead, class := strings.Join(s.Told.News, " "), "box"
+	if s.Summary.Sentence != "" && !(isSolved && s.IsOwn() && s.Challenge.Teaches != "") {
+		lead, class := strings.Join(s.Summary.News, " "), "box"
 		if s.Replay.Kind == game.WithRules && a.Count == s.Replay.Stop {
 			lead, class = either(len(s.RulesOff) > 0, "Here the rule stops you.", "Here a correct driver differs."), "box good"
 		}
-		drawLead(b, region, "quest.said", class, "challenge-told", lead, s.Told.Sentence)
+		drawLead(b, region, "challenge.said", class, "challenge-told", lead, s.Summary.Sentence)
 	}
 	if !s.IsOwn() {
 		return
@@ -190,46 +190,46 @@ func drawTold(b *builder, parent string, s *game.Mode, isSolved bool) {
 	switch verdict := a.Verdict(); {
 	case verdict == challenge.Broken:
 		i := slices.IndexFunc(a.Goals, func(g challenge.Goal) bool { return g.Keep && g.Decided })
-		drawLead(b, region, "quest.stuck", "box bad", "challenge-stuck", "That broke a goal.", "“"+a.Goals[i].Text+"” must stay true.")
+		drawLead(b, region, "challenge.stuck", "box bad", "challenge-stuck", "That broke a goal.", "“"+a.Goals[i].Text+"” must stay true.")
 	case verdict == challenge.OutOfMoves:
-		drawLead(b, region, "quest.stuck", "box bad", "challenge-stuck", "You are out of moves.", "Go back, and try another way.")
+		drawLead(b, region, "challenge.stuck", "box bad", "challenge-stuck", "You are out of moves.", "Go back, and try another way.")
 	case verdict == challenge.Open && len(s.Moves) == 0:
-		drawLead(b, region, "quest.stuck", "box bad", "challenge-stuck", "No move is left.", "Go back, and try another way.")
+		drawLead(b, region, "challenge.stuck", "box bad", "challenge-stuck", "No move is left.", "Go back, and try another way.")
 	}
 }
 
 // drawChoices draws what the player can do while the challenge is not solved.
 func drawChoices(b *builder, parent string, m *app.Model, s *game.Mode) {
 	if len(s.Moves) == 0 {
-		row := b.add(parent, "quest.back", "div", "class", "buttons")
+		row := b.add(parent, "challenge.back", "div", "class", "buttons")
 		drawMainButton(b, row, m, s, action.UndoMove, "", "Undo the last move", "challenge-undo")
-		b.text(row, "quest.restart", "button", "Start again", "type", "button", "data-act", string(action.RestartChallenge))
+		b.text(row, "challenge.restart", "button", "Start again", "type", "button", "data-act", string(action.RestartChallenge))
 	} else {
-		b.text(parent, "quest.how", "p", s.Instruction(), "class", "how", "data-testid", "challenge-instruction")
+		b.text(parent, "challenge.how", "p", s.Instruction(), "class", "how", "data-testid", "challenge-instruction")
 	}
-	hints := b.add(parent, "quest.hints", "div", "class", "outcome", "aria-live", "polite", "data-in-view", when(s.Focus.Place == game.FocusHints, strconv.Itoa(s.Hints)))
+	hints := b.add(parent, "challenge.hints", "div", "class", "outcome", "aria-live", "polite", "data-in-view", when(s.Focus.Place == game.FocusHints, strconv.Itoa(s.Hints)))
 	for i, hint := range s.Challenge.Hints[:s.Hints] {
-		key := "quest.hint." + strconv.Itoa(i)
+		key := "challenge.hint." + strconv.Itoa(i)
 		drawLead(b, hints, key, "tip", "challenge-hint-text", fmt.Sprintf("Hint %d of %d.", i+1, len(s.Challenge.Hints)), hint)
 	}
-	row := b.add(parent, "quest.help", "div", "class", "buttons help")
+	row := b.add(parent, "challenge.help", "div", "class", "buttons help")
 	if len(s.Challenge.Hints) > 0 {
 		drawActionButton(b, row, m, action.ShowHint, when(s.Hints > 0 && s.Hints < len(s.Challenge.Hints), "Next hint"))
 	}
 	a, _ := m.Dispatcher.ByID(action.ToggleReasons)
-	claim := b.add(row, "quest.claim", "button", "type", "button", "data-act", string(a.ID), "data-testid", string(a.ID), "title", a.Help, "data-focus", focusAt(s, game.FocusClaim))
-	b.text(claim, "quest.claim.long", "span", a.Label, "class", "long")
-	b.text(claim, "quest.claim.short", "span", "Impossible …", "class", "short")
+	claim := b.add(row, "challenge.claim", "button", "type", "button", "data-act", string(a.ID), "data-testid", string(a.ID), "title", a.Help, "data-focus", focusAt(s, game.FocusClaim))
+	b.text(claim, "challenge.claim.long", "span", a.Label, "class", "long")
+	b.text(claim, "challenge.claim.short", "span", "Impossible …", "class", "short")
 
-	more := b.add(parent, "quest.more", "div", "class", "buttons links")
+	more := b.add(parent, "challenge.more", "div", "class", "buttons links")
 	a, _ = m.Dispatcher.ByID(action.ToggleMoveList)
-	b.text(more, "quest.lister", "button", fmt.Sprintf("All possible moves (%d)", len(s.Moves)), "type", "button", "data-act", string(a.ID), "data-testid", string(a.ID),
-		"title", a.Help, "aria-expanded", strconv.FormatBool(s.Listing), "data-focus", focusAt(s, game.FocusLister))
-	if ways := m.Course.Onward(m.Challenges.Source().Name); len(ways) > 0 && ways[0].ID == action.OpenLesson {
-		b.text(more, "quest.skip", "button", "Skip to the next lesson", "type", "button", "data-act", string(ways[0].ID), "data-arg", ways[0].Arg, "data-testid", "challenge-skip")
+	b.text(more, "challenge.list-button", "button", fmt.Sprintf("All possible moves (%d)", len(s.Moves)), "type", "button", "data-act", string(a.ID), "data-testid", string(a.ID),
+		"title", a.Help, "aria-expanded", strconv.FormatBool(s.Listing), "data-focus", focusAt(s, game.FocusListButton))
+	if nextLinks := m.Course.NextLinks(m.Challenges.Source().Name); len(nextLinks) > 0 && nextLinks[0].ID == action.OpenLesson {
+		b.text(more, "challenge.skip", "button", "Skip to the next lesson", "type", "button", "data-act", string(nextLinks[0].ID), "data-arg", nextLinks[0].Arg, "data-testid", "challenge-skip")
 	}
 	if s.Listing && len(s.Moves) > 0 {
-		drawMoveButtons(b, m, parent, "quest.list", "options", "All possible moves", s.Moves, focusAt(s, game.FocusList))
+		drawMoveButtons(b, m, parent, "challenge.list", "options", "All possible moves", s.Moves, focusAt(s, game.FocusList))
 	}
 }
 
@@ -254,26 +254,26 @@ func usesLeft(move challenge.Move) string {
 // drawMainButton draws the button that gets the focus when an attempt has ended or a replay begins.
 func drawMainButton(b *builder, parent string, m *app.Model, s *game.Mode, id action.ID, arg, label, testID string) {
 	a, _ := m.Dispatcher.ByID(id)
-	b.text(parent, "quest.main", "button", cmp.Or(label, a.Label), "type", "button", "class", "primary", "data-act", string(id), "data-arg", arg,
+	b.text(parent, "challenge.main", "button", cmp.Or(label, a.Label), "type", "button", "class", "primary", "data-act", string(id), "data-arg", arg,
 		"data-testid", cmp.Or(testID, string(id)), "title", a.Help, "data-focus", focusAt(s, game.FocusOutcome))
 }
 
 // drawReasons draws the reasons that continue "This is impossible because", and what is wrong with the one that was checked.
 func drawReasons(b *builder, parent string, m *app.Model, s *game.Mode) {
-	b.text(parent, "quest.because", "h3", "This is impossible because …", "id", "because", "class", "because")
-	list := b.add(parent, "quest.reasons", "div", "class", "options reasons", "role", "group", "aria-labelledby", "because")
+	b.text(parent, "challenge.because", "h3", "This is impossible because …", "id", "because", "class", "because")
+	list := b.add(parent, "challenge.reasons", "div", "class", "options reasons", "role", "group", "aria-labelledby", "because")
 	for i, reason := range s.Challenge.Reasons {
 		n := strconv.Itoa(i)
-		b.text(list, "quest.reason."+n, "button", reason.Text, "type", "button", "data-act", string(action.ChooseReason), "data-arg", n, "data-testid", "challenge-reason",
+		b.text(list, "challenge.reason."+n, "button", reason.Text, "type", "button", "data-act", string(action.ChooseReason), "data-arg", n, "data-testid", "challenge-reason",
 			"aria-pressed", strconv.FormatBool(i == s.Reason), "data-focus", when(i == 0, focusAt(s, game.FocusReasons)))
 	}
-	answer := b.add(parent, "quest.answer", "div", "class", "outcome", "aria-live", "polite")
+	answer := b.add(parent, "challenge.answer", "div", "class", "outcome", "aria-live", "polite")
 	if s.Refuted { // Without a reply of its own, the reason may be true. The words must not tell whether another one is right.
-		drawLead(b, answer, "quest.refuted", "box bad", "challenge-refuted", "That doesn’t make it impossible.",
+		drawLead(b, answer, "challenge.refuted", "box bad", "challenge-refuted", "That doesn’t make it impossible.",
 			cmp.Or(s.Challenge.Reasons[s.Reason].Why, "Keep trying, or look for another reason."))
 	}
-	row := b.add(parent, "quest.check", "div", "class", "buttons check")
+	row := b.add(parent, "challenge.check", "div", "class", "buttons check")
 	drawActionButton(b, row, m, action.CheckReason, "")
 	drawActionButton(b, row, m, action.ToggleReasons, "Keep trying")
-	b.text(parent, "quest.every", "p", "Every challenge offers this answer, and only some are impossible.", "class", "how")
+	b.text(parent, "challenge.every", "p", "Every challenge offers this answer, and only some are impossible.", "class", "how")
 }

@@ -115,7 +115,7 @@ func TestEveryChallengeCanBeSolvedOnAPhonesStage(t *testing.T) {
 		require.Equal(t, challenge.Solved, m.Challenges.Attempt().Verdict(), c.Name)
 		if len(s.RulesOff) > 0 {
 			require.NoError(t, m.Update(app.Act{ID: action.ReplayWithRules}), c.Name)
-			require.Contains(t, textIn(scene.Draw(m), "quest.said"), "Here the rule stops you.", c.Name)
+			require.Contains(t, textIn(scene.Draw(m), "challenge.said"), "Here the rule stops you.", c.Name)
 		}
 	}
 }

@@ -121,7 +121,7 @@ func newNodeState(b *builder, m *app.Model, n *view.Node, newestTerm core.Term) 
 		when(s.selected, " selected") + when(n.Paused || n.Stuck, " paused")
 	if c := m.Challenges.Mode(); c != nil {
 		s.point, s.focus = strconv.FormatUint(uint64(n.ID), 10), when(c.Focus.Piece.Node == n.ID, focusAt(c, game.FocusPiece))
-		s.class += when(c.Beckons(n.ID), " playable")
+		s.class += when(c.IsHighlighted(n.ID), " playable")
 	}
 	return s
 }

@@ -23,7 +23,7 @@ func drawQuiz(b *builder, m *app.Model, s *game.Mode) {
 		}
 	})
 	b.addGroup("quiz.right", nil, func() {
-		right := b.add(RootQuest, "quiz.right", "div", "class", "quiz-side")
+		right := b.add(RootChallengePanel, "quiz.right", "div", "class", "quiz-side")
 		// The region stays from round to round, so that screen readers announce the marks when they appear in it.
 		b.text(right, "quiz.status", "p", describeAnswers(c, answers), "class", "aside", "role", "status", "data-testid", "quiz-status")
 		if c != nil {
@@ -155,9 +155,9 @@ func drawQuizScore(b *builder, parent string, m *app.Model, s *game.Mode) {
 		return
 	}
 	row := b.add(body, "quiz.onward", "div", "class", "buttons")
-	ways, more := m.Course.Onward(m.Challenges.Source().Name), either(quiz.Rounds == 8, "Eight", strconv.Itoa(quiz.Rounds))+" more"
-	if solved && len(ways) > 0 {
-		drawMainButton(b, row, m, s, ways[0].ID, ways[0].Arg, ways[0].Label, "challenge-onward")
+	nextLinks, more := m.Course.NextLinks(m.Challenges.Source().Name), either(quiz.Rounds == 8, "Eight", strconv.Itoa(quiz.Rounds))+" more"
+	if solved && len(nextLinks) > 0 {
+		drawMainButton(b, row, m, s, nextLinks[0].ID, nextLinks[0].Arg, nextLinks[0].Label, "challenge-onward")
 		drawActionButton(b, row, m, action.QuizAgain, more)
 	} else {
 		drawMainButton(b, row, m, s, action.QuizAgain, "", more, "")
@@ -172,7 +172,7 @@ func drawQuizRounds(b *builder, s *game.Mode) {
 		at = len(answered) + 1
 	}
 	b.addGroup("quiz.rounds", nil, func() {
-		row := b.add(RootTrail, "quiz.rounds", "div", "class", "quiz-rounds", "role", "group", "aria-label", "Messages")
+		row := b.add(RootMoveList, "quiz.rounds", "div", "class", "quiz-rounds", "role", "group", "aria-label", "Messages")
 		b.text(row, "quiz.at", "strong", either(at == 0, english.Count(rounds, "message"), fmt.Sprintf("Message %d of %d", at, rounds)), "data-testid", "quiz-round")
 		for i := range rounds {
 			n, marked := strconv.Itoa(i+1), i < len(answered)

@@ -64,9 +64,9 @@ const (
 	RootCourse         = "course"
 	RootHeadline       = "headline"
 	RootTask           = "task"
-	RootQuest          = "quest"
+	RootChallengePanel = "challenge-panel"
 	RootQuiz           = "quiz"
-	RootTrail          = "trail"
+	RootMoveList       = "move-list"
 	RootCluster        = "cluster"
 	RootStage          = "stage" // the SVG; only its attributes are set
 	RootLinks          = "stage.links"

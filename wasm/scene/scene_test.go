@@ -64,7 +64,7 @@ func wellFormed(t require.TestingT, l lists, s scene.Scene) {
 // repeated are the data-testids that several elements may share.
 var repeated = []string{"story-item", "strip.number", "strip.leader", "strip.fork", "choice", "message", "violation", "match", "fork", "kept-run", "site-script", "lesson", "lesson-say", "lesson-choice", "lesson-section", "lesson-error", "script-word", "script-differs",
 	"quiz-question", "quiz-verdict", "quiz-why", "quiz-hint", "quiz-step", "quiz-recap",
-	"challenge-goal", "challenge-move", "challenge-step", "challenge-reason", "challenge-rule", "challenge-hint-text", "challenge-onward", "challenge-pop"}
+	"challenge-goal", "challenge-move", "challenge-step", "challenge-reason", "challenge-rule", "challenge-hint-text", "challenge-onward", "challenge-popover"}
 
 var knownActions = sync.OnceValue(func() map[action.ID]bool {
 	m, err := app.New(core.Defaults(), 1)

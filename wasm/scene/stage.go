@@ -49,7 +49,7 @@ func isPlayingFast(m *app.Model) bool {
 func drawStageOverlay(b *builder, m *app.Model) {
 	if s := m.Challenges.Mode(); s != nil {
 		drawClient(b, m)
-		drawPops(b, m, s)
+		drawPopovers(b, m, s)
 		return
 	}
 	drawLosses(b, m)

@@ -23,7 +23,7 @@ var rootKeys = []string{
 	scene.RootLogs, scene.RootLogHead, scene.RootLogBody, scene.RootLogPan, scene.RootWhy, scene.RootTabs, scene.RootNext, scene.RootInspector, scene.RootReference,
 	scene.RootScript, scene.RootLesson, scene.RootReport, scene.RootTimeline, scene.RootLanes, scene.RootTracks, scene.RootCursor, scene.RootScrub,
 	scene.RootStory, scene.RootStoryEarlier, scene.RootStoryLater, scene.RootStrip, scene.RootStripFirst, scene.RootStripLast, scene.RootLanesButton,
-	scene.RootTimelineNote, scene.RootTimelineTools, scene.RootDialog, scene.RootForm, scene.RootTask, scene.RootQuest, scene.RootQuiz, scene.RootTrail,
+	scene.RootTimelineNote, scene.RootTimelineTools, scene.RootDialog, scene.RootForm, scene.RootTask, scene.RootChallengePanel, scene.RootQuiz, scene.RootMoveList,
 }
 
 // lists are the names that patch.js allows and refuses, read from its source.

@@ -150,7 +150,7 @@ var views = []view{
 	{"script that is edited", fresh, "script-input", `await tour(); await panel("script"); await click("script-edit");`},
 	{"course", "", "course", `await busy(); await key("g"); await until(() => document.querySelector("[data-act=open-lesson]"), "the lessons");`},
 	{"list of challenges", "#challenges", "challenges-next", ``},
-	{"challenge", "#challenge.just-enough-votes", "challenge-pop", `await seen("challenge"); glassraft.do("campaign 1"); await click("challenge-hint"); await click("move-list"); await click("message");`},
+	{"challenge", "#challenge.just-enough-votes", "challenge-popover", `await seen("challenge"); glassraft.do("campaign 1"); await click("challenge-hint"); await click("move-list"); await click("message");`},
 	{"challenge that is called impossible", "#challenge.ghost-write", "challenge-refuted", `await click("impossible"); await click("challenge-reason"); await click("impossible-check");`},
 	{"solved challenge", "#challenge.two-timer", "result-link", solveTwoTimer},
 	{"replay with a rule on", "#challenge.two-timer", "replay-end", solveTwoTimer + `await click("replay-rules"); await until(() => id("challenge-told")?.matches(".good"), "the stop");`},

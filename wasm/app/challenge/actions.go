@@ -45,7 +45,7 @@ func (m *Model) Actions() []action.Action {
 			ID: action.ToggleMoveList, Label: "All moves", Help: "List every move that is possible now (M)", Enabled: isUnsolved,
 			Do: action.Simple(func() {
 				s := m.Mode()
-				s.focus(FocusLister, panels.Selection{})
+				s.focus(FocusListButton, panels.Selection{})
 				if s.Listing, s.Claiming = !s.Listing, false; s.Listing && len(s.Moves) > 0 {
 					s.Focus.Place = FocusList
 				}

@@ -25,10 +25,10 @@ type Mode struct {
 	RulesOff  []string       // the names of the rules that it switches off
 	Follows   bool           // it was opened from another challenge
 
-	Replay Replay           // what is shown instead of the player's moves
-	Moves  []challenge.Move // the moves that the player can make now
-	Told   Told             // what the last move did
-	Before *view.Frame      // the cluster before the last move if the page has just come from there; otherwise nil
+	Replay  Replay           // what is shown instead of the player's moves
+	Moves   []challenge.Move // the moves that the player can make now
+	Summary Summary          // what the last move did
+	Before  *view.Frame      // the cluster before the last move if the page has just come from there; otherwise nil
 
 	Pointed  panels.Selection // the node or message under the pointer or with the focus
 	Focus    Focus
@@ -65,18 +65,18 @@ type Focus struct {
 type FocusPlace uint8
 
 const (
-	FocusNowhere FocusPlace = iota
-	FocusPiece              // a node or a message
-	FocusMoves              // the first move beside a node or a message
-	FocusList               // the first move in the list of all moves
-	FocusPanel              // the first move that concerns the whole cluster
-	FocusVerdict            // the heading that says that the challenge is solved
-	FocusOutcome            // the main button after a failure, or in a replay
-	FocusReasons            // the first reason why it is impossible
-	FocusHints              // the hints, which are only scrolled into view
-	FocusLister             // the button that opens the list of all moves
-	FocusTask               // the heading, in a quiz
-	FocusClaim              // the button that opens the reasons
+	FocusNowhere    FocusPlace = iota
+	FocusPiece                 // a node or a message
+	FocusMoves                 // the first move beside a node or a message
+	FocusList                  // the first move in the list of all moves
+	FocusPanel                 // the first move that concerns the whole cluster
+	FocusVerdict               // the heading that says that the challenge is solved
+	FocusOutcome               // the main button after a failure, or in a replay
+	FocusReasons               // the first reason why it is impossible
+	FocusHints                 // the hints, which are only scrolled into view
+	FocusListButton            // the button that opens the list of all moves
+	FocusTask                  // the heading, in a quiz
+	FocusClaim                 // the button that opens the reasons
 )
 
 func (s *Mode) focus(place FocusPlace, piece panels.Selection) {

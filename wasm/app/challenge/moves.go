@@ -117,7 +117,7 @@ func (m *Model) show(count int) error {
 		s.Moves = l.attempt().Moves(m.session.History())
 	}
 	m.save()
-	return m.tell()
+	return m.summarise()
 }
 
 // goTo goes to a move for the player. The focus may have been on anything that the other move doesn't have.
@@ -212,15 +212,15 @@ func (m *Model) checkReason() error {
 	return m.playFrom(challenge.Claim(s.Reason))
 }
 
-// Beckons reports whether a node should draw the player's eye: it has moves, and no message has any.
-func (s *Mode) Beckons(id core.NodeID) (beckons bool) {
+// IsHighlighted reports whether a node should draw the player's eye: it has moves, and no message has any.
+func (s *Mode) IsHighlighted(id core.NodeID) (highlighted bool) {
 	for _, move := range s.Moves {
 		if move.Message != (core.MsgID{}) {
 			return false
 		}
-		beckons = beckons || move.Node == id
+		highlighted = highlighted || move.Node == id
 	}
-	return beckons
+	return highlighted
 }
 
 // EndMotion ends the animation of the last move, so that the stage can be rearranged at once.

@@ -46,7 +46,7 @@ func (s *Mode) Case() (c *challenge.Case, answers []int) {
 	return s.Shown().Case, nil
 }
 
-// drawMessages begins a quiz anew, with a new seed.
+// drawMessages begins a quiz again, with a new seed.
 func (m *Model) drawMessages() error {
 	s := m.Mode()
 	m.quizzes++

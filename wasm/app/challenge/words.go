@@ -14,8 +14,8 @@ import (
 	"glassraft/wasm/app/panels"
 )
 
-// Told is what a move did, in plain words.
-type Told struct {
+// Summary is what a move did, in plain words.
+type Summary struct {
 	Sentence string   // the explanation of the event that matters most
 	News     []string // what came of the move, as the story tells it
 }
@@ -23,12 +23,12 @@ type Told struct {
 // newsMax limits the items of the story that are told about one move. The last ones are the outcome.
 const newsMax = 3
 
-// tell explains the last move. A move that the player aims at a node or a message is told by its first event, since the others
+// summarise explains the last move. A move that the player aims at a node or a message is told by its first event, since the others
 // only carry it out. One that concerns the whole cluster is told by its last turning point. An ignored rule matters more than both.
-func (m *Model) tell() error {
+func (m *Model) summarise() error {
 	s, h := m.Mode(), m.session.History()
 	a := s.Shown()
-	if s.Told = (Told{}); a.Before == nil || a.Events == a.Before.Events {
+	if s.Summary = (Summary{}); a.Before == nil || a.Events == a.Before.Events {
 		return nil
 	}
 	events, key := h.Line(), a.Before.Events+1
@@ -43,13 +43,13 @@ func (m *Model) tell() error {
 	story := h.Story(events[a.Events-1])
 	for i := max(h.Story(events[a.Before.Events-1]).Len(), story.Len()-newsMax); i < story.Len(); i++ {
 		if item := story.Item(i); item.Event != key || item.Deed == "" { // The sentence tells what the player did.
-			s.Told.News = append(s.Told.News, item.Text+".")
+			s.Summary.News = append(s.Summary.News, item.Text+".")
 		}
 	}
 	if err := m.session.ExplainEarlier(events[key-1]); err != nil {
 		return err
 	}
-	s.Told.Sentence = m.session.Explanation.Sentence
+	s.Summary.Sentence = m.session.Explanation.Sentence
 	mark := h.Mark(events[key-1])
 	if now, ok := m.session.Frame.Node(mark.Node); !ok || !now.Up || hasUnsaved(now) || mark.Milestones.Has(history.RoleChanged) && mark.Role != core.Follower {
 		return nil
@@ -59,7 +59,7 @@ func (m *Model) tell() error {
 		return err
 	}
 	if then, _ := view.Capture(h.Cluster()).Node(mark.Node); hasUnsaved(then) {
-		s.Told.Sentence += " " + then.Name + " then writes to its disk."
+		s.Summary.Sentence += " " + then.Name + " then writes to its disk."
 	}
 	return h.Seek(events[a.Events-1])
 }
@@ -90,8 +90,8 @@ func verbOf(pattern string) string {
 	return verb
 }
 
-// nodeDeeds says what the usual moves do to a node.
-var nodeDeeds = [][2]string{
+// nodeVerbs says what the usual moves do to a node.
+var nodeVerbs = [][2]string{
 	{"campaign", "time it out"}, {"crash", "crash it"}, {"restart", "restart it"}, {"propose", "send it a write"}, {"read", "read from it"},
 	{"pause", "pause it"}, {"tick-heartbeat", "let it send heartbeats"},
 }
@@ -102,7 +102,7 @@ func (s *Mode) Instruction() string {
 	text, more := "Time stands still.", false
 	for _, allow := range s.Challenge.Allowed {
 		verb := verbOf(allow.Pattern)
-		i := slices.IndexFunc(nodeDeeds, func(d [2]string) bool { return d[0] == verb })
+		i := slices.IndexFunc(nodeVerbs, func(d [2]string) bool { return d[0] == verb })
 		switch {
 		case verb == "deliver" || verb == "drop" || verb == "duplicate":
 			if !slices.Contains(ofMessages, verb) {
@@ -110,12 +110,12 @@ func (s *Mode) Instruction() string {
 			}
 		case verb == "run":
 			text = "Time passes only when you let it."
-		case i >= 0 && !slices.Contains(ofNodes, nodeDeeds[i][1]):
-			ofNodes = append(ofNodes, nodeDeeds[i][1])
+		case i >= 0 && !slices.Contains(ofNodes, nodeVerbs[i][1]):
+			ofNodes = append(ofNodes, nodeVerbs[i][1])
 		}
 	}
 	for _, move := range s.Moves {
-		more = more || move.Node != 0 && !slices.ContainsFunc(nodeDeeds, func(d [2]string) bool { return d[0] == verbOf(move.Text) })
+		more = more || move.Node != 0 && !slices.ContainsFunc(nodeVerbs, func(d [2]string) bool { return d[0] == verbOf(move.Text) })
 	}
 	if len(ofMessages) > 0 {
 		text += " Pick a message to " + alternatives(ofMessages) + " it."

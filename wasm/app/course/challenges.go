@@ -94,26 +94,26 @@ func (m *Model) NextChallenge(name string) web.Challenge {
 	return web.Challenge{}
 }
 
-// Way is a button that leads to a lesson or a challenge.
-type Way struct {
+// NextLink is a button that leads to a lesson or a challenge.
+type NextLink struct {
 	action.Invocation
 	Label string // such as "Next lesson"
 	Title string // the title of the lesson or challenge
 }
 
-// Onward returns the ways on from a challenge, the main one first. If a lesson led to the challenge, that is the next lesson, which
+// NextLinks returns the links that follow a challenge, the main one first. If a lesson led to the challenge, that is the next lesson, which
 // should also be offered before the challenge is solved. The other way is the next challenge. The list may be empty.
-func (m *Model) Onward(name string) (ways []Way) {
+func (m *Model) NextLinks(name string) (links []NextLink) {
 	if next := m.NextLesson(m.leadingLesson); next.Name != "" && m.Challenge(name).After == m.leadingLesson {
-		ways = append(ways, Way{action.Invocation{ID: action.OpenLesson, Arg: next.Name}, "Next lesson", next.Title})
+		links = append(links, NextLink{action.Invocation{ID: action.OpenLesson, Arg: next.Name}, "Next lesson", next.Title})
 	}
 	if next := m.NextChallenge(name); next.Name != "" {
-		ways = append(ways, Way{action.Invocation{ID: action.OpenChallenge, Arg: next.Name}, "Next challenge", next.Title})
+		links = append(links, NextLink{action.Invocation{ID: action.OpenChallenge, Arg: next.Name}, "Next challenge", next.Title})
 	}
-	return ways
+	return links
 }
 
-// SetLeadingLesson notes which lesson leads to the challenge that is being opened, for Onward. name is "" if none does.
+// SetLeadingLesson notes which lesson leads to the challenge that is being opened, for NextLinks. name is "" if none does.
 func (m *Model) SetLeadingLesson(name string) { m.leadingLesson = name }
 
 // The values of a challenge's Kind, for the scene, which does not know package web.

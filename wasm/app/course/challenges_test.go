@@ -19,7 +19,7 @@ func TestWhatFollowsAChallengeDependsOnTheWayToIt(t *testing.T) {
 	t.Parallel()
 	m := course.Model{Lessons: twoChapters, Challenges: threeChallenges}
 	onward := func(name string) (names []string) {
-		for _, way := range m.Onward(name) {
+		for _, way := range m.NextLinks(name) {
 			names = append(names, way.Arg)
 		}
 		return names

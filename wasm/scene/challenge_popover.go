@@ -15,29 +15,29 @@ import (
 	"glassraft/wasm/app/stage"
 )
 
-// A pop is the box beside a node or a message of a challenge, with its moves and its details.
+// A popover is the box beside a node or a message of a challenge, with its moves and its details.
 
-// The sizes in a pop, in CSS pixels.
+// The sizes in a popover, in CSS pixels.
 const (
-	popPadding     = 6
-	popRowWidthMax = 290
-	popLineHeight  = 16
-	popGap         = 8 // between the pop and its node or message
+	popoverPadding     = 6
+	popoverRowWidthMax = 290
+	popoverLineHeight  = 16
+	popoverGap         = 8 // between the popover and its node or message
 	// The widths of an average letter on a button and in the details.
-	popLetterWidth, popSmallLetterWidth = 7.7, 6.5
+	popoverLetterWidth, popoverSmallLetterWidth = 7.7, 6.5
 	// On a stage below this width, buttons look as high as their targets are.
 	phoneStageWidth = 480
 )
 
-// drawPops draws the pop of the chosen node or message, and that of the one that is pointed at.
-func drawPops(b *builder, m *app.Model, s *game.Mode) {
-	drawPop(b, m, s, m.Panels.Selection)
+// drawPopovers draws the popover of the chosen node or message, and that of the one that is pointed at.
+func drawPopovers(b *builder, m *app.Model, s *game.Mode) {
+	drawPopover(b, m, s, m.Panels.Selection)
 	if s.Pointed != m.Panels.Selection {
-		drawPop(b, m, s, s.Pointed)
+		drawPopover(b, m, s, s.Pointed)
 	}
 }
 
-func drawPop(b *builder, m *app.Model, s *game.Mode, piece panels.Selection) {
+func drawPopover(b *builder, m *app.Model, s *game.Mode, piece panels.Selection) {
 	l := &b.layout
 	var owner stage.Box
 	var name, title string
@@ -68,23 +68,23 @@ func drawPop(b *builder, m *app.Model, s *game.Mode, piece panels.Selection) {
 	buttons, size := arrangeButtons(moves, height)
 	top := size.Height
 	for _, line := range details {
-		size.Width = max(size.Width, float64(utf8.RuneCountInString(line))*popSmallLetterWidth+3*popPadding)
-		size.Height += popLineHeight
+		size.Width = max(size.Width, float64(utf8.RuneCountInString(line))*popoverSmallLetterWidth+3*popoverPadding)
+		size.Height += popoverLineHeight
 	}
-	size.Height += popPadding
-	box, tip := placePop(owner, size, l.Size, obstacles)
+	size.Height += popoverPadding
+	box, tip := placePopover(owner, size, l.Size, obstacles)
 
-	key := "pop." + name
-	// The pop stays open while the pointer is on any way to it. This area lies below all nodes and messages, so they take over.
+	key := "popover." + name
+	// The popover stays open while the pointer is on any way to it. This area lies below all nodes and messages, so they take over.
 	b.addGroup(key+".reach", nil, func() {
 		b.add(RootLinks, key+".reach", "svg:g", "data-point", name)
 		drawRoundedBox(b, key+".reach", key+".reach.box", "target", stage.Box{
-			Left: min(box.Left, owner.Left) - popGap, Top: min(box.Top, owner.Top) - popGap,
-			Right: max(box.Right, owner.Right) + popGap, Bottom: max(box.Bottom, owner.Bottom) + popGap,
+			Left: min(box.Left, owner.Left) - popoverGap, Top: min(box.Top, owner.Top) - popoverGap,
+			Right: max(box.Right, owner.Right) + popoverGap, Bottom: max(box.Bottom, owner.Bottom) + popoverGap,
 		}, 0)
 	})
 	b.addGroup(key, nil, func() {
-		b.add(RootOverlay, key, "svg:g", "class", "pop", "role", "group", "aria-label", "Moves: "+title, "data-point", name, "data-testid", "challenge-pop")
+		b.add(RootOverlay, key, "svg:g", "class", "popover", "role", "group", "aria-label", "Moves: "+title, "data-point", name, "data-testid", "challenge-popover")
 		// In the gap, the bridge also keeps other nodes and messages from taking over.
 		foot := stage.Pixel{X: min(max(tip.X, box.Left), box.Right), Y: min(max(tip.Y, box.Top), box.Bottom)}
 		across := foot.Direction(tip).Right()
@@ -95,10 +95,10 @@ func drawPop(b *builder, m *app.Model, s *game.Mode, piece panels.Selection) {
 		for i, move := range moves {
 			at := stage.Pixel{X: box.Left + size.Width/2 + (buttons[i].Left+buttons[i].Right)/2, Y: box.Top + (buttons[i].Top+buttons[i].Bottom)/2}
 			focus := when(i == 0 && s.Focus.Piece == piece && m.Panels.Selection == piece, focusAt(s, game.FocusMoves))
-			drawPopButton(b, key, move, at, stage.Size{Width: buttons[i].Right - buttons[i].Left, Height: height}, focus)
+			drawPopoverButton(b, key, move, at, stage.Size{Width: buttons[i].Right - buttons[i].Left, Height: height}, focus)
 		}
 		for i, line := range details {
-			b.text(key, key+".line."+strconv.Itoa(i), "svg:text", line, "x", formatCoord(box.Left+size.Width/2), "y", formatCoord(box.Top+top+float64(i)*popLineHeight+11), "class", "detail")
+			b.text(key, key+".line."+strconv.Itoa(i), "svg:text", line, "x", formatCoord(box.Left+size.Width/2), "y", formatCoord(box.Top+top+float64(i)*popoverLineHeight+11), "class", "detail")
 		}
 	})
 }
@@ -118,33 +118,33 @@ func moveIcon(move challenge.Move) string {
 	return ""
 }
 
-// arrangeButtons returns the boxes of the moves' buttons in rows, each centred on x = 0, and the size of a pop that has only these.
+// arrangeButtons returns the boxes of the moves' buttons in rows, each centred on x = 0, and the size of a popover that has only these.
 func arrangeButtons(moves []challenge.Move, height float64) (boxes []stage.Box, size stage.Size) {
-	size.Height = popPadding
+	size.Height = popoverPadding
 	for len(boxes) < len(moves) {
 		first, x := len(boxes), 0.0
 		for _, move := range moves[first:] {
-			width := float64(utf8.RuneCountInString(move.Label+usesLeft(move)))*popLetterWidth + 22
+			width := float64(utf8.RuneCountInString(move.Label+usesLeft(move)))*popoverLetterWidth + 22
 			if moveIcon(move) != "" {
 				width += 20
 			}
-			if x > 0 && x+width > popRowWidthMax {
+			if x > 0 && x+width > popoverRowWidthMax {
 				break
 			}
 			boxes = append(boxes, stage.Box{Left: x, Top: size.Height, Right: x + width, Bottom: size.Height + height})
-			x += width + popPadding
+			x += width + popoverPadding
 		}
 		for i := first; i < len(boxes); i++ {
-			boxes[i].Left -= (x - popPadding) / 2
-			boxes[i].Right -= (x - popPadding) / 2
+			boxes[i].Left -= (x - popoverPadding) / 2
+			boxes[i].Right -= (x - popoverPadding) / 2
 		}
-		size = stage.Size{Width: max(size.Width, x+popPadding), Height: size.Height + height + popPadding}
+		size = stage.Size{Width: max(size.Width, x+popoverPadding), Height: size.Height + height + popoverPadding}
 	}
 	return boxes, size
 }
 
-// placePop returns the box of a pop on the side of its owner where it hides the least, and the point of the owner that it points to.
-func placePop(owner stage.Box, size, room stage.Size, obstacles []stage.Box) (best stage.Box, tip stage.Pixel) {
+// placePopover returns the box of a popover on the side of its owner where it hides the least, and the point of the owner that it points to.
+func placePopover(owner stage.Box, size, room stage.Size, obstacles []stage.Box) (best stage.Box, tip stage.Pixel) {
 	centre := stage.Pixel{X: (owner.Left + owner.Right) / 2, Y: (owner.Top + owner.Bottom) / 2}
 	shared := func(a, b stage.Box) float64 {
 		return max(min(a.Right, b.Right)-max(a.Left, b.Left), 0) * max(min(a.Bottom, b.Bottom)-max(a.Top, b.Top), 0)
@@ -153,7 +153,7 @@ func placePop(owner stage.Box, size, room stage.Size, obstacles []stage.Box) (be
 	for i, side := range []stage.Pixel{{Y: 1}, {Y: -1}, {X: 1}, {X: -1}} {
 		edge := stage.Pixel{X: centre.X + side.X*(owner.Right-centre.X), Y: centre.Y + side.Y*(owner.Bottom-centre.Y)}
 		for _, slide := range []float64{0, -1, 1} { // It may also slide along that side, as far as its beak allows.
-			at := stage.Pixel{X: edge.X + side.X*(popGap+size.Width/2) + side.Y*slide*(size.Width/2-24), Y: edge.Y + side.Y*(popGap+size.Height/2) + side.X*slide*max(size.Height/2-24, 0)}
+			at := stage.Pixel{X: edge.X + side.X*(popoverGap+size.Width/2) + side.Y*slide*(size.Width/2-24), Y: edge.Y + side.Y*(popoverGap+size.Height/2) + side.X*slide*max(size.Height/2-24, 0)}
 			at.X = max(min(at.X, room.Width-size.Width/2-2), size.Width/2+2)
 			at.Y = max(min(at.Y, room.Height-size.Height/2-2), size.Height/2+2)
 			box := stage.BoxAround(at, size.Width, size.Height)
@@ -169,11 +169,11 @@ func placePop(owner stage.Box, size, room stage.Size, obstacles []stage.Box) (be
 	return best, tip
 }
 
-func drawPopButton(b *builder, parent string, move challenge.Move, at stage.Pixel, size stage.Size, focus string) {
+func drawPopoverButton(b *builder, parent string, move challenge.Move, at stage.Pixel, size stage.Size, focus string) {
 	icon, shift := moveIcon(move), 0.0
 	key := b.add(parent, parent+"."+move.Text, "svg:g", "class", "move"+when(icon == iconArrow, " primary"), "transform", moveTo(at), "role", "button", "tabindex", "0",
 		"data-act", string(action.MakeMove), "data-arg", move.Text, "data-testid", "challenge-move", "data-focus", focus)
-	drawRoundedBox(b, key, key+".target", "target", stage.BoxAround(stage.Pixel{}, size.Width+popPadding, size.Height+popPadding), 0)
+	drawRoundedBox(b, key, key+".target", "target", stage.BoxAround(stage.Pixel{}, size.Width+popoverPadding, size.Height+popoverPadding), 0)
 	drawRoundedBox(b, key, key+".face", "face", stage.BoxAround(stage.Pixel{}, size.Width, size.Height), 8)
 	if icon != "" {
 		shift = 10
