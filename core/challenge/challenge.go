@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"hash/crc32"
 	"slices"
 	"strings"
 
@@ -44,7 +43,7 @@ type Challenge struct {
 	file       *script.File
 	start      []core.Event
 	allowances []allowance
-	terms      string // everything that decides whether moves solve it
+	definition *Definition
 }
 
 // Is reports whether a script is a challenge or a result.
@@ -67,7 +66,7 @@ func Of(f *script.File) (*Challenge, error) {
 	if !Is(f) {
 		return nil, ErrNoChallenge
 	}
-	c := &Challenge{file: f}
+	c := &Challenge{file: f, definition: DefinitionOf(f)}
 	given := map[string]bool{}
 	for _, command := range f.Commands {
 		verb := strings.Fields(command.Action.String())[0]
@@ -98,7 +97,6 @@ func Of(f *script.File) (*Challenge, error) {
 	if err := c.findStart(); err != nil {
 		return nil, err
 	}
-	c.terms = c.formatTerms()
 	return c, nil
 }
 
@@ -191,30 +189,14 @@ func (c *Challenge) IsImpossible() bool {
 	return slices.ContainsFunc(c.Reasons, func(r script.Choice) bool { return r.Right })
 }
 
-func (c *Challenge) formatTerms() string {
-	var b strings.Builder
-	b.WriteString(script.Format(c.Config(), c.start))
-	for _, g := range c.Goals {
-		fmt.Fprintln(&b, script.Reach{Condition: g.Condition, Keep: g.Keep})
-	}
-	for _, a := range c.allowances {
-		fmt.Fprintln(&b, script.Allow{Pattern: a.Pattern, Times: a.Times})
-	}
-	fmt.Fprintln(&b, script.Budget{Moves: c.Budget})
-	for i, r := range c.Reasons {
-		if r.Right {
-			fmt.Fprintln(&b, claimVerb, i+1)
-		}
-	}
-	return b.String()
-}
+// Definition returns what the challenge is compared by.
+func (c *Challenge) Definition() *Definition { return c.definition }
 
-// SameAs reports whether the same moves solve two challenges, because they have the same start, goals, allowed moves, budget
-// and right reason. Their words don't matter, so a teacher can correct a hint after handing a challenge out.
-func (c *Challenge) SameAs(other *Challenge) bool { return c.terms == other.terms }
+// SameAs is Definition.SameAs for two challenges.
+func (c *Challenge) SameAs(other *Challenge) bool { return c.definition.SameAs(other.definition) }
 
-// Code returns eight characters by which people can tell challenges apart. Programs must use SameAs, since a code can be forged.
-func (c *Challenge) Code() string { return fmt.Sprintf("%08x", crc32.ChecksumIEEE([]byte(c.terms))) }
+// Code is the Code of the challenge's Definition.
+func (c *Challenge) Code() string { return c.definition.Code() }
 
 // Text returns the challenge as a script for players: without comments, solution, shortcuts or result.
 func (c *Challenge) Text() string {

@@ -42,7 +42,7 @@ func (c *Challenge) finishQuiz() error {
 	if plain.Seed = c.Config().Seed; c.Config() != plain {
 		return errors.New("config: be-a-node brings its own runs (legal: only a seed)")
 	}
-	c.Title, c.Budget, c.terms = cmp.Or(c.Title, c.Task), c.Quiz.Rounds+1, c.Quiz.String()
+	c.Title, c.Budget = cmp.Or(c.Title, c.Task), c.Quiz.Rounds+1
 	return nil
 }
 

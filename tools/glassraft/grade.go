@@ -6,8 +6,12 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"runtime"
+	"runtime/debug"
 	"slices"
 	"strings"
+	"sync"
+	"sync/atomic"
 	"text/tabwriter"
 
 	"glassraft/wasm/english"
@@ -47,6 +51,7 @@ func prepareGrade(flags *flag.FlagSet) runFunc {
 			if err != nil {
 				return err
 			}
+			in.Each = inParallel
 			if graded, err = grade.Grade(in); err != nil {
 				return usageError("%v", err)
 			}
@@ -72,6 +77,21 @@ func prepareGrade(flags *flag.FlagSet) runFunc {
 		}
 		return err
 	}
+}
+
+// inParallel calls do for each index below count, on all cores.
+func inParallel(count int, do func(index int)) {
+	defer debug.SetGCPercent(debug.SetGCPercent(gcPercent)) // Playing makes much garbage and keeps little.
+	var next atomic.Int64
+	var workers sync.WaitGroup
+	for range runtime.GOMAXPROCS(0) {
+		workers.Go(func() {
+			for i := int(next.Add(1)) - 1; i < count; i = int(next.Add(1)) - 1 {
+				do(i)
+			}
+		})
+	}
+	workers.Wait()
 }
 
 // formatGrades aligns the rows in columns. It leaves out a column that is empty.

@@ -1,13 +1,16 @@
 package main
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/wasm/grade"
 	"glassraft/web"
 )
 
@@ -59,4 +62,25 @@ func TestGrade(t *testing.T) {
 		requirePart(t, errs.String(), test.wantErr)
 	}
 	require.True(t, strings.HasPrefix(read(csv), "\ufeffwho,challenge,solved,moves,identical,note,source\n"))
+}
+
+func TestInParallelDoesEachIndexOnce(t *testing.T) {
+	t.Parallel()
+	calls := make([]int, 100)
+	inParallel(len(calls), func(i int) { calls[i]++ })
+	require.Equal(t, slices.Repeat([]int{1}, len(calls)), calls)
+}
+
+// BenchmarkGradeAThousandQuizzes grades the results that cost most: each seed draws its own twelve runs.
+func BenchmarkGradeAThousandQuizzes(b *testing.B) {
+	const quiz = "glassraft 1\nchallenge Be a node.\nbe-a-node votes appends commits rounds=12\n"
+	in := grade.Input{Challenges: []grade.File{grade.Text("quiz", quiz)}, Each: inParallel}
+	for seed := range 1000 {
+		in.Results = append(in.Results, grade.Text("result", fmt.Sprintf("%sresult\n  seed %d\n%s", quiz, seed, strings.Repeat("  answer 1 1 1\n", 12))))
+	}
+	for b.Loop() {
+		graded, err := grade.Grade(in)
+		require.NoError(b, err)
+		require.Equal(b, 12, graded.Rows[999].Moves)
+	}
 }

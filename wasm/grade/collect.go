@@ -24,16 +24,16 @@ const (
 
 // entry is a result that was found, or the reason why there is none.
 type entry struct {
-	path     string // of the file, through the archives that it is in
-	source   string // the path, and the row of a spreadsheet
-	loose    bool   // it is the whole of a file that is in no folder or archive
-	who      string // according to the teacher's system; "" if that doesn't say
-	fileName string // stands for the student if there is no other name
-	paper    *paper // nil if there is a problem
-	problem  string
+	path       string      // of the file, through the archives that it is in
+	source     string      // the path, and the row of a spreadsheet
+	loose      bool        // it is the whole of a file that is in no folder or archive
+	who        string      // according to the teacher's system; "" if that doesn't say
+	fileName   string      // stands for the student if there is no other name
+	submission *submission // nil if there is a problem
+	problem    string
 }
 
-func (e entry) isChallenge() bool { return e.paper != nil && e.paper.result == nil }
+func (e entry) isChallenge() bool { return e.submission != nil && e.submission.result == nil }
 
 // collector finds the results in one file.
 type collector struct {
@@ -175,7 +175,7 @@ func (c *collector) addTexts(e entry, texts ...string) bool {
 func (c *collector) addScript(e entry, l unpacked) {
 	err := l.err
 	if err == nil {
-		e.paper, err = parsePaper(l.text)
+		e.submission, err = parseSubmission(l.text)
 	}
 	if err != nil {
 		e.problem = "Damaged: " + strings.TrimSuffix(describe(err), ".") + "."

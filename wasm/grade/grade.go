@@ -2,6 +2,7 @@ package grade
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -30,9 +31,9 @@ type Input struct {
 	Challenges []File   // the teacher's: scripts, or texts with links to them
 	Course     []string // the scripts of the course's challenges; one with the title of a teacher's challenge doesn't count
 	Results    []File   // results, texts with links, spreadsheets and zip archives
-	// Mixed says that the teacher's challenge may be among the Results, as in a drop on the page: see challenges.adopt.
-	Mixed    bool
-	Progress func(fraction float64) // may be nil
+	// Each calls play once for each index below count, in any order and possibly in parallel, and returns when all are done.
+	// If it is nil, a plain loop does that.
+	Each func(count int, play func(index int))
 }
 
 // Grade returns a row for each result, in the order of the files' names. It fails only if a file of the teacher holds no
@@ -49,49 +50,70 @@ func Grade(in Input) (*table.Table, error) {
 	for _, f := range slices.SortedStableFunc(slices.Values(in.Results), func(a, b File) int { return cmp.Compare(a.Name, b.Name) }) {
 		entries = append(entries, collect(f)...)
 	}
-	if in.Mixed {
-		set.adopt(entries)
-	}
 	entries = slices.DeleteFunc(entries, set.isTeachersFile)
 
 	t := &table.Table{Offered: set.offer(entries), Rows: make([]table.Row, len(entries))}
+	set.playAll(entries, in.Each)
 	outcomes := make([]*outcome, len(entries))
 	for i, e := range entries {
-		if in.Progress != nil {
-			in.Progress(float64(i) / float64(len(entries)))
-		}
 		t.Rows[i], outcomes[i] = set.check(e)
 	}
-	markIdentical(t.Rows, entries, outcomes)
+	markIdentical(t.Rows, outcomes)
 	t.Challenges, t.Unknown = set.describe(), set.unknown
 	return t, nil
 }
+
+// playAll finds the outcome of each result that counts. It plays the same moves only once.
+func (s *challenges) playAll(entries []entry, each func(count int, play func(index int))) {
+	var plays []func()
+	for _, e := range entries {
+		if e.submission == nil || e.isChallenge() {
+			continue
+		}
+		moves := e.submission.result.Lines
+		if k, altered := s.find(e.submission); k != nil && !altered && k.outcomes[keyOf(moves)] == nil {
+			o := &outcome{}
+			k.outcomes[keyOf(moves)] = o
+			plays = append(plays, func() { *o = *k.play(moves) })
+		}
+	}
+	if each != nil {
+		each(len(plays), func(i int) { plays[i]() })
+		return
+	}
+	for _, play := range plays {
+		play()
+	}
+}
+
+func keyOf(moves []string) string { return strings.Join(moves, "\n") }
 
 // check returns an entry's row, and the outcome of its moves if they were played.
 func (s *challenges) check(e entry) (table.Row, *outcome) {
 	row := table.Row{Who: e.who, Source: clean(e.source, sourceLengthMax)}
 	var played *outcome
 	notes := []string{e.problem}
-	if p := e.paper; p != nil {
-		row.Challenge = p.title
+	if sub := e.submission; sub != nil {
+		row.Challenge = sub.title
 		var name string
-		if p.result != nil {
-			name, row.Script = p.result.Name, p.text
+		if sub.result != nil {
+			name, row.Script = sub.result.Name, sub.text
 		}
 		row.Who = cmp.Or(row.Who, name)
-		k, altered := s.find(p)
+		k, altered := s.find(sub)
 		switch {
-		case p.result == nil:
+		case sub.result == nil:
 			notes[0] = "This is a challenge, not a result: it has no moves of a player."
 		case k == nil:
-			notes[0] = "Unknown challenge: it is not one of those given."
+			row.Unknown, notes[0] = true, "Unknown challenge: it is not one of those given."
 			s.unknown++
 		case altered:
-			notes[0] = "The challenge was altered: it differs in " + p.terms.differences(k.terms) + "."
+			row.Differences, row.Script = sub.Differences(k.Definition), k.scriptWith(sub.result)
+			notes[0] = "The challenge was altered: it differs in " + row.Differences + "."
 		default:
-			played = k.play(p.result.Lines)
+			played = k.outcomes[keyOf(sub.result.Lines)]
 			row.Challenge, row.Checked, row.Solved, row.Moves = s.label(k), true, played.solved, played.moves
-			row.Script, notes[0] = k.scriptWith(p.result), played.note
+			row.Script, notes[0] = k.scriptWith(sub.result), played.note
 			if k.ofCourse && s.hasOwn() {
 				notes = append(notes, "This challenge is the course's, not yours.")
 			}
@@ -113,37 +135,32 @@ func namesAgree(who, name string) bool {
 
 // outcome is what some moves achieve. Results with the same moves for one challenge share it.
 type outcome struct {
-	solved bool
-	moves  int
-	note   string
-	excuse string // why students who work alone may well find the same solution
+	solution    solution
+	solved      bool
+	moves       int
+	note        string
+	explanation string // why students who work alone may well find the same solution
 }
 
-// play plays moves on the teacher's challenge.
+// solution is equal for results with the same moves, however they are spelt: "crash S2" is "crash 2".
+type solution struct {
+	challenge *known
+	moves     string
+}
+
+// play plays moves on the teacher's challenge. It changes nothing, so several calls can run at once.
 func (k *known) play(moves []string) *outcome {
-	written := strings.Join(moves, "\n")
-	if o := k.outcomes[written]; o != nil {
-		return o
-	}
 	a, err := k.challenge.Replay(moves)
-	o := k.judge(a, err)
-	if err == nil { // "crash S2" and "crash 2" are the same move
-		canonical := strings.Join(a.Texts(), "\n")
-		o = cmp.Or(k.outcomes[canonical], o)
-		k.outcomes[canonical] = o
-	}
-	k.outcomes[written] = o
-	return o
-}
-
-func (k *known) judge(a *challenge.Attempt, err error) *outcome {
 	o := &outcome{}
 	if a != nil {
-		o.moves = a.Count
+		o.moves, o.solution = a.Count, solution{k, keyOf(a.Texts())}
 	}
-	if err != nil {
-		reason, _, _ := strings.Cut(err.Error(), ": the choice is ")
-		o.note = "Stopped at " + reason + "."
+	switch {
+	case errors.Is(err, challenge.ErrNotAllowed) && a.Verdict() == challenge.Open: // The error lists all possible moves.
+		o.note = fmt.Sprintf("Stopped at move %d: %q is %v.", a.Count+1, english.Clip(moves[a.Count], 60), challenge.ErrNotAllowed)
+		return o
+	case err != nil:
+		o.note = "Stopped at " + err.Error() + "."
 		return o
 	}
 	if quiz := k.challenge.Quiz; quiz != nil {
@@ -158,11 +175,11 @@ func (k *known) judge(a *challenge.Attempt, err error) *outcome {
 		o.solved = true
 		switch best := k.challenge.Solution; {
 		case k.challenge.IsImpossible():
-			o.excuse = "the right reason"
+			o.explanation = "the right reason"
 		case slices.Equal(a.Texts(), best):
-			o.excuse = "the best known solution"
+			o.explanation = "the best known solution"
 		case a.Count <= len(best):
-			o.excuse = "as short as the best known"
+			o.explanation = "as short as the best known"
 		}
 	case challenge.WrongReason:
 		if o.note = "Called it impossible, but it can be done."; k.challenge.IsImpossible() {
@@ -196,27 +213,34 @@ func (k *known) scriptWith(result *script.Moves) string {
 	return k.forPlayers + result.String() + "\n"
 }
 
-// markIdentical names the groups of solutions that have the same moves. What one student has handed in twice is no group.
-func markIdentical(rows []table.Row, entries []entry, outcomes []*outcome) {
-	students := map[*outcome]map[string]bool{}
+// markIdentical names the groups of solutions that have the same moves. A group's name counts its rows, and their names if some
+// repeat: that is a student who has handed in twice, a namesake, or a copy in which the name was left.
+func markIdentical(rows []table.Row, outcomes []*outcome) {
+	groups := map[solution][]int{}
 	for i, o := range outcomes {
-		if o == nil || !o.solved {
+		if o != nil && o.solved {
+			groups[o.solution] = append(groups[o.solution], i)
+		}
+	}
+	number := 0
+	for i, o := range outcomes {
+		if o == nil || len(groups[o.solution]) < 2 || groups[o.solution][0] != i {
 			continue
 		}
-		if students[o] == nil {
-			students[o] = map[string]bool{}
+		group, names := groups[o.solution], map[string]bool{}
+		for _, member := range group {
+			names[rows[member].Who] = true
 		}
-		students[o][cmp.Or(entries[i].who, entries[i].source)] = true // The name in a copied result is copied, too.
-	}
-	labels := map[*outcome]string{}
-	for i, o := range outcomes {
-		if len(students[o]) > 1 && labels[o] == "" {
-			about := english.Count(len(students[o]), "result")
-			if o.excuse != "" {
-				about += ", " + o.excuse
-			}
-			labels[o] = "group " + strconv.Itoa(len(labels)+1) + " (" + about + ")"
+		about := english.Count(len(group), "result")
+		if len(names) < len(group) {
+			about += " under " + english.Count(len(names), "name")
 		}
-		rows[i].Identical = labels[o]
+		if o.explanation != "" {
+			about += ", " + o.explanation
+		}
+		number++
+		for _, member := range group {
+			rows[member].Identical = "group " + strconv.Itoa(number) + " (" + about + ")"
+		}
 	}
 }

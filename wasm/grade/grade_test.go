@@ -45,7 +45,7 @@ func TestEachResultGetsARowThatSaysWhy(t *testing.T) {
 		"two alterations":  {resultOf(homework(t, "12", "99", "3 times ", ""), "A", best), "A|no||The challenge was altered: it differs in the allowed moves and its budget."},
 		"own right reason": {resultOf(homework(t, "hint How", "impossible\n  + a\n  - b\nhint How"), "A", "impossible 1"), "A|no||The challenge was altered: it differs in the right reason."},
 		"a costly start":   {resultOf(homework(t, "\nreach S2 stands", "run for 100000s\nreach S2 stands"), "A", best), "A|no||The challenge was altered: it differs in its start."},
-		"unknown":          {resultOf(homework(t, "quiet", "loud", "12", "13"), "A", best), "A|no||Unknown challenge: it is not one of those given."},
+		"unknown":          {resultOf(homework(t, "quiet", "loud", "12", "13"), "A", best), "A|not checked||Unknown challenge: it is not one of those given."},
 		"a challenge":      {h, "file|no||This is a challenge, not a result: it has no moves of a player."},
 		"two results":      {resultOf(h, "A", "campaign 2") + "result B\n", "file|no||Damaged: line 21: result: given twice."},
 		"another script":   {"glassraft 1\nadd-nodes 1 voters=(1)\n", "file|no||Damaged: it is a script, but neither a challenge nor a result."},
@@ -90,9 +90,11 @@ func TestIdenticalSolutionsFormGroups(t *testing.T) {
 	h := homework(t)
 	twice := linkTo(t, resultOf(h, "F", strings.Replace(longer, "drop 2>1", "drop 2>5", 1)))
 	got := graded(t, "a", resultOf(h, "A", best), "b", resultOf(h, "B", longer), "c", resultOf(h, "C", strings.ReplaceAll(best, "2", "S2")),
-		"d", resultOf(h, "B", longer), "e", resultOf(h, "E", "campaign 2"), "e2", resultOf(h, "G", "campaign 2"), "f.csv", "name,link\nF,"+twice+"\nF,"+twice)
+		"d", resultOf(h, "B", longer), "e", resultOf(h, "E", "campaign 2"), "e2", resultOf(h, "G", "campaign 2"), "f.csv", "name,link\nF,"+twice+"\nF,"+twice,
+		"g", resultOf(h, "H", longer))
 	const usual = "group 1 (2 results, the best known solution)"
-	require.Equal(t, []string{usual, "group 2 (2 results)", usual, "group 2 (2 results)", "", "", "", ""}, lines(got, "identical"))
+	const three, repeated = "group 2 (3 results under 2 names)", "group 3 (2 results under 1 name)"
+	require.Equal(t, []string{usual, three, usual, three, "", "", repeated, repeated, three}, lines(got, "identical"))
 }
 
 func TestTheTeachersFilesMustBeChallenges(t *testing.T) {
@@ -123,18 +125,18 @@ func TestAStudentsOwnChallengeNeverCounts(t *testing.T) {
 		used        string // the source of the challenge that counts
 		offered     int
 	}{
-		"the teacher's, dropped with the results": {dropped: []string{"h", h, "a", honest, "b", honest, "x", cheat}, used: "h"},
-		"next to a folder":                        {dropped: []string{"h", h, "r/a", honest, "r/b", honest, "r/x", cheat}, used: "h"},
+		"the teacher's, dropped with the results": {dropped: []string{"h", h, "a", honest, "b", honest, "x", cheat}, offered: 1},
+		"one student's files are the majority":    {dropped: []string{"e", easy, "a", honest, "x", cheat, "y", cheat}, offered: 1},
 		"two of one title":                        {dropped: []string{"h", h, "e", easy, "a", honest, "x", cheat, "y", cheat}, offered: 2},
 		"in a folder":                             {dropped: []string{"r/e", easy, "r/x", cheat}, offered: 1},
 		"in an archive":                           {dropped: []string{"r.zip", zipOf(t, "e", easy, "x", cheat)}, offered: 1},
 		"the teacher forgot theirs":               {dropped: []string{"e", easy, "a", honest, "x", cheat}, offered: 1},
 		"many results in one file":                {dropped: []string{"e", renamed, "a", honest, "x", flood}, offered: 1},
-		"a title that looks the same":             {dropped: []string{"e", renamed, "h", h, "a", honest, "b", honest, "x", flood}, used: "h", offered: 1},
+		"a title that looks the same":             {dropped: []string{"e", renamed, "h", h, "a", honest, "b", honest, "x", flood}, offered: 2},
 		"the teacher has chosen":                  {own: []string{"h", h}, dropped: []string{"h", h, "e", renamed, "x", flood}, used: "h", offered: 1},
 		"a version of the course's":               {course: []string{h}, dropped: []string{"e", easy, "x", cheat}, used: "the course", offered: 1},
 	} {
-		got, err := grade.Grade(grade.Input{Challenges: files(row.own...), Course: row.course, Results: files(row.dropped...), Mixed: true})
+		got, err := grade.Grade(grade.Input{Challenges: files(row.own...), Course: row.course, Results: files(row.dropped...)})
 		require.NoError(t, err, name)
 		used := ""
 		for _, c := range got.Challenges {
@@ -147,9 +149,14 @@ func TestAStudentsOwnChallengeNeverCounts(t *testing.T) {
 			require.NotEqual(t, used, r.Source, name)
 		}
 	}
-	got, err := grade.Grade(grade.Input{Results: files("e", easy, "x", cheat)})
-	require.NoError(t, err)
-	require.Equal(t, "0 solved, 0 not solved, 2 not counted", got.Summary(), "the command never takes a challenge from the results")
+}
+
+func TestAnAlteredResultOpensOnTheTeachersCopy(t *testing.T) {
+	t.Parallel()
+	row := graded(t, "x", resultOf(homework(t, "leader = S2", "S2.term = 1"), "X", "campaign 2")).Rows[0]
+	require.Equal(t, "its goals", row.Differences)
+	require.Contains(t, row.Script, "leader = S2")
+	require.Contains(t, row.Script, "result X\n  campaign 2\n")
 }
 
 func TestTheTeachersVersionReplacesTheCourses(t *testing.T) {

@@ -19,7 +19,7 @@ type Table struct {
 
 // Challenge describes a challenge, so that the teacher can see what the results were checked against.
 type Challenge struct {
-	Title, Code, Source string // Code is "" for an offered challenge, because it was not run
+	Title, Code, Source string // Code is "" for an offered challenge
 	Why                 string // for an offered challenge: why it was not used
 	Script              string // for an offered challenge: its text
 }
@@ -27,13 +27,15 @@ type Challenge struct {
 // Row is one result, or something that should have been one.
 type Row struct {
 	Who, Challenge string
-	Checked        bool // the moves were played on the teacher's challenge
+	Checked        bool   // the moves were played on the teacher's challenge
+	Unknown        bool   // the teacher's challenge is missing
+	Differences    string // in what the result's copy of the challenge was altered; "" if it wasn't
 	Solved         bool
 	Moves          int
 	Identical      string // names the group of solutions with the same moves; "" if there is no other
 	Note           string
 	Source         string // the file, and the row of a spreadsheet
-	Script         string // the result, for opening it; "" if it can't be read
+	Script         string // the moves, on the teacher's challenge if there is one; "" if it can't be read
 }
 
 // Cells returns the row's texts in the order of Headings.
@@ -41,6 +43,8 @@ func (r *Row) Cells() [len(Headings)]string {
 	solved, moves := "no", ""
 	if r.Solved {
 		solved = "yes"
+	} else if r.Unknown {
+		solved = "not checked"
 	}
 	if r.Checked {
 		moves = strconv.Itoa(r.Moves)

@@ -1,0 +1,54 @@
+package grade
+
+import (
+	"errors"
+	"fmt"
+
+	"glassraft/core/challenge"
+	"glassraft/core/script"
+)
+
+// scriptBytesMax limits a result. It is twice what a link can hold.
+const scriptBytesMax = 128 << 10
+
+// submission is a challenge or a result that was parsed, but not run. Running a script can take seconds.
+type submission struct {
+	*challenge.Definition
+	text   string
+	title  string        // fit for the table
+	result *script.Moves // nil for a challenge
+}
+
+var errNoChallenge = errors.New("it is a script, but neither a challenge nor a result")
+
+func parseSubmission(text string) (*submission, error) {
+	if len(text) > scriptBytesMax {
+		return nil, fmt.Errorf("it has %d bytes (legal: up to %d)", len(text), scriptBytesMax)
+	}
+	f, err := script.Parse(text)
+	if err != nil {
+		return nil, err
+	}
+	if !challenge.Is(f) {
+		return nil, errNoChallenge
+	}
+	sub := &submission{Definition: challenge.DefinitionOf(f), text: text}
+	sub.title = clean(sub.Title, nameLengthMax)
+	for _, command := range f.Commands {
+		if moves, is := command.Action.(script.Moves); is && moves.Verb == "result" {
+			if sub.result != nil {
+				return nil, script.LineError{Line: command.Line, Err: errors.New("result: given twice")}
+			}
+			sub.result = &moves
+		}
+	}
+	return sub, nil
+}
+
+// describe returns the text of an error for people who don't program.
+func describe(err error) string {
+	if at, is := errors.AsType[script.LineError](err); is {
+		return fmt.Sprintf("line %d: %v", at.Line, at.Err)
+	}
+	return err.Error()
+}
