@@ -81,7 +81,7 @@ func prepareGrade(flags *flag.FlagSet) runFunc {
 
 // inParallel calls do for each index below count, on all cores.
 func inParallel(count int, do func(index int)) {
-	defer debug.SetGCPercent(debug.SetGCPercent(gcPercent)) // Playing makes much garbage and keeps little.
+	defer debug.SetGCPercent(debug.SetGCPercent(400)) // Playing makes much garbage and keeps little.
 	var next atomic.Int64
 	var workers sync.WaitGroup
 	for range runtime.GOMAXPROCS(0) {
