@@ -101,15 +101,23 @@ func (m *Model) StartRun() {
 }
 
 // EndRun saves the current run before another replaces it. Runs that nobody touched, or that were too short-lived to be
-// written, are not kept.
+// written, are not kept. An attempt at a challenge is never too short-lived.
 func (m *Model) EndRun() {
-	switch {
-	case !m.locked:
-	case m.isUntouched():
+	switch untouched := m.isUntouched(); {
+	case untouched && m.locked:
 		m.window.Send(browser.DeleteRun{ID: m.id})
-	default:
+	case !untouched && (m.locked || m.attempt() != nil):
 		m.Save()
 	}
+}
+
+// attempt returns the attempt at the open challenge, or nil.
+func (m *Model) attempt() *session.SavedAttempt { return m.session.Mode().Bookmark().Attempt }
+
+// StartUntouchedRun is like StartRun, for a run that is written so that a reload finds it, but kept only if the user changes it.
+func (m *Model) StartUntouchedRun() {
+	m.StartRun()
+	m.untouched, m.unattended = true, m.State()
 }
 
 // MarkUntouched records that the user has not done anything in the run yet.
@@ -136,6 +144,9 @@ func (m *Model) RecordUnattendedPlay(from State) {
 
 // isUntouched reports whether the user has not done anything in the run.
 func (m *Model) isUntouched() bool {
+	if a := m.attempt(); a != nil {
+		return a.Untouched
+	}
 	m.untouched = m.untouched && m.unattended == m.State()
 	return m.untouched
 }

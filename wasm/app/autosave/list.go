@@ -4,7 +4,6 @@ import (
 	"errors"
 	"slices"
 	"sort"
-	"strings"
 	"time"
 
 	"glassraft/wasm/app/action"
@@ -69,9 +68,9 @@ func (m *Model) SetEntries(entries []Entry) {
 	sort.SliceStable(m.list, func(i, j int) bool { return m.list[i].Written > m.list[j].Written })
 }
 
-// HasOwnLesson reports whether the run contains a lesson or a challenge that is not in the course. A result is neither.
+// HasOwnLesson reports whether the run contains a lesson or a challenge that is not in the course. A result is neither: it is untouched.
 func (r Summary) HasOwnLesson() bool {
-	return link.IsLesson(r.Lesson) || r.Attempt != nil && r.Attempt.Name == "" && !strings.Contains(r.Attempt.Text, "\nresult")
+	return link.IsLesson(r.Lesson) || r.Attempt != nil && r.Attempt.Name == "" && !r.Untouched
 }
 
 // OwnLessons returns the saved runs with lessons or challenges that are not in the course, newest first.
@@ -82,9 +81,27 @@ func (m *Model) OwnLessons() []Summary {
 // OnListed handles the browser's list of saved runs, and deletes old ones if necessary.
 func (m *Model) OnListed(entries []Entry) {
 	m.SetEntries(entries)
+	m.deleteEarlierAttempts()
 	if r := m.makeRoom(); r != nil {
 		m.notices.Show("This browser's storage is full. To save this run, the page deleted your oldest one, from "+m.FormatAge(r.Written)+".",
 			saveAsFile, notice.NewButton("Saved runs", action.ListSavedRuns, ""))
+	}
+}
+
+// deleteEarlierAttempts keeps one run for each challenge: the latest one that holds work, which goes on from the earlier ones.
+func (m *Model) deleteEarlierAttempts() {
+	var later []string // the challenges' scripts
+	if a := m.attempt(); a != nil && !a.Untouched && m.locked && m.CanSave() {
+		later = append(later, a.Text)
+	}
+	for _, r := range m.Runs() {
+		switch {
+		case r.Attempt == nil || r.Current:
+		case slices.Contains(later, r.Attempt.Text):
+			_ = m.deleteRun(r.ID) // It stays if another tab has it open.
+		case !r.Untouched:
+			later = append(later, r.Attempt.Text)
+		}
 	}
 }
 

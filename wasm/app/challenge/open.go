@@ -28,7 +28,9 @@ func (m *Model) Open(source Source) error {
 	m.Remember()
 	saved := slices.Clone(m.left)
 	for _, run := range m.autosave.Runs() {
-		saved = append(saved, run.Attempt)
+		if !run.Untouched {
+			saved = append(saved, run.Attempt)
+		}
 	}
 	for _, s := range saved {
 		if s != nil && s.Text == source.Text {
@@ -40,7 +42,7 @@ func (m *Model) Open(source Source) error {
 	return m.Resume(&session.SavedAttempt{Name: source.Name, Text: source.Text})
 }
 
-// Resume replaces the run with a saved attempt. It leaves out the moves from the first one that is not possible.
+// Resume replaces the run with a saved attempt. It leaves out the moves from the first one that is not possible, and says so.
 func (m *Model) Resume(saved *session.SavedAttempt) error {
 	c, err := challenge.Parse(saved.Text)
 	if err != nil {
@@ -80,6 +82,9 @@ func (m *Model) Resume(saved *session.SavedAttempt) error {
 	m.dialogs.Close()
 	m.lessons.CloseEditor()
 	m.panels.ShowDefaultTab()
+	if s.Result == nil && a.Count < len(saved.Moves) {
+		m.notices.Show(fmt.Sprintf("Your saved move %d is not possible here, so your attempt ends before it.", a.Count+1))
+	}
 	m.autosave.SetTitle(s.Bookmark().Title)
 	m.course.FetchChallenges(m.window) // They give a challenge its number, and a result something to be compared with.
 	m.CompareResult()
@@ -110,6 +115,11 @@ func (m *Model) save() {
 	s.saved = &session.SavedAttempt{
 		Name: s.source.Name, Text: s.source.Text, Moves: s.own.steps[len(s.own.steps)-1].Texts(), At: s.own.at, Hints: s.Hints, Player: m.Player,
 	}
+	given := 0
+	if s.Challenge.Quiz != nil {
+		given = 1 // The page makes the first move, which draws the cases.
+	}
+	s.saved.Untouched = s.Result != nil || s.source.Name != "" && len(s.saved.Moves) <= given && s.Hints == 0
 }
 
 // Remember notes the current attempt, if there is one, so that Open can return to it. Call it before another run replaces this one.
@@ -125,8 +135,8 @@ func (m *Model) Close() {
 	m.Remember()
 	m.session.Pause()
 	m.autosave.EndRun()
-	m.autosave.StartRun()
 	m.session.SetMode(session.FreePlay{})
+	m.autosave.StartUntouchedRun()
 	m.panels.Restore(m.panels.Tab, panels.Selection{})
 	m.offerReturn()
 }

@@ -82,6 +82,9 @@ type SavedAttempt struct {
 	At     int      `json:"at,omitempty"` // how many of the moves are not undone
 	Hints  int      `json:"hints,omitempty"`
 	Player string   `json:"player,omitempty"`
+
+	// Untouched means that it holds no work of the user: it is a result, or a challenge of the course that they have only looked at.
+	Untouched bool `json:"-"`
 }
 
 // Recording is a sequence of events that is not the run, such as those reconstructed from the logs of a real cluster. The user can
