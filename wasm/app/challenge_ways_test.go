@@ -13,6 +13,7 @@ import (
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/link"
+	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/share"
 	"glassraft/web"
 )
@@ -101,8 +102,12 @@ func TestATeacherWritesSolvesAndSharesAChallenge(t *testing.T) {
 	full := x.Editor.Text
 	require.Equal(t, web.ChallengeTemplate+"\nsolution\n  "+strings.Join(moves, "\n  ")+"\n", full)
 
-	x.act(action.LoadDraft)
+	x.do(app.EditorInput{Text: full + "budget 999\n"})
+	x.do(app.Act{ID: action.Share})
+require.False(t, x.Dialogs.IsOpen(), "the solved run is not shared in place of a faulty challenge")
+	x.do(app.EditorInput{Text: full})
 	x.act(action.Share)
+	require.Empty(t, x.clip)
 	_, fragment, _ := strings.Cut(x.Dialogs.Current.Values[share.ValueChallenge], "#")
 	student := newBrowser().open(t, "", fragment)
 	shared := student.Challenges.Source().Text
@@ -121,4 +126,40 @@ func TestATeacherWritesSolvesAndSharesAChallenge(t *testing.T) {
 	later.act(action.OpenSavedRun, later.Autosave.OwnLessons()[0].ID)
 	later.act(action.EditChallenge)
 	require.Equal(t, full, later.Editor.Text)
+}
+
+func TestBrowsingChallengesAndResultsCostsNoSavedRun(t *testing.T) {
+	t.Parallel()
+	b := newBrowser()
+	x := b.open(t, "", "")
+	x.Course.Challenges = web.Challenges()
+	require.NoError(t, x.Do("crash 1"))
+	x.pass(3000)
+	own := x.Autosave.ID()
+	x.act(action.OpenChallenge, "last-node-standing")
+	x.act(action.MakeMove, "crash 2")
+	attempt := x.Challenges.Attempt()
+	for i, c := range web.Challenges()[:9] {
+		x.act(action.OpenChallenge, c.Name)
+		x.pass(3000)
+		x.act(action.GoToFreePlay)
+		x.pass(3000)
+		require.NoError(t, x.Navigation.OpenFile("result.txt", []byte(attempt.Result(strings.Repeat("A", i+1)))))
+		x.act(action.UndoMove)
+		x.pass(3000)
+		require.Empty(t, x.Autosave.OwnLessons())
+		x.act(action.OpenChallenge, "last-node-standing")
+		x.pass(3000)
+	}
+	require.Contains(t, b.runs, own)
+	require.Len(t, b.runs, 2)
+	require.Equal(t, []string{"crash 2"}, x.again().Challenges.Attempt().Texts())
+}
+
+func TestAnAttemptThatIsCutShortSaysSo(t *testing.T) {
+	t.Parallel()
+	m := playing(t)
+	require.NoError(t, m.Challenges.Resume(&session.SavedAttempt{Text: twoLeaders(t), Moves: []string{"campaign 1", "crash 9"}, At: 2}))
+	require.Equal(t, 1, m.Challenges.Attempt().Count)
+	require.Contains(t, m.Notices.Banner.Text, "move 2 is not possible")
 }

@@ -97,6 +97,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 	m.Intro = intro.New(&m.Lessons, run, &m.Panels, &m.Stage, dialogs, &m.Settings, look, window)
 	m.Share = share.New(run, &m.Lessons, &m.Autosave, dialogs, window)
 	m.Share.ChallengeLink = m.Challenges.Link
+	m.Share.OpenDraft = m.Author.OpenDraft
 	m.Navigation = navigation.New(run, &m.Lessons, &m.Challenges, &m.Intro, &m.Course, &m.Autosave, &m.Settings, &m.Panels, dialogs, notices, window, m.Atomically, m.showRun)
 	m.LogView = logview.New(run, &m.Panels, &m.Timeline, dialogs, notices, window, logview.Hooks{BeforeOpen: m.beforeLogs, OpenScript: m.Lessons.OpenScript})
 	m.Grades = grades.New(dialogs, window, m.Navigation.OpenFile)

@@ -153,7 +153,7 @@ func drawChallengeShareHeader(b *builder, m *app.Model) {
 		drawDialogHeader(b, "A link to this result", "")
 	case m.Challenges.HasPrivateText():
 		drawDialogHeader(b, "A link to this challenge", "The link and the file for players leave out your solution, shortcuts and comments. "+
-			"They contain the hints, and the right reason if it is impossible. Keep your full copy to grade the results.")
+			"They contain the hints, and the right reason if it is impossible. Either is enough to grade the results.")
 	default:
 		drawDialogHeader(b, "A link to this challenge", "It opens at the start, without your moves.")
 	}

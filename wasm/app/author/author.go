@@ -1,6 +1,7 @@
 package author
 
 import (
+	"fmt"
 	"slices"
 
 	"glassraft/core/challenge"
@@ -43,6 +44,20 @@ func (m Model) edit(text string) {
 	m.challenges.Close()
 	m.notices.Dismiss()
 	m.editor.Resume(text)
+}
+
+// OpenDraft opens the challenge in the editor, if there is one. The run behind the editor may show its solution.
+func (m Model) OpenDraft() error {
+	if !m.editor.Open || !m.editor.Preview.IsChallenge {
+		return nil
+	}
+	text := m.editor.Text
+	if err := m.challenges.Open(game.Source{Text: text}); err != nil {
+		return fmt.Errorf("your challenge can’t be shared yet: %w", err)
+	}
+	m.editor.Keep(text)
+	m.notices.Dismiss()
+	return nil
 }
 
 // Actions returns the author's actions.

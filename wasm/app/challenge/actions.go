@@ -89,7 +89,7 @@ func (m *Model) Actions() []action.Action {
 			Do: action.Simple(func() { m.saveFile("", m.SharedText()) }),
 		},
 		{
-			ID: action.SaveFullChallenge, Label: "Save your full copy", Help: "Save the challenge with its solution and comments, to edit it later or to grade results",
+			ID: action.SaveFullChallenge, Label: "Save your full copy", Help: "Save the challenge with its solution and comments, to edit it later",
 			Enabled: m.HasPrivateText,
 			Do:      action.Simple(func() { m.saveFile("full", m.Source().Text) }),
 		},

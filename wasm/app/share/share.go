@@ -19,6 +19,8 @@ import (
 type Model struct {
 	// ChallengeLink returns the fragment of a link to the open challenge, or "". It is called only while one is open.
 	ChallengeLink func() string
+	// OpenDraft, unless it is nil, opens the challenge in the editor if there is one, so that the dialog shares that.
+	OpenDraft func() error
 
 	session  *session.Model
 	lessons  *lesson.Model
@@ -105,6 +107,11 @@ func (m *Model) Fragment() (string, error) { return link.Wrap(script.SaveShort(m
 
 // open opens the dialog and copies the link.
 func (m *Model) open() error {
+	if m.OpenDraft != nil {
+		if err := m.OpenDraft(); err != nil {
+			return err
+		}
+	}
 	fragment, err := m.Fragment()
 	if err != nil && !errors.Is(err, link.ErrRunTooLong) {
 		return err
