@@ -46,7 +46,7 @@ func TestReloadBringsTheEditorBack(t *testing.T) {
 	p.reload()
 	require.Equal(t, was, evaluate[string](p, query(input)+".value"))
 	p.keys("aign 1")
-	p.waitText("script-error", "Readable.")
+	p.waitText("script-error", "No errors.")
 	require.Equal(t, was+"aign 1", evaluate[string](p, query(input)+".value"), "typing continues where it stopped")
 
 	p.press("script-load")
@@ -74,7 +74,7 @@ func TestSlowEditorWithoutStorage(t *testing.T) {
 			}
 			input := newScriptInput(p)
 			p.keys("add-nodes 3")
-			p.waitText("script-error", "Readable.")
+			p.waitText("script-error", "No errors.")
 			require.Contains(t, evaluate[string](p, query(input)+".value"), "add-nodes 3")
 			p.reload()
 		})

@@ -139,7 +139,7 @@ func TestAScriptIsWritten(t *testing.T) {
 		p.keys(kb.Backspace)
 	}
 	p.waitForDraw(func() { p.keys("campaign 1") })
-	p.waitText("script-error", "Readable.")
+	p.waitText("script-error", "No errors.")
 	p.press("script-load")
 	p.waitText("script-place", "command 1 of 2")
 	p.press("line-5")

@@ -25,7 +25,7 @@ func drawEditor(b *builder, e *editor.Model) {
 	})
 	b.addGroup("script.help", editorStamp(e), func() {
 		b.add(RootScript, "script.help", "div", "class", "typing")
-		text := "Readable."
+		text := "No errors."
 		switch {
 		case e.ErrorLine > 0:
 			text = fmt.Sprintf("line %d: %s", e.ErrorLine, e.Error)

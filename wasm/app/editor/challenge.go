@@ -48,7 +48,8 @@ func checkChallenge(c *challenge.Challenge) (text string, failed bool) {
 	case a.Verdict() != challenge.Solved:
 		return "The solution doesn’t solve it.", true
 	}
-	return "The solution solves it in " + english.Count(len(c.Solution), "move") + ". Press Load, and then Share.", false
+	return "The solution solves it in " + english.Count(len(c.Solution), "move") + ", so you can share it. To look for a shorter one, " +
+		"save it with Share and run: glassraft find -challenge FILE", false
 }
 
 // allowedCommand returns the part of a line with allow that is a command. It returns any other line as it is.

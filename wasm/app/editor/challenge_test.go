@@ -22,7 +22,7 @@ func TestAChallengeIsPreviewedAndChecked(t *testing.T) {
 	solved := editor.WithSolution(web.ChallengeTemplate, templateMoves)
 	for text, want := range map[string]string{
 		web.ChallengeTemplate: "It has no solution yet.",
-		solved:                "The solution solves it in 3 moves.",
+		solved:                "3 moves, so you can share it. To look for a shorter one",
 		editor.WithSolution(solved, templateMoves[:2]):                    "The solution doesn’t solve it.",
 		editor.WithSolution(solved, []string{"crash 1"}):                  "The solution fails at move 1",
 		strings.Replace(solved, "\nsolution\n", "\nshortcut\n", 1):        "Shortcut 1 solves it.",
@@ -73,5 +73,7 @@ func TestTheTemplatesSuggestionsWork(t *testing.T) {
 		require.Contains(t, web.ChallengeTemplate, condition)
 		require.Empty(t, typed(web.ChallengeTemplate+"reach More | "+condition).Error)
 	}
+	withWrite := strings.NewReplacer("# propose", "propose", "# process-ready", "process-ready").Replace(web.ChallengeTemplate)
+	require.Contains(t, typed(withWrite).Setup, "propose 1 set x 1\nprocess-ready 1\n")
 	require.Empty(t, typed(strings.NewReplacer("# impossible", "impossible", "#   ", "  ").Replace(web.ChallengeTemplate)).Error)
 }
