@@ -116,12 +116,10 @@ func drawPath(b *builder, page string, path course.Path) {
 		drawLessonMark(b, button, l, strconv.Itoa(i+1))
 		b.text(button, stop+".title", "span", l.Title)
 		if l.Started() {
-			b.text(button, stop+".reached", "span", progressText(l), "class", "aside")
+			b.text(button, stop+".reached", "span", progressText(l), "class", either(l.Read && !l.Done, "left", "aside"))
 		}
 		if l.ChallengeSolved {
 			b.text(button, stop+".solved", "span", "challenge solved", "class", "solved")
-		} else if l.Read && !l.Done {
-			b.text(button, stop+".left", "span", "questions left", "class", "left", "aria-hidden", "true")
 		}
 	}
 }
@@ -129,15 +127,19 @@ func drawPath(b *builder, page string, path course.Path) {
 // drawTotals tells apart what the reader has read, answered and solved, once there is something.
 func drawTotals(b *builder, m *app.Model, page string) {
 	t := m.Course.Totals()
-	if t.Read+t.Answered+t.Challenges == 0 {
+	if t == (course.Totals{}) {
 		return
 	}
 	list := b.add(page, "course.totals", "ul", "class", "course-totals", "aria-label", "Your progress", "data-testid", "course-totals")
+	count := func(n int, noun string) string { return when(n > 0, english.Count(n, noun)) }
 	for i, row := range [][2]string{
-		{"Read", fmt.Sprintf("%d of %d lessons, %d finished", t.Read, len(m.Course.Lessons), t.Finished)},
-		{"Answered", fmt.Sprintf("%d of %d questions", t.Answered, t.Questions)},
-		{"Solved", english.Count(t.Challenges, "challenge") + " and " + english.Count(t.Tasks, "task")},
+		{"Read", count(t.Read, "lesson")},
+		{"Answered", count(t.Answered, "question")},
+		{"Solved", count(t.Challenges, "challenge") + when(t.Challenges > 0 && t.Tasks > 0, " and ") + count(t.Tasks, "task")},
 	} {
+		if row[1] == "" {
+			continue
+		}
 		key := b.add(list, fmt.Sprintf("%s.%d", list, i), "li")
 		b.text(key, key+".name", "span", row[0], "class", "name")
 		b.text(key, key+".count", "span", row[1])
@@ -247,7 +249,7 @@ func progressText(l course.Item) string {
 	case l.Done:
 		return "finished"
 	case l.Read:
-		return fmt.Sprintf("read, %d of %d answered", l.Answered, l.Questions)
+		return english.Count(max(l.Questions-l.Answered, 1), "question") + " left"
 	}
 	return fmt.Sprintf("step %d of %d", l.Step, l.Steps)
 }

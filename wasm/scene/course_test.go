@@ -42,9 +42,12 @@ func TestTheCoursePageShowsThePathFirstAndTheReadersProgress(t *testing.T) {
 	require.Contains(t, text, "span: Continue: "+first.Title+"\n")
 
 	text = after(app.Act{ID: action.CloseCourse}, app.Act{ID: action.ScriptRunToEnd})
-	for _, want := range []string{fmt.Sprintf("read, 0 of %d answered", first.Questions), "Continue: " + second.Title} {
+	for _, want := range []string{fmt.Sprintf("%d questions left", first.Questions), "1 lesson", "Continue: " + second.Title} {
 		require.Contains(t, text, "span: "+want+"\n")
 	}
+	require.NotRegexp(t, "span: (Answered|Solved)", text, "zeros are left out")
+	after(app.Act{ID: action.CloseCourse}, app.Act{ID: action.LessonGoTo, Arg: "1"}, app.Act{ID: action.OpenLesson, Arg: first.Name})
+	require.Equal(t, m.Course.Unanswered(first.Name)[0], m.Lessons.Player().Step(), "the lesson opens at a question that is left")
 	require.NotContains(t, text, "span: finished", "skipping the questions doesn't finish a lesson")
 
 	for _, step := range m.Course.Unanswered(first.Name) {

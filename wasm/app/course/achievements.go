@@ -115,7 +115,7 @@ func (m *Model) ResumeStep(lesson string) int {
 	if !opened || r.Done {
 		return 1
 	}
-	if r.Step == r.Steps {
+	if r.Step == r.Steps || m.hasAchieved(lesson+readSuffix) {
 		if skipped := m.Unanswered(lesson); len(skipped) > 0 {
 			return skipped[0]
 		}

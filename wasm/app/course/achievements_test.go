@@ -18,17 +18,17 @@ func TestALessonIsFinishedOnceItIsReadAndAnswered(t *testing.T) {
 	m.RecordAnswer("a", "2")
 	m.RecordRead("a")
 	m.RecordTask("a")
-	require.Equal(t, course.Totals{Read: 1, Answered: 1, Questions: 2, Tasks: 1}, m.Totals())
+	require.Equal(t, course.Totals{Read: 1, Answered: 1, Tasks: 1}, m.Totals())
 	require.Equal(t, 3, m.ResumeStep("a"), "the question that was skipped")
 	require.Equal(t, "b", m.Path().Next.Name, "the path goes on")
 
 	before := m
 	m.RecordAnswer("a", "3")
-	require.Equal(t, 1, m.Totals().Finished)
+	require.Equal(t, 1, m.Chapters()[0].Done)
 	require.Equal(t, 1, m.ResumeStep("a"))
 	require.Equal(t, "a:4/4*", m.EncodeProgress())
 	require.Equal(t, "glassraft progress 1\na:answered:2\na:answered:3\na:finished\na:read\na:task", m.EncodeAchievements())
-	require.Zero(t, before.Totals().Finished, "a rollback restores the progress")
+	require.Zero(t, before.Chapters()[0].Done, "a rollback restores the progress")
 }
 
 func TestAchievementsMergeAndFollowANewName(t *testing.T) {
@@ -53,7 +53,11 @@ func FuzzAchievements(f *testing.F) {
 	f.Fuzz(func(t *testing.T, words string) {
 		m := course.Model{Lessons: twoChapters, Challenges: threeChallenges}
 		m.MergeAchievements("glassraft progress 1\n" + words)
-		require.LessOrEqual(t, m.Totals().Answered, m.Totals().Questions)
+		questions := 0
+		for _, l := range m.Lessons {
+			questions += l.Questions
+		}
+		require.LessOrEqual(t, m.Totals().Answered, questions)
 		var again course.Model
 		again.MergeAchievements(m.EncodeAchievements())
 		require.Equal(t, m.EncodeAchievements(), again.EncodeAchievements())

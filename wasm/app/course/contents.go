@@ -150,9 +150,9 @@ func (m *Model) Matches() []Item {
 
 // Totals counts what the reader has done in the whole course.
 type Totals struct {
-	Read, Finished      int // lessons
-	Answered, Questions int
-	Tasks, Challenges   int // solved ones
+	Read              int // lessons
+	Answered          int // questions
+	Tasks, Challenges int // solved ones
 }
 
 // Totals returns what the reader has done in the lessons and challenges that are loaded.
@@ -163,9 +163,8 @@ func (m *Model) Totals() (t Totals) {
 		}
 	}
 	for _, l := range m.items() {
-		t.Answered, t.Questions = t.Answered+l.Answered, t.Questions+l.Questions
+		t.Answered += l.Answered
 		countIf(&t.Read, l.Read)
-		countIf(&t.Finished, l.Done)
 		countIf(&t.Tasks, l.TaskSolved)
 	}
 	for _, c := range m.ChallengeItems() {

@@ -108,3 +108,21 @@ func TestProgressMovesToALessonsNewName(t *testing.T) {
 	_, kept := before.ProgressIn("old")
 	require.True(t, kept)
 }
+
+func TestProgressInAMergedLessonCountsForTheOneThatTookItOver(t *testing.T) {
+	t.Parallel()
+	index, err := json.Marshal(web.Lessons())
+	require.NoError(t, err)
+	for stored, want := range map[string]string{
+		"three-leaders:7/7* wiped-disk:8/8*": `^two-leaders:\d+/\d+\* wiped-and-asked:\d+/\d+\*$`,
+		"three-leaders:3/7":                  `^two-leaders:3/\d+$`,
+		"three-leaders:3/7 two-leaders:8/9":  `^two-leaders:8/9$`,
+		"three-leaders:3/7 two-leaders:2/9*": `^two-leaders:2/9\*$`,
+		"three-leaders:7/7* two-leaders:8/9": `^two-leaders:8/9\*$`,
+	} {
+		var m course.Model
+		m.DecodeProgress(stored)
+		m.Store(course.File{Path: web.LessonsIndex, Content: index})
+		require.Regexp(t, want, m.EncodeProgress(), stored)
+	}
+}

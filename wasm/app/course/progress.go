@@ -6,6 +6,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"glassraft/core/script"
+	"glassraft/web"
 )
 
 // Progress is a reader's progress in a lesson.
@@ -71,19 +74,40 @@ func (m *Model) DecodeProgress(text string) {
 	}
 }
 
-// migrateProgress moves the progress in lessons of an earlier version of the course to their current names.
+// migrateProgress moves the progress in lessons of an earlier version of the course to those that took them over. It never lowers
+// the progress that these have.
 func (m *Model) migrateProgress() {
 	progress := maps.Clone(m.progress) // Copy on write: a rollback may restore a model that shares the old map.
 	for _, l := range m.Lessons {
-		for old := range strings.FieldsSeq(l.Was) {
+		for word := range strings.FieldsSeq(l.Was) {
+			old, _, merged := strings.Cut(word, "=")
 			if r, ok := progress[old]; ok {
+				if own, opened := progress[l.Name]; opened {
+					r.Step, r.Steps, r.Done = own.Step, own.Steps, r.Done || own.Done
+				} else if merged {
+					r.Step, r.Steps = matchingStep(l, old, r.Step)
+				}
 				progress[l.Name] = r
 				delete(progress, old)
 			}
 			for _, rest := range m.achievedWith(old + ":") {
-				m.achieve(l.Name + ":" + rest)
+				if !merged || ":"+rest == finishedSuffix { // The questions of a merged lesson are other ones.
+					m.achieve(l.Name + ":" + rest)
+				}
 			}
 		}
 	}
 	m.progress, m.encoded = progress, encodeProgress(progress)
+}
+
+// matchingStep returns the step of a lesson that matches a step of one that was merged into it, and its number of steps.
+func matchingStep(l web.Lesson, old string, oldStep int) (step, steps int) {
+	f, err := script.Parse(l.Text)
+	if err != nil {
+		return 1, 1
+	}
+	name, _ := matchesOldName(l, Place{Name: old, Step: strconv.Itoa(oldStep)})
+	names := f.StepNames()
+	step, _ = Place{Step: name}.StepNumber(names)
+	return step, max(len(names), 1)
 }
