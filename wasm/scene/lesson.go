@@ -123,7 +123,7 @@ func drawLessonText(b *builder, m *app.Model, l player.Slide) {
 	}
 	body := b.add("lesson.text", "lesson.said", "div", "class", "said"+size+when(l.Question != "", " asks")+when(m.Lessons.Playback().Active() && !m.Intro.NarratesPlayback(), " past"), "aria-live", "polite", "data-in-view", strconv.Itoa(l.Step+1))
 	if f := l.Prediction; f != nil {
-		drawPreviousAnswer(b, body, l.Step, *f)
+		drawPreviousAnswer(b, m, body, l.Step, *f)
 	}
 	for i, text := range l.Paragraphs {
 		b.text(body, fmt.Sprintf("lesson.said.%d.%d", l.Step, i), "p", text, "class", when(text == l.Exercise, "task"), "data-names", namesIn(m, text), "data-testid", "lesson-say")
@@ -155,16 +155,20 @@ func shownParagraphs(l player.Slide) []string {
 }
 
 // drawPreviousAnswer shows the user's answer to the previous question, the correct one, and the explanation of the user's.
-func drawPreviousAnswer(b *builder, parent string, step int, f player.Prediction) {
+func drawPreviousAnswer(b *builder, m *app.Model, parent string, step int, f player.Prediction) {
 	key := b.add(parent, fmt.Sprintf("lesson.foretold.%d", step), "div", "class", "foretold"+when(f.Correct, " right")+when(f.Chosen != "" && !f.Correct, " wrong"), "data-testid", "lesson-foretold")
 	line := func(name, class, label, text string) {
 		p := b.add(key, key+"."+name, "p", "class", class)
 		b.text(p, p+".label", "span", label)
 		b.text(p, p+".text", "span", text)
 	}
-	if f.Correct {
+	switch lesson := m.Lessons.Player().Lesson; {
+	case f.Correct:
 		line("right", "right", "✓ You were right: ", f.Right)
-	} else {
+	case f.Chosen == "" && !m.Appearance.Presenting:
+		answeredEarlier := lesson != "" && !slices.Contains(m.Course.Unanswered(lesson), step-1)
+		line("right", "", either(answeredEarlier, "The answer: ", "Skipped. The answer: "), f.Right)
+	default:
 		if f.Chosen != "" {
 			line("chosen", "", "✗ You said: ", f.Chosen)
 		}

@@ -1,6 +1,7 @@
 package scene_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -64,11 +65,13 @@ func TestTheStoryTakesOverOnTheReadersBranch(t *testing.T) {
 		require.NoError(t, m.Update(app.Act{ID: action.OpenLesson, Arg: "lesson.a-write.9"}))
 		m.Appearance.Presenting = presenting
 		text := m.Lessons.Player().Slide().Paragraphs[0]
-		require.Contains(t, words(m, "lesson."), "Correct answer")
+		answer := map[bool]string{false: "Skipped. The answer:", true: "✓ Correct answer:"}[presenting]
+		require.Contains(t, words(m, "lesson."), answer)
+		require.Equal(t, presenting, strings.Contains(outline(m, scene.RootLesson), "p: .right"), "a skipped question is not green")
 		require.NoError(t, m.Do("crash 2"))
 		said := words(m, "lesson.")
 		require.NotContains(t, said, text)
-		require.NotContains(t, said, "Correct answer")
+		require.NotContains(t, said, answer)
 		require.Contains(t, said, "Back to it")
 		require.Contains(t, words(m, "lesson.own.story"), "crashed S2")
 		require.NotContains(t, words(m, "lesson.own.story"), "term 1", "that happened before the reader left")
