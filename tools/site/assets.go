@@ -52,7 +52,11 @@ func buildAssets(ctx context.Context, root string) ([]dist.Asset, error) {
 	if err != nil {
 		return nil, err
 	}
-	assets := append(scripts, licences, dist.Fixed(web.LessonsIndex, lessons), dist.Fixed(web.ChallengesIndex, challenges))
+	player, err := playerModule()
+	if err != nil {
+		return nil, err
+	}
+	assets := append(scripts, licences, dist.Fixed(dist.PlayerName, player), dist.Fixed(web.LessonsIndex, lessons), dist.Fixed(web.ChallengesIndex, challenges))
 	for _, language := range slices.Sorted(maps.Keys(translations)) {
 		text, err := json.Marshal(translations[language]) // Marshal sorts the keys, so the output is reproducible.
 		if err != nil {

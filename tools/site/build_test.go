@@ -100,6 +100,13 @@ func TestScriptsHaveNoComments(t *testing.T) {
 	}
 }
 
+func TestThePlayerOpensTheSiteThatItIsIn(t *testing.T) {
+	t.Parallel()
+	player := string(filetest.Read(t, sitetest.Shared(t).Dir, "player.js"))
+	require.Contains(t, player, `new URL("embed.html",moduleURL)`)
+	require.Contains(t, player, `"glassraft-player"`)
+}
+
 // Each request delays the start.
 func TestPageStartsWithTwoScripts(t *testing.T) {
 	t.Parallel()

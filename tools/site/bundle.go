@@ -84,3 +84,17 @@ func (l *sourceLoader) load(args api.OnLoadArgs) (api.OnLoadResult, error) {
 	text, err := readSource(args.Path)
 	return api.OnLoadResult{Contents: new(string(text)), Loader: api.LoaderDefault}, err
 }
+
+// playerModule returns the module that defines <glassraft-player>, minified, for a place next to embed.html.
+func playerModule() ([]byte, error) {
+	source, err := web.Player.ReadFile("player/player.js")
+	if err != nil {
+		return nil, fmt.Errorf("site: %w", err)
+	}
+	source = bytes.Replace(source, []byte(`"site/embed.html"`), []byte(`"embed.html"`), 1)
+	result := api.Transform(string(source), api.TransformOptions{Target: api.ES2022, Charset: api.CharsetUTF8, MinifyWhitespace: true})
+	if len(result.Errors) > 0 {
+		return nil, fmt.Errorf("site: player.js: %s", result.Errors[0].Text)
+	}
+	return result.Code, nil
+}

@@ -18,6 +18,7 @@ const (
 	EmbedName    = "embed.html"
 	NotesName    = "notes.html"
 	LicencesName = "licences.txt"
+	PlayerName   = "player.js"
 
 	// ServiceWorkerName must be next to the pages, and must never change: browsers look for a new version at this address.
 	ServiceWorkerName = "offline.js"
@@ -27,7 +28,7 @@ const (
 var DocPageNames = []string{"teaching.html", "lessons.html", "scripts.html", "language.html", "differences.html", "challenges.html"}
 
 // FixedNames lists all files without a hash in their names. Every site has them.
-var FixedNames = append([]string{IndexName, EmbedName, NotesName, ServiceWorkerName, LicencesName, web.LessonsIndex, web.ChallengesIndex, web.ScriptsIndex}, DocPageNames...)
+var FixedNames = append([]string{IndexName, EmbedName, NotesName, ServiceWorkerName, LicencesName, PlayerName, web.LessonsIndex, web.ChallengesIndex, web.ScriptsIndex}, DocPageNames...)
 
 // These files get a hash in their names; the constants are the names without it.
 const (

@@ -158,4 +158,4 @@ func (in *inliner) dataElements(report dist.Report) string {
 }
 
 // excluded lists the files that the single file doesn't need: the other pages, and the files for installing and offline use.
-var excluded = append([]string{dist.EmbedName, "embed.js", dist.NotesName, "notes.js", "reading.css", dist.ManifestSource, dist.ServiceWorkerName, "icon-512.png"}, dist.DocPageNames...)
+var excluded = append([]string{dist.EmbedName, "embed.js", dist.PlayerName, dist.NotesName, "notes.js", "reading.css", dist.ManifestSource, dist.ServiceWorkerName, "icon-512.png"}, dist.DocPageNames...)
