@@ -47,7 +47,8 @@ func TestTheCoursePageShowsThePathFirstAndTheReadersProgress(t *testing.T) {
 	}
 	require.NotRegexp(t, "span: (Answered|Solved)", text, "zeros are left out")
 	after(app.Act{ID: action.CloseCourse}, app.Act{ID: action.LessonGoTo, Arg: "1"}, app.Act{ID: action.OpenLesson, Arg: first.Name})
-	require.Equal(t, m.Course.Unanswered(first.Name)[0], m.Lessons.Player().Step(), "the lesson opens at a question that is left")
+	progress, _ = m.Course.ProgressIn(first.Name)
+	require.Equal(t, m.Course.Unanswered(first.Name)[0], progress.Step, "the lesson opens at a question that is left")
 	require.NotContains(t, text, "span: finished", "skipping the questions doesn't finish a lesson")
 
 	for _, step := range m.Course.Unanswered(first.Name) {
