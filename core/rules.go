@@ -186,9 +186,9 @@ func (s Rules) names() []string {
 	return names
 }
 
-// ParseRules is the inverse of Rules.String, but accepts the names in any order. It returns ErrMalformed if a name is
+// parseRules is the inverse of Rules.String, but accepts the names in any order. It returns ErrMalformed if a name is
 // unknown.
-func ParseRules(text string) (Rules, error) {
+func parseRules(text string) (Rules, error) {
 	if text == noRulesText {
 		return 0, nil
 	}

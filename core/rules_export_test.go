@@ -23,3 +23,6 @@ func (n *Node) RaftHash() raftstate.Hash {
 	}
 	return raftstate.Hash(0).AddNode(n.internals)
 }
+
+// ParseRules lets the tests call parseRules.
+var ParseRules = parseRules

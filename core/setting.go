@@ -111,7 +111,7 @@ func (s setting) set(text string) error {
 		}
 		*field = v
 	case *Rules:
-		v, err := ParseRules(text)
+		v, err := parseRules(text)
 		if err != nil {
 			return s.invalid(text, ruleNames())
 		}

@@ -9,7 +9,9 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/internal/english"
 	"glassraft/core/script"
+	"glassraft/core/view"
 )
 
 // allowance is a parsed line with allow. It stands for one move, one for each of some nodes, or one for each of some messages.
@@ -62,7 +64,7 @@ func parseAllowance(allow script.Allow) (allowance, error) {
 	case script.TickTimeout, script.Stabilize, script.RunFor:
 		return a, nil
 	}
-	return a, fmt.Errorf("%q is no move (legal: a single event other than hold, release and mend; stabilize, tick-heartbeat, tick-election or run for)", allow.Pattern)
+	return a, fmt.Errorf("%q is not a move (legal: a single event other than hold, release and mend; stabilize, tick-heartbeat, tick-election or run for)", allow.Pattern)
 }
 
 func (a *allowance) parseMessages(words []string) error {
@@ -116,4 +118,32 @@ func (c *Challenge) allows(kind core.EventKind, id core.NodeID) bool {
 		}
 	}
 	return false
+}
+
+// checkRequest returns an error if a command proposes, or allows to propose, a request that the key-value machine can't execute.
+// A script may do that, but in a challenge it is a slip that leaves a goal out of reach.
+func (c *Challenge) checkRequest(action script.Action) error {
+	text := action.String()
+	if allow, is := action.(script.Allow); is {
+		text = allow.Pattern
+	}
+	rest, proposes := strings.CutPrefix(text, "propose ")
+	if !proposes || c.Config().Machine != core.MachineKV {
+		return nil
+	}
+	_, rest, _ = strings.Cut(rest, " ") // the node, which may be a pattern
+	action, err := script.ParseCommand("propose 1 " + rest)
+	do, _ := action.(script.Do)
+	propose, is := do.Event.(core.Propose)
+	if !is {
+		return err
+	}
+	if err = view.CheckRequest(propose.Request); err == nil {
+		return nil
+	}
+	request := english.Clip(propose.Request, 60)
+	if key, value, assigns := strings.Cut(request, "="); assigns && len(strings.Fields(key)) == 1 {
+		return fmt.Errorf("%q sets nothing (did you mean %s?)", request, view.SetRequest(strings.TrimSpace(key), strings.TrimSpace(value)))
+	}
+	return fmt.Errorf("request %q: %w", request, err)
 }

@@ -175,20 +175,11 @@ func (a *Attempt) Verdict() Verdict {
 	return Open
 }
 
-// Path returns the attempts after each move, from the first move to this attempt.
-func (a *Attempt) Path() []*Attempt {
-	path := make([]*Attempt, a.Count)
-	for ; a.Before != nil; a = a.Before {
-		path[a.Count-1] = a
-	}
-	return path
-}
-
 // Texts returns the moves so far, for Play.
 func (a *Attempt) Texts() []string {
 	texts := make([]string, a.Count)
-	for i, step := range a.Path() {
-		texts[i] = step.Last.Text
+	for ; a.Before != nil; a = a.Before {
+		texts[a.Count-1] = a.Last.Text
 	}
 	return texts
 }

@@ -70,7 +70,7 @@ func Of(f *script.File) (*Challenge, error) {
 	given := map[string]bool{}
 	for _, command := range f.Commands {
 		verb := strings.Fields(command.Action.String())[0]
-		err := c.add(command.Action)
+		err := cmp.Or(c.add(command.Action), c.checkRequest(command.Action))
 		if given[verb] && slices.Contains([]string{"challenge", "be-a-node", "budget", "impossible", "teaches", "solution", "result"}, verb) {
 			err = errors.New("given twice")
 		}

@@ -17,20 +17,24 @@ import (
 	"glassraft/core/internal/raftstate"
 )
 
-// Bounds limit a search for a challenge's solution.
-type Bounds struct {
-	Moves  int // the length of a sequence; 0 leaves that to the challenge's budget
-	States int // the search stops soon after it has seen this many; 0 means three million, which take a few gigabytes
+// ChallengeBounds limit a search for a challenge's solution.
+type ChallengeBounds struct {
+	Moves   int // the length of a sequence; 0 leaves that to the challenge's budget
+	States  int // the search stops soon after it has seen this many; 0 means three million, which take a few gigabytes
+	Workers int // the highest number of cores to use; 0 means all
 }
 
-// Searched is the result of Solve.
-type Searched struct {
+// ChallengeSearch is the result of Solve.
+type ChallengeSearch struct {
 	States int  // the number of distinct states, including the start
 	Depth  int  // every sequence of up to this many moves was tried
 	All    bool // the search is complete: there is no solution within the budget
 	Closed bool // in addition, more moves reach no new state, so no budget would be enough
 	// Solution is a shortest sequence of moves that meets the goals, or nil if none has up to Depth moves.
 	Solution []string
+	// Skipped is the error of the first move that failed, for example at the limit of events, or nil. The search can't look
+	// beyond such a move, so it is then never complete, and a shorter solution may exist.
+	Skipped error
 }
 
 const (
@@ -41,21 +45,22 @@ const (
 // Solve tries every sequence of a challenge's moves. Like Small.Explore, it is a breadth-first search that expands equal states
 // only once. It ends when it finds a solution, reaches a bound, or ctx is cancelled. progress is called after each depth, and may
 // be nil.
-func Solve(ctx context.Context, c *challenge.Challenge, bounds Bounds, progress func(Searched)) (Searched, error) {
+func Solve(ctx context.Context, c *challenge.Challenge, bounds ChallengeBounds, progress func(ChallengeSearch)) (ChallengeSearch, error) {
 	if c.Quiz != nil {
-		return Searched{}, errors.New("be-a-node leaves nothing to search for: the library gives the answers")
+		return ChallengeSearch{}, errors.New("be-a-node leaves nothing to search for: the library gives the answers")
 	}
 	s, first, err := newSolver(c)
 	if err != nil {
-		return Searched{}, err
+		return ChallengeSearch{}, err
 	}
-	result := Searched{States: 1}
+	s.workers = min(cmp.Or(max(bounds.Workers, 0), runtime.GOMAXPROCS(0)), runtime.GOMAXPROCS(0))
+	result := ChallengeSearch{States: 1}
 	if first.attempt.Goals.Met() {
 		result.Solution = []string{}
 		return result, nil
 	}
 	visited, level := map[uint64]struct{}{first.digest: {}}, []*moveState{first}
-	for !result.All && (bounds.Moves == 0 || result.Depth < bounds.Moves) {
+	for len(level) > 0 && (bounds.Moves == 0 || result.Depth < bounds.Moves) {
 		var next []*moveState
 		spent := false
 		for batch := range slices.Chunk(level, batchStates) {
@@ -63,6 +68,10 @@ func Solve(ctx context.Context, c *challenge.Challenge, bounds Bounds, progress 
 				return result, nil
 			}
 			for _, state := range s.expandAll(ctx, batch) {
+				if state.err != nil {
+					result.Skipped = cmp.Or(result.Skipped, state.err)
+					continue
+				}
 				if _, known := visited[state.digest]; known {
 					continue
 				}
@@ -73,7 +82,7 @@ func Solve(ctx context.Context, c *challenge.Challenge, bounds Bounds, progress 
 				case challenge.OutOfMoves:
 					spent = true
 				case challenge.Solved:
-					return Searched{States: len(visited), Depth: result.Depth + 1, Solution: state.attempt.Texts()}, nil
+					return ChallengeSearch{States: len(visited), Depth: result.Depth + 1, Solution: state.attempt.Texts(), Skipped: result.Skipped}, nil
 				}
 			}
 			if ctx.Err() != nil {
@@ -81,7 +90,8 @@ func Solve(ctx context.Context, c *challenge.Challenge, bounds Bounds, progress 
 			}
 		}
 		level = next
-		result = Searched{States: len(visited), Depth: result.Depth + 1, All: len(next) == 0, Closed: len(next) == 0 && !spent}
+		all := len(next) == 0 && result.Skipped == nil
+		result = ChallengeSearch{States: len(visited), Depth: result.Depth + 1, All: all, Closed: all && !spent, Skipped: result.Skipped}
 		if progress != nil {
 			progress(result)
 		}
@@ -95,13 +105,15 @@ type moveState struct {
 	before  *moveState   // nil at the start
 	events  []core.Event // those of the last move
 	digest  uint64
+	err     error // why the last move failed; then nothing else is set
 }
 
 // solver knows which states of a challenge count as equal. If two that differ did, it could miss a solution. So in doubt, they don't.
 type solver struct {
-	start *moveRun
-	// exact is true if the challenge depends on something that Cluster.Digest leaves out: timers, copies of disks, or the random
-	// choices of links. Then no two states count as equal.
+	start   *moveRun
+	workers int
+	// exact is true if the challenge depends on something that Cluster.Digest leaves out: timers, counters, copies of disks, or the
+	// random choices of links. Then no two states count as equal.
 	exact bool
 	// deliversAll is true if a move delivers messages that the player did not choose. Then their order matters, and dropping
 	// a message differs from never delivering it.
@@ -143,13 +155,14 @@ func newSolver(c *challenge.Challenge) (*solver, *moveState, error) {
 		case "stabilize":
 			s.deliversAll = true
 		}
-		s.exact = s.exact || strings.Contains(allow.Pattern, "checkquorum")
+		s.exact = s.exact || slices.ContainsFunc(strings.Fields(allow.Pattern), func(word string) bool {
+			return strings.HasPrefix(word, "checkquorum=")
+		})
 	}
 	s.exact = s.exact || beats && transfers
 	for _, goal := range c.Goals {
-		mentions := func(subject string) bool { return strings.Contains(goal.Condition.String(), subject) }
-		s.exact = s.exact || mentions("time") || mentions("events") || mentions("split-votes")
-		s.deliversAll = s.deliversAll || mentions("in-flight") || mentions("events")
+		s.exact = s.exact || goal.Condition.Mentions("time", "events", "split-votes", "mistakes", "applied-in-doubt")
+		s.deliversAll = s.deliversAll || goal.Condition.Mentions("in-flight", "events")
 	}
 	return s, &moveState{attempt: first, digest: s.digest(s.start, first)}, nil
 }
@@ -160,7 +173,7 @@ func isRandom(l core.Link) bool { return l.Loss > 0 || l.Duplicate > 0 }
 func (s *solver) expandAll(ctx context.Context, states []*moveState) []*moveState {
 	results := make([][]*moveState, len(states))
 	var workers sync.WaitGroup
-	count := min(runtime.GOMAXPROCS(0), len(states))
+	count := min(s.workers, len(states))
 	for worker := range count {
 		start := s.start.clone() // cloning modifies the original, so each worker needs its own
 		workers.Go(func() {
@@ -182,8 +195,11 @@ func (s *solver) expand(run *moveRun, from *moveState) []*moveState {
 			continue
 		}
 		r := run.clone()
-		if next, err := from.attempt.Make(r, move); err == nil {
-			list = append(list, &moveState{next, from, r.events, s.digest(r, next)})
+		switch next, err := from.attempt.Make(r, move); {
+		case err == nil:
+			list = append(list, &moveState{attempt: next, before: from, events: r.events, digest: s.digest(r, next)})
+		case !errors.Is(err, core.ErrNothingNew): // a move that changes nothing hides no state
+			list = append(list, &moveState{err: err})
 		}
 	}
 	return list

@@ -32,6 +32,7 @@ func TestEqualStatesOfAChallengeHaveEqualSuccessors(t *testing.T) {
 			next := s.expand(s.start.clone(), queue[0])
 			var digests []uint64
 			for _, state := range next {
+				require.NoError(t, state.err, name)
 				digests = append(digests, state.digest)
 			}
 			slices.Sort(digests)
@@ -44,5 +45,16 @@ func TestEqualStatesOfAChallengeHaveEqualSuccessors(t *testing.T) {
 			successors[queue[0].digest], queue = digests, append(queue, next...)
 		}
 		require.Positive(t, merged, name)
+	}
+}
+
+func TestOnlyTheSubjectsOfAGoalKeepStatesApart(t *testing.T) {
+	t.Parallel()
+	for goal, exact := range map[string]bool{"S1.value(time) = events": false, "time > 1s": true, "mistakes > 1": true} {
+		c, err := challenge.Parse("glassraft 1\nchallenge Try.\nadd-nodes 1\nallow propose 1 set checkquorum 1\nreach It | " + goal)
+		require.NoError(t, err, goal)
+		s, _, err := newSolver(c)
+		require.NoError(t, err, goal)
+		require.Equal(t, exact, s.exact, goal)
 	}
 }

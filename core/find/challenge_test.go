@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core"
 	"glassraft/core/challenge"
 	"glassraft/core/find"
 )
@@ -31,7 +32,7 @@ func TestSolve(t *testing.T) {
 	} {
 		c, err := challenge.Parse("glassraft 1\n" + row.text)
 		require.NoError(t, err, name)
-		result, err := find.Solve(t.Context(), c, find.Bounds{Moves: 30}, nil)
+		result, err := find.Solve(t.Context(), c, find.ChallengeBounds{Moves: 30}, nil)
 		require.NoError(t, err, name)
 		require.Len(t, result.Solution, row.moves, name)
 		require.Equal(t, row.moves == 0, result.All, name)
@@ -46,13 +47,13 @@ func TestSolveSaysHowFarItGot(t *testing.T) {
 	const text = "glassraft 1\nchallenge Try.\nadd-nodes 3 voters=(1,2,3)\nreach Lead | leader = S3\nallow deliver MsgVote\n"
 	for name, row := range map[string]struct {
 		lines  string
-		bounds find.Bounds
-		want   find.Searched
+		bounds find.ChallengeBounds
+		want   find.ChallengeSearch
 	}{
-		"no new state": {"allow once campaign 1\n", find.Bounds{}, find.Searched{States: 5, Depth: 4, All: true, Closed: true}},
-		"the budget":   {"allow once campaign 1\nbudget 2\n", find.Bounds{}, find.Searched{States: 4, Depth: 2, All: true}},
-		"few moves":    {"allow once campaign 1\n", find.Bounds{Moves: 2}, find.Searched{States: 4, Depth: 2}},
-		"few states":   {"allow campaign 1\n", find.Bounds{States: 3}, find.Searched{States: 5, Depth: 2}},
+		"no new state": {"allow once campaign 1\n", find.ChallengeBounds{}, find.ChallengeSearch{States: 5, Depth: 4, All: true, Closed: true}},
+		"the budget":   {"allow once campaign 1\nbudget 2\n", find.ChallengeBounds{}, find.ChallengeSearch{States: 4, Depth: 2, All: true}},
+		"few moves":    {"allow once campaign 1\n", find.ChallengeBounds{Moves: 2}, find.ChallengeSearch{States: 4, Depth: 2}},
+		"few states":   {"allow campaign 1\n", find.ChallengeBounds{States: 3}, find.ChallengeSearch{States: 5, Depth: 2}},
 	} {
 		c, err := challenge.Parse(text + row.lines)
 		require.NoError(t, err, name)
@@ -68,7 +69,17 @@ func TestSolveRetriesOnALossyLink(t *testing.T) {
 	c, err := challenge.Parse("glassraft 1\nchallenge Try.\nadd-nodes 2 voters=(1,2)\ncampaign 1\nstabilize\nforget-leader 2\nlink 1 2 loss=80%\n" +
 		"reach Heard | S2.leader = S1\nallow tick-heartbeat 1\nallow deliver 1>2\n")
 	require.NoError(t, err)
-	result, err := find.Solve(t.Context(), c, find.Bounds{Moves: 30}, nil)
+	result, err := find.Solve(t.Context(), c, find.ChallengeBounds{Moves: 30}, nil)
 	require.NoError(t, err)
 	require.Greater(t, len(result.Solution), 2)
+}
+
+func TestSolveIsNotCompleteIfAMoveFails(t *testing.T) {
+	t.Parallel()
+	c, err := challenge.Parse("glassraft 1\nchallenge Try.\nadd-nodes 3 voters=(1,2,3)\nreach Late | time >= 900s\nallow once run for 1000s\n")
+	require.NoError(t, err)
+	result, err := find.Solve(t.Context(), c, find.ChallengeBounds{Workers: 1}, nil)
+	require.NoError(t, err)
+	require.ErrorIs(t, result.Skipped, core.ErrLimit)
+	require.False(t, result.All || result.Closed)
 }

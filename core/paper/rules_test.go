@@ -17,8 +17,10 @@ import (
 var without core.Rules
 
 func init() {
-	flag.Func("without", "rules of Raft to switch off, separated by commas", func(text string) (err error) {
-		without, err = core.ParseRules(text)
+	flag.Func("without", "rules of Raft to switch off, separated by commas", func(text string) error {
+		var o core.Options
+		err := o.SetOption("without", text)
+		without = o.Without
 		return err
 	})
 }

@@ -110,6 +110,18 @@ func (e expression) lastNode() (last core.NodeID) {
 	return last
 }
 
+// Mentions reports whether the condition uses one of these subjects, named without node or argument: "term", "in-flight".
+func (c Condition) Mentions(subjects ...string) bool { return c.root.mentions(subjects) }
+
+func (e expression) mentions(words []string) bool {
+	for _, o := range []operand{e.comparison.left, e.comparison.right} {
+		if o.subject != nil && slices.Contains(words, o.subject.word) {
+			return true
+		}
+	}
+	return slices.ContainsFunc(e.parts, func(part expression) bool { return part.mentions(words) })
+}
+
 // Situation is the cluster state against which a condition is evaluated.
 type Situation struct {
 	Frame *view.Frame // nil means a cluster without nodes, unless Look is set

@@ -56,7 +56,7 @@ type scope struct {
 // argument is the argument of a subject, in parentheses.
 type argument struct {
 	text   string // the argument as Condition.String formats it
-	word   string // the value of a key or message type argument
+	word   string // the value of a key, request or message type argument
 	number uint64 // the value of a node or property argument
 }
 
@@ -68,10 +68,11 @@ const (
 	keyArgument
 	typeArgument
 	propertyArgument
+	requestArgument
 )
 
 // placeholders are the names of the argument kinds in the reference and in errors.
-var placeholders = [...]string{nodeArgument: "NODE", keyArgument: "KEY", typeArgument: "TYPE", propertyArgument: "PROPERTY"}
+var placeholders = [...]string{nodeArgument: "NODE", keyArgument: "KEY", typeArgument: "TYPE", propertyArgument: "PROPERTY", requestArgument: "REQUEST"}
 
 func (s *subject) name() string {
 	text := s.word
@@ -174,6 +175,14 @@ var subjects = []subject{
 		meaning: "The terms of all entries in the node's log, including those that are not on disk yet.",
 		example: "S1.log = [1 1 2]",
 		read:    func(p scope) value { return value{runs: p.node.Log.TermRuns()} },
+	},
+	{
+		word: "copies", perNode: true, argument: requestArgument, kind: numberKind,
+		meaning: "The number of entries in the node's log that hold this request, written as in `propose`. Compacted entries don't count.",
+		example: `leader.copies("set x 5") = 0`,
+		read: func(p scope) value {
+			return countMatching(p.node.Log.Entries, func(e *view.Entry) bool { return e.Kind == view.KindRequest && e.Text == p.argument.word })
+		},
 	},
 	{
 		word: "snapshot", perNode: true, kind: numberKind,

@@ -276,7 +276,7 @@ func TestAConditionOnARealCluster(t *testing.T) {
 func TestConditionsThatAreNot(t *testing.T) {
 	t.Parallel()
 	words := "leader, leaders, term, commit, time, events, in-flight, cut, up, waiting, applied-in-doubt, split-votes, mistakes, safe, violated"
-	fields := "role, term, vote, leader, commit, applied, first, last, last-term, log, snapshot, saved-term, saved-vote, saved-commit, up, panic, paused, stuck, ready, pending, votes, standing, joint, voters, value, match, next, progress, inflight, transferee, outcome, answer"
+	fields := "role, term, vote, leader, commit, applied, first, last, last-term, log, copies, snapshot, saved-term, saved-vote, saved-commit, up, panic, paused, stuck, ready, pending, votes, standing, joint, voters, value, match, next, progress, inflight, transferee, outcome, answer"
 	deep := strings.Repeat("(", script.ConditionNestingMax+1)
 	odd := `S1.value(x)=` + strings.Repeat("\xff", 300)
 	tests := []struct{ name, text, want string }{

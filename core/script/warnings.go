@@ -110,13 +110,4 @@ func (r *Runner) Unasked() []check.Violation {
 }
 
 // AboutSafety reports whether the condition depends on the checks of Raft's guarantees.
-func (c Condition) AboutSafety() bool { return c.root.asksAboutViolations() }
-
-func (e expression) asksAboutViolations() bool {
-	for _, o := range []operand{e.comparison.left, e.comparison.right} {
-		if o.subject != nil && (o.subject.word == "safe" || o.subject.word == "violated") {
-			return true
-		}
-	}
-	return slices.ContainsFunc(e.parts, expression.asksAboutViolations)
-}
+func (c Condition) AboutSafety() bool { return c.Mentions("safe", "violated") }

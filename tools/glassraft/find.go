@@ -102,10 +102,10 @@ func prepareFind(flags *flag.FlagSet) runFunc {
 		if *challenge != "" {
 			others := len(args) > 0
 			flags.Visit(func(set *flag.Flag) {
-				others = others || !slices.Contains([]string{"challenge", "depth", "config"}, set.Name)
+				others = others || !slices.Contains([]string{"challenge", "depth", "config", "cores"}, set.Name)
 			})
 			if others {
-				return usageError("-challenge takes no condition, and no flag other than -depth and -config")
+				return usageError("-challenge takes no condition, and no flag other than -depth, -config and -cores")
 			}
 			return f.solve(ctx, *challenge)
 		}

@@ -15,6 +15,9 @@ func (f *findCommand) solve(ctx context.Context, name string) error {
 	if f.exhaustive.depth < 0 {
 		return usageError("-depth %d (legal: 0 or more)", f.exhaustive.depth)
 	}
+	if f.search.Workers < 0 || f.search.Workers > coresMax {
+		return usageError("-cores %d (legal: 0 to %d)", f.search.Workers, coresMax)
+	}
 	file, err := playCommand{stdin: f.stdin, stderr: f.stderr}.readScript(ctx, name)
 	if err != nil {
 		return err
@@ -29,7 +32,7 @@ func (f *findCommand) solve(ctx context.Context, name string) error {
 		return err
 	}
 	bar := newProgressLine(name, f.stderr)
-	found, err := find.Solve(ctx, c, find.Bounds{Moves: f.exhaustive.depth}, func(s find.Searched) {
+	found, err := find.Solve(ctx, c, find.ChallengeBounds{Moves: f.exhaustive.depth, Workers: f.search.Workers}, func(s find.ChallengeSearch) {
 		bar.update("%s, %s", english.Count(s.Depth, "move"), english.Count(s.States, "state"))
 	})
 	bar.clear()
@@ -47,9 +50,13 @@ func (f *findCommand) solve(ctx context.Context, name string) error {
 	return nil
 }
 
-func describeSearch(c *challenge.Challenge, found find.Searched) string {
+func describeSearch(c *challenge.Challenge, found find.ChallengeSearch) string {
 	moves, states := english.Count(found.Depth, "move"), english.Count(found.States, "state")
 	switch {
+	case found.Skipped != nil && found.Solution != nil:
+		return fmt.Sprintf("solved in %s (%s). Fewer may do, because a move could not be tried: %v", moves, states, found.Skipped)
+	case found.Skipped != nil:
+		return fmt.Sprintf("no solution found (%s). The search was not complete, because a move could not be tried: %v", states, found.Skipped)
 	case found.Solution != nil:
 		return fmt.Sprintf("solved in %s, and never in fewer (%s)", moves, states)
 	case found.Closed:

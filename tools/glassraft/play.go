@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"slices"
 
 	"go.etcd.io/raft/v3"
 
@@ -14,6 +15,7 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/script"
 	"glassraft/tools/internal/lessons"
+	"glassraft/wasm/english"
 )
 
 var playExamples = []example{
@@ -143,12 +145,13 @@ func (p playCommand) play(ctx context.Context, files []string) error {
 	if elsewhere {
 		return p.playWithBuildTag(ctx, files[0])
 	}
-	differs := false
+	differs, unsolved := false, false
 	var failed error
 	for i, parsed := range scripts {
 		play := p.playScript
+		fails := &differs
 		if challenge.Is(parsed) && !p.rewrite && !p.textsOnly {
-			play = p.playChallenge
+			play, fails = p.playChallenge, &unsolved
 		}
 		one, err := play(ctx, files[i], parsed)
 		switch {
@@ -157,7 +160,7 @@ func (p playCommand) play(ctx context.Context, files []string) error {
 		case err != nil:
 			return errors.Join(failed, err)
 		}
-		differs = differs || one
+		*fails = *fails || one
 		if i+1 < len(scripts) && !p.rewrite {
 			fmt.Fprintln(p.stdout)
 		}
@@ -165,10 +168,13 @@ func (p playCommand) play(ctx context.Context, files []string) error {
 	if differs {
 		failed = errors.Join(failed, errDiffers)
 	}
+	if unsolved {
+		failed = errors.Join(failed, errUnsolved)
+	}
 	return failed
 }
 
-// lintLessons prints the mistakes in lessons, for -lesson. It returns errDiffers if there are any.
+// lintLessons prints the mistakes in lessons, for -lesson. It returns an error if there are any.
 func (p playCommand) lintLessons(ctx context.Context, files []string, parsed []*script.File) error {
 	found := 0
 	for i, name := range files {
@@ -176,7 +182,7 @@ func (p playCommand) lintLessons(ctx context.Context, files []string, parsed []*
 		if !parsed[i].Interaction {
 			lint := func() error { list = lessons.Lint(parsed[i].Text()); return nil }
 			if challenge.Is(parsed[i]) {
-				lint = func() error { list = lessons.LintChallenge(ctx, parsed[i]); return nil }
+				lint = func() error { list = lessons.LintChallenge(ctx, parsed[i], lintStatesMax); return nil }
 			}
 			if err := runInterruptibly(ctx, name, lint); err != nil {
 				return err
@@ -187,7 +193,10 @@ func (p playCommand) lintLessons(ctx context.Context, files []string, parsed []*
 		}
 		found += len(list)
 	}
-	if found > 0 {
+	switch {
+	case found > 0 && slices.ContainsFunc(parsed, challenge.Is):
+		return fmt.Errorf("%s found", english.Count(found, "mistake"))
+	case found > 0:
 		return errDiffers
 	}
 	_, err := fmt.Fprintln(p.stdout, "nothing wrong")

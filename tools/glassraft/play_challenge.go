@@ -16,6 +16,12 @@ import (
 	"glassraft/wasm/english"
 )
 
+// lintStatesMax limits the search with which -lesson checks a challenge, so that it takes a few seconds at most.
+const lintStatesMax = 3000
+
+// errUnsolved means that a challenge's result or solution doesn't reach its goals.
+var errUnsolved = errors.New("the moves don't solve the challenge")
+
 // readChallenge returns the challenge in a script. Its errors are usage errors, like those of readScript.
 func readChallenge(ctx context.Context, name string, parsed *script.File) (*challenge.Challenge, error) {
 	var c *challenge.Challenge

@@ -15,18 +15,17 @@ import (
 	"glassraft/core/script"
 )
 
-// searchStatesMax limits the search for a solution to a challenge that claims to be impossible, so that it takes under a second.
-const searchStatesMax = 500
-
 // LintChallenge returns a message for each violation of these rules in a challenge:
 //
-//   - Its start runs, and neither solves it nor breaks a goal. Some move is possible.
+//   - Its start runs, and neither solves it nor breaks a goal. Some move is possible. No node has unsent work.
 //   - Each shortcut can be played to its end, and doesn't solve it.
 //   - Each reason why it might be impossible has an explanation, and at most one is right.
-//   - If none is right, it has a solution, which solves it within the budget. A quiz needs none.
-//   - If one is right, it has no solution, and a short search finds none.
+//   - If none is right, it has a solution, which solves it within the budget. A search finds no shorter one. A quiz needs none.
+//   - If one is right, it has no solution, and a search finds none.
 //   - If a rule is off or a driver has a bug, the start doesn't make use of that, and the solution fails without it.
-func LintChallenge(ctx context.Context, file *script.File) []string {
+//
+// A search stops soon after it has seen statesMax states. With 0 there is none.
+func LintChallenge(ctx context.Context, file *script.File, statesMax int) []string {
 	c, err := challenge.Of(file)
 	if at, is := errors.AsType[script.LineError](err); is {
 		return []string{fmt.Sprintf("line %d: %v", at.Line, at.Err)}
@@ -34,7 +33,7 @@ func LintChallenge(ctx context.Context, file *script.File) []string {
 	if err != nil {
 		return []string{err.Error()}
 	}
-	l := &challengeLint{challenge: c, file: file}
+	l := &challengeLint{challenge: c, file: file, statesMax: statesMax}
 	for _, note := range file.Notes() {
 		l.fault(note.Line, "%s", note.Text)
 	}
@@ -46,7 +45,7 @@ func LintChallenge(ctx context.Context, file *script.File) []string {
 		case script.Impossible:
 			l.checkReasons(ctx, command.Line)
 		case script.Moves:
-			l.checkMoves(command.Line, a)
+			l.checkMoves(ctx, command.Line, a)
 		}
 	}
 	if c.Solution == nil && !c.IsImpossible() && c.Quiz == nil {
@@ -59,6 +58,7 @@ func LintChallenge(ctx context.Context, file *script.File) []string {
 type challengeLint struct {
 	challenge *challenge.Challenge
 	file      *script.File
+	statesMax int
 	faults    []string
 }
 
@@ -104,6 +104,12 @@ func (l *challengeLint) checkStart() bool {
 		l.fault(l.lineOf("challenge"), "the start already relies on a rule that is off or on a driver's bug, so the page can't "+
 			"show the player where Raft would stop them: end the start earlier, and leave that step to the player")
 	}
+	for _, n := range h.Cluster().Nodes() {
+		if n.HasReady() && !slices.ContainsFunc(a.Moves(h), func(m challenge.Move) bool { return m.Text == core.Ready{Node: n.ID()}.String() }) {
+			l.fault(l.lineOf("challenge"), "the start ends before %v has written and sent its work, so the player sees none of it until "+
+				"the first move: add process-ready %d or stabilize", n.ID(), uint64(n.ID()))
+		}
+	}
 	if a.Verdict() == challenge.Open && len(a.Moves(h)) == 0 {
 		l.fault(l.lineOf("allow"), "none of the allowed moves is possible at the start")
 		return false
@@ -127,16 +133,25 @@ func (l *challengeLint) checkReasons(ctx context.Context, line int) {
 	if right == 0 {
 		return
 	}
-	switch found, err := find.Solve(ctx, l.challenge, find.Bounds{States: searchStatesMax}, nil); {
-	case err != nil:
-		l.fault(line, "%v", err)
-	case found.Solution != nil:
-		l.fault(line, "a reason is marked as right, but these moves solve the challenge: %s", strings.Join(found.Solution, "; "))
+	if found := l.search(ctx, line, 0); found != nil {
+		l.fault(line, "a reason is marked as right, but these moves solve the challenge: %s", strings.Join(found, "; "))
 	}
 }
 
+// search returns a solution of up to some moves, or nil if it finds none. 0 leaves their number to the budget.
+func (l *challengeLint) search(ctx context.Context, line, moves int) []string {
+	if l.statesMax == 0 || l.challenge.Quiz != nil {
+		return nil
+	}
+	found, err := find.Solve(ctx, l.challenge, find.ChallengeBounds{Moves: moves, States: l.statesMax}, nil)
+	if err != nil {
+		l.fault(line, "%v", err)
+	}
+	return found.Solution
+}
+
 // checkMoves checks a solution or a shortcut.
-func (l *challengeLint) checkMoves(line int, moves script.Moves) {
+func (l *challengeLint) checkMoves(ctx context.Context, line int, moves script.Moves) {
 	isSolution := moves.Verb == "solution"
 	switch {
 	case moves.Verb == "result":
@@ -160,6 +175,13 @@ func (l *challengeLint) checkMoves(line int, moves script.Moves) {
 		} else if again.Verdict() == challenge.Solved {
 			l.fault(line, "the solution also works with every rule on and every driver correct, so it shows nothing about them")
 		}
+	}
+	if !isSolution || err != nil || a.Verdict() != challenge.Solved || a.Count < 2 {
+		return
+	}
+	if found := l.search(ctx, line, a.Count-1); found != nil {
+		l.fault(line, "the solution has %d moves, but %d would do: %s. Make that the solution or, if it misses your point, add a goal or "+
+			"allow fewer moves", a.Count, len(found), strings.Join(found, "; "))
 	}
 }
 

@@ -41,7 +41,7 @@ func challengesWithMoves(t *testing.T) []courseChallenge {
 	return list
 }
 
-// The lint plays the solution and the shortcuts, and searches a little if the challenge claims to be impossible.
+// The lint plays the solution and the shortcuts. The search is left to TestSlowNoMovesSolveAnImpossibleChallenge.
 func TestEveryChallengeDoesWhatItSays(t *testing.T) {
 	t.Parallel()
 	require.NoError(t, web.CheckChallenges())
@@ -53,11 +53,43 @@ func TestEveryChallengeDoesWhatItSays(t *testing.T) {
 			require.NoError(t, err)
 			require.Equal(t, challenge.Open, idle.Verdict(), "doing nothing")
 			require.NotEmpty(t, parsed.Shortcuts)
-			if testing.Short() && parsed.IsImpossible() {
-				t.Skip("searches for a solution")
-			}
-			require.Empty(t, lintChallenge(t, c.Text))
+			require.Empty(t, lintChallenge(t, c.Text, 0))
 		})
+	}
+}
+
+// The goals on the way must not insist on the order or the terms of the stated solution.
+func TestChallengesAcceptOtherSolutions(t *testing.T) {
+	t.Parallel()
+	others := map[string]string{
+		"two-timer":          "campaign 1; deliver 1>2; deliver 2>1; campaign 3; deliver 3>2; deliver 2>3",
+		"three-stories":      "campaign 2; campaign 2; deliver 2>3:2; deliver 3>2; campaign 3; deliver 3>1; deliver 1>3",
+		"no-questions-asked": "partition 1; propose 1 set x 5; campaign 2; campaign 2; stabilize; heal; campaign 3; stabilize",
+		"minority-rule":      "partition 4,5; campaign 4; stabilize; propose 1 set x 5; stabilize",
+		"anyone-will-do":     "partition 3; propose 1 set x 5; stabilize; partition 2; campaign 3; stabilize",
+		"double-take": "propose-conf-change 1 r2; propose-conf-change 1 r3; deliver 1>2; deliver 1>2; deliver 2>1:2; " +
+			"campaign 2; deliver 2>3; deliver 3>2; propose 1 set x 5",
+	}
+	for _, c := range web.Challenges() {
+		if moves, listed := others[c.Name]; listed {
+			a, err := parseChallenge(t, c.Text).Replay(strings.Split(moves, "; "))
+			require.NoError(t, err, c.Name)
+			require.Equal(t, challenge.Solved, a.Verdict(), c.Name)
+			delete(others, c.Name)
+		}
+	}
+	require.Empty(t, others)
+}
+
+// A leader that lacks only another leader's empty entry violates Leader Completeness, too.
+func TestAGoalAboutALostWriteNamesTheWrite(t *testing.T) {
+	t.Parallel()
+	for _, c := range challengesWithMoves(t) {
+		for _, g := range c.parsed.Goals {
+			if strings.Contains(g.Condition.String(), "Leader Completeness") {
+				require.True(t, g.Condition.Mentions("copies"), "%s: %s", c.Name, g.Text)
+			}
+		}
 	}
 }
 

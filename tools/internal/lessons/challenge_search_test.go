@@ -44,7 +44,8 @@ func TestSlowNoMovesSolveAnImpossibleChallenge(t *testing.T) {
 			continue
 		}
 		t.Run(c.Name, func(t *testing.T) {
-			bounds := find.Bounds{States: 20_000}
+			t.Parallel()
+			bounds := find.ChallengeBounds{States: 20_000}
 			searched, err := find.Solve(t.Context(), parseChallenge(t, budget.ReplaceAllString(c.Text, "")), bounds, nil)
 			require.NoError(t, err)
 			require.Nil(t, searched.Solution)

@@ -10,11 +10,11 @@ import (
 	"glassraft/tools/internal/lessons"
 )
 
-func lintChallenge(t *testing.T, text string) []string {
+func lintChallenge(t *testing.T, text string, statesMax int) []string {
 	t.Helper()
 	file, err := script.Parse(text)
 	require.NoError(t, err)
-	return lessons.LintChallenge(t.Context(), file)
+	return lessons.LintChallenge(t.Context(), file, statesMax)
 }
 
 func TestMistakesInAChallengeAreFound(t *testing.T) {
@@ -39,7 +39,7 @@ shortcut
   campaign 1
 ` + solution
 	)
-	require.Empty(t, lintChallenge(t, good))
+	require.Empty(t, lintChallenge(t, good, 500))
 	for name, row := range map[string]struct {
 		edits []string // pairs of an old and a new text
 		want  string
@@ -60,12 +60,14 @@ shortcut
 		"two right reasons":     {[]string{"  - it", "  + it"}, "2 reasons are right"},
 		"both":                  {[]string{"- it is too fast", "+ it is too fast"}, "line 17: the challenge has a solution, but a reason"},
 		"a false claim":         {[]string{"- it is too fast", "+ it is too fast", solution, ""}, "these moves solve the challenge: campaign 1; deliver 1>2; deliver 2>1"},
+		"a detour":              {[]string{"solution\n", "solution\n  cut 1 3\n", "budget 4", "allow cut 1 3"}, "line 17: the solution has 4 moves, but 3 would do: campaign 1; "},
+		"unsent work":           {[]string{"budget 4", "campaign 2"}, "line 3: the start ends before S2 has written and sent its work"},
 		"a result":              {[]string{"shortcut", "result Kim"}, "line 15: this is a player's result"},
 		"an idle switch":        {[]string{"seed=1", "without=one-vote"}, "line 17: the solution also works with every rule on"},
 		"an idle bug":           {[]string{"(1,2,3)", "(1,2,3) break=vote-not-persisted"}, "line 17: the solution also works with every rule on"},
 		"a spoilt start":        {[]string{"seed=1", "without=majority-vote", "budget 4", "campaign 2\nprocess-ready 2"}, "line 3: the start already relies on a rule that is off"},
 	} {
-		faults := lintChallenge(t, strings.NewReplacer(row.edits...).Replace(good))
+		faults := lintChallenge(t, strings.NewReplacer(row.edits...).Replace(good), 500)
 		require.Contains(t, strings.Join(faults, "\n"), row.want, name)
 	}
 }

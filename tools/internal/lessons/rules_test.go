@@ -1,6 +1,7 @@
 package lessons_test
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -8,12 +9,13 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/script"
+	"glassraft/wasm/app/reference"
 )
 
 // lessonsByRule names the lessons that teach each rule of Raft.
 var lessonsByRule = map[core.Rule][]string{
 	core.RuleOneVote:          {"first-election", "split-vote", "five-properties", "vote-not-on-disk"},
-	core.RuleVoteLogCheck:     {"who-may-lead", "leader-completeness", "figure-8-committed", "five-properties", "quiz"},
+	core.RuleVoteLogCheck:     {"three-copies", "who-may-lead", "leader-completeness", "figure-8-committed", "five-properties", "quiz"},
 	core.RuleLastTermFirst:    {"who-may-lead"},
 	core.RuleOwnTermCommit:    {"figure-8-overwritten", "figure-8-committed", "quiz"},
 	core.RuleConsistencyCheck: {"log-repair", "figure-7", "five-properties"},
@@ -24,7 +26,7 @@ var lessonsByRule = map[core.Rule][]string{
 	core.RuleReadMajority:      {"read-index", "quiz"},
 	core.RuleReadAfterCommit:   {"too-new-to-read"},
 	core.RuleOneChange:         {"one-at-a-time"},
-	core.RuleMajorityVote:      {"first-election", "split-vote", "two-copies"},
+	core.RuleMajorityVote:      {"first-election", "split-vote", "two-copies", "three-copies"},
 }
 
 // A lesson that still holds without its rule doesn't show what the rule does.
@@ -47,6 +49,22 @@ func TestLessonsFailWithoutTheirRule(t *testing.T) {
 			})
 		}
 	}
+}
+
+func TestFigure2LinksEachRuleToALessonThatNeedsIt(t *testing.T) {
+	t.Parallel()
+	linked := core.Rules(0)
+	for _, section := range reference.Sections() {
+		for _, item := range section.Items {
+			for _, rule := range core.AllRules() {
+				if slices.Contains(item.Switches, rule.String()) {
+					require.Contains(t, lessonsByRule[rule], item.Lesson, "%s without %v", item.ID, rule)
+					linked |= core.RulesOf(rule)
+				}
+			}
+		}
+	}
+	require.Equal(t, core.RulesOf(core.AllRules()...), linked)
 }
 
 // runnerWithout returns a runner for a script in which every node lacks a rule.
