@@ -124,5 +124,9 @@ func TestProgressInAMergedLessonCountsForTheOneThatTookItOver(t *testing.T) {
 		m.DecodeProgress(stored)
 		m.Store(course.File{Path: web.LessonsIndex, Content: index})
 		require.Regexp(t, want, m.EncodeProgress(), stored)
+
+		lessonsFirst := course.Model{Lessons: m.Lessons}
+		lessonsFirst.DecodeProgress(stored)
+		require.Equal(t, m.EncodeProgress(), lessonsFirst.EncodeProgress())
 	}
 }

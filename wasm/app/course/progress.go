@@ -72,6 +72,7 @@ func (m *Model) DecodeProgress(text string) {
 			m.RecordProgress(name, Progress{Step: step, Steps: steps, Done: done})
 		}
 	}
+	m.migrateProgress() // The lessons may have arrived before the settings.
 }
 
 // migrateProgress moves the progress in lessons of an earlier version of the course to those that took them over. It never lowers
