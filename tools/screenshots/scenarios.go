@@ -90,7 +90,9 @@ var scenarios = []scenario{
 		const homework = "glassraft 1\ntitle Homework\nchallenge Elect S1.\nadd-nodes 1 voters=(1)\nreach S1 wins | leader = S1\nallow campaign any\n", dataTransfer = new DataTransfer();
 		for (const [name, text] of Object.entries({ homework, a: homework + "result Student A\n  campaign 1\n", b: homework + "result Student B\n", c: "#result1.90.cut" })) dataTransfer.items.add(new File([text], name + ".txt"));
 		document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
-		while (!document.querySelector(".grades")) await soon();`},
+		while (!document.querySelector(".grades")) await soon();
+		click("grade-against-0");
+		while (!document.querySelector(".grades .passed")) await soon();`},
 	{name: "help", script: clickJS + `glassraft.pause(); document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "?", bubbles: true }));`},
 	{name: "share", script: clusterJS + `until(leader); click("share");`},
 	{name: "conflict", script: clusterJS + `

@@ -218,8 +218,9 @@ func TestAResultIsPlayedAgainAndCompared(t *testing.T) {
 		"with an illegal move": {"drop 1>3", "crash 1", challenge.Open, game.Result{
 			Original: "two", Genuine: true, Problem: `Move 3 can’t be played, so the replay stops there: "crash 1" is not a possible move`,
 		}},
-		"with a larger budget": {"budget 8", "budget 9", challenge.Solved, game.Result{Original: "two"}},
-		"with another title":   {"title Two leaders", "title Mine", challenge.Solved, game.Result{}},
+		"with a larger budget": {"budget 8", "budget 9", challenge.Solved, game.Result{Original: "two", Differences: "its budget"}},
+		"with another title":   {"title Two leaders", "title Mine", challenge.Solved, game.Result{Original: "two", Genuine: true}},
+		"of another challenge": {"title Two leaders", "title Mine\nallow once campaign any", challenge.Solved, game.Result{}},
 	} {
 		fragment, err := link.WrapResult(strings.Replace(result, row.old, row.new, 1))
 		require.NoError(t, err)

@@ -100,7 +100,7 @@ func New(config core.Config, nodes int) (*Model, error) {
 	m.Share.OpenDraft = m.Author.OpenDraft
 	m.Navigation = navigation.New(run, &m.Lessons, &m.Challenges, &m.Intro, &m.Course, &m.Autosave, &m.Settings, &m.Panels, dialogs, notices, window, m.Atomically, m.showRun)
 	m.LogView = logview.New(run, &m.Panels, &m.Timeline, dialogs, notices, window, logview.Hooks{BeforeOpen: m.beforeLogs, OpenScript: m.Lessons.OpenScript})
-	m.Grades = grades.New(dialogs, window, m.Navigation.OpenFile)
+	m.Grades = grades.New(dialogs, window, &m.Challenges, &m.Editor, m.Navigation.OpenFile)
 
 	m.Dispatcher.Register(slices.Concat(
 		run.StepActions(), m.Dispatcher.Actions(), run.PaceActions(), m.Search.Actions(), run.ChoiceActions(),

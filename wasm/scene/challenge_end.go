@@ -113,6 +113,17 @@ func drawOwnResult(b *builder, parent, key string, m *app.Model) {
 	b.text(key, key+".note", "p", cmp.Or(m.Challenges.Mode().Copied, note), "class", "how", "role", "status", "data-testid", "result-state")
 }
 
+// solvedHeading returns the heading of a solved attempt, and its class. Only a result whose challenge is genuine gets that of a win.
+func solvedHeading(s *game.Mode, won string) (text, class string) {
+	switch r := s.Result; {
+	case r == nil || r.Genuine:
+		return won, "won"
+	case r.Differences != "":
+		return "Doesn’t count", "lost"
+	}
+	return "Solves the challenge that came with it", ""
+}
+
 // drawCheckedResult draws how far somebody's result can be trusted.
 func drawCheckedResult(b *builder, parent string, m *app.Model, s *game.Mode) {
 	r, c := s.Result, s.Challenge
@@ -122,16 +133,24 @@ func drawCheckedResult(b *builder, parent string, m *app.Model, s *game.Mode) {
 	if a := s.Shown(); strings.HasPrefix(a.Last.Text, "impossible") {
 		b.text(parent, "challenge.claimed", "p", a.Last.Words, "class", "tip", "data-testid", "result-claim")
 	}
-	class, lead, rest := "tip", "The moves were played and checked again.", "The challenge is the same as the one in the course."
-	switch {
-	case r.Original == "":
+	class, lead, rest := "tip", "The moves were played and checked again.", "The challenge is the same as yours."
+	switch original := m.Course.Challenge(r.Original).Title; {
+	case r.Differences != "" && r.Graded:
+		class, lead = "box bad", "The challenge in this result was altered."
+		rest = "It differs in " + r.Differences + ". You see its moves on the original."
+	case r.Differences != "":
+		class, lead = "box bad", "This is not the course’s challenge “"+original+"”."
+		rest = "It differs in " + r.Differences + ", and its code is " + c.Code() + ". If a teacher changed it, drop their file and this result on the page together."
+	case !r.Genuine:
 		class, lead = "fault", "Not compared with the teacher’s challenge."
 		rest = "The moves were played again, but against the result’s own copy of it, which has the code " + c.Code() + ". To compare the two, drop both files on this page together."
-	case !r.Genuine:
-		class, lead = "box bad", "This is not the course’s challenge “"+c.Title+"”."
-		rest = "Its start, goals, moves or budget differ, and its code is " + c.Code() + ". If a teacher changed it, drop their file and this result on the page together."
+	case r.Original != "":
+		rest = "The challenge is the same as “" + original + "” in the course."
 	}
 	drawLead(b, parent, "challenge.trust", class, "result-trust", lead, rest)
+	if r.Graded {
+		drawWaysToGrades(b, parent, m)
+	}
 	row := b.add(parent, "challenge.next-links", "div", "class", "buttons")
 	if last := len(s.Steps()) - 1; s.Shown().Count < last {
 		drawMainButton(b, row, m, s, action.RedoMove, "", "Next move", "replay-next")

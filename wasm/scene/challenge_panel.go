@@ -65,10 +65,7 @@ func drawVerdict(b *builder, parent string, s *game.Mode) {
 	case s.Replay.Kind == game.WithRules:
 		text = either(len(s.RulesOff) > 0, "The same moves, with the rule on", "The same moves, with a correct driver")
 	case verdict == challenge.Solved:
-		text, class = either(s.Challenge.IsImpossible() && !a.Goals.Met(), "Right: it can’t be done", "Solved"), "won"
-		if s.Result != nil && s.Result.Original != "" && !s.Result.Genuine {
-			text, class = "Doesn’t count", "lost"
-		}
+		text, class = solvedHeading(s, either(s.Challenge.IsImpossible() && !a.Goals.Met(), "Right: it can’t be done", "Solved"))
 	case s.Result != nil && a.Count == len(s.Steps())-1:
 		text, class = "Not solved", "lost"
 	}

@@ -1,11 +1,13 @@
 package scene
 
 import (
+	"slices"
 	"strconv"
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/grades"
 	"glassraft/wasm/english"
 	"glassraft/wasm/grade/table"
 )
@@ -17,13 +19,23 @@ const gradeRowsMax = 2000
 func drawGradesDialog(b *builder, m *app.Model) {
 	g := &m.Grades
 	t, hasRows := g.Table, g.Table != nil && len(g.Table.Rows) > 0
-	b.addGroup("card", [...]any{t, g.Busy, g.Percent, g.Error, m.Notices.Error}, func() {
+	link := m.Dialogs.Current.Values[grades.LinkField]
+	b.addGroup("card", [...]any{t, g.Busy, g.Percent, g.Error, m.Notices.Error, m.Dialogs.Current}, func() {
 		drawDialogHeader(b, "Grade results", when(!hasRows, "Drop what your students have handed in anywhere on this page: files, a folder, a zip archive, "+
-			"or a spreadsheet with their links. If the challenge isn't one of the course, add your file of it, or paste its link. Nothing leaves this browser."))
+			"or a spreadsheet with their links. If the challenge isn't one of the course, add your file of it or its link. Nothing leaves this browser."))
 		ways := b.add("card", "grades.ways", "div", "class", "beside")
 		drawGradesButton(b, ways, action.ChooseToGrade, "", "Choose results …", "")
 		drawGradesButton(b, ways, action.ChooseToGrade, browser.ChooseFolder, "Choose a folder …", "")
 		drawGradesButton(b, ways, action.ChooseToGrade, browser.ChooseChallenges, "Choose your challenge …", when(hasRows && t.Unknown > 0, "primary"))
+		if !hasRows || slices.ContainsFunc(t.Rows, func(r table.Row) bool { return r.Unknown || r.Differences != "" }) {
+			for i, c := range g.Own {
+				drawGradesButton(b, ways, action.GradeAgainstOwn, strconv.Itoa(i), "Use “"+english.Clip(c.Title, 40)+"” ("+c.Code+")", "own")
+			}
+		}
+		row := b.add("card", "grades.link", "div", "class", "beside")
+		b.control(row, "grades.link.field", "input", link, "type", "text", "class", "link", "data-input", grades.LinkField, "data-enter", string(action.GradeAgainstLink),
+			"aria-label", "Link to your challenge", "placeholder", "Link to your challenge", "data-testid", "grades-link")
+		drawGradesButton(b, row, action.GradeAgainstLink, "", "Use this link", "")
 		status := ""
 		if t != nil {
 			drawGradedChallenges(b, t)
@@ -67,7 +79,7 @@ func drawGradedChallenges(b *builder, t *table.Answer) {
 		drawGradesButton(b, key, action.GradeAgainst, strconv.Itoa(i), "This file is mine: use it", "")
 	}
 	if t.Unknown > 0 && len(t.Offered) == 0 {
-		b.text(list, "grades.missing", "li", "The challenge of "+english.Count(t.Unknown, "result")+" is missing. Choose your file of it, or paste its link.",
+		b.text(list, "grades.missing", "li", "The challenge of "+english.Count(t.Unknown, "result")+" is missing. Choose your file of it, or give its link above.",
 			"class", "asks", "data-testid", "grades-missing")
 	}
 }
@@ -82,7 +94,7 @@ func drawGradeRows(b *builder, rows []table.Row) {
 	b.add("grades.table", "grades.body", "tbody")
 	for i := range min(len(rows), gradeRowsMax) {
 		row, number := &rows[i], strconv.Itoa(i)
-		key := b.add("grades.body", "grades."+number, "tr", "class", when(row.Solved, "passed")+when(!row.Checked, "refused"), "data-testid", "grades-row")
+		key := b.add("grades.body", "grades."+number, "tr", "class", when(row.Solved, "passed")+when(!row.Checked && !row.Unknown, "refused"), "data-testid", "grades-row")
 		cells := row.Cells()
 		b.text(key, key+".who", "th", when(row.Script == "", row.Who), "scope", "row")
 		if row.Script != "" {
@@ -94,5 +106,17 @@ func drawGradeRows(b *builder, rows []table.Row) {
 	}
 	if len(rows) > gradeRowsMax {
 		b.text("card", "grades.more", "p", "The CSV has "+english.Count(len(rows)-gradeRowsMax, "more row")+".", "class", "hint")
+	}
+}
+
+// drawWaysToGrades draws the buttons that lead from an opened result to the table that it came from.
+func drawWaysToGrades(b *builder, parent string, m *app.Model) {
+	if m.Grades.Table == nil {
+		return
+	}
+	row := b.add(parent, "grades.back", "div", "class", "buttons")
+	b.text(row, "grades.back.table", "button", "Back to the table", "type", "button", "data-act", string(action.GradeResults), "data-testid", "grades-back")
+	if next := m.Grades.Next; next > 0 {
+		b.text(row, "grades.back.next", "button", "Next result", "type", "button", "data-act", string(action.OpenGraded), "data-arg", strconv.Itoa(next), "data-testid", "grades-next")
 	}
 }

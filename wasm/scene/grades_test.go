@@ -10,6 +10,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/grades"
 	"glassraft/wasm/grade/table"
 	"glassraft/wasm/scene"
 )
@@ -55,4 +56,81 @@ func TestGradesLeadToResultsAndBack(t *testing.T) {
 	require.Contains(t, click("grade-clear"), browser.ForgetResults{})
 	_, hasTable := find(scene.Draw(m), "grades.table")
 	require.False(t, hasTable)
+}
+
+// gradesPage is a page with the sample challenge and result of package grade.
+type gradesPage struct {
+	*app.Model
+	t                 *testing.T
+	challenge, result string
+}
+
+func newGradesPage(t *testing.T) gradesPage {
+	read := func(name string) string {
+		content, err := os.ReadFile("../grade/testdata/version1/" + name)
+		require.NoError(t, err)
+		return string(content)
+	}
+	return gradesPage{page(t, 3), t, read("challenge.txt"), read("result.txt")}
+}
+
+func (p gradesPage) show(graded table.Table) {
+	answer, err := json.Marshal(table.Answer{Table: graded})
+	require.NoError(p.t, err)
+	require.NoError(p.t, p.Update(app.Grading{}))
+	require.NoError(p.t, p.Update(app.Graded{Answer: answer}))
+}
+
+func (p gradesPage) has(testID string) []scene.Element {
+	return withAttr(scene.Draw(p.Model), "data-testid", testID)
+}
+
+func (p gradesPage) click(testID string) []browser.Request {
+	found := p.has(testID)
+	require.Len(p.t, found, 1, testID)
+	p.Window.TakeRequests()
+	require.NoError(p.t, p.Update(app.Act{ID: action.ID(attr(found[0], "data-act")), Arg: attr(found[0], "data-arg")}))
+	return p.Window.TakeRequests()
+}
+
+func TestAnOpenedResultKeepsTheTablesVerdict(t *testing.T) {
+	t.Parallel()
+	p := newGradesPage(t)
+	p.show(table.Table{Rows: []table.Row{
+		{Who: "A", Checked: true, Solved: true, Script: p.result}, {Who: "B"},
+		{Who: "C", Differences: "its goals", Script: p.result}, {Who: "D", Unknown: true, Script: p.result},
+	}})
+	for _, step := range []struct{ button, heading, class, trust string }{
+		{"grade-open-0", "Solved", "won", "tip"},
+		{"grades-next", "Doesn’t count", "lost", "box bad"},
+		{"grades-next", "Solves the challenge that came with it", "", "fault"},
+	} {
+		p.click(step.button)
+		verdict := p.has("challenge-verdict")[0]
+		heading, _ := find(scene.Draw(p.Model), verdict.Key+".text")
+		require.Equal(t, []string{step.heading, step.class, step.trust}, []string{heading.Text, attr(verdict, "class"), attr(p.has("result-trust")[0], "class")})
+	}
+	require.Empty(t, p.has("grades-next"))
+	p.click("grades-back")
+	require.Len(t, p.has("grades-row"), 4)
+	require.Empty(t, p.has("grade-own-0"), "a result's copy is not the teacher's challenge")
+}
+
+func TestGradingOffersTheTeachersOwnChallenge(t *testing.T) {
+	t.Parallel()
+	p := newGradesPage(t)
+	require.NoError(t, p.Load(p.challenge))
+	code := p.Challenges.Attempt().Challenge.Code()
+	p.show(table.Table{Unknown: 1, Rows: []table.Row{{Who: "A", Unknown: true}}})
+	require.Contains(t, p.has("grade-own-0")[0].Text, "Use “Homework: a quiet election”")
+	require.Empty(t, p.has("grade-own-1"))
+	require.Contains(t, p.click("grade-own-0"), browser.GradeAgainst{Name: "this browser", Script: p.challenge})
+
+	p.click("grade-link")
+	require.Len(t, p.has("dialog-error"), 1, "the field is empty")
+	require.NoError(t, p.Update(app.Input{Field: grades.LinkField, Text: " #lesson1.x "}))
+	require.Contains(t, p.click("grade-link"), browser.GradeAgainst{Name: "your link", Script: "#lesson1.x"})
+
+	p.show(table.Table{Challenges: []table.Challenge{{Code: code}}, Unknown: 1, Rows: []table.Row{{Unknown: true}}})
+	require.Empty(t, p.has("grade-own-0"), "it counts already")
 }

@@ -138,9 +138,15 @@ func drawQuizScore(b *builder, parent string, m *app.Model, s *game.Mode) {
 	a, quiz := s.Shown(), s.Challenge.Quiz
 	solved := a.Verdict() == challenge.Solved
 	body := b.add(parent, "quiz.score", "div", "class", "outcome")
-	title := b.add(body, "quiz.points", "h3", "class", either(solved, "won", "lost"), "data-testid", "quiz-score")
-	drawTick(b, title, "quiz.points.mark", either(solved, "won", "lost"))
-	b.text(title, "quiz.points.text", "span", fmt.Sprintf("%s: %d of %d right", either(solved, "Solved", "Not solved"), a.Right, quiz.Rounds))
+	heading, class := "Not solved", "lost"
+	if solved {
+		heading, class = solvedHeading(s, "Solved")
+	}
+	title := b.add(body, "quiz.points", "h3", "class", class, "data-testid", "quiz-score")
+	if class != "" {
+		drawTick(b, title, "quiz.points.mark", class)
+	}
+	b.text(title, "quiz.points.text", "span", fmt.Sprintf("%s: %d of %d right", heading, a.Right, quiz.Rounds))
 	switch {
 	case a.Verdict() == challenge.Open:
 		b.text(body, "quiz.needed", "p", "It stops after "+english.Count(len(s.Answered()), "message")+".")

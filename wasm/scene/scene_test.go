@@ -271,7 +271,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 		"close", "select-client", "deselect", "mend",
 		"home",                                                           // index.html
 		"open-kept", "forget-kept", "start-anew", "dismiss", "copy-link", // autosave_test.go and links_test.go of wasm/app
-		"grade-choose", "grade-against", "grade-open", "grade-save", "grade-clear", // grades_test.go
+		"grade-choose", "grade-against", "grade-own", "grade-link", "grade-open", "grade-save", "grade-clear", // grades_test.go
 		"logs-again", "logs-close", "logs-copy", "logs-copy-anonymous", "logs-passage", "logs-play", "logs-more", "logs-cluster", // report_test.go
 		"open-script", "lesson-answer", "lesson-onward", "script-return", "script-complete", "script-load", "script-look", "branch", // script_test.go, the walks and tools/e2e
 	}

@@ -66,6 +66,7 @@ const headOf = async (file) => (await file.slice(0, headBytes).text().catch(() =
 const scriptStart = /^[\s\ufffd]*(#[^\r\n]*[\r\n]\s*)*glassraft\s+\d/;
 const challengeLine = /^challenge\s/m;
 const resultLink = /(#|%23)result\d|result\d+\.\d+\.[\w-]{40}/;
+const logLine = /"level":|etcdserver|raft\.node: |became \w+ at term \d/;
 
 /**
  * Lists files, and says what they are: "results", one "script", or "" for anything else.
@@ -73,22 +74,32 @@ const resultLink = /(#|%23)result\d|result\d+\.\d+\.[\w-]{40}/;
  */
 export const sortFiles = async (source) => {
   const files = await listFiles(source);
+  let hasArchive = false;
+  let hasLog = false;
   for (const file of files) {
     const head = await headOf(file);
     const isScript = scriptStart.test(head);
     if (isScript && files.length === 1 && !file.name.includes("/")) {
       return { files, kind: "script" };
     }
-    // Zip archives include the files of spreadsheet programs.
-    if (isScript ? challengeLine.test(head) : resultLink.test(head) || head.startsWith("PK\x03\x04") || /\.xls$/i.test(file.name)) {
+    if ((isScript ? challengeLine : resultLink).test(head)) {
       return { files, kind: "results" };
     }
+    // Zip archives include the files of spreadsheet programs.
+    if (head.startsWith("PK\x03\x04") || /\.xls$/i.test(file.name)) {
+      hasArchive = true;
+    } else {
+      hasLog ||= head.startsWith("\x1f\ufffd") || logLine.test(head);
+    }
   }
-  return { files, kind: "" };
+  return { files, kind: hasArchive && !hasLog ? "results" : "" };
 };
 
 /** @type {{challenges: File[], results: File[]}} */
 let graded = { challenges: [], results: [] };
+
+/** The files of the table that the page shows. */
+let accepted = graded;
 
 /** @type {AbortController | undefined} */
 let grading;
@@ -96,7 +107,7 @@ let grading;
 /** @param {boolean} all forget the teacher's challenges, too */
 export const forgetResults = (all) => {
   grading?.abort();
-  graded = { challenges: all ? [] : graded.challenges, results: [] };
+  graded = accepted = { challenges: all ? [] : accepted.challenges, results: [] };
 };
 
 /**
@@ -108,16 +119,20 @@ export const forgetResults = (all) => {
 export const gradeFiles = async (kind, files, onProgress) => {
   grading?.abort();
   const { signal } = grading = new AbortController();
-  const before = graded;
-  const once = new Map([...before[kind], ...files].map((file) => [`${file.size} ${file.lastModified} ${file.name}`, file]));
-  graded = { ...before, [kind]: [...once.values()] };
+  const once = new Map([...graded[kind], ...files].map((file) => [`${file.size} ${file.lastModified} ${file.name}`, file]));
+  const asked = graded = { ...graded, [kind]: [...once.values()] };
   try {
-    return await runTask("grade", graded, onProgress, signal);
+    const answer = await runTask("grade", asked, onProgress, signal);
+    if (signal.aborted) {
+      return undefined;
+    }
+    accepted = asked;
+    return answer;
   } catch (error) {
     if (signal.aborted) {
       return undefined;
     }
-    graded = before; // Otherwise a file that is no challenge would spoil each later attempt.
+    graded = accepted; // Otherwise a file that is no challenge would spoil each later attempt.
     throw error;
   }
 };

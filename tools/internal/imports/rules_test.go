@@ -92,7 +92,7 @@ var rules = []rule{
 	{packages: "wasm/app", inside: []string{"core/...", "web", "wasm/english", "wasm/app/..."}},
 	{packages: "wasm/app/internal/apptest", inside: []string{"core/...", "wasm/app/..."}, outside: []string{testify}},
 	// The parts cannot import wasm/app, which imports all of them.
-	{packages: "wasm/app/grades", inside: []string{"wasm/app/...", "wasm/grade/table"}},
+	{packages: "wasm/app/grades", inside: []string{"core/challenge", "core/script", "wasm/app/...", "wasm/grade/table"}},
 	{packages: "wasm/app/...", inside: []string{"fsm", "core/...", "web", "wasm/english", "wasm/app/..."}},
 	{packages: "wasm/scene", inside: []string{"core", "core/view", "core/challenge", "core/history", "core/story", "core/logs/recording", "wasm/english", "wasm/grade/table", "wasm/app/..."}, outside: []string{raft + "/raftpb"}}, // From the packages of core it needs only types.
 	{packages: "wasm/english", pure: true},

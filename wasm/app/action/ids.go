@@ -277,12 +277,14 @@ const (
 
 // Grading.
 const (
-	GradeResults  ID = "grade"
-	ChooseToGrade ID = "grade-choose"
-	GradeAgainst  ID = "grade-against"
-	OpenGraded    ID = "grade-open"
-	SaveGrades    ID = "grade-save"
-	ClearGrades   ID = "grade-clear"
+	GradeResults     ID = "grade"
+	ChooseToGrade    ID = "grade-choose"
+	GradeAgainst     ID = "grade-against"
+	GradeAgainstOwn  ID = "grade-own"
+	GradeAgainstLink ID = "grade-link"
+	OpenGraded       ID = "grade-open"
+	SaveGrades       ID = "grade-save"
+	ClearGrades      ID = "grade-clear"
 )
 
 // The logs of a real cluster.

@@ -6,9 +6,11 @@ import (
 	"unicode"
 
 	"glassraft/core/challenge"
+	"glassraft/core/script"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/course"
 	"glassraft/wasm/app/link"
+	"glassraft/wasm/app/session"
 	"glassraft/wasm/english"
 )
 
@@ -19,30 +21,63 @@ const PlayerField = "player"
 type Result struct {
 	Player  string // the name that it gives; may be empty
 	Problem string // why its moves could not all be played; "" if they could
-	// Original is the name of the course's challenge with the same title; "" if there is none, or the course is not loaded.
-	// Genuine reports whether the result's copy of the challenge is the same as that one.
+	// Original is the name of the course's challenge of which the result has a copy; "" if there is none, or the course is not loaded.
 	Original string
-	Genuine  bool
+	// Genuine reports whether the copy is the same as the course's or the teacher's challenge, and Differences says in what it
+	// was altered. Neither is set if there is nothing to compare it with.
+	Genuine     bool
+	Differences string
+	Graded      bool // it was opened from the table of grades, whose verdict it has
 }
 
-// CompareResult compares the open result, if there is one, with the course's challenge of the same title. Call it again when the
-// course has loaded.
+// CompareResult compares the open result, if there is one, with the course's challenges. Call it again when the course has loaded.
 func (m *Model) CompareResult() {
 	s := m.Mode()
-	if s == nil || s.Result == nil || s.Result.Original != "" {
+	if s == nil || s.Result == nil || s.Result.Original != "" || s.Result.Graded {
 		return
 	}
+	var names []string
+	var originals []*challenge.Definition
 	for _, listed := range m.course.Challenges {
-		if listed.Title != s.Challenge.Title {
-			continue
+		if f, err := script.Parse(listed.Text); err == nil {
+			names, originals = append(names, listed.Name), append(originals, challenge.DefinitionOf(f))
 		}
-		if c, err := challenge.Parse(listed.Text); err == nil {
-			s.Result = &Result{s.Result.Player, s.Result.Problem, listed.Name, c.SameAs(s.Challenge)}
-		}
+	}
+	copied := s.Challenge.Definition()
+	if i := copied.Original(originals); i >= 0 {
+		r := *s.Result
+		r.Original, r.Genuine, r.Differences = names[i], copied.SameAs(originals[i]), copied.Differences(originals[i])
+		s.Result = &r
 	}
 }
 
-// tryResultsChallenge opens the challenge of a result for the reader. If the course has one of that title, it is that one.
+// SetGrade gives the open result the verdict of the table of grades.
+func (m *Model) SetGrade(genuine bool, differences string) {
+	if s := m.Mode(); s != nil && s.Result != nil {
+		r := *s.Result
+		if !r.Genuine {
+			r.Original = "" // The teacher's challenge is not the course's.
+		}
+		r.Genuine, r.Differences, r.Graded = genuine, differences, true
+		s.Result = &r
+	}
+}
+
+// OwnTexts returns the scripts that were opened here and are not of the course, the latest first. Some may be results.
+func (m *Model) OwnTexts() (texts []string) {
+	attempts := append([]*session.SavedAttempt{m.session.Mode().Bookmark().Attempt}, m.left...)
+	for _, run := range m.autosave.Runs() {
+		attempts = append(attempts, run.Attempt)
+	}
+	for _, a := range attempts {
+		if a != nil && a.Name == "" {
+			texts = append(texts, a.Text)
+		}
+	}
+	return texts
+}
+
+// tryResultsChallenge opens the challenge of a result for the reader. If the course has the original, it is that one.
 func (m *Model) tryResultsChallenge() error {
 	s := m.Mode()
 	if name := s.Result.Original; name != "" {
