@@ -2,6 +2,7 @@ package e2e_test
 
 import (
 	"os"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -24,7 +25,9 @@ func TestAChallengeIsSolvedByMouseKeyboardAndTouch(t *testing.T) {
 
 	for _, step := range solution {
 		p.click(step[0])
-		p.click(button(step[1]))
+		if !strings.HasPrefix(step[1], "deliver") { // A click on a message delivers it.
+			p.click(button(step[1]))
+		}
 	}
 	require.Equal(t, "Solved", p.text("challenge-verdict"))
 
@@ -44,11 +47,16 @@ func TestAChallengeIsSolvedByMouseKeyboardAndTouch(t *testing.T) {
 
 	phone := openPage(t, viewport(390, 844, chromedp.EmulateMobile, chromedp.EmulateTouch))
 	phone.callText("load", string(text))
+	phone.waitText("challenge-verdict", "Goals")
+	const top = "document.querySelector('.stage').getBoundingClientRect().top + scrollY"
+	stageTop := evaluate[float64](phone, top)
 	for _, step := range solution {
 		phone.tap(step[0])
 		require.GreaterOrEqual(t, evaluate[float64](phone, "document.querySelector(`"+button(step[1])+"`).getBoundingClientRect().height"), 44.0)
 		require.Empty(t, evaluate[[]string](phone, smallControls))
 		phone.tap(button(step[1]))
+		require.Equal(t, stageTop, evaluate[float64](phone, top), "the stage stays in place after %s", step[1])
+		require.LessOrEqual(t, evaluate[float64](phone, "document.querySelector('.standing').getBoundingClientRect().bottom"), 844.0-60, "the status is above the buttons")
 	}
 	require.Equal(t, "Solved", phone.text("challenge-verdict"))
 	require.LessOrEqual(t, evaluate[int](phone, "document.documentElement.scrollWidth"), 390)

@@ -16,6 +16,7 @@ import (
 	"glassraft/wasm/app/dialog"
 	"glassraft/wasm/app/link"
 	"glassraft/wasm/app/navigation"
+	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/stage"
 	"glassraft/web"
 )
@@ -67,7 +68,7 @@ func TestUndoneMovesCanBeRedoneUntilAnotherIsMade(t *testing.T) {
 	require.Error(t, m.Update(app.Act{ID: action.GoToMove, Arg: "4"}))
 	click(t, m, action.GoToMove, "1")
 	makeMoves(t, m, "deliver 1>3")
-	require.Regexp(t, "S3 votes for S1.* S3 then writes to its disk.$", s.Summary.Sentence)
+	require.Contains(t, s.Summary.Sentence, "S3 votes for S1")
 	require.Len(t, s.Steps(), 3)
 	require.NotContains(t, enabled(m), action.RedoMove)
 }
@@ -137,6 +138,11 @@ func TestTheBestKnownNumberIsKeptBackUntilTheLastHint(t *testing.T) {
 	}
 	require.Equal(t, 6, m.Challenges.Best())
 	require.NotContains(t, enabled(m), action.ShowHint)
+
+	require.NoError(t, m.Load("glassraft 1\nchallenge Elect S1.\nadd-nodes 1 voters=(1)\nreach S1 wins | leader = S1\nallow campaign any\nsolution\n  campaign 1\n"))
+	require.Zero(t, m.Challenges.Best(), "without hints, it waits for the solution")
+	makeMoves(t, m, "campaign 1")
+	require.Equal(t, 1, m.Challenges.Best())
 }
 
 func TestReplaysReturnToThePlayersMoves(t *testing.T) {
@@ -236,4 +242,54 @@ func TestAResultIsPlayedAgainAndCompared(t *testing.T) {
 		press(t, m, action.TryChallenge)
 		require.Zero(t, m.Challenges.Attempt().Count, name)
 	}
+}
+
+func TestAClickDeliversOnlyTheMessageUnderThePointer(t *testing.T) {
+	t.Parallel()
+	for hovers, moves := range map[bool]int{false: 1, true: 2} {
+		m := playing(t, "campaign 1")
+		name := m.Session.Frame.Messages[0].Name
+		require.NoError(t, m.Update(app.PointAt{Name: name, Hovers: hovers}))
+		click(t, m, action.SelectMessage, name)
+		require.Equal(t, moves, m.Challenges.Attempt().Count, "the keyboard must be able to reach Drop")
+	}
+}
+
+// downLeader is the start of a challenge in which S1 has led, has a write that nobody else has, and is down.
+const downLeader = "glassraft 1\nchallenge Wait.\nadd-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\npartition 1\npropose 1 set x 1\nstabilize\n" +
+	"crash 1\nheal\nreach Never | term = 99\nallow campaign any\n"
+
+func TestTheFocusPrefersMessagesToRunningNodes(t *testing.T) {
+	t.Parallel()
+	m := page(t, 3)
+	require.NoError(t, m.Load(downLeader+"allow deliver any\n"))
+	makeMoves(t, m, "campaign 2")
+	toS1, toS3 := m.Session.Frame.Messages[0].ID, m.Session.Frame.Messages[1].ID
+	require.Equal(t, toS3, m.Challenges.Mode().Focus.Piece.Message)
+	for _, want := range []any{toS3, toS1, toS3} {
+		require.NoError(t, m.Update(app.Key{Key: "n"}))
+		require.Equal(t, want, m.Panels.Selection.Message)
+	}
+}
+
+func TestTheWordsFitTheMovesOfTheMoment(t *testing.T) {
+	t.Parallel()
+	m := page(t, 3)
+	require.NoError(t, m.Load(downLeader+"allow stabilize\nallow once restart 1\nallow propose 2 set y 1\n"))
+	s := m.Challenges.Mode()
+	require.Equal(t, "Time stands still. Pick a node to time it out, restart it or send it a write.", s.Instruction())
+	makeMoves(t, m, "restart 1", "campaign 2")
+	require.Equal(t, "Time stands still. Here, messages travel together. Pick a node to time it out or send it a write.", s.Instruction())
+	require.Contains(t, s.Summary.Sentence, "S2 times out, so")
+	require.Equal(t, "stabilize", s.MovesAt(panels.Selection{Message: m.Session.Frame.Messages[0].ID})[0].Text)
+	makeMoves(t, m, "stabilize", "propose 2 set y 1")
+	require.Contains(t, s.Summary.Sentence, "appends the request to its log as entry 3 (term 2).")
+}
+
+func TestAWriteThatIsStillInALogIsNotCalledLost(t *testing.T) {
+	t.Parallel()
+	m := page(t, 3)
+	require.NoError(t, m.Load(strings.Replace(downLeader, "heal", "restart 1\nstabilize", 1)+"allow stabilize\n"))
+	makeMoves(t, m, "campaign 2", "stabilize")
+	require.Contains(t, m.Challenges.Mode().Summary.News, "x = 1 can never be committed.")
 }

@@ -82,7 +82,10 @@ type (
 		Factor float64
 	}
 	// PointAt names the node or message that has the pointer or the focus in a challenge, as in data-point; "" if none has.
-	PointAt struct{ Name string }
+	PointAt struct {
+		Name   string
+		Hovers bool // it is the pointer
+	}
 	// PanStage moves the visible part of the stage.
 	PanStage struct{ By stage.Point }
 )

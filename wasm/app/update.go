@@ -135,7 +135,7 @@ func (m *Model) route(msg Msg) error {
 	case PanStage:
 		m.Stage.Pan(msg.By)
 	case PointAt:
-		m.Challenges.Point(msg.Name)
+		m.Challenges.Point(msg.Name, msg.Hovers)
 	case DrawLine:
 		if m.Challenges.IsOpen() {
 			return nil // Walls are moves there, if the challenge has any.

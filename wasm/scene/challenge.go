@@ -2,8 +2,10 @@ package scene
 
 import (
 	"fmt"
+	"math"
 	"strconv"
 
+	"glassraft/core/challenge"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	game "glassraft/wasm/app/challenge"
@@ -46,6 +48,9 @@ func drawChallengeTask(b *builder, m *app.Model, s *game.Mode) {
 		if s.Challenge.Quiz != nil {
 			task, who = quizTask(s)
 		}
+		if s.Replay.Kind == game.WithRules {
+			task = either(s.Replay.Rules != 0, "The rule is on again.", "The driver is correct again.") + " Do the same moves still work?"
+		}
 		if who != "" {
 			b.text(head, key+".who", "span", who, "class", "chapter")
 		}
@@ -69,7 +74,6 @@ const taskLengthLong = 80
 func drawMoveList(b *builder, m *app.Model, s *game.Mode) {
 	at, steps := s.Shown().Count, s.Steps()
 	b.addGroup("move-list.moves", nil, func() {
-		row := b.add(RootMoveList, "move-list.moves", "div", "class", "tabs", "role", "group", "aria-label", "Moves")
 		whose := "Your moves"
 		switch {
 		case s.Replay.Kind == game.BestSolution:
@@ -77,7 +81,9 @@ func drawMoveList(b *builder, m *app.Model, s *game.Mode) {
 		case s.Result != nil:
 			whose = "Moves"
 		}
-		b.text(row, "move-list.whose", "strong", whose)
+		all := b.add(RootMoveList, "move-list.moves", "div", "class", "made")
+		b.text(all, "move-list.whose", "strong", whose)
+		row := b.add(all, "move-list.steps", "div", "class", "tabs", "role", "group", "aria-label", "Moves")
 		if len(steps) == 1 {
 			b.text(row, "move-list.none", "span", "none yet", "class", "hint")
 		}
@@ -124,10 +130,34 @@ func focusAt(s *game.Mode, place game.FocusPlace) string {
 // drawChallengeKeys adds the keys of game.Mode to the help's list.
 func drawChallengeKeys(b *builder, list string) {
 	for _, row := range [][2]string{
-		{"Tab", "Go to the next node or message"}, {"Enter", "Open its moves, and make one"}, {"Left or z", "Undo"}, {"Right or y", "Redo"},
+		{"Tab", "Go to the next node or message"}, {"n", "Open the moves of the next message"}, {"Enter", "Open its moves, and make one"}, {"Left or z", "Undo"}, {"Right or y", "Redo"},
 		{"Home", "Start again"}, {"m", "List all moves"}, {"h", "Show the next hint"}, {"i", "Say why it is impossible"},
 	} {
 		b.text(list, "help.challenge."+row[0], "dt", row[0])
 		b.text(list, "help.challenge."+row[0]+".text", "dd", row[1])
 	}
+}
+
+// hasWon reports whether the page shows the player's own moves at the point where they solve the challenge.
+func hasWon(s *game.Mode) bool { return s.IsOwn() && s.Shown().Verdict() == challenge.Solved }
+
+// drawCelebration draws sparks that fly from each running node, and a ring that stays around it.
+func drawCelebration(b *builder, m *app.Model) {
+	const sparks = 16
+	b.addGroup("celebration", nil, func() {
+		b.add(RootOverlay, "celebration", "svg:g", "class", "celebration", "aria-hidden", "true", "data-testid", "challenge-celebration")
+		for i, at := range b.layout.Nodes {
+			if !m.Session.Frame.Nodes[i].Up {
+				continue
+			}
+			key, radius := "celebration."+strconv.Itoa(i), b.layout.Radius+6
+			b.add("celebration", key, "svg:g", "transform", moveTo(at))
+			b.add(key, key+".ring", "svg:circle", "r", formatCoord(radius), "class", "halo")
+			for j := range sparks {
+				y, x := math.Sincos(2 * math.Pi * float64(j) / sparks)
+				reach := radius * (1 + 0.2*float64(j%2))
+				b.add(key, key+"."+strconv.Itoa(j), "svg:circle", "cx", formatCoord(x*reach), "cy", formatCoord(y*reach), "r", "3", "class", "spark "+termClass(uint64(j+1)))
+			}
+		}
+	})
 }

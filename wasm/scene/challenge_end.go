@@ -11,6 +11,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	game "glassraft/wasm/app/challenge"
+	"glassraft/wasm/app/course"
 	"glassraft/wasm/app/share"
 	"glassraft/wasm/english"
 )
@@ -18,10 +19,8 @@ import (
 // drawSolved draws what the challenge teaches, and the links to what follows it.
 func drawSolved(b *builder, parent string, m *app.Model, s *game.Mode) {
 	a, c, best := s.Shown(), s.Challenge, m.Challenges.Best()
-	for i, reason := range c.Reasons {
-		if a.Last.Text == challenge.Claim(i) {
-			drawLead(b, parent, "challenge.right", "tip", "challenge-right", "It is impossible because "+reason.Text, reason.Why)
-		}
+	if reason := s.Claimed(); reason != nil {
+		drawLead(b, parent, "challenge.right", "tip", "challenge-right", "It is impossible because "+reason.Text, reason.Why)
 	}
 	if best > 0 && a.Count <= best {
 		b.text(parent, "challenge.praise", "p", either(a.Count < best, "That beats the best known solution.", "That matches the best known solution."), "class", "praise", "data-testid", "challenge-praise")
@@ -33,20 +32,14 @@ func drawSolved(b *builder, parent string, m *app.Model, s *game.Mode) {
 			b.text("challenge.teaches", "challenge.sources", "span", " See "+strings.Join(c.Sources, "; ")+".", "class", "note")
 		}
 	}
-	row := b.add(parent, "challenge.next-links", "div", "class", "buttons")
+	row := b.add(parent, "challenge.next-links", "div", "class", "buttons next")
 	nextLinks := m.Course.NextLinks(m.Challenges.Source().Name)
-	switch {
-	case isEnabled(m, action.ReplayWithRules) && !s.SawRules:
-		drawMainButton(b, row, m, s, action.ReplayWithRules, "", replayLabel(s), "")
-	case len(nextLinks) > 0:
-		drawMainButton(b, row, m, s, nextLinks[0].ID, nextLinks[0].Arg, nextLinks[0].Label, "challenge-onward")
-		nextLinks = nextLinks[1:]
-	default:
-		drawMainButton(b, row, m, s, action.CopyResult, "", "", "challenge-hand-in")
+	replaysFirst := isEnabled(m, action.ReplayWithRules) && !s.SawRules
+	if replaysFirst {
+		drawMainButton(b, row, m, s, action.ReplayWithRules, "", replayLabel(m), "")
 	}
-	for i, next := range nextLinks {
-		b.text(row, "challenge.next-link."+strconv.Itoa(i), "button", next.Label, "type", "button", "data-act", string(next.ID), "data-arg", next.Arg, "title", next.Title, "data-testid", "challenge-onward")
-	}
+	drawNextLinks(b, row, m, s, nextLinks, !replaysFirst)
+	drawHandIn(b, row, m, s, when(!replaysFirst && len(nextLinks) == 0 && !s.HandingIn, "primary"))
 	if best > 0 && a.Count > best {
 		b.text(row, "challenge.retry", "button", "Try for "+strconv.Itoa(best), "type", "button", "data-act", string(action.RestartChallenge), "data-testid", "challenge-retry")
 	}
@@ -55,14 +48,37 @@ func drawSolved(b *builder, parent string, m *app.Model, s *game.Mode) {
 		drawActionButton(b, links, m, action.WatchSolution, "")
 	}
 	if s.SawRules && isEnabled(m, action.ReplayWithRules) {
-		drawActionButton(b, links, m, action.ReplayWithRules, replayLabel(s))
+		drawActionButton(b, links, m, action.ReplayWithRules, replayLabel(m))
 	}
 	b.text(links, "challenge.free", "button", "Go on in free play", "type", "button", "data-act", string(action.GoToFreePlay), "data-testid", "challenge-free")
 }
 
+// drawNextLinks draws the buttons that lead on from a solved challenge. If isMain is true, the first one is the main button.
+func drawNextLinks(b *builder, row string, m *app.Model, s *game.Mode, links []course.NextLink, isMain bool) {
+	for i, next := range links {
+		if i == 0 && isMain {
+			drawMainButton(b, row, m, s, next.ID, next.Arg, next.Label, "challenge-onward")
+		} else {
+			b.text(row, "challenge.next-link."+strconv.Itoa(i), "button", next.Label, "type", "button", "data-act", string(next.ID), "data-arg", next.Arg, "title", next.Title, "data-testid", "challenge-onward")
+		}
+	}
+}
+
+// drawHandIn draws the button that opens and closes the fields of the player's result.
+func drawHandIn(b *builder, row string, m *app.Model, s *game.Mode, class string) {
+	a, _ := m.Dispatcher.ByID(action.HandIn)
+	b.text(row, row+".hand-in", "button", a.Label, "type", "button", "class", class, "data-act", string(a.ID), "data-testid", string(a.ID), "title", a.Help,
+		"aria-expanded", strconv.FormatBool(s.HandingIn))
+}
+
+// isHandingIn reports whether the panel shows the fields of the player's result. It leaves them to the dialog Share, if that is open.
+func isHandingIn(m *app.Model, s *game.Mode) bool {
+	return s.HandingIn && s.IsOwn() && !s.Claiming && !m.Dialogs.IsOpen()
+}
+
 // replayLabel returns the label of action.ReplayWithRules.
-func replayLabel(s *game.Mode) string {
-	return either(len(s.RulesOff) > 0, "Replay with the rule on", "Replay with a correct driver")
+func replayLabel(m *app.Model) string {
+	return either(m.Session.RulesOff() != 0, "Replay with the rule on", "Replay with a correct driver")
 }
 
 // drawReplay draws the buttons of a replay, and how it ends.
@@ -78,7 +94,10 @@ func drawReplay(b *builder, parent string, m *app.Model, s *game.Mode) {
 	}
 	row := b.add(parent, "challenge.replay", "div", "class", "buttons")
 	back := either(s.Result == nil, "Back to your moves", "Back to the result")
+	nextLinks := m.Course.NextLinks(m.Challenges.Source().Name)
 	switch {
+	case a.Count == last && s.Result == nil && len(nextLinks) > 0:
+		drawNextLinks(b, row, m, s, nextLinks, true)
 	case a.Count == last:
 		drawMainButton(b, row, m, s, action.EndReplay, "", back, "")
 		return
@@ -95,19 +114,25 @@ func drawReplay(b *builder, parent string, m *app.Model, s *game.Mode) {
 // drawOwnResult draws the fields with which the player hands in the attempt.
 func drawOwnResult(b *builder, parent, key string, m *app.Model) {
 	a, address := m.Challenges.Attempt(), m.Challenges.ResultLink()
-	b.add(parent, key, "div", "class", "handing", "role", "group", "aria-label", "Your result")
+	main := action.CopyResult
+	if address == "" {
+		main = action.SaveResult
+	}
+	b.add(parent, key, "div", "class", "handing", "data-in-view", when(!m.Dialogs.IsOpen(), focusAt(m.Challenges.Mode(), game.FocusName)), "role", "group", "aria-label", "Your result")
 	b.text(key, key+".title", "h3", "Your result"+when(a.Verdict() != challenge.Solved, when(a.Challenge.Quiz == nil, " so far: "+english.Count(a.Count, "move"))+", not solved"))
 	row := b.add(key, key+".who", "div", "class", "pair")
 	name := b.add(row, key+".label", "label")
 	b.text(name, key+".caption", "span", "Your name")
-	b.control(name, key+".name", "input", m.Challenges.Player, "type", "text", "data-input", game.PlayerField, "data-enter", string(action.CopyResult),
+	b.control(name, key+".name", "input", m.Challenges.Player, "type", "text", "data-input", game.PlayerField, "data-enter", string(main),
+		"data-focus", when(!m.Dialogs.IsOpen(), focusAt(m.Challenges.Mode(), game.FocusName)), "autofocus", when(sharesResult(m) && m.Dialogs.IsOpen(), "autofocus"),
 		"autocomplete", "name", "maxlength", "100", "data-testid", "result-name")
 	drawActionButton(b, row, m, action.SaveResult, "Save as a file")
 	note := "It is too long for a link. Hand it in as a file."
 	if address != "" {
 		row = b.add(key, key+".where", "div", "class", "pair")
 		b.control(row, key+".link", "input", address, "type", "text", "readonly", "readonly", "aria-label", "Link to your result", "data-testid", "result-link")
-		drawActionButton(b, row, m, action.CopyResult, "Copy the link")
+		b.text(row, key+".copy", "button", "Copy the link", "type", "button", "class", when(!m.Dialogs.IsOpen() || sharesResult(m), "primary"),
+			"data-act", string(main), "data-testid", string(main))
 		note = either(m.Window.IsLocal(), "This page runs on your computer, so hand in the file, or the link as text.", "Whoever opens it sees your moves, played and checked again.")
 	}
 	b.text(key, key+".note", "p", cmp.Or(m.Challenges.Mode().Copied, note), "class", "how", "role", "status", "data-testid", "result-state")
@@ -130,7 +155,7 @@ func drawCheckedResult(b *builder, parent string, m *app.Model, s *game.Mode) {
 	if r.Problem != "" {
 		b.text(parent, "challenge.problem", "p", r.Problem, "class", "box bad", "data-testid", "result-problem")
 	}
-	if a := s.Shown(); strings.HasPrefix(a.Last.Text, "impossible") {
+	if a := s.Shown(); s.Claimed() != nil {
 		b.text(parent, "challenge.claimed", "p", a.Last.Words, "class", "tip", "data-testid", "result-claim")
 	}
 	class, lead, rest := "tip", "The moves were played and checked again.", "The challenge is the same as yours."
@@ -159,13 +184,22 @@ func drawCheckedResult(b *builder, parent string, m *app.Model, s *game.Mode) {
 	}
 	drawActionButton(b, row, m, action.TryChallenge, "")
 	if isEnabled(m, action.ReplayWithRules) {
-		drawActionButton(b, row, m, action.ReplayWithRules, replayLabel(s))
+		drawActionButton(b, row, m, action.ReplayWithRules, replayLabel(m))
 	}
+}
+
+// sharesResult reports whether the dialog Share puts the player's result first: once there is a move, unless the player is the author.
+func sharesResult(m *app.Model) bool {
+	return isEnabled(m, action.SaveResult) && m.Challenges.Attempt().Count > 0 && !m.Author.PlaysDraft() && !m.Challenges.HasPrivateText()
 }
 
 // drawChallengeShareHeader begins the dialog Share in a challenge.
 func drawChallengeShareHeader(b *builder, m *app.Model) {
 	switch {
+	case sharesResult(m):
+		drawDialogHeader(b, "Hand in your result", "")
+		drawOwnResult(b, "card", "card.result", m)
+		b.text("card", "card.challenge", "h3", "Or share the challenge, without your moves", "class", "instead")
 	case m.Dialogs.Current.Values[share.ValueChallenge] == "":
 		drawDialogHeader(b, "Too long for a link", "Send this as a file. People can drop it on this page to open it.")
 	case m.Challenges.Mode().Result != nil:

@@ -23,6 +23,7 @@ type parked struct {
 	message *view.Message
 	pill    pill
 	isDot   bool
+	isFaded bool // its receiver is down
 	at      stage.Pixel
 	target  stage.Box // where a click or a tap reaches it; it overlaps no other, unless the stage is full
 	aside   float64   // its distance from the lane
@@ -58,7 +59,14 @@ func (l *layout) parkMessages(f *view.Frame) (list []parked) {
 		p := parked{message: v, pill: l.newPill(v.Brief, v.Snapshot)}
 		wanted := 0.44 + 0.75*(behind-ahead)/(ahead+behind+2) // A little before the middle, so that the arrow's head stays free.
 		mayBePill := len(messages)-i <= parkedPillsMax
-		if !(mayBePill && (l.park(&p, list, wanted, opposite, touchSize, 2) || l.park(&p, list, wanted, opposite, pointerSize, 7))) {
+		fits := func(words string, detours int) bool {
+			p.pill = l.newPill(words, v.Snapshot)
+			return l.park(&p, list, wanted, opposite, touchSize, 2) || l.park(&p, list, wanted, opposite, pointerSize, detours)
+		}
+		to, ok := f.Node(v.To)
+		p.isFaded = ok && !to.Up
+		namesReceiver := len(f.Nodes) > 3 && !p.isFaded // Arrows cross, so they don't tell it.
+		if !(mayBePill && (namesReceiver && fits(v.Brief+" →"+v.To.String(), 5) || fits(v.Brief, 7))) {
 			p.isDot = true
 			_ = l.park(&p, list, wanted, opposite, 24, 14) || l.park(&p, nil, wanted, opposite, 24, 14)
 		}
@@ -127,7 +135,7 @@ func drawParkedMessages(b *builder, m *app.Model, s *game.Mode) {
 		for i := range b.parked {
 			p := &b.parked[i]
 			b.add("arrows", "arrow."+p.message.Name, "svg:path", "d", l.arrow(p),
-				"class", "wire "+termClass(p.message.Term)+when(isLit(p), " lit")+when(l.isCut(p.message.From, p.message.To), " dotted"))
+				"class", "wire "+termClass(p.message.Term)+when(isLit(p), " lit")+when(p.isFaded && !isLit(p), " faint")+when(l.isCut(p.message.From, p.message.To), " dotted"))
 		}
 	})
 	list := b.parked
@@ -166,7 +174,7 @@ func drawParkedMessage(b *builder, m *app.Model, s *game.Mode, p *parked) {
 		b.add(RootMessages, key, "svg:g", "transform", moveTo(from), "aria-hidden", when(!isHere, "true"))
 		pairs := []string{"transform", moveTo(at.Plus(from, -1)), "data-form", either(p.isDot && !isChosen, "dot", "pill"),
 			"class", "message parked " + termClass(v.Term) + when(v.Snapshot, " snapshot") + when(v.Response, " response") +
-				when(isChosen || s.Pointed == piece, " selected") + when(isNew, " sent") + when(!isHere, " arriving")}
+				when(isChosen || s.Pointed == piece, " selected") + when(p.isFaded, " faded") + when(isNew, " sent") + when(!isHere, " arriving")}
 		if isHere {
 			pairs = append(pairs, "role", "button", "tabindex", "0", "aria-pressed", strconv.FormatBool(isChosen),
 				"aria-label", fmt.Sprintf("%s: %s; %s", p.pill.words, v.Description(), strings.Join(m.Challenges.Details(piece), "; ")),

@@ -9,6 +9,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/challenge"
+	"glassraft/core/check"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	game "glassraft/wasm/app/challenge"
@@ -30,12 +31,16 @@ func drawChallengePanel(b *builder, m *app.Model, s *game.Mode) {
 		})
 	}
 	isSolved := s.Replay.Kind == game.NoReplay && s.Shown().Verdict() == challenge.Solved
+	b.addGroup("challenge.status", nil, func() { // A phone keeps it in view.
+		status := b.add(RootChallengePanel, "challenge.status", "div", "class", "standing"+when(hasWon(s), " solved"), "data-testid", "challenge-status")
+		if !s.Claiming {
+			drawMeter(b, status, m, s)
+		}
+		drawSummary(b, status, s, isSolved)
+	})
 	b.addGroup("challenge.body", nil, func() {
 		body := b.add(RootChallengePanel, "challenge.body", "div", "class", "body")
-		if !s.Claiming {
-			drawMeter(b, body, m, s)
-		}
-		drawSummary(b, body, s, isSolved)
+		drawViolations(b, body, m)
 		switch {
 		case s.Replay.Kind != game.NoReplay:
 			drawReplay(b, body, m, s)
@@ -49,8 +54,8 @@ func drawChallengePanel(b *builder, m *app.Model, s *game.Mode) {
 			drawChoices(b, body, m, s)
 		}
 	})
-	if isSolved && s.IsOwn() && !m.Dialogs.IsOpen() { // The dialog Share has the same fields.
-		b.addGroup("challenge.result", [3]any{s.Shown(), m.Challenges.Player, s.Copied}, func() {
+	if isHandingIn(m, s) {
+		b.addGroup("challenge.result", [4]any{s.Shown(), m.Challenges.Player, s.Copied, s.Focus}, func() {
 			drawOwnResult(b, RootChallengePanel, "challenge.result", m)
 		})
 	}
@@ -63,7 +68,7 @@ func drawVerdict(b *builder, parent string, s *game.Mode) {
 	case s.Replay.Kind == game.BestSolution:
 		text = "The best known solution"
 	case s.Replay.Kind == game.WithRules:
-		text = either(len(s.RulesOff) > 0, "The same moves, with the rule on", "The same moves, with a correct driver")
+		text = either(s.Replay.Rules != 0, "The same moves, with the rule on", "The same moves, with a correct driver")
 	case verdict == challenge.Solved:
 		text, class = solvedHeading(s, either(s.Challenge.IsImpossible() && !a.Goals.Met(), "Right: it can’t be done", "Solved"))
 	case s.Result != nil && a.Count == len(s.Steps())-1:
@@ -114,21 +119,35 @@ func drawGoals(b *builder, parent string, s *game.Mode) {
 
 // drawFaults says which rules of Raft are off, and whether the driver is broken.
 func drawFaults(b *builder, parent string, m *app.Model, s *game.Mode) {
+	off := m.Session.RulesOff()
 	for _, rule := range core.AllRules() {
-		isOff := false
-		for i := range m.Session.Frame.Nodes {
-			isOff = isOff || slices.Contains(m.Session.Frame.Nodes[i].Without, rule.String())
-		}
 		key := "challenge.rule." + rule.String()
 		switch {
-		case isOff:
+		case off.Has(rule):
 			drawLead(b, parent, key, "fault", "challenge-rule", "Rule off: "+rule.Title()+".", "Here, "+rule.Without()+".")
-		case s.Replay.Kind == game.WithRules && slices.Contains(s.RulesOff, rule.String()):
+		case s.Replay.Rules.Has(rule):
 			drawLead(b, parent, key, "fault mended", "challenge-rule", "Rule on: "+rule.Title()+".", "In Raft, "+rule.Says()+".")
 		}
 	}
 	if breaks := m.Commands.DriverBreaks(); len(breaks) > 0 {
 		drawLead(b, parent, "challenge.breaks", "fault", "challenge-rule", "The driver is broken on purpose:", strings.Join(breaks, ", ")+".")
+	}
+}
+
+// violatedNames returns the names of the violated safety properties, those of the Raft paper first.
+func violatedNames(m *app.Model) (names []string) {
+	for _, p := range m.Session.Checks().Properties() {
+		if slices.ContainsFunc(m.Session.Checks().Violations(), func(v check.Violation) bool { return v.Property == p }) {
+			names = append(names, p.String())
+		}
+	}
+	return names
+}
+
+// drawViolations names the safety properties that the moves have broken.
+func drawViolations(b *builder, parent string, m *app.Model) {
+	if names := violatedNames(m); len(names) > 0 {
+		drawLead(b, parent, "challenge.violated", "fault", "challenge-violated", "Violated:", strings.Join(names, ", ")+".")
 	}
 }
 
@@ -155,6 +174,9 @@ func firstSentence(text string) (first, rest string) {
 func drawMeter(b *builder, parent string, m *app.Model, s *game.Mode) {
 	count, best, budget := s.Shown().Count, m.Challenges.Best(), s.Challenge.Budget
 	row := b.add(parent, "challenge.meter", "p", "class", "meter")
+	if hasWon(s) { // On a phone, this stands in for the heading, which would push the stage down.
+		b.text(row, "challenge.won", "strong", "✓ Solved", "class", "won", "aria-hidden", "true")
+	}
 	b.text(row, "challenge.count", "strong", either(budget > 0, fmt.Sprintf("%d of ", count)+english.Count(budget, "move"), english.Count(count, "move"))+" ", "data-testid", "challenge-count")
 	end := float64(cmp.Or(budget, max(count+1, best+best/4+1, 5)))
 	percent := func(n int) string { return formatCoord(min(float64(n)/end, 1)*100) + "%" }
@@ -175,11 +197,16 @@ func drawSummary(b *builder, parent string, s *game.Mode, isSolved bool) {
 		return
 	}
 	if s.Summary.Sentence != "" && !(isSolved && s.IsOwn() && s.Challenge.Teaches != "") {
-		lead, class := strings.Join(s.Summary.News, " "), "box"
+		lead, class := strings.Join(s.Summary.Earlier, " "), "box"
+		news := strings.Join(s.Summary.News, " ")
 		if s.Replay.Kind == game.WithRules && a.Count == s.Replay.Stop {
-			lead, class = either(len(s.RulesOff) > 0, "Here the rule stops you.", "Here a correct driver differs."), "box good"
+			lead, class = either(s.Replay.Rules != 0, "Here the rule stops you.", "Here a correct driver differs."), "box good"
+			news = ""
 		}
-		drawLead(b, region, "challenge.said", class, "challenge-told", lead, s.Summary.Sentence)
+		drawLead(b, region, "challenge.said", class, "challenge-told", lead, s.Summary.Sentence+when(news != "", " "))
+		if news != "" {
+			b.text("challenge.said", "challenge.said.news", "strong", news)
+		}
 	}
 	if !s.IsOwn() {
 		return
@@ -225,8 +252,17 @@ func drawChoices(b *builder, parent string, m *app.Model, s *game.Mode) {
 	if nextLinks := m.Course.NextLinks(m.Challenges.Source().Name); len(nextLinks) > 0 && nextLinks[0].ID == action.OpenLesson {
 		b.text(more, "challenge.skip", "button", "Skip to the next lesson", "type", "button", "data-act", string(nextLinks[0].ID), "data-arg", nextLinks[0].Arg, "data-testid", "challenge-skip")
 	}
+	if s.Shown().Count > 0 {
+		drawHandIn(b, more, m, s, "")
+	}
 	if s.Listing && len(s.Moves) > 0 {
 		drawMoveButtons(b, m, parent, "challenge.list", "options", "All possible moves", s.Moves, focusAt(s, game.FocusList))
+	}
+	keys := b.add(parent, "challenge.keys", "p", "class", "how shortcuts", "data-testid", "challenge-keys")
+	for _, row := range [][2]string{{"1–" + strconv.Itoa(min(len(m.Session.Frame.Nodes), 9)), "node"}, {"N", "next message"}, {"Enter", "move"}, {"Z", "undo"}} {
+		key := b.add(keys, keys+"."+row[1], "span")
+		b.text(key, key+".key", "kbd", row[0])
+		b.text(key, key+".does", "span", " "+row[1]+" ")
 	}
 }
 

@@ -57,8 +57,12 @@ func drawPopover(b *builder, m *app.Model, s *game.Mode, piece panels.Selection)
 	if name == "" {
 		return
 	}
-	moves, details := s.MovesOf(piece), m.Challenges.Details(piece)
-	if len(moves) == 0 && len(s.Moves) > 0 {
+	moves, details := s.MovesAt(piece), m.Challenges.Details(piece)
+	switch {
+	case len(s.Moves) == 0:
+	case piece.Node == 0 && s.DeliversTogether():
+		details = append(details, game.Together)
+	case len(moves) == 0:
 		details = append(details, "no move here now")
 	}
 	height := 34.0
@@ -106,7 +110,7 @@ func drawPopover(b *builder, m *app.Model, s *game.Mode, piece panels.Selection)
 // moveIcon returns the icon of a usual move, or "".
 func moveIcon(move challenge.Move) string {
 	switch verb, _, _ := strings.Cut(move.Text, " "); verb {
-	case "deliver":
+	case "deliver", "stabilize":
 		return iconArrow
 	case "drop":
 		return iconCross
@@ -125,6 +129,9 @@ func arrangeButtons(moves []challenge.Move, height float64) (boxes []stage.Box, 
 		first, x := len(boxes), 0.0
 		for _, move := range moves[first:] {
 			width := float64(utf8.RuneCountInString(move.Label+usesLeft(move)))*popoverLetterWidth + 22
+			if moveIcon(move) == iconArrow {
+				width *= 1.08 // Its words are bold.
+			}
 			if moveIcon(move) != "" {
 				width += 20
 			}
@@ -159,7 +166,7 @@ func placePopover(owner stage.Box, size, room stage.Size, obstacles []stage.Box)
 			box := stage.BoxAround(at, size.Width, size.Height)
 			cost := 50*shared(box, owner) + 60*float64(i) + 200*math.Abs(slide)
 			for _, other := range obstacles {
-				cost += 3000 * shared(box, other) / shared(other, other)
+				cost += shared(box, other) * (1 + 3000/shared(other, other)) // A node counts for more than a message.
 			}
 			if cost < least {
 				least, best, tip = cost, box, edge

@@ -36,7 +36,7 @@ func visitChallengeScreens(t *testing.T, look func(*app.Model)) {
 			look(m)
 		}
 	}
-	do("select 1", "move campaign 1", "challenge-hint", "move-list", "move-list", "impossible", "impossible-reason 1", "impossible-check", "deselect",
+	do("select 1", "move campaign 1", "message-next", "deselect", "hand-in", "challenge-hint", "move-list", "move-list", "impossible", "impossible-reason 1", "impossible-check", "deselect",
 		"move crash 2", "move-undo", "share", "close", "move campaign 3", "move drop 1>3", "move deliver 1>2", "move deliver 3>2", "move deliver 2>1",
 		"move deliver 2>3", "replay-best", "move-redo", "replay-end", "replay-rules", "move-to 5", "move-to 7", "replay-end")
 	require.NoError(t, m.Load(m.Challenges.Attempt().Result("Kim")))
@@ -113,7 +113,7 @@ func TestEveryChallengeCanBeSolvedOnAPhonesStage(t *testing.T) {
 			require.Len(t, withAttr(scene.Draw(m), "data-focus", ""), 1, "%s: the focus needs a place", name)
 		}
 		require.Equal(t, challenge.Solved, m.Challenges.Attempt().Verdict(), c.Name)
-		if len(s.RulesOff) > 0 {
+		if m.Session.RulesOff() != 0 {
 			require.NoError(t, m.Update(app.Act{ID: action.ReplayWithRules}), c.Name)
 			require.Contains(t, textIn(scene.Draw(m), "challenge.said"), "Here the rule stops you.", c.Name)
 		}
@@ -148,4 +148,41 @@ func TestADeliveredMessageFliesAndADroppedOneFades(t *testing.T) {
 		require.Empty(t, attr(after, "tabindex"))
 		require.Equal(t, moves, attr(before, "transform") != attr(after, "transform"), verb)
 	}
+}
+
+func TestAnUnfinishedAttemptIsHandedIn(t *testing.T) {
+	t.Parallel()
+	m := page(t, 3)
+	require.NoError(t, m.Load("glassraft 1\nchallenge Wait.\nadd-nodes 5 voters=(1,2,3,4,5)\ncrash 5\nreach Never | term = 99\nallow campaign any\nallow deliver any\n"))
+	require.NoError(t, m.Do("campaign 1"))
+	s := scene.Draw(m)
+	require.Equal(t, "vote? →S4", textIn(s, withAttr(s, "data-link", "1>4")[0].Key))
+	require.Contains(t, attr(withAttr(s, "data-link", "1>5")[0], "class"), "faded")
+	require.Empty(t, withAttr(s, "data-testid", "result-link"))
+	for _, id := range []action.ID{action.HandIn, "share"} {
+		require.NoError(t, m.Update(app.Act{ID: id}))
+		s = scene.Draw(m)
+		require.Len(t, withAttr(s, "data-testid", "result-link"), 1, id)
+		require.Len(t, withAttr(s, "class", "primary"), 1, id)
+		require.Equal(t, string(action.CopyResult), attr(withAttr(s, "class", "primary")[0], "data-act"), id)
+	}
+}
+
+func TestAWinIsCelebratedAndItsReplayLeadsOn(t *testing.T) {
+	t.Parallel()
+	m := page(t, 3)
+	m.Course.Challenges = []web.Challenge{{Name: "a", Number: 1, Text: twoLeaders(t).Challenges.Source().Text}, {Name: "b", Number: 2}}
+	require.NoError(t, m.Update(app.Act{ID: action.OpenChallenge, Arg: "a"}))
+	for _, move := range m.Challenges.Mode().Challenge.Solution {
+		require.Empty(t, withAttr(scene.Draw(m), "data-testid", "challenge-celebration"))
+		require.NoError(t, m.Do(move))
+	}
+	s := scene.Draw(m)
+	require.Len(t, withAttr(s, "data-testid", "challenge-celebration"), 1)
+	require.Contains(t, textIn(s, "safety.badge"), "Election Safety violated")
+	require.NoError(t, m.Update(app.Act{ID: action.ReplayWithRules}))
+	require.NoError(t, m.Update(app.Act{ID: action.GoToMove, Arg: "6"}))
+	s = scene.Draw(m)
+	require.Contains(t, textIn(s, withAttr(s, "data-testid", "challenge-task")[0].Key), "The rule is on again.")
+	require.Equal(t, "Next challenge", textIn(s, "challenge.main"))
 }

@@ -60,9 +60,17 @@ func drawLineIcon(b *builder, parent, path string) {
 func drawSafetyBadge(b *builder, m *app.Model) {
 	violations, undecided := len(m.Session.Checks().Violations()), slices.ContainsFunc(m.Session.Checks().Properties(), m.Session.Checks().Undecided)
 	unchecked := slices.ContainsFunc(m.Session.Checks().Properties(), m.Session.Checks().Unchecked)
-	b.addGroup("safety.badge", [3]any{violations, undecided, unchecked}, func() {
+	named := "" // In a challenge, breaking it is the point.
+	if violations > 0 && m.Challenges.IsOpen() {
+		if names := violatedNames(m); len(names) > 0 {
+			named = names[0] + " violated" + when(len(names) > 1, fmt.Sprintf(", and %d more", len(names)-1))
+		}
+	}
+	b.addGroup("safety.badge", [4]any{violations, undecided, unchecked, named}, func() {
 		text := fmt.Sprintf("%d properties hold", len(m.Session.Checks().Properties()))
 		switch {
+		case named != "":
+			text = named
 		case violations > 0:
 			text = fmt.Sprintf("%d violated", violations)
 		case undecided:

@@ -168,7 +168,10 @@ func drawQuizScore(b *builder, parent string, m *app.Model, s *game.Mode) {
 	} else {
 		drawMainButton(b, row, m, s, action.QuizAgain, "", more, "")
 	}
-	drawOwnResult(b, parent, "quiz.result", m)
+	drawHandIn(b, row, m, s, "")
+	if isHandingIn(m, s) {
+		drawOwnResult(b, parent, "quiz.result", m)
+	}
 }
 
 // drawQuizRounds draws the footer: a mark for each round. Those that the player has reached lead to their round.

@@ -11,7 +11,7 @@ import (
 
 // drawRulesOff says which rules of Raft are switched off, and offers to replay the run with them. A challenge says so itself.
 func drawRulesOff(b *builder, m *app.Model) {
-	rules := m.Commands.RulesOff().List()
+	rules := m.Session.RulesOff().List()
 	if rules == nil || m.Challenges.IsOpen() {
 		return
 	}

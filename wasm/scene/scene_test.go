@@ -268,6 +268,7 @@ func TestEveryActionCanBeReachedOnThePage(t *testing.T) {
 		"challenge-edit", "challenge-keep-solution", "save-full-challenge", // course_test.go
 		"course-clear", "open-challenge", // course_test.go
 		"quiz-choose", "quiz-ask", "quiz-next", "quiz-back", "quiz-round", "quiz-again", "quiz-run", // quiz_test.go
+		"message-next", // only a key: challenge_test.go of wasm/app
 		"close", "select-client", "deselect", "mend",
 		"home",                                                           // index.html
 		"open-kept", "forget-kept", "start-anew", "dismiss", "copy-link", // autosave_test.go and links_test.go of wasm/app

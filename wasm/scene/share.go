@@ -43,7 +43,7 @@ func drawShareDialog(b *builder, m *app.Model) {
 			drawShareHint(b, "share.editor", "The text in your editor is not part of this. To share it, press Load there first.")
 		}
 		for _, which := range m.Share.Links() {
-			drawCopyField(b, values, which, linkCaption(m, which), which == first)
+			drawCopyField(b, values, which, linkCaption(m, which), which == first && !sharesResult(m))
 		}
 		state := ""
 		if copied := values[share.ValueCopied]; copied == "no" {
@@ -56,7 +56,7 @@ func drawShareDialog(b *builder, m *app.Model) {
 		if problem := m.Dialogs.Current.Error + m.Notices.Error; problem != "" {
 			b.text("card", "card.error", "p", problem, "class", "error", "role", "alert", "data-testid", "dialog-error")
 		}
-		if isEnabled(m, action.CopyResult) && !m.Author.PlaysDraft() {
+		if isEnabled(m, action.SaveResult) && !m.Author.PlaysDraft() && !sharesResult(m) {
 			drawOwnResult(b, "card", "card.result", m)
 		}
 		drawShareFooter(b, m, values[first])

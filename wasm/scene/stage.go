@@ -49,6 +49,9 @@ func isPlayingFast(m *app.Model) bool {
 func drawStageOverlay(b *builder, m *app.Model) {
 	if s := m.Challenges.Mode(); s != nil {
 		drawClient(b, m)
+		if hasWon(s) {
+			drawCelebration(b, m)
+		}
 		drawPopovers(b, m, s)
 		return
 	}

@@ -152,7 +152,7 @@ var views = []view{
 	{"list of challenges", "#challenges", "challenges-next", ``},
 	{"challenge", "#challenge.just-enough-votes", "challenge-popover", `await seen("challenge"); glassraft.do("campaign 1"); await click("challenge-hint"); await click("move-list"); await click("message");`},
 	{"challenge that is called impossible", "#challenge.ghost-write", "challenge-refuted", `await click("impossible"); await click("challenge-reason"); await click("impossible-check");`},
-	{"solved challenge", "#challenge.two-timer", "result-link", solveTwoTimer},
+	{"solved challenge", "#challenge.two-timer", "result-link", solveTwoTimer + `await seen("hand-in"); if (!id("result-link")) await click("hand-in");`},
 	{"replay with a rule on", "#challenge.two-timer", "replay-end", solveTwoTimer + `await click("replay-rules"); await until(() => id("challenge-told")?.matches(".good"), "the stop");`},
 	{"quiz", "#challenge.be-a-leader", "quiz-hint", `await click("quiz-choice.0"); if (!id("quiz-hint")) await click("challenge-hint");`},
 	{"quiz that is marked", "#challenge.be-a-follower", "quiz-why", `await seen("challenge"); if (id("quiz-again")) await click("quiz-again");` + answerQuiz},

@@ -54,7 +54,7 @@ func (g *gatherer) challengeScreen() {
 			}
 		}
 	}
-	do("open-challenge a", "help", "close", "select 1", "select 2", "move campaign 1", "challenge-hint", "move-list", "move-list",
+	do("open-challenge a", "help", "close", "select 1", "select 2", "move campaign 1", "hand-in", "hand-in", "challenge-hint", "move-list", "move-list",
 		"impossible", "impossible-reason 1", "impossible-check", "impossible", "move crash 2", "move-undo", "share", "close",
 		"move campaign 3", "move drop 1>3", "move deliver 1>2", "move deliver 3>2", "move deliver 2>1", "move drop 2>3", "move-undo", "move deliver 2>3",
 		"replay-best", "move-to 6", "replay-end", "replay-rules", "move-to 1", "move-to 5", "move-to 7", "replay-end")

@@ -200,6 +200,8 @@ const (
 	WatchSolution    ID = "replay-best"
 	ReplayWithRules  ID = "replay-rules"
 	EndReplay        ID = "replay-end"
+	NextMessage      ID = "message-next"
+	HandIn           ID = "hand-in"
 	CopyResult       ID = "result-copy"
 	SaveResult       ID = "result-save"
 )

@@ -77,8 +77,23 @@ func (m *Model) Actions() []action.Action {
 			Do:      action.NoArg(m.endReplay),
 		},
 		{
-			ID: action.CopyResult, Label: "Copy your result", Help: "Copy a link to your moves", Enabled: canHandIn,
-			Do: action.Simple(m.copyResult),
+			ID: action.CopyResult, Label: "Copy your result", Help: "Copy a link to your moves",
+			Enabled: func() bool { return canHandIn() && m.ResultLink() != "" },
+			Do:      action.Simple(m.copyResult),
+		},
+		{
+			ID: action.HandIn, Label: "Hand in", Help: "Get your moves as a link or a file, solved or not",
+			Enabled: func() bool { return canHandIn() && m.Mode().IsOwn() },
+			Do: action.Simple(func() {
+				s := m.Mode()
+				if s.HandingIn, s.Claiming = !s.HandingIn, false; s.HandingIn {
+					s.focus(FocusName, panels.Selection{})
+				}
+			}),
+		},
+		{
+			ID: action.NextMessage, Label: "Next message", Help: "Open the moves of the next message (N)", Enabled: isUnsolved,
+			Do: action.Simple(m.chooseNextMessage),
 		},
 		{
 			ID: action.SaveResult, Label: "Save your result", Help: "Save your moves as a file that this page can open", Enabled: canHandIn,

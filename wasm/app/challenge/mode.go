@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"errors"
 	"slices"
-	"strings"
 
 	"glassraft/core/challenge"
 	"glassraft/core/history"
+	"glassraft/core/script"
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/mention"
@@ -22,7 +22,6 @@ type Mode struct {
 
 	Challenge *challenge.Challenge
 	Topics    mention.Topics // what its texts and goals are about
-	RulesOff  []string       // the names of the rules that it switches off
 	Follows   bool           // it was opened from another challenge
 
 	Replay  Replay           // what is shown instead of the player's moves
@@ -31,6 +30,7 @@ type Mode struct {
 	Before  *view.Frame      // the cluster before the last move if the page has just come from there; otherwise nil
 
 	Pointed  panels.Selection // the node or message under the pointer or with the focus
+	hovers   bool             // it is the pointer that is on Pointed
 	Focus    Focus
 	Hints    int  // how many hints the player has asked for
 	Listing  bool // the list of all moves is open
@@ -42,8 +42,9 @@ type Mode struct {
 
 	SawRules bool // the player has watched the replay with every rule on
 
-	Result *Result // what is known about somebody's result; nil if the moves are the player's own
-	Copied string  // what became of the last request to copy the player's result
+	HandingIn bool    // the fields of the player's result are open
+	Result    *Result // what is known about somebody's result; nil if the moves are the player's own
+	Copied    string  // what became of the last request to copy the player's result
 
 	challenges *Model
 	source     Source
@@ -76,6 +77,7 @@ const (
 	FocusHints                 // the hints, which are only scrolled into view
 	FocusListButton            // the button that opens the list of all moves
 	FocusTask                  // the heading, in a quiz
+	FocusName                  // the field for the player's name
 	FocusClaim                 // the button that opens the reasons
 )
 
@@ -125,6 +127,16 @@ func (s *Mode) Steps() []Step { return s.shown().steps }
 // IsOwn reports whether the page shows the player's own moves.
 func (s *Mode) IsOwn() bool { return s.Replay.Kind == NoReplay && s.Result == nil }
 
+// Claimed returns the reason that the last shown move gives for calling the challenge impossible, or nil.
+func (s *Mode) Claimed() *script.Choice {
+	for i := range s.Challenge.Reasons {
+		if s.Shown().Last.Text == challenge.Claim(i) {
+			return &s.Challenge.Reasons[i]
+		}
+	}
+	return nil
+}
+
 // Name implements session.Mode.
 func (*Mode) Name() session.ModeName { return session.ModeChallenge }
 
@@ -149,7 +161,7 @@ var lockedActions = []action.ID{
 	action.PreviousMilestone, action.NextMilestone, action.Repeat, action.Slower, action.Faster, action.SetSpeed, action.SetStepSize,
 	action.CycleStepSize, action.ChoiceUp, action.ChoiceDown, action.ChooseEvent, action.Find, action.FindShortest, action.FixDriver,
 	action.Propose, action.StoryPrevious, action.StoryNext, action.GoToEvent, action.GoToBranch, action.ToggleTallPanel,
-	action.OpenSpeakerNotes,
+	action.OpenSpeakerNotes, action.TimelineLanes, action.TimelineNode, action.TimelineSVG, action.TimelinePNG,
 }
 
 // Offers leaves out the actions that change the cluster or move through time, and those of panels that a challenge doesn't show.
@@ -158,7 +170,7 @@ func (s *Mode) Offers(a *action.Action) bool {
 		return false
 	}
 	return a.ID == action.SelectMessage || a.Commands == nil && (a.Where == "" || a.Where == action.WhereBar) &&
-		!slices.Contains(lockedActions, a.ID) && !strings.Contains(string(a.ID), "timeline") && action.MenuOf(a.ID) != action.ClusterMenu
+		!slices.Contains(lockedActions, a.ID) && action.MenuOf(a.ID) != action.ClusterMenu
 }
 
 // Key maps the keys that step through a run to the moves.
@@ -177,6 +189,8 @@ func (s *Mode) Key(key string) (action.Invocation, bool) {
 		id = action.ToggleReasons
 	case "m":
 		id = action.ToggleMoveList
+	case "n":
+		id = action.NextMessage
 	case " ", "ArrowUp", "ArrowDown": // They scroll.
 	default:
 		return action.Invocation{}, false
@@ -192,8 +206,7 @@ func (s *Mode) Intercept(a *action.Action, arg string) (bool, error) {
 	m := s.challenges
 	switch a.ID {
 	case action.SelectNode, action.SelectMessage:
-		m.choosePiece(m.parsePiece(arg))
-		return true, nil
+		return true, m.pressPiece(m.parsePiece(arg))
 	case action.Deselect:
 		m.escape()
 	case action.GoToFreePlay:

@@ -53,28 +53,56 @@ func (m *Model) playFrom(text string) error {
 	case len(s.Moves) == 0:
 		s.focus(FocusOutcome, panels.Selection{})
 	case piece == PieceOf(move) && piece != panels.Selection{}:
-		s.focus(FocusPiece, nextPiece(move, before, m.session.Frame))
+		s.focus(FocusPiece, m.nextPiece(move, before))
 	case s.Listing:
 		s.focus(FocusList, panels.Selection{})
 	case len(s.MovesOf(panels.Selection{})) > 0:
 		s.focus(FocusPanel, panels.Selection{})
 	default:
-		s.focus(FocusPiece, nextPiece(move, before, m.session.Frame))
+		s.focus(FocusPiece, m.nextPiece(move, before))
 	}
 	return nil
 }
 
-// nextPiece returns the first message that a move has sent, or else the node at which it happened.
-func nextPiece(move challenge.Move, before, after *view.Frame) panels.Selection {
-	for _, v := range after.Messages[:min(len(after.Messages), MessagesMax)] {
-		if _, old := before.Message(v.ID); !old && !v.Local && int(v.To) <= len(after.Nodes) {
-			return panels.Selection{Message: v.ID}
+// nextPiece returns where the player will probably go on: at a message that the move has sent, or else at an older one that can be
+// played, or else at the node at which the move happened.
+func (m *Model) nextPiece(move challenge.Move, before *view.Frame) panels.Selection {
+	playable := m.playableMessages(false)
+	for _, piece := range playable {
+		if _, old := before.Message(piece.Message); !old {
+			return piece
 		}
 	}
-	if v, ok := before.Message(move.Message); ok && int(v.To) <= len(after.Nodes) {
+	v, isMessage := before.Message(move.Message)
+	switch {
+	case isMessage && len(playable) > 0:
+		return playable[0]
+	case isMessage && int(v.To) <= len(m.session.Frame.Nodes):
 		return panels.Selection{Node: v.To}
 	}
 	return panels.Selection{Node: max(move.Node, 1)}
+}
+
+// playableMessages returns the messages on the stage that have moves, and whose receiver is down or, if isDown is false, up.
+func (m *Model) playableMessages(isDown bool) (pieces []panels.Selection) {
+	f := m.session.Frame
+	for _, v := range f.Messages[:min(len(f.Messages), MessagesMax)] {
+		piece := panels.Selection{Message: v.ID}
+		if to, ok := f.Node(v.To); ok && to.Up != isDown && !v.Local && v.From != v.To && len(m.Mode().MovesAt(piece)) > 0 {
+			pieces = append(pieces, piece)
+		}
+	}
+	return pieces
+}
+
+// chooseNextMessage opens the moves of the message after the chosen one. Messages to nodes that are down come last.
+func (m *Model) chooseNextMessage() {
+	pieces := append(m.playableMessages(false), m.playableMessages(true)...)
+	if len(pieces) > 0 {
+		next := pieces[(slices.Index(pieces, m.panels.Selection)+1)%len(pieces)]
+		m.panels.Restore(m.panels.Tab, panels.Selection{})
+		m.choosePiece(next)
+	}
 }
 
 // MessagesMax limits the messages on the stage. The list of all moves has the others.
@@ -93,6 +121,26 @@ func (s *Mode) MovesOf(piece panels.Selection) (moves []challenge.Move) {
 		}
 	}
 	return moves
+}
+
+// MovesAt returns the moves that appear beside a node or a message. A message that can't be delivered alone also gets the moves that
+// deliver many.
+func (s *Mode) MovesAt(piece panels.Selection) []challenge.Move {
+	moves := s.MovesOf(piece)
+	if piece.Message == (core.MsgID{}) || !s.DeliversTogether() {
+		return moves
+	}
+	return append(slices.DeleteFunc(s.MovesOf(panels.Selection{}), func(move challenge.Move) bool { return verbOf(move.Text) != "stabilize" }), moves...)
+}
+
+// DeliversTogether reports whether the challenge has no move that delivers a single message.
+func (s *Mode) DeliversTogether() bool {
+	for _, allow := range s.Challenge.Allowed {
+		if verbOf(allow.Pattern) == "deliver" {
+			return false
+		}
+	}
+	return true
 }
 
 // show goes to the state after a number of the shown moves.
@@ -149,16 +197,32 @@ func (m *Model) parsePiece(name string) panels.Selection {
 	return panels.Selection{}
 }
 
-// Point shows the moves of the node or message with a name for as long as the pointer or the focus is on it. "" stands for none.
-func (m *Model) Point(name string) {
+// Point shows the moves of the node or message with a name for as long as the focus or, if hovers is true, the pointer is on it.
+// "" stands for none.
+func (m *Model) Point(name string, hovers bool) {
 	if s := m.Mode(); s != nil {
-		s.Pointed = m.parsePiece(name)
+		s.Pointed, s.hovers = m.parsePiece(name), hovers
 	}
 }
 
 // IsPointed reports whether Point would change nothing.
-func (m *Model) IsPointed(name string) bool {
-	return !m.IsOpen() || m.Mode().Pointed == m.parsePiece(name)
+func (m *Model) IsPointed(name string, hovers bool) bool {
+	s := m.Mode()
+	return s == nil || s.Pointed == m.parsePiece(name) && (name == "" || s.hovers == hovers)
+}
+
+// pressPiece delivers a message under the pointer, since its moves are in view already. Otherwise it opens or closes the moves.
+func (m *Model) pressPiece(piece panels.Selection) error {
+	if s := m.Mode(); s.hovers && s.Pointed == piece {
+		for _, move := range s.MovesOf(piece) {
+			if verbOf(move.Text) == "deliver" {
+				m.panels.Restore(m.panels.Tab, piece)
+				return m.playFrom(move.Text)
+			}
+		}
+	}
+	m.choosePiece(piece)
+	return nil
 }
 
 // choosePiece keeps the moves of a node or message open, or closes them again.
@@ -166,7 +230,7 @@ func (m *Model) choosePiece(piece panels.Selection) {
 	s := m.Mode()
 	if s.Pointed = (panels.Selection{}); piece == m.panels.Selection {
 		piece = panels.Selection{}
-	} else if len(s.MovesOf(piece)) > 0 {
+	} else if len(s.MovesAt(piece)) > 0 {
 		s.focus(FocusMoves, piece)
 	}
 	m.panels.Restore(m.panels.Tab, piece)

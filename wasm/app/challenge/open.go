@@ -75,9 +75,6 @@ func (m *Model) Resume(saved *session.SavedAttempt) error {
 		return err
 	}
 	m.session.SetMode(s)
-	for i := range m.session.Frame.Nodes {
-		s.RulesOff = append(s.RulesOff, m.session.Frame.Nodes[i].Without...)
-	}
 	m.Player = cmp.Or(m.Player, saved.Player)
 	m.dialogs.Close()
 	m.lessons.CloseEditor()

@@ -25,7 +25,7 @@ const ChoicesPerQuestion = 10
 // notInQuiz are the actions that would take an answer back, or that need a cluster.
 var notInQuiz = []action.ID{
 	action.UndoMove, action.RedoMove, action.GoToMove, action.RestartChallenge, action.MakeMove, action.ToggleMoveList,
-	action.ToggleReasons, action.ChooseReason, action.CheckReason, action.WatchSolution,
+	action.ToggleReasons, action.ChooseReason, action.CheckReason, action.WatchSolution, action.NextMessage,
 }
 
 // IsQuiz reports whether the page shows a challenge in which the player is a node.
@@ -166,7 +166,7 @@ func (m *Model) QuizActions() []action.Action {
 	return []action.Action{
 		{ID: action.QuizChoose, Help: "Choose this answer", Enabled: m.isAsking, Do: action.IntArg(m.chooseAnswer)},
 		{
-			ID: action.QuizAsk, Label: "Ask the library", Help: "When you have answered every question, let etcd/raft mark your answers",
+			ID: action.QuizAsk, Label: "Check my answers", Help: "When you have answered every question, let etcd/raft mark your answers",
 			Enabled: func() bool { return m.chosenAnswers() != nil }, Do: action.NoArg(m.askLibrary),
 		},
 		{

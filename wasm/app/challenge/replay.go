@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 
+	"glassraft/core"
 	"glassraft/core/challenge"
 	"glassraft/core/history"
 	"glassraft/wasm/app/panels"
@@ -15,6 +16,7 @@ type Replay struct {
 	// For WithRules: Stop is the number of the move in which a rule makes the first difference, and Skipped the number of the
 	// player's moves that are then not possible.
 	Stop, Skipped int
+	Rules         core.Rules // for WithRules: those that it switches on; none if it only mends a driver
 
 	stopEvent int // the event at which the rule makes that difference, counted from 1
 }
@@ -44,7 +46,7 @@ func (m *Model) watchSolution() error {
 
 // replayWithRules plays the player's moves again with every rule switched on.
 func (m *Model) replayWithRules() error {
-	own, h := m.Attempt(), m.session.History()
+	own, h, rules := m.Attempt(), m.session.History(), m.session.RulesOff()
 	if err := h.Seek(history.Start); err != nil {
 		return err
 	}
@@ -55,7 +57,7 @@ func (m *Model) replayWithRules() error {
 	case a.Count == 0:
 		return errors.New("with every rule on, not one of these moves is possible")
 	}
-	r := Replay{Kind: WithRules, Stop: a.Count, Skipped: own.Count - a.Count, stopEvent: own.Mistake + 1}
+	r := Replay{Kind: WithRules, Rules: rules, Stop: a.Count, Skipped: own.Count - a.Count, stopEvent: own.Mistake + 1}
 	for step := a; step.Count > 0 && step.Events >= r.stopEvent; step = step.Before {
 		r.Stop = step.Count
 	}

@@ -8,7 +8,6 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/challenge"
-	"glassraft/core/history"
 	"glassraft/core/view"
 	"glassraft/wasm/app/mention"
 	"glassraft/wasm/app/panels"
@@ -16,8 +15,9 @@ import (
 
 // Summary is what a move did, in plain words.
 type Summary struct {
+	Earlier  []string // what happened before the event of Sentence, as the story tells it
 	Sentence string   // the explanation of the event that matters most
-	News     []string // what came of the move, as the story tells it
+	News     []string // what came of it
 }
 
 // newsMax limits the items of the story that are told about one move. The last ones are the outcome.
@@ -40,34 +40,37 @@ func (m *Model) summarise() error {
 	if n := cmp.Or(s.Replay.stopEvent, a.Mistake); n > a.Before.Events && n <= a.Events {
 		key = n
 	}
+	var doomed []string // writes that the story calls lost, although a log still shows them
 	story := h.Story(events[a.Events-1])
 	for i := max(h.Story(events[a.Before.Events-1]).Len(), story.Len()-newsMax); i < story.Len(); i++ {
-		if item := story.Item(i); item.Event != key || item.Deed == "" { // The sentence tells what the player did.
-			s.Summary.News = append(s.Summary.News, item.Text+".")
+		item := story.Item(i)
+		text := item.Text + "."
+		switch write, isLost := strings.CutSuffix(item.Text, " is lost"); {
+		case isLost && strings.HasPrefix(item.Cause, "a newer leader"):
+			doomed = append(doomed, write)
+		case item.Event < key:
+			s.Summary.Earlier = append(s.Summary.Earlier, text)
+		case item.Event > key || item.Deed == "": // The sentence tells what the player did.
+			s.Summary.News = append(s.Summary.News, text)
 		}
+	}
+	if len(doomed) > 0 {
+		s.Summary.News = append(s.Summary.News, list(doomed, " and ")+" can never be committed.")
 	}
 	if err := m.session.ExplainEarlier(events[key-1]); err != nil {
 		return err
 	}
-	s.Summary.Sentence = m.session.Explanation.Sentence
-	mark := h.Mark(events[key-1])
-	if now, ok := m.session.Frame.Node(mark.Node); !ok || !now.Up || hasUnsaved(now) || mark.Milestones.Has(history.RoleChanged) && mark.Role != core.Follower {
-		return nil
+	// The explanation is about one event of free play. Here that move is called a timeout, and it goes on to write to the disk.
+	s.Summary.Sentence = strings.Replace(m.session.Explanation.Sentence, "is told to campaign", "times out", 1)
+	if n, ok := m.session.Frame.Node(h.Mark(events[key-1]).Node); ok && n.Up && !hasUnsavedEntry(n) {
+		s.Summary.Sentence = strings.Replace(s.Summary.Sentence, ", for now only in memory", "", 1)
 	}
-	// The explanation may say that something waits for the disk, but the move has gone on.
-	if err := h.Seek(events[key-1]); err != nil {
-		return err
-	}
-	if then, _ := view.Capture(h.Cluster()).Node(mark.Node); hasUnsaved(then) {
-		s.Summary.Sentence += " " + then.Name + " then writes to its disk."
-	}
-	return h.Seek(events[a.Events-1])
+	return nil
 }
 
-// hasUnsaved reports whether a node has a vote or an entry that is not on its disk.
-func hasUnsaved(n *view.Node) bool {
+func hasUnsavedEntry(n *view.Node) bool {
 	entries := n.Log.Entries
-	return n.Vote != 0 && (n.Vote != n.Saved.Vote || n.Term != n.Saved.Term) || len(entries) > 0 && !entries[len(entries)-1].OnDisk
+	return len(entries) > 0 && !entries[len(entries)-1].OnDisk
 }
 
 // topicsOf returns what a challenge's task, hints, goals and moves are about.
@@ -96,56 +99,66 @@ var nodeVerbs = [][2]string{
 	{"pause", "pause it"}, {"tick-heartbeat", "let it send heartbeats"},
 }
 
-// Instruction returns a few sentences about the moves that the challenge allows.
+// Together explains why a message has no move that delivers it alone.
+const Together = "Here, messages travel together."
+
+// Instruction returns a few sentences about the moves that are possible now.
 func (s *Mode) Instruction() string {
 	var ofMessages, ofNodes []string
-	text, more := "Time stands still.", false
+	text, more, together := "Time stands still.", false, false
 	for _, allow := range s.Challenge.Allowed {
-		verb := verbOf(allow.Pattern)
-		i := slices.IndexFunc(nodeVerbs, func(d [2]string) bool { return d[0] == verb })
-		switch {
-		case verb == "deliver" || verb == "drop" || verb == "duplicate":
-			if !slices.Contains(ofMessages, verb) {
-				ofMessages = append(ofMessages, verb)
-			}
-		case verb == "run":
+		if verbOf(allow.Pattern) == "run" {
 			text = "Time passes only when you let it."
-		case i >= 0 && !slices.Contains(ofNodes, nodeVerbs[i][1]):
-			ofNodes = append(ofNodes, nodeVerbs[i][1])
 		}
 	}
 	for _, move := range s.Moves {
-		more = more || move.Node != 0 && !slices.ContainsFunc(nodeVerbs, func(d [2]string) bool { return d[0] == verbOf(move.Text) })
+		verb := verbOf(move.Text)
+		i := slices.IndexFunc(nodeVerbs, func(d [2]string) bool { return d[0] == verb })
+		switch {
+		case move.Message != core.MsgID{}:
+			if !slices.Contains(ofMessages, verb) {
+				ofMessages = append(ofMessages, verb)
+			}
+		case move.Node == 0:
+			together = together || verb == "stabilize" && s.DeliversTogether()
+		case i < 0:
+			more = true
+		case !slices.Contains(ofNodes, nodeVerbs[i][1]):
+			ofNodes = append(ofNodes, nodeVerbs[i][1])
+		}
+	}
+	if together {
+		text += " " + Together
 	}
 	if len(ofMessages) > 0 {
-		text += " Pick a message to " + alternatives(ofMessages) + " it."
+		text += " Pick a message to " + list(ofMessages, " or ") + " it."
 	}
 	switch {
 	case more || len(ofNodes) > 3:
 		text += " Pick a node to see its moves."
 	case len(ofNodes) > 0:
-		text += " Pick a node to " + alternatives(ofNodes) + "."
+		text += " Pick a node to " + list(ofNodes, " or ") + "."
 	}
 	return text
 }
 
-// alternatives returns "a, b or c".
-func alternatives(words []string) string {
+// list returns words as in "a, b or c", where the conjunction is " or ".
+func list(words []string, conjunction string) string {
 	last := len(words) - 1
 	if last == 0 {
 		return words[0]
 	}
-	return strings.Join(words[:last], ", ") + " or " + words[last]
+	return strings.Join(words[:last], ", ") + conjunction + words[last]
 }
 
 // Best returns the number of moves in the best known solution, or 0 if there is none or it is kept back. The number tells that
-// the challenge is possible, so the player sees it only after solving the challenge or taking all hints.
+// the challenge is possible, so the player sees it only after solving the challenge or taking its last hint.
 func (m *Model) Best() int {
 	s := m.Mode()
 	c := s.Challenge
 	_, solvedBefore := m.course.SolvedIn(s.source.Name)
 	solved := solvedBefore || s.own.steps[len(s.own.steps)-1].Verdict() == challenge.Solved
-	if c.IsImpossible() || !solved && s.Hints < len(c.Hints) {
+	if c.IsImpossible() || !solved && s.Hints < max(len(c.Hints), 1) {
 		return 0
 	}
 	return len(c.Solution)

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"glassraft/core"
 	"glassraft/core/script"
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
@@ -43,7 +42,7 @@ func (m *Model) operatorActions() []action.Action {
 		},
 		{
 			ID: action.FixDriver, Label: "Fix the driver", MenuTestID: "Run", Help: "Replay the events up to here with the driver's bug fixed and every rule on",
-			Enabled:  func() bool { return len(m.DriverBreaks()) > 0 || m.RulesOff() != 0 },
+			Enabled:  func() bool { return len(m.DriverBreaks()) > 0 || m.session.RulesOff() != 0 },
 			Commands: action.Command("again"),
 		},
 	}
@@ -87,19 +86,4 @@ func (m *Model) DriverBreaks() []string {
 		}
 	}
 	return names
-}
-
-// RulesOff returns the rules of Raft that are switched off on at least one node.
-func (m *Model) RulesOff() core.Rules {
-	var off core.Rules
-	for i := range m.session.Frame.Nodes {
-		if n := &m.session.Frame.Nodes[i]; len(n.Without) > 0 {
-			for _, r := range core.AllRules() {
-				if n.Lacks(r) {
-					off |= core.RulesOf(r)
-				}
-			}
-		}
-	}
-	return off
 }
