@@ -2,6 +2,7 @@ package challenge
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -61,13 +62,13 @@ func (m *Model) Resume(saved *session.SavedAttempt) error {
 		challenges: m, source: Source{saved.Text, saved.Name},
 	}
 	if c.Result == nil {
-		a, _ = playAll(h, a, saved.Moves)
+		a, _ = a.PlayAll(h, saved.Moves)
 		s.own = newLine(h, a)
 		s.own.at = min(max(saved.At, 0), a.Count)
 	} else {
 		s.Result = &Result{Player: c.Result.Name}
-		if a, err = playAll(h, a, c.Result.Lines); err != nil {
-			s.Result.Problem = fmt.Sprintf("Move %d can’t be played, so the replay stops there: %s.", a.Count+1, english.Clip(err.Error(), 300))
+		if a, err = a.PlayAll(h, c.Result.Lines); err != nil {
+			s.Result.Problem = fmt.Sprintf("Move %d can’t be played, so the replay stops there: %s.", a.Count+1, english.Clip(errors.Unwrap(err).Error(), 300))
 		}
 		s.own = newLine(h, a)
 	}
@@ -91,18 +92,6 @@ func (m *Model) Resume(saved *session.SavedAttempt) error {
 		}
 	}
 	return m.show(s.own.at)
-}
-
-// playAll plays moves until one fails, and returns the attempt up to there.
-func playAll(h *history.History, a *challenge.Attempt, moves []string) (*challenge.Attempt, error) {
-	for _, text := range moves {
-		var next *challenge.Attempt
-		if err := h.Try(func() (err error) { next, err = a.Play(h, text); return err }); err != nil {
-			return a, err
-		}
-		a = next
-	}
-	return a, nil
 }
 
 // save brings the mode's bookmark up to date.

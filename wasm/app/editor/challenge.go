@@ -29,7 +29,7 @@ func (e *Buffer) previewChallenge(f *script.File) {
 	}
 }
 
-// checkChallenge plays no moves at all, the shortcuts and the solution, and describes the first that ends otherwise than it should.
+// checkChallenge plays no moves at all, the shortcuts and the solution, and describes the first that has the wrong outcome.
 func checkChallenge(c *challenge.Challenge) (text string, failed bool) {
 	if a, err := c.Replay(nil); err == nil && a.Verdict() != challenge.Open {
 		return "It is over before the first move: at the start, the goals are met, or one that must be kept is broken.", true
