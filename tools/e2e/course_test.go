@@ -123,7 +123,7 @@ func TestFirstLessonsByKeyboardOnAPhone(t *testing.T) {
 func TestSlowFirstChaptersByKeyboardOnAPhone(t *testing.T) {
 	t.Parallel()
 	end := slices.IndexFunc(web.Lessons(), func(l web.Lesson) bool { return l.Chapter == "Safety" })
-	require.Equal(t, 12, end)
+	require.Equal(t, 13, end)
 	require.Greater(t, learnByKeyboardOnAPhone(t, web.Lessons()[2:end]), 20)
 }
 
