@@ -39,6 +39,7 @@ func (c *Checker) checkNewCommit(n *nodeModel, after *core.State) {
 		return
 	}
 	record := commitRecord{term: after.Term, id: id, node: n.id}
+	c.checkLaterLeaders(record)
 	if last := len(c.committed) - 1; last >= 0 && c.committed[last].term == record.term {
 		c.committed[last] = record
 	} else {

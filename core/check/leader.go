@@ -66,6 +66,22 @@ func (c *Checker) checkLeaderCompleteness(n *nodeModel, term core.Term, unsaved 
 	}
 }
 
+// checkLaterLeaders checks Leader Completeness for a commit that comes late: when a later term already has a leader. It
+// reports each such leader once, for the first committed entry that it lacks.
+func (c *Checker) checkLaterLeaders(commit commitRecord) {
+	for _, n := range c.nodes {
+		if n == nil || n.leadership.term <= commit.term {
+			continue
+		}
+		unsaved := c.unsavedEntries(n)
+		reported := len(c.committed) > 0 && !n.hasEntry(c.committed[len(c.committed)-1].id, unsaved)
+		if !reported && !n.hasEntry(commit.id, unsaved) {
+			c.reportViolation(LeaderCompleteness, distinctNodes(commit.node, n.id),
+				"%v commits entry %v in term %d, but %v leads term %d without it.", commit.node, commit.id, commit.term, n.id, n.leadership.term)
+		}
+	}
+}
+
 // onRequestAppended checks that a leader appended a request after the end of its log (Leader Append-Only).
 func (c *Checker) onRequestAppended(fx core.RequestAppended) {
 	n := c.node(fx.Leader)
