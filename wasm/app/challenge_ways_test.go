@@ -104,7 +104,7 @@ func TestATeacherWritesSolvesAndSharesAChallenge(t *testing.T) {
 
 	x.do(app.EditorInput{Text: full + "budget 999\n"})
 	x.do(app.Act{ID: action.Share})
-require.False(t, x.Dialogs.IsOpen(), "the solved run is not shared in place of a faulty challenge")
+	require.False(t, x.Dialogs.IsOpen(), "the solved run is not shared in place of a faulty challenge")
 	x.do(app.EditorInput{Text: full})
 	x.pass(1000)
 	x.act(action.Share)

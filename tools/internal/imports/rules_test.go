@@ -94,7 +94,7 @@ var rules = []rule{
 	// The parts cannot import wasm/app, which imports all of them.
 	{packages: "wasm/app/grades", inside: []string{"core/challenge", "core/script", "wasm/app/...", "wasm/grade/table"}},
 	{packages: "wasm/app/...", inside: []string{"fsm", "core/...", "web", "wasm/english", "wasm/app/..."}},
-	{packages: "wasm/scene", inside: []string{"core", "core/view", "core/challenge", "core/history", "core/story", "core/logs/recording", "wasm/english", "wasm/grade/table", "wasm/app/..."}, outside: []string{raft + "/raftpb"}}, // From the packages of core it needs only types.
+	{packages: "wasm/scene", inside: []string{"core", "core/check", "core/view", "core/challenge", "core/history", "core/story", "core/logs/recording", "wasm/english", "wasm/grade/table", "wasm/app/..."}, outside: []string{raft + "/raftpb"}}, // From the packages of core it needs only types.
 	{packages: "wasm/english", pure: true},
 	{packages: "wasm/grade/table", pure: true},
 	{packages: "wasm/grade", inside: []string{"core/challenge", "core/script", "wasm/english", "wasm/app/link", "wasm/grade/table"}, pure: true},
