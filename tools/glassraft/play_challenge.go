@@ -19,6 +19,10 @@ import (
 // lintStatesMax limits the search with which -lesson checks a challenge, so that it takes a few seconds at most.
 const lintStatesMax = 3000
 
+// resultCaution follows the verdict on a result, which anybody can make say "Solved". It takes the file's name.
+const resultCaution = "This was checked only against the copy of the challenge inside the result, which the player can alter.\n" +
+	"To check it against yours, run: glassraft grade -challenge YOUR-FILE %s\n"
+
 // errUnsolved means that a challenge's result or solution doesn't reach its goals.
 var errUnsolved = errors.New("the moves don't solve the challenge")
 
@@ -90,6 +94,9 @@ func (p playCommand) playChallenge(ctx context.Context, name string, parsed *scr
 		played.WriteString("\n")
 	}
 	_, err = fmt.Fprint(p.stdout, played.String(), describeVerdict(a, h))
+	if err == nil && c.Result != nil {
+		_, err = fmt.Fprintf(p.stdout, resultCaution, name)
+	}
 	return fails, err
 }
 

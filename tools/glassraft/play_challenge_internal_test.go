@@ -31,7 +31,7 @@ func TestPlayPlaysAChallenge(t *testing.T) {
 		out, errs   string // a part of each
 	}{
 		"a solution":      {"", "solution" + winning, statusOK, head + won, ""},
-		"a result":        {"", "solution\n  campaign 1\nresult Kim" + winning, statusOK, head + "Result of Kim\n\n" + won, ""},
+		"a result":        {"", "solution\n  campaign 1\nresult Kim" + winning, statusOK, head + "Result of Kim\n\n" + won + "This was checked only against the copy", ""},
 		"no moves yet":    {"", "", statusOK, "Still to reach:\n  S1 leads | leader = S1\nPossible moves:\n  campaign 1 ", ""},
 		"too few moves":   {"", "solution\n  campaign 1\n", statusFailed, "Not solved after 1 move.", ""},
 		"a wrong move":    {"", "solution\n  campaign 1\n  crash 2\n", statusFailed, "  deliver 1>3 ", `move 2: "crash 2" is not a possible move`},
@@ -58,6 +58,7 @@ func TestPlayPlaysAChallenge(t *testing.T) {
 		require.Equal(t, row.status, run(t.Context(), args, &out, &errs), "%s: %s", name, &errs)
 		require.Contains(t, out.String(), row.out, name)
 		require.Contains(t, errs.String(), row.errs, name)
+		require.Equal(t, strings.Contains(row.lines, "result"), strings.Contains(out.String(), "grade -challenge"), name)
 	}
 }
 
