@@ -54,7 +54,7 @@ func parseAllowance(allow script.Allow) (allowance, error) {
 	}
 	action, err := script.ParseCommand(a.command(1, 1))
 	if err != nil {
-		return a, err
+		return a, explainPatternError(verb, err)
 	}
 	switch action := action.(type) {
 	case script.Do:
@@ -65,6 +65,21 @@ func parseAllowance(allow script.Allow) (allowance, error) {
 		return a, nil
 	}
 	return a, fmt.Errorf("%q is not a move (legal: a single event other than hold, release and mend; stabilize, tick-heartbeat, tick-election or run for)", allow.Pattern)
+}
+
+// usualMoves are the verbs that most challenges allow.
+const usualMoves = "campaign, deliver, drop, duplicate, crash, restart, propose, cut, heal, tick-heartbeat, stabilize"
+
+// explainPatternError replaces the parser's error about an unknown verb, which lists all verbs although few of them are moves.
+// Its guess at a slip of the pen stays.
+func explainPatternError(verb string, err error) error {
+	switch {
+	case strings.EqualFold(strings.ReplaceAll(verb, "-", ""), "timeout") || verb == "time":
+		return fmt.Errorf("unknown move %q (did you mean campaign? It makes a node time out)", verb)
+	case slices.ContainsFunc(script.Verbs(), func(v script.Verb) bool { return v.Name == verb }), strings.Contains(err.Error(), "(did you mean "):
+		return err
+	}
+	return fmt.Errorf("unknown move %q (the usual ones: %s)", english.Clip(verb, 40), usualMoves)
 }
 
 func (a *allowance) parseMessages(words []string) error {

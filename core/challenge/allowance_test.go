@@ -1,0 +1,24 @@
+package challenge_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core/challenge"
+)
+
+func TestAnUnknownMoveGetsAShortError(t *testing.T) {
+	t.Parallel()
+	for pattern, want := range map[string]string{
+		"timeout any":    `unknown move "timeout" (did you mean campaign?`,
+		"time-out (2,3)": `unknown move "time-out" (did you mean campaign?`,
+		"explode any":    `unknown move "explode" (the usual ones: campaign, deliver, `,
+		"carsh any":      "(did you mean crash?)",
+		"crash":          "node is missing",
+	} {
+		_, err := challenge.Parse("glassraft 1\nchallenge Win.\nallow " + pattern + "\n")
+		require.ErrorContains(t, err, want)
+		require.Less(t, len(err.Error()), 200, pattern)
+	}
+}
