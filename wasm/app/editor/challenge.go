@@ -44,11 +44,11 @@ func checkChallenge(c *challenge.Challenge) (text string, failed bool) {
 	}
 	switch a, err := c.Replay(c.Solution); {
 	case err != nil:
-		return "The solution fails at " + err.Error(), true
+		return "Your solution fails at " + err.Error(), true
 	case a.Verdict() != challenge.Solved:
-		return "The solution doesn’t solve it.", true
+		return "Your solution doesn’t solve it.", true
 	}
-	return "The solution solves it in " + english.Count(len(c.Solution), "move") + ", so you can share it. To look for a shorter one, " +
+	return "Your solution takes " + english.Count(len(c.Solution), "move") + ". You can share the challenge. To look for a shorter solution, " +
 		"save it with Share and run: glassraft find -challenge FILE", false
 }
 

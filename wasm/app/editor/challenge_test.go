@@ -22,9 +22,9 @@ func TestAChallengeIsPreviewedAndChecked(t *testing.T) {
 	solved := editor.WithSolution(web.ChallengeTemplate, templateMoves)
 	for text, want := range map[string]string{
 		web.ChallengeTemplate: "It has no solution yet.",
-		solved:                "3 moves, so you can share it. To look for a shorter one",
-		editor.WithSolution(solved, templateMoves[:2]):                    "The solution doesn’t solve it.",
-		editor.WithSolution(solved, []string{"crash 1"}):                  "The solution fails at move 1",
+		solved:                "Your solution takes 3 moves. You can share",
+		editor.WithSolution(solved, templateMoves[:2]):                    "Your solution doesn’t solve it.",
+		editor.WithSolution(solved, []string{"crash 1"}):                  "Your solution fails at move 1",
 		strings.Replace(solved, "\nsolution\n", "\nshortcut\n", 1):        "Shortcut 1 solves it.",
 		strings.Replace(solved, "| S1.role = leader", "| S1.term = 9", 1): "It is over before the first move",
 	} {
@@ -65,15 +65,15 @@ func TestASolutionReplacesOnlyTheOldOne(t *testing.T) {
 
 func TestTheTemplatesSuggestionsWork(t *testing.T) {
 	t.Parallel()
-	for _, suggestion := range []string{"allow once crash any", "allow restart any", "allow once propose leader set x 1", "allow drop MsgVote"} {
+	for _, suggestion := range []string{"allow once crash any", "allow restart any", "allow once propose leader set x 5", "allow tick-heartbeat leader", "allow drop MsgVote"} {
 		require.Contains(t, web.ChallengeTemplate, suggestion)
 		require.Empty(t, typed(web.ChallengeTemplate+suggestion).Error)
 	}
-	for _, condition := range []string{"S2.term = 3", "S3.commit >= 2", "leaders = 2"} {
+	for _, condition := range []string{"S2.term = 3", "S2.value(x) = 5", "not S1.up", "S1.commit >= 2", "leaders = 2"} {
 		require.Contains(t, web.ChallengeTemplate, condition)
 		require.Empty(t, typed(web.ChallengeTemplate+"reach More | "+condition).Error)
 	}
 	withWrite := strings.NewReplacer("# propose", "propose", "# process-ready", "process-ready").Replace(web.ChallengeTemplate)
 	require.Contains(t, typed(withWrite).Setup, "propose 1 set x 1\nprocess-ready 1\n")
-	require.Empty(t, typed(strings.NewReplacer("# impossible", "impossible", "#   ", "  ").Replace(web.ChallengeTemplate)).Error)
+	require.Empty(t, typed(strings.NewReplacer("# impossible", "impossible", "#   -", "  -", "#   +", "  +").Replace(web.ChallengeTemplate)).Error)
 }
