@@ -49,13 +49,12 @@ func drawChallengesPage(b *builder, m *app.Model) {
 		all = all[count:]
 	}
 	drawOwnLessons(b, m, page)
-	drawActionCards(b, page, "For teachers", "A challenge is a script: a start, goals and the moves that are allowed", teacherCards)
 }
 
-var teacherCards = []actionCard{
+var teacherActions = []actionCard{
 	{action.NewChallenge, "Write a challenge", "Change a template, solve it, and share it as a link"},
-	{action.OpenFile, "Open a challenge", "From a file"},
 	{action.GradeResults, "Grade results", "Check what students have handed in"},
+	{action.OpenFile, "Open a file", "Open a challenge or a result from a file"},
 }
 
 // drawChallengesHead draws the title, the player's progress or why there are no challenges, and the big button.
@@ -72,6 +71,11 @@ func drawChallengesHead(b *builder, m *app.Model, page string, all []course.Chal
 		status = fmt.Sprintf("You have solved all %d. Can you do any of them in fewer moves?", solved)
 	case solved > 0:
 		status = fmt.Sprintf("You make the moves. Some can’t be done, and you say why. You have solved %d of %d.", solved, len(all))
+	}
+	ways := b.add(head, "challenges.teach", "div", "class", "for-teachers", "role", "group", "aria-label", "For teachers")
+	for _, way := range teacherActions {
+		id := string(way.action)
+		b.text(ways, ways+"."+id, "button", way.name, "type", "button", "title", way.about, "data-act", id, "data-testid", id)
 	}
 	drawCourseBack(b, m, head)
 	if failure != "" {
