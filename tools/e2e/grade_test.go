@@ -29,7 +29,8 @@ func TestResultsAreDroppedAndGraded(t *testing.T) {
 	p.WaitUntil(t, query(testID("dialog-error"))+" !== null")
 
 	p.dropLogs(folder + "challenge.txt")
-	waitForStatus("0 solved, 0 not solved, 3 not counted")
+	p.WaitUntil(t, query(testID("grades-offered"))+" !== null")
+	waitForStatus("0 solved, 0 not solved, 2 not counted")
 	p.press("grade-against-0")
 	waitForStatus("2 solved, 0 not solved, 0 not counted")
 	require.Contains(t, p.text("grades-challenge"), "from challenge.txt")

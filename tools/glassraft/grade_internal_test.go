@@ -40,10 +40,10 @@ func TestGrade(t *testing.T) {
 		status           int
 		wantOut, wantErr string
 	}{
-		{[]string{"-challenge", homework, results}, statusOK, "Student A  Homework: a quiet election  yes     6", oneSolved},
-		{[]string{"-challenge", own, results, "-csv"}, statusOK, "\nStudent X,Homework: a quiet election,no,,,The challenge was altered", oneSolved},
+		{[]string{"-challenge", homework, results}, statusOK, "Student A  Homework: a quiet election  yes          6", oneSolved},
+		{[]string{"-challenge", own, results, "-csv"}, statusOK, "\nStudent X,Homework: a quiet election,not counted,,,The challenge was altered", oneSolved},
 		{[]string{"-challenge", read(homeworkFolder + "challenge-link.txt"), read(homeworkFolder + "result-link.txt")}, statusOK, "link 1\n", "from your link."},
-		{[]string{results}, statusOK, "Unknown challenge", "0.txt. If it is your own, give it with -challenge."},
+		{[]string{results}, statusOK, "Give your challenge first", "0.txt. If it is your own, give it with -challenge."},
 		{[]string{"-challenge", course[0].Name, results}, statusOK, "Unknown challenge", "Checked against “" + course[0].Title},
 		{[]string{"-challenge", results, results}, statusUsage, "", "the folder also has results"},
 		{[]string{"-challenge", filepath.Join(results, "x.txt"), results}, statusUsage, "", "x.txt: it is a result"},

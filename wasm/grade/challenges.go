@@ -9,7 +9,7 @@ import (
 	"glassraft/wasm/grade/table"
 )
 
-// offersMax limits the challenges among the results that the teacher is asked about. Each also has a row.
+// offersMax limits the challenges among the results that the teacher is asked about.
 const offersMax = 20
 
 // challenges are those that count.
@@ -169,6 +169,13 @@ func (s *challenges) offer(entries []entry) (list []table.Challenge) {
 		list = append(list, table.Challenge{Title: e.submission.title, Source: clean(e.source, sourceLengthMax), Why: why, Script: e.submission.text})
 	}
 	return list
+}
+
+// isOffered reports whether an entry is an offered challenge that doesn't come under a student's name.
+func isOffered(e entry, offered []table.Challenge) bool {
+	return e.isChallenge() && e.who == "" && slices.ContainsFunc(offered, func(c table.Challenge) bool {
+		return c.Source == clean(e.source, sourceLengthMax) && c.Script == e.submission.text
+	})
 }
 
 // firstChallenges returns up to offersMax entries with different challenges. Files of their own come first.

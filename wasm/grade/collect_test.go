@@ -73,7 +73,7 @@ func TestSpreadsheetsAreReadAsTheyAreSaved(t *testing.T) {
 	t.Parallel()
 	for name, content := range spreadsheets(t) {
 		got := graded(t, name, content)
-		require.Equal(t, []string{"Zoë|yes|5", "Doe, J|no|1", "Eve|no|"}, lines(got, "who", "solved", "moves"), name)
+		require.Equal(t, []string{"Zoë|yes|5", "Doe, J|no|1", "Eve|not counted|"}, lines(got, "who", "solved", "moves"), name)
 		require.Equal(t, "The row has no link to a result.", got.Rows[2].Note, name)
 	}
 }

@@ -52,7 +52,11 @@ func Grade(in Input) (*table.Table, error) {
 	}
 	entries = slices.DeleteFunc(entries, set.isTeachersFile)
 
-	t := &table.Table{Offered: set.offer(entries), Rows: make([]table.Row, len(entries))}
+	t := &table.Table{Offered: set.offer(entries)}
+	if !set.hasOwn() { // An offered file is probably the teacher's. Once they have given another, it gets a row.
+		entries = slices.DeleteFunc(entries, func(e entry) bool { return isOffered(e, t.Offered) })
+	}
+	t.Rows = make([]table.Row, len(entries))
 	set.playAll(entries, in.Each)
 	outcomes := make([]*outcome, len(entries))
 	for i, e := range entries {
@@ -106,6 +110,9 @@ func (s *challenges) check(e entry) (table.Row, *outcome) {
 			notes[0] = "This is a challenge, not a result: it has no moves of a player."
 		case k == nil:
 			row.Unknown, notes[0] = true, "Unknown challenge: it is not one of those given."
+			if !s.hasOwn() {
+				notes[0] = "Give your challenge first: this result needs it."
+			}
 			s.unknown++
 		case altered:
 			row.Differences, row.Script = sub.Differences(k.Definition), k.scriptWith(sub.result)
@@ -190,7 +197,7 @@ func (k *known) play(moves []string) *outcome {
 	case challenge.OutOfMoves:
 		o.note = "Ran out of moves before the goal" + quoteGoal(a.Goals, false)
 	default:
-		o.note = "Unfinished: stopped before the goal" + quoteGoal(a.Goals, false)
+		o.note = "Goal not reached:" + quoteGoal(a.Goals, false)
 	}
 	return o
 }

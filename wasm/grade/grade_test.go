@@ -35,28 +35,28 @@ func TestEachResultGetsARowThatSaysWhy(t *testing.T) {
 		"solved":           {resultOf(h, "A", best), "A|yes|5|"},
 		"no name":          {resultOf(h, "", best), "file|yes|5|"},
 		"other words":      {resultOf(homework(t, "How many", "Which", "quiet", "silent", "S2 wins", "done", "budget 12", "budget 12\nexpect safe"), "A", best), "A|yes|5|"},
-		"unfinished":       {resultOf(h, "A", "campaign 2"), "A|no|1|Unfinished: stopped before the goal “S2 wins”."},
+		"unfinished":       {resultOf(h, "A", "campaign 2"), "A|no|1|Goal not reached: “S2 wins”."},
 		"broken":           {resultOf(h, "A", "campaign 2; deliver 2>5"), "A|no|2|Broke the goal “S5 hears nothing”."},
 		"out of moves":     {resultOf(h, "A", strings.Repeat("campaign 1; ", 11)+"campaign 1"), "A|no|12|Ran out of moves before the goal “S2 stands for election”."},
 		"endless":          {resultOf(h, "A", strings.Repeat("campaign 1; ", 5000)+best), `A|no|12|Stopped at move 13: "campaign 1" is not a possible move: the budget is spent.`},
 		"not allowed":      {resultOf(h, "A", "crash 5; "+best), `A|no|0|Stopped at move 1: "crash 5" is not a possible move.`},
 		"wrong claim":      {resultOf(h, "A", "impossible 1"), "A|no|1|Called it impossible, but it can be done."},
-		"easier goal":      {resultOf(homework(t, "leader = S2", "S2.term = 1"), "A", "campaign 2"), "A|no||The challenge was altered: it differs in its goals."},
-		"two alterations":  {resultOf(homework(t, "12", "99", "3 times ", ""), "A", best), "A|no||The challenge was altered: it differs in the allowed moves and its budget."},
-		"own right reason": {resultOf(homework(t, "hint How", "impossible\n  + a\n  - b\nhint How"), "A", "impossible 1"), "A|no||The challenge was altered: it differs in the right reason."},
-		"a costly start":   {resultOf(homework(t, "\nreach S2 stands", "run for 100000s\nreach S2 stands"), "A", best), "A|no||The challenge was altered: it differs in its start."},
-		"unknown":          {resultOf(homework(t, "quiet", "loud", "12", "13"), "A", best), "A|not checked||Unknown challenge: it is not one of those given."},
-		"a challenge":      {h, "file|no||This is a challenge, not a result: it has no moves of a player."},
-		"two results":      {resultOf(h, "A", "campaign 2") + "result B\n", "file|no||Damaged: line 21: result: given twice."},
-		"another script":   {"glassraft 1\nadd-nodes 1 voters=(1)\n", "file|no||Damaged: it is a script, but neither a challenge nor a result."},
-		"a cut link":       {whole[:100], "file|no||Damaged: this link cannot be opened: it has been cut short"},
-		"a later version":  {strings.Replace(whole, "result1", "result2", 1), "file|no||Damaged: this link cannot be opened: it was made by another version"},
-		"a long script":    {resultOf(h, "A", best) + strings.Repeat("#\n", 100_000), "file|no||Damaged: it has 200"},
-		"prose":            {"I attach result1.txt.", "file|no||The file holds no result, and no link to one."},
-		"empty":            {"\n", "file|no||The file can't be read: it is empty."},
-		"a picture":        {"\x89PNG\r\n\x1a\n\x00\x00\x00\rIHDR", "file|no||The file can't be read: it is no text, spreadsheet or zip archive."},
-		"old Excel":        {"\xd0\xcf\x11\xe0", "file|no||The file can't be read: it is in an old or encrypted format of Office; save it as CSV or .xlsx."},
-		"a cut archive":    {zipOf(t, "a", h)[:50], "file|no||The file can't be read: it is a damaged archive"},
+		"easier goal":      {resultOf(homework(t, "leader = S2", "S2.term = 1"), "A", "campaign 2"), "A|not counted||The challenge was altered: it differs in its goals."},
+		"two alterations":  {resultOf(homework(t, "12", "99", "3 times ", ""), "A", best), "A|not counted||The challenge was altered: it differs in the allowed moves and its budget."},
+		"own right reason": {resultOf(homework(t, "hint How", "impossible\n  + a\n  - b\nhint How"), "A", "impossible 1"), "A|not counted||The challenge was altered: it differs in the right reason."},
+		"a costly start":   {resultOf(homework(t, "\nreach S2 stands", "run for 100000s\nreach S2 stands"), "A", best), "A|not counted||The challenge was altered: it differs in its start."},
+		"unknown":          {resultOf(homework(t, "quiet", "loud", "12", "13"), "A", best), "A|not counted||Unknown challenge: it is not one of those given."},
+		"a challenge":      {h, "file|not counted||This is a challenge, not a result: it has no moves of a player."},
+		"two results":      {resultOf(h, "A", "campaign 2") + "result B\n", "file|not counted||Damaged: line 21: result: given twice."},
+		"another script":   {"glassraft 1\nadd-nodes 1 voters=(1)\n", "file|not counted||Damaged: it is a script, but neither a challenge nor a result."},
+		"a cut link":       {whole[:100], "file|not counted||Damaged: this link cannot be opened: it has been cut short"},
+		"a later version":  {strings.Replace(whole, "result1", "result2", 1), "file|not counted||Damaged: this link cannot be opened: it was made by another version"},
+		"a long script":    {resultOf(h, "A", best) + strings.Repeat("#\n", 100_000), "file|not counted||Damaged: it has 200"},
+		"prose":            {"I attach result1.txt.", "file|not counted||The file holds no result, and no link to one."},
+		"empty":            {"\n", "file|not counted||The file can't be read: it is empty."},
+		"a picture":        {"\x89PNG\r\n\x1a\n\x00\x00\x00\rIHDR", "file|not counted||The file can't be read: it is no text, spreadsheet or zip archive."},
+		"old Excel":        {"\xd0\xcf\x11\xe0", "file|not counted||The file can't be read: it is in an old or encrypted format of Office; save it as CSV or .xlsx."},
+		"a cut archive":    {zipOf(t, "a", h)[:50], "file|not counted||The file can't be read: it is a damaged archive"},
 	} {
 		got := lines(graded(t, "file.txt", row.content, "z.txt", resultOf(h, "Z", longer)), "who", "solved", "moves", "note")
 		require.Len(t, got, 2, name)
@@ -82,7 +82,7 @@ func TestAQuizSaysHowManyAnswersWereRight(t *testing.T) {
 	got, err := grade.Grade(grade.Input{Challenges: files("h", quiz), Results: files(
 		"a", resultOf(quiz, "A", "seed 7"), "b", resultOf(strings.Replace(quiz, "votes", "commits", 1), "B", "seed 7"))})
 	require.NoError(t, err)
-	require.Equal(t, []string{"no|0|Unfinished. Got 0 of 1 right, and needed 1.", "no||The challenge was altered: it differs in its start."}, lines(got, "solved", "moves", "note"))
+	require.Equal(t, []string{"no|0|Unfinished. Got 0 of 1 right, and needed 1.", "not counted||The challenge was altered: it differs in its start."}, lines(got, "solved", "moves", "note"))
 }
 
 func TestIdenticalSolutionsFormGroups(t *testing.T) {
@@ -151,6 +151,21 @@ func TestAStudentsOwnChallengeNeverCounts(t *testing.T) {
 	}
 }
 
+func TestAnOfferedChallengeHasARowOnlyAfterAnotherIsChosen(t *testing.T) {
+	t.Parallel()
+	h := homework(t)
+	in := grade.Input{Results: files("a", resultOf(h, "A", best), "h", h)}
+	got, err := grade.Grade(in)
+	require.NoError(t, err)
+	require.Len(t, got.Offered, 1)
+	require.Equal(t, []string{"A|not counted|Give your challenge first: this result needs it."}, lines(got, "who", "solved", "note"))
+
+	in.Challenges = files("mine", homework(t, "12", "13"))
+	got, err = grade.Grade(in)
+	require.NoError(t, err)
+	require.Equal(t, []string{"A|not counted", "h|not counted"}, lines(got, "who", "solved"))
+}
+
 func TestAnAlteredResultOpensOnTheTeachersCopy(t *testing.T) {
 	t.Parallel()
 	row := graded(t, "x", resultOf(homework(t, "leader = S2", "S2.term = 1"), "X", "campaign 2")).Rows[0]
@@ -164,7 +179,7 @@ func TestTheTeachersVersionReplacesTheCourses(t *testing.T) {
 	h, harder, other := homework(t), homework(t, "12", "5"), homework(t, "quiet", "loud", "12", "13")
 	got, err := grade.Grade(grade.Input{Challenges: files("h", harder), Course: []string{h, other}, Results: files("a", resultOf(h, "A", best), "b", resultOf(other, "B", best))})
 	require.NoError(t, err)
-	require.Equal(t, []string{"no|The challenge was altered: it differs in its budget.", "yes|This challenge is the course's, not yours."}, lines(got, "solved", "note"))
+	require.Equal(t, []string{"not counted|The challenge was altered: it differs in its budget.", "yes|This challenge is the course's, not yours."}, lines(got, "solved", "note"))
 }
 
 // The comparison of scripts must accept what the page writes.
@@ -232,7 +247,7 @@ func TestALinkToTheChallengeIsNoResult(t *testing.T) {
 	require.NoError(t, err)
 	quoted := "Your homework: https://example.org/#" + lesson.At(1) + "\n"
 	got := graded(t, "a", quoted, "b", quoted+linkTo(t, resultOf(homework(t), "B", best)))
-	require.Equal(t, []string{"no|This is a challenge, not a result: it has no moves of a player.", "yes|"}, lines(got, "solved", "note"))
+	require.Equal(t, []string{"not counted|This is a challenge, not a result: it has no moves of a player.", "yes|"}, lines(got, "solved", "note"))
 }
 
 // BenchmarkAThousandResults grades a spreadsheet in which no two results have the same moves.

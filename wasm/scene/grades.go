@@ -15,6 +15,9 @@ import (
 // gradeRowsMax is how many rows the dialog shows. Each has eight elements, so many more would make the page slow.
 const gradeRowsMax = 2000
 
+// challengeCodeHelp explains a challenge's code wherever it is shown.
+const challengeCodeHelp = "Copies of a challenge have the same code unless their start, goals, moves, budget or right reason differ"
+
 // drawGradesDialog draws the table of graded results, the challenges that it is based on, and the ways to add files.
 func drawGradesDialog(b *builder, m *app.Model) {
 	g := &m.Grades
@@ -71,7 +74,7 @@ func drawGradedChallenges(b *builder, t *table.Answer) {
 		key := b.add(list, "grades.used."+strconv.Itoa(i), "li", "data-testid", "grades-challenge")
 		b.text(key, key+".title", "strong", "Checked against “"+c.Title+"”")
 		b.text(key, key+".source", "span", "from "+c.Source)
-		b.text(key, key+".code", "code", "code "+c.Code)
+		b.text(key, key+".code", "code", "code "+c.Code, "title", challengeCodeHelp)
 	}
 	for i, c := range t.Offered {
 		key := b.add(list, "grades.offered."+strconv.Itoa(i), "li", "class", "asks", "data-testid", "grades-offered")

@@ -45,6 +45,10 @@ func drawShareDialog(b *builder, m *app.Model) {
 		for _, which := range m.Share.Links() {
 			drawCopyField(b, values, which, linkCaption(m, which), which == first && !sharesResult(m))
 		}
+		if m.Challenges.IsOpen() {
+			b.text("card", "share.challenge.code", "p", "The challenge’s code is "+m.Challenges.Attempt().Challenge.Code()+". The table of grades shows it too.",
+				"class", "hint", "title", challengeCodeHelp, "data-testid", "share-challenge-code")
+		}
 		state := ""
 		if copied := values[share.ValueCopied]; copied == "no" {
 			state = "Your browser blocked copying. Select the link and copy it yourself."

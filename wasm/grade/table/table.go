@@ -43,8 +43,8 @@ func (r *Row) Cells() [len(Headings)]string {
 	solved, moves := "no", ""
 	if r.Solved {
 		solved = "yes"
-	} else if r.Unknown {
-		solved = "not checked"
+	} else if !r.Checked {
+		solved = "not counted"
 	}
 	if r.Checked {
 		moves = strconv.Itoa(r.Moves)
