@@ -293,3 +293,41 @@ func TestAWriteThatIsStillInALogIsNotCalledLost(t *testing.T) {
 	makeMoves(t, m, "campaign 2", "stabilize")
 	require.Contains(t, m.Challenges.Mode().Summary.News, "x = 1 can never be committed.")
 }
+
+// inChallenge returns a page with a challenge of the course after some moves.
+func inChallenge(t *testing.T, name string, moves ...string) *app.Model {
+	text, err := os.ReadFile("../../web/challenges/" + name + ".txt")
+	require.NoError(t, err)
+	m := page(t, 3)
+	require.NoError(t, m.Load(string(text)))
+	makeMoves(t, m, moves...)
+	return m
+}
+
+func TestARefusalIsToldRatherThanALostMessage(t *testing.T) {
+	t.Parallel()
+	m := inChallenge(t, "dark-horse", "campaign 3", "stabilize")
+	require.Contains(t, m.Challenges.Mode().Summary.Sentence, "refuses")
+}
+
+func TestAChangeOfMembershipIsToldInWords(t *testing.T) {
+	t.Parallel()
+	m := inChallenge(t, "last-node-standing", "propose-conf-change 1 r2", "stabilize")
+	require.Contains(t, m.Challenges.Mode().Summary.Sentence, "the request “remove S2”")
+}
+
+func TestACutSaysThatItReplacesAnother(t *testing.T) {
+	t.Parallel()
+	m := inChallenge(t, "anyone-will-do")
+	labels := func() (labels []string) {
+		for _, move := range m.Challenges.Mode().Moves {
+			if strings.HasPrefix(move.Text, "partition") || move.Text == "heal" {
+				labels = append(labels, move.Label)
+			}
+		}
+		return labels
+	}
+	require.Equal(t, []string{"Cut off", "Cut off", "Cut off"}, labels())
+	makeMoves(t, m, "partition 3")
+	require.Equal(t, []string{"Cut off S1 instead", "Cut off S2 instead", "Heal the network"}, labels())
+}

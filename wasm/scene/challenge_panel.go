@@ -134,14 +134,28 @@ func drawFaults(b *builder, parent string, m *app.Model, s *game.Mode) {
 	}
 }
 
-// violatedNames returns the names of the violated safety properties, those of the Raft paper first.
+// violatedNames returns the names of the violated safety properties, those of the Raft paper first. It leaves out Monotonic Term
+// after a second vote, since that name suggests that a term went back.
 func violatedNames(m *app.Model) (names []string) {
 	for _, p := range m.Session.Checks().Properties() {
+		if p == check.MonotonicTerm && doubleVoter(m) != 0 {
+			continue
+		}
 		if slices.ContainsFunc(m.Session.Checks().Violations(), func(v check.Violation) bool { return v.Property == p }) {
 			names = append(names, p.String())
 		}
 	}
 	return names
+}
+
+// doubleVoter returns the first node that has voted twice in a term, or 0.
+func doubleVoter(m *app.Model) core.NodeID {
+	for _, v := range m.Session.Checks().Violations() {
+		if v.Property == check.MonotonicTerm && strings.Contains(v.Reason, " votes for ") {
+			return v.Nodes[0]
+		}
+	}
+	return 0
 }
 
 // drawViolations names the safety properties that the moves have broken.
@@ -259,7 +273,7 @@ func drawChoices(b *builder, parent string, m *app.Model, s *game.Mode) {
 		drawMoveButtons(b, m, parent, "challenge.list", "options", "All possible moves", s.Moves, focusAt(s, game.FocusList))
 	}
 	keys := b.add(parent, "challenge.keys", "p", "class", "how shortcuts", "data-testid", "challenge-keys")
-	for _, row := range [][2]string{{"1–" + strconv.Itoa(min(len(m.Session.Frame.Nodes), 9)), "node"}, {"N", "next message"}, {"Enter", "move"}, {"Z", "undo"}} {
+	for _, row := range [][2]string{{"1–" + strconv.Itoa(min(len(m.Session.Frame.Nodes), 9)), "node"}, {"N", "next message"}, {"Tab", "next button"}, {"Enter", "move"}, {"Z", "undo"}} {
 		key := b.add(keys, keys+"."+row[1], "span")
 		b.text(key, key+".key", "kbd", row[0])
 		b.text(key, key+".does", "span", " "+row[1]+" ")
@@ -302,10 +316,10 @@ func drawReasons(b *builder, parent string, m *app.Model, s *game.Mode) {
 	}
 	answer := b.add(parent, "challenge.answer", "div", "class", "outcome", "aria-live", "polite")
 	if s.Refuted { // Without a reply of its own, the reason may be true. The words must not tell whether another one is right.
-		drawLead(b, answer, "challenge.refuted", "box bad", "challenge-refuted", "That doesn’t make it impossible.",
+		drawLead(b, answer, "challenge.refuted", "box bad", "challenge-refuted", "Not convincing.",
 			cmp.Or(s.Challenge.Reasons[s.Reason].Why, "Keep trying, or look for another reason."))
 	}
-	row := b.add(parent, "challenge.check", "div", "class", "buttons check")
+	row := b.add(parent, "challenge.check", "div", "class", "buttons check", "data-in-view", either(s.Refuted, "refuted", "open"))
 	drawActionButton(b, row, m, action.CheckReason, "")
 	drawActionButton(b, row, m, action.ToggleReasons, "Keep trying")
 	b.text(parent, "challenge.every", "p", "Every challenge offers this answer, and only some are impossible.", "class", "how")

@@ -186,3 +186,15 @@ func TestAWinIsCelebratedAndItsReplayLeadsOn(t *testing.T) {
 	require.Contains(t, textIn(s, withAttr(s, "data-testid", "challenge-task")[0].Key), "The rule is on again.")
 	require.Equal(t, "Next challenge", textIn(s, "challenge.main"))
 }
+
+func TestASecondVoteIsCalledThat(t *testing.T) {
+	t.Parallel()
+	m := twoLeaders(t)
+	for _, move := range []string{"campaign 1", "campaign 3", "deliver 1>2", "deliver 3>2"} {
+		require.NoError(t, m.Do(move))
+	}
+	s := scene.Draw(m)
+	require.Contains(t, textIn(s, "safety.badge"), "S2 voted twice in a term")
+	require.NotContains(t, textIn(s, "challenge.said"), "Monotonic")
+	require.Empty(t, withAttr(s, "data-testid", "challenge-violated"))
+}

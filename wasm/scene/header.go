@@ -64,6 +64,8 @@ func drawSafetyBadge(b *builder, m *app.Model) {
 	if violations > 0 && m.Challenges.IsOpen() {
 		if names := violatedNames(m); len(names) > 0 {
 			named = names[0] + " violated" + when(len(names) > 1, fmt.Sprintf(", and %d more", len(names)-1))
+		} else if id := doubleVoter(m); id != 0 {
+			named = id.String() + " voted twice in a term"
 		}
 	}
 	b.addGroup("safety.badge", [4]any{violations, undecided, unchecked, named}, func() {

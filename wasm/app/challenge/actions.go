@@ -82,7 +82,7 @@ func (m *Model) Actions() []action.Action {
 			Do:      action.Simple(m.copyResult),
 		},
 		{
-			ID: action.HandIn, Label: "Hand in", Help: "Get your moves as a link or a file, solved or not",
+			ID: action.HandIn, Label: "Hand in as homework", Help: "Get your moves as a link or a file, solved or not",
 			Enabled: func() bool { return canHandIn() && m.Mode().IsOwn() },
 			Do: action.Simple(func() {
 				s := m.Mode()

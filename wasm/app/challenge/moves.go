@@ -3,9 +3,11 @@ package challenge
 import (
 	"errors"
 	"slices"
+	"strings"
 
 	"glassraft/core"
 	"glassraft/core/challenge"
+	"glassraft/core/script"
 	"glassraft/core/view"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/panels"
@@ -162,10 +164,49 @@ func (m *Model) show(count int) error {
 		return err
 	}
 	if s.IsOwn() {
-		s.Moves = l.attempt().Moves(m.session.History())
+		s.Moves = fitPartitions(l.attempt().Moves(m.session.History()), m.session.History().Cluster())
 	}
 	m.save()
 	return m.summarise()
+}
+
+// fitPartitions leaves out the partition that is in place, and says of one that would repair links that it replaces that one.
+func fitPartitions(moves []challenge.Move, c *core.Cluster) (fitted []challenge.Move) {
+	for _, move := range moves {
+		if verbOf(move.Text) == "partition" {
+			cuts, repairs := partitionEffects(move.Text, c)
+			if !cuts && !repairs {
+				continue
+			}
+			if repairs && strings.HasPrefix(move.Words, "Cut off") {
+				move.Words += " instead"
+				move.Label = move.Words
+			}
+		}
+		fitted = append(fitted, move)
+	}
+	return fitted
+}
+
+// partitionEffects reports whether a partition command would cut any link, and whether it would repair any.
+func partitionEffects(command string, c *core.Cluster) (cuts, repairs bool) {
+	parsed, _ := script.ParseCommand(command) // It is the text of a possible move.
+	do, _ := parsed.(script.Do)
+	partition, _ := do.Event.(core.Partition)
+	var side [core.NodesMax + 1]int // 0 for the nodes that are in no group
+	for i, group := range partition.Groups {
+		for _, id := range group {
+			side[min(id, core.NodesMax)] = i + 1
+		}
+	}
+	for _, from := range c.Nodes() {
+		for _, to := range c.Nodes() {
+			_, isCut, _ := c.Link(core.LinkID{From: from.ID(), To: to.ID()}) // A node has no link to itself.
+			apart := side[from.ID()] != side[to.ID()]
+			cuts, repairs = cuts || apart && !isCut, repairs || isCut && !apart
+		}
+	}
+	return cuts, repairs
 }
 
 // goTo goes to a move for the player. The focus may have been on anything that the other move doesn't have.

@@ -8,6 +8,8 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/challenge"
+	"glassraft/core/check"
+	"glassraft/core/history"
 	"glassraft/core/view"
 	"glassraft/wasm/app/mention"
 	"glassraft/wasm/app/panels"
@@ -24,7 +26,7 @@ type Summary struct {
 const newsMax = 3
 
 // summarise explains the last move. A move that the player aims at a node or a message is told by its first event, since the others
-// only carry it out. One that concerns the whole cluster is told by its last turning point. An ignored rule matters more than both.
+// only carry it out. One that concerns the whole cluster is told by its keyEvent. An ignored rule matters more than both.
 func (m *Model) summarise() error {
 	s, h := m.Mode(), m.session.History()
 	a := s.Shown()
@@ -32,10 +34,8 @@ func (m *Model) summarise() error {
 		return nil
 	}
 	events, key := h.Line(), a.Before.Events+1
-	for n := key; n <= a.Events && PieceOf(a.Last) == (panels.Selection{}); n++ {
-		if h.Mark(events[n-1]).IsTurningPoint() {
-			key = n
-		}
+	if PieceOf(a.Last) == (panels.Selection{}) {
+		key += m.keyEvent(events[a.Before.Events:a.Events])
 	}
 	if n := cmp.Or(s.Replay.stopEvent, a.Mistake); n > a.Before.Events && n <= a.Events {
 		key = n
@@ -48,6 +48,7 @@ func (m *Model) summarise() error {
 		switch write, isLost := strings.CutSuffix(item.Text, " is lost"); {
 		case isLost && strings.HasPrefix(item.Cause, "a newer leader"):
 			doomed = append(doomed, write)
+		case strings.HasPrefix(item.Text, check.MonotonicTerm.String()) && strings.Contains(item.Cause, "vote"): // The sentence tells of the vote.
 		case item.Event < key:
 			s.Summary.Earlier = append(s.Summary.Earlier, text)
 		case item.Event > key || item.Deed == "": // The sentence tells what the player did.
@@ -62,10 +63,50 @@ func (m *Model) summarise() error {
 	}
 	// The explanation is about one event of free play. Here that move is called a timeout, and it goes on to write to the disk.
 	s.Summary.Sentence = strings.Replace(m.session.Explanation.Sentence, "is told to campaign", "times out", 1)
+	if _, rest, ok := strings.Cut(s.Summary.Sentence, "the request “"); ok { // A change of the membership has a short form, such as r2.
+		request, _, _ := strings.Cut(rest, "”")
+		s.Summary.Sentence = strings.Replace(s.Summary.Sentence, "“"+request+"”", "“"+view.ChangeWords(request)+"”", 1)
+	}
 	if n, ok := m.session.Frame.Node(h.Mark(events[key-1]).Node); ok && n.Up && !hasUnsavedEntry(n) {
 		s.Summary.Sentence = strings.Replace(s.Summary.Sentence, ", for now only in memory", "", 1)
 	}
 	return nil
+}
+
+// How much an event tells about the move that it is part of.
+const (
+	tellsNothing = iota
+	tellsArrival
+	tellsVote
+	tellsRefusal
+	tellsTurningPoint
+)
+
+// keyEvent returns the index of the event that tells most about the last move: its last turning point, or else its first refused
+// vote, its first vote, or its first event that is not a lost message.
+func (m *Model) keyEvent(events []history.EventID) (key int) {
+	most := tellsNothing
+	for i, event := range events {
+		mark, tells := m.session.History().Mark(event), tellsNothing
+		switch kind := mark.MsgType.String(); {
+		case mark.Lost:
+		case mark.Milestones.Has(history.ElectionLost) && strings.HasSuffix(kind, "VoteResp"): // The refusals say why.
+			tells = tellsVote
+		case mark.IsTurningPoint():
+			tells = tellsTurningPoint
+		case mark.Kind == core.KindDeliver && strings.HasSuffix(kind, "Vote"):
+			tells = tellsVote
+			if voter, ok := m.session.Frame.Node(mark.To); ok && kind == "MsgVote" && voter.Vote != mark.From() {
+				tells = tellsRefusal
+			}
+		case mark.Kind == core.KindDeliver || i == 0:
+			tells = tellsArrival
+		}
+		if tells > most || tells == tellsTurningPoint {
+			key, most = i, tells
+		}
+	}
+	return key
 }
 
 func hasUnsavedEntry(n *view.Node) bool {
