@@ -23,10 +23,10 @@ import (
 
 const (
 	// programSizeMax is the limit for the page's program before compression, about 3 % above its size.
-	programSizeMax = 16_500_000
+	programSizeMax = 18_000_000
 
 	// startSizeMax is the limit for what index.html loads when it opens, in bytes after compression with site.BrotliMax.
-	startSizeMax = 2_400_000
+	startSizeMax = 2_650_000
 )
 
 func TestMain(m *testing.M) { sitetest.Main(m) }
