@@ -117,6 +117,11 @@ func drawLessonText(b *builder, m *app.Model, l player.Slide) {
 	} else if !slices.Contains(l.Paragraphs, l.Exercise) {
 		l.Task = player.Task{} // The reader has moved along the timeline to an earlier text.
 	}
+	if l.Prediction != nil && l.Question != "" && l.Revealed { // This question's outcome takes the room of the previous explanation.
+		previous := *l.Prediction
+		previous.Why = ""
+		l.Prediction = &previous
+	}
 	size := sizeClass(l)
 	if m.Appearance.Presenting {
 		size = presentedSizeClass(l)
