@@ -141,7 +141,7 @@ func (a *Attempt) Make(run Run, m Move) (*Attempt, error) {
 	return next, nil
 }
 
-// describeChoice says which moves there are, or why there are none.
+// describeChoice lists the possible moves, or says why no move is possible.
 func (a *Attempt) describeChoice(moves []Move) string {
 	switch a.Verdict() {
 	case Solved:

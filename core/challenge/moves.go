@@ -27,7 +27,7 @@ type Move struct {
 	reason    *script.Choice // for a Claim
 }
 
-// Moves returns the moves that are possible now, in the order of the challenge's lines. There are none unless the attempt is Open.
+// Moves returns the moves that are possible now, in the order of the challenge's lines. It returns nil unless the attempt is Open.
 func (a *Attempt) Moves(run Run) []Move {
 	if a.Verdict() != Open {
 		return nil
