@@ -270,9 +270,24 @@ func (p *conditionParser) parseSubject() (operand, error) {
 	return o, nil
 }
 
+// fieldsMeant maps the paper's and everyday words for a node's state to our fields.
+var fieldsMeant = map[string]string{
+	"state": "role", "status": "role", "currentterm": "term", "votedfor": "vote",
+	"commitindex": "commit", "committed": "commit", "lastapplied": "applied", "matchindex": "match(NODE)", "nextindex": "next(NODE)",
+	"index": "last", "lastindex": "last", "lastlogindex": "last", "lastlogterm": "last-term",
+	"entries": "last", "length": "last", "loglength": "last", "log.length": "last", "log.last": "last",
+	"has": "copies(REQUEST)", "contains": "copies(REQUEST)", "log.contains": "copies(REQUEST)",
+	"alive": "up", "running": "up", "crashed": `up, with "not" in front`, "down": `up, with "not" in front`,
+}
+
 func (p *conditionParser) unknownSubject(t token, word string, ofNode bool) error {
 	_, node := parseSelector(word)
+	meant := fieldsMeant[strings.ToLower(strings.NewReplacer("-", "", "_", "").Replace(word))]
 	switch {
+	case ofNode && meant != "":
+		return p.errorAt(t, "unknown field %q (did you mean %s?)", word, meant)
+	case ofNode && len(word) == 1:
+		return p.errorAt(t, "unknown field %q (did you mean value(%s)?)", word, word)
 	case ofNode:
 		return p.errorAt(t, "unknown field %s", describeUnknown(word, subjectNames(true)))
 	case node:

@@ -284,6 +284,8 @@ func TestConditionsThatAreNot(t *testing.T) {
 		{"a slip in a subject", "laeder = S1", `column 1: unknown subject "laeder" (did you mean leader?)`},
 		{"nothing like it", "S1.up and happiness", `column 11: unknown subject "happiness" (legal: ` + words + `)`},
 		{"a slip in a field", "S1.trem = 2", `column 1: unknown field "trem" (did you mean term?)`},
+		{"the paper's word for a field", "S1.commitIndex = 2", `column 1: unknown field "commitIndex" (did you mean commit?)`},
+		{"a key for a field", "S1.x = 2", `column 1: unknown field "x" (did you mean value(x)?)`},
 		{"no field like it", "S1.happiness", `column 1: unknown field "happiness" (legal: ` + fields + `)`},
 		{"a slip in a node", "evry.term = 2", `column 1: unknown node "evry" (did you mean every?)`},
 		{"a node that cannot be", "S26.term = 2", `column 1: unknown node "S26" (legal: S1 to S25, every, any, leader)`},
