@@ -69,11 +69,11 @@ func TestTheTemplatesSuggestionsWork(t *testing.T) {
 		require.Contains(t, web.ChallengeTemplate, suggestion)
 		require.Empty(t, typed(web.ChallengeTemplate+suggestion).Error)
 	}
-	for _, condition := range []string{"S2.term = 3", "S2.value(x) = 5", "not S1.up", "S1.commit >= 2", "leaders = 2"} {
+	for _, condition := range []string{"S2.term = 3", "S2.copies(set x 5) = 1", "S2.value(x) = 5", "S2.value(x) = none", "S2.last > S3.last", "not S1.up", "S1.commit >= 2", "leaders = 2"} {
 		require.Contains(t, web.ChallengeTemplate, condition)
 		require.Empty(t, typed(web.ChallengeTemplate+"reach More | "+condition).Error)
 	}
 	withWrite := strings.NewReplacer("# propose", "propose", "# process-ready", "process-ready").Replace(web.ChallengeTemplate)
-	require.Contains(t, typed(withWrite).Setup, "propose 1 set x 1\nprocess-ready 1\n")
+	require.Contains(t, typed(withWrite).Setup, "propose 1 set x 5\nprocess-ready 1\n")
 	require.Empty(t, typed(strings.NewReplacer("# impossible", "impossible", "#   -", "  -", "#   +", "  +").Replace(web.ChallengeTemplate)).Error)
 }
