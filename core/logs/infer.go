@@ -32,6 +32,7 @@ type analysis struct {
 	gaps            []*leaderGap        // sorted by time
 	outages         []*outage           // sorted by time
 
+	signs           []*fact.Fact // the lines that show a known cause, and that nothing above accounts for
 	unexplained     unexplainedLines
 	hasOnlyWarnings bool // the cluster gets a report only because its logs contain warnings
 }

@@ -48,6 +48,7 @@ const (
 	knownMemberChange                       // the member is about to start for the first time, or has just been removed
 	knownShutdown                           // the member is shutting down after a stop signal
 	knownSlowDisk                           // the member is waiting for a slow disk write
+	knownStall                              // the member has lost its leadership over a slow disk write
 	knownLeaderless                         // the whole cluster has no leader
 	knownQuorumLoss                         // the member steps down as leader because it has lost its quorum
 	knownOutage                             // clients' requests fail
@@ -81,6 +82,8 @@ func (an *analysis) knownCauses() knownCauses {
 		switch g.cause {
 		case causeNoQuorum:
 			add(knownQuorumLoss, g.before.leader.id, g.evidence[0].At, g.evidence[0].At)
+		case causeDisk:
+			add(knownStall, g.before.leader.id, an.start, an.end)
 		case causePause, causeUnreachable:
 			add(knownAbsence, g.before.leader.id, g.from-grace, max(g.to, g.from+g.stall)+grace)
 		}
@@ -134,15 +137,17 @@ func (r knownCauses) explain(f *fact.Fact, at record.Time) bool {
 	case fact.LeaderlessSymptom, fact.SlowRequest, fact.SlowResponse, fact.LateHeartbeat:
 		return is(knownLeaderless, 0) || is(knownAbsence, f.Member) || is(knownSlowDisk, f.Member)
 	case fact.SlowDisk:
-		return is(knownSlowDisk, f.Member)
+		return is(knownStall, f.Member)
 	case fact.FailedRequest, fact.FailedRead, fact.FailedWrite, fact.SlowFailedRead:
 		return is(knownOutage, 0)
 	case fact.LostQuorum:
 		return is(knownQuorumLoss, f.Member)
+	case fact.Signal:
+		return is(knownShutdown, f.Member)
 	case fact.ClockDiffers:
 		return f.Member != 0 && f.Peer != 0 // The report's summary covers these clock differences.
 	}
-	return f.Kind == fact.Alarm
+	return f.Kind == fact.Alarm && f.Sign == 0
 }
 
 // minorWarningBurstMax is the largest burst of slightly slow requests, or of slightly late heartbeats, that
@@ -169,12 +174,10 @@ func (an *analysis) unexplainedFacts() (rest []*fact.Fact) {
 	causes := an.knownCauses()
 	var slowRequests, lateHeartbeats []*fact.Fact
 	for _, f := range slices.Concat(an.facts, an.secondary) {
-		at := f.At
-		if m := an.byID[f.Member]; m != nil && f.Kind.IsSecondary() {
-			at -= m.clockOffset // alignClocks doesn't correct secondary facts
-		}
 		switch {
-		case f.Template == 0 || causes.explain(f, at):
+		case f.Template == 0 && f.Sign > 0:
+			rest = append(rest, f)
+		case f.Template == 0 || causes.explain(f, an.timeOf(f)):
 		case f.Kind == fact.LateHeartbeat && f.Took < an.electionTimeout/2:
 			lateHeartbeats = append(lateHeartbeats, f)
 		case (f.Kind == fact.SlowRequest || f.Kind == fact.SlowResponse) && f.Took < record.Second:

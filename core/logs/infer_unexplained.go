@@ -63,8 +63,13 @@ func (r *Reader) findUnexplained() {
 		}
 	}
 	add := func(s *analysis, f *fact.Fact) {
-		s.unexplained.add(r.warnings.templates[f.Template-1], int(f.Count), position{r.streams[f.Stream].file, f.Line})
 		s.unexplained.kinds[f.Kind] = true
+		switch file := r.streams[f.Stream].file; {
+		case f.Sign == 0:
+			s.unexplained.add(r.warnings.templates[f.Template-1], int(f.Count), position{file, f.Line})
+		case ofEtcd[file]:
+			s.signs = append(s.signs, f)
+		}
 	}
 	orphans := r.orphans
 	for _, s := range r.analyses {
@@ -77,7 +82,7 @@ func (r *Reader) findUnexplained() {
 		}
 	}
 	for _, f := range orphans {
-		if f.Template > 0 {
+		if f.Template > 0 || f.Sign > 0 {
 			for _, s := range candidates(origin{r.streams[f.Stream].file, f.Stream}) {
 				add(s, f)
 			}

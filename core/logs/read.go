@@ -1,6 +1,7 @@
 package logs
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -112,18 +113,21 @@ func (r *Reader) Read(name string, from io.Reader) (err error) {
 	r.files = append(r.files, file{name: name})
 	file := &r.files[index]
 	records := record.NewReader(from)
-	records.Stray = func(rec *record.Record) {
-		fact.Match(rec, &r.fact)
-		r.noteWarning(rec, &r.fact, origin{index, noStream})
-	}
 	writers := map[string]*stream{}
+	strays := strayFacts{reader: r, writers: writers}
+	records.Stray = strays.note
 	defer func() { file.lines, file.foreignLines = records.Lines, records.Foreign }()
 	for records.Next() {
-		if err := r.addRecord(&records.Record, writers); err != nil {
+		err := strays.storeBefore(records.Record.Line)
+		if err == nil {
+			err = r.addRecord(&records.Record, writers)
+		}
+		if err != nil {
 			return fmt.Errorf("%s: line %d: %w", name, records.Record.Line, err)
 		}
+		strays.lastWriter = records.Record.Writer
 	}
-	if err := records.Err(); err != nil {
+	if err := cmp.Or(strays.storeBefore(records.Lines+1), records.Err()); err != nil {
 		return fmt.Errorf("%s: line %d: %w", name, records.Lines+1, quote.Error(err))
 	}
 	return nil
@@ -137,19 +141,33 @@ func (r *Reader) addRecord(rec *record.Record, writers map[string]*stream) error
 	if r.budget.processes >= processesMax {
 		return limitError(processesMax, "starts of etcd and jumps back in time")
 	}
-	s := writers[rec.Writer]
-	if s == nil || s.jumpsBack(rec) {
-		s = &stream{file: index, index: len(r.streams), writer: rec.Writer}
-		r.streams, writers[rec.Writer] = append(r.streams, s), s
-	}
-	processes := len(s.processes)
-	s.advance(rec, f.Kind)
-	r.budget.processes += len(s.processes) - processes
+	s := r.advanceStream(rec, f.Kind, writers)
 	if is {
 		r.files[index].facts++
 	}
 	r.noteWarning(rec, f, origin{index, s.index})
-	if !is && f.Template == 0 || r.merge(s, f) {
+	if !is && f.Template == 0 && f.Sign == 0 {
+		return nil
+	}
+	return r.keep(s, f)
+}
+
+// advanceStream adds a record to the latest stream of its writer, or to a new one, and returns that stream.
+func (r *Reader) advanceStream(rec *record.Record, kind fact.Kind, writers map[string]*stream) *stream {
+	s := writers[rec.Writer]
+	if s == nil || s.jumpsBack(rec) {
+		s = &stream{file: len(r.files) - 1, index: len(r.streams), writer: rec.Writer}
+		r.streams, writers[rec.Writer] = append(r.streams, s), s
+	}
+	processes := len(s.processes)
+	s.advance(rec, kind)
+	r.budget.processes += len(s.processes) - processes
+	return s
+}
+
+// keep stores a fact, or counts it as a repeat. It returns an error if the fact exceeds a limit.
+func (r *Reader) keep(s *stream, f *fact.Fact) error {
+	if r.merge(s, f) {
 		return nil
 	}
 	if err := r.budget.spend(f); err != nil {
@@ -193,12 +211,12 @@ func (r *Reader) merge(s *stream, f *fact.Fact) bool {
 		return false // Keep the key: it may show that a write that failed for its client was applied after all.
 	}
 	switch f.Kind {
-	case fact.SlowRequest, fact.LateHeartbeat, fact.Disconnected, fact.Unreachable, fact.IgnoredVoteRequest, fact.PeerSymptom, fact.LeaderlessSymptom, fact.SlowResponse:
+	case fact.SlowRequest, fact.LateHeartbeat, fact.Disconnected, fact.Unreachable, fact.IgnoredVoteRequest, fact.PeerSymptom, fact.LeaderlessSymptom, fact.SlowResponse, fact.KnownSign:
 	default:
 		return false
 	}
 	last := s.latest[f.Kind]
-	if last == nil || last.Peer != f.Peer || last.PreVote != f.PreVote || last.Fault != f.Fault || last.Template != f.Template || s.now-last.At >= record.Second {
+	if last == nil || last.Peer != f.Peer || last.PreVote != f.PreVote || last.Fault != f.Fault || last.Template != f.Template || last.Sign != f.Sign || s.now-last.At >= record.Second {
 		return false
 	}
 	last.Count++

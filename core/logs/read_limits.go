@@ -32,7 +32,7 @@ type budget struct {
 func (b *budget) spend(f *fact.Fact) error {
 	const idBytes = 8
 	b.facts++
-	b.bytes += len(f.Text) + idBytes*(len(f.Voters)+len(f.Learners))
+	b.bytes += len(f.Text) + len(f.Quote) + idBytes*(len(f.Voters)+len(f.Learners))
 	if b.ids == nil {
 		b.ids, b.elected = map[fact.ID]bool{}, map[uint64]bool{}
 	}

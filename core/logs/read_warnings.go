@@ -80,13 +80,13 @@ const (
 // noteWarning classifies a record, and stores it if it may be a sign of trouble. It may turn f into a
 // secondary fact.
 func (r *Reader) noteWarning(rec *record.Record, f *fact.Fact, from origin) {
-	verdict := fact.Classify(rec, f)
+	verdict, ofEtcd := fact.MatchSign(rec, f, fact.Classify(rec, f))
 	if verdict == fact.Harmless {
 		return
 	}
 	file := &r.files[from.file]
 	file.hasWarnings = true
-	file.fromEtcd = file.fromEtcd || verdict == fact.NeedsCause || rec.FromEtcd()
+	file.fromEtcd = file.fromEtcd || ofEtcd || verdict == fact.NeedsCause || rec.FromEtcd()
 	m := &r.warnings
 	w := m.setCurrent(rec)
 	if verdict == fact.NeedsCause {
@@ -94,8 +94,10 @@ func (r *Reader) noteWarning(rec *record.Record, f *fact.Fact, from origin) {
 			return
 		}
 	}
-	m.countUnexplained(w, from, rec.Line)
-	m.kinds[f.Kind] = true
+	if f.Sign == 0 {
+		m.countUnexplained(w, from, rec.Line)
+		m.kinds[f.Kind] = true
+	}
 }
 
 // setCurrent splits a record into words, makes it the current line, and returns its severity.

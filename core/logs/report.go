@@ -17,7 +17,8 @@ type Options struct {
 // Report explains what happened in one cluster.
 type Report struct {
 	Date      string     // the date of the first line, with its time zone: "18 December 2026, UTC"; empty if unknown
-	Summary   []Claim    // the main points in a few sentences
+	Causes    []string   // the ids of the troubles that were found, such as "wal-damaged", the most important first
+	Summary   []Claim    // the main points in a few sentences; the first is the verdict
 	Incidents []Incident // sorted by time
 	Omitted   int        // the number of less harmful incidents that were left out of Incidents
 	// Unexplained are the warnings, errors and unreadable lines that the report does not account for: fatal
@@ -25,7 +26,7 @@ type Report struct {
 	Unexplained []Claim
 	Leaders     []Claim  // the leader of each term, sorted by term
 	Harmless    []Claim  // lines that look worse than they are
-	Next        []Advice // what to look at next
+	Next        []Advice // what to do now, the most urgent first
 	Unknown     []Claim  // what the logs cannot show
 	Members     []Claim  // the members, and whose log is missing
 }
@@ -41,15 +42,19 @@ type Incident struct {
 
 // Claim is a sentence with the lines that prove it.
 type Claim struct {
-	Text  string // any text quoted from the logs is between backticks, and has no backticks or control characters
-	Guess bool   // the sentence is likely true, but the lines do not prove it
-	Lines []Line
+	Text   string // any text quoted from the logs is between backticks, and has no backticks or control characters
+	Guess  bool   // the sentence is likely true, but the lines do not prove it
+	Lines  []Line
+	Status Status // of a sentence of the summary
 }
 
 // Line is the position of a line in a log file.
 type Line = recording.Line
 
-// Advice is a recommended next step.
+// Status marks a sentence about how the cluster is when the logs end.
+type Status = recording.Status
+
+// Advice is a recommended next step. The first sentence of its text is a short instruction.
 type Advice struct {
 	Text   string
 	Link   string // a page of etcd's documentation; may be empty
@@ -80,9 +85,10 @@ func (an *analysis) isReportable() bool {
 // reportWriter writes the report of an analysis.
 type reportWriter struct {
 	*analysis
-	options Options
-	files   []string // the name of each file in the report
-	out     *Report
+	options  Options
+	files    []string // the name of each file in the report
+	findings []*finding
+	out      *Report
 }
 
 func (an *analysis) report(o Options) *Report {
@@ -91,6 +97,7 @@ func (an *analysis) report(o Options) *Report {
 	if an.start > 0 {
 		w.out.Date = fmt.Sprintf("%s, %s", formatDate(an.start+an.zone), an.zoneName())
 	}
+	w.collectFindings()
 	w.writeIncidents() // must come first, because the summary may list the incidents
 	w.writeSummary()
 	w.writeUnexplained()
@@ -175,6 +182,12 @@ func (r *Report) passages(script func(*leaderGap) string) recording.Report {
 	for _, c := range r.Summary {
 		add(c.passage(recording.Summary))
 	}
+	if len(r.Next) > 0 {
+		section("What to do now")
+	}
+	for _, a := range r.Next {
+		add(a.passage())
+	}
 	if len(r.Incidents) > 0 {
 		title := "What happened"
 		if r.Date != "" {
@@ -198,19 +211,13 @@ func (r *Report) passages(script func(*leaderGap) string) recording.Report {
 	list("Lines that this report cannot explain", r.Unexplained)
 	list("Leaders", r.Leaders)
 	list("Lines that look worse than they are", r.Harmless)
-	if len(r.Next) > 0 {
-		section("What to look at next")
-	}
-	for _, a := range r.Next {
-		add(a.passage())
-	}
 	list("What these logs cannot show", r.Unknown)
 	list("Members", r.Members)
 	return all
 }
 
 func (c Claim) passage(kind recording.Kind) recording.Passage {
-	return recording.Passage{Kind: kind, Text: c.Text, Guess: c.Guess, Lines: c.Lines}
+	return recording.Passage{Kind: kind, Text: c.Text, Guess: c.Guess, Status: c.Status, Lines: c.Lines}
 }
 
 func (a Advice) passage() recording.Passage {

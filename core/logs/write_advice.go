@@ -62,6 +62,11 @@ func (w *reportWriter) writeAdvice() {
 			w.out.Next = append(w.out.Next, a)
 		}
 	}
+	for _, f := range w.mainFindings() {
+		for _, a := range f.advice {
+			add(a)
+		}
+	}
 	for _, a := range w.repairAdvice() {
 		add(a)
 	}
@@ -72,7 +77,7 @@ func (w *reportWriter) writeAdvice() {
 	}
 	var sudden []string
 	for _, a := range w.absences {
-		if a.signal == nil && a.fatal == nil && !a.timedOut && !slices.Contains(sudden, a.member.name) {
+		if a.signal == nil && a.fatal == nil && !a.timedOut && !w.endsByItself(a.member) && !slices.Contains(sudden, a.member.name) {
 			sudden = append(sudden, a.member.name)
 		}
 	}
@@ -125,7 +130,7 @@ func (w *reportWriter) repairAdvice() (all []Advice) {
 	var missing, back []string
 	for _, m := range w.members {
 		switch a := last[m]; {
-		case a == nil || w.wasRemoved(m):
+		case a == nil || w.wasRemoved(m) || w.endsByItself(m):
 		case a.returned && w.rejoinFact(a) != nil:
 			back = append(back, m.name)
 		default:

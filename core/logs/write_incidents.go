@@ -39,6 +39,11 @@ func (w *reportWriter) pendingIncidents() (all []pendingIncident) {
 	add := func(at, harm record.Time, explain func() Incident) {
 		all = append(all, pendingIncident{at, harm, explain})
 	}
+	for _, f := range w.findings {
+		if f.incident.Title != "" {
+			add(f.at, 2*record.Day, func() Incident { return f.incident })
+		}
+	}
 	explained := map[*absence]bool{}
 	for _, g := range w.gaps {
 		add(g.from, g.length()+record.Day, func() Incident { return w.gapIncident(g) })

@@ -14,6 +14,9 @@ import (
 // writeSummary writes the main points in a few sentences.
 func (w *reportWriter) writeSummary() {
 	add := func(c Claim) { w.out.Summary = append(w.out.Summary, c) }
+	for _, f := range w.mainFindings() {
+		w.out.Summary = append(w.out.Summary, f.summary...)
+	}
 	var failures []*leaderGap
 	total := record.Time(0)
 	for _, g := range w.gaps {

@@ -102,7 +102,7 @@ func (w *reportWriter) mentionUnexplained(add func(Claim)) {
 // allowsAllClear reports whether the report may say that all is well: all logs were read, there was a
 // leader, and every warning is explained.
 func (an *analysis) allowsAllClear() bool {
-	return len(an.reader.readErrors) == 0 && !an.reader.partial && len(an.leaderships) > 0 && !an.unexplained.any()
+	return len(an.reader.readErrors) == 0 && !an.reader.partial && len(an.leaderships) > 0 && !an.unexplained.any() && len(an.signs) == 0
 }
 
 // writeAllClear says that there was no trouble, unless something leaves room for doubt.

@@ -15,6 +15,7 @@ type Passage struct {
 	Kind   Kind
 	Text   string // any text quoted from the logs is between backticks, and contains no backticks itself
 	Guess  bool   // the sentence is likely true, but the lines do not prove it
+	Status Status // of a sentence of the summary
 	Lines  []Line // the log lines that support the sentence
 	Link   string // a page of etcd's documentation; may be empty
 	Lesson string // the URL fragment of a related lesson, such as "lesson.prevote"; may be empty
@@ -32,6 +33,16 @@ const (
 	Sentence             // a sentence about the incident
 	Point                // an item of a list
 	Note                 // a paragraph of its own
+)
+
+// Status marks a sentence about how the cluster is when the logs end.
+type Status uint8
+
+// The statuses. Most sentences have none.
+const (
+	NoStatus Status = iota
+	Working         // something works, or works again
+	Risk            // something is still wrong, or may be
 )
 
 // Page is the placeholder for the address of Glassraft's page in texts.

@@ -103,12 +103,17 @@ func (f *Fact) matchSecondary(r *record.Record, cause []byte) {
 		a := &secondaryMessages[i]
 		fits := a.kind != Routine || (a.cause == "") == (len(cause) == 0) && containsAny(cause, a.cause)
 		if fits && matchAny(secondaryPatterns[i:i+1], r.Message, f, base) {
-			for name, value := range r.Fields.All {
-				if s := fieldSlots[string(name)]; s == slotSelf || s == slotPeer || s == slotTook {
-					f.setSlot(s, value)
-				}
-			}
+			f.readCommonFields(r.Fields)
 			return
+		}
+	}
+}
+
+// readCommonFields reads the fields that mean the same in all records: the writer, the peer and the duration.
+func (f *Fact) readCommonFields(fields record.Fields) {
+	for name, value := range fields.All {
+		if s := fieldSlots[string(name)]; s == slotSelf || s == slotPeer || s == slotTook {
+			f.setSlot(s, value)
 		}
 	}
 }

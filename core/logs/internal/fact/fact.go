@@ -21,6 +21,7 @@ type Fact struct {
 	Joint    bool   // Voters and Learners come from a joint configuration
 	Fault    Fault  // why a connection failed
 	Template uint16 // the 1-based number of the line's warning template in package logs; 0 if it has none
+	Sign     uint16 // the 1-based number of the row in the table of causes that the line shows; 0 if there is none
 	Count    uint32 // the number of equal facts within a second that were merged into this one
 
 	Member ID // the member that logged the record; 0 if the record does not say
@@ -35,6 +36,7 @@ type Fact struct {
 
 	Voters, Learners []ID
 	Text             string // a name, addresses or a message, depending on the kind
+	Quote            string // the error or the message of a line with a Sign
 
 	At     record.Time // the record's timestamp
 	Coarse bool        // At has only whole seconds
@@ -108,7 +110,7 @@ const (
 	PromotedMember  // promoted the learner Peer
 	RemovedMember   // removed Peer
 	Alarm           // an alarm was raised; Text is its name
-	FatalError      // a fatal error; Text is the message
+	FatalError      // a fatal error; Text is the error, or else the message
 
 	// Secondary messages, which only Classify finds.
 	Routine           // a message that is known to be harmless
@@ -116,6 +118,7 @@ const (
 	StopSymptom       // a symptom of a planned stop
 	LeaderlessSymptom // a symptom of a missing leader
 	SlowResponse      // a request succeeded, but slowly; Took is its duration
+	KnownSign         // a message that only the table of causes knows; see MatchSign
 
 	KindCount // the number of kinds
 )

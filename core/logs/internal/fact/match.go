@@ -63,7 +63,7 @@ func Match(r *record.Record, f *Fact) bool {
 	}
 	if r.Fatal() {
 		*f = base
-		f.Kind, f.Text = FatalError, string(r.Message[:min(len(r.Message), textMax)])
+		f.Kind, f.Text = FatalError, quoteOf(r)
 		return true
 	}
 	return false

@@ -1,0 +1,48 @@
+package cause
+
+import "slices"
+
+// Row describes one known trouble. A line shows it if its message or its error has one of Messages and, unless With is empty, one
+// of With.
+type Row struct {
+	ID       string // names the cause in Report.Causes, and so never changes
+	Rank     Rank
+	Messages []Message
+	With     []string // phrases of Go or the system, such as "connection refused"
+	Unless   []string // phrases that rule this row out
+	Info     bool     // etcd logs the message as information, not as a warning
+
+	// Says is one sentence in the past tense, which must be true of a single such line. {member} stands for those who wrote the
+	// lines, {peer} for those that the lines are about, and {took} for the longest duration in them.
+	Says   string
+	Remedy []Step
+}
+
+// Message is a phrase in a line. It begins with a word and ends with fixed text. In between, <*> stands for any text, <peer> and
+// <me> for members' ids, and <took> for a duration.
+type Message struct {
+	Releases string // those of etcd that have the phrase in their source or their libraries', as in "3.4-3.7" or "3.5"; "" if others write it
+	Phrase   string
+}
+
+// Step is one thing to do. The first sentence of its text is a short instruction, which the page shows as a title.
+type Step struct {
+	Text string // may have the placeholders of Row.Says
+	Docs string // the page of etcd's documentation, relative to its root
+}
+
+// Rank orders troubles. A trouble can be the reason for those of later ranks, so a report begins with the first.
+type Rank uint8
+
+const (
+	Fatal      Rank = iota // a member cannot start, or ends by itself
+	Blocking               // members cannot talk to each other, or the cluster refuses writes
+	NoMajority             // too few members run; package logs infers this from many lines
+	LostLeader             // the cluster lost its leader for a known reason; inferred, too
+	Degraded               // the cluster may work, but slowly or without a reserve
+	Client                 // the trouble is a client's
+	Symptom                // the line shows trouble, but not its reason
+)
+
+// Rows is the table. The first row that fits a line counts, so the more specific rows come first.
+var Rows = slices.Concat(dataRows, peerRows, loadRows)

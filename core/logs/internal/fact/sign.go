@@ -1,0 +1,101 @@
+package fact
+
+import (
+	"bytes"
+	"cmp"
+
+	"glassraft/core/logs/internal/cause"
+	"glassraft/core/logs/internal/record"
+)
+
+// sign is one message of a row of the table of causes.
+type sign struct {
+	pattern
+
+	row    int
+	ofEtcd bool
+}
+
+// signs has the messages of all rows, by a hash of their first bytes. Every word of every line is looked up here.
+var signs = func() (index [1 << 10][]sign) {
+	for i := range cause.Rows {
+		for _, m := range cause.Rows[i].Messages {
+			at := hashStart([]byte(m.Phrase))
+			index[at] = append(index[at], sign{compile(row{text: m.Phrase + "<*>"}), i, m.Releases != ""})
+		}
+	}
+	return index
+}()
+
+const hashedBytes = 4
+
+func hashStart(text []byte) int {
+	return (((int(text[0])*31+int(text[1]))*31+int(text[2]))*31 + int(text[3])) % (1 << 10)
+}
+
+// Cause returns the row of the table of causes that the fact's line shows, or nil.
+func (f *Fact) Cause() *cause.Row {
+	if f.Sign == 0 {
+		return nil
+	}
+	return &cause.Rows[f.Sign-1]
+}
+
+// MatchSign looks for a known cause in a record, after Match and Classify, and notes it in f. It returns the verdict that holds then,
+// and whether the message is one that only etcd writes.
+func MatchSign(r *record.Record, f *Fact, verdict Verdict) (_ Verdict, ofEtcd bool) {
+	if f.Kind == Routine {
+		return verdict, false
+	}
+	texts := [...][]byte{r.Message, nil}
+	if verdict != Harmless {
+		texts[1] = r.Cause()
+	}
+	has := func(phrases []string) bool {
+		return containsAny(texts[0], phrases...) || containsAny(texts[1], phrases...)
+	}
+	var best *sign
+	var slots Fact
+	for _, text := range texts {
+		for at := 0; at+hashedBytes <= len(text); at++ {
+			if at > 0 && isLetter(text[at-1]) {
+				continue
+			}
+			candidates := signs[hashStart(text[at:])]
+			for i := range candidates {
+				s := &candidates[i]
+				if !s.matchesPrefix(text[at:]) || best != nil && best.row <= s.row {
+					continue
+				}
+				row, found := &cause.Rows[s.row], Fact{}
+				if (verdict != Harmless || row.Info) && s.match(text[at:], &found) && (len(row.With) == 0 || has(row.With)) && !has(row.Unless) {
+					best, slots = s, found
+				}
+			}
+		}
+	}
+	if best == nil {
+		return verdict, false
+	}
+	if f.Kind == None {
+		f.Kind = KnownSign
+		f.readCommonFields(r.Fields)
+	}
+	f.Sign = uint16(best.row + 1)
+	f.Member, f.Peer, f.Took = cmp.Or(f.Member, slots.Member), cmp.Or(f.Peer, slots.Peer), cmp.Or(f.Took, slots.Took)
+	f.Quote = quoteOf(r)
+	return max(verdict, NeedsCause), best.ofEtcd
+}
+
+func isLetter(c byte) bool { return c|' ' >= 'a' && c|' ' <= 'z' }
+
+// quoteOf returns the error of a record or, if it has none, its message. The message of a record with an error often misleads:
+// "discovery failed" is etcd's word for almost any failure at the start.
+func quoteOf(r *record.Record) string {
+	text := r.Cause()
+	if len(text) == 0 {
+		text = r.Message
+	}
+	text, _, _ = bytes.Cut(text, []byte("\n"))
+	return string(text[:min(len(text), textMax)])
+}

@@ -1,0 +1,51 @@
+package logs
+
+import (
+	"cmp"
+
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
+)
+
+// strayFacts puts the facts of lines without a record, such as a Go panic, into their streams. Such a line is seen before the
+// record above it, so its fact has to wait.
+type strayFacts struct {
+	reader     *Reader
+	writers    map[string]*stream
+	lastWriter string // of the last record; a line that names no writer continues its log
+	waiting    []strayFact
+	err        error
+}
+
+type strayFact struct {
+	fact.Fact
+
+	writer string
+}
+
+// waitingStraysMax bounds the memory for a file without any records.
+const waitingStraysMax = 1000
+
+// note keeps a line's fact if it is a fatal error or shows a known cause.
+func (s *strayFacts) note(rec *record.Record) {
+	r := s.reader
+	fact.Match(rec, &r.fact)
+	r.noteWarning(rec, &r.fact, origin{len(r.files) - 1, noStream})
+	if r.fact.Kind == fact.FatalError || r.fact.Sign > 0 {
+		s.waiting = append(s.waiting, strayFact{r.fact, rec.Writer})
+	}
+	if len(s.waiting) == waitingStraysMax {
+		s.err = s.storeBefore(rec.Line + 1)
+	}
+}
+
+// storeBefore stores the waiting facts above a line. It returns an error once one of them has exceeded a limit.
+func (s *strayFacts) storeBefore(line int) error {
+	for ; len(s.waiting) > 0 && s.waiting[0].Line < line; s.waiting = s.waiting[1:] {
+		if f := &s.waiting[0]; s.err == nil {
+			rec := record.Record{Line: f.Line, Writer: cmp.Or(f.writer, s.lastWriter)}
+			s.err = s.reader.keep(s.reader.advanceStream(&rec, f.Kind, s.writers), &f.Fact)
+		}
+	}
+	return s.err
+}
