@@ -20,7 +20,7 @@ type strayFacts struct {
 type strayFact struct {
 	fact.Fact
 
-	writer string
+	from record.Record // only its line, writer and time
 }
 
 // waitingStraysMax bounds the memory for a file without any records.
@@ -32,7 +32,7 @@ func (s *strayFacts) note(rec *record.Record) {
 	fact.Match(rec, &r.fact)
 	r.noteWarning(rec, &r.fact, origin{len(r.files) - 1, noStream})
 	if r.fact.Kind == fact.FatalError || r.fact.Sign > 0 {
-		s.waiting = append(s.waiting, strayFact{r.fact, rec.Writer})
+		s.waiting = append(s.waiting, strayFact{r.fact, record.Record{Line: rec.Line, Writer: rec.Writer, At: rec.At, Zone: rec.Zone, Zoned: rec.Zoned}})
 	}
 	if len(s.waiting) == waitingStraysMax {
 		s.err = s.storeBefore(rec.Line + 1)
@@ -43,8 +43,8 @@ func (s *strayFacts) note(rec *record.Record) {
 func (s *strayFacts) storeBefore(line int) error {
 	for ; len(s.waiting) > 0 && s.waiting[0].Line < line; s.waiting = s.waiting[1:] {
 		if f := &s.waiting[0]; s.err == nil {
-			rec := record.Record{Line: f.Line, Writer: cmp.Or(f.writer, s.lastWriter)}
-			s.err = s.reader.keep(s.reader.advanceStream(&rec, f.Kind, s.writers), &f.Fact)
+			f.from.Writer = cmp.Or(f.from.Writer, s.lastWriter)
+			s.err = s.reader.keep(s.reader.advanceStream(&f.from, f.Kind, s.writers), &f.Fact)
 		}
 	}
 	return s.err

@@ -81,7 +81,7 @@ const (
 // secondary fact.
 func (r *Reader) noteWarning(rec *record.Record, f *fact.Fact, from origin) {
 	verdict, ofEtcd := fact.MatchSign(rec, f, fact.Classify(rec, f))
-	if verdict == fact.Harmless {
+	if verdict == fact.Harmless || rec.Foreign && f.Kind == fact.None {
 		return
 	}
 	file := &r.files[from.file]

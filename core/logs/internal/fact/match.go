@@ -61,7 +61,7 @@ func Match(r *record.Record, f *Fact) bool {
 	case matchAny(serverPatterns, r.Message, f, base):
 		return true
 	}
-	if r.Fatal() {
+	if r.Fatal() && !r.Foreign {
 		*f = base
 		f.Kind, f.Text = FatalError, quoteOf(r)
 		return true
@@ -84,19 +84,20 @@ func matchAny(patterns []pattern, message []byte, f *Fact, base Fact) bool {
 // readFields fills in f from the fields of one of the etcd server's JSON records. It returns false if the
 // record turns out to be the statistics of a successful request.
 func (f *Fact) readFields(details record.Fields) bool {
-	reads := false
+	reads, cluster := false, ""
 	for name, value := range details.All {
 		reads = reads || string(name) == "prefix" && bytes.HasPrefix(value, []byte("read-only"))
 		switch s, known := fieldSlots[string(name)]; {
 		case !known:
 		case s == slotCluster: // the record also has the member's name, so append to Text
-			f.Text += "\n" + string(value)
+			cluster = "\n" + string(value)
 		default:
 			if !f.setSlot(s, value) && s == slotResponse {
 				return false
 			}
 		}
 	}
+	f.Text += cluster
 	if f.Kind == SlowRequest && reads && f.Fault != FaultNone {
 		f.Kind = SlowFailedRead
 	}

@@ -7,7 +7,7 @@ import (
 	"unicode/utf8"
 )
 
-// Fields is the unparsed JSON text of the fields that follow "msg" in a record.
+// Fields is the unparsed JSON text of a record's fields.
 type Fields []byte
 
 // All calls yield with each field until it returns false. Strings come without quotes and
@@ -39,7 +39,27 @@ func cutField(b []byte) (name, value, rest []byte, ok bool) {
 	}
 	b = bytes.TrimLeft(b[1:], " \t")
 	n = valueEnd(b)
-	return name, b[:n], b[n:], n > 0
+	return name, bytes.TrimRight(b[:n], " "), b[n:], n > 0
+}
+
+// cutTruncatedField returns the field that b begins with, if b ends within its string or object. A string is completed with an
+// ellipsis, so that nobody takes the start of a number for the whole.
+func cutTruncatedField(b []byte) (name, value []byte) {
+	b = bytes.TrimLeft(b, " \t{,")
+	if len(b) == 0 || b[0] != '"' {
+		return nil, nil
+	}
+	n := stringEnd(b)
+	name, value = b[:n], bytes.TrimLeft(b[n:], " :")
+	switch {
+	case n == 0 || len(value) < 2:
+	case value[0] == '{':
+		return name, value
+	case value[0] == '"' && stringEnd(value) == 0:
+		value = bytes.TrimRight(value, ".…>\\ ")
+		return name, append(value[:len(value):len(value)], ` ..."`...)
+	}
+	return nil, nil
 }
 
 // stringEnd returns the length of the string that b begins with, 0 if it has no end.

@@ -6,17 +6,17 @@ import "bytes"
 // other word.
 func parseLevel(word []byte) byte {
 	switch string(word) {
-	case "debug", "DEBUG":
+	case "debug", "DEBUG", "DEBU", "trace":
 		return 'D'
-	case "info", "INFO":
+	case "info", "INFO", "Info", "NOTICE":
 		return 'I'
-	case "warn", "WARN", "warning", "WARNING":
+	case "warn", "WARN", "warning", "WARNING", "Warning":
 		return 'W'
-	case "error", "ERROR", "dpanic", "DPANIC":
+	case "error", "ERROR", "ERRO", "Error", "dpanic", "DPANIC":
 		return 'E'
-	case "panic", "PANIC":
+	case "panic", "PANIC", "PANI":
 		return 'P'
-	case "fatal", "FATAL":
+	case "fatal", "FATAL", "FATA", "CRITICAL":
 		return 'F'
 	}
 	return 0
@@ -41,7 +41,9 @@ func (rec *Record) field(quoted string) []byte {
 	for rest := rec.object; ; {
 		name, value, after, ok := cutField(rest)
 		if !ok {
-			return nil
+			if name, value = cutTruncatedField(rest); name == nil {
+				return nil
+			}
 		}
 		if string(name) == quoted {
 			return unquote(value)
@@ -85,7 +87,7 @@ func findLevel(text []byte) (level byte, rest []byte) {
 // parseUnformatted reads the level and the message of a text that is in none of etcd's formats.
 func (rec *Record) parseUnformatted(text []byte) {
 	rec.Level, rec.Message = findLevel(text)
-	if _, rest, is := bytes.Cut(rec.Message, []byte("\t")); is && rec.Level != 0 { // zap's console format: caller, message and fields, separated by tabs
+	if _, rest, is := bytes.Cut(rec.Message, []byte("\t")); is && rec.Level != 0 { // like zap's console format, but with another time or caller
 		rec.Message, rec.object, _ = bytes.Cut(rest, []byte("\t{"))
 	}
 }

@@ -7,8 +7,9 @@ type format uint8
 
 const (
 	formatNone     format = iota
-	formatJSON            // {"level":"info","ts":"...","msg":"..."}: etcd 3.4 to today
-	formatWrapped         // a JSON object of Docker or the journal, with the record inside
+	formatJSON            // {"level":"info","ts":"...","msg":"..."}, or a log shipper's object with a record inside
+	formatJSONTail        // a JSON record whose start is cut off
+	formatConsole         // 2026-03-02T10:00:00.000Z info etcdserver/server.go:1 ... {...}: etcd with --log-format console
 	formatCapnslog        // 2018-03-14 09:26:51.402118 I | raft: ...: etcd 2 to 3.4
 	formatRaft            // raft2026/12/18 16:06:53 INFO: ...: the raft library's lines in etcd 3.4
 	formatBare            // a message without a header, after a prefix from the journal or another tool
@@ -20,29 +21,16 @@ const prefixBytesMax = 400
 // locate returns the format of the record in a line, and where it begins. Most lines of a long log are
 // not about raft, so this has to be fast.
 func locate(line []byte) (format, int) {
-	if len(line) == 0 {
-		return formatNone, 0
-	}
-	if f := detectJSON(line); f != formatNone {
-		return f, 0
-	}
 	head := line[:min(len(line), prefixBytesMax)]
-	for i := 1; i < len(head); i++ {
-		next := bytes.IndexByte(head[i:], '{')
-		if next < 0 {
-			break
-		}
-		if i += next; detectJSON(line[i:]) == formatJSON {
-			return formatJSON, i
+	for i, c := range head {
+		if c == '{' || i == 0 || !isAlphanumeric(head[i-1]) {
+			if f := formatAt(line[i:], i == 0); f != formatNone {
+				return f, i
+			}
 		}
 	}
-	if i := findCapnslog(head); i >= 0 {
-		return formatCapnslog, i
-	}
-	if i := bytes.Index(head, []byte("raft20")); i >= 0 {
-		if _, _, n := parseRaftHeader(head[i:]); n > 0 {
-			return formatRaft, i
-		}
+	if i := jsonTailStart(head); i >= 0 {
+		return formatJSONTail, i
 	}
 	if i, isEtcd := journalTagEnd(head); i > 0 {
 		// The journal of a whole host also has the lines of other programs.
@@ -57,49 +45,125 @@ func locate(line []byte) (format, int) {
 	return formatNone, 0
 }
 
-// detectJSON returns formatJSON if b begins with a JSON record of etcd, formatWrapped if it begins with
-// an object that may contain one, and formatNone otherwise.
-func detectJSON(b []byte) format {
-	if len(b) < 4 || b[0] != '{' || b[1] != '"' {
-		return formatNone
-	}
-	end := bytes.IndexByte(b[2:], '"')
-	if end < 0 {
-		return formatNone
-	}
-	switch name := b[2 : end+2]; string(name) {
-	case "level", "ts", "logger", "caller", "msg":
-		return formatJSON
-	case "log", "stream", "time", "timestamp", "message", "kubernetes":
-		return formatWrapped
-	default:
-		if len(name) > 0 && (name[0] == '_' || name[0] >= 'A' && name[0] <= 'Z') { // the journal's field names, such as MESSAGE or _HOSTNAME
-			return formatWrapped
+func isDigit(c byte) bool { return c >= '0' && c <= '9' }
+
+func isAlphanumeric(c byte) bool { return isDigit(c) || c|' ' >= 'a' && c|' ' <= 'z' }
+
+func hasPrefix(b []byte, prefix string) bool {
+	return len(b) >= len(prefix) && string(b[:len(prefix)]) == prefix
+}
+
+func contains(b []byte, phrases ...string) bool {
+	for _, phrase := range phrases {
+		if bytes.Contains(b, []byte(phrase)) {
+			return true
 		}
 	}
-	return formatNone
+	return false
 }
 
 // capnslogHeaderBytes is the length of "2018-03-14 09:26:51.402118 I" in front of " | ".
 const capnslogHeaderBytes = 28
 
-// findCapnslog returns where a record of formatCapnslog begins, or -1.
-func findCapnslog(head []byte) int {
-	for from := 0; ; {
-		i := bytes.Index(head[from:], []byte(" | "))
-		if i < 0 {
-			return -1
+// formatAt returns the format of the record that b begins with. first says that b is a whole line.
+func formatAt(b []byte, first bool) format {
+	switch b[0] {
+	case '{':
+		if isJSONRecord(b, first) {
+			return formatJSON
 		}
-		i += from
-		from = i + 1
-		start := i - capnslogHeaderBytes
-		if start < 0 || head[i-2] != ' ' {
-			continue
+	case 'r':
+		if hasPrefix(b, "raft20") {
+			if _, _, n := parseRaftHeader(b); n > 0 {
+				return formatRaft
+			}
 		}
-		if _, n := parseDateTime(head[start:]); n == capnslogHeaderBytes-2 {
-			return start
+	case '1', '2':
+		_, n := parseDateTime(b)
+		if n == 0 {
+			break
+		}
+		if n == capnslogHeaderBytes-2 && len(b) > capnslogHeaderBytes && b[n] == ' ' && hasPrefix(b[capnslogHeaderBytes:], " | ") {
+			return formatCapnslog
+		}
+		if level, _, _ := cutConsoleHeader(b[n:]); level != 0 {
+			return formatConsole
 		}
 	}
+	return formatNone
+}
+
+// isJSONRecord reports whether b begins with a JSON object that is a record or may contain one. The first key decides if it is a
+// usual one, because the rest of the object may be on later lines.
+func isJSONRecord(b []byte, first bool) bool {
+	b = bytes.TrimLeft(b[1:], " ")
+	if len(b) < 3 || b[0] != '"' {
+		return false
+	}
+	name, _, _ := bytes.Cut(b[1:min(len(b), 64)], []byte(`"`))
+	switch string(name) {
+	case "level", "ts", "logger", "caller", "msg":
+		return true
+	case "log", "stream", "time", "timestamp", "@timestamp", "message", "severity", "kubernetes":
+		if first {
+			return true
+		}
+	}
+	if first && len(name) > 0 && (name[0] == '_' || name[0] >= 'A' && name[0] <= 'Z') { // the journal's field names, such as MESSAGE or _HOSTNAME
+		return true
+	}
+	if first {
+		return contains(b, `"msg"`, `message"`, `"log"`, `"line"`, `"MESSAGE"`, `"textPayload"`, `"body"`, `"_raw"`)
+	}
+	b = b[:min(len(b), 4096)] // A line may have many braces.
+	return contains(b, `"msg"`, `"message"`) && contains(b, `"level"`, `"caller"`, `"severity"`) || contains(b, `\"msg\"`) || hasPrefix(b, `"log":`)
+}
+
+// jsonTailStart returns where the first complete field begins in a JSON record whose start is cut off, or -1.
+func jsonTailStart(head []byte) int {
+	message := bytes.Index(head, []byte(`"msg":`))
+	if message < 0 || bytes.IndexByte(head[:message], '{') >= 0 {
+		return -1
+	}
+	for _, name := range [...]string{`"level":`, `"ts":`, `"logger":`, `"caller":`} {
+		if i := bytes.Index(head[:message], []byte(name)); i >= 0 {
+			return i
+		}
+	}
+	return message
+}
+
+// cutWord splits the first word from a text. Spaces and tabs separate words.
+func cutWord(b []byte) (word, rest []byte) {
+	b = skipBlanks(b)
+	for i, c := range b {
+		if c == ' ' || c == '\t' {
+			return b[:i], b[i:]
+		}
+	}
+	return b, nil
+}
+
+func skipBlanks(b []byte) []byte {
+	for len(b) > 0 && (b[0] == ' ' || b[0] == '\t') {
+		b = b[1:]
+	}
+	return b
+}
+
+// cutConsoleHeader parses what follows the time in zap's console format: the level, an optional name of the logger, and the
+// caller. The level is 0 if the header is invalid. A paste may have turned the tabs between them into spaces.
+func cutConsoleHeader(b []byte) (level byte, caller, rest []byte) {
+	word, rest := cutWord(b)
+	if level = parseLevel(word); level == 0 {
+		return 0, nil, nil
+	}
+	for range 2 {
+		if caller, rest = cutWord(rest); contains(caller, ".go:") && isDigit(caller[len(caller)-1]) {
+			return level, caller, skipBlanks(rest)
+		}
+	}
+	return 0, nil, nil
 }
 
 // parseRaftHeader parses a header such as "raft2026/12/18 16:06:53 INFO: ". n is its length, or 0 if it is

@@ -5,52 +5,39 @@ import (
 	"strconv"
 )
 
+// wrappersMax is how many log shippers may have wrapped a record.
+const wrappersMax = 3
+
 // parse parses the record in a line into r.Record.
 func (r *Reader) parse(l *line) {
 	rec := &r.Record
 	*rec = Record{Line: l.number, text: l.text}
-	var outer timestamp
-	var writer []byte
-	if l.start > 0 {
-		outer, writer = parsePrefix(l.text[:l.start])
-	}
-	at := timestamp{}
+	var outer envelope
+	var at timestamp
 	before, body, f := l.text[:l.start], l.text[l.start:], l.format
-	for depth := 0; f == formatWrapped && depth < 3; depth++ {
-		var time timestamp
-		var host []byte
-		whole := body
-		if body, time, host = unwrap(body); body == nil { // The JSON object does not wrap a log line.
-			body, f = whole, formatNone
+	if l.start > 0 && f != formatJSONTail {
+		outer.at, outer.writer = parsePrefix(before)
+	}
+	for depth := 0; f == formatJSON || f == formatJSONTail; depth++ {
+		var inner []byte
+		if at, inner = rec.parseJSON(body, &outer); inner == nil || depth == wrappersMax {
 			break
 		}
-		if outer == (timestamp{}) {
-			outer = time
-		}
-		if len(host) > 0 {
-			writer = host
-		}
+		*rec = Record{Line: l.number, text: inner}
 		var start int
-		if f, start = locate(body); start > 0 {
-			if t, w := parsePrefix(body[:start]); len(w) > 0 {
-				writer = w
-			} else if outer == (timestamp{}) {
-				outer = t
-			}
+		if f, start = locate(inner); f == formatNone {
+			_, message := r.splitStray(inner, nil)
+			start = len(inner) - len(message)
 		}
-		before, body = body[:start], body[start:]
+		at, before, body = timestamp{}, inner[:start], inner[start:]
+		outer.addPrefix(before)
 	}
 	switch f {
-	case formatJSON:
-		at = rec.parseJSON(body)
+	case formatJSON, formatJSONTail:
+	case formatConsole:
+		at = rec.parseConsole(body)
 	case formatCapnslog:
-		at, _ = parseDateTime(body)
-		rec.etcdFormat = true
-		rec.Level = body[capnslogHeaderBytes-1]
-		rec.Message = body[capnslogHeaderBytes+len(" | "):]
-		if name, message, is := bytes.Cut(rec.Message, []byte(": ")); is && bytes.IndexByte(name, ' ') < 0 && string(name) != "raft.node" {
-			rec.Message = message
-		}
+		at = rec.parseCapnslog(body)
 	case formatRaft:
 		var n int
 		var level []byte
@@ -60,88 +47,154 @@ func (r *Reader) parse(l *line) {
 			rec.Level = level[0]
 		}
 	default:
-		if rec.Level, _ = findLevel(before); rec.Level != 0 {
-			rec.Message = body
-		} else {
-			rec.parseUnformatted(body)
-		}
-		rec.etcdFormat = bytes.Contains(before, []byte("etcd"))
+		r.parseBare(before, body, outer.program)
+	}
+	if f != formatNone && len(outer.program) > 0 && rec.FromEtcd() {
+		r.host = append(r.host[:0], outer.program...)
 	}
 	rec.Message = bytes.TrimRight(rec.Message, " \t")
 	rec.More = l.more
-	rec.setTime(at, outer)
-	rec.Writer = r.intern(writer)
+	r.setTime(rec, at, outer.at)
+	rec.Writer = r.intern(outer.writer)
 }
 
-// parseJSON parses a record of formatJSON and returns its time.
-func (rec *Record) parseJSON(b []byte) (at timestamp) {
+// parseBare parses a message without a header of etcd. program is the one that wrote it, if a log shipper has noted that.
+func (r *Reader) parseBare(before, body, program []byte) {
+	rec := &r.Record
+	if rec.Level, _ = findLevel(before); rec.Level != 0 {
+		rec.Message = body
+	} else {
+		rec.parseUnformatted(body)
+	}
+	if len(program) > 0 && !r.mayRunEtcd(program) && !looksLikeRaft(rec.Message) || !rec.keepIfAboutEtcd(body) {
+		rec.Level, rec.Message, rec.Foreign = 0, nil, true
+	}
+	rec.etcdFormat = !rec.Foreign && (contains(before, "etcd") || contains(program, "etcd"))
+}
+
+// parseCapnslog parses a record of formatCapnslog and returns its time.
+func (rec *Record) parseCapnslog(b []byte) timestamp {
+	at, _ := parseDateTime(b)
+	rec.etcdFormat = true
+	rec.Level = b[capnslogHeaderBytes-1]
+	rec.Message = withoutPackage(b[capnslogHeaderBytes+len(" | "):])
+	return at
+}
+
+// withoutPackage removes the name of the package that text logs put before a message.
+func withoutPackage(message []byte) []byte {
+	if name, rest, is := bytes.Cut(message, []byte(": ")); is && bytes.IndexByte(name, ' ') < 0 && string(name) != "raft.node" {
+		return rest
+	}
+	return message
+}
+
+// parseConsole parses a record of formatConsole and returns its time. It has the same messages and fields as a JSON record.
+func (rec *Record) parseConsole(b []byte) timestamp {
+	at, n := parseDateTime(b)
+	rec.Level, rec.caller, rec.Message = cutConsoleHeader(b[n:])
+	rec.JSON = true
+	if i := consoleFieldsStart(rec.Message); i >= 0 {
+		rec.Message, rec.Fields = rec.Message[:i], rec.Message[i:]
+		rec.object = rec.Fields
+	}
+	return at
+}
+
+// consoleFieldsStart returns where the fields begin in a record of formatConsole, or -1.
+func consoleFieldsStart(b []byte) int {
+	if i := bytes.Index(b, []byte("\t{")); i >= 0 {
+		return i
+	}
+	return bytes.Index(b, []byte(` {"`))
+}
+
+// parseJSON parses a JSON record and returns its time. If the object is a log shipper's, it notes the shipper's data in outer and
+// returns the line inside.
+func (rec *Record) parseJSON(b []byte, outer *envelope) (at timestamp, inner []byte) {
 	rec.JSON, rec.object = true, b
-	for {
-		name, value, rest, ok := cutField(b)
-		if !ok { // The record has no "msg" field, so use the whole object.
-			rec.Message = rec.object
-			return at
+	for rest := b; ; { // This is the order in which etcd writes the fields.
+		name, value, after, ok := cutField(rest)
+		if !ok {
+			break
 		}
-		switch string(name) {
+		switch rest = after; string(name) {
 		case `"level"`:
 			rec.Level = parseLevel(unquote(value))
+			continue
 		case `"ts"`:
 			at = parseJSONTime(value)
+			continue
+		case `"caller"`:
+			rec.caller = unquote(value)
+			continue
+		case `"logger"`:
+			continue
 		case `"msg"`:
-			rec.Message, rec.Fields = unquote(value), rest
-			if rec.Level == 0 {
-				rec.Level = parseLevel(rec.field(`"level"`))
+			if rec.Level != 0 && at != (timestamp{}) && rec.caller != nil {
+				rec.Message, rec.Fields = unquote(value), rest
+				return at, nil
 			}
-			return at
 		}
-		b = rest
+		break
 	}
+	return rec.parseReordered(b, outer)
 }
 
-// parseJSONTime parses a record's "ts" field: a date and time as a string or, in etcd 3.3's logs, Unix
-// seconds.
+// parseJSONTime parses a time in a JSON record: a date and time, or a number of seconds, milliseconds, microseconds or
+// nanoseconds since 1970.
 func parseJSONTime(value []byte) timestamp {
-	if len(value) > 2 && value[0] == '"' {
-		at, _ := parseDateTime(value[1:])
+	value = unquote(value)
+	if at, n := parseTimestamp(value); n > 0 {
 		return at
 	}
-	seconds, err := strconv.ParseFloat(string(value), 64)
-	if err != nil || seconds < 0 || seconds > 1e11 {
+	if len(value) == 0 || !isDigit(value[0]) {
 		return timestamp{}
 	}
-	return timestamp{at: Time(seconds * float64(Second)), zoned: true}
+	number, err := strconv.ParseFloat(string(value), 64)
+	if err != nil || number <= 0 || number > 1e19 {
+		return timestamp{}
+	}
+	switch {
+	case number < 1e11:
+		number *= 1e6
+	case number < 1e14:
+		number *= 1e3
+	case number >= 1e17:
+		number /= 1e3
+	}
+	return timestamp{at: Time(number), zoned: true}
 }
 
-// unwrap returns the message, time and host in a JSON object of Docker, the journal or a log shipper. The
-// message is nil if there is none.
-func unwrap(b []byte) (message []byte, at timestamp, host []byte) {
-	for name, value := range Fields(b).All {
-		switch string(name) {
-		case "log", "MESSAGE", "message":
-			message = value[:len(bytes.TrimRight(value, "\r\n"))]
-		case "time", "timestamp":
-			at, _ = parseTimestamp(value)
-		case "__REALTIME_TIMESTAMP":
-			if micros, err := strconv.ParseInt(string(value), 10, 64); err == nil && micros > 0 && micros < 1e17 {
-				at = timestamp{at: Time(micros), zoned: true}
-			}
-		case "_HOSTNAME":
-			host = value
+// zoneStep is the unit of all offsets of time zones.
+const zoneStep = 15 * Minute
+
+func roundToZone(t Time) Time { return (t+zoneStep/2+100*Day)/zoneStep*zoneStep - 100*Day }
+
+// prefixClock relates the local times in a file's prefixes, such as the journal's, to the times of its records.
+type prefixClock struct {
+	known bool
+	ahead Time // how far a prefix's time is ahead of its record's
+	zone  Time // of the records
+}
+
+// setTime sets a record's time from its own timestamp or, without one, from the prefix's (outer). If only
+// one of the two has a time zone, the other's zone is derived from the difference between them.
+func (r *Reader) setTime(rec *Record, own, outer timestamp) {
+	switch local := outer != (timestamp{}) && !outer.zoned; {
+	case local && own.zoned:
+		ahead := roundToZone((outer.at - own.at) % Day)
+		r.prefixClock = prefixClock{true, (ahead+Day+11*Hour)%Day - 11*Hour, own.zone}
+	case own == (timestamp{}):
+		if own = outer; local && r.prefixClock.known {
+			own.at, own.zone, own.zoned = own.at-r.prefixClock.ahead, r.prefixClock.zone, true
 		}
 	}
-	return message, at, host
-}
-
-// setTime sets the record's time from its own timestamp or, without one, from the prefix's (outer). If only
-// the prefix has a time zone, the record's zone is derived from the difference between the two.
-func (rec *Record) setTime(own, outer timestamp) {
-	if own == (timestamp{}) {
+	if own.noYear && outer != (timestamp{}) && !outer.noYear {
 		own = outer
 	}
 	if !own.zoned && outer.zoned {
-		const quarter = 15 * Minute // all time zone offsets are multiples of this
-		ahead := own.at - (outer.at - outer.zone)
-		own.zone, own.zoned = (ahead+quarter/2+100*Day)/quarter*quarter-100*Day, true
+		own.zone, own.zoned = roundToZone(own.at-(outer.at-outer.zone)), true
 		if own.coarse && !outer.coarse {
 			own.at, own.coarse = outer.at-outer.zone+own.zone, false
 		}

@@ -77,6 +77,9 @@ func isWriterName(word []byte) bool {
 	if bytes.HasSuffix(word, []byte("]:")) && word[0] != '[' { // a syslog tag, such as "etcd[811]:"
 		return false
 	}
+	if bytes.Count(word, []byte(".")) == 3 && word[len(word)-1] == ':' { // talosctl puts the node's address first
+		return true
+	}
 	for _, c := range word {
 		if c >= 'a' && c <= 'z' || c >= 'A' && c <= 'Z' {
 			return true
@@ -88,6 +91,7 @@ func isWriterName(word []byte) bool {
 // shortWriterName shortens the name of a writer: "[pod/etcd-host1/etcd]" to "etcd-host1", and grep's
 // "etcd-1.log:12:" to "etcd-1.log".
 func shortWriterName(word []byte) []byte {
+	word = bytes.TrimLeft(word, "`>\"'")
 	if rest, is := bytes.CutPrefix(word, []byte("[pod/")); is {
 		word, _, _ = bytes.Cut(rest, []byte("/"))
 		return word

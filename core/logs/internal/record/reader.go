@@ -19,16 +19,20 @@ type Record struct {
 
 	Level   byte   // the first letter of the log level: D, I, N, W, E, C, P or F; 0 if unknown
 	Message []byte // the message, without the package name that text logs put before it
-	Fields  Fields // the fields of a JSON record after its message
-	JSON    bool
+	Fields  Fields // the fields of a JSON record
+	JSON    bool   // the details are in Fields, not in Message
 	// More is the text of the following lines that are not records. It may be the rest of a message
 	// that a chat or a terminal has wrapped.
 	More []byte
-	// Stray is true for a line in no known format. It has no time and no writer.
+	// Stray is true for a line in no known format. Only its prefix can give it a time and a writer.
 	Stray bool
+	// Foreign is true for a line of another component in the same log, such as the API server in k3s. It counts only if its
+	// message is a known one.
+	Foreign bool
 
 	text       []byte // the whole line
 	object     []byte // the whole JSON object, if there is one
+	caller     []byte // the source file and line that logged the record
 	etcdFormat bool   // the record's format or prefix shows that etcd wrote it
 }
 
@@ -56,11 +60,10 @@ type Reader struct {
 	writers map[string]string
 
 	strayRecord Record
-	joined      []joinedLine // the continuation lines that were appended to current
+	paste       paste
+	prefixClock prefixClock
+	host        []byte // the last program that a log shipper named for a record of etcd
 }
-
-// joinedLine is the position of a line within the text of a wrapped record.
-type joinedLine struct{ number, from, to int }
 
 // line holds the text of an input line, and the format and offset of the record in it.
 type line struct {
@@ -87,13 +90,8 @@ func (r *Reader) Next() bool {
 	if r.current.format == formatNone && !r.findRecord(r.current, nil) {
 		return false
 	}
-	r.joined = r.joined[:0]
 	r.findRecord(r.next, r.current)
-	if len(r.joined) > 0 && valueEnd(r.current.text[r.current.start:]) == 0 { // The record was truncated, so the following lines were not part of it.
-		for _, p := range r.joined {
-			r.reportStray(p.number, r.current.text[p.from:p.to], r.current)
-		}
-	}
+	r.finish(r.current)
 	r.parse(r.current)
 	r.current.format = formatNone
 	return true
@@ -113,74 +111,6 @@ func (r *Reader) Err() error {
 		return nil
 	}
 	return r.err
-}
-
-// findRecord reads lines into l until one contains a record. It attaches the lines in between to open,
-// which is the previous record or nil.
-func (r *Reader) findRecord(l, open *line) bool {
-	l.format = formatNone
-	for count := 0; ; {
-		if !r.readLine(l) {
-			return false
-		}
-		if l.format, l.start = locate(l.text); l.format != formatJSON && bytes.Contains(l.text, []byte("{&quot;")) {
-			l.text = append(l.text[:0], unescapeHTML(l.text)...)
-			l.format, l.start = locate(l.text)
-		}
-		if l.format == formatBare && open != nil && open.isIncomplete() {
-			l.format = formatNone // the line continues a wrapped record, and only looks like a new one
-		}
-		if l.format != formatNone {
-			if hidden := l.trailingLine(); len(hidden) > 0 {
-				r.reportStray(l.number, hidden, l)
-			}
-			return true
-		}
-		if open == nil || len(l.text) == 0 || count == wrappedLinesMax {
-			r.Foreign++
-			r.reportStray(l.number, l.text, open)
-			continue
-		}
-		count++
-		if open.isIncomplete() {
-			r.joined = append(r.joined, joinedLine{l.number, len(open.text), len(open.text) + len(l.text)})
-			open.text = append(open.text, l.text...)
-			continue
-		}
-		r.Foreign++
-		r.reportStray(l.number, l.text, open)
-		open.more = append(open.more, l.text...)
-	}
-}
-
-// trailingLine returns a second log line that is glued to the end of the record, or nil. That happens if
-// the newline between them was lost or is a lone CR.
-func (l *line) trailingLine() []byte {
-	text := l.text[l.start:]
-	if i := bytes.IndexByte(text, '\r'); i >= 0 {
-		return text[i+1:]
-	}
-	if l.format != formatJSON {
-		return nil
-	}
-	if i := bytes.Index(text[1:], []byte(`{"level":`)); i >= 0 {
-		return text[i+1:]
-	}
-	if l.isIncomplete() {
-		if n := valueEnd(text); n > 0 {
-			return text[n:]
-		}
-	}
-	return nil
-}
-
-// isIncomplete reports whether a JSON record continues on the next line.
-func (l *line) isIncomplete() bool {
-	if l.format != formatJSON && l.format != formatWrapped {
-		return false
-	}
-	text := bytes.TrimRight(l.text, " \t")
-	return !bytes.HasSuffix(text, []byte("}"))
 }
 
 // readLine reads one line, without its line ending. It truncates a line that is too long.
@@ -228,12 +158,4 @@ func (r *Reader) intern(writer []byte) string {
 		r.writers[known] = known
 	}
 	return known
-}
-
-// unescapeHTML replaces the HTML entities in a log that was copied from a web page's source.
-func unescapeHTML(b []byte) []byte {
-	for _, entity := range [][2]string{{"&quot;", `"`}, {"&gt;", ">"}, {"&lt;", "<"}, {"&#39;", "'"}, {"&amp;", "&"}} {
-		b = bytes.ReplaceAll(b, []byte(entity[0]), []byte(entity[1]))
-	}
-	return b
 }

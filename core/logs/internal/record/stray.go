@@ -2,18 +2,17 @@ package record
 
 import "bytes"
 
-// reportStray passes a line without a record to r.Stray, unless the journal shows that it is from
-// another program and not about etcd. open is the previous record, or nil.
+// reportStray passes a line without a record to r.Stray, unless it is from another program and not about etcd. open is the
+// previous record, or nil.
 func (r *Reader) reportStray(number int, text []byte, open *line) {
 	if r.Stray == nil || len(text) == 0 {
 		return
 	}
-	program, message := splitJournalLine(text)
+	program, message := r.splitStray(text, open)
 	switch string(program) {
 	case "":
-		message = withoutPrefix(text)
 	case "systemd", "kernel": // These may log why the etcd process ended.
-		if !bytes.Contains(message, []byte("etcd")) {
+		if !contains(message, "etcd") {
 			return
 		}
 	default:
@@ -21,16 +20,95 @@ func (r *Reader) reportStray(number int, text []byte, open *line) {
 		if open != nil {
 			last, _ = splitJournalLine(open.text)
 		}
-		if !bytes.Contains(program, []byte("etcd")) && !bytes.Equal(program, last) {
+		if !r.mayRunEtcd(program) && !bytes.Equal(program, last) {
 			return
 		}
 	}
-	rec := &r.strayRecord
-	*rec = Record{Line: number, Stray: true, text: text, etcdFormat: bytes.Contains(program, []byte("etcd"))}
-	rec.parseUnformatted(message)
-	if rec.Message = bytes.TrimSpace(rec.Message); len(rec.Message) > 0 {
-		r.Stray(rec)
+	if isStatusLine(message) || open != nil && open.format == formatConsole && isZapFrame(message) {
+		return
 	}
+	rec := &r.strayRecord
+	*rec = Record{Line: number, Stray: true, text: text, etcdFormat: contains(program, "etcd")}
+	rec.parseUnformatted(message)
+	if rec.Message = bytes.TrimSpace(rec.Message); len(rec.Message) == 0 || !rec.keepIfAboutEtcd(message) {
+		return
+	}
+	at, writer := parsePrefix(text[:len(text)-len(message)])
+	rec.Writer = r.intern(writer)
+	if at.zoned {
+		r.setTime(rec, timestamp{}, at)
+	}
+	r.Stray(rec)
+}
+
+// splitStray splits a line without a record. program is empty unless the line is from the journal. open is the previous record, or
+// nil.
+func (r *Reader) splitStray(text []byte, open *line) (program, message []byte) {
+	if program, message = splitJournalLine(text); len(program) > 0 {
+		return program, message
+	}
+	if message = withoutPrefix(text); len(message) < len(text) {
+		return nil, message
+	}
+	if open != nil && open.start > 0 && open.format != formatJSONTail && bytes.HasPrefix(text, open.text[:open.start]) {
+		return nil, text[open.start:]
+	}
+	rest := text
+	for range prefixWordsMax { // The previous record may be another writer's.
+		word, after := cutWord(rest)
+		if rest = skipBlanks(after); isCrash(rest) || isCrash(withoutPrefix(rest)) {
+			if first, _ := cutWord(text); r.writers[string(shortWriterName(first))] != "" || contains(first, "etcd") || bytes.HasSuffix(word, []byte(":")) && isDigit(word[0]) {
+				return nil, withoutPrefix(rest)
+			}
+		}
+	}
+	return nil, text
+}
+
+// isCrash reports whether a text begins like the last words of a Go program.
+func isCrash(text []byte) bool { return hasPrefix(text, "panic: ") || hasPrefix(text, "fatal error: ") }
+
+// withoutPrefix removes what kubectl, containerd and Compose write in front of a line.
+func withoutPrefix(text []byte) []byte {
+	if first, rest := cutWord(text); hasPrefix(text, "[pod/") {
+		text = bytes.TrimPrefix(rest, []byte(" "))
+	} else if rest = skipBlanks(rest); len(first) > 0 && (hasPrefix(rest, "| ") || string(rest) == "|") {
+		text = rest[min(2, len(rest)):]
+	}
+	if _, n := parseDateTime(text); n > 0 && (n == len(text) || text[n] == ' ' || text[n] == '\t') {
+		text = text[min(n+1, len(text)):]
+	}
+	for _, mark := range [...]string{"stderr F", "stdout F", "stderr P", "stdout P"} {
+		if hasPrefix(text, mark) {
+			return text[min(len(mark)+1, len(text)):]
+		}
+	}
+	return text
+}
+
+// isStatusLine reports whether systemctl or its pager wrote a line around the log. The lines "Active:" and "Process:" don't count,
+// because they may say that etcd failed.
+func isStatusLine(text []byte) bool {
+	word, rest := cutWord(text)
+	switch string(word) {
+	case "●", "○", "×", "Loaded:", "Docs:", "man:etcd", "Tasks:", "Memory:", "CPU:", "CGroup:", "Drop-In:", "Hint:":
+		return true
+	case "Active:":
+		return hasPrefix(rest, " active (running)")
+	case "Main":
+		return hasPrefix(rest, " PID: ") && !contains(rest, "code=")
+	case "lines":
+		return len(rest) > 1 && isDigit(rest[1])
+	}
+	return hasPrefix(word, "└─") || hasPrefix(word, "├─")
+}
+
+// isZapFrame reports whether a line is part of the stack trace that the console format puts below an error. A JSON record has it
+// in a field.
+func isZapFrame(text []byte) bool {
+	word, rest := cutWord(text)
+	return len(rest) == 0 && bytes.IndexByte(word, '.') > 0 && (contains(word, "/") || hasPrefix(word, "main.") || hasPrefix(word, "runtime.")) &&
+		word[len(word)-1] != ')' || len(rest) == 0 && contains(word, ".go:", ".s:")
 }
 
 // splitJournalLine splits a line of the journal or syslog: "Dec 18 16:06:55 host1 etcd[811]: message".
@@ -48,38 +126,6 @@ func splitJournalLine(text []byte) (program, message []byte) {
 		return nil, text
 	}
 	return program, message
-}
-
-// withoutPrefix removes what kubectl, containerd and Compose write in front of a line.
-func withoutPrefix(text []byte) []byte {
-	if bytes.HasPrefix(text, []byte("[pod/")) {
-		_, text, _ = bytes.Cut(text, []byte(" "))
-	} else if name, rest, is := bytes.Cut(text, []byte(" | ")); is && !bytes.Contains(bytes.TrimSpace(name), []byte(" ")) {
-		text = rest
-	}
-	if _, n := parseDateTime(text); n > 0 && (n == len(text) || text[n] == ' ') {
-		text = text[n:]
-	}
-	for _, mark := range []string{" stderr F", " stdout F"} {
-		text = bytes.TrimPrefix(text, []byte(mark))
-	}
-	return text
-}
-
-// etcdMarkers are package paths and field names that identify a line as one of etcd's.
-var etcdMarkers = []string{"etcdserver/", "etcdmain/", "etcdhttp/", "rafthttp/", "v3rpc/", "embed/", "mvcc/", "wal/", "local-member-id"}
-
-// FromEtcd reports whether a record shows that etcd wrote it, and not another program with the same log format.
-func (rec *Record) FromEtcd() bool {
-	if rec.etcdFormat || rec.InStackTrace() && bytes.Contains(rec.text, []byte("/etcd/")) {
-		return true
-	}
-	for _, name := range etcdMarkers {
-		if rec.Level != 0 && bytes.Contains(rec.text, []byte(name)) {
-			return true
-		}
-	}
-	return false
 }
 
 // InStackTrace reports whether a record looks like a line of a Go program's stack trace.

@@ -1,0 +1,92 @@
+package record
+
+import (
+	"bytes"
+	"strings"
+)
+
+// etcdMarkers are package paths and field names that identify a line as one of etcd's.
+var etcdMarkers = []string{"etcdserver/", "etcdmain/", "etcdhttp/", "rafthttp/", "v3rpc/", "embed/", "mvcc/", "wal/", "local-member-id", "go.etcd.io/", "etcd-endpoints://"}
+
+// etcdCallers has the folders of etcd's source files that log. It has single files where other programs have a folder of the same
+// name.
+var etcdCallers = func() map[string]bool {
+	all := map[string]bool{}
+	for _, name := range strings.Fields(`etcdserver etcdmain etcdhttp rafthttp v3rpc embed mvcc wal snap membership traceutil v3compactor v3alarm
+		v2store v2http v2auth v2discovery v3discovery v3client v3election v3lock grpcproxy tcpproxy cindex clientv3 etcdutl leasehttp
+		api/capability.go apply/apply.go apply/backend.go apply/uber_applier.go apply/quota.go apply/apply_auth.go auth/store.go auth/jwt.go
+		auth/simple_token.go auth/range_perm_cache.go backend/backend.go backend/batch_tx.go backend/config_linux.go backend/verify.go
+		buckets/bucket.go fileutil/purge.go fileutil/fileutil.go flags/flag.go lease/lessor.go netutil/netutil.go
+		osutil/interrupt_unix.go raft/raft.go raft/node.go raft/log.go raft/log_unstable.go read/read.go schema/migration.go schema/schema.go
+		schema/membership.go schema/cindex.go schema/alarm.go schema/auth.go schema/auth_roles.go schema/auth_users.go schema/confstate.go
+		schema/actions.go storage/backend.go storage/quota.go storage/storage.go storage/util.go storage/hooks.go transport/listener.go
+		transport/listener_tls.go txn/util.go txn/txn.go txn/range.go verify/verify.go version/monitor.go version/manager.go version/downgrade.go
+		zapgrpc/zapgrpc.go`) {
+		all[name] = true
+	}
+	return all
+}()
+
+// FromEtcd reports whether a record shows that etcd wrote it, and not another program with the same log format.
+func (rec *Record) FromEtcd() bool {
+	if rec.Foreign {
+		return false
+	}
+	if rec.etcdFormat || isEtcdCaller(rec.caller) || rec.InStackTrace() && contains(rec.text, "/etcd/", "go.etcd.io/") {
+		return true
+	}
+	return (rec.Level != 0 || rec.JSON) && (contains(rec.text, etcdMarkers...) || looksLikeRaft(rec.Message))
+}
+
+// isEtcdCaller reports whether a record's caller, such as "mvcc/index.go:214", is in etcd or in one of its modules.
+func isEtcdCaller(caller []byte) bool {
+	file, _, _ := bytes.Cut(caller, []byte(":"))
+	folder, name, _ := bytes.Cut(file, []byte("/"))
+	if hasPrefix(folder, "v3@v3.") {
+		return hasPrefix(name, "raft") || hasPrefix(name, "log") || string(name) == "node.go" || string(name) == "retry_interceptor.go"
+	}
+	return etcdCallers[string(folder)] || etcdCallers[string(file)] || hasPrefix(folder, "bbolt@")
+}
+
+// mayRunEtcd reports whether a program in the journal is etcd or embeds it.
+func (r *Reader) mayRunEtcd(program []byte) bool {
+	return contains(program, "etcd", "k3s", "rke2", "k0s", "rancher") || bytes.Equal(program, r.host)
+}
+
+// isOtherComponent reports whether a line has a header that etcd never writes. Kubernetes distributions that embed etcd put the
+// lines of all their components into one log.
+func isOtherComponent(text []byte) bool {
+	text = skipBlanks(text)
+	if level, _ := cutKlogHeader(text); level != 0 {
+		return true
+	}
+	if _, n := parseDateTime(text); n > 0 {
+		text = skipBlanks(text[n:])
+	}
+	word, _ := cutWord(text)
+	return hasPrefix(text, `time="`) || hasPrefix(text, "level=") || hasPrefix(text, "Trace[") || // logrus, and the traces of Kubernetes
+		len(word) > 2 && word[0] == '[' && parseLevel(word[1:len(word)-1]) != 0 || // Rancher
+		len(word) > 5 && word[4] == '[' && parseLevel(word[:4]) != 0 // logrus in a terminal: INFO[0012]
+}
+
+// cutKlogHeader parses a header of klog or glog, such as "I1218 16:06:05.000001". The level is 0 if there is none.
+func cutKlogHeader(b []byte) (level byte, rest []byte) {
+	if len(b) < 14 || b[5] != ' ' || b[0] != 'I' && b[0] != 'W' && b[0] != 'E' && b[0] != 'F' {
+		return 0, b
+	}
+	_, isDate := parseDigits(b[1:], 4)
+	if _, _, n := parseClock(b[6:]); isDate && n > 0 {
+		return b[0], b[6+n:]
+	}
+	return 0, b
+}
+
+// keepIfAboutEtcd marks the record of another component's line as foreign. It returns false for such a line unless it passes on an
+// error of etcd. text is the line without its prefix.
+func (rec *Record) keepIfAboutEtcd(text []byte) bool {
+	if !isOtherComponent(text) || looksLikeRaft(rec.Message) {
+		return true
+	}
+	rec.Foreign = true
+	return contains(text, "etcdserver: ", "mvcc: ") || !rec.BelowWarning() && contains(text, "etcd cluster", "etcd member")
+}

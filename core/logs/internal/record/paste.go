@@ -1,0 +1,278 @@
+package record
+
+import (
+	"bytes"
+	"unicode/utf8"
+)
+
+// paste is the state for undoing what chats, terminals and web pages do to lines: they break, glue, quote and escape them.
+type paste struct {
+	glued   []byte // the rest of a line that has several records
+	buffer  []byte // holds glued
+	number  int    // the number of that line
+	joined  []joinedLine
+	widths  [2]int // the longest part of a broken record, as written and without its escapes
+	width   int    // the length of the last such part
+	atWords bool   // the file's lines are broken between words
+	scratch []byte
+}
+
+// joinedLine is the position of a line within the text of a broken record.
+type joinedLine struct{ number, from, to int }
+
+// findRecord reads lines into l until one contains a record. It attaches the lines in between to open,
+// which is the previous record or nil.
+func (r *Reader) findRecord(l, open *line) bool {
+	l.format = formatNone
+	r.paste.joined = r.paste.joined[:0]
+	joining := open != nil && open.isIncomplete()
+	for count := 0; r.nextLine(l); {
+		if joining && (l.format == formatBare && !isJournalLine(l.text) || l.format == formatJSONTail || l.isFieldValue(open)) {
+			l.format = formatNone // the line continues a broken record, and only looks like a new one
+		}
+		if l.format != formatNone {
+			return true
+		}
+		if open != nil && len(l.text) > 0 && count < wrappedLinesMax {
+			count++
+			program, message := r.splitStray(l.text, open)
+			if joining = joining && len(program) == 0 && !isCrash(message) && !isOtherComponent(message); joining {
+				r.paste.joined = append(r.paste.joined, joinedLine{l.number, len(open.text), len(open.text) + len(message)})
+				open.text = append(open.text, message...)
+				joining = open.isIncomplete()
+				continue
+			}
+			open.more = append(open.more, l.text...)
+		}
+		r.Foreign++
+		if isEscaped(l.text) {
+			l.text = unescape(l.text)
+		}
+		r.reportStray(l.number, l.text, open)
+	}
+	return false
+}
+
+// isFieldValue reports whether a line was broken off just before a JSON object within the record open.
+func (l *line) isFieldValue(open *line) bool {
+	return l.format == formatJSON && l.start == 0 && bytes.HasSuffix(open.text, []byte(`":`)) && !hasPrefix(l.text, `{"level"`)
+}
+
+func isJournalLine(text []byte) bool {
+	program, _ := splitJournalLine(text)
+	return len(program) > 0
+}
+
+// nextLine reads the next line into l and locates its record. It returns records whose newlines were lost one by one.
+func (r *Reader) nextLine(l *line) bool {
+	p := &r.paste
+	if len(p.glued) > 0 {
+		f, start := locate(p.glued)
+		n := recordEnd(p.glued, f, start)
+		l.number, l.text, l.more = p.number, append(l.text[:0], p.glued[:n]...), l.more[:0]
+		p.glued = skipBlanks(p.glued[n:])
+		l.format, l.start = locate(l.text)
+		return true
+	}
+	if !r.readLine(l) {
+		l.format = formatNone
+		return false
+	}
+	l.text = withoutQuoting(l.text)
+	l.format, l.start = locate(l.text)
+	if l.format != formatJSON && isEscaped(l.text) {
+		// A broken record stays escaped until it is complete, because a break may be within an escape.
+		p.scratch = unescape(append(p.scratch[:0], l.text...))
+		if f, start := locate(p.scratch); f != formatNone {
+			whole := line{text: p.scratch, format: f, start: start}
+			if l.format, l.start = f, start; f == formatJSONTail || whole.isIncomplete() {
+				l.start = min(start, len(l.text))
+				return true
+			}
+			l.text = append(l.text[:0], p.scratch...)
+		}
+	}
+	if n := recordEnd(l.text, l.format, l.start); n < len(l.text) {
+		p.buffer = append(p.buffer[:0], l.text[n:]...)
+		p.glued, p.number, l.text = skipBlanks(p.buffer), l.number, l.text[:n]
+		l.format, l.start = locate(l.text)
+	}
+	return true
+}
+
+// withoutQuoting removes the marks of Markdown and e-mail around a line.
+func withoutQuoting(text []byte) []byte {
+	rest := text
+	for hasPrefix(rest, ">") || hasPrefix(rest, "&gt; ") {
+		if rest[0] == '>' && len(rest) > 1 && rest[1] != ' ' && rest[1] != '>' && rest[1] != '{' {
+			break
+		}
+		rest = bytes.TrimPrefix(bytes.TrimPrefix(bytes.TrimPrefix(rest, []byte("&gt;")), []byte(">")), []byte(" "))
+	}
+	if len(rest) > 0 && (rest[0] == '`' || rest[len(rest)-1] == '`' && (bytes.Count(rest, []byte("`"))%2 == 1 || bytes.HasSuffix(rest, []byte("}`")))) {
+		if rest = bytes.Trim(rest, "`"); hasPrefix(text, "```") && bytes.IndexAny(rest, " \t{") < 0 { // a fence, perhaps with a language
+			rest = nil
+		}
+	}
+	if len(rest) == len(text) {
+		return text
+	}
+	return append(text[:0], rest...)
+}
+
+// recordEnd returns the length of the first record in a line, with its prefix. More may follow if a newline was lost.
+func recordEnd(text []byte, f format, start int) int {
+	body := text[start:]
+	switch f {
+	case formatNone:
+		return len(text)
+	case formatJSON, formatJSONTail:
+		if len(body) > 0 && body[len(body)-1] == '}' && bytes.IndexByte(body[1:], '{') < 0 {
+			return len(text)
+		}
+		if n := valueEnd(body); f == formatJSON && n > 0 {
+			if len(bytes.Trim(body[n:min(len(body), n+8)], " \t,]\"'|")) == 0 && len(body) <= n+8 {
+				return len(text)
+			}
+			if next := bytes.Index(body[1:n], []byte(`{"level":`)); next < 0 || body[next] == ':' || body[next] == ' ' {
+				return start + n
+			}
+		}
+		if next := bytes.Index(body[1:], []byte(`{"level":`)); next >= 0 && !bytes.HasSuffix(bytes.TrimRight(body[:next+1], " "), []byte(`":`)) {
+			return start + 1 + next
+		}
+		return len(text)
+	}
+	// The next record begins like this one: with the journal's month, or with the year.
+	key := bytes.TrimPrefix(body, []byte("raft"))
+	if isJournalLine(text) {
+		key = text
+	} else if f == formatBare {
+		return len(text)
+	}
+	key = key[:min(len(key), 4)]
+	for from := start + len("raft2"); from < len(text); from++ {
+		i := bytes.Index(text[from:], key)
+		if i < 0 {
+			break
+		}
+		from += i
+		next := text[from:min(len(text), from+prefixBytesMax)]
+		if bytes.HasSuffix(text[:from], []byte("raft")) && formatAt(text[from-len("raft"):], false) == formatRaft {
+			return from - len("raft")
+		}
+		if bare := withoutPrefix(next); formatAt(next, false) != formatNone || isJournalLine(next) || len(bare) > 0 && formatAt(bare, false) != formatNone {
+			return from
+		}
+	}
+	return len(text)
+}
+
+// isIncomplete reports whether a record with fields continues on the next line.
+func (l *line) isIncomplete() bool {
+	if l.format != formatJSON && l.format != formatJSONTail && (l.format != formatConsole || consoleFieldsStart(l.text) < 0) {
+		return false
+	}
+	text := bytes.TrimRight(l.text, " \t")
+	if bytes.HasSuffix(text, []byte("}")) {
+		return false
+	}
+	return l.format != formatJSON || valueEnd(text[min(l.start, len(text)):]) == 0
+}
+
+// finish completes a record when the next one has been found.
+func (r *Reader) finish(l *line) {
+	p := &r.paste
+	if len(p.joined) > 0 && l.isIncomplete() { // The record was truncated, so the following lines may not be part of it.
+		for _, part := range p.joined {
+			r.reportStray(part.number, l.text[part.from:part.to], l)
+		}
+		if first := p.joined[0]; !contains(l.text[first.from:first.to], `"`, "&quot;") {
+			l.text, p.joined = l.text[:first.from], nil
+		}
+	}
+	if len(p.joined) > 0 {
+		p.restoreSpaces(l)
+	}
+	if l.format == formatJSON && len(p.joined) == 0 && hasPrefix(l.text[l.start:], `{"`) {
+		return
+	}
+	if isEscaped(l.text) {
+		l.text = unescape(l.text)
+	} else if len(p.joined) == 0 {
+		return
+	}
+	if l.format, l.start = locate(l.text); l.format == formatNone {
+		l.format = formatBare
+	}
+}
+
+// restoreSpaces puts back the spaces that were lost where a record was broken between words. Such a part is shorter than the
+// widest one, whereas a terminal breaks all lines at the same width.
+func (p *paste) restoreSpaces(l *line) {
+	measure := func(part []byte) [2]int {
+		n := utf8.RuneCount(part)
+		p.scratch = unescape(append(p.scratch[:0], part...))
+		return [2]int{n, utf8.RuneCount(p.scratch)}
+	}
+	from := 0
+	for _, next := range p.joined {
+		for i, n := range measure(l.text[from:next.from]) {
+			p.widths[i] = max(p.widths[i], n)
+		}
+		from = next.from
+	}
+	from, added := 0, 0
+	for _, next := range p.joined {
+		at := next.from + added
+		part, rest := l.text[from:at], l.text[at:next.to+added]
+		n := measure(part)
+		word, _ := cutWord(rest)
+		short := n[0] < p.widths[0] && n[1] < p.widths[1] && n[0] != p.width && n[0]+len(word) >= p.widths[0] && (from > 0 || l.start == 0 || p.atWords)
+		isText := func(c byte) bool {
+			return isAlphanumeric(c) || c == '(' || c == ')' || c == '[' || c == ']' || c == ':' || c == ','
+		}
+		if (short || p.atWords && bytes.IndexByte(part, ' ') >= 0) && len(part) > 0 && len(rest) > 0 && isText(part[len(part)-1]) && isText(rest[0]) {
+			p.atWords = p.atWords || n[0]+1 < p.widths[0] && l.start == 0
+			l.text = append(l.text, 0)
+			copy(l.text[at+1:], l.text[at:])
+			l.text[at] = ' '
+			added++
+		}
+		from, p.width = next.from+added, n[0]
+	}
+}
+
+// escapes are the ways in which web pages, word processors and programs write characters.
+var escapes = [...][2]string{
+	{"&amp;", "&"}, {"&quot;", `"`}, {"&#34;", `"`}, {"&#034;", `"`}, {"&#x22;", `"`}, {"&gt;", ">"}, {"&lt;", "<"}, {"&#39;", "'"}, {"&#039;", "'"},
+	{"&#x27;", "'"}, {"&#x2F;", "/"}, {"&nbsp;", " "}, {"<br>", ""}, {"<br/>", ""}, {"<br />", ""},
+	{"“", `"`}, {"”", `"`}, {"„", `"`}, {"‘", "'"}, {"’", "'"}, {"\u00a0", " "},
+}
+
+// isEscaped reports whether unescape would change a text.
+func isEscaped(text []byte) bool {
+	return bytes.IndexByte(text, '&') >= 0 && contains(text, "&quot;", "&#", "&gt;", "&lt;", "&amp;", "&nbsp;") ||
+		bytes.IndexByte(text, 0xe2) >= 0 && contains(text, "“", "”") || bytes.IndexByte(text, 0xa0) >= 0 && contains(text, "\u00a0") || hasBackslashedRecord(text)
+}
+
+// hasBackslashedRecord reports whether a text has a JSON record that was copied out of a string, with its backslashes.
+func hasBackslashedRecord(text []byte) bool {
+	i := bytes.IndexByte(text, '{')
+	return i >= 0 && hasPrefix(text[i:], `{\"level\"`)
+}
+
+// unescape replaces escapes with their characters. It may overwrite b.
+func unescape(b []byte) []byte {
+	for _, e := range escapes {
+		if contains(b, e[0]) {
+			b = bytes.ReplaceAll(b, []byte(e[0]), []byte(e[1]))
+		}
+	}
+	if hasBackslashedRecord(b) {
+		i := bytes.IndexByte(b, '{')
+		quoted := append(append([]byte{'"'}, bytes.TrimRight(b[i:], `", `)...), '"')
+		b = append(b[:i], bytes.TrimRight(unquote(quoted), "\n")...)
+	}
+	return b
+}
