@@ -63,6 +63,7 @@ func (r *Reader) analyse() []*analysis {
 	r.alignYears()
 	r.alignRotatedFiles()
 	r.assignWriters()
+	r.setAsideFounders()
 	all := r.groupByCluster()
 	r.analyses = all
 	for _, s := range all {

@@ -14,41 +14,70 @@ type absence struct {
 	from, to record.Time
 	returned bool // the member came back before the end of the logs
 
-	signal     *fact.Fact // the line about the stop signal, if the stop was planned
-	fatal      *fact.Fact // the fatal error that ended the process, if any
-	disconnect *fact.Fact // the first line in which a peer reports a broken connection to the member
-	fault      *fact.Fact // the line that best shows the kind of failure
-	last       *fact.Fact // the last fact in the member's own log; nil if that log does not cover the stop
-	contact    *fact.Fact // the line in which a peer hears from the member again
-	timedOut   bool       // connections only timed out, so the member may have been cut off, frozen or powered off
+	signal       *fact.Fact // the line about the stop signal, if the stop was planned
+	fatal        *fact.Fact // the fatal error that ended the process, if any; later ones are only its consequences
+	closing      *fact.Fact // a line of an orderly shutdown
+	disconnect   *fact.Fact // the first line in which a peer reports a broken connection to the member
+	fault        *fact.Fact // the line that best shows the kind of failure
+	last         *fact.Fact // the last fact in the member's own log; nil if that log does not cover the stop
+	contact      *fact.Fact // the line in which a peer hears from the member again
+	timedOut     bool       // connections only timed out, so the member may have been cut off, frozen or powered off
+	sudden       bool       // the lines prove that the process ended without shutting down
+	unseen       bool       // no line shows the member running before, so it may never have run
+	failedStart  bool       // the process ended with an error before its raft node ran
+	endedEarlier bool       // the log lacks the start of the next process, so the member came back at some time before to
 }
 
 // hasUnknownStart reports whether the start of the absence is unknown. The logs then only show that the
 // process ended some time after its last line.
 func (a *absence) hasUnknownStart() bool {
-	return a.disconnect == nil && a.signal == nil && a.fatal == nil
+	return a.disconnect == nil && !a.loggedEnd()
+}
+
+// loggedEnd reports whether the member's own log shows the end of its process.
+func (a *absence) loggedEnd() bool { return a.signal != nil || a.fatal != nil || a.closing != nil }
+
+// beganEarlier reports whether the absence began at some unknown time before from: its first sign is not a
+// connection that breaks, but an attempt to connect.
+func (a *absence) beganEarlier() bool {
+	return a.disconnect != nil && a.disconnect.Kind == fact.Unreachable && a.fatal == nil
 }
 
 // stopEvidence returns the line that best shows that the process ended.
-func (a *absence) stopEvidence() *fact.Fact { return cmp.Or(a.signal, a.fatal, a.disconnect, a.last) }
+func (a *absence) stopEvidence() *fact.Fact {
+	return cmp.Or(a.signal, a.fatal, a.closing, a.disconnect, a.last)
+}
 
 // collectPeerReports collects the other members' lines about their connections to each member. It
-// ignores a process that is shutting down, which reports all its peers as lost.
+// ignores a process that is shutting down, which reports all its peers as lost, and failures that are no sign of an absence.
 func (an *analysis) collectPeerReports() {
 	stopping := map[fact.ID]bool{}
 	for _, f := range an.facts {
 		switch f.Kind {
-		case fact.Signal:
+		case fact.Signal, fact.Closing, fact.FatalError:
 			stopping[f.Member] = true
 		case fact.Launched, fact.Started:
 			stopping[f.Member] = false
 		}
-		reportsLoss := f.Kind == fact.Disconnected || f.Kind == fact.PeerInactive || f.Kind == fact.Unreachable
-		if m := an.byID[f.Peer]; m != nil && f.Member != f.Peer && !stopping[f.Member] && (reportsLoss || isContact(f)) {
+		if m := an.byID[f.Peer]; m != nil && f.Member != f.Peer && !stopping[f.Member] && (isLoss(f) || isContact(f)) {
 			m.peerReports = append(m.peerReports, f)
 		}
 	}
 }
+
+// isLoss reports whether a fact may mean that its peer is down or cut off.
+func isLoss(f *fact.Fact) bool {
+	switch f.Fault {
+	case fact.FaultSetup, fact.FaultCancelled, fact.FaultOther:
+		return false
+	case fact.FaultRefused, fact.FaultTimeout:
+		return isBreak(f) || f.Kind == fact.Unreachable
+	}
+	return isBreak(f) // A new connection is also closed if only one side speaks TLS.
+}
+
+// isBreak reports whether a fact is about a connection that had worked.
+func isBreak(f *fact.Fact) bool { return f.Kind == fact.Disconnected || f.Kind == fact.PeerInactive }
 
 // isContact reports whether a fact proves that its peer was reachable: a connection was established or a
 // message arrived.
@@ -74,7 +103,7 @@ func (an *analysis) isLostToAllPeers(a *absence) bool {
 			if f.Peer == 0 || f.Peer == m.id {
 				continue
 			}
-			if f.Kind == fact.Disconnected || f.Kind == fact.PeerInactive || f.Kind == fact.Unreachable {
+			if isLoss(f) {
 				reportsLoss = reportsLoss || f.Peer == a.member.id
 				others[f.Peer] = true
 			}
@@ -98,21 +127,46 @@ func (an *analysis) findAbsences() {
 			an.findAbsencesFromPeers(m, an.start, an.end+1)
 			continue
 		}
-		if first := m.processes[0]; an.logBeginsWithRestart(m) {
-			an.findAbsencesFromPeers(m, an.start, first.from)
-		}
-		for i, r := range m.processes {
-			a := &absence{member: m, from: r.to, to: an.end}
-			if i+1 < len(m.processes) {
-				a.to, a.returned = max(r.to, m.processes[i+1].from), true // the clock may have been set back
+		an.findAbsencesFromPeers(m, an.start, m.processes[0].from)
+		for i, p := range m.processes[:len(m.processes)-1] {
+			next := m.processes[i+1]
+			a := an.absenceAfter(m, p, max(p.to, next.from)) // the clock may have been set back
+			a.returned, a.endedEarlier = true, !next.hasStart
+			if f := an.reconnection(a, a.to+an.electionTimeout); f != nil && !next.hasStart {
+				a.to, a.contact, a.endedEarlier = min(a.to, f.At), f, false
 			}
-			a.collectEvidence(r)
-			if a.returned || a.signal != nil || a.fatal != nil || a.isConfirmedByPeers() {
-				an.absences = append(an.absences, a)
-			}
+			// If the log goes on with the settings of the next process, nothing is cut off or filtered out.
+			a.sudden = a.sudden || a.hasUnknownStart() && next.stream == p.stream && next.name != "" && (p.hasStart || p.to-p.from > an.gracePeriod())
+			an.absences = append(an.absences, a)
 		}
+		an.findAbsencesAfterLog(m)
 	}
 	slices.SortStableFunc(an.absences, func(a, b *absence) int { return cmp.Compare(a.from, b.from) })
+}
+
+// findAbsencesAfterLog finds a member's absences from the end of its log on.
+func (an *analysis) findAbsencesAfterLog(m *member) {
+	p := m.processes[len(m.processes)-1]
+	a := an.absenceAfter(m, p, an.end)
+	if !a.loggedEnd() {
+		an.findAbsencesFromPeers(m, p.to-clockNoise, an.end+1)
+		return
+	}
+	an.absences = append(an.absences, a)
+	if f := an.reconnection(a, an.end); f != nil { // The log of the next process is missing.
+		a.to, a.returned, a.contact = f.At, true, f
+		an.findAbsencesFromPeers(m, f.At, an.end+1)
+	}
+}
+
+// reconnection returns the first line up to a time in which a peer has a new connection to an absent member, or nil.
+func (an *analysis) reconnection(a *absence, until record.Time) *fact.Fact {
+	for _, f := range factsBetween(a.member.peerReports, a.from+reconnectMax, until) {
+		if f.Kind == fact.PeerActive || f.Kind == fact.Connected {
+			return f
+		}
+	}
+	return nil
 }
 
 // logBeginsWithRestart reports whether a member's log begins with a restart, as opposed to the member's very first
@@ -126,70 +180,92 @@ func (an *analysis) logBeginsWithRestart(m *member) bool {
 	return false
 }
 
-// collectEvidence finds the lines that show how a process ended, in the member's own log and in those of
-// its peers.
-func (a *absence) collectEvidence(r process) {
-	for _, f := range factsBetween(a.member.facts, r.from, r.to) {
-		a.last = f
-		switch f.Kind {
-		case fact.Signal:
-			a.signal = f
-		case fact.FatalError:
-			a.fatal = f
-		}
-	}
-	if a.signal != nil {
-		return
-	}
-	for _, f := range factsBetween(a.member.peerReports, r.to-clockNoise, a.to) { // the process was still running until its last line
-		if isContact(f) {
+// absenceAfter returns the absence that follows a process, with the lines that show how the process ended, from the member's own
+// log and from those of its peers.
+func (an *analysis) absenceAfter(m *member, p process, to record.Time) *absence {
+	a := &absence{member: m, from: p.to, to: to}
+	for _, f := range factsBetween(m.facts, p.from, p.to) {
+		if f.Stream == p.stream && f.Line < p.firstLine && p.hasStart { // the previous process, within the same second
 			continue
 		}
-		if a.disconnect == nil {
-			a.disconnect = f
-			a.from = max(a.from, f.At)
-		}
-		if f.Fault == fact.FaultRefused && a.fault == nil {
-			a.fault = f
+		a.last = f
+		switch {
+		case f.Kind == fact.Signal && a.fatal == nil:
+			a.signal = cmp.Or(a.signal, f)
+		case f.Kind == fact.FatalError && a.signal == nil:
+			a.fatal = cmp.Or(a.fatal, f)
+		case f.Kind == fact.Closing:
+			a.closing = f
 		}
 	}
+	a.failedStart = a.fatal != nil && p.starting
+	if a.signal != nil || a.closing != nil {
+		return a
+	}
+	reports := factsBetween(m.peerReports, p.to-clockNoise, a.to) // the process was still running until its last line
+	if i := slices.IndexFunc(reports, isLoss); i >= 0 {
+		if a.disconnect = reports[i]; a.fatal == nil {
+			a.from = max(a.from, reports[i].At)
+		}
+		a.judgeBy(reports[i:], an.electionTimeout)
+	}
+	return a
 }
 
-// isConfirmedByPeers reports whether the other members' logs show that the process ended and didn't
-// come back.
-func (a *absence) isConfirmedByPeers() bool {
-	if a.disconnect == nil || a.fault == nil && a.disconnect.Fault == fact.FaultTimeout {
-		return false
+// judgeBy finds out from the peers' reports about an absence, which begin with a.disconnect, how the member failed.
+func (a *absence) judgeBy(reports []*fact.Fact, electionTimeout record.Time) {
+	broke, ended := false, false
+	for _, f := range reports {
+		if !isLoss(f) {
+			break
+		}
+		if f.Fault == fact.FaultRefused && (a.fault == nil || a.fault.Fault != fact.FaultRefused) || a.fault == nil && (f.Fault == fact.FaultClosed || f.Fault == fact.FaultEnded) {
+			a.fault = f
+		}
+		broke = broke || f.Fault == fact.FaultClosed && f.At < a.from+electionTimeout
+		ended = ended || f.Fault == fact.FaultEnded
 	}
-	return !slices.ContainsFunc(factsBetween(a.member.peerReports, a.from+clockNoise, a.to), isContact)
+	a.sudden = broke && !ended && a.last != nil
 }
+
+// reconnectMax is the longest time that a member needs to replace a closed connection.
+const reconnectMax = 200 * record.Millisecond
 
 // findAbsencesFromPeers finds a member's absences in a period that its own log does not cover.
 func (an *analysis) findAbsencesFromPeers(m *member, from, to record.Time) {
-	var a *absence
-	end := func(at record.Time, back bool, contact *fact.Fact) {
-		if a != nil {
-			a.to, a.returned, a.contact = at, back, contact
-			a.timedOut = a.fault == nil
-			if !a.timedOut || a.to-a.from > an.electionTimeout && an.isLostToAllPeers(a) {
-				an.absences = append(an.absences, a)
-			}
-			a = nil
-		}
-	}
-	for _, f := range factsBetween(m.peerReports, from, to-1) {
-		if isContact(f) {
-			end(f.At, true, f)
+	joined, isNew := an.firstStart(m)
+	for reports := factsBetween(m.peerReports, from, to-1); len(reports) > 0; {
+		if !isLoss(reports[0]) {
+			reports = reports[1:]
 			continue
 		}
-		if a == nil {
-			a = &absence{member: m, from: f.At, disconnect: f, last: an.lastFactBefore(m, f.At)}
+		first, n := reports[0], len(reports)
+		a := &absence{member: m, from: first.At, to: min(to, an.end), returned: to <= an.end, disconnect: first, last: an.lastFactBefore(m, first.At)}
+		if len(m.processes) > 0 {
+			a.endedEarlier = a.returned && !m.processes[0].hasStart
 		}
-		if a.fault == nil && f.Fault == fact.FaultClosed || f.Fault == fact.FaultRefused && (a.fault == nil || a.fault.Fault != fact.FaultRefused) {
-			a.fault = f
+		if i := slices.IndexFunc(reports, isContact); i >= 0 {
+			n, a.to, a.returned, a.contact, a.endedEarlier = i, reports[i].At, true, reports[i], false
 		}
+		a.judgeBy(reports[:n], an.electionTimeout)
+		a.timedOut = a.fault == nil
+		a.unseen = !isBreak(first) && !an.ranBefore(m, first.At)
+		switch {
+		case a.unseen && isNew && a.to <= joined+an.gracePeriod() && a.to-a.from < startDelayMax: // a new member is a little late
+		case a.timedOut && (a.to-a.from <= an.electionTimeout || !an.isLostToAllPeers(a)):
+		case a.timedOut && !slices.ContainsFunc(reports[:n], func(f *fact.Fact) bool { return f.Fault == fact.FaultTimeout || f.Kind == fact.PeerInactive }):
+		case a.contact != nil && a.to-a.from < reconnectMax && !a.timedOut && a.fault.Fault != fact.FaultRefused:
+		default:
+			an.absences = append(an.absences, a)
+		}
+		reports = reports[n:]
 	}
-	end(min(to, an.end), to <= an.end, nil)
+}
+
+// ranBefore reports whether a line shows that a member was running before a time.
+func (an *analysis) ranBefore(m *member, at record.Time) bool {
+	return len(m.facts) > 0 && m.facts[0].At < at || slices.ContainsFunc(factsBetween(m.peerReports, an.start, at), isContact) ||
+		slices.ContainsFunc(an.leaderships, func(r *leadership) bool { return r.leader == m && r.from < at })
 }
 
 // lastFactBefore returns a member's last fact before the given time. It returns nil if there is none, or if

@@ -79,7 +79,7 @@ func (an *analysis) findGaps() {
 		if next != nil {
 			g.to = next.from
 			g.coarse = next.began.Coarse
-		} else if r.ended == nil && an.absenceAt(r.leader, an.end) == nil && !an.isLostByAllFollowers(r) {
+		} else if r.ended == nil && !an.leftAfter(r.leader, r.from) && !an.isLostByAllFollowers(r) {
 			continue // this leadership lasts until the end of the logs
 		}
 		an.findCause(g)
@@ -131,14 +131,17 @@ func (an *analysis) isLostByAllFollowers(r *leadership) bool {
 	return others > 0 && lost == others && !r.leader.hasLog
 }
 
-// absenceAt returns the absence of a member at a time, or nil.
-func (an *analysis) absenceAt(m *member, at record.Time) *absence {
-	for _, a := range an.absences {
-		if a.member == m && a.from <= at && at <= a.to {
-			return a
-		}
+// leftAfter reports whether a member's process ended after a time, or the member is out of reach when the logs end.
+func (an *analysis) leftAfter(m *member, at record.Time) bool {
+	return slices.ContainsFunc(an.absences, func(a *absence) bool { return a.member == m && (!a.returned || a.from >= at && !a.timedOut) })
+}
+
+// finalLeadership returns the leadership that lasts until the end of the logs, or nil.
+func (an *analysis) finalLeadership() *leadership {
+	if len(an.leaderships) == 0 || len(an.gaps) > 0 && an.gaps[len(an.gaps)-1].after == nil {
+		return nil
 	}
-	return nil
+	return an.leaderships[len(an.leaderships)-1]
 }
 
 // findCause determines why the leader was lost, and when it stopped working. It tries the detectors in
@@ -245,6 +248,7 @@ func (an *analysis) detectStop(g *leaderGap, noticed record.Time) bool {
 	for _, a := range an.absencesStartingIn(g.before.from, noticed) {
 		if a.member == g.before.leader && !a.timedOut {
 			g.cause, g.from, g.absences = causeStopped, a.from, []*absence{a}
+			g.beganEarlier = a.beganEarlier()
 			if a.hasUnknownStart() && len(an.lostLeaderFacts(g)) > 0 { // The peers received heartbeats until one election timeout before they noticed.
 				g.from, g.beganEarlier = max(a.from, noticed-an.electionTimeout), true
 			}
@@ -278,7 +282,7 @@ func (an *analysis) detectQuorumLoss(g *leaderGap, _ record.Time) bool {
 		members := an.membershipAt(f.At)
 		g.decisive = g.absences[:min(len(g.absences), len(members.voters)-members.quorum()+1)]
 		for _, a := range g.absences {
-			if an.spareVotersAt(a.from) < 0 && !a.hasUnknownStart() { // this absence left the cluster without a majority
+			if an.spareVotersAt(a.from) < 0 && !a.hasUnknownStart() && !a.beganEarlier() { // this absence left the cluster without a majority
 				g.from, g.beganEarlier = min(g.from, a.from), false
 				break
 			}

@@ -121,7 +121,12 @@ func (an *analysis) firstStart(m *member) (at record.Time, is bool) {
 		return 0, false
 	}
 	at = m.peerReports[i].At
-	return at, slices.ContainsFunc(factsBetween(an.facts, at-startDelayMax, at), isFirstStart)
+	return at, an.wasAddedBetween(m, at-startDelayMax, at) || slices.ContainsFunc(factsBetween(an.facts, at-startDelayMax, at), isFirstStart)
+}
+
+// wasAddedBetween reports whether a member was added to the cluster between two times.
+func (an *analysis) wasAddedBetween(m *member, from, to record.Time) bool {
+	return !an.membershipAt(from).has(m.id) && an.membershipAt(to).has(m.id)
 }
 
 func isFirstStart(f *fact.Fact) bool { return f.Kind == fact.Started && f.Term == 0 }

@@ -17,6 +17,10 @@ type membership struct {
 
 func (m membership) quorum() int { return len(m.voters)/2 + 1 }
 
+func (m membership) has(id fact.ID) bool {
+	return slices.Contains(m.voters, id) || slices.Contains(m.learners, id)
+}
+
 func (m membership) equal(o membership) bool {
 	return slices.Equal(m.voters, o.voters) && slices.Equal(m.learners, o.learners)
 }
@@ -164,7 +168,7 @@ func (an *analysis) membershipAt(at record.Time) membership {
 // wasRemoved reports whether a member no longer belongs to the cluster when the logs end.
 func (an *analysis) wasRemoved(m *member) bool {
 	last := an.memberships[len(an.memberships)-1]
-	return len(an.memberships) > 1 && !slices.Contains(last.voters, m.id) && !slices.Contains(last.learners, m.id)
+	return len(an.memberships) > 1 && !last.has(m.id)
 }
 
 // absentVoters returns the absences of voters at a time.

@@ -30,8 +30,9 @@ type Reader struct {
 	partial        bool      // a call of Read failed before the end of its log
 	readErrors     []error   // the errors of ReadAll
 	warnings       warningStore
-	orphans        []*fact.Fact // the facts that belong to no known cluster
-	analyses       []*analysis  // the cached result of analyse
+	orphans        []*fact.Fact             // the facts that belong to no known cluster
+	foundings      map[fact.ID][]*fact.Fact // for each member, the lines in which it started in a cluster of its own
+	analyses       []*analysis              // the cached result of analyse
 }
 
 // file holds the name and the statistics of a log file.
@@ -167,6 +168,7 @@ func (r *Reader) advanceStream(rec *record.Record, kind fact.Kind, writers map[s
 
 // keep stores a fact, or counts it as a repeat. It returns an error if the fact exceeds a limit.
 func (r *Reader) keep(s *stream, f *fact.Fact) error {
+	s.describeProcess(f)
 	if r.merge(s, f) {
 		return nil
 	}

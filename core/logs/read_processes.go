@@ -1,6 +1,9 @@
 package logs
 
 import (
+	"cmp"
+	"strings"
+
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
 )
@@ -11,11 +14,15 @@ type process struct {
 	from, to  record.Time
 	firstLine int // the number of the process's first line in the file
 	member    fact.ID
+	name      string  // the member's name, if the process logged its settings
+	cluster   fact.ID // the id of the cluster, if the process logged it
 
 	hasFact  bool // at least one of the process's lines has a fact
 	hasStart bool // the log shows the process starting
 	starting bool // the process is still starting up: it has not logged newRaft yet
-	ended    bool // the process's last fact is a stop signal or a fatal error
+	ended    bool // the process has logged that it shuts down, or a fatal error
+
+	failedAt record.Time // the time of the process's first fatal error; 0 if it has none
 }
 
 // startLine describes a line that may turn out to be the first of a new process.
@@ -34,14 +41,24 @@ func (s *stream) trackProcess(o startLine) {
 	}
 	last := &s.processes[len(s.processes)-1]
 	o.afterFact = last.hasFact
+	if o.kind == fact.None && o.at > o.before+preambleMax {
+		s.preamble = o
+	}
 	switch {
 	case isLaunchLine(o.kind) && (!last.starting || last.ended):
-		last = s.beginProcess(o)
+		if s.preamble.line > last.firstLine && o.at <= s.preamble.at+preambleMax {
+			last = s.beginProcess(s.preamble)
+		} else {
+			last = s.beginProcess(o)
+		}
 	case o.kind == fact.Started && !last.starting:
 		if s.pendingStart.kind == fact.None {
 			s.pendingStart = o
 		}
 		last = s.beginProcess(s.pendingStart)
+	case last.failedAt > 0 && o.at > last.failedAt+exitDelayMax: // The log lacks the start, but only a new process can have written this line.
+		last = s.beginProcess(o)
+		last.hasStart, last.starting = false, o.kind == fact.SwitchedConfig
 	case o.kind == fact.SwitchedConfig, o.kind == fact.BecameFollower && s.pendingStart.kind != fact.SwitchedConfig:
 		s.pendingStart = o // a new process logs these lines just before newRaft, so they may mark a start
 	case o.kind != fact.None && o.kind != fact.BecameFollower:
@@ -49,8 +66,30 @@ func (s *stream) trackProcess(o startLine) {
 	}
 	last.hasFact = last.hasFact || o.kind != fact.None
 	last.starting = isLaunchLine(o.kind) || last.starting && o.kind != fact.Started
-	last.ended = o.kind == fact.Signal || o.kind == fact.FatalError || last.ended && o.kind == fact.None
+	last.ended = last.ended || o.kind == fact.Signal || o.kind == fact.Closing
 	last.to = o.at
+	if o.kind != fact.None {
+		s.preamble = startLine{}
+	}
+}
+
+// preambleMax is how long before its first known line a process may have started. The first lines differ between releases and
+// setups, but they come in a burst after a silence.
+const preambleMax = 100 * record.Millisecond
+
+// exitDelayMax is how long a process may go on logging after a fatal error.
+const exitDelayMax = 2 * record.Second
+
+// describeProcess notes what a fact says about the current process.
+func (s *stream) describeProcess(f *fact.Fact) {
+	p := &s.processes[len(s.processes)-1]
+	p.cluster = cmp.Or(p.cluster, f.Cluster)
+	switch f.Kind {
+	case fact.Named:
+		p.name, _, _ = strings.Cut(f.Text, "\n")
+	case fact.FatalError:
+		p.hasFact, p.ended, p.failedAt = true, true, cmp.Or(p.failedAt, s.now)
+	}
 }
 
 // isLaunchLine reports whether a process writes such a line only when it starts, before newRaft.
@@ -88,7 +127,7 @@ func (m *member) mergeProcesses() {
 			continue
 		}
 		overlaps := next.from < last.to-backwardJumpMax || next.from < last.to && next.stream != last.stream
-		if !overlaps && (!last.starting || last.ended) && (next.hasStart || m.refusedConnections(last.to, next.from)) {
+		if !overlaps && (!last.starting || last.ended) && (next.hasStart || last.failedAt > 0 && next.from > last.failedAt+exitDelayMax || m.refusedConnections(last.to, next.from)) {
 			all = append(all, next)
 			continue
 		}
@@ -96,7 +135,8 @@ func (m *member) mergeProcesses() {
 		if next.to >= last.to {
 			last.stream, last.to = next.stream, next.to
 			if next.hasFact {
-				last.starting, last.ended = next.starting, next.ended
+				last.starting, last.ended = next.starting, last.ended || next.ended
+				last.name, last.failedAt = cmp.Or(last.name, next.name), cmp.Or(last.failedAt, next.failedAt)
 			}
 		}
 	}

@@ -111,7 +111,7 @@ func TestOnlyTheLinesOfRaft(t *testing.T) {
 	t.Parallel()
 	for folder, says := range map[string]string{
 		"healthy-start": "There was no trouble.",
-		"leader-killed": "S2, the leader of term 2, stopped suddenly between 16:06:08.262 and 16:06:24.409",
+		"leader-killed": "S2, the leader of term 2, stopped between 16:06:08.262 and 16:06:24.409",
 	} {
 		all := plain(t, sample(t, folder+"/*"))
 		for i := range all {
@@ -120,7 +120,7 @@ func TestOnlyTheLinesOfRaft(t *testing.T) {
 		}
 		text := explain(t, read(t, all), logs.Options{})
 		require.Contains(t, text, says)
-		require.Equal(t, strings.Count(says, "stopped suddenly"), strings.Count(text, "stopped suddenly between"))
+		require.Equal(t, strings.Count(says, "stopped between"), strings.Count(text, "stopped between"))
 	}
 }
 
@@ -142,7 +142,7 @@ func TestAMixtureWithClocksThatDisagree(t *testing.T) {
 		}
 	}
 	text := explain(t, read(t, []log{{"all.log", strings.Join(lines, "")}}), logs.Options{})
-	require.Contains(t, text, "because its leader, S3, stopped.")
+	require.Contains(t, text, "because its leader, etcd-2, stopped.")
 	require.Contains(t, text, "The clock of etcd-3 is 3.0 s ahead of the others")
 	require.NotContains(t, text, "etcd-1 stopped")
 	require.NotContains(t, text, "etcd-3 stopped")

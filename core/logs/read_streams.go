@@ -3,6 +3,7 @@ package logs
 import (
 	"maps"
 	"sort"
+	"strings"
 
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
@@ -22,6 +23,7 @@ type stream struct {
 	zoned        bool                       // the lines state their time zone
 	noYear       bool                       // the timestamps have no year
 	pendingStart startLine                  // the first line of a process that may be starting
+	preamble     startLine                  // the first line after the last silence, if no line since has a fact
 	latest       [fact.KindCount]*fact.Fact // the last fact of each kind
 }
 
@@ -106,6 +108,7 @@ func (r *Reader) assignWriters() {
 		ofGroup[i] = groups[name]
 		maps.Copy(ofGroup[i], ofFile[i])
 	}
+	bearers := r.membersByName(func(s *stream, process int) fact.ID { return soleMember(writers[first[s.index]+process]) })
 	for i, s := range r.streams {
 		of := writers[first[i] : first[i]+len(s.processes)]
 		all := map[fact.ID]bool{}
@@ -114,7 +117,7 @@ func (r *Reader) assignWriters() {
 			maps.Copy(all, ids)
 		}
 		for j := range s.processes {
-			s.processes[j].member = soleMember(of[j], all, ofFile[s.file], ofGroup[s.file])
+			s.processes[j].member = soleMember(of[j], bearers[s.processes[j].name], all, ofFile[s.file], ofGroup[s.file])
 		}
 	}
 	for f := range r.facts {
@@ -124,6 +127,43 @@ func (r *Reader) assignWriters() {
 			}
 		}
 	}
+}
+
+// membersByName returns the id of each name that only one member has. A process that fails early logs only its name. writer returns the id
+// that a process has logged, or 0.
+func (r *Reader) membersByName(writer func(s *stream, process int) fact.ID) map[string]map[fact.ID]bool {
+	all := map[string]map[fact.ID]bool{}
+	add := func(name string, id fact.ID) {
+		if name == "" || name == "default" || id == 0 {
+			return
+		}
+		if all[name] == nil {
+			all[name] = map[fact.ID]bool{}
+		}
+		all[name][id] = true
+	}
+	names := map[string]string{} // keyed by peer URL
+	for f := range r.facts {
+		switch s := r.streams[f.Stream]; f.Kind {
+		case fact.Named, fact.InitialCluster:
+			for pair := range strings.SplitSeq(f.Text[strings.IndexByte(f.Text, '\n')+1:], ",") {
+				if name, url, is := strings.Cut(pair, "="); is {
+					names[url] = name
+				}
+			}
+			at := s.processAt(f.Line)
+			add(s.processes[at].name, writer(s, at))
+		case fact.Published:
+			add(f.Text, f.Member)
+		}
+	}
+	for f := range r.facts {
+		if f.Kind == fact.AddedMember {
+			add(names[strings.Trim(f.Text, `[]"`)], f.Peer)
+		}
+	}
+	maps.DeleteFunc(all, func(_ string, ids map[fact.ID]bool) bool { return len(ids) > 1 })
+	return all
 }
 
 // fileWriters returns the member that wrote each file, or 0 if there are several.

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
 )
@@ -83,6 +84,9 @@ func (r *Reader) noteWarning(rec *record.Record, f *fact.Fact, from origin) {
 	verdict, ofEtcd := fact.MatchSign(rec, f, fact.Classify(rec, f))
 	if verdict == fact.Harmless || rec.Foreign && f.Kind == fact.None {
 		return
+	}
+	if rec.Level == 0 && f.Kind == fact.KnownSign && f.Peer == 0 && f.Cause().Rank == cause.Fatal { // The journal has lost the level.
+		f.Kind, f.Text = fact.FatalError, f.Quote
 	}
 	file := &r.files[from.file]
 	file.hasWarnings = true

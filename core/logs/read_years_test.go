@@ -30,7 +30,7 @@ func TestAJournalThatBeginsInTheNewYear(t *testing.T) {
 	for _, order := range [][]log{{all[0], all[1], all[2]}, {all[2], all[0], all[1]}} {
 		text := explain(t, read(t, order), logs.Options{})
 		require.NotContains(t, text, "clock")
-		require.Contains(t, text, "host2, the leader of term 2, stopped suddenly between 31 Dec 23:59:52")
+		require.Contains(t, text, "host2, the leader of term 2, stopped between 31 Dec 23:59:52")
 		require.Contains(t, text, "host1 has led since 1 Jan 00:00:00")
 	}
 }

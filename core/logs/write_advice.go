@@ -77,7 +77,7 @@ func (w *reportWriter) writeAdvice() {
 	}
 	var sudden []string
 	for _, a := range w.absences {
-		if a.signal == nil && a.fatal == nil && !a.timedOut && !w.endsByItself(a.member) && !slices.Contains(sudden, a.member.name) {
+		if a.signal == nil && a.fatal == nil && !a.timedOut && !a.unseen && !w.endsByItself(a.member) && !slices.Contains(sudden, a.member.name) {
 			sudden = append(sudden, a.member.name)
 		}
 	}

@@ -154,9 +154,11 @@ func (a *absence) openQuestion() string {
 	switch {
 	case a.fatal != nil || a.timedOut:
 		return ""
+	case a.unseen:
+		return "Whether %s ran at that address before."
 	case a.signal != nil:
 		return "Who or what sent the stop signal to %s, and why."
-	case a.last == nil:
+	case !a.sudden:
 		return "Whether %s stopped on purpose, and why."
 	case a.hostWasUp():
 		return "Why %s stopped: killed, out of memory or an error whose text went elsewhere."

@@ -102,9 +102,13 @@ func (a *absence) stopPhrase() string {
 		return "was told to stop"
 	case a.fatal != nil:
 		return "ended with an error"
+	case a.timedOut && a.unseen:
+		return "could not be reached"
 	case a.timedOut:
 		return "could no longer be reached"
-	case a.last == nil:
+	case a.unseen:
+		return "refused connections"
+	case !a.sudden:
 		return "stopped"
 	}
 	return "stopped suddenly"
@@ -119,15 +123,28 @@ func (w *reportWriter) explainStop(a *absence, subject string) []Claim {
 		return []Claim{w.claim([]*fact.Fact{a.signal}, "%s was told to stop at %s by the signal %s.", subject, w.formatTime(a.signal.At, a.signal.Coarse), w.options.quote(a.signal.Text))}
 	case a.timedOut:
 		return []Claim{w.claim([]*fact.Fact{a.disconnect}, "Connections to %s got no answer. These logs cannot tell whether it was cut off, frozen or switched off.", subject)}
+	case a.unseen:
+		return []Claim{w.claim([]*fact.Fact{a.fault}, "%s refused connections at %s, and no earlier line shows it running.", subject, w.formatTime(a.fault.At, a.fault.Coarse))}
+	case a.closing != nil:
+		return []Claim{w.claim([]*fact.Fact{a.closing}, "%s shut down at %s; its log does not say why.", subject, w.formatTime(a.from, a.closing.Coarse))}
+	}
+	sign := "its log does not say how"
+	switch {
+	case a.sudden:
+		sign = "its log ends without a word"
+	case a.beganEarlier():
+		sign = "connections to it failed"
+	case a.disconnect != nil:
+		sign = "its connections broke"
 	}
 	if a.hasUnknownStart() {
-		return []Claim{w.claim([]*fact.Fact{a.last}, "%s stopped suddenly between %s and %s: its log ends without a word.", subject, w.formatTime(a.from, false), w.formatTime(a.to, false))}
+		return []Claim{w.claim([]*fact.Fact{a.last}, "%s %s between %s and %s: %s.", subject, a.stopPhrase(), w.formatTime(a.from, false), w.formatTime(a.to, false), sign)}
 	}
-	sign := "its connections broke"
-	if a.last != nil {
-		sign = "its log ends without a word"
+	at := "at"
+	if a.beganEarlier() {
+		at = "before"
 	}
-	claims := []Claim{w.claim([]*fact.Fact{a.last, a.disconnect}, "%s %s at %s: %s.", subject, a.stopPhrase(), w.formatTime(a.from, a.disconnect != nil && a.disconnect.Coarse), sign)}
+	claims := []Claim{w.claim([]*fact.Fact{a.last, a.disconnect}, "%s %s %s %s: %s.", subject, a.stopPhrase(), at, w.formatTime(a.from, a.disconnect.Coarse), sign)}
 	if a.hostWasUp() {
 		claims = append(claims, w.claim([]*fact.Fact{a.fault}, "Its host still answered, but refused connections: the process was gone, not the network."))
 	}
@@ -136,15 +153,28 @@ func (w *reportWriter) explainStop(a *absence, subject string) []Claim {
 
 // explainReturn says whether and when an absent member came back.
 func (w *reportWriter) explainReturn(a *absence) []Claim {
-	if !a.returned {
+	switch f := w.foundingDuring(a); {
+	case f != nil:
+		return []Claim{w.claim([]*fact.Fact{f}, "At %s, %s started with another cluster id. It had founded a cluster of its own, so for this one it stayed away.", w.formatTime(f.At, f.Coarse), a.member.name)}
+	case !a.returned && a.unseen:
+		return []Claim{w.claim(nil, "%s never connects in these logs.", a.member.name)}
+	case !a.returned:
 		return []Claim{w.claim(nil, "%s does not come back in these logs.", a.member.name)}
-	}
-	if a.timedOut {
+	case a.endedEarlier:
+		return []Claim{w.claim(nil, "%s was running again by %s.", a.member.name, w.formatTime(a.to, false))}
+	case a.unseen:
+		return []Claim{w.claim([]*fact.Fact{a.contact}, "%s was running from %s.", a.member.name, w.formatTime(a.to, false))}
+	case a.timedOut:
 		return []Claim{w.claim([]*fact.Fact{a.contact}, "%s could be reached again at %s.", a.member.name, w.formatTime(a.to, false))}
 	}
 	away := formatDuration(a.to - a.from)
-	if a.hasUnknownStart() {
+	switch {
+	case a.to-a.from < record.Millisecond: // The log has only whole seconds, or no times.
+		return []Claim{w.claim(nil, "%s started again at %s.", a.member.name, w.formatTime(a.to, true))}
+	case a.hasUnknownStart():
 		away = "up to " + away
+	case a.beganEarlier():
+		away = "at least " + away
 	}
 	f := w.rejoinFact(a)
 	if f == nil || f == a.contact {
@@ -155,7 +185,11 @@ func (w *reportWriter) explainReturn(a *absence) []Claim {
 
 // rejoinFact returns the line that shows a member back in the cluster after an absence, or nil.
 func (an *analysis) rejoinFact(a *absence) *fact.Fact {
-	return cmp.Or(an.firstLeaderFact(a.member, a.to), a.contact)
+	f := an.firstLeaderFact(a.member, a.to)
+	if f == nil || slices.ContainsFunc(an.absencesStartingIn(a.to, f.At), func(next *absence) bool { return next != a && next.member == a.member }) {
+		return a.contact
+	}
+	return f
 }
 
 // firstLeaderFact returns the first line after the given time in which a member becomes leader or learns of
@@ -180,8 +214,11 @@ func (an *analysis) rolePhrase(f *fact.Fact) string {
 // explainStaleLeader says for how long the old leader did not notice that it had been replaced.
 func (w *reportWriter) explainStaleLeader(g *leaderGap) []Claim {
 	old, end := g.before.leader, g.before.ended
-	if end == nil || end.At <= g.to+w.electionTimeout || g.cause == causeStopped {
+	if end == nil || end.At <= g.to+w.electionTimeout {
 		return nil
+	}
+	if slices.ContainsFunc(w.absencesStartingIn(g.before.from, end.At), func(a *absence) bool { return a.member == old && !a.timedOut }) {
+		return nil // The line is from the next process, and every process begins as a follower.
 	}
 	next, then := w.firstLeaderFact(old, end.At), ""
 	if next != nil {

@@ -76,12 +76,15 @@ func (w *reportWriter) pendingIncidents() (all []pendingIncident) {
 		}
 	}
 	alarms := map[string]bool{}
+	copied := map[*member]*fact.Fact{} // the last line about a snapshot for each member
 	for _, f := range w.facts {
-		switch {
-		case f.Kind == fact.RestoredSnapshot && f.Member != 0:
-			add(f.At, record.Second, func() Incident { return w.snapshotIncident(f, w.byID[f.Member].name) })
-		case f.Kind == fact.SnapshotSent && f.Peer != 0 && !w.byID[f.Peer].hasLog:
-			add(f.At, record.Second, func() Incident { return w.snapshotIncident(f, w.byID[f.Peer].name) })
+		switch m := w.snapshotReceiver(f); {
+		case m != nil:
+			// raft logs one snapshot in two lines, the leader logs it too, and the leader may try several times.
+			if last := copied[m]; last == nil || f.At-last.At > w.gracePeriod() && f.Last.Index != last.Last.Index {
+				add(f.At, record.Second, func() Incident { return w.snapshotIncident(f, m.name) })
+			}
+			copied[m] = f
 		case f.Kind == fact.Alarm && !alarms[f.Text]: // every member logs the alarm, so report it only once
 			alarms[f.Text] = true
 			add(f.At, record.Day, func() Incident { return w.alarmIncident(f) })
@@ -104,6 +107,25 @@ func (w *reportWriter) alarmIncident(f *fact.Fact) Incident {
 	return i
 }
 
+// snapshotReceiver returns the member that got a snapshot according to a fact. It returns nil if the fact is about something
+// else or about a new member, which starts with a snapshot as a matter of course.
+func (an *analysis) snapshotReceiver(f *fact.Fact) *member {
+	var m *member
+	switch {
+	case f.Kind == fact.RestoredSnapshot:
+		m = an.byID[f.Member]
+	case f.Kind == fact.SnapshotSent && f.Peer != 0 && !an.byID[f.Peer].hasLog:
+		m = an.byID[f.Peer]
+	}
+	if m == nil {
+		return nil
+	}
+	if at, isNew := an.firstStart(m); isNew && (f.At-at).Abs() < startDelayMax {
+		return nil
+	}
+	return m
+}
+
 // snapshotIncident explains that a member got a snapshot.
 func (w *reportWriter) snapshotIncident(f *fact.Fact, name string) Incident {
 	return Incident{When: w.formatTime(f.At, f.Coarse), Title: name + " got a full copy of the data", Claims: []Claim{
@@ -112,8 +134,11 @@ func (w *reportWriter) snapshotIncident(f *fact.Fact, name string) Incident {
 
 // title returns the title of the absence's incident.
 func (a *absence) title() string {
-	if a.timedOut {
+	if a.timedOut || a.unseen {
 		return a.member.name + " could not be reached"
+	}
+	if a.failedStart {
+		return a.member.name + " failed to start"
 	}
 	return a.member.name + " stopped"
 }

@@ -113,6 +113,8 @@ func (w *reportWriter) summariseGap(g *leaderGap, several bool) Claim {
 		begin = "The cluster lost its leader,"
 	case g.after == nil && g.cause == causeNoQuorum:
 		begin = fmt.Sprintf("No write could succeed from %s on,", w.formatTime(g.from, true))
+	case g.after == nil && g.hasUnknownStart():
+		begin = fmt.Sprintf("The cluster lost its leader some time after %s,", w.formatTime(g.from, true))
 	case g.after == nil:
 		begin = fmt.Sprintf("The cluster lost its leader at %s,", w.formatTime(g.from, true))
 	case several:
@@ -191,7 +193,7 @@ func (w *reportWriter) summariseRecovery(g *leaderGap) (claims []Claim) {
 		}
 	}
 	switch {
-	case g.after == nil:
+	case w.finalLeadership() == nil:
 		claims = append(claims, w.claim(nil, "Nobody leads at the end of these logs."))
 	case last == g.after && last.ended == nil:
 		claims = append(claims, w.claim(append(proofs, last.began), "%s%s has led since %s%s.", back, last.leader.name, w.formatStart(last), w.logEndClause()))

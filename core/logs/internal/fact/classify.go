@@ -86,8 +86,8 @@ func (f *Fact) verdict(level byte, cause []byte) Verdict {
 // isDisconnect reports whether an error only says that one end of a connection has gone away. DNS and TLS
 // errors don't count, because they point to a separate problem.
 func isDisconnect(cause []byte) bool {
-	return !containsAny(cause, "lookup ", "x509", "tls:", "TLS") && (classifyFault(cause) != FaultOther ||
-		containsAny(cause, "context canceled", "use of closed network connection", "failed to find local node", "Server closed", "server closed"))
+	fault := classifyFault(cause)
+	return fault != FaultSetup && fault != FaultOther
 }
 
 // matchSecondary fills in f if the record is a secondary message.
@@ -109,10 +109,10 @@ func (f *Fact) matchSecondary(r *record.Record, cause []byte) {
 	}
 }
 
-// readCommonFields reads the fields that mean the same in all records: the writer, the peer and the duration.
+// readCommonFields reads the fields that mean the same in all records: the writer, the peer, their clusters and the duration.
 func (f *Fact) readCommonFields(fields record.Fields) {
 	for name, value := range fields.All {
-		if s := fieldSlots[string(name)]; s == slotSelf || s == slotPeer || s == slotTook {
+		if s := fieldSlots[string(name)]; s == slotSelf || s == slotPeer || s == slotTook || s == slotClusterID || s == slotPeerClusterID {
 			f.setSlot(s, value)
 		}
 	}

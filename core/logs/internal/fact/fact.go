@@ -28,6 +28,8 @@ type Fact struct {
 	Peer   ID // the other member that the record is about, such as a message's sender or recipient
 	Other  ID // a third member: the previous leader or the previous vote
 
+	Cluster, PeerCluster ID // the ids of the clusters of Member and Peer, if the record has them
+
 	Term     uint64
 	PeerTerm uint64 // the peer's term
 	Last     Entry  // the last entry in Member's Raft log
@@ -48,10 +50,13 @@ type Fact struct {
 type Fault uint8
 
 const (
-	FaultNone    Fault = iota
-	FaultClosed        // the other side closed the connection, as happens when its process ends
-	FaultRefused       // the host answers, but nothing listens there
-	FaultTimeout       // no answer at all
+	FaultNone      Fault = iota
+	FaultClosed          // the connection broke, as happens when the process at its other end dies
+	FaultEnded           // the other side ended the connection in good order, as it does when it shuts down
+	FaultCancelled       // the writer itself ended the connection or the request
+	FaultSetup           // a name, a certificate or a cluster id is wrong, which doesn't show whether the other side runs
+	FaultRefused         // the host answers, but nothing listens there
+	FaultTimeout         // no answer at all
 	FaultOther
 )
 
@@ -101,6 +106,7 @@ const (
 	ClockDiffers
 	SnapshotSent
 	Signal          // received a signal to shut down; Text is the signal's name
+	Closing         // is shutting down in good order, for any reason
 	Published       // has published its attributes, and so has applied all entries from before its start
 	Launched        // logged one of the first lines of a new process
 	Named           // logged its settings at startup; Text is its name and Took its election timeout
@@ -110,7 +116,7 @@ const (
 	PromotedMember  // promoted the learner Peer
 	RemovedMember   // removed Peer
 	Alarm           // an alarm was raised; Text is its name
-	FatalError      // a fatal error; Text is the error, or else the message
+	FatalError      // an error that ends the process; Text is the error, or else the message
 
 	// Secondary messages, which only Classify finds.
 	Routine           // a message that is known to be harmless

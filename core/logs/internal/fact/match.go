@@ -50,23 +50,29 @@ func Match(r *record.Record, f *Fact) bool {
 	}
 	switch {
 	case r.JSON:
-		f.Kind = jsonKinds[string(r.Message)]
-		if f.Kind != None {
+		f.Kind = jsonKinds[string(bytes.TrimRight(r.Message, " "))]
+		if f.Kind != None && f.Kind != FatalError {
 			if f.readFields(r.Fields) {
 				return true
 			}
 			*f = base
 			return false
 		}
-	case matchAny(serverPatterns, r.Message, f, base):
+	case matchAny(serverPatterns, r.Message, f, base) && f.Kind != FatalError:
 		return true
 	}
-	if r.Fatal() && !r.Foreign {
+	if r.Fatal() && !r.Foreign || f.Kind == FatalError && !isOtherServerError(r) {
 		*f = base
 		f.Kind, f.Text = FatalError, quoteOf(r)
 		return true
 	}
+	f.Kind = None
 	return false
+}
+
+// isOtherServerError reports whether a record has the message "server error", as many programs' records do, but not from etcd.
+func isOtherServerError(r *record.Record) bool {
+	return string(r.Message) == "server error" && len(r.Cause()) > 0 && !r.FromEtcd()
 }
 
 func matchAny(patterns []pattern, message []byte, f *Fact, base Fact) bool {

@@ -107,7 +107,7 @@ func TestRequests(t *testing.T) {
 		"a failed read":    {"request stats", `,"response type":"/etcdserverpb.KV/Range","response size":0}`, Fact{Kind: FailedRead}},
 		"a failed Txn":     {"request stats", `,"response type":"/etcdserverpb.KV/Txn","response size":0,"request content":""}`, Fact{Kind: FailedRequest}},
 		"another call":     {"request stats", `,"response type":"/etcdserverpb.Maintenance/Status","response size":-1}`, Fact{}},
-		"a broken read":    {"apply request took too long", `,"took":"2s","prefix":"read-only range ","request":"key:\"/a\" ","response":"","error":"context canceled"}`, Fact{Kind: SlowFailedRead, Took: 2_000_000, Fault: FaultOther}},
+		"a broken read":    {"apply request took too long", `,"took":"2s","prefix":"read-only range ","request":"key:\"/a\" ","response":"","error":"context canceled"}`, Fact{Kind: SlowFailedRead, Took: 2_000_000, Fault: FaultCancelled}},
 		"a slow read":      {"apply request took too long", `,"took":"2s","prefix":"read-only range ","request":"key:\"/a\" ","response":"size:4"}`, Fact{Kind: SlowRequest, Took: 2_000_000}},
 		"an applied write": {"apply request took too long", `,"took":"1.4s","request":"header:<ID:79 > put:<key:\"/a>\" value_size:64 >"}`, Fact{Kind: SlowRequest, Took: 1_400_000, Text: `key:"/a>" value_size:64`}},
 	} {

@@ -28,10 +28,12 @@ const (
 	slotVoters // everything after "voters="
 	slotFault
 	slotText
+	slotClusterID
 
-	slotAttributes // a JSON field with a member's attributes: {Name:etcd-1 ClientURLs:[...]}
-	slotCluster    // the JSON field "initial-cluster"
-	slotLearner    // the JSON field "added-peer-is-learner"
+	slotPeerClusterID // the JSON field "remote-peer-cluster-id"
+	slotAttributes    // a JSON field with a member's attributes: {Name:etcd-1 ClientURLs:[...]}
+	slotCluster       // the JSON field "initial-cluster"
+	slotLearner       // the JSON field "added-peer-is-learner"
 
 	slotMethod   // a request's gRPC method: /etcdserverpb.KV/Put
 	slotResponse // the size of the response; 0 means that the request failed
@@ -43,7 +45,7 @@ var slots = map[string]slot{
 	"*": slotAny, "me": slotSelf, "peer": slotPeer, "other": slotOther, "term": slotTerm, "theirs": slotPeerTerm,
 	"logterm": slotLogTerm, "index": slotIndex, "peerlogterm": slotPeerLogTerm, "peerindex": slotPeerIndex,
 	"took": slotTook, "vote": slotVote, "voters": slotVoters,
-	"fault": slotFault, "text": slotText,
+	"fault": slotFault, "text": slotText, "cluster": slotClusterID,
 }
 
 // segment is a literal text and the slot after it.
@@ -122,6 +124,11 @@ func (f *Fact) setSlot(s slot, text []byte) (ok bool) {
 		return ok && f.Peer != 0
 	case slotOther:
 		f.Other, ok = parseID(text) // 0 is valid here: it means no vote
+	case slotClusterID:
+		f.Cluster, _ = parseID(text) // the line counts even if its end was cut off
+		return true
+	case slotPeerClusterID:
+		f.PeerCluster, ok = parseID(text)
 	case slotTerm:
 		f.Term, ok = parseNumber(text)
 	case slotPeerTerm:
@@ -250,12 +257,18 @@ var durationUnits = map[string]float64{"h": 3600e6, "m": 60e6, "s": 1e6, "ms": 1
 func classifyFault(text []byte) Fault {
 	has := func(words ...string) bool { return containsAny(text, words...) }
 	switch {
+	case has("lookup ", "x509", "tls:", "TLS", "cluster ID mismatch"):
+		return FaultSetup
 	case has("connection refused"):
 		return FaultRefused
 	case has("i/o timeout", "deadline exceeded", "no route to host", "unreachable", "Client.Timeout"):
 		return FaultTimeout
-	case has("EOF", "connection reset", "broken pipe"):
+	case has("unexpected EOF", "connection reset", "broken pipe"):
 		return FaultClosed
+	case has("EOF", "failed to find local node"):
+		return FaultEnded
+	case has("context canceled", "use of closed network connection", "Server closed", "server closed"):
+		return FaultCancelled
 	}
 	return FaultOther
 }

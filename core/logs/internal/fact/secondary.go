@@ -71,7 +71,7 @@ var routineMessages = []string{
 	"recovered store from snapshot at index <index>", "restore compact to <index>", "start to snapshot (<*>)", "saved snapshot at index <index>",
 	"compacted raft log at <index>", "store.index: compact <index>", "finished scheduled compaction at <*>", "purged file <*> successfully",
 	"segmented wal file <*> is created", "starting to defragment the storage backend...", "finished defragmenting the storage backend",
-	"skipped leadership transfer for <*>", "/health OK (status code 200)",
+	"/health OK (status code 200)",
 
 	// Lines that the journal, systemd, grep and Markdown add.
 	"-- Logs begin at <*>", "-- Journal begins at <*>", "-- No entries --", "Starting etcd<*>", "Started etcd<*>", "Starting Etcd<*>", "Started Etcd<*>", "--", "```",
