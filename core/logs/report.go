@@ -29,6 +29,7 @@ type Report struct {
 	Next        []Advice // what to do now, the most urgent first
 	Unknown     []Claim  // what the logs cannot show
 	Members     []Claim  // the members, and whose log is missing
+	Roster      []Member // the members as values, sorted by name
 }
 
 // Incident is one occurrence in the report, such as a lost leader, with its explanation.
@@ -39,6 +40,9 @@ type Incident struct {
 
 	gap *leaderGap // the period without a leader that the incident describes; nil for other incidents
 }
+
+// Time returns When, or "" if the logs have no times.
+func (i Incident) Time() string { return strings.TrimPrefix(i.When, unknownTime) }
 
 // Claim is a sentence with the lines that prove it.
 type Claim struct {
@@ -107,6 +111,7 @@ func (an *analysis) report(o Options) *Report {
 	w.writeUnknowns()
 	w.out.Unknown = append(w.out.Unknown, an.reader.Missing(o)...)
 	w.writeMembers()
+	w.writeRoster()
 	return w.out
 }
 
@@ -196,7 +201,7 @@ func (r *Report) passages(script func(*leaderGap) string) recording.Report {
 		section(title)
 	}
 	for _, incident := range r.Incidents {
-		title := recording.Passage{Kind: recording.Incident, Text: strings.TrimPrefix(incident.When+" "+incident.Title, unknownTime+" ")}
+		title := recording.Passage{Kind: recording.Incident, When: incident.Time(), Text: strings.TrimPrefix(incident.Time()+" "+incident.Title, " ")}
 		if incident.gap != nil && incident.gap.after != nil && script != nil {
 			title.Script = script(incident.gap)
 		}
@@ -221,5 +226,5 @@ func (c Claim) passage(kind recording.Kind) recording.Passage {
 }
 
 func (a Advice) passage() recording.Passage {
-	return recording.Passage{Kind: recording.Point, Text: a.Text, Link: a.Link, Lesson: a.Lesson}
+	return recording.Passage{Kind: recording.Step, Text: a.Text, Link: a.Link, Lesson: a.Lesson}
 }

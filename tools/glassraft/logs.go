@@ -17,6 +17,7 @@ import (
 var logsExamples = []example{
 	{"logs etcd-1.log etcd-2.log etcd-3.log", "explain what happened in a cluster of three"},
 	{"logs -anonymous /var/log/etcd", "write a report that you can share"},
+	{"logs -json /var/log/etcd", "write the report for a program to read"},
 	{"logs -play etcd-1.log etcd-2.log etcd-3.log", "turn an election into a script"},
 }
 
@@ -28,12 +29,15 @@ The report names the lines that prove each sentence. Nothing leaves this machine
 
 func prepareLogs(flags *flag.FlagSet) runFunc {
 	anonymous := flags.Bool("anonymous", false, "replace the names of members, hosts and files, to share the report")
+	asJSON := flags.Bool("json", false, "write the report as JSON, in the format that docs/formats.md describes")
 	play := flags.Bool("play", false, "instead of the report, print a script that repeats the election after the longest time without a leader")
 	term := flags.Uint64("term", 0, "with -play: repeat the election of the term with this `number`")
 	return func(ctx context.Context, files []string, stdout, stderr io.Writer) error {
 		switch {
 		case len(files) == 0:
 			return usageError("no file: want the logs of one or more members, or - for standard input")
+		case *asJSON && *play:
+			return usageError("-json with -play: a script has no JSON form")
 		case *term > 0 && !*play:
 			return usageError("-term %d without -play", *term)
 		}
@@ -66,6 +70,9 @@ func prepareLogs(flags *flag.FlagSet) runFunc {
 		}
 		if err != nil {
 			return err
+		}
+		if *asJSON {
+			return writeJSONReports(stdout, reports)
 		}
 		return writeReports(stdout, reports)
 	}

@@ -141,6 +141,8 @@ func TestLogs(t *testing.T) {
 		{"the script of a term", []string{"-play", "-term", "2", killed}, statusOK, "title S2 wins, as etcd-2 won term 2", ""},
 		{"a term that nobody won", []string{"-play", "-term", "7", killed}, statusFailed, "", "glassraft logs: no won election in term 7 (the logs have terms 2, 3)\n"},
 		{"a term without -play", []string{"-term", "7", killed}, statusUsage, "", "glassraft logs: -term 7 without -play; -h shows the usage\n"},
+		{"a script as JSON", []string{"-json", "-play", killed}, statusUsage, "", "-json with -play"},
+		{"another program's log as JSON", []string{"-json", other}, statusUsage, "", "glassraft logs: "},
 		{"no file", nil, statusUsage, "", "no file: want the logs of one or more members"},
 		{"a missing file", []string{"none.log"}, statusUsage, "", "open none.log: no such file or directory"},
 		{"another program's log", []string{other}, statusUsage, "", "no line of etcd about raft (expected lines such as"},

@@ -38,7 +38,7 @@ func drawReport(b *builder, m *app.Model) {
 // passageClasses holds the CSS class of each kind of passage in a report.
 var passageClasses = [...]string{
 	recording.Summary: "sentence", recording.Section: "section", recording.Incident: "incident",
-	recording.Sentence: "claim", recording.Point: "claim point", recording.Note: "hint",
+	recording.Sentence: "claim", recording.Point: "claim point", recording.Note: "hint", recording.Step: "claim point",
 }
 
 // drawPassage draws a sentence or a heading of the report and, if it is expanded, the log lines that prove it.

@@ -100,7 +100,9 @@ func (c *codec) request(r *Request) {
 func (c *codec) passage(p *Passage) {
 	codeNumber(c, &p.Kind)
 	c.text(&p.Text)
+	c.text(&p.When)
 	c.flags(&p.Guess)
+	codeNumber(c, &p.Status)
 	codeList(c, &p.Lines, c.line)
 	c.text(&p.Link)
 	c.text(&p.Lesson)

@@ -14,6 +14,7 @@ type Report []Passage
 type Passage struct {
 	Kind   Kind
 	Text   string // any text quoted from the logs is between backticks, and contains no backticks itself
+	When   string // of an incident: its time, with which Text begins; empty if the logs have no times
 	Guess  bool   // the sentence is likely true, but the lines do not prove it
 	Status Status // of a sentence of the summary
 	Lines  []Line // the log lines that support the sentence
@@ -33,6 +34,7 @@ const (
 	Sentence             // a sentence about the incident
 	Point                // an item of a list
 	Note                 // a paragraph of its own
+	Step                 // a piece of advice, whose first sentence is a short instruction
 )
 
 // Status marks a sentence about how the cluster is when the logs end.
@@ -68,7 +70,7 @@ func (r Report) String() string {
 				b.WriteByte('\n')
 			}
 			fmt.Fprintf(&b, "**%s.**\n", p.Text)
-		case Sentence, Point:
+		case Sentence, Point, Step:
 			fmt.Fprintf(&b, "- %s\n", p)
 		case Note:
 			fmt.Fprintf(&b, "\n%s\n", p)
