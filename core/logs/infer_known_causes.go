@@ -149,10 +149,8 @@ func (r knownCauses) explain(f *fact.Fact, at record.Time) bool {
 		return is(knownQuorumLoss, f.Member)
 	case fact.Signal:
 		return is(knownShutdown, f.Member)
-	case fact.ClockDiffers:
-		return f.Member != 0 && f.Peer != 0 // The report's summary covers these clock differences.
 	}
-	return f.Kind == fact.Alarm && f.Sign == 0
+	return false
 }
 
 // minorWarningBurstMax is the largest burst of slightly slow requests, or of slightly late heartbeats, that

@@ -35,10 +35,10 @@ func TestNoAllClearWithALineThatIsNotUnderstood(t *testing.T) {
 	peer := regexp.MustCompile(`(\w+) became leader`).FindStringSubmatch(healthyWith(t, "")[1].text)[1]
 	aboutPeer := `,"remote-peer-id":"` + peer + `"`
 	for name, row := range map[string]struct{ lines, says string }{
-		"a warning":                 {warning("warn", `"failed to apply request","error":"etcdserver: no space"`), "One warning: `failed to apply request`, with the error `etcdserver: no space` [etcd-1.log:"},
+		"a warning":                 {warning("warn", `"failed to apply request","error":"a new error"`), "One warning: `failed to apply request`, with the error `a new error` [etcd-1.log:"},
 		"an error":                  {warning("error", `"a new message"`), "One error: `a new message`"},
 		"dpanic":                    {warning("dpanic", `"a new message"`), "One error: `a new message`"},
-		"a fatal error":             {warning("fatal", `"discovery failed","error":"walpb: crc mismatch"`), "One fatal error: `discovery failed`, with the error `walpb: crc mismatch`"},
+		"a fatal error":             {warning("fatal", `"discovery failed","error":"a new error"`), "One fatal error: `discovery failed`, with the error `a new error`"},
 		"an unknown level":          {warning("incident", `"a new message"`), "One line without a level: `a new message`"},
 		"the level comes last":      {`{"msg":"a new message","level":"warn"}` + "\n", "One warning: `a new message`"},
 		"the error comes first":     {`{"caller":"a.go:1","error":"the cause","level":"warn","msg":"a new message"}` + "\n", "`a new message`, with the error `the cause`"},
@@ -46,7 +46,7 @@ func TestNoAllClearWithALineThatIsNotUnderstood(t *testing.T) {
 		"plain text":                {"Killed\n", "One line without a level: `Killed`"},
 		"info as a word":            {"no info about the disk\n", "`no info about the disk`"},
 		"a panic":                   {"panic: boom\n\ngoroutine 1 [running]:\nmain.main()\n\t/src/main.go:7 +0x1d\n", "One fatal error: `panic: boom` [etcd-1.log:N]\n- 3 lines of a stack trace"},
-		"after a line that was cut": {info + "\nfatal error: out of memory\n", "One fatal error: `fatal error: out of memory`"},
+		"after a line that was cut": {info + "\nfatal error: stack overflow\n", "One fatal error: `fatal error: stack overflow`"},
 		"in the same line":          {info + "}panic: boom\n", "`panic: boom`"},
 		"after a lone CR":           {info + "}\r" + warning("warn", `"a new message"`), "a new message"},
 		"etcd 3.3":                  {"2026-12-18 16:05:30.000000 E | rafthttp: a new message\n", "One error: `a new message`"},
@@ -57,20 +57,12 @@ func TestNoAllClearWithALineThatIsNotUnderstood(t *testing.T) {
 		"a wrapper's output":        {"Dec 18 16:05:30 host1 sh[8]: " + info + "}\nDec 18 16:05:30 host1 sh[8]: panic: boom\n", "One fatal error: `panic: boom`"},
 		"Docker":                    {`{"log":"a new message\n","stream":"stderr"}` + "\n", "One line without a level: `a new message`"},
 		"containerd":                {"2026-12-18T16:05:30.1Z stderr F panic: boom\n", "One fatal error: `panic: boom`"},
-		"the console format":        {"2026-12-18T16:05:30.000000Z\twarn\twal/wal.go:1\tslow fdatasync\t{\"error\": \"the cause\"}\n", "One warning: `slow fdatasync`, with the error `the cause`"},
+		"the console format":        {"2026-12-18T16:05:30.000000Z\twarn\twal/wal.go:1\ta new message\t{\"error\": \"the cause\"}\n", "One warning: `a new message`, with the error `the cause`"},
 
 		// A pattern matches these, but the report does not tell of them.
 		"a harmless message with an error": {warning("warn", `"simple token is not cryptographically signed","error":"the cause"`), "`the cause`"},
 		"a usual message as an error":      {warning("error", `"peer became active"`+aboutPeer), "One error: `peer became active`"},
-		"a broken connection":              {warning("warn", `"lost TCP streaming connection with remote peer"`+aboutPeer) + strings.Replace(warning("info", `"peer became active"`+aboutPeer), ":30.", ":31.", 1), "`lost TCP streaming connection with remote peer`"},
-		"a failed probe":                   {warning("warn", `"prober detected unhealthy status","error":"i/o timeout"`+aboutPeer), "`i/o timeout`"},
-		"a very slow request":              {warning("warn", `"apply request took too long","took":"4s"`), "One warning: `apply request took too long`"},
-		"a slow request with an error":     {warning("warn", `"apply request took too long","took":"200ms","error":"etcdserver: no space"`), "`etcdserver: no space`"},
-		"many slow requests":               {strings.Repeat(warning("warn", `"apply request took too long","took":"200ms"`), 40), "40 warnings: `apply request took too long`"},
-		"a burst after a quiet day":        {strings.Repeat(strings.Replace(warning("warn", `"apply request took too long","took":"200ms"`), "-18T", "-19T", 1), 40), "40 warnings: `apply request took too long`"},
-		"a bad certificate as info":        {"2026-12-18 16:05:30.000000 I | embed: rejected connection from \"10.0.0.9:4\" (error \"remote error: tls: bad certificate\", ServerName \"\")\n", "One info line: `rejected connection from"},
 		"a dropped request as info":        {warning("info", `"`+peer+` [term 2] transfer leadership to 7 is in progress; dropping proposal"`), "dropping proposal`"},
-		"a request that failed at once":    {warning("warn", `"request stats","time spent":"1ms","response size":0`), "`request stats`"},
 		"a stop without a signal":          {warning("error", `"setting up serving from embedded etcd failed.","error":"http: Server closed"`), "`http: Server closed`"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -81,9 +73,30 @@ func TestNoAllClearWithALineThatIsNotUnderstood(t *testing.T) {
 			require.Contains(t, summary, "that this report cannot explain.")
 			require.NotContains(t, text, "no trouble")
 			require.NotContains(t, text, "never without a leader")
-			if strings.Contains(row.lines, "took too long") {
-				require.NotContains(t, text, "no request took longer")
-			}
+		})
+	}
+}
+
+func TestNoAllClearWithAKnownCause(t *testing.T) {
+	t.Parallel()
+	peer := regexp.MustCompile(`(\w+) became leader`).FindStringSubmatch(healthyWith(t, "")[1].text)[1]
+	aboutPeer := `,"remote-peer-id":"` + peer + `"`
+	for name, row := range map[string]struct{ lines, cause string }{
+		"a broken connection":           {warning("warn", `"lost TCP streaming connection with remote peer"`+aboutPeer) + strings.Replace(warning("info", `"peer became active"`+aboutPeer), ":30.", ":31.", 1), "peer-connection-lost"},
+		"a failed probe":                {warning("warn", `"prober detected unhealthy status","error":"i/o timeout"`+aboutPeer), "peer-timed-out"},
+		"a very slow request":           {warning("warn", `"apply request took too long","took":"4s"`), "slow-requests"},
+		"a slow request with an error":  {warning("warn", `"apply request took too long","took":"200ms","error":"etcdserver: no space"`), "database-full"},
+		"many slow requests":            {strings.Repeat(warning("warn", `"apply request took too long","took":"200ms"`), 40), "slow-requests"},
+		"a burst after a quiet day":     {strings.Repeat(strings.Replace(warning("warn", `"apply request took too long","took":"200ms"`), "-18T", "-19T", 1), 40), "slow-requests"},
+		"a bad certificate as info":     {"2026-12-18 16:05:30.000000 I | embed: rejected connection from \"10.0.0.9:4\" (error \"remote error: tls: bad certificate\", ServerName \"\")\n", "certificate-refused"},
+		"a request that failed at once": {warning("warn", `"request stats","time spent":"1ms","response size":0`), "slow-response"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			reports, err := read(t, healthyWith(t, row.lines)).Explain(logs.Options{})
+			require.NoError(t, err)
+			require.Contains(t, reports[0].Causes, row.cause)
+			require.NotRegexp(t, "no trouble|never without a leader|no request took longer", reports[0].String())
 		})
 	}
 }
@@ -136,12 +149,12 @@ func TestSkippedFilesLimitTheAllClear(t *testing.T) {
 
 func TestWarningsWithoutALeader(t *testing.T) {
 	t.Parallel()
-	rejected := warning("warn", `"rejected connection","remote-addr":"192.0.2.1:41234","error":"remote error: tls: bad certificate"`)
+	rejected := warning("warn", `"rejected connection","remote-addr":"192.0.2.1:41234","error":"remote error: tls: internal error"`)
 	start := warning("info", `"newRaft aaaaaaaaaaaaaaa1 [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]"`)
 	for _, before := range []string{"", start, start + strings.Repeat(warning("info", `"aaaaaaaaaaaaaaa1 became pre-candidate at term 1"`), 9)} {
 		text := explain(t, read(t, []log{{"a.log", before + strings.Repeat(rejected, 453)}}), logs.Options{})
 		require.True(t, strings.HasPrefix(text, "These logs do not show a leader.\n\nThe logs have 453 warnings or errors that this report cannot explain. "+
-			"The most frequent one is `rejected connection`, with the error `remote error: tls: bad certificate`.\n"), text)
+			"The most frequent one is `rejected connection`, with the error `remote error: tls: internal error`.\n"), text)
 		require.NotContains(t, text, "no trouble")
 	}
 	require.NotContains(t, explain(t, read(t, []log{{"a.log", strings.Repeat(start, 4)}}), logs.Options{}), "no trouble")
@@ -180,7 +193,7 @@ func TestUnexplainedLinesAreGrouped(t *testing.T) {
 	t.Parallel()
 	var lines strings.Builder
 	for i := range 30 {
-		lines.WriteString(warning("warn", fmt.Sprintf(`"rejected connection","error":"read tcp 192.0.2.%d:2380: key \"/a b%c\" of db7.example: i/o timeout"`, i, 'a'+i%26)))
+		lines.WriteString(warning("warn", fmt.Sprintf(`"failed to revoke lease","error":"read tcp 192.0.2.%d:2380: key \"/a b%c\" of db7.example: i/o timeout"`, i, 'a'+i%26)))
 		if i < 4 {
 			lines.WriteString(warning("warn", `"rejected connection","error":"db7.example: bad certificate"`))
 		}
@@ -190,12 +203,12 @@ func TestUnexplainedLinesAreGrouped(t *testing.T) {
 	for o, want := range map[logs.Options][]string{
 		{}: {
 			"One fatal error: `cannot open /var/db7.example`",
-			"30 warnings: `rejected connection`, with the error `read tcp ... key ... of db7.example: i/o timeout`",
+			"30 warnings: `failed to revoke lease`, with the error `read tcp ... key ... of db7.example: i/o timeout`",
 			"4 warnings: `rejected connection`, with the error `db7.example: bad certificate`",
 		},
 		{Anonymous: true}: {
 			"One fatal error: (text left out)",
-			"30 warnings: `rejected connection`, with the error `i/o timeout`",
+			"30 warnings: `failed to revoke lease`, with the error `i/o timeout`",
 			"4 warnings: `rejected connection`, with the error `bad certificate`",
 		},
 	} {

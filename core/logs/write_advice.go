@@ -16,10 +16,10 @@ var adviceByCause = map[gapCause][]Advice{
 		{Text: "A majority replaces a lost leader after one election timeout. --election-timeout sets how long that is.", Link: etcdDocs + "tuning/", Lesson: "lesson.leader-crash"},
 	},
 	causeNoQuorum: {
-		{Text: "Set an alert for each member that is down. The metric etcd_server_has_leader falls to 0 only when the majority is lost.", Lesson: "lesson.checkquorum"},
+		{Text: "Set an alert for each member that is down. The metric etcd_server_has_leader is not enough: it is 0 on any member that does not know a leader, and stays 1 on the others while they have a majority.", Lesson: "lesson.checkquorum"},
 	},
 	causeHigherTerm: {
-		{Text: "Switch on --pre-vote, the default since 3.5: a member then asks whether it could win before it raises its term.", Lesson: "lesson.prevote"},
+		{Text: "Switch on --pre-vote, the default since 3.5. A member then asks whether it could win before it raises its term.", Lesson: "lesson.prevote"},
 		{Text: "Find out what cut the member off. The metric etcd_network_peer_sent_failures_total shows connections that fail.", Link: etcdDocs + "metrics/"},
 	},
 	causeDisk: {
@@ -106,9 +106,6 @@ func (w *reportWriter) writeAdvice() {
 	if len(w.gaps) == 0 && len(w.leaderless) > 0 {
 		add(Advice{Text: "Find out what cut the member off. The metric etcd_network_peer_sent_failures_total shows connections that fail.", Link: etcdDocs + "metrics/", Lesson: "lesson.prevote"})
 	}
-	if slices.ContainsFunc(w.facts, func(f *fact.Fact) bool { return f.Kind == fact.Alarm && f.Text == "NOSPACE" }) {
-		add(Advice{Text: "Compact and defragment the database, then clear the alarm with etcdctl alarm disarm.", Link: etcdDocs + "op-guide/maintenance/"})
-	}
 	for _, m := range w.members {
 		if m.clockOffset != 0 {
 			add(Advice{Text: "Correct the clocks (timedatectl, chronyc tracking). Raft does not need them, but people who read logs do."})
@@ -148,15 +145,10 @@ func (w *reportWriter) repairAdvice() (all []Advice) {
 			text += " Until then, no other member may fail."
 		}
 		all = append(all, Advice{Text: text, Link: etcdDocs + "op-guide/runtime-configuration/", Lesson: "lesson.add-a-node"})
-	case len(back) > 0 && led && len(all) == 0 && w.allowsAllClear() && !w.hasAlarm():
+	case len(back) > 0 && led && len(all) == 0 && w.allowsAllClear():
 		all = append(all, Advice{Text: fmt.Sprintf("These logs show nothing left to repair: when they end, %s leads, and %s %s back.", w.leaderships[len(w.leaderships)-1].leader.name, english.List(back), english.Choose(len(back), "is", "are"))})
 	}
 	return all
-}
-
-// hasAlarm reports whether etcd raised an alarm, which stays until an operator clears it.
-func (an *analysis) hasAlarm() bool {
-	return slices.ContainsFunc(an.facts, func(f *fact.Fact) bool { return f.Kind == fact.Alarm })
 }
 
 // remainingProblem describes a running member's problem at the end of its log, or returns "".

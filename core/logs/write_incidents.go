@@ -75,36 +75,17 @@ func (w *reportWriter) pendingIncidents() (all []pendingIncident) {
 			add(m.processes[0].from, record.Second, func() Incident { return w.restartIncident(m) })
 		}
 	}
-	alarms := map[string]bool{}
 	copied := map[*member]*fact.Fact{} // the last line about a snapshot for each member
 	for _, f := range w.facts {
-		switch m := w.snapshotReceiver(f); {
-		case m != nil:
+		if m := w.snapshotReceiver(f); m != nil {
 			// raft logs one snapshot in two lines, the leader logs it too, and the leader may try several times.
 			if last := copied[m]; last == nil || f.At-last.At > w.gracePeriod() && f.Last.Index != last.Last.Index {
 				add(f.At, record.Second, func() Incident { return w.snapshotIncident(f, m.name) })
 			}
 			copied[m] = f
-		case f.Kind == fact.Alarm && !alarms[f.Text]: // every member logs the alarm, so report it only once
-			alarms[f.Text] = true
-			add(f.At, record.Day, func() Incident { return w.alarmIncident(f) })
 		}
 	}
 	return all
-}
-
-func (w *reportWriter) alarmIncident(f *fact.Fact) Incident {
-	i := Incident{When: w.formatTime(f.At, f.Coarse), Title: "alarm " + f.Text}
-	switch f.Text {
-	case "NOSPACE":
-		i.Claims = []Claim{w.claim([]*fact.Fact{f}, "The database reached its quota. etcd refuses writes until somebody compacts and defragments it and clears the alarm.")}
-	case "CORRUPT":
-		i.Claims = []Claim{w.claim([]*fact.Fact{f}, "The data of the members differ. One of them has a damaged copy.")}
-	default:
-		i.Title = "an unknown alarm"
-		i.Claims = []Claim{w.claim([]*fact.Fact{f}, "etcd raised the alarm %s.", w.options.quote(f.Text))}
-	}
-	return i
 }
 
 // snapshotReceiver returns the member that got a snapshot according to a fact. It returns nil if the fact is about something

@@ -199,7 +199,7 @@ func TestHostileLogsReachTheReport(t *testing.T) {
 	r.ReadAll(hostileLogs("<b>\x1b", false))
 	report := explain(t, r, logs.Options{})
 	for _, phrase := range []string{
-		"raised the alarm `<b>\\x1b`.", "by the signal `<b>\\x1b`.", "ended with an error: `<b>\\x1b`.", "[`<b>\\x1b`:8]",
+		"by the signal `<b>\\x1b`.", "ended with an error: `<b>\\x1b`.", "[`<b>\\x1b`:8]",
 		"`<b>\\x1b4` and ", "reading it failed: `<b>\\x1b`",
 	} {
 		require.Contains(t, report, phrase)

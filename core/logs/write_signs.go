@@ -20,9 +20,16 @@ func (w *reportWriter) signFindings() (all []*finding) {
 	for _, f := range w.signs {
 		byRow[f.Sign] = append(byRow[f.Sign], f)
 	}
+	told := map[cause.Topic]cause.Rank{} // the rank of the finding that stands for each topic
 	for _, row := range slices.Sorted(maps.Keys(byRow)) {
 		slices.SortStableFunc(byRow[row], func(a, b *fact.Fact) int { return cmp.Compare(w.timeOf(a), w.timeOf(b)) })
-		all = append(all, w.signFinding(byRow[row]))
+		found, topic := w.signFinding(byRow[row]), byRow[row][0].Cause().Topic
+		if rank, is := told[topic]; is && topic != 0 && rank <= found.rank {
+			found.rank = cause.Symptom
+		} else if !found.over {
+			told[topic] = found.rank
+		}
+		all = append(all, found)
 	}
 	return all
 }

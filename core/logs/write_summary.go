@@ -60,13 +60,6 @@ func (w *reportWriter) writeSummary() {
 	if i := slices.IndexFunc(w.files, func(name string) bool { return strings.HasPrefix(name, "S") }); w.options.Anonymous && i >= 0 {
 		add(w.claim(nil, "The names are replaced: [%s:108] is line 108 of the log of %[1]s.", w.files[i]))
 	}
-	mentioned := map[*member]bool{}
-	for _, f := range w.facts {
-		if f.Kind == fact.ClockDiffers && f.Member != 0 && f.Peer != 0 && !mentioned[w.byID[f.Peer]] && w.byID[f.Peer].clockOffset == 0 && w.byID[f.Member].clockOffset == 0 {
-			mentioned[w.byID[f.Peer]] = true
-			add(w.claim([]*fact.Fact{f}, "The clocks of %s and %s differ by %s; the line does not say which is right.", w.byID[f.Member].name, w.byID[f.Peer].name, formatDuration(f.Took)))
-		}
-	}
 }
 
 // commonReason returns the most frequent cause of the gaps as a clause, and the number of gaps with that

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"glassraft/core/internal/english"
-	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/quote"
 )
 
@@ -107,8 +106,7 @@ func (an *analysis) allowsAllClear() bool {
 
 // writeAllClear says that there was no trouble, unless something leaves room for doubt.
 func (w *reportWriter) writeAllClear(add func(Claim)) {
-	drifts := slices.ContainsFunc(w.facts, func(f *fact.Fact) bool { return f.Kind == fact.ClockDiffers })
-	if !w.allowsAllClear() || len(w.out.Incidents) > 0 || drifts {
+	if !w.allowsAllClear() || len(w.out.Incidents) > 0 {
 		return
 	}
 	var skipped []string

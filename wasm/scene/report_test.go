@@ -132,7 +132,7 @@ func TestLogsComeFirstInThePhonesMenu(t *testing.T) {
 func TestReportShowsTextFromLogsAsCode(t *testing.T) {
 	t.Parallel()
 	const log = `{"level":"info","ts":"2026-03-02T10:00:02Z","msg":"aaaaaaaaaaaaaaa1 became leader at term 2"}
-{"level":"warn","ts":"2026-03-02T10:00:09Z","msg":"alarm raised","alarm":"<b>\u0060\u202e index.html#a"}`
+{"level":"warn","ts":"2026-03-02T10:00:09Z","msg":"slow fdatasync","error":"<b>\u0060\u202e index.html#a"}`
 	accounts, err := logs.Accounts([]logs.Source{{Name: "a.log", Open: func() (io.Reader, error) { return strings.NewReader(log), nil }}})
 	require.NoError(t, err)
 	m := page(t, 3)

@@ -1,5 +1,6 @@
 // Package cause is the table of etcd's known troubles. Each row has the messages that show one of them, the sentence that names
 // it, and the remedy. It is data only: package fact finds the rows in lines, and package logs reports them.
 //
-// To add a cause, add a row to one of the files rows_*.go, and a log that shows it as core/logs/testdata/causes/ID.log.
+// To add a cause, add a row to one of the files rows_*.go, and a log that shows it as core/logs/testdata/causes/ID.log, with
+// one line for each of its messages. go test ./core/logs -run Causes -rewrite then renews docs/causes.md.
 package cause

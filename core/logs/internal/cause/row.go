@@ -2,24 +2,30 @@ package cause
 
 import "slices"
 
-// Row describes one known trouble. A line shows it if its message or its error has one of Messages and, unless With is empty, one
-// of With.
+// Row describes one known trouble. A line shows it if it has one of Messages and, unless With is empty, one of With. They may be
+// in its message or in the fields error, alarm and reason.
 type Row struct {
 	ID       string // names the cause in Report.Causes, and so never changes
 	Rank     Rank
+	Topic    Topic
 	Messages []Message
 	With     []string // phrases of Go or the system, such as "connection refused"
 	Unless   []string // phrases that rule this row out
 	Info     bool     // etcd logs the message as information, not as a warning
 
 	// Says is one sentence in the past tense, which must be true of a single such line. {member} stands for those who wrote the
-	// lines, {peer} for those that the lines are about, and {took} for the longest duration in them.
+	// lines, {peer} for those that the lines are about, and {took} for the longest duration in them. The first two can be lists, so the
+	// sentence must fit both singular and plural.
 	Says   string
-	Remedy []Step
+	Remedy []Step // begins with a backup if a step can destroy data
 }
 
 // Message is a phrase in a line. It begins with a word and ends with fixed text. In between, <*> stands for any text, <peer> and
-// <me> for members' ids, and <took> for a duration.
+// <me> for members' ids, and <took> for a duration. Each fixed part must be one piece of text in etcd's source. Where etcd puts a
+// message together from several, write <*> at the seam, which also matches nothing, or leave the other pieces to Row.With.
+//
+// Other programs write the phrases of Go and the system too. A phrase without Releases therefore counts only if it names etcd, is
+// in one of etcd's own lines, or begins a line without a level.
 type Message struct {
 	Releases string // those of etcd that have the phrase in their source or their libraries', as in "3.4-3.7" or "3.5"; "" if others write it
 	Phrase   string
@@ -44,5 +50,20 @@ const (
 	Symptom                // the line shows trouble, but not its reason
 )
 
+// Topic groups rows that tend to be sides of one trouble, such as the two ends of a failed handshake. In a report, the first of
+// them stands for the trouble, and the others are its symptoms. Rows without a topic stand alone.
+type Topic uint8
+
+const (
+	files Topic = iota + 1
+	corruption
+	quota
+	removal
+	names
+	certificates
+	load
+	availability
+)
+
 // Rows is the table. The first row that fits a line counts, so the more specific rows come first.
-var Rows = slices.Concat(dataRows, peerRows, loadRows)
+var Rows = slices.Concat(hostRows, dataRows, memberRows, settingRows, certificateRows, peerRows, loadRows, clientRows, symptomRows)

@@ -1,22 +1,140 @@
 package cause
 
-var replaceMember = []Step{
-	{"Make a backup first. The next step deletes data, so save a snapshot of a healthy member (etcdctl snapshot save), and copy the data folder of {member}.", "op-guide/maintenance/#snapshot-backup"},
-	{"Replace the member, if the others have a majority. Remove it (etcdctl member remove), empty its data folder, add it again (etcdctl member add), and start it with --initial-cluster-state=existing.", "op-guide/runtime-configuration/#replace-a-failed-machine"},
+import "slices"
+
+// alarms are the messages about an alarm. They name it in the message or in a field.
+var alarms = []Message{
+	{"3.4-3.5", "alarm raised"},
+	{"3.3-3.4", "alarm <*> raised by peer"},
+	{"3.5-3.7", "due to an alarm"},
 }
+
+// These steps belong to several remedies.
+var (
+	backUp              = Step{"Make a backup first. The next steps can destroy data, so save a snapshot of a member that works (etcdctl snapshot save), and copy each data folder before you change it.", "op-guide/maintenance/#snapshot-backup"}
+	replaceMember       = Step{"Replace the member, if the others have a majority. Stop it, remove it (etcdctl member remove), empty its data folder, add it again (etcdctl member add), and start it with --initial-cluster-state=existing.", "op-guide/runtime-configuration/#replace-a-failed-machine"}
+	restoreCluster      = Step{"Restore the cluster if no majority can run, or there is no other member. Stop all members, and run etcdutl snapshot restore (etcdctl before 3.5) for each, with the same snapshot. Later writes are lost. Without a snapshot, try an intact member/snap/db with --skip-hash-check.", "op-guide/recovery/#restoring-a-cluster"}
+	findDifferingMember = Step{"Find the member whose data differs. Compare etcdctl endpoint hashkv --cluster at one revision (--rev).", "op-guide/data_corruption/"}
+	disarmAfterRepair   = Step{"Clear the alarm after the repair. Run etcdctl alarm disarm.", "op-guide/data_corruption/#restoring-a-corrupted-member"}
+	backUpHistory       = Step{"Make a backup first. Compaction destroys the old versions of all keys, so save a snapshot (etcdctl snapshot save).", "op-guide/maintenance/#snapshot-backup"}
+	freeQuota           = Step{"Compact, defragment, and clear the alarm. Run etcdctl compact with the revision from etcdctl endpoint status -w json, then etcdctl defrag on one member at a time, then etcdctl alarm disarm.", "op-guide/maintenance/#space-quota"}
+	keepQuota           = Step{"Keep the database from filling up again. Set --auto-compaction-retention, unless Kubernetes compacts for you. If the current keys fill it, raise --quota-backend-bytes.", "op-guide/maintenance/#auto-compaction"}
+)
 
 // dataRows are about the files of a member.
 var dataRows = []Row{
 	{
-		ID: "wal-damaged", Rank: Fatal,
-		Messages: []Message{{"3.0-3.7", "walpb: crc mismatch"}, {"3.5-3.7", "wal: max entry size limit exceeded"}},
-		Says:     "{member} could not start, because its write-ahead log was damaged.",
-		Remedy:   replaceMember,
+		ID: "wal-damaged", Rank: Fatal, Topic: files,
+		Messages: []Message{
+			{"3.0-3.7", "walpb: crc mismatch"}, {"3.0-3.5", "wal: crc mismatch"}, {"3.2-3.7", "max entry size limit exceeded"},
+			{"3.2-3.7", "wal: slice bounds out of range"}, {"3.0-3.7", "wal: conflicting metadata found"}, {"3.0-3.7", "unexpected block type"},
+			{"3.0-3.6", "proto: Record: illegal tag"}, {"3.4-3.7", "failed to read WAL, cannot be repaired"}, {"3.4-3.7", "failed to repair WAL"},
+			{"3.0-3.4", "read wal error (<*>) and cannot be repaired"}, {"3.0-3.4", "WAL error (<*>) cannot be repaired"},
+		},
+		Unless: []string{"wal: snapshot", "wal: file not found"},
+		Says:   "{member} could not start because of a damaged write-ahead log.",
+		Remedy: []Step{backUp, replaceMember, restoreCluster},
 	},
 	{
-		ID: "database-full", Rank: Blocking,
-		Messages: []Message{{"3.0-3.7", "etcdserver: no space"}, {"3.0-3.7", "database space exceeded"}, {"3.0-3.7", "NOSPACE"}},
-		Says:     "The database reached its quota, so etcd refused writes.",
-		Remedy:   []Step{{"Compact and defragment the database. Then clear the alarm with etcdctl alarm disarm.", "op-guide/maintenance/#space-quota"}},
+		ID: "wal-missing", Rank: Fatal, Topic: files,
+		Messages: []Message{
+			{"3.0-3.7", "wal: file not found"}, {"3.0-3.7", "wal: snapshot not found"}, {"3.0-3.7", "wal: snapshot mismatch"},
+			{"3.6-3.7", "wal: file sequence numbers"},
+		},
+		Says:   "{member} could not start, because the write-ahead log was incomplete or did not fit the snapshot.",
+		Remedy: []Step{backUp, replaceMember, restoreCluster},
+	},
+	{
+		ID: "database-missing", Rank: Fatal, Topic: files,
+		Messages: []Message{
+			{"3.4-3.7", "failed to recover v3 backend from snapshot"}, {"3.4-3.7", "failed to find [SNAPSHOT-INDEX].snap.db"},
+			{"3.4-3.7", "failed to find database snapshot file"}, {"3.1-3.4", "recovering backend from snapshot error"},
+			{"3.0-3.7", "database file (<*>) of the backend is missing"}, {"3.0-3.7", "database file (<*>) does not match with snapshot"},
+		},
+		Says:   "{member} could not start, because the database file was missing or older than the last snapshot.",
+		Remedy: []Step{backUp, replaceMember, restoreCluster},
+	},
+	{
+		ID: "database-damaged", Rank: Fatal, Topic: files,
+		Messages: []Message{
+			{"3.1-3.7", "freepages: failed to get all reachable pages"}, {"3.1-3.7", "invalid freelist page"}, {"3.0-3.7", "invalid page type"},
+			{"3.0-3.7", "page <*> already freed"}, {"3.5-3.7", "Page expected to be"}, {"3.5-3.7", "has unexpected type/flags"},
+			{"3.0-3.7", "above high water mark"}, {"3.0-3.7", "invalid meta pages"}, {"3.0-3.7", "misplaced bucket header"},
+			{"3.4-3.7", "failed to unmarshal mvccpb.KeyValue"}, {"3.4-3.7", "range failed to find revision pair"},
+			{"3.0-3.4", "range cannot find rev"},
+		},
+		Says:   "{member} found a damaged database file.",
+		Remedy: []Step{backUp, replaceMember, restoreCluster},
+	},
+	{
+		ID: "database-unreadable", Rank: Fatal, Topic: files,
+		Messages: []Message{{"3.4-3.7", "failed to open database"}, {"3.0-3.4", "cannot open database at"}},
+		With:     []string{"invalid database", "checksum error", "version mismatch", "file size too small"},
+		Says:     "{member} could not start because of a damaged database file.",
+		Remedy:   []Step{backUp, replaceMember, restoreCluster},
+	},
+	{
+		ID: "raft-log-lost", Rank: Fatal, Topic: files,
+		Messages: []Message{{"3.0-3.7", "tocommit(<*>) is out of range [lastIndex("}},
+		Says:     "{member} lacked log entries that the leader counted on, probably because the data folder was emptied or replaced by an older copy.",
+		Remedy:   []Step{backUp, replaceMember, restoreCluster},
+	},
+	{
+		ID: "raft-state-inconsistent", Rank: Fatal, Topic: files,
+		Messages: []Message{
+			{"3.0-3.7", "state.commit <*> is out of range"}, {"3.0-3.7", "applied(<*>) is out of range"}, {"3.0-3.7", "missing log entry [last"},
+			{"3.0-3.7", "conflict with committed entry"}, {"3.4-3.7", "unexpected committed entry index"},
+			{"3.4-3.6", "failed to recover from snapshot"},
+		},
+		Says:   "{member} crashed, because the saved log and the rest of the data did not fit together.",
+		Remedy: []Step{backUp, replaceMember, restoreCluster},
+	},
+	{
+		ID: "snapshot-damaged", Rank: Degraded, Topic: files,
+		Messages: []Message{
+			{"3.4-3.7", "snap file is corrupt"}, {"3.4-3.7", "failed to read empty snapshot file"}, {"3.0-3.7", "snap: crc mismatch"},
+			{"3.0-3.7", "snap: empty snapshot"}, {"3.0-3.4", "corrupted snapshot file"},
+		},
+		Says:   "{member} found a damaged snapshot file.",
+		Remedy: []Step{{"Check that {member} started all the same. etcd sets the file aside and tries an older one. Look for disk errors (dmesg), and for a power failure before the start.", "op-guide/data_corruption/"}},
+	},
+	{
+		ID: "data-differs", Rank: Blocking, Topic: corruption,
+		Messages: []Message{
+			{"3.3-3.7", "etcdserver: corrupt cluster"}, {"3.3-3.7", "found data inconsistency with peers"},
+			{"3.4-3.7", "found different hash values from remote peer"}, {"3.4-3.7", "found hash mismatch"},
+			{"3.5", "failed compaction hash check"}, {"3.4-3.7", "same compact revision then hashes must match"},
+			{"3.3-3.4", "mismatched hashes <*> for revision"},
+		},
+		Says:   "etcd's check found that the members' data differed.",
+		Remedy: []Step{backUp, findDifferingMember, replaceMember, restoreCluster, disarmAfterRepair},
+	},
+	{
+		ID: "corruption-alarm", Rank: Blocking, Topic: corruption,
+		Messages: slices.Concat(alarms, []Message{{"3.4-3.7", "Health check error"}}),
+		With:     []string{"CORRUPT"},
+		Says:     "The alarm CORRUPT was on: etcd had found that the members' data differed.",
+		Remedy:   []Step{backUp, findDifferingMember, replaceMember, restoreCluster, disarmAfterRepair},
+	},
+	{
+		ID: "database-full", Rank: Blocking, Topic: quota,
+		Messages: []Message{
+			{"3.0-3.7", "etcdserver: no space"}, {"3.0-3.7", "mvcc: database space exceeded"}, {"3.0-3.7", "message exceeded backend quota"},
+		},
+		Says:   "The database reached its quota, so etcd refused writes.",
+		Remedy: []Step{backUpHistory, freeQuota, keepQuota},
+	},
+	{
+		ID: "space-alarm", Rank: Blocking, Topic: quota,
+		Messages: alarms,
+		With:     []string{"NOSPACE"},
+		Says:     "The database had reached its quota, so the alarm NOSPACE was on and etcd refused writes.",
+		Remedy:   []Step{backUpHistory, freeQuota, keepQuota},
+	},
+	{
+		ID: "alarm", Rank: Symptom,
+		Messages: alarms,
+		Says:     "One of the alarms of etcd was on.",
+		Remedy:   []Step{{"Find out which alarm is on. Run etcdctl alarm list: NOSPACE means that the database reached its quota, and CORRUPT that the data of the members differs.", "op-guide/maintenance/#space-quota"}},
 	},
 }

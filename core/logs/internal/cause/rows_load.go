@@ -1,11 +1,83 @@
 package cause
 
+// These steps belong to several remedies.
+var (
+	checkDisk      = Step{"Check the disk of {member}. The 99th percentile of etcd_disk_wal_fsync_duration_seconds should be below 10 ms. If it is not, give etcd an SSD of its own.", "op-guide/hardware/#disks"}
+	checkProcessor = Step{"Check that etcd gets enough processor time. Look for CPU throttling, swapping and busy neighbours on the host.", "tuning/#cpu"}
+	checkBandwidth = Step{"Check the network between the members. Look at etcd_network_peer_round_trip_time_seconds, and for lost packets or a full link.", "tuning/#network"}
+)
+
 // loadRows are about slow disks, processors and networks.
 var loadRows = []Row{
 	{
-		ID: "slow-disk", Rank: Degraded,
+		ID: "slow-disk", Rank: Degraded, Topic: load,
 		Messages: []Message{{"3.4-3.7", "slow fdatasync"}, {"3.0-3.4", "sync duration of <took>, expected less than"}},
 		Says:     "The disk of {member} was slow: one write took {took}.",
-		Remedy:   []Step{{"Check the disk of {member}. The 99th percentile of etcd_disk_wal_fsync_duration_seconds should be below 10 ms.", "op-guide/hardware/#disks"}},
+		Remedy:   []Step{checkDisk},
+	},
+	{
+		ID: "late-heartbeat", Rank: Degraded, Topic: load,
+		Messages: []Message{{"3.0-3.7", "failed to send out heartbeat on time"}},
+		Says:     "{member} sent heartbeats late, which usually means a slow disk or too little processor time.",
+		Remedy:   []Step{checkDisk, checkProcessor},
+	},
+	{
+		ID: "slow-requests", Rank: Degraded, Topic: load,
+		Messages: []Message{
+			{"3.4-3.7", "apply request took too long"}, {"3.1-3.4", "took too long (<took>) to execute"},
+			{"3.0", "apply entries took too long [<took> for"},
+		},
+		Unless: []string{"context canceled", "deadline exceeded", "etcdserver: "},
+		Says:   "Requests were slow on {member}: one took {took}.",
+		Remedy: []Step{
+			checkDisk,
+			checkProcessor,
+			{"Look for requests that read many keys. The slow lines name the keys and the size of the answer.", "faq/#what-does-the-etcd-warning-apply-entries-took-too-long-mean"},
+		},
+	},
+	{
+		ID: "raft-stalled", Rank: Degraded, Topic: load,
+		Messages: []Message{{"3.0-3.7", "A tick missed to fire"}},
+		Says:     "The Raft loop of {member} was blocked for many heartbeat intervals.",
+		Remedy:   []Step{checkDisk, checkProcessor},
+	},
+	{
+		ID: "too-many-requests", Rank: Degraded, Topic: load,
+		Messages: []Message{{"3.1-3.7", "etcdserver: too many requests"}},
+		Says:     "etcd refused requests, because it was far behind with applying earlier ones.",
+		Remedy:   []Step{{"Send fewer writes, and check the disks. The gap between etcd_server_proposals_committed_total and etcd_server_proposals_applied_total shows the backlog.", "metrics/#server"}},
+	},
+	{
+		ID: "receive-buffer-full", Rank: Degraded, Topic: load,
+		Messages: []Message{{"3.0-3.7", "since receiving buffer is full"}},
+		Says:     "{member} dropped messages, because they came faster than etcd could handle them.",
+		Remedy:   []Step{checkDisk, checkProcessor},
+	},
+	{
+		ID: "send-buffer-full", Rank: Symptom,
+		Messages: []Message{{"3.0-3.7", "sending buffer is full"}},
+		Says:     "{member} dropped messages to {peer}, because the peer was down or slow, or the network was.",
+		Remedy: []Step{
+			{"Check that {peer} runs and keeps up. etcdctl endpoint status --cluster shows how far each member is.", "tuning/#network"},
+			checkBandwidth,
+		},
+	},
+	{
+		ID: "slow-snapshot", Rank: Degraded, Topic: load,
+		Messages: []Message{{"3.4-3.7", "snapshotting taking too long to transfer"}, {"3.2-3.4", "snapshotting is taking more than"}},
+		Says:     "{member} took unusually long to send a snapshot.",
+		Remedy:   []Step{checkBandwidth, checkDisk},
+	},
+	{
+		ID: "snapshot-failed", Rank: Degraded,
+		Messages: []Message{
+			{"3.4-3.7", "failed to send database snapshot"}, {"3.0-3.4", "database snapshot [index: <*>, to: <peer>] failed to be sent out"},
+			{"3.4-3.7", "failed to save incoming database snapshot"},
+		},
+		Says: "The transfer of a snapshot failed.",
+		Remedy: []Step{
+			{"Check that the receiver runs and has room for a copy of the database. The leader tries again by itself.", "tuning/#snapshots"},
+			checkBandwidth,
+		},
 	},
 }

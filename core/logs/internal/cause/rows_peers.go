@@ -1,14 +1,67 @@
 package cause
 
-// probes are the messages about a connection to a peer that failed. Their error says why.
-var probes = []Message{{"3.4-3.7", "prober detected unhealthy status"}, {"3.0-3.4", "health check for peer <peer> could not connect"}}
+// peerFailures are about a connection to a peer that failed. Their error says why.
+var peerFailures = []Message{
+	{"3.4-3.7", "prober detected unhealthy status"},
+	{"3.1-3.4", "health check for peer <peer> could not connect"},
+	{"3.4-3.7", "failed to reach the peer URL"},
+	{"3.0-3.4", "failed to reach the peerURL(<*>) of member <peer> ("},
+	{"3.4-3.7", "failed to get version"},
+	{"3.0-3.4", "cannot get the version of member <peer> ("},
+	{"3.4-3.7", "peer became inactive"},
+	{"3.4-3.7", "failed to dial <peer> on stream"},
+	{"3.2-3.7", "failed to write <peer> on "},
+	{"3.4-3.7", "failed to get cluster response"},
+	{"3.0-3.4", "could not get cluster response from"},
+}
+
+// These steps belong to several remedies.
+var (
+	checkDNS     = Step{"Check DNS from the host of {member}. Under Kubernetes, a pod has a name only while it exists, and the headless service needs publishNotReadyAddresses: true.", "op-guide/kubernetes/"}
+	checkNetwork = Step{"Check the host of {peer} and the network to it. The peer port, usually 2380, must be open in both directions, in firewalls, security groups and network policies.", "op-guide/failures/#network-partition"}
+)
 
 // peerRows are about the connections between members.
 var peerRows = []Row{
 	{
-		ID: "peer-name-not-found", Rank: Blocking,
-		Messages: probes, With: []string{"no such host"},
-		Says:   "{member} could not reach {peer}, because DNS did not resolve the name.",
-		Remedy: []Step{{"Check DNS from the host of {member}. Under Kubernetes, also check the headless service.", "op-guide/clustering/"}},
+		ID: "peer-name-not-found", Rank: Blocking, Topic: names,
+		Messages: peerFailures,
+		With:     []string{"no such host", "server misbehaving", "lookup "},
+		Unless:   []string{"does not match any of DNSNames", "operation was canceled"},
+		Says:     "{member} could not reach {peer}, because DNS did not resolve the name.",
+		Remedy:   []Step{checkDNS},
+	},
+	{
+		ID: "url-not-resolved", Rank: Blocking, Topic: names,
+		Messages: []Message{{"3.4-3.7", "failed to resolve URL Host"}, {"3.1-3.3", "failed resolving host"}, {"3.0-3.3", "could not resolve host"}},
+		Says:     "{member} could not resolve the host name in a peer URL.",
+		Remedy:   []Step{checkDNS},
+	},
+	{
+		ID: "peer-refused", Rank: Degraded,
+		Messages: peerFailures,
+		With:     []string{"connection refused", "actively refused"},
+		Says:     "{member} could not reach {peer}: the connection was refused, so probably no etcd listened there.",
+		Remedy:   []Step{{"Check that etcd runs on {peer}. If it does not, its own log says why. If it does, compare its --listen-peer-urls with its URL in etcdctl member list.", "op-guide/failures/#minor-followers-failure"}},
+	},
+	{
+		ID: "peer-no-route", Rank: Degraded,
+		Messages: peerFailures,
+		With:     []string{"no route to host", "network is unreachable", "host is down"},
+		Says:     "{member} had no route to {peer}: a host was down, or the network or a firewall blocked the way.",
+		Remedy:   []Step{checkNetwork},
+	},
+	{
+		ID: "peer-timed-out", Rank: Degraded,
+		Messages: peerFailures,
+		With:     []string{"i/o timeout", "timed out", "deadline exceeded", "Client.Timeout", "handshake timeout"},
+		Says:     "{member} got no answer in time from {peer}: a host was down or overloaded, or the network dropped packets.",
+		Remedy:   []Step{checkNetwork},
+	},
+	{
+		ID: "clock-drift", Rank: Degraded,
+		Messages: []Message{{"3.4-3.7", "prober found high clock drift"}, {"3.0-3.4", "the clock difference against peer <peer> is too high [<took> >"}},
+		Says:     "{member} measured a clock difference of {took} to {peer}.",
+		Remedy:   []Step{{"Synchronise the clocks with NTP (chronyc tracking, timedatectl). The line does not say which is wrong, and a very slow answer can look the same. Raft does not depend on the clocks, but certificates and tokens do.", "op-guide/monitoring/"}},
 	},
 }

@@ -3,6 +3,7 @@ package fact
 import (
 	"bytes"
 	"cmp"
+	"strings"
 
 	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/record"
@@ -21,7 +22,7 @@ var signs = func() (index [1 << 10][]sign) {
 	for i := range cause.Rows {
 		for _, m := range cause.Rows[i].Messages {
 			at := hashStart([]byte(m.Phrase))
-			index[at] = append(index[at], sign{compile(row{text: m.Phrase + "<*>"}), i, m.Releases != ""})
+			index[at] = append(index[at], sign{compile(row{text: m.Phrase + "<*>"}), i, m.Releases != "" || strings.Contains(m.Phrase, "etcd")})
 		}
 	}
 	return index
@@ -47,12 +48,12 @@ func MatchSign(r *record.Record, f *Fact, verdict Verdict) (_ Verdict, ofEtcd bo
 	if f.Kind == Routine {
 		return verdict, false
 	}
-	texts := [...][]byte{r.Message, nil}
+	texts := [...][]byte{r.Message, nil, nil}
 	if verdict != Harmless {
-		texts[1] = r.Cause()
+		texts[1], texts[2] = r.Cause(), alarmOf(r)
 	}
 	has := func(phrases []string) bool {
-		return containsAny(texts[0], phrases...) || containsAny(texts[1], phrases...)
+		return containsAny(texts[0], phrases...) || containsAny(texts[1], phrases...) || containsAny(texts[2], phrases...)
 	}
 	var best *sign
 	var slots Fact
@@ -68,7 +69,10 @@ func MatchSign(r *record.Record, f *Fact, verdict Verdict) (_ Verdict, ofEtcd bo
 					continue
 				}
 				row, found := &cause.Rows[s.row], Fact{}
-				if (verdict != Harmless || row.Info) && s.match(text[at:], &found) && (len(row.With) == 0 || has(row.With)) && !has(row.Unless) {
+				if verdict == Harmless && !row.Info || !s.match(text[at:], &found) || len(row.With) > 0 && !has(row.With) || has(row.Unless) {
+					continue
+				}
+				if s.ofEtcd || at == 0 && r.Level == 0 || r.FromEtcd() {
 					best, slots = s, found
 				}
 			}
@@ -85,6 +89,18 @@ func MatchSign(r *record.Record, f *Fact, verdict Verdict) (_ Verdict, ofEtcd bo
 	f.Member, f.Peer, f.Took = cmp.Or(f.Member, slots.Member), cmp.Or(f.Peer, slots.Peer), cmp.Or(f.Took, slots.Took)
 	f.Quote = quoteOf(r)
 	return max(verdict, NeedsCause), best.ofEtcd
+}
+
+// alarmOf returns the field in which a record about an alarm or a health check names the alarm, or nil.
+func alarmOf(r *record.Record) []byte {
+	if containsAny(r.Message, "alarm", "Health check") {
+		for name, value := range r.Fields.All {
+			if string(name) == "alarm" || string(name) == "reason" {
+				return value
+			}
+		}
+	}
+	return nil
 }
 
 func isLetter(c byte) bool { return c|' ' >= 'a' && c|' ' <= 'z' }

@@ -1,0 +1,164 @@
+package logs_test
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core/logs"
+	"glassraft/core/logs/internal/cause"
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
+)
+
+var placeholder = regexp.MustCompile(`<(\*|peer|me|took)>`)
+
+// Line N of a row's log shows its Nth message. Further lines may show the same messages in other forms.
+func TestCausesAreNamedByEachOfTheirLines(t *testing.T) {
+	t.Parallel()
+	files, err := filepath.Glob("testdata/causes/*")
+	require.NoError(t, err)
+	require.Len(t, files, len(cause.Rows), "each row has an id and a log of its own")
+	for _, row := range cause.Rows {
+		t.Run(row.ID, func(t *testing.T) {
+			t.Parallel()
+			text, err := os.ReadFile("testdata/causes/" + row.ID + ".log")
+			require.NoError(t, err)
+			lines := slices.Collect(strings.Lines(string(text)))
+			require.GreaterOrEqual(t, len(lines), len(row.Messages))
+			for i, m := range row.Messages {
+				for _, fixed := range placeholder.Split(m.Phrase, -1) {
+					require.Contains(t, lines[i], fixed)
+				}
+			}
+			for _, line := range lines {
+				f := signOf(line)
+				require.NotNil(t, f.Cause(), line)
+				require.Equal(t, row.ID, f.Cause().ID, line)
+				reports, err := read(t, []log{{"a.log", line}}).Explain(logs.Options{})
+				require.NoError(t, err, line)
+				if f.Fault != fact.FaultRefused && f.Fault != fact.FaultClosed { // Those can be told as the absence of the peer instead.
+					require.Contains(t, reports[0].Causes, row.ID, line)
+				}
+			}
+			anonymous := explain(t, read(t, []log{{"a.log", string(text)}}), logs.Options{Anonymous: true})
+			require.NotRegexp(t, `192\.0\.2|example\.org|b27e90d1|\{(member|peer|took)\}|text left out`, anonymous)
+		})
+	}
+}
+
+// signOf returns the fact of a single line, with its row of the table of causes.
+func signOf(line string) (f fact.Fact) {
+	match := func(r *record.Record) {
+		fact.Match(r, &f)
+		fact.MatchSign(r, &f, fact.Classify(r, &f))
+	}
+	records := record.NewReader(strings.NewReader(line))
+	records.Stray = match
+	for records.Next() {
+		match(&records.Record)
+	}
+	return f
+}
+
+func TestCausesAreWellFormed(t *testing.T) {
+	t.Parallel()
+	for _, row := range cause.Rows {
+		require.Regexp(t, `^[a-z0-9]+(-[a-z0-9]+)*$`, row.ID)
+		require.Regexp(t, `^[^.]{20,150}\.$`, row.Says, "one short sentence")
+		require.NotEmpty(t, row.Remedy, row.ID)
+		require.LessOrEqual(t, len(row.Remedy), 5, row.ID)
+		for _, m := range row.Messages {
+			require.Regexp(t, `^(3\.\d(-3\.\d)?)?$`, m.Releases, row.ID)
+			parts := placeholder.Split(m.Phrase, -1)
+			require.GreaterOrEqual(t, len(parts[0]), 4, m.Phrase)
+			require.NotContains(t, parts, "", m.Phrase)
+		}
+		for _, step := range row.Remedy {
+			title, _, _ := strings.Cut(step.Text, ". ")
+			require.LessOrEqual(t, len(title), 90, title)
+			require.Regexp(t, `^[a-z0-9_/-]+/(#[a-z0-9-]+)?$`, step.Docs, title)
+		}
+	}
+}
+
+func TestCausesWithADestructiveRemedyBeginWithABackup(t *testing.T) {
+	t.Parallel()
+	destroys := regexp.MustCompile(`(?i)\b(empty|delete|wipe|erase|rm|restore|force-new-cluster|compact)\b`)
+	for _, row := range cause.Rows {
+		if slices.ContainsFunc(row.Remedy, func(s cause.Step) bool { return destroys.MatchString(s.Text) }) {
+			require.Regexp(t, `^Make a backup first\. .*destroy`, row.Remedy[0].Text, row.ID)
+		}
+	}
+}
+
+func TestCausesAreNotSeenInOtherLines(t *testing.T) {
+	t.Parallel()
+	for name, line := range map[string]string{
+		"another program's disk":    "E1218 16:05:30.000000 1 kubelet.go:7] write /var/log/pods/a: no space left on device\n",
+		"a shell's error":           "cat: /etc/shadow: permission denied\n",
+		"another program's peer":    "E1218 16:05:30.000000 1 client.go:7] dial tcp 192.0.2.1:6443: connect: connection refused\n",
+		"another program's TLS":     "E1218 16:05:30.000000 1 client.go:7] x509: certificate has expired or is not yet valid\n",
+		"another process is killed": "Dec 18 16:05:30 host1 kernel: Out of memory: Killed process 9 (java) in etcd.slice\n",
+		"a log file is in use":      warning("warn", `"failed to lock file","error":"fileutil: file already locked"`),
+		"an alarm is cleared":       warning("warn", `"alarm disarmed","alarm":"NOSPACE"`),
+		"a repeated compaction":     warning("warn", `"failed to apply request","error":"mvcc: required revision has been compacted"`),
+		"information":               warning("info", `"prober detected unhealthy status","error":"connection refused"`),
+	} {
+		reports, err := read(t, healthyWith(t, line)).Explain(logs.Options{})
+		require.NoError(t, err)
+		require.Empty(t, reports[0].Causes, name)
+	}
+}
+
+func TestCausesAreListedInTheDocs(t *testing.T) {
+	t.Parallel()
+	const path, marker = "../../docs/causes.md", "\n## "
+	have, err := os.ReadFile(path)
+	require.NoError(t, err)
+	introduction, _, _ := strings.Cut(string(have), marker)
+	var want strings.Builder
+	want.WriteString(introduction)
+	names := strings.NewReplacer("{member}", "*A*", "{peer}", "*B*", "{took}", "*T*")
+	for _, section := range []struct {
+		rank  cause.Rank
+		title string
+	}{
+		{cause.Fatal, "A member cannot start, or ends"},
+		{cause.Blocking, "Members cannot talk to each other, or writes are refused"},
+		{cause.Degraded, "The cluster is slow, or has no reserve"},
+		{cause.Client, "A client has trouble"},
+		{cause.Symptom, "Symptoms"},
+	} {
+		want.WriteString(marker + section.title + "\n\n| Id | What the report says | Releases |\n|---|---|---|\n")
+		for _, row := range cause.Rows {
+			if row.Rank == section.rank {
+				fmt.Fprintf(&want, "| `%s` | %s | %s |\n", row.ID, names.Replace(row.Says), releasesOf(row))
+			}
+		}
+	}
+	if flag.Lookup("rewrite").Value.String() == "true" { // package datadriven defines the flag
+		require.NoError(t, os.WriteFile(path, []byte(want.String()), 0o644))
+		return
+	}
+	require.Equal(t, want.String(), string(have), "run go test ./core/logs -run Causes -rewrite")
+}
+
+// releasesOf returns the range of releases that have one of a row's messages.
+func releasesOf(row cause.Row) string {
+	var all []string
+	for _, m := range row.Messages {
+		if m.Releases == "" {
+			return "any"
+		}
+		all = append(all, strings.Split(m.Releases, "-")...)
+	}
+	return strings.Join(slices.Compact([]string{slices.Min(all), slices.Max(all)}), " to ")
+}

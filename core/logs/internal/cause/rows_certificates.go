@@ -1,0 +1,237 @@
+package cause
+
+import "slices"
+
+// peerHandshakes are about connections between members, in either direction.
+var peerHandshakes = slices.Concat(peerFailures, []Message{{"3.5-3.7", "rejected connection on peer endpoint"}})
+
+// clientHandshakes are about connections of clients, as the server or the client logs them.
+var clientHandshakes = []Message{
+	{"3.5-3.7", "rejected connection on client endpoint"},
+	{"3.3-3.7", "retrying of unary invoker failed"},
+}
+
+// handshakes don't say whether the other end was a member or a client.
+var handshakes = []Message{
+	{"3.2-3.7", "rejected connection"},
+	{"", "authentication handshake failed"},
+}
+
+// These are Go's words for each trouble, on either side of a connection.
+var (
+	expired          = []string{"certificate has expired or is not yet valid", "tls: expired certificate"}
+	unknownAuthority = []string{"certificate signed by unknown authority", "tls: unknown certificate authority"}
+	wrongName        = []string{"certificate is valid for", "contain any IP SANs", "not valid for any names", "legacy Common Name", "does not match any of DNSNames"}
+	wrongUsage       = []string{"incompatible key usage"}
+	withoutTLS       = []string{"first record does not look like a TLS handshake", "HTTP response to HTTPS client", "malformed HTTP response", "oversized record received"}
+	noCertificate    = []string{"client didn't provide a certificate", "tls: certificate required"}
+	badCertificate   = []string{"tls: bad certificate", "tls: unknown certificate"}
+)
+
+// These steps belong to several remedies.
+var (
+	checkCertificateFiles = Step{"Check the files of --cert-file, --key-file, --trusted-ca-file and their --peer- forms. Each must exist where etcd runs, be in PEM format, and fit its key or certificate. An https URL needs both.", "op-guide/security/#basic-setup"}
+	renewCertificate      = Step{"Renew the certificate. openssl x509 -noout -dates -in FILE shows which one has run out; if none has, check the clocks. With kubeadm, run kubeadm certs renew. Then restart what uses it, one member at a time.", "op-guide/security/#notes-for-tls-authentication"}
+	checkAuthority        = Step{"Use certificates from an authority that the other end trusts. Check them with openssl verify -CAfile against --peer-trusted-ca-file for members, --trusted-ca-file for clients, and etcdctl's --cacert for the server.", "op-guide/security/#basic-setup"}
+	allowBothUsages       = Step{"Issue the certificate with the usages serverAuth and clientAuth. A member uses its certificates at both ends of connections.", "op-guide/security/#tls-certificate-keyusage-and-extendedkeyusage"}
+	useOneScheme          = Step{"Use the same scheme at both ends. Compare http and https in the URLs that etcd listens on with those in etcdctl member list, in clients and in health probes.", "op-guide/security/#basic-setup"}
+	presentCertificate    = Step{"Give the caller a certificate. etcdctl takes --cert and --key, and a member --peer-cert-file and --peer-key-file. Health probes can use --listen-metrics-urls instead.", "op-guide/security/#example-2-client-to-server-authentication-with-https-client-certificates"}
+	inspectCertificate    = Step{"Check the certificate's dates, names, usages and authority. openssl x509 -noout -text -in FILE shows them, and the log of the end that refused it has the exact reason.", "op-guide/security/#notes-for-tls-authentication"}
+	addSubjectNames       = Step{"Issue a new certificate with the right subject alternative names. They must include the name or address in the URL and, for a peer certificate, the address that its connections come from.", "op-guide/security/#notes-for-tls-authentication"}
+)
+
+// certificateRows are about TLS. Most troubles have a row for peers, one for clients, and one for releases whose lines don't
+// say which port it was. They come before peerRows, because their errors can mention DNS too.
+var certificateRows = []Row{
+	{
+		ID: "certificate-file-missing", Rank: Fatal,
+		Messages: slices.Concat(startFailures, []Message{{"", "open <*>: no such file"}}),
+		With:     []string{".pem: no such file", ".crt: no such file", ".key: no such file"},
+		Says:     "{member} could not start, because a certificate or key file did not exist.",
+		Remedy:   []Step{checkCertificateFiles},
+	},
+	{
+		ID: "certificate-file-invalid", Rank: Fatal,
+		Messages: slices.Concat(startFailures, []Message{{"", "tls: failed to find"}, {"", "tls: private key"}}),
+		With:     []string{"tls: private key", "tls: failed to find", "tls: failed to parse private key", "tls: found a certificate rather than a key"},
+		Says:     "{member} could not use a certificate or key file.",
+		Remedy:   []Step{checkCertificateFiles},
+	},
+	{
+		ID: "certificate-not-set", Rank: Fatal,
+		Messages: []Message{
+			{"3.0-3.7", "cannot listen on TLS for"}, {"3.0-3.7", "KeyFile and CertFile must both be present"},
+			{"3.0-3.7", "TLS key/cert (--cert-file, --key-file) must be provided"},
+		},
+		Says:   "{member} could not start, because TLS was asked for without a certificate and its key.",
+		Remedy: []Step{checkCertificateFiles},
+	},
+	{
+		ID: "peer-certificate-expired", Rank: Blocking, Topic: certificates,
+		Messages: peerHandshakes,
+		With:     expired,
+		Says:     "A connection between members failed, because a certificate had expired or was not yet valid.",
+		Remedy:   []Step{renewCertificate},
+	},
+	{
+		ID: "client-certificate-expired", Rank: Client, Topic: certificates,
+		Messages: clientHandshakes,
+		With:     expired,
+		Says:     "A client's connection failed, because a certificate had expired or was not yet valid.",
+		Remedy:   []Step{renewCertificate},
+	},
+	{
+		ID: "certificate-expired", Rank: Blocking, Topic: certificates,
+		Messages: handshakes,
+		With:     expired,
+		Says:     "A connection failed, because a certificate had expired or was not yet valid.",
+		Remedy:   []Step{renewCertificate},
+	},
+	{
+		ID: "peer-certificate-authority", Rank: Blocking, Topic: certificates,
+		Messages: peerHandshakes,
+		With:     unknownAuthority,
+		Says:     "A connection between members failed, because a certificate came from an authority that the other end did not trust.",
+		Remedy:   []Step{checkAuthority},
+	},
+	{
+		ID: "client-certificate-authority", Rank: Client, Topic: certificates,
+		Messages: clientHandshakes,
+		With:     unknownAuthority,
+		Says:     "A client's connection failed, because a certificate came from an authority that the other end did not trust.",
+		Remedy:   []Step{checkAuthority},
+	},
+	{
+		ID: "certificate-authority", Rank: Blocking, Topic: certificates,
+		Messages: handshakes,
+		With:     unknownAuthority,
+		Says:     "A connection failed, because a certificate came from an authority that the other end did not trust.",
+		Remedy:   []Step{checkAuthority},
+	},
+	{
+		ID: "peer-certificate-name", Rank: Blocking, Topic: certificates,
+		Messages: peerFailures,
+		With:     wrongName,
+		Says:     "{member} did not accept the certificate of {peer}, because it was not valid for the name or address in the peer URL.",
+		Remedy:   []Step{addSubjectNames},
+	},
+	{
+		ID: "client-certificate-name", Rank: Client, Topic: certificates,
+		Messages: []Message{{"3.3-3.7", "retrying of unary invoker failed"}, {"", "authentication handshake failed"}},
+		With:     wrongName,
+		Says:     "A client did not accept the server's certificate, because it was not valid for the name or address in the URL.",
+		Remedy:   []Step{addSubjectNames},
+	},
+	{
+		ID: "peer-certificate-source", Rank: Blocking, Topic: certificates,
+		Messages: []Message{{"3.2-3.7", "rejected connection"}},
+		With:     wrongName,
+		Says:     "{member} rejected a connection, because the caller's certificate was not valid for the address that it came from.",
+		Remedy:   []Step{addSubjectNames},
+	},
+	{
+		ID: "peer-certificate-usage", Rank: Blocking, Topic: certificates,
+		Messages: peerHandshakes,
+		With:     wrongUsage,
+		Says:     "A connection between members failed, because the key usage of a certificate did not allow it.",
+		Remedy:   []Step{allowBothUsages},
+	},
+	{
+		ID: "client-certificate-usage", Rank: Client, Topic: certificates,
+		Messages: clientHandshakes,
+		With:     wrongUsage,
+		Says:     "A client's connection failed, because the key usage of a certificate did not allow it.",
+		Remedy:   []Step{allowBothUsages},
+	},
+	{
+		ID: "certificate-usage", Rank: Blocking, Topic: certificates,
+		Messages: handshakes,
+		With:     wrongUsage,
+		Says:     "A connection failed, because the key usage of a certificate did not allow it.",
+		Remedy:   []Step{allowBothUsages},
+	},
+	{
+		ID: "peer-without-tls", Rank: Blocking, Topic: certificates,
+		Messages: peerHandshakes,
+		With:     withoutTLS,
+		Says:     "A connection between members failed, because only one end used TLS.",
+		Remedy:   []Step{useOneScheme},
+	},
+	{
+		ID: "client-without-tls", Rank: Client, Topic: certificates,
+		Messages: clientHandshakes,
+		With:     withoutTLS,
+		Says:     "A client's connection failed, because only one end used TLS.",
+		Remedy:   []Step{useOneScheme},
+	},
+	{
+		ID: "connection-without-tls", Rank: Client, Topic: certificates,
+		Messages: handshakes,
+		With:     withoutTLS,
+		Says:     "A connection failed, because only one end used TLS.",
+		Remedy:   []Step{useOneScheme},
+	},
+	{
+		ID: "peer-certificate-missing", Rank: Blocking, Topic: certificates,
+		Messages: peerHandshakes,
+		With:     noCertificate,
+		Says:     "A connection between members failed, because the caller showed no certificate.",
+		Remedy:   []Step{presentCertificate},
+	},
+	{
+		ID: "client-certificate-missing", Rank: Client, Topic: certificates,
+		Messages: clientHandshakes,
+		With:     noCertificate,
+		Says:     "A client's connection failed, because the caller showed no certificate.",
+		Remedy:   []Step{presentCertificate},
+	},
+	{
+		ID: "certificate-missing", Rank: Client, Topic: certificates,
+		Messages: handshakes,
+		With:     noCertificate,
+		Says:     "A connection failed, because the caller showed no certificate.",
+		Remedy:   []Step{presentCertificate},
+	},
+	{
+		ID: "peer-certificate-refused", Rank: Blocking, Topic: certificates,
+		Messages: peerHandshakes,
+		With:     badCertificate,
+		Says:     "A connection between members failed, because one end did not accept the other's certificate.",
+		Remedy:   []Step{inspectCertificate},
+	},
+	{
+		ID: "client-certificate-refused", Rank: Client, Topic: certificates,
+		Messages: clientHandshakes,
+		With:     badCertificate,
+		Says:     "A client's connection failed, because one end did not accept the other's certificate.",
+		Remedy:   []Step{inspectCertificate},
+	},
+	{
+		ID: "certificate-refused", Rank: Degraded, Topic: certificates,
+		Messages: handshakes,
+		With:     badCertificate,
+		Says:     "A connection failed, because one end did not accept the other's certificate.",
+		Remedy:   []Step{inspectCertificate},
+	},
+	{
+		ID: "certificate-not-allowed", Rank: Blocking, Topic: certificates,
+		Messages: []Message{{"3.2-3.7", "rejected connection"}},
+		With:     []string{"client certificate authentication failed", "CommonName authentication failed", "certificate serial"},
+		Says:     "{member} rejected a certificate whose name was not among the allowed ones, or that was revoked.",
+		Remedy:   []Step{{"Compare the certificate with the settings that restrict callers. They are --peer-cert-allowed-cn, the flags that end in -allowed-hostname, and those that end in -crl-file.", "op-guide/configuration/#security"}},
+	},
+	{
+		ID: "tls-settings-differ", Rank: Client, Topic: certificates,
+		Messages: []Message{{"3.2-3.7", "rejected connection"}},
+		With:     []string{"tls: no cipher suite supported", "unsupported versions", "unsupported SSLv2", "protocol version not supported"},
+		Says:     "{member} rejected a connection, because the two ends had no TLS version or cipher suite in common.",
+		Remedy:   []Step{{"Compare --tls-min-version and --cipher-suites with what the caller offers. The line has its address; it may only be a scanner.", "op-guide/configuration/#security"}},
+	},
+	{
+		ID: "handshake-abandoned", Rank: Symptom,
+		Messages: []Message{{"3.2-3.7", "rejected connection"}},
+		With:     []string{"EOF", "connection reset by peer", "i/o timeout", "broken pipe"},
+		Says:     "Something connected to {member} and left before the TLS handshake was over, as a port check does.",
+		Remedy:   []Step{{"Check whose address the line has. If it is a load balancer or a TCP probe, the line is harmless, and asking /health over HTTP avoids it. If it is a client or a member, read its log.", "op-guide/monitoring/#health-check"}},
+	},
+}

@@ -1,0 +1,87 @@
+package cause
+
+// clientFailures are what etcd's Go client logs about a request that failed. Their error says why.
+var clientFailures = []Message{
+	{"3.3-3.7", "retrying of unary invoker failed"},
+}
+
+// These steps belong to several remedies.
+var (
+	checkEndpoints = Step{"Check the client's endpoints, and that etcd runs there. They must match --advertise-client-urls, with the right scheme. If etcd does not run, its own log says why.", "tasks/operator/how-to-check-cluster-status/"}
+)
+
+// clientRows are about requests that etcd refuses. Clients print these errors too, so the sentences don't name the writer.
+var clientRows = []Row{
+	{
+		ID: "wrong-password", Rank: Client,
+		Messages: []Message{
+			{"3.0-3.7", "authentication failed, invalid user ID or password"}, {"3.4-3.7", "invalid authentication was requested"},
+			{"3.1-3.4", "invalid authentication request to user"}, {"3.0-3.5", "incorrect password"},
+		},
+		Says:   "A client gave a wrong user name or password.",
+		Remedy: []Step{{"Correct the client's user name and password. etcdctl takes them as --user NAME:PASSWORD.", "op-guide/authentication/rbac/#using-etcdctl-to-authenticate"}},
+	},
+	{
+		ID: "no-user", Rank: Client,
+		Messages: []Message{{"3.1-3.7", "user name is empty"}},
+		Says:     "A request named no user, although etcd required one.",
+		Remedy:   []Step{{"Give the client a user. With authentication on, each request needs a password, or a client certificate whose common name is a user.", "op-guide/authentication/rbac/#using-etcdctl-to-authenticate"}},
+	},
+	{
+		ID: "token-invalid", Rank: Client,
+		Messages: []Message{{"3.0-3.7", "invalid auth token"}, {"3.4-3.7", "failed to parse a JWT token"}, {"3.4-3.7", "revision of auth store is old"}},
+		Says:     "A client's token had expired or was not valid.",
+		Remedy:   []Step{{"Let the client log in again when its token is refused. By default, tokens expire after five idle minutes (--auth-token-ttl), and a member forgets them when it restarts.", "op-guide/configuration/#auth"}},
+	},
+	{
+		ID: "not-authorised", Rank: Client,
+		Messages: []Message{{"3.0-3.7", "etcdserver: permission denied"}, {"3.0-3.7", "auth: permission denied"}},
+		Says:     "A user lacked the permission for a request.",
+		Remedy:   []Step{{"Grant the permission to one of the user's roles. etcdctl user get and etcdctl role get show what it has.", "op-guide/authentication/rbac/#working-with-roles"}},
+	},
+	{
+		ID: "request-too-large", Rank: Client,
+		Messages: []Message{{"3.0-3.7", "etcdserver: request is too large"}, {"3.0-3.7", "too many operations in txn request"}},
+		Says:     "etcd refused a request that was too large.",
+		Remedy:   []Step{{"Send smaller requests. By default, one may have 1.5 MiB (--max-request-bytes) and 128 operations (--max-txn-ops). Higher limits can slow down other requests.", "dev-guide/limit/#request-size-limit"}},
+	},
+	{
+		ID: "message-too-large", Rank: Client,
+		Messages: clientFailures,
+		With:     []string{"message larger than max"},
+		Says:     "A request or its answer was larger than gRPC allowed.",
+		Remedy:   []Step{{"Send less in one request, and read ranges in pages. The limits are etcd's --max-request-bytes and the client's MaxCallSendMsgSize and MaxCallRecvMsgSize.", "dev-guide/limit/#request-size-limit"}},
+	},
+	{
+		ID: "revision-compacted", Rank: Client,
+		Messages: []Message{{"3.0-3.7", "required revision has been compacted"}},
+		Says:     "A request asked for a revision that etcd had already compacted.",
+		Remedy:   []Step{{"Let the client read the current state, and watch from there. Kubernetes does so by itself. If clients need more history, raise --auto-compaction-retention.", "op-guide/maintenance/#auto-compaction"}},
+	},
+	{
+		ID: "future-revision", Rank: Client,
+		Messages: []Message{{"3.0-3.7", "required revision is a future revision"}},
+		Says:     "A request asked for a revision that the member had not reached.",
+		Remedy:   []Step{{"Compare the revisions of the members. etcdctl endpoint status -w json shows them. If the cluster was set back to a snapshot, restart the clients that remember later revisions.", "op-guide/recovery/#revision-difference"}},
+	},
+	{
+		ID: "lease-not-found", Rank: Client,
+		Messages: []Message{{"3.0-3.7", "lease not found"}},
+		Says:     "A request named a lease that had expired, was revoked or never existed.",
+		Remedy:   []Step{{"Let the client get a new lease. If this is frequent, use a longer TTL, and check whether slow requests delay the renewals.", "learning/api/#lease-api"}},
+	},
+	{
+		ID: "client-cannot-connect", Rank: Client,
+		Messages: clientFailures,
+		With:     []string{"connection refused", "no route to host", "no such host", "actively refused", "Error while dialing"},
+		Says:     "A client could not connect to etcd.",
+		Remedy:   []Step{checkEndpoints},
+	},
+	{
+		ID: "client-connection-closed", Rank: Client,
+		Messages: clientFailures,
+		With:     []string{"error reading server preface", "connection closed"},
+		Says:     "A client's connection closed at once, probably because only one end used TLS.",
+		Remedy:   []Step{useOneScheme, presentCertificate},
+	},
+}

@@ -1,0 +1,154 @@
+package cause
+
+import "slices"
+
+// startFailures are etcd's words for almost any failure at the start. Their error says why.
+var startFailures = []Message{
+	{"3.4-3.7", "discovery failed"},
+	{"3.4-3.5", "failed to start etcd"},
+	{"3.0-3.7", "bootstrap failed"},
+	{"3.4-3.7", "creating peer listener failed"},
+}
+
+// fileFailures are about files that etcd could not read or write. Their error says why.
+var fileFailures = []Message{
+	{"3.4-3.7", "failed to commit tx"},
+	{"3.4-3.7", "failed to open database"},
+	{"3.0-3.4", "cannot open database at"},
+	{"3.4-3.7", "failed to save Raft hard state"},
+	{"3.4-3.7", "failed to create WAL"},
+	{"3.4-3.7", "failed to list data directory"},
+	{"3.0-3.7", "cannot access data directory"},
+	{"3.0-3.4", "error listing data dir"},
+}
+
+// These steps belong to several remedies.
+var (
+	checkMemory       = Step{"Give etcd more memory. Check the limit of its container or service, and what else runs on the host. Its need grows with the database, the watches and large range requests.", "op-guide/hardware/#memory"}
+	raiseFileLimit    = Step{"Raise the limit on open files. Use LimitNOFILE under systemd, or else ulimit -n. If process_open_fds keeps growing, look for a client that leaks connections.", "metrics/#prometheus-supplied-metrics"}
+	findSecondProcess = Step{"Look for a second etcd on the same data folder. fuser or lsof on member/snap/db shows it.", "op-guide/configuration/#member"}
+)
+
+// hostRows are about what the operating system denies a member. They come first, because such an error is the reason for
+// whatever etcd says around it.
+var hostRows = []Row{
+	{
+		ID: "defragmentation-no-space", Rank: Degraded,
+		Messages: []Message{{"3.0-3.7", "failed to defragment"}},
+		With:     []string{"no space left on device"},
+		Says:     "{member} could not defragment the database, because the disk had no space for the copy.",
+		Remedy:   []Step{{"Free space on the disk of {member}. Defragmentation writes a second copy of the data beside the first.", "op-guide/maintenance/#defragmentation"}},
+	},
+	{
+		ID: "disk-full", Rank: Fatal,
+		Messages: slices.Concat(startFailures, fileFailures, []Message{{"", "no space left on device"}}),
+		With:     []string{"no space left on device", "disk quota exceeded"},
+		Says:     "The disk of {member} had no space left.",
+		Remedy:   []Step{{"Free space on the disk of {member}, or enlarge it. Check both df -h and df -i. Leave the files in etcd's data folder alone: it needs them to start.", "op-guide/hardware/#disks"}},
+	},
+	{
+		ID: "disk-read-only", Rank: Fatal,
+		Messages: slices.Concat(startFailures, fileFailures, []Message{{"", "read-only file system"}}),
+		With:     []string{"read-only file system"},
+		Says:     "{member} could not write, because the file system was read-only.",
+		Remedy:   []Step{{"Check how the data folder is mounted. A volume may be declared read-only, or the kernel may have made it so after a disk error (dmesg).", "op-guide/configuration/#member"}},
+	},
+	{
+		ID: "disk-error", Rank: Fatal,
+		Messages: slices.Concat(startFailures, fileFailures, []Message{{"", "input/output error"}}),
+		With:     []string{"input/output error", "structure needs cleaning", "stale NFS file handle", "stale file handle"},
+		Says:     "The storage of {member} returned an error.",
+		Remedy:   []Step{{"Check the disk or volume of {member}. The kernel's log (dmesg) names the device. Copy the data folder elsewhere while it can still be read.", "op-guide/hardware/#disks"}},
+	},
+	{
+		ID: "too-many-open-files", Rank: Blocking,
+		Messages: slices.Concat(startFailures, fileFailures, []Message{{"", "too many open files"}}),
+		With:     []string{"too many open files"},
+		Says:     "{member} ran out of file descriptors.",
+		Remedy:   []Step{raiseFileLimit},
+	},
+	{
+		ID: "few-file-descriptors", Rank: Degraded,
+		Messages: []Message{{"3.4-3.7", "of file descriptors are used"}, {"3.0-3.4", "of the file descriptor limit is used"}},
+		Says:     "{member} used 80% of the file descriptors that the system allowed.",
+		Remedy:   []Step{raiseFileLimit},
+	},
+	{
+		ID: "file-limit-too-low", Rank: Fatal,
+		Messages: []Message{
+			{"3.4-3.7", "file descriptor limit of etcd process is too low"}, {"3.0-3.4", "file descriptor limit[<*>] of etcd process is too low"},
+		},
+		Says:   "{member} could not start, because the limit on open files was too low.",
+		Remedy: []Step{raiseFileLimit},
+	},
+	{
+		ID: "port-in-use", Rank: Fatal,
+		Messages: slices.Concat(startFailures, []Message{{"", "bind: address already in use"}}),
+		With:     []string{"address already in use", "Only one usage of each socket address"},
+		Says:     "{member} could not start, because a port was already in use.",
+		Remedy:   []Step{{"Find the process that has the port. ss -ltnp shows it; often it is another etcd, from a package or an earlier start. End that, or choose other ports in --listen-client-urls and --listen-peer-urls.", "op-guide/configuration/#member"}},
+	},
+	{
+		ID: "address-not-local", Rank: Fatal,
+		Messages: slices.Concat(startFailures, []Message{{"", "bind: cannot assign requested address"}}),
+		With:     []string{"assign requested address"},
+		Unless:   []string{"dial tcp"},
+		Says:     "{member} could not start, because the host did not have the address to listen on.",
+		Remedy: []Step{
+			{"Listen on an address of this host. Compare --listen-peer-urls and --listen-client-urls with ip addr. In a container or behind NAT, listen on 0.0.0.0 and advertise the outside address.", "op-guide/configuration/#member"},
+			{"Update the peer URL if the host's address has changed. Run etcdctl member update on a member that works, and check that the certificates name the new address.", "op-guide/runtime-configuration/#update-advertise-peer-urls"},
+		},
+	},
+	{
+		ID: "permission-denied", Rank: Fatal,
+		Messages: slices.Concat(startFailures, fileFailures, []Message{{"", "permission denied"}}),
+		With:     []string{"permission denied", "operation not permitted"},
+		Unless:   []string{"etcdserver: permission denied", "auth: permission denied", "dial ", "check file permission"},
+		Says:     "The system denied {member} access to a file, a folder or a port.",
+		Remedy:   []Step{{"Give etcd's user access to what the error names. That user must own the data folder (mode 700) and be able to read the certificates and keys. Check SELinux too and, under Kubernetes, fsGroup.", "op-guide/configuration/#member"}},
+	},
+	{
+		ID: "data-folder-locked", Rank: Fatal,
+		Messages: []Message{{"3.0-3.7", "fileutil: file already locked"}},
+		Unless:   []string{"failed to lock file"},
+		Says:     "{member} could not open the data, because another process had locked it.",
+		Remedy:   []Step{findSecondProcess},
+	},
+	{
+		ID: "database-slow-to-open", Rank: Degraded, Info: true,
+		Messages: []Message{{"3.4-3.7", "db file is flocked by another process"}, {"3.1-3.4", "another etcd process is using <*> and holds the file lock"}},
+		Says:     "{member} waited more than 10 s for the database file, which was locked by another process or slow to load.",
+		Remedy: []Step{
+			findSecondProcess,
+			{"Give etcd more time if there is none. A large database on a slow disk takes long to load, so a startup probe must allow for that.", "op-guide/hardware/#disks"},
+		},
+	},
+	{
+		ID: "out-of-memory", Rank: Fatal,
+		Messages: []Message{
+			{"", "Killed process <*> (etcd)"}, {"", "Kill process <*> (etcd)"}, {"", "task=etcd,"},
+			{"", "etcd.service: Failed with result 'oom-kill'"}, {"", "etcd.service: A process of this unit has been killed by the OOM killer"},
+			{"", "fatal error: runtime: out of memory"}, {"", "fatal error: out of memory"}, {"", "cannot allocate memory"},
+		},
+		Says:   "etcd ran out of memory.",
+		Remedy: []Step{checkMemory},
+	},
+	{
+		ID: "start-timed-out", Rank: Symptom,
+		Messages: []Message{{"", "etcd.service: start operation timed out"}, {"", "etcd.service start operation timed out"}},
+		Says:     "systemd ended etcd, because etcd did not become ready in time.",
+		Remedy:   []Step{{"Start the other members at the same time. etcd is ready only when a majority runs. Its own lines (journalctl -u etcd) show what it was waiting for.", "op-guide/clustering/#static"}},
+	},
+	{
+		ID: "killed", Rank: Symptom,
+		Messages: []Message{{"", "etcd.service: <*>code=killed, status=9/KILL"}},
+		Says:     "Something killed etcd with SIGKILL.",
+		Remedy:   []Step{{"Find out what killed etcd. Look for \"Out of memory\" in the kernel's log (dmesg), and for a timeout of systemd just before this line.", "op-guide/hardware/#memory"}},
+	},
+	{
+		ID: "stop-signal", Rank: Symptom, Info: true,
+		Messages: []Message{{"3.4-3.7", "received signal; shutting down"}, {"3.0-3.4", "received <*> signal, shutting down"}},
+		Says:     "A signal told {member} to stop.",
+		Remedy:   []Step{{"Find out who sent the signal, unless the stop was planned. Under Kubernetes, kubectl describe pod shows a failed liveness probe or a changed sandbox. Otherwise see the journal of systemd.", "op-guide/monitoring/#health-check"}},
+	},
+}

@@ -1,0 +1,95 @@
+package cause
+
+import "slices"
+
+// These steps belong to several remedies.
+var (
+	checkMajority = Step{"Check that a majority of the members runs and is connected. Run etcdctl endpoint status with all their endpoints, and read the logs of those that don't answer.", "op-guide/failures/#majority-failure"}
+	checkSpeed    = Step{"Check the disks and the network, if there is a leader. Look at etcd_disk_wal_fsync_duration_seconds and etcd_network_peer_round_trip_time_seconds.", "metrics/#disk"}
+)
+
+// symptomRows show trouble without its reason. They come last, so that a row for the error in the same line wins.
+var symptomRows = []Row{
+	{
+		ID: "not-published", Rank: Symptom, Topic: availability,
+		Messages: []Message{{"3.4-3.7", "failed to publish local member to cluster through raft"}, {"3.0-3.4", "publish error"}},
+		Says:     "{member} could not announce the start to the cluster, which usually means that no majority was reachable.",
+		Remedy:   []Step{checkMajority, checkSpeed},
+	},
+	{
+		ID: "no-leader", Rank: Symptom, Topic: availability,
+		Messages: []Message{
+			{"3.0-3.7", "etcdserver: no leader"}, {"3.5-3.7", "serving /health false; no leader"}, {"3.2-3.4", "health error; no leader"},
+			{"3.0-3.7", "no leader at term <*>; dropping"},
+		},
+		Says:   "A member knew no leader, and so could not serve a request.",
+		Remedy: []Step{checkMajority},
+	},
+	{
+		ID: "leader-changed", Rank: Symptom, Topic: availability,
+		Messages: []Message{{"3.3-3.7", "etcdserver: leader changed"}, {"3.0-3.7", "possibly due to previous leader failure"}},
+		Says:     "A request failed around a change of the leader.",
+		Remedy:   []Step{{"Collect the logs of all members from the same minutes. They show why the leader changed. After a planned restart, the client only has to try again.", "op-guide/failures/#leader-failure"}},
+	},
+	{
+		ID: "slow-read-index", Rank: Symptom, Topic: availability,
+		Messages: []Message{
+			{"3.4-3.7", "waiting for ReadIndex response took too long"}, {"3.1-3.7", "timed out waiting for read index response"},
+			{"3.1-3.7", "ignored out-of-date read index response"},
+		},
+		Says:   "Reads on {member} waited too long for the leader: there was none, or it or the network was slow.",
+		Remedy: []Step{checkMajority, checkSpeed},
+	},
+	{
+		ID: "request-timed-out", Rank: Symptom, Topic: availability,
+		Messages: []Message{{"3.0-3.7", "etcdserver: request timed out"}},
+		Says:     "A request timed out in etcd, which usually means no majority or a slow disk.",
+		Remedy:   []Step{checkMajority, checkSpeed},
+	},
+	{
+		ID: "request-abandoned", Rank: Symptom, Topic: availability,
+		Messages: []Message{{"3.4-3.7", "apply request took too long"}, {"3.1-3.4", "took too long (<took>) to execute"}},
+		With:     []string{"context canceled", "deadline exceeded"},
+		Says:     "A request to {member} was given up after {took} without an answer.",
+		Remedy:   []Step{checkMajority, checkSpeed},
+	},
+	{
+		ID: "health-check-failed", Rank: Symptom, Topic: availability,
+		Messages: []Message{{"3.4-3.7", "serving /health false"}, {"3.2-3.7", "health error"}, {"3.4-3.7", "Health check error"}},
+		Says:     "A health check of {member} failed.",
+		Remedy:   []Step{checkMajority, checkSpeed},
+	},
+	{
+		ID: "client-timed-out", Rank: Symptom, Topic: availability,
+		Messages: slices.Concat(clientFailures, []Message{{"3.0-3.4", "is unhealthy: failed to commit proposal"}}),
+		With:     []string{"deadline exceeded"},
+		Says:     "A client got no answer from etcd in time.",
+		Remedy: []Step{
+			checkEndpoints,
+			{"Check the client's certificates if etcd uses TLS. etcdctl needs --cacert, and often --cert and --key; without them it just times out.", "op-guide/security/#example-2-client-to-server-authentication-with-https-client-certificates"},
+			checkMajority,
+		},
+	},
+	{
+		ID: "slow-response", Rank: Symptom, Topic: load,
+		Messages: []Message{{"3.3-3.7", "request stats"}},
+		Says:     "{member} warned about a request that took {took}.",
+		Remedy:   []Step{checkDisk, checkProcessor},
+	},
+	{
+		ID: "peer-unknown", Rank: Symptom,
+		Messages: []Message{{"3.4-3.7", "failed to find remote peer in cluster"}, {"3.0-3.4", "failed to find member <peer> in cluster"}},
+		Says:     "{member} got a call from a peer that was not in the local list of members.",
+		Remedy:   []Step{{"Compare etcdctl member list on each member. A few such lines are normal while a member starts or is added.", "op-guide/runtime-configuration/#add-a-new-member"}},
+	},
+	{
+		ID: "peer-connection-lost", Rank: Symptom,
+		Messages: slices.Concat(peerFailures, []Message{
+			{"3.4-3.7", "lost TCP streaming connection with remote peer"}, {"3.0-3.4", "lost the TCP streaming connection with peer <peer> ("},
+			{"3.4-3.7", "failed to read <peer> on stream"},
+		}),
+		Unless: []string{"x509", "tls: "},
+		Says:   "The connection of {member} to {peer} failed or ended.",
+		Remedy: []Step{{"Read the log of {peer} from the same minute. It shows whether that member stopped. If it did not, check the network between them.", "op-guide/failures/#minor-followers-failure"}},
+	},
+}
