@@ -92,7 +92,7 @@ func (p *page) openFiles(source js.Value, chosen string) {
 			p.grade("results", files)
 		case kind == "script":
 			p.readFile(files.Index(0))
-		case files.Length() > 1:
+		case kind == "logs" || files.Length() > 1:
 			p.readLogs(files)
 		default:
 			p.openRunOrLog(files.Index(0))

@@ -27,14 +27,15 @@ func Accounts(sources []Source) ([]*recording.Account, error) {
 		}
 	}
 	if len(all) == 0 {
-		return nil, errors.Join(append(r.readErrors[:min(len(r.readErrors), listedReadErrorsMax)], ErrNoRaft)...)
+		errs := append(r.readErrors, r.noLogs...)
+		return nil, errors.Join(append(errs[:min(len(errs), listedReadErrorsMax)], ErrNoRaft)...)
 	}
-	addQuotes(all, sources)
+	addQuotes(all, sources, r.citedNames())
 	return all, nil
 }
 
 // withUniqueNames gives each source a unique name without its folder: the logs of all members are often
-// called etcd.log. fileNames must keep these names, because addQuotes finds the lines by them.
+// called etcd.log.
 func withUniqueNames(sources []Source) []Source {
 	all := make([]Source, len(sources))
 	taken, twins := map[string]bool{}, map[string]int{}
@@ -110,9 +111,18 @@ const (
 	quoteBytesMax = 2_000
 )
 
+// citedNames maps the name of each log to the one by which a report cites it.
+func (r *Reader) citedNames() map[string]string {
+	names := map[string]string{}
+	for i, name := range r.newAnalysis().fileNames(Options{}) {
+		names[r.files[i].name] = name
+	}
+	return names
+}
+
 // addQuotes reads the logs again and adds the text of each cited line to the accounts. If an account cites
 // more than quotesMax lines, those in its report take priority over those in its timeline.
-func addQuotes(accounts []*recording.Account, sources []Source) {
+func addQuotes(accounts []*recording.Account, sources []Source, names map[string]string) {
 	cited := map[recording.Line][]*recording.Account{}
 	for _, a := range accounts {
 		count := 0
@@ -133,11 +143,17 @@ func addQuotes(accounts []*recording.Account, sources []Source) {
 	}
 	for _, s := range sources[:min(len(sources), filesMax)] {
 		_ = s.read(func(from io.Reader) error { // The report already mentions logs that cannot be read.
-			record.Lines(from, func(number int, text []byte) bool {
-				line := Line{File: s.Name, Number: number}
-				for _, a := range cited[line] {
-					a.Quotes = append(a.Quotes, recording.Quote{Line: line, Text: quote.Escape(english.ClipMiddle(string(text), quoteBytesMax))})
+			record.Walk(s.Name, from, func(name string, content io.Reader, err error) bool {
+				if name = names[quote.Escape(name)]; err != nil || name == "" {
+					return true
 				}
+				record.Lines(content, func(number int, text []byte) bool {
+					line := Line{File: name, Number: number}
+					for _, a := range cited[line] {
+						a.Quotes = append(a.Quotes, recording.Quote{Line: line, Text: quote.Escape(english.ClipMiddle(string(text), quoteBytesMax))})
+					}
+					return true
+				})
 				return true
 			})
 			return nil

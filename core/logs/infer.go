@@ -60,6 +60,7 @@ func (r *Reader) analyse() []*analysis {
 	if r.analyses != nil {
 		return r.analyses
 	}
+	r.alignDaylightSaving()
 	r.alignYears()
 	r.alignRotatedFiles()
 	r.assignWriters()

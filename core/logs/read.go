@@ -29,6 +29,8 @@ type Reader struct {
 	fact           fact.Fact // the fact of the current record
 	partial        bool      // a call of Read failed before the end of its log
 	readErrors     []error   // the errors of ReadAll
+	noLogs         []error   // those about files that are something else, such as etcd's database
+	calendar       calendar
 	warnings       warningStore
 	orphans        []*fact.Fact             // the facts that belong to no known cluster
 	foundings      map[fact.ID][]*fact.Fact // for each member, the lines in which it started in a cluster of its own
@@ -39,6 +41,7 @@ type Reader struct {
 type file struct {
 	name         string
 	lines        int
+	numbering    record.Numbering
 	foreignLines int // the number of lines that are not etcd's records
 	facts        int
 	hasWarnings  bool // the file has a line that is not known to be harmless
@@ -70,8 +73,16 @@ func (s Source) read(do func(from io.Reader) error) error {
 // so.
 func (r *Reader) ReadAll(sources []Source) {
 	for _, s := range sources {
-		if err := s.read(func(from io.Reader) error { return r.Read(s.Name, from) }); err != nil {
-			r.readErrors = append(r.readErrors, quote.Error(err))
+		var errs []error
+		if err := s.read(func(from io.Reader) error { errs = r.readLogs(s.Name, from); return nil }); err != nil {
+			errs = append(errs, err)
+		}
+		for _, err := range errs {
+			if isNoLog(err) {
+				r.noLogs = append(r.noLogs, quote.Error(err))
+			} else {
+				r.readErrors = append(r.readErrors, quote.Error(err))
+			}
 		}
 	}
 }
@@ -80,9 +91,20 @@ func (r *Reader) ReadAll(sources []Source) {
 // user is not allowed to read.
 const listedReadErrorsMax = 10
 
-// Missing returns claims about the logs that ReadAll could not read to their end. The reports of
+// Missing returns claims about the logs that ReadAll could not read to their end, and the files that are not logs. The reports of
 // Explain include them.
 func (r *Reader) Missing(o Options) []Claim {
+	all := r.unreadLogs(o)
+	for i := 0; !o.Anonymous && i < min(len(r.noLogs), listedNoLogsMax); i++ {
+		all = append(all, Claim{Text: "A file was skipped: " + o.quote(r.noLogs[i].Error())})
+	}
+	return all
+}
+
+// listedNoLogsMax is how many files that are not logs Missing names. A data folder has many of the same kind.
+const listedNoLogsMax = 3
+
+func (r *Reader) unreadLogs(o Options) []Claim {
 	if len(r.readErrors) == 0 {
 		return nil
 	}
@@ -99,14 +121,40 @@ func (r *Reader) Missing(o Options) []Claim {
 	return all
 }
 
-// Read reads one log. Logs of several members may come in any order, also in one file. It
-// returns an error if reading fails or the logs exceed a limit; what was read before that still counts.
-func (r *Reader) Read(name string, from io.Reader) (err error) {
-	name = quote.Escape(name)
+// Read reads one log, or all logs in a zip or tar archive. Logs of several members may come in any order, also in one
+// file. It returns an error if reading fails or the logs exceed a limit; what was read before that still counts.
+func (r *Reader) Read(name string, from io.Reader) error {
+	return errors.Join(r.readLogs(name, from)...)
+}
+
+// readLogs reads the logs in a file, and returns an error for each that it cannot read to its end.
+func (r *Reader) readLogs(name string, from io.Reader) (errs []error) {
 	if r.analyses != nil {
-		return fmt.Errorf("%s: read all logs before the first report", name)
+		return []error{fmt.Errorf("%s: read all logs before the first report", quote.Escape(name))}
 	}
-	defer func() { r.partial = r.partial || err != nil }()
+	record.Walk(name, from, func(name string, content io.Reader, err error) bool {
+		full := len(r.files) == filesMax
+		if name = quote.Escape(name); err == nil {
+			err = r.readLog(name, content)
+		} else {
+			err = fmt.Errorf("%s: %w", name, err)
+		}
+		if err != nil {
+			errs, r.partial = append(errs, err), r.partial || !isNoLog(err)
+		}
+		return !full
+	})
+	return errs
+}
+
+// isNoLog reports whether an error says that a file is something else than a log.
+func isNoLog(err error) bool { return errors.As(err, new(record.NoLog)) }
+
+// MayBeLog reports whether a file that begins with head, its first 4 KiB, is worth reading: it is text, or of a
+// form that Read unpacks or names in its error. Use it to choose among the files of a folder.
+func MayBeLog(head []byte) bool { return record.MayBeLog(head) }
+
+func (r *Reader) readLog(name string, from io.Reader) error {
 	index := len(r.files)
 	if index == filesMax {
 		return fmt.Errorf("%s: %w", name, limitError(filesMax, "files"))
@@ -117,19 +165,22 @@ func (r *Reader) Read(name string, from io.Reader) (err error) {
 	writers := map[string]*stream{}
 	strays := strayFacts{reader: r, writers: writers}
 	records.Stray = strays.note
-	defer func() { file.lines, file.foreignLines = records.Lines, records.Foreign }()
+	defer func() {
+		file.numbering = records.Numbering()
+		file.lines, file.foreignLines = file.numbering.Lines, records.Foreign
+	}()
 	for records.Next() {
 		err := strays.storeBefore(records.Record.Line)
 		if err == nil {
 			err = r.addRecord(&records.Record, writers)
 		}
 		if err != nil {
-			return fmt.Errorf("%s: line %d: %w", name, records.Record.Line, err)
+			return fmt.Errorf("%s: line %d: %w", name, records.Numbering().InFile(records.Record.Line), err)
 		}
 		strays.lastWriter = records.Record.Writer
 	}
 	if err := cmp.Or(strays.storeBefore(records.Lines+1), records.Err()); err != nil {
-		return fmt.Errorf("%s: line %d: %w", name, records.Lines+1, quote.Error(err))
+		return fmt.Errorf("%s: line %d: %w", name, records.Numbering().Lines+1, quote.Error(err))
 	}
 	return nil
 }
@@ -156,12 +207,16 @@ func (r *Reader) addRecord(rec *record.Record, writers map[string]*stream) error
 // advanceStream adds a record to the latest stream of its writer, or to a new one, and returns that stream.
 func (r *Reader) advanceStream(rec *record.Record, kind fact.Kind, writers map[string]*stream) *stream {
 	s := writers[rec.Writer]
+	if s != nil {
+		r.calendar.noteJump(s, rec)
+	}
 	if s == nil || s.jumpsBack(rec) {
 		s = &stream{file: len(r.files) - 1, index: len(r.streams), writer: rec.Writer}
 		r.streams, writers[rec.Writer] = append(r.streams, s), s
 	}
 	processes := len(s.processes)
 	s.advance(rec, kind)
+	r.calendar.noteTime(s, rec)
 	r.budget.processes += len(s.processes) - processes
 	return s
 }

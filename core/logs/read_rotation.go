@@ -17,7 +17,7 @@ const rotationSuffix = "-2026-12-18T16-06-05.000"
 // number: etcd.log (2).
 func rotationGroup(name string) string {
 	end := strings.LastIndex(name, ".log")
-	if end < 0 || strings.Trim(name[end+len(".log"):], "0123456789-.gz ()") != "" {
+	if end < 0 || strings.Trim(name[end+len(".log"):], "0123456789-.bgz ()") != "" {
 		return name
 	}
 	stem := name[:end]

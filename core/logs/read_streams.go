@@ -22,6 +22,7 @@ type stream struct {
 	zone         record.Time                // the offset of the stream's time zone from UTC
 	zoned        bool                       // the lines state their time zone
 	noYear       bool                       // the timestamps have no year
+	setBack      record.Time                // by how much the local clock has been put back, at the end of daylight saving time
 	pendingStart startLine                  // the first line of a process that may be starting
 	preamble     startLine                  // the first line after the last silence, if no line since has a fact
 	latest       [fact.KindCount]*fact.Fact // the last fact of each kind
@@ -40,8 +41,14 @@ func (s *stream) jumpsBack(r *record.Record) bool {
 // recordTime returns the time of a record in UTC if its zone is known.
 func (s *stream) recordTime(r *record.Record) record.Time {
 	at := r.At - r.Zone
-	if r.NoYear && s.now > 0 {
-		return withNearestYear(at, s.now)
+	switch {
+	case r.NoYear && s.now > 0:
+		at = withNearestYear(at, s.now)
+	case r.NoYear: // The nearest February is that of the leap year.
+		at = withNearestYear(at, leapDay)
+	}
+	if !r.Zoned {
+		at += s.setBack
 	}
 	return at
 }

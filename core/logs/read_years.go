@@ -24,16 +24,46 @@ func (r *Reader) alignYears() {
 			moved = moved || years[i] != 0
 		}
 	}
-	if !moved {
-		return
+	if moved {
+		r.moveTimes(func(s *stream, t record.Time) record.Time { return addYears(t, years[s.index]) })
+	}
+	if near != nil && near.noYear && !r.calendar.hasLeapDay && r.spans(leapDay) {
+		r.calendar.skipsLeapDay = true
+		r.moveTimes(func(_ *stream, t record.Time) record.Time { return addYears(t, 1) })
+	}
+}
+
+// leapDay is 29 February in the placeholder year.
+var leapDay = record.Date(record.NoYear, 2, 29, 0)
+
+// spans reports whether the logs begin before a time and end in the year after it.
+func (r *Reader) spans(t record.Time) bool {
+	before, after := false, false
+	for _, s := range r.streams {
+		if s.now > addYears(t, 1) { // Some lines have a year after all.
+			return false
+		}
+		from := cmp.Or(s.processes[0].from, s.now)
+		before, after = before || from > 0 && from < t, after || s.now > t
+	}
+	return before && after
+}
+
+// moveTimes changes all known times of the facts and the streams.
+func (r *Reader) moveTimes(move func(*stream, record.Time) record.Time) {
+	apply := func(s *stream, t *record.Time) {
+		if *t != 0 {
+			*t = move(s, *t)
+		}
 	}
 	for f := range r.facts {
-		f.At = addYears(f.At, years[f.Stream])
+		apply(r.streams[f.Stream], &f.At)
 	}
-	for i, s := range r.streams {
-		s.now = addYears(s.now, years[i])
+	for _, s := range r.streams {
+		apply(s, &s.now)
 		for j := range s.processes {
-			s.processes[j].from, s.processes[j].to = addYears(s.processes[j].from, years[i]), addYears(s.processes[j].to, years[i])
+			apply(s, &s.processes[j].from)
+			apply(s, &s.processes[j].to)
 		}
 	}
 }

@@ -109,6 +109,7 @@ func (an *analysis) report(o Options) *Report {
 	w.writeHarmless()
 	w.writeAdvice()
 	w.writeUnknowns()
+	w.writeFormNotes()
 	w.out.Unknown = append(w.out.Unknown, an.reader.Missing(o)...)
 	w.writeMembers()
 	w.writeRoster()
@@ -135,7 +136,12 @@ const citedLinesMax = 100
 
 // lineOf returns the position of a fact's line.
 func (an *analysis) lineOf(files []string, f *fact.Fact) Line {
-	return Line{File: files[an.reader.streams[f.Stream].file], Number: f.Line}
+	return an.lineAt(files, position{an.reader.streams[f.Stream].file, f.Line})
+}
+
+// lineAt returns a position as a report cites it. The lines of a file may have been read in another order.
+func (an *analysis) lineAt(files []string, p position) Line {
+	return Line{File: files[p.file], Number: an.reader.files[p.file].numbering.InFile(p.line)}
 }
 
 // claim returns a sentence that cites the lines of some facts. It skips facts that are nil.

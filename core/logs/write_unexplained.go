@@ -38,7 +38,7 @@ func (w *reportWriter) writeUnexplained() {
 		}
 		c := Claim{Text: english.Capitalise(amount)}
 		for _, p := range t.positions {
-			c.Lines = append(c.Lines, Line{File: w.files[p.file], Number: p.line})
+			c.Lines = append(c.Lines, w.lineAt(w.files, p))
 		}
 		w.out.Unexplained = append(w.out.Unexplained, c)
 	}

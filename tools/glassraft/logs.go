@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"flag"
@@ -22,7 +21,7 @@ var logsExamples = []example{
 }
 
 // logsDetails is printed below the flags in the help of logs.
-const logsDetails = `FILE is the log of a member of etcd 2.2 or later, as text or JSON, from the journal, kubectl, Docker or containerd, also packed with gzip, or a folder with such files, also in folders below it. Give the logs of as many members as you have, in any order. The name - stands for standard input.
+const logsDetails = `FILE is the log of a member of etcd 2.2 or later, as text or JSON, from the journal, kubectl, Docker or containerd, or an export of Loki, Elasticsearch, CloudWatch or Google Cloud, also packed with gzip or bzip2, or a zip archive, tar archive or folder with such files, also in folders below it. Give the logs of as many members as you have, in any order. The name - stands for standard input.
 
 The report names the lines that prove each sentence. Nothing leaves this machine.
 `
@@ -187,9 +186,7 @@ func (f *logCollector) markSeen(name string) bool {
 // sniffBytes is how much of a file mayBeLog reads.
 const sniffBytes = 4 << 10
 
-// mayBeLog reports whether a file in a folder looks like text. Files in UTF-16 and gzip files count as text. Databases, journals
-// and programs have control characters near their beginning. A log may start with NUL bytes: logrotate leaves them when it
-// truncates a file that is in use.
+// mayBeLog reports whether a file in a folder is worth reading.
 func mayBeLog(name string) bool {
 	file, err := os.Open(name)
 	if err != nil {
@@ -198,13 +195,7 @@ func mayBeLog(name string) bool {
 	defer file.Close()
 	head := make([]byte, sniffBytes)
 	n, _ := io.ReadFull(file, head)
-	head = head[:n]
-	for _, begin := range []string{"\x1f\x8b", "\xff\xfe", "\xfe\xff"} {
-		if bytes.HasPrefix(head, []byte(begin)) {
-			return true
-		}
-	}
-	return !bytes.ContainsFunc(head, func(c rune) bool { return c > 0 && c < '\b' || c > '\r' && c < ' ' && c != '\x1b' })
+	return logs.MayBeLog(head[:n])
 }
 
 func writeReports(w io.Writer, reports []*logs.Report) error {

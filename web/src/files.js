@@ -66,16 +66,48 @@ const headOf = async (file) => (await file.slice(0, headBytes).text().catch(() =
 const scriptStart = /^[\s\ufffd]*(#[^\r\n]*[\r\n]\s*)*glassraft\s+\d/;
 const challengeLine = /^challenge\s/m;
 const resultLink = /(#|%23)result\d|result\d+\.\d+\.[\w-]{40}/;
-const logLine = /"level":|etcdserver|raft\.node: |became \w+ at term \d/;
+const logLine = /"level\\?"+:|etcdserver|raft\.node: |became \w+ at term \d/;
+
+/** The beginnings of xz, zstd, lz4, bzip2, 7-Zip, RAR, tar, a journal, and etcd's database and WAL. The worker reads or names them. */
+const logForm = /^(\ufffd7zXZ|\(\ufffd\/|\x04"M\x18|BZh\d1AY|7z\ufffd|Rar!|LPKSHHRH|\x04\ufffd+\x0c|\x04\ufffd?\x08\x04\x10|[^\n]{1,200}ustar)/;
 
 /**
- * Lists files, and says what they are: "results", one "script", or "" for anything else.
+ * Reports whether a zip archive has logs and no results. It looks at the beginnings of the last members.
+ * @param {File} file
+ */
+const zipHasLogs = async (file) => {
+  const list = new DataView(await file.slice(-headBytes).arrayBuffer());
+  let hasLog = false;
+  for (let at = list.byteLength - 46, members = 0; at >= 0 && members < 200; at--) {
+    if (list.getUint32(at) !== 0x504b0102) {
+      continue;
+    }
+    members++;
+    const header = list.getUint32(at + 42, true);
+    const lengths = new DataView(await file.slice(header + 26, header + 30).arrayBuffer());
+    const start = header + 30 + lengths.getUint16(0, true) + lengths.getUint16(2, true);
+    const stream = file.slice(start, start + list.getUint32(at + 20, true)).stream();
+    const reader = (list.getUint16(at + 10, true) === 8 ? stream.pipeThrough(new DecompressionStream("deflate-raw")) : stream).getReader();
+    const head = new TextDecoder().decode((await reader.read()).value).replaceAll("\0", "");
+    await reader.cancel();
+    const name = new TextDecoder().decode(list.buffer.slice(at + 46, at + 46 + list.getUint16(at + 28, true)));
+    if (scriptStart.test(head) || resultLink.test(head) || name === "[Content_Types].xml" || name === "mimetype") {
+      return false;
+    }
+    hasLog ||= /\.log\b/.test(name) || head.startsWith("\x1f\ufffd") || logLine.test(head);
+  }
+  return hasLog;
+};
+
+/**
+ * Lists files, and says what they are: "results", one "script", "logs" that are packed, or "" for anything else.
  * @param {DataTransfer | FileList | File[]} source
  */
 export const sortFiles = async (source) => {
   const files = await listFiles(source);
   let hasArchive = false;
   let hasLog = false;
+  let isPacked = false;
   for (const file of files) {
     const head = await headOf(file);
     const isScript = scriptStart.test(head);
@@ -85,14 +117,16 @@ export const sortFiles = async (source) => {
     if ((isScript ? challengeLine : resultLink).test(head)) {
       return { files, kind: "results" };
     }
-    // Zip archives include the files of spreadsheet programs.
-    if (head.startsWith("PK\x03\x04") || /\.xls$/i.test(file.name)) {
+    const isZip = head.startsWith("PK\x03\x04"); // or the file of a spreadsheet program
+    if (isZip ? await zipHasLogs(file).catch(() => false) : logForm.test(head)) {
+      isPacked = true;
+    } else if (isZip || /\.xls$/i.test(file.name)) {
       hasArchive = true;
     } else {
       hasLog ||= head.startsWith("\x1f\ufffd") || logLine.test(head);
     }
   }
-  return { files, kind: hasArchive && !hasLog ? "results" : "" };
+  return { files, kind: hasArchive && !hasLog ? "results" : isPacked ? "logs" : "" };
 };
 
 /** @type {{challenges: File[], results: File[]}} */

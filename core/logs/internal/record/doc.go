@@ -4,7 +4,9 @@
 // It doesn't know what a record means; package fact does. It reads a file as a stream, and parses no
 // more of a line than it needs to.
 //
-// Read encoding.go first (bytes into lines), then reader.go (lines into records), locate.go
+// A file passes through archive.go (its logs), encoding.go (bytes into text), lines.go (text into lines) and order.go
+// (oldest first). Exports in JSON (document.go) and CSV (table.go) become lines through entry.go.
+// Then come reader.go (lines into records), locate.go
 // (where a record begins in a line) and parse.go (time, source and message). stray.go handles the
 // lines without a record.
 //

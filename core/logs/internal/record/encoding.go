@@ -3,6 +3,7 @@ package record
 import (
 	"bufio"
 	"bytes"
+	"compress/bzip2"
 	"compress/gzip"
 	"io"
 
@@ -14,23 +15,88 @@ import (
 // bufferBytes is the size of the buffers for reading.
 const bufferBytes = 64 << 10
 
-// gzipMagic begins every gzip file.
-var gzipMagic = []byte{0x1f, 0x8b}
-
-// decode returns the text of a log as UTF-8 without a byte order mark. It decompresses up to two layers
-// of gzip, and converts the UTF-16 that Windows PowerShell writes.
-func decode(from io.Reader) io.Reader {
-	b := bufio.NewReaderSize(&limitedReader{from: from}, bufferBytes)
+// unpack removes up to two layers of gzip or bzip2, and reports whether there were any. It reads each packed layer through
+// charge.
+func unpack(from io.Reader, charge func(io.Reader) io.Reader) (b *bufio.Reader, packed bool) {
+	b = bufio.NewReaderSize(&limitedReader{from: from}, bufferBytes)
 	for range 2 {
-		if head, _ := b.Peek(len(gzipMagic)); !bytes.Equal(head, gzipMagic) {
-			break
+		head, _ := b.Peek(16)
+		switch f := formOf(head); {
+		case f != nil && f.name == "gzip":
+			var err error
+			if from, err = gzip.NewReader(charge(b)); err != nil {
+				from = errorReader{err}
+			}
+		case f != nil && f.name == "bzip2":
+			from = bzip2.NewReader(charge(b))
+		default:
+			return b, packed
 		}
-		unpacked, err := gzip.NewReader(b)
-		if err != nil {
-			return errorReader{err}
-		}
-		b = bufio.NewReaderSize(&limitedReader{from: unpacked}, bufferBytes)
+		b, packed = bufio.NewReaderSize(&limitedReader{from: from}, bufferBytes), true
 	}
+	return b, packed
+}
+
+// decode returns the text of a log as UTF-8, without colours, and with a line feed after each line.
+func decode(from io.Reader) io.Reader {
+	b, _ := unpack(from, func(layer io.Reader) io.Reader { return layer })
+	b = bufio.NewReaderSize(toUTF8(b), bufferBytes)
+	head, _ := b.Peek(bufferBytes)
+	feeds := bytes.Count(head, []byte("\n"))
+	return &plainReader{from: b, returnsEndLines: bytes.Count(head, []byte("\r")) > 2*feeds && feeds <= 1}
+}
+
+// plainReader removes a terminal's control sequences, such as the colours of grep and jq.
+type plainReader struct {
+	from io.Reader
+	// returnsEndLines is true if the lines end with a carriage return alone. In other files one is just a
+	// character, as it is for the tools with which people look up a line by its number.
+	returnsEndLines bool
+	colours         colourFilter
+}
+
+func (r *plainReader) Read(p []byte) (n int, err error) {
+	for n == 0 && err == nil && len(p) > 0 {
+		n, err = r.from.Read(p)
+		n = len(r.colours.filter(p[:n]))
+	}
+	for i := 0; r.returnsEndLines && i < n; i++ {
+		if p[i] == '\r' {
+			p[i] = '\n'
+		}
+	}
+	return n, err
+}
+
+const escape = '\x1b'
+
+// colourFilter is the state between the parts of a text: 0, escape after that byte, or '[' within a sequence.
+type colourFilter byte
+
+// filter removes control sequences in place.
+func (f *colourFilter) filter(b []byte) []byte {
+	if *f == 0 && bytes.IndexByte(b, escape) < 0 {
+		return b
+	}
+	plain := b[:0]
+	for _, c := range b {
+		switch {
+		case c == escape, *f == escape && c == '[':
+			*f = colourFilter(c)
+		case *f == '[' && c >= '0' && c <= '?':
+		case *f == '[' && c >= '@' && c <= '~':
+			*f = 0
+		default:
+			*f, plain = 0, append(plain, c)
+		}
+	}
+	return plain
+}
+
+func withoutColours(b []byte) []byte { return new(colourFilter).filter(b) }
+
+// toUTF8 removes a byte order mark, and converts the UTF-16 that Windows PowerShell writes.
+func toUTF8(b *bufio.Reader) io.Reader {
 	head, _ := b.Peek(3)
 	switch {
 	case bytes.HasPrefix(head, []byte{0xef, 0xbb, 0xbf}):

@@ -13,25 +13,37 @@ const (
 	// if logrotate truncates a file that is in use, the first line begins with as many zero bytes as the
 	// file had.
 	skippedBytesMax = 1 << 30
+	// heldBytesMax limits what has to be in memory as a whole: a log that is out of order, or a zip archive that is not a file.
+	heldBytesMax = 256 << 20
+	membersMax   = 100_000 // of an archive, including those that are not logs
+	nestingMax   = 3       // archives in archives
 )
 
 var (
 	errFileBytes = errors.New("more than 4 GiB in one file (cut out the hours around the trouble)")
 	errLines     = errors.New("more than 20 million lines in one file (cut out the hours around the trouble)")
 	errLineBytes = errors.New("a line of more than 1 GiB (is this a log?)")
+	errHeldBytes = errors.New("more than 256 MiB in an export or with the newest line first (export fewer hours, or turn the log round with tac)")
+	errZipBytes  = errors.New("a zip archive of more than 256 MiB (unpack it with unzip FILE)")
+	errMembers   = errors.New("more than 100000 files in one archive (unpack only the logs)")
+	errNesting   = errors.New("it is packed too many times over (unpack it first)")
 )
 
-// limitedReader fails after fileBytesMax bytes.
+// limitedReader fails after fileBytesMax bytes. It repeats its first error, because bufio.Reader.Peek forgets errors.
 type limitedReader struct {
 	from io.Reader
 	read int64
+	err  error
 }
 
 func (l *limitedReader) Read(p []byte) (int, error) {
-	if l.read > fileBytesMax {
-		return 0, errFileBytes
+	if l.err == nil && l.read > fileBytesMax {
+		l.err = errFileBytes
+	}
+	if l.err != nil {
+		return 0, l.err
 	}
 	n, err := l.from.Read(p)
-	l.read += int64(n)
+	l.read, l.err = l.read+int64(n), err
 	return n, err
 }

@@ -1,15 +1,10 @@
 package record
 
-import (
-	"bufio"
-	"bytes"
-	"errors"
-	"io"
-)
+import "io"
 
 // Record is one log record of etcd. Its slices are valid until the next call of Next.
 type Record struct {
-	Line   int    // the number of the record's first line, from 1
+	Line   int    // the position of the record's first line, from 1; see Numbering
 	At     Time   // the record's timestamp; 0 if it has none
 	Zone   Time   // the offset from UTC
 	Zoned  bool   // Zone is known
@@ -53,8 +48,7 @@ type Reader struct {
 	// of a panic. It may be called before Next has returned the preceding record.
 	Stray func(*Record)
 
-	from    *bufio.Reader
-	err     error
+	from    sequence
 	current *line // the record that Next returns
 	next    *line // the following record, which has been read ahead
 	writers map[string]string
@@ -74,10 +68,10 @@ type line struct {
 	more   []byte
 }
 
-// NewReader returns a reader of a log, which may be compressed with gzip or written in UTF-16.
+// NewReader returns a reader of a log, which may be compressed, written in UTF-16, or an export. Walk opens archives.
 func NewReader(from io.Reader) *Reader {
 	return &Reader{
-		from:    bufio.NewReaderSize(decode(from), bufferBytes),
+		from:    sequence{from: newSplitter(from)},
 		current: &line{},
 		next:    &line{},
 		writers: map[string]string{},
@@ -97,53 +91,24 @@ func (r *Reader) Next() bool {
 	return true
 }
 
-// Lines calls yield with each line of a log and its number, until yield returns false. The text
-// is valid until yield returns.
-func Lines(from io.Reader, yield func(number int, text []byte) bool) {
-	r := NewReader(from)
-	for r.readLine(r.next) && yield(r.next.number, r.next.text) {
-	}
-}
-
 // Err returns the error that stopped Next, or nil if Next reached the end of the file.
-func (r *Reader) Err() error {
-	if errors.Is(r.err, io.EOF) {
-		return nil
-	}
-	return r.err
+func (r *Reader) Err() error { return r.from.from.failure() }
+
+// Numbering returns the numbers that the lines read so far have in the file.
+func (r *Reader) Numbering() Numbering {
+	n, file := r.from.numbering, r.from.from
+	n.Lines, n.Counted = max(file.lines, file.last), file.counted
+	return n
 }
 
-// readLine reads one line, without its line ending. It truncates a line that is too long.
-func (r *Reader) readLine(l *line) bool {
-	l.text, l.more = l.text[:0], l.more[:0]
-	for length := 0; r.err == nil; {
-		part, err := r.from.ReadSlice('\n')
-		switch length += len(part); {
-		case length > skippedBytesMax:
-			r.err = errLineBytes
-			return false
-		case length > 0 && r.Lines == linesMax:
-			r.err = errLines
-			return false
-		}
-		if len(l.text) < lineBytesMax {
-			l.text = append(l.text, part...)
-		}
-		if errors.Is(err, bufio.ErrBufferFull) {
-			continue
-		}
-		if err != nil {
-			r.err = err
-			if len(l.text) == 0 {
-				return false
-			}
-		}
+// readLine reads one line, without its line ending.
+func (r *Reader) readLine(l *line) (ok bool) {
+	l.more = l.more[:0]
+	if l.text, ok = r.from.appendLine(l.text[:0], r.Lines); ok {
 		r.Lines++
 		l.number = r.Lines
-		l.text = bytes.TrimRight(l.text, "\r\n")
-		return true
 	}
-	return false
+	return ok
 }
 
 // intern returns a shared string for a writer's name, to avoid an allocation for each line. It returns ""

@@ -142,25 +142,3 @@ type timestamp struct {
 	coarse bool // the time has no fraction of a second
 	noYear bool
 }
-
-// parseSyslogTime parses Jan _2 15:04:05, the journal's short form.
-func parseSyslogTime(b []byte) (at timestamp, n int) {
-	if len(b) < 15 || b[3] != ' ' || b[6] != ' ' {
-		return timestamp{}, 0
-	}
-	for month := time.January; month <= time.December; month++ {
-		if string(b[:3]) != month.String()[:3] {
-			continue
-		}
-		d, ok := parseDigits(b[4:], 2)
-		if b[4] == ' ' {
-			d, ok = parseDigits(b[5:], 1)
-		}
-		clock, coarse, n := parseClock(b[7:])
-		if !ok || d < 1 || d > 31 || n == 0 {
-			return timestamp{}, 0
-		}
-		return timestamp{at: Date(NoYear, month, d, clock), coarse: coarse, noYear: true}, n + 7
-	}
-	return timestamp{}, 0
-}

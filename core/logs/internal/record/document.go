@@ -1,0 +1,246 @@
+package record
+
+import (
+	"bufio"
+	"bytes"
+	"errors"
+	"io"
+	"sort"
+)
+
+// document is the state of reading JSON that is not one record on one line: indented records, or an export with
+// its entries in an array at any depth. Each entry is dropped as soon as it is complete, so the
+// document may be of any size.
+type document struct {
+	text    []byte // the values that are still open, without white space
+	open    []container
+	strings []stringPlace // for the strings in text
+	nested  bool          // the last entry was in an array
+	damaged bool          // an array was not closed
+}
+
+// container is an object or array whose end has not been read.
+type container struct {
+	start  int // in document.text
+	member int // where its current member starts
+	// writer is the pod or host that the fields before an array name, such as the labels of a stream of Loki.
+	writer      []byte
+	knowsWriter bool
+}
+
+type stringPlace struct{ offset, line int }
+
+const (
+	depthMax         = 32
+	documentBytesMax = 4 << 20 // Members that would make document.text longer are dropped.
+	whiteSpace       = " \t\r\n"
+)
+
+var errCutJSON = errors.New("the JSON is damaged or cut off (export it again)")
+
+func (d *document) isOpen() bool { return len(d.open) > 0 }
+
+func (d *document) isArray(c container) bool { return d.text[c.start] == '[' }
+
+func (d *document) truncate(length int) {
+	d.text = d.text[:length]
+	for len(d.strings) > 0 && d.strings[len(d.strings)-1].offset >= length {
+		d.strings = d.strings[:len(d.strings)-1]
+	}
+}
+
+// atDocument reports whether a document begins in the next line.
+func (s *splitter) atDocument() bool {
+	head := bytes.TrimLeft(s.peek(128), " \t")
+	if len(head) < 2 || head[0] != '{' && head[0] != '[' {
+		return false
+	}
+	if rest := bytes.TrimLeft(head[1:], " \t\r"); len(rest) > 0 && rest[0] == '\n' {
+		rest = bytes.TrimLeft(rest, whiteSpace)
+		return len(rest) > 0 && (rest[0] == '"' || head[0] == '[' && (rest[0] == '{' || rest[0] == '['))
+	}
+	if s.lines >= s.probeTo {
+		return false
+	}
+	head = s.peek(bufferBytes)
+	if line, _, _ := bytes.Cut(head, []byte("\n")); !bytes.Contains(line, []byte("[")) {
+		return false
+	}
+	probe := splitter{from: bufio.NewReader(bytes.NewReader(head))}
+	return probe.readDocument(&item{}) && probe.document.nested
+}
+
+// peek returns up to n of the next bytes. An error is kept for the read that comes to it: see limitedReader.
+func (s *splitter) peek(n int) []byte {
+	head, _ := s.from.Peek(n)
+	return head
+}
+
+// readDocument reads up to the end of the next entry, and reports whether there was one before the document's end.
+func (s *splitter) readDocument(it *item) bool {
+	d := &s.document
+	for {
+		c, err := s.from.ReadByte()
+		if err != nil {
+			return s.abandonDocument(it, err)
+		}
+		found := false
+		switch c {
+		case '\n':
+			s.lines++
+			continue
+		case ' ', '\t', '\r':
+			continue
+		case '{', '[':
+			if len(d.open) == depthMax {
+				return s.abandonDocument(it, nil)
+			}
+			d.open = append(d.open, container{start: len(d.text), member: len(d.text) + 1})
+			d.text = append(d.text, c)
+		case '}', ']':
+			start := d.open[len(d.open)-1].start
+			d.open, d.text = d.open[:len(d.open)-1], append(d.text, c)
+			found = s.takeEntry(start, it)
+		case '"':
+			start := len(d.text)
+			if closed, err := s.appendString(); !closed {
+				return s.abandonDocument(it, err)
+			}
+			found = len(d.open) == 1 && s.takeEntry(start, it)
+		case ',':
+			top := &d.open[len(d.open)-1]
+			if len(d.text) > documentBytesMax {
+				d.truncate(top.member)
+			}
+			if len(d.text) > top.member {
+				d.text = append(d.text, c)
+			}
+			top.member = len(d.text)
+		default:
+			if !d.mayContinue(c) {
+				_ = s.from.UnreadByte()
+				return s.abandonDocument(it, nil)
+			}
+			d.text = append(d.text, c)
+		}
+		if len(d.text) > 2*documentBytesMax {
+			return s.abandonDocument(it, nil)
+		}
+		if !d.isOpen() {
+			s.endDocument()
+		}
+		if found || !d.isOpen() {
+			return found
+		}
+	}
+}
+
+// mayContinue reports whether a byte outside of a string can be JSON: a colon, or a part of a number, true, false or null.
+func (d *document) mayContinue(c byte) bool {
+	top := d.open[len(d.open)-1]
+	if !d.isArray(top) && len(d.text) == top.member {
+		return false
+	}
+	if d.text[len(d.text)-1] == '"' {
+		return c == ':'
+	}
+	return bytes.IndexByte([]byte("0123456789+-.Eaeflnrstu"), c) >= 0
+}
+
+// appendString appends the string whose opening quote has been read. It truncates one that is too long, and
+// joins one that a chat has wrapped.
+func (s *splitter) appendString() (closed bool, err error) {
+	d := &s.document
+	start := len(d.text)
+	d.strings, d.text = append(d.strings, stringPlace{start, s.lines + 1}), append(d.text, '"')
+	for escaped, breaks := false, 0; !closed && err == nil && breaks <= wrappedLinesMax; {
+		var c byte
+		switch c, err = s.from.ReadByte(); {
+		case err != nil, c == '\r':
+		case c == '\n':
+			s.lines, breaks = s.lines+1, breaks+1
+		case escaped:
+			if escaped = false; len(d.text)-start < lineBytesMax {
+				d.text = append(d.text, '\\', c)
+			}
+		case c == '\\':
+			escaped = true
+		case c == '"':
+			closed = true
+		case len(d.text)-start < lineBytesMax:
+			d.text = append(d.text, c)
+		}
+	}
+	d.text = append(d.text, '"')
+	return closed, err
+}
+
+// takeEntry turns the value from start to the end of the text into an item, if it is an entry.
+func (s *splitter) takeEntry(start int, it *item) bool {
+	d := &s.document
+	var writer []byte
+	if n := len(d.open); n > 0 {
+		array := &d.open[n-1]
+		if !d.isArray(*array) {
+			return false
+		}
+		if n > 1 && !array.knowsWriter && !d.isArray(d.open[n-2]) {
+			s.entry.reset()
+			s.entry.addJSON(nil, nil, d.text[d.open[n-2].start:array.start], 0)
+			array.writer, array.knowsWriter = bytes.Clone(s.entry.writer()), true
+		}
+		writer = array.writer
+	}
+	s.entry.reset()
+	s.entry.addValue(d.text[start:])
+	it.writer = writer
+	message := s.entry.fill(it)
+	if message == nil {
+		return false
+	}
+	offset := cap(d.text) - cap(message) // message is a part of d.text
+	i := sort.Search(len(d.strings), func(i int) bool { return d.strings[i].offset > offset })
+	it.number, d.nested = d.strings[max(i-1, 0)].line, d.isOpen()
+	d.truncate(start)
+	return true
+}
+
+// endDocument skips the rest of the document's last line, unless more follows in it.
+func (s *splitter) endDocument() {
+	s.document.truncate(0)
+	head := s.peek(128)
+	rest := bytes.TrimLeft(head, " \t\r,")
+	if len(rest) > 0 && rest[0] == '\n' {
+		rest = rest[1:]
+		s.lines++
+	}
+	_, _ = s.from.Discard(len(head) - len(rest))
+	if s.document.nested { // The next page of the export may follow.
+		s.probeTo = s.lines + 2
+	}
+}
+
+// abandonDocument ends a document at an error or at text that is not JSON. What it has of a single record
+// still counts, because people cut the records that they paste.
+func (s *splitter) abandonDocument(it *item, err error) bool {
+	d := &s.document
+	for _, c := range d.open {
+		d.damaged = d.damaged || d.isArray(c) && d.nested
+	}
+	d.open, s.err = d.open[:0], err
+	d.text = append(d.text, '}')
+	found := s.takeEntry(0, it)
+	d.truncate(0)
+	return found
+}
+
+// failure returns the error that ended the reading, or nil if the whole file has been read.
+func (s *splitter) failure() error {
+	switch {
+	case !errors.Is(s.err, io.EOF):
+		return s.err
+	case s.document.damaged:
+		return errCutJSON
+	}
+	return nil
+}

@@ -1,0 +1,272 @@
+package record
+
+import (
+	"bytes"
+	"cmp"
+	"slices"
+	"sort"
+	"time"
+)
+
+// sequence yields the lines of a file in the order in which they were written. It looks at the beginning of the file.
+// Most files are in order, and pass through. The others are held in memory: exports, whose entries may come in
+// any order, and logs with the newest line first.
+type sequence struct {
+	from    *splitter
+	started bool
+	held    []item
+	block   []byte // the memory for the next held items
+	bytes   int    // of all held items
+
+	current   item
+	rest      []byte // the lines of current that have not been yielded; nil if there are none
+	numbering Numbering
+	probe     *Reader // parses the lines whose time is needed
+}
+
+const (
+	// The order is decided after so many steps in time, lines or bytes.
+	sampleSteps = 100
+	sampleLines = 5000
+	sampleBytes = 4 << 20
+
+	blockBytes = 256 << 10
+	itemBytes  = 80 // what holding an item costs, besides its text
+)
+
+// appendLine appends the next line to b. The time and writer of an entry come first, as kubectl would write them.
+func (q *sequence) appendLine(b []byte, count int) ([]byte, bool) {
+	if !q.started {
+		q.started = true
+		q.arrange()
+	}
+	it := &q.current
+	if q.rest == nil {
+		if len(q.held) > 0 {
+			*it, q.held = q.held[0], q.held[1:]
+		} else if q.held = nil; !q.from.next(it) {
+			return b, false
+		}
+		q.rest = it.text
+	}
+	var text []byte
+	text, q.rest, _ = bytes.Cut(q.rest, []byte("\n"))
+	q.numbering.add(count+1, it.number)
+	if len(text) > 0 && (len(it.writer) > 0 || it.at.at != 0) {
+		if program, _ := splitJournalLine(text); len(program) == 0 {
+			b = it.appendPrefix(b)
+		}
+	}
+	return append(b, bytes.TrimRight(text, "\r")...), true
+}
+
+func (it *item) appendPrefix(b []byte) []byte {
+	if len(it.writer) > 0 {
+		b = append(b, "[pod/"...)
+		for _, c := range bytes.Trim(it.writer, "/") {
+			if c <= ' ' || c == '/' || c == '{' || c == ']' {
+				c = '-'
+			}
+			b = append(b, c)
+		}
+		b = append(b, "/etcd] "...)
+	}
+	if it.at.at == 0 {
+		return b
+	}
+	layout := "2006-01-02T15:04:05.000000"
+	if it.at.coarse {
+		layout = layout[:len(layout)-len(".000000")]
+	}
+	if b = time.UnixMicro(int64(it.at.at-it.at.zone)).UTC().AppendFormat(b, layout); it.at.zoned {
+		b = append(b, 'Z')
+	}
+	return append(b, ' ')
+}
+
+// hold reads the next item into memory.
+func (q *sequence) hold() bool {
+	var it item
+	if q.bytes > heldBytesMax && q.from.err == nil {
+		q.from.err = errHeldBytes
+	}
+	if !q.from.next(&it) {
+		return false
+	}
+	n := len(it.text) + len(it.writer)
+	if n > cap(q.block)-len(q.block) {
+		q.block = make([]byte, 0, max(n, min(blockBytes, 2*q.bytes)))
+	}
+	start := len(q.block)
+	q.block = append(append(q.block, it.text...), it.writer...)
+	it.text, it.writer = q.block[start:start+len(it.text)], q.block[start+len(it.text):]
+	q.held, q.bytes = append(q.held, it), q.bytes+n+itemBytes
+	return true
+}
+
+// arrange decides on the order, and if it must change, reads the whole file. Logs that were joined go back in time
+// once for each log, and one with the newest line first does so at almost every line.
+func (q *sequence) arrange() {
+	q.probe = &Reader{writers: map[string]string{}}
+	last := map[string]timestamp{}
+	forward, back := 0, 0
+	for forward+back < sampleSteps && len(q.held) < sampleLines && q.bytes < sampleBytes && q.hold() {
+		it := &q.held[len(q.held)-1]
+		if it.at.at != 0 {
+			for q.hold() {
+			}
+			q.sortEntries()
+			return
+		}
+		at, writer := q.ownTime(it)
+		if at.at == 0 {
+			continue
+		}
+		writer += string(it.writer)
+		if before, known := last[writer]; known {
+			unit := Time(1)
+			if at.coarse || before.coarse {
+				unit = Second
+			}
+			switch step := at.at/unit - before.at/unit; {
+			case step > 0:
+				forward++
+			case step < 0:
+				back++
+			}
+		}
+		last[writer] = at
+	}
+	if back >= 2 && back > 3*forward {
+		for q.hold() {
+		}
+		q.reverse()
+	}
+}
+
+// ownTime returns the time, in UTC, and the writer that an item's text has if it is a record.
+func (q *sequence) ownTime(it *item) (timestamp, string) {
+	l := line{text: it.text}
+	if l.format, l.start = locate(l.text); l.format == formatNone {
+		return timestamp{}, ""
+	}
+	q.probe.parse(&l)
+	rec := &q.probe.Record
+	return timestamp{at: rec.At - rec.Zone, coarse: rec.Coarse}, rec.Writer
+}
+
+// sortEntries sorts an export by its times. These are often whole milliseconds, so among equal ones the records' own
+// times decide, or else the direction of the export.
+func (q *sequence) sortEntries() {
+	type key struct {
+		at    Time
+		index int
+	}
+	keys := make([]key, len(q.held))
+	direction := 0
+	for i, it := range q.held {
+		keys[i] = key{it.at.at - it.at.zone, i}
+		if i > 0 && it.at.at == 0 {
+			keys[i].at = keys[i-1].at
+		} else if i > 0 && keys[i-1].at != 0 {
+			direction += cmp.Compare(keys[i].at, keys[i-1].at)
+		}
+	}
+	slices.SortFunc(keys, func(a, b key) int {
+		if direction < 0 {
+			return cmp.Or(cmp.Compare(a.at, b.at), b.index-a.index)
+		}
+		return cmp.Or(cmp.Compare(a.at, b.at), a.index-b.index)
+	})
+	for from, to := 0, 0; from < len(keys); from = to {
+		for to < len(keys) && keys[to].at == keys[from].at {
+			to++
+		}
+		exact := to-from > 1
+		for i := from; i < to && exact; i++ {
+			own, _ := q.ownTime(&q.held[keys[i].index])
+			keys[i].at, exact = own.at, own.at != 0 && !own.coarse
+		}
+		if exact {
+			slices.SortStableFunc(keys[from:to], func(a, b key) int { return cmp.Compare(a.at, b.at) })
+		}
+	}
+	sorted := make([]item, len(keys))
+	for i, k := range keys {
+		sorted[i] = q.held[k.index]
+	}
+	q.held = sorted
+}
+
+// reverse puts the oldest line first. tac and journalctl turn round every line, but a log viewer keeps a record
+// together with its stack trace, and a chat wraps the lines after they were turned round.
+func (q *sequence) reverse() {
+	for from, to := 0, 1; from < len(q.held); from, to = to, to+1 {
+		for to < len(q.held) && !hasTime(q.held[to].text) {
+			to++
+		}
+		if group := q.held[from:to]; len(group) > 1 && readsForward(group) {
+			slices.Reverse(group)
+		}
+	}
+	slices.Reverse(q.held)
+}
+
+func hasTime(text []byte) bool {
+	if _, n := parseTimestamp(text); n > 0 {
+		return true
+	}
+	f, _ := locate(text)
+	return f != formatNone
+}
+
+// readsForward reports whether the lines after a record continue it. A stack trace ends with a file and a line number.
+func readsForward(group []item) bool {
+	l := line{text: group[0].text}
+	if l.format, l.start = locate(l.text); l.isIncomplete() {
+		return true
+	}
+	for _, it := range slices.Backward(group[1:]) {
+		if rec := (Record{Message: withoutPrefix(it.text)}); rec.InStackTrace() {
+			return bytes.Contains(rec.Message, []byte(".go:")) || bytes.Contains(rec.Message, []byte(".s:"))
+		}
+	}
+	return false
+}
+
+// Numbering maps Record.Line, which counts lines in the order in which they were written, to the lines of the file.
+// Its zero value maps each line to itself.
+type Numbering struct {
+	runs []numberRun
+	// Lines is the number of lines in the file.
+	Lines int
+	// Counted is true if several entries share a line, so that the numbers count entries.
+	Counted bool
+}
+
+// numberRun is a range of lines whose numbers in the file are evenly spaced.
+type numberRun struct{ line, number, step int32 }
+
+func (r numberRun) numberOf(line int) int { return int(r.number) + (line-int(r.line))*int(r.step) }
+
+func (n *Numbering) add(line, number int) {
+	if len(n.runs) > 0 {
+		last := &n.runs[len(n.runs)-1]
+		if line == int(last.line)+1 {
+			last.step = int32(number) - last.number
+		}
+		if last.numberOf(line) == number {
+			return
+		}
+	}
+	n.runs = append(n.runs, numberRun{int32(line), int32(number), 1})
+}
+
+// InFile returns the number by which a report cites a line.
+func (n Numbering) InFile(line int) int {
+	i := sort.Search(len(n.runs), func(i int) bool { return int(n.runs[i].line) > line })
+	if i == 0 {
+		return line
+	}
+	return n.runs[i-1].numberOf(line)
+}
