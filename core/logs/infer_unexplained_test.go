@@ -135,11 +135,11 @@ func TestAllClearWithoutLevels(t *testing.T) {
 
 func TestSkippedFilesLimitTheAllClear(t *testing.T) {
 	t.Parallel()
-	all, packed := healthyWith(t, ""), log{"other.xz", "\xfd7zXZ\x00\x00\x04"}
-	require.Contains(t, explain(t, read(t, append(all, packed)), logs.Options{}), "There was no trouble in the logs that this report can read. It skipped other.xz.")
+	all, packed := healthyWith(t, ""), log{"other.bin", "\xfdunknown\x00\x00\x04"}
+	require.Contains(t, explain(t, read(t, append(all, packed)), logs.Options{}), "There was no trouble in the logs that this report can read. It skipped other.bin.")
 
 	text := explain(t, read(t, []log{all[0], all[1], packed}), logs.Options{})
-	require.Contains(t, text, "This report cannot read other.xz, so it may miss something.", "it may be the missing log")
+	require.Contains(t, text, "This report cannot read other.bin, so it may miss something.", "it may be the missing log")
 	require.NotContains(t, text, "no trouble")
 
 	text = explain(t, read(t, append(all, log{"before.txt", "panic: boom\n"})), logs.Options{})
