@@ -72,7 +72,7 @@ func TestCausesAreWellFormed(t *testing.T) {
 	t.Parallel()
 	for _, row := range cause.Rows {
 		require.Regexp(t, `^[a-z0-9]+(-[a-z0-9]+)*$`, row.ID)
-		require.Regexp(t, `^[^.]{20,150}\.$`, row.Says, "one short sentence")
+		require.Regexp(t, `^[A-Z{][^.]{20,150}\.$`, row.Says, "one short sentence")
 		require.NotEmpty(t, row.Remedy, row.ID)
 		require.LessOrEqual(t, len(row.Remedy), 5, row.ID)
 		for _, m := range row.Messages {
@@ -84,7 +84,7 @@ func TestCausesAreWellFormed(t *testing.T) {
 		for _, step := range row.Remedy {
 			title, _, _ := strings.Cut(step.Text, ". ")
 			require.LessOrEqual(t, len(title), 90, title)
-			require.Regexp(t, `^[a-z0-9_/-]+/(#[a-z0-9-]+)?$`, step.Docs, title)
+			require.Regexp(t, `^([a-z0-9_/-]+/(#[a-z0-9-]+)?)?$`, step.Docs, title)
 		}
 	}
 }
@@ -108,13 +108,45 @@ func TestCausesAreNotSeenInOtherLines(t *testing.T) {
 		"another program's TLS":     "E1218 16:05:30.000000 1 client.go:7] x509: certificate has expired or is not yet valid\n",
 		"another process is killed": "Dec 18 16:05:30 host1 kernel: Out of memory: Killed process 9 (java) in etcd.slice\n",
 		"a log file is in use":      warning("warn", `"failed to lock file","error":"fileutil: file already locked"`),
-		"an alarm is cleared":       warning("warn", `"alarm disarmed","alarm":"NOSPACE"`),
 		"a repeated compaction":     warning("warn", `"failed to apply request","error":"mvcc: required revision has been compacted"`),
 		"information":               warning("info", `"prober detected unhealthy status","error":"connection refused"`),
 	} {
 		reports, err := read(t, healthyWith(t, line)).Explain(logs.Options{})
 		require.NoError(t, err)
 		require.Empty(t, reports[0].Causes, name)
+	}
+}
+
+func TestCausesWithCommonPhrasesNeedALogOfEtcd(t *testing.T) {
+	t.Parallel()
+	for _, phrase := range cause.Common {
+		require.True(t, slices.ContainsFunc(cause.Rows, func(row cause.Row) bool {
+			return slices.ContainsFunc(row.Messages, func(m cause.Message) bool { return m.Phrase == phrase })
+		}), phrase)
+		line := fmt.Sprintf(`{"level":"error","caller":"shop/main.go:1","msg":%q,"error":"permission denied"}`, phrase)
+		_, err := read(t, []log{{"a.log", line}}).Explain(logs.Options{})
+		require.ErrorIs(t, err, logs.ErrNoRaft, phrase)
+	}
+}
+
+func TestCausesInSeveralLines(t *testing.T) {
+	t.Parallel()
+	alarm := func(second, message string) string {
+		return strings.Replace(warning("warn", `"alarm `+message+`","alarm":"NOSPACE"`), ":30.", second, 1)
+	}
+	const repair = "etcdctl alarm disarm"
+	for name, row := range map[string]struct{ lines, says, never string }{
+		"a flag that is unknown": {"flag provided but not defined: -x\nUsage:\n\n  etcd [flags]\n", "invalid setting", "no trouble"},
+		"a cleared alarm":        {alarm(":30.", "raised") + alarm(":31.", "disarmed"), "reached its quota", repair},
+		"an alarm that returns":  {alarm(":30.", "disarmed") + alarm(":31.", "raised"), repair, "no trouble"},
+		"two sides of one trouble": {
+			warning("warn", `"slow fdatasync","took":"2s"`) + warning("warn", `"apply request took too long","took":"2s"`),
+			"Check the disk", "requests that read many keys",
+		},
+	} {
+		text := explain(t, read(t, []log{{"a.log", row.lines}}), logs.Options{})
+		require.Contains(t, text, row.says, name)
+		require.NotContains(t, text, row.never, name)
 	}
 }
 

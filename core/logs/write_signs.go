@@ -84,8 +84,13 @@ func (an *analysis) timeOf(f *fact.Fact) record.Time {
 	return f.At
 }
 
-// isOver reports whether the logs show that a fatal error has been repaired: each member that had it has since joined its cluster.
+// isOver reports whether the logs show that a trouble has ended: a later line says so, or each member that had a fatal error has
+// since joined its cluster.
 func (an *analysis) isOver(lines []*fact.Fact) bool {
+	topic, end := lines[0].Cause().Topic, an.timeOf(lines[len(lines)-1])
+	if slices.ContainsFunc(an.signs, func(f *fact.Fact) bool { return f.Cause().Ends && f.Cause().Topic == topic && an.timeOf(f) > end }) {
+		return true
+	}
 	last := map[fact.ID]record.Time{}
 	for _, f := range lines {
 		last[f.Member] = an.timeOf(f)

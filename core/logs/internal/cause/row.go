@@ -12,6 +12,7 @@ type Row struct {
 	With     []string // phrases of Go or the system, such as "connection refused"
 	Unless   []string // phrases that rule this row out
 	Info     bool     // etcd logs the message as information, not as a warning
+	Ends     bool     // the line shows that the troubles of its topic are over
 
 	// Says is one sentence in the past tense, which must be true of a single such line. {member} stands for those who wrote the
 	// lines, {peer} for those that the lines are about, and {took} for the longest duration in them. The first two can be lists, so the
@@ -31,10 +32,17 @@ type Message struct {
 	Phrase   string
 }
 
+// Common are the phrases of etcd that other programs write too. They count only in a log that is known to be etcd's.
+var Common = []string{
+	"discovery failed", "bootstrap failed", "failed to commit tx", "failed to open database", "failed to get version", "rejected connection",
+	"invalid auth token", "lease not found", "health error", "Health check error", "publish error",
+	"could not resolve host", "version <*> is not supported", "sending buffer is full", "cluster ID mismatch",
+}
+
 // Step is one thing to do. The first sentence of its text is a short instruction, which the page shows as a title.
 type Step struct {
 	Text string // may have the placeholders of Row.Says
-	Docs string // the page of etcd's documentation, relative to its root
+	Docs string // the page of etcd's documentation, relative to its root; "" if it has none on the subject
 }
 
 // Rank orders troubles. A trouble can be the reason for those of later ranks, so a report begins with the first.

@@ -6,10 +6,7 @@ import "slices"
 var peerHandshakes = slices.Concat(peerFailures, []Message{{"3.5-3.7", "rejected connection on peer endpoint"}})
 
 // clientHandshakes are about connections of clients, as the server or the client logs them.
-var clientHandshakes = []Message{
-	{"3.5-3.7", "rejected connection on client endpoint"},
-	{"3.3-3.7", "retrying of unary invoker failed"},
-}
+var clientHandshakes = slices.Concat(clientFailures, []Message{{"3.5-3.7", "rejected connection on client endpoint"}})
 
 // handshakes don't say whether the other end was a member or a client.
 var handshakes = []Message{
@@ -30,42 +27,18 @@ var (
 
 // These steps belong to several remedies.
 var (
-	checkCertificateFiles = Step{"Check the files of --cert-file, --key-file, --trusted-ca-file and their --peer- forms. Each must exist where etcd runs, be in PEM format, and fit its key or certificate. An https URL needs both.", "op-guide/security/#basic-setup"}
-	renewCertificate      = Step{"Renew the certificate. openssl x509 -noout -dates -in FILE shows which one has run out; if none has, check the clocks. With kubeadm, run kubeadm certs renew. Then restart what uses it, one member at a time.", "op-guide/security/#notes-for-tls-authentication"}
-	checkAuthority        = Step{"Use certificates from an authority that the other end trusts. Check them with openssl verify -CAfile against --peer-trusted-ca-file for members, --trusted-ca-file for clients, and etcdctl's --cacert for the server.", "op-guide/security/#basic-setup"}
-	allowBothUsages       = Step{"Issue the certificate with the usages serverAuth and clientAuth. A member uses its certificates at both ends of connections.", "op-guide/security/#tls-certificate-keyusage-and-extendedkeyusage"}
-	useOneScheme          = Step{"Use the same scheme at both ends. Compare http and https in the URLs that etcd listens on with those in etcdctl member list, in clients and in health probes.", "op-guide/security/#basic-setup"}
-	presentCertificate    = Step{"Give the caller a certificate. etcdctl takes --cert and --key, and a member --peer-cert-file and --peer-key-file. Health probes can use --listen-metrics-urls instead.", "op-guide/security/#example-2-client-to-server-authentication-with-https-client-certificates"}
-	inspectCertificate    = Step{"Check the certificate's dates, names, usages and authority. openssl x509 -noout -text -in FILE shows them, and the log of the end that refused it has the exact reason.", "op-guide/security/#notes-for-tls-authentication"}
-	addSubjectNames       = Step{"Issue a new certificate with the right subject alternative names. They must include the name or address in the URL and, for a peer certificate, the address that its connections come from.", "op-guide/security/#notes-for-tls-authentication"}
+	renewCertificate   = Step{"Renew the certificate. openssl x509 -noout -dates -in FILE shows which one has run out; if none has, check the clocks. With kubeadm, run kubeadm certs renew. Then restart what uses it, one member at a time.", "op-guide/security/#notes-for-tls-authentication"}
+	checkAuthority     = Step{"Use certificates from an authority that the other end trusts. Check them with openssl verify -CAfile against --peer-trusted-ca-file for members, --trusted-ca-file for clients, and etcdctl's --cacert for the server.", "op-guide/security/#basic-setup"}
+	allowBothUsages    = Step{"Issue the certificate with the usages serverAuth and clientAuth. A member uses its certificates at both ends of connections.", "op-guide/security/#tls-certificate-keyusage-and-extendedkeyusage"}
+	useOneScheme       = Step{"Use the same scheme at both ends. Compare http and https in the URLs that etcd listens on with those in etcdctl member list, in clients and in health probes.", "op-guide/security/#basic-setup"}
+	presentCertificate = Step{"Give the caller a certificate. etcdctl takes --cert and --key, and a member --peer-cert-file and --peer-key-file. Health probes can use --listen-metrics-urls instead.", "op-guide/security/#example-2-client-to-server-authentication-with-https-client-certificates"}
+	inspectCertificate = Step{"Check the certificate's dates, names, usages and authority. openssl x509 -noout -text -in FILE shows them, and the log of the end that refused it has the exact reason.", "op-guide/security/#notes-for-tls-authentication"}
+	addSubjectNames    = Step{"Issue a new certificate with the right subject alternative names. They must include the name or address in the URL and, for a peer certificate, the address that its connections come from.", "op-guide/security/#notes-for-tls-authentication"}
 )
 
 // certificateRows are about TLS. Most troubles have a row for peers, one for clients, and one for releases whose lines don't
 // say which port it was. They come before peerRows, because their errors can mention DNS too.
 var certificateRows = []Row{
-	{
-		ID: "certificate-file-missing", Rank: Fatal,
-		Messages: slices.Concat(startFailures, []Message{{"", "open <*>: no such file"}}),
-		With:     []string{".pem: no such file", ".crt: no such file", ".key: no such file"},
-		Says:     "{member} could not start, because a certificate or key file did not exist.",
-		Remedy:   []Step{checkCertificateFiles},
-	},
-	{
-		ID: "certificate-file-invalid", Rank: Fatal,
-		Messages: slices.Concat(startFailures, []Message{{"", "tls: failed to find"}, {"", "tls: private key"}}),
-		With:     []string{"tls: private key", "tls: failed to find", "tls: failed to parse private key", "tls: found a certificate rather than a key"},
-		Says:     "{member} could not use a certificate or key file.",
-		Remedy:   []Step{checkCertificateFiles},
-	},
-	{
-		ID: "certificate-not-set", Rank: Fatal,
-		Messages: []Message{
-			{"3.0-3.7", "cannot listen on TLS for"}, {"3.0-3.7", "KeyFile and CertFile must both be present"},
-			{"3.0-3.7", "TLS key/cert (--cert-file, --key-file) must be provided"},
-		},
-		Says:   "{member} could not start, because TLS was asked for without a certificate and its key.",
-		Remedy: []Step{checkCertificateFiles},
-	},
 	{
 		ID: "peer-certificate-expired", Rank: Blocking, Topic: certificates,
 		Messages: peerHandshakes,
@@ -112,12 +85,12 @@ var certificateRows = []Row{
 		ID: "peer-certificate-name", Rank: Blocking, Topic: certificates,
 		Messages: peerFailures,
 		With:     wrongName,
-		Says:     "{member} did not accept the certificate of {peer}, because it was not valid for the name or address in the peer URL.",
+		Says:     "{member} did not accept a peer's certificate, because it was not valid for the name or address in the peer URL.",
 		Remedy:   []Step{addSubjectNames},
 	},
 	{
 		ID: "client-certificate-name", Rank: Client, Topic: certificates,
-		Messages: []Message{{"3.3-3.7", "retrying of unary invoker failed"}, {"", "authentication handshake failed"}},
+		Messages: slices.Concat(clientFailures, []Message{{"", "authentication handshake failed"}}),
 		With:     wrongName,
 		Says:     "A client did not accept the server's certificate, because it was not valid for the name or address in the URL.",
 		Remedy:   []Step{addSubjectNames},

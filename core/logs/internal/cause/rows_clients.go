@@ -1,9 +1,16 @@
 package cause
 
-// clientFailures are what etcd's Go client logs about a request that failed. Their error says why.
-var clientFailures = []Message{
-	{"3.3-3.7", "retrying of unary invoker failed"},
+import "slices"
+
+// etcdctlFailures are what etcdctl prints about an endpoint that it could not use.
+var etcdctlFailures = []Message{
+	{"3.0-3.4", "is unhealthy: failed to"},
+	{"3.0-3.7", "Failed to get the status of endpoint"},
+	{"3.0-3.6", "etcd cluster is unavailable or misconfigured"},
 }
+
+// clientFailures are what etcdctl and etcd's Go client say about a request that failed. Their error says why.
+var clientFailures = slices.Concat(etcdctlFailures, []Message{{"3.3-3.7", "retrying of unary invoker failed"}})
 
 // These steps belong to several remedies.
 var (
@@ -16,20 +23,20 @@ var clientRows = []Row{
 		ID: "wrong-password", Rank: Client,
 		Messages: []Message{
 			{"3.0-3.7", "authentication failed, invalid user ID or password"}, {"3.4-3.7", "invalid authentication was requested"},
-			{"3.1-3.4", "invalid authentication request to user"}, {"3.0-3.5", "incorrect password"},
+			{"3.1-3.4", "invalid authentication request to user"},
 		},
 		Says:   "A client gave a wrong user name or password.",
 		Remedy: []Step{{"Correct the client's user name and password. etcdctl takes them as --user NAME:PASSWORD.", "op-guide/authentication/rbac/#using-etcdctl-to-authenticate"}},
 	},
 	{
 		ID: "no-user", Rank: Client,
-		Messages: []Message{{"3.1-3.7", "user name is empty"}},
+		Messages: []Message{{"3.1-3.7", "etcdserver: user name is empty"}},
 		Says:     "A request named no user, although etcd required one.",
 		Remedy:   []Step{{"Give the client a user. With authentication on, each request needs a password, or a client certificate whose common name is a user.", "op-guide/authentication/rbac/#using-etcdctl-to-authenticate"}},
 	},
 	{
 		ID: "token-invalid", Rank: Client,
-		Messages: []Message{{"3.0-3.7", "invalid auth token"}, {"3.4-3.7", "failed to parse a JWT token"}, {"3.4-3.7", "revision of auth store is old"}},
+		Messages: []Message{{"3.0-3.7", "invalid auth token"}, {"3.4-3.7", "failed to parse a JWT token"}, {"3.5-3.7", "revision of auth store is old"}},
 		Says:     "A client's token had expired or was not valid.",
 		Remedy:   []Step{{"Let the client log in again when its token is refused. By default, tokens expire after five idle minutes (--auth-token-ttl), and a member forgets them when it restarts.", "op-guide/configuration/#auth"}},
 	},
@@ -42,7 +49,7 @@ var clientRows = []Row{
 	{
 		ID: "request-too-large", Rank: Client,
 		Messages: []Message{{"3.0-3.7", "etcdserver: request is too large"}, {"3.0-3.7", "too many operations in txn request"}},
-		Says:     "etcd refused a request that was too large.",
+		Says:     "A request was refused, because it was too large.",
 		Remedy:   []Step{{"Send smaller requests. By default, one may have 1.5 MiB (--max-request-bytes) and 128 operations (--max-txn-ops). Higher limits can slow down other requests.", "dev-guide/limit/#request-size-limit"}},
 	},
 	{

@@ -6,7 +6,7 @@ import "slices"
 var alarms = []Message{
 	{"3.4-3.5", "alarm raised"},
 	{"3.3-3.4", "alarm <*> raised by peer"},
-	{"3.5-3.7", "due to an alarm"},
+	{"3.3-3.7", "due to an alarm"},
 }
 
 // These steps belong to several remedies.
@@ -68,15 +68,36 @@ var dataRows = []Row{
 	},
 	{
 		ID: "database-unreadable", Rank: Fatal, Topic: files,
+		Messages: []Message{
+			{"3.4-3.7", "failed to open database"}, {"3.0-3.4", "cannot open database at"}, {"3.6-3.7", "both meta pages are invalid"},
+			{"3.6-3.7", "failed to map db file"}, {"3.6-3.7", "Opening bbolt db (<*>) failed"},
+		},
+		With:   []string{"invalid database", "checksum error", "version mismatch", "file size too small"},
+		Says:   "{member} could not start because of a damaged database file.",
+		Remedy: []Step{backUp, replaceMember, restoreCluster},
+	},
+	{
+		ID: "database-not-opened", Rank: Fatal, Topic: files,
 		Messages: []Message{{"3.4-3.7", "failed to open database"}, {"3.0-3.4", "cannot open database at"}},
-		With:     []string{"invalid database", "checksum error", "version mismatch", "file size too small"},
-		Says:     "{member} could not start because of a damaged database file.",
+		Says:     "{member} could not open the database file.",
+		Remedy:   []Step{{"Read the error in the line before the panic, or at its end. It says whether member/snap/db is damaged, or whether permissions, space or memory are lacking.", "learning/persistent-storage-files/"}},
+	},
+	{
+		ID: "memory-fault", Rank: Fatal, Topic: files,
+		Messages: []Message{{"", "unexpected fault address"}},
+		Says:     "{member} crashed on a memory fault, which usually means a damaged or shortened database file.",
+		Remedy:   []Step{backUp, replaceMember, restoreCluster},
+	},
+	{
+		ID: "wal-empty", Rank: Fatal, Topic: files,
+		Messages: []Message{{"3.0-3.7", "cannot use none as id"}},
+		Says:     "{member} found no member id at the start, probably because the write-ahead log was empty.",
 		Remedy:   []Step{backUp, replaceMember, restoreCluster},
 	},
 	{
 		ID: "raft-log-lost", Rank: Fatal, Topic: files,
 		Messages: []Message{{"3.0-3.7", "tocommit(<*>) is out of range [lastIndex("}},
-		Says:     "{member} lacked log entries that the leader counted on, probably because the data folder was emptied or replaced by an older copy.",
+		Says:     "{member} crashed after losing log entries that the leader counted on, probably because the data folder was emptied or set back.",
 		Remedy:   []Step{backUp, replaceMember, restoreCluster},
 	},
 	{
@@ -106,30 +127,31 @@ var dataRows = []Row{
 			{"3.5", "failed compaction hash check"}, {"3.4-3.7", "same compact revision then hashes must match"},
 			{"3.3-3.4", "mismatched hashes <*> for revision"},
 		},
-		Says:   "etcd's check found that the members' data differed.",
+		Says:   "A check found that the members' data differed.",
 		Remedy: []Step{backUp, findDifferingMember, replaceMember, restoreCluster, disarmAfterRepair},
 	},
 	{
 		ID: "corruption-alarm", Rank: Blocking, Topic: corruption,
-		Messages: slices.Concat(alarms, []Message{{"3.4-3.7", "Health check error"}}),
+		Messages: slices.Concat(alarms, []Message{{"3.5-3.7", "Health check error"}}),
 		With:     []string{"CORRUPT"},
 		Says:     "The alarm CORRUPT was on: etcd had found that the members' data differed.",
 		Remedy:   []Step{backUp, findDifferingMember, replaceMember, restoreCluster, disarmAfterRepair},
 	},
 	{
 		ID: "database-full", Rank: Blocking, Topic: quota,
-		Messages: []Message{
+		Messages: slices.Concat(alarms, []Message{
 			{"3.0-3.7", "etcdserver: no space"}, {"3.0-3.7", "mvcc: database space exceeded"}, {"3.0-3.7", "message exceeded backend quota"},
-		},
+		}),
+		With:   []string{"NOSPACE", "etcdserver: no space", "database space exceeded", "exceeded backend quota"},
 		Says:   "The database reached its quota, so etcd refused writes.",
 		Remedy: []Step{backUpHistory, freeQuota, keepQuota},
 	},
 	{
-		ID: "space-alarm", Rank: Blocking, Topic: quota,
-		Messages: alarms,
+		ID: "space-alarm-cleared", Rank: Symptom, Topic: quota, Info: true, Ends: true,
+		Messages: []Message{{"3.0-3.5", "alarm disarmed"}},
 		With:     []string{"NOSPACE"},
-		Says:     "The database had reached its quota, so the alarm NOSPACE was on and etcd refused writes.",
-		Remedy:   []Step{backUpHistory, freeQuota, keepQuota},
+		Says:     "Somebody cleared the alarm NOSPACE.",
+		Remedy:   []Step{keepQuota},
 	},
 	{
 		ID: "alarm", Rank: Symptom,

@@ -7,7 +7,7 @@ var startFailures = []Message{
 	{"3.4-3.7", "discovery failed"},
 	{"3.4-3.5", "failed to start etcd"},
 	{"3.0-3.7", "bootstrap failed"},
-	{"3.4-3.7", "creating peer listener failed"},
+	{"3.5-3.7", "creating peer listener failed"},
 }
 
 // fileFailures are about files that etcd could not read or write. Their error says why.
@@ -40,21 +40,21 @@ var hostRows = []Row{
 		Remedy:   []Step{{"Free space on the disk of {member}. Defragmentation writes a second copy of the data beside the first.", "op-guide/maintenance/#defragmentation"}},
 	},
 	{
-		ID: "disk-full", Rank: Fatal,
+		ID: "disk-full", Rank: Fatal, Topic: files,
 		Messages: slices.Concat(startFailures, fileFailures, []Message{{"", "no space left on device"}}),
 		With:     []string{"no space left on device", "disk quota exceeded"},
 		Says:     "The disk of {member} had no space left.",
 		Remedy:   []Step{{"Free space on the disk of {member}, or enlarge it. Check both df -h and df -i. Leave the files in etcd's data folder alone: it needs them to start.", "op-guide/hardware/#disks"}},
 	},
 	{
-		ID: "disk-read-only", Rank: Fatal,
+		ID: "disk-read-only", Rank: Fatal, Topic: files,
 		Messages: slices.Concat(startFailures, fileFailures, []Message{{"", "read-only file system"}}),
 		With:     []string{"read-only file system"},
 		Says:     "{member} could not write, because the file system was read-only.",
 		Remedy:   []Step{{"Check how the data folder is mounted. A volume may be declared read-only, or the kernel may have made it so after a disk error (dmesg).", "op-guide/configuration/#member"}},
 	},
 	{
-		ID: "disk-error", Rank: Fatal,
+		ID: "disk-error", Rank: Fatal, Topic: files,
 		Messages: slices.Concat(startFailures, fileFailures, []Message{{"", "input/output error"}}),
 		With:     []string{"input/output error", "structure needs cleaning", "stale NFS file handle", "stale file handle"},
 		Says:     "The storage of {member} returned an error.",
@@ -100,7 +100,7 @@ var hostRows = []Row{
 		},
 	},
 	{
-		ID: "permission-denied", Rank: Fatal,
+		ID: "permission-denied", Rank: Fatal, Topic: files,
 		Messages: slices.Concat(startFailures, fileFailures, []Message{{"", "permission denied"}}),
 		With:     []string{"permission denied", "operation not permitted"},
 		Unless:   []string{"etcdserver: permission denied", "auth: permission denied", "dial ", "check file permission"},
@@ -124,19 +124,35 @@ var hostRows = []Row{
 		},
 	},
 	{
-		ID: "out-of-memory", Rank: Fatal,
+		ID: "out-of-memory", Rank: Fatal, Topic: files,
 		Messages: []Message{
 			{"", "Killed process <*> (etcd)"}, {"", "Kill process <*> (etcd)"}, {"", "task=etcd,"},
 			{"", "etcd.service: Failed with result 'oom-kill'"}, {"", "etcd.service: A process of this unit has been killed by the OOM killer"},
 			{"", "fatal error: runtime: out of memory"}, {"", "fatal error: out of memory"}, {"", "cannot allocate memory"},
 		},
-		Says:   "etcd ran out of memory.",
+		Says:   "The process of etcd ran out of memory.",
 		Remedy: []Step{checkMemory},
+	},
+	{
+		ID: "service-not-launched", Rank: Fatal,
+		Messages: []Message{
+			{"", "etcd.service: <*>status=203/EXEC"}, {"", "etcd.service: <*>status=200/CHDIR"}, {"", "etcd.service: <*>status=217/USER"},
+			{"", "etcd.service: Failed to load environment files"},
+		},
+		Says:   "The service manager could not launch etcd, because of something that the unit file names.",
+		Remedy: []Step{{"Check the unit file (systemctl cat etcd). What ExecStart, WorkingDirectory, User and EnvironmentFile name must exist and be accessible.", ""}},
+	},
+	{
+		ID: "service-failed", Rank: Symptom,
+		Messages: []Message{{"", "etcd.service: <*>code=exited, status="}, {"", "etcd.service: Start request repeated too quickly"}},
+		Unless:   []string{"status=0/"},
+		Says:     "The service of etcd ended with an error.",
+		Remedy:   []Step{{"Read etcd's own last lines before the exit. journalctl -u etcd -n 100 --no-pager shows them, and they name the reason.", ""}},
 	},
 	{
 		ID: "start-timed-out", Rank: Symptom,
 		Messages: []Message{{"", "etcd.service: start operation timed out"}, {"", "etcd.service start operation timed out"}},
-		Says:     "systemd ended etcd, because etcd did not become ready in time.",
+		Says:     "The service manager ended etcd, because it did not become ready in time.",
 		Remedy:   []Step{{"Start the other members at the same time. etcd is ready only when a majority runs. Its own lines (journalctl -u etcd) show what it was waiting for.", "op-guide/clustering/#static"}},
 	},
 	{

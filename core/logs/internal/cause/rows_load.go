@@ -44,7 +44,7 @@ var loadRows = []Row{
 	{
 		ID: "too-many-requests", Rank: Degraded, Topic: load,
 		Messages: []Message{{"3.1-3.7", "etcdserver: too many requests"}},
-		Says:     "etcd refused requests, because it was far behind with applying earlier ones.",
+		Says:     "Requests were refused, because etcd was far behind with applying earlier ones.",
 		Remedy:   []Step{{"Send fewer writes, and check the disks. The gap between etcd_server_proposals_committed_total and etcd_server_proposals_applied_total shows the backlog.", "metrics/#server"}},
 	},
 	{

@@ -68,7 +68,7 @@ var memberRows = []Row{
 	{
 		ID: "cannot-fetch-cluster", Rank: Fatal,
 		Messages: []Message{{"3.0-3.7", "cannot fetch cluster info from peer urls"}},
-		Says:     "{member} could not join, because no other member in --initial-cluster answered.",
+		Says:     "{member} could not join, because no peer in --initial-cluster supplied the list of members.",
 		Remedy:   []Step{{"Check that another member runs and can be reached. --initial-cluster-state=existing needs a running cluster at the peer URLs in --initial-cluster. Members of a cluster that never ran need the value new.", "op-guide/runtime-configuration/#add-a-new-member"}},
 	},
 	{
@@ -81,7 +81,7 @@ var memberRows = []Row{
 		ID: "peer-id-mismatch", Rank: Degraded,
 		Messages: []Message{
 			{"3.4-3.7", "ignored streaming request; ID mismatch"}, {"3.0-3.4", "streaming request ignored (ID mismatch"},
-			{"3.4-3.7", "rejected Raft message to mismatch member"},
+			{"3.5-3.7", "rejected Raft message to mismatch member"},
 		},
 		Says:   "{member} got messages that were meant for another member.",
 		Remedy: []Step{{"Compare the peer URLs in etcdctl member list with the hosts. Two members may share an address, a name may lead to the wrong host, or an old member may still be listed.", "op-guide/runtime-configuration/#update-advertise-peer-urls"}},
@@ -93,13 +93,14 @@ var memberRows = []Row{
 			{"3.1-3.4", "rejecting remove member"}, {"3.0-3.7", "etcdserver: unhealthy cluster"},
 			{"3.0-3.7", "re-configuration failed due to not enough started members"},
 		},
-		Says:   "etcd refused to change the membership, because too few members were started or connected.",
+		Unless: []string{"transfer"},
+		Says:   "A change of the membership was refused, because too few members were started or connected.",
 		Remedy: []Step{{"Bring back or take out the member that is down first. etcdctl endpoint health --cluster shows it. Then change one member at a time, and wait a few seconds after each.", "op-guide/runtime-configuration/#strict-reconfiguration-check-mode--strict-reconfig-check"}},
 	},
 	{
 		ID: "member-exists", Rank: Client,
 		Messages: []Message{{"3.0-3.7", "Peer URLs already exists"}, {"3.0-3.7", "member ID already exist"}, {"3.0-3.7", "peerURL exists"}},
-		Says:     "etcd refused a change of the membership, because a member already had that peer URL or id.",
+		Says:     "A change of the membership was refused, because a member already had that peer URL or id.",
 		Remedy:   []Step{{"Look for the old entry in etcdctl member list. If it is from an earlier attempt and never started, start that member instead of adding it again.", "op-guide/runtime-configuration/#add-a-new-member"}},
 	},
 	{
@@ -111,13 +112,13 @@ var memberRows = []Row{
 	{
 		ID: "learner-not-ready", Rank: Client,
 		Messages: []Message{{"3.4-3.7", "can only promote a learner member which is in sync with leader"}},
-		Says:     "etcd refused to promote a learner that had not caught up with the leader.",
+		Says:     "A learner was not promoted, because it had not caught up with the leader.",
 		Remedy:   []Step{{"Wait, and promote it again. If it never catches up, check that it runs and that the leader can reach its peer URL.", "op-guide/runtime-configuration/#error-cases-when-promoting-a-learner-member"}},
 	},
 	{
 		ID: "too-many-learners", Rank: Client,
 		Messages: []Message{{"3.4-3.7", "too many learner members in cluster"}},
-		Says:     "etcd refused to add a learner, because the cluster had as many as it allows.",
+		Says:     "A learner was not added, because the cluster had as many as it allows.",
 		Remedy:   []Step{{"Promote the present learner first. etcdctl member list shows it. By default a cluster may have one.", "op-guide/runtime-configuration/#error-cases-when-adding-a-learner-member"}},
 	},
 	{

@@ -62,6 +62,6 @@ var peerRows = []Row{
 		ID: "clock-drift", Rank: Degraded,
 		Messages: []Message{{"3.4-3.7", "prober found high clock drift"}, {"3.0-3.4", "the clock difference against peer <peer> is too high [<took> >"}},
 		Says:     "{member} measured a clock difference of {took} to {peer}.",
-		Remedy:   []Step{{"Synchronise the clocks with NTP (chronyc tracking, timedatectl). The line does not say which is wrong, and a very slow answer can look the same. Raft does not depend on the clocks, but certificates and tokens do.", "op-guide/monitoring/"}},
+		Remedy:   []Step{{"Synchronise the clocks with NTP (chronyc tracking, timedatectl). The line does not say which is wrong, and a very slow answer can look the same. Raft does not depend on the clocks, but certificates and tokens do.", ""}},
 	},
 }

@@ -1,5 +1,12 @@
 package cause
 
+import "slices"
+
+// These steps belong to several remedies.
+var (
+	checkCertificateFiles = Step{"Check the files of --cert-file, --key-file, --trusted-ca-file and their --peer- forms. Each must exist where etcd runs, be in PEM format, and fit its key or certificate. An https URL needs both.", "op-guide/security/#basic-setup"}
+)
+
 // settingRows are about flags and releases with which etcd refuses to start.
 var settingRows = []Row{
 	{
@@ -54,7 +61,7 @@ var settingRows = []Row{
 		ID: "flags-invalid", Rank: Fatal,
 		Messages: []Message{
 			{"3.4-3.7", "failed to verify flags"}, {"3.0-3.4", "error verifying flags"}, {"", "flag provided but not defined"},
-			{"3.3-3.7", "error parsing CompactionRetention"},
+			{"", "invalid value <*> for flag -"}, {"", "flag needs an argument"}, {"3.3-3.7", "error parsing CompactionRetention"},
 		},
 		Says:   "{member} could not start because of an invalid setting.",
 		Remedy: []Step{{"Correct the setting that the error names. Compare it with etcd --help of this release, because releases drop and rename flags.", "op-guide/configuration/"}},
@@ -70,14 +77,14 @@ var settingRows = []Row{
 		Messages: []Message{
 			{"3.0-3.4", "etcd on unsupported platform without"}, {"3.6-3.7", "unsupported architecture since ETCD_UNSUPPORTED_ARCH is not set"},
 		},
-		Says:   "etcd refused to start on this processor architecture.",
+		Says:   "This release of etcd refused to start on the architecture of the processor.",
 		Remedy: []Step{{"Use a release that supports the architecture. To run this one at your own risk, set ETCD_UNSUPPORTED_ARCH to the name in the error.", "op-guide/supported-platform/"}},
 	},
 	{
 		ID: "downgrade-refused", Rank: Fatal,
 		Messages: []Message{
-			{"3.5-3.7", "invalid downgrade; server version is"}, {"3.0-3.3", "cluster cannot be downgraded"},
-			{"3.6-3.7", "cannot downgrade storage"},
+			{"3.4-3.7", "invalid downgrade; server version is"}, {"3.0-3.4", "cluster cannot be downgraded"},
+			{"3.0-3.7", "version <*> is not supported"},
 		},
 		Says:   "{member} could not use the data, because it belonged to a newer release of etcd.",
 		Remedy: []Step{{"Start the newer release again. Going back takes the downgrade procedure, one minor release at a time.", "downgrades/downgrading-etcd/"}},
@@ -89,7 +96,7 @@ var settingRows = []Row{
 			{"3.0-3.4", "the running cluster version(<*>) is"}, {"3.4-3.5", "failed to check version compatibility"},
 			{"3.0-3.4", "request version incompatibility"}, {"3.0-3.7", "server version incompatib"},
 		},
-		Says:   "{member} and the rest of the cluster ran releases of etcd that do not work together.",
+		Says:   "{member} and the rest of the cluster probably ran releases of etcd that do not work together.",
 		Remedy: []Step{{"Run the cluster's minor release on every member. etcdctl endpoint status --cluster shows the releases. Upgrade by one minor release at a time.", "upgrades/upgrading-etcd/"}},
 	},
 	{
@@ -103,5 +110,37 @@ var settingRows = []Row{
 			backUp,
 			{"Go back to 3.5, and deal with the v2 keys there. etcdutl check v2store finds them. Move what you need to the v3 API, and delete the rest before you upgrade.", "upgrades/upgrade_3_6/"},
 		},
+	},
+	{
+		ID: "certificate-file-missing", Rank: Fatal,
+		Messages: slices.Concat(startFailures, []Message{{"", "open <*>: no such file"}}),
+		With:     []string{".pem: no such file", ".crt: no such file", ".key: no such file"},
+		Says:     "{member} could not start, because a certificate or key file did not exist.",
+		Remedy:   []Step{checkCertificateFiles},
+	},
+	{
+		ID: "certificate-file-invalid", Rank: Fatal,
+		Messages: slices.Concat(startFailures, []Message{{"", "tls: failed to find"}, {"", "tls: private key"}}),
+		With:     []string{"tls: private key", "tls: failed to find", "tls: failed to parse private key", "tls: found a certificate rather than a key"},
+		Says:     "{member} could not use a certificate or key file.",
+		Remedy:   []Step{checkCertificateFiles},
+	},
+	{
+		ID: "certificate-not-set", Rank: Fatal,
+		Messages: []Message{
+			{"3.0-3.7", "cannot listen on TLS for"}, {"3.0-3.7", "KeyFile and CertFile must both be present"},
+			{"3.0-3.7", "TLS key/cert (--cert-file, --key-file) must be provided"},
+		},
+		Says:   "{member} could not start, because TLS was asked for without a certificate and its key.",
+		Remedy: []Step{checkCertificateFiles},
+	},
+	{
+		ID: "path-invalid", Rank: Fatal, Topic: files,
+		Messages: slices.Concat(startFailures, []Message{
+			{"3.4-3.7", "failed to list data directory"}, {"3.0-3.7", "cannot access data directory"}, {"3.0-3.4", "error listing data dir"},
+		}),
+		With:   []string{"no such file or directory", "not a directory", "is a directory"},
+		Says:   "{member} could not start, because a file or folder was missing or of the wrong kind.",
+		Remedy: []Step{{"Check the path in the error. Compare it with --data-dir, --wal-dir and the flags for certificates. In a container, it must be mounted.", "op-guide/configuration/#member"}},
 	},
 }

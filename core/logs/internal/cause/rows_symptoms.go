@@ -13,7 +13,8 @@ var symptomRows = []Row{
 	{
 		ID: "not-published", Rank: Symptom, Topic: availability,
 		Messages: []Message{{"3.4-3.7", "failed to publish local member to cluster through raft"}, {"3.0-3.4", "publish error"}},
-		Says:     "{member} could not announce the start to the cluster, which usually means that no majority was reachable.",
+		Unless:   []string{"request cancelled", "server stopped"},
+		Says:     "{member} could not register with the cluster after starting, which usually means that no majority was reachable.",
 		Remedy:   []Step{checkMajority, checkSpeed},
 	},
 	{
@@ -34,7 +35,7 @@ var symptomRows = []Row{
 	{
 		ID: "slow-read-index", Rank: Symptom, Topic: availability,
 		Messages: []Message{
-			{"3.4-3.7", "waiting for ReadIndex response took too long"}, {"3.1-3.7", "timed out waiting for read index response"},
+			{"3.5-3.7", "waiting for ReadIndex response took too long"}, {"3.1-3.7", "timed out waiting for read index response"},
 			{"3.1-3.7", "ignored out-of-date read index response"},
 		},
 		Says:   "Reads on {member} waited too long for the leader: there was none, or it or the network was slow.",
@@ -55,20 +56,44 @@ var symptomRows = []Row{
 	},
 	{
 		ID: "health-check-failed", Rank: Symptom, Topic: availability,
-		Messages: []Message{{"3.4-3.7", "serving /health false"}, {"3.2-3.7", "health error"}, {"3.4-3.7", "Health check error"}},
+		Messages: []Message{{"3.5-3.7", "serving /health false"}, {"3.2-3.7", "health error"}, {"3.5-3.7", "Health check error"}},
 		Says:     "A health check of {member} failed.",
 		Remedy:   []Step{checkMajority, checkSpeed},
 	},
 	{
 		ID: "client-timed-out", Rank: Symptom, Topic: availability,
-		Messages: slices.Concat(clientFailures, []Message{{"3.0-3.4", "is unhealthy: failed to commit proposal"}}),
-		With:     []string{"deadline exceeded"},
+		Messages: clientFailures,
+		With:     []string{"deadline exceeded", "exceeded header timeout"},
 		Says:     "A client got no answer from etcd in time.",
 		Remedy: []Step{
 			checkEndpoints,
 			{"Check the client's certificates if etcd uses TLS. etcdctl needs --cacert, and often --cert and --key; without them it just times out.", "op-guide/security/#example-2-client-to-server-authentication-with-https-client-certificates"},
 			checkMajority,
 		},
+	},
+	{
+		ID: "endpoint-unhealthy", Rank: Symptom, Topic: availability,
+		Messages: etcdctlFailures,
+		Says:     "At least one endpoint gave etcdctl no good answer.",
+		Remedy:   []Step{checkEndpoints, checkMajority},
+	},
+	{
+		ID: "handover-failed", Rank: Symptom,
+		Messages: []Message{{"3.4-3.7", "leadership transfer failed"}, {"3.1-3.4", "failed to transfer leadership"}},
+		Says:     "{member} could not hand over the leadership before stopping.",
+		Remedy:   []Step{{"Stop one member at a time, while the others are healthy. A leader hands over only to a member that it is connected to; otherwise the others must wait for an election.", "op-guide/failures/#leader-failure"}},
+	},
+	{
+		ID: "stopping", Rank: Symptom,
+		Messages: []Message{{"3.4-3.7", "stopped publish because server is"}, {"3.0-3.7", "etcdserver: server stopped"}, {"3.0-3.7", "raft: stopped"}},
+		Says:     "A request or message was given up, because the member was stopping.",
+		Remedy:   []Step{{"Read the lines before this one, unless the stop was planned. They show a signal or an error.", ""}},
+	},
+	{
+		ID: "client-stream-broken", Rank: Symptom,
+		Messages: []Message{{"3.2-3.7", "request from gRPC stream"}, {"3.2-3.7", "response to gRPC stream"}},
+		Says:     "A client's stream for watches or leases broke.",
+		Remedy:   []Step{{"Check whether the client restarted, or a proxy closed the connection. Clients connect again by themselves, so a few such lines are harmless.", "learning/api/#watch-streams"}},
 	},
 	{
 		ID: "slow-response", Rank: Symptom, Topic: load,

@@ -3,6 +3,7 @@ package fact
 import (
 	"bytes"
 	"cmp"
+	"slices"
 	"strings"
 
 	"glassraft/core/logs/internal/cause"
@@ -14,7 +15,8 @@ type sign struct {
 	pattern
 
 	row    int
-	ofEtcd bool
+	ofEtcd bool // etcd writes the phrase, or the phrase names etcd
+	common bool // other programs write it too
 }
 
 // signs has the messages of all rows, by a hash of their first bytes. Every word of every line is looked up here.
@@ -22,13 +24,16 @@ var signs = func() (index [1 << 10][]sign) {
 	for i := range cause.Rows {
 		for _, m := range cause.Rows[i].Messages {
 			at := hashStart([]byte(m.Phrase))
-			index[at] = append(index[at], sign{compile(row{text: m.Phrase + "<*>"}), i, m.Releases != "" || strings.Contains(m.Phrase, "etcd")})
+			index[at] = append(index[at], sign{compile(row{text: m.Phrase + "<*>"}), i, m.Releases != "" || strings.Contains(m.Phrase, "etcd"), slices.Contains(cause.Common, m.Phrase)})
 		}
 	}
 	return index
 }()
 
 const hashedBytes = 4
+
+// usageLine follows an error in the flags, which Go words the same for all programs.
+const usageLine = "etcd [flags]"
 
 func hashStart(text []byte) int {
 	return (((int(text[0])*31+int(text[1]))*31+int(text[2]))*31 + int(text[3])) % (1 << 10)
@@ -79,7 +84,7 @@ func MatchSign(r *record.Record, f *Fact, verdict Verdict) (_ Verdict, ofEtcd bo
 		}
 	}
 	if best == nil {
-		return verdict, false
+		return verdict, string(r.Message) == usageLine
 	}
 	if f.Kind == None {
 		f.Kind = KnownSign
@@ -88,7 +93,7 @@ func MatchSign(r *record.Record, f *Fact, verdict Verdict) (_ Verdict, ofEtcd bo
 	f.Sign = uint16(best.row + 1)
 	f.Member, f.Peer, f.Took = cmp.Or(f.Member, slots.Member), cmp.Or(f.Peer, slots.Peer), cmp.Or(f.Took, slots.Took)
 	f.Quote = quoteOf(r)
-	return max(verdict, NeedsCause), best.ofEtcd
+	return max(verdict, NeedsCause), best.ofEtcd && !best.common
 }
 
 // alarmOf returns the field in which a record about an alarm or a health check names the alarm, or nil.
