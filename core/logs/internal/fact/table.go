@@ -3,11 +3,16 @@ package fact
 // row describes a message of etcd. Its pattern has placeholders in <> for the variable parts; see slots
 // in pattern.go. <*> matches any text.
 type row struct {
-	since string // the first etcd release with this message
+	// since is the first release of etcd with this message. "3.3 until 3.6" means that the last patch release of 3.6 and all later
+	// releases lack it. source_test.go checks that.
+	since string
 	kind  Kind
 	text  string // the pattern for text logs (etcd 3.4 and older); raft's own messages also use it in JSON logs
 	json  string // the exact "msg" field in JSON logs, where the variable parts are separate fields
 }
+
+// bySystemd stands in place of a release for a message that etcd does not write itself.
+const bySystemd = "systemd"
 
 // raftRows are the messages of the raft library. <me> is the member that writes the line.
 var raftRows = []row{
@@ -18,18 +23,18 @@ var raftRows = []row{
 	{"2.2", BecameCandidate, "<me> became candidate at term <term>", ""},
 	{"2.2", BecameLeader, "<me> became leader at term <term>", ""},
 
-	{"2.2", AskedForVote, "<me> [logterm: <logterm>, index: <index>] sent vote request to <peer> at term <term>", ""},
+	{"2.2 until 3.1", AskedForVote, "<me> [logterm: <logterm>, index: <index>] sent vote request to <peer> at term <term>", ""},
 	{"3.1", AskedForVote, "<me> [logterm: <logterm>, index: <index>] sent <vote> request to <peer> at term <term>", ""},
-	{"2.2", GotVote, "<me> received vote from <peer> at term <term>", ""},
-	{"2.2", GotRefusal, "<me> received vote rejection from <peer> at term <term>", ""},
+	{"2.2 until 3.1", GotVote, "<me> received vote from <peer> at term <term>", ""},
+	{"2.2 until 3.1", GotRefusal, "<me> received vote rejection from <peer> at term <term>", ""},
 	{"3.1", GotVote, "<me> received <vote>Resp from <peer> at term <term>", ""},
 	{"3.1", GotRefusal, "<me> received <vote>Resp rejection from <peer> at term <term>", ""},
 
-	{"2.2", Voted, "<me> [logterm: <logterm>, index: <index>, vote: <other>] voted for <peer> [logterm: <peerlogterm>, index: <peerindex>] at term <term>", ""},
+	{"2.2 until 3.1", Voted, "<me> [logterm: <logterm>, index: <index>, vote: <other>] voted for <peer> [logterm: <peerlogterm>, index: <peerindex>] at term <term>", ""},
 	{"3.1", Voted, "<me> [logterm: <logterm>, index: <index>, vote: <other>] cast <vote> for <peer> [logterm: <peerlogterm>, index: <peerindex>] at term <term>", ""},
-	{"2.2", RefusedVote, "<me> [logterm: <logterm>, index: <index>, vote: <other>] rejected vote from <peer> [logterm: <peerlogterm>, index: <peerindex>] at term <term>", ""},
+	{"2.2 until 3.1", RefusedVote, "<me> [logterm: <logterm>, index: <index>, vote: <other>] rejected vote from <peer> [logterm: <peerlogterm>, index: <peerindex>] at term <term>", ""},
 	{"3.1", RefusedVote, "<me> [logterm: <logterm>, index: <index>, vote: <other>] rejected <vote> from <peer> [logterm: <peerlogterm>, index: <peerindex>] at term <term>", ""},
-	{"3.0", IgnoredVoteRequest, "<me> [logterm: <logterm>, index: <index>, vote: <other>] ignored vote from <peer> [logterm: <peerlogterm>, index: <peerindex>] at term <term>: <*>", ""},
+	{"3.0 until 3.1", IgnoredVoteRequest, "<me> [logterm: <logterm>, index: <index>, vote: <other>] ignored vote from <peer> [logterm: <peerlogterm>, index: <peerindex>] at term <term>: <*>", ""},
 	{"3.1", IgnoredVoteRequest, "<me> [logterm: <logterm>, index: <index>, vote: <other>] ignored <vote> from <peer> [logterm: <peerlogterm>, index: <peerindex>] at term <term>: <*>", ""},
 
 	{"2.2", HeardHigherTerm, "<me> [term: <term>] received a <*> message with higher term from <peer> [term: <theirs>]", ""},
@@ -46,24 +51,26 @@ var raftRows = []row{
 
 // serverRows are the messages of the etcd server itself, as opposed to those of the raft library.
 var serverRows = []row{
-	{"2.2", LateHeartbeat, "failed to send out heartbeat on time (deadline exceeded for <took>)", ""},
-	{"2.3", LateHeartbeat, "failed to send out heartbeat on time (exceeded the <*> timeout for <took>)", "failed to send out heartbeat on time; took too long, server is overloaded likely from slow disk"},
-	{"3.4", LateHeartbeat, "failed to send out heartbeat on time (exceeded the <*> timeout for <took>, to <peer>)", "leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk"},
+	{"2.2 until 3.1", LateHeartbeat, "failed to send out heartbeat on time (deadline exceeded for <took>)", ""},
+	{"3.0 until 3.3", LateHeartbeat, "failed to send out heartbeat on time (exceeded the <*> timeout for <took>)", ""},
+	{"3.4 until 3.4", LateHeartbeat, "", "failed to send out heartbeat on time; took too long, server is overloaded likely from slow disk"},
+	{"3.3", LateHeartbeat, "failed to send out heartbeat on time (exceeded the <*> timeout for <took>, to <peer>)", "leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk"},
 	{"3.0", SlowDisk, "sync duration of <took>, expected less than <*>", "slow fdatasync"},
-	{"3.0", SlowRequest, "apply entries took too long [<took> for <*>", "apply request took too long"},
+	{"3.0 until 3.1", SlowRequest, "apply entries took too long [<took> for <*>", ""},
+	{"3.4", SlowRequest, "", "apply request took too long"},
 	{"3.2", FailedRead, "read-only range request <*> with result \"error:<*>\" took too long (<took>) to execute", ""},
 	{"3.2", SlowRequest, "<*> took too long (<took>) to execute", ""},
 	{"2.2", FailedRequest, "got unexpected response error (etcdserver: request timed out<*>", ""},
 	{"2.3", FailedRequest, "etcdserver: request timed out, possibly due to <*>", ""},
 	{"3.5", FailedRequest, "", "request stats"}, // matches only if the response size is 0; see slotResponse
 
-	{"2.2", Disconnected, "lost the TCP streaming connection with peer <peer> (<*>)", "lost TCP streaming connection with remote peer"},
+	{"3.0", Disconnected, "lost the TCP streaming connection with peer <peer> (<*>)", "lost TCP streaming connection with remote peer"},
 	{"2.2", Disconnected, "failed to read <peer> on stream <*> (<fault>)", ""},
 	{"2.2", Disconnected, "failed to dial <peer> on stream <*> (<fault>)", ""},
 	{"2.2", Disconnected, "failed to write <peer> on stream <*> (<fault>)", ""},
-	{"2.2", Connected, "established a TCP streaming connection with peer <peer> (<*>)", "established TCP streaming connection with remote peer"},
-	{"2.3", PeerActive, "peer <peer> became active", "peer became active"},
-	{"2.3", PeerInactive, "peer <peer> became inactive<*>", "peer became inactive (message send to peer failed)"},
+	{"3.0", Connected, "established a TCP streaming connection with peer <peer> (<*>)", "established TCP streaming connection with remote peer"},
+	{"3.0", PeerActive, "peer <peer> became active", "peer became active"},
+	{"3.0", PeerInactive, "peer <peer> became inactive<*>", "peer became inactive (message send to peer failed)"},
 	{"2.2", Unreachable, "failed to reach the peerURL(<*>) of member <peer> (<fault>)", "failed to reach the peer URL"},
 	{"3.0", ClockDiffers, "the clock difference against peer <peer> is too high [<took> > <*>", "prober found high clock drift"},
 
@@ -76,9 +83,11 @@ var serverRows = []row{
 	{"3.1", Closing, "skipped leadership transfer for <*>", "skipped leadership transfer; local server is not leader"},
 	{"2.2", FatalError, "the member has been permanently removed from the cluster", "server error"},
 	{"2.2", FatalError, "the data-dir used by this member must be removed<*>", "data-dir used by this member must be removed"},
-	{"2.2", FatalError, "etcd.service: Main process exited, code=exited, status=1/<*>", ""}, // systemd's line
-	{"2.2", Launched, "etcd Version: <*>", "Running:"},
-	{"2.2", Launched, "the server is already initialized as <*>", "server has been already initialized"},
+	{bySystemd, FatalError, "etcd.service: Main process exited, code=exited, status=1/<*>", ""},
+	{"2.2", Launched, "etcd Version: <*>", ""},
+	{"3.5", Launched, "", "Running:"},
+	{"2.2 until 3.6", Launched, "the server is already initialized as <*>", "server has been already initialized"},
+	{"3.6", Launched, "", "server has already been initialized"},
 	{"3.4", Launched, "", "configuring peer listeners"},
 	{"3.5", Launched, "", "Running http and grpc server on single port. This is not recommended for production."},
 	{"2.2", Launched, "starting member <me> in cluster <cluster>", "starting local member"},
@@ -88,10 +97,10 @@ var serverRows = []row{
 	{"2.2", ElectionTimeout, "election = <took>", ""},
 	{"2.2", InitialCluster, "initial cluster = <text>", ""},
 	{"2.2", AddedMember, "added member <peer> [<text>] to cluster <*>", "added member"},
-	{"2.2", AddedMember, "added local member <peer> [<text>] to cluster <*>", ""},
+	{"2.2 until 3.1", AddedMember, "added local member <peer> [<text>] to cluster <*>", ""},
 	{"2.2", RemovedMember, "removed member <peer> from cluster <*>", "removed member"},
 	{"3.4", PromotedMember, "", "promote member"},
-	{"3.0", Alarm, "alarm <text> raised by peer <peer>", "alarm raised"},
+	{"3.3 until 3.6", Alarm, "alarm <text> raised by peer <peer>", "alarm raised"},
 }
 
 // fieldSlots maps the field names of JSON records to slots.
