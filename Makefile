@@ -44,7 +44,7 @@ CONCURRENT = '^(import|[[:space:]]) *"(sync|sync/atomic|golang.org/x/sync/.*)"$$
 LIST_TAGS = $(GREP_GO) -h '^//go:build ' . | cut -d ' ' -f 2- | grep -oE '[[:alnum:]_.]+' | sort -u \
 	| grep -vxF "$$(echo unix; go tool dist list | tr / '\n')"
 
-.PHONY: help run install package test test-slow test-race test-a11y test-slides test-browsers test-lighthouse test-all cover \
+.PHONY: help run install package test test-slow test-race test-a11y test-slides test-browsers test-lighthouse test-etcd test-all cover \
 	gotestsum test-setup build check check-js check-workflows bench bench-web find-breaks screenshots figure16 golden fuzz
 # The test targets share files in .build, and each of them already uses all cores.
 .NOTPARALLEL:
@@ -107,9 +107,16 @@ test-browsers: test-setup ## test the page, the installed program and the packag
 test-lighthouse: test-setup ## require 100 points from Lighthouse, which npm installs, for accessibility and best practices
 	@$(GO_TEST) -tags lighthouse ./tools/e2e/a11y
 
+# The clusters mostly wait, so more of them run at once than there are cores. LOGS=FOLDER keeps their logs there.
+LOGS = .build/etcd/logs
+test-etcd: gotestsum ## bring about faults in real etcd on 127.0.0.1 and check the reports, and find the known messages in etcd's source
+	@test "$$(uname)" = Linux || { echo "make test-etcd needs Linux" >&2; exit 1; }
+	@$(GO_TEST) -tags etcd -run Source ./core/logs/internal/fact
+	@$(GO_TEST) -tags etcd -parallel 12 ./core/logs/internal/etcdtest -args -logs "$(abspath $(LOGS))"
+
 # make test and make test-slow have already run the browser tests in Chromium.
 test-all: BROWSERS = firefox webkit
-test-all: test test-slow test-race check-js check-workflows test-a11y test-lighthouse test-slides test-browsers ## run every check and every test
+test-all: test test-slow test-race check-js check-workflows test-a11y test-lighthouse test-slides test-browsers test-etcd ## run every check and every test
 
 cover: gotestsum ## print how much of the engine its own tests cover, and write .build/coverage.out
 	@$(GO_TEST) -coverpkg=$(ENGINE_PACKAGES) -coverprofile=$(COVERAGE) ./memstore ./fsm ./core/...

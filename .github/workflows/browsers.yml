@@ -1,4 +1,4 @@
-# Runs the tests that take too long for every change: Firefox, WebKit, reveal.js and Lighthouse.
+# Runs the tests that take too long for every change: Firefox, WebKit, reveal.js, Lighthouse and real etcd.
 name: Browsers
 
 on:
@@ -25,6 +25,7 @@ jobs:
           - test-browsers BROWSERS=firefox
           - test-browsers BROWSERS=webkit
           - test-slides test-lighthouse
+          - test-etcd
     env:
       HOME: /root # Firefox refuses to run as root if another user owns the home folder.
     steps:

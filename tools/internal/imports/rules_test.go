@@ -70,6 +70,7 @@ var rules = []rule{
 		pure:     true,
 	},
 	{packages: "core/logs/internal/record", outside: []string{"golang.org/x/text/..."}, pure: true, calendar: true},
+	{packages: "core/logs/internal/etcdtest"}, // only for tests
 	{packages: "core/logs/...", inside: []string{"core", "core/history", "core/view", "core/internal/english", "core/logs/..."}, pure: true},
 	{
 		packages:   "core/find",
