@@ -27,7 +27,8 @@ func Example() {
 		fmt.Println(claim)
 	}
 	// Output:
-	// The cluster had no leader for 1.4 s, from 16:06:15, because its leader, etcd-2, stopped suddenly. [etcd-1.log:80]
+	// The leader, etcd-2, stopped suddenly, so the cluster had no leader for 1.4 s. [etcd-1.log:80]
 	// These logs show no failed request, but etcd logs only some of them.
 	// etcd-1 has led since 16:06:16.755; the logs end at 16:06:24. [etcd-1.log:97]
+	// etcd-2 is back.
 }

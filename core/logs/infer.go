@@ -32,15 +32,23 @@ type analysis struct {
 	gaps            []*leaderGap        // sorted by time
 	outages         []*outage           // sorted by time
 
-	signs           []*fact.Fact // the lines that show a known cause, and that nothing above accounts for
-	unexplained     unexplainedLines
-	hasOnlyWarnings bool // the cluster gets a report only because its logs contain warnings
+	campaigns []*campaign
+	addition  *addition // nil unless a new voter cost the majority
+	lifelines []*lifeline
+	loose     []*fact.Fact // the facts of writers without an id that may belong to this cluster
+
+	signs       []*fact.Fact // the lines that show a known cause, and that nothing above accounts for
+	unexplained unexplainedLines
+	isExcerpt   bool // the cluster gets a report only because etcd wrote the lines
 }
 
 // member holds what the logs show about one etcd member, whose own log may be missing.
 type member struct {
 	id        fact.ID
 	name      string
+	ownName   string       // the name that the member has in etcd; empty if unknown
+	numbered  bool         // the lines give it no name, so it is called S1, S2 or the like
+	address   string       // the host and port of its peer URL; empty if unknown
 	facts     []*fact.Fact // the facts from the member's own log, sorted by time
 	processes []process    // the member's etcd processes, as far as its log shows them
 	hasLog    bool         // the member's own log is among those that were read
@@ -79,6 +87,8 @@ func (r *Reader) analyse() []*analysis {
 		s.findLeaderlessPeriods()
 		s.findGaps()
 		s.findOutages()
+		s.findCampaigns()
+		s.findCostlyAddition()
 	}
 	slices.SortStableFunc(all, func(a, b *analysis) int { return cmp.Compare(a.start, b.start) })
 	r.findUnexplained()

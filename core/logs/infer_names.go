@@ -39,7 +39,17 @@ func (an *analysis) nameMembers() {
 	}
 	named := map[*member]bool{}
 	for _, m := range an.members {
-		named[m] = m.name != ""
+		named[m], m.ownName, m.address = m.name != "", m.name, hostOf(urls[m.id])
+	}
+	for url, name := range hosts {
+		if i := slices.IndexFunc(an.members, func(m *member) bool { return m.ownName == name && urls[m.id] == "" }); i >= 0 {
+			an.members[i].address = max(an.members[i].address, hostOf(url)) // max makes the choice among several URLs stable
+		}
+	}
+	for _, f := range slices.Concat(an.facts, an.secondary) {
+		if m := an.byID[f.Peer]; m != nil && m.address == "" && f.Sign > 0 {
+			m.address = dialledAddress(f.Quote)
+		}
 	}
 	for _, stream := range an.reader.streams {
 		for _, proc := range stream.processes {
@@ -61,9 +71,36 @@ func (an *analysis) nameMembers() {
 	used = an.countNames()
 	for i, m := range an.members {
 		if m.name == "" || used[m.name] > 1 {
-			m.name = fmt.Sprintf("S%d", i+1)
+			m.name, m.numbered = fmt.Sprintf("S%d", i+1), true
 		}
 	}
+}
+
+// hostOf returns the host and port of the first URL in a text, or "" if they are not safe in a sentence.
+func hostOf(urls string) string {
+	_, rest, _ := strings.Cut(urls, "://")
+	if end := strings.IndexAny(rest, `/ ,"\`); end >= 0 {
+		rest = rest[:end]
+	}
+	if len(rest) > addressBytesMax || !quote.IsWord(strings.NewReplacer(":", "", "[", "", "]", "").Replace(rest)) {
+		return ""
+	}
+	return rest
+}
+
+const addressBytesMax = 200
+
+// dialledAddress returns the peer's address in the error of a connection that failed, or "".
+func dialledAddress(failure string) string {
+	if host := hostOf(failure); host != "" {
+		return host
+	}
+	for _, before := range []string{"lookup ", "dial tcp "} {
+		if _, rest, is := strings.Cut(failure, before); is {
+			return strings.TrimSuffix(hostOf("://"+rest), ":")
+		}
+	}
+	return ""
 }
 
 func (an *analysis) countNames() map[string]int {

@@ -41,8 +41,9 @@ func (u *unexplainedLines) sorted() []*templateCount {
 // findUnexplained adds each warning to the analyses that it may belong to, unless they account for it.
 func (r *Reader) findUnexplained() {
 	ofEtcd := r.filesFromEtcd()
-	r.ensureWarningsReported(ofEtcd)
+	r.ensureReport(ofEtcd)
 	candidates := r.analysesByOrigin()
+	r.findLifelines(ofEtcd, candidates)
 	for _, s := range r.analyses {
 		s.unexplained.kinds = r.warnings.kinds
 	}
@@ -82,9 +83,11 @@ func (r *Reader) findUnexplained() {
 		}
 	}
 	for _, f := range orphans {
-		if f.Template > 0 || f.Sign > 0 {
-			for _, s := range candidates(origin{r.streams[f.Stream].file, f.Stream}) {
+		for _, s := range candidates(origin{r.streams[f.Stream].file, f.Stream}) {
+			if f.Template > 0 || f.Sign > 0 {
 				add(s, f)
+			} else if !f.Kind.IsSecondary() {
+				s.loose = append(s.loose, f)
 			}
 		}
 	}
@@ -103,26 +106,25 @@ func (r *Reader) filesFromEtcd() []bool {
 	return all
 }
 
-// ensureWarningsReported makes sure that there is a report if etcd wrote warnings, even if it wrote nothing
-// else.
-func (r *Reader) ensureWarningsReported(ofEtcd []bool) {
-	warned := false
+// ensureReport makes sure that there is a report if etcd wrote any line.
+func (r *Reader) ensureReport(ofEtcd []bool) {
+	wrote := false
 	for i, f := range r.files {
-		warned = warned || f.hasWarnings && ofEtcd[i]
+		wrote = wrote || f.fromEtcd || f.hasWarnings && ofEtcd[i]
 	}
-	if !warned || slices.ContainsFunc(r.analyses, (*analysis).isReportable) {
+	if !wrote || slices.ContainsFunc(r.analyses, (*analysis).isReportable) {
 		return
 	}
 	if len(r.analyses) == 0 {
 		s := r.newAnalysis()
 		for _, stream := range r.streams {
-			s.start, s.end = cmp.Or(s.start, stream.now), max(s.end, stream.now)
+			s.start, s.end = cmp.Or(s.start, stream.processes[0].from), max(s.end, stream.now)
 		}
 		s.findMemberships()
 		s.findQuorumMargins()
 		r.analyses = []*analysis{s}
 	}
-	r.analyses[0].hasOnlyWarnings = true
+	r.analyses[0].isExcerpt = true
 }
 
 // analysesByOrigin returns a function that finds the analyses to which a line may belong: those with facts

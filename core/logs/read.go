@@ -44,8 +44,9 @@ type file struct {
 	numbering    record.Numbering
 	foreignLines int // the number of lines that are not etcd's records
 	facts        int
-	hasWarnings  bool // the file has a line that is not known to be harmless
-	fromEtcd     bool // at least one of the file's warnings was clearly written by etcd
+	hasWarnings  bool          // the file has a line that is not known to be harmless
+	fromEtcd     bool          // at least one of the file's lines was clearly written by etcd
+	source       record.Source // the tool that keeps the log
 }
 
 // NewReader returns an empty reader. Read all logs before you ask for a report.

@@ -190,15 +190,15 @@ func TestAStopThatNobodyNoted(t *testing.T) {
 	t.Parallel()
 	for pattern, says := range map[string][]string{
 		"leader-killed/*": {
-			"The cluster had no leader for at least 1.0 s, from 16:06:15, because its leader, etcd-2, stopped suddenly.",
+			"The leader, etcd-2, stopped suddenly, so the cluster had no leader for at least 1.0 s.",
 			"stopped suddenly between 16:06:08.286 and 16:06:24.400", "etcd-2 was away for up to 16.1 s",
 			"Why etcd-2 stopped: killed, out of memory, a power cut or",
 		},
 		"two-of-three-down/etcd-3*": {
-			"No write could succeed for at least 14.3 s, from 16:07:15, because etcd-3 could not reach a majority.",
-			"Whether the members that etcd-3 could not reach were down or cut off.", "Look at the network between the members",
+			"The leader, etcd-3, could not reach a majority, so no write could succeed for at least 14.3 s.",
+			"Whether the members that etcd-3 could not reach were down or cut off.", "Check the network between the members",
 		},
-		"two-of-three-down/*": {"No write could succeed for at least 14.3 s, from 16:07:15, because etcd-2 stopped suddenly while etcd-1 was down."},
+		"two-of-three-down/*": {"etcd-2 stopped suddenly while etcd-1 was down, so no write could succeed for at least 14.3 s."},
 	} {
 		all := plain(t, sample(t, pattern))
 		for i := range all {

@@ -142,7 +142,7 @@ func TestAMixtureWithClocksThatDisagree(t *testing.T) {
 		}
 	}
 	text := explain(t, read(t, []log{{"all.log", strings.Join(lines, "")}}), logs.Options{})
-	require.Contains(t, text, "because its leader, etcd-2, stopped.")
+	require.Contains(t, text, "The leader, etcd-2, stopped, so")
 	require.Contains(t, text, "The clock of etcd-3 is 3.0 s ahead of the others")
 	require.NotContains(t, text, "etcd-1 stopped")
 	require.NotContains(t, text, "etcd-3 stopped")

@@ -82,13 +82,16 @@ const (
 // secondary fact.
 func (r *Reader) noteWarning(rec *record.Record, f *fact.Fact, from origin) {
 	verdict, ofEtcd := fact.MatchSign(rec, f, fact.Classify(rec, f))
+	file := &r.files[from.file]
+	if !file.fromEtcd && (ofEtcd || !rec.Foreign && rec.FromEtcd() || isEtcdMessage(rec, f)) {
+		file.fromEtcd, file.source = true, rec.Source()
+	}
 	if verdict == fact.Harmless || rec.Foreign && f.Kind == fact.None {
 		return
 	}
 	if rec.Level == 0 && f.Kind == fact.KnownSign && f.Peer == 0 && f.Cause().Rank == cause.Fatal { // The journal has lost the level.
 		f.Kind, f.Text = fact.FatalError, f.Quote
 	}
-	file := &r.files[from.file]
 	file.hasWarnings = true
 	file.fromEtcd = file.fromEtcd || ofEtcd || verdict == fact.NeedsCause || rec.FromEtcd()
 	m := &r.warnings
@@ -102,6 +105,17 @@ func (r *Reader) noteWarning(rec *record.Record, f *fact.Fact, from origin) {
 		m.countUnexplained(w, from, rec.Line)
 		m.kinds[f.Kind] = true
 	}
+}
+
+// isEtcdMessage reports whether a message is known from etcd or raft, and is too special for other programs to write.
+func isEtcdMessage(rec *record.Record, f *fact.Fact) bool {
+	switch f.Kind {
+	case fact.None, fact.Named, fact.ElectionTimeout, fact.FatalError:
+		return false
+	case fact.Routine: // These include the journal's own lines.
+		return len(rec.Message) > len("Starting etcd...") && rec.Message[0] != '-'
+	}
+	return !f.Kind.IsSecondary()
 }
 
 // setCurrent splits a record into words, makes it the current line, and returns its severity.

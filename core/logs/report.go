@@ -65,8 +65,8 @@ type Advice struct {
 	Lesson string // the URL fragment of a related lesson, such as "lesson.prevote"; may be empty
 }
 
-// Explain returns a report for each cluster in the logs, by time. It returns ErrNoRaft if they say nothing
-// about raft and contain no warnings from etcd.
+// Explain returns a report for each cluster in the logs, by time. It returns ErrNoRaft if neither etcd nor raft wrote
+// any of the lines.
 func (r *Reader) Explain(o Options) ([]*Report, error) {
 	var all []*Report
 	for _, s := range r.analyse() {
@@ -83,7 +83,7 @@ func (r *Reader) Explain(o Options) ([]*Report, error) {
 // isReportable reports whether there is anything to report. A member's name in another program's log is
 // not enough.
 func (an *analysis) isReportable() bool {
-	return len(an.leaderships) > 0 || len(an.elections) > 0 || len(an.absences) > 0 || len(an.facts) > 3 || an.hasOnlyWarnings
+	return len(an.leaderships) > 0 || len(an.elections) > 0 || len(an.absences) > 0 || len(an.campaigns) > 0 || len(an.facts) > 3 || an.isExcerpt
 }
 
 // reportWriter writes the report of an analysis.
@@ -108,6 +108,7 @@ func (an *analysis) report(o Options) *Report {
 	w.writeLeaders()
 	w.writeHarmless()
 	w.writeAdvice()
+	w.identifyMembers()
 	w.writeUnknowns()
 	w.writeFormNotes()
 	w.out.Unknown = append(w.out.Unknown, an.reader.Missing(o)...)

@@ -5,166 +5,163 @@ import (
 	"slices"
 
 	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/fact"
 )
 
 const etcdDocs = "https://etcd.io/docs/latest/"
 
-// adviceByCause holds the advice for each cause of a lost leader.
-var adviceByCause = map[gapCause][]Advice{
-	causeStopped: {
-		{Text: "A majority replaces a lost leader after one election timeout. --election-timeout sets how long that is.", Link: etcdDocs + "tuning/", Lesson: "lesson.leader-crash"},
-	},
-	causeNoQuorum: {
-		{Text: "Set an alert for each member that is down. The metric etcd_server_has_leader is not enough: it is 0 on any member that does not know a leader, and stays 1 on the others while they have a majority.", Lesson: "lesson.checkquorum"},
-	},
-	causeHigherTerm: {
-		{Text: "Switch on --pre-vote, the default since 3.5. A member then asks whether it could win before it raises its term.", Lesson: "lesson.prevote"},
-		{Text: "Find out what cut the member off. The metric etcd_network_peer_sent_failures_total shows connections that fail.", Link: etcdDocs + "metrics/"},
-	},
-	causeDisk: {
-		{Text: "Look at the metric etcd_disk_wal_fsync_duration_seconds: its 99th percentile should be below 10 ms.", Link: etcdDocs + "op-guide/hardware/#disks"},
-		{Text: "Give etcd a disk of its own. A longer --election-timeout only hides the trouble.", Link: etcdDocs + "tuning/", Lesson: "lesson.the-leader-that-slept"},
-	},
-	causePause: {
-		{Text: "Look for what can stop a whole process: a virtual machine that was frozen or moved, swapping, or a processor limit (CPU throttling).", Lesson: "lesson.the-leader-that-slept"},
-	},
-	causeUnreachable: {
-		{Text: "Look at the network between the members: the metrics etcd_network_peer_round_trip_time_seconds and etcd_network_peer_sent_failures_total.", Link: etcdDocs + "metrics/", Lesson: "lesson.leader-crash"},
-	},
-	causeUnknown: {
-		{Text: "Add the log of the lost leader from the same minutes (kubectl logs --previous after a restart)."},
-		{Text: "Compare the metrics etcd_disk_wal_fsync_duration_seconds and etcd_network_peer_round_trip_time_seconds at that time.", Link: etcdDocs + "metrics/", Lesson: "lesson.leader-crash"},
-	},
-	causeTransfer: {
-		{Text: "Nothing: a planned handover costs no election timeout.", Lesson: "lesson.hand-over"},
-	},
-}
+var (
+	findCut      = Advice{Text: "Find out what cut the member off. The metric etcd_network_peer_sent_failures_total shows connections that fail.", Link: etcdDocs + "metrics/", Lesson: "lesson.prevote"}
+	checkNetwork = Advice{Text: "Check the network between the members. Look at the metrics etcd_network_peer_round_trip_time_seconds and etcd_network_peer_sent_failures_total.", Link: etcdDocs + "metrics/", Lesson: "lesson.leader-crash"}
+)
 
-// preventionAdvice returns advice on how to avoid another gap with the same cause.
-func (g *leaderGap) preventionAdvice() []Advice {
-	switch {
-	case g.cause == causeUnknown && g.disruptor != nil:
-		return append(slices.Clone(adviceByCause[causeHigherTerm]), adviceByCause[causeUnknown][0])
-	case g.cause == causeNoQuorum && len(g.absences) == 0:
-		return adviceByCause[causeUnreachable]
-	case g.cause == causeNoQuorum && slices.ContainsFunc(g.absences, func(a *absence) bool { return a.signal != nil }):
-		return []Advice{{Text: "Restart members one at a time: before you stop the next one, wait until all are healthy (etcdctl endpoint health --cluster).", Lesson: "lesson.checkquorum"}}
+// preventionAdvice returns advice on how to find the cause of a gap, and to avoid another.
+func (w *reportWriter) preventionAdvice(g *leaderGap) []Advice {
+	leader := g.before.leader.name
+	switch g.likelyCause() {
+	case causeStopped:
+		if g.after != nil && g.after.leader != g.before.leader && g.absences[0].signal == nil {
+			return []Advice{{Text: "Expect a short pause whenever a leader dies. The others wait for one election timeout, which --election-timeout sets.", Link: etcdDocs + "tuning/", Lesson: "lesson.leader-crash"}}
+		}
+		return nil
+	case causeNoQuorum:
+		switch {
+		case len(g.absences) == 0:
+			return []Advice{checkNetwork}
+		case slices.ContainsFunc(g.absences, func(a *absence) bool { return a.signal != nil }):
+			return []Advice{{Text: "Restart members one at a time. Before you stop the next one, wait until all are healthy (etcdctl endpoint health --cluster).", Lesson: "lesson.checkquorum"}}
+		}
+		return []Advice{{Text: "Set an alert for each member that is down. The metric etcd_server_has_leader is not enough: it is 0 on any member that does not know a leader, and stays 1 on the others while they have a majority.", Lesson: "lesson.checkquorum"}}
+	case causeHigherTerm:
+		if w.usesPreVote() {
+			return []Advice{findCut}
+		}
+		return []Advice{{Text: "Switch on --pre-vote. Pre-vote prevents this, and is the default since 3.5: a member asks whether it could win before it raises its term.", Lesson: "lesson.prevote"}, findCut}
+	case causeDisk:
+		all := []Advice{{Text: fmt.Sprintf("Check the disk of %s. The 99th percentile of etcd_disk_wal_fsync_duration_seconds should be below 10 ms. If it is not, give etcd an SSD of its own; a longer --election-timeout only hides the trouble.", leader), Link: etcdDocs + "op-guide/hardware/#disks", Lesson: "lesson.the-leader-that-slept"}}
+		if r := w.finalLeader(); r != nil && r.leader != g.before.leader && !slices.ContainsFunc(r.leader.facts, func(f *fact.Fact) bool { return f.Kind == fact.SlowDisk }) {
+			all = append(all, Advice{Text: fmt.Sprintf("Leave %s as the leader. If %s leads again while its disk is slow, this can happen again.", r.leader.name, leader)})
+		}
+		return all
+	case causePause:
+		return []Advice{{Text: fmt.Sprintf("Find out what froze %s. A virtual machine that is paused or moved, swapping and CPU throttling can all stop a whole process.", leader), Lesson: "lesson.the-leader-that-slept"}}
+	case causeUnreachable:
+		return []Advice{checkNetwork}
 	}
-	return adviceByCause[g.likelyCause()]
+	return []Advice{{Text: "Check the disks and the network at that time. Look at the metrics etcd_disk_wal_fsync_duration_seconds and etcd_network_peer_round_trip_time_seconds.", Link: etcdDocs + "metrics/", Lesson: "lesson.leader-crash"}}
 }
 
-// writeAdvice lists the next steps: first repairs that are still needed, then ways to find and prevent the
-// causes.
+// stepsMax is the number of steps after which the advice begins no further remedy. It never cuts one short.
+const stepsMax = 4
+
+// writeAdvice lists the next steps: the remedies for what keeps the cluster from working, the repairs that are still needed, the ways
+// to find and prevent the causes, and the lines to collect.
 func (w *reportWriter) writeAdvice() {
-	add := func(a Advice) {
-		if !slices.Contains(w.out.Next, a) {
-			w.out.Next = append(w.out.Next, a)
+	add := func(remedy ...Advice) {
+		if len(w.out.Next) >= stepsMax {
+			return
+		}
+		for _, a := range remedy {
+			if !slices.Contains(w.out.Next, a) {
+				w.out.Next = append(w.out.Next, a)
+			}
 		}
 	}
-	for _, f := range w.mainFindings() {
-		for _, a := range f.advice {
-			add(a)
+	urgent := func(f *finding) bool {
+		return !f.over && f.rank <= cause.NoMajority && (f.id != idNoMajority || len(f.members) > 0)
+	}
+	for _, f := range w.findings {
+		if f.main && urgent(f) {
+			add(f.advice...)
 		}
 	}
-	for _, a := range w.repairAdvice() {
-		add(a)
-	}
-	unclear := func(g *leaderGap) bool { return g.hasUnknownStart() || g.missedBy != nil }
-	if others := w.membersWithoutLog(); len(others) > 0 && slices.ContainsFunc(w.gaps, unclear) {
-		noun, verb := english.Choose(len(others), "log", "logs"), english.Choose(len(others), "it shows", "they show")
-		add(Advice{Text: fmt.Sprintf("Add the %s of %s from the same minutes: %s how long the cluster had no leader.", noun, english.List(others), verb)})
-	}
-	var sudden []string
-	for _, a := range w.absences {
-		if a.signal == nil && a.fatal == nil && !a.timedOut && !a.unseen && !w.endsByItself(a.member) && !slices.Contains(sudden, a.member.name) {
-			sudden = append(sudden, a.member.name)
+	add(w.repairAdvice()...)
+	add(w.stopAdvice()...)
+	for _, f := range w.findings {
+		if f.main && !urgent(f) {
+			add(f.advice...)
 		}
 	}
-	if len(sudden) > 0 {
-		add(Advice{Text: fmt.Sprintf("Find out why %s stopped: journalctl -u etcd, the kernel's log (dmesg, \"Out of memory\") or, under Kubernetes, kubectl describe pod (\"Last State\").", english.List(sudden))})
-	}
-	for _, g := range w.gaps {
-		if g.cause == causeTransfer && (len(w.gaps) > 1 || !w.allowsAllClear()) {
-			continue
+	if n := len(w.outages); n > 0 && requestNoun(w.outages[n-1].failed) == "write" && w.finalLeader() != nil {
+		text := "A write that times out may still take effect."
+		if applied := w.outages[n-1].appliedAnyway; len(applied) > 0 {
+			text = fmt.Sprintf("Here, at least %s took effect after all.", english.CountInProse(len(applied), "such write"))
 		}
-		for _, a := range g.preventionAdvice() {
-			add(a)
-		}
-	}
-	if slices.ContainsFunc(w.facts, func(f *fact.Fact) bool { return f.Kind == fact.SlowDisk }) {
-		for _, a := range adviceByCause[causeDisk] {
-			add(a)
-		}
+		add(Advice{Text: "Read before you repeat a failed write. " + text})
 	}
 	if len(w.outages) > 0 && slices.ContainsFunc(w.leaderless, func(l *leaderlessPeriod) bool { return w.isolationEnd(l)-l.from > w.electionTimeout }) {
 		add(Advice{Text: "Give clients the addresses of all members. They can then use another one when theirs is cut off."})
 	}
-	if slices.ContainsFunc(w.absences, func(a *absence) bool { return w.wasRemoved(a.member) && w.zeroMarginEnd(a) > a.from }) {
-		add(Advice{Text: "Until a dead member is replaced, no other may fail.", Link: etcdDocs + "op-guide/runtime-configuration/", Lesson: "lesson.add-a-node"})
+	if slices.ContainsFunc(w.absences, func(a *absence) bool { return w.wasRemoved(a.member) && !w.isPlanned(a) && w.zeroMarginEnd(a) > a.from }) {
+		add(Advice{Text: "Replace a dead member soon. Until then, no other may fail.", Link: etcdDocs + "op-guide/runtime-configuration/", Lesson: "lesson.add-a-node"})
 	}
-	if len(w.gaps) == 0 && len(w.leaderless) > 0 {
-		add(Advice{Text: "Find out what cut the member off. The metric etcd_network_peer_sent_failures_total shows connections that fail.", Link: etcdDocs + "metrics/", Lesson: "lesson.prevote"})
+	if slices.ContainsFunc(w.members, func(m *member) bool { return m.clockOffset != 0 }) && !slices.Contains(w.out.Causes, "clock-drift") {
+		add(Advice{Text: "Correct the clocks (timedatectl, chronyc tracking). Raft does not need them, but people who read logs do."})
 	}
-	for _, m := range w.members {
-		if m.clockOffset != 0 {
-			add(Advice{Text: "Correct the clocks (timedatectl, chronyc tracking). Raft does not need them, but people who read logs do."})
-		}
+	if a, is := w.collectAdvice(); is {
+		w.out.Next = append(w.out.Next, a)
+	}
+	if len(w.out.Next) == 0 && len(w.gaps) == 1 && len(w.findings) == 0 && w.allowsAllClear() {
+		add(Advice{Text: "Do nothing. A planned handover costs no election timeout.", Lesson: "lesson.hand-over"})
 	}
 }
 
-// repairAdvice returns advice on the problems that remain when the logs end.
+// repairAdvice returns advice on the members that are missing or cut off when the logs end, unless a finding has a remedy for them.
 func (w *reportWriter) repairAdvice() (all []Advice) {
+	if w.current(func(f *finding) bool {
+		return f.main && (f.id == idAddedMember || f.row != nil && separatesPeers(f.row) && !isSilence(f.row))
+	}) != nil {
+		return nil
+	}
 	for _, m := range w.members {
-		if why := w.remainingProblem(m); why != "" {
-			all = append(all, Advice{Text: fmt.Sprintf("For now, let clients use members other than %s: %s.", m.name, why)})
+		if w.isStillCutOff(m) {
+			all = append(all, Advice{Text: fmt.Sprintf("Let clients use members other than %s for now. It cannot serve them without a leader.", m.name)})
 		}
 	}
-	last := map[*member]*absence{}
-	for _, a := range w.absences {
-		last[a.member] = a
-	}
-	var missing, back []string
-	for _, m := range w.members {
-		switch a := last[m]; {
-		case a == nil || w.wasRemoved(m) || w.endsByItself(m):
-		case a.returned && w.rejoinFact(a) != nil:
-			back = append(back, m.name)
-		default:
-			missing = append(missing, m.name)
+	var missing []*member
+	advised := w.current(func(f *finding) bool { return f.main && f.id == idNoMajority && len(f.members) > 0 }) != nil
+	for _, a := range w.lastAbsences() {
+		if !a.returned && !w.cannotRun(a.member) && (!advised || a.last != nil && !a.timedOut) {
+			missing = append(missing, a.member)
 		}
 	}
-	spare := w.spareVotersAt(w.end)
-	led := len(w.leaderships) > 0 && (len(w.gaps) == 0 || w.gaps[len(w.gaps)-1].after != nil)
+	voters, spare := len(w.membershipAt(w.end).voters), w.spareVotersAt(w.end)
 	switch {
-	case len(missing) > 0 && spare < 0 && len(w.membershipAt(w.end).voters) > 0:
-		all = append(all, Advice{Text: fmt.Sprintf("%s %s missing. Bring back %s first: the cluster then has a majority. If that is impossible, restore from a snapshot.", english.List(missing), english.Choose(len(missing), "is", "are"), english.CountInProse(-spare, "member")), Link: etcdDocs + "op-guide/recovery/"})
-	case len(missing) > 0:
-		text := fmt.Sprintf("Bring back or replace %s.", english.List(missing))
-		if spare == 0 {
-			text += " Until then, no other member may fail."
+	case len(missing) == 0:
+	case voters == 1 && spare < 0:
+		all = append(all, Advice{Text: fmt.Sprintf("Start %s again. It is the only voter.", namesOf(missing))})
+	case voters > 0 && spare < 0:
+		enough := "The cluster has no majority until then."
+		if -spare < len(missing) {
+			enough = english.Capitalise(english.CountInProse(-spare, "member")) + english.Choose(-spare, " is", " are") + " enough for a majority."
 		}
-		all = append(all, Advice{Text: text, Link: etcdDocs + "op-guide/runtime-configuration/", Lesson: "lesson.add-a-node"})
-	case len(back) > 0 && led && len(all) == 0 && w.allowsAllClear():
-		all = append(all, Advice{Text: fmt.Sprintf("These logs show nothing left to repair: when they end, %s leads, and %s %s back.", w.leaderships[len(w.leaderships)-1].leader.name, english.List(back), english.Choose(len(back), "is", "are"))})
+		all = append(all, Advice{Text: fmt.Sprintf("Bring back %s. %s If that is impossible, copy every data folder, and then restore from a snapshot, which loses all later writes.", namesOf(missing), enough), Link: etcdDocs + "op-guide/recovery/"})
+	default:
+		all = append(all, Advice{Text: fmt.Sprintf("Bring back or replace %s. A member that still has its data catches up by itself; one without must be removed and added again.", namesOf(missing)), Link: etcdDocs + "op-guide/runtime-configuration/", Lesson: "lesson.add-a-node"})
 	}
 	return all
 }
 
-// remainingProblem describes a running member's problem at the end of its log, or returns "".
-func (w *reportWriter) remainingProblem(m *member) string {
-	if len(m.processes) == 0 || w.end == 0 {
-		return ""
+// stopAdvice says where to look for the reason why processes ended, if the logs lack it.
+func (w *reportWriter) stopAdvice() []Advice {
+	var stopped []*member
+	for _, a := range w.absences {
+		if a.signal == nil && a.fatal == nil && !a.timedOut && !a.unseen && !slices.Contains(stopped, a.member) && !w.isPlanned(a) && !w.isStopExplained(a.member) && w.foundingDuring(a) == nil {
+			stopped = append(stopped, a.member)
+		}
 	}
-	if w.recentSlowWrite(m) != nil {
-		return "its disk may still be slow"
+	if len(stopped) == 0 {
+		return nil
 	}
-	if slices.ContainsFunc(w.leaderless, func(l *leaderlessPeriod) bool {
-		return l.member == m && l.foundLine == nil && w.isolationEnd(l)-l.from > w.electionTimeout
-	}) {
-		return "it hears from no leader"
-	}
-	return ""
+	return []Advice{{Text: fmt.Sprintf("Find out why %s stopped. See journalctl -u etcd, the kernel's log (dmesg, \"Out of memory\") or, under Kubernetes, kubectl describe pod (\"Last State\").", namesOf(stopped))}}
+}
+
+// isStillCutOff reports whether a member hears from no leader when its log ends, although the others may have one.
+func (an *analysis) isStillCutOff(m *member) bool {
+	return an.end > 0 && slices.ContainsFunc(an.leaderless, func(l *leaderlessPeriod) bool {
+		return l.member == m && l.foundLine == nil && an.isolationEnd(l)-l.from > an.electionTimeout && an.absenceAt(m, an.end) == nil
+	})
 }
 
 // recentSlowWrite returns a member's last slow disk write if its log ends soon after it, so that the disk

@@ -99,10 +99,16 @@ func (w *reportWriter) writeUnknowns() {
 			w.out.Unknown = append(w.out.Unknown, c)
 		}
 	}
+	for _, missing := range w.missingParts() {
+		add("%s", missing)
+	}
 	var doubts []string
 	who := map[string][]string{} // the members that each open question is about
 	for _, a := range w.absences {
 		d := a.openQuestion()
+		if a.signal == nil && w.cannotRun(a.member) && a.fatal == nil && a.last != nil && !a.sudden {
+			continue
+		}
 		if who[d] == nil {
 			doubts = append(doubts, d)
 		}

@@ -13,7 +13,7 @@ import (
 // A node has the log of one member. If that one led and stopped, only the others know how long there was no leader.
 func TestOneLogAsksForTheOthers(t *testing.T) {
 	t.Parallel()
-	const asks = "- Add the logs of S1 and S3 from the same minutes: they show how long the cluster had no leader.\n"
+	const asks = "- Add the logs of S1 and S3 from the same minutes. That shows why the cluster had no leader, and for how long."
 	text := explain(t, read(t, sample(t, "leader-killed/etcd-2*")), logs.Options{Anonymous: true})
 	require.Contains(t, text, "no leader for up to 16.2 s")
 	require.Contains(t, text, asks)

@@ -25,7 +25,7 @@ func (w *reportWriter) signFindings() (all []*finding) {
 		slices.SortStableFunc(byRow[row], func(a, b *fact.Fact) int { return cmp.Compare(w.timeOf(a), w.timeOf(b)) })
 		found, topic := w.signFinding(byRow[row]), byRow[row][0].Cause().Topic
 		if rank, is := told[topic]; is && topic != 0 && rank <= found.rank {
-			found.rank = cause.Symptom
+			found.rank, found.follows = cause.Symptom, true
 		} else if !found.over {
 			told[topic] = found.rank
 		}
@@ -38,35 +38,47 @@ func (w *reportWriter) signFindings() (all []*finding) {
 func (w *reportWriter) signFinding(lines []*fact.Fact) *finding {
 	first, last := lines[0], lines[len(lines)-1]
 	row := first.Cause()
-	found := &finding{id: row.ID, rank: row.Rank, at: w.timeOf(first), over: w.isOver(lines)}
-	count := 0
+	found := &finding{id: row.ID, rank: row.Rank, row: row, at: w.timeOf(first), over: w.isOver(lines), members: w.writersOf(lines)}
+	count, quoted := 0, first
 	for _, f := range lines {
-		count += int(f.Count)
-		if m := w.byID[f.Member]; m != nil && !slices.Contains(found.members, m) {
-			found.members = append(found.members, m)
+		if count += int(f.Count); f.Kind == fact.FatalError && quoted.Kind != fact.FatalError {
+			quoted = f
 		}
 	}
-	fill := w.placeholders(lines)
-	says := w.claim(lines, "%s", fill(row.Says))
-	when := ""
-	switch from, to := w.formatTime(found.at, true), w.formatTime(w.timeOf(last), true); {
-	case found.at == 0:
-	case from == to:
-		when = " at " + from
-	default:
-		when = fmt.Sprintf(" between %s and %s", from, to)
+	if quoted.Kind == fact.FatalError {
+		found.rank = cause.Fatal
 	}
-	evidence := w.claim(lines, "The logs have %s about it%s: %s.", english.CountInProse(count, "line"), when, w.options.quote(first.Quote))
-	found.summary = []Claim{says}
-	found.incident = Incident{When: unknownTime, Title: strings.TrimSuffix(says.Text, "."), Claims: []Claim{evidence}}
-	if found.at > 0 {
-		found.incident.When = w.formatTime(found.at, first.Coarse)
+	fill := w.placeholders(lines)
+	found.summary = []Claim{w.claim(lines, "%s", fill(row.Says))}
+	found.summary[0].Guess = strings.Contains(row.Says, "probably")
+	if i := slices.IndexFunc(w.members, func(m *member) bool { return len(w.reader.foundings[m.id]) > 0 }); i >= 0 && row.ID == "cluster-id-mismatch" {
+		m := w.members[i]
+		found.summary[0] = w.claim(slices.Concat(w.reader.foundings[m.id], lines), "%s founded a cluster of its own, so its cluster id differed from that of its peers.", m.name)
+	}
+	evidence := fmt.Sprintf("The logs have %s about it%s", english.CountInProse(count, "line"), w.span(lines))
+	if quotation := w.options.quote(quoted.Quote); quoted.Took > 0 && found.rank >= cause.Degraded { // The duration says more than the message.
+		evidence += ": " + quotation
+	} else {
+		found.summary = append(found.summary, w.claim([]*fact.Fact{quoted}, "The log says %s.", quotation))
+	}
+	found.aside = slices.Clone(found.summary)
+	if row.ID != idSlowDisk || slices.ContainsFunc(lines, func(f *fact.Fact) bool { return f.Member == 0 || f.Kind != fact.SlowDisk }) { // see slowDiskIncident
+		found.incident = Incident{When: w.when(first), Title: titleOf(row), Claims: []Claim{w.claim(lines, "%s.", evidence)}}
 	}
 	if found.over {
-		found.summary = append(found.summary, w.claim([]*fact.Fact{last}, "The last sign of that is at %s; the logs go on without it.", w.formatTime(w.timeOf(last), true)))
-		return found
+		ended := w.claim([]*fact.Fact{last}, "That has ended: the logs go on for %s after the last sign of it, at %s.", formatDuration(w.end-w.timeOf(last)), w.formatTime(w.timeOf(last), true))
+		if found.rank >= cause.Degraded {
+			ended.Text = fmt.Sprintf("The last sign of that is at %s, %s before the logs end.", w.formatTime(w.timeOf(last), true), formatDuration(w.end-w.timeOf(last)))
+		}
+		found.summary, found.aside = append(found.summary, ended), append(found.aside, ended)
+		if found.rank < cause.Degraded || strings.HasPrefix(row.Remedy[0].Text, "Make a backup") || separatesPeers(row) {
+			return found
+		}
 	}
 	for _, step := range row.Remedy {
+		if w.rulesOut(step, found) {
+			continue
+		}
 		advice := Advice{Text: fill(step.Text)}
 		if step.Docs != "" {
 			advice.Link = etcdDocs + step.Docs
@@ -76,32 +88,144 @@ func (w *reportWriter) signFinding(lines []*fact.Fact) *finding {
 	return found
 }
 
+// rulesOut reports whether the logs show that a step is the wrong one of two ways to repair a member: the only member cannot be
+// replaced, and a cluster that works without it needs no restore.
+func (w *reportWriter) rulesOut(step cause.Step, found *finding) bool {
+	switch {
+	case strings.HasSuffix(step.Docs, "#replace-a-failed-machine"):
+		return len(w.members) == 1 && len(w.leaderships) > 0 && len(w.membershipAt(w.end).voters) == 1
+	case strings.HasSuffix(step.Docs, "#restoring-a-cluster"):
+		r := w.finalLeadership()
+		return found.rank == cause.Fatal && r != nil && r.leader.hasLog && len(found.members) > 0 && !slices.Contains(found.members, r.leader) && w.spareVotersAt(w.end) >= 0
+	}
+	return false
+}
+
+// titleOf returns the title of a row's incident, which is its id in words.
+func titleOf(row *cause.Row) string {
+	return strings.NewReplacer("-", " ", "wal", "write-ahead log", "tls", "TLS", "url", "URL").Replace(row.ID)
+}
+
+// isSilence reports whether a row only says that a peer does not answer.
+func isSilence(row *cause.Row) bool {
+	return row.ID == "peer-refused" || row.ID == "peer-no-route" || row.ID == "peer-timed-out" || row.ID == "peer-connection-lost"
+}
+
+// separatesPeers reports whether a row's trouble can keep members from talking to each other.
+func separatesPeers(row *cause.Row) bool {
+	return isSilence(row) || row.Rank == cause.Blocking && (strings.HasPrefix(row.ID, "peer-") || strings.HasPrefix(row.ID, "certificate-") ||
+		row.ID == "cluster-id-mismatch" || row.ID == "url-not-resolved" || row.ID == "release-mismatch")
+}
+
+// quietTimeMin is how long the logs must go on without a slow write, a client's error or the like, until that counts as over.
+const quietTimeMin = 10 * record.Minute
+
+// isOver reports whether the logs show that the trouble of some lines, which are sorted by time, has ended.
+func (w *reportWriter) isOver(lines []*fact.Fact) bool {
+	last := lines[len(lines)-1]
+	pause := record.Time(0)
+	for i, f := range lines[1:] {
+		pause = max(pause, w.timeOf(f)-w.timeOf(lines[i]))
+	}
+	quiet := w.logEnd(last) - w.timeOf(last)
+	switch row := last.Cause(); {
+	case last.At == 0:
+		return false
+	case slices.ContainsFunc(w.signs, func(f *fact.Fact) bool {
+		return f.Cause().Ends && f.Cause().Topic == row.Topic && w.timeOf(f) > w.timeOf(last)
+	}):
+		return true
+	case row.Rank == cause.Fatal || last.Kind == fact.FatalError:
+		return w.hasRestarted(lines)
+	case separatesPeers(row):
+		return quiet > w.gracePeriod() && w.hasReconnected(lines)
+	case row.Rank == cause.Blocking: // An alarm leaves no line while nobody writes.
+		return false
+	}
+	return quiet > max(quietTimeMin, 2*pause)
+}
+
+// logEnd returns when the log of a line's writer ends.
+func (w *reportWriter) logEnd(f *fact.Fact) record.Time {
+	if m := w.byID[f.Member]; m != nil && len(m.processes) > 0 {
+		return m.processes[len(m.processes)-1].to
+	}
+	return w.reader.streams[f.Stream].now
+}
+
+// hasRestarted reports whether each writer of some lines about fatal errors has since started again and joined its cluster, or has been
+// replaced by a member of the same name.
+func (w *reportWriter) hasRestarted(lines []*fact.Fact) bool {
+	last := map[*member]record.Time{}
+	for _, f := range lines {
+		last[w.writerOf(f)] = w.timeOf(f)
+	}
+	for m, at := range last {
+		if m == nil || at == 0 || !slices.ContainsFunc(factsBetween(w.facts, at+1, w.end), func(f *fact.Fact) bool {
+			by := w.byID[f.Member]
+			return f.Kind == fact.Published && by != nil && (by == m || m.ownName != "" && by.ownName == m.ownName)
+		}) {
+			return false
+		}
+	}
+	return true
+}
+
+// hasReconnected reports whether each connection that failed in some lines has worked since.
+func (w *reportWriter) hasReconnected(lines []*fact.Fact) bool {
+	last := map[[2]fact.ID]record.Time{}
+	for _, f := range lines {
+		last[[2]fact.ID{f.Member, f.Peer}] = w.timeOf(f)
+	}
+	for ends, at := range last {
+		// The prober reports a failure for some seconds after it has ended.
+		if !slices.ContainsFunc(factsBetween(w.facts, at-w.gracePeriod()/2, w.end), func(f *fact.Fact) bool {
+			return f.Member == ends[0] && f.Peer != f.Member && (ends[1] == 0 || f.Peer == ends[1]) && isContact(f) ||
+				f.Kind == fact.RemovedMember && f.Peer == ends[1]
+		}) {
+			return false
+		}
+	}
+	return true
+}
+
+// writerOf returns the member that wrote a line, or nil. A process that fails at its start may log its name, but no id.
+func (w *reportWriter) writerOf(f *fact.Fact) *member {
+	if m := w.byID[f.Member]; m != nil {
+		return m
+	}
+	s := w.reader.streams[f.Stream]
+	name := s.processes[s.processAt(f.Line)].name
+	if i := slices.IndexFunc(w.members, func(m *member) bool { return m.ownName == name }); i >= 0 && name != "" && !s.mixed {
+		return w.members[i]
+	}
+	return nil
+}
+
+// writersOf returns the members that are known to have written some lines.
+func (w *reportWriter) writersOf(lines []*fact.Fact) (all []*member) {
+	for _, f := range lines {
+		if m := w.writerOf(f); m != nil && !slices.Contains(all, m) {
+			all = append(all, m)
+		}
+	}
+	return all
+}
+
+// addressOf returns the host and port at which the others reach a member. It returns "" if the report lacks it, or may not show it.
+func (w *reportWriter) addressOf(m *member) string {
+	if m == nil || w.options.Anonymous {
+		return ""
+	}
+	return m.address
+}
+
 // timeOf returns the time of a fact by the cluster's clock. alignClocks doesn't correct secondary facts.
 func (an *analysis) timeOf(f *fact.Fact) record.Time {
 	if m := an.byID[f.Member]; m != nil && f.Kind.IsSecondary() {
 		return f.At - m.clockOffset
 	}
 	return f.At
-}
-
-// isOver reports whether the logs show that a trouble has ended: a later line says so, or each member that had a fatal error has
-// since joined its cluster.
-func (an *analysis) isOver(lines []*fact.Fact) bool {
-	topic, end := lines[0].Cause().Topic, an.timeOf(lines[len(lines)-1])
-	if slices.ContainsFunc(an.signs, func(f *fact.Fact) bool { return f.Cause().Ends && f.Cause().Topic == topic && an.timeOf(f) > end }) {
-		return true
-	}
-	last := map[fact.ID]record.Time{}
-	for _, f := range lines {
-		last[f.Member] = an.timeOf(f)
-	}
-	for id, at := range last {
-		m := an.byID[id]
-		if m == nil || at == 0 || !slices.ContainsFunc(factsBetween(m.facts, at+1, an.end), func(f *fact.Fact) bool { return f.Kind == fact.Published }) {
-			return false
-		}
-	}
-	return lines[0].Cause().Rank == cause.Fatal
 }
 
 // listedNamesMax limits the members that a sentence names.
@@ -116,19 +240,26 @@ func (w *reportWriter) placeholders(lines []*fact.Fact) func(string) string {
 		}
 	}
 	longest := record.Time(0)
-	for _, f := range lines {
-		add(&writers, w.writerName(f))
+	for i, f := range lines {
+		if i == 0 || f.Stream != lines[i-1].Stream || f.Member != lines[i-1].Member {
+			add(&writers, w.writerName(f))
+		}
 		add(&peers, w.memberName(f.Peer))
 		longest = max(longest, f.Took)
 	}
+	slices.SortFunc(writers, compareNames)
+	slices.SortFunc(peers, compareNames)
 	took := "too long"
 	if longest > 0 {
 		took = formatDuration(longest)
 	}
 	member, peer := cmp.Or(english.List(writers), "this member"), cmp.Or(english.List(peers), "a peer")
+	if len(writers) > 1 && slices.Equal(writers, peers) {
+		peer = "the others"
+	}
 	replacer := strings.NewReplacer("{member}", member, "{peer}", peer, "{took}", took)
 	return func(text string) string {
-		name := strings.HasPrefix(text, "{member}") && len(writers) > 0 && !strings.HasPrefix(member, "the ") || strings.HasPrefix(text, "{peer}") && len(peers) > 0
+		name := strings.HasPrefix(text, "{member}") && len(writers) > 0 && !strings.HasPrefix(member, "the ") || strings.HasPrefix(text, "{peer}") && len(peers) > 0 && peer != "the others"
 		if text = replacer.Replace(text); name { // A name keeps its small letter.
 			return text
 		}
@@ -149,7 +280,7 @@ func (w *reportWriter) memberName(id fact.ID) string {
 
 // writerName says who wrote a line, even if no line has that member's id. It returns "" if there is only one writer, without a name.
 func (w *reportWriter) writerName(f *fact.Fact) string {
-	if m := w.byID[f.Member]; m != nil {
+	if m := w.writerOf(f); m != nil {
 		return m.name
 	}
 	s := w.reader.streams[f.Stream]

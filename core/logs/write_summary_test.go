@@ -39,8 +39,8 @@ func crashing(count int) []log {
 func TestAFollowerThatCrashesAgainAndAgain(t *testing.T) {
 	t.Parallel()
 	for count, says := range map[int][]string{
-		2:   {"10:01:10.000: S1 stopped.", "10:01:50.000: S1 stopped.", "From 10:01:10 to 10:01:20, no other voter could have failed"},
-		300: {"S1 stopped 300 times between 10:01:10 and 13:20:30.", "For 50 min 0 s altogether, no other voter could have failed"},
+		2:   {"S1 ended with an error that this report cannot explain: `panic: out of space`.", "S1 ended with an error twice in 40 s"},
+		300: {"`panic: out of space`", "S1 ended with an error 300 times in 3 h 19 min"},
 	} {
 		reports, err := read(t, crashing(count)).Explain(logs.Options{})
 		require.NoError(t, err)

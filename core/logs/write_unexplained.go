@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/quote"
 )
 
@@ -66,13 +67,19 @@ func (w *reportWriter) mentionUnexplained(add func(Claim)) {
 		return
 	}
 	all := w.unexplained.sorted()
+	crashed := slices.ContainsFunc(w.findings, func(f *finding) bool { return f.rank == cause.Fatal }) // which accounts for a stack trace
 	known, unknown := 0, w.unexplained.dropped
 	for _, t := range all {
-		if t.severity < severityUnknown {
+		switch {
+		case t.severity == severityFatal && crashed: // The first error has been quoted, and the others follow from it.
+		case t.severity < severityUnknown:
 			known += t.count
-		} else {
+		case t.severity != severityTrace || !crashed:
 			unknown += t.count
 		}
+	}
+	if known+unknown == 0 {
+		return
 	}
 	var parts []string
 	if known > 0 {
@@ -85,7 +92,7 @@ func (w *reportWriter) mentionUnexplained(add func(Claim)) {
 		parts = append(parts, english.CountInProse(unknown, "line"))
 	}
 	text := fmt.Sprintf("The logs have %s that this report cannot explain.", english.List(parts))
-	if len(all) > 0 && all[0].severity < severityUnknown && w.options.sanitise(joinTemplateWords(slices.Concat(all[0].message, all[0].cause))) != redacted {
+	if len(all) > 0 && (all[0].severity < severityUnknown || len(w.out.Summary) == 0 && all[0].severity != severityTrace) && len(w.findings) == 0 && w.options.sanitise(joinTemplateWords(slices.Concat(all[0].message, all[0].cause))) != redacted {
 		which := "The most frequent one is"
 		switch {
 		case known+unknown == 1:
@@ -106,7 +113,7 @@ func (an *analysis) allowsAllClear() bool {
 
 // writeAllClear says that there was no trouble, unless something leaves room for doubt.
 func (w *reportWriter) writeAllClear(add func(Claim)) {
-	if !w.allowsAllClear() || len(w.out.Incidents) > 0 {
+	if !w.allowsAllClear() || len(w.out.Incidents) > 0 || len(w.findings) > 0 {
 		return
 	}
 	var skipped []string

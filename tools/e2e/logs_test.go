@@ -41,7 +41,7 @@ func TestLogsAreDropped(t *testing.T) {
 	p.WaitUntil(t, query(testID("report"))+" !== null || "+query(testID("error"))+" !== null")
 	require.False(t, p.exists("error"), "the page shows an error")
 	report := p.text("report")
-	require.Contains(t, report, "The cluster had no leader for 1.4 s, from 16:06:15, because its leader, etcd-2, stopped suddenly.")
+	require.Contains(t, report, "The leader, etcd-2, stopped suddenly, so the cluster had no leader for 1.4 s.")
 	require.Equal(t, "etcd-2 stops.", p.text("why"))
 	require.Equal(t, "16:06:15.340", strings.TrimSpace(p.text("time")))
 

@@ -28,7 +28,7 @@ func TestLogsWithADamagedOne(t *testing.T) {
 	damaged := filepath.Join(folder, "etcd-3.log.gz")
 	var out, errs strings.Builder
 	require.Equal(t, statusOK, run(t.Context(), []string{"logs", folder}, &out, &errs), errs.String())
-	require.Contains(t, out.String(), "its leader, etcd-2, stopped suddenly")
+	require.Contains(t, out.String(), "The leader, etcd-2, stopped suddenly")
 	require.Contains(t, out.String(), "- A part of the logs is missing here, because reading it failed: `"+damaged+": line ")
 	require.Empty(t, errs.String())
 
@@ -62,7 +62,7 @@ func TestLogsInTheFoldersOfKubernetes(t *testing.T) {
 	for _, folders := range [][]string{{containers}, {pods}, {root}, {containers, pods, filepath.Join(containers, "etcd-1.log")}} {
 		var out, errs strings.Builder
 		require.Equal(t, statusOK, run(t.Context(), append([]string{"logs"}, folders...), &out, &errs), "%v: %s", folders, errs.String())
-		require.Contains(t, out.String(), "its leader, etcd-2, stopped suddenly")
+		require.Contains(t, out.String(), "The leader, etcd-2, stopped suddenly")
 		require.Contains(t, out.String(), "- Read 375 lines in 3 files\n", "%v: each file counts once", folders)
 	}
 
@@ -95,7 +95,7 @@ func TestLogsFollowLinksToRotatedLogs(t *testing.T) {
 	for _, files := range [][]string{{containers}, {link}, {root}, {pod, link}} {
 		var out, errs strings.Builder
 		require.Equal(t, statusOK, run(t.Context(), append([]string{"logs"}, files...), &out, &errs), errs.String())
-		require.Contains(t, out.String(), "its leader, etcd-2, stopped suddenly", "%v", files)
+		require.Contains(t, out.String(), "The leader, etcd-2, stopped suddenly", "%v", files)
 		require.Contains(t, out.String(), "[0.log.20261218-160624:22]", "%v", files)
 		require.Contains(t, out.String(), "in 3 files\n", "%v", files)
 	}
@@ -135,7 +135,7 @@ func TestLogs(t *testing.T) {
 		{"a folder", []string{killed}, statusOK, "Read 386 lines in 4 files; 11 of them are not etcd's", ""},
 		{"two clusters", []string{killed, "../../core/logs/testdata/slow-disk"}, statusOK, "# Cluster 2 of 2", ""},
 		{"the lines of each cluster", []string{killed + "/etcd-1.log.gz", "../../core/logs/testdata/slow-disk/etcd-1.log.gz"}, statusOK, "Read 113 lines in one file\n", ""},
-		{"without names", []string{"-anonymous", killed}, statusOK, "because its leader, S2", ""},
+		{"without names", []string{"-anonymous", killed}, statusOK, "The leader, S2", ""},
 		{"how lines are named then", []string{"-anonymous", killed}, statusOK, "[S1:108] is line 108 of the log of S1.", ""},
 		{"a script", []string{"-play", killed}, statusOK, "glassraft 1\nconfig prevote=true", ""},
 		{"the script of a term", []string{"-play", "-term", "2", killed}, statusOK, "title S2 wins, as etcd-2 won term 2", ""},

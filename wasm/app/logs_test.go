@@ -217,7 +217,7 @@ func TestReportsOfDifferentDaysNameThem(t *testing.T) {
 	require.Equal(t, "etcd-3 is told to stop.", m.Session.Explanation.Sentence, "not the handovers before")
 	require.Equal(t, "21 Dec 14:29:49.608", m.LogView.Clock(m.Session.Frame.Event))
 	require.Equal(t, "14:29:49.608", m.LogView.TimeOfDay(m.Session.Frame.Event))
-	passage(t, m, "No write could succeed for 6.6 s, from 14:29:49,")
+	passage(t, m, "etcd-3 was told to stop while etcd-2 was down, so no write could succeed for 6.6 s.")
 }
 
 func TestClustersOfTheSameMinuteHaveDifferentLabels(t *testing.T) {
@@ -238,8 +238,8 @@ func TestReportsAreCopied(t *testing.T) {
 	press(t, m, action.CopyAnonymousReport)
 	requests := m.Window.TakeRequests()
 	require.Len(t, requests, 2)
-	require.Contains(t, requests[0].(browser.Copy).Text, "because its leader, etcd-2, stopped suddenly")
-	require.Contains(t, requests[1].(browser.Copy).Text, "because its leader, S2, stopped suddenly")
+	require.Contains(t, requests[0].(browser.Copy).Text, "The leader, etcd-2, stopped suddenly")
+	require.Contains(t, requests[1].(browser.Copy).Text, "The leader, S2, stopped suddenly")
 	require.NotContains(t, requests[1].(browser.Copy).Text, "etcd-2")
 	require.Contains(t, requests[1].(browser.Copy).Text, "It had its own vote and that of S3. [S1:97 S3:85]")
 	for _, e := range requests {

@@ -97,7 +97,7 @@ var dataRows = []Row{
 	{
 		ID: "raft-log-lost", Rank: Fatal, Topic: files,
 		Messages: []Message{{"3.0-3.7", "tocommit(<*>) is out of range [lastIndex("}},
-		Says:     "{member} crashed after losing log entries that the leader counted on, probably because the data folder was emptied or set back.",
+		Says:     "{member} crashed after losing log entries that the leader counted on, probably because the data folder was wiped or set back.",
 		Remedy:   []Step{backUp, replaceMember, restoreCluster},
 	},
 	{

@@ -104,6 +104,9 @@ func (f *Fact) matchSecondary(r *record.Record, cause []byte) {
 		fits := a.kind != Routine || (a.cause == "") == (len(cause) == 0) && containsAny(cause, a.cause)
 		if fits && matchAny(secondaryPatterns[i:i+1], r.Message, f, base) {
 			f.readCommonFields(r.Fields)
+			if a.kind == PeerSymptom && len(cause) > 0 {
+				f.Fault = classifyFault(cause)
+			}
 			return
 		}
 	}

@@ -1,0 +1,219 @@
+package logs
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/cause"
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
+)
+
+// addCostlyAddition adds a finding if a new voter cost the majority.
+func (w *reportWriter) addCostlyAddition() {
+	a := w.addition
+	if a == nil {
+		return
+	}
+	added, leader, lines := w.byID[a.added.Peer], w.byID[a.loss.Member], []*fact.Fact{a.added, a.loss}
+	found := &finding{id: idAddedMember, rank: cause.NoMajority, at: a.added.At, members: []*member{added}, over: a.repaired != nil}
+	w.findings = append(w.findings, found)
+	learner := Advice{Text: "Add the next member as a learner. With etcdctl member add --learner, it has no vote until you promote it.", Link: etcdDocs + "op-guide/runtime-configuration/#add-a-new-member-as-learner", Lesson: "lesson.add-a-node"}
+	if found.over {
+		found.summary = []Claim{w.claim(lines, "Adding %s as a voter before it ran cost the cluster its majority for %s.", added.name, formatDuration(a.repaired.from-a.added.At))}
+		found.advice = []Advice{learner}
+		return
+	}
+	found.summary = []Claim{w.claim(lines, "Adding %s as a voter cost the cluster its majority, because the new member never answered.", added.name)}
+	at := "at the peer address that it was added with"
+	if address := w.addressOf(added); address != "" {
+		at = "at " + address
+	}
+	found.advice = []Advice{{Text: fmt.Sprintf("Start %s %s. It needs --initial-cluster-state=existing; if it runs already, that address is wrong or blocked. Without a majority, even etcdctl member remove fails.", added.name, at), Link: etcdDocs + "op-guide/runtime-configuration/#add-a-new-member"}}
+	if a.voters > 2 {
+		found.advice = append(found.advice, Advice{Text: "Bring back any other voter that is down. The cluster can then remove the new member."})
+	} else {
+		found.advice = append(found.advice, Advice{Text: fmt.Sprintf("If that is impossible, copy the data folder of %s and force a new cluster. Start it once with --force-new-cluster, which drops all other members and can lose data if one of them runs.", leader.name), Link: etcdDocs + "op-guide/configuration/#unsafe-features"})
+	}
+	found.advice = append(found.advice, learner)
+}
+
+// addCampaigns adds a finding for each campaign in vain. If a known cause keeps the members apart, that says what came of it.
+func (w *reportWriter) addCampaigns() {
+	if len(w.campaigns) == 0 {
+		return
+	}
+	failures := w.failedConnections()
+	obstacle := w.current(func(f *finding) bool { return f.row != nil && separatesPeers(f.row) && !isSilence(f.row) })
+	var blocked []string
+	var proofs []*fact.Fact
+	for _, c := range w.campaigns {
+		g := w.gapAt(c.attempts[len(c.attempts)-1].At)
+		isolated := slices.ContainsFunc(w.leaderless, func(l *leaderlessPeriod) bool {
+			return l.member == c.member && l.from <= c.to && l.to >= c.from && w.isolationEnd(l)-l.from > w.electionTimeout
+		})
+		if c.ended && (g != nil || isolated) {
+			continue // The incident of the lost leader tells of it.
+		}
+		found := w.campaignFinding(c, w.silences(c, failures))
+		if r := w.leaderAt(c.to); g == nil && r != nil && r.leader != c.member && r != w.leaderAfter(c) && (r.leader.hasLog || r.from > c.from) {
+			found.id, found.rank = idMemberCutOff, cause.Degraded
+		}
+		switch {
+		case c.ended:
+		case obstacle != nil:
+			found.follows, blocked, proofs = true, append(blocked, c.member.name), append(proofs, c.attempts[0])
+		case w.addition != nil && w.addition.repaired == nil, g != nil && len(g.decisive) > 0, w.cannotRun(c.member):
+			found.follows = true
+		}
+		w.findings = append(w.findings, found)
+	}
+	if len(blocked) > 0 {
+		verdict, link := &obstacle.summary[0], "; "+english.List(blocked)
+		if strings.HasPrefix(obstacle.row.Says, "{member}") && len(blocked) == len(obstacle.members) && !slices.ContainsFunc(obstacle.members, func(m *member) bool { return !slices.Contains(blocked, m.name) }) {
+			link = ", and so"
+		}
+		verdict.Text = strings.TrimSuffix(verdict.Text, ".") + link + " got no majority."
+		verdict.Lines = append(verdict.Lines, w.claim(proofs, "").Lines...)
+	}
+}
+
+// leaderAfter returns the leadership that ended a campaign, or nil.
+func (an *analysis) leaderAfter(c *campaign) *leadership {
+	if r := an.leaderAt(c.to); c.ended && r != nil && r.from >= c.attempts[len(c.attempts)-1].At-an.electionTimeout {
+		return r
+	}
+	return nil
+}
+
+// gapAt returns the period without a working leader that includes a time, or nil.
+func (an *analysis) gapAt(at record.Time) *leaderGap {
+	if gaps := an.gapsFrom(at); len(gaps) > 0 && gaps[0].from <= at && at <= gaps[0].to {
+		return gaps[0]
+	}
+	return nil
+}
+
+func (w *reportWriter) campaignFinding(c *campaign, silences []silence) *finding {
+	name, often := c.member.name, formatOccurrences(len(c.attempts))
+	found := &finding{id: idNoMajority, rank: cause.NoMajority, at: c.from, over: c.ended, members: []*member{c.member}}
+	tried := "It stood for election %s%s."
+	if !slices.ContainsFunc(factsBetween(c.member.facts, c.from, c.attempts[len(c.attempts)-1].At), func(f *fact.Fact) bool { return f.Kind == fact.BecameCandidate }) && w.usesPreVote() {
+		tried = "It asked %s%s whether it could win an election (pre-vote)."
+	}
+	found.incident = Incident{When: w.when(c.attempts[0]), Title: name + " campaigned in vain", Claims: []Claim{w.claim(c.attempts, tried, often, w.span(c.attempts))}}
+	var reasons []silenceReason
+	who := map[silenceReason][]silence{}
+	proofs := []*fact.Fact{c.attempts[0]}
+	for _, s := range silences {
+		reason := reasonOf(s)
+		found.incident.Claims = append(found.incident.Claims, w.explainSilence(c, s, reason))
+		if who[reason] = append(who[reason], s); len(who[reason]) == 1 && reason != silenceVoted {
+			reasons = append(reasons, reason)
+		}
+		proofs = append(proofs, s.line)
+	}
+	slices.Sort(reasons)
+	var clauses []string
+	for _, reason := range reasons {
+		var names []string
+		for _, s := range who[reason] {
+			names = append(names, cmp.Or(w.memberName(s.peer), "a peer"))
+		}
+		clauses = append(clauses, english.List(names)+" "+silenceTexts[reason].did)
+		if advice := silenceTexts[reason].advice; advice.Text != "" && !c.ended {
+			advice.Text = fmt.Sprintf(advice.Text, english.List(names), name)
+			found.advice = append(found.advice, advice)
+		}
+	}
+	result := fmt.Sprintf("got no majority in %d attempts to be elected", len(c.attempts))
+	if c.ended {
+		result = "got no majority for " + formatDuration(c.to-c.from)
+	}
+	if found.summary = []Claim{w.claim(proofs, "%s, so %s %s.", strings.Join(clauses, ", and "), name, result)}; len(clauses) == 0 {
+		found.summary = []Claim{w.claim(proofs, "%s %s; the lines do not say why.", name, result)}
+		found.advice = []Advice{{Text: "Check that the other members run and can be reached. More than half of the voters must."}}
+	}
+	if c.found != nil {
+		found.incident.Claims = append(found.incident.Claims, w.claim([]*fact.Fact{c.found}, "It had a leader at %s.", w.when(c.found)))
+	}
+	if !c.ended && slices.ContainsFunc(reasons, func(r silenceReason) bool { return r <= silenceTimedOut || r == silenceUnknown }) &&
+		!slices.ContainsFunc(c.member.facts, isFirstStart) && w.gapAt(c.to) == w.openGap() && w.finalLeader() == nil {
+		found.advice = append(found.advice, Advice{Text: "Restore from a snapshot only if most voters are lost for good. Copy every data folder first: a restore loses all writes since the snapshot.", Link: etcdDocs + "op-guide/recovery/"})
+	}
+	return found
+}
+
+// silenceReason is why a candidate did not get a peer's vote, as far as raft's lines and the kind of a network error say it. Rows of
+// the table of causes say more.
+type silenceReason uint8
+
+const (
+	silenceStopped silenceReason = iota
+	silenceRefused
+	silenceTimedOut
+	silenceObstacle // a row of the table of causes says why
+	silenceIgnored
+	silenceRejected
+	silenceUnknown
+	silenceVoted
+)
+
+// silenceTexts has what the peers did, and what to do about it. In the advice, %[1]s stands for them and %[2]s for the candidate.
+var silenceTexts = [...]struct {
+	did    string
+	advice Advice
+}{
+	silenceStopped:  {"had stopped", Advice{}},
+	silenceRefused:  {"refused connections", Advice{Text: "Start %[1]s. Nothing listens at the peer address that %[2]s uses, so if etcd runs there, compare that address with its --listen-peer-urls.", Link: etcdDocs + "op-guide/clustering/"}},
+	silenceTimedOut: {"could not be reached", Advice{Text: "Check the network from %[2]s to %[1]s. A host may be down, or a firewall may block the peer port, which is 2380 by default.", Link: etcdDocs + "op-guide/clustering/"}},
+	silenceObstacle: {"could not be contacted", Advice{}},
+	silenceIgnored:  {"had a leader and ignored its requests", Advice{Text: "Check the connection from the leader to %[2]s. Its requests reach %[1]s, but no heartbeats reach it.", Lesson: "lesson.prevote"}},
+	silenceRejected: {"rejected its requests", Advice{Text: "Look at the log of %[1]s. A member rejects a candidate such as %[2]s if it has a leader or newer entries, or has voted for another."}},
+	silenceUnknown:  {"did not answer", Advice{Text: "Check that etcd runs on %[1]s. If it does, test the peer port from the host of %[2]s."}},
+	silenceVoted:    {"voted for it", Advice{}},
+}
+
+func reasonOf(s silence) silenceReason {
+	f := cmp.Or(s.line, &fact.Fact{})
+	switch {
+	case f.Kind == fact.GotVote:
+		return silenceVoted
+	case f.Kind == fact.IgnoredVoteRequest:
+		return silenceIgnored
+	case f.Kind == fact.GotRefusal || f.Kind == fact.RefusedVote:
+		return silenceRejected
+	case namesObstacle(f):
+		return silenceObstacle
+	case s.absence != nil && s.absence.last != nil && !s.absence.timedOut:
+		return silenceStopped
+	case f.Fault == fact.FaultRefused:
+		return silenceRefused
+	case f.Fault == fact.FaultTimeout:
+		return silenceTimedOut
+	}
+	return silenceUnknown
+}
+
+// explainSilence says why a candidate did not get the vote of one peer.
+func (w *reportWriter) explainSilence(c *campaign, s silence, reason silenceReason) Claim {
+	lines, peer := []*fact.Fact{s.line}, cmp.Or(w.memberName(s.peer), "A peer")
+	if address := w.addressOf(w.byID[s.peer]); address != "" {
+		peer += " at " + address
+	}
+	text := peer + " " + silenceTexts[reason].did
+	switch reason {
+	case silenceObstacle:
+		return w.claim(lines, "No vote came from %s. %s", peer, w.placeholders(lines)(s.line.Cause().Says))
+	case silenceStopped:
+		lines = append(lines, s.absence.stopEvidence())
+	case silenceRejected:
+		text += w.refusalReason(&candidacy{candidate: c.member, term: s.line.Term}, vote{w.byID[s.peer], s.line})
+	case silenceUnknown:
+		text += "; the log doesn't say why"
+	}
+	return w.claim(lines, "%s.", text)
+}
