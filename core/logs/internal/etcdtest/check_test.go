@@ -29,7 +29,7 @@ type scenario struct {
 // for that of any other.
 type want struct {
 	cause   string // the first of Report.Causes; empty if there must be none
-	summary string
+	summary string // in one claim of the summary
 	remedy  string // in the advice
 	never   string // anywhere in the report
 }
@@ -71,7 +71,7 @@ func (w want) check(t *testing.T, member string, files, ignored []string) {
 	}
 	names := strings.NewReplacer("MEMBER", member, "OTHER", "etcd-[^"+strings.TrimPrefix(member, "etcd-")+`\D]`)
 	find := func(pattern string, texts []string) string {
-		return regexp.MustCompile(names.Replace(pattern)).FindString(strings.Join(texts, " "))
+		return regexp.MustCompile(names.Replace(pattern)).FindString(strings.Join(texts, "\n"))
 	}
 	first := ""
 	if i := slices.IndexFunc(causes, func(id string) bool { return id == w.cause || !slices.Contains(ignored, id) }); i >= 0 {
@@ -83,7 +83,7 @@ func (w want) check(t *testing.T, member string, files, ignored []string) {
 	if w.summary != "" && find(w.summary, summary) == "" {
 		t.Errorf("the summary lacks %q", w.summary)
 	}
-	if w.remedy != "" && find(w.remedy, advice) == "" {
+	if w.remedy != "" && find("(?s)"+w.remedy, advice) == "" {
 		t.Errorf("the advice lacks %q", w.remedy)
 	}
 	if said := find(w.never, whole); said != "" {

@@ -83,7 +83,7 @@ func slowRequests(c *cluster) *member {
 				"key": []byte("many-"), "range_end": []byte("many."), "sort_target": "VALUE", "sort_order": "DESCEND", "limit": 1,
 			}})
 		}
-		return after >= 6
+		return after >= 15 // A report takes up to ten slightly slow requests for harmless.
 	})
 	return m
 }

@@ -10,27 +10,30 @@ import (
 	"strings"
 )
 
-// Release is one minor release of etcd, represented by one of its patch releases.
+// Release is one minor release of etcd, represented by a late patch release.
 type Release struct {
 	Name    string   // such as "3.6"
-	modules []string // with their versions; from 3.5 on only the server's, whose go.mod names the others
+	modules []string // with their versions; from 3.5 on the server's comes first, and its go.mod names more
 }
 
 // Servers are the releases that the tests run, oldest first.
 var Servers = []Release{
-	{"3.5", []string{"go.etcd.io/etcd/server/v3@v3.5.37"}},
-	{"3.6", []string{"go.etcd.io/etcd/server/v3@v3.6.18"}},
-	{"3.7", []string{"go.etcd.io/etcd/server/v3@v3.7.5"}},
+	{"3.5", []string{"go.etcd.io/etcd/server/v3@v3.5.37", "go.etcd.io/etcd/etcdctl/v3@v3.5.37"}},
+	{"3.6", []string{"go.etcd.io/etcd/server/v3@v3.6.18", "go.etcd.io/etcd/etcdctl/v3@v3.6.18"}},
+	{"3.7", []string{"go.etcd.io/etcd/server/v3@v3.7.5", "go.etcd.io/etcd/etcdctl/v3@v3.7.5"}},
 }
 
 // Releases are those whose source the tests read, oldest first. The module proxy lacks 2.2 and 3.0. 3.4 has no tags that are valid
-// versions of a module, so its version is the commit of 3.4.34.
+// versions of a module, so it has the commits of 3.4.13 and 3.4.34. Both count, because many messages changed between them.
 var Releases = append([]Release{
 	{"2.3", []string{"go.etcd.io/etcd@v2.3.8+incompatible", "github.com/boltdb/bolt@v1.3.0"}},
 	{"3.1", []string{"go.etcd.io/etcd@v3.1.20+incompatible", "github.com/coreos/bbolt@v1.3.1-coreos.6"}},
 	{"3.2", []string{"go.etcd.io/etcd@v3.2.32+incompatible", "github.com/coreos/bbolt@v1.3.1-coreos.6"}},
 	{"3.3", []string{"go.etcd.io/etcd@v3.3.27+incompatible", "github.com/coreos/bbolt@v1.3.1-coreos.6"}},
-	{"3.4", []string{"go.etcd.io/etcd@v0.0.0-20240911181550-c123b3ea3db3", "go.etcd.io/bbolt@v1.3.11"}},
+	{"3.4", []string{
+		"go.etcd.io/etcd@v0.5.0-alpha.5.0.20200910180754-dd1b699fc489", "go.etcd.io/etcd@v0.0.0-20240911181550-c123b3ea3db3",
+		"go.etcd.io/bbolt@v1.3.11",
+	}},
 }, Servers...)
 
 const mainFile = `package main

@@ -12,7 +12,7 @@ import (
 	"strings"
 )
 
-// notShipped are the folders whose code is not part of the server.
+// notShipped are the folders whose code is not part of etcd or etcdctl.
 var notShipped = []string{"Godeps", "contrib", "e2e", "functional", "hack", "integration", "rafttest", "testdata", "tests", "tools", "vendor"}
 
 // Literals returns the string literals of the release's Go files and those of its raft and bbolt, without tests. They are sorted.
@@ -52,9 +52,10 @@ func (r Release) sourceFolders() (folders []string, err error) {
 		}
 		const format = `{{with .Module}}{{if eq (printf "%.11s" .Path) "go.etcd.io/"}}{{.Dir}}{{end}}{{end}}`
 		list, err := runGo(dir, "list", "-deps", "-f", format, ".")
+		if err != nil {
+			return nil, err
+		}
 		folders = strings.FieldsFunc(list, func(c rune) bool { return c == '\n' })
-		slices.Sort(folders)
-		return slices.Compact(folders), err
 	}
 	for _, module := range r.modules {
 		out, err := runGo(os.TempDir(), "mod", "download", "-json", module) // Inside the repository, that would change go.sum.
@@ -67,7 +68,8 @@ func (r Release) sourceFolders() (folders []string, err error) {
 		}
 		folders = append(folders, downloaded.Dir)
 	}
-	return folders, nil
+	slices.Sort(folders)
+	return slices.Compact(folders), nil
 }
 
 // Literals returns the values of the string literals in Go source. Those that + joins count as one.
