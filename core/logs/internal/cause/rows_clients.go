@@ -36,7 +36,7 @@ var clientRows = []Row{
 	},
 	{
 		ID: "token-invalid", Rank: Client,
-		Messages: []Message{{"3.0-3.7", "invalid auth token"}, {"3.4-3.7", "failed to parse a JWT token"}, {"3.5-3.7", "revision of auth store is old"}},
+		Messages: []Message{{"3.0-3.7", "invalid auth token"}, {"3.4-3.7", "failed to parse a JWT token"}, {"3.4-3.7", "revision of auth store is old"}},
 		Says:     "A client's token had expired or was not valid.",
 		Remedy:   []Step{{"Let the client log in again when its token is refused. By default, tokens expire after five idle minutes (--auth-token-ttl), and a member forgets them when it restarts.", "op-guide/configuration/#auth"}},
 	},

@@ -6,7 +6,7 @@ import "slices"
 var alarms = []Message{
 	{"3.4-3.5", "alarm raised"},
 	{"3.3-3.4", "alarm <*> raised by peer"},
-	{"3.3-3.7", "due to an alarm"},
+	{"3.5-3.7", "due to an alarm"},
 }
 
 // These steps belong to several remedies.
@@ -58,7 +58,7 @@ var dataRows = []Row{
 		ID: "database-damaged", Rank: Fatal, Topic: files,
 		Messages: []Message{
 			{"3.1-3.7", "freepages: failed to get all reachable pages"}, {"3.1-3.7", "invalid freelist page"}, {"3.0-3.7", "invalid page type"},
-			{"3.0-3.7", "page <*> already freed"}, {"3.5-3.7", "Page expected to be"}, {"3.5-3.7", "has unexpected type/flags"},
+			{"3.0-3.7", "page <*> already freed"}, {"3.4-3.7", "Page expected to be"}, {"3.4-3.7", "has unexpected type/flags"},
 			{"3.0-3.7", "above high water mark"}, {"3.0-3.7", "invalid meta pages"}, {"3.0-3.7", "misplaced bucket header"},
 			{"3.4-3.7", "failed to unmarshal mvccpb.KeyValue"}, {"3.4-3.7", "range failed to find revision pair"},
 			{"3.0-3.4", "range cannot find rev"},
@@ -132,7 +132,7 @@ var dataRows = []Row{
 	},
 	{
 		ID: "corruption-alarm", Rank: Blocking, Topic: corruption,
-		Messages: slices.Concat(alarms, []Message{{"3.5-3.7", "Health check error"}}),
+		Messages: slices.Concat(alarms, []Message{{"3.4-3.7", "Health check error"}}),
 		With:     []string{"CORRUPT"},
 		Says:     "The alarm CORRUPT was on: etcd had found that the members' data differed.",
 		Remedy:   []Step{backUp, findDifferingMember, replaceMember, restoreCluster, disarmAfterRepair},

@@ -7,7 +7,7 @@ var startFailures = []Message{
 	{"3.4-3.7", "discovery failed"},
 	{"3.4-3.5", "failed to start etcd"},
 	{"3.0-3.7", "bootstrap failed"},
-	{"3.5-3.7", "creating peer listener failed"},
+	{"3.4-3.7", "creating peer listener failed"},
 }
 
 // fileFailures are about files that etcd could not read or write. Their error says why.

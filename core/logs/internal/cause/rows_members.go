@@ -81,7 +81,7 @@ var memberRows = []Row{
 		ID: "peer-id-mismatch", Rank: Degraded,
 		Messages: []Message{
 			{"3.4-3.7", "ignored streaming request; ID mismatch"}, {"3.0-3.4", "streaming request ignored (ID mismatch"},
-			{"3.5-3.7", "rejected Raft message to mismatch member"},
+			{"3.4-3.7", "rejected Raft message to mismatch member"},
 		},
 		Says:   "{member} got messages that were meant for another member.",
 		Remedy: []Step{{"Compare the peer URLs in etcdctl member list with the hosts. Two members may share an address, a name may lead to the wrong host, or an old member may still be listed.", "op-guide/runtime-configuration/#update-advertise-peer-urls"}},

@@ -83,7 +83,7 @@ var settingRows = []Row{
 	{
 		ID: "downgrade-refused", Rank: Fatal,
 		Messages: []Message{
-			{"3.4-3.7", "invalid downgrade; server version is"}, {"3.0-3.4", "cluster cannot be downgraded"},
+			{"3.5-3.7", "invalid downgrade; server version is"}, {"3.0-3.3", "cluster cannot be downgraded"},
 			{"3.6-3.7", "version <*> is not supported"},
 		},
 		Says:   "{member} could not use the data, because it belonged to a newer release of etcd.",

@@ -35,7 +35,7 @@ var symptomRows = []Row{
 	{
 		ID: "slow-read-index", Rank: Symptom, Topic: availability,
 		Messages: []Message{
-			{"3.5-3.7", "waiting for ReadIndex response took too long"}, {"3.1-3.7", "timed out waiting for read index response"},
+			{"3.4-3.7", "waiting for ReadIndex response took too long"}, {"3.1-3.7", "timed out waiting for read index response"},
 			{"3.1-3.7", "ignored out-of-date read index response"},
 		},
 		Says:   "Reads on {member} waited too long for the leader: there was none, or it or the network was slow.",
@@ -56,7 +56,7 @@ var symptomRows = []Row{
 	},
 	{
 		ID: "health-check-failed", Rank: Symptom, Topic: availability,
-		Messages: []Message{{"3.5-3.7", "serving /health false"}, {"3.2-3.7", "health error"}, {"3.5-3.7", "Health check error"}},
+		Messages: []Message{{"3.4-3.7", "serving /health false"}, {"3.2-3.7", "health error"}, {"3.4-3.7", "Health check error"}},
 		Says:     "A health check of {member} failed.",
 		Remedy:   []Step{checkMajority, checkSpeed},
 	},
