@@ -19,6 +19,8 @@ type analysis struct {
 	start     record.Time  // the time of the first fact
 	end       record.Time  // the time of the last line
 
+	rank int // the place of a raft group among those of its logs, the most troubled first; 0 for a cluster of etcd
+
 	zone  record.Time // the offset of the logs' times from UTC
 	zoned bool        // the logs state their time zone
 
@@ -71,13 +73,15 @@ func (r *Reader) analyse() []*analysis {
 	r.alignDaylightSaving()
 	r.alignYears()
 	r.alignRotatedFiles()
+	r.qualifyIDs()
 	r.assignWriters()
 	r.setAsideFounders()
-	all := r.groupByCluster()
+	all := r.selectGroups(r.groupByCluster())
 	r.analyses = all
 	for _, s := range all {
 		s.dropDuplicates()
 		s.nameMembers()
+		s.adoptProgram()
 		s.alignClocks()
 		s.findElections()
 		s.findLeaderships()
@@ -90,7 +94,7 @@ func (r *Reader) analyse() []*analysis {
 		s.findCampaigns()
 		s.findCostlyAddition()
 	}
-	slices.SortStableFunc(all, func(a, b *analysis) int { return cmp.Compare(a.start, b.start) })
+	slices.SortStableFunc(all, func(a, b *analysis) int { return cmp.Or(cmp.Compare(a.rank, b.rank), cmp.Compare(a.start, b.start)) })
 	r.findUnexplained()
 	return r.analyses
 }

@@ -32,6 +32,7 @@ type Reader struct {
 	noLogs         []error   // those about files that are something else, such as etcd's database
 	calendar       calendar
 	warnings       warningStore
+	groups         groupStore
 	orphans        []*fact.Fact             // the facts that belong to no known cluster
 	foundings      map[fact.ID][]*fact.Fact // for each member, the lines in which it started in a cluster of its own
 	analyses       []*analysis              // the cached result of analyse
@@ -178,7 +179,7 @@ func (r *Reader) readLog(name string, from io.Reader) error {
 		if err != nil {
 			return fmt.Errorf("%s: line %d: %w", name, records.Numbering().InFile(records.Record.Line), err)
 		}
-		strays.lastWriter = records.Record.Writer
+		strays.follow(&records.Record)
 	}
 	if err := cmp.Or(strays.storeBefore(records.Lines+1), records.Err()); err != nil {
 		return fmt.Errorf("%s: line %d: %w", name, records.Numbering().Lines+1, quote.Error(err))
@@ -194,8 +195,8 @@ func (r *Reader) addRecord(rec *record.Record, writers map[string]*stream) error
 	if r.budget.processes >= processesMax {
 		return limitError(processesMax, "starts of etcd and jumps back in time")
 	}
-	s := r.advanceStream(rec, f.Kind, writers)
-	if is {
+	s := r.advanceStream(rec, f, writers)
+	if is = is && f.Kind != fact.None; is {
 		r.files[index].facts++
 	}
 	r.noteWarning(rec, f, origin{index, s.index})
@@ -206,17 +207,19 @@ func (r *Reader) addRecord(rec *record.Record, writers map[string]*stream) error
 }
 
 // advanceStream adds a record to the latest stream of its writer, or to a new one, and returns that stream.
-func (r *Reader) advanceStream(rec *record.Record, kind fact.Kind, writers map[string]*stream) *stream {
-	s := writers[rec.Writer]
+func (r *Reader) advanceStream(rec *record.Record, f *fact.Fact, writers map[string]*stream) *stream {
+	key, group := r.groups.streamKey(rec, f, writers)
+	s := writers[key]
 	if s != nil {
 		r.calendar.noteJump(s, rec)
 	}
 	if s == nil || s.jumpsBack(rec) {
-		s = &stream{file: len(r.files) - 1, index: len(r.streams), writer: rec.Writer}
-		r.streams, writers[rec.Writer] = append(r.streams, s), s
+		s = &stream{file: len(r.files) - 1, index: len(r.streams), writer: rec.Writer, key: key, program: rec.Program, group: group}
+		r.streams, writers[key] = append(r.streams, s), s
 	}
+	r.groups.noteRole(s, rec)
 	processes := len(s.processes)
-	s.advance(rec, kind)
+	s.advance(rec, f.Kind)
 	r.calendar.noteTime(s, rec)
 	r.budget.processes += len(s.processes) - processes
 	return s

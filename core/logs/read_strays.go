@@ -10,11 +10,11 @@ import (
 // strayFacts puts the facts of lines without a record, such as a Go panic, into their streams. Such a line is seen before the
 // record above it, so its fact has to wait.
 type strayFacts struct {
-	reader     *Reader
-	writers    map[string]*stream
-	lastWriter string // of the last record; a line that names no writer continues its log
-	waiting    []strayFact
-	err        error
+	reader  *Reader
+	writers map[string]*stream
+	last    record.Record // the writer, program and group of the last record; a line that names no writer continues its log
+	waiting []strayFact
+	err     error
 }
 
 type strayFact struct {
@@ -39,12 +39,19 @@ func (s *strayFacts) note(rec *record.Record) {
 	}
 }
 
+// follow notes the record that has just been stored.
+func (s *strayFacts) follow(rec *record.Record) {
+	s.last.Writer, s.last.Program, s.last.Group = rec.Writer, rec.Program, append(s.last.Group[:0], rec.Group...)
+}
+
 // storeBefore stores the waiting facts above a line. It returns an error once one of them has exceeded a limit.
 func (s *strayFacts) storeBefore(line int) error {
 	for ; len(s.waiting) > 0 && s.waiting[0].Line < line; s.waiting = s.waiting[1:] {
 		if f := &s.waiting[0]; s.err == nil {
-			f.from.Writer = cmp.Or(f.from.Writer, s.lastWriter)
-			s.err = s.reader.keep(s.reader.advanceStream(&f.from, f.Kind, s.writers), &f.Fact)
+			if f.from.Writer = cmp.Or(f.from.Writer, s.last.Writer); f.from.Writer == s.last.Writer {
+				f.from.Program, f.from.Group = s.last.Program, s.last.Group
+			}
+			s.err = s.reader.keep(s.reader.advanceStream(&f.from, &f.Fact, s.writers), &f.Fact)
 		}
 	}
 	return s.err

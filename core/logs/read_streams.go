@@ -15,6 +15,9 @@ type stream struct {
 	file      int
 	index     int
 	writer    string // the host, pod or container named in the lines' prefix; empty if unknown
+	key       string // see streamKey
+	program   record.Program
+	group     string // see record.Record.Group
 	processes []process
 	mixed     bool // several members wrote the stream, so lines without a member id cannot be attributed
 

@@ -114,6 +114,7 @@ func (an *analysis) report(o Options) *Report {
 	w.out.Unknown = append(w.out.Unknown, an.reader.Missing(o)...)
 	w.writeMembers()
 	w.writeRoster()
+	w.adaptToProgram()
 	return w.out
 }
 

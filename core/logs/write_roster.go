@@ -13,7 +13,7 @@ func (w *reportWriter) writeRoster() {
 	for _, m := range w.members {
 		member := Member{Name: m.name, HasLog: m.hasLog}
 		if !w.options.Anonymous {
-			member.ID = fmt.Sprintf("%x", m.id)
+			member.ID = w.formatID(m.id)
 		}
 		w.out.Roster = append(w.out.Roster, member)
 	}

@@ -167,8 +167,12 @@ func (sw *scriptWriter) writeHeader(g *leaderGap) {
 	for _, m := range sw.nodes {
 		names, numbers = append(names, fmt.Sprintf("%s is %s", sw.node(m), m.name)), append(numbers, fmt.Sprint(sw.number(m)))
 	}
-	sw.line("\n# Made from logs of etcd. %s.", english.List(names))
-	sw.line("# The election timeout is %s there and 150 ms here. Terms count from 1 here.", formatDuration(sw.electionTimeout))
+	program, verb := programs[sw.group().program].name, "is"
+	if sw.assumesElectionTimeout() {
+		verb = "is assumed to be"
+	}
+	sw.line("\n# Made from logs of %s. %s.", program, english.List(names))
+	sw.line("# The election timeout %s %s there and 150 ms here. Terms count from 1 here.", verb, formatDuration(sw.electionTimeout))
 	sw.line("log-level none")
 	sw.line("add-nodes %d voters=(%s)", len(sw.nodes), strings.Join(numbers, ","))
 }

@@ -275,7 +275,7 @@ func (w *reportWriter) memberName(id fact.ID) string {
 	case id == 0 || w.options.Anonymous:
 		return ""
 	}
-	return fmt.Sprintf("%x", id)
+	return w.formatID(id)
 }
 
 // writerName says who wrote a line, even if no line has that member's id. It returns "" if there is only one writer, without a name.

@@ -38,6 +38,9 @@ const textMax = 300
 // or members.
 func Match(r *record.Record, f *Fact) bool {
 	*f = Fact{Count: 1, At: r.At, Coarse: r.Coarse, Line: r.Line}
+	if r.Program.HasOwnServer() {
+		return matchOtherProgram(r, f)
+	}
 	base := *f
 	if isRaft(r.Message) {
 		if matchAny(raftPatterns, r.Message, f, base) {

@@ -149,6 +149,7 @@ func (rec *Record) parseReordered(b []byte, outer *envelope) (at timestamp, inne
 	if rec.Level == 0 && len(p.object) < len(b) { // Google Cloud moves the level out of the record.
 		rec.Level = parseLevel((&Record{object: b}).field(`"severity"`))
 	}
-	rec.Foreign = rec.caller == nil && rec.field(`"time"`) != nil && p.rank == rankOwnMessage && at == (timestamp{}) // as logrus and slog write it
+	rec.detectProgram(outer)
+	rec.Foreign = rec.Program == Etcd && rec.caller == nil && rec.field(`"time"`) != nil && p.rank == rankOwnMessage && at == (timestamp{}) // as logrus and slog write it
 	return at, nil
 }

@@ -12,6 +12,7 @@ const (
 	formatConsole         // 2026-03-02T10:00:00.000Z info etcdserver/server.go:1 ... {...}: etcd with --log-format console
 	formatCapnslog        // 2018-03-14 09:26:51.402118 I | raft: ...: etcd 2 to 3.4
 	formatRaft            // raft2026/12/18 16:06:53 INFO: ...: the raft library's lines in etcd 3.4
+	formatProgram         // a header of another program that uses the raft library; see parseProgramHeader
 	formatBare            // a message without a header, after a prefix from the journal or another tool
 )
 
@@ -89,6 +90,9 @@ func formatAt(b []byte, first bool) format {
 		if level, _, _ := cutConsoleHeader(b[n:]); level != 0 {
 			return formatConsole
 		}
+	}
+	if parseProgramHeader(b).level != 0 {
+		return formatProgram
 	}
 	return formatNone
 }
@@ -200,12 +204,6 @@ func journalTagEnd(head []byte) (n int, isEtcd bool) {
 
 // looksLikeRaft reports whether a text begins like a message of the raft library.
 func looksLikeRaft(b []byte) bool {
-	if bytes.HasPrefix(b, []byte("raft.node: ")) || bytes.HasPrefix(b, []byte("newRaft ")) {
-		return true
-	}
-	n := 0
-	for n < len(b) && (b[n] >= '0' && b[n] <= '9' || b[n] >= 'a' && b[n] <= 'f') {
-		n++
-	}
-	return n >= 8 && n <= 16 && n < len(b) && b[n] == ' '
+	n := idLength(b)
+	return n >= 8 && n <= 16 && n < len(b) && b[n] == ' ' || isRaftMessage(b)
 }

@@ -27,12 +27,12 @@ var etcdCallers = func() map[string]bool {
 	return all
 }()
 
-// FromEtcd reports whether a record shows that etcd wrote it, and not another program with the same log format.
+// FromEtcd reports whether a record shows that etcd or another Program wrote it, and not an unrelated one with the same log format.
 func (rec *Record) FromEtcd() bool {
 	if rec.Foreign {
 		return false
 	}
-	if rec.etcdFormat || isEtcdCaller(rec.caller) || rec.InStackTrace() && contains(rec.text, "/etcd/", "go.etcd.io/") {
+	if rec.etcdFormat || rec.Program.HasOwnServer() || rec.Program == PD && contains(rec.text, "remote-peer-id", "etcd") || isEtcdCaller(rec.caller) || rec.InStackTrace() && contains(rec.text, "/etcd/", "go.etcd.io/") {
 		return true
 	}
 	return (rec.Level != 0 || rec.JSON) && (contains(rec.text, etcdMarkers...) || looksLikeRaft(rec.Message))
@@ -83,8 +83,8 @@ func cutKlogHeader(b []byte) (level byte, rest []byte) {
 
 // keepIfAboutEtcd marks the record of another component's line as foreign. It returns false for such a line unless it passes on an
 // error of etcd. text is the line without its prefix.
-func (rec *Record) keepIfAboutEtcd(text []byte) bool {
-	if !isOtherComponent(text) || looksLikeRaft(rec.Message) {
+func (r *Reader) keepIfAboutEtcd(rec *Record, text []byte) bool {
+	if r.isDgraph || !isOtherComponent(text) || looksLikeRaft(rec.Message) {
 		return true
 	}
 	rec.Foreign = true

@@ -36,6 +36,8 @@ func (r *Reader) parse(l *line) {
 	case formatJSON, formatJSONTail:
 	case formatConsole:
 		at = rec.parseConsole(body)
+	case formatProgram:
+		at = r.parseProgram(body, &outer)
 	case formatCapnslog:
 		at = rec.parseCapnslog(body)
 	case formatRaft:
@@ -49,6 +51,10 @@ func (r *Reader) parse(l *line) {
 	default:
 		r.parseBare(before, body, outer.program)
 	}
+	if rec.Program == Etcd && hasSmallID(rec.Message) {
+		rec.Program = OtherProgram
+	}
+	r.isDgraph = r.isDgraph || rec.Program == Dgraph
 	if f != formatNone && len(outer.program) > 0 && rec.FromEtcd() {
 		r.host = append(r.host[:0], outer.program...)
 	}
@@ -66,7 +72,7 @@ func (r *Reader) parseBare(before, body, program []byte) {
 	} else {
 		rec.parseUnformatted(body)
 	}
-	if len(program) > 0 && !r.mayRunEtcd(program) && !looksLikeRaft(rec.Message) || !rec.keepIfAboutEtcd(body) {
+	if len(program) > 0 && !r.mayRunEtcd(program) && !looksLikeRaft(rec.Message) || !r.keepIfAboutEtcd(rec, body) {
 		rec.Level, rec.Message, rec.Foreign = 0, nil, true
 	}
 	rec.etcdFormat = !rec.Foreign && (contains(before, "etcd") || contains(program, "etcd"))
@@ -145,7 +151,7 @@ func (rec *Record) parseJSON(b []byte, outer *envelope) (at timestamp, inner []b
 // nanoseconds since 1970.
 func parseJSONTime(value []byte) timestamp {
 	value = unquote(value)
-	if at, n := parseTimestamp(value); n > 0 {
+	if at, n := parseSpacedZone(value); n > 0 {
 		return at
 	}
 	if len(value) == 0 || !isDigit(value[0]) {

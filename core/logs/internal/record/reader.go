@@ -12,6 +12,9 @@ type Record struct {
 	NoYear bool   // the timestamp has no year, so At uses the placeholder year NoYear
 	Writer string // the host, pod or container named in the line's prefix; empty if unknown
 
+	Program Program
+	Group   []byte // tells the raft groups of a log apart: a channel, a range or a process; see parseProgramHeader
+
 	Level   byte   // the first letter of the log level: D, I, N, W, E, C, P or F; 0 if unknown
 	Message []byte // the message, without the package name that text logs put before it
 	Fields  Fields // the fields of a JSON record
@@ -56,6 +59,8 @@ type Reader struct {
 	strayRecord Record
 	paste       paste
 	prefixClock prefixClock
+	fields      []byte // the fields of a record in another syntax, as JSON
+	isDgraph    bool   // the file is a log of Dgraph, so lines with the header of Kubernetes are not foreign
 	host        []byte // the last program that a log shipper named for a record of etcd
 }
 

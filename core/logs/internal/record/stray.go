@@ -30,7 +30,7 @@ func (r *Reader) reportStray(number int, text []byte, open *line) {
 	rec := &r.strayRecord
 	*rec = Record{Line: number, Stray: true, text: text, etcdFormat: contains(program, "etcd")}
 	rec.parseUnformatted(message)
-	if rec.Message = bytes.TrimSpace(rec.Message); len(rec.Message) == 0 || !rec.keepIfAboutEtcd(message) {
+	if rec.Message = bytes.TrimSpace(rec.Message); len(rec.Message) == 0 || !r.keepIfAboutEtcd(rec, message) {
 		return
 	}
 	at, writer := parsePrefix(text[:len(text)-len(message)])

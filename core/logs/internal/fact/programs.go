@@ -1,0 +1,49 @@
+package fact
+
+import (
+	"bytes"
+	"strconv"
+
+	"glassraft/core/logs/internal/record"
+)
+
+// matchOtherProgram is Match for a program that shares only the raft library with etcd. Of its own messages, it knows those about
+// a peer that it cannot reach.
+func matchOtherProgram(r *record.Record, f *Fact) bool {
+	base := *f
+	if matchAny(raftPatterns, r.Message, f, base) {
+		if f.Kind == Started && r.Program == record.Cockroach { // A running node sets up a range whenever it needs it.
+			*f = base
+			return false
+		}
+		return true
+	}
+	if peer, cause := unreachablePeer(r); peer != 0 {
+		f.Kind, f.Peer, f.Fault = Unreachable, peer, classifyFault(cause)
+		return true
+	}
+	if r.Fatal() {
+		f.Kind, f.Text = FatalError, quoteOf(r)
+	}
+	return f.Kind != None
+}
+
+// unreachablePeer returns the peer to which a record says that a message could not be sent, or 0, and the error.
+func unreachablePeer(r *record.Record) (peer ID, cause []byte) {
+	cut := func(before, after string, base int) (ID, []byte) {
+		rest, begins := bytes.CutPrefix(r.Message, []byte(before))
+		digits, cause, ends := bytes.Cut(rest, []byte(after))
+		if !begins || !ends {
+			return 0, nil
+		}
+		id, _ := strconv.ParseUint(string(digits), base, 32)
+		return ID(id), cause
+	}
+	switch r.Program {
+	case record.Fabric:
+		return cut("Failed to send StepRequest to ", ", because: ", 10)
+	case record.Dgraph:
+		return cut("Unable to send message to peer: 0x", ". Error: ", 16)
+	}
+	return 0, nil
+}

@@ -1,0 +1,231 @@
+package logs
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
+)
+
+// raftGroup is a raft group of another program than etcd. Such a program may run many in one process, and number the members of
+// each from 1.
+type raftGroup struct {
+	program record.Program
+	name    string // a channel, a range, or "zero" or "alpha"; empty if the lines do not name it
+	apart   int    // tells groups without a name apart
+}
+
+// groupStore keeps the raft groups of other programs apart.
+type groupStore struct {
+	roles    map[*stream]string // the kind of Dgraph server that wrote a stream
+	terms    []termRange        // the groups of an old Dgraph
+	current  int                // the index in terms of the last line's group
+	streams  int                // the number of streams that were made for groups
+	skipped  int                // the lines of groups beyond groupStreamsMax
+	quiet    int                // the number of groups without a report
+	restless int                // how many of those end with a campaign
+	key      []byte
+}
+
+type termRange struct{ from, to uint64 }
+
+// Limits for programs with many groups. A node of CockroachDB has tens of thousands.
+const (
+	groupStreamsMax    = 20_000
+	reportedGroupsMax  = 5
+	termRangesMax      = 16
+	groupNameBytesMax  = 100
+	memberNumberBits   = 32 // a qualified id has the member's number in its low bits, and the group above them
+	memberNumbersLimit = 1 << memberNumberBits
+)
+
+// hasNumberedMembers reports whether a program's ids are unique only within a group.
+func hasNumberedMembers(p record.Program) bool { return p > record.Swarm }
+
+// streamKey returns the key of a record's stream among those of its file: each group of each writer has its own. If there are too
+// many groups, it clears the record's fact f.
+func (g *groupStore) streamKey(rec *record.Record, f *fact.Fact, writers map[string]*stream) (key, group string) {
+	if rec.Program == record.Etcd {
+		return rec.Writer, ""
+	}
+	g.key = append(append(g.key[:0], rec.Writer...), '\n', byte(rec.Program))
+	switch {
+	case rec.Program == record.OldDgraph:
+		g.key = append(g.key, 'a'+byte(g.groupByTerm(f)))
+	case f.Kind != fact.None || rec.Program != record.Cockroach:
+		g.key = append(g.key, rec.Group[:min(len(rec.Group), groupNameBytesMax)]...)
+	}
+	if s := writers[string(g.key)]; s != nil {
+		return s.key, s.group
+	}
+	if g.streams >= groupStreamsMax && rec.Program != record.OldDgraph && len(g.key) > len(rec.Writer)+2 {
+		g.skipped++
+		*f = fact.Fact{Count: 1, At: f.At, Line: f.Line}
+		return string(g.key[:len(rec.Writer)+2]), ""
+	}
+	g.streams++
+	key = string(g.key)
+	return key, key[len(rec.Writer)+2:]
+}
+
+// groupByTerm returns the group of a line that doesn't name it. A member's term rises one by one, unless it says that it has become
+// a follower, so a line with a distant term is from another group.
+func (g *groupStore) groupByTerm(f *fact.Fact) int {
+	if f.Term == 0 {
+		return g.current
+	}
+	fits := func(t termRange) bool { return f.Term+1 >= t.from && f.Term <= t.to+1 }
+	stays := len(g.terms) > 0 && (fits(g.terms[g.current]) || f.Kind == fact.BecameFollower && f.Term > g.terms[g.current].to)
+	if i := slices.IndexFunc(g.terms, fits); !stays && i >= 0 {
+		g.current = i
+	} else if !stays && len(g.terms) < termRangesMax {
+		g.current, g.terms = len(g.terms), append(g.terms, termRange{f.Term, f.Term})
+	}
+	t := &g.terms[g.current]
+	t.from, t.to = min(t.from, f.Term), max(t.to, f.Term)
+	return g.current
+}
+
+// noteRole notes the kind of Dgraph server that wrote a stream, if a record shows it.
+func (g *groupStore) noteRole(s *stream, rec *record.Record) {
+	if rec.Program != record.Dgraph {
+		return
+	}
+	if role := rec.DgraphRole(); role != "" {
+		if g.roles == nil {
+			g.roles = map[*stream]string{}
+		}
+		g.roles[s] = role
+	}
+}
+
+// groupOf returns the raft group of a stream.
+func (r *Reader) groupOf(s *stream) raftGroup {
+	switch s.program {
+	case record.OldDgraph:
+		return raftGroup{s.program, "", int(s.group[0])}
+	case record.Dgraph: // The ids of alphas are unique across their groups, so these come apart by themselves.
+		name := cmp.Or(r.groups.roles[s], s.writer, r.files[s.file].name[strings.LastIndexByte(r.files[s.file].name, '/')+1:])
+		if zero, alpha := strings.Contains(name, "zero"), strings.Contains(name, "alpha"); zero && !alpha {
+			return raftGroup{s.program, "zero", 0}
+		} else if alpha && !zero {
+			return raftGroup{s.program, "alpha", 0}
+		}
+		return raftGroup{s.program, "", s.index + 1}
+	}
+	return raftGroup{s.program, s.group, 0}
+}
+
+// qualifyIDs makes the ids of different raft groups differ. It also lets each group's log last as long as its writer's, because a
+// group that has nothing to say has not stopped.
+func (r *Reader) qualifyIDs() {
+	if r.groups.streams == 0 {
+		return
+	}
+	type source struct {
+		file   int
+		writer string
+	}
+	numbers, ends := map[raftGroup]fact.ID{}, map[source]record.Time{}
+	qualifiers, latest := make([]fact.ID, len(r.streams)), map[source]map[string]*stream{}
+	for i, s := range r.streams {
+		if !hasNumberedMembers(s.program) {
+			continue
+		}
+		group, from := r.groupOf(s), source{s.file, s.writer}
+		numbers[group] = cmp.Or(numbers[group], fact.ID(len(numbers)+1))
+		qualifiers[i] = numbers[group] << memberNumberBits
+		if s.program != record.Dgraph {
+			if ends[from] = max(ends[from], s.now); latest[from] == nil {
+				latest[from] = map[string]*stream{}
+			}
+			latest[from][s.key] = s
+		}
+	}
+	for from, streams := range latest {
+		for _, s := range streams {
+			if last := &s.processes[len(s.processes)-1]; !last.ended {
+				last.to = ends[from]
+			}
+		}
+	}
+	for f := range r.facts {
+		qualify := func(id *fact.ID) {
+			if *id != 0 && *id < memberNumbersLimit {
+				*id |= qualifiers[f.Stream]
+			}
+		}
+		qualify(&f.Member)
+		qualify(&f.Peer)
+		qualify(&f.Other)
+		for _, ids := range [...][]fact.ID{f.Voters, f.Learners} {
+			for i := range ids {
+				qualify(&ids[i])
+			}
+		}
+	}
+}
+
+// group returns the raft group that an analysis is about. Without facts, that is the first other program in the logs, if they
+// have no facts of etcd.
+func (an *analysis) group() raftGroup {
+	r := an.reader
+	switch {
+	case r.groups.streams == 0:
+		return raftGroup{}
+	case len(an.facts) > 0:
+		i := slices.IndexFunc(an.facts, func(f *fact.Fact) bool { return r.streams[f.Stream].program != record.Etcd })
+		return r.groupOf(r.streams[an.facts[max(i, 0)].Stream])
+	}
+	i := slices.IndexFunc(r.streams, func(s *stream) bool { return s.program != record.Etcd })
+	return raftGroup{program: r.streams[max(i, 0)].program}
+}
+
+// unrest counts a group's campaigns: all, and those since the last line that shows a leader.
+func (an *analysis) unrest() (all, open int) {
+	led := record.Time(-1)
+	for _, f := range an.facts {
+		if f.Kind == fact.BecameLeader || f.Kind == fact.LearnedLeader || f.Kind == fact.ChangedLeader || f.Kind == fact.Voted && !f.PreVote {
+			led = max(led, f.At)
+		}
+	}
+	for _, f := range an.facts {
+		if f.Kind == fact.StartedElection {
+			if all++; f.At > led {
+				open++
+			}
+		}
+	}
+	return all, open
+}
+
+// selectGroups returns the analyses that get a report: every cluster of etcd, and then the most troubled groups of other programs,
+// the worst first.
+func (r *Reader) selectGroups(all []*analysis) (selected []*analysis) {
+	type ranked struct {
+		*analysis
+		all, open int
+	}
+	var groups []ranked
+	for _, an := range all {
+		if !hasNumberedMembers(an.group().program) {
+			selected = append(selected, an)
+			continue
+		}
+		campaigns, open := an.unrest()
+		groups = append(groups, ranked{an, campaigns, open})
+	}
+	slices.SortStableFunc(groups, func(a, b ranked) int { return cmp.Or(cmp.Compare(b.open, a.open), cmp.Compare(b.all, a.all)) })
+	for i, g := range groups {
+		if i < reportedGroupsMax {
+			g.rank = i + 1
+			selected = append(selected, g.analysis)
+		} else {
+			r.groups.quiet++
+			r.groups.restless += min(g.open, 1)
+		}
+	}
+	return selected
+}
