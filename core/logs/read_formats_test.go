@@ -5,6 +5,7 @@ import (
 	"compress/gzip"
 	"encoding/json"
 	"fmt"
+	"html"
 	"regexp"
 	"slices"
 	"strings"
@@ -77,15 +78,39 @@ var forms = map[string]func(string) string{
 	"the journal as JSON": each(func(line string, at time.Time) string {
 		return fmt.Sprintf(`{"__CURSOR":"s=1","_HOSTNAME":"host","__REALTIME_TIMESTAMP":"%d","MESSAGE":%s}`, at.UnixMicro(), quoted(line))
 	}),
-	"Compose":        each(func(line string, _ time.Time) string { return "etcd-1-1  | " + line }),
-	"grep":           each(func(line string, at time.Time) string { return fmt.Sprintf("logs/etcd.log:%d:%s", at.Second()+1, line) }),
-	"stern":          each(func(line string, _ time.Time) string { return "etcd-0 etcd " + line }),
-	"a web page":     func(s string) string { return strings.ReplaceAll(s, `"`, "&quot;") },
+	"Compose":                         each(func(line string, _ time.Time) string { return "etcd-1-1  | " + line }),
+	"grep":                            each(func(line string, at time.Time) string { return fmt.Sprintf("logs/etcd.log:%d:%s", at.Second()+1, line) }),
+	"stern":                           each(func(line string, _ time.Time) string { return "etcd-0 etcd " + line }),
+	"a web page":                      func(s string) string { return strings.ReplaceAll(s, `"`, "&quot;") },
+	"the console format":              eachRecord(inConsoleFormat),
+	"the console format without tabs": func(s string) string { return strings.ReplaceAll(eachRecord(inConsoleFormat)(s), "\t", "  ") },
+	"sorted keys": eachRecord(func(r jsonRecord) string {
+		for name, value := range map[string]string{"level": r.level, "caller": r.caller, "msg": r.message, "ts": r.at.Format(time.RFC3339Nano)} {
+			r.fields[name] = []byte(quoted(value))
+		}
+		return "{" + r.join("%q: %s", ", ") + "}"
+	}),
+	"lost newlines": func(s string) string { return strings.ReplaceAll(s, "}\n{", "} {") },
+	"a narrow web page with kubectl's times": func(s string) string {
+		return broken(100)(each(func(line string, at time.Time) string {
+			return at.Format(time.RFC3339Nano) + " " + html.EscapeString(line)
+		})(s))
+	},
+	"k3s": each(func(line string, at time.Time) string {
+		prefix := at.Format(time.Stamp) + " host k3s[811]: "
+		return prefix + line + "\n" + prefix + "E1218 16:06:05.000001     811 kubelet.go:72] no such pod"
+	}),
 	"a narrow chat":  broken(110),
 	"a narrow shell": broken(80),
 	"another program's lines between": each(func(line string, at time.Time) string {
 		return "I1218 16:06:05.000001       1 server.go:72] starting\n" + line
 	}),
+}
+
+func inConsoleFormat(r jsonRecord) string {
+	parts := slices.DeleteFunc([]string{r.at.Format(time.RFC3339Nano), r.level, r.logger, r.caller, r.message, "{" + r.join("%q: %s", ", ") + "}"},
+		func(part string) bool { return part == "" || part == "{}" })
+	return strings.Join(parts, "\t")
 }
 
 func wide(s string, bigEndian bool) string {

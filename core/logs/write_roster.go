@@ -1,7 +1,5 @@
 package logs
 
-import "fmt"
-
 // Member is a member of the cluster that the logs name.
 type Member struct {
 	Name   string
