@@ -23,10 +23,10 @@ type program struct {
 
 var programs = [...]program{
 	record.Etcd:         {name: "etcd"},
-	record.PD:           {"PD", "", "", 3 * record.Second, "`pd-ctl member` and `pd-ctl health` list them, as long as PD has a leader."},
-	record.Swarm:        {"Docker swarm", "", "", 3 * record.Second, "`docker node ls` on a manager lists them, as long as the swarm has a leader. Managers talk to each other on port 2377 by default."},
-	record.Fabric:       {"Hyperledger Fabric", "node", "channels", 5 * record.Second, "They are the consenters in the channel's configuration, which also has their addresses and certificates."},
-	record.Dgraph:       {"Dgraph", "node", "raft groups", 2 * record.Second, "The page /state of a Zero lists them with their addresses."},
+	record.PD:           {"PD", "", "", 3 * record.Second, "`pd-ctl member` and `pd-ctl health` list the members, as long as PD has a leader."},
+	record.Swarm:        {"Docker swarm", "", "", 3 * record.Second, "`docker node ls` on a manager lists the members, as long as the swarm has a leader. Managers talk to each other on port 2377 by default."},
+	record.Fabric:       {"Hyperledger Fabric", "node", "channels", 5 * record.Second, "The members are the consenters in the channel's configuration, which also has their addresses and certificates."},
+	record.Dgraph:       {"Dgraph", "node", "raft groups", 2 * record.Second, "The page /state of a Zero lists the members with their addresses."},
 	record.OldDgraph:    {"Dgraph", "node", "raft groups", record.Second / 5, ""},
 	record.Cockroach:    {"CockroachDB", "replica", "ranges", 2 * record.Second, "`cockroach node status` lists the nodes, and the DB Console has a report on problem ranges."},
 	record.OtherProgram: {"a program that uses etcd's raft library", "node", "raft groups", record.Second, ""},
@@ -87,8 +87,12 @@ func (w *reportWriter) adaptToProgram() {
 	hadAdvice := len(out.Next) > 0
 	out.Next = f.advice(out.Next)
 	if p := programs[g.program]; hadAdvice && (len(out.Causes) > 0 || len(w.gaps) > 0 || len(w.leaderships) == 0 || len(w.absences) > 0) {
-		check := Advice{Text: strings.TrimSpace("Check that every member runs, and that the others can reach it. " + p.status)}
-		out.Next = slices.Insert(out.Next, min(len(out.Next), 1), check)
+		i := slices.IndexFunc(out.Next, func(a Advice) bool { return strings.HasPrefix(a.Text, "Check that") && strings.Contains(a.Text, " run") })
+		if i < 0 {
+			i = min(len(out.Next), 1)
+			out.Next = slices.Insert(out.Next, i, Advice{Text: "Check that every member runs, and that the others can reach it."})
+		}
+		out.Next[i].Text = strings.TrimSpace(out.Next[i].Text + " " + p.status)
 	}
 	if len(w.membersWithoutLog()) > 0 && hadAdvice && !slices.ContainsFunc(out.Next, func(a Advice) bool { return strings.HasPrefix(a.Text, "Add the log") }) {
 		out.Next = append(out.Next, Advice{Text: "Add the logs of the other members from the same minutes."})
@@ -188,15 +192,23 @@ func mapProse(text string, change func(string) string) string {
 	return strings.Join(parts, "`")
 }
 
-// reword changes the phrases that claim more than another program's raft lines can show.
+// reword puts the program in etcd's place, names settings without etcd's flags, and changes the phrases that claim more than another
+// program's raft lines can show.
 func (f etcdFilter) reword(text string) string {
-	if !f.program.HasOwnServer() {
-		return text
+	pairs := []string{" --", " the setting ", " no etcd ", " nothing "}
+	name := programs[record.PD].name
+	if f.program.HasOwnServer() {
+		name = "the program"
+		pairs = append(pairs, "There was no trouble", "The raft lines show no trouble", "stopped suddenly", "stopped", ": its log ends without a word", "")
 	}
-	return mapProse(text, strings.NewReplacer(
-		"There was no trouble", "The raft lines show no trouble", "stopped suddenly", "stopped", ": its log ends without a word", "", "etcd's ", "the program's ",
-		" etcd ", " the program ", " etcd.", " the program.", " etcd,", " the program,",
-	).Replace)
+	for _, end := range []string{" ", ".", ",", ":", "'s "} {
+		pairs = append(pairs, " etcd"+end, " "+name+end)
+	}
+	reworded := mapProse(" "+text, strings.NewReplacer(pairs...).Replace)[1:]
+	if strings.HasPrefix(reworded, "the ") && !strings.HasPrefix(text, "the ") {
+		return english.Capitalise(reworded)
+	}
+	return reworded
 }
 
 // onlyFitsEtcd reports whether a sentence is about etcd's tools or, for a program with its own server, about etcd at all.
@@ -220,18 +232,13 @@ func (f etcdFilter) claims(all []Claim, keepFirst bool) (kept []Claim) {
 				judged = ""
 				mapProse(sentence, func(prose string) string { judged += prose; return prose })
 			}
-			if !f.onlyFitsEtcd(judged) {
+			if !f.onlyFitsEtcd(judged) || j == 0 && (keepFirst && i == 0 || len(c.Lines) > 0 && !containsAnyOf(" "+f.reword(judged), etcdTools)) {
 				text.WriteString(f.reword(sentence))
-			} else if j == 0 && (keepFirst && i == 0 || len(c.Lines) > 0 && !containsAnyOf(" "+judged, etcdTools)) {
-				text.WriteString(strings.TrimPrefix(f.reword(" "+sentence), " "))
 			} else if j == 0 {
 				break // The rest depends on this sentence.
 			}
 		}
 		if c.Text = strings.TrimSpace(text.String()); c.Text != "" {
-			if strings.HasPrefix(c.Text, "the program") {
-				c.Text = english.Capitalise(c.Text)
-			}
 			kept = append(kept, c)
 		}
 	}
@@ -254,7 +261,7 @@ func (f etcdFilter) advice(all []Advice) (kept []Advice) {
 		} else if end > 0 {
 			parts = parts[:end]
 		}
-		a.Text, a.Link = strings.TrimSpace(strings.Join(parts, "")), ""
+		a.Text, a.Link = f.reword(strings.TrimSpace(strings.Join(parts, ""))), ""
 		if !slices.ContainsFunc(kept, func(b Advice) bool { return a.Text == b.Text }) {
 			kept = append(kept, a)
 		}

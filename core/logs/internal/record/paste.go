@@ -217,8 +217,9 @@ func (p *paste) restoreSpaces(l *line) {
 	}
 	from := 0
 	for _, next := range p.joined {
-		for i, n := range measure(l.text[from:next.from]) {
-			p.widths[i] = max(p.widths[i], n)
+		if from > 0 || l.start == 0 { // A prefix may have been added after the break.
+			n := measure(l.text[from:next.from])
+			p.widths = [2]int{max(p.widths[0], n[0]), max(p.widths[1], n[1])}
 		}
 		from = next.from
 	}
