@@ -21,7 +21,7 @@ var etcdCallers = func() map[string]bool {
 		schema/membership.go schema/cindex.go schema/alarm.go schema/auth.go schema/auth_roles.go schema/auth_users.go schema/confstate.go
 		schema/actions.go storage/backend.go storage/quota.go storage/storage.go storage/util.go storage/hooks.go transport/listener.go
 		transport/listener_tls.go txn/util.go txn/txn.go txn/range.go verify/verify.go version/monitor.go version/manager.go version/downgrade.go
-		zapgrpc/zapgrpc.go`) {
+		zapgrpc/zapgrpc.go flags/ignored.go schedule/schedule.go v2stats`) {
 		all[name] = true
 	}
 	return all
