@@ -210,10 +210,7 @@ func (r *Reader) addRecord(rec *record.Record, writers map[string]*stream) error
 func (r *Reader) advanceStream(rec *record.Record, f *fact.Fact, writers map[string]*stream) *stream {
 	key, group := r.groups.streamKey(rec, f, writers)
 	s := writers[key]
-	if s != nil {
-		r.calendar.noteJump(s, rec)
-	}
-	if s == nil || s.jumpsBack(rec) {
+	if s == nil || r.calendar.noteJump(s, rec) || s.jumpsBack(rec) {
 		s = &stream{file: len(r.files) - 1, index: len(r.streams), writer: rec.Writer, key: key, program: rec.Program, group: group}
 		r.streams, writers[key] = append(r.streams, s), s
 	}

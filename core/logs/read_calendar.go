@@ -66,10 +66,10 @@ func (c *calendar) noteTime(s *stream, rec *record.Record) {
 }
 
 // noteJump looks at the step from a stream's last record to the next. If the clock was put back, the stream goes on
-// an hour later than its lines say.
-func (c *calendar) noteJump(s *stream, rec *record.Record) {
+// an hour later than its lines say. If that is in doubt, it returns true: the record must begin a new stream.
+func (c *calendar) noteJump(s *stream, rec *record.Record) (breaks bool) {
 	if rec.At == 0 || rec.Zoned || s.zoned || s.now == 0 {
-		return
+		return false
 	}
 	from, to := s.now-s.setBack, s.recordTime(rec)-s.setBack
 	hour := from - from%record.Hour
@@ -79,6 +79,7 @@ func (c *calendar) noteJump(s *stream, rec *record.Record) {
 		if c.add(clockChange{hour, true, assumed}); assumed {
 			s.setBack = record.Hour
 		}
+		return !assumed
 	case to-from >= record.Hour && to-from < record.Day:
 		for hour += record.Hour; hour+record.Hour <= to; hour += record.Hour {
 			if mayChange(hour, false, rec.NoYear) {
@@ -86,6 +87,7 @@ func (c *calendar) noteJump(s *stream, rec *record.Record) {
 			}
 		}
 	}
+	return false
 }
 
 func (c *calendar) add(change clockChange) {

@@ -2,8 +2,10 @@ package logs_test
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -46,5 +48,37 @@ func TestLocalTimesAcrossChangesOfTheCalendar(t *testing.T) {
 				require.NotContains(t, got, "the lines name no")
 			}
 		})
+	}
+}
+
+// A member that is quiet around the change follows the one whose log shows it.
+func TestAChangeOfTheClocksHoldsForAllLogs(t *testing.T) {
+	t.Parallel()
+	change := time.Date(2026, 12, 18, 16, 6, 16, 0, time.UTC)
+	for name, row := range map[string]struct {
+		local time.Time
+		by    time.Duration
+	}{
+		"forward": {time.Date(2026, 3, 29, 2, 0, 0, 0, time.UTC), time.Hour},
+		"back":    {time.Date(2026, 10, 25, 3, 0, 0, 0, time.UTC), -time.Hour},
+	} {
+		report := func(by time.Duration) string {
+			all := plain(t, sample(t, "leader-killed/*"))
+			all = append(all, log{"etcd-3.log.1", all[2].text})
+			for i := range all {
+				all[i].text = each(func(line string, at time.Time) string {
+					local := row.local.Add(at.Sub(change))
+					if at.After(change) {
+						local = local.Add(by)
+					}
+					if i >= 2 && at.After(change) == (i == 3) { // This log was rotated at the change.
+						return ""
+					}
+					return strings.Replace(line, at.Format("2006-01-02T15:04:05.000000Z"), local.Format("2006-01-02T15:04:05.000000"), 1)
+				})(all[i].text)
+			}
+			return explain(t, read(t, all), logs.Options{})
+		}
+		require.Equal(t, report(0), regexp.MustCompile("- Whether the clocks were put .*\n").ReplaceAllString(report(row.by), ""), name)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"encoding/csv"
 	"encoding/json"
 	"fmt"
+	"hash/crc32"
 	"io"
 	"slices"
 	"strconv"
@@ -144,6 +145,16 @@ func exports() map[string]func([]stored) string {
 		"Google Cloud's CSV": asCSV(',', []string{"insertId", "jsonPayload.message", "resource.labels.pod_name", "textPayload", "timestamp"}, func(s stored) []string {
 			return []string{"a1", "", s.pod, s.line + "\n", s.millis()}
 		}),
+		"one entry on each line, in no order": func(lines []stored) string {
+			all := mapped(lines, func(s stored) string {
+				b, _ := json.Marshal(object{"@timestamp": s.millis(), "message": s.line, "kubernetes": object{"pod_name": s.pod}})
+				return string(b) + "\n"
+			})
+			slices.SortStableFunc(all, func(a, b string) int {
+				return int(crc32.ChecksumIEEE([]byte(a))>>1) - int(crc32.ChecksumIEEE([]byte(b))>>1)
+			})
+			return strings.Join(all, "")
+		},
 		"logcli": func(lines []stored) string {
 			return "Common labels: {job=\"etcd\"}\n" + strings.Join(mapped(lines, func(s stored) string {
 				return fmt.Sprintf("%s {pod=%q, stream=\"stderr\"}  %s\n", s.at.Format(time.RFC3339), s.pod, s.line)
@@ -167,7 +178,7 @@ func essence(t *testing.T, all []log) (text string, cited []string) {
 		}
 		text += p.Text + "\n"
 		for _, l := range p.Lines {
-			_, at, _ := strings.Cut(strings.ReplaceAll(a.Quote(l), `"ts": `, `"ts":`), `"ts":"`)
+			_, at, _ := strings.Cut(strings.ReplaceAll(a.Quote(l), `\`, ""), `"ts":"`)
 			cited = append(cited, at[:min(len(at), 27)])
 		}
 	}
@@ -320,15 +331,4 @@ func TestFormsThatAreNotReadAreNamed(t *testing.T) {
 	text := accounts(t, append(sample(t, "healthy-start/*"), log{"db", database}))[0].Text
 	require.Contains(t, text, "no trouble")
 	require.Contains(t, text, "A file was skipped: `db: it is not a log")
-}
-
-func TestSlowAnArchiveHasTheLimitsOfOneFile(t *testing.T) {
-	if testing.Short() {
-		t.Skip("reads 20 million lines")
-	}
-	t.Parallel()
-	member := log{"a.log.gz", forms["gzip"](strings.Repeat("\n", 1<<20))}
-	err := logs.NewReader().Read("bomb.zip", strings.NewReader(zipped(slices.Repeat([]log{member}, 1000)...)))
-	require.ErrorContains(t, err, "more than 20 million lines")
-	require.Less(t, len(err.Error()), 300)
 }

@@ -68,8 +68,9 @@ const challengeLine = /^challenge\s/m;
 const resultLink = /(#|%23)result\d|result\d+\.\d+\.[\w-]{40}/;
 const logLine = /"level\\?"+:|etcdserver|raft\.node: |became \w+ at term \d/;
 
-/** The beginnings of xz, zstd, lz4, bzip2, 7-Zip, RAR, tar, a journal, and etcd's database and WAL. The worker reads or names them. */
-const logForm = /^(\ufffd7zXZ|\(\ufffd\/|\x04"M\x18|BZh\d1AY|7z\ufffd|Rar!|LPKSHHRH|\x04\ufffd+\x0c|\x04\ufffd?\x08\x04\x10|[^\n]{1,200}ustar)/;
+/** How xz, zstd, lz4, bzip2, 7-Zip, RAR, a journal, and etcd's database and WAL begin in headOf. The worker reads or names them. */
+const logMagic = ["\ufffd7zXZ", "(\ufffd/", "\x04\"M\x18", "BZh", "7z\ufffd", "Rar!", "LPKSHHRH", "\x04\ufffd\ufffd\x0c", "\x04\ufffd\x08\x04", "\x04\x08\x04"];
+const tarStart = /^[^\n]{1,200}\d{6} \w[^\n]{0,100}ustar/;
 
 /**
  * Reports whether a zip archive has logs and no results. It looks at the beginnings of the last members.
@@ -118,7 +119,7 @@ export const sortFiles = async (source) => {
       return { files, kind: "results" };
     }
     const isZip = head.startsWith("PK\x03\x04"); // or the file of a spreadsheet program
-    if (isZip ? await zipHasLogs(file).catch(() => false) : logForm.test(head)) {
+    if (isZip ? await zipHasLogs(file).catch(() => false) : logMagic.some((magic) => head.startsWith(magic)) || tarStart.test(head)) {
       isPacked = true;
     } else if (isZip || /\.xls$/i.test(file.name)) {
       hasArchive = true;

@@ -27,11 +27,12 @@ type walker struct {
 	members int
 	bytes   int64
 	lines   int
+	refused bool // reading has failed at a limit
 	ended   bool
 }
 
 func (w *walker) yield(name string, content io.Reader, err error) {
-	w.ended = w.ended || !w.visit(name, content, err) || w.exceeded() != nil
+	w.ended = w.ended || !w.visit(name, content, err) || w.refused
 }
 
 func (w *walker) exceeded() error {
@@ -55,6 +56,7 @@ type memberReader struct {
 
 func (m memberReader) Read(p []byte) (int, error) {
 	if err := m.walker.exceeded(); err != nil {
+		m.walker.refused = true
 		return 0, err
 	}
 	n, err := m.from.Read(p)
@@ -74,6 +76,8 @@ func (w *walker) walk(name string, from io.Reader, depth int) {
 	head, _ := b.Peek(HeadBytes)
 	var err error
 	switch f := formOf(head); {
+	case w.refused:
+		err = w.exceeded()
 	case f == nil && depth == 0:
 		w.yield(name, b, nil)
 	case f == nil:
@@ -102,6 +106,7 @@ func (w *walker) walk(name string, from io.Reader, depth int) {
 func (w *walker) member(archive, name string, depth int, open func() (io.Reader, error)) {
 	name = path.Clean("/" + strings.ReplaceAll(name, `\`, "/"))
 	if w.members++; w.exceeded() != nil {
+		w.refused = true
 		w.yield(archive, nil, w.exceeded())
 		return
 	}

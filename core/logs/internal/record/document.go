@@ -51,7 +51,7 @@ func (d *document) truncate(length int) {
 
 // atDocument reports whether a document begins in the next line.
 func (s *splitter) atDocument() bool {
-	head := bytes.TrimLeft(s.peek(128), " \t")
+	head := skipBlanks(s.peek(128))
 	if len(head) < 2 || head[0] != '{' && head[0] != '[' {
 		return false
 	}

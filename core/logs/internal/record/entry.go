@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"strconv"
 	"strings"
-	"time"
 )
 
 // entry is a flat list of the fields that an export has for one line of a log. All exports, as JSON or CSV, are
@@ -232,7 +231,7 @@ func (e *entry) fill(it *item) (message []byte) {
 		for t := e.best(roleTime); t != nil && it.at.at == 0; t = e.best(roleTime) {
 			it.at, t.role = parseExportTime(t.text()), roleNone
 		}
-		if len(e.built) > 0 || !bytes.HasPrefix(it.text, []byte(`{"`)) {
+		if len(e.built) > 0 || !isEnvelope(it.text) {
 			break
 		}
 		e.reset()
@@ -242,6 +241,9 @@ func (e *entry) fill(it *item) (message []byte) {
 	}
 	return message
 }
+
+// isEnvelope reports whether a text is a JSON object that does not begin like one of etcd's records.
+func isEnvelope(text []byte) bool { return hasPrefix(text, `{"`) && !hasPrefix(text, `{"level"`) }
 
 // message returns the field with the message, and the log's line. A shipper may have kept the line, spread its
 // fields, or both.
@@ -336,9 +338,11 @@ func parseExportTime(b []byte) timestamp {
 		return at
 	}
 	if date, clock, is := bytes.Cut(b, []byte(" @ ")); is {
-		day, err := time.Parse("Jan 2, 2006", string(date))
-		if of, coarse, n := parseClock(clock); err == nil && n > 0 {
-			return timestamp{at: Time(day.UnixMicro()) + of, coarse: coarse}
+		day, digits, _ := strings.Cut(string(date), ", ")
+		year, ok := parseDigits([]byte(digits), 4)
+		if at, n := parseSyslogTime(append([]byte(day+" "), clock...)); ok && n > 0 {
+			_, month, day, clock := at.at.Civil()
+			return timestamp{at: Date(year, month, day, clock), coarse: at.coarse}
 		}
 	}
 	whole, fraction, _ := bytes.Cut(b, []byte("."))

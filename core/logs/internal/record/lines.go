@@ -100,7 +100,9 @@ func (s *splitter) appendLine() bool {
 			return false
 		}
 		s.lines++
-		s.text = bytes.TrimRight(s.text, "\r\n")
+		for n := len(s.text); n > 0 && (s.text[n-1] == '\n' || s.text[n-1] == '\r'); n-- {
+			s.text = s.text[:n-1]
+		}
 		return true
 	}
 	return false

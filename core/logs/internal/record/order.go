@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"slices"
 	"sort"
-	"time"
 )
 
 // sequence yields the lines of a file in the order in which they were written. It looks at the beginning of the file.
@@ -74,14 +73,26 @@ func (it *item) appendPrefix(b []byte) []byte {
 	if it.at.at == 0 {
 		return b
 	}
-	layout := "2006-01-02T15:04:05.000000"
-	if it.at.coarse {
-		layout = layout[:len(layout)-len(".000000")]
+	year, month, day, clock := (it.at.at - it.at.zone).Civil()
+	b = appendDigits(b, Time(year), 1000)
+	for i, part := range [...]Time{Time(month), Time(day), clock / Hour, clock % Hour / Minute, clock % Minute / Second} {
+		b = appendDigits(append(b, "--T::"[i]), part, 10)
 	}
-	if b = time.UnixMicro(int64(it.at.at-it.at.zone)).UTC().AppendFormat(b, layout); it.at.zoned {
+	if !it.at.coarse {
+		b = appendDigits(append(b, '.'), clock%Second, 100_000)
+	}
+	if it.at.zoned {
 		b = append(b, 'Z')
 	}
 	return append(b, ' ')
+}
+
+// appendDigits appends a number with leading zeros, from the digit whose value is unit.
+func appendDigits(b []byte, number, unit Time) []byte {
+	for ; unit > 0; unit /= 10 {
+		b = append(b, '0'+byte(number/unit%10))
+	}
+	return b
 }
 
 // hold reads the next item into memory.
@@ -109,12 +120,11 @@ func (q *sequence) hold() bool {
 func (q *sequence) arrange() {
 	q.probe = &Reader{writers: map[string]string{}}
 	last := map[string]timestamp{}
-	forward, back := 0, 0
+	forward, back, envelopes := 0, 0, true
 	for forward+back < sampleSteps && len(q.held) < sampleLines && q.bytes < sampleBytes && q.hold() {
 		it := &q.held[len(q.held)-1]
 		if it.at.at != 0 {
-			for q.hold() {
-			}
+			q.holdRest()
 			q.sortEntries()
 			return
 		}
@@ -122,7 +132,7 @@ func (q *sequence) arrange() {
 		if at.at == 0 {
 			continue
 		}
-		writer += string(it.writer)
+		writer, envelopes = writer+string(it.writer), envelopes && isEnvelope(it.text)
 		if before, known := last[writer]; known {
 			unit := Time(1)
 			if at.coarse || before.coarse {
@@ -137,10 +147,32 @@ func (q *sequence) arrange() {
 		}
 		last[writer] = at
 	}
-	if back >= 2 && back > 3*forward {
-		for q.hold() {
-		}
+	switch {
+	case back >= 2 && back > 3*forward:
+		q.holdRest()
 		q.reverse()
+	case envelopes && back >= 3 && 4*back > forward: // an export with one entry on each line, in no order
+		q.holdRest()
+		q.openEnvelopes()
+		q.sortEntries()
+	}
+}
+
+func (q *sequence) holdRest() {
+	for q.hold() {
+	}
+}
+
+// openEnvelopes turns the held lines of a log shipper into entries.
+func (q *sequence) openEnvelopes() {
+	var e entry
+	for i := range q.held {
+		if it := &q.held[i]; isEnvelope(it.text) {
+			e.reset()
+			e.addValue(it.text)
+			e.fill(it)
+			it.text = bytes.Clone(it.text)
+		}
 	}
 }
 
