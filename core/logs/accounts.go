@@ -1,6 +1,7 @@
 package logs
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -58,15 +59,23 @@ func withUniqueNames(sources []Source) []Source {
 // account returns the complete result for a cluster, except the text of the cited lines.
 func (an *analysis) account() *recording.Account {
 	play := func(g *leaderGap) string { return an.script(g, Options{}) }
+	recorded, report := an.record(Options{}), an.report(Options{})
+	recorded.addEnd()
+	recorded.out.Names = withoutDomain(recorded.out.Names)
 	a := &recording.Account{
-		Recording: truncateRecording(an.newRecording(Options{}), momentsMax),
-		Report:    an.report(Options{}).passages(play),
+		Recording: truncateRecording(recorded.out, momentsMax),
+		Report:    report.passages(play),
+		Basis:     strings.TrimSuffix(english.Count(cmp.Or(len(an.sources), len(an.reader.files)), "log")+", "+report.Date, ", "),
+		Chart:     an.chart(recorded.first),
 		Anonymous: an.report(Options{Anonymous: true}).String(),
 	}
 	if first := an.gapEndedByTerm(0); len(an.gaps) == 0 && first != nil { // No leader was lost, so offer a script of the first election instead.
 		a.Report[0].Script = play(first)
 	}
 	a.Text = a.Report.String()
+	for i := range a.Report {
+		typeset(&a.Report[i])
+	}
 	return a
 }
 

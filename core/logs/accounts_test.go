@@ -38,7 +38,11 @@ func TestAccountHoldsAllThatTheLogsSay(t *testing.T) {
 	a := all[0]
 	require.Equal(t, explain(t, read(t, files), logs.Options{}), a.Text)
 	require.Equal(t, explain(t, read(t, files), logs.Options{Anonymous: true}), a.Anonymous)
-	require.Equal(t, read(t, files).Recordings(logs.Options{})[0], a.Recording)
+	end := len(a.Recording.Moments) - 1
+	require.Equal(t, read(t, files).Recordings(logs.Options{})[0].Moments, a.Recording.Moments[:end])
+	require.Equal(t, "The logs end.", a.Recording.Moments[end].Sentence)
+	require.Equal(t, a.Recording.Frame(end-1).Nodes, a.Recording.Frame(end).Nodes)
+	require.Equal(t, "3 logs, 18 December 2026, UTC", a.Basis)
 
 	i := slices.IndexFunc(a.Report, func(p recording.Passage) bool { return p.Kind == recording.Incident })
 	want, err := read(t, files).Script(0, logs.Options{})

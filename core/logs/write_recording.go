@@ -16,7 +16,7 @@ func (r *Reader) Recordings(o Options) []*recording.Recording {
 	var all []*recording.Recording
 	for _, s := range r.analyse() {
 		if s.isReportable() {
-			all = append(all, s.newRecording(o))
+			all = append(all, s.record(o).out)
 		}
 	}
 	return all
@@ -48,7 +48,8 @@ type recorder struct {
 	lastLedTerm   map[core.NodeID]core.Term // the term that each node led last
 }
 
-func (an *analysis) newRecording(o Options) *recording.Recording {
+// record turns the analysis into moments.
+func (an *analysis) record(o Options) *recorder {
 	defer an.anonymise(o)()
 	r := &recorder{
 		analysis: an, options: o, files: an.fileNames(o), out: &recording.Recording{}, replaying: map[*member]bool{},
@@ -71,7 +72,24 @@ func (an *analysis) newRecording(o Options) *recording.Recording {
 			q.Arrived = len(r.out.Moments)
 		}
 	}
-	return r.out
+	return r
+}
+
+// addEnd appends a moment for the end of the logs, at which nothing changes.
+func (r *recorder) addEnd() {
+	if len(r.out.Moments) == 0 {
+		return
+	}
+	last := r.out.Moments[len(r.out.Moments)-1]
+	n := last.Mark.Node
+	end := recording.Moment{At: max(last.At, core.Time(r.end-r.first)), Clock: r.formatTimeAmong(r.reader.analyses, r.end, true), Sentence: "The logs end.", State: r.states[n-1]}
+	end.Mark = r.mark(n, end.State, end.State)
+	for i := range r.out.Requests {
+		if q := &r.out.Requests[i]; q.Arrived == len(r.out.Moments) {
+			q.Arrived++ // It never did.
+		}
+	}
+	r.out.Moments = append(r.out.Moments, end)
 }
 
 // timelineEvents returns all events of the timeline, sorted by time.

@@ -1,34 +1,23 @@
 package e2e_test
 
 import (
-	"encoding/base64"
 	"net/url"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"glassraft/tools/internal/browser"
 )
 
 // dropLogs drops all logs of a cluster on the page at once.
 func (p *page) dropLogs(pattern string) {
 	p.t.Helper()
-	names, err := filepath.Glob(filepath.Join("../../core/logs/testdata", pattern))
+	script, err := browser.DropScript(filepath.Join("../../core/logs/testdata", pattern))
 	require.NoError(p.t, err)
-	require.NotEmpty(p.t, names)
-	add := ""
-	for _, name := range names {
-		content, err := os.ReadFile(name)
-		require.NoError(p.t, err)
-		add += `dataTransfer.items.add(new File([Uint8Array.from(atob("` + base64.StdEncoding.EncodeToString(content) + `"), (letter) => letter.charCodeAt(0))], ` + quoted(p.t, filepath.Base(name)) + `));`
-	}
-	evaluate[any](p, `(() => {
-		const dataTransfer = new DataTransfer();
-		`+add+`
-		`+query(testID("stage"))+`.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
-	})()`)
+	evaluate[any](p, script)
 }
 
 // An engineer on call drops the logs, reads what happened, and steps through it. No data leaves the page.
@@ -40,8 +29,12 @@ func TestLogsAreDropped(t *testing.T) {
 	p.dropLogs("leader-killed/*.gz")
 	p.WaitUntil(t, query(testID("report"))+" !== null || "+query(testID("error"))+" !== null")
 	require.False(t, p.exists("error"), "the page shows an error")
-	report := p.text("report")
-	require.Contains(t, report, "The leader, etcd-2, stopped suddenly, so the cluster had no leader for 1.4 s.")
+	require.Contains(t, p.text("report"), "etcd-2")
+	require.Contains(t, p.text("chart"), "leads term 3")
+	require.Equal(t, "The logs end.", p.text("why"))
+
+	p.press("passage") // the verdict
+	require.True(t, p.exists("quotes"))
 	require.Equal(t, "etcd-2 stops.", p.text("why"))
 	require.Equal(t, "16:06:15.340", strings.TrimSpace(p.text("time")))
 
@@ -49,6 +42,12 @@ func TestLogsAreDropped(t *testing.T) {
 	require.NotEqual(t, "etcd-2 stops.", p.text("why"))
 	p.press("back")
 	require.Equal(t, "etcd-2 stops.", p.text("why"))
+
+	p.press("logs-closer")
+	require.False(t, p.exists("report"))
+	require.Equal(t, "etcd-2 stops.", p.text("why"))
+	p.press("tab.report")
+	require.True(t, p.exists("report"))
 
 	own, err := url.Parse(p.URL)
 	require.NoError(t, err)
@@ -76,13 +75,14 @@ func TestSlowLogsOfAnotherIncidentAreAdded(t *testing.T) {
 			p := openPage(t, viewport(size[0], size[1]))
 			p.dropLogs("slow-disk/*.gz")
 			p.WaitUntil(t, query(testID("report"))+" !== null || "+query(testID("error"))+" !== null")
-			require.Contains(t, p.text("report"), "At least 4 writes through etcd-1 failed between 16:08:26 and 16:08:43.")
-			top := query(testID("report")) + ".getBoundingClientRect().top"
-			evaluate[any](p, query(testID("report"))+".lastElementChild.scrollIntoView()")
+			require.Contains(t, p.text("evidence"), "16:08:24.065")
+			require.LessOrEqual(t, evaluate[int64](p, "document.documentElement.scrollWidth"), size[0], "the page must not scroll sideways")
+			top := query(testID("logs-copy")) + ".getBoundingClientRect().top"
+			evaluate[any](p, query(testID("evidence"))+".lastElementChild.scrollIntoView()")
 			require.Negative(t, evaluate[float64](p, top))
 			p.dropLogs("cut-off-no-prevote/*.gz")
 			p.WaitUntil(t, query(testID("notice"))+"?.textContent.includes('16:06')")
-			require.Contains(t, p.text("report"), "because etcd-3 came back with a higher term")
+			require.Contains(t, p.text("report"), "higher term")
 			begins := evaluate[float64](p, top)
 			require.True(t, begins > 0 && begins < float64(size[1]), "the top of a new report must be in view, not at %v", begins)
 		})
@@ -97,7 +97,7 @@ func TestLogsAreDroppedOneAfterTheOther(t *testing.T) {
 		p.dropLogs("leader-killed/" + member + ".log.gz")
 	}
 	p.WaitUntil(t, query(testID("report"))+" !== null || "+query(testID("error"))+" !== null")
-	require.Contains(t, p.text("report"), "in 3 files")
+	require.Contains(t, p.text("report"), "3 logs")
 	p.requireHealthy()
 }
 

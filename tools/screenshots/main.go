@@ -166,10 +166,28 @@ func takeScreenshot(browser context.Context, url string, s scenario, v viewport)
 	if err := chromedp.Do(tab, chromedp.EmulateViewport(v.width, v.height, options...), chromedp.Navigate(url)); err != nil {
 		return nil, err
 	}
-	script := "(async () => { await glassraft.ready; " + s.script +
+	open, err := openLogsScript(tab, s.logs)
+	if err != nil {
+		return nil, err
+	}
+	script := "(async () => { await glassraft.ready; " + open + s.script +
 		"; await new Promise((done) => setTimeout(done, 1500)); return true; })()"
 	if _, err := chromedp.Run(tab, chromedp.Evaluate[bool](script, chromedp.EvalAwaitPromise)); err != nil {
 		return nil, err
 	}
 	return chromedp.Run(tab, chromedp.CaptureScreenshot())
+}
+
+// openLogsScript returns JavaScript that opens the logs in a folder of samples, and waits for the report. Without a folder, it
+// returns "".
+func openLogsScript(ctx context.Context, folder string) (string, error) {
+	if folder == "" {
+		return "", nil
+	}
+	root, err := site.Root(ctx)
+	if err != nil {
+		return "", err
+	}
+	drop, err := browser.DropScript(filepath.Join(root, "core", "logs", "testdata", folder, "*.gz"))
+	return drop + `; while (!document.querySelector('[data-testid="report"], [data-testid="error"]')) await new Promise(requestAnimationFrame);`, err
 }

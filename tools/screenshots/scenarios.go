@@ -5,6 +5,7 @@ type scenario struct {
 	name   string
 	link   string // the part of the page's address after the #; may be empty
 	script string // JavaScript that runs once the page is ready; may be empty
+	logs   string // a folder in core/logs/testdata whose logs are opened before the script runs; may be empty
 }
 
 // clickJS defines click, which clicks an element, and soon, which waits until the click
@@ -58,6 +59,9 @@ var scenarios = []scenario{
 	{name: "rule-off", script: `
 		glassraft.load("glassraft 1\nconfig without=majority-vote\nadd-nodes 5 voters=(1,2,3,4,5)\npartition 1,2 | 3,4,5\ncampaign 1\ncampaign 3\nstabilize\n");`},
 	{name: "intro", script: clickJS + `glassraft.pause(); click("tour"); await new Promise((done) => setTimeout(done, 16_000));`},
+	{name: "report", logs: "slow-disk"},
+	{name: "report-no-start", logs: "troubles/wal-damaged-3.4"},
+	{name: "report-moment", logs: "leader-killed", script: clickJS + `click("passage"); await soon(); click("logs-closer");`},
 	{name: "lesson", link: "lesson.one-copy.6"},
 	{name: "question", link: "lesson.two-leaders.4"},
 	{name: "wrong-answer", link: "lesson.one-copy.2", script: clickJS + `await soon(); click("lesson-choice"); await soon(); click("lesson-next"); await soon();`},

@@ -17,6 +17,7 @@ import (
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
+	"glassraft/wasm/app/logview"
 	"glassraft/wasm/app/panels"
 	"glassraft/wasm/app/session"
 	"glassraft/wasm/app/stage"
@@ -72,8 +73,8 @@ func TestLogsLieOverTheRun(t *testing.T) {
 	require.NoError(t, m.Update(app.LogsRead{Answer: answer(t, "leader-killed/*.gz")}))
 	require.Equal(t, panels.TabReport, m.Panels.Tab)
 	require.Equal(t, "etcd-1", m.Session.Frame.Nodes[0].Name)
-	require.Equal(t, "etcd-2 stops.", m.Session.Explanation.Sentence, "the page begins with the trouble")
-	require.False(t, m.Session.Frame.Nodes[1].Up)
+	require.Equal(t, "The logs end.", m.Session.Explanation.Sentence)
+	require.Equal(t, "leader", m.Session.Frame.Nodes[0].Role)
 	require.Equal(t, saved, m.Autosave.Bytes(), "the run is still there")
 
 	press(t, m, action.CloseLogs)
@@ -84,6 +85,8 @@ func TestLogsLieOverTheRun(t *testing.T) {
 func TestSteppingThroughLogs(t *testing.T) {
 	t.Parallel()
 	m := withLogs(t, "leader-killed/*.gz")
+	click(t, m, action.ShowEvidence, "1")
+	require.Equal(t, "etcd-2 stops.", m.Session.Explanation.Sentence, "the verdict is about this")
 	crash := m.Session.Frame.Event
 	press(t, m, action.Next)
 	require.Equal(t, crash+1, m.Session.Frame.Event)
@@ -123,6 +126,10 @@ func TestSteppingThroughLogs(t *testing.T) {
 	require.False(t, m.Session.Playing)
 	require.Equal(t, m.Session.Total(), m.Session.Frame.Event)
 	require.Empty(t, m.Notices.Output)
+
+	press(t, m, action.Play)
+	require.True(t, m.Session.Playing)
+	require.Equal(t, crash, m.Session.Frame.Event, "from the end, it plays the trouble again")
 }
 
 // A click on a sentence shows its lines and the moment that it is about.
@@ -163,13 +170,14 @@ func TestNothingCanBeChangedInLogs(t *testing.T) {
 func TestPlayingAnElectionOfLogsAgain(t *testing.T) {
 	t.Parallel()
 	m := withLogs(t, "leader-killed/*.gz")
-	click(t, m, action.SimulateElection, passage(t, m, "16:06:15.340 no leader"))
+	playable := slices.IndexFunc(m.LogView.Report(), func(p recording.Passage) bool { return p.Script != "" })
+	click(t, m, action.SimulateElection, strconv.Itoa(playable+1))
 	require.False(t, m.LogView.IsOpen())
 	require.True(t, m.Lessons.IsOpen())
 	require.Contains(t, m.Lessons.Player().Text(), "title S1 wins, as etcd-1 won term 3")
 	require.Equal(t, action.ReopenLogs, m.Notices.Banner.Buttons[0].Act.ID)
 	press(t, m, action.ReopenLogs)
-	require.Equal(t, "etcd-2 stops.", m.Session.Explanation.Sentence)
+	require.True(t, m.LogView.IsOpen())
 	require.Empty(t, m.Notices.Banner.Text)
 	press(t, m, action.CloseLogs)
 	require.True(t, m.Lessons.IsOpen(), "the script is still there")
@@ -189,19 +197,19 @@ func TestTheReportOfAddedLogsIsShown(t *testing.T) {
 	t.Parallel()
 	m := withLogs(t, "slow-disk/*.gz")
 	require.Empty(t, m.Notices.Output)
-	passage(t, m, "because a write to the disk of its leader, etcd-1")
+	passage(t, m, "16:08:24.065")
 
 	both := answer(t, "slow-disk/*.gz", "cut-off-no-prevote-3.6/*.gz")
 	require.NoError(t, m.Update(app.LogsRead{Answer: both}))
-	passage(t, m, "because etcd-2 came back with a higher term")
+	require.Equal(t, "This is the report of 16:12. To read another one, press its time above the report.", m.Notices.Output)
+	click(t, m, action.ShowEvidence, "1")
 	require.Equal(t, "etcd-3 hears of term 12 from etcd-2.", m.Session.Explanation.Sentence, "the summary is about this")
 	require.Equal(t, "16:12", m.LogView.Label(m.LogView.Cluster()))
-	require.Equal(t, "This is the report of 16:12. To read another one, press its time above the report.", m.Notices.Output)
 
 	old := 3 - m.LogView.Cluster()
 	require.Equal(t, "16:08", m.LogView.Label(old))
 	click(t, m, action.ShowCluster, strconv.Itoa(old))
-	passage(t, m, "because a write to the disk of its leader, etcd-1")
+	passage(t, m, "16:08:24.065")
 	require.NoError(t, m.Update(app.LogsRead{Answer: both}))
 	require.Equal(t, old, m.LogView.Cluster(), "nothing is new")
 }
@@ -214,10 +222,10 @@ func TestReportsOfDifferentDaysNameThem(t *testing.T) {
 	require.Equal(t, []string{"18 Dec 16:07", "21 Dec 14:29"}, []string{m.LogView.Label(1), m.LogView.Label(2)}, "by time")
 	require.Contains(t, m.Notices.Output, "This is the report of 18 Dec 16:07.")
 	click(t, m, action.ShowCluster, "2")
+	click(t, m, action.ShowEvidence, "1")
 	require.Equal(t, "etcd-3 is told to stop.", m.Session.Explanation.Sentence, "not the handovers before")
 	require.Equal(t, "21 Dec 14:29:49.608", m.LogView.Clock(m.Session.Frame.Event))
 	require.Equal(t, "14:29:49.608", m.LogView.TimeOfDay(m.Session.Frame.Event))
-	passage(t, m, "etcd-3 was told to stop while etcd-2 was down, so no write could succeed for 6.6 s.")
 }
 
 func TestClustersOfTheSameMinuteHaveDifferentLabels(t *testing.T) {
@@ -238,8 +246,8 @@ func TestReportsAreCopied(t *testing.T) {
 	press(t, m, action.CopyAnonymousReport)
 	requests := m.Window.TakeRequests()
 	require.Len(t, requests, 2)
-	require.Contains(t, requests[0].(browser.Copy).Text, "The leader, etcd-2, stopped suddenly")
-	require.Contains(t, requests[1].(browser.Copy).Text, "The leader, S2, stopped suddenly")
+	require.Contains(t, requests[0].(browser.Copy).Text, "etcd-2")
+	require.Contains(t, requests[1].(browser.Copy).Text, "S2")
 	require.NotContains(t, requests[1].(browser.Copy).Text, "etcd-2")
 	require.Contains(t, requests[1].(browser.Copy).Text, "It had its own vote and that of S3. [S1:97 S3:85]")
 	for _, e := range requests {
@@ -256,8 +264,15 @@ func TestReportsLeadToMore(t *testing.T) {
 	m := withLogs(t, "leader-killed/*.gz")
 	m.Window.Address = "https://example.org/"
 	m.Window.TakeRequests()
-	click(t, m, action.ReadMore, passage(t, m, "--election-timeout sets how long"))
-	require.Equal(t, []browser.Request{browser.OpenPage{Address: "https://etcd.io/docs/latest/tuning/"}}, m.Window.TakeRequests())
+	accounts, err := recording.Decode(answer(t, "leader-killed/*.gz"))
+	require.NoError(t, err)
+	accounts[0].Report = append(accounts[0].Report[:1], recording.Passage{Kind: recording.Step, Link: "https://etcd.io/docs/", Lesson: "lesson.prevote"})
+	require.NoError(t, m.Update(app.LogsRead{Answer: recording.Encode(accounts)}))
+	click(t, m, action.ReadMore, "2")
+	click(t, m, action.ReadMore, "2"+logview.LessonSuffix)
+	require.Equal(t, []browser.Request{
+		browser.OpenPage{Address: "https://etcd.io/docs/"}, browser.OpenPage{Address: "https://example.org/#lesson.prevote"},
+	}, m.Window.TakeRequests())
 	require.Error(t, m.Update(app.Act{ID: action.ReadMore, Arg: "1"}))
 }
 

@@ -20,7 +20,7 @@ func setPageAttributes(b *builder, m *app.Model) {
 		"data-tall", when(isPanelTall(m), "yes"), "data-wide", when(!partsToShow(m).logs && !m.Intro.IsOpen(), "yes"),
 		"data-course", when(m.Navigation.ShowsCourse(), "yes"),
 		"data-challenge", when(m.Challenges.IsOpen(), either(m.Challenges.IsQuiz(), "quiz", "yes")),
-		"data-new", when(m.Navigation.OffersIntro(), "yes"), "data-logs", when(m.LogView.IsOpen(), "yes"), "data-lanes", when(hasLanesBelow(m), "yes"),
+		"data-new", when(m.Navigation.OffersIntro(), "yes"), "data-logs", when(m.LogView.IsOpen(), "yes"), "data-report", reportState(m), "data-lanes", when(hasLanesBelow(m), "yes"),
 		"data-rows", strconv.Itoa(min(len(m.Session.Frame.Nodes), phoneLogRowsMax)))
 }
 

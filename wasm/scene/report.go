@@ -1,73 +1,211 @@
 package scene
 
 import (
-	"fmt"
+	"strconv"
 	"strings"
 
 	"glassraft/core/logs/recording"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/logview"
+	"glassraft/wasm/app/panels"
 	"glassraft/wasm/english"
 )
 
-// drawReport draws the report about a real cluster. A click on a sentence shows the lines that prove it.
+// showsReport reports whether the report about a real cluster fills the page. The other tabs look closer at one moment of its logs.
+func showsReport(m *app.Model) bool {
+	return m.LogView.IsOpen() && m.Panels.Tab == panels.TabReport && !m.Appearance.Presenting && !m.Navigation.ShowsCourse()
+}
+
+// reportState returns the value of data-report: "picture" or "text" for a report with or without the cluster's picture.
+func reportState(m *app.Model) string {
+	if !showsReport(m) {
+		return ""
+	}
+	return either(m.LogView.HasPicture(), "picture", "text")
+}
+
+// drawReport draws the report: the verdict, what to do now, and the evidence.
 func drawReport(b *builder, m *app.Model) {
-	if !m.LogView.IsOpen() {
+	if !showsReport(m) {
 		return
 	}
-	b.addGroup("report.all", [3]int{m.Session.Generation, m.LogView.Cluster(), m.LogView.Passage}, func() {
-		b.add(RootReport, "report.all", "div")
-		bar := b.add("report.all", "report.bar", "div", "class", "bar", "data-in-view", fmt.Sprint(m.Session.Generation)) // Scroll to the top when another report opens.
-		for _, id := range []action.ID{action.CopyReport, action.CopyAnonymousReport, action.CloseLogs} {
-			drawActionButton(b, bar, m, id, "")
+	stamp := [4]uint64{uint64(m.Session.Generation), uint64(m.LogView.Cluster()), uint64(m.LogView.Passage), m.LogView.Opened}
+	report, top := m.LogView.Report(), 0 // top is the number of passages above the evidence
+	for i, p := range report {
+		if p.Kind == recording.Summary || p.Kind == recording.Step {
+			top = i + 1
 		}
-		if of := m.LogView.Clusters(); of > 1 {
-			for i := range of {
-				b.text(bar, fmt.Sprintf("report.cluster.%d", i+1), "button", m.LogView.Label(i+1), "type", "button",
-					"title", "The report of this time", "data-act", string(action.ShowCluster), "data-arg", fmt.Sprint(i+1), "aria-pressed", fmt.Sprint(m.LogView.Cluster() == i+1))
-			}
-		}
-		b.text("report.all", "report.hint", "p", "Click a sentence to see the lines that prove it; a grey one follows from others. Nothing has left this browser. Drop more logs to add them.", "class", "hint")
-		b.add("report.all", "report.words", "div", "translate", "no", "data-testid", "report")
-		for i, p := range m.LogView.Report() {
-			drawPassage(b, m, i+1, p)
-		}
+	}
+	b.addGroup("report.top", stamp, func() {
+		b.add(RootReport, "report.top", "div", "class", "top", "data-testid", "report", "data-page", strconv.Itoa(m.Session.Generation))
+		drawReportBar(b, m)
+		drawReportSummary(b, m, report[:top])
+		drawAdvice(b, report[:top])
+	})
+	b.addGroup("report.closer", true, func() {
+		b.text(RootCloser, "report.closer", "button", "Look closer", "type", "button", "class", "more", "title", "Show every event, and what is known of each member",
+			"data-act", string(action.ShowTab), "data-arg", panels.TabWhy, "data-testid", "logs-closer")
+	})
+	drawChart(b, m)
+	b.addGroup("report.rest", stamp, func() {
+		b.add(RootIncidents, "report.rest", "div", "translate", "no", "data-testid", "evidence")
+		drawSections(b, m, top)
 	})
 }
 
-// passageClasses holds the CSS class of each kind of passage in a report.
-var passageClasses = [...]string{
-	recording.Summary: "sentence", recording.Section: "section", recording.Incident: "incident",
-	recording.Sentence: "claim", recording.Point: "claim point", recording.Note: "hint", recording.Step: "claim point",
+// drawReportBar draws the line above the verdict.
+func drawReportBar(b *builder, m *app.Model) {
+	bar := b.add("report.top", "report.bar", "div", "class", "bar")
+	line := b.add(bar, "report.basis", "p")
+	b.text(line, "report.name", "b", "Verdict")
+	b.text(line, "report.logs", "span", m.LogView.Basis(), "translate", "no")
+	b.text(line, "report.private", "span", "nothing has left this browser")
+	if of := m.LogView.Clusters(); of > 1 {
+		group := b.add(bar, "report.clusters", "div", "class", "clusters", "role", "group", "aria-label", "Reports")
+		for i := 1; i <= of; i++ {
+			b.text(group, "report.cluster."+strconv.Itoa(i), "button", m.LogView.Label(i), "type", "button", "title", "The report of this time",
+				"data-act", string(action.ShowCluster), "data-arg", strconv.Itoa(i), "aria-pressed", strconv.FormatBool(m.LogView.Cluster() == i))
+		}
+	}
+	drawActionButton(b, bar, m, action.CopyReport, "")
+	drawActionButton(b, bar, m, action.CopyAnonymousReport, "")
+	drawActionButton(b, bar, m, action.CloseLogs, "Close")
 }
 
-// drawPassage draws a sentence or a heading of the report and, if it is expanded, the log lines that prove it.
-func drawPassage(b *builder, m *app.Model, number int, p recording.Passage) {
-	key, arg := fmt.Sprintf("report.%d", number), fmt.Sprint(number)
-	class, open := passageClasses[p.Kind]+when(p.Guess, " guess"), m.LogView.Passage == number
-	switch {
-	case p.Kind == recording.Section:
-		b.text("report.words", key, "h3", p.Text)
-		return
-	case len(p.Lines) > 0 || p.Kind == recording.Incident:
-		drawTextWithCode(b, "report.words", key, "button", p.Text, "type", "button", "class", class, "aria-expanded", when(len(p.Lines) > 0, fmt.Sprint(open)),
-			"data-act", string(action.ShowEvidence), "data-arg", arg, "data-testid", "passage")
-	default:
-		drawTextWithCode(b, "report.words", key, "p", p.Text, "class", class)
+// verdictLengthLong is the number of bytes above which a verdict gets smaller type.
+const verdictLengthLong = 110
+
+// drawReportSummary draws the verdict, then the sentences that have a status, and then the others.
+func drawReportSummary(b *builder, m *app.Model, passages recording.Report) {
+	const words = "report.summary"
+	b.add("report.top", words, "div", "class", "finding", "translate", "no")
+	if len(passages) > 0 {
+		headline := b.add(words, "report.headline", "h2", "class", when(len(passages[0].Text) > verdictLengthLong, "long"))
+		drawSentence(b, m, headline, 1, "")
+		drawQuotes(b, m, words, 1)
 	}
-	if p.Script != "" {
-		b.text("report.words", key+".play", "button", "Try it in a simulation", "type", "button", "class", "more", "title", "Repeat this election with the real library", "data-act", string(action.SimulateElection), "data-arg", arg, "data-testid", "logs-play")
-	}
-	if p.Link != "" || p.Lesson != "" {
-		label := "The lesson about it"
-		if p.Link != "" {
-			label = "etcd’s documentation"
+	chips := b.add(words, "report.chips", "div", "class", "chips")
+	for i, p := range passages {
+		switch works := p.Status == recording.Working; {
+		case i == 0 || p.Kind != recording.Summary:
+		case p.Status == recording.NoStatus:
+			drawSentence(b, m, words, i+1, "gist")
+			drawQuotes(b, m, words, i+1)
+		default:
+			chip := b.add(chips, passageKey(p, i+1)+".chip", "p", "class", "chip "+either(works, "working", "risk"))
+			b.text(chip, chip+".status", "b", either(works, "Working: ", "Still a risk: "))
+			drawSentence(b, m, chip, i+1, "")
+			drawQuotes(b, m, chips, i+1)
 		}
-		b.text("report.words", key+".more", "button", label, "type", "button", "class", "more", "data-act", string(action.ReadMore), "data-arg", arg, "data-testid", "logs-more")
 	}
-	if open && len(p.Lines) > 0 {
-		drawEvidence(b, m, key, p.Lines)
+	if len(passages) > 0 {
+		drawPassageLinks(b, words, 1, passages[0])
 	}
+}
+
+// drawAdvice draws the numbered steps. The first sentence of a step is its title.
+func drawAdvice(b *builder, passages recording.Report) {
+	list := ""
+	for i, p := range passages {
+		if p.Kind != recording.Step {
+			continue
+		}
+		if list == "" {
+			box := b.add("report.top", "report.advice", "div", "class", "advice", "translate", "no")
+			b.text(box, "report.advice.title", "h2", passages[max(i-1, 0)].Text)
+			list = b.add(box, "report.steps", "ol")
+		}
+		key := b.add(list, passageKey(p, i+1), "li")
+		title, rest := cutSentence(p.Text)
+		drawTextWithCode(b, key, key+".title", "strong", title)
+		body := b.add(key, key+".body", "p")
+		drawTextWithCode(b, body, key+".text", "span", rest)
+		drawPassageLinks(b, body, i+1, p)
+	}
+}
+
+// cutSentence cuts a text after its first sentence. A full stop between backticks ends no sentence.
+func cutSentence(text string) (first, rest string) {
+	for i := range len(text) {
+		if strings.HasPrefix(text[i:], ". ") && strings.Count(text[:i], "`")%2 == 0 {
+			return text[:i+1], text[i+2:] + " "
+		}
+	}
+	return text, ""
+}
+
+// drawSections draws the passages from an index on: the incidents, and then the other sections.
+func drawSections(b *builder, m *app.Model, from int) {
+	report, section, opened := m.LogView.Report(), "report.rest", false
+	for i := from; i < len(report); i++ {
+		p, key := report[i], passageKey(report[i], i+1)
+		switch p.Kind {
+		case recording.Section:
+			if i+1 == len(report) || report[i+1].Kind != recording.Incident { // The incidents are the evidence, and need no other title.
+				section = b.add("report.rest", key, "div", "class", "section")
+				b.text(section, key+".title", "h3", p.Text)
+			}
+		case recording.Incident:
+			opened = m.LogView.IsOpened(i + 1)
+			section = drawIncident(b, report[i:], i+1, opened)
+		case recording.Note:
+			drawTextWithCode(b, "report.rest", key, "p", p.Text, "class", "hint")
+		default:
+			if p.Kind != recording.Sentence || opened {
+				drawSentence(b, m, section, i+1, "claim")
+				drawQuotes(b, m, section, i+1)
+			}
+		}
+	}
+}
+
+// drawIncident draws the row of the incident that the passages begin with, and returns the element for its sentences.
+func drawIncident(b *builder, passages recording.Report, number int, opened bool) string {
+	p, key, lines := passages[0], passageKey(passages[0], number), 0
+	for i := 1; i < len(passages) && passages[i].Kind == recording.Sentence; i++ {
+		lines += len(passages[i].Lines)
+	}
+	row := b.add("report.rest", key+".row", "div", "class", "incident"+when(p.When == "", " timeless"))
+	b.add(row, key, "button", "type", "button", "aria-expanded", strconv.FormatBool(opened), "data-act", string(action.ShowEvidence), "data-arg", strconv.Itoa(number), "data-testid", "incident")
+	b.text(key, key+".when", "span", p.When+" ", "class", "clock-time")
+	drawTextWithCode(b, key, key+".title", "span", strings.TrimPrefix(p.Text, p.When+" "), "class", "what")
+	drawPassageLinks(b, row, number, p)
+	if lines > 0 && p.Script == "" {
+		b.text(row, key+".count", "span", english.Count(lines, "line"), "class", "hint")
+	}
+	return b.add(row, key+".sentences", "div", "class", "sentences")
+}
+
+// passageKey returns the key of a passage's element. It has the kind, because a key must not move to another group when another
+// report opens.
+func passageKey(p recording.Passage, number int) string {
+	return "report." + strconv.Itoa(number) + "." + strconv.Itoa(int(p.Kind))
+}
+
+// drawSentence draws a sentence of the report. If it cites lines, it is a button that shows them.
+func drawSentence(b *builder, m *app.Model, parent string, number int, class string) {
+	p := m.LogView.Report()[number-1]
+	key := passageKey(p, number)
+	class = strings.TrimSpace(class + " statement" + when(p.Guess, " guess"))
+	if len(p.Lines) == 0 {
+		drawTextWithCode(b, parent, key, "span", p.Text, "class", class)
+		return
+	}
+	drawTextWithCode(b, parent, key, "button", p.Text, "type", "button", "class", class, "aria-expanded", strconv.FormatBool(m.LogView.Passage == number),
+		"data-act", string(action.ShowEvidence), "data-arg", strconv.Itoa(number), "data-testid", "passage")
+}
+
+// drawPassageLinks draws the buttons that lead from a passage to documentation, a lesson and a simulation.
+func drawPassageLinks(b *builder, parent string, number int, p recording.Passage) {
+	link := func(target, label string, id action.ID, suffix string) {
+		if arg := strconv.Itoa(number) + suffix; target != "" {
+			b.text(parent, passageKey(p, number)+"."+string(id)+suffix, "button", label, "type", "button", "class", "more", "data-act", string(id), "data-arg", arg, "data-testid", string(id))
+		}
+	}
+	link(p.Link, "etcd’s documentation", action.ReadMore, "")
+	link(p.Lesson, "The lesson about it", action.ReadMore, logview.LessonSuffix)
+	link(p.Script, "Try it in a simulation", action.SimulateElection, "")
 }
 
 // drawTextWithCode adds an element with text, in which the parts between backticks are set as code.
@@ -79,47 +217,34 @@ func drawTextWithCode(b *builder, parent, key, tag, text string, pairs ...string
 	}
 	b.add(parent, key, tag, pairs...)
 	for i, part := range parts {
-		b.text(key, fmt.Sprintf("%s.part.%d", key, i), [2]string{"span", "code"}[i%2], part)
+		b.text(key, key+".part."+strconv.Itoa(i), either(i%2 == 0, "span", "code"), part)
 	}
 }
 
-// drawEvidence quotes the log lines that prove a passage.
-func drawEvidence(b *builder, m *app.Model, key string, lines []recording.Line) {
-	const shownMax = 12
-	list := b.add("report.words", key+".lines", "div", "class", "quotes", "data-testid", "quotes")
-	for i, l := range lines[:min(len(lines), shownMax)] {
-		line := fmt.Sprintf("%s.line.%d", key, i)
-		b.text(list, line+".place", "p", l.String(), "class", "hint")
-		b.text(list, line, "pre", m.LogView.Quote(l))
-	}
-	if more := len(lines) - shownMax; more > 0 {
-		b.text(list, key+".rest", "p", "and "+english.Count(more, "more line"), "class", "hint")
-	}
-}
+// quotedLinesMax limits the lines that are shown for one sentence.
+const quotedLinesMax = 12
 
-// logCommands are the shell commands that save etcd's logs, for each way of running it.
-var logCommands = []struct{ where, command string }{
-	{"systemd", `journalctl -u etcd --since "1 hour ago" > etcd-1.txt`},
-	{"Kubernetes", "kubectl logs -n kube-system etcd-host1 > etcd-1.txt"},
-	{"Kubernetes, before the last restart", "kubectl logs -n kube-system --previous etcd-host1 > etcd-1-before.txt"},
-	{"Docker", "docker logs etcd > etcd-1.txt 2>&1"},
-}
-
-// drawOpenLogsDialog explains how to open the logs of a real cluster.
-func drawOpenLogsDialog(b *builder, m *app.Model) {
-	b.addGroup("card", nil, func() {
-		drawDialogHeader(b, "What happened in your etcd cluster?", "Drop the logs of its members anywhere on this page, or paste them. One log is often enough; several explain more. This browser reads them, and nothing leaves it.")
-		row := b.add("card", "logs.ways", "div", "class", "beside")
-		drawActionButton(b, row, m, action.OpenFile, "Choose the logs …")
-		if a, _ := m.Dispatcher.ByID(action.ReopenLogs); a.Enabled() {
-			drawActionButton(b, row, m, a.ID, "")
+// drawQuotes quotes the lines that prove a passage, if the user has asked for them. A sentence of an incident otherwise shows
+// the message of its first line.
+func drawQuotes(b *builder, m *app.Model, parent string, number int) {
+	p := m.LogView.Report()[number-1]
+	key, open := passageKey(p, number), m.LogView.Passage == number
+	if len(p.Lines) == 0 || !open && p.Kind != recording.Sentence {
+		return
+	}
+	list, shown := b.add(parent, key+".lines", "div", "class", "quotes"+when(!open, " brief"), "data-testid", when(open, "quotes")), p.Lines[:1]
+	if open {
+		shown = p.Lines[:min(len(p.Lines), quotedLinesMax)]
+	}
+	for i, l := range shown {
+		line, text := key+".line."+strconv.Itoa(i), m.LogView.Quote(l)
+		if at := strings.Index(text, `"msg":`); at >= 0 && !open {
+			text = strings.TrimSuffix(text[at:], "}")
 		}
-		b.text("card", "logs.how", "h3", "How to get them, from a few minutes before the trouble")
-		for i, w := range logCommands {
-			key := fmt.Sprintf("logs.way.%d", i)
-			b.text("card", key, "p", w.where, "class", "hint")
-			b.text("card", key+".command", "code", w.command, "class", "line")
-		}
-		drawDialogFooter(b, "")
-	})
+		b.text(list, line+".place", "span", l.String())
+		b.text(list, line, "code", text)
+	}
+	if more := len(p.Lines) - len(shown); more > 0 {
+		b.text(list, key+".rest", "span", "and "+english.Count(more, "more line"), "class", "rest")
+	}
 }

@@ -14,6 +14,7 @@ import (
 	"glassraft/core/logs/recording"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
+	"glassraft/wasm/app/stage"
 	"glassraft/wasm/scene"
 )
 
@@ -55,10 +56,10 @@ func TestReportShowsTheLinesOfASentence(t *testing.T) {
 	t.Parallel()
 	m := withLogs(t, "leader-killed/*.gz")
 	s := scene.Draw(m)
-	require.Contains(t, textsOf(s, "passage"), "16:06:15.340 no leader for 1.4 s")
+	require.NotEmpty(t, textsOf(s, "incident"))
 	require.Empty(t, textsOf(s, "quotes"))
 	for i, p := range m.LogView.Report() {
-		if strings.Contains(p.Text, "won term 3") {
+		if p.Kind == recording.Sentence && strings.Contains(p.Text, "won term 3") {
 			require.NoError(t, m.Update(app.Act{ID: action.ShowEvidence, Arg: strconv.Itoa(i + 1)}))
 		}
 	}
@@ -68,20 +69,20 @@ func TestReportShowsTheLinesOfASentence(t *testing.T) {
 	var quoted string
 	for _, e := range s.All() {
 		if strings.HasSuffix(e.Key, ".line.0") {
-			quoted = e.Text
+			quoted += e.Text
 		}
 	}
-	require.Contains(t, quoted, "became leader at term 3")
+	require.Regexp(t, `"level":[^}]*became leader at term 3`, quoted, "the whole line")
 }
 
-// The panel keeps its place while the user reads, so a new report has to ask for its beginning.
+// The page keeps its place while the user reads, so a new report has to ask for its beginning.
 func TestNewReportsBeginAtTheirTop(t *testing.T) {
 	t.Parallel()
 	m := withLogs(t, "leader-killed/*.gz")
 	top := func() string {
-		bar, ok := find(scene.Draw(m), "report.bar")
+		e, ok := find(scene.Draw(m), "report.top")
 		require.True(t, ok)
-		return attr(bar, "data-in-view")
+		return attr(e, "data-page")
 	}
 	first := top()
 	require.NoError(t, m.Update(app.Act{ID: action.ShowEvidence, Arg: "1"}))
@@ -139,12 +140,12 @@ func TestReportShowsTextFromLogsAsCode(t *testing.T) {
 	require.NoError(t, m.Update(app.LogsRead{Answer: recording.Encode(accounts)}))
 	var code []string
 	for _, e := range scene.Draw(m).All() {
-		require.NotContains(t, e.Text, "`")
-		if e.Tag == "code" && strings.HasPrefix(e.Key, "report.") {
+		require.NotContains(t, e.Text, "`", e.Key)
+		if e.Tag == "code" && strings.HasPrefix(e.Key, "report.") && strings.HasPrefix(e.Text, "<b>") {
 			code = append(code, e.Text)
 		}
 	}
-	require.Equal(t, []string{`<b>\x60\u202e index.html#a`}, code)
+	require.Contains(t, code, `<b>\x60\u202e index.html#a`)
 	require.Contains(t, m.LogView.Text(false, "https://example.org/"), "`"+code[0]+"`", "only the report's own links lead to the page")
 }
 
@@ -156,10 +157,13 @@ func TestReportWithoutMembers(t *testing.T) {
 	require.NoError(t, err)
 	m := page(t, 3)
 	require.NoError(t, m.Update(app.LogsRead{Answer: recording.Encode(accounts)}))
-	scene.Draw(m)
-	for i := range m.LogView.Report() {
+	body, _ := find(scene.Draw(m), scene.RootPage)
+	require.Equal(t, "text", attr(body, "data-report"), "no picture")
+	_, hasChart := find(scene.Draw(m), "chart.shapes")
+	require.False(t, hasChart)
+	for i, p := range m.LogView.Report() {
 		require.NoError(t, m.Update(app.Act{ID: action.ShowEvidence, Arg: strconv.Itoa(i + 1)}))
-		if m.LogView.Report()[i].Lines != nil {
+		if p.Lines != nil && p.Kind != recording.Sentence {
 			require.Len(t, textsOf(scene.Draw(m), "quotes"), 1)
 		}
 	}
@@ -169,5 +173,75 @@ func TestReportWithoutMembers(t *testing.T) {
 			require.NotPanics(t, func() { _ = m.Update(app.Act{ID: a.ID}); scene.Draw(m) }, a.ID)
 			require.NoError(t, m.Update(app.LogsRead{Answer: recording.Encode(accounts)}))
 		}
+	}
+}
+
+// withAccount returns a page with an account that has no moments.
+func withAccount(t *testing.T, accounts ...*recording.Account) *app.Model {
+	t.Helper()
+	for _, a := range accounts {
+		a.Recording = &recording.Recording{}
+	}
+	m := page(t, 3)
+	require.NoError(t, m.Update(app.LogsRead{Answer: recording.Encode(accounts)}))
+	return m
+}
+
+// textsWithClass returns the texts of the elements with a tag whose class contains a word.
+func textsWithClass(s scene.Scene, tag, word string) (texts []string) {
+	for _, e := range s.All() {
+		if e.Tag == tag && strings.Contains(attr(e, "class"), word) && (strings.HasPrefix(e.Key, "report.") || strings.HasPrefix(e.Key, "chart.")) {
+			texts = append(texts, e.Text)
+		}
+	}
+	return texts
+}
+
+func TestReportHasAVerdictChipsAndSteps(t *testing.T) {
+	t.Parallel()
+	s := scene.Draw(withAccount(t, &recording.Account{Report: recording.Report{
+		{Kind: recording.Summary, Text: "a failed.", Status: recording.Risk},
+		{Kind: recording.Summary, Text: "Writes failed."},
+		{Kind: recording.Summary, Text: "b leads.", Status: recording.Working},
+		{Kind: recording.Summary, Text: "a is down.", Status: recording.Risk},
+		{Kind: recording.Section, Text: "What to do now"},
+		{Kind: recording.Step, Text: "Start a. Then wait.", Link: "https://etcd.io/", Lesson: "lesson.prevote"},
+		{Kind: recording.Step, Text: "Search for `one. two` in 3.5. It helps."},
+		{Kind: recording.Step, Text: "Wait."},
+	}}))
+	require.Equal(t, []string{"a failed.", "Writes failed.", "b leads.", "a is down."}, textsWithClass(s, "span", "statement"))
+	require.Equal(t, []string{"Verdict", "Working: ", "Still a risk: "}, textsWithClass(s, "b", ""))
+	require.Equal(t, []string{"Start a.", "", "Wait."}, textsWithClass(s, "strong", ""))
+	require.Subset(t, textsWithClass(s, "span", ""), []string{"Then wait. ", " in 3.5.", "It helps. "})
+	require.Len(t, textsOf(s, "logs-more"), 2)
+}
+
+// A patch cannot move an element to another group.
+func TestReportsOfDifferentLengthsShareNoKeysAcrossGroups(t *testing.T) {
+	t.Parallel()
+	summary, point := recording.Passage{Kind: recording.Summary, Text: "a"}, recording.Passage{Kind: recording.Point, Text: "b"}
+	m := withAccount(t, &recording.Account{Report: recording.Report{summary, summary}}, &recording.Account{Report: recording.Report{summary, point}})
+	groupOf := map[string]string{}
+	for _, cluster := range []string{"1", "2"} {
+		require.NoError(t, m.Update(app.Act{ID: action.ShowCluster, Arg: cluster}))
+		for _, g := range scene.Draw(m) {
+			for _, e := range g.Elements {
+				require.Contains(t, []string{"", g.Key()}, groupOf[e.Key], e.Key)
+				groupOf[e.Key] = g.Key()
+			}
+		}
+	}
+}
+
+func TestChartLabelsGiveWayInANarrowWindow(t *testing.T) {
+	t.Parallel()
+	m := withAccount(t, &recording.Account{Chart: recording.Chart{To: 100, Rows: []string{"a"}, Shapes: []recording.Shape{
+		{Kind: recording.Leadership, To: 20, Term: 2, Labels: []string{"leads term 2", "term 2"}},
+		{Kind: recording.Tick, Row: 1, From: 50, To: 50, Labels: []string{"10:00:00"}},
+		{Kind: recording.Tick, Row: 1, From: 60, To: 60, Labels: []string{"10:00:01"}},
+	}}})
+	for width, want := range map[float64][]string{1200: {"a", "leads term 2", "10:00:00", "10:00:01"}, 340: {"a", "term 2", "10:00:00"}} {
+		require.NoError(t, m.Update(app.Resize{Root: scene.RootChart, Size: stage.Size{Width: width}}))
+		require.Equal(t, want, textsWithClass(scene.Draw(m), "svg:text", ""), width)
 	}
 }

@@ -90,8 +90,11 @@ const (
 	RootReference      = "reference"
 	RootScript         = "script"
 	RootLesson         = "lesson"
-	RootReport         = "report"
-	RootStrip          = "strip" // the SVG of the timeline in the footer
+	RootReport         = "report"    // the verdict and the advice
+	RootCloser         = "closer"    // next to the report's picture of the cluster
+	RootChart          = "chart"     // the SVG of the report's timeline
+	RootIncidents      = "incidents" // the rest of the report
+	RootStrip          = "strip"     // the SVG of the timeline in the footer
 	RootStripFirst     = "strip.first"
 	RootStripLast      = "strip.last"
 	RootLanesButton    = "lanes.button"

@@ -21,7 +21,7 @@ var rootKeys = []string{
 	scene.RootCourse, scene.RootHeadline, scene.RootFigure, scene.RootLessonContents, scene.RootToolbar, scene.RootClock, scene.RootLessonTabs, scene.RootCluster,
 	scene.RootStage, scene.RootLinks, scene.RootNodes, scene.RootMessages, scene.RootOverlay, scene.RootContext,
 	scene.RootLogs, scene.RootLogHead, scene.RootLogBody, scene.RootLogPan, scene.RootWhy, scene.RootTabs, scene.RootNext, scene.RootInspector, scene.RootReference,
-	scene.RootScript, scene.RootLesson, scene.RootReport, scene.RootTimeline, scene.RootLanes, scene.RootTracks, scene.RootCursor, scene.RootScrub,
+	scene.RootScript, scene.RootLesson, scene.RootReport, scene.RootCloser, scene.RootChart, scene.RootIncidents, scene.RootTimeline, scene.RootLanes, scene.RootTracks, scene.RootCursor, scene.RootScrub,
 	scene.RootStory, scene.RootStoryEarlier, scene.RootStoryLater, scene.RootStrip, scene.RootStripFirst, scene.RootStripLast, scene.RootLanesButton,
 	scene.RootTimelineNote, scene.RootTimelineTools, scene.RootDialog, scene.RootForm, scene.RootTask, scene.RootChallengePanel, scene.RootQuiz, scene.RootMoveList,
 }

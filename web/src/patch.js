@@ -11,7 +11,7 @@ import { translate, translatedAttributes } from "./translate.js";
 const svgNamespace = "http://www.w3.org/2000/svg";
 const svgPrefix = "svg:";
 const tags = new Set((
-  "div span p button table thead tbody tr th td caption dl dt dd ul li h2 h3 strong code pre label input " +
+  "div span p button table thead tbody tr th td caption dl dt dd ul ol li h2 h3 strong code pre label input " +
   "select option details summary b kbd textarea progress svg:svg svg:g svg:circle svg:path svg:line svg:rect svg:text " +
   "svg:title svg:polygon"
 ).split(" "));
@@ -111,8 +111,8 @@ const queueScrollAndFocus = (element, name) => {
     pageChanged = true;
   }
 };
-// Another page starts at its top. If the focus went away with the old page, the main region gets it, so that the keyboard and a
-// screen reader continue there.
+// Another page starts at its top. If the focus went away or was hidden with the old page, the main region gets it, so that the
+// keyboard and a screen reader continue there.
 const flushPageChange = () => {
   if (!pageChanged) {
     return;
@@ -120,7 +120,8 @@ const flushPageChange = () => {
   pageChanged = false;
   scrollTo(0, 0);
   const main = document.querySelector("main");
-  if (main !== null && document.activeElement === document.body) {
+  const focused = document.activeElement;
+  if (main !== null && (focused === document.body || focused?.getClientRects().length === 0)) {
     main.tabIndex = -1;
     main.addEventListener("blur", () => main.removeAttribute("tabindex"), { once: true });
     main.focus({ preventScroll: true });

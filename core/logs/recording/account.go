@@ -4,7 +4,9 @@ package recording
 // logs.
 type Account struct {
 	Recording *Recording
-	Report    Report
+	Report    Report // with flags, metrics and commands between backticks, like the quotations
+	Basis     string // what the report is based on: "3 logs, 18 December 2026, UTC"
+	Chart     Chart
 	Text      string  // the report as text
 	Anonymous string  // the report as text, without the names of members, hosts and files
 	Quotes    []Quote // the lines that the report and the moments cite

@@ -4,8 +4,8 @@
 // It doesn't read logs; package logs does, and makes a Recording of them. This package is separate and
 // small, because the page needs it in its main program.
 //
-// Read recording.go (Moment, State and Frame), report.go (the report's text), account.go (both
-// together) and encode.go (accounts as bytes).
+// Read recording.go (Moment, State and Frame), report.go (the report's text), chart.go (its
+// timeline), account.go (all of these together) and encode.go (accounts as bytes).
 //
 //	for i := range r.Moments {
 //		fmt.Println(r.Moments[i].Clock, r.Moments[i].Sentence)

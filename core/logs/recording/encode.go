@@ -27,7 +27,7 @@ func Decode(bytes []byte) ([]*Account, error) {
 		return nil, ErrDamaged
 	}
 	for _, a := range accounts {
-		if !a.Recording.isValid() {
+		if !a.Recording.isValid() || !a.Chart.isValid() {
 			return nil, ErrDamaged
 		}
 	}
@@ -53,6 +53,8 @@ func (c *codec) account(a **Account) {
 	codeList(c, &r.Moments, c.moment)
 	codeList(c, &r.Requests, c.request)
 	codeList(c, (*[]Passage)(&(*a).Report), c.passage)
+	c.text(&(*a).Basis)
+	c.chart(&(*a).Chart)
 	c.text(&(*a).Text)
 	c.text(&(*a).Anonymous)
 	codeList(c, &(*a).Quotes, func(q *Quote) { c.line(&q.Line); c.text(&q.Text) })
@@ -107,6 +109,23 @@ func (c *codec) passage(p *Passage) {
 	c.text(&p.Link)
 	c.text(&p.Lesson)
 	c.text(&p.Script)
+}
+
+func (c *codec) chart(chart *Chart) {
+	codeNumber(c, &chart.From)
+	codeNumber(c, &chart.To)
+	codeList(c, &chart.Rows, c.text)
+	codeList(c, &chart.Shapes, c.shape)
+}
+
+func (c *codec) shape(s *Shape) {
+	codeNumber(c, &s.Kind)
+	codeNumber(c, &s.Row)
+	codeNumber(c, &s.From)
+	codeNumber(c, &s.To)
+	codeNumber(c, &s.Term)
+	c.text(&s.Title)
+	codeList(c, &s.Labels, c.text)
 }
 
 func (c *codec) line(l *Line) {

@@ -31,6 +31,10 @@ func small() *recording.Account {
 			{Kind: recording.Summary, Text: "b stands.", When: "10:00:00", Status: recording.Risk},
 			{Kind: recording.Point, Text: "Look.", Guess: true, Lines: []recording.Line{line}, Link: "l", Lesson: "m", Script: "s"},
 		},
+		Basis: "1 log",
+		Chart: recording.Chart{From: -5, To: 9, Rows: []string{"b"}, Shapes: []recording.Shape{
+			{Kind: recording.Leadership, From: -5, To: 9, Term: 7, Title: "b leads", Labels: []string{"leads"}}, {Kind: recording.Tick, Row: 1},
+		}},
 		Text:      "b stands.",
 		Anonymous: "S2 stands.",
 		Quotes:    []recording.Quote{{Line: line, Text: "became candidate"}},
@@ -64,6 +68,20 @@ func TestDecodeRefusesWhatDoesNotExist(t *testing.T) {
 			_, err := recording.Decode(recording.Encode([]*recording.Account{a}))
 			require.ErrorIs(t, err, recording.ErrDamaged)
 		})
+	}
+}
+
+func TestDecodeRefusesChartsThatCannotBeDrawn(t *testing.T) {
+	t.Parallel()
+	for name, damage := range map[string]func(*recording.Chart){
+		"an unknown row":  func(c *recording.Chart) { c.Shapes[0].Row = 2 },
+		"an unknown kind": func(c *recording.Chart) { c.Shapes[0].Kind = recording.Tick + 1 },
+		"no time":         func(c *recording.Chart) { c.To = c.From },
+	} {
+		a := small()
+		damage(&a.Chart)
+		_, err := recording.Decode(recording.Encode([]*recording.Account{a}))
+		require.ErrorIs(t, err, recording.ErrDamaged, name)
 	}
 }
 

@@ -2,7 +2,12 @@
 
 package a11y_test
 
-import "fmt"
+import (
+	"fmt"
+	"path/filepath"
+
+	"glassraft/tools/internal/browser"
+)
 
 // view is a state of the page to check. steps is JavaScript that leads to it, using
 // only what a user or an embedder could do. marker is the data-testid of an element that
@@ -104,6 +109,10 @@ var views = []view{
 		const homework = "glassraft 1\ntitle Homework\nchallenge Elect S1.\nadd-nodes 1 voters=(1)\nreach S1 wins | leader = S1\nallow campaign any\n", dataTransfer = new DataTransfer();
 		for (const [name, text] of Object.entries({ homework, a: homework + "result Student A\n  campaign 1\n", b: homework + "result Student B\n", c: "#result1.90.cut" })) dataTransfer.items.add(new File([text], name + ".txt"));
 		document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));`},
+	{"report", fresh, "quotes", dropLogs("slow-disk") + `await click("passage");`},
+	{"two reports", fresh, "chart", dropLogs("two-of-three-down", "troubles/wal-damaged-3.4")},
+	{"a moment of logs", fresh, "tab.report", dropLogs("leader-killed") + `await click("logs-closer");`},
+	{"report on an excerpt", fresh, "evidence", `glassraft.pause(); await paste('{"level":"warn","caller":"wal/wal.go:1","ts":"2026-03-02T10:00:00Z","msg":"slow fdatasync","took":"1.5s"}');`},
 	{"busy cluster", "", "message", `await busy();`},
 	{"node", "", "crash", `await busy(); await click("node.2");`},
 	{"message", "", "drop", `await busy(); await key("m");`},
@@ -171,6 +180,18 @@ const answerQuiz = `for (const n of [0, 10, 20]) await click("quiz-choice." + n)
 // solveTwoTimer solves the challenge two-timer, wherever an earlier view has left it.
 const solveTwoTimer = `await seen("challenge"); if (!id("challenge-restart").ariaDisabled) await key("Home");
 	for (const move of ["campaign 1", "campaign 3", "deliver 1>2", "deliver 3>2", "deliver 2>1", "deliver 2>3"]) glassraft.do(move);`
+
+// dropLogs returns a script that drops the logs of some sample clusters on the page.
+func dropLogs(folders ...string) string {
+	for i, folder := range folders {
+		folders[i] = filepath.Join("../../../core/logs/testdata", folder, "*.gz")
+	}
+	script, err := browser.DropScript(folders...)
+	if err != nil {
+		panic(err)
+	}
+	return `glassraft.pause(); ` + script + `; await seen("evidence");`
+}
 
 // splitLogs returns a script that shows logs with a slab, a lid, a wall and a conflict.
 func splitLogs(nodes int) string {

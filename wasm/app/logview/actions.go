@@ -29,7 +29,7 @@ func (m *Model) Actions() []action.Action {
 			Do:      action.Simple(func() { m.window.Send(browser.Copy{Text: m.Text(false, m.window.Address)}) }),
 		},
 		{
-			ID: action.CopyAnonymousReport, Label: "Copy it without names", Help: "Copy the report without the names of members, hosts and files",
+			ID: action.CopyAnonymousReport, Label: "Copy without names", Help: "Copy the report without the names of members, hosts and files",
 			Enabled: m.IsOpen,
 			Do:      action.Simple(func() { m.window.Send(browser.Copy{Text: m.Text(true, m.window.Address)}) }),
 		},

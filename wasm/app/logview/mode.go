@@ -13,6 +13,7 @@ type Mode struct {
 	session.FreePlay
 
 	reports *Reports
+	session *session.Model
 
 	coveredMode      session.Mode
 	coveredTimeline  timeline.View
@@ -26,10 +27,18 @@ func (*Mode) Name() session.ModeName { return session.ModeLogs }
 // Savepoint saves the covered mode, which can change once the logs are closed. The fields of Mode never change.
 func (l *Mode) Savepoint() func() { return l.coveredMode.Savepoint() }
 
-// Intercept refuses the actions that need a simulated cluster.
-func (*Mode) Intercept(a *action.Action, _ string) (bool, error) {
+// Intercept refuses the actions that need a simulated cluster. At the end of the logs, where a report opens, Play goes back to
+// the trouble first or, if there was none, to the start.
+func (l *Mode) Intercept(a *action.Action, _ string) (bool, error) {
 	if a.Commands != nil || a.NeedsRun {
 		return true, session.ErrRecorded
+	}
+	if total := l.reports.Total(); a.ID == action.Play && !l.session.Playing && l.session.Frame.Event == total {
+		from := l.reports.FirstIncident()
+		if from == total {
+			from = 0
+		}
+		return false, l.session.SeekIndex(from)
 	}
 	return false, nil
 }

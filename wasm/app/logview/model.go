@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"glassraft/core/logs/recording"
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 	"glassraft/wasm/app/dialog"
@@ -83,7 +84,7 @@ func (m *Model) UncoverRun() {
 	}
 }
 
-// showCluster shows the chosen cluster, at its first incident. If no logs are open yet, it first saves the state of the run's view.
+// showCluster shows the report of the chosen cluster, at the end of its logs. If no logs are open yet, it first saves the state of the run's view.
 func (m *Model) showCluster() error {
 	mode, open := m.session.Mode().(*Mode)
 	if !open {
@@ -92,7 +93,7 @@ func (m *Model) showCluster() error {
 		}
 		m.session.Pause()
 		mode = &Mode{
-			reports:     &m.Reports,
+			reports: &m.Reports, session: m.session,
 			coveredMode: m.session.Mode(), coveredTimeline: m.timeline.View, coveredSelection: m.panels.Selection, coveredTab: m.panels.Tab,
 		}
 	}
@@ -102,7 +103,8 @@ func (m *Model) showCluster() error {
 	m.panels.Restore(panels.TabReport, panels.Selection{})
 	m.dialogs.Close()
 	m.dialogs.CloseMenu()
-	return m.session.SeekIndex(m.FirstIncident())
+	m.openMainIncident()
+	return m.session.SeekIndex(m.Total())
 }
 
 func (m *Model) chooseCluster(cluster int) error {
@@ -134,18 +136,23 @@ func (m *Model) parsePassage(text string) (int, error) {
 	return n, nil
 }
 
-// toggleEvidence shows the lines behind a sentence of the report, and goes to the event that it is about. A
-// second click hides the lines.
+// toggleEvidence shows the sentences of an incident or the lines behind a sentence, and goes to the event that it is about. A
+// second click hides them.
 func (m *Model) toggleEvidence(text string) error {
 	n, err := m.parsePassage(text)
 	switch {
 	case err != nil:
 		return err
+	case m.Report()[n-1].Kind == recording.Incident:
+		if m.Opened ^= m.incidentBit(n); !m.IsOpened(n) {
+			return nil
+		}
 	case m.Passage == n:
 		m.Passage = 0
 		return nil
+	default:
+		m.Passage = n
 	}
-	m.Passage = n
 	if event := m.EventOf(n); event > 0 {
 		return m.session.SeekIndex(event)
 	}
@@ -170,14 +177,18 @@ func (m *Model) simulateElection(text string) error {
 	return nil
 }
 
+// LessonSuffix follows the number of a passage in the argument of action.ReadMore, to prefer its lesson to its link.
+const LessonSuffix = ".lesson"
+
 // readMore opens the page or the lesson that a passage names, in a new tab, so that the report stays open.
 func (m *Model) readMore(text string) error {
+	text, wantsLesson := strings.CutSuffix(text, LessonSuffix)
 	n, err := m.parsePassage(text)
 	if err != nil {
 		return err
 	}
 	switch p := m.Report()[n-1]; {
-	case strings.HasPrefix(p.Link, "https://etcd.io/"):
+	case !wantsLesson && strings.HasPrefix(p.Link, "https://etcd.io/"):
 		m.window.Send(browser.OpenPage{Address: p.Link})
 	case p.Lesson != "":
 		m.window.Send(browser.OpenPage{Address: m.window.Link(p.Lesson)})

@@ -94,6 +94,24 @@ func TestOpeningAndClosingLogsPausesAndClearsTheView(t *testing.T) {
 	require.Empty(t, page.Notices.Output)
 }
 
+func TestIncidentsOpenIndependently(t *testing.T) {
+	t.Parallel()
+	page, m := withLogs(t)
+	report := recording.Report{
+		{Kind: recording.Summary, Lines: lines(2)},
+		{Kind: recording.Incident}, {Kind: recording.Sentence, Lines: lines(1)},
+		{Kind: recording.Incident}, {Kind: recording.Sentence, Lines: lines(2)},
+	}
+	require.NoError(t, m.Open(recording.Encode([]*recording.Account{account(report, "", "", "")}), ""))
+	state := func() []any { return []any{m.IsOpened(2), m.IsOpened(4), page.Session.Frame.Event} }
+	require.Equal(t, []any{false, true, 3}, state(), "the verdict's incident, at the end of the logs")
+	require.NoError(t, page.Do(t, m.Actions(), action.ShowEvidence, "2"))
+	require.Equal(t, []any{true, true, 1}, state())
+	require.NoError(t, page.Do(t, m.Actions(), action.ShowEvidence, "4"))
+	require.Equal(t, []any{true, false, 1}, state())
+	require.Equal(t, []int{0, 1, 1, 3}, []int{m.EventAt(9), m.EventAt(10), m.EventAt(19), m.EventAt(99)})
+}
+
 func TestClicksInAReportNeedTheirTarget(t *testing.T) {
 	t.Parallel()
 	page, m := withLogs(t)

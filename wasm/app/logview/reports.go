@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"sort"
 	"strings"
 
+	"glassraft/core"
 	"glassraft/core/logs/recording"
 	"glassraft/core/view"
 )
@@ -13,7 +15,8 @@ import (
 // Reports holds what is known from the logs that the user has opened last, for one or more clusters. The zero value has none.
 // Events count from 1, and 0 is the time before the first.
 type Reports struct {
-	Passage int // the passage of the report whose lines are shown, from 1; 0 if none is
+	Passage int    // the passage of the report whose lines are shown, from 1; 0 if none is
+	Opened  uint64 // the incidents that show their sentences; see incidentBit
 
 	accounts []*recording.Account
 	labels   []string // a display name for each cluster
@@ -76,7 +79,7 @@ func (m *Reports) Choose(cluster int) bool {
 	if cluster < 1 || cluster > len(m.accounts) {
 		return false
 	}
-	m.chosen, m.Passage = cluster-1, 0
+	m.chosen = cluster - 1
 	return true
 }
 
@@ -84,6 +87,55 @@ func (m *Reports) account() *recording.Account { return m.accounts[m.chosen] }
 
 // Report returns the report about the cluster.
 func (m *Reports) Report() recording.Report { return m.account().Report }
+
+// Basis says what the report is based on.
+func (m *Reports) Basis() string { return m.account().Basis }
+
+// Chart returns the report's timeline.
+func (m *Reports) Chart() *recording.Chart { return &m.account().Chart }
+
+// HasPicture reports whether the logs say enough about any member for a picture of the cluster.
+func (m *Reports) HasPicture() bool {
+	moments := m.account().Recording.Moments
+	for i := range moments {
+		if moments[i].State.KnowsRole {
+			return true
+		}
+	}
+	return false
+}
+
+// EventAt returns the last event at or before a time of the chart, or 0 if there is none.
+func (m *Reports) EventAt(at core.Time) int {
+	moments := m.account().Recording.Moments
+	return sort.Search(len(moments), func(i int) bool { return moments[i].At > at })
+}
+
+// IsOpened reports whether the incident with the title in a passage shows its sentences.
+func (m *Reports) IsOpened(passage int) bool { return m.Opened&m.incidentBit(passage) != 0 }
+
+// incidentBit returns the bit in Opened of the incident that a passage belongs to. A report has fewer incidents than Opened has bits.
+func (m *Reports) incidentBit(passage int) uint64 {
+	bit := uint64(1)
+	for _, p := range m.Report()[:passage] {
+		if p.Kind == recording.Incident {
+			bit <<= 1
+		}
+	}
+	return bit
+}
+
+// openMainIncident closes everything but the incident that cites the verdict's first line, or else the first incident.
+func (m *Reports) openMainIncident() {
+	m.Passage, m.Opened = 0, 1<<1
+	report := m.Report()
+	for i, p := range report {
+		if p.Kind == recording.Sentence && len(report[0].Lines) > 0 && slices.Contains(p.Lines, report[0].Lines[0]) {
+			m.Opened = m.incidentBit(i)
+			return
+		}
+	}
+}
 
 // Text returns the report as text. If anonymous is set, it omits the names of members, hosts and files. Links to lessons use the
 // URL page.
@@ -162,7 +214,7 @@ func (m *Reports) EventOf(passage int) int {
 	return 0
 }
 
-// FirstIncident returns the event that the page shows first. That is the one that the summary explains, or else the
+// FirstIncident returns the event that a cluster is named after. That is the one that the summary explains, or else the
 // first of all incidents, or the last event if there was no trouble.
 func (m *Reports) FirstIncident() int {
 	report, first := m.Report(), m.Total()

@@ -1,0 +1,35 @@
+package scene
+
+import (
+	"fmt"
+
+	"glassraft/wasm/app"
+	"glassraft/wasm/app/action"
+)
+
+// logCommands are the shell commands that save etcd's logs, for each way of running it.
+var logCommands = []struct{ where, command string }{
+	{"systemd", `journalctl -u etcd --since "1 hour ago" > etcd-1.txt`},
+	{"Kubernetes", "kubectl logs -n kube-system etcd-host1 > etcd-1.txt"},
+	{"Kubernetes, before the last restart", "kubectl logs -n kube-system --previous etcd-host1 > etcd-1-before.txt"},
+	{"Docker", "docker logs etcd > etcd-1.txt 2>&1"},
+}
+
+// drawOpenLogsDialog explains how to open the logs of a real cluster.
+func drawOpenLogsDialog(b *builder, m *app.Model) {
+	b.addGroup("card", nil, func() {
+		drawDialogHeader(b, "What happened in your etcd cluster?", "Drop the logs of its members anywhere on this page, or paste them. One log is often enough; several explain more. This browser reads them, and nothing leaves it.")
+		row := b.add("card", "logs.ways", "div", "class", "beside")
+		drawActionButton(b, row, m, action.OpenFile, "Choose the logs …")
+		if a, _ := m.Dispatcher.ByID(action.ReopenLogs); a.Enabled() {
+			drawActionButton(b, row, m, a.ID, "")
+		}
+		b.text("card", "logs.how", "h3", "How to get them, from a few minutes before the trouble")
+		for i, w := range logCommands {
+			key := fmt.Sprintf("logs.way.%d", i)
+			b.text("card", key, "p", w.where, "class", "hint")
+			b.text("card", key+".command", "code", w.command, "class", "line")
+		}
+		drawDialogFooter(b, "")
+	})
+}
