@@ -23,11 +23,11 @@ var faults = []scenario{
 	{name: "slow-disk", run: slowDisk, want: want{"slow-disk", `disk of MEMBER was slow`, `wal_fsync_duration`, anyStopped + "|" + leaderLost}},
 	{name: "slow-requests", run: slowRequests, want: want{"slow-requests", `slow on MEMBER`, `(?i)request`, anyStopped + `|disk of MEMBER was slow`}},
 
-	{name: "alone-from-the-start", run: aloneFromTheStart, want: want{"no-majority", `MEMBER.*refused`, `OTHER`, anyStopped + `|lost its leader|--election-timeout`}},
+	{name: "alone-from-the-start", run: aloneFromTheStart, want: want{"no-majority", `OTHER and OTHER refused.*MEMBER`, `OTHER`, anyStopped + `|lost its leader|--election-timeout`}},
 	{name: "two-of-three-down", run: twoOfThreeDown, want: want{"no-majority", `OTHER.*OTHER`, `OTHER and OTHER`, `MEMBER,? stopped|` + stillLeads}},
 	{
 		name: "added-member-never-starts", run: addedMemberNeverStarts,
-		want: want{"added-member-missing", `added`, `force-new-cluster`, anyStopped + `|connections broke|` + stillLeads},
+		want: want{"added-member-missing", `Adding.*majority`, `force-new-cluster`, anyStopped + `|connections broke|` + stillLeads},
 	},
 
 	{
@@ -47,7 +47,7 @@ var faults = []scenario{
 	{name: "database-lost", run: databaseLost, want: want{"database-missing", `MEMBER could not start.*missing`, replaceAfterBackup, onlyOneFell}},
 	{
 		name: "removed-member-restarts", run: removedMemberRestarts,
-		want: want{"member-removed", `MEMBER had been removed`, `^Make a backup.*member add`, onlyOneFell + `|Out of memory|Bring back`},
+		want: want{"member-removed", `MEMBER had been removed`, `^Make a backup.*member add`, onlyOneFell + `|Out of memory|` + bringBack},
 	},
 	{
 		name: "data-lost-started-as-new", run: dataLost("new"),
@@ -55,7 +55,7 @@ var faults = []scenario{
 	},
 	{
 		name: "data-lost-started-as-existing", run: dataLost("existing"),
-		want: want{"raft-log-lost", `MEMBER.*(lacked|lost).*(entries|data)`, replaceAfterBackup, onlyOneFell},
+		want: want{"raft-log-lost", `MEMBER.*log entries`, replaceAfterBackup, onlyOneFell},
 	},
 	{
 		name: "cluster-id-mismatch", run: clusterIDMismatch,
