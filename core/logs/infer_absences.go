@@ -51,8 +51,11 @@ func (a *absence) stopEvidence() *fact.Fact {
 // collectPeerReports collects the other members' lines about their connections to each member. It
 // ignores a process that is shutting down, which reports all its peers as lost, and failures that are no sign of an absence.
 func (an *analysis) collectPeerReports() {
-	stopping := map[fact.ID]bool{}
+	stopping, removed := map[fact.ID]bool{}, an.removalTimes()
 	for _, f := range an.facts {
+		if at, is := removed[f.Member]; is && isLoss(f) && f.At > at-an.electionTimeout {
+			continue
+		}
 		switch f.Kind {
 		case fact.Signal, fact.Closing, fact.FatalError:
 			stopping[f.Member] = true
@@ -63,6 +66,18 @@ func (an *analysis) collectPeerReports() {
 			m.peerReports = append(m.peerReports, f)
 		}
 	}
+}
+
+// removalTimes returns when members first logged that they were removed. Their peers close all connections to them, which they may
+// notice a moment earlier.
+func (an *analysis) removalTimes() map[fact.ID]record.Time {
+	times := map[fact.ID]record.Time{}
+	for _, f := range slices.Backward(an.facts) {
+		if f.Kind == fact.RemovedMember && f.Peer == f.Member || f.Sign > 0 && f.Cause().ID == "member-removed" {
+			times[f.Member] = f.At
+		}
+	}
+	return times
 }
 
 // isLoss reports whether a fact may mean that its peer is down or cut off.

@@ -55,3 +55,16 @@ func TestOneVoterIsLeft(t *testing.T) {
 `
 	require.Contains(t, explain(t, read(t, all), logs.Options{}), "09:42:00.202 S1 was removed.**\n- From then on, the cluster had one voter. [")
 }
+
+func TestRemovedMemberDoesNotTakeItsPeersForStopped(t *testing.T) {
+	t.Parallel()
+	const lines = `2020-03-14 09:39:00.000000 I | raft: raft.node: a1a2a3a4a5a6a7a8 elected leader b1b2b3b4b5b6b7b8 at term 2
+2020-03-14 09:40:00.100000 W | rafthttp: failed to read b1b2b3b4b5b6b7b8 on stream Message (EOF)
+2020-03-14 09:40:00.110000 W | rafthttp: failed to dial b1b2b3b4b5b6b7b8 on stream Message (the member has been permanently removed from the cluster)
+2020-03-14 09:40:00.120000 E | etcdserver: the member has been permanently removed from the cluster
+`
+	text := explain(t, read(t, []log{{"etcd.log", lines}}), logs.Options{})
+	require.Contains(t, text, "S1 had been removed")
+	require.NotContains(t, text, "S2 stopped")
+	require.NotContains(t, text, "lost its leader")
+}
