@@ -29,11 +29,19 @@ func Accounts(sources []Source) ([]*recording.Account, error) {
 	}
 	if len(all) == 0 {
 		errs := append(r.readErrors, r.noLogs...)
-		return nil, errors.Join(append(errs[:min(len(errs), listedReadErrorsMax)], ErrNoRaft)...)
+		if errs = errs[:min(len(errs), listedReadErrorsMax)]; len(errs) > 0 && len(r.files) == 0 {
+			return nil, unreadError{errors.Join(errs...)}
+		}
+		return nil, errors.Join(append(errs, ErrNoRaft)...)
 	}
 	addQuotes(all, sources, r.citedNames())
 	return all, nil
 }
+
+// unreadError says why no log could be read. It counts as ErrNoRaft, whose text would distract from the reason.
+type unreadError struct{ error }
+
+func (e unreadError) Unwrap() []error { return []error{e.error, ErrNoRaft} }
 
 // withUniqueNames gives each source a unique name without its folder: the logs of all members are often
 // called etcd.log.

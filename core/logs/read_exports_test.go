@@ -327,6 +327,8 @@ func TestFormsThatAreNotReadAreNamed(t *testing.T) {
 		require.True(t, logs.MayBeLog([]byte(content)), says)
 		_, err := logs.Accounts(sources([]log{{"a", content}}))
 		require.ErrorContains(t, err, says)
+		require.ErrorIs(t, err, logs.ErrNoRaft)
+		require.NotContains(t, err.Error(), "no line of etcd")
 	}
 	text := accounts(t, append(sample(t, "healthy-start/*"), log{"db", database}))[0].Text
 	require.Contains(t, text, "no trouble")

@@ -51,6 +51,16 @@ func TestMonthsInOtherLanguages(t *testing.T) {
 	}
 }
 
+func TestAnExportGivesItsTimeAndWriterToABareMessage(t *testing.T) {
+	t.Parallel()
+	for _, when := range []string{`"Mar 2, 2026 @ 10:00:01.250"`, "1772445601250", "1772445601.25", "1772445601250000000", "2026-03-02T11:00:01.25+01:00"} {
+		r := record.NewReader(strings.NewReader("@timestamp,host.name,message\n" + when + ",host3,8e9e05c52164694d became leader at term 2\n"))
+		require.True(t, r.Next(), when)
+		require.Equal(t, at("2026-03-02 10:00:01.25"), r.Record.At-r.Record.Zone, when)
+		require.Equal(t, "host3", r.Record.Writer, when)
+	}
+}
+
 // FuzzForms checks that any file can be read, and that Lines has the text for each number that a report may cite.
 func FuzzForms(f *testing.F) {
 	for _, seed := range []string{
@@ -59,6 +69,7 @@ func FuzzForms(f *testing.F) {
 		"sep=;\nlabels;Time;Line\n\"{pod=\"\"a\"\"}\";\"Dec 18, 2026 @ 16:06:05.123\";\"{\"\"log\"\":\"\"a\"\"}\n\"\n",
 		"2026-03-02T10:00:02Z {pod=\"etcd-1\", a=\"b\"} \x1b[31ma\x1b[m\r",
 		"déc.  3 10:00:03 h etcd[1]: a\n 3月 02 10:00:02 h etcd[1]: a\nmain.f()\n\ta.go:1\nMar  2 10:00:01 h etcd[1]: a\n",
+		strings.Repeat(`{"time":"2026-03-02T10:00:01Z","log":"a"}`+"\n"+`{"time":"2026-03-02T10:00:02Z","log":"b"}`+"\n", 4),
 		"PK\x05\x06" + strings.Repeat("\x00", 18), "BZh91AY&SY",
 	} {
 		f.Add(seed)
