@@ -32,7 +32,7 @@ func (s *strayFacts) note(rec *record.Record) {
 	fact.Match(rec, &r.fact)
 	r.noteWarning(rec, &r.fact, origin{len(r.files) - 1, noStream})
 	if r.fact.Kind == fact.FatalError || r.fact.Sign > 0 {
-		s.waiting = append(s.waiting, strayFact{r.fact, record.Record{Line: rec.Line, Writer: rec.Writer, At: rec.At, Zone: rec.Zone, Zoned: rec.Zoned}})
+		s.waiting = append(s.waiting, strayFact{r.fact, record.Record{Line: rec.Line, Writer: rec.Writer, At: rec.At, Zone: rec.Zone, Zoned: rec.Zoned, Coarse: rec.Coarse, NoYear: rec.NoYear}})
 	}
 	if len(s.waiting) == waitingStraysMax {
 		s.err = s.storeBefore(rec.Line + 1)

@@ -43,7 +43,7 @@ func (an *analysis) adoptProgram() {
 	}
 	slices.SortFunc(an.members, func(a, b *member) int { return cmp.Compare(a.id, b.id) })
 	for _, m := range an.members {
-		m.name = fmt.Sprintf("%s %d", p.member, m.id%memberNumbersLimit)
+		m.name, m.numbered = fmt.Sprintf("%s %d", p.member, m.id%memberNumbersLimit), false
 		if len(m.facts) > 0 && an.group().program == record.Cockroach {
 			if node := an.reader.streams[m.facts[0].Stream].writer; isName(node) {
 				m.name += " on " + node
@@ -84,18 +84,8 @@ func (w *reportWriter) adaptToProgram() {
 	for i := range out.Members {
 		out.Members[i].Text = strings.Replace(out.Members[i].Text, "are not etcd's", "are not about raft", 1)
 	}
-	hadAdvice := len(out.Next) > 0
-	out.Next = f.advice(out.Next)
-	if p := programs[g.program]; hadAdvice && (len(out.Causes) > 0 || len(w.gaps) > 0 || len(w.leaderships) == 0 || len(w.absences) > 0) {
-		i := slices.IndexFunc(out.Next, func(a Advice) bool { return strings.HasPrefix(a.Text, "Check that") && strings.Contains(a.Text, " run") })
-		if i < 0 {
-			i = min(len(out.Next), 1)
-			out.Next = slices.Insert(out.Next, i, Advice{Text: "Check that every member runs, and that the others can reach it."})
-		}
-		out.Next[i].Text = strings.TrimSpace(out.Next[i].Text + " " + p.status)
-	}
-	if len(w.membersWithoutLog()) > 0 && hadAdvice && !slices.ContainsFunc(out.Next, func(a Advice) bool { return strings.HasPrefix(a.Text, "Add the log") }) {
-		out.Next = append(out.Next, Advice{Text: "Add the logs of the other members from the same minutes."})
+	if len(out.Next) > 0 {
+		out.Next = w.addGeneralAdvice(f.advice(out.Next), f)
 	}
 	out.Summary = slices.Insert(out.Summary, min(len(out.Summary), 1), w.nameProgram(g))
 	if w.rank == 1 {
@@ -105,6 +95,30 @@ func (w *reportWriter) adaptToProgram() {
 		out.Unknown = append(out.Unknown, w.claim(nil, "The election timeout. Where a time depends on it, this report assumes %s.", formatDuration(w.electionTimeout)))
 	}
 	out.Unknown = append(out.Unknown, w.claim(nil, "Whether anything but raft is in trouble: this report does not explain the program's own messages."))
+}
+
+// addGeneralAdvice fills the gaps that the filter has left in the advice.
+func (w *reportWriter) addGeneralAdvice(next []Advice, f etcdFilter) []Advice {
+	collects := func(a Advice) bool {
+		return strings.HasPrefix(a.Text, "Add the log") || strings.HasPrefix(a.Text, "Collect")
+	}
+	check := slices.IndexFunc(next, func(a Advice) bool {
+		return strings.HasPrefix(a.Text, "Check that") && strings.Contains(a.Text, " run")
+	})
+	if _, open := w.unrest(); check < 0 && (open > 0 || len(w.gaps) > 0 || len(w.absences) > 0) {
+		check = min(len(next), 1)
+		next = slices.Insert(next, check, Advice{Text: "Check that every member runs, and that the others can reach it."})
+	}
+	if check >= 0 {
+		next[check].Text = strings.TrimSpace(next[check].Text + " " + programs[f.program].status)
+	}
+	if main := w.mainFindings(); len(main) > 0 && len(main[0].advice) > 0 && len(f.advice(main[0].advice)) == 0 && check < 0 {
+		next = slices.Insert(next, 0, Advice{Text: "Look this up in the program's own documentation. Back up its data before you repair or delete anything."})
+	}
+	if len(w.membersWithoutLog()) > 0 && !slices.ContainsFunc(next, collects) {
+		next = append(next, Advice{Text: "Add the logs of the other members from the same minutes."})
+	}
+	return next
 }
 
 // nameProgram says which program and which raft group a report is about.
@@ -149,122 +163,4 @@ func (w *reportWriter) summariseOtherGroups(p program) (all []Claim) {
 		all = append(all, w.claim(nil, "There are too many %s, so this report leaves out %s of further ones.", p.groups, english.CountInProse(n, "line")))
 	}
 	return all
-}
-
-// etcdFilter removes what only fits etcd from the text of a report.
-type etcdFilter struct{ program record.Program }
-
-// etcdTools are signs of a sentence about etcd's commands, flags, metrics, releases or usual hosts.
-var etcdTools = []string{
-	"etcdctl", "etcdutl", "etcd_", "ETCD_", " --", "`--", "(--", "-u etcd", "etcd.io", "/etcd", "etcd.yaml", "etcd.service", "kubeadm", "kubectl", "Kubernetes",
-	"etcd 2", "etcd 3", " 3.4 ", " 3.5 ", " 3.6 ", " 3.7 ", "2379", "2380", "etcd's documentation", "etcd's default",
-}
-
-// etcdProcedures are signs of advice that changes data or members. Each program has its own procedure for that.
-var etcdProcedures = []string{
-	"snapshot", "backup", "back up", "restore", "delet", "remov", "replace", "data folder", "member add", "defrag", "compact", "alarm", "quota", "wipe",
-	"empty", "new cluster", "move ", "add it", "add the member", "learner", "promot", "downgrad", "upgrad", "metric", "flag", "pre-vote",
-}
-
-func containsAnyOf(text string, phrases []string) bool {
-	return slices.ContainsFunc(phrases, func(phrase string) bool { return strings.Contains(text, phrase) })
-}
-
-// sentences splits a text after each full stop outside code spans. The parts keep their trailing space.
-func sentences(text string) (all []string) {
-	from, inCode := 0, false
-	for i := range len(text) {
-		if text[i] == '`' {
-			inCode = !inCode
-		} else if !inCode && text[i] == ' ' && i > 0 && text[i-1] == '.' {
-			all, from = append(all, text[from:i+1]), i+1
-		}
-	}
-	return append(all, text[from:])
-}
-
-// mapProse changes the parts of a text that are outside code spans.
-func mapProse(text string, change func(string) string) string {
-	parts := strings.Split(text, "`")
-	for i := 0; i < len(parts); i += 2 {
-		parts[i] = change(parts[i])
-	}
-	return strings.Join(parts, "`")
-}
-
-// reword puts the program in etcd's place, names settings without etcd's flags, and changes the phrases that claim more than another
-// program's raft lines can show.
-func (f etcdFilter) reword(text string) string {
-	pairs := []string{" --", " the setting ", " no etcd ", " nothing "}
-	name := programs[record.PD].name
-	if f.program.HasOwnServer() {
-		name = "the program"
-		pairs = append(pairs, "There was no trouble", "The raft lines show no trouble", "stopped suddenly", "stopped", ": its log ends without a word", "")
-	}
-	for _, end := range []string{" ", ".", ",", ":", "'s "} {
-		pairs = append(pairs, " etcd"+end, " "+name+end)
-	}
-	reworded := mapProse(" "+text, strings.NewReplacer(pairs...).Replace)[1:]
-	if strings.HasPrefix(reworded, "the ") && !strings.HasPrefix(text, "the ") {
-		return english.Capitalise(reworded)
-	}
-	return reworded
-}
-
-// onlyFitsEtcd reports whether a sentence is about etcd's tools or, for a program with its own server, about etcd at all.
-func (f etcdFilter) onlyFitsEtcd(sentence string) bool {
-	if containsAnyOf(" "+sentence, etcdTools) {
-		return true
-	}
-	return f.program.HasOwnServer() && slices.ContainsFunc(strings.Fields(sentence), func(word string) bool {
-		return strings.EqualFold(strings.Trim(strings.TrimSuffix(word, "'s"), ".,:;()"), "etcd")
-	})
-}
-
-// claims filters the sentences of claims. A sentence with a quotation from the logs is judged by the rest. If keepFirst is set, the
-// very first sentence stays, because it is the verdict.
-func (f etcdFilter) claims(all []Claim, keepFirst bool) (kept []Claim) {
-	for i, c := range all {
-		var text strings.Builder
-		for j, sentence := range sentences(c.Text) {
-			judged := sentence
-			if len(c.Lines) > 0 {
-				judged = ""
-				mapProse(sentence, func(prose string) string { judged += prose; return prose })
-			}
-			if !f.onlyFitsEtcd(judged) || j == 0 && (keepFirst && i == 0 || len(c.Lines) > 0 && !containsAnyOf(" "+f.reword(judged), etcdTools)) {
-				text.WriteString(f.reword(sentence))
-			} else if j == 0 {
-				break // The rest depends on this sentence.
-			}
-		}
-		if c.Text = strings.TrimSpace(text.String()); c.Text != "" {
-			kept = append(kept, c)
-		}
-	}
-	return kept
-}
-
-// advice keeps each advice up to its first sentence that is about etcd or its procedures, without the link to etcd's documentation.
-func (f etcdFilter) advice(all []Advice) (kept []Advice) {
-	unfit := func(text string) bool {
-		return f.onlyFitsEtcd(text) || containsAnyOf(strings.ToLower(text), etcdProcedures)
-	}
-	for _, a := range all {
-		parts := sentences(a.Text)
-		if end := slices.IndexFunc(parts, unfit); end == 0 {
-			title, _, is := strings.Cut(parts[0], ": ")
-			if !is || unfit(title) {
-				continue
-			}
-			parts = []string{title + "."}
-		} else if end > 0 {
-			parts = parts[:end]
-		}
-		a.Text, a.Link = f.reword(strings.TrimSpace(strings.Join(parts, ""))), ""
-		if !slices.ContainsFunc(kept, func(b Advice) bool { return a.Text == b.Text }) {
-			kept = append(kept, a)
-		}
-	}
-	return kept
 }

@@ -61,6 +61,10 @@ func inPDFormat(r jsonRecord) string {
 	return fmt.Sprintf("[%s] [%s] [%s] [%s]%s", r.at.Format("2006/01/02 15:04:05.000 -07:00"), strings.ToUpper(r.level), filepath.Base(r.caller), quoted(r.message), r.join(" [%q=%s]", ""))
 }
 
+func inFabricFormat(r jsonRecord) string {
+	return fmt.Sprintf("%s 002a %.4s [orderer.common.server] Main -> %s: %s", r.at.Format("2006-01-02 15:04:05.000 MST"), strings.ToUpper(r.level), r.message, r.fields["error"])
+}
+
 // numbered gives the members of the sample leader-killed small ids.
 var numbered = func() *strings.Replacer {
 	var pairs []string
@@ -135,9 +139,10 @@ func leaderKilledIn(t testing.TB, format string) []log {
 
 var onlyForEtcd = regexp.MustCompile(`etcdctl|etcdutl|etcd_[a-z]|etcd\.io|-u etcd|[ (]--[a-z]|kubeadm|etcd 3\.`)
 
+var codeSpans = regexp.MustCompile("`[^`]*`")
+
 // withoutQuotations removes what a report quotes from the logs.
 func withoutQuotations(r *logs.Report) string {
-	codeSpans := regexp.MustCompile("`[^`]*`")
 	var b strings.Builder
 	for line := range strings.Lines(r.String()) {
 		if strings.Contains(line, ".log:") {
@@ -166,6 +171,7 @@ func TestTheElectionsOfOtherProgramsAreExplained(t *testing.T) {
 			script, err := r.Script(0, logs.Options{})
 			require.NoError(t, err)
 			play(t, script)
+			require.NotContains(t, text, "10000000")
 			require.NotRegexp(t, "shop|host1|n4", explain(t, r, logs.Options{Anonymous: true}))
 		})
 	}
@@ -180,11 +186,13 @@ func TestNoCauseGivesAdviceForEtcdToAnotherProgram(t *testing.T) {
 	for _, path := range paths {
 		text, err := os.ReadFile(path)
 		require.NoError(t, err)
-		reports, _ := read(t, []log{{"pd.log", eachRecord(inPDFormat)(string(text))}}).Explain(logs.Options{})
-		for _, report := range reports {
-			require.NotRegexp(t, onlyForEtcd, withoutQuotations(report), path)
-			require.Contains(t, report.String(), "PD", path)
-			named += min(len(report.Causes), 1)
+		for program, format := range map[string]func(jsonRecord) string{"PD": inPDFormat, "Fabric": inFabricFormat} {
+			reports, _ := read(t, []log{{"a.log", eachRecord(format)(string(text))}}).Explain(logs.Options{})
+			for _, report := range reports {
+				require.NotRegexp(t, onlyForEtcd, withoutQuotations(report), path)
+				require.Contains(t, report.String(), program, path)
+				named += min(len(report.Causes), 1)
+			}
 		}
 	}
 	require.Greater(t, named, len(paths)/2)

@@ -74,7 +74,11 @@ func findLevel(text []byte) (level byte, rest []byte) {
 			}
 			if len(word) == len("I1218") && bytes.IndexByte([]byte("IWEF"), word[0]) >= 0 { // klog's header: the level's letter, then the month and the day
 				if _, _, n := parseClock(rest[end+1:]); n > 0 {
-					return word[0], rest[end+1+n:]
+					rest = rest[end+1+n:]
+					if source, message, is := bytes.Cut(rest, []byte("] ")); is && len(source) < 80 && contains(source, ".go:") {
+						rest = message
+					}
+					return word[0], rest
 				}
 			}
 			labels++

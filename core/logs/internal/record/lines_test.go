@@ -131,19 +131,35 @@ func TestOneInfoLineShowsEtcd(t *testing.T) {
 	}
 }
 
+const nodeLeads = "1 became leader at term 12"
+
+var programLines = []string{
+	`[2025/03/04 09:15:00.000 +00:00] [INFO] [raft.go:9] ["` + nodeLeads + `"] [a=b] ["c d"="e"]`,
+	`time="2025-03-04T09:15:00.1Z" level=info msg="` + nodeLeads + `" module=raft`,
+	"2025-03-04 09:15:00.000 UTC [orderer.consensus.etcdraft] run -> INFO 02a " + nodeLeads + " channel=a node=1",
+	"2025/03/04 09:15:00 raft.go:5: INFO: " + nodeLeads,
+	"I0304 09:15:00.000000 17 log.go:34] " + nodeLeads,
+	"I250304 09:15:00.000000 8 raft/raft.go:7 ⋮ [n1,s1,r5/1:‹/a›] 1  " + nodeLeads,
+}
+
+func TestALineMayBeCutAnywhere(t *testing.T) {
+	t.Parallel()
+	lines := append([]string{warning, escaped, inString, `{"log":` + inString + "}", capnslog, lineForms["console"].text}, programLines...)
+	for _, line := range lines {
+		var b strings.Builder
+		for i := range line {
+			b.WriteString(line[:i] + "\n" + line[i:] + "\n" + line[:i] + "\n" + line[:i] + line + "\n")
+		}
+		require.NotEmpty(t, describe(b.String()))
+	}
+}
+
 // FuzzLines reads damaged lines. Whatever they are, it must not fail.
 func FuzzLines(f *testing.F) {
 	for _, row := range lineForms {
 		f.Add(row.text)
 	}
-	const leads = "1 became leader at term 2"
-	for _, line := range []string{
-		`[2025/03/04 09:15:00.000 +00:00] [INFO] [raft.go:9] ["` + leads + `"] [a=b] ["c d"="e"]`,
-		`time="2025-03-04T09:15:00.1Z" level=info msg="` + leads + `" module=raft`,
-		"2025-03-04 09:15:00.000 UTC [orderer.consensus.etcdraft] run -> INFO 02a " + leads + " channel=a node=1",
-		"2025/03/04 09:15:00 raft.go:5: INFO: " + leads, "I0304 09:15:00.000000 17 log.go:34] " + leads,
-		"I250304 09:15:00.000000 8 raft/raft.go:7 ⋮ [n1,s1,r5/1:‹/a›] 1  " + leads,
-	} {
+	for _, line := range programLines {
 		f.Add(line)
 	}
 	f.Fuzz(func(t *testing.T, text string) {

@@ -35,7 +35,7 @@ func (r *Reader) reportStray(number int, text []byte, open *line) {
 	}
 	at, writer := parsePrefix(text[:len(text)-len(message)])
 	rec.Writer = r.intern(writer)
-	if at.zoned {
+	if at.zoned || r.prefixClock.known { // A local time may be hours away from those of the records.
 		r.setTime(rec, timestamp{}, at)
 	}
 	r.Stray(rec)
