@@ -112,7 +112,7 @@ func (w *reportWriter) addGeneralAdvice(next []Advice, f etcdFilter) []Advice {
 	if check >= 0 {
 		next[check].Text = strings.TrimSpace(next[check].Text + " " + programs[f.program].status)
 	}
-	if main := w.mainFindings(); len(main) > 0 && len(main[0].advice) > 0 && len(f.advice(main[0].advice)) == 0 && check < 0 {
+	if main := w.findings; len(main) > 0 && len(main[0].advice) > 0 && len(f.advice(main[0].advice)) == 0 && check < 0 {
 		next = slices.Insert(next, 0, Advice{Text: "Look this up in the program's own documentation. Back up its data before you repair or delete anything."})
 	}
 	if len(w.membersWithoutLog()) > 0 && !slices.ContainsFunc(next, collects) {
@@ -153,7 +153,11 @@ func (w *reportWriter) nameProgram(g raftGroup) Claim {
 // summariseOtherGroups counts the raft groups that get no report.
 func (w *reportWriter) summariseOtherGroups(p program) (all []Claim) {
 	if g := &w.reader.groups; g.quiet > 0 {
-		text := fmt.Sprintf("The logs have lines of %d %s; only the %d with the most unrest get a report.", g.quiet+reportedGroupsMax, p.groups, reportedGroupsMax)
+		count := fmt.Sprint(g.quiet + reportedGroupsMax)
+		if g.skipped > 0 {
+			count = "more than " + count
+		}
+		text := fmt.Sprintf("The logs have lines of %s %s; only the %d with the worst elections get a report.", count, p.groups, reportedGroupsMax)
 		if g.restless > 0 {
 			text += fmt.Sprintf(" In %d of the others, the last election has no winner in these logs.", g.restless)
 		}

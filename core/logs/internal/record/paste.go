@@ -67,7 +67,7 @@ func isJournalLine(text []byte) bool {
 func (r *Reader) nextLine(l *line) bool {
 	p := &r.paste
 	if len(p.glued) > 0 {
-		f, start := locate(p.glued)
+		f, start := locate(p.glued[:min(len(p.glued), 4096)])
 		n := recordEnd(p.glued, f, start)
 		l.number, l.text, l.more = p.number, append(l.text[:0], p.glued[:n]...), l.more[:0]
 		p.glued = skipBlanks(p.glued[n:])
@@ -130,18 +130,7 @@ func recordEnd(text []byte, f format, start int) int {
 		if len(body) > 0 && body[len(body)-1] == '}' && bytes.IndexByte(body[1:], '{') < 0 {
 			return len(text)
 		}
-		if n := valueEnd(body); f == formatJSON && n > 0 {
-			if len(bytes.Trim(body[n:min(len(body), n+8)], " \t,]\"'|")) == 0 && len(body) <= n+8 {
-				return len(text)
-			}
-			if next := bytes.Index(body[1:n], []byte(`{"level":`)); next < 0 || body[next] == ':' || body[next] == ' ' {
-				return start + n
-			}
-		}
-		if next := bytes.Index(body[1:], []byte(`{"level":`)); next >= 0 && !bytes.HasSuffix(bytes.TrimRight(body[:next+1], " "), []byte(`":`)) {
-			return start + 1 + next
-		}
-		return len(text)
+		return start + jsonEnd(body, f)
 	}
 	// The next record begins like this one: with the journal's month, or with the year.
 	key := bytes.TrimPrefix(body, []byte("raft"))
@@ -166,6 +155,30 @@ func recordEnd(text []byte, f format, start int) int {
 		}
 	}
 	return len(text)
+}
+
+// jsonEnd returns the length of the JSON record that b begins with, which may be truncated. It looks at longer and longer parts of b,
+// so that a line with thousands of records takes linear time.
+func jsonEnd(b []byte, f format) int {
+	for n := 512; ; n *= 4 {
+		part := b[:min(n, len(b))]
+		next := bytes.Index(part[1:], []byte(`{"level":`)) + 1
+		if next > 0 && bytes.HasSuffix(bytes.TrimRight(part[:next], " "), []byte(`":`)) { // a shipper's object around a record
+			next = 0
+		}
+		if next > 0 {
+			part = part[:next]
+		}
+		if end := valueEnd(part); end > 0 && f == formatJSON {
+			if len(b)-end <= 8 && len(bytes.Trim(b[end:], " \t,]\"'|")) == 0 {
+				return len(b)
+			}
+			return end
+		}
+		if next > 0 || len(part) == len(b) {
+			return len(part)
+		}
+	}
 }
 
 // isIncomplete reports whether a record with fields continues on the next line.
