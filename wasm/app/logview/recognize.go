@@ -9,11 +9,11 @@ import (
 // HeadBytes is how much of a file IsLog needs.
 const HeadBytes = 4 << 10
 
-// logMagicNumbers are the beginnings of files that can only be logs: gzip, and the UTF-16 of Windows PowerShell.
-var logMagicNumbers = [][]byte{{0x1f, 0x8b}, {0xff, 0xfe}, {0xfe, 0xff}}
+// logMagicNumbers are the beginnings of files that can only be logs: gzip, the UTF-16 of Windows PowerShell, and a Go panic.
+var logMagicNumbers = [][]byte{{0x1f, 0x8b}, {0xff, 0xfe}, {0xfe, 0xff}, []byte("panic: ")}
 
-// logMarkers are texts that logs of etcd have near their beginning, with and without times.
-var logMarkers = [][]byte{[]byte(`"level":`), []byte("etcdserver"), []byte("raft.node: ")}
+// logMarkers are texts that logs of etcd and the errors of etcdctl have near their beginning, with and without times.
+var logMarkers = [][]byte{[]byte(`"level":`), []byte("etcdserver"), []byte("raft.node: "), []byte(" is unhealthy: ")}
 
 // IsLog reports whether a file that begins like this is a log, and neither a saved run nor a script. It
 // only has to tell them apart: core/logs says whether the log is of any use.
