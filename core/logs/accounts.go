@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"path"
+	"slices"
 	"strings"
 
 	"glassraft/core/internal/english"
@@ -77,12 +78,13 @@ func (an *analysis) account() *recording.Account {
 		Chart:     an.chart(recorded.first),
 		Anonymous: an.report(Options{Anonymous: true}).String(),
 	}
-	if first := an.gapEndedByTerm(0); len(an.gaps) == 0 && first != nil { // No leader was lost, so offer a script of the first election instead.
+	if first := an.gapEndedByTerm(0); len(an.gaps) == 0 && len(report.Causes) == 0 && first != nil { // There was no trouble, so offer a script of the first election instead.
 		a.Report[0].Script = play(first)
 	}
 	a.Text = a.Report.String()
+	names := slices.Concat(a.Recording.Names, a.Chart.Rows, []string{"etcd", "etcdctl", "systemd"})
 	for i := range a.Report {
-		typeset(&a.Report[i])
+		typeset(&a.Report[i], names)
 	}
 	return a
 }

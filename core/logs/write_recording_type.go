@@ -9,13 +9,13 @@ import (
 	"glassraft/core/logs/recording"
 )
 
-// typeset prepares the text of a passage for the page.
-func typeset(p *recording.Passage) {
+// typeset prepares the text of a passage for the page. The names keep their small letters.
+func typeset(p *recording.Passage, names []string) {
 	switch p.Kind {
 	case recording.Section:
-	case recording.Incident: // The page shows the time in a column of its own. A member's name keeps its small letter.
+	case recording.Incident: // The page shows the time in a column of its own.
 		title := strings.TrimPrefix(p.Text, p.When+" ")
-		if word, _, _ := strings.Cut(title, " "); slices.Contains([]string{"no", "the", "at", "an", "alarm"}, word) {
+		if word, _, _ := strings.Cut(title, " "); strings.TrimFunc(word, unicode.IsLetter) == "" && !slices.Contains(names, word) {
 			p.Text = strings.TrimSuffix(p.Text, title) + english.Capitalise(title)
 		}
 	default:

@@ -68,9 +68,10 @@ func drawReportBar(b *builder, m *app.Model) {
 				"data-act", string(action.ShowCluster), "data-arg", strconv.Itoa(i), "aria-pressed", strconv.FormatBool(m.LogView.Cluster() == i))
 		}
 	}
-	drawActionButton(b, bar, m, action.CopyReport, "")
-	drawActionButton(b, bar, m, action.CopyAnonymousReport, "")
-	drawActionButton(b, bar, m, action.CloseLogs, "Close")
+	buttons := b.add(bar, "report.buttons", "div", "class", "copies")
+	drawActionButton(b, buttons, m, action.CopyReport, "")
+	drawActionButton(b, buttons, m, action.CopyAnonymousReport, "")
+	drawActionButton(b, buttons, m, action.CloseLogs, "Close")
 }
 
 // verdictLengthLong is the number of bytes above which a verdict gets smaller type.
