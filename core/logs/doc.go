@@ -11,8 +11,9 @@
 //     line, put rotated logs in order, and group warnings by template.
 //   - infer: infer.go lists the steps, from aligning clocks to finding elections, absences, periods
 //     without a leader and failed requests. The last step finds the warnings that none of these explain.
-//   - write: report.go has the parts of a report, and write_summary.go its first sentences.
-//     write_recording.go makes the timeline, and write_script.go a script that reproduces an election.
+//   - write: report.go has the parts of a report, write_findings.go ranks the troubles for its top, and
+//     write_summary.go writes its first sentences. write_recording.go makes the timeline, and
+//     write_script.go a script that reproduces an election.
 //
 // accounts.go puts everything together for the page. Package internal/record parses the log formats,
 // and internal/fact knows etcd's messages.

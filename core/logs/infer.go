@@ -34,10 +34,11 @@ type analysis struct {
 	gaps            []*leaderGap        // sorted by time
 	outages         []*outage           // sorted by time
 
-	campaigns []*campaign
-	addition  *addition // nil unless a new voter cost the majority
-	lifelines []*lifeline
-	loose     []*fact.Fact // the facts of writers without an id that may belong to this cluster
+	campaigns      []*campaign
+	failedByWriter map[fact.ID][]*fact.Fact // the cached result of failedConnections
+	addition       *addition                // nil unless a new voter cost the majority
+	lifelines      []*lifeline
+	loose          []*fact.Fact // the facts of writers without an id that may belong to this cluster
 
 	signs       []*fact.Fact // the lines that show a known cause, and that nothing above accounts for
 	unexplained unexplainedLines

@@ -47,7 +47,12 @@ func (an *analysis) isInVain(c *campaign) bool {
 	if len(an.leaderships) > 0 {
 		return len(c.attempts) > 2
 	}
-	return len(c.attempts) > 1
+	if len(c.attempts) > 1 || len(c.asked) == 0 {
+		return len(c.attempts) > 1
+	}
+	return !slices.ContainsFunc(an.silences(c), func(s silence) bool {
+		return s.line == nil || !isConnectionFailure(s.line) || an.timeOf(s.line) < c.from
+	})
 }
 
 // campaignsOf splits a member's attempts to be elected into campaigns.
@@ -95,8 +100,8 @@ type silence struct {
 	absence *absence   // the peer's process had ended; may be nil
 }
 
-// silences returns what became of a candidate's requests to each peer. lines are those about connections that failed, by writer.
-func (an *analysis) silences(c *campaign, lines map[fact.ID][]*fact.Fact) (all []silence) {
+// silences returns what became of a candidate's requests to each peer.
+func (an *analysis) silences(c *campaign) (all []silence) {
 	from, to := c.from-an.gracePeriod(), c.to+an.gracePeriod()
 	if c.ended {
 		to = c.to
@@ -105,7 +110,7 @@ func (an *analysis) silences(c *campaign, lines map[fact.ID][]*fact.Fact) (all [
 	if len(peers) == 0 {
 		peers = slices.Clone(an.membershipAt(c.to).voters)
 	}
-	for _, f := range lines[c.member.id] {
+	for _, f := range an.failedConnections()[c.member.id] {
 		if at, best := an.timeOf(f), failures[f.Peer]; at >= from && at <= to && (best == nil || tells(f) >= tells(best)) {
 			if failures[f.Peer] = f; len(c.asked) == 0 && !slices.Contains(peers, f.Peer) {
 				peers = append(peers, f.Peer)
@@ -166,7 +171,11 @@ func (an *analysis) lastAnswer(c *campaign, peer fact.ID) (last *fact.Fact) {
 
 // failedConnections returns the lines about connections to a known peer that failed, by their writer.
 func (an *analysis) failedConnections() map[fact.ID][]*fact.Fact {
+	if an.failedByWriter != nil {
+		return an.failedByWriter
+	}
 	all := map[fact.ID][]*fact.Fact{}
+	an.failedByWriter = all
 	for _, facts := range [][]*fact.Fact{an.facts, an.secondary} {
 		for _, f := range facts {
 			if f.Peer != 0 && isConnectionFailure(f) {

@@ -82,7 +82,7 @@ func hostOf(urls string) string {
 	if end := strings.IndexAny(rest, `/ ,"\`); end >= 0 {
 		rest = rest[:end]
 	}
-	if len(rest) > addressBytesMax || !quote.IsWord(strings.NewReplacer(":", "", "[", "", "]", "").Replace(rest)) {
+	if rest == "" || len(rest) > addressBytesMax || !quote.IsWord(strings.NewReplacer(":", "", "[", "", "]", "").Replace(rest)) {
 		return ""
 	}
 	return rest

@@ -16,6 +16,7 @@ type run struct {
 	line     int // the number of its first line
 	from, to record.Time
 	started  bool       // the log shows its start
+	verbose  bool       // the log shows its settings, and so keeps the level of a line about a signal
 	end      *fact.Fact // the first line about a stop signal or a fatal error; nil if there is none
 	sign     *fact.Fact // the line that shows a known cause for the end; may be nil
 }
@@ -85,7 +86,7 @@ const shutdownMax = 10 * record.Second
 
 // runsOf returns the run of a process. If the log lacks the starts, each stop signal or fatal error ends a run of its own.
 func runsOf(p *process, endings []*fact.Fact) []*run {
-	last := &run{stream: p.stream, line: p.firstLine, from: p.from, to: p.to, started: p.hasStart}
+	last := &run{stream: p.stream, line: p.firstLine, from: p.from, to: p.to, started: p.hasStart, verbose: p.name != ""}
 	all := []*run{last}
 	for _, f := range endings {
 		if f.Kind != fact.Signal && f.Kind != fact.FatalError && p.to-f.At > shutdownMax {

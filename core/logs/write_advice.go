@@ -12,6 +12,7 @@ import (
 const etcdDocs = "https://etcd.io/docs/latest/"
 
 var (
+	findSender   = Advice{Text: "Find out who sent the stop signal. Under Kubernetes, kubectl describe pod shows a liveness probe that fails; under systemd, journalctl -u etcd shows a timeout or a stop."}
 	findCut      = Advice{Text: "Find out what cut the member off. The metric etcd_network_peer_sent_failures_total shows connections that fail.", Link: etcdDocs + "metrics/", Lesson: "lesson.prevote"}
 	checkNetwork = Advice{Text: "Check the network between the members. Look at the metrics etcd_network_peer_round_trip_time_seconds and etcd_network_peer_sent_failures_total.", Link: etcdDocs + "metrics/", Lesson: "lesson.leader-crash"}
 )
@@ -151,10 +152,14 @@ func (w *reportWriter) stopAdvice() []Advice {
 			stopped = append(stopped, a.member)
 		}
 	}
-	if len(stopped) == 0 {
-		return nil
+	var all []Advice
+	if slices.ContainsFunc(w.lastAbsences(), func(a *absence) bool { return a.signal != nil && !a.returned && !w.isStopExplained(a.member) }) {
+		all = append(all, findSender)
 	}
-	return []Advice{{Text: fmt.Sprintf("Find out why %s stopped. See journalctl -u etcd, the kernel's log (dmesg, \"Out of memory\") or, under Kubernetes, kubectl describe pod (\"Last State\").", namesOf(stopped))}}
+	if len(stopped) == 0 {
+		return all
+	}
+	return append(all, Advice{Text: fmt.Sprintf("Find out why %s stopped. See journalctl -u etcd, the kernel's log (dmesg, \"Out of memory\") or, under Kubernetes, kubectl describe pod (\"Last State\").", namesOf(stopped))})
 }
 
 // isStillCutOff reports whether a member hears from no leader when its log ends, although the others may have one.

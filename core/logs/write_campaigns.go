@@ -46,10 +46,10 @@ func (w *reportWriter) addCampaigns() {
 	if len(w.campaigns) == 0 {
 		return
 	}
-	failures := w.failedConnections()
 	obstacle := w.current(func(f *finding) bool { return f.row != nil && separatesPeers(f.row) && !isSilence(f.row) })
 	var blocked []string
 	var proofs []*fact.Fact
+	told := map[fact.ID]periods{}
 	for _, c := range w.campaigns {
 		g := w.gapAt(c.attempts[len(c.attempts)-1].At)
 		isolated := slices.ContainsFunc(w.leaderless, func(l *leaderlessPeriod) bool {
@@ -58,18 +58,26 @@ func (w *reportWriter) addCampaigns() {
 		if c.ended && (g != nil || isolated) {
 			continue // The incident of the lost leader tells of it.
 		}
-		found := w.campaignFinding(c, w.silences(c, failures))
+		silences := w.silences(c)
+		found := w.campaignFinding(c, silences)
+		told[c.member.id] = append(told[c.member.id], period{c.from - w.gracePeriod(), c.to + w.gracePeriod()}).merged()
+		otherReason := func(s silence) bool { return reasonOf(s) <= silenceTimedOut }
 		if r := w.leaderAt(c.to); g == nil && r != nil && r.leader != c.member && r != w.leaderAfter(c) && (r.leader.hasLog || r.from > c.from) {
 			found.id, found.rank = idMemberCutOff, cause.Degraded
 		}
 		switch {
 		case c.ended:
-		case obstacle != nil:
+		case obstacle != nil && !slices.ContainsFunc(silences, otherReason):
 			found.follows, blocked, proofs = true, append(blocked, c.member.name), append(proofs, c.attempts[0])
 		case w.addition != nil && w.addition.repaired == nil, g != nil && len(g.decisive) > 0, w.cannotRun(c.member):
 			found.follows = true
 		}
 		w.findings = append(w.findings, found)
+	}
+	for _, f := range w.findings {
+		if f.row != nil && isSilence(f.row) && !slices.ContainsFunc(f.lines, func(l *fact.Fact) bool { return l.Peer == 0 || !told[l.Member].contain(w.timeOf(l)) }) {
+			f.follows, f.incident = true, Incident{} // The incidents of the campaigns name these peers.
+		}
 	}
 	if len(blocked) > 0 {
 		verdict, link := &obstacle.summary[0], "; "+english.List(blocked)
@@ -130,6 +138,9 @@ func (w *reportWriter) campaignFinding(c *campaign, silences []silence) *finding
 		}
 	}
 	result := fmt.Sprintf("got no majority in %d attempts to be elected", len(c.attempts))
+	if len(c.attempts) == 1 {
+		result = "got no majority when it stood for election"
+	}
 	if c.ended {
 		result = "got no majority for " + formatDuration(c.to-c.from)
 	}
@@ -142,7 +153,11 @@ func (w *reportWriter) campaignFinding(c *campaign, silences []silence) *finding
 	}
 	if !c.ended && slices.ContainsFunc(reasons, func(r silenceReason) bool { return r <= silenceTimedOut || r == silenceUnknown }) &&
 		!slices.ContainsFunc(c.member.facts, isFirstStart) && w.gapAt(c.to) == w.openGap() && w.finalLeader() == nil {
-		found.advice = append(found.advice, Advice{Text: "Restore from a snapshot only if most voters are lost for good. Copy every data folder first: a restore loses all writes since the snapshot.", Link: etcdDocs + "op-guide/recovery/"})
+		last := Advice{Text: "Restore from a snapshot only if most voters are lost for good. Copy every data folder first: a restore loses all writes since the snapshot.", Link: etcdDocs + "op-guide/recovery/"}
+		if len(c.asked) == 1 && len(w.members) == 2 {
+			last.Text = fmt.Sprintf("Force a new cluster only if the other voter is lost for good, or was added and never ran. Copy the data folder of %s first, then start it once with --force-new-cluster, which drops all other members and can lose data.", name)
+		}
+		found.advice = append(found.advice, last)
 	}
 	return found
 }

@@ -65,6 +65,8 @@ func (w *reportWriter) collectAdvice() (Advice, bool) {
 	unclear := func(g *leaderGap) bool { return g.hasUnknownStart() || g.missedBy != nil || g.cause == causeUnknown }
 	var text string
 	switch {
+	case w.openGap() != nil && w.openGap().isOneSided():
+		text = fmt.Sprintf("Add %s from the same minutes. That shows whether the cluster still had a leader.", logsOf)
 	case len(others) > 0 && slices.ContainsFunc(w.gaps, unclear):
 		text = fmt.Sprintf("Add %s from the same minutes. That shows why the cluster had no leader, and for how long.", logsOf)
 	case slices.ContainsFunc(w.gaps, func(g *leaderGap) bool { return g.cause == causeUnknown }):

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"glassraft/core/logs/internal/cause"
+	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
 )
 
@@ -29,13 +30,14 @@ const (
 type finding struct {
 	id      string // for Report.Causes
 	rank    cause.Rank
-	over    bool        // the logs show that it has ended
-	vague   bool        // the logs do not show its reason, so any other trouble may be that
-	follows bool        // another finding accounts for it
-	main    bool        // the summary names it, and the advice deals with it
-	at      record.Time // when it began
-	members []*member   // those whose trouble it is, as far as the lines name them
-	row     *cause.Row  // nil if it is inferred
+	over    bool         // the logs show that it has ended
+	vague   bool         // the logs do not show its reason, so any other trouble may be that
+	follows bool         // another finding accounts for it
+	main    bool         // the summary names it, and the advice deals with it
+	at      record.Time  // when it began
+	members []*member    // those whose trouble it is, as far as the lines name them
+	row     *cause.Row   // nil if it is inferred
+	lines   []*fact.Fact // those that show the row, sorted by time
 
 	summary  []Claim // the first sentence names the cause
 	effect   []Claim // what the summary says instead if it is not a main finding

@@ -29,6 +29,11 @@ func (an *analysis) openGap() *leaderGap {
 	return nil
 }
 
+// isOneSided reports whether a gap that goes on shows only in the logs of followers, which may be the ones that are cut off.
+func (g *leaderGap) isOneSided() bool {
+	return g.after == nil && !g.before.leader.hasLog && (g.cause == causeUnknown || g.cause == causeUnreachable)
+}
+
 // addLostLeaders adds a finding for the worst period without a leader: the one that goes on, or else the longest. The findings for
 // the other causes of such periods only add their ids.
 func (w *reportWriter) addLostLeaders() {
@@ -119,6 +124,10 @@ func (w *reportWriter) summariseGap(g *leaderGap) []Claim {
 		text = fmt.Sprintf("The cluster lost its leader while %s was away, so these logs do not say why, or for how long", g.missedBy.name)
 	case g.cause == causeDisk && g.after != nil && w.end > 0:
 		text = fmt.Sprintf("A slow disk on %s left the cluster without a working leader for %s", leader, w.gapLength(g))
+	case g.cause == causeUnknown && g.isOneSided():
+		text = fmt.Sprintf("%s, %s; these logs do not say why", effect, leader)
+	case g.cause == causeUnreachable && g.isOneSided():
+		text = fmt.Sprintf("%s, %s, which could no longer be reached", effect, leader)
 	case g.cause != causeUnknown:
 		text = g.causeClause() + ", so " + effect
 	case g.disruptor != nil:
@@ -143,6 +152,8 @@ func (w *reportWriter) summariseGap(g *leaderGap) []Claim {
 func (w *reportWriter) gapEffect(g *leaderGap) string {
 	from := w.formatTime(g.from, true)
 	switch {
+	case g.isOneSided():
+		return namesOf(slices.DeleteFunc(slices.Clone(w.members), func(m *member) bool { return !m.hasLog })) + " lost contact with the leader"
 	case w.end == 0:
 		return "the cluster lost its leader"
 	case g.after == nil && g.hasUnknownStart():

@@ -84,11 +84,14 @@ func (w *reportWriter) loopFinding(l *lifeline, loop []*run) *finding {
 		found.rank = cause.NoMajority // A probe may only react to one of the troubles of that rank or above.
 		found.summary = []Claim{w.claim(lines, "Something outside etcd kept stopping %s: it was told to stop %s.", w.object(lines[0]), often)}
 		found.advice = []Advice{
-			{Text: "Find out who sends the signal. Under Kubernetes, kubectl describe pod shows a liveness probe that fails; under systemd, journalctl -u etcd shows a timeout or a stop."},
+			findSender,
 			{Text: "Check the cgroup driver if Kubernetes reports \"SandboxChanged\". The kubelet and the container runtime must use the same one."},
 		}
 	default:
-		found.summary = []Claim{w.guess(lines, "%s ended %s without a word and was started again. Probably something killed it.", name, often)}
+		found.summary = []Claim{w.claim(lines, "%s ended %s and was started again, and its log does not say why.", name, often)}
+		if last.verbose {
+			found.summary = append(found.summary, w.guess(lines, "Probably something killed it: etcd would have logged a stop signal or an error."))
+		}
 		found.advice = []Advice{{Text: "Look for a lack of memory. The kernel's log (dmesg) then says \"Out of memory\", and kubectl describe pod says \"OOMKilled\". If neither does, check that the log includes etcd's standard error."}}
 	}
 	if found.over {

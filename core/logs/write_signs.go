@@ -38,10 +38,10 @@ func (w *reportWriter) signFindings() (all []*finding) {
 func (w *reportWriter) signFinding(lines []*fact.Fact) *finding {
 	first, last := lines[0], lines[len(lines)-1]
 	row := first.Cause()
-	found := &finding{id: row.ID, rank: row.Rank, row: row, at: w.timeOf(first), over: w.isOver(lines), members: w.writersOf(lines)}
+	found := &finding{id: row.ID, rank: row.Rank, row: row, lines: lines, at: w.timeOf(first), over: w.isOver(lines), members: w.writersOf(lines)}
 	count, quoted := 0, first
 	for _, f := range lines {
-		if count += int(f.Count); f.Kind == fact.FatalError && quoted.Kind != fact.FatalError {
+		if count += int(f.Count); f.Kind == fact.FatalError && quoted.Kind != fact.FatalError || quoted.Kind == fact.Alarm && f.Kind != fact.Alarm {
 			quoted = f
 		}
 	}
@@ -59,7 +59,13 @@ func (w *reportWriter) signFinding(lines []*fact.Fact) *finding {
 	if quotation := w.options.quote(quoted.Quote); quoted.Took > 0 && found.rank >= cause.Degraded { // The duration says more than the message.
 		evidence += ": " + quotation
 	} else {
-		found.summary = append(found.summary, w.claim([]*fact.Fact{quoted}, "The log says %s.", quotation))
+		log := "The log"
+		if m := w.writerOf(quoted); m != nil && (len(found.members) > 1 || !strings.Contains(row.Says, "{member}")) {
+			log += " of " + m.name
+		}
+		if quotation != redacted {
+			found.summary = append(found.summary, w.claim([]*fact.Fact{quoted}, "%s says %s.", log, quotation))
+		}
 	}
 	found.aside = slices.Clone(found.summary)
 	if row.ID != idSlowDisk || slices.ContainsFunc(lines, func(f *fact.Fact) bool { return f.Member == 0 || f.Kind != fact.SlowDisk }) { // see slowDiskIncident

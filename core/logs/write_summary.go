@@ -88,6 +88,11 @@ func (w *reportWriter) finalLeader() *leadership {
 func (w *reportWriter) summariseLeader() []Claim {
 	r := w.finalLeader()
 	switch g := w.openGap(); {
+	case g != nil && g.isOneSided():
+		if slices.ContainsFunc(w.members, w.isStillCutOff) {
+			return nil // summariseRisks says so.
+		}
+		return []Claim{w.risk(nil, "No member whose log is here knows a leader at the end.")}
 	case g != nil && g.cause != causeTransfer:
 		return []Claim{w.risk(nil, "Nobody leads at the end of these logs.")}
 	case r == nil:

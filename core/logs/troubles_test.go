@@ -1,0 +1,107 @@
+package logs_test
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core/logs"
+	"glassraft/core/logs/recording"
+)
+
+// TestTroublesAreExplained holds the reports to what truth.md says, so that -rewrite cannot lose it.
+func TestTroublesAreExplained(t *testing.T) {
+	t.Parallel()
+	const restore, replace = "snapshot restore", "etcdctl member remove"
+	type want struct {
+		cause, verdict string
+		working        bool // a sentence of the summary has the status Working
+		says, never    []string
+	}
+	certificates := want{
+		cause: "peer-certificate-name", verdict: "and so got no majority",
+		says: []string{"valid for 192.0.2.9, not 127.0.0.1", "Issue a new certificate", "etcd-3 campaigned in vain"}, never: []string{"stopped", "Start etcd", "Bring back"},
+	}
+	quota := want{cause: "database-full", verdict: "reached its quota", says: []string{"`etcdserver: no space`", "etcdctl defrag", "alarm disarm"}, never: []string{"disk"}}
+	rows := map[string]want{
+		"added-member-never-started-3.4": {
+			cause: "added-member-missing", verdict: "Adding S2 as a voter cost the cluster its majority",
+			says: []string{"Start S2 at 127.0.0.1:21304", "--force-new-cluster", "--learner"}, never: []string{"S2 stopped", "connections broke", "process was gone"},
+		},
+		"alone-from-start-3.4": {
+			cause: "no-majority", verdict: "etcd-2 and etcd-3 refused connections, so etcd-1 got no majority",
+			says: []string{"Start etcd-2 and etcd-3"}, never: []string{"lost its leader", "--election-timeout", "stopped", "Restore"},
+		},
+		"already-bootstrapped-3.4": {
+			cause: "already-bootstrapped", verdict: "etcd-1 started without data", working: true,
+			says: []string{"has already been bootstrapped", replace}, never: []string{restore, "Bring back"},
+		},
+		"cluster-id-mismatch-3.4": {
+			cause: "cluster-id-mismatch", verdict: "etcd-1 founded a cluster of its own",
+			says: []string{replace, "etcd-3 has led since"}, never: []string{"etcd-1 has led", "Bring back"},
+		},
+		"database-file-lost-3.4": {
+			cause: "database-missing", verdict: "etcd-1 could not start",
+			says: []string{restore, "Nobody leads"}, never: []string{replace, "has led", "says `panic: runtime error"},
+		},
+		"follower-down-3.4": {
+			cause: "member-down", verdict: "etcd-1 stopped suddenly at 01:41:09, but the cluster kept its leader", working: true,
+			says: []string{"no other voter may fail", "Bring back or replace etcd-1", "Find out why etcd-1 stopped"}, never: []string{"no leader", "no majority"},
+		},
+		"leader-killed-console-3.7": {
+			cause: "leader-stopped", verdict: "The leader, etcd-3, stopped suddenly, so the cluster had no leader for 1.1 s", working: true,
+			says: []string{"one write through etcd-2 failed", "Bring back or replace etcd-3"}, never: []string{"do not say why", "Add the log"},
+		},
+		"nospace-3.4":                        quota,
+		"nospace-3.7":                        quota,
+		"peer-certificate-wrong-address-3.4": certificates,
+		"peer-certificate-wrong-address-3.7": certificates,
+		"removed-member-restarts-3.4": {
+			cause: "member-removed", verdict: "etcd-1 had been removed", working: true,
+			says: []string{"ended with an error twice", "disable its service"}, never: []string{"suddenly", "without a word", "Out of memory", "Bring back"},
+		},
+		"told-to-stop-loop-3.4": {
+			cause: "restart-loop", verdict: "Something outside etcd kept stopping etcd-1",
+			says: []string{"3 times", "liveness probe", "Nobody leads"}, never: []string{"has led", "restore", "--election-timeout"},
+		},
+		"wal-damaged-3.4": {
+			cause: "wal-damaged", verdict: "damaged write-ahead log",
+			says: []string{"`walpb: crc mismatch`", "ended with an error twice", restore}, never: []string{replace, "has led"},
+		},
+		"wiped-member-rejoins-3.4": {
+			cause: "raft-log-lost", verdict: "the data folder was wiped", working: true,
+			says: []string{"tocommit(13) is out of range", replace}, never: []string{restore, "Bring back"},
+		},
+	}
+	folders, err := filepath.Glob("testdata/troubles/*/truth.md")
+	require.NoError(t, err)
+	require.Len(t, folders, len(rows))
+	for folder, row := range rows {
+		t.Run(folder, func(t *testing.T) {
+			t.Parallel()
+			r := read(t, sample(t, "troubles/"+folder+"/*"))
+			reports, err := r.Explain(logs.Options{})
+			require.NoError(t, err)
+			require.Len(t, reports, 1)
+			report, text := reports[0], reports[0].String()
+			require.Equal(t, row.cause, report.Causes[0])
+			require.Contains(t, report.Summary[0].Text, row.verdict)
+			for _, phrase := range row.says {
+				require.Contains(t, text, phrase)
+			}
+			for _, phrase := range append(row.never, "no trouble", "nothing left to repair") {
+				require.NotContains(t, text, phrase)
+			}
+			working := false
+			for _, c := range report.Summary {
+				working = working || c.Status == recording.Working
+				require.Equal(t, 1, strings.Count(text, strings.TrimSuffix(c.Text, ".")), "said twice: %s", c.Text)
+			}
+			require.Equal(t, row.working, working)
+			require.LessOrEqual(t, len(report.Next), 5)
+			require.NotRegexp(t, `127\.0\.0\.1|192\.0\.2|etcd-\d`, explain(t, r, logs.Options{Anonymous: true}))
+		})
+	}
+}
