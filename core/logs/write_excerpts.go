@@ -51,6 +51,9 @@ func (w *reportWriter) describeExcerpt() Claim {
 // listedEventsMax limits the events that one sentence of the summary lists.
 const listedEventsMax = 4
 
+// excerptMax is the longest time that logs without a start of etcd may cover and still count as an excerpt.
+const excerptMax = 10 * record.Minute
+
 // showsStart reports whether the logs show how some process began.
 func (w *reportWriter) showsStart() bool {
 	return slices.ContainsFunc(w.lifelines, func(l *lifeline) bool {
@@ -75,7 +78,7 @@ func (w *reportWriter) collectAdvice() (Advice, bool) {
 		return f.main && (f.row != nil && f.rank == cause.Fatal || f.id == idAddedMember)
 	}) != nil:
 		return Advice{}, false
-	case len(w.leaderships) > 0 && len(w.campaigns) == 0 && (w.showsStart() || len(w.gaps) > 0 || !w.unexplained.any()):
+	case len(w.leaderships) > 0 && len(w.campaigns) == 0 && (w.showsStart() || len(w.gaps) > 0 || len(w.absences) > 0 || w.end-w.start > excerptMax):
 		return Advice{}, false
 	case len(others) > 0 && w.showsStart():
 		text = fmt.Sprintf("Add %s. This report has only one side of the story.", logsOf)

@@ -62,7 +62,7 @@ func (w *reportWriter) loopFinding(l *lifeline, loop []*run) *finding {
 	if last.to > first.to {
 		often += " in " + formatDuration(last.to-first.to)
 	}
-	found := &finding{id: idRestartLoop, rank: cause.Fatal, at: first.to - offset, members: w.writersOf(lines)}
+	found := &finding{id: idRestartLoop, rank: cause.Fatal, at: w.timeOf(lines[0]), members: w.writersOf(lines)}
 	found.over = now != last && now.to-now.from > max(2*longest, record.Minute)
 	found.incident = Incident{When: w.when(lines[0]), Title: name + " was in a restart loop", Claims: []Claim{w.claim(lines, "It ended %s%s.", formatOccurrences(len(loop)), w.span(lines))}}
 	if longest > 0 && !slices.ContainsFunc(loop, func(r *run) bool { return !r.started }) {
