@@ -38,8 +38,10 @@ func cutField(b []byte) (name, value, rest []byte, ok bool) {
 		return nil, nil, nil, false
 	}
 	b = bytes.TrimLeft(b[1:], " \t")
-	n = valueEnd(b)
-	return name, bytes.TrimRight(b[:n], " "), b[n:], n > 0
+	if n = valueEnd(b); n == 0 {
+		return nil, nil, nil, false
+	}
+	return name, bytes.TrimRight(b[:n], " "), b[n:], true
 }
 
 // cutTruncatedField returns the field that b begins with, if b ends within its string or object. A string is completed with an

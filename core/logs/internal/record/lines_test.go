@@ -154,6 +154,13 @@ func TestALineMayBeCutAnywhere(t *testing.T) {
 	}
 }
 
+// Each of these lines would take minutes if the time were quadratic.
+func TestLongDamagedLines(t *testing.T) {
+	t.Parallel()
+	require.Len(t, describe(strings.Repeat(`{"level":`, 50_000)), 1)
+	require.Len(t, describe(strings.Repeat(warning[:len(warning)-4], 5000)), 5000)
+}
+
 // FuzzLines reads damaged lines. Whatever they are, it must not fail.
 func FuzzLines(f *testing.F) {
 	for _, row := range lineForms {
