@@ -9,7 +9,7 @@ const (
 
 	otherStopped = `OTHER,? (stopped|was told to stop|failed to start)|OTHER (is|are) (missing|down)`
 	anyStopped   = `(etcd-\d|S\d|[0-9a-f]{14,16}),? (stopped|was told to stop)`
-	leaderLost   = `cluster (lost its leader|had no leader)|No write could succeed`
+	leaderLost   = `cluster (lost its leader|had no leader)|[Nn]o write could succeed`
 	stillLeads   = `MEMBER (leads|has led)`
 	onlyOneFell  = otherStopped + "|" + leaderLost
 )
