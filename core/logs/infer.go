@@ -25,6 +25,8 @@ type analysis struct {
 	zoned bool        // the logs state their time zone
 
 	electionTimeout record.Time         // the election timeout that the logs state last, or else etcd's default
+	preVote         bool                // the logs show a pre-vote
+	knowsVoters     bool                // the logs show all voters, so that a majority can be counted
 	elections       []*election         // sorted by term
 	leaderships     []*leadership       // sorted by term
 	absences        []*absence          // sorted by time
@@ -32,6 +34,7 @@ type analysis struct {
 	memberships     []membership        // sorted by time
 	margins         []quorumMargin      // sorted by time
 	gaps            []*leaderGap        // sorted by time
+	shutdown        []*absence          // the planned stops with which the logs end, sorted by time
 	outages         []*outage           // sorted by time
 
 	campaigns      []*campaign
@@ -62,6 +65,11 @@ type member struct {
 	clockError  record.Time // the uncertainty of clockOffset
 }
 
+// hasServerLines reports whether a member's log has more than the lines of raft, which say nothing about a follower that stops.
+func (m *member) hasServerLines() bool {
+	return slices.ContainsFunc(m.facts, func(f *fact.Fact) bool { return f.Kind > fact.RestoredSnapshot })
+}
+
 // defaultElectionTimeout is etcd's default election timeout.
 const defaultElectionTimeout = record.Second
 
@@ -90,7 +98,9 @@ func (r *Reader) analyse() []*analysis {
 		s.findAbsences()
 		s.findQuorumMargins()
 		s.findLeaderlessPeriods()
+		s.findLateStarts()
 		s.findGaps()
+		s.findShutdown()
 		s.findOutages()
 		s.findCampaigns()
 		s.findCostlyAddition()
@@ -187,6 +197,7 @@ func (an *analysis) add(f *fact.Fact) {
 		m.facts, m.hasLog = append(m.facts, f), true
 	}
 	an.member(f.Peer)
+	an.preVote = an.preVote || f.PreVote || f.Kind == fact.BecamePreCandidate
 	if f.Kind == fact.ChangedLeader {
 		an.member(f.Other) // the old leader, which no other line may name
 	}

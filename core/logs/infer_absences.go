@@ -23,9 +23,12 @@ type absence struct {
 	contact      *fact.Fact // the line in which a peer hears from the member again
 	timedOut     bool       // connections only timed out, so the member may have been cut off, frozen or powered off
 	sudden       bool       // the lines prove that the process ended without shutting down
+	orderly      bool       // the peers saw the member close its connections in good order
 	unseen       bool       // no line shows the member running before, so it may never have run
 	failedStart  bool       // the process ended with an error before its raft node ran
-	endedEarlier bool       // the log lacks the start of the next process, so the member came back at some time before to
+	seenBreak    bool       // a peer logged the moment at which its connection broke
+	lastSign     *fact.Fact // the last line in which a peer misses the member
+	endedEarlier bool       // no log covers the return, so the member came back at some time before to
 }
 
 // hasUnknownStart reports whether the start of the absence is unknown. The logs then only show that the
@@ -37,10 +40,26 @@ func (a *absence) hasUnknownStart() bool {
 // loggedEnd reports whether the member's own log shows the end of its process.
 func (a *absence) loggedEnd() bool { return a.signal != nil || a.fatal != nil || a.closing != nil }
 
+// isPlanned reports whether the process shut down in good order, as it does when it is told to.
+func (a *absence) isPlanned() bool {
+	return a.fatal == nil && (a.signal != nil || a.closing != nil || a.orderly)
+}
+
 // beganEarlier reports whether the absence began at some unknown time before from: its first sign is not a
-// connection that breaks, but an attempt to connect.
+// connection that breaks, but an attempt to use one.
 func (a *absence) beganEarlier() bool {
-	return a.disconnect != nil && a.disconnect.Kind == fact.Unreachable && a.fatal == nil
+	return a.disconnect != nil && !a.seenBreak && a.fatal == nil
+}
+
+// provenEnd returns the time until which the member was away for certain.
+func (a *absence) provenEnd() record.Time {
+	switch {
+	case !a.endedEarlier:
+		return a.to
+	case a.lastSign != nil:
+		return max(a.from, a.lastSign.At)
+	}
+	return a.from
 }
 
 // stopEvidence returns the line that best shows that the process ended.
@@ -114,7 +133,11 @@ func (an *analysis) isLostToAllPeers(a *absence) bool {
 			continue
 		}
 		reportsLoss, others := false, map[fact.ID]bool{}
+		alone := false // it stands for election and hears nothing
 		for _, f := range factsBetween(m.facts, a.from-10*an.electionTimeout, a.to) {
+			if f.At < a.to-an.electionTimeout {
+				alone = (alone || f.Kind == fact.AskedForVote) && !(isContact(f) && f.Peer != m.id)
+			}
 			if f.Peer == 0 || f.Peer == m.id {
 				continue
 			}
@@ -126,7 +149,7 @@ func (an *analysis) isLostToAllPeers(a *absence) bool {
 		if !reportsLoss {
 			return false
 		}
-		reaches = reaches || len(others) < len(an.members)-1
+		reaches = reaches || !alone && len(others) < len(an.members)-1
 	}
 	return reaches
 }
@@ -138,6 +161,8 @@ func (an *analysis) findAbsences() {
 	an.collectPeerReports()
 	for _, m := range an.members {
 		m.mergeProcesses()
+	}
+	for _, m := range an.members {
 		if len(m.processes) == 0 {
 			an.findAbsencesFromPeers(m, an.start, an.end+1)
 			continue
@@ -169,7 +194,7 @@ func (an *analysis) findAbsencesAfterLog(m *member) {
 	}
 	an.absences = append(an.absences, a)
 	if f := an.reconnection(a, an.end); f != nil { // The log of the next process is missing.
-		a.to, a.returned, a.contact = f.At, true, f
+		a.to, a.returned, a.contact, a.endedEarlier = f.At, true, f, !an.showsReturn(f, a.from)
 		an.findAbsencesFromPeers(m, f.At, an.end+1)
 	}
 }
@@ -229,7 +254,7 @@ func (an *analysis) absenceAfter(m *member, p process, to record.Time) *absence 
 
 // judgeBy finds out from the peers' reports about an absence, which begin with a.disconnect, how the member failed.
 func (a *absence) judgeBy(reports []*fact.Fact, electionTimeout record.Time) {
-	broke, ended := false, false
+	broke := false
 	for _, f := range reports {
 		if !isLoss(f) {
 			break
@@ -237,10 +262,12 @@ func (a *absence) judgeBy(reports []*fact.Fact, electionTimeout record.Time) {
 		if f.Fault == fact.FaultRefused && (a.fault == nil || a.fault.Fault != fact.FaultRefused) || a.fault == nil && (f.Fault == fact.FaultClosed || f.Fault == fact.FaultEnded) {
 			a.fault = f
 		}
+		a.lastSign = f
+		a.seenBreak = a.seenBreak || (f.Fault == fact.FaultClosed || f.Fault == fact.FaultEnded || f.Fault == fact.FaultRefused && isBreak(f)) && f.At < a.from+electionTimeout
 		broke = broke || f.Fault == fact.FaultClosed && f.At < a.from+electionTimeout
-		ended = ended || f.Fault == fact.FaultEnded
+		a.orderly = a.orderly || f.Fault == fact.FaultEnded && f.Kind == fact.Disconnected && f.At < a.from+electionTimeout
 	}
-	a.sudden = broke && !ended && a.last != nil
+	a.sudden = broke && !a.orderly && a.last != nil
 }
 
 // reconnectMax is the longest time that a member needs to replace a closed connection.
@@ -260,7 +287,7 @@ func (an *analysis) findAbsencesFromPeers(m *member, from, to record.Time) {
 			a.endedEarlier = a.returned && !m.processes[0].hasStart
 		}
 		if i := slices.IndexFunc(reports, isContact); i >= 0 {
-			n, a.to, a.returned, a.contact, a.endedEarlier = i, reports[i].At, true, reports[i], false
+			n, a.to, a.returned, a.contact, a.endedEarlier = i, reports[i].At, true, reports[i], !an.showsReturn(reports[i], first.At)
 		}
 		a.judgeBy(reports[:n], an.electionTimeout)
 		a.timedOut = a.fault == nil
@@ -276,6 +303,23 @@ func (an *analysis) findAbsencesFromPeers(m *member, from, to record.Time) {
 		reports = reports[n:]
 	}
 }
+
+// showsReturn reports whether a contact shows the moment at which a member came back, which had been away since a time. It doesn't
+// if its writer has only just started, or if lines are missing that would show that.
+func (an *analysis) showsReturn(contact *fact.Fact, since record.Time) bool {
+	m, at := an.byID[contact.Member], contact.At
+	if m == nil || len(m.processes) == 0 {
+		return true
+	}
+	if contact.Kind == fact.Connected && !slices.ContainsFunc(factsBetween(m.facts, at-record.Second, at+record.Second), func(f *fact.Fact) bool { return f.Kind == fact.PeerActive }) {
+		return false // etcd 3.4 logs connections as warnings, and the rest has been filtered out
+	}
+	i, _ := slices.BinarySearchFunc(m.processes, at, func(p process, at record.Time) int { return cmp.Compare(p.to, at) })
+	return i < len(m.processes) && (m.processes[i].from <= since+an.electionTimeout || m.processes[i].from < at-startupMax)
+}
+
+// startupMax is how long a process takes at most to connect to the peers that are running.
+const startupMax = 3 * record.Second
 
 // ranBefore reports whether a line shows that a member was running before a time.
 func (an *analysis) ranBefore(m *member, at record.Time) bool {

@@ -29,7 +29,7 @@ func (an *analysis) findCampaigns() {
 		for _, c := range an.campaignsOf(m) {
 			switch {
 			case !c.ended:
-				if an.isInVain(c) {
+				if an.isInVain(c) && !an.isDuringShutdown(c.from) {
 					an.campaigns = append(an.campaigns, c)
 				}
 			case c.to-c.from > startDelayMax && len(c.attempts) > 2 && (longest == nil || c.to-c.from > longest.to-longest.from):
@@ -208,16 +208,14 @@ type addition struct {
 
 // findCostlyAddition finds the last addition of a voter that cost the majority.
 func (an *analysis) findCostlyAddition() {
-	replaying := an.membersMidStartup()
+	replayed := an.replayedChanges()
 	heard := map[fact.ID]bool{}
 	var added *fact.Fact
 	for _, f := range an.facts {
 		switch {
-		case f.Kind == fact.Started || f.Kind == fact.Published:
-			replaying[f.Member] = f.Kind == fact.Started
 		case isContact(f):
 			heard[f.Peer] = true
-		case f.Kind == fact.AddedMember && !f.Learner && f.Peer != 0 && f.Peer != f.Member && !replaying[f.Member]:
+		case f.Kind == fact.AddedMember && !f.Learner && f.Peer != 0 && f.Peer != f.Member && !replayed[f]:
 			added = f
 		case f.Kind == fact.LostQuorum && added != nil && !heard[added.Peer] && f.At-added.At <= an.gracePeriod():
 			now := an.membershipAt(f.At)

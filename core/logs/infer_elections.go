@@ -112,6 +112,7 @@ type leadership struct {
 	confirmed    bool // the start time comes from the leader's own log
 	began        *fact.Fact
 	ended        *fact.Fact // the line in which the leader stepped down; nil if its log has none
+	beganEarlier bool       // from is only when a member learned of the leader, which may have been long after the election
 	predatesLogs bool       // the leadership began before the start of the logs
 }
 
@@ -156,8 +157,34 @@ func (an *analysis) findLeaderships() {
 			add(&leadership{term: old[f.Member], leader: an.member(lost), from: an.start, began: f, predatesLogs: true})
 		}
 	}
+	an.placeEarlierLeaders()
 	slices.SortStableFunc(an.leaderships, func(a, b *leadership) int { return cmp.Compare(a.term, b.term) })
 	an.findStepDowns()
+}
+
+// placeEarlierLeaders corrects the leaderships that are known only from their loss. Such a leader may be found again in the same
+// term, and another member's log may go back to before it.
+func (an *analysis) placeEarlierLeaders() {
+	all := slices.Clone(an.leaderships)
+	for _, r := range all {
+		if !r.predatesLogs {
+			continue
+		}
+		for _, o := range all {
+			same := o != r && r.term == 0 && o.leader == r.leader && o.term == r.began.Term && !o.confirmed
+			earlier := !o.predatesLogs && o.from < r.began.At-an.electionTimeout
+			switch {
+			case same:
+				o.from, o.began, o.predatesLogs = r.from, r.began, true
+			case earlier && r.term > o.term:
+				r.from = max(r.from, o.from, an.byID[r.began.Member].facts[0].At)
+			}
+			if same || earlier && r.term == 0 {
+				an.leaderships = slices.DeleteFunc(an.leaderships, func(x *leadership) bool { return x == r })
+				break
+			}
+		}
+	}
 }
 
 // findStepDowns finds the lines in which leaders stepped down. It makes one pass over each member's facts,
@@ -166,7 +193,7 @@ func (an *analysis) findStepDowns() {
 	began := map[*fact.Fact]*leadership{} // keyed by the line in which the leader reports its own election
 	others := map[*member][]*leadership{}
 	for _, r := range an.leaderships {
-		if r.began.Member == r.leader.id && began[r.began] == nil && r.began.At == r.from {
+		if !r.predatesLogs && r.began.Member == r.leader.id && began[r.began] == nil && r.began.At == r.from {
 			began[r.began] = r // timestamps can be equal, so go by the order of the lines
 		} else {
 			others[r.leader] = append(others[r.leader], r)
@@ -191,6 +218,18 @@ func (an *analysis) findStepDowns() {
 				begin(r)
 			}
 		}
+	}
+}
+
+// findLateStarts finds the leaderships that are known only from a member that was not in touch during the election.
+func (an *analysis) findLateStarts() {
+	inTouch := map[*fact.Fact]bool{}
+	for _, l := range an.leaderless {
+		inTouch[l.foundLine] = !l.wasIsolated(an.electionTimeout) && l.lostLine.Peer != l.member.id
+	}
+	for _, r := range an.leaderships {
+		t := an.winningCandidacy(r)
+		r.beganEarlier = r.predatesLogs || !r.confirmed && !inTouch[r.began] && (t == nil || len(t.votes) == 0 || r.from > t.at+an.electionTimeout)
 	}
 }
 

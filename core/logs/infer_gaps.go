@@ -22,6 +22,8 @@ type leaderGap struct {
 	stall         record.Time  // how long the leader's disk or process froze
 	failed        []*candidacy // the candidacies that failed
 	coarse        bool         // from or to has a resolution of only one second
+	planned       bool         // the gap is a part of the shutdown with which the logs end
+	endedEarlier  bool         // the gap may have ended at some unknown time before to
 	beganEarlier  bool         // the gap began at some unknown time before from
 }
 
@@ -83,6 +85,7 @@ func (an *analysis) findGaps() {
 			continue // this leadership lasts until the end of the logs
 		}
 		an.findCause(g)
+		g.endedEarlier = next != nil && g.cause != causeTransfer && (next.beganEarlier || next.term > r.term+1 && !an.isWatched(g))
 		g.coarse = g.coarse || len(g.evidence) > 0 && g.evidence[0].Coarse
 		for _, e := range an.electionsFrom(r.term + 1) {
 			if next != nil && e.term >= next.term {
@@ -118,7 +121,7 @@ func (an *analysis) absencesStartingIn(from, to record.Time) []*absence {
 func (an *analysis) isLostByAllFollowers(r *leadership) bool {
 	lost := 0
 	for _, l := range an.leaderless {
-		if l.foundLine == nil && l.lostLine.Peer == r.leader.id && l.from > r.from {
+		if l.foundLine == nil && l.lostLine.Peer == r.leader.id && l.from >= r.from {
 			lost++
 		}
 	}
@@ -131,17 +134,16 @@ func (an *analysis) isLostByAllFollowers(r *leadership) bool {
 	return others > 0 && lost == others && !r.leader.hasLog
 }
 
+// isWatched reports whether some member's log covers a whole gap, and so would show a leader in it.
+func (an *analysis) isWatched(g *leaderGap) bool {
+	return slices.ContainsFunc(an.members, func(m *member) bool {
+		return len(m.processes) == 0 && m.hasLog || slices.ContainsFunc(m.processes, func(p process) bool { return p.from <= g.from+an.electionTimeout && p.to >= g.to })
+	})
+}
+
 // leftAfter reports whether a member's process ended after a time, or the member is out of reach when the logs end.
 func (an *analysis) leftAfter(m *member, at record.Time) bool {
 	return slices.ContainsFunc(an.absences, func(a *absence) bool { return a.member == m && (!a.returned || a.from >= at && !a.timedOut) })
-}
-
-// finalLeadership returns the leadership that lasts until the end of the logs, or nil.
-func (an *analysis) finalLeadership() *leadership {
-	if len(an.leaderships) == 0 || len(an.gaps) > 0 && an.gaps[len(an.gaps)-1].after == nil {
-		return nil
-	}
-	return an.leaderships[len(an.leaderships)-1]
 }
 
 // findCause determines why the leader was lost, and when it stopped working. It tries the detectors in
@@ -176,8 +178,12 @@ func (an *analysis) findCause(g *leaderGap) {
 		case l.member == leader || g.beganEarlier:
 		case l.wasIsolated(an.electionTimeout) && l.foundLine != nil && l.foundLine.At == l.firstContact:
 			g.beganEarlier, g.missedBy = true, l.member
-		case l.wasIsolated(an.electionTimeout):
+		case l.wasIsolated(an.electionTimeout) && l.firstContact < an.end && !an.preVote:
 			g.beganEarlier, g.disruptor = true, l.member
+		case l.wasIsolated(an.electionTimeout):
+			g.beganEarlier = true
+		case an.mayBeHandover(g, l):
+			g.beganEarlier = true
 		default: // the follower had already waited one election timeout before it reported the loss
 			g.from, g.beganEarlier = max(noticed-an.electionTimeout, r.from), true
 		}
@@ -187,7 +193,9 @@ func (an *analysis) findCause(g *leaderGap) {
 	}
 	switch {
 	case len(g.evidence) > 0:
+		g.beganEarlier = true
 	case r.ended != nil:
+		g.beganEarlier = true
 		g.evidence = append(g.evidence, r.ended)
 		if g.learnedOfSuccessorLate() {
 			g.missedBy = leader
@@ -222,7 +230,7 @@ func (an *analysis) delayedVoteRequests(before record.Time) *fact.Fact {
 // leaderLossTime returns the earliest time at which a leaderless period is evidence that the whole
 // cluster had no leader. For an isolated member, that is when it reached its peers again.
 func (an *analysis) leaderLossTime(l *leaderlessPeriod) record.Time {
-	if l.wasIsolated(an.electionTimeout) {
+	if l.wasIsolated(an.electionTimeout) && l.lostLine.Peer != l.member.id {
 		return l.firstContact
 	}
 	return l.from
@@ -238,18 +246,56 @@ func (an *analysis) detectTransfer(g *leaderGap, _ record.Time) bool {
 			g.cause, g.evidence = causeTransfer, append(g.evidence, f)
 		}
 	}
+	if f := an.voteWithoutPreVote(g); g.cause != causeTransfer && f != nil {
+		g.cause, g.evidence = causeTransfer, []*fact.Fact{f}
+	}
 	if g.cause == causeTransfer {
 		g.from = min(g.to, g.evidence[len(g.evidence)-1].At)
 	}
 	return g.cause == causeTransfer
 }
 
+// voteWithoutPreVote returns the line in which a third member votes for the next leader although it had not been asked for a
+// pre-vote, or nil. Where pre-vote is on, only a candidate to which the leader has handed over skips it.
+func (an *analysis) voteWithoutPreVote(g *leaderGap) *fact.Fact {
+	t := an.winningCandidacy(g.after)
+	if t == nil || t.began.Kind != fact.Voted || g.after.term != g.before.term+1 || g.after.leader == g.before.leader {
+		return nil
+	}
+	voter, since := an.byID[t.began.Member], t.at-2*an.electionTimeout
+	if voter == g.before.leader || len(voter.facts) == 0 || voter.facts[0].At > since || !an.preVote {
+		return nil
+	}
+	for _, f := range factsBetween(voter.facts, since, t.at) {
+		if f.PreVote || f.Kind == fact.Started || f.Kind == fact.StartedElection || isLoss(f) && f.Peer == g.before.leader.id {
+			return nil
+		}
+	}
+	return t.began
+}
+
+// mayBeHandover reports whether a member may have lost its leader in a handover, and so before any election timeout had run out.
+func (an *analysis) mayBeHandover(g *leaderGap, l *leaderlessPeriod) bool {
+	may := l.member.facts[0].At > l.from-reconnectMax // the lines that would tell are cut off
+	for _, f := range factsBetween(l.member.facts, l.from-an.electionTimeout, l.from+clockNoise) {
+		switch {
+		case f.Kind == fact.GotTimeoutNow:
+			return true
+		case f.PreVote || f.Kind == fact.BecamePreCandidate || f.Kind == fact.StartedElection && !may:
+			return false
+		}
+		may = may || f.Kind == fact.Voted && f.Term == g.before.term+1
+	}
+	return may
+}
+
 func (an *analysis) detectStop(g *leaderGap, noticed record.Time) bool {
-	for _, a := range an.absencesStartingIn(g.before.from, noticed) {
-		if a.member == g.before.leader && !a.timedOut {
-			g.cause, g.from, g.absences = causeStopped, a.from, []*absence{a}
+	for _, a := range an.absencesStartingIn(g.before.from, noticed+an.gracePeriod()) { // A shutdown takes a while.
+		if a.member == g.before.leader && !a.timedOut && (a.from <= noticed || a.signal != nil && a.signal.At <= noticed) {
+			g.cause, g.from, g.absences = causeStopped, min(a.from, noticed), []*absence{a}
 			g.beganEarlier = a.beganEarlier()
-			if a.hasUnknownStart() && len(an.lostLeaderFacts(g)) > 0 { // The peers received heartbeats until one election timeout before they noticed.
+			waited := func(l *leaderlessPeriod) bool { return l.member != a.member && l.from == noticed }
+			if a.hasUnknownStart() && slices.ContainsFunc(an.leaderlessStartingIn(g.before.from, g.to), waited) { // The peers received heartbeats until one election timeout before they noticed.
 				g.from, g.beganEarlier = max(a.from, noticed-an.electionTimeout), true
 			}
 			return true
@@ -275,11 +321,11 @@ func (an *analysis) detectQuorumLoss(g *leaderGap, _ record.Time) bool {
 		}
 		g.cause, g.evidence = causeNoQuorum, []*fact.Fact{f}
 		g.from, g.beganEarlier = max(f.At-an.electionTimeout, g.before.from), true // the leader had already gone one election timeout without a quorum
-		if an.spareVotersAt(f.At) >= 0 {
+		absent, members := an.absentVoters(f.At), an.membershipAt(f.At)
+		if !an.knowsVoters || len(members.voters)-len(absent) >= members.quorum() {
 			return true // no log shows that the majority was down
 		}
-		g.absences = an.absentVoters(f.At)
-		members := an.membershipAt(f.At)
+		g.absences = absent
 		g.decisive = g.absences[:min(len(g.absences), len(members.voters)-members.quorum()+1)]
 		for _, a := range g.absences {
 			if an.spareVotersAt(a.from) < 0 && !a.hasUnknownStart() && !a.beganEarlier() { // this absence left the cluster without a majority
@@ -299,6 +345,9 @@ func (an *analysis) detectHigherTerm(g *leaderGap, _ record.Time) bool {
 		}
 		if g.after != nil && g.after.term == f.PeerTerm {
 			return false // the higher term is just that of the next leader, so it is not the cause
+		}
+		if slices.ContainsFunc(factsBetween(g.before.leader.facts, f.At-an.electionTimeout, f.At), func(t *fact.Fact) bool { return t.Kind == fact.TransferStarted && t.Peer == f.Peer }) {
+			return false // the leader had asked for it
 		}
 		g.cause, g.from, g.disruptor, g.evidence = causeHigherTerm, f.At, an.byID[f.Peer], []*fact.Fact{f}
 		return !an.detectStall(g, f.At) // the higher term may only be a consequence of a stall

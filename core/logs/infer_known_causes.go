@@ -47,6 +47,7 @@ const (
 	knownAbsence      knownCauseKind = iota // the member is down, frozen or cut off
 	knownMemberChange                       // the member is about to start for the first time, or has just been removed
 	knownShutdown                           // the member is shutting down after a stop signal
+	knownSnapshot                           // the member has just got a snapshot
 	knownSlowDisk                           // the member is waiting for a slow disk write
 	knownStall                              // the member has lost its leadership over a slow disk write
 	knownLeaderless                         // the whole cluster has no leader
@@ -100,6 +101,8 @@ func (an *analysis) knownCauses() knownCauses {
 		switch {
 		case f.Kind == fact.SlowDisk && f.Member != 0 && f.At > f.Took:
 			add(knownSlowDisk, f.Member, f.At-f.Took, f.At+grace)
+		case f.Kind == fact.RestoredSnapshot: // The member then replaces all its connections.
+			add(knownSnapshot, f.Member, f.At, f.At+grace)
 		case f.Kind == fact.RemovedMember && f.Peer != 0 && an.wasRemoved(an.byID[f.Peer]):
 			add(knownMemberChange, f.Peer, f.At-grace, f.At+grace)
 		}
@@ -124,6 +127,18 @@ func (an *analysis) firstStart(m *member) (at record.Time, is bool) {
 	return at, an.wasAddedBetween(m, at-startDelayMax, at) || slices.ContainsFunc(factsBetween(an.facts, at-startDelayMax, at), isFirstStart)
 }
 
+// showsFirstElection reports whether the logs go back to the founding of the cluster. A member that joins later or has lost its
+// data also starts in term 0.
+func (an *analysis) showsFirstElection() bool {
+	if len(an.leaderships) == 0 || !slices.ContainsFunc(an.facts, isFirstStart) {
+		return false
+	}
+	first := an.leaderships[0]
+	return first.term == 2 || slices.ContainsFunc(an.facts, func(f *fact.Fact) bool { // Only the list of the founders has entries of term 1.
+		return f.Term == first.term && (f.Kind == fact.AskedForVote && f.Last.Term == 1 || f.Kind == fact.Voted && f.PeerLast.Term == 1)
+	})
+}
+
 // wasAddedBetween reports whether a member was added to the cluster between two times.
 func (an *analysis) wasAddedBetween(m *member, from, to record.Time) bool {
 	return !an.membershipAt(from).has(m.id) && an.membershipAt(to).has(m.id)
@@ -136,7 +151,8 @@ func (r knownCauses) explain(f *fact.Fact, at record.Time) bool {
 	is := func(kind knownCauseKind, id fact.ID) bool { return r[knownCause{kind, id}].contain(at) }
 	switch f.Kind {
 	case fact.Disconnected, fact.PeerInactive, fact.Unreachable, fact.PeerSymptom:
-		return is(knownAbsence, f.Peer) || is(knownAbsence, f.Member) || is(knownMemberChange, f.Peer)
+		closed := f.Fault == fact.FaultNone || f.Fault == fact.FaultEnded || f.Fault == fact.FaultCancelled
+		return is(knownAbsence, f.Peer) || is(knownAbsence, f.Member) || is(knownMemberChange, f.Peer) || closed && (is(knownSnapshot, f.Member) || is(knownSnapshot, f.Peer))
 	case fact.StopSymptom:
 		return is(knownShutdown, f.Member)
 	case fact.LeaderlessSymptom, fact.SlowRequest, fact.SlowResponse, fact.LateHeartbeat:
@@ -146,7 +162,7 @@ func (r knownCauses) explain(f *fact.Fact, at record.Time) bool {
 	case fact.FailedRequest, fact.FailedRead, fact.FailedWrite, fact.SlowFailedRead:
 		return is(knownOutage, 0)
 	case fact.LostQuorum:
-		return is(knownQuorumLoss, f.Member)
+		return is(knownQuorumLoss, f.Member) || is(knownShutdown, f.Member)
 	case fact.Signal:
 		return is(knownShutdown, f.Member)
 	}

@@ -22,14 +22,21 @@ func (an *analysis) findQuorumMargins() {
 		who  fact.ID // the member that goes down or comes back; 0 for a membership change
 		down int
 	}
+	if !an.knowsVoters {
+		an.margins = []quorumMargin{{-infiniteOffset, 1}} // Nothing proves that the cluster had no voter to spare.
+		return
+	}
 	var changes []change
 	for _, m := range an.memberships {
 		changes = append(changes, change{at: m.at})
 	}
 	for _, a := range an.absences {
+		if a.hasUnknownStart() {
+			continue // The member may have run for almost all of that time.
+		}
 		changes = append(changes, change{a.from, a.member.id, 1})
 		if a.returned {
-			changes = append(changes, change{max(a.from, a.to), a.member.id, -1})
+			changes = append(changes, change{max(a.from, a.provenEnd()), a.member.id, -1})
 		}
 	}
 	slices.SortFunc(changes, func(a, b change) int { return cmp.Compare(a.at, b.at) })
@@ -62,7 +69,7 @@ func (an *analysis) spareVotersAt(at record.Time) int { return an.marginsFrom(at
 // It returns 0 if the margin was not zero when the absence began.
 func (an *analysis) zeroMarginEnd(a *absence) record.Time {
 	switch all := an.marginsFrom(a.from); {
-	case all[0].spare != 0:
+	case all[0].spare != 0 || a.hasUnknownStart():
 		return 0
 	case len(all) > 1:
 		return all[1].from

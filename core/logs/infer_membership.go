@@ -25,55 +25,105 @@ func (m membership) equal(o membership) bool {
 	return slices.Equal(m.voters, o.voters) && slices.Equal(m.learners, o.learners)
 }
 
-// findMemberships finds the membership changes. A starting process logs its old changes again, with new
-// timestamps, until it logs "published local member". These replayed changes are ignored, except that the
-// last one gives the initial membership.
+// findMemberships finds the membership changes. Replayed changes are ignored, except that the last one gives the initial membership.
 func (an *analysis) findMemberships() {
-	replaying := an.membersMidStartup() // the members that are replaying their log
-	seen := map[fact.ID]int{}           // for each member, how many of an.memberships it has reported so far
-	var replayed *membership
+	replayed := an.replayedChanges()
+	seen := map[fact.ID]int{}          // for each member, how many of an.memberships it has reported so far
+	latest := map[fact.ID]*fact.Fact{} // the last membership that each member has replayed
+	var complete, partial *fact.Fact
 	for _, f := range an.facts {
-		switch f.Kind {
-		case fact.Started:
-			replaying[f.Member] = true
-		case fact.Published:
-			replaying[f.Member] = false
-		case fact.SwitchedConfig:
-			now := membership{at: f.At, voters: f.Voters, learners: f.Learners, proof: f}
-			switch {
-			case f.Joint || len(f.Voters) == 0:
-			case replaying[f.Member]:
-				if len(an.memberships) == 0 {
-					replayed = &now
-				}
-			default:
-				from := seen[f.Member]
-				if i := slices.IndexFunc(an.memberships[from:], now.equal); i >= 0 {
-					seen[f.Member] = from + i + 1 // another member has already reported this change
-					continue
-				}
-				an.memberships = append(an.memberships, now)
-				seen[f.Member] = len(an.memberships)
+		switch {
+		case f.Kind == fact.Published && len(an.memberships) == 0:
+			complete = cmp.Or(latest[f.Member], complete)
+		case f.Kind != fact.SwitchedConfig || f.Joint || len(f.Voters) == 0:
+		case replayed[f]:
+			if latest[f.Member] = f; partial == nil || len(f.Voters) >= len(partial.Voters) {
+				partial = f
 			}
+		default:
+			if len(an.memberships) == 0 {
+				complete = cmp.Or(latest[f.Member], complete)
+			}
+			now, from := membershipOf(f, f.At), seen[f.Member]
+			if i := slices.IndexFunc(an.memberships[from:], now.equal); i >= 0 {
+				seen[f.Member] = from + i + 1 // another member has already reported this change
+				continue
+			}
+			an.memberships = append(an.memberships, now)
+			seen[f.Member] = len(an.memberships)
 		}
 	}
-	if replayed != nil && !(len(an.memberships) > 0 && replayed.equal(an.memberships[0])) {
-		replayed.at = an.start
-		an.memberships = slices.Insert(an.memberships, 0, *replayed)
-	}
-	if len(an.memberships) == 0 {
-		an.membershipsFromServerLines()
+	an.knowsVoters = true
+	switch {
+	case complete != nil && (len(an.memberships) == 0 || !membershipOf(complete, 0).equal(an.memberships[0])):
+		an.memberships = slices.Insert(an.memberships, 0, membershipOf(complete, an.start))
+	case len(an.memberships) > 0:
+	case partial != nil: // The logs may end before the replay does.
+		now := membershipOf(partial, an.start)
+		for _, id := range an.membershipFromElections().voters {
+			if !now.has(id) {
+				now.voters = append(slices.Clip(now.voters), id)
+			}
+		}
+		an.memberships = []membership{now}
+	default:
+		an.membershipsFromServerLines(replayed)
+		an.knowsVoters = slices.ContainsFunc(an.facts, func(f *fact.Fact) bool { return f.Kind == fact.AskedForVote || f.Kind == fact.BecameLeader })
 	}
 }
 
-// membersMidStartup returns the members whose logs begin in the middle of a process start: a "published"
-// line comes without a newRaft line before it.
-func (an *analysis) membersMidStartup() map[fact.ID]bool {
-	all, known := map[fact.ID]bool{}, map[fact.ID]bool{}
-	for _, f := range an.facts {
-		if (f.Kind == fact.Started || f.Kind == fact.Published) && !known[f.Member] {
-			known[f.Member], all[f.Member] = true, f.Kind == fact.Published
+func membershipOf(f *fact.Fact, at record.Time) membership {
+	return membership{at: at, voters: f.Voters, learners: f.Learners, proof: f}
+}
+
+// replayMax is how long a process takes at most to log the old changes, once it has begun to.
+const replayMax = 3 * record.Second
+
+// replayedChanges returns the lines about changes of the membership that are memories, not events. A starting process logs its
+// old changes again, with new timestamps, until it logs "published local member". A log may also begin in the middle of that.
+func (an *analysis) replayedChanges() map[*fact.Fact]bool {
+	type part struct {
+		member fact.ID
+		stream int
+	}
+	type state struct {
+		from             record.Time
+		known, replaying bool
+		early            []*fact.Fact // the changes before the first line that shows whether the process is starting
+	}
+	all, parts := map[*fact.Fact]bool{}, map[part]*state{}
+	settle := func(s *state, replayedUntil record.Time) {
+		for _, f := range s.early {
+			all[f] = f.At <= replayedUntil
 		}
+		s.known, s.early = true, nil
+	}
+	for _, f := range an.facts {
+		s := parts[part{f.Member, f.Stream}]
+		if s == nil {
+			s = &state{from: f.At}
+			parts[part{f.Member, f.Stream}] = s
+		}
+		switch f.Kind {
+		case fact.Launched, fact.Started:
+			settle(s, s.from+replayMax)
+			s.replaying = true
+		case fact.Published:
+			settle(s, f.At)
+			s.replaying = false
+		case fact.LearnedLeader:
+			settle(s, s.from+replayMax)
+			s.known = f.At > s.from+replayMax || s.replaying
+		case fact.LostQuorum, fact.LostLeader: // It has had a leader since before its log begins.
+			settle(s, -1)
+		case fact.SwitchedConfig, fact.AddedMember, fact.PromotedMember, fact.RemovedMember:
+			if all[f] = s.replaying; !s.known {
+				s.early = append(s.early, f)
+			}
+		}
+	}
+	for _, s := range parts {
+		settle(s, s.from+replayMax)
 	}
 	return all
 }
@@ -81,21 +131,16 @@ func (an *analysis) membersMidStartup() map[fact.ID]bool {
 // membershipsFromServerLines finds the membership changes in logs before etcd 3.4, which lack raft's
 // "switched to configuration" lines. It uses the server's lines about added, promoted and removed members.
 // Every member logs each change, but repeats are easy to recognise, because ids are never reused.
-func (an *analysis) membershipsFromServerLines() {
-	replaying := an.membersMidStartup()
+func (an *analysis) membershipsFromServerLines(replayed map[*fact.Fact]bool) {
 	known := map[fact.ID]bool{}        // the members that earlier lines mention
 	changed := map[fact.ID]fact.Kind{} // each member's latest change; the kinds are ordered added < promoted < removed
 	var changes []*fact.Fact
 	now := an.membershipFromElections()
 	for _, f := range an.facts {
 		switch f.Kind {
-		case fact.Started:
-			replaying[f.Member] = true
-		case fact.Published:
-			replaying[f.Member] = false
 		case fact.AddedMember, fact.PromotedMember, fact.RemovedMember:
 			first := changed[f.Peer] == fact.None
-			if f.Peer == 0 || replaying[f.Member] || changed[f.Peer] >= f.Kind || first && f.Kind == fact.AddedMember && known[f.Peer] {
+			if f.Peer == 0 || replayed[f] || changed[f.Peer] >= f.Kind || first && f.Kind == fact.AddedMember && known[f.Peer] {
 				continue
 			}
 			if first { // A member's first change implies which role it had at the start of the logs.
@@ -165,17 +210,17 @@ func (an *analysis) membershipAt(at record.Time) membership {
 	return an.memberships[max(next-1, 0)]
 }
 
-// wasRemoved reports whether a member no longer belongs to the cluster when the logs end.
+// wasRemoved reports whether a member belonged to the cluster, but doesn't when the logs end.
 func (an *analysis) wasRemoved(m *member) bool {
-	last := an.memberships[len(an.memberships)-1]
-	return len(an.memberships) > 1 && !last.has(m.id)
+	has := func(at membership) bool { return at.has(m.id) }
+	return !has(an.memberships[len(an.memberships)-1]) && slices.ContainsFunc(an.memberships, has)
 }
 
 // absentVoters returns the absences of voters at a time.
 func (an *analysis) absentVoters(at record.Time) (absent []*absence) {
 	now := an.membershipAt(at)
 	for _, a := range an.absences {
-		if a.from <= at && (at < a.to || !a.returned) && slices.Contains(now.voters, a.member.id) {
+		if a.from <= at && (at < a.provenEnd() || !a.returned) && slices.Contains(now.voters, a.member.id) {
 			absent = append(absent, a)
 		}
 	}

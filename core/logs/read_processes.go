@@ -65,7 +65,7 @@ func (s *stream) trackProcess(o startLine) {
 		s.pendingStart = startLine{}
 	}
 	last.hasFact = last.hasFact || o.kind != fact.None
-	last.starting = isLaunchLine(o.kind) || last.starting && o.kind != fact.Started
+	last.starting = isLaunchLine(o.kind) || last.starting && o.kind != fact.Started && o.kind != fact.Published && o.kind != fact.PeerActive
 	last.ended = last.ended || o.kind == fact.Signal || o.kind == fact.Closing
 	last.to = o.at
 	if o.kind != fact.None {
@@ -127,7 +127,7 @@ func (m *member) mergeProcesses() {
 			continue
 		}
 		overlaps := next.from < last.to-backwardJumpMax || next.from < last.to && next.stream != last.stream
-		if !overlaps && (!last.starting || last.ended) && (next.hasStart || last.failedAt > 0 && next.from > last.failedAt+exitDelayMax || m.refusedConnections(last.to, next.from)) {
+		if !overlaps && (!last.starting || last.ended) && (next.hasStart || last.ended && next.from > last.to+record.Second || m.refusedConnections(last.to, next.from)) {
 			all = append(all, next)
 			continue
 		}

@@ -3,6 +3,7 @@ package logs
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/cause"
@@ -35,7 +36,7 @@ func (w *reportWriter) preventionAdvice(g *leaderGap) []Advice {
 		}
 		return []Advice{{Text: "Set an alert for each member that is down. The metric etcd_server_has_leader is not enough: it is 0 on any member that does not know a leader, and stays 1 on the others while they have a majority.", Lesson: "lesson.checkquorum"}}
 	case causeHigherTerm:
-		if w.usesPreVote() {
+		if w.preVote {
 			return []Advice{findCut}
 		}
 		return []Advice{{Text: "Switch on --pre-vote. Pre-vote prevents this, and is the default since 3.5: a member asks whether it could win before it raises its term.", Lesson: "lesson.prevote"}, findCut}
@@ -123,7 +124,7 @@ func (w *reportWriter) repairAdvice() (all []Advice) {
 	var missing []*member
 	advised := w.current(func(f *finding) bool { return f.main && f.id == idNoMajority && len(f.members) > 0 }) != nil
 	for _, a := range w.lastAbsences() {
-		if !a.returned && !w.cannotRun(a.member) && (!advised || a.last != nil && !a.timedOut) {
+		if !a.returned && !w.cannotRun(a.member) && !slices.Contains(w.shutdown, a) && (!advised || a.last != nil && !a.timedOut) {
 			missing = append(missing, a.member)
 		}
 	}
@@ -154,7 +155,9 @@ func (w *reportWriter) stopAdvice() []Advice {
 	}
 	var all []Advice
 	if slices.ContainsFunc(w.lastAbsences(), func(a *absence) bool { return a.signal != nil && !a.returned && !w.isStopExplained(a.member) }) {
-		all = append(all, findSender)
+		if all = append(all, findSender); len(w.shutdown) > 0 {
+			all[0].Text = strings.Replace(findSender.Text, "Find", "If the stop was not yours, find", 1)
+		}
 	}
 	if len(stopped) == 0 {
 		return all

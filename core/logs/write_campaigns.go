@@ -62,7 +62,7 @@ func (w *reportWriter) addCampaigns() {
 		found := w.campaignFinding(c, silences)
 		told[c.member.id] = append(told[c.member.id], period{c.from - w.gracePeriod(), c.to + w.gracePeriod()}).merged()
 		otherReason := func(s silence) bool { return reasonOf(s) <= silenceTimedOut }
-		if r := w.leaderAt(c.to); g == nil && r != nil && r.leader != c.member && r != w.leaderAfter(c) && (r.leader.hasLog || r.from > c.from) {
+		if r := w.leaderAt(c.to); g == nil && r != nil && r.leader != c.member && r != w.leaderAfter(c) && (r.leader.hasLog || r.from > c.from) && (c.ended || w.finalLeadership() != nil) {
 			found.id, found.rank = idMemberCutOff, cause.Degraded
 		}
 		switch {
@@ -109,7 +109,7 @@ func (w *reportWriter) campaignFinding(c *campaign, silences []silence) *finding
 	name, often := c.member.name, formatOccurrences(len(c.attempts))
 	found := &finding{id: idNoMajority, rank: cause.NoMajority, at: c.from, over: c.ended, members: []*member{c.member}}
 	tried := "It stood for election %s%s."
-	if !slices.ContainsFunc(factsBetween(c.member.facts, c.from, c.attempts[len(c.attempts)-1].At), func(f *fact.Fact) bool { return f.Kind == fact.BecameCandidate }) && w.usesPreVote() {
+	if !slices.ContainsFunc(factsBetween(c.member.facts, c.from, c.attempts[len(c.attempts)-1].At), func(f *fact.Fact) bool { return f.Kind == fact.BecameCandidate }) && w.preVote {
 		tried = "It asked %s%s whether it could win an election (pre-vote)."
 	}
 	found.incident = Incident{When: w.when(c.attempts[0]), Title: name + " campaigned in vain", Claims: []Claim{w.claim(c.attempts, tried, often, w.span(c.attempts))}}

@@ -124,7 +124,7 @@ func (w *reportWriter) writeUnknowns() {
 	for _, g := range w.gaps {
 		switch g.cause {
 		case causeNoQuorum:
-			if len(g.absences) == 0 {
+			if len(g.absences) == 0 && !g.planned {
 				add("Whether the members that %s could not reach were down or cut off.", g.before.leader.name)
 			}
 		case causeDisk:

@@ -70,9 +70,9 @@ func (w *reportWriter) collectAdvice() (Advice, bool) {
 	switch {
 	case w.openGap() != nil && w.openGap().isOneSided():
 		text = fmt.Sprintf("Add %s from the same minutes. That shows whether the cluster still had a leader.", logsOf)
-	case len(others) > 0 && slices.ContainsFunc(w.gaps, unclear):
+	case len(others) > 0 && slices.ContainsFunc(w.failures(), unclear):
 		text = fmt.Sprintf("Add %s from the same minutes. That shows why the cluster had no leader, and for how long.", logsOf)
-	case slices.ContainsFunc(w.gaps, func(g *leaderGap) bool { return g.cause == causeUnknown }):
+	case slices.ContainsFunc(w.failures(), func(g *leaderGap) bool { return g.cause == causeUnknown }):
 		text = "Add more of the lost leader's log. The lines at hand do not say why it was lost."
 	case w.current(func(f *finding) bool {
 		return f.main && (f.row != nil && f.rank == cause.Fatal || f.id == idAddedMember)

@@ -15,6 +15,10 @@ import (
 func (w *reportWriter) gapIncident(g *leaderGap) Incident {
 	title := fmt.Sprintf("no %s for %s", g.missingNoun(), w.gapLength(g))
 	switch {
+	case g.isOneSided() && !w.endsLeaderless():
+		title = "contact with " + g.before.leader.name + " was lost"
+	case g.after == nil && !w.endsLeaderless():
+		title = g.before.leader.name + " lost its leadership"
 	case g.after == nil:
 		title = fmt.Sprintf("no %s until the end of the logs", g.missingNoun())
 	case g.missedBy != nil:
@@ -37,13 +41,13 @@ func (w *reportWriter) gapIncident(g *leaderGap) Incident {
 
 // gapLength formats the length of a gap, as precisely as the logs allow.
 func (w *reportWriter) gapLength(g *leaderGap) string {
-	if w.end == 0 {
+	if w.end == 0 || g.beganEarlier && (g.endedEarlier || g.length() < record.Millisecond) {
 		return unknownTime
 	}
 	if g.beganEarlier {
 		return "at least " + formatDuration(g.length())
 	}
-	if g.hasUnknownStart() {
+	if g.hasUnknownStart() || g.endedEarlier {
 		return "up to " + formatDuration(g.length())
 	}
 	if !g.coarse {
@@ -64,6 +68,9 @@ func (w *reportWriter) explainCause(g *leaderGap) []Claim {
 	}
 	switch g.cause {
 	case causeTransfer:
+		if f := g.evidence[0]; f.Kind == fact.Voted {
+			return []Claim{w.guess(g.evidence, "Probably %s gave up leadership on purpose: %s asked for votes without a pre-vote, as only a chosen successor does.", leader, g.after.leader.name)}
+		}
 		return []Claim{w.claim(g.evidence, "%s gave up leadership on purpose, as before a planned stop or after the command move-leader.", leader)}
 	case causeStopped:
 		return w.explainStop(g.absences[0], leader)
@@ -108,6 +115,8 @@ func (a *absence) stopPhrase() string {
 		return "could no longer be reached"
 	case a.unseen:
 		return "refused connections"
+	case a.isPlanned():
+		return "shut down"
 	case !a.sudden:
 		return "stopped"
 	}
@@ -134,6 +143,8 @@ func (w *reportWriter) explainStop(a *absence, subject string) []Claim {
 		sign = "its log ends without a word"
 	case a.beganEarlier():
 		sign = "connections to it failed"
+	case a.orderly:
+		sign = "it closed its connections in good order"
 	case a.disconnect != nil:
 		sign = "its connections broke"
 	}
@@ -156,6 +167,8 @@ func (w *reportWriter) explainReturn(a *absence) []Claim {
 	switch f := w.foundingDuring(a); {
 	case f != nil:
 		return []Claim{w.claim([]*fact.Fact{f}, "At %s, %s started with another cluster id. It had founded a cluster of its own, so for this one it stayed away.", w.formatTime(f.At, f.Coarse), a.member.name)}
+	case slices.Contains(w.shutdown, a):
+		return nil
 	case !a.returned && a.unseen:
 		return []Claim{w.claim(nil, "%s never connects in these logs.", a.member.name)}
 	case !a.returned:
@@ -214,11 +227,14 @@ func (an *analysis) rolePhrase(f *fact.Fact) string {
 // explainStaleLeader says for how long the old leader did not notice that it had been replaced.
 func (w *reportWriter) explainStaleLeader(g *leaderGap) []Claim {
 	old, end := g.before.leader, g.before.ended
-	if end == nil || end.At <= g.to+w.electionTimeout {
+	if end == nil || g.before.term == 0 || end.At <= g.to+w.electionTimeout {
 		return nil
 	}
-	if slices.ContainsFunc(w.absencesStartingIn(g.before.from, end.At), func(a *absence) bool { return a.member == old && !a.timedOut }) {
-		return nil // The line is from the next process, and every process begins as a follower.
+	gaveUp := func(f *fact.Fact) bool {
+		return f.Kind == fact.LostLeader && f.Peer == old.id || f.Kind == fact.ChangedLeader && f.Other == old.id
+	}
+	if !slices.ContainsFunc(factsBetween(old.facts, end.At, end.At+w.electionTimeout), gaveUp) {
+		return nil // The line may be from the next process, and every process begins as a follower.
 	}
 	next, then := w.firstLeaderFact(old, end.At), ""
 	if next != nil {
@@ -286,24 +302,12 @@ func (w *reportWriter) explainElection(r *leadership) Claim {
 	return w.claim(proofs, "%s won term %d at %s. It had its own vote and %s of %s.", r.leader.name, r.term, w.formatTime(r.from, r.began.Coarse), english.Choose(len(names), "that", "those"), english.List(names))
 }
 
-// formatStart formats the start time of a leadership. It adds "at the latest" if the only evidence comes
-// from a member that had just returned, and so may have learned of the leader late.
+// formatStart formats the start time of a leadership, with "at the latest" if it may have begun earlier.
 func (w *reportWriter) formatStart(r *leadership) string {
-	text := w.formatTime(r.from, r.began.Coarse)
-	if t := w.winningCandidacy(r); r.confirmed || t != nil && len(t.votes) > 0 || len(w.leaderships) > 0 && r == w.leaderships[0] {
-		return text
+	if r.beganEarlier {
+		return w.formatTime(r.began.At, r.began.Coarse) + " at the latest"
 	}
-	m := w.byID[r.began.Member]
-	back := slices.ContainsFunc(w.absences, func(a *absence) bool {
-		return a.member == m && a.returned && a.to <= r.from && a.to > r.from-w.gracePeriod()
-	}) ||
-		slices.ContainsFunc(w.leaderless, func(l *leaderlessPeriod) bool {
-			return l.member == m && l.foundLine == r.began && l.wasIsolated(w.electionTimeout)
-		})
-	if back {
-		text += " at the latest"
-	}
-	return text
+	return w.formatTime(r.from, r.began.Coarse)
 }
 
 // winningCandidacy returns the candidacy that began a leadership, or nil.

@@ -46,6 +46,9 @@ func (w *reportWriter) pendingIncidents() (all []pendingIncident) {
 	}
 	explained := map[*absence]bool{}
 	for _, g := range w.gaps {
+		if g.planned {
+			continue
+		}
 		add(g.from, g.length()+record.Day, func() Incident { return w.gapIncident(g) })
 		for _, a := range g.absences {
 			explained[a] = true
@@ -118,6 +121,9 @@ func (a *absence) title() string {
 	if a.timedOut || a.unseen {
 		return a.member.name + " could not be reached"
 	}
+	if a.hasUnknownStart() {
+		return a.member.name + " stopped some time later"
+	}
 	if a.failedStart {
 		return a.member.name + " failed to start"
 	}
@@ -128,7 +134,7 @@ func (a *absence) title() string {
 func (w *reportWriter) absenceIncident(a *absence) Incident {
 	i := Incident{When: w.formatTime(a.from, a.disconnect != nil && a.disconnect.Coarse), Title: a.title()}
 	i.Claims = append(w.explainStop(a, a.member.name), w.explainReturn(a)...)
-	if until := w.zeroMarginEnd(a); until > a.from {
+	if until := w.zeroMarginEnd(a); until > a.from && !slices.Contains(w.shutdown, a) {
 		when := "Until " + w.formatTime(until, false)
 		if until == w.end {
 			when = "From then on"
@@ -148,6 +154,9 @@ func (w *reportWriter) restartIncident(m *member) Incident {
 // isolationEnd returns the end of the part of a leaderless period in which the other members still had a
 // leader. It returns l.from if there is no such part.
 func (an *analysis) isolationEnd(l *leaderlessPeriod) record.Time {
+	if an.isDuringShutdown(l.from) {
+		return l.from
+	}
 	until := l.to
 	for _, g := range an.gapsFrom(l.from) {
 		if g.from > l.to {
@@ -172,6 +181,9 @@ func (an *analysis) gapsFrom(at record.Time) []*leaderGap {
 
 // leaderStayed reports whether a leader kept its role while another member had lost it.
 func (an *analysis) leaderStayed(r *leadership, l *leaderlessPeriod) bool {
+	if r.leader == l.member || l.foundLine != nil && l.foundLine.Term > r.term && l.foundLine.Kind != fact.Started && !l.wasIsolated(an.electionTimeout) {
+		return false
+	}
 	return r.leader.hasLog || l.foundLine != nil && l.foundLine.Term == r.term
 }
 
@@ -191,7 +203,7 @@ func (w *reportWriter) isolationIncident(l *leaderlessPeriod, until record.Time)
 	}
 	if f := w.firstTimeout(l, until); f != nil {
 		add(w.claim([]*fact.Fact{f}, "It was cut off: connections between %s and %s got no answer.", w.byID[f.Member].name, w.byID[f.Peer].name))
-	} else {
+	} else if l.wasIsolated(2*w.electionTimeout) && l.lostLine.Peer != l.member.id && len(w.absentVoters(l.from)) == 0 {
 		add(w.guess([]*fact.Fact{l.lostLine}, "Probably %s was cut off from them.", name))
 	}
 	preVotes, attempts := 0, 0
@@ -251,6 +263,9 @@ func (w *reportWriter) membershipIncident(before, after membership) Incident {
 	text := "From then on, the cluster had one voter."
 	if n := len(after.voters); n != 1 {
 		text = fmt.Sprintf("From then on, the cluster had %s voters. %s of them are a majority.", spellNumber(n), english.Capitalise(spellNumber(after.quorum())))
+	}
+	if !w.knowsVoters {
+		text = "These logs do not show how many voters the cluster had then."
 	}
 	return Incident{When: w.formatTime(after.at, after.proof.Coarse), Title: english.List(parts), Claims: []Claim{w.claim([]*fact.Fact{after.proof}, "%s", text)}}
 }

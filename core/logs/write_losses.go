@@ -18,12 +18,12 @@ var gapIDs = [...]string{
 
 // failures returns the periods without a working leader that were not planned.
 func (an *analysis) failures() []*leaderGap {
-	return slices.DeleteFunc(slices.Clone(an.gaps), func(g *leaderGap) bool { return g.cause == causeTransfer })
+	return slices.DeleteFunc(slices.Clone(an.gaps), func(g *leaderGap) bool { return g.cause == causeTransfer || g.planned })
 }
 
-// openGap returns the period without a leader that lasts until the logs end, or nil.
+// openGap returns the period without a leader that lasts until the logs end, or nil if there is none or it is planned.
 func (an *analysis) openGap() *leaderGap {
-	if n := len(an.gaps); n > 0 && an.gaps[n-1].after == nil {
+	if n := len(an.gaps); n > 0 && an.gaps[n-1].after == nil && !an.gaps[n-1].planned {
 		return an.gaps[n-1]
 	}
 	return nil
@@ -46,14 +46,14 @@ func (w *reportWriter) addLostLeaders() {
 	if g.cause == causeNoQuorum {
 		found.rank = cause.NoMajority
 	}
-	total, ids := record.Time(0), []string{found.id}
+	ids := []string{found.id}
 	for _, other := range failures {
-		if total += other.length(); !slices.Contains(ids, gapIDs[other.cause]) {
+		if !slices.Contains(ids, gapIDs[other.cause]) {
 			ids = append(ids, gapIDs[other.cause])
 		}
 	}
 	if len(failures) > 1 {
-		text := fmt.Sprintf("The cluster lost its leader %s and was without a working one for %s altogether.", formatOccurrences(len(failures)), formatDuration(total))
+		text := fmt.Sprintf("The cluster lost its leader %s%s.", formatOccurrences(len(failures)), w.totalLengthClause(failures))
 		found.effect = []Claim{{Text: text}}
 		if reason, n := commonReason(failures); n > 2 {
 			text += fmt.Sprintf(" The most common reason, %s: %s.", formatOccurrences(n), reason)
@@ -78,6 +78,24 @@ func (w *reportWriter) addLostLeaders() {
 	for _, id := range ids[1:] {
 		w.findings = append(w.findings, &finding{id: id, rank: cause.LostLeader, over: true, follows: true})
 	}
+}
+
+// totalLengthClause says how long some gaps lasted altogether, as far as the logs prove it.
+func (w *reportWriter) totalLengthClause(gaps []*leaderGap) string {
+	total, bound := record.Time(0), ""
+	for _, g := range gaps {
+		proven := !g.hasUnknownStart() && !g.endedEarlier && g.missedBy == nil && (g.after != nil || w.endsLeaderless())
+		if proven {
+			total += g.length()
+		}
+		if !proven || g.beganEarlier || g.after == nil {
+			bound = "at least "
+		}
+	}
+	if total < record.Millisecond {
+		return ""
+	}
+	return fmt.Sprintf(" and was without a working one for %s%s altogether", bound, formatDuration(total))
 }
 
 // commonReason returns the most frequent cause of the gaps as a clause, and the number of gaps with that
@@ -158,7 +176,7 @@ func (w *reportWriter) gapEffect(g *leaderGap) string {
 		return "the cluster lost its leader"
 	case g.after == nil && g.hasUnknownStart():
 		return "the cluster lost its leader some time after " + from
-	case g.after == nil && g.cause == causeNoQuorum:
+	case g.after == nil && g.cause == causeNoQuorum && w.endsLeaderless():
 		return fmt.Sprintf("no write could succeed from %s on", from)
 	case g.after == nil:
 		return fmt.Sprintf("the cluster lost its leader at %s", from)
@@ -202,9 +220,13 @@ func (g *leaderGap) causeClause() string {
 	return fmt.Sprintf("The leader, %s, could no longer be reached", leader)
 }
 
-// isPlanned reports whether a member was told to stop, and then came back or was removed.
+// isPlanned reports whether a member shut down in good order, and then came back, was removed, or ended the logs.
 func (an *analysis) isPlanned(a *absence) bool {
-	return a.signal != nil && a.returned || an.wasRemoved(a.member) && (a.signal != nil || !slices.Contains(an.membershipAt(a.from).voters, a.member.id))
+	if a.signal == nil && a.isPlanned() && a.returned { // Only its peers' logs can show a restart loop then.
+		return !an.isRepeated(a)
+	}
+	return a.signal != nil && a.returned || slices.Contains(an.shutdown, a) ||
+		an.wasRemoved(a.member) && (a.isPlanned() || !slices.Contains(an.membershipAt(a.from).voters, a.member.id))
 }
 
 // addAbsences adds a finding for the members that stopped or could not be reached, apart from planned restarts.
@@ -238,7 +260,7 @@ func (w *reportWriter) addAbsences() {
 		return
 	}
 	text := worst.member.name + " " + worst.stopPhrase()
-	if w.end > 0 && !worst.hasUnknownStart() && !worst.beganEarlier() {
+	if w.end > 0 && !worst.hasUnknownStart() && (!worst.beganEarlier() || worst.timedOut) {
 		text += " at " + w.formatTime(worst.from, true)
 	}
 	if r := w.finalLeader(); r != nil && r.leader.hasLog && r.from < worst.from && len(w.failures()) == 0 && w.spareVotersAt(worst.from) >= 0 {

@@ -52,11 +52,11 @@ func hostileLogs(evil string, raw bool) []logs.Source {
 	}
 	first := record(0, "info", `"starting an etcd server","etcd-version":"$","name":"$","data-dir":"$","initial-cluster":"$1=$"`) +
 		record(1, "info", `"$A became leader at term 2"`) +
-		record(1, "info", `"added member","local-member-id":"$A","added-peer-id":"$C","added-peer-peer-urls":["$"]`) +
 		record(2, "warn", `"alarm raised","alarm":"$","from":"$A"`) +
 		record(3, "warn", `"request stats","time spent":"2s","remote":"$","response type":"$","response size":0,"request content":"$"`) +
 		record(3, "warn", `"apply request took too long","took":"2s","request":"header:<> put:<$>","error":"$"`) +
 		record(4, "error", `"$","error":"$","$":"$"`) +
+		record(4, "info", `"added member","local-member-id":"$A","added-peer-id":"$C","added-peer-peer-urls":["$"]`) +
 		record(9, "fatal", `"$","error":"$"`) + evil + "\n"
 	second := record(0, "info", `"published local member to cluster through raft","local-member-id":"$B","local-member-attributes":"{Name:$2 ClientURLs:[$]}"`) +
 		record(1, "info", `"raft.node: $B elected leader $A at term 2"`) +

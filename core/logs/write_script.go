@@ -161,7 +161,7 @@ func (sw *scriptWriter) say(at record.Time, coarse bool, format string, args ...
 
 func (sw *scriptWriter) writeHeader(g *leaderGap) {
 	sw.line("glassraft 1")
-	sw.line("config prevote=%t checkquorum=true", sw.usesPreVote())
+	sw.line("config prevote=%t checkquorum=true", sw.preVote)
 	sw.line("title %s wins, as %s won term %d", sw.node(g.after.leader), g.after.leader.name, g.after.term)
 	var names, numbers []string
 	for _, m := range sw.nodes {
@@ -351,7 +351,7 @@ func (sw *scriptWriter) writeOldLeaderReturn(g *leaderGap) bool {
 func (sw *scriptWriter) writeRemedy(g *leaderGap) {
 	more := len(sw.nodes) + 2
 	switch {
-	case g.cause == causeHigherTerm && !sw.usesPreVote():
+	case g.cause == causeHigherTerm && !sw.preVote:
 		sw.line("\nsay Now change prevote=false to prevote=true above. While %s is cut off, its term no longer rises, and the script stops where it waits for that: the trouble does not begin.", sw.label(g.disruptor))
 	case g.cause == causeNoQuorum && len(g.absences) > 0 && len(g.absences) <= (more-1)/2 && more <= core.NodesMax:
 		var numbers []string

@@ -41,11 +41,15 @@ func (w *reportWriter) writeSummary() {
 	case len(w.leaderships) == 0 && !w.unexplained.any():
 		add(w.describeExcerpt())
 	}
+	if len(w.out.Summary) == 0 && len(w.findings) == 0 && len(w.absences) > 0 && w.allowsAllClear() {
+		add(w.claim(nil, "These logs show only planned changes."))
+	}
 	if len(w.outages) == 0 && len(w.failures()) > 0 && len(w.findings) > 0 && w.openGap() == nil {
 		addAll(w.summariseOutages())
 	}
 	addAll(w.summariseLeader())
 	addAll(w.summariseChanges())
+	addAll(w.summariseShutdown())
 	addAll(w.summariseRisks())
 	w.mentionUnexplained(add)
 	if len(w.out.Summary) == 0 {
@@ -93,12 +97,14 @@ func (w *reportWriter) summariseLeader() []Claim {
 			return nil // summariseRisks says so.
 		}
 		return []Claim{w.risk(nil, "No member whose log is here knows a leader at the end.")}
-	case g != nil && g.cause != causeTransfer:
+	case g != nil && w.endsLeaderless():
 		return []Claim{w.risk(nil, "Nobody leads at the end of these logs.")}
+	case g != nil || len(w.leaderships) > 0 && w.finalLeadership() == nil && len(w.shutdown) == 0:
+		return []Claim{w.claim(nil, "These logs do not show who leads at their end.")}
 	case r == nil:
 		return nil
 	}
-	begins := slices.ContainsFunc(w.facts, isFirstStart)
+	begins := w.showsFirstElection()
 	text, start, end, works := "These logs show one leader: %s, since %s%s.", w.formatStart(r), w.logEndClause(), len(w.findings) > 0
 	switch {
 	case len(w.failures()) > 0 || len(w.findings) > 0 && w.findings[0].id == idMemberDown && !r.predatesLogs:
@@ -130,14 +136,14 @@ func (w *reportWriter) summariseChanges() (claims []Claim) {
 	var restarted, changes []string
 	var signals, proofs []*fact.Fact
 	for _, a := range w.absences {
-		if a.signal != nil && a.returned {
-			if signals = append(signals, a.signal); !slices.Contains(restarted, a.member.name) {
+		if a.isPlanned() && w.isPlanned(a) && a.returned {
+			if signals = append(signals, a.stopEvidence()); !slices.Contains(restarted, a.member.name) {
 				restarted = append(restarted, a.member.name)
 			}
 		}
 	}
-	if n := len(restarted); n > 0 {
-		claims = append(claims, w.claim(signals, "%s %s told to stop and started again.", english.List(restarted), english.Choose(n, "was", "were")))
+	if len(restarted) > 0 {
+		claims = append(claims, w.claim(signals, "%s shut down and started again.", english.List(restarted)))
 	}
 	for i := 1; i < len(w.memberships); i++ {
 		if proofs = append(proofs, w.memberships[i].proof); i <= listedEventsMax {
@@ -163,12 +169,30 @@ func (w *reportWriter) summariseChanges() (claims []Claim) {
 	return append(claims, w.summariseZeroMargins()...)
 }
 
+// summariseShutdown says that the logs end with planned stops, unless a finding tells of these.
+func (w *reportWriter) summariseShutdown() []Claim {
+	var stopped []*member
+	var proofs []*fact.Fact
+	for _, a := range w.shutdown {
+		if !w.cannotRun(a.member) {
+			stopped, proofs = append(stopped, a.member), append(proofs, a.stopEvidence())
+		}
+	}
+	switch {
+	case len(stopped) == 0:
+		return nil
+	case slices.ContainsFunc(proofs, func(f *fact.Fact) bool { return f.Kind != fact.Signal }):
+		return []Claim{w.claim(proofs, "At the end, %s shut down%s.", namesOf(stopped), w.span(proofs))}
+	}
+	return []Claim{w.claim(proofs, "At the end, %s %s told to stop%s.", namesOf(stopped), english.Choose(len(stopped), "was", "were"), w.span(proofs))}
+}
+
 // summariseZeroMargins says for how long the loss of one more voter would have stopped the cluster, if that is over.
 func (w *reportWriter) summariseZeroMargins() []Claim {
 	var periods []string
 	total, end := record.Time(0), record.Time(0)
 	for _, a := range w.absences {
-		if until := w.zeroMarginEnd(a); until > max(a.from, end) && until < w.end {
+		if until := w.zeroMarginEnd(a); until > max(a.from, end) && until < w.end && !slices.Contains(w.shutdown, a) {
 			periods = append(periods, fmt.Sprintf("From %s to %s", w.formatTime(a.from, true), w.formatTime(until, true)))
 			total, end = total+until-max(a.from, end), until
 		}
@@ -199,7 +223,7 @@ func (an *analysis) lastAbsences() (all []*absence) {
 // missingMembers returns the members that are down or out of reach when the logs end.
 func (an *analysis) missingMembers() (all []*member) {
 	for _, a := range an.lastAbsences() {
-		if !a.returned {
+		if !a.returned && !slices.Contains(an.shutdown, a) {
 			all = append(all, a.member)
 		}
 	}
@@ -241,7 +265,7 @@ func (w *reportWriter) summariseRisks() (claims []Claim) {
 	goesOn := w.current(func(f *finding) bool { return len(f.members) > 0 || f.rank < cause.NoMajority }) != nil
 	if len(back) > 0 && len(claims) == 0 && !goesOn && w.finalLeader() != nil && w.allowsAllClear() {
 		rest := ""
-		if !slices.ContainsFunc(w.members, func(m *member) bool { return !m.hasLog && !w.wasRemoved(m) }) {
+		if !slices.ContainsFunc(w.members, func(m *member) bool { return !m.hasServerLines() && !w.wasRemoved(m) }) {
 			rest = ", and these logs show nothing left to repair"
 		}
 		c := w.claim(nil, "%s %s back%s.", namesOf(back), english.Choose(len(back), "is", "are"), rest)
@@ -288,11 +312,6 @@ func (w *reportWriter) explainClockOffset(m *member) Claim {
 		text += fmt.Sprintf(" (give or take %s)", formatDuration(m.clockError))
 	}
 	return w.claim(nil, "%s; this report corrects its times.", text)
-}
-
-// usesPreVote reports whether the logs show a pre-vote.
-func (an *analysis) usesPreVote() bool {
-	return slices.ContainsFunc(an.facts, func(f *fact.Fact) bool { return f.PreVote || f.Kind == fact.BecamePreCandidate })
 }
 
 // logEndClause returns the clause "; the logs end at TIME", or "" if the logs have no timestamps.

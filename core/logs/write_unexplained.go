@@ -7,6 +7,7 @@ import (
 
 	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/cause"
+	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/quote"
 )
 
@@ -111,6 +112,13 @@ func (an *analysis) allowsAllClear() bool {
 	return len(an.reader.readErrors) == 0 && !an.reader.partial && len(an.leaderships) > 0 && !an.unexplained.any() && len(an.signs) == 0
 }
 
+// isComplete reports whether the logs are those of all members from the first election on, and nobody has filtered them.
+func (an *analysis) isComplete() bool {
+	return an.showsFirstElection() && !slices.ContainsFunc(an.members, func(m *member) bool {
+		return !slices.ContainsFunc(m.facts, func(f *fact.Fact) bool { return f.Kind == fact.Launched })
+	})
+}
+
 // writeAllClear says that there was no trouble, unless something leaves room for doubt.
 func (w *reportWriter) writeAllClear(add func(Claim)) {
 	if !w.allowsAllClear() || len(w.out.Incidents) > 0 || len(w.findings) > 0 {
@@ -123,6 +131,8 @@ func (w *reportWriter) writeAllClear(add func(Claim)) {
 		}
 	}
 	switch n := len(skipped); {
+	case n == 0 && !w.isComplete():
+		add(w.claim(nil, "These lines show no trouble, but they are only a part of the cluster's logs."))
 	case n == 0:
 		add(w.claim(nil, "There was no trouble."))
 	case len(w.membersWithoutLog()) > 0: // A skipped file may be a missing member's log in an unknown format.

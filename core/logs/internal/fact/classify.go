@@ -73,8 +73,10 @@ func (f *Fact) verdict(level byte, cause []byte) Verdict {
 		return Harmless
 	case Connected, Launched: // Some releases log these routine messages as warnings.
 		return onlyIf(len(cause) == 0 && (level == 0 || level == 'W'), Harmless)
-	case Disconnected, PeerInactive, Unreachable, PeerSymptom, StopSymptom:
+	case Disconnected, PeerInactive, Unreachable, PeerSymptom:
 		return onlyIf(len(cause) == 0 || isDisconnect(cause), NeedsCause)
+	case StopSymptom:
+		return onlyIf(len(cause) == 0 || isDisconnect(cause) || containsAny(cause, "leader transfer took too long", "unhealthy cluster", "raft: stopped"), NeedsCause)
 	case FailedRequest, FailedRead, FailedWrite, SlowFailedRead:
 		return onlyIf(len(cause) == 0 || containsAny(cause, "context canceled", "deadline exceeded", "request timed out", "leader changed"), NeedsCause)
 	case SlowRequest, SlowResponse, SlowDisk, LateHeartbeat, LeaderlessSymptom, LostQuorum, ClockDiffers, Alarm:

@@ -27,6 +27,8 @@ var secondaryMessages = []secondaryMessage{
 	{Routine, "failed to apply request <*> to execute, err is mvcc: required revision has been compacted", ""},
 	// A client disconnected abruptly, as etcdctl does.
 	{Routine, "transport: http2Server.HandleStreams failed to read frame: read tcp <*>: read: connection reset by peer", ""},
+	// The sender of a message closed the connection, as it does when it gets a snapshot.
+	{Routine, "failed to process Raft message", "context canceled"},
 	// etcd logs this after each warning about a late heartbeat.
 	{Routine, "server is likely overloaded", ""},
 	// The member closed a connection on purpose. Broken connections have different messages.
@@ -44,6 +46,10 @@ var secondaryMessages = []secondaryMessage{
 	{PeerSymptom, "failed to find member <peer> in cluster <*>", ""},
 
 	{StopSymptom, "setting up serving from embedded etcd failed.", ""},
+	{StopSymptom, "leadership transfer failed", ""}, // A leader that is told to stop tries to hand over first.
+	{StopSymptom, "<me> failed to transfer leadership (<*>", ""},
+	{StopSymptom, "failed to process Raft message", ""},
+	{StopSymptom, "failed to process raft message (raft: stopped)", ""},
 	{StopSymptom, "stopping <*> grpc server due to error", ""},
 	{StopSymptom, "stopped <*> grpc server due to error", ""},
 	{StopSymptom, "transport: http2Server.HandleStreams failed to read frame: read tcp <*>: use of closed network connection", ""},

@@ -1,0 +1,126 @@
+package logs
+
+import (
+	"cmp"
+	"slices"
+
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
+)
+
+// shutdownSpanMax is how long it may take to stop all members, one after the other.
+const shutdownSpanMax = record.Minute
+
+// findShutdown finds out whether the logs end because all their writers were told to stop. On the way, the cluster loses its
+// majority and its leader, and that is no trouble.
+func (an *analysis) findShutdown() {
+	var stops []*absence
+	for _, a := range an.absencesStartingIn(an.end-shutdownSpanMax, an.end) {
+		if !a.returned && a.isPlanned() && !an.isRepeated(a) {
+			stops = append(stops, a)
+		}
+	}
+	if len(stops) == 0 || slices.ContainsFunc(an.members, func(m *member) bool {
+		return m.hasLog && !an.wasRemoved(m) && !slices.ContainsFunc(stops, func(a *absence) bool { return a.member == m && a.signal != nil })
+	}) {
+		return
+	}
+	slices.SortStableFunc(stops, func(a, b *absence) int { return cmp.Compare(a.stopEvidence().At, b.stopEvidence().At) })
+	an.shutdown = stops
+	if n := len(an.gaps); n > 0 {
+		g := an.gaps[n-1]
+		g.planned = g.after == nil && an.isDuringShutdown(g.from+an.electionTimeout) && slices.Contains([]gapCause{causeUnknown, causeStopped, causeNoQuorum}, g.cause) &&
+			!slices.ContainsFunc(g.absences, func(a *absence) bool { return !slices.Contains(stops, a) })
+	}
+}
+
+// isRepeated reports whether an absence is a member's third within a few minutes, which no maintenance needs.
+func (an *analysis) isRepeated(a *absence) bool {
+	n := 0
+	for _, o := range slices.Backward(an.absencesStartingIn(a.from-loopPauseMax, a.from)) {
+		if o.member != a.member {
+			continue
+		}
+		if n++; n == 3 {
+			return true
+		}
+	}
+	return false
+}
+
+// isDuringShutdown reports whether the shutdown with which the logs end has begun at a time.
+func (an *analysis) isDuringShutdown(at record.Time) bool {
+	return len(an.shutdown) > 0 && at >= an.shutdown[0].stopEvidence().At
+}
+
+// finalLeadership returns the leadership that lasts until the end of the logs. It returns nil if there is none, or if the logs
+// cannot tell; see endsLeaderless.
+func (an *analysis) finalLeadership() *leadership {
+	if len(an.leaderships) == 0 || len(an.gaps) > 0 && an.gaps[len(an.gaps)-1].after == nil {
+		return nil
+	}
+	r := an.leaderships[len(an.leaderships)-1]
+	if slices.ContainsFunc(factsBetween(an.facts, r.from, an.end), func(f *fact.Fact) bool { return isAnswer(f) && !f.PreVote && f.Term > r.term }) {
+		return nil // Members that hear a leader don't answer a candidate.
+	}
+	if slices.ContainsFunc(an.members, func(m *member) bool { return an.lastView(m) == viewLeader }) {
+		return r
+	}
+	return nil
+}
+
+// isAnswer reports whether a fact shows that one member answered another's request for a vote.
+func isAnswer(f *fact.Fact) bool {
+	return f.Peer != f.Member && (f.Kind == fact.Voted || f.Kind == fact.RefusedVote || f.Kind == fact.GotVote || f.Kind == fact.GotRefusal)
+}
+
+// endsLeaderless reports whether the logs prove that nobody leads when they end: the leader has only just been lost, or too few
+// voters are left that could have one.
+func (an *analysis) endsLeaderless() bool {
+	if len(an.gaps) == 0 || an.gaps[len(an.gaps)-1].after != nil {
+		return false
+	}
+	if g := an.gaps[len(an.gaps)-1]; !g.isOneSided() && an.end-g.from <= 2*an.electionTimeout {
+		return true
+	}
+	now := an.membershipAt(an.end)
+	left := len(now.voters)
+	for _, id := range now.voters {
+		m := an.byID[id]
+		if an.lastView(m) == viewNoLeader || slices.ContainsFunc(an.absences, func(a *absence) bool { return a.member == m && !a.returned && !a.timedOut }) {
+			left--
+		}
+	}
+	return left < now.quorum()
+}
+
+// view is what a member knows about the leader.
+type view uint8
+
+const (
+	viewUnknown view = iota
+	viewLeader
+	viewNoLeader
+)
+
+// lastView returns what a member knows at the end of the logs.
+func (an *analysis) lastView(m *member) view {
+	if n := len(m.processes); n > 0 {
+		if all := an.reader.streams[m.processes[n-1].stream].processes; all[len(all)-1].from-m.clockOffset > m.processes[n-1].to {
+			return viewUnknown // Its log goes on with a process that has another id.
+		}
+	}
+	for _, f := range slices.Backward(m.facts) {
+		switch f.Kind {
+		case fact.LearnedLeader, fact.ChangedLeader, fact.BecameLeader:
+			return viewLeader
+		case fact.LostLeader, fact.Started, fact.Launched, fact.BecameCandidate, fact.BecamePreCandidate, fact.LostQuorum:
+			return viewNoLeader
+		case fact.Signal, fact.FatalError:
+			if f.At < an.end-2*an.electionTimeout {
+				return viewUnknown
+			}
+		}
+	}
+	return viewUnknown
+}

@@ -1,0 +1,349 @@
+package logs
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"glassraft/core/logs/internal/cause"
+	"glassraft/core/logs/internal/record"
+)
+
+// oracle compares an analysis and its report with the truth.
+type oracle struct {
+	*truth
+
+	an     *analysis
+	report *Report
+	reach  record.Time // the time of the first line that the cut has taken from the end of a log
+	lies   []string
+}
+
+// Limits to what any log can show.
+const (
+	noticeDelay  = 2500 * record.Millisecond // until a member notices that its leader or its majority is gone
+	startupDelay = 3 * record.Second         // from the first line of a process until it talks to its peers
+	closeDelay   = 1200 * record.Millisecond // from when a process closes its connections until its last line
+)
+
+func (o *oracle) expect(holds bool, format string, args ...any) {
+	if !holds {
+		o.lies = append(o.lies, fmt.Sprintf(format, args...))
+	}
+}
+
+func (o *oracle) clock(at record.Time) record.Time { return (at + o.an.zone) % record.Day }
+func (o *oracle) start() record.Time               { return o.clock(o.an.start) }
+func (o *oracle) end() record.Time                 { return o.clock(o.an.end) }
+
+// lastSeen returns the earliest time that a statement about the end of the logs may be about. Members need a while to notice a change,
+// and a log that is cut short looks like that of a member with nothing to say.
+func (o *oracle) lastSeen() record.Time { return min(o.end(), o.reach) - noticeDelay }
+
+// named returns the true name of the member that has a name in the report.
+func (o *oracle) named(name string) string {
+	for _, m := range o.an.members {
+		if m.name == name {
+			return o.names[m.id]
+		}
+	}
+	return name
+}
+
+func (o *oracle) checkAnalysis() {
+	for _, m := range o.an.members {
+		name := o.names[m.id]
+		o.expect(name != "", "%x is a member", m.id)
+		o.expect(strings.HasPrefix(m.name, "S") || strings.HasPrefix(m.name, name) || strings.HasPrefix(name, "stranger"), "%s is called %s", name, m.name)
+		o.expect(m.clockOffset == 0, "the clock of %s is wrong", name)
+	}
+	for _, r := range o.an.leaderships {
+		o.expect(slices.ContainsFunc(o.find(o.names[r.leader.id], "leads"), func(s span) bool {
+			return r.term == 0 || s.term == r.term && (r.predatesLogs || o.clock(r.from) >= s.from-o.slack())
+		}), "%s leads term %d", r.leader.name, r.term)
+	}
+	if r := o.an.finalLeadership(); r != nil {
+		o.expect(o.leadsAtEnd(o.names[r.leader.id]), "%s leads at the end", r.leader.name)
+	}
+	if o.an.endsLeaderless() {
+		o.expect(anyTouches(o.outages(), o.lastSeen(), o.end()+closeDelay), "nobody leads at the end")
+	}
+	for _, a := range o.an.absences {
+		o.expect(o.isTrueAbsence(a), "the absence %q from %s", a.title(), o.an.formatTime(a.from, false))
+	}
+	for i, margin := range o.an.margins[1:] {
+		until := o.an.end
+		if i+2 < len(o.an.margins) {
+			until = o.an.margins[i+2].from
+		}
+		voters := o.an.membershipAt(margin.from)
+		if middle := o.clock((margin.from + until) / 2); margin.spare < len(voters.voters)-voters.quorum() {
+			o.expect(o.someoneIsAway(min(middle, o.reach)-startupDelay, middle+closeDelay), "a voter is missing from %s", o.an.formatTime(margin.from, false))
+		}
+	}
+	for _, g := range o.an.gaps {
+		o.expect(g.isOneSided() && g.likelyCause() == causeUnknown || o.isTrueReason(g), "%s is lost by cause %d", g.before.leader.name, g.cause)
+	}
+	for _, id := range o.report.Causes {
+		o.expect(o.isTrueCause(id), "the cause %s", id)
+	}
+}
+
+// leadsAtEnd reports whether a member leads at the end of the logs, or did until too short a time ago for anybody to notice.
+func (o *oracle) leadsAtEnd(member string) bool {
+	return anyTouches(o.find(member, "leads"), o.lastSeen(), o.end()+o.slack())
+}
+
+func (o *oracle) isTrueAbsence(a *absence) bool {
+	name, from := o.names[a.member.id], o.clock(a.from)
+	if a.timedOut {
+		return anyTouches(append(o.find(name, "cut-off", "frozen", "slow"), o.downtimes(name)...), from-o.slack(), from+o.slack())
+	}
+	return slices.ContainsFunc(o.downtimes(name), func(s span) bool {
+		switch {
+		case s.end == "" && !a.unseen, a.signal != nil && s.end != "signal", a.fatal != nil && s.end != "error":
+			return false
+		case a.sudden && s.end == "signal", a.isPlanned() && s.end == "killed":
+			return false
+		case a.hasUnknownStart():
+			return s.touches(from, o.clock(a.to)+o.slack())
+		case a.unseen || a.beganEarlier():
+			return s.touches(from-startupDelay, from+closeDelay)
+		case a.signal != nil: // The log may end before the process does.
+			return from <= s.from+o.slack() && from > s.from-10*record.Second
+		}
+		return from <= s.from+o.slack() && from >= s.from-closeDelay
+	})
+}
+
+// trueReasons has the words of truths.txt that fit each cause of a lost leader.
+var trueReasons = map[gapCause][]string{
+	causeTransfer:    {"handover"},
+	causeStopped:     {"stopped", "shutdown"},
+	causeNoQuorum:    {"majority", "shutdown"},
+	causeHigherTerm:  {"unseated"},
+	causeDisk:        {"disk"},
+	causePause:       {"frozen", "disk"},
+	causeUnreachable: {"stopped", "frozen", "disk"},
+}
+
+// isTrueReason reports whether the cause of a gap is right. If the logs miss some terms, it may be that of any of their leaders.
+func (o *oracle) isTrueReason(g *leaderGap) bool {
+	return slices.ContainsFunc(o.find(o.names[g.before.leader.id], "leads"), func(s span) bool {
+		fits := g.likelyCause() == causeUnknown || slices.Contains(trueReasons[g.likelyCause()], s.end)
+		fits = fits || s.end == "handover" && g.cause == causeStopped && g.absences[0].isPlanned() // The logs may lack the handover.
+		return s.term >= g.before.term && s.end != "" && fits
+	})
+}
+
+// isTrueCause reports whether a cause is one of the cluster's, or describes a part of a healthy run, such as a start without the others.
+func (o *oracle) isTrueCause(id string) bool {
+	from, to := o.start()-10*record.Second, o.end()+closeDelay
+	if o.an.end == 0 {
+		from, to = -forever, forever
+	}
+	switch id {
+	case idRequestsFailed, idLeaderLost, "slow-requests", "late-heartbeat": // The lines themselves show it, and it names no reason.
+		return true
+	case idNoMajority: // for the cluster, or for one candidate
+		return anyTouches(append(o.outages(), o.find("", "cut-off", "strays")...), from, to)
+	case idLeaderStopped:
+		return slices.ContainsFunc(o.find("", "leads"), func(lead span) bool {
+			return slices.ContainsFunc(o.downtimes(lead.member), func(s span) bool {
+				return s.end != "" && s.from >= lead.to-closeDelay && s.from < lead.to+10*record.Second
+			})
+		})
+	case idMemberDown, "peer-refused":
+		return o.someoneIsAway(from, to)
+	}
+	i := slices.IndexFunc(cause.Rows, func(r cause.Row) bool { return r.ID == id })
+	return slices.Contains(o.causes, id) || i >= 0 && cause.Rows[i].Rank == cause.Symptom
+}
+
+func (o *oracle) someoneIsAway(from, to record.Time) bool {
+	for _, name := range o.names {
+		if anyTouches(append(o.downtimes(name), o.find(name, "cut-off", "frozen")...), from, to) {
+			return true
+		}
+	}
+	return false
+}
+
+// sentenceRule says when the sentences that match a pattern are true. In the pattern, NAME, TIME and LENGTH stand for a member, a time
+// of day and a duration such as "at least 1.2 s".
+type sentenceRule struct {
+	pattern string
+	holds   func(o *oracle, said saying) bool
+	rare    bool // no complete log has such a sentence
+}
+
+// saying has the parts of a sentence.
+type saying struct {
+	name      string
+	term      uint64
+	at, until record.Time // the earliest and the latest time that the first TIME can mean
+	low, high record.Time // the bounds of the LENGTH
+}
+
+var sentenceRules = []sentenceRule{
+	{pattern: `NAME (?:has led since|won an election at) TIME`, holds: (*oracle).tookOver},
+	{pattern: `one leader: NAME, since TIME`, holds: (*oracle).tookOver},
+	{pattern: `NAME (?:won|led) term TERM (?:at|from) TIME`, holds: (*oracle).tookOver},
+	{pattern: `^Term TERM: NAME, from TIME`, holds: (*oracle).tookOver},
+	{pattern: `NAME (?:has led since|leads[.,]|leads$)`, holds: func(o *oracle, s saying) bool { return o.leadsAtEnd(s.name) }},
+	{pattern: `Nobody leads|could succeed from \S+ on|no \w+ until the end`, holds: func(o *oracle, _ saying) bool {
+		return anyTouches(o.outages(), o.lastSeen(), o.end()+closeDelay)
+	}},
+	{pattern: `(?:(?:had|^[0-9:.]+) no (?:leader|working leader|majority)|without a working leader|[Nn]o write could succeed) for LENGTH`, holds: func(o *oracle, s saying) bool {
+		return o.lasted(s, o.outages(), 0)
+	}},
+	{pattern: `without a working one for LENGTH altogether`, holds: func(o *oracle, s saying) bool {
+		total := record.Time(0)
+		for _, outage := range o.outages()[1:] {
+			total += min(outage.to, o.end()) - min(outage.from, o.end())
+		}
+		return s.low <= total+2*o.slack()
+	}},
+	{pattern: `never without a leader`, holds: func(o *oracle, _ saying) bool {
+		return !anyTouches(o.outages()[1:], -forever, o.lastSeen())
+	}},
+	{pattern: `NAME was away for LENGTH`, holds: func(o *oracle, s saying) bool { return o.lasted(s, o.downtimes(s.name), closeDelay) }},
+	{pattern: `NAME,? (?:the leader(?: of term \d+)?, )?(?:stopped|had stopped|shut down)\b`, holds: endedBy("killed", "signal", "error")},
+	{pattern: `NAME,? (?:the leader(?: of term \d+)?, )?stopped suddenly`, holds: endedBy("killed", "error")},
+	{pattern: `NAME,? (?:the leader(?: of term \d+)?, )?was told to stop`, holds: endedBy("signal")},
+	{pattern: `NAME,? (?:the leader(?: of term \d+)?, )?(?:ended with an error|failed to start|could not start)`, holds: endedBy("error")},
+	{pattern: `NAME still thought it was the leader`, holds: had("frozen", "cut-off", "slow")},
+	{pattern: `NAME,? probably froze`, holds: had("frozen", "slow")},
+	{pattern: `disk of (?:its leader, )?NAME(?:, took| was| may)`, holds: had("slow")},
+	{pattern: `NAME(?: was|, which had been) cut off`, holds: had("cut-off", "frozen", "slow", "strays")},
+	{pattern: `NAME was added`, holds: had("added")},
+	{pattern: `NAME was promoted`, holds: had("promoted")},
+	{pattern: `NAME(?: was removed|(?: \(\w+\))?, no longer a member)`, holds: had("removed")},
+	{pattern: `NAME started with another cluster id`, holds: had("strays")},
+	{pattern: `NAME went on leading`, holds: had("leads")},
+	{pattern: `it is off here|Switch on --pre-vote`, holds: func(o *oracle, _ saying) bool { return slices.Contains(o.flags, "no-pre-vote") }},
+	{pattern: `There was no trouble`, holds: func(o *oracle, _ saying) bool { return !anyTouches(o.troubles(), o.start(), o.lastSeen()) }},
+	{pattern: `only planned changes`, holds: func(o *oracle, _ saying) bool {
+		return !slices.ContainsFunc(o.an.absences, func(a *absence) bool { return !endedBy("signal")(o, saying{name: o.names[a.member.id]}) })
+	}},
+	{pattern: `nothing left to repair`, holds: (*oracle).isRepaired},
+	{pattern: `\b0 ms`, holds: func(*oracle, saying) bool { return false }, rare: true},
+}
+
+func (o *oracle) tookOver(said saying) bool {
+	return slices.ContainsFunc(o.find(said.name, "leads"), func(s span) bool {
+		return (said.term == 0 || said.term == s.term) && s.from >= said.at-o.slack() && s.from <= said.until+o.slack()
+	})
+}
+
+// lasted reports whether one of the spans up to the end of the logs has the length that a sentence gives.
+func (o *oracle) lasted(said saying, spans []span, extra record.Time) bool {
+	return slices.ContainsFunc(spans, func(s span) bool {
+		length, slack := s.to-s.from, o.slack()+extra
+		return s.end != "" && s.from <= o.end()+closeDelay && length >= said.low-slack-extra && length <= said.high+slack
+	})
+}
+
+func endedBy(ways ...string) func(*oracle, saying) bool {
+	return func(o *oracle, said saying) bool {
+		return slices.ContainsFunc(o.find(said.name, "runs"), func(s span) bool {
+			return slices.Contains(ways, s.end) && (o.an.end == 0 || s.to <= o.end()+10*record.Second)
+		})
+	}
+}
+
+func had(verbs ...string) func(*oracle, saying) bool {
+	return func(o *oracle, said saying) bool { return len(o.find(said.name, verbs...)) > 0 }
+}
+
+// isRepaired reports whether all members ran and were well shortly before the logs end.
+func (o *oracle) isRepaired(saying) bool {
+	covers := func(s span) bool { return s.from < o.lastSeen() && s.to > o.end()+startupDelay }
+	for _, name := range o.names {
+		if len(o.find(name, "removed", "added")) == 0 && !strings.HasPrefix(name, "stranger") && slices.ContainsFunc(o.downtimes(name), covers) {
+			return false
+		}
+	}
+	return !slices.ContainsFunc(o.troubles(), covers)
+}
+
+var compiledRules = func() (all []*regexp.Regexp) {
+	parts := strings.NewReplacer(
+		"NAME", `\b(?P<name>etcd-\d[-\w]*|[Sm]\d)`,
+		"TERM", `(?P<term>\d+)`,
+		"TIME", `(?P<time>\d\d:\d\d:\d\d(?:\.\d+)?)(?P<latest> at the latest)?`,
+		"LENGTH", `(?P<bound>at least |up to |\d+ to )?(?P<length>[\d.]+ m?s)`)
+	for _, rule := range sentenceRules {
+		all = append(all, regexp.MustCompile(parts.Replace(rule.pattern)))
+	}
+	return all
+}()
+
+// checkSentences applies the rules to all that the report says, and returns the patterns of those that matched.
+func (o *oracle) checkSentences() (used []string) {
+	for _, p := range o.report.passages(nil) {
+		if strings.HasPrefix(p.Text, "Whether ") {
+			continue
+		}
+		for _, m := range o.matches(p.Text) {
+			used = append(used, sentenceRules[m.rule].pattern)
+			o.expect(sentenceRules[m.rule].holds(o, o.parse(compiledRules[m.rule], m.parts)), "%q in %q", m.parts[0], p.Text)
+		}
+	}
+	return used
+}
+
+// ruleMatch is a place where a rule's pattern matches.
+type ruleMatch struct {
+	rule  int
+	parts []string
+}
+
+// matches returns where the rules match a sentence. It caches that, because the cuts of one cluster share most sentences.
+func (tr *truth) matches(text string) []ruleMatch {
+	all, known := tr.matched[text]
+	if known {
+		return all
+	}
+	for i, pattern := range compiledRules {
+		for _, parts := range pattern.FindAllStringSubmatch(text, -1) {
+			all = append(all, ruleMatch{i, parts})
+		}
+	}
+	tr.matched[text] = all
+	return all
+}
+
+func (o *oracle) parse(pattern *regexp.Regexp, match []string) (said saying) {
+	part := func(name string) string {
+		if i := pattern.SubexpIndex(name); i > 0 {
+			return match[i]
+		}
+		return ""
+	}
+	said.name = o.named(part("name"))
+	said.term, _ = strconv.ParseUint(part("term"), 10, 64)
+	if text := part("time"); text != "" {
+		if said.at, said.until = clockTime(text), clockTime(text); !strings.Contains(text, ".") {
+			said.until += record.Second
+		}
+		if part("latest") != "" {
+			said.at = 0
+		}
+	}
+	length, _ := time.ParseDuration(strings.ReplaceAll(part("length"), " ", ""))
+	said.high = record.Time(length.Milliseconds()) * record.Millisecond
+	switch said.low = said.high; part("bound") {
+	case "":
+	case "at least ":
+		said.high = 2 * forever
+	case "up to ":
+		said.low = 0
+	default:
+		said.low -= record.Second
+	}
+	return said
+}
