@@ -201,7 +201,7 @@ func TestTheReportOfAddedLogsIsShown(t *testing.T) {
 
 	both := answer(t, "slow-disk/*.gz", "cut-off-no-prevote-3.6/*.gz")
 	require.NoError(t, m.Update(app.LogsRead{Answer: both}))
-	require.Equal(t, "This is the report of 16:12. To read another one, press its time above the report.", m.Notices.Output)
+	require.Equal(t, "This is the report of 16:12, one of 2.", m.Notices.Output)
 	click(t, m, action.ShowEvidence, "1")
 	require.Equal(t, "etcd-3 hears of term 12 from etcd-2.", m.Session.Explanation.Sentence, "the summary is about this")
 	require.Equal(t, "16:12", m.LogView.Label(m.LogView.Cluster()))
@@ -220,7 +220,7 @@ func TestReportsOfDifferentDaysNameThem(t *testing.T) {
 	m, _ := led(t, 3)
 	require.NoError(t, m.Update(app.LogsRead{Answer: answer(t, "restarted-too-fast/*.gz", "two-of-three-down/*.gz")}))
 	require.Equal(t, []string{"18 Dec 16:07", "21 Dec 14:29"}, []string{m.LogView.Label(1), m.LogView.Label(2)}, "by time")
-	require.Contains(t, m.Notices.Output, "This is the report of 18 Dec 16:07.")
+	require.Contains(t, m.Notices.Output, "This is the report of 18 Dec 16:07,")
 	click(t, m, action.ShowCluster, "2")
 	click(t, m, action.ShowEvidence, "1")
 	require.Equal(t, "etcd-3 is told to stop.", m.Session.Explanation.Sentence, "not the handovers before")

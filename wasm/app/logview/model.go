@@ -69,7 +69,7 @@ func (m *Model) Open(answer []byte, failure string) error {
 	reports.ChooseChangedCluster(&m.Reports)
 	m.Reports = reports
 	if m.Clusters() > 1 {
-		m.notices.Print(fmt.Sprintf("This is the report of %s. To read another one, press its time above the report.", m.Label(m.Cluster())))
+		m.notices.Print(fmt.Sprintf("This is the report of %s, one of %d.", m.Label(m.Cluster()), m.Clusters()))
 	}
 	return m.showCluster()
 }
