@@ -181,8 +181,8 @@ func (r *Reader) groupByCluster() []*analysis {
 			}
 		}
 		for _, proc := range stream.processes {
-			if proc.member != 0 && !stream.mixed {
-				m := byRoot[root(proc.member)].member(proc.member)
+			if s := byRoot[root(proc.member)]; s != nil && proc.member != 0 && !stream.mixed {
+				m := s.member(proc.member)
 				m.processes = append(m.processes, proc)
 			}
 		}
@@ -258,7 +258,8 @@ func (an *analysis) sort() {
 		}
 	}
 	if len(an.facts) > 0 {
-		an.start = an.facts[0].At
+		timed := slices.IndexFunc(an.facts, func(f *fact.Fact) bool { return f.At != 0 }) // A log may begin with a panic, which has no time.
+		an.start = an.facts[max(timed, 0)].At
 		an.end = max(an.end, an.facts[len(an.facts)-1].At)
 	}
 }

@@ -170,6 +170,9 @@ func (an *analysis) findAbsences() {
 		an.findAbsencesFromPeers(m, an.start, m.processes[0].from)
 		for i, p := range m.processes[:len(m.processes)-1] {
 			next := m.processes[i+1]
+			if p.to == 0 && next.from > 0 {
+				continue // Only lines without a time are left of this process.
+			}
 			a := an.absenceAfter(m, p, max(p.to, next.from)) // the clock may have been set back
 			a.returned, a.endedEarlier = true, !next.hasStart
 			if f := an.reconnection(a, a.to+an.electionTimeout); f != nil && !next.hasStart {
@@ -187,6 +190,9 @@ func (an *analysis) findAbsences() {
 // findAbsencesAfterLog finds a member's absences from the end of its log on.
 func (an *analysis) findAbsencesAfterLog(m *member) {
 	p := m.processes[len(m.processes)-1]
+	if p.to == 0 && an.end > 0 {
+		return
+	}
 	a := an.absenceAfter(m, p, an.end)
 	if !a.loggedEnd() {
 		an.findAbsencesFromPeers(m, p.to-clockNoise, an.end+1)
@@ -362,6 +368,9 @@ func (l *leaderlessPeriod) wasIsolated(timeout record.Time) bool {
 	return l.firstContact-l.from > timeout
 }
 
+// silenceMax is the number of election timeouts within which a member without a leader stands for election, and so writes a line.
+const silenceMax = 3
+
 // findLeaderlessPeriods finds the periods in which each member's own log shows no leader.
 func (an *analysis) findLeaderlessPeriods() {
 	for _, m := range an.members {
@@ -384,6 +393,13 @@ func (an *analysis) findLeaderlessPeriods() {
 					l.firstContact = min(l.firstContact, f.At)
 				}
 			}
+		}
+	}
+	for _, l := range an.leaderless { // A member without a leader logs all the time, so a silence is no part of the period.
+		all := l.member.processes
+		i, _ := slices.BinarySearchFunc(all, l.from, func(p process, at record.Time) int { return cmp.Compare(p.to, at) })
+		if i < len(all) && all[i].to < l.to-silenceMax*an.electionTimeout {
+			l.to = all[i].to
 		}
 	}
 	slices.SortStableFunc(an.leaderless, func(a, b *leaderlessPeriod) int { return cmp.Compare(a.from, b.from) })

@@ -60,7 +60,9 @@ func (an *analysis) finalLeadership() *leadership {
 		return nil
 	}
 	r := an.leaderships[len(an.leaderships)-1]
-	if slices.ContainsFunc(factsBetween(an.facts, r.from, an.end), func(f *fact.Fact) bool { return isAnswer(f) && !f.PreVote && f.Term > r.term }) {
+	if slices.ContainsFunc(factsBetween(an.facts, r.from, an.end), func(f *fact.Fact) bool {
+		return f.Term > r.term && isAnswer(f) && !f.PreVote
+	}) {
 		return nil // Members that hear a leader don't answer a candidate.
 	}
 	if slices.ContainsFunc(an.members, func(m *member) bool { return an.lastView(m) == viewLeader }) {
@@ -103,7 +105,7 @@ const (
 	viewNoLeader
 )
 
-// lastView returns what a member knows at the end of the logs.
+// lastView returns what a member knows at the end of the logs, which must show a leader.
 func (an *analysis) lastView(m *member) view {
 	if n := len(m.processes); n > 0 {
 		if all := an.reader.streams[m.processes[n-1].stream].processes; all[len(all)-1].from-m.clockOffset > m.processes[n-1].to {
@@ -113,8 +115,14 @@ func (an *analysis) lastView(m *member) view {
 	for _, f := range slices.Backward(m.facts) {
 		switch f.Kind {
 		case fact.LearnedLeader, fact.ChangedLeader, fact.BecameLeader:
+			if f.Term < an.leaderships[len(an.leaderships)-1].term {
+				return viewUnknown // Its log ends before the last election.
+			}
 			return viewLeader
 		case fact.LostLeader, fact.Started, fact.Launched, fact.BecameCandidate, fact.BecamePreCandidate, fact.LostQuorum:
+			if m.facts[len(m.facts)-1].At < an.end-silenceMax*an.electionTimeout {
+				return viewUnknown
+			}
 			return viewNoLeader
 		case fact.Signal, fact.FatalError:
 			if f.At < an.end-2*an.electionTimeout {

@@ -84,6 +84,13 @@ func (o *oracle) checkAnalysis() {
 			o.expect(o.someoneIsAway(min(middle, o.reach)-startupDelay, middle+closeDelay), "a voter is missing from %s", o.an.formatTime(margin.from, false))
 		}
 	}
+	for _, l := range o.an.leaderless {
+		until := o.an.isolationEnd(l)
+		if r := o.an.leaderAt(l.from); until-l.from > noticeDelay && o.an.leaderStayed(r, l) {
+			middle := o.clock((l.from + until) / 2)
+			o.expect(anyTouches(o.find(o.names[r.leader.id], "leads"), middle, middle), "%s goes on leading without %s", r.leader.name, l.member.name)
+		}
+	}
 	for _, g := range o.an.gaps {
 		o.expect(g.isOneSided() && g.likelyCause() == causeUnknown || o.isTrueReason(g), "%s is lost by cause %d", g.before.leader.name, g.cause)
 	}
@@ -210,7 +217,9 @@ var sentenceRules = []sentenceRule{
 	{pattern: `never without a leader`, holds: func(o *oracle, _ saying) bool {
 		return !anyTouches(o.outages()[1:], -forever, o.lastSeen())
 	}},
-	{pattern: `NAME was away for LENGTH`, holds: func(o *oracle, s saying) bool { return o.lasted(s, o.downtimes(s.name), closeDelay) }},
+	{pattern: `NAME was away for LENGTH`, holds: func(o *oracle, s saying) bool {
+		return o.lasted(s, between(o.find(s.name, "runs", "strays")), closeDelay)
+	}},
 	{pattern: `NAME,? (?:the leader(?: of term \d+)?, )?(?:stopped|had stopped|shut down)\b`, holds: endedBy("killed", "signal", "error")},
 	{pattern: `NAME,? (?:the leader(?: of term \d+)?, )?stopped suddenly`, holds: endedBy("killed", "error")},
 	{pattern: `NAME,? (?:the leader(?: of term \d+)?, )?was told to stop`, holds: endedBy("signal")},
@@ -223,7 +232,9 @@ var sentenceRules = []sentenceRule{
 	{pattern: `NAME was promoted`, holds: had("promoted")},
 	{pattern: `NAME(?: was removed|(?: \(\w+\))?, no longer a member)`, holds: had("removed")},
 	{pattern: `NAME started with another cluster id`, holds: had("strays")},
-	{pattern: `NAME went on leading`, holds: had("leads")},
+	{pattern: `NAME still hears from no leader`, rare: true, holds: func(o *oracle, s saying) bool {
+		return anyTouches(append(o.outages(), o.find(s.name, "cut-off")...), o.end()-silenceMax*record.Second-o.slack(), o.end())
+	}},
 	{pattern: `it is off here|Switch on --pre-vote`, holds: func(o *oracle, _ saying) bool { return slices.Contains(o.flags, "no-pre-vote") }},
 	{pattern: `There was no trouble`, holds: func(o *oracle, _ saying) bool { return !anyTouches(o.troubles(), o.start(), o.lastSeen()) }},
 	{pattern: `only planned changes`, holds: func(o *oracle, _ saying) bool {

@@ -168,7 +168,7 @@ func (w *reportWriter) stopAdvice() []Advice {
 // isStillCutOff reports whether a member hears from no leader when its log ends, although the others may have one.
 func (an *analysis) isStillCutOff(m *member) bool {
 	return an.end > 0 && slices.ContainsFunc(an.leaderless, func(l *leaderlessPeriod) bool {
-		return l.member == m && l.foundLine == nil && an.isolationEnd(l)-l.from > an.electionTimeout && an.absenceAt(m, an.end) == nil
+		return l.member == m && l.foundLine == nil && l.to == an.end && an.isolationEnd(l)-l.from > an.electionTimeout && an.absenceAt(m, an.end) == nil
 	})
 }
 

@@ -203,7 +203,7 @@ func reasonOf(s silence) silenceReason {
 		return silenceRejected
 	case namesObstacle(f):
 		return silenceObstacle
-	case s.absence != nil && s.absence.last != nil && !s.absence.timedOut:
+	case s.absence != nil && (s.absence.last != nil || s.absence.orderly) && !s.absence.timedOut:
 		return silenceStopped
 	case f.Fault == fact.FaultRefused:
 		return silenceRefused

@@ -170,7 +170,7 @@ func (w *reportWriter) explainReturn(a *absence) []Claim {
 	case slices.Contains(w.shutdown, a):
 		return nil
 	case !a.returned && a.unseen:
-		return []Claim{w.claim(nil, "%s never connects in these logs.", a.member.name)}
+		return []Claim{w.claim(nil, "These logs show no connection to %s.", a.member.name)}
 	case !a.returned:
 		return []Claim{w.claim(nil, "%s does not come back in these logs.", a.member.name)}
 	case a.endedEarlier:

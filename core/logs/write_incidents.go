@@ -184,7 +184,15 @@ func (an *analysis) leaderStayed(r *leadership, l *leaderlessPeriod) bool {
 	if r.leader == l.member || l.foundLine != nil && l.foundLine.Term > r.term && l.foundLine.Kind != fact.Started && !l.wasIsolated(an.electionTimeout) {
 		return false
 	}
-	return r.leader.hasLog || l.foundLine != nil && l.foundLine.Term == r.term
+	if slices.ContainsFunc(factsBetween(l.member.facts, l.from, l.to-an.electionTimeout), isAnswer) && !l.wasIsolated(an.electionTimeout) {
+		return l.foundLine != nil && l.foundLine.Term == r.term // Members that hear a leader don't answer a candidate.
+	}
+	return r.leader.hasLog && (r.ended != nil || r == an.finalLeadership() || an.logReaches(r.leader, l.to)) || l.foundLine != nil && l.foundLine.Term == r.term
+}
+
+// logReaches reports whether a member's log goes on until a time.
+func (an *analysis) logReaches(m *member, at record.Time) bool {
+	return len(m.processes) == 0 || m.processes[len(m.processes)-1].to >= at-an.electionTimeout
 }
 
 // isolationIncident explains a period in which one member had no leader while the others had one.
@@ -224,6 +232,8 @@ func (w *reportWriter) isolationIncident(l *leaderlessPeriod, until record.Time)
 	switch {
 	case attempts > 0:
 		add(w.claim([]*fact.Fact{first}, "It stood for election %s, alone, and raised its term each time. That harms the others only when it comes back.", formatOccurrences(attempts)))
+	case preVotes > 0 && l.foundLine == nil:
+		add(w.claim([]*fact.Fact{first}, "It asked %s whether it could win an election, in vain.", formatOccurrences(preVotes)))
 	case preVotes > 0:
 		add(w.claim([]*fact.Fact{first}, "It asked %s whether it could win an election and got no answer. Thanks to pre-vote its term stayed the same, so its return disturbed nobody.", formatOccurrences(preVotes)))
 	}

@@ -95,7 +95,7 @@ func TestLogsFollowLinksToRotatedLogs(t *testing.T) {
 	for _, files := range [][]string{{containers}, {link}, {root}, {pod, link}} {
 		var out, errs strings.Builder
 		require.Equal(t, statusOK, run(t.Context(), append([]string{"logs"}, files...), &out, &errs), errs.String())
-		require.Contains(t, out.String(), "The leader, etcd-2, stopped suddenly", "%v", files)
+		require.Contains(t, out.String(), "The leader, etcd-2, stopped, so", "%v", files)
 		require.Contains(t, out.String(), "[0.log.20261218-160624:22]", "%v", files)
 		require.Contains(t, out.String(), "in 3 files\n", "%v", files)
 	}
