@@ -266,7 +266,10 @@ func (an *analysis) voteWithoutPreVote(g *leaderGap) *fact.Fact {
 	if voter == g.before.leader || len(voter.facts) == 0 || voter.facts[0].At > since || !an.preVote {
 		return nil
 	}
-	for _, f := range factsBetween(voter.facts, since, t.at) {
+	for _, f := range slices.Backward(factsBetween(voter.facts, since, t.at)) {
+		if f.Kind == fact.LearnedLeader && f.Peer == g.before.leader.id { // The old leader was still at work after all earlier lines.
+			break
+		}
 		if f.PreVote || f.Kind == fact.Started || f.Kind == fact.StartedElection || isLoss(f) && f.Peer == g.before.leader.id {
 			return nil
 		}
