@@ -249,10 +249,25 @@ func (an *analysis) detectTransfer(g *leaderGap, _ record.Time) bool {
 	if f := an.voteWithoutPreVote(g); g.cause != causeTransfer && f != nil {
 		g.cause, g.evidence = causeTransfer, []*fact.Fact{f}
 	}
+	if g.cause != causeTransfer && an.shutDownAfterChange(g) {
+		g.cause, g.evidence = causeTransfer, []*fact.Fact{g.after.began}
+	}
 	if g.cause == causeTransfer {
 		g.from = min(g.to, g.evidence[len(g.evidence)-1].At)
 	}
 	return g.cause == causeTransfer
+}
+
+// shutDownAfterChange reports whether a follower went straight from one leader to the next, and the old one closed its connections in
+// good order right after that. A follower sees no more of a handover if the new leader's entries overtake its request for a vote.
+func (an *analysis) shutDownAfterChange(g *leaderGap) bool {
+	change, old := g.after.began, g.before.leader
+	if change.Kind != fact.ChangedLeader || change.Coarse || change.At == 0 || change.Member == old.id || g.after.term != g.before.term+1 {
+		return false
+	}
+	reports := factsBetween(old.peerReports, change.At-an.electionTimeout, change.At+an.electionTimeout/2)
+	i := slices.IndexFunc(reports, func(f *fact.Fact) bool { return isLoss(f) && f.At >= g.before.from })
+	return i >= 0 && reports[i].At >= change.At && reports[i].Fault == fact.FaultEnded && !old.hasLog
 }
 
 // voteWithoutPreVote returns the line in which a third member votes for the next leader although it had not been asked for a
@@ -263,16 +278,19 @@ func (an *analysis) voteWithoutPreVote(g *leaderGap) *fact.Fact {
 		return nil
 	}
 	voter, since := an.byID[t.began.Member], t.at-2*an.electionTimeout
-	if voter == g.before.leader || len(voter.facts) == 0 || voter.facts[0].At > since || !an.preVote {
+	if voter == g.before.leader || len(voter.facts) == 0 || !an.preVote {
 		return nil
 	}
 	for _, f := range slices.Backward(factsBetween(voter.facts, since, t.at)) {
 		if f.Kind == fact.LearnedLeader && f.Peer == g.before.leader.id { // The old leader was still at work after all earlier lines.
-			break
+			return t.began
 		}
 		if f.PreVote || f.Kind == fact.Started || f.Kind == fact.StartedElection || isLoss(f) && f.Peer == g.before.leader.id {
 			return nil
 		}
+	}
+	if voter.facts[0].At > since {
+		return nil
 	}
 	return t.began
 }

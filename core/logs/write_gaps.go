@@ -68,7 +68,10 @@ func (w *reportWriter) explainCause(g *leaderGap) []Claim {
 	}
 	switch g.cause {
 	case causeTransfer:
-		if f := g.evidence[0]; f.Kind == fact.Voted {
+		switch g.evidence[0].Kind {
+		case fact.ChangedLeader:
+			return []Claim{w.guess(g.evidence, "Probably %s gave up leadership on purpose: it shut down in good order right after the change.", leader)}
+		case fact.Voted:
 			return []Claim{w.guess(g.evidence, "Probably %s gave up leadership on purpose: %s asked for votes without a pre-vote, as only a chosen successor does.", leader, g.after.leader.name)}
 		}
 		return []Claim{w.claim(g.evidence, "%s gave up leadership on purpose, as before a planned stop or after the command move-leader.", leader)}
