@@ -34,6 +34,7 @@ type analysis struct {
 	memberships     []membership        // sorted by time
 	margins         []quorumMargin      // sorted by time
 	gaps            []*leaderGap        // sorted by time
+	final           *leadership         // see finalLeadership
 	shutdown        []*absence          // the planned stops with which the logs end, sorted by time
 	outages         []*outage           // sorted by time
 
@@ -60,6 +61,9 @@ type member struct {
 	hasLog    bool         // the member's own log is among those that were read
 
 	peerReports []*fact.Fact // the facts that other members logged about their connections to this one, sorted by time
+
+	isNew  bool        // the logs show the member's first start, and that it joined its peers
+	joined record.Time // the time of that start
 
 	clockOffset record.Time // how far the member's clock was ahead of the other members' clocks
 	clockError  record.Time // the uncertainty of clockOffset
@@ -101,6 +105,7 @@ func (r *Reader) analyse() []*analysis {
 		s.findLateStarts()
 		s.findGaps()
 		s.findShutdown()
+		s.final = s.findFinalLeadership()
 		s.findOutages()
 		s.findCampaigns()
 		s.findCostlyAddition()

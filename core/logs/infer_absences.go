@@ -102,7 +102,7 @@ func (an *analysis) removalTimes() map[fact.ID]record.Time {
 // isLoss reports whether a fact may mean that its peer is down or cut off.
 func isLoss(f *fact.Fact) bool {
 	switch f.Fault {
-	case fact.FaultSetup, fact.FaultCancelled, fact.FaultOther:
+	case fact.FaultSetup, fact.FaultCancelled, fact.FaultUnknown, fact.FaultOther:
 		return false
 	case fact.FaultRefused, fact.FaultTimeout:
 		return isBreak(f) || f.Kind == fact.Unreachable
@@ -161,6 +161,7 @@ func (an *analysis) findAbsences() {
 	an.collectPeerReports()
 	for _, m := range an.members {
 		m.mergeProcesses()
+		m.joined, m.isNew = an.findFirstStart(m)
 	}
 	for _, m := range an.members {
 		if len(m.processes) == 0 {
@@ -271,7 +272,7 @@ func (a *absence) judgeBy(reports []*fact.Fact, electionTimeout record.Time) {
 		a.lastSign = f
 		a.seenBreak = a.seenBreak || (f.Fault == fact.FaultClosed || f.Fault == fact.FaultEnded || f.Fault == fact.FaultRefused && isBreak(f)) && f.At < a.from+electionTimeout
 		broke = broke || f.Fault == fact.FaultClosed && f.At < a.from+electionTimeout
-		a.orderly = a.orderly || f.Fault == fact.FaultEnded && f.Kind == fact.Disconnected && f.At < a.from+electionTimeout
+		a.orderly = a.orderly || f.Fault == fact.FaultEnded && f.At < a.from+electionTimeout
 	}
 	a.sudden = broke && !a.orderly && a.last != nil
 }
@@ -281,7 +282,6 @@ const reconnectMax = 200 * record.Millisecond
 
 // findAbsencesFromPeers finds a member's absences in a period that its own log does not cover.
 func (an *analysis) findAbsencesFromPeers(m *member, from, to record.Time) {
-	joined, isNew := an.firstStart(m)
 	for reports := factsBetween(m.peerReports, from, to-1); len(reports) > 0; {
 		if !isLoss(reports[0]) {
 			reports = reports[1:]
@@ -299,7 +299,7 @@ func (an *analysis) findAbsencesFromPeers(m *member, from, to record.Time) {
 		a.timedOut = a.fault == nil
 		a.unseen = !isBreak(first) && !an.ranBefore(m, first.At)
 		switch {
-		case a.unseen && isNew && a.to <= joined+an.gracePeriod() && a.to-a.from < startDelayMax: // a new member is a little late
+		case a.unseen && m.isNew && a.to <= m.joined+an.gracePeriod() && a.to-a.from < startDelayMax: // a new member is a little late
 		case a.timedOut && (a.to-a.from <= an.electionTimeout || !an.isLostToAllPeers(a)):
 		case a.timedOut && !slices.ContainsFunc(reports[:n], func(f *fact.Fact) bool { return f.Fault == fact.FaultTimeout || f.Kind == fact.PeerInactive }):
 		case a.contact != nil && a.to-a.from < reconnectMax && !a.timedOut && a.fault.Fault != fact.FaultRefused:
@@ -320,8 +320,8 @@ func (an *analysis) showsReturn(contact *fact.Fact, since record.Time) bool {
 	if contact.Kind == fact.Connected && !slices.ContainsFunc(factsBetween(m.facts, at-record.Second, at+record.Second), func(f *fact.Fact) bool { return f.Kind == fact.PeerActive }) {
 		return false // etcd 3.4 logs connections as warnings, and the rest has been filtered out
 	}
-	i, _ := slices.BinarySearchFunc(m.processes, at, func(p process, at record.Time) int { return cmp.Compare(p.to, at) })
-	return i < len(m.processes) && (m.processes[i].from <= since+an.electionTimeout || m.processes[i].from < at-startupMax)
+	p := m.processUntil(at)
+	return p != nil && (p.from <= since+an.electionTimeout || p.from < at-startupMax)
 }
 
 // startupMax is how long a process takes at most to connect to the peers that are running.
@@ -396,10 +396,8 @@ func (an *analysis) findLeaderlessPeriods() {
 		}
 	}
 	for _, l := range an.leaderless { // A member without a leader logs all the time, so a silence is no part of the period.
-		all := l.member.processes
-		i, _ := slices.BinarySearchFunc(all, l.from, func(p process, at record.Time) int { return cmp.Compare(p.to, at) })
-		if i < len(all) && all[i].to < l.to-silenceMax*an.electionTimeout {
-			l.to = all[i].to
+		if p := l.member.processUntil(l.from); p != nil && p.to < l.to-silenceMax*an.electionTimeout {
+			l.to = p.to
 		}
 	}
 	slices.SortStableFunc(an.leaderless, func(a, b *leaderlessPeriod) int { return cmp.Compare(a.from, b.from) })

@@ -87,7 +87,7 @@ func (an *analysis) campaignsOf(m *member) (all []*campaign) {
 			}
 		}
 	}
-	if r := an.leaderAt(an.end); c != nil && r != nil && r.from > c.to && r.term >= c.attempts[len(c.attempts)-1].Term {
+	if r := an.leaderAt(an.end); c != nil && r != nil && r.from >= c.to && r.term >= c.attempts[len(c.attempts)-1].Term {
 		c.ended = true // The member's log ends before an election that succeeded.
 	}
 	return all

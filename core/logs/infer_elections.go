@@ -211,7 +211,7 @@ func (an *analysis) findStepDowns() {
 			for ; len(coming) > 0 && coming[0].from <= f.At; coming = coming[1:] {
 				begin(coming[0])
 			}
-			for ; len(open) > 0 && open[0].term <= f.Term && (f.Kind == fact.BecameFollower || f.Kind == fact.BecameCandidate); open = open[1:] {
+			for ; len(open) > 0 && endsTerm(f, open[0].term); open = open[1:] {
 				open[0].ended = f
 			}
 			if r := began[f]; r != nil {
@@ -219,6 +219,11 @@ func (an *analysis) findStepDowns() {
 			}
 		}
 	}
+}
+
+// endsTerm reports whether a member's line shows that it does not lead a term any more.
+func endsTerm(f *fact.Fact, term uint64) bool {
+	return f.Kind == fact.BecameFollower && f.Term >= term || f.Kind == fact.BecameCandidate && f.Term > term
 }
 
 // findLateStarts finds the leaderships that are known only from a member that was not in touch during the election.

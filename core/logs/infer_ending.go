@@ -55,15 +55,22 @@ func (an *analysis) isDuringShutdown(at record.Time) bool {
 
 // finalLeadership returns the leadership that lasts until the end of the logs. It returns nil if there is none, or if the logs
 // cannot tell; see endsLeaderless.
-func (an *analysis) finalLeadership() *leadership {
+func (an *analysis) finalLeadership() *leadership { return an.final }
+
+// findFinalLeadership works out the result of finalLeadership.
+func (an *analysis) findFinalLeadership() *leadership {
 	if len(an.leaderships) == 0 || len(an.gaps) > 0 && an.gaps[len(an.gaps)-1].after == nil {
 		return nil
 	}
 	r := an.leaderships[len(an.leaderships)-1]
-	if slices.ContainsFunc(factsBetween(an.facts, r.from, an.end), func(f *fact.Fact) bool {
-		return f.Term > r.term && isAnswer(f) && !f.PreVote
-	}) {
-		return nil // Members that hear a leader don't answer a candidate.
+	for _, f := range factsBetween(an.facts, r.from, an.end) {
+		// Members that hear a leader don't answer a candidate, and with pre-vote nobody raises its term without their answers.
+		if r.term > 0 && f.Term > r.term && (an.preVote || isAnswer(f)) && f.Kind != fact.Started {
+			return nil
+		}
+		if f.Kind == fact.LateHeartbeat && f.Member == r.leader.id && f.Took > 2*an.electionTimeout && f.At > an.end-an.electionTimeout {
+			return nil // The leader has only just woken up, and may have been replaced.
+		}
 	}
 	if slices.ContainsFunc(an.members, func(m *member) bool { return an.lastView(m) == viewLeader }) {
 		return r
@@ -93,7 +100,7 @@ func (an *analysis) endsLeaderless() bool {
 			left--
 		}
 	}
-	return left < now.quorum()
+	return an.knowsVoters && left < now.quorum()
 }
 
 // view is what a member knows about the leader.

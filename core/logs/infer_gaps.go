@@ -137,7 +137,8 @@ func (an *analysis) isLostByAllFollowers(r *leadership) bool {
 // isWatched reports whether some member's log covers a whole gap, and so would show a leader in it.
 func (an *analysis) isWatched(g *leaderGap) bool {
 	return slices.ContainsFunc(an.members, func(m *member) bool {
-		return len(m.processes) == 0 && m.hasLog || slices.ContainsFunc(m.processes, func(p process) bool { return p.from <= g.from+an.electionTimeout && p.to >= g.to })
+		p := m.processUntil(g.to)
+		return len(m.processes) == 0 && m.hasLog || p != nil && p.from <= g.from+an.electionTimeout
 	})
 }
 
@@ -312,7 +313,7 @@ func (an *analysis) mayBeHandover(g *leaderGap, l *leaderlessPeriod) bool {
 
 func (an *analysis) detectStop(g *leaderGap, noticed record.Time) bool {
 	for _, a := range an.absencesStartingIn(g.before.from, noticed+an.gracePeriod()) { // A shutdown takes a while.
-		if a.member == g.before.leader && !a.timedOut && (a.from <= noticed || a.signal != nil && a.signal.At <= noticed) {
+		if a.member == g.before.leader && !a.timedOut && (a.from <= noticed || a.signal != nil && a.signal.At <= noticed) && an.ledUntil(g, a) {
 			g.cause, g.from, g.absences = causeStopped, min(a.from, noticed), []*absence{a}
 			g.beganEarlier = a.beganEarlier()
 			waited := func(l *leaderlessPeriod) bool { return l.member != a.member && l.from == noticed }
@@ -323,6 +324,12 @@ func (an *analysis) detectStop(g *leaderGap, noticed record.Time) bool {
 		}
 	}
 	return false
+}
+
+// ledUntil reports whether the logs show that a leader had not been replaced already when it stopped.
+func (an *analysis) ledUntil(g *leaderGap, a *absence) bool {
+	return g.after == nil || g.after.term == g.before.term+1 && !g.after.predatesLogs || a.loggedEnd() || a.sudden || a.hasUnknownStart() ||
+		len(an.lostLeaderFacts(g)) > 0
 }
 
 // lostLeaderFacts returns the lines in which the other members gave up on the leader.
@@ -370,6 +377,9 @@ func (an *analysis) detectHigherTerm(g *leaderGap, _ record.Time) bool {
 		if slices.ContainsFunc(factsBetween(g.before.leader.facts, f.At-an.electionTimeout, f.At), func(t *fact.Fact) bool { return t.Kind == fact.TransferStarted && t.Peer == f.Peer }) {
 			return false // the leader had asked for it
 		}
+		if f.Text == "MsgApp" || f.Text == "MsgHeartbeat" || f.Text == "MsgSnap" || f.Text == "MsgVote" && an.preVote {
+			return false // the sender had been elected already, or had the backing of a majority or of the leader
+		}
 		g.cause, g.from, g.disruptor, g.evidence = causeHigherTerm, f.At, an.byID[f.Peer], []*fact.Fact{f}
 		return !an.detectStall(g, f.At) // the higher term may only be a consequence of a stall
 	}
@@ -409,7 +419,8 @@ func (an *analysis) detectStall(g *leaderGap, noticed record.Time) bool {
 
 func (an *analysis) detectUnreachable(g *leaderGap, noticed record.Time) bool {
 	for _, f := range factsBetween(g.before.leader.peerReports, noticed-5*an.electionTimeout, g.to+10*an.electionTimeout) {
-		if f.Fault == fact.FaultTimeout {
+		cutOff := func(l *leaderlessPeriod) bool { return l.member.id == f.Member && l.wasIsolated(an.electionTimeout) }
+		if f.Fault == fact.FaultTimeout && !slices.ContainsFunc(an.leaderlessStartingIn(g.before.from, g.to), cutOff) {
 			g.cause, g.evidence = causeUnreachable, []*fact.Fact{f}
 			return true
 		}

@@ -93,8 +93,8 @@ func (an *analysis) knownCauses() knownCauses {
 		add(knownOutage, 0, o.from, o.to)
 	}
 	for _, m := range an.members {
-		if at, is := an.firstStart(m); is {
-			add(knownMemberChange, m.id, at-startDelayMax, at+grace)
+		if m.isNew {
+			add(knownMemberChange, m.id, m.joined-startDelayMax, m.joined+grace)
 		}
 	}
 	for _, f := range an.facts {
@@ -113,9 +113,9 @@ func (an *analysis) knownCauses() knownCauses {
 	return all
 }
 
-// firstStart returns when a new member first started. It returns false unless the logs show that the member
+// findFirstStart returns when a new member first started. It returns false unless the logs show that the member
 // then joined its peers.
-func (an *analysis) firstStart(m *member) (at record.Time, is bool) {
+func (an *analysis) findFirstStart(m *member) (at record.Time, is bool) {
 	if i := slices.IndexFunc(m.facts, isFirstStart); i >= 0 {
 		return m.facts[i].At, an.firstLeaderFact(m, m.facts[i].At) != nil
 	}
@@ -151,7 +151,7 @@ func (r knownCauses) explain(f *fact.Fact, at record.Time) bool {
 	is := func(kind knownCauseKind, id fact.ID) bool { return r[knownCause{kind, id}].contain(at) }
 	switch f.Kind {
 	case fact.Disconnected, fact.PeerInactive, fact.Unreachable, fact.PeerSymptom:
-		closed := f.Fault == fact.FaultNone || f.Fault == fact.FaultEnded || f.Fault == fact.FaultCancelled
+		closed := f.Fault == fact.FaultNone || f.Fault == fact.FaultEnded || f.Fault == fact.FaultCancelled || f.Fault == fact.FaultUnknown
 		return is(knownAbsence, f.Peer) || is(knownAbsence, f.Member) || is(knownMemberChange, f.Peer) || closed && (is(knownSnapshot, f.Member) || is(knownSnapshot, f.Peer))
 	case fact.StopSymptom:
 		return is(knownShutdown, f.Member)

@@ -66,6 +66,9 @@ func (an *analysis) findMemberships() {
 			}
 		}
 		an.memberships = []membership{now}
+		an.knowsVoters = slices.ContainsFunc(factsBetween(an.facts, partial.At, an.end), func(f *fact.Fact) bool {
+			return f.Member == partial.Member && (f.At > partial.At+an.electionTimeout/2 || f.Kind == fact.AskedForVote || f.Kind == fact.BecameLeader)
+		})
 	default:
 		an.membershipsFromServerLines(replayed)
 		an.knowsVoters = slices.ContainsFunc(an.facts, func(f *fact.Fact) bool { return f.Kind == fact.AskedForVote || f.Kind == fact.BecameLeader })
@@ -114,8 +117,10 @@ func (an *analysis) replayedChanges() map[*fact.Fact]bool {
 		case fact.LearnedLeader:
 			settle(s, s.from+replayMax)
 			s.known = f.At > s.from+replayMax || s.replaying
-		case fact.LostQuorum, fact.LostLeader: // It has had a leader since before its log begins.
-			settle(s, -1)
+		case fact.LostQuorum:
+			if len(s.early) <= 2 { // It has led since before its log begins, and these are the lines of one change.
+				settle(s, -1)
+			}
 		case fact.SwitchedConfig, fact.AddedMember, fact.PromotedMember, fact.RemovedMember:
 			if all[f] = s.replaying; !s.known {
 				s.early = append(s.early, f)

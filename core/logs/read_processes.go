@@ -2,6 +2,7 @@ package logs
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"glassraft/core/logs/internal/fact"
@@ -141,6 +142,15 @@ func (m *member) mergeProcesses() {
 		}
 	}
 	m.processes = all
+}
+
+// processUntil returns the member's first process whose lines reach a time, or nil.
+func (m *member) processUntil(at record.Time) *process {
+	i, _ := slices.BinarySearchFunc(m.processes, at, func(p process, at record.Time) int { return cmp.Compare(p.to, at) })
+	if i == len(m.processes) {
+		return nil
+	}
+	return &m.processes[i]
 }
 
 // refusedConnections reports whether a member's host refused connections between two times.

@@ -41,7 +41,7 @@ func (w *reportWriter) gapIncident(g *leaderGap) Incident {
 
 // gapLength formats the length of a gap, as precisely as the logs allow.
 func (w *reportWriter) gapLength(g *leaderGap) string {
-	if w.end == 0 || g.beganEarlier && (g.endedEarlier || g.length() < record.Millisecond) {
+	if w.end == 0 || g.beganEarlier && g.endedEarlier || (g.beganEarlier || g.endedEarlier) && g.length() < record.Millisecond {
 		return unknownTime
 	}
 	if g.beganEarlier {
@@ -302,7 +302,7 @@ func (w *reportWriter) explainElection(r *leadership) Claim {
 		names, proofs = append(names, v.voter.name), append(proofs, v.proof)
 	}
 	slices.Sort(names)
-	return w.claim(proofs, "%s won term %d at %s. It had its own vote and %s of %s.", r.leader.name, r.term, w.formatTime(r.from, r.began.Coarse), english.Choose(len(names), "that", "those"), english.List(names))
+	return w.claim(proofs, "%s won term %d at %s. It had its own vote and %s of %s.", r.leader.name, r.term, w.formatStart(r), english.Choose(len(names), "that", "those"), english.List(names))
 }
 
 // formatStart formats the start time of a leadership, with "at the latest" if it may have begun earlier.

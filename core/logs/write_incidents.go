@@ -104,7 +104,7 @@ func (an *analysis) snapshotReceiver(f *fact.Fact) *member {
 	if m == nil {
 		return nil
 	}
-	if at, isNew := an.firstStart(m); isNew && (f.At-at).Abs() < startDelayMax {
+	if m.isNew && (f.At-m.joined).Abs() < startDelayMax {
 		return nil
 	}
 	return m

@@ -54,6 +54,7 @@ const (
 	FaultClosed          // the connection broke, as happens when the process at its other end dies
 	FaultEnded           // the other side ended the connection in good order, as it does when it shuts down
 	FaultCancelled       // the writer itself ended the connection or the request
+	FaultUnknown         // the other side runs but does not know the writer, as happens while it starts or shuts down
 	FaultSetup           // a name, a certificate or a cluster id is wrong, which doesn't show whether the other side runs
 	FaultRefused         // the host answers, but nothing listens there
 	FaultTimeout         // no answer at all
@@ -79,7 +80,7 @@ const (
 	Voted              // grants Peer its vote
 	RefusedVote        // refuses Peer its vote
 	IgnoredVoteRequest // ignores Peer's vote request, because it still hears from a leader
-	HeardHigherTerm    // got a message from Peer with the higher term PeerTerm
+	HeardHigherTerm    // got a message from Peer with the higher term PeerTerm; Text is its type
 	IgnoredLowerTerm   // ignored a message from Peer with the lower term PeerTerm
 	LostQuorum         // steps down as leader because it has not heard from a majority
 	LearnedLeader      // knows that Peer leads

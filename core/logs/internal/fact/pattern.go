@@ -265,8 +265,10 @@ func classifyFault(text []byte) Fault {
 		return FaultTimeout
 	case has("unexpected EOF", "connection reset", "broken pipe"):
 		return FaultClosed
-	case has("EOF", "failed to find local node"):
+	case has("EOF"):
 		return FaultEnded
+	case has("failed to find local node"):
+		return FaultUnknown
 	case has("context canceled", "use of closed network connection", "Server closed", "server closed"):
 		return FaultCancelled
 	}

@@ -37,7 +37,7 @@ var raftRows = []row{
 	{"3.0 until 3.1", IgnoredVoteRequest, "<me> [logterm: <logterm>, index: <index>, vote: <other>] ignored vote from <peer> [logterm: <peerlogterm>, index: <peerindex>] at term <term>: <*>", ""},
 	{"3.1", IgnoredVoteRequest, "<me> [logterm: <logterm>, index: <index>, vote: <other>] ignored <vote> from <peer> [logterm: <peerlogterm>, index: <peerindex>] at term <term>: <*>", ""},
 
-	{"2.2", HeardHigherTerm, "<me> [term: <term>] received a <*> message with higher term from <peer> [term: <theirs>]", ""},
+	{"2.2", HeardHigherTerm, "<me> [term: <term>] received a <text> message with higher term from <peer> [term: <theirs>]", ""},
 	{"2.2", IgnoredLowerTerm, "<me> [term: <term>] ignored a <*> message with lower term from <peer> [term: <theirs>]", ""},
 	{"2.3", LostQuorum, "<me> stepped down to follower since quorum is not active", ""},
 	{"2.2", LearnedLeader, "raft.node: <me> elected leader <peer> at term <term>", ""},
