@@ -76,7 +76,7 @@ func TestCausesAreWellFormed(t *testing.T) {
 		require.NotEmpty(t, row.Remedy, row.ID)
 		require.LessOrEqual(t, len(row.Remedy), 5, row.ID)
 		for _, m := range row.Messages {
-			require.Regexp(t, `^(3\.\d(-3\.\d)?)?$`, m.Releases, row.ID)
+			require.Regexp(t, `^([23]\.\d(-3\.\d)?)?$`, m.Releases, row.ID)
 			parts := placeholder.Split(m.Phrase, -1)
 			require.GreaterOrEqual(t, len(parts[0]), 4, m.Phrase)
 			require.NotContains(t, parts, "", m.Phrase)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
 )
@@ -51,7 +52,7 @@ func (an *analysis) isInVain(c *campaign) bool {
 		return len(c.attempts) > 1
 	}
 	return !slices.ContainsFunc(an.silences(c), func(s silence) bool {
-		return s.line == nil || !isConnectionFailure(s.line) || an.timeOf(s.line) < c.from
+		return s.line == nil || !isConnectionFailure(s.line) && !(s.line.PreVote && s.line.Kind == fact.RefusedVote) || an.timeOf(s.line) < c.from
 	})
 }
 
@@ -188,14 +189,14 @@ func (an *analysis) failedConnections() map[fact.ID][]*fact.Fact {
 
 func isConnectionFailure(f *fact.Fact) bool {
 	if f.Sign > 0 {
-		return separatesPeers(f.Cause())
+		return f.Cause().Peers != 0
 	}
 	return f.Fault != fact.FaultNone && (f.Kind == fact.Disconnected || f.Kind == fact.PeerInactive || f.Kind == fact.Unreachable || f.Kind == fact.PeerSymptom)
 }
 
 // namesObstacle reports whether a line says more than that a peer does not answer, such as that its certificate is wrong.
 func namesObstacle(f *fact.Fact) bool {
-	return f.Sign > 0 && separatesPeers(f.Cause()) && !isSilence(f.Cause())
+	return f.Sign > 0 && f.Cause().Peers == cause.Obstructed
 }
 
 // addition is the addition of a voter that did not answer, and so cost the cluster its majority.

@@ -18,6 +18,11 @@ type unexplainedLines struct {
 // any reports whether there is at least one unexplained line.
 func (u *unexplainedLines) any() bool { return len(u.byTemplate) > 0 || u.dropped > 0 }
 
+// hasWarnings reports whether an unexplained line has a level that shows trouble.
+func (u *unexplainedLines) hasWarnings() bool {
+	return u.dropped > 0 || len(u.byTemplate) > 0 && u.sorted()[0].severity < severityUnknown
+}
+
 func (u *unexplainedLines) add(r *template, count int, places ...position) {
 	t := u.byTemplate[r.key]
 	if t == nil {
@@ -97,7 +102,8 @@ func (r *Reader) findUnexplained() {
 func (r *Reader) filesFromEtcd() []bool {
 	groups := map[string]bool{}
 	for _, f := range r.files {
-		groups[rotationGroup(f.name)] = groups[rotationGroup(f.name)] || f.fromEtcd || f.facts > 0
+		groups[rotationGroup(f.name)] = groups[rotationGroup(f.name)] || f.fromEtcd || f.facts > 0 ||
+			f.hasPanic && len(r.files) == 1 // A panic need not say whose it is, and the user has given nothing else.
 	}
 	all := make([]bool, len(r.files))
 	for i, f := range r.files {
@@ -119,6 +125,9 @@ func (r *Reader) ensureReport(ofEtcd []bool) {
 		s := r.newAnalysis()
 		for _, stream := range r.streams {
 			s.start, s.end = cmp.Or(s.start, stream.processes[0].from), max(s.end, stream.now)
+			if stream.zoned && !s.zoned {
+				s.zone, s.zoned = stream.zone, true
+			}
 		}
 		s.findMemberships()
 		s.findQuorumMargins()

@@ -45,6 +45,7 @@ type file struct {
 	numbering    record.Numbering
 	foreignLines int // the number of lines that are not etcd's records
 	facts        int
+	hasPanic     bool          // the file has the last words of a Go program
 	hasWarnings  bool          // the file has a line that is not known to be harmless
 	fromEtcd     bool          // at least one of the file's lines was clearly written by etcd
 	source       record.Source // the tool that keeps the log

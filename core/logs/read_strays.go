@@ -31,6 +31,9 @@ func (s *strayFacts) note(rec *record.Record) {
 	r := s.reader
 	fact.Match(rec, &r.fact)
 	r.noteWarning(rec, &r.fact, origin{len(r.files) - 1, noStream})
+	if r.fact.Kind == fact.FatalError && rec.Level == 0 && !rec.Foreign {
+		r.files[len(r.files)-1].hasPanic = true
+	}
 	if r.fact.Kind == fact.FatalError || r.fact.Sign > 0 {
 		s.waiting = append(s.waiting, strayFact{r.fact, record.Record{Line: rec.Line, Writer: rec.Writer, At: rec.At, Zone: rec.Zone, Zoned: rec.Zoned, Coarse: rec.Coarse, NoYear: rec.NoYear}})
 	}

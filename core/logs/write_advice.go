@@ -12,6 +12,8 @@ import (
 
 const etcdDocs = "https://etcd.io/docs/latest/"
 
+var usePreVote = Advice{Text: "Switch on --pre-vote. Pre-vote prevents this, and is the default since 3.5: a member asks whether it could win before it raises its term.", Lesson: "lesson.prevote"}
+
 var (
 	findSender   = Advice{Text: "Find out who sent the stop signal. Under Kubernetes, kubectl describe pod shows a liveness probe that fails; under systemd, journalctl -u etcd shows a timeout or a stop."}
 	findCut      = Advice{Text: "Find out what cut the member off. The metric etcd_network_peer_sent_failures_total shows connections that fail.", Link: etcdDocs + "metrics/", Lesson: "lesson.prevote"}
@@ -39,7 +41,7 @@ func (w *reportWriter) preventionAdvice(g *leaderGap) []Advice {
 		if w.preVote {
 			return []Advice{findCut}
 		}
-		return []Advice{{Text: "Switch on --pre-vote. Pre-vote prevents this, and is the default since 3.5: a member asks whether it could win before it raises its term.", Lesson: "lesson.prevote"}, findCut}
+		return []Advice{usePreVote, findCut}
 	case causeDisk:
 		all := []Advice{{Text: fmt.Sprintf("Check the disk of %s. The 99th percentile of etcd_disk_wal_fsync_duration_seconds should be below 10 ms. If it is not, give etcd an SSD of its own; a longer --election-timeout only hides the trouble.", leader), Link: etcdDocs + "op-guide/hardware/#disks", Lesson: "lesson.the-leader-that-slept"}}
 		if r := w.finalLeader(); r != nil && r.leader != g.before.leader && !slices.ContainsFunc(r.leader.facts, func(f *fact.Fact) bool { return f.Kind == fact.SlowDisk }) {
@@ -112,7 +114,7 @@ func (w *reportWriter) writeAdvice() {
 // repairAdvice returns advice on the members that are missing or cut off when the logs end, unless a finding has a remedy for them.
 func (w *reportWriter) repairAdvice() (all []Advice) {
 	if w.current(func(f *finding) bool {
-		return f.main && (f.id == idAddedMember || f.row != nil && separatesPeers(f.row) && !isSilence(f.row))
+		return f.main && (f.id == idAddedMember || f.row != nil && f.row.Peers == cause.Obstructed)
 	}) != nil {
 		return nil
 	}

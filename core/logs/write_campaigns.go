@@ -46,7 +46,7 @@ func (w *reportWriter) addCampaigns() {
 	if len(w.campaigns) == 0 {
 		return
 	}
-	obstacle := w.current(func(f *finding) bool { return f.row != nil && separatesPeers(f.row) && !isSilence(f.row) })
+	obstacle := w.current(func(f *finding) bool { return f.row != nil && f.row.Peers == cause.Obstructed })
 	var blocked []string
 	var proofs []*fact.Fact
 	told := map[fact.ID]periods{}
@@ -75,7 +75,7 @@ func (w *reportWriter) addCampaigns() {
 		w.findings = append(w.findings, found)
 	}
 	for _, f := range w.findings {
-		if f.row != nil && isSilence(f.row) && !slices.ContainsFunc(f.lines, func(l *fact.Fact) bool { return l.Peer == 0 || !told[l.Member].contain(w.timeOf(l)) }) {
+		if f.row != nil && f.row.Peers == cause.Silent && !slices.ContainsFunc(f.lines, func(l *fact.Fact) bool { return l.Peer == 0 || !told[l.Member].contain(w.timeOf(l)) }) {
 			f.follows, f.incident = true, Incident{} // The incidents of the campaigns name these peers.
 		}
 	}
@@ -87,6 +87,29 @@ func (w *reportWriter) addCampaigns() {
 		verdict.Text = strings.TrimSuffix(verdict.Text, ".") + link + " got no majority."
 		verdict.Lines = append(verdict.Lines, w.claim(proofs, "").Lines...)
 	}
+}
+
+// skippedTermsMin is how far a candidate's term must be above that of its last entry to show more than a few split votes.
+const skippedTermsMin = 10
+
+// addSkippedTerms adds a finding if an election shows that many others failed before the logs begin. Each leader appends an entry, so
+// the candidate has followed none in the terms after that of its last entry.
+func (w *reportWriter) addSkippedTerms() {
+	i := slices.IndexFunc(w.facts, func(f *fact.Fact) bool { return f.Kind == fact.AskedForVote })
+	if i < 0 || len(w.findings) > 0 {
+		return
+	}
+	f := w.facts[i]
+	if f.Last.Term == 0 || f.Term < f.Last.Term+skippedTermsMin {
+		return
+	}
+	found := &finding{id: idTermsSkipped, rank: cause.Symptom, at: f.At}
+	found.summary = []Claim{w.guess([]*fact.Fact{f}, "%s stood for election %d terms after its last entry, so probably a member had been cut off, or the majority had been missing.", w.byID[f.Member].name, f.Term-f.Last.Term)}
+	found.advice = []Advice{{Text: "Find out what kept the members apart before these lines."}}
+	if !w.preVote {
+		found.advice = append(found.advice, usePreVote)
+	}
+	w.findings = append(w.findings, found)
 }
 
 // leaderAfter returns the leadership that ended a campaign, or nil.

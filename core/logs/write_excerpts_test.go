@@ -37,6 +37,26 @@ func TestOneLineOfEtcdGetsAReport(t *testing.T) {
 	}
 }
 
+func TestExcerpts(t *testing.T) {
+	t.Parallel()
+	const asks = "8e9e05c52164694d [logterm: 40, index: 9] sent MsgVote request to b27e90d1c45a83f6 at term "
+	for name, row := range map[string]struct{ lines, says, never string }{
+		"a time zone": {
+			`{"level":"warn","ts":"2026-12-18T17:05:30.000-0700","caller":"wal/wal.go:1","msg":"slow fdatasync","took":"2s"}`,
+			"(18 December 2026, UTC-07:00)\n\n**17:05:30.000 ", "local time",
+		},
+		"etcd 2.0":          {"2015/12/18 16:05:30 etcdserver: cannot save: write 0.wal: no space left on device", "had no space left", "cannot explain"},
+		"a panic alone":     {"panic: runtime error: index out of range [3] with length 3", "ended with an error", "no trouble"},
+		"columns":           {"| Dec 18 16:05:30.100 | host1 | zero | a became leader at term 3", "term 3", "cannot explain"},
+		"many terms failed": {asks + "90", "50 terms after its last entry", "no trouble"},
+		"a few split votes": {asks + "43", "standing for election", "cut off"},
+	} {
+		text := explain(t, read(t, []log{{"a.log", row.lines + "\n"}}), logs.Options{})
+		require.Contains(t, text, row.says, name)
+		require.NotContains(t, text, row.never, name)
+	}
+}
+
 func TestTheFatalErrorOfAnotherProgramIsNoFinding(t *testing.T) {
 	t.Parallel()
 	other := log{"shop.log", `{"level":"fatal","ts":"2026-12-18T16:05:00.000000Z","caller":"shop/main.go:1","msg":"no licence"}` + "\n"}

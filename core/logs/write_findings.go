@@ -23,6 +23,7 @@ const (
 	idLeaderLost        = "leader-lost"
 	idMemberDown        = "member-down"
 	idMemberCutOff      = "member-cut-off"
+	idTermsSkipped      = "terms-skipped"
 	idRequestsFailed    = "requests-failed"
 )
 
@@ -61,6 +62,7 @@ func (w *reportWriter) collectFindings() {
 	w.addAbsences()
 	w.addIsolation()
 	w.addFailedRequests()
+	w.addSkippedTerms()
 	slices.SortStableFunc(w.findings, func(a, b *finding) int { return cmp.Compare(a.weight(), b.weight()) })
 	var main []*finding
 	for _, f := range w.findings {
@@ -70,6 +72,9 @@ func (w *reportWriter) collectFindings() {
 		} else {
 			f.incident.Claims = slices.Concat(f.aside, f.incident.Claims)
 		}
+	}
+	if len(main) > 0 && main[0].row != nil && main[0].incident.Title != "" {
+		main[0].incident.Title = "the first sign of the trouble" // The verdict names it.
 	}
 	for _, f := range slices.Concat(main, w.findings) {
 		if !slices.Contains(w.out.Causes, f.id) {
@@ -97,10 +102,10 @@ func (f *finding) followsFrom(higher *finding) bool {
 		return higher.rank < cause.Client
 	case f.id == "slow-requests" && higher.id == idNoMajority:
 		return true
-	case f.id == "slow-requests" || f.id == "late-heartbeat" || f.id == "raft-stalled":
+	case f.row != nil && f.row.Topic == cause.Load:
 		return higher.id == idSlowDisk || higher.id == idLeaderFrozen
-	case f.row != nil && isSilence(f.row):
-		return higher.row == nil || higher.rank == cause.Fatal || separatesPeers(higher.row) && !isSilence(higher.row)
+	case f.row != nil && f.row.Peers == cause.Silent:
+		return higher.row == nil || higher.rank == cause.Fatal || higher.row.Peers == cause.Obstructed
 	}
 	return false
 }

@@ -307,14 +307,9 @@ func (w *reportWriter) slowDiskIncident(m *member) (Incident, record.Time) {
 	if waited != nil {
 		i.Claims = append(i.Claims, w.claim([]*fact.Fact{waited}, "One request waited %s to be applied.", formatDuration(waited.Took)))
 	}
-	others := 0
-	for _, o := range w.members {
-		if o != m && o.hasLog && !slices.ContainsFunc(o.facts, func(f *fact.Fact) bool { return f.Kind == fact.SlowDisk }) {
-			others++
-		}
-	}
-	if others > 0 {
-		i.Claims = append(i.Claims, w.claim(nil, "Only this member reports slow writes, so the cause is its own disk, not the load on the cluster."))
+	covers := func(o *member) bool { return o != m && len(o.facts) > 0 && o.facts[0].At <= last.At }
+	if slices.ContainsFunc(w.members, covers) && !slices.ContainsFunc(w.facts, func(f *fact.Fact) bool { return f.Kind == fact.SlowDisk && f.Member != m.id }) {
+		i.Claims = append(i.Claims, w.guess(nil, "Only this member reports slow writes, so the cause is probably its own disk, not the load on the cluster."))
 	}
 	return i, begin
 }

@@ -100,7 +100,7 @@ func (w *reportWriter) writeMembers() {
 	}
 	text := fmt.Sprintf("Read %s in %s", english.CountInProse(lines, "line"), english.CountInProse(files, "file"))
 	if foreign > 0 {
-		text += fmt.Sprintf("; %d of them are not etcd's", foreign)
+		text += fmt.Sprintf("; %d of them %s in no known format", foreign, english.Choose(foreign, "is", "are"))
 	}
 	if w.reader.partial && len(w.reader.readErrors) == 0 { // with readErrors, Missing already reports this
 		text += "; a part of the logs could not be read"

@@ -67,9 +67,9 @@ func (w *reportWriter) signFinding(lines []*fact.Fact) *finding {
 			found.summary = append(found.summary, w.claim([]*fact.Fact{quoted}, "%s says %s.", log, quotation))
 		}
 	}
-	found.aside = slices.Clone(found.summary)
+	found.aside = slices.Clone(found.summary[1:])
 	if row.ID != idSlowDisk || slices.ContainsFunc(lines, func(f *fact.Fact) bool { return f.Member == 0 || f.Kind != fact.SlowDisk }) { // see slowDiskIncident
-		found.incident = Incident{When: w.when(first), Title: titleOf(row), Claims: []Claim{w.claim(lines, "%s.", evidence)}}
+		found.incident = Incident{When: w.when(first), Title: strings.TrimSuffix(found.summary[0].Text, "."), Claims: []Claim{w.claim(lines, "%s.", evidence)}}
 	}
 	if found.over {
 		ended := w.claim([]*fact.Fact{last}, "That has ended: the logs go on for %s after the last sign of it, at %s.", formatDuration(w.end-w.timeOf(last)), w.formatTime(w.timeOf(last), true))
@@ -77,7 +77,7 @@ func (w *reportWriter) signFinding(lines []*fact.Fact) *finding {
 			ended.Text = fmt.Sprintf("The last sign of that is at %s, %s before the logs end.", w.formatTime(w.timeOf(last), true), formatDuration(w.end-w.timeOf(last)))
 		}
 		found.summary, found.aside = append(found.summary, ended), append(found.aside, ended)
-		if found.rank < cause.Degraded || strings.HasPrefix(row.Remedy[0].Text, "Make a backup") || separatesPeers(row) {
+		if found.rank < cause.Degraded || strings.HasPrefix(row.Remedy[0].Text, "Make a backup") || row.Peers != 0 {
 			return found
 		}
 	}
@@ -98,29 +98,13 @@ func (w *reportWriter) signFinding(lines []*fact.Fact) *finding {
 // replaced, and a cluster that works without it needs no restore.
 func (w *reportWriter) rulesOut(step cause.Step, found *finding) bool {
 	switch {
-	case strings.HasSuffix(step.Docs, "#replace-a-failed-machine"):
+	case step == cause.ReplaceMember:
 		return len(w.members) == 1 && len(w.leaderships) > 0 && len(w.membershipAt(w.end).voters) == 1
-	case strings.HasSuffix(step.Docs, "#restoring-a-cluster"):
+	case step == cause.RestoreCluster:
 		r := w.finalLeadership()
 		return found.rank == cause.Fatal && r != nil && r.leader.hasLog && len(found.members) > 0 && !slices.Contains(found.members, r.leader) && w.spareVotersAt(w.end) >= 0
 	}
 	return false
-}
-
-// titleOf returns the title of a row's incident, which is its id in words.
-func titleOf(row *cause.Row) string {
-	return strings.NewReplacer("-", " ", "wal", "write-ahead log", "tls", "TLS", "url", "URL").Replace(row.ID)
-}
-
-// isSilence reports whether a row only says that a peer does not answer.
-func isSilence(row *cause.Row) bool {
-	return row.ID == "peer-refused" || row.ID == "peer-no-route" || row.ID == "peer-timed-out" || row.ID == "peer-connection-lost"
-}
-
-// separatesPeers reports whether a row's trouble can keep members from talking to each other.
-func separatesPeers(row *cause.Row) bool {
-	return isSilence(row) || row.Rank == cause.Blocking && (strings.HasPrefix(row.ID, "peer-") || strings.HasPrefix(row.ID, "certificate-") ||
-		row.ID == "cluster-id-mismatch" || row.ID == "url-not-resolved" || row.ID == "release-mismatch")
 }
 
 // quietTimeMin is how long the logs must go on without a slow write, a client's error or the like, until that counts as over.
@@ -143,7 +127,7 @@ func (w *reportWriter) isOver(lines []*fact.Fact) bool {
 		return true
 	case row.Rank == cause.Fatal || last.Kind == fact.FatalError:
 		return w.hasRestarted(lines)
-	case separatesPeers(row):
+	case row.Peers != 0:
 		return quiet > w.gracePeriod() && w.hasReconnected(lines)
 	case row.Rank == cause.Blocking: // An alarm leaves no line while nobody writes.
 		return false

@@ -38,8 +38,10 @@ func (w *reportWriter) writeSummary() {
 	case len(w.out.Summary) > 0:
 	case len(w.leaderships) > 0 && slices.ContainsFunc(w.facts, isFirstStart):
 		w.writeAllClear(add)
-	case len(w.leaderships) == 0 && !w.unexplained.any():
-		add(w.describeExcerpt())
+	case len(w.leaderships) == 0:
+		if c := w.describeExcerpt(); !w.unexplained.any() || len(c.Lines) > 0 && !w.unexplained.hasWarnings() {
+			add(c)
+		}
 	}
 	if len(w.out.Summary) == 0 && len(w.findings) == 0 && len(w.absences) > 0 && w.allowsAllClear() {
 		add(w.claim(nil, "These logs show only planned changes."))

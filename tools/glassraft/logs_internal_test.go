@@ -132,7 +132,7 @@ func TestLogs(t *testing.T) {
 		wantOut, wantErr string
 	}{
 		{"files", []string{killed + "/etcd-1.log.gz", killed + "/etcd-2.log.gz"}, statusOK, "etcd-2, the leader of term 2, stopped suddenly", ""},
-		{"a folder", []string{killed}, statusOK, "Read 386 lines in 4 files; 11 of them are not etcd's", ""},
+		{"a folder", []string{killed}, statusOK, "Read 386 lines in 4 files; 11 of them are in no known format", ""},
 		{"two clusters", []string{killed, "../../core/logs/testdata/slow-disk"}, statusOK, "# Cluster 2 of 2", ""},
 		{"the lines of each cluster", []string{killed + "/etcd-1.log.gz", "../../core/logs/testdata/slow-disk/etcd-1.log.gz"}, statusOK, "Read 113 lines in one file\n", ""},
 		{"without names", []string{"-anonymous", killed}, statusOK, "The leader, S2", ""},

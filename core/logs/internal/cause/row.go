@@ -8,6 +8,7 @@ type Row struct {
 	ID       string // names the cause in Report.Causes, and so never changes
 	Rank     Rank
 	Topic    Topic
+	Peers    Separation
 	Messages []Message
 	With     []string // phrases of Go or the system, such as "connection refused"
 	Unless   []string // phrases that rule this row out
@@ -58,6 +59,14 @@ const (
 	Symptom                // the line shows trouble, but not its reason
 )
 
+// Separation says whether a trouble keeps members from talking to each other, and so can be why a candidate gets no votes.
+type Separation uint8
+
+const (
+	Silent     Separation = iota + 1 // the line only shows that a peer does not answer
+	Obstructed                       // the line names what is in the way, such as a certificate
+)
+
 // Topic groups rows that tend to be sides of one trouble, such as the two ends of a failed handshake. In a report, the first of
 // them stands for the trouble, and the others are its symptoms. Rows without a topic stand alone.
 type Topic uint8
@@ -69,7 +78,7 @@ const (
 	removal
 	names
 	certificates
-	load
+	Load
 	availability
 )
 

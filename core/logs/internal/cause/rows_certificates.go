@@ -40,7 +40,7 @@ var (
 // say which port it was. They come before peerRows, because their errors can mention DNS too.
 var certificateRows = []Row{
 	{
-		ID: "peer-certificate-expired", Rank: Blocking, Topic: certificates,
+		ID: "peer-certificate-expired", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerHandshakes,
 		With:     expired,
 		Says:     "A connection between members failed, because a certificate had expired or was not yet valid.",
@@ -54,14 +54,14 @@ var certificateRows = []Row{
 		Remedy:   []Step{renewCertificate},
 	},
 	{
-		ID: "certificate-expired", Rank: Blocking, Topic: certificates,
+		ID: "certificate-expired", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: handshakes,
 		With:     expired,
 		Says:     "A connection failed, because a certificate had expired or was not yet valid.",
 		Remedy:   []Step{renewCertificate},
 	},
 	{
-		ID: "peer-certificate-authority", Rank: Blocking, Topic: certificates,
+		ID: "peer-certificate-authority", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerHandshakes,
 		With:     unknownAuthority,
 		Says:     "A connection between members failed, because a certificate came from an authority that the other end did not trust.",
@@ -75,14 +75,14 @@ var certificateRows = []Row{
 		Remedy:   []Step{checkAuthority},
 	},
 	{
-		ID: "certificate-authority", Rank: Blocking, Topic: certificates,
+		ID: "certificate-authority", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: handshakes,
 		With:     unknownAuthority,
 		Says:     "A connection failed, because a certificate came from an authority that the other end did not trust.",
 		Remedy:   []Step{checkAuthority},
 	},
 	{
-		ID: "peer-certificate-name", Rank: Blocking, Topic: certificates,
+		ID: "peer-certificate-name", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerFailures,
 		With:     wrongName,
 		Says:     "{member} did not accept a peer's certificate, because it was not valid for the name or address in the peer URL.",
@@ -96,14 +96,14 @@ var certificateRows = []Row{
 		Remedy:   []Step{addSubjectNames},
 	},
 	{
-		ID: "peer-certificate-source", Rank: Blocking, Topic: certificates,
+		ID: "peer-certificate-source", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: []Message{{"3.2-3.7", "rejected connection"}},
 		With:     wrongName,
 		Says:     "{member} rejected a connection, because the caller's certificate was not valid for the address that it came from.",
 		Remedy:   []Step{addSubjectNames},
 	},
 	{
-		ID: "peer-certificate-usage", Rank: Blocking, Topic: certificates,
+		ID: "peer-certificate-usage", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerHandshakes,
 		With:     wrongUsage,
 		Says:     "A connection between members failed, because the key usage of a certificate did not allow it.",
@@ -117,14 +117,14 @@ var certificateRows = []Row{
 		Remedy:   []Step{allowBothUsages},
 	},
 	{
-		ID: "certificate-usage", Rank: Blocking, Topic: certificates,
+		ID: "certificate-usage", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: handshakes,
 		With:     wrongUsage,
 		Says:     "A connection failed, because the key usage of a certificate did not allow it.",
 		Remedy:   []Step{allowBothUsages},
 	},
 	{
-		ID: "peer-without-tls", Rank: Blocking, Topic: certificates,
+		ID: "peer-without-tls", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerHandshakes,
 		With:     withoutTLS,
 		Says:     "A connection between members failed, because only one end used TLS.",
@@ -145,7 +145,7 @@ var certificateRows = []Row{
 		Remedy:   []Step{useOneScheme},
 	},
 	{
-		ID: "peer-certificate-missing", Rank: Blocking, Topic: certificates,
+		ID: "peer-certificate-missing", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerHandshakes,
 		With:     noCertificate,
 		Says:     "A connection between members failed, because the caller showed no certificate.",
@@ -166,7 +166,7 @@ var certificateRows = []Row{
 		Remedy:   []Step{presentCertificate},
 	},
 	{
-		ID: "peer-certificate-refused", Rank: Blocking, Topic: certificates,
+		ID: "peer-certificate-refused", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerHandshakes,
 		With:     badCertificate,
 		Says:     "A connection between members failed, because one end did not accept the other's certificate.",
@@ -187,7 +187,7 @@ var certificateRows = []Row{
 		Remedy:   []Step{inspectCertificate},
 	},
 	{
-		ID: "certificate-not-allowed", Rank: Blocking, Topic: certificates,
+		ID: "certificate-not-allowed", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: []Message{{"3.2-3.7", "rejected connection"}},
 		With:     []string{"client certificate authentication failed", "CommonName authentication failed", "certificate serial"},
 		Says:     "{member} rejected a certificate whose name was not among the allowed ones, or that was revoked.",

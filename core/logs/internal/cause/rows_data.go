@@ -12,8 +12,8 @@ var alarms = []Message{
 // These steps belong to several remedies.
 var (
 	backUp              = Step{"Make a backup first. The next steps can destroy data, so save a snapshot of a member that works (etcdctl snapshot save), and copy each data folder before you change it.", "op-guide/maintenance/#snapshot-backup"}
-	replaceMember       = Step{"Replace the member, if the others have a majority. Stop it, remove it (etcdctl member remove), empty its data folder, add it again (etcdctl member add), and start it with --initial-cluster-state=existing.", "op-guide/runtime-configuration/#replace-a-failed-machine"}
-	restoreCluster      = Step{"Restore the cluster if no majority can run, or there is no other member. Stop all members, and run etcdutl snapshot restore (etcdctl before 3.5) for each, with the same snapshot. Later writes are lost. Without a snapshot, try an intact member/snap/db with --skip-hash-check.", "op-guide/recovery/#restoring-a-cluster"}
+	ReplaceMember       = Step{"Replace the member, if the others have a majority. Stop it, remove it (etcdctl member remove), empty its data folder, add it again (etcdctl member add), and start it with --initial-cluster-state=existing.", "op-guide/runtime-configuration/#replace-a-failed-machine"}
+	RestoreCluster      = Step{"Restore the cluster if no majority can run, or there is no other member. Stop all members, and run etcdutl snapshot restore (etcdctl before 3.5) for each, with the same snapshot. Later writes are lost. Without a snapshot, try an intact member/snap/db with --skip-hash-check.", "op-guide/recovery/#restoring-a-cluster"}
 	findDifferingMember = Step{"Find the member whose data differs. Compare etcdctl endpoint hashkv --cluster at one revision (--rev).", "op-guide/data_corruption/"}
 	disarmAfterRepair   = Step{"Clear the alarm after the repair. Run etcdctl alarm disarm.", "op-guide/data_corruption/#restoring-a-corrupted-member"}
 	backUpHistory       = Step{"Make a backup first. Compaction destroys the old versions of all keys, so save a snapshot (etcdctl snapshot save).", "op-guide/maintenance/#snapshot-backup"}
@@ -29,11 +29,11 @@ var dataRows = []Row{
 			{"3.0-3.7", "walpb: crc mismatch"}, {"3.0-3.5", "wal: crc mismatch"}, {"3.2-3.7", "max entry size limit exceeded"},
 			{"3.2-3.7", "wal: slice bounds out of range"}, {"3.0-3.7", "wal: conflicting metadata found"}, {"3.0-3.7", "unexpected block type"},
 			{"3.0-3.6", "proto: Record: illegal tag"}, {"3.4-3.7", "failed to read WAL, cannot be repaired"}, {"3.4-3.7", "failed to repair WAL"},
-			{"3.0-3.4", "read wal error (<*>) and cannot be repaired"}, {"3.0-3.4", "WAL error (<*>) cannot be repaired"},
+			{"3.0-3.4", "read wal error (<*>) and cannot be repaired"}, {"3.0-3.4", "WAL error (<*>) cannot be repaired"}, {"2.0", "read wal error: "},
 		},
 		Unless: []string{"wal: snapshot", "wal: file not found"},
 		Says:   "{member} could not start because of a damaged write-ahead log.",
-		Remedy: []Step{backUp, replaceMember, restoreCluster},
+		Remedy: []Step{backUp, ReplaceMember, RestoreCluster},
 	},
 	{
 		ID: "wal-missing", Rank: Fatal, Topic: files,
@@ -42,7 +42,7 @@ var dataRows = []Row{
 			{"3.6-3.7", "wal: file sequence numbers"},
 		},
 		Says:   "{member} could not start, because the write-ahead log was incomplete or did not fit the snapshot.",
-		Remedy: []Step{backUp, replaceMember, restoreCluster},
+		Remedy: []Step{backUp, ReplaceMember, RestoreCluster},
 	},
 	{
 		ID: "database-missing", Rank: Fatal, Topic: files,
@@ -52,7 +52,7 @@ var dataRows = []Row{
 			{"3.0-3.7", "database file (<*>) of the backend is missing"}, {"3.0-3.7", "database file (<*>) does not match with snapshot"},
 		},
 		Says:   "{member} could not start, because the database file was missing or older than the last snapshot.",
-		Remedy: []Step{backUp, replaceMember, restoreCluster},
+		Remedy: []Step{backUp, ReplaceMember, RestoreCluster},
 	},
 	{
 		ID: "database-damaged", Rank: Fatal, Topic: files,
@@ -64,7 +64,7 @@ var dataRows = []Row{
 			{"3.0-3.4", "range cannot find rev"},
 		},
 		Says:   "{member} found a damaged database file.",
-		Remedy: []Step{backUp, replaceMember, restoreCluster},
+		Remedy: []Step{backUp, ReplaceMember, RestoreCluster},
 	},
 	{
 		ID: "database-unreadable", Rank: Fatal, Topic: files,
@@ -74,7 +74,7 @@ var dataRows = []Row{
 		},
 		With:   []string{"invalid database", "checksum error", "version mismatch", "file size too small"},
 		Says:   "{member} could not start because of a damaged database file.",
-		Remedy: []Step{backUp, replaceMember, restoreCluster},
+		Remedy: []Step{backUp, ReplaceMember, RestoreCluster},
 	},
 	{
 		ID: "database-not-opened", Rank: Fatal, Topic: files,
@@ -83,22 +83,33 @@ var dataRows = []Row{
 		Remedy:   []Step{{"Read the error in the line before the panic, or at its end. It says whether member/snap/db is damaged, or whether permissions, space or memory are lacking.", "learning/persistent-storage-files/"}},
 	},
 	{
+		ID: "data-undecodable", Rank: Fatal, Topic: files,
+		Messages: []Message{{"3.0-3.7", "unmarshal should never fail"}},
+		Says:     "{member} crashed on data that it could not decode, probably because that was damaged or from an incompatible release.",
+		Remedy: []Step{
+			backUp,
+			{"Go back to the previous release, if this began with an upgrade. Then upgrade by one minor release at a time.", "upgrades/upgrading-etcd/"},
+			ReplaceMember,
+			RestoreCluster,
+		},
+	},
+	{
 		ID: "memory-fault", Rank: Fatal, Topic: files,
 		Messages: []Message{{"", "unexpected fault address"}},
 		Says:     "{member} crashed on a memory fault, which usually means a damaged or shortened database file.",
-		Remedy:   []Step{backUp, replaceMember, restoreCluster},
+		Remedy:   []Step{backUp, ReplaceMember, RestoreCluster},
 	},
 	{
 		ID: "wal-empty", Rank: Fatal, Topic: files,
 		Messages: []Message{{"3.0-3.7", "cannot use none as id"}},
 		Says:     "{member} found no member id at the start, probably because the write-ahead log was empty.",
-		Remedy:   []Step{backUp, replaceMember, restoreCluster},
+		Remedy:   []Step{backUp, ReplaceMember, RestoreCluster},
 	},
 	{
 		ID: "raft-log-lost", Rank: Fatal, Topic: files,
 		Messages: []Message{{"3.0-3.7", "tocommit(<*>) is out of range [lastIndex("}},
 		Says:     "{member} crashed after losing log entries that the leader counted on, probably because the data folder was wiped or set back.",
-		Remedy:   []Step{backUp, replaceMember, restoreCluster},
+		Remedy:   []Step{backUp, ReplaceMember, RestoreCluster},
 	},
 	{
 		ID: "raft-state-inconsistent", Rank: Fatal, Topic: files,
@@ -108,7 +119,7 @@ var dataRows = []Row{
 			{"3.4-3.6", "failed to recover from snapshot"},
 		},
 		Says:   "{member} crashed, because the saved log and the rest of the data did not fit together.",
-		Remedy: []Step{backUp, replaceMember, restoreCluster},
+		Remedy: []Step{backUp, ReplaceMember, RestoreCluster},
 	},
 	{
 		ID: "snapshot-damaged", Rank: Degraded, Topic: files,
@@ -128,14 +139,14 @@ var dataRows = []Row{
 			{"3.3-3.4", "mismatched hashes <*> for revision"},
 		},
 		Says:   "A check found that the members' data differed.",
-		Remedy: []Step{backUp, findDifferingMember, replaceMember, restoreCluster, disarmAfterRepair},
+		Remedy: []Step{backUp, findDifferingMember, ReplaceMember, RestoreCluster, disarmAfterRepair},
 	},
 	{
 		ID: "corruption-alarm", Rank: Blocking, Topic: corruption,
 		Messages: slices.Concat(alarms, []Message{{"3.4-3.7", "Health check error"}}),
 		With:     []string{"CORRUPT"},
 		Says:     "The alarm CORRUPT was on: etcd had found that the members' data differed.",
-		Remedy:   []Step{backUp, findDifferingMember, replaceMember, restoreCluster, disarmAfterRepair},
+		Remedy:   []Step{backUp, findDifferingMember, ReplaceMember, RestoreCluster, disarmAfterRepair},
 	},
 	{
 		ID: "database-full", Rank: Blocking, Topic: quota,

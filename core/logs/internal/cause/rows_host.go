@@ -144,10 +144,14 @@ var hostRows = []Row{
 	},
 	{
 		ID: "service-failed", Rank: Symptom,
-		Messages: []Message{{"", "etcd.service: <*>code=exited, status="}, {"", "etcd.service: Start request repeated too quickly"}},
-		Unless:   []string{"status=0/"},
-		Says:     "The service of etcd ended with an error.",
-		Remedy:   []Step{{"Read etcd's own last lines before the exit. journalctl -u etcd -n 100 --no-pager shows them, and they name the reason.", ""}},
+		Messages: []Message{
+			{"", "etcd.service: <*>code=exited, status="}, {"", "etcd.service: Start request repeated too quickly"},
+			{"", "etcd.service: Failed with result 'exit-code'"}, {"", "etcd.service<*> entered failed state"}, {"", "etcd.service failed"},
+			{"", "etcd.service: Scheduled restart job"}, {"", "etcd.service<*>off time over, scheduling restart"},
+		},
+		Unless: []string{"status=0/"},
+		Says:   "The service of etcd failed, or ended unexpectedly.",
+		Remedy: []Step{{"Read etcd's own last lines before the exit. journalctl -u etcd -n 100 --no-pager shows them, and they name the reason.", ""}},
 	},
 	{
 		ID: "start-timed-out", Rank: Symptom,

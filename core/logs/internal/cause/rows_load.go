@@ -10,19 +10,19 @@ var (
 // loadRows are about slow disks, processors and networks.
 var loadRows = []Row{
 	{
-		ID: "slow-disk", Rank: Degraded, Topic: load,
+		ID: "slow-disk", Rank: Degraded, Topic: Load,
 		Messages: []Message{{"3.4-3.7", "slow fdatasync"}, {"3.0-3.4", "sync duration of <took>, expected less than"}},
 		Says:     "The disk of {member} was slow: one write took {took}.",
 		Remedy:   []Step{checkDisk},
 	},
 	{
-		ID: "late-heartbeat", Rank: Degraded, Topic: load,
+		ID: "late-heartbeat", Rank: Degraded, Topic: Load,
 		Messages: []Message{{"3.0-3.7", "failed to send out heartbeat on time"}},
 		Says:     "{member} sent heartbeats late, which usually means a slow disk or too little processor time.",
 		Remedy:   []Step{checkDisk, checkProcessor},
 	},
 	{
-		ID: "slow-requests", Rank: Degraded, Topic: load,
+		ID: "slow-requests", Rank: Degraded, Topic: Load,
 		Messages: []Message{
 			{"3.4-3.7", "apply request took too long"}, {"3.1-3.4", "took too long (<took>) to execute"},
 			{"3.0", "apply entries took too long [<took> for"},
@@ -36,19 +36,19 @@ var loadRows = []Row{
 		},
 	},
 	{
-		ID: "raft-stalled", Rank: Degraded, Topic: load,
+		ID: "raft-stalled", Rank: Degraded, Topic: Load,
 		Messages: []Message{{"3.0-3.7", "A tick missed to fire"}},
 		Says:     "The Raft loop of {member} was blocked for many heartbeat intervals.",
 		Remedy:   []Step{checkDisk, checkProcessor},
 	},
 	{
-		ID: "too-many-requests", Rank: Degraded, Topic: load,
+		ID: "too-many-requests", Rank: Degraded, Topic: Load,
 		Messages: []Message{{"3.1-3.7", "etcdserver: too many requests"}},
 		Says:     "Requests were refused, because etcd was far behind with applying earlier ones.",
 		Remedy:   []Step{{"Send fewer writes, and check the disks. The gap between etcd_server_proposals_committed_total and etcd_server_proposals_applied_total shows the backlog.", "metrics/#server"}},
 	},
 	{
-		ID: "receive-buffer-full", Rank: Degraded, Topic: load,
+		ID: "receive-buffer-full", Rank: Degraded, Topic: Load,
 		Messages: []Message{{"3.0-3.7", "since receiving buffer is full"}},
 		Says:     "{member} dropped messages, because they came faster than etcd could handle them.",
 		Remedy:   []Step{checkDisk, checkProcessor},
@@ -63,7 +63,7 @@ var loadRows = []Row{
 		},
 	},
 	{
-		ID: "slow-snapshot", Rank: Degraded, Topic: load,
+		ID: "slow-snapshot", Rank: Degraded, Topic: Load,
 		Messages: []Message{{"3.4-3.7", "snapshotting taking too long to transfer"}, {"3.2-3.4", "snapshotting is taking more than"}},
 		Says:     "{member} took unusually long to send a snapshot.",
 		Remedy:   []Step{checkBandwidth, checkDisk},

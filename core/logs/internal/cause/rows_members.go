@@ -35,12 +35,12 @@ var memberRows = []Row{
 		Remedy: []Step{
 			backUp,
 			{"Check --data-dir and its volume. If the old data is only in another place, point etcd at it and start again.", "op-guide/configuration/#member"},
-			replaceMember,
-			restoreCluster,
+			ReplaceMember,
+			RestoreCluster,
 		},
 	},
 	{
-		ID: "cluster-id-mismatch", Rank: Blocking,
+		ID: "cluster-id-mismatch", Rank: Blocking, Peers: Obstructed,
 		Messages: []Message{
 			{"3.0-3.7", "request cluster ID mismatch"}, {"3.0-3.7", "request sent was ignored<*>cluster ID mismatch"},
 			{"3.0-3.7", "cluster ID mismatch"},
@@ -49,8 +49,8 @@ var memberRows = []Row{
 		Remedy: []Step{
 			backUp,
 			{"Find the member with the other cluster id. Compare etcdctl endpoint status -w json of each. Usually one lost its data and founded a cluster of its own, or one of an old cluster still runs: stop that.", "faq/#what-does-the-etcd-warning-request-ignored-cluster-id-mismatch-mean"},
-			replaceMember,
-			restoreCluster,
+			ReplaceMember,
+			RestoreCluster,
 		},
 	},
 	{
@@ -75,7 +75,7 @@ var memberRows = []Row{
 		ID: "unknown-own-id", Rank: Fatal,
 		Messages: []Message{{"3.4-3.7", "failed to update; member unknown"}, {"3.4-3.7", "failed to find local ID in cluster members"}},
 		Says:     "{member} crashed over a member that was missing from the saved membership.",
-		Remedy:   []Step{backUp, replaceMember, restoreCluster},
+		Remedy:   []Step{backUp, ReplaceMember, RestoreCluster},
 	},
 	{
 		ID: "peer-id-mismatch", Rank: Degraded,

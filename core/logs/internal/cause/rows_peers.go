@@ -24,7 +24,7 @@ var (
 // peerRows are about the connections between members.
 var peerRows = []Row{
 	{
-		ID: "peer-name-not-found", Rank: Blocking, Topic: names,
+		ID: "peer-name-not-found", Rank: Blocking, Topic: names, Peers: Obstructed,
 		Messages: peerFailures,
 		With:     []string{"no such host", "server misbehaving", "lookup "},
 		Unless:   []string{"does not match any of DNSNames", "operation was canceled"},
@@ -32,27 +32,27 @@ var peerRows = []Row{
 		Remedy:   []Step{checkDNS},
 	},
 	{
-		ID: "url-not-resolved", Rank: Blocking, Topic: names,
+		ID: "url-not-resolved", Rank: Blocking, Topic: names, Peers: Obstructed,
 		Messages: []Message{{"3.4-3.7", "failed to resolve URL Host"}, {"3.1-3.3", "failed resolving host"}, {"3.0-3.3", "could not resolve host"}},
 		Says:     "{member} could not resolve the host name in a peer URL.",
 		Remedy:   []Step{checkDNS},
 	},
 	{
-		ID: "peer-refused", Rank: Degraded,
+		ID: "peer-refused", Rank: Degraded, Peers: Silent,
 		Messages: peerFailures,
 		With:     []string{"connection refused", "actively refused"},
 		Says:     "{member} could not reach {peer}: the connection was refused, so probably no etcd listened there.",
 		Remedy:   []Step{{"Check that etcd runs on {peer}. If it does not, its own log says why. If it does, compare its --listen-peer-urls with its URL in etcdctl member list.", "op-guide/failures/#minor-followers-failure"}},
 	},
 	{
-		ID: "peer-no-route", Rank: Degraded,
+		ID: "peer-no-route", Rank: Degraded, Peers: Silent,
 		Messages: peerFailures,
 		With:     []string{"no route to host", "network is unreachable", "host is down"},
 		Says:     "{member} had no route to {peer}: a host was down, or the network or a firewall blocked the way.",
 		Remedy:   []Step{checkNetwork},
 	},
 	{
-		ID: "peer-timed-out", Rank: Degraded,
+		ID: "peer-timed-out", Rank: Degraded, Peers: Silent,
 		Messages: peerFailures,
 		With:     []string{"i/o timeout", "timed out", "deadline exceeded", "Client.Timeout", "handshake timeout"},
 		Says:     "{member} got no answer in time from {peer}: a host was down or overloaded, or the network dropped packets.",

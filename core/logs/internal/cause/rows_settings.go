@@ -42,7 +42,7 @@ var settingRows = []Row{
 	{
 		ID: "listen-on-name", Rank: Fatal,
 		Messages: []Message{{"3.0-3.7", "expected IP in URL for binding"}},
-		Says:     "{member} could not start, because a URL to listen on had a host name.",
+		Says:     "{member} could not start, because a URL to listen on had no IP address.",
 		Remedy:   []Step{{"Listen on an IP address. Host names belong only in the advertised URLs and in --initial-cluster.", "op-guide/configuration/#member"}},
 	},
 	{
@@ -90,7 +90,7 @@ var settingRows = []Row{
 		Remedy: []Step{{"Start the newer release again. Going back takes the downgrade procedure, one minor release at a time.", "downgrades/downgrading-etcd/"}},
 	},
 	{
-		ID: "release-mismatch", Rank: Blocking,
+		ID: "release-mismatch", Rank: Blocking, Peers: Obstructed,
 		Messages: []Message{
 			{"3.0-3.7", "incompatible with current running cluster"}, {"3.4-3.7", "cluster version of remote member is not compatible"},
 			{"3.0-3.4", "the running cluster version(<*>) is"}, {"3.4-3.5", "failed to check version compatibility"},
@@ -133,6 +133,12 @@ var settingRows = []Row{
 		},
 		Says:   "{member} could not start, because TLS was asked for without a certificate and its key.",
 		Remedy: []Step{checkCertificateFiles},
+	},
+	{
+		ID: "certificate-unused", Rank: Symptom,
+		Messages: []Message{{"3.4-3.7", "scheme is HTTP"}, {"3.0-3.4", "The scheme of <*> is HTTP while"}},
+		Says:     "{member} did not use its TLS settings for a URL, because that began with http.",
+		Remedy:   []Step{{"Write https in the URLs that should use TLS. The warning is harmless for a URL that is meant to be plain, such as one on localhost.", "op-guide/security/#basic-setup"}},
 	},
 	{
 		ID: "path-invalid", Rank: Fatal, Topic: files,

@@ -96,7 +96,7 @@ var symptomRows = []Row{
 		Remedy:   []Step{{"Check whether the client restarted, or a proxy closed the connection. Clients connect again by themselves, so a few such lines are harmless.", "learning/api/#watch-streams"}},
 	},
 	{
-		ID: "slow-response", Rank: Symptom, Topic: load,
+		ID: "slow-response", Rank: Symptom, Topic: Load,
 		Messages: []Message{{"3.3-3.7", "request stats"}},
 		Says:     "{member} warned about a request that took {took}.",
 		Remedy:   []Step{checkDisk, checkProcessor},
@@ -108,7 +108,7 @@ var symptomRows = []Row{
 		Remedy:   []Step{{"Compare etcdctl member list on each member. A few such lines are normal while a member starts or is added.", "op-guide/runtime-configuration/#add-a-new-member"}},
 	},
 	{
-		ID: "peer-connection-lost", Rank: Symptom,
+		ID: "peer-connection-lost", Rank: Symptom, Peers: Silent,
 		Messages: slices.Concat(peerFailures, []Message{
 			{"3.4-3.7", "lost TCP streaming connection with remote peer"}, {"3.0-3.4", "lost the TCP streaming connection with peer <peer> ("},
 			{"3.4-3.7", "failed to read <peer> on stream"},

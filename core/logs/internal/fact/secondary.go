@@ -17,6 +17,9 @@ var secondaryMessages = []secondaryMessage{
 	{Routine, "it isn't recommended to use default name, <*>", ""},
 	{Routine, "'data-dir' was empty; using default", ""},
 	{Routine, "no data-dir provided, using default data-dir <*>", ""},
+	{Routine, "unrecognized environment variable<*>", ""}, // Kubernetes sets many for a service called etcd.
+	{Routine, "running etcd on unsupported architecture <*>is set", ""},
+	{Routine, "ignored file <*>", ""}, // in the data folder, such as what is left of a repair
 	{Routine, "check file permission", "The recommended permission is"},
 	{Routine, "check file permission: directory <*> The recommended permission is <*>", ""},
 	// In etcd 3.6, a new member logs these until it has stored its first term.
@@ -31,6 +34,8 @@ var secondaryMessages = []secondaryMessage{
 	{Routine, "failed to process Raft message", "context canceled"},
 	// etcd logs this after each warning about a late heartbeat.
 	{Routine, "server is likely overloaded", ""},
+	// etcd 3.0 and 3.1 log this after each warning about a slow request.
+	{Routine, "avoid queries with large range/delete range!", ""},
 	// The member closed a connection on purpose. Broken connections have different messages.
 	{Routine, "closed TCP streaming connection with remote peer", ""},
 	{Routine, "stopped TCP streaming connection with remote peer", ""},
@@ -80,7 +85,7 @@ var routineMessages = []string{
 	"/health OK (status code 200)",
 
 	// Lines that the journal, systemd, grep and Markdown add.
-	"-- Logs begin at <*>", "-- Journal begins at <*>", "-- No entries --", "Starting etcd<*>", "Started etcd<*>", "Starting Etcd<*>", "Started Etcd<*>", "--", "```",
+	"-- <*>", "░░<*>", "Started Service for <*>", "Starting etcd<*>", "Started etcd<*>", "Starting Etcd<*>", "Started Etcd<*>", "--", "```",
 }
 
 // routineRaftMessages are the routine messages that begin with a member's id.

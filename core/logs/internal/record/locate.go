@@ -1,6 +1,9 @@
 package record
 
-import "bytes"
+import (
+	"bytes"
+	"slices"
+)
 
 // format is the syntax of a record.
 type format uint8
@@ -11,6 +14,7 @@ const (
 	formatJSONTail        // a JSON record whose start is cut off
 	formatConsole         // 2026-03-02T10:00:00.000Z info etcdserver/server.go:1 ... {...}: etcd with --log-format console
 	formatCapnslog        // 2018-03-14 09:26:51.402118 I | raft: ...: etcd 2 to 3.4
+	formatGoLog           // 2015/06/26 09:43:52 etcdserver: ...: etcd 2.0 and 2.1
 	formatRaft            // raft2026/12/18 16:06:53 INFO: ...: the raft library's lines in etcd 3.4
 	formatProgram         // a header of another program that uses the raft library; see parseProgramHeader
 	formatBare            // a message without a header, after a prefix from the journal or another tool
@@ -66,6 +70,9 @@ func contains(b []byte, phrases ...string) bool {
 // capnslogHeaderBytes is the length of "2018-03-14 09:26:51.402118 I" in front of " | ".
 const capnslogHeaderBytes = 28
 
+// goLogPackages are the words with which the messages in formatGoLog begin.
+var goLogPackages = []string{"etcd:", "etcdmain:", "etcdserver:", "etcdhttp:", "raft:", "raft.node:", "rafthttp:", "wal:", "snap:"}
+
 // formatAt returns the format of the record that b begins with. first says that b is a whole line.
 func formatAt(b []byte, first bool) format {
 	switch b[0] {
@@ -89,6 +96,9 @@ func formatAt(b []byte, first bool) format {
 		}
 		if level, _, _ := cutConsoleHeader(b[n:]); level != 0 {
 			return formatConsole
+		}
+		if word, _ := cutWord(b[n:]); b[4] == '/' && slices.Contains(goLogPackages, string(word)) {
+			return formatGoLog
 		}
 	}
 	if parseProgramHeader(b).level != 0 {

@@ -40,6 +40,10 @@ func (r *Reader) parse(l *line) {
 		at = r.parseProgram(body, &outer)
 	case formatCapnslog:
 		at = rec.parseCapnslog(body)
+	case formatGoLog:
+		var n int
+		at, n = parseDateTime(body)
+		rec.Message, rec.etcdFormat = withoutPackage(skipBlanks(body[n:])), true
 	case formatRaft:
 		var n int
 		var level []byte

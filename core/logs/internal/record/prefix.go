@@ -22,7 +22,7 @@ func prefixEnd(line []byte) int {
 		if next < 0 || bytes.ContainsAny(rest[:next], "\"{;`") {
 			return end
 		}
-		if next > 0 {
+		if next > 0 && rest[0] != '|' { // A table has bars between its columns.
 			labels++
 		}
 		end += next + 1
