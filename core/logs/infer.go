@@ -181,6 +181,9 @@ func (r *Reader) groupByCluster() []*analysis {
 	for _, stream := range r.streams {
 		if s := byRoot[root(ofStream[stream.index])]; s != nil {
 			s.sources[stream.file] = true
+			if stream.processes[len(stream.processes)-1].member == 0 { // No member's process tells when this log ends.
+				s.end = max(s.end, stream.now)
+			}
 			if stream.zoned && !s.zoned {
 				s.zone, s.zoned = stream.zone, true
 			}

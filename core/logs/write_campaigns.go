@@ -89,6 +89,31 @@ func (w *reportWriter) addCampaigns() {
 	}
 }
 
+// addIgnoredCandidates adds a finding if a member without a log keeps asking for votes, while the one that it asks has a leader.
+func (w *reportWriter) addIgnoredCandidates() {
+	asked := map[fact.ID][]*fact.Fact{}
+	for _, f := range w.facts {
+		if f.Kind == fact.IgnoredVoteRequest && f.Member != 0 && !w.byID[f.Peer].hasLog {
+			asked[f.Peer] = append(asked[f.Peer], f)
+		}
+	}
+	for _, m := range w.members {
+		lines := asked[m.id]
+		if len(lines) < 3 || len(w.findings) > 0 {
+			continue
+		}
+		first, last := lines[0], lines[len(lines)-1]
+		if last.At-first.At < 3*w.electionTimeout { // Old requests can arrive late, and all at once.
+			continue
+		}
+		w.findings = append(w.findings, &finding{
+			id: idMemberCutOff, rank: cause.Degraded, at: first.At, over: w.end-last.At > campaignPauseMax, members: []*member{m},
+			summary: []Claim{w.claim(lines, "%s heard from no leader and kept asking for votes%s, although %s had one.", m.name, w.span(lines), w.byID[first.Member].name)},
+			advice:  []Advice{{Text: fmt.Sprintf("Check the connection from the leader to %s. Its requests arrive, but no heartbeats reach it. Its own log may say why.", m.name), Lesson: "lesson.prevote"}},
+		})
+	}
+}
+
 // skippedTermsMin is how far a candidate's term must be above that of its last entry to show more than a few split votes.
 const skippedTermsMin = 10
 
@@ -177,7 +202,7 @@ func (w *reportWriter) campaignFinding(c *campaign, silences []silence) *finding
 	if !c.ended && slices.ContainsFunc(reasons, func(r silenceReason) bool { return r <= silenceTimedOut || r == silenceUnknown }) &&
 		!slices.ContainsFunc(c.member.facts, isFirstStart) && w.gapAt(c.to) == w.openGap() && w.finalLeader() == nil {
 		last := Advice{Text: "Restore from a snapshot only if most voters are lost for good. Copy every data folder first: a restore loses all writes since the snapshot.", Link: etcdDocs + "op-guide/recovery/"}
-		if len(c.asked) == 1 && len(w.members) == 2 {
+		if len(c.asked) == 1 && len(w.members) == 2 && len(c.attempts) > 1 {
 			last.Text = fmt.Sprintf("Force a new cluster only if the other voter is lost for good, or was added and never ran. Copy the data folder of %s first, then start it once with --force-new-cluster, which drops all other members and can lose data.", name)
 		}
 		found.advice = append(found.advice, last)
@@ -209,8 +234,8 @@ var silenceTexts = [...]struct {
 	silenceRefused:  {"refused connections", Advice{Text: "Start %[1]s. Nothing listens at the peer address that %[2]s uses, so if etcd runs there, compare that address with its --listen-peer-urls.", Link: etcdDocs + "op-guide/clustering/"}},
 	silenceTimedOut: {"could not be reached", Advice{Text: "Check the network from %[2]s to %[1]s. A host may be down, or a firewall may block the peer port, which is 2380 by default.", Link: etcdDocs + "op-guide/clustering/"}},
 	silenceObstacle: {"could not be contacted", Advice{}},
-	silenceIgnored:  {"had a leader and ignored its requests", Advice{Text: "Check the connection from the leader to %[2]s. Its requests reach %[1]s, but no heartbeats reach it.", Lesson: "lesson.prevote"}},
-	silenceRejected: {"rejected its requests", Advice{Text: "Look at the log of %[1]s. A member rejects a candidate such as %[2]s if it has a leader or newer entries, or has voted for another."}},
+	silenceIgnored:  {"had a leader and ignored the requests for votes", Advice{Text: "Check the connection from the leader to %[2]s. Its requests reach %[1]s, but no heartbeats reach it.", Lesson: "lesson.prevote"}},
+	silenceRejected: {"rejected the requests for votes", Advice{Text: "Look at the log of %[1]s. A member rejects a candidate such as %[2]s if it has a leader or newer entries, or has voted for another."}},
 	silenceUnknown:  {"did not answer", Advice{Text: "Check that etcd runs on %[1]s. If it does, test the peer port from the host of %[2]s."}},
 	silenceVoted:    {"voted for it", Advice{}},
 }

@@ -40,6 +40,10 @@ func TestOneLineOfEtcdGetsAReport(t *testing.T) {
 func TestExcerpts(t *testing.T) {
 	t.Parallel()
 	const asks = "8e9e05c52164694d [logterm: 40, index: 9] sent MsgVote request to b27e90d1c45a83f6 at term "
+	ignores := func(second string) string {
+		return "2026-12-18 16:05:" + second + ".000000 I | raft: 8e9e05c52164694d [logterm: 4, index: 9, vote: 0] ignored MsgVote from b27e90d1c45a83f6 " +
+			"[logterm: 3, index: 5] at term 4: lease is not expired (remaining ticks: 9)\n"
+	}
 	for name, row := range map[string]struct{ lines, says, never string }{
 		"a time zone": {
 			`{"level":"warn","ts":"2026-12-18T17:05:30.000-0700","caller":"wal/wal.go:1","msg":"slow fdatasync","took":"2s"}`,
@@ -49,7 +53,19 @@ func TestExcerpts(t *testing.T) {
 		"a panic alone":     {"panic: runtime error: index out of range [3] with length 3", "ended with an error", "no trouble"},
 		"columns":           {"| Dec 18 16:05:30.100 | host1 | zero | a became leader at term 3", "term 3", "cannot explain"},
 		"many terms failed": {asks + "90", "50 terms after its last entry", "no trouble"},
-		"a few split votes": {asks + "43", "standing for election", "cut off"},
+		"syslog":            {"Dec 18 16:05:30 host1 etcd: sync duration of 2s, expected less than 1s", "The disk of host1 was slow", "no times"},
+		"no header":         {"rafthttp: something new", "cannot explain", "no trouble"},
+		"a program that starts etcd": {
+			`time="2026-12-18T16:05:30Z" level=error msg="cannot go on" error="failed to start etcd: listen tcp :2380: bind: address already in use"`,
+			"a port was already in use", "cannot explain",
+		},
+		"a slow handshake": {
+			"2026-12-18 16:05:30.000000 I | raft: " + asks + "41\n2026-12-18 16:05:31.000000 W | rafthttp: health check for peer b27e90d1c45a83f6 could not connect: net/http: TLS handshake timeout",
+			"S2 could not be reached", "force-new-cluster",
+		},
+		"requests that keep coming": {ignores("30") + ignores("33") + ignores("36"), "kept asking for votes", "no trouble"},
+		"requests that come late":   {ignores("30") + ignores("30") + ignores("31"), "being asked for its vote", "kept asking"},
+		"a few split votes":         {asks + "43", "standing for election", "cut off"},
 	} {
 		text := explain(t, read(t, []log{{"a.log", row.lines + "\n"}}), logs.Options{})
 		require.Contains(t, text, row.says, name)

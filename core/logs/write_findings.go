@@ -62,6 +62,7 @@ func (w *reportWriter) collectFindings() {
 	w.addAbsences()
 	w.addIsolation()
 	w.addFailedRequests()
+	w.addIgnoredCandidates()
 	w.addSkippedTerms()
 	slices.SortStableFunc(w.findings, func(a, b *finding) int { return cmp.Compare(a.weight(), b.weight()) })
 	var main []*finding
@@ -74,7 +75,7 @@ func (w *reportWriter) collectFindings() {
 		}
 	}
 	if len(main) > 0 && main[0].row != nil && main[0].incident.Title != "" {
-		main[0].incident.Title = "the first sign of the trouble" // The verdict names it.
+		main[0].incident.Title = "the evidence for the verdict" // Its sentence is the verdict.
 	}
 	for _, f := range slices.Concat(main, w.findings) {
 		if !slices.Contains(w.out.Causes, f.id) {
@@ -98,7 +99,7 @@ func (f *finding) followsFrom(higher *finding) bool {
 		return true
 	case higher.over && !f.over:
 		return false
-	case f.rank == cause.Symptom:
+	case f.rank == cause.Symptom || f.row != nil && f.row.Rank == cause.Symptom && higher.rank == cause.Fatal:
 		return higher.rank < cause.Client
 	case f.id == "slow-requests" && higher.id == idNoMajority:
 		return true

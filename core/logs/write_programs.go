@@ -44,6 +44,9 @@ func (an *analysis) adoptProgram() {
 	slices.SortFunc(an.members, func(a, b *member) int { return cmp.Compare(a.id, b.id) })
 	for _, m := range an.members {
 		m.name, m.numbered = fmt.Sprintf("%s %d", p.member, m.id%memberNumbersLimit), false
+		if id := m.id % memberNumbersLimit; id > 9 { // raft's lines have it in hexadecimal.
+			m.name = fmt.Sprintf("%s %#x", p.member, id)
+		}
 		if len(m.facts) > 0 && an.group().program == record.Cockroach {
 			if node := an.reader.streams[m.facts[0].Stream].writer; isName(node) {
 				m.name += " on " + node

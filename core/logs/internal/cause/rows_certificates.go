@@ -204,7 +204,7 @@ var certificateRows = []Row{
 		ID: "handshake-abandoned", Rank: Symptom,
 		Messages: []Message{{"3.2-3.7", "rejected connection"}},
 		With:     []string{"EOF", "connection reset by peer", "i/o timeout", "broken pipe"},
-		Says:     "Something connected to {member} and left before the TLS handshake was over, as a port check does.",
+		Says:     "A connection to {member} ended before the TLS handshake was over: a port check, or a client or peer that gave up.",
 		Remedy:   []Step{{"Check whose address the line has. If it is a load balancer or a TCP probe, the line is harmless, and asking /health over HTTP avoids it. If it is a client or a member, read its log.", "op-guide/monitoring/#health-check"}},
 	},
 }

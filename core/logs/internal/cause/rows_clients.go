@@ -85,6 +85,12 @@ var clientRows = []Row{
 		Remedy:   []Step{checkEndpoints},
 	},
 	{
+		ID: "gateway-cannot-connect", Rank: Symptom,
+		Messages: []Message{{"", "addrConn.<*>Transport failed to"}},
+		Says:     "A gRPC client could not connect, probably etcd's own HTTP gateway, which calls the member itself.",
+		Remedy:   []Step{{"Read the error and the address in the line. While etcd stops, it is harmless. Otherwise that address must be reachable from the member's own host, and with TLS its certificate must also be valid for a client.", "dev-guide/api_grpc_gateway/"}},
+	},
+	{
 		ID: "client-connection-closed", Rank: Client,
 		Messages: clientFailures,
 		With:     []string{"error reading server preface", "connection closed"},

@@ -100,6 +100,12 @@ var settingRows = []Row{
 		Remedy: []Step{{"Run the cluster's minor release on every member. etcdctl endpoint status --cluster shows the releases. Upgrade by one minor release at a time.", "upgrades/upgrading-etcd/"}},
 	},
 	{
+		ID: "release-too-old", Rank: Symptom,
+		Messages: []Message{{"", "etcd] <*> | "}},
+		Says:     "The lines are from a release before etcd 2, with another implementation of Raft, so this report cannot explain them.",
+		Remedy:   []Step{{"Move the keys to a supported release. Until then, check the disks, their free space and the network of all members.", "op-guide/versioning/"}},
+	},
+	{
 		ID: "v2-data", Rank: Fatal,
 		Messages: []Message{
 			{"3.5-3.6", "detected disallowed custom content in v2store"}, {"3.5-3.6", "illegal v2store content"},

@@ -257,6 +257,8 @@ var durationUnits = map[string]float64{"h": 3600e6, "m": 60e6, "s": 1e6, "ms": 1
 func classifyFault(text []byte) Fault {
 	has := func(words ...string) bool { return containsAny(text, words...) }
 	switch {
+	case has("handshake timeout"):
+		return FaultTimeout
 	case has("lookup ", "x509", "tls:", "TLS", "cluster ID mismatch"):
 		return FaultSetup
 	case has("connection refused"):

@@ -69,6 +69,8 @@ var serverRows = []row{
 	{"2.2", Disconnected, "failed to dial <peer> on stream <*> (<fault>)", ""},
 	{"2.2", Disconnected, "failed to write <peer> on stream <*> (<fault>)", ""},
 	{"3.0", Connected, "established a TCP streaming connection with peer <peer> (<*>)", "established TCP streaming connection with remote peer"},
+	{"2.2 until 3.0", PeerActive, "the connection with <peer> became active", ""},
+	{"2.2 until 3.0", PeerInactive, "the connection with <peer> became inactive", ""},
 	{"3.0", PeerActive, "peer <peer> became active", "peer became active"},
 	{"3.0", PeerInactive, "peer <peer> became inactive<*>", "peer became inactive (message send to peer failed)"},
 	{"2.2", Unreachable, "failed to reach the peerURL(<*>) of member <peer> (<fault>)", "failed to reach the peer URL"},

@@ -14,7 +14,8 @@ const (
 	formatJSONTail        // a JSON record whose start is cut off
 	formatConsole         // 2026-03-02T10:00:00.000Z info etcdserver/server.go:1 ... {...}: etcd with --log-format console
 	formatCapnslog        // 2018-03-14 09:26:51.402118 I | raft: ...: etcd 2 to 3.4
-	formatGoLog           // 2015/06/26 09:43:52 etcdserver: ...: etcd 2.0 and 2.1
+	formatGoLog           // 2015/06/26 09:43:52 etcdserver: ...: etcd 2.0 and 2.1, or a later text log without its headers
+	formatAncient         // [etcd] Jun 24 09:30:52.286 INFO | ...: etcd 0.4, whose messages nothing here knows
 	formatRaft            // raft2026/12/18 16:06:53 INFO: ...: the raft library's lines in etcd 3.4
 	formatProgram         // a header of another program that uses the raft library; see parseProgramHeader
 	formatBare            // a message without a header, after a prefix from the journal or another tool
@@ -44,8 +45,14 @@ func locate(line []byte) (format, int) {
 		}
 		return formatNone, 0
 	}
+	if program, message := splitJournalLine(line); contains(program, "etcd") { // syslog's tag, without the id of the process
+		return formatBare, len(line) - len(message)
+	}
 	if i := prefixEnd(head); looksLikeRaft(line[i:]) {
 		return formatBare, i
+	}
+	if name, _, is := bytes.Cut(head, []byte(": ")); is && isTextLogPackage(name) {
+		return formatGoLog, 0
 	}
 	return formatNone, 0
 }
@@ -70,8 +77,14 @@ func contains(b []byte, phrases ...string) bool {
 // capnslogHeaderBytes is the length of "2018-03-14 09:26:51.402118 I" in front of " | ".
 const capnslogHeaderBytes = 28
 
-// goLogPackages are the words with which the messages in formatGoLog begin.
-var goLogPackages = []string{"etcd:", "etcdmain:", "etcdserver:", "etcdhttp:", "raft:", "raft.node:", "rafthttp:", "wal:", "snap:"}
+// oldPackages begin messages of etcd 2.0, but are too common to count without its header.
+var oldPackages = []string{"etcd:", "raft:", "raft.node:", "wal:", "snap:", "etcdserver:"}
+
+// isTextLogPackage reports whether a name is that of one of etcd's packages, which its text logs put before each message. It leaves
+// out "etcdserver", with which the errors that clients print begin too.
+func isTextLogPackage(name []byte) bool {
+	return string(name) == "etcdmain" || string(name) == "rafthttp" || string(name) == "etcdhttp" || hasPrefix(name, "etcdserver/") && !contains(name, " ")
+}
 
 // formatAt returns the format of the record that b begins with. first says that b is a whole line.
 func formatAt(b []byte, first bool) format {
@@ -79,6 +92,12 @@ func formatAt(b []byte, first bool) format {
 	case '{':
 		if isJSONRecord(b, first) {
 			return formatJSON
+		}
+	case '[':
+		if hasPrefix(b, "[etcd] ") && contains(b, " | ") {
+			if _, n := parseSyslogTime(b[len("[etcd] "):]); n > 0 {
+				return formatAncient
+			}
 		}
 	case 'r':
 		if hasPrefix(b, "raft20") {
@@ -97,7 +116,7 @@ func formatAt(b []byte, first bool) format {
 		if level, _, _ := cutConsoleHeader(b[n:]); level != 0 {
 			return formatConsole
 		}
-		if word, _ := cutWord(b[n:]); b[4] == '/' && slices.Contains(goLogPackages, string(word)) {
+		if word, _ := cutWord(b[n:]); b[4] == '/' && bytes.HasSuffix(word, []byte(":")) && (isTextLogPackage(word[:len(word)-1]) || slices.Contains(oldPackages, string(word))) {
 			return formatGoLog
 		}
 	}

@@ -88,5 +88,5 @@ func (r *Reader) keepIfAboutEtcd(rec *Record, text []byte) bool {
 		return true
 	}
 	rec.Foreign = true
-	return contains(text, "etcdserver: ", "mvcc: ") || !rec.BelowWarning() && contains(text, "etcd cluster", "etcd member")
+	return contains(text, "etcdserver: ", "mvcc: ") || !rec.BelowWarning() && contains(text, "etcd cluster", "etcd member", "start etcd")
 }

@@ -44,6 +44,9 @@ func (r *Reader) parse(l *line) {
 		var n int
 		at, n = parseDateTime(body)
 		rec.Message, rec.etcdFormat = withoutPackage(skipBlanks(body[n:])), true
+	case formatAncient:
+		at, _ = parseSyslogTime(body[len("[etcd] "):])
+		rec.Message, rec.etcdFormat = body, true
 	case formatRaft:
 		var n int
 		var level []byte
