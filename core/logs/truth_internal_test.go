@@ -133,7 +133,7 @@ func anyTouches(spans []span, from, to record.Time) bool {
 func (tr *truth) troubles() []span {
 	all := tr.find("", "cut-off", "frozen", "slow", "full", "strays")
 	for _, s := range tr.find("", "runs") {
-		if s.end == "killed" || s.end == "error" {
+		if s.end != "" && s.end != "signal" {
 			all = append(all, span{from: s.to, to: s.to})
 		}
 	}

@@ -111,9 +111,9 @@ func (o *oracle) isTrueAbsence(a *absence) bool {
 	}
 	return slices.ContainsFunc(o.downtimes(name), func(s span) bool {
 		switch {
-		case s.end == "" && !a.unseen, a.signal != nil && s.end != "signal", a.fatal != nil && s.end != "error":
+		case s.end == "" && !a.unseen, a.signal != nil && s.end != "signal", a.fatal != nil && s.end != "error" && s.end != "removal":
 			return false
-		case a.sudden && s.end == "signal", a.isPlanned() && s.end == "killed":
+		case a.sudden && (s.end == "signal" || s.end == "removal"), a.isPlanned() && s.end == "killed":
 			return false
 		case a.hasUnknownStart():
 			return s.touches(from, o.clock(a.to)+o.slack())
@@ -220,10 +220,10 @@ var sentenceRules = []sentenceRule{
 	{pattern: `NAME was away for LENGTH`, holds: func(o *oracle, s saying) bool {
 		return o.lasted(s, between(o.find(s.name, "runs", "strays")), closeDelay)
 	}},
-	{pattern: `NAME,? (?:the leader(?: of term \d+)?, )?(?:stopped|had stopped|shut down)\b`, holds: endedBy("killed", "signal", "error")},
+	{pattern: `NAME,? (?:the leader(?: of term \d+)?, )?(?:stopped|had stopped|shut down)\b`, holds: endedBy("killed", "signal", "error", "removal")},
 	{pattern: `NAME,? (?:the leader(?: of term \d+)?, )?stopped suddenly`, holds: endedBy("killed", "error")},
 	{pattern: `NAME,? (?:the leader(?: of term \d+)?, )?was told to stop`, holds: endedBy("signal")},
-	{pattern: `NAME,? (?:the leader(?: of term \d+)?, )?(?:ended with an error|failed to start|could not start)`, holds: endedBy("error")},
+	{pattern: `NAME,? (?:the leader(?: of term \d+)?, )?(?:ended with an error|failed to start|could not start)`, holds: endedBy("error", "removal")},
 	{pattern: `NAME still thought it was the leader`, holds: had("frozen", "cut-off", "slow")},
 	{pattern: `NAME,? probably froze`, holds: had("frozen", "slow")},
 	{pattern: `disk of (?:its leader, )?NAME(?:, took| was| may)`, holds: had("slow")},
