@@ -127,7 +127,7 @@ var hostRows = []Row{
 		ID: "out-of-memory", Rank: Fatal, Topic: files,
 		Messages: []Message{
 			{"", "Killed process <*> (etcd)"}, {"", "Kill process <*> (etcd)"}, {"", "task=etcd,"},
-			{"", "etcd.service: Failed with result 'oom-kill'"}, {"", "etcd.service: A process of this unit has been killed by the OOM killer"},
+			{"", "etcd<*>.service: Failed with result 'oom-kill'"}, {"", "etcd<*>.service: A process of this unit has been killed by the OOM killer"},
 			{"", "fatal error: runtime: out of memory"}, {"", "fatal error: out of memory"}, {"", "cannot allocate memory"},
 		},
 		Says:   "The process of etcd ran out of memory.",
@@ -136,8 +136,8 @@ var hostRows = []Row{
 	{
 		ID: "service-not-launched", Rank: Fatal,
 		Messages: []Message{
-			{"", "etcd.service: <*>status=203/EXEC"}, {"", "etcd.service: <*>status=200/CHDIR"}, {"", "etcd.service: <*>status=217/USER"},
-			{"", "etcd.service: Failed to load environment files"},
+			{"", "etcd<*>.service: <*>status=203/EXEC"}, {"", "etcd<*>.service: <*>status=200/CHDIR"}, {"", "etcd<*>.service: <*>status=217/USER"},
+			{"", "etcd<*>.service: Failed to load environment files"},
 		},
 		Says:   "The service manager could not launch etcd, because of something that the unit file names.",
 		Remedy: []Step{{"Check the unit file (systemctl cat etcd). What ExecStart, WorkingDirectory, User and EnvironmentFile name must exist and be accessible.", ""}},
@@ -145,9 +145,9 @@ var hostRows = []Row{
 	{
 		ID: "service-failed", Rank: Symptom,
 		Messages: []Message{
-			{"", "etcd.service: <*>code=exited, status="}, {"", "etcd.service: Start request repeated too quickly"},
-			{"", "etcd.service: Failed with result 'exit-code'"}, {"", "etcd.service<*> entered failed state"}, {"", "etcd.service failed"},
-			{"", "etcd.service: Scheduled restart job"}, {"", "etcd.service<*>off time over, scheduling restart"},
+			{"", "etcd<*>.service: <*>code=exited, status="}, {"", "etcd<*>.service: Start request repeated too quickly"},
+			{"", "etcd<*>.service: Failed with result 'exit-code'"}, {"", "etcd<*>.service<*> entered failed state"}, {"", "etcd<*>.service failed"},
+			{"", "etcd<*>.service: Scheduled restart job"}, {"", "etcd<*>.service<*>off time over, scheduling restart"},
 		},
 		Unless: []string{"status=0/"},
 		Says:   "The service of etcd failed, or ended unexpectedly.",
@@ -155,13 +155,13 @@ var hostRows = []Row{
 	},
 	{
 		ID: "start-timed-out", Rank: Symptom,
-		Messages: []Message{{"", "etcd.service: start operation timed out"}, {"", "etcd.service start operation timed out"}},
+		Messages: []Message{{"", "etcd<*>.service: start operation timed out"}, {"", "etcd<*>.service start operation timed out"}},
 		Says:     "The service manager ended etcd, because it did not become ready in time.",
 		Remedy:   []Step{{"Start the other members at the same time. etcd is ready only when a majority runs. Its own lines (journalctl -u etcd) show what it was waiting for.", "op-guide/clustering/#static"}},
 	},
 	{
 		ID: "killed", Rank: Symptom,
-		Messages: []Message{{"", "etcd.service: <*>code=killed, status=9/KILL"}},
+		Messages: []Message{{"", "etcd<*>.service: <*>code=killed, status=9/KILL"}},
 		Says:     "Something killed etcd with SIGKILL.",
 		Remedy:   []Step{{"Find out what killed etcd. Look for \"Out of memory\" in the kernel's log (dmesg), and for a timeout of systemd just before this line.", "op-guide/hardware/#memory"}},
 	},

@@ -4,6 +4,7 @@ package cause
 var (
 	checkDisk      = Step{"Check the disk of {member}. The 99th percentile of etcd_disk_wal_fsync_duration_seconds should be below 10 ms. If it is not, give etcd an SSD of its own.", "op-guide/hardware/#disks"}
 	checkProcessor = Step{"Check that etcd gets enough processor time. Look for CPU throttling, swapping and busy neighbours on the host.", "tuning/#cpu"}
+	checkReceiver  = Step{"Check that the receiver runs and has room for a copy of the database. The leader tries again by itself.", "tuning/#snapshots"}
 	checkBandwidth = Step{"Check the network between the members. Look at etcd_network_peer_round_trip_time_seconds, and for lost packets or a full link.", "tuning/#network"}
 )
 
@@ -74,10 +75,13 @@ var loadRows = []Row{
 			{"3.4-3.7", "failed to send database snapshot"}, {"3.0-3.4", "database snapshot [index: <*>, to: <peer>] failed to be sent out"},
 			{"3.4-3.7", "failed to save incoming database snapshot"},
 		},
-		Says: "The transfer of a snapshot failed.",
-		Remedy: []Step{
-			{"Check that the receiver runs and has room for a copy of the database. The leader tries again by itself.", "tuning/#snapshots"},
-			checkBandwidth,
-		},
+		Says:   "The transfer of a snapshot failed.",
+		Remedy: []Step{checkReceiver, checkBandwidth},
+	},
+	{
+		ID: "snapshot-repeated", Rank: Symptom, Info: true,
+		Messages: []Message{{"3.0-3.7", "snapshot failed, resumed sending replication messages to <peer> ["}},
+		Says:     "The leader could not send a snapshot to {peer}, which was too far behind for the log.",
+		Remedy:   []Step{checkReceiver, checkBandwidth},
 	},
 }

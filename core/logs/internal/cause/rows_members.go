@@ -138,6 +138,12 @@ var memberRows = []Row{
 		Remedy: []Step{{"Use a new discovery token for a new cluster. Give each member its own --name. To join a cluster that runs, use etcdctl member add instead of discovery.", "op-guide/clustering/#lifetime-of-a-discovery-url"}},
 	},
 	{
+		ID: "discovery-unreachable", Rank: Blocking, Info: true,
+		Messages: []Message{{"2.2-3.3", "error connecting to <*>, retrying in"}, {"2.0", "connection to <*> timed out, retrying in"}, {"3.4-3.6", "retry connecting to discovery service"}},
+		Says:     "{member} could not reach the discovery service.",
+		Remedy:   []Step{{"Check the way to the discovery service, with its DNS name and any proxy. If you know the members' addresses, --initial-cluster needs no such service.", "op-guide/clustering/#discovery"}},
+	},
+	{
 		ID: "discovery-unusable", Rank: Fatal,
 		Messages: []Message{
 			{"3.0-3.7", "discovery: size key"}, {"3.0-3.6", "discovery: bad discovery endpoint"}, {"3.0-3.6", "discovery: token not found"},

@@ -20,6 +20,7 @@ var secondaryMessages = []secondaryMessage{
 	{Routine, "unrecognized environment variable<*>", ""}, // Kubernetes sets many for a service called etcd.
 	{Routine, "running etcd on unsupported architecture <*>is set", ""},
 	{Routine, "ignored file <*>", ""}, // in the data folder, such as what is left of a repair
+	{Routine, "forgot to set Type=notify in systemd service file?", ""},
 	{Routine, "check file permission", "The recommended permission is"},
 	{Routine, "check file permission: directory <*> The recommended permission is <*>", ""},
 	// In etcd 3.6, a new member logs these until it has stored its first term.
@@ -85,7 +86,7 @@ var routineMessages = []string{
 	"/health OK (status code 200)",
 
 	// Lines that the journal, systemd, grep and Markdown add.
-	"-- <*>", "░░<*>", "Started Service for <*>", "Starting etcd<*>", "Started etcd<*>", "Starting Etcd<*>", "Started Etcd<*>", "--", "```",
+	"-- <*>", "░░<*>", "Started Service for <*>", "Stopped etcd<*>", "Starting etcd<*>", "Started etcd<*>", "Starting Etcd<*>", "Started Etcd<*>", "--", "```",
 }
 
 // routineRaftMessages are the routine messages that begin with a member's id.

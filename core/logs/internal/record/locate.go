@@ -3,6 +3,7 @@ package record
 import (
 	"bytes"
 	"slices"
+	"strings"
 )
 
 // format is the syntax of a record.
@@ -74,11 +75,8 @@ func contains(b []byte, phrases ...string) bool {
 	return false
 }
 
-// capnslogHeaderBytes is the length of "2018-03-14 09:26:51.402118 I" in front of " | ".
-const capnslogHeaderBytes = 28
-
 // oldPackages begin messages of etcd 2.0, but are too common to count without its header.
-var oldPackages = []string{"etcd:", "raft:", "raft.node:", "wal:", "snap:", "etcdserver:"}
+var oldPackages = []string{"etcd:", "raft:", "raft.node:", "wal:", "snap:", "discovery:", "etcdserver:"}
 
 // isTextLogPackage reports whether a name is that of one of etcd's packages, which its text logs put before each message. It leaves
 // out "etcdserver", with which the errors that clients print begin too.
@@ -110,7 +108,7 @@ func formatAt(b []byte, first bool) format {
 		if n == 0 {
 			break
 		}
-		if n == capnslogHeaderBytes-2 && len(b) > capnslogHeaderBytes && b[n] == ' ' && hasPrefix(b[capnslogHeaderBytes:], " | ") {
+		if len(b) > n+len(" I") && b[n] == ' ' && strings.IndexByte("TDINWEC", b[n+1]) >= 0 && hasPrefix(b[n+len(" I"):], " | ") {
 			return formatCapnslog
 		}
 		if level, _, _ := cutConsoleHeader(b[n:]); level != 0 {

@@ -87,10 +87,10 @@ func (r *Reader) parseBare(before, body, program []byte) {
 
 // parseCapnslog parses a record of formatCapnslog and returns its time.
 func (rec *Record) parseCapnslog(b []byte) timestamp {
-	at, _ := parseDateTime(b)
+	at, n := parseDateTime(b)
 	rec.etcdFormat = true
-	rec.Level = b[capnslogHeaderBytes-1]
-	rec.Message = withoutPackage(b[capnslogHeaderBytes+len(" | "):])
+	rec.Level = b[n+1]
+	rec.Message = withoutPackage(b[n+len(" I | "):])
 	return at
 }
 
