@@ -171,7 +171,10 @@ func (s *Mode) Instruction() string {
 	if together {
 		text += " " + Together
 	}
-	if len(ofMessages) > 0 {
+	switch {
+	case len(ofMessages) > 1 && ofMessages[0] == "deliver": // A click delivers at once; see pressPiece.
+		text += " Pick a message to deliver it, or point at it to " + list(ofMessages[1:], " or ") + " it."
+	case len(ofMessages) > 0:
 		text += " Pick a message to " + list(ofMessages, " or ") + " it."
 	}
 	switch {

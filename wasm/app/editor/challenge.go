@@ -48,8 +48,8 @@ func checkChallenge(c *challenge.Challenge) (text string, failed bool) {
 	case a.Verdict() != challenge.Solved:
 		return "Your solution doesn’t solve it.", true
 	}
-	return "Your solution takes " + english.Count(len(c.Solution), "move") + ". You can share the challenge. To look for a shorter solution, " +
-		"save it with Share and run: glassraft find -challenge FILE", false
+	return "Your solution takes " + english.Count(len(c.Solution), "move") + ". You can share the challenge: press Share, at the top. To look for a shorter " +
+		"solution, save it there and run: glassraft find -challenge FILE", false
 }
 
 // allowedCommand returns the part of a line with allow that is a command. It returns any other line as it is.
