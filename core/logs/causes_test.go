@@ -119,7 +119,7 @@ func TestCausesAreNotSeenInOtherLines(t *testing.T) {
 
 func TestCausesWithCommonPhrasesNeedALogOfEtcd(t *testing.T) {
 	t.Parallel()
-	for _, phrase := range cause.Common {
+	for _, phrase := range cause.Ambiguous {
 		require.True(t, slices.ContainsFunc(cause.Rows, func(row cause.Row) bool {
 			return slices.ContainsFunc(row.Messages, func(m cause.Message) bool { return m.Phrase == phrase })
 		}), phrase)

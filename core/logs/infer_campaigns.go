@@ -246,3 +246,11 @@ func (an *analysis) absenceAt(m *member, at record.Time) *absence {
 	}
 	return nil
 }
+
+// leaderAfter returns the leadership that ended a campaign, or nil.
+func (an *analysis) leaderAfter(c *campaign) *leadership {
+	if r := an.leaderAt(c.to); c.ended && r != nil && r.from >= c.attempts[len(c.attempts)-1].At-an.electionTimeout {
+		return r
+	}
+	return nil
+}

@@ -93,10 +93,10 @@ func (r *Reader) noteWarning(rec *record.Record, f *fact.Fact, from origin) {
 		f.Kind, f.Text = fact.FatalError, f.Quote
 	}
 	file.hasWarnings = true
-	file.fromEtcd = file.fromEtcd || ofEtcd || verdict == fact.NeedsCause || rec.FromEtcd()
+	file.fromEtcd = file.fromEtcd || ofEtcd || verdict == fact.NeedsExplanation || rec.FromEtcd()
 	m := &r.warnings
 	w := m.setCurrent(rec)
-	if verdict == fact.NeedsCause {
+	if verdict == fact.NeedsExplanation {
 		if f.Template = m.templateNumber(w); f.Template > 0 {
 			return
 		}
@@ -123,7 +123,7 @@ func (ws *warningStore) setCurrent(rec *record.Record) severity {
 	w := recordSeverity(rec)
 	ws.message, ws.cause = ws.message[:0], ws.cause[:0]
 	if w != severityTrace {
-		ws.message, ws.cause = splitWords(ws.message, rec.Message), splitWords(ws.cause, rec.Cause())
+		ws.message, ws.cause = splitWords(ws.message, rec.Message), splitWords(ws.cause, rec.ErrorText())
 	}
 	ws.key = append(ws.key[:0], byte(w))
 	for _, words := range [][][]byte{ws.message, ws.cause} {

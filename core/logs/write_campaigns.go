@@ -9,7 +9,6 @@ import (
 	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/fact"
-	"glassraft/core/logs/internal/record"
 )
 
 // addCostlyAddition adds a finding if a new voter cost the majority.
@@ -135,22 +134,6 @@ func (w *reportWriter) addSkippedTerms() {
 		found.advice = append(found.advice, usePreVote)
 	}
 	w.findings = append(w.findings, found)
-}
-
-// leaderAfter returns the leadership that ended a campaign, or nil.
-func (an *analysis) leaderAfter(c *campaign) *leadership {
-	if r := an.leaderAt(c.to); c.ended && r != nil && r.from >= c.attempts[len(c.attempts)-1].At-an.electionTimeout {
-		return r
-	}
-	return nil
-}
-
-// gapAt returns the period without a working leader that includes a time, or nil.
-func (an *analysis) gapAt(at record.Time) *leaderGap {
-	if gaps := an.gapsFrom(at); len(gaps) > 0 && gaps[0].from <= at && at <= gaps[0].to {
-		return gaps[0]
-	}
-	return nil
 }
 
 func (w *reportWriter) campaignFinding(c *campaign, silences []silence) *finding {

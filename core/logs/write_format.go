@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"glassraft/core/internal/english"
+	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
 )
 
@@ -109,4 +110,24 @@ func spellNumber(n int) string {
 		return numberWords[n]
 	}
 	return strconv.Itoa(n)
+}
+
+// when formats the time of a line for an incident.
+func (w *reportWriter) when(f *fact.Fact) string {
+	if f.At == 0 {
+		return unknownTime
+	}
+	return w.formatTime(w.timeOf(f), f.Coarse)
+}
+
+// span returns " at TIME" or " between TIME and TIME" for lines that are sorted by time, or "" if they have no times.
+func (w *reportWriter) span(lines []*fact.Fact) string {
+	from, to := w.formatTime(w.timeOf(lines[0]), true), w.formatTime(w.timeOf(lines[len(lines)-1]), true)
+	switch {
+	case lines[0].At == 0 || w.end == 0:
+		return ""
+	case from == to:
+		return " at " + from
+	}
+	return fmt.Sprintf(" between %s and %s", from, to)
 }

@@ -16,24 +16,6 @@ var gapIDs = [...]string{
 	causeDisk: idSlowDisk, causePause: idLeaderFrozen, causeUnreachable: idLeaderUnreachable,
 }
 
-// failures returns the periods without a working leader that were not planned.
-func (an *analysis) failures() []*leaderGap {
-	return slices.DeleteFunc(slices.Clone(an.gaps), func(g *leaderGap) bool { return g.cause == causeTransfer || g.planned })
-}
-
-// openGap returns the period without a leader that lasts until the logs end, or nil if there is none or it is planned.
-func (an *analysis) openGap() *leaderGap {
-	if n := len(an.gaps); n > 0 && an.gaps[n-1].after == nil && !an.gaps[n-1].planned {
-		return an.gaps[n-1]
-	}
-	return nil
-}
-
-// isOneSided reports whether a gap that goes on shows only in the logs of followers, which may be the ones that are cut off.
-func (g *leaderGap) isOneSided() bool {
-	return g.after == nil && !g.before.leader.hasLog && (g.cause == causeUnknown || g.cause == causeUnreachable)
-}
-
 // addLostLeaders adds a finding for the worst period without a leader: the one that goes on, or else the longest. The findings for
 // the other causes of such periods only add their ids.
 func (w *reportWriter) addLostLeaders() {

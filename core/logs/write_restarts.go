@@ -2,7 +2,6 @@ package logs
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"glassraft/core/logs/internal/cause"
@@ -108,32 +107,4 @@ func (w *reportWriter) errorFinding(r *run) *finding {
 		}
 	}
 	return nil
-}
-
-// subject names the writer of a line at the beginning of a sentence.
-func (w *reportWriter) subject(f *fact.Fact) string {
-	return w.placeholders([]*fact.Fact{f})("{member}")
-}
-
-// object names the writer of a line within a sentence.
-func (w *reportWriter) object(f *fact.Fact) string { return cmp.Or(w.writerName(f), "this member") }
-
-// when formats the time of a line for an incident.
-func (w *reportWriter) when(f *fact.Fact) string {
-	if f.At == 0 {
-		return unknownTime
-	}
-	return w.formatTime(w.timeOf(f), f.Coarse)
-}
-
-// span returns " at TIME" or " between TIME and TIME" for lines that are sorted by time, or "" if they have no times.
-func (w *reportWriter) span(lines []*fact.Fact) string {
-	from, to := w.formatTime(w.timeOf(lines[0]), true), w.formatTime(w.timeOf(lines[len(lines)-1]), true)
-	switch {
-	case lines[0].At == 0 || w.end == 0:
-		return ""
-	case from == to:
-		return " at " + from
-	}
-	return fmt.Sprintf(" between %s and %s", from, to)
 }

@@ -10,7 +10,6 @@ import (
 	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/fact"
-	"glassraft/core/logs/internal/quote"
 	"glassraft/core/logs/internal/record"
 )
 
@@ -107,117 +106,6 @@ func (w *reportWriter) rulesOut(step cause.Step, found *finding) bool {
 	return false
 }
 
-// quietTimeMin is how long the logs must go on without a slow write, a client's error or the like, until that counts as over.
-const quietTimeMin = 10 * record.Minute
-
-// isOver reports whether the logs show that the trouble of some lines, which are sorted by time, has ended.
-func (w *reportWriter) isOver(lines []*fact.Fact) bool {
-	last := lines[len(lines)-1]
-	pause := record.Time(0)
-	for i, f := range lines[1:] {
-		pause = max(pause, w.timeOf(f)-w.timeOf(lines[i]))
-	}
-	quiet := w.logEnd(last) - w.timeOf(last)
-	switch row := last.Cause(); {
-	case last.At == 0:
-		return false
-	case slices.ContainsFunc(w.signs, func(f *fact.Fact) bool {
-		return f.Cause().Ends && f.Cause().Topic == row.Topic && w.timeOf(f) > w.timeOf(last)
-	}):
-		return true
-	case row.Rank == cause.Fatal || last.Kind == fact.FatalError:
-		return w.hasRestarted(lines)
-	case row.Peers != 0:
-		return quiet > w.gracePeriod() && w.hasReconnected(lines)
-	case row.Rank == cause.Blocking: // An alarm leaves no line while nobody writes.
-		return false
-	}
-	return quiet > max(quietTimeMin, 2*pause)
-}
-
-// logEnd returns when the log of a line's writer ends.
-func (w *reportWriter) logEnd(f *fact.Fact) record.Time {
-	if m := w.byID[f.Member]; m != nil && len(m.processes) > 0 {
-		return m.processes[len(m.processes)-1].to
-	}
-	return w.reader.streams[f.Stream].now
-}
-
-// hasRestarted reports whether each writer of some lines about fatal errors has since started again and joined its cluster, or has been
-// replaced by a member of the same name.
-func (w *reportWriter) hasRestarted(lines []*fact.Fact) bool {
-	last := map[*member]record.Time{}
-	for _, f := range lines {
-		last[w.writerOf(f)] = w.timeOf(f)
-	}
-	for m, at := range last {
-		if m == nil || at == 0 || !slices.ContainsFunc(factsBetween(w.facts, at+1, w.end), func(f *fact.Fact) bool {
-			by := w.byID[f.Member]
-			return f.Kind == fact.Published && by != nil && (by == m || m.ownName != "" && by.ownName == m.ownName)
-		}) {
-			return false
-		}
-	}
-	return true
-}
-
-// hasReconnected reports whether each connection that failed in some lines has worked since.
-func (w *reportWriter) hasReconnected(lines []*fact.Fact) bool {
-	last := map[[2]fact.ID]record.Time{}
-	for _, f := range lines {
-		last[[2]fact.ID{f.Member, f.Peer}] = w.timeOf(f)
-	}
-	for ends, at := range last {
-		// The prober reports a failure for some seconds after it has ended.
-		if !slices.ContainsFunc(factsBetween(w.facts, at-w.gracePeriod()/2, w.end), func(f *fact.Fact) bool {
-			return f.Member == ends[0] && f.Peer != f.Member && (ends[1] == 0 || f.Peer == ends[1]) && isContact(f) ||
-				f.Kind == fact.RemovedMember && f.Peer == ends[1]
-		}) {
-			return false
-		}
-	}
-	return true
-}
-
-// writerOf returns the member that wrote a line, or nil. A process that fails at its start may log its name, but no id.
-func (w *reportWriter) writerOf(f *fact.Fact) *member {
-	if m := w.byID[f.Member]; m != nil {
-		return m
-	}
-	s := w.reader.streams[f.Stream]
-	name := s.processes[s.processAt(f.Line)].name
-	if i := slices.IndexFunc(w.members, func(m *member) bool { return m.ownName == name }); i >= 0 && name != "" && !s.mixed {
-		return w.members[i]
-	}
-	return nil
-}
-
-// writersOf returns the members that are known to have written some lines.
-func (w *reportWriter) writersOf(lines []*fact.Fact) (all []*member) {
-	for _, f := range lines {
-		if m := w.writerOf(f); m != nil && !slices.Contains(all, m) {
-			all = append(all, m)
-		}
-	}
-	return all
-}
-
-// addressOf returns the host and port at which the others reach a member. It returns "" if the report lacks it, or may not show it.
-func (w *reportWriter) addressOf(m *member) string {
-	if m == nil || w.options.Anonymous {
-		return ""
-	}
-	return m.address
-}
-
-// timeOf returns the time of a fact by the cluster's clock. alignClocks doesn't correct secondary facts.
-func (an *analysis) timeOf(f *fact.Fact) record.Time {
-	if m := an.byID[f.Member]; m != nil && f.Kind.IsSecondary() {
-		return f.At - m.clockOffset
-	}
-	return f.At
-}
-
 // listedNamesMax limits the members that a sentence names.
 const listedNamesMax = 5
 
@@ -255,34 +143,4 @@ func (w *reportWriter) placeholders(lines []*fact.Fact) func(string) string {
 		}
 		return english.Capitalise(text)
 	}
-}
-
-// memberName returns the name of a member, or else its id. It returns "" if the report has neither, or may not show the id.
-func (w *reportWriter) memberName(id fact.ID) string {
-	switch m := w.byID[id]; {
-	case m != nil:
-		return m.name
-	case id == 0 || w.options.Anonymous:
-		return ""
-	}
-	return w.formatID(id)
-}
-
-// writerName says who wrote a line, even if no line has that member's id. It returns "" if there is only one writer, without a name.
-func (w *reportWriter) writerName(f *fact.Fact) string {
-	if m := w.writerOf(f); m != nil {
-		return m.name
-	}
-	s := w.reader.streams[f.Stream]
-	name := s.writer
-	if named := s.latest[fact.Named]; named != nil && !s.mixed {
-		name, _, _ = strings.Cut(named.Text, "\n")
-	}
-	switch {
-	case name != "default" && name != "" && isName(name) && !w.options.Anonymous:
-		return name
-	case len(w.files) > 1:
-		return "the member that wrote " + quote.File(w.files[s.file])
-	}
-	return ""
 }

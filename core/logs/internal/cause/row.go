@@ -33,8 +33,8 @@ type Message struct {
 	Phrase   string
 }
 
-// Common are the phrases of etcd that other programs write too. They count only in a log that is known to be etcd's.
-var Common = []string{
+// Ambiguous are the phrases of etcd that other programs write too. They count only in a log that is known to be etcd's.
+var Ambiguous = []string{
 	"discovery failed", "bootstrap failed", "failed to commit tx", "failed to open database", "failed to get version", "rejected connection",
 	"invalid auth token", "lease not found", "health error", "Health check error", "publish error",
 	"could not resolve host", "version <*> is not supported", "sending buffer is full", "cluster ID mismatch",

@@ -10,9 +10,9 @@ import (
 type Verdict uint8
 
 const (
-	Harmless    Verdict = iota
-	NeedsCause          // harmless only if the report describes its cause
-	Unexplained         // a sign of trouble that the report always lists as unexplained
+	Harmless         Verdict = iota
+	NeedsExplanation         // harmless only if the report describes its cause
+	Unexplained              // a sign of trouble that the report always lists as unexplained
 )
 
 var (
@@ -39,7 +39,7 @@ func Classify(r *record.Record, f *Fact) Verdict {
 	if r.BelowWarning() && !isTroubleAtInfoLevel(r) || r.Level == 0 && !r.JSON && len(r.Message) == 0 {
 		return Harmless
 	}
-	cause := r.Cause()
+	cause := r.ErrorText()
 	if f.Kind == None {
 		f.matchSecondary(r, cause)
 	}
@@ -47,7 +47,7 @@ func Classify(r *record.Record, f *Fact) Verdict {
 		cause = r.Message
 	}
 	verdict := f.verdict(r.Level, cause)
-	if r.Stray && verdict == NeedsCause {
+	if r.Stray && verdict == NeedsExplanation {
 		return Unexplained // Stray lines are not analysed, so nothing can explain them.
 	}
 	return verdict
@@ -74,13 +74,13 @@ func (f *Fact) verdict(level byte, cause []byte) Verdict {
 	case Connected, Launched: // Some releases log these routine messages as warnings.
 		return onlyIf(len(cause) == 0 && (level == 0 || level == 'W'), Harmless)
 	case Disconnected, PeerInactive, Unreachable, PeerSymptom:
-		return onlyIf(len(cause) == 0 || isDisconnect(cause), NeedsCause)
+		return onlyIf(len(cause) == 0 || isDisconnect(cause), NeedsExplanation)
 	case StopSymptom:
-		return onlyIf(len(cause) == 0 || isDisconnect(cause) || containsAny(cause, "leader transfer took too long", "unhealthy cluster", "raft: stopped"), NeedsCause)
+		return onlyIf(len(cause) == 0 || isDisconnect(cause) || containsAny(cause, "leader transfer took too long", "unhealthy cluster", "raft: stopped"), NeedsExplanation)
 	case FailedRequest, FailedRead, FailedWrite, SlowFailedRead:
-		return onlyIf(len(cause) == 0 || containsAny(cause, "context canceled", "deadline exceeded", "request timed out", "leader changed"), NeedsCause)
+		return onlyIf(len(cause) == 0 || containsAny(cause, "context canceled", "deadline exceeded", "request timed out", "leader changed"), NeedsExplanation)
 	case SlowRequest, SlowResponse, SlowDisk, LateHeartbeat, LeaderlessSymptom, LostQuorum, ClockDiffers, Alarm:
-		return onlyIf(len(cause) == 0, NeedsCause)
+		return onlyIf(len(cause) == 0, NeedsExplanation)
 	}
 	return onlyIf(len(cause) == 0 && level == 0, Harmless)
 }

@@ -75,7 +75,7 @@ func Match(r *record.Record, f *Fact) bool {
 
 // isOtherServerError reports whether a record has the message "server error", as many programs' records do, but not from etcd.
 func isOtherServerError(r *record.Record) bool {
-	return string(r.Message) == "server error" && len(r.Cause()) > 0 && !r.FromEtcd()
+	return string(r.Message) == "server error" && len(r.ErrorText()) > 0 && !r.FromEtcd()
 }
 
 func matchAny(patterns []pattern, message []byte, f *Fact, base Fact) bool {

@@ -24,7 +24,7 @@ var signs = func() (index [1 << 10][]sign) {
 	for i := range cause.Rows {
 		for _, m := range cause.Rows[i].Messages {
 			at := hashStart([]byte(m.Phrase))
-			index[at] = append(index[at], sign{compile(row{text: m.Phrase + "<*>"}), i, m.Releases != "" || strings.Contains(m.Phrase, "etcd"), slices.Contains(cause.Common, m.Phrase)})
+			index[at] = append(index[at], sign{compile(row{text: m.Phrase + "<*>"}), i, m.Releases != "" || strings.Contains(m.Phrase, "etcd"), slices.Contains(cause.Ambiguous, m.Phrase)})
 		}
 	}
 	return index
@@ -55,7 +55,7 @@ func MatchSign(r *record.Record, f *Fact, verdict Verdict) (_ Verdict, ofEtcd bo
 	}
 	texts := [...][]byte{r.Message, nil, nil}
 	if verdict != Harmless {
-		texts[1], texts[2] = r.Cause(), alarmOf(r)
+		texts[1], texts[2] = r.ErrorText(), alarmOf(r)
 	}
 	has := func(phrases []string) bool {
 		return containsAny(texts[0], phrases...) || containsAny(texts[1], phrases...) || containsAny(texts[2], phrases...)
@@ -93,7 +93,7 @@ func MatchSign(r *record.Record, f *Fact, verdict Verdict) (_ Verdict, ofEtcd bo
 	f.Sign = uint16(best.row + 1)
 	f.Member, f.Peer, f.Took = cmp.Or(f.Member, slots.Member), cmp.Or(f.Peer, slots.Peer), cmp.Or(f.Took, slots.Took)
 	f.Quote = quoteOf(r)
-	return max(verdict, NeedsCause), best.ofEtcd && !best.common
+	return max(verdict, NeedsExplanation), best.ofEtcd && !best.common
 }
 
 // alarmOf returns the field in which a record about an alarm or a health check names the alarm, or nil.
@@ -113,7 +113,7 @@ func isLetter(c byte) bool { return c|' ' >= 'a' && c|' ' <= 'z' }
 // quoteOf returns the error of a record or, if it has none, its message. The message of a record with an error often misleads:
 // "discovery failed" is etcd's word for almost any failure at the start.
 func quoteOf(r *record.Record) string {
-	text := r.Cause()
+	text := r.ErrorText()
 	if len(text) == 0 {
 		text = r.Message
 	}

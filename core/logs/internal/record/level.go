@@ -33,8 +33,8 @@ func (rec *Record) Fatal() bool {
 		bytes.HasPrefix(rec.Message, []byte("panic: ")) || bytes.HasPrefix(rec.Message, []byte("fatal error: "))
 }
 
-// Cause returns the field "error" of a JSON record, which often says more than its message.
-func (rec *Record) Cause() []byte { return rec.field(`"error"`) }
+// ErrorText returns the field "error" of a JSON record, which often says more than its message.
+func (rec *Record) ErrorText() []byte { return rec.field(`"error"`) }
 
 // field returns the value of any field of a JSON record, or nil. The name must include its double quotes.
 func (rec *Record) field(quoted string) []byte {

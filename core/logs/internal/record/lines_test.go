@@ -14,7 +14,7 @@ import (
 func describe(text string) (all []string) {
 	add := func(rec *record.Record) {
 		if len(rec.Message) > 0 {
-			all = append(all, strings.Trim(fmt.Sprintf("%s|%c|%s|%s", rec.Writer, max(rec.Level, '-'), rec.Message, rec.Cause()), "|"))
+			all = append(all, strings.Trim(fmt.Sprintf("%s|%c|%s|%s", rec.Writer, max(rec.Level, '-'), rec.Message, rec.ErrorText()), "|"))
 		}
 	}
 	r := record.NewReader(strings.NewReader(text))
@@ -115,7 +115,8 @@ func TestAPanicIsFoundInEveryWrapper(t *testing.T) {
 func TestAPanicInTheJournalHasTheZoneOfTheRecords(t *testing.T) {
 	t.Parallel()
 	r := record.NewReader(strings.NewReader("Mar  2 12:00:00 h etcd[7]: " + warning + "\nMar  2 12:00:03 h etcd[7]: panic: boom"))
-	require.True(t, r.Next() && r.Next())
+	require.True(t, r.Next())
+	require.True(t, r.Next())
 	require.Equal(t, at("2000-03-02 10:00:03"), r.Record.At)
 }
 
@@ -175,7 +176,7 @@ func FuzzLines(f *testing.F) {
 		for r.Next() {
 			require.Positive(t, r.Record.Line)
 			r.Record.FromEtcd()
-			r.Record.Cause()
+			r.Record.ErrorText()
 		}
 	})
 }

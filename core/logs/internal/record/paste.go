@@ -110,7 +110,7 @@ func withoutQuoting(text []byte) []byte {
 		rest = bytes.TrimPrefix(bytes.TrimPrefix(bytes.TrimPrefix(rest, []byte("&gt;")), []byte(">")), []byte(" "))
 	}
 	if len(rest) > 0 && (rest[0] == '`' || rest[len(rest)-1] == '`' && (bytes.Count(rest, []byte("`"))%2 == 1 || bytes.HasSuffix(rest, []byte("}`")))) {
-		if rest = bytes.Trim(rest, "`"); hasPrefix(text, "```") && bytes.IndexAny(rest, " \t{") < 0 { // a fence, perhaps with a language
+		if rest = bytes.Trim(rest, "`"); hasPrefix(text, "```") && !bytes.ContainsAny(rest, " \t{") { // a fence, perhaps with a language
 			rest = nil
 		}
 	}

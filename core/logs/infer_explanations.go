@@ -32,39 +32,39 @@ func (p periods) contain(at record.Time) bool {
 	return i < len(p) && p[i].from <= at
 }
 
-// knownCauses maps each known cause of warnings to the periods in which it applied. Causes that affect the
+// explanations maps each explanation for warnings to the periods in which it applied. Causes that affect the
 // whole cluster have member 0.
-type knownCauses map[knownCause]periods
+type explanations map[explanation]periods
 
-type knownCause struct {
-	kind   knownCauseKind
+type explanation struct {
+	kind   explanationKind
 	member fact.ID
 }
 
-type knownCauseKind uint8
+type explanationKind uint8
 
 const (
-	knownAbsence      knownCauseKind = iota // the member is down, frozen or cut off
-	knownMemberChange                       // the member is about to start for the first time, or has just been removed
-	knownShutdown                           // the member is shutting down after a stop signal
-	knownSnapshot                           // the member has just got a snapshot
-	knownSlowDisk                           // the member is waiting for a slow disk write
-	knownStall                              // the member has lost its leadership over a slow disk write
-	knownLeaderless                         // the whole cluster has no leader
-	knownQuorumLoss                         // the member steps down as leader because it has lost its quorum
-	knownOutage                             // clients' requests fail
+	knownAbsence      explanationKind = iota // the member is down, frozen or cut off
+	knownMemberChange                        // the member is about to start for the first time, or has just been removed
+	knownShutdown                            // the member is shutting down after a stop signal
+	knownSnapshot                            // the member has just got a snapshot
+	knownSlowDisk                            // the member is waiting for a slow disk write
+	knownStall                               // the member has lost its leadership over a slow disk write
+	knownLeaderless                          // the whole cluster has no leader
+	knownQuorumLoss                          // the member steps down as leader because it has lost its quorum
+	knownOutage                              // clients' requests fail
 )
 
 // startDelayMax is how much later than its peers a new member may start before the warnings about it count
 // as a problem.
 const startDelayMax = record.Minute
 
-// knownCauses collects the known causes of warnings. Probes and timeouts report late, so most periods are
+// explanations collects the explanations for warnings. Probes and timeouts report late, so most periods are
 // extended a little.
-func (an *analysis) knownCauses() knownCauses {
-	all := knownCauses{}
-	add := func(kind knownCauseKind, id fact.ID, from, to record.Time) {
-		all[knownCause{kind, id}] = append(all[knownCause{kind, id}], period{from, to})
+func (an *analysis) explanations() explanations {
+	all := explanations{}
+	add := func(kind explanationKind, id fact.ID, from, to record.Time) {
+		all[explanation{kind, id}] = append(all[explanation{kind, id}], period{from, to})
 	}
 	grace := an.gracePeriod()
 	for _, a := range an.absences {
@@ -146,9 +146,9 @@ func (an *analysis) wasAddedBetween(m *member, from, to record.Time) bool {
 
 func isFirstStart(f *fact.Fact) bool { return f.Kind == fact.Started && f.Term == 0 }
 
-// explain reports whether a known cause accounts for a line that was written at the given time.
-func (r knownCauses) explain(f *fact.Fact, at record.Time) bool {
-	is := func(kind knownCauseKind, id fact.ID) bool { return r[knownCause{kind, id}].contain(at) }
+// explain reports whether an incident accounts for a line that was written at the given time.
+func (r explanations) explain(f *fact.Fact, at record.Time) bool {
+	is := func(kind explanationKind, id fact.ID) bool { return r[explanation{kind, id}].contain(at) }
 	switch f.Kind {
 	case fact.Disconnected, fact.PeerInactive, fact.Unreachable, fact.PeerSymptom:
 		closed := f.Fault == fact.FaultNone || f.Fault == fact.FaultEnded || f.Fault == fact.FaultCancelled || f.Fault == fact.FaultUnknown
@@ -188,9 +188,9 @@ func isBelowRateLimit(warnings []*fact.Fact) bool {
 	return true
 }
 
-// unexplainedFacts returns the warnings that are neither harmless nor explained by a known cause.
+// unexplainedFacts returns the warnings that are neither harmless nor explained by an incident.
 func (an *analysis) unexplainedFacts() (rest []*fact.Fact) {
-	causes := an.knownCauses()
+	causes := an.explanations()
 	var slowRequests, lateHeartbeats []*fact.Fact
 	for _, f := range slices.Concat(an.facts, an.secondary) {
 		switch {

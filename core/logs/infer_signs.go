@@ -1,0 +1,112 @@
+package logs
+
+import (
+	"slices"
+
+	"glassraft/core/logs/internal/cause"
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
+)
+
+// quietTimeMin is how long the logs must go on without a slow write, a client's error or the like, until that counts as over.
+const quietTimeMin = 10 * record.Minute
+
+// isOver reports whether the logs show that the trouble of some lines, which are sorted by time, has ended.
+func (an *analysis) isOver(lines []*fact.Fact) bool {
+	last := lines[len(lines)-1]
+	pause := record.Time(0)
+	for i, f := range lines[1:] {
+		pause = max(pause, an.timeOf(f)-an.timeOf(lines[i]))
+	}
+	quiet := an.logEnd(last) - an.timeOf(last)
+	switch row := last.Cause(); {
+	case last.At == 0:
+		return false
+	case slices.ContainsFunc(an.signs, func(f *fact.Fact) bool {
+		return f.Cause().Ends && f.Cause().Topic == row.Topic && an.timeOf(f) > an.timeOf(last)
+	}):
+		return true
+	case row.Rank == cause.Fatal || last.Kind == fact.FatalError:
+		return an.hasRestarted(lines)
+	case row.Peers != 0:
+		return quiet > an.gracePeriod() && an.hasReconnected(lines)
+	case row.Rank == cause.Blocking: // An alarm leaves no line while nobody writes.
+		return false
+	}
+	return quiet > max(quietTimeMin, 2*pause)
+}
+
+// logEnd returns when the log of a line's writer ends.
+func (an *analysis) logEnd(f *fact.Fact) record.Time {
+	if m := an.byID[f.Member]; m != nil && len(m.processes) > 0 {
+		return m.processes[len(m.processes)-1].to
+	}
+	return an.reader.streams[f.Stream].now
+}
+
+// hasRestarted reports whether each writer of some lines about fatal errors has since started again and joined its cluster, or has been
+// replaced by a member of the same name.
+func (an *analysis) hasRestarted(lines []*fact.Fact) bool {
+	last := map[*member]record.Time{}
+	for _, f := range lines {
+		last[an.writerOf(f)] = an.timeOf(f)
+	}
+	for m, at := range last {
+		if m == nil || at == 0 || !slices.ContainsFunc(factsBetween(an.facts, at+1, an.end), func(f *fact.Fact) bool {
+			by := an.byID[f.Member]
+			return f.Kind == fact.Published && by != nil && (by == m || m.ownName != "" && by.ownName == m.ownName)
+		}) {
+			return false
+		}
+	}
+	return true
+}
+
+// hasReconnected reports whether each connection that failed in some lines has worked since.
+func (an *analysis) hasReconnected(lines []*fact.Fact) bool {
+	last := map[[2]fact.ID]record.Time{}
+	for _, f := range lines {
+		last[[2]fact.ID{f.Member, f.Peer}] = an.timeOf(f)
+	}
+	for ends, at := range last {
+		// The prober reports a failure for some seconds after it has ended.
+		if !slices.ContainsFunc(factsBetween(an.facts, at-an.gracePeriod()/2, an.end), func(f *fact.Fact) bool {
+			return f.Member == ends[0] && f.Peer != f.Member && (ends[1] == 0 || f.Peer == ends[1]) && isContact(f) ||
+				f.Kind == fact.RemovedMember && f.Peer == ends[1]
+		}) {
+			return false
+		}
+	}
+	return true
+}
+
+// writerOf returns the member that wrote a line, or nil. A process that fails at its start may log its name, but no id.
+func (an *analysis) writerOf(f *fact.Fact) *member {
+	if m := an.byID[f.Member]; m != nil {
+		return m
+	}
+	s := an.reader.streams[f.Stream]
+	name := s.processes[s.processAt(f.Line)].name
+	if i := slices.IndexFunc(an.members, func(m *member) bool { return m.ownName == name }); i >= 0 && name != "" && !s.mixed {
+		return an.members[i]
+	}
+	return nil
+}
+
+// writersOf returns the members that are known to have written some lines.
+func (an *analysis) writersOf(lines []*fact.Fact) (all []*member) {
+	for _, f := range lines {
+		if m := an.writerOf(f); m != nil && !slices.Contains(all, m) {
+			all = append(all, m)
+		}
+	}
+	return all
+}
+
+// timeOf returns the time of a fact by the cluster's clock. alignClocks doesn't correct secondary facts.
+func (an *analysis) timeOf(f *fact.Fact) record.Time {
+	if m := an.byID[f.Member]; m != nil && f.Kind.IsSecondary() {
+		return f.At - m.clockOffset
+	}
+	return f.At
+}
