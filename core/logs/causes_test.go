@@ -1,6 +1,7 @@
 package logs_test
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"os"
@@ -73,6 +74,9 @@ func TestCausesAreWellFormed(t *testing.T) {
 	for _, row := range cause.Rows {
 		require.Regexp(t, `^[a-z0-9]+(-[a-z0-9]+)*$`, row.ID)
 		require.Regexp(t, `^[A-Z{][^.]{20,150}\.$`, row.Says, "one short sentence")
+		require.Regexp(t, `^[a-zA-Z][^.]{3,25}$`, row.Label, "%s needs a short label", row.ID)
+		require.NotRegexp(t, "etcd|--", cmp.Or(row.Neutral, row.Says), "%s needs a sentence for other programs", row.ID)
+		require.Equal(t, strings.Contains(row.Says, "probably"), row.Guess, row.ID)
 		require.NotEmpty(t, row.Remedy, row.ID)
 		require.LessOrEqual(t, len(row.Remedy), 5, row.ID)
 		for _, m := range row.Messages {
@@ -83,7 +87,7 @@ func TestCausesAreWellFormed(t *testing.T) {
 		}
 		for _, step := range row.Remedy {
 			title, _, _ := strings.Cut(step.Text, ". ")
-			require.LessOrEqual(t, len(title), 90, title)
+			require.LessOrEqual(t, len(strings.ReplaceAll(title, "`", "")), 90, title)
 			require.Regexp(t, `^([a-z0-9_/-]+/(#[a-z0-9-]+)?)?$`, step.Docs, title)
 		}
 	}
@@ -93,7 +97,10 @@ func TestCausesWithADestructiveRemedyBeginWithABackup(t *testing.T) {
 	t.Parallel()
 	destroys := regexp.MustCompile(`(?i)\b(empty|delete|wipe|erase|rm|restore|force-new-cluster|compact)\b`)
 	for _, row := range cause.Rows {
-		if slices.ContainsFunc(row.Remedy, func(s cause.Step) bool { return destroys.MatchString(s.Text) }) {
+		for _, step := range row.Remedy {
+			require.Equal(t, destroys.MatchString(step.Text), step.Destroys, step.Text)
+		}
+		if row.Destroys() {
 			require.Regexp(t, `^Make a backup first\. .*destroy`, row.Remedy[0].Text, row.ID)
 		}
 	}
@@ -165,7 +172,7 @@ func TestCausesAreListedInTheDocs(t *testing.T) {
 	}{
 		{cause.Fatal, "A member cannot start, or ends"},
 		{cause.Blocking, "Members cannot talk to each other, or writes are refused"},
-		{cause.Degraded, "The cluster is slow, or has no reserve"},
+		{cause.Degraded, "The cluster is slow, or has no member to spare"},
 		{cause.Client, "A client has trouble"},
 		{cause.Symptom, "Symptoms"},
 	} {

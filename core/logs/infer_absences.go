@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
 )
@@ -92,7 +93,7 @@ func (an *analysis) collectPeerReports() {
 func (an *analysis) removalTimes() map[fact.ID]record.Time {
 	times := map[fact.ID]record.Time{}
 	for _, f := range slices.Backward(an.facts) {
-		if f.Kind == fact.RemovedMember && f.Peer == f.Member || f.Sign > 0 && f.Cause().ID == "member-removed" {
+		if f.Kind == fact.RemovedMember && f.Peer == f.Member || f.Sign > 0 && f.Cause().ID == cause.MemberRemoved {
 			times[f.Member] = f.At
 		}
 	}

@@ -100,7 +100,7 @@ func (w *reportWriter) writeAdvice() {
 	if slices.ContainsFunc(w.absences, func(a *absence) bool { return w.wasRemoved(a.member) && !w.isPlanned(a) && w.zeroMarginEnd(a) > a.from }) {
 		add(Advice{Text: "Replace a dead member soon. Until then, no other may fail.", Link: etcdDocs + "op-guide/runtime-configuration/", Lesson: "lesson.add-a-node"})
 	}
-	if slices.ContainsFunc(w.members, func(m *member) bool { return m.clockOffset != 0 }) && !slices.Contains(w.out.Causes, "clock-drift") {
+	if slices.ContainsFunc(w.members, func(m *member) bool { return m.clockOffset != 0 }) && !slices.Contains(w.out.Causes, cause.ClockDrift) {
 		add(Advice{Text: "Correct the clocks (timedatectl, chronyc tracking). Raft does not need them, but people who read logs do."})
 	}
 	if a, is := w.collectAdvice(); is {

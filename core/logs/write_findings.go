@@ -16,7 +16,7 @@ const (
 	idAddedMember       = "added-member-missing"
 	idNoMajority        = "no-majority"
 	idLeaderStopped     = "leader-stopped"
-	idSlowDisk          = "slow-disk"
+	idSlowDisk          = cause.SlowDisk
 	idLeaderFrozen      = "leader-frozen"
 	idLeaderUnseated    = "leader-unseated"
 	idLeaderUnreachable = "leader-unreachable"
@@ -101,7 +101,7 @@ func (f *finding) followsFrom(higher *finding) bool {
 		return false
 	case f.rank == cause.Symptom || f.row != nil && f.row.Rank == cause.Symptom && higher.rank == cause.Fatal:
 		return higher.rank < cause.Client
-	case f.id == "slow-requests" && higher.id == idNoMajority:
+	case f.id == cause.SlowRequests && higher.id == idNoMajority:
 		return true
 	case f.row != nil && f.row.Topic == cause.Load:
 		return higher.id == idSlowDisk || higher.id == idLeaderFrozen

@@ -49,8 +49,8 @@ func (w *reportWriter) signFinding(lines []*fact.Fact) *finding {
 	}
 	fill := w.placeholders(lines)
 	found.summary = []Claim{w.claim(lines, "%s", fill(row.Says))}
-	found.summary[0].Guess = strings.Contains(row.Says, "probably")
-	if i := slices.IndexFunc(w.members, func(m *member) bool { return len(w.reader.foundings[m.id]) > 0 }); i >= 0 && row.ID == "cluster-id-mismatch" {
+	found.summary[0].Guess = row.Guess
+	if i := slices.IndexFunc(w.members, func(m *member) bool { return len(w.reader.foundings[m.id]) > 0 }); i >= 0 && row.ID == cause.ClusterIDMismatch {
 		m := w.members[i]
 		found.summary[0] = w.claim(slices.Concat(w.reader.foundings[m.id], lines), "%s founded a cluster of its own, so its cluster id differed from that of its peers.", m.name)
 	}
@@ -76,7 +76,7 @@ func (w *reportWriter) signFinding(lines []*fact.Fact) *finding {
 			ended.Text = fmt.Sprintf("The last sign of that is at %s, %s before the logs end.", w.formatTime(w.timeOf(last), true), formatDuration(w.end-w.timeOf(last)))
 		}
 		found.summary, found.aside = append(found.summary, ended), append(found.aside, ended)
-		if found.rank < cause.Degraded || strings.HasPrefix(row.Remedy[0].Text, "Make a backup") || row.Peers != 0 {
+		if found.rank < cause.Degraded || row.Destroys() || row.Peers != 0 {
 			return found
 		}
 	}

@@ -6,6 +6,7 @@ import "slices"
 // in its message or in the fields error, alarm and reason.
 type Row struct {
 	ID       string // names the cause in Report.Causes, and so never changes
+	Label    string // a few words for the chart and for the title of the incident
 	Rank     Rank
 	Topic    Topic
 	Peers    Separation
@@ -18,8 +19,24 @@ type Row struct {
 	// Says is one sentence in the past tense, which must be true of a single such line. {member} stands for those who wrote the
 	// lines, {peer} for those that the lines are about, and {took} for the longest duration in them. The first two can be lists, so the
 	// sentence must fit both singular and plural.
-	Says   string
-	Remedy []Step // begins with a backup if a step can destroy data
+	Says    string
+	Neutral string // replaces Says for other programs; needed if that names etcd or a flag
+	Guess   bool   // the line does not prove all that the sentence says
+	Remedy  []Step // begins with a backup if a step can destroy data
+}
+
+// The ids of the rows that package logs treats specially.
+const (
+	ClockDrift        = "clock-drift"
+	ClusterIDMismatch = "cluster-id-mismatch"
+	MemberRemoved     = "member-removed"
+	SlowDisk          = "slow-disk"
+	SlowRequests      = "slow-requests"
+)
+
+// Destroys reports whether a step of the remedy can destroy data.
+func (r *Row) Destroys() bool {
+	return slices.ContainsFunc(r.Remedy, func(s Step) bool { return s.Destroys })
 }
 
 // Message is a phrase in a line. It begins with a word and ends with fixed text. In between, <*> stands for any text, <peer> and
@@ -42,9 +59,14 @@ var Ambiguous = []string{
 
 // Step is one thing to do. The first sentence of its text is a short instruction, which the page shows as a title.
 type Step struct {
-	Text string // may have the placeholders of Row.Says
-	Docs string // the page of etcd's documentation, relative to its root; "" if it has none on the subject
+	Text     string // may have the placeholders of Row.Says; commands, flags and metrics are between backticks
+	Docs     string // the page of etcd's documentation, relative to its root; "" if it has none on the subject
+	Destroys bool   // it can destroy data
+	General  string // replaces Text for other programs, which don't get the step if this is empty
 }
+
+// AsItIs is the Step.General of a step whose text fits any program.
+const AsItIs = "="
 
 // Rank orders troubles. A trouble can be the reason for those of later ranks, so a report begins with the first.
 type Rank uint8
@@ -54,7 +76,7 @@ const (
 	Blocking               // members cannot talk to each other, or the cluster refuses writes
 	NoMajority             // too few members run; package logs infers this from many lines
 	LostLeader             // the cluster lost its leader for a known reason; inferred, too
-	Degraded               // the cluster may work, but slowly or without a reserve
+	Degraded               // the cluster may work, but slowly, or with no member to spare
 	Client                 // the trouble is a client's
 	Symptom                // the line shows trouble, but not its reason
 )

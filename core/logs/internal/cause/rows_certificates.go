@@ -27,184 +27,184 @@ var (
 
 // These steps belong to several remedies.
 var (
-	renewCertificate   = Step{"Renew the certificate. openssl x509 -noout -dates -in FILE shows which one has run out; if none has, check the clocks. With kubeadm, run kubeadm certs renew. Then restart what uses it, one member at a time.", "op-guide/security/#notes-for-tls-authentication"}
-	checkAuthority     = Step{"Use certificates from an authority that the other end trusts. Check them with openssl verify -CAfile against --peer-trusted-ca-file for members, --trusted-ca-file for clients, and etcdctl's --cacert for the server.", "op-guide/security/#basic-setup"}
-	allowBothUsages    = Step{"Issue the certificate with the usages serverAuth and clientAuth. A member uses its certificates at both ends of connections.", "op-guide/security/#tls-certificate-keyusage-and-extendedkeyusage"}
-	useOneScheme       = Step{"Use the same scheme at both ends. Compare http and https in the URLs that etcd listens on with those in etcdctl member list, in clients and in health probes.", "op-guide/security/#basic-setup"}
-	presentCertificate = Step{"Give the caller a certificate. etcdctl takes --cert and --key, and a member --peer-cert-file and --peer-key-file. Health probes can use --listen-metrics-urls instead.", "op-guide/security/#example-2-client-to-server-authentication-with-https-client-certificates"}
-	inspectCertificate = Step{"Check the certificate's dates, names, usages and authority. openssl x509 -noout -text -in FILE shows them, and the log of the end that refused it has the exact reason.", "op-guide/security/#notes-for-tls-authentication"}
-	addSubjectNames    = Step{"Issue a new certificate with the right subject alternative names. They must include the name or address in the URL and, for a peer certificate, the address that its connections come from.", "op-guide/security/#notes-for-tls-authentication"}
+	renewCertificate   = Step{Text: "Renew the certificate. `openssl x509 -noout -dates -in FILE` shows which one has run out; if none has, check the clocks. With kubeadm, run `kubeadm certs renew`. Then restart what uses it, one member at a time.", Docs: "op-guide/security/#notes-for-tls-authentication", General: "Renew the certificate. `openssl x509 -noout -dates -in FILE` shows which one has run out; if none has, check the clocks."}
+	checkAuthority     = Step{Text: "Use certificates from an authority that the other end trusts. Check them with `openssl verify -CAfile` against `--peer-trusted-ca-file` for members, `--trusted-ca-file` for clients, and etcdctl's `--cacert` for the server.", Docs: "op-guide/security/#basic-setup", General: "Use certificates from an authority that the other end trusts."}
+	allowBothUsages    = Step{Text: "Issue the certificate with the usages serverAuth and clientAuth. A member uses its certificates at both ends of connections.", Docs: "op-guide/security/#tls-certificate-keyusage-and-extendedkeyusage", General: AsItIs}
+	useOneScheme       = Step{Text: "Use the same scheme at both ends. Compare http and https in the URLs that etcd listens on with those in `etcdctl member list`, in clients and in health probes.", Docs: "op-guide/security/#basic-setup", General: "Use the same scheme at both ends."}
+	presentCertificate = Step{Text: "Give the caller a certificate. `etcdctl` takes `--cert` and `--key`, and a member `--peer-cert-file` and `--peer-key-file`. Health probes can use `--listen-metrics-urls` instead.", Docs: "op-guide/security/#example-2-client-to-server-authentication-with-https-client-certificates", General: "Give the caller a certificate."}
+	inspectCertificate = Step{Text: "Check the certificate's dates, names, usages and authority. `openssl x509 -noout -text -in FILE` shows them, and the log of the end that refused it has the exact reason.", Docs: "op-guide/security/#notes-for-tls-authentication", General: AsItIs}
+	addSubjectNames    = Step{Text: "Issue a new certificate with the right subject alternative names. They must include the name or address in the URL and, for a peer certificate, the address that its connections come from.", Docs: "op-guide/security/#notes-for-tls-authentication", General: AsItIs}
 )
 
 // certificateRows are about TLS. Most troubles have a row for peers, one for clients, and one for releases whose lines don't
 // say which port it was. They come before peerRows, because their errors can mention DNS too.
 var certificateRows = []Row{
 	{
-		ID: "peer-certificate-expired", Rank: Blocking, Topic: certificates, Peers: Obstructed,
+		ID: "peer-certificate-expired", Label: "expired certificate", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerHandshakes,
 		With:     expired,
 		Says:     "A connection between members failed, because a certificate had expired or was not yet valid.",
 		Remedy:   []Step{renewCertificate},
 	},
 	{
-		ID: "client-certificate-expired", Rank: Client, Topic: certificates,
+		ID: "client-certificate-expired", Label: "expired certificate", Rank: Client, Topic: certificates,
 		Messages: clientHandshakes,
 		With:     expired,
 		Says:     "A client's connection failed, because a certificate had expired or was not yet valid.",
 		Remedy:   []Step{renewCertificate},
 	},
 	{
-		ID: "certificate-expired", Rank: Blocking, Topic: certificates, Peers: Obstructed,
+		ID: "certificate-expired", Label: "expired certificate", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: handshakes,
 		With:     expired,
 		Says:     "A connection failed, because a certificate had expired or was not yet valid.",
 		Remedy:   []Step{renewCertificate},
 	},
 	{
-		ID: "peer-certificate-authority", Rank: Blocking, Topic: certificates, Peers: Obstructed,
+		ID: "peer-certificate-authority", Label: "untrusted certificate", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerHandshakes,
 		With:     unknownAuthority,
 		Says:     "A connection between members failed, because a certificate came from an authority that the other end did not trust.",
 		Remedy:   []Step{checkAuthority},
 	},
 	{
-		ID: "client-certificate-authority", Rank: Client, Topic: certificates,
+		ID: "client-certificate-authority", Label: "untrusted certificate", Rank: Client, Topic: certificates,
 		Messages: clientHandshakes,
 		With:     unknownAuthority,
 		Says:     "A client's connection failed, because a certificate came from an authority that the other end did not trust.",
 		Remedy:   []Step{checkAuthority},
 	},
 	{
-		ID: "certificate-authority", Rank: Blocking, Topic: certificates, Peers: Obstructed,
+		ID: "certificate-authority", Label: "untrusted certificate", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: handshakes,
 		With:     unknownAuthority,
 		Says:     "A connection failed, because a certificate came from an authority that the other end did not trust.",
 		Remedy:   []Step{checkAuthority},
 	},
 	{
-		ID: "peer-certificate-name", Rank: Blocking, Topic: certificates, Peers: Obstructed,
+		ID: "peer-certificate-name", Label: "wrong name in certificate", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerFailures,
 		With:     wrongName,
 		Says:     "{member} did not accept a peer's certificate, because it was not valid for the name or address in the peer URL.",
 		Remedy:   []Step{addSubjectNames},
 	},
 	{
-		ID: "client-certificate-name", Rank: Client, Topic: certificates,
+		ID: "client-certificate-name", Label: "wrong name in certificate", Rank: Client, Topic: certificates,
 		Messages: slices.Concat(clientFailures, []Message{{"", "authentication handshake failed"}}),
 		With:     wrongName,
 		Says:     "A client did not accept the server's certificate, because it was not valid for the name or address in the URL.",
 		Remedy:   []Step{addSubjectNames},
 	},
 	{
-		ID: "peer-certificate-source", Rank: Blocking, Topic: certificates, Peers: Obstructed,
+		ID: "peer-certificate-source", Label: "wrong name in certificate", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: []Message{{"3.2-3.7", "rejected connection"}},
 		With:     wrongName,
 		Says:     "{member} rejected a connection, because the caller's certificate was not valid for the address that it came from.",
 		Remedy:   []Step{addSubjectNames},
 	},
 	{
-		ID: "peer-certificate-usage", Rank: Blocking, Topic: certificates, Peers: Obstructed,
+		ID: "peer-certificate-usage", Label: "wrong key usage", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerHandshakes,
 		With:     wrongUsage,
 		Says:     "A connection between members failed, because the key usage of a certificate did not allow it.",
 		Remedy:   []Step{allowBothUsages},
 	},
 	{
-		ID: "client-certificate-usage", Rank: Client, Topic: certificates,
+		ID: "client-certificate-usage", Label: "wrong key usage", Rank: Client, Topic: certificates,
 		Messages: clientHandshakes,
 		With:     wrongUsage,
 		Says:     "A client's connection failed, because the key usage of a certificate did not allow it.",
 		Remedy:   []Step{allowBothUsages},
 	},
 	{
-		ID: "certificate-usage", Rank: Blocking, Topic: certificates, Peers: Obstructed,
+		ID: "certificate-usage", Label: "wrong key usage", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: handshakes,
 		With:     wrongUsage,
 		Says:     "A connection failed, because the key usage of a certificate did not allow it.",
 		Remedy:   []Step{allowBothUsages},
 	},
 	{
-		ID: "peer-without-tls", Rank: Blocking, Topic: certificates, Peers: Obstructed,
+		ID: "peer-without-tls", Label: "TLS at one end only", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerHandshakes,
 		With:     withoutTLS,
 		Says:     "A connection between members failed, because only one end used TLS.",
 		Remedy:   []Step{useOneScheme},
 	},
 	{
-		ID: "client-without-tls", Rank: Client, Topic: certificates,
+		ID: "client-without-tls", Label: "TLS at one end only", Rank: Client, Topic: certificates,
 		Messages: clientHandshakes,
 		With:     withoutTLS,
 		Says:     "A client's connection failed, because only one end used TLS.",
 		Remedy:   []Step{useOneScheme},
 	},
 	{
-		ID: "connection-without-tls", Rank: Client, Topic: certificates,
+		ID: "connection-without-tls", Label: "TLS at one end only", Rank: Client, Topic: certificates,
 		Messages: handshakes,
 		With:     withoutTLS,
 		Says:     "A connection failed, because only one end used TLS.",
 		Remedy:   []Step{useOneScheme},
 	},
 	{
-		ID: "peer-certificate-missing", Rank: Blocking, Topic: certificates, Peers: Obstructed,
+		ID: "peer-certificate-missing", Label: "no certificate shown", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerHandshakes,
 		With:     noCertificate,
 		Says:     "A connection between members failed, because the caller showed no certificate.",
 		Remedy:   []Step{presentCertificate},
 	},
 	{
-		ID: "client-certificate-missing", Rank: Client, Topic: certificates,
+		ID: "client-certificate-missing", Label: "no certificate shown", Rank: Client, Topic: certificates,
 		Messages: clientHandshakes,
 		With:     noCertificate,
 		Says:     "A client's connection failed, because the caller showed no certificate.",
 		Remedy:   []Step{presentCertificate},
 	},
 	{
-		ID: "certificate-missing", Rank: Client, Topic: certificates,
+		ID: "certificate-missing", Label: "no certificate shown", Rank: Client, Topic: certificates,
 		Messages: handshakes,
 		With:     noCertificate,
 		Says:     "A connection failed, because the caller showed no certificate.",
 		Remedy:   []Step{presentCertificate},
 	},
 	{
-		ID: "peer-certificate-refused", Rank: Blocking, Topic: certificates, Peers: Obstructed,
+		ID: "peer-certificate-refused", Label: "certificate refused", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerHandshakes,
 		With:     badCertificate,
 		Says:     "A connection between members failed, because one end did not accept the other's certificate.",
 		Remedy:   []Step{inspectCertificate},
 	},
 	{
-		ID: "client-certificate-refused", Rank: Client, Topic: certificates,
+		ID: "client-certificate-refused", Label: "certificate refused", Rank: Client, Topic: certificates,
 		Messages: clientHandshakes,
 		With:     badCertificate,
 		Says:     "A client's connection failed, because one end did not accept the other's certificate.",
 		Remedy:   []Step{inspectCertificate},
 	},
 	{
-		ID: "certificate-refused", Rank: Degraded, Topic: certificates,
+		ID: "certificate-refused", Label: "certificate refused", Rank: Degraded, Topic: certificates,
 		Messages: handshakes,
 		With:     badCertificate,
 		Says:     "A connection failed, because one end did not accept the other's certificate.",
 		Remedy:   []Step{inspectCertificate},
 	},
 	{
-		ID: "certificate-not-allowed", Rank: Blocking, Topic: certificates, Peers: Obstructed,
+		ID: "certificate-not-allowed", Label: "certificate not allowed", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: []Message{{"3.2-3.7", "rejected connection"}},
 		With:     []string{"client certificate authentication failed", "CommonName authentication failed", "certificate serial"},
 		Says:     "{member} rejected a certificate whose name was not among the allowed ones, or that was revoked.",
-		Remedy:   []Step{{"Compare the certificate with the settings that restrict callers. They are --peer-cert-allowed-cn, the flags that end in -allowed-hostname, and those that end in -crl-file.", "op-guide/configuration/#security"}},
+		Remedy:   []Step{{Text: "Compare the certificate with the settings that restrict callers. They are `--peer-cert-allowed-cn`, the flags that end in `-allowed-hostname`, and those that end in `-crl-file`.", Docs: "op-guide/configuration/#security", General: "Compare the certificate with the settings that restrict callers."}},
 	},
 	{
-		ID: "tls-settings-differ", Rank: Client, Topic: certificates,
+		ID: "tls-settings-differ", Label: "TLS settings differ", Rank: Client, Topic: certificates,
 		Messages: []Message{{"3.2-3.7", "rejected connection"}},
 		With:     []string{"tls: no cipher suite supported", "unsupported versions", "unsupported SSLv2", "protocol version not supported"},
 		Says:     "{member} rejected a connection, because the two ends had no TLS version or cipher suite in common.",
-		Remedy:   []Step{{"Compare --tls-min-version and --cipher-suites with what the caller offers. The line has its address; it may only be a scanner.", "op-guide/configuration/#security"}},
+		Remedy:   []Step{{Text: "Compare `--tls-min-version` and `--cipher-suites` with what the caller offers. The line has its address; it may only be a scanner.", Docs: "op-guide/configuration/#security", General: "Compare the TLS versions and cipher suites of the two ends. The line has the caller's address; it may only be a scanner."}},
 	},
 	{
-		ID: "handshake-abandoned", Rank: Symptom,
+		ID: "handshake-abandoned", Label: "unfinished TLS handshake", Rank: Symptom,
 		Messages: []Message{{"3.2-3.7", "rejected connection"}},
 		With:     []string{"EOF", "connection reset by peer", "i/o timeout", "broken pipe"},
 		Says:     "A connection to {member} ended before the TLS handshake was over: a port check, or a client or peer that gave up.",
-		Remedy:   []Step{{"Check whose address the line has. If it is a load balancer or a TCP probe, the line is harmless, and asking /health over HTTP avoids it. If it is a client or a member, read its log.", "op-guide/monitoring/#health-check"}},
+		Remedy:   []Step{{Text: "Check whose address the line has. If it is a load balancer or a TCP probe, the line is harmless, and asking /health over HTTP avoids it. If it is a client or a member, read its log.", Docs: "op-guide/monitoring/#health-check", General: "Check whose address the line has. If it is a load balancer or a TCP probe, the line is harmless. If it is a client or a member, read its log."}},
 	},
 }

@@ -14,87 +14,93 @@ var clientFailures = slices.Concat(etcdctlFailures, []Message{{"3.3-3.7", "retry
 
 // These steps belong to several remedies.
 var (
-	checkEndpoints = Step{"Check the client's endpoints, and that etcd runs there. They must match --advertise-client-urls, with the right scheme. If etcd does not run, its own log says why.", "tasks/operator/how-to-check-cluster-status/"}
+	checkEndpoints = Step{Text: "Check the client's endpoints, and that etcd runs there. They must match `--advertise-client-urls`, with the right scheme. If etcd does not run, its own log says why.", Docs: "tasks/operator/how-to-check-cluster-status/", General: "Check the client's endpoints, and that the server runs there."}
 )
 
 // clientRows are about requests that etcd refuses. Clients print these errors too, so the sentences don't name the writer.
 var clientRows = []Row{
 	{
-		ID: "wrong-password", Rank: Client,
+		ID: "wrong-password", Label: "wrong password", Rank: Client,
 		Messages: []Message{
 			{"3.0-3.7", "authentication failed, invalid user ID or password"}, {"3.4-3.7", "invalid authentication was requested"},
 			{"3.1-3.4", "invalid authentication request to user"},
 		},
 		Says:   "A client gave a wrong user name or password.",
-		Remedy: []Step{{"Correct the client's user name and password. etcdctl takes them as --user NAME:PASSWORD.", "op-guide/authentication/rbac/#using-etcdctl-to-authenticate"}},
+		Remedy: []Step{{Text: "Correct the client's user name and password. `etcdctl` takes them as `--user NAME:PASSWORD`.", Docs: "op-guide/authentication/rbac/#using-etcdctl-to-authenticate", General: "Correct the client's user name and password."}},
 	},
 	{
-		ID: "no-user", Rank: Client,
+		ID: "no-user", Label: "request without a user", Rank: Client,
 		Messages: []Message{{"3.1-3.7", "etcdserver: user name is empty"}},
 		Says:     "A request named no user, although etcd required one.",
-		Remedy:   []Step{{"Give the client a user. With authentication on, each request needs a password, or a client certificate whose common name is a user.", "op-guide/authentication/rbac/#using-etcdctl-to-authenticate"}},
+		Neutral:  "A request named no user, although one was required.",
+		Remedy:   []Step{{Text: "Give the client a user. With authentication on, each request needs a password, or a client certificate whose common name is a user.", Docs: "op-guide/authentication/rbac/#using-etcdctl-to-authenticate", General: "Give the client a user."}},
 	},
 	{
-		ID: "token-invalid", Rank: Client,
+		ID: "token-invalid", Label: "invalid token", Rank: Client,
 		Messages: []Message{{"3.0-3.7", "invalid auth token"}, {"3.4-3.7", "failed to parse a JWT token"}, {"3.4-3.7", "revision of auth store is old"}},
 		Says:     "A client's token had expired or was not valid.",
-		Remedy:   []Step{{"Let the client log in again when its token is refused. By default, tokens expire after five idle minutes (--auth-token-ttl), and a member forgets them when it restarts.", "op-guide/configuration/#auth"}},
+		Remedy:   []Step{{Text: "Let the client log in again when its token is refused. By default, tokens expire after five idle minutes (`--auth-token-ttl`), and a member forgets them when it restarts.", Docs: "op-guide/configuration/#auth", General: "Let the client log in again when its token is refused."}},
 	},
 	{
-		ID: "not-authorised", Rank: Client,
+		ID: "not-authorised", Label: "request not permitted", Rank: Client,
 		Messages: []Message{{"3.0-3.7", "etcdserver: permission denied"}, {"3.0-3.7", "auth: permission denied"}},
 		Says:     "A user lacked the permission for a request.",
-		Remedy:   []Step{{"Grant the permission to one of the user's roles. etcdctl user get and etcdctl role get show what it has.", "op-guide/authentication/rbac/#working-with-roles"}},
+		Remedy:   []Step{{Text: "Grant the permission to one of the user's roles. `etcdctl user get` and `etcdctl role get` show what it has.", Docs: "op-guide/authentication/rbac/#working-with-roles", General: "Grant the permission to one of the user's roles."}},
 	},
 	{
-		ID: "request-too-large", Rank: Client,
+		ID: "request-too-large", Label: "request too large", Rank: Client,
 		Messages: []Message{{"3.0-3.7", "etcdserver: request is too large"}, {"3.0-3.7", "too many operations in txn request"}},
 		Says:     "A request was refused, because it was too large.",
-		Remedy:   []Step{{"Send smaller requests. By default, one may have 1.5 MiB (--max-request-bytes) and 128 operations (--max-txn-ops). Higher limits can slow down other requests.", "dev-guide/limit/#request-size-limit"}},
+		Remedy:   []Step{{Text: "Send smaller requests. By default, one may have 1.5 MiB (`--max-request-bytes`) and 128 operations (`--max-txn-ops`). Higher limits can slow down other requests.", Docs: "dev-guide/limit/#request-size-limit", General: "Send smaller requests."}},
 	},
 	{
-		ID: "message-too-large", Rank: Client,
+		ID: "message-too-large", Label: "message too large", Rank: Client,
 		Messages: clientFailures,
 		With:     []string{"message larger than max"},
 		Says:     "A request or its answer was larger than gRPC allowed.",
-		Remedy:   []Step{{"Send less in one request, and read ranges in pages. The limits are etcd's --max-request-bytes and the client's MaxCallSendMsgSize and MaxCallRecvMsgSize.", "dev-guide/limit/#request-size-limit"}},
+		Remedy:   []Step{{Text: "Send less in one request, and read ranges in pages. The limits are etcd's `--max-request-bytes` and the client's MaxCallSendMsgSize and MaxCallRecvMsgSize.", Docs: "dev-guide/limit/#request-size-limit", General: "Send less in one request, and read ranges in pages."}},
 	},
 	{
-		ID: "revision-compacted", Rank: Client,
+		ID: "revision-compacted", Label: "compacted revision", Rank: Client,
 		Messages: []Message{{"3.0-3.7", "required revision has been compacted"}},
 		Says:     "A request asked for a revision that etcd had already compacted.",
-		Remedy:   []Step{{"Let the client read the current state, and watch from there. Kubernetes does so by itself. If clients need more history, raise --auto-compaction-retention.", "op-guide/maintenance/#auto-compaction"}},
+		Neutral:  "A request asked for a revision that had already been compacted.",
+		Remedy:   []Step{{Text: "Let the client read the current state, and watch from there. Kubernetes does so by itself. If clients need more history, raise `--auto-compaction-retention`.", Docs: "op-guide/maintenance/#auto-compaction", General: "Let the client read the current state, and watch from there."}},
 	},
 	{
-		ID: "future-revision", Rank: Client,
+		ID: "future-revision", Label: "future revision", Rank: Client,
 		Messages: []Message{{"3.0-3.7", "required revision is a future revision"}},
 		Says:     "A request asked for a revision that the member had not reached.",
-		Remedy:   []Step{{"Compare the revisions of the members. etcdctl endpoint status -w json shows them. If the cluster was set back to a snapshot, restart the clients that remember later revisions.", "op-guide/recovery/#revision-difference"}},
+		Remedy:   []Step{{Text: "Compare the revisions of the members. `etcdctl endpoint status -w json` shows them. If the cluster was rolled back to a snapshot, restart the clients that remember later revisions.", Docs: "op-guide/recovery/#revision-difference"}},
 	},
 	{
-		ID: "lease-not-found", Rank: Client,
+		ID: "lease-not-found", Label: "lease not found", Rank: Client,
 		Messages: []Message{{"3.0-3.7", "lease not found"}},
 		Says:     "A request named a lease that had expired, was revoked or never existed.",
-		Remedy:   []Step{{"Let the client get a new lease. If this is frequent, use a longer TTL, and check whether slow requests delay the renewals.", "learning/api/#lease-api"}},
+		Remedy:   []Step{{Text: "Let the client get a new lease. If this is frequent, use a longer TTL, and check whether slow requests delay the renewals.", Docs: "learning/api/#lease-api", General: AsItIs}},
 	},
 	{
-		ID: "client-cannot-connect", Rank: Client,
+		ID: "client-cannot-connect", Label: "client cannot connect", Rank: Client,
 		Messages: clientFailures,
 		With:     []string{"connection refused", "no route to host", "no such host", "actively refused", "Error while dialing"},
 		Says:     "A client could not connect to etcd.",
+		Neutral:  "A client could not connect to its server.",
 		Remedy:   []Step{checkEndpoints},
 	},
 	{
-		ID: "gateway-cannot-connect", Rank: Symptom,
+		ID: "gateway-cannot-connect", Label: "gRPC connection failed", Rank: Symptom,
 		Messages: []Message{{"", "addrConn.<*>Transport failed to"}},
 		Says:     "A gRPC client could not connect, probably etcd's own HTTP gateway, which calls the member itself.",
-		Remedy:   []Step{{"Read the error and the address in the line. While etcd stops, it is harmless. Otherwise that address must be reachable from the member's own host, and with TLS its certificate must also be valid for a client.", "dev-guide/api_grpc_gateway/"}},
+		Neutral:  "A gRPC client could not connect.",
+		Guess:    true,
+		Remedy:   []Step{{Text: "Read the error and the address in the line. While etcd stops, it is harmless. Otherwise that address must be reachable from the member's own host, and with TLS its certificate must also be valid for a client.", Docs: "dev-guide/api_grpc_gateway/", General: "Read the error and the address in the line."}},
 	},
 	{
-		ID: "client-connection-closed", Rank: Client,
+		ID: "client-connection-closed", Label: "client connection closed", Rank: Client,
 		Messages: clientFailures,
 		With:     []string{"error reading server preface", "connection closed"},
 		Says:     "A client's connection closed at once, probably because only one end used TLS.",
+		Guess:    true,
 		Remedy:   []Step{useOneScheme, presentCertificate},
 	},
 }

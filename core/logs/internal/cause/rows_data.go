@@ -11,20 +11,20 @@ var alarms = []Message{
 
 // These steps belong to several remedies.
 var (
-	backUp              = Step{"Make a backup first. The next steps can destroy data, so save a snapshot of a member that works (etcdctl snapshot save), and copy each data folder before you change it.", "op-guide/maintenance/#snapshot-backup"}
-	ReplaceMember       = Step{"Replace the member, if the others have a majority. Stop it, remove it (etcdctl member remove), empty its data folder, add it again (etcdctl member add), and start it with --initial-cluster-state=existing.", "op-guide/runtime-configuration/#replace-a-failed-machine"}
-	RestoreCluster      = Step{"Restore the cluster if no majority can run, or there is no other member. Stop all members, and run etcdutl snapshot restore (etcdctl before 3.5) for each, with the same snapshot. Later writes are lost. Without a snapshot, try an intact member/snap/db with --skip-hash-check.", "op-guide/recovery/#restoring-a-cluster"}
-	findDifferingMember = Step{"Find the member whose data differs. Compare etcdctl endpoint hashkv --cluster at one revision (--rev).", "op-guide/data_corruption/"}
-	disarmAfterRepair   = Step{"Clear the alarm after the repair. Run etcdctl alarm disarm.", "op-guide/data_corruption/#restoring-a-corrupted-member"}
-	backUpHistory       = Step{"Make a backup first. Compaction destroys the old versions of all keys, so save a snapshot (etcdctl snapshot save).", "op-guide/maintenance/#snapshot-backup"}
-	freeQuota           = Step{"Compact, defragment, and clear the alarm. Run etcdctl compact with the revision from etcdctl endpoint status -w json, then etcdctl defrag on one member at a time, then etcdctl alarm disarm.", "op-guide/maintenance/#space-quota"}
-	keepQuota           = Step{"Keep the database from filling up again. Set --auto-compaction-retention, unless Kubernetes compacts for you. If the current keys fill it, raise --quota-backend-bytes.", "op-guide/maintenance/#auto-compaction"}
+	backUp              = Step{Text: "Make a backup first. The next steps can destroy data, so save a snapshot of a member that works (`etcdctl snapshot save`), and copy each data folder before you change it.", Docs: "op-guide/maintenance/#snapshot-backup", General: "Make a backup first. A repair can destroy data, so copy each data folder before you change it."}
+	ReplaceMember       = Step{Text: "Replace the member, if the others have a majority. Stop it, remove it (`etcdctl member remove`), empty its data folder, add it again (`etcdctl member add`), and start it with `--initial-cluster-state=existing`.", Docs: "op-guide/runtime-configuration/#replace-a-failed-machine", Destroys: true, General: "Follow the program's own procedure for replacing a member. Start no member with an emptied or older data folder under its old identity. If no majority can run, use the procedure for disaster recovery."}
+	RestoreCluster      = Step{Text: "Restore the cluster if no majority can run, or there is no other member. Stop all members, and run `etcdutl snapshot restore` (`etcdctl` before 3.5) for each, with the same snapshot. Later writes are lost. Without a snapshot, try an intact `member/snap/db` with `--skip-hash-check`.", Docs: "op-guide/recovery/#restoring-a-cluster", Destroys: true}
+	findDifferingMember = Step{Text: "Find the member whose data differs. Compare `etcdctl endpoint hashkv --cluster` at one revision (`--rev`).", Docs: "op-guide/data_corruption/"}
+	disarmAfterRepair   = Step{Text: "Clear the alarm after the repair. Run `etcdctl alarm disarm`.", Docs: "op-guide/data_corruption/#restoring-a-corrupted-member"}
+	backUpHistory       = Step{Text: "Make a backup first. Compaction destroys the old versions of all keys, so save a snapshot (`etcdctl snapshot save`).", Docs: "op-guide/maintenance/#snapshot-backup", General: "Make a backup first. Making room in the database can destroy data."}
+	freeQuota           = Step{Text: "Compact, defragment, and clear the alarm. Run `etcdctl compact` with the revision from `etcdctl endpoint status -w json`, then `etcdctl defrag` on one member at a time, then `etcdctl alarm disarm`.", Docs: "op-guide/maintenance/#space-quota", Destroys: true, General: "Follow the program's own procedure for a full database. Writes fail until there is room and the alarm is cleared."}
+	keepQuota           = Step{Text: "Keep the database from filling up again. Set `--auto-compaction-retention`, unless Kubernetes compacts for you. If the current keys fill it, raise `--quota-backend-bytes`.", Docs: "op-guide/maintenance/#auto-compaction"}
 )
 
 // dataRows are about the files of a member.
 var dataRows = []Row{
 	{
-		ID: "wal-damaged", Rank: Fatal, Topic: files,
+		ID: "wal-damaged", Label: "damaged WAL", Rank: Fatal, Topic: files,
 		Messages: []Message{
 			{"3.0-3.7", "walpb: crc mismatch"}, {"3.0-3.5", "wal: crc mismatch"}, {"3.2-3.7", "max entry size limit exceeded"},
 			{"3.2-3.7", "wal: slice bounds out of range"}, {"3.0-3.7", "wal: conflicting metadata found"}, {"3.0-3.7", "unexpected block type"},
@@ -36,7 +36,7 @@ var dataRows = []Row{
 		Remedy: []Step{backUp, ReplaceMember, RestoreCluster},
 	},
 	{
-		ID: "wal-missing", Rank: Fatal, Topic: files,
+		ID: "wal-missing", Label: "incomplete WAL", Rank: Fatal, Topic: files,
 		Messages: []Message{
 			{"3.0-3.7", "wal: file not found"}, {"3.0-3.7", "wal: snapshot not found"}, {"3.0-3.7", "wal: snapshot mismatch"},
 			{"3.6-3.7", "wal: file sequence numbers"},
@@ -45,7 +45,7 @@ var dataRows = []Row{
 		Remedy: []Step{backUp, ReplaceMember, RestoreCluster},
 	},
 	{
-		ID: "database-missing", Rank: Fatal, Topic: files,
+		ID: "database-missing", Label: "missing database", Rank: Fatal, Topic: files,
 		Messages: []Message{
 			{"3.4-3.7", "failed to recover v3 backend from snapshot"}, {"3.4-3.7", "failed to find [SNAPSHOT-INDEX].snap.db"},
 			{"3.4-3.7", "failed to find database snapshot file"}, {"3.1-3.4", "recovering backend from snapshot error"},
@@ -55,7 +55,7 @@ var dataRows = []Row{
 		Remedy: []Step{backUp, ReplaceMember, RestoreCluster},
 	},
 	{
-		ID: "database-damaged", Rank: Fatal, Topic: files,
+		ID: "database-damaged", Label: "damaged database", Rank: Fatal, Topic: files,
 		Messages: []Message{
 			{"3.1-3.7", "freepages: failed to get all reachable pages"}, {"3.1-3.7", "invalid freelist page"}, {"3.0-3.7", "invalid page type"},
 			{"3.0-3.7", "page <*> already freed"}, {"3.4-3.7", "Page expected to be"}, {"3.4-3.7", "has unexpected type/flags"},
@@ -67,7 +67,7 @@ var dataRows = []Row{
 		Remedy: []Step{backUp, ReplaceMember, RestoreCluster},
 	},
 	{
-		ID: "database-unreadable", Rank: Fatal, Topic: files,
+		ID: "database-unreadable", Label: "damaged database", Rank: Fatal, Topic: files,
 		Messages: []Message{
 			{"3.4-3.7", "failed to open database"}, {"3.0-3.4", "cannot open database at"}, {"3.6-3.7", "both meta pages are invalid"},
 			{"3.6-3.7", "failed to map db file"}, {"3.6-3.7", "Opening bbolt db (<*>) failed"},
@@ -77,42 +77,45 @@ var dataRows = []Row{
 		Remedy: []Step{backUp, ReplaceMember, RestoreCluster},
 	},
 	{
-		ID: "database-not-opened", Rank: Fatal, Topic: files,
+		ID: "database-not-opened", Label: "cannot open database", Rank: Fatal, Topic: files,
 		Messages: []Message{{"3.4-3.7", "failed to open database"}, {"3.0-3.4", "cannot open database at"}},
 		Says:     "{member} could not open the database file.",
-		Remedy:   []Step{{"Read the error in the line before the panic, or at its end. It says whether member/snap/db is damaged, or whether permissions, space or memory are lacking.", "learning/persistent-storage-files/"}},
+		Remedy:   []Step{{Text: "Read the error in the line before the panic, or at its end. It says whether `member/snap/db` is damaged, or whether permissions, space or memory are lacking.", Docs: "learning/persistent-storage-files/", General: "Read the error in the line before the panic, or at its end."}},
 	},
 	{
-		ID: "data-undecodable", Rank: Fatal, Topic: files,
+		ID: "data-undecodable", Label: "unreadable data", Rank: Fatal, Topic: files,
 		Messages: []Message{{"3.0-3.7", "unmarshal should never fail"}},
 		Says:     "{member} crashed on data that it could not decode, probably because that was damaged or from an incompatible release.",
+		Guess:    true,
 		Remedy: []Step{
 			backUp,
-			{"Go back to the previous release, if this began with an upgrade. Then upgrade by one minor release at a time.", "upgrades/upgrading-etcd/"},
+			{Text: "Go back to the previous release, if this began with an upgrade. Then upgrade by one minor release at a time.", Docs: "upgrades/upgrading-etcd/"},
 			ReplaceMember,
 			RestoreCluster,
 		},
 	},
 	{
-		ID: "memory-fault", Rank: Fatal, Topic: files,
+		ID: "memory-fault", Label: "memory fault", Rank: Fatal, Topic: files,
 		Messages: []Message{{"", "unexpected fault address"}},
 		Says:     "{member} crashed on a memory fault, which usually means a damaged or shortened database file.",
 		Remedy:   []Step{backUp, ReplaceMember, RestoreCluster},
 	},
 	{
-		ID: "wal-empty", Rank: Fatal, Topic: files,
+		ID: "wal-empty", Label: "no member id", Rank: Fatal, Topic: files,
 		Messages: []Message{{"3.0-3.7", "cannot use none as id"}},
 		Says:     "{member} found no member id at the start, probably because the write-ahead log was empty.",
+		Guess:    true,
 		Remedy:   []Step{backUp, ReplaceMember, RestoreCluster},
 	},
 	{
-		ID: "raft-log-lost", Rank: Fatal, Topic: files,
+		ID: "raft-log-lost", Label: "lost log entries", Rank: Fatal, Topic: files,
 		Messages: []Message{{"3.0-3.7", "tocommit(<*>) is out of range [lastIndex("}},
-		Says:     "{member} crashed after losing log entries that the leader counted on, probably because the data folder was wiped or set back.",
+		Says:     "{member} crashed after losing log entries that the leader counted on, probably because the data folder was wiped or rolled back.",
+		Guess:    true,
 		Remedy:   []Step{backUp, ReplaceMember, RestoreCluster},
 	},
 	{
-		ID: "raft-state-inconsistent", Rank: Fatal, Topic: files,
+		ID: "raft-state-inconsistent", Label: "inconsistent data", Rank: Fatal, Topic: files,
 		Messages: []Message{
 			{"3.0-3.7", "state.commit <*> is out of range"}, {"3.0-3.7", "applied(<*>) is out of range"}, {"3.0-3.7", "missing log entry [last"},
 			{"3.0-3.7", "conflict with committed entry"}, {"3.4-3.7", "unexpected committed entry index"},
@@ -122,16 +125,16 @@ var dataRows = []Row{
 		Remedy: []Step{backUp, ReplaceMember, RestoreCluster},
 	},
 	{
-		ID: "snapshot-damaged", Rank: Degraded, Topic: files,
+		ID: "snapshot-damaged", Label: "damaged snapshot", Rank: Degraded, Topic: files,
 		Messages: []Message{
 			{"3.4-3.7", "snap file is corrupt"}, {"3.4-3.7", "failed to read empty snapshot file"}, {"3.0-3.7", "snap: crc mismatch"},
 			{"3.0-3.7", "snap: empty snapshot"}, {"3.0-3.4", "corrupted snapshot file"},
 		},
 		Says:   "{member} found a damaged snapshot file.",
-		Remedy: []Step{{"Check that {member} started all the same. etcd sets the file aside and tries an older one. Look for disk errors (dmesg), and for a power failure before the start.", "op-guide/data_corruption/"}},
+		Remedy: []Step{{Text: "Check that {member} started all the same. etcd sets the file aside and tries an older one. Look for disk errors (`dmesg`), and for a power failure before the start.", Docs: "op-guide/data_corruption/", General: "Check that {member} started all the same. Look for disk errors (`dmesg`), and for a power failure before the start."}},
 	},
 	{
-		ID: "data-differs", Rank: Blocking, Topic: corruption,
+		ID: "data-differs", Label: "members' data differs", Rank: Blocking, Topic: corruption,
 		Messages: []Message{
 			{"3.3-3.7", "etcdserver: corrupt cluster"}, {"3.3-3.7", "found data inconsistency with peers"},
 			{"3.4-3.7", "found different hash values from remote peer"}, {"3.4-3.7", "found hash mismatch"},
@@ -142,32 +145,35 @@ var dataRows = []Row{
 		Remedy: []Step{backUp, findDifferingMember, ReplaceMember, RestoreCluster, disarmAfterRepair},
 	},
 	{
-		ID: "corruption-alarm", Rank: Blocking, Topic: corruption,
+		ID: "corruption-alarm", Label: "CORRUPT alarm", Rank: Blocking, Topic: corruption,
 		Messages: slices.Concat(alarms, []Message{{"3.4-3.7", "Health check error"}}),
 		With:     []string{"CORRUPT"},
 		Says:     "The alarm CORRUPT was on: etcd had found that the members' data differed.",
+		Neutral:  "The alarm CORRUPT was on: a check had found that the members' data differed.",
 		Remedy:   []Step{backUp, findDifferingMember, ReplaceMember, RestoreCluster, disarmAfterRepair},
 	},
 	{
-		ID: "database-full", Rank: Blocking, Topic: quota,
+		ID: "database-full", Label: "database full", Rank: Blocking, Topic: quota,
 		Messages: slices.Concat(alarms, []Message{
 			{"3.0-3.7", "etcdserver: no space"}, {"3.0-3.7", "mvcc: database space exceeded"}, {"3.0-3.7", "message exceeded backend quota"},
 		}),
-		With:   []string{"NOSPACE", "etcdserver: no space", "database space exceeded", "exceeded backend quota"},
-		Says:   "The database reached its quota, so etcd refused writes.",
-		Remedy: []Step{backUpHistory, freeQuota, keepQuota},
+		With:    []string{"NOSPACE", "etcdserver: no space", "database space exceeded", "exceeded backend quota"},
+		Says:    "The database reached its quota, so etcd refused writes.",
+		Neutral: "The database reached its quota, so writes were refused.",
+		Remedy:  []Step{backUpHistory, freeQuota, keepQuota},
 	},
 	{
-		ID: "space-alarm-cleared", Rank: Symptom, Topic: quota, Info: true, Ends: true,
+		ID: "space-alarm-cleared", Label: "NOSPACE alarm cleared", Rank: Symptom, Topic: quota, Info: true, Ends: true,
 		Messages: []Message{{"3.0-3.5", "alarm disarmed"}},
 		With:     []string{"NOSPACE"},
 		Says:     "Somebody cleared the alarm NOSPACE.",
 		Remedy:   []Step{keepQuota},
 	},
 	{
-		ID: "alarm", Rank: Symptom,
+		ID: "alarm", Label: "alarm", Rank: Symptom,
 		Messages: alarms,
 		Says:     "One of the alarms of etcd was on.",
-		Remedy:   []Step{{"Find out which alarm is on. Run etcdctl alarm list: NOSPACE means that the database reached its quota, and CORRUPT that the data of the members differs.", "op-guide/maintenance/#space-quota"}},
+		Neutral:  "An alarm was on.",
+		Remedy:   []Step{{Text: "Find out which alarm is on. Run `etcdctl alarm list`: NOSPACE means that the database reached its quota, and CORRUPT that the data of the members differs.", Docs: "op-guide/maintenance/#space-quota"}},
 	},
 }

@@ -2,28 +2,28 @@ package cause
 
 // These steps belong to several remedies.
 var (
-	checkDisk      = Step{"Check the disk of {member}. The 99th percentile of etcd_disk_wal_fsync_duration_seconds should be below 10 ms. If it is not, give etcd an SSD of its own.", "op-guide/hardware/#disks"}
-	checkProcessor = Step{"Check that etcd gets enough processor time. Look for CPU throttling, swapping and busy neighbours on the host.", "tuning/#cpu"}
-	checkReceiver  = Step{"Check that the receiver runs and has room for a copy of the database. The leader tries again by itself.", "tuning/#snapshots"}
-	checkBandwidth = Step{"Check the network between the members. Look at etcd_network_peer_round_trip_time_seconds, and for lost packets or a full link.", "tuning/#network"}
+	checkDisk      = Step{Text: "Check the disk of {member}. The 99th percentile of `etcd_disk_wal_fsync_duration_seconds` should be below 10 ms. If it is not, give etcd an SSD of its own.", Docs: "op-guide/hardware/#disks", General: "Check the disk of {member}. `iostat -x` shows how long its writes take."}
+	checkProcessor = Step{Text: "Check that etcd gets enough processor time. Look for CPU throttling, swapping and busy neighbours on the host.", Docs: "tuning/#cpu", General: "Check that the process gets enough processor time. Look for CPU throttling, swapping and busy neighbours on the host."}
+	checkReceiver  = Step{Text: "Check that the receiver runs and has room for a copy of the database. The leader tries again by itself.", Docs: "tuning/#snapshots", General: AsItIs}
+	checkBandwidth = Step{Text: "Check the network between the members. Look at `etcd_network_peer_round_trip_time_seconds`, and for lost packets or a full link.", Docs: "tuning/#network", General: "Check the network between the members. Look for lost packets or a full link."}
 )
 
 // loadRows are about slow disks, processors and networks.
 var loadRows = []Row{
 	{
-		ID: "slow-disk", Rank: Degraded, Topic: Load,
+		ID: SlowDisk, Label: "slow disk", Rank: Degraded, Topic: Load,
 		Messages: []Message{{"3.4-3.7", "slow fdatasync"}, {"3.0-3.4", "sync duration of <took>, expected less than"}},
 		Says:     "The disk of {member} was slow: one write took {took}.",
 		Remedy:   []Step{checkDisk},
 	},
 	{
-		ID: "late-heartbeat", Rank: Degraded, Topic: Load,
+		ID: "late-heartbeat", Label: "late heartbeats", Rank: Degraded, Topic: Load,
 		Messages: []Message{{"3.0-3.7", "failed to send out heartbeat on time"}},
 		Says:     "{member} sent heartbeats late, which usually means a slow disk or too little processor time.",
 		Remedy:   []Step{checkDisk, checkProcessor},
 	},
 	{
-		ID: "slow-requests", Rank: Degraded, Topic: Load,
+		ID: SlowRequests, Label: "slow requests", Rank: Degraded, Topic: Load,
 		Messages: []Message{
 			{"3.4-3.7", "apply request took too long"}, {"3.1-3.4", "took too long (<took>) to execute"},
 			{"3.0", "apply entries took too long [<took> for"},
@@ -33,44 +33,46 @@ var loadRows = []Row{
 		Remedy: []Step{
 			checkDisk,
 			checkProcessor,
-			{"Look for requests that read many keys. The slow lines name the keys and the size of the answer.", "faq/#what-does-the-etcd-warning-apply-entries-took-too-long-mean"},
+			{Text: "Look for requests that read many keys. The slow lines name the keys and the size of the answer.", Docs: "faq/#what-does-the-etcd-warning-apply-entries-took-too-long-mean", General: AsItIs},
 		},
 	},
 	{
-		ID: "raft-stalled", Rank: Degraded, Topic: Load,
+		ID: "raft-stalled", Label: "blocked Raft loop", Rank: Degraded, Topic: Load,
 		Messages: []Message{{"3.0-3.7", "A tick missed to fire"}},
 		Says:     "The Raft loop of {member} was blocked for many heartbeat intervals.",
 		Remedy:   []Step{checkDisk, checkProcessor},
 	},
 	{
-		ID: "too-many-requests", Rank: Degraded, Topic: Load,
+		ID: "too-many-requests", Label: "too many requests", Rank: Degraded, Topic: Load,
 		Messages: []Message{{"3.1-3.7", "etcdserver: too many requests"}},
 		Says:     "Requests were refused, because etcd was far behind with applying earlier ones.",
-		Remedy:   []Step{{"Send fewer writes, and check the disks. The gap between etcd_server_proposals_committed_total and etcd_server_proposals_applied_total shows the backlog.", "metrics/#server"}},
+		Neutral:  "Requests were refused, because a member was far behind with applying earlier ones.",
+		Remedy:   []Step{{Text: "Send fewer writes, and check the disks. The gap between `etcd_server_proposals_committed_total` and `etcd_server_proposals_applied_total` shows the backlog.", Docs: "metrics/#server", General: "Send fewer writes, and check the disks."}},
 	},
 	{
-		ID: "receive-buffer-full", Rank: Degraded, Topic: Load,
+		ID: "receive-buffer-full", Label: "receive buffer full", Rank: Degraded, Topic: Load,
 		Messages: []Message{{"3.0-3.7", "since receiving buffer is full"}},
 		Says:     "{member} dropped messages, because they came faster than etcd could handle them.",
+		Neutral:  "{member} dropped messages, because they came faster than they could be handled.",
 		Remedy:   []Step{checkDisk, checkProcessor},
 	},
 	{
-		ID: "send-buffer-full", Rank: Symptom,
+		ID: "send-buffer-full", Label: "send buffer full", Rank: Symptom,
 		Messages: []Message{{"3.0-3.7", "sending buffer is full"}},
 		Says:     "{member} dropped messages to {peer}, because the peer was down or slow, or the network was.",
 		Remedy: []Step{
-			{"Check that {peer} runs and keeps up. etcdctl endpoint status --cluster shows how far each member is.", "tuning/#network"},
+			{Text: "Check that {peer} runs and keeps up. `etcdctl endpoint status --cluster` shows how far each member is.", Docs: "tuning/#network", General: "Check that {peer} runs and keeps up."},
 			checkBandwidth,
 		},
 	},
 	{
-		ID: "slow-snapshot", Rank: Degraded, Topic: Load,
+		ID: "slow-snapshot", Label: "slow snapshot transfer", Rank: Degraded, Topic: Load,
 		Messages: []Message{{"3.4-3.7", "snapshotting taking too long to transfer"}, {"3.2-3.4", "snapshotting is taking more than"}},
 		Says:     "{member} took unusually long to send a snapshot.",
 		Remedy:   []Step{checkBandwidth, checkDisk},
 	},
 	{
-		ID: "snapshot-failed", Rank: Degraded,
+		ID: "snapshot-failed", Label: "snapshot transfer failed", Rank: Degraded,
 		Messages: []Message{
 			{"3.4-3.7", "failed to send database snapshot"}, {"3.0-3.4", "database snapshot [index: <*>, to: <peer>] failed to be sent out"},
 			{"3.4-3.7", "failed to save incoming database snapshot"},
@@ -79,7 +81,7 @@ var loadRows = []Row{
 		Remedy: []Step{checkReceiver, checkBandwidth},
 	},
 	{
-		ID: "snapshot-repeated", Rank: Symptom, Info: true,
+		ID: "snapshot-repeated", Label: "snapshot not sent", Rank: Symptom, Info: true,
 		Messages: []Message{{"3.0-3.7", "snapshot failed, resumed sending replication messages to <peer> ["}},
 		Says:     "The leader could not send a snapshot to {peer}, which was too far behind for the log.",
 		Remedy:   []Step{checkReceiver, checkBandwidth},

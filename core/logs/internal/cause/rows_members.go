@@ -2,45 +2,45 @@ package cause
 
 // These steps belong to several remedies.
 var (
-	compareMembers = Step{"Compare --initial-cluster with etcdctl member list. A new member must first be added (etcdctl member add), and then started with exactly the values that this command prints.", "op-guide/runtime-configuration/#error-cases-when-adding-members"}
+	compareMembers = Step{Text: "Compare `--initial-cluster` with `etcdctl member list`. A new member must first be added (`etcdctl member add`), and then started with exactly the values that this command prints.", Docs: "op-guide/runtime-configuration/#error-cases-when-adding-members"}
 )
 
 // memberRows are about joining a cluster, and about changes of its membership.
 var memberRows = []Row{
 	{
-		ID: "member-removed", Rank: Fatal, Topic: removal,
+		ID: MemberRemoved, Label: "removed from the cluster", Rank: Fatal, Topic: removal,
 		Messages: []Message{
 			{"3.0-3.7", "the member has been permanently removed from the cluster"}, {"3.0-3.7", "data-dir used by this member must be removed"},
 		},
 		Says: "{member} had been removed from the cluster, and so could not go on.",
 		Remedy: []Step{
 			backUp,
-			{"Add the member again if it should be back. Empty its data folder, run etcdctl member add on a member that works, and start it with --initial-cluster-state=existing. Otherwise disable its service.", "op-guide/runtime-configuration/#add-a-new-member"},
+			{Text: "Add the member again if it should be back. Empty its data folder, run `etcdctl member add` on a member that works, and start it with `--initial-cluster-state=existing`. Otherwise disable its service.", Docs: "op-guide/runtime-configuration/#add-a-new-member", Destroys: true},
 		},
 	},
 	{
-		ID: "removed-peer-calls", Rank: Degraded, Topic: removal,
+		ID: "removed-peer-calls", Label: "call from removed member", Rank: Degraded, Topic: removal,
 		Messages: []Message{
 			{"3.4-3.7", "rejected stream from remote peer because it was removed"},
 			{"3.0-3.4", "rejected the stream from peer <peer> since it was removed"}, {"3.4-3.7", "rejected Raft message from removed member"},
 			{"3.0-3.4", "reject message from removed member"},
 		},
 		Says:   "{member} turned away a member that had been removed from the cluster.",
-		Remedy: []Step{{"Stop the removed member if it keeps calling. It cannot come back under its old id, only as a new member. A few such lines right after a removal are harmless.", "op-guide/runtime-configuration/#remove-a-member"}},
+		Remedy: []Step{{Text: "Stop the removed member if it keeps calling. It cannot come back under its old id, only as a new member. A few such lines right after a removal are harmless.", Docs: "op-guide/runtime-configuration/#remove-a-member", General: "Stop the removed member if it keeps calling."}},
 	},
 	{
-		ID: "already-bootstrapped", Rank: Fatal,
+		ID: "already-bootstrapped", Label: "started without data", Rank: Fatal,
 		Messages: []Message{{"3.0-3.7", "member <*> has already been bootstrapped"}},
 		Says:     "{member} started without data, although the cluster already knew a member with that id.",
 		Remedy: []Step{
 			backUp,
-			{"Check --data-dir and its volume. If the old data is only in another place, point etcd at it and start again.", "op-guide/configuration/#member"},
+			{Text: "Check `--data-dir` and its volume. If the old data is only in another place, point etcd at it and start again.", Docs: "op-guide/configuration/#member", General: "Check the data folder and its volume. If the old data is only in another place, point the member at it and start again."},
 			ReplaceMember,
 			RestoreCluster,
 		},
 	},
 	{
-		ID: "cluster-id-mismatch", Rank: Blocking, Peers: Obstructed,
+		ID: ClusterIDMismatch, Label: "cluster ids differ", Rank: Blocking, Peers: Obstructed,
 		Messages: []Message{
 			{"3.0-3.7", "request cluster ID mismatch"}, {"3.0-3.7", "request sent was ignored<*>cluster ID mismatch"},
 			{"3.0-3.7", "cluster ID mismatch"},
@@ -48,46 +48,49 @@ var memberRows = []Row{
 		Says: "Members of two different clusters tried to talk to each other: their cluster ids differed.",
 		Remedy: []Step{
 			backUp,
-			{"Find the member with the other cluster id. Compare etcdctl endpoint status -w json of each. Usually one lost its data and founded a cluster of its own, or one of an old cluster still runs: stop that.", "faq/#what-does-the-etcd-warning-request-ignored-cluster-id-mismatch-mean"},
+			{Text: "Find the member with the other cluster id. Compare `etcdctl endpoint status -w json` of each. Usually one lost its data and founded a cluster of its own, or one of an old cluster still runs: stop that.", Docs: "faq/#what-does-the-etcd-warning-request-ignored-cluster-id-mismatch-mean", General: "Find the member with the other cluster id. Usually one lost its data and founded a cluster of its own, or one of an old cluster still runs."},
 			ReplaceMember,
 			RestoreCluster,
 		},
 	},
 	{
-		ID: "member-count-unequal", Rank: Fatal,
+		ID: "member-count-unequal", Label: "member count differs", Rank: Fatal,
 		Messages: []Message{{"3.0-3.7", "member count is unequal"}},
-		Says:     "{member} could not join, because --initial-cluster listed more or fewer members than the cluster had.",
+		Says:     "{member} could not join, because `--initial-cluster` listed more or fewer members than the cluster had.",
+		Neutral:  "{member} could not join, because the settings listed more or fewer members than the cluster had.",
 		Remedy:   []Step{compareMembers},
 	},
 	{
-		ID: "peer-urls-differ", Rank: Fatal,
+		ID: "peer-urls-differ", Label: "peer URLs differ", Rank: Fatal,
 		Messages: []Message{{"3.0-3.7", "error validating peerURLs"}},
-		Says:     "{member} could not join, because the peer URLs in --initial-cluster did not match those of the cluster, or did not resolve.",
+		Says:     "{member} could not join, because the peer URLs in `--initial-cluster` did not match those of the cluster, or did not resolve.",
+		Neutral:  "{member} could not join, because the peer URLs in the settings did not match those of the cluster, or did not resolve.",
 		Remedy:   []Step{compareMembers},
 	},
 	{
-		ID: "cannot-fetch-cluster", Rank: Fatal,
+		ID: "cannot-fetch-cluster", Label: "no cluster to join", Rank: Fatal,
 		Messages: []Message{{"3.0-3.7", "cannot fetch cluster info from peer urls"}},
-		Says:     "{member} could not join, because no peer in --initial-cluster supplied the list of members.",
-		Remedy:   []Step{{"Check that another member runs and can be reached. --initial-cluster-state=existing needs a running cluster at the peer URLs in --initial-cluster. Members of a cluster that never ran need the value new.", "op-guide/runtime-configuration/#add-a-new-member"}},
+		Says:     "{member} could not join, because no peer in `--initial-cluster` supplied the list of members.",
+		Neutral:  "{member} could not join, because no peer supplied the list of members.",
+		Remedy:   []Step{{Text: "Check that another member runs and can be reached. `--initial-cluster-state=existing` needs a running cluster at the peer URLs in `--initial-cluster`. Members of a cluster that never ran need the value `new`.", Docs: "op-guide/runtime-configuration/#add-a-new-member", General: "Check that another member runs and can be reached."}},
 	},
 	{
-		ID: "unknown-own-id", Rank: Fatal,
+		ID: "unknown-own-id", Label: "unknown member", Rank: Fatal,
 		Messages: []Message{{"3.4-3.7", "failed to update; member unknown"}, {"3.4-3.7", "failed to find local ID in cluster members"}},
 		Says:     "{member} crashed over a member that was missing from the saved membership.",
 		Remedy:   []Step{backUp, ReplaceMember, RestoreCluster},
 	},
 	{
-		ID: "peer-id-mismatch", Rank: Degraded,
+		ID: "peer-id-mismatch", Label: "misdirected messages", Rank: Degraded,
 		Messages: []Message{
 			{"3.4-3.7", "ignored streaming request; ID mismatch"}, {"3.0-3.4", "streaming request ignored (ID mismatch"},
 			{"3.4-3.7", "rejected Raft message to mismatch member"},
 		},
 		Says:   "{member} got messages that were meant for another member.",
-		Remedy: []Step{{"Compare the peer URLs in etcdctl member list with the hosts. Two members may share an address, a name may lead to the wrong host, or an old member may still be listed.", "op-guide/runtime-configuration/#update-advertise-peer-urls"}},
+		Remedy: []Step{{Text: "Compare the peer URLs in `etcdctl member list` with the hosts. Two members may share an address, a name may lead to the wrong host, or an old member may still be listed.", Docs: "op-guide/runtime-configuration/#update-advertise-peer-urls"}},
 	},
 	{
-		ID: "reconfiguration-refused", Rank: Client,
+		ID: "reconfiguration-refused", Label: "member change refused", Rank: Client,
 		Messages: []Message{
 			{"3.1-3.7", "rejecting member add"}, {"3.4-3.7", "rejecting member remove"}, {"3.4-3.7", "rejecting member promote"},
 			{"3.1-3.4", "rejecting remove member"}, {"3.0-3.7", "etcdserver: unhealthy cluster"},
@@ -95,62 +98,62 @@ var memberRows = []Row{
 		},
 		Unless: []string{"transfer"},
 		Says:   "A change of the membership was refused, because too few members were started or connected.",
-		Remedy: []Step{{"Bring back or take out the member that is down first. etcdctl endpoint health --cluster shows it. Then change one member at a time, and wait a few seconds after each.", "op-guide/runtime-configuration/#strict-reconfiguration-check-mode--strict-reconfig-check"}},
+		Remedy: []Step{{Text: "Bring back or take out the member that is down first. `etcdctl endpoint health --cluster` shows it. Then change one member at a time, and wait a few seconds after each.", Docs: "op-guide/runtime-configuration/#strict-reconfiguration-check-mode--strict-reconfig-check"}},
 	},
 	{
-		ID: "member-exists", Rank: Client,
+		ID: "member-exists", Label: "member exists already", Rank: Client,
 		Messages: []Message{{"3.0-3.7", "Peer URLs already exists"}, {"3.0-3.7", "member ID already exist"}, {"3.0-3.7", "peerURL exists"}},
 		Says:     "A change of the membership was refused, because a member already had that peer URL or id.",
-		Remedy:   []Step{{"Look for the old entry in etcdctl member list. If it is from an earlier attempt and never started, start that member instead of adding it again.", "op-guide/runtime-configuration/#add-a-new-member"}},
+		Remedy:   []Step{{Text: "Look for the old entry in `etcdctl member list`. If it is from an earlier attempt and never started, start that member instead of adding it again.", Docs: "op-guide/runtime-configuration/#add-a-new-member"}},
 	},
 	{
-		ID: "member-not-found", Rank: Client,
+		ID: "member-not-found", Label: "member not found", Rank: Client,
 		Messages: []Message{{"3.0-3.7", "etcdserver: member not found"}},
 		Says:     "A request named a member that was not in the cluster.",
-		Remedy:   []Step{{"Take the id from etcdctl member list. etcdctl expects it in hexadecimal, and a member gets a new id each time it is added.", "op-guide/runtime-configuration/#remove-a-member"}},
+		Remedy:   []Step{{Text: "Take the id from `etcdctl member list`. `etcdctl` expects it in hexadecimal, and a member gets a new id each time it is added.", Docs: "op-guide/runtime-configuration/#remove-a-member"}},
 	},
 	{
-		ID: "learner-not-ready", Rank: Client,
+		ID: "learner-not-ready", Label: "learner not ready", Rank: Client,
 		Messages: []Message{{"3.4-3.7", "can only promote a learner member which is in sync with leader"}},
 		Says:     "A learner was not promoted, because it had not caught up with the leader.",
-		Remedy:   []Step{{"Wait, and promote it again. If it never catches up, check that it runs and that the leader can reach its peer URL.", "op-guide/runtime-configuration/#error-cases-when-promoting-a-learner-member"}},
+		Remedy:   []Step{{Text: "Wait, and promote it again. If it never catches up, check that it runs and that the leader can reach its peer URL.", Docs: "op-guide/runtime-configuration/#error-cases-when-promoting-a-learner-member", General: AsItIs}},
 	},
 	{
-		ID: "too-many-learners", Rank: Client,
+		ID: "too-many-learners", Label: "too many learners", Rank: Client,
 		Messages: []Message{{"3.4-3.7", "too many learner members in cluster"}},
 		Says:     "A learner was not added, because the cluster had as many as it allows.",
-		Remedy:   []Step{{"Promote the present learner first. etcdctl member list shows it. By default a cluster may have one.", "op-guide/runtime-configuration/#error-cases-when-adding-a-learner-member"}},
+		Remedy:   []Step{{Text: "Promote the present learner first. `etcdctl member list` shows it. By default a cluster may have one.", Docs: "op-guide/runtime-configuration/#error-cases-when-adding-a-learner-member"}},
 	},
 	{
-		ID: "request-to-learner", Rank: Client,
+		ID: "request-to-learner", Label: "request to a learner", Rank: Client,
 		Messages: []Message{{"3.4-3.7", "rpc not supported for learner"}},
 		Says:     "A client sent a request to a learner, which serves only status and serializable reads.",
-		Remedy:   []Step{{"Send requests to the voting members. Use the learner only after etcdctl member promote.", "op-guide/runtime-configuration/#add-a-new-member-as-learner"}},
+		Remedy:   []Step{{Text: "Send requests to the voting members. Use the learner only after `etcdctl member promote`.", Docs: "op-guide/runtime-configuration/#add-a-new-member-as-learner", General: "Send requests to the voting members."}},
 	},
 	{
-		ID: "discovery-token-used", Rank: Fatal,
+		ID: "discovery-token-used", Label: "discovery token used up", Rank: Fatal,
 		Messages: []Message{
 			{"3.0-3.6", "discovery: found duplicate"}, {"3.0-3.7", "discovery: cluster is full"},
 			{"3.4-3.7", "failed to bootstrap; discovery token was already used"}, {"3.0-3.6", "member with duplicated name has"},
 			{"3.0-3.4", "has previously registered with discovery service token"},
 		},
 		Says:   "{member} could not start, because the discovery token was used up, or already had that name or id.",
-		Remedy: []Step{{"Use a new discovery token for a new cluster. Give each member its own --name. To join a cluster that runs, use etcdctl member add instead of discovery.", "op-guide/clustering/#lifetime-of-a-discovery-url"}},
+		Remedy: []Step{{Text: "Use a new discovery token for a new cluster. Give each member its own `--name`. To join a cluster that runs, use `etcdctl member add` instead of discovery.", Docs: "op-guide/clustering/#lifetime-of-a-discovery-url"}},
 	},
 	{
-		ID: "discovery-unreachable", Rank: Blocking, Info: true,
+		ID: "discovery-unreachable", Label: "discovery unreachable", Rank: Blocking, Info: true,
 		Messages: []Message{{"2.2-3.3", "error connecting to <*>, retrying in"}, {"2.0", "connection to <*> timed out, retrying in"}, {"3.4-3.6", "retry connecting to discovery service"}},
 		Says:     "{member} could not reach the discovery service.",
-		Remedy:   []Step{{"Check the way to the discovery service, with its DNS name and any proxy. If you know the members' addresses, --initial-cluster needs no such service.", "op-guide/clustering/#discovery"}},
+		Remedy:   []Step{{Text: "Check the way to the discovery service, with its DNS name and any proxy. If you know the members' addresses, `--initial-cluster` needs no such service.", Docs: "op-guide/clustering/#discovery", General: "Check the way to the discovery service, with its DNS name and any proxy."}},
 	},
 	{
-		ID: "discovery-unusable", Rank: Fatal,
+		ID: "discovery-unusable", Label: "discovery failed", Rank: Fatal,
 		Messages: []Message{
 			{"3.0-3.7", "discovery: size key"}, {"3.0-3.6", "discovery: bad discovery endpoint"}, {"3.0-3.6", "discovery: token not found"},
 			{"3.0-3.7", "discovery: too many retries"}, {"3.0-3.7", "cannot find local etcd member <*> in SRV records"},
 			{"3.4-3.7", "failed to resolve during SRV discovery"}, {"3.2-3.4", "couldn't resolve during SRV discovery"},
 		},
 		Says:   "{member} could not find the cluster through discovery.",
-		Remedy: []Step{{"Check the discovery settings. The service must be reachable and have the cluster's size under the token. With --discovery-srv, the SRV records must list every member's peer URL.", "op-guide/clustering/#discovery"}},
+		Remedy: []Step{{Text: "Check the discovery settings. The service must be reachable and have the cluster's size under the token. With `--discovery-srv`, the SRV records must list every member's peer URL.", Docs: "op-guide/clustering/#discovery", General: "Check the discovery settings."}},
 	},
 }

@@ -17,14 +17,14 @@ var peerFailures = []Message{
 
 // These steps belong to several remedies.
 var (
-	checkDNS     = Step{"Check DNS from the host of {member}. Under Kubernetes, a pod has a name only while it exists, and the headless service needs publishNotReadyAddresses: true.", "op-guide/kubernetes/"}
-	checkNetwork = Step{"Check the host of {peer} and the network to it. The peer port, usually 2380, must be open in both directions, in firewalls, security groups and network policies.", "op-guide/failures/#network-partition"}
+	checkDNS     = Step{Text: "Check DNS from the host of {member}. Under Kubernetes, a pod has a name only while it exists, and the headless service needs `publishNotReadyAddresses: true`.", Docs: "op-guide/kubernetes/", General: AsItIs}
+	checkNetwork = Step{Text: "Check the host of {peer} and the network to it. The peer port, usually 2380, must be open in both directions, in firewalls, security groups and network policies.", Docs: "op-guide/failures/#network-partition", General: "Check the host of {peer} and the network to it. The peer port must be open in both directions, in firewalls, security groups and network policies."}
 )
 
 // peerRows are about the connections between members.
 var peerRows = []Row{
 	{
-		ID: "peer-name-not-found", Rank: Blocking, Topic: names, Peers: Obstructed,
+		ID: "peer-name-not-found", Label: "peer name not resolved", Rank: Blocking, Topic: names, Peers: Obstructed,
 		Messages: peerFailures,
 		With:     []string{"no such host", "server misbehaving", "lookup "},
 		Unless:   []string{"does not match any of DNSNames", "operation was canceled"},
@@ -32,36 +32,38 @@ var peerRows = []Row{
 		Remedy:   []Step{checkDNS},
 	},
 	{
-		ID: "url-not-resolved", Rank: Blocking, Topic: names, Peers: Obstructed,
+		ID: "url-not-resolved", Label: "peer URL not resolved", Rank: Blocking, Topic: names, Peers: Obstructed,
 		Messages: []Message{{"3.4-3.7", "failed to resolve URL Host"}, {"3.1-3.3", "failed resolving host"}, {"3.0-3.3", "could not resolve host"}},
 		Says:     "{member} could not resolve the host name in a peer URL.",
 		Remedy:   []Step{checkDNS},
 	},
 	{
-		ID: "peer-refused", Rank: Degraded, Peers: Silent,
+		ID: "peer-refused", Label: "connection refused", Rank: Degraded, Peers: Silent,
 		Messages: peerFailures,
 		With:     []string{"connection refused", "actively refused"},
 		Says:     "{member} could not reach {peer}: the connection was refused, so probably no etcd listened there.",
-		Remedy:   []Step{{"Check that etcd runs on {peer}. If it does not, its own log says why. If it does, compare its --listen-peer-urls with its URL in etcdctl member list.", "op-guide/failures/#minor-followers-failure"}},
+		Neutral:  "{member} could not reach {peer}: the connection was refused, so probably nothing listened there.",
+		Guess:    true,
+		Remedy:   []Step{{Text: "Check that etcd runs on {peer}. If it does not, its own log says why. If it does, compare its `--listen-peer-urls` with its URL in `etcdctl member list`.", Docs: "op-guide/failures/#minor-followers-failure", General: "Check that {peer} runs. If it does not, its own log says why."}},
 	},
 	{
-		ID: "peer-no-route", Rank: Degraded, Peers: Silent,
+		ID: "peer-no-route", Label: "no route to peer", Rank: Degraded, Peers: Silent,
 		Messages: peerFailures,
 		With:     []string{"no route to host", "network is unreachable", "host is down"},
 		Says:     "{member} had no route to {peer}: a host was down, or the network or a firewall blocked the way.",
 		Remedy:   []Step{checkNetwork},
 	},
 	{
-		ID: "peer-timed-out", Rank: Degraded, Peers: Silent,
+		ID: "peer-timed-out", Label: "peer timed out", Rank: Degraded, Peers: Silent,
 		Messages: peerFailures,
 		With:     []string{"i/o timeout", "timed out", "deadline exceeded", "Client.Timeout", "handshake timeout"},
 		Says:     "{member} got no answer in time from {peer}: a host was down or overloaded, or the network dropped packets.",
 		Remedy:   []Step{checkNetwork},
 	},
 	{
-		ID: "clock-drift", Rank: Degraded,
+		ID: ClockDrift, Label: "clocks differ", Rank: Degraded,
 		Messages: []Message{{"3.4-3.7", "prober found high clock drift"}, {"3.0-3.4", "the clock difference against peer <peer> is too high [<took> >"}},
 		Says:     "{member} measured a clock difference of {took} to {peer}.",
-		Remedy:   []Step{{"Synchronise the clocks with NTP (chronyc tracking, timedatectl). The line does not say which is wrong, and a very slow answer can look the same. Raft does not depend on the clocks, but certificates and tokens do.", ""}},
+		Remedy:   []Step{{Text: "Synchronise the clocks with NTP (`chronyc tracking`, `timedatectl`). The line does not say which is wrong, and a very slow answer can look the same. Raft does not depend on the clocks, but certificates and tokens do.", General: AsItIs}},
 	},
 }
