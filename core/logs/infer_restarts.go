@@ -33,7 +33,7 @@ type lifeline struct {
 
 // endsProcess reports whether a line says why its process ends.
 func endsProcess(f *fact.Fact) bool {
-	return f.Kind == fact.Signal || f.Kind == fact.FatalError || f.Sign > 0 && f.Cause().Rank == cause.Fatal
+	return f.Kind == fact.Signal || f.Kind == fact.FatalError || f.Sign > 0 && !f.Mention && f.Cause().Rank == cause.Fatal
 }
 
 // findLifelines gives each analysis the runs of the members that may belong to it.

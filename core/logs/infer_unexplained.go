@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/fact"
 )
 
@@ -96,12 +97,30 @@ func (r *Reader) findUnexplained() {
 			}
 		}
 	}
+	for _, s := range r.analyses {
+		s.signs = withoutMentions(s.signs)
+	}
+}
+
+// withoutMentions removes the signs within prose, if a real line shows a trouble that is at least as serious.
+func withoutMentions(signs []*fact.Fact) []*fact.Fact {
+	worst := cause.Symptom + 1
+	for _, f := range signs {
+		if !f.Mention {
+			worst = min(worst, f.Cause().Rank)
+		}
+	}
+	return slices.DeleteFunc(signs, func(f *fact.Fact) bool { return f.Mention && f.Cause().Rank >= worst })
 }
 
 // filesFromEtcd returns for each file whether etcd wrote it or another part of the same rotated log.
 func (r *Reader) filesFromEtcd() []bool {
 	groups := map[string]bool{}
+	hasLog := slices.ContainsFunc(r.files, func(f file) bool { return f.fromEtcd && f.hasRecords })
 	for _, f := range r.files {
+		if hasLog && !f.hasRecords && !f.hasErrors { // It may be a note that quotes the logs.
+			continue
+		}
 		groups[rotationGroup(f.name)] = groups[rotationGroup(f.name)] || f.fromEtcd || f.facts > 0 ||
 			f.hasPanic && len(r.files) == 1 // A panic need not say whose it is, and the user has given nothing else.
 	}

@@ -45,6 +45,8 @@ type file struct {
 	numbering    record.Numbering
 	foreignLines int // the number of lines that are not etcd's records
 	facts        int
+	hasRecords   bool          // the file has a line in the format of a log
+	hasErrors    bool          // a line without a record is a fatal error or shows a known cause, and is not prose
 	hasPanic     bool          // the file has the last words of a Go program
 	hasWarnings  bool          // the file has a line that is not known to be harmless
 	fromEtcd     bool          // at least one of the file's lines was clearly written by etcd
@@ -192,6 +194,7 @@ func (r *Reader) readLog(name string, from io.Reader) error {
 // latest stream. It returns an error if the record exceeds a limit.
 func (r *Reader) addRecord(rec *record.Record, writers map[string]*stream) error {
 	index, f := len(r.files)-1, &r.fact
+	r.files[index].hasRecords = true
 	is := fact.Match(rec, f)
 	if r.budget.processes >= processesMax {
 		return limitError(processesMax, "starts of etcd and jumps back in time")
@@ -275,7 +278,7 @@ func (r *Reader) merge(s *stream, f *fact.Fact) bool {
 		return false
 	}
 	last := s.latest[f.Kind]
-	if last == nil || last.Peer != f.Peer || last.PreVote != f.PreVote || last.Fault != f.Fault || last.Template != f.Template || last.Sign != f.Sign || s.now-last.At >= record.Second {
+	if last == nil || last.Peer != f.Peer || last.PreVote != f.PreVote || last.Fault != f.Fault || last.Template != f.Template || last.Sign != f.Sign || last.Mention != f.Mention || s.now-last.At >= record.Second {
 		return false
 	}
 	last.Count++

@@ -29,12 +29,14 @@ const waitingStraysMax = 1000
 // note keeps a line's fact if it is a fatal error or shows a known cause.
 func (s *strayFacts) note(rec *record.Record) {
 	r := s.reader
+	file := &r.files[len(r.files)-1]
 	fact.Match(rec, &r.fact)
 	r.noteWarning(rec, &r.fact, origin{len(r.files) - 1, noStream})
 	if r.fact.Kind == fact.FatalError && rec.Level == 0 && !rec.Foreign {
-		r.files[len(r.files)-1].hasPanic = true
+		file.hasPanic = true
 	}
 	if r.fact.Kind == fact.FatalError || r.fact.Sign > 0 {
+		file.hasErrors = file.hasErrors || !r.fact.Mention
 		s.waiting = append(s.waiting, strayFact{r.fact, record.Record{Line: rec.Line, Writer: rec.Writer, At: rec.At, Zone: rec.Zone, Zoned: rec.Zoned, Coarse: rec.Coarse, NoYear: rec.NoYear}})
 	}
 	if len(s.waiting) == waitingStraysMax {

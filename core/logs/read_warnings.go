@@ -89,7 +89,7 @@ func (r *Reader) noteWarning(rec *record.Record, f *fact.Fact, from origin) {
 	if verdict == fact.Harmless || rec.Foreign && f.Kind == fact.None {
 		return
 	}
-	if rec.Level == 0 && f.Kind == fact.KnownSign && f.Peer == 0 && f.Cause().Rank == cause.Fatal { // The journal has lost the level.
+	if rec.Level == 0 && f.Kind == fact.KnownSign && !f.Mention && f.Peer == 0 && f.Cause().Rank == cause.Fatal { // The journal has lost the level.
 		f.Kind, f.Text = fact.FatalError, f.Quote
 	}
 	file.hasWarnings = true

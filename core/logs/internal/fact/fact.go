@@ -19,6 +19,7 @@ type Fact struct {
 	PreVote  bool   // the fact is about a pre-vote
 	Learner  bool   // Peer is a learner
 	Joint    bool   // Voters and Learners come from a joint configuration
+	Mention  bool   // the phrase of Sign is within prose, such as a note beside the logs
 	Fault    Fault  // why a connection failed
 	Template uint16 // the 1-based number of the line's warning template in package logs; 0 if it has none
 	Sign     uint16 // the 1-based number of the row in the table of causes that the line shows; 0 if there is none

@@ -58,11 +58,12 @@ func MatchSign(r *record.Record, f *Fact, verdict Verdict) (_ Verdict, ofEtcd bo
 		texts[1], texts[2] = r.ErrorText(), alarmOf(r)
 	}
 	has := func(phrases []string) bool {
-		return containsAny(texts[0], phrases...) || containsAny(texts[1], phrases...) || containsAny(texts[2], phrases...)
+		return saysAny(texts[0], phrases) || saysAny(texts[1], phrases) || saysAny(texts[2], phrases)
 	}
 	var best *sign
 	var slots Fact
 	for _, text := range texts {
+		echoFrom, echoTo := 0, 0 // Few lines have a phrase, so their echoes are only looked for then.
 		for at := 0; at+hashedBytes <= len(text); at++ {
 			if at > 0 && isLetter(text[at-1]) {
 				continue
@@ -73,12 +74,18 @@ func MatchSign(r *record.Record, f *Fact, verdict Verdict) (_ Verdict, ofEtcd bo
 				if !s.matchesPrefix(text[at:]) || best != nil && best.row <= s.row {
 					continue
 				}
+				for echoTo <= at {
+					echoFrom, echoTo = nextEcho(text, echoTo)
+				}
+				if at > echoFrom {
+					continue
+				}
 				row, found := &cause.Rows[s.row], Fact{}
 				if verdict == Harmless && !row.Info || !s.match(text[at:], &found) || len(row.With) > 0 && !has(row.With) || has(row.Unless) {
 					continue
 				}
 				if s.ofEtcd || at == 0 && r.Level == 0 || r.FromEtcd() {
-					best, slots = s, found
+					best, slots, f.Mention = s, found, r.Stray && r.Level == 0 && f.Kind == None && !r.FromEtcd() && isProse(text, at)
 				}
 			}
 		}
@@ -94,6 +101,16 @@ func MatchSign(r *record.Record, f *Fact, verdict Verdict) (_ Verdict, ofEtcd bo
 	f.Member, f.Peer, f.Took = cmp.Or(f.Member, slots.Member), cmp.Or(f.Peer, slots.Peer), cmp.Or(f.Took, slots.Took)
 	f.Quote = quoteOf(r)
 	return max(verdict, NeedsExplanation), best.ofEtcd && !best.common
+}
+
+// isProse reports whether a phrase at an offset is in the middle of a sentence. In an error, it begins the line, a field, or a link
+// of Go's chain of errors.
+func isProse(line []byte, at int) bool {
+	if at == 0 {
+		return false
+	}
+	isSentence := line[0] >= 'A' && line[0] <= 'Z' && line[len(line)-1] == '.' || bytes.IndexByte(line[:at], '`') >= 0
+	return isSentence || !endsWithAny(line[:at], []string{": ", "] ", `:"`, `="`})
 }
 
 // alarmOf returns the field in which a record about an alarm or a health check names the alarm, or nil.

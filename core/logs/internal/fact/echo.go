@@ -1,0 +1,61 @@
+package fact
+
+import "bytes"
+
+// An echo is a part of a line that etcd only repeats: a client's request, a user's name, a server name or the value of a flag. It can
+// hold any text, so no phrase in it shows a cause.
+var (
+	beforeQuotedEcho = []string{"request ", "response ", "key:", "range_end:", "ServerName ", "invalid value ", "invalid boolean value ", "user ", "role "}
+	beforeFinalEcho  = []string{"for user", "user:", "role:", "auth token:", "DNSNames", "but not defined:"} // It lasts until the text ends.
+)
+
+// nextEcho returns the bounds of the first echo from an offset on. Both are len(text) if there is none.
+func nextEcho(text []byte, offset int) (from, to int) {
+	for at := offset; at < len(text); at++ {
+		switch {
+		case text[at] == ' ' && endsWithAny(text[:at], beforeFinalEcho):
+			return at, len(text)
+		case text[at] == '"' && endsWithAny(bytes.TrimRight(text[:at], `\`), beforeQuotedEcho):
+			return at, endOfQuoted(text, at)
+		}
+	}
+	return len(text), len(text)
+}
+
+// endOfQuoted returns the offset after the string that opens at an offset. Copies can lose the backslashes of the strings within it,
+// which follow a colon.
+func endOfQuoted(text []byte, open int) int {
+	for at := open + 1; at < len(text); at++ {
+		switch {
+		case text[at] == '\\':
+			at++
+		case text[at] == '"' && text[at-1] != ':':
+			return at + 1
+		}
+	}
+	return len(text)
+}
+
+func endsWithAny(text []byte, ends []string) bool {
+	for _, end := range ends {
+		if len(text) >= len(end) && string(text[len(text)-len(end):]) == end {
+			return true
+		}
+	}
+	return false
+}
+
+// saysAny reports whether a text has one of some phrases outside its echoes.
+func saysAny(text []byte, phrases []string) bool {
+	if !containsAny(text, phrases...) {
+		return false
+	}
+	for at := 0; at < len(text); {
+		from, to := nextEcho(text, at)
+		if containsAny(text[at:from], phrases...) {
+			return true
+		}
+		at = to
+	}
+	return false
+}
