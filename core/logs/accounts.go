@@ -8,6 +8,7 @@ import (
 	"path"
 	"slices"
 	"strings"
+	"unicode"
 
 	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/quote"
@@ -82,11 +83,19 @@ func (an *analysis) account() *recording.Account {
 		a.Report[0].Script = play(first)
 	}
 	a.Text = a.Report.String()
-	names := slices.Concat(a.Recording.Names, a.Chart.Rows, []string{"etcd", "etcdctl", "systemd"})
+	names := slices.Concat(a.Recording.Names, a.Chart.Rows)
 	for i := range a.Report {
-		typeset(&a.Report[i], names)
+		a.Report[i].Title = capitaliseTitle(a.Report[i].Title, names)
 	}
 	return a
+}
+
+// capitaliseTitle gives a title a capital letter, unless it begins with a name.
+func capitaliseTitle(title string, names []string) string {
+	if word, _, _ := strings.Cut(title, " "); word == "" || strings.TrimFunc(word, unicode.IsLetter) != "" || slices.Contains(names, word) {
+		return title
+	}
+	return english.Capitalise(title)
 }
 
 // momentsMax limits the number of moments in an account's timeline, because the page cannot usefully show

@@ -45,8 +45,11 @@ func TestCausesAreNamedByEachOfTheirLines(t *testing.T) {
 				require.Equal(t, row.ID, f.Cause().ID, line)
 				reports, err := read(t, []log{{"a.log", line}}).Explain(logs.Options{})
 				require.NoError(t, err, line)
-				if f.Fault != fact.FaultRefused && f.Fault != fact.FaultClosed { // Those can be told as the absence of the peer instead.
+				if f.Fault != fact.FaultRefused && f.Fault != fact.FaultClosed {
 					require.Contains(t, reports[0].Causes, row.ID, line)
+				} else { // Those can be told as the absence of the peer instead.
+					require.NotEmpty(t, reports[0].Causes, line)
+					require.Subset(t, []string{row.ID, "member-down"}, reports[0].Causes, line)
 				}
 			}
 			anonymous := explain(t, read(t, []log{{"a.log", string(text)}}), logs.Options{Anonymous: true})
@@ -87,6 +90,8 @@ func TestCausesAreWellFormed(t *testing.T) {
 		}
 		for _, step := range row.Remedy {
 			title, _, _ := strings.Cut(step.Text, ". ")
+			require.NotRegexp(t, `etcd[cu]tl|etcd_|--[a-z]`, codeSpans.ReplaceAllString(step.Text, ""), "commands, flags and metrics need backticks")
+			require.NotRegexp(t, `etcd|--[a-z]`, step.General, title)
 			require.LessOrEqual(t, len(strings.ReplaceAll(title, "`", "")), 90, title)
 			require.Regexp(t, `^([a-z0-9_/-]+/(#[a-z0-9-]+)?)?$`, step.Docs, title)
 		}

@@ -58,6 +58,7 @@ type member struct {
 	address   string       // the host and port of its peer URL; empty if unknown
 	facts     []*fact.Fact // the facts from the member's own log, sorted by time
 	processes []process    // the member's etcd processes, as far as its log shows them
+	ownServer bool         // its program shares only the raft library with etcd
 	hasLog    bool         // the member's own log is among those that were read
 
 	peerReports []*fact.Fact // the facts that other members logged about their connections to this one, sorted by time
@@ -71,7 +72,7 @@ type member struct {
 
 // hasServerLines reports whether a member's log has more than the lines of raft, which say nothing about a follower that stops.
 func (m *member) hasServerLines() bool {
-	return slices.ContainsFunc(m.facts, func(f *fact.Fact) bool { return f.Kind > fact.RestoredSnapshot })
+	return slices.ContainsFunc(m.facts, func(f *fact.Fact) bool { return !f.Kind.IsFromRaft() })
 }
 
 // defaultElectionTimeout is etcd's default election timeout.

@@ -74,7 +74,7 @@ func (an *analysis) explanations() explanations {
 		}
 	}
 	for _, l := range an.leaderless {
-		if an.isolationEnd(l)-l.from > an.electionTimeout {
+		if an.isIsolation(l) {
 			add(knownAbsence, l.member.id, l.from-grace, l.to+grace)
 		}
 	}

@@ -253,8 +253,8 @@ func TestClocksThatDisagreeAreAligned(t *testing.T) {
 	}{
 		"ahead":             {2, 42 * time.Second, "The clock of etcd-3 is 42 s ahead of the others"},
 		"behind":            {2, -7 * time.Second, "The clock of etcd-3 is 7.0 s behind the others"},
-		"the new leader's":  {0, 2 * time.Minute, "The clock of etcd-1 is 2 min 0 s ahead of the others"},
-		"another time zone": {2, 2 * time.Hour, "The log of etcd-3 is in another time zone, 2 h 0 min ahead of the others"},
+		"the new leader's":  {0, 2 * time.Minute, "The clock of etcd-1 is 2 min ahead of the others"},
+		"another time zone": {2, 2 * time.Hour, "The log of etcd-3 is in another time zone, 2 h ahead of the others"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

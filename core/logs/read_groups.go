@@ -41,9 +41,6 @@ const (
 	memberNumbersLimit = 1 << memberNumberBits
 )
 
-// hasNumberedMembers reports whether a program's ids are unique only within a group.
-func hasNumberedMembers(p record.Program) bool { return p > record.Swarm }
-
 // streamKey returns the key of a record's stream among those of its file: each group of each writer has its own. If there are too
 // many groups, it clears the record's fact f.
 func (g *groupStore) streamKey(rec *record.Record, f *fact.Fact, writers map[string]*stream) (key, group string) {
@@ -131,7 +128,7 @@ func (r *Reader) qualifyIDs() {
 	numbers, ends := map[raftGroup]fact.ID{}, map[source]record.Time{}
 	qualifiers, latest := make([]fact.ID, len(r.streams)), map[source]map[string]*stream{}
 	for i, s := range r.streams {
-		if !hasNumberedMembers(s.program) {
+		if !s.program.HasNumberedMembers() {
 			continue
 		}
 		group, from := r.groupOf(s), source{s.file, s.writer}
@@ -210,7 +207,7 @@ func (r *Reader) selectGroups(all []*analysis) (selected []*analysis) {
 	}
 	var groups []ranked
 	for _, an := range all {
-		if !hasNumberedMembers(an.group().program) {
+		if !an.group().program.HasNumberedMembers() {
 			selected = append(selected, an)
 			continue
 		}

@@ -3,9 +3,9 @@ package logs
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
 	"glassraft/core/logs/recording"
 )
 
@@ -34,7 +34,7 @@ type Report struct {
 
 // Incident is one occurrence in the report, such as a lost leader, with its explanation.
 type Incident struct {
-	When   string // the time as the logs show it, such as "16:06:15.340"
+	When   string // the time as the logs show it, such as "16:06:15.340", or "an unknown time"
 	Title  string
 	Claims []Claim
 
@@ -42,27 +42,31 @@ type Incident struct {
 }
 
 // Time returns When, or "" if the logs have no times.
-func (i Incident) Time() string { return strings.TrimPrefix(i.When, unknownTime) }
+func (i Incident) Time() string {
+	if i.When == unknownTime {
+		return ""
+	}
+	return i.When
+}
 
 // Claim is a sentence with the lines that prove it.
 type Claim struct {
-	Text   string // any text quoted from the logs is between backticks, and has no backticks or control characters
+	Text   string // commands and quotations from the logs are between backticks, and have no backticks or control characters
 	Guess  bool   // the sentence is likely true, but the lines do not prove it
 	Lines  []Line
-	Status Status // of a sentence of the summary
+	Status recording.Status // of a sentence of the summary
 }
 
 // Line is the position of a line in a log file.
 type Line = recording.Line
-
-// Status marks a sentence about how the cluster is when the logs end.
-type Status = recording.Status
 
 // Advice is a recommended next step. The first sentence of its text is a short instruction.
 type Advice struct {
 	Text   string
 	Link   string // a page of etcd's documentation; may be empty
 	Lesson string // the URL fragment of a related lesson, such as "lesson.prevote"; may be empty
+
+	general string // the text for programs other than etcd, as in cause.Step; empty in a finished report
 }
 
 // Explain returns a report for each cluster in the logs, by time. It returns ErrNoRaft if neither etcd nor raft wrote
@@ -90,13 +94,14 @@ func (an *analysis) isReportable() bool {
 type reportWriter struct {
 	*analysis
 	options  Options
+	program  record.Program
 	files    []string // the name of each file in the report
 	findings []*finding
 	out      *Report
 }
 
 func (an *analysis) report(o Options) *Report {
-	w := reportWriter{analysis: an, options: o, files: an.fileNames(o), out: &Report{}}
+	w := reportWriter{analysis: an, options: o, program: an.group().program, files: an.fileNames(o), out: &Report{}}
 	defer an.anonymise(o)()
 	if an.start > 0 {
 		w.out.Date = fmt.Sprintf("%s, %s", formatDate(an.start+an.zone), an.zoneName())
@@ -114,7 +119,7 @@ func (an *analysis) report(o Options) *Report {
 	w.out.Unknown = append(w.out.Unknown, an.reader.Missing(o)...)
 	w.writeMembers()
 	w.writeRoster()
-	w.adaptToProgram()
+	w.writeProgramNotes()
 	return w.out
 }
 
@@ -209,7 +214,10 @@ func (r *Report) passages(script func(*leaderGap) string) recording.Report {
 		section(title)
 	}
 	for _, incident := range r.Incidents {
-		title := recording.Passage{Kind: recording.Incident, When: incident.Time(), Text: strings.TrimPrefix(incident.Time()+" "+incident.Title, " ")}
+		title := recording.Passage{Kind: recording.Incident, When: incident.Time(), Title: incident.Title, Text: incident.Title}
+		if title.When != "" {
+			title.Text = title.When + " " + title.Title
+		}
 		if incident.gap != nil && incident.gap.after != nil && script != nil {
 			title.Script = script(incident.gap)
 		}

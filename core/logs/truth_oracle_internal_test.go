@@ -235,7 +235,7 @@ var sentenceRules = []sentenceRule{
 	{pattern: `NAME still hears from no leader`, rare: true, holds: func(o *oracle, s saying) bool {
 		return anyTouches(append(o.outages(), o.find(s.name, "cut-off")...), o.end()-silenceMax*record.Second-o.slack(), o.end())
 	}},
-	{pattern: `it is off here|Switch on --pre-vote`, holds: func(o *oracle, _ saying) bool { return slices.Contains(o.flags, "no-pre-vote") }},
+	{pattern: `it is off here|Switch on .--pre-vote`, holds: func(o *oracle, _ saying) bool { return slices.Contains(o.flags, "no-pre-vote") }},
 	{pattern: `There was no trouble`, holds: func(o *oracle, _ saying) bool { return !anyTouches(o.troubles(), o.start(), o.lastSeen()) }},
 	{pattern: `only planned changes`, holds: func(o *oracle, _ saying) bool {
 		return !slices.ContainsFunc(o.an.absences, func(a *absence) bool { return !endedBy("signal")(o, saying{name: o.names[a.member.id]}) })

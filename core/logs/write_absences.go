@@ -22,11 +22,15 @@ func (a *absence) stopPhrase() string {
 		return "refused connections"
 	case a.isPlanned():
 		return "shut down"
-	case !a.sudden:
+	case !a.isCrash():
 		return "stopped"
 	}
 	return "stopped suddenly"
 }
+
+// isCrash reports whether the lines prove that the process ended without shutting down. A program with its own server may have
+// announced its end in words that this package does not know.
+func (a *absence) isCrash() bool { return a.sudden && !a.member.ownServer }
 
 // explainStop explains how a process ended.
 func (w *reportWriter) explainStop(a *absence, subject string) []Claim {
@@ -44,7 +48,7 @@ func (w *reportWriter) explainStop(a *absence, subject string) []Claim {
 	}
 	sign := "its log does not say how"
 	switch {
-	case a.sudden:
+	case a.isCrash():
 		sign = "its log ends without a word"
 	case a.beganEarlier():
 		sign = "connections to it failed"

@@ -3,7 +3,6 @@ package logs
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/cause"
@@ -12,12 +11,16 @@ import (
 
 const etcdDocs = "https://etcd.io/docs/latest/"
 
-var usePreVote = Advice{Text: "Switch on --pre-vote. Pre-vote prevents this, and is the default since 3.5: a member asks whether it could win before it raises its term.", Lesson: "lesson.prevote"}
+var usePreVote = Advice{Text: "Switch on `--pre-vote`. Pre-vote prevents this, and is the default since 3.5: a member asks whether it could win before it raises its term.", Lesson: "lesson.prevote"}
+
+// findSender returns the advice to trace a stop signal, with the given first sentence.
+func findSender(instruction string) Advice {
+	return Advice{Text: instruction + " Under Kubernetes, `kubectl describe pod` shows a liveness probe that fails; under systemd, `journalctl -u etcd` shows a timeout or a stop.", general: instruction}
+}
 
 var (
-	findSender   = Advice{Text: "Find out who sent the stop signal. Under Kubernetes, kubectl describe pod shows a liveness probe that fails; under systemd, journalctl -u etcd shows a timeout or a stop."}
-	findCut      = Advice{Text: "Find out what cut the member off. The metric etcd_network_peer_sent_failures_total shows connections that fail.", Link: etcdDocs + "metrics/", Lesson: "lesson.prevote"}
-	checkNetwork = Advice{Text: "Check the network between the members. Look at the metrics etcd_network_peer_round_trip_time_seconds and etcd_network_peer_sent_failures_total.", Link: etcdDocs + "metrics/", Lesson: "lesson.leader-crash"}
+	findCut      = Advice{Text: "Find out what cut the member off. The metric `etcd_network_peer_sent_failures_total` shows connections that fail.", Link: etcdDocs + "metrics/", Lesson: "lesson.prevote", general: "Find out what cut the member off."}
+	checkNetwork = Advice{Text: "Check the network between the members. Look at the metrics `etcd_network_peer_round_trip_time_seconds` and `etcd_network_peer_sent_failures_total`.", Link: etcdDocs + "metrics/", Lesson: "lesson.leader-crash", general: "Check the network between the members."}
 )
 
 // preventionAdvice returns advice on how to find the cause of a gap, and to avoid another.
@@ -26,7 +29,7 @@ func (w *reportWriter) preventionAdvice(g *leaderGap) []Advice {
 	switch g.likelyCause() {
 	case causeStopped:
 		if g.after != nil && g.after.leader != g.before.leader && g.absences[0].signal == nil {
-			return []Advice{{Text: "Expect a short pause whenever a leader dies. The others wait for one election timeout, which --election-timeout sets.", Link: etcdDocs + "tuning/", Lesson: "lesson.leader-crash"}}
+			return []Advice{{Text: "Expect a short pause whenever a leader dies. The others wait for one election timeout, which `--election-timeout` sets.", Link: etcdDocs + "tuning/", Lesson: "lesson.leader-crash", general: "Expect a short pause whenever a leader dies. The others wait for one election timeout."}}
 		}
 		return nil
 	case causeNoQuorum:
@@ -34,26 +37,26 @@ func (w *reportWriter) preventionAdvice(g *leaderGap) []Advice {
 		case len(g.absences) == 0:
 			return []Advice{checkNetwork}
 		case slices.ContainsFunc(g.absences, func(a *absence) bool { return a.signal != nil }):
-			return []Advice{{Text: "Restart members one at a time. Before you stop the next one, wait until all are healthy (etcdctl endpoint health --cluster).", Lesson: "lesson.checkquorum"}}
+			return []Advice{{Text: "Restart members one at a time. Before you stop the next one, wait until all are healthy (`etcdctl endpoint health --cluster`).", Lesson: "lesson.checkquorum", general: "Restart members one at a time. Before you stop the next one, wait until all are healthy."}}
 		}
-		return []Advice{{Text: "Set an alert for each member that is down. The metric etcd_server_has_leader is not enough: it is 0 on any member that does not know a leader, and stays 1 on the others while they have a majority.", Lesson: "lesson.checkquorum"}}
+		return []Advice{{Text: "Set an alert for each member that is down. The metric `etcd_server_has_leader` is not enough: it is 0 on any member that does not know a leader, and stays 1 on the others while they have a majority.", Lesson: "lesson.checkquorum", general: "Set an alert for each member that is down."}}
 	case causeHigherTerm:
 		if w.preVote {
 			return []Advice{findCut}
 		}
 		return []Advice{usePreVote, findCut}
 	case causeDisk:
-		all := []Advice{{Text: fmt.Sprintf("Check the disk of %s. The 99th percentile of etcd_disk_wal_fsync_duration_seconds should be below 10 ms. If it is not, give etcd an SSD of its own; a longer --election-timeout only hides the trouble.", leader), Link: etcdDocs + "op-guide/hardware/#disks", Lesson: "lesson.the-leader-that-slept"}}
+		all := []Advice{{Text: fmt.Sprintf("Check the disk of %s. The 99th percentile of `etcd_disk_wal_fsync_duration_seconds` should be below 10 ms. If it is not, give etcd an SSD of its own; a longer `--election-timeout` only hides the trouble.", leader), Link: etcdDocs + "op-guide/hardware/#disks", Lesson: "lesson.the-leader-that-slept", general: fmt.Sprintf("Check the disk of %s. `iostat -x` shows how long its writes take.", leader)}}
 		if r := w.finalLeader(); r != nil && r.leader != g.before.leader && !slices.ContainsFunc(r.leader.facts, func(f *fact.Fact) bool { return f.Kind == fact.SlowDisk }) {
-			all = append(all, Advice{Text: fmt.Sprintf("Leave %s as the leader. If %s leads again while its disk is slow, this can happen again.", r.leader.name, leader)})
+			all = append(all, Advice{Text: fmt.Sprintf("Leave %s as the leader. If %s leads again while its disk is slow, this can happen again.", r.leader.name, leader), general: cause.AsItIs})
 		}
 		return all
 	case causePause:
-		return []Advice{{Text: fmt.Sprintf("Find out what froze %s. A virtual machine that is paused or moved, swapping and CPU throttling can all stop a whole process.", leader), Lesson: "lesson.the-leader-that-slept"}}
+		return []Advice{{Text: fmt.Sprintf("Find out what froze %s. A virtual machine that is paused or moved, swapping and CPU throttling can all stop a whole process.", leader), Lesson: "lesson.the-leader-that-slept", general: cause.AsItIs}}
 	case causeUnreachable:
 		return []Advice{checkNetwork}
 	}
-	return []Advice{{Text: "Check the disks and the network at that time. Look at the metrics etcd_disk_wal_fsync_duration_seconds and etcd_network_peer_round_trip_time_seconds.", Link: etcdDocs + "metrics/", Lesson: "lesson.leader-crash"}}
+	return []Advice{{Text: "Check the disks and the network at that time. Look at the metrics `etcd_disk_wal_fsync_duration_seconds` and `etcd_network_peer_round_trip_time_seconds`.", Link: etcdDocs + "metrics/", Lesson: "lesson.leader-crash", general: "Check the disks and the network at that time."}}
 }
 
 // stepsMax is the number of steps after which the advice begins no further remedy. It never cuts one short.
@@ -67,7 +70,7 @@ func (w *reportWriter) writeAdvice() {
 			return
 		}
 		for _, a := range remedy {
-			if !slices.Contains(w.out.Next, a) {
+			if a, fits := w.fitToProgram(a); fits && !slices.Contains(w.out.Next, a) {
 				w.out.Next = append(w.out.Next, a)
 			}
 		}
@@ -81,6 +84,7 @@ func (w *reportWriter) writeAdvice() {
 		}
 	}
 	add(w.repairAdvice()...)
+	add(w.generalAdvice()...)
 	add(w.stopAdvice()...)
 	for _, f := range w.findings {
 		if f.main && !urgent(f) {
@@ -92,22 +96,25 @@ func (w *reportWriter) writeAdvice() {
 		if applied := w.outages[n-1].appliedAnyway; len(applied) > 0 {
 			text = fmt.Sprintf("Here, at least %s took effect after all.", english.CountInProse(len(applied), "such write"))
 		}
-		add(Advice{Text: "Read before you repeat a failed write. " + text})
+		add(Advice{Text: "Read before you repeat a failed write. " + text, general: cause.AsItIs})
 	}
-	if len(w.outages) > 0 && slices.ContainsFunc(w.leaderless, func(l *leaderlessPeriod) bool { return w.isolationEnd(l)-l.from > w.electionTimeout }) {
-		add(Advice{Text: "Give clients the addresses of all members. They can then use another one when theirs is cut off."})
+	if len(w.outages) > 0 && slices.ContainsFunc(w.leaderless, w.isIsolation) {
+		add(Advice{Text: "Give clients the addresses of all members. They can then use another one when theirs is cut off.", general: cause.AsItIs})
 	}
 	if slices.ContainsFunc(w.absences, func(a *absence) bool { return w.wasRemoved(a.member) && !w.isPlanned(a) && w.zeroMarginEnd(a) > a.from }) {
 		add(Advice{Text: "Replace a dead member soon. Until then, no other may fail.", Link: etcdDocs + "op-guide/runtime-configuration/", Lesson: "lesson.add-a-node"})
 	}
 	if slices.ContainsFunc(w.members, func(m *member) bool { return m.clockOffset != 0 }) && !slices.Contains(w.out.Causes, cause.ClockDrift) {
-		add(Advice{Text: "Correct the clocks (timedatectl, chronyc tracking). Raft does not need them, but people who read logs do."})
+		add(Advice{Text: "Correct the clocks (`timedatectl`, `chronyc tracking`). Raft does not need them, but people who read logs do.", general: cause.AsItIs})
 	}
 	if a, is := w.collectAdvice(); is {
+		a, _ = w.fitToProgram(a)
 		w.out.Next = append(w.out.Next, a)
+	} else if !w.isEtcd() && len(w.out.Next) > 0 && len(w.membersWithoutLog()) > 0 {
+		w.out.Next = append(w.out.Next, Advice{Text: "Add the logs of the other members from the same minutes."})
 	}
 	if len(w.out.Next) == 0 && len(w.gaps) == 1 && len(w.findings) == 0 && w.allowsAllClear() {
-		add(Advice{Text: "Do nothing. A planned handover costs no election timeout.", Lesson: "lesson.hand-over"})
+		add(Advice{Text: "Do nothing. A planned handover costs no election timeout.", Lesson: "lesson.hand-over", general: cause.AsItIs})
 	}
 }
 
@@ -120,7 +127,7 @@ func (w *reportWriter) repairAdvice() (all []Advice) {
 	}
 	for _, m := range w.members {
 		if w.isStillCutOff(m) {
-			all = append(all, Advice{Text: fmt.Sprintf("Let clients use members other than %s for now. It cannot serve them without a leader.", m.name)})
+			all = append(all, Advice{Text: fmt.Sprintf("Let clients use members other than %s for now. It cannot serve them without a leader.", m.name), general: cause.AsItIs})
 		}
 	}
 	var missing []*member
@@ -134,15 +141,15 @@ func (w *reportWriter) repairAdvice() (all []Advice) {
 	switch {
 	case len(missing) == 0:
 	case voters == 1 && spare < 0:
-		all = append(all, Advice{Text: fmt.Sprintf("Start %s again. It is the only voter.", namesOf(missing))})
+		all = append(all, Advice{Text: fmt.Sprintf("Start %s again. It is the only voter.", namesOf(missing)), general: cause.AsItIs})
 	case voters > 0 && spare < 0:
 		enough := "The cluster has no majority until then."
 		if -spare < len(missing) {
 			enough = english.Capitalise(english.CountInProse(-spare, "member")) + english.Choose(-spare, " is", " are") + " enough for a majority."
 		}
-		all = append(all, Advice{Text: fmt.Sprintf("Bring back %s. %s If that is impossible, copy every data folder, and then restore from a snapshot, which loses all later writes.", namesOf(missing), enough), Link: etcdDocs + "op-guide/recovery/"})
+		all = append(all, Advice{Text: fmt.Sprintf("Bring back %s. %s If that is impossible, copy every data folder, and then restore from a snapshot, which loses all later writes.", namesOf(missing), enough), Link: etcdDocs + "op-guide/recovery/", general: fmt.Sprintf("Bring back %s. %s", namesOf(missing), enough)})
 	default:
-		all = append(all, Advice{Text: fmt.Sprintf("Bring back or replace %s. A member that still has its data catches up by itself; one without must be removed and added again.", namesOf(missing)), Link: etcdDocs + "op-guide/runtime-configuration/", Lesson: "lesson.add-a-node"})
+		all = append(all, Advice{Text: fmt.Sprintf("Bring back or replace %s. A member that still has its data catches up by itself; one without must be removed and added again.", namesOf(missing)), Link: etcdDocs + "op-guide/runtime-configuration/", Lesson: "lesson.add-a-node", general: fmt.Sprintf("Bring back %s. A member that still has its data catches up by itself.", namesOf(missing))})
 	}
 	return all
 }
@@ -157,20 +164,22 @@ func (w *reportWriter) stopAdvice() []Advice {
 	}
 	var all []Advice
 	if slices.ContainsFunc(w.lastAbsences(), func(a *absence) bool { return a.signal != nil && !a.returned && !w.isStopExplained(a.member) }) {
-		if all = append(all, findSender); len(w.shutdown) > 0 {
-			all[0].Text = strings.Replace(findSender.Text, "Find", "If the stop was not yours, find", 1)
+		instruction := "Find out who sent the stop signal."
+		if len(w.shutdown) > 0 {
+			instruction = "If the stop was not planned, find out who sent the signal."
 		}
+		all = append(all, findSender(instruction))
 	}
 	if len(stopped) == 0 {
 		return all
 	}
-	return append(all, Advice{Text: fmt.Sprintf("Find out why %s stopped. See journalctl -u etcd, the kernel's log (dmesg, \"Out of memory\") or, under Kubernetes, kubectl describe pod (\"Last State\").", namesOf(stopped))})
+	return append(all, Advice{Text: fmt.Sprintf("Find out why %s stopped. See `journalctl -u etcd`, the kernel's log (`dmesg`, \"Out of memory\") or, under Kubernetes, `kubectl describe pod` (\"Last State\").", namesOf(stopped)), general: fmt.Sprintf("Find out why %s stopped. See the last lines of its log, and the kernel's log (`dmesg`, \"Out of memory\").", namesOf(stopped))})
 }
 
 // isStillCutOff reports whether a member hears from no leader when its log ends, although the others may have one.
 func (an *analysis) isStillCutOff(m *member) bool {
 	return an.end > 0 && slices.ContainsFunc(an.leaderless, func(l *leaderlessPeriod) bool {
-		return l.member == m && l.foundLine == nil && l.to == an.end && an.isolationEnd(l)-l.from > an.electionTimeout && an.absenceAt(m, an.end) == nil
+		return l.member == m && l.foundLine == nil && l.to == an.end && an.isIsolation(l) && an.absenceAt(m, an.end) == nil
 	})
 }
 

@@ -20,7 +20,7 @@ func (w *reportWriter) addCostlyAddition() {
 	added, leader, lines := w.byID[a.added.Peer], w.byID[a.loss.Member], []*fact.Fact{a.added, a.loss}
 	found := &finding{id: idAddedMember, rank: cause.NoMajority, at: a.added.At, members: []*member{added}, over: a.repaired != nil}
 	w.findings = append(w.findings, found)
-	learner := Advice{Text: "Add the next member as a learner. With etcdctl member add --learner, it has no vote until you promote it.", Link: etcdDocs + "op-guide/runtime-configuration/#add-a-new-member-as-learner", Lesson: "lesson.add-a-node"}
+	learner := Advice{Text: "Add the next member as a learner. With `etcdctl member add --learner`, it has no vote until you promote it.", Link: etcdDocs + "op-guide/runtime-configuration/#add-a-new-member-as-learner", Lesson: "lesson.add-a-node"}
 	if found.over {
 		found.summary = []Claim{w.claim(lines, "Adding %s as a voter before it ran cost the cluster its majority for %s.", added.name, formatDuration(a.repaired.from-a.added.At))}
 		found.advice = []Advice{learner}
@@ -31,11 +31,11 @@ func (w *reportWriter) addCostlyAddition() {
 	if address := w.addressOf(added); address != "" {
 		at = "at " + address
 	}
-	found.advice = []Advice{{Text: fmt.Sprintf("Start %s %s. It needs --initial-cluster-state=existing; if it runs already, that address is wrong or blocked. Without a majority, even etcdctl member remove fails.", added.name, at), Link: etcdDocs + "op-guide/runtime-configuration/#add-a-new-member"}}
+	found.advice = []Advice{{Text: fmt.Sprintf("Start %s %s. It needs `--initial-cluster-state=existing`; if it runs already, that address is wrong or blocked. Without a majority, even `etcdctl member remove` fails.", added.name, at), Link: etcdDocs + "op-guide/runtime-configuration/#add-a-new-member", general: fmt.Sprintf("Start %s %s. If it runs already, that address is wrong or blocked.", added.name, at)}}
 	if a.voters > 2 {
-		found.advice = append(found.advice, Advice{Text: "Bring back any other voter that is down. The cluster can then remove the new member."})
+		found.advice = append(found.advice, Advice{Text: "Bring back any other voter that is down. The cluster can then remove the new member.", general: "Bring back any other voter that is down."})
 	} else {
-		found.advice = append(found.advice, Advice{Text: fmt.Sprintf("If that is impossible, copy the data folder of %s and force a new cluster. Start it once with --force-new-cluster, which drops all other members and can lose data if one of them runs.", leader.name), Link: etcdDocs + "op-guide/configuration/#unsafe-features"})
+		found.advice = append(found.advice, Advice{Text: fmt.Sprintf("If that is impossible, copy the data folder of %s and force a new cluster. Start it once with `--force-new-cluster`, which drops all other members and can lose data if one of them runs.", leader.name), Link: etcdDocs + "op-guide/configuration/#unsafe-features"})
 	}
 	found.advice = append(found.advice, learner)
 }
@@ -52,7 +52,7 @@ func (w *reportWriter) addCampaigns() {
 	for _, c := range w.campaigns {
 		g := w.gapAt(c.attempts[len(c.attempts)-1].At)
 		isolated := slices.ContainsFunc(w.leaderless, func(l *leaderlessPeriod) bool {
-			return l.member == c.member && l.from <= c.to && l.to >= c.from && w.isolationEnd(l)-l.from > w.electionTimeout
+			return l.member == c.member && l.from <= c.to && l.to >= c.from && w.isIsolation(l)
 		})
 		if c.ended && (g != nil || isolated) {
 			continue // The incident of the lost leader tells of it.
@@ -60,7 +60,7 @@ func (w *reportWriter) addCampaigns() {
 		silences := w.silences(c)
 		found := w.campaignFinding(c, silences)
 		told[c.member.id] = append(told[c.member.id], period{c.from - w.gracePeriod(), c.to + w.gracePeriod()}).merged()
-		otherReason := func(s silence) bool { return reasonOf(s) <= silenceTimedOut }
+		otherReason := func(s silence) bool { return reasonOf(s).isAbsence() }
 		if r := w.leaderAt(c.to); g == nil && r != nil && r.leader != c.member && r != w.leaderAfter(c) && (r.leader.hasLog || r.from > c.from) && (c.ended || w.finalLeadership() != nil) {
 			found.id, found.rank = idMemberCutOff, cause.Degraded
 		}
@@ -80,10 +80,10 @@ func (w *reportWriter) addCampaigns() {
 	}
 	if len(blocked) > 0 {
 		verdict, link := &obstacle.summary[0], "; "+english.List(blocked)
-		if strings.HasPrefix(obstacle.row.Says, "{member}") && len(blocked) == len(obstacle.members) && !slices.ContainsFunc(obstacle.members, func(m *member) bool { return !slices.Contains(blocked, m.name) }) {
+		if obstacle.row.IsAboutWriter() && len(blocked) == len(obstacle.members) && !slices.ContainsFunc(obstacle.members, func(m *member) bool { return !slices.Contains(blocked, m.name) }) {
 			link = ", and so"
 		}
-		verdict.Text = strings.TrimSuffix(verdict.Text, ".") + link + " got no majority."
+		verdict.Text = obstacle.clause + link + " got no majority."
 		verdict.Lines = append(verdict.Lines, w.claim(proofs, "").Lines...)
 	}
 }
@@ -108,7 +108,7 @@ func (w *reportWriter) addIgnoredCandidates() {
 		w.findings = append(w.findings, &finding{
 			id: idMemberCutOff, rank: cause.Degraded, at: first.At, over: w.end-last.At > campaignPauseMax, members: []*member{m},
 			summary: []Claim{w.claim(lines, "%s heard from no leader and kept asking for votes%s, although %s had one.", m.name, w.span(lines), w.byID[first.Member].name)},
-			advice:  []Advice{{Text: fmt.Sprintf("Check the connection from the leader to %s. Its requests arrive, but no heartbeats reach it. Its own log may say why.", m.name), Lesson: "lesson.prevote"}},
+			advice:  []Advice{{Text: fmt.Sprintf("Check the connection from the leader to %s. Its requests arrive, but no heartbeats reach it. Its own log may say why.", m.name), Lesson: "lesson.prevote", general: cause.AsItIs}},
 		})
 	}
 }
@@ -129,7 +129,7 @@ func (w *reportWriter) addSkippedTerms() {
 	}
 	found := &finding{id: idTermsSkipped, rank: cause.Symptom, at: f.At}
 	found.summary = []Claim{w.guess([]*fact.Fact{f}, "%s stood for election %d terms after its last entry, so probably a member had been cut off, or the majority had been missing.", w.byID[f.Member].name, f.Term-f.Last.Term)}
-	found.advice = []Advice{{Text: "Find out what kept the members apart before these lines."}}
+	found.advice = []Advice{{Text: "Find out what kept the members apart before these lines.", general: cause.AsItIs}}
 	if !w.preVote {
 		found.advice = append(found.advice, usePreVote)
 	}
@@ -164,7 +164,8 @@ func (w *reportWriter) campaignFinding(c *campaign, silences []silence) *finding
 		}
 		clauses = append(clauses, english.List(names)+" "+silenceTexts[reason].did)
 		if advice := silenceTexts[reason].advice; advice.Text != "" && !c.ended {
-			advice.Text = fmt.Sprintf(advice.Text, english.List(names), name)
+			fill := strings.NewReplacer("{peer}", english.List(names), "{member}", name).Replace
+			advice.Text, advice.general = fill(advice.Text), fill(advice.general)
 			found.advice = append(found.advice, advice)
 		}
 	}
@@ -177,16 +178,16 @@ func (w *reportWriter) campaignFinding(c *campaign, silences []silence) *finding
 	}
 	if found.summary = []Claim{w.claim(proofs, "%s, so %s %s.", strings.Join(clauses, ", and "), name, result)}; len(clauses) == 0 {
 		found.summary = []Claim{w.claim(proofs, "%s %s; the lines do not say why.", name, result)}
-		found.advice = []Advice{{Text: "Check that the other members run and can be reached. More than half of the voters must."}}
+		found.advice = []Advice{{Text: "Check that the other members run and can be reached. More than half of the voters must.", general: cause.CheckMembers}}
 	}
 	if c.found != nil {
 		found.incident.Claims = append(found.incident.Claims, w.claim([]*fact.Fact{c.found}, "It had a leader at %s.", w.when(c.found)))
 	}
-	if !c.ended && slices.ContainsFunc(reasons, func(r silenceReason) bool { return r <= silenceTimedOut || r == silenceUnknown }) &&
+	if !c.ended && slices.ContainsFunc(reasons, func(r silenceReason) bool { return r.isAbsence() || r == silenceUnknown }) &&
 		!slices.ContainsFunc(c.member.facts, isFirstStart) && w.gapAt(c.to) == w.openGap() && w.finalLeader() == nil {
 		last := Advice{Text: "Restore from a snapshot only if most voters are lost for good. Copy every data folder first: a restore loses all writes since the snapshot.", Link: etcdDocs + "op-guide/recovery/"}
 		if len(c.asked) == 1 && len(w.members) == 2 && len(c.attempts) > 1 {
-			last.Text = fmt.Sprintf("Force a new cluster only if the other voter is lost for good, or was added and never ran. Copy the data folder of %s first, then start it once with --force-new-cluster, which drops all other members and can lose data.", name)
+			last.Text = fmt.Sprintf("Force a new cluster only if the other voter is lost for good, or was added and never ran. Copy the data folder of %s first, then start it once with `--force-new-cluster`, which drops all other members and can lose data.", name)
 		}
 		found.advice = append(found.advice, last)
 	}
@@ -208,18 +209,23 @@ const (
 	silenceVoted
 )
 
-// silenceTexts has what the peers did, and what to do about it. In the advice, %[1]s stands for them and %[2]s for the candidate.
+// isAbsence reports whether the peer had stopped or was out of reach.
+func (r silenceReason) isAbsence() bool {
+	return r == silenceStopped || r == silenceRefused || r == silenceTimedOut
+}
+
+// silenceTexts has what the peers did, and what to do about it. In the advice, {peer} stands for them and {member} for the candidate.
 var silenceTexts = [...]struct {
 	did    string
 	advice Advice
 }{
 	silenceStopped:  {"had stopped", Advice{}},
-	silenceRefused:  {"refused connections", Advice{Text: "Start %[1]s. Nothing listens at the peer address that %[2]s uses, so if etcd runs there, compare that address with its --listen-peer-urls.", Link: etcdDocs + "op-guide/clustering/"}},
-	silenceTimedOut: {"could not be reached", Advice{Text: "Check the network from %[2]s to %[1]s. A host may be down, or a firewall may block the peer port, which is 2380 by default.", Link: etcdDocs + "op-guide/clustering/"}},
+	silenceRefused:  {"refused connections", Advice{Text: "Start {peer}. Nothing listens at the peer address that {member} uses, so if etcd runs there, compare that address with its `--listen-peer-urls`.", Link: etcdDocs + "op-guide/clustering/", general: "Start {peer}. Nothing listens at the peer address that {member} uses."}},
+	silenceTimedOut: {"could not be reached", Advice{Text: "Check the network from {member} to {peer}. A host may be down, or a firewall may block the peer port, which is 2380 by default.", Link: etcdDocs + "op-guide/clustering/", general: "Check the network from {member} to {peer}. A host may be down, or a firewall may block the peer port."}},
 	silenceObstacle: {"could not be contacted", Advice{}},
-	silenceIgnored:  {"had a leader and ignored the requests for votes", Advice{Text: "Check the connection from the leader to %[2]s. Its requests reach %[1]s, but no heartbeats reach it.", Lesson: "lesson.prevote"}},
-	silenceRejected: {"rejected the requests for votes", Advice{Text: "Look at the log of %[1]s. A member rejects a candidate such as %[2]s if it has a leader or newer entries, or has voted for another."}},
-	silenceUnknown:  {"did not answer", Advice{Text: "Check that etcd runs on %[1]s. If it does, test the peer port from the host of %[2]s."}},
+	silenceIgnored:  {"had a leader and ignored the requests for votes", Advice{Text: "Check the connection from the leader to {member}. Its requests reach {peer}, but no heartbeats reach it.", Lesson: "lesson.prevote", general: cause.AsItIs}},
+	silenceRejected: {"rejected the requests for votes", Advice{Text: "Look at the log of {peer}. A member rejects a candidate such as {member} if it has a leader or newer entries, or has voted for another.", general: cause.AsItIs}},
+	silenceUnknown:  {"did not answer", Advice{Text: "Check that etcd runs on {peer}. If it does, test the peer port from the host of {member}.", general: cause.CheckMembers}},
 	silenceVoted:    {"voted for it", Advice{}},
 }
 
@@ -253,7 +259,7 @@ func (w *reportWriter) explainSilence(c *campaign, s silence, reason silenceReas
 	text := peer + " " + silenceTexts[reason].did
 	switch reason {
 	case silenceObstacle:
-		return w.claim(lines, "No vote came from %s. %s", peer, w.placeholders(lines)(s.line.Cause().Says))
+		return w.claim(lines, "No vote came from %s. %s.", peer, w.placeholders(lines)(s.line.Cause().Clause(w.isEtcd())))
 	case silenceStopped:
 		lines = append(lines, s.absence.stopEvidence())
 	case silenceRejected:

@@ -37,7 +37,7 @@ func (w *reportWriter) writeHarmless() {
 	}
 	doubted := w.unexplained.kinds
 	if requests > 0 && slowest < record.Second && !doubted[fact.SlowRequest] && !doubted[fact.SlowResponse] {
-		add(w.claim(nil, "\"Took too long\", %s: no request took longer than %s. etcd reports everything above 100 ms.", formatOccurrences(requests), formatDuration(slowest)))
+		add(w.claim(nil, "\"Took too long\", %s: no request took longer than %s. %s reports everything above 100 ms.", formatOccurrences(requests), formatDuration(slowest), w.programName()))
 	}
 	if len(late) > 0 && !doubted[fact.LateHeartbeat] {
 		which := ""
@@ -133,11 +133,11 @@ func (w *reportWriter) writeUnknowns() {
 			add("What froze the process: a signal, a frozen virtual machine or swapping, for example.")
 		}
 	}
-	if slices.ContainsFunc(w.leaderless, func(l *leaderlessPeriod) bool { return w.isolationEnd(l)-l.from > w.electionTimeout }) {
+	if w.isEtcd() && slices.ContainsFunc(w.leaderless, w.isIsolation) {
 		add("When exactly a member was cut off: it notices one election timeout later, and from etcd 3.5 the others may say nothing at all.")
 	}
 	if len(w.outages) > 0 {
-		add("How many requests failed in all: etcd logs only some of those that waited long.")
+		add("How many requests failed in all: %s logs only some of those that waited long.", w.programName())
 	}
 	if silent := w.membersWithoutLog(); len(silent) > 0 {
 		add("What %s saw: %s missing.", english.List(silent), english.Choose(len(silent), "its log is", "their logs are"))
@@ -164,7 +164,7 @@ func (a *absence) openQuestion() string {
 		return "Whether %s ran at that address before."
 	case a.signal != nil:
 		return "Who or what sent the stop signal to %s, and why."
-	case !a.sudden:
+	case !a.isCrash():
 		return "Whether %s stopped on purpose, and why."
 	case a.hostWasUp():
 		return "Why %s stopped: killed, out of memory or an error whose text went elsewhere."

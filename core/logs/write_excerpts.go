@@ -43,7 +43,7 @@ func (w *reportWriter) describeExcerpt() Claim {
 		}
 	}
 	if len(shown) == 0 {
-		return w.claim(nil, "This excerpt names no trouble that this report knows, but it is too little to tell whether the cluster works.")
+		return w.claim(nil, "This excerpt names no trouble that this report knows, but it is too short to tell whether the cluster works.")
 	}
 	return w.claim(proofs, "This excerpt shows %s, but not whether the cluster works.", english.List(shown))
 }
@@ -87,7 +87,7 @@ func (w *reportWriter) collectAdvice() (Advice, bool) {
 	default:
 		text = "Collect the whole log of each member. Begin a few minutes before the trouble."
 	}
-	return Advice{Text: text + " " + w.collectCommand()}, true
+	return Advice{Text: text + " " + w.collectCommand(), general: text}, true
 }
 
 // collectCommand returns a sentence with the command that prints a member's log, for the tool that these lines came from.
@@ -122,7 +122,7 @@ func (w *reportWriter) missingParts() (all []string) {
 		all = append(all, "Whether the cluster has a leader: no line says who leads.")
 	}
 	if len(w.leaderships) == 0 && !w.showsStart() {
-		all = append(all, "What came before: the lines do not include a start of etcd, with its release and settings.")
+		all = append(all, "What came before: the lines do not include a start of "+w.programName()+", with its release and settings.")
 	}
 	return all
 }

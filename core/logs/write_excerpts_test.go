@@ -14,15 +14,15 @@ func TestOneLineOfEtcdGetsAReport(t *testing.T) {
 	const info = `{"level":"info","ts":"2026-12-18T16:05:30.000000Z","caller":"mvcc/index.go:214","msg":"compact tree index","revision":7}`
 	const journal, kubectl, docker = "Run `journalctl -u etcd --since \"1 hour ago\"` on", "Run `kubectl logs", "Run `docker logs"
 	for name, row := range map[string]struct{ line, shows, command string }{
-		"JSON":       {info, "too little to tell", "or `docker logs"},
-		"text":       {"2026-12-18 16:05:30.000000 I | mvcc: store.index: compact 7", "too little to tell", "or `docker logs"},
+		"JSON":       {info, "too short to tell", "or `docker logs"},
+		"text":       {"2026-12-18 16:05:30.000000 I | mvcc: store.index: compact 7", "too short to tell", "or `docker logs"},
 		"a start":    {`{"level":"info","ts":"2026-12-18T16:05:30.000Z","msg":"Running: ","args":["etcd"]}`, "shows this member starting", "or `docker logs"},
 		"raft":       {"8e9e05c52164694d became follower at term 4", "shows S1 as a follower", "or `docker logs"},
-		"journal":    {"Dec 18 16:05:30 host1 etcd[8]: compacted raft log at 7", "too little to tell", journal},
-		"k3s":        {"Dec 18 16:05:30 host1 k3s[8]: " + info, "too little to tell", "journalctl -u k3s"},
-		"kubectl":    {"[pod/etcd-host1/etcd] " + info, "too little to tell", kubectl},
-		"containerd": {"2026-12-18T16:05:30.1Z stderr F " + info, "too little to tell", kubectl},
-		"Compose":    {"etcd-1  | " + info, "too little to tell", docker},
+		"journal":    {"Dec 18 16:05:30 host1 etcd[8]: compacted raft log at 7", "too short to tell", journal},
+		"k3s":        {"Dec 18 16:05:30 host1 k3s[8]: " + info, "too short to tell", "journalctl -u k3s"},
+		"kubectl":    {"[pod/etcd-host1/etcd] " + info, "too short to tell", kubectl},
+		"containerd": {"2026-12-18T16:05:30.1Z stderr F " + info, "too short to tell", kubectl},
+		"Compose":    {"etcd-1  | " + info, "too short to tell", docker},
 	} {
 		reports, err := read(t, []log{{"a.log", row.line + "\n"}}).Explain(logs.Options{})
 		require.NoError(t, err, name)

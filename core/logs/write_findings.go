@@ -40,6 +40,7 @@ type finding struct {
 	row     *cause.Row   // nil if it is inferred
 	lines   []*fact.Fact // those that show the row, sorted by time
 
+	clause   string  // of a row: the first sentence of summary without its full stop, for a step that adds a consequence
 	summary  []Claim // the first sentence names the cause
 	effect   []Claim // what the summary says instead if it is not a main finding
 	advice   []Advice
@@ -73,9 +74,6 @@ func (w *reportWriter) collectFindings() {
 		} else {
 			f.incident.Claims = slices.Concat(f.aside, f.incident.Claims)
 		}
-	}
-	if len(main) > 0 && main[0].row != nil && main[0].incident.Title != "" {
-		main[0].incident.Title = "the evidence for the verdict" // Its sentence is the verdict.
 	}
 	for _, f := range slices.Concat(main, w.findings) {
 		if !slices.Contains(w.out.Causes, f.id) {

@@ -73,11 +73,19 @@ func formatDuration(t record.Time) string {
 		return fmt.Sprintf("%d s", (t+record.Second/2)/record.Second)
 	case t < record.Hour:
 		t += record.Second / 2
-		return fmt.Sprintf("%d min %d s", t/record.Minute, t/record.Second%60)
+		return formatUnits(fmt.Sprintf("%d min", t/record.Minute), t/record.Second%60, "s")
 	case t < record.Day:
-		return fmt.Sprintf("%d h %d min", t/record.Hour, t/record.Minute%60)
+		return formatUnits(fmt.Sprintf("%d h", t/record.Hour), t/record.Minute%60, "min")
 	}
-	return fmt.Sprintf("%s %d h", english.Count(int(t/record.Day), "day"), t%record.Day/record.Hour)
+	return formatUnits(english.Count(int(t/record.Day), "day"), t%record.Day/record.Hour, "h")
+}
+
+// formatUnits appends a count of the smaller unit to a duration, unless that is 0.
+func formatUnits(larger string, count record.Time, unit string) string {
+	if count == 0 {
+		return larger
+	}
+	return fmt.Sprintf("%s %d %s", larger, count, unit)
 }
 
 // listedTermsMax is the maximum number of Raft terms that a report or an error lists individually.

@@ -14,8 +14,8 @@ func TestLongerDurationsAreRoundedMore(t *testing.T) {
 	const ms, s = record.Millisecond, record.Second
 	for want, duration := range map[string]record.Time{
 		"2 ms": 3 * ms / 2, "999 ms": 999 * ms, "1.0 s": s, "19.9 s": 19_940 * ms, "20 s": 20 * s, "21 s": 20_500 * ms,
-		"1 min 0 s": record.Minute, "2 min 0 s": 119_500 * ms, "1 h 0 min": record.Hour, "23 h 59 min": record.Day - s,
-		"1 day 0 h": record.Day, "2 days 3 h": 51 * record.Hour,
+		"1 min": record.Minute, "2 min": 119_500 * ms, "1 h": record.Hour, "23 h 59 min": record.Day - s,
+		"1 day": record.Day, "2 days 3 h": 51 * record.Hour,
 	} {
 		require.Equal(t, want, formatDuration(duration))
 	}

@@ -3,7 +3,6 @@ package logs
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/fact"
@@ -61,10 +60,11 @@ func (w *reportWriter) gapLength(g *leaderGap) string {
 
 // explainCause explains why the leader was lost.
 func (w *reportWriter) explainCause(g *leaderGap) []Claim {
-	leader := fmt.Sprintf("%s, the leader of term %d,", g.before.leader.name, g.before.term)
+	last := fmt.Sprintf("%s, the leader of term %d", g.before.leader.name, g.before.term) // for the end of a sentence
 	if g.before.term == 0 {
-		leader = g.before.leader.name + ", the leader,"
+		last = g.before.leader.name + ", the leader"
 	}
+	leader := last + ","
 	switch g.cause {
 	case causeTransfer:
 		switch g.evidence[0].Kind {
@@ -81,7 +81,7 @@ func (w *reportWriter) explainCause(g *leaderGap) []Claim {
 	case causeHigherTerm:
 		return w.explainStepDown(g, leader)
 	case causeDisk:
-		return append([]Claim{w.claim(g.evidence, "%s waited %s for one write to its disk. etcd reports such a write when it ends, so the line comes late.", leader, formatDuration(g.stall)),
+		return append([]Claim{w.claim(g.evidence, "%s waited %s for one write to its disk. %s reports such a write when it ends, so the line comes late.", leader, formatDuration(g.stall), w.programName()),
 			w.claim(w.lostLeaderFacts(g), "Until then it sent no heartbeats, and the others stopped waiting for it.")}, w.explainHigherTerm(g)...)
 	case causePause:
 		return append([]Claim{w.claim(g.evidence, "%s sent no heartbeats for %s.", leader, formatDuration(g.stall)),
@@ -96,12 +96,12 @@ func (w *reportWriter) explainCause(g *leaderGap) []Claim {
 		return []Claim{w.claim(g.evidence, "The cluster lost %s while %s was away. Its log cannot show why, or how long there was no leader.", leader, g.missedBy.name)}
 	case g.disruptor != nil && g.evidence[0].Kind == fact.IgnoredVoteRequest:
 		return []Claim{w.claim(g.evidence[:1], "%d old vote requests from %s arrived at once, so it had been cut off and had stood for election again and again.", g.evidence[0].Count, g.disruptor.name),
-			w.guess(g.evidence[1:], "Probably its higher term unseated %s.", strings.TrimSuffix(leader, ","))}
+			w.guess(g.evidence[1:], "Probably its higher term unseated %s.", last)}
 	case g.disruptor != nil:
-		return []Claim{w.claim(g.evidence, "%s had lost %s. When it reached the others again, they had no leader either.", g.disruptor.name, strings.TrimSuffix(leader, ",")),
+		return []Claim{w.claim(g.evidence, "%s had lost %s. When it reached the others again, they had no leader either.", g.disruptor.name, last),
 			w.guess(nil, "Probably they had one until then, and the higher term of %s unseated it.", g.disruptor.name)}
 	}
-	return []Claim{w.claim(g.evidence, "The others heard nothing more from %s. These logs do not say why.", strings.TrimSuffix(leader, ","))}
+	return []Claim{w.claim(g.evidence, "The others heard nothing more from %s. These logs do not say why.", last)}
 }
 
 // explainStaleLeader says for how long the old leader did not notice that it had been replaced.

@@ -60,7 +60,7 @@ func (w *reportWriter) pendingIncidents() (all []pendingIncident) {
 		}
 	}
 	for _, l := range w.leaderless {
-		if until := w.isolationEnd(l); until-l.from > w.electionTimeout {
+		if until := w.isolationEnd(l); w.isIsolation(l) {
 			add(l.from, until-l.from, func() Incident { return w.isolationIncident(l, until) })
 		}
 	}
@@ -148,7 +148,12 @@ func (w *reportWriter) absenceIncident(a *absence) Incident {
 func (w *reportWriter) restartIncident(m *member) Incident {
 	start := m.facts[slices.IndexFunc(m.facts, func(f *fact.Fact) bool { return f.Kind == fact.Started })]
 	return Incident{When: w.formatTime(m.processes[0].from, start.Coarse), Title: m.name + " started again", Claims: []Claim{
-		w.claim([]*fact.Fact{start}, "It had run before, in term %d. The log of that time is missing; under Kubernetes, kubectl logs --previous shows it.", start.Term)}}
+		w.claim([]*fact.Fact{start}, "It had run before, in term %d. The log of that time is missing; under Kubernetes, `kubectl logs --previous` shows it.", start.Term)}}
+}
+
+// isIsolation reports whether a member knew no leader for more than an election timeout while the others had one.
+func (an *analysis) isIsolation(l *leaderlessPeriod) bool {
+	return an.isolationEnd(l)-l.from > an.electionTimeout
 }
 
 // isolationEnd returns the end of the part of a leaderless period in which the other members still had a

@@ -13,11 +13,11 @@ import (
 
 // summariseOutages says which requests failed, and whether they were applied after all.
 func (w *reportWriter) summariseOutages() (claims []Claim) {
-	if len(w.outages) == 0 && !w.allowsAllClear() { // Unexplained or unread lines may be about failed requests.
+	if len(w.outages) == 0 && (!w.allowsAllClear() || !w.hasEtcdServer()) { // Unexplained or unread lines may be about failed requests.
 		return nil
 	}
 	if len(w.outages) == 0 {
-		return []Claim{w.claim(nil, "These logs show no failed request, but etcd logs only some of them.")}
+		return []Claim{w.claim(nil, "These logs show no failed request, but %s logs only some of them.", w.programName())}
 	}
 	worst := slices.MaxFunc(w.outages, func(a, b *outage) int { return cmp.Compare(len(a.failed), len(b.failed)) })
 	begin, when := "At least", ""

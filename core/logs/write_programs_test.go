@@ -137,7 +137,7 @@ func leaderKilledIn(t testing.TB, format string) []log {
 	return all
 }
 
-var onlyForEtcd = regexp.MustCompile(`etcdctl|etcdutl|etcd_[a-z]|etcd\.io|-u etcd|[ (]--[a-z]|kubeadm|etcd 3\.`)
+var onlyForEtcd = regexp.MustCompile(`etcdctl|etcdutl|etcd_[a-z]|etcd\.io|-u etcd|[ (\x60]--[a-z]|kubeadm|etcd 3\.|\{(member|peer|took)\}|%!`)
 
 var codeSpans = regexp.MustCompile("`[^`]*`")
 
@@ -145,7 +145,7 @@ var codeSpans = regexp.MustCompile("`[^`]*`")
 func withoutQuotations(r *logs.Report) string {
 	var b strings.Builder
 	for line := range strings.Lines(r.String()) {
-		if strings.Contains(line, ".log:") {
+		if strings.Contains(line, ".log:") || strings.HasPrefix(line, "The log ") {
 			line = codeSpans.ReplaceAllString(line, "")
 		}
 		b.WriteString(line)
@@ -192,10 +192,30 @@ func TestNoCauseGivesAdviceForEtcdToAnotherProgram(t *testing.T) {
 				require.NotRegexp(t, onlyForEtcd, withoutQuotations(report), path)
 				require.Contains(t, report.String(), program, path)
 				named += min(len(report.Causes), 1)
+				for _, a := range report.Next {
+					require.NotRegexp(t, `etcd|^=?$`, a.Text, path)
+					require.Empty(t, a.Link, path)
+				}
 			}
 		}
 	}
 	require.Greater(t, named, len(paths)/2)
+}
+
+func TestOtherProgramsGetAdviceThatFitsTheirTrouble(t *testing.T) {
+	t.Parallel()
+	const pd, repair = `[2025/03/04 09:15:00.000 +00:00] [FATAL] [main.go:117] ["run server failed"] [error=%q]`, "(?s)Make a backup first.*own procedure for replacing a member"
+	for id, row := range map[string]struct{ line, advice string }{
+		"wal-damaged":   {fmt.Sprintf(pd, "walpb: crc mismatch"), repair},
+		"port-in-use":   {fmt.Sprintf(pd, "listen tcp 192.0.2.1:2380: bind: address already in use"), "Find the process that has the port"},
+		"raft-log-lost": {"2025-03-04 09:15:00.000 UTC 0021 PANI [orderer.consensus.etcdraft] commitTo -> tocommit(9) is out of range [lastIndex(3)]. channel=a node=1", repair},
+	} {
+		reports, err := read(t, []log{{"a.log", row.line + "\n"}}).Explain(logs.Options{})
+		require.NoError(t, err, id)
+		require.Equal(t, []string{id}, reports[0].Causes)
+		require.Regexp(t, row.advice, reports[0].String())
+		require.NotContains(t, reports[0].String(), "Check that every member runs")
+	}
 }
 
 func TestRaftGroupsAreKeptApart(t *testing.T) {

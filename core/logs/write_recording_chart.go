@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode"
 
 	"glassraft/core"
 	"glassraft/core/logs/internal/fact"
@@ -26,6 +27,7 @@ type chartItem struct {
 	from, to record.Time
 	term     uint64
 	name     string // what it is: "slow disk write"
+	brief    string // a shorter name; may be empty
 	length   string // how long it took, if that is known
 }
 
@@ -92,7 +94,8 @@ func (w *chartWriter) addLeaderships() {
 			item.to = min(item.to, w.leaderships[i+1].from)
 		}
 		if l.term > 0 {
-			item.name = fmt.Sprintf("leads term %d", l.term)
+			item.brief = fmt.Sprintf("term %d", l.term)
+			item.name = "leads " + item.brief
 		}
 		w.addToMember(l.leader.id, item)
 	}
@@ -141,7 +144,7 @@ func (w *chartWriter) addLines() {
 	for _, f := range w.signs {
 		switch {
 		case f.Kind != fact.SlowDisk && f.At > 0:
-			add(f, chartItem{kind: recording.Sign, from: w.timeOf(f), name: f.Cause().ID})
+			add(f, chartItem{kind: recording.Sign, from: w.timeOf(f), name: f.Cause().Label})
 		case f.Kind == fact.SlowDisk && !isFact[f]:
 			addSlowWrite(f)
 		}
@@ -262,7 +265,7 @@ func (w *chartWriter) shape(items []chartItem) recording.Shape {
 	for _, item := range items {
 		s.To, longest = max(s.To, core.Time(item.to)), max(longest, item.to-item.from)
 	}
-	label, brief := first.name, strings.TrimPrefix(first.name, "leads ")
+	label, brief := first.name, cmp.Or(first.brief, first.name)
 	switch several := len(items) > 1; {
 	case first.kind == recording.SlowWrite && several:
 		brief = "up to " + formatDuration(longest)
@@ -272,10 +275,7 @@ func (w *chartWriter) shape(items []chartItem) recording.Shape {
 		label += ", " + brief
 	case first.kind == recording.Leadership && several:
 		s.Term, label, brief = 0, fmt.Sprintf("leads %d terms", len(items)), "leads"
-	case first.kind == recording.Sign:
-		label = strings.ReplaceAll(label, "-", " ")
-		brief = label
-	case several:
+	case several && first.kind != recording.Sign:
 		label += ", " + formatOccurrences(len(items))
 	case first.length != "":
 		label += ", " + first.length
@@ -311,4 +311,17 @@ func (w *chartWriter) ticks(from, to record.Time) (all []recording.Shape) {
 		all = append(all, recording.Shape{Kind: recording.Tick, Row: len(w.rows), From: core.Time(at), To: core.Time(at), Labels: []string{clock}})
 	}
 	return all
+}
+
+// withoutDomain returns host names without their domain, if all have the same. A picture has little room for a name.
+func withoutDomain(names []string) []string {
+	short, shared := make([]string, len(names)), ""
+	for i, name := range names {
+		host, domain, _ := strings.Cut(name, ".")
+		if host == "" || !strings.ContainsFunc(domain, unicode.IsLetter) || i > 0 && domain != shared {
+			return names
+		}
+		short[i], shared = host, domain
+	}
+	return short
 }

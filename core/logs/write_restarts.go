@@ -26,7 +26,7 @@ func (w *reportWriter) addFatalErrors() {
 		name := w.subject(last.end)
 		found := &finding{id: idFatalError, rank: cause.Fatal, at: w.timeOf(last.end), over: w.hasRestarted(lines), members: w.writersOf(lines)}
 		found.summary = []Claim{w.claim(lines, "%s ended with an error that this report cannot explain: %s.", name, w.options.quote(last.end.Text))}
-		found.advice = []Advice{{Text: "Search etcd's issues for that error. The lines just before it often say more. Copy the data folder before you change anything in it."}}
+		found.advice = []Advice{{Text: "Search etcd's issues for that error. The lines just before it often say more. Copy the data folder before you change anything in it.", general: "Search the program's issues for that error. The lines just before it often say more. Copy the data folder before you change anything in it."}}
 		if !slices.ContainsFunc(w.absences, func(a *absence) bool { return a.fatal != nil && a.member.id == l.id }) {
 			found.incident = Incident{When: w.when(last.end), Title: name + " ended with an error", Claims: []Claim{w.claim(lines, "Its first error was %s.", w.options.quote(last.end.Text))}}
 		}
@@ -81,17 +81,17 @@ func (w *reportWriter) loopFinding(l *lifeline, loop []*run) *finding {
 		return found
 	case last.end != nil:
 		found.rank = cause.NoMajority // A probe may only react to one of the troubles of that rank or above.
-		found.summary = []Claim{w.claim(lines, "Something outside etcd kept stopping %s: it was told to stop %s.", w.object(lines[0]), often)}
+		found.summary = []Claim{w.claim(lines, "Something outside %s kept stopping %s: it was told to stop %s.", w.programName(), w.object(lines[0]), often)}
 		found.advice = []Advice{
-			findSender,
-			{Text: "Check the cgroup driver if Kubernetes reports \"SandboxChanged\". The kubelet and the container runtime must use the same one."},
+			findSender("Find out who sent the stop signal."),
+			{Text: "Check the cgroup driver if Kubernetes reports \"SandboxChanged\". The kubelet and the container runtime must use the same one.", general: cause.AsItIs},
 		}
 	default:
 		found.summary = []Claim{w.claim(lines, "%s ended %s and was started again, and its log does not say why.", name, often)}
-		if last.verbose {
-			found.summary = append(found.summary, w.guess(lines, "Probably something killed it: etcd would have logged a stop signal or an error."))
+		if last.verbose && w.hasEtcdServer() {
+			found.summary = append(found.summary, w.guess(lines, "Probably something killed it: %s would have logged a stop signal or an error.", w.programName()))
 		}
-		found.advice = []Advice{{Text: "Look for a lack of memory. The kernel's log (dmesg) then says \"Out of memory\", and kubectl describe pod says \"OOMKilled\". If neither does, check that the log includes etcd's standard error."}}
+		found.advice = []Advice{{Text: "Look for a lack of memory. The kernel's log (`dmesg`) then says \"Out of memory\", and `kubectl describe pod` says \"OOMKilled\". If neither does, check that the log includes etcd's standard error.", general: "Look for a lack of memory. The kernel's log (`dmesg`) then says \"Out of memory\"."}}
 	}
 	if found.over {
 		found.summary = append(found.summary, w.claim(nil, "Its next run lasted at least %s.", formatDuration(now.to-now.from)))

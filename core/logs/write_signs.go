@@ -48,11 +48,13 @@ func (w *reportWriter) signFinding(lines []*fact.Fact) *finding {
 		found.rank = cause.Fatal
 	}
 	fill := w.placeholders(lines)
-	found.summary = []Claim{w.claim(lines, "%s", fill(row.Says))}
+	found.clause = fill(row.Clause(w.isEtcd()))
+	found.summary = []Claim{w.claim(lines, "%s.", found.clause)}
 	found.summary[0].Guess = row.Guess
 	if i := slices.IndexFunc(w.members, func(m *member) bool { return len(w.reader.foundings[m.id]) > 0 }); i >= 0 && row.ID == cause.ClusterIDMismatch {
 		m := w.members[i]
-		found.summary[0] = w.claim(slices.Concat(w.reader.foundings[m.id], lines), "%s founded a cluster of its own, so its cluster id differed from that of its peers.", m.name)
+		found.clause = m.name + " founded a cluster of its own, so its cluster id differed from that of its peers"
+		found.summary[0] = w.claim(slices.Concat(w.reader.foundings[m.id], lines), "%s.", found.clause)
 	}
 	evidence := fmt.Sprintf("The logs have %s about it%s", english.CountInProse(count, "line"), w.span(lines))
 	if quotation := w.options.quote(quoted.Quote); quoted.Took > 0 && found.rank >= cause.Degraded { // The duration says more than the message.
@@ -66,9 +68,9 @@ func (w *reportWriter) signFinding(lines []*fact.Fact) *finding {
 			found.summary = append(found.summary, w.claim([]*fact.Fact{quoted}, "%s says %s.", log, quotation))
 		}
 	}
-	found.aside = slices.Clone(found.summary[1:])
+	found.aside = slices.Clone(found.summary)
 	if row.ID != idSlowDisk || slices.ContainsFunc(lines, func(f *fact.Fact) bool { return f.Member == 0 || f.Kind != fact.SlowDisk }) { // see slowDiskIncident
-		found.incident = Incident{When: w.when(first), Title: strings.TrimSuffix(found.summary[0].Text, "."), Claims: []Claim{w.claim(lines, "%s.", evidence)}}
+		found.incident = Incident{When: w.when(first), Title: row.Label, Claims: []Claim{w.claim(lines, "%s.", evidence)}}
 	}
 	if found.over {
 		ended := w.claim([]*fact.Fact{last}, "That has ended: the logs go on for %s after the last sign of it, at %s.", formatDuration(w.end-w.timeOf(last)), w.formatTime(w.timeOf(last), true))
@@ -84,7 +86,7 @@ func (w *reportWriter) signFinding(lines []*fact.Fact) *finding {
 		if w.rulesOut(step, found) {
 			continue
 		}
-		advice := Advice{Text: fill(step.Text)}
+		advice := Advice{Text: fill(step.Text), general: fill(step.General)}
 		if step.Docs != "" {
 			advice.Link = etcdDocs + step.Docs
 		}
@@ -138,7 +140,7 @@ func (w *reportWriter) placeholders(lines []*fact.Fact) func(string) string {
 	replacer := strings.NewReplacer("{member}", member, "{peer}", peer, "{took}", took)
 	return func(text string) string {
 		name := strings.HasPrefix(text, "{member}") && len(writers) > 0 && !strings.HasPrefix(member, "the ") || strings.HasPrefix(text, "{peer}") && len(peers) > 0 && peer != "the others"
-		if text = replacer.Replace(text); name { // A name keeps its small letter.
+		if text = replacer.Replace(text); name || text == "" { // A name keeps its small letter.
 			return text
 		}
 		return english.Capitalise(text)

@@ -68,8 +68,10 @@ func (w *reportWriter) writeSummary() {
 			add(w.explainClockOffset(m))
 		}
 	}
-	if i := slices.IndexFunc(w.files, func(name string) bool { return strings.HasPrefix(name, "S") }); w.options.Anonymous && i >= 0 {
-		add(w.claim(nil, "The names are replaced: [%s:108] is line 108 of the log of %[1]s.", w.files[i]))
+	if w.options.Anonymous {
+		if i := slices.IndexFunc(w.reader.fileWriters(), func(id fact.ID) bool { return w.byID[id] != nil }); i >= 0 {
+			add(w.claim(nil, "The names are replaced: [%s:108] is line 108 of the log of %[1]s.", w.files[i]))
+		}
 	}
 	w.out.Summary[0].Status = recording.NoStatus // The verdict stands alone.
 }
@@ -281,8 +283,8 @@ func (w *reportWriter) summariseRisks() (claims []Claim) {
 func (w *reportWriter) identifyMembers() {
 	var parts []string
 	for _, m := range w.members {
-		named := slices.ContainsFunc(w.out.Summary, func(c Claim) bool { return strings.Contains(c.Text, m.name) }) ||
-			slices.ContainsFunc(w.out.Next, func(a Advice) bool { return strings.Contains(a.Text, m.name) })
+		named := slices.ContainsFunc(w.out.Summary, func(c Claim) bool { return mentions(c.Text, m.name) }) ||
+			slices.ContainsFunc(w.out.Next, func(a Advice) bool { return mentions(a.Text, m.name) })
 		if m.numbered && named && !w.options.Anonymous && len(parts) < listedNamesMax {
 			text := fmt.Sprintf("%s is the member %x", m.name, m.id)
 			if len(parts) > 0 {
@@ -297,6 +299,16 @@ func (w *reportWriter) identifyMembers() {
 	if len(parts) > 0 {
 		w.out.Summary = append(w.out.Summary, w.claim(nil, "%s.", english.List(parts)))
 	}
+}
+
+// mentions reports whether a text has a name as a whole word outside backticks.
+func mentions(text, name string) bool {
+	for i, part := range strings.Split(text, "`") {
+		if i%2 == 0 && slices.Contains(strings.FieldsFunc(part, func(r rune) bool { return strings.ContainsRune(" .,:;'()", r) }), name) {
+			return true
+		}
+	}
+	return false
 }
 
 // explainClockOffset says how far a member's clock differs from the others.

@@ -131,6 +131,8 @@ func (w *reportWriter) writeAllClear(add func(Claim)) {
 		}
 	}
 	switch n := len(skipped); {
+	case n == 0 && !w.hasEtcdServer():
+		add(w.claim(nil, "The raft lines show no trouble."))
 	case n == 0 && !w.isComplete():
 		add(w.claim(nil, "These lines show no trouble, but they are only a part of the cluster's logs."))
 	case n == 0:

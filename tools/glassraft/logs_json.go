@@ -62,7 +62,7 @@ type jsonMember struct {
 	HasLog bool   `json:"hasLog"`
 }
 
-var jsonStatuses = map[logs.Status]string{recording.Working: "working", recording.Risk: "risk"}
+var jsonStatuses = map[recording.Status]string{recording.Working: "working", recording.Risk: "risk"}
 
 func writeJSONReports(w io.Writer, reports []*logs.Report) error {
 	encoder := json.NewEncoder(w)

@@ -170,7 +170,7 @@ func drawIncident(b *builder, passages recording.Report, number int, opened bool
 	row := b.add("report.rest", key+".row", "div", "class", "incident"+when(p.When == "", " timeless"))
 	b.add(row, key, "button", "type", "button", "aria-expanded", strconv.FormatBool(opened), "data-act", string(action.ShowEvidence), "data-arg", strconv.Itoa(number), "data-testid", "incident")
 	b.text(key, key+".when", "span", p.When+" ", "class", "clock-time")
-	drawTextWithCode(b, key, key+".title", "span", strings.TrimPrefix(p.Text, p.When+" "), "class", "what")
+	drawTextWithCode(b, key, key+".title", "span", p.Title, "class", "what")
 	drawPassageLinks(b, row, number, p)
 	if lines > 0 && p.Script == "" {
 		b.text(row, key+".count", "span", english.Count(lines, "line"), "class", "hint")

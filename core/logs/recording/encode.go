@@ -103,6 +103,7 @@ func (c *codec) passage(p *Passage) {
 	codeNumber(c, &p.Kind)
 	c.text(&p.Text)
 	c.text(&p.When)
+	c.text(&p.Title)
 	c.flags(&p.Guess)
 	codeNumber(c, &p.Status)
 	codeList(c, &p.Lines, c.line)

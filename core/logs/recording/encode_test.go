@@ -28,7 +28,7 @@ func small() *recording.Account {
 			Requests: []recording.Request{{From: 2, To: 1, Pre: true, Term: 7, Last: 1000, Sent: 0, Arrived: 2}},
 		},
 		Report: recording.Report{
-			{Kind: recording.Summary, Text: "b stands.", When: "10:00:00", Status: recording.Risk},
+			{Kind: recording.Summary, Text: "b stands.", When: "10:00:00", Title: "B stands", Status: recording.Risk},
 			{Kind: recording.Point, Text: "Look.", Guess: true, Lines: []recording.Line{line}, Link: "l", Lesson: "m", Script: "s"},
 		},
 		Basis: "1 log",

@@ -14,7 +14,8 @@ type Report []Passage
 type Passage struct {
 	Kind   Kind
 	Text   string // any text quoted from the logs is between backticks, and contains no backticks itself
-	When   string // of an incident: its time, with which Text begins; empty if the logs have no times
+	When   string // of an incident: its time; empty if the logs have no times
+	Title  string // of an incident: what happened; Text has both When and this
 	Guess  bool   // the sentence is likely true, but the lines do not prove it
 	Status Status // of a sentence of the summary
 	Lines  []Line // the log lines that support the sentence

@@ -1,6 +1,9 @@
 package cause
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // Row describes one known trouble. A line shows it if it has one of Messages and, unless With is empty, one of With. They may be
 // in its message or in the fields error, alarm and reason.
@@ -34,6 +37,17 @@ const (
 	SlowRequests      = "slow-requests"
 )
 
+// Clause returns the row's sentence without its full stop, for etcd or for another program.
+func (r *Row) Clause(etcd bool) string {
+	if !etcd && r.Neutral != "" {
+		return r.Neutral[:len(r.Neutral)-1]
+	}
+	return r.Says[:len(r.Says)-1]
+}
+
+// IsAboutWriter reports whether those who wrote the lines are the subject of the row's sentence.
+func (r *Row) IsAboutWriter() bool { return strings.HasPrefix(r.Says, "{member}") }
+
 // Destroys reports whether a step of the remedy can destroy data.
 func (r *Row) Destroys() bool {
 	return slices.ContainsFunc(r.Remedy, func(s Step) bool { return s.Destroys })
@@ -65,8 +79,11 @@ type Step struct {
 	General  string // replaces Text for other programs, which don't get the step if this is empty
 }
 
-// AsItIs is the Step.General of a step whose text fits any program.
-const AsItIs = "="
+// Special values of Step.General.
+const (
+	AsItIs       = "="                                                               // the step's own text fits any program
+	CheckMembers = "Check that every member runs, and that the others can reach it." // package logs adds the program's command for that
+)
 
 // Rank orders troubles. A trouble can be the reason for those of later ranks, so a report begins with the first.
 type Rank uint8

@@ -88,7 +88,7 @@ var clientRows = []Row{
 		Remedy:   []Step{checkEndpoints},
 	},
 	{
-		ID: "gateway-cannot-connect", Label: "gRPC connection failed", Rank: Symptom,
+		ID: "gateway-cannot-connect", Label: "failed gRPC connection", Rank: Symptom,
 		Messages: []Message{{"", "addrConn.<*>Transport failed to"}},
 		Says:     "A gRPC client could not connect, probably etcd's own HTTP gateway, which calls the member itself.",
 		Neutral:  "A gRPC client could not connect.",

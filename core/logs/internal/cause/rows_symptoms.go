@@ -4,7 +4,7 @@ import "slices"
 
 // These steps belong to several remedies.
 var (
-	checkMajority = Step{Text: "Check that a majority of the members runs and is connected. Run `etcdctl endpoint status` with all their endpoints, and read the logs of those that don't answer.", Docs: "op-guide/failures/#majority-failure", General: "Check that a majority of the members runs and is connected."}
+	checkMajority = Step{Text: "Check that a majority of the members runs and is connected. Run `etcdctl endpoint status` with all their endpoints, and read the logs of those that don't answer.", Docs: "op-guide/failures/#majority-failure", General: CheckMembers}
 	checkSpeed    = Step{Text: "Check the disks and the network, if there is a leader. Look at `etcd_disk_wal_fsync_duration_seconds` and `etcd_network_peer_round_trip_time_seconds`.", Docs: "metrics/#disk", General: "Check the disks and the network, if there is a leader."}
 )
 

@@ -89,7 +89,7 @@ var refusals = []scenario{
 	{name: "invalid-flag-value", run: withFlag("snapshot-count", "many"), want: want{"flags-invalid", `could not start`, `flag`, leaderLost}},
 	{
 		name: "election-timeout-too-short", run: withFlag("election-timeout", "200"),
-		want: want{"timeouts-invalid", `could not start`, `five times --heartbeat-interval`, leaderLost},
+		want: want{"timeouts-invalid", `could not start`, `five times .--heartbeat-interval`, leaderLost},
 	},
 	{name: "flag-and-variable", run: flagAndVariable, want: want{"flag-and-variable", `could not start`, `only once`, leaderLost}},
 	{name: "name-not-in-initial-cluster", run: nameNotInInitialCluster, want: want{"name-not-in-cluster", `MEMBER could not start`, `--name`, onlyOneFell}},

@@ -133,3 +133,6 @@ const (
 
 // IsSecondary reports whether facts of this kind are harmless or only symptoms of other facts.
 func (k Kind) IsSecondary() bool { return k >= Routine }
+
+// IsFromRaft reports whether the raft library writes the lines of a kind, and not the server around it.
+func (k Kind) IsFromRaft() bool { return k <= RestoredSnapshot }

@@ -17,7 +17,10 @@ const (
 )
 
 // HasOwnServer reports whether a program shares only the raft library with etcd.
-func (p Program) HasOwnServer() bool { return p > PD }
+func (p Program) HasOwnServer() bool { return p != Etcd && p != PD }
+
+// HasNumberedMembers reports whether a program's ids are unique only within a raft group.
+func (p Program) HasNumberedMembers() bool { return p.HasOwnServer() && p != Swarm }
 
 // isRaftMessage reports whether a text is a message of the raft library, with an id of any length.
 func isRaftMessage(b []byte) bool {
