@@ -45,7 +45,10 @@ func TestCausesAreNamedByEachOfTheirLines(t *testing.T) {
 				require.Equal(t, row.ID, f.Cause().ID, line)
 				reports, err := read(t, []log{{"a.log", line}}).Explain(logs.Options{})
 				require.NoError(t, err, line)
-				if f.Fault != fact.FaultRefused && f.Fault != fact.FaultClosed {
+				if row.Ends {
+					require.Empty(t, reports[0].Causes, line)
+					require.Contains(t, reports[0].Summary[0].Text, strings.TrimSuffix(row.Says, "."))
+				} else if f.Fault != fact.FaultRefused && f.Fault != fact.FaultClosed {
 					require.Contains(t, reports[0].Causes, row.ID, line)
 				} else { // Those can be told as the absence of the peer instead.
 					require.NotEmpty(t, reports[0].Causes, line)

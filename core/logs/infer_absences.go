@@ -22,6 +22,7 @@ type absence struct {
 	fault        *fact.Fact // the line that best shows the kind of failure
 	last         *fact.Fact // the last fact in the member's own log; nil if that log does not cover the stop
 	contact      *fact.Fact // the line in which a peer hears from the member again
+	removed      bool       // the process shut down because the member had just been removed
 	timedOut     bool       // connections only timed out, so the member may have been cut off, frozen or powered off
 	sudden       bool       // the lines prove that the process ended without shutting down
 	orderly      bool       // the peers saw the member close its connections in good order
@@ -238,6 +239,9 @@ func (an *analysis) absenceAfter(m *member, p process, to record.Time) *absence 
 		}
 		a.last = f
 		switch {
+		case a.removed:
+		case f.Kind == fact.FatalError && a.fatal == nil && a.signal == nil && an.isPartOfRemoval(f):
+			a.closing, a.removed = f, true
 		case f.Kind == fact.Signal && a.fatal == nil:
 			a.signal = cmp.Or(a.signal, f)
 		case f.Kind == fact.FatalError && a.signal == nil:

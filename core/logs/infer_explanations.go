@@ -194,6 +194,7 @@ func (an *analysis) unexplainedFacts() (rest []*fact.Fact) {
 	var slowRequests, lateHeartbeats []*fact.Fact
 	for _, f := range slices.Concat(an.facts, an.secondary) {
 		switch {
+		case an.isPartOfRemoval(f):
 		case f.Template == 0 && f.Sign > 0:
 			rest = append(rest, f)
 		case f.Template == 0 || causes.explain(f, an.timeOf(f)):

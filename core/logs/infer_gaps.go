@@ -149,7 +149,7 @@ func (an *analysis) leftAfter(m *member, at record.Time) bool {
 
 // failures returns the periods without a working leader that were not planned.
 func (an *analysis) failures() []*leaderGap {
-	return slices.DeleteFunc(slices.Clone(an.gaps), func(g *leaderGap) bool { return g.cause == causeTransfer || g.planned })
+	return slices.DeleteFunc(slices.Clone(an.gaps), func(g *leaderGap) bool { return g.cause == causeTransfer || g.planned || an.followsRemoval(g) })
 }
 
 // openGap returns the period without a leader that lasts until the logs end, or nil if there is none or it is planned.

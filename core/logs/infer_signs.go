@@ -14,26 +14,77 @@ const quietTimeMin = 10 * record.Minute
 // isOver reports whether the logs show that the trouble of some lines, which are sorted by time, has ended.
 func (an *analysis) isOver(lines []*fact.Fact) bool {
 	last := lines[len(lines)-1]
+	switch row := last.Cause(); {
+	case last.At == 0:
+		return false
+	case an.clearedBy(last) != nil:
+		return true
+	case row.Rank == cause.Fatal || last.Kind == fact.FatalError:
+		return an.hasRestarted(lines) || an.isOld(lines) && !slices.ContainsFunc(lines, func(f *fact.Fact) bool { return !an.worksAtEnd(an.writerOf(f)) })
+	case row.Peers != 0:
+		return an.logEnd(last)-an.timeOf(last) > an.gracePeriod() && an.hasReconnected(lines) || an.isOld(lines) && !an.isApartSince(an.timeOf(last))
+	case row.RaisesAlarm(): // An alarm leaves no line while nobody writes.
+		return false
+	}
+	return an.isOld(lines)
+}
+
+// isOld reports whether the log goes on for long after some lines, and for much longer than any pause between them.
+func (an *analysis) isOld(lines []*fact.Fact) bool {
+	last := lines[len(lines)-1]
 	pause := record.Time(0)
 	for i, f := range lines[1:] {
 		pause = max(pause, an.timeOf(f)-an.timeOf(lines[i]))
 	}
-	quiet := an.logEnd(last) - an.timeOf(last)
-	switch row := last.Cause(); {
-	case last.At == 0:
-		return false
-	case slices.ContainsFunc(an.signs, func(f *fact.Fact) bool {
-		return f.Cause().Ends && f.Cause().Topic == row.Topic && an.timeOf(f) > an.timeOf(last)
-	}):
-		return true
-	case row.Rank == cause.Fatal || last.Kind == fact.FatalError:
-		return an.hasRestarted(lines)
-	case row.Peers != 0:
-		return quiet > an.gracePeriod() && an.hasReconnected(lines)
-	case row.Rank == cause.Blocking: // An alarm leaves no line while nobody writes.
+	return last.At > 0 && an.logEnd(last)-an.timeOf(last) > max(quietTimeMin, 2*pause)
+}
+
+// clearedBy returns a later line which shows that the trouble of a line is over, or nil.
+func (an *analysis) clearedBy(line *fact.Fact) *fact.Fact {
+	for _, f := range an.signs {
+		if f.Cause().Ends && f.Cause().Topic == line.Cause().Topic && an.timeOf(f) > an.timeOf(line) {
+			return f
+		}
+	}
+	return nil
+}
+
+// isApartSince reports whether a member has been missing, or without a leader, from about a time until the logs end.
+func (an *analysis) isApartSince(at record.Time) bool {
+	at += an.gracePeriod()
+	g := an.openGap()
+	return g != nil && g.from <= at ||
+		slices.ContainsFunc(an.lastAbsences(), func(a *absence) bool { return !a.returned && a.from <= at }) ||
+		slices.ContainsFunc(an.campaigns, func(c *campaign) bool { return !c.ended && c.from <= at })
+}
+
+// worksAtEnd reports whether the logs show that a member, which may be nil, belongs to a cluster with a leader when they end.
+func (an *analysis) worksAtEnd(m *member) bool {
+	if m == nil || an.finalLeadership() == nil || slices.ContainsFunc(an.absences, func(a *absence) bool { return a.member == m && !a.returned }) {
 		return false
 	}
-	return quiet > max(quietTimeMin, 2*pause)
+	if n := len(m.peerReports); !m.hasLog {
+		return n > 0 && isContact(m.peerReports[n-1])
+	}
+	return an.lastView(m) == viewLeader
+}
+
+// isFromStranger reports whether the failed connections of some lines came from outside the cluster: all its members work, and
+// none has such trouble with another.
+func (an *analysis) isFromStranger(lines []*fact.Fact) bool {
+	row, now := lines[0].Cause(), an.membershipAt(an.end)
+	if row.Peers != cause.Obstructed || !row.IsAboutCallers() || !an.knowsVoters || len(now.voters) == 0 {
+		return false
+	}
+	for _, id := range slices.Concat(now.voters, now.learners) {
+		// A connection outlives the certificate that opened it, so only a member's own log shows that it makes no calls in vain.
+		if m := an.byID[id]; !an.worksAtEnd(m) || len(an.reader.foundings[id]) > 0 || !m.hasLog && row.ID != cause.ClusterIDMismatch {
+			return false
+		}
+	}
+	return !slices.ContainsFunc(an.signs, func(f *fact.Fact) bool {
+		return f.Cause().Peers == cause.Obstructed && an.byID[f.Peer] != nil && (f.Member == 0 || an.byID[f.Member] != nil)
+	})
 }
 
 // logEnd returns when the log of a line's writer ends.
@@ -44,14 +95,17 @@ func (an *analysis) logEnd(f *fact.Fact) record.Time {
 	return an.reader.streams[f.Stream].now
 }
 
-// hasRestarted reports whether each writer of some lines about fatal errors has since started again and joined its cluster, or has been
-// replaced by a member of the same name.
+// hasRestarted reports whether each writer of some lines about fatal errors has since started again and joined its cluster, has been
+// replaced by a member of the same name, or has been removed.
 func (an *analysis) hasRestarted(lines []*fact.Fact) bool {
 	last := map[*member]record.Time{}
 	for _, f := range lines {
 		last[an.writerOf(f)] = an.timeOf(f)
 	}
 	for m, at := range last {
+		if an.isRemovedAfter(m, lines[0], at) {
+			continue
+		}
 		if m == nil || at == 0 || !slices.ContainsFunc(factsBetween(an.facts, at+1, an.end), func(f *fact.Fact) bool {
 			by := an.byID[f.Member]
 			return f.Kind == fact.Published && by != nil && (by == m || m.ownName != "" && by.ownName == m.ownName)

@@ -238,10 +238,20 @@ var sentenceRules = []sentenceRule{
 	{pattern: `it is off here|Switch on .--pre-vote`, holds: func(o *oracle, _ saying) bool { return slices.Contains(o.flags, "no-pre-vote") }},
 	{pattern: `There was no trouble`, holds: func(o *oracle, _ saying) bool { return !anyTouches(o.troubles(), o.start(), o.lastSeen()) }},
 	{pattern: `only planned changes`, holds: func(o *oracle, _ saying) bool {
-		return !slices.ContainsFunc(o.an.absences, func(a *absence) bool { return !endedBy("signal")(o, saying{name: o.names[a.member.id]}) })
+		return !slices.ContainsFunc(o.an.absences, func(a *absence) bool {
+			name := o.names[a.member.id]
+			return !endedBy("signal")(o, saying{name: name}) && !(a.removed && o.wasRemovedWhileRunning(name))
+		})
 	}},
 	{pattern: `nothing left to repair`, holds: (*oracle).isRepaired},
 	{pattern: `\b0 ms`, holds: func(*oracle, saying) bool { return false }, rare: true},
+}
+
+// wasRemovedWhileRunning reports whether a member's removal is what ended the process that ran at that time.
+func (o *oracle) wasRemovedWhileRunning(name string) bool {
+	return slices.ContainsFunc(o.find(name, "runs"), func(s span) bool {
+		return s.end == "removal" && slices.ContainsFunc(o.find(name, "removed"), func(r span) bool { return s.touches(r.from, r.from) })
+	})
 }
 
 func (o *oracle) tookOver(said saying) bool {

@@ -14,6 +14,8 @@ func (a *absence) stopPhrase() string {
 		return "was told to stop"
 	case a.fatal != nil:
 		return "ended with an error"
+	case a.removed:
+		return "shut down after its removal"
 	case a.timedOut && a.unseen:
 		return "could not be reached"
 	case a.timedOut:
@@ -43,6 +45,8 @@ func (w *reportWriter) explainStop(a *absence, subject string) []Claim {
 		return []Claim{w.claim([]*fact.Fact{a.disconnect}, "Connections to %s got no answer. These logs cannot tell whether it was cut off, frozen or switched off.", subject)}
 	case a.unseen:
 		return []Claim{w.claim([]*fact.Fact{a.fault}, "%s refused connections at %s, and no earlier line shows it running.", subject, w.formatTime(a.fault.At, a.fault.Coarse))}
+	case a.removed:
+		return []Claim{w.claim([]*fact.Fact{a.closing}, "%s shut down at %s, as a removed member does.", subject, w.formatTime(a.from, a.closing.Coarse))}
 	case a.closing != nil:
 		return []Claim{w.claim([]*fact.Fact{a.closing}, "%s shut down at %s; its log does not say why.", subject, w.formatTime(a.from, a.closing.Coarse))}
 	}
@@ -76,7 +80,7 @@ func (w *reportWriter) explainReturn(a *absence) []Claim {
 	switch f := w.foundingDuring(a); {
 	case f != nil:
 		return []Claim{w.claim([]*fact.Fact{f}, "At %s, %s started with another cluster id. It had founded a cluster of its own, so for this one it stayed away.", w.formatTime(f.At, f.Coarse), a.member.name)}
-	case slices.Contains(w.shutdown, a):
+	case slices.Contains(w.shutdown, a) || a.removed && !a.returned:
 		return nil
 	case !a.returned && a.unseen:
 		return []Claim{w.claim(nil, "These logs show no connection to %s.", a.member.name)}

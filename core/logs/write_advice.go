@@ -101,7 +101,9 @@ func (w *reportWriter) writeAdvice() {
 	if len(w.outages) > 0 && slices.ContainsFunc(w.leaderless, w.isIsolation) {
 		add(Advice{Text: "Give clients the addresses of all members. They can then use another one when theirs is cut off.", general: cause.AsItIs})
 	}
-	if slices.ContainsFunc(w.absences, func(a *absence) bool { return w.wasRemoved(a.member) && !w.isPlanned(a) && w.zeroMarginEnd(a) > a.from }) {
+	if slices.ContainsFunc(w.absences, func(a *absence) bool {
+		return w.wasRemoved(a.member) && !w.isPlanned(a) && w.zeroMarginEnd(a) == w.end && a.from < w.end
+	}) {
 		add(Advice{Text: "Replace a dead member soon. Until then, no other may fail.", Link: etcdDocs + "op-guide/runtime-configuration/", Lesson: "lesson.add-a-node"})
 	}
 	if slices.ContainsFunc(w.members, func(m *member) bool { return m.clockOffset != 0 }) && !slices.Contains(w.out.Causes, cause.ClockDrift) {
@@ -114,14 +116,18 @@ func (w *reportWriter) writeAdvice() {
 		w.out.Next = append(w.out.Next, Advice{Text: "Add the logs of the other members from the same minutes."})
 	}
 	if len(w.out.Next) == 0 && len(w.gaps) == 1 && len(w.findings) == 0 && w.allowsAllClear() {
-		add(Advice{Text: "Do nothing. A planned handover costs no election timeout.", Lesson: "lesson.hand-over", general: cause.AsItIs})
+		if g := w.gaps[0]; g.cause != causeTransfer && w.isLeaderRemoved(g) {
+			add(Advice{Text: "Do nothing. Next time, `etcdctl move-leader` before the removal saves the wait for an election.", Lesson: "lesson.hand-over"})
+		} else {
+			add(Advice{Text: "Do nothing. A planned handover costs no election timeout.", Lesson: "lesson.hand-over", general: cause.AsItIs})
+		}
 	}
 }
 
 // repairAdvice returns advice on the members that are missing or cut off when the logs end, unless a finding has a remedy for them.
 func (w *reportWriter) repairAdvice() (all []Advice) {
 	if w.current(func(f *finding) bool {
-		return f.main && (f.id == idAddedMember || f.row != nil && f.row.Peers == cause.Obstructed)
+		return f.main && (f.id == idAddedMember || f.row != nil && f.row.Peers == cause.Obstructed && f.rank != cause.Client)
 	}) != nil {
 		return nil
 	}

@@ -158,7 +158,7 @@ func (w *reportWriter) membersWithoutLog() (names []string) {
 // %s for the member's name. It returns "" if there is nothing to say.
 func (a *absence) openQuestion() string {
 	switch {
-	case a.fatal != nil || a.timedOut:
+	case a.fatal != nil || a.timedOut || a.removed:
 		return ""
 	case a.unseen:
 		return "Whether %s ran at that address before."

@@ -65,6 +65,9 @@ func (w *reportWriter) explainCause(g *leaderGap) []Claim {
 		last = g.before.leader.name + ", the leader"
 	}
 	leader := last + ","
+	if g.cause == causeUnknown && w.isLeaderRemoved(g) {
+		return []Claim{w.claim([]*fact.Fact{w.membershipAt(w.removedAt(g.before.leader)).proof}, "%s had just been removed from the cluster.", leader)}
+	}
 	switch g.cause {
 	case causeTransfer:
 		switch g.evidence[0].Kind {

@@ -2,8 +2,10 @@ package logs
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
+	"glassraft/core/internal/english"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/quote"
 )
@@ -19,10 +21,13 @@ func (w *reportWriter) memberName(id fact.ID) string {
 	return w.formatID(id)
 }
 
-// writerName says who wrote a line, even if no line has that member's id. It returns "" if there is only one writer, without a name.
-func (w *reportWriter) writerName(f *fact.Fact) string {
+// writer is what a report knows about who wrote a line: a name, or else a file, or neither if there is only one.
+type writer struct{ name, file string }
+
+// identify finds out who wrote a line, even if no line has that member's id.
+func (w *reportWriter) identify(f *fact.Fact) writer {
 	if m := w.writerOf(f); m != nil {
-		return m.name
+		return writer{name: m.name}
 	}
 	s := w.reader.streams[f.Stream]
 	name := s.writer
@@ -31,11 +36,55 @@ func (w *reportWriter) writerName(f *fact.Fact) string {
 	}
 	switch {
 	case name != "default" && name != "" && isName(name) && !w.options.Anonymous:
-		return name
+		return writer{name: name}
 	case len(w.files) > 1:
-		return "the member that wrote " + quote.File(w.files[s.file])
+		return writer{file: w.files[s.file]}
 	}
-	return ""
+	return writer{}
+}
+
+// writerName says who wrote a line. It returns "" if there is only one writer, without a name.
+func (w *reportWriter) writerName(f *fact.Fact) string {
+	name, _ := listWriters(map[writer]bool{w.identify(f): true})
+	return name
+}
+
+// writerNames returns those who wrote some lines.
+func (w *reportWriter) writerNames(lines []*fact.Fact) map[writer]bool {
+	all := map[writer]bool{}
+	for i, f := range lines {
+		if i == 0 || f.Stream != lines[i-1].Stream || f.Member != lines[i-1].Member {
+			all[w.identify(f)] = true
+		}
+	}
+	return all
+}
+
+// listWriters lists some writers, those with a name first, and returns how many of them have one.
+func listWriters(all map[writer]bool) (list string, named int) {
+	var names, files []string
+	for w := range all {
+		if w.name != "" {
+			names = append(names, w.name)
+		} else if w.file != "" {
+			files = append(files, quote.File(w.file))
+		}
+	}
+	named = len(names)
+	names = shortenList(names, "other")
+	if n := len(files); n > 0 {
+		names = append(names, english.Choose(n, "the member", "the members")+" that wrote "+english.List(shortenList(files, "other log")))
+	}
+	return english.List(names), named
+}
+
+// shortenList sorts names, and replaces those beyond listedNamesMax with their number.
+func shortenList(names []string, noun string) []string {
+	slices.SortFunc(names, compareNames)
+	if len(names) <= listedNamesMax {
+		return names
+	}
+	return append(names[:listedNamesMax], spellNumber(len(names)-listedNamesMax)+" "+noun+english.Choose(len(names)-listedNamesMax, "", "s"))
 }
 
 // addressOf returns the host and port at which the others reach a member. It returns "" if the report lacks it, or may not show it.

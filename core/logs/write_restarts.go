@@ -62,7 +62,9 @@ func (w *reportWriter) loopFinding(l *lifeline, loop []*run) *finding {
 		often += " in " + formatDuration(last.to-first.to)
 	}
 	found := &finding{id: idRestartLoop, rank: cause.Fatal, at: w.timeOf(lines[0]), members: w.writersOf(lines)}
-	found.over = now != last && now.to-now.from > max(2*longest, record.Minute)
+	recovered := now != last && now.to-now.from > max(2*longest, record.Minute)
+	removed := w.isRemovedAfter(w.writerOf(lines[0]), cmp.Or(last.sign, lines[0]), last.to-offset)
+	found.over = recovered || removed
 	found.incident = Incident{When: w.when(lines[0]), Title: name + " was in a restart loop", Claims: []Claim{w.claim(lines, "It ended %s%s.", formatOccurrences(len(loop)), w.span(lines))}}
 	if longest > 0 && !slices.ContainsFunc(loop, func(r *run) bool { return !r.started }) {
 		found.incident.Claims = append(found.incident.Claims, w.claim(lines, "No run lasted longer than %s.", formatDuration(longest)))
@@ -74,7 +76,7 @@ func (w *reportWriter) loopFinding(l *lifeline, loop []*run) *finding {
 		if reason == nil {
 			break
 		}
-		reason.over = reason.over && (found.over || longest < w.gracePeriod())
+		reason.over = reason.over && (found.over || removed || longest < w.gracePeriod())
 		if found.over = reason.over; !found.over {
 			found.effect = []Claim{w.risk(lines, "%s ended with an error %s, so another restart alone is unlikely to help.", name, often)}
 		}
@@ -93,7 +95,7 @@ func (w *reportWriter) loopFinding(l *lifeline, loop []*run) *finding {
 		}
 		found.advice = []Advice{{Text: "Look for a lack of memory. The kernel's log (`dmesg`) then says \"Out of memory\", and `kubectl describe pod` says \"OOMKilled\". If neither does, check that the log includes etcd's standard error.", general: "Look for a lack of memory. The kernel's log (`dmesg`) then says \"Out of memory\"."}}
 	}
-	if found.over {
+	if recovered {
 		found.summary = append(found.summary, w.claim(nil, "Its next run lasted at least %s.", formatDuration(now.to-now.from)))
 	}
 	return found

@@ -17,20 +17,37 @@ import (
 func (w *reportWriter) signFindings() (all []*finding) {
 	byRow := map[uint16][]*fact.Fact{}
 	for _, f := range w.signs {
-		byRow[f.Sign] = append(byRow[f.Sign], f)
+		if !f.Cause().Ends {
+			byRow[f.Sign] = append(byRow[f.Sign], f)
+		}
 	}
-	told := map[cause.Topic]cause.Rank{} // the rank of the finding that stands for each topic
 	for _, row := range slices.Sorted(maps.Keys(byRow)) {
 		slices.SortStableFunc(byRow[row], func(a, b *fact.Fact) int { return cmp.Compare(w.timeOf(a), w.timeOf(b)) })
-		found, topic := w.signFinding(byRow[row]), byRow[row][0].Cause().Topic
-		if rank, is := told[topic]; is && topic != 0 && rank <= found.rank {
+		found := w.signFinding(byRow[row])
+		if slices.ContainsFunc(all, func(earlier *finding) bool { return w.standsFor(earlier, found) }) {
 			found.rank, found.follows = cause.Symptom, true
-		} else if !found.over {
-			told[topic] = found.rank
 		}
 		all = append(all, found)
 	}
 	return all
+}
+
+// standsFor reports whether two findings are sides of one trouble, which the earlier one names. One member's failure is never
+// that of another.
+func (w *reportWriter) standsFor(earlier, found *finding) bool {
+	if earlier.over || earlier.follows || found.row.Topic == 0 || earlier.row.Topic != found.row.Topic || earlier.rank > found.rank {
+		return false
+	}
+	if found.rank != cause.Fatal {
+		return true
+	}
+	told := w.writerNames(earlier.lines)
+	for name := range w.writerNames(found.lines) {
+		if !told[name] {
+			return false
+		}
+	}
+	return true
 }
 
 // signFinding writes the finding for the lines of one row, which must be sorted by time.
@@ -56,6 +73,16 @@ func (w *reportWriter) signFinding(lines []*fact.Fact) *finding {
 		found.clause = m.name + " founded a cluster of its own, so its cluster id differed from that of its peers"
 		found.summary[0] = w.claim(slices.Concat(w.reader.foundings[m.id], lines), "%s.", found.clause)
 	}
+	remedy := row.Remedy
+	if !found.over && w.isFromStranger(lines) {
+		found.rank = cause.Client
+		found.summary = append(found.summary, w.guess(lines, "The caller was probably not a member: all members are in contact with the leader."))
+		if row.ID == cause.ClusterIDMismatch {
+			found.clause = "A process with another cluster id called this cluster, whose own members work, and was turned away"
+			found.summary = []Claim{w.claim(lines, "%s.", found.clause)}
+			remedy = []cause.Step{cause.StopStranger}
+		}
+	}
 	evidence := fmt.Sprintf("The logs have %s about it%s", english.CountInProse(count, "line"), w.span(lines))
 	if quotation := w.options.quote(quoted.Quote); quoted.Took > 0 && found.rank >= cause.Degraded { // The duration says more than the message.
 		evidence += ": " + quotation
@@ -72,7 +99,14 @@ func (w *reportWriter) signFinding(lines []*fact.Fact) *finding {
 	if row.ID != idSlowDisk || slices.ContainsFunc(lines, func(f *fact.Fact) bool { return f.Member == 0 || f.Kind != fact.SlowDisk }) { // see slowDiskIncident
 		found.incident = Incident{When: w.when(first), Title: row.Label, Claims: []Claim{w.claim(lines, "%s.", evidence)}}
 	}
-	if found.over {
+	switch cleared := w.clearedBy(last); {
+	case cleared != nil:
+		found.summary, found.aside = append(found.summary, w.explainCleared(cleared)), append(found.aside, w.explainCleared(cleared))
+		remedy = cleared.Cause().Remedy
+	case !found.over && row.RaisesAlarm() && found.rank != cause.Fatal && w.isOld(lines):
+		found.summary = append(found.summary, w.risk([]*fact.Fact{last}, "The last sign of that is at %s, %s before the logs end; they do not show whether an alarm is still on.", w.formatTime(w.timeOf(last), true), formatDuration(w.end-w.timeOf(last))))
+		remedy = []cause.Step{cause.CheckAlarm}
+	case found.over:
 		ended := w.claim([]*fact.Fact{last}, "That has ended: the logs go on for %s after the last sign of it, at %s.", formatDuration(w.end-w.timeOf(last)), w.formatTime(w.timeOf(last), true))
 		if found.rank >= cause.Degraded {
 			ended.Text = fmt.Sprintf("The last sign of that is at %s, %s before the logs end.", w.formatTime(w.timeOf(last), true), formatDuration(w.end-w.timeOf(last)))
@@ -82,7 +116,7 @@ func (w *reportWriter) signFinding(lines []*fact.Fact) *finding {
 			return found
 		}
 	}
-	for _, step := range row.Remedy {
+	for _, step := range remedy {
 		if w.rulesOut(step, found) {
 			continue
 		}
@@ -93,6 +127,31 @@ func (w *reportWriter) signFinding(lines []*fact.Fact) *finding {
 		found.advice = append(found.advice, advice)
 	}
 	return found
+}
+
+// explainCleared says when an alarm was cleared.
+func (w *reportWriter) explainCleared(f *fact.Fact) Claim {
+	c := w.claim([]*fact.Fact{f}, "%s", f.Cause().Says)
+	if f.At > 0 {
+		c.Text += fmt.Sprintf(" That was at %s.", w.formatTime(w.timeOf(f), true))
+	}
+	return c
+}
+
+// summariseClearedAlarms tells of the alarms that were cleared, if no finding tells of their trouble.
+func (w *reportWriter) summariseClearedAlarms() (claims []Claim) {
+	told := map[cause.Topic]bool{}
+	for _, f := range w.findings {
+		if f.row != nil {
+			told[f.row.Topic] = true
+		}
+	}
+	for _, f := range slices.Backward(w.signs) {
+		if row := f.Cause(); row.Ends && !told[row.Topic] {
+			claims, told[row.Topic] = append(claims, w.explainCleared(f)), true
+		}
+	}
+	return claims
 }
 
 // rulesOut reports whether the logs show that a step is the wrong one of two ways to repair a member: the only member cannot be
@@ -113,33 +172,25 @@ const listedNamesMax = 5
 
 // placeholders returns a function that fills in the placeholders of a row's sentence from its lines.
 func (w *reportWriter) placeholders(lines []*fact.Fact) func(string) string {
-	var writers, peers []string
-	add := func(names *[]string, name string) {
-		if name != "" && len(*names) < listedNamesMax && !slices.Contains(*names, name) {
-			*names = append(*names, name)
-		}
-	}
+	about := map[writer]bool{}
 	longest := record.Time(0)
-	for i, f := range lines {
-		if i == 0 || f.Stream != lines[i-1].Stream || f.Member != lines[i-1].Member {
-			add(&writers, w.writerName(f))
-		}
-		add(&peers, w.memberName(f.Peer))
+	for _, f := range lines {
+		about[writer{name: w.memberName(f.Peer)}] = true
 		longest = max(longest, f.Took)
 	}
-	slices.SortFunc(writers, compareNames)
-	slices.SortFunc(peers, compareNames)
+	writers, named := listWriters(w.writerNames(lines))
+	peers, _ := listWriters(about)
 	took := "too long"
 	if longest > 0 {
 		took = formatDuration(longest)
 	}
-	member, peer := cmp.Or(english.List(writers), "this member"), cmp.Or(english.List(peers), "a peer")
-	if len(writers) > 1 && slices.Equal(writers, peers) {
+	member, peer := cmp.Or(writers, "this member"), cmp.Or(peers, "a peer")
+	if named > 1 && writers == peers {
 		peer = "the others"
 	}
 	replacer := strings.NewReplacer("{member}", member, "{peer}", peer, "{took}", took)
 	return func(text string) string {
-		name := strings.HasPrefix(text, "{member}") && len(writers) > 0 && !strings.HasPrefix(member, "the ") || strings.HasPrefix(text, "{peer}") && len(peers) > 0 && peer != "the others"
+		name := strings.HasPrefix(text, "{member}") && named > 0 || strings.HasPrefix(text, "{peer}") && peers != "" && peer != "the others"
 		if text = replacer.Replace(text); name || text == "" { // A name keeps its small letter.
 			return text
 		}

@@ -34,6 +34,7 @@ func (w *reportWriter) writeSummary() {
 			addAll(f.effect)
 		}
 	}
+	addAll(w.summariseClearedAlarms())
 	switch {
 	case len(w.out.Summary) > 0:
 	case len(w.leaderships) > 0 && slices.ContainsFunc(w.facts, isFirstStart):
@@ -135,10 +136,13 @@ func (w *reportWriter) summariseLeader() []Claim {
 // summariseChanges tells of planned restarts, new members and the like, unless the cluster has greater troubles.
 func (w *reportWriter) summariseChanges() (claims []Claim) {
 	if len(w.findings) > 0 && w.findings[0].rank < cause.Degraded {
+		if w.findings[0].over { // A change may be what has ended it.
+			return w.summariseMembership()
+		}
 		return nil
 	}
-	var restarted, changes []string
-	var signals, proofs []*fact.Fact
+	var restarted []string
+	var signals []*fact.Fact
 	for _, a := range w.absences {
 		if a.isPlanned() && w.isPlanned(a) && a.returned {
 			if signals = append(signals, a.stopEvidence()); !slices.Contains(restarted, a.member.name) {
@@ -149,17 +153,7 @@ func (w *reportWriter) summariseChanges() (claims []Claim) {
 	if len(restarted) > 0 {
 		claims = append(claims, w.claim(signals, "%s shut down and started again.", english.List(restarted)))
 	}
-	for i := 1; i < len(w.memberships); i++ {
-		if proofs = append(proofs, w.memberships[i].proof); i <= listedEventsMax {
-			changes = append(changes, w.membershipIncident(w.memberships[i-1], w.memberships[i]).Title)
-		}
-	}
-	switch n := len(proofs); {
-	case n > listedEventsMax:
-		claims = append(claims, w.claim(proofs, "The membership changed %s.", formatOccurrences(n)))
-	case n > 0:
-		claims = append(claims, w.claim(proofs, "The membership changed: %s.", strings.Join(changes, "; ")))
-	}
+	claims = append(claims, w.summariseMembership()...)
 	var behind []*member
 	var copies []*fact.Fact
 	for _, f := range w.facts {
@@ -171,6 +165,27 @@ func (w *reportWriter) summariseChanges() (claims []Claim) {
 		claims = append(claims, w.claim(copies, "%s fell far enough behind to need a snapshot from the leader.", namesOf(behind)))
 	}
 	return append(claims, w.summariseZeroMargins()...)
+}
+
+// summariseMembership tells of the changes of the membership.
+func (w *reportWriter) summariseMembership() (claims []Claim) {
+	var changes []string
+	var proofs []*fact.Fact
+	for i := 1; i < len(w.memberships); i++ {
+		if proofs = append(proofs, w.memberships[i].proof); i <= listedEventsMax {
+			changes = append(changes, w.membershipIncident(w.memberships[i-1], w.memberships[i]).Title)
+		}
+	}
+	switch n := len(proofs); {
+	case n > listedEventsMax:
+		claims = append(claims, w.claim(proofs, "The membership changed %s.", formatOccurrences(n)))
+	case n > 0:
+		claims = append(claims, w.claim(proofs, "The membership changed: %s.", strings.Join(changes, "; ")))
+	}
+	if i := slices.IndexFunc(w.gaps, w.followsRemoval); i >= 0 {
+		claims = append(claims, w.claim(w.gaps[i].evidence, "The removed member was the leader, so %s.", w.gapEffect(w.gaps[i])))
+	}
+	return claims
 }
 
 // summariseShutdown says that the logs end with planned stops, unless a finding tells of these.

@@ -17,7 +17,7 @@ type Row struct {
 	With     []string // phrases of Go or the system, such as "connection refused"
 	Unless   []string // phrases that rule this row out
 	Info     bool     // etcd logs the message as information, not as a warning
-	Ends     bool     // the line shows that the troubles of its topic are over
+	Ends     bool     // the line shows that the troubles of its topic are over; it is no cause, and its remedy replaces theirs
 
 	// Says is one sentence in the past tense, which must be true of a single such line. {member} stands for those who wrote the
 	// lines, {peer} for those that the lines are about, and {took} for the longest duration in them. The first two can be lists, so the
@@ -33,6 +33,7 @@ const (
 	ClockDrift        = "clock-drift"
 	ClusterIDMismatch = "cluster-id-mismatch"
 	MemberRemoved     = "member-removed"
+	RemovedPeerCalls  = "removed-peer-calls"
 	SlowDisk          = "slow-disk"
 	SlowRequests      = "slow-requests"
 )
@@ -47,6 +48,12 @@ func (r *Row) Clause(etcd bool) string {
 
 // IsAboutWriter reports whether those who wrote the lines are the subject of the row's sentence.
 func (r *Row) IsAboutWriter() bool { return strings.HasPrefix(r.Says, "{member}") }
+
+// RaisesAlarm reports whether the trouble lasts until somebody clears its alarm, even if no line shows it meanwhile.
+func (r *Row) RaisesAlarm() bool { return r.Topic == corruption || r.Topic == quota }
+
+// IsAboutCallers reports whether a process outside the cluster can be the reason for the row's lines.
+func (r *Row) IsAboutCallers() bool { return r.Topic == certificates || r.ID == ClusterIDMismatch }
 
 // Destroys reports whether a step of the remedy can destroy data.
 func (r *Row) Destroys() bool {

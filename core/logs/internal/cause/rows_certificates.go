@@ -43,7 +43,7 @@ var certificateRows = []Row{
 		ID: "peer-certificate-expired", Label: "expired certificate", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerHandshakes,
 		With:     expired,
-		Says:     "A connection between members failed, because a certificate had expired or was not yet valid.",
+		Says:     "A connection to a peer port failed, because a certificate had expired or was not yet valid.",
 		Remedy:   []Step{renewCertificate},
 	},
 	{
@@ -64,7 +64,7 @@ var certificateRows = []Row{
 		ID: "peer-certificate-authority", Label: "untrusted certificate", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerHandshakes,
 		With:     unknownAuthority,
-		Says:     "A connection between members failed, because a certificate came from an authority that the other end did not trust.",
+		Says:     "A connection to a peer port failed, because a certificate came from an authority that the other end did not trust.",
 		Remedy:   []Step{checkAuthority},
 	},
 	{
@@ -106,7 +106,7 @@ var certificateRows = []Row{
 		ID: "peer-certificate-usage", Label: "wrong key usage", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerHandshakes,
 		With:     wrongUsage,
-		Says:     "A connection between members failed, because the key usage of a certificate did not allow it.",
+		Says:     "A connection to a peer port failed, because the key usage of a certificate did not allow it.",
 		Remedy:   []Step{allowBothUsages},
 	},
 	{
@@ -127,7 +127,7 @@ var certificateRows = []Row{
 		ID: "peer-without-tls", Label: "TLS at one end only", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerHandshakes,
 		With:     withoutTLS,
-		Says:     "A connection between members failed, because only one end used TLS.",
+		Says:     "A connection to a peer port failed, because only one end used TLS.",
 		Remedy:   []Step{useOneScheme},
 	},
 	{
@@ -148,7 +148,7 @@ var certificateRows = []Row{
 		ID: "peer-certificate-missing", Label: "no certificate shown", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerHandshakes,
 		With:     noCertificate,
-		Says:     "A connection between members failed, because the caller showed no certificate.",
+		Says:     "A connection to a peer port failed, because the caller showed no certificate.",
 		Remedy:   []Step{presentCertificate},
 	},
 	{
@@ -169,7 +169,7 @@ var certificateRows = []Row{
 		ID: "peer-certificate-refused", Label: "certificate refused", Rank: Blocking, Topic: certificates, Peers: Obstructed,
 		Messages: peerHandshakes,
 		With:     badCertificate,
-		Says:     "A connection between members failed, because one end did not accept the other's certificate.",
+		Says:     "A connection to a peer port failed, because one end did not accept the other's certificate.",
 		Remedy:   []Step{inspectCertificate},
 	},
 	{

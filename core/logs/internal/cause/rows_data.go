@@ -17,6 +17,7 @@ var (
 	findDifferingMember = Step{Text: "Find the member whose data differs. Compare `etcdctl endpoint hashkv --cluster` at one revision (`--rev`).", Docs: "op-guide/data_corruption/"}
 	disarmAfterRepair   = Step{Text: "Clear the alarm after the repair. Run `etcdctl alarm disarm`.", Docs: "op-guide/data_corruption/#restoring-a-corrupted-member"}
 	backUpHistory       = Step{Text: "Make a backup first. Compaction destroys the old versions of all keys, so save a snapshot (`etcdctl snapshot save`).", Docs: "op-guide/maintenance/#snapshot-backup", General: "Make a backup first. Making room in the database can destroy data."}
+	CheckAlarm          = Step{Text: "Check whether an alarm is still on. Run `etcdctl alarm list`. If it lists one, follow etcd's documentation, and make a backup first.", Docs: "op-guide/maintenance/"}
 	freeQuota           = Step{Text: "Compact, defragment, and clear the alarm. Run `etcdctl compact` with the revision from `etcdctl endpoint status -w json`, then `etcdctl defrag` on one member at a time, then `etcdctl alarm disarm`.", Docs: "op-guide/maintenance/#space-quota", Destroys: true, General: "Follow the program's own procedure for a full database. Writes fail until there is room and the alarm is cleared."}
 	keepQuota           = Step{Text: "Keep the database from filling up again. Set `--auto-compaction-retention`, unless Kubernetes compacts for you. If the current keys fill it, raise `--quota-backend-bytes`.", Docs: "op-guide/maintenance/#auto-compaction"}
 )
@@ -134,6 +135,12 @@ var dataRows = []Row{
 		Remedy: []Step{{Text: "Check that {member} started all the same. etcd sets the file aside and tries an older one. Look for disk errors (`dmesg`), and for a power failure before the start.", Docs: "op-guide/data_corruption/", General: "Check that {member} started all the same. Look for disk errors (`dmesg`), and for a power failure before the start."}},
 	},
 	{
+		ID: "wal-repaired", Label: "WAL repaired", Rank: Symptom, Info: true,
+		Messages: []Message{{"3.0-3.7", "repaired WAL"}},
+		Says:     "{member} repaired the write-ahead log at the start, by cutting off an incomplete last record.",
+		Remedy:   []Step{{Text: "Check how the previous run ended. A crash, a power failure or a full disk can interrupt a write. The repair itself needs nothing more.", Docs: "learning/persistent-storage-files/", General: AsItIs}},
+	},
+	{
 		ID: "data-differs", Label: "members' data differs", Rank: Blocking, Topic: corruption,
 		Messages: []Message{
 			{"3.3-3.7", "etcdserver: corrupt cluster"}, {"3.3-3.7", "found data inconsistency with peers"},
@@ -151,6 +158,13 @@ var dataRows = []Row{
 		Says:     "The alarm CORRUPT was on: etcd had found that the members' data differed.",
 		Neutral:  "The alarm CORRUPT was on: a check had found that the members' data differed.",
 		Remedy:   []Step{backUp, findDifferingMember, ReplaceMember, RestoreCluster, disarmAfterRepair},
+	},
+	{
+		ID: "corruption-alarm-cleared", Label: "CORRUPT alarm cleared", Rank: Symptom, Topic: corruption, Info: true, Ends: true,
+		Messages: []Message{{"3.3-3.5", "alarm disarmed"}},
+		With:     []string{"CORRUPT"},
+		Says:     "Somebody cleared the alarm CORRUPT.",
+		Remedy:   []Step{{Text: "Check that the members' data is the same. Clearing the alarm repairs nothing. Compare `etcdctl endpoint hashkv --cluster` at one revision (`--rev`).", Docs: "op-guide/data_corruption/"}},
 	},
 	{
 		ID: "database-full", Label: "database full", Rank: Blocking, Topic: quota,

@@ -2,6 +2,7 @@ package cause
 
 // These steps belong to several remedies.
 var (
+	StopStranger   = Step{Text: "Stop the process that calls, or correct its `--initial-cluster`. It belongs to an old cluster, or was started without `etcdctl member add`. The members need no repair.", Docs: "faq/#what-does-the-etcd-warning-request-ignored-cluster-id-mismatch-mean", General: "Stop the process that calls, or correct its list of peers. The members need no repair."}
 	compareMembers = Step{Text: "Compare `--initial-cluster` with `etcdctl member list`. A new member must first be added (`etcdctl member add`), and then started with exactly the values that this command prints.", Docs: "op-guide/runtime-configuration/#error-cases-when-adding-members"}
 )
 
@@ -19,7 +20,7 @@ var memberRows = []Row{
 		},
 	},
 	{
-		ID: "removed-peer-calls", Label: "call from removed member", Rank: Degraded, Topic: removal,
+		ID: RemovedPeerCalls, Label: "call from removed member", Rank: Degraded, Topic: removal,
 		Messages: []Message{
 			{"3.4-3.7", "rejected stream from remote peer because it was removed"},
 			{"3.0-3.4", "rejected the stream from peer <peer> since it was removed"}, {"3.4-3.7", "rejected Raft message from removed member"},
