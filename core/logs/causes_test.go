@@ -167,7 +167,7 @@ func TestCausesInSeveralLines(t *testing.T) {
 
 func TestCausesAreListedInTheDocs(t *testing.T) {
 	t.Parallel()
-	const path, marker = "../../docs/causes.md", "\n## "
+	const path, marker, ending = "../../docs/causes.md", "\n## ", "\n## Add a cause\n"
 	have, err := os.ReadFile(path)
 	require.NoError(t, err)
 	introduction, _, _ := strings.Cut(string(have), marker)
@@ -191,6 +191,8 @@ func TestCausesAreListedInTheDocs(t *testing.T) {
 			}
 		}
 	}
+	_, recipe, _ := strings.Cut(string(have), ending)
+	want.WriteString(ending + recipe)
 	if flag.Lookup("rewrite").Value.String() == "true" { // package datadriven defines the flag
 		require.NoError(t, os.WriteFile(path, []byte(want.String()), 0o644))
 		return

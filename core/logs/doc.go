@@ -15,12 +15,29 @@
 //     write_summary.go writes its first sentences. write_recording.go makes the timeline, and
 //     write_script.go a script that reproduces an election.
 //
-// accounts.go puts everything together for the page. Package internal/record parses the log formats,
-// and internal/fact knows etcd's messages.
+// accounts.go puts everything together for the page. Package internal/record parses the log formats.
+// Two tables know etcd's messages. That of internal/fact takes the lines that mean something only
+// together with others, such as votes, starts and broken connections. That of internal/cause takes the
+// lines that name a trouble by themselves, with a sentence and a remedy for each. A line can be in both.
+//
+// Follow one line, such as "walpb: crc mismatch": read.go passes its record to noteWarning, where
+// fact.MatchSign finds its row of causes. findSigns keeps it as a sign, because no incident accounts
+// for it. write_signs.go turns the row into a finding, collectFindings ranks that first, and
+// writeSummary makes its sentence the verdict.
+//
+// Other programs that use etcd's raft library, such as PD and CockroachDB, get reports, too.
+// read_groups.go keeps their raft groups apart, infer_programs.go names their members, and
+// write_programs.go gives them only the advice that has a general form.
 //
 //	r := logs.NewReader()
 //	if err := r.Read("etcd-1.log", file); err != nil {
 //		log.Fatal(err)
 //	}
-//	fmt.Println(r.Explain(logs.Options{}))
+//	reports, err := r.Explain(logs.Options{})
+//	if err != nil {
+//		log.Fatal(err)
+//	}
+//	for _, report := range reports {
+//		fmt.Println(report)
+//	}
 package logs

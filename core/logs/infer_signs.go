@@ -164,3 +164,50 @@ func (an *analysis) timeOf(f *fact.Fact) record.Time {
 	}
 	return f.At
 }
+
+// findSigns goes through the facts that no incident accounts for. Those that show a known cause become signs, and the other warnings
+// count as unexplained.
+func (r *Reader) findSigns(ofEtcd []bool, candidates func(origin) []*analysis) {
+	add := func(s *analysis, f *fact.Fact) {
+		s.unexplained.kinds[f.Kind] = true
+		switch file := r.streams[f.Stream].file; {
+		case f.Sign == 0:
+			s.unexplained.add(r.warnings.templates[f.Template-1], int(f.Count), position{file, f.Line})
+		case ofEtcd[file]:
+			s.signs = append(s.signs, f)
+		}
+	}
+	orphans := r.orphans
+	for _, s := range r.analyses {
+		if !s.isReportable() {
+			orphans = append(append(orphans, s.facts...), s.secondary...)
+			continue
+		}
+		for _, f := range s.unexplainedFacts() {
+			add(s, f)
+		}
+	}
+	for _, f := range orphans {
+		for _, s := range candidates(origin{r.streams[f.Stream].file, f.Stream}) {
+			if f.Template > 0 || f.Sign > 0 {
+				add(s, f)
+			} else if !f.Kind.IsSecondary() {
+				s.loose = append(s.loose, f)
+			}
+		}
+	}
+	for _, s := range r.analyses {
+		s.signs = withoutMentions(s.signs)
+	}
+}
+
+// withoutMentions removes the signs within prose, if a real line shows a trouble that is at least as serious.
+func withoutMentions(signs []*fact.Fact) []*fact.Fact {
+	worst := cause.Symptom + 1
+	for _, f := range signs {
+		if !f.Mention {
+			worst = min(worst, f.Cause().Rank)
+		}
+	}
+	return slices.DeleteFunc(signs, func(f *fact.Fact) bool { return f.Mention && f.Cause().Rank >= worst })
+}

@@ -2,5 +2,6 @@
 // it, and the remedy. It is data only: package fact finds the rows in lines, and package logs reports them.
 //
 // To add a cause, add a row to one of the files rows_*.go, and a log that shows it as core/logs/testdata/causes/ID.log, with
-// one line for each of its messages. go test ./core/logs -run Causes -rewrite then renews docs/causes.md.
+// one line for each of its messages. go test ./core/logs -run Causes -rewrite then renews docs/causes.md, which has the
+// whole recipe.
 package cause

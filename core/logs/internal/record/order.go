@@ -231,7 +231,7 @@ func (q *sequence) sortEntries() {
 }
 
 // reverse puts the oldest line first. tac and journalctl turn round every line, but a log viewer keeps a record
-// together with its stack trace, and a chat wraps the lines after they were turned round.
+// together with its stack trace, and a chat wraps the lines after they were reversed.
 func (q *sequence) reverse() {
 	for from, to := 0, 1; from < len(q.held); from, to = to, to+1 {
 		for to < len(q.held) && !hasTime(q.held[to].text) {
