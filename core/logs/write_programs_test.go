@@ -252,3 +252,21 @@ func TestThousandsOfRangesGiveAFewReports(t *testing.T) {
 	require.Contains(t, reports[0].String(), "range 1234 of CockroachDB")
 	require.Contains(t, reports[0].String(), "lines of 3000 ranges")
 }
+
+// Claims have no general form as advice has, so each one that names a tool of etcd must check the program itself.
+func TestWholeLogsOfAnotherProgramNameNoToolOfEtcd(t *testing.T) {
+	t.Parallel()
+	for _, name := range []string{"healthy-maintenance-3.6", "two-of-three-down", "cut-off-no-prevote-3.6"} {
+		all := plain(t, sample(t, name+"/*.log.gz"))
+		for i := range all {
+			all[i].text = eachRecord(inPDFormat)(all[i].text)
+		}
+		reports, err := read(t, all).Explain(logs.Options{})
+		require.NoError(t, err, name)
+		require.Contains(t, reports[0].String(), "PD, which embeds etcd", name)
+		require.NotRegexp(t, onlyForEtcd, withoutQuotations(reports[0]), name)
+	}
+	const quiet = "[2025/03/04 09:15:0%d.000 +00:00] [INFO] [raft.go:7] [\"aaaaaaaaaaaaaaa1 became %s at term %d\"]\n"
+	text := fmt.Sprintf(quiet, 0, "follower", 0) + fmt.Sprintf(quiet, 1, "candidate", 2) + fmt.Sprintf(quiet, 2, "leader", 2)
+	require.NotRegexp(t, onlyForEtcd, explain(t, read(t, []log{{"a.log", text}}), logs.Options{}))
+}
