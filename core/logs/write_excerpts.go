@@ -121,7 +121,7 @@ func (w *reportWriter) missingParts() (all []string) {
 	if len(w.leaderships) == 0 && w.current(func(f *finding) bool { return f.id == idNoMajority }) == nil {
 		all = append(all, "Whether the cluster has a leader: no line says who leads.")
 	}
-	if len(w.leaderships) == 0 && !w.showsStart() {
+	if len(w.leaderships) == 0 && !w.showsStart() && w.hasEtcdServer() {
 		all = append(all, "What came before: the lines do not include a start of "+w.programName()+", with its release and settings.")
 	}
 	return all
