@@ -55,7 +55,7 @@ func TestReportsTellTheTruth(t *testing.T) {
 	t.Parallel()
 	for folder, row := range map[string]struct{ says, never []string }{
 		"healthy-start": {
-			says:  []string{"etcd-2 has led since 16:04:54.373; the logs end at 16:05:05", "There was no trouble", "144 ms late, and no member lost its leader"},
+			says:  []string{"etcd-2 has led since 16:04:54.373; the logs end at 16:05:05", "These logs show no trouble", "144 ms late, and no member lost its leader"},
 			never: []string{"no leader for", "What happened", "added"},
 		},
 		"leader-killed": {

@@ -30,6 +30,7 @@ type analysis struct {
 	elections       []*election         // sorted by term
 	leaderships     []*leadership       // sorted by term
 	absences        []*absence          // sorted by time
+	pauses          []*fact.Fact        // the first line after each pause of a member, sorted by time
 	leaderless      []*leaderlessPeriod // sorted by time
 	memberships     []membership        // sorted by time
 	margins         []quorumMargin      // sorted by time
@@ -100,6 +101,7 @@ func (r *Reader) analyse() []*analysis {
 		s.findElections()
 		s.findLeaderships()
 		s.findMemberships()
+		s.findPauses()
 		s.findAbsences()
 		s.findQuorumMargins()
 		s.findLeaderlessPeriods()

@@ -271,6 +271,9 @@ func (a *absence) judgeBy(reports []*fact.Fact, electionTimeout record.Time) {
 		if !isLoss(f) {
 			break
 		}
+		if f.Fault == fact.FaultEnded && a.fault == nil && a.disconnect.Fault == fact.FaultTimeout {
+			continue // After a silence, this shows a process that runs and drops an old connection.
+		}
 		if f.Fault == fact.FaultRefused && (a.fault == nil || a.fault.Fault != fact.FaultRefused) || a.fault == nil && (f.Fault == fact.FaultClosed || f.Fault == fact.FaultEnded) {
 			a.fault = f
 		}
@@ -308,6 +311,7 @@ func (an *analysis) findAbsencesFromPeers(m *member, from, to record.Time) {
 		case a.timedOut && (a.to-a.from <= an.electionTimeout || !an.isLostToAllPeers(a)):
 		case a.timedOut && !slices.ContainsFunc(reports[:n], func(f *fact.Fact) bool { return f.Fault == fact.FaultTimeout || f.Kind == fact.PeerInactive }):
 		case a.contact != nil && a.to-a.from < reconnectMax && !a.timedOut && a.fault.Fault != fact.FaultRefused:
+		case !a.returned && a.to-a.from < reconnectMax && a.orderly && a.fault.Fault == fact.FaultEnded && a.from > 0: // It may only be replacing a connection.
 		default:
 			an.absences = append(an.absences, a)
 		}

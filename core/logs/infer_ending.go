@@ -68,6 +68,9 @@ func (an *analysis) findFinalLeadership() *leadership {
 		if r.term > 0 && f.Term > r.term && (an.preVote || isAnswer(f)) && f.Kind != fact.Started {
 			return nil
 		}
+		if standsAgain(r, f) {
+			return nil // It has stepped down, in lines that are missing.
+		}
 		if f.Kind == fact.LateHeartbeat && f.Member == r.leader.id && f.Took > 2*an.electionTimeout && f.At > an.end-an.electionTimeout {
 			return nil // The leader has only just woken up, and may have been replaced.
 		}
@@ -76,6 +79,18 @@ func (an *analysis) findFinalLeadership() *leadership {
 		return r
 	}
 	return nil
+}
+
+// standsAgain reports whether a fact shows a leader standing for election after its own term began. Its old requests, which can arrive
+// late, have no entry of that term.
+func standsAgain(r *leadership, f *fact.Fact) bool {
+	switch f.Kind {
+	case fact.StartedElection, fact.BecamePreCandidate:
+		return r.term > 0 && f.Member == r.leader.id && f.Term >= r.term
+	case fact.Voted, fact.RefusedVote, fact.IgnoredVoteRequest:
+		return r.term > 0 && f.Peer == r.leader.id && f.PeerLast.Term >= r.term
+	}
+	return false
 }
 
 // isAnswer reports whether a fact shows that one member answered another's request for a vote.
@@ -119,11 +134,18 @@ func (an *analysis) lastView(m *member) view {
 			return viewUnknown // Its log goes on with a process that has another id.
 		}
 	}
+	leader := an.leaderships[len(an.leaderships)-1].leader
+	if an.isViewOutdated(m, leader) {
+		return viewUnknown
+	}
 	for _, f := range slices.Backward(m.facts) {
 		switch f.Kind {
 		case fact.LearnedLeader, fact.ChangedLeader, fact.BecameLeader:
 			if f.Term < an.leaderships[len(an.leaderships)-1].term {
 				return viewUnknown // Its log ends before the last election.
+			}
+			if f.At < an.end-silenceMax*an.electionTimeout && an.mayHaveWoken(m, leader) {
+				return viewUnknown // It has not had the time to miss its leader.
 			}
 			return viewLeader
 		case fact.LostLeader, fact.Started, fact.Launched, fact.BecameCandidate, fact.BecamePreCandidate, fact.LostQuorum:
@@ -138,4 +160,18 @@ func (an *analysis) lastView(m *member) view {
 		}
 	}
 	return viewUnknown
+}
+
+// isViewOutdated reports whether another member has lost the leader since a member's last line, and the member may have stopped
+// meanwhile: a connection to it broke, or its log has only raft's lines, which would not show a stop.
+func (an *analysis) isViewOutdated(m, leader *member) bool {
+	if len(m.facts) == 0 {
+		return false
+	}
+	since := m.facts[len(m.facts)-1].At + 1
+	return slices.ContainsFunc(an.leaderlessStartingIn(since, an.end), func(l *leaderlessPeriod) bool {
+		return l.lostLine.Peer == leader.id && (l.foundLine == nil || l.foundLine.Kind == fact.Started)
+	}) && (!m.hasServerLines() || slices.ContainsFunc(factsBetween(m.peerReports, since, an.end), func(f *fact.Fact) bool {
+		return isLoss(f) && f.Fault != fact.FaultTimeout
+	}))
 }

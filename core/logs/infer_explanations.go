@@ -89,6 +89,9 @@ func (an *analysis) explanations() explanations {
 			add(knownAbsence, g.before.leader.id, g.from-grace, max(g.to, g.from+g.stall)+grace)
 		}
 	}
+	for _, f := range an.pauses {
+		add(knownAbsence, f.Member, f.At-grace, f.At+grace)
+	}
 	for _, o := range an.outages {
 		add(knownOutage, 0, o.from, o.to)
 	}

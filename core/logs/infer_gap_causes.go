@@ -280,7 +280,7 @@ func (an *analysis) detectStall(g *leaderGap, noticed record.Time) bool {
 func (an *analysis) detectUnreachable(g *leaderGap, noticed record.Time) bool {
 	for _, f := range factsBetween(g.before.leader.peerReports, noticed-5*an.electionTimeout, g.to+10*an.electionTimeout) {
 		cutOff := func(l *leaderlessPeriod) bool { return l.member.id == f.Member && l.wasIsolated(an.electionTimeout) }
-		if f.Fault == fact.FaultTimeout && !slices.ContainsFunc(an.leaderlessStartingIn(g.before.from, g.to), cutOff) {
+		if f.Fault == fact.FaultTimeout && !slices.ContainsFunc(an.leaderlessStartingIn(g.before.from, g.to), cutOff) && an.blamesPeer(f) {
 			g.cause, g.evidence = causeUnreachable, []*fact.Fact{f}
 			return true
 		}

@@ -31,9 +31,12 @@ func (an *analysis) findMemberships() {
 	seen := map[fact.ID]int{}          // for each member, how many of an.memberships it has reported so far
 	latest := map[fact.ID]*fact.Fact{} // the last membership that each member has replayed
 	var complete, partial *fact.Fact
+	var forced []*fact.Fact
 	for _, f := range an.facts {
 		switch {
-		case f.Kind == fact.Published && len(an.memberships) == 0:
+		case f.Kind == fact.ForcedRestart && f.Member != 0: // Its replay ends with removals that have not happened before.
+			forced = append(forced, f)
+		case f.Kind == fact.Published && len(an.memberships) == 0 && forced == nil:
 			complete = cmp.Or(latest[f.Member], complete)
 		case f.Kind != fact.SwitchedConfig || f.Joint || len(f.Voters) == 0:
 		case replayed[f]:
@@ -41,7 +44,7 @@ func (an *analysis) findMemberships() {
 				partial = f
 			}
 		default:
-			if len(an.memberships) == 0 {
+			if len(an.memberships) == 0 && forced == nil {
 				complete = cmp.Or(latest[f.Member], complete)
 			}
 			now, from := membershipOf(f, f.At), seen[f.Member]
@@ -52,6 +55,9 @@ func (an *analysis) findMemberships() {
 			an.memberships = append(an.memberships, now)
 			seen[f.Member] = len(an.memberships)
 		}
+	}
+	if len(forced) > 0 && len(an.memberships) > 0 && forced[0].At < an.memberships[0].at {
+		complete = cmp.Or(complete, partial)
 	}
 	an.knowsVoters = true
 	switch {
@@ -73,7 +79,31 @@ func (an *analysis) findMemberships() {
 		an.membershipsFromServerLines(replayed)
 		an.knowsVoters = slices.ContainsFunc(an.facts, func(f *fact.Fact) bool { return f.Kind == fact.AskedForVote || f.Kind == fact.BecameLeader })
 	}
+	for _, f := range forced {
+		an.dropOtherMembers(f)
+	}
 }
+
+// dropOtherMembers adds the change that a start with --force-new-cluster makes.
+func (an *analysis) dropOtherMembers(start *fact.Fact) {
+	before, alone := an.membershipAt(start.At), membership{at: start.At, voters: []fact.ID{start.Member}, proof: start}
+	if before.equal(alone) {
+		return
+	}
+	next := len(an.memberships)
+	for ; next > 1 && an.memberships[next-1].at > start.At; next-- {
+		later := &an.memberships[next-1]
+		for _, id := range slices.Concat(before.voters, before.learners) {
+			if id != start.Member && later.proof.Kind != fact.SwitchedConfig { // Only raft's line lists the members itself.
+				*later = later.without(id)
+			}
+		}
+	}
+	an.memberships = slices.Insert(an.memberships, next, alone)
+}
+
+// isForced reports whether a membership results from --force-new-cluster.
+func (m membership) isForced() bool { return m.proof != nil && m.proof.Kind == fact.ForcedRestart }
 
 func membershipOf(f *fact.Fact, at record.Time) membership {
 	return membership{at: at, voters: f.Voters, learners: f.Learners, proof: f}
@@ -219,6 +249,11 @@ func (an *analysis) membershipAt(at record.Time) membership {
 func (an *analysis) wasRemoved(m *member) bool {
 	has := func(at membership) bool { return at.has(m.id) }
 	return !has(an.memberships[len(an.memberships)-1]) && slices.ContainsFunc(an.memberships, has)
+}
+
+// neverJoined reports whether an absence is that of a member that the logs show being added, but never running.
+func (an *analysis) neverJoined(a *absence) bool {
+	return a.unseen && !a.returned && !a.member.hasLog && an.wasAddedBetween(a.member, an.start, a.from)
 }
 
 // absentVoters returns the absences of voters at a time.

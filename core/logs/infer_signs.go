@@ -141,10 +141,31 @@ func (an *analysis) writerOf(f *fact.Fact) *member {
 	}
 	s := an.reader.streams[f.Stream]
 	name := s.processes[s.processAt(f.Line)].name
-	if i := slices.IndexFunc(an.members, func(m *member) bool { return m.ownName == name }); i >= 0 && name != "" && !s.mixed {
-		return an.members[i]
+	if name == "" || s.mixed {
+		return nil
 	}
-	return nil
+	return an.bearerOf(name, f.At)
+}
+
+// bearerOf returns the member that had a name at a time, or nil. A replacement takes over the name when it is added or, if the logs
+// lack that, when it first runs.
+func (an *analysis) bearerOf(name string, at record.Time) (bearer *member) {
+	var since record.Time
+	for _, m := range an.members {
+		if m.ownName != name {
+			continue
+		}
+		from := an.start
+		if i := slices.IndexFunc(an.memberships, func(in membership) bool { return in.has(m.id) }); i > 0 {
+			from = an.memberships[i].at
+		} else if len(m.facts) > 0 {
+			from = m.facts[0].At
+		}
+		if bearer == nil || from <= at && from > since || since > at && from < since {
+			bearer, since = m, from
+		}
+	}
+	return bearer
 }
 
 // writersOf returns the members that are known to have written some lines.

@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	allClear = "There was no trouble."
+	allClear = " no trouble."
 	listed   = "## Lines that this report cannot explain\n\n"
 )
 
@@ -136,7 +136,7 @@ func TestAllClearWithoutLevels(t *testing.T) {
 func TestSkippedFilesLimitTheAllClear(t *testing.T) {
 	t.Parallel()
 	all, packed := healthyWith(t, ""), log{"other.bin", "\xfdunknown\x00\x00\x04"}
-	require.Contains(t, explain(t, read(t, append(all, packed)), logs.Options{}), "There was no trouble in the logs that this report can read. It skipped other.bin.")
+	require.Contains(t, explain(t, read(t, append(all, packed)), logs.Options{}), "The logs that this report can read show no trouble. It skipped other.bin.")
 
 	text := explain(t, read(t, []log{all[0], all[1], packed}), logs.Options{})
 	require.Contains(t, text, "This report cannot read other.bin, so it may miss something.", "it may be the missing log")

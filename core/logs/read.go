@@ -220,7 +220,11 @@ func (r *Reader) advanceStream(rec *record.Record, f *fact.Fact, writers map[str
 	}
 	r.groups.noteRole(s, rec)
 	processes := len(s.processes)
-	s.advance(rec, f.Kind)
+	if f.Kind.IsSecondary() { // It says nothing about where a process begins.
+		s.advance(rec, fact.None)
+	} else {
+		s.advance(rec, f.Kind)
+	}
 	r.calendar.noteTime(s, rec)
 	r.budget.processes += len(s.processes) - processes
 	return s

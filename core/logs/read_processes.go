@@ -95,7 +95,7 @@ func (s *stream) describeProcess(f *fact.Fact) {
 
 // isLaunchLine reports whether a process writes such a line only when it starts, before newRaft.
 func isLaunchLine(kind fact.Kind) bool {
-	return kind == fact.Launched || kind == fact.Named || kind == fact.ElectionTimeout || kind == fact.InitialCluster
+	return kind == fact.Launched || kind == fact.ForcedRestart || kind == fact.Named || kind == fact.ElectionTimeout || kind == fact.InitialCluster
 }
 
 // beginProcess records that a process starts at the line o. If the current process has no facts and its

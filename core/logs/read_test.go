@@ -42,7 +42,7 @@ func TestReportSaysWhichLogsAreMissing(t *testing.T) {
 func TestUnreadLogsLeaveRoomForTrouble(t *testing.T) {
 	t.Parallel()
 	r := read(t, sample(t, "healthy-start/*"))
-	require.Contains(t, explain(t, r, logs.Options{}), "There was no trouble.")
+	require.Contains(t, explain(t, r, logs.Options{}), allClear)
 	denied := logs.Source{Open: func() (io.Reader, error) { return nil, errors.New("open 0.log: permission denied") }}
 	r.ReadAll([]logs.Source{denied, denied})
 	text := explain(t, r, logs.Options{})

@@ -50,6 +50,20 @@ func TestTroublesAreExplained(t *testing.T) {
 			cause: "member-down", verdict: "etcd-1 stopped suddenly at 01:41:09, but the cluster kept its leader", working: true,
 			says: []string{"no other voter may fail", "Bring back or replace etcd-1", "Find out why etcd-1 stopped"}, never: []string{"no leader", "no majority"},
 		},
+		"followers-frozen-3.5": {
+			cause: "no-majority", verdict: "could not reach a majority", working: true,
+			says: []string{"Probably etcd-1 and etcd-3 froze", "Find out what froze etcd-1 and etcd-3"}, never: []string{"dropped packets"},
+		},
+		"forced-new-cluster-3.6": {
+			cause: "no-majority", verdict: "lost its majority with etcd-2 and etcd-3", working: true,
+			says:  []string{"etcd-1 was started with `--force-new-cluster`", "Take `--force-new-cluster` out"},
+			never: []string{"still missing", "Bring back", "could not have lost", "Replace a dead member"},
+		},
+		"learner-never-started-3.6": {
+			cause: "member-down", verdict: "S4 was added and never answered", working: true,
+			says: []string{"Start S4 at 127.0.0.1:27428"}, never: []string{"Bring back", "stopped"},
+		},
+		"nospace-silent-3.7": {cause: "database-full", verdict: "reached its quota", says: []string{"had 1.6 MB, and its quota was 1.5 MB", "etcdctl alarm list", "etcdctl defrag"}},
 		"leader-killed-console-3.7": {
 			cause: "leader-stopped", verdict: "The leader, etcd-3, stopped suddenly, so the cluster had no leader for 1.1 s", working: true,
 			says: []string{"one write through etcd-2 failed", "Bring back or replace etcd-3"}, never: []string{"do not say why", "Add the log"},
@@ -68,7 +82,7 @@ func TestTroublesAreExplained(t *testing.T) {
 		},
 		"wal-damaged-3.4": {
 			cause: "wal-damaged", verdict: "damaged write-ahead log",
-			says: []string{"`walpb: crc mismatch`", "ended with an error twice", restore}, never: []string{replace, "has led"},
+			says: []string{"`walpb: crc mismatch`", "ended with an error twice", restore}, never: []string{replace, "has led", "was away"},
 		},
 		"wiped-member-rejoins-3.4": {
 			cause: "raft-log-lost", verdict: "the data folder was wiped", working: true,

@@ -163,6 +163,8 @@ func (o *oracle) isTrueCause(id string) bool {
 				return s.end != "" && s.from >= lead.to-closeDelay && s.from < lead.to+10*record.Second
 			})
 		})
+	case idMemberFrozen:
+		return anyTouches(o.find("", "frozen"), from, to)
 	case idMemberDown, "peer-refused":
 		return o.someoneIsAway(from, to)
 	}
@@ -226,6 +228,7 @@ var sentenceRules = []sentenceRule{
 	{pattern: `NAME,? (?:the leader(?: of term \d+)?, )?(?:ended with an error|failed to start|could not start)`, holds: endedBy("error", "removal")},
 	{pattern: `NAME still thought it was the leader`, holds: had("frozen", "cut-off", "slow")},
 	{pattern: `NAME,? probably froze`, holds: had("frozen", "slow")},
+	{pattern: `Probably NAME (?:and \S+ )?froze`, holds: had("frozen")},
 	{pattern: `disk of (?:its leader, )?NAME(?:, took| was| may)`, holds: had("slow")},
 	{pattern: `NAME(?: was|, which had been) cut off`, holds: had("cut-off", "frozen", "slow", "strays")},
 	{pattern: `NAME was added`, holds: had("added")},

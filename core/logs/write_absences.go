@@ -93,6 +93,10 @@ func (w *reportWriter) explainReturn(a *absence) []Claim {
 	case a.timedOut:
 		return []Claim{w.claim([]*fact.Fact{a.contact}, "%s could be reached again at %s.", a.member.name, w.formatTime(a.to, false))}
 	}
+	later := w.absencesStartingIn(a.to, w.end)
+	if i := slices.IndexFunc(later, func(next *absence) bool { return next != a && next.member == a.member }); i >= 0 && later[i].failedStart && a.contact == nil {
+		return []Claim{w.claim([]*fact.Fact{later[i].fatal}, "The next start of %s, at %s, failed.", a.member.name, w.formatTime(a.to, later[i].fatal.Coarse))}
+	}
 	away := formatDuration(a.to - a.from)
 	switch {
 	case a.to-a.from < record.Millisecond: // The log has only whole seconds, or no times.

@@ -52,11 +52,15 @@ func (w *reportWriter) preventionAdvice(g *leaderGap) []Advice {
 		}
 		return all
 	case causePause:
-		return []Advice{{Text: fmt.Sprintf("Find out what froze %s. A virtual machine that is paused or moved, swapping and CPU throttling can all stop a whole process.", leader), Lesson: "lesson.the-leader-that-slept", general: cause.AsItIs}}
+		return []Advice{findFreeze(leader)}
 	case causeUnreachable:
 		return []Advice{checkNetwork}
 	}
 	return []Advice{{Text: "Check the disks and the network at that time. Look at the metrics `etcd_disk_wal_fsync_duration_seconds` and `etcd_network_peer_round_trip_time_seconds`.", Link: etcdDocs + "metrics/", Lesson: "lesson.leader-crash", general: "Check the disks and the network at that time."}}
+}
+
+func findFreeze(names string) Advice {
+	return Advice{Text: fmt.Sprintf("Find out what froze %s. A virtual machine that is paused or moved, swapping and CPU throttling can all stop a whole process.", names), Lesson: "lesson.the-leader-that-slept", general: cause.AsItIs}
 }
 
 // stepsMax is the number of steps after which the advice begins no further remedy. It never cuts one short.
@@ -102,7 +106,7 @@ func (w *reportWriter) writeAdvice() {
 		add(Advice{Text: "Give clients the addresses of all members. They can then use another one when theirs is cut off.", general: cause.AsItIs})
 	}
 	if slices.ContainsFunc(w.absences, func(a *absence) bool {
-		return w.wasRemoved(a.member) && !w.isPlanned(a) && w.zeroMarginEnd(a) == w.end && a.from < w.end
+		return w.wasRemoved(a.member) && !w.isPlanned(a) && w.zeroMarginEnd(a) == w.end && a.from < w.end && !w.membershipAt(w.end).isForced()
 	}) {
 		add(Advice{Text: "Replace a dead member soon. Until then, no other may fail.", Link: etcdDocs + "op-guide/runtime-configuration/", Lesson: "lesson.add-a-node"})
 	}
@@ -139,7 +143,9 @@ func (w *reportWriter) repairAdvice() (all []Advice) {
 	var missing []*member
 	advised := w.current(func(f *finding) bool { return f.main && f.id == idNoMajority && len(f.members) > 0 }) != nil
 	for _, a := range w.lastAbsences() {
-		if !a.returned && !w.cannotRun(a.member) && !slices.Contains(w.shutdown, a) && (!advised || a.last != nil && !a.timedOut) {
+		if w.neverJoined(a) {
+			all = append(all, Advice{Text: fmt.Sprintf("Start %s %s. It needs `--initial-cluster-state=existing`; if it runs already, that address is wrong or blocked. If it was added by mistake, take it out with `etcdctl member remove`.", a.member.name, w.addedAt(a.member)), Link: etcdDocs + "op-guide/runtime-configuration/#add-a-new-member", Lesson: "lesson.add-a-node"})
+		} else if !a.returned && !w.cannotRun(a.member) && !slices.Contains(w.shutdown, a) && (!advised || a.last != nil && !a.timedOut) {
 			missing = append(missing, a.member)
 		}
 	}

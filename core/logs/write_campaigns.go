@@ -27,17 +27,21 @@ func (w *reportWriter) addCostlyAddition() {
 		return
 	}
 	found.summary = []Claim{w.claim(lines, "Adding %s as a voter cost the cluster its majority, because the new member never answered.", added.name)}
-	at := "at the peer address that it was added with"
-	if address := w.addressOf(added); address != "" {
-		at = "at " + address
-	}
-	found.advice = []Advice{{Text: fmt.Sprintf("Start %s %s. It needs `--initial-cluster-state=existing`; if it runs already, that address is wrong or blocked. Without a majority, even `etcdctl member remove` fails.", added.name, at), Link: etcdDocs + "op-guide/runtime-configuration/#add-a-new-member", general: fmt.Sprintf("Start %s %s. If it runs already, that address is wrong or blocked.", added.name, at)}}
+	found.advice = []Advice{{Text: fmt.Sprintf("Start %s %s. It needs `--initial-cluster-state=existing`; if it runs already, that address is wrong or blocked. Without a majority, even `etcdctl member remove` fails.", added.name, w.addedAt(added)), Link: etcdDocs + "op-guide/runtime-configuration/#add-a-new-member", general: fmt.Sprintf("Start %s %s. If it runs already, that address is wrong or blocked.", added.name, w.addedAt(added))}}
 	if a.voters > 2 {
 		found.advice = append(found.advice, Advice{Text: "Bring back any other voter that is down. The cluster can then remove the new member.", general: "Bring back any other voter that is down."})
 	} else {
 		found.advice = append(found.advice, Advice{Text: fmt.Sprintf("If that is impossible, copy the data folder of %s and force a new cluster. Start it once with `--force-new-cluster`, which drops all other members and can lose data if one of them runs.", leader.name), Link: etcdDocs + "op-guide/configuration/#unsafe-features"})
 	}
 	found.advice = append(found.advice, learner)
+}
+
+// addedAt says where the others expect a new member.
+func (w *reportWriter) addedAt(m *member) string {
+	if address := w.addressOf(m); address != "" {
+		return "at " + address
+	}
+	return "at the peer address that it was added with"
 }
 
 // addCampaigns adds a finding for each campaign in vain. If a known cause keeps the members apart, that says what came of it.

@@ -17,7 +17,7 @@ func (w *reportWriter) describeExcerpt() Claim {
 	for _, f := range slices.Concat(w.facts, w.loose) {
 		what := ""
 		switch name := w.object(f); f.Kind {
-		case fact.Launched, fact.Started, fact.Named:
+		case fact.Launched, fact.ForcedRestart, fact.Started, fact.Named:
 			what = name + " starting"
 		case fact.Published:
 			what = name + " joining its cluster"

@@ -22,6 +22,8 @@ const (
 	idLeaderUnreachable = "leader-unreachable"
 	idLeaderLost        = "leader-lost"
 	idMemberDown        = "member-down"
+	idMemberFrozen      = "member-frozen"
+	idForcedRestart     = "forced-new-cluster"
 	idMemberCutOff      = "member-cut-off"
 	idTermsSkipped      = "terms-skipped"
 	idRequestsFailed    = "requests-failed"
@@ -29,16 +31,17 @@ const (
 
 // finding is a trouble that the report names at its top: a row of the table of causes, or one that takes many lines to see.
 type finding struct {
-	id      string // for Report.Causes
-	rank    cause.Rank
-	over    bool         // the logs show that it has ended
-	vague   bool         // the logs do not show its reason, so any other trouble may be that
-	follows bool         // another finding accounts for it
-	main    bool         // the summary names it, and the advice deals with it
-	at      record.Time  // when it began
-	members []*member    // those whose trouble it is, as far as the lines name them
-	row     *cause.Row   // nil if it is inferred
-	lines   []*fact.Fact // those that show the row, sorted by time
+	id       string // for Report.Causes
+	rank     cause.Rank
+	over     bool         // the logs show that it has ended
+	vague    bool         // the logs do not show its reason, so any other trouble may be that
+	follows  bool         // another finding accounts for it
+	main     bool         // the summary names it, and the advice deals with it
+	at       record.Time  // when it began
+	members  []*member    // those whose trouble it is, as far as the lines name them
+	absences []*absence   // those that its summary tells of
+	row      *cause.Row   // nil if it is inferred
+	lines    []*fact.Fact // those that show the row, sorted by time
 
 	clause   string  // of a row: the first sentence of summary without its full stop, for a step that adds a consequence
 	summary  []Claim // the first sentence names the cause
@@ -55,11 +58,15 @@ const summarisedFindingsMax = 3
 // the earlier ones, which may account for its own.
 func (w *reportWriter) collectFindings() {
 	w.findings = w.signFindings()
+	w.settleRefusedChanges()
+	w.addFullDatabases()
 	w.addFatalErrors()
 	w.addCostlyAddition()
 	w.addCampaigns()
 	w.addRestartLoops()
+	w.addPauses()
 	w.addLostLeaders()
+	w.addForcedRestart()
 	w.addAbsences()
 	w.addIsolation()
 	w.addFailedRequests()

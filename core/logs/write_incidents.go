@@ -189,10 +189,11 @@ func (an *analysis) leaderStayed(r *leadership, l *leaderlessPeriod) bool {
 	if r.leader == l.member || l.foundLine != nil && l.foundLine.Term > r.term && l.foundLine.Kind != fact.Started && !l.wasIsolated(an.electionTimeout) {
 		return false
 	}
+	foundAgain := l.foundLine != nil && l.foundLine.Term == r.term && l.foundLine.Kind != fact.Started // A restart only repeats the term.
 	if slices.ContainsFunc(factsBetween(l.member.facts, l.from, l.to-an.electionTimeout), isAnswer) && !l.wasIsolated(an.electionTimeout) {
-		return l.foundLine != nil && l.foundLine.Term == r.term // Members that hear a leader don't answer a candidate.
+		return foundAgain // Members that hear a leader don't answer a candidate.
 	}
-	return r.leader.hasLog && (r.ended != nil || r == an.finalLeadership() || an.logReaches(r.leader, l.to)) || l.foundLine != nil && l.foundLine.Term == r.term
+	return r.leader.hasLog && (r.ended != nil || r == an.finalLeadership() || an.logReaches(r.leader, l.to)) || foundAgain
 }
 
 // logReaches reports whether a member's log goes on until a time.
@@ -216,7 +217,8 @@ func (w *reportWriter) isolationIncident(l *leaderlessPeriod, until record.Time)
 	}
 	if f := w.firstTimeout(l, until); f != nil {
 		add(w.claim([]*fact.Fact{f}, "It was cut off: connections between %s and %s got no answer.", w.byID[f.Member].name, w.byID[f.Peer].name))
-	} else if l.wasIsolated(2*w.electionTimeout) && l.lostLine.Peer != l.member.id && len(w.absentVoters(l.from)) == 0 {
+	} else if l.wasIsolated(2*w.electionTimeout) && l.lostLine.Peer != l.member.id && len(w.absentVoters(l.from)) == 0 &&
+		(w.leaderStayed(w.leaderAt(l.from), l) || l.foundLine != nil && l.foundLine.Kind == fact.LearnedLeader && l.foundLine.Peer != l.member.id) {
 		add(w.guess([]*fact.Fact{l.lostLine}, "Probably %s was cut off from them.", name))
 	}
 	preVotes, attempts := 0, 0
@@ -279,7 +281,9 @@ func (w *reportWriter) membershipIncident(before, after membership) Incident {
 	if n := len(after.voters); n != 1 {
 		text = fmt.Sprintf("From then on, the cluster had %s voters. %s of them are a majority.", spellNumber(n), english.Capitalise(spellNumber(after.quorum())))
 	}
-	if !w.knowsVoters {
+	if after.isForced() {
+		parts = []string{w.byID[after.proof.Member].name + " forced a new cluster"}
+	} else if !w.knowsVoters {
 		text = "These logs do not show how many voters the cluster had then."
 	}
 	return Incident{When: w.formatTime(after.at, after.proof.Coarse), Title: english.List(parts), Claims: []Claim{w.claim([]*fact.Fact{after.proof}, "%s", text)}}

@@ -220,6 +220,11 @@ func (w *reportWriter) addAbsences() {
 		}
 		cutOff[g.disruptor], cutOff[g.before.leader] = true, true
 	}
+	for _, f := range w.findings {
+		for _, a := range f.absences {
+			told[a] = true
+		}
+	}
 	explained := map[*member]bool{}
 	for _, m := range w.members {
 		explained[m] = w.isStopExplained(m) || w.addition != nil && w.addition.added.Peer == m.id
@@ -242,7 +247,9 @@ func (w *reportWriter) addAbsences() {
 		return
 	}
 	text := worst.member.name + " " + worst.stopPhrase()
-	if w.end > 0 && !worst.hasUnknownStart() && (!worst.beganEarlier() || worst.timedOut) {
+	if w.neverJoined(worst) {
+		text = worst.member.name + " was added and never answered"
+	} else if w.end > 0 && !worst.hasUnknownStart() && (!worst.beganEarlier() || worst.timedOut) {
 		text += " at " + w.formatTime(worst.from, true)
 	}
 	if r := w.finalLeader(); r != nil && r.leader.hasLog && r.from < worst.from && len(w.failures()) == 0 && w.spareVotersAt(worst.from) >= 0 {
@@ -270,8 +277,29 @@ func (w *reportWriter) addIsolation() {
 	found := &finding{id: idMemberCutOff, rank: cause.Degraded, at: worst.from, over: worst.foundLine != nil, members: []*member{worst.member}}
 	found.follows = slices.ContainsFunc(w.gapsFrom(worst.from), func(g *leaderGap) bool { return g.disruptor == worst.member || g.before.leader == worst.member }) ||
 		!found.over && slices.ContainsFunc(w.campaigns, func(c *campaign) bool { return c.member == worst.member && !c.ended })
+	if (found.follows && !found.over || found.over && worst.foundLine.Kind == fact.Started) && !w.leaderStayed(w.leaderAt(worst.from), worst) {
+		return // The others may as well have stopped.
+	}
 	found.summary = []Claim{w.claim([]*fact.Fact{worst.lostLine}, "%s lost contact with the leader for %s, so its clients could not write.", worst.member.name, formatDuration(longest))}
 	found.advice = []Advice{findCut}
+	w.findings = append(w.findings, found)
+}
+
+// addPauses adds a finding for the members that probably froze, unless that is why the cluster lost its leader.
+func (w *reportWriter) addPauses() {
+	var lines []*fact.Fact
+	for _, f := range w.pauses {
+		if g := w.gapsFrom(f.At); len(g) == 0 || g[0].before.leader.id != f.Member || g[0].cause != causePause && g[0].cause != causeDisk {
+			lines = append(lines, f)
+		}
+	}
+	if len(lines) == 0 {
+		return
+	}
+	names := namesOf(w.writersOf(lines))
+	found := &finding{id: idMemberFrozen, rank: cause.Degraded, over: true, at: lines[0].At}
+	found.summary = []Claim{w.guess(lines, "Probably %s froze for a while: the connections to all peers timed out together%s, and worked again at once.", names, w.span(lines))}
+	found.effect, found.advice = found.summary, []Advice{findFreeze(names)}
 	w.findings = append(w.findings, found)
 }
 

@@ -46,6 +46,7 @@ func (w *reportWriter) writeSummary() {
 	}
 	if len(w.out.Summary) == 0 && len(w.findings) == 0 && len(w.absences) > 0 && w.allowsAllClear() {
 		add(w.claim(nil, "These logs show only planned changes."))
+		w.reassures = true
 	}
 	if len(w.outages) == 0 && len(w.failures()) > 0 && len(w.findings) > 0 && w.openGap() == nil {
 		addAll(w.summariseOutages())
@@ -54,6 +55,7 @@ func (w *reportWriter) writeSummary() {
 	addAll(w.summariseChanges())
 	addAll(w.summariseShutdown())
 	addAll(w.summariseRisks())
+	addAll(w.summariseHiddenAlarm())
 	w.mentionUnexplained(add)
 	if len(w.out.Summary) == 0 {
 		add(w.describeExcerpt())
@@ -117,6 +119,7 @@ func (w *reportWriter) summariseLeader() []Claim {
 	case len(w.gaps) > 0:
 		text, works = "Leadership only changed on purpose: %s has led since %s%s.", works || w.allowsAllClear()
 	case begins && w.allowsAllClear():
+		w.reassures = w.reassures || len(w.findings) == 0
 		text, works = "The cluster was never without a leader after its first election: %s has led since %s%s.", true
 	case r.confirmed && !begins:
 		text, end = "%s won an election at %s%s. These logs do not show why one was necessary.", fmt.Sprintf(", for term %d", r.term)
@@ -281,11 +284,13 @@ func (w *reportWriter) summariseRisks() (claims []Claim) {
 		}
 		back = append(back, a.member)
 	}
-	goesOn := w.current(func(f *finding) bool { return len(f.members) > 0 || f.rank < cause.NoMajority }) != nil
-	if len(back) > 0 && len(claims) == 0 && !goesOn && w.finalLeader() != nil && w.allowsAllClear() {
+	goesOn := w.current(func(f *finding) bool {
+		return len(f.members) > 0 || f.rank < cause.NoMajority || f.id == idForcedRestart && len(f.advice) > 0
+	}) != nil
+	if len(back) > 0 && len(claims) == 0 && !goesOn && w.finalLeader() != nil && w.allowsAllClear() && !slices.Contains(w.out.Causes, cause.DatabaseFull) {
 		rest := ""
 		if !slices.ContainsFunc(w.members, func(m *member) bool { return !m.hasServerLines() && !w.wasRemoved(m) }) {
-			rest = ", and these logs show nothing left to repair"
+			rest, w.reassures = ", and these logs show nothing left to repair", true
 		}
 		c := w.claim(nil, "%s %s back%s.", namesOf(back), english.Choose(len(back), "is", "are"), rest)
 		c.Status = recording.Working

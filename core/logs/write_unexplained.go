@@ -130,16 +130,21 @@ func (w *reportWriter) writeAllClear(add func(Claim)) {
 			skipped = append(skipped, quote.File(w.files[i]))
 		}
 	}
+	denial := "There was no trouble"
+	if w.mayHideAlarm() {
+		denial = "These logs show no trouble"
+	}
+	w.reassures = true
 	switch n := len(skipped); {
 	case n == 0 && !w.hasEtcdServer():
 		add(w.claim(nil, "The raft lines show no trouble."))
 	case n == 0 && !w.isComplete():
 		add(w.claim(nil, "These lines show no trouble, but they are only a part of the cluster's logs."))
 	case n == 0:
-		add(w.claim(nil, "There was no trouble."))
+		add(w.claim(nil, "%s.", denial))
 	case len(w.membersWithoutLog()) > 0: // A skipped file may be a missing member's log in an unknown format.
 		add(w.claim(nil, "This report cannot read %s, so it may miss something.", listFiles(skipped)))
 	default:
-		add(w.claim(nil, "There was no trouble in the logs that this report can read. It skipped %s.", listFiles(skipped)))
+		add(w.claim(nil, "The logs that this report can read show no trouble. It skipped %s.", listFiles(skipped)))
 	}
 }

@@ -32,6 +32,11 @@ type Row struct {
 const (
 	ClockDrift        = "clock-drift"
 	ClusterIDMismatch = "cluster-id-mismatch"
+	DatabaseFull      = "database-full"
+	LearnerNotReady   = "learner-not-ready"
+	MemberExists      = "member-exists"
+	ChangeRefused     = "reconfiguration-refused"
+	TooManyLearners   = "too-many-learners"
 	MemberRemoved     = "member-removed"
 	RemovedPeerCalls  = "removed-peer-calls"
 	SlowDisk          = "slow-disk"

@@ -167,7 +167,7 @@ var dataRows = []Row{
 		Remedy:   []Step{{Text: "Check that the members' data is the same. Clearing the alarm repairs nothing. Compare `etcdctl endpoint hashkv --cluster` at one revision (`--rev`).", Docs: "op-guide/data_corruption/"}},
 	},
 	{
-		ID: "database-full", Label: "database full", Rank: Blocking, Topic: quota,
+		ID: DatabaseFull, Label: "database full", Rank: Blocking, Topic: quota,
 		Messages: slices.Concat(alarms, []Message{
 			{"3.0-3.7", "etcdserver: no space"}, {"3.0-3.7", "mvcc: database space exceeded"}, {"3.0-3.7", "message exceeded backend quota"},
 		}),

@@ -91,7 +91,7 @@ var memberRows = []Row{
 		Remedy: []Step{{Text: "Compare the peer URLs in `etcdctl member list` with the hosts. Two members may share an address, a name may lead to the wrong host, or an old member may still be listed.", Docs: "op-guide/runtime-configuration/#update-advertise-peer-urls"}},
 	},
 	{
-		ID: "reconfiguration-refused", Label: "member change refused", Rank: Client,
+		ID: ChangeRefused, Label: "member change refused", Rank: Client,
 		Messages: []Message{
 			{"3.1-3.7", "rejecting member add"}, {"3.4-3.7", "rejecting member remove"}, {"3.4-3.7", "rejecting member promote"},
 			{"3.1-3.4", "rejecting remove member"}, {"3.0-3.7", "etcdserver: unhealthy cluster"},
@@ -102,7 +102,7 @@ var memberRows = []Row{
 		Remedy: []Step{{Text: "Bring back or take out the member that is down first. `etcdctl endpoint health --cluster` shows it. Then change one member at a time, and wait a few seconds after each.", Docs: "op-guide/runtime-configuration/#strict-reconfiguration-check-mode--strict-reconfig-check"}},
 	},
 	{
-		ID: "member-exists", Label: "member exists already", Rank: Client,
+		ID: MemberExists, Label: "member exists already", Rank: Client,
 		Messages: []Message{{"3.0-3.7", "Peer URLs already exists"}, {"3.0-3.7", "member ID already exist"}, {"3.0-3.7", "peerURL exists"}},
 		Says:     "A change of the membership was refused, because a member already had that peer URL or id.",
 		Remedy:   []Step{{Text: "Look for the old entry in `etcdctl member list`. If it is from an earlier attempt and never started, start that member instead of adding it again.", Docs: "op-guide/runtime-configuration/#add-a-new-member"}},
@@ -114,13 +114,13 @@ var memberRows = []Row{
 		Remedy:   []Step{{Text: "Take the id from `etcdctl member list`. `etcdctl` expects it in hexadecimal, and a member gets a new id each time it is added.", Docs: "op-guide/runtime-configuration/#remove-a-member"}},
 	},
 	{
-		ID: "learner-not-ready", Label: "learner not ready", Rank: Client,
-		Messages: []Message{{"3.4-3.7", "can only promote a learner member which is in sync with leader"}},
+		ID: LearnerNotReady, Label: "learner not ready", Rank: Client,
+		Messages: []Message{{"3.4-3.7", "can only promote a learner member which is in sync with leader"}, {"3.6-3.7", "rejecting promote learner"}},
 		Says:     "A learner was not promoted, because it had not caught up with the leader.",
 		Remedy:   []Step{{Text: "Wait, and promote it again. If it never catches up, check that it runs and that the leader can reach its peer URL.", Docs: "op-guide/runtime-configuration/#error-cases-when-promoting-a-learner-member", General: AsItIs}},
 	},
 	{
-		ID: "too-many-learners", Label: "too many learners", Rank: Client,
+		ID: TooManyLearners, Label: "too many learners", Rank: Client,
 		Messages: []Message{{"3.4-3.7", "too many learner members in cluster"}},
 		Says:     "A learner was not added, because the cluster had as many as it allows.",
 		Remedy:   []Step{{Text: "Promote the present learner first. `etcdctl member list` shows it. By default a cluster may have one.", Docs: "op-guide/runtime-configuration/#error-cases-when-adding-a-learner-member"}},

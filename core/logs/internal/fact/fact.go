@@ -21,6 +21,7 @@ type Fact struct {
 	Joint    bool   // Voters and Learners come from a joint configuration
 	Mention  bool   // the phrase of Sign is within prose, such as a note beside the logs
 	Fault    Fault  // why a connection failed
+	Release  uint8  // the release of etcd that the record names, such as 35 for 3.5
 	Template uint16 // the 1-based number of the line's warning template in package logs; 0 if it has none
 	Sign     uint16 // the 1-based number of the row in the table of causes that the line shows; 0 if there is none
 	Count    uint32 // the number of equal facts within a second that were merged into this one
@@ -36,6 +37,7 @@ type Fact struct {
 	Last     Entry  // the last entry in Member's Raft log
 	PeerLast Entry  // the last entry in Peer's Raft log
 	Took     record.Time
+	Bytes    uint64 // the size of the database or of its quota
 
 	Voters, Learners []ID
 	Text             string // a name, addresses or a message, depending on the kind
@@ -111,6 +113,7 @@ const (
 	Closing         // is shutting down in good order, for any reason
 	Published       // has published its attributes, and so has applied all entries from before its start
 	Launched        // logged one of the first lines of a new process
+	ForcedRestart   // starts with --force-new-cluster, and so drops all other members
 	Named           // logged its settings at startup; Text is its name and Took its election timeout
 	ElectionTimeout // Took is the election timeout
 	InitialCluster  // the initial cluster; Text is name=URL,name=URL
@@ -120,12 +123,14 @@ const (
 	Alarm           // an alarm was raised; Text is its name
 	FatalError      // an error that ends the process; Text is the error, or else the message
 
-	// Secondary messages, which only Classify finds.
+	// Secondary messages. Match finds the two about sizes, and Classify the others.
 	Routine           // a message that is known to be harmless
 	PeerSymptom       // a symptom of Peer or Member being down or unreachable
 	StopSymptom       // a symptom of a planned stop
 	LeaderlessSymptom // a symptom of a missing leader
 	SlowResponse      // a request succeeded, but slowly; Took is its duration
+	Quota             // the database may grow to Bytes
+	DatabaseSize      // the database has Bytes
 	KnownSign         // a message that only the table of causes knows; see MatchSign
 
 	KindCount // the number of kinds

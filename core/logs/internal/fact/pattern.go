@@ -29,10 +29,12 @@ const (
 	slotFault
 	slotText
 	slotClusterID
+	slotRelease
 
 	slotPeerClusterID // the JSON field "remote-peer-cluster-id"
 	slotAttributes    // a JSON field with a member's attributes: {Name:etcd-1 ClientURLs:[...]}
 	slotCluster       // the JSON field "initial-cluster"
+	slotBytes         // a JSON field with the size of the database or of its quota
 	slotLearner       // the JSON field "added-peer-is-learner"
 
 	slotMethod   // a request's gRPC method: /etcdserverpb.KV/Put
@@ -45,7 +47,7 @@ var slots = map[string]slot{
 	"*": slotAny, "me": slotSelf, "peer": slotPeer, "other": slotOther, "term": slotTerm, "theirs": slotPeerTerm,
 	"logterm": slotLogTerm, "index": slotIndex, "peerlogterm": slotPeerLogTerm, "peerindex": slotPeerIndex,
 	"took": slotTook, "vote": slotVote, "voters": slotVoters,
-	"fault": slotFault, "text": slotText, "cluster": slotClusterID,
+	"fault": slotFault, "text": slotText, "cluster": slotClusterID, "release": slotRelease,
 }
 
 // segment is a literal text and the slot after it.
@@ -129,6 +131,10 @@ func (f *Fact) setSlot(s slot, text []byte) (ok bool) {
 		return true
 	case slotPeerClusterID:
 		f.PeerCluster, ok = parseID(text)
+	case slotRelease:
+		f.Release, ok = parseRelease(text), true
+	case slotBytes:
+		f.Bytes, ok = parseNumber(text)
 	case slotTerm:
 		f.Term, ok = parseNumber(text)
 	case slotPeerTerm:
@@ -209,6 +215,14 @@ func parseID(text []byte) (ID, bool) {
 	return value, true
 }
 
+// parseRelease returns 35 for a version such as 3.5.21, and 0 for any other form.
+func parseRelease(text []byte) uint8 {
+	if len(text) < 4 || text[0]-'0' > 9 || text[1] != '.' || text[2]-'0' > 9 || text[3] != '.' {
+		return 0
+	}
+	return (text[0]-'0')*10 + text[2] - '0'
+}
+
 func parseNumber(text []byte) (uint64, bool) {
 	if len(text) == 0 || len(text) > 20 {
 		return 0, false
@@ -281,29 +295,49 @@ func classifyFault(text []byte) Fault {
 const membersMax = 100
 
 // parseVoters parses what raft prints after "voters=": (1 2 3)&&(1 2 4) learners=(5)
-// learners_next=(4) autoleave. Ids are decimal here.
+// learners_next=(4) autoleave. Ids are decimal here, but hexadecimal from raft 3.7 on.
 func (f *Fact) parseVoters(text []byte) bool {
 	voters, learners, _ := bytes.Cut(text, []byte(" learners="))
 	incoming, outgoing, joint := bytes.Cut(voters, []byte("&&"))
 	f.Joint = joint && len(outgoing) > 0
+	parse := parseNumber
+	if hasHexIDs(text, f.Member) {
+		parse = parseHex
+	}
 	var ok bool
-	if f.Voters, ok = parseIDs(incoming); !ok {
+	if f.Voters, ok = parseIDs(incoming, parse); !ok {
 		return false
 	}
 	if len(learners) > 0 {
 		learners, _, _ = bytes.Cut(learners, []byte(")"))
-		f.Learners, ok = parseIDs(append(learners[:len(learners):len(learners)], ')'))
+		f.Learners, ok = parseIDs(append(learners[:len(learners):len(learners)], ')'), parse)
 	}
 	return ok
 }
 
-// parseIDs parses a list of decimal ids in parentheses, such as (1 2 3).
-func parseIDs(text []byte) (ids []ID, ok bool) {
+// hasHexIDs reports whether the lists of a configuration are hexadecimal: an id has a letter, or is the writer's long id in that form.
+func hasHexIDs(text []byte, writer ID) bool {
+	const longMin = 12
+	for word := range bytes.FieldsFuncSeq(text, func(c rune) bool { return c == ' ' || c == '(' || c == ')' }) {
+		if id, ok := parseID(word); ok && (bytes.ContainsAny(word, "abcdef") || id == writer && len(word) >= longMin) {
+			return true
+		}
+	}
+	return false
+}
+
+func parseHex(text []byte) (uint64, bool) {
+	id, ok := parseID(text)
+	return uint64(id), ok
+}
+
+// parseIDs parses a list of ids in parentheses, such as (1 2 3).
+func parseIDs(text []byte, parse func([]byte) (uint64, bool)) (ids []ID, ok bool) {
 	if len(text) < 2 || text[0] != '(' || text[len(text)-1] != ')' {
 		return nil, false
 	}
 	for _, word := range bytes.Fields(text[1 : len(text)-1]) {
-		id, ok := parseNumber(word)
+		id, ok := parse(word)
 		if !ok || id == 0 || len(ids) == membersMax {
 			return nil, false
 		}

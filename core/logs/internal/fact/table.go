@@ -86,7 +86,7 @@ var serverRows = []row{
 	{"2.2", FatalError, "the member has been permanently removed from the cluster", "server error"},
 	{"2.2", FatalError, "the data-dir used by this member must be removed<*>", "data-dir used by this member must be removed"},
 	{bySystemd, FatalError, "etcd.service: Main process exited, code=exited, status=1/<*>", ""},
-	{"2.2", Launched, "etcd Version: <*>", ""},
+	{"2.2", Launched, "etcd Version: <release>", ""},
 	{"3.5", Launched, "", "Running:"},
 	{"2.2 until 3.6", Launched, "the server is already initialized as <*>", "server has been already initialized"},
 	{"3.6", Launched, "", "server has already been initialized"},
@@ -95,6 +95,7 @@ var serverRows = []row{
 	{"2.2", Launched, "starting member <me> in cluster <cluster>", "starting local member"},
 	{"2.2", Launched, "restarting member <me> in cluster <cluster> at <*>", "restarting local member"},
 	{"2.2", Launched, "restarting member <me> in cluster <*>", ""},
+	{"2.2", ForcedRestart, "forcing restart of member <me> in cluster <cluster> at <*>", "forcing restart member"},
 	{"2.2", Named, "name = <text>", "starting an etcd server"},
 	{"2.2", ElectionTimeout, "election = <took>", ""},
 	{"2.2", InitialCluster, "initial cluster = <text>", ""},
@@ -103,6 +104,12 @@ var serverRows = []row{
 	{"2.2", RemovedMember, "removed member <peer> from cluster <*>", "removed member"},
 	{"3.4", PromotedMember, "", "promote member"},
 	{"3.3 until 3.6", Alarm, "alarm <text> raised by peer <peer>", "alarm raised"},
+	{"3.4", Quota, "", "enabled backend quota"},
+	{"3.4", Quota, "", "enabled backend quota with default value"},
+	{"3.5", DatabaseSize, "", "recovered v3 backend"},
+	{"3.4", DatabaseSize, "", "finished scheduled compaction"},
+	{"3.4", DatabaseSize, "", "defragmenting"},
+	{"3.5", DatabaseSize, "", "finished defragmenting directory"},
 }
 
 // fieldSlots maps the field names of JSON records to slots.
@@ -129,6 +136,10 @@ var fieldSlots = map[string]slot{
 	"exceeded-duration":       slotTook,
 	"clock-drift":             slotTook,
 	"election-timeout":        slotTook, // part of the record "starting an etcd server"
+	"etcd-version":            slotRelease,
+	"quota-size-bytes":        slotBytes,
+	"backend-size-bytes":      slotBytes,
+	"current-db-size-bytes":   slotBytes,
 	"snapshot-index":          slotIndex,
 	"error":                   slotFault,
 	"signal":                  slotText,

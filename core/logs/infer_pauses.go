@@ -1,0 +1,79 @@
+package logs
+
+import (
+	"slices"
+
+	"glassraft/core/logs/internal/fact"
+	"glassraft/core/logs/internal/record"
+)
+
+// findPauses finds the moments at which members probably woke from a pause. Their deadlines have all passed, so the connections to
+// all peers time out together, although nothing is wrong with the peers and new connections work at once.
+func (an *analysis) findPauses() {
+	checked := map[fact.ID]record.Time{}
+	for _, f := range an.facts {
+		if !isTimeout(f) || f.Member == 0 || f.At <= checked[f.Member] {
+			continue
+		}
+		checked[f.Member] = f.At + reconnectMax
+		lost, back := map[fact.ID]bool{}, map[fact.ID]bool{}
+		for _, next := range factsBetween(an.byID[f.Member].facts, f.At, f.At+reconnectMax) {
+			switch {
+			case isTimeout(next):
+				lost[next.Peer] = true
+			case lost[next.Peer] && (next.Kind == fact.Connected || next.Kind == fact.PeerActive):
+				back[next.Peer] = true
+			}
+		}
+		if len(back) >= max(2, len(an.membershipAt(f.At).voters)-1) {
+			an.pauses = append(an.pauses, f)
+		}
+	}
+}
+
+func isTimeout(f *fact.Fact) bool { return isBreak(f) && f.Fault == fact.FaultTimeout && f.Peer != 0 }
+
+// blamesPeer reports whether a timeout points to the peer. It doesn't if a new connection works at once, or if its writer lost all
+// other peers in the same way.
+func (an *analysis) blamesPeer(f *fact.Fact) bool {
+	m := an.byID[f.Member]
+	if m == nil {
+		return true
+	}
+	if slices.ContainsFunc(factsBetween(m.facts, f.At, f.At+reconnectMax), func(o *fact.Fact) bool { return o.Peer == f.Peer && o.Kind == fact.PeerActive }) {
+		return false
+	}
+	near, peers := factsBetween(m.facts, f.At-an.electionTimeout, f.At+an.electionTimeout), 0
+	for _, id := range an.membershipAt(f.At).voters {
+		if id == m.id || id == f.Peer {
+			continue
+		}
+		if peers++; !slices.ContainsFunc(near, func(o *fact.Fact) bool { return o.Peer == id && isTimeout(o) }) {
+			return true
+		}
+	}
+	return peers == 0
+}
+
+// mayHaveWoken reports whether a member may have woken from a pause just before the logs end: its connection to the leader has timed
+// out, or a peer that it had not missed has given up on an old connection and made a new one.
+func (an *analysis) mayHaveWoken(m, leader *member) bool {
+	recent := an.end - silenceMax*an.electionTimeout
+	steady, renewed := map[fact.ID]bool{}, map[fact.ID]bool{}
+	for _, f := range m.facts {
+		switch {
+		case isTimeout(f) && f.Peer == leader.id && f.At > recent:
+			return true
+		case f.Kind == fact.PeerActive || isLoss(f):
+			steady[f.Peer] = f.Kind == fact.PeerActive && f.At < recent-an.electionTimeout
+		case f.Kind == fact.Connected && f.At > recent:
+			renewed[f.Peer] = true
+		}
+	}
+	for peer := range renewed {
+		if steady[peer] {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,83 @@
+package logs_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core/logs"
+)
+
+// jsonLog returns a log of etcd from lines of the form "SECOND LEVEL MESSAGE|FIELDS".
+func jsonLog(lines ...string) []log {
+	var b strings.Builder
+	for _, line := range lines {
+		words := strings.SplitN(line, " ", 3)
+		message, fields, _ := strings.Cut(words[2], "|")
+		fmt.Fprintf(&b, `{"level":%q,"ts":"2025-03-04T09:15:%s.000Z","caller":"etcdserver/server.go:100","msg":%q%s}`+"\n", words[1], words[0], message, fields)
+	}
+	return []log{{"a.log", b.String()}}
+}
+
+func TestChangesOfMembersAndSizesAreReadRight(t *testing.T) {
+	t.Parallel()
+	const (
+		leads    = "00 info raft.node: aaaa elected leader aaaa at term 2"
+		learner  = "10 info aaaa switched to configuration voters=(43690) learners=(48059)"
+		refused  = "20 error rejecting promote learner: learner is not ready"
+		promoted = "30 info aaaa switched to configuration voters=(43690 48059)"
+		other    = "30 info aaaa switched to configuration voters=(43690) learners=(48059 52428)"
+		named    = ` info starting an etcd server|,"name":"etcd-2"`
+		quota    = `01 info enabled backend quota|,"quota-size-bytes":2000000`
+		size     = ` info finished scheduled compaction|,"current-db-size-bytes":`
+		text     = "2019-03-04 09:15:"
+	)
+	for name, row := range map[string]struct {
+		logs        []log
+		says, never string
+	}{
+		"a promotion is refused":     {jsonLog(leads, learner, refused, other), "promote it again", "cannot explain"},
+		"a later promotion succeeds": {jsonLog(leads, learner, refused, promoted), "A later change succeeded, at 09:15:30", "promote it again"},
+		"raft 3.7 lists the ids in hexadecimal": {jsonLog(leads, "10 info aaaa switched to configuration voters=(aaaa) learners=(1234)",
+			"30 info aaaa switched to configuration voters=(1234 aaaa)"), "(1234)", "4d2"},
+		"a database with room":          {jsonLog(leads, quota, "10"+size+"1900000"), "one leader", "quota"},
+		"a database without a quota":    {jsonLog(leads, "10"+size+"3000000000"), "one leader", "quota"},
+		"a database that is full":       {jsonLog(leads, quota, "10"+size+"1990000"), "etcdctl defrag", "room again"},
+		"a database that has shrunk":    {jsonLog(leads, quota, "10"+size+"2000000", "20"+size+"90000"), "room again", "etcdctl defrag"},
+		"a follower wakes from a pause": {sample(t, "troubles/followers-frozen-3.5/etcd-1*"), "Probably etcd-1 froze", "could no longer be reached"},
+		"a namesake replaces a member": {jsonLog(
+			"00"+named, "00 info newRaft bbbb [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]", "01 info raft.node: bbbb elected leader cccc at term 2",
+			"10"+named, `10 fatal discovery failed|,"error":"member bbbb has already been bootstrapped"`,
+			"20"+named, "20 info newRaft aaaa [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]", "21 info raft.node: aaaa elected leader cccc at term 2",
+		), "etcd-2-bbbb started without data", "etcd-2-aaaa started without"},
+		"a new cluster is forced in a text log": {[]log{{"a.log",
+			text + "00.000000 I | raft: raft.node: aaaa elected leader bbbb at term 2\n" +
+				text + "10.000000 I | etcdserver: forcing restart of member aaaa in cluster cccc at commit index 11\n" +
+				text + "12.000000 I | raft: aaaa became leader at term 3\n",
+		}}, "which dropped all other members", "Bring back"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			report := explain(t, read(t, row.logs), logs.Options{})
+			require.Contains(t, report, row.says)
+			require.NotContains(t, report, row.never)
+		})
+	}
+}
+
+// From 3.6 on, a database can be full without a line.
+func TestOnlyOlderReleasesGetAnOutrightAllClear(t *testing.T) {
+	t.Parallel()
+	for version, denies := range map[string]bool{"3.5.21": true, "3.6.0": false, "3.10.1": false, "unknown": false} {
+		report := explain(t, read(t, jsonLog(
+			`00 info starting an etcd server|,"name":"etcd-1","etcd-version":"`+version+`"`, `00 info starting local member|,"local-member-id":"aaaa"`,
+			"00 info newRaft aaaa [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]", "01 info aaaa became leader at term 2",
+		)), logs.Options{})
+		require.Contains(t, report, "no trouble")
+		require.Equal(t, denies, strings.Contains(report, "There was no trouble"), report)
+		require.Equal(t, !denies, strings.Contains(report, "etcdctl alarm list"), report)
+		require.NotContains(t, report, "What to do now")
+	}
+}
