@@ -19,7 +19,7 @@ type analysis struct {
 	start     record.Time  // the time of the first fact
 	end       record.Time  // the time of the last line
 
-	rank int // the place of a raft group among those of its logs, the most troubled first; 0 for a cluster of etcd
+	groupRank int // the place of a raft group among those of its logs, the most troubled first; 0 for a cluster of etcd
 
 	zone  record.Time // the offset of the logs' times from UTC
 	zoned bool        // the logs state their time zone
@@ -43,7 +43,7 @@ type analysis struct {
 	failedByWriter map[fact.ID][]*fact.Fact // the cached result of failedConnections
 	addition       *addition                // nil unless a new voter cost the majority
 	lifelines      []*lifeline
-	loose          []*fact.Fact // the facts of writers without an id that may belong to this cluster
+	unattributed   []*fact.Fact // the facts of writers without an id that may belong to this cluster
 
 	signs       []*fact.Fact // the lines that show a known cause, and that nothing above accounts for
 	unexplained unexplainedLines
@@ -113,7 +113,9 @@ func (r *Reader) analyse() []*analysis {
 		s.findCampaigns()
 		s.findCostlyAddition()
 	}
-	slices.SortStableFunc(all, func(a, b *analysis) int { return cmp.Or(cmp.Compare(a.rank, b.rank), cmp.Compare(a.start, b.start)) })
+	slices.SortStableFunc(all, func(a, b *analysis) int {
+		return cmp.Or(cmp.Compare(a.groupRank, b.groupRank), cmp.Compare(a.start, b.start))
+	})
 	r.findUnexplained()
 	return r.analyses
 }

@@ -42,8 +42,8 @@ func (a *absence) hasUnknownStart() bool {
 // loggedEnd reports whether the member's own log shows the end of its process.
 func (a *absence) loggedEnd() bool { return a.signal != nil || a.fatal != nil || a.closing != nil }
 
-// isPlanned reports whether the process shut down in good order, as it does when it is told to.
-func (a *absence) isPlanned() bool {
+// isGraceful reports whether the process shut down in good order, as it does when it is told to.
+func (a *absence) isGraceful() bool {
 	return a.fatal == nil && (a.signal != nil || a.closing != nil || a.orderly)
 }
 

@@ -16,7 +16,7 @@ const shutdownSpanMax = record.Minute
 func (an *analysis) findShutdown() {
 	var stops []*absence
 	for _, a := range an.absencesStartingIn(an.end-shutdownSpanMax, an.end) {
-		if !a.returned && a.isPlanned() && !an.isRepeated(a) {
+		if !a.returned && a.isGraceful() && !an.isRepeated(a) {
 			stops = append(stops, a)
 		}
 	}

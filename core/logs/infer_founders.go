@@ -42,7 +42,7 @@ func (r *Reader) setAsideFounders() {
 			}
 		}
 	}
-	r.foundings = map[fact.ID][]*fact.Fact{}
+	r.ownClusterStarts = map[fact.ID][]*fact.Fact{}
 	for f := range r.facts {
 		s := r.streams[f.Stream]
 		by, is := founders[&s.processes[s.processAt(f.Line)]]
@@ -50,7 +50,7 @@ func (r *Reader) setAsideFounders() {
 			continue
 		}
 		if f.Kind == fact.Launched && f.Cluster != 0 {
-			r.foundings[by.member] = append(r.foundings[by.member], f)
+			r.ownClusterStarts[by.member] = append(r.ownClusterStarts[by.member], f)
 		}
 		if f.Member, f.Kind = by.member, fact.KnownSign; !by.old.mentioned[f.Peer] {
 			f.Peer = 0
@@ -120,9 +120,9 @@ func (r *Reader) traceClusters() (clusters map[fact.ID]*clusterTraces, order []f
 	return clusters, order
 }
 
-// foundingDuring returns the line in which an absent member started in a cluster of its own, or nil.
-func (an *analysis) foundingDuring(a *absence) *fact.Fact {
-	for _, f := range an.reader.foundings[a.member.id] {
+// ownClusterStartDuring returns the line in which an absent member started in a cluster of its own, or nil.
+func (an *analysis) ownClusterStartDuring(a *absence) *fact.Fact {
+	for _, f := range an.reader.ownClusterStarts[a.member.id] {
 		if f.At >= a.from && (f.At <= a.to || !a.returned) {
 			return f
 		}

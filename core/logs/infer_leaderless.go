@@ -60,3 +60,30 @@ func (an *analysis) findLeaderlessPeriods() {
 	}
 	slices.SortStableFunc(an.leaderless, func(a, b *leaderlessPeriod) int { return cmp.Compare(a.from, b.from) })
 }
+
+// isIsolation reports whether a member knew no leader for more than an election timeout while the others had one.
+func (an *analysis) isIsolation(l *leaderlessPeriod) bool {
+	return an.isolationEnd(l)-l.from > an.electionTimeout
+}
+
+// isolationEnd returns the end of the part of a leaderless period in which the other members still had a
+// leader. It returns l.from if there is no such part.
+func (an *analysis) isolationEnd(l *leaderlessPeriod) record.Time {
+	if an.isDuringShutdown(l.from) {
+		return l.from
+	}
+	until := l.to
+	for _, g := range an.gapsFrom(l.from) {
+		if g.from > l.to {
+			break
+		}
+		if g.from <= l.from && (l.from <= g.to || g.before.leader == l.member) {
+			return l.from // the other members had no leader either
+		}
+		until = min(until, max(g.from, l.from))
+	}
+	if r := an.leaderAt(l.from); r == nil || !an.leaderStayed(r, l) && !l.wasIsolated(an.electionTimeout) {
+		return l.from
+	}
+	return until
+}

@@ -78,7 +78,7 @@ func (an *analysis) isFromStranger(lines []*fact.Fact) bool {
 	}
 	for _, id := range slices.Concat(now.voters, now.learners) {
 		// A connection outlives the certificate that opened it, so only a member's own log shows that it makes no calls in vain.
-		if m := an.byID[id]; !an.worksAtEnd(m) || len(an.reader.foundings[id]) > 0 || !m.hasLog && row.ID != cause.ClusterIDMismatch {
+		if m := an.byID[id]; !an.worksAtEnd(m) || len(an.reader.ownClusterStarts[id]) > 0 || !m.hasLog && row.ID != cause.ClusterIDMismatch {
 			return false
 		}
 	}
@@ -213,7 +213,7 @@ func (r *Reader) findSigns(ofEtcd []bool, candidates func(origin) []*analysis) {
 			if f.Template > 0 || f.Sign > 0 {
 				add(s, f)
 			} else if !f.Kind.IsSecondary() {
-				s.loose = append(s.loose, f)
+				s.unattributed = append(s.unattributed, f)
 			}
 		}
 	}

@@ -21,21 +21,21 @@ const unmergedWritesMax = 200_000
 
 // Reader reads logs and keeps what they say about raft, disks and members.
 type Reader struct {
-	files          []file
-	streams        []*stream
-	pages          [][]fact.Fact // all facts, in chunks of factsPerPage
-	unmergedWrites int           // the number of slow writes that were not merged
-	budget         budget
-	fact           fact.Fact // the fact of the current record
-	partial        bool      // a call of Read failed before the end of its log
-	readErrors     []error   // the errors of ReadAll
-	noLogs         []error   // those about files that are something else, such as etcd's database
-	calendar       calendar
-	warnings       warningStore
-	groups         groupStore
-	orphans        []*fact.Fact             // the facts that belong to no known cluster
-	foundings      map[fact.ID][]*fact.Fact // for each member, the lines in which it started in a cluster of its own
-	analyses       []*analysis              // the cached result of analyse
+	files            []file
+	streams          []*stream
+	pages            [][]fact.Fact // all facts, in chunks of factsPerPage
+	unmergedWrites   int           // the number of slow writes that were not merged
+	budget           budget
+	fact             fact.Fact // the fact of the current record
+	partial          bool      // a call of Read failed before the end of its log
+	readErrors       []error   // the errors of ReadAll
+	noLogs           []error   // those about files that are something else, such as etcd's database
+	calendar         calendar
+	warnings         warningStore
+	groups           groupStore
+	orphans          []*fact.Fact             // the facts that belong to no known cluster
+	ownClusterStarts map[fact.ID][]*fact.Fact // for each member, the lines in which it started in a cluster of its own
+	analyses         []*analysis              // the cached result of analyse
 }
 
 // file holds the name and the statistics of a log file.

@@ -14,19 +14,19 @@ import (
 type raftGroup struct {
 	program record.Program
 	name    string // a channel, a range, or "zero" or "alpha"; empty if the lines do not name it
-	apart   int    // tells groups without a name apart
+	serial  int    // tells groups without a name apart
 }
 
 // groupStore keeps the raft groups of other programs apart.
 type groupStore struct {
-	roles    map[*stream]string // the kind of Dgraph server that wrote a stream
-	terms    []termRange        // the groups of an old Dgraph
-	current  int                // the index in terms of the last line's group
-	streams  int                // the number of streams that were made for groups
-	skipped  int                // the lines of groups beyond groupStreamsMax
-	quiet    int                // the number of groups without a report
-	restless int                // how many of those end with a campaign
-	key      []byte
+	roles      map[*stream]string // the kind of Dgraph server that wrote a stream
+	terms      []termRange        // the groups of an old Dgraph
+	current    int                // the index in terms of the last line's group
+	streams    int                // the number of streams that were made for groups
+	skipped    int                // the lines of groups beyond groupStreamsMax
+	quiet      int                // the number of groups without a report
+	leaderless int                // how many of those end with a campaign
+	key        []byte
 }
 
 type termRange struct{ from, to uint64 }
@@ -180,8 +180,8 @@ func (an *analysis) group() raftGroup {
 	return raftGroup{program: r.streams[max(i, 0)].program}
 }
 
-// unrest counts a group's campaigns: all, and those since the last line that shows a leader.
-func (an *analysis) unrest() (all, open int) {
+// countCampaigns counts a group's campaigns: all, and those since the last line that shows a leader.
+func (an *analysis) countCampaigns() (all, open int) {
 	led := record.Time(-1)
 	for _, f := range an.facts {
 		if f.Kind == fact.BecameLeader || f.Kind == fact.LearnedLeader || f.Kind == fact.ChangedLeader || f.Kind == fact.Voted && !f.PreVote {
@@ -211,17 +211,17 @@ func (r *Reader) selectGroups(all []*analysis) (selected []*analysis) {
 			selected = append(selected, an)
 			continue
 		}
-		campaigns, open := an.unrest()
+		campaigns, open := an.countCampaigns()
 		groups = append(groups, ranked{an, campaigns, open})
 	}
 	slices.SortStableFunc(groups, func(a, b ranked) int { return cmp.Or(cmp.Compare(b.open, a.open), cmp.Compare(b.all, a.all)) })
 	for i, g := range groups {
 		if i < reportedGroupsMax {
-			g.rank = i + 1
+			g.groupRank = i + 1
 			selected = append(selected, g.analysis)
 		} else {
 			r.groups.quiet++
-			r.groups.restless += min(g.open, 1)
+			r.groups.leaderless += min(g.open, 1)
 		}
 	}
 	return selected

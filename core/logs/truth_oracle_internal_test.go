@@ -113,7 +113,7 @@ func (o *oracle) isTrueAbsence(a *absence) bool {
 		switch {
 		case s.end == "" && !a.unseen, a.signal != nil && s.end != "signal", a.fatal != nil && s.end != "error" && s.end != "removal":
 			return false
-		case a.sudden && (s.end == "signal" || s.end == "removal"), a.isPlanned() && s.end == "killed":
+		case a.sudden && (s.end == "signal" || s.end == "removal"), a.isGraceful() && s.end == "killed":
 			return false
 		case a.hasUnknownStart():
 			return s.touches(from, o.clock(a.to)+o.slack())
@@ -141,7 +141,7 @@ var trueReasons = map[gapCause][]string{
 func (o *oracle) isTrueReason(g *leaderGap) bool {
 	return slices.ContainsFunc(o.find(o.names[g.before.leader.id], "leads"), func(s span) bool {
 		fits := g.likelyCause() == causeUnknown || slices.Contains(trueReasons[g.likelyCause()], s.end)
-		fits = fits || s.end == "handover" && g.cause == causeStopped && g.absences[0].isPlanned() // The logs may lack the handover.
+		fits = fits || s.end == "handover" && g.cause == causeStopped && g.absences[0].isGraceful() // The logs may lack the handover.
 		return s.term >= g.before.term && s.end != "" && fits
 	})
 }

@@ -22,7 +22,7 @@ func (a *absence) stopPhrase() string {
 		return "could no longer be reached"
 	case a.unseen:
 		return "refused connections"
-	case a.isPlanned():
+	case a.isGraceful():
 		return "shut down"
 	case !a.isCrash():
 		return "stopped"
@@ -77,7 +77,7 @@ func (w *reportWriter) explainStop(a *absence, subject string) []Claim {
 
 // explainReturn says whether and when an absent member came back.
 func (w *reportWriter) explainReturn(a *absence) []Claim {
-	switch f := w.foundingDuring(a); {
+	switch f := w.ownClusterStartDuring(a); {
 	case f != nil:
 		return []Claim{w.claim([]*fact.Fact{f}, "At %s, %s started with another cluster id. It had founded a cluster of its own, so for this one it stayed away.", w.formatTime(f.At, f.Coarse), a.member.name)}
 	case slices.Contains(w.shutdown, a) || a.removed && !a.returned:

@@ -47,7 +47,7 @@ func (w *reportWriter) preventionAdvice(g *leaderGap) []Advice {
 		return []Advice{usePreVote, findCut}
 	case causeDisk:
 		all := []Advice{{Text: fmt.Sprintf("Check the disk of %s. The 99th percentile of `etcd_disk_wal_fsync_duration_seconds` should be below 10 ms. If it is not, give etcd an SSD of its own; a longer `--election-timeout` only hides the trouble.", leader), Link: etcdDocs + "op-guide/hardware/#disks", Lesson: "lesson.the-leader-that-slept", general: fmt.Sprintf("Check the disk of %s. `iostat -x` shows how long its writes take.", leader)}}
-		if r := w.finalLeader(); r != nil && r.leader != g.before.leader && !slices.ContainsFunc(r.leader.facts, func(f *fact.Fact) bool { return f.Kind == fact.SlowDisk }) {
+		if r := w.workingLeadership(); r != nil && r.leader != g.before.leader && !slices.ContainsFunc(r.leader.facts, func(f *fact.Fact) bool { return f.Kind == fact.SlowDisk }) {
 			all = append(all, Advice{Text: fmt.Sprintf("Leave %s as the leader. If %s leads again while its disk is slow, this can happen again.", r.leader.name, leader), general: cause.AsItIs})
 		}
 		return all
@@ -95,7 +95,7 @@ func (w *reportWriter) writeAdvice() {
 			add(f.advice...)
 		}
 	}
-	if n := len(w.outages); n > 0 && requestNoun(w.outages[n-1].failed) == "write" && w.finalLeader() != nil {
+	if n := len(w.outages); n > 0 && requestNoun(w.outages[n-1].failed) == "write" && w.workingLeadership() != nil {
 		text := "A write that times out may still take effect."
 		if applied := w.outages[n-1].appliedAnyway; len(applied) > 0 {
 			text = fmt.Sprintf("Here, at least %s took effect after all.", english.CountInProse(len(applied), "such write"))
@@ -170,7 +170,7 @@ func (w *reportWriter) repairAdvice() (all []Advice) {
 func (w *reportWriter) stopAdvice() []Advice {
 	var stopped []*member
 	for _, a := range w.absences {
-		if a.signal == nil && a.fatal == nil && !a.timedOut && !a.unseen && !slices.Contains(stopped, a.member) && !w.isPlanned(a) && !w.isStopExplained(a.member) && w.foundingDuring(a) == nil {
+		if a.signal == nil && a.fatal == nil && !a.timedOut && !a.unseen && !slices.Contains(stopped, a.member) && !w.isPlanned(a) && !w.isStopExplained(a.member) && w.ownClusterStartDuring(a) == nil {
 			stopped = append(stopped, a.member)
 		}
 	}

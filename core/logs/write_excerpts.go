@@ -14,7 +14,7 @@ import (
 func (w *reportWriter) describeExcerpt() Claim {
 	var shown []string
 	var proofs []*fact.Fact
-	for _, f := range slices.Concat(w.facts, w.loose) {
+	for _, f := range slices.Concat(w.facts, w.unattributed) {
 		what := ""
 		switch name := w.object(f); f.Kind {
 		case fact.Launched, fact.ForcedRestart, fact.Started, fact.Named:

@@ -151,33 +151,6 @@ func (w *reportWriter) restartIncident(m *member) Incident {
 		w.claim([]*fact.Fact{start}, "It had run before, in term %d. The log of that time is missing; under Kubernetes, `kubectl logs --previous` shows it.", start.Term)}}
 }
 
-// isIsolation reports whether a member knew no leader for more than an election timeout while the others had one.
-func (an *analysis) isIsolation(l *leaderlessPeriod) bool {
-	return an.isolationEnd(l)-l.from > an.electionTimeout
-}
-
-// isolationEnd returns the end of the part of a leaderless period in which the other members still had a
-// leader. It returns l.from if there is no such part.
-func (an *analysis) isolationEnd(l *leaderlessPeriod) record.Time {
-	if an.isDuringShutdown(l.from) {
-		return l.from
-	}
-	until := l.to
-	for _, g := range an.gapsFrom(l.from) {
-		if g.from > l.to {
-			break
-		}
-		if g.from <= l.from && (l.from <= g.to || g.before.leader == l.member) {
-			return l.from // the other members had no leader either
-		}
-		until = min(until, max(g.from, l.from))
-	}
-	if r := an.leaderAt(l.from); r == nil || !an.leaderStayed(r, l) && !l.wasIsolated(an.electionTimeout) {
-		return l.from
-	}
-	return until
-}
-
 // gapsFrom returns the last gap that began at or before the given time, followed by all later ones.
 func (an *analysis) gapsFrom(at record.Time) []*leaderGap {
 	next, _ := slices.BinarySearchFunc(an.gaps, at+1, func(g *leaderGap, at record.Time) int { return cmp.Compare(g.from, at) })

@@ -204,11 +204,11 @@ func (g *leaderGap) causeClause() string {
 
 // isPlanned reports whether a member shut down in good order, and then came back, was removed, or ended the logs.
 func (an *analysis) isPlanned(a *absence) bool {
-	if a.signal == nil && a.isPlanned() && a.returned { // Only its peers' logs can show a restart loop then.
+	if a.signal == nil && a.isGraceful() && a.returned { // Only its peers' logs can show a restart loop then.
 		return !an.isRepeated(a)
 	}
 	return a.signal != nil && a.returned || slices.Contains(an.shutdown, a) ||
-		an.wasRemoved(a.member) && (a.isPlanned() || !slices.Contains(an.membershipAt(a.from).voters, a.member.id))
+		an.wasRemoved(a.member) && (a.isGraceful() || !slices.Contains(an.membershipAt(a.from).voters, a.member.id))
 }
 
 // addAbsences adds a finding for the members that stopped or could not be reached, apart from planned restarts.
@@ -233,7 +233,7 @@ func (w *reportWriter) addAbsences() {
 	var worst *absence
 	count := 0
 	for _, a := range w.absences {
-		if told[a] || a.timedOut && cutOff[a.member] || explained[a.member] || w.isPlanned(a) || w.foundingDuring(a) != nil {
+		if told[a] || a.timedOut && cutOff[a.member] || explained[a.member] || w.isPlanned(a) || w.ownClusterStartDuring(a) != nil {
 			continue
 		}
 		if count++; worst == nil || worst.returned && (!a.returned || a.to-a.from > worst.to-worst.from) {
@@ -252,7 +252,7 @@ func (w *reportWriter) addAbsences() {
 	} else if w.end > 0 && !worst.hasUnknownStart() && (!worst.beganEarlier() || worst.timedOut) {
 		text += " at " + w.formatTime(worst.from, true)
 	}
-	if r := w.finalLeader(); r != nil && r.leader.hasLog && r.from < worst.from && len(w.failures()) == 0 && w.spareVotersAt(worst.from) >= 0 {
+	if r := w.workingLeadership(); r != nil && r.leader.hasLog && r.from < worst.from && len(w.failures()) == 0 && w.spareVotersAt(worst.from) >= 0 {
 		text += ", but the cluster kept its leader"
 	}
 	found.summary = []Claim{w.claim([]*fact.Fact{worst.stopEvidence()}, "%s.", text)}

@@ -62,7 +62,7 @@ func (w *reportWriter) writeMembers() {
 	last := w.memberships[len(w.memberships)-1]
 	for _, m := range w.members {
 		text := m.name
-		if !w.options.Anonymous && w.rank == 0 { // A numbered member has its id in its name.
+		if !w.options.Anonymous && w.groupRank == 0 { // A numbered member has its id in its name.
 			text += fmt.Sprintf(" (%x)", m.id)
 		}
 		switch {

@@ -14,7 +14,7 @@ import (
 
 // formatID returns an id as the logs write it.
 func (an *analysis) formatID(id fact.ID) string {
-	if an.rank > 0 {
+	if an.groupRank > 0 {
 		id %= memberNumbersLimit
 	}
 	return fmt.Sprintf("%x", id)
@@ -64,7 +64,7 @@ func (w *reportWriter) generalAdvice() (all []Advice) {
 			return all
 		}
 	}
-	if _, open := w.unrest(); open > 0 || len(w.failures()) > 0 || len(w.missingMembers()) > 0 {
+	if _, open := w.countCampaigns(); open > 0 || len(w.failures()) > 0 || len(w.missingMembers()) > 0 {
 		all = append(all, Advice{general: cause.CheckMembers})
 	}
 	return all
@@ -77,7 +77,7 @@ func (w *reportWriter) writeProgramNotes() {
 	}
 	out := w.out
 	out.Summary = slices.Insert(out.Summary, 1, w.nameProgram(w.group()))
-	if w.rank == 1 {
+	if w.groupRank == 1 {
 		out.Summary = append(out.Summary, w.summariseOtherGroups(programs[w.program])...)
 	}
 	if w.assumesElectionTimeout() && len(w.gaps)+len(w.leaderless) > 0 {
@@ -123,8 +123,8 @@ func (w *reportWriter) summariseOtherGroups(p program) (all []Claim) {
 			count = "more than " + count
 		}
 		text := fmt.Sprintf("The logs have lines of %s %s; only the %d with the worst elections get a report.", count, p.groups, reportedGroupsMax)
-		if g.restless > 0 {
-			text += fmt.Sprintf(" In %d of the others, the last election has no winner in these logs.", g.restless)
+		if g.leaderless > 0 {
+			text += fmt.Sprintf(" In %d of the others, the last election has no winner in these logs.", g.leaderless)
 		}
 		all = append(all, Claim{Text: text})
 	}

@@ -68,10 +68,10 @@ func (w *reportWriter) signFinding(lines []*fact.Fact) *finding {
 	found.clause = fill(row.Clause(w.isEtcd()))
 	found.summary = []Claim{w.claim(lines, "%s.", found.clause)}
 	found.summary[0].Guess = row.Guess
-	if i := slices.IndexFunc(w.members, func(m *member) bool { return len(w.reader.foundings[m.id]) > 0 }); i >= 0 && row.ID == cause.ClusterIDMismatch {
+	if i := slices.IndexFunc(w.members, func(m *member) bool { return len(w.reader.ownClusterStarts[m.id]) > 0 }); i >= 0 && row.ID == cause.ClusterIDMismatch {
 		m := w.members[i]
 		found.clause = m.name + " founded a cluster of its own, so its cluster id differed from that of its peers"
-		found.summary[0] = w.claim(slices.Concat(w.reader.foundings[m.id], lines), "%s.", found.clause)
+		found.summary[0] = w.claim(slices.Concat(w.reader.ownClusterStarts[m.id], lines), "%s.", found.clause)
 	}
 	remedy := row.Remedy
 	if !found.over && w.isFromStranger(lines) {

@@ -86,8 +86,8 @@ func (w *reportWriter) risk(proofs []*fact.Fact, format string, args ...any) Cla
 	return c
 }
 
-// finalLeader returns the leadership that lasts until the logs end, unless a finding casts doubt on it.
-func (w *reportWriter) finalLeader() *leadership {
+// workingLeadership returns the leadership that lasts until the logs end, unless a finding casts doubt on it.
+func (w *reportWriter) workingLeadership() *leadership {
 	r := w.finalLeadership()
 	if r == nil || r.ended != nil || w.cannotRun(r.leader) || w.current(func(f *finding) bool { return f.id == idNoMajority && len(f.members) > 0 }) != nil {
 		return nil
@@ -97,7 +97,7 @@ func (w *reportWriter) finalLeader() *leadership {
 
 // summariseLeader says who leads when the logs end.
 func (w *reportWriter) summariseLeader() []Claim {
-	r := w.finalLeader()
+	r := w.workingLeadership()
 	switch g := w.openGap(); {
 	case g != nil && g.isOneSided():
 		if slices.ContainsFunc(w.members, w.isStillCutOff) {
@@ -147,7 +147,7 @@ func (w *reportWriter) summariseChanges() (claims []Claim) {
 	var restarted []string
 	var signals []*fact.Fact
 	for _, a := range w.absences {
-		if a.isPlanned() && w.isPlanned(a) && a.returned {
+		if a.isGraceful() && w.isPlanned(a) && a.returned {
 			if signals = append(signals, a.stopEvidence()); !slices.Contains(restarted, a.member.name) {
 				restarted = append(restarted, a.member.name)
 			}
@@ -262,7 +262,7 @@ func namesOf(members []*member) string {
 
 // summariseRisks says what is still wrong with the members when the logs end, or that nothing is.
 func (w *reportWriter) summariseRisks() (claims []Claim) {
-	if missing := w.missingMembers(); len(missing) > 0 && w.finalLeader() != nil {
+	if missing := w.missingMembers(); len(missing) > 0 && w.workingLeadership() != nil {
 		text := fmt.Sprintf("%s %s still missing", namesOf(missing), english.Choose(len(missing), "is", "are"))
 		if w.spareVotersAt(w.end) == 0 && slices.Contains(w.membershipAt(w.end).voters, missing[0].id) {
 			text += ", so no other voter may fail"
@@ -287,7 +287,7 @@ func (w *reportWriter) summariseRisks() (claims []Claim) {
 	goesOn := w.current(func(f *finding) bool {
 		return len(f.members) > 0 || f.rank < cause.NoMajority || f.id == idForcedRestart && len(f.advice) > 0
 	}) != nil
-	if len(back) > 0 && len(claims) == 0 && !goesOn && w.finalLeader() != nil && w.allowsAllClear() && !slices.Contains(w.out.Causes, cause.DatabaseFull) {
+	if len(back) > 0 && len(claims) == 0 && !goesOn && w.workingLeadership() != nil && w.allowsAllClear() && !slices.Contains(w.out.Causes, cause.DatabaseFull) {
 		rest := ""
 		if !slices.ContainsFunc(w.members, func(m *member) bool { return !m.hasServerLines() && !w.wasRemoved(m) }) {
 			rest, w.reassures = ", and these logs show nothing left to repair", true
