@@ -52,7 +52,7 @@ func (w *reportWriter) addFullDatabases() {
 		return
 	}
 	found := &finding{id: cause.DatabaseFull, rank: cause.Blocking, at: w.timeOf(lines[0]), over: !still}
-	found.summary = []Claim{w.guess(lines, "The database of %s reached its quota, so etcd probably refused writes.", namesOf(w.writersOf(lines)))}
+	found.summary = []Claim{w.guess(lines, "On %s, the database reached its quota, so etcd probably refused writes.", namesOf(w.writersOf(lines)))}
 	found.incident = Incident{When: w.when(lines[0]), Title: row.Label, Claims: []Claim{
 		w.claim(lines[:2], "That of %s had %s, and its quota was %s.", w.object(lines[0]), formatMegabytes(lines[0].Bytes), formatMegabytes(lines[1].Bytes))}}
 	found.advice = []Advice{{Text: "Check whether the alarm NOSPACE is on. `etcdctl alarm list` shows it. Writes fail until there is room and somebody runs `etcdctl alarm disarm`.", Link: etcdDocs + "op-guide/maintenance/#space-quota"}}

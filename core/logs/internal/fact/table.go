@@ -106,7 +106,7 @@ var serverRows = []row{
 	{"3.3 until 3.6", Alarm, "alarm <text> raised by peer <peer>", "alarm raised"},
 	{"3.4", Quota, "", "enabled backend quota"},
 	{"3.4", Quota, "", "enabled backend quota with default value"},
-	{"3.5", DatabaseSize, "", "recovered v3 backend"},
+	{"3.6", DatabaseSize, "", "recovered v3 backend"},
 	{"3.4", DatabaseSize, "", "finished scheduled compaction"},
 	{"3.4", DatabaseSize, "", "defragmenting"},
 	{"3.5", DatabaseSize, "", "finished defragmenting directory"},
