@@ -95,6 +95,9 @@ func (w *reportWriter) writeAdvice() {
 			add(f.advice...)
 		}
 	}
+	if len(w.findings) == 0 && w.unexplained.hasWarnings() {
+		add(Advice{Text: "Search etcd's issues for the lines that this report cannot explain.", general: "Search the program's issues for the lines that this report cannot explain."})
+	}
 	if n := len(w.outages); n > 0 && requestNoun(w.outages[n-1].failed) == "write" && w.workingLeadership() != nil {
 		text := "A write that times out may still take effect."
 		if applied := w.outages[n-1].appliedAnyway; len(applied) > 0 {

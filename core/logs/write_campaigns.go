@@ -188,7 +188,8 @@ func (w *reportWriter) campaignFinding(c *campaign, silences []silence) *finding
 		found.incident.Claims = append(found.incident.Claims, w.claim([]*fact.Fact{c.found}, "It had a leader at %s.", w.when(c.found)))
 	}
 	if !c.ended && slices.ContainsFunc(reasons, func(r silenceReason) bool { return r.isAbsence() || r == silenceUnknown }) &&
-		!slices.ContainsFunc(c.member.facts, isFirstStart) && w.gapAt(c.to) == w.openGap() && w.workingLeadership() == nil {
+		!slices.ContainsFunc(c.member.facts, isFirstStart) && w.gapAt(c.to) == w.openGap() && w.workingLeadership() == nil &&
+		w.current(func(f *finding) bool { return f.row != nil && f.row.Peers == cause.Obstructed }) == nil {
 		last := Advice{Text: "Restore from a snapshot only if most voters are lost for good. Copy every data folder first: a restore loses all writes since the snapshot.", Link: etcdDocs + "op-guide/recovery/"}
 		if len(c.asked) == 1 && len(w.members) == 2 && len(c.attempts) > 1 {
 			last.Text = fmt.Sprintf("Force a new cluster only if the other voter is lost for good, or was added and never ran. Copy the data folder of %s first, then start it once with `--force-new-cluster`, which drops all other members and can lose data.", name)

@@ -54,6 +54,9 @@ func TestExcerpts(t *testing.T) {
 		"columns":                          {"| Dec 18 16:05:30.100 | host1 | zero | a became leader at term 3", "term 3", "cannot explain"},
 		"many terms failed":                {asks + "90", "50 terms after its last entry", "no trouble"},
 		"a time with a zone in a text log": {"2026-12-18T16:05:30.000000+11:00 W | wal: sync duration of 2s, expected less than 1s", "UTC+11:00", "cannot explain"},
+		"a record without its start":       {`"msg":"slow fdatasync","took":"2s","expected-duration"`, "was slow", "no trouble"},
+		"a message alone":                  {`rejected connection from "192.0.2.7:4000" (error "EOF", ServerName "")`, "TLS handshake", "no trouble"},
+		"an unknown warning":               {"2026-12-18 16:05:30.000000 W | mvcc: something new", "Search etcd's issues", "no trouble"},
 		"syslog":                           {"Dec 18 16:05:30 host1 etcd: sync duration of 2s, expected less than 1s", "The disk of host1 was slow", "no times"},
 		"no header":                        {"rafthttp: something new", "cannot explain", "no trouble"},
 		"a program that starts etcd": {

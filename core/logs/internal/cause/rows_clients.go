@@ -36,9 +36,16 @@ var clientRows = []Row{
 		Remedy:   []Step{{Text: "Give the client a user. With authentication on, each request needs a password, or a client certificate whose common name is a user.", Docs: "op-guide/authentication/rbac/#using-etcdctl-to-authenticate", General: "Give the client a user."}},
 	},
 	{
+		ID: "lease-not-revoked", Label: "lease not revoked", Rank: Degraded,
+		Messages: []Message{{"3.4-3.7", "failed to revoke lease"}},
+		With:     []string{"invalid auth token", "revision of auth store is old"},
+		Says:     "{member} could not revoke an expired lease, because its own token was refused.",
+		Remedy:   []Step{{Text: "Check whether expired leases stay. `etcdctl lease list` shows them. If they do, restart that member, and move to the latest patch release.", Docs: "op-guide/authentication/"}},
+	},
+	{
 		ID: "token-invalid", Label: "invalid token", Rank: Client,
 		Messages: []Message{{"3.0-3.7", "invalid auth token"}, {"3.4-3.7", "failed to parse a JWT token"}, {"3.4-3.7", "revision of auth store is old"}},
-		Says:     "A client's token had expired or was not valid.",
+		Says:     "A request came with a token that had expired or was not valid.",
 		Remedy:   []Step{{Text: "Let the client log in again when its token is refused. By default, tokens expire after five idle minutes (`--auth-token-ttl`), and a member forgets them when it restarts.", Docs: "op-guide/configuration/#auth", General: "Let the client log in again when its token is refused."}},
 	},
 	{

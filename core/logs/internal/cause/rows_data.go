@@ -141,6 +141,20 @@ var dataRows = []Row{
 		Remedy:   []Step{{Text: "Check how the previous run ended. A crash, a power failure or a full disk can interrupt a write. The repair itself needs nothing more.", Docs: "learning/persistent-storage-files/", General: AsItIs}},
 	},
 	{
+		ID: "hashes-not-compared", Label: "data not compared", Rank: Symptom,
+		Messages: []Message{{"3.4-3.7", "failed hash kv request"}},
+		With:     []string{"future revision"},
+		Says:     "{member} could not compare its data with a peer that had not reached its revision, so the check for corruption proved nothing.",
+		Remedy:   []Step{{Text: "Compare the members when no client writes. `etcdctl endpoint status --cluster -w json` must then show the same revision for all. If it does not, their data differs.", Docs: "op-guide/data_corruption/"}},
+	},
+	{
+		ID: "storage-version-unknown", Label: "storage version unknown", Rank: Symptom,
+		Messages: []Message{{"3.6-3.7", "cannot detect storage schema version"}, {"3.6-3.7", "Failed to detect schema version"}},
+		With:     []string{"missing confstate"},
+		Says:     "{member} could not tell the version of its storage, because the database lacked a field that newer releases write.",
+		Remedy:   []Step{{Text: "Save a snapshot, and move to the latest patch release. Leave the data folder as it is. `etcdctl endpoint status` then shows whether the member knows its storage version.", Docs: "upgrades/upgrade_3_6/"}},
+	},
+	{
 		ID: "data-differs", Label: "members' data differs", Rank: Blocking, Topic: corruption,
 		Messages: []Message{
 			{"3.3-3.7", "etcdserver: corrupt cluster"}, {"3.3-3.7", "found data inconsistency with peers"},

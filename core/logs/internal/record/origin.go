@@ -32,7 +32,8 @@ func (rec *Record) FromEtcd() bool {
 	if rec.Foreign {
 		return false
 	}
-	if rec.etcdFormat || rec.Program.HasOwnServer() || rec.Program == PD && contains(rec.text, "remote-peer-id", "etcd", "[PD:", "pd-server", `["run server failed"]`) || isEtcdCaller(rec.caller) || rec.InStackTrace() && contains(rec.text, "/etcd/", "go.etcd.io/") {
+	if rec.etcdFormat || hasPrefix(rec.Message, `rejected connection from "`) && contains(rec.Message, `, ServerName "`) ||
+		rec.Program.HasOwnServer() || rec.Program == PD && contains(rec.text, "remote-peer-id", "etcd", "[PD:", "pd-server", `["run server failed"]`) || isEtcdCaller(rec.caller) || rec.InStackTrace() && contains(rec.text, "/etcd/", "go.etcd.io/") {
 		return true
 	}
 	return (rec.Level != 0 || rec.JSON) && (contains(rec.text, etcdMarkers...) || looksLikeRaft(rec.Message))

@@ -16,6 +16,9 @@ const (
 
 // parseHeader returns the table whose columns a line names, or nil if none of them is for a message.
 func parseHeader(text []byte) *table {
+	if contains(text, `":`) { // A JSON record whose start is cut off has commas and quotes too.
+		return nil
+	}
 	if bytes.ContainsAny(text, "{}=") {
 		return nil
 	}
