@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/logs"
+	"glassraft/core/logs/recording"
 )
 
 // jsonLog returns a log of etcd from lines of the form "SECOND LEVEL MESSAGE|FIELDS".
@@ -79,5 +80,15 @@ func TestOnlyOlderReleasesGetAnOutrightAllClear(t *testing.T) {
 		require.Equal(t, denies, strings.Contains(report, "There was no trouble"), report)
 		require.Equal(t, !denies, strings.Contains(report, "etcdctl alarm list"), report)
 		require.NotContains(t, report, "What to do now")
+	}
+}
+
+func TestNothingCountsAsWorkingIfAnAlarmMayBeHidden(t *testing.T) {
+	t.Parallel()
+	reports, err := read(t, sample(t, "healthy-start/*")).Explain(logs.Options{})
+	require.NoError(t, err)
+	require.Contains(t, reports[0].String(), "etcdctl alarm list")
+	for _, c := range reports[0].Summary {
+		require.Equal(t, recording.NoStatus, c.Status, c.Text)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/fact"
 	"glassraft/core/logs/internal/record"
+	"glassraft/core/logs/recording"
 )
 
 // silentAlarmsRelease is the first release of etcd that can raise an alarm and refuse writes without a line.
@@ -22,12 +23,18 @@ func (an *analysis) mayHideAlarm() bool {
 	return an.group().program == record.Etcd && (newest == 0 || newest >= silentAlarmsRelease)
 }
 
-// summariseHiddenAlarm qualifies a summary that finds nothing wrong at the end of the logs.
-func (w *reportWriter) summariseHiddenAlarm() []Claim {
+// qualifyAllClear adds a warning to a summary that finds nothing wrong, if the cluster may be refusing writes without a line. No
+// sentence may then mark the cluster as working.
+func (w *reportWriter) qualifyAllClear() {
 	if !w.reassures || !w.mayHideAlarm() {
-		return nil
+		return
 	}
-	return []Claim{w.claim(nil, "A full database can leave no line in the logs of etcd 3.6 and later. If writes fail, run `etcdctl alarm list`.")}
+	for i := range w.out.Summary {
+		if c := &w.out.Summary[i]; c.Status == recording.Working {
+			c.Status = recording.NoStatus
+		}
+	}
+	w.out.Summary = append(w.out.Summary, w.claim(nil, "A full database can leave no line in the logs of etcd 3.6 and later. If writes fail, run `etcdctl alarm list`."))
 }
 
 // fullPercent is how much of its quota a database has at least if it counts as full. etcd refuses the write that would exceed the

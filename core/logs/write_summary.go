@@ -55,7 +55,7 @@ func (w *reportWriter) writeSummary() {
 	addAll(w.summariseChanges())
 	addAll(w.summariseShutdown())
 	addAll(w.summariseRisks())
-	addAll(w.summariseHiddenAlarm())
+	w.qualifyAllClear()
 	w.mentionUnexplained(add)
 	if len(w.out.Summary) == 0 {
 		add(w.describeExcerpt())
