@@ -132,7 +132,7 @@ var dataRows = []Row{
 			{"3.0-3.7", "snap: empty snapshot"}, {"3.0-3.4", "corrupted snapshot file"},
 		},
 		Says:   "{member} found a damaged snapshot file.",
-		Remedy: []Step{{Text: "Check that {member} started all the same. etcd sets the file aside and tries an older one. Look for disk errors (`dmesg`), and for a power failure before the start.", Docs: "op-guide/data_corruption/", General: "Check that {member} started all the same. Look for disk errors (`dmesg`), and for a power failure before the start."}},
+		Remedy: []Step{{Text: "Check that {member} started anyway. etcd sets the file aside and tries an older one. Look for disk errors (`dmesg`), and for a power failure before the start.", Docs: "op-guide/data_corruption/", General: "Check that {member} started anyway. Look for disk errors (`dmesg`), and for a power failure before the start."}},
 	},
 	{
 		ID: "wal-repaired", Label: "WAL repaired", Rank: Symptom, Info: true,

@@ -120,7 +120,7 @@ var hostRows = []Row{
 		Says:     "{member} waited more than 10 s for the database file, which was locked by another process or slow to load.",
 		Remedy: []Step{
 			findSecondProcess,
-			{Text: "Give etcd more time if there is none. A large database on a slow disk takes long to load, so a startup probe must allow for that.", Docs: "op-guide/hardware/#disks"},
+			{Text: "Give etcd more time if no second one runs. A large database on a slow disk takes long to load, so a startup probe must allow for that.", Docs: "op-guide/hardware/#disks"},
 		},
 	},
 	{
