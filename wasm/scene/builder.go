@@ -31,21 +31,14 @@ type builder struct {
 
 // addGroup adds the cached group if its stamp is equal, and otherwise a new one that draw fills. A nil stamp is never equal.
 func (b *builder) addGroup(key string, stamp any, draw func()) {
-	if old := b.cache[key]; old != nil && stamp != nil && old.Stamp == stamp {
-		b.reuse(old)
-		return
-	}
-	b.drawGroup(key, stamp, nil, draw)
+	b.addAnimatedGroup(key, stamp, nil, draw)
 }
 
-// addAnimatedGroup is addGroup for groups that are added in every animation frame. The animated attributes may change
-// without a redraw. It is generic so that an equal stamp needs no allocation.
-func addAnimatedGroup[S comparable](b *builder, key string, stamp S, animated []Attr, draw func()) {
-	if old := b.cache[key]; old != nil {
-		if was, ok := old.Stamp.(S); ok && was == stamp {
-			b.reuse(old.WithAnimated(animated))
-			return
-		}
+// addAnimatedGroup is addGroup with attributes that may change without a redraw.
+func (b *builder) addAnimatedGroup(key string, stamp any, animated []Attr, draw func()) {
+	if old := b.cache[key]; old != nil && stamp != nil && old.Stamp == stamp {
+		b.reuse(old.WithAnimated(animated))
+		return
 	}
 	b.drawGroup(key, stamp, animated, draw)
 }

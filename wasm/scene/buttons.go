@@ -54,7 +54,7 @@ func drawToolButton(b *builder, root string, m *app.Model, a action.Action) {
 		enabled         bool
 	}
 	enabled := a.Enabled()
-	addAnimatedGroup(b, key, stamp{label, icon, on, enabled}, nil, func() {
+	b.addGroup(key, stamp{label, icon, on, enabled}, func() {
 		b.add(root, key, "button", "type", "button",
 			"class", strings.TrimSpace(when(a.ID == action.Play, "primary")+when(icon != "" && a.ID != action.Play, " icon")),
 			"data-act", string(a.ID), "data-testid", string(a.ID),
@@ -108,7 +108,7 @@ func drawPlayButton(b *builder, m *app.Model, parent, testID string) {
 func drawSelect(b *builder, root string, act action.ID, label say.Text, options []action.Option, value string) {
 	id := string(act)
 	key := "choice." + id
-	addAnimatedGroup(b, key, [2]string{id, value}, nil, func() {
+	b.addGroup(key, [2]string{id, value}, func() {
 		b.add(root, key, "label", "class", "choice-of")
 		b.text(key, key+".label", "span", label, "class", "aside")
 		b.control(key, key+".select", "select", value, "data-change", id, "data-testid", id)

@@ -53,7 +53,7 @@ func drawClient(b *builder, m *app.Model) {
 		return
 	}
 	drawWaitingLines(b, s)
-	addAnimatedGroup(b, "client", s, nil, func() {
+	b.addGroup("client", s, func() {
 		place := l.Client
 		pairs := []string{"class", "client" + when(place.Compact, " compact") + when(s.selected, " selected"), "transform", moveTo(stage.Pixel{X: place.Left, Y: place.Top}), "data-testid", "client"}
 		if s.isButton {

@@ -38,7 +38,7 @@ func drawClock(b *builder, m *app.Model) {
 	if m.LogView.IsOpen() {
 		s.at, s.unit = m.LogView.TimeOfDay(m.Session.Frame.Event), ""
 	}
-	addAnimatedGroup(b, "clock.time", s, nil, func() {
+	b.addGroup("clock.time", s, func() {
 		b.add(RootClock, "clock.time", "span", "class", "time"+when(s.fast, " hastens"), "title", when(s.fast, "Only heartbeats are happening, so we're playing at six times the speed"))
 		b.text("clock.time", "clock.ms", "b", s.at, "data-testid", "time")
 		b.text("clock.time", "clock.unit", "span", s.unit)

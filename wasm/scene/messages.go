@@ -92,7 +92,7 @@ func drawMessage(b *builder, m *app.Model, fl *flight, animated []Attr) {
 		faint: m.Lessons.Playback().Unimportant(v.ID) && !v.Snapshot, small: len(b.layout.Nodes) >= stage.ManyNodes, arriving: fl.arriving,
 	}
 	key := "msg." + v.Name
-	addAnimatedGroup(b, key, s, animated, func() {
+	b.addAnimatedGroup(key, s, animated, func() {
 		// The accessible name includes the visible words, for those who control the page by voice.
 		// Translators: the name of a message for screen readers, to which "says …" and "held" (it does not arrive by itself) may be added.
 		words := commas(say.Fill("message from {sender} to {receiver}: {description}", s.from, s.to, s.label),
@@ -144,7 +144,7 @@ func drawLosses(b *builder, m *app.Model) {
 		}
 		way := l.wayOfDot(loss.From, loss.To, loss.ID.Copy)
 		key, s := "lost."+loss.ID.String(), stamp{way.From.Towards(way.To, loss.Progress), max(l.WallScale, 0.7), isPast}
-		addAnimatedGroup(b, key, s, nil, func() {
+		b.addGroup(key, s, func() {
 			b.add(RootOverlay, key, "svg:path", "d", "M-5 -5l10 10m0 -10l-10 10", "transform", moveTo(s.at)+scaleBy(s.scale), "class", "lost"+when(isPast, " fading"))
 		})
 	}

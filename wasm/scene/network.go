@@ -15,7 +15,7 @@ import (
 // drawNetwork draws the network's disc, and whatever is unusual about it. A link that simply works is not drawn.
 func drawNetwork(b *builder, m *app.Model) {
 	l := &b.layout
-	addAnimatedGroup(b, "net", l.Plan, nil, func() {
+	b.addGroup("net", l.Plan, func() {
 		b.add(RootLinks, "net", "svg:circle", "cx", formatCoord(l.Centre.X), "cy", formatCoord(l.Centre.Y), "r", formatCoord(l.Orbit), "class", "net")
 	})
 	if len(m.Session.Frame.Links) == 0 {
@@ -30,7 +30,7 @@ func drawNetwork(b *builder, m *app.Model) {
 		plan *stage.Plan
 		grow bool
 	}
-	addAnimatedGroup(b, "walls", stamp{l.Plan, grow}, nil, func() {
+	b.addGroup("walls", stamp{l.Plan, grow}, func() {
 		b.add(RootLinks, "walls", "svg:g", "data-testid", "walls")
 		b.text("walls", "walls.title", "svg:title", "No message can pass this wall")
 		for i, wall := range l.Walls {

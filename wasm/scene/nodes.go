@@ -146,7 +146,7 @@ func countVotes(n *view.Node) (votes, needed int) {
 
 func drawNode(b *builder, m *app.Model, n *view.Node, newestTerm core.Term) {
 	key, s := nodeKey(n.ID), newNodeState(b, m, n, newestTerm)
-	addAnimatedGroup(b, key, s, nil, func() {
+	b.addGroup(key, s, func() {
 		lines := s.lines(n.ID)
 		label := s.accessibleName(lines)
 		b.add(RootNodes, key, "svg:g", "class", s.class, "transform", moveTo(s.at)+scaleBy(s.scale),
@@ -268,7 +268,7 @@ func drawTimer(b *builder, m *app.Model, n *view.Node, longest core.Time) {
 	}
 	s := stamp{b.layout.nodePosition(n.ID), b.layout.nodeScale(), n.Term}
 	dash := []Attr{{Name: "stroke-dasharray", Value: strconv.FormatFloat(left, 'f', 3, 64) + " 1"}}
-	addAnimatedGroup(b, key, s, dash, func() {
+	b.addAnimatedGroup(key, s, dash, func() {
 		b.add(RootNodes, key, "svg:circle", "r", nodeRadius, "pathLength", "1", "class", "timer "+termClass(n.Term),
 			"transform", moveTo(s.at)+scaleBy(s.scale)+" rotate(-90)", "data-testid", key)
 	})

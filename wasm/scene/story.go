@@ -83,7 +83,7 @@ func drawStory(b *builder, m *app.Model) {
 			row.frame = m.Panels.Sizes[RootStory]
 		}
 		key := "story." + strconv.Itoa(row.number)
-		addAnimatedGroup(b, key, row, nil, func() {
+		b.addGroup(key, row, func() {
 			b.add(RootStory, key, "div", "class", row.class(), "role", "option", "id", "story-"+strconv.Itoa(row.number),
 				"aria-selected", strconv.FormatBool(row.selected), "data-in-view", when(row.frame.Height > 0, fmt.Sprint(item.Event, row.frame)),
 				"data-act", string(action.GoToEvent), "data-arg", strconv.Itoa(item.Event), "data-testid", "story-item")

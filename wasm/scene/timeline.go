@@ -72,7 +72,7 @@ func drawTimeline(b *builder, m *app.Model) {
 	drawLaneNames(b, m, a)
 	drawCursor(b, m, a)
 	if len(pieces) > 0 && pieces[0].Thinning > 1 && !m.Timeline.MilestonesOnly {
-		addAnimatedGroup(b, "piece.note", pieces[0].Thinning, nil, func() {
+		b.addGroup("piece.note", pieces[0].Thinning, func() {
 			b.text(RootTimelineNote, "piece.note", "span", say.Fill("About 1 message in {count} is drawn. Zoom in to see all.", pieces[0].Thinning), "data-testid", "timeline-thinned")
 		})
 	}
@@ -118,7 +118,7 @@ func drawTimelinePiece(b *builder, m *app.Model, a axis, p timeline.Piece) {
 	stamp := pieceState{m.Session.Generation, p.First, p.Last, p.Thinning, p.Tip, a.size, a.scale, a.nodes, m.Timeline.ByEvent, m.Timeline.MilestonesOnly, m.Timeline.Node}
 	local := a
 	local.start = origin + LaneMarginLeft/a.scale // Make local.x relative to the beginning of the piece.
-	addAnimatedGroup(b, key, stamp, []Attr{{Name: "transform", Value: "translate(" + formatCoord(a.x(origin)) + ",0)"}}, func() {
+	b.addAnimatedGroup(key, stamp, []Attr{{Name: "transform", Value: "translate(" + formatCoord(a.x(origin)) + ",0)"}}, func() {
 		b.add(RootTracks, key, "svg:g")
 		drawTermBands(b, key, local, p)
 		if !m.Timeline.MilestonesOnly {
@@ -209,7 +209,7 @@ func drawCursor(b *builder, m *app.Model, a axis) {
 		future bool
 	}
 	future := m.Session.Frame.Event < m.Session.Total()
-	addAnimatedGroup(b, "cursor", stamp{a.size, future}, []Attr{{Name: "transform", Value: "translate(" + formatCoord(x) + ",0)"}}, func() {
+	b.addAnimatedGroup("cursor", stamp{a.size, future}, []Attr{{Name: "transform", Value: "translate(" + formatCoord(x) + ",0)"}}, func() {
 		b.add(RootCursor, "cursor", "svg:g", "data-testid", "timeline-cursor")
 		b.add("cursor", "cursor.future", "svg:rect", "visibility", when(!future, "hidden"), "x", "0", "y", "0", "width", formatCoord(a.size.Width), "height", formatCoord(a.size.Height-laneMarginBottom), "class", "future")
 		b.add("cursor", "cursor.line", "svg:line", "x1", "0", "x2", "0", "y1", "2", "y2", formatCoord(a.size.Height-laneMarginBottom+6), "class", "now")

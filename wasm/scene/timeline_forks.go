@@ -59,7 +59,7 @@ func drawForks(b *builder, a axis, pieces []timeline.Piece, occupied []interval)
 		b.stamp.addBools(marker.nameOnLeft)
 		b.stamp.addText(marker.name)
 	}
-	addAnimatedGroup(b, "forks", [2]string{string(b.stamp)}, []Attr{{Name: "transform", Value: translate(point{origin, a.size.Height - laneMarginBottom + 6})}}, func() {
+	b.addAnimatedGroup("forks", string(b.stamp), []Attr{{Name: "transform", Value: translate(point{origin, a.size.Height - laneMarginBottom + 6})}}, func() {
 		b.add(RootTracks, "forks", "svg:g")
 		for i := range markers {
 			drawForkMarker(b, &markers[i])

@@ -161,7 +161,7 @@ func drawViolationMarkers(b *builder, m *app.Model, a axis) (occupied []interval
 		if labels[i] != "" {
 			occupied = append(occupied, interval{x, x + 10 + markerLetterWidth*float64(labelLength(labels[i]))})
 		}
-		addAnimatedGroup(b, key, stamp{a.size.Height, labels[i], v.Reason, v.Property.String(), v.Event}, []Attr{{Name: "transform", Value: "translate(" + formatCoord(x) + ",0)"}}, func() {
+		b.addAnimatedGroup(key, stamp{a.size.Height, labels[i], v.Reason, v.Property.String(), v.Event}, []Attr{{Name: "transform", Value: "translate(" + formatCoord(x) + ",0)"}}, func() {
 			event := strconv.Itoa(v.Event)
 			drawTimelineButton(b, RootTracks, key, "", "", "mark.broken", say.Fill("{property} is violated: go to event {event}", v.Property, event), action.GoToEvent, event)
 			b.text(key, key+".title", "svg:title", say.Fill("{property} is violated: {reason}", v.Property, v.Reason))

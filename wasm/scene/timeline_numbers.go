@@ -82,7 +82,7 @@ func drawStripNumbers(b *builder, m *app.Model, a stripAxis) {
 	}
 	s := m.Session.Story()
 	happened, current := storyPosition(m)
-	addAnimatedGroup(b, "strip.numbers", stamp{a, s, current}, nil, func() {
+	b.addGroup("strip.numbers", stamp{a, s, current}, func() {
 		b.add(RootStrip, "strip.numbers", "svg:g", "aria-hidden", "true", "transform", translate(point{0, a.line()}))
 		x := func(i int) float64 { return a.x(m.Timeline.Position(s.Story.Item(i).Event)) }
 		numbers := layOutNumbers(s.Len(), happened, a.size.Width, x)

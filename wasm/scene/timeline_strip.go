@@ -66,7 +66,7 @@ func drawStrip(b *builder, m *app.Model) {
 		end   float64
 	}
 	end := math.Round(a.x(m.Timeline.End()))
-	addAnimatedGroup(b, "strip.spans", spansStamp{a, s, end}, nil, func() {
+	b.addGroup("strip.spans", spansStamp{a, s, end}, func() {
 		b.add(RootStrip, "strip.spans", "svg:g")
 		y := formatCoord(a.line())
 		b.add("strip.spans", "strip.line", "svg:line", "class", "base", "x1", formatCoord(StripMargin), "x2", formatCoord(a.size.Width-StripMargin), "y1", y, "y2", y)
@@ -75,12 +75,12 @@ func drawStrip(b *builder, m *app.Model) {
 	})
 	drawStripViolations(b, m, a)
 	drawStripForks(b, a, m.Timeline.Forks())
-	addAnimatedGroup(b, "strip.cursor", a.size, []Attr{{Name: "transform", Value: translate(point{a.x(m.Timeline.Cursor()), 0})}}, func() {
+	b.addAnimatedGroup("strip.cursor", a.size, []Attr{{Name: "transform", Value: translate(point{a.x(m.Timeline.Cursor()), 0})}}, func() {
 		b.add(RootStrip, "strip.cursor", "svg:path", "class", "hand", "d", "M0 1V"+formatCoord(a.line()+6), "data-testid", "strip-cursor")
 	})
 	drawStripNumbers(b, m, a)
 	place := [2]int{m.Session.Frame.Event, m.Session.Total()}
-	addAnimatedGroup(b, "scrub", place, nil, func() { // The keyboard and screen readers move the cursor with this slider.
+	b.addGroup("scrub", place, func() { // The keyboard and screen readers move the cursor with this slider.
 		b.control(RootScrub, "scrub", "input", strconv.Itoa(place[0]),
 			"type", "range", "min", "0", "max", strconv.Itoa(place[1]), "step", "1",
 			"data-input", "scrub", "data-testid", "scrub", "aria-label", "Event",
@@ -163,7 +163,7 @@ func drawStripViolations(b *builder, m *app.Model, a stripAxis) {
 		writeLine(&d, x, 0, x, a.line())
 	}
 	if d.Len() > 0 {
-		addAnimatedGroup(b, "strip.broken", d.String(), nil, func() {
+		b.addGroup("strip.broken", d.String(), func() {
 			b.add(RootStrip, "strip.broken", "svg:path", "class", "broken", "d", d.String(), "data-testid", "strip.broken")
 		})
 	}
@@ -184,7 +184,7 @@ func drawStripForks(b *builder, a stripAxis, forks []timeline.Fork) {
 		}
 		free = x + stripForkWidth
 		key := "strip.fork." + strconv.Itoa(int(f.To))
-		addAnimatedGroup(b, key, forkTooltip(f), []Attr{{Name: "transform", Value: translate(point{x, a.line()})}}, func() {
+		b.addAnimatedGroup(key, forkTooltip(f), []Attr{{Name: "transform", Value: translate(point{x, a.line()})}}, func() {
 			drawTimelineButton(b, RootStrip, key, "", "fork", "strip.fork", forkTooltip(f), action.GoToBranch, strconv.Itoa(int(f.To)))
 			b.text(key, key+".title", "svg:title", forkTooltip(f))
 			b.add(key, key+".hit", "svg:rect", "class", "hit", "x", "-6", "y", "3", "width", "24", "height", "24")
