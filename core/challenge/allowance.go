@@ -73,10 +73,11 @@ const usualMoves = "campaign, deliver, drop, duplicate, crash, restart, propose,
 // explainPatternError replaces the parser's error about an unknown verb, which lists all verbs although few of them are moves.
 // Its guess at a slip of the pen stays.
 func explainPatternError(verb string, err error) error {
+	_, known := script.Complete("")
 	switch {
 	case strings.EqualFold(strings.ReplaceAll(verb, "-", ""), "timeout") || verb == "time":
 		return fmt.Errorf("unknown move %q (did you mean campaign? It makes a node time out)", verb)
-	case slices.ContainsFunc(script.Verbs(), func(v script.Verb) bool { return v.Name == verb }), strings.Contains(err.Error(), "(did you mean "):
+	case slices.Contains(known, verb), strings.Contains(err.Error(), "(did you mean "):
 		return err
 	}
 	return fmt.Errorf("unknown move %q (the usual ones: %s)", english.Clip(verb, 40), usualMoves)

@@ -44,13 +44,12 @@ func withEqualsSign(names []string) []string {
 func conditionWords(typed string) []string {
 	node, _, dotted := strings.Cut(typed, ".")
 	var words []string
-	for _, s := range Subjects() {
-		word, _, _ := strings.Cut(s.Name, "(")
-		switch rest, ofNode := strings.CutPrefix(word, "NODE."); {
-		case !ofNode:
-			words = append(words, word)
+	for _, s := range subjects {
+		switch {
+		case !s.perNode:
+			words = append(words, s.word)
 		case dotted:
-			words = append(words, node+"."+rest)
+			words = append(words, node+"."+s.word)
 		}
 	}
 	if !dotted {

@@ -21,7 +21,7 @@ func ParseCondition(text string) (Condition, error) {
 	}
 	p := conditionParser{text: text, tokens: tokens}
 	if p.peek().kind == endToken {
-		return Condition{}, fmt.Errorf("condition is missing (legal: one like %s)", subjects[0].example)
+		return Condition{}, fmt.Errorf("condition is missing (legal: one like S1.role = leader)")
 	}
 	root, err := p.parseOr()
 	if err != nil {

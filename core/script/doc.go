@@ -36,7 +36,7 @@
 //   - condition_: the language of conditions. Its grammar is in condition.go.
 //   - lesson_: steps, questions, placeholders and translations.
 //   - saved_: the separate format of saved histories, which docs/formats.md describes.
-//   - reference: the reference of the language, which is also docs/language.md.
+//   - reference: the reference of the language, which is also docs/language.md, and the texts that only it shows.
 //
 // The example shows how to parse and run a script.
 package script

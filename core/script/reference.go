@@ -44,7 +44,7 @@ func Reference() string {
 	fmt.Fprintf(&b, "the names are %s.\n%s", strings.Join(core.ConfigNames(), ", "), referenceIntro)
 	for group, heading := range groupHeadings {
 		fmt.Fprintf(&b, "\n%s\n", heading)
-		for _, v := range verbs {
+		for _, v := range Verbs() {
 			if v.Group == Group(group) {
 				v.writeReference(&b)
 			}

@@ -56,6 +56,13 @@ func TestEveryOptionIsDescribed(t *testing.T) {
 	}
 }
 
+// Other tests notice a verb or a subject without a description.
+func TestNoDescriptionIsLeftOver(t *testing.T) {
+	t.Parallel()
+	require.Len(t, verbDocs(), len(verbs))
+	require.Len(t, subjectDocs(), len(subjects))
+}
+
 // Writing an option with its documented default is the same as omitting it.
 func TestDocumentedDefaultsChangeNothing(t *testing.T) {
 	t.Parallel()
@@ -103,7 +110,7 @@ func referenceMarkdown() string {
 		escapeMarkdown(referenceIntro))
 	for group, heading := range groupHeadings {
 		m.section(heading)
-		for _, v := range verbs {
+		for _, v := range Verbs() {
 			if v.Group == Group(group) {
 				m.verb(v)
 			}

@@ -32,12 +32,6 @@ type Verb struct {
 	parse func(*args) Action
 }
 
-// withSetup returns the verb with the commands that its example needs before it.
-func (v Verb) withSetup(before string) Verb {
-	v.Before = before
-	return v
-}
-
 // Group classifies verbs by their purpose.
 type Group uint8
 
@@ -96,8 +90,16 @@ func (m continuation) accepts(line string) bool {
 
 // Verbs returns every verb: first those of events, in the order of core.EventKinds, then
 // the others.
-func Verbs() []Verb { return slices.Clone(verbs) }
+func Verbs() []Verb {
+	list, docs := slices.Clone(verbs), verbDocs()
+	for i := range list {
+		v, doc := &list[i], docs[list[i].Name]
+		v.Meaning, v.Before, v.Example = doc.meaning, doc.before, doc.example
+	}
+	return list
+}
 
+// verbs lack Meaning, Before and Example, which Verbs adds.
 var verbs = slices.Concat(completeEventVerbs(eventVerbs), commandVerbs, challengeVerbs, quizVerbs)
 
 // verbGroup returns the group of a command's verb.

@@ -8,68 +8,42 @@ import (
 	"glassraft/core"
 )
 
-// These commands set up the cluster for the verbs' examples.
-const (
-	setupThreeNodes = "add-nodes 3 voters=(1,2,3)\n"
-	setupVoting     = setupThreeNodes + "campaign 1\nprocess-ready 1\n"
-	setupElected    = setupThreeNodes + "campaign 1\nstabilize\n"
-	setupAsyncWrite = "config async-storage-writes=true\n" + setupElected + "propose 1 set x 5\nprocess-ready 1\n"
-)
-
 const tickCountDefault = 1
 
 var eventVerbs = []Verb{
 	{
 		kind: core.KindAddNodes, named: append([]string{"voters", "learners", "index", "content"}, core.OptionNames()...),
-		Usage:   "COUNT [voters=(1,2,3)] [learners=(4)] [index=INDEX] [content=REQUEST] [option=value ...]",
-		Meaning: "Adds new nodes. The first ones form a cluster of the given voters. With an index, they start from a snapshot that ends there. If you set any option, the others have the same values as without a config line.",
-		Example: "add-nodes 3 voters=(1,2,3) prevote=true",
-		event:   parseAddNodes,
+		Usage: "COUNT [voters=(1,2,3)] [learners=(4)] [index=INDEX] [content=REQUEST] [option=value ...]",
+		event: parseAddNodes,
 	},
 	{
 		kind: core.KindTick, named: []string{"count"},
-		Usage:   "NODE [count=1]",
-		Meaning: "Lets a node's clock tick.",
-		Before:  setupThreeNodes,
-		Example: "tick 1 count=150",
+		Usage: "NODE [count=1]",
 		event: func(a *args) core.Event {
 			return core.Tick{Node: a.node("node"), Count: a.optionalInt("count", tickCountDefault)}
 		},
 	},
 	{
 		kind: core.KindSetTimeout, named: []string{"timeout"},
-		Usage:   "NODE timeout=TICKS",
-		Meaning: "Sets how many ticks a node waits without a leader before it starts an election. This lasts until the node draws another timeout.",
-		Before:  setupThreeNodes,
-		Example: "set-randomized-election-timeout 1 timeout=5",
+		Usage: "NODE timeout=TICKS",
 		event: func(a *args) core.Event {
 			return core.SetTimeout{Node: a.node("node"), Ticks: a.namedInt("timeout")}
 		},
 	},
-	nodeVerb(core.KindCampaign, "Makes a node start an election now.",
-		func(id core.NodeID) core.Event { return core.Campaign{Node: id} }),
+	nodeVerb(core.KindCampaign, func(id core.NodeID) core.Event { return core.Campaign{Node: id} }),
 	{
 		kind: core.KindPropose, text: textAfterNode,
-		Usage:   "NODE REQUEST",
-		Meaning: "Sends a client's request to a node: set x 5, get x, delete x, cas x 5 6 or append x abc. With @CLIENT/SEQUENCE before it, the request takes effect only once, however often it is sent.",
-		Before:  setupElected,
-		Example: "propose 1 set x 5",
-		event:   func(a *args) core.Event { return core.Propose{Node: a.node("node"), Request: a.rest("request")} },
+		Usage: "NODE REQUEST",
+		event: func(a *args) core.Event { return core.Propose{Node: a.node("node"), Request: a.rest("request")} },
 	},
 	{
 		kind: core.KindRead, text: textAfterNode,
-		Usage:   "NODE KEY",
-		Meaning: "Reads a key from a node, with a linearizable read.",
-		Before:  setupElected,
-		Example: "read 2 x",
-		event:   func(a *args) core.Event { return core.Read{Node: a.node("node"), Key: a.rest("key")} },
+		Usage: "NODE KEY",
+		event: func(a *args) core.Event { return core.Read{Node: a.node("node"), Key: a.rest("key")} },
 	},
 	{
 		kind: core.KindProposeConfChange, continuation: continuationChanges, named: []string{"v1", "transition", "addr"},
-		Usage:   "NODE [v4 l5 r1 ...] [v1=true] [transition=auto|implicit|explicit] [addr=TEXT]",
-		Meaning: "Proposes a change of the cluster's members: v adds a voter, l adds a learner, and r removes a node. Without any of these, it leaves a joint configuration.",
-		Before:  setupElected + "add-nodes 1\n",
-		Example: "propose-conf-change 1 v4 r2 transition=explicit",
+		Usage: "NODE [v4 l5 r1 ...] [v1=true] [transition=auto|implicit|explicit] [addr=TEXT]",
 		event: func(a *args) core.Event {
 			if a.interaction {
 				return a.parseUpstreamChange()
@@ -79,53 +53,32 @@ var eventVerbs = []Verb{
 	},
 	{
 		kind: core.KindTransferLeader, named: []string{"from", "to"},
-		Usage:   "from=NODE to=NODE",
-		Meaning: "Asks a leader to transfer its leadership to another node.",
-		Before:  setupElected,
-		Example: "transfer-leadership from=1 to=2",
+		Usage: "from=NODE to=NODE",
 		event: func(a *args) core.Event {
 			return core.TransferLeader{Node: a.namedNode("from"), To: a.namedNode("to")}
 		},
 	},
 	{
-		kind:    core.KindDeliver,
-		Usage:   "MESSAGE [now]",
-		Meaning: "Delivers a message in flight at the time when it is due. With now, it arrives at once and no time passes.",
-		Before:  setupVoting,
-		Example: "deliver 1.1",
-		event:   func(a *args) core.Event { now := a.takeNow(); return core.Deliver{Msg: a.message(), Now: now} },
+		kind:  core.KindDeliver,
+		Usage: "MESSAGE [now]",
+		event: func(a *args) core.Event { now := a.takeNow(); return core.Deliver{Msg: a.message(), Now: now} },
 	},
-	messageVerb(core.KindDrop, "1.2", "Drops a message in flight.",
-		func(id core.MsgID) core.Event { return core.Drop{Msg: id} }),
-	messageVerb(core.KindDuplicate, "1.1", "Makes the network duplicate a message in flight.",
-		func(id core.MsgID) core.Event { return core.Duplicate{Msg: id} }),
-	messageVerb(core.KindHold, "1.2", "Holds a message in flight, so that it doesn't arrive by itself.",
-		func(id core.MsgID) core.Event { return core.Hold{Msg: id} }),
-	messageVerb(core.KindRelease, "1.1", "Releases a held message, so that it can arrive.",
-		func(id core.MsgID) core.Event { return core.Release{Msg: id} }).withSetup(setupVoting + "hold 1.1\n"),
-	nodesVerb(core.KindReady, "Processes what a node's raft has ready: the node writes, sends and applies it. With asynchronous storage writes, the writes and applies are queued for the node's threads.",
-		func(id core.NodeID) core.Event { return core.Ready{Node: id} },
-		func(ids []core.NodeID) Action { return ProcessReady{ids} }).withSetup(setupThreeNodes + "campaign 1\n"),
-	threadVerb(core.KindAppendThread, "Does the next write of a node with asynchronous storage writes, at the time when it is due. With now, it is done at once.",
-		func(id core.NodeID, now bool) core.Event { return core.AppendThread{Node: id, Now: now} },
-		false).withSetup(setupAsyncWrite),
-	threadVerb(core.KindApplyThread, "Does the next apply of a node with asynchronous storage writes, at the time when it is due. With now, it is done at once.",
-		func(id core.NodeID, now bool) core.Event { return core.ApplyThread{Node: id, Now: now} },
-		true).withSetup(setupAsyncWrite + "process-append-thread 1\nstabilize 2 3\ndeliver-msgs 1\nprocess-ready 1\n"),
+	messageVerb(core.KindDrop, func(id core.MsgID) core.Event { return core.Drop{Msg: id} }),
+	messageVerb(core.KindDuplicate, func(id core.MsgID) core.Event { return core.Duplicate{Msg: id} }),
+	messageVerb(core.KindHold, func(id core.MsgID) core.Event { return core.Hold{Msg: id} }),
+	messageVerb(core.KindRelease, func(id core.MsgID) core.Event { return core.Release{Msg: id} }),
+	nodesVerb(core.KindReady, func(id core.NodeID) core.Event { return core.Ready{Node: id} },
+		func(ids []core.NodeID) Action { return ProcessReady{ids} }),
+	threadVerb(core.KindAppendThread, func(id core.NodeID, now bool) core.Event { return core.AppendThread{Node: id, Now: now} }, false),
+	threadVerb(core.KindApplyThread, func(id core.NodeID, now bool) core.Event { return core.ApplyThread{Node: id, Now: now} }, true),
 	{
 		kind: core.KindCrash, named: []string{"how", "keep"},
-		Usage:   "NODE [how=lost|clean|torn] [keep=RECORDS]",
-		Meaning: "Crashes a node. Its pending writes are lost. With how=clean, it completes them first. With how=torn, the disk keeps only the given number of records of the next write.",
-		Before:  setupElected + "propose 1 set x 5\npropose 1 set y 6\n",
-		Example: "crash 1 how=torn keep=1",
-		event:   parseCrash,
+		Usage: "NODE [how=lost|clean|torn] [keep=RECORDS]",
+		event: parseCrash,
 	},
 	{
 		kind: core.KindRestart, named: core.OptionNames(),
-		Usage:   "NODE [option=value ...]",
-		Meaning: "Starts a node that is down again, with what is on its disk. The given options change; all others stay as they were on this node.",
-		Before:  setupElected + "crash 1\n",
-		Example: "restart 1 prevote=true",
+		Usage: "NODE [option=value ...]",
 		event: func(a *args) core.Event {
 			e := core.Restart{Node: a.node("node")}
 			a.setOptions(core.OptionNames(), e.Options.SetOption)
@@ -133,46 +86,29 @@ var eventVerbs = []Verb{
 		},
 	},
 	{
-		kind:    core.KindPowerCut,
-		Meaning: "Crashes every node that is up.",
-		Before:  setupThreeNodes,
-		Example: "power-cut",
-		event:   func(*args) core.Event { return core.PowerCut{} },
+		kind:  core.KindPowerCut,
+		event: func(*args) core.Event { return core.PowerCut{} },
 	},
-	nodeVerb(core.KindWipeDisk, "Replaces the disk of a node that is down with an empty one. The node keeps its id, but forgets its vote and the entries it acknowledged, which breaks Raft.",
-		func(id core.NodeID) core.Event { return core.WipeDisk{Node: id} }).withSetup(setupElected + "crash 1\n"),
-	nodeVerb(core.KindPause, "Pauses a node: it does nothing while time passes for the others.",
-		func(id core.NodeID) core.Event { return core.Pause{Node: id} }),
-	nodeVerb(core.KindResume, "Resumes a paused node.",
-		func(id core.NodeID) core.Event { return core.Resume{Node: id} }).withSetup(setupElected + "pause 1\n"),
-	nodeVerb(core.KindTakeSnapshot, "Saves a snapshot of a node's state machine to its disk.",
-		func(id core.NodeID) core.Event { return core.TakeSnapshot{Node: id} }),
+	nodeVerb(core.KindWipeDisk, func(id core.NodeID) core.Event { return core.WipeDisk{Node: id} }),
+	nodeVerb(core.KindPause, func(id core.NodeID) core.Event { return core.Pause{Node: id} }),
+	nodeVerb(core.KindResume, func(id core.NodeID) core.Event { return core.Resume{Node: id} }),
+	nodeVerb(core.KindTakeSnapshot, func(id core.NodeID) core.Event { return core.TakeSnapshot{Node: id} }),
 	{
-		kind:    core.KindSendSnapshot,
-		Usage:   "FROM TO",
-		Meaning: "Makes a node send a snapshot that its raft didn't ask for.",
-		Before:  "add-nodes 3 voters=(1,2,3) index=5 content=\"set x 1\"\n",
-		Example: "send-snapshot 1 3",
+		kind:  core.KindSendSnapshot,
+		Usage: "FROM TO",
 		event: func(a *args) core.Event {
 			return core.SendSnapshot{Node: a.node("node"), To: a.node("receiver")}
 		},
 	},
 	{
-		kind:    core.KindCompact,
-		Usage:   "NODE INDEX",
-		Meaning: "Discards a node's log up to and including an index that its snapshot covers.",
-		Before:  setupElected + "propose 1 set x 5\nstabilize\nsnapshot 1\n",
-		Example: "compact 1 2",
-		event:   parseCompact,
+		kind:  core.KindCompact,
+		Usage: "NODE INDEX",
+		event: parseCompact,
 	},
-	nodeVerb(core.KindForgetLeader, "Makes a follower forget its leader.",
-		func(id core.NodeID) core.Event { return core.ForgetLeader{Node: id} }),
+	nodeVerb(core.KindForgetLeader, func(id core.NodeID) core.Event { return core.ForgetLeader{Node: id} }),
 	{
-		kind:    core.KindReportUnreachable,
-		Usage:   "NODE PEER",
-		Meaning: "Tells a node that a message didn't reach a peer.",
-		Before:  setupElected,
-		Example: "report-unreachable 1 2",
+		kind:  core.KindReportUnreachable,
+		Usage: "NODE PEER",
 		event: func(a *args) core.Event {
 			if a.interaction && len(a.words) != 2 {
 				a.refuse("must specify exactly two node indexes: node on which to report, and reported node")
@@ -182,37 +118,25 @@ var eventVerbs = []Verb{
 	},
 	{
 		kind: core.KindReportSnapshot, named: []string{"delivered"},
-		Usage:   "NODE PEER [delivered=true|false]",
-		Meaning: "Tells a node whether a snapshot reached a peer.",
-		Before:  setupElected,
-		Example: "report-snapshot 1 2 delivered=true",
+		Usage: "NODE PEER [delivered=true|false]",
 		event: func(a *args) core.Event {
 			return core.ReportSnapshot{Node: a.node("node"), Peer: a.node("peer"), Delivered: a.flag("delivered")}
 		},
 	},
 	{
 		kind: core.KindSetLink, named: core.LinkOptionNames(),
-		Usage:   "[FROM TO] [option=value ...]",
-		Meaning: "Sets the properties of one link, or of every link if no nodes are given, for messages sent from now on. Options that you don't set have the same values as without a config line.",
-		Before:  setupThreeNodes,
-		Example: "link 1 2 loss=5% reorder=12.5%",
-		event:   parseLink,
+		Usage: "[FROM TO] [option=value ...]",
+		event: parseLink,
 	},
 	{
-		kind:    core.KindCut,
-		Usage:   "FROM TO",
-		Meaning: "Cuts the link from one node to another, in this direction only.",
-		Before:  setupThreeNodes,
-		Example: "cut 1 2",
-		event:   func(a *args) core.Event { return core.Cut{From: a.node("from"), To: a.node("to")} },
+		kind:  core.KindCut,
+		Usage: "FROM TO",
+		event: func(a *args) core.Event { return core.Cut{From: a.node("from"), To: a.node("to")} },
 	},
 	{
-		kind:    core.KindPartition,
-		Usage:   "NODE,... [| NODE,... ...]",
-		Meaning: "Cuts every link between the groups and repairs all other links. Nodes that are not named form another group.",
-		Before:  "add-nodes 5 voters=(1,2,3,4,5)\n",
-		Example: "partition 1,2 | 3,4,5",
-		text:    textAfterVerb,
+		kind:  core.KindPartition,
+		Usage: "NODE,... [| NODE,... ...]",
+		text:  textAfterVerb,
 		event: func(a *args) core.Event {
 			var e core.Partition
 			for group := range strings.SplitSeq(a.rest("group"), "|") {
@@ -222,11 +146,8 @@ var eventVerbs = []Verb{
 		},
 	},
 	{
-		kind:    core.KindHeal,
-		Usage:   "[FROM TO]",
-		Meaning: "Repairs the link from one node to another, or every link if no nodes are given.",
-		Before:  setupThreeNodes + "cut 1 2\n",
-		Example: "heal",
+		kind:  core.KindHeal,
+		Usage: "[FROM TO]",
 		event: func(a *args) core.Event {
 			var e core.Heal
 			if a.has("from") {
@@ -236,40 +157,29 @@ var eventVerbs = []Verb{
 		},
 	},
 	{
-		kind:    core.KindSetClock,
-		Usage:   "NODE SPEED",
-		Meaning: "Sets the speed of a node's clock.",
-		Before:  setupThreeNodes,
-		Example: "clock 1 50%",
+		kind:  core.KindSetClock,
+		Usage: "NODE SPEED",
 		event: func(a *args) core.Event {
 			return core.SetClock{Node: a.node("node"), Speed: a.percentage("speed")}
 		},
 	},
 	{
-		kind:    core.KindSetDisk,
-		Usage:   "NODE SPEED|hang",
-		Meaning: "Sets the speed of the operations that a node queues from now on. With hang, the disk hangs until the next disk command (or until the weather set by hostility repairs it). Synchronous writes take no time here, so their speed has no effect, but a disk that hangs stops the whole node at its next write.",
-		Before:  setupThreeNodes,
-		Example: "disk 1 hang",
+		kind:  core.KindSetDisk,
+		Usage: "NODE SPEED|hang",
 		event: func(a *args) core.Event {
 			return core.SetDisk{Node: a.node("node"), Speed: a.diskSpeed("speed")}
 		},
 	},
 	{
 		kind: core.KindWait, named: []string{"until-us"},
-		Usage:   "until-us=TIME",
-		Meaning: "Lets virtual time pass until the given time. Nothing else happens.",
-		Example: "wait until-us=1500000",
+		Usage: "until-us=TIME",
 		event: func(a *args) core.Event {
 			return core.Wait{Until: a.namedTime("until-us")}
 		},
 	},
 	{
 		kind: core.KindAddClients, named: core.ClientOptionNames(),
-		Usage:   "COUNT [option=value ...]",
-		Meaning: "Adds simulated clients, which write, read, time out and retry.",
-		Before:  setupThreeNodes,
-		Example: "add-clients 2 operations=10 reads=25%",
+		Usage: "COUNT [option=value ...]",
 		event: func(a *args) core.Event {
 			e := core.AddClients{Count: a.count("count"), Options: core.BaseClient()}
 			a.setOptions(core.ClientOptionNames(), e.Options.SetOption)
@@ -277,56 +187,45 @@ var eventVerbs = []Verb{
 		},
 	},
 	{
-		kind:    core.KindClientAct,
-		Usage:   "CLIENT",
-		Meaning: "Lets a client take its next step: send a request, give up waiting, or retry.",
-		Before:  setupElected + "add-clients 1\n",
-		Example: "client 1",
-		event:   func(a *args) core.Event { return core.ClientAct{Client: a.client()} },
+		kind:  core.KindClientAct,
+		Usage: "CLIENT",
+		event: func(a *args) core.Event { return core.ClientAct{Client: a.client()} },
 	},
 	{
-		kind:    core.KindMend,
-		Meaning: "Makes every driver keep its contract, whatever break= says, and keeps every rule on, whatever without= says. This is only possible before the first node is added; again does it for a run in progress.",
-		Example: "mend",
-		event:   func(*args) core.Event { return core.Mend{} },
+		kind:  core.KindMend,
+		event: func(*args) core.Event { return core.Mend{} },
 	},
-	nodeVerb(core.KindCopyDisk, "Copies what is on a node's disk now, like a backup. The copies of a run are numbered from 1.",
-		func(id core.NodeID) core.Event { return core.CopyDisk{Node: id} }),
+	nodeVerb(core.KindCopyDisk, func(id core.NodeID) core.Event { return core.CopyDisk{Node: id} }),
 	{
 		kind: core.KindRestoreDisk, named: []string{"copy"},
-		Usage:   "NODE [copy=NUMBER]",
-		Meaning: "Replaces the disk of a node that is down with a copy: the one with the given number, or the latest of this node. This breaks Raft if the node has voted or acknowledged entries since.",
-		Before:  setupElected + "copy-disk 2\npropose 1 set x 5\nstabilize\ncrash 2\n",
-		Example: "restore-disk 2",
+		Usage: "NODE [copy=NUMBER]",
 		event: func(a *args) core.Event {
 			return core.RestoreDisk{Node: a.node("node"), Copy: a.optionalInt("copy", 0)}
 		},
 	},
-	nodeVerb(core.KindForceNewCluster, "Makes a node that is down the only voter of a new cluster, as etcd --force-new-cluster does when a majority is lost for good. Committed entries may be lost.",
-		func(id core.NodeID) core.Event { return core.ForceNewCluster{Node: id} }).withSetup(setupElected + "crash 1\n"),
+	nodeVerb(core.KindForceNewCluster, func(id core.NodeID) core.Event { return core.ForceNewCluster{Node: id} }),
 }
 
 // nodeVerb returns a verb whose only argument is a node.
-func nodeVerb(kind core.EventKind, meaning string, event func(core.NodeID) core.Event) Verb {
+func nodeVerb(kind core.EventKind, event func(core.NodeID) core.Event) Verb {
 	return Verb{
-		kind: kind, Usage: "NODE", Meaning: meaning, Before: setupElected, Example: kind.String() + " 1",
+		kind: kind, Usage: "NODE",
 		event: func(a *args) core.Event { return event(a.node("node")) },
 	}
 }
 
-// messageVerb returns a verb whose only argument is a message. example is the message id in the verb's
-// example.
-func messageVerb(kind core.EventKind, example, meaning string, event func(core.MsgID) core.Event) Verb {
+// messageVerb returns a verb whose only argument is a message.
+func messageVerb(kind core.EventKind, event func(core.MsgID) core.Event) Verb {
 	return Verb{
-		kind: kind, Usage: "MESSAGE", Meaning: meaning, Before: setupVoting, Example: kind.String() + " " + example,
+		kind: kind, Usage: "MESSAGE",
 		event: func(a *args) core.Event { return event(a.message()) },
 	}
 }
 
 // nodesVerb is like nodeVerb, but accepts several nodes as an abbreviation for several
 // commands.
-func nodesVerb(kind core.EventKind, meaning string, one func(core.NodeID) core.Event, several func([]core.NodeID) Action) Verb {
-	v := nodeVerb(kind, meaning, one)
+func nodesVerb(kind core.EventKind, one func(core.NodeID) core.Event, several func([]core.NodeID) Action) Verb {
+	v := nodeVerb(kind, one)
 	v.Usage = "NODE ..."
 	v.parse = func(a *args) Action {
 		ids := a.restNodes(1)
@@ -343,8 +242,8 @@ func nodesVerb(kind core.EventKind, meaning string, one func(core.NodeID) core.E
 
 // threadVerb is like nodesVerb, for the next operation of a thread. With one node, it
 // also accepts the word now.
-func threadVerb(kind core.EventKind, meaning string, event func(id core.NodeID, now bool) core.Event, apply bool) Verb {
-	v := nodeVerb(kind, meaning, func(id core.NodeID) core.Event { return event(id, false) })
+func threadVerb(kind core.EventKind, event func(id core.NodeID, now bool) core.Event, apply bool) Verb {
+	v := nodeVerb(kind, func(id core.NodeID) core.Event { return event(id, false) })
 	v.Usage = "NODE [now] | NODE NODE ..."
 	v.parse = func(a *args) Action {
 		now := a.takeNow()
