@@ -12,7 +12,7 @@ const pageSize = 64
 type pagedArray[T any] struct{ pages []page[T] }
 
 type page[T any] struct {
-	elements *[pageSize]T // nil if all elements are zero
+	elements []T // pageSize elements, or nil if all are zero
 	shared   bool
 }
 
@@ -21,12 +21,10 @@ func (t *pagedArray[T]) at(i uint64) *T {
 		t.pages = append(t.pages, page[T]{})
 	}
 	p := &t.pages[i/pageSize]
-	switch {
-	case p.elements == nil:
-		p.elements = new([pageSize]T)
-	case p.shared:
-		copied := *p.elements
-		*p = page[T]{elements: &copied}
+	if p.elements == nil || p.shared {
+		own := make([]T, pageSize)
+		copy(own, p.elements)
+		*p = page[T]{elements: own}
 	}
 	return &p.elements[i%pageSize]
 }
