@@ -113,7 +113,7 @@ func (m *Model) save() {
 func (m *Model) Remember() {
 	if saved := m.session.Mode().Bookmark().Attempt; saved != nil {
 		others := slices.DeleteFunc(slices.Clone(m.left), func(s *session.SavedAttempt) bool { return s.Text == saved.Text })
-		m.left = slices.Insert(others, 0, saved)
+		m.left = append([]*session.SavedAttempt{saved}, others...)
 	}
 }
 

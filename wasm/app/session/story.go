@@ -122,9 +122,8 @@ func (m *Model) claimEvents(command script.Action, from history.EventID) {
 		ids = slices.Clone(m.own.ids)
 	}
 	for id := h.At(); h.Depth(id) > h.Depth(from); id = h.Parent(id) {
-		if i, found := slices.BinarySearch(ids, id); !found {
-			ids = slices.Insert(ids, i, id)
-		}
+		ids = append(ids, id)
 	}
-	m.own = &ownEvents{h, ids}
+	slices.Sort(ids)
+	m.own = &ownEvents{h, slices.Compact(ids)}
 }
