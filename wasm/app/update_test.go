@@ -84,7 +84,7 @@ func (failingMode) Animate(float64) (bool, error) { return true, errors.New("it 
 func TestAnErrorWhilePlayingPauses(t *testing.T) {
 	t.Parallel()
 	m := page(t, 3)
-	m.Session.SetMode(failingMode{})
+	m.Session.SetMode(&failingMode{})
 	m.Session.Play()
 	require.True(t, m.Moving())
 	m.Dialogs.Open(dialog.Help)

@@ -122,7 +122,7 @@ func (m *Model) Close() {
 	m.Remember()
 	m.session.Pause()
 	m.autosave.EndRun()
-	m.session.SetMode(session.FreePlay{})
+	m.session.SetMode(&session.FreePlay{})
 	m.autosave.StartUntouchedRun()
 	m.panels.Restore(m.panels.Tab, panels.Selection{})
 	m.offerReturn()

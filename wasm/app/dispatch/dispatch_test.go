@@ -70,7 +70,7 @@ func (strictMode) Intercept(a *action.Action, _ string) (bool, error) {
 func TestTheModeComesFirst(t *testing.T) {
 	t.Parallel()
 	page, m, calls := table(t)
-	page.Session.SetMode(strictMode{})
+	page.Session.SetMode(&strictMode{})
 	id, err := m.Press("n")
 	require.NoError(t, err)
 	require.Equal(t, action.Back, id)

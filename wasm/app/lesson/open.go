@@ -71,7 +71,7 @@ func (m *Model) Close() {
 		m.autosave.EndRun()
 		m.autosave.StartRun()
 	}
-	m.session.SetMode(session.FreePlay{})
+	m.session.SetMode(&session.FreePlay{})
 	m.editor.Close()
 	m.panels.ShowDefaultTab()
 }

@@ -62,7 +62,7 @@ type cluster struct {
 func (m *Model) SetHome(config core.Config, nodes int) error {
 	m.home = cluster{config, nodes}
 	err := m.newHomeCluster()
-	m.session.SetMode(startPage{})
+	m.session.SetMode(&startPage{})
 	return err
 }
 
@@ -81,7 +81,7 @@ func (m *Model) SkipIntro() error {
 		return err
 	}
 	m.panels.Open(tab)
-	m.session.SetMode(startPage{})
+	m.session.SetMode(&startPage{})
 	m.session.Autoplay()
 	return nil
 }
@@ -106,7 +106,7 @@ func (m *Model) goHome() error {
 	}
 	m.dialogs.Close()
 	m.panels.ShowDefaultTab()
-	m.session.SetMode(startPage{})
+	m.session.SetMode(&startPage{})
 	if left.ID != "" {
 		m.offerRun(left)
 	}

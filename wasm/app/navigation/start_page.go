@@ -6,11 +6,14 @@ import "glassraft/wasm/app/session"
 type startPage struct{ session.FreePlay }
 
 // OffersIntro reports whether the page offers the introduction.
-func (m *Model) OffersIntro() bool { return m.session.Mode() == startPage{} }
+func (m *Model) OffersIntro() bool {
+	_, is := m.session.Mode().(*startPage)
+	return is
+}
 
 // WithdrawOffer stops offering the introduction.
 func (m *Model) WithdrawOffer() {
 	if m.OffersIntro() {
-		m.session.SetMode(session.FreePlay{})
+		m.session.SetMode(&session.FreePlay{})
 	}
 }

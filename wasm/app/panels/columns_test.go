@@ -80,7 +80,7 @@ func TestTheWidestLayoutThatFitsIsChosen(t *testing.T) {
 		page := apptest.New(t)
 		page.Session.Frame, page.Window.Narrow = logs(slices.Repeat([]panels.Column{row.held}, row.nodes)...), row.phone
 		if row.lesson {
-			page.Session.SetMode(lessonMode{})
+			page.Session.SetMode(&lessonMode{})
 		}
 		page.Panels.Resize("logs", stage.Size{Width: row.width})
 		c := page.Panels.LogColumns(!row.noTrays)

@@ -121,7 +121,7 @@ func TestTheOpenTabLeadsBackToALesson(t *testing.T) {
 		return m.Tab
 	}
 	require.Equal(t, []string{panels.TabLogs, panels.TabLogs}, []string{click(), click()})
-	page.Session.SetMode(lessonMode{})
+	page.Session.SetMode(&lessonMode{})
 	require.Equal(t, []string{panels.TabLesson, panels.TabLogs}, []string{click(), click()})
 
 	for tab, want := range map[string]string{panels.TabLogs: panels.TabLogs, panels.TabLesson: panels.TabStory} {

@@ -69,7 +69,7 @@ func TestEarlierBranchesAreListedExceptDuringAPlayback(t *testing.T) {
 		at, _ = s.Chosen()
 		require.Equal(t, []int{2, 1, 0, 0, 1}[i], at)
 	}
-	s.SetMode(playingBack{})
+	s.SetMode(&playingBack{})
 	require.NoError(t, s.SeekIndex(1))
 	require.Equal(t, []string{timer}, choices(s))
 }

@@ -99,23 +99,24 @@ type Recording interface {
 // ErrRecorded is returned for an action that needs a simulated cluster while a Recording is shown.
 var ErrRecorded = say.Error("these are the logs of a real cluster, and nothing can be changed in them: press “Try it in a simulation” in the report, or close the logs")
 
-// FreePlay is the mode in which the user is in control. Other modes embed it for its defaults.
+// FreePlay is the mode in which the user is in control. Other modes embed it for its defaults. Every mode is a pointer: with
+// value receivers, the program would have each inherited method twice.
 type FreePlay struct{}
 
-func (FreePlay) Name() ModeName                                 { return ModeFreePlay }
-func (FreePlay) Savepoint() func()                              { return func() {} }
-func (FreePlay) Key(string) (action.Invocation, bool)           { return action.Invocation{}, false }
-func (FreePlay) Intercept(*action.Action, string) (bool, error) { return false, nil }
-func (FreePlay) Animate(float64) (bool, error)                  { return false, nil }
-func (FreePlay) Offers(*action.Action) bool                     { return true }
-func (FreePlay) Lock() error                                    { return nil }
-func (FreePlay) Moved()                                         {}
-func (FreePlay) HasLesson() bool                                { return false }
-func (FreePlay) PlayingBack() bool                              { return false }
-func (FreePlay) Weather() schedule.Options                      { return schedule.Options{} }
-func (FreePlay) FirstEvent() history.EventID                    { return history.Start }
-func (FreePlay) Bookmark() Bookmark                             { return Bookmark{} }
-func (FreePlay) Recording() Recording                           { return nil }
+func (*FreePlay) Name() ModeName                                 { return ModeFreePlay }
+func (*FreePlay) Savepoint() func()                              { return func() {} }
+func (*FreePlay) Key(string) (action.Invocation, bool)           { return action.Invocation{}, false }
+func (*FreePlay) Intercept(*action.Action, string) (bool, error) { return false, nil }
+func (*FreePlay) Animate(float64) (bool, error)                  { return false, nil }
+func (*FreePlay) Offers(*action.Action) bool                     { return true }
+func (*FreePlay) Lock() error                                    { return nil }
+func (*FreePlay) Moved()                                         {}
+func (*FreePlay) HasLesson() bool                                { return false }
+func (*FreePlay) PlayingBack() bool                              { return false }
+func (*FreePlay) Weather() schedule.Options                      { return schedule.Options{} }
+func (*FreePlay) FirstEvent() history.EventID                    { return history.Start }
+func (*FreePlay) Bookmark() Bookmark                             { return Bookmark{} }
+func (*FreePlay) Recording() Recording                           { return nil }
 
 // Mode returns the current mode.
 func (m *Model) Mode() Mode { return m.mode }

@@ -47,7 +47,7 @@ func TestOnlyAQuietClusterAtALowSpeedIsFastForwarded(t *testing.T) {
 		require.False(t, s.FastForwarding(), "paused")
 		s.Play()
 		require.Equal(t, row.want, s.FastForwarding(), name)
-		s.SetMode(playingBack{})
+		s.SetMode(&playingBack{})
 		require.False(t, s.FastForwarding(), "a playback has its own pace")
 	}
 }
@@ -107,7 +107,7 @@ func TestAPlaybackExplainsItsEventOnlyAtAPause(t *testing.T) {
 	page.Run(t, "cut 1 2")
 	require.True(t, s.Playing, "no time has passed")
 
-	s.SetMode(playingBack{})
+	s.SetMode(&playingBack{})
 	page.Run(t, "cut 1 3")
 	s.Play()
 	require.Equal(t, 2, s.ExplainedEvent)

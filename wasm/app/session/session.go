@@ -57,7 +57,7 @@ type Hooks struct {
 
 // New returns a session without a run. The caller must start one with NewCluster or Start.
 func New(notices *notice.Model, appearance *appearance.Model, hooks Hooks) Model {
-	return Model{Pace: Pace{Speed: defaultSpeed}, mode: FreePlay{}, notices: notices, appearance: appearance, hooks: hooks}
+	return Model{Pace: Pace{Speed: defaultSpeed}, mode: &FreePlay{}, notices: notices, appearance: appearance, hooks: hooks}
 }
 
 // Voters returns the event that starts a cluster of n voters.
@@ -95,7 +95,7 @@ func (m *Model) Start(r *script.Runner) error {
 		m.hooks.RunEnding()
 	}
 	m.Generation++
-	m.history, m.runner, m.mode, m.goal, m.Playing = h, *r, FreePlay{}, goal{}, false
+	m.history, m.runner, m.mode, m.goal, m.Playing = h, *r, &FreePlay{}, goal{}, false
 	m.own, m.stale = nil, new(staleAnswer)
 	m.hooks.RunStarted()
 	m.showEvent(before)

@@ -211,7 +211,7 @@ restart 1
 	require.Equal(t, check.Linearizability, violations[0].Property, "they are in the order of their events")
 
 	generation, events := s.Generation, s.Total()
-	s.SetMode(recorded{})
+	s.SetMode(&recorded{})
 	s.Frame = &view.Frame{Event: events}
 	_, _, committed := s.Checks().CommittedAt(1)
 	require.False(t, committed)
@@ -222,7 +222,7 @@ restart 1
 	s.Play()
 	require.False(t, s.FastForwarding())
 
-	s.SetMode(session.FreePlay{})
+	s.SetMode(&session.FreePlay{})
 	require.NoError(t, s.NewCluster(core.Defaults(), session.Voters(1)))
 	require.Equal(t, generation+3, s.Generation)
 }
@@ -232,7 +232,7 @@ func TestTheModeChoosesTheFirstEventIfItIsOnTheBranch(t *testing.T) {
 	page := apptest.New(t)
 	page.Run(t, "crash 1", "crash 2")
 	for event, want := range map[history.EventID]int{history.Start: 1, 2: 2, 99: 1} {
-		page.Session.SetMode(openingAt{event: event})
+		page.Session.SetMode(&openingAt{event: event})
 		require.NoError(t, page.Session.SeekIndex(3))
 		require.NoError(t, page.Do(t, page.Session.StepActions(), action.First, ""))
 		require.Equal(t, want, page.Session.Frame.Event)

@@ -130,12 +130,12 @@ func (logsMode) Name() session.ModeName { return session.ModeLogs }
 
 func TestOnlyTheTimeAxisOfLogsShowsEverything(t *testing.T) {
 	t.Parallel()
-	for _, mode := range []session.Mode{session.FreePlay{}, logsMode{}} {
+	for _, mode := range []session.Mode{&session.FreePlay{}, &logsMode{}} {
 		page, m := played(t)
 		page.Session.SetMode(mode)
 		for range 2 {
 			require.NoError(t, page.Do(t, m.Actions(), action.TimelineAxis, ""))
-			require.Equal(t, mode == logsMode{} && !m.ByEvent, m.Span > m.Cursor())
+			require.Equal(t, mode.Name() == session.ModeLogs && !m.ByEvent, m.Span > m.Cursor())
 		}
 	}
 }
