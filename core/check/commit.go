@@ -52,7 +52,7 @@ func (c *Checker) checkNewCommit(n *nodeModel, after *core.State) {
 	if !durable {
 		lack := func(v core.NodeID) bool { return v != n.id && !slices.Contains(have.have, v) }
 		c.reportViolation(DurableCommit, append([]core.NodeID{n.id}, filterNodes(have.voters, lack)...),
-			"{node} treats entry {entry} as committed, but {holders} on disk.", n.id, id, have)
+			"{node} treats entry {entry} as committed, but {holders} on disk.", n.id, id, have.String())
 	}
 }
 

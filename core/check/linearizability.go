@@ -97,7 +97,7 @@ func firstViolation(operations []keyOperation, stepsMax int) Violation {
 		}
 	}
 	first := answered[high]
-	reason := say.Fill("{operation} returned {answer}, but no order of the operations on {key} explains that", first, answerValue(first.response), say.Verbatim(first.command.Key))
+	reason := say.Fill("{operation} returned {answer}, but no order of the operations on {key} explains that", first.String(), answerValue(first.response), say.Verbatim(first.command.Key))
 	if possible := possibleAnswers(operations, first, stepsMax); len(possible) > 0 {
 		answers := possible[0]
 		for _, other := range possible[1:] {
@@ -113,7 +113,7 @@ func answerValue(r core.Response) any {
 	if r.Status == fsm.StatusValue {
 		return say.Verbatim(r.String())
 	}
-	return r
+	return r.String()
 }
 
 // String returns "c2's read of x" or `c2's "append x 5"`; for a manual request, "The read of x at

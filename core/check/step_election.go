@@ -105,7 +105,7 @@ func (s *step) checkEligible() {
 	switch change := s.unappliedChange(s.state.Commit); {
 	case !s.config.hasVoter(s.id):
 		// Translators: {voters} is "the voters S1 and S2".
-		s.report(eligibleCandidate, "{node} campaigns, though it is not among {voters}.", s.config.allVoters())
+		s.report(eligibleCandidate, "{node} campaigns, though it is not among {voters}.", s.config.allVoters().String())
 	case change != 0:
 		s.report(eligibleCandidate, "{node} campaigns, though it has not applied the committed membership change at index {index}.", change)
 	case s.log.snapshotIndex > s.stored.disk.snapshotIndex:
@@ -124,7 +124,7 @@ func (s *step) checkCandidacy(before, after core.State) {
 	granted := s.votes
 	granted.add(s.id)
 	if before.Role != core.PreCandidate || !s.config.isQuorum(granted) {
-		s.report(preVoteFirst, "{node} starts an election in term {term} as a {role} with pre-votes from {granters}. It must be a pre-candidate with a majority of {voters}.", after.Term, before.Role, granted, s.config)
+		s.report(preVoteFirst, "{node} starts an election in term {term} as a {role} with pre-votes from {granters}. It must be a pre-candidate with a majority of {voters}.", after.Term, before.Role, granted, s.config.String())
 	}
 }
 
@@ -137,7 +137,7 @@ func (s *step) checkWin(before core.State, term core.Term) {
 	if before.Role != core.Candidate || before.Term != term {
 		s.report(majorityVote, "{node} becomes leader of term {term}, though it was a {role} in term {before}.", term, before.Role, before.Term)
 	} else if !s.config.isQuorum(granted) {
-		s.report(majorityVote, "{node} becomes leader of term {term} with votes from {granters}, which is not a majority of {voters}.", term, granted, s.config)
+		s.report(majorityVote, "{node} becomes leader of term {term} with votes from {granters}, which is not a majority of {voters}.", term, granted, s.config.String())
 	}
 	clear(s.peers[:])
 	clear(s.heartbeats)
@@ -189,14 +189,14 @@ func (s *step) checkStepDown() {
 	}
 	options := s.actual.Options()
 	if options.StepDownOnRemoval && len(s.laterConfigs) > 0 && !s.config.hasVoter(s.id) {
-		s.report(stepDown, "{node} goes on leading term {term}, though it is not among {voters}.", s.led, s.config.allVoters())
+		s.report(stepDown, "{node} goes on leading term {term}, though it is not among {voters}.", s.led, s.config.allVoters().String())
 	}
 	since := s.ticks - 2*options.ElectionTick
 	if !options.CheckQuorum || s.quorumSince >= since {
 		return
 	}
 	if heard := s.supporters(true, func(p peer) bool { return p.heard >= since }); !s.config.isQuorum(heard) {
-		s.report(stepDown, "{node} goes on leading term {term}, though for {ticks} ticks it has been in touch only with {peers}, which is not a majority of {voters}.", s.led, s.ticks-since, heard, s.config)
+		s.report(stepDown, "{node} goes on leading term {term}, though for {ticks} ticks it has been in touch only with {peers}, which is not a majority of {voters}.", s.led, s.ticks-since, heard, s.config.String())
 		s.quorumSince = s.ticks
 	}
 }

@@ -83,6 +83,6 @@ func (s *step) checkRead(entries []*raftpb.Entry, index core.Index) {
 		s.report(readIndex, "{node} answers read {read} with index {index}, which comes before the first entry of its term {term}.", id, index, s.led)
 	case s.actual.Options().LeaseReads || s.ledBefore: // a node that leads a term twice cannot tell old confirmations from new ones
 	case !s.config.isQuorum(confirmed):
-		s.report(readMajority, "{node} answers read {read}, though since it arrived the leader of term {term} has been confirmed only by {peers}, which is not a majority of {voters}.", id, s.led, confirmed, s.config)
+		s.report(readMajority, "{node} answers read {read}, though since it arrived the leader of term {term} has been confirmed only by {peers}, which is not a majority of {voters}.", id, s.led, confirmed, s.config.String())
 	}
 }

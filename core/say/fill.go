@@ -3,7 +3,6 @@ package say
 import (
 	"errors"
 	"fmt"
-	"reflect"
 	"slices"
 	"strconv"
 	"strings"
@@ -19,6 +18,9 @@ type Verbatim string
 
 // Fill replaces the names in braces with values, which are given in the order in which their names first appear. A translation may
 // use the names in any order. Values are printed as with %v, and are translated too, unless they are Verbatim.
+//
+// A value is a string, a number, a boolean, or a struct whose fields are exported and such values. For anything else, pass the
+// result of its String or Error method.
 func Fill(template Text, values ...any) string {
 	return fillBoth(template, catalogue[template], namesIn(template), copyOf(values))
 }
@@ -72,15 +74,16 @@ func Edit(text string, edit func(string) string) string {
 	return edited
 }
 
-// Error is like Fill, but returns an error that wraps all errors among the values, as fmt.Errorf does with %w.
+// Error is like Fill, but takes any values, and returns an error that wraps all errors among them, as fmt.Errorf does with %w.
 func Error(template Text, values ...any) error {
 	var causes []error
-	for _, v := range copyOf(values) {
+	for _, v := range values {
 		if cause, is := v.(error); is {
 			causes = append(causes, cause)
 		}
 	}
-	e := &failure{text: Fill(template, values...)}
+	// The clone lets the caller keep its slice on the stack.
+	e := &failure{text: fillBoth(template, catalogue[template], namesIn(template), slices.Clone(values))}
 	switch {
 	case len(causes) == 1:
 		e.cause = causes[0]
@@ -97,22 +100,6 @@ type failure struct {
 
 func (e *failure) Error() string { return e.text }
 func (e *failure) Unwrap() error { return e.cause }
-
-// copyOf copies values, so that the originals don't escape to the heap. That saves each caller a call of the allocator for each
-// value, and the page has thousands of them to download.
-func copyOf(values []any) []any {
-	copies := make([]any, len(values), len(values)+1)
-	for i, v := range values {
-		if text, is := v.(string); is {
-			copies[i] = text
-		} else if v != nil {
-			c := reflect.New(reflect.TypeOf(v)).Elem()
-			c.Set(reflect.ValueOf(v))
-			copies[i] = c.Interface()
-		}
-	}
-	return copies
-}
 
 func inEnglish(v any) string {
 	if text, is := v.(string); is {
@@ -180,9 +167,9 @@ func cutName(template string) (before, name, rest string) {
 func Capitalise(text string) string {
 	return Edit(text, func(text string) string {
 		first, size := utf8.DecodeRuneInString(text)
-		if !unicode.IsLower(first) {
-			return text
+		if upper := unicode.ToUpper(first); upper != first {
+			return string(upper) + text[size:]
 		}
-		return string(unicode.ToUpper(first)) + text[size:]
+		return text
 	})
 }

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -41,6 +42,20 @@ func TestListsAndCapitals(t *testing.T) {
 func TestFillLeavesOtherBracesAlone(t *testing.T) {
 	require.Equal(t, "1 {} {2} 1 {c}", say.Fill("{a} {} {{b}} {a} {c}", 1, 2))
 	require.Equal(t, "{b} and 2", say.Fill("{a} and {b}", "{b}", 2), "a value is not filled in again")
+}
+
+func TestFillPrintsPlainValues(t *testing.T) {
+	type pair struct{ Month, Other time.Month }
+	require.Equal(t, "March 7 0.5 true {January May} <nil>", say.Fill("{a} {b} {c} {d} {e} {f}", time.March, uint8(7), 0.5, true, pair{1, 5}, nil))
+	require.Equal(t, "%!v([]int) %!v(struct { n int })", say.Fill("{a} {b}", []int{1}, struct{ n int }{1}))
+	require.EqualError(t, say.Error("{a}", []int{1}), "[1]")
+}
+
+// A constant needs no allocation to become an any, and a variable needs one if it escapes.
+func TestValuesDoNotEscape(t *testing.T) {
+	name := strings.Repeat("S", 2)
+	require.Equal(t, testing.AllocsPerRun(10, func() { say.Fill("{a}", "SS") }), testing.AllocsPerRun(10, func() { say.Fill("{a}", name) }))
+	require.Equal(t, testing.AllocsPerRun(10, func() { say.Count(1, "{a}", "{a}", "SS") }), testing.AllocsPerRun(10, func() { say.Count(1, "{a}", "{a}", name) }))
 }
 
 func TestCountTakesTheFormOfTheLanguage(t *testing.T) {

@@ -225,7 +225,7 @@ func (s *explainer) describeApplied() string {
 		a := fx.(core.Applied)
 		label := entriesText([]*raftpb.Entry{a.Entry})
 		if a.Err != nil {
-			label = say.Fill("{entry}, which its state machine refuses: {reason}", label, a.Err)
+			label = say.Fill("{entry}, which its state machine refuses: {reason}", label, a.Err.Error())
 		}
 		labels = append(labels, label)
 	}

@@ -60,7 +60,7 @@ func collectAt(f File, depth int) []entry {
 		err = c.addContent(content)
 	}
 	if err != nil {
-		c.addProblem(c.file, say.Fill("The file can't be read: {reason}.", err))
+		c.addProblem(c.file, say.Fill("The file can't be read: {reason}.", err.Error()))
 	} else if len(c.entries) == 0 {
 		c.addProblem(c.file, "The file holds no result, and no link to one.")
 	}

@@ -163,11 +163,11 @@ func (k *known) play(moves []string) *outcome {
 	}
 	switch {
 	case errors.Is(err, challenge.ErrNotAllowed) && a.Verdict() == challenge.Open: // The error lists all possible moves.
-		o.note = say.Fill("Stopped at move {number}: {move} is {problem}.", a.Count+1, strconv.Quote(english.Clip(moves[a.Count], 60)), challenge.ErrNotAllowed)
+		o.note = say.Fill("Stopped at move {number}: {move} is {problem}.", a.Count+1, strconv.Quote(english.Clip(moves[a.Count], 60)), challenge.ErrNotAllowed.Error())
 		return o
 	case err != nil:
 		// Translators: {problem} names a move and says what is wrong with it.
-		o.note = say.Fill("Stopped at {problem}.", err)
+		o.note = say.Fill("Stopped at {problem}.", err.Error())
 		return o
 	}
 	if quiz := k.challenge.Quiz; quiz != nil {

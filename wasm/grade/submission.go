@@ -48,7 +48,7 @@ func parseSubmission(text string) (*submission, error) {
 // describe returns the text of an error for people who don't program.
 func describe(err error) string {
 	if at, is := errors.AsType[script.LineError](err); is {
-		return say.Fill("line {line}: {reason}", at.Line, at.Err)
+		return say.Fill("line {line}: {reason}", at.Line, at.Err.Error())
 	}
 	return err.Error()
 }

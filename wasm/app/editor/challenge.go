@@ -43,7 +43,7 @@ func checkChallenge(c *challenge.Challenge) (text say.Text, failed bool) {
 	}
 	switch a, err := c.Replay(c.Solution); {
 	case err != nil:
-		return say.Fill("Your solution fails at {error}", err), true
+		return say.Fill("Your solution fails at {error}", err.Error()), true
 	case a.Verdict() != challenge.Solved:
 		return "Your solution doesn’t solve it.", true
 	}

@@ -80,7 +80,7 @@ func (m *Model) resume(e autosave.Entry, locked bool) {
 		divergence, err = m.loadSaved(record.Run)
 	}
 	if err != nil {
-		m.notices.Show(say.Fill("A run that was kept cannot be opened again: {reason}.", err), deleteButton(e.ID))
+		m.notices.Show(say.Fill("A run that was kept cannot be opened again: {reason}.", err.Error()), deleteButton(e.ID))
 		return
 	}
 	// If this release behaves differently, the saved run stays complete, and the open part becomes another run.

@@ -163,7 +163,7 @@ func (p *Model) Slide() Slide {
 	}
 	for i := begin; i < p.cursor; i++ {
 		if o := p.results[i].outcome; o.Differs && o.Err != nil {
-			l.Errors = append(l.Errors, say.Fill("line {line}: {error}", o.Command.Line, o.Err))
+			l.Errors = append(l.Errors, say.Fill("line {line}: {error}", o.Command.Line, o.Err.Error()))
 		}
 	}
 	if l.Step > 0 {

@@ -2,6 +2,7 @@ package transaction
 
 import (
 	"errors"
+	"fmt"
 	"runtime/debug"
 
 	"glassraft/core/say"
@@ -46,4 +47,6 @@ func Recovered(cause any) *Panic {
 	return &Panic{Cause: cause, Stack: string(debug.Stack())}
 }
 
-func (p *Panic) Error() string { return say.Fill("a fault of Glassraft itself: {cause}", p.Cause) }
+func (p *Panic) Error() string {
+	return say.Fill("a fault of Glassraft itself: {cause}", fmt.Sprint(p.Cause))
+}

@@ -132,7 +132,7 @@ func (m *Model) absence() say.Text {
 	case errors.Is(m.err, replay.ErrDiffers):
 		return "No steps are shown, because the recording copy of the library did something different from the unmodified one in this run. That is a bug in Glassraft: please report it, with a link to the run."
 	case m.err != nil:
-		return say.Fill("This event could not be recorded: {error}.", m.err)
+		return say.Fill("This event could not be recorded: {error}.", m.err.Error())
 	}
 	return "No line of the library ran in this event. The library only decides: writing to disk, sending messages and applying entries are the driver’s job. The driver is the code around the library."
 }
