@@ -18,7 +18,7 @@ import (
 //
 // Inlining makes code faster but larger, and with it the tables that map instructions to source lines. So it is off except
 // where it pays. Without inlining in the raft library, 100,000 events would take up to half as long again, and the compressed program
-// would be only 19 kB smaller. Inlining in our own packages would add 23 kB and bring no measurable gain. For each package,
+// would be only 19 kB smaller. Inlining in our own packages would add 300 kB and bring no measurable gain. For each package,
 // the last pattern that matches counts. The Makefile reads these flags, too.
 //
 // The compiler also gives many calls of append and make a second path, which keeps a slice of up to 32 bytes on the stack. A
