@@ -207,7 +207,7 @@ func ParseBreaks(text string) (Breaks, error) {
 		return 0, nil
 	}
 	var s Breaks
-	for name := range strings.SplitSeq(text, ",") {
+	for _, name := range strings.Split(text, ",") {
 		i := slices.IndexFunc(AllBreaks(), func(b Break) bool { return b.String() == name })
 		if i < 0 {
 			return 0, fmt.Errorf("%w: break %q (legal: %s)", ErrMalformed, name, breakNames())

@@ -198,7 +198,7 @@ func parseRules(text string) (Rules, error) {
 		return 0, nil
 	}
 	var s Rules
-	for name := range strings.SplitSeq(text, ",") {
+	for _, name := range strings.Split(text, ",") {
 		i := slices.Index(everyRule.names(), name)
 		if i < 0 {
 			return 0, fmt.Errorf("%w: rule %q (legal: %s)", ErrMalformed, name, ruleNames())

@@ -40,7 +40,7 @@ func parseAllowance(allow script.Allow) (allowance, error) {
 	first, arguments, _ := strings.Cut(rest, " ")
 	a.arguments, a.onlyLeads = arguments, first == "leader"
 	if list, is := strings.CutPrefix(first, "("); is {
-		for word := range strings.SplitSeq(strings.TrimSuffix(list, ")"), ",") {
+		for _, word := range strings.Split(strings.TrimSuffix(list, ")"), ",") {
 			id, ok := parseNode(word)
 			if !ok || id == 0 {
 				return a, fmt.Errorf("nodes %q (legal: any, leader, or a list like (1,2) without spaces)", first)

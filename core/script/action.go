@@ -148,7 +148,7 @@ func Eventless(a Action) bool {
 func (s Say) Paragraphs() []string {
 	var list []string
 	open := false
-	for line := range strings.SplitSeq(s.Text, "\n") {
+	for _, line := range strings.Split(s.Text, "\n") {
 		if open {
 			list[len(list)-1] += " " + line
 		} else {

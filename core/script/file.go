@@ -118,7 +118,7 @@ func (f *File) String() string {
 	for _, c := range f.Commands {
 		b.WriteString(c.Comment)
 		if a, is := c.Action.(Answer); is {
-			for line := range strings.SplitSeq(a.Command, "\n") {
+			for _, line := range strings.Split(a.Command, "\n") {
 				b.WriteString(strings.TrimSpace("# "+line) + "\n")
 			}
 			continue

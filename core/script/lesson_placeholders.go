@@ -60,7 +60,7 @@ func (o operand) formatValue(s Situation) (text string, found bool) {
 // Named returns the subjects of a text's placeholders, such as {S1.term}, as conditions write them.
 func Named(text string) []string {
 	var named []string
-	for part := range strings.SplitSeq(text, "{") {
+	for _, part := range strings.Split(text, "{") {
 		if inside, _, closed := strings.Cut(part, "}"); closed {
 			if o, is := parsePlaceholder(inside); is {
 				named = append(named, o.String())

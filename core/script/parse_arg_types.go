@@ -171,7 +171,7 @@ func (a *args) nodeList(name, text string) []core.NodeID {
 // commaSeparatedNodes parses a list of nodes such as 1,2,3.
 func (a *args) commaSeparatedNodes(name, text string) []core.NodeID {
 	var ids []core.NodeID
-	for part := range strings.SplitSeq(text, ",") {
+	for _, part := range strings.Split(text, ",") {
 		part = strings.TrimSpace(part)
 		if strings.Contains(part, " ") {
 			a.fail(name, fmt.Errorf("%s %q (legal: nodes with commas between, like 1,2)", name, part))

@@ -93,7 +93,7 @@ func lookUpVerb(line string) (Verb, error) {
 		return verbs[i], nil
 	case name == configVerb || name == versionVerb:
 		return Verb{}, fmt.Errorf("%q stands in a file only, before the first command", name)
-	case name == "-" || name == "+" || name == "*" || unicode.IsUpper(first):
+	case name == "-" || name == "+" || name == "*" || unicode.ToLower(first) != first:
 		return Verb{}, fmt.Errorf("unknown verb %q (a line that goes on with a say, or answers an ask, begins with a space, and follows without an empty line)", clipForError(name))
 	}
 	return Verb{}, fmt.Errorf("unknown verb %s", describeUnknown(name, append(verbNames(), configVerb, versionVerb)))

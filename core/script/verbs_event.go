@@ -139,7 +139,7 @@ var eventVerbs = []Verb{
 		text:  textAfterVerb,
 		event: func(a *args) core.Event {
 			var e core.Partition
-			for group := range strings.SplitSeq(a.rest("group"), "|") {
+			for _, group := range strings.Split(a.rest("group"), "|") {
 				e.Groups = append(e.Groups, a.commaSeparatedNodes("group", group))
 			}
 			return e

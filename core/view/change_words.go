@@ -57,7 +57,7 @@ var changeTemplates = [...]say.Text{
 // every request.
 func ChangeWords(text string) string {
 	var phrases []string
-	for word := range strings.FieldsSeq(text) {
+	for _, word := range strings.Fields(text) {
 		if strings.HasPrefix(word, "v1=") || strings.HasPrefix(word, "transition=") {
 			continue
 		}

@@ -112,7 +112,7 @@ func (c *Copy) Apply(u Update) error {
 
 func (c *Copy) start(options string) (err error) {
 	config := core.BaseConfig()
-	for option := range strings.FieldsSeq(options) {
+	for _, option := range strings.Fields(options) {
 		name, value, _ := strings.Cut(option, "=")
 		if err := config.SetOption(name, value); err != nil {
 			return err

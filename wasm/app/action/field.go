@@ -134,7 +134,7 @@ func ParseNode(text string) (core.NodeID, error) {
 // ParseAssignments parses name=value pairs, separated by spaces.
 func ParseAssignments(text string) (Values, error) {
 	v := Values{}
-	for word := range strings.FieldsSeq(text) {
+	for _, word := range strings.Fields(text) {
 		name, value, found := strings.Cut(word, "=")
 		if !found {
 			return nil, FieldError(word, "{value} (legal: name=value)", Quote(word))

@@ -65,7 +65,7 @@ func (m *Model) Find(at Place, window *browser.Window) (*web.Lesson, Place, erro
 // matchesOldName reports whether a place from an earlier version of the course is in this lesson, and at which
 // step. The place may have the lesson's old number instead of its name, such as 2a for 02a-first-election.
 func matchesOldName(l web.Lesson, at Place) (step string, is bool) {
-	for word := range strings.FieldsSeq(l.Was) {
+	for _, word := range strings.Fields(l.Was) {
 		old, now, moved := strings.Cut(word, "=")
 		number, _, _ := strings.Cut(old, "-")
 		switch {

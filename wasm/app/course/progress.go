@@ -62,7 +62,7 @@ func encodeProgress(progress map[string]Progress) string {
 
 // DecodeProgress reads the text of EncodeProgress, and ignores what it cannot read.
 func (m *Model) DecodeProgress(text string) {
-	for word := range strings.FieldsSeq(text) {
+	for _, word := range strings.Fields(text) {
 		name, rest, _ := strings.Cut(word, ":")
 		rest, done := strings.CutSuffix(rest, "*")
 		first, second, _ := strings.Cut(rest, "/")
@@ -80,7 +80,7 @@ func (m *Model) DecodeProgress(text string) {
 func (m *Model) migrateProgress() {
 	progress := maps.Clone(m.progress) // Copy on write: a rollback may restore a model that shares the old map.
 	for _, l := range m.Lessons {
-		for word := range strings.FieldsSeq(l.Was) {
+		for _, word := range strings.Fields(l.Was) {
 			old, _, merged := strings.Cut(word, "=")
 			if r, ok := progress[old]; ok {
 				if own, opened := progress[l.Name]; opened {

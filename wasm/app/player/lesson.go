@@ -284,7 +284,7 @@ type Preview struct {
 func (p *Model) Preview() Preview {
 	var a Preview
 	for i, c := range p.file.Commands[p.cursor:] {
-		for line := range strings.SplitSeq(c.Comment, "\n") {
+		for _, line := range strings.Split(c.Comment, "\n") {
 			if text := strings.TrimSpace(strings.TrimLeft(line, "#")); text != "" {
 				a.Comments = strings.TrimSpace(a.Comments + " " + text)
 			}

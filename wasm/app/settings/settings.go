@@ -110,7 +110,7 @@ func (m *Model) saveSettings() {
 func (m *Model) merge(stored storedSettings) storedSettings {
 	was, now := m.saved, m.current()
 	known := strings.Fields(was.Lessons)
-	for word := range strings.FieldsSeq(stored.Lessons + " " + now.Lessons) {
+	for _, word := range strings.Fields(stored.Lessons + " " + now.Lessons) {
 		if !slices.Contains(known, word) {
 			m.course.DecodeProgress(word)
 		}

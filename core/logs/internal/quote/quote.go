@@ -65,7 +65,7 @@ func File(name string) string {
 	if stem, number, is := strings.Cut(name, " ("); is && strings.TrimLeft(number, "0123456789") == ")" { // a suffix that makes the name unique, as in "etcd.log (2)"
 		rest = stem
 	}
-	for part := range strings.SplitSeq(strings.ReplaceAll(rest, " ", "/"), "/") {
+	for _, part := range strings.Split(strings.ReplaceAll(rest, " ", "/"), "/") {
 		if !IsWord(part) {
 			return Code(name)
 		}
