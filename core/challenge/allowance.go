@@ -73,7 +73,7 @@ const usualMoves = "campaign, deliver, drop, duplicate, crash, restart, propose,
 // explainPatternError replaces the parser's error about an unknown verb, which lists all verbs although few of them are moves.
 // Its guess at a slip of the pen stays.
 func explainPatternError(verb string, err error) error {
-	_, known := script.Complete("")
+	_, known := script.Complete("") // script.Verbs would add the texts of the reference to the page's program.
 	switch {
 	case strings.EqualFold(strings.ReplaceAll(verb, "-", ""), "timeout") || verb == "time":
 		return fmt.Errorf("unknown move %q (did you mean campaign? It makes a node time out)", verb)

@@ -1,6 +1,7 @@
 package script
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -21,7 +22,7 @@ func ParseCondition(text string) (Condition, error) {
 	}
 	p := conditionParser{text: text, tokens: tokens}
 	if p.peek().kind == endToken {
-		return Condition{}, fmt.Errorf("condition is missing (legal: one like S1.role = leader)")
+		return Condition{}, errors.New("condition is missing (legal: one like S1.role = leader)")
 	}
 	root, err := p.parseOr()
 	if err != nil {

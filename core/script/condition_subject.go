@@ -32,8 +32,8 @@ func Subjects() []Subject {
 	return list
 }
 
-// subject defines one variable of conditions. It is a row of the table subjects, which the parser, the
-// evaluator and the reference share.
+// subject defines one variable of conditions. It is a row of the table subjects, which the parser and the
+// evaluator share. Its meaning and example are in reference_subjects.go.
 type subject struct {
 	word             string
 	perNode          bool // the subject takes a node prefix, as in S1.term

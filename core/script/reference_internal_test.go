@@ -56,7 +56,7 @@ func TestEveryOptionIsDescribed(t *testing.T) {
 	}
 }
 
-// Other tests notice a verb or a subject without a description.
+// Other tests require a description for each verb and subject, so equal numbers mean that there is no other.
 func TestNoDescriptionIsLeftOver(t *testing.T) {
 	t.Parallel()
 	require.Len(t, verbDocs(), len(verbs))

@@ -7,8 +7,8 @@ import (
 	"glassraft/core"
 )
 
-// Verb defines one kind of command, which is identified by its first word. The parser, its errors,
-// completion and the reference all use the same table of verbs.
+// Verb defines one kind of command, which is identified by its first word. The parser, its errors
+// and completion use one table of verbs, and reference_verbs.go adds their meanings and examples.
 type Verb struct {
 	Name    string
 	Usage   string // the arguments after the name
@@ -99,7 +99,7 @@ func Verbs() []Verb {
 	return list
 }
 
-// verbs lack Meaning, Before and Example, which Verbs adds.
+// verbs is the parser's table. Meaning, Before and Example are empty here; Verbs fills them in from verbDocs.
 var verbs = slices.Concat(completeEventVerbs(eventVerbs), commandVerbs, challengeVerbs, quizVerbs)
 
 // verbGroup returns the group of a command's verb.

@@ -121,17 +121,15 @@ var challengeVerbs = []Verb{
 		Usage: "TEXT",
 		parse: func(a *args) Action { return Teaches{a.paragraph("text")} },
 	},
-	movesVerb("solution", "", "solution",
-		"Lists the best known moves for a challenge. A move is a command, but names a message by its link: "+
-			"1>2 is the oldest message from S1 to S2, and 1>2:2 the second oldest."),
-	movesVerb("shortcut", "[TEXT] ", "shortcut S1 only campaigns", "Lists moves that must not solve a challenge, such as the obvious attempt."),
-	movesVerb("result", "[NAME] ", "result Kim", "Lists a player's moves. The page writes this when a player hands in a challenge."),
+	movesVerb("solution", ""),
+	movesVerb("shortcut", "[TEXT] "),
+	movesVerb("result", "[NAME] "),
 }
 
-func movesVerb(name, usage, example, meaning string) Verb {
+func movesVerb(name, usage string) Verb {
 	return Verb{
 		Name: name, Group: GroupTeaching, text: textAfterVerb, continuation: continuationIndented,
-		Usage: usage + "followed by one line for each move", Meaning: meaning, Example: example + "\n  campaign 1\n  deliver 1>2",
+		Usage: usage + "followed by one line for each move",
 		parse: func(a *args) Action {
 			moves := Moves{Verb: name, Lines: a.continuationLines()}
 			if a.text != "" {
