@@ -14,7 +14,7 @@ import (
 	"glassraft/wasm/app/stage"
 )
 
-// Msg is something that happened on the page. All implementations are in this file.
+// Msg is something that happened on the page. All implementations are in this file, and each needs a case in kindOf.
 type Msg interface{ isMsg() }
 
 // msgKind classifies a message. It selects the bookkeeping that Update does in addition to handling the message.
@@ -176,7 +176,7 @@ type (
 	}
 )
 
-// kindOf classifies a message. As a method, it would add two functions to the program for each type.
+// kindOf classifies a message. It is not a method, because the page would then download two functions for each type.
 func kindOf(msg Msg) msgKind {
 	switch msg := msg.(type) {
 	case Act, Key, Submit, EditorInput, FileOpened, OpenLink, Scrub, ScrubAt,
@@ -199,7 +199,7 @@ func kindOf(msg Msg) msgKind {
 	panic(fmt.Sprintf("invariant: the message %T has no kind", msg))
 }
 
-// isMsg is never called, so the linker leaves it out.
+// isMsg marks the types that implement Msg. It is never called, so the linker leaves it out.
 
 func (Act) isMsg()            {}
 func (Key) isMsg()            {}
