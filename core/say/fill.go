@@ -19,8 +19,8 @@ type Verbatim string
 // Fill replaces the names in braces with values, which are given in the order in which their names first appear. A translation may
 // use the names in any order. Values are printed as with %v, and are translated too, unless they are Verbatim.
 //
-// A value is a string, a number, a boolean, or a struct whose fields are exported and such values. For anything else, pass the
-// result of its String or Error method.
+// Each value must be a string, number or boolean (named types too), or a struct of those with only exported fields. Anything else
+// prints as %!v(type), so pass the result of its String or Error method.
 func Fill(template Text, values ...any) string {
 	return fillBoth(template, catalogue[template], namesIn(template), copyOf(values))
 }

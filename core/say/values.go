@@ -3,9 +3,10 @@ package say
 import "reflect"
 
 // copyOf copies the values of a template, so that the originals don't escape to the heap. That saves each caller a call of the
-// allocator for each value, and the page has thousands of them to download. A value that can't be copied is replaced with the name of its type.
+// allocator for each value, and the page's program would have over a thousand such calls. A value that can't be copied is replaced
+// with the name of its type.
 func copyOf(values []any) []any {
-	copies := make([]any, len(values), len(values)+1)
+	copies := make([]any, len(values), len(values)+1) // Count appends its number.
 	for i, v := range values {
 		if text, is := v.(string); is {
 			copies[i] = text
@@ -21,7 +22,7 @@ func copyOf(values []any) []any {
 	return copies
 }
 
-// copyValue is to.Set(from) for the values that Fill takes, and returns false for all others. Set itself would make from escape.
+// copyValue copies a value, and reports whether Fill supports its type. It avoids reflect.Value.Set, which makes the original escape.
 func copyValue(to, from reflect.Value) bool {
 	switch {
 	case !to.CanSet():

@@ -21,6 +21,9 @@ import (
 // would be only 19 kB smaller. Inlining in our own packages would add 300 kB and bring no measurable gain. For each package,
 // the last pattern that matches counts. The Makefile reads these flags, too.
 //
+// Without inlining, a loop over an iterator is a function of its own, and a generic function is compiled for each type of element.
+// So the page's code splits short texts with strings.Split, not SplitSeq, and avoids large generic functions such as slices.Insert.
+//
 // The compiler also gives many calls of append and make a second path, which keeps a slice of up to 32 bytes on the stack. A
 // threshold of 0 saves 50 kB of code, for a few per cent more allocations.
 var compilerFlags = []string{

@@ -301,7 +301,7 @@ func (f *goFile) call(call *ast.CallExpr) {
 			most++ // A wrapper may add a value of its own, such as its node.
 		}
 		f.checkTemplate(call.Args[len(params)-1], least, most, params[len(params)-1].Name() == "many")
-		if returnsError := f.TypeOf(call).String() == "error"; !returnsError && !call.Ellipsis.IsValid() { // say.Error takes any value.
+		if returnsError := f.TypeOf(call).String() == "error"; !returnsError && !call.Ellipsis.IsValid() { // An error comes from say.Error, which takes any value.
 			f.checkValues(values)
 		}
 	}

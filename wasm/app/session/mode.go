@@ -12,8 +12,8 @@ import (
 // A session has exactly one, and the mode holds the state that exists only in it. So a lesson cannot be open in free play,
 // and the introduction cannot run without its lesson.
 //
-// To add a mode, give it a ModeName, embed FreePlay or another mode, override the methods that differ, and pass it
-// to SetMode. Starting another run always returns to free play.
+// To add a mode, give it a ModeName, embed FreePlay or another mode, override the methods that differ, and pass a
+// pointer to SetMode. Starting another run always returns to free play.
 type Mode interface {
 	Name() ModeName
 
@@ -99,8 +99,8 @@ type Recording interface {
 // ErrRecorded is returned for an action that needs a simulated cluster while a Recording is shown.
 var ErrRecorded = say.Error("these are the logs of a real cluster, and nothing can be changed in them: press “Try it in a simulation” in the report, or close the logs")
 
-// FreePlay is the mode in which the user is in control. Other modes embed it for its defaults. Every mode is a pointer: with
-// value receivers, the program would have each inherited method twice.
+// FreePlay is the mode in which the user is in control. Other modes embed it for its defaults. With value receivers, the page
+// would download each inherited method twice.
 type FreePlay struct{}
 
 func (*FreePlay) Name() ModeName                                 { return ModeFreePlay }
