@@ -1,6 +1,7 @@
 package view
 
 import (
+	"fmt"
 	"slices"
 
 	"go.etcd.io/raft/v3"
@@ -225,7 +226,7 @@ func (s *explainer) describeApplied() string {
 		a := fx.(core.Applied)
 		label := entriesText([]*raftpb.Entry{a.Entry})
 		if a.Err != nil {
-			label = say.Fill("{entry}, which its state machine refuses: {reason}", label, a.Err.Error())
+			label = say.Fill("{entry}, which its state machine refuses: {reason}", label, fmt.Sprint(a.Err)) // A user's machine may return a nil pointer.
 		}
 		labels = append(labels, label)
 	}
