@@ -1,0 +1,55 @@
+package grade_test
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/wasm/grade"
+	"glassraft/web"
+)
+
+// release3 holds a result for each challenge of the course, as a file and as a link, from release 3 (commit 73d6d2e9).
+// Each line of grades.txt has a challenge's name, its code and the number of moves. These files must never change.
+const release3 = "testdata/release3/"
+
+// rowsOfRelease3 reads a table, and returns the other fields of each line by the first.
+func rowsOfRelease3(t *testing.T, name string) map[string][]string {
+	text, err := os.ReadFile(release3 + name)
+	require.NoError(t, err)
+	rows := map[string][]string{}
+	for line := range strings.Lines(string(text)) {
+		fields := strings.Fields(line)
+		rows[fields[0]] = fields[1:]
+	}
+	require.Len(t, rows, 49)
+	return rows
+}
+
+// A challenge of the course may get other words and a better solution. If this fails, something else has changed.
+func TestResultsOfRelease3StillCount(t *testing.T) {
+	t.Parallel()
+	var course []string
+	for _, c := range web.Challenges() {
+		course = append(course, c.Text)
+	}
+	links := rowsOfRelease3(t, "links.txt")
+	for name, row := range rowsOfRelease3(t, "grades.txt") {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			result, err := os.ReadFile(release3 + "results/" + name + ".txt")
+			require.NoError(t, err)
+			handedIn := files("file", string(result), "link", "https://example.org/#"+links[name][0])
+			got, err := grade.Grade(grade.Input{Course: course, Results: handedIn})
+			require.NoError(t, err)
+
+			code, moves := row[0], row[1]
+			want := "Student A|yes|" + moves
+			require.Equal(t, []string{want, want}, lines(got, "who", "solved", "moves"), lines(got, "note"))
+			require.Len(t, got.Challenges, 1)
+			require.Equal(t, code, got.Challenges[0].Code)
+		})
+	}
+}
