@@ -20,9 +20,13 @@ import (
 
 // challengesArrive answers the page's request for the list of challenges.
 func challengesArrive(t *testing.T, m *app.Model) error {
-	content, err := json.Marshal(web.Challenges())
+	return m.Update(app.FileFetched{Path: web.ChallengesIndex, Content: asJSON(t, web.Challenges())})
+}
+
+func asJSON(t *testing.T, value any) []byte {
+	content, err := json.Marshal(value)
 	require.NoError(t, err)
-	return m.Update(app.FileFetched{Path: web.ChallengesIndex, Content: content})
+	return content
 }
 
 func TestALessonEndsInItsChallengeAndThePathGoesOn(t *testing.T) {

@@ -19,7 +19,7 @@ import (
 	"glassraft/web"
 )
 
-// frozen reads something that an earlier release wrote. Release 1 is commit 123a927, and release 2 is commit ee4381f.
+// frozen reads something that an earlier release wrote. Releases 1 to 3 are the commits 123a927, ee4381f and 73d6d2e9.
 func frozen(t *testing.T, name string) string {
 	text, err := os.ReadFile("testdata/" + name)
 	require.NoError(t, err)
@@ -45,6 +45,7 @@ func TestWhatEachReleaseSavedIsRestored(t *testing.T) {
 		"release2/kept-lesson.json":      {6, 6, 3, ""},
 		"release2/kept-lesson-left.json": {7, 7, 0, ""},
 		"release2/kept-own-lesson.json":  {2, 2, 2, ""},
+		"release3/kept-lesson.json":      {282, 282, 11, "6"},
 	} {
 		x := reopened(t, name)
 		require.Equal(t, "Your run is back, as you left it.", x.Notices.Banner.Text, name)
@@ -88,7 +89,7 @@ func TestSettingsOfEachReleaseApply(t *testing.T) {
 // The tests of core/script compare these runs event by event.
 func TestLinksOfEachReleaseOpenOnThePage(t *testing.T) {
 	t.Parallel()
-	for _, release := range []string{"release1", "release2"} {
+	for _, release := range []string{"release1", "release2", "release3"} {
 		links, err := os.ReadFile("../../core/script/testdata/" + release + "/links.txt")
 		require.NoError(t, err)
 		require.NotEmpty(t, links)
@@ -113,11 +114,11 @@ func TestLinkToAnOwnLessonOfRelease2Opens(t *testing.T) {
 	require.Equal(t, 2, x.Lessons.Player().Step())
 }
 
-// Each line of the file has a lesson of release 2 and the names of its steps.
-func TestLinksToTheCourseOfRelease2FindTheirSteps(t *testing.T) {
+// Each line of the files has a lesson of that release and the names of its steps.
+func TestLinksToTheCourseOfEachReleaseFindTheirSteps(t *testing.T) {
 	t.Parallel()
 	m := course.Model{Lessons: web.Lessons()}
-	for line := range strings.Lines(frozen(t, "release2/steps.txt")) {
+	for line := range strings.Lines(frozen(t, "release2/steps.txt") + frozen(t, "release3/steps.txt")) {
 		names := strings.Fields(line)
 		for _, step := range names[1:] {
 			fragment := "lesson." + names[0] + "." + step

@@ -164,7 +164,6 @@ func (m *Model) route(msg Msg) error {
 	case OpenLink:
 		return m.Navigation.OpenLink(msg.Fragment)
 	case FileFetched:
-		defer m.Challenges.CompareResult()
 		return m.Navigation.OpenFetched(course.File(msg))
 	case RunFetched:
 		return m.Navigation.OpenSaved(msg.Entry, msg.Locked)

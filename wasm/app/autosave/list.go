@@ -89,17 +89,17 @@ func (m *Model) OnListed(entries []Entry) {
 
 // deleteEarlierAttempts keeps one run for each challenge: the latest one that holds work, which goes on from the earlier ones.
 func (m *Model) deleteEarlierAttempts() {
-	var later []string // the challenges' scripts
+	var later []*session.SavedAttempt
 	if a := m.attempt(); a != nil && !a.Untouched && m.locked && m.CanSave() {
-		later = append(later, a.Text)
+		later = append(later, a)
 	}
 	for _, r := range m.Runs() {
 		switch {
 		case r.Attempt == nil || r.Current:
-		case slices.Contains(later, r.Attempt.Text):
+		case slices.ContainsFunc(later, r.Attempt.HasChallengeOf):
 			_ = m.deleteRun(r.ID) // It stays if another tab has it open.
 		case !r.Untouched:
-			later = append(later, r.Attempt.Text)
+			later = append(later, r.Attempt)
 		}
 	}
 }

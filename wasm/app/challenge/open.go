@@ -33,19 +33,36 @@ func (m *Model) Open(source Source) error {
 			saved = append(saved, run.Attempt)
 		}
 	}
+	fresh := &session.SavedAttempt{Name: source.Name, Text: source.Text}
 	for _, s := range saved {
-		if s != nil && s.Text == source.Text {
+		if s != nil && s.HasChallengeOf(fresh) {
 			again := *s
-			again.Name = source.Name
+			again.Name, again.Text = source.Name, source.Text
 			return m.Resume(&again)
 		}
 	}
-	return m.Resume(&session.SavedAttempt{Name: source.Name, Text: source.Text})
+	return m.Resume(fresh)
+}
+
+// OnCourseLoaded does what had to wait for the course's challenges: it compares an open result with them, and gives an open
+// attempt the current text of its challenge.
+func (m *Model) OnCourseLoaded() error {
+	m.compareResult()
+	if s := m.Mode(); s != nil && m.currentText(s.saved) != s.saved.Text {
+		return m.Resume(s.saved)
+	}
+	return nil
+}
+
+// currentText returns the script of an attempt's challenge. The course's copy counts, since it may have been corrected.
+func (m *Model) currentText(saved *session.SavedAttempt) string {
+	return cmp.Or(m.course.Challenge(saved.Name).Text, saved.Text)
 }
 
 // Resume replaces the run with a saved attempt. It leaves out the moves from the first one that is not possible, and says so.
 func (m *Model) Resume(saved *session.SavedAttempt) error {
-	c, err := challenge.Parse(saved.Text)
+	text := m.currentText(saved)
+	c, err := challenge.Parse(text)
 	if err != nil {
 		return err
 	}
@@ -59,7 +76,7 @@ func (m *Model) Resume(saved *session.SavedAttempt) error {
 	}
 	s := &Mode{
 		Challenge: c, Topics: topicsOf(c), Follows: m.IsOpen(), Hints: min(max(saved.Hints, 0), len(c.Hints)), Reason: -1,
-		challenges: m, source: Source{saved.Text, saved.Name},
+		challenges: m, source: Source{text, saved.Name},
 	}
 	if c.Result == nil {
 		a, _ = a.PlayAll(h, saved.Moves)
@@ -86,7 +103,7 @@ func (m *Model) Resume(saved *session.SavedAttempt) error {
 	}
 	m.autosave.SetTitle(s.Bookmark().Title)
 	m.course.FetchChallenges(m.window) // They give a challenge its number, and a result something to be compared with.
-	m.CompareResult()
+	m.compareResult()
 	if c.Quiz != nil {
 		if s.own.at = a.Count; a.Count == 0 && s.IsOwn() {
 			return m.drawMessages()
@@ -112,7 +129,7 @@ func (m *Model) save() {
 // Remember notes the current attempt, if there is one, so that Open can return to it. Call it before another run replaces this one.
 func (m *Model) Remember() {
 	if saved := m.session.Mode().Bookmark().Attempt; saved != nil {
-		others := slices.DeleteFunc(slices.Clone(m.left), func(s *session.SavedAttempt) bool { return s.Text == saved.Text })
+		others := slices.DeleteFunc(slices.Clone(m.left), saved.HasChallengeOf)
 		m.left = append([]*session.SavedAttempt{saved}, others...)
 	}
 }

@@ -86,6 +86,12 @@ type SavedAttempt struct {
 	Untouched bool `json:"-"`
 }
 
+// HasChallengeOf reports whether two attempts are at the same challenge. One of the course is known by its name, because a later
+// release may correct its text.
+func (a *SavedAttempt) HasChallengeOf(other *SavedAttempt) bool {
+	return a.Text == other.Text || a.Name != "" && a.Name == other.Name
+}
+
 // Recording is a sequence of events that is not the run, such as those reconstructed from the logs of a real cluster. The user can
 // move through it, but not change it. Its events count from 1, and 0 is the time before the first.
 type Recording interface {
