@@ -39,13 +39,15 @@ const (
 	faultVoteForLostLog knownFault = "A vote for a log that is not on disk"
 	faultRemovedLeader  knownFault = "A removed leader serves reads alone"
 	faultEarlyRead      knownFault = "A single voter serves a read too early"
+	faultLeaseRead      knownFault = "A leader trusts its lease for too long"
 	faultEmptyChange    knownFault = "An empty change in a joint configuration"
 	faultEntryInTerm0   knownFault = "An entry without a term"
 	faultNoVoterLeft    knownFault = "Changes that the library doesn't check"
 )
 
 var knownFaults = []knownFault{
-	faultTornChanges, faultVoteForLostLog, faultRemovedLeader, faultEarlyRead, faultEmptyChange, faultEntryInTerm0, faultNoVoterLeft,
+	faultTornChanges, faultVoteForLostLog, faultRemovedLeader, faultEarlyRead, faultLeaseRead,
+	faultEmptyChange, faultEntryInTerm0, faultNoVoterLeft,
 }
 
 var anchorReplacer = strings.NewReplacer(" ", "-", "'", "")

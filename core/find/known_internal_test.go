@@ -13,14 +13,17 @@ import (
 )
 
 var faultScripts = map[string]knownFault{
-	"faults/torn-write-between-changes.txt":   faultTornChanges,
-	"play/play_vote_for_a_lost_log.txt":       faultVoteForLostLog,
-	"play/play_one_term_led_twice.txt":        faultVoteForLostLog,
-	"faults/removed-leader-reads-alone.txt":   faultRemovedLeader,
-	"faults/single-voter-reads-too-early.txt": faultEarlyRead,
-	"faults/empty-change-in-joint.txt":        faultEmptyChange,
-	"play/play_term_not_written.txt":          faultEntryInTerm0,
-	"faults/no-voter-left.txt":                faultNoVoterLeft,
+	"faults/torn-write-between-changes.txt":    faultTornChanges,
+	"play/play_vote_for_a_lost_log.txt":        faultVoteForLostLog,
+	"play/play_one_term_led_twice.txt":         faultVoteForLostLog,
+	"faults/removed-leader-reads-alone.txt":    faultRemovedLeader,
+	"faults/single-voter-reads-too-early.txt":  faultEarlyRead,
+	"faults/lease-outlives-partition.txt":      faultLeaseRead,
+	"faults/lease-forgotten-in-restart.txt":    faultLeaseRead,
+	"faults/lease-overridden-by-hand-over.txt": faultLeaseRead,
+	"faults/empty-change-in-joint.txt":         faultEmptyChange,
+	"play/play_term_not_written.txt":           faultEntryInTerm0,
+	"faults/no-voter-left.txt":                 faultNoVoterLeft,
 }
 
 func readFaultScript(t *testing.T, name string) string {
@@ -95,6 +98,23 @@ func TestTheSameHarmIsNotEnough(t *testing.T) {
 		r, failed := firstFailure(t, worldAfter(t, "glassraft 1\nconfig without="+rule.String()+"\n"+start+commands))
 		require.True(t, failed, rule)
 		require.Empty(t, r.knownFault(), rule)
+	}
+}
+
+// The library's documentation warns of wrong clocks.
+func TestAWrongClockIsNoFaultOfTheLibrary(t *testing.T) {
+	t.Parallel()
+	const start = "glassraft 1\nconfig checkquorum=true read-only=lease-based\n" +
+		"add-nodes 3 voters=(1,2,3)\ncampaign 1\nstabilize\npropose 1 set x 1\nstabilize\npartition 1\n"
+	const end = "propose leader set x 2\nstabilize\n"
+	for name, commands := range map[string]string{
+		"a slow clock":   "clock 1 10%\nrun for 1s\n" + end,
+		"a pause":        "pause 1\nrun for 1s\n" + end + "resume 1\n",
+		"withheld ticks": "crash 3\nrestart 3\ntick 2 count=300\nstabilize\n" + end,
+	} {
+		r, failed := firstFailure(t, worldAfter(t, start+commands+"read 1 x\nstabilize\n"))
+		require.True(t, failed, name)
+		require.Empty(t, r.knownFault(), name)
 	}
 }
 

@@ -11,8 +11,8 @@ import (
 	"glassraft/fsm"
 )
 
-// Two known faults let a leader confirm a read at an outdated index: faultRemovedLeader and faultEarlyRead. Both
-// come from the library's shortcut for a single voter.
+// Three known faults let a leader confirm a read at an outdated index. faultRemovedLeader and faultEarlyRead come
+// from the library's shortcut for a single voter, and faultLeaseRead from a lease that has no timer.
 
 // staleRead is a read that a leader has confirmed at an outdated index through a known fault.
 type staleRead struct {
@@ -55,6 +55,9 @@ func (t *faultTracker) observeRead(r *Run) {
 		return
 	}
 	fault := wrongShortcut(n)
+	if fault == "" && servesOnLease(n) && t.isOnTime(n, r.Cluster.Now()) {
+		fault = faultLeaseRead
+	}
 	for h := range nodes[handle.Node-1].Waiting() {
 		if fault != "" && h.ID == handle {
 			t.staleReads = append(t.staleReads, staleRead{fault: fault, handle: handle, key: h.Request, commit: t.highestCommit})
@@ -73,6 +76,19 @@ func wrongShortcut(n *core.Node) knownFault {
 		return faultEarlyRead
 	}
 	return ""
+}
+
+// servesOnLease reports whether a leader confirms reads at once because it has lease-based reads.
+func servesOnLease(n *core.Node) bool {
+	s := n.State()
+	return isSound(n) && n.Options().LeaseReads && termAt(n, s.Commit) == s.Term
+}
+
+// isOnTime reports whether no clock has been wrong, and a node has missed no timer. The library warns that a lease
+// needs that, so it is not to blame otherwise.
+func (t *faultTracker) isOnTime(n *core.Node, now core.Time) bool {
+	timer, _ := n.Timer()
+	return !t.hadWrongClock && timer.Due >= now
 }
 
 // onAnswer records that a stale read was answered from an outdated state.

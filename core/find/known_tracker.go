@@ -22,6 +22,7 @@ type faultTracker struct {
 	wrongLeaders  []wrongLeader
 	spread        []tornChanges // those that a leader has had, and so has passed on to other nodes
 	staleReads    []staleRead
+	hadWrongClock bool // some node's clock has stood still, or its speed was changed
 
 	// repeatsRequest is set once the duplicate of a request without a session has arrived; see duplicates.go.
 	repeatsRequest bool
@@ -122,6 +123,8 @@ func (t *faultTracker) observeEffect(fx core.Effect, r *Run) {
 		t.nodes[fx.Node].voters = fx.Membership.Voters
 	case core.ChangeCovered:
 		t.nodes[fx.Node].voters = nil
+	case core.NodePaused, core.NodeStuck, core.ClockSet:
+		t.hadWrongClock = true
 	case core.NodeCrashed:
 		t.onStop(nodes[fx.Node-1])
 		if fx.How == core.CrashTorn && r.Effects.First(core.KindEntriesAppended) != nil {

@@ -40,6 +40,9 @@ func TestCuresForFaultsOfTheLibrary(t *testing.T) {
 		{"nothing of an atomic write", "torn-write-between-changes.txt", "how=torn keep=2", "how=lost"},
 		{"stepping down", "removed-leader-reads-alone.txt", "glassraft 1\n", "glassraft 1\nconfig step-down-on-removal=true\n"},
 		{"leaving with the transition auto", "empty-change-in-joint.txt", "propose-conf-change 1 transition=explicit", "propose-conf-change 1"},
+		{"ReadIndex in a partition", "lease-outlives-partition.txt", "read-only=lease-based", "read-only=safe"},
+		{"ReadIndex after a restart", "lease-forgotten-in-restart.txt", "read-only=lease-based", "read-only=safe"},
+		{"ReadIndex in a hand-over", "lease-overridden-by-hand-over.txt", "read-only=lease-based", "read-only=safe"},
 		{"reading later", "single-voter-reads-too-early.txt", "read 1 x", "stabilize\nread 1 x"},
 	} {
 		t.Run(row.name, func(t *testing.T) {
