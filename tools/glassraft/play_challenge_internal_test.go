@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"glassraft/web"
 )
 
 const smallChallenge = `glassraft 1
@@ -89,5 +91,28 @@ func TestFindSolvesAChallenge(t *testing.T) {
 		require.Equal(t, row.status, status, "%s: %s", name, errs)
 		require.Equal(t, row.out, out, name)
 		require.Contains(t, errs, row.errs, name)
+	}
+}
+
+// The course must pass the check that teachers are told to run, with its searches.
+func TestSlowTheCoursePassesPlayLesson(t *testing.T) {
+	if testing.Short() {
+		t.Skip("searches thousands of states for each challenge")
+	}
+	t.Parallel()
+	var names []string
+	for _, l := range web.Lessons() {
+		names = append(names, l.Name)
+	}
+	for _, c := range web.Challenges() {
+		names = append(names, c.Name)
+	}
+	for _, name := range names {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			var out, errs strings.Builder
+			require.Equal(t, statusOK, run(t.Context(), []string{"play", "-lesson", name}, &out, &errs), &errs)
+			require.Equal(t, "nothing wrong\n", out.String())
+		})
 	}
 }

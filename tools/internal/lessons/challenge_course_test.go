@@ -41,7 +41,7 @@ func challengesWithMoves(t *testing.T) []courseChallenge {
 	return list
 }
 
-// The lint plays the solution and the shortcuts. The search is left to TestSlowNoMovesSolveAnImpossibleChallenge.
+// The lint plays the solution and the shortcuts. Its searches are left to the command's TestSlowTheCoursePassesPlayLesson.
 func TestEveryChallengeDoesWhatItSays(t *testing.T) {
 	t.Parallel()
 	require.NoError(t, web.CheckChallenges())
