@@ -12,12 +12,14 @@ import (
 	"glassraft/web"
 )
 
-// asides lists what lessons say about runs that they don't show, each with such a run.
-var asides = []struct {
-	lesson, quote string
-	from          string // the run begins like the lesson, up to this line; "" if it has its own beginning
-	run           string
-}{
+// aside is what a lesson or a challenge says about a run that it doesn't show, with such a run.
+type aside struct {
+	name, quote string
+	from        string // the run begins like the script, up to this line; "" if it has its own beginning
+	run         string
+}
+
+var asides = []aside{
 	{"a-write", "If a client asks it for x, S2 checks with S1 and catches up before it replies", "run until every.value(x) = 5", `
 read 2 x
 process-ready 2
@@ -39,6 +41,33 @@ stabilize
 read 1 x
 stabilize
 expect S3.answer = ok and S1.answer = 1 and violated(Linearizability) = 1`},
+
+	// Every node has the entry, so no leader could overwrite it. The commit index stays all the same.
+	{"quiz", "even where that would be safe", "step own-term-only", `
+expect every.copies(set x 5) = 1 and S2.commit = 1`},
+
+	{"two-copies", "Here the old members must commit the removal", "", twoVoters + `
+partition 1
+propose-conf-change 1 r2
+run for 1s
+expect S1.voters = [1 2] and S2.voters = [1 2] and S2.role != leader`},
+
+	{"three-copies", "“The voter that forgot” shows what happens when a disk does", "", `
+add-nodes 3 voters=(1,2,3)
+campaign 1
+stabilize
+partition 3
+propose 1 set x 5
+stabilize
+crash 2
+wipe-disk 2
+restart 2
+partition 1
+campaign 3
+stabilize
+expect S1.answer = ok and leader = S3 and S3.copies(set x 5) = 0`},
+
+	{"prevote", "PreVote stops a node that is cut off or already behind a majority", "", behindAfterItsPreVote},
 
 	{"broken-triangle", "there, S2 would have ignored S1", "", `
 add-nodes 3 voters=(1,2,3) checkquorum=true
@@ -90,6 +119,11 @@ crash 2 how=clean` + electionAfterTwoChanges + `
 expect S2.role != leader and safe`},
 }
 
+const twoVoters = `
+add-nodes 2 voters=(1,2)
+campaign 1
+stabilize`
+
 // twoChanges ends when S2 is about to write two membership changes, and the commit index that covers them.
 const twoChanges = `
 add-nodes 3 voters=(1,2,3)
@@ -121,23 +155,27 @@ stabilize 2 3`
 func TestAsidesAreTrue(t *testing.T) {
 	t.Parallel()
 	for _, a := range asides {
-		t.Run(a.lesson, func(t *testing.T) {
+		t.Run(a.name, func(t *testing.T) {
 			t.Parallel()
-			lesson := lessonText(t, a.lesson)
-			require.True(t, strings.Contains(strings.Join(strings.Fields(lesson), " "), a.quote), "the lesson doesn't say %q", a.quote)
-			beginning := "glassraft 1"
-			if a.from != "" {
-				var found bool
-				beginning, _, found = strings.Cut(lesson, "\n"+a.from+"\n")
-				require.True(t, found, a.from)
-			}
-			file, err := script.Parse(beginning + a.run + "\n")
-			require.NoError(t, err)
-			result, err := script.Run(file)
-			require.NoError(t, err)
-			require.Empty(t, result.Differences)
+			a.check(t, lessonText(t, a.name))
 		})
 	}
+}
+
+// check requires that a script has the quote, and that the run goes as it expects.
+func (a aside) check(t *testing.T, text string) {
+	require.True(t, strings.Contains(strings.Join(strings.Fields(text), " "), a.quote), "it doesn't say %q", a.quote)
+	beginning := "glassraft 1"
+	if a.from != "" {
+		var found bool
+		beginning, _, found = strings.Cut(text, "\n"+a.from+"\n")
+		require.True(t, found, a.from)
+	}
+	file, err := script.Parse(beginning + a.run + "\n")
+	require.NoError(t, err)
+	result, err := script.Run(file)
+	require.NoError(t, err)
+	require.Empty(t, result.Differences)
 }
 
 // A lesson that reports a fault of the library names the version that runs it.
