@@ -59,6 +59,7 @@ func (n *node) maybeSnapshot() {
 	// A snapshot holds the members as of its own index. #lesson.snapshot-of-old-membership
 	_, err = n.disk.CreateSnapshot(n.applied, n.members, data)
 	must(err)
+	// This also syncs the commit index: raft panics at a restart if that is behind the snapshot.
 	n.env.sync()
 
 	// Discard only what a snapshot on disk covers. Stopping at the previous one lets a follower that is a little

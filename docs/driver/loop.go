@@ -21,6 +21,11 @@ func (n *node) run(ctx context.Context) {
 			// membership change that is still to be applied, even with synchronous writes.
 			// #lesson.change-after-snapshot
 			n.receive(data)
+			// Step the messages that are already waiting, too, so that they share one Ready and one sync. Later
+			// ones wait for the next turn, so a flood can't starve ticks and Readys.
+			for range len(n.inbox) {
+				n.receive(<-n.inbox)
+			}
 		case rd := <-n.raft.Ready():
 			n.handleReady(rd)
 		case <-ctx.Done():
@@ -39,8 +44,10 @@ func (n *node) handleReady(rd raft.Ready) {
 		// Save the whole HardState: the term, the vote and the commit index. #lesson.vote-not-on-disk
 		must(n.disk.SetHardState(rd.HardState))
 	}
-	// A crash must keep all three writes or none of them. #lesson.hard-state-first
-	n.env.sync()
+	if needsSync(rd) {
+		// A crash must keep all three writes or none of them. #lesson.hard-state-first
+		n.env.sync()
+	}
 
 	// 2. Send.
 	for _, m := range rd.Messages {
@@ -64,6 +71,10 @@ func (n *node) handleReady(rd raft.Ready) {
 	n.maybeSnapshot()
 	n.replyToChanges()
 }
+
+// needsSync is false for a heartbeat, and for a commit index alone, which the leader repeats after a crash. MustSync
+// covers the term, the vote and entries, but not a snapshot.
+func needsSync(rd raft.Ready) bool { return rd.MustSync || !raft.IsEmptySnap(rd.Snapshot) }
 
 // send never waits for the receiver: raft copes with lost messages.
 func (n *node) send(m *raftpb.Message) {
