@@ -15,7 +15,6 @@ type callHistory struct {
 	count         int        // number of operations
 	open          []openCall // the operations that have not ended, oldest first
 	clock         int64      // logical time of the last call or return, from 1
-	hasManual     bool       // true if the history contains a manual request
 	customMachine bool       // true if the state machines are not fsm.KV
 	answered      int        // number of answered operations
 	refused       int        // number of refused operations
@@ -150,6 +149,7 @@ func (c *Checker) latestOperations(limit int, wanted func(operationID) bool) []O
 // (see register).
 type keyOperation struct {
 	*operation
+	at      uint64      // the index in callHistory.operations
 	command fsm.Command // a read through ReadIndex counts as a get command
 	session sessionKey  // zero if the request has no session
 }
@@ -162,7 +162,7 @@ func (h *callHistory) groupByKey() [][]keyOperation {
 	var keys [][]keyOperation
 	keyIndex := map[string]int{}
 	for _, a := range h.keyOperations() {
-		if a.command.Verb == fsm.Get && a.outcome != core.Answered {
+		if a.isUnansweredRead() {
 			continue
 		}
 		at, known := keyIndex[a.command.Key]
@@ -176,18 +176,52 @@ func (h *callHistory) groupByKey() [][]keyOperation {
 	return keys
 }
 
+// isUnansweredRead reports whether the operation neither changes nor observes a value.
+func (a keyOperation) isUnansweredRead() bool {
+	return a.command.Verb == fsm.Get && a.outcome != core.Answered
+}
+
 // keyOperations returns the operations that the machine can parse and that were not refused.
 func (h *callHistory) keyOperations() []keyOperation {
 	list := make([]keyOperation, 0, h.count)
-	for i := range h.count {
-		if a, ok := h.operations.at(uint64(i)).parse(); ok && a.outcome != core.Refused {
+	for at := range uint64(h.count) {
+		if a, ok := h.parse(at); ok && a.outcome != core.Refused {
 			list = append(list, a)
 		}
 	}
-	if h.hasManual {
-		return mergeRetries(list)
+	return mergeRetries(list)
+}
+
+// indexByKey returns the indexes of the operations on each key, in ascending order.
+func (h *callHistory) indexByKey() map[string][]uint64 {
+	keys := map[string][]uint64{}
+	for at := range uint64(h.count) {
+		if a, ok := h.parse(at); ok {
+			keys[a.command.Key] = append(keys[a.command.Key], at)
+		}
+	}
+	return keys
+}
+
+// parseAll returns the operations with these indexes. The machine must be able to parse them.
+func (h *callHistory) parseAll(indexes []uint64) []keyOperation {
+	list := make([]keyOperation, len(indexes))
+	for i, at := range indexes {
+		list[i], _ = h.parse(at)
 	}
 	return list
+}
+
+// withoutRefused returns a copy of the list without the operations that were refused.
+func withoutRefused(list []keyOperation) []keyOperation {
+	return slices.DeleteFunc(slices.Clone(list), func(a keyOperation) bool { return a.outcome == core.Refused })
+}
+
+// parse returns the operation with an index, or false if the machine cannot parse it.
+func (h *callHistory) parse(at uint64) (keyOperation, bool) {
+	a, ok := h.operations.at(at).parse()
+	a.at = at
+	return a, ok
 }
 
 func (o *operation) parse() (keyOperation, bool) {

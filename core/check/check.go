@@ -19,7 +19,7 @@ type Checker struct {
 	newestConfig appliedConfig
 	sessions     map[string]*sessionRecord
 	history      callHistory
-	verdictCache verdictCache
+	judge        judge
 	answers      answerIndex
 	elections    electionTracker
 	breakCount   int          // how often deliberate driver bugs have taken effect
@@ -87,6 +87,7 @@ func (c *Checker) Clone() core.Observer {
 	}
 	c2.history.operations = c.history.operations.clone()
 	c2.history.open = slices.Clone(c.history.open)
+	c2.judge = c.judge.clone()
 	c2.answers = c.answers.clone()
 	c2.steps = c.steps.clone()
 	c2.elections.open = slices.Clone(c.elections.open)

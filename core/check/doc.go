@@ -14,7 +14,7 @@
 // Read property.go first (the guarantees), then check.go (the Checker). leader.go
 // is a good example of how guarantees are checked: it has Election Safety, Leader
 // Append-Only and Leader Completeness. linearizability.go looks for an order of the requests
-// that explains their answers.
+// that explains their answers; judge.go and window.go do that for the new answers alone.
 //
 //	checker := check.New()
 //	fx, err := cluster.Do(event)

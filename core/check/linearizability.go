@@ -35,30 +35,28 @@ const alternativesMax = 3
 // porcupine searches in a goroutine of its own. Linearizable waits for it, one key at a time, so
 // that nothing runs concurrently.
 func (c *Checker) Linearizable(stepsMax int) ([]Violation, error) {
-	var found []Violation
-	var undecided []error
-	for _, operations := range c.history.groupByKey() {
-		violation, err := c.history.checkKey(operations, stepsMax)
-		if violation != nil {
-			found = append(found, *violation)
-		}
-		undecided = append(undecided, err)
-	}
-	sort.SliceStable(found, func(i, j int) bool { return found[i].Event < found[j].Event })
-	return found, errors.Join(undecided...)
+	verdict := c.history.checkAll(stepsMax)
+	return verdict.Violations, verdict.Undecided
 }
 
-// checkKey checks the operations on one key for linearizability. It returns a violation if no order
-// explains them, and an ErrUndecided if the search needs more than stepsMax.
-func (h *callHistory) checkKey(operations []keyOperation, stepsMax int) (*Violation, error) {
-	ok, decided := newRegister(operations, h.clock, stepsMax).isLinearizable(operations, h.clock)
-	switch {
-	case !decided:
-		return nil, undecidedError(operations, stepsMax)
-	case !ok:
-		return new(firstViolation(operations, stepsMax)), nil
+// checkAll checks the whole history of each key.
+func (h *callHistory) checkAll(stepsMax int) Verdict {
+	keys := map[string]keyVerdict{}
+	for _, operations := range h.groupByKey() {
+		if ok, decided := newRegister(operations, h.clock, stepsMax).isLinearizable(operations, h.clock); !ok {
+			keys[operations[0].command.Key] = explainFailure(operations, decided, stepsMax)
+		}
 	}
-	return nil, nil
+	return summarise(keys)
+}
+
+// explainFailure returns the verdict for a key after the search for an order of its operations has failed: a violation
+// if the search has tried all orders, or else an ErrUndecided.
+func explainFailure(operations []keyOperation, decided bool, stepsMax int) keyVerdict {
+	if !decided {
+		return keyVerdict{undecided: undecidedError(operations, stepsMax), firstCall: operations[0].call}
+	}
+	return keyVerdict{violation: new(firstViolation(operations, stepsMax)), firstCall: operations[0].call}
 }
 
 // undecidedError returns the ErrUndecided for one key.

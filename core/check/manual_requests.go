@@ -38,7 +38,6 @@ func (c *Checker) recordManualRequest(o *operation) {
 		return
 	}
 	o.id = manualOperationID(n.Asked().ID)
-	c.history.hasManual = true
 	c.history.recordCall(o)
 }
 

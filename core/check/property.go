@@ -96,7 +96,7 @@ func (c *Checker) reportViolation(p Property, nodes []core.NodeID, reason say.Te
 // reportForeign implements hooks.Report.
 func (c *Checker) reportForeign(v Violation) {
 	if v.Property == Linearizability {
-		verdict := &c.verdictCache.verdict
+		verdict := &c.judge.verdict
 		verdict.Violations = append(slices.Clip(verdict.Violations), v)
 	} else if len(c.violations) < violationsMax {
 		c.violations = append(c.violations, v)

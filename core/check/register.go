@@ -39,6 +39,10 @@ type register struct {
 	lengthMax int      // length of the longest value that all writes together could make
 	exact     bool     // track values exactly, even those that appear in no answer
 
+	initial registerValue // the value before the first operation
+	// order is the order of the operations if isLinearizable has found one. nil stands for endMarker.
+	order []*keyOperation
+
 	stepsLeft int
 	// wildcard is an operation that may have any answer except those in excluded. If the
 	// search finds an order, wildcardAnswer is the operation's answer in that order. wildcard
@@ -70,7 +74,12 @@ type endMarker struct{}
 
 // newRegister returns the register for checking the operations against their answers up to a logical time.
 func newRegister(keyOps []keyOperation, until int64, stepsMax int) *register {
-	r := &register{stepsLeft: stepsMax}
+	return newRegisterFrom(registerValue{}, keyOps, until, stepsMax)
+}
+
+// newRegisterFrom is like newRegister for a key that has a value before the first of the operations.
+func newRegisterFrom(initial registerValue, keyOps []keyOperation, until int64, stepsMax int) *register {
+	r := &register{initial: initial, lengthMax: len(initial.text), stepsLeft: stepsMax}
 	for i := range keyOps {
 		a := &keyOps[i]
 		r.appended = r.appended || a.command.Verb == fsm.Append
@@ -106,12 +115,31 @@ func (a *keyOperation) answeredBy(until int64) bool {
 // the search ran out of steps.
 func (r *register) isLinearizable(keyOps []keyOperation, until int64) (ok, decided bool) {
 	ok = porcupine.CheckOperations(porcupine.Model{
-		Init: func() any { return registerValue{} },
-		Step: r.step,
+		Init: func() any { return searchState{value: r.initial} },
+		Step: r.extendOrder,
 		// Without a hash, porcupine's cache does a linear search through all states for the same set of operations.
-		Hash: func(state any) uint64 { return state.(registerValue).hash() },
+		Hash: func(state any) uint64 { return state.(searchState).value.hash() },
 	}, r.operations(keyOps, until))
 	return ok, ok || r.stepsLeft > 0
+}
+
+// searchState is the value of a register after the first operations of an order.
+type searchState struct {
+	value registerValue
+	done  int // the number of those operations
+}
+
+// extendOrder is like step, but also records the order. porcupine searches depth first, so the latest
+// operation that was accepted at each position belongs to the order that it is trying.
+func (r *register) extendOrder(state, input, output any) (bool, any) {
+	s := state.(searchState)
+	ok, next := r.countStep(s.value, input, output)
+	if !ok {
+		return false, state
+	}
+	a, _ := input.(*keyOperation)
+	r.order = append(r.order[:s.done], a)
+	return true, searchState{next, s.done + 1}
 }
 
 // operations returns the history up to a logical time in porcupine's form, without the
@@ -151,15 +179,20 @@ func (r *register) mayExplainAnswer(c fsm.Command) bool {
 	return true
 }
 
-// step is porcupine.Model.Step. When no steps are left, it rejects everything, which ends the
-// search without a decision.
+// step is porcupine.Model.Step.
 func (r *register) step(state, input, output any) (bool, any) {
+	return r.countStep(state.(registerValue), input, output)
+}
+
+// countStep is like tryStep while steps are left. Then it rejects everything, which ends the
+// search without a decision.
+func (r *register) countStep(v registerValue, input, output any) (bool, registerValue) {
 	if r.stepsLeft == 0 {
-		return false, state
+		return false, v
 	}
-	ok, next := r.tryStep(state.(registerValue), input, output)
+	ok, next := r.tryStep(v, input, output)
 	if !ok {
-		return false, state
+		return false, v
 	}
 	r.stepsLeft--
 	return true, next

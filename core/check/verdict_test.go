@@ -2,6 +2,7 @@ package check_test
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -82,4 +83,57 @@ func TestJudgeListsViolationsInTheOrderOfTheirEvents(t *testing.T) {
 		events = append(events, v.Event)
 	}
 	require.Equal(t, []int{4, 5}, events)
+}
+
+func TestJudgeDecidesAHistoryThatGrowsBeyondItsSteps(t *testing.T) {
+	t.Parallel()
+	checker, cluster := check.New(), coretest.New(t, core.Defaults()).C
+	const batch = 1000
+	for from := 1; from <= check.StepsAsked+batch; from += batch {
+		answers(t, checker, cluster, from, from+batch, "set x 5", ok)
+		require.Zero(t, checker.Judge())
+	}
+}
+
+// In each history, many reads come between the first requests and the last news of them.
+func TestJudgeRecallsOldRequests(t *testing.T) {
+	t.Parallel()
+	type effects = []core.Effect
+	seen := effects{sends(1, 1, "append x 1"), reads(2, 1, "x"), ends(2, 1, is("1"))}
+	doubted := effects{sends(1, 1, "@u/1 append x 1"), ends(1, 1, inDoubt)}
+	answered := effects{sends(1, 1, "@u/1 append x 1"), ends(1, 1, ok)}
+	retry := effects{sends(1, 2, "@u/1 append x 1"), ends(1, 2, ok)}
+	slowRead := append(effects{reads(2, 2, "x")}, answered...)
+	reading := func(value string) effects { return effects{reads(2, 2, "x"), ends(2, 2, is(value))} }
+	for name, row := range map[string]struct {
+		first      effects
+		between    core.Result
+		last       effects
+		violations int
+	}{
+		"a seen write is answered":   {seen, is("1"), append(effects{ends(1, 1, ok)}, reading("1")...), 0},
+		"a seen write is refused":    {seen, is("1"), effects{ends(1, 1, refused)}, 1},
+		"a seen write fails":         {seen, is("1"), effects{ends(1, 1, failed)}, 1},
+		"a write in doubt shows":     {doubted, absent, reading("1"), 0},
+		"a write is lost":            {answered, is("1"), effects{reads(2, 2, "x"), ends(2, 2, absent)}, 1},
+		"a retry has no effect":      {answered, is("1"), slices.Concat(retry, reading("1")), 0},
+		"a retry takes effect again": {answered, is("1"), slices.Concat(retry, reading("11")), 1},
+		"an old read returns":        {slowRead, is("1"), effects{ends(2, 2, absent)}, 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			checker, cluster := observed(t, told(row.first...)...), coretest.New(t, core.Defaults()).C
+			for i := range 50 {
+				answers(t, checker, cluster, 100+i, 101+i, "get x", row.between)
+				require.Zero(t, checker.Judge())
+			}
+			for _, fx := range row.last {
+				checker.Observe(cluster, core.Tick{}, core.Effects{fx})
+				checker.Judge()
+			}
+			want, err := checker.Linearizable(check.StepsAsked)
+			require.NoError(t, err)
+			require.Len(t, want, row.violations)
+			require.Equal(t, check.Verdict{Violations: want}, checker.Judge())
+		})
+	}
 }

@@ -123,3 +123,17 @@ func TestRunUntilJudgesTheLastAnswerOfALongRun(t *testing.T) {
 	outcomes := outcomesOf(t, restarted(strings.Repeat("read 1 y\nprocess-ready 1\n", 1000)+"propose 1 set x 1")+"run until not safe within 100ms\n")
 	require.NoError(t, outcomes[len(outcomes)-1].Err)
 }
+
+// A script may state that a check was undecided which now comes to an end, but not another reason for it.
+func TestAScriptMayStateThatADecidedCheckWasUndecided(t *testing.T) {
+	t.Parallel()
+	const stated = "expect safe\n----\nundecided: linearizability not decided: key \"x\": 20001 operations\n"
+	for appends, differs := range map[int]bool{0: false, 20: true} {
+		var requests []string
+		for i := range appends {
+			requests = append(requests, "propose 1 append x "+string(rune('a'+i)))
+		}
+		outcomes := outcomesOf(t, restarted(requests...)+"process-ready 1\nprocess-apply-thread 1\n"+stated)
+		require.Equal(t, differs, outcomes[len(outcomes)-1].Differs, appends)
+	}
+}

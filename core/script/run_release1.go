@@ -8,7 +8,24 @@ import "strings"
 // outputMatches reports whether an expected output matches the actual one, either as it is, escaped, or in
 // the wording of release 1. same is the comparison function.
 func outputMatches(stated, output string, same func(stated, output string) bool) bool {
+	if !strings.Contains(output, undecidedPrefix) {
+		stated = withoutUndecided(stated) // The check has come to an end, and the output says the rest.
+	}
 	return same(stated, output) || same(stated, Escaped(output)) || same(stated, toRelease1Wording(output))
+}
+
+// undecidedPrefix begins the line about a linearizability check that was abandoned.
+const undecidedPrefix = "undecided: "
+
+// withoutUndecided returns an output without the lines about abandoned checks.
+func withoutUndecided(output string) string {
+	var kept strings.Builder
+	for line := range strings.Lines(output) {
+		if !strings.HasPrefix(line, undecidedPrefix) {
+			kept.WriteString(line)
+		}
+	}
+	return kept.String()
 }
 
 // rewordings pairs each current wording with that of release 1.

@@ -38,6 +38,22 @@ var conditionScripts = []conditionScript{
 		}
 		return "propose 1 set x 5\nrun until every.log = every.log and every.commit = every.last\n"
 	}},
+	{`"expect safe" after each write`, func(n int) string {
+		return fmt.Sprintf("propose 1 set x %d\nstabilize\nexpect safe\n", n)
+	}},
+	{`"expect safe" after each write, with a new key each time`, func(n int) string {
+		return fmt.Sprintf("propose 1 set k%d 5\nstabilize\nexpect safe\n", n)
+	}},
+	{`"expect safe" after each write and after a read of it`, func(n int) string {
+		return fmt.Sprintf("propose 1 set x %d\nstabilize\nexpect safe\nread 2 x\nstabilize\nexpect safe\n", n)
+	}},
+	{`"expect safe" after each write, while an earlier write never returns`, func(n int) string {
+		commands := fmt.Sprintf("propose 1 set x %d\nstabilize 1 2\ndeliver-msgs 3\nexpect safe\n", n)
+		if n == 1 {
+			return "stabilize\npartition 1,2 | 3\npropose 3 set x lost\n" + commands
+		}
+		return commands
+	}},
 }
 
 // MeasureConditions measures each script with short and long logs alternately, so that other load affects both equally.

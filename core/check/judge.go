@@ -1,0 +1,203 @@
+package check
+
+import (
+	"errors"
+	"maps"
+	"slices"
+	"sort"
+
+	"glassraft/core"
+)
+
+// judge holds what Judge has found so far, so that the next call has to look only at what is new.
+type judge struct {
+	verdict Verdict
+
+	// These describe the callHistory at the time of the verdict.
+	count, answered, refused int
+	open                     []openCall
+
+	// windows has a key only while its window is up to date, and an order explains it. Any other key that has
+	// operations is in searchAll.
+	windows   map[string]window
+	searchAll map[string]keyVerdict
+	sequences map[string]uint64 // the highest sequence number of each client
+	// reusesSession is true once two different commands had the same client and sequence number. Either may then
+	// put the other in doubt (see mergeRetries), so keys can't be judged one by one.
+	reusesSession bool
+}
+
+// keyVerdict is the result of the linearizability check for one key. It is zero if there is nothing to report.
+type keyVerdict struct {
+	violation *Violation
+	undecided error
+	firstCall int64 // of the operations that were checked; a verdict lists keys in this order
+}
+
+// keyNews is what has happened to a key since the last verdict.
+type keyNews struct {
+	called            []uint64 // the new operations, as ascending indexes in callHistory.operations
+	answered, refused bool
+	firstAnswered     int64 // the earliest call of the operations that were answered
+}
+
+func (j judge) clone() judge {
+	j.windows, j.searchAll, j.sequences = maps.Clone(j.windows), maps.Clone(j.searchAll), maps.Clone(j.sequences)
+	return j
+}
+
+// update brings the verdict up to date with the history.
+func (j *judge) update(h *callHistory) {
+	if j.windows == nil {
+		j.windows, j.searchAll, j.sequences = map[string]window{}, map[string]keyVerdict{}, map[string]uint64{}
+	}
+	news := j.collectNews(h)
+	j.count, j.answered, j.refused, j.open = h.count, h.answered, h.refused, slices.Clone(h.open)
+	if j.reusesSession {
+		j.verdict = h.checkAll(StepsAsked)
+		return
+	}
+	var all map[string][]uint64 // the operations of each key; nil until a key needs them
+	for key, n := range news {
+		if j.judgeNews(h, key, n) {
+			continue
+		}
+		if all == nil {
+			all = h.indexByKey()
+		}
+		j.judgeWindow(h, key, window{recent: all[key]})
+	}
+	j.verdict = summarise(j.searchAll)
+}
+
+// collectNews returns what has happened to each key since the last verdict.
+func (j *judge) collectNews(h *callHistory) map[string]*keyNews {
+	news := map[string]*keyNews{}
+	for _, call := range j.open {
+		a, ok := h.parse(call.at)
+		if !ok || a.outcome != core.Answered && a.outcome != core.Refused {
+			continue
+		}
+		newsOf(news, a).recordOutcome(a)
+		if !j.windows[a.command.Key].contains(a.at) {
+			j.dropWindow(a.command.Key)
+		}
+	}
+	for at := j.count; at < h.count; at++ {
+		a, ok := h.parse(uint64(at))
+		if !ok {
+			continue
+		}
+		n := newsOf(news, a)
+		j.checkRetry(h, a)
+		n.called = append(n.called, a.at)
+		n.recordOutcome(a)
+	}
+	return news
+}
+
+func newsOf(news map[string]*keyNews, a keyOperation) *keyNews {
+	if news[a.command.Key] == nil {
+		news[a.command.Key] = &keyNews{}
+	}
+	return news[a.command.Key]
+}
+
+func (n *keyNews) recordOutcome(a keyOperation) {
+	if a.outcome == core.Answered && !n.answered {
+		n.answered, n.firstAnswered = true, a.call
+	}
+	n.refused = n.refused || a.outcome == core.Refused
+}
+
+// checkRetry drops a key's window if a new operation repeats a request that has left it.
+func (j *judge) checkRetry(h *callHistory, a keyOperation) {
+	if a.session == (sessionKey{}) || j.reusesSession {
+		return
+	}
+	if a.session.sequence > j.sequences[a.session.client] {
+		j.sequences[a.session.client] = a.session.sequence
+		return
+	}
+	for at := a.at; at > 0; at-- {
+		earlier, _ := h.parse(at - 1)
+		if earlier.session != a.session {
+			continue
+		}
+		j.reusesSession = earlier.command != a.command
+		if earlier.at < uint64(j.count) && !j.windows[a.command.Key].contains(earlier.at) {
+			j.dropWindow(a.command.Key)
+		}
+		return
+	}
+}
+
+// dropWindow makes the next check of a key search its whole history.
+func (j *judge) dropWindow(key string) {
+	if _, has := j.windows[key]; has {
+		delete(j.windows, key)
+		j.searchAll[key] = keyVerdict{}
+	}
+}
+
+// judgeNews reports whether the news of a key could be judged without its whole history.
+func (j *judge) judgeNews(h *callHistory, key string, n *keyNews) bool {
+	// Only an answer or a refusal can change a verdict. A refusal proves that an operation had no effect, which may
+	// contradict an earlier answer.
+	mayChange := n.answered || n.refused
+	found, hasNoWindow := j.searchAll[key]
+	switch {
+	case found.violation != nil && !n.refused: // later answers don't change the first wrong one
+		if n.answered {
+			found.firstCall = min(found.firstCall, n.firstAnswered)
+			j.searchAll[key] = found
+		}
+		return true
+	case hasNoWindow:
+		return !mayChange
+	}
+	w := j.windows[key]
+	w.recent = slices.Concat(w.recent, n.called)
+	if !mayChange {
+		j.windows[key] = w
+		return true
+	}
+	return j.judgeWindow(h, key, w)
+}
+
+// judgeWindow searches a key's window and records the result. It returns false if it takes the whole history to tell.
+func (j *judge) judgeWindow(h *callHistory, key string, w window) bool {
+	rest, ok, decided := w.search(h)
+	if ok {
+		j.windows[key] = rest
+		delete(j.searchAll, key)
+		return true
+	}
+	if w.partial {
+		return false
+	}
+	operations := mergeRetries(withoutRefused(h.parseAll(w.recent)))
+	delete(j.windows, key)
+	j.searchAll[key] = explainFailure(slices.DeleteFunc(operations, keyOperation.isUnansweredRead), decided, StepsAsked)
+	return true
+}
+
+// summarise returns the verdict for all keys.
+func summarise(keys map[string]keyVerdict) Verdict {
+	var list []keyVerdict
+	for _, found := range keys {
+		list = append(list, found)
+	}
+	// Package slices would enlarge the WebAssembly binary.
+	sort.SliceStable(list, func(i, j int) bool { return list[i].firstCall < list[j].firstCall })
+	var violations []Violation
+	var undecided []error
+	for _, found := range list {
+		if found.violation != nil {
+			violations = append(violations, *found.violation)
+		}
+		undecided = append(undecided, found.undecided)
+	}
+	sort.SliceStable(violations, func(i, j int) bool { return violations[i].Event < violations[j].Event })
+	return Verdict{Violations: violations, Undecided: errors.Join(undecided...)}
+}
