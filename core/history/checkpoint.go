@@ -4,6 +4,7 @@ import (
 	"maps"
 
 	"glassraft/core"
+	"glassraft/core/internal/votes"
 	"glassraft/core/story"
 )
 
@@ -21,11 +22,12 @@ const (
 	checkpointsMax = 40
 )
 
-// checkpoint is an immutable copy of a cluster, its observer and its narrator.
+// checkpoint is an immutable copy of a cluster and of everything that follows its events.
 type checkpoint struct {
-	cluster  *core.Cluster
-	observer core.Observer
-	narrator *story.Narrator
+	cluster   *core.Cluster
+	observer  core.Observer
+	narrator  *story.Narrator
+	elections votes.Tracker
 }
 
 // restore moves to a position that has a checkpoint, to Start, or to the current position.
@@ -38,7 +40,7 @@ func (h *History) restore(id EventID) error {
 		return h.reset()
 	}
 	kept = kept.copy()
-	h.cluster, h.observer, h.narrator = kept.cluster, kept.observer, kept.narrator
+	h.cluster, h.observer, h.narrator, h.elections = kept.cluster, kept.observer, kept.narrator, kept.elections
 	h.at, h.effects = id, nil
 	return nil
 }
@@ -48,7 +50,7 @@ func (c checkpoint) copy() checkpoint {
 	if err != nil {
 		panic("invariant: the pinned library can be copied: " + err.Error())
 	}
-	copied := checkpoint{cluster: cluster, narrator: c.narrator.Clone()}
+	copied := checkpoint{cluster: cluster, narrator: c.narrator.Clone(), elections: c.elections}
 	if c.observer != nil {
 		copied.observer = c.observer.Clone()
 	}
@@ -63,7 +65,7 @@ func (h *History) checkpointIfDue() {
 	if _, kept := h.checkpoints[h.at]; kept {
 		return
 	}
-	h.checkpoints[h.at] = checkpoint{h.cluster, h.observer, h.narrator}.copy()
+	h.checkpoints[h.at] = checkpoint{h.cluster, h.observer, h.narrator, h.elections}.copy()
 	if len(h.checkpoints) > checkpointsMax {
 		line := h.Line()
 		maps.DeleteFunc(h.checkpoints, func(id EventID, _ checkpoint) bool { return !h.isOnBranch(line, id) })

@@ -3,10 +3,10 @@ package history
 import (
 	"errors"
 	"maps"
-	"slices"
 
 	"glassraft/core"
 	"glassraft/core/check"
+	"glassraft/core/internal/votes"
 	"glassraft/core/say"
 	"glassraft/core/story"
 	"glassraft/fsm"
@@ -35,12 +35,8 @@ type History struct {
 
 	tree  []treeNode // indexed by EventID; tree[0] is Start
 	marks markPages
-	// elections lists, by term, the events at which a node started to campaign or
-	// to lead, oldest first.
-	elections  map[core.Term][]EventID
-	splitVotes []splitVote // the split votes on all branches
-	at         EventID
-	line       []EventID // caches Line; nil if it must be recomputed
+	at    EventID
+	line  []EventID // caches Line; nil if it must be recomputed
 	// checkpoints maps positions to the copies that were made there. Invariant: there is
 	// none at Start, and the depth of each is a multiple of stride.
 	checkpoints map[EventID]checkpoint
@@ -50,12 +46,14 @@ type History struct {
 	tryDepth int          // the number of nested calls of Try in progress
 	undoLog  []undoRecord // the changes to treeNode.next during calls of Try, oldest first
 
-	// Invariant: cluster, observer and narrator are the result of replaying the
+	// Invariant: cluster, observer, narrator and elections are the result of replaying the
 	// events from Start to at on new ones.
-	cluster  *core.Cluster
-	observer core.Observer
-	narrator *story.Narrator
-	effects  core.Effects // the effects of the current event
+	cluster   *core.Cluster
+	observer  core.Observer
+	narrator  *story.Narrator
+	elections votes.Tracker
+	effects   core.Effects // the effects of the current event
+	split     votes.Split  // the split vote that the latest step completed
 }
 
 // treeNode is one event and its links in the tree.
@@ -79,7 +77,7 @@ func New(config core.Config, newObserver func() core.Observer) (*History, error)
 
 // NewOf is like New, but for a custom state machine, as with core.NewClusterOf.
 func NewOf(config core.Config, machine func() fsm.StateMachine, newObserver func() core.Observer) (*History, error) {
-	h := &History{config: config, machine: machine, newObserver: newObserver, tree: make([]treeNode, 1), stride: strideMin, checkpoints: map[EventID]checkpoint{}, elections: map[core.Term][]EventID{}}
+	h := &History{config: config, machine: machine, newObserver: newObserver, tree: make([]treeNode, 1), stride: strideMin, checkpoints: map[EventID]checkpoint{}}
 	if err := h.reset(); err != nil {
 		return nil, err
 	}
@@ -194,11 +192,10 @@ func (h *History) Do(e core.Event) (core.Effects, error) {
 			silent:      core.Silent(e, h.effects),
 		})
 		mark := newMark(h.Mark(h.at).Commit, e, message, h.effects, h.cluster)
-		h.detectSplitVote(id, &mark)
-		h.marks.set(id, mark)
-		if mark.isElectionStep() {
-			h.elections[mark.Term] = append(h.elections[mark.Term], id)
+		if h.split.Last != 0 {
+			mark.addMilestone(h.split.Last, VotesSplit)
 		}
+		h.marks.set(id, mark)
 	}
 	h.setNext(h.at, id)
 	h.at = id
@@ -213,6 +210,7 @@ func (h *History) step(e core.Event) error {
 		return err
 	}
 	h.effects = fx
+	h.split = h.elections.Observe(h.cluster, fx)
 	h.work++
 	if t, isTick := e.(core.Tick); isTick {
 		h.work += t.Count
@@ -311,12 +309,7 @@ func (h *History) restoreTree(size, undoLength int) {
 	for id := len(h.tree) - 1; id >= size; id-- {
 		parent := &h.tree[h.tree[id].parent]
 		parent.children = parent.children[:len(parent.children)-1]
-		if mark := h.marks.at(EventID(id)); mark.isElectionStep() {
-			list := h.elections[mark.Term]
-			h.elections[mark.Term] = list[:len(list)-1]
-		}
 	}
-	h.splitVotes = slices.DeleteFunc(h.splitVotes, func(s splitVote) bool { return int(s.event) >= size })
 	clear(h.tree[size:])
 	h.tree = h.tree[:size]
 	maps.DeleteFunc(h.checkpoints, func(id EventID, _ checkpoint) bool { return int(id) >= size })

@@ -68,7 +68,7 @@ const (
 	DiskRestored   // the node's disk was replaced with a backup
 	RequestDone    // a request was answered, refused or left in doubt
 	// VotesSplit: a split vote. The node was the last candidate of its previous term and
-	// gave up. Other nodes had campaigned in that term, too, and none won.
+	// gave up. Others had been candidates at the same time, and a majority had voted for them, but none won.
 	VotesSplit
 	// ElectionLost: the node was a candidate before the event, and its campaign ended without a
 	// win. Another node may have won that term.

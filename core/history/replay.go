@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"glassraft/core"
+	"glassraft/core/internal/votes"
 	"glassraft/core/say"
 	"glassraft/core/story"
 )
@@ -15,7 +16,7 @@ func (h *History) reset() error {
 		return err
 	}
 	h.cluster, h.at, h.effects, h.observer = c, Start, nil, nil
-	h.narrator = new(story.Narrator)
+	h.narrator, h.elections = new(story.Narrator), votes.Tracker{}
 	if h.newObserver != nil {
 		h.observer = h.newObserver()
 	}

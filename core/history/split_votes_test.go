@@ -66,6 +66,37 @@ campaign 1
 campaign 2
 heal
 run for 60ms`, nil},
+		{"one campaign is over before the other begins", `add-nodes 3 voters=(1,2,3)
+partition 1 | 2 | 3
+campaign 1
+campaign 1
+campaign 2
+campaign 2`, nil},
+		{"the candidates have too few votes even together", `add-nodes 4 voters=(1,2,3,4)
+crash 3
+crash 4
+campaign 1
+campaign 2
+run for 1s`, nil},
+		{"a crash gives a candidate its vote back", `add-nodes 2 voters=(1,2)
+campaign 1
+campaign 2
+crash 2
+campaign 1`, nil},
+		{"the new voters of a joint configuration could still vote, but the old ones can't", `add-nodes 5 voters=(1,2)
+campaign 1
+stabilize
+propose-conf-change 1 v3 v4 v5 transition=explicit
+stabilize
+crash 1
+restart 1
+stabilize
+campaign 1
+campaign 2
+process-ready 1
+deliver-msgs 3
+campaign 1
+campaign 2`, []string{"S2 in 2"}},
 		{"a single node", `add-nodes 1 voters=(1)
 campaign 1
 run for 1s`, nil},

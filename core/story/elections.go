@@ -12,10 +12,11 @@ import (
 // electionState tracks campaigns and leaders.
 type electionState struct {
 	nodes    [core.NodesMax + 1]contender
-	ballots  [ballotsMax]ballot // the latest terms, at their number modulo ballotsMax
-	leader   core.NodeID        // the node that won last; 0 before the first leader
-	wins     int                // the number of elections won since the last action or request
-	handOver core.MsgID         // the latest MsgTimeoutNow
+	votes    votes.Tracker
+	split    votes.Split // the split vote that the current event completes
+	leader   core.NodeID // the node that won last; 0 before the first leader
+	wins     int         // the number of elections won since the last action or request
+	handOver core.MsgID  // the latest MsgTimeoutNow
 }
 
 // contender is what the story knows about a node's role.
@@ -44,29 +45,9 @@ const (
 	shortLog // like oldLog, if voters lack core.RuleLastTermFirst
 )
 
-// ballot is the election of one term.
-type ballot struct {
-	term       core.Term
-	candidates nodeSet
-	winner     core.NodeID
-	split      bool
-}
-
-const (
-	ballotsMax = 16
-	// winsMax is the number of elections in a row that are turning points. If leaders keep changing although nobody does
-	// anything, the later ones are repetitions.
-	winsMax = 3
-)
-
-// ballot returns the election of a term. It forgets that of another term if it needs the room.
-func (s *electionState) ballot(term core.Term) *ballot {
-	b := &s.ballots[term%ballotsMax]
-	if b.term != term {
-		*b = ballot{term: term}
-	}
-	return b
-}
+// winsMax is the number of elections in a row that are turning points. If leaders keep changing although nobody does
+// anything, the later ones are repetitions.
+const winsMax = 3
 
 func (n *Narrator) onStateChanged(fx core.StateChanged) {
 	if fx.Before.Role == fx.After.Role && fx.Before.Term == fx.After.Term {
@@ -95,11 +76,7 @@ func (n *Narrator) onStateChanged(fx core.StateChanged) {
 	switch after.Role {
 	case core.Leader:
 		n.tellElectionWon(id)
-	case core.Candidate:
-		b := n.elections.ballot(after.Term)
-		b.candidates = b.candidates.with(id)
-		n.beginCampaign(id)
-	case core.PreCandidate:
+	case core.Candidate, core.PreCandidate:
 		n.beginCampaign(id)
 	}
 }
@@ -239,7 +216,7 @@ func (n *Narrator) tellElectionWon(id core.NodeID) {
 		}
 		n.retell(f, item)
 	}
-	c.span, c.toldLoss, s.leader, s.ballot(c.term).winner = n.story.leaders.len(), noObstacle, id, id
+	c.span, c.toldLoss, s.leader = n.story.leaders.len(), noObstacle, id
 	n.story.leaders = n.beginSpan(n.story.leaders, Span{Node: id, Term: c.term})
 }
 
@@ -284,28 +261,24 @@ func (n *Narrator) whySteppedDown(id core.NodeID, term core.Term, after core.Sta
 func (n *Narrator) tellElectionLost(id core.NodeID) {
 	s := &n.elections
 	c := &s.nodes[id]
-	b := s.ballot(c.term)
-	contested := b.candidates.len() > 1
-	isOpen := func(term core.Term) bool { return term == c.term && contested && b.winner == 0 && !b.split }
-	switch last, _ := votes.DetectSplit(n.cluster, n.effects, isOpen); {
+	switch winner := s.votes.Winner(c.term); {
 	case c.obstacle != noObstacle:
 		n.tellCampaignFailed(id, "election")
-	case last != 0:
-		b.split = true
+	case s.split.Last == id:
 		f := n.repeat(foldKey{subject: "split"}, 0)
-		f.nodes |= b.candidates
+		f.nodes |= setOf(s.split.Rivals)
 		// Translators: follows "The votes were split".
 		item := Item{Text: say.Fill("The votes of term {term} were split", c.term), Term: c.term, Cause: say.Fill("between {candidates}", f.nodes)}
 		if f.count > 1 {
 			item.Text, item.Term = say.Fill("The votes were split {count} times", f.count), 0
 		}
 		n.retell(f, item)
-	case b.winner != 0 && s.wins <= winsMax:
+	case winner != 0 && s.wins <= winsMax:
 		f := n.repeat(foldKey{subject: "beaten", detail: fmt.Sprint(c.term)}, id)
 		// Translators: "it" is the election.
 		// Translators: to lose the election of that term.
-		n.retell(f, Item{Text: say.Fill("{nodes} lost term {term}", f.nodes, c.term), Term: c.term, Cause: say.Fill("{winner} won it", b.winner)})
-	case !contested: // otherwise another candidate may still win, or the last one reports the split
+		n.retell(f, Item{Text: say.Fill("{nodes} lost term {term}", f.nodes, c.term), Term: c.term, Cause: say.Fill("{winner} won it", winner)})
+	case !votes.HasCandidate(n.cluster, c.term): // otherwise that candidate may still win, or it reports the split
 		n.tellCampaignFailed(id, "election")
 	}
 }

@@ -49,6 +49,7 @@ func (n *Narrator) Clone() *Narrator {
 // includes the violations that checker finds, which must have observed the event already. checker may be nil.
 func (n *Narrator) Observe(c *core.Cluster, e core.Event, effects core.Effects, checker *check.Checker) {
 	n.cluster, n.event, n.effects = c, e, effects
+	n.elections.split = n.elections.votes.Observe(c, effects)
 	acted := n.tellAction()
 	n.followNewRequest()
 	for _, fx := range effects {

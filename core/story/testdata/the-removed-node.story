@@ -19,6 +19,7 @@
   2456 ms  S4 lost 35 elections                 its log was not up to date
   2653 ms  Leaders stepped down 17 more times   they heard of later terms from S4
   2876 ms  S1, S2 and S3 won 17 more elections  the last: S2 won term 46
+  8228 ms  S2 and S3 lost 3 elections
  11255 ms  S4 crashed
  11315 ms  x = 1 is done                        S1 forwarded it to S2; it is on 3 of 3
  13255 ms  S1, S2 and S3 crashed
