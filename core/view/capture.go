@@ -168,6 +168,7 @@ func captureNode(n *core.Node, previous *Node, inPlace bool) Node {
 		Name:           n.ID().String(),
 		DiskHangs:      n.DiskHangs(),
 		LeaseReads:     options.LeaseReads,
+		checkQuorum:    options.CheckQuorum,
 		Async:          options.AsyncStorageWrites,
 		DurableMachine: options.DurableMachine,
 		Log:            captureLog(n, &previous.Log, inPlace),

@@ -99,8 +99,9 @@ type Node struct {
 	// applies, each in order.
 	Pending []Operation `json:"pending,omitempty"`
 
-	confirmedReads   int // the result of core.Node.ConfirmedReads
-	unconfirmedReads int // the result of core.Node.UnconfirmedReads
+	confirmedReads   int  // the result of core.Node.ConfirmedReads
+	unconfirmedReads int  // the result of core.Node.UnconfirmedReads
+	checkQuorum      bool // the value of core.Options.CheckQuorum
 
 	version *fsm.Version // changes whenever Values or Sessions change; nil if the machine is not an fsm.KV, or the node is down
 }
@@ -309,6 +310,7 @@ type Message struct {
 	description string         // replaces Label in Description, if it is not empty
 	identity    *core.Identity // identifies the core.Message, so that the next frame can reuse this value
 	requestID   string         // the Request.ID that a MsgReadIndexResp answers
+	handOver    bool           // true for the vote request of a candidate that a leader has ordered to campaign
 }
 
 // Link describes the connection from one node to another, in that direction only.

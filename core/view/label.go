@@ -135,6 +135,8 @@ func captureMessage(m *core.Message) Message {
 		v.description = messageLabel(r, true)
 	}
 	switch r.GetType() {
+	case raftpb.MsgVote:
+		v.handOver = string(r.GetContext()) == "CampaignTransfer" // raft.campaignTransfer
 	case raftpb.MsgTransferLeader:
 		// The library sets From to the transferee.
 		v.Transferee = core.NodeID(r.GetFrom())
