@@ -11,12 +11,11 @@ import (
 
 // electionState tracks campaigns and leaders.
 type electionState struct {
-	nodes    [core.NodesMax + 1]contender
-	votes    votes.Tracker
-	split    votes.Split // the split vote that the current event completes
-	leader   core.NodeID // the node that won last; 0 before the first leader
-	wins     int         // the number of elections won since the last action or request
-	handOver core.MsgID  // the latest MsgTimeoutNow
+	nodes  [core.NodesMax + 1]contender
+	votes  votes.Tracker
+	split  votes.Split // the split vote that the current event completes
+	leader core.NodeID // the node that won last; 0 before the first leader
+	wins   int         // the number of elections won since the last action or request
 }
 
 // contender is what the story knows about a node's role.
@@ -25,6 +24,8 @@ type contender struct {
 	role core.Role
 	term core.Term
 	span int // for a leader: the index of its span
+	// voteless reports that the story has told that this leader is no voter.
+	voteless bool
 
 	// These describe a campaign, as things stood when it began.
 	began    int // the event
@@ -56,6 +57,7 @@ func (n *Narrator) onStateChanged(fx core.StateChanged) {
 	id, after := fx.Node, fx.After
 	c := &n.elections.nodes[id]
 	n.recheck = true
+	orderedBy := n.senderOfOrder(fx)
 	switch {
 	case c.role == core.Leader:
 		n.story.leaders = n.endSpan(n.story.leaders, c.span)
@@ -66,10 +68,11 @@ func (n *Narrator) onStateChanged(fx core.StateChanged) {
 		n.tellCampaignFailed(id, "pre-vote")
 	}
 	// A campaign keeps its motive through the pre-vote. Each timeout has a motive of its own.
-	if c.role == core.Follower || c.role == core.Leader || n.event.Kind() == core.KindCampaign || n.had(core.KindTimerFired) {
+	isPrompted := n.event.Kind() == core.KindCampaign || n.had(core.KindTimerFired) || orderedBy != 0
+	if c.role == core.Follower || c.role == core.Leader || isPrompted {
 		c.motive = ""
 		if after.Role != core.Follower {
-			c.motive = n.whyCampaigning(id)
+			c.motive = n.whyCampaigning(id, orderedBy)
 		}
 	}
 	c.role, c.term = after.Role, after.Term
@@ -77,16 +80,17 @@ func (n *Narrator) onStateChanged(fx core.StateChanged) {
 	case core.Leader:
 		n.tellElectionWon(id)
 	case core.Candidate, core.PreCandidate:
-		n.beginCampaign(id)
+		n.tellLateOrder(id, orderedBy)
+		n.beginCampaign(id, orderedBy != 0)
 	}
 }
 
 // onTimerFired notices a pre-candidate that starts again, which doesn't change its state.
 func (n *Narrator) onTimerFired(fx core.TimerFired) {
-	if fx.Election && n.elections.nodes[fx.Node].role == core.PreCandidate && n.elections.nodes[fx.Node].began < n.cluster.Events() {
+	if fx.Election && n.elections.nodes[fx.Node].role == core.PreCandidate {
 		n.tellCampaignFailed(fx.Node, "pre-vote")
-		n.elections.nodes[fx.Node].motive = n.whyCampaigning(fx.Node)
-		n.beginCampaign(fx.Node)
+		n.elections.nodes[fx.Node].motive = n.whyCampaigning(fx.Node, 0)
+		n.beginCampaign(fx.Node, false)
 	}
 }
 
@@ -98,7 +102,7 @@ func (n *Narrator) onNodeDown(id core.NodeID) {
 }
 
 // beginCampaign records what stands in the way of a campaign.
-func (n *Narrator) beginCampaign(id core.NodeID) {
+func (n *Narrator) beginCampaign(id core.NodeID, isHandOver bool) {
 	c, node := &n.elections.nodes[id], n.node(id)
 	c.began, c.obstacle, c.share = n.cluster.Events(), noObstacle, ""
 	if !node.Up() {
@@ -122,7 +126,7 @@ func (n *Narrator) beginCampaign(id core.NodeID) {
 		}
 	}
 	switch {
-	case !r.elects(node, r.able&^loyal) && !n.isHandOver():
+	case !r.elects(node, r.able&^loyal) && !isHandOver:
 		c.obstacle = leaderAlive // such voters don't even compare the logs
 	case !r.elects(node, r.able&^ahead):
 		c.obstacle = oldLog
@@ -155,18 +159,12 @@ func lastEntry(node *core.Node) core.LogID {
 	return last
 }
 
-// isHandOver reports whether the current event delivers a leader's order to campaign.
-func (n *Narrator) isHandOver() bool {
-	d, ok := n.event.(core.Deliver)
-	return ok && d.Msg.From == n.elections.handOver.From && d.Msg.Seq == n.elections.handOver.Seq
-}
-
-// whyCampaigning says why a node starts to campaign in the current event.
-func (n *Narrator) whyCampaigning(id core.NodeID) string {
+// whyCampaigning says why a node starts to campaign in the current event. orderedBy is the result of senderOfOrder.
+func (n *Narrator) whyCampaigning(id, orderedBy core.NodeID) string {
 	old := n.node(n.elections.leader)
 	switch {
-	case n.isHandOver():
-		return say.Fill("{leader} handed over to it", n.elections.handOver.From)
+	case orderedBy != 0:
+		return say.Fill("{leader} handed over to it", orderedBy)
 	case old == nil || old.ID() == id || !n.had(core.KindTimerFired):
 		return ""
 	case !old.Up():
@@ -216,7 +214,7 @@ func (n *Narrator) tellElectionWon(id core.NodeID) {
 		}
 		n.retell(f, item)
 	}
-	c.span, c.toldLoss, s.leader = n.story.leaders.len(), noObstacle, id
+	c.span, c.toldLoss, c.voteless, s.leader = n.story.leaders.len(), noObstacle, false, id
 	n.story.leaders = n.beginSpan(n.story.leaders, Span{Node: id, Term: c.term})
 }
 
@@ -315,13 +313,4 @@ func (n *Narrator) tellCampaignFailed(id core.NodeID, campaign string) {
 		item.Cause = "the others still heard from their leader"
 	}
 	n.retell(f, item)
-}
-
-func (n *Narrator) tellTransferAborted(fx core.TransferAborted) {
-	cause := ""
-	if node := n.node(fx.Node); node.Up() {
-		r := n.reachOf(node, true)
-		cause = r.absences(nodeSet(0).with(fx.To))
-	}
-	n.tell(Item{Text: say.Fill("{leader} gave up handing over to {successor}", fx.Node, fx.To), Cause: cause})
 }

@@ -51,7 +51,7 @@ func (n *Narrator) tellAnswer(r *request) {
 		if response.Status == fsm.StatusValue {
 			f = returned(response)
 		}
-		n.tellRequest(r, f, say.Fill("{node} answered", asked))
+		n.tellRequest(r, f, join(say.Fill("{node} answered", asked), n.describeOvertakenRead(r)))
 		return
 	}
 	for i := range n.requests.committed {

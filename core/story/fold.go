@@ -49,7 +49,8 @@ func (n *Narrator) retell(f *fold, item Item) {
 		return
 	}
 	old := n.story.Item(f.item)
-	item.Event, item.LastEvent, item.Time = old.Event, n.cluster.Events(), old.Time
+	item.Event, item.Time = old.Event, old.Time
+	item.LastEvent, item.LastTime = n.cluster.Events(), n.cluster.Now()
 	n.story.items = n.story.items.splice(f.item, 1, item)
 }
 

@@ -81,16 +81,19 @@ func (r *reach) elects(candidate *core.Node, nodes nodeSet) bool {
 func (r *reach) share() string {
 	voters := shortList(r.membership, r.able)
 	// Translators: this and the next texts count the voters that a node reaches. They are {share} in "it reaches {share}".
-	var some, none say.Text = "only {count} of {total}", "none of {total}"
+	var some, none, single say.Text = "only {count} of {total}", "none of {total}", "no voter"
 	switch {
 	case !r.membership.Joint():
 	case slices.Equal(voters, r.membership.Voters):
-		some, none = "only {count} of {total} new voters", "none of {total} new voters"
+		some, none, single = "only {count} of {total} new voters", "none of {total} new voters", "no new voter"
 	default:
-		some, none = "only {count} of {total} old voters", "none of {total} old voters"
+		some, none, single = "only {count} of {total} old voters", "none of {total} old voters", "no old voter"
 	}
 	if count := (setOf(voters) & r.able).len(); count > 0 {
 		return say.Fill(some, count, len(voters))
+	}
+	if len(voters) == 1 {
+		return single
 	}
 	return say.Fill(none, len(voters))
 }

@@ -85,8 +85,7 @@ func (n *Narrator) tellMembership(fx core.MembershipChanged) {
 	item := Item{Text: "The membership changed", Cause: votersText(m.Voters)}
 	switch {
 	case m.Joint():
-		// Translators: "one" is another majority.
-		item.Text, item.Cause = "A joint configuration began", say.Fill("it needs a majority of {old} and one of {new}", setOf(m.Outgoing).row(), setOf(m.Voters).row())
+		item.Text, item.Cause = "A joint configuration began", jointMajorityText(m)
 	case before.Joint():
 		item.Text = "The joint configuration ended"
 	case len(before.Voters) > 0:
@@ -94,6 +93,31 @@ func (n *Narrator) tellMembership(fx core.MembershipChanged) {
 	}
 	s.index, s.latest = fx.ID.Index, m
 	n.tell(item)
+}
+
+// jointMajorityText says whose agreement a joint configuration needs.
+func jointMajorityText(m core.Membership) string {
+	// Translators: these are {old} and {new} in "it needs {old} and {new}".
+	old := setOf(m.Outgoing).majorityText("the only old voter ({node})", "a majority of the old voters ({nodes})")
+	// Translators: these are {old} and {new} in "it needs {old} and {new}".
+	next := setOf(m.Voters).majorityText("the only new voter ({node})", "a majority of the new voters ({nodes})")
+	return say.Fill("it needs {old} and {new}", old, next)
+}
+
+func (s nodeSet) majorityText(single, several say.Text) string {
+	return say.Fill(pick(s.len() == 1, single, several), s.row())
+}
+
+// tellVotelessLeader tells that a node stays the leader although a change has taken its vote.
+func (n *Narrator) tellVotelessLeader(fx core.MembershipChanged) {
+	c := &n.elections.nodes[fx.Node]
+	told := c.voteless
+	c.voteless = n.node(fx.Node).IsLeader() && !isVoter(fx.Membership, fx.Node)
+	if !c.voteless || told {
+		return
+	}
+	text := pick(isMember(fx.Membership, fx.Node), "{node} still leads, as a learner", "{node} still leads, as a non-member")
+	n.tell(Item{Text: say.Fill(text, fx.Node), Cause: "it is no longer a voter, but doesn’t step down"})
 }
 
 func votersText(voters []core.NodeID) string {

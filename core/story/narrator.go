@@ -59,6 +59,7 @@ func (n *Narrator) Observe(c *core.Cluster, e core.Event, effects core.Effects, 
 	// Faults often come several at a time, and only the state after the last one matters.
 	if !acted {
 		n.tellWhatIsStuck()
+		n.tellOverdueRequests()
 	}
 	if checker != nil {
 		n.tellViolations(checker.Violations())
@@ -107,6 +108,7 @@ func (n *Narrator) observeEffect(fx core.Effect) {
 		n.onApplied(fx)
 	case core.MembershipChanged:
 		n.tellMembership(fx)
+		n.tellVotelessLeader(fx)
 	case core.SnapshotTaken:
 		n.tellSnapshotTaken(fx)
 	case core.Compacted:
@@ -133,8 +135,6 @@ func (n *Narrator) onMessageSent(m *core.Message) {
 	switch m.Raft.GetType() {
 	case raftpb.MsgSnap:
 		n.tellSnapshotSent(m)
-	case raftpb.MsgTimeoutNow:
-		n.elections.handOver = m.ID
 	case raftpb.MsgReadIndex, raftpb.MsgReadIndexResp:
 		n.onReadMessageSent(m)
 	}
@@ -153,7 +153,8 @@ func (n *Narrator) had(kind core.EffectKind) bool { return n.effects.First(kind)
 
 // tell adds an item for the current event.
 func (n *Narrator) tell(item Item) {
-	item.Event, item.LastEvent, item.Time = n.cluster.Events(), n.cluster.Events(), n.cluster.Now()
+	item.Event, item.Time = n.cluster.Events(), n.cluster.Now()
+	item.LastEvent, item.LastTime = item.Event, item.Time
 	n.story.items = n.story.items.append(&item)
 }
 

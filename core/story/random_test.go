@@ -1,6 +1,7 @@
 package story_test
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"regexp"
@@ -26,13 +27,22 @@ type witness struct {
 	checker  *check.Checker
 	narrator story.Narrator
 
-	leaders, cuts []story.Span        // from asking the nodes and links after each event
-	writes        map[string]*write   // by name, such as "k = 17"
-	answers       int                 // to the simulated clients
-	installed     map[int]core.NodeID // by event
+	leaders, cuts []story.Span               // from asking the nodes and links after each event
+	writes        map[string]*request        // by name, such as "k = 17"
+	answers       int                        // to the simulated clients
+	installed     map[int]core.NodeID        // by event
+	requests      map[core.HandleID]*request // writes, reads and changes
+
+	ledger   *ledger
+	changes  map[int][]int // by line of the story: the events that have added or changed it
+	versions []version
+
+	skipsStuck bool // true if checkStuck, which is slow, is left out
 }
 
-type write struct {
+type request struct {
+	kind     string // "write", "read" or "change"
+	asked    int    // the event that sent it
 	handle   core.HandleID
 	result   core.Result
 	ended    int // the event that ended it
@@ -43,8 +53,13 @@ type write struct {
 func newWitness(t *testing.T, config core.Config) *witness {
 	c, err := core.NewCluster(config)
 	require.NoError(t, err)
-	return &witness{t: t, cluster: c, checker: check.New(), writes: map[string]*write{}, installed: map[int]core.NodeID{}}
+	return &witness{
+		t: t, cluster: c, checker: check.New(), writes: map[string]*request{}, installed: map[int]core.NodeID{},
+		requests: map[core.HandleID]*request{}, ledger: newLedger(), changes: map[int][]int{},
+	}
 }
+
+var requestKinds = map[core.EventKind]string{core.KindPropose: "write", core.KindRead: "read", core.KindProposeConfChange: "change"}
 
 // do does an event if it is possible. It gives each write a value of its own.
 func (w *witness) do(e core.Event) {
@@ -57,31 +72,30 @@ func (w *witness) do(e core.Event) {
 	if err != nil {
 		return
 	}
-	if proposes {
-		w.writes[fmt.Sprint("k = ", event)] = &write{handle: c.Nodes()[p.Node-1].Asked().ID}
+	if kind, ok := requestKinds[e.Kind()]; ok {
+		r := &request{kind: kind, asked: event, handle: c.Nodes()[core.NodeOf(e)-1].Asked().ID}
+		w.requests[r.handle] = r
+		if proposes {
+			w.writes[fmt.Sprint("k = ", event)] = r
+		}
 	}
 	w.checker.Observe(c, e, effects)
-	told := w.narrator.Story().Len()
+	before := w.narrator.Story()
 	w.narrator.Observe(c, e, effects, w.checker)
 	for _, fx := range effects {
 		w.record(fx, event)
 	}
 	w.pollLeaders()
 	w.pollLinks()
-	for s := w.narrator.Story(); told < s.Len(); told++ {
-		w.checkStuck(s.Item(told))
+	w.ledger.observe(c, e, effects)
+	w.recordVersions(before)
+	for s, i := w.narrator.Story(), before.Len(); i < s.Len() && !w.skipsStuck; i++ {
+		w.checkStuck(s.Item(i))
 	}
 }
 
 func (w *witness) record(fx core.Effect, event int) {
-	find := func(id core.HandleID) *write {
-		for _, wr := range w.writes {
-			if wr.handle == id {
-				return wr
-			}
-		}
-		return &write{}
-	}
+	find := func(id core.HandleID) *request { return cmp.Or(w.requests[id], &request{}) }
 	switch fx := fx.(type) {
 	case core.RequestAppended:
 		find(fx.Handle).appended++
@@ -165,7 +179,7 @@ func (w *witness) checkStuck(item story.Item) {
 }
 
 // checkWrite checks a claim about a write. In a safe run, what is said to be lost is never applied.
-func (w *witness) checkWrite(item story.Item, wr *write, fate string, safe bool) bool {
+func (w *witness) checkWrite(item story.Item, wr *request, fate string, safe bool) bool {
 	answered := wr.result.Outcome == core.Answered
 	if strings.Contains(item.Cause, "nobody was told") && answered && (safe || wr.ended <= item.Event) {
 		return false
@@ -186,7 +200,8 @@ func (w *witness) checkWrite(item story.Item, wr *write, fate string, safe bool)
 	case strings.HasPrefix(fate, "is lost on"):
 		return answered && !safe
 	}
-	return strings.HasPrefix(fate, "is stuck at") && (wr.ended == 0 || wr.ended > item.Event)
+	waits := strings.HasPrefix(fate, "is stuck at") || strings.HasPrefix(fate, "is still ")
+	return waits && (wr.ended == 0 || wr.ended > item.Event)
 }
 
 // checkStory compares the finished story with the evidence, and counts the fates that it saw.
@@ -232,6 +247,7 @@ func (w *witness) checkStory(fates map[string]int) {
 		require.True(t, item.Term == 0 || strings.Contains(item.Text, fmt.Sprint("term ", item.Term)), "%+v", item)
 		previous = item.Event
 	}
+	w.checkFolds(violated == nil, map[string]int{})
 	require.Equal(t, violated, toldViolated)
 	require.Equal(t, w.answers, answers)
 	for _, wr := range w.writes {

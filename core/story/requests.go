@@ -23,6 +23,8 @@ type requestState struct {
 	applied   core.LogID // the highest entry that any node has applied, except for the abandoned ones
 	abandoned nodeSet    // the nodes that a forced new cluster has left behind: their logs and its log are unrelated
 
+	due core.Time // no request becomes overdue before this time
+
 	changed bool // the current event brought evidence
 	recheck bool // a request may have got stuck
 }
@@ -41,6 +43,7 @@ type request struct {
 	kind core.EventKind
 	text string // the proposal, the key of a read, or the operations of a change
 	name string // what its items call it: "x = 2", "a read of x"
+	sent core.Time
 
 	leader   core.NodeID // the leader that appended it; before that, the one that the asked node knew
 	term     core.Term   // the term of the node that sent it to leader
@@ -57,7 +60,7 @@ type request struct {
 	result core.Result
 	mishap mishap // what happened to it in the current event
 
-	toldStuck, toldResult, toldFate bool
+	toldStuck, toldOverdue, toldResult, toldFate bool
 }
 
 // mishap is the reason why a request can't get an answer.
@@ -90,6 +93,8 @@ func (n *Narrator) followNewRequest() {
 	}
 	node, s := n.node(r.id.Node), &n.requests
 	r.id, r.kind, r.leader, r.term = node.Asked().ID, n.event.Kind(), node.State().Leader, node.State().Term
+	r.sent = n.cluster.Now()
+	s.due = min(s.due, r.sent+overdueAfter)
 	if len(s.open) == openMax {
 		i := max(slices.IndexFunc(s.open, func(r request) bool { return r.toldResult }), 0)
 		s.open = append(s.open[:i], s.open[i+1:]...)
@@ -219,8 +224,12 @@ func (n *Narrator) onRequestMessageLost(fx core.MessageLost) {
 	}
 	if id, ok := m.ReadOf(); ok && !n.hasCopyInFlight(m) {
 		if r := n.requests.find(id); r != nil && r.result.Outcome == core.Pending && !r.toldFate {
+			stuck := stuckAt(id.Node)
+			if r.toldStuck { // The same fate would count the read twice.
+				stuck.one, stuck.many = "{request} is still stuck at {node}", "{requests} are still stuck at {node}"
+			}
 			r.toldStuck, r.toldFate = true, true
-			n.tellRequest(r, stuckAt(id.Node), say.Fill("a message about it to {node} was lost, and raft doesn’t retry", m.To()))
+			n.tellRequest(r, stuck, say.Fill("a message about it to {node} was lost, and raft doesn’t retry", m.To()))
 		}
 	}
 }

@@ -24,13 +24,25 @@ func (n *Narrator) tellSnapshotTaken(fx core.SnapshotTaken) {
 
 func (n *Narrator) tellCompacted(fx core.Compacted) {
 	f := n.repeat(foldKey{subject: "compaction"}, fx.Node)
-	n.retell(f, Item{
+	item := Item{
 		Text: f.nodes.choose("{node} compacted its log", "{nodes} compacted their logs"),
 		// Translators: the text that begins with a verb is {deed} in "You {deed}".
-		Deed: f.nodes.choose("compacted {node}’s log", "compacted the logs of {nodes}"),
-		Cause: pick(f.nodes.len() == 1, say.Fill("its entries up to index {index} are gone", fx.ID.Index),
-			say.Fill("{node}’s entries up to index {index} are gone", fx.Node, fx.ID.Index)),
-	})
+		Deed:  f.nodes.choose("compacted {node}’s log", "compacted the logs of {nodes}"),
+		Cause: say.Fill("its entries up to index {index} are gone", fx.ID.Index),
+	}
+	if f.count > f.nodes.len() {
+		item.Text = f.nodes.choose("{node} compacted its log {count} times", "{nodes} compacted their logs {count} times", f.count)
+		item.Deed = ""
+	}
+	switch {
+	case f.nodes.len() > 1:
+		// Translators: follows "{nodes} compacted their logs".
+		item.Cause = say.Fill("{node} did so last, up to index {index}", fx.Node, fx.ID.Index)
+	case f.count > 1:
+		// Translators: follows "{node} compacted its log {count} times".
+		item.Cause = say.Fill("the last time up to index {index}", fx.ID.Index)
+	}
+	n.retell(f, item)
 }
 
 func (n *Narrator) tellSnapshotSent(m *core.Message) {

@@ -24,8 +24,9 @@ type Item struct {
 	Time  core.Time // the time of that event
 	// LastEvent is the last of the repetitions that the item stands for. Without any, it equals Event.
 	LastEvent int
-	Text      say.Text // what happened: "S3 won term 2"
-	Cause     say.Text // why, or the detail that matters most; may be empty
+	LastTime  core.Time // the time of LastEvent; Text and Cause may not be true before it
+	Text      say.Text  // what happened: "S3 won term 2"
+	Cause     say.Text  // why, or the detail that matters most; may be empty
 	// Deed is Text for a caller who knows who did all events from Event to LastEvent, without the subject: "cut the
 	// network". It is empty for what the nodes do by themselves.
 	Deed say.Text
@@ -67,23 +68,34 @@ func (s Story) With(v check.Violation, at core.Time) Story {
 		i--
 	}
 	item := violationItem(v)
-	item.Event, item.LastEvent, item.Time = v.Event, v.Event, at
+	item.Event, item.LastEvent, item.Time, item.LastTime = v.Event, v.Event, at, at
 	s.items = s.items.splice(i, 0, item)
 	return s
 }
 
-// textWidthMax limits the width of the column of texts in String, so that one long text does not move all causes.
-const textWidthMax = 44
+const (
+	timeWidthMin = 6
+	// textWidthMax limits the width of the column of texts in String, so that one long text does not move all causes.
+	textWidthMax = 44
+)
 
-// String returns a line for each item, with its time, text and cause in columns.
+// String returns a line for each item, with its time, text and cause in columns. An item whose repetitions took a
+// while has the times of the first and the last: "113–140 ms".
 func (s Story) String() string {
-	items, width := s.items.slice(), 0
-	for _, item := range items {
-		width = max(width, min(utf8.RuneCountInString(item.Text), textWidthMax))
+	items, timeWidth, textWidth := s.items.slice(), timeWidthMin, 0
+	times := make([]string, len(items))
+	for i, item := range items {
+		first, last := item.Time/core.Millisecond, item.LastTime/core.Millisecond
+		times[i] = fmt.Sprintf("%d", first)
+		if last > first {
+			times[i] = fmt.Sprintf("%d–%d", first, last)
+		}
+		timeWidth = max(timeWidth, utf8.RuneCountInString(times[i]))
+		textWidth = max(textWidth, min(utf8.RuneCountInString(item.Text), textWidthMax))
 	}
 	var b strings.Builder
-	for _, item := range items {
-		line := fmt.Sprintf("%6d ms  %-*s  %s", item.Time/core.Millisecond, width, item.Text, item.Cause)
+	for i, item := range items {
+		line := fmt.Sprintf("%*s ms  %-*s  %s", timeWidth, times[i], textWidth, item.Text, item.Cause)
 		b.WriteString(strings.TrimRight(line, " ") + "\n")
 	}
 	return b.String()

@@ -18,7 +18,7 @@
      0 ms  S1 won term 3                                 S2, S3, S4 and S5 voted for it
      0 ms  S1 was asked to remove S4 and S5
      0 ms  5 messages were dropped                       to S3, S4 and S5
-     0 ms  A joint configuration began                   it needs a majority of S1 S2 S3 S4 S5 and one of S1 S2 S3
+     0 ms  A joint configuration began                   it needs a majority of the old voters (S1 S2 S3 S4 S5) and a majority of the new voters (S1 S2 S3)
      0 ms  The network was cut                           S1 S2 | S3 S4 S5
      0 ms  x = 1 is stuck at S1                          S1 reaches only 2 of 5 old voters: S3, S4 and S5 are cut off
      0 ms  S3 was told to campaign

@@ -1,0 +1,8 @@
+     0 ms  S1 was told to campaign
+     0 ms  S1 won term 1                       the first leader
+     0 ms  x = 1 is done                       S1 answered; it is on 2 of 2
+     0 ms  S1 was asked to remove S2
+     0 ms  S2 was removed                      S1 is the only voter
+  1000 ms  A read of x is still waiting at S1  no answer after 1000 ms
+  2000 ms  x = 2 is done                       S1 answered
+  3000 ms  A read of x returned 2              S1 answered; an earlier read of x is still unanswered

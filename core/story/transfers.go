@@ -1,0 +1,40 @@
+package story
+
+import (
+	"glassraft/core"
+	"glassraft/core/say"
+)
+
+// senderOfOrder returns the leader whose order to campaign (MsgTimeoutNow) has caused a change of state, or 0. The only
+// other message that makes a node a candidate is a pre-vote, which takes a pre-candidate to its next term.
+func (n *Narrator) senderOfOrder(fx core.StateChanged) core.NodeID {
+	d, delivered := n.event.(core.Deliver)
+	wonPreVote := fx.Before.Role == core.PreCandidate && fx.After.Term == fx.Before.Term+1
+	if !delivered || fx.After.Role != core.Candidate || wonPreVote {
+		return 0
+	}
+	return d.Msg.From
+}
+
+// tellLateOrder tells that a node campaigns on the order of a leader that has given up the transfer. orderedBy may be 0.
+func (n *Narrator) tellLateOrder(id, orderedBy core.NodeID) {
+	leader := n.node(orderedBy)
+	if leader == nil || !leader.IsLeader() || leader.State().Term+1 != n.node(id).State().Term {
+		return
+	}
+	if to, _ := leader.Transferee(); to != id {
+		n.tell(Item{
+			Text:  say.Fill("{node} campaigned on a late order", id),
+			Cause: say.Fill("{leader} had already given up handing over to it", orderedBy),
+		})
+	}
+}
+
+func (n *Narrator) tellTransferAborted(fx core.TransferAborted) {
+	cause := ""
+	if node := n.node(fx.Node); node.Up() {
+		r := n.reachOf(node, true)
+		cause = r.absences(nodeSet(0).with(fx.To))
+	}
+	n.tell(Item{Text: say.Fill("{leader} gave up handing over to {successor}", fx.Node, fx.To), Cause: cause})
+}
