@@ -170,10 +170,14 @@ func (d deliveryExplainer) explainCommit(acknowledged core.Index) string {
 	commit := d.now.Commit
 	arrives := say.Fill("{sender}’s acknowledgement of index {index} arrives.", d.m.From, acknowledged)
 	quorum, holders := d.now.quorumText(), d.now.votersWithIndex(commit)
+	voters := listNodes(holders)
+	if len(d.now.Membership.Outgoing) > 0 { // A bare list would read as the members of the configurations.
+		voters = say.Fill("counting {nodes}", voters) // Translators: The {voters} in brackets after "a majority of each of the two configurations".
+	}
 	missing := slices.DeleteFunc(slices.Clone(holders), func(id core.NodeID) bool { return d.hasEntryOnDisk(id, commit) })
 	if len(missing) > 0 {
 		return say.Sentences(arrives,
-			say.Fill("{leader} counts a {majority} ({voters}) for index {index}, so everything up to there is committed.", d.m.To, quorum, listNodes(holders), commit),
+			say.Fill("{leader} counts a {majority} ({voters}) for index {index}, so everything up to there is committed.", d.m.To, quorum, voters, commit),
 			say.Count(len(missing), "But {nodes} doesn’t have that entry on disk.", "But {nodes} don’t have that entry on disk.", listNodes(missing)))
 	}
 	var template say.Text
@@ -187,7 +191,7 @@ func (d deliveryExplainer) explainCommit(acknowledged core.Index) string {
 	default:
 		template = say.Text("A {majority} ({voters}) now has index {index} on disk, so it’s committed.")
 	}
-	return say.Sentences(arrives, say.Fill(template, quorum, listNodes(holders), commit, d.m.To))
+	return say.Sentences(arrives, say.Fill(template, quorum, voters, commit, d.m.To))
 }
 
 // commitsEarlierTerms reports whether entries from earlier terms are committed along with

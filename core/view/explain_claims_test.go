@@ -43,6 +43,7 @@ func TestClaimsOfRandomRunsAreTrue(t *testing.T) {
 		"is committed, but", "doesn’t know whether it’s committed", "doesn’t have that entry. So",
 		"it has no snapshot on disk", "the configuration has changed since", "(fresh-snapshots)",
 		"stops waiting for it", "gives up on the hand-over", "as a probe",
+		"proposes to leave", "drops its own proposal", "appends the request", "appends an empty entry instead", "refuses:",
 		"can be served", "has already confirmed", "doesn’t count", "still needs a majority of each", "can’t confirm",
 	} {
 		said := slices.ContainsFunc(slices.Collect(maps.Keys(seen)), func(text string) bool { return strings.Contains(text, claim) })
@@ -131,6 +132,7 @@ func (a *audit) step() {
 		a.checkSnapshots(n, was, effects)
 		a.checkConfiguration(n, was, now)
 		a.checkProbes(n, was, effects)
+		a.checkProposals(was, now)
 		if delivered.GetType() == raftpb.MsgHeartbeatResp && delivered.GetTo() == uint64(n.ID()) && n.IsLeader() && a.says("heartbeat arrives.") {
 			a.checkReads(n, delivered)
 		}
@@ -212,6 +214,23 @@ func (a *audit) checkConfiguration(n *core.Node, was, now *view.Node) {
 	for _, other := range a.c.Nodes() {
 		_, votes := n.RaftStatus().Config.Voters[0][uint64(other.ID())]
 		require.Equal(a.t, votes, strings.Contains(named, other.ID().String()), a.about)
+	}
+}
+
+// checkProposals requires that what a leader is said to propose, append or refuse matches what its log gains.
+func (a *audit) checkProposals(was, now *view.Node) {
+	if was.Role != "leader" || now.Role != "leader" {
+		return
+	}
+	gained := ""
+	if e, ok := now.Log.At(was.Log.Last().Index + 1); ok {
+		gained = e.Kind
+	}
+	proposes, appends := a.says("%v proposes to leave", now.ID), a.says("%v is the leader, so it appends the request", now.ID)
+	require.Equal(a.t, gained == view.KindConfiguration || gained == view.KindRequest, proposes || appends, a.about)
+	require.Equal(a.t, gained == view.KindNoOp, a.says("%v is the leader, but", now.ID) && a.says("appends an empty entry instead"), a.about)
+	if a.says("%v should now leave", now.ID) {
+		require.True(a.t, now.Membership.AutoLeave && was.Transferee != 0, a.about)
 	}
 }
 

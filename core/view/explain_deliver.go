@@ -61,6 +61,7 @@ func (s *explainer) explainDeliver() (say.Text, say.Text) {
 	if d.preface == "" {
 		d.preface = d.describeNewLeader()
 	}
+	d.preface = say.Sentences(d.preface, d.describeOverriddenLease())
 	explain, ok := messageExplainers[m.Type]
 	if !ok {
 		return say.Fill("{message} arrives at {receiver}.", m.shortName(), m.To), ""
@@ -258,9 +259,9 @@ func (n *Node) voteCountText() string {
 	case len(n.Membership.Outgoing) == 0:
 		return say.Fill("{node} has {granted} of the {votes} it needs", n.ID, len(c.Granted), needed) // Translators: {granted} is a number, and {votes} is like "3 votes".
 	case n.Lacks(core.RuleMajorityVote):
-		return say.Fill("{node} has {votes} so far, of {voters}; it needs one less than a majority of each of the two configurations", n.ID, granted, listNodes(c.Granted))
+		return say.Fill("{node} has {votes} so far, from {voters}; it needs one less than a majority of each of the two configurations", n.ID, granted, listNodes(c.Granted))
 	}
-	return say.Fill("{node} has {votes} so far, of {voters}; it needs a majority of each of the two configurations", n.ID, granted, listNodes(c.Granted))
+	return say.Fill("{node} has {votes} so far, from {voters}; it needs a majority of each of the two configurations", n.ID, granted, listNodes(c.Granted))
 }
 
 func ballotsText(n int, pre bool) say.Text {

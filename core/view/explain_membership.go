@@ -7,9 +7,36 @@ import (
 	"glassraft/core/say"
 )
 
-// This file explains elections in which a node uses an old configuration. In this library, a
-// change takes effect on a node when the node applies it, and for that the node must know
-// that it is committed.
+// This file explains what a leader does after a configuration change, and elections in which a
+// node uses an old configuration. In this library, a change takes effect on a node when the node
+// applies it, and for that the node must know that it is committed.
+
+// describeAutomaticLeave says what becomes of the proposal with which a leader leaves a joint
+// configuration by itself (raft.appliedTo); "" if it makes none.
+func (s *explainer) describeAutomaticLeave(id core.NodeID) string {
+	switch { // The second log line is a part of the first.
+	case s.raftLogged(id, "not initiating automatic transition out of joint configuration"):
+		return say.Sentences(
+			say.Fill("{node} should now leave the joint configuration, but drops its own proposal: {reason}.", id, s.dropReason(id, "raft does not say why")),
+			say.Text("It will try again when it applies another entry."))
+	case s.raftLogged(id, "initiating automatic transition out of joint configuration"):
+		return say.Fill("{node} proposes to leave the joint configuration.", id)
+	}
+	return ""
+}
+
+// describeVotelessLeader explains a leader that loses its vote in this event, but not its role; "" otherwise.
+func (s *explainer) describeVotelessLeader(id core.NodeID) string {
+	was, _ := s.before.Node(id)
+	now, _ := s.after.Node(id)
+	switch {
+	case now.Role != core.Leader.String() || !was.isVoter(id) || now.isVoter(id):
+		return ""
+	case now.Standing == StandingLearner:
+		return say.Fill("{node} is no longer a voter, but stays the leader, as a learner (step-down-on-removal is off).", id)
+	}
+	return say.Fill("{node} is no longer a member, but stays the leader (step-down-on-removal is off).", id)
+}
 
 // describeStaleConfiguration explains that a node campaigns, or refuses to, with an outdated
 // configuration; "" if no node does.

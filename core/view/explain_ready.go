@@ -295,9 +295,7 @@ func (s *explainer) describeConsequences(id core.NodeID) string {
 			text = say.Sentences(text, say.Fill("{node} switches to a new configuration: {configuration}.", fx.Node, membershipText(fx.Membership)))
 		}
 	}
-	if s.raftLogged(id, "initiating automatic transition out of joint configuration") {
-		text = say.Sentences(text, say.Fill("{node} proposes to leave the joint configuration.", id))
-	}
+	text = say.Sentences(text, s.describeVotelessLeader(id), s.describeAutomaticLeave(id))
 	c, changed := s.lastStateChange(id)
 	if !changed {
 		return text

@@ -59,11 +59,15 @@ func (s *explainer) describeAbortedTransfer() string {
 	if !ok {
 		return s.describeInterruptedTransfer()
 	}
+	n, _ := s.after.Node(fx.Node)
 	switch s.event.(type) {
 	case core.Tick, core.Pause, core.SetClock: // Pause and SetClock also tick, to bring the node's clock up to date
+		if n.Standing == StandingOutside { // It drops proposals anyway.
+			return say.Fill("{successor} hasn’t taken over within an election timeout, so {node} gives up on the hand-over.", fx.To, fx.Node)
+		}
 		return say.Fill("{successor} hasn’t taken over within an election timeout, so {node} gives up on the hand-over and takes proposals again.", fx.To, fx.Node)
 	}
-	if n, _ := s.after.Node(fx.Node); !n.isVoter(fx.To) {
+	if !n.isVoter(fx.To) {
 		return say.Fill("{successor} is no longer a voter, so {node} gives up on handing over to it.", fx.To, fx.Node)
 	}
 	return say.Fill("{node} gives up on handing over to {successor}.", fx.Node, fx.To)
@@ -97,7 +101,8 @@ func (n *Node) isVoter(id core.NodeID) bool {
 func (d deliveryExplainer) explainTimeoutNow() (string, string) {
 	source := say.Text("Raft dissertation §3.10")
 	if d.stateChanged && d.change.After.Role == core.Candidate {
-		return say.Fill("{message} arrives. {receiver} becomes a candidate in term {term} and votes for itself.", d.m.shortName(), d.m.To, d.change.After.Term), source
+		text := say.Fill("{message} arrives. {receiver} becomes a candidate in term {term} and votes for itself.", d.m.shortName(), d.m.To, d.change.After.Term)
+		return say.Sentences(text, d.describeLateOrder()), source
 	}
 	why := d.campaignObstacle(d.m.To)
 	switch {
@@ -107,4 +112,24 @@ func (d deliveryExplainer) explainTimeoutNow() (string, string) {
 		why = say.Text("is already the leader") // Translators: An {obstacle}, after "but S2".
 	}
 	return say.Fill("{message} arrives, but {node} {obstacle}.", d.m.shortName(), d.m.To, why), source
+}
+
+// describeLateOrder says that the leader has given up the transfer for which it sent an order to campaign; "" if it hasn't.
+func (d deliveryExplainer) describeLateOrder() string {
+	sender, _ := d.before.Node(d.m.From)
+	if sender.Role != core.Leader.String() || sender.Term != d.m.Term || sender.Transferee == d.m.To {
+		return ""
+	}
+	return say.Fill("{leader} has already given up on the hand-over, but {successor} can’t know that.", d.m.From, d.m.To)
+}
+
+// describeOverriddenLease explains why a follower with CheckQuorum doesn't ignore the vote request of a hand-over
+// (raft.Step); "" for other messages.
+func (d deliveryExplainer) describeOverriddenLease() string {
+	follows := d.was.Leader != 0 && d.was.Leader != d.m.To
+	skipsCheck := d.m.handOver && d.was.checkQuorum && d.m.Term > d.was.Term
+	if !follows || !skipsCheck {
+		return ""
+	}
+	return say.Fill("The request is part of a hand-over, which overrides {receiver}’s lease: it doesn’t matter how recently {receiver} has heard from {leader} (CheckQuorum).", d.m.To, d.was.Leader)
 }
