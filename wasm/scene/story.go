@@ -141,11 +141,18 @@ func (r *storyRow) drawCells(b *builder, key string) {
 	if r.item.Cause != "" {
 		b.text(key, key+".cause", "span", r.item.Cause, "class", "cause")
 	}
-	at := storyTime(r.item.Time)
-	if r.byEvent {
-		at = say.Fill("event {event}", r.item.Event)
+	b.text(key, key+".time", "span", dotted(when(r.place == itemLater, "later"), r.moment()), "class", "when")
+}
+
+// moment says when the item happened. One that stands for repetitions lasts from the first to the last.
+func (r *storyRow) moment() string {
+	switch {
+	case !r.byEvent:
+		return storyTime(r.item.Time, r.item.LastTime)
+	case r.item.LastEvent > r.item.Event:
+		return say.Fill("events {first}–{last}", r.item.Event, r.item.LastEvent)
 	}
-	b.text(key, key+".time", "span", dotted(when(r.place == itemLater, "later"), at), "class", "when")
+	return say.Fill("event {event}", r.item.Event)
 }
 
 // drawStoryText draws the text of an item, with the user in bold and the term in its colour.
@@ -158,11 +165,15 @@ func drawStoryText(b *builder, key string, item *story.Item) {
 	b.text(key, key+".rest", "span", rest, "data-names", when(item.Term > 0, say.Shown(termText(item.Term))+"=term "+termClass(item.Term)))
 }
 
-// storyTime formats the time of an item: "190 ms", or "12.35 s" late in a run.
-func storyTime(t core.Time) string {
-	ms := int64(t / core.Millisecond)
-	if ms < 10_000 {
-		return strconv.FormatInt(ms, 10) + " ms"
+// storyTime formats the times of an item: "190 ms", "190–240 ms", or "12.35 s" late in a run.
+func storyTime(first, last core.Time) string {
+	unit, format := " ms", func(ms int64) string { return strconv.FormatInt(ms, 10) }
+	if last >= 10_000*core.Millisecond {
+		unit, format = " s", func(ms int64) string { return fmt.Sprintf("%d.%02d", ms/1000, ms%1000/10) }
 	}
-	return fmt.Sprintf("%d.%02d s", ms/1000, ms%1000/10)
+	from, to := format(int64(first/core.Millisecond)), format(int64(last/core.Millisecond))
+	if from == to {
+		return from + unit
+	}
+	return from + "–" + to + unit
 }

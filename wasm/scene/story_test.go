@@ -66,3 +66,20 @@ func TestTheStripShowsViolations(t *testing.T) {
 	require.NotEmpty(t, m.Session.Checks().Violations())
 	require.Len(t, withTestID(scene.Draw(m), "strip.broken"), 1)
 }
+
+// A row that stands for repetitions must not date the last of them at the first.
+func TestARowOfRepetitionsSaysHowLongTheyLasted(t *testing.T) {
+	t.Parallel()
+	m := page(t, 3)
+	for _, line := range []string{"partition 1 | 2 | 3", "run for 1s"} {
+		require.NoError(t, m.Do(line))
+	}
+	when := func() string {
+		row, ok := find(scene.Draw(m), "story."+strconv.Itoa(m.Session.Story().Len())+".time")
+		require.True(t, ok)
+		return row.Text
+	}
+	require.Regexp(t, `^\d+–\d+ ms$`, when())
+	require.NoError(t, m.Do("run for 10s"))
+	require.Regexp(t, `^0\.\d\d–10\.\d\d s$`, when())
+}
