@@ -14,6 +14,18 @@ const etcdDocs = "https://etcd.io/docs/latest/"
 
 var usePreVote = Advice{Text: "Switch on `--pre-vote`. Pre-vote prevents this, and is the default since 3.5: a member asks whether it could win before it raises its term.", Lesson: "lesson.prevote"}
 
+var restoreCluster = Advice{Text: cause.RestoreCluster.Text, Link: etcdDocs + cause.RestoreCluster.Docs}
+
+// forceCluster returns the last resort for a member of a cluster with two voters.
+func forceCluster(name string) Advice {
+	return Advice{
+		Text: "Force a new cluster only if the other voter is lost for good, or was added and never ran. " +
+			"The latest writes can be lost. Make sure that the other voter stays stopped, and keep its data folder. " +
+			"Stop " + name + ", copy its data folder, start it once with `--force-new-cluster`, and then take the flag out.",
+		Link: etcdDocs + "op-guide/configuration/#unsafe-features",
+	}
+}
+
 // findSender returns the advice to trace a stop signal, with the given first sentence.
 func findSender(instruction string) Advice {
 	return Advice{Text: instruction + " Under Kubernetes, `kubectl describe pod` shows a liveness probe that fails; under systemd, `journalctl -u etcd` shows a timeout or a stop.", general: instruction}
@@ -125,7 +137,7 @@ func (w *reportWriter) writeAdvice() {
 	}
 	if len(w.out.Next) == 0 && len(w.gaps) == 1 && len(w.findings) == 0 && w.allowsAllClear() {
 		if g := w.gaps[0]; g.cause != causeTransfer && w.isLeaderRemoved(g) {
-			add(Advice{Text: "Do nothing. Next time, `etcdctl move-leader` before the removal saves the wait for an election.", Lesson: "lesson.hand-over"})
+			add(Advice{Text: "Do nothing. Next time, `etcdctl move-leader ID` before the removal saves the wait for an election.", Lesson: "lesson.hand-over"})
 		} else {
 			add(Advice{Text: "Do nothing. A planned handover costs no election timeout.", Lesson: "lesson.hand-over", general: cause.AsItIs})
 		}
@@ -148,7 +160,7 @@ func (w *reportWriter) repairAdvice() (all []Advice) {
 	advised := w.current(func(f *finding) bool { return f.main && f.id == idNoMajority && len(f.members) > 0 }) != nil
 	for _, a := range w.lastAbsences() {
 		if w.neverJoined(a) {
-			all = append(all, Advice{Text: fmt.Sprintf("Start %s %s. It needs `--initial-cluster-state=existing`; if it runs already, that address is wrong or blocked. If it was added by mistake, take it out with `etcdctl member remove`.", a.member.name, w.addedAt(a.member)), Link: etcdDocs + "op-guide/runtime-configuration/#add-a-new-member", Lesson: "lesson.add-a-node"})
+			all = append(all, Advice{Text: fmt.Sprintf("Start %s %s. It needs `--initial-cluster-state=existing`; if it runs already, that address is wrong or blocked. If it was added by mistake, take it out with `etcdctl member remove ID`.", a.member.name, w.addedAt(a.member)), Link: etcdDocs + "op-guide/runtime-configuration/#add-a-new-member", Lesson: "lesson.add-a-node"})
 		} else if !a.returned && !w.cannotRun(a.member) && !slices.Contains(w.shutdown, a) && (!advised || a.last != nil && !a.timedOut) {
 			missing = append(missing, a.member)
 		}
@@ -163,7 +175,7 @@ func (w *reportWriter) repairAdvice() (all []Advice) {
 		if -spare < len(missing) {
 			enough = say.Capitalise(english.CountInProse(-spare, "member")) + english.Choose(-spare, " is", " are") + " enough for a majority."
 		}
-		all = append(all, Advice{Text: fmt.Sprintf("Bring back %s. %s If that is impossible, copy every data folder, and then restore from a snapshot, which loses all later writes.", namesOf(missing), enough), Link: etcdDocs + "op-guide/recovery/", general: fmt.Sprintf("Bring back %s. %s", namesOf(missing), enough)})
+		all = append(all, Advice{Text: fmt.Sprintf("Bring back %s. %s", namesOf(missing), enough), general: cause.AsItIs}, restoreCluster)
 	default:
 		all = append(all, Advice{Text: fmt.Sprintf("Bring back or replace %s. A member that still has its data catches up by itself; one without must be removed and added again.", namesOf(missing)), Link: etcdDocs + "op-guide/runtime-configuration/", Lesson: "lesson.add-a-node", general: fmt.Sprintf("Bring back %s. A member that still has its data catches up by itself.", namesOf(missing))})
 	}

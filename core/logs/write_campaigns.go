@@ -20,18 +20,18 @@ func (w *reportWriter) addCostlyAddition() {
 	added, leader, lines := w.byID[a.added.Peer], w.byID[a.loss.Member], []*fact.Fact{a.added, a.loss}
 	found := &finding{id: idAddedMember, rank: cause.NoMajority, at: a.added.At, members: []*member{added}, over: a.repaired != nil}
 	w.findings = append(w.findings, found)
-	learner := Advice{Text: "Add the next member as a learner. With `etcdctl member add --learner`, it has no vote until you promote it.", Link: etcdDocs + "op-guide/runtime-configuration/#add-a-new-member-as-learner", Lesson: "lesson.add-a-node"}
+	learner := Advice{Text: "Add the next member as a learner. With `etcdctl member add NAME --peer-urls URL --learner`, it has no vote until you promote it.", Link: etcdDocs + "op-guide/runtime-configuration/#add-a-new-member-as-learner", Lesson: "lesson.add-a-node"}
 	if found.over {
 		found.summary = []Claim{w.claim(lines, "Adding %s as a voter before it ran cost the cluster its majority for %s.", added.name, formatDuration(a.repaired.from-a.added.At))}
 		found.advice = []Advice{learner}
 		return
 	}
 	found.summary = []Claim{w.claim(lines, "Adding %s as a voter cost the cluster its majority, because the new member never answered.", added.name)}
-	found.advice = []Advice{{Text: fmt.Sprintf("Start %s %s. It needs `--initial-cluster-state=existing`; if it runs already, that address is wrong or blocked. Without a majority, even `etcdctl member remove` fails.", added.name, w.addedAt(added)), Link: etcdDocs + "op-guide/runtime-configuration/#add-a-new-member", general: fmt.Sprintf("Start %s %s. If it runs already, that address is wrong or blocked.", added.name, w.addedAt(added))}}
+	found.advice = []Advice{{Text: fmt.Sprintf("Start %s %s. It needs `--initial-cluster-state=existing`; if it runs already, that address is wrong or blocked. Without a majority, it cannot even be removed.", added.name, w.addedAt(added)), Link: etcdDocs + "op-guide/runtime-configuration/#add-a-new-member", general: fmt.Sprintf("Start %s %s. If it runs already, that address is wrong or blocked.", added.name, w.addedAt(added))}}
 	if a.voters > 2 {
 		found.advice = append(found.advice, Advice{Text: "Bring back any other voter that is down. The cluster can then remove the new member.", general: "Bring back any other voter that is down."})
 	} else {
-		found.advice = append(found.advice, Advice{Text: fmt.Sprintf("If that is impossible, copy the data folder of %s and force a new cluster. Start it once with `--force-new-cluster`, which drops all other members and can lose data if one of them runs.", leader.name), Link: etcdDocs + "op-guide/configuration/#unsafe-features"})
+		found.advice = append(found.advice, forceCluster(leader.name))
 	}
 	found.advice = append(found.advice, learner)
 }
@@ -190,9 +190,9 @@ func (w *reportWriter) campaignFinding(c *campaign, silences []silence) *finding
 	if !c.ended && slices.ContainsFunc(reasons, func(r silenceReason) bool { return r.isAbsence() || r == silenceUnknown }) &&
 		!slices.ContainsFunc(c.member.facts, isFirstStart) && w.gapAt(c.to) == w.openGap() && w.workingLeadership() == nil &&
 		w.current(func(f *finding) bool { return f.row != nil && f.row.Peers == cause.Obstructed }) == nil {
-		last := Advice{Text: "Restore from a snapshot only if most voters are lost for good. Copy every data folder first: a restore loses all writes since the snapshot.", Link: etcdDocs + "op-guide/recovery/"}
+		last := restoreCluster
 		if len(c.asked) == 1 && len(w.members) == 2 && len(c.attempts) > 1 {
-			last.Text = fmt.Sprintf("Force a new cluster only if the other voter is lost for good, or was added and never ran. Copy the data folder of %s first, then start it once with `--force-new-cluster`, which drops all other members and can lose data.", name)
+			last = forceCluster(name)
 		}
 		found.advice = append(found.advice, last)
 	}

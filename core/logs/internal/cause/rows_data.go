@@ -11,15 +11,43 @@ var alarms = []Message{
 
 // These steps belong to several remedies.
 var (
-	backUp              = Step{Text: "Make a backup first. The next steps can destroy data, so save a snapshot of a member that works (`etcdctl snapshot save`), and copy each data folder before you change it.", Docs: "op-guide/maintenance/#snapshot-backup", General: "Make a backup first. A repair can destroy data, so copy each data folder before you change it."}
-	ReplaceMember       = Step{Text: "Replace the member, if the others have a majority. Stop it, remove it (`etcdctl member remove`), empty its data folder, add it again (`etcdctl member add`), and start it with `--initial-cluster-state=existing`.", Docs: "op-guide/runtime-configuration/#replace-a-failed-machine", Destroys: true, General: "Follow the program's own procedure for replacing a member. Start no member with an emptied or older data folder under its old identity. If no majority can run, use the procedure for disaster recovery."}
-	RestoreCluster      = Step{Text: "Restore the cluster if no majority can run, or there is no other member. Stop all members, and run `etcdutl snapshot restore` (`etcdctl` before 3.5) for each, with the same snapshot. Later writes are lost. Without a snapshot, try an intact `member/snap/db` with `--skip-hash-check`.", Docs: "op-guide/recovery/#restoring-a-cluster", Destroys: true}
+	backUp              = Step{Text: "Make a backup first. The next steps can destroy data, so save a snapshot of a member that works (`etcdctl snapshot save SNAPSHOT`), and copy each data folder before you change it.", Docs: "op-guide/maintenance/#snapshot-backup", General: "Make a backup first. A repair can destroy data, so copy each data folder before you change it."}
 	findDifferingMember = Step{Text: "Find the member whose data differs. Compare `etcdctl endpoint hashkv --cluster` at one revision (`--rev`).", Docs: "op-guide/data_corruption/"}
 	disarmAfterRepair   = Step{Text: "Clear the alarm after the repair. Run `etcdctl alarm disarm`.", Docs: "op-guide/data_corruption/#restoring-a-corrupted-member"}
-	backUpHistory       = Step{Text: "Make a backup first. Compaction destroys the old versions of all keys, so save a snapshot (`etcdctl snapshot save`).", Docs: "op-guide/maintenance/#snapshot-backup", General: "Make a backup first. Making room in the database can destroy data."}
+	backUpHistory       = Step{Text: "Make a backup first. Compaction destroys the old versions of all keys, so save a snapshot (`etcdctl snapshot save SNAPSHOT`).", Docs: "op-guide/maintenance/#snapshot-backup", General: "Make a backup first. Making room in the database can destroy data."}
 	CheckAlarm          = Step{Text: "Check whether an alarm is still on. Run `etcdctl alarm list`. If it lists one, follow etcd's documentation, and make a backup first.", Docs: "op-guide/maintenance/"}
-	freeQuota           = Step{Text: "Compact, defragment, and clear the alarm. Run `etcdctl compact` with the revision from `etcdctl endpoint status -w json`, then `etcdctl defrag` on one member at a time, then `etcdctl alarm disarm`.", Docs: "op-guide/maintenance/#space-quota", Destroys: true, General: "Follow the program's own procedure for a full database. Writes fail until there is room and the alarm is cleared."}
+	freeQuota           = Step{Text: "Compact, defragment, and clear the alarm. Run `etcdctl compact REVISION` with the revision from `etcdctl endpoint status -w json`, then `etcdctl defrag --endpoints URL` with the client URL of each member in turn, then `etcdctl alarm disarm`.", Docs: "op-guide/maintenance/#space-quota", Destroys: true, General: "Follow the program's own procedure for a full database. Writes fail until there is room and the alarm is cleared."}
 	keepQuota           = Step{Text: "Keep the database from filling up again. Set `--auto-compaction-retention`, unless Kubernetes compacts for you. If the current keys fill it, raise `--quota-backend-bytes`.", Docs: "op-guide/maintenance/#auto-compaction"}
+)
+
+// addMember continues a sentence about a member that has no data.
+const addMember = "run `etcdctl member add NAME --peer-urls URL` on a member that works, and start it with the settings " +
+	"that this prints, among them `--initial-cluster-state=existing`."
+
+// These are the two ways to repair lost data. Package etcdtest runs their commands with real etcd.
+var (
+	ReplaceMember = Step{
+		Text: "Replace the member, if the others have a majority. Stop it, and remove it with " +
+			"`etcdctl member remove ID`. Then empty its data folder, " + addMember,
+		Docs:     "op-guide/runtime-configuration/#replace-a-failed-machine",
+		Destroys: true,
+		General: "Follow the program's own procedure for replacing a member. Start no member with an emptied or older " +
+			"data folder under its old identity. If no majority can run, use the procedure for disaster recovery.",
+	}
+	RestoreCluster = Step{
+		Text: "Restore the cluster only if a majority, or the only member, cannot be brought back. " +
+			"All writes since the snapshot are lost. Stop all members, and move their data folders to a safe place. " +
+			"On each, as etcd's user, run `etcdutl snapshot restore SNAPSHOT --data-dir FOLDER --name NAME " +
+			"--initial-advertise-peer-urls URL --initial-cluster MEMBERS --initial-cluster-token TOKEN " +
+			"--bump-revision 1000000000 --mark-compacted` with its own data folder, name and peer URL. " +
+			"Give all of them the same snapshot, the same new token, and the same list of all members " +
+			"(`NAME=URL,NAME=URL,...`), or they will not form one cluster. Then start them all. " +
+			"Before 3.5, write `ETCDCTL_API=3 etcdctl` for `etcdutl`. Kubernetes and other clients that watch need " +
+			"the last two flags; if a release before 3.5.10 lacks them, leave them out and restart those clients. " +
+			"If an intact `member/snap/db` is newer than any snapshot, use that file for all, and add `--skip-hash-check`.",
+		Docs:     "op-guide/recovery/#restoring-a-cluster",
+		Destroys: true,
+	}
 )
 
 // dataRows are about the files of a member.

@@ -96,7 +96,7 @@ var hostRows = []Row{
 		Says:     "{member} could not start, because the host did not have the address to listen on.",
 		Remedy: []Step{
 			{Text: "Listen on an address of this host. Compare `--listen-peer-urls` and `--listen-client-urls` with `ip addr`. In a container or behind NAT, listen on 0.0.0.0 and advertise the outside address.", Docs: "op-guide/configuration/#member", General: "Listen on an address of this host. Compare the settings with `ip addr`."},
-			{Text: "Update the peer URL if the host's address has changed. Run `etcdctl member update` on a member that works, and check that the certificates name the new address.", Docs: "op-guide/runtime-configuration/#update-advertise-peer-urls"},
+			{Text: "Update the peer URL if the host's address has changed. Run `etcdctl member update ID --peer-urls URL` on a member that works, and check that the certificates name the new address.", Docs: "op-guide/runtime-configuration/#update-advertise-peer-urls"},
 		},
 	},
 	{

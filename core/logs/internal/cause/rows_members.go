@@ -2,8 +2,8 @@ package cause
 
 // These steps belong to several remedies.
 var (
-	StopStranger   = Step{Text: "Stop the process that calls, or correct its `--initial-cluster`. It belongs to an old cluster, or was started without `etcdctl member add`. The members need no repair.", Docs: "faq/#what-does-the-etcd-warning-request-ignored-cluster-id-mismatch-mean", General: "Stop the process that calls, or correct its list of peers. The members need no repair."}
-	compareMembers = Step{Text: "Compare `--initial-cluster` with `etcdctl member list`. A new member must first be added (`etcdctl member add`), and then started with exactly the values that this command prints.", Docs: "op-guide/runtime-configuration/#error-cases-when-adding-members"}
+	StopStranger   = Step{Text: "Stop the process that calls, or correct its `--initial-cluster`. It belongs to an old cluster, or was never added. The members need no repair.", Docs: "faq/#what-does-the-etcd-warning-request-ignored-cluster-id-mismatch-mean", General: "Stop the process that calls, or correct its list of peers. The members need no repair."}
+	compareMembers = Step{Text: "Compare `--initial-cluster` with `etcdctl member list`. A new member must first be added (`etcdctl member add NAME --peer-urls URL`), and then started with exactly the values that this command prints.", Docs: "op-guide/runtime-configuration/#error-cases-when-adding-members"}
 )
 
 // memberRows are about joining a cluster, and about changes of its membership.
@@ -16,7 +16,7 @@ var memberRows = []Row{
 		Says: "{member} had been removed from the cluster, and so could not go on.",
 		Remedy: []Step{
 			backUp,
-			{Text: "Add the member again if it should be back. Empty its data folder, run `etcdctl member add` on a member that works, and start it with `--initial-cluster-state=existing`. Otherwise disable its service.", Docs: "op-guide/runtime-configuration/#add-a-new-member", Destroys: true},
+			{Text: "Add the member again if it should be back. Empty its data folder, " + addMember + " Otherwise disable its service.", Docs: "op-guide/runtime-configuration/#add-a-new-member", Destroys: true},
 		},
 	},
 	{
@@ -139,7 +139,7 @@ var memberRows = []Row{
 			{"3.0-3.4", "has previously registered with discovery service token"},
 		},
 		Says:   "{member} could not start, because the discovery token was used up, or already had that name or id.",
-		Remedy: []Step{{Text: "Use a new discovery token for a new cluster. Give each member its own `--name`. To join a cluster that runs, use `etcdctl member add` instead of discovery.", Docs: "op-guide/clustering/#lifetime-of-a-discovery-url"}},
+		Remedy: []Step{{Text: "Use a new discovery token for a new cluster. Give each member its own `--name`. To join a cluster that runs, use `etcdctl member add NAME --peer-urls URL` instead of discovery.", Docs: "op-guide/clustering/#lifetime-of-a-discovery-url"}},
 	},
 	{
 		ID: "discovery-unreachable", Label: "discovery unreachable", Rank: Blocking, Info: true,

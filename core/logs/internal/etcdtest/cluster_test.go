@@ -23,6 +23,14 @@ type cluster struct {
 	members  []*member
 }
 
+// newCluster returns a cluster without members, whose data is below root. t.TempDir may be in memory, where fdatasync takes no time.
+func newCluster(t *testing.T, root, release string, programs map[string]string) *cluster {
+	dir, err := os.MkdirTemp(root, "run-")
+	require.NoError(t, err)
+	t.Cleanup(func() { os.RemoveAll(dir) })
+	return &cluster{t: t, release: release, programs: programs, dir: dir}
+}
+
 // add configures n members, which together found a cluster when they start.
 func (c *cluster) add(n int) []*member {
 	for range n {

@@ -8,4 +8,5 @@
 // The same target runs source_test.go in package fact, which looks for the known messages in etcd's source.
 //
 // Read reports_test.go (what each report must say), then faults_test.go (how each fault comes about).
+// repairs_test.go carries out the commands that the reports print.
 package etcdtest

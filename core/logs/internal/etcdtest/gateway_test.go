@@ -19,11 +19,14 @@ type object = map[string]any
 // response has the fields of all responses that the tests read. The gateway writes 64-bit numbers as strings.
 type response struct {
 	Header struct {
-		MemberID string `json:"member_id"`
-		Revision string
+		ClusterID string `json:"cluster_id"`
+		MemberID  string `json:"member_id"`
+		Revision  string
 	}
-	Leader string
-	DBSize int `json:",string"`
+	KVs     []struct{ Value []byte }
+	Members []struct{ Name string }
+	Leader  string
+	DBSize  int `json:",string"`
 }
 
 // client uses no proxy, and waits longer than etcd takes to give up on a request.

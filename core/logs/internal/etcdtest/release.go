@@ -63,6 +63,23 @@ func (r Release) Build() (string, error) {
 	return filepath.Join(dir, "etcd"), err
 }
 
+// BuildTool builds etcdctl or etcdutl of one of Servers, unless it is up to date, and returns the path of the program.
+func (r Release) BuildTool(name string) (string, error) {
+	dir, err := r.module()
+	if err != nil {
+		return "", err
+	}
+	_, version, _ := strings.Cut(r.modules[0], "@")
+	path := "go.etcd.io/etcd/" + name + "/v3"
+	if _, err := runGo(dir, "list", "-deps", path); err != nil { // The module doesn't require the tool yet.
+		if _, err := runGo(dir, "get", path+"@"+version); err != nil {
+			return "", err
+		}
+	}
+	_, err = runGo(dir, "build", "-trimpath", "-o", name, path)
+	return filepath.Join(dir, name), err
+}
+
 // module returns the folder of a module that requires the release's server, and makes it if there is none.
 func (r Release) module() (string, error) {
 	root, err := Folder()

@@ -50,11 +50,7 @@ func runAll(t *testing.T, scenarios []scenario, ignored []string) {
 				logs := filepath.Join(kept, r.Name, s.name)
 				t.Log("the logs are in", logs)
 				if !*replayFlag {
-					// The data is not in t.TempDir, which may be in memory, where fdatasync takes no time.
-					dir, err := os.MkdirTemp(root, "run-")
-					require.NoError(t, err)
-					t.Cleanup(func() { os.RemoveAll(dir) })
-					s.record(&cluster{t: t, release: r.Name, programs: programs, dir: dir}, logs)
+					s.record(newCluster(t, root, r.Name, programs), logs)
 				}
 				s.check(t, logs, ignored)
 			})
