@@ -24,6 +24,7 @@ const (
 	idMemberDown        = "member-down"
 	idMemberFrozen      = "member-frozen"
 	idForcedRestart     = "forced-new-cluster"
+	idSeparateClusters  = "separate-clusters"
 	idMemberCutOff      = "member-cut-off"
 	idTermsSkipped      = "terms-skipped"
 	idRequestsFailed    = "requests-failed"
@@ -60,6 +61,7 @@ func (w *reportWriter) collectFindings() {
 	w.findings = w.signFindings()
 	w.settleRefusedChanges()
 	w.addFullDatabases()
+	w.addSeparateClusters()
 	w.addFatalErrors()
 	w.addCostlyAddition()
 	w.addCampaigns()

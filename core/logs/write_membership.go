@@ -29,15 +29,26 @@ func (w *reportWriter) addForcedRestart() {
 	}
 	found := &finding{id: idForcedRestart, rank: cause.LostLeader, at: start.At}
 	found.summary = []Claim{w.claim([]*fact.Fact{start}, "%s was started with `--force-new-cluster`%s, which %s.", w.byID[start.Member].name, w.span([]*fact.Fact{start}), result)}
+	found.summary = append(found.summary, w.risk(nil, "Committed writes may exist only on the dropped members, so keep their data folders."))
 	found.effect = found.summary
 	m := w.byID[last.Member]
+	found.advice = []Advice{keepDroppedMembers(w.byID[start.Member].name)}
 	if n := len(m.processes); n == 0 || m.processes[n-1].from <= last.At {
-		found.advice = []Advice{{Text: fmt.Sprintf("Take `--force-new-cluster` out of the settings of %s. With it, every start drops all other members.", m.name), Link: etcdDocs + "op-guide/configuration/#unsafe-features"}}
+		found.advice = append(found.advice, Advice{Text: fmt.Sprintf("Take `--force-new-cluster` out of the settings of %s. With it, every start drops all other members.", m.name), Link: etcdDocs + "op-guide/configuration/#unsafe-features"})
 	}
 	if now := w.membershipAt(w.end); now.isForced() {
-		found.advice = append(found.advice, Advice{Text: fmt.Sprintf("Add new members one at a time, as learners. Until then, %s has the only current copy of the data. Keep the dropped members stopped: they cannot come back with their old data.", m.name), Link: etcdDocs + "op-guide/runtime-configuration/#add-a-new-member-as-learner", Lesson: "lesson.add-a-node"})
+		found.advice = append(found.advice, Advice{Text: "Add new members one at a time, as learners. Give each a new data folder.", Link: etcdDocs + "op-guide/runtime-configuration/#add-a-new-member-as-learner", Lesson: "lesson.add-a-node"})
 	}
 	w.findings = append(w.findings, found)
+}
+
+// keepDroppedMembers returns the advice about the members that were dropped when the named one forced a new cluster.
+func keepDroppedMembers(name string) Advice {
+	return Advice{
+		Text: "Keep the dropped members stopped, and do not empty their data folders. They cannot rejoin with that data, " +
+			"but these logs do not show whether " + name + " had all of it. Check that no recent write is missing.",
+		Link: etcdDocs + "op-guide/recovery/",
+	}
 }
 
 // addMajorityLostBefore adds a finding if too many voters had gone while the member that then forced a new cluster still ran.

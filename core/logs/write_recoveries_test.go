@@ -1,0 +1,41 @@
+package logs_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core/logs"
+)
+
+func TestAForcedClusterMayLackWrites(t *testing.T) {
+	t.Parallel()
+	for _, pattern := range []string{
+		"recoveries/forced-from-stale-member-3.4/*",
+		"recoveries/forced-from-stale-member-3.4/e1*",
+		"troubles/forced-new-cluster-3.6/*",
+	} {
+		reports, err := read(t, sample(t, pattern)).Explain(logs.Options{})
+		require.NoError(t, err)
+		summary, advice, _ := strings.Cut(reports[0].String(), "## What to do now")
+		require.Regexp(t, "writes may exist only on the dropped members, so keep their data folders", summary, pattern)
+		require.Contains(t, advice, "do not empty their data folders", pattern)
+		require.NotRegexp(t, "only (current )?copy", summary+advice, pattern)
+	}
+}
+
+func TestMembersThatWereRestoredApartAreSeparateClusters(t *testing.T) {
+	t.Parallel()
+	all := sample(t, "recoveries/restore-split-in-three-3.4/*")
+	r := read(t, all)
+	reports, err := r.Explain(logs.Options{})
+	require.NoError(t, err)
+	require.Equal(t, []string{"separate-clusters"}, reports[0].Causes)
+	require.Contains(t, reports[0].Summary[0].Text, "e1, e2 and e3 are separate clusters")
+	require.Contains(t, reports[0].Next[0].Text, "keep every data folder")
+	require.NotRegexp(t, `\be[123]\b`, explain(t, r, logs.Options{Anonymous: true}))
+
+	twice := explain(t, read(t, []log{all[0], {"copy.log", all[0].text}}), logs.Options{})
+	require.NotContains(t, twice, "separate clusters")
+}
