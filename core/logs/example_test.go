@@ -31,4 +31,5 @@ func Example() {
 	// These logs show no failed request, but etcd logs only some of them.
 	// etcd-1 has led since 16:06:16.755; the logs end at 16:06:24. [etcd-1.log:97]
 	// etcd-2 is back.
+	// These logs cannot prove that writes work: an alarm can go unlogged. Check with `etcdctl alarm list` and `etcdctl endpoint status --cluster`.
 }

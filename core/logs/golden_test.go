@@ -88,7 +88,7 @@ func TestReportsTellTheTruth(t *testing.T) {
 			says: []string{"etcd-2 stopped suddenly while etcd-1 was down, so no write could succeed for 14.6 s",
 				"The loss of etcd-2 was one too many: one of three voters can neither elect a leader nor accept a write",
 				"stepped down at 16:07:16.112", "etcd-3 won term 3 at 16:07:29.424", "It started again at 16:07:28.980", "refused connections",
-				"etcd-3 has led since", "nothing left to repair", "Find out why etcd-1 and etcd-2 stopped"},
+				"etcd-3 has led since", "etcd-1 and etcd-2 are back.", "Find out why etcd-1 and etcd-2 stopped"},
 			never: []string{"Bring back", "Restart members", "and lost", "no leader", "power cut"},
 		},
 		"member-replaced": {
@@ -101,7 +101,7 @@ func TestReportsTellTheTruth(t *testing.T) {
 				"These logs show no failed request", "etcd-2 handed over to etcd-3", "etcd-3 handed over to etcd-1", "etcd-1 won term 5 at 14:29:56.299",
 				"etcd-2 was told to stop at 14:29:46.883", "It started again at 14:29:55.956",
 				"Who or what sent the stop signal to etcd-2 and etcd-3",
-				"etcd-1 has led since", "etcd-2 and etcd-3 are back, and these logs show nothing left to repair", "Restart members one at a time"},
+				"etcd-1 has led since", "etcd-2 and etcd-3 are back.", "Restart members one at a time"},
 			never: []string{"Bring back", "stopped suddenly", "Why etcd", "no leader", "on purpose at the same time"},
 		},
 		"slow-disk": {

@@ -166,7 +166,7 @@ func TestWarningsWithoutALeader(t *testing.T) {
 func TestUnexplainedLinesBesideAnIncident(t *testing.T) {
 	t.Parallel()
 	all := plain(t, sample(t, "leader-killed/*"))
-	const reassurance = "nothing left to repair"
+	const reassurance = "etcd-2 is back."
 	text := explain(t, read(t, all), logs.Options{})
 	require.Contains(t, text, reassurance)
 	require.NotContains(t, text, "cannot explain", "the stop of the leader explains the broken connections")

@@ -98,8 +98,6 @@ type reportWriter struct {
 	files    []string // the name of each file in the report
 	findings []*finding
 	out      *Report
-
-	reassures bool // the summary says that the logs show nothing wrong
 }
 
 func (an *analysis) report(o Options) *Report {

@@ -105,7 +105,7 @@ func TestTroublesAreExplained(t *testing.T) {
 			for _, phrase := range row.says {
 				require.Contains(t, text, phrase)
 			}
-			for _, phrase := range append(row.never, "no trouble", "nothing left to repair") {
+			for _, phrase := range append(row.never, "no trouble", " is back.", " are back.") {
 				require.NotContains(t, text, phrase)
 			}
 			working := false

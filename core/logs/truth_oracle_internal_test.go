@@ -239,14 +239,14 @@ var sentenceRules = []sentenceRule{
 		return anyTouches(append(o.outages(), o.find(s.name, "cut-off")...), o.end()-silenceMax*record.Second-o.slack(), o.end())
 	}},
 	{pattern: `it is off here|Switch on .--pre-vote`, holds: func(o *oracle, _ saying) bool { return slices.Contains(o.flags, "no-pre-vote") }},
-	{pattern: `There was no trouble`, holds: func(o *oracle, _ saying) bool { return !anyTouches(o.troubles(), o.start(), o.lastSeen()) }},
+	{pattern: `These logs show no trouble`, holds: func(o *oracle, _ saying) bool { return !anyTouches(o.troubles(), o.start(), o.lastSeen()) }},
 	{pattern: `only planned changes`, holds: func(o *oracle, _ saying) bool {
 		return !slices.ContainsFunc(o.an.absences, func(a *absence) bool {
 			name := o.names[a.member.id]
 			return !endedBy("signal")(o, saying{name: name}) && !(a.removed && o.wasRemovedWhileRunning(name))
 		})
 	}},
-	{pattern: `nothing left to repair`, holds: (*oracle).isRepaired},
+	{pattern: `NAME (?:is|are) back\.`, holds: (*oracle).isBack},
 	{pattern: `\b0 ms`, holds: func(*oracle, saying) bool { return false }, rare: true},
 }
 
@@ -283,15 +283,9 @@ func had(verbs ...string) func(*oracle, saying) bool {
 	return func(o *oracle, said saying) bool { return len(o.find(said.name, verbs...)) > 0 }
 }
 
-// isRepaired reports whether all members ran and were well shortly before the logs end.
-func (o *oracle) isRepaired(saying) bool {
-	covers := func(s span) bool { return s.from < o.lastSeen() && s.to > o.end()+startupDelay }
-	for _, name := range o.names {
-		if len(o.find(name, "removed", "added")) == 0 && !strings.HasPrefix(name, "stranger") && slices.ContainsFunc(o.downtimes(name), covers) {
-			return false
-		}
-	}
-	return !slices.ContainsFunc(o.troubles(), covers)
+// isBack reports whether a member ran shortly before the logs end.
+func (o *oracle) isBack(said saying) bool {
+	return anyTouches(o.find(said.name, "runs"), o.lastSeen(), o.end()+startupDelay)
 }
 
 var compiledRules = func() (all []*regexp.Regexp) {

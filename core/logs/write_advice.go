@@ -137,9 +137,9 @@ func (w *reportWriter) writeAdvice() {
 	}
 	if len(w.out.Next) == 0 && len(w.gaps) == 1 && len(w.findings) == 0 && w.allowsAllClear() {
 		if g := w.gaps[0]; g.cause != causeTransfer && w.isLeaderRemoved(g) {
-			add(Advice{Text: "Do nothing. Next time, `etcdctl move-leader ID` before the removal saves the wait for an election.", Lesson: "lesson.hand-over"})
+			add(Advice{Text: "Next time, hand over before you remove the leader. `etcdctl move-leader ID` saves the wait for an election.", Lesson: "lesson.hand-over"})
 		} else {
-			add(Advice{Text: "Do nothing. A planned handover costs no election timeout.", Lesson: "lesson.hand-over", general: cause.AsItIs})
+			add(Advice{Text: "Expect only a brief pause from a planned handover. It costs no election timeout.", Lesson: "lesson.hand-over", general: cause.AsItIs})
 		}
 	}
 }

@@ -68,17 +68,17 @@ func TestChangesOfMembersAndSizesAreReadRight(t *testing.T) {
 	}
 }
 
-// From 3.6 on, a database can be full without a line.
-func TestOnlyOlderReleasesGetAnOutrightAllClear(t *testing.T) {
+// From 3.6 on, a database can also become full without a line.
+func TestNoReleaseGetsAnOutrightAllClear(t *testing.T) {
 	t.Parallel()
-	for version, denies := range map[string]bool{"3.5.21": true, "3.6.0": false, "3.10.1": false, "unknown": false} {
+	for version, logsRefusals := range map[string]bool{"3.5.21": true, "3.6.0": false, "3.10.1": false, "unknown": false} {
 		report := explain(t, read(t, jsonLog(
 			`00 info starting an etcd server|,"name":"etcd-1","etcd-version":"`+version+`"`, `00 info starting local member|,"local-member-id":"aaaa"`,
 			"00 info newRaft aaaa [peers: [], term: 0, commit: 0, applied: 0, lastindex: 0, lastterm: 0]", "01 info aaaa became leader at term 2",
 		)), logs.Options{})
-		require.Contains(t, report, "no trouble")
-		require.Equal(t, denies, strings.Contains(report, "There was no trouble"), report)
-		require.Equal(t, !denies, strings.Contains(report, "etcdctl alarm list"), report)
+		require.Contains(t, report, "These logs show no trouble")
+		require.Contains(t, report, "etcdctl alarm list")
+		require.Equal(t, !logsRefusals, strings.Contains(report, "from etcd 3.6"), report)
 		require.NotContains(t, report, "What to do now")
 	}
 }

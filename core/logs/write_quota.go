@@ -7,34 +7,43 @@ import (
 
 	"glassraft/core/logs/internal/cause"
 	"glassraft/core/logs/internal/fact"
-	"glassraft/core/logs/internal/record"
 	"glassraft/core/logs/recording"
 )
 
 // silentAlarmsRelease is the first release of etcd that can raise an alarm and refuse writes without a line.
 const silentAlarmsRelease = 36
 
-// mayHideAlarm reports whether a full database need not show in the logs.
-func (an *analysis) mayHideAlarm() bool {
+// mayRefuseSilently reports whether a full database can refuse a write without a line.
+func (an *analysis) mayRefuseSilently() bool {
 	newest := uint8(0)
 	for _, f := range an.facts {
 		newest = max(newest, f.Release)
 	}
-	return an.group().program == record.Etcd && (newest == 0 || newest >= silentAlarmsRelease)
+	return newest == 0 || newest >= silentAlarmsRelease
 }
 
-// qualifyAllClear adds a warning to a summary that finds nothing wrong, if the cluster may be refusing writes without a line. No
-// sentence may then mark the cluster as working.
+// qualifyAllClear says what logs cannot show, if the summary leaves the impression that all is well. An alarm outlives
+// restarts and restores, so even complete logs don't rule it out. Without a finding, no sentence marks the cluster as working.
 func (w *reportWriter) qualifyAllClear() {
-	if !w.reassures || !w.mayHideAlarm() {
+	has := func(status recording.Status) bool {
+		return slices.ContainsFunc(w.out.Summary, func(c Claim) bool { return c.Status == status })
+	}
+	quiet := len(w.findings) == 0 && len(w.leaderships) > 0 && len(w.out.Summary) > 0
+	recovered := has(recording.Working) && !has(recording.Risk)
+	if !w.isEtcd() || !quiet && !recovered {
 		return
 	}
 	for i := range w.out.Summary {
-		if c := &w.out.Summary[i]; c.Status == recording.Working {
+		if c := &w.out.Summary[i]; quiet && c.Status == recording.Working {
 			c.Status = recording.NoStatus
 		}
 	}
-	w.out.Summary = append(w.out.Summary, w.claim(nil, "A full database can leave no line in the logs of etcd 3.6 and later. If writes fail, run `etcdctl alarm list`."))
+	silent := "an alarm can go unlogged"
+	if w.mayRefuseSilently() {
+		silent += ", and from etcd 3.6 so can a full database"
+	}
+	w.out.Summary = append(w.out.Summary, w.claim(nil, "These logs cannot prove that writes work: %s. "+
+		"Check with `etcdctl alarm list` and `etcdctl endpoint status --cluster`.", silent))
 }
 
 // fullPercent is how much of its quota a database has at least if it counts as full. etcd refuses the write that would exceed the

@@ -39,3 +39,20 @@ func TestMembersThatWereRestoredApartAreSeparateClusters(t *testing.T) {
 	twice := explain(t, read(t, []log{all[0], {"copy.log", all[0].text}}), logs.Options{})
 	require.NotContains(t, twice, "separate clusters")
 }
+
+func TestAnAlarmFromBeforeTheLogsIsNotRuledOut(t *testing.T) {
+	t.Parallel()
+	for _, pattern := range []string{
+		"recoveries/alarm-on-after-restart-3.4/*",
+		"recoveries/alarm-on-after-restart-3.4/e1*",
+		"recoveries/alarm-on-after-restart-3.4/e2*",
+		"healthy-late-start-3.4/*",
+		"healthy-leader-removed-3.5/*",
+		"leader-killed/*",
+		"restarted-too-fast/*",
+	} {
+		report := explain(t, read(t, sample(t, pattern)), logs.Options{})
+		require.Regexp(t, "`etcdctl alarm list` and `etcdctl endpoint status", report, pattern)
+		require.NotRegexp(t, "Do nothing|nothing left to repair|There was no trouble", report, pattern)
+	}
+}

@@ -47,7 +47,6 @@ func (w *reportWriter) writeSummary() {
 	}
 	if len(w.out.Summary) == 0 && len(w.findings) == 0 && len(w.absences) > 0 && w.allowsAllClear() {
 		add(w.claim(nil, "These logs show only planned changes."))
-		w.reassures = true
 	}
 	if len(w.outages) == 0 && len(w.failures()) > 0 && len(w.findings) > 0 && w.openGap() == nil {
 		addAll(w.summariseOutages())
@@ -120,7 +119,6 @@ func (w *reportWriter) summariseLeader() []Claim {
 	case len(w.gaps) > 0:
 		text, works = "Leadership only changed on purpose: %s has led since %s%s.", works || w.allowsAllClear()
 	case begins && w.allowsAllClear():
-		w.reassures = w.reassures || len(w.findings) == 0
 		text, works = "The cluster was never without a leader after its first election: %s has led since %s%s.", true
 	case r.confirmed && !begins:
 		text, end = "%s won an election at %s%s. These logs do not show why one was necessary.", fmt.Sprintf(", for term %d", r.term)
@@ -261,7 +259,7 @@ func namesOf(members []*member) string {
 	return say.List(names)
 }
 
-// summariseRisks says what is still wrong with the members when the logs end, or that nothing is.
+// summariseRisks says what is still wrong with the members when the logs end, or that they are back.
 func (w *reportWriter) summariseRisks() (claims []Claim) {
 	if missing := w.missingMembers(); len(missing) > 0 && w.workingLeadership() != nil {
 		text := fmt.Sprintf("%s %s still missing", namesOf(missing), english.Choose(len(missing), "is", "are"))
@@ -289,11 +287,7 @@ func (w *reportWriter) summariseRisks() (claims []Claim) {
 		return len(f.members) > 0 || f.rank < cause.NoMajority || f.id == idForcedRestart && len(f.advice) > 0
 	}) != nil
 	if len(back) > 0 && len(claims) == 0 && !goesOn && w.workingLeadership() != nil && w.allowsAllClear() && !slices.Contains(w.out.Causes, cause.DatabaseFull) {
-		rest := ""
-		if !slices.ContainsFunc(w.members, func(m *member) bool { return !m.hasServerLines() && !w.wasRemoved(m) }) {
-			rest, w.reassures = ", and these logs show nothing left to repair", true
-		}
-		c := w.claim(nil, "%s %s back%s.", namesOf(back), english.Choose(len(back), "is", "are"), rest)
+		c := w.claim(nil, "%s %s back.", namesOf(back), english.Choose(len(back), "is", "are"))
 		c.Status = recording.Working
 		claims = append(claims, c)
 	}

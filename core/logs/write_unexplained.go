@@ -120,7 +120,7 @@ func (an *analysis) isComplete() bool {
 	})
 }
 
-// writeAllClear says that there was no trouble, unless something leaves room for doubt.
+// writeAllClear says that the logs show no trouble, unless something leaves room for doubt.
 func (w *reportWriter) writeAllClear(add func(Claim)) {
 	if !w.allowsAllClear() || len(w.out.Incidents) > 0 || len(w.findings) > 0 {
 		return
@@ -131,18 +131,13 @@ func (w *reportWriter) writeAllClear(add func(Claim)) {
 			skipped = append(skipped, quote.File(w.files[i]))
 		}
 	}
-	denial := "There was no trouble"
-	if w.mayHideAlarm() {
-		denial = "These logs show no trouble"
-	}
-	w.reassures = true
 	switch n := len(skipped); {
 	case n == 0 && !w.hasEtcdServer():
 		add(w.claim(nil, "The raft lines show no trouble."))
 	case n == 0 && !w.isComplete():
 		add(w.claim(nil, "These lines show no trouble, but they are only a part of the cluster's logs."))
 	case n == 0:
-		add(w.claim(nil, "%s.", denial))
+		add(w.claim(nil, "These logs show no trouble."))
 	case len(w.membersWithoutLog()) > 0: // A skipped file may be a missing member's log in an unknown format.
 		add(w.claim(nil, "This report cannot read %s, so it may miss something.", listFiles(skipped)))
 	default:

@@ -2,7 +2,7 @@ package cause
 
 // These steps belong to several remedies.
 var (
-	StopStranger   = Step{Text: "Stop the process that calls, or correct its `--initial-cluster`. It belongs to an old cluster, or was never added. The members need no repair.", Docs: "faq/#what-does-the-etcd-warning-request-ignored-cluster-id-mismatch-mean", General: "Stop the process that calls, or correct its list of peers. The members need no repair."}
+	StopStranger   = Step{Text: "Stop the process that calls, or correct its `--initial-cluster`. It belongs to an old cluster, or was never added. These calls are no reason to change a member.", Docs: "faq/#what-does-the-etcd-warning-request-ignored-cluster-id-mismatch-mean", General: "Stop the process that calls, or correct its list of peers. These calls are no reason to change a member."}
 	compareMembers = Step{Text: "Compare `--initial-cluster` with `etcdctl member list`. A new member must first be added (`etcdctl member add NAME --peer-urls URL`), and then started with exactly the values that this command prints.", Docs: "op-guide/runtime-configuration/#error-cases-when-adding-members"}
 )
 

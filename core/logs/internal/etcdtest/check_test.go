@@ -35,7 +35,7 @@ type want struct {
 }
 
 // allClear matches what a report must never say if it knows of a fault.
-const allClear = `no trouble|nothing left to repair`
+const allClear = `no trouble| (is|are) back\.`
 
 // loadCauses may be true of any fault's logs, because many clusters share the machine.
 var loadCauses = []string{"slow-disk", "late-heartbeat", "slow-requests", "slow-response", "slow-read-index"}
