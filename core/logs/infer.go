@@ -19,6 +19,9 @@ type analysis struct {
 	start     record.Time  // the time of the first fact
 	end       record.Time  // the time of the last line
 
+	mixedFiles []int // the files that hide who wrote some of their lines, as indexes in Reader.files
+	hidesStops bool  // such a line shows the end of a process
+
 	groupRank int // the place of a raft group among those of its logs, the most troubled first; 0 for a cluster of etcd
 
 	zone  record.Time // the offset of the logs' times from UTC
@@ -101,6 +104,12 @@ func (r *Reader) analyse() []*analysis {
 		s.findElections()
 		s.findLeaderships()
 		s.findMemberships()
+		if s.hidesStops { // The remaining steps would take a planned stop for a failure, or blame the wrong member.
+			s.findQuorumMargins()
+			s.findLateStarts()
+			s.findOutages()
+			continue
+		}
 		s.findPauses()
 		s.findAbsences()
 		s.findQuorumMargins()
@@ -206,6 +215,7 @@ func (r *Reader) groupByCluster() []*analysis {
 // add adds a fact and the members that it names.
 func (an *analysis) add(f *fact.Fact) {
 	an.facts = append(an.facts, f)
+	an.noteMixing(an.reader.streams[f.Stream])
 	if m := an.member(f.Member); m != nil {
 		m.facts, m.hasLog = append(m.facts, f), true
 	}

@@ -324,7 +324,7 @@ func (an *analysis) findAbsencesFromPeers(m *member, from, to record.Time) {
 func (an *analysis) showsReturn(contact *fact.Fact, since record.Time) bool {
 	m, at := an.byID[contact.Member], contact.At
 	if m == nil || len(m.processes) == 0 {
-		return true
+		return !an.isMixed() || an.showsReturnWithoutWriter(contact)
 	}
 	if contact.Kind == fact.Connected && !slices.ContainsFunc(factsBetween(m.facts, at-record.Second, at+record.Second), func(f *fact.Fact) bool { return f.Kind == fact.PeerActive }) {
 		return false // etcd 3.4 logs connections as warnings, and the rest has been filtered out

@@ -174,6 +174,9 @@ func (an *analysis) membershipsFromServerLines(replayed map[*fact.Fact]bool) {
 	for _, f := range an.facts {
 		switch f.Kind {
 		case fact.AddedMember, fact.PromotedMember, fact.RemovedMember:
+			if an.isMixed() { // The lines that show whether a writer is starting, and so repeats old changes, name no member.
+				continue
+			}
 			first := changed[f.Peer] == fact.None
 			if f.Peer == 0 || replayed[f] || changed[f.Peer] >= f.Kind || first && f.Kind == fact.AddedMember && known[f.Peer] {
 				continue

@@ -16,7 +16,13 @@ import (
 func (an *analysis) nameMembers() {
 	hosts := map[string]string{} // member names, keyed by peer URL
 	urls := map[fact.ID]string{}
-	for _, f := range an.facts {
+	var settings []*fact.Fact // Those in a mixed stream belong to no member, but still list the names of all.
+	for _, f := range an.reader.orphans {
+		if f.Kind == fact.Named && an.reader.streams[f.Stream].mixed {
+			settings = append(settings, f)
+		}
+	}
+	for _, f := range slices.Concat(settings, an.facts) {
 		switch f.Kind {
 		case fact.Named:
 			own, cluster, _ := strings.Cut(f.Text, "\n")

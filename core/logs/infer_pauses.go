@@ -38,7 +38,7 @@ func isTimeout(f *fact.Fact) bool { return isBreak(f) && f.Fault == fact.FaultTi
 func (an *analysis) blamesPeer(f *fact.Fact) bool {
 	m := an.byID[f.Member]
 	if m == nil {
-		return true
+		return !an.isMixed() // The writer may be the one that was away.
 	}
 	if slices.ContainsFunc(factsBetween(m.facts, f.At, f.At+reconnectMax), func(o *fact.Fact) bool { return o.Peer == f.Peer && o.Kind == fact.PeerActive }) {
 		return false
@@ -59,6 +59,10 @@ func (an *analysis) blamesPeer(f *fact.Fact) bool {
 // out, or a peer that it had not missed has given up on an old connection and made a new one.
 func (an *analysis) mayHaveWoken(m, leader *member) bool {
 	recent := an.end - silenceMax*an.electionTimeout
+	missesLeader := func(f *fact.Fact) bool { return f.Member == 0 && isTimeout(f) && f.Peer == leader.id }
+	if an.isMixed() && slices.ContainsFunc(factsBetween(an.facts, recent, an.end), missesLeader) {
+		return true // Any member may have written that line.
+	}
 	steady, renewed := map[fact.ID]bool{}, map[fact.ID]bool{}
 	for _, f := range m.facts {
 		switch {

@@ -192,10 +192,12 @@ func (r *Reader) findSigns(ofEtcd []bool, candidates func(origin) []*analysis) {
 	add := func(s *analysis, f *fact.Fact) {
 		s.unexplained.kinds[f.Kind] = true
 		switch file := r.streams[f.Stream].file; {
-		case f.Sign == 0:
+		case f.Sign > 0 && !s.dependsOnWriter(f):
+			if ofEtcd[file] {
+				s.signs = append(s.signs, f)
+			}
+		case f.Template > 0:
 			s.unexplained.add(r.warnings.templates[f.Template-1], int(f.Count), position{file, f.Line})
-		case ofEtcd[file]:
-			s.signs = append(s.signs, f)
 		}
 	}
 	orphans := r.orphans

@@ -48,6 +48,11 @@ func (r *Reader) findUnexplained() {
 	ofEtcd := r.filesFromEtcd()
 	r.ensureReport(ofEtcd)
 	candidates := r.analysesByOrigin()
+	for _, s := range r.streams {
+		for _, an := range candidates(origin{s.file, s.index}) {
+			an.noteMixing(s) // Its warnings count here, even if it has no other facts.
+		}
+	}
 	r.findLifelines(ofEtcd, candidates)
 	for _, s := range r.analyses {
 		s.unexplained.kinds = r.warnings.kinds

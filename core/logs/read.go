@@ -127,7 +127,8 @@ func (r *Reader) unreadLogs(o Options) []Claim {
 }
 
 // Read reads one log, or all logs in a zip or tar archive. Logs of several members may come in any order, also in one
-// file. It returns an error if reading fails or the logs exceed a limit; what was read before that still counts.
+// file, but a report says less about a file that mixes them without a prefix that names each line's writer.
+// It returns an error if reading fails or the logs exceed a limit; what was read before that still counts.
 func (r *Reader) Read(name string, from io.Reader) error {
 	return errors.Join(r.readLogs(name, from)...)
 }
@@ -282,7 +283,13 @@ func (r *Reader) merge(s *stream, f *fact.Fact) bool {
 		return false
 	}
 	last := s.latest[f.Kind]
-	if last == nil || last.Peer != f.Peer || last.PreVote != f.PreVote || last.Fault != f.Fault || last.Template != f.Template || last.Sign != f.Sign || last.Mention != f.Mention || s.now-last.At >= record.Second {
+	if last == nil || s.now-last.At >= record.Second {
+		return false
+	}
+	sameMembers := last.Member == f.Member && last.Peer == f.Peer
+	sameMessage := last.Template == f.Template && last.Sign == f.Sign && last.Mention == f.Mention
+	sameDetails := last.PreVote == f.PreVote && last.Fault == f.Fault
+	if !sameMembers || !sameMessage || !sameDetails {
 		return false
 	}
 	last.Count++

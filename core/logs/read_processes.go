@@ -87,7 +87,9 @@ func (s *stream) describeProcess(f *fact.Fact) {
 	p.cluster = cmp.Or(p.cluster, f.Cluster)
 	switch f.Kind {
 	case fact.Named:
-		p.name, _, _ = strings.Cut(f.Text, "\n")
+		name, _, _ := strings.Cut(f.Text, "\n")
+		s.mixed = s.mixed || p.name != "" && p.name != name // Members may share an id, or fail before they log one.
+		p.name = name
 	case fact.FatalError:
 		p.hasFact, p.ended, p.failedAt = true, true, cmp.Or(p.failedAt, s.now)
 	}

@@ -21,6 +21,9 @@ type stream struct {
 	processes []process
 	mixed     bool // several members wrote the stream, so lines without a member id cannot be attributed
 
+	hidesWriters bool // the stream is mixed, and a line that matters has no member id
+	hidesStops   bool // such a line shows the end of a process
+
 	now          record.Time                // the time of the last record
 	zone         record.Time                // the offset of the stream's time zone from UTC
 	zoned        bool                       // the lines state their time zone
@@ -99,6 +102,7 @@ func (r *Reader) assignWriters() {
 			writers = append(writers, map[fact.ID]bool{})
 		}
 	}
+	r.findMixedStreams()
 	for f := range r.facts {
 		if f.Member != 0 && !f.Kind.IsSecondary() {
 			s := r.streams[f.Stream]
@@ -123,7 +127,6 @@ func (r *Reader) assignWriters() {
 		of := writers[first[i] : first[i]+len(s.processes)]
 		all := map[fact.ID]bool{}
 		for _, ids := range of {
-			s.mixed = s.mixed || len(ids) > 1
 			maps.Copy(all, ids)
 		}
 		for j := range s.processes {
@@ -134,6 +137,8 @@ func (r *Reader) assignWriters() {
 		if f.Member == 0 {
 			if s := r.streams[f.Stream]; !s.mixed {
 				f.Member = s.processes[s.processAt(f.Line)].member
+			} else {
+				s.noteUnattributed(f)
 			}
 		}
 	}

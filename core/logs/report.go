@@ -66,7 +66,8 @@ type Advice struct {
 	Link   string // a page of etcd's documentation; may be empty
 	Lesson string // the URL fragment of a related lesson, such as "lesson.prevote"; may be empty
 
-	general string // the text for programs other than etcd, as in cause.Step; empty in a finished report
+	replacesData bool   // the step empties or overwrites a member's data folder; false in a finished report
+	general      string // the text for programs other than etcd, as in cause.Step; empty in a finished report
 }
 
 // Explain returns a report for each cluster in the logs, by time. It returns ErrNoRaft if neither etcd nor raft wrote

@@ -14,7 +14,7 @@ const etcdDocs = "https://etcd.io/docs/latest/"
 
 var usePreVote = Advice{Text: "Switch on `--pre-vote`. Pre-vote prevents this, and is the default since 3.5: a member asks whether it could win before it raises its term.", Lesson: "lesson.prevote"}
 
-var restoreCluster = Advice{Text: cause.RestoreCluster.Text, Link: etcdDocs + cause.RestoreCluster.Docs}
+var restoreCluster = Advice{Text: cause.RestoreCluster.Text, Link: etcdDocs + cause.RestoreCluster.Docs, replacesData: true}
 
 // forceCluster returns the last resort for a member of a cluster with two voters.
 func forceCluster(name string) Advice {
@@ -22,7 +22,8 @@ func forceCluster(name string) Advice {
 		Text: "Force a new cluster only if the other voter is lost for good, or was added and never ran. " +
 			"The latest writes can be lost. Make sure that the other voter stays stopped, and keep its data folder. " +
 			"Stop " + name + ", copy its data folder, start it once with `--force-new-cluster`, and then take the flag out.",
-		Link: etcdDocs + "op-guide/configuration/#unsafe-features",
+		Link:         etcdDocs + "op-guide/configuration/#unsafe-features",
+		replacesData: true,
 	}
 }
 
@@ -83,7 +84,7 @@ const stepsMax = 4
 // to find and prevent the causes, and the lines to collect.
 func (w *reportWriter) writeAdvice() {
 	add := func(remedy ...Advice) {
-		if len(w.out.Next) >= stepsMax {
+		if len(w.out.Next) >= stepsMax || w.withholds(remedy) {
 			return
 		}
 		for _, a := range remedy {
@@ -91,6 +92,9 @@ func (w *reportWriter) writeAdvice() {
 				w.out.Next = append(w.out.Next, a)
 			}
 		}
+	}
+	if w.isMixed() {
+		add(separateLogs)
 	}
 	urgent := func(f *finding) bool {
 		return !f.over && f.rank <= cause.NoMajority && (f.id != idNoMajority || len(f.members) > 0)
@@ -108,7 +112,7 @@ func (w *reportWriter) writeAdvice() {
 			add(f.advice...)
 		}
 	}
-	if len(w.findings) == 0 && w.unexplained.hasWarnings() {
+	if len(w.findings) == 0 && w.unexplained.hasWarnings() && !w.isMixed() {
 		add(Advice{Text: "Search etcd's issues for the lines that this report cannot explain.", general: "Search the program's issues for the lines that this report cannot explain."})
 	}
 	if n := len(w.outages); n > 0 && requestNoun(w.outages[n-1].failed) == "write" && w.workingLeadership() != nil {
@@ -129,7 +133,7 @@ func (w *reportWriter) writeAdvice() {
 	if slices.ContainsFunc(w.members, func(m *member) bool { return m.clockOffset != 0 }) && !slices.Contains(w.out.Causes, cause.ClockDrift) {
 		add(Advice{Text: "Correct the clocks (`timedatectl`, `chronyc tracking`). Raft does not need them, but people who read logs do.", general: cause.AsItIs})
 	}
-	if a, is := w.collectAdvice(); is {
+	if a, is := w.collectAdvice(); is && !w.isMixed() {
 		a, _ = w.fitToProgram(a)
 		w.out.Next = append(w.out.Next, a)
 	} else if !w.isEtcd() && len(w.out.Next) > 0 && len(w.membersWithoutLog()) > 0 {

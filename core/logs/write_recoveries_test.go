@@ -1,12 +1,15 @@
 package logs_test
 
 import (
+	"io"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"glassraft/core/logs"
+	"glassraft/core/logs/recording"
 )
 
 func TestAForcedClusterMayLackWrites(t *testing.T) {
@@ -54,5 +57,27 @@ func TestAnAlarmFromBeforeTheLogsIsNotRuledOut(t *testing.T) {
 		report := explain(t, read(t, sample(t, pattern)), logs.Options{})
 		require.Regexp(t, "`etcdctl alarm list` and `etcdctl endpoint status", report, pattern)
 		require.NotRegexp(t, "Do nothing|nothing left to repair|There was no trouble", report, pattern)
+	}
+}
+
+// The page draws the passages of an account.
+func TestAccountsHaveTheWarnings(t *testing.T) {
+	t.Parallel()
+	for pattern, phrase := range map[string]string{
+		"recoveries/alarm-on-after-restart-3.4/*":   "`etcdctl alarm list`",
+		"recoveries/forced-from-stale-member-3.4/*": "keep their data folders",
+		"recoveries/restore-split-in-three-3.4/*":   "separate clusters",
+		"forms/all-sorted-no-names.json.gz":         "has the lines of several members",
+	} {
+		var sources []logs.Source
+		for _, l := range sample(t, pattern) {
+			open := func() (io.Reader, error) { return strings.NewReader(l.text), nil }
+			sources = append(sources, logs.Source{Name: l.name, Open: open})
+		}
+		accounts, err := logs.Accounts(sources)
+		require.NoError(t, err)
+		warns := func(p recording.Passage) bool { return p.Kind == recording.Summary && strings.Contains(p.Text, phrase) }
+		require.True(t, slices.ContainsFunc(accounts[0].Report, warns), pattern)
+		require.Contains(t, accounts[0].Anonymous, phrase)
 	}
 }

@@ -122,6 +122,7 @@ func (w *reportWriter) signFinding(lines []*fact.Fact) *finding {
 			continue
 		}
 		advice := Advice{Text: fill(step.Text), general: fill(step.General)}
+		advice.replacesData = step.Destroys && row.ID != cause.DatabaseFull
 		if step.Docs != "" {
 			advice.Link = etcdDocs + step.Docs
 		}
@@ -186,6 +187,9 @@ func (w *reportWriter) placeholders(lines []*fact.Fact) func(string) string {
 		took = formatDuration(longest)
 	}
 	member, peer := cmp.Or(writers, "this member"), cmp.Or(peers, "a peer")
+	if writers == "" && w.isMixed() {
+		member = "a member"
+	}
 	if named > 1 && writers == peers {
 		peer = "the others"
 	}

@@ -35,6 +35,7 @@ func (w *reportWriter) writeSummary() {
 			addAll(f.effect)
 		}
 	}
+	addAll(w.summariseMixing())
 	addAll(w.summariseClearedAlarms())
 	switch {
 	case len(w.out.Summary) > 0:

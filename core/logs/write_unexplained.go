@@ -107,10 +107,12 @@ func (w *reportWriter) mentionUnexplained(add func(Claim)) {
 	add(Claim{Text: text})
 }
 
-// allowsAllClear reports whether the report may say that all is well: all logs were read, there was a
+// allowsAllClear reports whether the report may say that all is well: all logs were read, none is mixed, there was a
 // leader, and every warning is explained.
 func (an *analysis) allowsAllClear() bool {
-	return len(an.reader.readErrors) == 0 && !an.reader.partial && len(an.leaderships) > 0 && !an.unexplained.any() && len(an.signs) == 0
+	readable := len(an.reader.readErrors) == 0 && !an.reader.partial && !an.isMixed()
+	explained := !an.unexplained.any() && len(an.signs) == 0
+	return readable && explained && len(an.leaderships) > 0
 }
 
 // isComplete reports whether the logs are those of all members from the first election on, and nobody has filtered them.

@@ -1,0 +1,138 @@
+package logs
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+const mixedNote = "has the lines of several members"
+
+// merged returns the cut as one file that is sorted by time. With prefixes, each line begins with the name of its log.
+func (c cut) merged(prefixes bool) cut {
+	all := trueLog{name: "all.log"}
+	for _, l := range c.logs {
+		for _, line := range l.lines {
+			if prefixes {
+				pod := strings.TrimSuffix(strings.TrimSuffix(l.name, ".log"), "-before")
+				line.text = "[pod/" + pod + "/etcd] " + line.text
+			}
+			all.lines = append(all.lines, line)
+		}
+	}
+	slices.SortStableFunc(all.lines, func(a, b trueLine) int { return cmp.Compare(a.at, b.at) })
+	return cut{[]trueLog{all}, c.what + ", merged", c.reach}
+}
+
+// reports returns the causes and the text of all reports about a cut.
+func (c cut) reports(t *testing.T) (causes []string, text string) {
+	t.Helper()
+	for _, an := range c.explain(t) {
+		r := an.report(Options{})
+		causes, text = append(causes, r.Causes...), text+r.String()
+	}
+	return causes, text
+}
+
+// hasSeveralWriters reports whether a cluster's logs are those of more than one member.
+func (tr *truth) hasSeveralWriters() bool { return len(tr.logs) > 1 && len(tr.names) > 1 }
+
+var (
+	destructiveAdvice = regexp.MustCompile("(?i)empty its data folder|snapshot restore|once with `--force-new-cluster`")
+	allClearSentence  = regexp.MustCompile("no trouble|only planned changes|never without a leader| (is|are) back")
+)
+
+// Without the lines about a slow disk or a pause, which name no member, a report knows less about why a leader was lost.
+var vaguerCauses = map[string][]string{idSlowDisk: {idLeaderLost}, idLeaderFrozen: {idLeaderLost}}
+
+func TestMixedLogsShowNoOtherFailures(t *testing.T) {
+	t.Parallel()
+	for _, tr := range readTruths(t) {
+		if !tr.hasSeveralWriters() {
+			continue
+		}
+		t.Run(tr.folder, func(t *testing.T) {
+			t.Parallel()
+			whole := cut{tr.logs, "all logs", forever}
+			allowed, _ := whole.reports(t)
+			for _, id := range allowed {
+				allowed = append(allowed, vaguerCauses[id]...)
+			}
+			causes, text := whole.merged(false).reports(t)
+			require.Subset(t, allowed, causes, text)
+			require.Contains(t, text, "all.log "+mixedNote)
+			require.Contains(t, text, "Give each member's log as a file of its own")
+			require.NotRegexp(t, destructiveAdvice, text)
+			require.NotRegexp(t, allClearSentence, text)
+			tr.check(t, whole.merged(false))
+			for _, an := range whole.merged(false).explain(t) {
+				require.Contains(t, an.account().Text, mixedNote, "the page shows the account")
+			}
+		})
+	}
+}
+
+func TestPrefixesKeepTheFullReport(t *testing.T) {
+	t.Parallel()
+	for _, tr := range readTruths(t) {
+		t.Run(tr.folder, func(t *testing.T) {
+			t.Parallel()
+			whole := cut{tr.logs, "all logs", forever}
+			wantCauses, wantText := whole.reports(t)
+			causes, text := whole.merged(true).reports(t)
+			require.Equal(t, wantCauses, causes, text)
+			require.Equal(t, destructiveAdvice.FindAllString(wantText, -1), destructiveAdvice.FindAllString(text, -1))
+			require.NotContains(t, wantText+text, mixedNote)
+		})
+	}
+}
+
+func TestMixingIsNoticedFromFewLines(t *testing.T) {
+	t.Parallel()
+	warnings := cut{logs: readTrueLogs(t, "wal-damaged-replaced-3.6")}.merged(false)
+	warnings.logs[0].lines = slices.DeleteFunc(warnings.logs[0].lines, func(l trueLine) bool { return !l.warning })
+	const at = "2026-12-18 16:05:30.000000 "
+	for name, c := range map[string]cut{
+		"only warnings":       warnings,
+		"members with one id": cut{logs: readTrueLogs(t, "recoveries/restore-split-in-three-3.4")}.merged(false),
+		"a connection to the only named writer": {logs: []trueLog{{"all.log", []trueLine{
+			{text: at + "I | raft: aaaa became leader at term 2\n"},
+			{text: at + "W | rafthttp: lost the TCP streaming connection with peer aaaa (stream Message reader)\n"},
+			{text: at + "C | etcdmain: walpb: crc mismatch\n"},
+		}}}},
+	} {
+		_, text := c.reports(t)
+		require.Contains(t, text, mixedNote, name)
+		require.NotRegexp(t, destructiveAdvice, text, name)
+	}
+}
+
+// A cut in which only one member names itself looks like that member's log, so it does not count here.
+func TestCutMixedLogsSayNothingFalse(t *testing.T) {
+	t.Parallel()
+	for i, tr := range readTruths(t) {
+		if !tr.hasSeveralWriters() {
+			continue
+		}
+		t.Run(tr.folder, func(t *testing.T) {
+			t.Parallel()
+			for seed := range *cutsFlag / 2 {
+				chosen := cut{tr.logs, "all logs", forever}
+				if missing := seed % (len(tr.logs) + 1); missing < len(tr.logs) {
+					chosen.logs = slices.Delete(slices.Clone(tr.logs), missing, missing+1)
+					chosen.what = "without " + tr.logs[missing].name
+				}
+				c := cutsOf(&truth{logs: chosen.merged(false).logs}).Example(seed*100 + i)
+				c.what += ", " + chosen.what
+				if _, text := c.reports(t); strings.Contains(text, mixedNote) {
+					require.NotRegexp(t, destructiveAdvice, text)
+					tr.check(t, c)
+				}
+			}
+		})
+	}
+}
