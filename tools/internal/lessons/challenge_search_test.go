@@ -30,6 +30,26 @@ func withoutRule(name string) struct{ old, new, words string } {
 	return struct{ old, new, words string }{"glassraft 1\n", "glassraft 1\nconfig without=" + name + "\n", "without `" + name + "`"}
 }
 
+// Teachers are told to let find look further than play -lesson does.
+func TestSlowNoChallengeHasAShorterSolution(t *testing.T) {
+	if testing.Short() {
+		t.Skip("searches thousands of states")
+	}
+	t.Parallel()
+	for _, c := range challengesWithMoves(t) {
+		if c.parsed.IsImpossible() {
+			continue
+		}
+		t.Run(c.Name, func(t *testing.T) {
+			t.Parallel()
+			bounds := find.ChallengeBounds{Moves: len(c.parsed.Solution) - 1, States: 10_000}
+			searched, err := find.Solve(t.Context(), c.parsed, bounds, nil)
+			require.NoError(t, err)
+			require.Nil(t, searched.Solution)
+		})
+	}
+}
+
 // Each impossible challenge is searched to the end, without its budget. docs/challenges.md has the figures.
 func TestSlowNoMovesSolveAnImpossibleChallenge(t *testing.T) {
 	if testing.Short() {
