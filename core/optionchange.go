@@ -1,6 +1,10 @@
 package core
 
-import "glassraft/memstore"
+import (
+	"strings"
+
+	"glassraft/memstore"
+)
 
 // OptionChanges are new values for some of a node's options. The others keep their
 // values. The zero value changes nothing.
@@ -32,6 +36,25 @@ func (c OptionChanges) String() string {
 		}
 	}
 	return text
+}
+
+// MarshalText returns the text of String without its first space, so that the changes can be saved, for example with
+// encoding/json.
+func (c OptionChanges) MarshalText() ([]byte, error) {
+	return []byte(strings.TrimPrefix(c.String(), " ")), nil
+}
+
+// UnmarshalText is the inverse of MarshalText. It returns the errors of SetOption, and then changes nothing.
+func (c *OptionChanges) UnmarshalText(text []byte) error {
+	var parsed OptionChanges
+	for _, each := range strings.Fields(string(text)) {
+		name, value, _ := strings.Cut(each, "=")
+		if err := parsed.SetOption(name, value); err != nil {
+			return err
+		}
+	}
+	*c = parsed
+	return nil
 }
 
 // Of returns a copy of the options o with the changes applied.

@@ -48,6 +48,9 @@ func (a *Appender) Restore(snapshot []byte) error {
 	return nil
 }
 
+// MarshalJSON returns an error, as KV.MarshalJSON does.
+func (Appender) MarshalJSON() ([]byte, error) { return nil, errNoJSON }
+
 // LastApplied returns the index of the last applied entry.
 func (a *Appender) LastApplied() uint64 { return a.lastApplied }
 

@@ -55,6 +55,8 @@ var (
 
 	// ErrBadSnapshot is returned by Restore for bytes that are not a valid snapshot.
 	ErrBadSnapshot = errors.New("bad snapshot")
+
+	errNoJSON = errors.New("a state machine has no JSON form: save the bytes that its Snapshot returns")
 )
 
 // Status is the outcome of a request.

@@ -22,7 +22,7 @@ type Session struct {
 
 // Sessions makes each client's request take effect exactly once, however often it is in the log. So a client that got
 // no answer can simply retry (Raft dissertation §6.3, Raft paper §8). The zero value has no sessions. A state machine
-// passes all its requests to Once, and includes the sessions in its snapshots with AppendText and UnmarshalText.
+// passes all its requests to Once, and includes the sessions in its snapshots with MarshalText and UnmarshalText.
 //
 // Only the last sequence number and its response are kept for each client. So a client must wait for an answer before
 // it sends its next request: if a later request is applied first, the earlier one is stale and never takes effect.
@@ -98,6 +98,11 @@ func (s *Sessions) AppendText(b []byte) ([]byte, error) {
 	}
 	return b, nil
 }
+
+// MarshalText returns the text that AppendText appends. So a field of this type can be saved with encoding/json.
+// Don't embed Sessions in a struct that you save like that: the struct would get this method, and lose its other
+// fields.
+func (s Sessions) MarshalText() ([]byte, error) { return s.AppendText(nil) }
 
 // UnmarshalText replaces all sessions with those in text. If the text is not in the format that AppendText writes,
 // UnmarshalText returns an error that wraps ErrBadSnapshot and names the line, and changes nothing.

@@ -50,6 +50,10 @@ func (kv *KV) Restore(snapshot []byte) error {
 	return nil
 }
 
+// MarshalJSON returns an error, because encoding/json would otherwise save nothing of the state. To include a KV in
+// JSON, put the result of Snapshot into a field of type []byte.
+func (KV) MarshalJSON() ([]byte, error) { return nil, errNoJSON }
+
 // parseSnapshot returns the machine that a snapshot describes. It checks the format first, because another
 // version may use another checksum. It then checks the checksum, so that corruption is reported as such and
 // not as a syntax error.
