@@ -107,7 +107,7 @@ func (n *Node) handleStartPanic(err error) error {
 	if o := n.config.Options; o == o.Mended() || !errors.As(err, &p) {
 		return err
 	}
-	n.downReason = p.reason
+	n.downReason, n.downStack = p.reason, p.stack
 	n.emit(NodePanicked{Node: n.id, Reason: p.reason})
 	return nil
 }

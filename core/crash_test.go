@@ -1,6 +1,7 @@
 package core_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -165,11 +166,17 @@ func TestPanicLeavesTheOtherNodesAloneAndIsCuredByARestart(t *testing.T) {
 			effects := w.forge(row.node, row.m)
 			require.Equal(t, []core.NodePanicked{{Node: row.node, Reason: row.reason}}, coretest.Of[core.NodePanicked](effects))
 			require.Equal(t, row.reason, w.Node(row.node).DownReason())
+			if stack := w.Node(row.node).DownStack(); strings.HasPrefix(row.reason, "runtime error") {
+				require.Regexp(t, `\n\t\tread_only\.go:\d+\n(?s:.*)\(\*RawNode\)\.Step\n\t\trawnode\.go:\d+$`, stack)
+			} else {
+				require.Empty(t, stack)
+			}
 			for i := range others {
 				require.Equal(t, others[i], w.dumpOf(core.NodeID((int(row.node)+i)%3+1)))
 			}
 			w.Do(core.Restart{Node: row.node})
 			require.Empty(t, w.Node(row.node).DownReason())
+			require.Empty(t, w.Node(row.node).DownStack())
 			w.RunUntil(func() bool { return len(w.Leaders()) == 1 && w.agree() })
 			w.RunFor(200 * core.Millisecond)
 			w.requireValue("x", "5", 1, 2, 3)

@@ -3,12 +3,11 @@ package core
 import (
 	"errors"
 	"fmt"
-	"runtime"
-	"strings"
 
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
 
+	"glassraft/core/internal/stack"
 	"glassraft/core/say"
 	"glassraft/fsm"
 )
@@ -152,35 +151,11 @@ func (n *Node) handleSnapshotError(err error) error {
 func callMachine(method func() error) (failure *MachineFailure) {
 	defer func() {
 		if r := recover(); r != nil {
-			failure = &MachineFailure{Reason: fmt.Sprint(r), Stack: panicStack()}
+			failure = &MachineFailure{Reason: fmt.Sprint(r), Stack: stack.OfMachine().String()}
 		}
 	}()
 	if err := method(); err != nil {
 		return &MachineFailure{Reason: err.Error(), cause: err}
 	}
 	return nil
-}
-
-// panicStack returns the stack frames between this package and the panic that callMachine
-// recovers from, the innermost first. Unlike debug.Stack, it contains no addresses.
-func panicStack() string {
-	const callsMax = 64
-	pcs := make([]uintptr, callsMax)
-	frames := runtime.CallersFrames(pcs[:runtime.Callers(0, pcs)])
-	var calls []string
-	for more, panicked := true, false; more; {
-		var f runtime.Frame
-		f, more = frames.Next()
-		switch {
-		case f.Function == "runtime.gopanic":
-			panicked = true
-		case !panicked, len(calls) == 0 && strings.HasPrefix(f.Function, "runtime."):
-			// Skip the frames of the deferred function, and the runtime's own frames that raise the panic.
-		case strings.HasPrefix(f.Function, "glassraft/core."):
-			more = false
-		default:
-			calls = append(calls, fmt.Sprintf("\t%s\n\t\t%s:%d", f.Function, f.File, f.Line))
-		}
-	}
-	return strings.Join(calls, "\n")
 }

@@ -9,6 +9,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core/internal/raftstate"
+	"glassraft/core/internal/stack"
 	"glassraft/core/say"
 	"glassraft/fsm"
 	"glassraft/memstore"
@@ -55,6 +56,7 @@ type Node struct {
 	waiting     []*Handle       // requests without a result, oldest first
 	lastRequest *Handle         // the latest request; nil: none yet
 	downReason  string          // message of the panic that took the node down; "" after a plain crash
+	downStack   string          // where that panic happened; see DownStack
 	failure     *MachineFailure // the state machine failure that took the node down, or nil
 
 	handleSeq   uint32
@@ -198,7 +200,10 @@ func (n *Node) handlePanic(r any) {
 		reason, driver = say.Fill("the state machine {failed}: {reason}", failure.verb(), failure.Reason), true
 	}
 	n.dropVolatileState(reason)
-	n.failure = failure
+	n.failure, n.downStack = failure, stack.OfLibrary(r).String()
+	if machine {
+		n.downStack = failure.Stack
+	}
 	n.emit(NodePanicked{Node: n.id, Reason: reason, Driver: driver, Machine: n.failure})
 }
 
@@ -214,7 +219,7 @@ func (n *Node) dropVolatileState(reason string) {
 	n.state, n.applied, n.membership = State{}, 0, Membership{}
 	n.appends, n.applies, n.deferredReports = nil, nil, nil
 	n.paused, n.stuck, n.transferee, n.heldReads = false, false, 0, 0
-	n.downReason = reason
+	n.downReason, n.downStack = reason, ""
 	n.resolveOnStop(reasonCrashed)
 }
 

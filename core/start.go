@@ -9,6 +9,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core/internal/raftstate"
+	"glassraft/core/internal/stack"
 	"glassraft/core/say"
 	"glassraft/fsm"
 	"glassraft/memstore"
@@ -68,7 +69,7 @@ func (n *Node) start(restart bool) (err error) {
 	defer func() {
 		if r := recover(); r != nil {
 			n.rn = nil
-			err = startupPanicError{fmt.Sprint(r)}
+			err = startupPanicError{fmt.Sprint(r), stack.OfLibrary(r).String()}
 		}
 		if err != nil {
 			n.applied, n.membership = 0, Membership{}
@@ -98,7 +99,8 @@ func (n *Node) start(restart bool) (err error) {
 	if err != nil {
 		return err
 	}
-	n.rn, n.internals, n.machine, n.downReason, n.failure = rn, in, m.machine, "", nil
+	n.rn, n.internals, n.machine = rn, in, m.machine
+	n.downReason, n.downStack, n.failure = "", "", nil
 	n.state = newState(n.internals.Status())
 	n.timeout = 0 // makes setElectionTimeout draw a new timeout
 	n.setElectionTimeout()
@@ -106,9 +108,10 @@ func (n *Node) start(restart bool) (err error) {
 }
 
 // startupPanicError is the error for a panic of the library in raft.NewRawNode.
-type startupPanicError struct{ reason string }
+type startupPanicError struct{ reason, stack string }
 
 func (p startupPanicError) Error() string { return ErrConfig.Error() + ": " + p.reason }
+func (p startupPanicError) Stack() string { return p.stack }
 func (p startupPanicError) Unwrap() error { return ErrConfig }
 
 // storedMachine returns the state machine that the node starts with: the durable one, or

@@ -35,6 +35,11 @@ func (n *Node) DiskSpeed() Permille { return n.diskSpeed }
 // crash.
 func (n *Node) DownReason() string { return n.downReason }
 
+// DownStack returns the functions, files and lines that led to that panic, the innermost first. It returns "" unless
+// the state machine panicked, or the library had a run-time error such as a nil pointer. It is not part of traces,
+// fingerprints or the outputs of scripts.
+func (n *Node) DownStack() string { return n.downStack }
+
 func (n *Node) Options() Options { return n.config.Options }
 
 // State returns the node's role, term, vote, leader and commit index in memory; zero

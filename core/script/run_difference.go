@@ -15,6 +15,9 @@ type Difference struct {
 	Err  error // the command's error; nil if only the output differs
 	// Output is what the command printed, without explanations.
 	Output string
+	// Stack says where a panic happened that the command's error stands for, or that keeps a node down; see
+	// core.Node.DownStack. It is "" if there is none.
+	Stack string
 
 	expected string // the output that the script states
 }
@@ -28,12 +31,20 @@ func (d Difference) String() string {
 	return fmt.Sprintf("line %d: %s", d.Line, text)
 }
 
-// Diff returns the first lines that differ: the expected ones after "-", the actual ones after "+". It
-// returns "" if Err is set.
+// Diff returns the first lines that differ: the expected ones after "-", the actual ones after "+". There
+// are none if Err is set. The lines of Stack follow.
 func (d Difference) Diff() string {
-	if d.Err != nil {
-		return ""
+	text := ""
+	if d.Err == nil {
+		text = d.changedLines()
 	}
+	if d.Stack != "" {
+		text += "  a node has panicked in\n" + d.Stack + "\n"
+	}
+	return text
+}
+
+func (d Difference) changedLines() string {
 	want, got := strings.SplitAfter(d.expected, "\n"), strings.SplitAfter(d.Output, "\n")
 	for len(want) > 0 && len(got) > 0 && sameOutput(want[0], got[0]) {
 		want, got = want[1:], got[1:]

@@ -1,6 +1,7 @@
 package script_test
 
 import (
+	"os"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -33,4 +34,17 @@ func TestDiffHasTheLinesThatDiffer(t *testing.T) {
 			require.Equal(t, row.want, result.Differences[0].Diff())
 		})
 	}
+}
+
+func TestADifferenceSaysWhereTheLibraryHasPanicked(t *testing.T) {
+	t.Parallel()
+	text, err := os.ReadFile("../testdata/play/play_break_messages_shared.txt")
+	require.NoError(t, err)
+	file, err := script.Parse(string(text) + "\nexpect every.panic = none\n")
+	require.NoError(t, err)
+	result, err := script.Run(file)
+	require.NoError(t, err)
+	require.Len(t, result.Differences, 1)
+	require.Regexp(t, `\n\t\t\w+\.go:\d+\n`, result.Differences[0].Diff())
+	require.NotRegexp(t, `\.go:\d`, result.Text, "outputs are the same with every build of the library")
 }

@@ -1,5 +1,11 @@
 package script
 
+import (
+	"cmp"
+
+	"glassraft/core/internal/stack"
+)
+
 // Result holds the outputs of a whole script, and how they differ from the expected ones.
 type Result struct {
 	// Text is the script with the actual outputs of its commands, and with the
@@ -40,7 +46,10 @@ func (r *Runner) Run() Result {
 			break
 		}
 		if o.Differs {
-			d := Difference{Line: o.Command.Line, Err: o.Err, Output: o.Output}
+			d := Difference{Line: o.Command.Line, Err: o.Err, Output: o.Output, Stack: stack.In(o.Err)}
+			for _, n := range r.cluster().Nodes() {
+				d.Stack = cmp.Or(d.Stack, n.DownStack())
+			}
 			if o.Command.Expected != nil {
 				d.expected = *o.Command.Expected
 			}

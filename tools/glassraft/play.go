@@ -276,6 +276,11 @@ func (p playCommand) printWarnings(name string, parsed *script.File, runner *scr
 	for _, v := range runner.Unasked() {
 		fmt.Fprintf(p.stderr, "%s: note: %v is violated: %s\n", name, v.Property, v.Reason)
 	}
+	for _, n := range runner.History().Cluster().Nodes() {
+		if n.DownStack() != "" && !parsed.States() { // Otherwise, the script expects the panic, or a difference shows it.
+			fmt.Fprintf(p.stderr, "%s: note: %v has panicked in\n%s\n", name, n.ID(), n.DownStack())
+		}
+	}
 	checker := runner.History().Observer().(*check.Checker)
 	if err := checker.Judged().Undecided; err != nil {
 		fmt.Fprintf(p.stderr, "%s: note: %v\n", name, err)

@@ -30,7 +30,7 @@ func TestViolationsOfMadeUpPackages(t *testing.T) {
 	}{
 		{"a good memstore", pkg("memstore", "sync", "go.etcd.io/raft/v3", "go.etcd.io/raft/v3/raftpb", "fmt"), nil},
 		{"a good core", pkg("core", "sync/atomic", "go.etcd.io/raft/v3/tracker", "glassraft/fsm", "math/bits"), nil},
-		{"a stack in core", pkg("core", "runtime", "runtime/debug"), []string{"imports runtime/debug: the engine knows no machine"}},
+		{"a stack", pkg("core/internal/stack", "runtime", "runtime/debug"), []string{"imports runtime/debug: the engine knows no machine"}},
 		{"a stack elsewhere", pkg("core/view", "runtime"), []string{"imports runtime: the engine knows no machine"}},
 		{"a good search", withConstruct(pkg("core/find", "sync", "glassraft/core/script"), "go statement"), nil},
 		{"a good main", pkg("wasm", "syscall/js", "honnef.co/go/js/dom/v2", "glassraft/wasm/app", "time"), nil},

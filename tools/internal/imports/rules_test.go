@@ -25,7 +25,7 @@ type rule struct {
 	locks      bool // Pure, except that it may import sync.
 	goroutines bool // Pure, except that it may start goroutines and use channels, to run pure code in parallel.
 	calendar   bool // Pure, except that it may use the calendar of package time: see calendar_test.go.
-	stacks     bool // Pure, except that it may import runtime, to print the stack when a user's state machine panics.
+	stacks     bool // Pure, except that it may import runtime, to print the stack of a panic.
 
 	browser bool // May import syscall/js.
 	unsafe  bool // May import unsafe.
@@ -47,8 +47,8 @@ var rules = []rule{
 	{packages: "core/internal/splitmix", pure: true},
 	{packages: "core/internal/raftstate", inside: []string{"memstore", "core/internal/splitmix"}, outside: raftPackages, pure: true, unsafe: true},
 	{packages: "core/internal/hooks", outside: raftPackages, pure: true},
-	// Only core can print the stack of a panic: it is gone once core has recovered.
-	{packages: "core", inside: []string{"memstore", "fsm", "core/internal/english", "core/internal/hooks", "core/internal/splitmix", "core/internal/raftstate"}, outside: raftPackages, pure: true, stacks: true},
+	{packages: "core/internal/stack", pure: true, stacks: true},
+	{packages: "core", inside: []string{"memstore", "fsm", "core/internal/english", "core/internal/hooks", "core/internal/splitmix", "core/internal/raftstate", "core/internal/stack"}, outside: raftPackages, pure: true},
 	{packages: "core/internal/votes", inside: []string{"core"}, pure: true},
 	{packages: "core/check", inside: []string{"fsm", "core", "core/internal/english", "core/internal/hooks", "core/internal/votes"}, outside: append([]string{porcupine}, raftPackages...), pure: true},
 	{packages: "core/schedule", inside: []string{"core"}, outside: raftPackages, pure: true},
@@ -64,7 +64,7 @@ var rules = []rule{
 	},
 	{
 		packages: "core/script",
-		inside:   []string{"memstore", "fsm", "core", "core/check", "core/schedule", "core/history", "core/view", "core/internal/english", "core/internal/hooks"},
+		inside:   []string{"memstore", "fsm", "core", "core/check", "core/schedule", "core/history", "core/view", "core/internal/english", "core/internal/hooks", "core/internal/stack"},
 		outside:  raftPackages,
 		pure:     true,
 	},
@@ -84,7 +84,7 @@ var rules = []rule{
 		pure:       true,
 		locks:      true,
 		goroutines: true,
-		stacks:     true, // It also imports runtime to know the number of cores.
+		stacks:     true, // It imports runtime to know the number of cores.
 	},
 	{
 		// porcupine draws the clients' history here and not in core/check, because core/check is compiled into the page and

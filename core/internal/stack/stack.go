@@ -1,0 +1,93 @@
+package stack
+
+import (
+	"errors"
+	"runtime"
+	"strconv"
+	"strings"
+)
+
+// Calls are the calls that led to a panic, the innermost first.
+type Calls []runtime.Frame
+
+// OfMachine returns the calls from a state machine's panic down to the method that the engine called.
+func OfMachine() Calls {
+	calls := ofPanic()
+	for i, call := range calls {
+		if strings.HasPrefix(call.Function, "glassraft/core.") || strings.HasPrefix(call.Function, "glassraft/core/find.") {
+			return calls[:i]
+		}
+	}
+	return calls
+}
+
+// OfLibrary returns the calls from a run-time error, such as a nil pointer, down to the outermost function of
+// etcd/raft. It returns nil for any other panic, whose message can be found in the source.
+func OfLibrary(recovered any) Calls {
+	if _, is := recovered.(runtime.Error); !is {
+		return nil
+	}
+	calls := ofPanic()
+	for end := len(calls); end > 0; end-- {
+		if strings.HasPrefix(calls[end-1].Function, "go.etcd.io/raft/") {
+			return calls[:end]
+		}
+	}
+	return calls[:min(len(calls), 1)] // The driver has stumbled over something that the library returned.
+}
+
+// ofPanic returns the calls that led to the current panic, without those in which the runtime raises it.
+func ofPanic() Calls {
+	const callsMax = 64
+	pcs := make([]uintptr, callsMax)
+	frames := runtime.CallersFrames(pcs[:runtime.Callers(0, pcs)])
+	var calls Calls
+	for more, panicked := true, false; more; {
+		var f runtime.Frame
+		f, more = frames.Next()
+		inRuntime := strings.HasPrefix(f.Function, "runtime.") || strings.HasPrefix(f.Function, "internal/runtime/")
+		if panicked && (len(calls) > 0 || !inRuntime) {
+			calls = append(calls, f)
+		}
+		panicked = panicked || f.Function == "runtime.gopanic"
+	}
+	return calls
+}
+
+// String returns two indented lines for each call: its function, and its file and line.
+func (c Calls) String() string {
+	lines := make([]string, len(c))
+	for i, call := range c {
+		lines[i] = "\t" + call.Function + "\n\t\t" + place(call)
+	}
+	return strings.Join(lines, "\n")
+}
+
+// Brief returns the first and the last call as a phrase: "at list.go:7, called from machine.go:40".
+func (c Calls) Brief() string {
+	switch len(c) {
+	case 0:
+		return "in the call itself" // of a method on a nil value
+	case 1:
+		return "at " + place(c[0])
+	}
+	return "at " + place(c[0]) + ", called from " + place(c[len(c)-1])
+}
+
+func place(call runtime.Frame) string {
+	return call.File[strings.LastIndexByte(call.File, '/')+1:] + ":" + strconv.Itoa(call.Line)
+}
+
+// Error is an error that stands for a panic. Its text leaves out the stack, because a script may print it.
+type Error interface {
+	error
+	Stack() string
+}
+
+// In returns the stack of the Error that err wraps, or "".
+func In(err error) string {
+	if e, is := errors.AsType[Error](err); is {
+		return e.Stack()
+	}
+	return ""
+}
