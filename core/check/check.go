@@ -26,6 +26,8 @@ type Checker struct {
 	backups      []diskBackup // the disk backup with number n is at index n-1
 	steps        stepModel    // empty unless the run checks steps
 
+	hasUsersMachine bool // the state machines are none of package fsm
+
 	violations []Violation
 }
 
@@ -198,9 +200,10 @@ func (c *Checker) onNodeAdded(fx core.NodeAdded) {
 		return
 	}
 	c.history.customMachine = c.history.customMachine || c.hasCustomMachine(fx.Node)
+	c.hasUsersMachine = c.hasUsersMachine || !isBuiltIn(actual.Machine())
 	if covered, _ := actual.Disk().LogState(); covered.Index > 0 {
 		n.disk.installSnapshot(covered)
-		n.machine = machineProgress{applied: covered.Index, inState: covered.Index}
+		n.machine = machineProgress{applied: covered.Index, inState: covered.Index, restored: covered.Index}
 		n.saved.Commit = covered.Index
 		if len(c.committed) == 0 {
 			c.committed = append(c.committed, commitRecord{term: covered.Term, id: covered, node: n.id})
@@ -212,10 +215,13 @@ func (c *Checker) onNodeAdded(fx core.NodeAdded) {
 func (c *Checker) onNodeRestarted(fx core.NodeRestarted) {
 	n := c.node(fx.Node)
 	n.leadership = leaderLog{}
-	n.machine = machineProgress{applied: fx.Applied, inState: fx.Applied}
+	n.machine = machineProgress{applied: fx.Applied, inState: fx.Applied, restored: n.machine.restored}
 	actual, err := c.cluster.Node(fx.Node)
 	if err != nil {
 		return
+	}
+	if !actual.Options().DurableMachine {
+		n.machine.restored = fx.Applied
 	}
 	if m := actual.Machine(); m != nil {
 		n.machine.inState = max(fx.Applied, core.Index(m.LastApplied()))
@@ -233,7 +239,7 @@ func (c *Checker) onSnapshotInstalled(fx core.SnapshotInstalled) {
 	} else {
 		n.disk.installSnapshot(fx.ID)
 	}
-	n.machine = machineProgress{applied: fx.ID.Index, inState: fx.ID.Index}
+	n.machine = machineProgress{applied: fx.ID.Index, inState: fx.ID.Index, restored: fx.ID.Index}
 	n.membership = fx.Membership
 	if first := &c.slots.at(uint64(fx.ID.Index)).applied; first.node != 0 && first.id.Term != fx.ID.Term {
 		c.reportViolation(StateMachineSafety, distinctNodes(first.node, n.id),

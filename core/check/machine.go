@@ -15,8 +15,9 @@ import (
 // machineProgress records how far a node's state machine has applied the log. It is reset when a
 // snapshot replaces the state, and after a crash unless the machine is durable.
 type machineProgress struct {
-	applied core.Index // last entry that the node applied or skipped
-	inState core.Index // last entry whose request is reflected in the state; at least applied, unless the node restarted with too low an index
+	applied  core.Index // last entry that the node applied or skipped
+	inState  core.Index // last entry whose request is reflected in the state; at least applied, unless the node restarted with too low an index
+	restored core.Index // index of the snapshot that the state came from; 0 if there was none
 }
 
 // appliedEntry describes the first entry that any state machine applied at an index. Until a
@@ -25,7 +26,8 @@ type appliedEntry struct {
 	node     core.NodeID // the node that applied the entry; 0 if there is no entry
 	id       core.LogID
 	kind     raftpb.EntryType
-	answered bool // true if the machine applied the entry, so that response is valid
+	answered bool       // true if the machine applied the entry, so that response is valid
+	restored core.Index // the node's machineProgress.restored at the time
 	data     []byte
 	response core.Response
 }
@@ -39,6 +41,7 @@ func (c *Checker) onApplied(fx *core.Applied) {
 		id:   core.LogID{Term: core.Term(fx.Entry.GetTerm()), Index: core.Index(fx.Entry.GetIndex())},
 		kind: fx.Entry.GetType(),
 		data: fx.Entry.GetData(), response: fx.Response, answered: fx.Err == nil,
+		restored: n.machine.restored,
 	}
 	if entry.answered {
 		c.checkAppliedOnce(n, entry)
@@ -57,9 +60,27 @@ func (c *Checker) onApplied(fx *core.Applied) {
 		*first = *entry
 		c.checkRepeatedRequest(entry)
 	case entry.answered && first.response != entry.response:
-		c.reportViolation(ExactlyOnce, distinctNodes(first.node, n.id),
-			"{node} answers entry {entry} with {answer}; {peer} answered it with {other}.", n.id, entry.id, fmt.Sprintf("%q", entry.response), first.node, fmt.Sprintf("%q", first.response))
+		c.reportOtherAnswer(first, entry)
 	}
+}
+
+// reportOtherAnswer reports that two machines answer the same entry differently. If the driver has made no mistake
+// and the machines are the user's own, a snapshot that only one of them has restored is the likely cause.
+func (c *Checker) reportOtherAnswer(first, entry *appliedEntry) {
+	nodes := distinctNodes(first.node, entry.node)
+	answer, other := fmt.Sprintf("%q", entry.response), fmt.Sprintf("%q", first.response)
+	if first.restored == entry.restored || c.breakCount > 0 || !c.hasUsersMachine {
+		c.reportViolation(ExactlyOnce, nodes,
+			"{node} answers entry {entry} with {answer}; {peer} answered it with {other}.",
+			entry.node, entry.id, answer, first.node, other)
+		return
+	}
+	if first.restored > entry.restored {
+		first, entry, answer, other = entry, first, other, answer
+	}
+	c.reportViolation(SnapshotRestore, nodes,
+		"{node} has restored the snapshot of index {index}, and answers entry {entry} with {answer}; {peer} answers it with {other}. Check Snapshot and Restore.",
+		entry.node, entry.restored, entry.id, answer, first.node, other)
 }
 
 // onNodePanicked reports a violation if a state machine could not apply an entry or restore a
@@ -69,12 +90,15 @@ func (c *Checker) onNodePanicked(fx core.NodePanicked) {
 	if f == nil || f.Method == core.MachineSnapshot {
 		return
 	}
-	reason := say.Text("{node} cannot apply entry {entry}: {reason}.")
+	property, reason := ExactlyOnce, say.Text("{node} cannot apply entry {entry}: {reason}.")
 	if f.Method == core.MachineRestore {
 		reason = say.Text("{node} cannot restore the snapshot up to entry {entry}: {reason}.")
+		if c.hasUsersMachine {
+			property = SnapshotRestore
+		}
 	}
 	before := len(c.violations)
-	c.reportViolation(ExactlyOnce, []core.NodeID{fx.Node}, reason, fx.Node, f.Entry, fx.Reason)
+	c.reportViolation(property, []core.NodeID{fx.Node}, reason, fx.Node, f.Entry, fx.Reason)
 	if len(c.violations) > before {
 		c.violations[before].Stack = f.Stack
 	}
@@ -155,6 +179,15 @@ func (c *Checker) hasCustomMachine(id core.NodeID) bool {
 	}
 	_, isKV := n.Machine().(*fsm.KV)
 	return !isKV
+}
+
+// isBuiltIn reports whether a machine is one of package fsm.
+func isBuiltIn(machine fsm.StateMachine) bool {
+	switch machine.(type) {
+	case nil, *fsm.KV, *fsm.Appender:
+		return true
+	}
+	return false
 }
 
 // cutSession parses "@client/7 ..." without allocating.

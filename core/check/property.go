@@ -24,6 +24,8 @@ const (
 	Linearizability // must be the last of Properties, because Watched returns all earlier ones
 	// Determinism is about a state machine of your own. Only core/find checks it, so it is not one of Properties.
 	Determinism
+	// SnapshotRestore is about such a machine, too, and not one of Properties either.
+	SnapshotRestore
 	propertyCount // number of properties
 )
 
@@ -39,13 +41,14 @@ var propertyTexts = [propertyCount]propertyText{
 	MonotonicTerm:      {"Monotonic Term", "a node's term never goes back and its vote within a term never changes, in memory while it is up and on disk forever (Raft paper §5.1, figure 2)"},
 	Linearizability:    {"Linearizability", "each operation of a client takes effect at one moment between its call and its return (Raft paper §8, dissertation §6.3)"},
 	Determinism:        {"Determinism", "state machines that apply the same entries give the same answers and reach the same state (Raft paper §2)"},
+	SnapshotRestore:    {"Snapshot Restore", "a state machine that restores a snapshot is then in the same state as the one that took it (Raft paper §7)"},
 }
 
 // Watched returns the properties that Observe checks after every event: all except
 // Linearizability, which only Linearizable and Judge check.
 func Watched() []Property { return Properties()[:Linearizability] }
 
-// Properties returns all properties, without Determinism and the StepRules.
+// Properties returns all properties, without Determinism, SnapshotRestore and the StepRules.
 func Properties() []Property {
 	list := make([]Property, Linearizability+1)
 	for i := range list {

@@ -65,6 +65,6 @@ func Example_stateMachine() {
 	// process-ready 1
 	//
 	// say Snapshot and Restore don't preserve the state: a new machine restores the snapshot of index 2, and answers "set x 1" at index 3 with "1", but a machine that applied every entry answers "2".
-	// expect violated(Exactly Once) > 0
+	// expect violated(Snapshot Restore) > 0
 	// expect not safe
 }

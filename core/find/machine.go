@@ -65,8 +65,10 @@ func (f machineFault) property() check.Property {
 		return check.Determinism
 	case faultModel:
 		return check.Linearizability
-	default:
+	case faultRetry:
 		return check.ExactlyOnce
+	default:
+		return check.SnapshotRestore
 	}
 }
 
@@ -268,7 +270,7 @@ func (m *machineChecker) compareReplica(r *Run, id core.NodeID) {
 		return
 	}
 	got, want := contrast(m.state(n.Machine()), m.state(m.replay(position)))
-	m.report(r, id, found(faultReplica, "The replicas differ: at index %d, %v has the state %s, but a machine that applied every entry has %s.",
+	m.report(r, id, found(faultReplica, "Snapshot and Restore don't preserve the state: at index %d, %v has the state %s, but a machine that applied every entry has %s.",
 		n.Applied(), id, got, want))
 }
 

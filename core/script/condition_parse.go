@@ -262,7 +262,7 @@ func (p *conditionParser) parseArgument(s *subject) (argument, error) {
 		}
 		return argument{text: name, word: name}, nil
 	case propertyArgument:
-		all := append(append(check.Properties(), check.Determinism), check.StepRules()...)
+		all := append(append(check.Properties(), check.Determinism, check.SnapshotRestore), check.StepRules()...)
 		names := stringsOf(all...)
 		name, known := lookUpFold(word, names)
 		if !known {
