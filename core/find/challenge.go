@@ -46,6 +46,12 @@ const (
 // only once. It ends when it finds a solution, reaches a bound, or ctx is cancelled. progress is called after each depth, and may
 // be nil.
 func Solve(ctx context.Context, c *challenge.Challenge, bounds ChallengeBounds, progress func(ChallengeSearch)) (ChallengeSearch, error) {
+	if err := cmp.Or(atLeast("moves", bounds.Moves, 0), atLeast("states", bounds.States, 0)); err != nil {
+		return ChallengeSearch{}, err
+	}
+	if c == nil {
+		return ChallengeSearch{}, errors.New("the challenge is nil")
+	}
 	if c.Quiz != nil {
 		return ChallengeSearch{}, errors.New("be-a-node leaves nothing to search for: the library gives the answers")
 	}

@@ -8,7 +8,7 @@
 // Read the files in this order:
 //
 //   - world.go configures random runs, run.go checks their goal, and search.go does many of them in
-//     parallel. vary.go draws each run's nodes and options.
+//     parallel. vary.go draws each run's nodes and options, and validate.go checks all settings.
 //   - director.go and the director_ files choose the events of aimed runs. faults.go and
 //     faults_slow_apply.go inject faults into the other runs, which follow the clocks.
 //     duplicates.go keeps the network from repeating a request that has no session.
@@ -20,7 +20,8 @@
 //     identifies messages in a way that survives that, shrink_failure.go keeps the
 //     failure the same, and the other shrink_ files have one strategy each.
 //   - script.go turns the result into a script.
-//   - never.go does all this for a Go test, with machine_failure.go for state machines that fail.
+//   - never.go does all this for a Go test, with machine_failure.go for state machines that fail, and
+//     never_watch.go for conditions that couldn't hold.
 //   - machine.go checks a state machine of your own: machine_twins.go its snapshots, and machine_model.go its
 //     answers. machine_requests.go retries its requests, and machine_script.go writes and plays its scripts.
 //   - explore.go is the exhaustive search, and explore_state.go decides which states are equal.

@@ -52,8 +52,12 @@ type searchNode struct {
 // Explore tries every order of the events that are possible in a small world, up to depthMax events after
 // those of Begin, or after the one that adds the nodes. It is a breadth-first search that expands equal
 // states only once. It ends as soon as a run reaches the goal, or when ctx is cancelled. progress is called
-// after each depth, and may be nil. It returns core.ErrLimit if there are too many states to remember.
+// after each depth, and may be nil. It returns an error if a setting is invalid, and core.ErrLimit if there
+// are too many states to remember.
 func (s Small) Explore(ctx context.Context, goal Goal, depthMax int, progress func(Explored)) (Explored, error) {
+	if err := s.validate(goal, depthMax); err != nil {
+		return Explored{}, err
+	}
 	x := &explorer{Small: s, goal: goal, visited: map[uint64]struct{}{}}
 	first, err := x.replay(nil)
 	if err != nil {

@@ -24,7 +24,7 @@ func machineFailure(err error) *core.MachineFailure {
 func (w World) failingScript(ctx context.Context, seed uint64) (string, error) {
 	events := slices.Clone(w.Begin)
 	var last *Run
-	err := w.Play(seed, func(r *Run) bool {
+	err := w.play(seed, func(r *Run) bool {
 		if last = r; r.Event != nil {
 			events = append(events, r.Event)
 		}

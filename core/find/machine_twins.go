@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"glassraft/core"
+	"glassraft/core/internal/stack"
 	"glassraft/fsm"
 )
 
@@ -46,7 +47,7 @@ func (m *machineChecker) experiment() machineFinding {
 	}
 	want := answer{response: request.response}
 	if got := applyTo(m.reference, *request); got != want {
-		return found(faultSnapshot, "The replicas differ: a machine that applied every entry, and took a snapshot after each, answers %q at index %d with %v, but a node answered %v.",
+		return found(faultSnapshot, "Snapshot or Restore changes the state: a machine that applied every entry, and took a snapshot after each, answers %q at index %d with %v, but a node answered %v.",
 			request.text, request.index, got, want)
 	}
 	m.twins = slices.DeleteFunc(m.twins, func(t twin) bool { return t.position+twinRequestsMax < position })
@@ -308,7 +309,7 @@ func restoreOn(machine fsm.StateMachine, snapshot []byte) error {
 func recovering(method func() error) (err error) {
 	defer func() {
 		if r := recover(); r != nil {
-			err = fmt.Errorf("panic: %v", r)
+			err = fmt.Errorf("panic: %v (%s)", r, stack.OfMachine().Brief())
 		}
 	}()
 	return method()

@@ -1,11 +1,13 @@
 package find
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
 	"strings"
 
+	"glassraft/core/internal/stack"
 	"glassraft/core/script"
 )
 
@@ -21,6 +23,9 @@ type T interface {
 // that makes the condition hold, which may come from another run than the one that it names. If a state machine
 // fails in Snapshot or Restore, the error includes a script, too.
 //
+// It also reports an error if it couldn't look: the world is invalid, runs is less than 1, the test's context ends
+// first, the condition can never hold, or it names a node that no run had.
+//
 // Never logs the coverage of the runs. If it finds nothing, it logs their depth, and warns if they tested next to
 // nothing. It also logs which checks were off or undecided: for a state machine of your own, linearizability is
 // checked only with World.Model.
@@ -35,9 +40,14 @@ func Never(t T, w World, runs int, condition string) {
 		t.Errorf("%s: %v", condition, err)
 		return
 	}
-	goal := When(c)
+	watched := watchedCondition{condition: c}
+	if err := watched.checkPossible(); err != nil {
+		t.Errorf("%v", err)
+		return
+	}
 	var failures failedRuns
-	result, err := Search{World: w, Goals: []Goal{failures.recording(goal)}, Runs: runs}.Run(t.Context(), Result{})
+	search := Search{World: w, Goals: []Goal{failures.recording(watched.goal())}, Runs: runs}
+	result, err := search.Run(t.Context(), Result{})
 	if machineFailure(err) != nil {
 		seed := uint64(result.Done) + 1 // All runs before the one that failed are done.
 		if text, shrinkErr := w.failingScript(t.Context(), seed); shrinkErr == nil {
@@ -49,11 +59,27 @@ func Never(t T, w World, runs int, condition string) {
 		t.Errorf("%v", err)
 		return
 	}
+	w.logResult(t, result, c)
+	if result.Found[0].Seed != 0 {
+		w.reportFound(t, result.Found[0], c, &failures)
+	} else if result.Runs < runs {
+		t.Errorf("the search ended after %d of %d runs: %v", result.Runs, runs, t.Context().Err())
+	} else if err := watched.checkNodes(); err != nil {
+		t.Errorf("%v", err)
+	}
+}
+
+// logResult logs what the runs of a search have covered, and what they have left unchecked.
+func (w World) logResult(t T, result Result, c script.Condition) {
+	t.Helper()
 	depth := ""
 	if result.Found[0].Seed == 0 { // a find ends the search, however shallow it was until then
 		depth = result.Coverage.Depth()
 	}
 	t.Logf("%d runs with %d events\n%v%s", result.Runs, result.Events, result.Coverage, depth)
+	for _, warning := range c.Fixed() {
+		t.Logf("note: %s", warning)
+	}
 	gaps := result.Gaps()
 	if c.AboutSteps() && result.Found[0].Seed == 0 {
 		gaps = append(gaps, result.StepGaps()...)
@@ -67,24 +93,26 @@ func Never(t T, w World, runs int, condition string) {
 	for _, fault := range result.KnownFaults() {
 		t.Logf("note: %v", fault)
 	}
-	if result.Found[0].Seed == 0 {
-		return
-	}
-	failure, failed := failures.of(w, result.Found[0])
+}
+
+// reportFound fails a test with the shortest script that it can make of a run in which the condition holds.
+func (w World) reportFound(t T, found Found, c script.Condition, failures *failedRuns) {
+	t.Helper()
+	failure, failed := failures.of(w, found)
 	if failed {
 		if text := w.machine().inputScript(t.Context(), failure.inputs, c); text != "" {
-			t.Errorf("%v in run %d. Requests from that run show a bug of the state machine on a single node:\n\n%s", c, result.Found[0].Seed, text)
+			t.Errorf("%v in run %d. Requests from that run show a bug of the state machine on a single node:\n\n%s", c, found.Seed, text)
 			return
 		}
 	}
-	witness, err := w.Shrink(goal, result.Found[0])
+	witness, err := w.Shrink(When(c), found)
 	if failed && errors.Is(err, errNotReproducible) {
 		t.Errorf("%v in run %d, but not when it is replayed: the state machine is not deterministic. These were its requests:\n\n%s",
-			c, result.Found[0].Seed, singleNodeScript(failure.inputs)+scriptEnd(machineFinding{reason: failure.reason}, c))
+			c, found.Seed, singleNodeScript(failure.inputs)+scriptEnd(machineFinding{reason: failure.reason}, c))
 		return
 	}
 	if err != nil {
-		t.Errorf("run %d: %v: %v", result.Found[0].Seed, c, err)
+		t.Errorf("run %d: %v: %v", found.Seed, c, err)
 		return
 	}
 	t.Errorf("%v in run %d. This script, shrunk from that run or from another, makes the condition hold too:\n\n%s", c, witness.Seed, witness.Script(c))
@@ -93,12 +121,13 @@ func Never(t T, w World, runs int, condition string) {
 // NeverAgain plays a script that Never has printed, with the world's Machine, State, Model and Retries. It reports an
 // error if the condition in the script's last line holds at any moment, or if a command fails. So it fails until
 // the bug is fixed. If the script doesn't end with an expect, the condition is "not safe or any.panic != none".
-// Like Never, it logs which checks were off or incomplete.
+// Like Never, it reports an error if it couldn't look, and logs which checks were off or incomplete. The world may
+// leave out Config, Nodes and Events.
 func NeverAgain(t T, w World, text string) {
 	t.Helper()
 	file, err := script.Parse(unindented(text))
 	if err == nil {
-		err = file.CheckVersion()
+		err = cmp.Or(file.CheckVersion(), w.validateForScript())
 	}
 	if err != nil {
 		t.Errorf("%v", err)
@@ -109,12 +138,21 @@ func NeverAgain(t T, w World, text string) {
 		t.Errorf("the script has no commands to play")
 		return
 	}
-	w.Requests = nil // the model must know the script's requests, whatever the search sends
-	switch r, reached, err := w.machine().reach(file, When(c), triesFinal); {
-	case reached:
-		t.Errorf("%v at event %d of the script. %s", c, r.Cluster.Events(), describeFailure(r))
-	case err != nil:
+	watched := watchedCondition{condition: c}
+	if err := watched.checkPossible(); err != nil {
 		t.Errorf("%v", err)
+		return
+	}
+	w.Requests = nil // the model must know the script's requests, whatever the search sends
+	switch r, reached, err := w.machine().reach(file, watched.goal(), triesFinal); {
+	case reached:
+		t.Errorf("%v at event %d of the script. %s%s", c, r.Cluster.Events(), describeFailure(r), onNewLines(panicStack(r)))
+	case err != nil:
+		t.Errorf("%v%s", err, onNewLines(stack.In(err)))
+	case r.Cluster.Events() == 0:
+		t.Errorf("the script has no events to play")
+	case watched.checkNodes() != nil:
+		t.Errorf("%v", watched.checkNodes())
 	default:
 		played := Result{Runs: 1, Coverage: Coverage{}}
 		w.addGaps(played.Coverage, r)

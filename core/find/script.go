@@ -82,6 +82,9 @@ func (w Witness) writeFailure(b *strings.Builder, end *Run, c script.Condition) 
 	if fault := end.knownFault(); fault != "" {
 		fmt.Fprintf(b, "# This is a known fault of the library: %s\n", fault.link())
 	}
+	if stack := panicStack(end); stack != "" {
+		fmt.Fprintf(b, "# A node panics in\n#%s\n", strings.NewReplacer("\n", "\n#", "\t", "  ").Replace(stack))
+	}
 	fmt.Fprintf(b, "say %s\n", sentence)
 	if exact, err := script.ParseCondition(condition); err == nil && exact.String() != c.String() {
 		fmt.Fprintf(b, "expect %v\n", exact)
@@ -103,6 +106,24 @@ func describeFailure(r *Run) string {
 		}
 	}
 	return ""
+}
+
+// panicStack returns the stack of the first node that is down with one, or "".
+func panicStack(r *Run) string {
+	for _, n := range r.Cluster.Nodes() {
+		if n.DownStack() != "" {
+			return n.DownStack()
+		}
+	}
+	return ""
+}
+
+// onNewLines returns a stack so that it can follow a sentence.
+func onNewLines(stack string) string {
+	if stack == "" {
+		return ""
+	}
+	return "\n" + stack
 }
 
 // commandLines converts a witness's events into script commands, and also returns the run after replaying

@@ -7,6 +7,8 @@ import (
 	"runtime"
 	"sync"
 	"sync/atomic"
+
+	"glassraft/core/internal/stack"
 )
 
 // Search looks for runs that reach goals. Run number n has the seed n, so the same search finds
@@ -18,7 +20,7 @@ type Search struct {
 	// it ends as soon as it has found a run for each.
 	Shortest bool
 
-	Runs int // the number of runs; their seeds are 1 to Runs
+	Runs int // the number of runs, at least 1; their seeds are 1 to Runs
 	// Shard and Shards split the runs between machines: this search does every run whose number
 	// has the remainder Shard. Shards 0 means 1.
 	Shard, Shards int
@@ -69,8 +71,11 @@ func (f Found) Better(than Found, shortest bool) bool {
 var ErrShard = errors.New("no such shard")
 
 // Run searches until it is done or ctx is cancelled, which is not an error. It continues from an
-// earlier result; the zero Result is the start.
+// earlier result; the zero Result is the start. It returns an error if a setting is invalid.
 func (s Search) Run(ctx context.Context, from Result) (Result, error) {
+	if err := s.validate(from); err != nil {
+		return from.copyFor(len(s.Goals)), err
+	}
 	s.Shards = max(s.Shards, 1)
 	if s.Shard < 0 || s.Shard >= s.Shards {
 		return from, fmt.Errorf("%w: %d/%d (legal: 0/%[3]d to %d/%[3]d)", ErrShard, s.Shard, s.Shards, s.Shards-1)
@@ -126,7 +131,7 @@ func (s Search) gather(ctx context.Context, result Result, outcomes <-chan outco
 		waiting[o.seed] = o
 		for next, is := waiting[result.Done+1]; is; next, is = waiting[result.Done+1] {
 			if next.err != nil {
-				return result, fmt.Errorf("seed %d: %w", next.seed, next.err)
+				return result, fmt.Errorf("seed %d: %w%s", next.seed, next.err, onNewLines(stack.In(next.err)))
 			}
 			if next.cancelled {
 				return result, nil
@@ -213,7 +218,7 @@ func (s Search) runSeed(ctx context.Context, seed int) outcome {
 			}
 		}
 	}
-	o.err = s.World.Play(uint64(seed), func(r *Run) bool {
+	o.err = s.World.play(uint64(seed), func(r *Run) bool {
 		last, o.events = r, r.Cluster.Events()
 		covered.observe(r)
 		checkGoals(r)

@@ -23,7 +23,7 @@ func TestSearchesPreferShortRunsAndLowSeeds(t *testing.T) {
 
 func TestSearchRefusesAShardOutOfRange(t *testing.T) {
 	for shard, want := range map[int]error{-1: find.ErrShard, 0: nil, 2: nil, 3: find.ErrShard} {
-		_, err := find.Search{Shard: shard, Shards: 3}.Run(t.Context(), find.Result{})
+		_, err := find.Search{World: find.Usual(), Runs: 1, Shard: shard, Shards: 3}.Run(t.Context(), find.Result{})
 		require.ErrorIs(t, err, want, "shard %d", shard)
 	}
 }

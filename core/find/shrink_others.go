@@ -78,7 +78,7 @@ func (s *shrinker) timedSubstitute(w World, goal Goal) (plain World, found Found
 // and does so with the shrinker's failure.
 func (s *shrinker) failureIn(w World, goal Goal, seed uint64, eventsMax int) (found Found) {
 	// A run that ends with an error only fails to be a candidate.
-	_ = w.Play(seed, func(r *Run) bool {
+	_ = w.play(seed, func(r *Run) bool {
 		reached := goal(r)
 		if reached && s.goal(r) {
 			found = Found{seed, r.Cluster.Events()}

@@ -14,6 +14,12 @@ import (
 // event. The result begins with the same nodes. It also preserves what is unusual about the final
 // state: the violated guarantees, and several leaders at once.
 func Way(config core.Config, events []core.Event) ([]core.Event, error) {
+	if err := validateEvents("events", events); err != nil {
+		return nil, err
+	}
+	if err := config.Validate(); err != nil {
+		return nil, err
+	}
 	first := slices.IndexFunc(events, func(e core.Event) bool {
 		return e.Kind() != core.KindAddNodes && e.Kind() != core.KindMend
 	})

@@ -35,6 +35,9 @@ func (w World) Shrink(goal Goal, found Found) (Witness, error) {
 // simplest run so far. progress is called with the number of events of each simpler run, and may
 // be nil.
 func (w World) ShrinkContext(ctx context.Context, goal Goal, found Found, progress func(events int)) (Witness, error) {
+	if err := w.validateShrinking(goal, found); err != nil {
+		return Witness{}, err
+	}
 	config, _ := w.setup(found.Seed)
 	events, last, err := w.replayEvents(found)
 	if err != nil {
@@ -62,6 +65,12 @@ func (w World) ShrinkContext(ctx context.Context, goal Goal, found Found, progre
 // Branch returns the simplest events that reach a goal after those of Begin, which stay as they are.
 // It needs a world with such events; for other worlds, use Shrink.
 func (w World) Branch(goal Goal, found Found) ([]core.Event, error) {
+	if err := w.validateShrinking(goal, found); err != nil {
+		return nil, err
+	}
+	if len(w.Begin) == 0 {
+		return nil, errors.New("there is nothing to branch from: Begin is empty")
+	}
 	w, err := w.withInitialRun()
 	if err != nil {
 		return nil, err
@@ -78,7 +87,7 @@ func (w World) Branch(goal Goal, found Found) ([]core.Event, error) {
 // replayEvents replays a run until it reaches its goal, and returns its events without those of Begin, and
 // its end.
 func (w World) replayEvents(found Found) (events []core.Event, last *Run, err error) {
-	err = w.Play(found.Seed, func(r *Run) bool {
+	err = w.play(found.Seed, func(r *Run) bool {
 		if last = r; r.Event != nil {
 			events = append(events, r.Event)
 		}

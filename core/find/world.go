@@ -1,7 +1,6 @@
 package find
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 
@@ -117,24 +116,6 @@ func (w World) After(h *history.History) World {
 	return w
 }
 
-// Validate returns an error if the world's settings are invalid.
-func (w World) Validate() error {
-	switch {
-	case w.Nodes < 1 || w.Nodes > core.NodesMax:
-		return fmt.Errorf("%w: %d nodes (legal: 1 to %d)", core.ErrLimit, w.Nodes, core.NodesMax)
-	case w.Clients < 0 || w.Clients > core.ClientsMax:
-		return fmt.Errorf("%w: %d clients (legal: 0 to %d)", core.ErrLimit, w.Clients, core.ClientsMax)
-	case w.Events < 1 || w.Events > history.EventsMax:
-		return fmt.Errorf("%w: %d events (legal: 1 to %d)", core.ErrLimit, w.Events, history.EventsMax)
-	}
-	for _, o := range w.Options {
-		if err := o.Validate(); err != nil {
-			return err
-		}
-	}
-	return cmp.Or(w.validateFixed(), w.Config.Validate())
-}
-
 // String returns everything that the runs depend on, apart from the state machine.
 func (w World) String() string {
 	if len(w.Begin) == 0 {
@@ -183,6 +164,17 @@ func pick[T any](seed, stream uint64, list []T) (item T) {
 // returns false. The events of Begin get a single call, in which Run.Event is nil. The run ends early if no
 // event is possible, or if it reaches a limit of the engine.
 func (w World) Play(seed uint64, after func(*Run) bool) error {
+	if after == nil {
+		return errors.New("the function after is nil")
+	}
+	if err := w.Validate(); err != nil {
+		return err
+	}
+	return w.play(seed, after)
+}
+
+// play is Play for a valid world.
+func (w World) play(seed uint64, after func(*Run) bool) error {
 	r, goesOn, err := w.start(seed, after)
 	if err != nil || !goesOn {
 		return err

@@ -125,6 +125,7 @@ func (e expression) mentions(words []string) bool {
 
 func init() {
 	hooks.PartsReadBy = func(c any) hooks.Parts { return c.(Condition).root.reads() }
+	hooks.NeverHolds = func(c any) bool { return c.(Condition).root.isAlways(false) }
 }
 
 // reads returns the parts of a frame that the expression depends on.

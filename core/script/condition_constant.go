@@ -24,6 +24,27 @@ func (e expression) constantWarnings(negated bool) []string {
 	return list
 }
 
+// isAlways reports whether the constant comparisons alone give the expression this result.
+func (e expression) isAlways(result bool) bool {
+	switch e.connective {
+	case connectiveNone:
+		truth, _ := e.comparison.constancy()
+		if result {
+			return truth == alwaysTrue
+		}
+		return truth == neverTrue
+	case connectiveNot:
+		return e.parts[0].isAlways(!result)
+	}
+	oneDecides := result == (e.connective == connectiveOr)
+	for _, part := range e.parts {
+		if part.isAlways(result) == oneDecides {
+			return oneDecides
+		}
+	}
+	return !oneDecides
+}
+
 // constancy classifies a comparison by whether its result can vary.
 type constancy uint8
 

@@ -14,6 +14,10 @@ var (
 	UnsavedSnapshot func(node any) *raftpb.Snapshot
 )
 
+// NeverHolds reports whether a script.Condition is false in every cluster because of its constant comparisons. Package
+// script sets it.
+var NeverHolds func(condition any) bool
+
 // Package check sets these. checker is a *check.Checker.
 var (
 	// Report records a check.Violation that the caller has found with a check of its own. Violations then lists it. If its

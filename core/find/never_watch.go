@@ -1,0 +1,43 @@
+package find
+
+import (
+	"fmt"
+	"strings"
+	"sync/atomic"
+
+	"glassraft/core/internal/hooks"
+	"glassraft/core/script"
+)
+
+// watchedCondition is a condition that a test expects never to hold. That proves nothing if it couldn't have held.
+type watchedCondition struct {
+	condition script.Condition
+	sawNodes  atomic.Bool // a run had all nodes that the condition names
+}
+
+// goal returns the goal that the condition holds.
+func (w *watchedCondition) goal() Goal {
+	holds, last := When(w.condition), int(w.condition.LastNode())
+	return func(r *Run) bool {
+		if !w.sawNodes.Load() && len(r.Cluster.Nodes()) >= last {
+			w.sawNodes.Store(true)
+		}
+		return holds(r)
+	}
+}
+
+// checkPossible returns an error if the condition can hold in no cluster.
+func (w *watchedCondition) checkPossible() error {
+	if hooks.NeverHolds(w.condition) {
+		return fmt.Errorf("%v: nothing would be tested: %s", w.condition, strings.Join(w.condition.Fixed(), "; "))
+	}
+	return nil
+}
+
+// checkNodes returns an error if the condition names a node that none of the goal's runs had.
+func (w *watchedCondition) checkNodes() error {
+	if !w.sawNodes.Load() {
+		return fmt.Errorf("%v: not all of this was tested: no run had %v", w.condition, w.condition.LastNode())
+	}
+	return nil
+}

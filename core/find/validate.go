@@ -1,0 +1,143 @@
+package find
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/history"
+	"glassraft/core/schedule"
+)
+
+// Each exported function checks its settings first. A search that looks at nothing finds nothing, and a test would
+// take that for a success.
+
+// Validate returns an error if the world's settings are invalid. Whatever does its runs returns this error, too.
+func (w World) Validate() error {
+	for _, o := range w.Options {
+		if err := o.Validate(); err != nil {
+			return err
+		}
+	}
+	if len(w.Options) > 0 && len(w.Begin) == 0 {
+		w.Config.Options = w.Options[0] // No run uses Config.Options.
+	}
+	return cmp.Or(
+		validateStart(w.Begin, w.Nodes),
+		inRange("clients", w.Clients, 0, core.ClientsMax),
+		inRange("events", w.Events, 1, history.EventsMax),
+		w.validateWeather(),
+		w.validateFixed(),
+		w.validateMachine(),
+		w.Config.Validate(),
+	)
+}
+
+// validateForScript is like Validate, but lets the world leave out what a script brings itself.
+func (w World) validateForScript() error {
+	w.Config, w.Nodes, w.Events = core.Defaults(), cmp.Or(w.Nodes, 1), cmp.Or(w.Events, 1)
+	return w.Validate()
+}
+
+func (w World) validateWeather() error {
+	for _, level := range w.Weather {
+		if level > schedule.Cruel {
+			return fmt.Errorf("%w: weather %v (legal: %v to %v)", core.ErrConfig, level, schedule.Calm, schedule.Cruel)
+		}
+	}
+	return nil
+}
+
+func (w World) validateMachine() error {
+	hasInit, hasStep := w.Model.Init != nil, w.Model.Step != nil || w.Model.StepContext != nil
+	switch {
+	case w.Machine == nil: // Result.Gaps says so if there is a Model.
+		return nil
+	case w.Machine() == nil:
+		return errNilMachine
+	case hasStep && !hasInit:
+		return fmt.Errorf("%w: Model has Step, but no Init", core.ErrConfig)
+	case hasInit && !hasStep:
+		return fmt.Errorf("%w: Model has Init, but no Step", core.ErrConfig)
+	}
+	return nil
+}
+
+var (
+	errNilMachine = fmt.Errorf("%w: Machine returns nil", core.ErrConfig)
+	errNilGoal    = errors.New("the goal is nil")
+)
+
+// validateShrinking checks the arguments of Shrink and Branch.
+func (w World) validateShrinking(goal Goal, found Found) error {
+	switch err := w.Validate(); {
+	case err != nil:
+		return err
+	case goal == nil:
+		return errNilGoal
+	case found.Events < 1:
+		return errors.New("there is nothing to shrink: no run was found")
+	}
+	return nil
+}
+
+func (s Search) validate(from Result) error {
+	for i, goal := range s.Goals {
+		if goal == nil {
+			return fmt.Errorf("%w: Goals[%d] is nil", core.ErrConfig, i)
+		}
+	}
+	return cmp.Or(
+		s.World.Validate(),
+		atLeast("runs", s.Runs, 1),
+		atLeast("shards", s.Shards, 0),
+		atLeast("runs done", from.Done, 0),
+	)
+}
+
+func (s Small) validate(goal Goal, depthMax int) error {
+	if goal == nil {
+		return errNilGoal
+	}
+	if s.Machine != nil && s.Machine() == nil {
+		return errNilMachine
+	}
+	return cmp.Or(
+		validateStart(s.Begin, s.Nodes),
+		atLeast("campaigns", s.Campaigns, 0),
+		atLeast("proposals", s.Proposals, 0),
+		atLeast("crashes", s.Crashes, 0),
+		atLeast("events", depthMax, 1),
+	)
+}
+
+// validateStart checks how runs start: with some events, or else with a number of new nodes.
+func validateStart(begin []core.Event, nodes int) error {
+	if len(begin) > 0 && nodes == 0 {
+		return validateEvents("Begin", begin)
+	}
+	return cmp.Or(validateEvents("Begin", begin), inRange("nodes", nodes, 1, core.NodesMax))
+}
+
+func validateEvents(name string, events []core.Event) error {
+	if i := slices.IndexFunc(events, func(e core.Event) bool { return e == nil }); i >= 0 {
+		return fmt.Errorf("%w: %s[%d] is nil", core.ErrConfig, name, i)
+	}
+	return nil
+}
+
+func inRange(what string, value, low, high int) error {
+	if value < low || value > high {
+		return fmt.Errorf("%w: %d %s (legal: %d to %d)", core.ErrLimit, value, what, low, high)
+	}
+	return nil
+}
+
+func atLeast(what string, value, low int) error {
+	if value < low {
+		return fmt.Errorf("%w: %d %s (legal: %d or more)", core.ErrLimit, value, what, low)
+	}
+	return nil
+}

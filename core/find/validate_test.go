@@ -1,0 +1,151 @@
+package find_test
+
+import (
+	"context"
+	"testing"
+
+	"github.com/anishathalye/porcupine"
+	"github.com/stretchr/testify/require"
+
+	"glassraft/core"
+	"glassraft/core/find"
+	"glassraft/core/schedule"
+	"glassraft/fsm"
+)
+
+func TestEveryEntryRefusesAnInvalidWorld(t *testing.T) {
+	t.Parallel()
+	step := func(state, _, _ any) (bool, any) { return false, state }
+	for want, change := range map[string]func(*find.World){
+		"0 events":                func(w *find.World) { w.Events = 0 },
+		"-1 events":               func(w *find.World) { w.Events = -1 },
+		"-1 nodes":                func(w *find.World) { w.Nodes = -1 },
+		"-1 clients":              func(w *find.World) { w.Clients = -1 },
+		`fixed setting "prevot"`:  func(w *find.World) { w.Fixed = []string{"prevot"} },
+		`hostility(9)`:            func(w *find.World) { w.Weather = []schedule.Hostility{9} },
+		"Begin[1] is nil":         func(w *find.World) { w.Begin = []core.Event{core.AddNodes{Count: 1}, nil} },
+		"Machine returns nil":     func(w *find.World) { w.Machine = func() fsm.StateMachine { return nil } },
+		"Model has Step, but no ": func(w *find.World) { w.Model = porcupine.Model{Step: step} },
+		"Model has Init, but no ": func(w *find.World) { w.Model = porcupine.Model{Init: func() any { return 0 }} },
+	} {
+		t.Run(want, func(t *testing.T) {
+			w, g, found := lockWorld("", change), goal(t, "leaders = 1"), find.Found{Seed: 1, Events: 50}
+			test := &listener{T: t}
+			find.Never(test, w, 3, "leaders = 2")
+			require.Contains(t, test.errors, want)
+
+			_, err := find.Search{World: w, Runs: 1}.Run(t.Context(), find.Result{})
+			require.ErrorContains(t, err, want)
+			require.ErrorContains(t, w.Play(1, func(*find.Run) bool { return true }), want)
+			_, err = w.Shrink(g, found)
+			require.ErrorContains(t, err, want)
+			_, err = w.Branch(g, found)
+			require.ErrorContains(t, err, want)
+			if w.Events != 0 { // A script needs no number of events.
+				test = &listener{T: t}
+				find.NeverAgain(test, w, singleLeader)
+				require.Contains(t, test.errors, want)
+			}
+		})
+	}
+}
+
+func TestAWorldNeedsNoSettingsThatItDoesNotUse(t *testing.T) {
+	t.Parallel()
+	begin := []core.Event{core.AddNodes{Count: 1, Voters: []core.NodeID{1}}}
+	find.Never(t, find.World{Config: core.Defaults(), Begin: begin, Events: 20}, 1, "not safe")
+
+	w := find.World{Config: core.Defaults(), Nodes: 1, Events: 20}
+	w.Options, w.Config.Options = []core.Options{w.Config.Options}, core.Options{}
+	find.Never(t, w, 1, "not safe")
+
+	find.NeverAgain(t, find.World{}, singleLeader)
+	find.NeverAgain(t, find.World{Machine: lockWorld("").Machine}, singleLeader)
+}
+
+// cancelled is a test whose context has ended, as it has in a function passed to Cleanup.
+type cancelled struct{ *listener }
+
+func (c cancelled) Context() context.Context {
+	ctx, cancel := context.WithCancel(c.T.Context())
+	cancel()
+	return ctx
+}
+
+func TestNeverDoesNotPassWithoutLooking(t *testing.T) {
+	t.Parallel()
+	for _, row := range []struct {
+		runs            int
+		condition, want string
+	}{
+		{0, "leaders = 1", "0 runs (legal: 1 or more)"},
+		{-1, "leaders = 1", "-1 runs (legal: 1 or more)"},
+		{1, "term < 0", "can never hold: nothing is less than 0"},
+		{1, "not safe and any.up = false", "any means the nodes that are up"},
+		{1, "not safe = safe or term < 0", "both sides are the same"},
+		{1, "not safe or S20.role = leader", "no run had S20"},
+	} {
+		test := &listener{T: t}
+		find.Never(test, find.Usual(), row.runs, row.condition)
+		require.Contains(t, test.errors, row.want, row.condition)
+	}
+
+	test := &listener{T: t}
+	find.Never(test, find.Usual(), 1, "S3.term > 1000 or term < 0")
+	require.Empty(t, test.errors)
+	require.Contains(t, test.logs, "note: term < 0 can never hold")
+
+	find.Never(cancelled{test}, find.Usual(), 5, "leaders = 1")
+	require.Contains(t, test.errors, "ended after 0 of 5 runs: context canceled")
+}
+
+func TestNeverAgainDoesNotPassWithoutLooking(t *testing.T) {
+	t.Parallel()
+	for text, want := range map[string]string{
+		"glassraft 1\nsay Nothing happens.\n": "no events",
+		singleLeader + "expect term < 0\n":    "can never hold",
+		singleLeader + "expect S2.term = 1\n": "no run had S2",
+	} {
+		test := &listener{T: t}
+		find.NeverAgain(test, find.Usual(), text)
+		require.Contains(t, test.errors, want)
+	}
+}
+
+func TestSearchesRefuseInvalidArguments(t *testing.T) {
+	t.Parallel()
+	w, g, found := find.Usual(), goal(t, "leaders = 1"), find.Found{Seed: 1, Events: 50}
+	errorOf := func(_ any, err error) error { return err }
+	search := func(s find.Search, done int) error {
+		s.World = w
+		return errorOf(s.Run(t.Context(), find.Result{Done: done}))
+	}
+	explore := func(s find.Small, g find.Goal, depthMax int) error {
+		s.Config = core.Defaults()
+		return errorOf(s.Explore(t.Context(), g, depthMax, nil))
+	}
+	for want, err := range map[string]error{
+		"0 runs":           search(find.Search{}, 0),
+		"-2 shards":        search(find.Search{Runs: 1, Shards: -2}, 0),
+		"-1 runs done":     search(find.Search{Runs: 1}, -1),
+		"Goals[1] is nil":  search(find.Search{Runs: 1, Goals: []find.Goal{g, nil}}, 0),
+		"-1 nodes":         explore(find.Small{Nodes: -1}, g, 1),
+		"0 nodes":          explore(find.Small{}, g, 1),
+		"-1 campaigns":     explore(find.Small{Nodes: 1, Campaigns: -1}, g, 1),
+		"-1 proposals":     explore(find.Small{Nodes: 1, Proposals: -1}, g, 1),
+		"-1 crashes":       explore(find.Small{Nodes: 1, Crashes: -1}, g, 1),
+		"0 events":         explore(find.Small{Nodes: 1}, g, 0),
+		"Begin[0] is nil":  explore(find.Small{Begin: []core.Event{nil}}, g, 1),
+		"the goal is nil":  explore(find.Small{Nodes: 1}, nil, 1),
+		"goal is nil":      errorOf(w.Shrink(nil, found)),
+		"no run was found": errorOf(w.Shrink(g, find.Found{})),
+		"Begin is empty":   errorOf(w.Branch(g, found)),
+		"after is nil":     w.Play(1, nil),
+		"events[0] is nil": errorOf(find.Way(core.Defaults(), []core.Event{nil})),
+		"challenge is nil": errorOf(find.Solve(t.Context(), nil, find.ChallengeBounds{}, nil)),
+		"-1 moves":         errorOf(find.Solve(t.Context(), nil, find.ChallengeBounds{Moves: -1}, nil)),
+		"-1 states":        errorOf(find.Solve(t.Context(), nil, find.ChallengeBounds{States: -1}, nil)),
+	} {
+		require.ErrorContains(t, err, want)
+	}
+}
