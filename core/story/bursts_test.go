@@ -99,11 +99,9 @@ func (w *witness) doBurst(seed uint64) {
 			w.do(action(b))
 		}
 	}
-	onMessages := func(actions ...func(core.MsgID) core.Event) {
-		for _, action := range actions {
-			for _, m := range flying[:min(len(flying), 3)] {
-				w.do(action(m.ID))
-			}
+	onMessages := func(action func(core.MsgID) core.Event) {
+		for _, m := range flying[:min(len(flying), 3)] {
+			w.do(action(m.ID))
 		}
 	}
 	repeat := func(e core.Event) {
@@ -144,20 +142,22 @@ func (w *witness) doBurst(seed uint64) {
 		func() { onNodes(func(id core.NodeID) core.Event { return core.ReportUnreachable{Node: id, Peer: 1} }) },
 		func() { onNodes(func(id core.NodeID) core.Event { return core.ReportSnapshot{Node: id, Peer: 1} }) },
 		func() {
-			onNodes(func(id core.NodeID) core.Event { return core.Pause{Node: id} }, func(id core.NodeID) core.Event { return core.Resume{Node: id} })
+			onNodes(func(id core.NodeID) core.Event { return core.Pause{Node: id} })
+			onNodes(func(id core.NodeID) core.Event { return core.Resume{Node: id} })
 		},
 		func() { onMessages(func(id core.MsgID) core.Event { return core.Drop{Msg: id} }) },
 		func() { onMessages(func(id core.MsgID) core.Event { return core.Duplicate{Msg: id} }) },
 		func() {
-			onMessages(func(id core.MsgID) core.Event { return core.Hold{Msg: id} }, func(id core.MsgID) core.Event { return core.Release{Msg: id} })
+			onMessages(func(id core.MsgID) core.Event { return core.Hold{Msg: id} })
+			onMessages(func(id core.MsgID) core.Event { return core.Release{Msg: id} })
 		},
 		func() {
 			links := []core.LinkID{{From: a, To: b}, {From: b, To: a}, {From: node(), To: a}, {From: b, To: node()}}
 			for _, l := range links {
-				w.do(core.Cut{From: l.From, To: l.To})
+				w.do(core.Cut(l))
 			}
 			for _, l := range links[random.IntN(2):] {
-				w.do(core.Heal{From: l.From, To: l.To})
+				w.do(core.Heal(l))
 			}
 		},
 	}

@@ -159,8 +159,8 @@ func (l *ledger) recordRole(c *core.Cluster, delivered core.MsgID, fx core.State
 		e := l.election(before.Term)
 		l.add("lost", fx.Node, e.winner, uint64(before.Term))
 		if e.isSplit(c.Nodes()[fx.Node-1].Membership().Voters) {
-			last := len(l.facts) - 1
-			l.facts[last] = append(l.facts[last], fact{"split", slices.Collect(maps.Keys(e.rivals)), 0, uint64(before.Term)})
+			last, rivals := len(l.facts)-1, slices.Collect(maps.Keys(e.rivals))
+			l.facts[last] = append(l.facts[last], fact{"split", rivals, 0, uint64(before.Term)})
 		}
 	}
 	if l.sent[delivered] != raftpb.MsgTimeoutNow || after.Role != core.Candidate {

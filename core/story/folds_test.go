@@ -274,7 +274,8 @@ func (w *witness) requestsContradiction(v version, safe bool) string {
 	if count < len(v.events) || count > len(possible) {
 		return fmt.Sprint("the count is wrong: ", len(possible), " requests can have that fate")
 	}
-	if last := w.writes[strings.TrimPrefix(v.Cause, "the last: ")]; kind == "write" && !w.hasFate(last, fate, v.LastEvent, safe) {
+	last := w.writes[strings.TrimPrefix(v.Cause, "the last: ")]
+	if kind == "write" && !w.hasFate(last, fate, v.LastEvent, safe) {
 		return "the last write has another fate"
 	}
 	return ""
@@ -293,7 +294,8 @@ func (w *witness) hasFate(r *request, fate string, event int, safe bool) bool {
 	case fate == "got no answer":
 		return r.ended == 0 || r.ended >= event
 	case fate == "was refused" && r.kind == "change":
-		return r.result.Outcome != core.Answered || r.appended > 1 // raft refuses it with an empty entry, long before it ends
+		// Raft refuses it with an empty entry, long before it ends.
+		return r.result.Outcome != core.Answered || r.appended > 1
 	case r.kind == "change" && r.appended > 0:
 		return true // only the entries of writes are followed
 	}
@@ -318,7 +320,7 @@ func TestFoldedLinesMatchTheirEvents(t *testing.T) {
 		return // only some of the runs were played
 	}
 	neverFolded := []string{"late order", "leads without a vote"}
-	for _, f := range slices.CompactFunc(append([]form{{kind: "requests"}}, forms...), func(a, b form) bool { return a.kind == b.kind }) {
+	for _, f := range append([]form{{kind: "requests"}}, forms...) {
 		if seen[f.kind] == 0 && !slices.Contains(neverFolded, f.kind) {
 			t.Errorf("no run has a folded line of the kind %q", f.kind)
 		}
@@ -330,7 +332,8 @@ func (w *witness) checkPrintedTimes() {
 	s := w.narrator.Story()
 	for i, line := range slices.Collect(strings.Lines(s.String())) {
 		events := w.changes[i]
-		first, last := w.ledger.times[events[0]-1]/core.Millisecond, w.ledger.times[events[len(events)-1]-1]/core.Millisecond
+		first := w.ledger.times[events[0]-1] / core.Millisecond
+		last := w.ledger.times[events[len(events)-1]-1] / core.Millisecond
 		want := fmt.Sprintf("%d–%d", first, last)
 		if first == last {
 			want = fmt.Sprintf("%d", first)

@@ -226,9 +226,11 @@ func (a *audit) checkProposals(was, now *view.Node) {
 	if e, ok := now.Log.At(was.Log.Last().Index + 1); ok {
 		gained = e.Kind
 	}
-	proposes, appends := a.says("%v proposes to leave", now.ID), a.says("%v is the leader, so it appends the request", now.ID)
+	proposes := a.says("%v proposes to leave", now.ID)
+	appends := a.says("%v is the leader, so it appends the request", now.ID)
+	replaces := a.says("%v is the leader, but", now.ID) && a.says("appends an empty entry instead")
 	require.Equal(a.t, gained == view.KindConfiguration || gained == view.KindRequest, proposes || appends, a.about)
-	require.Equal(a.t, gained == view.KindNoOp, a.says("%v is the leader, but", now.ID) && a.says("appends an empty entry instead"), a.about)
+	require.Equal(a.t, gained == view.KindNoOp, replaces, a.about)
 	if a.says("%v should now leave", now.ID) {
 		require.True(a.t, now.Membership.AutoLeave && was.Transferee != 0, a.about)
 	}
