@@ -174,7 +174,7 @@ func (an *analysis) membershipsFromServerLines(replayed map[*fact.Fact]bool) {
 	for _, f := range an.facts {
 		switch f.Kind {
 		case fact.AddedMember, fact.PromotedMember, fact.RemovedMember:
-			if an.isMixed() { // The lines that show whether a writer is starting, and so repeats old changes, name no member.
+			if an.isMixed() { // It doesn't show who is starting, and so repeats old changes.
 				continue
 			}
 			first := changed[f.Peer] == fact.None

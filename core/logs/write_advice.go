@@ -14,14 +14,19 @@ const etcdDocs = "https://etcd.io/docs/latest/"
 
 var usePreVote = Advice{Text: "Switch on `--pre-vote`. Pre-vote prevents this, and is the default since 3.5: a member asks whether it could win before it raises its term.", Lesson: "lesson.prevote"}
 
-var restoreCluster = Advice{Text: cause.RestoreCluster.Text, Link: etcdDocs + cause.RestoreCluster.Docs, replacesData: true}
+var restoreCluster = Advice{
+	Text:         cause.RestoreCluster.Text,
+	Link:         etcdDocs + cause.RestoreCluster.Docs,
+	replacesData: true,
+}
 
 // forceCluster returns the last resort for a member of a cluster with two voters.
 func forceCluster(name string) Advice {
 	return Advice{
 		Text: "Force a new cluster only if the other voter is lost for good, or was added and never ran. " +
 			"The latest writes can be lost. Make sure that the other voter stays stopped, and keep its data folder. " +
-			"Stop " + name + ", copy its data folder, start it once with `--force-new-cluster`, and then take the flag out.",
+			"Stop " + name + ", copy its data folder, start it once with `--force-new-cluster`, " +
+			"and then take the flag out.",
 		Link:         etcdDocs + "op-guide/configuration/#unsafe-features",
 		replacesData: true,
 	}

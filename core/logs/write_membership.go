@@ -29,7 +29,8 @@ func (w *reportWriter) addForcedRestart() {
 	}
 	found := &finding{id: idForcedRestart, rank: cause.LostLeader, at: start.At}
 	found.summary = []Claim{w.claim([]*fact.Fact{start}, "%s was started with `--force-new-cluster`%s, which %s.", w.byID[start.Member].name, w.span([]*fact.Fact{start}), result)}
-	found.summary = append(found.summary, w.risk(nil, "Committed writes may exist only on the dropped members, so keep their data folders."))
+	loss := w.risk(nil, "Committed writes may exist only on the dropped members, so keep their data folders.")
+	found.summary = append(found.summary, loss)
 	found.effect = found.summary
 	m := w.byID[last.Member]
 	found.advice = []Advice{keepDroppedMembers(w.byID[start.Member].name)}
@@ -45,8 +46,9 @@ func (w *reportWriter) addForcedRestart() {
 // keepDroppedMembers returns the advice about the members that were dropped when the named one forced a new cluster.
 func keepDroppedMembers(name string) Advice {
 	return Advice{
-		Text: "Keep the dropped members stopped, and do not empty their data folders. They cannot rejoin with that data, " +
-			"but these logs do not show whether " + name + " had all of it. Check that no recent write is missing.",
+		Text: "Keep the dropped members stopped, and do not empty their data folders. " +
+			"They cannot rejoin with that data, but these logs do not show whether " + name + " had all of it. " +
+			"Check that no recent write is missing.",
 		Link: etcdDocs + "op-guide/recovery/",
 	}
 }

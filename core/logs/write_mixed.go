@@ -21,8 +21,8 @@ func (w *reportWriter) summariseMixing() []Claim {
 	if w.hidesStops {
 		open = "tell who stopped, whether that was planned, or whose data needs repair"
 	}
-	return []Claim{w.claim(nil, "%s %s the lines of several members, and some do not say who wrote them, so this report cannot %s.",
-		listFiles(names), english.Choose(len(w.mixedFiles), "has", "have"), open)}
+	const text = "%s %s the lines of several members, and some do not say who wrote them, so this report cannot %s."
+	return []Claim{w.claim(nil, text, listFiles(names), english.Choose(len(w.mixedFiles), "has", "have"), open)}
 }
 
 var separateLogs = Advice{

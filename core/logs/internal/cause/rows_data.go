@@ -21,8 +21,8 @@ var (
 )
 
 // addMember continues a sentence about a member that has no data.
-const addMember = "run `etcdctl member add NAME --peer-urls URL` on a member that works, and start it with the settings " +
-	"that this prints, among them `--initial-cluster-state=existing`."
+const addMember = "run `etcdctl member add NAME --peer-urls URL` on a member that works, and start it with " +
+	"the settings that this prints, among them `--initial-cluster-state=existing`."
 
 // These are the two ways to repair lost data. Package etcdtest runs their commands with real etcd.
 var (
@@ -44,7 +44,8 @@ var (
 			"(`NAME=URL,NAME=URL,...`), or they will not form one cluster. Then start them all. " +
 			"Before 3.5, write `ETCDCTL_API=3 etcdctl` for `etcdutl`. Kubernetes and other clients that watch need " +
 			"the last two flags; if a release before 3.5.10 lacks them, leave them out and restart those clients. " +
-			"If an intact `member/snap/db` is newer than any snapshot, use that file for all, and add `--skip-hash-check`.",
+			"If an intact `member/snap/db` is newer than any snapshot, use that file for all, " +
+			"and add `--skip-hash-check`.",
 		Docs:     "op-guide/recovery/#restoring-a-cluster",
 		Destroys: true,
 	}

@@ -82,7 +82,8 @@ func replaceMember(o *operator) {
 	o.execute(leader, o.command("etcdctl member remove"), map[string]string{"ID": string(id)})
 	damaged.loseData()
 	var printed string
-	await(o.t, "the cluster to accept a member", func() bool { // It refuses for five seconds after a member has connected.
+	// The cluster refuses for five seconds after a member has connected.
+	await(o.t, "the cluster to accept a member", func() bool {
 		var err error
 		printed, err = o.try(leader, o.command("etcdctl member add"), damaged.placeholders())
 		require.True(o.t, err == nil || strings.Contains(printed, "unhealthy cluster"), printed)
@@ -144,7 +145,11 @@ func (o *operator) execute(endpoint *member, command string, values map[string]s
 }
 
 func (m *member) placeholders() map[string]string {
-	return map[string]string{"NAME": m.name, "URL": m.flags["initial-advertise-peer-urls"], "FOLDER": m.flags["data-dir"]}
+	return map[string]string{
+		"NAME":   m.name,
+		"URL":    m.flags["initial-advertise-peer-urls"],
+		"FOLDER": m.flags["data-dir"],
+	}
 }
 
 const movedSuffix = ".old"
@@ -170,7 +175,7 @@ func (o *operator) restore(command, snapshot string) {
 	for _, m := range o.members {
 		revision, err := strconv.Atoi(m.status().Header.Revision)
 		require.NoError(o.t, err)
-		require.Greater(o.t, revision, 1_000_000, "a client that watches may have seen later revisions than the snapshot has")
+		require.Greater(o.t, revision, 1_000_000, "a client may have seen later revisions than the snapshot has")
 		_, err = m.call("kv/range", object{"key": []byte("key-0"), "revision": 20})
 		require.ErrorContains(o.t, err, "compacted", "a watch must not resume from an old revision")
 	}
