@@ -17,8 +17,8 @@ type judge struct {
 	count, answered, refused int
 	open                     []openCall
 
-	// windows has a key only while its window is up to date, and an order explains it. Any other key that has
-	// operations is in searchAll.
+	// A key with operations is in one of these two. It is in searchAll if its next check must search its whole
+	// history: it has a violation, it is undecided, or its window lacks a request that has news.
 	windows   map[string]window
 	searchAll map[string]keyVerdict
 	sequences map[string]uint64 // the highest sequence number of each client

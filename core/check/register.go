@@ -116,7 +116,7 @@ func (a *keyOperation) answeredBy(until int64) bool {
 func (r *register) isLinearizable(keyOps []keyOperation, until int64) (ok, decided bool) {
 	ok = porcupine.CheckOperations(porcupine.Model{
 		Init: func() any { return searchState{value: r.initial} },
-		Step: r.extendOrder,
+		Step: r.step,
 		// Without a hash, porcupine's cache does a linear search through all states for the same set of operations.
 		Hash: func(state any) uint64 { return state.(searchState).value.hash() },
 	}, r.operations(keyOps, until))
@@ -127,19 +127,6 @@ func (r *register) isLinearizable(keyOps []keyOperation, until int64) (ok, decid
 type searchState struct {
 	value registerValue
 	done  int // the number of those operations
-}
-
-// extendOrder is like step, but also records the order. porcupine searches depth first, so the latest
-// operation that was accepted at each position belongs to the order that it is trying.
-func (r *register) extendOrder(state, input, output any) (bool, any) {
-	s := state.(searchState)
-	ok, next := r.countStep(s.value, input, output)
-	if !ok {
-		return false, state
-	}
-	a, _ := input.(*keyOperation)
-	r.order = append(r.order[:s.done], a)
-	return true, searchState{next, s.done + 1}
 }
 
 // operations returns the history up to a logical time in porcupine's form, without the
@@ -179,23 +166,24 @@ func (r *register) mayExplainAnswer(c fsm.Command) bool {
 	return true
 }
 
-// step is porcupine.Model.Step.
-func (r *register) step(state, input, output any) (bool, any) {
-	return r.countStep(state.(registerValue), input, output)
-}
-
-// countStep is like tryStep while steps are left. Then it rejects everything, which ends the
+// step is porcupine.Model.Step. When no steps are left, it rejects everything, which ends the
 // search without a decision.
-func (r *register) countStep(v registerValue, input, output any) (bool, registerValue) {
+//
+// It also records the order. porcupine searches depth first, so the latest operation that was
+// accepted at each position belongs to the order that it is trying.
+func (r *register) step(state, input, output any) (bool, any) {
 	if r.stepsLeft == 0 {
-		return false, v
+		return false, state
 	}
-	ok, next := r.tryStep(v, input, output)
+	s := state.(searchState)
+	ok, next := r.tryStep(s.value, input, output)
 	if !ok {
-		return false, v
+		return false, state
 	}
 	r.stepsLeft--
-	return true, next
+	a, _ := input.(*keyOperation)
+	r.order = append(r.order[:s.done], a)
+	return true, searchState{next, s.done + 1}
 }
 
 // tryStep applies an operation to a value, and reports whether it may come next in the order. The

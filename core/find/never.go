@@ -146,7 +146,8 @@ func NeverAgain(t T, w World, text string) {
 	w.Requests = nil // the model must know the script's requests, whatever the search sends
 	switch r, reached, err := w.machine().reach(file, watched.goal(), triesFinal); {
 	case reached:
-		t.Errorf("%v at event %d of the script. %s%s", c, r.Cluster.Events(), describeFailure(r), onNewLines(panicStack(r)))
+		failure := describeFailure(r) + onNewLines(panicStack(r))
+		t.Errorf("%v at event %d of the script. %s", c, r.Cluster.Events(), failure)
 	case err != nil:
 		t.Errorf("%v%s", err, onNewLines(stack.In(err)))
 	case r.Cluster.Events() == 0:

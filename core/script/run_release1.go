@@ -49,11 +49,9 @@ func toRelease1Wording(output string) string {
 		if rest, is := strings.CutPrefix(line, "error: too many events: "); is {
 			line = "error: it does not come to an end: " + strings.Replace(rest, " (legal", " events (legal", 1)
 		}
-		if !strings.HasPrefix(line, "undecided: ") {
-			lines = append(lines, line)
-		}
+		lines = append(lines, line)
 	}
-	output = strings.Join(lines, "")
+	output = withoutUndecided(strings.Join(lines, ""))
 	for _, r := range rewordings {
 		output = strings.ReplaceAll(output, r.current, r.release1)
 	}

@@ -16,7 +16,8 @@ func TestValuesWithoutExportedFieldsSurviveJSON(t *testing.T) {
 		Condition script.Condition
 		Restart   core.Restart
 	}
-	full := values{Condition: parseCondition(t, `not safe or any.value(x) = "5 <apples>"`), Restart: core.Restart{Node: 2}}
+	full := values{Condition: parseCondition(t, `not safe or any.value(x) = "5 <apples>"`)}
+	full.Restart.Node = 2
 	for name, value := range map[string]string{"prevote": "true", "checkquorum": "false", "inflight": "3"} {
 		require.NoError(t, full.Restart.Options.SetOption(name, value))
 	}

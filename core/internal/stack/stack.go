@@ -14,7 +14,8 @@ type Calls []runtime.Frame
 func OfMachine() Calls {
 	calls := ofPanic()
 	for i, call := range calls {
-		if strings.HasPrefix(call.Function, "glassraft/core.") || strings.HasPrefix(call.Function, "glassraft/core/find.") {
+		name := call.Function
+		if strings.HasPrefix(name, "glassraft/core.") || strings.HasPrefix(name, "glassraft/core/find.") {
 			return calls[:i]
 		}
 	}
