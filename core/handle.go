@@ -86,6 +86,9 @@ func (h *Handle) refusalResult(reason string) Result {
 	return Result{Outcome: Refused, Reason: reason}
 }
 
+// Kind returns the kind of the event that made the request: KindPropose, KindRead or KindProposeConfChange.
+func (h *Handle) Kind() EventKind { return h.kind }
+
 // Read reports whether the request is a read, which gets no log entry.
 func (h *Handle) Read() bool { return h.kind == KindRead }
 

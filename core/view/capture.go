@@ -250,13 +250,25 @@ func (v *Node) captureRequests(n *core.Node) {
 	}
 	for h := range n.Waiting() {
 		entry, _ := h.Entry()
-		v.Waiting = append(v.Waiting, Request{ID: h.ID.String(), Text: h.Request, Entry: entry, Read: h.Read()})
+		request := Request{ID: h.ID.String(), Kind: requestKind(h), Text: h.Request, Entry: entry, Read: h.Read()}
+		v.Waiting = append(v.Waiting, request)
 	}
+}
+
+func requestKind(h *core.Handle) string {
+	switch h.Kind() {
+	case core.KindRead:
+		return KindRead
+	case core.KindProposeConfChange:
+		return KindConfiguration
+	}
+	return KindRequest
 }
 
 func captureLastRequest(h *core.Handle) *Asked {
 	result := h.Result()
-	v := &Asked{ID: h.ID.String(), Text: h.Request, Outcome: result.Outcome.String(), Reason: result.Reason}
+	v := &Asked{ID: h.ID.String(), Kind: requestKind(h), Text: h.Request}
+	v.Outcome, v.Reason = result.Outcome.String(), result.Reason
 	if result.Outcome == core.Answered {
 		v.Answer = result.Response.String()
 		if result.Response.Status == fsm.StatusValue {

@@ -243,11 +243,11 @@ func TestFrameOfRequestsThatWait(t *testing.T) {
 	s := led(t, 3, "")
 	s.lines("propose 1 set x 5", "read 1 x", "propose 2 set y 6", "propose-conf-change 1 v4")
 	require.Equal(t, []view.Request{
-		{ID: "1#1", Text: "set x 5", Entry: core.LogID{Term: 1, Index: 2}},
-		{ID: "1#2", Text: "x", Read: true},
-		{ID: "1#3", Text: "v4", Entry: core.LogID{Term: 1, Index: 3}},
+		{ID: "1#1", Kind: view.KindRequest, Text: "set x 5", Entry: core.LogID{Term: 1, Index: 2}},
+		{ID: "1#2", Kind: view.KindRead, Text: "x", Read: true},
+		{ID: "1#3", Kind: view.KindConfiguration, Text: "v4", Entry: core.LogID{Term: 1, Index: 3}},
 	}, s.node(1).Waiting)
-	require.Equal(t, []view.Request{{ID: "2#1", Text: "set y 6"}}, s.node(2).Waiting)
+	require.Equal(t, []view.Request{{ID: "2#1", Kind: view.KindRequest, Text: "set y 6"}}, s.node(2).Waiting)
 }
 
 func TestFrameOfMessages(t *testing.T) {

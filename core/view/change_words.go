@@ -53,8 +53,8 @@ var changeTemplates = [...]say.Text{
 }
 
 // ChangeWords puts the text of a membership change (core.ConfChange.String) into words: "v6 r2" becomes "add S6, remove S2".
-// It leaves out the options that follow the operations. It returns any other text unchanged, so it accepts the text of
-// every request.
+// It leaves out the options that follow the operations. It returns any other text unchanged. Check the kind of an entry
+// or a request first: "v2" may also be a key.
 func ChangeWords(text string) string {
 	var phrases []string
 	for _, word := range strings.Fields(text) {

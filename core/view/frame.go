@@ -260,6 +260,7 @@ type Session struct {
 // Request is a client's request that has no result yet.
 type Request struct {
 	ID    string     `json:"id"`
+	Kind  string     `json:"kind"` // KindRequest, KindRead or KindConfiguration
 	Text  string     `json:"text"`
 	Entry core.LogID `json:"entry"`          // zero until the request is in a log
 	Read  bool       `json:"read,omitempty"` // true for a read; Text then holds the key, and Entry stays zero
@@ -268,6 +269,7 @@ type Request struct {
 // Asked is the latest request to a node, with its outcome, which may be pending.
 type Asked struct {
 	ID      string `json:"id"`
+	Kind    string `json:"kind"` // KindRequest, KindRead or KindConfiguration
 	Text    string `json:"text"`
 	Outcome string `json:"outcome"`          // "pending", "answered", "refused" or "in doubt"
 	Answer  string `json:"answer,omitempty"` // the response as text, such as "ok", or the value that was read

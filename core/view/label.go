@@ -22,6 +22,9 @@ const (
 	KindConfiguration = "configuration"
 )
 
+// KindRead is the kind of a request that reads a key, and so gets no entry. Other requests have the kind of their entry.
+const KindRead = "read"
+
 // unreadableLabel is the label of an entry that cannot be decoded.
 const unreadableLabel = "?"
 

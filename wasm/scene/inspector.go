@@ -133,16 +133,24 @@ func drawNodeDetails(b *builder, m *app.Model, n *view.Node) {
 		drawInspectorHeading(b, "requests", "Its requests")
 		list := b.add("inspect", "requests", "ul")
 		for _, r := range n.Waiting {
-			b.text(list, "request."+r.ID, "li", dotted(labelled(r.ID, view.ChangeWords(r.Text)), "waiting"))
+			b.text(list, "request."+r.ID, "li", dotted(labelled(r.ID, requestWords(r.Kind, r.Text)), "waiting"))
 		}
 		if a := n.Asked; a != nil && !isRequestWaiting(n, a.ID) {
 			outcome := labelled(a.Outcome, a.Reason)
 			if a.Answer != "" {
 				outcome = say.Fill("{name}: {value}", a.Outcome, say.Verbatim(a.Answer+a.Reason))
 			}
-			b.text(list, "request."+string(a.ID), "li", dotted(labelled(a.ID, view.ChangeWords(a.Text)), outcome))
+			b.text(list, "request."+string(a.ID), "li", dotted(labelled(a.ID, requestWords(a.Kind, a.Text)), outcome))
 		}
 	}
+}
+
+// requestWords describes a request of a node.
+func requestWords(kind, text string) string {
+	if kind == view.KindConfiguration {
+		return view.ChangeWords(text)
+	}
+	return requestText(text, kind == view.KindRead)
 }
 
 // drawMemberDetails shows what the logs of a real cluster say about one of its members.

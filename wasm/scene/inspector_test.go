@@ -58,3 +58,21 @@ func TestAReadyLinksToItsPicture(t *testing.T) {
 	until(t, m, func(f *view.Frame) bool { _, shown := find(scene.Draw(m), "why.ready"); return shown })
 	require.Len(t, withAttr(scene.Draw(m), "data-arg", "ready"), 1)
 }
+
+func TestInspectorNamesARequestByItsKind(t *testing.T) {
+	t.Parallel()
+	for command, want := range map[string]string{
+		"read 1 v2":                "1#1: read v2",
+		"propose 1 r1":             "1#1: r1",
+		"propose-conf-change 1 v2": "1#1: add S2",
+	} {
+		m := page(t, 3)
+		for _, line := range []string{"campaign 1", "stabilize", command} {
+			require.NoError(t, m.Do(line))
+		}
+		require.NoError(t, m.Update(app.Act{ID: action.SelectNode, Arg: "1"}))
+		require.Contains(t, words(m, "request.1#"), want+" · waiting")
+		require.NoError(t, m.Do("stabilize"))
+		require.Contains(t, words(m, "request.1#"), want+" · answered")
+	}
+}

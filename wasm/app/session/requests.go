@@ -33,7 +33,9 @@ func requestStatus(f *view.Frame, o check.Operation) say.Text {
 	}
 	// Equal requests can't be told apart, so a request counts as committed only if all of them are.
 	holds := func(after core.Index) bool {
-		return !o.Read && slices.ContainsFunc(n.Log.Entries, func(e view.Entry) bool { return e.ID.Index > after && e.Text == o.Request })
+		return !o.Read && slices.ContainsFunc(n.Log.Entries, func(e view.Entry) bool {
+			return e.ID.Index > after && e.Kind == view.KindRequest && e.Text == o.Request
+		})
 	}
 	switch {
 	case holds(n.Applied) && !holds(n.Commit):
