@@ -1,10 +1,12 @@
 package view_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/core/schedule"
 	"glassraft/core/view"
 )
 
@@ -44,4 +46,25 @@ func TestWritesAndMessagesDescribeAMembershipChange(t *testing.T) {
 	write, message := f.Nodes[0].Pending[0], f.Messages[0]
 	require.Equal(t, []string{"write r2", "write “remove S2”"}, []string{write.Label, write.Description()})
 	require.Equal(t, []string{"append r2", "append “remove S2”"}, []string{message.Label, message.Description()})
+}
+
+func TestOnlyAMembershipChangeIsExplainedAsOne(t *testing.T) {
+	t.Parallel()
+	for command, want := range map[string]string{
+		"propose 1 v2":             "the request “v2”",
+		"propose-conf-change 1 v2": "the request “add s2”",
+	} {
+		s := led(t, 1, "")
+		s.line(command)
+		var said string
+		for len(s.node(1).Waiting) > 0 {
+			before := s.frame()
+			e, ok := schedule.Next(s.C)
+			require.True(t, ok)
+			effects, err := s.C.Do(e)
+			require.NoError(t, err)
+			said = view.Explain(e, effects, before, s.frame()).AsMove(false)
+		}
+		require.Contains(t, strings.ToLower(said), want)
+	}
 }

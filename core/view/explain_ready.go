@@ -267,14 +267,12 @@ func (s *explainer) requestName(id core.HandleID) say.Text {
 			case r.ID != id.String():
 			case r.Read:
 				return say.Fill("the read of {key}", userText(r.Text)) // Translators: A {request}, as the subject or object of a sentence.
-			case ChangeWords(r.Text) != r.Text && s.varies(s.isMove):
-				return say.Fill("the request “{request}”", ChangeWords(r.Text)) // Translators: A {request}, as the subject or object of a sentence.
+			case r.Kind != KindConfiguration:
+				return say.Fill("the request “{request}”", userText(r.Text)) // Translators: A {request}, as the subject or object of a sentence.
+			case s.varies(s.isMove):
+				return say.Fill("the request “{request}”", ChangeWords(r.Text))
 			default:
-				var request any = userText(r.Text)
-				if r.Text == "leave the joint configuration" { // These words are core's, not the user's.
-					request = r.Text
-				}
-				return say.Fill("the request “{request}”", request) // Translators: A {request}, as the subject or object of a sentence.
+				return say.Fill("the request “{request}”", clipUserText(r.Text))
 			}
 		}
 	}
