@@ -27,6 +27,8 @@ func (p *page) start() {
 		Cores:   navigator.Get("hardwareConcurrency").Int(),
 		Clock:   func() int64 { return int64(js.Global().Get("Date").Call("now").Float()) },
 		Stored:  func(key string) string { return readStorage("localStorage", key) },
+
+		PrefersDark: p.prefersDark,
 	}
 	visit := navigation.Visit{
 		Run:           readStorage("sessionStorage", tabKey),
@@ -86,6 +88,12 @@ func (p *page) openLinkFromURL() {
 // matchesMedia reports whether a media query holds.
 func matchesMedia(query string) bool {
 	return js.Global().Call("matchMedia", query).Get("matches").Bool()
+}
+
+// prefersDark implements browser.Window.PrefersDark. The page around a player can override the system: see embed.js.
+func (p *page) prefersDark() bool {
+	scheme := p.document.Get("documentElement").Get("style").Get("colorScheme").String()
+	return scheme == "dark" || scheme != "light" && matchesMedia("(prefers-color-scheme: dark)")
 }
 
 // isSafari reports whether a browser is Safari, or any browser on an iPhone or iPad, since these are all

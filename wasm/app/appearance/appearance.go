@@ -1,8 +1,6 @@
 package appearance
 
 import (
-	"slices"
-
 	"glassraft/wasm/app/action"
 	"glassraft/wasm/app/browser"
 )
@@ -19,8 +17,14 @@ type Model struct {
 	window *browser.Window
 }
 
-// Themes are the themes in the order in which the user switches through them. "" follows the system's settings.
-var Themes = []string{"", "light", "dark"}
+const (
+	themeSystem = "" // follows the system's setting
+	themeLight  = "light"
+	themeDark   = "dark"
+)
+
+// Themes are the valid values of Model.Theme.
+var Themes = []string{themeSystem, themeLight, themeDark}
 
 // New returns the default appearance.
 func New(window *browser.Window) Model { return Model{window: window} }
@@ -29,10 +33,8 @@ func New(window *browser.Window) Model { return Model{window: window} }
 func (m *Model) Actions() []action.Action {
 	return []action.Action{
 		{
-			ID: action.CycleTheme, Label: "Light or dark", MenuTestID: "View", Help: "Follow the system, light or dark",
-			Do: action.Simple(func() {
-				m.Theme = Themes[(slices.Index(Themes, m.Theme)+1)%len(Themes)]
-			}),
+			ID: action.CycleTheme, Label: "Light or dark", MenuTestID: "View", Help: "Switch between light and dark",
+			Do: action.Simple(m.switchTheme),
 		},
 		{
 			ID: action.ToggleContrast, Label: "High contrast", MenuTestID: "View", Help: "Use stronger lines and text",
@@ -83,6 +85,19 @@ func (m *Model) Actions() []action.Action {
 			Enabled: m.window.HasSite,
 			Do:      action.Simple(func() { m.window.Send(browser.OpenOffline{}) }),
 		},
+	}
+}
+
+// switchTheme shows the other theme. If that is the system's, the page follows the system again.
+func (m *Model) switchTheme() {
+	system, other := themeLight, themeDark
+	if m.window.PrefersDark != nil && m.window.PrefersDark() {
+		system, other = themeDark, themeLight
+	}
+	if m.Theme == themeSystem || m.Theme == system {
+		m.Theme = other
+	} else {
+		m.Theme = themeSystem
 	}
 }
 

@@ -30,12 +30,27 @@ func TestEachToggleChangesOneSetting(t *testing.T) {
 	}
 }
 
-func TestThemesGoRound(t *testing.T) {
+func TestEveryClickOnLightOrDarkChangesTheTheme(t *testing.T) {
 	t.Parallel()
-	page := apptest.New(t)
-	for _, want := range []string{"light", "dark", ""} {
-		require.NoError(t, page.Do(t, page.Appearance.Actions(), action.CycleTheme, ""))
-		require.Equal(t, want, page.Appearance.Theme)
+	for _, row := range []struct {
+		systemIsDark bool
+		stored       string
+		want         []string
+	}{
+		{false, "", []string{"dark", "", "dark"}},
+		{false, "light", []string{"dark", ""}},
+		{false, "dark", []string{"", "dark"}},
+		{true, "", []string{"light", "", "light"}},
+		{true, "light", []string{"", "light"}},
+		{true, "dark", []string{"light", ""}},
+	} {
+		page := apptest.New(t)
+		page.Window.PrefersDark = func() bool { return row.systemIsDark }
+		page.Appearance.Theme = row.stored
+		for _, want := range row.want {
+			require.NoError(t, page.Do(t, page.Appearance.Actions(), action.CycleTheme, ""))
+			require.Equal(t, want, page.Appearance.Theme, row)
+		}
 	}
 }
 

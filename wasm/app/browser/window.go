@@ -12,6 +12,8 @@ type Window struct {
 	Clock   func() int64 // returns the real time, in Unix milliseconds
 	// Stored returns what the browser's storage holds under a key at this moment; another tab may have written it. It may be nil.
 	Stored func(key string) string
+	// PrefersDark reports whether the page is dark at this moment if the user chooses no theme. It may be nil.
+	PrefersDark func() bool
 
 	requests []Request
 }
