@@ -10,8 +10,8 @@ import (
 
 // Web Locks prevent two tabs from working on the same saved run.
 
-// lockWaitMs is how long a reloaded page waits for the lock that it held before the reload.
-const lockWaitMs = 500
+// lockWaitMs is how long a reloaded page waits for the lock that it held before the reload. It shows the run meanwhile.
+const lockWaitMs = 5_000
 
 // runLocks are the Web Locks that this tab holds.
 type runLocks struct {
@@ -67,13 +67,13 @@ func (p *page) tryLock(id string, done func(locked bool)) {
 		return
 	}
 	locks := js.Global().Get("navigator").Get("locks")
-	reloaded := navigationType() == "reload"
+	wasOurs := navigationType() == "reload" && p.locks.current.run == "" && id == readStorage("sessionStorage", tabKey)
 	if !locks.Truthy() {
-		done(reloaded && p.locks.current.run == "")
+		done(wasOurs)
 		return
 	}
 	p.requestLock(locks, id, map[string]any{"ifAvailable": true}, func(locked bool) {
-		if locked || !reloaded || p.locks.current.run != "" {
+		if locked || !wasOurs {
 			done(locked)
 			return
 		}

@@ -80,7 +80,9 @@ func (p *page) runBrowserRequest(request browser.Request) {
 	case browser.ListRuns:
 		p.listSavedRuns(func(entries []autosave.Entry) { p.update(app.RunsListed{Entries: entries}) })
 	case browser.FetchRun:
-		p.fetchSavedRun(e.ID)
+		p.fetchSavedRun(e.ID, func(run app.RunFetched) app.Msg { return run })
+	case browser.ClaimRun:
+		p.fetchSavedRun(e.ID, func(run app.RunFetched) app.Msg { return app.RunClaimed(run) })
 	case browser.SaveSettings:
 		_ = writeStorage("localStorage", settings.Key, e.Value) // Losing the settings does no harm.
 	case browser.SaveProgress:

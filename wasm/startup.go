@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 	"syscall/js"
+	"time"
 
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/action"
@@ -39,11 +40,10 @@ func (p *page) start() {
 		visit.Fragment = hash[1:]
 	}
 	if visit.Run != "" {
-		visit.RunLocked = await(func(done func(bool)) { p.tryLock(visit.Run, done) })
 		visit.RunFailed = readStorage("sessionStorage", openingKey) == visit.Run
 		_ = writeStorage("sessionStorage", openingKey, visit.Run)
 	}
-	visit.SavedRuns = await(p.listSavedRuns)
+	visit.SavedRuns = readSavedRuns(nil)
 	draft := browser.SaveDraft{Text: readStorage("sessionStorage", draftKey), Closed: readStorage("sessionStorage", draftClosedKey) != ""}
 	visit.First = visit.Settings == "" && window.Read(settings.ProgressKey) == "" && len(visit.SavedRuns) == 0 && draft.Text == "" && js.Global().Get("top").Equal(js.Global())
 	if visit.NeedsLessons() {
@@ -53,7 +53,6 @@ func (p *page) start() {
 		p.awaitList(web.ChallengesIndex)
 	}
 	p.update(app.Start{Window: window, Visit: visit})
-	p.releaseSpareLock()
 	removeFromStorage("sessionStorage", openingKey)
 	if draft.Text != "" {
 		p.update(app.RestoreDraft{Draft: draft, Background: visit.Fragment != ""})
@@ -69,10 +68,18 @@ func (p *page) start() {
 	p.on(js.Global(), "pagehide", func(*event) { p.update(app.SaveNow{}) })
 }
 
-// awaitList loads a list of the course before the page starts, unless that takes long.
+// listWaitMax is how long the start waits for a list of the course.
+const listWaitMax = 2 * time.Second
+
+// awaitList loads a list of the course before the page starts. If that takes long, the page starts without it, and the model
+// asks for it again. Only the main goroutine may call it: blocking in a callback would deadlock.
 func (p *page) awaitList(path string) {
-	if f := await(func(done func(app.FileFetched)) { p.fetchFile(browser.FetchFile{Path: path}, done) }); f.Path != "" {
+	fetched := make(chan app.FileFetched, 1)
+	p.fetchFile(browser.FetchFile{Path: path}, func(f app.FileFetched) { fetched <- f })
+	select {
+	case f := <-fetched:
 		p.update(f)
+	case <-time.After(listWaitMax):
 	}
 }
 

@@ -82,7 +82,7 @@ func TestDuplicatedTabSavesSeparately(t *testing.T) {
 		q.Preload(q.t, `if (location.host !== "") sessionStorage["glassraft.tab"] ??= `+quoted(t, id))
 	})
 	require.Equal(t, was, q.position())
-	require.Contains(t, q.text("banner-text"), "another tab")
+	q.waitText("banner-text", "another tab")
 	require.NotEqual(t, id, evaluate[string](q, `sessionStorage["glassraft.tab"]`))
 	q.call("step(9)")
 	p.call("step(4)")
@@ -94,6 +94,54 @@ func TestDuplicatedTabSavesSeparately(t *testing.T) {
 	require.Equal(t, second, q.position())
 }
 
+// slowLocks holds back every call of navigator.locks, from the next page load until answerLocks.
+func slowLocks(p *page) {
+	p.Preload(p.t, `if (globalThis.LockManager) {
+		const gate = Promise.withResolvers(), queries = [];
+		globalThis.answerLocks = () => { gate.resolve(); return Promise.all(queries).then(() => true); };
+		const { query, request } = LockManager.prototype;
+		LockManager.prototype.request = function (...args) { return gate.promise.then(() => request.apply(this, args)); };
+		LockManager.prototype.query = function () { queries.push(gate.promise.then(() => query.call(this))); return queries.at(-1); };
+	}`)
+}
+
+// answerLocks ends the delay of slowLocks, and waits until the page has drawn the answers to its queries.
+func (p *page) answerLocks() {
+	p.t.Helper()
+	evaluate[bool](p, "answerLocks()")
+	p.waitForLayout()
+}
+
+func TestLateLocksHideNoRun(t *testing.T) {
+	t.Parallel()
+	p := openPage(t)
+	p.callText("load", threeNodes)
+	p.call("step(30)")
+	was := p.position()
+	p.WaitUntil(t, autosavedEvents+" === glassraft.frame().total")
+	id := evaluate[string](p, `sessionStorage["glassraft.tab"]`)
+	slowLocks(p)
+	p.reload()
+	require.Equal(t, was, p.position())
+	require.Equal(t, "Your run is back, as you left it.", p.text("banner-text"))
+
+	// A duplicate of the tab goes on before it knows that the run is taken.
+	p.answerLocks()
+	key := quoted(t, "glassraft.run."+id)
+	stored := evaluate[string](p, "localStorage["+key+"]")
+	q := p.openSibling(slowLocks, func(q *page) {
+		q.Preload(q.t, `if (location.host !== "") sessionStorage["glassraft.tab"] ??= `+quoted(t, id))
+	})
+	require.Equal(t, was, q.position())
+	q.call("step(9)")
+	q.WaitUntil(t, autosavedEvents+" === glassraft.frame().total")
+	require.Equal(t, stored, evaluate[string](q, "localStorage["+key+"]"))
+
+	p.call("step(4)")
+	p.WaitUntil(t, "JSON.parse(localStorage["+key+"]).total === glassraft.frame().total")
+	require.Equal(t, 2, evaluate[int](p, autosavedRuns))
+}
+
 func TestNewWindowIsOfferedTheRun(t *testing.T) {
 	t.Parallel()
 	p := openPage(t)
@@ -101,7 +149,8 @@ func TestNewWindowIsOfferedTheRun(t *testing.T) {
 	p.call("step(30)")
 	was := p.position()
 	p.WaitUntil(t, autosavedEvents+" > 5")
-	other := p.openSibling()
+	other := p.openSibling(slowLocks)
+	other.answerLocks()
 	require.False(t, other.exists("banner"), "the run is still open in the first tab")
 
 	id := evaluate[string](p, `sessionStorage["glassraft.tab"]`)
@@ -110,7 +159,9 @@ func TestNewWindowIsOfferedTheRun(t *testing.T) {
 		while ((await navigator.locks.query()).held.some((lock) => lock.name === name)) await new Promise(requestAnimationFrame);
 		return true;
 	})(`+quoted(t, "glassraft.run."+id)+`)`)
-	q := p.openSibling()
+	q := p.openSibling(slowLocks)
+	require.False(t, q.exists("banner"), "the page doesn't know yet whether another tab has the run")
+	q.answerLocks()
 	require.Regexp(t, `^A run of \d+ events from (just now|\d+ minutes? ago) is kept\.$`, q.text("banner-text"), "on a slow machine, minutes may have passed")
 	require.Len(t, q.frame().Nodes, 5, "it does not open by itself")
 	q.press("banner-open-kept")

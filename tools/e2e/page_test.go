@@ -292,12 +292,6 @@ func (p *page) waitForLayout() {
 // reload reloads the page and waits until it is ready.
 func (p *page) reload() {
 	p.t.Helper()
-	// The new page waits a moment for the old one to release the run's lock, and then takes itself for a duplicated tab. On a
-	// busy machine the release can take longer, so the test extends that timeout.
-	p.Preload(p.t, `{
-		const timeout = AbortSignal.timeout.bind(AbortSignal);
-		AbortSignal.timeout = (ms) => timeout(Math.max(ms, 60_000));
-	}`)
 	p.Reload(p.t)
 	p.WaitReady(p.t)
 }

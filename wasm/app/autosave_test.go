@@ -33,6 +33,8 @@ type fakeBrowser struct {
 	tabs     int
 	writes   int
 	writeMs  int64 // how long a write takes
+
+	slowLocks bool // requests about locks wait for tab.answerLocks
 }
 
 // tab is a page in that browser.
@@ -44,6 +46,7 @@ type tab struct {
 	run      string // the run's ID in sessionStorage
 	fragment string // the fragment of the page's address
 	clip     []browser.Copy
+	delayed  []browser.Request // see fakeBrowser.slowLocks
 }
 
 func newBrowser() *fakeBrowser {
@@ -58,10 +61,13 @@ func (b *fakeBrowser) open(t testing.TB, run, fragment string, change ...func(*a
 	m.Course.Lessons = slices.Clone(courseLessons)
 	b.tabs++
 	x := &tab{Model: m, t: t, browser: b, run: run, fragment: fragment}
-	own := run != "" && b.locks[run] == nil
+	stored := b.storedRuns(x)
+	for i := range stored {
+		stored[i].Open = false // The page reads the runs without waiting for the locks.
+	}
 	begin := app.Start{
 		Window: browser.Window{Address: "https://example.org/", TabID: strings.Repeat("t", b.tabs), Clock: func() int64 { return b.nowMs }},
-		Visit:  navigation.Visit{Fragment: fragment, Run: run, RunLocked: own, SavedRuns: b.storedRuns(x), Settings: b.settings},
+		Visit:  navigation.Visit{Fragment: fragment, Run: run, SavedRuns: stored, Settings: b.settings},
 	}
 	for _, c := range change {
 		c(&begin)
@@ -113,6 +119,13 @@ func (x *tab) act(id action.ID, arg ...string) {
 func (x *tab) runRequests() {
 	b := x.browser
 	for _, e := range x.Window.TakeRequests() {
+		switch e.(type) {
+		case browser.ListRuns, browser.ClaimRun:
+			if b.slowLocks {
+				x.delayed = append(x.delayed, e)
+				continue
+			}
+		}
 		switch e := e.(type) {
 		case browser.StoreRun:
 			problem := autosave.ProblemNone
@@ -146,6 +159,8 @@ func (x *tab) runRequests() {
 		case browser.FetchRun:
 			own := b.locks[e.ID] == nil || b.locks[e.ID] == x
 			x.do(app.RunFetched{Entry: autosave.Entry{ID: e.ID, Value: b.runs[e.ID]}, Locked: own})
+		case browser.ClaimRun:
+			x.do(app.RunClaimed{Entry: autosave.Entry{ID: e.ID, Value: b.runs[e.ID]}, Locked: b.locks[e.ID] == nil})
 		case browser.SaveSettings:
 			b.settings = e.Value
 		case browser.DropFragment:

@@ -198,7 +198,7 @@ func TestAnAttemptSurvivesAReloadAndAnotherRun(t *testing.T) {
 		require.Len(t, m.Challenges.Mode().Steps(), 4)
 		require.Equal(t, []any{"two", 1, "Kim"}, []any{m.Challenges.Source().Name, m.Challenges.Mode().Hints, m.Challenges.Player})
 	}
-	requireSame(visiting(t, navigation.Visit{Run: stored.ID, RunLocked: true, SavedRuns: []autosave.Entry{stored}}))
+	requireSame(visiting(t, navigation.Visit{Run: stored.ID, SavedRuns: []autosave.Entry{stored}}))
 	requireSame(visiting(t, navigation.Visit{Fragment: "challenge.two", SavedRuns: []autosave.Entry{stored}}))
 
 	press(t, m, action.GoToFreePlay)

@@ -68,7 +68,7 @@ func FuzzBegin(f *testing.F) {
 		m.Course.Lessons = slices.Clone(courseLessons)
 		requireNoPanic(t, m.Update(app.Start{
 			Window: browser.Window{Address: "https://example.org/", TabID: "t", Clock: func() int64 { return 1 }},
-			Visit:  navigation.Visit{Run: "old-1", RunLocked: true, Settings: settings, SavedRuns: []autosave.Entry{{ID: "old-1", Value: run}}},
+			Visit:  navigation.Visit{Run: "old-1", Settings: settings, SavedRuns: []autosave.Entry{{ID: "old-1", Value: run}}},
 		}))
 		requireNoPanic(t, m.Update(app.RestoreDraft{Draft: browser.SaveDraft{Text: draft}}))
 		requireNoPanic(t, m.Update(app.Act{ID: action.OpenSavedRun, Arg: "old-1"}))

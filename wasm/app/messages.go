@@ -153,6 +153,8 @@ type (
 		Entry  autosave.Entry
 		Locked bool // this tab holds the run's lock; otherwise the run is open in another tab
 	}
+	// RunClaimed is the answer to browser.ClaimRun.
+	RunClaimed RunFetched
 	// SearchProgress is the progress of a search's worker.
 	SearchProgress search.Progress
 	// SearchResult is the result of a search's worker.
@@ -186,7 +188,7 @@ func kindOf(msg Msg) msgKind {
 		return userInput
 	case Start, Failed, FileFetched, SearchResult, Graded, LogsRead:
 		return browserAction
-	case RestoreDraft, Resize, DrawFailed, Copied, SearchProgress, Grading, ReadingLogs:
+	case RestoreDraft, Resize, DrawFailed, Copied, RunClaimed, SearchProgress, Grading, Unpacking, ReadingLogs:
 		return browserInput
 	case Animate, SaveNow, RunStored, RunsListed:
 		return background
@@ -233,6 +235,7 @@ func (RestoreDraft) isMsg()   {}
 func (Resize) isMsg()         {}
 func (DrawFailed) isMsg()     {}
 func (Copied) isMsg()         {}
+func (RunClaimed) isMsg()     {}
 func (SearchProgress) isMsg() {}
 func (Grading) isMsg()        {}
 func (ReadingLogs) isMsg()    {}

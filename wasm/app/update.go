@@ -167,6 +167,8 @@ func (m *Model) route(msg Msg) error {
 		return m.Navigation.OpenFetched(course.File(msg))
 	case RunFetched:
 		return m.Navigation.OpenSaved(msg.Entry, msg.Locked)
+	case RunClaimed:
+		m.Navigation.OnClaimed(msg.Entry, msg.Locked)
 
 	case SaveNow:
 		m.Autosave.Flush()
@@ -174,6 +176,7 @@ func (m *Model) route(msg Msg) error {
 		m.Autosave.OnStored(msg.ID, msg.Problem)
 	case RunsListed:
 		m.Autosave.OnListed(msg.Entries)
+		m.Navigation.OfferLatestRun()
 
 	case SearchProgress:
 		m.Search.OnProgress(search.Progress(msg))

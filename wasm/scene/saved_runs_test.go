@@ -24,6 +24,7 @@ func TestASavedRunIsOfferedAndListed(t *testing.T) {
 		Window: browser.Window{TabID: "tab", Clock: func() int64 { return 3 * hourMs }},
 		Visit:  navigation.Visit{SavedRuns: []autosave.Entry{{ID: "old-1", Value: string(value)}}},
 	}))
+	require.NoError(t, m.Update(app.RunsListed{Entries: []autosave.Entry{{ID: "old-1", Value: string(value)}}}))
 	button, ok := find(scene.Draw(m), "banner.0")
 	require.True(t, ok)
 	require.Equal(t, string(action.OpenSavedRun), attr(button, "data-act"))

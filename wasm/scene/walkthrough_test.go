@@ -83,6 +83,7 @@ func doStep(t *testing.T, m *app.Model, d *datadriven.TestData) {
 		require.NoError(t, json.Unmarshal([]byte(d.Input), &visit), d.Pos)
 		window := browser.Window{Address: d.CmdArgs[0].Key, TabID: "tab", Safari: d.HasArg("safari"), Clock: func() int64 { return 3 * 3_600_000 }}
 		require.NoError(t, m.Update(app.Start{Window: window, Visit: visit}), d.Pos)
+		require.NoError(t, m.Update(app.RunsListed{Entries: visit.SavedRuns}), d.Pos)
 	case "send":
 		msg, err := browserMessages[d.CmdArgs[0].Key](d.Input)
 		require.NoError(t, err, d.Pos)

@@ -20,6 +20,7 @@ type Model struct {
 	idCount int    // the number of run IDs that this tab has generated
 	title   string // the name of the file that the run came from; "" if there is none
 	locked  bool   // this tab holds the run's lock, which it takes at the first write
+	claimed string // the stored value of a resumed run whose lock the browser has yet to grant; otherwise ""
 
 	saver *script.Saver // serialises the current history incrementally; nil before the first save
 	saves int           // the number of calls of Bytes, so that OnRollback can detect a stale saver
@@ -39,7 +40,8 @@ type Model struct {
 	problem    Problem // why the storage refused this run; once set, the run is not written again
 	warned     bool    // the user has been told about a problem
 
-	list []Summary // the saved runs, newest first, as last seen
+	list       []Summary // the saved runs, newest first, as last seen
+	awaitsList bool      // the browser has yet to say which of them are open in other tabs
 
 	session *session.Model
 	window  *browser.Window
@@ -96,19 +98,26 @@ func (m *Model) StartRun() {
 	if !m.window.Started() {
 		return
 	}
+	m.takeNewID()
+	m.needsRoom, m.freedBytes, m.problem = false, 0, ProblemNone
+	m.savedMs, m.writeTookMs = m.window.Now(), 0
+}
+
+// takeNewID gives the run an ID under which nothing is stored, and which no other tab uses.
+func (m *Model) takeNewID() {
 	m.idCount++
 	m.id = fmt.Sprintf("%s-%d", m.window.TabID, m.idCount)
-	m.locked, m.needsRoom, m.freedBytes, m.problem = false, false, 0, ProblemNone
-	m.savedMs, m.writeTookMs = m.window.Now(), 0
+	m.locked, m.claimed, m.saved = false, "", State{}
 }
 
 // EndRun saves the current run before another replaces it. Runs that nobody touched, or that were too short-lived to be
 // written, are not kept. An attempt at a challenge is never too short-lived.
 func (m *Model) EndRun() {
+	isStored := m.locked || m.claimed != ""
 	switch untouched := m.isUntouched(); {
 	case untouched && m.locked:
 		m.window.Send(browser.DeleteRun{ID: m.id})
-	case !untouched && (m.locked || m.attempt() != nil):
+	case !untouched && (isStored || m.attempt() != nil):
 		m.Save()
 	}
 }
@@ -133,18 +142,6 @@ func (m *Model) MarkExample() {
 
 // IsExample reports whether MarkExample was called for the current run.
 func (m *Model) IsExample() bool { return m.isExample }
-
-// Resume continues a saved run. With sameID, the run keeps its ID. Otherwise it becomes a new run, and the saved one
-// does not change.
-func (m *Model) Resume(id string, record Record, sameID bool) {
-	m.title, m.untouched, m.unattended = record.Title, record.Untouched, m.State()
-	if !sameID {
-		m.Save()
-		return
-	}
-	m.id, m.locked, m.saved = id, true, m.State()
-	m.window.Send(browser.LockRun{ID: id})
-}
 
 // RecordUnattendedPlay records that the run advanced from the given state by playing, which doesn't count as user input.
 func (m *Model) RecordUnattendedPlay(from State) {
@@ -195,6 +192,9 @@ func (m *Model) SaveIfTouched() string {
 func (m *Model) Save() {
 	if !m.isDirty() {
 		return
+	}
+	if m.claimed != "" { // Another tab may be working on the stored run.
+		m.takeNewID()
 	}
 	m.writeStartMs = m.window.Now()
 	h, lesson := m.session.History(), m.session.Mode().Bookmark()

@@ -50,9 +50,18 @@ func (m *Model) Runs() []Summary {
 // isCurrent reports whether a run is the one on the page.
 func (m *Model) isCurrent(id string) bool { return id == m.id }
 
-// SetEntries updates the list of saved runs. Entries that it cannot read are left out, but stay
+// Start takes the saved runs that the page has read at its start, and asks which of them are open in other tabs.
+func (m *Model) Start(entries []Entry) {
+	m.setEntries(entries)
+	if len(m.list) > 0 {
+		m.awaitsList = true
+		m.window.Send(browser.ListRuns{})
+	}
+}
+
+// setEntries updates the list of saved runs. Entries that it cannot read are left out, but stay
 // in the storage.
-func (m *Model) SetEntries(entries []Entry) {
+func (m *Model) setEntries(entries []Entry) {
 	m.list = nil
 	for _, e := range entries {
 		record, err := e.Read()
@@ -79,7 +88,11 @@ func (m *Model) OwnLessons() []Summary {
 
 // OnListed handles the browser's list of saved runs, and deletes old ones if necessary.
 func (m *Model) OnListed(entries []Entry) {
-	m.SetEntries(entries)
+	m.setEntries(entries)
+	if m.awaitsList { // This answers Start. Only a write may cost another run its place, and each asks for a list of its own.
+		m.awaitsList = false
+		return
+	}
 	m.deleteEarlierAttempts()
 	if r := m.makeRoom(); r != nil {
 		m.notices.Show(say.Fill("This browser's storage is full. To save this run, the page deleted your oldest one, from {ago}.", m.FormatAge(r.Written)),
@@ -184,6 +197,8 @@ func (m *Model) deleteRun(id string) error {
 		return action.ErrGone
 	case slices.ContainsFunc(m.list, func(r Summary) bool { return r.ID == id && r.Open }):
 		return say.Error("that run is open in another tab")
+	case m.awaitsList:
+		return say.Error("that run may be open in another tab; try again in a moment")
 	}
 	m.remove(id)
 	m.notices.DismissIf(func(a action.Invocation) bool { return a.Arg == id })

@@ -51,7 +51,7 @@ func TestTheListHasTheReadableRunsNewestFirst(t *testing.T) {
 		stored(t, "a", autosave.Record{Written: 2, Title: "Mine", Event: 3, Total: 4, Lesson: "lesson1.1.0.", Untouched: true}, 0),
 	}
 	entries[0].Open, entries[1].Open = true, true
-	m.SetEntries(entries)
+	m.Start(entries)
 	require.EqualExportedValues(t, []autosave.Summary{
 		{ID: "a", Written: 2, Title: "Mine", Event: 3, Total: 4, Lesson: "lesson1.1.0.", Untouched: true},
 		{ID: "b", Written: 1, Open: true},
@@ -70,6 +70,9 @@ func TestRunsAndOwnLessonsHaveSeparateLimits(t *testing.T) {
 	for i := range 8 {
 		entries = append(entries, stored(t, fmt.Sprint("run", i), autosave.Record{Written: int64(50 + i), Title: "7"}, 0))
 	}
+	m.Start(entries)
+	m.OnListed(entries)
+	require.Equal(t, "list", requests(page), "opening the page deletes nothing")
 	m.OnListed(entries)
 	require.Equal(t, "delete untouched, delete run0, delete lesson0", requests(page))
 	require.Len(t, m.Runs(), 1+7+24)

@@ -83,6 +83,8 @@ type (
 	ListRuns struct{}
 	// FetchRun asks for a saved run and its lock. The answer is app.RunFetched.
 	FetchRun struct{ ID string }
+	// ClaimRun is like FetchRun, for the run that the page already shows. The answer is app.RunClaimed.
+	ClaimRun struct{ ID string }
 	// SaveSettings saves the user's settings.
 	SaveSettings struct{ Value string }
 	// SaveProgress saves what the user has read, answered and solved.
@@ -118,6 +120,7 @@ func (StoreRun) isRequest()      {}
 func (LockRun) isRequest()       {}
 func (DeleteRun) isRequest()     {}
 func (ListRuns) isRequest()      {}
+func (ClaimRun) isRequest()      {}
 func (FetchRun) isRequest()      {}
 func (SaveSettings) isRequest()  {}
 func (SaveProgress) isRequest()  {}

@@ -91,7 +91,7 @@ func savedRun(t *testing.T, r autosave.Record) autosave.Entry {
 }
 
 func reload(e autosave.Entry) navigation.Visit {
-	return navigation.Visit{Run: e.ID, RunLocked: true, SavedRuns: []autosave.Entry{{ID: "other"}, e}}
+	return navigation.Visit{Run: e.ID, SavedRuns: []autosave.Entry{{ID: "other"}, e}}
 }
 
 func TestLessonsAreNeededOnlyToStartInOne(t *testing.T) {
@@ -139,6 +139,7 @@ func TestABannerLeadsBackOnlyToWhatIsWorthIt(t *testing.T) {
 
 	page, m := navigator(t)
 	require.NoError(t, m.Start(navigation.Visit{SavedRuns: []autosave.Entry{savedRun(t, autosave.Record{Title: "A", Lesson: "lesson.a.1"})}}))
+	m.OfferLatestRun()
 	require.Equal(t, "You were in “A”.", page.Notices.Banner.Text)
 	require.Equal(t, []browser.FetchFile{{Path: web.LessonsIndex}}, apptest.Requests[browser.FetchFile](page))
 }

@@ -18,10 +18,16 @@ func deleteButton(id string) notice.Button {
 	return notice.NewButton("Delete it", action.DeleteSavedRun, id)
 }
 
-// offerLatestRun offers the newest saved run that the user has worked on and that no tab has open.
-func (m *Model) offerLatestRun() {
+// OfferLatestRun offers the newest saved run that the user has worked on and that no tab has open. It is called whenever the
+// browser has listed the runs, but acts only the first time, and only if the page still shows the new cluster that it started with.
+func (m *Model) OfferLatestRun() {
+	isDue := m.offerDuring == m.autosave.ID() && m.notices.Banner.Text == ""
+	m.offerDuring = ""
+	if !isDue {
+		return
+	}
 	for _, r := range m.autosave.Runs() {
-		if !r.Open && !r.Untouched {
+		if !r.Open && !r.Untouched && !r.Current {
 			m.offerRun(r)
 			return
 		}
@@ -58,16 +64,32 @@ func (m *Model) OpenSaved(e autosave.Entry, locked bool) error {
 	if e.ID == m.autosave.ID() {
 		return nil
 	}
-	m.resume(e, locked)
+	lock := autosave.LockRefused
+	if locked {
+		lock = autosave.LockHeld
+	}
+	m.resume(e, lock)
 	if e.ID == m.autosave.ID() && m.lessons.HasLesson() {
 		m.notices.Dismiss() // The reopened lesson is obvious without a banner.
 	}
 	return nil
 }
 
+const copyNotice say.Text = "This is a copy: the run is also open in another tab. From here on, each tab has its own run."
+
+// OnClaimed handles the lock of the run that the page started with. e is that run as it is stored now.
+func (m *Model) OnClaimed(e autosave.Entry, locked bool) {
+	switch m.autosave.OnClaimed(e, locked) {
+	case autosave.ClaimCopied:
+		m.notices.Show(copyNotice)
+	case autosave.ClaimStale:
+		m.resume(e, autosave.LockHeld)
+	}
+}
+
 // resume continues a saved run. Without its lock, the run is also open in another tab, and each tab continues with a run
 // of its own.
-func (m *Model) resume(e autosave.Entry, locked bool) {
+func (m *Model) resume(e autosave.Entry, lock autosave.Lock) {
 	record, err := e.Read()
 	inLesson := false
 	var divergence *script.Divergence
@@ -83,12 +105,14 @@ func (m *Model) resume(e autosave.Entry, locked bool) {
 		m.notices.Show(say.Fill("A run that was kept cannot be opened again: {reason}.", err.Error()), deleteButton(e.ID))
 		return
 	}
-	// If this release behaves differently, the saved run stays complete, and the open part becomes another run.
-	m.autosave.Resume(e.ID, record, locked && divergence == nil)
+	if divergence != nil { // The saved run stays complete, and the part that this release can open becomes another run.
+		m.autosave.Resume(e, record, autosave.LockRefused)
+		return
+	}
+	m.autosave.Resume(e, record, lock)
 	switch {
-	case divergence != nil:
-	case !locked:
-		m.notices.Show("This is a copy: the run is also open in another tab. From here on, each tab has its own run.")
+	case lock == autosave.LockRefused:
+		m.notices.Show(copyNotice)
 	case m.challenges.IsOpen(): // The moves are in plain view.
 	default:
 		var buttons []notice.Button

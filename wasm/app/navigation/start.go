@@ -11,12 +11,11 @@ type Visit struct {
 	First    bool   // this is the visitor's first time here, and the page is not embedded in another one
 
 	Run       string // the ID of the run that this tab showed before a reload; "" if there was none
-	RunLocked bool   // this tab holds the lock of that run; otherwise the run is open in another tab
 	RunFailed bool   // the page did not finish opening that run last time
 
-	SavedRuns     []autosave.Entry
-	Settings      string // the stored settings, in the format of package settings; "" if there are none
-	ReducedMotion bool   // the system prefers reduced motion
+	SavedRuns     []autosave.Entry // without Open, which the browser may be slow to tell
+	Settings      string           // the stored settings, in the format of package settings; "" if there are none
+	ReducedMotion bool             // the system prefers reduced motion
 }
 
 // NeedsLessons reports whether the page starts on the course page or in one of its lessons. If so, it is best to load the
@@ -67,7 +66,7 @@ func (m *Model) Start(v Visit) error {
 func (m *Model) startRun(v Visit) error {
 	m.panels.ShowDefaultTab()
 	m.settings.Load(v.Settings, v.ReducedMotion)
-	m.autosave.SetEntries(v.SavedRuns)
+	m.autosave.Start(v.SavedRuns)
 	m.autosave.StartRun()
 	m.autosave.MarkUntouched()
 
@@ -83,12 +82,12 @@ func (m *Model) startRun(v Visit) error {
 	case last.Value != "" && v.RunFailed:
 		m.notices.Show("The run saved here did not open last time.", openButton("Open it", v.Run), deleteButton(v.Run))
 	case last.Value != "":
-		m.resume(last, v.RunLocked)
+		m.resume(last, autosave.LockUnknown)
 		return nil
 	case v.First:
 		return m.intro.Start()
 	default:
-		m.offerLatestRun()
+		m.offerDuring = m.autosave.ID()
 	}
 	m.session.Autoplay()
 	return nil
