@@ -141,8 +141,15 @@ func TestTab(t *testing.T) {
 	do("tap", func(p testTab) {
 		require.NoError(p.t, p.Resize(390, 844, true))
 		require.Equal(p.t, []any{390.0, 844.0}, p.value("[innerWidth, innerHeight]"))
+		p.value(`(globalThis.pointers = [], addEventListener("pointerdown", (e) => pointers.push(e.pointerType)), true)`)
 		require.NoError(p.t, p.Tap(150, 300))
 		p.wait(`seen.includes("click 150 300")`)
+		for _, kind := range []input.DispatchMouseEventType{input.DispatchMouseEventTypeMousePressed, input.DispatchMouseEventTypeMouseReleased} {
+			event := input.DispatchMouseEventParams{Type: kind, X: 160, Y: 320, Button: input.MouseButtonLeft, ClickCount: 1}
+			require.NoError(p.t, p.Mouse(event))
+		}
+		p.wait("pointers.length === 2")
+		require.Equal(p.t, []any{"touch", "mouse"}, p.value("pointers"))
 	})
 	do("media", func(p testTab) {
 		for _, media := range [][2]string{

@@ -44,6 +44,7 @@ type webkitTab struct {
 	preload  string
 	media    map[string]string
 	messages []Message
+	tapped   bool // the pointer was last used as a finger
 }
 
 func openWebKitTab(ctx context.Context, s *webkitInstance) (*webkitTab, error) {
@@ -141,6 +142,12 @@ func (tab *webkitTab) perform(actions []inputSource) error {
 }
 
 func (tab *webkitTab) Mouse(event input.DispatchMouseEventParams) error {
+	if tab.tapped {
+		if err := tab.setPointerType("mouse"); err != nil {
+			return err
+		}
+		tab.tapped = false
+	}
 	if event.Type == input.DispatchMouseEventTypeMouseWheel && event.Modifiers != 0 {
 		return tab.wheelWithKeys(event)
 	}
@@ -160,7 +167,20 @@ func (tab *webkitTab) wheelWithKeys(event input.DispatchMouseEventParams) error 
 	return err
 }
 
-func (tab *webkitTab) Tap(x, y float64) error { return tab.perform(tapActions(x, y)) }
+// Tap makes the pointer pass for a finger, because WebKitGTK's driver performs a touch with the mouse. It stays one until the
+// next mouse event, since the mouse keeps hovering over whatever moves below it.
+func (tab *webkitTab) Tap(x, y float64) error {
+	if err := tab.setPointerType("touch"); err != nil {
+		return err
+	}
+	tab.tapped = true
+	return tab.perform(tapActions(x, y))
+}
+
+func (tab *webkitTab) setPointerType(kind string) error {
+	_, err := tab.Evaluate(fmt.Sprintf(`void Object.defineProperty(PointerEvent.prototype, "pointerType", { get: () => %q })`, kind))
+	return err
+}
 
 func (tab *webkitTab) Keys(keys string, modifiers kb.Modifier) error {
 	return tab.perform(keyActions(keys, modifiers))
