@@ -19,13 +19,7 @@ func TestResultsAreDroppedAndGraded(t *testing.T) {
 	require.Contains(t, p.text("grades-missing"), "The challenge of 2 results is missing.")
 
 	// A file that is no challenge is forgotten, even if more files come before the worker has refused it.
-	evaluate[any](p, `(() => {
-		for (const text of ["no challenge", "nor is this"]) {
-			const clipboardData = new DataTransfer();
-			clipboardData.setData("text/plain", text);
-			document.body.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
-		}
-	})()`)
+	evaluate[any](p, `["no challenge", "nor is this"].forEach(`+pasteScript+`)`)
 	p.WaitUntil(t, query(testID("dialog-error"))+" !== null")
 
 	p.dropLogs(folder + "challenge.txt")

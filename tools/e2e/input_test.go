@@ -176,15 +176,18 @@ func (p *page) tabTo(id string) {
 	require.Fail(p.t, "Tab does not reach the element", id)
 }
 
+// pasteScript is JavaScript for a function that pastes a text into the page.
+const pasteScript = `((data) => {
+	const clipboardData = new DataTransfer();
+	clipboardData.setData("text/plain", data);
+	// Firefox takes data and dataType instead of clipboardData.
+	document.body.dispatchEvent(new ClipboardEvent("paste", { clipboardData, data, dataType: "text/plain", bubbles: true, cancelable: true }));
+})`
+
 // paste pastes a text into the page.
 func (p *page) paste(text string) {
 	p.t.Helper()
-	evaluate[any](p, `(() => {
-		const clipboardData = new DataTransfer(), data = `+quoted(p.t, text)+`;
-		clipboardData.setData("text/plain", data);
-		// Firefox takes data and dataType instead of clipboardData.
-		document.body.dispatchEvent(new ClipboardEvent("paste", { clipboardData, data, dataType: "text/plain", bubbles: true, cancelable: true }));
-	})()`)
+	evaluate[any](p, pasteScript+"("+quoted(p.t, text)+")")
 }
 
 // request types a request into its field, replacing the text there.
