@@ -3,6 +3,7 @@ package e2e_test
 import (
 	"testing"
 
+	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 )
@@ -40,4 +41,28 @@ func TestSlowSourceLeadsFromAQuestionToARun(t *testing.T) {
 	p.click(`[data-testid="banner"] button[data-arg]`)
 	p.waitForSource()
 	require.Equal(t, own, p.traceHash())
+}
+
+func TestSourceShowsTheChosenAnswerOnAPhone(t *testing.T) {
+	t.Parallel()
+	p := openPage(t, viewport(390, 844, chromedp.EmulateMobile, chromedp.EmulateTouch))
+	p.callText("load", votesInFlight)
+	p.tap(testID("lessons"))
+	p.tap(testID("browse-source"))
+	p.waitText("source-entries", "Elections")
+	// Nothing may cover the answer, such as the footer, and neither its frame nor the window may cut it off.
+	const isSeen = `((element) => {
+		const { left, top, bottom } = element.getBoundingClientRect();
+		return [top + 2, bottom - 2].every((y) => element.contains(document.elementFromPoint(left + 2, y)));
+	})`
+	for _, key := range []string{"question0", "question12", "question12"} {
+		entry := `[data-testid="source-entry"][data-arg="` + key + `"]`
+		evaluate[any](p, "scrollTo(0, 0)")
+		evaluate[any](p, query(entry)+`.scrollIntoView({ block: "center" })`)
+		p.tap(entry)
+		p.waitText("source-answer", evaluate[string](p, query(entry+" .title")+".textContent"))
+		p.waitText("source-run", "gets here in event")
+		p.waitForLayout()
+		require.True(t, evaluate[bool](p, isSeen+"("+query(testID("source-answer"))+")"), key)
+	}
 }

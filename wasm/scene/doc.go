@@ -27,6 +27,7 @@
 //	data-root      of a region of index.html: its key; see the Root constants
 //	data-open      of the dialog: it is shown
 //	data-in-view   when this value changes, the element is scrolled into view inside its scrolling frame
+//	data-reveal    when this value changes, the page and every frame around the element scroll as far as needed to show it
 //	data-focus     when this value changes, the element gets the focus and is scrolled into view
 //	data-names     of a text: phrases in it and their classes, as in "S1=who,term 2=t2"; each is wrapped in a b element
 //	data-page      the element is a page of its own: the window scrolls to the top when it comes and when it goes

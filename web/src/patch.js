@@ -90,11 +90,14 @@ const checkAttribute = (name) => {
 };
 
 // When data-in-view changes, the element is scrolled into view inside its frame. The page itself does not scroll, unless the
-// frame cannot, such as that of a lesson on a phone. When data-focus changes, the element also gets the focus.
+// frame cannot, such as that of a lesson on a phone. When data-focus changes, the element also gets the focus. When
+// data-reveal changes, everything around the element scrolls as far as needed, the page included.
 /** @type {Set<Element>} */
 const pendingScrolls = new Set();
 /** @type {HTMLElement | null} */
 let pendingFocus = null;
+/** @type {Element | null} */
+let pendingReveal = null;
 let pageChanged = false; // an element with data-page has come or gone
 /**
  * @param {Element} element
@@ -105,6 +108,8 @@ const queueScrollAndFocus = (element, name) => {
     pendingScrolls.add(element);
   } else if (name === "data-focus") {
     pendingFocus = /** @type {HTMLElement} */ (element);
+  } else if (name === "data-reveal") {
+    pendingReveal = element;
   } else if (name === "data-page") {
     pageChanged = true;
   }
@@ -158,6 +163,8 @@ const flushScrollAndFocus = () => {
     }
   }
   pendingScrolls.clear();
+  pendingReveal?.scrollIntoView({ block: "nearest" });
+  pendingReveal = null;
 };
 
 // A dialog is open while it has the attribute data-open. It opens after the whole patch, when everything inside it exists.

@@ -44,6 +44,7 @@ var browseCommands = commands{
 		list := m.entries()
 		if i := indexOfEntry(list, key); i >= 0 {
 			m.choose(list[i])
+			m.listing.reveal()
 		}
 	}),
 	commandAbove: local(func(m *Model, id string) {

@@ -28,7 +28,8 @@ func (m *Model) drawFile(g *shape.Group, parent string, rows []listedRow) shape.
 		m.drawFileHeader(g, column)
 	}
 	listing := g.Add(column, Root+".listing", "div", "class", "scroll source-listing", "role", "group", "aria-label", "Lines of the library", "tabindex", "0",
-		"data-testid", "source-listing", "data-source-home", "true", "data-focus", when(m.listing.focuses > 0, strconv.Itoa(m.listing.focuses)))
+		"data-testid", "source-listing", "data-source-home", "true", "data-focus", when(m.listing.focuses > 0, strconv.Itoa(m.listing.focuses)),
+		"data-reveal", when(m.listing.reveals > 0, strconv.Itoa(m.listing.reveals)))
 	if m.at.file == nil {
 		g.AddText(listing, Root+".absence", "p", m.absence(), "class", "source-absence", "data-testid", "source-absence")
 	} else {

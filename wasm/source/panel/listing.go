@@ -20,10 +20,16 @@ type listingState struct {
 	whole    bool  // the whole file is shown, and not only the function
 	unfolded []int // the first lines of the folds that the user has opened in the current call
 	focuses  int   // when it changes, the listing gets the focus
+	reveals  int   // when it changes, the page scrolls to the listing, which is below the other column on a phone
 	texts    map[*probe.File]*fileText
 }
 
-func (l *listingState) focus() { l.focuses++ }
+func (l *listingState) reveal() { l.reveals++ }
+
+func (l *listingState) focus() {
+	l.focuses++
+	l.reveal()
+}
 
 func (l *listingState) text(file *probe.File) *fileText {
 	if l.texts[file] == nil {
