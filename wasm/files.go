@@ -3,7 +3,6 @@
 package main
 
 import (
-	"strings"
 	"syscall/js"
 
 	"honnef.co/go/js/dom/v2"
@@ -11,7 +10,7 @@ import (
 	"glassraft/core/say"
 	"glassraft/wasm/app"
 	"glassraft/wasm/app/browser"
-	"glassraft/wasm/app/logview"
+	"glassraft/wasm/filekind"
 )
 
 // fileBytesMax is the largest saved run or script that can be opened. Logs may be of any size.
@@ -35,7 +34,7 @@ func (p *page) addFileListeners() {
 	p.on(p.document, "drop", func(e *event) {
 		e.PreventDefault()
 		zone.Call("togglePopover", false)
-		p.openFiles(e.Underlying().Get("dataTransfer"), "")
+		p.openFiles(e.Underlying().Get("dataTransfer"), filekind.Dropped)
 	})
 	p.on(p.document, "paste", withTarget(asClipboardEvent, func(e *dom.ClipboardEvent, target *element) {
 		if isTextField(target) {
@@ -46,17 +45,19 @@ func (p *page) addFileListeners() {
 			return
 		}
 		e.PreventDefault()
-		switch files := asFiles(say.Text("pasted text"), text); {
-		case strings.Contains(text, "#result1."):
-			p.grade("results", files)
-		case p.model.Grades.IsOpen():
-			p.grade("challenges", files)
-		case logview.IsLog([]byte(text[:min(len(text), logview.HeadBytes)])):
-			p.readLogs(files)
-		default:
-			p.update(app.FileOpened{Name: "pasted", Content: []byte(text)})
-		}
+		p.openPasted(text)
 	}))
+}
+
+// openPasted opens a text from the clipboard.
+func (p *page) openPasted(text string) {
+	kind := filekind.Of("", []byte(text[:min(len(text), filekind.HeadBytes)]))
+	pasted := batch{asFiles(say.Text("pasted text"), text), []filekind.File{{Kind: kind}}, filekind.Pasted}
+	if p.useOf(pasted) == filekind.Open {
+		p.update(app.FileOpened{Name: "pasted", Content: []byte(text)})
+		return
+	}
+	p.useFiles(pasted)
 }
 
 // asFiles returns an array with one file.
@@ -72,43 +73,91 @@ func (p *page) chooseFile(kind string) {
 		p.fileInput.Set("multiple", true)
 		p.on(p.fileInput.Underlying(), "change", func(*event) { p.openFiles(p.fileInput.Get("files"), p.choosing) })
 	}
-	p.choosing = kind
+	p.choosing = filekind.Dropped
+	if kind == browser.ChooseChallenges {
+		p.choosing = filekind.PickedAsChallenge
+	}
 	p.fileInput.Set("webkitdirectory", kind == browser.ChooseFolder)
 	p.fileInput.SetValue("") // Otherwise choosing the same file again would fire no change event.
 	p.fileInput.Click()
 }
 
-// openFiles opens the files of a drop or of the file picker. chosen is the kind of browser.ChooseFile that asked for them.
-func (p *page) openFiles(source js.Value, chosen string) {
-	p.whenSettled(host.Call("sortFiles", source), func(sorted js.Value, ok bool) {
+// batch holds files that have arrived together.
+type batch struct {
+	files  js.Value        // an array of Files
+	known  []filekind.File // those whose kinds are known so far, in the same order
+	origin filekind.Origin
+}
+
+// openFiles opens the files of a drop or of the file picker.
+func (p *page) openFiles(source js.Value, origin filekind.Origin) {
+	p.whenSettled(host.Call("listFiles", source), func(files js.Value, ok bool) {
 		if !ok {
 			p.update(app.Failed{Text: say.Text("The folder cannot be read.")})
-			return
-		}
-		switch files, kind := sorted.Get("files"), sorted.Get("kind").String(); {
-		case files.Length() == 0:
-		case chosen == browser.ChooseChallenges:
-			p.grade("challenges", files)
-		case kind == "results" || p.model.Grades.IsOpen():
-			p.grade("results", files)
-		case kind == "script":
-			p.readFile(files.Index(0))
-		case kind == "logs" || files.Length() > 1:
-			p.readLogs(files)
-		default:
-			p.openRunOrLog(files.Index(0))
+		} else if files.Length() > 0 {
+			p.identifyFiles(batch{files: files, origin: origin})
 		}
 	})
 }
 
-// openRunOrLog opens a file whose first bytes tell its kind.
-func (p *page) openRunOrLog(file js.Value) {
-	p.whenSettled(file.Call("slice", 0, logview.HeadBytes).Call("arrayBuffer"), func(buffer js.Value, ok bool) {
-		if ok && logview.IsLog(bytesFromJS(buffer)) {
-			p.readLogs(js.ValueOf([]any{file}))
+// identifyFiles reads the beginnings of the files, one after the other, and then uses them.
+func (p *page) identifyFiles(b batch) {
+	if len(b.known) == b.files.Length() {
+		p.useFiles(b)
+		return
+	}
+	file := b.files.Index(len(b.known))
+	p.whenSettled(file.Call("slice", 0, filekind.HeadBytes).Call("arrayBuffer"), func(buffer js.Value, ok bool) {
+		var head []byte
+		if ok { // Otherwise the file's reader says what is wrong.
+			head = bytesFromJS(buffer)
+		}
+		name := file.Get("name").String()
+		b.known = append(b.known, filekind.File{Name: name, Kind: filekind.Of(name, head)})
+		p.identifyFiles(b)
+	})
+}
+
+func (p *page) useOf(b batch) filekind.Use {
+	return filekind.UseOf(b.known, b.origin, p.model.Grades.IsOpen())
+}
+
+// useFiles hands files to their reader.
+func (p *page) useFiles(b batch) {
+	switch p.useOf(b) {
+	case filekind.Open:
+		p.readFile(b.files.Index(0))
+	case filekind.ReadLogs:
+		p.readLogs(b.files)
+	case filekind.Grade:
+		p.grade("results", b.files)
+	case filekind.GradeAgainst:
+		p.grade("challenges", b.files)
+	case filekind.Unpack:
+		p.identifyArchives(b)
+	}
+}
+
+// identifyArchives has the worker look into the zip archives, and then uses all files.
+func (p *page) identifyArchives(b batch) {
+	var archives []any
+	var unknown []*filekind.File
+	for i := range b.known {
+		if b.known[i].Kind == filekind.Zip {
+			archives, unknown = append(archives, b.files.Index(i)), append(unknown, &b.known[i])
+		}
+	}
+	p.update(app.Unpacking{})
+	p.runWorkerTask("archives", archives, js.Undefined(), func(kinds js.Value, errText string) {
+		p.update(app.Unpacking{Done: true})
+		if errText != "" {
+			p.update(app.Failed{Text: errText})
 			return
 		}
-		p.readFile(file)
+		for i, kind := range bytesFromJS(kinds) {
+			unknown[i].Kind = filekind.Kind(kind)
+		}
+		p.useFiles(b)
 	})
 }
 

@@ -1,6 +1,8 @@
 package e2e_test
 
 import (
+	"archive/zip"
+	"bytes"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -8,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"glassraft/tools/internal/browser"
 )
 
 // upstreamScript returns the path of one of etcd/raft's own scripts.
@@ -72,6 +76,55 @@ func TestUpstreamScriptIsPasted(t *testing.T) {
 	p.blur()
 	p.paste(string(text))
 	p.requirePlays(string(text))
+}
+
+func TestAPastedScriptMayQuoteALog(t *testing.T) {
+	t.Parallel()
+	const text = `# From the lecture at 10:15:30
+# {"level":"info","logger":"raft","msg":"1 became leader at term 2"}
+glassraft 1
+add-nodes 2 voters=(1,2)
+campaign 1
+stabilize
+`
+	p := openPage(t)
+	p.paste(text)
+	p.WaitUntil(t, query(testID("script-place")+", "+testID("report")+", "+testID("error"))+" !== null")
+	require.True(t, p.exists("script-place"))
+	p.requirePlays(text)
+}
+
+// dropZip drops an archive with the files that match a pattern.
+func (p *page) dropZip(pattern string) {
+	p.t.Helper()
+	var content bytes.Buffer
+	archive := zip.NewWriter(&content)
+	names, err := filepath.Glob(pattern)
+	require.NoError(p.t, err)
+	require.NotEmpty(p.t, names)
+	for _, name := range names {
+		data, err := os.ReadFile(name)
+		require.NoError(p.t, err)
+		member, err := archive.Create(filepath.Base(name))
+		require.NoError(p.t, err)
+		_, err = member.Write(data)
+		require.NoError(p.t, err)
+	}
+	require.NoError(p.t, archive.Close())
+	path := filepath.Join(p.t.TempDir(), "files.zip")
+	require.NoError(p.t, os.WriteFile(path, content.Bytes(), 0o600))
+	script, err := browser.DropScript(path)
+	require.NoError(p.t, err)
+	evaluate[any](p, script)
+}
+
+func TestTheWorkerLooksIntoArchives(t *testing.T) {
+	t.Parallel()
+	p := openPage(t)
+	p.dropZip("../../core/logs/testdata/leader-killed/*.gz")
+	p.waitText("report", "etcd-2")
+	p.dropZip("../../wasm/grade/testdata/version1/result*.txt")
+	p.waitText("grades-status", "2 not counted")
 }
 
 // Pasted text that is not a run gets an error in one sentence, and the current run stays.

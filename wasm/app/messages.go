@@ -159,6 +159,8 @@ type (
 	SearchProgress search.Progress
 	// SearchResult is the result of a search's worker.
 	SearchResult search.Result
+	// Unpacking reports that the worker has begun to look into archives, or is done with that.
+	Unpacking struct{ Done bool }
 	// ReadingLogs reports how much of the logs the worker has read. Fraction is from 0 to 1.
 	ReadingLogs struct {
 		Files    int
@@ -238,6 +240,7 @@ func (Copied) isMsg()         {}
 func (RunClaimed) isMsg()     {}
 func (SearchProgress) isMsg() {}
 func (Grading) isMsg()        {}
+func (Unpacking) isMsg()      {}
 func (ReadingLogs) isMsg()    {}
 func (Animate) isMsg()        {}
 func (SaveNow) isMsg()        {}

@@ -186,6 +186,11 @@ func (m *Model) route(msg Msg) error {
 		m.Grades.ShowProgress(msg.Fraction)
 	case Graded:
 		return m.Grades.Show(msg.Answer, msg.Error)
+	case Unpacking:
+		m.Notices.ClearOutput()
+		if !msg.Done {
+			m.Notices.Print("Opening the archive. Nothing leaves this browser.")
+		}
 	case ReadingLogs:
 		m.LogView.ShowProgress(msg.Files, msg.Fraction)
 	case LogsRead:

@@ -1,16 +1,13 @@
 package grade
 
 import (
-	"bytes"
-	"encoding/binary"
 	"strings"
 	"unicode"
-	"unicode/utf16"
 	"unicode/utf8"
 
 	"glassraft/core/say"
-	"glassraft/core/script"
 	"glassraft/wasm/english"
+	"glassraft/wasm/filekind"
 )
 
 // The longest texts in the table, in characters.
@@ -23,23 +20,21 @@ const (
 // windows1252 has the characters of the bytes 0x80 to 0x9f. The higher bytes are their own code points.
 var windows1252 = []rune("€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008dŽ\u008f\u0090‘’“”•–—˜™š›œ\u009džŸ")
 
+// magicBytes is enough of a file to know the binary formats that decode refuses.
+const magicBytes = 64
+
 // decode returns the text of a file in UTF-8, UTF-16 or Windows-1252, without a byte order mark.
 func decode(content []byte) (string, error) {
-	var text string
-	switch order := utf16Order(content); {
-	case bytes.HasPrefix(content, []byte("\xd0\xcf\x11\xe0")):
+	switch filekind.Of("", content[:min(len(content), magicBytes)]) {
+	case filekind.OldOffice:
 		return "", say.Error("it is in an old or encrypted format of Office; save it as CSV or .xlsx")
-	case bytes.HasPrefix(content, []byte("%PDF")):
+	case filekind.PDF:
 		return "", say.Error("it is a PDF; ask for the result's link or file")
-	case script.IsSaved(content):
+	case filekind.SavedRun:
 		return "", say.Error("it is a saved run; ask for the result's link or file")
-	case order != nil:
-		units := make([]uint16, len(content)/2)
-		for i := range units {
-			units[i] = order.Uint16(content[2*i:])
-		}
-		text = string(utf16.Decode(units))
-	default:
+	}
+	text, isUTF16 := filekind.FromUTF16(content)
+	if !isUTF16 {
 		text = decodeBytes(content)
 	}
 	if text = strings.TrimRight(text, "\x00\x1a"); strings.Contains(text, "\x00") && !hasLink(text, resultWord) {
@@ -67,35 +62,7 @@ func decodeBytes(content []byte) string {
 	return b.String()
 }
 
-// utf16Order recognises UTF-16 by its byte order mark, or by the zero bytes of ASCII characters. It returns nil for other files.
-func utf16Order(content []byte) binary.ByteOrder {
-	head := content[:min(len(content), 2000)]
-	var zeros [2]int
-	for i, c := range head {
-		if c == 0 {
-			zeros[i%2]++
-		}
-	}
-	switch {
-	case bytes.HasPrefix(head, []byte{0xff, 0xfe}), zeros[1] > len(head)/4 && zeros[0] < len(head)/20+1:
-		return binary.LittleEndian
-	case bytes.HasPrefix(head, []byte{0xfe, 0xff}), zeros[0] > len(head)/4 && zeros[1] < len(head)/20+1:
-		return binary.BigEndian
-	}
-	return nil
-}
-
-// isScript reports whether the first line with content is that of a script.
-func isScript(text string) bool {
-	for line := range strings.FieldsFuncSeq(text, func(r rune) bool { return r == '\n' || r == '\r' }) {
-		if line = strings.TrimSpace(line); line != "" && line[0] != '#' {
-			version, is := strings.CutPrefix(line, "glassraft")
-			version = strings.TrimSpace(version)
-			return is && version != "" && version[0] >= '0' && version[0] <= '9'
-		}
-	}
-	return false
-}
+func isScript(text string) bool { return filekind.IsScript(text) }
 
 // clean returns a text as one line of limited length, without characters that control a terminal or the direction of text.
 func clean(text string, lengthMax int) string {

@@ -28,11 +28,14 @@ func main() {
 	task.Set("content", bytes)
 }
 
-// runTask runs a task of the given kind. Its input is a list of files for logs, two such lists for grade, and a Uint8Array for all others.
+// runTask runs a task of the given kind. Its input is a list of files for logs and archives, two such lists for grade,
+// and a Uint8Array for all others.
 func runTask(kind string, input js.Value) ([]byte, error) {
 	switch kind {
 	case "logs":
 		return explainLogs(logSources(input))
+	case "archives":
+		return kindsOfArchives(input)
 	case "grade":
 		return gradeFiles(filesToGrade(input.Get("challenges")), filesToGrade(input.Get("results")), throttledProgress[float64]())
 	case "find":
@@ -62,18 +65,46 @@ func throttledProgress[N int | float64]() func(N) {
 	}
 }
 
+// kindsOfArchives returns the filekind.Kind of each zip archive, as one byte.
+func kindsOfArchives(files js.Value) (kinds []byte, err error) {
+	defer catchReadError(&err)
+	for i := range files.Length() {
+		file := files.Index(i)
+		kinds = append(kinds, byte(kindOfZip(blob{file}, int64(file.Get("size").Float()))))
+	}
+	return kinds, nil
+}
+
+// blob reads parts of a JavaScript File.
+type blob struct{ file js.Value }
+
+func (b blob) ReadAt(to []byte, offset int64) (int, error) {
+	n := js.CopyBytesToGo(to, readBlob(b.file.Call("slice", offset, offset+int64(len(to)))))
+	if n < len(to) {
+		return n, io.EOF
+	}
+	return n, nil
+}
+
+// readBlob returns the content of a File, or of a part of one, as a Uint8Array.
+func readBlob(blob js.Value) js.Value {
+	return js.Global().Get("Uint8Array").New(js.Global().Get("FileReaderSync").New().Call("readAsArrayBuffer", blob))
+}
+
+// catchReadError, if deferred, turns the exception of readBlob into an error.
+func catchReadError(err *error) {
+	if recover() != nil {
+		*err = say.Error("it has been moved or changed, or the browser may not read it")
+	}
+}
+
 func filesToGrade(files js.Value) []grade.File {
 	list := make([]grade.File, files.Length())
 	for i := range list {
 		file := files.Index(i)
 		list[i] = grade.File{Name: file.Get("name").String(), Size: int64(file.Get("size").Float()), Read: func() (content []byte, err error) {
-			defer func() {
-				if recover() != nil { // a JavaScript exception
-					err = say.Error("it has been moved or changed, or the browser may not read it")
-				}
-			}()
-			buffer := js.Global().Get("FileReaderSync").New().Call("readAsArrayBuffer", file)
-			return bytesFromJS(js.Global().Get("Uint8Array").New(buffer)), nil
+			defer catchReadError(&err)
+			return bytesFromJS(readBlob(file)), nil
 		}}
 	}
 	return list
@@ -122,8 +153,7 @@ type fileReader struct {
 
 func (b *fileReader) Read(to []byte) (int, error) {
 	if len(b.unread) == 0 {
-		part := b.file.Call("slice", b.offset, b.offset+chunkBytes)
-		bytes := js.Global().Get("Uint8Array").New(js.Global().Get("FileReaderSync").New().Call("readAsArrayBuffer", part))
+		bytes := readBlob(b.file.Call("slice", b.offset, b.offset+chunkBytes))
 		if bytes.Length() == 0 {
 			return 0, io.EOF
 		}

@@ -1,5 +1,4 @@
-// files.js lists the files that the user drops or chooses, tells results of challenges from other files, and remembers what is
-// being graded. The worker reads them (wasm/grade).
+// files.js lists the files that the user drops or chooses, and remembers what is being graded. wasm/filekind decides what they are.
 
 import { runTask } from "./worker-client.js";
 
@@ -42,7 +41,7 @@ const filesOf = async (entry) => {
  * A drop's items are gone once its event is over, so this takes them all before it waits.
  * @param {DataTransfer | FileList | File[]} source
  */
-const listFiles = async (source) => {
+export const listFiles = async (source) => {
   if (!(source instanceof DataTransfer)) {
     return Array.from(source, (file) => withPath(file, file.webkitRelativePath));
   }
@@ -52,82 +51,6 @@ const listFiles = async (source) => {
     return entry?.isDirectory ? filesOf(entry) : Promise.resolve(file ? [file] : []);
   });
   return (await Promise.all(lists)).flat();
-};
-
-/** How much of a file is searched for a result, in bytes. */
-const headBytes = 256 << 10;
-
-/**
- * Returns the start of a file, without the zero bytes of UTF-16.
- * @param {File} file
- */
-const headOf = async (file) => (await file.slice(0, headBytes).text().catch(() => "")).replaceAll("\0", "");
-
-const scriptStart = /^[\s\ufffd]*(#[^\r\n]*[\r\n]\s*)*glassraft\s+\d/;
-const challengeLine = /^challenge\s/m;
-const resultLink = /(#|%23)result\d|result\d+\.\d+\.[\w-]{40}/;
-const logLine = /"level\\?"+:|etcdserver|raft\.node: |became \w+ at term \d/;
-
-/** How xz, zstd, lz4, bzip2, 7-Zip, RAR, a journal, and etcd's database and WAL begin in headOf. The worker reads or names them. */
-const logMagic = ["\ufffd7zXZ", "(\ufffd/", "\x04\"M\x18", "BZh", "7z\ufffd", "Rar!", "LPKSHHRH", "\x04\ufffd\ufffd\x0c", "\x04\ufffd\x08\x04", "\x04\x08\x04"];
-const tarStart = /^[^\n]{1,200}\d{6} \w[^\n]{0,100}ustar/;
-
-/**
- * Reports whether a zip archive has logs and no results. It looks at the beginnings of the last members.
- * @param {File} file
- */
-const zipHasLogs = async (file) => {
-  const list = new DataView(await file.slice(-headBytes).arrayBuffer());
-  let hasLog = false;
-  for (let at = list.byteLength - 46, members = 0; at >= 0 && members < 200; at--) {
-    if (list.getUint32(at) !== 0x504b0102) {
-      continue;
-    }
-    members++;
-    const header = list.getUint32(at + 42, true);
-    const lengths = new DataView(await file.slice(header + 26, header + 30).arrayBuffer());
-    const start = header + 30 + lengths.getUint16(0, true) + lengths.getUint16(2, true);
-    const stream = file.slice(start, start + list.getUint32(at + 20, true)).stream();
-    const reader = (list.getUint16(at + 10, true) === 8 ? stream.pipeThrough(new DecompressionStream("deflate-raw")) : stream).getReader();
-    const head = new TextDecoder().decode((await reader.read()).value).replaceAll("\0", "");
-    await reader.cancel();
-    const name = new TextDecoder().decode(list.buffer.slice(at + 46, at + 46 + list.getUint16(at + 28, true)));
-    if (scriptStart.test(head) || resultLink.test(head) || name === "[Content_Types].xml" || name === "mimetype") {
-      return false;
-    }
-    hasLog ||= /\.log\b/.test(name) || head.startsWith("\x1f\ufffd") || logLine.test(head);
-  }
-  return hasLog;
-};
-
-/**
- * Lists files, and says what they are: "results", one "script", "logs" that are packed, or "" for anything else.
- * @param {DataTransfer | FileList | File[]} source
- */
-export const sortFiles = async (source) => {
-  const files = await listFiles(source);
-  let hasArchive = false;
-  let hasLog = false;
-  let isPacked = false;
-  for (const file of files) {
-    const head = await headOf(file);
-    const isScript = scriptStart.test(head);
-    if (isScript && files.length === 1 && !file.name.includes("/")) {
-      return { files, kind: "script" };
-    }
-    if ((isScript ? challengeLine : resultLink).test(head)) {
-      return { files, kind: "results" };
-    }
-    const isZip = head.startsWith("PK\x03\x04"); // or the file of a spreadsheet program
-    if (isZip ? await zipHasLogs(file).catch(() => false) : logMagic.some((magic) => head.startsWith(magic)) || tarStart.test(head)) {
-      isPacked = true;
-    } else if (isZip || /\.xls$/i.test(file.name)) {
-      hasArchive = true;
-    } else {
-      hasLog ||= head.startsWith("\x1f\ufffd") || logLine.test(head);
-    }
-  }
-  return { files, kind: hasArchive && !hasLog ? "results" : isPacked ? "logs" : "" };
 };
 
 /** @type {{challenges: File[], results: File[]}} */

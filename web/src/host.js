@@ -1,6 +1,6 @@
 // host.js defines the object through which the Go program calls JavaScript (wasm/host.go).
 
-import { forgetResults, gradeFiles, sortFiles } from "./files.js";
+import { forgetResults, gradeFiles, listFiles } from "./files.js";
 import { showOfflineStatus } from "./offline-client.js";
 import { applyPatch, patchCount } from "./patch.js";
 import { drawPicture } from "./picture.js";
@@ -55,6 +55,7 @@ export const createHost = (started) => ({
   applyPatch,
   forgetResults,
   gradeFiles,
+  listFiles,
   openLicences,
   packCatalogue,
   runTask,
@@ -62,7 +63,6 @@ export const createHost = (started) => ({
   savePicture,
   showOfflineStatus,
   showSource,
-  sortFiles,
   started,
   throwing,
 

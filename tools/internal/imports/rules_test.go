@@ -114,9 +114,10 @@ var rules = []rule{
 		outside:  raftPackages,
 		pure:     true,
 	},
+	{packages: "wasm/filekind", inside: []string{"core/script", "wasm/app/link"}, pure: true},
 	{packages: "wasm/grade/table", pure: true},
-	{packages: "wasm/grade", inside: []string{"core/challenge", "core/script", "wasm/english", "wasm/app/link", "wasm/grade/table"}, pure: true},
-	{packages: "wasm/worker", inside: []string{"core/...", "web", "wasm/catalogue", "wasm/grade/..."}, outside: []string{"rsc.io/qr"}, browser: true},
+	{packages: "wasm/grade", inside: []string{"core/challenge", "core/script", "wasm/english", "wasm/filekind", "wasm/app/link", "wasm/grade/table"}, pure: true},
+	{packages: "wasm/worker", inside: []string{"core/...", "web", "wasm/catalogue", "wasm/filekind", "wasm/grade/..."}, outside: []string{"rsc.io/qr"}, browser: true},
 	{
 		packages: "wasm",
 		inside:   []string{"memstore", "fsm", "core/...", "web", "wasm/..."},

@@ -11,7 +11,7 @@
 //
 // Chat and mail programs change links: they break them, percent-encode characters, and include
 // the full stop at the end of a sentence. Unwrap can ignore such changes, because the length and
-// the checksum tell it which characters belong to the link.
+// the checksum tell it which characters belong to the link. Index finds links in a longer text.
 //
 //	fragment, err := link.Wrap(script.SaveShort(run))
 //	saved, err := link.Unwrap(fragment)

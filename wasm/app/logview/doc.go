@@ -4,8 +4,8 @@
 // The logs cover the run, which stays as it is and comes back when the user closes them. Whatever opens another run closes them,
 // too. The package reads no logs itself: wasm/worker does that with core/logs, and sends the result.
 //
-// Read model.go (opening and closing), mode.go, reports.go (the moments and the report), facts.go (what is known of a node),
-// track.go (the moments as the timeline reads them) and recognize.go (which files are logs).
+// Read model.go (opening and closing), mode.go, reports.go (the moments and the report), facts.go (what is known of a node)
+// and track.go (the moments as the timeline reads them).
 //
 //	err := logs.Open(answer, "")
 //	fmt.Println(logs.Report(), logs.Explain(1).Sentence)

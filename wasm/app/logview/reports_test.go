@@ -2,8 +2,6 @@ package logview_test
 
 import (
 	"fmt"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -12,46 +10,9 @@ import (
 	"glassraft/core"
 	"glassraft/core/history"
 	"glassraft/core/logs/recording"
-	"glassraft/core/script"
 	"glassraft/core/view"
 	"glassraft/wasm/app/logview"
-	"glassraft/web"
 )
-
-// Every log of the parser's tests is recognised, and no script or saved run is taken for one.
-func TestRecognizesLogs(t *testing.T) {
-	t.Parallel()
-	heads := func(pattern string) map[string][]byte {
-		files, err := filepath.Glob(pattern)
-		require.NoError(t, err)
-		require.NotEmpty(t, files, pattern)
-		all := map[string][]byte{}
-		for _, file := range files {
-			content, err := os.ReadFile(file)
-			require.NoError(t, err)
-			all[file] = content[:min(len(content), logview.HeadBytes)]
-		}
-		return all
-	}
-	for _, pattern := range []string{"*/*.log", "*/*.gz", "*/*host*.txt", "made-up/*.txt"} {
-		for name, head := range heads("../../../core/logs/testdata/" + pattern) {
-			require.True(t, logview.IsLog(head), name)
-		}
-	}
-	for _, pattern := range []string{"script/testdata/*.run", "script/testdata/*/*.run", "testdata/play/*.txt"} {
-		for name, head := range heads("../../../core/" + pattern) {
-			require.False(t, logview.IsLog(head), name)
-		}
-	}
-	for _, lesson := range web.Lessons() {
-		require.False(t, logview.IsLog([]byte(lesson.Text)), lesson.Name)
-	}
-	h, err := history.New(core.Defaults(), nil)
-	require.NoError(t, err)
-	for _, text := range []string{"", "add-nodes 3 voters=(1,2,3)\n", "glassraft 1\n# 16:06:15.340 in the logs\n", string(script.Save(h)), "\x89PNG\r\n\x1a\n"} {
-		require.False(t, logview.IsLog([]byte(text)), text)
-	}
-}
 
 func TestAnswersThatHoldNothing(t *testing.T) {
 	t.Parallel()
@@ -108,16 +69,6 @@ func decoded(t *testing.T, accounts ...*recording.Account) *logview.Reports {
 	m, err := logview.Decode(recording.Encode(accounts))
 	require.NoError(t, err)
 	return &m
-}
-
-func TestATimeOfDayMakesALog(t *testing.T) {
-	t.Parallel()
-	for text, want := range map[string]bool{"09:09:09": true, "x 16:06:15": true, "16:06:1": false, "16-06-15": false, "16:06:1/": false, "16:06:1:": false} {
-		require.Equal(t, want, logview.IsLog([]byte(text)), text)
-	}
-	h, err := history.New(core.Defaults(), nil)
-	require.NoError(t, err)
-	require.False(t, logview.IsLog(append(script.Save(h), "16:06:15"...)))
 }
 
 func TestFactsDescribeANode(t *testing.T) {

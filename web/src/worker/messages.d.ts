@@ -10,7 +10,7 @@ export interface Start {
 /** The page sends the compiled program wasm/worker and the task for it. */
 export interface TaskRequest extends Start {
   kind: string;
-  /** For logs, the files to read; for grading, the teacher's files and the others. */
+  /** For logs and archives, the files to read; for grading, the teacher's files and the others. */
   input: Uint8Array | File[] | { challenges: File[]; results: File[] };
 }
 

@@ -1,0 +1,57 @@
+package link
+
+import "strings"
+
+// The words with which the fragments of links begin.
+const (
+	ResultWord = resultPrefix
+	LessonWord = lessonPrefix
+)
+
+// Index returns where the first fragment at or after from begins, or -1. The word must have a version, and either a #
+// before it or a number and a full stop after it, so that "result1.txt" is no link.
+func Index(text, word string, from int) int {
+	for {
+		i := strings.Index(text[from:], word)
+		if i < 0 {
+			return -1
+		}
+		start := from + i
+		from = start + len(word)
+		before := text[:start]
+		afterHash := strings.HasSuffix(before, "#") || strings.HasSuffix(before, "%23") || strings.HasSuffix(before, "%2523")
+		rest, hasVersion := cutNumber(text[from:])
+		if _, hasLength := cutNumber(rest); hasVersion && (afterHash || hasLength) {
+			return start
+		}
+	}
+}
+
+// cutNumber removes digits and a full stop, which may be percent-encoded, from the start of a text.
+func cutNumber(text string) (rest string, found bool) {
+	rest = strings.TrimLeft(text, "0123456789")
+	for _, stop := range []string{".", "%2E", "%2e", "%252E", "%252e"} {
+		if len(rest) < len(text) && strings.HasPrefix(rest, stop) {
+			return rest[len(stop):], true
+		}
+	}
+	return "", false
+}
+
+// lineJoiner removes what mail programs and editors put into a long word, which may be the start of a link.
+var lineJoiner = strings.NewReplacer("=\r\n", "", "=\n", "", "\n> ", "", "\n>", "", "\r", "", "\n", "", "\u00ad", "", "\u200b", "")
+
+// JoinLines prepares a text for Index.
+func JoinLines(text string) string { return lineJoiner.Replace(text) }
+
+// Leading returns a text up to the first character that links don't have.
+func Leading(text string) string {
+	if end := strings.IndexFunc(text, func(r rune) bool { return !isLinkCharacter(r) }); end >= 0 {
+		return text[:end]
+	}
+	return text
+}
+
+func isLinkCharacter(r rune) bool {
+	return r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r >= '0' && r <= '9' || strings.ContainsRune("-_.%", r)
+}

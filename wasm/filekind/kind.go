@@ -1,0 +1,156 @@
+package filekind
+
+import (
+	"slices"
+	"strings"
+
+	"glassraft/core/script"
+	"glassraft/wasm/app/link"
+)
+
+// HeadBytes is how much of a file Of needs. A link may come late in a mail or a web page.
+const HeadBytes = 256 << 10
+
+// Kind is what a file is. Among files that arrive together, the greatest kind decides what happens to all.
+type Kind uint8
+
+const (
+	Unknown     Kind = iota
+	PDF              // nothing here can read it
+	SavedRun         // written by script.Save
+	Script           // ours or one of etcd/raft's, without a challenge
+	Timestamped      // a text with a time of day, which may be a log
+	OldOffice        // an .xls or .doc file, or an encrypted document
+	Document         // a zip archive without logs or results in plain text, such as a spreadsheet
+	Zip              // a zip archive whose members are not known yet
+	Log              // also a file that only core/logs can unpack or name
+	Challenge        // a script with a challenge, which may be a student's result
+	Results          // a text with a link to a result, or an archive with results
+)
+
+// signatures are the bytes by which binary files are known.
+var signatures = []struct {
+	offset int
+	magic  string
+	kind   Kind
+}{
+	{0, "PK\x03\x04", Zip},
+	{0, "\xd0\xcf\x11\xe0", OldOffice},
+	{0, "%PDF", PDF},
+	{0, "\x1f\x8b", Log},             // gzip
+	{0, "BZh", Log},                  // bzip2
+	{257, "ustar\x00", Log},          // tar
+	{257, "ustar  \x00", Log},        // GNU tar
+	{0, "\xfd7zXZ\x00", Log},         // xz
+	{0, "\x5d\x00\x00\x80\x00", Log}, // lzma
+	{0, "\x28\xb5\x2f\xfd", Log},     // zstd
+	{0, "\x04\x22\x4d\x18", Log},     // lz4
+	{0, "\x1f\x9d", Log},             // compress
+	{0, "7z\xbc\xaf\x27\x1c", Log},   // 7-Zip
+	{0, "Rar!\x1a\x07", Log},         // RAR
+	{0, "LPKSHHRH", Log},             // systemd's journal
+	{16, "\xed\xda\x0c\xed", Log},    // etcd's database
+	{8, "\x08\x04\x10", Log},         // etcd's write-ahead log
+}
+
+// Of returns the kind of a file. head is its content, or at least the first HeadBytes of it.
+func Of(name string, head []byte) Kind {
+	if script.IsSaved(head) {
+		return SavedRun
+	}
+	text := string(head)
+	for _, s := range signatures {
+		if len(text) > s.offset && strings.HasPrefix(text[s.offset:], s.magic) {
+			return s.kind
+		}
+	}
+	if decoded, is := FromUTF16(head); is {
+		text = decoded
+	}
+	text = strings.TrimLeft(text, "\ufeff")
+
+	// A script is known by its first statement, because its comments, requests and expected outputs may hold any text.
+	if IsScript(text) || isInteraction(text) {
+		if hasChallenge(text) {
+			return Challenge
+		}
+		return Script
+	}
+	uncommented := withoutComments(text)
+	isLog := hasLogName(name) || hasLogMarker(uncommented)
+	switch {
+	case hasResultLink(text, isLog):
+		return Results
+	case isLog:
+		return Log
+	case hasTimeOfDay(uncommented):
+		return Timestamped
+	}
+	return Unknown
+}
+
+// IsScript reports whether the first statement of a text is the line that gives a script's version.
+func IsScript(text string) bool {
+	version, is := strings.CutPrefix(firstStatement(text), "glassraft")
+	version = strings.TrimSpace(version)
+	return is && version != "" && isDigit(version[0])
+}
+
+// isInteraction reports whether a text begins like one of etcd/raft's scripts, which have no version.
+func isInteraction(text string) bool {
+	verb := firstWord(firstStatement(text))
+	return verb == "add-nodes" || verb == "log-level" || verb == "subtest"
+}
+
+func hasChallenge(text string) bool {
+	for line := range statements(text) {
+		if firstWord(line) == "challenge" {
+			return true
+		}
+	}
+	return false
+}
+
+// linkLengthMin is less than the length of any whole link to a result.
+const linkLengthMin = 50
+
+// hasResultLink reports whether a text links to a result. In a log, a key may look like the start of a link, so there it must
+// also be as long as one.
+func hasResultLink(text string, isLog bool) bool {
+	text = link.JoinLines(text)
+	for at := link.Index(text, link.ResultWord, 0); at >= 0; at = link.Index(text, link.ResultWord, at+1) {
+		if !isLog || len(link.Leading(text[at:])) >= linkLengthMin {
+			return true
+		}
+	}
+	return false
+}
+
+func hasLogName(name string) bool {
+	name = name[strings.LastIndexByte(name, '/')+1:]
+	return strings.HasSuffix(name, ".log") || strings.Contains(name, ".log.") || strings.Contains(name, ".log-")
+}
+
+// logMarkers are texts in the logs of etcd and raft, also inside JSON or CSV, and in the errors of etcdctl.
+var logMarkers = []string{
+	`"level":`, `"level\":`, `"level"":`, "etcdserver", "raft.node: ", " is unhealthy: ",
+	"became follower at term ", "candidate at term ", "became leader at term ",
+}
+
+func hasLogMarker(text string) bool {
+	return strings.HasPrefix(text, "panic: ") ||
+		slices.ContainsFunc(logMarkers, func(marker string) bool { return strings.Contains(text, marker) })
+}
+
+// hasTimeOfDay reports whether a text has a time such as 16:06:15.
+func hasTimeOfDay(text string) bool {
+	isPair := func(at int) bool { return isDigit(text[at]) && isDigit(text[at+1]) }
+	hasDigits := func(at int) bool { return isPair(at) && isPair(at+3) && isPair(at+6) }
+	for at := 0; at+len("00:00:00") <= len(text); at++ {
+		hasColons := text[at+2] == ':' && text[at+5] == ':'
+		if hasColons && hasDigits(at) {
+			return true
+		}
+	}
+	return false
+}
