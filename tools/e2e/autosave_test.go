@@ -101,7 +101,10 @@ func slowLocks(p *page) {
 		globalThis.answerLocks = () => { gate.resolve(); return Promise.all(queries).then(() => true); };
 		const { query, request } = LockManager.prototype;
 		LockManager.prototype.request = function (...args) { return gate.promise.then(() => request.apply(this, args)); };
-		LockManager.prototype.query = function () { queries.push(gate.promise.then(() => query.call(this))); return queries.at(-1); };
+		LockManager.prototype.query = function () {
+			queries.push(gate.promise.then(() => query.call(this)));
+			return queries.at(-1);
+		};
 	}`)
 }
 

@@ -181,7 +181,8 @@ const pasteScript = `((data) => {
 	const clipboardData = new DataTransfer();
 	clipboardData.setData("text/plain", data);
 	// Firefox takes data and dataType instead of clipboardData.
-	document.body.dispatchEvent(new ClipboardEvent("paste", { clipboardData, data, dataType: "text/plain", bubbles: true, cancelable: true }));
+	const init = { clipboardData, data, dataType: "text/plain", bubbles: true, cancelable: true };
+	document.body.dispatchEvent(new ClipboardEvent("paste", init));
 })`
 
 // paste pastes a text into the page.

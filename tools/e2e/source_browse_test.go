@@ -16,6 +16,7 @@ func TestSlowSourceLeadsFromAQuestionToARun(t *testing.T) {
 	own := p.traceHash()
 
 	p.click(testID("lessons"))
+	p.WaitUntil(t, query(testID("browse-source"))+" !== null")
 	p.click(testID("browse-source"))
 	p.waitText("source-entries", "Elections")
 	// When the known runs have been played, every statement gets its mark. That must not move a line far down a file out of view.
@@ -48,6 +49,7 @@ func TestSourceShowsTheChosenAnswerOnAPhone(t *testing.T) {
 	p := openPage(t, viewport(390, 844, chromedp.EmulateMobile, chromedp.EmulateTouch))
 	p.callText("load", votesInFlight)
 	p.tap(testID("lessons"))
+	p.WaitUntil(t, query(testID("browse-source"))+" !== null")
 	p.tap(testID("browse-source"))
 	p.waitText("source-entries", "Elections")
 	// Nothing may cover the answer, such as the footer, and neither its frame nor the window may cut it off.

@@ -39,7 +39,7 @@ type Claim uint8
 const (
 	ClaimSettled Claim = iota // the run is this tab's, or the tab has gone on to another run
 	ClaimCopied               // the run is another tab's, so this tab continues with a copy
-	ClaimStale                // the run is free, but was written again after this tab had read it; the caller must reopen it
+	ClaimStale                // the run is free, but has changed since it was read; the caller must reopen it
 )
 
 // OnClaimed handles the answer to the request of Resume. e is the run as it is stored now.

@@ -24,7 +24,7 @@ type Model struct {
 	backLink      string  // the fragment that the browser's Back opens from a challenge; "" if none
 	freeRun       string  // the ID of the run that the user left for the course page; "" if none
 	ownRun        string  // while an example is open: the ID of the run that the user left for it; "" if none
-	offerDuring   string  // the ID of the first run, until the page knows which saved run it can offer in its place; otherwise ""
+	offerDuring   string  // the ID of the first run, until the page knows which saved run to offer; otherwise ""
 
 	session    *session.Model
 	lessons    *lesson.Model

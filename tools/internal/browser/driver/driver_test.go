@@ -144,10 +144,11 @@ func TestTab(t *testing.T) {
 		p.value(`(globalThis.pointers = [], addEventListener("pointerdown", (e) => pointers.push(e.pointerType)), true)`)
 		require.NoError(p.t, p.Tap(150, 300))
 		p.wait(`seen.includes("click 150 300")`)
-		for _, kind := range []input.DispatchMouseEventType{input.DispatchMouseEventTypeMousePressed, input.DispatchMouseEventTypeMouseReleased} {
-			event := input.DispatchMouseEventParams{Type: kind, X: 160, Y: 320, Button: input.MouseButtonLeft, ClickCount: 1}
-			require.NoError(p.t, p.Mouse(event))
-		}
+		at := input.DispatchMouseEventParams{X: 160, Y: 320, Button: input.MouseButtonLeft, ClickCount: 1}
+		at.Type = chromedp.MousePressed
+		require.NoError(p.t, p.Mouse(at))
+		at.Type = chromedp.MouseReleased
+		require.NoError(p.t, p.Mouse(at))
 		p.wait("pointers.length === 2")
 		require.Equal(p.t, []any{"touch", "mouse"}, p.value("pointers"))
 	})

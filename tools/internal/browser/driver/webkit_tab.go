@@ -178,7 +178,8 @@ func (tab *webkitTab) Tap(x, y float64) error {
 }
 
 func (tab *webkitTab) setPointerType(kind string) error {
-	_, err := tab.Evaluate(fmt.Sprintf(`void Object.defineProperty(PointerEvent.prototype, "pointerType", { get: () => %q })`, kind))
+	const define = `void Object.defineProperty(PointerEvent.prototype, "pointerType", { get: () => %q })`
+	_, err := tab.Evaluate(fmt.Sprintf(define, kind))
 	return err
 }
 
