@@ -633,3 +633,12 @@ func TestThePageBeginsWithTheStory(t *testing.T) {
 	require.Contains(t, again.Notices.Banner.Text, "Your run is back")
 	require.Equal(t, panels.TabStory, again.Panels.Tab)
 }
+
+func TestTheClusterAfterASkippedIntroductionIsNotKept(t *testing.T) {
+	t.Parallel()
+	x := newBrowser().open(t, "", "", func(s *app.Start) { s.Visit.First = true })
+	require.NoError(t, x.Navigation.SkipIntro())
+	x.pass(3_000)
+	x.close()
+	require.Empty(t, x.browser.open(t, "", "").Notices.Banner, "nobody has touched it")
+}

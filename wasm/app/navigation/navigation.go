@@ -78,12 +78,11 @@ func (m *Model) SkipIntro() error {
 		return nil
 	}
 	tab := m.intro.TabOnExit()
-	if err := m.newHomeCluster(); err != nil {
+	if err := m.startOver(); err != nil {
 		return err
 	}
 	m.panels.Open(tab)
 	m.session.SetMode(&startPage{})
-	m.session.Autoplay()
 	return nil
 }
 
