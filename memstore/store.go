@@ -105,11 +105,6 @@ func (s *Store) Clone() *Store {
 	return clone
 }
 
-// MarshalJSON returns an error, because encoding/json would otherwise save nothing of the disk.
-func (*Store) MarshalJSON() ([]byte, error) {
-	return nil, errors.New("memstore: a disk has no JSON form: save what InitialState, Snapshot and Entries return")
-}
-
 // InitialState returns the last saved HardState, or nil if there is none, and
 // the newest snapshot's configuration, which is never nil. The error is always
 // nil. It implements raft.Storage.

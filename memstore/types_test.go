@@ -1,7 +1,6 @@
 package memstore_test
 
 import (
-	"encoding/json"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -18,9 +17,4 @@ func TestNodesAreNamedAsInTheRaftPaper(t *testing.T) {
 func TestLogIDsAreWrittenAsTermAndIndex(t *testing.T) {
 	t.Parallel()
 	require.Equal(t, "2/7", memstore.LogID{Term: 2, Index: 7}.String())
-}
-
-func TestADiskRefusesJSON(t *testing.T) {
-	_, err := json.Marshal(memstore.New(nil))
-	require.ErrorContains(t, err, "no JSON form")
 }
