@@ -2,10 +2,10 @@ package grade
 
 import (
 	"slices"
-	"strings"
 
 	"glassraft/core/challenge"
 	"glassraft/core/say"
+	"glassraft/wasm/filekind"
 	"glassraft/wasm/grade/table"
 )
 
@@ -32,7 +32,7 @@ type known struct {
 func HoldsChallenge(f File) bool {
 	text, err := readText(f)
 	if isScript(text) {
-		return strings.Contains(text, "\nchallenge ")
+		return filekind.Of(f.Name, []byte(text)) == filekind.Challenge
 	}
 	return err == nil && len(findLinks(text, lessonWord)) > 0
 }
