@@ -10,7 +10,7 @@ import (
 )
 
 // findMixedStreams marks the streams in which the lines of one process cannot all be from one member: they name several
-// writers, or tell of a connection to the only one.
+// writers, or the only writer appears as its own peer.
 func (r *Reader) findMixedStreams() {
 	writers := map[*process]fact.ID{}
 	for f := range r.facts {
@@ -51,7 +51,8 @@ func (an *analysis) isMixed() bool { return len(an.mixedFiles) > 0 }
 // a line of a mixed file. For example, a connection to a member that was told to stop is bound to fail.
 func (an *analysis) dependsOnWriter(f *fact.Fact) bool {
 	hasIncidents := len(an.gaps)+len(an.absences)+len(an.leaderless)+len(an.pauses) > 0
-	mayBeExplained := an.hidesStops || an.isMixed() && f.Member == 0 && hasIncidents
+	isUnattributed := an.isMixed() && f.Member == 0
+	mayBeExplained := an.hidesStops || isUnattributed && hasIncidents
 	switch row := f.Cause(); {
 	case !mayBeExplained || row.Ends:
 		return false

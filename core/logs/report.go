@@ -67,6 +67,7 @@ type Advice struct {
 	Lesson string // the URL fragment of a related lesson, such as "lesson.prevote"; may be empty
 
 	replacesData bool   // the step empties or overwrites a member's data folder; false in a finished report
+	isLastResort bool   // like replacesData, but the remedy's other steps make sense without it
 	general      string // the text for programs other than etcd, as in cause.Step; empty in a finished report
 }
 

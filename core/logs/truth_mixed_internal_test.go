@@ -91,6 +91,14 @@ func TestPrefixesKeepTheFullReport(t *testing.T) {
 	}
 }
 
+func TestAMixedFileLosesOnlyTheLastResort(t *testing.T) {
+	t.Parallel()
+	w := &reportWriter{analysis: &analysis{mixedFiles: []int{0}}}
+	harmless := Advice{Text: "Bring back etcd-1."}
+	require.Equal(t, []Advice{harmless}, w.safeSteps([]Advice{harmless, restoreCluster, forceCluster("etcd-2")}))
+	require.Empty(t, w.safeSteps([]Advice{harmless, {Text: "Empty the folder.", replacesData: true}}))
+}
+
 func TestMixingIsNoticedFromFewLines(t *testing.T) {
 	t.Parallel()
 	warnings := cut{logs: readTrueLogs(t, "wal-damaged-replaced-3.6")}.merged(false)
@@ -120,6 +128,7 @@ func TestCutMixedLogsSayNothingFalse(t *testing.T) {
 		}
 		t.Run(tr.folder, func(t *testing.T) {
 			t.Parallel()
+			checked := 0
 			for seed := range *cutsFlag / 2 {
 				chosen := cut{tr.logs, "all logs", forever}
 				if missing := seed % (len(tr.logs) + 1); missing < len(tr.logs) {
@@ -131,8 +140,10 @@ func TestCutMixedLogsSayNothingFalse(t *testing.T) {
 				if _, text := c.reports(t); strings.Contains(text, mixedNote) {
 					require.NotRegexp(t, destructiveAdvice, text)
 					tr.check(t, c)
+					checked++
 				}
 			}
+			require.NotZero(t, checked, "no cut was recognised as mixed")
 		})
 	}
 }

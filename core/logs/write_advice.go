@@ -17,7 +17,7 @@ var usePreVote = Advice{Text: "Switch on `--pre-vote`. Pre-vote prevents this, a
 var restoreCluster = Advice{
 	Text:         cause.RestoreCluster.Text,
 	Link:         etcdDocs + cause.RestoreCluster.Docs,
-	replacesData: true,
+	isLastResort: true,
 }
 
 // forceCluster returns the last resort for a member of a cluster with two voters.
@@ -28,7 +28,7 @@ func forceCluster(name string) Advice {
 			"Stop " + name + ", copy its data folder, start it once with `--force-new-cluster`, " +
 			"and then take the flag out.",
 		Link:         etcdDocs + "op-guide/configuration/#unsafe-features",
-		replacesData: true,
+		isLastResort: true,
 	}
 }
 
@@ -89,10 +89,10 @@ const stepsMax = 4
 // to find and prevent the causes, and the lines to collect.
 func (w *reportWriter) writeAdvice() {
 	add := func(remedy ...Advice) {
-		if len(w.out.Next) >= stepsMax || w.withholds(remedy) {
+		if len(w.out.Next) >= stepsMax {
 			return
 		}
-		for _, a := range remedy {
+		for _, a := range w.safeSteps(remedy) {
 			if a, fits := w.fitToProgram(a); fits && !slices.Contains(w.out.Next, a) {
 				w.out.Next = append(w.out.Next, a)
 			}

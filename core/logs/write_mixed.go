@@ -31,7 +31,14 @@ var separateLogs = Advice{
 	general: cause.AsItIs,
 }
 
-// withholds reports whether a remedy is unsafe to give, because the report may not know whose data it would destroy.
-func (w *reportWriter) withholds(remedy []Advice) bool {
-	return w.isMixed() && slices.ContainsFunc(remedy, func(a Advice) bool { return a.replacesData })
+// safeSteps returns the steps of a remedy that are safe to give. If the report may not know whose data a step would
+// destroy, it leaves out a last resort, and the whole of a repair that needs such a step.
+func (w *reportWriter) safeSteps(remedy []Advice) []Advice {
+	if !w.isMixed() {
+		return remedy
+	}
+	if slices.ContainsFunc(remedy, func(a Advice) bool { return a.replacesData }) {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(remedy), func(a Advice) bool { return a.isLastResort })
 }

@@ -42,10 +42,10 @@ var (
 			"--bump-revision 1000000000 --mark-compacted` with its own data folder, name and peer URL. " +
 			"Give all of them the same snapshot, the same new token, and the same list of all members " +
 			"(`NAME=URL,NAME=URL,...`), or they will not form one cluster. Then start them all. " +
-			"Before 3.5, write `ETCDCTL_API=3 etcdctl` for `etcdutl`. Kubernetes and other clients that watch need " +
+			"Before 3.5, use `ETCDCTL_API=3 etcdctl` instead of `etcdutl`. Kubernetes and other clients that watch need " +
 			"the last two flags; if a release before 3.5.10 lacks them, leave them out and restart those clients. " +
-			"If an intact `member/snap/db` is newer than any snapshot, use that file for all, " +
-			"and add `--skip-hash-check`.",
+			"If an intact `member/snap/db` is newer than your latest snapshot, copy it to every member, " +
+			"use it as the snapshot, and add `--skip-hash-check`.",
 		Docs:     "op-guide/recovery/#restoring-a-cluster",
 		Destroys: true,
 	}
