@@ -34,6 +34,8 @@ type fakeBrowser struct {
 	writes   int
 	writeMs  int64 // how long a write takes
 
+	challenges *app.FileFetched // the list that a tab loads before it starts, if it needs it; may be nil
+
 	slowLocks bool // requests about locks wait for tab.answerLocks
 }
 
@@ -71,6 +73,9 @@ func (b *fakeBrowser) open(t testing.TB, run, fragment string, change ...func(*a
 	}
 	for _, c := range change {
 		c(&begin)
+	}
+	if b.challenges != nil && begin.Visit.NeedsChallenges() {
+		require.NoError(t, m.Update(*b.challenges))
 	}
 	_ = m.Update(begin)
 	x.runRequests()
@@ -583,7 +588,7 @@ func TestSettingsAreSaved(t *testing.T) {
 	b := newBrowser()
 	x := b.open(t, "", "")
 	require.Empty(t, b.settings, "the user has not changed any settings")
-	x.act(action.CycleTheme)
+	x.act(action.ToggleTheme)
 	x.act(action.ToggleContrast)
 	x.act(action.ToggleMotion)
 	x.act(action.Faster)

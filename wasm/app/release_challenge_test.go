@@ -80,21 +80,27 @@ func TestAnAttemptOutlivesACorrectionOfItsChallenge(t *testing.T) {
 	for i := range course {
 		course[i].Text = strings.Replace(course[i].Text, "title The last act", correction, 1)
 	}
-	arrive := func(x *tab) { x.do(app.FileFetched{Path: web.ChallengesIndex, Content: asJSON(t, course)}) }
+	arrival := app.FileFetched{Path: web.ChallengesIndex, Content: asJSON(t, course)}
+	oldText := reopened(t, "release3/kept-attempt.json").Challenges.Source().Text
 
 	for name, visit := range map[string]struct {
 		run, fragment string
 		then          func(*tab)
 	}{
-		"after a reload": {"old-1", "", arrive},
-		"from a link":    {"", "challenge.last-act", arrive},
-		"from the list":  {"", "", func(x *tab) { arrive(x); x.act(action.OpenChallenge, "last-act") }},
-		"as a saved run": {"", "", func(x *tab) { arrive(x); x.act(action.OpenSavedRun, "old-1") }},
+		"after a reload": {"old-1", "", func(*tab) {}},
+		"from a link":    {"", "challenge.last-act", func(*tab) {}},
+		"from the list":  {"", "", func(x *tab) { x.do(arrival); x.act(action.OpenChallenge, "last-act") }},
+		"as a saved run": {"", "", func(x *tab) { x.do(arrival); x.act(action.OpenSavedRun, "old-1") }},
+		"from a file with the old text": {"", "", func(x *tab) {
+			x.do(arrival)
+			x.do(app.FileOpened{Name: "last-act.txt", Content: []byte(oldText)})
+		}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			b := newBrowser()
 			b.runs["old-1"] = frozen(t, "release3/kept-attempt.json")
+			b.challenges = &arrival
 			x := b.open(t, visit.run, visit.fragment)
 			visit.then(x)
 

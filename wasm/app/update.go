@@ -164,6 +164,7 @@ func (m *Model) route(msg Msg) error {
 	case OpenLink:
 		return m.Navigation.OpenLink(msg.Fragment)
 	case FileFetched:
+		defer m.Challenges.CompareResult()
 		return m.Navigation.OpenFetched(course.File(msg))
 	case RunFetched:
 		return m.Navigation.OpenSaved(msg.Entry, msg.Locked)

@@ -56,7 +56,7 @@ func TestNothingHappensOutOfSightBehindTheCoursePage(t *testing.T) {
 		do    func(m *app.Model) error
 		stays bool
 	}{
-		"a theme":       {func(m *app.Model) error { return m.Update(app.Act{ID: action.CycleTheme}) }, true},
+		"a theme":       {func(m *app.Model) error { return m.Update(app.Act{ID: action.ToggleTheme}) }, true},
 		"the scripts":   {func(m *app.Model) error { return m.Update(app.Act{ID: action.ListScripts}) }, true},
 		"its own link":  {func(m *app.Model) error { return m.Update(app.OpenLink{Fragment: "course)."}) }, true},
 		"an action":     {func(m *app.Model) error { return m.Update(app.Act{ID: action.Crash, Arg: "1"}) }, false},

@@ -232,7 +232,7 @@ const (
 
 // Appearance and the stage.
 const (
-	CycleTheme          ID = "theme"
+	ToggleTheme         ID = "theme"
 	ToggleContrast      ID = "contrast"
 	ToggleTallPanel     ID = "tall"
 	ToggleMotion        ID = "still"

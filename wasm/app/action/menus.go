@@ -73,7 +73,7 @@ var Menus = []Menu{
 		{
 			// Translators: a group in a menu, for teaching in a classroom.
 			{"For a room", []MenuItem{{ID: TogglePresenting}, {ID: OpenSpeakerNotes}, {ID: OpenTeachingGuide}, {ID: OpenDifferences}, {ID: OpenOfflineSettings}}},
-			{"Appearance", []MenuItem{{ID: CycleTheme}, {ID: ToggleContrast}, {ID: ToggleMotion}}},
+			{"Appearance", []MenuItem{{ID: ToggleTheme}, {ID: ToggleContrast}, {ID: ToggleMotion}}},
 		},
 		{
 			{"Stage", []MenuItem{{ID: ZoomIn}, {ID: ZoomOut}, {ID: FitStage, Label: "Show everything"}}},

@@ -33,7 +33,7 @@ func New(window *browser.Window) Model { return Model{window: window} }
 func (m *Model) Actions() []action.Action {
 	return []action.Action{
 		{
-			ID: action.CycleTheme, Label: "Light or dark", MenuTestID: "View", Help: "Switch between light and dark",
+			ID: action.ToggleTheme, Label: "Light or dark", MenuTestID: "View", Help: "Switch between light and dark",
 			Do: action.Simple(m.switchTheme),
 		},
 		{

@@ -48,7 +48,7 @@ func TestEveryClickOnLightOrDarkChangesTheTheme(t *testing.T) {
 		page.Window.PrefersDark = func() bool { return row.systemIsDark }
 		page.Appearance.Theme = row.stored
 		for _, want := range row.want {
-			require.NoError(t, page.Do(t, page.Appearance.Actions(), action.CycleTheme, ""))
+			require.NoError(t, page.Do(t, page.Appearance.Actions(), action.ToggleTheme, ""))
 			require.Equal(t, want, page.Appearance.Theme, row)
 		}
 	}

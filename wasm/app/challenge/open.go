@@ -37,31 +37,16 @@ func (m *Model) Open(source Source) error {
 	for _, s := range saved {
 		if s != nil && s.HasChallengeOf(fresh) {
 			again := *s
-			again.Name, again.Text = source.Name, source.Text
+			again.Name, again.Text = cmp.Or(source.Name, s.Name), source.Text
 			return m.Resume(&again)
 		}
 	}
 	return m.Resume(fresh)
 }
 
-// OnCourseLoaded does what had to wait for the course's challenges: it compares an open result with them, and gives an open
-// attempt the current text of its challenge.
-func (m *Model) OnCourseLoaded() error {
-	m.compareResult()
-	if s := m.Mode(); s != nil && m.currentText(s.saved) != s.saved.Text {
-		return m.Resume(s.saved)
-	}
-	return nil
-}
-
-// currentText returns the script of an attempt's challenge. The course's copy counts, since it may have been corrected.
-func (m *Model) currentText(saved *session.SavedAttempt) string {
-	return cmp.Or(m.course.Challenge(saved.Name).Text, saved.Text)
-}
-
 // Resume replaces the run with a saved attempt. It leaves out the moves from the first one that is not possible, and says so.
 func (m *Model) Resume(saved *session.SavedAttempt) error {
-	text := m.currentText(saved)
+	text := cmp.Or(m.course.Challenge(saved.Name).Text, saved.Text) // The course's copy may have been corrected since.
 	c, err := challenge.Parse(text)
 	if err != nil {
 		return err
@@ -103,7 +88,7 @@ func (m *Model) Resume(saved *session.SavedAttempt) error {
 	}
 	m.autosave.SetTitle(s.Bookmark().Title)
 	m.course.FetchChallenges(m.window) // They give a challenge its number, and a result something to be compared with.
-	m.compareResult()
+	m.CompareResult()
 	if c.Quiz != nil {
 		if s.own.at = a.Count; a.Count == 0 && s.IsOwn() {
 			return m.drawMessages()

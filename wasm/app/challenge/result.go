@@ -31,8 +31,8 @@ type Result struct {
 	Graded      bool // it was opened from the table of grades, whose verdict it has
 }
 
-// compareResult compares the open result, if there is one, with the course's challenges.
-func (m *Model) compareResult() {
+// CompareResult compares the open result, if there is one, with the course's challenges. Call it again when the course has loaded.
+func (m *Model) CompareResult() {
 	s := m.Mode()
 	if s == nil || s.Result == nil || s.Result.Original != "" || s.Result.Graded {
 		return

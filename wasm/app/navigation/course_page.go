@@ -42,7 +42,7 @@ var courseActions = []action.ID{
 	action.GradeResults, action.ChooseToGrade, action.GradeAgainst, action.SaveGrades, action.ClearGrades,
 	action.ListSavedRuns, action.OpenSavedRun, action.DeleteSavedRun,
 	action.ToggleMenu, action.OpenPalette, action.PickMatch, action.CloseDialog, action.DismissBanner, action.ShowHelp,
-	action.CycleTheme, action.ToggleContrast, action.ToggleMotion, action.BlackScreen,
+	action.ToggleTheme, action.ToggleContrast, action.ToggleMotion, action.BlackScreen,
 	action.OpenTeachingGuide, action.OpenDifferences, action.OpenLessonGuide, action.OpenChallengeGuide,
 	action.OpenLicences, action.OpenOfflineSettings,
 }

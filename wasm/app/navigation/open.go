@@ -115,8 +115,7 @@ func (m *Model) finishLink(previous string) {
 // pending lesson or challenge.
 func (m *Model) OpenFetched(f course.File) error {
 	if m.course.Store(f) {
-		pending := cmp.Or(m.openPendingLesson(), m.openPendingChallenge())
-		return transaction.NoRollback(cmp.Or(pending, m.atomically(m.challenges.OnCourseLoaded)))
+		return transaction.NoRollback(cmp.Or(m.openPendingLesson(), m.openPendingChallenge()))
 	}
 	return m.lessons.OpenFetched(f)
 }

@@ -34,10 +34,11 @@ func (m *Model) OfferLatestRun() {
 	}
 }
 
-// offerRun shows a banner that leads back to a saved run. A lesson can only be continued once the lessons are loaded, so
-// it requests them.
+// offerRun shows a banner that leads back to a saved run. A lesson or challenge continues with the course's current
+// script, so it requests those.
 func (m *Model) offerRun(r autosave.Summary) {
 	if r.Attempt != nil {
+		m.course.FetchChallenges(m.window)
 		m.notices.Show(say.Fill("You were in the challenge “{title}”.", r.Title), openButton("Continue", r.ID))
 		return
 	}

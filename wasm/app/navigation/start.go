@@ -30,8 +30,11 @@ func (v Visit) NeedsLessons() bool {
 
 // NeedsChallenges reports whether the page starts in a challenge of the course, or with the list of them.
 func (v Visit) NeedsChallenges() bool {
-	_, is := course.ParseChallengeLink(v.Fragment)
-	return is || course.IsChallengesLink(v.Fragment)
+	if _, is := course.ParseChallengeLink(v.Fragment); is || course.IsChallengesLink(v.Fragment) {
+		return true
+	}
+	record, err := v.lastRun().Read()
+	return err == nil && record.Attempt != nil && record.Attempt.Name != ""
 }
 
 // lastRun returns the run that this tab had, or the zero value.
