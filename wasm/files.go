@@ -100,9 +100,12 @@ func (p *page) openFiles(source js.Value, origin filekind.Origin) {
 	})
 }
 
-// identifyFiles reads the beginnings of the files, one after the other, and then uses them.
+// identifyFiles reads the beginnings of the files, one after the other, and then uses them. It stops as soon as no
+// further kind can change their use.
 func (p *page) identifyFiles(b batch) {
-	if len(b.known) == b.files.Length() {
+	foundResults := len(b.known) > 0 && b.known[len(b.known)-1].Kind == filekind.Results
+	isDecided := foundResults || b.origin == filekind.PickedAsChallenge || p.model.Grades.IsOpen()
+	if isDecided || len(b.known) == b.files.Length() {
 		p.useFiles(b)
 		return
 	}

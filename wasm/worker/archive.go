@@ -14,7 +14,7 @@ const membersReadMax = 200
 // kindOfZip returns the kind that stands for all members of a zip archive. A damaged archive is a document: grading says
 // what is wrong with it.
 func kindOfZip(file io.ReaderAt, size int64) filekind.Kind {
-	archive, _ := zip.NewReader(file, size) // With a reader, the error is about a path that is unsafe to write to.
+	archive, _ := zip.NewReader(file, size) // It also returns a reader with ErrInsecurePath, which doesn't matter here.
 	if archive == nil || slices.ContainsFunc(archive.File, isPartOfDocument) {
 		return filekind.Document
 	}

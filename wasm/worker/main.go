@@ -93,8 +93,12 @@ func readBlob(blob js.Value) js.Value {
 
 // catchReadError, if deferred, turns the exception of readBlob into an error.
 func catchReadError(err *error) {
-	if recover() != nil {
+	switch thrown := recover().(type) {
+	case nil:
+	case js.Error:
 		*err = say.Error("it has been moved or changed, or the browser may not read it")
+	default:
+		panic(thrown)
 	}
 }
 
