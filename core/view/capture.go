@@ -191,9 +191,7 @@ func captureNode(n *core.Node, previous *Node, inPlace bool) Node {
 	if speed := n.DiskSpeed(); speed != normalSpeed {
 		v.DiskSpeed = speed
 	}
-	if f := n.MachineFailure(); f != nil {
-		v.DownStack = f.Stack
-	}
+	v.DownStack = n.DownStack()
 	if t, ok := n.Timer(); ok {
 		v.Timer = &Timer{Due: t.Due, Total: core.Time(t.Total) * n.TickLength(), Election: t.Election}
 	}

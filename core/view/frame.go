@@ -44,8 +44,7 @@ type Node struct {
 	Up         bool        `json:"up"`
 	DownReason string      `json:"downReason,omitempty"` // the panic, storage error or state machine failure that took the node down; empty after a plain crash
 
-	// DownStack is the stack trace of a state machine that panicked and took the node
-	// down.
+	// DownStack says where the state machine panicked, or the library had a run-time error; see core.Node.DownStack.
 	DownStack string `json:"downStack,omitempty"`
 
 	Role    string      `json:"role"` // "follower", "pre-candidate", "candidate", "leader" or "down"
