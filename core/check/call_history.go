@@ -11,13 +11,13 @@ import (
 // uses a logical clock that follows the order of the effects: in virtual time, operations
 // of the same instant would count as concurrent.
 type callHistory struct {
-	operations    pagedArray[operation]
-	count         int        // number of operations
-	open          []openCall // the operations that have not ended, oldest first
-	clock         int64      // logical time of the last call or return, from 1
-	customMachine bool       // true if the state machines are not fsm.KV
-	answered      int        // number of answered operations
-	refused       int        // number of refused operations
+	operations pagedArray[operation]
+	count      int        // number of operations
+	open       []openCall // the operations that have not ended, oldest first
+	clock      int64      // logical time of the last call or return, from 1
+	isNotKV    bool       // true if the state machines are not fsm.KV
+	answered   int        // number of answered operations
+	refused    int        // number of refused operations
 }
 
 // operationID identifies an operation of a simulated client, or a manual request. For a manual

@@ -26,7 +26,7 @@ type Checker struct {
 	backups      []diskBackup // the disk backup with number n is at index n-1
 	steps        stepModel    // empty unless the run checks steps
 
-	hasUsersMachine bool // the state machines are none of package fsm
+	hasUsersMachine bool // the state machines are not from package fsm
 
 	violations []Violation
 }
@@ -199,7 +199,7 @@ func (c *Checker) onNodeAdded(fx core.NodeAdded) {
 	if err != nil {
 		return
 	}
-	c.history.customMachine = c.history.customMachine || c.hasCustomMachine(fx.Node)
+	c.history.isNotKV = c.history.isNotKV || c.runsOtherThanKV(fx.Node)
 	c.hasUsersMachine = c.hasUsersMachine || !isBuiltIn(actual.Machine())
 	if covered, _ := actual.Disk().LogState(); covered.Index > 0 {
 		n.disk.installSnapshot(covered)

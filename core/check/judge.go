@@ -1,10 +1,10 @@
 package check
 
 import (
+	"cmp"
 	"errors"
 	"maps"
 	"slices"
-	"sort"
 
 	"glassraft/core"
 )
@@ -165,7 +165,7 @@ func (j *judge) judgeNews(h *callHistory, key string, n *keyNews) bool {
 	return j.judgeWindow(h, key, w)
 }
 
-// judgeWindow searches a key's window and records the result. It returns false if it takes the whole history to tell.
+// judgeWindow searches a key's window and records the result. It returns false if the whole history must be searched.
 func (j *judge) judgeWindow(h *callHistory, key string, w window) bool {
 	rest, ok, decided := w.search(h)
 	if ok {
@@ -188,8 +188,7 @@ func summarise(keys map[string]keyVerdict) Verdict {
 	for _, found := range keys {
 		list = append(list, found)
 	}
-	// Package slices would enlarge the WebAssembly binary.
-	sort.SliceStable(list, func(i, j int) bool { return list[i].firstCall < list[j].firstCall })
+	slices.SortStableFunc(list, func(a, b keyVerdict) int { return cmp.Compare(a.firstCall, b.firstCall) })
 	var violations []Violation
 	var undecided []error
 	for _, found := range list {
@@ -198,6 +197,6 @@ func summarise(keys map[string]keyVerdict) Verdict {
 		}
 		undecided = append(undecided, found.undecided)
 	}
-	sort.SliceStable(violations, func(i, j int) bool { return violations[i].Event < violations[j].Event })
+	slices.SortStableFunc(violations, func(a, b Violation) int { return cmp.Compare(a.Event, b.Event) })
 	return Verdict{Violations: violations, Undecided: errors.Join(undecided...)}
 }

@@ -144,7 +144,7 @@ type sessionRecord struct {
 // request an error. checkRepeatedRequest is called only for the first machine that applies each index,
 // so it sees the indexes in order.
 func (c *Checker) checkRepeatedRequest(entry *appliedEntry) {
-	if entry.kind != raftpb.EntryNormal || len(entry.data) == 0 || entry.data[0] != '@' || c.hasCustomMachine(entry.node) {
+	if entry.kind != raftpb.EntryNormal || len(entry.data) == 0 || entry.data[0] != '@' || c.runsOtherThanKV(entry.node) {
 		return
 	}
 	client, sequence, ok := cutSession(entry.data)
@@ -170,9 +170,9 @@ func (c *Checker) checkRepeatedRequest(entry *appliedEntry) {
 	}
 }
 
-// hasCustomMachine reports whether a node runs a custom state machine, in whose requests "@" may
+// runsOtherThanKV reports whether a node runs a state machine other than fsm.KV, in whose requests "@" may
 // mean anything.
-func (c *Checker) hasCustomMachine(id core.NodeID) bool {
+func (c *Checker) runsOtherThanKV(id core.NodeID) bool {
 	n, err := c.cluster.Node(id)
 	if err != nil || n.Machine() == nil {
 		return false

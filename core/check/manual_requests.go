@@ -34,7 +34,7 @@ func (c *Checker) recordRequest(e core.Event) {
 // state machines, whose answers cannot be checked.
 func (c *Checker) recordManualRequest(o *operation) {
 	n, err := c.cluster.Node(o.node)
-	if err != nil || n.Asked() == nil || c.history.customMachine {
+	if err != nil || n.Asked() == nil || c.history.isNotKV {
 		return
 	}
 	o.id = manualOperationID(n.Asked().ID)

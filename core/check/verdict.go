@@ -21,7 +21,7 @@ type Verdict struct {
 // It finds no violations if the machines are not fsm.KV: see JudgesAnswers.
 func (c *Checker) Judge() Verdict {
 	h, j := &c.history, &c.judge
-	if !h.customMachine && (j.answered != h.answered || j.refused != h.refused) {
+	if !h.isNotKV && (j.answered != h.answered || j.refused != h.refused) {
 		j.update(h)
 	}
 	return j.verdict
@@ -30,7 +30,7 @@ func (c *Checker) Judge() Verdict {
 // JudgesAnswers reports whether the checker knows what the state machines should answer, which
 // it does only for fsm.KV. Otherwise it checks neither Linearizability nor the part of Exactly
 // Once that is about repeated requests.
-func (c *Checker) JudgesAnswers() bool { return !c.history.customMachine }
+func (c *Checker) JudgesAnswers() bool { return !c.history.isNotKV }
 
 // Judged returns the cached result of the last Judge. It does no work, so it may not cover
 // the newest answers.

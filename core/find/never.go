@@ -23,7 +23,7 @@ type T interface {
 // that makes the condition hold, which may come from another run than the one that it names. If a state machine
 // fails in Snapshot or Restore, the error includes a script, too.
 //
-// It also reports an error if it couldn't look: the world is invalid, runs is less than 1, the test's context ends
+// It also reports an error if nothing was tested: the world is invalid, runs is less than 1, the test's context ends
 // first, the condition can never hold, or it names a node that no run had.
 //
 // Never logs the coverage of the runs. If it finds nothing, it logs their depth, and warns if they tested next to
@@ -121,7 +121,7 @@ func (w World) reportFound(t T, found Found, c script.Condition, failures *faile
 // NeverAgain plays a script that Never has printed, with the world's Machine, State, Model and Retries. It reports an
 // error if the condition in the script's last line holds at any moment, or if a command fails. So it fails until
 // the bug is fixed. If the script doesn't end with an expect, the condition is "not safe or any.panic != none".
-// Like Never, it reports an error if it couldn't look, and logs which checks were off or incomplete. The world may
+// Like Never, it reports an error if nothing was tested, and logs which checks were off or incomplete. The world may
 // leave out Config, Nodes and Events.
 func NeverAgain(t T, w World, text string) {
 	t.Helper()

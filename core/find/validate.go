@@ -14,7 +14,7 @@ import (
 // Each exported function checks its settings first. A search that looks at nothing finds nothing, and a test would
 // take that for a success.
 
-// Validate returns an error if the world's settings are invalid. Whatever does its runs returns this error, too.
+// Validate returns an error if the world's settings are invalid. A search of the world returns the same error.
 func (w World) Validate() error {
 	for _, o := range w.Options {
 		if err := o.Validate(); err != nil {

@@ -9,7 +9,7 @@ import "strings"
 // the wording of release 1. same is the comparison function.
 func outputMatches(stated, output string, same func(stated, output string) bool) bool {
 	if !strings.Contains(output, undecidedPrefix) {
-		stated = withoutUndecided(stated) // The check has come to an end, and the output says the rest.
+		stated = withoutUndecided(stated) // A script may state that a check was abandoned which is now completed.
 	}
 	return same(stated, output) || same(stated, Escaped(output)) || same(stated, toRelease1Wording(output))
 }

@@ -32,10 +32,11 @@ func utf16Order(content []byte) binary.ByteOrder {
 			zeros[i%2]++
 		}
 	}
+	hasZerosAt := func(parity int) bool { return zeros[parity] > len(head)/4 && zeros[1-parity] <= len(head)/20 }
 	switch {
-	case bytes.HasPrefix(head, []byte{0xff, 0xfe}), zeros[1] > len(head)/4 && zeros[0] < len(head)/20+1:
+	case bytes.HasPrefix(head, []byte{0xff, 0xfe}), hasZerosAt(1):
 		return binary.LittleEndian
-	case bytes.HasPrefix(head, []byte{0xfe, 0xff}), zeros[0] > len(head)/4 && zeros[1] < len(head)/20+1:
+	case bytes.HasPrefix(head, []byte{0xfe, 0xff}), hasZerosAt(0):
 		return binary.BigEndian
 	}
 	return nil

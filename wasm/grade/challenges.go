@@ -31,7 +31,7 @@ type known struct {
 // HoldsChallenge reports whether a file is meant as a challenge, even if it has an error.
 func HoldsChallenge(f File) bool {
 	text, err := readText(f)
-	if isScript(text) {
+	if filekind.IsScript(text) {
 		return filekind.Of(f.Name, []byte(text)) == filekind.Challenge
 	}
 	return err == nil && len(findLinks(text, lessonWord)) > 0
@@ -43,7 +43,7 @@ func (s *challenges) addFile(f File) error {
 	if err != nil {
 		return err
 	}
-	if isScript(text) {
+	if filekind.IsScript(text) {
 		return s.addScript(f.Name, text)
 	}
 	links := findLinks(text, lessonWord)

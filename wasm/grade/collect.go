@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"glassraft/core/say"
+	"glassraft/wasm/filekind"
 )
 
 // Files come from students, so these limit the work that one can cause.
@@ -102,7 +103,7 @@ func (c *collector) addContent(content []byte) error {
 		return err
 	case strings.TrimSpace(text) == "":
 		return say.Error("it is empty")
-	case !isScript(text):
+	case !filekind.IsScript(text):
 		sheet, err := asSheet(c.file.path, text)
 		if sheet != nil || err != nil {
 			c.addSheet(0, sheet)
@@ -150,7 +151,7 @@ func (c *collector) addTexts(e entry, texts ...string) bool {
 		var found []unpacked
 		for _, text := range texts {
 			switch {
-			case isScript(text):
+			case filekind.IsScript(text):
 				found = append(found, unpacked{text: text})
 			case c.bytesLeft < 0 && hasLink(text, word):
 				found = append(found, unpacked{err: say.Error("the links in this file unpack to far more than results do")})

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"glassraft/core/say"
+	"glassraft/wasm/filekind"
 )
 
 // cellsMax limits a spreadsheet, not counting the empty cells at the end of a row.
@@ -21,7 +22,7 @@ type sheetRow struct {
 
 func (r sheetRow) hasResult() bool { return slices.ContainsFunc(r.cells, isResultCell) }
 
-func isResultCell(cell string) bool { return hasLink(cell, resultWord) || isScript(cell) }
+func isResultCell(cell string) bool { return hasLink(cell, resultWord) || filekind.IsScript(cell) }
 
 // sheetBuilder collects cells, and leaves out empty rows.
 type sheetBuilder struct {

@@ -62,8 +62,6 @@ func decodeBytes(content []byte) string {
 	return b.String()
 }
 
-func isScript(text string) bool { return filekind.IsScript(text) }
-
 // clean returns a text as one line of limited length, without characters that control a terminal or the direction of text.
 func clean(text string, lengthMax int) string {
 	return say.Edit(text, func(text string) string {

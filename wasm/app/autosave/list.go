@@ -89,7 +89,7 @@ func (m *Model) OwnLessons() []Summary {
 // OnListed handles the browser's list of saved runs, and deletes old ones if necessary.
 func (m *Model) OnListed(entries []Entry) {
 	m.setEntries(entries)
-	if m.awaitsList { // This answers Start. Only a write may delete other runs, and it asks for a list of its own.
+	if m.awaitsList { // This answers Start. Merely opening the page deletes no run.
 		m.awaitsList = false
 		return
 	}

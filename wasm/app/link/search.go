@@ -53,5 +53,7 @@ func Leading(text string) string {
 }
 
 func isLinkCharacter(r rune) bool {
-	return r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r >= '0' && r <= '9' || strings.ContainsRune("-_.%", r)
+	isLetter := r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z'
+	isDigit := r >= '0' && r <= '9'
+	return isLetter || isDigit || strings.ContainsRune("-_.%", r)
 }
