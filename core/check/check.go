@@ -92,6 +92,7 @@ func (c *Checker) Clone() core.Observer {
 	c2.judge = c.judge.clone()
 	c2.answers = c.answers.clone()
 	c2.steps = c.steps.clone()
+	c2.elections.open = slices.Clone(c.elections.open)
 	c2.violations = slices.Clip(c.violations)
 	c.violations = slices.Clip(c.violations)
 	return &c2
@@ -176,8 +177,8 @@ func (c *Checker) node(id core.NodeID) *nodeModel {
 func (c *Checker) onStateChanged(fx *core.StateChanged) {
 	n, before, after := c.node(fx.Node), &fx.Before, &fx.After
 	c.checkMonotonic(n, before, after)
-	if after.Role == core.Leader && before.Role != core.Leader {
-		c.elections = electionTracker{}
+	if before.Role != after.Role || before.Term != after.Term {
+		c.elections.recordStateChange(n.id, after)
 	}
 	switch {
 	case after.Role != core.Leader:

@@ -2,7 +2,6 @@ package check
 
 import (
 	"glassraft/core"
-	"glassraft/core/internal/votes"
 )
 
 // This file counts things other than violations, for the conditions of scripts and searches.
@@ -13,7 +12,7 @@ import (
 func (c *Checker) Mistakes() int { return c.breakCount }
 
 // SplitVotes returns the number of split votes since the last leader was elected: terms in
-// which a majority voted for nodes that campaigned at the same time, and none could win.
+// which several nodes campaigned, at the same time or not, and none could win.
 func (c *Checker) SplitVotes() int { return c.elections.splitVotes }
 
 // AppliedInDoubt returns how many requests took effect although they ended in doubt.
@@ -32,17 +31,4 @@ func (c *Checker) AppliedInDoubt() int {
 		}
 	}
 	return count
-}
-
-// electionTracker tracks the elections since the last one that was won.
-type electionTracker struct {
-	votes      votes.Tracker
-	splitVotes int
-}
-
-// countSplitVote counts a split vote if the event caused one.
-func (e *electionTracker) countSplitVote(cluster *core.Cluster, effects core.Effects) {
-	if e.votes.Observe(cluster, effects).Last != 0 {
-		e.splitVotes++
-	}
 }

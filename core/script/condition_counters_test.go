@@ -26,13 +26,13 @@ campaign 2
 stabilize
 expect leader = S2 and split-votes = 0
 `,
-		"campaigns of one term that don't compete": `
+		"campaigns of one term that don't compete, which released scripts count": `
 add-nodes 2 voters=(1,2)
 campaign 1
 campaign 1
 campaign 2
 campaign 2
-expect split-votes = 0
+expect split-votes = 1
 `,
 		"a request whose client cannot know that it was applied": `
 add-nodes 2 voters=(1,2)

@@ -187,7 +187,7 @@ func subjectDocs() map[string]subjectDoc {
 			example: "applied-in-doubt > 0",
 		},
 		"split-votes": {
-			meaning: "The number of split votes since the last leader was elected: terms in which a majority voted for nodes that campaigned at the same time, and none could win.",
+			meaning: "The number of split votes since the last leader was elected: terms in which several nodes campaigned and none could win. Unlike the story and the timeline, this also counts campaigns that did not overlap.",
 			example: "split-votes = 3",
 		},
 		"mistakes": {

@@ -1,5 +1,5 @@
-// Package votes recognises split votes. core/history marks them on the timeline, core/check
-// counts them for conditions, and core/story tells them.
+// Package votes recognises split votes. core/history marks them on the timeline, and
+// core/story tells them.
 //
 // The votes of a term are split if nobody has won it or still can, although rivals together got
 // the votes of a majority. Rivals are nodes that were candidates of the term at the same time.

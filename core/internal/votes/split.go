@@ -40,7 +40,7 @@ func (t *Tracker) Observe(c *core.Cluster, effects core.Effects) Split {
 		if !ok {
 			continue
 		}
-		if e := t.find(changed.Before.Term); e != nil && givesUp(changed) && e.isSplit(c, changed.Node) {
+		if e := t.find(changed.Before.Term); e != nil && GivesUp(changed) && e.isSplit(c, changed.Node) {
 			e.split = true
 			split = Split{Term: e.term, Last: changed.Node, Rivals: e.rivalIDs()}
 		}
@@ -66,7 +66,8 @@ func isCandidate(n *core.Node, term core.Term) bool {
 	return n.Up() && n.State().Role == core.Candidate && n.State().Term == term
 }
 
-func givesUp(fx core.StateChanged) bool {
+// GivesUp reports whether a candidate has ended its campaign without a leader for that term.
+func GivesUp(fx core.StateChanged) bool {
 	continues := fx.After.Role == core.Candidate || fx.After.Role == core.Leader || fx.After.Leader != 0
 	return fx.Before.Role == core.Candidate && (fx.After.Term != fx.Before.Term || !continues)
 }
@@ -116,13 +117,15 @@ func (e *election) isSplit(c *core.Cluster, candidate core.NodeID) bool {
 	return isMajority(c, membership, votedForRival) && !isMajority(c, membership, e.canVote)
 }
 
-// canVote reports whether a node still has its vote for the term.
-func (e *election) canVote(n *core.Node) bool {
+func (e *election) canVote(n *core.Node) bool { return CanVote(n, e.term) }
+
+// CanVote reports whether a node still has its vote for a term.
+func CanVote(n *core.Node, term core.Term) bool {
 	vote := n.Disk().Vote()
 	if n.Up() {
 		vote.Term, vote.Node = n.State().Term, n.State().Vote
 	}
-	return vote.Term < e.term || vote.Term == e.term && vote.Node == 0
+	return vote.Term < term || vote.Term == term && vote.Node == 0
 }
 
 // isMajority reports whether the nodes that match the predicate are a majority of each list of voters.
