@@ -176,10 +176,12 @@ func (c Coverage) Depth() string {
 		text += "note: no run aimed its faults, because the weather, the surprises or lease-based reads were set\n"
 	}
 	if reason := c.shallowReason(); reason != "" {
-		text += "warning: next to nothing was tested: " + reason + "\n"
+		text += shallowWarning + reason + "\n"
 	}
 	return text
 }
+
+const shallowWarning = "warning: next to nothing was tested: "
 
 // shallowReason says why the runs prove next to nothing, or returns "".
 func (c Coverage) shallowReason() string {

@@ -74,7 +74,7 @@ func (w World) logResult(t T, result Result, c script.Condition) {
 	t.Helper()
 	depth := ""
 	if result.Found[0].Seed == 0 { // a find ends the search, however shallow it was until then
-		depth = result.Coverage.Depth()
+		depth = cmp.Or(result.Coverage.Depth(), shallowWarning+"the runs ended as soon as they were set up\n")
 	}
 	t.Logf("%d runs with %d events\n%v%s", result.Runs, result.Events, result.Coverage, depth)
 	for _, warning := range c.Fixed() {

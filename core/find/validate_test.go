@@ -50,6 +50,14 @@ func TestEveryEntryRefusesAnInvalidWorld(t *testing.T) {
 	}
 }
 
+func TestNeverWarnsIfTheRunsEndAtOnce(t *testing.T) {
+	t.Parallel()
+	w, test := find.Usual(), &listener{T: t}
+	w.Events = 1
+	find.Never(test, w, 3, "not safe")
+	require.Contains(t, test.logs, "warning: next to nothing was tested")
+}
+
 func TestAWorldNeedsNoSettingsThatItDoesNotUse(t *testing.T) {
 	t.Parallel()
 	begin := []core.Event{core.AddNodes{Count: 1, Voters: []core.NodeID{1}}}
