@@ -21,6 +21,9 @@ func (r *Reader) findMixedStreams() {
 			s.mixed = s.mixed || writers[p] != f.Member
 		}
 	}
+	for _, s := range r.streams {
+		s.mixed = s.mixed || s.changesWriterUnannounced(writers)
+	}
 	for f := range r.facts {
 		aboutConnection := isBreak(f) || f.Kind == fact.PeerActive || f.Kind == fact.Unreachable
 		if aboutConnection && f.Member == 0 && f.Peer != 0 {
@@ -28,6 +31,21 @@ func (r *Reader) findMixedStreams() {
 			s.mixed = s.mixed || writers[&s.processes[s.processAt(f.Line)]] == f.Peer
 		}
 	}
+}
+
+// changesWriterUnannounced reports whether a process that the stream doesn't show starting has another writer than an
+// earlier one. After a fatal error, any line begins a new process, also that of another member.
+func (s *stream) changesWriterUnannounced(writers map[*process]fact.ID) bool {
+	var earlier fact.ID
+	for i := range s.processes {
+		p := &s.processes[i]
+		writer := cmp.Or(writers[p], earlier)
+		if earlier != 0 && writer != earlier && !p.hasStart {
+			return true
+		}
+		earlier = writer
+	}
+	return false
 }
 
 // noteUnattributed notes a fact of a mixed stream that doesn't name its writer.

@@ -103,10 +103,13 @@ func TestMixingIsNoticedFromFewLines(t *testing.T) {
 	t.Parallel()
 	warnings := cut{logs: readTrueLogs(t, "wal-damaged-replaced-3.6")}.merged(false)
 	warnings.logs[0].lines = slices.DeleteFunc(warnings.logs[0].lines, func(l trueLine) bool { return !l.warning })
+	ends := cut{logs: readTrueLogs(t, "troubles/wiped-member-rejoins-3.4")}.merged(false)
+	ends.logs[0].lines = ends.logs[0].lines[len(ends.logs[0].lines)-30:]
 	const at = "2026-12-18 16:05:30.000000 "
 	for name, c := range map[string]cut{
-		"only warnings":       warnings,
-		"members with one id": cut{logs: readTrueLogs(t, "recoveries/restore-split-in-three-3.4")}.merged(false),
+		"only warnings":                        warnings,
+		"another member's lines after a panic": ends,
+		"members with one id":                  cut{logs: readTrueLogs(t, "recoveries/restore-split-in-three-3.4")}.merged(false),
 		"a connection to the only named writer": {logs: []trueLog{{"all.log", []trueLine{
 			{text: at + "I | raft: aaaa became leader at term 2\n"},
 			{text: at + "W | rafthttp: lost the TCP streaming connection with peer aaaa (stream Message reader)\n"},

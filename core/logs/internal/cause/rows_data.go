@@ -27,8 +27,8 @@ const addMember = "run `etcdctl member add NAME --peer-urls URL` on a member tha
 // These are the two ways to repair lost data. Package etcdtest runs their commands with real etcd.
 var (
 	ReplaceMember = Step{
-		Text: "Replace the member, if the others have a majority. Stop it, and remove it with " +
-			"`etcdctl member remove ID`. Then empty its data folder, " + addMember,
+		Text: "Replace the member, if the others have a majority. Check that with `etcdctl endpoint health --cluster`. " +
+			"Stop the member, and remove it with `etcdctl member remove ID`. Then empty its data folder, " + addMember,
 		Docs:     "op-guide/runtime-configuration/#replace-a-failed-machine",
 		Destroys: true,
 		General: "Follow the program's own procedure for replacing a member. Start no member with an emptied or older " +

@@ -78,6 +78,9 @@ func replaceMember(o *operator) {
 	damaged := databaseLost(o.cluster)
 	o.readReport()
 	leader := o.leader()
+	health, _ := o.try(leader, o.command("etcdctl endpoint health"), nil) // It fails, because one member is down.
+	require.Equal(o.t, 2, strings.Count(health, " is healthy"), health)
+	require.Contains(o.t, health, damaged.clientAddress+" is unhealthy")
 	id := regexp.MustCompile(`"local-member-id":"(\w+)"`).FindSubmatch(damaged.log())[1]
 	o.execute(leader, o.command("etcdctl member remove"), map[string]string{"ID": string(id)})
 	damaged.loseData()
