@@ -69,7 +69,7 @@ var landmarks = []struct {
 		{"How does a leader find the index that a majority has reached?", findsMajorityIndex,
 			"The leader sorts the voters’ match indexes, and takes the highest one that a majority has reached."},
 		{"Why doesn’t a leader directly commit an entry from an earlier term?", "raftLog.maybeCommit: matchTerm",
-			"A later leader could still overwrite that entry, even though a majority has it, as in Figure 8 of the paper. So matchTerm must find the leader’s own term at that index. Earlier entries are committed along with such an entry."},
+			"A later leader can sometimes overwrite such an entry, even though a majority has it, as in Figure 8 of the paper. So matchTerm must find the leader’s own term at that index. Earlier entries are committed along with such an entry."},
 	}},
 	{"The driver and the disk", []landmark{
 		{"Where does a response wait for the write?", "raft.send: msgsAfterAppend",
