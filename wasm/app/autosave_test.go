@@ -647,3 +647,12 @@ func TestTheClusterAfterASkippedIntroductionIsNotKept(t *testing.T) {
 	x.close()
 	require.Empty(t, x.browser.open(t, "", "").Notices.Banner, "nobody has touched it")
 }
+
+func TestAReloadDoesNotBringASkippedIntroductionBack(t *testing.T) {
+	t.Parallel()
+	x := newBrowser().open(t, "", "", func(s *app.Start) { s.Visit.First = true })
+	require.NoError(t, x.Navigation.SkipIntro())
+	x.close()
+	require.Len(t, x.browser.storedRuns(x), 1, "a visit is the first only if nothing is stored")
+	require.Equal(t, x.Autosave.ID(), x.run, "the tab knows its run")
+}

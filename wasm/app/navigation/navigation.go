@@ -81,6 +81,7 @@ func (m *Model) SkipIntro() error {
 	if err := m.startOver(); err != nil {
 		return err
 	}
+	m.autosave.StartUntouchedRun() // Otherwise a reload would bring the introduction back.
 	m.panels.Open(tab)
 	m.session.SetMode(&startPage{})
 	return nil
