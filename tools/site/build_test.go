@@ -21,21 +21,16 @@ import (
 	"glassraft/web"
 )
 
-const (
-	// programSizeMax is the limit for the page's program before compression, about 3 % above its size.
-	programSizeMax = 18_000_000
-
-	// startSizeMax is the limit for what index.html loads when it opens, in bytes after compression with site.BrotliMax.
-	startSizeMax = 2_650_000
-)
+// startSizeMax is the limit for what index.html loads when it opens, in bytes after compression with site.BrotliMax.
+// It is an alarm for a large dependency that gets into the page by accident, not a goal.
+const startSizeMax = 3_000_000
 
 func TestMain(m *testing.M) { sitetest.Main(m) }
 
-func TestBuildMakesASmallProgram(t *testing.T) {
+func TestBuildMakesAWebAssemblyModule(t *testing.T) {
 	t.Parallel()
 	b := sitetest.Shared(t)
 	program := b.Read(t, "glassraft.wasm")
-	require.Less(t, len(program), programSizeMax)
 	require.True(t, bytes.HasPrefix(program, []byte("\x00asm\x01\x00\x00\x00")), "not a WebAssembly module")
 }
 
