@@ -2,6 +2,13 @@
 // raft.RawNode of the unmodified library, with a disk (memstore), a state machine (fsm)
 // and a simulated network.
 //
+// [NewCluster] makes a [Cluster] from a [Config], [Cluster.Do] applies an [Event] to it and
+// returns the [Effects], and each [Node] shows its state:
+//
+//	c, err := core.NewCluster(core.Defaults())
+//	effects, err := c.Do(core.AddNodes{Count: 3, Voters: []core.NodeID{1, 2, 3}})
+//	effects, err = c.Do(core.Campaign{Node: 1})
+//
 // A run is a Config and a list of events, and only Cluster.Do changes a cluster. The same
 // run produces the same trace, byte for byte, on every platform.
 //
@@ -30,12 +37,26 @@
 // the part that every user of etcd/raft has to write. A [Break] is a deliberate bug in it.
 // It can also switch off a [Rule] of Raft itself, to show what the rule is for.
 //
-// In the source, read cluster.go first, then event.go (what can happen), effect.go (what an
-// event did), node.go (a raft.RawNode and its surroundings) and ready.go (how a node handles
-// a raft.Ready).
-//
 // A program or a test can also use a single Node without a cluster, on a [StubNetwork] that
 // delivers nothing.
+//
+// # The source
+//
+// The first word of a file's name is its group. Read cluster.go, event.go, effect.go, node.go
+// and node_ready.go first.
+//
+//   - cluster: the nodes together; adding, copying and hashing them, and their random numbers.
+//   - event: what can happen, and its text.
+//   - effect: what an event did, as a value, a trace and a fingerprint.
+//   - config: the options of a run, and their text.
+//   - node: a raft.RawNode and its driver; its start, inputs, raft.Ready and pending writes.
+//   - request: proposals and reads, their results, and the clients that make them.
+//   - network: messages and links.
+//   - fault: crashes, slow clocks, slow or lost disks, and state machines that fail.
+//   - breaks, rules: the driver's deliberate bugs, and the rules that it can switch off.
+//   - types: small values, and their conversion to and from the library's.
+//
+// errors.go, limits.go and version.go apply to all groups.
 //
 // # Importing
 //

@@ -307,7 +307,7 @@ type (
 
 	// SetDisk sets how fast a node's disk and state machine do the operations that are
 	// queued from now on. With the speed Hangs, the disk hangs until the next SetDisk,
-	// even after a restart; see disk_hang.go. Synchronous writes take no time, so no other
+	// even after a restart; see fault_disk_hang.go. Synchronous writes take no time, so no other
 	// speed affects them.
 	SetDisk struct {
 		Node  NodeID

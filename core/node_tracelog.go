@@ -11,7 +11,7 @@ import (
 
 // The library's own trace (raft.Config.TraceLogger) can be checked against etcd/raft's
 // TLA+ specification. The library writes it only in programs built with its tag,
-// with_tla; all others use tracelog_off.go.
+// with_tla; all others use node_tracelog_off.go.
 
 // TraceLibrary passes every event of the library's own trace to the function receive, in
 // order, as the JSON of a raft.TracingEvent. It returns ErrOutOfRange if the cluster has

@@ -301,7 +301,7 @@ func TestStackOfAStateMachineThatPanicked(t *testing.T) {
 		} {
 			effects, err := c.Do(e)
 			require.NoError(t, err)
-			require.NotContains(t, string(core.AppendTrace(nil, 1, 0, e, effects)), "machine_failure_test.go", "a trace is the same everywhere")
+			require.NotContains(t, string(core.AppendTrace(nil, 1, 0, e, effects)), "fault_machine_test.go", "a trace is the same everywhere")
 		}
 		require.NotNil(t, c.Nodes()[0].MachineFailure())
 		return c.Nodes()[0].MachineFailure().Stack
