@@ -69,7 +69,7 @@ func remember(english, translated string) {
 	if len(recent) >= rememberedMax {
 		older, recent = recent, map[string]string{}
 	}
-	recent[english] = closeUp(translated)
+	recent[english] = removeCJKSpaces(translated)
 }
 
 // plural returns the translation of a template of Count for a number, or "".
@@ -78,7 +78,8 @@ func (c Catalogue) plural(many string, n int) string {
 		return ""
 	}
 	forms, rule := strings.Split(c[Separator+many], Separator), c[Separator]
-	if n = max(n, -n); n >= 200 {
+	n = max(n, -n)
+	if n >= 200 {
 		n = 100 + n%100
 	}
 	if n < len(rule) && int(rule[n]-'0') < len(forms) {
@@ -87,21 +88,31 @@ func (c Catalogue) plural(many string, n int) string {
 	return forms[0]
 }
 
-// closeUp removes the spaces that Chinese and Japanese don't write: those between two of their characters, and next to their
-// punctuation. A template has spaces around a name, because its value may be a number or a Latin word.
-func closeUp(text string) string {
-	isPunctuation := func(r rune) bool { return r >= 0x3000 && r <= 0x303f || r >= 0xff00 && r <= 0xff65 }
-	isWide := func(r rune) bool { return r >= 0x3040 && r <= 0x9fff }
+// removeCJKSpaces removes the spaces that Chinese and Japanese don't write. A template has spaces around a name, because its
+// value may be a number or a Latin word.
+func removeCJKSpaces(text string) string {
 	runes := []rune(text)
 	kept := make([]rune, 0, len(runes))
 	for i, r := range runes {
-		if r == ' ' && i > 0 && i+1 < len(runes) {
-			before, after := runes[i-1], runes[i+1]
-			if isPunctuation(before) || isPunctuation(after) || (isWide(before) || before == '”') && (isWide(after) || after == '“') {
-				continue
-			}
+		isInnerSpace := r == ' ' && i > 0 && i+1 < len(runes)
+		if !isInnerSpace || needsSpace(runes[i-1], runes[i+1]) {
+			kept = append(kept, r)
 		}
-		kept = append(kept, r)
 	}
 	return string(kept)
 }
+
+// needsSpace reports whether a space stays between two characters. Chinese and Japanese have none between two of their
+// characters, or next to their punctuation.
+func needsSpace(before, after rune) bool {
+	if isCJKPunctuation(before) || isCJKPunctuation(after) {
+		return false
+	}
+	endsCJK := isCJKLetter(before) || before == '”'
+	startsCJK := isCJKLetter(after) || after == '“'
+	return !endsCJK || !startsCJK
+}
+
+func isCJKPunctuation(r rune) bool { return r >= 0x3000 && r <= 0x303f || r >= 0xff00 && r <= 0xff65 }
+
+func isCJKLetter(r rune) bool { return r >= 0x3040 && r <= 0x9fff }

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -18,21 +17,20 @@ type Verbatim string
 
 // Fill replaces the names in braces with values, which are given in the order in which their names first appear. A translation may
 // use the names in any order. Values are printed as with %v, and are translated too, unless they are Verbatim.
-//
-// Each value must be a string, number or boolean (named types too), or a struct of those with only exported fields. Anything else
-// prints as %!v(type), so pass the result of its String or Error method.
 func Fill(template Text, values ...any) string {
-	return fillBoth(template, catalogue[template], namesIn(template), copyOf(values))
+	return fillBoth(template, catalogue[template], namesIn(template), values)
 }
 
 // Count is like Fill, with the template one if n is 1, and otherwise many. Both may use {n}, which takes none of the values.
 // The order of the values is that of the names in many.
 func Count(n int, one, many Text, values ...any) string {
-	english, number := many, strconv.Itoa(n)
+	english := many
 	if n == 1 {
 		english = one
 	}
-	return fillBoth(english, catalogue.plural(many, n), append(namesIn(many), "n"), append(copyOf(values), number))
+	names := append(namesIn(many), "n")
+	values = append(slices.Clip(values), n)
+	return fillBoth(english, catalogue.plural(many, n), names, values)
 }
 
 // fillBoth fills in a template and its translation, which is "" if there is none.
@@ -74,7 +72,7 @@ func Edit(text string, edit func(string) string) string {
 	return edited
 }
 
-// Error is like Fill, but takes any values, and returns an error that wraps all errors among them, as fmt.Errorf does with %w.
+// Error is like Fill, but returns an error that wraps all errors among the values, as fmt.Errorf does with %w.
 func Error(template Text, values ...any) error {
 	var causes []error
 	for _, v := range values {
@@ -82,8 +80,7 @@ func Error(template Text, values ...any) error {
 			causes = append(causes, cause)
 		}
 	}
-	// The clone lets the caller keep its slice on the stack.
-	e := &failure{text: fillBoth(template, catalogue[template], namesIn(template), slices.Clone(values))}
+	e := &failure{text: Fill(template, values...)}
 	switch {
 	case len(causes) == 1:
 		e.cause = causes[0]
@@ -110,11 +107,11 @@ func inEnglish(v any) string {
 
 func inTranslation(v any) string {
 	text := inEnglish(v)
-	switch _, isVerbatim := v.(Verbatim); {
-	case !isVerbatim:
+	if _, isVerbatim := v.(Verbatim); !isVerbatim {
 		return Shown(text)
-	case closeUp(text) != text:
-		return strings.ReplaceAll(text, " ", "\u00a0") // closeUp leaves these alone.
+	}
+	if removeCJKSpaces(text) != text {
+		return strings.ReplaceAll(text, " ", "\u00a0") // removeCJKSpaces keeps no-break spaces.
 	}
 	return text
 }

@@ -44,18 +44,17 @@ func TestFillLeavesOtherBracesAlone(t *testing.T) {
 	require.Equal(t, "{b} and 2", say.Fill("{a} and {b}", "{b}", 2), "a value is not filled in again")
 }
 
-func TestFillPrintsPlainValues(t *testing.T) {
+func TestFillPrintsValuesAsFmtDoes(t *testing.T) {
 	type pair struct{ Month, Other time.Month }
 	require.Equal(t, "March 7 0.5 true {January May} <nil>", say.Fill("{a} {b} {c} {d} {e} {f}", time.March, uint8(7), 0.5, true, pair{1, 5}, nil))
-	require.Equal(t, "%!v([]int) %!v(struct { n int })", say.Fill("{a} {b}", []int{1}, struct{ n int }{1}))
+	require.Equal(t, "[1] {1} it is down", say.Fill("{a} {b} {c}", []int{1}, struct{ n int }{1}, errors.New("it is down")))
 	require.EqualError(t, say.Error("{a}", []int{1}), "[1]")
 }
 
-// A constant needs no allocation to become an any, and a variable needs one if it escapes.
-func TestValuesDoNotEscape(t *testing.T) {
-	name := strings.Repeat("S", 2)
-	require.Equal(t, testing.AllocsPerRun(10, func() { say.Fill("{a}", "SS") }), testing.AllocsPerRun(10, func() { say.Fill("{a}", name) }))
-	require.Equal(t, testing.AllocsPerRun(10, func() { say.Count(1, "{a}", "{a}", "SS") }), testing.AllocsPerRun(10, func() { say.Count(1, "{a}", "{a}", name) }))
+func TestCountDoesNotWriteIntoTheCallersSlice(t *testing.T) {
+	values := []any{"S1", "spare"}
+	require.Equal(t, "S1 has 2", say.Count(2, "{node} has one", "{node} has {n}", values[:1]...))
+	require.Equal(t, []any{"S1", "spare"}, values)
 }
 
 func TestCountTakesTheFormOfTheLanguage(t *testing.T) {

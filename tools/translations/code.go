@@ -301,28 +301,7 @@ func (f *goFile) call(call *ast.CallExpr) {
 			most++ // A wrapper may add a value of its own, such as its node.
 		}
 		f.checkTemplate(call.Args[len(params)-1], least, most, params[len(params)-1].Name() == "many")
-		if returnsError := f.TypeOf(call).String() == "error"; !returnsError && !call.Ellipsis.IsValid() { // An error comes from say.Error, which takes any value.
-			f.checkValues(values)
-		}
 	}
-}
-
-// checkValues fails for each value that say.Fill can't print. A value of type any could be anything, and passes.
-func (f *goFile) checkValues(values []ast.Expr) {
-	for _, v := range values {
-		if t := f.TypeOf(v); !isPlain(t) && t.String() != "any" {
-			f.fail(v, "say.Fill can't print %s; pass the result of its String or Error method", types.ExprString(v))
-		}
-	}
-}
-
-// isPlain reports whether t is a basic type, or a struct whose fields are exported and plain.
-func isPlain(t types.Type) bool {
-	if s, is := t.Underlying().(*types.Struct); is {
-		return !slices.ContainsFunc(slices.Collect(s.Fields()), func(field *types.Var) bool { return !field.Exported() || !isPlain(field.Type()) })
-	}
-	_, is := t.Underlying().(*types.Basic)
-	return is
 }
 
 // checkTemplate fails unless a template can be in the catalogue, and has as many names as it can get values.

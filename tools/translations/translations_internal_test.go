@@ -28,9 +28,7 @@ func TestExtractsTextsFromCode(t *testing.T) {
 	}
 	require.Equal(t, "field|element|label|{n} node{n} nodes|{a} {b}|yes|no", strings.Join(got, "|"))
 	require.Equal(t, "Translators: a note.\nwasm/a.go: table", all.byFile()[page][0].ExtractedComment)
-	require.EqualError(t, faults, "wasm/a.go:15: \"{a} {b}\" has 2 names and gets 1 values\nwasm/a.go:16: the template s is neither a constant nor a say.Text"+
-		"\nwasm/a.go:17: say.Fill can't print []int{}; pass the result of its String or Error method"+
-		"\nwasm/a.go:18: say.Fill can't print struct{n int}{}; pass the result of its String or Error method")
+	require.EqualError(t, faults, "wasm/a.go:15: \"{a} {b}\" has 2 names and gets 1 values\nwasm/a.go:16: the template s is neither a constant nor a say.Text")
 }
 
 // The page looks up a lesson's texts as the course lists them and as the runner fills them in.

@@ -14,7 +14,5 @@ func draw(s string) say.Text {
 	say.Count(2, "{n} node", "{n} nodes")
 	say.Fill("{a} {b}", 1)
 	say.Fill(s)
-	say.Fill("{a} {b}", struct{ N int }{}, []int{})
-	say.Fill("{a} {b}", struct{ n int }{}, any(s))
 	return either(true, "yes", ("no"))
 }
