@@ -118,7 +118,9 @@ func (n *Node) countAlreadyStored(entries []*raftpb.Entry, last uint64) int {
 }
 
 // storageError is the panic value when a node's own disk rejects a request from raft.
-type storageError struct{ error }
+type storageError struct{ cause error }
+
+func (e storageError) Error() string { return e.cause.Error() }
 
 // panicOnStorageError panics if the node's disk refuses what raft asks for, which takes the node down.
 // Raft's guarantees would not hold if the node continued.

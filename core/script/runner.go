@@ -194,7 +194,9 @@ func (r *Runner) execute(limit int, action Action) Outcome {
 }
 
 // upstreamOutput is an error that etcd/raft's scripts treat as ordinary output.
-type upstreamOutput struct{ error }
+type upstreamOutput struct{ cause error }
+
+func (e upstreamOutput) Error() string { return e.cause.Error() }
 
 // output returns the full output of a command: the printed text and the error.
 func (r *Runner) output(action Action, text string, err error) string {
