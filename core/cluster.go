@@ -43,7 +43,14 @@ func NewClusterOf(config Config, machine func() fsm.StateMachine) (*Cluster, err
 		return nil, err
 	}
 	c := &Cluster{config: config, newMachine: machine}
-	c.network = simNetwork{seed: config.Seed, defaultLink: config.Link, now: &c.now, events: &c.events, nodes: &c.nodes, out: &c.effects}
+	c.network = simNetwork{
+		seed:        config.Seed,
+		defaultLink: config.Link,
+		now:         &c.now,
+		events:      &c.events,
+		nodes:       &c.nodes,
+		out:         &c.effects,
+	}
 	return c, nil
 }
 
@@ -164,7 +171,8 @@ func (c *Cluster) dispatch(e Event) error {
 	case ReportUnreachable:
 		return c.withPeer(e.Node, e.Peer, "peer", (*Node).ReportUnreachable)
 	case ReportSnapshot:
-		return c.withPeer(e.Node, e.Peer, "peer", func(n *Node, peer NodeID) error { return n.ReportSnapshot(peer, e.Delivered) })
+		report := func(n *Node, peer NodeID) error { return n.ReportSnapshot(peer, e.Delivered) }
+		return c.withPeer(e.Node, e.Peer, "peer", report)
 	case SetLink:
 		return c.setLink(e)
 	case Cut:

@@ -87,5 +87,6 @@ func operationLatency(seed uint64, d Disk, id OpID, apply bool) Time {
 	if apply {
 		low, high = d.ApplyMin, d.ApplyMax
 	}
-	return Time(scaleToRange(randomBits(seed, purposeOperation, uint64(id.Node), uint64(id.Seq), 0), int64(low), int64(high)))
+	random := randomBits(seed, purposeOperation, uint64(id.Node), uint64(id.Seq), 0)
+	return Time(scaleToRange(random, int64(low), int64(high)))
 }

@@ -135,5 +135,6 @@ func (c *Config) SetOption(name, value string) error {
 // " seed=1 loss=5%".
 func (c Config) String() string {
 	base := BaseConfig()
-	return " " + seedName + "=" + c.seedSetting().text() + c.settings().differences(base.settings()) + c.Link.String() + c.Options.String()
+	seed := " " + seedName + "=" + c.seedSetting().text()
+	return seed + c.settings().differences(base.settings()) + c.Link.String() + c.Options.String()
 }

@@ -56,8 +56,7 @@ const (
 func (f Fingerprint) mixEffect(fx Effect) Fingerprint {
 	switch fx := fx.(type) {
 	case StateChanged:
-		s := fx.After
-		return f.mixTag(tagStateChanged, fx.Node).mix(uint64(s.Role)).mix(uint64(s.Term)).mix(uint64(s.Vote)).mix(uint64(s.Leader)).mix(uint64(s.Commit))
+		return f.mixTag(tagStateChanged, fx.Node).mixState(fx.After)
 	case MessageSent:
 		return f.mixMessage(tagMessageSent, fx.Message).mix(uint64(fx.Message.Due))
 	case MessageLost:
@@ -65,7 +64,7 @@ func (f Fingerprint) mixEffect(fx Effect) Fingerprint {
 	case EntriesAppended:
 		return f.mixTag(tagEntriesAppended, fx.Node).mixEntries(fx.Entries).mix(uint64(fx.Overwritten))
 	case HardStateSaved:
-		return f.mixTag(tagHardStateSaved, fx.Node).mix(uint64(fx.After.Vote.Term)).mix(uint64(fx.After.Vote.Node)).mix(uint64(fx.After.Commit))
+		return f.mixTag(tagHardStateSaved, fx.Node).mixHardState(fx.After)
 	case SnapshotInstalled:
 		return f.mixTag(tagSnapshotInstalled, fx.Node).mix(uint64(fx.ID.Term)).mix(uint64(fx.ID.Index))
 	case Applied:
@@ -81,7 +80,8 @@ func (f Fingerprint) mixEffect(fx Effect) Fingerprint {
 	case ClientDone:
 		return f.mix(tagClientDone).mix(uint64(fx.Client)).mix(uint64(fx.Op)).mixResult(fx.Result)
 	case OperationQueued:
-		return f.mixTag(tagOperationQueued, fx.Operation.ID.Node).mix(uint64(fx.Operation.ID.Seq)).mix(uint64(fx.Operation.Due))
+		op := fx.Operation
+		return f.mixTag(tagOperationQueued, op.ID.Node).mix(uint64(op.ID.Seq)).mix(uint64(op.Due))
 	case OperationDone:
 		return f.mixTag(tagOperationDone, fx.Operation.ID.Node).mix(uint64(fx.Operation.ID.Seq))
 	}
@@ -89,6 +89,15 @@ func (f Fingerprint) mixEffect(fx Effect) Fingerprint {
 }
 
 func (f Fingerprint) mixTag(tag uint64, id NodeID) Fingerprint { return f.mix(tag).mix(uint64(id)) }
+
+func (f Fingerprint) mixState(s State) Fingerprint {
+	f = f.mix(uint64(s.Role)).mix(uint64(s.Term))
+	return f.mix(uint64(s.Vote)).mix(uint64(s.Leader)).mix(uint64(s.Commit))
+}
+
+func (f Fingerprint) mixHardState(h HardState) Fingerprint {
+	return f.mix(uint64(h.Vote.Term)).mix(uint64(h.Vote.Node)).mix(uint64(h.Commit))
+}
 
 func (f Fingerprint) mixMessage(tag uint64, m *Message) Fingerprint {
 	r := m.Raft

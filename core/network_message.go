@@ -76,7 +76,9 @@ func (m *Message) Describe() string { return raft.DescribeMessage(m.Raft, nil) }
 // their spare capacity.
 func copyIfWritable(m *raftpb.Message) *raftpb.Message {
 	t := m.GetType()
-	if t == raftpb.MsgProp || t == raftpb.MsgTransferLeader || t == raftpb.MsgReadIndex || cap(m.GetEntries()) > len(m.GetEntries()) {
+	forwardable := t == raftpb.MsgProp || t == raftpb.MsgTransferLeader || t == raftpb.MsgReadIndex
+	hasSpareCapacity := cap(m.GetEntries()) > len(m.GetEntries())
+	if forwardable || hasSpareCapacity {
 		return cloneMessage(m)
 	}
 	return m

@@ -49,7 +49,8 @@ func (s *simNetwork) Send(from NodeID, m *raftpb.Message, handles []HandleID) {
 	if sent.Local() {
 		return
 	}
-	if probability := s.linkSettings(from, sent.To()).Duplicate; probability > 0 && faultOccurs(s.seed, purposeDuplicate, sent.ID, probability) {
+	probability := s.linkSettings(from, sent.To()).Duplicate
+	if probability > 0 && faultOccurs(s.seed, purposeDuplicate, sent.ID, probability) {
 		if err := s.duplicate(sent); err != nil {
 			panic("invariant: a message that was never copied has too many copies: " + err.Error())
 		}
@@ -164,7 +165,8 @@ func (s *simNetwork) remove(m *Message) {
 	original := MsgID{From: m.ID.From, Seq: m.ID.Seq}
 	// Forget the count once the last copy is gone: the message can never be duplicated
 	// again.
-	if !slices.ContainsFunc(s.inFlight, func(o *Message) bool { return o.ID.From == original.From && o.ID.Seq == original.Seq }) {
+	isCopy := func(other *Message) bool { return other.ID.From == original.From && other.ID.Seq == original.Seq }
+	if !slices.ContainsFunc(s.inFlight, isCopy) {
 		delete(s.duplicateCounts, original)
 	}
 }

@@ -162,7 +162,9 @@ func (n *Node) afterInput() {
 	// Compare field by field: this runs after every input, and building a State is slower.
 	role, term, vote, leader, commit := n.internals.Status()
 	s, termBefore := &n.state, n.state.Term
-	if s.Role != Role(role) || s.Term != Term(term) || s.Vote != NodeID(vote) || s.Leader != NodeID(leader) || s.Commit != Index(commit) {
+	sameHardState := s.Term == Term(term) && s.Vote == NodeID(vote) && s.Commit == Index(commit)
+	sameSoftState := s.Role == Role(role) && s.Leader == NodeID(leader)
+	if !sameHardState || !sameSoftState {
 		before := n.state
 		n.state = newState(role, term, vote, leader, commit)
 		n.emit(StateChanged{Node: n.id, Before: before, After: n.state})
@@ -181,7 +183,8 @@ func newState(role raft.StateType, term, vote, leader, commit uint64) State {
 func (n *Node) trackTransfer(before Term) {
 	previous := n.transferee
 	n.transferee = NodeID(n.internals.Transferee())
-	if previous != 0 && previous != n.transferee && n.state.Role == Leader && n.state.Term == before {
+	stillLeads := n.state.Role == Leader && n.state.Term == before
+	if stillLeads && previous != 0 && previous != n.transferee {
 		n.emit(TransferAborted{Node: n.id, To: previous})
 	}
 }

@@ -186,7 +186,8 @@ func (d nodeStorage) Snapshot() (*raftpb.Snapshot, error) {
 		return nil, err
 	}
 	if upToDate {
-		d.node.emit(SnapshotProvided{Node: d.node.id, ID: LogID{Term: Term(snap.GetMetadata().GetTerm()), Index: covered}, Membership: stored})
+		id := LogID{Term: Term(snap.GetMetadata().GetTerm()), Index: covered}
+		d.node.emit(SnapshotProvided{Node: d.node.id, ID: id, Membership: stored})
 		return snap, nil
 	}
 	term, err := d.Term(uint64(d.node.applied))

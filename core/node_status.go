@@ -204,15 +204,21 @@ func (n *Node) Timer() (Timer, bool) {
 	case n.state.Role == Leader:
 		o := n.config.Options
 		t = Timer{Total: o.HeartbeatTick, Ticks: o.HeartbeatTick - heartbeat}
-		if check := o.ElectionTick - election; (o.CheckQuorum || n.internals.Transferee() != 0) && check < t.Ticks {
-			t.Ticks = check
+		if o.CheckQuorum || n.internals.Transferee() != 0 {
+			t.Ticks = min(t.Ticks, o.ElectionTick-election)
 		}
-	case !slices.Contains(n.membership.Voters, n.id) && !slices.Contains(n.membership.Outgoing, n.id), n.unstableSnapshotID() != (LogID{}):
+	case !n.promotable():
 		return Timer{}, false
 	}
 	t.Ticks = max(t.Ticks, 1)
 	t.Due = n.clock + Time(t.Ticks)*n.TickLength()
 	return t, true
+}
+
+// promotable reports whether the node may start an election: it is a voter, and has no snapshot to write.
+func (n *Node) promotable() bool {
+	isVoter := slices.Contains(n.membership.Voters, n.id) || slices.Contains(n.membership.Outgoing, n.id)
+	return isVoter && n.unstableSnapshotID() == LogID{}
 }
 
 // Behind returns by how many ticks the node's clock lags behind the time now, but at most

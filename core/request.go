@@ -128,7 +128,10 @@ func (n *Node) Read(key string) (h *Handle, err error) {
 	h = n.newHandle(KindRead, key)
 	leaderless := n.state.Leader == 0
 	// This is the message of raft.RawNode.ReadIndex, which ignores the error too.
-	_ = n.stepRaft(&raftpb.Message{Type: raftpb.MsgReadIndex.Enum(), Entries: []*raftpb.Entry{{Data: h.ID.readContext()}}})
+	_ = n.stepRaft(&raftpb.Message{
+		Type:    raftpb.MsgReadIndex.Enum(),
+		Entries: []*raftpb.Entry{{Data: h.ID.readContext()}},
+	})
 	if leaderless {
 		n.dropRequest(h.ID, reasonReadDropped)
 	}

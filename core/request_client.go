@@ -206,7 +206,10 @@ func (c *Cluster) stepClient(id ClientID) error {
 // sendAttempt sends the client's current operation to its target node.
 func (c *Cluster) sendAttempt(cl *Client) {
 	cl.attempt++
-	sent := ClientSent{Client: cl.id, Op: cl.op, Attempt: cl.attempt, Node: cl.target, Read: cl.read, Request: cl.request}
+	sent := ClientSent{
+		Client: cl.id, Op: cl.op, Attempt: cl.attempt,
+		Node: cl.target, Read: cl.read, Request: cl.request,
+	}
 	n := c.nodes[cl.target-1]
 	// Add the ClientSent effect now, so that it precedes the effects of the request on the node.
 	mark := len(c.effects)

@@ -41,8 +41,9 @@ func (n *Node) stepRaft(m *raftpb.Message) error {
 func (n *Node) stepVoteRequest(m *raftpb.Message) error {
 	s, last := n.state, n.internals.LastIndex()
 	lastTerm := n.internals.Term(last)
-	free := Term(m.GetTerm()) > s.Term || s.Vote == NodeID(m.GetFrom()) || s.Vote == 0 && s.Leader == 0
-	if Term(m.GetTerm()) < s.Term || !free && !n.lacks(RuleOneVote) {
+	undecided := s.Vote == 0 && s.Leader == 0
+	canVote := Term(m.GetTerm()) > s.Term || s.Vote == NodeID(m.GetFrom()) || undecided
+	if Term(m.GetTerm()) < s.Term || !canVote && !n.lacks(RuleOneVote) {
 		return n.rn.Step(m)
 	}
 	upToDate := m.GetLogTerm() > lastTerm || m.GetLogTerm() == lastTerm && m.GetIndex() >= last
@@ -57,7 +58,7 @@ func (n *Node) stepVoteRequest(m *raftpb.Message) error {
 		m = cloneMessage(m)
 		m.Index, m.LogTerm = &index, &lastTerm
 	}
-	again := grants && !free
+	again := grants && !canVote
 	if again {
 		n.internals.SetVote(raft.None, raft.None)
 	}
@@ -92,8 +93,11 @@ func (n *Node) prepareAppend(m *raftpb.Message) *raftpb.Message {
 		m.LogTerm = &own
 	}
 	if n.lacks(RuleConflictOnlyCut) && len(m.Entries) > 0 {
-		conflicts := slices.ContainsFunc(m.Entries, func(e *raftpb.Entry) bool { return n.internals.Term(e.GetIndex()) != e.GetTerm() })
-		if end := m.Entries[len(m.Entries)-1]; !conflicts && end.GetIndex() < last {
+		conflicts := slices.ContainsFunc(m.Entries, func(e *raftpb.Entry) bool {
+			return n.internals.Term(e.GetIndex()) != e.GetTerm()
+		})
+		end := m.Entries[len(m.Entries)-1]
+		if !conflicts && end.GetIndex() < last {
 			n.emit(RuleIgnored{Node: n.id, Rule: RuleConflictOnlyCut, Index: Index(end.GetIndex())})
 			n.internals.CutAfter(end)
 		}
@@ -129,7 +133,8 @@ func (n *Node) prepareHeartbeat(m *raftpb.Message) *raftpb.Message {
 		return m
 	}
 	commit := m.GetCommit() - commitExcess(m)
-	if raised := min(m.GetCommit(), n.internals.LastIndex()); n.lacks(RuleCommitWithinMatch) && raised > max(commit, uint64(n.state.Commit)) {
+	raised := min(m.GetCommit(), n.internals.LastIndex())
+	if n.lacks(RuleCommitWithinMatch) && raised > max(commit, uint64(n.state.Commit)) {
 		n.emit(RuleIgnored{Node: n.id, Rule: RuleCommitWithinMatch, Index: Index(raised)})
 		commit = raised
 	}
@@ -192,9 +197,11 @@ func (n *Node) ignoreRulesAfterInput() {
 	role, term, _, _, commit := n.internals.Status()
 	leads := role == raft.StateLeader
 	if leads && n.lacks(RuleOwnTermCommit) {
-		if i := n.internals.Tracker().Committed(); i > commit && i <= n.internals.LastIndex() && n.internals.Term(i) != term {
-			n.emit(RuleIgnored{Node: n.id, Rule: RuleOwnTermCommit, Index: Index(i)})
-			n.internals.SetCommit(i)
+		replicated := n.internals.Tracker().Committed()
+		committable := replicated > commit && replicated <= n.internals.LastIndex()
+		if committable && n.internals.Term(replicated) != term {
+			n.emit(RuleIgnored{Node: n.id, Rule: RuleOwnTermCommit, Index: Index(replicated)})
+			n.internals.SetCommit(replicated)
 		}
 	}
 	if n.skipsReadMajority() {

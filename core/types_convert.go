@@ -121,7 +121,10 @@ func (m Membership) Equal(o Membership) bool {
 }
 
 func sameSet(a, b []NodeID) bool {
-	return slices.Equal(a, b) || len(a) == len(b) && slices.Equal(slices.Sorted(slices.Values(a)), slices.Sorted(slices.Values(b)))
+	if len(a) != len(b) {
+		return false
+	}
+	return slices.Equal(a, b) || slices.Equal(slices.Sorted(slices.Values(a)), slices.Sorted(slices.Values(b)))
 }
 
 // convertIDs converts node ids to another integer type. An empty set becomes nil, so that round trips are exact.

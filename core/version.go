@@ -27,12 +27,14 @@ func Corrected(engine int, effects Effects) string {
 				return say.Fill("the driver of {node} shared a message with the network, but only raft wrote into it", fx.Node)
 			}
 		case OperationDone:
-			if _, installs := fx.Operation.Snapshot(); engine < 3 && installs && answered {
+			_, installs := fx.Operation.Snapshot()
+			if engine < 3 && installs && answered {
 				return say.Fill("{node} answered reads only some time after the snapshot that they waited for", fx.Operation.ID.Node)
 			}
 		case RequestDone:
 			answered = answered || fx.Result.Outcome == Answered
-			if engine < 3 && fx.Result.Outcome == InDoubt && (fx.Result.Reason == reasonDropped || fx.Result.Reason == reasonConfChangeRefused) {
+			refusedByRaft := fx.Result.Reason == reasonDropped || fx.Result.Reason == reasonConfChangeRefused
+			if engine < 3 && refusedByRaft && fx.Result.Outcome == InDoubt {
 				return say.Fill("a request to {node} counted as refused although a copy of it could still have its effect", fx.Handle.Node)
 			}
 		}

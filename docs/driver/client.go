@@ -32,14 +32,18 @@ func (c *client) read(ctx context.Context, key string) (fsm.Response, error) {
 
 // readAt asks only one node, so it also waits until that node has caught up.
 func (c *client) readAt(ctx context.Context, id uint64, key string) (fsm.Response, error) {
-	return c.retry(ctx, func(ctx context.Context, _ *node) (fsm.Response, error) { return c.cluster.node(id).read(ctx, key) })
+	return c.retry(ctx, func(ctx context.Context, _ *node) (fsm.Response, error) {
+		return c.cluster.node(id).read(ctx, key)
+	})
 }
 
 // replace swaps a member for a node that has just been added. The new node gets a vote only when it has caught up,
 // and the old one goes last, so there are never fewer than three voters. #lesson.add-a-node
 func (c *client) replace(ctx context.Context, old, added uint64) error {
 	change := func(kind raftpb.ConfChangeType, id uint64) error {
-		_, err := c.retry(ctx, func(ctx context.Context, n *node) (fsm.Response, error) { return n.changeMembers(ctx, kind, id) })
+		_, err := c.retry(ctx, func(ctx context.Context, n *node) (fsm.Response, error) {
+			return n.changeMembers(ctx, kind, id)
+		})
 		return err
 	}
 	if err := change(raftpb.ConfChangeAddLearnerNode, added); err != nil {
@@ -54,8 +58,11 @@ func (c *client) replace(ctx context.Context, old, added uint64) error {
 	return change(raftpb.ConfChangeRemoveNode, old)
 }
 
+// attemptFunc sends a request to one node.
+type attemptFunc func(context.Context, *node) (fsm.Response, error)
+
 // retry tries one node after the other. The next request begins with the node that responded.
-func (c *client) retry(ctx context.Context, attempt func(context.Context, *node) (fsm.Response, error)) (fsm.Response, error) {
+func (c *client) retry(ctx context.Context, attempt attemptFunc) (fsm.Response, error) {
 	for ; ctx.Err() == nil; c.turn++ {
 		nodes := c.cluster.all()
 		attemptCtx, cancel := context.WithTimeout(ctx, attemptTimeout)

@@ -41,7 +41,14 @@ type node struct {
 // startNode starts a node from its disk. The first start is no different from a restart.
 func startNode(id uint64, d *disk, env environment) *node {
 	ctx, cancel := context.WithCancel(context.Background())
-	n := &node{disk: d, env: env, inbox: make(chan []byte, 256), cancel: cancel, done: make(chan struct{}), machine: fsm.NewKV()}
+	n := &node{
+		disk:    d,
+		env:     env,
+		inbox:   make(chan []byte, 256),
+		cancel:  cancel,
+		done:    make(chan struct{}),
+		machine: fsm.NewKV(),
+	}
 	n.startRaft(id)
 	go n.run(ctx)
 	return n

@@ -240,7 +240,8 @@ func (f *goFile) literal(literal *ast.CompositeLit) {
 		values = append(values, value)
 		switch t := t.(type) {
 		case *types.Struct:
-			if fields = append(fields, t.Field(i)); key != nil {
+			fields = append(fields, t.Field(i))
+			if key != nil {
 				fields[i] = f.Uses[key.(*ast.Ident)].(*types.Var)
 			}
 			f.use(value, fields[i].Type())

@@ -83,7 +83,9 @@ func (all *texts) addFiles(root string) (faults error) {
 		for _, item := range section.Items {
 			list = append(list, item.Title, item.Text, item.Library)
 			if !item.IsRule() { // A single word is the name of a variable or a field.
-				list = slices.DeleteFunc(list, func(s string) bool { return (s == item.Title || s == item.Library) && !strings.Contains(s, " ") })
+				list = slices.DeleteFunc(list, func(s string) bool {
+					return (s == item.Title || s == item.Library) && !strings.Contains(s, " ")
+				})
 			}
 		}
 		for _, text := range list {

@@ -94,7 +94,10 @@ func update(folder string, wanted map[string][]po.Message, report io.Writer) err
 		for _, text := range missing {
 			fmt.Fprintf(report, "\t%q\n", text)
 		}
-		if err := cmp.Or(os.MkdirAll(filepath.Dir(path), 0o777), os.WriteFile(path, []byte(text.String()), 0o666)); err != nil {
+		if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
+			return err
+		}
+		if err := os.WriteFile(path, []byte(text.String()), 0o666); err != nil {
 			return err
 		}
 	}

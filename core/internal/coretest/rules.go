@@ -21,7 +21,10 @@ func RuleScript(t require.TestingT, dir string, r core.Rule) string {
 
 // RunWithout plays a seeded run in which a rule is off. With seed 0 it begins like the rule's script, so that the rule is sure
 // to matter. Other seeds vary the options, and every fourth switches off all rules. do does an event, which may be impossible.
-func RunWithout(t require.TestingT, dir string, r core.Rule, seed uint64, steps int, start func(core.Config) *core.Cluster, do func(core.Event)) {
+func RunWithout(
+	t require.TestingT, dir string, r core.Rule, seed uint64, steps int,
+	start func(core.Config) *core.Cluster, do func(core.Event),
+) {
 	text, _, _ := strings.Cut(RuleScript(t, dir, r), "\nagain\n")
 	f, err := script.Parse(text)
 	require.NoError(t, err)
@@ -43,11 +46,12 @@ func RunWithout(t require.TestingT, dir string, r core.Rule, seed uint64, steps 
 		do(e)
 	}
 	do(core.AddClients{Count: 1, Options: core.DefaultClient()})
-	weather := schedule.Options{CompactAfter: 8, Weather: schedule.Weather{Hostility: schedule.Rough, Seed: seed + 1, Until: core.TimeMax}}
+	rough := schedule.Weather{Hostility: schedule.Rough, Seed: seed + 1, Until: core.TimeMax}
+	scheduler := schedule.Options{CompactAfter: 8, Weather: rough}
 	for step := range uint64(steps) {
-		e, ok := weather.Next(c)
-		if random := core.Draw(seed, uint64(r), step, 0); !ok || step/100%2 == 1 {
-			e, ok = schedule.Chaos(c, random, 8)
+		e, ok := scheduler.Next(c)
+		if !ok || step/100%2 == 1 {
+			e, ok = schedule.Chaos(c, core.Draw(seed, uint64(r), step, 0), 8)
 		}
 		if ok {
 			do(e)

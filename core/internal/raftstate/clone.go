@@ -18,7 +18,9 @@ import (
 //
 // The copy shares entries, snapshots, hard states and contexts, because raft never writes to them. Messages are copied with
 // cloneMessage. Cloning writes nothing to the storage or the logger. It returns the error of [CheckLayout], if there is one.
-func Clone(rn *raft.RawNode, storage raft.Storage, logger raft.Logger, cloneMessage func(*raftpb.Message) *raftpb.Message) (*raft.RawNode, error) {
+func Clone(
+	rn *raft.RawNode, storage raft.Storage, logger raft.Logger, cloneMessage func(*raftpb.Message) *raftpb.Message,
+) (*raft.RawNode, error) {
 	if errLayout != nil {
 		return nil, errLayout
 	}

@@ -194,7 +194,8 @@ func isValueType(t reflect.Type) bool {
 		return true
 	case reflect.Array:
 		return isValueType(t.Elem())
-	case reflect.Pointer, reflect.Map, reflect.Slice, reflect.Interface, reflect.Func, reflect.Chan, reflect.UnsafePointer:
+	case reflect.Pointer, reflect.Map, reflect.Slice, reflect.Interface,
+		reflect.Func, reflect.Chan, reflect.UnsafePointer:
 		return false
 	}
 	return true

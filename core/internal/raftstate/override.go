@@ -21,7 +21,8 @@ func (a Accessor) LastIndex() uint64 {
 
 // Term returns the term of an entry in raft's log, stable or not; 0 if the log does not have it.
 func (a Accessor) Term(index uint64) uint64 {
-	switch u := &a.raft.raftLog.unstable; {
+	u := &a.raft.raftLog.unstable
+	switch {
 	case index > a.LastIndex():
 		return 0
 	case index >= u.offset && len(u.entries) > 0:

@@ -47,7 +47,12 @@ func HasWords(template string) bool {
 // ParseWords returns the entries of a text in the format of script.Words, with their kinds as comments. It skips all other lines.
 func ParseWords(lesson, text string) (entries []po.Message) {
 	for _, m := range wordsEntry.FindAllStringSubmatch(text, -1) {
-		entries = append(entries, po.Message{Comment: po.Comment{ExtractedComment: m[1]}, MsgContext: lesson, MsgId: m[2], MsgStr: m[3]})
+		entries = append(entries, po.Message{
+			Comment:    po.Comment{ExtractedComment: m[1]},
+			MsgContext: lesson,
+			MsgId:      m[2],
+			MsgStr:     m[3],
+		})
 	}
 	return entries
 }
