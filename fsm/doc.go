@@ -1,8 +1,8 @@
 // Package fsm is the replicated state machine: it executes the commands in committed log entries.
 //
-// It holds the interface StateMachine, the key-value machine KV that Glassraft uses by default, the text format of
-// commands and requests, sessions that make a repeated request take effect only once (Raft dissertation §6.3), and
-// snapshots. Commands, responses and snapshots are readable text, because the screen shows all of them.
+// Start with [StateMachine], the interface that your own machine implements, and [KV], the key-value machine that
+// Glassraft uses by default. Both answer with a [Response]. [Sessions] makes a repeated [Request] take effect only once
+// (Raft dissertation §6.3). Commands, responses and snapshots are readable text, because the screen shows all of them.
 //
 // The package knows nothing about raft: an index is a plain uint64, and nothing here proposes, replicates or waits.
 // The same requests produce the same snapshot, byte for byte, on every platform. So it uses no clock, randomness or

@@ -1,5 +1,8 @@
 // Package memstore is one node's disk: a raft.Storage that lives in memory.
 //
+// [New] makes a [Store], which you pass to raft as Config.Storage. Save each Ready with
+// [Store.ApplySnapshot], [Store.Append] and [Store.SetHardState].
+//
 // A Store holds what a Raft node must still have after a restart (Raft paper,
 // figure 2, persistent state): its HardState, its log and its newest snapshot,
 // which replaces the purged beginning of the log. It has the methods of
