@@ -7,6 +7,19 @@ import (
 	"glassraft/fsm"
 )
 
+// A state machine executes the requests of committed entries in the order of their indexes.
+func Example() {
+	var machine fsm.StateMachine = fsm.NewKV()
+	for i, request := range []string{"set x 5", "append x 0", "get x"} {
+		response, _ := machine.Apply(uint64(i+1), []byte(request))
+		fmt.Println(response)
+	}
+	// Output:
+	// ok
+	// ok
+	// 50
+}
+
 func ExampleKV() {
 	kv := fsm.NewKV()
 	for i, request := range []string{
