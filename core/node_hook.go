@@ -1,15 +1,7 @@
 package core
 
-import (
-	"go.etcd.io/raft/v3"
-	"go.etcd.io/raft/v3/raftpb"
-
-	"glassraft/core/internal/hooks"
-)
+import "glassraft/core/internal/raftstate"
 
 func init() {
-	hooks.Unsent = func(node any) (atOnce, afterWrite []*raftpb.Message, reads []raft.ReadState) {
-		return node.(*Node).internals.Unsent()
-	}
-	hooks.UnsavedSnapshot = func(node any) *raftpb.Snapshot { return node.(*Node).internals.UnstableSnapshot() }
+	raftstate.AccessorOf = func(node any) raftstate.Accessor { return node.(*Node).internals }
 }

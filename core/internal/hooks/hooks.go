@@ -3,16 +3,17 @@ package hooks
 import (
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core/internal/raftstate"
 )
 
-// Package core sets these. node is a *core.Node that is up. The caller must not change the results.
-var (
-	// Unsent returns what raft holds for the next Ready, oldest first: the messages that may leave at once, those that must
-	// wait for the Ready's write, and the answers to the node's own reads.
-	Unsent func(node any) (atOnce, afterWrite []*raftpb.Message, reads []raft.ReadState)
-	// UnsavedSnapshot returns a snapshot that raft has accepted, but does not know to be on disk; nil if there is none.
-	UnsavedSnapshot func(node any) *raftpb.Snapshot
-)
+// Unsent returns what the raft of a *core.Node holds for the next Ready.
+func Unsent(node any) (atOnce, afterWrite []*raftpb.Message, reads []raft.ReadState) {
+	return raftstate.AccessorOf(node).Unsent()
+}
+
+// UnsavedSnapshot returns a snapshot that the raft of a *core.Node does not know to be on disk, or nil.
+func UnsavedSnapshot(node any) *raftpb.Snapshot { return raftstate.AccessorOf(node).UnstableSnapshot() }
 
 // NeverHolds reports whether a script.Condition is false in every cluster because of its constant comparisons. Package
 // script sets it.

@@ -25,6 +25,11 @@ func NewAccessor(rn *raft.RawNode) (Accessor, error) {
 	return Accessor{raft: node.raft, node: node}, nil
 }
 
+// AccessorOf returns the accessor of a *core.Node that is up. The checks of single steps read raft's unsent messages and
+// unsaved snapshot through it. It is a variable, which package core sets in init, because a method of Node would promise
+// the library's private state to users. The node is an any because core imports this package.
+var AccessorOf func(node any) Accessor
+
 // mirrorOf casts rn to its mirror. The result is valid only if errLayout is nil.
 func mirrorOf(rn *raft.RawNode) *rawNode { return (*rawNode)(unsafe.Pointer(rn)) }
 
@@ -56,7 +61,8 @@ func (a Accessor) Reads() (confirmed, unconfirmed int) {
 // UnsentMessages returns the number of messages that raft holds until the next Ready.
 func (a Accessor) UnsentMessages() int { return len(a.raft.msgs) + len(a.raft.msgsAfterAppend) }
 
-// Unsent returns the messages and the answers to reads that raft holds until the next Ready.
+// Unsent returns what raft holds for the next Ready, oldest first: the messages that may leave at once, those that must
+// wait for the Ready's write, and the answers to the node's own reads.
 func (a Accessor) Unsent() (atOnce, afterWrite []*raftpb.Message, reads []raft.ReadState) {
 	return a.raft.msgs, a.raft.msgsAfterAppend, a.raft.readStates
 }
