@@ -307,7 +307,7 @@ func TestStackOfAStateMachineThatPanicked(t *testing.T) {
 		return c.Nodes()[0].MachineFailure().Stack
 	}
 	first := stack()
-	require.Regexp(t, `^\tglassraft/core_test\.\(\*faulty\)\.outOfRange\n\t\t.*machine_failure_test\.go:\d+\n\tglassraft/core_test\.\(\*faulty\)\.Apply\n\t\t.*failure_test\.go:\d+$`, first)
+	require.Regexp(t, `^\tglassraft/core_test\.\(\*faulty\)\.outOfRange\n\t\t.*fault_machine_test\.go:\d+\n\tglassraft/core_test\.\(\*faulty\)\.Apply\n\t\t.*fault_machine_test\.go:\d+$`, first)
 	require.Equal(t, first, stack())
 }
 
