@@ -2,9 +2,11 @@ package story
 
 import (
 	"slices"
-	"strings"
+	"strconv"
 
 	"glassraft/core"
+	"glassraft/core/internal/membership"
+	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
 )
 
@@ -166,20 +168,24 @@ func (n *Narrator) crashDetail(e core.Crash) say.Text {
 func (n *Narrator) tellVerb(v verb, id core.NodeID, cause say.Text) {
 	a := &n.actions
 	b := &a.items[v]
-	again := v == verbCampaign && b.nodes == nodeSet(0).with(id) && a.lastItem[id] == b.item+1
-	if b.nodes == 0 || !again && (a.lastItem[id] > b.item || b.count > b.nodes.len()) || n.story.Len()-b.item > foldReach {
+	again := v == verbCampaign && b.nodes == nodeset.Of(id) && a.lastItem[id] == b.item+1
+	hasActedSince := a.lastItem[id] > b.item
+	hasRepetitions := b.count > b.nodes.Len()
+	isClosed := b.nodes == 0 || n.story.Len()-b.item > foldReach
+	if isClosed || !again && (hasActedSince || hasRepetitions) {
 		*b = burstItem{fold: fold{item: -1}, cause: cause}
 	}
 	if b.cause != cause {
 		b.cause = "" // it would not be true of all the nodes
 	}
-	b.nodes = b.nodes.with(id)
+	b.nodes = b.nodes.With(id)
 	b.count++
 	t := &verbTexts[v]
-	item := Item{Text: b.nodes.choose(t.one, t.several), Deed: say.Fill(t.deed, b.nodes), Cause: b.cause}
+	item := Item{Text: fillFor(b.nodes, t.one, t.several), Deed: say.Fill(t.deed, listOf(b.nodes)), Cause: b.cause}
 	if again {
+		item.Text = say.Fill("{node} was told to campaign {count} times", id, b.count)
 		// Translators: the text that begins with a verb is {deed} in "You {deed}".
-		item.Text, item.Deed = say.Fill("{node} was told to campaign {count} times", id, b.count), say.Fill("told {node} to campaign {count} times", id, b.count)
+		item.Deed = say.Fill("told {node} to campaign {count} times", id, b.count)
 	}
 	n.retell(&b.fold, item)
 	a.lastItem[id] = b.item + 1
@@ -240,26 +246,29 @@ func (n *Narrator) tellClusterAction() {
 
 // tellNodesAdded tells of new nodes, except for those with which the run begins.
 func (n *Narrator) tellNodesAdded() {
-	var added nodeSet
+	var added nodeset.Set
 	members := false
 	for _, fx := range n.effects {
 		if fx, ok := fx.(core.NodeAdded); ok {
-			added, n.actions.lastItem[fx.Node] = added.with(fx.Node), n.story.Len()
-			members = members || isMember(fx.Membership, fx.Node) || isMember(n.membership.latest, fx.Node)
+			added = added.With(fx.Node)
+			n.actions.lastItem[fx.Node] = n.story.Len()
+			isKnown := membership.IsMember(fx.Membership, fx.Node) || membership.IsMember(n.membership.latest, fx.Node)
+			members = members || isKnown
 		}
 	}
-	if n.cluster.Now() == 0 && (n.story.Len() == 0 || added.has(1)) {
+	if n.cluster.Now() == 0 && (n.story.Len() == 0 || added.Has(1)) {
 		return
 	}
-	cause := pick(members, "", added.choose("it is not a member yet", "they are not members yet"))
+	cause := pick(members, "", fillFor(added, "it is not a member yet", "they are not members yet"))
 	// Translators: the text that begins with a verb is {deed} in "You {deed}".
-	n.tell(Item{Text: say.Fill("{nodes} started", added), Deed: say.Fill("started {nodes}", added), Cause: cause})
+	n.tell(Item{Text: say.Fill("{nodes} started", listOf(added)), Deed: say.Fill("started {nodes}", listOf(added)), Cause: cause})
 }
 
 func (n *Narrator) tellReport(id core.NodeID, what string) {
 	f := n.repeat(foldKey{subject: "report", detail: what}, id)
+	text := fillFor(f.nodes, "{node} was told that {report}", "{nodes} were told that {report}", what)
 	// Translators: the text that begins with a verb is {deed} in "You {deed}".
-	n.retell(f, Item{Text: f.nodes.choose("{node} was told that {report}", "{nodes} were told that {report}", what), Deed: say.Fill("told {nodes} that {report}", f.nodes, what)})
+	n.retell(f, Item{Text: text, Deed: say.Fill("told {nodes} that {report}", listOf(f.nodes), what)})
 }
 
 // tellMessageAction tells that a message was dropped, duplicated, held or released.
@@ -290,7 +299,7 @@ func (n *Narrator) tellMessageAction() {
 		return
 	}
 	// Translators: the receivers of several messages.
-	cause := pick(f.nodes == 0, "", say.Fill("to {receivers}", f.nodes))
+	cause := pick(f.nodes == 0, "", say.Fill("to {receivers}", listOf(f.nodes)))
 	n.retell(f, Item{Text: say.Fill(several, f.count), Deed: say.Fill(deed, say.Count(f.count, "{n} message", "{n} messages")), Cause: cause})
 }
 
@@ -305,13 +314,18 @@ func (n *Narrator) tellLinkSet(e core.SetLink) {
 	// Translators: {share} is a percentage of the messages on a link.
 	item.Cause = clauses(faultText("{share} lost", e.Link.Loss), faultText("{share} duplicated", e.Link.Duplicate), faultText("{share} reordered", e.Link.Reorder))
 	if item.Cause == "" {
-		time := strings.TrimSuffix(e.Link.LatencyMin.String(), "ms")
+		time := millis(e.Link.LatencyMin)
 		if e.Link.LatencyMax > e.Link.LatencyMin {
-			time = say.Fill("{first} to {last}", time, strings.TrimSuffix(e.Link.LatencyMax.String(), "ms"))
+			time = say.Fill("{first} to {last}", time, millis(e.Link.LatencyMax))
 		}
 		item.Cause = say.Fill(pick(e.Link.LongTail, "no losses; a message takes {time} ms or more", "no losses; a message takes {time} ms"), time)
 	}
 	n.tell(item)
+}
+
+// millis returns a time as a number of milliseconds, without the unit.
+func millis(t core.Time) string {
+	return strconv.FormatFloat(float64(t)/float64(core.Millisecond), 'f', -1, 64)
 }
 
 func faultText(template say.Text, rate core.Permille) string {

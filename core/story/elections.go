@@ -5,6 +5,8 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/internal/membership"
+	"glassraft/core/internal/nodeset"
 	"glassraft/core/internal/votes"
 	"glassraft/core/say"
 )
@@ -65,7 +67,7 @@ func (n *Narrator) onStateChanged(fx core.StateChanged) {
 	case c.role == core.Candidate && after.Role != core.Leader:
 		n.tellElectionLost(id)
 	case c.role == core.PreCandidate && after.Role == core.Follower && c.obstacle != noObstacle:
-		n.tellCampaignFailed(id, "pre-vote")
+		n.tellCampaignFailed(id, core.PreCandidate)
 	}
 	// A campaign keeps its motive through the pre-vote. Each timeout has a motive of its own.
 	isPrompted := n.event.Kind() == core.KindCampaign || n.had(core.KindTimerFired) || orderedBy != 0
@@ -88,7 +90,7 @@ func (n *Narrator) onStateChanged(fx core.StateChanged) {
 // onTimerFired notices a pre-candidate that starts again, which doesn't change its state.
 func (n *Narrator) onTimerFired(fx core.TimerFired) {
 	if fx.Election && n.elections.nodes[fx.Node].role == core.PreCandidate {
-		n.tellCampaignFailed(fx.Node, "pre-vote")
+		n.tellCampaignFailed(fx.Node, core.PreCandidate)
 		n.elections.nodes[fx.Node].motive = n.whyCampaigning(fx.Node, 0)
 		n.beginCampaign(fx.Node, false)
 	}
@@ -113,27 +115,37 @@ func (n *Narrator) beginCampaign(id core.NodeID, isHandOver bool) {
 		c.obstacle, c.share = noMajority, pick(r.cutOff|r.lossy == 0, r.shortage(), r.share())
 		return
 	}
-	var ahead, loyal nodeSet
+	var ahead, leased nodeset.Set
 	own := lastEntry(node)
-	for _, peer := range r.able.without(id).ids() {
+	for peer := range r.able.Without(id).All() {
 		voter := n.node(peer)
 		if refusesLog(voter, own) {
-			ahead = ahead.with(peer)
+			ahead = ahead.With(peer)
 		}
-		if leader := n.node(voter.State().Leader); voter.Options().CheckQuorum && leader != nil && leader.IsLeader() &&
-			!leader.Frozen() && !n.isBlocked(leader.ID(), peer) && !n.isBlocked(peer, leader.ID()) {
-			loyal = loyal.with(peer)
+		if n.holdsLease(voter) {
+			leased = leased.With(peer)
 		}
 	}
 	switch {
-	case !r.elects(node, r.able&^loyal) && !isHandOver:
+	case !r.elects(node, r.able&^leased) && !isHandOver:
 		c.obstacle = leaderAlive // such voters don't even compare the logs
 	case !r.elects(node, r.able&^ahead):
 		c.obstacle = oldLog
-		if slices.ContainsFunc(ahead.ids(), func(id core.NodeID) bool { return lacks(n.node(id), core.RuleLastTermFirst) }) {
+		comparesLengths := func(id core.NodeID) bool { return lacks(n.node(id), core.RuleLastTermFirst) }
+		if slices.ContainsFunc(ahead.IDs(), comparesLengths) {
 			c.obstacle = shortLog
 		}
 	}
+}
+
+// holdsLease reports whether a voter ignores candidates, because it is in touch with its leader (CheckQuorum).
+func (n *Narrator) holdsLease(voter *core.Node) bool {
+	leader := n.node(voter.State().Leader)
+	if !voter.Options().CheckQuorum || leader == nil {
+		return false
+	}
+	isActive := leader.IsLeader() && !leader.Frozen()
+	return isActive && !n.isBlocked(leader.ID(), voter.ID()) && !n.isBlocked(voter.ID(), leader.ID())
 }
 
 // refusesLog reports whether a voter refuses a candidate whose log ends with this entry.
@@ -182,14 +194,14 @@ func (n *Narrator) whyCampaigning(id, orderedBy core.NodeID) string {
 func (n *Narrator) tellElectionWon(id core.NodeID) {
 	s := &n.elections
 	c := &s.nodes[id]
-	var others, voters nodeSet
+	var others, voters nodeset.Set
 	for _, node := range n.cluster.Nodes() {
 		switch state := node.State(); {
 		case node.ID() == id:
 		case node.IsLeader():
-			others = others.with(node.ID())
+			others = others.With(node.ID())
 		case state.Term == c.term && state.Vote == id:
-			voters = voters.with(node.ID())
+			voters = voters.With(node.ID())
 		}
 	}
 	cause := c.motive
@@ -197,44 +209,52 @@ func (n *Narrator) tellElectionWon(id core.NodeID) {
 	case s.leader == 0:
 		cause = say.Text("the first leader")
 	case others != 0:
-		cause = others.choose("{node} still thinks that it leads", "{nodes} still think that they lead")
+		cause = fillFor(others, "{node} still thinks that it leads", "{nodes} still think that they lead")
 	case cause == "" && voters != 0:
-		cause = say.Fill("{voters} voted for it", voters)
-	case cause == "" && shortList(n.node(id).Membership(), nodeSet(0).with(id)) == nil:
+		cause = say.Fill("{voters} voted for it", listOf(voters))
+	case cause == "" && membership.VotersOf(n.node(id).Membership()).WithoutMajority(nodeset.Of(id)) == 0:
 		cause = say.Text("its own vote is a majority")
 	}
 	item := Item{Text: say.Fill("{node} won term {term}", id, c.term), Term: c.term, Cause: cause}
-	if s.wins++; s.wins <= winsMax {
+	s.wins++
+	if s.wins <= winsMax {
 		n.closeFolds()
 		n.tell(item)
 	} else {
 		f := n.repeat(foldKey{subject: "won"}, id)
 		if f.count > 1 {
-			item = Item{Text: say.Fill("{nodes} won {count} more elections", f.nodes, f.count), Cause: say.Fill("the last: {event}", item.Text)}
+			item = Item{
+				Text:  say.Fill("{nodes} won {count} more elections", listOf(f.nodes), f.count),
+				Cause: say.Fill("the last: {event}", item.Text),
+			}
 		}
 		n.retell(f, item)
 	}
-	c.span, c.toldLoss, c.voteless, s.leader = n.story.leaders.len(), noObstacle, false, id
+	s.leader = id
+	c.span, c.toldLoss, c.voteless = n.story.leaders.len(), noObstacle, false
 	n.story.leaders = n.beginSpan(n.story.leaders, Span{Node: id, Term: c.term})
 }
 
 func (n *Narrator) tellSteppedDown(id core.NodeID, term core.Term, after core.State) {
 	cause := n.whySteppedDown(id, term, after, false)
-	if d, delivered := n.event.(core.Deliver); n.elections.wins >= winsMax && delivered && after.Term > term && d.Msg.From != id {
+	d, delivered := n.event.(core.Deliver)
+	heardOfLaterTerm := delivered && after.Term > term && d.Msg.From != id
+	if heardOfLaterTerm && n.elections.wins >= winsMax {
 		f := n.repeat(foldKey{subject: "deposed"}, d.Msg.From)
 		item := Item{Text: say.Fill("{nodes} stepped down", id), Cause: cause}
 		if f.count > 1 {
-			item.Text, item.Cause = say.Fill("Leaders stepped down {count} more times", f.count), say.Fill("they heard of later terms from {nodes}", f.nodes)
+			item.Text = say.Fill("Leaders stepped down {count} more times", f.count)
+			item.Cause = say.Fill("they heard of later terms from {nodes}", listOf(f.nodes))
 		}
 		n.retell(f, item)
 		return
 	}
 	f := n.repeat(foldKey{subject: "stepped down", detail: cause}, id)
-	item := Item{Text: say.Fill("{nodes} stepped down", f.nodes), Cause: cause}
-	if f.count > f.nodes.len() {
-		item.Text = say.Fill("{nodes} stepped down {count} times", f.nodes, f.count)
+	item := Item{Text: say.Fill("{nodes} stepped down", listOf(f.nodes)), Cause: cause}
+	if f.count > f.nodes.Len() {
+		item.Text = say.Fill("{nodes} stepped down {count} times", listOf(f.nodes), f.count)
 	}
-	if f.nodes.len() > 1 {
+	if f.nodes.Len() > 1 {
 		item.Cause = n.whySteppedDown(id, term, after, true)
 	}
 	n.retell(f, item)
@@ -248,7 +268,7 @@ func (n *Narrator) whySteppedDown(id core.NodeID, term core.Term, after core.Sta
 		return say.Fill(pick(several, "each heard of term {term} from {sender}", "it heard of term {term} from {sender}"), after.Term, d.Msg.From)
 	case after.Term > term || !node.Up():
 		return ""
-	case n.had(core.KindMembershipChanged) && !isVoter(node.Membership(), id):
+	case n.had(core.KindMembershipChanged) && !membership.IsVoter(node.Membership(), id):
 		return pick(several, "each is no longer a voter", "it is no longer a voter")
 	case !delivered && node.Options().CheckQuorum:
 		return pick(several, "each hadn’t heard from a majority (CheckQuorum)", "it hadn’t heard from a majority (CheckQuorum)")
@@ -261,39 +281,41 @@ func (n *Narrator) tellElectionLost(id core.NodeID) {
 	c := &s.nodes[id]
 	switch winner := s.votes.Winner(c.term); {
 	case c.obstacle != noObstacle:
-		n.tellCampaignFailed(id, "election")
+		n.tellCampaignFailed(id, core.Candidate)
 	case s.split.Last == id:
 		f := n.repeat(foldKey{subject: "split"}, 0)
-		f.nodes |= setOf(s.split.Rivals)
+		f.nodes |= nodeset.Of(s.split.Rivals...)
 		// Translators: follows "The votes were split".
-		item := Item{Text: say.Fill("The votes of term {term} were split", c.term), Term: c.term, Cause: say.Fill("between {candidates}", f.nodes)}
+		item := Item{Text: say.Fill("The votes of term {term} were split", c.term), Term: c.term, Cause: say.Fill("between {candidates}", listOf(f.nodes))}
 		if f.count > 1 {
 			item.Text, item.Term = say.Fill("The votes were split {count} times", f.count), 0
 		}
 		n.retell(f, item)
 	case winner != 0 && s.wins <= winsMax:
 		f := n.repeat(foldKey{subject: "beaten", detail: fmt.Sprint(c.term)}, id)
-		// Translators: "it" is the election.
 		// Translators: to lose the election of that term.
-		n.retell(f, Item{Text: say.Fill("{nodes} lost term {term}", f.nodes, c.term), Term: c.term, Cause: say.Fill("{winner} won it", winner)})
+		text := say.Fill("{nodes} lost term {term}", listOf(f.nodes), c.term)
+		// Translators: "it" is the election.
+		n.retell(f, Item{Text: text, Term: c.term, Cause: say.Fill("{winner} won it", winner)})
 	case !votes.HasCandidate(n.cluster, c.term): // otherwise that candidate may still win, or it reports the split
-		n.tellCampaignFailed(id, "election")
+		n.tellCampaignFailed(id, core.Candidate)
 	}
 }
 
-// tellCampaignFailed tells that a node's campaign, an "election" or a "pre-vote", is over.
-func (n *Narrator) tellCampaignFailed(id core.NodeID, campaign string) {
+// tellCampaignFailed tells that a node's campaign is over. role is core.Candidate for an election, and core.PreCandidate for a
+// pre-vote.
+func (n *Narrator) tellCampaignFailed(id core.NodeID, role core.Role) {
 	c := &n.elections.nodes[id]
 	if c.obstacle != noObstacle && c.obstacle == c.toldLoss && c.began < n.actions.event {
 		return // the last of a series; after the action, its cause would read as if it still held
 	}
 	c.toldLoss = c.obstacle
-	f := n.repeat(foldKey{subject: campaign, detail: c.share, node: core.NodeID(c.obstacle)}, id)
+	f := n.repeat(foldKey{subject: "campaign", detail: c.share, role: role, obstacle: c.obstacle}, id)
 	var item Item
 	switch {
 	case f.count > 1:
-		item.Text = say.Fill(pick(campaign == "election", "{nodes} lost {count} elections", "{nodes} lost {count} pre-votes"), f.nodes, f.count)
-	case campaign == "election":
+		item.Text = say.Fill(pick(role == core.Candidate, "{nodes} lost {count} elections", "{nodes} lost {count} pre-votes"), listOf(f.nodes), f.count)
+	case role == core.Candidate:
 		item.Text, item.Term = say.Fill("{nodes} lost term {term}", id, c.term), c.term
 	default:
 		item.Text = say.Fill("{node} lost a pre-vote", id)
@@ -301,14 +323,14 @@ func (n *Narrator) tellCampaignFailed(id core.NodeID, campaign string) {
 	switch c.obstacle {
 	case noMajority:
 		// Translators: {share} is, for example, "only 2 of 5", which counts voters.
-		item.Cause = say.Fill(pick(f.nodes.len() == 1, "it reached {share}", "each reached {share}"), c.share)
+		item.Cause = say.Fill(pick(f.nodes.Len() == 1, "it reached {share}", "each reached {share}"), c.share)
 		if f.count == 1 && c.began < n.actions.event {
 			item.Cause = say.Fill("when it began, it reached {share}", c.share)
 		}
 	case oldLog:
-		item.Cause = f.nodes.choose("its log was not up to date", "their logs were not up to date")
+		item.Cause = fillFor(f.nodes, "its log was not up to date", "their logs were not up to date")
 	case shortLog:
-		item.Cause = f.nodes.choose("its log was too short", "their logs were too short")
+		item.Cause = fillFor(f.nodes, "its log was too short", "their logs were too short")
 	case leaderAlive:
 		item.Cause = "the others still heard from their leader"
 	}

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"glassraft/core"
+	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
 	"glassraft/fsm"
 )
@@ -47,7 +48,7 @@ func (n *Narrator) tellAnswer(r *request) {
 	case core.KindProposeConfChange:
 		return // tellMembership has told it
 	case core.KindRead:
-		f := fate{one: "{request} returned nothing", many: wereAnswered}
+		f := fate{one: "{request} returned nothing", many: wereAnswered, hasResult: true}
 		if response.Status == fsm.StatusValue {
 			f = returned(response)
 		}
@@ -60,10 +61,12 @@ func (n *Narrator) tellAnswer(r *request) {
 		}
 	}
 	cause := say.Fill(pick(r.forwarded(), "{node} forwarded it to {leader}", "{node} answered"), asked, r.leader)
+	state := n.node(r.id.Node).State()
+	hasNewLeader := state.Leader != 0 && state.Term > r.entry.Term
 	switch {
 	case r.repeated:
-		n.tellRequest(r, fate{one: wasAnswered, many: wereAnswered}, "its session shows that it is a retry")
-	case response.Status == fsm.StatusOK && r.toldStuck && n.node(r.id.Node).State().Leader != 0 && n.node(r.id.Node).State().Term > r.entry.Term:
+		n.tellRequest(r, fate{one: "{request} was answered", many: wereAnswered}, "its session shows that it is a retry")
+	case response.Status == fsm.StatusOK && r.toldStuck && hasNewLeader:
 		n.tellRequest(r, done, say.Fill("it survived in the new leader’s log, so {node} answered", asked))
 	case response.Status == fsm.StatusOK:
 		n.tellRequest(r, done, join(cause, n.copiesText(r)))
@@ -103,13 +106,13 @@ func (n *Narrator) tellFateOfEntry(r *request) bool {
 		n.tellRequest(r, fate{one: "{request} was committed after all", many: "{requests} were committed after all"}, say.Fill("but {reason}", nobodyTold))
 	case r.committed && !waiting:
 		n.tellRequest(r, fate{one: "{request} was committed", many: "{requests} were committed"}, say.Fill("but {reason}", join(n.whyNoAnswer(r), nobodyTold)))
-	case !doomed || waiting && !r.erased.has(r.leader) && !r.erased.has(r.id.Node):
+	case !doomed || waiting && !r.erased.Has(r.leader) && !r.erased.Has(r.id.Node):
 		return false
 	case r.erased != 0:
 		// Translators: {source} is, for example, "S3’s log".
 		n.tellRequest(r, fate{one: "{request} was overwritten", many: "{requests} were overwritten"}, join(say.Fill("{source} replaced it", r.erasedBy), nobodyTold))
 	default:
-		f := fate{one: isLost, many: "{requests} are lost"}
+		f := fate{one: "{request} is lost", many: "{requests} are lost", isLost: true}
 		if r.forwarded() { // A copy of it may still get another entry.
 			f = fate{one: "{request} lost its place in the log", many: "{requests} lost their place in the log"}
 		}
@@ -175,11 +178,18 @@ func (n *Narrator) tellStuckRequests() {
 // isAbandonedRead reports whether a read waits at a node that no longer leads.
 func (n *Narrator) isAbandonedRead(r *request) bool {
 	leader := n.node(r.leader)
-	if r.kind != core.KindRead || r.committed || leader == nil || leader.IsLeader() && leader.State().Term >= r.term {
+	if r.kind != core.KindRead || r.committed || leader == nil {
 		return false
 	}
-	carries := func(m *core.Message) bool { id, _ := m.ReadOf(); return id == r.id }
-	return !slices.ContainsFunc(n.cluster.Nodes(), (*core.Node).HasReady) && !slices.ContainsFunc(n.cluster.InFlight(), carries)
+	if leader.IsLeader() && leader.State().Term >= r.term {
+		return false
+	}
+	carries := func(m *core.Message) bool {
+		id, _ := m.ReadOf()
+		return id == r.id
+	}
+	mayStillSend := slices.ContainsFunc(n.cluster.Nodes(), (*core.Node).HasReady)
+	return !mayStillSend && !slices.ContainsFunc(n.cluster.InFlight(), carries)
 }
 
 // leaderReach caches the reach of a leader, which many waiting requests share.
@@ -204,7 +214,7 @@ func (n *Narrator) whyStuck(r *request, known *leaderReach) (core.NodeID, string
 	case r.appended() && asked.State().Term > r.entry.Term:
 		return 0, "" // a newer leader decides
 	case r.committed:
-		if writing && asked.State().Commit < r.entry.Index && n.actions.links.cut[r.leader].has(asked.ID()) {
+		if writing && asked.State().Commit < r.entry.Index && n.actions.links.cut[r.leader].Has(asked.ID()) {
 			return asked.ID(), say.Join(but, committed, say.Fill("{node} is cut off from {leader}", asked.ID(), r.leader))
 		}
 		return 0, ""
@@ -214,13 +224,15 @@ func (n *Narrator) whyStuck(r *request, known *leaderReach) (core.NodeID, string
 		return 0, "" // the news may be on its way
 	case leader.Frozen():
 		return r.leader, frozenText(leader)
-	case writing && !r.appended(), !writing && (leader.Options().LeaseReads || lacks(leader, core.RuleReadMajority) || leader.HasReady()):
+	case writing && !r.appended():
+		return 0, ""
+	case !writing && (needsNoConfirmation(leader) || leader.HasReady()):
 		return 0, ""
 	}
 	if known.leader != r.leader || known.writing != writing {
 		*known = leaderReach{r.leader, writing, n.reachOf(leader, writing)}
 	}
-	if known.majority() || shortList(known.membership, known.able|n.lateHelpers(r, leader)) == nil {
+	if known.majority() || known.suffice(known.able|n.alreadyAnswered(r, leader)) {
 		return 0, ""
 	}
 	if r.forwarded() {
@@ -230,31 +242,45 @@ func (n *Narrator) whyStuck(r *request, known *leaderReach) (core.NodeID, string
 	return r.leader, say.Fill("{leader} reaches {share}", r.leader, known.shortage())
 }
 
-// lateHelpers returns the nodes that may count for a request even if the leader can no longer reach them, because they have
-// answered already.
-func (n *Narrator) lateHelpers(r *request, leader *core.Node) (helpers nodeSet) {
+// needsNoConfirmation reports whether a leader serves reads without asking a majority.
+func needsNoConfirmation(leader *core.Node) bool {
+	return leader.Options().LeaseReads || lacks(leader, core.RuleReadMajority)
+}
+
+// alreadyAnswered returns the nodes that may count for a request even if the leader can no longer reach them, because their
+// answer has arrived or is on its way.
+func (n *Narrator) alreadyAnswered(r *request, leader *core.Node) (nodes nodeset.Set) {
 	for _, m := range n.cluster.InFlight() {
-		if m.To() == r.leader && !m.Lost() && !n.actions.links.cut[m.From()].has(r.leader) && (r.kind == core.KindRead || r.holders.has(m.From())) {
-			helpers = helpers.with(m.From())
+		if m.Lost() {
+			continue
 		}
-		if m.From() == r.leader && !m.Lost() && n.losesAll(r.leader, m.To()) && !n.isBlocked(m.To(), r.leader) {
-			helpers = helpers.with(m.To()) // it was sent while the link still worked
+		reachesLeader := m.To() == r.leader && !n.actions.links.cut[m.From()].Has(r.leader)
+		if reachesLeader && (r.kind == core.KindRead || r.holders.Has(m.From())) {
+			nodes = nodes.With(m.From())
+		}
+		if m.From() == r.leader && n.losesAll(r.leader, m.To()) && !n.isBlocked(m.To(), r.leader) {
+			nodes = nodes.With(m.To()) // it was sent while the link still worked
 		}
 	}
 	for _, node := range n.cluster.Nodes() {
 		// A node that is in a later term, or hears no more from the leader, still sends the answers that it has queued.
-		writes, _ := node.Pending()
-		if (node.State().Term > leader.State().Term || n.losesAll(r.leader, node.ID())) && !node.Frozen() && !node.DiskHangs() &&
-			(len(writes) > 0 || node.HasReady()) && !n.isBlocked(node.ID(), r.leader) {
-			helpers = helpers.with(node.ID())
+		isOutOfReach := node.State().Term > leader.State().Term || n.losesAll(r.leader, node.ID())
+		if isOutOfReach && willSendQueuedWork(node) && !n.isBlocked(node.ID(), r.leader) {
+			nodes = nodes.With(node.ID())
 		}
 	}
 	for id, progress := range leader.Progress() {
 		if r.appended() && core.Index(progress.Match) >= r.entry.Index {
-			helpers = helpers.with(id)
+			nodes = nodes.With(id)
 		}
 	}
-	return helpers
+	return nodes
+}
+
+// willSendQueuedWork reports whether a node has a write or a Ready waiting, and is able to finish it.
+func willSendQueuedWork(node *core.Node) bool {
+	writes, _ := node.Pending()
+	return !node.Frozen() && !node.DiskHangs() && (len(writes) > 0 || node.HasReady())
 }
 
 func frozenText(node *core.Node) string {
@@ -268,14 +294,13 @@ const separateMax = 4
 type fate struct {
 	one, many say.Text
 	value     string
+
+	hasResult bool // one names the answer. Such fates fold whatever the answer is.
+	isLost    bool // see Item.Lost
 }
 
 // Translators: in the fates of requests, {request} is, for example, "x = 2" or "A read of x", and {requests} is "3 more writes".
-const (
-	wasAnswered  say.Text = "{request} was answered"
-	wereAnswered say.Text = "{requests} were answered"
-	isLost       say.Text = "{request} is lost"
-)
+const wereAnswered say.Text = "{requests} were answered"
 
 var (
 	done    = fate{one: "{request} is done", many: "{requests} are done"}
@@ -283,7 +308,7 @@ var (
 )
 
 func returned(response core.Response) fate {
-	return fate{one: "{request} returned {value}", many: wereAnswered, value: clip(response.String())}
+	return fate{one: "{request} returned {value}", many: wereAnswered, value: clip(response.String()), hasResult: true}
 }
 
 func stuckAt(id core.NodeID) fate {
@@ -299,14 +324,13 @@ func (n *Narrator) tellRequest(r *request, what fate, cause say.Text) {
 		counted, further = "{count} changes", "{count} more changes"
 	}
 	value, key := say.Verbatim(what.value), foldKey{subject: counted, detail: what.many}
-	hasResult := what.many == wereAnswered && what.one != wasAnswered // such fates fold whatever the result
-	if !hasResult {
+	if !what.hasResult {
 		key.detail += what.value
 	}
 	f, item := n.repeat(key, 0), Item{Cause: cause}
 	if more := f.count - separateMax; more > 1 {
 		last := r.name
-		if hasResult {
+		if what.hasResult {
 			last = say.Fill(what.one, last, value)
 		}
 		item.Text, item.Cause = say.Fill(what.many, say.Fill(further, more), value), say.Fill("the last: {event}", last)
@@ -314,11 +338,12 @@ func (n *Narrator) tellRequest(r *request, what fate, cause say.Text) {
 		return
 	}
 	item.Text = say.Fill(what.one, r.subject(), value)
-	if what.one == isLost {
+	if what.isLost {
 		item.Lost = r.subject()
 	}
 	if f.count <= separateMax {
-		if f = n.repeat(foldKey{subject: item.Text, detail: cause}, 0); f.item != n.story.Len()-1 {
+		f = n.repeat(foldKey{subject: item.Text, detail: cause}, 0)
+		if f.item != n.story.Len()-1 {
 			f.item, f.count = -1, 1 // only equal lines in a row fold
 		}
 		if f.count > 1 {
@@ -358,12 +383,14 @@ func (n *Narrator) tellLogRepair(fx core.EntriesAppended) {
 	}
 	leader := n.authorOfLog(n.node(fx.Node))
 	cause := say.Fill(pick(leader == 0, "a conflict with the leader’s log", "a conflict with {leader}’s log"), leader)
-	if lacks(n.node(fx.Node), core.RuleConflictOnlyCut) && fx.Overwritten-fx.Replaced == len(fx.Entries) { // the disk had every entry
+	hadEveryEntry := fx.Overwritten-fx.Replaced == len(fx.Entries)
+	if hadEveryEntry && lacks(n.node(fx.Node), core.RuleConflictOnlyCut) {
 		cause = say.Text("nothing conflicted, but an append request ended earlier")
 	}
 	f := n.repeat(foldKey{subject: "repair", node: leader, detail: cause}, fx.Node)
-	n.retell(f, Item{
-		Text:  pick(f.count == 1, say.Count(fx.Replaced, "{node} discarded {n} entry", "{node} discarded {n} entries", f.nodes), say.Fill("{nodes} discarded entries", f.nodes)),
-		Cause: cause,
-	})
+	text := say.Fill("{nodes} discarded entries", listOf(f.nodes))
+	if f.count == 1 {
+		text = say.Count(fx.Replaced, "{node} discarded {n} entry", "{node} discarded {n} entries", listOf(f.nodes))
+	}
+	n.retell(f, Item{Text: text, Cause: cause})
 }

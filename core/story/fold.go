@@ -4,15 +4,16 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/internal/nodeset"
 )
 
 // fold is an item that absorbs repetitions. It stays open until the next turning point (a fault, a repair or a new leader),
 // so that what happened after such a point is never counted before it.
 type fold struct {
 	key   foldKey
-	item  int     // index of the item; -1 until it is told
-	count int     // number of occurrences, including the current one
-	nodes nodeSet // the nodes of all occurrences
+	item  int         // index of the item; -1 until it is told
+	count int         // number of occurrences, including the current one
+	nodes nodeset.Set // the nodes of all occurrences
 
 	doubts int // for clients: how many of the occurrences are in doubt
 }
@@ -21,6 +22,10 @@ type fold struct {
 type foldKey struct {
 	subject, detail string
 	node            core.NodeID
+
+	// These are set only for failed campaigns.
+	role     core.Role
+	obstacle obstacle
 }
 
 // foldReach is the number of later items after which a fold closes. It bounds the cost of replacing an item.
@@ -30,14 +35,15 @@ const foldReach = 16
 func (n *Narrator) repeat(key foldKey, node core.NodeID) *fold {
 	i := slices.IndexFunc(n.folds, func(f fold) bool { return f.key == key })
 	if i < 0 {
-		i, n.folds = len(n.folds), append(n.folds, fold{key: key, item: -1})
+		i = len(n.folds)
+		n.folds = append(n.folds, fold{key: key, item: -1})
 	}
 	f := &n.folds[i]
 	if f.item >= 0 && n.story.Len()-f.item > foldReach {
 		*f = fold{key: key, item: -1}
 	}
 	f.count++
-	f.nodes = f.nodes.with(node)
+	f.nodes = f.nodes.With(node)
 	return f
 }
 

@@ -2,12 +2,13 @@ package story
 
 import (
 	"glassraft/core"
+	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
 )
 
 // linkState tracks the links that are cut.
 type linkState struct {
-	cut   [core.NodesMax + 1]nodeSet // by sender: the receivers that it can't reach
+	cut   [core.NodesMax + 1]nodeset.Set // by sender: the receivers that it can't reach
 	burst linkBurst
 }
 
@@ -21,7 +22,7 @@ type linkBurst struct {
 }
 
 // connected reports whether two nodes can exchange messages in both directions.
-func (l *linkState) connected(a, b core.NodeID) bool { return !l.cut[a].has(b) && !l.cut[b].has(a) }
+func (l *linkState) connected(a, b core.NodeID) bool { return !l.cut[a].Has(b) && !l.cut[b].Has(a) }
 
 // losesAll reports whether a link drops every message that is sent on it. Unlike a cut, that spares those in flight.
 func (n *Narrator) losesAll(from, to core.NodeID) bool {
@@ -34,25 +35,26 @@ func (n *Narrator) losesAll(from, to core.NodeID) bool {
 
 // isBlocked reports whether no message that is sent on a link can arrive.
 func (n *Narrator) isBlocked(from, to core.NodeID) bool {
-	return n.actions.links.cut[from].has(to) || n.losesAll(from, to)
+	return n.actions.links.cut[from].Has(to) || n.losesAll(from, to)
 }
 
-func (l *linkState) anyCut() bool { return l.cut != [core.NodesMax + 1]nodeSet{} }
+func (l *linkState) anyCut() bool { return l.cut != [core.NodesMax + 1]nodeset.Set{} }
 
 // groups returns the parts of the network as "S1 S2 | S3", or "" if the cuts do not divide it cleanly.
 func (l *linkState) groups(nodes int) string {
-	everyone := firstNodes(nodes)
-	var seen nodeSet
+	everyone := nodeset.UpTo(nodes)
+	var seen nodeset.Set
 	var rows []string
-	for _, id := range everyone.ids() {
+	for id := range everyone.All() {
 		group := everyone &^ l.cut[id]
-		for _, peer := range group.ids() {
+		for peer := range group.All() {
 			if l.cut[peer] != l.cut[id] {
 				return ""
 			}
 		}
-		if !seen.has(id) {
-			seen, rows = seen|group, append(rows, group.row())
+		if !seen.Has(id) {
+			seen |= group
+			rows = append(rows, rowOf(group))
 		}
 	}
 	return say.Join("{group} | {next}", rows...)
@@ -67,12 +69,12 @@ func (n *Narrator) tellLinksChanged() {
 		switch fx := fx.(type) {
 		case core.LinksCut:
 			for _, id := range fx.Links {
-				l.cut[id.From] = l.cut[id.From].with(id.To)
+				l.cut[id.From] = l.cut[id.From].With(id.To)
 			}
 			changed = fx.Links
 		case core.LinksMended:
 			for _, id := range fx.Links {
-				l.cut[id.From] = l.cut[id.From].without(id.To)
+				l.cut[id.From] = l.cut[id.From].Without(id.To)
 			}
 			changed = fx.Links
 		}
@@ -93,7 +95,7 @@ func (n *Narrator) tellLinksChanged() {
 	b.count++
 	b.twoWay = b.count == 2 && changed[0] == core.LinkID{From: b.first.To, To: b.first.From}
 	for _, id := range changed {
-		b.nodes = b.nodes.with(id.From).with(id.To)
+		b.nodes = b.nodes.With(id.From).With(id.To)
 	}
 	n.retell(&b.fold, l.describe(len(n.cluster.Nodes())))
 }
@@ -116,12 +118,12 @@ func (l *linkState) describe(nodes int) Item {
 	text := pick(heals, "{link} was repaired", "{link} was cut")
 	switch {
 	case b.twoWay:
-		what = say.Fill("the link between {nodes}", b.nodes)
+		what = say.Fill("the link between {nodes}", listOf(b.nodes))
 	case b.count > 1:
 		// Translators: the second text says which nodes the links connect.
-		what, cause = say.Fill("{count} one-way links", b.count), say.Fill("among {nodes}", b.nodes)
+		what, cause = say.Fill("{count} one-way links", b.count), say.Fill("among {nodes}", listOf(b.nodes))
 		text = pick(heals, "{links} were repaired", "{links} were cut")
-	case !l.cut[b.first.To].has(b.first.From) && b.kind == core.KindCut:
+	case !l.cut[b.first.To].Has(b.first.From) && b.kind == core.KindCut:
 		cause = say.Text("the other direction still works")
 	}
 	// Translators: {deed} in "You {deed}".

@@ -1,25 +1,25 @@
 package story
 
 import (
-	"slices"
-
 	"glassraft/core"
+	"glassraft/core/internal/membership"
+	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
 )
 
 // reach says which nodes can do work for one node, and why the others can't.
 type reach struct {
-	membership                    core.Membership
-	able                          nodeSet
-	down, paused, hanging, cutOff nodeSet
-	lossy                         nodeSet // the nodes whose link drops every message, in at least one direction
-	movedOn                       nodeSet // for a leader: the nodes in a later term, which ignore it
+	voters                        membership.Voters
+	able                          nodeset.Set
+	down, paused, hanging, cutOff nodeset.Set
+	lossy                         nodeset.Set // the nodes whose link drops every message, in at least one direction
+	movedOn                       nodeset.Set // for a leader: the nodes in a later term, which ignore it
 }
 
 // reachOf returns the reach of a node that is up. If writing is true, the work includes a write to disk, as a vote or an
 // entry does.
 func (n *Narrator) reachOf(node *core.Node, writing bool) reach {
-	r := reach{membership: node.Membership()}
+	r := reach{voters: membership.VotersOf(node.Membership())}
 	for _, peer := range n.cluster.Nodes() {
 		set := &r.able
 		switch {
@@ -36,77 +36,56 @@ func (n *Narrator) reachOf(node *core.Node, writing bool) reach {
 		case node.IsLeader() && peer.State().Term > node.State().Term:
 			set = &r.movedOn
 		}
-		*set = set.with(peer.ID())
+		*set = set.With(peer.ID())
 	}
 	return r
 }
 
-// shortList returns the list of voters in which the nodes are no majority, or nil if they are one in every list.
-func shortList(m core.Membership, nodes nodeSet) []core.NodeID {
-	for _, voters := range [][]core.NodeID{m.Voters, m.Outgoing} {
-		if len(voters) > 0 && 2*(setOf(voters)&nodes).len() <= len(voters) {
-			return voters
-		}
-	}
-	return nil
-}
+// majority reports whether the nodes that can work are a majority of each list of voters.
+func (r *reach) majority() bool { return r.suffice(r.able) }
 
-func setOf(ids []core.NodeID) (s nodeSet) {
-	for _, id := range ids {
-		s = s.with(id)
-	}
-	return s
-}
-
-func isVoter(m core.Membership, id core.NodeID) bool {
-	return slices.Contains(m.Voters, id) || slices.Contains(m.Outgoing, id)
-}
-
-func isMember(m core.Membership, id core.NodeID) bool {
-	return isVoter(m, id) || slices.Contains(m.Learners, id)
-}
-
-func (r *reach) majority() bool { return shortList(r.membership, r.able) == nil }
+// suffice reports whether the nodes are a majority of each list of voters. A node that knows no voters lacks none.
+func (r *reach) suffice(nodes nodeset.Set) bool { return r.voters.WithoutMajority(nodes) == 0 }
 
 // elects reports whether the votes of these nodes are enough for the node whose reach this is.
-func (r *reach) elects(candidate *core.Node, nodes nodeSet) bool {
+func (r *reach) elects(candidate *core.Node, nodes nodeset.Set) bool {
 	if !lacks(candidate, core.RuleMajorityVote) {
-		return shortList(r.membership, nodes) == nil
+		return r.suffice(nodes)
 	}
-	enough := func(voters []core.NodeID) bool { return (setOf(voters) & nodes).len() >= len(voters)/2 }
-	return enough(r.membership.Voters) && enough(r.membership.Outgoing)
+	enough := func(voters nodeset.Set) bool { return (voters & nodes).Len() >= membership.Majority(voters.Len())-1 }
+	return enough(r.voters.Incoming) && enough(r.voters.Outgoing)
 }
 
 // share returns "only 2 of 5" for a reach without a majority.
 func (r *reach) share() string {
-	voters := shortList(r.membership, r.able)
+	voters := r.voters.WithoutMajority(r.able)
 	// Translators: this and the next texts count the voters that a node reaches. They are {share} in "it reaches {share}".
 	var some, none, single say.Text = "only {count} of {total}", "none of {total}", "no voter"
 	switch {
-	case !r.membership.Joint():
-	case slices.Equal(voters, r.membership.Voters):
+	case !r.voters.Joint():
+	case voters == r.voters.Incoming:
 		some, none, single = "only {count} of {total} new voters", "none of {total} new voters", "no new voter"
 	default:
 		some, none, single = "only {count} of {total} old voters", "none of {total} old voters", "no old voter"
 	}
-	if count := (setOf(voters) & r.able).len(); count > 0 {
-		return say.Fill(some, count, len(voters))
+	if count := (voters & r.able).Len(); count > 0 {
+		return say.Fill(some, count, voters.Len())
 	}
-	if len(voters) == 1 {
+	if voters.Len() == 1 {
 		return single
 	}
-	return say.Fill(none, len(voters))
+	return say.Fill(none, voters.Len())
 }
 
 // shortage returns "only 1 of 3: S2 and S3 are down" for a reach without a majority.
 func (r *reach) shortage() string {
-	return say.Join("{name}: {value}", r.share(), r.absences(setOf(shortList(r.membership, r.able))))
+	return say.Join("{name}: {value}", r.share(), r.absences(r.voters.WithoutMajority(r.able)))
 }
 
 // absences says why some of the given nodes can't work: "S2 is down, S3 is paused".
-func (r *reach) absences(among nodeSet) string {
+func (r *reach) absences(among nodeset.Set) string {
 	reasons := []struct {
-		nodes            nodeSet
+		nodes            nodeset.Set
 		singular, plural say.Text
 	}{
 		{r.down, "{node} is down", "{nodes} are down"},
@@ -117,9 +96,9 @@ func (r *reach) absences(among nodeSet) string {
 		{r.movedOn, "{node} is in a later term", "{nodes} are in a later term"},
 	}
 	var parts []string
-	for i := range reasons {
-		if reason := &reasons[i]; reason.nodes&among != 0 {
-			parts = append(parts, (reason.nodes&among).choose(reason.singular, reason.plural))
+	for _, reason := range reasons {
+		if absent := reason.nodes & among; absent != 0 {
+			parts = append(parts, fillFor(absent, reason.singular, reason.plural))
 		}
 	}
 	return clauses(parts...)
@@ -142,7 +121,8 @@ func (n *Narrator) tellHalt() {
 	var bestReach reach
 	electable := false // a node needs no majority to win
 	for _, node := range n.cluster.Nodes() {
-		if !node.Up() || node.Frozen() || !node.IsLeader() && !isVoter(node.Membership(), node.ID()) {
+		mayLead := node.IsLeader() || membership.IsVoter(node.Membership(), node.ID())
+		if !node.Up() || node.Frozen() || !mayLead {
 			continue
 		}
 		r := n.reachOf(node, true)
@@ -151,11 +131,11 @@ func (n *Narrator) tellHalt() {
 			return
 		}
 		electable = electable || r.elects(node, r.able)
-		if c := n.elections.nodes[node.ID()]; c.role == core.Candidate && (c.obstacle != noMajority || c.began < n.actions.event) {
+		c := &n.elections.nodes[node.ID()]
+		if c.role == core.Candidate && (c.obstacle != noMajority || c.began < n.actions.event) {
 			return // the votes that it needs may be on their way
 		}
-		if best == nil || node.IsLeader() && (!best.IsLeader() || node.State().Term > best.State().Term) ||
-			!best.IsLeader() && r.able.len() > bestReach.able.len() {
+		if best == nil || isNewerLeader(node, best) || !best.IsLeader() && r.able.Len() > bestReach.able.Len() {
 			best, bestReach = node, r
 		}
 	}
@@ -165,7 +145,8 @@ func (n *Narrator) tellHalt() {
 	item := Item{Text: "No leader can be elected", Cause: say.Fill("a candidate reaches {share}", bestReach.shortage())}
 	switch {
 	case best.IsLeader():
-		item.Text, item.Cause = say.Fill("{leader} leads without a majority", best.ID()), say.Fill("it reaches {share}", bestReach.shortage())
+		item.Text = say.Fill("{leader} leads without a majority", best.ID())
+		item.Cause = say.Fill("it reaches {share}", bestReach.shortage())
 	case bestReach.cutOff|bestReach.lossy != 0:
 		item.Cause = "no node reaches a majority"
 	}
@@ -173,4 +154,9 @@ func (n *Narrator) tellHalt() {
 		n.halt = item.Text
 		n.tell(item)
 	}
+}
+
+// isNewerLeader reports whether a node leads, while the other one doesn't, or leads an earlier term.
+func isNewerLeader(node, other *core.Node) bool {
+	return node.IsLeader() && (!other.IsLeader() || node.State().Term > other.State().Term)
 }

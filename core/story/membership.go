@@ -7,6 +7,8 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/internal/english"
+	"glassraft/core/internal/membership"
+	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
 )
 
@@ -18,7 +20,7 @@ type membershipState struct {
 
 // changeWords returns a change as "add S4 and remove S1". from is the configuration that it changes.
 func changeWords(change core.ConfChange, from core.Membership) say.Text {
-	steps, err := raftpb.ConfChangesFromString(change.Changes)
+	steps, err := membership.Parse(change.Changes)
 	switch {
 	case err != nil || len(steps) > namesMax:
 		return "change the membership"
@@ -29,17 +31,18 @@ func changeWords(change core.ConfChange, from core.Membership) say.Text {
 	words, previous, endsWithVerb := make([]string, len(steps)), "", false
 	for i, step := range steps {
 		// Translators: this and the next texts are {change} in "{node} was asked to {change}".
-		id, template := core.NodeID(step.GetNodeId()), say.Text("update {node}")
-		switch step.GetType() {
-		case raftpb.ConfChangeAddNode:
+		id, template := step.Node, say.Text("update {node}")
+		switch step.Kind {
+		case membership.AddVoter:
 			template = pick(slices.Contains(from.Learners, id), "promote {node}", "add {node}")
-		case raftpb.ConfChangeAddLearnerNode:
-			template = pick(isVoter(from, id), "demote {node}", addLearner)
-		case raftpb.ConfChangeRemoveNode:
+		case membership.AddLearner:
+			template = pick(membership.IsVoter(from, id), "demote {node}", addLearner)
+		case membership.Remove:
 			template = say.Text("remove {node}")
 		}
 		endsWithVerb = template != previous || template == addLearner // "add S4 and S5" has the verb only once
-		if words[i] = id.String(); endsWithVerb {
+		words[i] = id.String()
+		if endsWithVerb {
 			words[i] = say.Fill(template, id)
 		}
 		previous = template
@@ -98,25 +101,25 @@ func (n *Narrator) tellMembership(fx core.MembershipChanged) {
 // jointMajorityText says whose agreement a joint configuration needs.
 func jointMajorityText(m core.Membership) string {
 	// Translators: these are {old} and {new} in "it needs {old} and {new}".
-	old := setOf(m.Outgoing).majorityText("the only old voter ({node})", "a majority of the old voters ({nodes})")
+	old := majorityText(m.Outgoing, "the only old voter ({node})", "a majority of the old voters ({nodes})")
 	// Translators: these are {old} and {new} in "it needs {old} and {new}".
-	next := setOf(m.Voters).majorityText("the only new voter ({node})", "a majority of the new voters ({nodes})")
+	next := majorityText(m.Voters, "the only new voter ({node})", "a majority of the new voters ({nodes})")
 	return say.Fill("it needs {old} and {new}", old, next)
 }
 
-func (s nodeSet) majorityText(single, several say.Text) string {
-	return say.Fill(pick(s.len() == 1, single, several), s.row())
+func majorityText(voters []core.NodeID, single, several say.Text) string {
+	return say.Fill(pick(len(voters) == 1, single, several), rowOf(nodeset.Of(voters...)))
 }
 
 // tellVotelessLeader tells that a node stays the leader although a change has taken its vote.
 func (n *Narrator) tellVotelessLeader(fx core.MembershipChanged) {
 	c := &n.elections.nodes[fx.Node]
 	told := c.voteless
-	c.voteless = n.node(fx.Node).IsLeader() && !isVoter(fx.Membership, fx.Node)
+	c.voteless = n.node(fx.Node).IsLeader() && !membership.IsVoter(fx.Membership, fx.Node)
 	if !c.voteless || told {
 		return
 	}
-	text := pick(isMember(fx.Membership, fx.Node), "{node} still leads, as a learner", "{node} still leads, as a non-member")
+	text := pick(membership.IsMember(fx.Membership, fx.Node), "{node} still leads, as a learner", "{node} still leads, as a non-member")
 	n.tell(Item{Text: say.Fill(text, fx.Node), Cause: "it is no longer a voter, but doesn’t step down"})
 }
 
@@ -134,12 +137,12 @@ func votersText(voters []core.NodeID) string {
 func differenceText(before, after core.Membership) say.Text {
 	var parts []string
 	for _, id := range append(slices.Clip(before.Voters), before.Learners...) {
-		if !isMember(after, id) {
+		if !membership.IsMember(after, id) {
 			parts = append(parts, say.Fill("{node} was removed", id))
 		}
 	}
 	for _, id := range after.Voters {
-		if !isVoter(before, id) {
+		if !membership.IsVoter(before, id) {
 			parts = append(parts, say.Fill("{node} became a voter", id))
 		}
 	}

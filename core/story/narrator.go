@@ -7,6 +7,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
+	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
 )
 
@@ -117,13 +118,14 @@ func (n *Narrator) observeEffect(fx core.Effect) {
 		n.tellSnapshotInstalled(fx)
 		n.onLogWritten(fx.Node, "{leader}’s snapshot", "a newer leader’s snapshot")
 	case core.DiskWiped:
-		n.requests.abandoned = n.requests.abandoned.without(fx.Node)
+		n.requests.abandoned = n.requests.abandoned.Without(fx.Node)
 		n.onDiskReplaced(fx.Node)
 	case core.DiskRestored:
 		n.onDiskReplaced(fx.Node)
 	case core.ClusterForced:
 		n.onDiskReplaced(fx.Node)
-		n.requests.applied, n.requests.abandoned = core.LogID{}, firstNodes(len(n.cluster.Nodes())).without(fx.Node)
+		n.requests.applied = core.LogID{}
+		n.requests.abandoned = nodeset.UpTo(len(n.cluster.Nodes())).Without(fx.Node)
 		n.membership = membershipState{index: fx.Committed, latest: fx.Membership}
 	}
 }

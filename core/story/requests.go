@@ -9,6 +9,8 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/internal/english"
+	"glassraft/core/internal/membership"
+	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
 	"glassraft/fsm"
 )
@@ -19,9 +21,9 @@ import (
 type requestState struct {
 	open      []request // oldest first
 	committed [committedMax]committedWrite
-	commits   int        // number of writes that were ever put into committed
-	applied   core.LogID // the highest entry that any node has applied, except for the abandoned ones
-	abandoned nodeSet    // the nodes that a forced new cluster has left behind: their logs and its log are unrelated
+	commits   int         // number of writes that were ever put into committed
+	applied   core.LogID  // the highest entry that any node has applied, except for the abandoned ones
+	abandoned nodeset.Set // the nodes that a forced new cluster has left behind: their logs and its log are unrelated
 
 	due core.Time // no request becomes overdue before this time
 
@@ -51,11 +53,11 @@ type request struct {
 	vanished bool        // its message was lost, and no copy was in flight
 	copied   bool        // it was appended more than once
 
-	holders   nodeSet // the nodes that have the entry on disk
-	erased    nodeSet // the nodes on whose disk it was overwritten
-	erasedBy  string  // what overwrote it last: "S3’s log"
-	committed bool    // a node has applied the entry; for a read: the leader has confirmed it
-	repeated  bool    // an equal request of the same session was committed before
+	holders   nodeset.Set // the nodes that have the entry on disk
+	erased    nodeset.Set // the nodes on whose disk it was overwritten
+	erasedBy  string      // what overwrote it last: "S3’s log"
+	committed bool        // a node has applied the entry; for a read: the leader has confirmed it
+	repeated  bool        // an equal request of the same session was committed before
 
 	result core.Result
 	mishap mishap // what happened to it in the current event
@@ -87,7 +89,8 @@ func (n *Narrator) followNewRequest() {
 	case core.Read:
 		r.id.Node, r.text, r.name = e.Node, e.Key, say.Fill("a read of {key}", say.Verbatim(clip(e.Key)))
 	case core.ProposeConfChange:
-		r.id.Node, r.text, r.name = e.Node, strings.TrimSpace(e.Change.Changes), say.Fill("the request to {change}", changeWords(e.Change, n.node(e.Node).Membership()))
+		r.id.Node, r.text = e.Node, strings.TrimSpace(e.Change.Changes)
+		r.name = say.Fill("the request to {change}", changeWords(e.Change, n.node(e.Node).Membership()))
 	default:
 		return
 	}
@@ -99,7 +102,9 @@ func (n *Narrator) followNewRequest() {
 		i := max(slices.IndexFunc(s.open, func(r request) bool { return r.toldResult }), 0)
 		s.open = append(s.open[:i], s.open[i+1:]...)
 	}
-	s.open, s.recheck, n.elections.wins = append(s.open, r), true, 0
+	s.open = append(s.open, r)
+	s.recheck = true
+	n.elections.wins = 0
 }
 
 // subject returns the name of the request for the start of a sentence.
@@ -164,7 +169,7 @@ func (r *request) forwarded() bool { return r.leader != r.id.Node }
 // isDoomed reports whether the request's entry can never be committed: another entry was applied at its index, or one of a
 // later term before it.
 func (s *requestState) isDoomed(r *request) bool {
-	return r.appended() && !r.committed && !r.copied && !s.abandoned.has(r.leader) &&
+	return r.appended() && !r.committed && !r.copied && !s.abandoned.Has(r.leader) &&
 		(s.applied.Index >= r.entry.Index || s.applied.Term > r.entry.Term)
 }
 
@@ -200,7 +205,7 @@ func (n *Narrator) onRequestDropped(fx core.RequestDropped) {
 		cause = say.Fill("{node} knew no leader", name)
 	case !node.IsLeader():
 		cause = say.Fill("{node} doesn’t lead, and doesn’t forward writes", name)
-	case !isMember(node.Membership(), fx.Node):
+	case !membership.IsMember(node.Membership(), fx.Node):
 		cause = say.Fill("{node} is no longer a member", name)
 	case transferring:
 		cause = say.Fill("{node} was handing over to {successor}", name, to)
@@ -209,7 +214,8 @@ func (n *Narrator) onRequestDropped(fx core.RequestDropped) {
 	}
 	r.mishap = mishap{refused, cause}
 	if fx.Node != r.id.Node {
-		r.mishap = mishap{fate{"{request} was dropped by {node}", "{requests} were dropped by {node}", fx.Node.String()}, join(cause, nobodyTold)}
+		dropped := fate{one: "{request} was dropped by {node}", many: "{requests} were dropped by {node}", value: fx.Node.String()}
+		r.mishap = mishap{dropped, join(cause, nobodyTold)}
 	}
 }
 
@@ -217,9 +223,10 @@ func (n *Narrator) onRequestMessageLost(fx core.MessageLost) {
 	m := fx.Message
 	for _, id := range m.Handles {
 		if r := n.requests.find(id); r != nil {
-			r.mishap.fate = fate{"{request} was lost on its way to {node}", "{requests} were lost on their way to {node}", m.To().String()}
+			r.mishap.fate = fate{one: "{request} was lost on its way to {node}", many: "{requests} were lost on their way to {node}", value: m.To().String()}
 			r.mishap.cause = join(say.Fill("{node} forwarded it, but {reason}", m.From(), lossText(fx)), nobodyTold)
-			r.vanished = !slices.ContainsFunc(n.cluster.InFlight(), func(o *core.Message) bool { return slices.Contains(o.Handles, id) })
+			carries := func(o *core.Message) bool { return slices.Contains(o.Handles, id) }
+			r.vanished = !slices.ContainsFunc(n.cluster.InFlight(), carries)
 		}
 	}
 	if id, ok := m.ReadOf(); ok && !n.hasCopyInFlight(m) {
@@ -235,7 +242,8 @@ func (n *Narrator) onRequestMessageLost(fx core.MessageLost) {
 }
 
 func (n *Narrator) hasCopyInFlight(m *core.Message) bool {
-	return slices.ContainsFunc(n.cluster.InFlight(), func(o *core.Message) bool { return o.ID.From == m.ID.From && o.ID.Seq == m.ID.Seq })
+	isCopy := func(o *core.Message) bool { return o.ID.From == m.ID.From && o.ID.Seq == m.ID.Seq }
+	return slices.ContainsFunc(n.cluster.InFlight(), isCopy)
 }
 
 func lossText(fx core.MessageLost) say.Text {
@@ -264,7 +272,9 @@ func (n *Narrator) onReadyTaken(id core.NodeID, confirmed []raft.ReadState) {
 	s.recheck = s.recheck || n.node(id).IsLeader()
 	for _, read := range confirmed {
 		for i := range s.open {
-			if r := &s.open[i]; r.kind == core.KindRead && r.id.Node == id && strings.HasSuffix(string(read.RequestCtx), " "+r.id.String()) {
+			r := &s.open[i]
+			readsHere := r.kind == core.KindRead && r.id.Node == id
+			if readsHere && strings.HasSuffix(string(read.RequestCtx), " "+r.id.String()) {
 				r.committed = true
 			}
 		}
@@ -291,9 +301,11 @@ func (n *Narrator) onLogWritten(id core.NodeID, known, unknown say.Text) {
 		switch r := &s.open[i]; {
 		case !r.appended():
 		case r.isOnDisk(node):
-			r.holders, r.erased = r.holders.with(id), r.erased.without(id)
-		case r.holders.has(id):
-			r.holders, r.erased, r.erasedBy, s.changed = r.holders.without(id), r.erased.with(id), unknown, true
+			r.holders, r.erased = r.holders.With(id), r.erased.Without(id)
+		case r.holders.Has(id):
+			r.holders, r.erased = r.holders.Without(id), r.erased.With(id)
+			r.erasedBy = unknown
+			s.changed = true
 			if leader := n.authorOfLog(node); leader != 0 {
 				r.erasedBy = say.Fill(known, leader)
 			}
@@ -314,13 +326,13 @@ func (n *Narrator) authorOfLog(node *core.Node) core.NodeID {
 func (n *Narrator) onDiskReplaced(id core.NodeID) {
 	for i := range n.requests.open {
 		r := &n.requests.open[i]
-		r.holders = r.holders.without(id)
+		r.holders = r.holders.Without(id)
 	}
 }
 
 func (n *Narrator) onApplied(fx core.Applied) {
 	s, id := &n.requests, entryID(fx.Entry)
-	if id.Index > s.applied.Index && !s.abandoned.has(fx.Node) {
+	if id.Index > s.applied.Index && !s.abandoned.Has(fx.Node) {
 		s.applied, s.changed = id, true
 	}
 	for i := range min(s.commits, committedMax) {
@@ -336,7 +348,8 @@ func (n *Narrator) onApplied(fx core.Applied) {
 		}
 		r.committed, s.changed, s.recheck = true, true, true
 		if r.kind == core.KindPropose {
-			r.repeated = strings.HasPrefix(r.text, "@") && slices.ContainsFunc(s.committed[:], func(w committedWrite) bool { return w.text == r.text })
+			isSame := func(w committedWrite) bool { return w.text == r.text }
+			r.repeated = strings.HasPrefix(r.text, "@") && slices.ContainsFunc(s.committed[:], isSame)
 			s.committed[s.commits%committedMax] = committedWrite{id: r.id, entry: id, text: r.text, name: r.name}
 			s.commits++
 		}

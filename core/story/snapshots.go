@@ -11,12 +11,12 @@ import (
 func (n *Narrator) tellSnapshotTaken(fx core.SnapshotTaken) {
 	f := n.repeat(foldKey{subject: "snapshot"}, fx.Node)
 	// Translators: the text that begins with a verb is {deed} in "You {deed}".
-	item := Item{Text: say.Fill("{node} took a snapshot", fx.Node), Deed: say.Fill("took a snapshot on {nodes}", f.nodes), Cause: say.Fill("up to index {index}", fx.ID.Index)}
+	item := Item{Text: say.Fill("{node} took a snapshot", fx.Node), Deed: say.Fill("took a snapshot on {nodes}", listOf(f.nodes)), Cause: say.Fill("up to index {index}", fx.ID.Index)}
 	if f.count > 1 {
 		// Translators: "the last" is the last snapshot.
-		item.Text, item.Cause = say.Fill("{nodes} took {count} snapshots", f.nodes, f.count), say.Fill("the last up to index {index}", fx.ID.Index)
+		item.Text, item.Cause = say.Fill("{nodes} took {count} snapshots", listOf(f.nodes), f.count), say.Fill("the last up to index {index}", fx.ID.Index)
 	}
-	if n.event.Kind() != core.KindTakeSnapshot || f.count > f.nodes.len() {
+	if n.event.Kind() != core.KindTakeSnapshot || f.count > f.nodes.Len() {
 		item.Deed = ""
 	}
 	n.retell(f, item)
@@ -25,17 +25,17 @@ func (n *Narrator) tellSnapshotTaken(fx core.SnapshotTaken) {
 func (n *Narrator) tellCompacted(fx core.Compacted) {
 	f := n.repeat(foldKey{subject: "compaction"}, fx.Node)
 	item := Item{
-		Text: f.nodes.choose("{node} compacted its log", "{nodes} compacted their logs"),
+		Text: fillFor(f.nodes, "{node} compacted its log", "{nodes} compacted their logs"),
 		// Translators: the text that begins with a verb is {deed} in "You {deed}".
-		Deed:  f.nodes.choose("compacted {node}’s log", "compacted the logs of {nodes}"),
+		Deed:  fillFor(f.nodes, "compacted {node}’s log", "compacted the logs of {nodes}"),
 		Cause: say.Fill("its entries up to index {index} are gone", fx.ID.Index),
 	}
-	if f.count > f.nodes.len() {
-		item.Text = f.nodes.choose("{node} compacted its log {count} times", "{nodes} compacted their logs {count} times", f.count)
+	if f.count > f.nodes.Len() {
+		item.Text = fillFor(f.nodes, "{node} compacted its log {count} times", "{nodes} compacted their logs {count} times", f.count)
 		item.Deed = ""
 	}
 	switch {
-	case f.nodes.len() > 1:
+	case f.nodes.Len() > 1:
 		// Translators: follows "{nodes} compacted their logs".
 		item.Cause = say.Fill("{node} did so last, up to index {index}", fx.Node, fx.ID.Index)
 	case f.count > 1:
@@ -56,7 +56,7 @@ func (n *Narrator) tellSnapshotSent(m *core.Message) {
 	}
 	f := n.repeat(foldKey{subject: "snapshot sent", node: m.From()}, m.To())
 	if f.count > 1 {
-		item.Text = say.Fill("{leader} sent {count} snapshots to {followers}", from, f.count, f.nodes)
+		item.Text = say.Fill("{leader} sent {count} snapshots to {followers}", from, f.count, listOf(f.nodes))
 	}
 	// A leader knows only what a follower has acknowledged, so the follower may have more than it seems to.
 	item.Cause = say.Fill("{leader} has compacted the entries that it would send", from)
@@ -88,7 +88,7 @@ func (n *Narrator) tellSnapshotInstalled(fx core.SnapshotInstalled) {
 	f := n.repeat(foldKey{subject: "snapshot installed"}, fx.Node)
 	item := Item{Text: say.Fill("{node} installed a snapshot", fx.Node), Cause: say.Fill("it now has the state as of index {index}, without the entries", fx.ID.Index)}
 	if f.count > 1 {
-		item.Text, item.Cause = say.Fill("{nodes} installed {count} snapshots", f.nodes, f.count), say.Fill("the last up to index {index}", fx.ID.Index)
+		item.Text, item.Cause = say.Fill("{nodes} installed {count} snapshots", listOf(f.nodes), f.count), say.Fill("the last up to index {index}", fx.ID.Index)
 	}
 	n.retell(f, item)
 }

@@ -2,6 +2,7 @@ package story
 
 import (
 	"glassraft/core"
+	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
 )
 
@@ -34,7 +35,7 @@ func (n *Narrator) tellTransferAborted(fx core.TransferAborted) {
 	cause := ""
 	if node := n.node(fx.Node); node.Up() {
 		r := n.reachOf(node, true)
-		cause = r.absences(nodeSet(0).with(fx.To))
+		cause = r.absences(nodeset.Of(fx.To))
 	}
 	n.tell(Item{Text: say.Fill("{leader} gave up handing over to {successor}", fx.Node, fx.To), Cause: cause})
 }

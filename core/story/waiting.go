@@ -28,7 +28,7 @@ func (n *Narrator) tellOverdueRequests() {
 			s.due = min(s.due, r.sent+overdueAfter)
 		default:
 			r.toldOverdue = true
-			waits := fate{"{request} is still waiting at {node}", "{requests} are still waiting at {node}", r.id.Node.String()}
+			waits := fate{one: "{request} is still waiting at {node}", many: "{requests} are still waiting at {node}", value: r.id.Node.String()}
 			n.tellRequest(r, waits, say.Fill("no answer after {time} ms", int64((now-r.sent)/core.Millisecond)))
 		}
 	}
