@@ -77,7 +77,14 @@ func New(config core.Config, newObserver func() core.Observer) (*History, error)
 
 // NewOf is like New, but for a custom state machine, as with core.NewClusterOf.
 func NewOf(config core.Config, machine func() fsm.StateMachine, newObserver func() core.Observer) (*History, error) {
-	h := &History{config: config, machine: machine, newObserver: newObserver, tree: make([]treeNode, 1), stride: strideMin, checkpoints: map[EventID]checkpoint{}}
+	h := &History{
+		config:      config,
+		machine:     machine,
+		newObserver: newObserver,
+		tree:        make([]treeNode, 1),
+		stride:      strideMin,
+		checkpoints: map[EventID]checkpoint{},
+	}
 	if err := h.reset(); err != nil {
 		return nil, err
 	}

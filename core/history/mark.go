@@ -7,6 +7,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/internal/nodeset"
 )
 
 // Mark summarises one event for the timeline: the lane it belongs to, where the arrow to it
@@ -89,7 +90,8 @@ func (m Milestones) Has(wanted Milestones) bool { return m&wanted == wanted }
 func (m Mark) Matters() bool { return m.Milestones&stepMilestones != 0 }
 
 // turningPointMilestones are the milestones that change the course of a run.
-const turningPointMilestones = RoleChanged | Crashed | Restarted | Panicked | DiskWiped | DiskRestored | RequestDone | TransferAborted
+const turningPointMilestones = RoleChanged | Crashed | Restarted | Panicked |
+	DiskWiped | DiskRestored | RequestDone | TransferAborted
 
 // IsTurningPoint reports whether the event changed a node's role, stopped or started a
 // node, wiped or restored a disk, ended a request, or aborted a leadership transfer. These
@@ -97,24 +99,13 @@ const turningPointMilestones = RoleChanged | Crashed | Restarted | Panicked | Di
 func (m Mark) IsTurningPoint() bool { return m.Milestones&turningPointMilestones != 0 }
 
 // NodeSet is a set of nodes.
-type NodeSet uint32
-
-// This fails to compile if NodesMax exceeds the number of bits.
-const _ = uint(31 - core.NodesMax)
+type NodeSet nodeset.Set
 
 // Has reports whether a node is in the set.
-func (s NodeSet) Has(id core.NodeID) bool { return id <= core.NodesMax && s&(1<<id) != 0 }
+func (s NodeSet) Has(id core.NodeID) bool { return nodeset.Set(s).Has(id) }
 
 // All returns the nodes, sorted by id.
-func (s NodeSet) All() iter.Seq[core.NodeID] {
-	return func(yield func(core.NodeID) bool) {
-		for id := core.NodeID(1); id <= core.NodesMax; id++ {
-			if s.Has(id) && !yield(id) {
-				return
-			}
-		}
-	}
-}
+func (s NodeSet) All() iter.Seq[core.NodeID] { return nodeset.Set(s).All() }
 
 // Mark returns the mark of an event; it is zero at Start and for unknown ids.
 func (h *History) Mark(id EventID) Mark {
@@ -236,7 +227,7 @@ func (m *Mark) recordEffect(fx core.Effect, c *core.Cluster) {
 // addMilestone records that a milestone happened on a node.
 func (m *Mark) addMilestone(id core.NodeID, milestone Milestones) {
 	m.Milestones |= milestone
-	m.Nodes |= 1 << id
+	m.Nodes |= NodeSet(nodeset.Of(id))
 }
 
 // recordStateChange records the changes to a node's state.
@@ -251,7 +242,8 @@ func (m *Mark) recordStateChange(fx core.StateChanged) {
 	if before.Term != after.Term {
 		m.addMilestone(fx.Node, TermChanged)
 	}
-	if before.Role == core.Candidate && after.Role != core.Leader && (after.Role != before.Role || after.Term != before.Term) {
+	campaignEnded := before.Role == core.Candidate && (after.Role != before.Role || after.Term != before.Term)
+	if campaignEnded && after.Role != core.Leader {
 		m.addMilestone(fx.Node, ElectionLost)
 	}
 	if after.Commit > before.Commit {

@@ -231,7 +231,9 @@ func Run(c *core.Cluster, do func(core.Event) error, until func(*core.Cluster) b
 // The limit is necessary because a cluster whose safety is broken can continue
 // forever without a tick. Run returns a *core.MachineFailure as soon as a node is
 // down because its state machine failed.
-func (o Options) Run(c *core.Cluster, do func(core.Event) error, until func(*core.Cluster) bool, eventsMax int) (int, error) {
+func (o Options) Run(
+	c *core.Cluster, do func(core.Event) error, until func(*core.Cluster) bool, eventsMax int,
+) (int, error) {
 	for done := 0; ; done++ {
 		if until(c) {
 			return done, nil

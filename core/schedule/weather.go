@@ -214,7 +214,8 @@ func (w Weather) reconcile(c *core.Cluster, t core.Time) core.Event {
 	if w.Hostility < Rough {
 		return nil // this weather doesn't control crashes and cuts
 	}
-	if e := reconcilePartition(c, func(id core.NodeID) bool { return effective.partitionSide(interval, id) }); e != nil {
+	side := func(id core.NodeID) bool { return effective.partitionSide(interval, id) }
+	if e := reconcilePartition(c, side); e != nil {
 		return e
 	}
 	for _, n := range c.Nodes() {
