@@ -50,7 +50,8 @@ func (a *answerIndex) lookup(handle core.HandleID) *Answer {
 // index, unless that request was answered.
 func (a *answerIndex) recordAppend(fx core.RequestAppended) {
 	answer := a.lookup(fx.Handle)
-	if answer.entry = fx.ID; answer.firstIndex == 0 {
+	answer.entry = fx.ID
+	if answer.firstIndex == 0 {
 		answer.firstIndex = fx.ID.Index
 	}
 	at := a.byIndex.at(uint64(fx.ID.Index))

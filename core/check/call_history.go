@@ -55,7 +55,12 @@ func (h *callHistory) recordInitialContent(request string, event int) {
 		return
 	}
 	*h.operations.at(uint64(h.count)) = operation{
-		request: request, call: h.clock + 1, returned: h.clock + 2, event: event, outcome: core.Answered, response: response,
+		request:  request,
+		call:     h.clock + 1,
+		returned: h.clock + 2,
+		event:    event,
+		outcome:  core.Answered,
+		response: response,
 	}
 	h.count++
 	h.clock += 2
@@ -96,7 +101,8 @@ func (h *callHistory) recordReturn(id operationID, result core.Result, event int
 	h.clock++
 	o := h.operations.at(h.open[i].at)
 	h.open = slices.Delete(h.open, i, i+1)
-	o.returned, o.event, o.outcome, o.response, o.reason = h.clock, event, result.Outcome, result.Response, result.Reason
+	o.returned, o.event = h.clock, event
+	o.outcome, o.response, o.reason = result.Outcome, result.Response, result.Reason
 	switch result.Outcome {
 	case core.Answered:
 		h.answered++
@@ -139,7 +145,15 @@ func (c *Checker) latestOperations(limit int, wanted func(operationID) bool) []O
 			continue
 		}
 		list = append(list, Operation{
-			Client: o.id.client, Number: o.id.number, Node: o.node, Read: o.read, Request: o.request, Outcome: o.outcome, Answer: o.response, Reason: o.reason, Event: o.event,
+			Client:  o.id.client,
+			Number:  o.id.number,
+			Node:    o.node,
+			Read:    o.read,
+			Request: o.request,
+			Outcome: o.outcome,
+			Answer:  o.response,
+			Reason:  o.reason,
+			Event:   o.event,
 		})
 	}
 	return list

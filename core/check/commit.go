@@ -5,6 +5,8 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/internal/english"
+	"glassraft/core/internal/membership"
+	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
 )
 
@@ -31,13 +33,13 @@ func (c *Checker) highestCommit() core.Index {
 // own configuration: etcd/raft switches to a configuration when it applies the entry, while the
 // Raft paper does so when it appends it (§6). durability.go checks entries that disks lose later.
 func (c *Checker) checkNewCommit(n *nodeModel, after *core.State) {
-	id := core.LogID{Index: after.Commit}
-	var found bool
-	if id.Term, found = n.term(after.Commit, c.unsavedEntries(n)); !found {
+	term, found := n.term(after.Commit, c.unsavedEntries(n))
+	if !found {
 		c.reportViolation(DurableCommit, []core.NodeID{n.id},
 			"{node} treats index {index} as committed, but its log has no entry there.", n.id, after.Commit)
 		return
 	}
+	id := core.LogID{Term: term, Index: after.Commit}
 	record := commitRecord{term: after.Term, id: id, node: n.id}
 	c.checkLaterLeaders(record)
 	if last := len(c.committed) - 1; last >= 0 && c.committed[last].term == record.term {
@@ -69,13 +71,13 @@ func (c *Checker) isDurable(m *core.Membership, id core.LogID) (replicaSet, bool
 }
 
 func (c *Checker) majorityHasEntry(voters []core.NodeID, id core.LogID) bool {
-	count := 0
+	var holders nodeset.Set
 	for _, v := range voters {
 		if c.node(v).disk.hasEntry(id) {
-			count++
+			holders = holders.With(v)
 		}
 	}
-	return count > len(voters)/2
+	return membership.IsMajority(holders, nodeset.Of(voters...))
 }
 
 // replicaSet says which voters of a set have an entry on disk.

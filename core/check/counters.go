@@ -24,7 +24,8 @@ func (c *Checker) AppliedInDoubt() int {
 				continue
 			}
 			for _, a := range p.elements {
-				if a.Outcome == core.InDoubt && a.entry.Index > 0 && c.slots.get(uint64(a.entry.Index)).applied.id == a.entry {
+				isInDoubt := a.Outcome == core.InDoubt && a.entry.Index > 0
+				if isInDoubt && c.slots.get(uint64(a.entry.Index)).applied.id == a.entry {
 					count++
 				}
 			}

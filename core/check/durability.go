@@ -5,6 +5,8 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/internal/english"
+	"glassraft/core/internal/membership"
+	"glassraft/core/internal/nodeset"
 )
 
 // This file checks the second half of Durable Commit: a committed entry has to stay on
@@ -36,7 +38,8 @@ func (c *appliedConfig) update(m core.Membership, at core.Index) {
 // members applied are obsolete, even those at a higher index.
 func (c *Checker) onClusterForced(fx core.ClusterForced) {
 	if actual, err := c.cluster.Node(fx.Node); err == nil {
-		c.newestConfig = appliedConfig{membership: core.Membership{Voters: []core.NodeID{fx.Node}}, index: actual.Saved().Commit}
+		alone := core.Membership{Voters: []core.NodeID{fx.Node}}
+		c.newestConfig = appliedConfig{membership: alone, index: actual.Saved().Commit}
 	}
 }
 
@@ -135,7 +138,8 @@ func (c *Checker) checkVoterLoss(n *nodeModel, modify func()) {
 	lackedBefore := c.majorityLackingEntry(id)
 	modify()
 	if without := c.majorityLackingEntry(id); without != nil && lackedBefore == nil {
-		c.reportViolation(DurableCommit, append([]core.NodeID{n.id}, filterNodes(without, func(v core.NodeID) bool { return v != n.id })...),
+		others := filterNodes(without, func(v core.NodeID) bool { return v != n.id })
+		c.reportViolation(DurableCommit, append([]core.NodeID{n.id}, others...),
 			"{node} applies a membership change, and now a majority of the voters ({voters}) does not have entry {entry} on disk, which is committed.", n.id, english.ListValues(without), id)
 	}
 }
@@ -146,17 +150,11 @@ func (c *Checker) checkVoterLoss(n *nodeModel, modify func()) {
 func (c *Checker) majorityLackingEntry(id core.LogID) []core.NodeID {
 	m := c.newestConfig.membership
 	without := c.votersLackingEntry(m.Voters, id)
-	if len(without) <= len(m.Voters)/2 {
-		return nil
-	}
 	if m.Joint() {
-		outgoing := c.votersLackingEntry(m.Outgoing, id)
-		if len(outgoing) <= len(m.Outgoing)/2 {
-			return nil
-		}
-		without = append(without, outgoing...)
-		slices.Sort(without)
-		without = slices.Compact(without)
+		without = nodeset.Of(append(without, c.votersLackingEntry(m.Outgoing, id)...)...).IDs()
+	}
+	if !membership.VotersOf(m).IsQuorum(nodeset.Of(without...)) {
+		return nil
 	}
 	return without
 }

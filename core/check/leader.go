@@ -108,7 +108,8 @@ func (c *Checker) checkLeaderWrite(n *nodeModel, entries []*raftpb.Entry) {
 		return
 	}
 	for _, e := range entries {
-		if id := (core.LogID{Term: core.Term(e.GetTerm()), Index: core.Index(e.GetIndex())}); id.Term == n.leadership.term && id.Index <= n.leadership.base {
+		id := entryID(e)
+		if id.Term == n.leadership.term && id.Index <= n.leadership.base {
 			c.reportViolation(LeaderAppendOnly, []core.NodeID{n.id},
 				"{node}, leader of term {term}, writes its entry {entry} where its log had another when it was elected.", n.id, n.leadership.term, id)
 			return

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"sort"
+	"strconv"
 
 	"glassraft/core"
 	"glassraft/core/say"
@@ -61,7 +62,9 @@ func explainFailure(operations []keyOperation, decided bool, stepsMax int) keyVe
 
 // undecidedError returns the ErrUndecided for one key.
 func undecidedError(operations []keyOperation, stepsMax int) error {
-	return say.Error("{name}: {value}", ErrUndecided, say.Fill("key {name}: {count} operations, {doubtful} of them in doubt, need more than {limit} steps", fmt.Sprintf("%q", operations[0].command.Key), len(operations), countInDoubt(operations), stepsMax))
+	key := strconv.Quote(operations[0].command.Key)
+	detail := say.Fill("key {name}: {count} operations, {doubtful} of them in doubt, need more than {limit} steps", key, len(operations), countInDoubt(operations), stepsMax)
+	return say.Error("{name}: {value}", ErrUndecided, detail)
 }
 
 func countInDoubt(operations []keyOperation) int {
@@ -103,7 +106,12 @@ func firstViolation(operations []keyOperation, stepsMax int) Violation {
 		}
 		reason = say.Fill("{reason}: it could only return {answers}", reason, answers)
 	}
-	return Violation{Property: Linearizability, Event: first.event, Nodes: []core.NodeID{first.node}, Reason: say.Fill("{text}.", reason)}
+	return Violation{
+		Property: Linearizability,
+		Event:    first.event,
+		Nodes:    []core.NodeID{first.node},
+		Reason:   say.Fill("{text}.", reason),
+	}
 }
 
 // answerValue returns a response as a value for a template. A key's value is the user's own text.

@@ -144,7 +144,8 @@ type sessionRecord struct {
 // request an error. checkRepeatedRequest is called only for the first machine that applies each index,
 // so it sees the indexes in order.
 func (c *Checker) checkRepeatedRequest(entry *appliedEntry) {
-	if entry.kind != raftpb.EntryNormal || len(entry.data) == 0 || entry.data[0] != '@' || c.runsOtherThanKV(entry.node) {
+	hasSession := entry.kind == raftpb.EntryNormal && len(entry.data) > 0 && entry.data[0] == '@'
+	if !hasSession || c.runsOtherThanKV(entry.node) {
 		return
 	}
 	client, sequence, ok := cutSession(entry.data)
@@ -160,9 +161,10 @@ func (c *Checker) checkRepeatedRequest(entry *appliedEntry) {
 	case sequence > s.sequence:
 		*s = sessionRecord{sequence: sequence, id: entry.id, response: entry.response}
 	case sequence == s.sequence && entry.response != s.response:
+		answer, firstAnswer := fmt.Sprintf("%q", entry.response), fmt.Sprintf("%q", s.response)
 		c.reportViolation(ExactlyOnce, []core.NodeID{entry.node},
 			"{node} answers entry {entry}, which is @{client}/{number} again, with {answer}; as entry {first} it was answered with {other}.",
-			entry.node, entry.id, say.Verbatim(client), sequence, fmt.Sprintf("%q", entry.response), s.id, fmt.Sprintf("%q", s.response))
+			entry.node, entry.id, say.Verbatim(client), sequence, answer, s.id, firstAnswer)
 	case sequence < s.sequence && entry.response.Status != fsm.StatusError:
 		c.reportViolation(ExactlyOnce, []core.NodeID{entry.node},
 			"{node} answers entry {entry}, which is the stale @{client}/{number}, with {answer}, though entry {latest} was @{client}/{later}.",

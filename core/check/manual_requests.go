@@ -80,7 +80,8 @@ func (a *keyOperation) mergeRetry(retry keyOperation) {
 		return
 	}
 	o := *a.operation
-	o.node, o.returned, o.event, o.outcome, o.response = retry.node, retry.returned, retry.event, core.Answered, retry.response
+	o.node, o.returned, o.event = retry.node, retry.returned, retry.event
+	o.outcome, o.response = core.Answered, retry.response
 	a.operation = &o
 }
 

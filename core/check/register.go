@@ -202,7 +202,8 @@ func (r *register) tryStep(v registerValue, input, output any) (bool, registerVa
 
 // normalise drops the value's text if no answer depends on it, so that equivalent states compare as equal.
 func (r *register) normalise(v registerValue) registerValue {
-	if !v.found || r.exact || r.wildcard != nil || r.tooLong || r.lengthMax > fsm.ValueBytesMax || r.isObserved(v.text) {
+	keepsEveryText := r.exact || r.wildcard != nil || r.tooLong || r.lengthMax > fsm.ValueBytesMax
+	if !v.found || keepsEveryText || r.isObserved(v.text) {
 		return v
 	}
 	return registerValue{found: true, unread: v.unread, pastEnd: v.pastEnd, unseen: true}

@@ -8,6 +8,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/internal/hooks"
+	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
 )
 
@@ -29,7 +30,7 @@ type knowledge struct {
 	state  core.State
 	log    diskModel // the log in memory, as the node's steps should have left it
 	config configuration
-	votes  nodeSet // the other nodes that granted a vote or a pre-vote in the current campaign
+	votes  nodeset.Set // the other nodes that granted a vote or a pre-vote in the current campaign
 	peers  [core.NodesMax + 1]peer
 	// termFell is true once the node's term has gone back. That violates Monotonic Term, and the rules assume that it holds.
 	termFell bool
@@ -88,7 +89,7 @@ func (c *Checker) checkSteps(e core.Event, effects core.Effects) {
 		delivered = c.steps.inFlight[d.Msg]
 		delete(c.steps.inFlight, d.Msg)
 	}
-	var acted nodeSet
+	var acted nodeset.Set
 	for _, fx := range effects {
 		switch fx := fx.(type) {
 		case core.NodeAdded:
@@ -102,22 +103,35 @@ func (c *Checker) checkSteps(e core.Event, effects core.Effects) {
 			delete(c.steps.inFlight, fx.Message.ID)
 			delivered = nil
 		case core.StateChanged:
-			acted.add(fx.Node)
+			acted = acted.With(fx.Node)
 		case core.ReadyTaken:
-			acted.add(fx.Node)
+			acted = acted.With(fx.Node)
 		case core.OperationDone:
-			acted.add(fx.Operation.ID.Node)
+			acted = acted.With(fx.Operation.ID.Node)
 		}
 	}
 	for i, actual := range c.cluster.Nodes() {
 		k, id := &c.steps.nodes[i], actual.ID()
+		if !actual.Up() || k.termFell {
+			continue
+		}
 		receives := delivered != nil && delivered.To() == id
 		asked := actual.Asked() != nil && actual.Asked().ID != k.lastRequest
 		transfer, _ := e.(core.TransferLeader)
-		if !actual.Up() || k.termFell || !(receives || asked || acted.has(id) || transfer.Node == id || actual.Clock() != k.clock || countUnsent(actual) != k.judged) {
+		hasInput := receives || asked || transfer.Node == id
+		hasChanged := acted.Has(id) || actual.Clock() != k.clock || countUnsent(actual) != k.judged
+		if !hasInput && !hasChanged {
 			continue
 		}
-		s := step{knowledge: k, checker: c, id: id, actual: actual, stored: c.node(id), before: k.state, earlierConfig: k.config}
+		s := step{
+			knowledge:     k,
+			checker:       c,
+			id:            id,
+			actual:        actual,
+			stored:        c.node(id),
+			before:        k.state,
+			earlierConfig: k.config,
+		}
 		if receives && !delivered.Local() {
 			s.input = delivered.Raft
 		}
@@ -130,9 +144,16 @@ func (c *Checker) resetKnowledge(id core.NodeID) {
 	actual, k := c.cluster.Nodes()[id-1], &c.steps.nodes[id-1]
 	state := actual.State()
 	*k = knowledge{
-		state: state, log: c.node(id).disk.clone(), config: configurationOf(actual.Membership()), clock: actual.Clock(),
-		reads: map[core.HandleID]waitingRead{}, heartbeats: map[string]int{}, lastRequest: k.lastRequest, highestLed: k.highestLed,
-		handedVote: core.Vote{Term: state.Term, Node: state.Vote}, handedApply: actual.Applied(),
+		state:       state,
+		log:         c.node(id).disk.clone(),
+		config:      configurationOf(actual.Membership()),
+		clock:       actual.Clock(),
+		reads:       map[core.HandleID]waitingRead{},
+		heartbeats:  map[string]int{},
+		lastRequest: k.lastRequest,
+		highestLed:  k.highestLed,
+		handedVote:  core.Vote{Term: state.Term, Node: state.Vote},
+		handedApply: actual.Applied(),
 	}
 }
 
@@ -249,7 +270,7 @@ func (s *step) receive(refused bool) {
 		s.leaseEnd = s.ticks + s.actual.Options().ElectionTick
 	case kind == raftpb.MsgVoteResp && granted && current && s.before.Role == core.Candidate,
 		kind == raftpb.MsgPreVoteResp && granted && s.before.Role == core.PreCandidate:
-		s.votes.add(from)
+		s.votes = s.votes.With(from)
 	case kind == raftpb.MsgTransferLeader:
 		s.quorumSince = s.ticks
 	case kind == raftpb.MsgAppResp && current:

@@ -36,7 +36,8 @@ func (k *knowledge) addTo(d digest) digest {
 	for _, run := range k.log.runs {
 		d = d.add(uint64(run.first), uint64(run.term))
 	}
-	d = d.add(uint64(k.config.voters), uint64(k.config.outgoing)).add(uint64(k.config.learners), uint64(k.config.learnersNext))
+	d = d.add(uint64(k.config.voters.Incoming), uint64(k.config.voters.Outgoing))
+	d = d.add(uint64(k.config.learners), uint64(k.config.learnersNext))
 	d = d.add(bit(k.config.autoLeave), bit(k.termFell)).add(uint64(k.votes), uint64(k.highestLed))
 	d = d.add(uint64(k.handedVote.Term), uint64(k.handedVote.Node))
 	leaseLeft := 0
@@ -46,7 +47,9 @@ func (k *knowledge) addTo(d digest) digest {
 	d = d.add(uint64(k.handedApply), uint64(leaseLeft))
 	var reads digest // a sum, which does not depend on the order of a map
 	for id, read := range k.reads {
-		reads += digest(id.Node).add(uint64(id.Seq), 0).add(uint64(read.commit), uint64(read.copies)).add(k.readsUpTo(read.event), 0)
+		h := digest(id.Node).add(uint64(id.Seq), 0)
+		h = h.add(uint64(read.commit), uint64(read.copies))
+		reads += h.add(k.readsUpTo(read.event), 0)
 	}
 	d = d.add(uint64(reads), 0)
 	if k.state.Role != core.Leader {

@@ -40,8 +40,12 @@ func (s *step) heardTerm() core.Term {
 
 // mayIgnoreCandidate reports whether the input is a request for a vote that a lease can make the node ignore.
 func (s *step) mayIgnoreCandidate() bool {
-	return (s.received(raftpb.MsgVote) || s.received(raftpb.MsgPreVote)) && core.Term(s.input.GetTerm()) > s.before.Term &&
-		s.before.Leader != 0 && s.actual.Options().CheckQuorum && string(s.input.GetContext()) != handOverContext
+	if !s.received(raftpb.MsgVote) && !s.received(raftpb.MsgPreVote) {
+		return false
+	}
+	hasLease := s.before.Leader != 0 && s.actual.Options().CheckQuorum
+	isHandOver := string(s.input.GetContext()) == handOverContext
+	return hasLease && !isHandOver && core.Term(s.input.GetTerm()) > s.before.Term
 }
 
 // checkLease checks that a node that helps a candidate is not bound to its leader.
@@ -105,7 +109,7 @@ func (s *step) checkEligible() {
 	switch change := s.unappliedChange(s.state.Commit); {
 	case !s.config.hasVoter(s.id):
 		// Translators: {voters} is "the voters S1 and S2".
-		s.report(eligibleCandidate, "{node} campaigns, though it is not among {voters}.", s.config.allVoters().String())
+		s.report(eligibleCandidate, "{node} campaigns, though it is not among {voters}.", s.config.allVotersText())
 	case change != 0:
 		s.report(eligibleCandidate, "{node} campaigns, though it has not applied the committed membership change at index {index}.", change)
 	case s.log.snapshotIndex > s.stored.disk.snapshotIndex:
@@ -122,9 +126,10 @@ func (s *step) checkCandidacy(before, after core.State) {
 		return
 	}
 	granted := s.votes
-	granted.add(s.id)
-	if before.Role != core.PreCandidate || !s.config.isQuorum(granted) {
-		s.report(preVoteFirst, "{node} starts an election in term {term} as a {role} with pre-votes from {granters}. It must be a pre-candidate with a majority of {voters}.", after.Term, before.Role, granted, s.config.String())
+	granted = granted.With(s.id)
+	if before.Role != core.PreCandidate || !s.config.voters.IsQuorum(granted) {
+		s.report(preVoteFirst, "{node} starts an election in term {term} as a {role} with pre-votes from {granters}. It must be a pre-candidate with a majority of {voters}.",
+			after.Term, before.Role, listNodes(granted), s.config.String())
 	}
 }
 
@@ -132,12 +137,13 @@ func (s *step) checkCandidacy(before, after core.State) {
 func (s *step) checkWin(before core.State, term core.Term) {
 	granted := s.votes
 	if s.stored.saved.Vote == (core.Vote{Term: term, Node: s.id}) {
-		granted.add(s.id)
+		granted = granted.With(s.id)
 	}
 	if before.Role != core.Candidate || before.Term != term {
 		s.report(majorityVote, "{node} becomes leader of term {term}, though it was a {role} in term {before}.", term, before.Role, before.Term)
-	} else if !s.config.isQuorum(granted) {
-		s.report(majorityVote, "{node} becomes leader of term {term} with votes from {granters}, which is not a majority of {voters}.", term, granted, s.config.String())
+	} else if !s.config.voters.IsQuorum(granted) {
+		s.report(majorityVote, "{node} becomes leader of term {term} with votes from {granters}, which is not a majority of {voters}.",
+			term, listNodes(granted), s.config.String())
 	}
 	clear(s.peers[:])
 	clear(s.heartbeats)
@@ -189,14 +195,15 @@ func (s *step) checkStepDown() {
 	}
 	options := s.actual.Options()
 	if options.StepDownOnRemoval && len(s.laterConfigs) > 0 && !s.config.hasVoter(s.id) {
-		s.report(stepDown, "{node} goes on leading term {term}, though it is not among {voters}.", s.led, s.config.allVoters().String())
+		s.report(stepDown, "{node} goes on leading term {term}, though it is not among {voters}.", s.led, s.config.allVotersText())
 	}
 	since := s.ticks - 2*options.ElectionTick
 	if !options.CheckQuorum || s.quorumSince >= since {
 		return
 	}
-	if heard := s.supporters(true, func(p peer) bool { return p.heard >= since }); !s.config.isQuorum(heard) {
-		s.report(stepDown, "{node} goes on leading term {term}, though for {ticks} ticks it has been in touch only with {peers}, which is not a majority of {voters}.", s.led, s.ticks-since, heard, s.config.String())
+	if heard := s.supporters(true, func(p peer) bool { return p.heard >= since }); !s.config.voters.IsQuorum(heard) {
+		s.report(stepDown, "{node} goes on leading term {term}, though for {ticks} ticks it has been in touch only with {peers}, which is not a majority of {voters}.",
+			s.led, s.ticks-since, listNodes(heard), s.config.String())
 		s.quorumSince = s.ticks
 	}
 }

@@ -183,7 +183,8 @@ func (s *step) followSnapshot(taken bool) {
 			s.report(neededSnapshot, "{node} replaces its log by a snapshot up to entry {entry}, though the log has that entry and ends with {last}.", id, s.log.lastID())
 		}
 		s.log.installSnapshot(id)
-		s.config, s.handedApply = configurationOf(core.MembershipOf(s.input.GetSnapshot().GetMetadata().GetConfState())), id.Index
+		s.config = configurationOf(core.MembershipOf(s.input.GetSnapshot().GetMetadata().GetConfState()))
+		s.handedApply = id.Index
 	}
 	if s.log.matches(id) {
 		s.verified = id.Index

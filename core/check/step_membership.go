@@ -1,117 +1,109 @@
 package check
 
 import (
-	"fmt"
 	"math"
-	"math/bits"
 	"slices"
 	"strconv"
-	"strings"
 
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
 	"glassraft/core/internal/english"
+	"glassraft/core/internal/membership"
+	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
 )
 
 // This file has the configurations and quorums by which steps are judged, and checks membership changes.
 
-// nodeSet is a set of nodes, with one bit for each id.
-type nodeSet uint64
-
-func nodeSetOf(ids []core.NodeID) (set nodeSet) {
-	for _, id := range ids {
-		set.add(id)
+// listNodes returns "S1 and S2", or "nobody".
+func listNodes(nodes nodeset.Set) say.Text {
+	if nodes == 0 {
+		return "nobody"
 	}
-	return set
-}
-
-func (s *nodeSet) add(id core.NodeID)     { *s |= 1 << id }
-func (s nodeSet) has(id core.NodeID) bool { return s&(1<<id) != 0 }
-func (s nodeSet) size() int               { return bits.OnesCount64(uint64(s)) }
-
-func (s nodeSet) ids() (ids []core.NodeID) {
-	for ; s != 0; s &= s - 1 {
-		ids = append(ids, core.NodeID(bits.TrailingZeros64(uint64(s))))
-	}
-	return ids
-}
-
-// String returns "S1 and S2", or "nobody".
-func (s nodeSet) String() string {
-	if s == 0 {
-		return say.Text("nobody")
-	}
-	return english.ListValues(s.ids())
+	return english.ListValues(nodes.IDs())
 }
 
 // configuration is a core.Membership that can be compared and copied.
 type configuration struct {
-	voters, outgoing, learners, learnersNext nodeSet
-	autoLeave                                bool
+	voters                 membership.Voters
+	learners, learnersNext nodeset.Set
+	autoLeave              bool
 }
 
 func configurationOf(m core.Membership) configuration {
-	return configuration{nodeSetOf(m.Voters), nodeSetOf(m.Outgoing), nodeSetOf(m.Learners), nodeSetOf(m.LearnersNext), m.AutoLeave}
+	return configuration{
+		voters:       membership.VotersOf(m),
+		learners:     nodeset.Of(m.Learners...),
+		learnersNext: nodeset.Of(m.LearnersNext...),
+		autoLeave:    m.AutoLeave,
+	}
 }
 
 func (c configuration) membership() core.Membership {
-	return core.Membership{Voters: c.voters.ids(), Outgoing: c.outgoing.ids(), Learners: c.learners.ids(), LearnersNext: c.learnersNext.ids(), AutoLeave: c.autoLeave}
+	return core.Membership{
+		Voters:       c.voters.Incoming.IDs(),
+		Outgoing:     c.voters.Outgoing.IDs(),
+		Learners:     c.learners.IDs(),
+		LearnersNext: c.learnersNext.IDs(),
+		AutoLeave:    c.autoLeave,
+	}
 }
 
 // String returns "the voters S1 and S2", followed by the outgoing voters if there are any.
 func (c configuration) String() string {
-	if c.outgoing != 0 {
-		return say.Fill("the voters {voters} and the outgoing voters {outgoing}, counted separately", c.voters, c.outgoing)
+	incoming, outgoing := listNodes(c.voters.Incoming), listNodes(c.voters.Outgoing)
+	if c.voters.Joint() {
+		return say.Fill("the voters {voters} and the outgoing voters {outgoing}, counted separately", incoming, outgoing)
 	}
-	return say.Fill("the voters {voters}", c.voters)
+	return say.Fill("the voters {voters}", incoming)
 }
 
-func (c configuration) hasVoter(id core.NodeID) bool { return (c.voters | c.outgoing).has(id) }
-func (c configuration) hasSingleVoter() bool         { return c.voters.size() == 1 && c.outgoing == 0 }
-
-// allVoters returns a configuration that is not joint, with the voters of both lists.
-func (c configuration) allVoters() configuration { return configuration{voters: c.voters | c.outgoing} }
-
-// isQuorum reports whether the nodes include a majority of each list of voters.
-func (c configuration) isQuorum(nodes nodeSet) bool {
-	return 2*(nodes&c.voters).size() > c.voters.size() && (c.outgoing == 0 || 2*(nodes&c.outgoing).size() > c.outgoing.size())
+func (c configuration) hasVoter(id core.NodeID) bool { return c.voters.All().Has(id) }
+func (c configuration) hasSingleVoter() bool {
+	return c.voters.Incoming.Len() == 1 && !c.voters.Joint()
 }
 
-// with returns the configuration after a change.
+// allVotersText returns "the voters S1 and S2", with the voters of both lists.
+func (c configuration) allVotersText() string {
+	return say.Fill("the voters {voters}", listNodes(c.voters.All()))
+}
+
+// with returns the configuration after a change. It must not use the library's package confchange, whose results it checks.
 func (c configuration) with(change core.ConfChange) configuration {
-	operations := strings.Fields(change.Changes)
+	operations, _ := membership.Parse(change.Changes) // core.ConfChangeOf has written them
 	if len(operations) == 0 && change.Transition == core.TransitionAuto {
-		return configuration{voters: c.voters, learners: c.learners | c.learnersNext}
+		voters := membership.Voters{Incoming: c.voters.Incoming}
+		return configuration{voters: voters, learners: c.learners | c.learnersNext}
 	}
 	if len(operations) > 1 || change.Transition != core.TransitionAuto {
-		c.outgoing, c.autoLeave = c.voters, change.Transition != core.TransitionExplicit
+		c.voters.Outgoing = c.voters.Incoming
+		c.autoLeave = change.Transition != core.TransitionExplicit
 	}
 	for _, operation := range operations {
-		kind := operation[0]
-		number, _ := strconv.Atoi(operation[1:])
-		id, node := core.NodeID(number), nodeSet(1)<<number
-		if kind != 'u' {
-			c.voters, c.learners, c.learnersNext = c.voters&^node, c.learners&^node, c.learnersNext&^node
+		node := nodeset.Of(operation.Node)
+		if operation.Kind != membership.Update {
+			c.voters.Incoming &^= node
+			c.learners &^= node
+			c.learnersNext &^= node
 		}
 		switch {
-		case kind == 'v':
-			c.voters.add(id)
-		case kind == 'l' && c.outgoing.has(id):
-			c.learnersNext.add(id)
-		case kind == 'l':
-			c.learners.add(id)
+		case operation.Kind == membership.AddVoter:
+			c.voters.Incoming |= node
+		case operation.Kind == membership.AddLearner && c.voters.Outgoing.Has(operation.Node):
+			c.learnersNext |= node
+		case operation.Kind == membership.AddLearner:
+			c.learners |= node
 		}
 	}
 	return c
 }
 
 // supporters returns the other nodes that match a predicate, and the node itself if self is true.
-func (s *step) supporters(self bool, supports func(peer) bool) (set nodeSet) {
+func (s *step) supporters(self bool, supports func(peer) bool) (set nodeset.Set) {
 	for i, p := range s.peers {
 		if id := core.NodeID(i); id == s.id && self || id != s.id && supports(p) {
-			set.add(id)
+			set = set.With(id)
 		}
 	}
 	return set
@@ -160,10 +152,10 @@ func (s *step) checkNewChange(e *raftpb.Entry) {
 	switch pending := s.unappliedChange(index - 1); {
 	case pending != 0:
 		s.report(oneChange, "{node} appends a membership change at index {index}, though it has not applied the one at index {pending}.", index, pending)
-	case leaves && s.config.outgoing == 0:
+	case leaves && !s.config.voters.Joint():
 		s.report(oneChange, "{node} appends a change that leaves a joint configuration at index {index}, though it is in none.", index)
-	case !leaves && s.config.outgoing != 0:
-		s.report(oneChange, "{node} appends the change {change} at index {index}, though its configuration is joint.", fmt.Sprintf("%q", change.String()), index)
+	case !leaves && s.config.voters.Joint():
+		s.report(oneChange, "{node} appends the change {change} at index {index}, though its configuration is joint.", strconv.Quote(change.String()), index)
 	}
 }
 
@@ -172,7 +164,9 @@ func (s *step) checkAppliedChange(e *raftpb.Entry, result core.Membership) {
 	actual := configurationOf(result)
 	if change, found := changeIn(e); found {
 		if expected := s.config.with(change); actual != expected {
-			s.report(exactChange, "{node} applies the change {change} at index {index} and gets {result} instead of {expected}.", fmt.Sprintf("%q", change.String()), e.GetIndex(), fmt.Sprintf("%q", result.String()), fmt.Sprintf("%q", expected.membership().String()))
+			got, want := strconv.Quote(result.String()), strconv.Quote(expected.membership().String())
+			s.report(exactChange, "{node} applies the change {change} at index {index} and gets {result} instead of {expected}.",
+				strconv.Quote(change.String()), e.GetIndex(), got, want)
 		}
 	}
 	s.config, s.laterConfigs, s.quorumSince = actual, append(s.laterConfigs, actual), s.ticks

@@ -68,7 +68,8 @@ func (s *step) checkRead(entries []*raftpb.Entry, index core.Index) {
 		s.report(readIndex, "{node} answers read {read} as a {role} in term {term}, though it is not a leader with that read pending.", id, s.state.Role, s.state.Term)
 		return
 	}
-	if read.copies--; read.copies == 0 {
+	read.copies--
+	if read.copies == 0 {
 		delete(s.reads, id)
 	} else {
 		s.reads[id] = read
@@ -82,7 +83,8 @@ func (s *step) checkRead(entries []*raftpb.Entry, index core.Index) {
 	case s.log.idAt(index).Term != s.led:
 		s.report(readIndex, "{node} answers read {read} with index {index}, which comes before the first entry of its term {term}.", id, index, s.led)
 	case s.actual.Options().LeaseReads || s.ledBefore: // a node that leads a term twice cannot tell old confirmations from new ones
-	case !s.config.isQuorum(confirmed):
-		s.report(readMajority, "{node} answers read {read}, though since it arrived the leader of term {term} has been confirmed only by {peers}, which is not a majority of {voters}.", id, s.led, confirmed, s.config.String())
+	case !s.config.voters.IsQuorum(confirmed):
+		s.report(readMajority, "{node} answers read {read}, though since it arrived the leader of term {term} has been confirmed only by {peers}, which is not a majority of {voters}.",
+			id, s.led, listNodes(confirmed), s.config.String())
 	}
 }

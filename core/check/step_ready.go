@@ -55,7 +55,8 @@ func (s *step) checkPromiseIsDurable(m *raftpb.Message) {
 	case m.GetType() != raftpb.MsgAppResp || index == 0:
 	case saved.Term < term:
 		s.report(writeBeforeAnswer, "{node} acknowledges index {index} to {leader} for term {term}, while its disk has term {saved}.", index, to, term, saved.Term)
-	case index > disk.last || s.state.Term == term && index > s.log.snapshotIndex && disk.idAt(index) != s.log.idAt(index):
+	case index > disk.last,
+		s.state.Term == term && index > s.log.snapshotIndex && disk.idAt(index) != s.log.idAt(index):
 		s.report(writeBeforeAnswer, "{node} acknowledges index {index} to {leader}, while its disk has {held}.", index, to, describeSlot(disk.idAt(index)))
 	}
 }

@@ -78,8 +78,9 @@ func (s *step) checkLeaderCommit(id core.LogID) {
 		return
 	}
 	have := s.supporters(s.stored.disk.matches(id), func(p peer) bool { return p.acknowledged >= id.Index })
-	if !s.inAnyConfig(func(c configuration) bool { return c.isQuorum(have) }) {
-		s.report(majorityCommit, "{node} commits index {index} in term {term}, but knows it to be on disk only at {holders}, which is not a majority of {voters}.", id.Index, s.led, have, s.config.String())
+	if !s.inAnyConfig(func(c configuration) bool { return c.voters.IsQuorum(have) }) {
+		s.report(majorityCommit, "{node} commits index {index} in term {term}, but knows it to be on disk only at {holders}, which is not a majority of {voters}.",
+			id.Index, s.led, listNodes(have), s.config.String())
 	}
 }
 

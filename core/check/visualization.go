@@ -57,8 +57,12 @@ func (c *Checker) History(stepsMax int) (porcupine.Model, []porcupine.Operation,
 		Step: func(state, input, output any) (bool, any) {
 			return input.(keyedInput).step(state.(registerValue), output)
 		},
-		DescribeOperation: func(input, output any) string { return preserveSpaces(input.(keyedInput).describe(output)) },
-		DescribeState:     func(state any) string { return escapeHTML(preserveSpaces(state.(registerValue).describe())) },
+		DescribeOperation: func(input, output any) string {
+			return preserveSpaces(input.(keyedInput).describe(output))
+		},
+		DescribeState: func(state any) string {
+			return escapeHTML(preserveSpaces(state.(registerValue).describe()))
+		},
 	}, operations, nil
 }
 
@@ -67,10 +71,11 @@ func (c *Checker) History(stepsMax int) (porcupine.Model, []porcupine.Operation,
 func (h *callHistory) visualizableRegister(keyOps []keyOperation, stepsMax int) (r *register, decided bool) {
 	for _, exact := range []bool{true, false} {
 		r = newRegister(keyOps, h.clock, stepsMax)
-		if r.exact = exact; exact {
+		r.exact = exact
+		if exact {
 			r.stepsLeft = min(stepsMax, StepsAsked/4) // give up early, and fall back to the inexact register
 		}
-		if _, decided = r.isLinearizable(keyOps, h.clock); decided {
+		if _, decided := r.isLinearizable(keyOps, h.clock); decided {
 			r.stepsLeft = stepsMax
 			return r, true
 		}

@@ -38,7 +38,8 @@ func (w window) search(h *callHistory) (rest window, ok, decided bool) {
 	requests := mergeRetries(withoutRefused(attempts))
 	operations := slices.DeleteFunc(slices.Clone(requests), keyOperation.isUnansweredRead)
 	r := newRegisterFrom(w.value, operations, h.clock, StepsAsked)
-	if ok, decided = r.isLinearizable(operations, h.clock); ok {
+	ok, decided = r.isLinearizable(operations, h.clock)
+	if ok {
 		rest = w.shrink(attempts, requests, r.order)
 	}
 	return rest, ok, decided
