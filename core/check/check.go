@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/internal/votes"
 )
 
 // Checker checks Raft's safety properties after each event of a run. Create it with New.
@@ -21,7 +22,7 @@ type Checker struct {
 	history      callHistory
 	judge        judge
 	answers      answerIndex
-	elections    electionTracker
+	elections    votes.Tracker
 	breakCount   int          // how often deliberate driver bugs have taken effect
 	backups      []diskBackup // the disk backup with number n is at index n-1
 	steps        stepModel    // empty unless the run checks steps
@@ -92,7 +93,6 @@ func (c *Checker) Clone() core.Observer {
 	c2.judge = c.judge.clone()
 	c2.answers = c.answers.clone()
 	c2.steps = c.steps.clone()
-	c2.elections.open = slices.Clone(c.elections.open)
 	c2.violations = slices.Clip(c.violations)
 	c.violations = slices.Clip(c.violations)
 	return &c2
@@ -105,7 +105,7 @@ var _ core.Observer = (*Checker)(nil)
 func (c *Checker) Observe(cluster *core.Cluster, e core.Event, effects core.Effects) {
 	c.cluster, c.event = cluster, cluster.Events()
 	c.recordRequest(e)
-	c.elections.countSplitVote(cluster, effects)
+	c.elections.Observe(cluster, effects)
 	for _, fx := range effects {
 		switch fx := fx.(type) {
 		case core.StateChanged:
@@ -177,9 +177,6 @@ func (c *Checker) node(id core.NodeID) *nodeModel {
 func (c *Checker) onStateChanged(fx *core.StateChanged) {
 	n, before, after := c.node(fx.Node), &fx.Before, &fx.After
 	c.checkMonotonic(n, before, after)
-	if before.Role != after.Role || before.Term != after.Term {
-		c.elections.recordStateChange(n.id, after)
-	}
 	switch {
 	case after.Role != core.Leader:
 		n.leadership = leaderLog{}

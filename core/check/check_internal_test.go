@@ -14,7 +14,6 @@ func TestACloneSharesNothingThatChanges(t *testing.T) {
 		c.node(1).disk.installSnapshot(core.LogID{Term: 1, Index: 2})
 		c.node(1).earlierConfigs = make([]core.Membership, 1)
 		c.backups, c.committed = make([]diskBackup, 1), make([]commitRecord, 1)
-		c.elections.recordCampaign(1, 4)
 		c.violations = make([]Violation, 1, 2)
 		return c
 	}
@@ -23,25 +22,10 @@ func TestACloneSharesNothingThatChanges(t *testing.T) {
 	clone.node(1).disk.installSnapshot(core.LogID{Term: 3, Index: 9})
 	clone.node(1).earlierConfigs[0].Voters = []core.NodeID{2}
 	clone.backups[0].saved.Commit, clone.committed[0].term, clone.leaders[4] = 5, 4, 2
-	clone.elections.recordCampaign(2, 4)
 	clone.violations = append(clone.violations, Violation{Event: 7})
 	require.Equal(t, build(), original)
 	original.violations = append(original.violations, Violation{Event: 8})
 	require.Equal(t, 7, clone.violations[1].Event)
-}
-
-func TestAnElectionIsContestedByASecondCandidate(t *testing.T) {
-	var e electionTracker
-	e.recordCampaign(1, 4)
-	e.recordCampaign(1, 4)
-	e.recordCampaign(2, 5)
-	require.False(t, e.isNewlyContested(4))
-	e.recordCampaign(3, 4)
-	e.recordCampaign(1, 4)
-	require.Equal(t, []election{{term: 4, first: 1, contested: true}, {term: 5, first: 2}}, e.open)
-	require.True(t, e.isNewlyContested(4))
-	e.find(4).counted = true
-	require.False(t, e.isNewlyContested(4))
 }
 
 func TestTheNewestConfigurationHasTheHighestIndex(t *testing.T) {

@@ -13,7 +13,7 @@ func (c *Checker) Mistakes() int { return c.breakCount }
 
 // SplitVotes returns the number of split votes since the last leader was elected: terms in
 // which several nodes campaigned, at the same time or not, and none could win.
-func (c *Checker) SplitVotes() int { return c.elections.splitVotes }
+func (c *Checker) SplitVotes() int { return c.elections.Stalemates() }
 
 // AppliedInDoubt returns how many requests took effect although they ended in doubt.
 func (c *Checker) AppliedInDoubt() int {

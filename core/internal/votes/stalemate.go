@@ -1,0 +1,91 @@
+package votes
+
+import (
+	"glassraft/core"
+	"glassraft/core/internal/membership"
+	"glassraft/core/internal/nodeset"
+)
+
+// stalemates counts the terms since the last win that had several candidates, and that nobody can win any more. Unlike
+// recentElections it forgets no term, because scripts state the count.
+type stalemates struct {
+	total   int
+	newest  *contest
+	termMax core.Term // the highest term of any contest, which spares a new term the search
+}
+
+// contest holds the candidates of a term. Contests are immutable, so that copies of a Tracker can share them: a newer one
+// hides the older ones of its term.
+type contest struct {
+	term       core.Term
+	candidates nodeset.Set
+	counted    bool
+	older      *contest
+}
+
+// count counts a stalemate if the event caused one. It must be called before record is called for the same event.
+func (s *stalemates) count(c *core.Cluster, effects core.Effects) {
+	if s.newest == nil {
+		return
+	}
+	for _, fx := range effects {
+		changed, ok := fx.(core.StateChanged)
+		if !ok || !givesUp(changed) {
+			continue
+		}
+		found := s.find(changed.Before.Term)
+		if found.candidates.Len() > 1 && !found.counted && isUnwinnable(c, changed.Node, found.term) {
+			found.counted = true
+			s.store(found)
+			s.total++
+			return
+		}
+	}
+}
+
+// isUnwinnable reports whether no voter leads a term or is its candidate, and those that have not voted in it are not a
+// majority. It ignores the outgoing voters of a joint configuration.
+func isUnwinnable(c *core.Cluster, candidate core.NodeID, term core.Term) bool {
+	voters := votersOf(c, candidate).Incoming
+	for _, n := range c.Nodes() {
+		state := n.State()
+		runsOrLeads := state.Role == core.Candidate || state.Role == core.Leader
+		if voters.Has(n.ID()) && runsOrLeads && state.Term == term {
+			return false
+		}
+	}
+	return !membership.IsMajority(undecided(c, term), voters)
+}
+
+// record notes the start of a campaign. A win starts the count again.
+func (s *stalemates) record(fx core.StateChanged) {
+	if fx.Before.Role == fx.After.Role && fx.Before.Term == fx.After.Term {
+		return
+	}
+	switch fx.After.Role {
+	case core.Candidate:
+		found := s.find(fx.After.Term)
+		found.candidates = found.candidates.With(fx.Node)
+		s.store(found)
+	case core.Leader:
+		*s = stalemates{}
+	}
+}
+
+// find returns the contest of a term. It has no candidates if no node has campaigned in that term.
+func (s *stalemates) find(term core.Term) contest {
+	if term <= s.termMax {
+		for c := s.newest; c != nil; c = c.older {
+			if c.term == term {
+				return *c
+			}
+		}
+	}
+	return contest{term: term}
+}
+
+func (s *stalemates) store(c contest) {
+	c.older = s.newest
+	s.newest = &c
+	s.termMax = max(s.termMax, c.term)
+}
