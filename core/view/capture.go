@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/internal/membership"
 	"glassraft/core/say"
 	"glassraft/fsm"
 )
@@ -76,7 +77,8 @@ func captureMessages(inFlight []*core.Message, previous []Message) []Message {
 	}
 	messages := make([]Message, 0, len(inFlight))
 	for _, m := range inFlight {
-		known := slices.IndexFunc(previous[:min(len(previous), searchWindow)], func(v Message) bool { return v.identity == m.Identity() })
+		isSame := func(v Message) bool { return v.identity == m.Identity() }
+		known := slices.IndexFunc(previous[:min(len(previous), searchWindow)], isSame)
 		if known < 0 {
 			messages = append(messages, captureMessage(m))
 			continue
@@ -100,7 +102,14 @@ func captureDiskCopies(copies []core.DiskCopy, previous []DiskCopy) []DiskCopy {
 }
 
 func captureDiskCopy(d core.DiskCopy) DiskCopy {
-	return DiskCopy{Number: d.Number, Node: d.Node, Taken: d.Taken, Saved: captureHardState(d.Saved), Last: d.Last, Snapshot: d.Snapshot}
+	return DiskCopy{
+		Number:   d.Number,
+		Node:     d.Node,
+		Taken:    d.Taken,
+		Saved:    captureHardState(d.Saved),
+		Last:     d.Last,
+		Snapshot: d.Snapshot,
+	}
 }
 
 // captureLinks captures the links that are cut or have their own settings.
@@ -282,7 +291,8 @@ func (v *Node) captureWork(n *core.Node, previous []Operation) {
 	v.Ready, v.Pending = n.HasReady(), nil
 	appends, applies := n.Pending()
 	for _, op := range slices.Concat(appends, applies) {
-		known := slices.IndexFunc(previous[:min(len(previous), searchWindow)], func(o Operation) bool { return o.identity == op.Identity() })
+		isSame := func(o Operation) bool { return o.identity == op.Identity() }
+		known := slices.IndexFunc(previous[:min(len(previous), searchWindow)], isSame)
 		if known < 0 {
 			v.Pending = append(v.Pending, captureOperation(op))
 			continue
@@ -350,7 +360,7 @@ func captureOperation(op *core.Operation) Operation {
 func (v *Node) setMembership(m core.Membership) {
 	v.Membership = Membership(m)
 	switch {
-	case slices.Contains(m.Voters, v.ID) || slices.Contains(m.Outgoing, v.ID):
+	case membership.IsVoter(m, v.ID):
 		v.Standing = StandingVoter
 	case slices.Contains(m.Learners, v.ID):
 		v.Standing = StandingLearner
@@ -363,7 +373,7 @@ func captureCampaign(n *core.Node) *Campaign {
 	c := &Campaign{
 		Granted: []core.NodeID{},
 		Refused: []core.NodeID{},
-		Needed:  len(n.Membership().Voters)/2 + 1,
+		Needed:  membership.Majority(len(n.Membership().Voters)),
 	}
 	if n.Options().Without.Has(core.RuleMajorityVote) {
 		c.Needed = max(c.Needed-1, 1)

@@ -79,7 +79,8 @@ type entryBuilder struct {
 // of entries.
 func newEntryBuilder(previous *Log, index core.Index, unchanged, total int) *entryBuilder {
 	l := &entryBuilder{total: total}
-	if compacted := index - previous.Compacted.Index; index >= previous.Compacted.Index && compacted <= core.Index(len(previous.Entries)) {
+	compacted := index - previous.Compacted.Index
+	if index >= previous.Compacted.Index && compacted <= core.Index(len(previous.Entries)) {
 		l.previous = previous.Entries[compacted:]
 		l.entries = l.previous[:unchanged]
 	}
@@ -102,7 +103,8 @@ func (l *entryBuilder) add(raw *raftpb.Entry, onDisk bool) {
 	at := len(l.entries)
 	var v Entry
 	if at < len(l.previous) && l.previous[at].matches(raw) {
-		if v = l.previous[at]; v.OnDisk == onDisk && !l.exclusive {
+		v = l.previous[at]
+		if v.OnDisk == onDisk && !l.exclusive {
 			l.entries = l.previous[:at+1]
 			return
 		}

@@ -6,7 +6,7 @@ import (
 
 	"go.etcd.io/raft/v3/raftpb"
 
-	"glassraft/core"
+	"glassraft/core/internal/membership"
 	"glassraft/core/say"
 )
 
@@ -46,10 +46,10 @@ func isOneChange(entries []*raftpb.Entry) bool {
 const leaveLabel say.Text = "leave" // Translators: The label of the entry that leaves a joint configuration.
 
 var changeTemplates = [...]say.Text{
-	raftpb.ConfChangeAddNode:        "add {node}",
-	raftpb.ConfChangeRemoveNode:     "remove {node}",
-	raftpb.ConfChangeUpdateNode:     "update {node}",
-	raftpb.ConfChangeAddLearnerNode: "learner {node}", // Translators: A change that adds the node as a learner.
+	membership.AddVoter:   "add {node}",
+	membership.Remove:     "remove {node}",
+	membership.Update:     "update {node}",
+	membership.AddLearner: "learner {node}", // Translators: A change that adds the node as a learner.
 }
 
 // ChangeWords puts the text of a membership change (core.ConfChange.String) into words: "v6 r2" becomes "add S6, remove S2".
@@ -61,11 +61,11 @@ func ChangeWords(text string) string {
 		if strings.HasPrefix(word, "v1=") || strings.HasPrefix(word, "transition=") {
 			continue
 		}
-		changes, err := raftpb.ConfChangesFromString(word)
+		operations, err := membership.Parse(word)
 		if err != nil {
 			return text
 		}
-		phrases = append(phrases, say.Fill(changeTemplates[changes[0].GetType()], core.NodeID(changes[0].GetNodeId())))
+		phrases = append(phrases, say.Fill(changeTemplates[operations[0].Kind], operations[0].Node))
 	}
 	if len(phrases) == 0 {
 		return text

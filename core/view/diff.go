@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"sort"
 	"strings"
 
 	"glassraft/core"
@@ -117,10 +116,11 @@ func (n *Node) countQueued(thread string) uint64 {
 	return count
 }
 
-// equal reports whether two memberships are equal.
+// equal reports whether two memberships have the same Text, so the order of the nodes matters.
 func (m Membership) equal(o Membership) bool {
-	return slices.Equal(m.Voters, o.Voters) && slices.Equal(m.Outgoing, o.Outgoing) &&
-		slices.Equal(m.Learners, o.Learners) && slices.Equal(m.LearnersNext, o.LearnersNext) && m.AutoLeave == o.AutoLeave
+	sameVoters := slices.Equal(m.Voters, o.Voters) && slices.Equal(m.Outgoing, o.Outgoing)
+	sameLearners := slices.Equal(m.Learners, o.Learners) && slices.Equal(m.LearnersNext, o.LearnersNext)
+	return sameVoters && sameLearners && m.AutoLeave == o.AutoLeave
 }
 
 // Text returns the same as core.Membership.String, in a form that can be translated.
@@ -167,9 +167,8 @@ func networkChanges(before, after *Frame) []Change {
 		return changes
 	}
 	links := slices.Concat(before.Links, after.Links)
-	sort.SliceStable(links, func(i, j int) bool {
-		a, b := links[i], links[j]
-		return a.From < b.From || a.From == b.From && a.To < b.To
+	slices.SortStableFunc(links, func(a, b Link) int {
+		return cmp.Or(cmp.Compare(a.From, b.From), cmp.Compare(a.To, b.To))
 	})
 	links = slices.CompactFunc(links, func(a, b Link) bool { return a.From == b.From && a.To == b.To })
 	for _, l := range links {
@@ -255,7 +254,8 @@ func progressChanges(was, now *Node) []Change {
 			changes = append(changes, Change{now.ID, say.Fill("match for {node}", p.Node), fmt.Sprint(old.Match), fmt.Sprint(p.Match)}) // Translators: Names a value that an event changed.
 		}
 		if old.State != p.State {
-			changes = append(changes, Change{now.ID, say.Fill("progress of {node}", p.Node), strings.TrimPrefix(old.State, "State"), strings.TrimPrefix(p.State, "State")}) // Translators: Names a value that an event changed.
+			from, to := strings.TrimPrefix(old.State, "State"), strings.TrimPrefix(p.State, "State")
+			changes = append(changes, Change{now.ID, say.Fill("progress of {node}", p.Node), from, to}) // Translators: Names a value that an event changed.
 		}
 	}
 	return changes

@@ -13,12 +13,12 @@ import (
 // which responses wait for that work, and what happens once it is done.
 
 // describeQueuedOperations says what a Ready queued for the threads of a node.
-func (s *explainer) describeQueuedOperations() []string {
+func describeQueuedOperations(s *step) []string {
 	var parts []string
 	for _, fx := range s.effects.Of(core.KindOperationQueued) {
 		op := fx.(core.OperationQueued).Operation
 		n, _ := s.before.Node(op.ID.Node)
-		switch written := s.unwrittenPartsText(n, op, 0); {
+		switch written := unwrittenPartsText(n, op, 0); {
 		case op.Apply:
 			parts = append(parts, say.Fill("queues {entries} for its state machine", entriesText(op.Entries))) // Translators: A verb phrase after a node's name, for {action} or {actions}.
 		case written != "":
@@ -32,7 +32,7 @@ func (s *explainer) describeQueuedOperations() []string {
 
 // describeWaitingResponses names the responses that must wait, and the node's own vote or log
 // entries that don't count yet, until the queued writes are on disk.
-func (s *explainer) describeWaitingResponses() string {
+func describeWaitingResponses(s *step) string {
 	text := ""
 	for _, fx := range s.effects.Of(core.KindOperationQueued) {
 		op := fx.(core.OperationQueued).Operation
@@ -83,7 +83,7 @@ func selfAcknowledgementText(op *core.Operation) string {
 
 // unwrittenPartsText names the parts of a write that are not on disk yet; "" if there are none. kept
 // is the number of its records that are on disk. n is the node before the event.
-func (s *explainer) unwrittenPartsText(n *Node, op *core.Operation, kept int) string {
+func unwrittenPartsText(n *Node, op *core.Operation, kept int) string {
 	if op.Apply {
 		return ""
 	}
@@ -106,73 +106,30 @@ func (s *explainer) unwrittenPartsText(n *Node, op *core.Operation, kept int) st
 	return listPhrases(parts)
 }
 
-// hardStateBefore returns the hard state that the disk will hold when the
-// operation begins.
-func (n *Node) hardStateBefore(id core.OpID) core.HardState {
-	h := n.Saved
-	for _, op := range n.Pending {
-		if op.ID.Seq < id.Seq && op.HardState != nil {
-			h = *op.HardState
-		}
-	}
-	return core.HardState{Vote: core.Vote{Term: h.Term, Node: h.Vote}, Commit: h.Commit}
-}
-
-// explainAppendThread says what reached the disk, and what was waiting for that.
-func (s *explainer) explainAppendThread(e core.AppendThread) string {
-	written, sent := s.describeWrites(), s.describeSends()
-	text := ""
-	switch {
-	case len(written) > 0 && len(sent) > 0:
-		text = say.Fill("{node} has written {data} to disk. Now it {actions}.", e.Node, listPhrases(written), listActions(sent))
-	case len(written) > 0:
-		text = say.Fill("{node} has written {data} to disk.", e.Node, listPhrases(written))
-	case len(sent) > 0:
-		text = say.Fill("{node}’s earlier writes are done. Now it {actions}.", e.Node, listActions(sent))
-	}
-	text = say.Sentences(text, s.describeIgnoredWrite(e.Node), s.describeSelfAcknowledgement(e.Node), s.describeRequestResults(), s.describeConsequences(e.Node))
-	undelivered := s.describeUndeliveredResponse()
-	switch {
-	case text == "" && undelivered == "":
-		return say.Fill("{node}’s earlier writes are done. Nothing else happens.", e.Node)
-	case text == "":
-		return say.Sentences(say.Fill("{node}’s earlier writes are done.", e.Node), undelivered)
-	}
-	return say.Sentences(text, undelivered)
-}
-
 // describeIgnoredWrite explains an acknowledgement that raft ignores, because the node's term
 // has changed since raft asked for the write.
-func (s *explainer) describeIgnoredWrite(id core.NodeID) string {
-	if !s.raftLogged(id, "ignored entry appends from a %s message with lower term", raftpb.MsgStorageAppendResp) {
+func describeIgnoredWrite(s nodeStep) string {
+	if !s.raftLogged("ignored entry appends from a %s message with lower term", raftpb.MsgStorageAppendResp) {
 		return ""
 	}
-	return say.Fill("{node}’s term has changed in the meantime, so raft waits for a later write to confirm that its entries are on disk.", id)
+	return say.Fill("{node}’s term has changed in the meantime, so raft waits for a later write to confirm that its entries are on disk.", s.id)
 }
 
 // describeSelfAcknowledgement says that a candidate's own vote, or a leader's own copy of an entry, now
 // counts towards a majority. It returns "" if neither does, or if that completes the majority, which
 // describeConsequences explains.
-func (s *explainer) describeSelfAcknowledgement(id core.NodeID) string {
-	was, _ := s.before.Node(id)
-	now, _ := s.after.Node(id)
-	if was.Campaign != nil && now.Campaign != nil && was.Role == now.Role && was.Term == now.Term &&
-		!slices.Contains(was.Campaign.Granted, id) && slices.Contains(now.Campaign.Granted, id) {
-		return say.Fill("Now {node}’s own vote counts: {tally}.", id, now.voteCountText())
+func describeSelfAcknowledgement(s nodeStep) string {
+	was, now := s.was, s.now
+	if was.Role != now.Role {
+		return ""
 	}
-	before, after := was.progressOf(id).Match, now.progressOf(id).Match
-	if was.Role == core.Leader.String() && now.Role == was.Role && after > before && now.Commit == was.Commit {
-		return say.Fill("Now {node}’s own copy of index {index} counts.", id, after)
+	isSameCampaign := was.Campaign != nil && now.Campaign != nil && was.Term == now.Term
+	if isSameCampaign && !slices.Contains(was.Campaign.Granted, s.id) && slices.Contains(now.Campaign.Granted, s.id) {
+		return say.Fill("Now {node}’s own vote counts: {tally}.", s.id, now.voteCountText())
+	}
+	knew, knows := s.peerProgress(s.id)
+	if now.hasRole(core.Leader) && knows.Match > knew.Match && now.Commit == was.Commit {
+		return say.Fill("Now {node}’s own copy of index {index} counts.", s.id, knows.Match)
 	}
 	return ""
-}
-
-// explainApplyThread says what the state machine applied, and what happened next.
-func (s *explainer) explainApplyThread(e core.ApplyThread) string {
-	applied := s.describeApplied()
-	if applied == "" {
-		n, _ := s.after.Node(e.Node)
-		return say.Sentences(say.Fill("{node} has nothing left to apply: a snapshot has already brought its state machine to index {index}.", e.Node, n.Applied), s.describeRequestResults(), s.describeUndeliveredResponse())
-	}
-	return say.Sentences(actionSentence(e.Node, applied), s.describeRequestResults(), s.describeConsequences(e.Node), s.describeUndeliveredResponse())
 }

@@ -7,7 +7,7 @@ import (
 
 // This file explains simulated clients: their requests, retries and results.
 
-func (s *explainer) explainAddClients(e core.AddClients) string {
+func explainAddClients(s *step, e core.AddClients) string {
 	var ids []string
 	for _, fx := range s.effects.Of(core.KindClientAdded) {
 		ids = append(ids, fx.(core.ClientAdded).Client.String())
@@ -24,14 +24,32 @@ func (s *explainer) explainAddClients(e core.AddClients) string {
 	return text
 }
 
-// explainClientAct says what a client does next.
-func (s *explainer) explainClientAct(e core.ClientAct) (sentence, source string) {
-	if sent, ok := s.clientRequest(e.Client); ok {
-		return s.explainClientAttempt(sent), clientCitation(sent.Read)
+// clientExplainer explains what an event did to one simulated client.
+type clientExplainer struct {
+	*step
+	was, now *Client         // the client before and after the event
+	sent     core.ClientSent // the request that it sent; zero unless hasSent is true
+	hasSent  bool
+}
+
+// newClientExplainer returns the explainer for a client that is in both frames.
+func newClientExplainer(s *step, id core.ClientID) clientExplainer {
+	c := clientExplainer{step: s}
+	c.was, _ = s.before.Client(id)
+	c.now, _ = s.after.Client(id)
+	// At most one client acts in an event.
+	if sent, ok := s.effects.First(core.KindClientSent).(core.ClientSent); ok && sent.Client == id {
+		c.sent, c.hasSent = sent, true
 	}
-	was, _ := s.before.Client(e.Client)
-	now, _ := s.after.Client(e.Client)
-	return explainClientTimeout(was, now), clientCitation(was.Read)
+	return c
+}
+
+// explainAct says what the client does next.
+func (c clientExplainer) explainAct() (sentence, source string) {
+	if c.hasSent {
+		return c.explainAttempt(), clientCitation(c.sent.Read)
+	}
+	return c.explainTimeout(), clientCitation(c.was.Read)
 }
 
 func clientCitation(read bool) say.Text {
@@ -41,16 +59,18 @@ func clientCitation(read bool) say.Text {
 	return "Raft dissertation §6.3"
 }
 
-// explainClientAttempt explains one attempt at an operation.
-func (s *explainer) explainClientAttempt(sent core.ClientSent) string {
+// explainAttempt explains one attempt at an operation.
+func (c clientExplainer) explainAttempt() string {
+	sent := c.sent
 	text := say.Fill("Client {client} starts operation {operation}", sent.Client, sent.Op)
 	if sent.Attempt > 1 {
 		text = say.Fill("Client {client} tries operation {operation} again (attempt {attempt})", sent.Client, sent.Op, sent.Attempt)
 	}
-	n, _ := s.after.Node(sent.Node)
-	template, describeHandling := say.Text("{attempt}: it asks {node} to “{request}”."), s.describeProposalHandling // Translators: {attempt} is like "Client c1 starts operation 2".
+	asked := c.at(sent.Node)
+	n := asked.now
+	template, describeHandling := say.Text("{attempt}: it asks {node} to “{request}”."), describeProposalHandling // Translators: {attempt} is like "Client c1 starts operation 2".
 	if sent.Read {
-		template, describeHandling = say.Text("{attempt}: it asks {node} for {key}."), s.describeReadHandling // Translators: A read. {attempt} is like "Client c1 starts operation 2".
+		template, describeHandling = say.Text("{attempt}: it asks {node} for {key}."), describeReadHandling // Translators: A read. {attempt} is like "Client c1 starts operation 2".
 	}
 	text = say.Fill(template, text, sent.Node, userText(sent.Request))
 	switch {
@@ -63,16 +83,18 @@ func (s *explainer) explainClientAttempt(sent core.ClientSent) string {
 	case sent.Handle == core.HandleID{}:
 		text = say.Sentences(text, say.Fill("But {node} refuses.", sent.Node))
 	default:
-		text = say.Sentences(text, describeHandling(sent.Node))
+		text = say.Sentences(text, describeHandling(asked))
 	}
-	if now, _ := s.after.Client(sent.Client); sent.Attempt > 1 && !sent.Read && now.Handle != "" && n.version != nil {
+	isRetriedWrite := sent.Attempt > 1 && !sent.Read && c.now.Handle != ""
+	if isRetriedWrite && n.version != nil { // only the key-value machine has sessions
 		text = say.Sentences(text, say.Text("The request has the same sequence number as before, so it takes effect at most once."))
 	}
 	return text
 }
 
-// explainClientTimeout explains an attempt that timed out.
-func explainClientTimeout(was, now *Client) string {
+// explainTimeout explains an attempt that timed out.
+func (c clientExplainer) explainTimeout() string {
+	was, now := c.was, c.now
 	text := say.Fill("Client {client} times out waiting for {node}.", was.Name, was.Waiting)
 	switch {
 	case was.Handle == "":
@@ -84,18 +106,15 @@ func explainClientTimeout(was, now *Client) string {
 }
 
 // describeClientResults says how simulated clients react when their attempts end.
-func (s *explainer) describeClientResults() string {
+func describeClientResults(s *step) string {
 	text := ""
-	for i := range s.after.Clients {
-		now := &s.after.Clients[i]
-		was, known := s.before.Client(now.ID)
-		if !known {
-			continue
-		}
-		if end := s.describeOperationEnd(was, now); end != "" {
+	for i := range s.before.Clients {
+		c := newClientExplainer(s, s.before.Clients[i].ID)
+		if end := c.describeOperationEnd(); end != "" {
 			text = say.Sentences(text, end)
-		} else if s.attemptEnded(was, now) {
-			text = say.Sentences(text, say.Fill("Client {client} will try again in {duration}.", now.Name, formatMillis(now.Due-s.after.Now)))
+		} else if c.attemptEnded() {
+			pause := formatMillis(c.now.Due - s.after.Now)
+			text = say.Sentences(text, say.Fill("Client {client} will try again in {duration}.", c.now.Name, pause))
 		}
 	}
 	return text
@@ -103,24 +122,17 @@ func (s *explainer) describeClientResults() string {
 
 // attemptEnded reports whether an attempt of the client ended with the event,
 // but not its operation.
-func (s *explainer) attemptEnded(was, now *Client) bool {
-	if now.Request == "" || now.Waiting != 0 {
+func (c clientExplainer) attemptEnded() bool {
+	if c.now.Request == "" || c.now.Waiting != 0 {
 		return false
 	}
-	_, asked := s.clientRequest(now.ID)
-	return asked || was.Waiting != 0
-}
-
-// clientRequest returns the request that a client sent in this event; false if it sent none.
-func (s *explainer) clientRequest(id core.ClientID) (core.ClientSent, bool) {
-	sent, ok := s.effects.First(core.KindClientSent).(core.ClientSent) // at most one client acts in an event
-	return sent, ok && sent.Client == id
+	return c.hasSent || c.was.Waiting != 0
 }
 
 // describeOperationEnd explains how the client's operation ended; "" if it did not end.
-func (s *explainer) describeOperationEnd(was, now *Client) string {
-	sent, _ := s.clientRequest(now.ID)
-	for _, fx := range s.effects.Of(core.KindClientDone) {
+func (c clientExplainer) describeOperationEnd() string {
+	now := c.now
+	for _, fx := range c.effects.Of(core.KindClientDone) {
 		done := fx.(core.ClientDone)
 		if done.Client != now.ID {
 			continue
@@ -128,7 +140,7 @@ func (s *explainer) describeOperationEnd(was, now *Client) string {
 		switch {
 		case done.Result.Outcome == core.Answered:
 			return say.Fill("That completes operation {operation} of client {client}.", done.Op, now.Name)
-		case was.Read || sent.Read:
+		case c.was.Read || c.sent.Read:
 			return say.Fill("Client {client} gives up on operation {operation} without a reply.", now.Name, done.Op)
 		case done.Result.Outcome == core.Refused:
 			return say.Fill("Client {client} gives up on operation {operation}. It had no effect, and never will.", now.Name, done.Op)

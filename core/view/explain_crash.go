@@ -1,6 +1,7 @@
 package view
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -10,43 +11,69 @@ import (
 	"glassraft/core/say"
 )
 
-// This file explains crashes, power cuts, restarts and pauses: what a node loses, and how it continues.
+// This file explains crashes, panics, power cuts, restarts and pauses: what a node loses, and how it continues.
 
-func (s *explainer) explainCrash(e core.Crash) string {
-	n, _ := s.before.Node(e.Node)
-	return say.Sentences(s.describeShutdown(e, n), s.describeLostVolatileState(n), s.describeLostWork(n), s.describeRequestResults())
+// crashExplainer explains what a node loses when it stops.
+type crashExplainer struct {
+	nodeStep
+	operations []core.OperationLost // the queued operations that were not done, or only in part
+	entries    map[core.LogID]bool  // the entries that were only in memory, and are gone
+}
+
+func newCrashExplainer(s nodeStep) crashExplainer {
+	c := crashExplainer{nodeStep: s, entries: map[core.LogID]bool{}}
+	for _, fx := range s.effects.Of(core.KindOperationLost) {
+		c.operations = append(c.operations, fx.(core.OperationLost))
+	}
+	for _, e := range s.was.Log.Entries {
+		kept, ok := s.now.Log.At(e.ID.Index)
+		if !e.OnDisk && (!ok || kept.ID != e.ID) {
+			c.entries[e.ID] = true
+		}
+	}
+	return c
+}
+
+func (c crashExplainer) explain(e core.Crash) string {
+	return say.Sentences(
+		c.describeShutdown(e),
+		c.describeLostVolatileState(),
+		c.describeLostWork(),
+		describeRequestResults(c.step),
+	)
 }
 
 // describeShutdown says how a node stops, and what still reached its disk.
-func (s *explainer) describeShutdown(e core.Crash, n *Node) string {
+func (c crashExplainer) describeShutdown(e core.Crash) string {
 	switch e.How {
 	case core.CrashClean:
-		done := s.describeWork()
+		done := newWorkExplainer(c.nodeStep).describeWork()
 		if done == "" {
-			return say.Fill("{node} shuts down cleanly. It had no work left in its queue.", e.Node)
+			return say.Fill("{node} shuts down cleanly. It had no work left in its queue.", c.id)
 		}
-		return say.Sentences(say.Fill("{node} shuts down cleanly: first it {actions}. But it sends no more messages.", e.Node, done), s.describeSkippedEntries())
+		return say.Sentences(say.Fill("{node} shuts down cleanly: first it {actions}. But it sends no more messages.", c.id, done), c.describeSkippedEntries())
 	case core.CrashTorn:
-		written := s.describeWrites()
+		written := describeWrites(c.step)
 		switch {
 		case len(written) == 0:
-			return say.Fill("{node} crashes during a write, before anything reaches the disk.", e.Node)
-		case s.tornWriteCompleted(n):
-			return say.Fill("{node} crashes just after writing {data} to disk, so nobody hears about it.", e.Node, listPhrases(written))
+			return say.Fill("{node} crashes during a write, before anything reaches the disk.", c.id)
+		case c.tornWriteCompleted():
+			return say.Fill("{node} crashes just after writing {data} to disk, so nobody hears about it.", c.id, listPhrases(written))
 		}
-		return say.Fill("{node} crashes during a write. Only {data} reached the disk.", e.Node, listPhrases(written))
+		return say.Fill("{node} crashes during a write. Only {data} reached the disk.", c.id, listPhrases(written))
 	}
-	return say.Fill("{node} crashes.", e.Node)
+	return say.Fill("{node} crashes.", c.id)
 }
 
 // describeSkippedEntries explains queued entries that a clean shutdown did not apply; "" if it applied all.
-func (s *explainer) describeSkippedEntries() say.Text {
-	installed, ok := s.effects.First(core.KindSnapshotInstalled).(core.SnapshotInstalled)
+func (c crashExplainer) describeSkippedEntries() say.Text {
+	installed, ok := c.effects.First(core.KindSnapshotInstalled).(core.SnapshotInstalled)
 	if !ok {
 		return ""
 	}
-	for _, fx := range s.effects.Of(core.KindOperationDone) {
-		if op := fx.(core.OperationDone).Operation; op.Apply && entryID(op.Entries[0]).Index <= installed.ID.Index {
+	for _, fx := range c.effects.Of(core.KindOperationDone) {
+		op := fx.(core.OperationDone).Operation
+		if op.Apply && entryID(op.Entries[0]).Index <= installed.ID.Index {
 			return "Its driver skips the queued entries that the snapshot covers."
 		}
 	}
@@ -54,22 +81,20 @@ func (s *explainer) describeSkippedEntries() say.Text {
 }
 
 // tornWriteCompleted reports whether a torn write reached the disk completely.
-func (s *explainer) tornWriteCompleted(n *Node) bool {
-	for _, fx := range s.effects.Of(core.KindOperationLost) {
-		if lost := fx.(core.OperationLost); lost.Kept > 0 {
+func (c crashExplainer) tornWriteCompleted() bool {
+	for _, lost := range c.operations {
+		if lost.Kept > 0 {
 			return lost.Kept == lost.Operation.Records()
 		}
 	}
 	// A synchronous write covers everything that was only in memory.
-	now, _ := s.after.Node(n.ID)
-	return now.Saved == HardState{n.Term, n.Vote, n.Commit} && len(s.lostEntries(n)) == 0
+	return c.now.Saved == HardState{c.was.Term, c.was.Vote, c.was.Commit} && len(c.entries) == 0
 }
 
 // describeLostVolatileState says what a node loses when it stops, and what its disk keeps.
-func (s *explainer) describeLostVolatileState(n *Node) string {
-	now, _ := s.after.Node(n.ID)
-	contents := diskContentsText(now.Term, now.Vote, now.Log.Last())
-	if n.DurableMachine {
+func (c crashExplainer) describeLostVolatileState() string {
+	contents := diskContentsText(c.now.Term, c.now.Vote, c.now.Log.Last())
+	if c.was.DurableMachine {
 		return say.Fill("Its role and its timers were only in memory, so they’re gone. Its disk keeps the state machine, {contents}.", contents)
 	}
 	return say.Fill("Its role, its timers and its state machine were only in memory, so they’re gone. Its disk keeps {contents}.", contents)
@@ -77,19 +102,19 @@ func (s *explainer) describeLostVolatileState(n *Node) string {
 
 // describeLostWork names the operations that a crash prevented, and the entries that were
 // not in any operation yet.
-func (s *explainer) describeLostWork(n *Node) string {
+func (c crashExplainer) describeLostWork() string {
 	const namedMax = 3
 	var responses []*raftpb.Message
-	lost, named := s.lostEntries(n), 0
+	lost, named := maps.Clone(c.entries), 0
 	text := ""
-	for _, fx := range s.effects.Of(core.KindOperationLost) {
-		fx := fx.(core.OperationLost)
+	for _, fx := range c.operations {
 		responses = append(responses, remoteResponses(fx.Operation)...)
 		for _, e := range fx.Operation.Entries {
 			delete(lost, entryID(e))
 		}
-		if sentence := s.describeLostOperation(n, fx); sentence != "" {
-			if named++; named <= namedMax {
+		if sentence := c.describeLostOperation(fx); sentence != "" {
+			named++
+			if named <= namedMax {
 				text = say.Sentences(text, sentence)
 			}
 		}
@@ -119,35 +144,21 @@ func receivers(messages []*raftpb.Message) []core.NodeID {
 	return slices.Compact(to)
 }
 
-// lostEntries returns the entries that the node had only in memory, and that
-// are gone.
-func (s *explainer) lostEntries(n *Node) map[core.LogID]bool {
-	lost := map[core.LogID]bool{}
-	now, _ := s.after.Node(n.ID)
-	for _, e := range n.Log.Entries {
-		kept, ok := now.Log.At(e.ID.Index)
-		if !e.OnDisk && (!ok || kept.ID != e.ID) {
-			lost[e.ID] = true
-		}
-	}
-	return lost
-}
-
 // describeLostOperation explains an operation that was not done, or only in part; "" if
 // it only had responses to send, or was just completed.
-func (s *explainer) describeLostOperation(n *Node, fx core.OperationLost) say.Text {
+func (c crashExplainer) describeLostOperation(fx core.OperationLost) say.Text {
 	op := fx.Operation
 	if op.Apply {
 		return say.Count(len(op.Entries), "{node} hadn’t applied {entries} yet, but that’s committed and on disk.",
-			"{node} hadn’t applied {entries} yet, but they’re committed and on disk.", n.ID, entriesText(op.Entries))
+			"{node} hadn’t applied {entries} yet, but they’re committed and on disk.", c.id, entriesText(op.Entries))
 	}
-	if unwritten := s.unwrittenPartsText(n, op, fx.Kept); unwritten != "" {
-		return say.Fill("{node} hadn’t written {data} yet, so that’s lost.", n.ID, unwritten)
+	if unwritten := unwrittenPartsText(c.was, op, fx.Kept); unwritten != "" {
+		return say.Fill("{node} hadn’t written {data} yet, so that’s lost.", c.id, unwritten)
 	}
 	return ""
 }
 
-func (s *explainer) explainPowerCut() string {
+func explainPowerCut(s *step) string {
 	var ids []core.NodeID
 	writes := 0
 	for _, fx := range s.effects {
@@ -165,47 +176,46 @@ func (s *explainer) explainPowerCut() string {
 	if writes > 0 {
 		text = say.Sentences(text, say.Count(writes, "One queued write was never done.", "{n} queued writes were never done."))
 	}
-	return say.Sentences(text, s.describeRequestResults())
+	return say.Sentences(text, describeRequestResults(s))
 }
 
-func (s *explainer) explainRestart(e core.Restart) string {
-	n, _ := s.after.Node(e.Node)
-	text := say.Fill("{node} restarts as a follower in term {term}, with an empty log.", e.Node, n.Term)
-	if last := n.Log.Last().Index; last > 0 {
-		text = say.Fill("{node} restarts as a follower in term {term}, with the log on its disk, up to index {index}.", e.Node, n.Term, last)
+func explainRestart(s nodeStep) string {
+	text := say.Fill("{node} restarts as a follower in term {term}, with an empty log.", s.id, s.now.Term)
+	if last := s.now.Log.Last().Index; last > 0 {
+		text = say.Fill("{node} restarts as a follower in term {term}, with the log on its disk, up to index {index}.", s.id, s.now.Term, last)
 	}
-	text = say.Sentences(text, s.describeOptionChanges())
+	text = say.Sentences(text, describeOptionChanges(s))
 	if restarted, _ := s.effects.First(core.KindNodeRestarted).(core.NodeRestarted); restarted.Durable {
-		return say.Sentences(text, s.describeDurableMachine(n))
+		return say.Sentences(text, describeDurableMachine(s))
 	}
-	snapshot := n.Log.Snapshot.ID.Index
+	snapshot := s.now.Log.Snapshot.ID.Index
 	switch {
-	case snapshot > 0 && n.Commit > snapshot:
-		return say.Sentences(text, say.Fill("Its state machine starts from the snapshot up to index {index}, and still has to apply the committed entries after that, up to index {commit}.", snapshot, n.Commit))
+	case snapshot > 0 && s.now.Commit > snapshot:
+		return say.Sentences(text, say.Fill("Its state machine starts from the snapshot up to index {index}, and still has to apply the committed entries after that, up to index {commit}.", snapshot, s.now.Commit))
 	case snapshot > 0:
 		return say.Sentences(text, say.Fill("Its state machine starts from the snapshot up to index {index}.", snapshot))
-	case n.Commit > 0:
-		return say.Sentences(text, say.Fill("Its state machine starts empty, and has to apply all committed entries, up to index {index}.", n.Commit))
+	case s.now.Commit > 0:
+		return say.Sentences(text, say.Fill("Its state machine starts empty, and has to apply all committed entries, up to index {index}.", s.now.Commit))
 	}
 	return text
 }
 
 // describeRaisedCommit explains that a driver raised the commit index at a restart, because raft
 // would panic if it were below the applied index; "" if the driver did not.
-func (s *explainer) describeRaisedCommit() string {
+func describeRaisedCommit(s nodeStep) string {
 	fx, ok := s.effects.First(core.KindHardStateSaved).(core.HardStateSaved)
 	if !ok {
 		return ""
 	}
 	reason := say.Text("an applied entry must have been committed") // Translators: The {reason} for raising the commit index.
-	if n, _ := s.after.Node(fx.Node); n.Log.Snapshot.ID.Index == fx.After.Commit {
+	if s.now.Log.Snapshot.ID.Index == fx.After.Commit {
 		reason = say.Text("a snapshot covers only committed entries") // Translators: The {reason} for raising the commit index.
 	}
 	return say.Fill("The commit index on disk was only {old}. {node}’s driver raises it to {index}, because {reason}.", fx.Before.Commit, fx.Node, fx.After.Commit, reason)
 }
 
 // describeOptionChanges names the options that changed with this restart.
-func (s *explainer) describeOptionChanges() string {
+func describeOptionChanges(s nodeStep) string {
 	if fx, ok := s.effects.First(core.KindOptionsChanged).(core.OptionsChanged); ok {
 		return say.Fill("From now on it runs with “{options}”.", say.Verbatim(strings.TrimSpace(fx.Changes())))
 	}
@@ -213,9 +223,10 @@ func (s *explainer) describeOptionChanges() string {
 }
 
 // describeDurableMachine explains how a state machine that survived on disk continues.
-func (s *explainer) describeDurableMachine(n *Node) string {
+func describeDurableMachine(s nodeStep) string {
+	n := s.now
 	text := say.Text("Its state machine is also on disk, but hasn’t applied anything yet.")
-	if s.breakTookEffect(n.ID, core.BreakAppliedUnset) {
+	if s.breakTookEffect(core.BreakAppliedUnset) {
 		text = say.Text("Its state machine is also on disk.")
 	} else if n.Applied > 0 {
 		text = say.Fill("Its state machine is also on disk, and continues after index {index}.", n.Applied)
@@ -226,26 +237,25 @@ func (s *explainer) describeDurableMachine(n *Node) string {
 	return text
 }
 
-func (s *explainer) explainPause(e core.Pause) string {
-	text := say.Fill("{node} freezes: it takes no messages, its clock stops, and its disk does nothing. For the others, time goes on.", e.Node)
-	if n, _ := s.after.Node(e.Node); n.Role == core.Leader.String() {
-		text = say.Sentences(text, say.Fill("{node} still thinks it’s the leader for term {term}.", n.ID, n.Term))
+func explainPause(s nodeStep) string {
+	text := say.Fill("{node} freezes: it takes no messages, its clock stops, and its disk does nothing. For the others, time goes on.", s.id)
+	if s.now.hasRole(core.Leader) {
+		text = say.Sentences(text, say.Fill("{node} still thinks it’s the leader for term {term}.", s.id, s.now.Term))
 	}
 	return text
 }
 
-func (s *explainer) explainResume(e core.Resume) string {
-	if n, _ := s.after.Node(e.Node); n.Stuck {
-		return say.Fill("{node} is no longer frozen, but it’s still stuck in a write, because its disk hangs.", e.Node)
+func explainResume(s nodeStep) string {
+	if s.now.Stuck {
+		return say.Fill("{node} is no longer frozen, but it’s still stuck in a write, because its disk hangs.", s.id)
 	}
-	text := say.Fill("{node} is no longer frozen, and continues where it left off. Its clock never catches up on the ticks it missed.", e.Node)
-	n, _ := s.after.Node(e.Node)
-	if n.Role == core.Leader.String() {
-		text = say.Sentences(text, say.Fill("{node} still thinks it’s the leader for term {term}.", n.ID, n.Term))
+	text := say.Fill("{node} is no longer frozen, and continues where it left off. Its clock never catches up on the ticks it missed.", s.id)
+	if s.now.hasRole(core.Leader) {
+		text = say.Sentences(text, say.Fill("{node} still thinks it’s the leader for term {term}.", s.id, s.now.Term))
 	}
 	waiting := 0
 	for _, m := range s.after.Messages {
-		if m.To == e.Node && m.Due <= s.after.Now && !m.Held {
+		if m.To == s.id && m.Due <= s.after.Now && !m.Held {
 			waiting++
 		}
 	}
@@ -253,4 +263,37 @@ func (s *explainer) explainResume(e core.Resume) string {
 		text = say.Sentences(text, say.Count(waiting, "One message is waiting for it.", "{n} messages are waiting for it."))
 	}
 	return text
+}
+
+// explainPanic explains an event that took its node down before the event was complete.
+func explainPanic(s nodeStep, p core.NodePanicked) string {
+	var intro string
+	switch s.event.(type) {
+	case core.Deliver:
+		intro = say.Fill("{receiver} receives {message}.", s.message().To, s.message().shortName())
+		if m := s.message(); m.Local {
+			intro = m.threadResponseText()
+		}
+	case core.Restart:
+		intro = say.Fill("{node} starts from its disk.", p.Node)
+	case core.Ready, core.AppendThread, core.ApplyThread:
+		if done := newWorkExplainer(s).describeWork(); done != "" {
+			intro = actionSentence(p.Node, done)
+		}
+	}
+	var failure string
+	switch f := p.Machine; {
+	case f == nil && p.Driver:
+		failure = say.Fill("{node}’s own disk refuses a request from raft: “{reason}”.", p.Node, say.Verbatim(p.Reason))
+	case f == nil:
+		failure = say.Fill("{node}’s raft panics: “{reason}”.", p.Node, say.Verbatim(p.Reason))
+	case f.Method == core.MachineRestore:
+		failure = say.Fill("{node}’s state machine fails to restore the snapshot up to index {index}: “{reason}”.", p.Node, f.Entry.Index, f.Reason)
+	case f.Method == core.MachineSnapshot:
+		failure = say.Fill("{node}’s state machine fails to make a snapshot up to index {index}: “{reason}”.", p.Node, f.Entry.Index, f.Reason)
+	default:
+		entry := entryRangeText(Entry{ID: f.Entry, Label: f.Request}, Entry{ID: f.Entry})
+		failure = say.Fill("{node}’s state machine fails at {entry}: “{reason}”.", p.Node, entry, f.Reason)
+	}
+	return say.Sentences(intro, failure, say.Fill("So {node} is down.", p.Node), describeRequestResults(s.step))
 }

@@ -11,103 +11,129 @@ import (
 	"glassraft/core/say"
 )
 
-// deliveryExplainer explains a message that reached its receiver.
-type deliveryExplainer struct {
-	*explainer
+// This file explains what all messages have in common: their terms, and the leaders that they reveal. explainByType leads
+// to the rest.
+
+// delivery is the step of a node that has received a message.
+type delivery struct {
+	nodeStep
 	m            *Message
-	was, now     *Node             // the receiver before and after the delivery
 	change       core.StateChanged // how the receiver's state changed; valid only if stateChanged is true
 	stateChanged bool
-	preface      string // an opening sentence about a new term or leader; may be empty
+	introduced   bool // true if a sentence about a new term or leader has named the message already
 }
 
 // explainDeliver explains what a message did at its receiver.
-func (s *explainer) explainDeliver() (say.Text, say.Text) {
+func explainDeliver(s *step) (say.Text, say.Text) {
 	m := s.message()
 	if m.Local {
-		return s.explainThreadResponse(m)
+		return explainThreadResponse(s.at(m.To), m)
 	}
 	for _, fx := range s.effects {
 		switch fx := fx.(type) {
 		case core.MessageLost:
 			if fx.Reason == core.LostReceiverDown {
-				return s.explainLostMessage(fx), "Raft paper §5.5"
+				return explainLostMessage(s, fx), "Raft paper §5.5"
 			}
-			return s.explainLostMessage(fx), "Raft dissertation §3.7"
+			return explainLostMessage(s, fx), "Raft dissertation §3.7"
 		case core.MessageRefused:
-			if errors.Is(fx.Err, raft.ErrProposalDropped) {
-				continue // explainProposal explains dropped proposals
+			if !errors.Is(fx.Err, raft.ErrProposalDropped) { // explainProposal explains dropped proposals
+				return explainRefusedMessage(m, fx.Err)
 			}
-			if errors.Is(fx.Err, raft.ErrStepPeerNotFound) {
-				return say.Fill("{receiver} ignores {message}, because {sender} isn’t in its configuration.", m.To, m.shortName(), m.From), "raft.RawNode.Step"
-			}
-			return say.Fill("{receiver}’s raft refuses {message}: {reason}.", m.To, m.shortName(), strings.TrimPrefix(fx.Err.Error(), "raft: ")), ""
 		}
 	}
-	d := deliveryExplainer{explainer: s, m: m}
-	d.was, _ = s.before.Node(m.To)
-	d.now, _ = s.after.Node(m.To)
-	d.change, d.stateChanged = s.lastStateChange(m.To)
-	if m.Term != 0 && m.Term < d.was.Term && m.Type != raftpb.MsgPreVote.String() {
+	d := delivery{nodeStep: s.at(m.To), m: m}
+	d.change, d.stateChanged = d.lastStateChange()
+	return d.explain()
+}
+
+// explainRefusedMessage explains an error of raft.RawNode.Step.
+func explainRefusedMessage(m *Message, err error) (say.Text, say.Text) {
+	if errors.Is(err, raft.ErrStepPeerNotFound) {
+		return say.Fill("{receiver} ignores {message}, because {sender} isn’t in its configuration.", m.To, m.shortName(), m.From), "raft.RawNode.Step"
+	}
+	return say.Fill("{receiver}’s raft refuses {message}: {reason}.", m.To, m.shortName(), raftErrorText(err)), ""
+}
+
+// raftErrorText returns an error of the library without the library's name.
+func raftErrorText(err error) string { return strings.TrimPrefix(err.Error(), "raft: ") }
+
+// explain follows raft.Step: it looks at the term first, and then at the type of the message.
+func (d delivery) explain() (say.Text, say.Text) {
+	m := d.m
+	if m.Term != 0 && m.Term < d.was.Term && !m.is(raftpb.MsgPreVote) {
 		return d.explainStaleTerm(), "Raft paper §5.1"
 	}
-	if m.isLeaderMessage() && d.was.Role == core.Leader.String() && m.Term == d.was.Term {
+	if m.isLeaderMessage() && d.was.hasRole(core.Leader) && m.Term == d.was.Term {
 		return d.explainSecondLeader(), "Raft paper §5.2"
 	}
-	d.preface = d.describeNewTerm()
-	if d.preface != "" && m.Response && m.Type != raftpb.MsgReadIndexResp.String() {
-		return d.preface, "Raft paper §5.1"
+	preface := d.describeNewTerm()
+	if preface != "" && m.Response && !m.is(raftpb.MsgReadIndexResp) {
+		return preface, "Raft paper §5.1"
 	}
-	if d.preface == "" {
-		d.preface = d.describeNewLeader()
+	if preface == "" {
+		preface = d.describeNewLeader()
 	}
-	d.preface = say.Sentences(d.preface, d.describeOverriddenLease())
-	explain, ok := messageExplainers[m.Type]
-	if !ok {
-		return say.Fill("{message} arrives at {receiver}.", m.shortName(), m.To), ""
+	preface = say.Sentences(preface, d.describeOverriddenLease())
+	d.introduced = preface != ""
+	text, source := explainByType(d)
+	return say.Sentences(preface, text), source
+}
+
+// describeArrival says that the message arrives, unless it has been introduced.
+func (d delivery) describeArrival() string {
+	if d.introduced {
+		return ""
 	}
-	text, source := explain(d)
-	return say.Sentences(d.preface, text), source
+	return d.m.arrivalText()
 }
 
 // explainSecondLeader explains a leader's message that reaches another leader of the same term
 // (raft.stepLeader has no case for it). That should be impossible, except for snapshots:
 // any node may be told to send one, see core.SendSnapshot.
-func (d deliveryExplainer) explainSecondLeader() string {
+func (d delivery) explainSecondLeader() string {
 	m := d.m
-	if m.Type == raftpb.MsgSnap.String() {
+	if m.is(raftpb.MsgSnap) {
 		return say.Fill("{receiver} is itself the leader for term {term}, so raft ignores {message}.", m.To, m.Term, m.shortName())
 	}
 	return say.Fill("{message} arrives, but {receiver} is itself the leader for term {term}. Two leaders in one term should be impossible, so raft ignores the message.", m.shortName(), m.To, m.Term)
 }
 
-// isLeaderMessage reports whether raft assumes that only leaders send this type of message.
-func (m *Message) isLeaderMessage() bool {
-	return m.Type == raftpb.MsgApp.String() || m.Type == raftpb.MsgHeartbeat.String() || m.Type == raftpb.MsgSnap.String()
-}
-
-// messageExplainers maps each type of message to the method that explains it.
-var messageExplainers = map[string]func(deliveryExplainer) (string, string){
-	"MsgVote":           deliveryExplainer.explainVoteRequest,
-	"MsgPreVote":        deliveryExplainer.explainVoteRequest,
-	"MsgVoteResp":       deliveryExplainer.explainVoteResponse,
-	"MsgPreVoteResp":    deliveryExplainer.explainVoteResponse,
-	"MsgApp":            deliveryExplainer.explainAppend,
-	"MsgAppResp":        deliveryExplainer.explainAppendResponse,
-	"MsgHeartbeat":      deliveryExplainer.explainHeartbeat,
-	"MsgHeartbeatResp":  deliveryExplainer.explainHeartbeatResponse,
-	"MsgSnap":           deliveryExplainer.explainSnapshot,
-	"MsgProp":           deliveryExplainer.explainProposal,
-	"MsgTimeoutNow":     deliveryExplainer.explainTimeoutNow,
-	"MsgReadIndex":      deliveryExplainer.explainReadIndex,
-	"MsgReadIndexResp":  deliveryExplainer.explainReadIndexResponse,
-	"MsgTransferLeader": deliveryExplainer.explainTransferRequest,
+// explainByType explains what is particular to the type of a message.
+func explainByType(d delivery) (sentence, source string) {
+	switch raftpb.MessageType(raftpb.MessageType_value[d.m.Type]) {
+	case raftpb.MsgVote, raftpb.MsgPreVote:
+		return newVoteExplainer(d).explain()
+	case raftpb.MsgVoteResp, raftpb.MsgPreVoteResp:
+		return explainVoteResponse(d)
+	case raftpb.MsgApp:
+		return newAppendExplainer(d).explain()
+	case raftpb.MsgAppResp:
+		return newResponseExplainer(d).explainAppendResponse()
+	case raftpb.MsgHeartbeat:
+		return explainHeartbeat(d)
+	case raftpb.MsgHeartbeatResp:
+		return newResponseExplainer(d).explainHeartbeatResponse()
+	case raftpb.MsgSnap:
+		return explainSnapshot(d)
+	case raftpb.MsgProp:
+		return explainProposal(d)
+	case raftpb.MsgTimeoutNow:
+		return explainTimeoutNow(d)
+	case raftpb.MsgReadIndex:
+		return explainReadIndex(d)
+	case raftpb.MsgReadIndexResp:
+		return explainReadIndexResponse(d)
+	case raftpb.MsgTransferLeader:
+		return explainTransferRequest(d)
+	}
+	return say.Fill("{message} arrives at {receiver}.", d.m.shortName(), d.m.To), ""
 }
 
 // explainStaleTerm explains a message from an earlier term.
-func (d deliveryExplainer) explainStaleTerm() string {
+func (d delivery) explainStaleTerm() string {
 	template := say.Text("{message} is from term {old}, but {node} is already in term {term}, so {node} ignores it.")
-	if !d.raftLogged(d.m.To, "ignored a %s message with lower term", d.m.Type) {
+	if !d.raftLogged("ignored a %s message with lower term", d.m.Type) {
 		// With PreVote or CheckQuorum, raft responds to an old leader, which could not learn
 		// about the later term otherwise.
 		template = say.Text("{message} is from term {old}, but {node} is already in term {term}. {node} will let {sender} know.")
@@ -117,7 +143,7 @@ func (d deliveryExplainer) explainStaleTerm() string {
 
 // describeNewTerm explains how a message from a later term turns its receiver into a follower;
 // "" if the receiver stays in its term, or campaigns because it was ordered to.
-func (d deliveryExplainer) describeNewTerm() string {
+func (d delivery) describeNewTerm() string {
 	if !d.stateChanged || d.m.Term <= d.change.Before.Term || d.change.After.Role != core.Follower {
 		return ""
 	}
@@ -141,13 +167,13 @@ func (d deliveryExplainer) describeNewTerm() string {
 
 // describeNewLeader explains how the receiver learns who leads its current term. raft assumes that
 // the sender of any append request, heartbeat or snapshot is the leader.
-func (d deliveryExplainer) describeNewLeader() string {
+func (d delivery) describeNewLeader() string {
 	before, after := d.change.Before, d.change.After
 	if !d.stateChanged || before.Leader == after.Leader || after.Leader != d.m.From || after.Role != core.Follower {
 		return ""
 	}
 	var template say.Text
-	switch isSnapshot := d.m.Type == raftpb.MsgSnap.String(); {
+	switch isSnapshot := d.m.is(raftpb.MsgSnap); {
 	case before.Leader != 0:
 		template = say.Text("{node} concludes from {message} that {leader} is the leader for term {term}, so it no longer follows {old}.")
 	case before.Role == core.Follower && isSnapshot:
@@ -162,111 +188,13 @@ func (d deliveryExplainer) describeNewLeader() string {
 	return say.Fill(template, d.m.To, d.m.shortName(), d.m.From, d.m.Term, before.Leader)
 }
 
-func (d deliveryExplainer) explainVoteRequest() (say.Text, say.Text) {
-	m, source := d.m, say.Text("Raft paper §5.2, §5.4.1")
-	pre := m.Type == raftpb.MsgPreVote.String()
-	if pre {
-		source = say.Text("Raft dissertation §9.6")
+// describeOverriddenLease explains why a follower with CheckQuorum doesn't ignore the vote request of a hand-over
+// (raft.Step); "" for other messages.
+func (d delivery) describeOverriddenLease() string {
+	follows := d.was.Leader != 0 && d.was.Leader != d.m.To
+	skipsCheck := d.m.handOver && d.was.checkQuorum && d.m.Term > d.was.Term
+	if !follows || !skipsCheck {
+		return ""
 	}
-	if text := d.explainVoteWithoutRule(pre); text != "" {
-		return text, source
-	}
-	switch {
-	case d.raftLogged(m.To, "lease is not expired") && d.was.Role == core.Leader.String():
-		return say.Fill("{receiver} is the leader, so it ignores {message} (CheckQuorum).", m.To, m.shortName()), "Raft dissertation §4.2.3"
-	case d.raftLogged(m.To, "lease is not expired"):
-		return say.Fill("{receiver} ignores {message}, because it has heard from {leader} within an election timeout (CheckQuorum).", m.To, m.shortName(), d.was.Leader), "Raft dissertation §4.2.3"
-	case d.raftLogged(m.To, "cast %s for", m.Type) && pre:
-		return say.Fill("{receiver} would vote for {sender} in term {term}, because {sender}’s log is at least as up to date as its own. {receiver} doesn’t change its term or its vote yet.", m.To, m.From, m.Term), source
-	case d.raftLogged(m.To, "cast %s for", m.Type):
-		return say.Fill("{receiver} votes for {sender}: it remembers no other vote in term {term}, and {sender}’s log is at least as up to date as its own. The response has to wait until the vote is on disk.", m.To, m.From, m.Term), source
-	case d.raftLogged(m.To, "rejected %s from", m.Type) && pre:
-		return say.Fill("{receiver} wouldn’t vote for {sender} in term {term}: {reason}.", m.To, m.From, m.Term, d.voteRejectionReason()), source
-	case d.raftLogged(m.To, "rejected %s from", m.Type):
-		return say.Fill("{receiver} refuses to vote for {sender} in term {term}: {reason}.", m.To, m.From, m.Term, d.voteRejectionReason()), source
-	}
-	return say.Fill("{message} arrives.", m.fullName()), source
-}
-
-// voteRejectionReason says why a vote was refused. It checks the rules of raft.Step in the same
-// order.
-func (d deliveryExplainer) voteRejectionReason() say.Text {
-	switch spent := d.describeSpentVote(); {
-	case d.m.Term < d.was.Term:
-		return say.Fill("it’s already in term {term}", d.was.Term) // Translators: The {reason} in a sentence; "it" is the node.
-	case spent != "" && !d.was.Lacks(core.RuleOneVote):
-		return spent
-	case d.was.Lacks(core.RuleLastTermFirst):
-		return "its own log is longer" // Translators: The {reason} in a sentence; "it" is the node.
-	case d.was.awaitsSnapshot():
-		return "its own log is more up to date, with the snapshot that it still has to install" // Translators: The {reason} in a sentence; "it" is the node.
-	}
-	return say.Fill("its own log is more up to date, and ends with entry {entry}", logIDText(d.was.Log.Last())) // Translators: The {reason} in a sentence; "it" is the node.
-}
-
-// describeSpentVote says why the receiver of a vote request has no vote left in the request's term; "" if it has one.
-func (d deliveryExplainer) describeSpentVote() say.Text {
-	switch was := d.was; {
-	case was.Term != d.m.Term:
-	case was.Vote == d.m.To:
-		return "it has already voted for itself" // Translators: The {reason} in a sentence; "it" is the node.
-	case was.Vote != 0 && was.Vote != d.m.From:
-		return say.Fill("it has already voted for {candidate}", was.Vote) // Translators: The {reason} in a sentence; "it" is the node.
-	case was.Vote == 0 && was.Leader != 0:
-		return say.Fill("{leader} is already the leader for that term", was.Leader) // Translators: The {reason} in a sentence; "it" is the node.
-	}
-	return ""
-}
-
-func (d deliveryExplainer) explainVoteResponse() (string, string) {
-	m, source := d.m, say.Text("Raft paper §5.2")
-	arrives := say.Fill("{sender}’s vote arrives.", m.From)
-	pre := m.Type == raftpb.MsgPreVoteResp.String()
-	switch {
-	case m.Reject:
-		arrives = say.Fill("{sender}’s refusal arrives.", m.From)
-	case pre:
-		arrives = say.Fill("{sender}’s response arrives: it would vote for {receiver}.", m.From, m.To)
-	}
-	if pre {
-		source = say.Text("Raft dissertation §9.6")
-	}
-	asking := d.now.Role == core.Candidate.String() && !pre || d.now.Role == core.PreCandidate.String() && pre
-	switch {
-	case d.ignores(core.RuleMajorityVote):
-		return say.Sentences(arrives, d.describeMinorityWin()), source
-	case d.stateChanged && d.change.After.Role == core.Leader:
-		return say.Sentences(arrives, say.Fill("Now {receiver} has a majority, and is the leader for term {term}. Like every new leader, it starts with an empty entry.", m.To, d.change.After.Term)), source
-	case d.stateChanged && d.change.Before.Role == core.PreCandidate && d.change.After.Role == core.Candidate:
-		return say.Sentences(arrives, say.Fill("So would a majority, so {receiver} becomes a candidate in term {term} and votes for itself.", m.To, d.change.After.Term)), source
-	case d.stateChanged && d.change.After.Role == core.Follower && d.change.Before.Role != core.Follower:
-		return say.Sentences(arrives, say.Fill("{receiver} can no longer win and becomes a follower again.", m.To)), source
-	case asking:
-		return say.Sentences(arrives, fullStop(d.now.voteCountText())), source
-	case d.now.Role == core.Leader.String():
-		return say.Sentences(arrives, say.Fill("{receiver} is already the leader, so nothing changes.", m.To)), source
-	}
-	return say.Sentences(arrives, say.Fill("{receiver} isn’t waiting for it, so nothing changes.", m.To)), source
-}
-
-// voteCountText counts a candidate's votes: "S3 has 2 of the 3 votes it needs". A joint
-// configuration needs two majorities, so it names the voters instead.
-func (n *Node) voteCountText() string {
-	c := n.Campaign
-	pre := n.Role == core.PreCandidate.String()
-	granted, needed := ballotsText(len(c.Granted), pre), ballotsText(c.Needed, pre)
-	switch {
-	case len(n.Membership.Outgoing) == 0:
-		return say.Fill("{node} has {granted} of the {votes} it needs", n.ID, len(c.Granted), needed) // Translators: {granted} is a number, and {votes} is like "3 votes".
-	case n.Lacks(core.RuleMajorityVote):
-		return say.Fill("{node} has {votes} so far, from {voters}; it needs one less than a majority of each of the two configurations", n.ID, granted, listNodes(c.Granted))
-	}
-	return say.Fill("{node} has {votes} so far, from {voters}; it needs a majority of each of the two configurations", n.ID, granted, listNodes(c.Granted))
-}
-
-func ballotsText(n int, pre bool) say.Text {
-	if pre {
-		return say.Count(n, "{n} pre-vote", "{n} pre-votes")
-	}
-	return say.Count(n, "{n} vote", "{n} votes")
+	return say.Fill("The request is part of a hand-over, which overrides {receiver}’s lease: it doesn’t matter how recently {receiver} has heard from {leader} (CheckQuorum).", d.m.To, d.was.Leader)
 }

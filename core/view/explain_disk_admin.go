@@ -8,19 +8,19 @@ import (
 // This file explains what operators do to disks: wiping, copying, restoring, and forcing a new cluster.
 
 // explainWipeDisk says what a node forgets with its disk, and what its driver puts on the new one.
-func (s *explainer) explainWipeDisk(e core.WipeDisk) string {
-	text := say.Fill("{node} gets a new, empty disk, but keeps its name. It has forgotten any votes it gave and any entries it acknowledged. Raft relies on both.", e.Node)
-	if n, _ := s.after.Node(e.Node); len(n.Membership.Voters) > 0 {
-		text = say.Sentences(text, say.Fill("Its driver sets it up like a new node, with the configuration that it first started with: {configuration}.", membershipText(core.Membership(n.Membership))))
+func explainWipeDisk(s nodeStep) string {
+	text := say.Fill("{node} gets a new, empty disk, but keeps its name. It has forgotten any votes it gave and any entries it acknowledged. Raft relies on both.", s.id)
+	if len(s.now.Membership.Voters) > 0 {
+		text = say.Sentences(text, say.Fill("Its driver sets it up like a new node, with the configuration that it first started with: {configuration}.", membershipText(core.Membership(s.now.Membership))))
 	}
 	return text
 }
 
 // explainCopyDisk says what the copy of a disk holds.
-func (s *explainer) explainCopyDisk(e core.CopyDisk) string {
+func explainCopyDisk(s nodeStep) string {
 	fx, _ := s.effects.First(core.KindDiskCopied).(core.DiskCopied)
-	text := say.Fill("Copy {copy} holds {node}’s disk as it is now: {contents}.", fx.Copy.Number, e.Node, diskCopyText(fx.Copy))
-	if n, _ := s.after.Node(e.Node); n.Up && n.Log.Last().Index > n.Log.lastOnDisk() {
+	text := say.Fill("Copy {copy} holds {node}’s disk as it is now: {contents}.", fx.Copy.Number, s.id, diskCopyText(fx.Copy))
+	if s.now.Up && s.now.Log.Last().Index > s.now.Log.lastOnDisk() {
 		text = say.Sentences(text, say.Text("It doesn’t include entries that are still in memory."))
 	}
 	return text
@@ -45,20 +45,20 @@ func diskContentsText(term core.Term, vote core.NodeID, last core.LogID) string 
 }
 
 // explainRestoreDisk says what the node forgets when it gets another disk.
-func (s *explainer) explainRestoreDisk(e core.RestoreDisk) string {
+func explainRestoreDisk(s nodeStep) string {
 	fx, _ := s.effects.First(core.KindDiskRestored).(core.DiskRestored)
-	text := say.Fill("{node}’s disk goes back to copy {copy}: {contents}.", e.Node, fx.Copy.Number, diskCopyText(fx.Copy))
-	if fx.Copy.Node != e.Node {
-		text = say.Fill("{node} gets copy {copy} of {owner}’s disk: {contents}. It keeps its own name.", e.Node, fx.Copy.Number, fx.Copy.Node, diskCopyText(fx.Copy))
+	text := say.Fill("{node}’s disk goes back to copy {copy}: {contents}.", s.id, fx.Copy.Number, diskCopyText(fx.Copy))
+	if fx.Copy.Node != s.id {
+		text = say.Fill("{node} gets copy {copy} of {owner}’s disk: {contents}. It keeps its own name.", s.id, fx.Copy.Number, fx.Copy.Node, diskCopyText(fx.Copy))
 	}
-	was, _ := s.before.Node(e.Node)
-	return say.Sentences(text, describeLostState(was, fx.Copy))
+	return say.Sentences(text, describeLostState(s.was, fx.Copy))
 }
 
 // describeLostState says which votes and acknowledged entries are missing from the node's restored disk.
 func describeLostState(was *Node, d core.DiskCopy) say.Text {
 	entries := was.Log.Last().Index > d.Last.Index || !was.Log.hasEntry(d.Last)
-	vote := was.Saved.Term > d.Saved.Vote.Term || was.Saved.Term == d.Saved.Vote.Term && was.Saved.Vote != d.Saved.Vote.Node
+	saved, copied := was.Saved, d.Saved.Vote
+	vote := saved.Term > copied.Term || saved.Term == copied.Term && saved.Vote != copied.Node
 	switch {
 	case entries && vote:
 		return "It has forgotten its latest term and vote, and entries that it may have acknowledged. Raft relies on all of them."
@@ -70,17 +70,11 @@ func describeLostState(was *Node, d core.DiskCopy) say.Text {
 	return "It hasn’t forgotten any promise."
 }
 
-// hasEntry reports whether the log has an entry, or has compacted it.
-func (l Log) hasEntry(id core.LogID) bool {
-	entry, found := l.At(id.Index)
-	return found && entry.ID == id || id.Index <= l.Compacted.Index
-}
-
 // explainForceNewCluster says what the driver writes to the node's disk, and what may
 // be lost.
-func (s *explainer) explainForceNewCluster(e core.ForceNewCluster) string {
+func explainForceNewCluster(s nodeStep) string {
 	fx, _ := s.effects.First(core.KindClusterForced).(core.ClusterForced)
-	text := say.Fill("{node} becomes the only member of a new cluster. Its driver goes behind raft’s back: it writes entries that remove all the others, and treats them as committed.", e.Node)
+	text := say.Fill("{node} becomes the only member of a new cluster. Its driver goes behind raft’s back: it writes entries that remove all the others, and treats them as committed.", s.id)
 	if saved, ok := s.effects.First(core.KindHardStateSaved).(core.HardStateSaved); ok {
 		text = say.Sentences(text, say.Fill("It gives them a new term, {term}, so that they can’t be mistaken for older entries.", saved.After.Vote.Term))
 	}

@@ -8,15 +8,15 @@ import (
 // This file explains disks that are slow or hang.
 
 // explainSetDisk explains a disk that changes its speed, hangs, or works again.
-func (s *explainer) explainSetDisk() string {
+func explainSetDisk(s nodeStep) string {
 	d, ok := s.effects.First(core.KindDiskSet).(core.DiskSet)
 	switch {
 	case !ok:
 		return ""
 	case d.After == core.Hangs:
-		return s.explainDiskHang(d)
+		return explainDiskHang(s, d)
 	case d.Before == core.Hangs:
-		return s.explainDiskRecovery(d)
+		return explainDiskRecovery(s, d)
 	}
 	text := say.Fill("{node}’s disk and state machine work at their usual speed.", d.Node)
 	if d.After != normalSpeed {
@@ -28,37 +28,35 @@ func (s *explainer) explainSetDisk() string {
 	return say.Sentences(text, say.Text("That applies to work queued from now on."))
 }
 
-func (s *explainer) explainDiskHang(d core.DiskSet) string {
+func explainDiskHang(s nodeStep, d core.DiskSet) string {
 	if d.Before == core.Hangs {
 		return say.Fill("{node}’s disk already hangs.", d.Node)
 	}
 	text := say.Fill("{node}’s disk hangs: it writes nothing until it works again.", d.Node)
-	n, _ := s.after.Node(d.Node)
 	switch {
-	case !n.Up || n.Stuck:
+	case !s.now.Up || s.now.Stuck:
 		return text
-	case n.Async:
+	case s.now.Async:
 		return say.Sentences(text, say.Text("Raft keeps running in the meantime."))
 	}
 	return say.Sentences(text, say.Fill("{node} keeps running until it has to write something.", d.Node))
 }
 
-func (s *explainer) explainDiskRecovery(d core.DiskSet) string {
+func explainDiskRecovery(s nodeStep, d core.DiskSet) string {
 	text := say.Fill("{node}’s disk works again.", d.Node)
-	was, _ := s.before.Node(d.Node)
-	switch n, _ := s.after.Node(d.Node); {
-	case !n.Up || n.Paused:
+	switch {
+	case !s.now.Up || s.now.Paused:
 		return text
-	case was.Stuck:
+	case s.was.Stuck:
 		text = say.Sentences(text, say.Fill("{node} was stuck in a write, and now continues. Its clock never catches up on the ticks it missed.", d.Node))
-	case n.Async && len(n.Pending) > 0:
+	case s.now.Async && len(s.now.Pending) > 0:
 		text = say.Sentences(text, say.Text("It will do the waiting writes in order."))
 	}
 	return text
 }
 
 // describeStuckNode explains a node that has to write, but cannot; "" if there is none.
-func (s *explainer) describeStuckNode() string {
+func describeStuckNode(s *step) string {
 	if fx, ok := s.effects.First(core.KindNodeStuck).(core.NodeStuck); ok {
 		return say.Fill("{node} has to write before it can do anything else, but its disk hangs. So {node} is stuck: it takes no messages, sends nothing, and its clock stops.", fx.Node)
 	}

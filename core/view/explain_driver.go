@@ -2,7 +2,6 @@ package view
 
 import (
 	"slices"
-	"strings"
 
 	"go.etcd.io/raft/v3/tracker"
 
@@ -15,12 +14,17 @@ import (
 // of any event.
 
 // describeDriverActions says what drivers did on their own in this event, and why.
-func (s *explainer) describeDriverActions() string {
-	return say.Sentences(s.describeSnapshotTransfers(), s.describeFreshSnapshots(), s.describeSnapshotReports(), s.describeCoveredChanges())
+func describeDriverActions(s *step) string {
+	return say.Sentences(
+		describeSnapshotTransfers(s),
+		describeFreshSnapshots(s),
+		describeSnapshotReports(s),
+		describeCoveredChanges(s),
+	)
 }
 
 // describeSnapshotTransfers names the followers for which a leader has just switched to sending a snapshot.
-func (s *explainer) describeSnapshotTransfers() string {
+func describeSnapshotTransfers(s *step) string {
 	fx, ok := s.effects.First(core.KindSnapshotProvided).(core.SnapshotProvided)
 	if !ok {
 		return ""
@@ -29,7 +33,7 @@ func (s *explainer) describeSnapshotTransfers() string {
 	now, _ := s.after.Node(fx.Node)
 	text := ""
 	for _, p := range now.Progress {
-		if p.State == tracker.StateSnapshot.String() && p.Pending != was.progressOf(p.Node).Pending {
+		if p.is(tracker.StateSnapshot) && p.Pending != was.progressOf(p.Node).Pending {
 			text = say.Sentences(text, say.Fill("{node} no longer has the entries that {follower} needs, so it will send a snapshot up to index {index}.", fx.Node, p.Node, p.Pending))
 		}
 	}
@@ -38,40 +42,40 @@ func (s *explainer) describeSnapshotTransfers() string {
 
 // describeFreshSnapshots says why a driver took a new snapshot for sending, or that it could not. It
 // returns "" if the driver provided the snapshot on disk.
-func (s *explainer) describeFreshSnapshots() string {
+func describeFreshSnapshots(s *step) string {
 	for _, n := range s.before.Nodes {
-		if s.snapshotUnavailable(n.ID) {
+		if snapshotUnavailable(s.at(n.ID)) {
 			return say.Fill("Raft needs a snapshot to send, but {node}’s driver can’t take one yet, so raft will ask again later.", n.ID)
 		}
 	}
-	text := ""
+	var sentences []string
 	for _, fx := range s.effects.Of(core.KindSnapshotProvided) {
 		if fx := fx.(core.SnapshotProvided); fx.Fresh {
-			// Several followers may need a snapshot at once.
-			if takes := say.Fill("{node}’s driver takes a fresh snapshot just to send it, because {reason}.", fx.Node, s.freshSnapshotReason(fx)); !strings.Contains(text, takes) {
-				text = say.Sentences(text, takes)
+			reason := freshSnapshotReason(s.at(fx.Node), fx)
+			takes := say.Fill("{node}’s driver takes a fresh snapshot just to send it, because {reason}.", fx.Node, reason)
+			if !slices.Contains(sentences, takes) { // Several followers may need a snapshot at once.
+				sentences = append(sentences, takes)
 			}
 		}
 	}
-	return text
+	return say.Sentences(sentences...)
 }
 
-func (s *explainer) snapshotUnavailable(id core.NodeID) bool {
-	return s.raftLogged(id, "because snapshot is temporarily unavailable")
+func snapshotUnavailable(s nodeStep) bool {
+	return s.raftLogged("because snapshot is temporarily unavailable")
 }
 
 // freshSnapshotReason says why the driver could not send the snapshot on disk.
-func (s *explainer) freshSnapshotReason(fx core.SnapshotProvided) say.Text {
-	n, _ := s.after.Node(fx.Node)
-	stored := n.Log.Snapshot.ID.Index
+func freshSnapshotReason(s nodeStep, fx core.SnapshotProvided) say.Text {
+	stored := s.now.Log.Snapshot.ID.Index
 	switch {
 	case stored == 0:
 		return "it has no snapshot on disk" // Translators: The {reason} for a fresh snapshot; "it" is the driver.
-	case fx.Reconfigured && s.breakTookEffect(fx.Node, core.BreakSnapshotOfOldMembership):
+	case fx.Reconfigured && s.breakTookEffect(core.BreakSnapshotOfOldMembership):
 		return "it thinks that the one on disk has the wrong configuration" // Translators: The {reason} for a fresh snapshot; "it" is the driver.
 	case fx.Reconfigured:
 		return say.Fill("the configuration has changed since the one on disk, which ends at index {index}. A node refuses a snapshot whose configuration doesn’t include it", stored) // Translators: The {reason} for a fresh snapshot; "it" is the driver.
-	case n.Log.Compacted.Index > stored:
+	case s.now.Log.Compacted.Index > stored:
 		return say.Fill("the one on disk ends at index {index}, and the log is compacted beyond that", stored) // Translators: The {reason} for a fresh snapshot; "it" is the driver.
 	}
 	return say.Fill("it has applied more entries since the one on disk, which ends at index {index} (fresh-snapshots)", stored) // Translators: The {reason} for a fresh snapshot; "it" is the driver.
@@ -79,7 +83,7 @@ func (s *explainer) freshSnapshotReason(fx core.SnapshotProvided) say.Text {
 
 // describeSnapshotReports says what the transport reported to the sender of a snapshot. Until that report,
 // the sender sends no entries to the receiver.
-func (s *explainer) describeSnapshotReports() string {
+func describeSnapshotReports(s *step) string {
 	if _, asked := s.event.(core.ReportSnapshot); asked {
 		return ""
 	}
@@ -89,7 +93,8 @@ func (s *explainer) describeSnapshotReports() string {
 		r := fx.(core.SnapshotReported)
 		link := core.LinkID{From: r.Node, To: r.Peer}
 		text = say.Sentences(text, snapshotReportText(r))
-		if was, now := s.peerProgress(r.Node, r.Peer); !told[link] && was.State == tracker.StateSnapshot.String() && now.State != was.State {
+		was, now := s.at(r.Node).peerProgress(r.Peer)
+		if !told[link] && was.is(tracker.StateSnapshot) && !now.is(tracker.StateSnapshot) {
 			text = say.Sentences(text, say.Fill("So {node} stops waiting for it.", r.Node))
 		}
 		told[link] = true
@@ -106,7 +111,7 @@ func snapshotReportText(r core.SnapshotReported) string {
 
 // describeCoveredChanges names the configuration changes that a driver does not pass to raft, because a
 // snapshot covers them.
-func (s *explainer) describeCoveredChanges() string {
+func describeCoveredChanges(s *step) string {
 	text := ""
 	for _, fx := range s.effects.Of(core.KindChangeCovered) {
 		fx := fx.(core.ChangeCovered)
@@ -115,18 +120,13 @@ func (s *explainer) describeCoveredChanges() string {
 	return text
 }
 
-// breakTookEffect reports whether this deliberate bug of a node's driver took effect in the event.
-func (s *explainer) breakTookEffect(id core.NodeID, b core.Break) bool {
-	return slices.Contains(s.effects, core.Effect(core.ContractBroken{Node: id, Break: b}))
-}
-
 // describeDriverBugs names the deliberate driver bugs that took effect in this event, each
 // once, so that readers don't blame the library for the consequences.
-func (s *explainer) describeDriverBugs() string {
+func describeDriverBugs(s *step) string {
 	text, told := "", map[core.ContractBroken]bool{}
 	for _, fx := range s.effects.Of(core.KindContractBroken) {
 		fx := fx.(core.ContractBroken)
-		if does := s.driverBugText(fx); does != "" && !told[fx] {
+		if does := driverBugText(s.at(fx.Node), fx); does != "" && !told[fx] {
 			told[fx] = true
 			text = say.Sentences(text, say.Fill("{node}’s driver has a deliberate bug: it {fault}.", fx.Node, does))
 		}
@@ -136,13 +136,13 @@ func (s *explainer) describeDriverBugs() string {
 
 // driverBugText returns what a driver did wrong, as a phrase that follows "it"; "" if the bug
 // made no difference.
-func (s *explainer) driverBugText(fx core.ContractBroken) say.Text {
+func driverBugText(s nodeStep, fx core.ContractBroken) say.Text {
 	switch {
 	case fx.Emptied:
 		return "puts the message back into the network’s pool, which empties it, but raft still needs it" // Translators: The {fault} of a driver, after "it".
 	case fx.Break != core.BreakSnapshotOfOldMembership:
 		return fx.Break.Does()
-	case s.snapshotUnavailable(fx.Node):
+	case snapshotUnavailable(s):
 		return ""
 	}
 	provided, ok := s.effects.First(core.KindSnapshotProvided).(core.SnapshotProvided)
@@ -151,11 +151,10 @@ func (s *explainer) driverBugText(fx core.ContractBroken) say.Text {
 	}
 	// The driver sends the snapshot on disk instead of taking a new one, so the text of the break does not
 	// apply. That snapshot may have been correct when it was taken.
-	n, _ := s.after.Node(fx.Node)
-	if provided.Membership.Equal(core.Membership(n.Membership)) {
+	if provided.Membership.Equal(core.Membership(s.now.Membership)) {
 		return ""
 	}
-	if change, ok := n.Log.firstConfChangeAfter(provided.ID.Index); ok && change.ID.Index <= n.Applied {
+	if change, ok := s.now.Log.firstConfChangeAfter(provided.ID.Index); ok && change.ID.Index <= s.now.Applied {
 		return say.Fill("doesn’t notice that the snapshot on disk is older than the configuration change in {entry}, so it doesn’t take a fresh one", entryRangeText(change, change)) // Translators: The {fault} of a driver, after "it".
 	}
 	return "uses the snapshot on disk, although the configuration in it isn’t the current one" // Translators: The {fault} of a driver, after "it".

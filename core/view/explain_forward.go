@@ -9,52 +9,50 @@ import (
 
 // This file explains requests that a node forwards because it is not the leader.
 
-func (d deliveryExplainer) explainProposal() (say.Text, say.Text) {
+func explainProposal(d delivery) (say.Text, say.Text) {
 	source := say.Text("Raft dissertation §6.2")
-	if refused := d.describeRefusedChange(d.m.To); refused != "" {
+	if refused := describeRefusedChange(d.nodeStep); refused != "" {
 		return say.Sentences(d.m.arrivalText(), refused), "Raft paper §6"
 	}
 	for _, fx := range d.effects {
 		switch fx := fx.(type) {
 		case core.RequestAppended:
-			return say.Sentences(d.m.arrivalText(), d.describeAppendedRequest(fx)), source
+			return say.Sentences(d.m.arrivalText(), describeAppendedRequest(d.nodeStep, fx)), source
 		case core.RequestDropped:
-			why := d.dropReason(d.m.To, "raft does not say why")
+			why := dropReason(d.nodeStep, "raft does not say why")
+			drops := say.Fill("{receiver} drops {message}: {reason}. Nobody tells {node}.", d.m.To, d.m.shortName(), why, fx.Handle.Node)
 			if fx.Handle.Node == d.m.To {
-				return say.Sentences(say.Fill("{message} comes back to {receiver}, which drops it: {reason}.", d.m.shortName(), d.m.To, why), d.describeRequestResults()), source
+				drops = say.Fill("{message} comes back to {receiver}, which drops it: {reason}.", d.m.shortName(), d.m.To, why)
 			}
-			return say.Sentences(say.Fill("{receiver} drops {message}: {reason}. Nobody tells {node}.", d.m.To, d.m.shortName(), why, fx.Handle.Node), d.describeRequestResults()), source
+			return say.Sentences(drops, describeRequestResults(d.step)), source
 		}
 	}
-	return say.Sentences(say.Fill("{message} arrives at {receiver}.", d.m.shortName(), d.m.To), d.describeForwarding()), source
+	return say.Sentences(say.Fill("{message} arrives at {receiver}.", d.m.shortName(), d.m.To), describeForwarding(d)), source
 }
 
 // describeForwarding explains what the receiver of a forwarded request does if it does
 // not lead.
-func (d deliveryExplainer) describeForwarding() string {
+func describeForwarding(d delivery) string {
 	if d.now.Leader == 0 {
 		return say.Fill("{receiver} knows no leader, so it drops the request. Nobody is told.", d.m.To)
 	}
 	return say.Fill("{receiver} isn’t the leader either, so it will pass the request on to {leader}.", d.m.To, d.now.Leader)
 }
 
-func (d deliveryExplainer) explainReadIndex() (string, string) {
+func explainReadIndex(d delivery) (string, string) {
 	source := say.Text("Raft dissertation §6.4")
 	arrives := say.Fill("{message} arrives at {receiver}.", d.m.shortName(), d.m.To)
-	if d.now.Role == core.Leader.String() {
+	if d.now.hasRole(core.Leader) {
 		return say.Sentences(arrives, describeLeaderRead(d.now)), source
 	}
-	return say.Sentences(arrives, d.describeForwarding()), source
+	return say.Sentences(arrives, describeForwarding(d)), source
 }
 
-func (d deliveryExplainer) explainReadIndexResponse() (string, string) {
+func explainReadIndexResponse(d delivery) (string, string) {
 	source := say.Text("Raft dissertation §6.4")
-	arrives := d.m.arrivalText()
-	if d.preface != "" {
-		arrives = ""
-	}
+	arrives := d.describeArrival()
 	switch {
-	case d.now.Role != core.Follower.String():
+	case !d.now.hasRole(core.Follower):
 		return say.Sentences(arrives, say.Fill("{receiver} is no longer a follower, so it ignores the response.", d.m.To)), source
 	case !slices.ContainsFunc(d.now.Waiting, func(r Request) bool { return r.ID == d.m.requestID }):
 		return say.Sentences(arrives, say.Text("No client is waiting for it any more.")), source

@@ -13,37 +13,36 @@ import (
 
 // describeAutomaticLeave says what becomes of the proposal with which a leader leaves a joint
 // configuration by itself (raft.appliedTo); "" if it makes none.
-func (s *explainer) describeAutomaticLeave(id core.NodeID) string {
+func describeAutomaticLeave(s nodeStep) string {
 	switch { // The second log line is a part of the first.
-	case s.raftLogged(id, "not initiating automatic transition out of joint configuration"):
+	case s.raftLogged("not initiating automatic transition out of joint configuration"):
 		return say.Sentences(
-			say.Fill("{node} should now leave the joint configuration, but drops its own proposal: {reason}.", id, s.dropReason(id, "raft does not say why")),
+			say.Fill("{node} should now leave the joint configuration, but drops its own proposal: {reason}.", s.id, dropReason(s, "raft does not say why")),
 			say.Text("It will try again when it applies another entry."))
-	case s.raftLogged(id, "initiating automatic transition out of joint configuration"):
-		return say.Fill("{node} proposes to leave the joint configuration.", id)
+	case s.raftLogged("initiating automatic transition out of joint configuration"):
+		return say.Fill("{node} proposes to leave the joint configuration.", s.id)
 	}
 	return ""
 }
 
 // describeVotelessLeader explains a leader that loses its vote in this event, but not its role; "" otherwise.
-func (s *explainer) describeVotelessLeader(id core.NodeID) string {
-	was, _ := s.before.Node(id)
-	now, _ := s.after.Node(id)
+func describeVotelessLeader(s nodeStep) string {
 	switch {
-	case now.Role != core.Leader.String() || !was.isVoter(id) || now.isVoter(id):
+	case !s.now.hasRole(core.Leader) || !s.was.isVoter(s.id) || s.now.isVoter(s.id):
 		return ""
-	case now.Standing == StandingLearner:
-		return say.Fill("{node} is no longer a voter, but stays the leader, as a learner (step-down-on-removal is off).", id)
+	case s.now.Standing == StandingLearner:
+		return say.Fill("{node} is no longer a voter, but stays the leader, as a learner (step-down-on-removal is off).", s.id)
 	}
-	return say.Fill("{node} is no longer a member, but stays the leader (step-down-on-removal is off).", id)
+	return say.Fill("{node} is no longer a member, but stays the leader (step-down-on-removal is off).", s.id)
 }
 
 // describeStaleConfiguration explains that a node campaigns, or refuses to, with an outdated
 // configuration; "" if no node does.
-func (s *explainer) describeStaleConfiguration() string {
+func describeStaleConfiguration(s *step) string {
 	for i := range s.after.Nodes {
 		n := &s.after.Nodes[i]
-		if s.raftLogged(n.ID, "is starting a new election at term") || s.raftLogged(n.ID, "is unpromotable and can not campaign") {
+		node := s.at(n.ID)
+		if node.raftLogged("is starting a new election at term") || node.raftLogged("is unpromotable and can not campaign") {
 			return s.after.describeMissedChange(n)
 		}
 	}
@@ -77,13 +76,21 @@ func (f *Frame) describeMissedChange(n *Node) string {
 	return say.Fill("{node} has a configuration change in {entry}, but doesn’t know whether it’s committed. So it still uses the old configuration: {configuration}.", n.ID, entryRangeText(own, own), uses)
 }
 
-// firstConfChangeAfter returns the log's first configuration change after an index; false if there is
-// none.
-func (l Log) firstConfChangeAfter(i core.Index) (Entry, bool) {
-	for i = max(i, l.Compacted.Index) + 1; i <= l.Last().Index; i++ {
-		if e, _ := l.At(i); e.Kind == KindConfiguration {
-			return e, true
-		}
+// membershipText names the members of each set that is not empty.
+func membershipText(m core.Membership) string {
+	var parts []string
+	if len(m.Voters) > 0 {
+		parts = append(parts, say.Count(len(m.Voters), "voter {nodes}", "voters {nodes}", listNodes(m.Voters))) // Translators: Part of a {configuration}.
 	}
-	return Entry{}, false
+	if len(m.Outgoing) > 0 {
+		parts = append(parts, say.Count(len(m.Outgoing), "outgoing voter {nodes}", "outgoing voters {nodes}", listNodes(m.Outgoing))) // Translators: Part of a {configuration}.
+	}
+	if len(m.Learners) > 0 {
+		parts = append(parts, say.Count(len(m.Learners), "learner {nodes}", "learners {nodes}", listNodes(m.Learners))) // Translators: Part of a {configuration}.
+	}
+	if len(m.LearnersNext) > 0 {
+		parts = append(parts, say.Count(len(m.LearnersNext), "{nodes} becomes a learner when the outgoing voters leave", // Translators: Part of a {configuration}.
+			"{nodes} become learners when the outgoing voters leave", listNodes(m.LearnersNext)))
+	}
+	return listClauses(parts)
 }

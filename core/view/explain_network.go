@@ -11,7 +11,7 @@ import (
 // transport reports to the nodes.
 
 // explainLostMessage says why a message is lost instead of arriving.
-func (s *explainer) explainLostMessage(fx core.MessageLost) string {
+func explainLostMessage(s *step, fx core.MessageLost) string {
 	m := s.message()
 	var template say.Text
 	switch l, _ := s.after.Link(core.LinkID{From: m.From, To: m.To}); {
@@ -26,11 +26,11 @@ func (s *explainer) explainLostMessage(fx core.MessageLost) string {
 	default:
 		template = say.Text("{message} is lost: {receiver} is down.")
 	}
-	return say.Sentences(say.Fill(template, m.fullName(), m.To), s.describeRequestResults())
+	return say.Sentences(say.Fill(template, m.fullName(), m.To), describeRequestResults(s))
 }
 
 // describeDuplicates names the messages that a link duplicated when they were sent.
-func (s *explainer) describeDuplicates() string {
+func describeDuplicates(s *step) string {
 	if _, asked := s.event.(core.Duplicate); asked {
 		return ""
 	}
@@ -44,7 +44,7 @@ func (s *explainer) describeDuplicates() string {
 	return text
 }
 
-func (s *explainer) explainRelease(e core.Release) string {
+func explainRelease(s *step, e core.Release) string {
 	m, _ := s.after.Message(e.Msg)
 	if wait := m.Due - s.after.Now; wait > 0 {
 		return say.Fill("The network releases {message}. It’s due in {duration}.", m.fullName(), formatMillis(wait))
@@ -54,41 +54,33 @@ func (s *explainer) explainRelease(e core.Release) string {
 
 // explainReportSnapshot explains how a node reacts to a report on its snapshot (raft.stepLeader,
 // MsgSnapStatus).
-func (s *explainer) explainReportSnapshot(e core.ReportSnapshot) string {
+func explainReportSnapshot(s nodeStep, e core.ReportSnapshot) string {
 	text := snapshotReportText(core.SnapshotReported(e))
-	was, now := s.peerProgress(e.Node, e.Peer)
+	was, now := s.peerProgress(e.Peer)
 	switch {
 	case was.State == now.State:
-		return say.Sentences(text, say.Fill("{node} isn’t waiting for that, so nothing changes.", e.Node))
+		return say.Sentences(text, say.Fill("{node} isn’t waiting for that, so nothing changes.", s.id))
 	case e.Delivered:
-		return say.Sentences(text, say.Fill("{node} will continue from index {index} once it hears from {peer}.", e.Node, now.Next, e.Peer))
+		return say.Sentences(text, say.Fill("{node} will continue from index {index} once it hears from {peer}.", s.id, now.Next, e.Peer))
 	}
-	return say.Sentences(text, say.Fill("{node} will try again once it hears from {peer}.", e.Node, e.Peer))
+	return say.Sentences(text, say.Fill("{node} will try again once it hears from {peer}.", s.id, e.Peer))
 }
 
 // explainReportUnreachable explains how a node reacts when the transport cannot reach
 // another (raft.stepLeader, MsgUnreachable).
-func (s *explainer) explainReportUnreachable(e core.ReportUnreachable) string {
+func explainReportUnreachable(s nodeStep, e core.ReportUnreachable) string {
 	r, ok := s.effects.First(core.KindUnreachableReported).(core.UnreachableReported)
 	if !ok {
 		return ""
 	}
 	text := say.Fill("The transport tells {node} that it can’t reach {peer}.", r.Node, r.Peer)
-	if was, now := s.peerProgress(e.Node, e.Peer); was.State == now.State {
+	if was, now := s.peerProgress(e.Peer); was.State == now.State {
 		return say.Sentences(text, say.Text("Nothing changes."))
 	}
-	return say.Sentences(text, say.Fill("So {node} will send one append request at a time, until {peer} acknowledges one.", e.Node, e.Peer))
+	return say.Sentences(text, say.Fill("So {node} will send one append request at a time, until {peer} acknowledges one.", s.id, e.Peer))
 }
 
-// peerProgress returns what a node knew about another before and after the event; zero
-// unless it leads.
-func (s *explainer) peerProgress(id, peer core.NodeID) (was, now Progress) {
-	before, _ := s.before.Node(id)
-	after, _ := s.after.Node(id)
-	return before.progressOf(peer), after.progressOf(peer)
-}
-
-func (s *explainer) explainSetLink() string {
+func explainSetLink(s *step) string {
 	const fromNow say.Text = "That applies to messages sent from now on."
 	l, ok := s.effects.First(core.KindLinkSet).(core.LinkSet)
 	switch {
@@ -102,7 +94,7 @@ func (s *explainer) explainSetLink() string {
 	return say.Sentences(say.Fill("Every link {behaviour}.", linkText(l.Link)), fromNow)
 }
 
-func (s *explainer) explainCut(e core.Cut) string {
+func explainCut(s *step, e core.Cut) string {
 	text := say.Fill("The link from {sender} to {receiver} is cut, so no message gets through.", e.From, e.To)
 	if back, _ := s.after.Link(core.LinkID{From: e.To, To: e.From}); back.Cut {
 		return say.Sentences(text, say.Text("The other direction is cut as well."))
@@ -111,7 +103,7 @@ func (s *explainer) explainCut(e core.Cut) string {
 }
 
 // explainPartition names the parts into which the network splits.
-func (s *explainer) explainPartition(e core.Partition) say.Text {
+func explainPartition(s *step, e core.Partition) say.Text {
 	var parts []string
 	var rest []core.NodeID
 	for _, n := range s.after.Nodes {
@@ -134,7 +126,7 @@ func (s *explainer) explainPartition(e core.Partition) say.Text {
 	return text
 }
 
-func (s *explainer) explainHeal(e core.Heal) string {
+func explainHeal(s *step, e core.Heal) string {
 	const stays say.Text = "Messages sent while it was cut stay lost."
 	if e.From != 0 {
 		return say.Sentences(say.Fill("The link from {sender} to {receiver} works again.", e.From, e.To), stays)
@@ -148,15 +140,14 @@ func (s *explainer) explainHeal(e core.Heal) string {
 
 // explainForgetLeader explains how a follower forgets its leader, or why it does not
 // (raft.Step, MsgForgetLeader).
-func (s *explainer) explainForgetLeader(e core.ForgetLeader) string {
-	n, _ := s.after.Node(e.Node)
-	switch c, changed := s.lastStateChange(e.Node); {
+func explainForgetLeader(s nodeStep) string {
+	switch c, changed := s.lastStateChange(); {
 	case changed:
-		return say.Fill("{node} forgets that {leader} is the leader for term {term}. It stays a follower, and its election timer keeps running.", e.Node, c.Before.Leader, c.Before.Term)
-	case n.Role == core.Leader.String():
-		return say.Fill("{node} is told to forget its leader, but it’s the leader itself. Nothing changes.", e.Node)
-	case n.Leader == 0:
-		return say.Fill("{node} is told to forget its leader, but it doesn’t know one. Nothing changes.", e.Node)
+		return say.Fill("{node} forgets that {leader} is the leader for term {term}. It stays a follower, and its election timer keeps running.", s.id, c.Before.Leader, c.Before.Term)
+	case s.now.hasRole(core.Leader):
+		return say.Fill("{node} is told to forget its leader, but it’s the leader itself. Nothing changes.", s.id)
+	case s.now.Leader == 0:
+		return say.Fill("{node} is told to forget its leader, but it doesn’t know one. Nothing changes.", s.id)
 	}
-	return say.Fill("{node} is told to forget its leader, but reads may rely on {leader}’s lease. Nothing changes.", e.Node, n.Leader)
+	return say.Fill("{node} is told to forget its leader, but reads may rely on {leader}’s lease. Nothing changes.", s.id, s.now.Leader)
 }

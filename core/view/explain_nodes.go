@@ -9,27 +9,27 @@ import (
 
 // This file explains new nodes, and whether they are members of the cluster.
 
-func (s *explainer) explainAddNodes(e core.AddNodes) string {
+func explainAddNodes(s *step, e core.AddNodes) string {
 	var ids []core.NodeID
 	for _, fx := range s.effects.Of(core.KindNodeAdded) {
 		ids = append(ids, fx.(core.NodeAdded).Node)
 	}
 	if e.Index > 0 {
-		return s.explainAddNodesWithSnapshot(e, ids)
+		return explainAddNodesWithSnapshot(s, e, ids)
 	}
 	start := say.Count(len(ids), "{nodes} starts with an empty log.", "{nodes} start with empty logs.", listNodes(ids))
 	switch {
 	case len(s.before.Nodes) > 0:
-		return say.Sentences(start, s.describeMembershipOfNewNodes(ids))
+		return say.Sentences(start, describeMembershipOfNewNodes(s, ids))
 	case len(e.Voters) == 0:
 		return say.Sentences(start, say.Text("There are no voters, so nobody can lead."))
 	}
-	return say.Sentences(start, s.describeInitialMembership(e, ids))
+	return say.Sentences(start, describeInitialMembership(s, e, ids))
 }
 
 // explainAddNodesWithSnapshot explains nodes that start from a snapshot instead of an
 // empty log.
-func (s *explainer) explainAddNodesWithSnapshot(e core.AddNodes, ids []core.NodeID) string {
+func explainAddNodesWithSnapshot(s *step, e core.AddNodes, ids []core.NodeID) string {
 	start := say.Count(len(ids), "{nodes} starts with a snapshot up to index {index}, and no entries.",
 		"{nodes} start with a snapshot up to index {index}, and no entries.", listNodes(ids), e.Index)
 	if e.Content != "" {
@@ -38,7 +38,7 @@ func (s *explainer) explainAddNodesWithSnapshot(e core.AddNodes, ids []core.Node
 	start = say.Sentences(start, say.Text("A snapshot covers only committed entries, so the driver starts with that commit index."))
 	switch {
 	case len(e.Voters) > 0:
-		return say.Sentences(start, s.describeInitialMembership(e, ids))
+		return say.Sentences(start, describeInitialMembership(s, e, ids))
 	case len(s.before.Nodes) > 0:
 		return say.Sentences(start, say.Text("The snapshot names no voters."))
 	}
@@ -47,7 +47,7 @@ func (s *explainer) explainAddNodesWithSnapshot(e core.AddNodes, ids []core.Node
 
 // describeMembershipOfNewNodes says which of the new nodes are already members, as the existing nodes
 // see it.
-func (s *explainer) describeMembershipOfNewNodes(ids []core.NodeID) say.Text {
+func describeMembershipOfNewNodes(s *step, ids []core.NodeID) say.Text {
 	var members, nonMembers []core.NodeID
 	for _, id := range ids {
 		if slices.ContainsFunc(s.before.Nodes, func(n Node) bool { return n.Membership.has(id) }) {
@@ -67,14 +67,9 @@ func (s *explainer) describeMembershipOfNewNodes(ids []core.NodeID) say.Text {
 		say.Count(len(nonMembers), "{nodes} isn’t until a configuration change adds it", "{nodes} aren’t until a configuration change adds them", listNodes(nonMembers)))
 }
 
-// has reports whether a node belongs to the configuration.
-func (m Membership) has(id core.NodeID) bool {
-	return slices.Contains(m.Voters, id) || slices.Contains(m.Outgoing, id) || slices.Contains(m.Learners, id)
-}
-
 // describeInitialMembership says which configuration new nodes start with, and which of them wait for
 // a leader.
-func (s *explainer) describeInitialMembership(e core.AddNodes, ids []core.NodeID) say.Text {
+func describeInitialMembership(s *step, e core.AddNodes, ids []core.NodeID) say.Text {
 	text := say.Count(len(e.Voters), "The only voter is {nodes}", "The voters are {nodes}", listNodes(e.Voters))
 	if len(ids) > 1 && slices.Equal(e.Voters, ids) {
 		text = say.Text("All of them are voters")

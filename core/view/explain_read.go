@@ -9,20 +9,19 @@ import (
 // of its term from 1. While some are unconfirmed, its heartbeats carry the latest number, and
 // each response repeats it (raft.readOnly).
 
-func (s *explainer) explainRead(e core.Read) string {
-	return say.Sentences(say.Fill("A client asks {node} for {key}.", e.Node, userText(e.Key)), s.describeReadHandling(e.Node))
+func explainRead(s nodeStep, e core.Read) string {
+	return say.Sentences(say.Fill("A client asks {node} for {key}.", s.id, userText(e.Key)), describeReadHandling(s))
 }
 
 // describeReadHandling says what the node does with the read.
-func (s *explainer) describeReadHandling(id core.NodeID) string {
+func describeReadHandling(s nodeStep) string {
 	if s.effects.First(core.KindRequestDone) != nil {
-		return say.Fill("{node} knows no leader, so raft silently drops the read. The driver notices, and refuses it.", id)
+		return say.Fill("{node} knows no leader, so raft silently drops the read. The driver notices, and refuses it.", s.id)
 	}
-	n, _ := s.after.Node(id)
-	if n.Role == core.Leader.String() {
-		return describeLeaderRead(n)
+	if s.now.hasRole(core.Leader) {
+		return describeLeaderRead(s.now)
 	}
-	return say.Fill("{node} will ask {leader} which index it has to apply before it can reply.", id, n.Leader)
+	return say.Fill("{node} will ask {leader} which index it has to apply before it can reply.", s.id, s.now.Leader)
 }
 
 // describeLeaderRead says what must happen before a leader serves a read. It checks the rules
@@ -56,17 +55,6 @@ func describeReadCheck(n *Node) string {
 	return say.Fill("{node} is the leader, but before it replies, it checks with the others that it still is. This is read {number} of its term.", n.ID, n.lastReadNumber())
 }
 
-// committedTerm returns the term of the last committed entry; 0 if there is none.
-func (n *Node) committedTerm() core.Term {
-	if e, ok := n.Log.At(n.Commit); ok {
-		return e.ID.Term
-	}
-	return n.Log.Compacted.Term
-}
-
-// lastReadNumber returns the number of a leader's latest read.
-func (n *Node) lastReadNumber() int { return n.confirmedReads + n.unconfirmedReads }
-
 // readRangeText names consecutive reads: "read 1", "reads 2 and 3", "reads 2 to 4".
 func readRangeText(first, last int) string {
 	switch last - first {
@@ -88,7 +76,7 @@ func readsUpToText(last int) string {
 
 // describeConfirmedReads says which reads the response to a heartbeat confirms, and why it confirms no
 // others (raft.stepLeader, MsgHeartbeatResp).
-func (d deliveryExplainer) describeConfirmedReads() string {
+func describeConfirmedReads(d delivery) string {
 	m, text := d.m, ""
 	if m.LastRead > 0 {
 		text = say.Fill("That heartbeat was for {reads}.", readsUpToText(m.LastRead))

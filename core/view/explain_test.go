@@ -143,7 +143,7 @@ func TestWordsNameEveryEffectKind(t *testing.T) {
 		{core.NodeStuck{}, "describeStuckNode says why the node does nothing"},
 		{core.UnreachableReported{}, "explainReportUnreachable"},
 		{core.ClientAdded{}, "explainAddClients names them"},
-		{core.ClientSent{}, "explainClientAttempt says which attempt of what"},
+		{core.ClientSent{}, "explainAttempt says which attempt of what"},
 		{core.ClientDone{}, "describeOperationEnd says how"},
 		{core.Logged{}, "Explanation.Raft"},
 		{core.ContractBroken{}, "describeDriverBugs says what the driver does wrong"},
@@ -212,7 +212,7 @@ func TestEveryLogLineThatIsLookedForIsTheLibrarys(t *testing.T) {
 			if sel, ok := call.Fun.(*ast.SelectorExpr); !ok || sel.Sel.Name != "raftLogged" {
 				return true
 			}
-			literal, ok := call.Args[1].(*ast.BasicLit)
+			literal, ok := call.Args[0].(*ast.BasicLit)
 			require.True(t, ok, "%s: a text that cannot be checked", file)
 			text, err := strconv.Unquote(literal.Value)
 			require.NoError(t, err)

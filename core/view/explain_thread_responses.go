@@ -1,8 +1,6 @@
 package view
 
 import (
-	"strings"
-
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
@@ -14,7 +12,7 @@ import (
 
 // threadName names the thread that responds: "S1’s append thread".
 func (m *Message) threadName() string {
-	if m.Type == raftpb.MsgStorageApplyResp.String() {
+	if m.is(raftpb.MsgStorageApplyResp) {
 		return say.Fill("{sender}’s apply thread", m.From)
 	}
 	return say.Fill("{sender}’s append thread", m.From)
@@ -40,27 +38,26 @@ func (m *Message) threadResponseText() string {
 }
 
 // explainThreadResponse explains what a thread's response did.
-func (s *explainer) explainThreadResponse(m *Message) (say.Text, say.Text) {
+func explainThreadResponse(s nodeStep, m *Message) (say.Text, say.Text) {
 	source := say.Text("raft.Config.AsyncStorageWrites")
 	for _, fx := range s.effects {
 		switch fx := fx.(type) {
 		case core.MessageLost:
 			return say.Fill("A response from {thread} is lost, because {receiver} is down.", m.threadName(), m.To), source
 		case core.MessageRefused:
-			return say.Sentences(m.threadResponseText(), say.Fill("Raft refuses the message: {reason}.", strings.TrimPrefix(fx.Err.Error(), "raft: "))), source
+			return say.Sentences(m.threadResponseText(), say.Fill("Raft refuses the message: {reason}.", raftErrorText(fx.Err))), source
 		}
 	}
 	text := m.threadResponseText()
-	if s.raftLogged(m.To, "ignored a %s message with lower term", m.Type) {
-		n, _ := s.after.Node(m.To)
-		return say.Sentences(text, say.Fill("That response is from term {old}, but {receiver} is now in term {term}, so raft ignores it.", m.Term, m.To, n.Term)), source
+	if s.raftLogged("ignored a %s message with lower term", m.Type) {
+		return say.Sentences(text, say.Fill("That response is from term {old}, but {receiver} is now in term {term}, so raft ignores it.", m.Term, m.To, s.now.Term)), source
 	}
-	return say.Sentences(text, s.describeIgnoredWrite(m.To), s.describeSelfAcknowledgement(m.To), s.describeConsequences(m.To)), source
+	return say.Sentences(text, describeIgnoredWrite(s), describeSelfAcknowledgement(s), describeConsequences(s)), source
 }
 
 // describeUndeliveredResponse says that raft still has to receive a response from a thread; "" if the
 // event sent none.
-func (s *explainer) describeUndeliveredResponse() say.Text {
+func describeUndeliveredResponse(s *step) say.Text {
 	for _, fx := range s.effects {
 		if fx, ok := fx.(core.MessageSent); ok && fx.Message.Local() {
 			return "Its raft hasn’t heard about that yet."
@@ -71,7 +68,7 @@ func (s *explainer) describeUndeliveredResponse() say.Text {
 
 // describeLostResponses counts the responses from threads that were still on their way when the
 // node went down.
-func (s *explainer) describeLostResponses() say.Text {
+func describeLostResponses(s *step) say.Text {
 	responses := 0
 	for _, fx := range s.effects.Of(core.KindMessageLost) {
 		if fx.(core.MessageLost).Message.Local() {

@@ -9,51 +9,69 @@ import (
 
 // This file explains ticks, timers and the speeds of clocks.
 
-// explainTick explains which timers fired, if any.
-func (s *explainer) explainTick(e core.Tick) (say.Text, say.Text) {
-	fired := s.effects.Of(core.KindTimerFired)
-	c, changed := s.lastStateChange(e.Node)
-	switch {
-	case len(fired) > 1:
-		return say.Sentences(say.Count(e.Count, "{n} tick passes on {node}’s clock: {timers}.", "{n} ticks pass on {node}’s clock: {timers}.", e.Node, firedTimersText(fired)), s.describeRoleAfterTimers(e.Node)), "Raft paper §5.2"
-	case s.quorumLost(e.Node):
-		return s.describeQuorumLoss(e.Node), "Raft dissertation §6.2"
-	case len(fired) == 0 && s.describeAbortedTransfer() != "":
-		return "", "Raft dissertation §3.10" // Explain adds the sentence from describeAbortedTransfer
-	case len(fired) == 0 && s.passedQuorumCheck(e.Node):
-		return say.Fill("{node} has heard from a majority within an election timeout, so it stays the leader (CheckQuorum).", e.Node), "Raft dissertation §6.2"
-	case len(fired) == 0:
-		return say.Count(e.Count, "{n} tick passes on {node}’s clock. Nothing else happens.", "{n} ticks pass on {node}’s clock. Nothing else happens.", e.Node), ""
-	case !fired[0].(core.TimerFired).Election:
-		return s.explainHeartbeatTimer(e.Node), "Raft paper §5.2"
+// timerExplainer explains what happened while a node's clock ticked.
+type timerExplainer struct {
+	nodeStep
+	fired      core.Effects // the node's TimerFired effects
+	quorumLost bool         // true if a leader stepped down because it had lost its majority
+}
+
+func newTimerExplainer(s nodeStep) timerExplainer {
+	return timerExplainer{
+		nodeStep:   s,
+		fired:      s.effects.Of(core.KindTimerFired),
+		quorumLost: s.raftLogged("stepped down to follower since quorum is not active"),
 	}
-	n, _ := s.before.Node(e.Node)
-	var reason string
-	switch hasCampaigned := changed && c.Before.Role == core.Candidate; {
-	case n.Role == core.PreCandidate.String():
+}
+
+// explainTick explains which timers fired, if any.
+func (t timerExplainer) explainTick(e core.Tick) (say.Text, say.Text) {
+	switch {
+	case len(t.fired) > 1:
+		passes := say.Count(e.Count, "{n} tick passes on {node}’s clock: {timers}.", "{n} ticks pass on {node}’s clock: {timers}.", t.id, firedTimersText(t.fired))
+		return say.Sentences(passes, t.describeRoleAfterTimers()), "Raft paper §5.2"
+	case t.quorumLost:
+		return t.describeQuorumLoss(), "Raft dissertation §6.2"
+	case len(t.fired) == 0 && describeAbortedTransfer(t.step) != "":
+		return "", "Raft dissertation §3.10" // Explain adds the sentence from describeAbortedTransfer
+	case len(t.fired) == 0 && t.passedQuorumCheck():
+		return say.Fill("{node} has heard from a majority within an election timeout, so it stays the leader (CheckQuorum).", t.id), "Raft dissertation §6.2"
+	case len(t.fired) == 0:
+		return say.Count(e.Count, "{n} tick passes on {node}’s clock. Nothing else happens.", "{n} ticks pass on {node}’s clock. Nothing else happens.", t.id), ""
+	case !t.fired[0].(core.TimerFired).Election:
+		return t.explainHeartbeatTimer(), "Raft paper §5.2"
+	}
+	return explainCampaign(t.nodeStep, t.timeoutReason()), "Raft paper §5.2"
+}
+
+// timeoutReason says why the node's election timer has fired.
+func (t timerExplainer) timeoutReason() string {
+	c, changed := t.lastStateChange()
+	hasCampaigned := changed && c.Before.Role == core.Candidate
+	switch {
+	case t.was.hasRole(core.PreCandidate):
 		// The timer may have started before the node became a pre-candidate, because a Campaign
 		// event does not restart it. So this sentence mentions no duration.
-		reason = say.Fill("{node} times out before a majority agrees to vote for it", e.Node) // Translators: The {reason} that opens a sentence about a campaign.
-	case hasCampaigned && n.Timer != nil:
-		reason = say.Fill("{node} has campaigned for {duration} without winning a majority", e.Node, formatMillis(n.Timer.Total)) // Translators: The {reason} that opens a sentence about a campaign.
+		return say.Fill("{node} times out before a majority agrees to vote for it", t.id) // Translators: The {reason} that opens a sentence about a campaign.
+	case hasCampaigned && t.was.Timer != nil:
+		return say.Fill("{node} has campaigned for {duration} without winning a majority", t.id, formatMillis(t.was.Timer.Total)) // Translators: The {reason} that opens a sentence about a campaign.
 	case hasCampaigned:
-		reason = say.Fill("{node} has campaigned without winning a majority", e.Node) // Translators: The {reason} that opens a sentence about a campaign.
-	case n.Timer != nil:
-		reason = say.Fill("{node} hasn’t heard from a leader for {duration}", e.Node, formatMillis(n.Timer.Total)) // Translators: The {reason} that opens a sentence about a campaign.
+		return say.Fill("{node} has campaigned without winning a majority", t.id) // Translators: The {reason} that opens a sentence about a campaign.
+	case t.was.Timer != nil:
+		return say.Fill("{node} hasn’t heard from a leader for {duration}", t.id, formatMillis(t.was.Timer.Total)) // Translators: The {reason} that opens a sentence about a campaign.
 	default:
-		reason = say.Fill("{node} hasn’t heard from a leader", e.Node) // Translators: The {reason} that opens a sentence about a campaign.
+		return say.Fill("{node} hasn’t heard from a leader", t.id) // Translators: The {reason} that opens a sentence about a campaign.
 	}
-	return s.explainCampaign(e.Node, reason), "Raft paper §5.2"
 }
 
 // describeClockCatchUp explains the timers that fired because a node's clock had to catch up with the
 // cluster's before the event; "" if none did.
-func (s *explainer) describeClockCatchUp(id core.NodeID) string {
-	if fired := s.effects.Of(core.KindTimerFired); len(fired) > 0 {
-		return say.Sentences(say.Fill("First, {node}’s clock catches up with the others: {timers}.", id, firedTimersText(fired)), s.describeRoleAfterTimers(id))
+func (t timerExplainer) describeClockCatchUp() string {
+	if len(t.fired) > 0 {
+		return say.Sentences(say.Fill("First, {node}’s clock catches up with the others: {timers}.", t.id, firedTimersText(t.fired)), t.describeRoleAfterTimers())
 	}
-	if s.quorumLost(id) {
-		return say.Sentences(say.Fill("First, {node}’s clock catches up with the others.", id), s.describeQuorumLoss(id))
+	if t.quorumLost {
+		return say.Sentences(say.Fill("First, {node}’s clock catches up with the others.", t.id), t.describeQuorumLoss())
 	}
 	return ""
 }
@@ -77,55 +95,46 @@ func firedTimersText(fired core.Effects) string {
 }
 
 // describeRoleAfterTimers names a node's role and term after its timers have fired.
-func (s *explainer) describeRoleAfterTimers(id core.NodeID) string {
+func (t timerExplainer) describeRoleAfterTimers() string {
 	text := ""
-	if s.quorumLost(id) {
-		text = s.describeQuorumLoss(id)
+	if t.quorumLost {
+		text = t.describeQuorumLoss()
 	}
-	n, _ := s.after.Node(id)
-	if n.Role == core.Leader.String() {
-		return say.Sentences(text, say.Fill("Now it’s the leader for term {term}.", n.Term))
+	if t.now.hasRole(core.Leader) {
+		return say.Sentences(text, say.Fill("Now it’s the leader for term {term}.", t.now.Term))
 	}
-	return say.Sentences(text, say.Fill("Now it’s a {role} in term {term}.", n.Role, n.Term))
+	return say.Sentences(text, say.Fill("Now it’s a {role} in term {term}.", t.now.Role, t.now.Term))
 }
 
-// quorumLost reports whether a leader stepped down because it had lost its majority.
-func (s *explainer) quorumLost(id core.NodeID) bool {
-	return s.raftLogged(id, "stepped down to follower since quorum is not active")
+func (t timerExplainer) describeQuorumLoss() string {
+	return say.Fill("{node} hasn’t heard from a majority for an election timeout, so it steps down (CheckQuorum).", t.id)
 }
 
-func (s *explainer) describeQuorumLoss(id core.NodeID) string {
-	return say.Fill("{node} hasn’t heard from a majority for an election timeout, so it steps down (CheckQuorum).", id)
-}
-
-func (s *explainer) explainHeartbeatTimer(id core.NodeID) string {
-	n, _ := s.after.Node(id)
-	if !slices.ContainsFunc(n.Progress, func(p Progress) bool { return p.Node != id }) {
-		return say.Fill("{node}’s heartbeat timer fires, but there is nobody to send a heartbeat to.", id)
+func (t timerExplainer) explainHeartbeatTimer() string {
+	if !slices.ContainsFunc(t.now.Progress, func(p Progress) bool { return p.Node != t.id }) {
+		return say.Fill("{node}’s heartbeat timer fires, but there is nobody to send a heartbeat to.", t.id)
 	}
-	return say.Fill("{node}’s heartbeat timer fires: time to tell the others that it’s still the leader.", id)
+	return say.Fill("{node}’s heartbeat timer fires: time to tell the others that it’s still the leader.", t.id)
 }
 
 // passedQuorumCheck reports whether a leader found a majority active and reset its followers'
 // activity flags (raft.stepLeader, MsgCheckQuorum).
-func (s *explainer) passedQuorumCheck(id core.NodeID) bool {
-	was, _ := s.before.Node(id)
-	now, _ := s.after.Node(id)
-	active := func(p Progress) bool { return p.Node != id && p.Active }
-	return slices.ContainsFunc(was.Progress, active) && !slices.ContainsFunc(now.Progress, active)
+func (t timerExplainer) passedQuorumCheck() bool {
+	active := func(p Progress) bool { return p.Node != t.id && p.Active }
+	return slices.ContainsFunc(t.was.Progress, active) && !slices.ContainsFunc(t.now.Progress, active)
 }
 
 // explainWait says how much time passed.
-func (s *explainer) explainWait() string {
+func explainWait(s *step) string {
 	passed := formatMillis(s.after.Now - s.before.Now)
-	if s.hasDueWork() {
+	if hasDueWork(s) {
 		return say.Fill("{duration} pass. Nothing else happens, although some messages or writes are due.", passed)
 	}
 	return say.Fill("{duration} pass. Nothing else happens.", passed)
 }
 
 // hasDueWork reports whether a message or an operation is due.
-func (s *explainer) hasDueWork() bool {
+func hasDueWork(s *step) bool {
 	due := func(at core.Time) bool { return at <= s.after.Now }
 	if slices.ContainsFunc(s.after.Messages, func(m Message) bool { return due(m.Due) && !m.Held }) {
 		return true
@@ -137,25 +146,24 @@ func (s *explainer) hasDueWork() bool {
 
 // explainSetTimeout explains an election timeout that an event has set. It has no effect on a
 // leader, which draws a new one when it stops leading.
-func (s *explainer) explainSetTimeout(e core.SetTimeout) string {
+func explainSetTimeout(s nodeStep) string {
 	t, _ := s.effects.First(core.KindTimeoutSet).(core.TimeoutSet)
-	n, _ := s.after.Node(e.Node)
 	after := say.Count(t.After, "{n} tick", "{n} ticks")
 	switch {
-	case n.Role == core.Leader.String():
-		return say.Fill("{node}’s election timeout is set to {ticks}, but {node} is the leader, so nothing changes.", e.Node, after)
-	case n.Timer == nil && n.awaitsSnapshot():
-		return say.Fill("{node}’s election timeout is set to {ticks}, but {node} has to install a snapshot first.", e.Node, after)
-	case n.Timer == nil && n.Standing == StandingVoter:
-		return say.Fill("{node}’s election timeout is set to {ticks}, but {node} first has to hear that its snapshot is on disk.", e.Node, after)
-	case n.Timer == nil:
-		return say.Fill("{node}’s election timeout is set to {ticks}, but {node} isn’t a voter, so it may not campaign.", e.Node, after)
+	case s.now.hasRole(core.Leader):
+		return say.Fill("{node}’s election timeout is set to {ticks}, but {node} is the leader, so nothing changes.", s.id, after)
+	case s.now.Timer == nil && s.now.awaitsSnapshot():
+		return say.Fill("{node}’s election timeout is set to {ticks}, but {node} has to install a snapshot first.", s.id, after)
+	case s.now.Timer == nil && s.now.Standing == StandingVoter:
+		return say.Fill("{node}’s election timeout is set to {ticks}, but {node} first has to hear that its snapshot is on disk.", s.id, after)
+	case s.now.Timer == nil:
+		return say.Fill("{node}’s election timeout is set to {ticks}, but {node} isn’t a voter, so it may not campaign.", s.id, after)
 	}
-	return say.Fill("{node}’s election timeout is now {ticks} instead of {old}, until it draws a new one.", e.Node, after, t.Before)
+	return say.Fill("{node}’s election timeout is now {ticks} instead of {old}, until it draws a new one.", s.id, after, t.Before)
 }
 
 // explainSetClock explains a clock that changes its speed.
-func (s *explainer) explainSetClock() string {
+func explainSetClock(s nodeStep) string {
 	switch c, ok := s.effects.First(core.KindClockSet).(core.ClockSet); {
 	case !ok:
 		return ""

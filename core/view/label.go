@@ -276,7 +276,7 @@ func linkLatency(l core.Link) string {
 	text := say.Text("no time") // Translators: The {latency} of a link.
 	switch {
 	case l.LatencyMin < l.LatencyMax:
-		text = say.Fill("{shortest} to {longest}", strings.TrimSuffix(formatMillis(l.LatencyMin), " ms"), formatMillis(l.LatencyMax)) // Translators: The {latency} of a link.
+		text = say.Fill("{shortest} to {longest}", millis(l.LatencyMin), formatMillis(l.LatencyMax)) // Translators: The {latency} of a link.
 	case l.LatencyMax > 0:
 		text = formatMillis(l.LatencyMax)
 	}
@@ -351,11 +351,13 @@ func clipUserText(s string) string {
 	return english.Clip(s, runesMax)
 }
 
-// formatMillis formats a duration in milliseconds. Durations of 10 ms and more are rounded
-// to whole milliseconds.
-func formatMillis(t core.Time) string {
+// formatMillis formats a duration in milliseconds, with the unit.
+func formatMillis(t core.Time) string { return millis(t) + " ms" }
+
+// millis returns a duration as a number of milliseconds. Durations of 10 ms and more are rounded to whole milliseconds.
+func millis(t core.Time) string {
 	if t < 10*core.Millisecond {
-		return strconv.FormatFloat(float64(t)/float64(core.Millisecond), 'f', -1, 64) + " ms"
+		return strconv.FormatFloat(float64(t)/float64(core.Millisecond), 'f', -1, 64)
 	}
-	return strconv.FormatInt(int64((t+core.Millisecond/2)/core.Millisecond), 10) + " ms"
+	return strconv.FormatInt(int64((t+core.Millisecond/2)/core.Millisecond), 10)
 }

@@ -1,0 +1,118 @@
+package view
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+)
+
+// This file has the facts that all explanations start from. It has no sentences.
+
+// step is one event, with its effects and the frames around it.
+type step struct {
+	event         core.Event
+	effects       core.Effects
+	before, after *Frame
+
+	variant variant
+}
+
+// variant says which wording of an explanation to make; see Explanation.AsMove.
+type variant struct {
+	move, saved bool
+	matters     bool // true once a sentence has depended on the wording
+}
+
+func (v *variant) isMove() bool {
+	v.matters = true
+	return v.move
+}
+
+func (v *variant) isSaved() bool {
+	v.matters = true
+	return v.saved
+}
+
+// nodeStep is a step as one node took it.
+type nodeStep struct {
+	*step
+	id       core.NodeID
+	was, now *Node // the node before and after the event; nil where it doesn't exist
+}
+
+// at returns the step as a node took it.
+func (s *step) at(id core.NodeID) nodeStep {
+	was, _ := s.before.Node(id)
+	now, _ := s.after.Node(id)
+	return nodeStep{step: s, id: id, was: was, now: now}
+}
+
+// message returns the message that the event is about; nil if there is none.
+func (s *step) message() *Message {
+	m, _ := s.before.Message(core.MessageOf(s.event))
+	return m
+}
+
+// ignored returns the effect that says that the rule would have changed a decision in this event; false if there is none.
+func (s *step) ignored(r core.Rule) (core.RuleIgnored, bool) {
+	for _, fx := range s.effects {
+		if fx, ok := fx.(core.RuleIgnored); ok && fx.Rule == r {
+			return fx, true
+		}
+	}
+	return core.RuleIgnored{}, false
+}
+
+func (s *step) ignores(r core.Rule) bool {
+	_, ok := s.ignored(r)
+	return ok
+}
+
+// lastStateChange returns a node's last StateChanged in this event; false if its state
+// did not change.
+func (s nodeStep) lastStateChange() (core.StateChanged, bool) {
+	for i := len(s.effects) - 1; i >= 0; i-- {
+		if c, ok := s.effects[i].(core.StateChanged); ok && c.Node == s.id {
+			return c, true
+		}
+	}
+	return core.StateChanged{}, false
+}
+
+// raftLogged reports whether the library logged a line with this text on a node. A
+// test checks that each format occurs in the pinned version's source.
+func (s nodeStep) raftLogged(format string, args ...any) bool {
+	text := fmt.Sprintf(format, args...)
+	return slices.ContainsFunc(s.effects, func(fx core.Effect) bool {
+		l, ok := fx.(core.Logged)
+		return ok && l.Node == s.id && strings.Contains(l.Line, text)
+	})
+}
+
+// breakTookEffect reports whether this deliberate bug of a node's driver took effect in the event.
+func (s nodeStep) breakTookEffect(b core.Break) bool {
+	return slices.Contains(s.effects, core.Effect(core.ContractBroken{Node: s.id, Break: b}))
+}
+
+// peerProgress returns what a node knew about another before and after the event; zero
+// unless it leads.
+func (s nodeStep) peerProgress(peer core.NodeID) (was, now Progress) {
+	return s.was.progressOf(peer), s.now.progressOf(peer)
+}
+
+// rejectedAppend reports whether the node refused an append request, because the logs didn't match.
+func (s nodeStep) rejectedAppend() bool { return s.raftLogged("rejected MsgApp") }
+
+// fromLeader returns the message of a type that the node has received from its current leader; false if there is none.
+func (s nodeStep) fromLeader(t raftpb.MessageType) (*Message, bool) {
+	if s.event.Kind() != core.KindDeliver || s.effects.First(core.KindMessageLost) != nil {
+		return nil, false
+	}
+	m := s.message()
+	isCurrent := m.From == s.now.Leader && m.Term == s.now.Term
+	return m, m.is(t) && m.To == s.id && isCurrent
+}

@@ -1,0 +1,160 @@
+package view
+
+import (
+	"slices"
+
+	"go.etcd.io/raft/v3/raftpb"
+	"go.etcd.io/raft/v3/tracker"
+
+	"glassraft/core"
+	"glassraft/core/internal/membership"
+	"glassraft/core/internal/nodeset"
+)
+
+// This file answers the questions that explanations ask about a frame's nodes, logs and messages. It has no sentences.
+
+// hasRole reports whether the node is up and has a role.
+func (n *Node) hasRole(r core.Role) bool { return n.Role == r.String() }
+
+// is reports whether the message is of a type.
+func (m *Message) is(t raftpb.MessageType) bool { return m.Type == t.String() }
+
+// is reports whether a leader's progress for a follower is in a state.
+func (p Progress) is(s tracker.StateType) bool { return p.State == s.String() }
+
+// isLeaderMessage reports whether raft assumes that only leaders send this type of message.
+func (m *Message) isLeaderMessage() bool {
+	return m.is(raftpb.MsgApp) || m.is(raftpb.MsgHeartbeat) || m.is(raftpb.MsgSnap)
+}
+
+// acknowledgesIndex reports whether the message acknowledges an append request or a snapshot, and names an index.
+func (m *Message) acknowledgesIndex() bool {
+	return m.is(raftpb.MsgAppResp) && m.Index > 0 && !m.Reject
+}
+
+// Lacks reports whether a rule of Raft is switched off on the node.
+func (n *Node) Lacks(r core.Rule) bool { return slices.Contains(n.Without, r.String()) }
+
+// isVoter reports whether another node is a voter in this node's configuration.
+func (n *Node) isVoter(id core.NodeID) bool {
+	return membership.IsVoter(core.Membership(n.Membership), id)
+}
+
+// has reports whether a node belongs to the configuration.
+func (m Membership) has(id core.NodeID) bool { return membership.IsMember(core.Membership(m), id) }
+
+// awaitsSnapshot reports whether raft has accepted a leader's snapshot that is not
+// on disk yet. Until then, Log shows what the disk holds.
+func (n *Node) awaitsSnapshot() bool { return n.Up && n.Commit > n.Log.Last().Index }
+
+// hardStateBefore returns the hard state that the disk will hold when the
+// operation begins.
+func (n *Node) hardStateBefore(id core.OpID) core.HardState {
+	h := n.Saved
+	for _, op := range n.Pending {
+		if op.ID.Seq < id.Seq && op.HardState != nil {
+			h = *op.HardState
+		}
+	}
+	return core.HardState{Vote: core.Vote{Term: h.Term, Node: h.Vote}, Commit: h.Commit}
+}
+
+// committedTerm returns the term of the last committed entry; 0 if there is none.
+func (n *Node) committedTerm() core.Term {
+	if e, ok := n.Log.At(n.Commit); ok {
+		return e.ID.Term
+	}
+	return n.Log.Compacted.Term
+}
+
+// lastReadNumber returns the number of a leader's latest read.
+func (n *Node) lastReadNumber() int { return n.confirmedReads + n.unconfirmedReads }
+
+// progressOf returns a leader's replication progress for a node, which may be the leader
+// itself; zero if there is none.
+func (n *Node) progressOf(id core.NodeID) Progress {
+	if i := slices.IndexFunc(n.Progress, func(p Progress) bool { return p.Node == id }); i >= 0 {
+		return n.Progress[i]
+	}
+	return Progress{}
+}
+
+// votersWithIndex returns the voters that acknowledged an index to this leader.
+func (n *Node) votersWithIndex(i core.Index) []core.NodeID {
+	var ids []core.NodeID
+	for _, p := range n.Progress {
+		if p.Match >= i && !p.Learner {
+			ids = append(ids, p.Node)
+		}
+	}
+	return ids
+}
+
+// majorityIndex returns the highest index that a majority of each list of voters has acknowledged to a leader; 0 for other nodes.
+func (n *Node) majorityIndex() core.Index {
+	voters := membership.VotersOf(core.Membership(n.Membership))
+	highest := core.Index(0)
+	for _, p := range n.Progress {
+		if p.Match > highest && voters.IsQuorum(nodeset.Of(n.votersWithIndex(p.Match)...)) {
+			highest = p.Match
+		}
+	}
+	return highest
+}
+
+// hasEntryOnDisk reports whether the disk of the node id holds the same entry at index i as the
+// log of the node reference, or a snapshot that covers it. A node that acknowledged the entry may have lost it since,
+// or never had it, because disks can be wiped and drivers can have bugs.
+func (f *Frame) hasEntryOnDisk(id, reference core.NodeID, i core.Index) bool {
+	n, there := f.Node(id)
+	if !there {
+		return false
+	}
+	if i <= max(n.Log.Compacted.Index, n.Log.Snapshot.ID.Index) {
+		return true
+	}
+	e, held := n.Log.At(i)
+	other, _ := f.Node(reference)
+	want, known := other.Log.At(i)
+	return held && e.OnDisk && (!known || e.ID == want.ID)
+}
+
+// hasEntry reports whether the log has an entry, or has compacted it.
+func (l Log) hasEntry(id core.LogID) bool {
+	entry, found := l.At(id.Index)
+	return found && entry.ID == id || id.Index <= l.Compacted.Index
+}
+
+// firstConfChangeAfter returns the log's first configuration change after an index; false if there is
+// none.
+func (l Log) firstConfChangeAfter(i core.Index) (Entry, bool) {
+	for i = max(i, l.Compacted.Index) + 1; i <= l.Last().Index; i++ {
+		if e, _ := l.At(i); e.Kind == KindConfiguration {
+			return e, true
+		}
+	}
+	return Entry{}, false
+}
+
+// addedEntries returns the entries of a log that an earlier state of it didn't have.
+func addedEntries(was, now *Log) []Entry {
+	var added []Entry
+	for _, e := range now.Entries[sharedPrefixLength(was, now):] {
+		if old, ok := was.At(e.ID.Index); !ok || old.ID != e.ID {
+			added = append(added, e)
+		}
+	}
+	return added
+}
+
+// countDeleted counts the entries that a log has lost since an earlier state, other than by compaction.
+func countDeleted(was, now *Log) int {
+	deleted := 0
+	for _, e := range was.Entries[sharedPrefixLength(was, now):] {
+		kept, ok := now.At(e.ID.Index)
+		if e.ID.Index > now.Compacted.Index && (!ok || kept.ID != e.ID) {
+			deleted++
+		}
+	}
+	return deleted
+}
