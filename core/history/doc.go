@@ -3,6 +3,19 @@
 // branch. Repeating an event that was already done there enters its existing
 // branch.
 //
+// Most programs need only these:
+//
+//   - [New] returns a [History], and [History.Do] does an event and adds it.
+//   - [History.Back] and [History.Seek] move to another [EventID].
+//   - [History.Cluster] and [History.Story] return the cluster at the current position, and the story up to an event.
+//
+// For example:
+//
+//	h, err := history.New(core.Defaults(), nil)
+//	fx, err := h.Do(core.AddNodes{Count: 3, Voters: []core.NodeID{1, 2, 3}})
+//	fx, err = h.Do(core.Campaign{Node: 1})
+//	err = h.Seek(h.Parent(h.At())) // before the campaign
+//
 // A position in the tree is reached by replaying its events, which always produces the same
 // state because the engine is deterministic. To keep replays short, the history caches
 // copies of the cluster and its observer along the way. The cache never affects results.
@@ -14,9 +27,4 @@
 //
 // Read history.go (the tree and moving in it), replay.go, checkpoint.go, and
 // mark.go (the summary of each event, from which the timeline is drawn).
-//
-//	h, err := history.New(core.Defaults(), nil)
-//	fx, err := h.Do(core.AddNodes{Count: 3, Voters: []core.NodeID{1, 2, 3}})
-//	fx, err = h.Do(core.Campaign{Node: 1})
-//	err = h.Seek(h.Parent(h.At())) // before the campaign
 package history

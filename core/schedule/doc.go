@@ -1,5 +1,25 @@
 // Package schedule lets virtual time pass: Next returns the event that happens next without
-// any input from outside. It depends only on the cluster, because the cluster itself
+// any input from outside.
+//
+// Most programs need only these:
+//
+//   - [Next] returns the next event of a cluster.
+//   - [Run] does such events until a condition holds, and [Options.RunFor] for a span of virtual time.
+//   - [Options] with a [Weather] adds faults.
+//
+// For example:
+//
+//	for range 100 {
+//		event, ok := schedule.Next(cluster)
+//		if !ok {
+//			break
+//		}
+//		if _, err := cluster.Do(event); err != nil {
+//			return err
+//		}
+//	}
+//
+// Next depends only on the cluster, because the cluster itself
 // contains all latencies, timeouts and write times, which are drawn from its seed. So the
 // scheduler has no state to save, and a new branch of a run simply continues. The same
 // holds for the Weather, which is this project's word for fault injection. It causes faults
@@ -16,14 +36,4 @@
 // Read schedule.go (the next event, and the loops), weather.go (faults), enabled.go
 // (all events that can happen by themselves) and chaos.go (all events that are
 // possible).
-//
-//	for range 100 {
-//		event, ok := schedule.Next(cluster)
-//		if !ok {
-//			break
-//		}
-//		if _, err := cluster.Do(event); err != nil {
-//			return err
-//		}
-//	}
 package schedule

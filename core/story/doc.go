@@ -1,15 +1,17 @@
 // Package story tells what mattered in a run, and why: faults, elections, the fate of writes and reads, snapshots,
-// membership changes, broken guarantees, and what is stuck. It only reads effects and the cluster, and the work for an
-// event does not depend on the length of the run.
+// membership changes, broken guarantees, and what is stuck.
 //
-// It states only what it has seen, and leaves a cause empty rather than guess. It does not know who caused an event, so
-// its texts are neutral; see Item.Deed. It does not explain single events: core/view does that.
-//
-// Read story.go (the result) and narrator.go (the fold) first. Each other file tells one subject. A history.History has
-// a narrator of its own, so most programs only call its Story method. For a bare cluster:
+// A [Story] is a list of [Item] values, and [Story.String] prints it. A history.History keeps one, so most programs only call
+// its Story method. For a bare cluster, show each event to a [Narrator]:
 //
 //	var narrator story.Narrator
 //	fx, err := cluster.Do(event)
 //	narrator.Observe(cluster, event, fx, nil)
 //	fmt.Print(narrator.Story())
+//
+// The package only reads effects and the cluster, and the work for an event does not depend on the length of the run.
+// It states only what it has seen, and leaves a cause empty rather than guess. It does not know who caused an event, so
+// its texts are neutral; see Item.Deed. It does not explain single events: core/view does that.
+//
+// Read story.go (the result) and narrator.go (the fold) first. Each other file tells one subject.
 package story

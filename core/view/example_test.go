@@ -8,6 +8,33 @@ import (
 	"glassraft/core/view"
 )
 
+// Explain an event, and list what it changed.
+func Example() {
+	cluster, err := core.NewCluster(core.Defaults())
+	if err != nil {
+		panic(err)
+	}
+	if _, err := cluster.Do(core.AddNodes{Count: 3, Voters: []core.NodeID{1, 2, 3}}); err != nil {
+		panic(err)
+	}
+	event, before := core.Campaign{Node: 1}, view.Capture(cluster)
+	effects, err := cluster.Do(event)
+	if err != nil {
+		panic(err)
+	}
+	explanation := view.Explain(event, effects, before, view.Capture(cluster))
+	fmt.Println(explanation.Sentence)
+	for _, change := range explanation.Changes {
+		fmt.Printf("%s: %s -> %s\n", change.What, change.Before, change.After)
+	}
+	// Output:
+	// S1 is told to campaign, so it becomes a candidate in term 1 and votes for itself.
+	// role: follower -> candidate
+	// term: 0 -> 1
+	// vote: none -> S1
+	// votes: none -> 0 of 2 needed
+}
+
 // Run a cluster until its frame meets a condition.
 func ExampleWhen() {
 	cluster, err := core.NewCluster(core.Defaults())
