@@ -9,6 +9,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/internal/coretest"
+	"glassraft/core/internal/sample"
 	"glassraft/core/schedule"
 )
 
@@ -92,46 +93,46 @@ func drawHonest(t *rapid.T, events int) *honest {
 	return h
 }
 
-func TestHonestRunsBreakNothing(t *testing.T) {
-	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
-		for range 4 {
-			drawHonest(t, 300).requireHonest()
-		}
-	})
+func TestHonestRunsBreakNothing(t *testing.T)     { sample.Quarter(t, honestRunsBreakNothing) }
+func TestSlowHonestRunsBreakNothing(t *testing.T) { sample.All(t, honestRunsBreakNothing) }
+
+func honestRunsBreakNothing(t *rapid.T) {
+	for range 4 {
+		drawHonest(t, 300).requireHonest()
+	}
 }
 
 // A clone continues like the original, and neither sees what the other observes.
-func TestCloneHasSeenTheSame(t *testing.T) {
-	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
-		h := drawHonest(t, 200)
-		middle := rapid.IntRange(0, len(h.Events)).Draw(t, "middle")
-		upTo := func() *honest {
-			half := newHonest(t, h.C.Config())
-			for _, e := range h.Events[:middle] {
-				half.Do(e)
-			}
-			return half
-		}
-		half := upTo()
-		kept := half.checker.Clone().(*check.Checker)
-		cluster, err := half.C.Clone()
-		require.NoError(t, err)
-		second := newHonest(t, h.C.Config())
-		second.C, second.checker = cluster, half.checker.Clone().(*check.Checker)
-		for _, e := range h.Events[middle:] {
-			second.Do(e)
-		}
-		second.requireHonest()
-		require.Equal(t, h.checker.Clone(), second.checker.Clone())
-		// The original and the first clone know nothing of what the second clone observed.
-		fresh := upTo().checker.Clone()
-		require.Equal(t, fresh, half.checker.Clone())
-		require.Equal(t, fresh, kept.Clone())
-		for _, e := range h.Events[middle:] {
+func TestCloneHasSeenTheSame(t *testing.T)     { sample.Quarter(t, cloneHasSeenTheSame) }
+func TestSlowCloneHasSeenTheSame(t *testing.T) { sample.All(t, cloneHasSeenTheSame) }
+
+func cloneHasSeenTheSame(t *rapid.T) {
+	h := drawHonest(t, 200)
+	middle := rapid.IntRange(0, len(h.Events)).Draw(t, "middle")
+	upTo := func() *honest {
+		half := newHonest(t, h.C.Config())
+		for _, e := range h.Events[:middle] {
 			half.Do(e)
 		}
-		require.Equal(t, h.checker.Clone(), half.checker.Clone())
-	})
+		return half
+	}
+	half := upTo()
+	kept := half.checker.Clone().(*check.Checker)
+	cluster, err := half.C.Clone()
+	require.NoError(t, err)
+	second := newHonest(t, h.C.Config())
+	second.C, second.checker = cluster, half.checker.Clone().(*check.Checker)
+	for _, e := range h.Events[middle:] {
+		second.Do(e)
+	}
+	second.requireHonest()
+	require.Equal(t, h.checker.Clone(), second.checker.Clone())
+	// The original and the first clone know nothing of what the second clone observed.
+	fresh := upTo().checker.Clone()
+	require.Equal(t, fresh, half.checker.Clone())
+	require.Equal(t, fresh, kept.Clone())
+	for _, e := range h.Events[middle:] {
+		half.Do(e)
+	}
+	require.Equal(t, h.checker.Clone(), half.checker.Clone())
 }

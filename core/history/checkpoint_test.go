@@ -9,6 +9,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/history"
+	"glassraft/core/internal/sample"
 	"glassraft/core/schedule"
 	"glassraft/core/view"
 )
@@ -29,11 +30,18 @@ func long(t require.TestingT, events, stride int) *history.History {
 
 // The state at a place must not depend on the checkpoints.
 func TestCheckpointsChangeNothingThatIsSeen(t *testing.T) {
-	t.Parallel()
+	sample.Quarter(t, checkpointsChangeNothing(t))
+}
+func TestSlowCheckpointsChangeNothingThatIsSeen(t *testing.T) {
+	sample.All(t, checkpointsChangeNothing(t))
+}
+
+// checkpointsChangeNothing returns a property that compares histories with one that has no checkpoints.
+func checkpointsChangeNothing(t *testing.T) func(*rapid.T) {
 	const events = 600
 	plain := long(t, events, events*10)
 	require.Zero(t, plain.Checkpoints())
-	rapid.Check(t, func(t *rapid.T) {
+	return func(t *rapid.T) {
 		h := long(t, events, rapid.IntRange(1, 50).Draw(t, "stride"))
 		require.Positive(t, h.Checkpoints())
 		for range 5 {
@@ -59,7 +67,7 @@ func TestCheckpointsChangeNothingThatIsSeen(t *testing.T) {
 			}
 			require.Equal(t, view.Capture(fresh), view.Capture(h.Cluster()))
 		}
-	})
+	}
 }
 
 // Even a long history must keep a limited number of copies, spread over all of

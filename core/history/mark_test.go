@@ -13,6 +13,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/check"
 	"glassraft/core/history"
+	"glassraft/core/internal/sample"
 	"glassraft/core/schedule"
 	"glassraft/core/script"
 	"glassraft/core/view"
@@ -200,25 +201,31 @@ func milestonesOf(t *testing.T, path string) (bits history.Milestones) {
 }
 
 func TestMarksAreWhatHappened(t *testing.T) {
-	t.Parallel()
+	sample.Quarter(t, func(t *rapid.T) { checkMarksOfRandomRun(t) })
+}
+
+func checkMarksOfRandomRun(t *rapid.T) *marked {
+	m := newMarked(t)
+	choices, oneIn := drawChoices(t)
+	for _, choice := range choices {
+		m.do(m.chaos(choice, oneIn))
+	}
+	return m
+}
+
+// With enough runs, the test also sees every milestone and every way to lose a message.
+func TestSlowMarksAreWhatHappened(t *testing.T) {
 	var bits history.Milestones
 	lost := map[core.LossReason]int{}
-	rapid.Check(t, func(t *rapid.T) {
-		for range runsPerCheck(2) {
-			m := newMarked(t)
-			choices, oneIn := drawChoices(t)
-			for _, choice := range choices {
-				m.do(m.chaos(choice, oneIn))
-			}
+	sample.All(t, func(t *rapid.T) {
+		for range 2 {
+			m := checkMarksOfRandomRun(t)
 			bits |= m.bits
 			for reason, n := range m.lost {
 				lost[reason] += n
 			}
 		}
 	})
-	if testing.Short() {
-		return // Too few runs to expect every milestone.
-	}
 	bits |= milestonesOf(t, "../testdata/play/play_snapshot_install.txt") // few random runs install a snapshot
 	for bit := history.RoleChanged; bit <= history.LogOverwritten; bit <<= 1 {
 		switch bit {
@@ -251,50 +258,50 @@ func requireSameMarks(t require.TestingT, want, got []history.Mark) {
 
 // A mark must never change: not by moving, new branches, failed tries, saving
 // and loading, nor by repeating the branch in a new history.
-func TestMarksStay(t *testing.T) {
-	t.Parallel()
-	failed := errors.New("failed")
-	rapid.Check(t, func(t *rapid.T) {
-		l := newLive(t)
-		l.h.SetStride(16)
-		choices, oneIn := drawChoices(t)
-		for _, choice := range choices {
-			chaos := func(drawn uint64) error {
-				e, ok := schedule.Chaos(l.h.Cluster(), drawn, oneIn)
-				require.True(t, ok)
-				_, err := l.h.Do(e)
-				return err
-			}
-			switch was := marks(l.h); {
-			case choice%31 == 0:
-				require.NoError(t, l.h.Seek(history.EventID(choice/31%uint64(len(was)))))
-				requireSameMarks(t, was, marks(l.h))
-			case choice%31 == 1:
-				require.ErrorIs(t, l.h.Try(func() error {
-					for i := range choice % 7 {
-						require.NoError(t, chaos(choice/31+i))
-					}
-					return failed
-				}), failed)
-				requireSameMarks(t, was, marks(l.h))
-			default:
-				require.NoError(t, chaos(choice))
-				requireSameMarks(t, was, marks(l.h)[:len(was)])
-			}
-		}
-		want := marks(l.h)
-		loaded, err := script.Load(script.Save(l.h), func() core.Observer { return check.New() })
-		require.NoError(t, err)
-		require.Equal(t, want, marks(loaded))
+func TestMarksStay(t *testing.T)     { sample.Quarter(t, marksStay) }
+func TestSlowMarksStay(t *testing.T) { sample.All(t, marksStay) }
 
-		again, err := history.New(l.h.Config(), nil)
-		require.NoError(t, err)
-		for i, e := range l.h.Events() {
-			_, err := again.Do(e)
-			require.NoError(t, err)
-			require.Equal(t, l.h.Mark(l.h.Line()[i]), again.Mark(again.At()))
+func marksStay(t *rapid.T) {
+	failed := errors.New("failed")
+	l := newLive(t)
+	l.h.SetStride(16)
+	choices, oneIn := drawChoices(t)
+	for _, choice := range choices {
+		chaos := func(drawn uint64) error {
+			e, ok := schedule.Chaos(l.h.Cluster(), drawn, oneIn)
+			require.True(t, ok)
+			_, err := l.h.Do(e)
+			return err
 		}
-	})
+		switch was := marks(l.h); {
+		case choice%31 == 0:
+			require.NoError(t, l.h.Seek(history.EventID(choice/31%uint64(len(was)))))
+			requireSameMarks(t, was, marks(l.h))
+		case choice%31 == 1:
+			require.ErrorIs(t, l.h.Try(func() error {
+				for i := range choice % 7 {
+					require.NoError(t, chaos(choice/31+i))
+				}
+				return failed
+			}), failed)
+			requireSameMarks(t, was, marks(l.h))
+		default:
+			require.NoError(t, chaos(choice))
+			requireSameMarks(t, was, marks(l.h)[:len(was)])
+		}
+	}
+	want := marks(l.h)
+	loaded, err := script.Load(script.Save(l.h), func() core.Observer { return check.New() })
+	require.NoError(t, err)
+	require.Equal(t, want, marks(loaded))
+
+	again, err := history.New(l.h.Config(), nil)
+	require.NoError(t, err)
+	for i, e := range l.h.Events() {
+		_, err := again.Do(e)
+		require.NoError(t, err)
+		require.Equal(t, l.h.Mark(l.h.Line()[i]), again.Mark(again.At()))
+	}
 }
 
 // A power cut must mark every node that it takes down, and none that was down

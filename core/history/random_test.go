@@ -13,21 +13,13 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/find"
 	"glassraft/core/history"
+	"glassraft/core/internal/sample"
 	"glassraft/core/schedule"
 	"glassraft/core/view"
 )
 
 // eventsMax is the maximum number of events in a random run.
 const eventsMax = 400
-
-// runsPerCheck returns how many runs to do in each of rapid's checks: usual, or only one
-// with -short.
-func runsPerCheck(usual int) int {
-	if testing.Short() {
-		return 1
-	}
-	return usual
-}
 
 // anyConfig draws a configuration.
 func anyConfig(t *rapid.T) core.Config {
@@ -247,7 +239,7 @@ func (l *live) requireProgress(o schedule.Options) {
 // broken guarantees of Raft.
 func TestAnythingAtAll(t *testing.T) {
 	t.Parallel()
-	checkRandomRuns(t, 0, runsPerCheck(4))
+	checkRandomRuns(t, 0, 1)
 }
 
 // This test does five times as many runs, which is enough for every kind of effect.
@@ -314,9 +306,10 @@ func checkRandomRuns(t *testing.T, stream, runs int) map[core.EffectKind]int {
 		}
 	})
 	t.Logf("%d random events; %d of %d runs had to go on", events, progressed, all)
-	if !testing.Short() { // Too few runs would make the ratio vary.
+	if runs > 1 { // Too few runs would make the ratio vary.
 		require.Greater(t, progressed, all*9/10)
 	}
+	require.Positive(t, progressed)
 	require.Zero(t, met[core.KindContractBroken], "no break was configured")
 	require.Zero(t, met[core.KindRuleIgnored], "no rule was switched off")
 	return met
@@ -324,12 +317,14 @@ func checkRandomRuns(t *testing.T, stream, runs int) map[core.EffectKind]int {
 
 // The weather is bad for a few seconds while clients are at work. Once it clears,
 // every client must get its answers.
-func TestEveryWeather(t *testing.T) {
+func TestEveryWeather(t *testing.T)     { checkEveryWeather(t, sample.Quarter) }
+func TestSlowEveryWeather(t *testing.T) { checkEveryWeather(t, sample.All) }
+
+func checkEveryWeather(t *testing.T, run func(*testing.T, func(*rapid.T))) {
 	t.Parallel()
 	for hostility := schedule.Calm; hostility <= schedule.Cruel; hostility++ {
 		t.Run(hostility.String(), func(t *testing.T) {
-			t.Parallel()
-			rapid.Check(t, func(t *rapid.T) {
+			run(t, func(t *rapid.T) {
 				l := newLive(t)
 				storm := core.Time(rapid.Int64Range(0, 4000).Draw(t, "ms")) * core.Millisecond
 				o := schedule.Options{

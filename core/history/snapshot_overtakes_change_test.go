@@ -9,6 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"glassraft/core"
+	"glassraft/core/internal/sample"
 	"glassraft/core/schedule"
 )
 
@@ -16,38 +17,47 @@ import (
 // for it. It comes back so late that it gets a snapshot. Raft then switches to the
 // snapshot's configuration before the machine has applied the changes.
 func TestSnapshotsOvertakeQueuedChanges(t *testing.T) {
-	t.Parallel()
+	overtaken := false
+	sample.Quarter(t, func(t *rapid.T) { overtaken = runWithSlowDisks(t) || overtaken })
+	require.True(t, overtaken || testing.Short(), "no snapshot overtook a change")
+}
+
+func TestSlowSnapshotsOvertakeQueuedChanges(t *testing.T) {
 	overtaken, all := 0, 0
-	rapid.Check(t, func(t *rapid.T) {
-		for range runsPerCheck(2) {
-			config := anyConfig(t)
-			config.Options.AsyncStorageWrites = true
-			// A disk at the lowest speed takes a hundred times as long, so the snapshot is
-			// written after the queued changes have been applied.
-			config.Disk = core.Disk{WriteMin: 10_000, WriteMax: 30_000, ApplyMin: 3000, ApplyMax: 12_000}
-			l := newLiveOf(t, config, rapid.IntRange(3, 5).Draw(t, "nodes"))
-			l.met = map[core.EffectKind]int{}
-			require.NoError(t, l.do(core.AddNodes{Count: 1}))
-			for range 3 {
-				l.fallBehind()
-			}
-			all++
-			if l.met[core.KindChangeCovered] > 0 {
+	sample.All(t, func(t *rapid.T) {
+		for range 2 {
+			if runWithSlowDisks(t) {
 				overtaken++
 			}
-			l.requireSafe()
-			l.heal()
-			if !l.few {
-				l.requireProgress(schedule.Options{})
-			}
-			l.requireSafe()
-			l.requireConfigurations()
+			all++
 		}
 	})
 	t.Attr("runs-in-which-a-snapshot-overtook-a-queued-change", fmt.Sprintf("%d of %d", overtaken, all))
-	if !testing.Short() { // Too few runs would make the ratio vary.
-		require.Greater(t, overtaken, all/2)
+	require.Greater(t, overtaken, all/2)
+}
+
+// runWithSlowDisks checks a run in which nodes fall behind, and reports whether a snapshot overtook a queued change.
+func runWithSlowDisks(t *rapid.T) (overtaken bool) {
+	config := anyConfig(t)
+	config.Options.AsyncStorageWrites = true
+	// A disk at the lowest speed takes a hundred times as long, so the snapshot is
+	// written after the queued changes have been applied.
+	config.Disk = core.Disk{WriteMin: 10_000, WriteMax: 30_000, ApplyMin: 3000, ApplyMax: 12_000}
+	l := newLiveOf(t, config, rapid.IntRange(3, 5).Draw(t, "nodes"))
+	l.met = map[core.EffectKind]int{}
+	require.NoError(t, l.do(core.AddNodes{Count: 1}))
+	for range 3 {
+		l.fallBehind()
 	}
+	overtaken = l.met[core.KindChangeCovered] > 0
+	l.requireSafe()
+	l.heal()
+	if !l.few {
+		l.requireProgress(schedule.Options{})
+	}
+	l.requireSafe()
+	l.requireConfigurations()
+	return overtaken
 }
 
 // fallBehind makes a follower miss changes and writes until it needs a snapshot.

@@ -12,6 +12,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/internal/coretest"
+	"glassraft/core/internal/sample"
 	"glassraft/core/schedule"
 )
 
@@ -104,28 +105,32 @@ func due(t require.TestingT, c *core.Cluster, e core.Event) core.Time {
 
 // Time never goes back by itself, and no event is skipped.
 func TestEventsComeInTheOrderInWhichTheyAreDue(t *testing.T) {
-	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
-		c := newCluster(t, 5, func(config *core.Config) { config.Seed = rapid.Uint64().Draw(t, "seed") })
-		var latest core.Time
-		for range 400 {
-			e, ok := schedule.Next(c)
-			require.True(t, ok)
-			at := due(t, c, e)
-			require.Equal(t, max(at, c.Now()), schedule.Due(c, e))
-			if _, delivers := e.(core.Deliver); delivers {
-				require.GreaterOrEqual(t, at, latest)
-				latest = at
-			}
-			for _, m := range c.InFlight() {
-				require.LessOrEqual(t, at, m.Due)
-			}
-			before := c.Now()
-			do(t, c, e)
-			require.GreaterOrEqual(t, c.Now(), before)
-			require.LessOrEqual(t, c.Now(), max(before, at))
+	sample.Quarter(t, eventsComeInTheOrderInWhichTheyAreDue)
+}
+func TestSlowEventsComeInTheOrderInWhichTheyAreDue(t *testing.T) {
+	sample.All(t, eventsComeInTheOrderInWhichTheyAreDue)
+}
+
+func eventsComeInTheOrderInWhichTheyAreDue(t *rapid.T) {
+	c := newCluster(t, 5, func(config *core.Config) { config.Seed = rapid.Uint64().Draw(t, "seed") })
+	var latest core.Time
+	for range 400 {
+		e, ok := schedule.Next(c)
+		require.True(t, ok)
+		at := due(t, c, e)
+		require.Equal(t, max(at, c.Now()), schedule.Due(c, e))
+		if _, delivers := e.(core.Deliver); delivers {
+			require.GreaterOrEqual(t, at, latest)
+			latest = at
 		}
-	})
+		for _, m := range c.InFlight() {
+			require.LessOrEqual(t, at, m.Due)
+		}
+		before := c.Now()
+		do(t, c, e)
+		require.GreaterOrEqual(t, c.Now(), before)
+		require.LessOrEqual(t, c.Now(), max(before, at))
+	}
 }
 
 func TestReadyComesBeforeEverythingElse(t *testing.T) {

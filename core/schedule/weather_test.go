@@ -8,6 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"glassraft/core"
+	"glassraft/core/internal/sample"
 	"glassraft/core/schedule"
 )
 
@@ -266,32 +267,36 @@ func TestChaosDoesEveryKindOfEventAndIsAlwaysPossible(t *testing.T) {
 // The weather must repair a hanging disk, and never choose an event that is
 // impossible on such a node.
 func TestWeatherGetsAlongWithDisksThatHang(t *testing.T) {
-	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
-		o := weather(rapid.SampledFrom([]schedule.Hostility{schedule.Rough, schedule.Cruel}).Draw(t, "hostility"))
-		o.CompactAfter, o.Weather.Until = 5, 1_000*core.Millisecond
-		o.Weather.Seed = rapid.Uint64().Draw(t, "weather")
-		async := rapid.Bool().Draw(t, "async")
-		c := newCluster(t, 3, func(config *core.Config) { config.Options.AsyncStorageWrites = async })
-		hung := 0
-		for c.Now() < o.Weather.Until {
-			if n := c.Nodes()[c.Events()%3]; c.Events()%11 == 0 && !n.DiskHangs() {
-				do(t, c, core.SetDisk{Node: n.ID(), Speed: core.Hangs})
-				if leader(c) != 0 {
-					_, _ = c.Do(core.Propose{Node: leader(c), Request: "append x a"}) // the leader may be paused
-				}
-				hung++
+	sample.Quarter(t, weatherGetsAlongWithDisksThatHang)
+}
+func TestSlowWeatherGetsAlongWithDisksThatHang(t *testing.T) {
+	sample.All(t, weatherGetsAlongWithDisksThatHang)
+}
+
+func weatherGetsAlongWithDisksThatHang(t *rapid.T) {
+	o := weather(rapid.SampledFrom([]schedule.Hostility{schedule.Rough, schedule.Cruel}).Draw(t, "hostility"))
+	o.CompactAfter, o.Weather.Until = 5, 1_000*core.Millisecond
+	o.Weather.Seed = rapid.Uint64().Draw(t, "weather")
+	async := rapid.Bool().Draw(t, "async")
+	c := newCluster(t, 3, func(config *core.Config) { config.Options.AsyncStorageWrites = async })
+	hung := 0
+	for c.Now() < o.Weather.Until {
+		if n := c.Nodes()[c.Events()%3]; c.Events()%11 == 0 && !n.DiskHangs() {
+			do(t, c, core.SetDisk{Node: n.ID(), Speed: core.Hangs})
+			if leader(c) != 0 {
+				_, _ = c.Do(core.Propose{Node: leader(c), Request: "append x a"}) // the leader may be paused
 			}
-			e, ok := o.Next(c)
-			require.True(t, ok)
-			do(t, c, e)
+			hung++
 		}
-		require.Positive(t, hung)
-		_, err := o.RunFor(c, doing(c), 2_000*core.Millisecond, 100_000)
-		require.NoError(t, err)
-		for _, n := range c.Nodes() {
-			require.False(t, n.DiskHangs() || n.Stuck())
-		}
-		require.True(t, led(c))
-	})
+		e, ok := o.Next(c)
+		require.True(t, ok)
+		do(t, c, e)
+	}
+	require.Positive(t, hung)
+	_, err := o.RunFor(c, doing(c), 2_000*core.Millisecond, 100_000)
+	require.NoError(t, err)
+	for _, n := range c.Nodes() {
+		require.False(t, n.DiskHangs() || n.Stuck())
+	}
+	require.True(t, led(c))
 }

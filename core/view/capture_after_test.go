@@ -13,6 +13,7 @@ import (
 	"glassraft/core/check"
 	"glassraft/core/history"
 	"glassraft/core/internal/coretest"
+	"glassraft/core/internal/sample"
 	"glassraft/core/schedule"
 	"glassraft/core/view"
 )
@@ -31,48 +32,48 @@ func asText(t require.TestingT, f *view.Frame) string {
 
 // The previous frame may come from the same event, another event, another branch or
 // another run: the new frame is always the same, and no frame changes afterwards.
-func TestCaptureAfterIsCapture(t *testing.T) {
-	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
-		var frames []shown
-		after := func(c *core.Cluster, choice uint64) {
-			want := view.Capture(c)
-			var previous *view.Frame
-			switch n := uint64(len(frames)); {
-			case n > 0 && choice%4 > 0:
-				previous = frames[n-1].frame
-			case n > 0:
-				previous = frames[choice/4%n].frame
-			}
-			got := view.CaptureAfter(previous, c)
-			require.Equal(t, want, got)
-			frames = append(frames, shown{got, asText(t, want)})
+func TestCaptureAfterIsCapture(t *testing.T)     { sample.Quarter(t, captureAfterIsCapture) }
+func TestSlowCaptureAfterIsCapture(t *testing.T) { sample.All(t, captureAfterIsCapture) }
+
+func captureAfterIsCapture(t *rapid.T) {
+	var frames []shown
+	after := func(c *core.Cluster, choice uint64) {
+		want := view.Capture(c)
+		var previous *view.Frame
+		switch n := uint64(len(frames)); {
+		case n > 0 && choice%4 > 0:
+			previous = frames[n-1].frame
+		case n > 0:
+			previous = frames[choice/4%n].frame
 		}
-		for range 2 {
-			run(t, after)
-		}
-		for _, f := range frames {
-			require.Equal(t, f.was, asText(t, f.frame))
-		}
-	})
+		got := view.CaptureAfter(previous, c)
+		require.Equal(t, want, got)
+		frames = append(frames, shown{got, asText(t, want)})
+	}
+	for range 2 {
+		run(t, after)
+	}
+	for _, f := range frames {
+		require.Equal(t, f.was, asText(t, f.frame))
+	}
 }
 
 // Recapture returns the same frame as Capture, wherever the cluster has moved since.
 // The term runs of its logs are the same as well.
-func TestRecaptureIsCapture(t *testing.T) {
-	t.Parallel()
-	rapid.Check(t, func(t *rapid.T) {
-		var last *view.Frame
-		for range 2 {
-			run(t, func(c *core.Cluster, _ uint64) {
-				last = view.Recapture(last, c)
-				require.Equal(t, view.Capture(c), last)
-				for _, n := range last.Nodes {
-					require.Equal(t, termsOf(n.Log.Entries), spelledOut(n.Log.TermRuns()))
-				}
-			})
-		}
-	})
+func TestRecaptureIsCapture(t *testing.T)     { sample.Quarter(t, recaptureIsCapture) }
+func TestSlowRecaptureIsCapture(t *testing.T) { sample.All(t, recaptureIsCapture) }
+
+func recaptureIsCapture(t *rapid.T) {
+	var last *view.Frame
+	for range 2 {
+		run(t, func(c *core.Cluster, _ uint64) {
+			last = view.Recapture(last, c)
+			require.Equal(t, view.Capture(c), last)
+			for _, n := range last.Nodes {
+				require.Equal(t, termsOf(n.Log.Entries), spelledOut(n.Log.TermRuns()))
+			}
+		})
+	}
 }
 
 func termsOf(entries []view.Entry) []core.Term {

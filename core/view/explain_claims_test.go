@@ -25,20 +25,28 @@ import (
 // sentences claim is compared with the library's status and with the disks.
 func TestClaimsOfRandomRunsAreTrue(t *testing.T) {
 	t.Parallel()
+	require.NotEmpty(t, auditRandomRuns(t, 12))
+}
+
+// auditRandomRuns checks the claims of some runs, and returns the sentences that it has seen.
+func auditRandomRuns(t *testing.T, runs uint64) map[string]bool {
 	seen := map[string]bool{}
-	seeds := uint64(48)
-	if testing.Short() {
-		seeds = 4
-	}
-	for seed := range seeds {
+	for seed := range runs {
 		a := newAudit(t, seed, seen)
 		for range 900 {
 			a.step()
 		}
 	}
+	return seen
+}
+
+// With enough runs, the test also sees every claim.
+func TestSlowClaimsOfRandomRunsAreTrue(t *testing.T) {
 	if testing.Short() {
-		return // Too few runs to expect every claim.
+		t.Skip("does many random runs")
 	}
+	t.Parallel()
+	seen := auditRandomRuns(t, 48)
 	for _, claim := range []string{
 		"is committed, but", "doesn’t know whether it’s committed", "doesn’t have that entry. So",
 		"it has no snapshot on disk", "the configuration has changed since", "(fresh-snapshots)",
