@@ -9,8 +9,8 @@
 //
 //   - world.go configures random runs, run.go checks their goal, and search.go does many of them in
 //     parallel. vary.go draws each run's nodes and options, and validate.go checks all settings.
-//   - director.go and the director_ files choose the events of aimed runs. faults.go and
-//     faults_slow_apply.go inject faults into the other runs, which follow the clocks.
+//   - director.go and the director_ files choose the events of aimed runs. The timed_ files
+//     choose those of the other runs, which follow the clocks.
 //     duplicates.go keeps the network from repeating a request that has no session.
 //   - coverage.go and depth.go count what the runs exercised, depth_report.go says what they
 //     didn't and why, and gap.go which checks were off or undecided.

@@ -32,7 +32,7 @@ func (w World) dropsRepeatedRequests() bool { return w.Vary && len(w.Requests)+l
 
 // withoutRepeatedRequests returns a generator of events that drops each duplicate of a request without a session as
 // soon as a link or a surprise has made it. All other events come from next.
-func withoutRepeatedRequests(next func(*Run) (core.Event, bool)) func(*Run) (core.Event, bool) {
+func withoutRepeatedRequests(next generator) generator {
 	var duplicates []core.MsgID
 	return func(r *Run) (core.Event, bool) {
 		for _, fx := range r.Effects {

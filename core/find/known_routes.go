@@ -30,7 +30,7 @@ var routes = []func(*route) []leg{
 
 // seekKnownFault returns a generator of events that follows a route in half of the runs, and then leaves the
 // run to next. A route ends early if one of its events is refused, or would change what the user has fixed.
-func (w World) seekKnownFault(seed uint64, c *core.Cluster, next func(*Run) (core.Event, bool)) func(*Run) (core.Event, bool) {
+func (w World) seekKnownFault(seed uint64, c *core.Cluster, next generator) generator {
 	i := core.Draw(seed, drawKnownFault, 0, 0) % uint64(2*len(routes))
 	if i >= uint64(len(routes)) || len(c.Nodes()) == 0 {
 		return next

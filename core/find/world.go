@@ -30,7 +30,7 @@ type World struct {
 	// Surprises lists rates of random faults. A surprise is any event that is possible at that moment, such as a
 	// membership change or a crash in the middle of a write. With 20, one event in twenty is a surprise; 0 or an empty
 	// list means none. With asynchronous storage writes and no Begin, some runs with surprises also have slow state
-	// machines; see faults_slow_apply.go.
+	// machines.
 	Surprises []uint64
 	// Steady leaves out surprises that change the membership.
 	Steady bool
@@ -173,6 +173,9 @@ func (w World) Play(seed uint64, after func(*Run) bool) error {
 	return w.play(seed, after)
 }
 
+// A generator returns the next event of a run, or false if there is none.
+type generator func(*Run) (core.Event, bool)
+
 // play is Play for a valid world.
 func (w World) play(seed uint64, after func(*Run) bool) error {
 	r, goesOn, err := w.start(seed, after)
@@ -180,7 +183,7 @@ func (w World) play(seed uint64, after func(*Run) bool) error {
 		return err
 	}
 	r.depth = newDepth(&w, r.Cluster)
-	next, aimed, extends := w.eventGenerator(seed), w.isAimed(seed), w.varies("events")
+	next, aimed, extends := w.timedEvents(seed), w.isAimed(seed), w.varies("events")
 	if aimed {
 		next = newDirector(w, seed, r.Cluster).next
 	}
@@ -305,51 +308,4 @@ func (w World) options(seed uint64) core.Options {
 		return pick(seed, drawOptions, w.Options)
 	}
 	return w.variedOptions(seed)
-}
-
-// eventGenerator returns a function that chooses the next event of the run with a seed, if that run follows
-// the clocks.
-func (w World) eventGenerator(seed uint64) func(*Run) (core.Event, bool) {
-	const second = 1000 * core.Millisecond
-	scheduler := schedule.Options{
-		Weather: schedule.Weather{
-			Hostility: pick(seed, drawWeather, w.Weather),
-			Seed:      seed,
-			// Some bugs show only after the faults have ended.
-			Until: pick(seed, drawFaultDuration, []core.Time{2 * second, 5 * second, 20 * second}),
-		},
-		CompactAfter: pick(seed, drawCompactAfter, w.CompactAfter),
-	}
-	oneIn, slowApply := pick(seed, drawSurprises, w.Surprises), w.hasSlowApply(seed)
-	return func(r *Run) (core.Event, bool) {
-		c := r.Cluster
-		at := uint64(c.Events())
-		if oneIn > 0 && core.Draw(seed, drawInjectNow, at, 0)%oneIn == 0 {
-			e, ok := randomFault(c, core.Draw(seed, drawFault, at, 0))
-			if !w.overridesUser(e) {
-				return e, ok
-			}
-		}
-		// Restart crashed nodes quickly: that exposes the most bugs, because the others have not moved on
-		// yet.
-		const restartOneIn = 8
-		if id := firstDownNode(c); id != 0 && oneIn > 0 && core.Draw(seed, drawInjectNow, at, 1)%restartOneIn == 0 {
-			return core.Restart{Node: id}, true
-		}
-		const steerOneIn = 4
-		if slowApply && core.Draw(seed, drawInjectNow, at, 2)%steerOneIn == 0 {
-			if e := steerToSnapshotRace(c, newDraw(core.Draw(seed, drawFault, at, 1))); e != nil {
-				return e, true
-			}
-		}
-		const requestOneIn = 20
-		if drawn := core.Draw(seed, drawRequest, at, 0); len(w.Requests) > 0 && drawn%requestOneIn == 0 {
-			nodes := uint64(len(c.Nodes()))
-			id := core.NodeID(drawn/requestOneIn%nodes) + 1
-			if n, err := c.Node(id); err == nil && n.Up() && !n.Frozen() {
-				return core.Propose{Node: id, Request: pick(seed, drawRequest+at, w.Requests)}, true
-			}
-		}
-		return scheduler.Next(c)
-	}
 }
