@@ -6,6 +6,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/find/internal/inspect"
 	"glassraft/fsm"
 )
 
@@ -94,7 +95,7 @@ func (d *depth) observe(r *Run) {
 				d.reach(requestApplied, true)
 				d.nodes[fx.Node].hasState = true
 			}
-			d.reach(requestRetried, r.machine.hasRetried())
+			d.reach(requestRetried, r.machine.HasRetried())
 		case core.ClientSent:
 			d.reach(requestRetried, fx.Attempt > 1 && !fx.Read)
 			if fx.Read {
@@ -127,7 +128,7 @@ func (d *depth) observe(r *Run) {
 
 func (d *depth) observeElection(leader *core.Node) {
 	own := &d.nodes[leader.ID()]
-	own.noOp, own.change = lastIndex(leader), 0
+	own.noOp, own.change = inspect.LastIndex(leader), 0
 	d.reach(leaderReplaced, d.term > 0)
 	d.reach(entriesInherited, own.noOp > d.commit+1)
 	d.reach(electedWhileJoint, leader.Membership().Joint())

@@ -74,7 +74,7 @@ func needsCrashes(w World) string {
 }
 
 func needsClients(w World) string {
-	if w.machine().onlyRequests() {
+	if w.machine().OnlyRequests() {
 		return settingIf(!w.Retries, "Retries=false")
 	}
 	if len(w.Begin) > 0 {

@@ -5,7 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"glassraft/core"
+	"glassraft/core/find/internal/session"
 )
 
 func TestNoRunRepeatsARequestWithoutASession(t *testing.T) {
@@ -16,9 +16,9 @@ func TestNoRunRepeatsARequestWithoutASession(t *testing.T) {
 		for seed := range uint64(8) {
 			require.NoError(t, w.Play(seed+1, func(r *Run) bool {
 				for _, m := range r.Cluster.InFlight() {
-					made = made || repeatsRequest(m)
+					made = made || session.RepeatsRequest(m)
 				}
-				arrived = arrived || r.faults.repeatsRequest
+				arrived = arrived || r.repeatsRequest
 				return true
 			}))
 		}
@@ -31,15 +31,4 @@ func TestNoRunRepeatsARequestWithoutASession(t *testing.T) {
 	timed.Vary = false
 	_, arrived = repeats(timed)
 	require.True(t, arrived, "saved searches depend on these runs")
-}
-
-func TestTheDirectorDuplicatesOnlyRequestsWithASession(t *testing.T) {
-	t.Parallel()
-	for request, want := range map[string]core.EventKind{"append x a": core.KindDeliver, "@c/1 append x a": core.KindDuplicate} {
-		w, err := worldAfter(t, "glassraft 1\nadd-nodes 2 voters=(1,2)\ncampaign 1\nstabilize\npropose 2 "+request+"\nprocess-ready 2\n").withInitialRun()
-		require.NoError(t, err)
-		d := newDirector(w, 1, w.initial.Cluster)
-		d.style = style{duplicate: 1}
-		require.Equal(t, want, d.nextDelivery().Kind(), request)
-	}
 }

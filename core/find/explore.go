@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"glassraft/core"
+	"glassraft/core/find/internal/machine"
 	"glassraft/fsm"
 )
 
@@ -188,7 +189,7 @@ func (x *explorer) path(at int) []core.Event {
 // witness returns the run that leads to a state.
 func (x *explorer) witness(at int) *Witness {
 	events := slices.Concat(x.initialEvents(), x.path(at))
-	return &Witness{Config: x.Config, Events: events, Before: len(events), machine: &machineSpec{create: x.Machine}, shortest: true}
+	return &Witness{Config: x.Config, Events: events, Before: len(events), machine: &machine.Spec{Create: x.Machine}, shortest: true}
 }
 
 // initialEvents returns the events that lead to the root state.
@@ -205,7 +206,7 @@ func (s Small) initialEvents() []core.Event {
 
 // replay returns a new run after the initial events and the path.
 func (x *explorer) replay(path []core.Event) (*hashedRun, error) {
-	r, err := newRun(x.Config, &machineSpec{create: x.Machine})
+	r, err := newRun(x.Config, &machine.Spec{Create: x.Machine})
 	if err != nil {
 		return nil, err
 	}

@@ -44,7 +44,7 @@ const reasonNotRecorded = "Linearizability may not have been checked: they were 
 // checksKey returns the key of Coverage that says which checks a finished run had.
 func checksKey(r *Run) string {
 	switch {
-	case !r.Checker.JudgesAnswers() && !r.machine.judgesAnswers():
+	case !r.Checker.JudgesAnswers() && !r.machine.JudgesAnswers():
 		return checksOwnMachine
 	case r.Checker.Judged().Undecided != nil:
 		return checksUndecided

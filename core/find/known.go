@@ -1,8 +1,8 @@
 package find
 
 import (
-	"strings"
-
+	"glassraft/core"
+	"glassraft/core/find/internal/knownfault"
 	"glassraft/core/internal/english"
 )
 
@@ -22,44 +22,16 @@ func (f KnownFault) String() string {
 // wherever you report that nothing was found.
 func (r Result) KnownFaults() []KnownFault {
 	var list []KnownFault
-	for _, fault := range knownFaults {
-		if runs := r.Coverage[fault.coverageKey()]; runs > 0 {
-			list = append(list, KnownFault{Name: string(fault), Link: fault.link(), Runs: runs})
+	for _, fault := range knownfault.All() {
+		if runs := r.Coverage[fault.CoverageKey()]; runs > 0 {
+			list = append(list, KnownFault{Name: string(fault), Link: fault.Link(), Runs: runs})
 		}
 	}
 	return list
 }
 
-// knownFault is the heading of a section of docs/library-faults.md, or "" for no fault.
-type knownFault string
-
-// Saved searches count runs under keys that are made from these headings.
-const (
-	faultTornChanges    knownFault = "A torn write between two membership changes"
-	faultVoteForLostLog knownFault = "A vote for a log that is not on disk"
-	faultRemovedLeader  knownFault = "A removed leader serves reads alone"
-	faultEarlyRead      knownFault = "A single voter serves a read too early"
-	faultLeaseRead      knownFault = "A leader trusts its lease for too long"
-	faultEmptyChange    knownFault = "An empty change in a joint configuration"
-	faultEntryInTerm0   knownFault = "An entry without a term"
-	faultNoVoterLeft    knownFault = "Changes that the library doesn't check"
-)
-
-var knownFaults = []knownFault{
-	faultTornChanges, faultVoteForLostLog, faultRemovedLeader, faultEarlyRead, faultLeaseRead,
-	faultEmptyChange, faultEntryInTerm0, faultNoVoterLeft,
-}
-
-var anchorReplacer = strings.NewReplacer(" ", "-", "'", "")
-
-func (f knownFault) anchor() string { return anchorReplacer.Replace(strings.ToLower(string(f))) }
-
-func (f knownFault) link() string { return "docs/library-faults.md#" + f.anchor() }
-
-func (f knownFault) coverageKey() string { return "known-fault " + f.anchor() }
-
 // isPair reports whether the cluster has two nodes. Then the default options and a single change are enough for
-// faultRemovedLeader.
+// knownfault.RemovedLeader.
 func (w World) isPair() bool { return w.Nodes == 2 }
 
 // hasChosenCluster reports whether the user has chosen the start, the options or two nodes, and so wants to
@@ -72,3 +44,27 @@ func (w World) skipsKnownFaults() bool { return w.SkipKnownFaults && !w.hasChose
 // mayProvokeKnownFaults reports whether the search may bring in by itself what a known fault needs. In a cluster
 // that the user has chosen, that would fail the search for something that the user doesn't do.
 func (w World) mayProvokeKnownFaults() bool { return w.SeekKnownFaults || !w.hasChosenCluster() }
+
+// seekKnownFault returns a generator that follows a route in half of the runs, and then leaves the run to next. A route
+// ends early if one of its events is refused, or would change what the user has fixed.
+func (w World) seekKnownFault(seed uint64, c *core.Cluster, next generator) generator {
+	route := knownfault.DrawRoute(core.Draw(seed, drawKnownFault, 0, 0), c)
+	offeredAt := -1 // the cluster's event count when the route last offered an event
+	return func(r *Run) (core.Event, bool) {
+		refused := offeredAt == c.Events()
+		if route != nil && !refused {
+			if e := route.Next(); e != nil && !w.overridesUser(e) {
+				offeredAt = c.Events()
+				return e, true
+			}
+		}
+		route = nil
+		return next(r)
+	}
+}
+
+// metFault returns the first known fault that has made the run fail, or "".
+func (r *Run) metFault() knownfault.Fault { return r.faults.Met(r.latest()) }
+
+// knownFault is like metFault, but returns "" if the latest event has brought a failure that no fault explains.
+func (r *Run) knownFault() knownfault.Fault { return r.faults.Cause(r.latest()) }

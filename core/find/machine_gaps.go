@@ -36,13 +36,14 @@ func (w World) addGaps(c Coverage, r *Run) {
 		}
 		return
 	}
+	gaps := m.Gaps()
 	for key, is := range map[string]bool{
-		machineModelUnused:  hasModel && !m.hasModel(),
-		machineUncompared:   m.uncompared,
-		machineUnjudged:     m.judge.ended,
-		machineReadUnjudged: m.unjudgedRead,
-		machineNoRetry:      hasModel && !m.retries && len(m.requests) > 0,
-		machineEnded:        m.ended,
+		machineModelUnused:  hasModel && !m.JudgesAnswers(),
+		machineUncompared:   gaps.Uncompared,
+		machineUnjudged:     gaps.Unjudged,
+		machineReadUnjudged: gaps.ReadUnjudged,
+		machineNoRetry:      hasModel && !w.Retries && len(w.Requests) > 0,
+		machineEnded:        gaps.Ended,
 	} {
 		if is {
 			c[key] = 1

@@ -11,6 +11,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
+	"glassraft/core/find/internal/machine"
 	"glassraft/core/history"
 	"glassraft/core/script"
 )
@@ -25,32 +26,38 @@ const (
 	triesFinal     = 200
 )
 
+// machineBug is a fault of a state machine, with the sentence that describes it. The zero value means that there is none.
+type machineBug struct {
+	fault  machine.Fault
+	reason string
+}
+
 // inputScript returns a short script for a single node that shows a fault of the machine, and makes the condition
 // hold. It returns "" if the inputs show no such fault.
-func (s *machineSpec) inputScript(ctx context.Context, inputs []machineInput, c script.Condition) string {
-	play := func(inputs []machineInput, tries int) machineFinding {
+func inputScript(ctx context.Context, spec *machine.Spec, inputs []machine.Input, c script.Condition) string {
+	play := func(inputs []machine.Input, tries int) machineBug {
 		file, err := script.Parse(singleNodeScript(inputs))
 		if err != nil {
-			return machineFinding{}
+			return machineBug{}
 		}
-		r, reached, _ := s.reach(file, When(c), tries)
+		r, reached, _ := reach(spec, file, When(c), tries)
 		if !reached {
-			return machineFinding{}
+			return machineBug{}
 		}
-		return machineFinding{r.machine.fault, describeFailure(r)}
+		return machineBug{r.machine.Fault(), describeFailure(r)}
 	}
 	best := play(inputs, triesFinal)
-	if best.fault == noFault {
+	if best.fault == machine.NoFault {
 		return ""
 	}
 	tries := triesShrinking
-	if best.fault != faultNotDeterministic && play(inputs, 1) == best && play(inputs, 1) == best {
+	if best.fault != machine.FaultNotDeterministic && play(inputs, 1) == best && play(inputs, 1) == best {
 		tries = 1
 	}
 	for size := max(len(inputs)/2, 1); size > 0 && ctx.Err() == nil; {
 		before := len(inputs)
 		for at := 0; at < len(inputs) && ctx.Err() == nil; {
-			fewer := renumbered(slices.Concat(inputs[:at], inputs[min(at+size, len(inputs)):]))
+			fewer := machine.Renumbered(slices.Concat(inputs[:at], inputs[min(at+size, len(inputs)):]))
 			if f := play(fewer, tries); f.fault == best.fault {
 				inputs, best = fewer, f
 			} else {
@@ -65,15 +72,15 @@ func (s *machineSpec) inputScript(ctx context.Context, inputs []machineInput, c 
 }
 
 // singleNodeScript returns a script in which a single node applies the requests and answers the reads.
-func singleNodeScript(inputs []machineInput) string {
+func singleNodeScript(inputs []machine.Input) string {
 	lines := []string{"add-nodes 1 voters=(1)", "campaign 1", "stabilize"}
 	for i, input := range inputs {
-		var e core.Event = core.Propose{Node: 1, Request: input.text}
-		if input.read {
-			e = core.Read{Node: 1, Key: input.text}
+		var e core.Event = core.Propose{Node: 1, Request: input.Text}
+		if input.Read {
+			e = core.Read{Node: 1, Key: input.Text}
 		}
 		lines = append(lines, e.String())
-		if next := i + 1; next == len(inputs) || input.read || inputs[next].read || next%core.PendingMax == 0 {
+		if next := i + 1; next == len(inputs) || input.Read || inputs[next].Read || next%core.PendingMax == 0 {
 			lines = append(lines, "stabilize")
 		}
 	}
@@ -81,12 +88,12 @@ func singleNodeScript(inputs []machineInput) string {
 }
 
 // scriptEnd returns the last lines of a script: what has gone wrong, and the condition.
-func scriptEnd(f machineFinding, c script.Condition) string {
+func scriptEnd(f machineBug, c script.Condition) string {
 	var end string
 	if f.reason != "" {
 		end = "\nsay " + f.reason + "\n"
 	}
-	if exact := fmt.Sprintf("violated(%v) > 0", f.fault.property()); f.fault != noFault && exact != c.String() {
+	if exact := fmt.Sprintf("violated(%v) > 0", f.fault.Property()); f.fault != machine.NoFault && exact != c.String() {
 		end += "expect " + exact + "\n"
 	}
 	return fmt.Sprintf("%sexpect %v\n", end, c)
@@ -95,8 +102,8 @@ func scriptEnd(f machineFinding, c script.Condition) string {
 // reach plays a script with the machine, and returns the run at the first moment at which it reaches a goal, or else
 // at its end. It tries several times, because a fault of the machine may depend on chance; a long script gets fewer
 // tries. If the goal is not reached, the error tells of a command that failed.
-func (s *machineSpec) reach(file *script.File, goal Goal, tries int) (r *Run, reached bool, err error) {
-	h, err := history.NewOf(file.Config, s.factory(), func() core.Observer { return check.New() })
+func reach(spec *machine.Spec, file *script.File, goal Goal, tries int) (r *Run, reached bool, err error) {
+	h, err := history.NewOf(file.Config, spec.Factory(), func() core.Observer { return check.New() })
 	if err != nil {
 		return nil, false, err
 	}
@@ -112,14 +119,15 @@ func (s *machineSpec) reach(file *script.File, goal Goal, tries int) (r *Run, re
 	config, events := runner.History().Config(), runner.History().Events()
 	const eventsMax, replaysPerTry = 4000, 10
 	for try := range min(tries, 1+eventsMax/(len(events)+1)) {
-		if r, reached, err = s.replayUntil(config, events, goal); err != nil || reached {
+		if r, reached, err = replayUntil(spec, config, events, goal); err != nil || reached {
 			return r, reached, err
 		}
 		if r.machine == nil {
 			break
 		}
-		if try == 0 && r.machine.fault == noFault {
-			if r.machine.report(r, 1, r.machine.checkDeterminism(tries*replaysPerTry)); goal(r) {
+		if try == 0 && r.machine.Fault() == machine.NoFault {
+			r.machine.CheckDeterminism(r.latest(), tries*replaysPerTry)
+			if goal(r) {
 				return r, true, nil
 			}
 		}
@@ -128,8 +136,8 @@ func (s *machineSpec) reach(file *script.File, goal Goal, tries int) (r *Run, re
 }
 
 // replayUntil does events until the run reaches a goal.
-func (s *machineSpec) replayUntil(config core.Config, events []core.Event, goal Goal) (r *Run, reached bool, err error) {
-	if r, err = newRun(config, s); err != nil {
+func replayUntil(spec *machine.Spec, config core.Config, events []core.Event, goal Goal) (r *Run, reached bool, err error) {
+	if r, err = newRun(config, spec); err != nil {
 		return nil, false, err
 	}
 	for _, e := range events {
@@ -149,7 +157,7 @@ type failedRuns struct{ byRun sync.Map }
 
 // failedRun is a run that has reached its goal with a violation.
 type failedRun struct {
-	inputs []machineInput
+	inputs []machine.Input
 	reason string
 }
 
@@ -161,7 +169,7 @@ func (f *failedRuns) recording(goal Goal) Goal {
 		}
 		if r.machine != nil && len(r.Checker.Violations())+len(r.Checker.Judged().Violations) > 0 {
 			found := Found{Seed: r.Cluster.Config().Seed, Events: r.Cluster.Events()}
-			f.byRun.Store(found, failedRun{slices.Clone(r.machine.inputs), describeFailure(r)})
+			f.byRun.Store(found, failedRun{r.machine.Inputs(), describeFailure(r)})
 		}
 		return true
 	}

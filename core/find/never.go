@@ -100,7 +100,7 @@ func (w World) reportFound(t T, found Found, c script.Condition, failures *faile
 	t.Helper()
 	failure, failed := failures.of(w, found)
 	if failed {
-		if text := w.machine().inputScript(t.Context(), failure.inputs, c); text != "" {
+		if text := inputScript(t.Context(), w.machine(), failure.inputs, c); text != "" {
 			t.Errorf("%v in run %d. Requests from that run show a bug of the state machine on a single node:\n\n%s", c, found.Seed, text)
 			return
 		}
@@ -108,7 +108,7 @@ func (w World) reportFound(t T, found Found, c script.Condition, failures *faile
 	witness, err := w.Shrink(When(c), found)
 	if failed && errors.Is(err, errNotReproducible) {
 		t.Errorf("%v in run %d, but not when it is replayed: the state machine is not deterministic. These were its requests:\n\n%s",
-			c, found.Seed, singleNodeScript(failure.inputs)+scriptEnd(machineFinding{reason: failure.reason}, c))
+			c, found.Seed, singleNodeScript(failure.inputs)+scriptEnd(machineBug{reason: failure.reason}, c))
 		return
 	}
 	if err != nil {
@@ -144,7 +144,7 @@ func NeverAgain(t T, w World, text string) {
 		return
 	}
 	w.Requests = nil // the model must know the script's requests, whatever the search sends
-	switch r, reached, err := w.machine().reach(file, watched.goal(), triesFinal); {
+	switch r, reached, err := reach(w.machine(), file, watched.goal(), triesFinal); {
 	case reached:
 		failure := describeFailure(r) + onNewLines(panicStack(r))
 		t.Errorf("%v at event %d of the script. %s", c, r.Cluster.Events(), failure)

@@ -3,6 +3,10 @@ package find
 import (
 	"glassraft/core"
 	"glassraft/core/check"
+	"glassraft/core/find/internal/inspect"
+	"glassraft/core/find/internal/knownfault"
+	"glassraft/core/find/internal/machine"
+	"glassraft/core/find/internal/session"
 )
 
 // Run is a run in progress, as a Goal sees it after each event.
@@ -19,25 +23,26 @@ type Run struct {
 	// Both are nil if no event was refused like that.
 	refused core.Event
 	failure *core.MachineFailure
-	machine *machineChecker // nil unless the run has a state machine of your own
+	machine *machine.Checker // nil unless the run has a state machine of your own
 
-	faults      faultTracker
-	viewer      *viewer // nil until a condition is evaluated
-	judgeCalled bool    // a goal has asked whether the answers are linearizable
+	faults         knownfault.Tracker
+	repeatsRequest bool    // the duplicate of a request without a session has arrived; see duplicates.go
+	viewer         *viewer // nil until a condition is evaluated
+	judgeCalled    bool    // a goal has asked whether the answers are linearizable
 }
 
 // Goal is the predicate that a search tries to satisfy. It is called after each event, and must not
 // change anything.
 type Goal func(*Run) bool
 
-// newRun returns a run without events. machine may be nil.
-func newRun(config core.Config, machine *machineSpec) (*Run, error) {
+// newRun returns a run without events. spec may be nil.
+func newRun(config core.Config, spec *machine.Spec) (*Run, error) {
 	var err error
-	r := &Run{Checker: check.New(), machine: newMachineChecker(machine)}
-	if machine.factory() == nil {
+	r := &Run{Checker: check.New(), machine: machine.NewChecker(spec)}
+	if spec.Factory() == nil {
 		r.Cluster, err = core.NewCluster(config)
 	} else {
-		r.Cluster, err = core.NewClusterOf(config, machine.create)
+		r.Cluster, err = core.NewClusterOf(config, spec.Create)
 	}
 	return r, err
 }
@@ -49,7 +54,13 @@ func (r *Run) clone() *Run {
 	if err != nil {
 		panic("invariant: a cluster that could be made can be copied: " + err.Error())
 	}
-	return &Run{Cluster: cluster, Checker: r.Checker.Clone().(*check.Checker), faults: r.faults.clone(), machine: r.machine.clone()}
+	return &Run{
+		Cluster:        cluster,
+		Checker:        r.Checker.Clone().(*check.Checker),
+		machine:        r.machine.Clone(),
+		faults:         r.faults.Clone(),
+		repeatsRequest: r.repeatsRequest,
+	}
 }
 
 // do applies an event to the cluster and the checker. If the event is not possible, do returns the error
@@ -68,9 +79,15 @@ func (r *Run) do(e core.Event) error {
 	}
 	r.Event, r.Effects, r.message = e, effects, message
 	r.Checker.Observe(r.Cluster, e, effects)
-	r.machine.observe(r)
-	r.faults.observe(r)
+	r.machine.Observe(r.latest())
+	r.faults.Observe(r.latest())
+	r.repeatsRequest = r.repeatsRequest || session.RepeatsRequest(message)
 	return nil
+}
+
+// latest returns the run as the internal packages see it.
+func (r *Run) latest() inspect.Step {
+	return inspect.Step{Cluster: r.Cluster, Checker: r.Checker, Event: r.Event, Effects: r.Effects, Delivered: r.message}
 }
 
 // checkSkippedAnswers checks the answers that JudgeOften has skipped, at the end of a run. It reports

@@ -80,7 +80,7 @@ func (w Witness) writeFailure(b *strings.Builder, end *Run, c script.Condition) 
 	}
 	b.WriteString("\n")
 	if fault := end.knownFault(); fault != "" {
-		fmt.Fprintf(b, "# This is a known fault of the library: %s\n", fault.link())
+		fmt.Fprintf(b, "# This is a known fault of the library: %s\n", fault.Link())
 	}
 	if stack := panicStack(end); stack != "" {
 		fmt.Fprintf(b, "# A node panics in\n#%s\n", strings.NewReplacer("\n", "\n#", "\t", "  ").Replace(stack))
@@ -231,7 +231,7 @@ func (w Witness) playScript(lines []string, c script.Condition) *Run {
 	if err != nil {
 		return nil
 	}
-	h, err := history.NewOf(w.Config, w.machine.factory(), func() core.Observer { return check.New() })
+	h, err := history.NewOf(w.Config, w.machine.Factory(), func() core.Observer { return check.New() })
 	if err != nil {
 		return nil
 	}

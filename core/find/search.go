@@ -8,6 +8,7 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"glassraft/core/find/internal/knownfault"
 	"glassraft/core/internal/stack"
 )
 
@@ -198,7 +199,7 @@ func (s Search) runSeed(ctx context.Context, seed int) outcome {
 	}
 	var covered runCoverage
 	var last *Run
-	var known knownFault // the fault that has ended the run
+	var known knownfault.Fault // the fault that has ended the run
 	left, skips := len(s.Goals), s.World.skipsKnownFaults()
 	checkGoals := func(r *Run) {
 		before := left
@@ -234,7 +235,7 @@ func (s Search) runSeed(ctx context.Context, seed int) outcome {
 	o.coverage = covered.coverage()
 	s.World.addGaps(o.coverage, last)
 	if known != "" {
-		o.coverage[known.coverageKey()] = 1
+		o.coverage[known.CoverageKey()] = 1
 	}
 	return o
 }

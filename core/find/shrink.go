@@ -6,6 +6,7 @@ import (
 	"maps"
 
 	"glassraft/core"
+	"glassraft/core/find/internal/machine"
 	"glassraft/core/script"
 )
 
@@ -13,7 +14,7 @@ import (
 type shrinker struct {
 	ctx           context.Context // once ctx is cancelled, best no longer changes
 	goal          Goal
-	machine       *machineSpec
+	machine       *machine.Spec
 	initial       *Run // the state from which all plans continue; nil means an empty cluster
 	best          plan
 	goalAtEndOnly bool // check the goal only after the last event; see shrinkCoarsely

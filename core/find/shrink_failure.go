@@ -8,6 +8,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
+	"glassraft/core/find/internal/knownfault"
 	"glassraft/core/internal/english"
 )
 
@@ -18,10 +19,10 @@ import (
 // failures, if any, don't matter to its goal.
 type symptom struct {
 	violates bool
-	property check.Property // the property or the rule of a step, if violates is set
-	panic    string         // the panic's message without its numbers, or ""
-	fault    knownFault     // the known fault that has made the run fail, or ""
-	judged   bool           // a model has judged the answers, so the run must have no request that it doesn't know
+	property check.Property   // the property or the rule of a step, if violates is set
+	panic    string           // the panic's message without its numbers, or ""
+	fault    knownfault.Fault // the known fault that has made the run fail, or ""
+	judged   bool             // a model has judged the answers, so the run must have no request that it doesn't know
 	// repeatsRequest is set if the run is not linearizable, and duplicates a request without a session.
 	repeatsRequest bool
 }
@@ -36,7 +37,7 @@ func symptomOf(r *Run, goal Goal) symptom {
 	if r.viewer != nil {
 		safety, panics, earlier = r.viewer.query.aboutSafety, r.viewer.query.aboutPanics, true
 	}
-	s := symptom{fault: r.metFault(), judged: r.machine.judgesAnswers() && !r.machine.judge.ended}
+	s := symptom{fault: r.metFault(), judged: r.machine.JudgesAllAnswers()}
 	var violations []check.Violation
 	if safety {
 		violations = slices.Concat(r.Checker.Violations(), r.Checker.Judged().Violations)
@@ -54,7 +55,7 @@ func symptomOf(r *Run, goal Goal) symptom {
 	case earlier && panics && down >= 0:
 		s.panic = withoutNumbers(r.Cluster.Nodes()[down].DownReason())
 	}
-	s.repeatsRequest = s.aboutAnswers() && r.faults.repeatsRequest
+	s.repeatsRequest = s.aboutAnswers() && r.repeatsRequest
 	return s
 }
 
@@ -78,9 +79,9 @@ func (s symptom) shows(r *Run) bool {
 	switch {
 	case s.violates && s.violation(r) == nil, s.panic != "" && s.panicked(r) == nil:
 		return false
-	case s.judged && r.machine.judge.ended:
+	case s.judged && !r.machine.JudgesAllAnswers():
 		return false
-	case s.aboutAnswers() && r.faults.repeatsRequest && !s.repeatsRequest:
+	case s.aboutAnswers() && r.repeatsRequest && !s.repeatsRequest:
 		return false
 	case s.fault == "":
 		return r.metFault() == ""

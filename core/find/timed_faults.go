@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"glassraft/core"
+	"glassraft/core/find/internal/inspect"
 	"glassraft/core/schedule"
 )
 
@@ -95,7 +96,7 @@ func targetedFault(c *core.Cluster, n *core.Node, draw func(stream, bound uint64
 		}
 		return core.SetDisk{Node: id, Speed: core.SpeedMin}
 	case 6:
-		if hasCutLink(c) {
+		if inspect.HasCutLink(c) {
 			return core.Heal{}
 		}
 		if len(c.Nodes()) == 1 {

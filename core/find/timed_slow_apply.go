@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/find/internal/inspect"
 	"glassraft/core/schedule"
 )
 
@@ -45,7 +46,7 @@ func steerToSnapshotRace(c *core.Cluster, draw func(stream, bound uint64) uint64
 	if leader == nil {
 		return nil
 	}
-	idle := leader.State().Commit == lastIndex(leader)
+	idle := leader.State().Commit == inspect.LastIndex(leader)
 	if behind == nil {
 		if idle && draw(1, 16) == 0 {
 			return proposeMemberChange(c, leader, draw)
@@ -56,7 +57,7 @@ func steerToSnapshotRace(c *core.Cluster, draw func(stream, bound uint64) uint64
 	if err != nil {
 		panic("invariant: two nodes have a link: " + err.Error())
 	}
-	last, covered := lastIndex(behind), leader.Disk().SnapshotIndex()
+	last, covered := inspect.LastIndex(behind), leader.Disk().SnapshotIndex()
 	writes, _ := behind.Pending()
 	_, applies := leader.Pending()
 	switch {

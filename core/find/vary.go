@@ -98,9 +98,9 @@ func (w World) varies(name string) bool {
 func (w World) mayTurnOn(name string) bool {
 	switch name {
 	case "async-storage-writes":
-		return !w.hasDeliberateBug() && w.mayProvokeKnownFaults() // faultVoteForLostLog and faultEarlyRead need it
+		return !w.hasDeliberateBug() && w.mayProvokeKnownFaults() // knownfault.VoteForLostLog and knownfault.EarlyRead need it
 	case "prevote":
-		return w.mayProvokeKnownFaults() // faultEntryInTerm0 needs it
+		return w.mayProvokeKnownFaults() // knownfault.EntryInTerm0 needs it
 	case "durable-machine":
 		return !w.hasDeliberateBug() && w.Machine == nil // it would hide bugs in restarts
 	}
@@ -163,34 +163,6 @@ func (w World) firstNodes(seed uint64) core.AddNodes {
 	return add
 }
 
-// hasAimedRuns reports whether a director chooses the events of some runs. It brings its own faults and
-// ignores the clocks, so it would override the user's weather and surprises, and break any lease.
-func (w World) hasAimedRuns() bool {
-	return w.varies("weather") && w.varies("surprises") && !w.hasLeaseReads()
-}
-
-// hasLeaseReads reports whether any node of any run can have lease-based reads.
-func (w World) hasLeaseReads() bool {
-	leases := func(o core.Options) bool { return o.LeaseReads }
-	setsLeases := func(e core.Event) bool {
-		switch e := e.(type) {
-		case core.AddNodes:
-			return e.Options != nil && leases(*e.Options)
-		case core.Restart:
-			return leases(e.Options.Of(w.Config.Options))
-		}
-		return false
-	}
-	return leases(w.Config.Options) || slices.ContainsFunc(w.Options, leases) || slices.ContainsFunc(w.Begin, setsLeases)
-}
-
-// isAimed reports whether a director chooses the events of the run with a seed. The other runs follow the
-// clocks, which timeouts, slow state machines and conditions about time need.
-func (w World) isAimed(seed uint64) bool {
-	const timedOneIn = 5
-	return !w.isSimple(seed, timedRunsFirst) && w.hasAimedRuns() && core.Draw(seed, drawAimed, 0, 0)%timedOneIn != 0 && !w.hasSlowApply(seed)
-}
-
 // overridesUser reports whether a surprise would change something that the user has fixed.
 func (w World) overridesUser(e core.Event) bool {
 	switch e := e.(type) {
@@ -199,7 +171,7 @@ func (w World) overridesUser(e core.Event) bool {
 	case core.AddNodes:
 		return w.Vary && !w.varies("nodes")
 	case core.AddClients:
-		return w.machine().onlyRequests() || w.Vary && !w.varies("clients")
+		return w.machine().OnlyRequests() || w.Vary && !w.varies("clients")
 	case core.Restart:
 		name, _, changes := strings.Cut(strings.TrimSpace(e.Options.String()), "=")
 		return w.Vary && changes && !w.varies(name)

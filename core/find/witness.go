@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/find/internal/machine"
 )
 
 // Witness is the simplest run that was found for a goal.
@@ -15,7 +16,7 @@ type Witness struct {
 	Config core.Config
 	Events []core.Event
 
-	machine  *machineSpec
+	machine  *machine.Spec
 	symptom  symptom // the failure that shrinking has kept
 	shortest bool    // there is no shorter run, so the script has exactly these events
 }

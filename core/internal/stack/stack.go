@@ -14,12 +14,16 @@ type Calls []runtime.Frame
 func OfMachine() Calls {
 	calls := ofPanic()
 	for i, call := range calls {
-		name := call.Function
-		if strings.HasPrefix(name, "glassraft/core.") || strings.HasPrefix(name, "glassraft/core/find.") {
+		if isMachineCaller(call.Function) {
 			return calls[:i]
 		}
 	}
 	return calls
+}
+
+// isMachineCaller reports whether a function belongs to one of the packages that call state machines.
+func isMachineCaller(function string) bool {
+	return strings.HasPrefix(function, "glassraft/core.") || strings.HasPrefix(function, "glassraft/core/find/internal/machine.")
 }
 
 // OfLibrary returns the calls from a run-time error, such as a nil pointer, down to the outermost function of

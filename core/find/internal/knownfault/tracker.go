@@ -1,4 +1,4 @@
-package find
+package knownfault
 
 import (
 	"cmp"
@@ -8,15 +8,15 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
+	"glassraft/core/find/internal/inspect"
 )
 
-// faultTracker recognises the library's known faults in a run. A symptom is never enough, because a new bug
+// Tracker recognises the library's known faults in a run. A symptom is never enough, because a new bug
 // can have the same one. So the tracker follows each fault's mechanism, step by step, and blames a fault
 // only for a failure that comes after the last step, and that the fault can still cause.
 //
-// known_leader.go follows the faults that elect a wrong leader, known_read.go those that make a read stale, and
-// known_panic.go recognises the rest.
-type faultTracker struct {
+// The zero value is the tracker of a run without events.
+type Tracker struct {
 	nodes         []faultNode // by core.NodeID
 	highestCommit core.Index  // the highest commit index that any node has had
 	wrongLeaders  []wrongLeader
@@ -24,12 +24,9 @@ type faultTracker struct {
 	staleReads    []staleRead
 	hadWrongClock bool // some node's clock has stood still, or its speed was changed
 
-	// repeatsRequest is set once the duplicate of a request without a session has arrived; see duplicates.go.
-	repeatsRequest bool
-
-	violations  int        // the number of the checker's violations that were examined
-	met         knownFault // the first fault that caused a violation or a panic
-	unexplained int        // the number of the latest event with a violation or a panic that no fault explains
+	violations  int   // the number of the checker's violations that were examined
+	met         Fault // the first fault that caused a violation or a panic
+	unexplained int   // the number of the latest event with a violation or a panic that no fault explains
 }
 
 // faultNode is what the tracker remembers of a node. Clones share the slices, so they are never changed in place.
@@ -45,16 +42,16 @@ type faultNode struct {
 	campaigns   []campaign  // those that asked for votes before their term was on disk, while it still isn't
 }
 
-func (t *faultTracker) clone() faultTracker {
+// Clone returns a tracker for a copy of the run.
+func (t *Tracker) Clone() Tracker {
 	copied := *t
 	copied.nodes, copied.wrongLeaders, copied.staleReads = slices.Clone(t.nodes), slices.Clone(t.wrongLeaders), slices.Clone(t.staleReads)
 	copied.spread = slices.Clone(t.spread)
 	return copied
 }
 
-// metFault returns the first known fault that has made the run fail, or "".
-func (r *Run) metFault() knownFault {
-	t := &r.faults
+// Met returns the first known fault that has made the run fail, or "".
+func (t *Tracker) Met(r inspect.Step) Fault {
 	if t.met != "" || len(t.wrongLeaders)+len(t.staleReads) == 0 {
 		return t.met
 	}
@@ -66,22 +63,21 @@ func (r *Run) metFault() knownFault {
 	return ""
 }
 
-// knownFault is like metFault, but returns "" if the latest event has brought a failure that no fault explains.
-func (r *Run) knownFault() knownFault {
-	fault, latest := r.metFault(), r.Cluster.Events()
-	isUnexplained := func(v check.Violation) bool { return v.Event == latest && r.faults.explainViolation(v, r) == "" }
-	if fault == "" || r.faults.unexplained == latest || slices.ContainsFunc(r.Checker.Judged().Violations, isUnexplained) {
+// Cause is like Met, but returns "" if the latest event has brought a failure that no fault explains.
+func (t *Tracker) Cause(r inspect.Step) Fault {
+	fault, latest := t.Met(r), r.Cluster.Events()
+	isUnexplained := func(v check.Violation) bool { return v.Event == latest && t.explainViolation(v, r) == "" }
+	if fault == "" || t.unexplained == latest || slices.ContainsFunc(r.Checker.Judged().Violations, isUnexplained) {
 		return ""
 	}
 	return fault
 }
 
-// observe follows the run's latest event, which the checker has seen.
-func (t *faultTracker) observe(r *Run) {
+// Observe follows the run's latest event, which the checker has seen.
+func (t *Tracker) Observe(r inspect.Step) {
 	for len(t.nodes) <= len(r.Cluster.Nodes()) {
 		t.nodes = append(t.nodes, faultNode{})
 	}
-	t.repeatsRequest = t.repeatsRequest || repeatsRequest(r.message)
 	t.observeRead(r)
 	for _, fx := range r.Effects {
 		t.observeEffect(fx, r)
@@ -94,7 +90,7 @@ func (t *faultTracker) observe(r *Run) {
 	t.noteReplacedLeaders(r.Cluster)
 }
 
-func (t *faultTracker) observeEffect(fx core.Effect, r *Run) {
+func (t *Tracker) observeEffect(fx core.Effect, r inspect.Step) {
 	nodes := r.Cluster.Nodes()
 	switch fx := fx.(type) {
 	case core.NodeAdded:
@@ -137,7 +133,7 @@ func (t *faultTracker) observeEffect(fx core.Effect, r *Run) {
 }
 
 // explainViolation returns the known fault that has caused a violation, or "".
-func (t *faultTracker) explainViolation(v check.Violation, r *Run) knownFault {
+func (t *Tracker) explainViolation(v check.Violation, r inspect.Step) Fault {
 	if slices.ContainsFunc(r.Cluster.Nodes(), func(n *core.Node) bool { return !isSound(n) && slices.Contains(v.Nodes, n.ID()) }) {
 		return ""
 	}
@@ -153,7 +149,7 @@ func (t *faultTracker) explainViolation(v check.Violation, r *Run) knownFault {
 }
 
 // blame records the cause of a failure in the latest event.
-func (t *faultTracker) blame(fault knownFault, r *Run) {
+func (t *Tracker) blame(fault Fault, r inspect.Step) {
 	if fault == "" {
 		t.unexplained = r.Cluster.Events()
 	} else if t.met == "" {
@@ -167,7 +163,7 @@ func isSound(n *core.Node) bool {
 	return o.Breaks == 0 && o.Without == 0
 }
 
-func (t *faultTracker) onStart(n *core.Node) {
+func (t *Tracker) onStart(n *core.Node) {
 	node := &t.nodes[n.ID()]
 	node.term, node.commit, node.applied, node.voters = n.State().Term, n.State().Commit, n.Applied(), n.Membership().Voters
 }

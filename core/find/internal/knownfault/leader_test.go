@@ -1,4 +1,4 @@
-package find
+package knownfault
 
 import (
 	"strings"
@@ -40,8 +40,8 @@ deliver-msgs 5 type=MsgVoteResp;
 func TestALaterLeaderCanInheritATornWrite(t *testing.T) {
 	t.Parallel()
 	commands := strings.NewReplacer("; ", "\n", ";", "").Replace(inheritedTornWrite)
-	r, failed := firstFailure(t, worldAfter(t, "glassraft 1\nconfig seed=1 checkquorum=true"+commands))
+	r, failed := firstFailure(t, record(t, "glassraft 1\nconfig seed=1 checkquorum=true"+commands))
 	require.True(t, failed)
 	require.NotZero(t, r.faults.wrongLeaders[0].replacedAt)
-	require.Equal(t, faultTornChanges, r.knownFault())
+	require.Equal(t, TornChanges, r.cause())
 }

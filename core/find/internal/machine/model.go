@@ -1,4 +1,4 @@
-package find
+package machine
 
 import (
 	"cmp"
@@ -10,10 +10,11 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
+	"glassraft/core/find/internal/session"
 	"glassraft/fsm"
 )
 
-// answerJudge checks the answers to retries, and all other answers against World.Model.
+// answerJudge checks the answers to retries, and all other answers against Spec.Model.
 //
 // It doesn't search for an order of the requests, because the log is one. A machine sees nothing but the log, and
 // clients that each wait for the previous answer could have made the same log. So a correct machine's answers
@@ -23,13 +24,13 @@ type answerJudge struct {
 	operations []porcupine.Operation // the requests in the order of the log, without retries
 	retry      appliedRequest        // the latest retry; zero if there was none
 	counts     []int                 // for each request in the log, the length of operations after it
-	first      map[session]appliedRequest
+	first      map[session.ID]appliedRequest
 	latest     map[string]uint64 // the highest sequence number of each client
 	ended      bool              // the model can't follow the log any further
 }
 
 func newAnswerJudge() answerJudge {
-	return answerJudge{first: map[session]appliedRequest{}, latest: map[string]uint64{}}
+	return answerJudge{first: map[session.ID]appliedRequest{}, latest: map[string]uint64{}}
 }
 
 func (j answerJudge) clone() answerJudge {
@@ -39,47 +40,47 @@ func (j answerJudge) clone() answerJudge {
 }
 
 // request judges the next request of the log.
-func (j *answerJudge) request(spec *machineSpec, request appliedRequest) machineFinding {
-	if j.ended || !spec.hasModel() && !spec.retries {
-		return machineFinding{}
+func (j *answerJudge) request(spec *Spec, request appliedRequest) finding {
+	if j.ended || !spec.hasModel() && !spec.Retries {
+		return finding{}
 	}
 	defer func() { j.counts = append(j.counts, len(j.operations)) }()
-	s, command := cutSession(request.text)
+	s, command := session.Cut(request.text)
 	if !spec.knows(command) && !spec.knows(request.text) {
 		j.ended = true
-		return machineFinding{}
+		return finding{}
 	}
 	operation := porcupine.Operation{Input: command, Output: request.response, Call: int64(request.index), Return: int64(request.index)}
-	if s.client != "" {
+	if s.Client != "" {
 		first, isRetry := j.first[s]
-		isStale := s.sequence < j.latest[s.client]
+		isStale := s.Sequence < j.latest[s.Client]
 		switch {
-		case isRetry && !spec.retries: // The machine need not know sessions, so it may or may not execute the request again.
+		case isRetry && !spec.Retries: // The machine need not know sessions, so it may or may not execute the request again.
 			j.ended = true
-			return machineFinding{}
+			return finding{}
 		case isRetry && !isStale && request.response != first.response:
-			return found(faultRetry, "A retry doesn't get the first answer again: %q is answered with %v at index %d, and with %v at index %d.",
+			return found(FaultRetry, "A retry doesn't get the first answer again: %q is answered with %v at index %d, and with %v at index %d.",
 				request.text, answer{response: first.response}, first.index, answer{response: request.response}, request.index)
 		case isRetry: // nobody waits for the answer to a stale one
 			j.retry = request
-			return machineFinding{}
+			return finding{}
 		case isStale: // the machine may execute it or not, and only an error tells which
 			j.ended = request.response.Status != fsm.StatusError
-			return machineFinding{}
+			return finding{}
 		}
-		j.first[s], j.latest[s.client] = request, s.sequence
+		j.first[s], j.latest[s.Client] = request, s.Sequence
 	}
 	if !spec.hasModel() {
-		return machineFinding{}
+		return finding{}
 	}
 	earlier := j.operations
 	j.operations = append(j.operations, operation)
-	ok, state := allows(spec.model, earlier, operation)
+	ok, state := allows(spec.Model, earlier, operation)
 	if ok {
-		return machineFinding{}
+		return finding{}
 	}
-	f := found(faultModel, "The model doesn't allow the answer %v to %q at index %d, in the state %s.",
-		answer{response: request.response}, request.text, request.index, describeState(spec.model, state))
+	f := found(FaultModel, "The model doesn't allow the answer %v to %q at index %d, in the state %s.",
+		answer{response: request.response}, request.text, request.index, describeState(spec.Model, state))
 	if j.retry.text != "" {
 		f.reason += fmt.Sprintf(" Index %d is a retry of %q, which must not take effect again.", j.retry.index, j.retry.text)
 	}
@@ -88,10 +89,10 @@ func (j *answerJudge) request(spec *machineSpec, request appliedRequest) machine
 
 // read judges the answer to a read through ReadIndex. It returns the length of the shortest prefix of the log that
 // explains the answer, and contains everything that was confirmed before the read began.
-func (j *answerJudge) read(spec *machineSpec, read pendingRead, response fsm.Response) (int, machineFinding) {
+func (j *answerJudge) read(spec *Spec, read pendingRead, response fsm.Response) (int, finding) {
 	command := readCommand(read.key)
 	if j.ended || !spec.hasModel() || !spec.knows(command) {
-		return 0, machineFinding{}
+		return 0, finding{}
 	}
 	var state any
 	for position := read.confirmed; position <= len(j.counts); position++ {
@@ -100,20 +101,20 @@ func (j *answerJudge) read(spec *machineSpec, read pendingRead, response fsm.Res
 			earlier = j.operations[:j.counts[position-1]]
 		}
 		var ok bool
-		if ok, state = allows(spec.model, earlier, porcupine.Operation{Input: command, Output: response}); ok {
-			return position, machineFinding{}
+		if ok, state = allows(spec.Model, earlier, porcupine.Operation{Input: command, Output: response}); ok {
+			return position, finding{}
 		}
 	}
-	return 0, found(faultModel, "The read of %s returned %v, which the model allows at no moment between its call and its return. Its last state is %s.",
-		read.key, response, describeState(spec.model, state))
+	return 0, found(FaultModel, "The read of %s returned %v, which the model allows at no moment between its call and its return. Its last state is %s.",
+		read.key, response, describeState(spec.Model, state))
 }
 
 // readCommand returns the model's input for a read through ReadIndex.
 func readCommand(key string) string { return fsm.Command{Verb: fsm.Get, Key: key}.String() }
 
 // knows reports whether a command is one that the model must expect.
-func (s *machineSpec) knows(command string) bool {
-	return len(s.requests) == 0 || slices.Contains(s.requests, command)
+func (s *Spec) knows(command string) bool {
+	return len(s.Requests) == 0 || slices.Contains(s.Requests, command)
 }
 
 // allows reports whether a model allows an operation after the earlier ones. If not, it also returns the state in which

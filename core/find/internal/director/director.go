@@ -1,24 +1,34 @@
-package find
+package director
 
 import (
-	"errors"
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/find/internal/inspect"
 )
 
-// director chooses the events of an aimed run. It never waits for a clock: nodes work off what they have
-// to do, and whenever they are idle it gives them more (director_work.go). It decides which messages
-// arrive late (director_network.go), and injects faults at the moments when Raft is most exposed
-// (director_moments.go, director_faults.go).
-//
-// It counts time in turns. Each turn offers one event, which the cluster may refuse.
-type director struct {
-	world   World
-	cluster *core.Cluster
-	seed    uint64
-	draws   uint64
-	style   style
+// Settings say what a director may do in one run.
+type Settings struct {
+	Seed     uint64
+	Requests []string // the requests to propose; if it is empty, the director writes keys of fsm.KV
+	Reads    bool     // it may read through ReadIndex
+
+	SnapshotAfter   core.Index // the least number of entries between two snapshots; 0 means no snapshots
+	VariesSnapshots bool       // it draws SnapshotAfter itself
+	HealsLinks      bool       // the cluster may start with cut links, which it then repairs
+
+	Steady       bool // it never changes the membership
+	AddsNodes    bool
+	SingleVoter  bool // its changes may leave a single voter
+	EmptyChanges bool // it may leave a joint configuration with an explicit transition, which the library can't handle
+}
+
+// Director chooses the events of one run. It counts time in turns. Each turn offers one event, which the cluster may refuse.
+type Director struct {
+	settings Settings
+	cluster  *core.Cluster
+	draws    uint64
+	style    style
 
 	turn      int
 	observed  int          // the cluster's event count when the director last looked at effects
@@ -42,7 +52,7 @@ type style struct {
 	duplicate int // a copy of a message arrives late
 	moments   [momentCount]int
 
-	work          []func(*director, *core.Node) // what a leader is given to do; frequent kinds occur several times
+	work          []func(*Director, *core.Node) // what a leader is given to do; frequent kinds occur several times
 	snapshotAfter core.Index                    // the least number of entries between two snapshots; 0: no snapshots
 	votersMin     int                           // changes leave at least this many voters
 }
@@ -63,23 +73,22 @@ type directedNode struct {
 	stalledUntil [stageCount]int
 }
 
-// newDirector returns the director of the run with a seed, whose first events are done.
-func newDirector(w World, seed uint64, c *core.Cluster) *director {
-	d := &director{world: w, cluster: c, seed: core.Draw(seed, drawDirector, 0, 0), observed: c.Events()}
+// New returns the director of a run whose first events are done.
+func New(s Settings, c *core.Cluster) *Director {
+	d := &Director{settings: s, cluster: c, observed: c.Events()}
 	d.style = style{
 		busy:          oneOf(d, 6, 15, 40),
 		batch:         oneOf(d, 0, 8, 3),
 		reorder:       oneOf(d, 0, 10, 3),
 		delay:         oneOf(d, 0, 40, 12),
 		duplicate:     oneOf(d, 0, 60, 20),
-		snapshotAfter: pick(seed, drawCompactAfter, w.CompactAfter),
+		snapshotAfter: s.SnapshotAfter,
 		votersMin:     2,
 	}
-	if w.varies("compact-after") {
+	if s.VariesSnapshots {
 		d.style.snapshotAfter = oneOf[core.Index](d, 0, 1, 1, 3)
 	}
-	// The library has known faults with a single voter, which any removal from two nodes leaves.
-	if !w.hasDeliberateBug() && (w.mayProvokeKnownFaults() || w.isPair()) && d.oneIn(6) {
+	if s.SingleVoter && d.oneIn(6) {
 		d.style.votersMin = 1
 	}
 	for m := range d.style.moments {
@@ -94,18 +103,18 @@ func newDirector(w World, seed uint64, c *core.Cluster) *director {
 }
 
 // below returns a pseudo-random number from 0 to bound-1.
-func (d *director) below(bound int) int {
+func (d *Director) below(bound int) int {
 	d.draws++
-	return int(core.Draw(d.seed, d.draws, 0, 0) % uint64(bound))
+	return int(core.Draw(d.settings.Seed, d.draws, 0, 0) % uint64(bound))
 }
 
 // oneIn returns true one time in n, and never if n is 0.
-func (d *director) oneIn(n int) bool { return n > 0 && d.below(n) == 0 }
+func (d *Director) oneIn(n int) bool { return n > 0 && d.below(n) == 0 }
 
-func oneOf[T any](d *director, list ...T) T { return list[d.below(len(list))] }
+func oneOf[T any](d *Director, list ...T) T { return list[d.below(len(list))] }
 
 // anyNode returns a random node that matches, or nil.
-func (d *director) anyNode(matches func(*core.Node) bool) *core.Node {
+func (d *Director) anyNode(matches func(*core.Node) bool) *core.Node {
 	var room [core.NodesMax]*core.Node
 	list := room[:0]
 	for _, n := range d.cluster.Nodes() {
@@ -120,7 +129,7 @@ func (d *director) anyNode(matches func(*core.Node) bool) *core.Node {
 }
 
 // node returns a node, or nil if it does not exist.
-func (d *director) node(id core.NodeID) *core.Node {
+func (d *Director) node(id core.NodeID) *core.Node {
 	if nodes := d.cluster.Nodes(); id > 0 && int(id) <= len(nodes) {
 		return nodes[id-1]
 	}
@@ -130,10 +139,10 @@ func (d *director) node(id core.NodeID) *core.Node {
 func isRunning(n *core.Node) bool { return n != nil && n.Up() && !n.Frozen() }
 
 // then adds events to the plan.
-func (d *director) then(events ...core.Event) { d.plan = append(d.plan, events...) }
+func (d *Director) then(events ...core.Event) { d.plan = append(d.plan, events...) }
 
-// next returns the next event, or false if the director finds nothing to do.
-func (d *director) next(r *Run) (core.Event, bool) {
+// Next returns the next event, or false if the director finds nothing to do.
+func (d *Director) Next(r inspect.Step) (core.Event, bool) {
 	switch events := d.cluster.Events(); {
 	case events == d.observed+1:
 		d.observe(r)
@@ -175,7 +184,7 @@ func (d *director) next(r *Run) (core.Event, bool) {
 const idleTurns = 3
 
 // pendingWork returns the next thing that a node or the network has to do, or nil if all are idle or stalled.
-func (d *director) pendingWork() core.Event {
+func (d *Director) pendingWork() core.Event {
 	if d.oneIn(d.style.batch) {
 		if e := d.nextDelivery(); e != nil {
 			return e
@@ -203,7 +212,7 @@ func (d *director) pendingWork() core.Event {
 }
 
 // nextOperation returns the next write or apply of a node's threads, or nil.
-func (d *director) nextOperation(n *core.Node) core.Event {
+func (d *Director) nextOperation(n *core.Node) core.Event {
 	write, apply := n.NextOperations()
 	switch {
 	case write != nil && !d.isStalled(n.ID(), stageWrite):
@@ -214,12 +223,12 @@ func (d *director) nextOperation(n *core.Node) core.Event {
 	return nil
 }
 
-func (d *director) isStalled(id core.NodeID, s stage) bool {
+func (d *Director) isStalled(id core.NodeID, s stage) bool {
 	return d.turn < d.nodes[id].stalledUntil[s]
 }
 
 // repair ends the faults whose time is over, including those that World.Begin has left.
-func (d *director) repair() {
+func (d *Director) repair() {
 	d.repairNetwork()
 	for _, n := range d.cluster.Nodes() {
 		switch at := &d.nodes[n.ID()].restartAt; {
@@ -233,14 +242,4 @@ func (d *director) repair() {
 			d.then(core.SetDisk{Node: n.ID(), Speed: 1000})
 		}
 	}
-}
-
-// isOutdated reports whether the cluster refused an event only because things have changed since the
-// director planned it.
-func isOutdated(err error) bool {
-	outdated := [...]error{
-		core.ErrNodeDown, core.ErrNodePaused, core.ErrDiskHangs, core.ErrNoSuchMessage,
-		core.ErrNothingNew, core.ErrNothingPending, core.ErrNothingReady, core.ErrOutOfRange,
-	}
-	return machineFailure(err) == nil && slices.ContainsFunc(outdated[:], func(each error) bool { return errors.Is(err, each) })
 }

@@ -1,4 +1,4 @@
-package find
+package knownfault
 
 import (
 	"slices"
@@ -7,13 +7,14 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
+	"glassraft/core/find/internal/inspect"
 )
 
-// Two known faults let a node win an election that it should have lost: faultTornChanges and faultVoteForLostLog.
+// Two known faults let a node win an election that it should have lost: TornChanges and VoteForLostLog.
 
 // wrongLeader is a node that owes its victory to a known fault.
 type wrongLeader struct {
-	fault knownFault
+	fault Fault
 	node  core.NodeID
 	term  core.Term
 	wonAt int // the event of its victory
@@ -36,7 +37,7 @@ type campaign struct {
 
 // onVoteRequest records a campaign that asks for votes before its term is on disk, as the library does with
 // asynchronous writes.
-func (t *faultTracker) onVoteRequest(n *core.Node, m *raftpb.Message) {
+func (t *Tracker) onVoteRequest(n *core.Node, m *raftpb.Message) {
 	c := campaign{term: core.Term(m.GetTerm()), last: core.LogID{Term: core.Term(m.GetLogTerm()), Index: core.Index(m.GetIndex())}}
 	node := &t.nodes[n.ID()]
 	if c.term > n.Saved().Vote.Term && n.Options().AsyncStorageWrites && isSound(n) && !slices.Contains(node.campaigns, c) {
@@ -45,7 +46,7 @@ func (t *faultTracker) onVoteRequest(n *core.Node, m *raftpb.Message) {
 }
 
 // onStop marks the campaigns of which a crash has left no trace on the disk, and forgets the others.
-func (t *faultTracker) onStop(n *core.Node) {
+func (t *Tracker) onStop(n *core.Node) {
 	node := &t.nodes[n.ID()]
 	var lost []campaign
 	for _, c := range node.campaigns {
@@ -58,54 +59,54 @@ func (t *faultTracker) onStop(n *core.Node) {
 }
 
 // onTornWrite records what a crash between a write's entries and its hard state has lost.
-func (t *faultTracker) onTornWrite(n *core.Node) {
+func (t *Tracker) onTornWrite(n *core.Node) {
 	if !isSound(n) {
 		return
 	}
 	node := &t.nodes[n.ID()]
 	node.tornInTerm0 = n.Saved().Vote.Term == 0
-	if changes := changesOnDisk(n, n.Saved().Commit); len(changes) >= 2 && changes[len(changes)-2].ID.Index <= node.commit {
+	if changes := inspect.ChangesOnDisk(n, n.Saved().Commit); len(changes) >= 2 && changes[len(changes)-2].ID.Index <= node.commit {
 		node.torn = tornChanges{forgotten: changes[len(changes)-2].ID, kept: changes[len(changes)-1].ID}
 	}
 }
 
 // onWin checks whether a node owes its victory to a known fault.
-func (t *faultTracker) onWin(n *core.Node, s core.State, event int) {
+func (t *Tracker) onWin(n *core.Node, s core.State, event int) {
 	node := &t.nodes[n.ID()]
 	if !n.Up() || !isSound(n) {
 		return
 	}
-	winsWrongly := func(fault knownFault) {
+	winsWrongly := func(fault Fault) {
 		t.wrongLeaders = append(t.wrongLeaders, wrongLeader{fault: fault, node: n.ID(), term: s.Term, wonAt: event})
 	}
 	isTwoChangesBehind := func(torn tornChanges) bool {
-		return s.Commit < torn.forgotten.Index && termAt(n, torn.kept.Index) == torn.kept.Term
+		return s.Commit < torn.forgotten.Index && inspect.TermAt(n, torn.kept.Index) == torn.kept.Term
 	}
 	if isTwoChangesBehind(node.torn) {
 		t.spread = append(t.spread, node.torn)
 	}
 	if slices.ContainsFunc(t.spread, isTwoChangesBehind) {
-		winsWrongly(faultTornChanges)
+		winsWrongly(TornChanges)
 	}
-	last := core.LogID{Index: lastIndex(n) - 1} // without the leader's no-op
-	last.Term = termAt(n, last.Index)
+	last := core.LogID{Index: inspect.LastIndex(n) - 1} // without the leader's no-op
+	last.Term = inspect.TermAt(n, last.Index)
 	node.campaigns = slices.Clone(node.campaigns)
 	for i, c := range node.campaigns {
 		if c.term != s.Term {
 			continue
 		}
 		if c.lost && (c.won || c.last != last) {
-			winsWrongly(faultVoteForLostLog) // it leads the term again, or with votes for another log
+			winsWrongly(VoteForLostLog) // it leads the term again, or with votes for another log
 		}
 		node.campaigns[i].won = true
 	}
 }
 
 // noteReplacedLeaders records which wrong leaders the cluster has got over.
-func (t *faultTracker) noteReplacedLeaders(c *core.Cluster) {
+func (t *Tracker) noteReplacedLeaders(c *core.Cluster) {
 	for i, wrong := range t.wrongLeaders {
 		isRival := func(n *core.Node) bool { return n.IsLeader() && n.State().Term <= wrong.term }
-		hasCommitted := func(n *core.Node) bool { return n.IsLeader() && termAt(n, n.State().Commit) == n.State().Term }
+		hasCommitted := func(n *core.Node) bool { return n.IsLeader() && inspect.TermAt(n, n.State().Commit) == n.State().Term }
 		if wrong.replacedAt == 0 && !slices.ContainsFunc(c.Nodes(), isRival) && slices.ContainsFunc(c.Nodes(), hasCommitted) {
 			t.wrongLeaders[i].replacedAt = c.Events()
 		}
@@ -114,7 +115,7 @@ func (t *faultTracker) noteReplacedLeaders(c *core.Cluster) {
 
 // explainByLeader returns the fault of the wrong leader that can have caused a violation, or "". Once it is
 // replaced, all that is left of it are late messages with entries, which a node in a later term refuses.
-func (t *faultTracker) explainByLeader(v check.Violation) knownFault {
+func (t *Tracker) explainByLeader(v check.Violation) Fault {
 	for _, wrong := range t.wrongLeaders {
 		lagsBehind := func(id core.NodeID) bool { return t.nodes[id].term <= wrong.term }
 		replaced := wrong.replacedAt != 0 && v.Event > wrong.replacedAt
@@ -127,7 +128,7 @@ func (t *faultTracker) explainByLeader(v check.Violation) knownFault {
 
 // explainLeaderPanic returns the fault through which a node has won its current term, or "". Such a leader can get
 // answers about entries that it doesn't have.
-func (t *faultTracker) explainLeaderPanic(id core.NodeID) knownFault {
+func (t *Tracker) explainLeaderPanic(id core.NodeID) Fault {
 	for _, wrong := range t.wrongLeaders {
 		if wrong.node == id && wrong.term == t.nodes[id].term && wrong.replacedAt == 0 {
 			return wrong.fault

@@ -1,4 +1,4 @@
-package find
+package knownfault
 
 import (
 	"slices"
@@ -6,10 +6,11 @@ import (
 	"strings"
 
 	"glassraft/core"
+	"glassraft/core/find/internal/inspect"
 )
 
 // explainPanic returns the known fault that has caused a panic, or "".
-func (t *faultTracker) explainPanic(n *core.Node, fx core.NodePanicked) knownFault {
+func (t *Tracker) explainPanic(n *core.Node, fx core.NodePanicked) Fault {
 	if fx.Machine != nil || !isSound(n) {
 		return ""
 	}
@@ -18,18 +19,18 @@ func (t *faultTracker) explainPanic(n *core.Node, fx core.NodePanicked) knownFau
 	change, isChange := changeAt(n, node.applied+1)
 	switch {
 	case says("term should be set when sending MsgPreVoteResp") && node.tornInTerm0 && n.Saved().Vote.Term == 0:
-		return faultEntryInTerm0
+		return EntryInTerm0
 	case says("config is already joint") && isChange && change.Changes == "" && change.Transition != core.TransitionAuto:
-		return faultEmptyChange
+		return EmptyChange
 	case says("removed all voters") && isChange && leavesNoVoter(node.voters, change):
-		return faultNoVoterLeft
+		return NoVoterLeft
 	}
 	return t.explainLeaderPanic(n.ID())
 }
 
 // changeAt returns the membership change at an index of the log on a node's disk, if there is one.
 func changeAt(n *core.Node, index core.Index) (core.ConfChange, bool) {
-	changes := changesOnDisk(n, index-1)
+	changes := inspect.ChangesOnDisk(n, index-1)
 	if len(changes) == 0 || changes[0].ID.Index != index {
 		return core.ConfChange{}, false
 	}

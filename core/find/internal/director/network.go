@@ -1,4 +1,4 @@
-package find
+package director
 
 import (
 	"slices"
@@ -6,6 +6,8 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/find/internal/inspect"
+	"glassraft/core/find/internal/session"
 )
 
 // network is the director's view of the messages in flight. A partition cuts no link: its messages stay in
@@ -62,7 +64,7 @@ func (w *network) separates(from, to core.NodeID) bool {
 }
 
 // nextDelivery returns the next event for a message that is due, or nil.
-func (d *director) nextDelivery() core.Event {
+func (d *Director) nextDelivery() core.Event {
 	w := &d.network
 	for i, m := range w.local {
 		if !d.isStalled(m.To(), stageResponses) && !d.node(m.To()).Frozen() {
@@ -83,7 +85,7 @@ func (d *director) nextDelivery() core.Event {
 			if e := d.delay(m); e != nil {
 				return e
 			}
-		case (d.oneIn(d.style.duplicate) || isSnapshot && d.oneIn(2)) && !takesEffectAgain(m):
+		case (d.oneIn(d.style.duplicate) || isSnapshot && d.oneIn(2)) && !session.TakesEffectAgain(m):
 			d.then(core.Deliver{Msg: m.ID, Now: true})
 			return core.Duplicate{Msg: m.ID}
 		default:
@@ -94,7 +96,7 @@ func (d *director) nextDelivery() core.Event {
 }
 
 // delay makes a message late. It returns the event that this needs, if any.
-func (d *director) delay(m *core.Message) core.Event {
+func (d *Director) delay(m *core.Message) core.Event {
 	w := &d.network
 	if m.Raft.GetType() == raftpb.MsgSnap {
 		// The sender waits until it hears what became of its snapshot.
@@ -110,7 +112,7 @@ func (d *director) delay(m *core.Message) core.Event {
 	return nil
 }
 
-func (d *director) takeLate(i int) *core.Message {
+func (d *Director) takeLate(i int) *core.Message {
 	m := d.network.late[i]
 	d.network.late = slices.Delete(d.network.late, i, i+1)
 	return m
@@ -118,7 +120,7 @@ func (d *director) takeLate(i int) *core.Message {
 
 // replay delivers some late messages to a node. A leader or a candidate gets the responses to what it sent
 // earlier, and a follower gets requests.
-func (d *director) replay(n *core.Node) {
+func (d *Director) replay(n *core.Node) {
 	const replayedMax = 6
 	left, wantsResponses := 1+d.below(replayedMax), n.State().Role != core.Follower
 	for i := len(d.network.late) - 1; i >= 0 && left > 0 && isRunning(n); i-- {
@@ -131,7 +133,7 @@ func (d *director) replay(n *core.Node) {
 }
 
 // replayAny delivers one late message, however old it is.
-func (d *director) replayAny(*core.Node) {
+func (d *Director) replayAny(*core.Node) {
 	if late := d.network.late; len(late) > 0 {
 		if i := d.below(len(late)); isRunning(d.node(late[i].To())) {
 			d.then(core.Deliver{Msg: d.takeLate(i).ID, Now: true})
@@ -145,7 +147,7 @@ func isResponse(m *core.Message) bool {
 }
 
 // partition separates some nodes from the others for a while, in place of any earlier partition.
-func (d *director) partition(apart nodeSet) {
+func (d *Director) partition(apart nodeSet) {
 	if w := &d.network; d.turn >= d.calmUntil {
 		w.apart, w.hears, w.compacts = apart, d.oneIn(8), false
 		w.healAt = d.turn + faultTurnsMax/4 + d.below(faultTurnsMax)
@@ -153,8 +155,8 @@ func (d *director) partition(apart nodeSet) {
 }
 
 // repairNetwork ends a partition whose time is over.
-func (d *director) repairNetwork() {
-	if len(d.world.Begin) > 0 && d.oneIn(faultTurnsMax/2) && hasCutLink(d.cluster) {
+func (d *Director) repairNetwork() {
+	if d.settings.HealsLinks && d.oneIn(faultTurnsMax/2) && inspect.HasCutLink(d.cluster) {
 		d.then(core.Heal{})
 	}
 	if d.network.apart == 0 || d.turn < d.network.healAt {
@@ -167,8 +169,4 @@ func (d *director) repairNetwork() {
 		d.timeOut(leader)
 	}
 	d.network.apart = 0
-}
-
-func hasCutLink(c *core.Cluster) bool {
-	return slices.ContainsFunc(c.LinksApart(), func(id core.LinkID) bool { _, cut, _ := c.Link(id); return cut })
 }

@@ -1,4 +1,4 @@
-package find
+package machine
 
 import (
 	"bytes"
@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"glassraft/core"
+	"glassraft/core/find/internal/session"
 	"glassraft/core/internal/stack"
 	"glassraft/fsm"
 )
@@ -15,7 +16,7 @@ import (
 // After each request, the reference takes a snapshot, and two twins restore it: a new machine, and one that is a
 // request behind. The twins then get the following requests, and must behave like the nodes.
 //
-// Different answers prove a fault, and so do different values of LastApplied or World.State. Different snapshots don't:
+// Different answers prove a fault, and so do different values of LastApplied or Spec.State. Different snapshots don't:
 // they may hold a timestamp, a node's own statistics, or a map in any order. keepsLeftovers has the one exception.
 
 // twinRequestsMax is the number of requests for which a twin is kept. It makes the work linear in a run's length.
@@ -30,16 +31,16 @@ type twin struct {
 }
 
 // differs returns the finding that the twin does something that the format describes.
-func (t twin) differs(format string, args ...any) machineFinding {
+func (t twin) differs(format string, args ...any) finding {
 	what := fmt.Sprintf(format, args...)
 	if t.held == 0 {
-		return found(faultSnapshot, "Snapshot and Restore don't preserve the state: a new machine restores the snapshot of index %d, and %s.", t.index, what)
+		return found(FaultSnapshot, "Snapshot and Restore don't preserve the state: a new machine restores the snapshot of index %d, and %s.", t.index, what)
 	}
-	return found(faultRestore, "Restore doesn't replace the old state: a machine at index %d restores the snapshot of index %d, and %s.", t.held, t.index, what)
+	return found(FaultRestore, "Restore doesn't replace the old state: a machine at index %d restores the snapshot of index %d, and %s.", t.held, t.index, what)
 }
 
 // experiment gives the last request of the log to the reference and the twins, and adds two twins.
-func (m *machineChecker) experiment() machineFinding {
+func (m *Checker) experiment() finding {
 	position := len(m.log)
 	request := &m.log[position-1]
 	if m.reference == nil {
@@ -47,7 +48,7 @@ func (m *machineChecker) experiment() machineFinding {
 	}
 	want := answer{response: request.response}
 	if got := applyTo(m.reference, *request); got != want {
-		return found(faultSnapshot, "Snapshot or Restore changes the state: a machine that applied every entry, and took a snapshot after each, answers %q at index %d with %v, but a node answered %v.",
+		return found(FaultSnapshot, "Snapshot or Restore changes the state: a machine that applied every entry, and took a snapshot after each, answers %q at index %d with %v, but a node answered %v.",
 			request.text, request.index, got, want)
 	}
 	m.twins = slices.DeleteFunc(m.twins, func(t twin) bool { return t.position+twinRequestsMax < position })
@@ -61,10 +62,10 @@ func (m *machineChecker) experiment() machineFinding {
 		m.log[old].snapshot = nil
 	}
 	if request.snapshot == nil { // the engine reports that if a node needs the snapshot
-		m.uncompared = m.uncompared || m.state == nil
-		return machineFinding{}
+		m.uncompared = m.uncompared || m.State == nil
+		return finding{}
 	}
-	if f := m.addTwin(m.create(), 0); f.fault != noFault || position == 1 {
+	if f := m.addTwin(m.Create(), 0); f.fault != NoFault || position == 1 {
 		return f
 	}
 	return m.addTwin(m.machineAt(position-1), m.log[position-2].index)
@@ -72,7 +73,7 @@ func (m *machineChecker) experiment() machineFinding {
 
 // addTwin restores the latest snapshot on a machine that has applied the log up to the index held, and compares the
 // result with the reference.
-func (m *machineChecker) addTwin(machine fsm.StateMachine, held core.Index) machineFinding {
+func (m *Checker) addTwin(machine fsm.StateMachine, held core.Index) finding {
 	last := m.log[len(m.log)-1]
 	t := twin{machine: machine, position: len(m.log), index: last.index, held: held}
 	if err := restoreOn(machine, last.snapshot); err != nil {
@@ -84,8 +85,8 @@ func (m *machineChecker) addTwin(machine fsm.StateMachine, held core.Index) mach
 	m.twins = append(m.twins, t)
 	switch {
 	case m.stateHash(machine) == last.state:
-	case m.state != nil:
-		got, want := contrast(m.state(machine), m.state(m.reference))
+	case m.State != nil:
+		got, want := contrast(m.State(machine), m.State(m.reference))
 		return t.differs("has the state %s, but the machine that took the snapshot has %s", got, want)
 	case held != 0 && len(snapshotOf(machine)) > len(last.snapshot):
 		if got, want, keeps := m.keepsLeftovers(); keeps {
@@ -96,7 +97,7 @@ func (m *machineChecker) addTwin(machine fsm.StateMachine, held core.Index) mach
 	default:
 		m.uncompared = true
 	}
-	return machineFinding{}
+	return finding{}
 }
 
 // keepsLeftovers reports whether the snapshots alone show that Restore keeps what the last request removed. It
@@ -107,16 +108,16 @@ func (m *machineChecker) addTwin(machine fsm.StateMachine, held core.Index) mach
 //   - If it and the original then apply that request, their snapshots are equal. So the surplus is what the request
 //     removes, and no record of the restore.
 //   - All these bytes are the same each time. So neither a clock nor a map's order decides them.
-func (m *machineChecker) keepsLeftovers() (got, want string, keeps bool) {
+func (m *Checker) keepsLeftovers() (got, want string, keeps bool) {
 	const repetitions = 200 // a small map of Go keeps its order seven times out of eight
 	again := m.log[len(m.log)-1]
 	again.index++
-	if s, command := cutSession(again.text); s.client != "" {
-		s.sequence++
-		again.text = s.request(command)
+	if s, command := session.Cut(again.text); s.Client != "" {
+		s.Sequence++
+		again.text = s.Request(command)
 	}
 	for i := range repetitions {
-		original, fresh, behind := m.replay(len(m.log)), m.create(), m.replay(len(m.log)-1)
+		original, fresh, behind := m.replay(len(m.log)), m.Create(), m.replay(len(m.log)-1)
 		snapshot := snapshotOf(original)
 		if snapshot == nil || restoreOn(fresh, snapshot) != nil || restoreOn(behind, snapshot) != nil {
 			return "", "", false
@@ -141,13 +142,13 @@ type getter interface {
 }
 
 // compareReads reads a key on the reference and on the twins.
-func (m *machineChecker) compareReads(key string) machineFinding {
+func (m *Checker) compareReads(key string) finding {
 	for _, t := range m.twins {
 		if got, want := readFrom(t.machine, key), readFrom(m.reference, key); got != want {
 			return t.differs("answers a read of %s at index %d with %v, but a machine that applied every entry answers %v", key, m.log[len(m.log)-1].index, got, want)
 		}
 	}
-	return machineFinding{}
+	return finding{}
 }
 
 // determinismReplays is the number of machines that must agree before a difference is put down to anything else.
@@ -155,64 +156,64 @@ const determinismReplays = 100
 
 // checkDeterminism applies the log to new machines again and again, and compares them with the first. If the latest
 // input is a read, they answer that, too.
-func (m *machineChecker) checkDeterminism(replays int) machineFinding {
+func (m *Checker) checkDeterminism(replays int) finding {
 	const format = "The state machine is not deterministic: two new machines apply the same entries, and "
 	answers, states := make([]answer, len(m.log)), make([]string, len(m.log))
 	var read answer
 	for replay := range replays {
-		machine := m.create()
+		machine := m.Create()
 		for i, request := range m.log {
 			got, state := applyTo(machine, request), ""
-			if m.state != nil && got.failure == "" {
-				state = m.state(machine)
+			if m.State != nil && got.failure == "" {
+				state = m.State(machine)
 			}
 			switch {
 			case replay == 0:
 				answers[i], states[i] = got, state
 			case got != answers[i]:
-				return found(faultNotDeterministic, format+"one answers %q at index %d with %v, the other with %v.", request.text, request.index, answers[i], got)
+				return found(FaultNotDeterministic, format+"one answers %q at index %d with %v, the other with %v.", request.text, request.index, answers[i], got)
 			case state != states[i]:
 				one, other := contrast(states[i], state)
-				return found(faultNotDeterministic, format+"after %q at index %d, one has the state %s, the other %s.", request.text, request.index, one, other)
+				return found(FaultNotDeterministic, format+"after %q at index %d, one has the state %s, the other %s.", request.text, request.index, one, other)
 			}
 		}
-		if last := len(m.inputs) - 1; last >= 0 && m.inputs[last].read {
-			got := readFrom(machine, m.inputs[last].text)
+		if last := len(m.inputs) - 1; last >= 0 && m.inputs[last].Read {
+			got := readFrom(machine, m.inputs[last].Text)
 			if replay > 0 && got != read {
-				return found(faultNotDeterministic, format+"one answers a read of %s with %v, the other with %v.", m.inputs[last].text, read, got)
+				return found(FaultNotDeterministic, format+"one answers a read of %s with %v, the other with %v.", m.inputs[last].Text, read, got)
 			}
 			read = got
 		}
 	}
-	return machineFinding{}
+	return finding{}
 }
 
 // checkRepeatable returns a finding of its own if the experiments don't fail alike when they are repeated. Chance that
 // is too rare for checkDeterminism then explains f as well as a bug in Snapshot or Restore does.
-func (m *machineChecker) checkRepeatable(f machineFinding) machineFinding {
-	if f.fault != faultSnapshot && f.fault != faultRestore {
-		return machineFinding{}
+func (m *Checker) checkRepeatable(f finding) finding {
+	if f.fault != FaultSnapshot && f.fault != FaultRestore {
+		return finding{}
 	}
 	if at := m.repeatExperiments(); at >= 0 && at == m.repeatExperiments() {
-		return machineFinding{}
+		return finding{}
 	}
 	_, observed, _ := strings.Cut(f.reason, ": ")
-	return found(faultNotDeterministic, "The state machine is not deterministic: %s That doesn't happen every time, so the cause may be in Apply, Snapshot or Restore.", observed)
+	return found(FaultNotDeterministic, "The state machine is not deterministic: %s That doesn't happen every time, so the cause may be in Apply, Snapshot or Restore.", observed)
 }
 
 // repeatExperiments does all experiments again on new machines. It returns the index of the first input at which one
 // fails, or -1.
-func (m *machineChecker) repeatExperiments() int {
-	again := machineChecker{machineSpec: m.machineSpec}
+func (m *Checker) repeatExperiments() int {
+	again := Checker{Spec: m.Spec}
 	for i, input := range m.inputs {
-		var f machineFinding
-		if input.read {
-			f = again.compareReads(input.text)
+		var f finding
+		if input.Read {
+			f = again.compareReads(input.Text)
 		} else {
 			again.log = append(again.log, m.log[len(again.log)])
 			f = again.experiment()
 		}
-		if f.fault != noFault {
+		if f.fault != NoFault {
 			return i
 		}
 	}
@@ -220,8 +221,8 @@ func (m *machineChecker) repeatExperiments() int {
 }
 
 // replay returns a new machine that has applied the first requests of the log.
-func (m *machineChecker) replay(position int) fsm.StateMachine {
-	machine := m.create()
+func (m *Checker) replay(position int) fsm.StateMachine {
+	machine := m.Create()
 	for _, request := range m.log[:position] {
 		applyTo(machine, request)
 	}
@@ -230,12 +231,12 @@ func (m *machineChecker) replay(position int) fsm.StateMachine {
 
 // machineAt is like replay, but starts from a snapshot if the log is long. The machine still applies the last
 // requests itself, which fills its caches.
-func (m *machineChecker) machineAt(position int) fsm.StateMachine {
+func (m *Checker) machineAt(position int) fsm.StateMachine {
 	from := position - twinRequestsMax
 	if from < 1 || m.log[from-1].snapshot == nil {
 		return m.replay(position)
 	}
-	machine := m.create()
+	machine := m.Create()
 	if restoreOn(machine, m.log[from-1].snapshot) != nil {
 		return m.replay(position)
 	}

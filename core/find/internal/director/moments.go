@@ -1,4 +1,4 @@
-package find
+package director
 
 import (
 	"slices"
@@ -6,6 +6,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/find/internal/inspect"
 )
 
 // A moment is a step of a node after which a fault can do the most harm: the node has decided something
@@ -31,7 +32,7 @@ const (
 )
 
 // A strike is a fault, or work at an awkward time, that is aimed at one node.
-type strike = func(*director, *core.Node)
+type strike = func(*Director, *core.Node)
 
 // moments lists the strikes that suit each moment. One in rarity such moments gets one, in the runs that
 // aim at it most: moments that occur all the time must not stop the cluster from making progress.
@@ -40,36 +41,36 @@ var moments = [momentCount]struct {
 	strikes []strike
 }{
 	campaigned: {3, []strike{
-		(*director).duel, (*director).replay, (*director).replay, (*director).bounce, (*director).stall, (*director).campaign,
+		(*Director).duel, (*Director).replay, (*Director).replay, (*Director).bounce, (*Director).stall, (*Director).campaign,
 	}},
-	voted: {8, []strike{(*director).bounce, (*director).bounce, (*director).challenge, (*director).stall, (*director).campaign}},
+	voted: {8, []strike{(*Director).bounce, (*Director).bounce, (*Director).challenge, (*Director).stall, (*Director).campaign}},
 	won: {1, []strike{
-		(*director).isolate, (*director).isolate, (*director).writeAlone, (*director).crash, (*director).read, (*director).read,
-		(*director).replay, (*director).replay, (*director).changeMembers, (*director).stall, (*director).isolateFollower,
+		(*Director).isolate, (*Director).isolate, (*Director).writeAlone, (*Director).crash, (*Director).read, (*Director).read,
+		(*Director).replay, (*Director).replay, (*Director).changeMembers, (*Director).stall, (*Director).isolateFollower,
 	}},
 	appended: {6, []strike{
-		(*director).isolate, (*director).writeAlone, (*director).crash, (*director).challenge, (*director).stall, (*director).replay,
+		(*Director).isolate, (*Director).writeAlone, (*Director).crash, (*Director).challenge, (*Director).stall, (*Director).replay,
 	}},
 	committed: {5, []strike{
-		(*director).isolate, (*director).isolate, (*director).crash, (*director).bounce, (*director).challenge, (*director).read,
-		(*director).transfer,
+		(*Director).isolate, (*Director).isolate, (*Director).crash, (*Director).bounce, (*Director).challenge, (*Director).read,
+		(*Director).transfer,
 	}},
 	received: {20, []strike{
-		(*director).answerAndBounce, (*director).crash, (*director).replay, (*director).replay, (*director).stall, (*director).campaign,
+		(*Director).answerAndBounce, (*Director).crash, (*Director).replay, (*Director).replay, (*Director).stall, (*Director).campaign,
 	}},
-	learntCommit: {25, []strike{(*director).campaign, (*director).replay, (*director).bounce, (*director).stall, (*director).read}},
+	learntCommit: {25, []strike{(*Director).campaign, (*Director).replay, (*Director).bounce, (*Director).stall, (*Director).read}},
 	proposedChange: {2, []strike{
-		(*director).changeMembers, (*director).changeMembers, (*director).isolate, (*director).isolateFollower, (*director).stallAny, (*director).challenge,
+		(*Director).changeMembers, (*Director).changeMembers, (*Director).isolate, (*Director).isolateFollower, (*Director).stallAny, (*Director).challenge,
 	}},
-	receivedChange: {3, []strike{(*director).bounce, (*director).bounce, (*director).stall, (*director).campaign, (*director).campaignSoon}},
-	queuedChange:   {2, []strike{(*director).fallBehind, (*director).fallBehind, (*director).campaign}},
+	receivedChange: {3, []strike{(*Director).bounce, (*Director).bounce, (*Director).stall, (*Director).campaign, (*Director).campaignSoon}},
+	queuedChange:   {2, []strike{(*Director).fallBehind, (*Director).fallBehind, (*Director).campaign}},
 	reconfigured: {1, []strike{
-		(*director).changeMembers, (*director).splitMembers, (*director).splitMembers, (*director).isolate, (*director).challenge, (*director).write,
-		(*director).read,
+		(*Director).changeMembers, (*Director).splitMembers, (*Director).splitMembers, (*Director).isolate, (*Director).challenge, (*Director).write,
+		(*Director).read,
 	}},
-	sentSnapshot:     {2, []strike{(*director).write, (*director).isolate, (*director).challenge, (*director).changeMembers}},
-	receivedSnapshot: {1, []strike{(*director).bounce, (*director).stall, (*director).campaign, (*director).replay, (*director).replaySoon}},
-	restarted:        {2, []strike{(*director).campaign, (*director).secede, (*director).replay}},
+	sentSnapshot:     {2, []strike{(*Director).write, (*Director).isolate, (*Director).challenge, (*Director).changeMembers}},
+	receivedSnapshot: {1, []strike{(*Director).bounce, (*Director).stall, (*Director).campaign, (*Director).replay, (*Director).replaySoon}},
+	restarted:        {2, []strike{(*Director).campaign, (*Director).secede, (*Director).replay}},
 }
 
 // ambush is a strike that waits for its turn.
@@ -80,8 +81,8 @@ type ambush struct {
 }
 
 // observe looks at what the latest event did.
-func (d *director) observe(r *Run) {
-	if m := r.message; m != nil && isRunning(d.node(m.To())) {
+func (d *Director) observe(r inspect.Step) {
+	if m := r.Delivered; m != nil && isRunning(d.node(m.To())) {
 		switch entries := m.Raft.GetEntries(); {
 		case m.Raft.GetType() == raftpb.MsgSnap:
 			d.overtake(d.node(m.To()))
@@ -129,7 +130,7 @@ func hasChange(entries []*raftpb.Entry) bool {
 }
 
 // observeState finds the moments in a change of a node's role, vote or commit index.
-func (d *director) observeState(fx core.StateChanged) {
+func (d *Director) observeState(fx core.StateChanged) {
 	before, after := fx.Before, fx.After
 	switch {
 	case after.Role == core.Leader && before.Role != core.Leader:
@@ -140,7 +141,7 @@ func (d *director) observeState(fx core.StateChanged) {
 		d.aimAt(campaigned, fx.Node)
 	case after.Vote != 0 && (after.Vote != before.Vote || after.Term != before.Term):
 		if d.turn < d.duelUntil && d.oneIn(2) {
-			d.ambush, d.duelUntil = ambush{(*director).answerAndBounce, d.node(fx.Node), d.turn}, 0
+			d.ambush, d.duelUntil = ambush{(*Director).answerAndBounce, d.node(fx.Node), d.turn}, 0
 		}
 		d.aimAt(voted, fx.Node)
 	case after.Commit > before.Commit:
@@ -149,14 +150,14 @@ func (d *director) observeState(fx core.StateChanged) {
 }
 
 // aimAt may prepare a strike at a node. It comes at once, or when the news has reached some other nodes.
-func (d *director) aimAt(m moment, id core.NodeID) {
+func (d *Director) aimAt(m moment, id core.NodeID) {
 	if d.ambush.strike == nil && d.turn >= d.calmUntil && d.oneIn(d.style.moments[m]) {
 		d.ambush = ambush{oneOf(d, moments[m].strikes...), d.node(id), d.turn + oneOf(d, 0, 0, 0, 2, 2+d.below(12))}
 	}
 }
 
 // springAmbush carries out the strike that waits, if its turn has come.
-func (d *director) springAmbush() {
+func (d *Director) springAmbush() {
 	if a := d.ambush; a.strike != nil && d.turn >= a.turn {
 		d.ambush = ambush{}
 		if isRunning(a.node) {

@@ -1,19 +1,20 @@
-package find
+package knownfault
 
 import (
 	"fmt"
 	"slices"
 
 	"glassraft/core"
+	"glassraft/core/find/internal/inspect"
 	"glassraft/core/schedule"
 )
 
-// Most known faults need a dozen unlikely events in the right order. With World.SeekKnownFaults, some runs
+// Most known faults need a dozen unlikely events in the right order. With find.World.SeekKnownFaults, some runs
 // begin with a route: a list of legs that lead towards one fault from whatever state the cluster is in.
 // Between the legs, the cluster runs without faults. A route that doesn't suit the run's options comes to nothing.
 
-// route steers one run.
-type route struct {
+// Route steers one run.
+type Route struct {
 	legs []leg
 	c    *core.Cluster
 	// leader and other are the nodes that the route is about; see chooseNodes.
@@ -23,34 +24,25 @@ type route struct {
 // leg returns the next event, or nil to let the cluster run, and reports whether the leg is over.
 type leg func() (e core.Event, over bool)
 
-var routes = []func(*route) []leg{
-	(*route).toTornChanges, (*route).toVoteForLostLog, (*route).toRemovedLeader, (*route).toEarlyRead,
-	(*route).toEmptyChange, (*route).toEntryInTerm0, (*route).toNoVoterLeft,
-}
-
-// seekKnownFault returns a generator of events that follows a route in half of the runs, and then leaves the
-// run to next. A route ends early if one of its events is refused, or would change what the user has fixed.
-func (w World) seekKnownFault(seed uint64, c *core.Cluster, next generator) generator {
-	i := core.Draw(seed, drawKnownFault, 0, 0) % uint64(2*len(routes))
-	if i >= uint64(len(routes)) || len(c.Nodes()) == 0 {
-		return next
-	}
-	p, asked := &route{c: c}, -1
-	p.legs = routes[i](p)
-	return func(r *Run) (core.Event, bool) {
-		if refused := asked == c.Events(); !refused {
-			if e := p.next(); e != nil && !w.overridesUser(e) {
-				asked = c.Events()
-				return e, true
-			}
+// DrawRoute returns one of the routes for half of all random numbers, and nil for the others.
+func DrawRoute(random uint64, c *core.Cluster) *Route {
+	var routes []func(*Route) []leg
+	for _, row := range catalogue {
+		if row.route != nil {
+			routes = append(routes, row.route)
 		}
-		p.legs = nil
-		return next(r)
 	}
+	i := random % uint64(2*len(routes))
+	if i >= uint64(len(routes)) || len(c.Nodes()) == 0 {
+		return nil
+	}
+	p := &Route{c: c}
+	p.legs = routes[i](p)
+	return p
 }
 
-// next returns the route's next event, or nil if it has none left.
-func (p *route) next() core.Event {
+// Next returns the route's next event, or nil if it has none left.
+func (p *Route) Next() core.Event {
 	for len(p.legs) > 0 {
 		e, over := p.legs[0]()
 		if over {
@@ -73,11 +65,11 @@ func oneEvent(event func() core.Event) leg { return func() (core.Event, bool) { 
 func until(holds func() bool) leg { return func() (core.Event, bool) { return nil, holds() } }
 
 // chooseNodes waits for a leader that has committed in its term, and takes another voter, if there is one.
-func (p *route) chooseNodes() leg {
+func (p *Route) chooseNodes() leg {
 	return until(func() bool {
 		p.leader, p.other = nil, nil
 		for _, n := range p.c.Nodes() {
-			if n.IsLeader() && termAt(n, n.Applied()) == n.State().Term {
+			if n.IsLeader() && inspect.TermAt(n, n.Applied()) == n.State().Term {
 				p.leader, p.other = n, p.otherVoter(n)
 			}
 		}
@@ -86,7 +78,7 @@ func (p *route) chooseNodes() leg {
 }
 
 // otherVoter returns the last voter besides a node in that node's configuration, or the node itself if there is none.
-func (p *route) otherVoter(n *core.Node) *core.Node {
+func (p *Route) otherVoter(n *core.Node) *core.Node {
 	for _, id := range slices.Backward(n.Membership().Voters) {
 		if other, err := p.c.Node(id); err == nil && other != n {
 			return other
@@ -96,11 +88,11 @@ func (p *route) otherVoter(n *core.Node) *core.Node {
 }
 
 // change returns the legs that propose a membership change, and wait until the leader has applied it.
-func (p *route) change(format string, node func() core.NodeID, transition core.Transition) []leg {
+func (p *Route) change(format string, node func() core.NodeID, transition core.Transition) []leg {
 	var index core.Index
 	return []leg{
 		oneEvent(func() core.Event {
-			index = lastIndex(p.leader) + 1
+			index = inspect.LastIndex(p.leader) + 1
 			return core.ProposeConfChange{Node: p.leader.ID(), Change: core.ConfChange{Changes: fmt.Sprintf(format, uint64(node())), Transition: transition}}
 		}),
 		until(func() bool { return p.leader.Applied() >= index }),
@@ -109,7 +101,7 @@ func (p *route) change(format string, node func() core.NodeID, transition core.T
 }
 
 // finishReadys returns a leg that processes a node's Readys.
-func (p *route) finishReadys(n **core.Node) leg {
+func (p *Route) finishReadys(n **core.Node) leg {
 	return func() (core.Event, bool) {
 		if (*n).HasReady() {
 			return core.Ready{Node: (*n).ID()}, false
@@ -119,24 +111,24 @@ func (p *route) finishReadys(n **core.Node) leg {
 }
 
 // keepVoters returns the legs that choose a leader, and remove other voters until count are left.
-func (p *route) keepVoters(count int) []leg {
+func (p *Route) keepVoters(count int) []leg {
 	var index core.Index
 	return []leg{p.chooseNodes(), func() (core.Event, bool) {
 		p.other = p.otherVoter(p.leader)
 		if enough := len(p.leader.Membership().Voters) <= count; enough || p.leader.Applied() < index {
 			return nil, enough
 		}
-		index = lastIndex(p.leader) + 1
+		index = inspect.LastIndex(p.leader) + 1
 		return core.ProposeConfChange{Node: p.leader.ID(), Change: core.ConfChange{Changes: fmt.Sprintf("r%d", uint64(p.other.ID()))}}, false
 	}}
 }
 
 // write returns the legs that write a new value at a leader, and wait until it is applied there.
-func (p *route) write(leader **core.Node) []leg {
+func (p *Route) write(leader **core.Node) []leg {
 	var index core.Index
 	return []leg{
 		oneEvent(func() core.Event {
-			index = lastIndex(*leader) + 1
+			index = inspect.LastIndex(*leader) + 1
 			return core.Propose{Node: (*leader).ID(), Request: fmt.Sprintf("set x %d", p.c.Events())}
 		}),
 		func() (core.Event, bool) {
@@ -149,7 +141,7 @@ func (p *route) write(leader **core.Node) []leg {
 }
 
 // win returns a leg in which a node campaigns as soon as it may, and that ends when it leads.
-func (p *route) win(node **core.Node) leg {
+func (p *Route) win(node **core.Node) leg {
 	campaigned := false
 	return func() (core.Event, bool) {
 		n := *node
@@ -162,7 +154,7 @@ func (p *route) win(node **core.Node) leg {
 }
 
 // tearOffHardState returns a leg that crashes the other node between the entries and the hard state of a write.
-func (p *route) tearOffHardState() leg {
+func (p *Route) tearOffHardState() leg {
 	return func() (core.Event, bool) {
 		if records, whole := p.other.NextWrite(); records > 1 && !whole {
 			return core.Crash{Node: p.other.ID(), How: core.CrashTorn, Keep: records - 1}, true
@@ -171,7 +163,7 @@ func (p *route) tearOffHardState() leg {
 	}
 }
 
-func (p *route) restartOther() leg {
+func (p *Route) restartOther() leg {
 	return oneEvent(func() core.Event { return core.Restart{Node: p.other.ID()} })
 }
 
@@ -179,7 +171,7 @@ func isolate(ids ...core.NodeID) core.Event { return core.Partition{Groups: [][]
 
 // toTornChanges adds two voters while a follower is paused. The follower gets both changes in one write, which is
 // torn. Then the leader and the new voters are cut off from the old ones.
-func (p *route) toTornChanges() []leg {
+func (p *Route) toTornChanges() []leg {
 	newest := func() core.NodeID { return core.NodeID(len(p.c.Nodes())) }
 	return slices.Concat(
 		[]leg{
@@ -208,7 +200,7 @@ func (p *route) toTornChanges() []leg {
 }
 
 // toVoteForLostLog lets a follower whose disk hangs ask for votes. It crashes, and campaigns again before they arrive.
-func (p *route) toVoteForLostLog() []leg {
+func (p *Route) toVoteForLostLog() []leg {
 	campaign := oneEvent(func() core.Event { return core.Campaign{Node: p.other.ID()} })
 	setDisk := func(speed core.Permille) leg {
 		return oneEvent(func() core.Event { return core.SetDisk{Node: p.other.ID(), Speed: speed} })
@@ -217,7 +209,7 @@ func (p *route) toVoteForLostLog() []leg {
 		[]leg{p.chooseNodes(), setDisk(core.Hangs)},
 		p.write(&p.leader),
 		[]leg{
-			until(func() bool { return lastIndex(p.other) == lastIndex(p.leader) }),
+			until(func() bool { return inspect.LastIndex(p.other) == inspect.LastIndex(p.leader) }),
 			campaign, p.finishReadys(&p.other),
 			oneEvent(func() core.Event { return core.Crash{Node: p.other.ID()} }),
 			p.restartOther(), setDisk(1000), campaign,
@@ -227,7 +219,7 @@ func (p *route) toVoteForLostLog() []leg {
 }
 
 // toRemovedLeader lets the leader of two voters remove itself. The other one takes over and writes.
-func (p *route) toRemovedLeader() []leg {
+func (p *Route) toRemovedLeader() []leg {
 	return slices.Concat(
 		p.keepVoters(2),
 		p.change("r%d", func() core.NodeID { return p.leader.ID() }, core.TransitionAuto),
@@ -242,7 +234,7 @@ func (p *route) toRemovedLeader() []leg {
 }
 
 // toEarlyRead crashes a single voter that has just confirmed a write, and reads as soon as it leads again.
-func (p *route) toEarlyRead() []leg {
+func (p *Route) toEarlyRead() []leg {
 	return slices.Concat(
 		p.keepVoters(1), // the leader is also the other node
 		p.write(&p.leader),
@@ -252,7 +244,7 @@ func (p *route) toEarlyRead() []leg {
 }
 
 // read returns the legs that read at the leader, and wait for the result.
-func (p *route) read() []leg {
+func (p *Route) read() []leg {
 	return []leg{
 		oneEvent(func() core.Event { return core.Read{Node: p.leader.ID(), Key: "x"} }),
 		until(func() bool { return p.leader.Asked() == nil || p.leader.Asked().Done() }),
@@ -260,7 +252,7 @@ func (p *route) read() []leg {
 }
 
 // toEmptyChange enters a joint configuration, and asks to leave it with the transition that entered it.
-func (p *route) toEmptyChange() []leg {
+func (p *Route) toEmptyChange() []leg {
 	return slices.Concat(
 		[]leg{p.chooseNodes()},
 		p.change("v%d", func() core.NodeID { return p.other.ID() }, core.TransitionExplicit),
@@ -272,7 +264,7 @@ func (p *route) toEmptyChange() []leg {
 
 // toEntryInTerm0 keeps a node out of the first election, and tears its first write. Then a node that has no
 // entries yet asks it for a pre-vote.
-func (p *route) toEntryInTerm0() []leg {
+func (p *Route) toEntryInTerm0() []leg {
 	nodes := p.c.Nodes()
 	p.leader, p.other = nodes[0], nodes[1%len(nodes)]
 	heal := oneEvent(func() core.Event { return core.Heal{} })
@@ -288,6 +280,6 @@ func (p *route) toEntryInTerm0() []leg {
 }
 
 // toNoVoterLeft removes one voter after the other.
-func (p *route) toNoVoterLeft() []leg {
+func (p *Route) toNoVoterLeft() []leg {
 	return append(p.keepVoters(1), p.change("r%d", func() core.NodeID { return p.leader.ID() }, core.TransitionAuto)[0])
 }

@@ -1,4 +1,4 @@
-package find
+package director
 
 import (
 	"cmp"
@@ -8,44 +8,45 @@ import (
 	"strings"
 
 	"glassraft/core"
+	"glassraft/core/find/internal/inspect"
 )
 
 // This file has what the director gives a cluster to do: elections, requests, snapshots and membership
 // changes.
 
 // drawWork returns the kinds of work in a run. Each run leaves some out and stresses others.
-func (d *director) drawWork() []func(*director, *core.Node) {
-	var list []func(*director, *core.Node)
-	add := func(work func(*director, *core.Node), weights ...int) {
+func (d *Director) drawWork() []func(*Director, *core.Node) {
+	var list []func(*Director, *core.Node)
+	add := func(work func(*Director, *core.Node), weights ...int) {
 		for range oneOf(d, weights...) {
 			list = append(list, work)
 		}
 	}
-	add((*director).write, 4, 8)
-	add((*director).read, 1, 2, 5)
-	add((*director).moveClient, 1, 4)
-	add((*director).timeOut, 2)
-	add((*director).replayAny, 1, 3)
-	add((*director).compactAny, 1, 4)
-	add((*director).sendSnapshot, 0, 1)
-	add((*director).changeMembers, 0, 2, 6)
-	add((*director).transfer, 0, 0, 1)
-	add((*director).reportUnreachable, 0, 0, 1)
-	add((*director).challenge, 0, 1)
-	add((*director).isolate, 1)
-	add((*director).isolateFollower, 1, 2)
-	add((*director).stallAny, 0, 2)
-	add((*director).crashAny, 0, 1)
+	add((*Director).write, 4, 8)
+	add((*Director).read, 1, 2, 5)
+	add((*Director).moveClient, 1, 4)
+	add((*Director).timeOut, 2)
+	add((*Director).replayAny, 1, 3)
+	add((*Director).compactAny, 1, 4)
+	add((*Director).sendSnapshot, 0, 1)
+	add((*Director).changeMembers, 0, 2, 6)
+	add((*Director).transfer, 0, 0, 1)
+	add((*Director).reportUnreachable, 0, 0, 1)
+	add((*Director).challenge, 0, 1)
+	add((*Director).isolate, 1)
+	add((*Director).isolateFollower, 1, 2)
+	add((*Director).stallAny, 0, 2)
+	add((*Director).crashAny, 0, 1)
 	return list
 }
 
 // giveWork plans something new. An election starts only in an idle cluster, so that most of them succeed.
-func (d *director) giveWork(idle bool) {
+func (d *Director) giveWork(idle bool) {
 	leader := d.leader()
 	stale := d.anyNode(func(n *core.Node) bool { return n.IsLeader() && n != leader && isRunning(n) })
 	switch {
 	case stale != nil && d.oneIn(4):
-		oneOf(d, (*director).write, (*director).write, (*director).read, (*director).read, (*director).timeOut, (*director).changeMembers)(d, stale)
+		oneOf(d, (*Director).write, (*Director).write, (*Director).read, (*Director).read, (*Director).timeOut, (*Director).changeMembers)(d, stale)
 	case leader != nil:
 		oneOf(d, d.style.work...)(d, leader)
 	case idle:
@@ -54,7 +55,7 @@ func (d *director) giveWork(idle bool) {
 }
 
 // leader returns the leader outside the partition, or nil if there is none that the nodes there would follow.
-func (d *director) leader() *core.Node {
+func (d *Director) leader() *core.Node {
 	var leader *core.Node
 	var term core.Term
 	for _, n := range d.cluster.Nodes() {
@@ -81,7 +82,7 @@ func isVoter(n *core.Node) bool {
 }
 
 // challenge makes another node than this one campaign. It tends to choose one whose log can win.
-func (d *director) challenge(rival *core.Node) {
+func (d *Director) challenge(rival *core.Node) {
 	eligible := func(n *core.Node) bool {
 		return n != rival && isRunning(n) && !n.IsLeader() && !d.network.apart.has(n.ID()) && (isVoter(n) || d.oneIn(8))
 	}
@@ -91,7 +92,7 @@ func (d *director) challenge(rival *core.Node) {
 		return
 	}
 	if other != nil && !d.oneIn(3) {
-		if a, b := lastID(n), lastID(other); cmp.Or(cmp.Compare(a.Term, b.Term), cmp.Compare(a.Index, b.Index)) < 0 {
+		if a, b := inspect.LastID(n), inspect.LastID(other); cmp.Or(cmp.Compare(a.Term, b.Term), cmp.Compare(a.Index, b.Index)) < 0 {
 			n = other
 		}
 	}
@@ -99,7 +100,7 @@ func (d *director) challenge(rival *core.Node) {
 }
 
 // campaign makes a node start an election. With CheckQuorum, the others ignore it while they trust a leader.
-func (d *director) campaign(n *core.Node) {
+func (d *Director) campaign(n *core.Node) {
 	if !d.oneIn(8) {
 		for _, other := range d.cluster.Nodes() {
 			if other != n && other.Options().CheckQuorum && other.State().Leader != 0 && !other.IsLeader() && !d.network.separates(n.ID(), other.ID()) {
@@ -116,7 +117,7 @@ func (d *director) campaign(n *core.Node) {
 
 // timeOut advances a node's clock until its next timer fires: a leader sends heartbeats, and any other node
 // campaigns.
-func (d *director) timeOut(n *core.Node) {
+func (d *Director) timeOut(n *core.Node) {
 	if timer, has := n.Timer(); has {
 		d.then(core.Tick{Node: n.ID(), Count: timer.Ticks})
 	}
@@ -124,14 +125,14 @@ func (d *director) timeOut(n *core.Node) {
 
 // key returns the key of the latest write. It changes every few writes, because many unanswered writes of
 // one key make linearizability expensive to check.
-func (d *director) key() string {
+func (d *Director) key() string {
 	const writesPerKey, keys = 6, "xyzwvutsrqponmlkjihgfed" // simulated clients begin with a, b and c
 	i := d.writes / writesPerKey % len(keys)
 	return keys[i : i+1]
 }
 
 // entrance returns the node that gets a request for a leader: mostly the leader itself.
-func (d *director) entrance(leader *core.Node) core.NodeID {
+func (d *Director) entrance(leader *core.Node) core.NodeID {
 	if d.oneIn(6) {
 		return cmp.Or(d.anyNode(isRunning), leader).ID()
 	}
@@ -139,10 +140,10 @@ func (d *director) entrance(leader *core.Node) core.NodeID {
 }
 
 // write proposes one request, or a few at once.
-func (d *director) write(n *core.Node) {
+func (d *Director) write(n *core.Node) {
 	id := d.entrance(n)
 	for range oneOf(d, 1, 1, 1, 2, 3) {
-		if requests := d.world.Requests; len(requests) > 0 {
+		if requests := d.settings.Requests; len(requests) > 0 {
 			d.then(core.Propose{Node: id, Request: oneOf(d, requests...)})
 			continue
 		}
@@ -155,14 +156,14 @@ func (d *director) write(n *core.Node) {
 	}
 }
 
-func (d *director) read(n *core.Node) {
-	if d.world.Clients == 0 || d.world.Client.Reads > 0 {
+func (d *Director) read(n *core.Node) {
+	if d.settings.Reads {
 		d.then(core.Read{Node: d.entrance(n), Key: d.key()})
 	}
 }
 
 // moveClient makes a simulated client send a request, or lose patience and send it again.
-func (d *director) moveClient(*core.Node) {
+func (d *Director) moveClient(*core.Node) {
 	clients := d.cluster.Clients()
 	if len(clients) == 0 {
 		return
@@ -175,24 +176,24 @@ func (d *director) moveClient(*core.Node) {
 }
 
 // peer returns a random node other than this one, or nil.
-func (d *director) peer(n *core.Node) *core.Node {
+func (d *Director) peer(n *core.Node) *core.Node {
 	return d.anyNode(func(other *core.Node) bool { return other != n })
 }
 
-func (d *director) transfer(n *core.Node) {
+func (d *Director) transfer(n *core.Node) {
 	if to := d.peer(n); to != nil {
 		d.then(core.TransferLeader{Node: d.entrance(n), To: to.ID()})
 	}
 }
 
-func (d *director) reportUnreachable(n *core.Node) {
+func (d *Director) reportUnreachable(n *core.Node) {
 	if peer := d.peer(n); peer != nil {
 		d.then(core.ReportUnreachable{Node: n.ID(), Peer: peer.ID()})
 	}
 }
 
 // compact makes a node take a snapshot, and mostly discard the entries that it covers.
-func (d *director) compact(n *core.Node) {
+func (d *Director) compact(n *core.Node) {
 	if after := d.style.snapshotAfter; after == 0 || !isRunning(n) || n.Applied() < n.Disk().SnapshotIndex()+after {
 		return
 	}
@@ -202,11 +203,11 @@ func (d *director) compact(n *core.Node) {
 	}
 }
 
-func (d *director) compactAny(leader *core.Node) { d.compact(oneOf(d, leader, d.anyNode(isRunning))) }
+func (d *Director) compactAny(leader *core.Node) { d.compact(oneOf(d, leader, d.anyNode(isRunning))) }
 
 // sendSnapshot makes a leader send a snapshot that the receiver may not need. Only a leader may, so the event
 // must be the next one.
-func (d *director) sendSnapshot(n *core.Node) {
+func (d *Director) sendSnapshot(n *core.Node) {
 	if to := d.peer(n); to != nil && len(d.plan) == 0 && n.IsLeader() && n.Disk().SnapshotIndex() > 0 {
 		d.then(core.SendSnapshot{Node: n.ID(), To: to.ID()})
 	}
@@ -215,9 +216,9 @@ func (d *director) sendSnapshot(n *core.Node) {
 // changeMembers proposes a membership change to a leader, even if another is pending: the leader must refuse
 // that. The event must be the next one, because a node that no longer leads would forward it to another
 // configuration.
-func (d *director) changeMembers(n *core.Node) {
+func (d *Director) changeMembers(n *core.Node) {
 	trusting := n.Options().DisableConfChangeValidation // then the caller must not propose what the leader should refuse
-	if d.world.Steady || len(d.plan) > 0 || !n.IsLeader() || trusting && n.Applied() < lastIndex(n) {
+	if d.settings.Steady || len(d.plan) > 0 || !n.IsLeader() || trusting && n.Applied() < inspect.LastIndex(n) {
 		return
 	}
 	members := n.Membership()
@@ -229,11 +230,11 @@ func (d *director) changeMembers(n *core.Node) {
 	switch {
 	case leave:
 		var change core.ConfChange
-		if d.world.mayProvokeKnownFaults() && !trusting && d.oneIn(40) {
+		if d.settings.EmptyChanges && !trusting && d.oneIn(40) {
 			change.Transition = core.TransitionExplicit // the library's documentation allows it
 		}
 		d.then(core.ProposeConfChange{Node: n.ID(), Change: change})
-	case len(d.cluster.Nodes()) < nodesMax && d.world.varies("nodes") && d.oneIn(3):
+	case len(d.cluster.Nodes()) < nodesMax && d.settings.AddsNodes && d.oneIn(3):
 		d.then(core.AddNodes{Count: 1})
 	default:
 		if change := d.drawChange(members); change.Changes != "" {
@@ -244,7 +245,7 @@ func (d *director) changeMembers(n *core.Node) {
 
 // drawChange returns a change of up to four nodes. It keeps the anchor, so that no series of changes removes
 // all voters, whichever of them are committed.
-func (d *director) drawChange(members core.Membership) core.ConfChange {
+func (d *Director) drawChange(members core.Membership) core.ConfChange {
 	if len(members.Voters) == 0 {
 		return core.ConfChange{}
 	}

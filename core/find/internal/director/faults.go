@@ -1,16 +1,16 @@
-package find
+package director
 
 import (
 	"glassraft/core"
 )
 
-// This file has the strikes that are faults. director_moments.go says when each of them comes.
+// This file has the strikes that are faults. moments.go says when each of them comes.
 
 // faultTurnsMax is about the longest that a fault lasts: long enough for an election and a few commits.
 const faultTurnsMax = 100
 
 // minority returns a node and, in a large cluster, sometimes a second one.
-func (d *director) minority(n *core.Node) nodeSet {
+func (d *Director) minority(n *core.Node) nodeSet {
 	const largeMin = 4
 	if len(d.cluster.Nodes()) >= largeMin && !d.oneIn(3) {
 		return setOf(n.ID(), d.peer(n).ID())
@@ -19,23 +19,23 @@ func (d *director) minority(n *core.Node) nodeSet {
 }
 
 // isolate separates a node from the majority.
-func (d *director) isolate(n *core.Node) { d.partition(d.minority(n)) }
+func (d *Director) isolate(n *core.Node) { d.partition(d.minority(n)) }
 
-func (d *director) isolateFollower(leader *core.Node) {
+func (d *Director) isolateFollower(leader *core.Node) {
 	if n := d.peer(leader); n != nil {
 		d.partition(d.minority(n) &^ setOf(leader.ID()))
 	}
 }
 
 // writeAlone isolates a leader and gives it entries that it can't commit.
-func (d *director) writeAlone(n *core.Node) {
+func (d *Director) writeAlone(n *core.Node) {
 	d.isolate(n)
 	d.write(n)
 }
 
 // splitMembers leaves a leader with one part of its configuration: the new voters, the old ones, or those
 // without a vote.
-func (d *director) splitMembers(n *core.Node) {
+func (d *Director) splitMembers(n *core.Node) {
 	m := n.Membership()
 	voters, outgoing := setOf(m.Voters...), setOf(m.Outgoing...)
 	if outgoing == 0 {
@@ -46,7 +46,7 @@ func (d *director) splitMembers(n *core.Node) {
 }
 
 // secede makes a node campaign in a minority, which may be a majority of the configuration that it knows.
-func (d *director) secede(n *core.Node) {
+func (d *Director) secede(n *core.Node) {
 	apart := setOf(n.ID())
 	if voters := n.Membership().Voters; len(voters) > 0 {
 		apart |= setOf(oneOf(d, voters...))
@@ -56,7 +56,7 @@ func (d *director) secede(n *core.Node) {
 }
 
 // crash stops a node for a while, often in the middle of a write.
-func (d *director) crash(n *core.Node) {
+func (d *Director) crash(n *core.Node) {
 	e := core.Crash{Node: n.ID()}
 	if records, whole := n.NextWrite(); records > 0 && d.oneIn(2) {
 		e.How, e.Keep = core.CrashTorn, oneOf(d, records, records-1, d.below(records))
@@ -69,13 +69,13 @@ func (d *director) crash(n *core.Node) {
 }
 
 // bounce crashes a node and restarts it before the others have moved on.
-func (d *director) bounce(n *core.Node) {
+func (d *Director) bounce(n *core.Node) {
 	d.crash(n)
 	d.nodes[n.ID()].restartAt = d.turn
 }
 
 // answerAndBounce crashes and restarts a node as soon as it has sent its answer, which it must then remember.
-func (d *director) answerAndBounce(n *core.Node) {
+func (d *Director) answerAndBounce(n *core.Node) {
 	id := n.ID()
 	d.then(core.Ready{Node: id})
 	if n.Options().AsyncStorageWrites {
@@ -85,22 +85,22 @@ func (d *director) answerAndBounce(n *core.Node) {
 }
 
 // duel gives a candidate a rival in the same term, and aims at the voter that decides between them.
-func (d *director) duel(candidate *core.Node) {
+func (d *Director) duel(candidate *core.Node) {
 	d.challenge(candidate)
 	d.duelUntil = d.turn + faultTurnsMax/4
 }
 
 // crashAny crashes a node, or rarely all of them.
-func (d *director) crashAny(*core.Node) {
+func (d *Director) crashAny(*core.Node) {
 	if d.oneIn(6) {
 		d.then(core.PowerCut{})
 	} else if n := d.anyNode(isRunning); n != nil {
-		oneOf(d, (*director).crash, (*director).bounce)(d, n)
+		oneOf(d, (*Director).crash, (*Director).bounce)(d, n)
 	}
 }
 
 // stall holds up a part of a node, while messages keep arriving.
-func (d *director) stall(n *core.Node) {
+func (d *Director) stall(n *core.Node) {
 	s, turns := stageReady, faultTurnsMax/3
 	if n.Options().AsyncStorageWrites {
 		s, turns = oneOf(d, stageWrite, stageWrite, stageApply, stageApply, stageResponses), 2*faultTurnsMax
@@ -108,27 +108,27 @@ func (d *director) stall(n *core.Node) {
 	d.nodes[n.ID()].stalledUntil[s] = d.turn + d.below(turns)
 }
 
-func (d *director) stallAny(*core.Node) {
+func (d *Director) stallAny(*core.Node) {
 	if n := d.anyNode(isRunning); n != nil {
 		d.stall(n)
 	}
 }
 
 // campaignSoon makes a node campaign when it has heard more, but has not applied it.
-func (d *director) campaignSoon(n *core.Node) {
+func (d *Director) campaignSoon(n *core.Node) {
 	const turnsMax = 30
 	d.nodes[n.ID()].stalledUntil[stageApply] = d.turn + 2*turnsMax
-	d.ambush = ambush{(*director).campaign, n, d.turn + d.below(turnsMax)}
+	d.ambush = ambush{(*Director).campaign, n, d.turn + d.below(turnsMax)}
 }
 
 // replaySoon delivers late messages to a node when its log has grown.
-func (d *director) replaySoon(n *core.Node) {
-	d.ambush = ambush{(*director).replay, n, d.turn + d.below(faultTurnsMax/2)}
+func (d *Director) replaySoon(n *core.Node) {
+	d.ambush = ambush{(*Director).replay, n, d.turn + d.below(faultTurnsMax/2)}
 }
 
 // fallBehind stalls a node's state machine and isolates the node while the others move on, so that a snapshot
 // finds it with entries that it has yet to apply.
-func (d *director) fallBehind(n *core.Node) {
+func (d *Director) fallBehind(n *core.Node) {
 	leader := d.leader()
 	if leader == nil || leader == n || d.style.snapshotAfter == 0 {
 		return
@@ -142,7 +142,7 @@ func (d *director) fallBehind(n *core.Node) {
 }
 
 // overtake lets a node that has just received a snapshot apply older entries before it writes the snapshot.
-func (d *director) overtake(n *core.Node) {
+func (d *Director) overtake(n *core.Node) {
 	if _, applies := n.Pending(); len(applies) > 0 && !d.oneIn(4) {
 		stalled := &d.nodes[n.ID()].stalledUntil
 		stalled[stageApply], stalled[stageWrite] = 0, d.turn+faultTurnsMax/4

@@ -1,4 +1,4 @@
-package find
+package knownfault
 
 import (
 	"math"
@@ -8,15 +8,17 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
+	"glassraft/core/find/internal/inspect"
+	"glassraft/core/find/internal/session"
 	"glassraft/fsm"
 )
 
-// Three known faults let a leader confirm a read at an outdated index. faultRemovedLeader and faultEarlyRead come
-// from the library's shortcut for a single voter, and faultLeaseRead from a lease that has no timer.
+// Three known faults let a leader confirm a read at an outdated index. RemovedLeader and EarlyRead come
+// from the library's shortcut for a single voter, and LeaseRead from a lease that has no timer.
 
 // staleRead is a read that a leader has confirmed at an outdated index through a known fault.
 type staleRead struct {
-	fault      knownFault
+	fault      Fault
 	handle     core.HandleID
 	key        string
 	commit     core.Index // the index that the read should have waited for
@@ -24,7 +26,7 @@ type staleRead struct {
 }
 
 // askedRead returns the read that the latest event has brought to a node, and that node; 0 if there is none.
-func askedRead(r *Run) (core.HandleID, core.NodeID) {
+func askedRead(r inspect.Step) (core.HandleID, core.NodeID) {
 	switch e := r.Event.(type) {
 	case core.Read:
 		if asked := r.Cluster.Nodes()[e.Node-1].Asked(); asked != nil {
@@ -35,16 +37,16 @@ func askedRead(r *Run) (core.HandleID, core.NodeID) {
 			return sent.Handle, sent.Handle.Node
 		}
 	case core.Deliver:
-		if r.message.Raft.GetType() == raftpb.MsgReadIndex && r.Effects.First(core.KindMessageLost) == nil {
-			handle, _ := r.message.ReadOf()
-			return handle, r.message.To()
+		if r.Delivered.Raft.GetType() == raftpb.MsgReadIndex && r.Effects.First(core.KindMessageLost) == nil {
+			handle, _ := r.Delivered.ReadOf()
+			return handle, r.Delivered.To()
 		}
 	}
 	return core.HandleID{}, 0
 }
 
 // observeRead records a read that the latest event has made stale.
-func (t *faultTracker) observeRead(r *Run) {
+func (t *Tracker) observeRead(r inspect.Step) {
 	nodes := r.Cluster.Nodes()
 	handle, receiver := askedRead(r)
 	if handle.Node == 0 || int(receiver) > len(nodes) {
@@ -56,7 +58,7 @@ func (t *faultTracker) observeRead(r *Run) {
 	}
 	fault := wrongShortcut(n)
 	if fault == "" && servesOnLease(n) && t.isOnTime(n, r.Cluster.Now()) {
-		fault = faultLeaseRead
+		fault = LeaseRead
 	}
 	for h := range nodes[handle.Node-1].Waiting() {
 		if fault != "" && h.ID == handle {
@@ -66,14 +68,14 @@ func (t *faultTracker) observeRead(r *Run) {
 }
 
 // wrongShortcut returns the fault through which a leader confirms reads at once although it must not, or "".
-func wrongShortcut(n *core.Node) knownFault {
+func wrongShortcut(n *core.Node) Fault {
 	switch m, s := n.Membership(), n.State(); {
 	case !isSound(n) || len(m.Voters) != 1 || m.Joint():
 		return ""
 	case m.Voters[0] != n.ID() && !n.Options().StepDownOnRemoval:
-		return faultRemovedLeader
-	case m.Voters[0] == n.ID() && termAt(n, s.Commit) != s.Term:
-		return faultEarlyRead
+		return RemovedLeader
+	case m.Voters[0] == n.ID() && inspect.TermAt(n, s.Commit) != s.Term:
+		return EarlyRead
 	}
 	return ""
 }
@@ -81,18 +83,18 @@ func wrongShortcut(n *core.Node) knownFault {
 // servesOnLease reports whether a leader confirms reads at once because it has lease-based reads.
 func servesOnLease(n *core.Node) bool {
 	s := n.State()
-	return isSound(n) && n.Options().LeaseReads && termAt(n, s.Commit) == s.Term
+	return isSound(n) && n.Options().LeaseReads && inspect.TermAt(n, s.Commit) == s.Term
 }
 
 // isOnTime reports whether no clock has been wrong, and a node has missed no timer. The library warns that a lease
 // needs that, so it is not to blame otherwise.
-func (t *faultTracker) isOnTime(n *core.Node, now core.Time) bool {
+func (t *Tracker) isOnTime(n *core.Node, now core.Time) bool {
 	timer, _ := n.Timer()
 	return !t.hadWrongClock && timer.Due >= now
 }
 
 // onAnswer records that a stale read was answered from an outdated state.
-func (t *faultTracker) onAnswer(handle core.HandleID, event int) {
+func (t *Tracker) onAnswer(handle core.HandleID, event int) {
 	for i, read := range t.staleReads {
 		if read.handle == handle && t.nodes[handle.Node].applied < read.commit {
 			t.staleReads[i].answeredAt = event
@@ -103,7 +105,7 @@ func (t *faultTracker) onAnswer(handle core.HandleID, event int) {
 // explainByRead returns the fault of the stale read that can have broken Linearizability, or "". The answer that no
 // order explains is usually that read's own. But if a write in doubt can explain it, the contradiction shows only
 // in a later answer about the same key.
-func (t *faultTracker) explainByRead(v check.Violation, checker *check.Checker) knownFault {
+func (t *Tracker) explainByRead(v check.Violation, checker *check.Checker) Fault {
 	for _, read := range t.staleReads {
 		answered := read.answeredAt != 0 && read.answeredAt <= v.Event
 		if answered && (read.answeredAt == v.Event || answersKey(checker, v.Event, read.key)) {
@@ -125,7 +127,7 @@ func keyOf(o check.Operation) string {
 	if o.Read {
 		return o.Request
 	}
-	_, text := cutSession(o.Request)
+	_, text := session.Cut(o.Request)
 	command, _ := fsm.ParseCommand(text)
 	return command.Key
 }

@@ -1,4 +1,4 @@
-package find
+package inspect
 
 import (
 	"math"
@@ -6,10 +6,8 @@ import (
 	"glassraft/core"
 )
 
-// This file reads a node's log.
-
-// lastID returns the id of the last entry in a node's log, including entries that are not on disk yet.
-func lastID(n *core.Node) core.LogID {
+// LastID returns the id of the last entry in a node's log, including entries that are not on disk yet.
+func LastID(n *core.Node) core.LogID {
 	if unsaved := n.Unsaved(); len(unsaved) > 0 {
 		last := unsaved[len(unsaved)-1]
 		return core.LogID{Term: core.Term(last.GetTerm()), Index: core.Index(last.GetIndex())}
@@ -18,10 +16,11 @@ func lastID(n *core.Node) core.LogID {
 	return last
 }
 
-func lastIndex(n *core.Node) core.Index { return lastID(n).Index }
+// LastIndex returns the index of LastID.
+func LastIndex(n *core.Node) core.Index { return LastID(n).Index }
 
-// termAt returns the term of an entry in a node's log, which need not be on disk; 0 if there is no such entry.
-func termAt(n *core.Node, index core.Index) core.Term {
+// TermAt returns the term of an entry in a node's log, which need not be on disk; 0 if there is no such entry.
+func TermAt(n *core.Node, index core.Index) core.Term {
 	if unsaved := n.Unsaved(); len(unsaved) > 0 && uint64(index) >= unsaved[0].GetIndex() {
 		if at := uint64(index) - unsaved[0].GetIndex(); at < uint64(len(unsaved)) {
 			return core.Term(unsaved[at].GetTerm())
@@ -32,8 +31,8 @@ func termAt(n *core.Node, index core.Index) core.Term {
 	return core.Term(term)
 }
 
-// changesOnDisk returns the membership changes after an index in the log on a node's disk.
-func changesOnDisk(n *core.Node, after core.Index) []core.LogEntry {
+// ChangesOnDisk returns the membership changes after an index in the log on a node's disk.
+func ChangesOnDisk(n *core.Node, after core.Index) []core.LogEntry {
 	purged, last := n.Disk().LogState()
 	if after = max(after, purged.Index); after >= last.Index {
 		return nil

@@ -1,0 +1,25 @@
+package inspect
+
+import (
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/check"
+)
+
+// Step is a run right after an event, which the checker has seen.
+type Step struct {
+	Cluster   *core.Cluster
+	Checker   *check.Checker
+	Event     core.Event
+	Effects   core.Effects
+	Delivered *core.Message // the message that Event delivered, or nil
+}
+
+// HasCutLink reports whether any link is cut.
+func HasCutLink(c *core.Cluster) bool {
+	return slices.ContainsFunc(c.LinksApart(), func(id core.LinkID) bool {
+		_, cut, _ := c.Link(id)
+		return cut
+	})
+}

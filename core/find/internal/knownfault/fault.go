@@ -1,0 +1,52 @@
+package knownfault
+
+import "strings"
+
+// Fault is the heading of a section of docs/library-faults.md, or "" for no fault.
+type Fault string
+
+// Saved searches count runs under keys that are made from these headings.
+const (
+	TornChanges    Fault = "A torn write between two membership changes"
+	VoteForLostLog Fault = "A vote for a log that is not on disk"
+	RemovedLeader  Fault = "A removed leader serves reads alone"
+	EarlyRead      Fault = "A single voter serves a read too early"
+	LeaseRead      Fault = "A leader trusts its lease for too long"
+	EmptyChange    Fault = "An empty change in a joint configuration"
+	EntryInTerm0   Fault = "An entry without a term"
+	NoVoterLeft    Fault = "Changes that the library doesn't check"
+)
+
+// catalogue has a row for each fault, with the route that leads to it, or nil.
+var catalogue = []struct {
+	fault Fault
+	route func(*Route) []leg
+}{
+	{TornChanges, (*Route).toTornChanges},
+	{VoteForLostLog, (*Route).toVoteForLostLog},
+	{RemovedLeader, (*Route).toRemovedLeader},
+	{EarlyRead, (*Route).toEarlyRead},
+	{LeaseRead, nil},
+	{EmptyChange, (*Route).toEmptyChange},
+	{EntryInTerm0, (*Route).toEntryInTerm0},
+	{NoVoterLeft, (*Route).toNoVoterLeft},
+}
+
+// All returns the known faults, in the order in which a search reports them.
+func All() []Fault {
+	faults := make([]Fault, len(catalogue))
+	for i, row := range catalogue {
+		faults[i] = row.fault
+	}
+	return faults
+}
+
+var anchorReplacer = strings.NewReplacer(" ", "-", "'", "")
+
+func (f Fault) anchor() string { return anchorReplacer.Replace(strings.ToLower(string(f))) }
+
+// Link returns the path of the fault's section in the module.
+func (f Fault) Link() string { return "docs/library-faults.md#" + f.anchor() }
+
+// CoverageKey returns the key under which a search counts the runs that the fault has ended.
+func (f Fault) CoverageKey() string { return "known-fault " + f.anchor() }

@@ -1,0 +1,343 @@
+package machine
+
+import (
+	"cmp"
+	"fmt"
+	"hash/fnv"
+	"maps"
+	"slices"
+	"sort"
+
+	"github.com/anishathalye/porcupine"
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/find/internal/inspect"
+	"glassraft/core/internal/hooks"
+	"glassraft/fsm"
+)
+
+// Spec is what a find.World says about a user's state machine. A nil *Spec selects the built-in machine of the
+// configuration.
+type Spec struct {
+	Create   func() fsm.StateMachine
+	Checked  bool // runs have a Checker
+	State    func(fsm.StateMachine) string
+	Model    porcupine.Model
+	Retries  bool
+	Requests []string
+}
+
+// Factory returns the function that creates the machines, or nil for the built-in one.
+func (s *Spec) Factory() func() fsm.StateMachine {
+	if s == nil {
+		return nil
+	}
+	return s.Create
+}
+
+func (s *Spec) hasModel() bool { return s.Model.Init != nil }
+
+// Fault is a kind of bug in a state machine.
+type Fault uint8
+
+const (
+	NoFault Fault = iota
+	FaultNotDeterministic
+	FaultSnapshot // a machine differs after it took a snapshot, or a new one after it restored it
+	FaultRestore  // a machine that held something differs after it restored a snapshot
+	FaultReplica  // a node's machine differs from one that applied the log
+	FaultRetry
+	FaultModel
+)
+
+// Property returns the property that a fault violates.
+func (f Fault) Property() check.Property {
+	switch f {
+	case FaultNotDeterministic:
+		return check.Determinism
+	case FaultModel:
+		return check.Linearizability
+	case FaultRetry:
+		return check.ExactlyOnce
+	default:
+		return check.SnapshotRestore
+	}
+}
+
+// Checker checks a user's state machine during a run, and reports the first fault to the run's
+// check.Checker. It collects the requests that the nodes apply, and experiments with them on machines of its own, so
+// that it doesn't have to wait until the cluster happens to install the right snapshot.
+//
+// A run without such a machine has a nil checker, which its exported methods accept unless they say otherwise.
+type Checker struct {
+	*Spec
+	log    []appliedRequest
+	inputs []Input
+	reads  map[core.HandleID]pendingRead
+	// confirmed is the length of the prefix of log that the answers so far depend on.
+	confirmed int
+
+	reference fsm.StateMachine // has applied all of log and restored nothing; nil until it is needed
+	twins     []twin
+	judge     answerJudge
+	hasGet    bool // the machines are getters
+
+	fault        Fault
+	ended        bool // something has gone wrong, so later differences may not be the machine's fault
+	uncompared   bool // snapshots were missing or differed, and there is no Spec.State
+	unjudgedRead bool // a read was answered that the model could not judge
+}
+
+// appliedRequest is a request in the log, with the answer of the first node that applied it.
+type appliedRequest struct {
+	index    core.Index
+	text     string
+	response fsm.Response
+	state    uint64 // the stateHash of the reference after this request
+	snapshot []byte // the reference's snapshot after this request; nil if it took none, or if it is too old
+}
+
+// Input is a request that the machines applied, or the key of a read that one of them answered.
+type Input struct {
+	Text string
+	Read bool
+}
+
+// pendingRead is a read through ReadIndex that has no result yet.
+type pendingRead struct {
+	key       string
+	confirmed int // Checker.confirmed when the read began
+}
+
+// NewChecker returns the checker of a run without events, or nil if the machine is not to be checked.
+func NewChecker(spec *Spec) *Checker {
+	if spec == nil || !spec.Checked {
+		return nil
+	}
+	machine := spec.Create()
+	if _, is := machine.(*fsm.KV); is { // the run's check.Checker judges its answers, with a model of its own
+		withoutModel := *spec
+		withoutModel.Model = porcupine.Model{}
+		spec = &withoutModel
+	}
+	_, hasGet := machine.(getter)
+	return &Checker{Spec: spec, hasGet: hasGet, reads: map[core.HandleID]pendingRead{}, judge: newAnswerJudge()}
+}
+
+// Clone returns a copy without the reference and the twins, because it can't copy a machine without trusting it.
+func (m *Checker) Clone() *Checker {
+	if m == nil {
+		return nil
+	}
+	c := *m
+	c.log, c.inputs, c.judge = slices.Clone(m.log), slices.Clone(m.inputs), m.judge.clone()
+	c.reads, c.reference, c.twins = maps.Clone(m.reads), nil, nil
+	return &c
+}
+
+// Observe checks the latest event of a run, after the run's check.Checker has seen it.
+func (m *Checker) Observe(r inspect.Step) {
+	if m == nil || m.ended {
+		return
+	}
+	m.ended = len(r.Checker.Violations()) > 0
+	m.observeEvent(r)
+	var applied core.Index
+	var changed core.NodeID
+	for _, fx := range r.Effects {
+		switch fx := fx.(type) {
+		case core.Applied:
+			applied, changed = core.Index(fx.Entry.GetIndex()), fx.Node
+			if fx.Err == nil && fx.Entry.GetType() == raftpb.EntryNormal {
+				m.onApplied(r, fx.Node, appliedRequest{index: applied, text: string(fx.Entry.GetData()), response: fx.Response})
+			}
+		case core.SnapshotInstalled:
+			changed = fx.Node
+		case core.NodeRestarted:
+			changed = fx.Node
+		case core.ClientSent:
+			if fx.Read {
+				m.reads[fx.Handle] = pendingRead{fx.Request, m.confirmed}
+			}
+		case core.RequestDone:
+			m.onRequestDone(r, fx, applied)
+		case core.ClusterForced:
+			m.ended = true // the new cluster may have another log
+		}
+	}
+	if changed != 0 && !m.ended {
+		m.compareReplica(r, changed)
+	}
+}
+
+// observeEvent records what only the event tells: the start of a read, and the machines' initial content.
+func (m *Checker) observeEvent(r inspect.Step) {
+	switch e := r.Event.(type) {
+	case core.Read:
+		if n, err := r.Cluster.Node(e.Node); err == nil && n.Asked() != nil {
+			m.reads[n.Asked().ID] = pendingRead{e.Key, m.confirmed}
+		}
+	case core.AddNodes:
+		if e.Content == "" {
+			return
+		}
+		content := appliedRequest{index: e.Index, text: e.Content}
+		if len(m.log) == 0 && e.Count == len(r.Cluster.Nodes()) {
+			content.response = applyTo(m.Create(), content).response
+			m.onApplied(r, 1, content)
+			m.confirmed = 1
+		} else if len(m.log) == 0 || m.log[0].index != content.index || m.log[0].text != content.text {
+			m.ended = true // the nodes start from different states
+		}
+	}
+}
+
+// onApplied checks a request if the node is the first to apply it.
+func (m *Checker) onApplied(r inspect.Step, node core.NodeID, request appliedRequest) {
+	if request.text == "" {
+		return
+	}
+	if at := m.position(request.index - 1); at < len(m.log) {
+		// The run's check.Checker reports nodes that answer differently, but it can't tell why they do.
+		if first := m.log[at]; first.text == request.text && first.response != request.response && m.fault == NoFault {
+			m.report(r, node, m.checkDeterminism(determinismReplays))
+		}
+		return
+	}
+	m.log = append(m.log, request)
+	m.inputs = append(m.inputs, Input{Text: request.text})
+	if !m.ended {
+		m.report(r, node, m.experiment())
+	}
+	if !m.ended {
+		m.report(r, node, m.judge.request(m.Spec, request))
+	}
+}
+
+// onRequestDone records an answer, and checks it if it is a read's. applied is the index that the node applied last
+// in this event.
+func (m *Checker) onRequestDone(r inspect.Step, fx core.RequestDone, applied core.Index) {
+	read, isRead := m.reads[fx.Handle]
+	delete(m.reads, fx.Handle)
+	if fx.Result.Outcome != core.Answered || m.ended {
+		return
+	}
+	if !isRead {
+		m.confirmed = max(m.confirmed, m.position(applied))
+		return
+	}
+	// Without a method Get, the engine answers "not found" and doesn't ask the machine. If the user hasn't asked for
+	// such a read either, it is only one of the search's random events.
+	if m.hasModel() && m.hasGet != m.knows(readCommand(read.key)) {
+		m.unjudgedRead = true
+	}
+	if !m.hasGet {
+		return
+	}
+	m.inputs = append(m.inputs, Input{Text: read.key, Read: true})
+	m.report(r, fx.Handle.Node, m.compareReads(read.key))
+	if !m.ended {
+		position, f := m.judge.read(m.Spec, read, fx.Result.Response)
+		m.confirmed = max(m.confirmed, position)
+		m.report(r, fx.Handle.Node, f)
+	}
+}
+
+// position returns the number of requests in the log up to an index.
+func (m *Checker) position(index core.Index) int {
+	return sort.Search(len(m.log), func(i int) bool { return m.log[i].index > index })
+}
+
+// compareReplica compares a node's state with the one that the reference had at the same index.
+func (m *Checker) compareReplica(r inspect.Step, id core.NodeID) {
+	n, err := r.Cluster.Node(id)
+	if err != nil || n.Machine() == nil {
+		return
+	}
+	position := m.position(n.Applied())
+	if position == 0 || m.stateHash(n.Machine()) == m.log[position-1].state {
+		return
+	}
+	if m.State == nil || r.Checker.Mistakes() > 0 { // a broken driver may have skipped an entry
+		m.uncompared = m.uncompared || m.State == nil
+		return
+	}
+	got, want := contrast(m.State(n.Machine()), m.State(m.replay(position)))
+	m.report(r, id, found(FaultReplica, "Snapshot and Restore don't preserve the state: at index %d, %v has the state %s, but a machine that applied every entry has %s.",
+		n.Applied(), id, got, want))
+}
+
+// stateHash returns a hash of a machine's Spec.State or, without that, of its snapshot.
+func (m *Checker) stateHash(machine fsm.StateMachine) uint64 {
+	h := fnv.New64a()
+	if m.State != nil {
+		_, _ = h.Write([]byte(m.State(machine)))
+	} else {
+		_, _ = h.Write(snapshotOf(machine))
+	}
+	return h.Sum64()
+}
+
+// finding is a fault with its explanation. The zero value means that there is none.
+type finding struct {
+	fault  Fault
+	reason string
+}
+
+func found(fault Fault, format string, args ...any) finding {
+	return finding{fault, fmt.Sprintf(format, args...)}
+}
+
+// report records a finding as a violation, and ends the checks. A machine that is not deterministic fails the other
+// checks at random, so report rules that out first.
+func (m *Checker) report(r inspect.Step, node core.NodeID, f finding) {
+	if f.fault == NoFault {
+		return
+	}
+	if f.fault != FaultNotDeterministic {
+		f = cmp.Or(m.checkDeterminism(determinismReplays), m.checkRepeatable(f), f)
+	}
+	m.fault, m.ended = f.fault, true
+	hooks.Report(r.Checker, check.Violation{Property: f.fault.Property(), Event: r.Cluster.Events(), Nodes: []core.NodeID{node}, Reason: f.reason})
+}
+
+// JudgesAnswers reports whether a model judges the answers.
+func (m *Checker) JudgesAnswers() bool { return m != nil && m.hasModel() }
+
+// HasRetried reports whether a machine has applied a retry.
+func (m *Checker) HasRetried() bool { return m != nil && m.judge.retry.text != "" }
+
+// JudgesAllAnswers reports whether a model judges the answers, and has known every request so far.
+func (m *Checker) JudgesAllAnswers() bool { return m.JudgesAnswers() && !m.judge.ended }
+
+// Fault returns the kind of bug that the checker has reported.
+func (m *Checker) Fault() Fault {
+	if m == nil {
+		return NoFault
+	}
+	return m.fault
+}
+
+// Inputs returns a copy of what the machines were given. The checker must not be nil.
+func (m *Checker) Inputs() []Input { return slices.Clone(m.inputs) }
+
+// CheckDeterminism applies the run's requests to a number of new machines, and reports a violation if they differ. The
+// checker must not be nil.
+func (m *Checker) CheckDeterminism(r inspect.Step, replays int) {
+	m.report(r, 1, m.checkDeterminism(replays))
+}
+
+// Gaps says which checks of a run were incomplete.
+type Gaps struct {
+	Uncompared   bool // snapshots were missing or differed, and there is no Spec.State
+	Unjudged     bool // the model couldn't follow the whole log
+	ReadUnjudged bool // a read was answered that the model couldn't judge
+	Ended        bool // the checks ended early, because something had gone wrong
+}
+
+// Gaps returns the checks that were incomplete so far. The checker must not be nil.
+func (m *Checker) Gaps() Gaps {
+	return Gaps{Uncompared: m.uncompared, Unjudged: m.judge.ended, ReadUnjudged: m.unjudgedRead, Ended: m.ended}
+}

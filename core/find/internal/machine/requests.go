@@ -1,0 +1,84 @@
+package machine
+
+import (
+	"fmt"
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/find/internal/session"
+	"glassraft/fsm"
+)
+
+// OnlyRequests reports whether the machine must get nothing but Spec.Requests, because its answers are judged.
+func (s *Spec) OnlyRequests() bool {
+	return s != nil && len(s.Requests) > 0 && (s.hasModel() || s.Retries)
+}
+
+// Adapt returns the event, or one that suits the machine in place of a proposal.
+//
+// With Spec.Retries, a few clients each propose their next request until a node has applied it. Then they may
+// propose it again, like a client whose answer was lost.
+func (m *Checker) Adapt(e core.Event, seed uint64, c *core.Cluster) core.Event {
+	proposal, is := e.(core.Propose)
+	if !is || m == nil || !m.OnlyRequests() {
+		return e
+	}
+	const clients, retryOneIn, readOneIn, strayOneIn = 3, 3, 2, 4
+	eventSeed := core.Draw(seed, drawMachineRequest, uint64(c.Events()), 0)
+	draw := func(stream, bound uint64) uint64 { return core.Draw(eventSeed, stream, 0, 0) % bound }
+	if !slices.Contains(m.Requests, proposal.Request) {
+		proposal.Request = m.Requests[draw(0, uint64(len(m.Requests)))]
+	}
+	if n := newestLeader(c); n != nil && draw(4, strayOneIn) != 0 {
+		proposal.Node = n.ID()
+	}
+	if command, err := fsm.ParseCommand(proposal.Request); err == nil && command.Verb == fsm.Get && command.Key != "" && m.hasGet && draw(1, readOneIn) == 0 {
+		return core.Read{Node: proposal.Node, Key: command.Key}
+	}
+	if !m.Retries {
+		return proposal
+	}
+	client := draw(2, clients)
+	s := session.ID{Client: fmt.Sprint("u", client+1)}
+	s.Sequence = m.judge.latest[s.Client]
+	if s.Sequence > 0 && draw(3, retryOneIn) == 0 {
+		proposal.Request = m.judge.first[s].text
+		return proposal
+	}
+	s.Sequence++
+	proposal.Request = s.Request(m.Requests[core.Draw(seed, drawMachineRequest, s.Sequence, client+1)%uint64(len(m.Requests))])
+	return proposal
+}
+
+// newestLeader returns the leader of the highest term among the nodes that take requests, or nil.
+func newestLeader(c *core.Cluster) (leader *core.Node) {
+	for _, n := range c.Nodes() {
+		if n.IsLeader() && !n.Frozen() && (leader == nil || n.State().Term > leader.State().Term) {
+			leader = n
+		}
+	}
+	return leader
+}
+
+// drawMachineRequest is far from the other streams of a run's draws.
+const drawMachineRequest uint64 = 1 << 40
+
+// Renumbered returns the inputs with each client's sequence numbers counting from 1 without gaps, as a machine may
+// demand.
+func Renumbered(inputs []Input) []Input {
+	inputs = slices.Clone(inputs)
+	numbers, counts := map[session.ID]uint64{}, map[string]uint64{}
+	for i, input := range inputs {
+		s, command := session.Cut(input.Text)
+		if input.Read || s.Client == "" {
+			continue
+		}
+		if numbers[s] == 0 {
+			counts[s.Client]++
+			numbers[s] = counts[s.Client]
+		}
+		s.Sequence = numbers[s]
+		inputs[i].Text = s.Request(command)
+	}
+	return inputs
+}

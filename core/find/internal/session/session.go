@@ -1,0 +1,46 @@
+package session
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"go.etcd.io/raft/v3/raftpb"
+
+	"glassraft/core"
+	"glassraft/fsm"
+)
+
+// ID identifies a request and its retries. It is zero for a request without a session.
+type ID struct {
+	Client   string
+	Sequence uint64
+}
+
+// Cut splits "@alice/3 command". Unlike fsm.ParseRequest, it accepts any bytes as the command.
+func Cut(request string) (ID, string) {
+	head, command, _ := strings.Cut(request, " ")
+	if r, err := fsm.ParseRequest([]byte(head + " x")); err == nil && r.Client != "" {
+		return ID{r.Client, r.Sequence}, command
+	}
+	return ID{}, request
+}
+
+// Request returns the text of a command in this session.
+func (s ID) Request(command string) string {
+	return "@" + s.Client + "/" + strconv.FormatUint(s.Sequence, 10) + " " + command
+}
+
+// TakesEffectAgain reports whether a duplicate of a message would have a request executed twice.
+func TakesEffectAgain(m *core.Message) bool {
+	return m.Raft.GetType() == raftpb.MsgProp && slices.ContainsFunc(m.Raft.GetEntries(), lacksSession)
+}
+
+// RepeatsRequest reports whether a message is such a duplicate.
+func RepeatsRequest(m *core.Message) bool { return m != nil && m.ID.Copy > 0 && TakesEffectAgain(m) }
+
+// lacksSession reports whether an entry holds a request that a state machine can't recognise when it comes again.
+func lacksSession(e *raftpb.Entry) bool {
+	request, err := fsm.ParseRequest(e.GetData())
+	return e.GetType() == raftpb.EntryNormal && err == nil && request.Client == ""
+}
