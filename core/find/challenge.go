@@ -8,7 +8,6 @@ import (
 	"runtime"
 	"slices"
 	"strings"
-	"sync"
 
 	"go.etcd.io/raft/v3/raftpb"
 
@@ -177,19 +176,14 @@ func isRandom(l core.Link) bool { return l.Loss > 0 || l.Duplicate > 0 }
 
 // expandAll returns the successors of some states, in a fixed order.
 func (s *solver) expandAll(ctx context.Context, states []*moveState) []*moveState {
-	results := make([][]*moveState, len(states))
-	var workers sync.WaitGroup
-	count := min(s.workers, len(states))
-	for worker := range count {
-		start := s.start.clone() // cloning modifies the original, so each worker needs its own
-		workers.Go(func() {
-			for i := worker; i < len(states) && ctx.Err() == nil; i += count {
-				results[i] = s.expand(start.clone(), states[i])
-			}
-		})
+	// Cloning modifies the original, so each worker needs a start of its own.
+	starts := make([]*moveRun, min(s.workers, len(states)))
+	for worker := range starts {
+		starts[worker] = s.start.clone()
 	}
-	workers.Wait()
-	return slices.Concat(results...)
+	return slices.Concat(expandInParallel(ctx, len(starts), len(states), func(worker, i int) []*moveState {
+		return s.expand(starts[worker].clone(), states[i])
+	})...)
 }
 
 // expand returns the successors of a state. run is at the start of the challenge.

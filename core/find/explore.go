@@ -120,24 +120,16 @@ type transition struct {
 // that reaches the goal, or -1.
 func (x *explorer) expand(ctx context.Context, from, to int) int {
 	const batch = 4096 // states that are expanded in parallel before their results are merged
-	results := make([][]transition, batch)
+	workers := runtime.GOMAXPROCS(0)
 	for ; from < to && len(x.tree) <= statesMax; from += batch {
-		size := min(batch, to-from)
-		var workers sync.WaitGroup
-		count := runtime.GOMAXPROCS(0)
-		for worker := range count {
-			workers.Go(func() {
-				for i := worker; i < size && ctx.Err() == nil; i += count {
-					results[i] = x.successors(from + i)
-				}
-			})
-		}
-		workers.Wait()
+		results := expandInParallel(ctx, workers, min(batch, to-from), func(_, i int) []transition {
+			return x.successors(from + i)
+		})
 		if ctx.Err() != nil {
 			return -1
 		}
-		for i := range size {
-			for _, n := range results[i] {
+		for i, transitions := range results {
+			for _, n := range transitions {
 				if _, is := x.visited[n.digest]; is {
 					continue
 				}
@@ -152,6 +144,22 @@ func (x *explorer) expand(ctx context.Context, from, to int) int {
 		}
 	}
 	return -1
+}
+
+// expandInParallel returns the successors of a number of states, in the order of the states, so that a search's result
+// doesn't depend on which worker is faster. If ctx is cancelled, some are missing.
+func expandInParallel[T any](ctx context.Context, workers, states int, expand func(worker, state int) []T) [][]T {
+	results := make([][]T, states)
+	var group sync.WaitGroup
+	for worker := range min(workers, states) {
+		group.Go(func() {
+			for i := worker; i < states && ctx.Err() == nil; i += workers {
+				results[i] = expand(worker, i)
+			}
+		})
+	}
+	group.Wait()
+	return results
 }
 
 // successors returns the transitions from a state. It replays the run for each event, which takes less

@@ -3,6 +3,7 @@ package find
 import (
 	"context"
 	"errors"
+	"math"
 	"slices"
 	"strings"
 
@@ -22,21 +23,14 @@ func machineFailure(err error) *core.MachineFailure {
 // failingScript shrinks the run with the given seed, in which a state machine failed. It returns a script
 // whose last command makes the same method of the machine fail.
 func (w World) failingScript(ctx context.Context, seed uint64) (string, error) {
-	events := slices.Clone(w.Begin)
-	var last *Run
-	err := w.play(seed, func(r *Run) bool {
-		if last = r; r.Event != nil {
-			events = append(events, r.Event)
-		}
-		return true
-	})
+	events, last, err := w.replayEvents(Found{Seed: seed, Events: math.MaxInt})
 	if last == nil || last.refused == nil {
 		return "", errors.Join(errNotReproducible, err)
 	}
 	config, _ := w.setup(seed)
 	fails := func(r *Run) bool { return r.failure != nil && r.failure.Method == last.failure.Method }
 	s := shrinker{ctx: ctx, goal: fails, machine: w.machine()}
-	if err := s.minimise(config, append(events, last.refused)); err != nil {
+	if err := s.minimise(config, slices.Concat(w.Begin, events, []core.Event{last.refused})); err != nil {
 		return "", err
 	}
 	lines, _ := commandLines(Witness{Config: s.best.config, Events: s.best.events(), machine: w.machine()})

@@ -10,9 +10,7 @@ import (
 	"sync"
 
 	"glassraft/core"
-	"glassraft/core/check"
 	"glassraft/core/find/internal/machine"
-	"glassraft/core/history"
 	"glassraft/core/script"
 )
 
@@ -54,19 +52,21 @@ func inputScript(ctx context.Context, spec *machine.Spec, inputs []machine.Input
 	if best.fault != machine.FaultNotDeterministic && play(inputs, 1) == best && play(inputs, 1) == best {
 		tries = 1
 	}
-	for size := max(len(inputs)/2, 1); size > 0 && ctx.Err() == nil; {
-		before := len(inputs)
-		for at := 0; at < len(inputs) && ctx.Err() == nil; {
-			fewer := machine.Renumbered(slices.Concat(inputs[:at], inputs[min(at+size, len(inputs)):]))
-			if f := play(fewer, tries); f.fault == best.fault {
-				inputs, best = fewer, f
-			} else {
-				at += size
-			}
+	length := func() int { return len(inputs) }
+	remove := func(first, count int) bool {
+		fewer := machine.Renumbered(slices.Concat(inputs[:first], inputs[first+count:]))
+		bug := play(fewer, tries)
+		if bug.fault != best.fault {
+			return false
 		}
-		if size > 1 || len(inputs) == before {
-			size /= 2
-		}
+		inputs, best = fewer, bug
+		return true
+	}
+	for size := length() / 2; size > 1; size /= 2 {
+		sweepChunks(ctx, size, length, remove)
+	}
+	for again := true; again; {
+		again = sweepChunks(ctx, 1, length, remove)
 	}
 	return singleNodeScript(inputs) + scriptEnd(best, c)
 }
@@ -103,12 +103,10 @@ func scriptEnd(f machineBug, c script.Condition) string {
 // at its end. It tries several times, because a fault of the machine may depend on chance; a long script gets fewer
 // tries. If the goal is not reached, the error tells of a command that failed.
 func reach(spec *machine.Spec, file *script.File, goal Goal, tries int) (r *Run, reached bool, err error) {
-	h, err := history.NewOf(file.Config, spec.Factory(), func() core.Observer { return check.New() })
+	runner, err := newSilentRunner(file.Config, spec, file)
 	if err != nil {
 		return nil, false, err
 	}
-	runner := script.NewRunnerIn(h, file)
-	runner.Mute()
 	var failed error
 	for o, more := runner.Step(); more; o, more = runner.Step() {
 		if o.Differs {

@@ -47,6 +47,20 @@ func newRun(config core.Config, spec *machine.Spec) (*Run, error) {
 	return r, err
 }
 
+// replay returns a new run after some events. It returns the error of the first one that is not possible.
+func replay(config core.Config, spec *machine.Spec, events []core.Event) (*Run, error) {
+	r, err := newRun(config, spec)
+	if err != nil {
+		return nil, err
+	}
+	for _, e := range events {
+		if err := r.do(e); err != nil {
+			return nil, err
+		}
+	}
+	return r, nil
+}
+
 // clone returns a run that continues from the same state, but has no latest event yet. Cloning a cluster
 // modifies the original, so clone must not be called concurrently.
 func (r *Run) clone() *Run {

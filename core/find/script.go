@@ -9,6 +9,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/check"
+	"glassraft/core/find/internal/machine"
 	"glassraft/core/history"
 	"glassraft/core/script"
 )
@@ -54,20 +55,15 @@ func (w Witness) needsStepChecks(c script.Condition) bool {
 		return false
 	}
 	w.Config.CheckSteps = false
-	r := w.replay(w.Events)
-	return r == nil || !w.symptom.and(When(c))(r)
+	return w.replayTo(c, w.Events) == nil
 }
 
-// replay returns the run with other events, or nil if one of them is not possible.
-func (w Witness) replay(events []core.Event) *Run {
-	r, err := newRun(w.Config, w.machine)
-	if err != nil {
+// replayTo returns the run with other events if they are all possible, and end with the condition and the witness's
+// symptom. Otherwise it returns nil.
+func (w Witness) replayTo(c script.Condition, events []core.Event) *Run {
+	r, err := replay(w.Config, w.machine, events)
+	if err != nil || !w.symptom.and(When(c))(r) {
 		return nil
-	}
-	for _, e := range events {
-		if r.do(e) != nil {
-			return nil
-		}
 	}
 	return r
 }
@@ -231,12 +227,10 @@ func (w Witness) playScript(lines []string, c script.Condition) *Run {
 	if err != nil {
 		return nil
 	}
-	h, err := history.NewOf(w.Config, w.machine.Factory(), func() core.Observer { return check.New() })
+	runner, err := newSilentRunner(w.Config, w.machine, file)
 	if err != nil {
 		return nil
 	}
-	runner := script.NewRunnerIn(h, file)
-	runner.Mute()
 	runner.Watch(func(events int) error {
 		if events > readableEventsMax {
 			return script.ErrCap
@@ -246,8 +240,16 @@ func (w Witness) playScript(lines []string, c script.Condition) *Run {
 	if len(runner.Run().Differences) > 0 || runner.Stopped() != nil {
 		return nil
 	}
-	if r := w.replay(h.Events()); r != nil && w.symptom.and(When(c))(r) {
-		return r
+	return w.replayTo(c, runner.History().Events())
+}
+
+// newSilentRunner returns a runner that plays a script with a state machine, and prints nothing.
+func newSilentRunner(config core.Config, spec *machine.Spec, file *script.File) (*script.Runner, error) {
+	h, err := history.NewOf(config, spec.Factory(), func() core.Observer { return check.New() })
+	if err != nil {
+		return nil, err
 	}
-	return nil
+	runner := script.NewRunnerIn(h, file)
+	runner.Mute()
+	return runner, nil
 }

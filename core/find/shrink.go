@@ -41,8 +41,8 @@ func (s *shrinker) reduce() {
 		again = s.removeKinds()
 		again = s.try(s.best.withoutForwarding()) || again
 		again = s.initial == nil && s.simplifyNodes() || again
-		again = s.removeWithDependants() || again
-		again = s.removeChunks() || again
+		again = s.removeChunksOf(1, plan.withDependants) || again
+		again = s.removeChunks(plan.chunk) || again
 		again = s.mergeTicks() || again
 		again = s.simplify() || again
 		again = s.removePairs() || again
@@ -143,14 +143,7 @@ func (s *shrinker) shrinkCoarsely() {
 	if s.initial == nil {
 		s.simplifyNodes()
 	}
-	for size := len(s.best.steps) / 2; size > 0; size /= 2 {
-		for at := 0; at < len(s.best.steps) && s.ctx.Err() == nil; {
-			count := min(size, len(s.best.steps)-at)
-			if !s.try(s.best.without(s.best.withDependants(at, count))) {
-				at += count
-			}
-		}
-	}
+	s.removeChunks(plan.withDependants)
 }
 
 // removeKinds tries to remove all events of one kind at once.
@@ -168,35 +161,37 @@ func (s *shrinker) removeKinds() bool {
 	return changed
 }
 
+// A selection returns the steps of a plan to remove for a chunk: plan.chunk or plan.withDependants.
+type selection func(p plan, first, count int) map[int]bool
+
 // removeChunks tries to remove longer and then shorter parts of the run, down to single events
 // (delta debugging: Zeller and Hildebrandt 2002).
-func (s *shrinker) removeChunks() bool {
+func (s *shrinker) removeChunks(selected selection) bool {
 	changed := false
 	for size := len(s.best.steps) / 2; size > 0; size /= 2 {
-		for at := 0; at < len(s.best.steps) && s.ctx.Err() == nil; {
-			gone := map[int]bool{}
-			for i := at; i < at+size; i++ {
-				gone[i] = true
-			}
-			if s.try(s.best.without(gone)) {
-				changed = true // the next chunk now starts at the same index
-			} else {
-				at += size
-			}
-		}
+		changed = s.removeChunksOf(size, selected) || changed
 	}
 	return changed
 }
 
-// removeWithDependants tries to remove each event together with all that depend on it, such as a
-// request with the messages that replicate it.
-func (s *shrinker) removeWithDependants() bool {
+// removeChunksOf tries to remove each part of the run that has a size.
+func (s *shrinker) removeChunksOf(size int, selected selection) bool {
+	length := func() int { return len(s.best.steps) }
+	return sweepChunks(s.ctx, size, length, func(first, count int) bool {
+		return s.try(s.best.without(selected(s.best, first, count)))
+	})
+}
+
+// sweepChunks goes through a list in chunks of a size, and calls remove for each. remove reports whether it has shortened
+// the list, and sweepChunks whether that happened at all.
+func sweepChunks(ctx context.Context, size int, length func() int, remove func(first, count int) bool) bool {
 	changed := false
-	for i := 0; i < len(s.best.steps) && s.ctx.Err() == nil; {
-		if s.try(s.best.without(s.best.withDependants(i, 1))) {
-			changed = true
+	for first := 0; first < length() && ctx.Err() == nil; {
+		count := min(size, length()-first)
+		if remove(first, count) {
+			changed = true // the next chunk now starts at the same index
 		} else {
-			i++
+			first += count
 		}
 	}
 	return changed

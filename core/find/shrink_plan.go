@@ -163,13 +163,19 @@ func (p plan) resolvedEvents(c *core.Cluster) iter.Seq[core.Event] {
 	}
 }
 
-// withDependants returns the set of step indexes from first to first+count-1, together with all later steps
-// that depend on them.
-func (p plan) withDependants(first, count int) map[int]bool {
-	gone := map[int]bool{}
+// chunk returns the set of step indexes from first to first+count-1.
+func (plan) chunk(first, count int) map[int]bool {
+	steps := map[int]bool{}
 	for i := range count {
-		gone[first+i] = true
+		steps[first+i] = true
 	}
+	return steps
+}
+
+// withDependants returns a chunk together with all later steps that depend on it, such as a request with the messages
+// that replicate it.
+func (p plan) withDependants(first, count int) map[int]bool {
+	gone := p.chunk(first, count)
 	for i := first + count; i < len(p.steps); i++ {
 		left := len(p.steps[i].causes)
 		for _, cause := range p.steps[i].causes {

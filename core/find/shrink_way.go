@@ -26,18 +26,17 @@ func Way(config core.Config, events []core.Event) ([]core.Event, error) {
 	if first <= 0 {
 		return events, nil
 	}
-	w, err := World{Config: config, Begin: events[:first]}.withInitialRun()
+	initial, err := replay(config, nil, events[:first])
 	if err != nil {
 		return nil, err
 	}
-	r := w.initial.clone()
-	for _, e := range events[first:] {
-		if err := r.do(e); err != nil {
-			return nil, err
-		}
+	last, err := replay(config, nil, events)
+	if err != nil {
+		return nil, err
 	}
-	same, unusual := goalForChange(latestChanges(r)[0]), findAnomalies(r)
-	s := shrinker{ctx: context.Background(), goal: func(r *Run) bool { return same(r) && findAnomalies(r).includes(unusual) }, initial: w.initial}
+	endsAlike, unusual := goalForChange(latestChanges(last)[0]), findAnomalies(last)
+	goal := func(r *Run) bool { return endsAlike(r) && findAnomalies(r).includes(unusual) }
+	s := shrinker{ctx: context.Background(), goal: goal, initial: initial}
 	err = s.minimise(config, events[first:])
 	return slices.Concat(events[:first], s.best.events()), err
 }

@@ -13,12 +13,9 @@ import (
 // runOf returns a run of three voters after the events.
 func runOf(t *testing.T, events ...core.Event) *Run {
 	t.Helper()
-	r, err := newRun(core.Defaults(), nil)
+	add := core.AddNodes{Count: 3, Voters: []core.NodeID{1, 2, 3}}
+	r, err := replay(core.Defaults(), nil, append([]core.Event{add}, events...))
 	require.NoError(t, err)
-	require.NoError(t, r.do(core.AddNodes{Count: 3, Voters: []core.NodeID{1, 2, 3}}))
-	for _, e := range events {
-		require.NoError(t, r.do(e))
-	}
 	return r
 }
 

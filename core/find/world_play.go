@@ -107,17 +107,9 @@ func (w World) withInitialRun() (World, error) {
 	if w.initial != nil || len(w.Begin) == 0 {
 		return w, nil
 	}
-	r, err := newRun(w.Config, w.machine())
-	if err != nil {
-		return w, err
-	}
-	for _, e := range w.Begin {
-		if err := r.do(e); err != nil {
-			return w, err
-		}
-	}
-	w.initial = r
-	return w, nil
+	var err error
+	w.initial, err = replay(w.Config, w.machine(), w.Begin)
+	return w, err
 }
 
 // setup returns the configuration and the first events of the run with a seed.
