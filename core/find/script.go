@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"glassraft/core"
@@ -157,7 +158,7 @@ func batchDeliveries(c *core.Cluster, events []core.Event) (string, int) {
 	if deliver, is := events[0].(core.Deliver); !drops && !(is && deliver.Now) {
 		return "", 0
 	}
-	node := strings.TrimPrefix(first.To().String(), "S")
+	node := strconv.FormatUint(uint64(first.To()), 10)
 	if drops {
 		node = "drop=(" + node + ")"
 	}

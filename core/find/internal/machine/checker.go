@@ -265,7 +265,7 @@ func (m *Checker) compareReplica(r inspect.Step, id core.NodeID) {
 		return
 	}
 	got, want := contrast(m.State(n.Machine()), m.State(m.replay(position)))
-	m.report(r, id, found(FaultReplica, "Snapshot and Restore don't preserve the state: at index %d, %v has the state %s, but a machine that applied every entry has %s.",
+	m.report(r, id, found(FaultReplica, stateLost, "at index %d, %v has the state %s, but a machine that applied every entry has %s.",
 		n.Applied(), id, got, want))
 }
 
@@ -282,12 +282,31 @@ func (m *Checker) stateHash(machine fsm.StateMachine) uint64 {
 
 // finding is a fault with its explanation. The zero value means that there is none.
 type finding struct {
-	fault  Fault
-	reason string
+	fault     Fault
+	diagnosis string // what is wrong with the machine; "" if the evidence says it all
+	evidence  string // what the machines did
 }
 
-func found(fault Fault, format string, args ...any) finding {
-	return finding{fault, fmt.Sprintf(format, args...)}
+// These are the diagnoses.
+const (
+	notDeterministic = "The state machine is not deterministic"
+	stateChanged     = "Snapshot or Restore changes the state"
+	stateLost        = "Snapshot and Restore don't preserve the state"
+	answerChanged    = "A retry doesn't get the first answer again"
+	stateKept        = "Restore doesn't replace the old state"
+)
+
+// String returns the reason of the violation.
+func (f finding) String() string {
+	if f.diagnosis == "" {
+		return f.evidence
+	}
+	return f.diagnosis + ": " + f.evidence
+}
+
+// found returns a finding whose evidence is formatted.
+func found(fault Fault, diagnosis, format string, args ...any) finding {
+	return finding{fault, diagnosis, fmt.Sprintf(format, args...)}
 }
 
 // report records a finding as a violation, and ends the checks. A machine that is not deterministic fails the other
@@ -300,7 +319,13 @@ func (m *Checker) report(r inspect.Step, node core.NodeID, f finding) {
 		f = cmp.Or(m.checkDeterminism(determinismReplays), m.checkRepeatable(f), f)
 	}
 	m.fault, m.ended = f.fault, true
-	hooks.Report(r.Checker, check.Violation{Property: f.fault.Property(), Event: r.Cluster.Events(), Nodes: []core.NodeID{node}, Reason: f.reason})
+	violation := check.Violation{
+		Property: f.fault.Property(),
+		Event:    r.Cluster.Events(),
+		Nodes:    []core.NodeID{node},
+		Reason:   f.String(),
+	}
+	hooks.Report(r.Checker, violation)
 }
 
 // JudgesAnswers reports whether a model judges the answers.

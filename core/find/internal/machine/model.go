@@ -59,7 +59,7 @@ func (j *answerJudge) request(spec *Spec, request appliedRequest) finding {
 			j.ended = true
 			return finding{}
 		case isRetry && !isStale && request.response != first.response:
-			return found(FaultRetry, "A retry doesn't get the first answer again: %q is answered with %v at index %d, and with %v at index %d.",
+			return found(FaultRetry, answerChanged, "%q is answered with %v at index %d, and with %v at index %d.",
 				request.text, answer{response: first.response}, first.index, answer{response: request.response}, request.index)
 		case isRetry: // nobody waits for the answer to a stale one
 			j.retry = request
@@ -79,10 +79,10 @@ func (j *answerJudge) request(spec *Spec, request appliedRequest) finding {
 	if ok {
 		return finding{}
 	}
-	f := found(FaultModel, "The model doesn't allow the answer %v to %q at index %d, in the state %s.",
+	f := found(FaultModel, "", "The model doesn't allow the answer %v to %q at index %d, in the state %s.",
 		answer{response: request.response}, request.text, request.index, describeState(spec.Model, state))
 	if j.retry.text != "" {
-		f.reason += fmt.Sprintf(" Index %d is a retry of %q, which must not take effect again.", j.retry.index, j.retry.text)
+		f.evidence += fmt.Sprintf(" Index %d is a retry of %q, which must not take effect again.", j.retry.index, j.retry.text)
 	}
 	return f
 }
@@ -105,7 +105,7 @@ func (j *answerJudge) read(spec *Spec, read pendingRead, response fsm.Response) 
 			return position, finding{}
 		}
 	}
-	return 0, found(FaultModel, "The read of %s returned %v, which the model allows at no moment between its call and its return. Its last state is %s.",
+	return 0, found(FaultModel, "", "The read of %s returned %v, which the model allows at no moment between its call and its return. Its last state is %s.",
 		read.key, response, describeState(spec.Model, state))
 }
 

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"glassraft/core"
 	"glassraft/core/find/internal/session"
@@ -34,9 +33,9 @@ type twin struct {
 func (t twin) differs(format string, args ...any) finding {
 	what := fmt.Sprintf(format, args...)
 	if t.held == 0 {
-		return found(FaultSnapshot, "Snapshot and Restore don't preserve the state: a new machine restores the snapshot of index %d, and %s.", t.index, what)
+		return found(FaultSnapshot, stateLost, "a new machine restores the snapshot of index %d, and %s.", t.index, what)
 	}
-	return found(FaultRestore, "Restore doesn't replace the old state: a machine at index %d restores the snapshot of index %d, and %s.", t.held, t.index, what)
+	return found(FaultRestore, stateKept, "a machine at index %d restores the snapshot of index %d, and %s.", t.held, t.index, what)
 }
 
 // experiment gives the last request of the log to the reference and the twins, and adds two twins.
@@ -48,7 +47,7 @@ func (m *Checker) experiment() finding {
 	}
 	want := answer{response: request.response}
 	if got := applyTo(m.reference, *request); got != want {
-		return found(FaultSnapshot, "Snapshot or Restore changes the state: a machine that applied every entry, and took a snapshot after each, answers %q at index %d with %v, but a node answered %v.",
+		return found(FaultSnapshot, stateChanged, "a machine that applied every entry, and took a snapshot after each, answers %q at index %d with %v, but a node answered %v.",
 			request.text, request.index, got, want)
 	}
 	m.twins = slices.DeleteFunc(m.twins, func(t twin) bool { return t.position+twinRequestsMax < position })
@@ -157,7 +156,9 @@ const determinismReplays = 100
 // checkDeterminism applies the log to new machines again and again, and compares them with the first. If the latest
 // input is a read, they answer that, too.
 func (m *Checker) checkDeterminism(replays int) finding {
-	const format = "The state machine is not deterministic: two new machines apply the same entries, and "
+	disagree := func(format string, args ...any) finding {
+		return found(FaultNotDeterministic, notDeterministic, "two new machines apply the same entries, and "+format, args...)
+	}
 	answers, states := make([]answer, len(m.log)), make([]string, len(m.log))
 	var read answer
 	for replay := range replays {
@@ -171,16 +172,16 @@ func (m *Checker) checkDeterminism(replays int) finding {
 			case replay == 0:
 				answers[i], states[i] = got, state
 			case got != answers[i]:
-				return found(FaultNotDeterministic, format+"one answers %q at index %d with %v, the other with %v.", request.text, request.index, answers[i], got)
+				return disagree("one answers %q at index %d with %v, the other with %v.", request.text, request.index, answers[i], got)
 			case state != states[i]:
 				one, other := contrast(states[i], state)
-				return found(FaultNotDeterministic, format+"after %q at index %d, one has the state %s, the other %s.", request.text, request.index, one, other)
+				return disagree("after %q at index %d, one has the state %s, the other %s.", request.text, request.index, one, other)
 			}
 		}
 		if last := len(m.inputs) - 1; last >= 0 && m.inputs[last].Read {
 			got := readFrom(machine, m.inputs[last].Text)
 			if replay > 0 && got != read {
-				return found(FaultNotDeterministic, format+"one answers a read of %s with %v, the other with %v.", m.inputs[last].Text, read, got)
+				return disagree("one answers a read of %s with %v, the other with %v.", m.inputs[last].Text, read, got)
 			}
 			read = got
 		}
@@ -197,8 +198,7 @@ func (m *Checker) checkRepeatable(f finding) finding {
 	if at := m.repeatExperiments(); at >= 0 && at == m.repeatExperiments() {
 		return finding{}
 	}
-	_, observed, _ := strings.Cut(f.reason, ": ")
-	return found(FaultNotDeterministic, "The state machine is not deterministic: %s That doesn't happen every time, so the cause may be in Apply, Snapshot or Restore.", observed)
+	return found(FaultNotDeterministic, notDeterministic, "%s That doesn't happen every time, so the cause may be in Apply, Snapshot or Restore.", f.evidence)
 }
 
 // repeatExperiments does all experiments again on new machines. It returns the index of the first input at which one
