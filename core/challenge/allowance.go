@@ -17,25 +17,42 @@ import (
 // allowance is a parsed line with allow. It stands for one move, one for each of some nodes, or one for each of some messages.
 type allowance struct {
 	script.Allow
-	verb string
+	example script.Action // one of its moves: that of S1, or one without a message
 
-	nodes     []core.NodeID // the nodes that can be the first argument; nil if the pattern is a plain command
-	onlyLeads bool          // the node must consider itself the leader
-	arguments string        // what follows the node
+	nodes           []core.NodeID // the nodes that can be the first argument; nil if the pattern is a plain command
+	onlyLeads       bool          // the node must consider itself the leader
+	verb, arguments string        // what precedes and follows the node
 
 	types []raftpb.MessageType // nil means all
 	links []core.LinkID        // nil means all; 0 stands for any node
 }
 
-func isAboutMessages(verb string) bool {
-	return verb == "deliver" || verb == "drop" || verb == "duplicate"
+// messageVerbs are the verbs of the moves that choose a message, with their events.
+var messageVerbs = map[string]func(core.MsgID) core.Event{
+	"deliver":   func(id core.MsgID) core.Event { return core.Deliver{Msg: id, Now: true} },
+	"drop":      func(id core.MsgID) core.Event { return core.Drop{Msg: id} },
+	"duplicate": func(id core.MsgID) core.Event { return core.Duplicate{Msg: id} },
+}
+
+func isAboutMessages(verb string) bool { return messageVerbs[verb] != nil }
+
+// AllowedActions returns an example of the moves of each line of Allowed, for programs that need to know their kinds. If a
+// line leaves the choice to the player, its example is about S1, or about no message.
+func (c *Challenge) AllowedActions() []script.Action {
+	actions := make([]script.Action, len(c.allowances))
+	for i, a := range c.allowances {
+		actions[i] = a.example
+	}
+	return actions
 }
 
 func parseAllowance(allow script.Allow) (allowance, error) {
 	verb, rest, _ := strings.Cut(allow.Pattern, " ")
 	a := allowance{Allow: allow, verb: verb}
 	if isAboutMessages(verb) {
-		return a, a.parseMessages(strings.Split(rest, " "))
+		a.example = script.Do{Event: messageVerbs[verb](core.MsgID{})}
+		err := a.parseMessages(strings.Split(rest, " "))
+		return a, err
 	}
 	first, arguments, _ := strings.Cut(rest, " ")
 	a.arguments, a.onlyLeads = arguments, first == "leader"
@@ -56,9 +73,10 @@ func parseAllowance(allow script.Allow) (allowance, error) {
 	if err != nil {
 		return a, explainPatternError(verb, err)
 	}
+	a.example = action
 	switch action := action.(type) {
 	case script.Do:
-		if kind := action.Event.Kind(); core.MessageOf(action.Event) == (core.MsgID{}) && kind != core.KindMend {
+		if core.MessageOf(action.Event) == (core.MsgID{}) && action.Event.Kind() != core.KindMend {
 			return a, nil
 		}
 	case script.TickTimeout, script.Stabilize, script.RunFor:
@@ -71,13 +89,14 @@ func parseAllowance(allow script.Allow) (allowance, error) {
 const usualMoves = "campaign, deliver, drop, duplicate, crash, restart, propose, cut, heal, tick-heartbeat, stabilize"
 
 // explainPatternError replaces the parser's error about an unknown verb, which lists all verbs although few of them are moves.
-// Its guess at a slip of the pen stays.
+// Its suggestion for a misspelled verb stays.
 func explainPatternError(verb string, err error) error {
-	_, known := script.Complete("") // script.Verbs would add the texts of the reference to the page's program.
+	_, known := script.Complete("") // all words that can begin a line
+	_, isClose := script.Nearest(verb, known)
 	switch {
 	case strings.EqualFold(strings.ReplaceAll(verb, "-", ""), "timeout") || verb == "time":
 		return fmt.Errorf("unknown move %q (did you mean campaign? It makes a node time out)", verb)
-	case slices.Contains(known, verb), strings.Contains(err.Error(), "(did you mean "):
+	case isClose:
 		return err
 	}
 	return fmt.Errorf("unknown move %q (the usual ones: %s)", english.Clip(verb, 40), usualMoves)
@@ -126,40 +145,40 @@ func (a *allowance) fits(m *core.Message) bool {
 // allows reports whether the challenge leaves a step of a node's driver, such as process-ready, to the player.
 func (c *Challenge) allows(kind core.EventKind, id core.NodeID) bool {
 	for i := range c.allowances {
-		if a := &c.allowances[i]; a.verb == kind.String() {
-			named, _ := parseNode(strings.Fields(a.Pattern)[1])
-			if slices.Contains(a.nodes, id) || named == id {
-				return true
-			}
+		a := &c.allowances[i]
+		do, is := a.example.(script.Do)
+		if !is || do.Event.Kind() != kind {
+			continue
+		}
+		if slices.Contains(a.nodes, id) || a.nodes == nil && core.NodeOf(do.Event) == id {
+			return true
 		}
 	}
 	return false
 }
 
-// checkRequest returns an error if a command proposes, or allows to propose, a request that the key-value machine can't execute.
-// A script may do that, but in a challenge it is a slip that leaves a goal out of reach.
+// checkRequest returns an error if a command proposes a request that the key-value machine can't execute. A script may do
+// that, but in a challenge it is a mistake that leaves a goal out of reach.
 func (c *Challenge) checkRequest(action script.Action) error {
-	text := action.String()
-	if allow, is := action.(script.Allow); is {
-		text = allow.Pattern
+	if ofLeader, is := action.(script.OfLeader); is {
+		// Such a command is parsed only when it runs. Any node will do to get at its request.
+		if request, proposes := strings.CutPrefix(ofLeader.Command, "propose leader "); proposes {
+			action, _ = script.ParseCommand("propose 1 " + request)
+		}
 	}
-	rest, proposes := strings.CutPrefix(text, "propose ")
+	do, _ := action.(script.Do)
+	propose, proposes := do.Event.(core.Propose)
 	if !proposes || c.Config().Machine != core.MachineKV {
 		return nil
 	}
-	_, rest, _ = strings.Cut(rest, " ") // the node, which may be a pattern
-	action, err := script.ParseCommand("propose 1 " + rest)
-	do, _ := action.(script.Do)
-	propose, is := do.Event.(core.Propose)
-	if !is {
-		return err
-	}
-	if err = view.CheckRequest(propose.Request); err == nil {
+	err := view.CheckRequest(propose.Request)
+	if err == nil {
 		return nil
 	}
 	request := english.Clip(propose.Request, 60)
 	if key, value, assigns := strings.Cut(request, "="); assigns && len(strings.Fields(key)) == 1 {
-		return fmt.Errorf("%q sets nothing (did you mean %s?)", request, view.SetRequest(strings.TrimSpace(key), strings.TrimSpace(value)))
+		meant := view.SetRequest(strings.TrimSpace(key), strings.TrimSpace(value))
+		return fmt.Errorf("%q sets nothing (did you mean %s?)", request, meant)
 	}
 	return fmt.Errorf("request %q: %w", request, err)
 }

@@ -71,7 +71,7 @@ func Of(f *script.File) (*Challenge, error) {
 	given := map[string]bool{}
 	for _, command := range f.Commands {
 		verb := strings.Fields(command.Action.String())[0]
-		err := cmp.Or(c.add(command.Action), c.checkRequest(command.Action))
+		err := c.add(command.Action)
 		if given[verb] && slices.Contains([]string{"challenge", "be-a-node", "budget", "impossible", "teaches", "solution", "result"}, verb) {
 			err = errors.New("given twice")
 		}
@@ -87,9 +87,9 @@ func Of(f *script.File) (*Challenge, error) {
 		return c, nil
 	}
 	switch {
-	case !given["reach"]:
+	case len(c.Goals) == 0:
 		return nil, errors.New("the challenge has no goal (legal: one or more lines like reach S1 wins | leader = S1)")
-	case !given["allow"]:
+	case len(c.Allowed) == 0:
 		return nil, errors.New("the challenge allows no move (legal: one or more lines like allow deliver any)")
 	case c.Reasons == nil:
 		c.Reasons = usualReasons
@@ -141,10 +141,13 @@ func (c *Challenge) add(action script.Action) error {
 	case script.Allow:
 		allowed, err := parseAllowance(a)
 		c.Allowed = append(c.Allowed, a)
-		if c.allowances = append(c.allowances, allowed); len(c.allowances) > allowancesMax {
+		c.allowances = append(c.allowances, allowed)
+		if len(c.allowances) > allowancesMax {
 			return fmt.Errorf("%d such lines (legal: up to %d)", len(c.allowances), allowancesMax)
 		}
-		return err
+		return cmp.Or(err, c.checkRequest(allowed.example))
+	case script.Do, script.OfLeader:
+		return c.checkRequest(a)
 	case script.Moves:
 		switch a.Verb {
 		case "solution":

@@ -112,15 +112,15 @@ var messageNouns = map[raftpb.MessageType][2]say.Text{
 	raftpb.MsgTimeoutNow:    {"hand-over"},
 }
 
-func describeMessageMove(verb string, m *core.Message) (label, words say.Text) {
+func describeMessageMove(kind core.EventKind, m *core.Message) (label, words say.Text) {
 	nouns := messageNouns[m.Raft.GetType()]
 	if m.Raft.GetReject() {
 		nouns[0] = nouns[1]
 	}
-	switch verb {
-	case "deliver":
+	switch kind {
+	case core.KindDeliver:
 		label, words = "Deliver", "Deliver {sender}’s {message} to {receiver}"
-	case "drop":
+	case core.KindDrop:
 		label, words = "Drop", "Drop {sender}’s {message} to {receiver}"
 	default:
 		label, words = "Duplicate", "Duplicate {sender}’s {message} to {receiver}"

@@ -28,6 +28,9 @@ type Move struct {
 	reason    *script.Choice // for a Claim
 }
 
+// Action returns the command that the move carries out. It is nil for a Claim, and for the moves of a quiz.
+func (m Move) Action() script.Action { return m.action }
+
 // Moves returns the moves that are possible now, in the order of the challenge's lines. It returns nil unless the attempt is Open.
 func (a *Attempt) Moves(run Run) []Move {
 	if a.Verdict() != Open {
@@ -88,23 +91,25 @@ func (a *allowance) messageMoves(c *core.Cluster) []Move {
 	for _, m := range c.InFlight() {
 		link := core.LinkID{From: m.From(), To: m.To()}
 		places[link]++
-		var e core.Event
-		switch {
-		case !a.fits(m):
+		if !a.fits(m) {
 			continue
-		case a.verb == "drop":
-			e = core.Drop{Msg: m.ID}
-		case a.verb == "duplicate":
-			e = core.Duplicate{Msg: m.ID}
-		case !canReceive(c, m):
-			continue
-		default:
-			e = core.Deliver{Msg: m.ID, Now: true}
 		}
-		text := strings.TrimSuffix(fmt.Sprintf("%s %d>%d:%d", a.verb, uint64(link.From), uint64(link.To), places[link]), ":1")
-		label, words := describeMessageMove(a.verb, m)
-		words = say.Join("{what} ({detail})", words, tellApart(m, c.InFlight()))
-		moves = append(moves, Move{Text: text, Label: cmp.Or(a.Label, label), Words: words, Message: m.ID, action: script.Do{Event: e}})
+		e := messageVerbs[a.verb](m.ID)
+		if e.Kind() == core.KindDeliver && !canReceive(c, m) {
+			continue
+		}
+		text := fmt.Sprintf("%s %d>%d", a.verb, uint64(link.From), uint64(link.To))
+		if places[link] > 1 {
+			text += fmt.Sprintf(":%d", places[link])
+		}
+		label, words := describeMessageMove(e.Kind(), m)
+		moves = append(moves, Move{
+			Text:    text,
+			Label:   cmp.Or(a.Label, label),
+			Words:   say.Join("{what} ({detail})", words, tellApart(m, c.InFlight())),
+			Message: m.ID,
+			action:  script.Do{Event: e},
+		})
 	}
 	return moves
 }

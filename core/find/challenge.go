@@ -4,16 +4,14 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"maps"
 	"runtime"
 	"slices"
-	"strings"
 
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
 	"glassraft/core/challenge"
-	"glassraft/core/internal/raftstate"
+	"glassraft/core/script"
 )
 
 // ChallengeBounds limit a search for a challenge's solution.
@@ -113,67 +111,6 @@ type moveState struct {
 	err     error // why the last move failed; then nothing else is set
 }
 
-// solver knows which states of a challenge count as equal. If two that differ did, it could miss a solution. So in doubt, they don't.
-type solver struct {
-	start   *moveRun
-	workers int
-	// exact is true if the challenge depends on something that Cluster.Digest leaves out: timers, counters, copies of disks, or the
-	// random choices of links. Then no two states count as equal.
-	exact bool
-	// deliversAll is true if a move delivers messages that the player did not choose. Then their order matters, and dropping
-	// a message differs from never delivering it.
-	deliversAll bool
-}
-
-func newSolver(c *challenge.Challenge) (*solver, *moveState, error) {
-	run, err := newRun(c.Config(), nil)
-	if err != nil {
-		return nil, nil, err
-	}
-	s := &solver{start: &moveRun{run: hashedRun{Run: run, seenFacts: map[uint64]struct{}{}, withoutLimits: true}}}
-	first, err := c.Start(s.start)
-	if err != nil {
-		return nil, nil, err
-	}
-	s.exact = isRandom(c.Config().Link) || slices.ContainsFunc(s.start.events, func(e core.Event) bool {
-		set, is := e.(core.SetLink)
-		return is && isRandom(set.Link)
-	})
-	// A leader's heartbeats also advance its election timer, which ends a transfer of leadership.
-	var beats, transfers bool
-	for _, n := range run.Cluster.Nodes() {
-		s.exact = s.exact || n.Options().CheckQuorum
-	}
-	for _, e := range s.start.events {
-		transfers = transfers || e.Kind() == core.KindTransferLeader
-	}
-	for _, allow := range c.Allowed {
-		switch verb, _, _ := strings.Cut(allow.Pattern, " "); verb {
-		case "run":
-			s.exact, s.deliversAll = true, true
-		case "wait", "tick", "tick-election", "client", "copy-disk", "link":
-			s.exact = true
-		case "tick-heartbeat":
-			beats = true
-		case "transfer-leadership":
-			transfers = true
-		case "stabilize":
-			s.deliversAll = true
-		}
-		s.exact = s.exact || slices.ContainsFunc(strings.Fields(allow.Pattern), func(word string) bool {
-			return strings.HasPrefix(word, "checkquorum=")
-		})
-	}
-	s.exact = s.exact || beats && transfers
-	for _, goal := range c.Goals {
-		s.exact = s.exact || goal.Condition.Mentions("time", "events", "split-votes", "mistakes", "applied-in-doubt")
-		s.deliversAll = s.deliversAll || goal.Condition.Mentions("in-flight", "events")
-	}
-	return s, &moveState{attempt: first, digest: s.digest(s.start, first)}, nil
-}
-
-func isRandom(l core.Link) bool { return l.Loss > 0 || l.Duplicate > 0 }
-
 // expandAll returns the successors of some states, in a fixed order.
 func (s *solver) expandAll(ctx context.Context, states []*moveState) []*moveState {
 	// Cloning modifies the original, so each worker needs a start of its own.
@@ -207,85 +144,15 @@ func (s *solver) expand(run *moveRun, from *moveState) []*moveState {
 
 // isSilentDrop reports whether a move drops a message whose loss no node or client is told of.
 func isSilentDrop(c *core.Cluster, move challenge.Move) bool {
-	m, err := c.Message(move.Message)
-	if err != nil || !strings.HasPrefix(move.Text, "drop ") {
+	do, _ := move.Action().(script.Do)
+	drop, drops := do.Event.(core.Drop)
+	if !drops {
+		return false
+	}
+	m, err := c.Message(drop.Msg)
+	if err != nil {
 		return false
 	}
 	_, isRead := m.ReadOf()
 	return !isRead && m.Raft.GetType() != raftpb.MsgSnap && m.Raft.GetType() != raftpb.MsgProp
-}
-
-// digest returns a hash of all that decides which moves are possible and which goals they meet.
-func (s *solver) digest(r *moveRun, a *challenge.Attempt) uint64 {
-	if s.exact {
-		return uint64(raftstate.Hash(0).AddValue(a.Texts()))
-	}
-	h := r.requests.AddUint(r.run.digest()).AddValue(a.Uses())
-	for _, g := range a.Goals {
-		h = h.AddBool(g.Decided)
-	}
-	for _, n := range r.Cluster().Nodes() {
-		h = h.AddValue(n.DownReason())
-		for handle := range n.Waiting() {
-			h = h.AddValue(handle)
-		}
-	}
-	if s.deliversAll {
-		for _, m := range r.Cluster().InFlight() {
-			h = h.AddValue(m.Raft)
-		}
-	}
-	return uint64(h)
-}
-
-// moveRun is a challenge.Run that records its events.
-type moveRun struct {
-	run      hashedRun
-	events   []core.Event   // since it was cloned
-	requests raftstate.Hash // the requests and their results in order, on which linearizability depends
-}
-
-func (r *moveRun) clone() *moveRun {
-	copied := &moveRun{run: r.run, requests: r.requests}
-	copied.run.Run, copied.run.seenFacts = r.run.clone(), maps.Clone(r.run.seenFacts)
-	return copied
-}
-
-// advanceTo does the events from the start of the challenge to a state.
-func (r *moveRun) advanceTo(state *moveState) {
-	if state.before == nil {
-		return
-	}
-	r.advanceTo(state.before)
-	for _, e := range state.events {
-		if _, err := r.Do(e); err != nil {
-			panic("invariant: a run can be done again: " + err.Error())
-		}
-	}
-}
-
-func (r *moveRun) Cluster() *core.Cluster  { return r.run.Cluster }
-func (r *moveRun) Observer() core.Observer { return r.run.Checker }
-
-func (r *moveRun) Do(e core.Event) (core.Effects, error) {
-	if err := r.run.do(e); err != nil {
-		return nil, err
-	}
-	r.events = append(r.events, e)
-	switch e.(type) {
-	case core.Propose, core.Read, core.ProposeConfChange:
-		r.requests = r.requests.AddValue(e.String())
-	}
-	for _, fx := range r.run.Effects {
-		switch fx := fx.(type) {
-		case core.RequestDone:
-			r.requests = r.requests.AddValue(fx.Handle).AddValue(fx.Result.Outcome).AddValue(fx.Result.Response)
-		case core.EntriesAppended:
-			// The checker compares an entry with all that were ever written at its index, also with those that are gone.
-			for _, entry := range fx.Entries {
-				r.run.addFact(tagWritten, entry.GetIndex(), uint64(raftstate.Hash(0).AddUint(entry.GetTerm()).AddBytes(entry.GetData())))
-			}
-		}
-	}
-	return r.run.Effects, nil
 }

@@ -58,3 +58,27 @@ func TestOnlyTheSubjectsOfAGoalKeepStatesApart(t *testing.T) {
 		require.Equal(t, exact, s.exact, goal)
 	}
 }
+
+func TestOnlyListedMovesLetStatesMerge(t *testing.T) {
+	t.Parallel()
+	for moves, exact := range map[string]bool{
+		"deliver any\nallow drop MsgApp\nallow duplicate 1>2\nallow crash any\nallow restart (1,2)": false,
+		"tick-heartbeat leader\nallow stabilize\nallow compact any\nallow partition any":            false,
+		"transfer-leadership from=1 to=2":                         false,
+		"transfer-leadership from=1 to=2\nallow tick-heartbeat 1": true,
+		"propose 1 set x checkquorum=true":                        false,
+		"restart any checkquorum=true":                            true,
+		"add-nodes 1 checkquorum=true":                            true,
+		"tick any":                                                true,
+		"tick-election 1":                                         true,
+		"run for 1s":                                              true,
+		"copy-disk 1":                                             true,
+		"link 1 2 loss=50%":                                       true,
+	} {
+		c, err := challenge.Parse("glassraft 1\nchallenge Try.\nadd-nodes 2 voters=(1,2)\nreach It | term = 9\nallow " + moves)
+		require.NoError(t, err, moves)
+		s, _, err := newSolver(c)
+		require.NoError(t, err, moves)
+		require.Equal(t, exact, s.exact, moves)
+	}
+}

@@ -1,0 +1,191 @@
+package find
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"glassraft/core"
+	"glassraft/core/challenge"
+	"glassraft/core/internal/raftstate"
+	"glassraft/core/script"
+)
+
+// solver knows which states of a challenge count as equal. If two that differ did, it could miss a solution. So in doubt, they don't.
+type solver struct {
+	start   *moveRun
+	workers int
+	// exact is true if the challenge depends on something that Cluster.Digest leaves out: timers, counters, copies of disks, or the
+	// random choices of links. Then no two states count as equal.
+	exact bool
+	// deliversAll is true if a move delivers messages that the player did not choose. Then their order matters, and dropping
+	// a message differs from never delivering it.
+	deliversAll bool
+}
+
+// newSolver returns the solver of a challenge, and the state at its start.
+func newSolver(c *challenge.Challenge) (*solver, *moveState, error) {
+	run, err := newRun(c.Config(), nil)
+	if err != nil {
+		return nil, nil, err
+	}
+	s := &solver{start: &moveRun{run: hashedRun{Run: run, seenFacts: map[uint64]struct{}{}, withoutLimits: true}}}
+	first, err := c.Start(s.start)
+	if err != nil {
+		return nil, nil, err
+	}
+	moves := c.AllowedActions()
+	s.exact = !s.start.isCoveredByDigest() || !areCoveredByDigest(moves, s.start)
+	s.deliversAll = slices.ContainsFunc(moves, deliversUnchosen)
+	for _, goal := range c.Goals {
+		s.exact = s.exact || goal.Condition.Mentions("time", "events", "split-votes", "mistakes", "applied-in-doubt")
+		s.deliversAll = s.deliversAll || goal.Condition.Mentions("in-flight", "events")
+	}
+	return s, &moveState{attempt: first, digest: s.digest(s.start, first)}, nil
+}
+
+// digestedKinds are the events whose outcome depends only on what Cluster.Digest covers. A challenge that allows any other
+// kind, such as a new one, is searched without merging states: that is slower, but misses nothing.
+var digestedKinds = []core.EventKind{
+	core.KindAddNodes, core.KindAddClients, core.KindSetTimeout, core.KindSetClock, core.KindSetDisk,
+	core.KindCampaign, core.KindPropose, core.KindRead, core.KindProposeConfChange, core.KindTransferLeader,
+	core.KindForgetLeader, core.KindReportUnreachable, core.KindReportSnapshot,
+	core.KindDeliver, core.KindDrop, core.KindDuplicate, core.KindCut, core.KindPartition, core.KindHeal,
+	core.KindReady, core.KindAppendThread, core.KindApplyThread,
+	core.KindTakeSnapshot, core.KindSendSnapshot, core.KindCompact,
+	core.KindCrash, core.KindRestart, core.KindPowerCut, core.KindPause, core.KindResume,
+	core.KindWipeDisk, core.KindRestoreDisk, core.KindForceNewCluster,
+}
+
+// isCoveredByDigest reports whether the start of a challenge has neither random links nor CheckQuorum, which looks at timers.
+func (r *moveRun) isCoveredByDigest() bool {
+	setsRandomLink := func(e core.Event) bool {
+		set, is := e.(core.SetLink)
+		return is && isRandom(set.Link)
+	}
+	checksQuorum := func(n *core.Node) bool { return n.Options().CheckQuorum }
+	hasRandomLinks := isRandom(r.Cluster().Config().Link) || slices.ContainsFunc(r.events, setsRandomLink)
+	return !hasRandomLinks && !slices.ContainsFunc(r.Cluster().Nodes(), checksQuorum)
+}
+
+// areCoveredByDigest reports whether the outcomes of some moves after a start depend only on what Cluster.Digest covers.
+func areCoveredByDigest(moves []script.Action, start *moveRun) bool {
+	isTransfer := func(e core.Event) bool { return e.Kind() == core.KindTransferLeader }
+	heartbeats, transfers := false, slices.ContainsFunc(start.events, isTransfer)
+	for _, move := range moves {
+		switch move := move.(type) {
+		case script.Do:
+			if !slices.Contains(digestedKinds, move.Event.Kind()) || turnsOnCheckQuorum(move.Event, start.Cluster().Config()) {
+				return false
+			}
+			transfers = transfers || isTransfer(move.Event)
+		case script.TickTimeout:
+			if move.Election {
+				return false
+			}
+			heartbeats = true
+		case script.Stabilize:
+		default:
+			return false
+		}
+	}
+	// A leader's heartbeats also advance its election timer, which ends a transfer of leadership.
+	return !(heartbeats && transfers)
+}
+
+func turnsOnCheckQuorum(e core.Event, config core.Config) bool {
+	switch e := e.(type) {
+	case core.AddNodes:
+		return cmp.Or(e.Options, &config.Options).CheckQuorum
+	case core.Restart:
+		return e.Options.Of(core.Options{}).CheckQuorum
+	}
+	return false
+}
+
+// deliversUnchosen reports whether a move may deliver messages that the player did not choose.
+func deliversUnchosen(move script.Action) bool {
+	switch move.(type) {
+	case script.Do, script.TickTimeout:
+		return false
+	}
+	return true
+}
+
+func isRandom(l core.Link) bool { return l.Loss > 0 || l.Duplicate > 0 }
+
+// digest returns a hash of all that decides which moves are possible and which goals they meet.
+func (s *solver) digest(r *moveRun, a *challenge.Attempt) uint64 {
+	if s.exact {
+		return uint64(raftstate.Hash(0).AddValue(a.Texts()))
+	}
+	h := r.requests.AddUint(r.run.digest()).AddValue(a.Uses())
+	for _, g := range a.Goals {
+		h = h.AddBool(g.Decided)
+	}
+	for _, n := range r.Cluster().Nodes() {
+		h = h.AddValue(n.DownReason())
+		for handle := range n.Waiting() {
+			h = h.AddValue(handle)
+		}
+	}
+	if s.deliversAll {
+		for _, m := range r.Cluster().InFlight() {
+			h = h.AddValue(m.Raft)
+		}
+	}
+	return uint64(h)
+}
+
+// moveRun is a challenge.Run that records its events.
+type moveRun struct {
+	run      hashedRun
+	events   []core.Event   // since it was cloned
+	requests raftstate.Hash // the requests and their results in order, on which linearizability depends
+}
+
+func (r *moveRun) clone() *moveRun {
+	copied := &moveRun{run: r.run, requests: r.requests}
+	copied.run.Run, copied.run.seenFacts = r.run.clone(), maps.Clone(r.run.seenFacts)
+	return copied
+}
+
+// advanceTo does the events from the start of the challenge to a state.
+func (r *moveRun) advanceTo(state *moveState) {
+	if state.before == nil {
+		return
+	}
+	r.advanceTo(state.before)
+	for _, e := range state.events {
+		if _, err := r.Do(e); err != nil {
+			panic("invariant: a run can be done again: " + err.Error())
+		}
+	}
+}
+
+func (r *moveRun) Cluster() *core.Cluster { return r.run.Cluster }
+
+func (r *moveRun) Observer() core.Observer { return r.run.Checker }
+
+func (r *moveRun) Do(e core.Event) (core.Effects, error) {
+	if err := r.run.do(e); err != nil {
+		return nil, err
+	}
+	r.events = append(r.events, e)
+	switch e.(type) {
+	case core.Propose, core.Read, core.ProposeConfChange:
+		r.requests = r.requests.AddValue(e.String())
+	}
+	for _, fx := range r.run.Effects {
+		switch fx := fx.(type) {
+		case core.RequestDone:
+			r.requests = r.requests.AddValue(fx.Handle).AddValue(fx.Result.Outcome).AddValue(fx.Result.Response)
+		case core.EntriesAppended:
+			// The checker compares an entry with all that were ever written at its index, also with those that are gone.
+			for _, entry := range fx.Entries {
+				r.run.addFact(tagWritten, entry.GetIndex(), uint64(raftstate.Hash(0).AddUint(entry.GetTerm()).AddBytes(entry.GetData())))
+			}
+		}
+	}
+	return r.run.Effects, nil
+}
