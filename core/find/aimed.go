@@ -28,14 +28,18 @@ func (w World) hasLeaseReads() bool {
 		}
 		return false
 	}
-	return leases(w.Config.Options) || slices.ContainsFunc(w.Options, leases) || slices.ContainsFunc(w.Begin, setsLeases)
+	inOptions := leases(w.Config.Options) || slices.ContainsFunc(w.Options, leases)
+	return inOptions || slices.ContainsFunc(w.Begin, setsLeases)
 }
 
 // isAimed reports whether a director chooses the events of the run with a seed. The other runs follow the
 // clocks, which timeouts, slow state machines and conditions about time need.
 func (w World) isAimed(seed uint64) bool {
 	const timedOneIn = 5
-	return !w.isSimple(seed, timedRunsFirst) && w.hasAimedRuns() && core.Draw(seed, drawAimed, 0, 0)%timedOneIn != 0 && !w.hasSlowApply(seed)
+	if w.isSimple(seed, timedRunsFirst) || !w.hasAimedRuns() {
+		return false
+	}
+	return core.Draw(seed, drawAimed, 0, 0)%timedOneIn != 0 && !w.hasSlowApply(seed)
 }
 
 // aimedEvents returns the generator of the aimed run with a seed, whose first events are done.
@@ -63,5 +67,6 @@ func isOutdated(err error) bool {
 		core.ErrNodeDown, core.ErrNodePaused, core.ErrDiskHangs, core.ErrNoSuchMessage,
 		core.ErrNothingNew, core.ErrNothingPending, core.ErrNothingReady, core.ErrOutOfRange,
 	}
-	return machineFailure(err) == nil && slices.ContainsFunc(outdated[:], func(each error) bool { return errors.Is(err, each) })
+	wraps := func(target error) bool { return errors.Is(err, target) }
+	return machineFailure(err) == nil && slices.ContainsFunc(outdated[:], wraps)
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"runtime"
 	"slices"
 
 	"go.etcd.io/raft/v3/raftpb"
@@ -42,7 +41,9 @@ const (
 // Solve tries every sequence of a challenge's moves. Like Small.Explore, it is a breadth-first search that expands equal states
 // only once. It ends when it finds a solution, reaches a bound, or ctx is cancelled. progress is called after each depth, and may
 // be nil.
-func Solve(ctx context.Context, c *challenge.Challenge, bounds ChallengeBounds, progress func(ChallengeSearch)) (ChallengeSearch, error) {
+func Solve(
+	ctx context.Context, c *challenge.Challenge, bounds ChallengeBounds, progress func(ChallengeSearch),
+) (ChallengeSearch, error) {
 	if err := cmp.Or(atLeast("moves", bounds.Moves, 0), atLeast("states", bounds.States, 0)); err != nil {
 		return ChallengeSearch{}, err
 	}
@@ -56,19 +57,26 @@ func Solve(ctx context.Context, c *challenge.Challenge, bounds ChallengeBounds, 
 	if err != nil {
 		return ChallengeSearch{}, err
 	}
-	s.workers = min(cmp.Or(max(bounds.Workers, 0), runtime.GOMAXPROCS(0)), runtime.GOMAXPROCS(0))
+	s.workers = workerCount(bounds.Workers)
+	return s.search(ctx, first, bounds, progress), nil
+}
+
+// search is the breadth-first search of Solve.
+func (s *solver) search(
+	ctx context.Context, first *moveState, bounds ChallengeBounds, progress func(ChallengeSearch),
+) ChallengeSearch {
 	result := ChallengeSearch{States: 1}
 	if first.attempt.Goals.Met() {
 		result.Solution = []string{}
-		return result, nil
+		return result
 	}
 	visited, level := map[uint64]struct{}{first.digest: {}}, []*moveState{first}
 	for len(level) > 0 && (bounds.Moves == 0 || result.Depth < bounds.Moves) {
 		var next []*moveState
-		spent := false
+		outOfMoves := false
 		for batch := range slices.Chunk(level, batchStates) {
 			if len(visited) > cmp.Or(bounds.States, challengeStatesMax) {
-				return result, nil
+				return result
 			}
 			for _, state := range s.expandAll(ctx, batch) {
 				if state.err != nil {
@@ -83,23 +91,27 @@ func Solve(ctx context.Context, c *challenge.Challenge, bounds ChallengeBounds, 
 				case challenge.Open:
 					next = append(next, state)
 				case challenge.OutOfMoves:
-					spent = true
+					outOfMoves = true
 				case challenge.Solved:
-					return ChallengeSearch{States: len(visited), Depth: result.Depth + 1, Solution: state.attempt.Texts(), Skipped: result.Skipped}, nil
+					result.States, result.Solution = len(visited), state.attempt.Texts()
+					result.Depth++
+					return result
 				}
 			}
 			if ctx.Err() != nil {
-				return result, nil
+				return result
 			}
 		}
 		level = next
-		all := len(next) == 0 && result.Skipped == nil
-		result = ChallengeSearch{States: len(visited), Depth: result.Depth + 1, All: all, Closed: all && !spent, Skipped: result.Skipped}
+		result.States = len(visited)
+		result.Depth++
+		result.All = len(next) == 0 && result.Skipped == nil
+		result.Closed = result.All && !outOfMoves
 		if progress != nil {
 			progress(result)
 		}
 	}
-	return result, nil
+	return result
 }
 
 // moveState is a state of the search. It holds events instead of a cluster, which would take far more memory.
@@ -132,7 +144,8 @@ func (s *solver) expand(run *moveRun, from *moveState) []*moveState {
 			continue
 		}
 		r := run.clone()
-		switch next, err := from.attempt.Make(r, move); {
+		next, err := from.attempt.Make(r, move)
+		switch {
 		case err == nil:
 			list = append(list, &moveState{attempt: next, before: from, events: r.events, digest: s.digest(r, next)})
 		case !errors.Is(err, core.ErrNothingNew): // a move that changes nothing hides no state

@@ -11,7 +11,8 @@ import (
 	"glassraft/core/script"
 )
 
-// solver knows which states of a challenge count as equal. If two that differ did, it could miss a solution. So in doubt, they don't.
+// solver decides which states of a challenge count as equal. Merging two states that differ could hide a solution, so it
+// keeps them apart when in doubt.
 type solver struct {
 	start   *moveRun
 	workers int
@@ -71,11 +72,12 @@ func (r *moveRun) isCoveredByDigest() bool {
 // areCoveredByDigest reports whether the outcomes of some moves after a start depend only on what Cluster.Digest covers.
 func areCoveredByDigest(moves []script.Action, start *moveRun) bool {
 	isTransfer := func(e core.Event) bool { return e.Kind() == core.KindTransferLeader }
+	config := start.Cluster().Config()
 	heartbeats, transfers := false, slices.ContainsFunc(start.events, isTransfer)
 	for _, move := range moves {
 		switch move := move.(type) {
 		case script.Do:
-			if !slices.Contains(digestedKinds, move.Event.Kind()) || turnsOnCheckQuorum(move.Event, start.Cluster().Config()) {
+			if !slices.Contains(digestedKinds, move.Event.Kind()) || turnsOnCheckQuorum(move.Event, config) {
 				return false
 			}
 			transfers = transfers || isTransfer(move.Event)
@@ -114,7 +116,7 @@ func deliversUnchosen(move script.Action) bool {
 
 func isRandom(l core.Link) bool { return l.Loss > 0 || l.Duplicate > 0 }
 
-// digest returns a hash of all that decides which moves are possible and which goals they meet.
+// digest returns a hash of everything that decides which moves are possible and which goals they meet.
 func (s *solver) digest(r *moveRun, a *challenge.Attempt) uint64 {
 	if s.exact {
 		return uint64(raftstate.Hash(0).AddValue(a.Texts()))
@@ -183,7 +185,8 @@ func (r *moveRun) Do(e core.Event) (core.Effects, error) {
 		case core.EntriesAppended:
 			// The checker compares an entry with all that were ever written at its index, also with those that are gone.
 			for _, entry := range fx.Entries {
-				r.run.addFact(tagWritten, entry.GetIndex(), uint64(raftstate.Hash(0).AddUint(entry.GetTerm()).AddBytes(entry.GetData())))
+				content := raftstate.Hash(0).AddUint(entry.GetTerm()).AddBytes(entry.GetData())
+				r.run.addFact(tagWritten, entry.GetIndex(), uint64(content))
 			}
 		}
 	}

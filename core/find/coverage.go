@@ -80,7 +80,8 @@ func (c Coverage) String() string {
 			}
 		}
 		fmt.Fprintf(&b, "%d %s", len(seen), kind.plural)
-		missing := slices.DeleteFunc(slices.Clone(kind.all), func(name string) bool { return slices.Contains(seen, name) })
+		isSeen := func(name string) bool { return slices.Contains(seen, name) }
+		missing := slices.DeleteFunc(slices.Clone(kind.all), isSeen)
 		if len(missing) > 0 {
 			fmt.Fprintf(&b, ", not %s", strings.Join(missing, ", "))
 		}

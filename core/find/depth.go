@@ -38,9 +38,9 @@ const (
 
 // depth records the situations that a run has reached.
 type depth struct {
-	world   *World
-	reached [situationCount]bool
-	newsAt  int // the number of events when the run last reached a situation for the first time
+	world         *World
+	reached       [situationCount]bool
+	lastReachedAt int // the number of events when the run last reached a situation for the first time
 
 	events int        // the number of events so far
 	commit core.Index // the highest commit index of any node so far
@@ -69,7 +69,7 @@ func newDepth(w *World, c *core.Cluster) *depth {
 // reach records a situation if it holds.
 func (d *depth) reach(s situation, holds bool) {
 	if holds && !d.reached[s] {
-		d.reached[s], d.newsAt = true, d.events
+		d.reached[s], d.lastReachedAt = true, d.events
 	}
 }
 
@@ -91,7 +91,8 @@ func (d *depth) observe(r *Run) {
 			}
 			d.commit = max(d.commit, fx.After.Commit)
 		case core.Applied:
-			if fx.Entry.GetType() == raftpb.EntryNormal && len(fx.Entry.GetData()) > 0 && fx.Err == nil && fx.Response.Status != fsm.StatusError {
+			isRequest := fx.Entry.GetType() == raftpb.EntryNormal && len(fx.Entry.GetData()) > 0
+			if isRequest && fx.Err == nil && fx.Response.Status != fsm.StatusError {
 				d.reach(requestApplied, true)
 				d.nodes[fx.Node].hasState = true
 			}
@@ -102,7 +103,8 @@ func (d *depth) observe(r *Run) {
 				d.observeRead(nodes[fx.Node-1])
 			}
 		case core.RequestAppended:
-			if own := &d.nodes[fx.Leader]; r.Event.Kind() == core.KindProposeConfChange {
+			if r.Event.Kind() == core.KindProposeConfChange {
+				own := &d.nodes[fx.Leader]
 				d.reach(changeWhilePending, own.change > nodes[fx.Leader-1].Applied())
 				own.change = fx.ID.Index
 			}
@@ -148,13 +150,16 @@ func (d *depth) observeDelivery(m *core.Message, n *core.Node) {
 	case raftpb.MsgSnap:
 		covered := m.Raft.GetSnapshot().GetMetadata()
 		term, err := n.Disk().Term(covered.GetIndex())
-		d.reach(snapshotLate, core.Index(covered.GetIndex()) < n.State().Commit || err == nil && term == covered.GetTerm())
+		hasLastEntry := err == nil && term == covered.GetTerm()
+		d.reach(snapshotLate, core.Index(covered.GetIndex()) < n.State().Commit || hasLastEntry)
 	case raftpb.MsgAppResp:
 		if !n.IsLeader() || m.Raft.GetReject() {
 			return
 		}
 		d.reach(lateResponse, core.Term(m.Raft.GetTerm()) < n.State().Term)
-		if index := core.Index(m.Raft.GetIndex()); !d.reached[oldEntryOnMajority] && d.commit < index && index < d.nodes[n.ID()].noOp {
+		index := core.Index(m.Raft.GetIndex())
+		isOldAndUncommitted := d.commit < index && index < d.nodes[n.ID()].noOp
+		if isOldAndUncommitted && !d.reached[oldEntryOnMajority] {
 			d.reach(oldEntryOnMajority, isOnMajority(n, index))
 		}
 	}

@@ -78,7 +78,8 @@ func needsClients(w World) string {
 		return settingIf(!w.Retries, "Retries=false")
 	}
 	if len(w.Begin) > 0 {
-		return settingIf(!slices.ContainsFunc(w.Begin, func(e core.Event) bool { return e.Kind() == core.KindAddClients }), "a beginning without clients")
+		addsClients := func(e core.Event) bool { return e.Kind() == core.KindAddClients }
+		return settingIf(!slices.ContainsFunc(w.Begin, addsClients), "a beginning without clients")
 	}
 	return settingIf(w.Clients == 0, "clients=0") + settingIf(w.Clients > 0 && w.Client.Attempts == 1, "attempts=1")
 }
@@ -187,8 +188,10 @@ const shallowWarning = "warning: next to nothing was tested: "
 func (c Coverage) shallowReason() string {
 	const usefulMin = 10
 	count := func(s situation) int { return c[depthPrefix+situations[s].key] }
-	switch applied := count(requestApplied); {
-	case applied == 0 && c["effect Applied"] > 0 && c["effect RequestAppended"] > 0 && c[checksComplete] == 0:
+	applied := count(requestApplied)
+	gotRequests := c["effect Applied"] > 0 && c["effect RequestAppended"] > 0
+	switch {
+	case applied == 0 && gotRequests && c[checksComplete] == 0:
 		return "the state machine accepted no request (World.Requests sets requests that it understands)"
 	case applied == 0:
 		return "no state machine accepted a request"

@@ -84,7 +84,8 @@ func (s Small) Explore(ctx context.Context, goal Goal, depthMax int, progress fu
 			return result, fmt.Errorf("%w: more than %d states within %d events", core.ErrLimit, statesMax, result.Depth+1)
 		}
 		from = to
-		result.States, result.All, result.Gap, result.StepGap = len(x.tree), len(x.tree) == to, x.gap, x.stepGap
+		result.States, result.All = len(x.tree), len(x.tree) == to
+		result.Gap, result.StepGap = x.gap, x.stepGap
 		if !result.All {
 			result.Depth++
 		}
@@ -197,8 +198,11 @@ func (x *explorer) path(at int) []core.Event {
 // witness returns the run that leads to a state.
 func (x *explorer) witness(at int) *Witness {
 	events := slices.Concat(x.initialEvents(), x.path(at))
-	return &Witness{Config: x.Config, Events: events, Before: len(events), machine: &machine.Spec{Create: x.Machine}, shortest: true}
+	return &Witness{Config: x.Config, Events: events, Before: len(events), machine: x.machine(), shortest: true}
 }
+
+// machine returns the description of the state machine, which gets no checks of its own.
+func (s Small) machine() *machine.Spec { return &machine.Spec{Create: s.Machine} }
 
 // initialEvents returns the events that lead to the root state.
 func (s Small) initialEvents() []core.Event {
@@ -214,7 +218,7 @@ func (s Small) initialEvents() []core.Event {
 
 // replay returns a new run after the initial events and the path.
 func (x *explorer) replay(path []core.Event) (*hashedRun, error) {
-	r, err := newRun(x.Config, &machine.Spec{Create: x.Machine})
+	r, err := newRun(x.Config, x.machine())
 	if err != nil {
 		return nil, err
 	}

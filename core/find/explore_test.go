@@ -65,10 +65,12 @@ func TestExploreFindsTheShortestViolation(t *testing.T) {
 	small := find.Small{Config: core.Defaults(), Nodes: 3, Campaigns: 1}
 	small.Config.Options.AsyncStorageWrites = true
 	small.Config.Options.Breaks = core.BreaksOf(core.BreakAcknowledgedBeforeWrite)
-	explored, err := small.Explore(t.Context(), goal(t, "violated > 0"), 12, nil)
+	const condition = "violated > 0"
+	explored, err := small.Explore(t.Context(), goal(t, condition), 12, nil)
 	require.NoError(t, err)
 	require.NotNil(t, explored.Witness)
-	t.Logf("%d states, %d events", explored.States, explored.Depth)
+	t.Log(explored.States, explored.Witness.Events)
+	require.True(t, reaches(t, small.Config, explored.Witness.Events, condition))
 }
 
 // The rules for steps remember the numbers of events, which must not keep equal states apart.

@@ -18,7 +18,8 @@ var machineGapReasons = []struct{ key, reason string }{
 		"in their bytes, which may be harmless; set World.State to compare them"},
 	{machineUnjudged, "the answers were judged only in part: the log had a request that is not in World.Requests, one that its client had given up, " +
 		"or a retry although World.Retries is not set"},
-	{machineReadUnjudged, `World.Model did not judge a read through ReadIndex: that takes a method Get of the state machine and, if there are World.Requests, "get KEY" among them`},
+	{machineReadUnjudged, "World.Model did not judge a read through ReadIndex: that takes a method Get of the state machine and, " +
+		`if there are World.Requests, "get KEY" among them`},
 	{machineNoRetry, "no request was retried: set World.Retries if the state machine has sessions"},
 	{machineEnded, "the checks of the state machine ended early, because something had gone wrong"},
 }

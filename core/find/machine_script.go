@@ -80,7 +80,9 @@ func singleNodeScript(inputs []machine.Input) string {
 			e = core.Read{Node: 1, Key: input.Text}
 		}
 		lines = append(lines, e.String())
-		if next := i + 1; next == len(inputs) || input.Read || inputs[next].Read || next%core.PendingMax == 0 {
+		next := i + 1
+		endsBatch := next == len(inputs) || input.Read || inputs[next].Read
+		if endsBatch || next%core.PendingMax == 0 {
 			lines = append(lines, "stabilize")
 		}
 	}
@@ -101,7 +103,7 @@ func scriptEnd(f machineBug, c script.Condition) string {
 
 // reach plays a script with the machine, and returns the run at the first moment at which it reaches a goal, or else
 // at its end. It tries several times, because a fault of the machine may depend on chance; a long script gets fewer
-// tries. If the goal is not reached, the error tells of a command that failed.
+// tries. If the goal is not reached, the error names a command that failed.
 func reach(spec *machine.Spec, file *script.File, goal Goal, tries int) (r *Run, reached bool, err error) {
 	runner, err := newSilentRunner(file.Config, spec, file)
 	if err != nil {
@@ -117,7 +119,8 @@ func reach(spec *machine.Spec, file *script.File, goal Goal, tries int) (r *Run,
 	config, events := runner.History().Config(), runner.History().Events()
 	const eventsMax, replaysPerTry = 4000, 10
 	for try := range min(tries, 1+eventsMax/(len(events)+1)) {
-		if r, reached, err = replayUntil(spec, config, events, goal); err != nil || reached {
+		r, reached, err = replayUntil(spec, config, events, goal)
+		if err != nil || reached {
 			return r, reached, err
 		}
 		if r.machine == nil {
@@ -133,9 +136,10 @@ func reach(spec *machine.Spec, file *script.File, goal Goal, tries int) (r *Run,
 	return r, false, failed
 }
 
-// replayUntil does events until the run reaches a goal.
-func replayUntil(spec *machine.Spec, config core.Config, events []core.Event, goal Goal) (r *Run, reached bool, err error) {
-	if r, err = newRun(config, spec); err != nil {
+// replayUntil does events until the run reaches a goal, and reports whether it did.
+func replayUntil(spec *machine.Spec, config core.Config, events []core.Event, goal Goal) (*Run, bool, error) {
+	r, err := newRun(config, spec)
+	if err != nil {
 		return nil, false, err
 	}
 	for _, e := range events {

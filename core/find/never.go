@@ -144,7 +144,8 @@ func NeverAgain(t T, w World, text string) {
 		return
 	}
 	w.Requests = nil // the model must know the script's requests, whatever the search sends
-	switch r, reached, err := reach(w.machine(), file, watched.goal(), triesFinal); {
+	r, reached, err := reach(w.machine(), file, watched.goal(), triesFinal)
+	switch {
 	case reached:
 		failure := describeFailure(r) + onNewLines(panicStack(r))
 		t.Errorf("%v at event %d of the script. %s", c, r.Cluster.Events(), failure)

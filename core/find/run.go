@@ -101,7 +101,13 @@ func (r *Run) do(e core.Event) error {
 
 // latest returns the run as the internal packages see it.
 func (r *Run) latest() inspect.Step {
-	return inspect.Step{Cluster: r.Cluster, Checker: r.Checker, Event: r.Event, Effects: r.Effects, Delivered: r.message}
+	return inspect.Step{
+		Cluster:   r.Cluster,
+		Checker:   r.Checker,
+		Event:     r.Event,
+		Effects:   r.Effects,
+		Delivered: r.message,
+	}
 }
 
 // checkSkippedAnswers checks the answers that JudgeOften has skipped, at the end of a run. It reports

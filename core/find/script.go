@@ -63,7 +63,7 @@ func (w Witness) needsStepChecks(c script.Condition) bool {
 // symptom. Otherwise it returns nil.
 func (w Witness) replayTo(c script.Condition, events []core.Event) *Run {
 	r, err := replay(w.Config, w.machine, events)
-	if err != nil || !w.symptom.and(When(c))(r) {
+	if err != nil || !w.symptom.narrow(When(c))(r) {
 		return nil
 	}
 	return r
@@ -72,7 +72,8 @@ func (w Witness) replayTo(c script.Condition, events []core.Event) *Run {
 // writeFailure writes commands that say how a run has failed, and that expect this very failure.
 func (w Witness) writeFailure(b *strings.Builder, end *Run, c script.Condition) {
 	sentence, condition := w.symptom.describe(end)
-	if sentence = cmp.Or(sentence, describeFailure(end)); sentence == "" {
+	sentence = cmp.Or(sentence, describeFailure(end))
+	if sentence == "" {
 		return
 	}
 	b.WriteString("\n")

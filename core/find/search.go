@@ -81,9 +81,7 @@ func (s Search) Run(ctx context.Context, from Result) (Result, error) {
 	if s.Shard < 0 || s.Shard >= s.Shards {
 		return from, fmt.Errorf("%w: %d/%d (legal: 0/%[3]d to %d/%[3]d)", ErrShard, s.Shard, s.Shards, s.Shards-1)
 	}
-	if cores := runtime.GOMAXPROCS(0); s.Workers < 1 || s.Workers > cores {
-		s.Workers = cores
-	}
+	s.Workers = workerCount(s.Workers)
 	from = from.copyFor(len(s.Goals))
 	if s.isDone(from) {
 		return from, nil
@@ -99,13 +97,25 @@ func (s Search) Run(ctx context.Context, from Result) (Result, error) {
 	for range s.Workers {
 		workers.Go(func() { s.work(ctx, &last, outcomes) })
 	}
-	go func() { workers.Wait(); close(outcomes) }()
+	go func() {
+		workers.Wait()
+		close(outcomes)
+	}()
 	defer func() {
 		stop()
 		for range outcomes { // drain the channel until all workers have ended
 		}
 	}()
 	return s.gather(ctx, from, outcomes)
+}
+
+// workerCount returns the number of workers to start: those that are wanted, or else one for each core, and never more.
+func workerCount(wanted int) int {
+	cores := runtime.GOMAXPROCS(0)
+	if wanted < 1 {
+		return cores
+	}
+	return min(wanted, cores)
 }
 
 // work is a worker's loop: it claims and runs seeds until none is left. last is the highest seed that any

@@ -56,7 +56,8 @@ func directStep(r *Run, s step) (step, bool) {
 			return step{event: core.Campaign{Node: e.Node}}, true
 		}
 	case core.Deliver:
-		if lost, is := r.Effects.First(core.KindMessageLost).(core.MessageLost); is && lost.Reason != core.LostReceiverDown {
+		lost, isLost := r.Effects.First(core.KindMessageLost).(core.MessageLost)
+		if isLost && lost.Reason != core.LostReceiverDown {
 			return step{event: core.Drop{Msg: e.Msg}, message: s.message}, true
 		}
 		return step{event: core.Deliver{Msg: e.Msg, Now: true}, message: s.message}, true

@@ -66,11 +66,12 @@ func (s symptom) aboutAnswers() bool { return s.violates && s.property == check.
 func withoutNumbers(message string) string {
 	line, _, _ := strings.Cut(message, "\n")
 	words := strings.FieldsFunc(line, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
-	return "panic: " + strings.Join(slices.DeleteFunc(words, func(word string) bool { return strings.ContainsAny(word, "0123456789") }), " ")
+	hasDigit := func(word string) bool { return strings.ContainsAny(word, "0123456789") }
+	return "panic: " + strings.Join(slices.DeleteFunc(words, hasDigit), " ")
 }
 
-// and returns the goal that a run reaches another goal, and has this symptom.
-func (s symptom) and(goal Goal) Goal {
+// narrow returns a goal that holds only if the given goal does and the run also shows this symptom.
+func (s symptom) narrow(goal Goal) Goal {
 	return func(r *Run) bool { return goal(r) && s.shows(r) }
 }
 
@@ -95,7 +96,8 @@ func (s symptom) violation(r *Run) *check.Violation {
 	if s.aboutAnswers() {
 		list = slices.Concat(list, r.Checker.Judge().Violations)
 	}
-	if i := slices.IndexFunc(list, func(v check.Violation) bool { return v.Property == s.property }); s.violates && i >= 0 {
+	i := slices.IndexFunc(list, func(v check.Violation) bool { return v.Property == s.property })
+	if s.violates && i >= 0 {
 		return &list[i]
 	}
 	return nil

@@ -40,7 +40,10 @@ func (s *shrinker) shrinkOtherRun(w World, found Found) {
 	config, _ := w.setup(found.Seed)
 	other := *s
 	other.progress = nil
-	if err == nil && other.minimise(config, slices.Concat(w.Begin, events)) == nil && other.needsBreak == s.needsBreak {
+	if err == nil {
+		err = other.minimise(config, slices.Concat(w.Begin, events))
+	}
+	if err == nil && other.needsBreak == s.needsBreak {
 		s.try(other.best)
 	}
 }

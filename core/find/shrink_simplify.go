@@ -103,9 +103,18 @@ func (s *shrinker) simplifyNodes() bool {
 func simplerEvents(e core.Event) []core.Event {
 	switch e := e.(type) {
 	case core.Tick:
-		return []core.Event{core.Campaign{Node: e.Node}, core.Tick{Node: e.Node, Count: 1}, core.Tick{Node: e.Node, Count: 50}, core.Tick{Node: e.Node, Count: 150}}
+		return []core.Event{
+			core.Campaign{Node: e.Node},
+			core.Tick{Node: e.Node, Count: 1},
+			core.Tick{Node: e.Node, Count: 50},
+			core.Tick{Node: e.Node, Count: 150},
+		}
 	case core.Propose:
-		return []core.Event{core.Propose{Node: e.Node, Request: "set x 1"}, core.Propose{Node: e.Node, Request: "set x 2"}, core.Propose{Node: e.Node, Request: "append x a"}}
+		return []core.Event{
+			core.Propose{Node: e.Node, Request: "set x 1"},
+			core.Propose{Node: e.Node, Request: "set x 2"},
+			core.Propose{Node: e.Node, Request: "append x a"},
+		}
 	case core.Read:
 		return []core.Event{core.Read{Node: e.Node, Key: "x"}}
 	case core.Crash:
@@ -131,10 +140,10 @@ func withOneVoter(e core.AddNodes) []core.Event {
 		return nil
 	}
 	var list []core.Event
-	for _, voter := range e.Voters {
+	for i, voter := range e.Voters {
 		alone := e
 		alone.Voters = []core.NodeID{voter}
-		alone.Learners = slices.Concat(e.Learners, slices.DeleteFunc(slices.Clone(e.Voters), func(n core.NodeID) bool { return n == voter }))
+		alone.Learners = slices.Concat(e.Learners, e.Voters[:i], e.Voters[i+1:])
 		slices.Sort(alone.Learners)
 		list = append(list, alone)
 	}

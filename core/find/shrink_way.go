@@ -61,8 +61,9 @@ func findAnomalies(r *Run) anomalies {
 	return now
 }
 
-func (r anomalies) includes(other anomalies) bool {
-	return r.extraLeaders >= other.extraLeaders && !slices.ContainsFunc(other.violated, func(p check.Property) bool { return !slices.Contains(r.violated, p) })
+func (a anomalies) includes(other anomalies) bool {
+	isMissing := func(p check.Property) bool { return !slices.Contains(a.violated, p) }
+	return a.extraLeaders >= other.extraLeaders && !slices.ContainsFunc(other.violated, isMissing)
 }
 
 // change describes one effect of an event on a node, in a form that can be compared across runs.

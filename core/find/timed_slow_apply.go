@@ -17,8 +17,10 @@ import (
 // settings.
 func (w World) hasSlowApply(seed uint64) bool {
 	const nodesMin = 3 // the other nodes must form a majority while one follower is cut off
-	return w.options(seed).AsyncStorageWrites && len(w.Begin) == 0 && !w.Steady && w.Nodes >= nodesMin &&
-		core.Draw(seed, drawSlowApply, 0, 0)%2 == 0 && pick(seed, drawWeather, w.Weather) < schedule.Rough && pick(seed, drawSurprises, w.Surprises) > 0
+	suitsCluster := len(w.Begin) == 0 && !w.Steady && w.Nodes >= nodesMin
+	suitsFaults := pick(seed, drawWeather, w.Weather) < schedule.Rough && pick(seed, drawSurprises, w.Surprises) > 0
+	isDrawn := core.Draw(seed, drawSlowApply, 0, 0)%2 == 0
+	return suitsCluster && suitsFaults && isDrawn && w.options(seed).AsyncStorageWrites
 }
 
 // withSlowApply returns the disk settings with much longer times for applies.
@@ -60,8 +62,12 @@ func steerToSnapshotRace(c *core.Cluster, draw func(stream, bound uint64) uint64
 	last, covered := inspect.LastIndex(behind), leader.Disk().SnapshotIndex()
 	writes, _ := behind.Pending()
 	_, applies := leader.Pending()
+	hasSnapshot := func(op *core.Operation) bool {
+		_, has := op.Snapshot()
+		return has
+	}
 	switch {
-	case slices.ContainsFunc(writes, func(op *core.Operation) bool { _, is := op.Snapshot(); return is }):
+	case slices.ContainsFunc(writes, hasSnapshot):
 		return core.ApplyThread{Node: behind.ID(), Now: true}
 	case covered > last && cut:
 		return core.Heal{}

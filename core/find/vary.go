@@ -111,7 +111,10 @@ func (w World) mayTurnOn(name string) bool {
 // beginning, which brings its own.
 func (w World) hasDefaultOptions() bool {
 	isOption := func(name string) bool { return !slices.Contains(worldSettings, name) }
-	return len(w.Begin) == 0 && len(w.Options) == 0 && w.Config.Options == core.Defaults().Options && !slices.ContainsFunc(w.Fixed, isOption)
+	if len(w.Begin) > 0 || len(w.Options) > 0 {
+		return false
+	}
+	return w.Config.Options == core.Defaults().Options && !slices.ContainsFunc(w.Fixed, isOption)
 }
 
 // hasDeliberateBug reports whether the drivers break the contract or switch a rule off.
@@ -143,7 +146,10 @@ func (w World) variedOptions(seed uint64) core.Options {
 // Spare nodes are no members until a change adds them.
 type layout struct{ voters, learners, spares int }
 
-var layouts = []layout{{3, 0, 0}, {3, 0, 0}, {3, 0, 0}, {3, 1, 0}, {3, 0, 2}, {3, 0, 2}, {3, 2, 0}, {2, 1, 1}, {4, 0, 0}, {5, 0, 0}, {5, 0, 0}, {5, 0, 0}}
+var layouts = []layout{
+	{3, 0, 0}, {3, 0, 0}, {3, 0, 0}, {3, 1, 0}, {3, 0, 2}, {3, 0, 2}, {3, 2, 0},
+	{2, 1, 1}, {4, 0, 0}, {5, 0, 0}, {5, 0, 0}, {5, 0, 0},
+}
 
 // firstNodes returns the event that forms the cluster of the run with a seed.
 func (w World) firstNodes(seed uint64) core.AddNodes {

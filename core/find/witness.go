@@ -45,7 +45,7 @@ func (w World) ShrinkContext(ctx context.Context, goal Goal, found Found, progre
 		return Witness{}, err
 	}
 	kept := symptomOf(last, goal)
-	s := shrinker{ctx: ctx, progress: progress, goal: kept.and(goal), machine: w.machine()}
+	s := shrinker{ctx: ctx, progress: progress, goal: kept.narrow(goal), machine: w.machine()}
 	if w.isAimed(found.Seed) && kept == (symptom{}) {
 		if plain, other := s.timedSubstitute(w, goal); other.Seed != 0 {
 			config, _ = plain.setup(other.Seed)
@@ -60,7 +60,14 @@ func (w World) ShrinkContext(ctx context.Context, goal Goal, found Found, progre
 	if kept != (symptom{}) || s.needsBreak {
 		s.shrinkOtherRuns(w, goal, found)
 	}
-	return Witness{Seed: found.Seed, Before: found.Events, Config: s.best.config, Events: s.best.events(), machine: w.machine(), symptom: kept}, nil
+	return Witness{
+		Seed:    found.Seed,
+		Before:  found.Events,
+		Config:  s.best.config,
+		Events:  s.best.events(),
+		machine: w.machine(),
+		symptom: kept,
+	}, nil
 }
 
 // Branch returns the simplest events that reach a goal after those of Begin, which stay as they are.
@@ -80,7 +87,7 @@ func (w World) Branch(goal Goal, found Found) ([]core.Event, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := shrinker{ctx: context.Background(), goal: symptomOf(last, goal).and(goal), initial: w.initial}
+	s := shrinker{ctx: context.Background(), goal: symptomOf(last, goal).narrow(goal), initial: w.initial}
 	err = s.minimise(w.Config, events)
 	return s.best.events(), err
 }
@@ -89,7 +96,8 @@ func (w World) Branch(goal Goal, found Found) ([]core.Event, error) {
 // its end.
 func (w World) replayEvents(found Found) (events []core.Event, last *Run, err error) {
 	err = w.play(found.Seed, func(r *Run) bool {
-		if last = r; r.Event != nil {
+		last = r
+		if r.Event != nil {
 			events = append(events, r.Event)
 		}
 		return r.Cluster.Events() < found.Events

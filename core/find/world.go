@@ -121,8 +121,9 @@ func (w World) String() string {
 	if len(w.Begin) == 0 {
 		w.Config.Seed = 0
 	}
-	text := fmt.Sprintf("begin=%q nodes=%d clients=%d%v weather=%v surprises=%v steady=%v compact-after=%v events=%d options=%v requests=%q%v",
-		w.Begin, w.Nodes, w.Clients, w.Client, w.Weather, w.Surprises, w.Steady, w.CompactAfter, w.Events, w.Options, w.Requests, w.Config)
+	text := fmt.Sprintf("begin=%q nodes=%d clients=%d%v", w.Begin, w.Nodes, w.Clients, w.Client)
+	text += fmt.Sprintf(" weather=%v surprises=%v steady=%v compact-after=%v", w.Weather, w.Surprises, w.Steady, w.CompactAfter)
+	text += fmt.Sprintf(" events=%d options=%v requests=%q%v", w.Events, w.Options, w.Requests, w.Config)
 	if w.skipsKnownFaults() {
 		text += " skip-known-faults"
 	}

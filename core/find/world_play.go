@@ -24,8 +24,8 @@ type generator func(*Run) (core.Event, bool)
 
 // play is Play for a valid world.
 func (w World) play(seed uint64, after func(*Run) bool) error {
-	r, goesOn, err := w.start(seed, after)
-	if err != nil || !goesOn {
+	r, continues, err := w.start(seed, after)
+	if err != nil || !continues {
 		return err
 	}
 	r.depth = newDepth(&w, r.Cluster)
@@ -40,7 +40,7 @@ func (w World) play(seed uint64, after func(*Run) bool) error {
 		next = withoutRepeatedRequests(next)
 	}
 	const refusalsMax = 1000 // in a row
-	for refusals := 0; refusals < refusalsMax && w.goesOn(r, extends); {
+	for refusals := 0; refusals < refusalsMax && w.continues(r, extends); {
 		e, ok := next(r)
 		if !ok {
 			return nil
@@ -65,14 +65,14 @@ func (w World) play(seed uint64, after func(*Run) bool) error {
 	return nil
 }
 
-// goesOn reports whether a run has events left. If extends is set, it gets more for as long as it reaches
+// continues reports whether a run has events left. If extends is set, it gets more for as long as it reaches
 // new situations, because bugs show in what follows them.
-func (w World) goesOn(r *Run, extends bool) bool {
+func (w World) continues(r *Run, extends bool) bool {
 	events := r.Cluster.Events()
 	if events < len(w.Begin)+w.Events {
 		return true
 	}
-	return extends && events < min(r.depth.newsAt+w.Events/2, len(w.Begin)+2*w.Events)
+	return extends && events < min(r.depth.lastReachedAt+w.Events/2, len(w.Begin)+2*w.Events)
 }
 
 // start creates the run with the given seed and does its initial events. It returns false if the callback

@@ -30,17 +30,17 @@ type Director struct {
 	draws    uint64
 	style    style
 
-	turn      int
-	observed  int          // the cluster's event count when the director last looked at effects
-	plan      []core.Event // events that come before all others
-	network   network
-	ambush    ambush
-	duelUntil int // two candidates compete until about this turn
-	calmUntil int // no strike comes before this turn, so that the last one can play out
-	nodes     [core.NodesMax + 1]directedNode
+	turn           int
+	observed       int          // the cluster's event count when the director last looked at effects
+	plan           []core.Event // events that come before all others
+	network        network
+	scheduled      scheduledAction
+	contestedUntil int // two candidates compete until about this turn
+	calmUntil      int // no action is scheduled before this turn, so that the last one can play out
+	nodes          [core.NodesMax + 1]directedNode
 
-	anchor core.NodeID // a voter that no change removes, so that there always is one; 0 until the first change
-	writes int         // the number of requests so far
+	keptVoter core.NodeID // a voter that no change removes, so that there always is one; 0 until the first change
+	writes    int         // the number of requests so far
 }
 
 // style holds the rates of one run. A rate of n means one time in n, and 0 means never.
@@ -52,9 +52,9 @@ type style struct {
 	duplicate int // a copy of a message arrives late
 	moments   [momentCount]int
 
-	work          []func(*Director, *core.Node) // what a leader is given to do; frequent kinds occur several times
-	snapshotAfter core.Index                    // the least number of entries between two snapshots; 0: no snapshots
-	votersMin     int                           // changes leave at least this many voters
+	work          []action   // what a leader is given to do; frequent kinds occur several times
+	snapshotAfter core.Index // the least number of entries between two snapshots; 0: no snapshots
+	votersMin     int        // changes leave at least this many voters
 }
 
 // A stage is a part of a node that can stall while the others continue.
@@ -154,7 +154,7 @@ func (d *Director) Next(r inspect.Step) (core.Event, bool) {
 	for range 2 * faultTurnsMax { // every fault ends within these turns
 		d.turn++
 		if len(d.plan) == 0 {
-			d.springAmbush()
+			d.runScheduled()
 		}
 		if len(d.plan) == 0 {
 			d.repair()

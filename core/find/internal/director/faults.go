@@ -4,7 +4,7 @@ import (
 	"glassraft/core"
 )
 
-// This file has the strikes that are faults. moments.go says when each of them comes.
+// This file has the actions that are faults. moments.go says when each of them comes.
 
 // faultTurnsMax is about the longest that a fault lasts: long enough for an election and a few commits.
 const faultTurnsMax = 100
@@ -19,44 +19,44 @@ func (d *Director) minority(n *core.Node) nodeSet {
 }
 
 // isolate separates a node from the majority.
-func (d *Director) isolate(n *core.Node) { d.partition(d.minority(n)) }
+func isolate(d *Director, n *core.Node) { d.partition(d.minority(n)) }
 
-func (d *Director) isolateFollower(leader *core.Node) {
+func isolateFollower(d *Director, leader *core.Node) {
 	if n := d.peer(leader); n != nil {
 		d.partition(d.minority(n) &^ setOf(leader.ID()))
 	}
 }
 
 // writeAlone isolates a leader and gives it entries that it can't commit.
-func (d *Director) writeAlone(n *core.Node) {
-	d.isolate(n)
-	d.write(n)
+func writeAlone(d *Director, n *core.Node) {
+	isolate(d, n)
+	write(d, n)
 }
 
 // splitMembers leaves a leader with one part of its configuration: the new voters, the old ones, or those
 // without a vote.
-func (d *Director) splitMembers(n *core.Node) {
+func splitMembers(d *Director, n *core.Node) {
 	m := n.Membership()
 	voters, outgoing := setOf(m.Voters...), setOf(m.Outgoing...)
 	if outgoing == 0 {
 		outgoing = setOf(n.Formed().Voters...)
 	}
 	d.partition(setOf(n.ID()) | oneOf(d, voters&^outgoing, voters&^outgoing, outgoing&^voters, setOf(m.Learners...)))
-	d.write(n)
+	write(d, n)
 }
 
-// secede makes a node campaign in a minority, which may be a majority of the configuration that it knows.
-func (d *Director) secede(n *core.Node) {
+// campaignInMinority makes a node campaign in a minority, which may be a majority of the configuration that it knows.
+func campaignInMinority(d *Director, n *core.Node) {
 	apart := setOf(n.ID())
 	if voters := n.Membership().Voters; len(voters) > 0 {
 		apart |= setOf(oneOf(d, voters...))
 	}
 	d.partition(apart)
-	d.campaign(n)
+	campaign(d, n)
 }
 
 // crash stops a node for a while, often in the middle of a write.
-func (d *Director) crash(n *core.Node) {
+func crash(d *Director, n *core.Node) {
 	e := core.Crash{Node: n.ID()}
 	if records, whole := n.NextWrite(); records > 0 && d.oneIn(2) {
 		e.How, e.Keep = core.CrashTorn, oneOf(d, records, records-1, d.below(records))
@@ -68,14 +68,14 @@ func (d *Director) crash(n *core.Node) {
 	d.then(e)
 }
 
-// bounce crashes a node and restarts it before the others have moved on.
-func (d *Director) bounce(n *core.Node) {
-	d.crash(n)
+// reboot crashes a node and restarts it before the others have moved on.
+func reboot(d *Director, n *core.Node) {
+	crash(d, n)
 	d.nodes[n.ID()].restartAt = d.turn
 }
 
-// answerAndBounce crashes and restarts a node as soon as it has sent its answer, which it must then remember.
-func (d *Director) answerAndBounce(n *core.Node) {
+// answerAndReboot crashes and restarts a node as soon as it has sent its answer, which it must then remember.
+func answerAndReboot(d *Director, n *core.Node) {
 	id := n.ID()
 	d.then(core.Ready{Node: id})
 	if n.Options().AsyncStorageWrites {
@@ -84,23 +84,23 @@ func (d *Director) answerAndBounce(n *core.Node) {
 	d.then(core.Crash{Node: id}, core.Restart{Node: id})
 }
 
-// duel gives a candidate a rival in the same term, and aims at the voter that decides between them.
-func (d *Director) duel(candidate *core.Node) {
-	d.challenge(candidate)
-	d.duelUntil = d.turn + faultTurnsMax/4
+// addCandidate makes another node campaign in the same term as a candidate, and aims at the voter that decides between them.
+func addCandidate(d *Director, candidate *core.Node) {
+	campaignElsewhere(d, candidate)
+	d.contestedUntil = d.turn + faultTurnsMax/4
 }
 
 // crashAny crashes a node, or rarely all of them.
-func (d *Director) crashAny(*core.Node) {
+func crashAny(d *Director, _ *core.Node) {
 	if d.oneIn(6) {
 		d.then(core.PowerCut{})
 	} else if n := d.anyNode(isRunning); n != nil {
-		oneOf(d, (*Director).crash, (*Director).bounce)(d, n)
+		oneOf(d, crash, reboot)(d, n)
 	}
 }
 
 // stall holds up a part of a node, while messages keep arriving.
-func (d *Director) stall(n *core.Node) {
+func stall(d *Director, n *core.Node) {
 	s, turns := stageReady, faultTurnsMax/3
 	if n.Options().AsyncStorageWrites {
 		s, turns = oneOf(d, stageWrite, stageWrite, stageApply, stageApply, stageResponses), 2*faultTurnsMax
@@ -108,27 +108,27 @@ func (d *Director) stall(n *core.Node) {
 	d.nodes[n.ID()].stalledUntil[s] = d.turn + d.below(turns)
 }
 
-func (d *Director) stallAny(*core.Node) {
+func stallAny(d *Director, _ *core.Node) {
 	if n := d.anyNode(isRunning); n != nil {
-		d.stall(n)
+		stall(d, n)
 	}
 }
 
 // campaignSoon makes a node campaign when it has heard more, but has not applied it.
-func (d *Director) campaignSoon(n *core.Node) {
+func campaignSoon(d *Director, n *core.Node) {
 	const turnsMax = 30
 	d.nodes[n.ID()].stalledUntil[stageApply] = d.turn + 2*turnsMax
-	d.ambush = ambush{(*Director).campaign, n, d.turn + d.below(turnsMax)}
+	d.scheduled = scheduledAction{campaign, n, d.turn + d.below(turnsMax)}
 }
 
-// replaySoon delivers late messages to a node when its log has grown.
-func (d *Director) replaySoon(n *core.Node) {
-	d.ambush = ambush{(*Director).replay, n, d.turn + d.below(faultTurnsMax/2)}
+// deliverLateSoon delivers late messages to a node when its log has grown.
+func deliverLateSoon(d *Director, n *core.Node) {
+	d.scheduled = scheduledAction{deliverLate, n, d.turn + d.below(faultTurnsMax/2)}
 }
 
 // fallBehind stalls a node's state machine and isolates the node while the others move on, so that a snapshot
 // finds it with entries that it has yet to apply.
-func (d *Director) fallBehind(n *core.Node) {
+func fallBehind(d *Director, n *core.Node) {
 	leader := d.leader()
 	if leader == nil || leader == n || d.style.snapshotAfter == 0 {
 		return
@@ -136,13 +136,13 @@ func (d *Director) fallBehind(n *core.Node) {
 	d.nodes[n.ID()].stalledUntil[stageApply] = d.turn + 3*faultTurnsMax
 	d.partition(setOf(n.ID()))
 	d.network.hears, d.network.compacts, d.network.healAt = false, true, d.turn+faultTurnsMax
-	d.changeMembers(leader)
-	d.write(leader)
+	changeMembers(d, leader)
+	write(d, leader)
 	d.calmUntil = d.network.healAt + faultTurnsMax/2
 }
 
-// overtake lets a node that has just received a snapshot apply older entries before it writes the snapshot.
-func (d *Director) overtake(n *core.Node) {
+// applyBeforeSnapshot lets a node that has just received a snapshot apply older entries before it writes the snapshot.
+func (d *Director) applyBeforeSnapshot(n *core.Node) {
 	if _, applies := n.Pending(); len(applies) > 0 && !d.oneIn(4) {
 		stalled := &d.nodes[n.ID()].stalledUntil
 		stalled[stageApply], stalled[stageWrite] = 0, d.turn+faultTurnsMax/4

@@ -31,51 +31,38 @@ const (
 	momentCount
 )
 
-// A strike is a fault, or work at an awkward time, that is aimed at one node.
-type strike = func(*Director, *core.Node)
+// An action is a fault or a piece of work that is aimed at one node. It adds events to the plan, or changes what the
+// director holds back.
+type action func(*Director, *core.Node)
 
-// moments lists the strikes that suit each moment. One in rarity such moments gets one, in the runs that
+// moments lists the actions that suit each moment. One in rarity such moments gets one, in the runs that
 // aim at it most: moments that occur all the time must not stop the cluster from making progress.
 var moments = [momentCount]struct {
 	rarity  int
-	strikes []strike
+	actions []action
 }{
-	campaigned: {3, []strike{
-		(*Director).duel, (*Director).replay, (*Director).replay, (*Director).bounce, (*Director).stall, (*Director).campaign,
+	campaigned: {3, []action{addCandidate, deliverLate, deliverLate, reboot, stall, campaign}},
+	voted:      {8, []action{reboot, reboot, campaignElsewhere, stall, campaign}},
+	won: {1, []action{
+		isolate, isolate, writeAlone, crash, read, read,
+		deliverLate, deliverLate, changeMembers, stall, isolateFollower,
 	}},
-	voted: {8, []strike{(*Director).bounce, (*Director).bounce, (*Director).challenge, (*Director).stall, (*Director).campaign}},
-	won: {1, []strike{
-		(*Director).isolate, (*Director).isolate, (*Director).writeAlone, (*Director).crash, (*Director).read, (*Director).read,
-		(*Director).replay, (*Director).replay, (*Director).changeMembers, (*Director).stall, (*Director).isolateFollower,
-	}},
-	appended: {6, []strike{
-		(*Director).isolate, (*Director).writeAlone, (*Director).crash, (*Director).challenge, (*Director).stall, (*Director).replay,
-	}},
-	committed: {5, []strike{
-		(*Director).isolate, (*Director).isolate, (*Director).crash, (*Director).bounce, (*Director).challenge, (*Director).read,
-		(*Director).transfer,
-	}},
-	received: {20, []strike{
-		(*Director).answerAndBounce, (*Director).crash, (*Director).replay, (*Director).replay, (*Director).stall, (*Director).campaign,
-	}},
-	learntCommit: {25, []strike{(*Director).campaign, (*Director).replay, (*Director).bounce, (*Director).stall, (*Director).read}},
-	proposedChange: {2, []strike{
-		(*Director).changeMembers, (*Director).changeMembers, (*Director).isolate, (*Director).isolateFollower, (*Director).stallAny, (*Director).challenge,
-	}},
-	receivedChange: {3, []strike{(*Director).bounce, (*Director).bounce, (*Director).stall, (*Director).campaign, (*Director).campaignSoon}},
-	queuedChange:   {2, []strike{(*Director).fallBehind, (*Director).fallBehind, (*Director).campaign}},
-	reconfigured: {1, []strike{
-		(*Director).changeMembers, (*Director).splitMembers, (*Director).splitMembers, (*Director).isolate, (*Director).challenge, (*Director).write,
-		(*Director).read,
-	}},
-	sentSnapshot:     {2, []strike{(*Director).write, (*Director).isolate, (*Director).challenge, (*Director).changeMembers}},
-	receivedSnapshot: {1, []strike{(*Director).bounce, (*Director).stall, (*Director).campaign, (*Director).replay, (*Director).replaySoon}},
-	restarted:        {2, []strike{(*Director).campaign, (*Director).secede, (*Director).replay}},
+	appended:         {6, []action{isolate, writeAlone, crash, campaignElsewhere, stall, deliverLate}},
+	committed:        {5, []action{isolate, isolate, crash, reboot, campaignElsewhere, read, transfer}},
+	received:         {20, []action{answerAndReboot, crash, deliverLate, deliverLate, stall, campaign}},
+	learntCommit:     {25, []action{campaign, deliverLate, reboot, stall, read}},
+	proposedChange:   {2, []action{changeMembers, changeMembers, isolate, isolateFollower, stallAny, campaignElsewhere}},
+	receivedChange:   {3, []action{reboot, reboot, stall, campaign, campaignSoon}},
+	queuedChange:     {2, []action{fallBehind, fallBehind, campaign}},
+	reconfigured:     {1, []action{changeMembers, splitMembers, splitMembers, isolate, campaignElsewhere, write, read}},
+	sentSnapshot:     {2, []action{write, isolate, campaignElsewhere, changeMembers}},
+	receivedSnapshot: {1, []action{reboot, stall, campaign, deliverLate, deliverLateSoon}},
+	restarted:        {2, []action{campaign, campaignInMinority, deliverLate}},
 }
 
-// ambush is a strike that waits for its turn.
-type ambush struct {
-	strike strike // nil if none waits
+// scheduledAction is an action that waits for its turn.
+type scheduledAction struct {
+	action action // nil if none waits
 	node   *core.Node
 	turn   int
 }
@@ -85,7 +72,7 @@ func (d *Director) observe(r inspect.Step) {
 	if m := r.Delivered; m != nil && isRunning(d.node(m.To())) {
 		switch entries := m.Raft.GetEntries(); {
 		case m.Raft.GetType() == raftpb.MsgSnap:
-			d.overtake(d.node(m.To()))
+			d.applyBeforeSnapshot(d.node(m.To()))
 			d.aimAt(receivedSnapshot, m.To())
 		case m.Raft.GetType() != raftpb.MsgApp || len(entries) == 0:
 		case hasChange(entries):
@@ -118,7 +105,8 @@ func (d *Director) observe(r inspect.Step) {
 				d.aimAt(queuedChange, op.ID.Node)
 			}
 		case core.NodeRestarted:
-			d.network.local = slices.DeleteFunc(d.network.local, func(m *core.Message) bool { return m.To() == fx.Node })
+			isForNode := func(m *core.Message) bool { return m.To() == fx.Node }
+			d.network.local = slices.DeleteFunc(d.network.local, isForNode)
 			d.nodes[fx.Node].stalledUntil = [stageCount]int{}
 			d.aimAt(restarted, fx.Node)
 		}
@@ -140,8 +128,8 @@ func (d *Director) observeState(fx core.StateChanged) {
 	case after.Role != core.Follower && (after.Role != before.Role || after.Term != before.Term):
 		d.aimAt(campaigned, fx.Node)
 	case after.Vote != 0 && (after.Vote != before.Vote || after.Term != before.Term):
-		if d.turn < d.duelUntil && d.oneIn(2) {
-			d.ambush, d.duelUntil = ambush{(*Director).answerAndBounce, d.node(fx.Node), d.turn}, 0
+		if d.turn < d.contestedUntil && d.oneIn(2) {
+			d.scheduled, d.contestedUntil = scheduledAction{answerAndReboot, d.node(fx.Node), d.turn}, 0
 		}
 		d.aimAt(voted, fx.Node)
 	case after.Commit > before.Commit:
@@ -149,19 +137,21 @@ func (d *Director) observeState(fx core.StateChanged) {
 	}
 }
 
-// aimAt may prepare a strike at a node. It comes at once, or when the news has reached some other nodes.
+// aimAt may schedule an action at a node. It comes at once, or when the news has reached some other nodes.
 func (d *Director) aimAt(m moment, id core.NodeID) {
-	if d.ambush.strike == nil && d.turn >= d.calmUntil && d.oneIn(d.style.moments[m]) {
-		d.ambush = ambush{oneOf(d, moments[m].strikes...), d.node(id), d.turn + oneOf(d, 0, 0, 0, 2, 2+d.below(12))}
+	if d.scheduled.action == nil && d.turn >= d.calmUntil && d.oneIn(d.style.moments[m]) {
+		chosen := oneOf(d, moments[m].actions...)
+		turns := oneOf(d, 0, 0, 0, 2, 2+d.below(12))
+		d.scheduled = scheduledAction{chosen, d.node(id), d.turn + turns}
 	}
 }
 
-// springAmbush carries out the strike that waits, if its turn has come.
-func (d *Director) springAmbush() {
-	if a := d.ambush; a.strike != nil && d.turn >= a.turn {
-		d.ambush = ambush{}
+// runScheduled carries out the scheduled action, if its turn has come.
+func (d *Director) runScheduled() {
+	if a := d.scheduled; a.action != nil && d.turn >= a.turn {
+		d.scheduled = scheduledAction{}
 		if isRunning(a.node) {
-			a.strike(d, a.node)
+			a.action(d, a.node)
 		}
 	}
 }

@@ -14,7 +14,7 @@ import (
 // flight, which costs no event, and any of them may still arrive many terms later.
 type network struct {
 	due   []*core.Message // messages that arrive next, oldest first
-	late  []*core.Message // messages that arrive only if the director replays them
+	late  []*core.Message // messages that arrive only if the director picks them
 	local []*core.Message // responses of threads, which must all arrive, in order
 
 	apart    nodeSet // one side of the partition; empty if there is none
@@ -80,8 +80,9 @@ func (d *Director) nextDelivery() core.Event {
 		m := w.due[i]
 		w.due = slices.Delete(w.due, i, i+1)
 		isSnapshot := m.Raft.GetType() == raftpb.MsgSnap
+		unreachable := w.separates(m.From(), m.To()) || !isRunning(d.node(m.To()))
 		switch {
-		case w.separates(m.From(), m.To()) || !isRunning(d.node(m.To())) || d.oneIn(d.style.delay) || isSnapshot && d.oneIn(5):
+		case unreachable || d.oneIn(d.style.delay) || isSnapshot && d.oneIn(5):
 			if e := d.delay(m); e != nil {
 				return e
 			}
@@ -100,13 +101,16 @@ func (d *Director) delay(m *core.Message) core.Event {
 	w := &d.network
 	if m.Raft.GetType() == raftpb.MsgSnap {
 		// The sender waits until it hears what became of its snapshot.
-		if o := d.node(m.From()).Options(); !o.ReportSnapshots || o.Breaks != 0 || d.node(m.To()) == nil || d.oneIn(3) {
+		o := d.node(m.From()).Options()
+		reports := o.ReportSnapshots && o.Breaks == 0
+		if !reports || d.node(m.To()) == nil || d.oneIn(3) {
 			return core.Drop{Msg: m.ID}
 		}
 		w.late = append(w.late, m)
 		return core.ReportSnapshot{Node: m.From(), Peer: m.To(), Delivered: d.oneIn(3)}
 	}
-	if w.late = append(w.late, m); len(w.late) > lateMax {
+	w.late = append(w.late, m)
+	if len(w.late) > lateMax {
 		return core.Drop{Msg: d.takeLate(d.below(len(w.late))).ID}
 	}
 	return nil
@@ -118,11 +122,11 @@ func (d *Director) takeLate(i int) *core.Message {
 	return m
 }
 
-// replay delivers some late messages to a node. A leader or a candidate gets the responses to what it sent
+// deliverLate delivers some late messages to a node. A leader or a candidate gets the responses to what it sent
 // earlier, and a follower gets requests.
-func (d *Director) replay(n *core.Node) {
-	const replayedMax = 6
-	left, wantsResponses := 1+d.below(replayedMax), n.State().Role != core.Follower
+func deliverLate(d *Director, n *core.Node) {
+	const deliveredMax = 6
+	left, wantsResponses := 1+d.below(deliveredMax), n.State().Role != core.Follower
 	for i := len(d.network.late) - 1; i >= 0 && left > 0 && isRunning(n); i-- {
 		m := d.network.late[i]
 		if m.To() == n.ID() && (isResponse(m) == wantsResponses && !d.oneIn(3) || d.oneIn(8)) {
@@ -132,8 +136,8 @@ func (d *Director) replay(n *core.Node) {
 	}
 }
 
-// replayAny delivers one late message, however old it is.
-func (d *Director) replayAny(*core.Node) {
+// deliverAnyLate delivers one late message, however old it is.
+func deliverAnyLate(d *Director, _ *core.Node) {
 	if late := d.network.late; len(late) > 0 {
 		if i := d.below(len(late)); isRunning(d.node(late[i].To())) {
 			d.then(core.Deliver{Msg: d.takeLate(i).ID, Now: true})
@@ -142,13 +146,17 @@ func (d *Director) replayAny(*core.Node) {
 }
 
 func isResponse(m *core.Message) bool {
-	t := m.Raft.GetType()
-	return t == raftpb.MsgAppResp || t == raftpb.MsgVoteResp || t == raftpb.MsgPreVoteResp || t == raftpb.MsgHeartbeatResp
+	switch m.Raft.GetType() {
+	case raftpb.MsgAppResp, raftpb.MsgVoteResp, raftpb.MsgPreVoteResp, raftpb.MsgHeartbeatResp:
+		return true
+	}
+	return false
 }
 
 // partition separates some nodes from the others for a while, in place of any earlier partition.
 func (d *Director) partition(apart nodeSet) {
-	if w := &d.network; d.turn >= d.calmUntil {
+	if d.turn >= d.calmUntil {
+		w := &d.network
 		w.apart, w.hears, w.compacts = apart, d.oneIn(8), false
 		w.healAt = d.turn + faultTurnsMax/4 + d.below(faultTurnsMax)
 	}
@@ -164,9 +172,9 @@ func (d *Director) repairNetwork() {
 	}
 	if leader := d.leader(); leader != nil {
 		if d.network.compacts || d.oneIn(2) {
-			d.compact(leader) // so that the nodes that return need a snapshot
+			compact(d, leader) // so that the nodes that return need a snapshot
 		}
-		d.timeOut(leader)
+		timeOut(d, leader)
 	}
 	d.network.apart = 0
 }

@@ -9,34 +9,35 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/find/internal/inspect"
+	"glassraft/core/find/internal/session"
 )
 
 // This file has what the director gives a cluster to do: elections, requests, snapshots and membership
 // changes.
 
 // drawWork returns the kinds of work in a run. Each run leaves some out and stresses others.
-func (d *Director) drawWork() []func(*Director, *core.Node) {
-	var list []func(*Director, *core.Node)
-	add := func(work func(*Director, *core.Node), weights ...int) {
+func (d *Director) drawWork() []action {
+	var list []action
+	add := func(work action, weights ...int) {
 		for range oneOf(d, weights...) {
 			list = append(list, work)
 		}
 	}
-	add((*Director).write, 4, 8)
-	add((*Director).read, 1, 2, 5)
-	add((*Director).moveClient, 1, 4)
-	add((*Director).timeOut, 2)
-	add((*Director).replayAny, 1, 3)
-	add((*Director).compactAny, 1, 4)
-	add((*Director).sendSnapshot, 0, 1)
-	add((*Director).changeMembers, 0, 2, 6)
-	add((*Director).transfer, 0, 0, 1)
-	add((*Director).reportUnreachable, 0, 0, 1)
-	add((*Director).challenge, 0, 1)
-	add((*Director).isolate, 1)
-	add((*Director).isolateFollower, 1, 2)
-	add((*Director).stallAny, 0, 2)
-	add((*Director).crashAny, 0, 1)
+	add(write, 4, 8)
+	add(read, 1, 2, 5)
+	add(moveClient, 1, 4)
+	add(timeOut, 2)
+	add(deliverAnyLate, 1, 3)
+	add(compactAny, 1, 4)
+	add(sendSnapshot, 0, 1)
+	add(changeMembers, 0, 2, 6)
+	add(transfer, 0, 0, 1)
+	add(reportUnreachable, 0, 0, 1)
+	add(campaignElsewhere, 0, 1)
+	add(isolate, 1)
+	add(isolateFollower, 1, 2)
+	add(stallAny, 0, 2)
+	add(crashAny, 0, 1)
 	return list
 }
 
@@ -46,11 +47,11 @@ func (d *Director) giveWork(idle bool) {
 	stale := d.anyNode(func(n *core.Node) bool { return n.IsLeader() && n != leader && isRunning(n) })
 	switch {
 	case stale != nil && d.oneIn(4):
-		oneOf(d, (*Director).write, (*Director).write, (*Director).read, (*Director).read, (*Director).timeOut, (*Director).changeMembers)(d, stale)
+		oneOf(d, write, write, read, read, timeOut, changeMembers)(d, stale)
 	case leader != nil:
 		oneOf(d, d.style.work...)(d, leader)
 	case idle:
-		d.challenge(nil)
+		campaignElsewhere(d, nil)
 	}
 }
 
@@ -81,10 +82,11 @@ func isVoter(n *core.Node) bool {
 	return slices.Contains(m.Voters, n.ID()) || slices.Contains(m.Outgoing, n.ID())
 }
 
-// challenge makes another node than this one campaign. It tends to choose one whose log can win.
-func (d *Director) challenge(rival *core.Node) {
+// campaignElsewhere makes any node but the given one campaign. It tends to choose one whose log can win.
+func campaignElsewhere(d *Director, except *core.Node) {
 	eligible := func(n *core.Node) bool {
-		return n != rival && isRunning(n) && !n.IsLeader() && !d.network.apart.has(n.ID()) && (isVoter(n) || d.oneIn(8))
+		available := isRunning(n) && !n.IsLeader() && !d.network.apart.has(n.ID())
+		return n != except && available && (isVoter(n) || d.oneIn(8))
 	}
 	n, other := d.anyNode(eligible), d.anyNode(eligible)
 	if n == nil {
@@ -92,24 +94,26 @@ func (d *Director) challenge(rival *core.Node) {
 		return
 	}
 	if other != nil && !d.oneIn(3) {
-		if a, b := inspect.LastID(n), inspect.LastID(other); cmp.Or(cmp.Compare(a.Term, b.Term), cmp.Compare(a.Index, b.Index)) < 0 {
+		a, b := inspect.LastID(n), inspect.LastID(other)
+		if cmp.Or(cmp.Compare(a.Term, b.Term), cmp.Compare(a.Index, b.Index)) < 0 {
 			n = other
 		}
 	}
-	d.campaign(n)
+	campaign(d, n)
 }
 
 // campaign makes a node start an election. With CheckQuorum, the others ignore it while they trust a leader.
-func (d *Director) campaign(n *core.Node) {
+func campaign(d *Director, n *core.Node) {
 	if !d.oneIn(8) {
 		for _, other := range d.cluster.Nodes() {
-			if other != n && other.Options().CheckQuorum && other.State().Leader != 0 && !other.IsLeader() && !d.network.separates(n.ID(), other.ID()) {
+			trustsLeader := other.Options().CheckQuorum && other.State().Leader != 0 && !other.IsLeader()
+			if other != n && trustsLeader && !d.network.separates(n.ID(), other.ID()) {
 				d.then(core.ForgetLeader{Node: other.ID()})
 			}
 		}
 	}
 	if timer, has := n.Timer(); has && timer.Election && d.oneIn(4) {
-		d.timeOut(n)
+		timeOut(d, n)
 		return
 	}
 	d.then(core.Campaign{Node: n.ID()})
@@ -117,7 +121,7 @@ func (d *Director) campaign(n *core.Node) {
 
 // timeOut advances a node's clock until its next timer fires: a leader sends heartbeats, and any other node
 // campaigns.
-func (d *Director) timeOut(n *core.Node) {
+func timeOut(d *Director, n *core.Node) {
 	if timer, has := n.Timer(); has {
 		d.then(core.Tick{Node: n.ID(), Count: timer.Ticks})
 	}
@@ -131,8 +135,8 @@ func (d *Director) key() string {
 	return keys[i : i+1]
 }
 
-// entrance returns the node that gets a request for a leader: mostly the leader itself.
-func (d *Director) entrance(leader *core.Node) core.NodeID {
+// receiverFor returns the node that gets a request for a leader: mostly the leader itself.
+func (d *Director) receiverFor(leader *core.Node) core.NodeID {
 	if d.oneIn(6) {
 		return cmp.Or(d.anyNode(isRunning), leader).ID()
 	}
@@ -140,8 +144,8 @@ func (d *Director) entrance(leader *core.Node) core.NodeID {
 }
 
 // write proposes one request, or a few at once.
-func (d *Director) write(n *core.Node) {
-	id := d.entrance(n)
+func write(d *Director, n *core.Node) {
+	id := d.receiverFor(n)
 	for range oneOf(d, 1, 1, 1, 2, 3) {
 		if requests := d.settings.Requests; len(requests) > 0 {
 			d.then(core.Propose{Node: id, Request: oneOf(d, requests...)})
@@ -151,19 +155,20 @@ func (d *Director) write(n *core.Node) {
 		// The network can duplicate a forwarded request. Without a session it would take effect twice, which is
 		// not linearizable, and no fault of the library.
 		const sessions = 1000
-		session := "@w" + strconv.Itoa(d.writes%sessions) + "/" + strconv.Itoa(d.writes/sessions+1) + " "
-		d.then(core.Propose{Node: id, Request: session + oneOf(d, "set ", "set ", "append ") + d.key() + " " + strconv.Itoa(d.writes)})
+		s := session.ID{Client: "w" + strconv.Itoa(d.writes%sessions), Sequence: uint64(d.writes/sessions + 1)}
+		command := oneOf(d, "set ", "set ", "append ") + d.key() + " " + strconv.Itoa(d.writes)
+		d.then(core.Propose{Node: id, Request: s.Request(command)})
 	}
 }
 
-func (d *Director) read(n *core.Node) {
+func read(d *Director, n *core.Node) {
 	if d.settings.Reads {
-		d.then(core.Read{Node: d.entrance(n), Key: d.key()})
+		d.then(core.Read{Node: d.receiverFor(n), Key: d.key()})
 	}
 }
 
 // moveClient makes a simulated client send a request, or lose patience and send it again.
-func (d *Director) moveClient(*core.Node) {
+func moveClient(d *Director, _ *core.Node) {
 	clients := d.cluster.Clients()
 	if len(clients) == 0 {
 		return
@@ -180,20 +185,20 @@ func (d *Director) peer(n *core.Node) *core.Node {
 	return d.anyNode(func(other *core.Node) bool { return other != n })
 }
 
-func (d *Director) transfer(n *core.Node) {
+func transfer(d *Director, n *core.Node) {
 	if to := d.peer(n); to != nil {
-		d.then(core.TransferLeader{Node: d.entrance(n), To: to.ID()})
+		d.then(core.TransferLeader{Node: d.receiverFor(n), To: to.ID()})
 	}
 }
 
-func (d *Director) reportUnreachable(n *core.Node) {
+func reportUnreachable(d *Director, n *core.Node) {
 	if peer := d.peer(n); peer != nil {
 		d.then(core.ReportUnreachable{Node: n.ID(), Peer: peer.ID()})
 	}
 }
 
 // compact makes a node take a snapshot, and mostly discard the entries that it covers.
-func (d *Director) compact(n *core.Node) {
+func compact(d *Director, n *core.Node) {
 	if after := d.style.snapshotAfter; after == 0 || !isRunning(n) || n.Applied() < n.Disk().SnapshotIndex()+after {
 		return
 	}
@@ -203,11 +208,11 @@ func (d *Director) compact(n *core.Node) {
 	}
 }
 
-func (d *Director) compactAny(leader *core.Node) { d.compact(oneOf(d, leader, d.anyNode(isRunning))) }
+func compactAny(d *Director, leader *core.Node) { compact(d, oneOf(d, leader, d.anyNode(isRunning))) }
 
 // sendSnapshot makes a leader send a snapshot that the receiver may not need. Only a leader may, so the event
 // must be the next one.
-func (d *Director) sendSnapshot(n *core.Node) {
+func sendSnapshot(d *Director, n *core.Node) {
 	if to := d.peer(n); to != nil && len(d.plan) == 0 && n.IsLeader() && n.Disk().SnapshotIndex() > 0 {
 		d.then(core.SendSnapshot{Node: n.ID(), To: to.ID()})
 	}
@@ -216,21 +221,22 @@ func (d *Director) sendSnapshot(n *core.Node) {
 // changeMembers proposes a membership change to a leader, even if another is pending: the leader must refuse
 // that. The event must be the next one, because a node that no longer leads would forward it to another
 // configuration.
-func (d *Director) changeMembers(n *core.Node) {
-	trusting := n.Options().DisableConfChangeValidation // then the caller must not propose what the leader should refuse
-	if d.settings.Steady || len(d.plan) > 0 || !n.IsLeader() || trusting && n.Applied() < inspect.LastIndex(n) {
+func changeMembers(d *Director, n *core.Node) {
+	unchecked := n.Options().DisableConfChangeValidation // then the caller must not propose what the leader should refuse
+	mustWait := len(d.plan) > 0 || unchecked && n.Applied() < inspect.LastIndex(n)
+	if d.settings.Steady || !n.IsLeader() || mustWait {
 		return
 	}
 	members := n.Membership()
 	leave := members.Joint()
-	if !trusting && d.oneIn(8) {
+	if !unchecked && d.oneIn(8) {
 		leave = !leave
 	}
 	const nodesMax = 5
 	switch {
 	case leave:
 		var change core.ConfChange
-		if d.settings.EmptyChanges && !trusting && d.oneIn(40) {
+		if d.settings.EmptyChanges && !unchecked && d.oneIn(40) {
 			change.Transition = core.TransitionExplicit // the library's documentation allows it
 		}
 		d.then(core.ProposeConfChange{Node: n.ID(), Change: change})
@@ -243,17 +249,17 @@ func (d *Director) changeMembers(n *core.Node) {
 	}
 }
 
-// drawChange returns a change of up to four nodes. It keeps the anchor, so that no series of changes removes
+// drawChange returns a change of up to four nodes. It leaves keptVoter alone, so that no series of changes removes
 // all voters, whichever of them are committed.
 func (d *Director) drawChange(members core.Membership) core.ConfChange {
 	if len(members.Voters) == 0 {
 		return core.ConfChange{}
 	}
-	if !slices.Contains(members.Voters, d.anchor) {
-		d.anchor = oneOf(d, members.Voters...)
+	if !slices.Contains(members.Voters, d.keptVoter) {
+		d.keptVoter = oneOf(d, members.Voters...)
 	}
 	var operations []string
-	changed, voters := setOf(d.anchor), len(members.Voters)
+	changed, voters := setOf(d.keptVoter), len(members.Voters)
 	for range oneOf(d, 1, 1, 1, 2, 2, 4) {
 		n := d.anyNode(func(n *core.Node) bool {
 			return !changed.has(n.ID()) && (voters > d.style.votersMin || !slices.Contains(members.Voters, n.ID()))
@@ -273,10 +279,11 @@ func (d *Director) drawChange(members core.Membership) core.ConfChange {
 		}
 		operations = append(operations, fmt.Sprintf("%s%d", operation, uint64(n.ID())))
 	}
+	const auto = core.TransitionAuto
 	change := core.ConfChange{
 		Changes:    strings.Join(operations, " "),
-		Transition: oneOf(d, core.TransitionAuto, core.TransitionAuto, core.TransitionAuto, core.TransitionImplicit, core.TransitionExplicit),
+		Transition: oneOf(d, auto, auto, auto, core.TransitionImplicit, core.TransitionExplicit),
 	}
-	change.V1 = len(operations) == 1 && change.Transition == core.TransitionAuto && d.oneIn(4)
+	change.V1 = len(operations) == 1 && change.Transition == auto && d.oneIn(4)
 	return change
 }

@@ -20,7 +20,7 @@ const (
 // catalogue has a row for each fault, with the route that leads to it, or nil.
 var catalogue = []struct {
 	fault Fault
-	route func(*Route) []leg
+	route func(*Route) []phase
 }{
 	{TornChanges, (*Route).toTornChanges},
 	{VoteForLostLog, (*Route).toVoteForLostLog},

@@ -38,9 +38,11 @@ type campaign struct {
 // onVoteRequest records a campaign that asks for votes before its term is on disk, as the library does with
 // asynchronous writes.
 func (t *Tracker) onVoteRequest(n *core.Node, m *raftpb.Message) {
-	c := campaign{term: core.Term(m.GetTerm()), last: core.LogID{Term: core.Term(m.GetLogTerm()), Index: core.Index(m.GetIndex())}}
+	last := core.LogID{Term: core.Term(m.GetLogTerm()), Index: core.Index(m.GetIndex())}
+	c := campaign{term: core.Term(m.GetTerm()), last: last}
 	node := &t.nodes[n.ID()]
-	if c.term > n.Saved().Vote.Term && n.Options().AsyncStorageWrites && isSound(n) && !slices.Contains(node.campaigns, c) {
+	isEarly := c.term > n.Saved().Vote.Term && n.Options().AsyncStorageWrites
+	if isEarly && isSound(n) && !slices.Contains(node.campaigns, c) {
 		node.campaigns = append(slices.Clip(node.campaigns), c)
 	}
 }
@@ -65,7 +67,8 @@ func (t *Tracker) onTornWrite(n *core.Node) {
 	}
 	node := &t.nodes[n.ID()]
 	node.tornInTerm0 = n.Saved().Vote.Term == 0
-	if changes := inspect.ChangesOnDisk(n, n.Saved().Commit); len(changes) >= 2 && changes[len(changes)-2].ID.Index <= node.commit {
+	changes := inspect.ChangesOnDisk(n, n.Saved().Commit)
+	if len(changes) >= 2 && changes[len(changes)-2].ID.Index <= node.commit {
 		node.torn = tornChanges{forgotten: changes[len(changes)-2].ID, kept: changes[len(changes)-1].ID}
 	}
 }
@@ -106,11 +109,18 @@ func (t *Tracker) onWin(n *core.Node, s core.State, event int) {
 func (t *Tracker) noteReplacedLeaders(c *core.Cluster) {
 	for i, wrong := range t.wrongLeaders {
 		isRival := func(n *core.Node) bool { return n.IsLeader() && n.State().Term <= wrong.term }
-		hasCommitted := func(n *core.Node) bool { return n.IsLeader() && inspect.TermAt(n, n.State().Commit) == n.State().Term }
-		if wrong.replacedAt == 0 && !slices.ContainsFunc(c.Nodes(), isRival) && slices.ContainsFunc(c.Nodes(), hasCommitted) {
+		if wrong.replacedAt != 0 || slices.ContainsFunc(c.Nodes(), isRival) {
+			continue
+		}
+		if slices.ContainsFunc(c.Nodes(), hasCommittedAsLeader) {
 			t.wrongLeaders[i].replacedAt = c.Events()
 		}
 	}
+}
+
+// hasCommittedAsLeader reports whether a node leads, and has committed an entry of its term.
+func hasCommittedAsLeader(n *core.Node) bool {
+	return n.IsLeader() && inspect.TermAt(n, n.State().Commit) == n.State().Term
 }
 
 // explainByLeader returns the fault of the wrong leader that can have caused a violation, or "". Once it is
@@ -119,7 +129,8 @@ func (t *Tracker) explainByLeader(v check.Violation) Fault {
 	for _, wrong := range t.wrongLeaders {
 		lagsBehind := func(id core.NodeID) bool { return t.nodes[id].term <= wrong.term }
 		replaced := wrong.replacedAt != 0 && v.Event > wrong.replacedAt
-		if v.Event >= wrong.wonAt && (!replaced || v.Property == check.LogMatching && slices.ContainsFunc(v.Nodes, lagsBehind)) {
+		byLateEntries := v.Property == check.LogMatching && slices.ContainsFunc(v.Nodes, lagsBehind)
+		if v.Event >= wrong.wonAt && (!replaced || byLateEntries) {
 			return wrong.fault
 		}
 	}

@@ -62,14 +62,16 @@ func (t *Tracker) observeRead(r inspect.Step) {
 	}
 	for h := range nodes[handle.Node-1].Waiting() {
 		if fault != "" && h.ID == handle {
-			t.staleReads = append(t.staleReads, staleRead{fault: fault, handle: handle, key: h.Request, commit: t.highestCommit})
+			read := staleRead{fault: fault, handle: handle, key: h.Request, commit: t.highestCommit}
+			t.staleReads = append(t.staleReads, read)
 		}
 	}
 }
 
 // wrongShortcut returns the fault through which a leader confirms reads at once although it must not, or "".
 func wrongShortcut(n *core.Node) Fault {
-	switch m, s := n.Membership(), n.State(); {
+	m, s := n.Membership(), n.State()
+	switch {
 	case !isSound(n) || len(m.Voters) != 1 || m.Joint():
 		return ""
 	case m.Voters[0] != n.ID() && !n.Options().StepDownOnRemoval:

@@ -10,23 +10,23 @@ import (
 )
 
 // Most known faults need a dozen unlikely events in the right order. With find.World.SeekKnownFaults, some runs
-// begin with a route: a list of legs that lead towards one fault from whatever state the cluster is in.
-// Between the legs, the cluster runs without faults. A route that doesn't suit the run's options comes to nothing.
+// begin with a route: a list of phases that lead towards one fault from whatever state the cluster is in.
+// Between the phases, the cluster runs without faults. A route that doesn't suit the run's options comes to nothing.
 
 // Route steers one run.
 type Route struct {
-	legs []leg
-	c    *core.Cluster
+	phases []phase
+	c      *core.Cluster
 	// leader and other are the nodes that the route is about; see chooseNodes.
 	leader, other *core.Node
 }
 
-// leg returns the next event, or nil to let the cluster run, and reports whether the leg is over.
-type leg func() (e core.Event, over bool)
+// phase returns the next event, or nil to let the cluster run, and reports whether the phase is over.
+type phase func() (e core.Event, over bool)
 
 // DrawRoute returns one of the routes for half of all random numbers, and nil for the others.
 func DrawRoute(random uint64, c *core.Cluster) *Route {
-	var routes []func(*Route) []leg
+	var routes []func(*Route) []phase
 	for _, row := range catalogue {
 		if row.route != nil {
 			routes = append(routes, row.route)
@@ -37,16 +37,16 @@ func DrawRoute(random uint64, c *core.Cluster) *Route {
 		return nil
 	}
 	p := &Route{c: c}
-	p.legs = routes[i](p)
+	p.phases = routes[i](p)
 	return p
 }
 
 // Next returns the route's next event, or nil if it has none left.
 func (p *Route) Next() core.Event {
-	for len(p.legs) > 0 {
-		e, over := p.legs[0]()
+	for len(p.phases) > 0 {
+		e, over := p.phases[0]()
 		if over {
-			p.legs = p.legs[1:]
+			p.phases = p.phases[1:]
 		} else if e == nil {
 			e, _ = schedule.Next(p.c)
 			return e
@@ -58,14 +58,16 @@ func (p *Route) Next() core.Event {
 	return nil
 }
 
-// oneEvent returns a leg of one event.
-func oneEvent(event func() core.Event) leg { return func() (core.Event, bool) { return event(), true } }
+// oneEvent returns a phase of one event.
+func oneEvent(event func() core.Event) phase {
+	return func() (core.Event, bool) { return event(), true }
+}
 
-// until returns a leg that lets the cluster run until a condition holds.
-func until(holds func() bool) leg { return func() (core.Event, bool) { return nil, holds() } }
+// until returns a phase that lets the cluster run until a condition holds.
+func until(holds func() bool) phase { return func() (core.Event, bool) { return nil, holds() } }
 
 // chooseNodes waits for a leader that has committed in its term, and takes another voter, if there is one.
-func (p *Route) chooseNodes() leg {
+func (p *Route) chooseNodes() phase {
 	return until(func() bool {
 		p.leader, p.other = nil, nil
 		for _, n := range p.c.Nodes() {
@@ -87,21 +89,27 @@ func (p *Route) otherVoter(n *core.Node) *core.Node {
 	return n
 }
 
-// change returns the legs that propose a membership change, and wait until the leader has applied it.
-func (p *Route) change(format string, node func() core.NodeID, transition core.Transition) []leg {
+// propose returns the event that proposes a membership change to the leader.
+func (p *Route) propose(changes string, transition core.Transition) core.Event {
+	change := core.ConfChange{Changes: changes, Transition: transition}
+	return core.ProposeConfChange{Node: p.leader.ID(), Change: change}
+}
+
+// change returns the phases that propose a membership change, and wait until the leader has applied it.
+func (p *Route) change(format string, node func() core.NodeID, transition core.Transition) []phase {
 	var index core.Index
-	return []leg{
+	return []phase{
 		oneEvent(func() core.Event {
 			index = inspect.LastIndex(p.leader) + 1
-			return core.ProposeConfChange{Node: p.leader.ID(), Change: core.ConfChange{Changes: fmt.Sprintf(format, uint64(node())), Transition: transition}}
+			return p.propose(fmt.Sprintf(format, uint64(node())), transition)
 		}),
 		until(func() bool { return p.leader.Applied() >= index }),
 		p.finishReadys(&p.leader),
 	}
 }
 
-// finishReadys returns a leg that processes a node's Readys.
-func (p *Route) finishReadys(n **core.Node) leg {
+// finishReadys returns a phase that processes a node's Readys.
+func (p *Route) finishReadys(n **core.Node) phase {
 	return func() (core.Event, bool) {
 		if (*n).HasReady() {
 			return core.Ready{Node: (*n).ID()}, false
@@ -110,23 +118,24 @@ func (p *Route) finishReadys(n **core.Node) leg {
 	}
 }
 
-// keepVoters returns the legs that choose a leader, and remove other voters until count are left.
-func (p *Route) keepVoters(count int) []leg {
+// keepVoters returns the phases that choose a leader, and remove other voters until count are left.
+func (p *Route) keepVoters(count int) []phase {
 	var index core.Index
-	return []leg{p.chooseNodes(), func() (core.Event, bool) {
+	return []phase{p.chooseNodes(), func() (core.Event, bool) {
 		p.other = p.otherVoter(p.leader)
-		if enough := len(p.leader.Membership().Voters) <= count; enough || p.leader.Applied() < index {
+		enough := len(p.leader.Membership().Voters) <= count
+		if enough || p.leader.Applied() < index {
 			return nil, enough
 		}
 		index = inspect.LastIndex(p.leader) + 1
-		return core.ProposeConfChange{Node: p.leader.ID(), Change: core.ConfChange{Changes: fmt.Sprintf("r%d", uint64(p.other.ID()))}}, false
+		return p.propose(fmt.Sprintf("r%d", uint64(p.other.ID())), core.TransitionAuto), false
 	}}
 }
 
-// write returns the legs that write a new value at a leader, and wait until it is applied there.
-func (p *Route) write(leader **core.Node) []leg {
+// write returns the phases that write a new value at a leader, and wait until it is applied there.
+func (p *Route) write(leader **core.Node) []phase {
 	var index core.Index
-	return []leg{
+	return []phase{
 		oneEvent(func() core.Event {
 			index = inspect.LastIndex(*leader) + 1
 			return core.Propose{Node: (*leader).ID(), Request: fmt.Sprintf("set x %d", p.c.Events())}
@@ -140,8 +149,8 @@ func (p *Route) write(leader **core.Node) []leg {
 	}
 }
 
-// win returns a leg in which a node campaigns as soon as it may, and that ends when it leads.
-func (p *Route) win(node **core.Node) leg {
+// win returns a phase in which a node campaigns as soon as it may, and that ends when it leads.
+func (p *Route) win(node **core.Node) phase {
 	campaigned := false
 	return func() (core.Event, bool) {
 		n := *node
@@ -153,8 +162,8 @@ func (p *Route) win(node **core.Node) leg {
 	}
 }
 
-// tearOffHardState returns a leg that crashes the other node between the entries and the hard state of a write.
-func (p *Route) tearOffHardState() leg {
+// tearOffHardState returns a phase that crashes the other node between the entries and the hard state of a write.
+func (p *Route) tearOffHardState() phase {
 	return func() (core.Event, bool) {
 		if records, whole := p.other.NextWrite(); records > 1 && !whole {
 			return core.Crash{Node: p.other.ID(), How: core.CrashTorn, Keep: records - 1}, true
@@ -163,7 +172,7 @@ func (p *Route) tearOffHardState() leg {
 	}
 }
 
-func (p *Route) restartOther() leg {
+func (p *Route) restartOther() phase {
 	return oneEvent(func() core.Event { return core.Restart{Node: p.other.ID()} })
 }
 
@@ -171,18 +180,21 @@ func isolate(ids ...core.NodeID) core.Event { return core.Partition{Groups: [][]
 
 // toTornChanges adds two voters while a follower is paused. The follower gets both changes in one write, which is
 // torn. Then the leader and the new voters are cut off from the old ones.
-func (p *Route) toTornChanges() []leg {
+func (p *Route) toTornChanges() []phase {
 	newest := func() core.NodeID { return core.NodeID(len(p.c.Nodes())) }
 	return slices.Concat(
-		[]leg{
+		[]phase{
 			p.chooseNodes(),
-			until(func() bool { writes, _ := p.other.Pending(); return len(writes) == 0 && p.other.Saved().Commit > 0 }),
+			until(func() bool {
+				writes, _ := p.other.Pending()
+				return len(writes) == 0 && p.other.Saved().Commit > 0
+			}),
 			oneEvent(func() core.Event { return core.Pause{Node: p.other.ID()} }),
 			oneEvent(func() core.Event { return core.AddNodes{Count: 2} }),
 		},
 		p.change("v%d", func() core.NodeID { return newest() - 1 }, core.TransitionAuto),
 		p.change("v%d", newest, core.TransitionAuto),
-		[]leg{
+		[]phase{
 			oneEvent(func() core.Event { return core.Resume{Node: p.other.ID()} }),
 			func() (core.Event, bool) {
 				for _, m := range p.c.InFlight() {
@@ -195,20 +207,20 @@ func (p *Route) toTornChanges() []leg {
 			p.tearOffHardState(), p.restartOther(),
 		},
 		p.write(&p.leader),
-		[]leg{p.win(&p.other)},
+		[]phase{p.win(&p.other)},
 	)
 }
 
 // toVoteForLostLog lets a follower whose disk hangs ask for votes. It crashes, and campaigns again before they arrive.
-func (p *Route) toVoteForLostLog() []leg {
+func (p *Route) toVoteForLostLog() []phase {
 	campaign := oneEvent(func() core.Event { return core.Campaign{Node: p.other.ID()} })
-	setDisk := func(speed core.Permille) leg {
+	setDisk := func(speed core.Permille) phase {
 		return oneEvent(func() core.Event { return core.SetDisk{Node: p.other.ID(), Speed: speed} })
 	}
 	return slices.Concat(
-		[]leg{p.chooseNodes(), setDisk(core.Hangs)},
+		[]phase{p.chooseNodes(), setDisk(core.Hangs)},
 		p.write(&p.leader),
-		[]leg{
+		[]phase{
 			until(func() bool { return inspect.LastIndex(p.other) == inspect.LastIndex(p.leader) }),
 			campaign, p.finishReadys(&p.other),
 			oneEvent(func() core.Event { return core.Crash{Node: p.other.ID()} }),
@@ -219,11 +231,11 @@ func (p *Route) toVoteForLostLog() []leg {
 }
 
 // toRemovedLeader lets the leader of two voters remove itself. The other one takes over and writes.
-func (p *Route) toRemovedLeader() []leg {
+func (p *Route) toRemovedLeader() []phase {
 	return slices.Concat(
 		p.keepVoters(2),
 		p.change("r%d", func() core.NodeID { return p.leader.ID() }, core.TransitionAuto),
-		[]leg{
+		[]phase{
 			until(func() bool { return len(p.other.Membership().Voters) == 1 }),
 			oneEvent(func() core.Event { return isolate(p.leader.ID()) }),
 			p.win(&p.other),
@@ -234,41 +246,43 @@ func (p *Route) toRemovedLeader() []leg {
 }
 
 // toEarlyRead crashes a single voter that has just confirmed a write, and reads as soon as it leads again.
-func (p *Route) toEarlyRead() []leg {
+func (p *Route) toEarlyRead() []phase {
 	return slices.Concat(
 		p.keepVoters(1), // the leader is also the other node
 		p.write(&p.leader),
-		[]leg{oneEvent(func() core.Event { return core.Crash{Node: p.leader.ID()} }), p.restartOther(), p.win(&p.leader)},
+		[]phase{
+			oneEvent(func() core.Event { return core.Crash{Node: p.leader.ID()} }),
+			p.restartOther(),
+			p.win(&p.leader),
+		},
 		p.read(),
 	)
 }
 
-// read returns the legs that read at the leader, and wait for the result.
-func (p *Route) read() []leg {
-	return []leg{
+// read returns the phases that read at the leader, and wait for the result.
+func (p *Route) read() []phase {
+	return []phase{
 		oneEvent(func() core.Event { return core.Read{Node: p.leader.ID(), Key: "x"} }),
 		until(func() bool { return p.leader.Asked() == nil || p.leader.Asked().Done() }),
 	}
 }
 
 // toEmptyChange enters a joint configuration, and asks to leave it with the transition that entered it.
-func (p *Route) toEmptyChange() []leg {
+func (p *Route) toEmptyChange() []phase {
 	return slices.Concat(
-		[]leg{p.chooseNodes()},
+		[]phase{p.chooseNodes()},
 		p.change("v%d", func() core.NodeID { return p.other.ID() }, core.TransitionExplicit),
-		[]leg{oneEvent(func() core.Event {
-			return core.ProposeConfChange{Node: p.leader.ID(), Change: core.ConfChange{Transition: core.TransitionExplicit}}
-		})},
+		[]phase{oneEvent(func() core.Event { return p.propose("", core.TransitionExplicit) })},
 	)
 }
 
 // toEntryInTerm0 keeps a node out of the first election, and tears its first write. Then a node that has no
 // entries yet asks it for a pre-vote.
-func (p *Route) toEntryInTerm0() []leg {
+func (p *Route) toEntryInTerm0() []phase {
 	nodes := p.c.Nodes()
 	p.leader, p.other = nodes[0], nodes[1%len(nodes)]
 	heal := oneEvent(func() core.Event { return core.Heal{} })
-	return []leg{
+	return []phase{
 		oneEvent(func() core.Event { return isolate(p.other.ID()) }),
 		p.win(&p.leader), heal,
 		oneEvent(func() core.Event { return isolate(p.leader.ID(), p.other.ID()) }),
@@ -280,6 +294,6 @@ func (p *Route) toEntryInTerm0() []leg {
 }
 
 // toNoVoterLeft removes one voter after the other.
-func (p *Route) toNoVoterLeft() []leg {
+func (p *Route) toNoVoterLeft() []phase {
 	return append(p.keepVoters(1), p.change("r%d", func() core.NodeID { return p.leader.ID() }, core.TransitionAuto)[0])
 }

@@ -45,7 +45,9 @@ type faultNode struct {
 // Clone returns a tracker for a copy of the run.
 func (t *Tracker) Clone() Tracker {
 	copied := *t
-	copied.nodes, copied.wrongLeaders, copied.staleReads = slices.Clone(t.nodes), slices.Clone(t.wrongLeaders), slices.Clone(t.staleReads)
+	copied.nodes = slices.Clone(t.nodes)
+	copied.wrongLeaders = slices.Clone(t.wrongLeaders)
+	copied.staleReads = slices.Clone(t.staleReads)
 	copied.spread = slices.Clone(t.spread)
 	return copied
 }
@@ -134,13 +136,15 @@ func (t *Tracker) observeEffect(fx core.Effect, r inspect.Step) {
 
 // explainViolation returns the known fault that has caused a violation, or "".
 func (t *Tracker) explainViolation(v check.Violation, r inspect.Step) Fault {
-	if slices.ContainsFunc(r.Cluster.Nodes(), func(n *core.Node) bool { return !isSound(n) && slices.Contains(v.Nodes, n.ID()) }) {
+	isToBlame := func(n *core.Node) bool { return !isSound(n) && slices.Contains(v.Nodes, n.ID()) }
+	if slices.ContainsFunc(r.Cluster.Nodes(), isToBlame) {
 		return ""
 	}
 	switch v.Property {
 	case check.Linearizability:
 		return cmp.Or(t.explainByRead(v, r.Checker), t.explainByLeader(v))
-	case check.ElectionSafety, check.LogMatching, check.LeaderCompleteness, check.StateMachineSafety, check.DurableCommit:
+	case check.ElectionSafety, check.LogMatching, check.LeaderCompleteness,
+		check.StateMachineSafety, check.DurableCommit:
 		return t.explainByLeader(v)
 	}
 	// Whoever leads, a node keeps the rules for steps and the other properties by itself. Exactly Once also stands
@@ -165,5 +169,6 @@ func isSound(n *core.Node) bool {
 
 func (t *Tracker) onStart(n *core.Node) {
 	node := &t.nodes[n.ID()]
-	node.term, node.commit, node.applied, node.voters = n.State().Term, n.State().Commit, n.Applied(), n.Membership().Voters
+	node.term, node.commit = n.State().Term, n.State().Commit
+	node.applied, node.voters = n.Applied(), n.Membership().Voters
 }

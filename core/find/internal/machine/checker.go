@@ -151,7 +151,8 @@ func (m *Checker) Observe(r inspect.Step) {
 		case core.Applied:
 			applied, changed = core.Index(fx.Entry.GetIndex()), fx.Node
 			if fx.Err == nil && fx.Entry.GetType() == raftpb.EntryNormal {
-				m.onApplied(r, fx.Node, appliedRequest{index: applied, text: string(fx.Entry.GetData()), response: fx.Response})
+				request := appliedRequest{index: applied, text: string(fx.Entry.GetData()), response: fx.Response}
+				m.onApplied(r, fx.Node, request)
 			}
 		case core.SnapshotInstalled:
 			changed = fx.Node
@@ -201,7 +202,8 @@ func (m *Checker) onApplied(r inspect.Step, node core.NodeID, request appliedReq
 	}
 	if at := m.position(request.index - 1); at < len(m.log) {
 		// The run's check.Checker reports nodes that answer differently, but it can't tell why they do.
-		if first := m.log[at]; first.text == request.text && first.response != request.response && m.fault == NoFault {
+		first := m.log[at]
+		if first.text == request.text && first.response != request.response && m.fault == NoFault {
 			m.report(r, node, m.checkDeterminism(determinismReplays))
 		}
 		return

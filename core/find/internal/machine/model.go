@@ -50,7 +50,6 @@ func (j *answerJudge) request(spec *Spec, request appliedRequest) finding {
 		j.ended = true
 		return finding{}
 	}
-	operation := porcupine.Operation{Input: command, Output: request.response, Call: int64(request.index), Return: int64(request.index)}
 	if s.Client != "" {
 		first, isRetry := j.first[s]
 		isStale := s.Sequence < j.latest[s.Client]
@@ -59,8 +58,9 @@ func (j *answerJudge) request(spec *Spec, request appliedRequest) finding {
 			j.ended = true
 			return finding{}
 		case isRetry && !isStale && request.response != first.response:
+			before, now := answer{response: first.response}, answer{response: request.response}
 			return found(FaultRetry, answerChanged, "%q is answered with %v at index %d, and with %v at index %d.",
-				request.text, answer{response: first.response}, first.index, answer{response: request.response}, request.index)
+				request.text, before, first.index, now, request.index)
 		case isRetry: // nobody waits for the answer to a stale one
 			j.retry = request
 			return finding{}
@@ -73,6 +73,8 @@ func (j *answerJudge) request(spec *Spec, request appliedRequest) finding {
 	if !spec.hasModel() {
 		return finding{}
 	}
+	at := int64(request.index)
+	operation := porcupine.Operation{Input: command, Output: request.response, Call: at, Return: at}
 	earlier := j.operations
 	j.operations = append(j.operations, operation)
 	ok, state := allows(spec.Model, earlier, operation)

@@ -32,7 +32,9 @@ func (m *Checker) Adapt(e core.Event, seed uint64, c *core.Cluster) core.Event {
 	if n := newestLeader(c); n != nil && draw(4, strayOneIn) != 0 {
 		proposal.Node = n.ID()
 	}
-	if command, err := fsm.ParseCommand(proposal.Request); err == nil && command.Verb == fsm.Get && command.Key != "" && m.hasGet && draw(1, readOneIn) == 0 {
+	command, err := fsm.ParseCommand(proposal.Request)
+	isRead := err == nil && command.Verb == fsm.Get && command.Key != ""
+	if isRead && m.hasGet && draw(1, readOneIn) == 0 {
 		return core.Read{Node: proposal.Node, Key: command.Key}
 	}
 	if !m.Retries {
@@ -46,7 +48,9 @@ func (m *Checker) Adapt(e core.Event, seed uint64, c *core.Cluster) core.Event {
 		return proposal
 	}
 	s.Sequence++
-	proposal.Request = s.Request(m.Requests[core.Draw(seed, drawMachineRequest, s.Sequence, client+1)%uint64(len(m.Requests))])
+	// The request depends only on its session, so a client that proposes it again sends the same text.
+	chosen := core.Draw(seed, drawMachineRequest, s.Sequence, client+1) % uint64(len(m.Requests))
+	proposal.Request = s.Request(m.Requests[chosen])
 	return proposal
 }
 

@@ -122,7 +122,8 @@ func (m *Checker) keepsLeftovers() (got, want string, keeps bool) {
 			return "", "", false
 		}
 		merged := snapshotOf(behind)
-		if !bytes.Equal(snapshotOf(fresh), snapshot) || len(merged) <= len(snapshot) || i > 0 && (got != string(merged) || want != string(snapshot)) {
+		varies := i > 0 && (got != string(merged) || want != string(snapshot))
+		if !bytes.Equal(snapshotOf(fresh), snapshot) || len(merged) <= len(snapshot) || varies {
 			return "", "", false
 		}
 		got, want = string(merged), string(snapshot)
@@ -296,7 +297,11 @@ func readFrom(machine fsm.StateMachine, key string) answer {
 // snapshotOf returns a copy of a machine's snapshot, or nil if the machine fails.
 func snapshotOf(machine fsm.StateMachine) []byte {
 	var snapshot []byte
-	if recovering(func() (err error) { snapshot, err = machine.Snapshot(); return err }) != nil {
+	err := recovering(func() (err error) {
+		snapshot, err = machine.Snapshot()
+		return err
+	})
+	if err != nil {
 		return nil
 	}
 	return append([]byte{}, snapshot...)
