@@ -139,7 +139,8 @@ func (a *allowance) command(id core.NodeID, compactable core.Index) string {
 
 func (a *allowance) fits(m *core.Message) bool {
 	onLink := func(l core.LinkID) bool { return (l.From == 0 || l.From == m.From()) && (l.To == 0 || l.To == m.To()) }
-	return (a.types == nil || slices.Contains(a.types, m.Raft.GetType())) && (a.links == nil || slices.ContainsFunc(a.links, onLink))
+	fitsType := a.types == nil || slices.Contains(a.types, m.Raft.GetType())
+	return fitsType && (a.links == nil || slices.ContainsFunc(a.links, onLink))
 }
 
 // allows reports whether the challenge leaves a step of a node's driver, such as process-ready, to the player.

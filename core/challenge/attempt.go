@@ -103,7 +103,8 @@ func (a *Attempt) Play(run Run, text string) (*Attempt, error) {
 	text = canonical(text)
 	for i, reason := range a.Challenge.Reasons {
 		if text == Claim(i) && a.Verdict() != Solved && a.Last.reason == nil {
-			return a.after(Move{Text: text, Label: say.Text("Impossible"), Words: say.Fill("Impossible, because {reason}", reason.Text), reason: &reason}), nil
+			words := say.Fill("Impossible, because {reason}", reason.Text)
+			return a.after(Move{Text: text, Label: say.Text("Impossible"), Words: words, reason: &reason}), nil
 		}
 	}
 	moves := a.Moves(run)
@@ -116,7 +117,15 @@ func (a *Attempt) Play(run Run, text string) (*Attempt, error) {
 }
 
 func (a *Attempt) after(m Move) *Attempt {
-	return &Attempt{Challenge: a.Challenge, Before: a, Last: m, Count: a.Count + 1, Events: a.Events, Goals: a.Goals, Mistake: a.Mistake}
+	return &Attempt{
+		Challenge: a.Challenge,
+		Before:    a,
+		Last:      m,
+		Count:     a.Count + 1,
+		Events:    a.Events,
+		Goals:     a.Goals,
+		Mistake:   a.Mistake,
+	}
 }
 
 // Make is Play for a move that Moves has returned for this attempt. A search saves time with it.
@@ -194,7 +203,8 @@ const nameLengthMax = 100
 
 // Result returns the attempt as a script to hand in: the challenge, the player's name and the moves.
 func (a *Attempt) Result(name string) string {
-	words := strings.FieldsFunc(name, func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) || r == '\\' })
+	separates := func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) || r == '\\' }
+	words := strings.FieldsFunc(name, separates)
 	moves := script.Moves{Verb: "result", Name: english.Clip(strings.Join(words, " "), nameLengthMax), Lines: a.Texts()}
 	return a.Challenge.Text() + moves.String() + "\n"
 }
@@ -211,7 +221,8 @@ func (a *Attempt) Again(run Run) (*Attempt, error) {
 		return nil, err
 	}
 	for _, text := range a.Texts() {
-		switch next, err := again.Play(run, text); {
+		next, err := again.Play(run, text)
+		switch {
 		case err == nil:
 			again = next
 		case !errors.Is(err, ErrNotAllowed):

@@ -49,7 +49,10 @@ type Challenge struct {
 
 // Is reports whether a script is a challenge or a result.
 func Is(f *script.File) bool {
-	return slices.ContainsFunc(f.Commands, func(c script.Command) bool { _, is := c.Action.(script.Challenge); return is })
+	return slices.ContainsFunc(f.Commands, func(c script.Command) bool {
+		_, is := c.Action.(script.Challenge)
+		return is
+	})
 }
 
 // Parse is Of for the content of a file.
@@ -72,7 +75,7 @@ func Of(f *script.File) (*Challenge, error) {
 	for _, command := range f.Commands {
 		verb := strings.Fields(command.Action.String())[0]
 		err := c.add(command.Action)
-		if given[verb] && slices.Contains([]string{"challenge", "be-a-node", "budget", "impossible", "teaches", "solution", "result"}, verb) {
+		if given[verb] && slices.Contains(singleVerbs, verb) {
 			err = errors.New("given twice")
 		}
 		if err != nil {
@@ -100,6 +103,9 @@ func Of(f *script.File) (*Challenge, error) {
 	}
 	return c, nil
 }
+
+// singleVerbs are the verbs that may occur only once in a challenge.
+var singleVerbs = []string{"challenge", "be-a-node", "budget", "impossible", "teaches", "solution", "result"}
 
 // usualReasons are for a challenge that lists none.
 var usualReasons = []script.Choice{
@@ -131,11 +137,13 @@ func (c *Challenge) add(action script.Action) error {
 	case script.Impossible:
 		c.Reasons = a.Reasons
 	case script.Reach:
-		if c.Goals = append(c.Goals, a); len(c.Goals) > goalsMax {
+		c.Goals = append(c.Goals, a)
+		if len(c.Goals) > goalsMax {
 			return fmt.Errorf("%d goals (legal: up to %d)", len(c.Goals), goalsMax)
 		}
 	case script.Budget:
-		if c.Budget = a.Moves; a.Moves < 1 || a.Moves > movesMax {
+		c.Budget = a.Moves
+		if a.Moves < 1 || a.Moves > movesMax {
 			return fmt.Errorf("%d moves (legal: 1 to %d)", a.Moves, movesMax)
 		}
 	case script.Allow:

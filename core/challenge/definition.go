@@ -62,7 +62,8 @@ func DefinitionOf(f *script.File) *Definition {
 		}
 	}
 	d := &Definition{Title: cmp.Or(title, task)}
-	d.titleWords = strings.Join(strings.FieldsFunc(strings.ToLower(d.Title), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }), " ")
+	separates := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
+	d.titleWords = strings.Join(strings.FieldsFunc(strings.ToLower(d.Title), separates), " ")
 	for i := range lines {
 		d.parts[i] = strings.Join(lines[i], "\n")
 	}
@@ -87,10 +88,11 @@ func (d *Definition) Differences(other *Definition) string {
 	return say.Join("{items} and {last}", names...)
 }
 
-// Original returns the index of the challenge that d is a copy of, or -1. That is one that is the same, by preference with the
-// same title. If none is the same, it is one with the same title, and the copy is altered.
+// Original returns the index of the challenge that d is a copy of, or -1. It prefers a challenge that is the same and has
+// the same title, then any that is the same. Failing that, it takes one with the same title: the copy was then altered.
 func (d *Definition) Original(among []*Definition) int {
-	if i := slices.IndexFunc(among, func(other *Definition) bool { return d.HasTitleOf(other) && d.SameAs(other) }); i >= 0 {
+	isIdentical := func(other *Definition) bool { return d.HasTitleOf(other) && d.SameAs(other) }
+	if i := slices.IndexFunc(among, isIdentical); i >= 0 {
 		return i
 	}
 	if i := slices.IndexFunc(among, d.SameAs); i >= 0 {

@@ -67,11 +67,12 @@ func (g Goals) Met() bool {
 
 func situation(run Run) script.Situation {
 	var frame *view.Frame
-	checker := run.Observer().(*check.Checker)
-	return script.Situation{Violations: checker.Violations(), Past: checker, Linearizable: checker.Judge, Look: func() *view.Frame {
+	look := func() *view.Frame {
 		if frame == nil {
 			frame = view.Capture(run.Cluster())
 		}
 		return frame
-	}}
+	}
+	checker := run.Observer().(*check.Checker)
+	return script.Situation{Violations: checker.Violations(), Past: checker, Linearizable: checker.Judge, Look: look}
 }

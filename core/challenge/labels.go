@@ -38,11 +38,13 @@ func describeMove(action script.Action, id core.NodeID) (label, words say.Text) 
 	case script.RunFor:
 		label = say.Fill("Let {time} pass", a.Time)
 	case script.TickTimeout:
-		if label, words = "Send heartbeats", say.Fill("Let {node} send heartbeats", id); a.Election {
+		label, words = "Send heartbeats", say.Fill("Let {node} send heartbeats", id)
+		if a.Election {
 			label, words = "Let an election timeout pass", say.Fill("Let an election timeout pass on {node}", id)
 		}
 	case script.Stabilize:
-		if label = "Deliver everything"; len(a.Nodes) > 0 {
+		label = "Deliver everything"
+		if len(a.Nodes) > 0 {
 			label = say.Fill("Deliver everything to {nodes}", english.ListValues(a.Nodes))
 		}
 	}
@@ -128,8 +130,8 @@ func describeMessageMove(kind core.EventKind, m *core.Message) (label, words say
 	return label, say.Fill(words, m.From(), cmp.Or(nouns[0], say.Text("message")), m.To())
 }
 
-// tellApart returns the words that distinguish a message from others of its type on its link, or "" if there are none.
-func tellApart(m *core.Message, inFlight []*core.Message) string {
+// distinguishingDetail returns the words that distinguish a message from others of its type on its link, or "" if there are none.
+func distinguishingDetail(m *core.Message, inFlight []*core.Message) string {
 	r := m.Raft
 	for _, other := range inFlight {
 		if other == m || other.From() != m.From() || other.To() != m.To() || other.Raft.GetType() != r.GetType() {

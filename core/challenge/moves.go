@@ -106,7 +106,7 @@ func (a *allowance) messageMoves(c *core.Cluster) []Move {
 		moves = append(moves, Move{
 			Text:    text,
 			Label:   cmp.Or(a.Label, label),
-			Words:   say.Join("{what} ({detail})", words, tellApart(m, c.InFlight())),
+			Words:   say.Join("{what} ({detail})", words, distinguishingDetail(m, c.InFlight())),
 			Message: m.ID,
 			action:  script.Do{Event: e},
 		})
@@ -137,7 +137,8 @@ func (a *allowance) commandMove(c *core.Cluster, command string, id core.NodeID)
 	}
 	label, words := describeMove(action, id)
 	if a.Label != "" {
-		if label, words = a.Label, a.Label; a.nodes != nil {
+		label, words = a.Label, a.Label
+		if a.nodes != nil {
 			words = say.Fill("{name}: {value}", id, a.Label)
 		}
 	}
@@ -157,7 +158,10 @@ func isPossible(c *core.Cluster, action script.Action, id core.NodeID) bool {
 	}
 	switch e.(type) {
 	case core.Heal:
-		return slices.ContainsFunc(c.LinksApart(), func(l core.LinkID) bool { _, cut, _ := c.Link(l); return cut })
+		return slices.ContainsFunc(c.LinksApart(), func(l core.LinkID) bool {
+			_, cut, _ := c.Link(l)
+			return cut
+		})
 	case core.Partition, core.Cut, core.SetLink:
 		return true
 	}
@@ -173,7 +177,8 @@ func isPossible(c *core.Cluster, action script.Action, id core.NodeID) bool {
 	case core.Restart, core.WipeDisk, core.ForceNewCluster:
 		return !n.Up()
 	case core.RestoreDisk:
-		return !n.Up() && slices.ContainsFunc(c.DiskCopies(), func(d core.DiskCopy) bool { return d.Number == e.Copy || e.Copy == 0 && d.Node == id })
+		isMeant := func(d core.DiskCopy) bool { return d.Number == e.Copy || e.Copy == 0 && d.Node == id }
+		return !n.Up() && slices.ContainsFunc(c.DiskCopies(), isMeant)
 	case core.CopyDisk, core.SetDisk, core.SetClock:
 		return true
 	case core.Crash:

@@ -67,7 +67,7 @@ func (p performer) stabilize(nodes []core.NodeID) error {
 }
 
 // settle does the wanted steps of the drivers until none is left. It also ends the flight of messages about which the player has
-// no choice: those of a node to itself, and those that were sent into a wall.
+// no choice: those of a node to itself, and those that were sent over a cut link.
 func (p performer) settle(wanted func(core.Event) bool) error {
 	for {
 		var steps []core.Event

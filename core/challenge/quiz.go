@@ -33,14 +33,16 @@ func AnswerMove(choices []int) string {
 func (c *Challenge) finishQuiz() error {
 	for _, command := range c.file.Commands {
 		switch command.Action.(type) {
-		case script.BeANode, script.Challenge, script.Title, script.Grade, script.See, script.Hint, script.Teaches, script.Moves:
+		case script.BeANode, script.Challenge, script.Title, script.Grade,
+			script.See, script.Hint, script.Teaches, script.Moves:
 		default:
 			verb := strings.Fields(command.Action.String())[0]
 			return script.LineError{Line: command.Line, Err: fmt.Errorf("%s: be-a-node brings its own runs, goal and moves", verb)}
 		}
 	}
 	plain := core.BaseConfig()
-	if plain.Seed = c.Config().Seed; c.Config() != plain {
+	plain.Seed = c.Config().Seed
+	if c.Config() != plain {
 		return errors.New("config: be-a-node brings its own runs (legal: only a seed)")
 	}
 	c.Title, c.Budget = cmp.Or(c.Title, c.Task), c.Quiz.Rounds+1
@@ -91,7 +93,8 @@ func (a *Attempt) playQuiz(text string) (*Attempt, error) {
 		// Translators: {impossible} is "not a possible move".
 		return nil, say.Error("{move} is {impossible}: {reason}", strconv.Quote(english.Clip(text, 60)), ErrNotAllowed, a.describeChoice(moves))
 	}
-	if next.Last = moves[i]; a.Case != nil && slices.Equal(next.Last.Answers, a.Case.rightAnswers()) {
+	next.Last = moves[i]
+	if a.Case != nil && slices.Equal(next.Last.Answers, a.Case.rightAnswers()) {
 		next.Right++
 	}
 	var err error

@@ -26,9 +26,18 @@ const (
 
 // decks has the classes of each topic. Half of a deck's cases end in a yes, so that no constant answer scores well.
 var decks = map[string][]class{
-	"votes":   {voteLongerOlder, voteShorterNewer, voteShorterNewer, voteTaken, voteRepeated, voteFreed, voteShorter, voteStale},
-	"appends": {appendStale, appendMissing, appendMismatch, appendConflict, appendConflictTail, appendLate, appendLimited, heartbeat},
-	"commits": {ackStale, ackLate, ackMinority, ackOldTerm, ackOldTerm, ackCoversOld, ackCoversOld, ackPartly, ackCommits},
+	"votes": {
+		voteLongerOlder, voteShorterNewer, voteShorterNewer, voteTaken,
+		voteRepeated, voteFreed, voteShorter, voteStale,
+	},
+	"appends": {
+		appendStale, appendMissing, appendMismatch, appendConflict,
+		appendConflictTail, appendLate, appendLimited, heartbeat,
+	},
+	"commits": {
+		ackStale, ackLate, ackMinority, ackOldTerm, ackOldTerm,
+		ackCoversOld, ackCoversOld, ackPartly, ackCommits,
+	},
 }
 
 // drawCase returns the case of a round, counted from 0. The topics take turns, and each deals from its shuffled deck.
@@ -45,7 +54,8 @@ func drawCase(seed uint64, topics []string, round int) (*Case, error) {
 			wanted = deck
 		}
 		w := walk{seed: core.Draw(seed, purposeWalk, uint64(round), uint64(run)), wanted: wanted}
-		if w.run(); w.err != nil || w.found != nil {
+		w.run()
+		if w.err != nil || w.found != nil {
 			return w.found, w.err
 		}
 	}
@@ -81,15 +91,17 @@ func (w *walk) pickNode() core.NodeID { return core.NodeID(1 + w.pick(len(w.node
 func (w *walk) ended() bool { return w.found != nil || w.err != nil }
 
 func (w *walk) run() {
-	// Small messages part an old entry from the new leader's own, and leave a follower behind the leader's commit index.
 	config := core.BaseConfig()
 	config.Options.MaxCommittedSizePerReady = math.MaxUint32
+	// With small messages, a new leader sends an old entry without the first entry of its own term, and an append can end
+	// below the leader's commit index.
 	config.Options.MaxSizePerMsg = []uint64{0, 0, 30}[w.pick(3)]
 	voters := []core.NodeID{1, 2, 3, 4, 5}
 	if w.wanted[0] < ackMinority {
 		voters = voters[:3] // enough for these classes, and faster
 	}
-	if w.cluster, w.err = core.NewCluster(config); w.err != nil {
+	w.cluster, w.err = core.NewCluster(config)
+	if w.err != nil {
 		return
 	}
 	w.nodes, w.logMin = make([]Receiver, len(voters)), 2+w.pick(2)
@@ -110,7 +122,8 @@ func (w *walk) elect(id core.NodeID) bool {
 	if w.nodes[id-1].Role != core.Leader {
 		w.queue, w.away = nil, 1<<w.pick(2*len(w.nodes))&^(1<<id)
 		w.act(id, core.Campaign{Node: id})
-		if rival := w.pickNode(); w.pick(4) == 0 && rival != id {
+		rival := w.pickNode()
+		if w.pick(4) == 0 && rival != id {
 			w.act(rival, core.Campaign{Node: rival})
 		}
 		for len(w.queue) > 0 && w.nodes[id-1].Role != core.Leader {
@@ -141,7 +154,8 @@ func (w *walk) lead(id core.NodeID) {
 			}
 		}
 	}
-	if w.deposed = id; w.pick(3) > 0 {
+	w.deposed = id
+	if w.pick(3) > 0 {
 		w.write(id, 1+w.pick(3))
 		w.deliver(w.pick(2) * w.pick(len(w.nodes)+1))
 	}
@@ -162,7 +176,8 @@ func (w *walk) deliver(count int) {
 // deliverNext gives the oldest message its turn.
 func (w *walk) deliverNext() {
 	m := w.queue[0]
-	if w.queue = w.queue[1:]; w.away&(1<<m.From()|1<<m.To()) != 0 || w.pick(12) == 0 {
+	w.queue = w.queue[1:]
+	if w.away&(1<<m.From()|1<<m.To()) != 0 || w.pick(12) == 0 {
 		return
 	}
 	if w.pick(8) == 0 {
@@ -189,7 +204,8 @@ func (w *walk) act(id core.NodeID, e core.Event) {
 				c.Reply = reply.Raft
 			}
 		}
-		if c.Events, c.After = w.events, w.nodes[m.To()-1]; w.err == nil {
+		c.Events, c.After = w.events, w.nodes[m.To()-1]
+		if w.err == nil {
 			c.ask()
 			w.found = c
 		}
@@ -198,7 +214,8 @@ func (w *walk) act(id core.NodeID, e core.Event) {
 
 // step does an event at a node, lets the node write and send, and returns what it has sent.
 func (w *walk) step(id core.NodeID, e core.Event) (sent []*core.Message) {
-	if w.do(e); w.ended() {
+	w.do(e)
+	if w.ended() {
 		return nil
 	}
 	n := w.cluster.Nodes()[id-1]
@@ -291,7 +308,9 @@ func classify(m *raftpb.Message, r *Receiver) class {
 
 func classifyVote(m *raftpb.Message, r *Receiver, stale bool) class {
 	newer, longer := cmp.Compare(int(m.GetLogTerm()), r.termAt(len(r.Log))), cmp.Compare(int(m.GetIndex()), len(r.Log))
-	good, sameTerm, isOwn := cmp.Or(newer, longer) >= 0, core.Term(m.GetTerm()) == r.Term, r.Vote == core.NodeID(m.GetFrom())
+	good := cmp.Or(newer, longer) >= 0
+	sameTerm := core.Term(m.GetTerm()) == r.Term
+	isOwn := r.Vote == core.NodeID(m.GetFrom())
 	switch {
 	case m.GetIndex() == 0:
 	case stale:

@@ -113,8 +113,15 @@ func (c *Case) askAboutAppend() {
 	for kept < last && r.termAt(kept+1) == c.After.termAt(kept+1) {
 		kept++
 	}
-	c.add("Which of your entries go?", describeSpan, max(span(kept+1, last), 0), gone,
-		0, span(previous+1, min(end, last)), span(end+1, last), span(previous+1, last), span(min(previous, last), last), span(int(r.Commit)+1, last))
+	mistakes := []int{
+		0,
+		span(previous+1, min(end, last)), // those that the message covers
+		span(end+1, last),                // those beyond the message
+		span(previous+1, last),           // all after the previous entry
+		span(min(previous, last), last),  // the previous entry, too
+		span(int(r.Commit)+1, last),      // all that are not committed
+	}
+	c.add("Which of your entries go?", describeSpan, max(span(kept+1, last), 0), gone, mistakes...)
 
 	own, leaders := int(r.Commit), int(m.GetCommit())
 	commit := rule(leaders, "{leader} has committed up to {index}, and this message shows that your logs agree at least that far.", from, leaders)
@@ -159,9 +166,10 @@ func (c *Case) askAboutAck() {
 	matches := append([]int(nil), r.Match...)
 	matches[from-1] = match.answer
 	held := majorityIndex(matches)
-	c.add("Up to which index do you know that a majority has your log?", strconv.Itoa, majorityIndex(c.After.Match),
-		rule(held, "With your own, the match indexes are {indexes}. A majority is {majority} of {total} nodes, and the highest index that so many reach is {index}.",
-			listNumbers(matches), len(matches)/2+1, len(matches), held), index, majorityIndex(r.Match), last, own, held-1)
+	majority := rule(held, "With your own, the match indexes are {indexes}. A majority is {majority} of {total} nodes, and the highest index that so many reach is {index}.",
+		listNumbers(matches), len(matches)/2+1, len(matches), held)
+	c.add("Up to which index do you know that a majority has your log?", strconv.Itoa, majorityIndex(c.After.Match), majority,
+		index, majorityIndex(r.Match), last, own, held-1)
 
 	commit := rule(held, "A majority has index {index}, and that entry is from your own term. So you commit it, and with it every entry before it.", held)
 	switch {
