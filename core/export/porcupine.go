@@ -34,10 +34,11 @@ func writeVisualization(w io.Writer, config core.Config, events []core.Event, st
 		return err
 	}
 	checker := check.New()
-	if err := replay(c, events, func(_ int, e core.Event, effects core.Effects) error {
+	err = replay(c, events, func(_ int, e core.Event, effects core.Effects) error {
 		checker.Observe(c, e, effects)
 		return nil
-	}); err != nil {
+	})
+	if err != nil {
 		return err
 	}
 	model, operations, err := checker.History(stepsMax)

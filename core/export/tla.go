@@ -43,12 +43,13 @@ func TLA(w io.Writer, config core.Config, events []core.Event) error {
 	}
 	out := bufio.NewWriter(w) // remembers the first write error, which Flush returns
 	last := core.Time(-1)
-	if err := c.TraceLibrary(func(event []byte) {
+	err = c.TraceLibrary(func(event []byte) {
 		last = max(c.Now(), last+1)
 		const second = 1000 * core.Millisecond
 		_, _ = fmt.Fprintf(out, `{"level":"debug","ts":%d.%06d,"caller":"glassraft","msg":"trace","tag":"trace","event":%s}`+"\n",
 			tlaEpoch+last/second, last%second, event)
-	}); err != nil {
+	})
+	if err != nil {
 		return err
 	}
 	err = replay(c, events, func(int, core.Event, core.Effects) error { return nil })
