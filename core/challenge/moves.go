@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"glassraft/core"
+	"glassraft/core/internal/membership"
 	"glassraft/core/say"
 	"glassraft/core/script"
 )
@@ -186,8 +187,7 @@ func isPossible(c *core.Cluster, action script.Action, id core.NodeID) bool {
 	case core.Resume:
 		return n.Paused()
 	case core.Campaign:
-		m := n.Membership()
-		return running && !n.IsLeader() && (slices.Contains(m.Voters, id) || slices.Contains(m.Outgoing, id))
+		return running && !n.IsLeader() && membership.IsVoter(n.Membership(), id)
 	case core.Ready, core.AppendThread, core.ApplyThread:
 		return slices.ContainsFunc(driverSteps(n), func(step core.Event) bool { return step.Kind() == e.Kind() })
 	case core.TakeSnapshot:

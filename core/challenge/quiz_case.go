@@ -8,6 +8,7 @@ import (
 
 	"glassraft/core"
 	"glassraft/core/internal/english"
+	"glassraft/core/internal/membership"
 	"glassraft/core/say"
 )
 
@@ -77,7 +78,7 @@ func lastNew(m *raftpb.Message) int { return int(m.GetIndex()) + len(m.GetEntrie
 func majorityIndex(matches []int) int {
 	sorted := slices.Clone(matches)
 	slices.Sort(sorted)
-	return sorted[(len(sorted)-1)/2]
+	return sorted[len(sorted)-membership.Majority(len(sorted))]
 }
 
 // ruling is the answer that a rule of Raft gives, and that rule in words.

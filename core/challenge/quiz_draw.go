@@ -9,6 +9,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
+	"glassraft/core/internal/nodeset"
 	"glassraft/core/say"
 )
 
@@ -73,7 +74,7 @@ type walk struct {
 	events  []core.Event
 	nodes   []Receiver      // by ID, from S1
 	queue   []*core.Message // the messages that have not had their turn yet
-	away    uint64          // the nodes that nothing reaches or leaves, as bits by ID
+	away    nodeset.Set     // the nodes that nothing reaches or leaves
 	deposed core.NodeID     // the leader before this one
 
 	found *Case
@@ -120,7 +121,8 @@ func (w *walk) run() {
 // elect lets a node stand for election, at times against a rival, and reports whether it leads afterwards.
 func (w *walk) elect(id core.NodeID) bool {
 	if w.nodes[id-1].Role != core.Leader {
-		w.queue, w.away = nil, 1<<w.pick(2*len(w.nodes))&^(1<<id)
+		absent := core.NodeID(w.pick(2 * len(w.nodes))) // half of these ids name no node
+		w.queue, w.away = nil, nodeset.Of(absent).Without(id)
 		w.act(id, core.Campaign{Node: id})
 		rival := w.pickNode()
 		if w.pick(4) == 0 && rival != id {
@@ -137,9 +139,9 @@ func (w *walk) elect(id core.NodeID) bool {
 func (w *walk) lead(id core.NodeID) {
 	for range 1 + w.pick(2) {
 		if w.pick(3) == 0 || w.deposed == 0 {
-			w.away = 1 << w.pickNode() &^ (1 << id)
+			w.away = nodeset.Of(w.pickNode()).Without(id)
 		} else {
-			w.away = 1 << w.deposed &^ (1 << id)
+			w.away = nodeset.Of(w.deposed).Without(id)
 		}
 		w.write(id, w.pick(5)-2)
 		if w.pick(2) == 0 {
@@ -177,7 +179,7 @@ func (w *walk) deliver(count int) {
 func (w *walk) deliverNext() {
 	m := w.queue[0]
 	w.queue = w.queue[1:]
-	if w.away&(1<<m.From()|1<<m.To()) != 0 || w.pick(12) == 0 {
+	if w.away.Has(m.From()) || w.away.Has(m.To()) || w.pick(12) == 0 {
 		return
 	}
 	if w.pick(8) == 0 {

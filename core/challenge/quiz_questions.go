@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"glassraft/core"
+	"glassraft/core/internal/membership"
 	"glassraft/core/say"
 )
 
@@ -167,7 +168,7 @@ func (c *Case) askAboutAck() {
 	matches[from-1] = match.answer
 	held := majorityIndex(matches)
 	majority := rule(held, "With your own, the match indexes are {indexes}. A majority is {majority} of {total} nodes, and the highest index that so many reach is {index}.",
-		listNumbers(matches), len(matches)/2+1, len(matches), held)
+		listNumbers(matches), membership.Majority(len(matches)), len(matches), held)
 	c.add("Up to which index do you know that a majority has your log?", strconv.Itoa, majorityIndex(c.After.Match), majority,
 		index, majorityIndex(r.Match), last, own, held-1)
 

@@ -1,12 +1,12 @@
 package find
 
 import (
-	"slices"
-
 	"go.etcd.io/raft/v3/raftpb"
 
 	"glassraft/core"
 	"glassraft/core/find/internal/inspect"
+	"glassraft/core/internal/membership"
+	"glassraft/core/internal/nodeset"
 	"glassraft/fsm"
 )
 
@@ -167,11 +167,11 @@ func (d *depth) observeDelivery(m *core.Message, n *core.Node) {
 
 // isOnMajority reports whether a leader knows that most of its voters have an entry.
 func isOnMajority(leader *core.Node, index core.Index) bool {
-	voters, copies := leader.Membership().Voters, 0
+	var holders nodeset.Set
 	for id, progress := range leader.Progress() {
-		if core.Index(progress.Match) >= index && slices.Contains(voters, id) {
-			copies++
+		if core.Index(progress.Match) >= index {
+			holders = holders.With(id)
 		}
 	}
-	return copies > len(voters)/2
+	return membership.IsMajority(holders, membership.VotersOf(leader.Membership()).Incoming)
 }

@@ -1,9 +1,9 @@
 package find
 
 import (
-	"strings"
-
 	"glassraft/core"
+	"glassraft/core/internal/membership"
+	"glassraft/core/internal/nodeset"
 )
 
 // renumbered returns the plan with each node id mapped through the function to. Nodes that map to 0 are
@@ -43,17 +43,11 @@ func (p plan) renumbered(to func(core.NodeID) core.NodeID) plan {
 
 // renumberIDs renumbers a list of nodes and sorts it.
 func renumberIDs(list []core.NodeID, to func(core.NodeID) core.NodeID) []core.NodeID {
-	in := map[core.NodeID]bool{}
+	var renumbered nodeset.Set
 	for _, id := range list {
-		in[to(id)] = true
+		renumbered = renumbered.With(to(id))
 	}
-	var out []core.NodeID
-	for id := core.NodeID(1); id <= core.NodesMax; id++ {
-		if in[id] {
-			out = append(out, id)
-		}
-	}
-	return out
+	return renumbered.IDs()
 }
 
 // renumberEvent returns an event with its node ids mapped through the function to. It returns false if one
@@ -121,15 +115,14 @@ func renumberEvent(e core.Event, to func(core.NodeID) core.NodeID) (core.Event, 
 }
 
 // renumberChanges renumbers the nodes in the operations of a configuration change: "v4 r1".
-func renumberChanges(operations string, to func(core.NodeID) core.NodeID) string {
-	var out []string
-	for _, operation := range strings.Fields(operations) {
-		for id := core.NodeID(1); id <= core.NodesMax; id++ {
-			if operation[1:] == id.String()[1:] && to(id) != 0 {
-				out = append(out, operation[:1]+to(id).String()[1:])
-				break
-			}
+func renumberChanges(changes string, to func(core.NodeID) core.NodeID) string {
+	operations, _ := membership.Parse(changes) // a cluster has accepted them
+	var kept []membership.Operation
+	for _, operation := range operations {
+		operation.Node = to(operation.Node)
+		if operation.Node != 0 {
+			kept = append(kept, operation)
 		}
 	}
-	return strings.Join(out, " ")
+	return membership.Format(kept...)
 }

@@ -1,11 +1,12 @@
 package find
 
 import (
-	"math/bits"
 	"slices"
 	"strings"
 
 	"glassraft/core"
+	"glassraft/core/internal/membership"
+	"glassraft/core/internal/nodeset"
 )
 
 // simplify tries to make the configuration and each event simpler.
@@ -60,43 +61,59 @@ func (s *shrinker) simplifyConfig() bool {
 // simplifyNodes tries to remove nodes, starting with the largest subsets, and then to swap the ids of each
 // pair of nodes.
 func (s *shrinker) simplifyNodes() bool {
-	changed := false
-	count := core.NodeID(0)
+	count := 0
 	for _, each := range s.best.steps {
 		if add, is := each.event.(core.AddNodes); is {
-			count += core.NodeID(add.Count)
+			count += add.Count
 		}
 	}
-	const subsetNodesMax = 6 // in larger clusters, remove only one node at a time
-	for out := count - 1; out > 0 && !changed; out-- {
-		if out > 1 && count > subsetNodesMax {
-			continue
-		}
-		for set := uint64(1); set < 1<<count && !changed; set++ {
-			if bits.OnesCount64(set) == int(out) {
-				changed = s.try(s.best.renumbered(func(n core.NodeID) core.NodeID {
-					if n == 0 || set&(1<<(n-1)) != 0 {
-						return 0
-					}
-					return n - core.NodeID(bits.OnesCount64(set&(1<<(n-1)-1)))
-				}))
-			}
-		}
-	}
-	for a := core.NodeID(1); a <= count; a++ {
-		for b := a + 1; b <= count; b++ {
-			changed = s.try(s.best.renumbered(func(n core.NodeID) core.NodeID {
-				switch n {
-				case a:
-					return b
-				case b:
-					return a
-				}
-				return n
-			})) || changed
+	changed := s.removeNodes(count)
+	for a := core.NodeID(1); int(a) <= count; a++ {
+		for b := a + 1; int(b) <= count; b++ {
+			changed = s.try(s.best.renumbered(swapping(a, b))) || changed
 		}
 	}
 	return changed
+}
+
+// removeNodes tries to remove some of a number of nodes, and stops at its first success.
+func (s *shrinker) removeNodes(count int) bool {
+	const subsetNodesMax = 6 // in larger clusters, remove only one node at a time
+	for size := count - 1; size > 0; size-- {
+		if size > 1 && count > subsetNodesMax {
+			continue
+		}
+		// Counting in steps of S1's bit goes through all subsets.
+		for gone := nodeset.Of(1); gone <= nodeset.UpTo(count); gone += nodeset.Of(1) {
+			if gone.Len() == size && s.try(s.best.renumbered(removing(gone))) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// removing returns the renumbering that removes some nodes, and closes the gaps.
+func removing(gone nodeset.Set) func(core.NodeID) core.NodeID {
+	return func(id core.NodeID) core.NodeID {
+		if id == 0 || gone.Has(id) {
+			return 0
+		}
+		return id - core.NodeID((gone & nodeset.UpTo(int(id))).Len())
+	}
+}
+
+// swapping returns the renumbering that swaps two nodes.
+func swapping(a, b core.NodeID) func(core.NodeID) core.NodeID {
+	return func(id core.NodeID) core.NodeID {
+		switch id {
+		case a:
+			return b
+		case b:
+			return a
+		}
+		return id
+	}
 }
 
 // simplerEvents returns simpler events that may have the same effect.
@@ -154,14 +171,14 @@ func withOneVoter(e core.AddNodes) []core.Event {
 // a learner, with one operation removed, and with default options.
 func simplerChanges(e core.ProposeConfChange) []core.Event {
 	var list []core.Event
-	operations := strings.Fields(e.Change.Changes)
-	for i, operation := range operations {
+	operations, _ := membership.Parse(e.Change.Changes) // a cluster has accepted them
+	for i := range operations {
 		learner := slices.Clone(operations)
-		learner[i] = "l" + operation[1:]
+		learner[i].Kind = membership.AddLearner
 		same := e
-		same.Change.Changes = strings.Join(learner, " ")
+		same.Change.Changes = membership.Format(learner...)
 		list = append(list, same)
-		fewer := strings.Join(slices.Delete(slices.Clone(operations), i, i+1), " ")
+		fewer := membership.Format(slices.Concat(operations[:i], operations[i+1:])...)
 		list = append(list, core.ProposeConfChange{Node: e.Node, Change: core.ConfChange{Changes: fewer}})
 	}
 	return append(list, core.ProposeConfChange{Node: e.Node, Change: core.ConfChange{Changes: e.Change.Changes}})

@@ -2,6 +2,7 @@ package director
 
 import (
 	"glassraft/core"
+	"glassraft/core/internal/nodeset"
 )
 
 // This file has the actions that are faults. moments.go says when each of them comes.
@@ -10,12 +11,12 @@ import (
 const faultTurnsMax = 100
 
 // minority returns a node and, in a large cluster, sometimes a second one.
-func (d *Director) minority(n *core.Node) nodeSet {
+func (d *Director) minority(n *core.Node) nodeset.Set {
 	const largeMin = 4
 	if len(d.cluster.Nodes()) >= largeMin && !d.oneIn(3) {
-		return setOf(n.ID(), d.peer(n).ID())
+		return nodeset.Of(n.ID(), d.peer(n).ID())
 	}
-	return setOf(n.ID())
+	return nodeset.Of(n.ID())
 }
 
 // isolate separates a node from the majority.
@@ -23,7 +24,7 @@ func isolate(d *Director, n *core.Node) { d.partition(d.minority(n)) }
 
 func isolateFollower(d *Director, leader *core.Node) {
 	if n := d.peer(leader); n != nil {
-		d.partition(d.minority(n) &^ setOf(leader.ID()))
+		d.partition(d.minority(n).Without(leader.ID()))
 	}
 }
 
@@ -37,19 +38,20 @@ func writeAlone(d *Director, n *core.Node) {
 // without a vote.
 func splitMembers(d *Director, n *core.Node) {
 	m := n.Membership()
-	voters, outgoing := setOf(m.Voters...), setOf(m.Outgoing...)
+	voters, outgoing := nodeset.Of(m.Voters...), nodeset.Of(m.Outgoing...)
 	if outgoing == 0 {
-		outgoing = setOf(n.Formed().Voters...)
+		outgoing = nodeset.Of(n.Formed().Voters...)
 	}
-	d.partition(setOf(n.ID()) | oneOf(d, voters&^outgoing, voters&^outgoing, outgoing&^voters, setOf(m.Learners...)))
+	part := oneOf(d, voters&^outgoing, voters&^outgoing, outgoing&^voters, nodeset.Of(m.Learners...))
+	d.partition(part.With(n.ID()))
 	write(d, n)
 }
 
 // campaignInMinority makes a node campaign in a minority, which may be a majority of the configuration that it knows.
 func campaignInMinority(d *Director, n *core.Node) {
-	apart := setOf(n.ID())
+	apart := nodeset.Of(n.ID())
 	if voters := n.Membership().Voters; len(voters) > 0 {
-		apart |= setOf(oneOf(d, voters...))
+		apart = apart.With(oneOf(d, voters...))
 	}
 	d.partition(apart)
 	campaign(d, n)
@@ -134,7 +136,7 @@ func fallBehind(d *Director, n *core.Node) {
 		return
 	}
 	d.nodes[n.ID()].stalledUntil[stageApply] = d.turn + 3*faultTurnsMax
-	d.partition(setOf(n.ID()))
+	d.partition(nodeset.Of(n.ID()))
 	d.network.hears, d.network.compacts, d.network.healAt = false, true, d.turn+faultTurnsMax
 	changeMembers(d, leader)
 	write(d, leader)

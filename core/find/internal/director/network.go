@@ -8,6 +8,7 @@ import (
 	"glassraft/core"
 	"glassraft/core/find/internal/inspect"
 	"glassraft/core/find/internal/session"
+	"glassraft/core/internal/nodeset"
 )
 
 // network is the director's view of the messages in flight. A partition cuts no link: its messages stay in
@@ -17,23 +18,11 @@ type network struct {
 	late  []*core.Message // messages that arrive only if the director picks them
 	local []*core.Message // responses of threads, which must all arrive, in order
 
-	apart    nodeSet // one side of the partition; empty if there is none
-	hears    bool    // the nodes that are apart still receive the others' messages
-	compacts bool    // the leader is sure to compact its log before the partition ends
-	healAt   int     // the turn in which the partition ends
+	apart    nodeset.Set // one side of the partition; empty if there is none
+	hears    bool        // the nodes that are apart still receive the others' messages
+	compacts bool        // the leader is sure to compact its log before the partition ends
+	healAt   int         // the turn in which the partition ends
 }
-
-// nodeSet has the bit 1<<id set for each of its nodes.
-type nodeSet uint64
-
-func setOf(ids ...core.NodeID) (s nodeSet) {
-	for _, id := range ids {
-		s |= 1 << id
-	}
-	return s
-}
-
-func (s nodeSet) has(id core.NodeID) bool { return s&(1<<id) != 0 }
 
 // lateMax limits the late messages, because every delivery searches all messages in flight.
 const lateMax = 120
@@ -60,7 +49,7 @@ func (w *network) add(m *core.Message) {
 
 // separates reports whether the partition keeps one node's messages from another.
 func (w *network) separates(from, to core.NodeID) bool {
-	return w.apart.has(from) != w.apart.has(to) && !(w.hears && w.apart.has(to))
+	return w.apart.Has(from) != w.apart.Has(to) && !(w.hears && w.apart.Has(to))
 }
 
 // nextDelivery returns the next event for a message that is due, or nil.
@@ -154,7 +143,7 @@ func isResponse(m *core.Message) bool {
 }
 
 // partition separates some nodes from the others for a while, in place of any earlier partition.
-func (d *Director) partition(apart nodeSet) {
+func (d *Director) partition(apart nodeset.Set) {
 	if d.turn >= d.calmUntil {
 		w := &d.network
 		w.apart, w.hears, w.compacts = apart, d.oneIn(8), false

@@ -2,14 +2,14 @@ package director
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"glassraft/core"
 	"glassraft/core/find/internal/inspect"
 	"glassraft/core/find/internal/session"
+	"glassraft/core/internal/membership"
+	"glassraft/core/internal/nodeset"
 )
 
 // This file has what the director gives a cluster to do: elections, requests, snapshots and membership
@@ -60,7 +60,7 @@ func (d *Director) leader() *core.Node {
 	var leader *core.Node
 	var term core.Term
 	for _, n := range d.cluster.Nodes() {
-		if !isRunning(n) || d.network.apart.has(n.ID()) {
+		if !isRunning(n) || d.network.apart.Has(n.ID()) {
 			continue
 		}
 		if n.IsLeader() && (leader == nil || n.State().Term > leader.State().Term) {
@@ -77,15 +77,12 @@ func (d *Director) leader() *core.Node {
 }
 
 // isVoter reports whether a node is a voter in its own configuration.
-func isVoter(n *core.Node) bool {
-	m := n.Membership()
-	return slices.Contains(m.Voters, n.ID()) || slices.Contains(m.Outgoing, n.ID())
-}
+func isVoter(n *core.Node) bool { return membership.IsVoter(n.Membership(), n.ID()) }
 
 // campaignElsewhere makes any node but the given one campaign. It tends to choose one whose log can win.
 func campaignElsewhere(d *Director, except *core.Node) {
 	eligible := func(n *core.Node) bool {
-		available := isRunning(n) && !n.IsLeader() && !d.network.apart.has(n.ID())
+		available := isRunning(n) && !n.IsLeader() && !d.network.apart.Has(n.ID())
 		return n != except && available && (isVoter(n) || d.oneIn(8))
 	}
 	n, other := d.anyNode(eligible), d.anyNode(eligible)
@@ -258,30 +255,31 @@ func (d *Director) drawChange(members core.Membership) core.ConfChange {
 	if !slices.Contains(members.Voters, d.keptVoter) {
 		d.keptVoter = oneOf(d, members.Voters...)
 	}
-	var operations []string
-	changed, voters := setOf(d.keptVoter), len(members.Voters)
+	var operations []membership.Operation
+	changed, voters := nodeset.Of(d.keptVoter), len(members.Voters)
 	for range oneOf(d, 1, 1, 1, 2, 2, 4) {
 		n := d.anyNode(func(n *core.Node) bool {
-			return !changed.has(n.ID()) && (voters > d.style.votersMin || !slices.Contains(members.Voters, n.ID()))
+			return !changed.Has(n.ID()) && (voters > d.style.votersMin || !slices.Contains(members.Voters, n.ID()))
 		})
 		if n == nil {
 			break
 		}
-		changed |= setOf(n.ID())
-		operation := oneOf(d, "v", "v", "v", "l")
+		changed = changed.With(n.ID())
+		kind := oneOf(d, membership.AddVoter, membership.AddVoter, membership.AddVoter, membership.AddLearner)
 		switch {
 		case slices.Contains(members.Voters, n.ID()):
-			operation, voters = oneOf(d, "r", "l"), voters-1
-		case operation == "v":
+			kind = oneOf(d, membership.Remove, membership.AddLearner)
+			voters--
+		case kind == membership.AddVoter:
 			voters++
 		case slices.Contains(members.Learners, n.ID()):
-			operation = "r"
+			kind = membership.Remove
 		}
-		operations = append(operations, fmt.Sprintf("%s%d", operation, uint64(n.ID())))
+		operations = append(operations, membership.Operation{Kind: kind, Node: n.ID()})
 	}
 	const auto = core.TransitionAuto
 	change := core.ConfChange{
-		Changes:    strings.Join(operations, " "),
+		Changes:    membership.Format(operations...),
 		Transition: oneOf(d, auto, auto, auto, core.TransitionImplicit, core.TransitionExplicit),
 	}
 	change.V1 = len(operations) == 1 && change.Transition == auto && d.oneIn(4)

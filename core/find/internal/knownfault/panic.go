@@ -1,12 +1,12 @@
 package knownfault
 
 import (
-	"slices"
-	"strconv"
 	"strings"
 
 	"glassraft/core"
 	"glassraft/core/find/internal/inspect"
+	"glassraft/core/internal/membership"
+	"glassraft/core/internal/nodeset"
 )
 
 // explainPanic returns the known fault that has caused a panic, or "".
@@ -41,15 +41,15 @@ func changeAt(n *core.Node, index core.Index) (core.ConfChange, bool) {
 // leavesNoVoter reports whether a change removes or demotes all voters, and adds none. It returns false if
 // the voters are not known.
 func leavesNoVoter(voters []core.NodeID, change core.ConfChange) bool {
-	left := slices.Clone(voters)
-	for operation := range strings.FieldsSeq(change.Changes) {
-		id, _ := strconv.ParseUint(operation[1:], 10, 64) // ConfChangeOf has written the number
-		switch operation[0] {
-		case 'v':
-			left = append(left, core.NodeID(id))
-		case 'l', 'r':
-			left = slices.DeleteFunc(left, func(voter core.NodeID) bool { return voter == core.NodeID(id) })
+	left := nodeset.Of(voters...)
+	operations, _ := membership.Parse(change.Changes) // ConfChangeOf has written them
+	for _, operation := range operations {
+		switch operation.Kind {
+		case membership.AddVoter:
+			left = left.With(operation.Node)
+		case membership.AddLearner, membership.Remove:
+			left = left.Without(operation.Node)
 		}
 	}
-	return len(voters) > 0 && len(left) == 0
+	return len(voters) > 0 && left == 0
 }
