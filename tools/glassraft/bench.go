@@ -13,11 +13,22 @@ import (
 
 	"glassraft/tools/bench"
 	"glassraft/tools/bench/figure16"
+	"glassraft/tools/glassraft/internal/cli"
 	"glassraft/tools/internal/gocommand"
 	"glassraft/tools/site"
 )
 
-func prepareBench(flags *flag.FlagSet) runFunc {
+var benchSubcommand = cli.Subcommand{
+	Name:    "bench",
+	Summary: "measure the engine against the bare library, and the speed of find",
+	Examples: []cli.Example{
+		{Command: "bench", Description: "measure the engine; this takes a few minutes"},
+		{Command: "bench -figure16", Description: "measure how long elections take"},
+	},
+	Prepare: prepareBench,
+}
+
+func prepareBench(flags *flag.FlagSet) cli.RunFunc {
 	paper := flags.Bool("figure16", false, "repeat the experiment of the Raft paper's Figure 16 instead: how long a cluster has no leader after a crash")
 	pictures := flags.Bool("pictures", false, "repeat that experiment for the page's figures instead, and write them to web/lessons/figures")
 	return func(ctx context.Context, _ []string, stdout, stderr io.Writer) error {
@@ -39,7 +50,7 @@ func prepareBench(flags *flag.FlagSet) runFunc {
 func benchEngine(ctx context.Context, stdout, stderr io.Writer) error {
 	if embeddedSite != nil {
 		fmt.Fprintln(stderr, "This takes a few minutes. The figures for a browser need the sources: there, make bench measures both.")
-		return runInterruptibly(ctx, "the measurements", func() error {
+		return cli.RunInterruptibly(ctx, "the measurements", func() error {
 			bench.Print(stdout, bench.Platform{Name: "native", Report: bench.MeasureAll()})
 			return nil
 		})
@@ -54,7 +65,7 @@ func benchEngine(ctx context.Context, stdout, stderr io.Writer) error {
 		return err
 	}
 	cmd := exec.CommandContext(ctx, program)
-	cmd.Dir, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = root, stdout, stderr, cleanupTimeout
+	cmd.Dir, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = root, stdout, stderr, cli.CleanupTimeout
 	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) } // An interrupt, unlike a kill, lets the benchmark stop its own child processes.
 	return cmd.Run()
 }
@@ -65,7 +76,7 @@ func benchFind(ctx context.Context, stdout io.Writer) error {
 	if err != nil {
 		return err
 	}
-	return runInterruptibly(ctx, "the measurements", func() error {
+	return cli.RunInterruptibly(ctx, "the measurements", func() error {
 		turns, err := bench.DefaultFindBenchmark(program).Measure(ctx)
 		if err == nil {
 			bench.PrintFind(stdout, turns)
@@ -94,11 +105,11 @@ func drawFigure16(ctx context.Context) error {
 	if err := figure16.Remeasure(ctx, &text, figure16.Defaults()); err != nil {
 		return err
 	}
-	if err := replaceFile(filepath.Join(root, "tools", "bench", "figure16", "measured.txt"), text.String()); err != nil {
+	if err := cli.ReplaceFile(filepath.Join(root, "tools", "bench", "figure16", "measured.txt"), text.String()); err != nil {
 		return err
 	}
 	for name, picture := range figure16.Pictures(figure16.ParseCurves(text.String())) {
-		if err := replaceFile(filepath.Join(root, "web", "lessons", "figures", name+".txt"), picture); err != nil {
+		if err := cli.ReplaceFile(filepath.Join(root, "web", "lessons", "figures", name+".txt"), picture); err != nil {
 			return err
 		}
 	}

@@ -6,20 +6,32 @@ import (
 	"fmt"
 	"io"
 
+	"glassraft/tools/glassraft/internal/cli"
 	"glassraft/tools/site"
 )
 
-func prepareBuild(flags *flag.FlagSet) runFunc {
+var buildSubcommand = cli.Subcommand{
+	Name:    "build",
+	Summary: "write the page into a folder that any web server can serve",
+	Examples: []cli.Example{
+		{Command: "build -o dist", Description: "write the site into the folder dist"},
+		{Command: "build -single glassraft.html", Description: "write one file that opens without a server"},
+	},
+	FlagOrder: []string{"o", "single"},
+	Prepare:   prepareBuild,
+}
+
+func prepareBuild(flags *flag.FlagSet) cli.RunFunc {
 	dir := flags.String("o", "dist", "`folder` to write the site into")
 	quality := flags.Int("brotli", defaultQuality(),
 		fmt.Sprintf("brotli `quality`, 0 to %d; %d takes minutes and makes the files a tenth smaller", site.BrotliMax, site.BrotliMax))
 	single := flags.String("single", "", "write one HTML `file` instead, with everything in it, which opens without a server")
 	return func(ctx context.Context, _ []string, stdout, _ io.Writer) error {
 		if *quality < 0 || *quality > site.BrotliMax {
-			return usageError("-brotli %d: want 0 to %d", *quality, site.BrotliMax)
+			return cli.UsageError("-brotli %d: want 0 to %d", *quality, site.BrotliMax)
 		}
 		if *dir == "" {
-			return usageError("-o is empty: want a folder")
+			return cli.UsageError("-o is empty: want a folder")
 		}
 		if *single != "" {
 			size, err := writeSingleFile(ctx, *single)

@@ -11,11 +11,9 @@
 // neither the sources nor Go. site.go handles both cases, and tools/pack builds the installed program.
 //
 // It makes no decisions that belong to the engine or the page: each subcommand only calls other packages. A new subcommand
-// needs a row in the table of run.go and a file of its own. Exit status 1 means that the work failed, 2 that the command
-// line or an input file could not be understood, and 130 that a signal ended the work early. find has its own statuses,
-// which its help lists.
+// needs a row in the table of main.go and a file of its own. The two large ones, play and find, are packages below internal,
+// and internal/cli has what all of them share. Exit status 1 means that the work failed, 2 that the command line or an input
+// file could not be understood, and 130 that a signal ended the work early. find has its own statuses, which its help lists.
 //
-// Everything that it prints passes through escape.go, because much of it comes from other people's files.
-//
-// Read run.go, then a subcommand, such as play.go.
+// Read main.go, then a subcommand, such as build.go.
 package main

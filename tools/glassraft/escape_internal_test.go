@@ -1,7 +1,6 @@
 package main
 
 import (
-	"encoding/json"
 	"io"
 	"os"
 	"path/filepath"
@@ -12,8 +11,16 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"glassraft/core/script"
+	"glassraft/tools/glassraft/internal/cli"
 )
+
+// written writes a script to a temporary file and returns its name.
+func written(t *testing.T, text string) string {
+	t.Helper()
+	file := filepath.Join(t.TempDir(), "script.txt")
+	require.NoError(t, os.WriteFile(file, []byte(text), 0o600))
+	return file
+}
 
 func requireHarmless(t *testing.T, text string) {
 	t.Helper()
@@ -33,7 +40,7 @@ func TestEscapeCodesNeverReachTheTerminal(t *testing.T) {
 		{"play", code}, {"logs", code}, {"find", "-merge", code}, {"build", "-" + code},
 	} {
 		var out strings.Builder
-		run(t.Context(), args, &out, &out)
+		program.Run(t.Context(), args, &out, &out)
 		requireHarmless(t, out.String())
 		require.Contains(t, out.String(), "[32m", "%q", args)
 	}
@@ -43,11 +50,11 @@ func TestEscapeCodesNeverReachTheTerminal(t *testing.T) {
 func TestOutputsWithEscapeCodesAreCompared(t *testing.T) {
 	t.Parallel()
 	name := written(t, "glassraft 1\nadd-nodes 1 voters=(1)\ncampaign 1\nstabilize\nread 1 \x1b[32m\nrun for 10ms\nadd-nodes 1 content=\x1b[32m\n")
-	run(t.Context(), []string{"play", "-rewrite", name}, io.Discard, io.Discard)
+	program.Run(t.Context(), []string{"play", "-rewrite", name}, io.Discard, io.Discard)
 	text, err := os.ReadFile(name)
 	require.NoError(t, err)
 	require.Contains(t, string(text), "read 1 \x1b[32m\n----\n")
-	require.Equal(t, statusOK, run(t.Context(), []string{"play", name}, io.Discard, io.Discard))
+	require.Equal(t, cli.StatusOK, program.Run(t.Context(), []string{"play", name}, io.Discard, io.Discard))
 }
 
 func TestWhatPlayPrintsPlaysAgain(t *testing.T) {
@@ -57,31 +64,4 @@ func TestWhatPlayPrintsPlaysAgain(t *testing.T) {
 	first := printed(t, "play", written(t, text))
 	require.Contains(t, first, `propose 1 "\x1b[32mgreen"`)
 	require.Equal(t, first, printed(t, "play", written(t, first)))
-}
-
-func TestProgressEscapesTheName(t *testing.T) {
-	t.Parallel()
-	require.Equal(t, filepath.Join("a", `\x1b[2J`), newProgressLine(filepath.Join("a", "\x1b[2J"), io.Discard).name)
-}
-
-func FuzzEscaper(f *testing.F) {
-	f.Add("plain \\ “text”\n\t", uint(9))
-	f.Add("\x1b]0;title\a\r\x7f\u009b\x9b\xe2\x80", uint(13))
-	f.Fuzz(func(t *testing.T, text string, cut uint) {
-		whole := script.Escaped(text)
-		requireHarmless(t, whole)
-		require.Equal(t, whole, script.Escaped(whole), "harmless text stays as it is")
-
-		var b strings.Builder
-		e, at := &escapingWriter{dst: &b}, cut%uint(len(text)+1)
-		for _, part := range []string{text[:at], text[at:], "\n"} {
-			_, err := io.WriteString(e, part)
-			require.NoError(t, err)
-		}
-		require.Equal(t, whole+"\n", b.String(), "a write may end inside a character")
-
-		encoded, err := json.Marshal(text)
-		require.NoError(t, err)
-		require.JSONEq(t, string(encoded), script.Escaped(string(encoded)))
-	})
 }

@@ -14,15 +14,24 @@ import (
 	"sync/atomic"
 	"text/tabwriter"
 
+	"glassraft/tools/glassraft/internal/cli"
 	"glassraft/wasm/english"
 	"glassraft/wasm/grade"
 	"glassraft/wasm/grade/table"
 )
 
-var gradeExamples = []example{
-	{"grade -challenge homework.txt results", "check the files in the folder results against your challenge"},
-	{"grade -challenge homework.txt -csv -o grades.csv form.xlsx", "check the links in a spreadsheet, and write a file for Excel"},
-	{"grade results.zip", "check results for the challenges of the course"},
+var gradeSubcommand = cli.Subcommand{
+	Name:      "grade",
+	Arguments: "RESULT...",
+	Summary:   "check the results of challenges that students have handed in, and print a table",
+	Examples: []cli.Example{
+		{Command: "grade -challenge homework.txt results", Description: "check the files in the folder results against your challenge"},
+		{Command: "grade -challenge homework.txt -csv -o grades.csv form.xlsx", Description: "check the links in a spreadsheet, and write a file for Excel"},
+		{Command: "grade results.zip", Description: "check results for the challenges of the course"},
+	},
+	FlagOrder: []string{"challenge", "csv", "o"},
+	Details:   gradeDetails,
+	Prepare:   prepareGrade,
 }
 
 // gradeDetails is printed below the flags in the help of grade.
@@ -35,7 +44,7 @@ Only the challenges that -challenge gives count, and those of the course; if it 
 The exit status is 0 if there is a table, whatever its rows say, and 2 if a challenge or a name on the command line can't be used.
 `
 
-func prepareGrade(flags *flag.FlagSet) runFunc {
+func prepareGrade(flags *flag.FlagSet) cli.RunFunc {
 	var challenges []string
 	flags.Func("challenge", "your `challenge`: a file, a folder of them, its link, or a name from the course; may be given several times",
 		func(name string) error { challenges = append(challenges, name); return nil })
@@ -43,17 +52,17 @@ func prepareGrade(flags *flag.FlagSet) runFunc {
 	output := flags.String("o", "", "write to this `file` instead of standard output; a name that ends in .csv implies -csv")
 	return func(ctx context.Context, results []string, stdout, stderr io.Writer) error {
 		if len(results) == 0 {
-			return usageError("no results: want files, folders or links, or - for standard input")
+			return cli.UsageError("no results: want files, folders or links, or - for standard input")
 		}
 		var graded *table.Table
-		err := runInterruptibly(ctx, "grading", func() error {
+		err := cli.RunInterruptibly(ctx, "grading", func() error {
 			in, err := gradeInput(challenges, results, *output, stderr)
 			if err != nil {
 				return err
 			}
 			in.Each = inParallel
 			if graded, err = grade.Grade(in); err != nil {
-				return usageError("%v", err)
+				return cli.UsageError("%v", err)
 			}
 			return nil
 		})
@@ -61,7 +70,7 @@ func prepareGrade(flags *flag.FlagSet) runFunc {
 		case err != nil:
 			return err
 		case len(graded.Rows) == 0:
-			return usageError("no results in %s", strings.Join(results, ", "))
+			return cli.UsageError("no results in %s", strings.Join(results, ", "))
 		}
 		text := formatGrades(graded)
 		if *asCSV || strings.HasSuffix(strings.ToLower(*output), ".csv") {

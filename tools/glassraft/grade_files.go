@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"glassraft/core/script"
+	"glassraft/tools/glassraft/internal/cli"
 	"glassraft/wasm/grade"
 	"glassraft/web"
 )
@@ -31,7 +32,7 @@ func gradeInput(challenges, results []string, output string, warnings io.Writer)
 	}
 	for _, name := range slices.Concat(challenges, results) {
 		if output != "" && resolvePath(name) == g.output {
-			return g.Input, usageError("-o would overwrite %s", name)
+			return g.Input, cli.UsageError("-o would overwrite %s", name)
 		}
 	}
 	for i, name := range results {
@@ -83,12 +84,12 @@ func readForGrading(r io.Reader) ([]byte, error) {
 func (g *gradeFiles) addResults(name string, index int) error {
 	info, err := os.Stat(name)
 	switch {
-	case name == stdinArgument:
+	case name == cli.StdinArgument:
 		g.Results = append(g.Results, grade.File{Name: "standard input", Read: func() ([]byte, error) { return readForGrading(os.Stdin) }})
 	case err != nil && (strings.Contains(name, "#result") || strings.HasPrefix(name, "result1.") && len(name) > 40):
 		g.Results = append(g.Results, grade.Text(fmt.Sprint("link ", index+1), name))
 	case err != nil:
-		return usageError("open %s: %v", name, errors.Unwrap(err))
+		return cli.UsageError("open %s: %v", name, errors.Unwrap(err))
 	case info.IsDir():
 		g.addFolder(name)
 	default:
@@ -154,16 +155,16 @@ func (g *gradeFiles) addChallenges(name string) error {
 		}
 	}
 	if nearest, found := script.Nearest(wanted, names); found {
-		return usageError("-challenge %s: no such file, and no such challenge in the course (did you mean %s?)", name, nearest)
+		return cli.UsageError("-challenge %s: no such file, and no such challenge in the course (did you mean %s?)", name, nearest)
 	}
-	return usageError("-challenge %s: no such file, and no such challenge in the course", name)
+	return cli.UsageError("-challenge %s: no such file, and no such challenge in the course", name)
 }
 
 // addChallengeFolder adds the challenges in a folder, but not those below it, where the results may be.
 func (g *gradeFiles) addChallengeFolder(folder string) error {
 	entries, err := os.ReadDir(folder)
 	if err != nil {
-		return usageError("%v", err)
+		return cli.UsageError("%v", err)
 	}
 	before := len(g.Challenges)
 	for _, entry := range entries {
@@ -172,7 +173,7 @@ func (g *gradeFiles) addChallengeFolder(folder string) error {
 		switch {
 		case err != nil || !info.Mode().IsRegular() || strings.HasPrefix(entry.Name(), "."):
 		case g.handedIn[resolvePath(name)]:
-			return usageError("-challenge %s: the folder also has results, so a student may have put a challenge into it; name your files one by one", folder)
+			return cli.UsageError("-challenge %s: the folder also has results, so a student may have put a challenge into it; name your files one by one", folder)
 		case grade.HoldsChallenge(gradeFile(name, info.Size())):
 			g.Challenges = append(g.Challenges, gradeFile(name, info.Size()))
 		default:
@@ -180,7 +181,7 @@ func (g *gradeFiles) addChallengeFolder(folder string) error {
 		}
 	}
 	if len(g.Challenges) == before {
-		return usageError("-challenge %s: the folder has no challenges", folder)
+		return cli.UsageError("-challenge %s: the folder has no challenges", folder)
 	}
 	return nil
 }

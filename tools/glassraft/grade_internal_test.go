@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"glassraft/tools/glassraft/internal/cli"
 	"glassraft/wasm/grade"
 	"glassraft/web"
 )
@@ -40,24 +41,24 @@ func TestGrade(t *testing.T) {
 		status           int
 		wantOut, wantErr string
 	}{
-		{[]string{"-challenge", homework, results}, statusOK, "Student A  Homework: a quiet election  yes          6", oneSolved},
-		{[]string{"-challenge", own, results, "-csv"}, statusOK, "\nStudent X,Homework: a quiet election,not counted,,,The challenge was altered", oneSolved},
-		{[]string{"-challenge", read(homeworkFolder + "challenge-link.txt"), read(homeworkFolder + "result-link.txt")}, statusOK, "link 1\n", "from your link."},
-		{[]string{results}, statusOK, "Give your challenge first", "0.txt. If it is your own, give it with -challenge."},
-		{[]string{"-challenge", course[0].Name, results}, statusOK, "Unknown challenge", "Checked against “" + course[0].Title},
-		{[]string{"-challenge", results, results}, statusUsage, "", "the folder also has results"},
-		{[]string{"-challenge", filepath.Join(results, "x.txt"), results}, statusUsage, "", "x.txt: it is a result"},
-		{[]string{"-challenge", course[0].Name + "x", results}, statusUsage, "", "(did you mean " + course[0].Name + "?)"},
-		{[]string{"-o", csv, csv}, statusUsage, "", "-o would overwrite"},
-		{[]string{"missing"}, statusUsage, "", "open missing: "},
-		{[]string{t.TempDir()}, statusUsage, "", "no results in "},
-		{nil, statusUsage, "", "no results: want"},
-		{[]string{"-h"}, statusOK, "This suits homework, not exams", ""},
-		{[]string{"-challenge", homework, "-o", csv, results}, statusOK, "", oneSolved},
-		{[]string{"-challenge", homework, "-o", csv, results}, statusOK, "", oneSolved}, // Its own output is no result.
+		{[]string{"-challenge", homework, results}, cli.StatusOK, "Student A  Homework: a quiet election  yes          6", oneSolved},
+		{[]string{"-challenge", own, results, "-csv"}, cli.StatusOK, "\nStudent X,Homework: a quiet election,not counted,,,The challenge was altered", oneSolved},
+		{[]string{"-challenge", read(homeworkFolder + "challenge-link.txt"), read(homeworkFolder + "result-link.txt")}, cli.StatusOK, "link 1\n", "from your link."},
+		{[]string{results}, cli.StatusOK, "Give your challenge first", "0.txt. If it is your own, give it with -challenge."},
+		{[]string{"-challenge", course[0].Name, results}, cli.StatusOK, "Unknown challenge", "Checked against “" + course[0].Title},
+		{[]string{"-challenge", results, results}, cli.StatusUsage, "", "the folder also has results"},
+		{[]string{"-challenge", filepath.Join(results, "x.txt"), results}, cli.StatusUsage, "", "x.txt: it is a result"},
+		{[]string{"-challenge", course[0].Name + "x", results}, cli.StatusUsage, "", "(did you mean " + course[0].Name + "?)"},
+		{[]string{"-o", csv, csv}, cli.StatusUsage, "", "-o would overwrite"},
+		{[]string{"missing"}, cli.StatusUsage, "", "open missing: "},
+		{[]string{t.TempDir()}, cli.StatusUsage, "", "no results in "},
+		{nil, cli.StatusUsage, "", "no results: want"},
+		{[]string{"-h"}, cli.StatusOK, "This suits homework, not exams", ""},
+		{[]string{"-challenge", homework, "-o", csv, results}, cli.StatusOK, "", oneSolved},
+		{[]string{"-challenge", homework, "-o", csv, results}, cli.StatusOK, "", oneSolved}, // Its own output is no result.
 	} {
 		var out, errs strings.Builder
-		require.Equal(t, test.status, run(t.Context(), append([]string{"grade"}, test.args...), &out, &errs), "%v: %s", test.args, &errs)
+		require.Equal(t, test.status, program.Run(t.Context(), append([]string{"grade"}, test.args...), &out, &errs), "%v: %s", test.args, &errs)
 		requirePart(t, out.String(), test.wantOut)
 		requirePart(t, errs.String(), test.wantErr)
 	}

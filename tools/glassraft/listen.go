@@ -8,6 +8,8 @@ import (
 	"net"
 	"strconv"
 	"syscall"
+
+	"glassraft/tools/glassraft/internal/cli"
 )
 
 const (
@@ -25,7 +27,7 @@ const (
 func listen(ctx context.Context, address string, chosen bool, stderr io.Writer) (net.Listener, error) {
 	host, port, err := net.SplitHostPort(address)
 	if err != nil {
-		return nil, usageError("-addr %q: want host:port, such as %s", address, defaultAddress)
+		return nil, cli.UsageError("-addr %q: want host:port, such as %s", address, defaultAddress)
 	}
 	var config net.ListenConfig
 	listener, err := config.Listen(ctx, "tcp", address)

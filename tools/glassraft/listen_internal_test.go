@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"glassraft/tools/glassraft/internal/cli"
 )
 
 func TestServeSaysThatThePortIsBusy(t *testing.T) {
@@ -15,7 +17,7 @@ func TestServeSaysThatThePortIsBusy(t *testing.T) {
 	require.NoError(t, err)
 	defer busy.Close()
 	var out, errs strings.Builder
-	require.Equal(t, statusFailed, run(t.Context(), []string{"serve", "-addr", busy.Addr().String()}, &out, &errs))
+	require.Equal(t, cli.StatusFailed, program.Run(t.Context(), []string{"serve", "-addr", busy.Addr().String()}, &out, &errs))
 	require.Equal(t, "glassraft serve: "+busy.Addr().String()+
 		" is in use by another program; choose another port with -addr, such as -addr 127.0.0.1:0\n", errs.String())
 	require.Empty(t, out.String())

@@ -11,13 +11,21 @@ import (
 	"strings"
 
 	"glassraft/core/logs"
+	"glassraft/tools/glassraft/internal/cli"
 )
 
-var logsExamples = []example{
-	{"logs etcd-1.log etcd-2.log etcd-3.log", "explain what happened in a cluster of three"},
-	{"logs -anonymous /var/log/etcd", "write a report that you can share"},
-	{"logs -json /var/log/etcd", "write the report for a program to read"},
-	{"logs -play etcd-1.log etcd-2.log etcd-3.log", "turn an election into a script"},
+var logsSubcommand = cli.Subcommand{
+	Name:      "logs",
+	Arguments: "FILE...",
+	Summary:   "explain what happened in an etcd cluster, from the logs of its members",
+	Examples: []cli.Example{
+		{Command: "logs etcd-1.log etcd-2.log etcd-3.log", Description: "explain what happened in a cluster of three"},
+		{Command: "logs -anonymous /var/log/etcd", Description: "write a report that you can share"},
+		{Command: "logs -json /var/log/etcd", Description: "write the report for a program to read"},
+		{Command: "logs -play etcd-1.log etcd-2.log etcd-3.log", Description: "turn an election into a script"},
+	},
+	Details: logsDetails,
+	Prepare: prepareLogs,
 }
 
 // logsDetails is printed below the flags in the help of logs.
@@ -26,7 +34,7 @@ const logsDetails = `FILE is the log of a member of etcd 2.2 or later, as text o
 The report names the lines that prove each sentence. Nothing leaves this machine.
 `
 
-func prepareLogs(flags *flag.FlagSet) runFunc {
+func prepareLogs(flags *flag.FlagSet) cli.RunFunc {
 	anonymous := flags.Bool("anonymous", false, "replace the names of members, hosts and files, to share the report")
 	asJSON := flags.Bool("json", false, "write the report as JSON, in the format that docs/formats.md describes")
 	play := flags.Bool("play", false, "instead of the report, print a script that repeats the election after the longest time without a leader")
@@ -34,21 +42,21 @@ func prepareLogs(flags *flag.FlagSet) runFunc {
 	return func(ctx context.Context, files []string, stdout, stderr io.Writer) error {
 		switch {
 		case len(files) == 0:
-			return usageError("no file: want the logs of one or more members, or - for standard input")
+			return cli.UsageError("no file: want the logs of one or more members, or - for standard input")
 		case *asJSON && *play:
-			return usageError("-json with -play: a script has no JSON form")
+			return cli.UsageError("-json with -play: a script has no JSON form")
 		case *term > 0 && !*play:
-			return usageError("-term %d without -play", *term)
+			return cli.UsageError("-term %d without -play", *term)
 		}
 		var found logCollector
 		for _, name := range files {
-			if err := runInterruptibly(ctx, name, func() error { return found.add(name) }); err != nil {
+			if err := cli.RunInterruptibly(ctx, name, func() error { return found.add(name) }); err != nil {
 				return err
 			}
 		}
 		reader := logs.NewReader()
 		for _, s := range found.sources {
-			if err := runInterruptibly(ctx, s.Name, func() error { reader.ReadAll([]logs.Source{s}); return nil }); err != nil {
+			if err := cli.RunInterruptibly(ctx, s.Name, func() error { reader.ReadAll([]logs.Source{s}); return nil }); err != nil {
 				return err
 			}
 		}
@@ -65,7 +73,7 @@ func prepareLogs(flags *flag.FlagSet) runFunc {
 		reports, err := reader.Explain(options)
 		if errors.Is(err, logs.ErrNoRaft) {
 			printMissing(stderr, reader.Missing(options))
-			return usageError("%v", err)
+			return cli.UsageError("%v", err)
 		}
 		if err != nil {
 			return err
@@ -92,13 +100,13 @@ type logCollector struct {
 
 // add adds a file, or all logs in a folder.
 func (f *logCollector) add(name string) error {
-	if name == stdinArgument {
+	if name == cli.StdinArgument {
 		f.sources = append(f.sources, logs.Source{Name: "standard input", Open: func() (io.Reader, error) { return io.NopCloser(os.Stdin), nil }})
 		return nil
 	}
 	info, err := os.Stat(name)
 	if err != nil {
-		return usageError("open %s: %v", name, errors.Unwrap(err))
+		return cli.UsageError("open %s: %v", name, errors.Unwrap(err))
 	}
 	if info.IsDir() {
 		f.addFolder(name)

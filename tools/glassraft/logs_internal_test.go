@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"glassraft/tools/glassraft/internal/cli"
 )
 
 const killed = "../../core/logs/testdata/leader-killed"
@@ -27,18 +29,18 @@ func TestLogsWithADamagedOne(t *testing.T) {
 	}
 	damaged := filepath.Join(folder, "etcd-3.log.gz")
 	var out, errs strings.Builder
-	require.Equal(t, statusOK, run(t.Context(), []string{"logs", folder}, &out, &errs), errs.String())
+	require.Equal(t, cli.StatusOK, program.Run(t.Context(), []string{"logs", folder}, &out, &errs), errs.String())
 	require.Contains(t, out.String(), "The leader, etcd-2, stopped suddenly")
 	require.Contains(t, out.String(), "- A part of the logs is missing here, because reading it failed: `"+damaged+": line ")
 	require.Empty(t, errs.String())
 
 	out.Reset()
-	require.Equal(t, statusOK, run(t.Context(), []string{"logs", "-anonymous", folder}, &out, &errs), errs.String())
+	require.Equal(t, cli.StatusOK, program.Run(t.Context(), []string{"logs", "-anonymous", folder}, &out, &errs), errs.String())
 	require.Contains(t, out.String(), "- A part of one log is missing here, because reading it failed.")
 	require.NotContains(t, out.String(), folder)
 
 	out.Reset()
-	require.Equal(t, statusOK, run(t.Context(), []string{"logs", "-play", folder}, &out, &errs), errs.String())
+	require.Equal(t, cli.StatusOK, program.Run(t.Context(), []string{"logs", "-play", folder}, &out, &errs), errs.String())
 	require.Contains(t, out.String(), "glassraft 1\n")
 	require.Contains(t, errs.String(), damaged, "a script has no place for this")
 }
@@ -61,14 +63,14 @@ func TestLogsInTheFoldersOfKubernetes(t *testing.T) {
 	require.NoError(t, os.WriteFile(filepath.Join(root, "system.journal"), []byte("LPKSHHRH\x01\x00\x00\x00\x0a918d434a0ff36a1c became leader at term 9\n"), 0o644))
 	for _, folders := range [][]string{{containers}, {pods}, {root}, {containers, pods, filepath.Join(containers, "etcd-1.log")}} {
 		var out, errs strings.Builder
-		require.Equal(t, statusOK, run(t.Context(), append([]string{"logs"}, folders...), &out, &errs), "%v: %s", folders, errs.String())
+		require.Equal(t, cli.StatusOK, program.Run(t.Context(), append([]string{"logs"}, folders...), &out, &errs), "%v: %s", folders, errs.String())
 		require.Contains(t, out.String(), "The leader, etcd-2, stopped suddenly")
 		require.Contains(t, out.String(), "- Read 375 lines in 3 files\n", "%v: each file counts once", folders)
 	}
 
 	require.NoError(t, os.RemoveAll(filepath.Join(pods, "kube-system_etcd-3_1d86119c")))
 	var out, errs strings.Builder
-	require.Equal(t, statusOK, run(t.Context(), []string{"logs", containers}, &out, &errs), errs.String())
+	require.Equal(t, cli.StatusOK, program.Run(t.Context(), []string{"logs", containers}, &out, &errs), errs.String())
 	require.Contains(t, out.String(), filepath.Join(containers, "etcd-3.log")+": no such file or directory")
 }
 
@@ -94,7 +96,7 @@ func TestLogsFollowLinksToRotatedLogs(t *testing.T) {
 	require.NoError(t, os.Symlink(filepath.Join(pod, "0.log"), link))
 	for _, files := range [][]string{{containers}, {link}, {root}, {pod, link}} {
 		var out, errs strings.Builder
-		require.Equal(t, statusOK, run(t.Context(), append([]string{"logs"}, files...), &out, &errs), errs.String())
+		require.Equal(t, cli.StatusOK, program.Run(t.Context(), append([]string{"logs"}, files...), &out, &errs), errs.String())
 		require.Contains(t, out.String(), "The leader, etcd-2, stopped, so", "%v", files)
 		require.Contains(t, out.String(), "[0.log.20261218-160624:22]", "%v", files)
 		require.Contains(t, out.String(), "in 3 files\n", "%v", files)
@@ -131,26 +133,26 @@ func TestLogs(t *testing.T) {
 		status           int
 		wantOut, wantErr string
 	}{
-		{"files", []string{killed + "/etcd-1.log.gz", killed + "/etcd-2.log.gz"}, statusOK, "etcd-2, the leader of term 2, stopped suddenly", ""},
-		{"a folder", []string{killed}, statusOK, "Read 386 lines in 4 files; 11 of them are in no known format", ""},
-		{"two clusters", []string{killed, "../../core/logs/testdata/slow-disk"}, statusOK, "# Cluster 2 of 2", ""},
-		{"the lines of each cluster", []string{killed + "/etcd-1.log.gz", "../../core/logs/testdata/slow-disk/etcd-1.log.gz"}, statusOK, "Read 113 lines in one file\n", ""},
-		{"without names", []string{"-anonymous", killed}, statusOK, "The leader, S2", ""},
-		{"how lines are named then", []string{"-anonymous", killed}, statusOK, "[S1:108] is line 108 of the log of S1.", ""},
-		{"a script", []string{"-play", killed}, statusOK, "glassraft 1\nconfig prevote=true", ""},
-		{"the script of a term", []string{"-play", "-term", "2", killed}, statusOK, "title S2 wins, as etcd-2 won term 2", ""},
-		{"a term that nobody won", []string{"-play", "-term", "7", killed}, statusFailed, "", "glassraft logs: no won election in term 7 (the logs have terms 2, 3)\n"},
-		{"a term without -play", []string{"-term", "7", killed}, statusUsage, "", "glassraft logs: -term 7 without -play; -h shows the usage\n"},
-		{"a script as JSON", []string{"-json", "-play", killed}, statusUsage, "", "-json with -play"},
-		{"another program's log as JSON", []string{"-json", other}, statusUsage, "", "glassraft logs: "},
-		{"no file", nil, statusUsage, "", "no file: want the logs of one or more members"},
-		{"a missing file", []string{"none.log"}, statusUsage, "", "open none.log: no such file or directory"},
-		{"another program's log", []string{other}, statusUsage, "", "no line of etcd about raft (expected lines such as"},
+		{"files", []string{killed + "/etcd-1.log.gz", killed + "/etcd-2.log.gz"}, cli.StatusOK, "etcd-2, the leader of term 2, stopped suddenly", ""},
+		{"a folder", []string{killed}, cli.StatusOK, "Read 386 lines in 4 files; 11 of them are in no known format", ""},
+		{"two clusters", []string{killed, "../../core/logs/testdata/slow-disk"}, cli.StatusOK, "# Cluster 2 of 2", ""},
+		{"the lines of each cluster", []string{killed + "/etcd-1.log.gz", "../../core/logs/testdata/slow-disk/etcd-1.log.gz"}, cli.StatusOK, "Read 113 lines in one file\n", ""},
+		{"without names", []string{"-anonymous", killed}, cli.StatusOK, "The leader, S2", ""},
+		{"how lines are named then", []string{"-anonymous", killed}, cli.StatusOK, "[S1:108] is line 108 of the log of S1.", ""},
+		{"a script", []string{"-play", killed}, cli.StatusOK, "glassraft 1\nconfig prevote=true", ""},
+		{"the script of a term", []string{"-play", "-term", "2", killed}, cli.StatusOK, "title S2 wins, as etcd-2 won term 2", ""},
+		{"a term that nobody won", []string{"-play", "-term", "7", killed}, cli.StatusFailed, "", "glassraft logs: no won election in term 7 (the logs have terms 2, 3)\n"},
+		{"a term without -play", []string{"-term", "7", killed}, cli.StatusUsage, "", "glassraft logs: -term 7 without -play; -h shows the usage\n"},
+		{"a script as JSON", []string{"-json", "-play", killed}, cli.StatusUsage, "", "-json with -play"},
+		{"another program's log as JSON", []string{"-json", other}, cli.StatusUsage, "", "glassraft logs: "},
+		{"no file", nil, cli.StatusUsage, "", "no file: want the logs of one or more members"},
+		{"a missing file", []string{"none.log"}, cli.StatusUsage, "", "open none.log: no such file or directory"},
+		{"another program's log", []string{other}, cli.StatusUsage, "", "no line of etcd about raft (expected lines such as"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
 			var out, errs strings.Builder
-			require.Equal(t, test.status, run(t.Context(), append([]string{"logs"}, test.args...), &out, &errs), errs.String())
+			require.Equal(t, test.status, program.Run(t.Context(), append([]string{"logs"}, test.args...), &out, &errs), errs.String())
 			requirePart(t, out.String(), test.wantOut)
 			requirePart(t, errs.String(), test.wantErr)
 			require.NotContains(t, out.String(), "#lesson.", "only the page can open a lesson")

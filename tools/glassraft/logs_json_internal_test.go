@@ -10,6 +10,7 @@ import (
 
 	"glassraft/core/logs"
 	"glassraft/core/logs/recording"
+	"glassraft/tools/glassraft/internal/cli"
 )
 
 // Scripts depend on this format. Its golden file may gain fields, but must keep all that it has.
@@ -46,7 +47,7 @@ func TestLogsJSONHasWhatTheTextSays(t *testing.T) {
 	const folder = "../../core/logs/testdata/troubles/wal-damaged-3.4"
 	explain := func(args ...string) string {
 		var out, errs strings.Builder
-		require.Equal(t, statusOK, run(t.Context(), append([]string{"logs"}, args...), &out, &errs), errs.String())
+		require.Equal(t, cli.StatusOK, program.Run(t.Context(), append([]string{"logs"}, args...), &out, &errs), errs.String())
 		return out.String()
 	}
 	var got jsonReports

@@ -6,19 +6,31 @@ import (
 	"os/signal"
 	"syscall"
 	"time"
+
+	"glassraft/tools/glassraft/internal/cli"
+	"glassraft/tools/glassraft/internal/findcmd"
+	"glassraft/tools/glassraft/internal/playcmd"
 )
 
-// stopTimeout is how long a subcommand has after a signal to save its results and clean up. The limit is needed because a
-// subcommand can't always notice the signal, for example while it waits for a pipe.
-const stopTimeout = 1800 * time.Millisecond
-
-// cleanupTimeout is the part of stopTimeout that a subcommand may spend on finishing its current work.
-const cleanupTimeout = stopTimeout / 3
+// program lists all subcommands.
+var program = cli.Program{
+	Invocation: programName(),
+	Subcommands: []cli.Subcommand{
+		serveSubcommand,
+		buildSubcommand,
+		playcmd.Subcommand,
+		findcmd.Subcommand,
+		gradeSubcommand,
+		logsSubcommand,
+		benchSubcommand,
+		versionSubcommand,
+	},
+}
 
 func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	done := make(chan int, 1)
-	go func() { done <- run(ctx, os.Args[1:], os.Stdout, os.Stderr) }()
+	go func() { done <- program.Run(ctx, os.Args[1:], os.Stdout, os.Stderr) }()
 	select {
 	case status := <-done:
 		os.Exit(status)
@@ -28,12 +40,12 @@ func main() {
 	select {
 	case status := <-done:
 		os.Exit(status)
-	case <-time.After(stopTimeout):
+	case <-time.After(cli.StopTimeout):
 	}
 	// Exit without a message, because standard error may be the pipe that blocks.
-	var running subcommand
+	var running cli.Subcommand
 	if len(os.Args) > 1 {
-		running, _ = lookupSubcommand(os.Args[1])
+		running, _ = program.Lookup(os.Args[1])
 	}
-	os.Exit(running.statusAfterSignal())
+	os.Exit(running.StatusAfterSignal())
 }

@@ -12,6 +12,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"glassraft/tools/glassraft/internal/cli"
 )
 
 func TestRunWithoutWork(t *testing.T) {
@@ -23,30 +25,30 @@ func TestRunWithoutWork(t *testing.T) {
 		wantOut    string
 		wantErr    string
 	}{
-		{"nothing", nil, statusUsage, "", "usage: go run ./tools/glassraft SUBCOMMAND"},
-		{"help", []string{"help"}, statusOK, "build    write the page into a folder", ""},
-		{"help of no subcommand", []string{"help", "me"}, statusOK, "build    write the page into a folder", ""},
-		{"help as a flag", []string{"-h"}, statusOK, "serve    serve the page on this machine", ""},
-		{"the version", []string{"version"}, statusOK, "\ngo.etcd.io/raft/v3 v3.", ""},
-		{"the version as a flag", []string{"--version"}, statusOK, "page: built from the sources\n", ""},
-		{"help of serve", []string{"serve", "-h"}, statusOK, "-addr host:port", ""},
-		{"help of build", []string{"build", "-h"}, statusOK, "-brotli quality", ""},
-		{"a slip", []string{"sevre"}, statusUsage, "", `unknown subcommand "sevre" (did you mean serve?)`},
-		{"a slip in capitals", []string{"BULD"}, statusUsage, "", `unknown subcommand "BULD" (did you mean build?)`},
-		{"nothing like it", []string{"frobnicate"}, statusUsage, "", `unknown subcommand "frobnicate"; go run`},
-		{"an unknown flag", []string{"build", "-quick"}, statusUsage, "", "glassraft build: flag provided but not defined: -quick; -h shows the usage"},
-		{"a flag that is no number", []string{"build", "-brotli", "best"}, statusUsage, "", `invalid value "best" for flag -brotli`},
-		{"a quality too high", []string{"build", "-brotli", "12"}, statusUsage, "", "glassraft build: -brotli 12: want 0 to 11"},
-		{"no folder", []string{"build", "-o", ""}, statusUsage, "", "glassraft build: -o is empty: want a folder"},
-		{"too much", []string{"serve", "now"}, statusUsage, "", `glassraft serve: unexpected argument "now"`},
-		{"no port", []string{"serve", "-addr", "localhost"}, statusUsage, "", `glassraft serve: -addr "localhost": want host:port`},
-		{"no such port", []string{"serve", "-addr", "127.0.0.1:99999"}, statusFailed, "", "glassraft serve: -addr 127.0.0.1:99999: "},
+		{"nothing", nil, cli.StatusUsage, "", "usage: go run ./tools/glassraft SUBCOMMAND"},
+		{"help", []string{"help"}, cli.StatusOK, "build    write the page into a folder", ""},
+		{"help of no subcommand", []string{"help", "me"}, cli.StatusOK, "build    write the page into a folder", ""},
+		{"help as a flag", []string{"-h"}, cli.StatusOK, "serve    serve the page on this machine", ""},
+		{"the version", []string{"version"}, cli.StatusOK, "\ngo.etcd.io/raft/v3 v3.", ""},
+		{"the version as a flag", []string{"--version"}, cli.StatusOK, "page: built from the sources\n", ""},
+		{"help of serve", []string{"serve", "-h"}, cli.StatusOK, "-addr host:port", ""},
+		{"help of build", []string{"build", "-h"}, cli.StatusOK, "-brotli quality", ""},
+		{"a slip", []string{"sevre"}, cli.StatusUsage, "", `unknown subcommand "sevre" (did you mean serve?)`},
+		{"a slip in capitals", []string{"BULD"}, cli.StatusUsage, "", `unknown subcommand "BULD" (did you mean build?)`},
+		{"nothing like it", []string{"frobnicate"}, cli.StatusUsage, "", `unknown subcommand "frobnicate"; go run`},
+		{"an unknown flag", []string{"build", "-quick"}, cli.StatusUsage, "", "glassraft build: flag provided but not defined: -quick; -h shows the usage"},
+		{"a flag that is no number", []string{"build", "-brotli", "best"}, cli.StatusUsage, "", `invalid value "best" for flag -brotli`},
+		{"a quality too high", []string{"build", "-brotli", "12"}, cli.StatusUsage, "", "glassraft build: -brotli 12: want 0 to 11"},
+		{"no folder", []string{"build", "-o", ""}, cli.StatusUsage, "", "glassraft build: -o is empty: want a folder"},
+		{"too much", []string{"serve", "now"}, cli.StatusUsage, "", `glassraft serve: unexpected argument "now"`},
+		{"no port", []string{"serve", "-addr", "localhost"}, cli.StatusUsage, "", `glassraft serve: -addr "localhost": want host:port`},
+		{"no such port", []string{"serve", "-addr", "127.0.0.1:99999"}, cli.StatusFailed, "", "glassraft serve: -addr 127.0.0.1:99999: "},
 	}
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
 			var out, errs strings.Builder
-			require.Equal(t, test.wantStatus, run(t.Context(), test.args, &out, &errs))
+			require.Equal(t, test.wantStatus, program.Run(t.Context(), test.args, &out, &errs))
 			requirePart(t, out.String(), test.wantOut)
 			requirePart(t, errs.String(), test.wantErr)
 		})
@@ -67,8 +69,8 @@ func TestServeAndBuild(t *testing.T) {
 
 func testBuild(t *testing.T, dir string) {
 	var out, errs strings.Builder
-	status := run(t.Context(), []string{"build", "-o", dir}, &out, &errs)
-	require.Equal(t, statusOK, status, errs.String())
+	status := program.Run(t.Context(), []string{"build", "-o", dir}, &out, &errs)
+	require.Equal(t, cli.StatusOK, status, errs.String())
 	require.Regexp(t, `(?m)^ +bytes +raw +brotli +gzip$`, out.String())
 	require.Regexp(t, `(?m)^ *glassraft\.[0-9a-f]{12}\.wasm +\d+ +\d+ +\d+$`, out.String())
 	require.Regexp(t, `(?m)^ *scripts/ \(29 files\) +\d+ +\d+ +\d+$`, out.String())
@@ -96,7 +98,7 @@ func TestBuildRefusesToOverwriteFilesOfOtherPeople(t *testing.T) {
 			require.NoError(t, os.WriteFile(file, []byte("mine"), 0o600))
 			for _, args := range [][]string{{"build", "-o"}, {"serve", "-addr", "127.0.0.1:0", "-dir"}} {
 				var out, errs strings.Builder
-				require.Equal(t, statusFailed, run(t.Context(), append(args, filepath.Join(dir, test.build)), &out, &errs))
+				require.Equal(t, cli.StatusFailed, program.Run(t.Context(), append(args, filepath.Join(dir, test.build)), &out, &errs))
 				require.Empty(t, out.String())
 				require.Contains(t, errs.String(), "glassraft "+args[0]+": site: "+filepath.Join(dir, test.want)+"\n")
 				text, err := os.ReadFile(file)
@@ -118,7 +120,7 @@ func testServe(t *testing.T, dir string) {
 	status := make(chan int, 1)
 	var errs strings.Builder
 	go func() {
-		status <- run(ctx, []string{"serve", "-addr", "127.0.0.1:0", "-dir", dir}, writer, &errs)
+		status <- program.Run(ctx, []string{"serve", "-addr", "127.0.0.1:0", "-dir", dir}, writer, &errs)
 		writer.Close()
 	}()
 
@@ -134,7 +136,7 @@ func testServe(t *testing.T, dir string) {
 	require.Contains(t, string(text), "<title>Glassraft</title>")
 
 	interrupt()
-	require.Equal(t, statusOK, <-status, errs.String())
+	require.Equal(t, cli.StatusOK, <-status, errs.String())
 	_, err = net.Dial("tcp", strings.Trim(strings.TrimPrefix(url, "http://"), "/"))
 	require.Error(t, err, "the port is still open")
 }

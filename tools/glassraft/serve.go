@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"glassraft/tools/glassraft/internal/cli"
 	"glassraft/tools/site"
 	"glassraft/tools/site/serve"
 )
@@ -28,7 +29,18 @@ const (
 	shutdownTimeout = 500 * time.Millisecond
 )
 
-func prepareServe(flags *flag.FlagSet) runFunc {
+var serveSubcommand = cli.Subcommand{
+	Name:    "serve",
+	Summary: "serve the page on this machine",
+	Examples: []cli.Example{
+		{Command: "serve -open", Description: "open the page in your browser"},
+	},
+	FlagOrder:       []string{"open"},
+	RunsUntilSignal: true,
+	Prepare:         prepareServe,
+}
+
+func prepareServe(flags *flag.FlagSet) cli.RunFunc {
 	s := serveCommand{}
 	flags.StringVar(&s.address, "addr", defaultAddress,
 		"`host:port` to serve on; port 0 picks a free port. Without -addr, serve takes the next free port if this one is in use")

@@ -13,6 +13,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"glassraft/tools/glassraft/internal/cli"
 )
 
 // pipes is a listener in memory, so that these tests run in virtual time.
@@ -102,12 +104,12 @@ func TestInterruptedBuildWritesNothing(t *testing.T) {
 		args []string
 		want int
 	}{
-		{[]string{"build", "-o", dir}, statusInterrupted},
-		{[]string{"build", "-single", dir + "/page.html"}, statusInterrupted},
-		{[]string{"serve", "-addr", "127.0.0.1:0", "-dir", dir}, statusOK},
+		{[]string{"build", "-o", dir}, cli.StatusInterrupted},
+		{[]string{"build", "-single", dir + "/page.html"}, cli.StatusInterrupted},
+		{[]string{"serve", "-addr", "127.0.0.1:0", "-dir", dir}, cli.StatusOK},
 	} {
 		var errs strings.Builder
-		require.Equal(t, row.want, run(ctx, row.args, io.Discard, &errs), row.args)
+		require.Equal(t, row.want, program.Run(ctx, row.args, io.Discard, &errs), row.args)
 		left, err := os.ReadDir(dir)
 		require.NoError(t, err)
 		require.Empty(t, left)

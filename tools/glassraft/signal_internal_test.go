@@ -11,6 +11,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"glassraft/tools/glassraft/internal/cli"
 )
 
 // Each command reads a pipe that never ends.
@@ -37,7 +39,7 @@ func TestASignalEndsEveryWait(t *testing.T) {
 			defer pipe.Close()
 			require.NoError(t, child.Process.Signal(os.Interrupt))
 			require.Error(t, child.Wait())
-			require.Equal(t, statusInterrupted, child.ProcessState.ExitCode())
+			require.Equal(t, cli.StatusInterrupted, child.ProcessState.ExitCode())
 		})
 	}
 }

@@ -8,12 +8,23 @@ import (
 	"io"
 	"runtime"
 	"runtime/debug"
+
+	"glassraft/tools/glassraft/internal/cli"
 )
 
 // raftModule is the module path of etcd/raft. A bug report needs its version as well as ours.
 const raftModule = "go.etcd.io/raft/v3"
 
-func prepareVersion(*flag.FlagSet) runFunc {
+var versionSubcommand = cli.Subcommand{
+	Name:    "version",
+	Summary: "print the versions of this program, the library and Go",
+	Examples: []cli.Example{
+		{Command: "version", Description: "print what a bug report should include"},
+	},
+	Prepare: prepareVersion,
+}
+
+func prepareVersion(*flag.FlagSet) cli.RunFunc {
 	return func(_ context.Context, _ []string, stdout, _ io.Writer) error {
 		info, ok := debug.ReadBuildInfo()
 		if !ok {

@@ -1,0 +1,87 @@
+package cli
+
+import (
+	"flag"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"unicode/utf8"
+)
+
+// Example is a sample command line for the help, without the program's name.
+type Example struct{ Command, Description string }
+
+func (p Program) printHelp(w io.Writer) {
+	fmt.Fprintf(w, "Glassraft shows the real etcd/raft library at work.\n\nusage: %s SUBCOMMAND [flags]\n\n", p.Invocation)
+	for _, s := range p.Subcommands {
+		fmt.Fprintf(w, "  %-8s %s\n", s.Name, s.Summary)
+	}
+	fmt.Fprintf(w, "\n%s help SUBCOMMAND shows examples and flags.\n", p.Invocation)
+}
+
+func (s Subcommand) printUsage(w io.Writer, invocation string, flags *flag.FlagSet) {
+	var b strings.Builder
+	fmt.Fprintf(&b, "glassraft %s: %s\n\nusage: %s %s\n\nExamples:\n", s.Name, s.Summary, invocation,
+		strings.TrimSpace(s.Name+" [flags] "+s.Arguments))
+	for _, e := range s.Examples {
+		fmt.Fprintf(&b, "  glassraft %s\n      %s\n", e.Command, e.Description)
+	}
+	for i, f := range s.orderedFlags(flags) {
+		if i == 0 {
+			b.WriteString("\nFlags:\n")
+		}
+		value, usage := flag.UnquoteUsage(f)
+		if !slices.Contains([]string{"", "0", "false"}, f.DefValue) {
+			usage += " (default " + f.DefValue + ")"
+		}
+		fmt.Fprintf(&b, "  -%s\n      %s\n", strings.TrimSpace(f.Name+" "+value), usage)
+	}
+	if s.Details != "" {
+		b.WriteString("\n" + s.Details)
+	}
+	fmt.Fprint(w, WrapText(b.String()))
+}
+
+// orderedFlags returns the flags in the order of the help.
+func (s Subcommand) orderedFlags(flags *flag.FlagSet) []*flag.Flag {
+	var list []*flag.Flag
+	for _, name := range s.FlagOrder {
+		list = append(list, flags.Lookup(name))
+	}
+	flags.VisitAll(func(f *flag.Flag) {
+		if !slices.Contains(s.FlagOrder, f.Name) {
+			list = append(list, f)
+		}
+	})
+	return list
+}
+
+// ColumnsMax is the width of wrapped text.
+const ColumnsMax = 100
+
+// WrapText breaks long lines between words. The new lines are indented like the one that they continue.
+func WrapText(text string) string {
+	var b strings.Builder
+	for line := range strings.Lines(text) {
+		words := strings.TrimLeft(line, " ")
+		indent := line[:len(line)-len(words)]
+		b.WriteString(indent)
+		column := len(indent)
+		for i, word := range strings.Split(words, " ") {
+			width := utf8.RuneCountInString(strings.TrimSuffix(word, "\n"))
+			switch {
+			case i == 0:
+			case column+1+width > ColumnsMax:
+				b.WriteString("\n" + indent)
+				column = len(indent)
+			default:
+				b.WriteString(" ")
+				column++
+			}
+			b.WriteString(word)
+			column += width
+		}
+	}
+	return b.String()
+}

@@ -1,0 +1,74 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+)
+
+// Subcommand describes a subcommand: its help and how to run it.
+type Subcommand struct {
+	Name      string
+	Arguments string // the positional arguments as the usage line shows them; empty if the subcommand takes none
+	Summary   string // a one-line description for the help, without a full stop
+	Examples  []Example
+	FlagOrder []string // the flags that the help lists first; the others follow in alphabetical order
+	Details   string   // printed below the flags in the subcommand's help; may be empty
+	// RunsUntilSignal is true if a signal is the normal way to end the subcommand.
+	RunsUntilSignal bool
+	// Prepare declares the flags and returns the function to call once they are parsed.
+	Prepare func(flags *flag.FlagSet) RunFunc
+}
+
+// StatusAfterSignal returns the exit status for a subcommand that a signal has ended.
+func (s Subcommand) StatusAfterSignal() int {
+	if s.RunsUntilSignal {
+		return StatusOK
+	}
+	return StatusInterrupted
+}
+
+// RunFunc is the body of a subcommand. It writes results to stdout, and progress and warnings to stderr. The caller prints
+// the returned error after the subcommand's name.
+type RunFunc func(ctx context.Context, args []string, stdout, stderr io.Writer) error
+
+func (s Subcommand) run(ctx context.Context, invocation string, args []string, stdout, stderr io.Writer) int {
+	flags := flag.NewFlagSet(s.Name, flag.ContinueOnError)
+	flags.SetOutput(io.Discard) // Otherwise the flag package would print the usage with each error.
+	do := s.Prepare(flags)
+
+	args, err := parseFlags(flags, args)
+	switch {
+	case errors.Is(err, flag.ErrHelp):
+		s.printUsage(stdout, invocation, flags)
+		return StatusOK
+	case err != nil:
+		err = UsageError("%v", err)
+	case s.Arguments == "" && len(args) > 0:
+		err = UsageError("unexpected argument %q", args[0])
+	default:
+		err = do(ctx, args, stdout, stderr)
+	}
+	if err != nil && ctx.Err() != nil && !errors.Is(err, ErrInterrupted) {
+		err = ErrInterrupted // Whatever failed, such as a child process, did so because of the signal.
+	}
+	switch {
+	case errors.Is(err, ErrReported):
+		return StatusFailed
+	case errors.Is(err, ErrInterrupted):
+		status := s.StatusAfterSignal()
+		if status != StatusOK {
+			fmt.Fprintf(stderr, "glassraft %s: %v\n", s.Name, err)
+		}
+		return status
+	case errors.Is(err, ErrUsage):
+		fmt.Fprintf(stderr, "glassraft %s: %v; -h shows the usage\n", s.Name, err)
+		return StatusUsage
+	case err != nil:
+		fmt.Fprintf(stderr, "glassraft %s: %v\n", s.Name, err)
+		return StatusFailed
+	}
+	return StatusOK
+}

@@ -1,0 +1,69 @@
+package findcmd
+
+import (
+	"cmp"
+	"context"
+	"flag"
+	"fmt"
+
+	"glassraft/core/find"
+	"glassraft/tools/glassraft/internal/cli"
+	"glassraft/wasm/english"
+)
+
+// exhaustiveFlags holds the flags of the exhaustive search.
+type exhaustiveFlags struct {
+	depth int // maximum number of events in a run; 0 turns the exhaustive search off
+	world find.Small
+}
+
+func (x *exhaustiveFlags) register(flags *flag.FlagSet) {
+	flags.IntVar(&x.depth, "depth", 0, "instead of random runs, try every order of up to this `number` of events, and visit equal states once")
+	flags.IntVar(&x.world.Campaigns, "campaigns", 1, "with -depth: highest `number` of elections that each node starts")
+	flags.IntVar(&x.world.Proposals, "proposals", 1, "with -depth: highest `number` of writes")
+	flags.IntVar(&x.world.Crashes, "crashes", 0, "with -depth: highest `number` of crashes")
+}
+
+// explore does the exhaustive search and prints the shortest run in which the condition holds.
+func (f *findCommand) explore(ctx context.Context) error {
+	if len(f.conditions) != 1 {
+		return cli.UsageError("-depth takes one condition")
+	}
+	small := f.exhaustive.world
+	small.Config, small.Begin, small.Nodes = f.world.Config, f.world.Begin, f.world.Nodes
+	small.Config.CheckSteps = small.Config.CheckSteps && f.conditions[0].AboutSafety() // no other script needs the checks
+	result, err := small.Explore(ctx, find.When(f.conditions[0]), f.exhaustive.depth, func(r find.Explored) {
+		fmt.Fprintf(f.stderr, "%s: %s\n", english.Count(r.Depth, "event"), english.Count(r.States, "state"))
+	})
+	gaps := result.Gap.Runs > 0 && f.conditions[0].AboutSafety()
+	if gaps {
+		fmt.Fprintf(f.stderr, "note: %v\n", result.Gap)
+	}
+	if result.StepGap.Runs > 0 && result.Witness == nil && f.conditions[0].AboutSteps() {
+		fmt.Fprintf(f.stderr, "note: %v\n", result.StepGap)
+		gaps = true
+	}
+	checked := gapCaveat(gaps)
+	switch {
+	case err != nil:
+		return err
+	case ctx.Err() != nil:
+		return cli.ErrInterrupted
+	case result.Witness != nil:
+		text := result.Witness.Script(f.conditions[0])
+		if result.Depth == 0 {
+			fmt.Fprintf(f.stderr, "%v: from the start\n", f.conditions[0])
+		} else {
+			fmt.Fprintf(f.stderr, "%v: after %s, and never after fewer\n", f.conditions[0], english.Count(result.Depth, "event"))
+		}
+		if address := f.pageLink(text); address != "" {
+			fmt.Fprintln(f.stderr, address)
+		}
+		return cmp.Or(f.printScript(text), cli.ErrReported)
+	case result.All:
+		fmt.Fprintf(f.stderr, "%v: never%s. These are all states that this world has.\n", f.conditions[0], checked)
+	default:
+		fmt.Fprintf(f.stderr, "%v: not within %s%s. There are states beyond that.\n", f.conditions[0], english.Count(result.Depth, "event"), checked)
+	}
+	return nil
+}

@@ -1,0 +1,232 @@
+package findcmd
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/find"
+	"glassraft/core/history"
+	"glassraft/core/script"
+	"glassraft/tools/glassraft/internal/cli"
+	"glassraft/wasm/app/link"
+	"glassraft/wasm/english"
+)
+
+// report prints the scripts of the runs that were found, and a summary to stderr. It returns
+// cli.ErrReported if there are any, which leads to exit status 1.
+func (f *findCommand) report(r shardResults) error {
+	rate := ""
+	if r.Seconds > 0 {
+		rate = fmt.Sprintf(" in %.1f s, %.0f a second", r.Seconds, float64(r.Events)/r.Seconds)
+	}
+	fmt.Fprintf(f.stderr, "%s with %s%s\n", english.Count(r.Runs, "run"), english.Count(r.Events, "event"), rate)
+	fmt.Fprint(f.stderr, find.Coverage(r.Coverage))
+	if slices.ContainsFunc(r.Found, func(each foundRun) bool { return each.Seed == 0 }) {
+		fmt.Fprint(f.stderr, find.Coverage(r.Coverage).Depth())
+	}
+	var gaps, stepGaps []find.Gap
+	if slices.ContainsFunc(r.Conditions, isAboutSafety) {
+		gaps = r.progress().Gaps()
+	}
+	for i, each := range r.Found {
+		if each.Seed == 0 && isAboutSteps(r.Conditions[i]) {
+			stepGaps = r.progress().StepGaps()
+		}
+	}
+	for _, gap := range slices.Concat(gaps, stepGaps) {
+		fmt.Fprintf(f.stderr, "note: %v\n", gap)
+	}
+	known := r.progress().KnownFaults()
+	f.reportKnownFaults(known, r.Runs)
+	found, printed := false, false
+	for i, each := range r.Found {
+		switch {
+		case each.Seed == 0 && r.Finished && r.Runs == 0:
+			fmt.Fprintf(f.stderr, "%s: not searched, because this shard has no runs\n", r.Conditions[i])
+			continue
+		case each.Seed == 0 && r.Finished:
+			caveat := gapCaveat(len(gaps) > 0 && isAboutSafety(r.Conditions[i]) || len(stepGaps) > 0 && isAboutSteps(r.Conditions[i]))
+			if len(known) > 0 {
+				caveat += ", apart from known faults"
+			}
+			fmt.Fprintf(f.stderr, "%s: never%s\n", r.Conditions[i], caveat)
+			continue
+		case each.Seed == 0:
+			fmt.Fprintf(f.stderr, "%s: not yet\n", r.Conditions[i])
+			continue
+		}
+		found = true
+		fmt.Fprintf(f.stderr, "%s: in run %d after %s\n", r.Conditions[i], each.Seed, english.Count(each.Events, "event"))
+		if each.Events == len(f.world.Begin) {
+			fmt.Fprintf(f.stderr, "note: this holds from the start, at the end of %s\n", f.from)
+		}
+		if each.Script == "" {
+			fmt.Fprintln(f.stderr, "note: the file does not hold this run yet; the same search with -resume adds it")
+			continue
+		}
+		if printed {
+			fmt.Fprintln(f.stdout)
+		}
+		printed = true
+		if err := f.printScript(each.Script); err != nil {
+			return err
+		}
+		if path := knownFaultPath.FindString(each.Script); path != "" {
+			fmt.Fprintf(f.stderr, "note: this is a known fault of the library: %s\n", f.docLink(path))
+		}
+		if address := f.pageLink(each.Script); address != "" {
+			fmt.Fprintf(f.stderr, "%s\n", address)
+		}
+	}
+	if found {
+		return cli.ErrReported
+	}
+	return nil
+}
+
+// reportKnownFaults says how many of all runs were passed over, and at which faults.
+func (f *findCommand) reportKnownFaults(known []find.KnownFault, runs int) {
+	passedOver := 0
+	for _, fault := range known {
+		fault.Link = f.docLink(fault.Link)
+		fmt.Fprintf(f.stderr, "note: %v\n", fault)
+		passedOver += fault.Runs
+	}
+	if passedOver > 0 {
+		fmt.Fprintf(f.stderr, "note: the search passed over %d of %s; with -known-faults, they count\n", passedOver, english.Count(runs, "run"))
+	}
+}
+
+// knownFaultPath matches the section that a script's comment names if the run fails because of a known fault.
+var knownFaultPath = regexp.MustCompile(`docs/library-faults\.md#[a-z-]+`)
+
+// docLink returns the address at which the site shows a path such as "docs/library-faults.md#heading".
+func (f *findCommand) docLink(path string) string {
+	folder := strings.TrimSuffix(strings.TrimSuffix(f.pageAddress, "index.html"), "/")
+	return folder + strings.Replace(strings.TrimPrefix(path, "docs"), ".md", ".html", 1)
+}
+
+// isAboutSafety reports whether a condition's result may depend on the safety checks.
+func isAboutSafety(condition string) bool {
+	c, err := script.ParseCondition(condition)
+	return err != nil || c.AboutSafety()
+}
+
+// isAboutSteps reports whether a condition's result may depend on the checks of single steps.
+func isAboutSteps(condition string) bool {
+	c, err := script.ParseCondition(condition)
+	return err != nil || c.AboutSteps()
+}
+
+// gapCaveat returns the caveat to print after "never" if a safety check was off or undecided.
+func gapCaveat(gaps bool) string {
+	if gaps {
+		return ", as far as it was checked"
+	}
+	return ""
+}
+
+// printScript prints a script. A write error leads to exit status 2, because status 1 would tell the caller that a run was found
+// and printed.
+func (f *findCommand) printScript(text string) error {
+	if _, err := fmt.Fprint(f.stdout, text); err != nil {
+		return cli.UsageError("the script could not be printed: %v", err)
+	}
+	return nil
+}
+
+// pageLink returns a link that opens the run on the page; "" if the run is too long for one.
+func (f *findCommand) pageLink(text string) string {
+	file, err := script.Parse(text)
+	if err != nil {
+		return ""
+	}
+	h, err := history.New(file.Config, func() core.Observer { return check.New() })
+	if err != nil {
+		return ""
+	}
+	runner := script.NewRunnerIn(h, file)
+	runner.Mute()
+	runner.Run()
+	fragment, err := link.Wrap(script.SaveShort(h))
+	if err != nil {
+		return ""
+	}
+	return f.pageAddress + "#" + fragment
+}
+
+// merge reports the results of several shards as those of one search.
+func (f *findCommand) merge(files []string) error {
+	if len(files) == 0 {
+		return cli.UsageError("-merge: no file: want those that -save has written")
+	}
+	shards := map[int]shardResults{}
+	var first shardResults
+	for _, name := range files {
+		list, err := readResults(name)
+		if err != nil {
+			return cli.UsageError("%v", err)
+		}
+		for _, r := range list {
+			if len(shards) == 0 {
+				first = r
+			}
+			if !r.isSameSearch(first) {
+				return cli.UsageError("%s holds the results of another search than %s%s", name, files[0], plainAdvice(r, first))
+			}
+			if r.Done >= shards[r.Shard].Done {
+				shards[r.Shard] = r
+			}
+		}
+	}
+	return f.report(f.combineShards(first, shards))
+}
+
+// plainAdvice returns advice for two shards of which only one has varied runs, and otherwise "".
+func plainAdvice(a, b shardResults) string {
+	if strings.Contains(a.World, " vary=") == strings.Contains(b.World, " vary=") {
+		return ""
+	}
+	return "; only one of them varies its runs (to complete a search of release 2, do the other shards with -plain)"
+}
+
+// combineShards returns the combined results of all shards. It warns about shards that are missing or unfinished.
+func (f *findCommand) combineShards(first shardResults, shards map[int]shardResults) shardResults {
+	total := first
+	total.Runs, total.Events, total.Seconds, total.Finished = 0, 0, 0, true
+	total.Coverage, total.Found = map[string]int{}, make([]foundRun, len(first.Conditions))
+	var missing []string
+	for shard := range first.Shards {
+		r, is := shards[shard]
+		if !is {
+			missing = append(missing, fmt.Sprintf("%d/%d", shard, first.Shards))
+			total.Finished = false
+			continue
+		}
+		if !r.Finished {
+			total.Finished = false
+			fmt.Fprintf(f.stderr, "note: shard %d/%d has done its runs only up to %d of %d\n", shard, r.Shards, r.Done, r.Total)
+		}
+		total.Runs += r.Runs
+		total.Events += r.Events
+		total.Seconds = max(total.Seconds, r.Seconds) // the shards ran at the same time
+		find.Coverage(total.Coverage).Add(r.Coverage)
+		for i, each := range r.Found {
+			if each.toFound().Better(total.Found[i].toFound(), r.Shortest) {
+				total.Found[i] = each
+			}
+		}
+	}
+	const namedMax = 20
+	if more := len(missing) - namedMax; more > 0 {
+		missing = append(missing[:namedMax], fmt.Sprintf("and %d more", more))
+	}
+	if len(missing) > 0 {
+		fmt.Fprintf(f.stderr, "note: no results of shards %s\n", strings.Join(missing, ", "))
+	}
+	return total
+}

@@ -1,0 +1,98 @@
+package findcmd
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"glassraft/tools/glassraft/internal/cli"
+)
+
+func TestFindRefusesHugeResults(t *testing.T) {
+	if testing.Short() {
+		t.Skip("reads 128 MiB")
+	}
+	t.Parallel()
+	name := written(t, "")
+	require.NoError(t, os.Truncate(name, resultsBytesMax+1))
+	status, _, errs := found(t, "-merge", name)
+	require.Equal(t, cli.StatusUsage, status)
+	require.Contains(t, errs, "too large for the results of a search (legal: up to 128 MiB")
+}
+
+// These have a valid checksum.
+func TestFindRefusesImpossibleResults(t *testing.T) {
+	t.Parallel()
+	for name, r := range map[string]shardResults{
+		"billions of shards":        {Shards: 2_000_000_000},
+		"no shards":                 {},
+		"more runs than conditions": {Shards: 1, Found: make([]foundRun, 1)},
+		"fewer than no runs":        {Shards: 1, Runs: -1},
+	} {
+		r.Version = resultsVersion
+		line, err := r.marshalLine()
+		require.NoError(t, err)
+		status, _, errs := found(t, "-merge", written(t, string(line)))
+		require.Equal(t, cli.StatusUsage, status, name)
+		require.Contains(t, errs, ":1: damaged results: no search has these numbers", name)
+	}
+}
+
+func TestFindSaysWhatWasNotChecked(t *testing.T) {
+	t.Parallel()
+	saved := t.TempDir() + "/a.ndjson"
+	for _, args := range [][]string{
+		{"-runs", "3", "-config", "machine=appender", "-save", saved, "not safe"},
+		{"-merge", saved},
+	} {
+		status, _, errs := found(t, args...)
+		require.Equal(t, cli.StatusOK, status, errs)
+		require.Contains(t, errs, "note: in 3 runs, Linearizability and Exactly Once for retried requests were not checked: ")
+		require.Contains(t, errs, "not safe: never, as far as it was checked\n")
+	}
+	_, _, errs := found(t, "-depth", "2", "-config", "machine=appender", "not safe")
+	require.Contains(t, errs, "were not checked: ")
+	require.Contains(t, errs, "not safe: not within 2 events, as far as it was checked.")
+	_, _, errs = found(t, "-runs", "3", "not safe")
+	require.Contains(t, errs, "not safe: never\n")
+	require.NotContains(t, errs, "note:")
+	_, _, errs = found(t, "-runs", "3", "-shard", "5/10", "not safe")
+	require.Contains(t, errs, "not safe: not searched, because this shard has no runs\n")
+}
+
+func TestFindSaysThatStepsWereNotChecked(t *testing.T) {
+	t.Parallel()
+	const rule, off, ended = "violated(One Change) > 0", "single steps were not checked: ", "the checks of single steps ended early: "
+	saved := t.TempDir() + "/a.ndjson"
+	for _, row := range []struct {
+		args []string
+		note string
+	}{
+		{[]string{"-runs", "1", "-plain", "-save", saved, rule}, off},
+		{[]string{"-merge", saved}, off},
+		{[]string{"-runs", "1", "-config", "check-steps=false", "not safe"}, off},
+		{[]string{"-runs", "1", "-plain", "term > 1000 or violated > 0"}, off},
+		{[]string{"-depth", "2", "-plain", rule}, off},
+		{[]string{"-runs", "1", "-config", "break=vote-not-persisted", rule}, ended},
+		{[]string{"-depth", "3", "-config", "break=vote-not-persisted", rule}, ended},
+		{[]string{"-runs", "1", "-plain", "violated(Election Safety) > 0", "violated(Determinism) > 0"}, ""},
+		{[]string{"-runs", "1", rule}, ""},
+		{[]string{"-depth", "2", rule}, ""},
+	} {
+		status, _, errs := found(t, row.args...)
+		require.Equal(t, cli.StatusOK, status, errs)
+		require.Contains(t, errs, row.note, row.args)
+		for _, text := range []string{"single steps", ", as far as it was checked"} {
+			require.Equal(t, row.note != "", strings.Contains(errs, text), "%v: %s", row.args, errs)
+		}
+	}
+}
+
+func TestFindSeesAConditionThatHoldsFromTheStart(t *testing.T) {
+	t.Parallel()
+	status, _, errs := found(t, "-from", "../../../../core/testdata/faults/removed-leader-reads-alone.txt", "not safe")
+	require.Equal(t, cli.StatusFailed, status, errs)
+	require.Contains(t, errs, "note: this holds from the start, at the end of ")
+}

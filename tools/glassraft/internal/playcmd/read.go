@@ -1,0 +1,83 @@
+package playcmd
+
+import (
+	"fmt"
+	"strings"
+
+	"glassraft/core/script"
+	"glassraft/tools/glassraft/internal/cli"
+)
+
+// runTextsOnly runs a script. The result's Text has only what a reader sees: the texts with their values filled in and, if
+// the runner explains events, the explanations between them, indented.
+func runTextsOnly(runner *script.Runner) script.Result {
+	var result script.Result
+	var b strings.Builder
+	for o, more := runner.Step(); more; o, more = runner.Step() {
+		if o.Differs {
+			result.Differences = append(result.Differences, script.Difference{Line: o.Command.Line, Err: o.Err})
+		}
+		for line := range strings.Lines(o.Explanations) {
+			b.WriteString("    " + line)
+		}
+		if text := readerText(o); text != "" {
+			if b.Len() > 0 && !strings.HasSuffix(b.String(), "\n\n") {
+				b.WriteString("\n")
+			}
+			b.WriteString(text + "\n\n")
+		}
+	}
+	if b.Len() > 0 {
+		result.Text = cli.WrapText(strings.TrimRight(b.String(), "\n") + "\n")
+	}
+	return result
+}
+
+// readerText returns the text that a command shows to the reader of a lesson, or "" if there is none.
+func readerText(o script.Outcome) string {
+	switch a := o.Command.Action.(type) {
+	case script.Title:
+		return "# " + a.Text
+	case script.Section:
+		return "## " + a.Text
+	case script.Goal:
+		return "Goal: " + a.Text
+	case script.See:
+		return "See: " + a.Text
+	case script.Challenge:
+		return a.Task
+	case script.Reach:
+		return "Goal: " + a.Text
+	case script.Hint:
+		return "Hint: " + a.Text
+	case script.Teaches:
+		return a.Text
+	case script.Impossible:
+		text := "This is impossible because"
+		for _, reason := range a.Reasons {
+			mark := "-"
+			if reason.Right {
+				mark = "+"
+			}
+			text += strings.TrimRight(fmt.Sprintf("\n  %s %s\n    %s", mark, reason.Text, reason.Why), " \n")
+		}
+		return text
+	case script.Say:
+		return strings.Join(script.Say{Text: o.Said}.Paragraphs(), "\n")
+	case script.Ask:
+		text := strings.ReplaceAll(o.Said, "\n", " ")
+		whys := strings.Split(o.Whys, "\n")
+		for i, choice := range a.Choices {
+			mark := "-"
+			if choice.Right {
+				mark = "+"
+			}
+			text += fmt.Sprintf("\n  %s %s", mark, choice.Text)
+			if choice.Why != "" {
+				text += "\n    " + whys[i]
+			}
+		}
+		return text
+	}
+	return ""
+}

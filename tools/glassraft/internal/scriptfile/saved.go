@@ -1,0 +1,44 @@
+package scriptfile
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+
+	"glassraft/core"
+	"glassraft/core/check"
+	"glassraft/core/script"
+	"glassraft/tools/glassraft/internal/cli"
+)
+
+// readSavedRun is savedRunToScript, but can be interrupted.
+func readSavedRun(ctx context.Context, name, saved string, stderr io.Writer) (*script.File, error) {
+	var run *script.File
+	err := cli.RunInterruptibly(ctx, name, func() (err error) {
+		run, err = savedRunToScript(name, saved, stderr)
+		return err
+	})
+	switch {
+	case errors.Is(err, cli.ErrInterrupted):
+		return nil, err
+	case err != nil:
+		return nil, cli.UsageError("%s: %v", name, err)
+	}
+	return run, nil
+}
+
+// savedRunToScript converts the current branch of a saved run to a script. If the replay diverges from the saved run, it converts
+// only the events before the divergence and prints a note.
+func savedRunToScript(name, saved string, stderr io.Writer) (*script.File, error) {
+	h, err := script.Load([]byte(saved), func() core.Observer { return check.New() })
+	if differs, is := errors.AsType[*script.Divergence](err); is && h.Len() > 0 {
+		fmt.Fprintf(stderr, "%s: note: only the first %d events, because this release behaves differently after them: %v\n", name, differs.Number-1, err)
+	} else if err != nil {
+		return nil, err
+	}
+	if err := h.Seek(h.End(h.At())); err != nil {
+		return nil, err
+	}
+	return script.FileOf(h.Config(), h.Events())
+}
